@@ -77,7 +77,7 @@ func (p *parser) ownRequirements(v value) []terms.Condition { return p.requireme
 // moment reads a duration or a date. A date without a time means the beginning of that day. If the
 // parameter "ends" is true, the value says when something ends, so the end of that day is meant.
 func (p *parser) moment(v value, ends bool) terms.Moment {
-	if !isDate(v.text) {
+	if !IsDate(v.text) {
 		return terms.Moment{After: p.length(v)}
 	}
 	at, isDay := p.date(v)

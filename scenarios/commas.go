@@ -40,10 +40,10 @@ func commaHint(owner entry, entries []entry) string {
 			return "put a text with a comma into quotes, and several words into brackets"
 		}
 	}
-	if !isTextKey(owner.key) && !isDate(written) && commaNumber.MatchString(written) && !strings.Contains(written, ", ") {
+	if !isTextKey(owner.key) && !IsDate(written) && commaNumber.MatchString(written) && !strings.Contains(written, ", ") {
 		return numberHint(owner.key, written)
 	}
-	if isTextKey(owner.key) || isDate(written) || strings.Contains(parts[0]+parts[1], " ") {
+	if isTextKey(owner.key) || IsDate(written) || strings.Contains(parts[0]+parts[1], " ") {
 		return "put a text with a comma into quotes: " + owner.key + ": " + strconv.Quote(written)
 	}
 	return "put several words into brackets: " + owner.key + ": [" + strings.Join(parts, ", ") + "]"

@@ -8,8 +8,8 @@ import (
 )
 
 // withBase returns a plan together with all that it takes from the plan under its key "based_on":
-// the terms that it does not set, and the other keys that it does not have. The title and the steps
-// are not taken, since a step's name belongs to one plan. chain has the plans that led here.
+// the terms that it does not set, and the other keys that it does not have. The title, the mark
+// "working" and the steps are not taken: a step's name belongs to one plan. chain has the plans that led here.
 func (p *parser) withBase(plans value, id string, chain ...string) value {
 	own := plans.at(id)
 	name, given := own.get("based_on")
@@ -31,7 +31,7 @@ func (p *parser) withBase(plans value, id string, chain ...string) value {
 		p.warn(name, "the steps of %s are not taken over, because a step belongs to one plan; if %s has steps too, write them with other names", name.text, id)
 	}
 	p.addWork(name.pos, nodeWork*len(base.at("terms").entries))
-	own.node = filledFrom(own.node, base.node, "title", "steps")
+	own.node = filledFrom(own.node, base.node, "title", "steps", "working")
 	for i, e := range own.entries {
 		if e.key == "terms" && (e.value.kind == mapping || e.value.kind == null) {
 			own.entries[i].value = filledFrom(e.value, base.at("terms").node)

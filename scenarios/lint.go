@@ -45,6 +45,7 @@ func (p *parser) lint(f value) {
 	}
 	p.lintCycles(f.at("plans"))
 	p.lintNeeds(f)
+	p.lintAccepts(f)
 	p.lintScript(f.at("script").asList())
 	p.lintScores(f)
 	p.lintBargains(f)
@@ -151,7 +152,8 @@ func (p *parser) lintNeeds(f value) {
 			if party.Policy == nil || party.Policy.Bargains || !slices.Contains(asked, party.Capital) { // a draft can add the term
 				continue
 			}
-			for j, v := range f.at("capitals", party.Capital, "policy", "needs").asList() {
+			policy := f.at("capitals", party.Capital, "policy")
+			for j, v := range append(policy.at("needs").asList(), policy.at("unsure", "needs").asList()...) {
 				p.addWork(v.pos, len(party.Policy.Needs[j])*len(p.settings[plan.ID]))
 				k := slices.IndexFunc(party.Policy.Needs[j], func(t terms.Test) bool {
 					return t.Op != terms.OpSet && !t.Holds(nil) && !sets(p.settings[plan.ID], t.Term)

@@ -38,6 +38,10 @@ func SplitRange(t string, kind terms.Kind) (from, to string, isRange bool, err e
 	return from, to, isRange, err
 }
 
+// SplitComparison splits a test of a number or a length, such as "≥ 800 000", "max 600k" or "30d or
+// more". If the text is a value alone, op is [terms.OpIn].
+func SplitComparison(t string) (op terms.Op, value string) { return spelling.Comparison(t) }
+
 // parseWord reads a word with the function parse, and reports its error.
 func parseWord[T any](p *parser, v value, parse func(string) (T, error)) T {
 	x, err := parse(p.word(v))

@@ -17,7 +17,7 @@ func (p *parser) plans(f value) {
 		p.checkMapping(v.valueOf(e), "a plan", keysOf["plan"])
 		of := p.withBase(v, e.key)
 		whole[i] = of
-		p.scenario.Plans = append(p.scenario.Plans, Plan{ID: e.key, Pos: e.pos, Draft: terms.Draft{
+		p.scenario.Plans = append(p.scenario.Plans, Plan{ID: e.key, Pos: e.pos, Working: readKey(of, "working", p.bool), Draft: terms.Draft{
 			Title: readKey(of, "title", p.text), Procedure: p.procedureOf(of), Terms: readKey(of, "terms", p.termValues)}})
 	}
 	for _, e := range entries { // first the steps of all plans, because the conditions of a plan can name any step

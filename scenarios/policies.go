@@ -28,7 +28,9 @@ func (p *parser) parties(f value) {
 			}
 		}
 		if x, ok := v.get("policy"); ok {
-			party.Policy = p.policy(x)
+			if party.Policy = p.policy(x); x.has("unsure") && x.kind == mapping {
+				p.unsure(&party, v)
+			}
 			if party.Policy != nil && party.Policy.Concession != nil && !v.has("scores") {
 				p.reject(x, "with a concession, the capital accepts lower and lower scores, so it needs the key \"scores\"")
 			}
@@ -88,7 +90,8 @@ func (p *parser) policy(v value) *Policy {
 	case v.kind == null || v.text == scripted:
 		return nil
 	case v.kind == scalar:
-		return &Policy{Otherwise: oneOf(p, v, "policy", append([]Answer{scripted}, answers...))}
+		answer := oneOf(p, v, "policy", append([]Answer{scripted}, answers...))
+		return &Policy{Otherwise: answer, AcceptsAll: answer == AnswerConsent}
 	}
 	p.checkMapping(v, "a policy", keysOf["policy"])
 	policy := &Policy{
@@ -100,6 +103,7 @@ func (p *parser) policy(v value) *Policy {
 		Concession: readKey(v, "concession", p.concession),
 		Bargains:   readKey(v, "bargains", p.bool),
 	}
+	p.accepts(policy, v.at("accepts"))
 	if policy.Bargains && v.has("program") {
 		p.reject(v.at("bargains").atKey(), "a program decides for this capital, so Parley cannot bargain for it: delete either bargains or program")
 	}

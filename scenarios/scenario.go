@@ -67,6 +67,8 @@ type Plan struct {
 	ID    string
 	Draft terms.Draft // its terms, and the rules for the time after its adoption
 	Pos   Position
+
+	Working bool // a text that the author tries out, and that nobody has tabled; a run treats it like any plan
 }
 
 // Plan returns the plan with this id, or nil if there is none.
@@ -133,6 +135,11 @@ type Policy struct {
 	Program    []string       // the command of a program that decides instead; it receives RedLines and Needs, and RepliesIn still applies
 	Bargains   bool           // the capital gives a reason for each no, lowers its demands towards the deadline, and drafts new texts if it may amend
 	Otherwise  Answer         // the answer if neither RedLines nor Needs nor the scores decide; default consent
+
+	// What the author knows of the capital. A run ignores it.
+	Accepts    [][]terms.Test // each test holds for values that are known to suit the capital: see AcceptsValue
+	AcceptsAll bool           // every value suits it, unless a limit says otherwise: "policy: consent", or "accepts: any"
+	Unsure     Unsure
 }
 
 // Answer is a policy's reply.

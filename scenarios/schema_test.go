@@ -136,11 +136,11 @@ capitals:
   kyiv:
     scores: {force: {un: 10}, troops: {">= 10_000": 5}, guards: {"london, paris": -1}}
     walk_away: -2.5
-    policy: {replies_in: 1h..2h, red_lines: {force: un}, needs: [{troops: [1000, 2000], length: "> 3d", guards: [[london]]}], otherwise: silence, concession: {boulware: 0.2, initial: 0.1, over: 3d}, joins: {truce: , troops: 3, force: {when: 1, value: un, requires: [peace]}}}
+    policy: {replies_in: 1h..2h, red_lines: {force: un}, needs: [{troops: [1000, 2000], length: "> 3d", guards: [[london]]}], accepts: [{truce: true}], unsure: {needs: {truce: true}, walk_away: true, scores: [force]}, otherwise: silence, concession: {boulware: 0.2, initial: 0.1, over: 3d}, joins: {truce: , troops: 3, force: {when: 1, value: un, requires: [peace]}}}
   moscow: {policy: object}
 rules: {a: {any: [unanimous, b, {consensus_minus: 1}]}, b: {share: "> 66.6 %", of: votes}, c: {weight: 2, of: votes, all_but: 3}, d: b, e: {share: 2/3}, f: consensus}
 procedures: {way: {on_amendment: stay, amenders: kyiv, stages: {rule: {all: [a, b, c, d, e, f]}, window: 90m}}}
-plans: {peace: {terms: {length: 14d}, lasts: length, collapses_after: 1}, other: {requires: peace, lasts: 1w2d}, third: }`,
+plans: {peace: {terms: {length: 14d}, lasts: length, collapses_after: 1}, other: {requires: peace, lasts: 1w2d}, third: {working: true}}`,
 	classFile,
 	`start: 1 March 2025
 horizon: 6 months

@@ -43,7 +43,7 @@ func (p *parser) planStep(d *terms.Draft, id string, v value) (parts []terms.Ste
 
 // period reads how often a step is owed.
 func (p *parser) period(v value) terms.Duration {
-	if isDate(v.text) || p.scenario.Charter.Term(v.text) != nil {
+	if IsDate(v.text) || p.scenario.Charter.Term(v.text) != nil {
 		p.reject(v, "\"every\" takes a length, not a date or a term: write one such as 1d, 1w or 1mo")
 	}
 	d := p.length(v)
@@ -58,7 +58,7 @@ func (p *parser) period(v value) terms.Duration {
 func (p *parser) momentOrTerm(d *terms.Draft, v value, what string, read func(value) terms.Moment) (terms.Moment, string) {
 	t := v.text
 	term, isTask := p.scenario.Charter.Term(t), p.steps[t] != "" || p.scenario.Plan(t) != nil
-	if isLength(t) || v.kind != scalar || term == nil && !isTask && (isDate(t) || strings.ContainsFunc(t, unicode.IsDigit)) {
+	if isLength(t) || v.kind != scalar || term == nil && !isTask && (IsDate(t) || strings.ContainsFunc(t, unicode.IsDigit)) {
 		return read(v), ""
 	}
 	switch {

@@ -17,6 +17,16 @@ var comparisons = []struct {
 	{"≥", terms.OpAtLeast}, {"≤", terms.OpAtMost}, {"≠", terms.OpNot},
 }
 
+// cutSign splits a text that begins with one of the comparisons.
+func cutSign(text string) (op terms.Op, operand string, found bool) {
+	for _, c := range comparisons {
+		if operand, found := strings.CutPrefix(strings.TrimLeft(text, curly), c.sign); found {
+			return c.op, strings.TrimSpace(operand), true
+		}
+	}
+	return terms.OpIn, text, false
+}
+
 // test reads a test of a term: a value, a list of allowed values, or a comparison such as ">= 30d".
 // The test {set: true} holds if the plan sets the term, and {set: false} if it does not.
 func (p *parser) test(t *terms.Term, v value) terms.Test {
@@ -29,11 +39,8 @@ func (p *parser) test(t *terms.Term, v value) terms.Test {
 		return q
 	}
 	written := v
-	for _, c := range comparisons {
-		if operand, found := strings.CutPrefix(strings.TrimLeft(v.text, curly), c.sign); found {
-			q.Op, v = c.op, v.withText(strings.TrimSpace(operand), v.pos)
-			break
-		}
+	if op, operand, found := cutSign(v.text); found {
+		q.Op, v = op, v.withText(operand, v.pos)
 	}
 	if ordered := t.Kind == terms.KindQuantity || t.Kind == terms.KindDuration; ordered && written.kind == scalar {
 		op, operand := spelling.Comparison(written.text) // also in words, which for a choice could be an option

@@ -16,6 +16,9 @@ func ReadDuration(t string) (terms.Duration, error) {
 	return d.Nominal(), err
 }
 
+// ReadLength is like [ReadDuration], but months stay months of the calendar: see [terms.Months].
+func ReadLength(t string) (terms.Duration, error) { return spelling.Length(t) }
+
 // ReadInstant reads a date, which means 00:00 UTC on this day, or a date with a time, as a file
 // does: "2025-03-01", "1 March 2025", "2025-03-02 15:00". If the text has two meanings, as
 // "02/03/2025" has, the error names both.
@@ -77,7 +80,7 @@ func (p *parser) sinceStart(d terms.Duration) terms.Duration {
 
 // horizon reads how long the run lasts at most: a length, or its last day.
 func (p *parser) horizon(v value) terms.Duration {
-	if !isDate(v.text) {
+	if !IsDate(v.text) {
 		return p.sinceStart(p.someLength(v))
 	}
 	end := p.moment(v, true).At
@@ -113,9 +116,9 @@ func (p *parser) someLength(v value) terms.Duration {
 	return d
 }
 
-// isDate reports whether a text looks like a date or an instant, and not like a duration. It also
+// IsDate reports whether a text looks like a date or an instant, and not like a duration. It also
 // returns true for a date that does not exist, such as 2025-02-31.
-func isDate(t string) bool { return spelling.IsDate(t) }
+func IsDate(t string) bool { return spelling.IsDate(t) }
 
 // isLength reports whether a text can be read as a duration.
 func isLength(t string) bool {
@@ -150,7 +153,7 @@ func (s Span) String() string {
 // or a date. The result is counted from the start.
 func (p *parser) offset(v value) *Span {
 	s, start, horizon := Span{}, p.scenario.Start, p.scenario.Horizon
-	if isDate(v.text) {
+	if IsDate(v.text) {
 		at := p.instant(v)
 		if at < start {
 			p.rejectOnce("start", v, "%s is before the start, %s; write a later time, or an earlier one for the key start", p.local(at), p.local(start))

@@ -2,9 +2,7 @@ package scenarios
 
 import (
 	"errors"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 )
 
@@ -86,23 +84,18 @@ func (n *node) each(visit func(*node)) {
 	}
 }
 
-var plainWord = regexp.MustCompile(`^[\pL\d]([\pL\pM\d_./% -]*[\pL\pM\d%])?$`)
-
 // yaml writes a node on one line, so that it is read as the same node.
 func (n *node) yaml() string {
-	word := func(s string) string {
-		if plainWord.MatchString(s) && !strings.EqualFold(s, "null") {
-			return s
-		}
-		return strconv.Quote(s)
-	}
 	switch n.kind {
 	case null:
 		return "null"
 	case list:
 		return "[" + strings.Join(namesOf(n.entries, func(e *entry) string { return e.value.yaml() }), ", ") + "]"
 	case mapping:
-		return "{" + strings.Join(namesOf(n.entries, func(e *entry) string { return word(e.key) + ": " + e.value.yaml() }), ", ") + "}"
+		return "{" + strings.Join(namesOf(n.entries, func(e *entry) string { return WriteText(e.key) + ": " + e.value.yaml() }), ", ") + "}"
 	}
-	return word(n.text)
+	if _, err := ReadFlag(n.text); err == nil && plainText.MatchString(n.text) { // true stays true, also for other readers
+		return n.text
+	}
+	return WriteText(n.text)
 }

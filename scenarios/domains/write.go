@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"math/big"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -41,7 +40,7 @@ type capital struct {
 
 // scenarioFile is the template of a scenario file. It has three functions: word writes an id, quote
 // writes a text in quotes, and line writes a text on one line.
-var scenarioFile = template.Must(template.New("").Funcs(template.FuncMap{"word": yamlWord, "line": oneLine, "quote": quoted}).Parse(
+var scenarioFile = template.Must(template.New("").Funcs(template.FuncMap{"word": scenarios.WriteText, "line": oneLine, "quote": quoted}).Parse(
 	`# Imported by parley import from {{line .Files}}.
 {{- range .Notes}}
 #{{if .}} {{.}}{{end}}{{end}}
@@ -110,7 +109,7 @@ func (d *Domain) scenario(id string, bargain bool) (*Scenario, error) {
 			for k, value := range t.values {
 				scores[k] = value + ": " + points[i][j][k]
 			}
-			c.Scores = append(c.Scores, yamlWord(t.ID)+": {"+strings.Join(scores, ", ")+"}")
+			c.Scores = append(c.Scores, scenarios.WriteText(t.ID)+": {"+strings.Join(scores, ", ")+"}")
 		}
 	}
 	notes := notesOn(d.Lost, n.changed, bargain)
@@ -163,24 +162,12 @@ func (d *Domain) term(i int, n *names) term {
 		}
 	default:
 		for _, v := range is.Values {
-			t.values = append(t.values, yamlWord(n.option(t.ID, v)))
+			t.values = append(t.values, scenarios.WriteText(n.option(t.ID, v)))
 		}
 		t.Def = "{choice: [" + strings.Join(t.values, ", ") + "]"
 	}
 	t.Best = t.values[slices.Index(likes, slices.MaxFunc(likes, (*big.Rat).Cmp))]
 	return t
-}
-
-// plainWord matches words and numbers that need no quotes in YAML. It also matches exceptions such
-// as "no", to which yamlWord adds quotes.
-var plainWord = regexp.MustCompile(`^([a-z][a-z0-9_.-]*|[0-9]+(\.[0-9]+)?)$`)
-
-// yamlWord writes an id or a value, with quotes if YAML could misread it.
-func yamlWord(s string) string {
-	if plainWord.MatchString(s) && !slices.Contains([]string{"true", "false", "null", "yes", "no", "on", "off", "y", "n"}, s) {
-		return s
-	}
-	return strconv.Quote(s)
 }
 
 // oneLine writes the beginning of a text on one line, without control characters.

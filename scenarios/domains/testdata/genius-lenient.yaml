@@ -31,7 +31,7 @@ capitals:
     scores:
       dues: {"€5": 50400000, "€10": 28000000, "(< €20)": 5600000}
       quay-crane: {"north & south": 10080000, "north & nothing else": 30240000, none: 15120000}
-      "0600-1800": {8: 20160000, 12: 8064000, 24: 8064000}
+      0600-1800: {8: 20160000, 12: 8064000, 24: 8064000}
     walk_away: 25200000
   harbour_port:
     name: "harbour_port"
@@ -39,13 +39,13 @@ capitals:
     scores:
       dues: {"€5": 0, "€10": 17116722.399204, "(< €20)": 39939018.931476}
       quay-crane: {"north & south": 25580981.068524, "north & nothing else": 6395245.267131, none: 0}
-      "0600-1800": {8: 17640000, 12: 35280000, 24: 35280000}
+      0600-1800: {8: 17640000, 12: 35280000, 24: 35280000}
     walk_away: 20160000
 
 terms:
   dues: {choice: ["€5", "€10", "(< €20)"], title: "Dues"}
   quay-crane: {choice: ["north & south", "north & nothing else", none], title: "Quay & crane"}
-  "0600-1800": {choice: [8, 12, 24], title: "0600-1800"}
+  0600-1800: {choice: [8, 12, 24], title: "0600-1800"}
 
 procedures:
   agreement:
@@ -59,7 +59,7 @@ plans:
     terms:
       dues: "€5"
       quay-crane: "north & nothing else"
-      "0600-1800": 8
+      0600-1800: 8
 
 script:
   - {at: 0h, propose: deal, by: harbour_city}

@@ -25,7 +25,7 @@ capitals:
     scores:
       price-per-car: {4: 1.1, 5.5: 7.7, 7: 14.3, 8.5: 20.9, 10: 27.5}
       sailings: {2: 11.25, 4: 12.5, 6: 2.5}
-      season: {"all year": 0, "summer only": 10}
+      season: {all year: 0, summer only: 10}
     walk_away: 15.5
   isle:
     name: "isle"
@@ -33,13 +33,13 @@ capitals:
     scores:
       price-per-car: {4: 15, 5.5: 11.625, 7: 8.25, 8.5: 4.875, 10: 1.5}
       sailings: {2: 0, 4: 12.333321, 6: 18.5}
-      season: {"all year": 16.5, "summer only": 2.475}
+      season: {all year: 16.5, summer only: 2.475}
     walk_away: 14.1
 
 terms:
   price-per-car: {quantity: 4..10, step: 1.5, title: "price per car"}
   sailings: {quantity: 2..6, step: 2, title: "sailings"}
-  season: {choice: ["all year", "summer only"], title: "season"}
+  season: {choice: [all year, summer only], title: "season"}
 
 procedures:
   agreement:
@@ -53,7 +53,7 @@ plans:
     terms:
       price-per-car: 10
       sailings: 4
-      season: "summer only"
+      season: summer only
 
 script:
   - {at: 0h, propose: deal, by: coast}

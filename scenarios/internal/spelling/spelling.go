@@ -116,8 +116,8 @@ var comparisons = []struct {
 	op            terms.Op
 	before, after []string
 }{
-	{terms.OpAtLeast, []string{">=", "=>", "> =", "≥", "⩾", "≧", "at least ", "no less than ", "not less than "}, []string{" or more", " or longer", "+"}},
-	{terms.OpAtMost, []string{"<=", "=<", "< =", "≤", "⩽", "≦", "at most ", "up to ", "no more than ", "not more than "}, []string{" or less", " or fewer", " or shorter"}},
+	{terms.OpAtLeast, []string{">=", "=>", "> =", "≥", "⩾", "≧", "at least ", "no less than ", "not less than ", "min ", "min. ", "minimum "}, []string{" or more", " or longer", "+"}},
+	{terms.OpAtMost, []string{"<=", "=<", "< =", "≤", "⩽", "≦", "at most ", "up to ", "no more than ", "not more than ", "max ", "max. ", "maximum "}, []string{" or less", " or fewer", " or shorter"}},
 	{terms.OpNot, []string{"!=", "<>", "≠"}, nil},
 	{terms.OpMore, []string{">", "more than ", "longer than ", "over ", "above "}, nil},
 	{terms.OpLess, []string{"<", "less than ", "fewer than ", "shorter than ", "under ", "below "}, nil},

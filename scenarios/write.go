@@ -1,0 +1,82 @@
+package scenarios
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
+)
+
+// The functions of this file write YAML on one line, which can also stand inside brackets.
+
+// plainText matches a text that needs no quotes, unless it is one of yamlWords.
+var plainText = regexp.MustCompile(`^[\pL\d][\pL\pM\d_./%-]*( [\pL\pM\d_./%-]+)*$`)
+
+// yamlWords are the words that Parley or another reader of YAML does not take for a text.
+var yamlWords = []string{"null", "true", "false", "yes", "no", "on", "off"}
+
+// WriteText writes an id, a key, an option or a title for a scenario file, in quotes if it would
+// otherwise be read as something else.
+func WriteText(s string) string {
+	if plainText.MatchString(s) && !slices.Contains(yamlWords, strings.ToLower(s)) {
+		return s
+	}
+	return strconv.Quote(s)
+}
+
+// WriteValue writes the value of a term for a scenario file: un, "UN, then NATO", 30d, [london, paris].
+func WriteValue(v terms.Value) string {
+	switch v.Kind {
+	case terms.KindChoice:
+		return WriteText(v.Choice)
+	case terms.KindQuantity:
+		return WriteNumber(v.Quantity)
+	case terms.KindSet:
+		return writeList(v.Set, WriteText)
+	}
+	s := v.String()
+	if spelling.Minutes(s) > 0 { // 6m could be taken for months
+		s += "in"
+	}
+	return s
+}
+
+// WriteTest writes what stands after the name of the term in a test: un, [un, nato], ">= 30d" or
+// {set: true}. A file has no form for [terms.OpNot] with several values, or with a set.
+func WriteTest(t terms.Test) string {
+	switch {
+	case t.Op == terms.OpSet || t.Op == terms.OpUnset:
+		return "{set: " + strconv.FormatBool(t.Op == terms.OpSet) + "}"
+	case t.Op == terms.OpIn && len(t.Values) == 1 && !looksCompared(t.Values[0]):
+		return WriteValue(t.Values[0])
+	case t.Op == terms.OpIn:
+		return writeList(t.Values, WriteValue)
+	}
+	sign, operand := string(t.Op), t.Values[0].Choice
+	if t.Op == terms.OpNot {
+		sign = "!="
+	}
+	if t.Values[0].Kind != terms.KindChoice {
+		operand = WriteValue(t.Values[0])
+	}
+	return strconv.Quote(sign + " " + operand)
+}
+
+// WriteTests writes a red line or a need: {force: un, troops: ">= 5000"}.
+func WriteTests(all []terms.Test) string {
+	return "{" + strings.Join(namesOf(all, func(t *terms.Test) string { return WriteText(t.Term) + ": " + WriteTest(*t) }), ", ") + "}"
+}
+
+// looksCompared reports whether a test would misread a value that stands alone: an option such as
+// "> 5 km", or a set without members.
+func looksCompared(v terms.Value) bool {
+	_, _, signed := cutSign(v.Choice)
+	return signed || v.Kind == terms.KindSet && len(v.Set) == 0
+}
+
+func writeList[T any](items []T, write func(T) string) string {
+	return "[" + strings.Join(namesOf(items, func(x *T) string { return write(*x) }), ", ") + "]"
+}
