@@ -262,7 +262,7 @@ func (l *lessonCall) hint(args []string) error {
 		return l.print("This exercise has no hints. To get the solution, run: %s\n", withArgs("parley lesson solution", args))
 	}
 	n := min(max(f.State.Hints, 0)+1, len(hints)) // the number in the state file can be wrong, such as -1
-	if n != f.State.Hints {
+	if n > f.State.Hints {                        // the workbench can count one more
 		f.State.Hints = n
 		if err := f.Save(); err != nil {
 			return usagef("lesson: %v", err)

@@ -167,6 +167,29 @@ func (l *Lesson) Task() (story, steps []string) {
 	return story, steps
 }
 
+// Markdown returns the brief without the steps for the command line, in two parts: the story, and
+// all from the first step on.
+func (l *Lesson) Markdown() (story, steps string) {
+	to, drop := &story, false
+	for line := range strings.Lines(l.Brief) {
+		switch {
+		case forCommands.MatchString(line):
+			to, drop = &steps, true
+		case step.MatchString(line):
+			to, drop = &steps, false
+		case drop && line[0] > ' ':
+			drop = false
+		}
+		if !drop {
+			*to += line
+		}
+	}
+	return story, steps
+}
+
+// IsText reports whether students answer in their own words. Parley does not mark such an answer.
+func (q *Question) IsText() bool { return q.Answer == "" && len(q.Options) == 0 }
+
 // Solution returns the student's files with the right solution and the right answers.
 func (l *Lesson) Solution() (map[string][]byte, error) { return l.WrongFiles(&Wrong{}) }
 

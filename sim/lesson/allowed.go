@@ -14,6 +14,14 @@ import (
 	"github.com/parley-sim/parley/scenarios/lessons"
 )
 
+// Allows reports whether a text of the student's file changes only what the exercise lets her change.
+func Allows(l *lessons.Lesson, text string) bool {
+	given, err := scenarios.Parse(l.Edit, l.Files[l.Edit])
+	mine, mistake := scenarios.Parse(l.Edit, []byte(text))
+	return err == nil && mistake == nil &&
+		checkUnchangedParts(&submission{lesson: l, files: map[string][]byte{l.Edit: []byte(text)}, mine: mine, given: given}) == nil
+}
+
 // checkUnchangedParts returns a mistake if the student changed more than the exercise allows.
 func checkUnchangedParts(s *submission) *mistake {
 	before, now := partsOf(s.givenWithFreeValues()), partsOf(s.mine)

@@ -20,7 +20,7 @@ type State struct {
 	Started      time.Time         `json:"started"`
 	Checks       int               `json:"checks"`                           // how often the exercise was checked; a check with unanswered questions does not count
 	FirstAnswers map[string]string `json:"first_answers,omitempty"`          // the first answer to each question, by the question's id
-	Hints        int               `json:"hints"`                            // how many hints were shown
+	Hints        int               `json:"hints"`                            // how many hints were shown; the help of the workbench counts as one more
 	SolutionUsed bool              `json:"solution_used"`                    // the solution was shown
 	Points       int               `json:"points"`                           // the points of the last check that was counted
 	Of           int               `json:"of"`                               // the most points that the exercise gives
