@@ -68,6 +68,10 @@ type question struct {
 	Stop   bool     `json:"stop"`   // for "bargain": the capitals no longer do
 	Bytes  []byte   `json:"bytes"`  // for "open": a file, or pasted cells
 	Name   string   `json:"name"`   // for "open": the name of the file; "" for pasted cells
+	Roles  []string `json:"roles"`  // for "open": roles of columns, such as "C=notes"
+	Same   []string `json:"same"`   // for "open": titles that were changed, as "OLD=NEW"
+
+	Simulated bool `json:"simulated"` // for "export": a party's version also has the computed answers of the others
 
 	Work *lesson.Work `json:"work"` // what a student has done in an exercise
 	Do   string       `json:"do"`   // what the student wants to do: "predict", "check", "hint" or "solution"; "": only see the exercise

@@ -14,6 +14,7 @@ import { More, Story } from "../../internal/web/story.js";
 import { Player } from "../../internal/web/player.js";
 import { Machines } from "../../internal/web/machines.js";
 import { Kept } from "./keep.js";
+import { forgetFiles } from "./stored.js";
 import { Exercise, exercises, forTeacher } from "./exercise.js";
 import { Form } from "./form.js";
 import { Panes } from "./panes.js";
@@ -48,6 +49,7 @@ class Workbench {
     this.engine = local ? new LocalEngine(hooks) : new WorkerEngine(hooks);
     this.receiveLink();
     window.addEventListener("hashchange", () => this.receiveLink());
+    if (!local) window.addEventListener("pagehide", () => this.keep()); // the last change can still be waiting
   }
 
   make(text) {
@@ -112,7 +114,8 @@ class Workbench {
   commands() {
     const exported = (run) => () => this.attempt(() => run(this.askFile));
     return {
-      file: [{ words: "New", run: () => this.begin() }, { words: "Open", run: () => this.files() }, { words: "Save", note: HOLDS_ALL, run: () => this.download() }],
+      file: [{ words: "New", run: () => this.begin() }, { words: "Open", run: () => this.files() }, { words: "Save", note: HOLDS_ALL, run: () => this.download() },
+        ...(this.opening.file ? [] : [{ words: "Forget", note: "Removes files from this browser.", run: () => this.forget() }])],
       exports: [
         { words: "Briefing", note: `To print. ${HOLDS_ALL}`, run: exported((ask) => briefing(ask, "")) },
         { words: "Briefing for one party …", note: "Its own limits, and what the others said.", run: exported((ask) => forOneParty(ask, (reader) => this.attempt(() => briefing(ask, reader)))) },
@@ -394,8 +397,12 @@ class Workbench {
 
   /** open shows another file and, if it belongs to an exercise, the exercise. */
   open({ title, text }, from = text, exercise = null) {
-    if (!this.exercise.now) this.kept.leave(this.title.textContent, this.editor.text);
-    else this.exercise.now.work.text = this.editor.text;
+    if (this.exercise.now) this.exercise.now.work.text = this.editor.text;
+    if (!this.opening.file) this.kept.leave(this.exercise.now ? null : this.file);
+    this.replaceFile({ title, text }, from, exercise);
+  }
+
+  replaceFile({ title, text }, from, exercise) {
     this.exercise.show(exercise);
     this.panes.show(exercise ? "Task" : this.panes.now === "Task" ? "File" : this.panes.now);
     this.from = from;
@@ -458,11 +465,29 @@ class Workbench {
   }
 
   get intake() {
-    return { ask: this.askFile, open: (one) => this.open(one), replace: (text) => this.editor.replace(text), recent: this.kept.recent, note: () => this.overwriting() };
+    return { ask: this.askFile, open: (one) => this.open(one), replace: (text) => this.editor.replace(text), recent: this.opening.file ? [] : this.kept.recent, note: () => this.overwriting() };
   }
 
   files() {
     chooseFile(this.intake);
+  }
+
+  get file() {
+    return { title: this.title.textContent, text: this.editor.text, from: this.from };
+  }
+
+  /** forget offers to remove files from the browser. The first example replaces the open one. */
+  forget() {
+    const own = () => !this.exercise.now && this.editor.text !== this.opening.text;
+    forgetFiles(() => [...(own() ? [this.file] : []), ...this.kept.recent], (files) => {
+      const texts = files.map((file) => file.text);
+      if (own() && texts.includes(this.editor.text)) {
+        texts.push(this.kept.text); // what was stored before the last change
+        this.kept.leave(null);
+        this.replaceFile(this.opening.list.examples[0], this.opening.text, null);
+      }
+      return this.kept.forget(texts);
+    });
   }
 
   /** paste reads cells that are pasted outside a field. */
@@ -529,7 +554,7 @@ class Workbench {
     const { text } = this.editor;
     if (this.opening.file) return this.save(text);
     if (this.exercise.now) this.exercise.now.work.text = text;
-    this.notKept = !this.kept.keep({ text, from: this.from, board: this.quick ?? null });
+    this.notKept = !this.kept.keep({ ...this.file, board: this.quick ?? null });
     this.showState();
   }
 
