@@ -59,6 +59,8 @@ type Progress struct {
 	Leader       string         // id of the leader that this capital knows; "" if it knows none
 	LastIndex    uint64         // index of the last entry in the log
 	AppliedIndex uint64         // index of the last entry that was applied
+	RaftTerm     uint64         // the latest Raft term that this capital knows
+	CommitIndex  uint64         // index of the last committed entry that this capital knows of
 }
 
 // Progress returns the current Raft state, leader and log indexes of this capital.
@@ -68,7 +70,8 @@ func (n *Node) Progress() Progress {
 		return Progress{State: raft.Shutdown}
 	}
 	_, leader := r.LeaderWithID()
-	return Progress{State: r.State(), Leader: string(leader), LastIndex: r.LastIndex(), AppliedIndex: r.AppliedIndex()}
+	return Progress{State: r.State(), Leader: string(leader), LastIndex: r.LastIndex(), AppliedIndex: r.AppliedIndex(),
+		RaftTerm: r.CurrentTerm(), CommitIndex: r.CommitIndex()}
 }
 
 // IsLeader reports whether this capital believes that it is the leader. Another capital may already
