@@ -40,7 +40,7 @@ var keysOf = map[string][]string{
 	"slow":    {"link", "from", "to", "by"},
 	"drop":    {"link", "from", "to", "rate"},
 
-	"planExpectation":      {"plan", "outcome", "agreement", "within", "version", "stage", "blocked_by", "at", "not"},
+	"planExpectation":      {"plan", "outcome", "agreement", "within", "version", "stage", "blocked_by", "terms", "points", "no_better_text", "at", "not"},
 	"refusedExpectation":   {"refused", "by", "plan", "at", "not"},
 	"recordedExpectation":  {"recorded", "by", "plan", "within", "at", "not"},
 	"pledgedExpectation":   {"pledged", "by_at_least", "by", "total_at_least", "at", "not"},

@@ -239,6 +239,10 @@ type Expectation struct {
 	BlockedBy []string        // capitals that each keep the plan from passing: they object, or their consent is missing; there can be others
 	Agreement terms.Status    // the state of the agreement that the adopted plan has become, such as expired; "": not checked
 
+	Terms        []terms.Test // all of them hold for the plan's latest text
+	Points       []terms.Test // tests of what that text is worth to capitals; Term is the id of the capital
+	NoBetterText bool         // no other text gives one of those who vote more points, and none of them fewer
+
 	Refused  terms.Verb // a move with this verb was refused; By and Plan can say more
 	Recorded terms.Verb // a move with this verb was recorded; By, Plan and Within can say more
 	By       []string   // each of these capitals made such a move; none: any capital did
