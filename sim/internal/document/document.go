@@ -1,6 +1,6 @@
-// Package document writes a document of headings, paragraphs and tables as HTML or as Markdown. The
-// HTML prints on A4, and keeps to what word processors read: tables, and simple styles. Whatever a
-// text contains, it stays text. The package knows nothing of scenarios.
+// Package document writes a document of headings, paragraphs and tables as HTML, as Markdown or for
+// Word. The HTML and the Word file print on A4. Whatever a text contains, it stays text. The package
+// knows nothing of scenarios.
 package document
 
 // Document has parts, each of which begins a new page.
@@ -11,11 +11,12 @@ type Document struct {
 	Parts  [][]Block
 }
 
-// Block is a [Paragraph], a [List] or a [Table].
+// Block is a [Paragraph], a [List], [Bullets] or a [Table].
 type Block interface{ block() }
 
 func (Paragraph) block() {}
 func (List) block()      {}
+func (Bullets) block()   {}
 func (*Table) block()    {}
 
 // Paragraph is a heading or some prose.
@@ -40,10 +41,21 @@ const (
 // List is a list with dashes.
 type List []string
 
+// Bullets is a list whose items have styles.
+type Bullets []Text
+
+func (l List) bullets() (all Bullets) {
+	for _, item := range l {
+		all = append(all, In(Plain, item))
+	}
+	return all
+}
+
 // Table has a head, and rows in groups. A page break does not divide a group.
 type Table struct {
 	Head   []string
 	Widths []int // of the columns, in percent
+	Names  int   // so many of the last heads are bold, such as the names of parties
 	Roomy  bool  // more space between rows
 	Groups []Group
 }
@@ -51,7 +63,7 @@ type Table struct {
 // Group is some rows, or a band across the table.
 type Group struct {
 	Band  Text
-	Alarm bool // the band has the colour of a refusal
+	Alarm bool // the band, or else the rows, have the colour of a refusal
 
 	Number string // of an article or a step
 	Title  Text   // the first cell of all rows; without rows, it takes the whole width
@@ -78,9 +90,21 @@ const (
 	Below Style = "below" // small, on a line of its own
 	Yes   Style = "yes"   // after ✓
 	No    Style = "no"    // after ✕
+	Ask   Style = "ask"   // after ?; it begins a line
 )
 
-var signs = map[Style]string{Yes: "✓\u00a0", No: "✕\u00a0"}
+var signs = map[Style]string{Yes: "✓\u00a0", No: "✕\u00a0", Ask: "?\u00a0"}
+
+// beginsLine reports whether a line ends before span i.
+func (t Text) beginsLine(i int) bool { return i > 0 && (t[i].Style == Below || t[i].Style == Ask) }
+
+// head returns the head of a column.
+func (t *Table) head(column int) Text {
+	if column >= len(t.Head)-t.Names {
+		return In(Bold, t.Head[column])
+	}
+	return In(Plain, t.Head[column])
+}
 
 // In returns words in a style, or no text if they are empty.
 func In(style Style, words string) Text {

@@ -20,8 +20,10 @@ func Lines(blocks ...Block) (n int) {
 				n += 1 + x.Text.lines(100)
 			}
 		case List:
+			n += Lines(x.bullets())
+		case Bullets:
 			for _, item := range x {
-				n += In(Plain, item).lines(90)
+				n += item.lines(90)
 			}
 		case *Table:
 			n++
@@ -37,7 +39,7 @@ func Lines(blocks ...Block) (n int) {
 func (t Text) lines(width int) int {
 	n, length, room := 0, 0, max(lineLength*width/100-1, 1)
 	for i, s := range t {
-		if s.Style == Below && i > 0 {
+		if t.beginsLine(i) {
 			n, length = n+length/room+1, 0
 		}
 		length += len([]rune(s.Words))

@@ -23,8 +23,7 @@ func (d *Document) HTML() string {
 <meta name="viewport" content="width=device-width">
 <title>%s</title>
 <style>
-%s@page { size: A4; margin: 13mm 16mm 15mm; }
-@page { @bottom-left { content: "%s"; %s } @bottom-right { content: counter(page) " of " counter(pages); %[4]s } }
+%s@page { @bottom-left { content: "%s"; %s } @bottom-right { content: counter(page) " of " counter(pages); %[4]s } }
 </style>
 </head>
 <body>
@@ -35,12 +34,16 @@ func (d *Document) HTML() string {
 			b.WriteString("<p class=\"next\"></p>\n")
 		}
 		fmt.Fprintf(&b, "<table class=\"top\" width=\"100%%\" role=\"presentation\"><tr><td><b>%s</b></td><td class=\"right\" align=\"right\">%s</td></tr></table>\n",
-			html.EscapeString(d.Title), html.EscapeString(d.Notice))
+			htmlText(d.Title), htmlText(d.Notice))
 		for _, block := range part {
 			writeBlock(&b, block, i == 0)
 		}
 	}
-	b.WriteString("</main>\n</body>\n</html>\n")
+	// LibreOffice makes a page's foot of an element with this title. Firefox, which ignores
+	// @bottom-left, repeats it by the style sheet.
+	fmt.Fprintf(&b, "</main>\n<div title=\"footer\" role=\"contentinfo\"><p class=\"foot\">%s</p></div>\n", htmlText(d.Foot+" · "+d.Notice))
+	// The size of the page comes last: otherwise LibreOffice gives only the odd pages their foot.
+	b.WriteString("<style>@page { size: A4; margin: 13mm 16mm 15mm; }</style>\n</body>\n</html>\n")
 	return b.String()
 }
 
@@ -70,12 +73,14 @@ func writeBlock(b *strings.Builder, block Block, first bool) {
 			fmt.Fprintf(b, "<%s class=\"%s\">%s</%[1]s>\n", tag, x.Kind, x.Text.html())
 		}
 	case List:
+		writeBlock(b, x.bullets(), first)
+	case Bullets:
 		if len(x) == 0 {
 			return
 		}
 		b.WriteString("<ul>\n")
 		for _, item := range x {
-			fmt.Fprintf(b, "<li>%s</li>\n", html.EscapeString(item))
+			fmt.Fprintf(b, "<li>%s</li>\n", item.html())
 		}
 		b.WriteString("</ul>\n")
 	case *Table:
@@ -89,22 +94,26 @@ func (t *Table) writeHTML(b *strings.Builder) {
 		class = ` class="roomy"`
 	}
 	fmt.Fprintf(b, "<table width=\"100%%\"%s>\n<thead><tr>", class)
-	for i, head := range t.Head {
-		fmt.Fprintf(b, `<th scope="col" align="left" width="%d%%">%s</th>`, t.Widths[i], html.EscapeString(head))
+	for i := range t.Head {
+		fmt.Fprintf(b, `<th scope="col" align="left" width="%d%%">%s</th>`, t.Widths[i], t.head(i).html())
 	}
 	b.WriteString("</tr></thead>\n")
 	for _, g := range t.Groups {
 		title, class := g.Title.html(), ""
 		if g.Number != "" {
-			title, class = `<span class="number">`+html.EscapeString(g.Number)+"</span> "+title, ` class="numbered"`
+			title, class = `<span class="number">`+htmlText(g.Number)+"</span> "+title, ` class="numbered"`
+		}
+		body := "<tbody>"
+		if g.Alarm {
+			body = `<tbody class="alarm">`
 		}
 		switch {
 		case g.Band != nil:
 			fmt.Fprintf(b, `<tbody class="band%s"><tr><th scope="rowgroup" align="left" colspan="%d">%s</th></tr>`, map[bool]string{true: " alarm"}[g.Alarm], len(t.Head), g.Band.html())
 		case len(g.Rows) == 0:
-			fmt.Fprintf(b, `<tbody><tr><td colspan="%d"%s>%s</td></tr>`, len(t.Head), class, title)
+			fmt.Fprintf(b, `%s<tr><td colspan="%d"%s>%s</td></tr>`, body, len(t.Head), class, title)
 		default:
-			fmt.Fprintf(b, `<tbody><tr><th scope="rowgroup" align="left" rowspan="%d"%s>%s</th>`, len(g.Rows), class, title)
+			fmt.Fprintf(b, `%s<tr><th scope="rowgroup" align="left" rowspan="%d"%s>%s</th>`, body, len(g.Rows), class, title)
 		}
 		for i, row := range g.Rows {
 			if i > 0 {
@@ -123,19 +132,20 @@ func (t *Table) writeHTML(b *strings.Builder) {
 func (t Text) html() string {
 	var b strings.Builder
 	for i, s := range t {
-		words, tag := html.EscapeString(s.Words), "span"
+		words, tag := htmlText(s.Words), "span"
+		if t.beginsLine(i) {
+			b.WriteString("<br>")
+		}
 		switch s.Style {
 		case Plain:
 			b.WriteString(words)
 			continue
-		case Bold, Yes, No:
+		case Bold, Yes, No, Ask:
 			tag = "b"
-		case Below:
-			if i > 0 {
-				b.WriteString("<br>")
-			}
 		}
 		fmt.Fprintf(&b, `<%s class="%s">%s%s</%[1]s>`, tag, s.Style, signs[s.Style], words)
 	}
 	return b.String()
 }
+
+func htmlText(s string) string { return isolated(s, html.EscapeString, `<bdi dir="rtl">`, "</bdi>") }

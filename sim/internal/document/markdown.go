@@ -30,8 +30,10 @@ func markdownOf(block Block, first bool) string {
 			lines = append(lines, prefix+x.Text.markdown())
 		}
 	case List:
+		return markdownOf(x.bullets(), first)
+	case Bullets:
 		for _, item := range x {
-			lines = append(lines, "- "+escape(item))
+			lines = append(lines, "- "+item.markdown())
 		}
 	case *Table:
 		row := func(cells ...Text) {
@@ -43,7 +45,7 @@ func markdownOf(block Block, first bool) string {
 		}
 		var head []Text
 		for _, words := range x.Head {
-			head = append(head, In(Plain, words))
+			head = append(head, In(Plain, words)) // a head is bold anyway
 		}
 		row(head...)
 		lines = append(lines, "|"+strings.Repeat("---|", len(head)))
@@ -68,9 +70,10 @@ func (t Text) markdown() string {
 	var b strings.Builder
 	for i, s := range t {
 		switch words := signs[s.Style] + escape(s.Words); {
-		case s.Style == Bold:
-			b.WriteString("**" + words + "**")
-		case s.Style == Below && i > 0:
+		case s.Style == Bold && strings.TrimSpace(words) != "": // a space next to the stars would undo them
+			inner := strings.TrimSpace(words)
+			b.WriteString(strings.Replace(words, inner, "**"+inner+"**", 1))
+		case t.beginsLine(i):
 			b.WriteString(" · " + words)
 		default:
 			b.WriteString(words)
@@ -80,10 +83,31 @@ func (t Text) markdown() string {
 }
 
 var (
-	markup = regexp.MustCompile("[\\\\`*_\\[\\]<>|#&~$]")
-	marker = regexp.MustCompile(`^(\d*)([-+=.)])( |$|[-=])`) // would begin a list, or draw a line
+	markup  = regexp.MustCompile("[\\\\`*_\\[\\]<>|#&~$]")
+	marker  = regexp.MustCompile(`^(\d*)([-+=.)])( |$|[-=])`) // would begin a list, or draw a line
+	address = regexp.MustCompile(`(?i)\b(https?://|www\.)[^\s<>"“”]*[^\s<>"“”'’.,;:!?]`)
 )
 
+// escape writes a text so that nothing in it is markup. An address becomes a link to itself, since
+// a reader of Markdown would take a backslash in it for a part of it.
 func escape(s string) string {
-	return marker.ReplaceAllString(markup.ReplaceAllString(s, `\$0`), `$1\$2$3`)
+	plain := func(s string) string { return markup.ReplaceAllString(s, `\$0`) }
+	words := func(s string) string { return isolated(s, plain, "\u2067", "\u2069") }
+	var b strings.Builder
+	at := 0
+	for _, m := range address.FindAllStringIndex(s, -1) {
+		if link := s[m[0]:m[1]]; strings.HasSuffix(link, ")") && !strings.Contains(link, "(") {
+			m[1]--
+		}
+		link := inLink.Replace(legible(s[m[0]:m[1]]))
+		if strings.EqualFold(s[m[0]:m[0]+3], "www") {
+			link = "http://" + link
+		}
+		b.WriteString(words(s[at:m[0]]) + "<" + link + ">")
+		at = m[1]
+	}
+	return marker.ReplaceAllString(b.String()+words(s[at:]), `$1\$2$3`)
 }
+
+// inLink encodes what would end a link, or a cell of a table.
+var inLink = strings.NewReplacer("|", "%7C", `\`, "%5C", "`", "%60", " ", "%20")
