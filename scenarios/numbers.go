@@ -89,10 +89,24 @@ func (p *parser) amount(t *terms.Term, v value) terms.Number {
 	if isPoints := strings.Contains(v.path, ".scores.") || strings.HasSuffix(v.path, ".walk_away"); isPoints && t.ID == "" {
 		doubtful = doubtful && strings.HasSuffix(v.text, "0") // programs calculate points such as 1.125
 	}
-	if doubtful && n != 0 && (t.Min == t.Max || other >= t.Min && other <= t.Max) {
+	// Somebody who writes 12.000 for a term that ends at 10000 more likely forgot the range than meant 12.
+	large := t.ID != "" && (t.Max >= 1000*terms.One || n%terms.One == 0)
+	if doubtful && n != 0 && (t.Min == t.Max || other >= t.Min && other <= t.Max || large) {
 		p.doubt(v, "the point in %s is read as a decimal sign: write %s if you mean that, or else %s", v.text, WriteNumber(n), other)
 	}
 	return n
+}
+
+// warnOfList checks a value of a test, such as 2500,5000, for being meant as two values.
+func (p *parser) warnOfList(t *terms.Term, v value, read terms.Value) {
+	a, b, _ := strings.Cut(v.text, ",")
+	allowed := func(digits string) bool {
+		n, err := terms.ParseNumber(digits)
+		return isDigits(digits) && err == nil && (digits == "0" || digits[0] != '0') && t.Fault(terms.Quantity(n)) == ""
+	}
+	if t.Kind == terms.KindQuantity && b != "" && allowed(a) && allowed(b) {
+		p.doubt(v, "the comma in %s is read as a decimal sign: write %s if you mean that, or else [%s, %s]", v.text, WriteNumber(read.Quantity), a, b)
+	}
 }
 
 // unitsOf lists the words that may follow a number of a term: its unit and its id. Without a unit,

@@ -38,6 +38,7 @@ type parser struct {
 	guesses     []guess                   // misspelled keys, from earlier passes and from this one
 	broken      map[string]bool           // the ids that were refused where they were defined
 	reported    map[string]int            // by kind: the problem that stands for all of its kind: see rejectOnce
+	hasHorizon  bool                      // the file says how long the run lasts
 	badTimes    bool                      // the start or the horizon has a mistake, so no time can be compared with them
 
 	scenario  *Scenario               // what has been read so far
@@ -127,6 +128,7 @@ func (p *parser) heading(f value) {
 			s.Start, s.Dating = start, StartDate
 		}
 	}
+	p.hasHorizon = f.has("horizon")
 	s.Horizon = cmp.Or(readKey(f, "horizon", p.horizon), defaultHorizon)
 	p.badTimes = len(p.problems) > before
 	s.Seed = defaultSeed

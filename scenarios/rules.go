@@ -120,11 +120,7 @@ func (p *parser) clause(f value, e entry) terms.Rule {
 			r.Of = p.weightName(of, append(p.weightNames(), terms.Members, terms.Cast, terms.Present))
 		}
 	case terms.RuleQuorum:
-		if n, err := spelling.Whole(v.text); isDigits(v.text) || err == nil && n > 1 { // 1.0 is a share
-			r.N = p.positive(v)
-		} else {
-			p.share(&r, v)
-		}
+		p.quorum(&r, v)
 	case terms.RuleAll, terms.RuleAny:
 		for _, x := range v.asList() {
 			part := p.rule(x)
@@ -138,6 +134,22 @@ func (p *parser) clause(f value, e entry) terms.Rule {
 		}
 	}
 	return r
+}
+
+// quorum reads how many must take a position: a number of members, or a share.
+func (p *parser) quorum(r *terms.Rule, v value) {
+	op, rest := spelling.Comparison(v.text)
+	n, err := spelling.Whole(rest)
+	switch {
+	case isDigits(v.text), err == nil && n > 1 && (op == terms.OpIn || op == terms.OpAtLeast): // 1.0 is a share
+		r.N = p.positive(v.withText(rest, v.pos))
+	case err == nil && n > 0 && op == terms.OpMore:
+		r.N = p.positive(v.withText(rest, v.pos)) + 1
+	default:
+		if p.share(r, v); err == nil && n == 1 && !strings.ContainsAny(rest, ".,") { // older files mean a share by it
+			p.doubt(v, "%s is read as a share, so all members must take a position: write quorum: 100%% if you mean that, or quorum: 1 for one member", quote(v.text))
+		}
+	}
 }
 
 // addRuleWork counts the work that a rule causes: see [parser.addWork]. The more members vote under

@@ -26,6 +26,51 @@ func TestSpelledValues(t *testing.T) {
 	})
 }
 
+// TestTwoMeaningsWarn checks spellings that older files may have: they keep their meaning, with a warning.
+func TestTwoMeaningsWarn(t *testing.T) {
+	const file = `scenario: x
+start: 2025-03-01
+capitals: {north: , isle: , south: {policy: {red_lines: [{troops: 7}, {tax: 1}]}}}
+terms: {troops: {quantity: 0..10000}, tax: {quantity: 0..5}}
+procedures: {p: {stages: [{rule: {quorum: 3, yes: 1}}]}}
+plans: {truce: {terms: {troops: 5000, tax: 2}}}
+script: [{at: 0h, propose: truce, by: isle}]
+`
+	for _, c := range []struct{ old, written, same, warning string }{
+		{"at: 0h", `at: "2 March 2025, 10:00–12:00"`, "at: 2025-03-02 22:00", "offset from UTC"},
+		{"at: 0h", "at: 2025-03-02 9:00 - 11:30", "at: 2025-03-02 20:30", "offset from UTC"},
+		{"at: 0h", "at: 2025-03-02 10:00 -05:00", "at: 2025-03-02 15:00", ""},
+		{"at: 0h", "at: 2025-03-02T03:00-05:00", "at: 2025-03-02 08:00", ""},
+		{"at: 0h", "at: 2m", "at: 2min", "2mo for months"},
+		{"at: 0h", "at: 30m", "at: 30min", ""},
+		{"troops: 7", `troops: "> 12.000"`, `troops: "> 12"`, "or else 12000"},
+		{"troops: 7", "troops: at most 12.500", `troops: "<= 12.5"`, "or else 12500"},
+		{"troops: 5000", "troops: 12.000", "troops: 12", "or else 12000"},
+		{"tax: 2", "tax: 1.125", "tax: 1.1250", ""},
+		{"troops: 7", `troops: "2500,5000"`, "troops: 2500.5", "[2500, 5000]"},
+		{"tax: 1", `tax: "2,75"`, "tax: 2.75", ""},
+		{"quorum: 3", "quorum: at least 1", "quorum: 100%", "quorum: 1 for one member"},
+		{"quorum: 3", "quorum: 1 or more", "quorum: 100%", "quorum: 1 for one member"},
+		{"quorum: 3", "quorum: at least 2", "quorum: 2", ""},
+		{"quorum: 3", "quorum: more than 2", "quorum: 3", ""},
+		{"quorum: 3", "quorum: 1.0", "quorum: 100%", ""},
+	} {
+		src := strings.Replace(file, c.old, c.written, 1)
+		s, err := Parse("-", []byte(src))
+		if err != nil {
+			t.Errorf("%s: %v", c.written, err)
+			continue
+		}
+		doubts := slices.DeleteFunc(s.Warnings, func(w Problem) bool { return !w.Misread })
+		if (len(doubts) == 0) != (c.warning == "") || c.warning != "" && !strings.Contains(doubts[0].Text, c.warning) {
+			t.Errorf("%s: got the warnings %v, want %q", c.written, doubts, c.warning)
+		}
+		if meaning(t, src) != meaning(t, strings.Replace(file, c.old, c.same, 1)) {
+			t.Errorf("%s does not mean %s", c.written, c.same)
+		}
+	}
+}
+
 // TestSignsOfYAML checks values that begin with a sign to which YAML gives a meaning of its own.
 func TestSignsOfYAML(t *testing.T) {
 	with := func(old, new string) string { return strings.Replace(river, old, new, 1) }
@@ -100,6 +145,11 @@ func TestOneMessage(t *testing.T) {
 		{"horizon: 120d", "horizon: 1d", "up to line 37"},
 		{"horizon: 120d", "horizon: soon", "not a duration"},
 		{"start: 2025-03-01", "start: 02/03/2025", "two meanings"},
+		{"start: 2025-03-01", "start: 1 mars 2025", "English"},
+		{"2025-03-02T15:00:00Z", "2 février 2025", "English"},
+		{"2025-03-02T15:00:00Z", "2 марта 2025 15:00", "English"},
+		{"2025-03-02T15:00:00Z", "31 Feb. 2025", "no such day"},
+		{"2025-03-02T15:00:00Z", "2025-03-02 14:00-16:00", "one time"},
 		{"terms:\n", "trems:\n", "did you mean terms?"},
 		{"capitals:", "countries:", "did you mean capitals?"},
 		{"    by: north", "    bye: north", "did you mean by?"},

@@ -57,6 +57,7 @@ func (p *parser) test(t *terms.Term, v value) terms.Test {
 	}
 	for _, x := range values {
 		q.Values = append(q.Values, p.termValue(t, x))
+		p.warnOfList(t, x, q.Values[len(q.Values)-1])
 	}
 	return q
 }
@@ -67,7 +68,9 @@ func (p *parser) comparison(t *terms.Term, v value, q terms.Test) terms.Test {
 	if t.Kind != terms.KindQuantity && t.Kind != terms.KindDuration && t.Kind != "" {
 		p.reject(v, "%s is a %s, so it cannot be compared with < or >: leave the sign out", t.ID, t.Kind)
 	}
-	q.Values = []terms.Value{p.valueOfKind(t, v)}
+	unbounded := *t // so that 12.000 has two meanings, whatever the range
+	unbounded.Min, unbounded.Max = 0, 0
+	q.Values = []terms.Value{p.valueOfKind(&unbounded, v)}
 	holds := func(n terms.Number) bool { return q.Holds([]terms.Setting{{Term: t.ID, Value: terms.Quantity(n)}}) }
 	if t.Kind == terms.KindQuantity && !holds(t.Min) && !holds(t.Max) {
 		p.warn(v, "%s goes from %s to %s, so this test can never hold", t.ID, t.Min, t.Max)

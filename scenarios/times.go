@@ -49,7 +49,7 @@ func (p *parser) couldBeMonths(v value, n int) bool {
 	case n > 120, v.path == "talk", strings.HasPrefix(v.path, "news"): // the clock of a class
 		return false
 	case slices.Contains([]string{"at", "after", "within", "replies_in"}, key) && !strings.HasPrefix(v.path, "plans"):
-		return terms.Months(n).Nominal() < p.scenario.Horizon
+		return terms.Months(n).Nominal() < p.scenario.Horizon || n <= 12 && !p.hasHorizon
 	}
 	return true
 }
@@ -96,6 +96,8 @@ func (p *parser) date(v value) (at terms.Instant, isDay bool) {
 	at, isDay, err := spelling.Date(p.word(v), p.scenario.Charter.Zone)
 	if err != nil {
 		p.reject(v, "%v", err)
+	} else if spelling.FromTo(v.text) {
+		p.doubt(v, "the end of %s is read as an offset from UTC, which gives %s: write one time and not from when to when, or put UTC before an offset", quote(v.text), p.local(at))
 	}
 	return at, isDay
 }

@@ -3,6 +3,7 @@ package spelling
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -23,11 +24,35 @@ var (
 	monthFirst = regexp.MustCompile(`^` + monthName + ` ?` + dayNumber + `,? (\d{4})`)
 	clock      = regexp.MustCompile(`^(?:t|,? at |,? )(\d\d?)(?::(\d\d)(?::(\d\d)(?:[.,]\d+)?)?)? ?(?:([ap])\.?m\b\.?)? ?(.*)$`)
 	dateLike   = regexp.MustCompile(`^\d+[-/]\d+[-/]\d|^\d\d?\. ?\d\d?\. ?\d|^\d{4}[.年] ?\d\d?[.月] ?\d|(^|[^a-z])` + monthName + `.*\d|\d ?` + monthName)
+
+	// anyMonth matches a day with the name of a month in any language.
+	anyMonth = regexp.MustCompile(`^(?:\d\d?(?:er|\.)? (?:de )?[\pL\pM]+\.? (?:de )?|[\pL\pM]+\.? \d\d?,? )\d{4}(?:$|,| at | \d)`)
+
+	// fromTo matches the end of "10:00-12:00", which is also how an offset is written.
+	fromTo = regexp.MustCompile(`(?: |^)(\d\d?):(\d\d) ?(?:[ap]\.?m\.?)? ?- ?(\d\d?)(?::(\d\d))?$`)
 )
 
 // IsDate reports whether a text is meant as a date, and not as a length. It may still be wrong.
 func IsDate(s string) bool {
-	return len(s) > 4 && dateLike.MatchString(tidy(s[:min(len(s), maxBytes)]))
+	if len(s) <= 4 {
+		return false
+	}
+	t := tidy(s[:min(len(s), maxBytes)])
+	return dateLike.MatchString(t) || anyMonth.MatchString(t)
+}
+
+// FromTo reports whether a date ends with what can be the hours of a meeting, as "10:00–12:00"
+// does. [Date] reads the second time as an offset from UTC.
+func FromTo(s string) bool {
+	m := fromTo.FindStringSubmatch(tidy(s[:min(len(s), maxBytes)]))
+	if m == nil {
+		return false
+	}
+	var n [4]int
+	for i := range n {
+		n[i], _ = strconv.Atoi(m[i+1]) // 0 for what is left out
+	}
+	return n[2]*60+n[3] > n[0]*60+n[1] || strings.ContainsAny(s, "–—")
 }
 
 // Date reads a day, or a day with a time: "2025-03-01", "1 March 2025", "01.03.2025",
@@ -50,6 +75,8 @@ func Date(s string, zone terms.Zone) (at terms.Instant, isDay bool, err error) {
 	}
 	days, rest, found := calendarDays(t)
 	switch {
+	case len(days) == 0 && anyMonth.MatchString(t) && !slices.ContainsFunc(strings.Fields(strings.ReplaceAll(t, ".", " ")), isMonth):
+		return 0, false, wrong(": Parley knows only the English names of the months; write a date" + example)
 	case !found:
 		return 0, false, wrong(example)
 	case len(days) == 0:
@@ -68,7 +95,9 @@ func Date(s string, zone terms.Zone) (at terms.Instant, isDay bool, err error) {
 		return 0, false, wrong(example)
 	}
 	if offset != "" {
-		if zone, err = terms.ParseZone(strings.Trim(offset, "()")); err != nil {
+		if zone, err = terms.ParseZone(strings.Trim(offset, "()")); err != nil && FromTo(s) {
+			return 0, false, wrong(": write one time, and not from when to when")
+		} else if err != nil {
 			return 0, false, wrong(": after the time, write UTC or an offset such as +02:00; the name of a zone can have several meanings")
 		}
 	}
@@ -99,6 +128,8 @@ func calendarDays(t string) (days []time.Time, rest string, found bool) {
 	}
 	return days, t[len(m[0]):], true
 }
+
+func isMonth(word string) bool { return len(word) >= 3 && monthNumber(word) != "" }
 
 // monthNumber returns the number of the month whose English name begins with a word, or "".
 func monthNumber(word string) string {
