@@ -8,12 +8,16 @@ import (
 )
 
 // withBase returns a plan together with all that it takes from the plan under its key "based_on":
-// the terms that it does not set, and the other keys that it does not have. The title, the mark
+// the terms that it neither sets nor lists under "without",
+// and the other keys that it does not have. The title, the mark
 // "working" and the steps are not taken: a step's name belongs to one plan. chain has the plans that led here.
 func (p *parser) withBase(plans value, id string, chain ...string) value {
 	own := plans.at(id)
 	name, given := own.get("based_on")
 	if !given {
+		if x, has := own.get("without"); has && len(chain) == 0 && len(p.termIDs(x)) > 0 {
+			p.warn(x.atKey(), "without names terms that are not taken from another plan, but this plan has no based_on: leave the key out")
+		}
 		return own
 	}
 	chain = append(chain, id)
@@ -31,10 +35,11 @@ func (p *parser) withBase(plans value, id string, chain ...string) value {
 		p.warn(name, "the steps of %s are not taken over, because a step belongs to one plan; if %s has steps too, write them with other names", name.text, id)
 	}
 	p.addWork(name.pos, nodeWork*len(base.at("terms").entries))
-	own.node = filledFrom(own.node, base.node, "title", "steps", "working")
+	without, ownTerms := p.termIDs(own.at("without")), own.at("terms").node
+	own.node = filledFrom(own.node, base.node, "title", "steps", "working", "without")
 	for i, e := range own.entries {
-		if e.key == "terms" && (e.value.kind == mapping || e.value.kind == null) {
-			own.entries[i].value = filledFrom(e.value, base.at("terms").node)
+		if e.key == "terms" && (ownTerms.kind == mapping || ownTerms.kind == null) {
+			own.entries[i].value = filledFrom(ownTerms, base.at("terms").node, without...)
 		}
 	}
 	return own

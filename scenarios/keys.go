@@ -21,7 +21,7 @@ var keysOf = map[string][]string{
 	"procedure": {"on_amendment", "proposers", "amenders", "callers", "binds", "stages"},
 	"stage":     {"name", "members", "rule", "window", "silence", "decides"},
 	"plan": {"title", "procedure", "terms", "starts", "requires", "lasts", "notice", "extended_by", "verified_by",
-		"excludes_after", "collapses_after", "steps", "based_on", "working"},
+		"excludes_after", "collapses_after", "steps", "based_on", "without", "working"},
 	"planStep":    {"title", "by", "requires", "after", "within", "every", "verified_by"},
 	"extenders":   {"members", "rule", "silence"},
 	"verifiers":   {"members", "rule"},

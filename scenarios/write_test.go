@@ -86,7 +86,7 @@ capitals:
   west: {policy: {accepts: any, replies_in: 1d}}
 terms: {line: {choice: [river, road, ridge]}, buffer: {quantity: 0..10}}
 procedures: {p: {stages: [{rule: unanimous}]}}
-plans: {a: {working: true, terms: {line: river, buffer: 5}}, b: {based_on: a}}
+plans: {a: {working: true, terms: {line: river, buffer: 5}}, b: {based_on: a}, c: {based_on: a, without: Line}, d: {based_on: c, terms: {buffer: 6}}, e: {based_on: a, without: [line], terms: {line: road}}}
 `)
 	s, err := Parse("-", src)
 	if err != nil {
@@ -113,6 +113,7 @@ plans: {a: {working: true, terms: {line: river, buffer: 5}}, b: {based_on: a}}
 		"points":                 {[]any{north.Unsure.WalkAway, north.Unsure.Scores}, []any{true, []string{"line", "buffer"}}},
 		"listed values":          {[]bool{suits(0, "line", river), suits(0, "buffer", terms.Quantity(9*terms.One)), suits(0, "buffer", terms.Quantity(7*terms.One))}, []bool{true, true, false}},
 		"all values, or none":    {[]bool{suits(1, "line", river), suits(2, "line", river), suits(3, "line", river)}, []bool{true, false, true}},
+		"terms left out":         {fmt.Sprint(s.Plans[2].Draft.Terms, s.Plans[3].Draft.Terms, s.Plans[4].Draft.Terms), "[{buffer 5}] [{buffer 6}] [{buffer 5} {line road}]"},
 		"working texts":          {[]bool{s.Plans[0].Working, s.Plans[1].Working}, []bool{true, false}},
 	} {
 		if !reflect.DeepEqual(c[0], c[1]) {
@@ -125,6 +126,8 @@ plans: {a: {working: true, terms: {line: river, buffer: 5}}, b: {based_on: a}}
 		{"red_lines: [{line: road}]", "red_lines: [{line: raod}]", "did you mean road"},
 		{"walk_away: true", "walk_away: 5", "the capital's own key walk_away"},
 		{"    walk_away: 1\n", "", "no walk_away that could be unsure"},
+		{"without: Line", "without: lnie", "did you mean line"},
+		{"c: {based_on: a, ", "c: {", "has no based_on"},
 		{"scores: true", "scores: {line: 1}", "the capital's own key scores"},
 		{"scores: true", "score: true", "did you mean scores"},
 		{"accepts: [{line: river", "accepts: [{line: ridge", "only the limit counts"},
