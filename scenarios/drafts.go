@@ -8,9 +8,9 @@ import (
 )
 
 // withBase returns a plan together with all that it takes from the plan under its key "based_on":
-// the terms that it neither sets nor lists under "without",
-// and the other keys that it does not have. The title, the mark
-// "working" and the steps are not taken: a step's name belongs to one plan. chain has the plans that led here.
+// the terms that it neither sets nor lists under "without", and the other keys that it does not
+// have. The title, the mark "working" and the steps are not taken: a step's name belongs to one
+// plan. chain has the plans that led here.
 func (p *parser) withBase(plans value, id string, chain ...string) value {
 	own := plans.at(id)
 	name, given := own.get("based_on")
