@@ -28,24 +28,32 @@ dist: ## build archives for Linux, macOS and Windows in dist/, with their checks
 site: ## build the workbench as one HTML file, which works without Parley and without a network
 	$(GO) run ./cmd/site -out dist/parley.html
 
-# The race detector would slow down the tests in a browser and find nothing there. `make pages` runs them without it.
-test race long: export PARLEY_CHROMIUM = none
-test race long: export PARLEY_FIREFOX = none
 # The tests of clusters mostly wait, so the number of packages that are tested at the same time is twice the number of processors.
 PACKAGES := $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN || echo 2))))
-test: vet ## run vet, and the short form of all tests except those in a browser
+# The packages with pages. A browser needs a processor of its own, so these are tested apart.
+PAGES := ./cmd/site ./sim/report/page ./sim/workbench/web ./sim/class/...
+
+ifeq ($(FORM),long)
+test: vet long pages
+else
+test: export PARLEY_CHROMIUM = none
+test: export PARLEY_FIREFOX = none
+test: vet ## run vet, and the short form of all tests except those in a browser (FORM=long: each test once, in full)
 	$(GO) test -short -vet=off -p $(PACKAGES) -timeout 30m ./...
 	@echo "NOT RUN: the race detector (make race), the pages in a browser (make pages), the long tests (make long)"
+endif
 
+# The race detector would slow down the tests in a browser and find nothing there.
+race: export PARLEY_CHROMIUM = none
+race: export PARLEY_FIREFOX = none
 # These packages start no goroutines, so the race detector would only slow them down. The tests that it skips run other programs.
 SEQUENTIAL := /scenarios|/node/terms|/sim/policy|/sim/report$$|/sim/lesson|/sim/internal|/sim/analysis/power
 race: ## run the same tests with the race detector; needs a C compiler
 	CGO_ENABLED=1 $(GO) test -race -short -vet=off -p $(PACKAGES) -timeout 30m -skip '^Test(Pages|Scripts|TheProgramOnThePage.*)$$' \
 	  $$($(GO) list ./... | grep -Ev '$(SEQUENTIAL)')
 
-long: ## run in full the tests that -short cuts down or leaves out
-	$(GO) test -vet=off -p $(PACKAGES) -timeout 30m ./sim/... ./scenarios/... ./node/terms ./node/api
-	$(GO) test -vet=off ./cmd/parley -run '^TestRecoveries'
+long: ## run the tests in full, except those of `make pages`
+	$(GO) test -vet=off -p $(PACKAGES) -timeout 30m $$($(GO) list ./... | grep -Fvx "$$($(GO) list $(PAGES))")
 
 systems: ## vet for Windows and macOS, and run the Windows build under Wine
 	.ci/systems
@@ -53,9 +61,8 @@ systems: ## vet for Windows and macOS, and run the Windows build under Wine
 releases: ## test that what each release stored and offered keeps working; needs git and the whole history
 	PARLEY_RELEASES=1 $(GO) test ./cmd/internal/releases -count 1 -timeout 30m
 
-pages: ## test the pages in Chromium and Firefox
-	$(GO) test ./cmd/site ./sim/report/page ./sim/workbench/web ./sim/class/...
-	$(GO) test ./cmd/parley -run '^TestLivePage$$'
+pages: ## test the packages with pages in full, in Chromium and Firefox
+	$(GO) test -vet=off -timeout 30m $(PAGES)
 
 vet:
 	$(GO) vet ./...
@@ -67,9 +74,10 @@ lint: ## run staticcheck
 lint-js: ## run ESLint and the type checker on new scripts; needs Node and npm
 	.ci/lint/run
 
+LIBRARY := $(filter-out scenarios/testdata/% scenarios/lessons/%,$(wildcard scenarios/*.yaml scenarios/*/*.yaml))
 check: build ## play each scenario of the library 200 times: the record must always be the same
-	bin/parley run scenarios/*.yaml scenarios/class/*.yaml --quiet
-	@for f in scenarios/*.yaml scenarios/class/*.yaml; do bin/parley run $$f --replays 200 --quiet || exit 1; done
+	bin/parley run $(LIBRARY) --quiet
+	@for f in $(LIBRARY); do bin/parley run $$f --replays 200 --quiet || exit 1; done
 
 FUZZTIME ?= 20s
 fuzz: ## run each fuzz test for FUZZTIME
@@ -89,7 +97,7 @@ agree: ## compare the two implementations of the rules, with a million random mo
 RECORD   := -run '^TestRecordHash$$' -count 1 -v ./sim | grep -o 'record of.*'
 wasm: ## build the simulator for WebAssembly, play a scenario with Node, and compare the record with that of the normal build
 	GOOS=js GOARCH=wasm $(GO) build ./sim
-	@command -v node >/dev/null || { echo "NOT RUN: a scenario in WebAssembly (no Node found)"; exit 0; }; \
+	@command -v node >/dev/null || { echo "NOT RUN: a scenario in WebAssembly (no Node found)"; test -z "$$PARLEY_REQUIRE_TOOLS"; exit; }; \
 	here="$$($(GO) test $(RECORD))"; \
 	there="$$(GOOS=js GOARCH=wasm $(GO) test -exec "env -i PATH=$$PATH $$($(GO) env GOROOT)/lib/wasm/go_js_wasm_exec" $(RECORD))"; \
 	test -n "$$here" && test "$$here" = "$$there" || { echo "the records differ. Normal build:"; echo "$$here"; echo "WebAssembly:"; echo "$$there"; exit 1; }; \

@@ -270,7 +270,7 @@ func TestFullDisk(t *testing.T) {
 			t.Fatal(err)
 		}
 		if err := mountSmall(folder); err != nil {
-			t.Skipf("NOT TESTED: a full disk (no small file system can be mounted here: %v)", err)
+			cannotRun(t, "a full disk (no small file system can be mounted here: %v)", err)
 		}
 		t.Cleanup(func() {
 			if err := unmount(folder); err != nil {

@@ -119,7 +119,7 @@ func TestDataStaysOnItsDisk(t *testing.T) {
 			c := alone(t)
 			data := c.DataFolder()
 			if err := attach(t, data); err != nil {
-				t.Skipf("NOT RUN: no %s can be made here: %v", kind, err)
+				cannotRun(t, "no %s can be made here: %v", kind, err)
 			}
 			must(t, os.Mkdir(filepath.Join(data, "lost+found"), 0o700))
 			h := start(t, c)
@@ -290,4 +290,13 @@ func TestWithoutKeys(t *testing.T) {
 	charter.Capitals[0].Role, charter.Membership = terms.Mediator, &terms.Rule{Kind: terms.RuleYes, N: 3}
 	check("expel a, then b", "a", "b")
 	check("no way on", "a", "b", "c")
+}
+
+// cannotRun skips a test for which this machine lacks a right. In CI, the test fails instead.
+func cannotRun(t *testing.T, format string, args ...any) {
+	t.Helper()
+	if os.Getenv("PARLEY_REQUIRE_TOOLS") != "" {
+		t.Fatalf(format, args...)
+	}
+	t.Skipf("NOT RUN: "+format, args...)
 }

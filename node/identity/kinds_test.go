@@ -1,7 +1,9 @@
 package identity
 
 import (
+	"crypto/ecdsa"
 	"crypto/ed25519"
+	"crypto/elliptic"
 	"crypto/x509"
 	"errors"
 	"os"
@@ -12,9 +14,11 @@ import (
 
 // Browsers offer no Ed25519 in TLS, neither for the server's key nor for its authority's.
 func TestNewCertificatesAreP256(t *testing.T) {
-	cert := testCapital(t, testAuthority(t, "truce"), "kyiv", ValidFor(time.Hour)).Certificate
-	if cert.PublicKeyAlgorithm != x509.ECDSA || cert.SignatureAlgorithm != x509.ECDSAWithSHA256 {
-		t.Errorf("the certificate has a key of %v and a signature of %v, want ECDSA for both", cert.PublicKeyAlgorithm, cert.SignatureAlgorithm)
+	authority := testAuthority(t, "truce")
+	for _, cert := range []*x509.Certificate{authority.Certificate(), testCapital(t, authority, "kyiv", ValidFor(time.Hour)).Certificate} {
+		if key, _ := cert.PublicKey.(*ecdsa.PublicKey); key == nil || key.Curve != elliptic.P256() || cert.SignatureAlgorithm != x509.ECDSAWithSHA256 {
+			t.Errorf("the certificate of %s has the key %v and a signature of %v, want ECDSA with P-256 for both", cert.Subject.CommonName, cert.PublicKey, cert.SignatureAlgorithm)
+		}
 	}
 }
 
