@@ -47,7 +47,7 @@ func Plans(run *Run) []PlanEnding {
 			line := "The run ended early, because the program of " + w.ListAll(failed) + " failed. This is a technical fault, and nobody's decision."
 			p.Lines = slices.Insert(p.Lines, 0, Line{Text: line, Machine: true})
 		}
-		if x := failedRequirement(&v, run.Report.Plans); x != nil {
+		if x := FailedRequirement(&v, run.Report.Plans); x != nil {
 			line := "This plan cannot enter into force, because " + w.Plan(x.ID) + " " + planIs(string(x.Outcome), false) + "."
 			p.Lines = slices.Insert(p.Lines, 0, Line{Text: line, Look: text.Bad})
 		}
@@ -62,9 +62,9 @@ func Plans(run *Run) []PlanEnding {
 	return all
 }
 
-// failedRequirement returns a failed plan that must be adopted before the adopted plan v can enter
+// FailedRequirement returns a failed plan that must be adopted before the adopted plan v can enter
 // into force. It returns nil if there is none.
-func failedRequirement(v *terms.PlanView, all []terms.PlanView) *terms.PlanView {
+func FailedRequirement(v *terms.PlanView, all []terms.PlanView) *terms.PlanView {
 	if v.Agreement == nil {
 		return nil
 	}

@@ -77,3 +77,6 @@ func roughly(d terms.Duration) string {
 	}
 	return Span(d)
 }
+
+// Until writes a deadline or an end. One at 00:00 on 5 May is written as 4 May.
+func (w Words) Until(at terms.Instant) string { return w.until(at) }

@@ -214,3 +214,6 @@ func Paragraphs(s string) []string {
 	}
 	return all
 }
+
+// Do names capitals, followed by the form of a verb that fits them: "Kyiv objects", "The rebels object".
+func (w Words) Do(capitals []string, one, many string) string { return w.do(capitals, one, many) }

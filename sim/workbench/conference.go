@@ -8,7 +8,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/matrix"
-	"github.com/parley-sim/parley/sim/policy"
+	"github.com/parley-sim/parley/sim/internal/standing"
 	"github.com/parley-sim/parley/sim/report"
 )
 
@@ -16,36 +16,35 @@ import (
 type Conference struct {
 	State *terms.State // the state after the moves so far
 
+	book    *standing.Book      // where the parties stand
 	s       *scenarios.Scenario // a copy, whose charter changes when a capital is admitted
 	words   report.Words        // writes names, terms and values for people
 	undated bool                // people play the conference, so no sentence names a day of the scenario: see Follow
 	onBoard bool                // the page shows one plan at a time, and the parties in alphabetical order
 
-	record []terms.Entry    // all moves so far
-	time   terms.Instant    // when something last happened
-	plan   string           // the id of the plan that changed last; "" if nobody has proposed one
-	votes  map[string]*vote // by the id of the plan
+	record []terms.Entry // all moves so far
+	time   terms.Instant // when something last happened
+	plan   string        // the id of the plan that changed last; "" if nobody has proposed one
 
-	timeline []sim.Item // the moves with their places in the file; only set by the function after
+	timeline []sim.Item // the moves with their places in the file: see Learn
+
+	votes map[string]vote
 }
 
-// vote has the positions of the capitals on one version of a plan, in all stages so far.
-type vote struct {
-	version   int                       // the version of the plan
-	positions map[string]terms.Position // by the id of the capital
-	again     map[string]bool           // whether a capital that has no answer now had one before, such as in an earlier stage
-	heldBack  map[string]bool           // whether a capital's policy has said that a need is not met
-	joined    map[string]bool           // whether a capital joined the agreement after the vote
-
-	assessed map[string]policy.Assessment // see Conference.assess
-}
+type vote struct{ positions map[string]terms.Position }
 
 // NewConference returns a conference before its first move. It needs the scenario's charter, and
 // also uses the scores and policies of the capitals, if the scenario has them.
 func NewConference(s *scenarios.Scenario) *Conference {
-	own := *s
-	valid := func(*terms.Submission, []byte) bool { return true } // signatures are not checked again
-	return &Conference{s: &own, words: report.WordsIn(&own), State: terms.New(terms.Options{Verify: valid}), votes: map[string]*vote{}}
+	b := standing.New(s)
+	return &Conference{State: b.State, book: b, s: b.Scenario, words: b.Words, votes: map[string]vote{}}
+}
+
+// Learn tells the conference which moves of a run policies and programs made, so that it words them
+// with "would". Call it before the first move. Without it, every move counts as said.
+func (c *Conference) Learn(timeline []sim.Item) {
+	c.timeline = timeline
+	c.book.Learn(timeline)
 }
 
 // play plays a scenario without machines, and returns the conference at its end.
@@ -59,14 +58,17 @@ func play(ctx context.Context, s *scenarios.Scenario) (*Conference, error) {
 
 // after returns the conference at the end of a run.
 func after(s *scenarios.Scenario, r *sim.Report) *Conference {
-	c := replay(s, r.Record)
-	c.timeline = r.Timeline
-	return c
+	c := NewConference(s)
+	c.Learn(r.Timeline)
+	return c.takeAll(r.Record)
 }
 
 // replay returns the conference after all moves of a record.
 func replay(s *scenarios.Scenario, record []terms.Entry) *Conference {
-	c := NewConference(s)
+	return NewConference(s).takeAll(record)
+}
+
+func (c *Conference) takeAll(record []terms.Entry) *Conference {
 	for i := range record {
 		c.Take(&record[i])
 	}
@@ -77,12 +79,7 @@ func replay(s *scenarios.Scenario, record []terms.Entry) *Conference {
 // isNews says whether people should hear of the move. If no capital made the move, or if the move
 // only set the clock and nothing happened, events is nil and isNews is false.
 func (c *Conference) Take(e *terms.Entry) (events []terms.Event, isNews bool) {
-	events = c.State.Apply(&e.Move).Events
-	c.record = append(c.record, *e)
-	c.words.Take(e)
-	if charter := c.State.Charter(); charter != nil {
-		c.s.Charter = *charter // it changes when a capital is admitted
-	}
+	events, c.record = c.book.Take(e), append(c.record, *e)
 	if e.Move.Verb.HasNoCapital() || e.Move.Verb == terms.VerbClock && len(events) == 0 {
 		return nil, false
 	}
@@ -91,15 +88,7 @@ func (c *Conference) Take(e *terms.Entry) (events []terms.Event, isNews bool) {
 		c.time = max(c.time, events[len(events)-1].Time)
 	}
 	for _, event := range events {
-		if event.Tally != nil {
-			c.storePositions(event.Plan, event.Version, event.Tally)
-		}
-		if c.noteChange(event.Plan); event.Kind == terms.EventJoined {
-			c.votes[event.Plan].joined[event.Capitals[0]] = true
-		}
-	}
-	if g := c.words.Grounds(&e.Move); g != nil && e.Move.Verb == terms.VerbSay && c.votes[g.Plan] != nil && c.votes[g.Plan].version == g.Version {
-		c.votes[g.Plan].heldBack[e.Move.Capital] = true
+		c.noteChange(event.Plan)
 	}
 	if !e.Result.Refused {
 		c.noteChange(e.Move.Plan)
@@ -107,29 +96,10 @@ func (c *Conference) Take(e *terms.Entry) (events []terms.Event, isNews bool) {
 	return events, true
 }
 
-// noteChange stores which plan changed last, and how the capitals have answered this plan so far.
+// noteChange stores which plan changed last.
 func (c *Conference) noteChange(plan string) {
-	if v, proposed := c.State.Plan(plan); proposed {
+	if c.State.Version(plan) > 0 {
 		c.plan = plan
-		c.storePositions(plan, v.Version, &v.Tally)
-	}
-}
-
-// storePositions stores how the capitals have answered in a stage of a plan. A new version of the
-// plan starts without answers.
-func (c *Conference) storePositions(plan string, version int, t *terms.Tally) {
-	v := c.votes[plan]
-	if v == nil || v.version != version {
-		v = &vote{version, map[string]terms.Position{}, map[string]bool{}, map[string]bool{}, map[string]bool{}, map[string]policy.Assessment{}}
-		c.votes[plan] = v
-	}
-	for position, ids := range [...][]string{terms.Consent: t.Consent, terms.Object: t.Object, terms.Abstain: t.Abstain, terms.Absent: t.Absent} {
-		for _, id := range ids {
-			if v.positions[id] != terms.Absent {
-				v.again[id] = terms.Position(position) == terms.Absent
-			}
-			v.positions[id] = terms.Position(position)
-		}
 	}
 }
 
@@ -137,11 +107,11 @@ func (c *Conference) storePositions(plan string, version int, t *terms.Tally) {
 // the caller gives positions, such as terms.Consent, asked returns only the capitals with one of
 // these positions.
 func (c *Conference) asked(plan string, only ...terms.Position) []string {
+	v, _ := c.State.Plan(plan)
+	positions := c.book.Positions(&v)
+	c.votes[plan] = vote{positions}
 	ids := capitalsThat(&c.s.Charter, func(id string) bool {
-		if c.votes[plan] == nil {
-			return false
-		}
-		position, asked := c.votes[plan].positions[id]
+		position, asked := positions[id]
 		return asked && (only == nil || slices.Contains(only, position))
 	})
 	if c.onBoard {

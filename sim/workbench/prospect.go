@@ -265,3 +265,8 @@ func (p *prospect) ways(draft string) string {
 	}
 	return "To have " + draft + " adopted:"
 }
+
+// answer returns the top of the page for the plan of a tab.
+func (d *drafts) answer(ctx context.Context) answer {
+	return d.prospect(ctx, []string{d.plan}, 3).forPage(d)
+}

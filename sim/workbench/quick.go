@@ -61,6 +61,9 @@ type Party struct {
 	Best     json.Number `json:"best,omitempty"`     // an upper limit for the points of any text; "" if WalkAway is ""
 	Why      string      `json:"why,omitempty"`      // why it does not accept, in a sentence; "" if the points show it
 
+	Detail    string `json:"detail,omitempty"`    // what follows the word, such as the articles or the condition
+	Simulated bool   `json:"simulated,omitempty"` // nobody has said this answer: Parley computed it
+
 	reason string // like Why, but also set if the points show the reason
 	term   string // the term that is the reason; "" if this is not known
 
@@ -90,7 +93,9 @@ func quick(ctx context.Context, q *question) (*Outcome, error) {
 // moments describes the plans after each move of a conference that has ended. The last moment is
 // the end, and describes the plan c.plan.
 func (c *Conference) moments(s *scenarios.Scenario) (all []Moment) {
-	events := NewConference(s).follow(c.record).Story
+	again := NewConference(s)
+	again.Learn(c.timeline)
+	events := again.follow(c.record).Story
 	// Each moment can list all capitals and terms. Without a limit on the number of moments, the
 	// answer could be much larger than the file.
 	most := 100_000 / (len(s.Charter.Capitals) + len(s.Charter.Terms))

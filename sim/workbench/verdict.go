@@ -6,11 +6,11 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/matrix"
+	"github.com/parley-sim/parley/sim/internal/standing"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
@@ -33,26 +33,52 @@ func (c *Conference) standing(plan string, ended bool) Moment {
 	v, proposed := c.State.Plan(plan)
 	if !proposed {
 		m.Headline, m.Reason = "Nobody has proposed anything.", "Without a text there is nothing to decide."
+		if p := c.s.Plan(plan); p != nil {
+			for _, id := range matrix.Alphabetical(&c.s.Charter, c.book.Parties(p.Draft.Procedure, p.Draft.Terms)) {
+				m.Parties = append(m.Parties, c.party(p.Draft.Terms, c.book.Expected(id, p.Draft.Terms)))
+			}
+		}
 		return m
 	}
-	m.Title = c.words.Title(plan)
-	state := string(v.Outcome)
-	if isOver(v.Agreement) {
-		state = string(v.Agreement.Status)
+	m.Title, m.Badge, m.BadgeSymbol = c.title(plan), strings.ToUpper(c.book.Outcome(&v)), No
+	switch a := v.Agreement; {
+	case v.Outcome == terms.Open, a != nil && a.Status == terms.Expired:
+		m.BadgeSymbol = Open
+	case a != nil && a.Status != terms.Collapsed:
+		m.BadgeSymbol = Yes
 	}
-	symbols := map[string]Symbol{"adopted": Yes, "open": Open, "expired": Open}
-	m.Badge, m.BadgeSymbol = strings.ToUpper(state), cmp.Or(symbols[state], No)
 	closed := ended || v.Outcome != terms.Open
-	for _, id := range c.asked(plan) {
-		m.Parties = append(m.Parties, c.party(&v, id, closed))
+	for _, x := range c.standings(&v, closed) {
+		m.Parties = append(m.Parties, c.party(v.Terms, x))
 	}
 	m.Headline, m.Reason = c.headline(&v, closed), c.reason(&v, closed, m.Parties)
 	return m
 }
 
-func isOver(a *terms.Agreement) bool {
-	return a != nil && (a.Status == terms.Collapsed || a.Status == terms.Expired)
+// standings returns where the parties stand on a plan, in the order in which they are shown.
+func (c *Conference) standings(v *terms.PlanView, closed bool) []standing.Standing {
+	if c.onBoard {
+		return c.book.Alphabetical(c.book.All(v, closed))
+	}
+	return c.book.All(v, closed)
 }
+
+// title returns the title of a plan's present text.
+func (c *Conference) title(plan string) string { return c.book.Title(plan) }
+
+// note says in a few words who refuses a plan, or whether it is in force.
+func (c *Conference) note(plan string) string {
+	v, _ := c.State.Plan(plan)
+	switch {
+	case v.Agreement == nil:
+		return strings.TrimSuffix(c.book.Refusers(c.standings(&v, true)), ".")
+	case c.book.IsSimulated(&v):
+		return ""
+	}
+	return map[terms.Status]string{terms.InForce: "in force", terms.Awaiting: "not yet in force"}[v.Agreement.Status]
+}
+
+func isOver(a *terms.Agreement) bool { return standing.IsOver(a) }
 
 // date writes a day: "9 March 2025", or "day 8" if the file has no dates except its start.
 func (c *Conference) date(at terms.Instant) string {
@@ -62,20 +88,9 @@ func (c *Conference) date(at terms.Instant) string {
 	return fmt.Sprintf("day %d", c.words.Day(at))
 }
 
-// assess compares the present text of a plan with the limits of a capital, once for each version.
+// assess compares the present text of a plan with the limits of a capital.
 func (c *Conference) assess(v *terms.PlanView, id string) policy.Assessment {
-	vote := c.votes[v.ID]
-	a, known := vote.assessed[id]
-	if !known {
-		a = policy.Assess(c.s, id, v.Terms)
-		vote.assessed[id] = a
-	}
-	return a
-}
-
-// holdsBack reports whether a capital withholds its answer because a need is not met.
-func (c *Conference) holdsBack(v *terms.PlanView, id string) bool {
-	return c.votes[v.ID].positions[id] == terms.Absent && c.votes[v.ID].heldBack[id]
+	return c.book.Assess(v, id)
 }
 
 // wouldAccept reports whether the policy of a capital consents to the text when it gets to it.
@@ -93,61 +108,40 @@ func (c *Conference) scored(id string, a policy.Assessment) Party {
 	return p
 }
 
-// party describes the answer of a capital to a plan. The parameter "closed" says that no more
-// answers will come.
-func (c *Conference) party(v *terms.PlanView, id string, closed bool) Party {
-	a, position := c.assess(v, id), c.votes[v.ID].positions[id]
-	p := c.scored(id, a)
-	condition := slices.IndexFunc(v.Conditional, func(x terms.ConditionalView) bool { return x.Capital == id })
-	switch exit := exitOf(v.Agreement, id); {
-	case exit == terms.ExitExcluded:
-		p.Symbol, p.Word = No, "was excluded"
-		return p
-	case exit != "":
-		p.Symbol, p.Word = No, "quit"
-		return p
-	case position == terms.Consent || v.Agreement != nil && c.votes[v.ID].joined[id]:
-		p.Symbol, p.Word = Yes, "accepts"
-	case position == terms.Abstain:
-		p.Symbol, p.Word = Unsure, "abstains"
-	case position == terms.Object:
-		p.Symbol, p.Word, p.refuses = No, "says no", true
-		if cited := v.Cited(id); len(cited) > 0 {
-			p.reason, p.term = p.Name+" says no because of "+c.words.Terms(cited)+".", cited[0]
-		}
-	case condition >= 0:
-		p.Symbol, p.Word, p.reason = Unsure, "accepts if …", p.Name+" accepts if "+c.words.Conditional(v.Conditional[condition])+"."
-	case c.holdsBack(v, id):
-		p.Symbol, p.Word, p.refuses = Unsure, "holds back", true
-	case v.Outcome == terms.Adopted && c.wouldAccept(v, id):
-		p.Word = "would accept"
-	case closed:
-		p.Word = "did not answer"
-	case c.votes[v.ID].again[id]:
-		p.Word = "is asked again"
-	default:
-		p.Word = "no answer yet"
+// symbols has the sign beside each standing that has one.
+var symbols = map[standing.Kind]Symbol{standing.Own: Yes, standing.Accepts: Yes, standing.SilentConsent: Unsure, standing.AcceptsIf: Unsure,
+	standing.HoldsBack: Unsure, standing.Abstains: Unsure, standing.Objects: No, standing.Vetoes: No, standing.Notice: No, standing.Quit: No, standing.Excluded: No}
+
+// party words where a capital stands on a text.
+func (c *Conference) party(settings []terms.Setting, x standing.Standing) Party {
+	a := x.Limits
+	p := c.scored(x.Party, a)
+	p.Symbol, p.Word, p.refuses, p.Simulated = cmp.Or(symbols[x.Is], None), x.Word(), x.Refuses(), x.Computed
+	if !c.undated || x.Is != standing.Notice {
+		p.Detail = text.OneLine(c.book.Detail(x))
 	}
-	if a.Stance() != policy.Accepts && (p.refuses || p.Symbol == None && len(a.Needs) > 0) {
-		p.reason, p.term, p.articles = because(c.words, id, a), worstTerm(c.s, id, v.Terms, a), len(a.Terms(v.Terms))
+	switch x.Is {
+	case standing.Objects, standing.Vetoes:
+		if c.undated {
+			p.Word = "says no"
+		}
+		if len(x.Terms) > 0 {
+			p.reason, p.term = p.Name+" "+p.Word+" because of "+c.words.Terms(x.Terms)+".", x.Terms[0]
+		}
+	case standing.Own:
+		if c.undated {
+			p.Word = "accepts"
+		}
+	case standing.AcceptsIf:
+		p.reason = p.Name + " " + strings.TrimSuffix(p.Word, "…") + p.Detail + "."
+	}
+	if a.Stance() != policy.Accepts && (p.refuses || x.Is >= standing.NoAnswer && x.Is <= standing.AskedAgain && len(a.Needs) > 0) {
+		p.reason, p.term, p.articles = because(c.words, x.Party, a), worstTerm(c.s, x.Party, settings, a), len(a.Terms(settings))
 	}
 	if !onlyPoints(a) {
 		p.Why = p.reason
 	}
 	return p
-}
-
-// exitOf returns how a capital has left an agreement or is leaving it, or "".
-func exitOf(a *terms.Agreement, id string) string {
-	if a == nil {
-		return ""
-	}
-	for _, x := range slices.Concat(a.Out, a.Leaving) {
-		if x.Capital == id {
-			return x.Reason
-		}
-	}
-	return ""
 }
 
 // decisive returns the parties that show why a plan does not pass, those that say no first.
@@ -170,6 +164,8 @@ func (c *Conference) reason(v *terms.PlanView, closed bool, parties []Party) str
 		all = append(all, p.reason)
 	}
 	switch {
+	case v.Outcome == terms.Adopted && !c.undated && c.book.IsSimulated(v):
+		return "In the simulation: " + c.words.Agreement(v)
 	case v.Outcome == terms.Adopted && !c.undated:
 		return c.words.Agreement(v)
 	case v.Outcome == terms.Adopted:
@@ -203,72 +199,19 @@ func lateSteps(a *terms.Agreement) string {
 // headline describes the state of a plan in a few words. The parameter "closed" says that no more
 // answers will come.
 func (c *Conference) headline(v *terms.PlanView, closed bool) string {
-	if isOver(v.Agreement) {
+	if isOver(v.Agreement) && c.book.IsSimulated(v) {
+		return "The agreement " + c.book.Outcome(v) + "."
+	} else if isOver(v.Agreement) {
 		return "The agreement has " + string(v.Agreement.Status) + "."
 	}
 	return cmp.Or(lateSteps(v.Agreement), c.count(v, closed))
 }
 
-// count says how the vote on a plan stands. If people play, the proposer's own consent counts as an
-// answer.
+// count says how the vote on a plan stands.
 func (c *Conference) count(v *terms.PlanView, closed bool) string {
-	asked, yes, no := len(c.asked(v.ID)), c.asked(v.ID, terms.Consent), c.asked(v.ID, terms.Object)
-	silent := c.asked(v.ID, terms.Absent)
-	held := slices.DeleteFunc(slices.Clone(silent), func(id string) bool { return !c.holdsBack(v, id) })
-	accept := "accept"
-	if len(yes) == 1 {
-		accept = "accepts"
-	}
-	switch {
-	case v.Outcome == terms.Withdrawn:
-		return c.who([]string{v.Proposer}, "withdraws the text.", "")
-	case len(yes) == asked && asked == 1:
-		return c.who(yes, "accepts.", "")
-	case len(yes) == asked && asked == 2:
-		return "Both accept."
-	case len(yes) == asked:
-		return "All " + Number(asked) + " accept."
-	case v.Outcome == terms.Adopted && len(no) == 0 && len(yes) <= 1:
-		return "Nobody says no. Adopted."
-	case v.Outcome == terms.Adopted:
-		return fmt.Sprintf("%d of %d %s. Adopted.", len(yes), asked, accept)
-	case len(no) > 0:
-		return c.who(no, "says no.", "say no.")
-	case len(held) > 0 && (!closed || len(held) == len(silent)):
-		return c.who(held, "holds back.", "hold back.")
-	case len(held) > 0:
-		return c.who(silent, "", "give no consent.")
-	case closed && len(silent) > 0:
-		return c.who(silent, "did not answer.", "did not answer.")
-	case closed:
-		return c.who(c.asked(v.ID, terms.Abstain), "abstains.", "abstain.")
-	case len(v.Conditional) == 0 && (len(silent) == asked || !c.undated && len(silent) == asked-1 && slices.Equal(yes, []string{v.Proposer})):
-		return "Nobody has answered yet."
-	}
-	return fmt.Sprintf("%d of %d %s so far.", len(yes), asked, accept)
-}
-
-// who writes a short sentence about capitals, such as "South says no." or "Three say no." The
-// caller gives two ends for the sentence: "says no." for one capital, and "say no." for several.
-// If their names would make it too long for a headline, it has their number.
-func (c *Conference) who(ids []string, one, many string) string {
-	verb := many
-	if len(ids) == 1 {
-		verb = one
-	}
-	s := c.words.ListAll(ids) + " " + verb
-	if n := utf8.RuneCountInString(s); len(ids) <= 2 && len(strings.Fields(s)) <= 6 && n <= 48 || c.onBoard && (n <= 64 || len(ids) == 1) {
-		return s
-	}
-	return text.UpperFirst(Number(len(ids))) + " " + verb
+	return c.book.Verdict(v, c.standings(v, closed), closed, standing.Style{Roomy: c.onBoard, Class: c.undated})
 }
 
 // Number writes a number up to twelve as a word, and 0 as "no". It writes greater numbers in
 // digits.
-func Number(n int) string {
-	words := [...]string{"no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve"}
-	if n < len(words) {
-		return words[n]
-	}
-	return fmt.Sprint(n)
-}
+func Number(n int) string { return standing.Number(n) }

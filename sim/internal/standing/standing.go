@@ -1,0 +1,247 @@
+package standing
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/matrix"
+	"github.com/parley-sim/parley/sim/policy"
+)
+
+// Kind is what a party does about a draft or, if that is computed, what it would do.
+type Kind int
+
+// The kinds.
+const (
+	Own              Kind = iota + 1 // the draft is its own paper
+	Accepts                          // computed: each value is known to suit it, or its points are enough
+	NoKnownObjection                 // always computed: no limit is in the way, but some positions are unknown
+	SilentConsent                    // it is silent, which the procedure counts as consent
+	AcceptsIf                        // its consent has a condition that does not hold
+	Objects
+	Vetoes
+	HoldsBack // a need is not met
+	Abstains
+	NoAnswer
+	NotAsked   // its stage was not reached, or was won without it
+	Waiting    // the vote is open
+	AskedAgain // likewise, but it had answered before
+	Left       // the talks
+	Expelled   // from the talks
+	Notice     // it has denounced the agreement, and is still bound
+	Quit       // the agreement
+	Excluded   // from the agreement
+)
+
+// Standing is where a party stands on a draft.
+type Standing struct {
+	Party    string
+	Is       Kind
+	Computed bool // nobody has said this
+	Needed   bool // the draft is not adopted, and this answer is among the reasons
+
+	Terms   []string         // what it cited; if computed, all articles that are outside its limits
+	Unknown []string         // with NoKnownObjection: the articles on which its position is not known
+	If      *terms.Condition // with AcceptsIf
+	Until   terms.Instant    // with Notice, Quit and Excluded: the end of its being bound
+
+	Limits policy.Assessment // what is assumed of it, whatever it said
+}
+
+// Consents reports whether the vote counts the party as consenting.
+func (x Standing) Consents() bool { return x.Is <= SilentConsent }
+
+// Refuses reports whether the party objects, vetoes or holds back.
+func (x Standing) Refuses() bool { return x.Is == Objects || x.Is == Vetoes || x.Is == HoldsBack }
+
+// All returns the standing of each party that the procedure of a proposed plan asks, in the order of
+// the file. closed says that no more answers will come. Until then, later stages are left out.
+func (b *Book) All(v *terms.PlanView, closed bool) (all []Standing) {
+	x := b.voteOn(v)
+	if x == nil {
+		return nil
+	}
+	closed = closed || v.Outcome != terms.Open
+	var later []string
+	if closed {
+		later = b.Parties(v.Procedure, v.Terms)
+	}
+	for i := range b.Scenario.Charter.Capitals {
+		id := b.Scenario.Charter.Capitals[i].ID
+		if _, asked := x.counted[id]; asked || slices.Contains(later, id) {
+			all = append(all, b.of(v, x, id, closed))
+		}
+	}
+	return all
+}
+
+// Parties returns whom a procedure asks about a text, in the order of the file.
+func (b *Book) Parties(procedure string, text []terms.Setting) (ids []string) {
+	c := &b.Scenario.Charter
+	asked := c.Reserved(text)
+	for _, stage := range c.Procedure(procedure).Stages {
+		asked = append(asked, stage.Members...)
+	}
+	for i := range c.Capitals {
+		if slices.Contains(asked, c.Capitals[i].ID) {
+			ids = append(ids, c.Capitals[i].ID)
+		}
+	}
+	return ids
+}
+
+// Of returns where a party stands on a proposed plan.
+func (b *Book) Of(v *terms.PlanView, party string, closed bool) Standing {
+	return b.of(v, b.voteOn(v), party, closed || v.Outcome != terms.Open)
+}
+
+func (b *Book) of(v *terms.PlanView, in *vote, party string, closed bool) Standing {
+	x := Standing{Party: party, Limits: b.Assess(v, party)}
+	x.Needed = v.Outcome != terms.Adopted && slices.ContainsFunc(v.Because, func(r terms.Reason) bool {
+		return (r.Kind == terms.ReasonVeto || r.Kind == terms.ReasonObjection || r.Kind == terms.ReasonMissing) && slices.Contains(r.Capitals, party)
+	})
+	if x.Is, x.Until = exitOf(v.Agreement, party); x.Is != 0 {
+		return x
+	}
+	c, asked := in.counted[party]
+	a, verb := in.answers[party], terms.Verb("")
+	vetoes := slices.ContainsFunc(v.Vetoes, func(x terms.VetoView) bool { return x.Capital == party })
+	if a.Move != nil && (a.stage == c.stage || vetoes) {
+		verb, x.Computed = a.Verb, a.computed
+	}
+	consented := verb == terms.VerbConsent || verb == terms.VerbPropose || verb == terms.VerbAmend
+	// The silence of a party that a policy plays is the policy's, and nobody tabled a simulated text.
+	unsaid := b.computed != nil && (matrix.PartyOf(b.Scenario, party).Policy != nil || b.IsWorking(v.ID))
+	switch {
+	case in.joined[party] && c.Position != terms.Consent:
+		x.Is, x.Computed = Accepts, b.IsWorking(v.ID)
+	case !asked && vetoes, c.Position == terms.Object:
+		if x.Is = Objects; vetoes {
+			x.Is = Vetoes
+		}
+		if x.Terms = v.Cited(party); verb != "" && x.Terms == nil {
+			x.Terms = a.Citing
+		}
+	case !asked:
+		x.Is, x.Computed = NotAsked, false
+	case c.Position == terms.Consent && c.silence && !consented:
+		x.Is, x.Computed = SilentConsent, unsaid
+	case c.Position == terms.Consent && in.author == party:
+		x.Is, x.Computed = Own, false
+	case c.Position == terms.Consent && x.Computed:
+		x.Is, x.Unknown = b.acceptance(party, v.Terms, x.Limits)
+	case c.Position == terms.Consent:
+		x.Is = Accepts
+	case c.Position == terms.Abstain:
+		x.Is = Abstains
+	case c.away != 0:
+		x.Is, x.Computed = c.away, false
+	case verb == terms.VerbConsent && a.If != nil:
+		x.Is, x.If = AcceptsIf, a.If
+	case verb == terms.VerbSay:
+		x.Is = HoldsBack
+	case c.passed:
+		x.Is, x.Computed = NotAsked, false
+	case closed:
+		x.Is, x.Computed = NoAnswer, unsaid
+	case c.again || verb != "":
+		x.Is, x.Computed = AskedAgain, false
+	default:
+		x.Is = Waiting
+	}
+	if x.Computed && x.Refuses() {
+		x.Terms = x.Limits.Terms(v.Terms)
+	}
+	return x
+}
+
+// exitOf returns how and when a party leaves an agreement, or 0.
+func exitOf(a *terms.Agreement, party string) (Kind, terms.Instant) {
+	if a == nil {
+		return 0, 0
+	}
+	for i, x := range slices.Concat(a.Out, a.Leaving) {
+		switch {
+		case x.Capital != party:
+		case i >= len(a.Out):
+			if IsOver(a) {
+				return Notice, 0
+			}
+			return Notice, x.At
+		case x.Reason == terms.ExitExcluded:
+			return Excluded, x.At
+		default:
+			return Quit, x.At
+		}
+	}
+	return 0, 0
+}
+
+// IsOver reports whether an agreement has expired or collapsed.
+func IsOver(a *terms.Agreement) bool {
+	return a != nil && (a.Status == terms.Collapsed || a.Status == terms.Expired)
+}
+
+// Expected returns what follows from the limits of a party for a text about which nobody asked it.
+func (b *Book) Expected(party string, text []terms.Setting) Standing {
+	x := Standing{Party: party, Computed: true, Limits: policy.Assess(b.Scenario, party, text)}
+	otherwise := scenarios.AnswerConsent
+	if p := matrix.PartyOf(b.Scenario, party).Policy; p != nil && !x.Limits.Scored && !p.Bargains {
+		otherwise = p.Otherwise
+	}
+	switch stance := x.Limits.Stance(); {
+	case stance == policy.HoldsBack:
+		x.Is, x.Terms = HoldsBack, x.Limits.Terms(text)
+	case stance == policy.Refuses || otherwise == scenarios.AnswerObject:
+		x.Is, x.Terms = Objects, x.Limits.Terms(text)
+	case otherwise == scenarios.AnswerAbstain:
+		x.Is = Abstains
+	case otherwise == scenarios.AnswerSilence:
+		x.Is = NoAnswer
+	default:
+		x.Is, x.Unknown = b.acceptance(party, text, x.Limits)
+	}
+	return x
+}
+
+// acceptance tells "would accept" from "no known objection".
+func (b *Book) acceptance(party string, text []terms.Setting, a policy.Assessment) (Kind, []string) {
+	var unknown []string
+	for _, x := range text {
+		if !a.Scored && b.Suits(party, x) == Unknown {
+			unknown = append(unknown, x.Term)
+		}
+	}
+	if unknown != nil {
+		return NoKnownObjection, unknown
+	}
+	return Accepts, nil
+}
+
+// IsSimulated reports whether the outcome of a plan rests on something that nobody has said.
+func (b *Book) IsSimulated(v *terms.PlanView) bool {
+	in := b.voteOn(v)
+	switch {
+	case in == nil || b.computed == nil:
+		return false
+	case b.IsWorking(v.ID) || b.papers[v.ID] != nil:
+		return true
+	}
+	for party, c := range in.counted {
+		x := b.of(v, in, party, v.Outcome != terms.Open)
+		if a := in.answers[party]; v.Outcome == terms.Adopted && c.Position == terms.Consent && (a.computed && a.stage == c.stage || x.Computed) || x.Needed && x.Computed {
+			return true
+		}
+	}
+	return false
+}
+
+// Alphabetical sorts standings by the names of their parties, which favours none of them.
+func (b *Book) Alphabetical(all []Standing) []Standing {
+	name := func(x Standing) string { return strings.ToLower(b.Scenario.Charter.Name(x.Party)) }
+	slices.SortStableFunc(all, func(x, y Standing) int { return cmp.Compare(name(x), name(y)) })
+	return all
+}
