@@ -10,20 +10,23 @@ import (
 	"go.yaml.in/yaml/v4"
 )
 
-// TestREADMEExamples checks the tables of the README that have a column "write". It adds the
+// TestExamplesOfThePages checks the tables of the pages that have a column "write". It adds the
 // examples in each row to the scenario council.yaml, and parses the result. The last cell of the
 // row says where the examples belong, such as "stage". If the last cell is an example too, the
 // table's head says where: "write in the stage".
-func TestREADMEExamples(t *testing.T) {
-	b, err := os.ReadFile("README.md")
-	if err != nil {
-		t.Fatal(err)
+func TestExamplesOfThePages(t *testing.T) {
+	page := ""
+	for _, name := range []string{"FIRST-STEPS.md", "HOW-DO-I-SAY.md", "REFERENCE.md", "LIBRARY.md"} {
+		b, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		page += string(b) + "\n"
 	}
-	page := string(b)
 	council := regexp.MustCompile(`(?s)# council.yaml\n(.*?)` + "```").FindStringSubmatch(page)[1]
 	span := regexp.MustCompile("`([^`]+)`")
 	head, seen := "", []string{}
-	for i, line := range strings.Split(page, "\n") {
+	for line := range strings.SplitSeq(page, "\n") {
 		if !strings.HasPrefix(line, "|") {
 			head = ""
 			continue
@@ -41,7 +44,7 @@ func TestREADMEExamples(t *testing.T) {
 		}
 		where := regexp.MustCompile(`\b(top|capitals?|terms|procedure|stage|plans?|script|expect)\b`).FindAllString(places, -1)
 		if where == nil {
-			t.Errorf("README.md:%d: the row does not say where the example belongs: %q", i+1, places)
+			t.Errorf("%s: the row does not say where the example belongs: %q", line, places)
 			continue
 		}
 		src := council
@@ -51,21 +54,21 @@ func TestREADMEExamples(t *testing.T) {
 		}
 		s, err := Parse("council.yaml", []byte(src))
 		if err != nil {
-			t.Errorf("README.md:%d: the scenario with the examples is not valid: %v", i+1, err)
+			t.Errorf("%s: the scenario with the examples is not valid: %v", line, err)
 			continue
 		}
 		for _, w := range s.Warnings {
-			t.Errorf("README.md:%d: unexpected warning for the examples: %s: %s", i+1, w.Path, w.Text)
+			t.Errorf("%s: unexpected warning for the examples: %s: %s", line, w.Path, w.Text)
 		}
 	}
 	for _, word := range slices.Concat(keysOf["rule"], keysOf["policy"], verbs()) {
 		if !slices.Contains(seen, word) {
-			t.Errorf("no table of README.md has an example with the key %s", word)
+			t.Errorf("no table has an example with the key %s", word)
 		}
 	}
 	for _, id := range All() {
 		if !strings.Contains(page, "| `"+id+"` |") {
-			t.Errorf("README.md does not list the scenario %s", id)
+			t.Errorf("LIBRARY.md does not list the scenario %s", id)
 		}
 	}
 }
