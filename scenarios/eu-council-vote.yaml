@@ -52,8 +52,8 @@ groups:
 
 terms:
   bell.tone:   {choice: [low, high], title: The tone of bicycle bells}
-  bell.volume: {quantity: 60..90, unit: decibels}
-  bell.weight: {quantity: 20..200, unit: grams}
+  bell.volume: {quantity: 60..90, unit: decibels, title: The volume of bicycle bells}
+  bell.weight: {quantity: 20..200, unit: grams, title: The weight of bicycle bells}
   bell.lever:  {quantity: 1..10, unit: centimetres, title: The length of the lever}
   bell.colour: {choice: [silver, any], title: The colour of bicycle bells}
 

@@ -36,10 +36,10 @@ terms:
   ukraine.strong:    {flag: true, title: A Ukraine in a position of strength}
   european.element:  {flag: true, title: A European element of the security guarantees}
   us.backstop:       {flag: true, title: A US backstop}
-  missiles:          {quantity: 0..5000, unit: air-defence missiles}
-  export-guarantees: {quantity: 0..1600, unit: million pounds}
-  loan:              {quantity: 0..2260, unit: million pounds}
-  defence-spending:  {quantity: 0..5, step: 0.1, unit: "% of GDP by 2027"}
+  missiles:          {quantity: 0..5000, unit: air-defence missiles, title: Air defence for Ukraine}
+  export-guarantees: {quantity: 0..1600, unit: million pounds, title: Export guarantees}
+  loan:              {quantity: 0..2260, unit: million pounds, title: A loan to Ukraine}
+  defence-spending:  {quantity: 0..5, step: 0.1, unit: "% of GDP by 2027", title: Defence spending}
 
 rules:
   drafters:   {consent_of: [london, paris, kyiv]} # Rome can answer, but its consent is not needed

@@ -165,3 +165,15 @@ func TestInstitutions(t *testing.T) {
 		})
 	}
 }
+
+// TestEveryTermHasATitle keeps ids such as truce.duration out of the library's briefings.
+func TestEveryTermHasATitle(t *testing.T) {
+	for _, id := range scenarios.All() {
+		s, _ := openScenario(t, id)
+		for _, term := range s.Charter.Terms {
+			if term.Title == "" {
+				t.Errorf("%s: the term %s has no title", id, term.ID)
+			}
+		}
+	}
+}

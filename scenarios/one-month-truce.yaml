@@ -40,7 +40,7 @@ terms:
   truce.sea:      {flag: true, title: No attacks at sea}
   truce.energy:   {flag: true, title: No attacks on energy infrastructure}
   truce.land:     {flag: true, title: No attacks along the front line}
-  truce.duration: {duration: [14d, 30d, 60d]}
+  truce.duration: {duration: [14d, 30d, 60d], title: Length of the truce}
   force:          {choice: [none, european], title: Troops that watch over the truce}
 
 rules:

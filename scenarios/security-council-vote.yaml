@@ -38,7 +38,7 @@ groups:
 
 terms:
   survey: {choice: [surface, seabed], title: What is surveyed}
-  fleet:  {quantity: 1..6, unit: ships}
+  fleet:  {quantity: 1..6, unit: ships, title: The fleet for the survey}
   fee:    {quantity: 0..100, unit: dollars a day, title: A fee for passing the reef}
   agenda: {choice: [tuesday, thursday], title: The day on which the reef is discussed}
 

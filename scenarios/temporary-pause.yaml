@@ -32,7 +32,7 @@ capitals:
 
 terms:
   truce:          {flag: true, title: The fighting stops}
-  truce.duration: {duration: [30d]}
+  truce.duration: {duration: [30d], title: Length of the truce}
   guarantee:      {choice: [none, force-and-backstop], title: What stands behind it}
   force:          {flag: true, title: A European force}
   backstop:       {flag: true, title: A US backstop}
