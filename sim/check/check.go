@@ -3,7 +3,8 @@
 //
 // Raft's properties are tested on what the machines of the capitals reported. The outcomes are
 // computed from the record a second time, without the code of package terms that decides them. If
-// one of the two computations is wrong, their results differ.
+// one of the two computations is wrong, their results differ. Both use the types of package terms,
+// and small functions of them such as Test.Holds.
 //
 // A [Run] receives events during the run, and is checked once at its end. Normally, a check that
 // compared nothing counts as failed, because somebody may have forgotten to report the events.
