@@ -26,7 +26,8 @@ func (n *Node) compareRegularly() {
 			wait = min(wait, compareRetry)
 		}
 		n.safe.SaveApplied()
-		if n.fork.isConfirmed() || n.pause(n.ctx, wait) != nil {
+		n.awaitUpgrades(n.ctx)
+		if n.fork.isConfirmed() || n.fsm.Stopped() || n.pause(n.ctx, wait) != nil {
 			return
 		}
 	}

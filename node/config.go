@@ -26,6 +26,7 @@ type Config struct {
 	Keys      KeyFinder          // finds the private key after the capital's key was replaced; can be nil
 	Transport peers.Transport    // carries Raft's messages; the node closes it
 	Links     Links              // carries all other messages; nil: only the leader can record moves and read the latest state
+	Programs  Programs           // knows which formats of log entries the other capitals read; nil: all run this program
 	Founders  []RaftServer       // the machines that begin a new conference together; nil if this capital was admitted later
 	Founded   bool               // the conference is known to exist: with empty stores, the capital waits for the record, and lets nobody found it again
 	Stores    storage.Stores     // the capital's data; the caller closes them after the node

@@ -214,18 +214,8 @@ func (n *Node) stopForked(reason string) {
 	n.log.Error("this capital's record differs from that of a majority: this capital serves no reads, and takes no part in Raft",
 		zap.String("reason", reason))
 	n.group.run(func() {
-		n.lifecycle.Lock()
-		defer n.lifecycle.Unlock()
-		r, err := n.currentRaft()
-		if err != nil || n.ctx.Err() != nil {
-			return
+		if n.stopForGood(n.fork.err()) {
+			close(n.fork.stopped)
 		}
-		n.mu.Lock()
-		n.broken = n.fork.err()
-		n.mu.Unlock()
-		if err := n.stopRaft(r, false); err != nil {
-			n.log.Error("Raft reported an error when it was stopped", zap.Error(err))
-		}
-		close(n.fork.stopped)
 	})
 }

@@ -84,6 +84,9 @@ func Start(ctx context.Context, cfg Config) (*Node, error) {
 	if err == nil && cfg.CompareInterval > 0 {
 		err = n.resumeRecord()
 	}
+	n.fsm.OnStop = n.stopOutdated
+	n.lifecycle.Lock() // stopOutdated must find the Raft that it stops
+	defer n.lifecycle.Unlock()
 	var r *raft.Raft
 	if err == nil {
 		r, err = n.newRaft(cfg.CompareInterval > 0)
@@ -252,6 +255,23 @@ func (n *Node) stopRaft(r *raft.Raft, closeTransport bool) error {
 	err = errors.Join(err, stopping.Error())
 	n.stopFilter()
 	return err
+}
+
+// stopForGood stops Raft until the process starts again. It returns false if Raft had stopped before.
+func (n *Node) stopForGood(why error) bool {
+	n.lifecycle.Lock()
+	defer n.lifecycle.Unlock()
+	r, err := n.currentRaft()
+	if err != nil || n.ctx.Err() != nil {
+		return false
+	}
+	n.mu.Lock()
+	n.broken = why
+	n.mu.Unlock()
+	if err := n.stopRaft(r, false); err != nil {
+		n.log.Error("Raft reported an error when it was stopped", zap.Error(err))
+	}
+	return true
 }
 
 // restart replaces Raft with a new one on the same stores, transport and state machine, because the

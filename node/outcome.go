@@ -94,6 +94,8 @@ func (r Receipt) conclude() (Receipt, error) {
 		}
 	case terms.RefusedNumber:
 		why = fmt.Errorf("%w: %w", ErrWrongNumber, why)
+	case refusedFormat:
+		why = fault.Of(ErrMustUpgrade, why)
 	case terms.RefusedNotFounded, terms.RefusedConference, terms.RefusedHistory, terms.RefusedSignature:
 		// These reasons are technical, so the error is returned below.
 	default:

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -31,6 +32,7 @@ const (
 // While a linearizable read reaches no leader with a majority, it retries. If ctx ends first, the
 // error wraps ErrUnavailable. In an expelled capital, the error can wrap ErrExpelled instead. While
 // the capital knows that its record differs from the others', each call of Read returns ErrForked.
+// After an entry of a later format, it returns ErrOutdated.
 // If Read returns an error, it has not called f.
 //
 // A linearizable read has four steps:
@@ -40,7 +42,7 @@ const (
 //  3. This capital applies all entries up to that index.
 //  4. This capital calls f.
 func (n *Node) Read(ctx context.Context, c Consistency, f func(*terms.State)) (uint64, error) {
-	if err := n.fork.err(); err != nil {
+	if err := cmp.Or(n.outdated(), n.fork.err()); err != nil {
 		return 0, err
 	}
 	if c == Linearizable {
@@ -80,7 +82,7 @@ func (n *Node) ReadExclusive(ctx context.Context, c Consistency, f func(*terms.S
 
 // Backup returns a copy of this capital's record. c says how recent the copy must be.
 func (n *Node) Backup(ctx context.Context, c Consistency) (*record.Backup, error) {
-	if err := n.catchUp(ctx, c); err != nil {
+	if err := cmp.Or(n.catchUp(ctx, c), n.outdated()); err != nil {
 		return nil, err
 	}
 	return n.fsm.Backup(n.cfg.ID), nil

@@ -14,6 +14,11 @@ import (
 // the request itself. If the capital that asks cannot reach the leader directly, it tries the other
 // capitals as relays, one after the other. route sends the request to no capital twice.
 func (n *Node) route(ctx context.Context, q *request) reply {
+	if q.Kind == kindSubmit {
+		if err := n.checkFormat(ctx, q.Move); err != nil {
+			return mustUpgrade(err)
+		}
+	}
 	best := failed(notStored, ErrUnavailable)
 	if n.IsLeader() {
 		best = n.answerAsLeader(ctx, q)
@@ -28,7 +33,7 @@ func (n *Node) route(ctx context.Context, q *request) reply {
 	}
 	tried := append([]string{n.cfg.ID}, q.Via...)
 	// try sends the request to one capital, unless that capital was tried before. It reports
-	// whether there is an answer.
+	// whether there is an answer, or no use in trying others.
 	try := func(to string) bool {
 		if to == "" || slices.Contains(tried, to) || ctx.Err() != nil {
 			return false
@@ -44,7 +49,7 @@ func (n *Node) route(ctx context.Context, q *request) reply {
 		if doubt {
 			best.Fate = inDoubt // an earlier attempt may still succeed
 		}
-		return false
+		return a.needsUpgrade()
 	}
 	for range 2 { // the second time, the request goes to the leader that the first capital has named
 		if try(leader) {
@@ -115,6 +120,9 @@ func (n *Node) call(ctx context.Context, q request) (a reply, tries int, doubt b
 			return a, tries, doubt || a.doubt, nil
 		case inDoubt:
 			doubt = true
+		}
+		if a.needsUpgrade() {
+			return a, tries, doubt, ErrMustUpgrade
 		}
 		if err := n.pause(ctx, pause); err != nil {
 			return a, tries, doubt, fault.Of(err, errors.New(a.Reason))

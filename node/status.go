@@ -7,6 +7,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"github.com/parley-sim/parley/node/internal/fault"
+	"github.com/parley-sim/parley/node/internal/format"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -29,6 +31,13 @@ type Stats struct {
 	Lost          bool     `json:"lost,omitempty"`     // it has lost its record or a part of it, and reaches no leader that could send it again
 	Expelled      string   `json:"expelled,omitempty"` // why this capital is expelled; "" if it is not, or does not know it yet
 	Forked        string   `json:"forked,omitempty"`   // why this capital refuses reads: how its record differs from the others'; "" if no difference is known
+	Outdated      string   `json:"outdated,omitempty"` // why this capital must be upgraded before it serves reads again; "" if it can read the record
+
+	Edition       terms.Edition `json:"edition,omitempty"`        // the edition of the rules under which the conference is held; 0 before it is founded
+	ProgramFormat int           `json:"program_format,omitempty"` // the highest format of log entries that this capital's program reads
+	RecordFormat  int           `json:"record_format,omitempty"`  // the highest format of the entries in its record
+	CommonFormat  int           `json:"common_format,omitempty"`  // the highest format that new entries may have, because all members read it
+	NotUpgraded   []string      `json:"not_upgraded,omitempty"`   // ids of the members that are not known to read ProgramFormat
 }
 
 // Stats returns the current status. The capital keeps running, so the numbers may be from slightly
@@ -36,7 +45,15 @@ type Stats struct {
 func (n *Node) Stats() Stats {
 	s := Stats{Capital: n.cfg.ID, State: raft.Shutdown.String(), History: n.History(), NoVoteReason: n.NoVoteReason(), Forked: n.fork.currentReason()}
 	s.Lost = s.NoVoteReason != "" && n.joining.lost.Load()
-	s.LastMoveIndex = n.fsm.View(func(state *terms.State) { s.Sequence = state.Sequence() })
+	s.LastMoveIndex = n.fsm.View(func(state *terms.State) {
+		if s.Sequence = state.Sequence(); state.Charter() != nil {
+			s.Edition = state.Charter().Rules()
+		}
+	})
+	s.ProgramFormat, s.RecordFormat, s.CommonFormat, s.NotUpgraded = format.Newest, n.fsm.Format(), n.commonFormat(), n.membersBelow(format.Newest)
+	if err := n.outdated(); err != nil {
+		s.Outdated = fault.Why(err)
+	}
 	if s.Expelled = n.expelled.get(); s.Expelled == "" {
 		s.Expelled = n.expulsion(n.cfg.ID)
 	}

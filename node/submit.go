@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"github.com/parley-sim/parley/node/internal/fault"
+	"github.com/parley-sim/parley/node/internal/format"
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/terms"
 )
@@ -48,12 +49,15 @@ func (n *Node) Submit(ctx context.Context, move terms.Move) (Receipt, error) {
 		return unknown(move.Number, move.Number != 0, 0, err)
 	}
 	defer end()
+	if err := n.outdated(); err != nil {
+		return unknown(move.Number, move.Number != 0, 0, err)
+	}
 	if n.Leader() == "" { // no leader can be asked, but this capital's own record may have the move
 		if receipt, known := n.lookUp(move); known {
 			return receipt.conclude()
 		}
 	}
-	c, start := n.outbox.add(move, len(encoded))
+	c, start := n.outbox.add(move, encoded)
 	if start {
 		n.group.add()
 		go n.sendQueued()
@@ -133,6 +137,7 @@ type outbox struct {
 type submitCall struct {
 	move       terms.Move // if the move has no number, the method gather gives it a number
 	size       int        // size of the encoded move in bytes
+	format     int        // the format that the move needs; a move that must wait for an upgrade must not hold up others
 	numbered   bool       // the caller gave the number, so an earlier call may have submitted the move
 	left       bool       // the call no longer waits for the outcome
 	why        error      // why the call no longer waits; nil while it waits
@@ -181,7 +186,7 @@ func (c *submitCall) isRepeat(move terms.Move) bool {
 // add queues a move. The second result is true if the caller must start sendQueued. If s.open or
 // s.answered has the same move from a call that no longer waits, the move is not queued again: the
 // new call gets the outcome of that move.
-func (s *outbox) add(move terms.Move, size int) (c *submitCall, start bool) {
+func (s *outbox) add(move terms.Move, encoded []byte) (c *submitCall, start bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	isRepeat := func(c *submitCall) bool { return c.isRepeat(move) }
@@ -190,7 +195,7 @@ func (s *outbox) add(move terms.Move, size int) (c *submitCall, start bool) {
 		s.answered = slices.Delete(s.answered, at, at+1)
 		return c, false
 	}
-	c = &submitCall{move: move, size: size, numbered: move.Number != 0, done: make(chan struct{})}
+	c = &submitCall{move: move, size: len(encoded), format: format.Of(encoded), numbered: move.Number != 0, done: make(chan struct{})}
 	at := -1
 	if s.open != nil {
 		at = slices.IndexFunc(s.open.calls, isRepeat)
@@ -325,7 +330,7 @@ func (c *submitCall) canJoin(other *submitCall) bool {
 			return false
 		}
 	}
-	return c.move.Time == other.move.Time && c.move.Conference == other.move.Conference
+	return c.move.Time == other.move.Time && c.move.Conference == other.move.Conference && c.format == other.format
 }
 
 // sendQueued sends the queued moves, one submission after the other, while calls of Submit wait.
@@ -361,6 +366,7 @@ func (n *Node) learnNumber(ctx context.Context) bool {
 	}
 	s.numberKnown, s.lastNumber, s.conference = true, a.Number, a.Conference
 	n.leaderHistory.set(a.History)
+	n.awaitUpgrades(ctx) // a capital that has just started may not have met all others
 	return true
 }
 
@@ -377,6 +383,7 @@ func (n *Node) record(ctx context.Context, o *submission) {
 		signed.Moves = append(signed.Moves, move)
 	}
 	s.mu.Unlock()
+	common := n.commonFormat()
 	n.sign(signed)
 	var a reply
 	encoded, err := signed.Encode()
@@ -389,7 +396,13 @@ func (n *Node) record(ctx context.Context, o *submission) {
 		s.mu.Lock()
 		o.attempts, o.doubt, s.reason = o.attempts+tries, o.doubt || doubt, a.Reason
 		s.mu.Unlock()
-		if err != nil || a.Results[0].Code == terms.RefusedSignature && n.adoptKey(ctx) {
+		switch {
+		case n.commonFormat() < common && (a.needsUpgrade() || err == nil && a.Index == 0 && a.Results[0].Refused):
+			_ = n.pause(ctx, minPause) // a member has gone back to an earlier release: sign again, in its format
+			return
+		case a.needsUpgrade():
+			a.Results = []terms.Result{a.Result}
+		case err != nil, a.Results[0].Code == terms.RefusedSignature && n.adoptKey(ctx):
 			return
 		}
 	}

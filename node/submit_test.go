@@ -374,10 +374,10 @@ func TestFateOf(t *testing.T) {
 func TestRepeatedMoveEndsTheFirstCall(t *testing.T) {
 	var s outbox
 	move := statement("hello")
-	first, _ := s.add(move, 1)
+	first, _ := s.add(move, []byte{0})
 	s.open, s.queue = &submission{calls: s.queue, doubt: true}, nil
 	s.giveUp(first, context.Canceled)
-	if second, _ := s.add(move, 1); second == first || s.open.calls[0] != second {
+	if second, _ := s.add(move, []byte{0}); second == first || s.open.calls[0] != second {
 		t.Fatal("the second call does not get the outcome of the first copy")
 	}
 	select {

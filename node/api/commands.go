@@ -45,6 +45,10 @@ func (s *server) submit(w http.ResponseWriter, r *request) error {
 		return problem(http.StatusConflict, CodeWrongKey, "%s has no signing key that belongs to its public key in the record. "+
 			"Copy the signing.key to the folder of %[1]s: it must be the key with which %[1]s signed its last moves. Then send the move again. "+
 			"If the record was restored in a new cluster, each capital needs its signing.key from the old cluster", s.capital.ID())
+	case errors.Is(err, node.ErrMustUpgrade) && !receipt.InDoubt:
+		return problem(http.StatusConflict, CodeMustUpgrade, "%s", answer.Reason)
+	case errors.Is(err, node.ErrOutdated) && !receipt.InDoubt && receipt.Attempts == 0:
+		return err
 	case receipt.MayBeRecorded:
 		answer.Reason = cmp.Or(answer.Reason, fault.Why(err))
 		// The code RefusedTime tells the client that this request has certainly not recorded the

@@ -44,6 +44,7 @@ const (
 	CodeExpelled      = "expelled"               // 409: the capital is expelled and receives no new moves; ask another one
 	CodeWrongNumber   = "wrong-number"           // 409: the record does not have the move under its number: another move has the number, or an earlier number is not used yet
 	CodeWrongKey      = "wrong-key"              // 409: the capital lacks the signing key that belongs to the record, so this request has not recorded the move
+	CodeMustUpgrade   = "must-upgrade"           // 409: the program of a member could not read the move, so this request has not recorded it
 	CodeNotFounded    = "not-founded"            // 409: the conference has no charter yet
 	CodeTooLarge      = "too-large"              // 413: the body is too large
 	CodeMediaType     = "unsupported-media-type" // 415: the body is not declared as JSON
@@ -54,6 +55,7 @@ const (
 	CodeNotRecorded   = "not-recorded"           // 503: the move is certainly not in the record, usually because no leader with a majority could be reached
 	CodeBusy          = "busy"                   // 503: the capital is closing, or its Raft could not be restarted
 	CodeForked        = "forked"                 // 503: this capital's record differs from the others'; ask another one
+	CodeOutdated      = "outdated"               // 503: this capital cannot read the latest entries, and must be upgraded; ask another one
 )
 
 // problem returns a Problem. format and args are the text of its Detail.
@@ -78,6 +80,8 @@ func (p *Problem) Is(target error) bool {
 		CodeUnavailable: {node.ErrUnavailable},
 		CodeNotRecorded: {node.ErrNotRecorded},
 		CodeWrongNumber: {node.ErrNotRecorded, node.ErrWrongNumber},
+		CodeMustUpgrade: {node.ErrMustUpgrade},
+		CodeOutdated:    {node.ErrOutdated},
 		CodeExpelled:    {node.ErrExpelled},
 		CodeNotLeader:   {node.ErrNotLeader},
 		CodeForked:      {node.ErrForked},
@@ -97,6 +101,8 @@ func (s *server) problemOf(err error) *Problem {
 		return p
 	case errors.Is(err, node.ErrForked):
 		return problem(http.StatusServiceUnavailable, CodeForked, "%s cannot carry out the request: %s. Ask another capital", me, why)
+	case errors.Is(err, node.ErrOutdated):
+		return problem(http.StatusServiceUnavailable, CodeOutdated, "%s. To read, ask another capital", why)
 	case errors.Is(err, node.ErrClosed):
 		return problem(http.StatusServiceUnavailable, CodeBusy, "%s cannot carry out the request: %s. "+
 			"Start %s again. To read, you can also ask another capital", me, why, me)

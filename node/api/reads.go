@@ -199,7 +199,7 @@ func (s *server) ready(w http.ResponseWriter, r *request) error {
 	ctx, cancel := context.WithTimeout(r.Context(), time.Second) // a ready capital answers sooner
 	defer cancel()
 	_, err := s.capital.Read(ctx, node.Linearizable, func(*terms.State) {})
-	if errors.Is(err, node.ErrForked) {
+	if errors.Is(err, node.ErrForked) || errors.Is(err, node.ErrOutdated) {
 		return err
 	}
 	if err != nil {

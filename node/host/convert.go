@@ -53,10 +53,12 @@ func convertData(folder string, charter *terms.Charter, log *zap.Logger) error {
 	if used {
 		err = stores.SetHistory(firstHistory(charter))
 	}
+	if err == nil {
+		o.Format, err = dataFormatOf(stores, charter)
+	}
 	if err = errors.Join(err, stores.Close()); err != nil {
 		return err
 	}
-	o.Format = DataFormat
 	if err := writeJSON(filepath.Join(folder, ownerFile), o); err != nil {
 		return err
 	}

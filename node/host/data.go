@@ -13,9 +13,9 @@ import (
 	"github.com/parley-sim/parley/node/storage"
 )
 
-// DataFormat is the format of data folders that this version writes. Folders of the first release
-// are converted when their capital starts. Folders with any other format are refused and not
-// changed.
+// DataFormat is the format of a new data folder. It rises to guardedDataFormat before the folder holds
+// something that an earlier release would misread. Folders of the first release are converted when
+// their capital starts. Folders with any other format are refused and not changed.
 const DataFormat = 4
 
 // ownerFile is the file that says to which capital a data folder belongs.
@@ -55,9 +55,9 @@ func ensureOwner(folder, conference, capital string) error {
 		return writeJSON(file, owner{DataFormat, conference, capital})
 	case err != nil:
 		return fmt.Errorf("%w: this file must say to which capital the data folder belongs, and which format the folder has. If you have a correct copy of the file, put the copy at this path. Otherwise, rename %s and keep it. Then start this capital again: it receives the record from the others", err, folder)
-	case o.Format != DataFormat && o.Format > firstDataFormat:
-		return fmt.Errorf("%s: %w: its format is %d, and this version reads formats 1, 2 and %d. Nothing was changed: use the version that wrote the folder",
-			folder, ErrOtherFormat, o.Format, DataFormat)
+	case o.Format != DataFormat && o.Format != guardedDataFormat && o.Format > firstDataFormat:
+		return fmt.Errorf("%s: %w: its format is %d, and this version reads formats 1, 2, %d and %d. Nothing was changed: use the version that wrote the folder",
+			folder, ErrOtherFormat, o.Format, DataFormat, guardedDataFormat)
 	case o.Conference != conference || o.Capital != capital:
 		return fmt.Errorf(`%s: %w: it belongs to %s in conference %s, not to %s in conference %s. Correct "data" in config.json`, folder, ErrOtherData, o.Capital, o.Conference, capital, conference)
 	}

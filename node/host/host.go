@@ -129,9 +129,13 @@ func Start(ctx context.Context, c *Config, o Options) (h *Host, err error) {
 		} else if err != nil {
 			return h, err
 		}
+		if err := h.guardData(charter); err != nil {
+			return h, err
+		}
 	}
 	h.wire, err = wire.Listen(wire.Options{Identity: id, Listen: c.Raft.Listen, Advertise: c.Raft.Advertise, API: c.API.Address(),
-		Peers: func() []wire.Peer { return *h.peers.Load() }, Logger: h.log, History: h.history, Chaos: c.Chaos})
+		Peers: func() []wire.Peer { return *h.peers.Load() }, Logger: h.log, History: h.history, Chaos: c.Chaos,
+		Programs: h.programOptions(charter, id)})
 	if err != nil {
 		return h, err
 	}
@@ -170,7 +174,7 @@ func (h *Host) history() string {
 func (h *Host) startNode(ctx context.Context, charter *terms.Charter, id *identity.Identity, feed *api.Feed) (err error) {
 	cfg := node.LiveConfig()
 	cfg.ID, cfg.Transport, cfg.Links, cfg.Stores = h.config.Capital, h.wire.Transport(), h.wire, h.stores
-	cfg.Logger, cfg.Observe, cfg.Key = h.log, feed.Observe, id.Signing().Ed25519()
+	cfg.Logger, cfg.Observe, cfg.Key, cfg.Programs = h.log, feed.Observe, id.Signing().Ed25519(), h.wire
 	cfg.Keys = func(public ed25519.PublicKey) (ed25519.PrivateKey, error) {
 		found, err := identity.SigningKeyFor(h.config.IdentityFolder(), public)
 		return found.Ed25519(), err

@@ -45,16 +45,22 @@ func restoreOne(c *Config, b *record.Backup, servers []node.RaftServer, r record
 		}
 		newFolder = filepath.Join(folder, insideWriting)
 	}
+	charter, err := c.LoadCharter()
+	if err != nil {
+		return "", err
+	}
 	stores, err := disk.Open(newFolder, zap.NewNop())
 	if err != nil {
 		return "", err
 	}
-	if err := errors.Join(b.Restore(stores, node.Configuration(servers), r), stores.Close()); err != nil {
+	restoreErr := b.Restore(stores, node.Configuration(servers), r)
+	dataFormat, err := dataFormatOf(stores, charter)
+	if err := errors.Join(restoreErr, err, stores.Close()); err != nil {
 		return "", err
 	}
 	system.OwnTreeLike(newFolder, folder, filepath.Dir(folder))
 	// ownerFile is written last: it shows finishRestore that the new folder is complete.
-	if err := writeJSON(filepath.Join(newFolder, ownerFile), owner{DataFormat, c.Conference, c.Capital}); err != nil {
+	if err := writeJSON(filepath.Join(newFolder, ownerFile), owner{dataFormat, c.Conference, c.Capital}); err != nil {
 		return "", err
 	}
 	if inside {

@@ -21,6 +21,8 @@ const (
 	backupFormat  = "parley-backup"
 	backupVersion = 3
 
+	newestBackupVersion = 4 // instead of backupVersion, if the record needs a later snapshot than oldestSnapshot
+
 	firstBackupVersion = 1 // the first release wrote it; no release wrote version 2
 )
 
@@ -52,6 +54,9 @@ func (f *FSM) Backup(capital string) *Backup {
 	b := &Backup{snapshot: *f.capture()}
 	b.Info = BackupInfo{Format: backupFormat, Version: backupVersion, Capital: capital, Index: f.applied, RaftTerm: f.term,
 		Sequence: f.state.Sequence(), Now: f.state.Now(), StateHash: hex.EncodeToString(b.snapshot.hash)}
+	if b.snapshot.version > oldestSnapshot {
+		b.Info.Version = newestBackupVersion
+	}
 	if charter := f.state.Charter(); charter != nil {
 		b.Info.Conference, b.Info.History = charter.Conference, f.state.History()
 	}
@@ -86,9 +91,9 @@ func ReadBackup(from io.Reader) (*Backup, error) {
 	if err != nil {
 		return b, fmt.Errorf("this file is damaged, or parley backup did not write it: use another file. Its first line cannot be used: %w", err)
 	}
-	if b.Info.Version != backupVersion && b.Info.Version != firstBackupVersion {
-		return b, fmt.Errorf("this backup has version %d of the format, but this version of Parley reads only versions %d and %d: "+
-			"use the version of Parley that made the backup", b.Info.Version, firstBackupVersion, backupVersion)
+	if v := b.Info.Version; v != backupVersion && v != firstBackupVersion && v != newestBackupVersion {
+		return b, fmt.Errorf("this backup has version %d of the format, but this version of Parley reads only versions %d, %d and %d: "+
+			"use the version of Parley that made the backup", b.Info.Version, firstBackupVersion, backupVersion, newestBackupVersion)
 	}
 	f, err := readSnapshot(r, Options{})
 	if err != nil {
@@ -213,7 +218,9 @@ func (f *FSM) Load(stores storage.Stores, upTo uint64) (reach LogPosition, err e
 		}
 		if i > reach.Index {
 			reach = LogPosition{entry.Term, i}
-			f.Apply(entry)
+			if f.Apply(entry); f.Stopped() {
+				return reach, errLater
+			}
 		}
 	}
 	return reach, nil

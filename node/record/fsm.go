@@ -6,12 +6,15 @@ package record
 import (
 	"crypto/sha256"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"io"
 	"sync"
+	"sync/atomic"
 
 	"github.com/hashicorp/raft"
 
+	"github.com/parley-sim/parley/node/internal/format"
 	"github.com/parley-sim/parley/node/internal/legacy"
 	"github.com/parley-sim/parley/node/terms"
 )
@@ -44,6 +47,10 @@ type FSM struct {
 
 	BeforeRestore func() error // if set, called before Restore replaces the state; after an error, Restore changes nothing
 	KeepRecord    bool         // if true, Restore refuses a snapshot that has another move in the place of an applied one
+	OnStop        func()       // if set, called once, when Stopped becomes true; it must not wait for the FSM
+
+	format  atomic.Int64 // see Format
+	stopped atomic.Bool  // see Stopped
 
 	hashes hashes // the hashes that HashOf has already computed
 
@@ -84,7 +91,7 @@ func (f *FSM) Apply(log *raft.Log) any { return f.ApplyBatch([]*raft.Log{log})[0
 
 // ApplyBatch applies submissions in order. It returns a []terms.Result for each entry, or nil if
 // the entry is not a new submission. If an entry cannot be decoded, it is refused as malformed, so
-// that all machines have the same result.
+// that all machines have the same result. But an entry of a later format stops the FSM: see Stopped.
 func (f *FSM) ApplyBatch(logs []*raft.Log) []any {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -92,8 +99,10 @@ func (f *FSM) ApplyBatch(logs []*raft.Log) []any {
 	for i, log := range logs {
 		// After a restart, Raft sends old entries again. The state already has them, and nobody
 		// waits for their results.
-		if log.Type == raft.LogCommand && log.Index > f.applied {
-			results[i] = f.apply(log)
+		if log.Type == raft.LogCommand && log.Index > f.applied && !f.Stopped() {
+			if r := f.apply(log); r != nil {
+				results[i] = r
+			}
 		}
 	}
 	close(f.changed)
@@ -101,8 +110,13 @@ func (f *FSM) ApplyBatch(logs []*raft.Log) []any {
 	return results
 }
 
-// apply applies one submission. The caller holds f.mu.
+// apply applies one submission, or returns nil if its format is too late. The caller holds f.mu.
 func (f *FSM) apply(log *raft.Log) []terms.Result {
+	needed := format.Of(log.Data)
+	if needed > format.Newest && (f.state.Charter() == nil || format.CharterIn(log.Data) == nil) { // all programs refuse a second charter
+		f.stop()
+		return nil
+	}
 	s, err := f.Decode(log.Data)
 	var results []terms.Result
 	if err != nil {
@@ -115,6 +129,7 @@ func (f *FSM) apply(log *raft.Log) []terms.Result {
 		e := terms.Entry{Index: log.Index, RaftTerm: log.Term, Move: s.Moves[i], Result: r}
 		if r.Sequence > 0 && !r.Repeat {
 			f.record = append(f.record, e)
+			f.format.Store(int64(max(f.Format(), needed)))
 		}
 		if f.OnApply != nil {
 			f.OnApply(&e, f.state.Hash)
@@ -123,17 +138,37 @@ func (f *FSM) apply(log *raft.Log) []terms.Result {
 	return results
 }
 
+// Format returns the format that a program must read to have the whole record.
+func (f *FSM) Format() int { return max(int(f.format.Load()), format.Oldest) }
+
+// Stopped reports whether the FSM has met an entry or a snapshot that only a later version of Parley
+// can read. From then on, it applies nothing.
+func (f *FSM) Stopped() bool { return f.stopped.Load() }
+
+func (f *FSM) stop() {
+	if !f.stopped.Swap(true) && f.OnStop != nil {
+		f.OnStop()
+	}
+}
+
 // Snapshot returns a copy of the record. Raft writes the copy later, while other moves are applied.
 func (f *FSM) Snapshot() (raft.FSMSnapshot, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
+	if f.Stopped() { // Raft would delete the entries that were not applied
+		return nil, format.ErrLater
+	}
 	return f.capture(), nil
 }
 
 // capture returns a copy of the record. The caller holds f.mu.
 func (f *FSM) capture() *snapshot {
 	hash := f.state.Hash()
-	return &snapshot{index: f.applied, raftTerm: f.term, hash: hash[:], record: f.record[:len(f.record):len(f.record)]}
+	version := oldestSnapshot
+	if f.Format() > format.Calendar { // earlier releases must not take such a record for a forged one
+		version = format.NewestSnapshot
+	}
+	return &snapshot{version: version, index: f.applied, raftTerm: f.term, hash: hash[:], record: f.record[:len(f.record):len(f.record)]}
 }
 
 // Restore replaces the state and the record with those of a snapshot. After an error, both are as
@@ -141,6 +176,9 @@ func (f *FSM) capture() *snapshot {
 func (f *FSM) Restore(from io.ReadCloser) error {
 	defer func() { _ = from.Close() }() // nothing was written, so an error of Close does not matter
 	read, sum, err := f.readUnlessRestored(from)
+	if errors.Is(err, format.ErrLater) {
+		f.stop()
+	}
 	if err != nil {
 		return err
 	}
@@ -162,6 +200,7 @@ func (f *FSM) Restore(from io.ReadCloser) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.state, f.record, f.applied, f.term, f.restored = read.state, read.record, read.applied, read.term, sum
+	f.format.Store(int64(read.Format()))
 	if f.OnRestore != nil {
 		f.OnRestore(f.applied, f.state.Hash)
 	}

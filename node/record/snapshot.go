@@ -10,6 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"github.com/parley-sim/parley/node/internal/format"
 	"github.com/parley-sim/parley/node/internal/legacy"
 	"github.com/parley-sim/parley/node/terms"
 )
@@ -18,6 +19,7 @@ import (
 // contain its moves. readSnapshot applies these entries again and checks every signature. So no
 // capital can forge the moves of others, and the state itself need not be stored.
 type snapshot struct {
+	version  int        // oldestSnapshot, or 3 if an entry has a format above format.Calendar
 	index    uint64     // log index of the last applied submission
 	raftTerm uint64     // Raft term of that submission
 	hash     []byte     // hash of the state after that submission
@@ -26,9 +28,12 @@ type snapshot struct {
 	record []terms.Entry // the record, from which the method write creates the log entries; nil after readSnapshot
 }
 
+// oldestSnapshot is the first version with these fields.
+const oldestSnapshot = 2
+
 // fields gives all stored fields to the codec c, which writes or reads them.
 func (s *snapshot) fields(c *terms.Codec) {
-	c.Form("parley snapshot 2")
+	c.Form(format.SnapshotName(s.version))
 	c.Fields(&s.index, &s.raftTerm, &s.hash)
 	terms.List(c, &s.log, func(l *raft.Log) { c.Fields(&l.Index, &l.Term, &l.Data) })
 }
@@ -68,6 +73,9 @@ var (
 		"This capital keeps its own record. If the table of parley status shows this capital as forked, do what the text below that table says")
 )
 
+// errLater is the error for a stored record that only a later version can read.
+var errLater = fmt.Errorf("%w: upgrade Parley", format.ErrLater)
+
 // readSnapshot reads a snapshot and applies its record to a new state machine.
 func readSnapshot(from io.Reader, o Options) (*FSM, error) {
 	b, err := io.ReadAll(from)
@@ -82,11 +90,14 @@ func parseSnapshot(b []byte, o Options) (*FSM, error) {
 	if legacy.Is(b) {
 		return readFirstSnapshot(b, o)
 	}
+	s := &snapshot{version: max(format.SnapshotVersion(b), oldestSnapshot)}
+	if s.version > format.NewestSnapshot {
+		return nil, errLater
+	}
 	end := max(0, len(b)-sha256.Size)
 	if sum := sha256.Sum256(b[:end]); !bytes.Equal(sum[:], b[end:]) {
 		return nil, errors.New("the record is damaged: its checksum is wrong. Use another copy of the record")
 	}
-	s := &snapshot{}
 	if err := terms.Decode(b[:end], s.fields); err != nil {
 		return nil, fmt.Errorf("cannot read the record: %w", err)
 	}
@@ -122,7 +133,11 @@ func (s *snapshot) replay(o Options) (*FSM, error) {
 		if l.Index <= f.applied || l.Index > s.index {
 			return nil, fmt.Errorf("the record was changed after it was written, so use another copy: move %d is out of order", sequence)
 		}
-		if r := f.Apply(l).([]terms.Result); len(f.record) < sequence {
+		r, _ := f.Apply(l).([]terms.Result)
+		if f.Stopped() {
+			return nil, errLater
+		}
+		if len(f.record) < sequence {
 			return nil, fmt.Errorf("the record was changed after it was written, so use another copy: move %d is not valid: %s",
 				sequence, cmp.Or(r[0].Reason, "the record already has this move"))
 		}

@@ -50,6 +50,7 @@ const (
 	reasonKey   = "parley/reason"   // why the history begins: a text for people
 	roleKey     = "parley/role"     // the capital's role in Raft: see SetRole
 	appliedKey  = "parley/applied"  // the last applied log index: see SafeStores.SaveApplied
+	programsKey = "parley/programs" // what the other capitals ran last: see SetPrograms
 )
 
 // number returns the number that the stable store has for a key, or 0 if the key has no value.
@@ -83,6 +84,14 @@ func (s Stores) SetRole(role uint64) error { return s.Stable.SetUint64([]byte(ro
 
 // LastApplied returns the index that [SafeStores.SaveApplied] has stored, or 0 if there is none.
 func (s Stores) LastApplied() (uint64, error) { return s.number(appliedKey) }
+
+// Programs returns the text that SetPrograms has stored, or "" if there is none.
+func (s Stores) Programs() (string, error) { return s.text(programsKey) }
+
+// SetPrograms stores what is known about the other capitals' programs. Package wire defines the text.
+func (s Stores) SetPrograms(text string) error {
+	return s.Stable.Set([]byte(programsKey), []byte(text))
+}
 
 // historyDigits is the number of hexadecimal digits in the id of a history.
 const historyDigits = 16

@@ -70,6 +70,10 @@ func (w *Wire) answer(rw http.ResponseWriter, r *http.Request) {
 	if r.Method == http.MethodHead { // see Connect
 		return
 	}
+	if r.Method == http.MethodGet { // see Refresh
+		_, _ = rw.Write(w.programs.encode())
+		return
+	}
 	if h == nil {
 		http.Error(rw, w.capital+" is not ready yet", http.StatusServiceUnavailable)
 		return

@@ -15,6 +15,8 @@ type conn struct {
 	history string // id of the history of the peer's record when the connection began; "" if it had none yet
 	dialed  bool   // true if this capital opened the connection
 
+	greeting hello // what the peer has said about itself; set only if dialed is true
+
 	ctx context.Context    // ends when the connection is closed
 	end context.CancelFunc // ends ctx
 }

@@ -19,6 +19,7 @@ import (
 
 	"github.com/parley-sim/parley/node/identity"
 	"github.com/parley-sim/parley/node/internal/fault"
+	"github.com/parley-sim/parley/node/internal/format"
 )
 
 // hello is the message that both sides send after the TLS handshake, the accepting side first. Each
@@ -27,6 +28,7 @@ type hello struct {
 	Version int    `json:"version"`           // the version of the sender's protocol
 	History string `json:"history,omitempty"` // id of the history of the sender's record: see terms.History; "" if it has none yet
 	API     string `json:"api,omitempty"`     // the host:port of the sender's HTTP interface; "" if it has none; the connecting side always sends ""
+	Reads   int    `json:"reads,omitempty"`   // the highest format of log entries that the sender reads; 0 up to release bbdb4205
 }
 
 // maxHello is the greatest size of the message hello, in bytes.
@@ -159,7 +161,7 @@ func (w *Wire) acceptHandshake(raw net.Conn) (t *tls.Conn, peer, history string,
 		return nil, peer, "", errors.New("the connection names no protocol in TLS (ALPN), so it does not come from a running capital. " +
 			"People and programs must use the port of the capital's interface: api.listen in config.json")
 	}
-	if err := writeHello(t, hello{Version: version, History: w.opts.History(), API: w.opts.API}); err != nil {
+	if err := writeHello(t, hello{Version: version, History: w.opts.History(), API: w.opts.API, Reads: format.Newest}); err != nil {
 		return nil, peer, "", err
 	}
 	h, err := readHello(t)
@@ -169,6 +171,7 @@ func (w *Wire) acceptHandshake(raw net.Conn) (t *tls.Conn, peer, history string,
 	if err != nil {
 		return nil, peer, "", err
 	}
+	w.programs.meet(peer, h.Reads)
 	return t, peer, h.History, raw.SetDeadline(time.Time{})
 }
 
@@ -195,6 +198,8 @@ func (w *Wire) dial(ctx context.Context, to, address, protocol string) (*conn, e
 	if c == nil {
 		return nil, w.closedError()
 	}
+	c.greeting = h
+	w.programs.meet(to, h.Reads)
 	known := w.addressOf(to) != "" // whether Options.Peers lists the capital
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -220,7 +225,7 @@ func (w *Wire) connectHandshake(ctx context.Context, t *tls.Conn, to string) (he
 	if err != nil {
 		return h, err
 	}
-	if err := writeHello(t, hello{Version: version, History: w.opts.History()}); err != nil {
+	if err := writeHello(t, hello{Version: version, History: w.opts.History(), Reads: format.Newest}); err != nil {
 		return h, err
 	}
 	if err = w.checkHello(to, h); errors.Is(err, ErrOtherHistory) {

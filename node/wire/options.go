@@ -35,6 +35,8 @@ type Options struct {
 	// if it belongs to none yet. Each restore from a backup begins a new history.
 	History func() string
 
+	Programs ProgramOptions // how the wire learns and keeps which formats the other capitals read
+
 	Logger *zap.Logger // nil: nothing is logged
 
 	// Chaos allows faults in the messages that this capital sends: see Wire.Faults. Set it only in

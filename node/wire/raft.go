@@ -9,6 +9,7 @@ import (
 	"io"
 	"net"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -17,6 +18,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/parley-sim/parley/node/hlog"
+	"github.com/parley-sim/parley/node/internal/format"
 )
 
 // maxPool limits how many idle connections to each capital are kept for Raft's messages. There are
@@ -77,7 +79,16 @@ func (t *Transport) AppendEntries(id raft.ServerID, target raft.ServerAddress, r
 	if !t.wire.faults.isFaultFree(string(id)) {
 		copied.Entries = slices.Clone(req.Entries) // Raft may reuse the slice: see ask
 	}
-	return ask(t, id, target, &copied, resp, t.NetworkTransport.AppendEntries)
+	needed := format.Oldest
+	for _, entry := range req.Entries {
+		if entry.Type == raft.LogCommand {
+			needed = max(needed, format.Of(entry.Data))
+		}
+	}
+	return ask(t, id, target, &copied, resp, func(id raft.ServerID, at raft.ServerAddress, req *raft.AppendEntriesRequest,
+		resp *raft.AppendEntriesResponse) error {
+		return t.NetworkTransport.AppendEntries(id, t.needing(needed, at), req, resp)
+	})
 }
 
 // RequestVote asks another capital for its vote in an election of Raft's leader.
@@ -98,22 +109,28 @@ func (t *Transport) TimeoutNow(id raft.ServerID, target raft.ServerAddress, req 
 	return ask(t, id, target, req, resp, t.NetworkTransport.TimeoutNow)
 }
 
-// InstallSnapshot sends a snapshot. If the messages to the capital have faults, InstallSnapshot
-// first reads the snapshot into memory, because Raft could close the reader of the snapshot before
-// a delayed message is sent.
+// InstallSnapshot sends a snapshot. It first reads the snapshot into memory, to learn its format.
+// Raft could also close the reader of the snapshot before a delayed message is sent.
 func (t *Transport) InstallSnapshot(id raft.ServerID, target raft.ServerAddress, req *raft.InstallSnapshotRequest,
 	resp *raft.InstallSnapshotResponse, data io.Reader) error {
-	if !t.wire.faults.isFaultFree(string(id)) {
-		content, err := io.ReadAll(io.LimitReader(data, req.Size))
-		if err != nil {
-			return fmt.Errorf("wire: cannot read the snapshot: %w", err)
-		}
-		data = bytes.NewReader(content)
+	content, err := io.ReadAll(io.LimitReader(data, req.Size))
+	if err != nil {
+		return fmt.Errorf("wire: cannot read the snapshot: %w", err)
 	}
 	return ask(t, id, target, req, resp, func(id raft.ServerID, at raft.ServerAddress, req *raft.InstallSnapshotRequest,
 		resp *raft.InstallSnapshotResponse) error {
-		return t.NetworkTransport.InstallSnapshot(id, at, req, resp, data)
+		return t.NetworkTransport.InstallSnapshot(id, t.needing(format.OfSnapshot(content), at), req, resp, bytes.NewReader(content))
 	})
+}
+
+// needing adds to an address the format that the receiver must read. Raft's transport keeps its
+// connections by address, so it uses only those that Dial has checked for this format. Asking
+// before each message would not do: the capital can be started with another program in between.
+func (t *Transport) needing(needed int, at raft.ServerAddress) raft.ServerAddress {
+	if needed <= t.wire.programs.least() {
+		return at
+	}
+	return at + raft.ServerAddress("#"+strconv.Itoa(needed))
 }
 
 // ask sends a request with the function send, and receives the answer. If Options.Peers does not
@@ -151,12 +168,22 @@ func (t *Transport) timeout(request any) (context.Context, context.CancelFunc) {
 
 // Dial implements raft.StreamLayer. Raft's transport gives it only an address, but the wire must
 // also know the id of the capital. So the function ask has put both into the address, in the form
-// capital@host:port.
+// capital@host:port. The method needing can add #format.
 func (q *connQueue) Dial(address raft.ServerAddress, timeout time.Duration) (net.Conn, error) {
 	at := strings.LastIndexByte(string(address), '@')
 	ctx, cancel := context.WithTimeout(q.wire.ctx, timeout)
 	defer cancel()
-	return q.wire.dial(ctx, string(address[:at]), string(address[at+1:]), raftProtocol)
+	host, suffix, _ := strings.Cut(string(address[at+1:]), "#")
+	c, err := q.wire.dial(ctx, string(address[:at]), host, raftProtocol)
+	if err != nil {
+		return nil, err
+	}
+	if needed, _ := strconv.Atoi(suffix); needed > 0 {
+		if err := q.wire.checkReads(ctx, c, needed); err != nil {
+			return nil, errors.Join(err, c.Close())
+		}
+	}
+	return c, nil
 }
 
 // serve receives the requests on an accepted connection, one at a time, until the connection ends.

@@ -19,9 +19,9 @@ import (
 	"github.com/parley-sim/parley/node/internal/system"
 )
 
-// version is the version of the protocol between capitals, and of the rules for the record. Raise
-// it if old and new programs could misunderstand each other, or could keep different records, for
-// example because only one of them accepts a certain move.
+// version is the version of the protocol between capitals. Capitals with different versions do not
+// connect, so raising it ends upgrades of one capital at a time. A new kind of move needs only a new
+// format: see package format.
 const version = 8
 
 // What a connection is for. The connecting side names one of these in the TLS handshake (ALPN).
@@ -57,6 +57,7 @@ type Wire struct {
 	dialer    net.Dialer
 	transport *Transport           // carries Raft's messages
 	leader    atomic.Pointer[Peer] // the last capital that has sent log entries or a heartbeat: see peers
+	programs  programs             // which formats the other capitals read
 	faults    *Faults              // disturbs the messages that this capital sends; nil without Options.Chaos
 
 	handler    atomic.Pointer[handler] // answers the calls of other capitals; nil before Handle
@@ -100,6 +101,7 @@ func Listen(o Options) (*Wire, error) {
 	if o.Chaos {
 		w.faults = &Faults{lines: map[string]*line{}, pace: releasePace}
 	}
+	w.programs.load(o.Programs, w.log)
 	w.transport = newTransport(w)
 	w.openCalls()
 	w.group.Go(w.accept)

@@ -1,0 +1,67 @@
+package format
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/node/terms"
+)
+
+func entryOf(t *testing.T, m terms.Move) []byte {
+	t.Helper()
+	b, err := m.AsSubmission().Encode()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return b
+}
+
+func TestOf(t *testing.T) {
+	founding := func(c terms.Charter) []byte { return entryOf(t, terms.Move{Verb: terms.VerbCharter, Charter: &c}) }
+	for name, c := range map[string]struct {
+		entry []byte
+		want  int
+	}{
+		"a statement":                {entryOf(t, terms.Move{Verb: terms.VerbSay}), Oldest},
+		"a statement with a charter": {entryOf(t, terms.Move{Verb: terms.VerbSay, Text: `{"conference":"x","edition":9}`}), Oldest},
+		"a step":                     {entryOf(t, terms.Move{Verb: terms.VerbDo, Step: "pull"}), Oldest},
+		"months":                     {entryOf(t, terms.Move{Verb: terms.VerbExtend, For: terms.Months(3)}), Calendar},
+		"a charter without edition":  {founding(terms.Charter{}), Oldest},
+		"a charter with an edition":  {founding(terms.Charter{Edition: terms.NewestEdition()}), Calendar},
+		"a charter with a zone":      {founding(terms.Charter{Zone: 3600}), Calendar},
+		"a later edition":            {founding(terms.Charter{Edition: terms.NewestEdition() + 1}), Newest + 1},
+		"the first release":          {[]byte(`{"verb":"say"}`), Calendar},
+		"a later format":             {[]byte("parley submission 17\nanything"), 17},
+		"damaged":                    {[]byte("parley submission 1x\n"), Oldest},
+		"empty":                      {nil, Oldest},
+	} {
+		if got := Of(c.entry); got != c.want {
+			t.Errorf("%s: format %d, want %d", name, got, c.want)
+		}
+		snapshot := terms.Encode(func(codec *terms.Codec) {
+			one, hash, entries := uint64(1), []byte("hash"), [][]byte{c.entry, entryOf(t, terms.Move{Verb: terms.VerbSay})}
+			codec.Form(SnapshotName(2))
+			codec.Fields(&one, &one, &hash)
+			terms.List(codec, &entries, func(e *[]byte) { codec.Fields(&one, &one, e) })
+		})
+		if got := OfSnapshot(append(snapshot, make([]byte, sha256.Size)...)); got != c.want {
+			t.Errorf("%s: a snapshot with it has format %d, want %d", name, got, c.want)
+		}
+	}
+	if got := OfSnapshot([]byte(SnapshotName(NewestSnapshot+1) + "\n")); got <= Newest {
+		t.Errorf("a later snapshot has format %d", got)
+	}
+}
+
+// TestNewest fails if package terms gets a format that Newest does not count.
+func TestNewest(t *testing.T) {
+	for n := 1; n <= Newest+1; n++ {
+		name := fmt.Sprintf("parley submission %d", n)
+		_, err := terms.DecodeSubmission([]byte(name + "\n"))
+		if known := !strings.Contains(err.Error(), name); known != (n <= Newest) {
+			t.Errorf("Newest is %d, but for format %d, package terms says: %v", Newest, n, err)
+		}
+	}
+}
