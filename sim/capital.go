@@ -121,6 +121,7 @@ func (r *runner) crash(c *capital) {
 	if c.machine == nil {
 		return
 	}
+	r.watch.release(c.id)
 	c.machine.Crash()
 	c.machine, c.downBecause = nil, "its machine crashed"
 	r.watch.emit(Event{Kind: EventDown, Capital: c.id, Text: c.downBecause})

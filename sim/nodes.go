@@ -25,7 +25,7 @@ type nodes struct {
 }
 
 func newNodes(r *runner) *nodes {
-	return &nodes{Network: network.New(network.Config{Seed: r.seed, Trace: r.options.Trace}), r: r}
+	return &nodes{Network: network.New(network.Config{Seed: r.seed, Trace: r.watch.messages(r.options.Trace)}), r: r}
 }
 
 // nodeMachine is a capital's [Machine] that runs in this process, on the simulated network.
@@ -93,10 +93,16 @@ func (w *nodes) SetLine(from, to string, faults network.Faults) {
 }
 
 func (w *nodes) Start(capital string) (Machine, error) {
-	n, err := node.Start(context.Background(), w.config(w.r.byID[capital]))
+	return w.start(w.config(w.r.byID[capital]))
+}
+
+// start starts a node, and has it watched.
+func (w *nodes) start(cfg node.Config) (Machine, error) {
+	n, err := node.Start(context.Background(), cfg)
 	if err != nil {
 		return nil, err
 	}
+	w.r.watch.hold(n)
 	return nodeMachine{n, w.Network}, nil
 }
 
@@ -144,7 +150,7 @@ func (w *nodes) config(c *capital) node.Config {
 func (w *nodes) observe(c *capital, cfg *node.Config) {
 	stores, shared, journal := cfg.Stores, w.r.shared, &w.r.journal
 	if w.r.watch.watching() {
-		cfg.Stores.Log = &watchedLog{stores.Log, c.id, w.r.watch}
+		w.r.watch.wrap(cfg, shared)
 	}
 	var log raft.Log
 	cfg.OnApply = func(e *terms.Entry, hash func() [32]byte) {
@@ -173,11 +179,11 @@ func (w *nodes) Open() error {
 		if err := node.Bootstrap(cfg, servers); err != nil {
 			return err
 		}
-		n, err := node.Start(context.Background(), cfg)
+		m, err := w.start(cfg)
 		if err != nil {
 			return err
 		}
-		c.machine = nodeMachine{n, w.Network}
+		c.machine = m
 	}
 	w.startElection()
 	w.r.settle()
@@ -214,7 +220,11 @@ func (w *nodes) startElection() {
 	}
 }
 
-func (w *nodes) Wipe(capital string) { w.stores[w.r.byID[capital].index] = storage.Memory() }
+func (w *nodes) Wipe(capital string) {
+	w.r.watch.emit(Event{Kind: EventState, Capital: capital})
+	w.stores[w.r.byID[capital].index] = storage.Memory()
+	w.r.watch.emit(Event{Kind: EventSnapshot, Capital: capital})
+}
 
 // WaitIdle lets the machines finish all work that does not wait for a timer. In real time, it does
 // nothing. It always returns false, so the runner then checks whether the machines are idle.
@@ -244,6 +254,7 @@ func (w *nodes) AddStats(rep *Report) map[string]string {
 }
 
 func (w *nodes) Close() {
+	w.r.watch.releaseAll()
 	for _, c := range w.r.capitals {
 		if c.machine != nil {
 			c.machine.Crash()

@@ -27,6 +27,13 @@ const (
 	EventRestored  EventKind = "restored" // Capital, Index: it has loaded the state after the log entry at Index; 0: an empty state
 	EventLine      EventKind = "line"     // From, To, Line: the faults of the line from one capital to the other
 	EventReach     EventKind = "reach"    // Majority, CanRecord: which capitals could lead now, and which can record moves
+
+	// Only machines in this process have the following events, and EventStored.
+
+	EventState     EventKind = "state"     // Capital, RaftTerm, Index, NoVote: its Raft term and its commit index, as its node holds them
+	EventEntry     EventKind = "entry"     // Index, RaftTerm, Content: what an entry is; it comes once, before the first machine stores the entry
+	EventSnapshot  EventKind = "snapshot"  // Capital, Index: its latest snapshot stands for the entries up to Index; 0: it has none
+	EventCompacted EventKind = "compacted" // Capital, First, Index: its log no longer has the entries First to Index
 )
 
 // Event is a change of a machine, of a line between machines, or of the scenario's clock. Its Kind
@@ -47,6 +54,9 @@ type Event struct {
 	Line      *network.Faults `json:"line,omitempty"`      // all faults that the line has now
 	Majority  []string        `json:"majority,omitempty"`  // ids of the capitals that could lead: voters that are connected to a majority of the voters
 	CanRecord []string        `json:"record,omitempty"`    // ids of the capitals that can record moves: those in Majority, and those connected to one of them, directly or through one other capital
+	NoVote    bool            `json:"no_vote,omitempty"`   // the machine takes no part in elections yet: see MachineStatus.NoVote
+	StandIn   bool            `json:"stand_in,omitempty"`  // the stored entry has the index and Raft term of a snapshot's last entry, but not its content
+	Content   *Content        `json:"content,omitempty"`   // what a log entry is
 }
 
 // watcher calls Options.Watch, never concurrently. A nil watcher does nothing.
@@ -54,6 +64,12 @@ type watcher struct {
 	began time.Time   // the start of the run, from which Event.At counts
 	mu    sync.Mutex  // held during each call of watch, so that two calls never overlap
 	watch func(Event) // nil if nobody watches
+
+	// mu also protects these fields.
+	held    map[string]*held         // the nodes that run in this process, by capital
+	stirred []*held                  // those whose state may have changed in the instant
+	instant time.Duration            // the Raft time of the last event or call of stir
+	entries map[entryID]raft.LogType // the entries that have had their EventEntry
 }
 
 // watching reports whether Options.Watch is set.
@@ -66,7 +82,11 @@ func (w *watcher) emit(e Event) {
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	e.At = time.Since(w.began)
+	w.advance(e.Capital)
+	if e.Kind == EventTime { // the next moment of the scenario can begin in the same instant
+		w.readStirred()
+	}
+	e.At = w.instant
 	w.watch(e)
 }
 
@@ -78,6 +98,8 @@ func (w *watcher) raft(e *node.RaftEvent) {
 		w.emit(Event{Kind: EventRole, Capital: e.Capital, Role: e.State, RaftTerm: e.RaftTerm})
 	case node.EventLeader:
 		w.emit(Event{Kind: EventLeader, Capital: e.Capital, Leader: e.Leader, RaftTerm: e.RaftTerm})
+	case node.EventRestart: // the new Raft has become a follower before anybody could observe it
+		w.emit(Event{Kind: EventRole, Capital: e.Capital, Role: raft.Follower.String(), RaftTerm: e.RaftTerm})
 	}
 }
 
@@ -97,42 +119,4 @@ func (r *runner) emitReach() {
 		}
 	}
 	r.watch.emit(e)
-}
-
-// watchedLog is a capital's log that emits an event when entries are added or removed at its end.
-type watchedLog struct {
-	raft.LogStore
-	capital string
-	watch   *watcher
-}
-
-func (l *watchedLog) StoreLog(entry *raft.Log) error { return l.StoreLogs([]*raft.Log{entry}) }
-
-func (l *watchedLog) StoreLogs(entries []*raft.Log) error {
-	if err := l.LogStore.StoreLogs(entries); err != nil {
-		return err
-	}
-	for i := 0; i < len(entries); {
-		j := i
-		for j+1 < len(entries) && entries[j+1].Term == entries[i].Term {
-			j++
-		}
-		l.watch.emit(Event{Kind: EventStored, Capital: l.capital, First: entries[i].Index, Index: entries[j].Index, RaftTerm: entries[i].Term})
-		i = j + 1
-	}
-	return nil
-}
-
-func (l *watchedLog) DeleteRange(low, high uint64) error {
-	last, err := l.LastIndex()
-	if err != nil {
-		return err
-	}
-	if err := l.LogStore.DeleteRange(low, high); err != nil {
-		return err
-	}
-	if high >= last && low <= last { // the log has lost its end, or, after a snapshot, all its entries
-		l.watch.emit(Event{Kind: EventTruncated, Capital: l.capital, Index: low - 1})
-	}
-	return nil
 }

@@ -1,6 +1,7 @@
 package network
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -24,12 +25,15 @@ type answer struct {
 	err   error
 }
 
+// failures has the errors that the network returns in place of a peer.
+var failures = map[error]Failure{ErrRefused: PeerDown, ErrReset: PeerStopped, ErrTimeout: PeerSilent}
+
 // describe sets the fields of m that depend on the answer's content.
 func (a *answer) describe(m *Message) {
 	switch value, isCall := a.value.([]byte); {
 	case a.err != nil:
 		describe(a.value, m)
-		m.Digest = digestString(a.err.Error())
+		m.Digest, m.Failure = digestString(a.err.Error()), cmp.Or(failures[a.err], Declined)
 	case isCall:
 		m.OK, m.Digest = true, digestBytes(value)
 	default:
@@ -113,7 +117,7 @@ func (n *Network) carry(x *exchange) {
 	if peer != nil {
 		x.answer = x.request.serve(peer, x.deadline)
 	}
-	x.message = Message{From: x.message.To, To: x.message.From, Kind: x.message.Kind, Answer: true}
+	x.message = Message{From: x.message.To, To: x.message.From, Kind: x.message.Kind, Answer: true, Request: x.message.Number}
 	x.answer.describe(&x.message)
 	n.send(x)
 }

@@ -70,7 +70,21 @@ type Message struct {
 	Entries int    // number of log entries in the message
 	OK      bool   // for an answer: the request was granted or successful
 	Digest  uint64 // hash of the content, without some fields such as OK
+
+	Request uint64  // for an answer: the Number of its request
+	Failure Failure // for an answer: why it is only an error; "" if it is the peer's answer
 }
+
+// Failure says why the sender of a request gets an error in place of an answer.
+type Failure string
+
+// The failures. Only Declined comes from the peer; the others come from the network.
+const (
+	PeerDown    Failure = "down"     // see ErrRefused
+	PeerStopped Failure = "stopped"  // see ErrReset
+	PeerSilent  Failure = "silent"   // see ErrTimeout
+	Declined    Failure = "declined" // the peer has answered with an error
+)
 
 // counterIndex returns the index of the message's counter in link.sent. Each kind has a counter for
 // its requests and one for its answers.

@@ -108,6 +108,9 @@ type messageLine struct {
 	Index    uint64  `json:"index,omitempty"`   // the last log index in the message
 	Entries  int     `json:"entries,omitempty"` // how many log entries the message has
 	OK       bool    `json:"ok,omitempty"`      // for an answer: the request was granted or successful
+
+	Request uint64          `json:"request,omitempty"` // for an answer: the number of its request; older traces do not have it
+	Failure network.Failure `json:"failure,omitempty"` // for an answer: why it is only an error
 }
 
 // Writer writes one document. Several goroutines can call Message and Event at the same time. After
@@ -147,6 +150,7 @@ func (t *Writer) Message(m network.Message) {
 	t.write(messageLine{
 		Scenario: t.scenario, Seq: m.Seq, RaftMS: float64(m.At) / 1e6, Event: m.Event.String(), From: m.From, To: m.To,
 		Kind: m.Kind.String(), Answer: m.Answer, Number: m.Number, RaftTerm: m.Term, Index: m.Index, Entries: m.Entries, OK: m.OK,
+		Request: m.Request, Failure: m.Failure,
 	})
 }
 

@@ -25,7 +25,7 @@ type messageLog struct {
 // packedLog is a messageLog as it is sent. A large run has a million messages, for which even gob
 // takes a fifth of the run's time. So each is a row of varints: see addMessage.
 type packedLog struct {
-	IDs    []string
+	IDs    []string // of capitals and failures
 	Count  int
 	Rows   []byte
 	Events []sim.Event
@@ -48,7 +48,8 @@ func (l *messageLog) addMessage(m network.Message) {
 	if m.OK {
 		bits |= okBit
 	}
-	for _, n := range [...]uint64{bits, m.Seq - l.last.Seq, uint64(m.At - l.last.At), l.indexOf(m.From), l.indexOf(m.To), m.Number, m.Term, m.Index, uint64(m.Entries)} {
+	for _, n := range [...]uint64{bits, m.Seq - l.last.Seq, uint64(m.At - l.last.At), l.indexOf(m.From), l.indexOf(m.To), m.Number, m.Term, m.Index, uint64(m.Entries),
+		m.Request, l.indexOf(string(m.Failure))} {
 		l.log.Rows = binary.AppendUvarint(l.log.Rows, n)
 	}
 	l.last = m
@@ -95,7 +96,7 @@ func unpack(b []byte) ([]network.Message, []sim.Event, error) {
 	all, rows := make([]network.Message, log.Count), log.Rows
 	var last network.Message
 	for i := range all {
-		var n [9]uint64
+		var n [11]uint64
 		for j := range n {
 			x, size := binary.Uvarint(rows)
 			if size <= 0 {
@@ -104,7 +105,8 @@ func unpack(b []byte) ([]network.Message, []sim.Event, error) {
 			n[j], rows = x, rows[size:]
 		}
 		last = network.Message{Event: network.Event(n[0] % (1 << kindShift)), Kind: network.Kind(n[0] >> kindShift), Answer: n[0]&answerBit != 0, OK: n[0]&okBit != 0,
-			Seq: last.Seq + n[1], At: last.At + time.Duration(n[2]), From: log.IDs[n[3]], To: log.IDs[n[4]], Number: n[5], Term: n[6], Index: n[7], Entries: int(n[8])}
+			Seq: last.Seq + n[1], At: last.At + time.Duration(n[2]), From: log.IDs[n[3]], To: log.IDs[n[4]], Number: n[5], Term: n[6], Index: n[7], Entries: int(n[8]),
+			Request: n[9], Failure: network.Failure(log.IDs[n[10]])}
 		all[i] = last
 	}
 	return all, log.Events, nil

@@ -73,7 +73,7 @@ function faultsOf({ machines, lines }) {
 function runOf({ machines, lines }) {
   const at = (id) => machines.findIndex((m) => m.id === id);
   return {
-    place: "class", capitals: machines.map((m) => ({ name: m.name, votes: true })), name: (i) => machines[i].name, reach: { at: () => null }, leader: () => machines.findIndex((m) => m.up && m.leader),
+    place: "class", capitals: machines.map((m) => ({ name: m.name, votes: true })), name: (i) => machines[i].name, reach: { at: () => null }, voteless: () => [], leader: () => machines.findIndex((m) => m.up && m.leader),
     role: machines.map((m) => ({ at: () => [m.up ? (m.leader ? LEADER : FOLLOWER) : DOWN, 0] })),
     linesAt: () => lines.filter((l) => l.cut).flatMap((l) => [{ from: at(l.a), to: at(l.b), cut: true }, { from: at(l.b), to: at(l.a), cut: true }]),
   };

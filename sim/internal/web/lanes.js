@@ -685,10 +685,11 @@ export class Lanes {
   explainLane(c, { t, s }) {
     if (this.run.still) return `${this.run.name(c)}, ${when(s, this.run)}`;
     const [role, term] = this.run.role[c].at(t);
-    const words = `its machine ${role === LEADER ? "is the Raft leader" : role === CANDIDATE ? "is a candidate" : role === DOWN ? "is down" : "follows the leader"}`;
+    const words = `its machine ${role === LEADER ? "is the Raft leader" : role === CANDIDATE ? "is a candidate" : role === DOWN ? "is down" : "is a follower"}`;
     const can = this.run.reach.at(t);
     let text = `${this.run.name(c)}, ${when(s, this.run)}: ${words}`;
     if (role !== DOWN) text += `, Raft term ${term}, ${count(this.run.applied[c].at(t), "move")} applied`;
+    if (this.run.voteless(t).includes(c)) text += "; it has no vote in Raft yet";
     if (can && !can.record.includes(c)) text += "; it cannot reach a majority, so it cannot record anything";
     return `${text}.`;
   }

@@ -1,44 +1,104 @@
-// The log of each machine as a row of boxes. The number in a box is the Raft term of the entry.
+// The log of each machine as a row of boxes, with its role, its Raft term and its own commit index.
+// The number in a box is the Raft term of the entry. All of this is in the film.
 
-import { h, put } from "./dom.js";
+import { h, put, setText } from "./dom.js";
+import { DOWN } from "./model.js";
 
-const BOX = 32; // px, with the space between boxes
-const NAMES = 110; // px, for the names of the capitals
+const BOX = 36; // px, with the space between boxes
+const NAMES = 224; // px, for the names of the capitals
+const NARROW = 560; // px; below this width, each name stands above its log
+const ROLES = ["down", "follower", "candidate", "leader"];
 
 export class Logs {
   constructor(run) {
     this.run = run;
+    this.exact = run.entries.size > 0;
+    this.back = 0; // how many of the last entries a reader has moved out of view
+    this.chosen = ""; // the key of what a reader has pressed
+    this.indexes = h("div.indexes");
     this.rows = h("ul");
+    this.told = h("p.told", { role: "status" });
     this.note = h("p.sub");
-    this.el = h("section.logs", { "aria-labelledby": `logs-${run.place}` }, h("h3", { id: `logs-${run.place}` }, "The logs"), this.rows, this.note);
+    this.el = h("section.logs", { "aria-labelledby": `logs-${run.place}` }, h("h3", { id: `logs-${run.place}` }, "The logs"), this.indexes, this.rows, this.told, this.note);
   }
 
   show({ t }) {
     const { run } = this;
-    const room = Math.max(Math.floor(((this.el.clientWidth || 700) - NAMES) / BOX), 5);
-    const logs = run.logsAt(t);
-    const state = JSON.stringify([room, logs.map((log) => [...log])]);
+    const width = this.el.clientWidth || 700;
+    const room = Math.max(Math.floor((width < NARROW ? width : width - NAMES) / BOX), 5);
+    const machines = run.logsAt(t).map((log, c) => ({ log, name: run.name(c), role: run.role[c].at(t)[0], term: run.role[c].at(t)[1], ...run.held[c].at(t) }));
+    const state = JSON.stringify([width, this.back, this.chosen, machines.map((m) => ({ ...m, log: [...m.log] }))]);
+    this.t = t;
     if (state === this.state) return;
     this.state = state;
-    const last = Math.max(...logs.flatMap((log) => [...log.keys()]), 0);
+    const end = machines.reduce((n, m) => Math.max(n, m.snapshot, ...m.log.keys()), 0);
+    this.back = Math.max(Math.min(this.back, end - room), 0);
+    const last = end - this.back;
     const first = Math.max(last - room + 1, 1);
-    put(this.rows, logs.map((log, c) => h("li", {}, h("span.who", {}, run.name(c)), h("span.sr", {}, `: ${words(log)}`),
-      h("span.boxes", { "aria-hidden": "true" }, Array.from({ length: Math.max(last - first + 1, 0) }, (_, i) => box(log.get(first + i)))))));
-    put(this.note, "Each box is an entry with its Raft term. ", h("i.box.sure"), " committed ", h("i.box"), " stored, not committed. ",
-      logs.some((log) => [...log.values()].some((e) => e.replaced)) ? [h("i.box.replaced", {}, h("s", {}, "n")), " replaced an entry of term n. "] : null,
-      first > 1 ? `The entries before entry ${first} are left out.` : "");
+    const focused = this.el.contains(document.activeElement) && document.activeElement.dataset.key;
+    const turn = (key, by, can) => h("button.btn", { type: "button", "data-key": key, disabled: !can, onclick: () => this.change({ back: this.back + by }) }, key);
+    this.el.classList.toggle("narrow", width < NARROW);
+    this.stops = new Set();
+    this.words = this.exact ? "Press an entry to see what it is." : "";
+    put(this.indexes, h("span.who", {}, end > room && [turn("Earlier", room - 1, first > 1), turn("Later", 1 - room, last < end)], "Index"),
+      h("span.boxes", { "aria-hidden": "true" }, Array.from({ length: Math.max(last - first + 1, 0) }, (_, i) => h("span", {}, String(first + i)))));
+    put(this.rows, machines.map((m, c) => h(m.role === DOWN ? "li.down" : "li", {},
+      h("span.who", {}, h("b", {}, m.name), h("small", {}, this.status(m, first)), h("span.sr", {}, `; ${this.summary(m)}`)),
+      h("span.boxes", {}, [...m.log].filter(([i]) => i >= first && i <= last).sort(([a], [b]) => a - b).map(([i, entry]) => at(this.box(m, c, i, entry), i - first)),
+        m.snapshot >= first && at(this.bar(m, c), 0, Math.min(m.snapshot, last) - first + 1)))));
+    setText(this.told, this.words);
+    put(this.note, "Each box is an entry with its Raft term. ",
+      this.exact ? [h("i.box.sure"), " committed, as this machine knows ", h("i.box"), " stored; this machine does not know that it is committed. "]
+        : "This trace is from an earlier version of Parley: it has no commit indexes and no snapshots. ",
+      machines.some((m) => [...m.log.values()].some((e) => e.replaced)) && [h("i.box.replaced", {}, h("s", {}, "n")), " replaced an entry of term n. "],
+      this.exact && machines.some((m) => m.role === DOWN) && "A machine that is down has lost its commit index, which was only in its memory.");
+    if (focused) this.el.querySelector(`[data-key="${focused}"]`)?.focus();
+  }
+
+  change(values) {
+    Object.assign(this, values);
+    this.show({ t: this.t });
+  }
+
+  /** status says what a machine is. It names a snapshot that ends before the first index in view. */
+  status({ role, term, commit, snapshot, noVote }, first) {
+    return [ROLES[role], `term ${term}`, this.exact && role !== DOWN && `commit ${commit}`, noVote && role !== DOWN && "no vote yet",
+      snapshot > 0 && snapshot < first && `snapshot to ${snapshot}`].filter(Boolean).join(" · ");
+  }
+
+  summary({ log, commit }) {
+    const replaced = [...log.values()].filter((e) => e.replaced).length;
+    return [`entries: ${log.size}`, this.exact && `committed: ${[...log.keys()].filter((i) => i <= commit).length}`,
+      replaced && `stored in place of another entry: ${replaced}`].filter(Boolean).join(", ");
+  }
+
+  box({ name, commit }, c, index, { term, replaced, standIn }) {
+    const look = `box${!this.exact ? ".untold" : index <= commit ? ".sure" : ""}${replaced ? ".replaced" : ""}.term-${term % 4}`;
+    const number = [replaced ? h("s", {}, String(replaced)) : null, String(term)];
+    if (!this.exact) return h(`i.${look}`, { "aria-hidden": "true" }, number);
+    const what = standIn ? "A stand-in for the last entry of the snapshot. It has only that entry's index and Raft term." : this.run.entries.get(`${index} ${term}`) ?? "";
+    const label = `Entry ${index}, Raft term ${term}`;
+    return this.button(look, `${c} ${index} ${term}`, label, `${label}. ${what} ${name} ${index <= commit ? "knows" : "does not know"} that it is committed.`, number);
+  }
+
+  bar({ name, snapshot }, c) {
+    const label = `Snapshot of entries 1 to ${snapshot}`;
+    return this.button("snapshot", `${c} snapshot`, label, `${label}. ${name} has stored the state after these entries, so it can delete them from its log.`, label);
+  }
+
+  /** button returns something to press, which then says the words. Of equal entries, the key Tab
+      reaches only the first. */
+  button(look, key, label, words, content) {
+    const again = this.stops.has(label);
+    this.stops.add(label);
+    if (key === this.chosen) this.words = words;
+    return h(`button.${look}`, { type: "button", "data-key": key, "aria-label": label, "aria-pressed": String(key === this.chosen), tabindex: again ? -1 : null,
+      onclick: () => this.change({ chosen: key === this.chosen ? "" : key }) }, content);
   }
 }
 
-function box(entry) {
-  if (!entry) return h("i.box.none");
-  const kind = `${entry.committed ? ".sure" : ""}${entry.replaced ? ".replaced" : ""}`;
-  return h(`i.box${kind}.term-${entry.term % 4}`, {}, entry.replaced ? h("s", {}, String(entry.replaced)) : null, String(entry.term));
-}
-
-function words(log) {
-  const stored = [...log.values()];
-  const committed = stored.filter((e) => e.committed).length;
-  const replaced = stored.filter((e) => e.replaced).length;
-  return `entries: ${stored.length}, committed: ${committed}${replaced ? `, stored in place of another entry: ${replaced}` : ""}`;
+/** at puts an element into a column of its row, counted from 0, or into several. */
+function at(el, column, span = 1) {
+  el.style.gridColumn = `${column + 1} / span ${span}`;
+  return el;
 }

@@ -64,6 +64,14 @@ export class Machines {
     this.label();
   }
 
+  /** clear forgets the run, so that its machines are not shown beside another scenario. */
+  clear() {
+    Object.assign(this, { run: null, network: null, lanes: null, chosen: null, written: 0, drawn: false });
+    for (const el of [this.picture, this.rest, this.choices, this.event, this.state, this.note]) put(el);
+    setText(this.title, "The machines have not played this yet");
+    this.label();
+  }
+
   /** steps returns a place for each step of the run. The story of a move says if it is recorded. */
   steps() {
     const { run } = this;

@@ -15,7 +15,10 @@ export const HEARTBEAT = 0, COMMIT = 1, APPEND = 2, PREVOTE = 3, VOTE = 4, TIMEO
 const KINDS = ["heartbeat", "commit notice", "message with entries", "pre-vote request", "vote request", "request to start an election",
   "snapshot", "request outside Raft"];
 const ANSWER = 16; // an answer has the kind of its request plus this number
-const LOST = 1, HELD = 2, OK = 4; // bits of the number that says what happened to a message
+const LOST = 1, HELD = 2, OK = 4, DECLINED = 8; // bits of the number that says what happened to a message
+const NO_ANSWER = 16; // the higher bits say why a request has no answer
+const UNANSWERED = [null, (to) => `the machine of ${to} is down`, (to) => `the machine of ${to} stopped before it answered`,
+  (to) => `the machine of ${to} gave none in time`, (to) => `the answer of ${to} was lost`];
 
 /** inScenarioTime replaces the Raft time of a film by scenario time, in ms since the start.
     "still: true" means that the film has no Raft time. */
@@ -32,7 +35,7 @@ function inScenarioTime(film, start) {
 /** political returns a film, or a part of one, without anything about machines. */
 export function political(film, start) {
   return inScenarioTime({
-    ...film, political: true, clock: [], roles: [], lines: [], reach: [], stored: [], logs: [], applied: [], messages: null,
+    ...film, political: true, clock: [], roles: [], lines: [], reach: [], stored: [], logs: [], held: [], entries: [], applied: [], messages: null,
     steps: film.steps?.filter((s) => !s.machine).map((s) => ({ ...s, text: s.plain ?? s.text })),
     plans: film.plans?.map((p) => ({ ...p, lines: p.lines.map((l) => ({ ...l, machine: false })) })),
     ending: film.ending && { ...film.ending, findings: film.ending.findings.filter((f) => !f.machine), checks: [] },
@@ -49,6 +52,9 @@ export class Run {
     this.role = film.capitals.map(() => new Track([DOWN, 0]));
     this.stored = film.capitals.map(() => new Track(0));
     this.logs = []; // what each capital's log has stored and removed
+    this.standIns = new Set(film.stand_ins); // indexes in this.logs
+    this.held = film.capitals.map(() => new Track({ commit: 0, snapshot: 0, noVote: false }));
+    this.entries = new Map((film.entries ?? []).map((e) => [`${e.index} ${e.term}`, e.text])); // empty if the trace has no commit indexes and snapshots
     this.applied = film.capitals.map(() => new Track(0));
     this.lines = [];
     this.lineTimes = [];
@@ -73,7 +79,8 @@ export class Run {
     this.clock.push(...all(film.clock));
     for (const [t, c, role, term] of all(film.roles)) this.role[c].push(t, [role, term]);
     for (const [t, c, n] of all(film.stored)) this.stored[c].push(t, n);
-    this.logs.push(...all(film.logs));
+    this.logs = this.logs.concat(all(film.logs));
+    for (const [t, c, commit, snapshot, noVote] of all(film.held)) this.held[c].push(t, { commit, snapshot, noVote: noVote === 1 });
     for (const [t, c, n] of all(film.applied)) this.applied[c].push(t, n);
     for (const line of all(film.lines)) {
       this.lines.push(line);
@@ -114,6 +121,7 @@ export class Run {
       this.messages.push({
         sent: sent / 1000, end: took < 0 ? Infinity : (sent + took) / 1000, from, to, kind: kind % ANSWER, answer: kind >= ANSWER,
         lost: (fate & LOST) !== 0, held: (fate & HELD) !== 0, ok: (fate & OK) !== 0, term, index, entries,
+        declined: (fate & DECLINED) !== 0, unanswered: Math.floor(fate / NO_ANSWER),
       });
     }
     this.sentTimes = this.messages.map((m) => m.sent);
@@ -150,14 +158,17 @@ export class Run {
   }
 
   /** logsAt returns the log of each capital at Raft time t: a map from index to
-      {term, replaced, committed}. replaced is the Raft term of the entry that was there before. */
+      {term, replaced, standIn}. replaced is the Raft term of another entry that was there before. */
   logsAt(t) {
     const logs = this.capitals.map(() => new Map());
     const removed = this.capitals.map(() => new Map());
-    for (const [at, c, first, last, term] of this.logs) {
+    for (const [n, [at, c, first, last, term]] of this.logs.entries()) {
       if (at > t) break;
       if (term) {
-        for (let i = first; i <= last; i++) logs[c].set(i, { term, replaced: removed[c].get(i) });
+        for (let i = first; i <= last; i++) {
+          const before = logs[c].get(i)?.term ?? removed[c].get(i);
+          logs[c].set(i, { term, replaced: before === term ? undefined : before, standIn: this.standIns.has(n) });
+        }
         continue;
       }
       for (const [i, entry] of [...logs[c]]) {
@@ -166,20 +177,12 @@ export class Run {
         logs[c].delete(i);
       }
     }
-    // At the index of a committed entry, a machine that was down or cut off can have a different
-    // entry. So this loop marks the entry that most voters have, or last had, as committed.
-    for (let i = this.committed(t); i > 0; i--) {
-      const terms = logs.map((log, c) => log.get(i)?.term ?? removed[c].get(i)).filter((term, c) => term && this.capitals[c].votes);
-      const count = (term) => terms.filter((x) => x === term).length;
-      const most = Math.max(...terms.map(count));
-      for (const log of logs) if (log.has(i)) log.get(i).committed = count(log.get(i).term) === most;
-    }
     return logs;
   }
 
-  /** committed returns the log index of the last move that is in the record at Raft time t. */
-  committed(t) {
-    return this.record[this.moves(t) - 1]?.index ?? 0;
+  /** voteless returns the voters whose machines run at Raft time t, but take no part in elections. */
+  voteless(t) {
+    return this.capitals.flatMap((capital, c) => (capital.votes && this.held[c].at(t).noVote && this.role[c].at(t)[0] !== DOWN ? [c] : []));
   }
 
   /** plansAt returns all plans after k moves, in the order in which they were proposed. */
@@ -224,14 +227,15 @@ export class Run {
     if (m.kind === APPEND && !m.answer) what = m.entries === 1 ? "1 entry of the log" : `${m.entries} entries of the log`;
     let text = `${from} to ${to}: ${what}`;
     if (m.answer) {
-      const yes = m.kind === VOTE || m.kind === PREVOTE ? (m.ok ? "granted" : "not granted") : m.ok ? "done" : "refused";
+      const yes = m.declined ? "an error" : m.kind === VOTE || m.kind === PREVOTE ? (m.ok ? "granted" : "not granted") : m.ok ? "done" : "refused";
       text = `${from} to ${to}: answer to a ${what}, ${yes}`;
     }
     if (m.index) text += `, up to index ${m.index}`;
     if (m.term) text += `, Raft term ${m.term}`;
     text += `. Sent at ${m.sent.toFixed(1)} ms`;
-    if (m.lost) return text + `; it was lost after ${(m.end - m.sent).toFixed(1)} ms.`;
+    const unanswered = UNANSWERED[m.unanswered] ? ` No answer: ${UNANSWERED[m.unanswered](to)}.` : "";
+    if (m.lost) return text + `; it was lost after ${(m.end - m.sent).toFixed(1)} ms.` + (unanswered || (m.answer ? "" : " No answer."));
     if (m.end === Infinity) return text + (m.held ? "; the line holds it back." : "; it had not arrived when the run ended.");
-    return text + `, arrived ${(m.end - m.sent).toFixed(1)} ms later${m.held ? ", since the line held it back" : ""}.`;
+    return text + `, arrived ${(m.end - m.sent).toFixed(1)} ms later${m.held ? ", since the line held it back" : ""}.` + unanswered;
   }
 }

@@ -73,7 +73,8 @@ export class Network {
     const leader = run.leader(t);
     const roles = run.role.map((track) => track.at(t));
     const lines = run.linesAt(t);
-    const state = JSON.stringify([reach?.t, leader, roles, lines]);
+    const voteless = run.voteless(t);
+    const state = JSON.stringify([reach?.t, leader, roles, lines, voteless]);
     if (state === this.state) return;
     this.state = state;
     run.capitals.forEach((_, c) => {
@@ -82,12 +83,13 @@ export class Network {
       if (role === DOWN) classes.push("down");
       if (role === CANDIDATE) classes.push("candidate");
       if (role === LEADER) classes.push(c === leader ? "leader" : "deposed");
+      if (voteless.includes(c)) classes.push("voteless");
       const follows = !run.capitals[c].votes && reach?.record.includes(c); // reach.majority has only voters
       if (reach && !reach.majority.includes(c) && !follows) classes.push(reach.record.includes(c) ? "relayed" : "apart");
       this.nodes[c].g.setAttribute("class", classes.join(" "));
     });
     put(this.lines, this.drawWorkingLines(lines, roles, leader), this.drawFaults(lines));
-    setText(this.words, this.sentence(leader, roles, reach, lines));
+    setText(this.words, this.sentence(leader, roles, reach, lines, voteless));
   }
 
   /** drawWorkingLines draws the lines without faults. In a large conference, it draws only the
@@ -141,7 +143,7 @@ export class Network {
     return s("g", {}, parts);
   }
 
-  sentence(leader, roles, reach, lines) {
+  sentence(leader, roles, reach, lines, voteless) {
     const { run } = this;
     const parts = [];
     if (leader >= 0) {
@@ -150,12 +152,15 @@ export class Network {
     } else parts.push("There is no Raft leader.");
     const down = roles.flatMap(([role], c) => (role === DOWN ? [run.name(c)] : []));
     if (down.length) parts.push(`${and(down)} ${down.length === 1 ? "is" : "are"} down.`);
+    if (voteless.length) {
+      parts.push(`${and(voteless.map((c) => run.name(c)))} ${voteless.length === 1 ? "has" : "have"} no vote in Raft yet: a machine that starts must first make sure that its record is complete.`);
+    }
     if (reach) {
       const voters = run.capitals.filter((c) => c.votes).length;
       const apart = run.capitals.flatMap((c, i) => (!reach.record.includes(i) && roles[i][0] !== DOWN ? [c.name] : []));
       const relayed = run.capitals.flatMap((c, i) => (c.votes && reach.record.includes(i) && !reach.majority.includes(i) ? [c.name] : []));
       if (!reach.majority.length) parts.push(`No majority of the ${voters} voters is connected, so nothing can be recorded.`);
-      else if (!apart.length && !relayed.length) parts.push("All running machines can reach a majority.");
+      else if (!apart.length && !relayed.length && !voteless.length) parts.push("All running machines can reach a majority.");
       if (reach.majority.length && apart.length) parts.push(`${and(apart)} cannot reach a majority.`);
       if (relayed.length) parts.push(`${and(relayed)} ${relayed.length === 1 ? "reaches" : "reach"} a majority only through another capital.`);
     }

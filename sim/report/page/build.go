@@ -38,10 +38,13 @@ func filmOf(run *Run) filmRun {
 		return f
 	}
 	f.EndsAt, f.RaftEnd, f.Still = int64(r.EndedAt), millis(max(r.RaftTime, 0)), len(run.Events) == 0
-	machines := newMachines(f.Capitals, r.Record)
+	machines := newMachines(f.Capitals, r.Record, run.Events)
 	events := separateMoments(run.Events)
 	for i := range events {
 		machines.take(&events[i], &f.happenings)
+	}
+	if !machines.exact && !f.Still {
+		f.addVoteless(r.Voteless)
 	}
 	f.addSteps(run, events)
 	politics := newPolitics(s)
@@ -54,6 +57,7 @@ func filmOf(run *Run) filmRun {
 			f.Record[i].Term = 0
 		}
 	}
+	f.Entries = logEntries(events, r.Record, f.Record, politics.words)
 	politics.end(report.Plans(run.forReport()), &f.happenings)
 	f.Agreements = politics.agreements()
 	f.Ending = endingOf(run)

@@ -47,22 +47,28 @@ type filmRun struct {
 // Each item of Logs says which entries a machine has stored in its Raft log, or removed from it.
 // The five numbers are the Raft time, the capital, the index of the first entry, the index of the
 // last entry, and the Raft term of the entries. If the Raft term is 0, the machine has removed all
-// entries from the first index on; the index of the last entry is then math.MaxInt32.
+// entries from the first index to the last, which is math.MaxInt32 for the end of the log.
+//
+// Each item of Held has the Raft time, the capital, its own commit index, the last index that its
+// snapshot stands for, and 1 if it takes no part in elections yet.
 type happenings struct {
-	EndsAt   int64        `json:"end"`                // scenario time at which these happenings end, in seconds since 1970
-	RaftEnd  float64      `json:"raft_end"`           // Raft time at which these happenings end, in ms since the run began
-	Clock    [][2]float64 `json:"clock,omitempty"`    // Raft time in ms, and the scenario time from then on, in seconds since 1970
-	Roles    [][4]float64 `json:"roles,omitempty"`    // new roles and Raft terms of machines: Raft time in ms, index of the capital, role (see roleCode), Raft term
-	Lines    []filmLine   `json:"lines,omitempty"`    // changes of the faults that the lines between machines have
-	Reach    []filmReach  `json:"reach,omitempty"`    // changes of who could lead, and of who can record moves
-	Stored   [][3]float64 `json:"stored,omitempty"`   // Raft time in ms, index of the capital, how many moves of the record its machine has stored
-	Logs     [][5]float64 `json:"logs,omitempty"`     // entries that were stored in a Raft log or removed from it: see the type happenings
-	Applied  [][3]float64 `json:"applied,omitempty"`  // Raft time in ms, index of the capital, how many moves of the record its machine has applied
-	Steps    []filmStep   `json:"steps,omitempty"`    // the timeline, in words
-	Record   []filmEntry  `json:"record,omitempty"`   // the moves of the record
-	Plans    []filmPlan   `json:"plans,omitempty"`    // the state of a plan after each move that changed it, and the final state of the plan
-	Pledges  []pledges    `json:"pledges,omitempty"`  // all pledges after each move that changed them
-	Messages *messages    `json:"messages,omitempty"` // the messages between the machines; nil if there are none
+	EndsAt   int64        `json:"end"`                 // scenario time at which these happenings end, in seconds since 1970
+	RaftEnd  float64      `json:"raft_end"`            // Raft time at which these happenings end, in ms since the run began
+	Clock    [][2]float64 `json:"clock,omitempty"`     // Raft time in ms, and the scenario time from then on, in seconds since 1970
+	Roles    [][4]float64 `json:"roles,omitempty"`     // new roles and Raft terms of machines: Raft time in ms, index of the capital, role (see roleCode), Raft term
+	Lines    []filmLine   `json:"lines,omitempty"`     // changes of the faults that the lines between machines have
+	Reach    []filmReach  `json:"reach,omitempty"`     // changes of who could lead, and of who can record moves
+	Stored   [][3]float64 `json:"stored,omitempty"`    // Raft time in ms, index of the capital, how many moves of the record its machine has stored
+	Logs     [][5]float64 `json:"logs,omitempty"`      // entries that were stored in a Raft log or removed from it: see the type happenings
+	StandIns []int        `json:"stand_ins,omitempty"` // the indexes of the items of Logs that store a stand-in: see sim.Event
+	Held     [][5]float64 `json:"held,omitempty"`      // changes of what else a machine holds: see the type happenings
+	Entries  []logEntry   `json:"entries,omitempty"`   // what each entry of any log is; only a run that has these has commit indexes and snapshots
+	Applied  [][3]float64 `json:"applied,omitempty"`   // Raft time in ms, index of the capital, how many moves of the record its machine has applied
+	Steps    []filmStep   `json:"steps,omitempty"`     // the timeline, in words
+	Record   []filmEntry  `json:"record,omitempty"`    // the moves of the record
+	Plans    []filmPlan   `json:"plans,omitempty"`     // the state of a plan after each move that changed it, and the final state of the plan
+	Pledges  []pledges    `json:"pledges,omitempty"`   // all pledges after each move that changed them
+	Messages *messages    `json:"messages,omitempty"`  // the messages between the machines; nil if there are none
 
 	Agreements []filmAgreement `json:"agreements,omitempty"` // all agreements; a later list replaces an earlier one
 }

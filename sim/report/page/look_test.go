@@ -283,6 +283,15 @@ script:
 		"box term-2,box sure term-3,box sure term-3,box term-2,box term-2"; got != want {
 		t.Errorf("the entries at index 4 are %q, want %q", got, want)
 	}
+	for _, c := range []struct{ box, want string }{
+		{"0 4 2", "Entry 4, Raft term 2. A's statement. The record of this run never gets it. A does not know that it is committed."},
+		{"1 4 3", "Entry 4, Raft term 3. The new leader's empty entry."},
+	} {
+		browser.Eval[int](p, `(document.querySelector('[data-key="`+c.box+`"]').click(), 0)`)
+		if got := browser.Eval[string](p, textOf(".told")); !strings.HasPrefix(got, c.want) {
+			t.Errorf("a press on an entry says %q, want %q", got, c.want)
+		}
+	}
 	p.MustBeClean()
 }
 

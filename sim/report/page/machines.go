@@ -9,7 +9,6 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/network"
 )
 
 // roleCode returns the number by which the page's JavaScript knows a role of hashicorp/raft: 1 for
@@ -29,6 +28,7 @@ type machines struct {
 	record   []terms.Entry   // the moves, in the order of their indexes in Raft's log
 	first    []time.Duration // for each move: how long after the start of the run a machine first applied it; -1 if none has
 	machines []machine       // the present state of each machine, in the order of capitals
+	exact    bool            // the events include sim.EventState, which older traces and clusters lack
 }
 
 // machine is the state of a capital's machine.
@@ -37,11 +37,19 @@ type machine struct {
 	term    uint64  // the Raft term
 	stored  int     // how many moves of the record are in the log or in a snapshot
 	applied int     // how many moves of the record the machine has applied
+	held    held
+}
+
+// held is the content of an item of happenings.Held.
+type held struct {
+	commit, snapshot uint64
+	noVote           float64
 }
 
 // newMachines returns the machines before the first event.
-func newMachines(capitals []filmCapital, record []terms.Entry) *machines {
+func newMachines(capitals []filmCapital, record []terms.Entry, events []sim.Event) *machines {
 	m := &machines{capitals: capitals, record: slices.Clone(record), machines: make([]machine, len(capitals)), first: slices.Repeat([]time.Duration{-1}, len(record))}
+	m.exact = slices.ContainsFunc(events, func(e sim.Event) bool { return e.Kind == sim.EventState })
 	slices.SortStableFunc(m.record, func(a, b terms.Entry) int { return cmp.Compare(a.Index, b.Index) })
 	return m
 }
@@ -79,16 +87,31 @@ func (m *machines) take(e *sim.Event, out *happenings) {
 		return
 	}
 	x, place := &m.machines[c], float64(c)
-	role, term, applied, stored := x.role, x.term, x.applied, x.stored
+	role, term, applied, stored, now := x.role, x.term, x.applied, x.stored, x.held
 	switch e.Kind {
 	case sim.EventUp:
 		role = roleCode("Follower")
 	case sim.EventDown:
-		role = 0
-	case sim.EventRole:
-		role, term = roleCode(e.Role), e.RaftTerm
-	case sim.EventLeader:
-		term = e.RaftTerm
+		role, applied = 0, 0
+	case sim.EventRole, sim.EventLeader:
+		if e.Kind == sim.EventRole {
+			role = roleCode(e.Role)
+		}
+		if !m.exact { // Raft reports a new role before it takes the new Raft term
+			term = e.RaftTerm
+		}
+	case sim.EventState:
+		if term, now.commit, now.noVote = e.RaftTerm, e.Index, 0; e.NoVote {
+			now.noVote = 1
+		}
+	case sim.EventSnapshot:
+		now.snapshot = e.Index
+		stored = max(stored, movesUpTo(m.record, e.Index))
+	case sim.EventCompacted:
+		if e.Index > now.snapshot {
+			stored = min(stored, movesUpTo(m.record, max(now.snapshot+1, e.First)-1))
+		}
+		out.Logs = append(out.Logs, [5]float64{t, place, float64(e.First), float64(e.Index), 0})
 	case sim.EventStored:
 		// The variable stored counts only entries that are moves of the record. A log can also end
 		// with entries that Raft never commits. The record can have a move with the same index as
@@ -97,11 +120,11 @@ func (m *machines) take(e *sim.Event, out *happenings) {
 			stored++
 		}
 		out.Logs = append(out.Logs, [5]float64{t, place, float64(max(e.First, 1)), float64(e.Index), float64(e.RaftTerm)})
-	case sim.EventTruncated:
-		kept := x.applied // these moves are still in the log or in a snapshot
-		if x.role == 0 {
-			kept = 0 // a machine that is down loses log entries only if its disk was wiped
+		if e.StandIn {
+			out.StandIns = append(out.StandIns, len(out.Logs)-1)
 		}
+	case sim.EventTruncated:
+		kept := max(x.applied, movesUpTo(m.record, now.snapshot)) // these moves are still in the log or in a snapshot
 		stored = min(stored, max(kept, movesUpTo(m.record, e.Index)))
 		out.Logs = append(out.Logs, [5]float64{t, place, float64(e.Index + 1), math.MaxInt32, 0})
 	case sim.EventRestored:
@@ -113,6 +136,10 @@ func (m *machines) take(e *sim.Event, out *happenings) {
 	if role != x.role || term != x.term {
 		x.role, x.term = role, term
 		out.Roles = append(out.Roles, [4]float64{t, place, role, float64(term)})
+	}
+	if now != x.held {
+		x.held = now
+		out.Held = append(out.Held, [5]float64{t, place, float64(now.commit), float64(now.snapshot), now.noVote})
 	}
 	if applied != x.applied {
 		for i := x.applied; i < applied; i++ {
@@ -129,110 +156,19 @@ func (m *machines) take(e *sim.Event, out *happenings) {
 	}
 }
 
-// mostMessages limits the messages of each run in a page, so that the page does not become too
-// large. If a run has more, messagesOf leaves out the least important messages and, if that is not
-// enough, the last ones.
-const mostMessages = 24_000
-
-// messages are the messages of a run, in order of the time at which they were sent.
-type messages struct {
-	Count   int            `json:"count"`    // how many messages were sent
-	LeftOut map[string]int `json:"left_out"` // how many messages are not in the page, by kind
-	// List has nine numbers for each message:
-	//	- when it was sent: how many µs of Raft time after the previous message
-	//	- how many µs later it arrived or was lost; -1 if neither happened before the run ended
-	//	- its sender, as an index in filmRun.Capitals
-	//	- its receiver
-	//	- its network.Kind, plus 16 for an answer
-	//	- its fate, a sum: 1 if it was lost, 2 if its line held it back, 4 for a positive answer
-	//	- its Raft term
-	//	- the last log index in it
-	//	- how many log entries it has
-	List [][9]int64 `json:"list"`
-}
-
-// message is a message as it was sent, with what happened to it.
-type message struct {
-	*network.Message
-	fate int64         // what happened to it, as a number: see messages.List
-	end  time.Duration // how long after the start of the run it arrived or was lost; -1 if neither has happened
-}
-
-// joinEvents joins the events of each message, such as sent and lost, into one message.
-func joinEvents(events []network.Message) []*message {
-	type key struct { // these fields identify a message: see network.Message
-		from, to string
-		kind     network.Kind
-		answer   bool
-		number   uint64
-	}
-	var all []*message
-	open := map[key]*message{}
-	for i := range events {
-		e := &events[i]
-		k := key{e.From, e.To, e.Kind, e.Answer, e.Number}
-		m := open[k]
-		switch {
-		case e.Event == network.Sent:
-			open[k] = &message{Message: e, end: -1}
-			if all = append(all, open[k]); e.OK {
-				open[k].fate = 4
+// addVoteless adds to the film of an older trace what only its report says: which machines had no
+// vote at the end. They have had none since they last started.
+func (f *filmRun) addVoteless(ids []string) {
+	for _, c := range placesIn(f.Capitals, ids) {
+		since := 0.0
+		for _, x := range f.Roles {
+			if int(x[1]) == c && x[2] == 0 {
+				since = -1
+			} else if int(x[1]) == c && since < 0 {
+				since = x[0]
 			}
-		case m == nil: // the trace is damaged: it does not say when the message was sent
-		case e.Event == network.Held:
-			m.fate |= 2
-		default:
-			if m.end = e.At; e.Event == network.Lost {
-				m.fate |= 1
-			}
-			delete(open, k)
 		}
+		f.Held = append(f.Held, [5]float64{max(since, 0), float64(c), 0, 0, 1})
 	}
-	slices.SortStableFunc(all, func(a, b *message) int { return cmp.Compare(a.At, b.At) })
-	return all
-}
-
-// messagesOf returns the messages that a page shows, or nil if there are none.
-func messagesOf(events []network.Message, capitals []filmCapital) *messages {
-	all := joinEvents(events)
-	if len(all) == 0 {
-		return nil
-	}
-	out := &messages{Count: len(all), LeftOut: map[string]int{}}
-	for _, isMinor := range []func(*message) bool{
-		func(m *message) bool { return m.Kind == network.Heartbeat },
-		func(m *message) bool { return m.Kind == network.CommitNotice },
-		func(m *message) bool { return m.Answer },
-	} {
-		if len(all) <= mostMessages {
-			break
-		}
-		all = slices.DeleteFunc(all, func(m *message) bool {
-			leaveOut := isMinor(m) && m.fate&3 == 0 // this step keeps messages that were lost or held back
-			if leaveOut {
-				out.LeftOut[m.Kind.String()]++
-			}
-			return leaveOut
-		})
-	}
-	for ; len(all) > mostMessages; all = all[:len(all)-1] {
-		out.LeftOut[all[len(all)-1].Kind.String()]++
-	}
-	before := int64(0)
-	for _, m := range all {
-		from, to, kind := placeIn(capitals, m.From), placeIn(capitals, m.To), int64(m.Kind)
-		if from < 0 || to < 0 {
-			continue
-		}
-		sent, took := m.At.Round(time.Microsecond).Microseconds(), int64(-1) // millis rounds the other times in the same way
-		if m.end >= 0 {
-			took = max(m.end.Round(time.Microsecond).Microseconds()-sent, 0)
-		}
-		if m.Answer {
-			kind += 16
-		}
-		out.List = append(out.List, [9]int64{sent - before, took, int64(from), int64(to), kind, m.fate, int64(m.Term), int64(m.Index), int64(m.Entries)})
-		before = sent
-	}
-	return out
+	slices.SortStableFunc(f.Held, func(a, b [5]float64) int { return cmp.Compare(a[0], b[0]) })
 }

@@ -1,0 +1,87 @@
+package page
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/hashicorp/raft"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report"
+)
+
+// logEntry says what an entry of a Raft log is. An index and a Raft term name the same entry in all
+// logs.
+type logEntry struct {
+	Index uint64 `json:"index"`
+	Term  uint64 `json:"term"`
+	Text  string `json:"text"` // in sentences
+}
+
+// nouns has the name of a move, by its verb.
+var nouns = map[terms.Verb]string{
+	terms.VerbPropose: "proposal", terms.VerbAmend: "amendment", terms.VerbConsent: "consent", terms.VerbObject: "objection", terms.VerbAbstain: "abstention",
+	terms.VerbVeto: "veto", terms.VerbLift: "lifting of its no", terms.VerbCall: "call to close the vote", terms.VerbWithdraw: "withdrawal of a plan",
+	terms.VerbPledge: "pledge", terms.VerbUnpledge: "withdrawal of a pledge", terms.VerbLeave: "departure", terms.VerbReturn: "return",
+	terms.VerbReport: "report of a violation", terms.VerbDenounce: "notice to leave an agreement", terms.VerbExtend: "support for an extension",
+	terms.VerbDo: "report of a step", terms.VerbConfirm: "confirmation", terms.VerbSay: "statement", terms.VerbClock: "note that a deadline has passed",
+}
+
+// logEntries says in words what each entry is that a machine has stored. The parameter "told" has
+// the moves of the record in words.
+func logEntries(events []sim.Event, record []terms.Entry, told []filmEntry, w report.Words) (all []logEntry) {
+	type moveID struct {
+		capital string
+		number  uint64
+	}
+	recorded := map[moveID]int{}
+	for i := range record {
+		recorded[moveID{record[i].Move.Capital, record[i].Move.Number}] = i
+	}
+	sent := map[moveID]bool{}
+	for i := range events {
+		e := &events[i]
+		if e.Kind != sim.EventEntry || e.Content == nil {
+			continue
+		}
+		var said []string
+		for _, m := range e.Content.Moves {
+			id := moveID{m.Capital, m.Number}
+			words := "The charter, which founds the conference"
+			if !m.Verb.HasNoCapital() {
+				words = w.Whose(m.Capital) + " " + cmp.Or(nouns[m.Verb], "move")
+			}
+			if sent[id] {
+				words += ", sent again"
+			}
+			sent[id] = true
+			switch at, is := recorded[id]; {
+			case !is:
+				words += ". The record of this run never gets it."
+			case record[at].Index != e.Index || record[at].RaftTerm != e.RaftTerm:
+				words += ". The record has this move once, from another entry."
+			case m.Verb.HasNoCapital():
+				words += "."
+			default:
+				words += ": " + told[at].Text
+			}
+			said = append(said, words)
+		}
+		all = append(all, logEntry{e.Index, e.RaftTerm, report.Clean(cmp.Or(strings.Join(said, " "), withoutMoves(e.Content, w)))})
+	}
+	return all
+}
+
+// withoutMoves says what an entry is that has no moves.
+func withoutMoves(c *sim.Content, w report.Words) string {
+	switch c.Type {
+	case raft.LogNoop.String():
+		return "The new leader's empty entry. Once it is committed, so are all entries before it."
+	case raft.LogBarrier.String():
+		return "A barrier: an empty entry with which the leader waits until it has applied all entries before it."
+	case raft.LogConfiguration.String():
+		return "Raft's configuration. These machines vote: " + w.List(c.Voters) + "."
+	}
+	return "An entry without a move."
+}
