@@ -61,6 +61,7 @@ func (w *watcher) release(capital string) {
 		}
 		w.watch(Event{At: w.instant, Kind: EventRole, Capital: capital, Role: raft.Shutdown.String(), RaftTerm: h.said.raftTerm})
 		w.watch(Event{At: w.instant, Kind: EventState, Capital: capital, RaftTerm: h.said.raftTerm})
+		w.watch(Event{At: w.instant, Kind: EventRestored, Capital: capital})
 	}
 }
 

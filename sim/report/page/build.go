@@ -99,6 +99,12 @@ func (f *filmRun) addSteps(run *Run, events []sim.Event) {
 	plain := report.Steps(political) // the steps in the words for a page without machines
 	for _, step := range report.Steps(run.forReport()) {
 		item := run.Report.Timeline[step.Item]
+		if item.Fault != nil && len(item.Fault.Capitals) > 1 { // machines crash one after another, and the step shows them all down
+			if done := slices.IndexFunc(events, func(e sim.Event) bool { return e.Kind == sim.EventReach && e.At > item.RaftAt }); done > 0 &&
+				events[done-1].Kind == sim.EventDown && !slices.ContainsFunc(events[:done], func(e sim.Event) bool { return e.Kind == sim.EventTime && e.Time > item.At }) {
+				item.RaftAt = events[done].At
+			}
+		}
 		if item.Fault != nil { // it comes before the next moment, as in separateMoments
 			if next := slices.IndexFunc(events, func(e sim.Event) bool { return e.Kind == sim.EventTime && e.Time > item.At }); next >= 0 {
 				item.RaftAt = min(item.RaftAt, events[next].At-time.Microsecond)

@@ -1,0 +1,105 @@
+package page
+
+import (
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/network"
+	"github.com/parley-sim/parley/sim/report/page/browser"
+)
+
+func playExercise(t *testing.T, folder, file string) *Run {
+	t.Helper()
+	text, err := os.ReadFile("../../../scenarios/lessons/" + folder + "/start/" + file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return play(t, file, text)
+}
+
+// asReleased takes from a run what the traces of earlier releases do not have.
+func asReleased(run *Run) *Run {
+	run.Events = slices.DeleteFunc(run.Events, func(e sim.Event) bool {
+		return slices.Contains([]sim.EventKind{sim.EventState, sim.EventEntry, sim.EventSnapshot, sim.EventCompacted}, e.Kind)
+	})
+	for i := range run.Messages {
+		run.Messages[i].Request, run.Messages[i].Failure = 0, ""
+	}
+	return run
+}
+
+// TestExercisesAreDrawnRight looks at the end of the exercises about commits, snapshots and votes.
+func TestExercisesAreDrawnRight(t *testing.T) {
+	const allCommitted = `/entries: (\d+), committed: \1\b/.test(document.querySelector(".logs").textContent.match(/leader · .*?committed: \d+/)[0])`
+	says := func(words string) string { return textOf(".machines") + `.includes("` + words + `")` }
+	renew := func() *Run { return playExercise(t, "16-new-machines", "renew.yaml") }
+	noVote := []string{says("have no vote in Raft yet"), "!" + says("can reach a majority")}
+	for name, c := range map[string]struct {
+		run  *Run
+		want []string
+	}{
+		"commits":     {playExercise(t, "03-the-chair-falls-ill", "chair.yaml"), []string{allCommitted}},
+		"snapshots":   {playExercise(t, "13-the-snapshot-that-never-ends", "loop.yaml"), []string{says("Snapshot of entries 1 to ")}},
+		"votes":       {renew(), noVote},
+		"older trace": {asReleased(renew()), append(noVote, says("has no commit indexes"), `!document.querySelector(".logs li .sure")`)},
+	} {
+		p := browser.Open(t, savePage(t, "", c.run), wide, 900, false)
+		press(p, "m")
+		for _, want := range c.want {
+			if !browser.Eval[bool](p, want) {
+				t.Errorf("%s: this is not true: %s", name, want)
+			}
+		}
+		p.MustBeClean()
+	}
+}
+
+// TestCrashedMachineSendsNothing also checks that each request to it says why it has no answer.
+func TestCrashedMachineSendsNothing(t *testing.T) {
+	text := []byte(hostile + "  - {at: 1d, crash: kyiv}\n  - {at: 2d, say: more, by: moscow}\n")
+	for _, older := range []bool{false, true} {
+		run := play(t, "hostile.yaml", text)
+		if older {
+			run = asReleased(run)
+		}
+		down := run.Events[slices.IndexFunc(run.Events, func(e sim.Event) bool { return e.Kind == sim.EventDown })].At
+		asked := 0
+		for _, m := range joinEvents(run.Messages) {
+			switch {
+			case m.At <= down || m.end < 0:
+			case m.From == "kyiv":
+				t.Errorf("the crashed machine sends %+v", *m.Message)
+			case m.To == "kyiv" && !m.Answer:
+				if asked++; !older && m.fate/fateNoAnswer != unanswered[network.PeerDown] {
+					t.Errorf("the request %+v has the fate %d, want no answer, because the machine is down", *m.Message, m.fate)
+				}
+			}
+		}
+		if asked == 0 {
+			t.Error("nobody has asked the crashed machine")
+		}
+	}
+}
+
+func TestEntryThatIsSentAgain(t *testing.T) {
+	const text = `
+scenario: again
+capitals: [a, b, c]
+script:
+  - {at: 1h, isolate: a, settle: false}
+  - {at: 1h, say: once, by: a}
+  - {at: 2h, heal: all}
+`
+	var got []string
+	for _, e := range filmOf(play(t, "again.yaml", []byte(text))).Entries {
+		if strings.HasPrefix(e.Text, "A's") {
+			got = append(got, e.Text)
+		}
+	}
+	if len(got) != 2 || got[0] != "A's statement. The record has this move once, from another entry." || !strings.HasPrefix(got[1], "A's statement, sent again: ") {
+		t.Errorf("the entries of the move are %q, want one that was replaced, and one that was sent again", got)
+	}
+}
