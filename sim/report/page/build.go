@@ -48,6 +48,7 @@ func filmOf(run *Run) filmRun {
 	}
 	f.addSteps(run, events)
 	politics := newPolitics(s)
+	politics.conference.Learn(r.Timeline)
 	applied := time.Duration(0)
 	for i := range r.Record {
 		politics.take(&r.Record[i], &f.happenings)

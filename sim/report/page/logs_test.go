@@ -33,7 +33,7 @@ func asReleased(run *Run) *Run {
 
 // TestExercisesAreDrawnRight looks at the end of the exercises about commits, snapshots and votes.
 func TestExercisesAreDrawnRight(t *testing.T) {
-	const allCommitted = `/entries: (\d+), committed: \1\b/.test(document.querySelector(".logs").textContent.match(/leader · .*?committed: \d+/)[0])`
+	const allCommitted = `/entries: (\d+), committed: \1\b/.test([...document.querySelectorAll(".logs li .who")].find((el) => el.textContent.includes("leader")).textContent)`
 	says := func(words string) string { return textOf(".machines") + `.includes("` + words + `")` }
 	renew := func() *Run { return playExercise(t, "16-new-machines", "renew.yaml") }
 	noVote := []string{says("have no vote in Raft yet"), "!" + says("can reach a majority")}
@@ -89,6 +89,7 @@ func TestEntryThatIsSentAgain(t *testing.T) {
 scenario: again
 capitals: [a, b, c]
 script:
+  - {at: 0h, say: first, by: a}
   - {at: 1h, isolate: a, settle: false}
   - {at: 1h, say: once, by: a}
   - {at: 2h, heal: all}
@@ -99,7 +100,7 @@ script:
 			got = append(got, e.Text)
 		}
 	}
-	if len(got) != 2 || got[0] != "A's statement. The record has this move once, from another entry." || !strings.HasPrefix(got[1], "A's statement, sent again: ") {
-		t.Errorf("the entries of the move are %q, want one that was replaced, and one that was sent again", got)
+	if len(got) != 3 || got[1] != "A's statement. The record has this move once, from another entry." || !strings.HasPrefix(got[2], "A's statement, sent again: ") {
+		t.Errorf("the entries of A are %q, want its first move, one that was replaced, and one that was sent again", got)
 	}
 }

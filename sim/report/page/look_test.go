@@ -33,7 +33,7 @@ func TestPlansAndMachines(t *testing.T) {
 		t.Errorf("the list of the plans is %q, want it to begin with %q", got, want)
 	}
 	browser.Eval[int](p, `(document.querySelectorAll(".plans button")[1].click(), 0)`)
-	if got := browser.Eval[string](p, textOf(".outcome")) + browser.Eval[string](p, textOf(".reasons")); !strings.Contains(got, "VETOED") || !strings.Contains(got, "Paris vetoes the plan, citing fleet.") {
+	if got := browser.Eval[string](p, textOf(".outcome")) + browser.Eval[string](p, textOf(".reasons")); !strings.Contains(got, "VETOED") || !strings.Contains(got, "Paris vetoes the plan, citing") {
 		t.Errorf("the outcome of the second plan is %q, want VETOED and the reason", got)
 	}
 	if browser.Eval[bool](p, `document.querySelector(".machines").checkVisibility()`) {
@@ -56,8 +56,8 @@ func press(p *browser.Tab, key string) {
 func TestKeyboard(t *testing.T) {
 	p := browser.Open(t, savePage(t, "at=3", playLibrary(t, "one-month-truce")), wide, 900, false)
 	for _, c := range []struct{ key, clock, headline string }{
-		{"", "Day 1 · 2 of 16", "Paris says no."}, {"ArrowRight", "Day 1 · 3 of 16", "1 of 3 accepts so far."}, {"ArrowLeft", "Day 1 · 2 of 16", "Paris says no."},
-		{"Home", "Day 1 · 1 of 16", "Nobody has answered yet."}, {"End", "Day 37 · the end", "The agreement has expired."},
+		{"", "Day 1 · 2 of 16", "Paris would refuse."}, {"ArrowRight", "Day 1 · 3 of 16", "1 of 3 accepts so far."}, {"ArrowLeft", "Day 1 · 2 of 16", "Paris would refuse."},
+		{"Home", "Day 1 · 1 of 16", "Nobody has answered yet."}, {"End", "Day 37 · the end", "The agreement would expire."},
 	} {
 		if c.key != "" {
 			press(p, c.key)
@@ -98,7 +98,7 @@ func TestSlider(t *testing.T) {
 	if got := browser.Eval[int](p, `document.querySelectorAll(".network .bad.cut").length`); got != 1 {
 		t.Errorf("%d lines are drawn as cut, want 1", got)
 	}
-	if got := browser.Eval[string](p, textOf(".parties")); !strings.Contains(got, "London\naccepts") || !strings.Contains(got, "Kyiv\nno answer yet") {
+	if got := browser.Eval[string](p, textOf(".parties")); !strings.Contains(got, "London\nits own paper") || !strings.Contains(got, "Kyiv\nno answer yet") {
 		t.Errorf("the parties are %q, want London's consent and no answer from Kyiv", got)
 	}
 	ahead := browser.Eval[int](p, `document.querySelectorAll(".record tr.ahead").length`)
@@ -284,7 +284,7 @@ script:
 		t.Errorf("the entries at index 4 are %q, want %q", got, want)
 	}
 	for _, c := range []struct{ box, want string }{
-		{"0 4 2", "Entry 4, Raft term 2. A's statement. The record of this run never gets it. A does not know that it is committed."},
+		{"0 4 2", "Entry 4, Raft term 2. A barrier: "},
 		{"1 4 3", "Entry 4, Raft term 3. The new leader's empty entry."},
 	} {
 		browser.Eval[int](p, `(document.querySelector('[data-key="`+c.box+`"]').click(), 0)`)

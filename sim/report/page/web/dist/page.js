@@ -37,9 +37,9 @@
   function count(n, noun) {
     return `${n} ${noun}${n === 1 ? "" : "s"}`;
   }
-  function and(words2) {
-    if (words2.length < 2) return words2.join("");
-    return words2.slice(0, -1).join(", ") + " and " + words2[words2.length - 1];
+  function and(words) {
+    if (words.length < 2) return words.join("");
+    return words.slice(0, -1).join(", ") + " and " + words[words.length - 1];
   }
 
   // sim/internal/web/track.js
@@ -191,8 +191,17 @@
   var LOST = 1;
   var HELD = 2;
   var OK = 4;
+  var DECLINED = 8;
+  var NO_ANSWER = 16;
+  var UNANSWERED = [
+    null,
+    (to2) => `the machine of ${to2} is down`,
+    (to2) => `the machine of ${to2} stopped before it answered`,
+    (to2) => `the machine of ${to2} gave none in time`,
+    (to2) => `the answer of ${to2} was lost`
+  ];
   function inScenarioTime(film, start) {
-    const since = (at2) => Math.max(at2 - start, 0) * 1e3;
+    const since = (at3) => Math.max(at3 - start, 0) * 1e3;
     let last = 0;
     return {
       ...film,
@@ -212,6 +221,8 @@
       reach: [],
       stored: [],
       logs: [],
+      held: [],
+      entries: [],
       applied: [],
       messages: null,
       steps: film.steps?.filter((s2) => !s2.machine).map((s2) => ({ ...s2, text: s2.plain ?? s2.text })),
@@ -247,6 +258,9 @@
       this.role = film.capitals.map(() => new Track([DOWN, 0]));
       this.stored = film.capitals.map(() => new Track(0));
       this.logs = [];
+      this.standIns = new Set(film.stand_ins);
+      this.held = film.capitals.map(() => new Track({ commit: 0, snapshot: 0, noVote: false }));
+      this.entries = new Map((film.entries ?? []).map((e) => [`${e.index} ${e.term}`, e.text]));
       this.applied = film.capitals.map(() => new Track(0));
       this.lines = [];
       this.lineTimes = [];
@@ -270,7 +284,8 @@
       this.clock.push(...all(film.clock));
       for (const [t12, c, role, term] of all(film.roles)) this.role[c].push(t12, [role, term]);
       for (const [t12, c, n] of all(film.stored)) this.stored[c].push(t12, n);
-      this.logs.push(...all(film.logs));
+      this.logs = this.logs.concat(all(film.logs));
+      for (const [t12, c, commit, snapshot, noVote] of all(film.held)) this.held[c].push(t12, { commit, snapshot, noVote: noVote === 1 });
       for (const [t12, c, n] of all(film.applied)) this.applied[c].push(t12, n);
       for (const line of all(film.lines)) {
         this.lines.push(line);
@@ -318,7 +333,9 @@
           ok: (fate & OK) !== 0,
           term,
           index,
-          entries
+          entries,
+          declined: (fate & DECLINED) !== 0,
+          unanswered: Math.floor(fate / NO_ANSWER)
         });
       }
       this.sentTimes = this.messages.map((m) => m.sent);
@@ -348,14 +365,17 @@
       return countUpTo(this.recordTimes, t12);
     }
     /** logsAt returns the log of each capital at Raft time t: a map from index to
-        {term, replaced, committed}. replaced is the Raft term of the entry that was there before. */
+        {term, replaced, standIn}. replaced is the Raft term of another entry that was there before. */
     logsAt(t12) {
       const logs = this.capitals.map(() => /* @__PURE__ */ new Map());
       const removed = this.capitals.map(() => /* @__PURE__ */ new Map());
-      for (const [at2, c, first, last, term] of this.logs) {
-        if (at2 > t12) break;
+      for (const [n, [at3, c, first, last, term]] of this.logs.entries()) {
+        if (at3 > t12) break;
         if (term) {
-          for (let i = first; i <= last; i++) logs[c].set(i, { term, replaced: removed[c].get(i) });
+          for (let i = first; i <= last; i++) {
+            const before = logs[c].get(i)?.term ?? removed[c].get(i);
+            logs[c].set(i, { term, replaced: before === term ? void 0 : before, standIn: this.standIns.has(n) });
+          }
           continue;
         }
         for (const [i, entry] of [...logs[c]]) {
@@ -364,17 +384,11 @@
           logs[c].delete(i);
         }
       }
-      for (let i = this.committed(t12); i > 0; i--) {
-        const terms = logs.map((log, c) => log.get(i)?.term ?? removed[c].get(i)).filter((term, c) => term && this.capitals[c].votes);
-        const count2 = (term) => terms.filter((x) => x === term).length;
-        const most = Math.max(...terms.map(count2));
-        for (const log of logs) if (log.has(i)) log.get(i).committed = count2(log.get(i).term) === most;
-      }
       return logs;
     }
-    /** committed returns the log index of the last move that is in the record at Raft time t. */
-    committed(t12) {
-      return this.record[this.moves(t12) - 1]?.index ?? 0;
+    /** voteless returns the voters whose machines run at Raft time t, but take no part in elections. */
+    voteless(t12) {
+      return this.capitals.flatMap((capital, c) => capital.votes && this.held[c].at(t12).noVote && this.role[c].at(t12)[0] !== DOWN ? [c] : []);
     }
     /** plansAt returns all plans after k moves, in the order in which they were proposed. */
     plansAt(k) {
@@ -415,15 +429,16 @@
       if (m.kind === APPEND && !m.answer) what = m.entries === 1 ? "1 entry of the log" : `${m.entries} entries of the log`;
       let text = `${from} to ${to2}: ${what}`;
       if (m.answer) {
-        const yes = m.kind === VOTE || m.kind === PREVOTE ? m.ok ? "granted" : "not granted" : m.ok ? "done" : "refused";
+        const yes = m.declined ? "an error" : m.kind === VOTE || m.kind === PREVOTE ? m.ok ? "granted" : "not granted" : m.ok ? "done" : "refused";
         text = `${from} to ${to2}: answer to a ${what}, ${yes}`;
       }
       if (m.index) text += `, up to index ${m.index}`;
       if (m.term) text += `, Raft term ${m.term}`;
       text += `. Sent at ${m.sent.toFixed(1)} ms`;
-      if (m.lost) return text + `; it was lost after ${(m.end - m.sent).toFixed(1)} ms.`;
+      const unanswered = UNANSWERED[m.unanswered] ? ` No answer: ${UNANSWERED[m.unanswered](to2)}.` : "";
+      if (m.lost) return text + `; it was lost after ${(m.end - m.sent).toFixed(1)} ms.` + (unanswered || (m.answer ? "" : " No answer."));
       if (m.end === Infinity) return text + (m.held ? "; the line holds it back." : "; it had not arrived when the run ended.");
-      return text + `, arrived ${(m.end - m.sent).toFixed(1)} ms later${m.held ? ", since the line held it back" : ""}.`;
+      return text + `, arrived ${(m.end - m.sent).toFixed(1)} ms later${m.held ? ", since the line held it back" : ""}.` + unanswered;
     }
   };
 
@@ -2869,9 +2884,9 @@
     }
     seekTo(e) {
       if (e.type === "click" && e.defaultPrevented) return;
-      const box2 = this.area.getBoundingClientRect();
-      const px = e.clientX - box2.left;
-      const spot = this.spotAt(px, e.clientY - box2.top);
+      const box = this.area.getBoundingClientRect();
+      const px = e.clientX - box.left;
+      const spot = this.spotAt(px, e.clientY - box.top);
       if (spot?.step !== void 0 && e.type === "click") this.seek({ step: spot.step });
       else this.seek({ x: this.xAt(px) });
     }
@@ -3124,9 +3139,9 @@
         }
       });
     }
-    drawAgreementMark(g, kind, x, y, text, at2) {
+    drawAgreementMark(g, kind, x, y, text, at3) {
       drawMark(g, kind, x, y, 5.5, this.paint);
-      this.spots.push({ x, y, text: `${when(at2, this.run)} · ${text}` });
+      this.spots.push({ x, y, text: `${when(at3, this.run)} · ${text}` });
     }
     // A step is a line across all lanes if it decides a plan, if it is about no capital, or if it is
     // about more than four capitals.
@@ -3165,10 +3180,10 @@
         const text = day(s2, run);
         const full = run.dating === 1 ? `${text} · ${shortDate(s2, run)}` : text;
         const room = this.width - px;
-        const words2 = g.measureText(full).width < Math.min(room, 90) && px > free ? full : text;
-        const width = g.measureText(words2).width;
+        const words = g.measureText(full).width < Math.min(room, 90) && px > free ? full : text;
+        const width = g.measureText(words).width;
         if (px < free || width > room) continue;
-        g.fillText(words2, px + 1, 9);
+        g.fillText(words, px + 1, 9);
         free = px + width + 10;
       }
       free = -1e9;
@@ -3286,8 +3301,8 @@
       return best;
     }
     hover(e) {
-      const box2 = this.area.getBoundingClientRect();
-      const [x, y] = [e.clientX - box2.left, e.clientY - box2.top];
+      const box = this.area.getBoundingClientRect();
+      const [x, y] = [e.clientX - box.left, e.clientY - box.top];
       const spot = this.spotAt(x, y);
       if (spot) {
         const step = this.run.steps[spot.step];
@@ -3304,10 +3319,11 @@
     explainLane(c, { t: t12, s: s2 }) {
       if (this.run.still) return `${this.run.name(c)}, ${when(s2, this.run)}`;
       const [role, term] = this.run.role[c].at(t12);
-      const words2 = `its machine ${role === LEADER ? "is the Raft leader" : role === CANDIDATE ? "is a candidate" : role === DOWN ? "is down" : "follows the leader"}`;
+      const words = `its machine ${role === LEADER ? "is the Raft leader" : role === CANDIDATE ? "is a candidate" : role === DOWN ? "is down" : "is a follower"}`;
       const can = this.run.reach.at(t12);
-      let text = `${this.run.name(c)}, ${when(s2, this.run)}: ${words2}`;
+      let text = `${this.run.name(c)}, ${when(s2, this.run)}: ${words}`;
       if (role !== DOWN) text += `, Raft term ${term}, ${count(this.run.applied[c].at(t12), "move")} applied`;
+      if (this.run.voteless(t12).includes(c)) text += "; it has no vote in Raft yet";
       if (can && !can.record.includes(c)) text += "; it cannot reach a majority, so it cannot record anything";
       return `${text}.`;
     }
@@ -3353,9 +3369,9 @@
       if (this.listed === part) return;
       this.listed = part;
       const { list, all } = this.presentMessages();
-      const box2 = this.list.lastElementChild;
+      const box = this.list.lastElementChild;
       put(
-        box2,
+        box,
         h("p.note", {}, all > list.length ? `The ${list.length} most important of ${all} messages.` : count(all, "message") + "."),
         h("ul", {}, list.map((m) => h("li", {}, h("button", {
           type: "button",
@@ -3392,7 +3408,7 @@
     return Math.hypot(x - x0 - f * dx, y - y0 - f * dy);
   }
   function legend(run) {
-    const lane = (name, words2) => h("li", {}, h(`i.key.${name}`, { "aria-hidden": "true" }), words2);
+    const lane = (name, words) => h("li", {}, h(`i.key.${name}`, { "aria-hidden": "true" }), words);
     const mark = (kind) => {
       const canvas = h("canvas.mark", { "aria-hidden": "true", "data-mark": kind, width: 36, height: 36 });
       return h("li", {}, canvas, MARK_WORDS[kind]);
@@ -3485,7 +3501,7 @@
       for (let i = this.rows.length; i < this.run.record.length; i++) {
         const e = this.run.record[i];
         const dots = h("span.dots", { "aria-hidden": "true" }, this.run.capitals.map((c) => h("i", { title: c.name })));
-        const words2 = h("span.sr");
+        const words = h("span.sr");
         const go2 = h("button.link", { type: "button", onclick: () => this.seek({ move: i }) }, String(i + 1));
         const row = h(
           "tr.ahead",
@@ -3496,10 +3512,10 @@
           h("td.when", {}, when(e.at, this.run)),
           h("td", {}, e.who < 0 ? "" : this.run.name(e.who)),
           h(e.refused ? "td.what.refused" : "td.what", {}, e.text, i + 1 === this.first ? h("strong.differs", {}, "the first difference") : null),
-          h("td", {}, dots, words2)
+          h("td", {}, dots, words)
         );
         if (i + 1 === this.first) row.classList.add("first");
-        this.rows.push({ row, dots, words: words2 });
+        this.rows.push({ row, dots, words });
         this.body.append(row);
       }
     }
@@ -3532,8 +3548,8 @@
     describe(i) {
       const { run } = this;
       const without = (have) => run.capitals.flatMap((c, j) => have[j] > i ? [] : [c.name]);
-      const words2 = (missing) => missing.length ? missing.length === run.capitals.length ? "nobody" : `all but ${and(missing)}` : "all";
-      setText(this.rows[i].words, `stored by ${words2(without(this.stored))}, applied by ${words2(without(this.applied))}`);
+      const words = (missing) => missing.length ? missing.length === run.capitals.length ? "nobody" : `all but ${and(missing)}` : "all";
+      setText(this.rows[i].words, `stored by ${words(without(this.stored))}, applied by ${words(without(this.applied))}`);
     }
     keepInView(row) {
       if (!row) {
@@ -3695,53 +3711,119 @@
   };
 
   // sim/internal/web/logs.js
-  var BOX = 32;
-  var NAMES = 110;
+  var BOX = 36;
+  var NAMES = 224;
+  var NARROW = 560;
+  var ROLES = ["down", "follower", "candidate", "leader"];
   var Logs = class {
     constructor(run) {
       this.run = run;
+      this.exact = run.entries.size > 0;
+      this.back = 0;
+      this.chosen = "";
+      this.indexes = h("div.indexes");
       this.rows = h("ul");
+      this.told = h("p.told", { role: "status" });
       this.note = h("p.sub");
-      this.el = h("section.logs", { "aria-labelledby": `logs-${run.place}` }, h("h3", { id: `logs-${run.place}` }, "The logs"), this.rows, this.note);
+      this.el = h("section.logs", { "aria-labelledby": `logs-${run.place}` }, h("h3", { id: `logs-${run.place}` }, "The logs"), this.indexes, this.rows, this.told, this.note);
     }
     show({ t: t12 }) {
       const { run } = this;
-      const room = Math.max(Math.floor(((this.el.clientWidth || 700) - NAMES) / BOX), 5);
-      const logs = run.logsAt(t12);
-      const state = JSON.stringify([room, logs.map((log) => [...log])]);
+      const width = this.el.clientWidth || 700;
+      const room = Math.max(Math.floor((width < NARROW ? width : width - NAMES) / BOX), 5);
+      const machines = run.logsAt(t12).map((log, c) => ({ log, name: run.name(c), role: run.role[c].at(t12)[0], term: run.role[c].at(t12)[1], ...run.held[c].at(t12) }));
+      const state = JSON.stringify([width, this.back, this.chosen, machines.map((m) => ({ ...m, log: [...m.log] }))]);
+      this.t = t12;
       if (state === this.state) return;
       this.state = state;
-      const last = Math.max(...logs.flatMap((log) => [...log.keys()]), 0);
+      const end = machines.reduce((n, m) => Math.max(n, m.snapshot, ...m.log.keys()), 0);
+      this.back = Math.max(Math.min(this.back, end - room), 0);
+      const last = end - this.back;
       const first = Math.max(last - room + 1, 1);
-      put(this.rows, logs.map((log, c) => h(
-        "li",
+      const focused = this.el.contains(document.activeElement) && document.activeElement.dataset.key;
+      const turn = (key, by, can) => h("button.btn", { type: "button", "data-key": key, disabled: !can, onclick: () => this.change({ back: this.back + by }) }, key);
+      this.el.classList.toggle("narrow", width < NARROW);
+      this.stops = /* @__PURE__ */ new Set();
+      this.words = this.exact ? "Press an entry to see what it is." : "";
+      put(
+        this.indexes,
+        h("span.who", {}, end > room && [turn("Earlier", room - 1, first > 1), turn("Later", 1 - room, last < end)], "Index"),
+        h("span.boxes", { "aria-hidden": "true" }, Array.from({ length: Math.max(last - first + 1, 0) }, (_, i) => h("span", {}, String(first + i))))
+      );
+      put(this.rows, machines.map((m, c) => h(
+        m.role === DOWN ? "li.down" : "li",
         {},
-        h("span.who", {}, run.name(c)),
-        h("span.sr", {}, `: ${words(log)}`),
-        h("span.boxes", { "aria-hidden": "true" }, Array.from({ length: Math.max(last - first + 1, 0) }, (_, i) => box(log.get(first + i))))
+        h("span.who", {}, h("b", {}, m.name), h("small", {}, this.status(m, first)), h("span.sr", {}, `; ${this.summary(m)}`)),
+        h(
+          "span.boxes",
+          {},
+          [...m.log].filter(([i]) => i >= first && i <= last).sort(([a], [b]) => a - b).map(([i, entry]) => at2(this.box(m, c, i, entry), i - first)),
+          m.snapshot >= first && at2(this.bar(m, c), 0, Math.min(m.snapshot, last) - first + 1)
+        )
       )));
+      setText(this.told, this.words);
       put(
         this.note,
         "Each box is an entry with its Raft term. ",
-        h("i.box.sure"),
-        " committed ",
-        h("i.box"),
-        " stored, not committed. ",
-        logs.some((log) => [...log.values()].some((e) => e.replaced)) ? [h("i.box.replaced", {}, h("s", {}, "n")), " replaced an entry of term n. "] : null,
-        first > 1 ? `The entries before entry ${first} are left out.` : ""
+        this.exact ? [h("i.box.sure"), " committed, as this machine knows ", h("i.box"), " stored; this machine does not know that it is committed. "] : "This trace is from an earlier version of Parley: it has no commit indexes and no snapshots. ",
+        machines.some((m) => [...m.log.values()].some((e) => e.replaced)) && [h("i.box.replaced", {}, h("s", {}, "n")), " replaced an entry of term n. "],
+        this.exact && machines.some((m) => m.role === DOWN) && "A machine that is down has lost its commit index, which was only in its memory."
       );
+      if (focused) this.el.querySelector(`[data-key="${focused}"]`)?.focus();
+    }
+    change(values) {
+      Object.assign(this, values);
+      this.show({ t: this.t });
+    }
+    /** status says what a machine is. It names a snapshot that ends before the first index in view. */
+    status({ role, term, commit, snapshot, noVote }, first) {
+      return [
+        ROLES[role],
+        `term ${term}`,
+        this.exact && role !== DOWN && `commit ${commit}`,
+        noVote && role !== DOWN && "no vote yet",
+        snapshot > 0 && snapshot < first && `snapshot to ${snapshot}`
+      ].filter(Boolean).join(" · ");
+    }
+    summary({ log, commit }) {
+      const replaced = [...log.values()].filter((e) => e.replaced).length;
+      return [
+        `entries: ${log.size}`,
+        this.exact && `committed: ${[...log.keys()].filter((i) => i <= commit).length}`,
+        replaced && `stored in place of another entry: ${replaced}`
+      ].filter(Boolean).join(", ");
+    }
+    box({ name, commit }, c, index, { term, replaced, standIn }) {
+      const look = `box${!this.exact ? ".untold" : index <= commit ? ".sure" : ""}${replaced ? ".replaced" : ""}.term-${term % 4}`;
+      const number = [replaced ? h("s", {}, String(replaced)) : null, String(term)];
+      if (!this.exact) return h(`i.${look}`, { "aria-hidden": "true" }, number);
+      const what = standIn ? "A stand-in for the last entry of the snapshot. It has only that entry's index and Raft term." : this.run.entries.get(`${index} ${term}`) ?? "";
+      const label = `Entry ${index}, Raft term ${term}`;
+      return this.button(look, `${c} ${index} ${term}`, label, `${label}. ${what} ${name} ${index <= commit ? "knows" : "does not know"} that it is committed.`, number);
+    }
+    bar({ name, snapshot }, c) {
+      const label = `Snapshot of entries 1 to ${snapshot}`;
+      return this.button("snapshot", `${c} snapshot`, label, `${label}. ${name} has stored the state after these entries, so it can delete them from its log.`, label);
+    }
+    /** button returns something to press, which then says the words. Of equal entries, the key Tab
+        reaches only the first. */
+    button(look, key, label, words, content) {
+      const again = this.stops.has(label);
+      this.stops.add(label);
+      if (key === this.chosen) this.words = words;
+      return h(`button.${look}`, {
+        type: "button",
+        "data-key": key,
+        "aria-label": label,
+        "aria-pressed": String(key === this.chosen),
+        tabindex: again ? -1 : null,
+        onclick: () => this.change({ chosen: key === this.chosen ? "" : key })
+      }, content);
     }
   };
-  function box(entry) {
-    if (!entry) return h("i.box.none");
-    const kind = `${entry.committed ? ".sure" : ""}${entry.replaced ? ".replaced" : ""}`;
-    return h(`i.box${kind}.term-${entry.term % 4}`, {}, entry.replaced ? h("s", {}, String(entry.replaced)) : null, String(entry.term));
-  }
-  function words(log) {
-    const stored = [...log.values()];
-    const committed = stored.filter((e) => e.committed).length;
-    const replaced = stored.filter((e) => e.replaced).length;
-    return `entries: ${stored.length}, committed: ${committed}${replaced ? `, stored in place of another entry: ${replaced}` : ""}`;
+  function at2(el, column, span = 1) {
+    el.style.gridColumn = `${column + 1} / span ${span}`;
+    return el;
   }
 
   // sim/internal/web/network.js
@@ -3810,7 +3892,8 @@
       const leader = run.leader(t12);
       const roles = run.role.map((track) => track.at(t12));
       const lines = run.linesAt(t12);
-      const state = JSON.stringify([reach?.t, leader, roles, lines]);
+      const voteless = run.voteless(t12);
+      const state = JSON.stringify([reach?.t, leader, roles, lines, voteless]);
       if (state === this.state) return;
       this.state = state;
       run.capitals.forEach((_, c) => {
@@ -3819,12 +3902,13 @@
         if (role === DOWN) classes.push("down");
         if (role === CANDIDATE) classes.push("candidate");
         if (role === LEADER) classes.push(c === leader ? "leader" : "deposed");
+        if (voteless.includes(c)) classes.push("voteless");
         const follows = !run.capitals[c].votes && reach?.record.includes(c);
         if (reach && !reach.majority.includes(c) && !follows) classes.push(reach.record.includes(c) ? "relayed" : "apart");
         this.nodes[c].g.setAttribute("class", classes.join(" "));
       });
       put(this.lines, this.drawWorkingLines(lines, roles, leader), this.drawFaults(lines));
-      setText(this.words, this.sentence(leader, roles, reach, lines));
+      setText(this.words, this.sentence(leader, roles, reach, lines, voteless));
     }
     /** drawWorkingLines draws the lines without faults. In a large conference, it draws only the
         lines of the leader. */
@@ -3869,12 +3953,12 @@
       if (kind === "cut" && !many) {
         parts.push(s("circle.spot", { cx: mx, cy: my, r: 8 }), s("path.cutmark", { d: `M${mx - 4} ${my - 4}l8 8m0 -8l-8 8` }));
       } else if (kind !== "cut" && !many) {
-        const words2 = kind === "held" ? "held" : l.entries ? "no log entries" : kind === "drop" ? `${Math.round(l.drop * 100)} %` : `+${l.slow} ms`;
-        parts.push(s("text.what", { x: mx, y: my - 5, "text-anchor": "middle" }, words2));
+        const words = kind === "held" ? "held" : l.entries ? "no log entries" : kind === "drop" ? `${Math.round(l.drop * 100)} %` : `+${l.slow} ms`;
+        parts.push(s("text.what", { x: mx, y: my - 5, "text-anchor": "middle" }, words));
       }
       return s("g", {}, parts);
     }
-    sentence(leader, roles, reach, lines) {
+    sentence(leader, roles, reach, lines, voteless) {
       const { run } = this;
       const parts = [];
       if (leader >= 0) {
@@ -3883,12 +3967,15 @@
       } else parts.push("There is no Raft leader.");
       const down = roles.flatMap(([role], c) => role === DOWN ? [run.name(c)] : []);
       if (down.length) parts.push(`${and(down)} ${down.length === 1 ? "is" : "are"} down.`);
+      if (voteless.length) {
+        parts.push(`${and(voteless.map((c) => run.name(c)))} ${voteless.length === 1 ? "has" : "have"} no vote in Raft yet: a machine that starts must first make sure that its record is complete.`);
+      }
       if (reach) {
         const voters = run.capitals.filter((c) => c.votes).length;
         const apart = run.capitals.flatMap((c, i) => !reach.record.includes(i) && roles[i][0] !== DOWN ? [c.name] : []);
         const relayed = run.capitals.flatMap((c, i) => c.votes && reach.record.includes(i) && !reach.majority.includes(i) ? [c.name] : []);
         if (!reach.majority.length) parts.push(`No majority of the ${voters} voters is connected, so nothing can be recorded.`);
-        else if (!apart.length && !relayed.length) parts.push("All running machines can reach a majority.");
+        else if (!apart.length && !relayed.length && !voteless.length) parts.push("All running machines can reach a majority.");
         if (reach.majority.length && apart.length) parts.push(`${and(apart)} cannot reach a majority.`);
         if (relayed.length) parts.push(`${and(relayed)} ${relayed.length === 1 ? "reaches" : "reach"} a majority only through another capital.`);
       }
@@ -3905,8 +3992,8 @@
   function same(a, b) {
     return !!a.cut === !!b.cut && !!a.held === !!b.held && (a.drop ?? 0) === (b.drop ?? 0) && (a.slow ?? 0) === (b.slow ?? 0) && !!a.entries === !!b.entries;
   }
-  function arrow(p, q2, at2) {
-    const [x, y] = [p.x + (q2.x - p.x) * at2, p.y + (q2.y - p.y) * at2];
+  function arrow(p, q2, at3) {
+    const [x, y] = [p.x + (q2.x - p.x) * at3, p.y + (q2.y - p.y) * at3];
     const a = Math.atan2(q2.y - p.y, q2.x - p.x);
     const wing = (d) => `${x - 9 * Math.cos(a + d)} ${y - 9 * Math.sin(a + d)}`;
     return `M${x} ${y}L${wing(0.45)}L${wing(-0.45)}Z`;
@@ -3973,12 +4060,19 @@
       if (this.chosen?.some((c) => c >= run.capitals.length)) this.chosen = null;
       this.label();
     }
+    /** clear forgets the run, so that its machines are not shown beside another scenario. */
+    clear() {
+      Object.assign(this, { run: null, network: null, lanes: null, chosen: null, written: 0, drawn: false });
+      for (const el of [this.picture, this.rest, this.choices, this.event, this.state, this.note]) put(el);
+      setText(this.title, "The machines have not played this yet");
+      this.label();
+    }
     /** steps returns a place for each step of the run. The story of a move says if it is recorded. */
     steps() {
       const { run } = this;
-      return run.steps.map(({ at: at2, machine, text, index, refused }, i) => ({
-        at: at2 - run.start,
-        time: day(at2, run),
+      return run.steps.map(({ at: at3, machine, text, index, refused }, i) => ({
+        at: at3 - run.start,
+        time: day(at3, run),
         look: machine ? "machine" : "",
         text,
         moment: 0,
@@ -3993,11 +4087,11 @@
       if (!this.open || !run) return moments;
       const seen = /* @__PURE__ */ new Map();
       const all = moments.map((m) => {
-        const at2 = run.start + m.at;
-        const same2 = run.steps.flatMap((step, i) => step.at === at2 && !step.machine ? [i] : []);
-        const nth = seen.get(at2) ?? 0;
-        seen.set(at2, nth + 1);
-        const before = run.steps.findLastIndex((step) => step.at <= at2);
+        const at3 = run.start + m.at;
+        const same2 = run.steps.flatMap((step, i) => step.at === at3 && !step.machine ? [i] : []);
+        const nth = seen.get(at3) ?? 0;
+        seen.set(at3, nth + 1);
+        const before = run.steps.findLastIndex((step) => step.at <= at3);
         return { ...m, step: same2[nth] ?? before };
       });
       for (const step of this.steps().filter((p) => p.look === "machine")) {
@@ -4028,9 +4122,9 @@
         as they were at exactly that time. */
     seekTo({ step, x }) {
       const { run } = this;
-      const at2 = x === void 0 ? null : { ...run.axis.at(x), x };
-      step ??= run.steps.findLastIndex((s2) => s2.t <= at2.t);
-      this.exact = at2 && { ...at2, step };
+      const at3 = x === void 0 ? null : { ...run.axis.at(x), x };
+      step ??= run.steps.findLastIndex((s2) => s2.t <= at3.t);
+      this.exact = at3 && { ...at3, step };
       this.seek(step);
       this.exact = null;
     }
@@ -4069,12 +4163,12 @@
       setText(this.title, b === void 0 ? `The machine of ${run.name(a)}` : `The line between ${run.name(a)} and ${run.name(b)}`);
       const now = faultOf(run, chosen, this.moment.t);
       const ids = chosen.map((c) => run.capitals[c].id);
-      put(this.choices, (b === void 0 ? MACHINE : LINE).map(([fault, words2]) => h(fault === now ? "button.opt.now" : "button.opt", {
+      put(this.choices, (b === void 0 ? MACHINE : LINE).map(([fault, words]) => h(fault === now ? "button.opt.now" : "button.opt", {
         type: "button",
         "aria-pressed": String(fault === now),
         "data-fault": fault,
         onclick: () => fault !== now && this.press(fault, ids)
-      }, words2)), b === void 0 && run.capitals.length > 2 ? this.lineMenu(a) : null);
+      }, words)), b === void 0 && run.capitals.length > 2 ? this.lineMenu(a) : null);
       this.choices.querySelector(`[data-fault="${what}"]`)?.focus();
       setText(this.note, this.written ? `Written to line ${this.written}.${this.same ? " The outcome stays the same." : ""}` : "A fault begins at the moment that the page shows or, if the page shows the end, at the start of the scenario.");
     }
@@ -4275,8 +4369,8 @@
       else return false;
       return true;
     }
-    draw(words2, glyph) {
-      this.button.setAttribute("aria-label", words2);
+    draw(words, glyph) {
+      this.button.setAttribute("aria-label", words);
       setText(this.button, `${glyph}︎`);
     }
   };
@@ -4362,8 +4456,8 @@
     }
     /** explain shows in the legend what a value leads to, while the value has the pointer or the
         focus. */
-    explain(words2) {
-      setText(this.legend, words2 || this.noMark || this.usual);
+    explain(words) {
+      setText(this.legend, words || this.noMark || this.usual);
     }
   };
   var Row = class {
@@ -4449,15 +4543,15 @@
         not set the term. */
     showValue(value) {
       const { range, values } = this.term;
-      const words2 = value === "" ? "not in the text" : range ? [value, range.unit].filter(Boolean).join(" ") : values.find((v) => v.value === value)?.label ?? value;
-      setText(this.now, words2);
-      this.input.setAttribute("aria-valuetext", words2);
+      const words = value === "" ? "not in the text" : range ? [value, range.unit].filter(Boolean).join(" ") : values.find((v) => v.value === value)?.label ?? value;
+      setText(this.now, words);
+      this.input.setAttribute("aria-valuetext", words);
       const mark = this.owner.marks.get(`${this.term.term}=${value}`);
       this.owner.explain(says(mark));
     }
     show({ now, was }, marks) {
       const { term, range, values } = this.term;
-      const at2 = (value) => range ? (Number(value) - range.min) / (range.max - range.min || 1) : values.findIndex((v) => v.value === value) / (values.length - 1);
+      const at3 = (value) => range ? (Number(value) - range.min) / (range.max - range.min || 1) : values.findIndex((v) => v.value === value) / (values.length - 1);
       this.el.classList.toggle("new", differs(now, was));
       this.notInText = now === "";
       this.el.classList.toggle("unset", this.notInText);
@@ -4466,7 +4560,7 @@
         this.showValue(now);
       }
       this.owner.explain();
-      const known = [...marks.values()].filter((m) => m.term === term).map((m) => ({ x: at2(m.value), pass: m.pass })).sort((a, b) => a.x - b.x);
+      const known = [...marks.values()].filter((m) => m.term === term).map((m) => ({ x: at3(m.value), pass: m.pass })).sort((a, b) => a.x - b.x);
       put(this.track, known.map((m, i) => {
         if (!m.pass) return null;
         const from = i ? (m.x + known[i - 1].x) / 2 : m.x;
@@ -4580,12 +4674,12 @@
   function placesOf(runs, withMachines) {
     const all = runs.flatMap((run) => run.steps.flatMap((step, i) => step.machine && !withMachines ? [] : [{ run, i, step }]));
     if (runs.length > 1) all.sort((a, b) => a.step.at - b.step.at || a.i - b.i || a.run.place - b.run.place);
-    const at2 = runs.map(() => -1);
+    const at3 = runs.map(() => -1);
     const places = all.map(({ run, i, step }) => {
-      at2[run.place] = i;
+      at3[run.place] = i;
       const look = SIGN_BY_COLOUR[colourOf(kindOf(step))];
       return {
-        at: [...at2],
+        at: [...at3],
         run,
         look,
         sign: look,
@@ -4657,9 +4751,9 @@
     /** open goes to the moment that at=ITEM or at=TIME names in the first run. */
     open(fragment) {
       const [run] = this.runs;
-      const at2 = new URLSearchParams(fragment).get("at") ?? "";
-      if (!/^\d+$/.test(at2) && !Number.isNaN(Date.parse(at2))) return this.seek(run, run.steps.findLastIndex((s2) => s2.at <= Date.parse(at2) / 1e3));
-      const step = run.steps.findIndex((s2) => s2.item === Number(at2));
+      const at3 = new URLSearchParams(fragment).get("at") ?? "";
+      if (!/^\d+$/.test(at3) && !Number.isNaN(Date.parse(at3))) return this.seek(run, run.steps.findLastIndex((s2) => s2.at <= Date.parse(at3) / 1e3));
+      const step = run.steps.findIndex((s2) => s2.item === Number(at3));
       if (step < 0) return;
       if (run.steps[step].machine && !this.columns[0].machines.open) this.columns[0].machines.toggle();
       this.seek(run, step);
