@@ -22,8 +22,8 @@ type Assessment struct {
 	Wait terms.Duration `json:"wait,omitzero"`
 }
 
-// Assess compares a text with the limits and the score sheet of a capital. It is the only function
-// that does so. A capital of which the scenario says nothing has nothing against any text.
+// Assess compares a text with the limits and the score sheet of a capital. Policies answer by it.
+// A capital of which the scenario says nothing has nothing against any text.
 func Assess(s *scenarios.Scenario, capital string, text []terms.Setting) Assessment {
 	for i := range s.Parties {
 		if s.Parties[i].Capital == capital {
@@ -49,7 +49,7 @@ func assess(party *scenarios.Party, horizon terms.Duration, text []terms.Setting
 			}
 		}
 	}
-	a.Scored = len(party.Scores) > 0 && (concession != nil || party.WalkAway != nil || party.Policy != nil && party.Policy.Bargains)
+	a.Scored = IsScored(party)
 	if a.Scored && party.WalkAway != nil {
 		a.WalkAway = *party.WalkAway
 	}
@@ -57,6 +57,11 @@ func assess(party *scenarios.Party, horizon terms.Duration, text []terms.Setting
 		a.Wait = timeToAccept(concession, a.Points, BestScore(party.Scores), a.WalkAway, horizon)
 	}
 	return a
+}
+
+// IsScored reports whether the points of a capital count: see Assessment.Scored.
+func IsScored(p *scenarios.Party) bool {
+	return len(p.Scores) > 0 && (p.WalkAway != nil || p.Policy != nil && (p.Policy.Concession != nil || p.Policy.Bargains))
 }
 
 // TooFewPoints reports whether the text is worth less than the capital's walk-away.

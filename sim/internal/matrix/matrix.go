@@ -6,9 +6,7 @@
 package matrix
 
 import (
-	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
@@ -59,13 +57,15 @@ func New(s *scenarios.Scenario, procedure string, drafts ...[]terms.Setting) *Ta
 	return t
 }
 
-// Alphabetical returns capitals in the order of their names, which favours none of them.
-func Alphabetical(c *terms.Charter, ids []string) []string {
-	key := make(map[string]string, len(ids))
-	for _, id := range ids {
-		key[id] = strings.ToLower(c.Name(id))
+// Article returns the article of a term of the file. A deal can add one that the table does not have.
+func (t *Table) Article(term string) *Article {
+	if i := slices.IndexFunc(t.Articles, func(a *Article) bool { return a.ID == term }); i >= 0 {
+		return t.Articles[i]
 	}
-	return slices.SortedFunc(slices.Values(ids), func(a, b string) int { return cmp.Or(cmp.Compare(key[a], key[b]), cmp.Compare(a, b)) })
+	a := &Article{Term: t.s.Charter.Term(term), tests: TestsByTerm(t.s)[term]}
+	limits, _ := t.findJudges(a)
+	a.describe(limits, nil)
+	return a
 }
 
 // AreRivals reports whether two texts are drafts of the same thing: they share at least half of
@@ -78,16 +78,6 @@ func AreRivals(a, b []terms.Setting) bool {
 		}
 	}
 	return shared > 0 && 2*shared >= len(a)+len(b)-shared
-}
-
-// PartyOf returns what the file says about a capital. It is never nil.
-func PartyOf(s *scenarios.Scenario, capital string) *scenarios.Party {
-	for i := range s.Parties {
-		if s.Parties[i].Capital == capital {
-			return &s.Parties[i]
-		}
-	}
-	return &scenarios.Party{Capital: capital}
 }
 
 // findJudges collects the limits on an article, so that a value is not assessed against all limits
@@ -211,9 +201,6 @@ func (t *Table) Groups() (groups [Same + 1][]*Article) {
 func (t *Table) Differs(a *Article) bool {
 	return slices.ContainsFunc(t.drafts, func(d []terms.Setting) bool { return !SameValue(ValueIn(d, a.ID), ValueIn(t.drafts[0], a.ID)) })
 }
-
-// SameValue compares two values, each of which can be missing.
-func SameValue(a, b *terms.Value) bool { return a == b || a != nil && b != nil && a.Equal(*b) }
 
 // HasLimits reports whether the file says of any party what it refuses.
 func (t *Table) HasLimits() bool {

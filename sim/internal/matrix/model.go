@@ -45,6 +45,12 @@ type clause struct {
 
 const nobody = -1
 
+func alike(tests []terms.Test, a, b terms.Value) bool {
+	return !slices.ContainsFunc(tests, func(t terms.Test) bool { return holds(t, &a) != holds(t, &b) })
+}
+
+func holds(t terms.Test, v *terms.Value) bool { return t.Holds(With(nil, t.Term, v)) }
+
 // newModel prepares a search that starts from a draft. If leaveOut is true, every article can also
 // be left out.
 func (t *Table) newModel(draft []terms.Setting, leaveOut bool) *model {

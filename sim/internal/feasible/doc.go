@@ -1,0 +1,16 @@
+// Package feasible knows the possible texts of a plan, and answers two questions about them: can one
+// pass, and do all parties accept one? If none can pass, it finds what must give way. It writes no
+// sentence. A limit is a red line, a need or a walk-away.
+//
+// A possible text gives each article of a draft any of its values. It can add other articles, and it
+// breaks no link between terms. It passes if it wins every stage once each party has answered as in a
+// run: by its policy or, without one, as the script has it answer. Time does not count: all answer
+// before the deadline, and a concession has come to its end. A party with a policy is taken to table
+// no text that crosses its own limits.
+//
+// The search starts from the draft. While the vote is lost, it takes a party that does not accept,
+// and tries both: this party must accept, or it is outvoted (search.go). A limit ties its articles
+// into a group only once a text has broken it, and each group is solved alone (group.go). Points tie
+// many articles together; there a Lagrangian bound and a greedy text keep the search short
+// (points.go). Work is counted in steps, so a search that is cut gives the same answer everywhere.
+package feasible

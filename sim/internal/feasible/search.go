@@ -1,0 +1,358 @@
+package feasible
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// never is the cost of an option that a text must not have, and of a limit that must not give way.
+const never int64 = 1 << 60
+
+// searchSteps is the work for one question: about a twentieth of a second.
+const searchSteps = 1_000_000
+
+// search finds the cheapest text that wins a vote.
+type search struct {
+	*model
+	vote  *Vote          // nil: a text must only keep the clauses that a node watches
+	start []int          // the draft
+	costs [][]int64      // by variable and option
+	price []int64        // by clause: what it costs to drop it; 0: it does not count
+	least []terms.Number // by clause: the points that a walk-away asks for
+
+	ballots map[string][]ballot // by the reserved terms of a text
+	group   group
+
+	*effort
+	best  *node
+	bound int64 // only a text that costs less is wanted
+}
+
+// effort limits the work of one or several searches.
+type effort struct {
+	left int  // steps
+	cut  bool // something was not tried
+}
+
+// spend takes steps, and reports whether they were left.
+func (e *effort) spend(steps int) bool {
+	e.left -= steps
+	e.cut = e.cut || e.left < 0
+	return e.left >= 0
+}
+
+// node has what a branch of the search has decided, and the cheapest text that keeps to it.
+type node struct {
+	text   []int
+	cost   int64
+	roles  []role    // by clause
+	may    []stances // by party: the stances that the vote counts on
+	banned [][2]int  // options, each with its variable first
+}
+
+// role says what a clause means for a node.
+type role uint8
+
+const (
+	ignored role = iota // its party can be outvoted
+	offered             // a walk-away that is either kept or dropped, once a text breaks it
+	watched             // a text must keep it, or pay its price
+	tying               // the same, and a text has broken it: its variables are in one group
+	dropped             // a walk-away whose price was paid
+)
+
+func (n *node) copy() *node {
+	return &node{slices.Clone(n.text), n.cost, slices.Clone(n.roles), slices.Clone(n.may), slices.Clip(n.banned)}
+}
+
+// newSearch returns a search in which no limit gives way, and each change to a draft has a cost. A
+// text can leave out what the draft does not set or, if leaveOut is true, any term.
+func (m *model) newSearch(vote *Vote, start []int, change int64, leaveOut bool, e *effort) *search {
+	s := &search{model: m, vote: vote, start: start, price: slices.Repeat([]int64{never}, len(m.clauses)), ballots: map[string][]ballot{}, effort: e, bound: never}
+	s.costs, s.least = make([][]int64, len(m.vars)), make([]terms.Number, len(m.clauses))
+	for v := range m.vars {
+		if s.costs[v] = slices.Repeat([]int64{change}, len(m.vars[v].options)); !leaveOut {
+			s.costs[v][m.vars[v].absent()] = never
+		}
+		s.costs[v][start[v]] = 0
+	}
+	for k := range m.clauses {
+		s.least[k] = m.clauses[k].From
+	}
+	e.cut = e.cut || m.partial
+	return s
+}
+
+// root returns the node with the cheapest text. With a vote, it watches the links, and the limits of
+// the parties without which the vote is lost. It is nil if the vote is lost in any case.
+func (s *search) root() *node {
+	n := &node{text: slices.Clone(s.start), roles: make([]role, len(s.clauses)), may: slices.Repeat([]stances{accepts}, len(s.of))}
+	for v, costs := range s.costs {
+		if least := slices.Min(costs); least < costs[n.text[v]] {
+			n.text[v] = slices.Index(costs, least)
+		}
+		n.cost += costs[n.text[v]]
+	}
+	if s.vote == nil {
+		return n
+	}
+	for k := range s.clauses {
+		switch c := &s.clauses[k]; {
+		case s.price[k] == 0:
+		case c.party == nobody:
+			n.roles[k] = watched
+		case s.vote.scripted[c.party]:
+		case c.Kind == Need:
+			n.may[c.party] |= holdsBack
+		default:
+			n.may[c.party] |= refuses
+		}
+	}
+	ballots, hopes := s.ballotsOf(n, false), s.hopes(n)
+	if !s.vote.wins(ballots, hopes) {
+		return nil
+	}
+	for party, may := range n.may {
+		hope := hopes[party]
+		for _, stance := range []stances{holdsBack, refuses} {
+			if hopes[party] = s.vote.position(party, stance); may&stance != 0 && !s.vote.wins(ballots, hopes) {
+				may &^= stance
+			}
+		}
+		hopes[party] = hope
+		s.commit(n, party, may)
+	}
+	return n
+}
+
+// commit counts on a party to take one of some stances, and watches the limits that it must keep.
+func (s *search) commit(n *node, party int, may stances) {
+	n.may[party] = may
+	for _, k := range s.of[party] {
+		switch kind := s.clauses[k].Kind; {
+		case n.roles[k] != ignored || s.price[k] == 0 || s.vote.scripted[party] || may&refuses != 0 || may != accepts && kind != RedLine:
+		case kind == WalkAway && s.price[k] < never:
+			n.roles[k] = offered
+		default:
+			n.roles[k] = watched
+		}
+	}
+}
+
+func (s *search) breaks(text []int, k int) bool {
+	c := &s.clauses[k]
+	if c.Kind == WalkAway {
+		return c.score(text) < s.least[k]
+	}
+	return c.broken(text)
+}
+
+// stance returns what a party makes of the text of a node, without the limits that were paid for.
+func (s *search) stance(n *node, party int) stances {
+	stance := accepts
+	for _, k := range s.of[party] {
+		if n.roles[k] > offered || s.price[k] == 0 || !s.breaks(n.text, k) {
+			continue
+		}
+		switch kind := s.clauses[k].Kind; {
+		case kind == Need:
+			stance = holdsBack
+		case kind == RedLine || stance == accepts: // a walk-away is the last clause of its party
+			return refuses
+		}
+	}
+	return stance
+}
+
+func (s *search) hopes(n *node) []terms.Position {
+	all := make([]terms.Position, len(n.may))
+	for party, may := range n.may {
+		all[party] = s.vote.hope(party, may)
+	}
+	return all
+}
+
+func (s *search) answers(n *node) []terms.Position {
+	all := make([]terms.Position, len(n.may))
+	for party := range all {
+		all[party] = s.vote.position(party, s.stance(n, party))
+	}
+	return all
+}
+
+func (s *search) allows(n *node, v, option int) bool {
+	return s.costs[v][option] < never && !slices.Contains(n.banned, [2]int{v, option})
+}
+
+// ballotsOf returns the ballots on the text of a node, or those with only the reserved terms that
+// every text of the node sets.
+func (s *search) ballotsOf(n *node, onText bool) []ballot {
+	var key []byte
+	var text []terms.Setting
+	for _, v := range s.reserved {
+		if x := &s.vars[v]; n.text[v] != x.absent() && (onText || !s.allows(n, v, x.absent())) {
+			key, text = append(append(key, x.ID...), 0), append(text, terms.Setting{Term: x.ID})
+		}
+	}
+	all, known := s.ballots[string(key)]
+	if !known {
+		all = s.vote.ballots(text)
+		s.ballots[string(key)] = all
+	}
+	return all
+}
+
+// run returns the cheapest text below a node that costs less than the bound, else the best so far.
+func (s *search) run(n *node) *node {
+	if n != nil {
+		s.try(n)
+	}
+	return s.best
+}
+
+// try searches below a node, which it changes.
+func (s *search) try(n *node) {
+	if n.cost >= s.bound || !s.spend(len(s.clauses)/8+len(s.of)) {
+		return
+	}
+	var hopes []terms.Position
+	if s.vote != nil {
+		if hopes = s.hopes(n); !s.vote.wins(s.ballotsOf(n, false), hopes) {
+			return
+		}
+	}
+	if !s.settle(n) {
+		return
+	}
+	for k, role := range n.roles {
+		if role == offered && s.breaks(n.text, k) {
+			kept := n.copy()
+			kept.roles[k], n.roles[k], n.cost = watched, dropped, n.cost+s.price[k]
+			if s.best == nil { // some answer first, in case the search is cut
+				kept, n = n, kept
+			}
+			s.try(kept)
+			s.try(n)
+			return
+		}
+	}
+	if s.vote != nil {
+		if answers := s.answers(n); !s.vote.wins(s.ballotsOf(n, true), answers) {
+			s.branch(n, answers, hopes)
+			return
+		}
+	}
+	s.best, s.bound = n, n.cost
+}
+
+// branch divides a node whose text loses the vote.
+func (s *search) branch(n *node, answers, hopes []terms.Position) {
+	party, rank, wayward := nobody, 0, nobody
+	for _, b := range s.ballotsOf(n, false) {
+		for _, p := range b.parties {
+			switch may := n.may[p]; {
+			case s.vote.serves(answers[p], hopes[p]):
+			case may&(may-1) == 0:
+				wayward = p
+			case party == nobody || s.rank(n, p) < rank:
+				party, rank = p, s.rank(n, p)
+			}
+		}
+	}
+	switch {
+	case party != nobody:
+		first, may := n.copy(), n.may[party]
+		s.commit(first, party, may&-may)
+		s.try(first)
+		s.commit(n, party, may&(may-1))
+		s.try(n)
+	case wayward != nobody:
+		s.vary(n, wayward)
+	default: // the vote is lost with those to whom a term is reserved
+		for _, v := range s.reserved {
+			if absent := s.vars[v].absent(); n.text[v] != absent && s.allows(n, v, absent) {
+				s.split(n, v, absent)
+				return
+			}
+		}
+	}
+}
+
+// rank says on which party to branch first: one that can still accept, with the fewest broken limits.
+func (s *search) rank(n *node, party int) (rank int) {
+	for _, k := range s.of[party] {
+		if s.price[k] > 0 && s.breaks(n.text, k) {
+			rank++
+		}
+	}
+	if n.may[party]&accepts == 0 {
+		rank += len(s.clauses)
+	}
+	return rank
+}
+
+// vary is for the rare vote that needs a party to break a limit: its objection makes a quorum, or
+// its silence counts as consent. It tries the values of the party's terms one by one.
+func (s *search) vary(n *node, party int) {
+	var needs, others []int
+	for _, k := range s.of[party] {
+		if s.clauses[k].Kind == Need {
+			needs = append(needs, k)
+		} else {
+			others = append(others, k)
+		}
+	}
+	for _, k := range slices.Concat(needs, others) {
+		for _, v := range s.clauses[k].vars {
+			for o := range s.costs[v] {
+				if o != n.text[v] && s.allows(n, v, o) {
+					s.split(n, v, n.text[v])
+					return
+				}
+			}
+		}
+	}
+	if needs = slices.DeleteFunc(needs, func(k int) bool { return n.roles[k] != ignored || s.price[k] == 0 }); n.may[party] == refuses && len(needs) > 0 {
+		for _, k := range needs { // without its needs, it can refuse for its points
+			n.roles[k] = watched
+		}
+		s.try(n)
+	}
+}
+
+// split tries a variable with an option, and without it.
+func (s *search) split(n *node, v, option int) {
+	if with := n.copy(); s.fix(with, v, option) {
+		s.try(with)
+	}
+	if n.banned = append(n.banned, [2]int{v, option}); n.text[v] != option || s.solve(n, v, nobody) {
+		s.try(n)
+	}
+}
+
+// fix gives a variable an option for good, and reports whether the group of the variable allows it.
+func (s *search) fix(n *node, v, option int) bool {
+	for o := range s.costs[v] {
+		if o != option {
+			n.banned = append(n.banned, [2]int{v, o})
+		}
+	}
+	return n.text[v] == option || s.solve(n, v, nobody)
+}
+
+// settle changes the text of a node until it keeps, or pays for, all that the node watches. It
+// reports whether such a text costs less than the bound.
+func (s *search) settle(n *node) bool {
+	for again := true; again; {
+		again = false
+		for k := range n.roles {
+			if n.roles[k] == watched && s.breaks(n.text, k) {
+				if again = true; len(s.clauses[k].vars) == 0 || !s.solve(n, s.clauses[k].vars[0], k) {
+					return false
+				}
+			}
+		}
+	}
+	return n.cost < s.bound
+}

@@ -1,0 +1,203 @@
+package feasible
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/policy"
+)
+
+// Vote is the vote on a plan through all its stages, once every party has answered.
+type Vote struct {
+	s         *scenarios.Scenario
+	procedure *terms.Procedure
+	called    bool // the script ends the vote, so it closes even without a deadline
+	author    int  // a party without a policy whose only answer is its proposal; or nobody
+
+	usual    []terms.Position // by party: its answer to a text that breaks none of its limits
+	scripted []bool           // by party: it has no policy, so this is its answer to every text
+
+	all       bool // the question is not whether the rule is met, but whether all who are asked consent
+	objecting bool // an objection can be better for a text than silence: it counts for a quorum, or lets a vote close
+}
+
+// NewVote returns the vote on a plan, which can be "", by a procedure.
+func NewVote(s *scenarios.Scenario, plan string, procedure *terms.Procedure) *Vote {
+	v := &Vote{s: s, procedure: procedure, author: nobody}
+	said, author := map[string]terms.Position{}, ""
+	for _, step := range s.Script {
+		if m := step.Move; m != nil && m.Plan == plan && plan != "" && m.Step+m.Incident == "" && len(step.By) > 0 {
+			if position, answers := positionsByVerb[m.Verb]; answers {
+				for _, id := range step.By {
+					said[id] = position
+				}
+			}
+			if v.called = v.called || m.Verb == terms.VerbCall; m.Verb == terms.VerbPropose && !m.NoConsent {
+				author = step.By[0]
+			}
+		}
+	}
+	for i, p := range s.Parties {
+		position, answers := said[p.Capital]
+		switch {
+		case p.Policy == nil && !answers && p.Capital == author:
+			position, v.author = terms.Consent, i
+		case p.Policy == nil:
+		case policy.IsScored(&p):
+			position = terms.Consent
+		default:
+			position = positionsByAnswer[p.Policy.Otherwise]
+		}
+		v.usual, v.scripted = append(v.usual, position), append(v.scripted, p.Policy == nil)
+	}
+	for _, stage := range procedure.Stages {
+		v.objecting = v.objecting || hasQuorum(stage.Rule) || stage.Decides == terms.AtClose && !hasDeadline(&stage)
+	}
+	return v
+}
+
+var (
+	positionsByVerb = map[terms.Verb]terms.Position{terms.VerbConsent: terms.Consent, terms.VerbObject: terms.Object, terms.VerbVeto: terms.Object,
+		terms.VerbAbstain: terms.Abstain, terms.VerbLift: terms.Absent}
+	positionsByAnswer = map[scenarios.Answer]terms.Position{"": terms.Consent, scenarios.AnswerConsent: terms.Consent, scenarios.AnswerObject: terms.Object,
+		scenarios.AnswerAbstain: terms.Abstain, scenarios.AnswerSilence: terms.Absent}
+)
+
+func hasQuorum(r terms.Rule) bool {
+	return r.Kind == terms.RuleQuorum || slices.ContainsFunc(r.Rules, hasQuorum)
+}
+
+func hasDeadline(s *terms.Stage) bool { return s.Window > 0 || s.Closes != 0 }
+
+// stances is a set of the stances of package policy.
+type stances uint8
+
+const (
+	accepts stances = 1 << iota
+	holdsBack
+	refuses
+)
+
+// position returns the answer of a party with one stance.
+func (v *Vote) position(party int, stance stances) terms.Position {
+	switch {
+	case stance == accepts || v.scripted[party]:
+		return v.usual[party]
+	case stance == holdsBack:
+		return terms.Absent
+	}
+	return terms.Object
+}
+
+// serves reports whether one answer is at least as good for a text as another, whatever the others say.
+func (v *Vote) serves(a, b terms.Position) bool {
+	return a == b || a == terms.Consent || b == terms.Object && (a == terms.Abstain || !v.objecting)
+}
+
+// hope returns an answer that is at least as good as that of each of some stances.
+func (v *Vote) hope(party int, may stances) terms.Position {
+	best := v.position(party, may&-may)
+	for ; may != 0; may &= may - 1 {
+		if p := v.position(party, may&-may); v.serves(p, best) {
+			best = p
+		} else if !v.serves(best, p) {
+			return terms.Consent
+		}
+	}
+	return best
+}
+
+// ballot is the ballot of a stage, with the number of each voter among the parties.
+type ballot struct {
+	*terms.Ballot
+	parties   []int
+	positions []terms.Position // room for one count
+}
+
+// ballots returns the ballot of each stage for a text, or nil if a rule cannot be met.
+func (v *Vote) ballots(text []terms.Setting) (all []ballot) {
+	for i := range v.procedure.Stages {
+		b, err := v.s.Charter.StageBallot(v.procedure, i, text)
+		if err != nil {
+			return nil
+		}
+		var parties []int
+		for _, voter := range b.Voters() {
+			parties = append(parties, slices.IndexFunc(v.s.Parties, func(p scenarios.Party) bool { return p.Capital == voter.ID }))
+		}
+		all = append(all, ballot{b, parties, make([]terms.Position, len(parties))})
+	}
+	return all
+}
+
+// wins reports whether the answers of the parties win every stage.
+func (v *Vote) wins(ballots []ballot, answers []terms.Position) bool {
+	for n, b := range ballots {
+		stage := &v.procedure.Stages[n]
+		silence := stage.Silence == terms.SilenceConsent
+		for i, party := range b.parties {
+			if b.positions[i] = answers[party]; party == v.author && n > 0 {
+				b.positions[i] = terms.Absent
+			}
+			if b.positions[i] == terms.Absent && silence && hasDeadline(stage) && b.Voters()[i].Member && !v.all {
+				b.positions[i] = terms.Consent
+			}
+		}
+		var won bool
+		switch {
+		case v.all:
+			won = !slices.ContainsFunc(b.positions, func(p terms.Position) bool { return p != terms.Consent })
+		case hasDeadline(stage) || v.called:
+			won = b.Wins(b.positions)
+		case stage.Decides == terms.AtClose:
+			won = !slices.Contains(b.positions, terms.Absent) && b.Wins(b.positions)
+		default:
+			won = b.Verdict(b.positions, silence) == terms.Won
+		}
+		if !won {
+			return false
+		}
+	}
+	return ballots != nil
+}
+
+// ofAll returns the vote that a text wins if nobody who is asked has anything against it. A party
+// without a policy goes by its score sheet, unless the script has it object or abstain.
+func (v *Vote) ofAll() *Vote {
+	w := v.with(func(party int) bool {
+		return v.scripted[party] && (v.usual[party] == terms.Absent || v.usual[party] == terms.Consent)
+	})
+	w.all = true
+	return w
+}
+
+// with returns the vote in which some parties consent to each text that breaks none of their limits.
+func (v *Vote) with(willing func(party int) bool) *Vote {
+	w := *v
+	w.usual, w.scripted = slices.Clone(v.usual), slices.Clone(v.scripted)
+	for party := range w.usual {
+		if willing(party) {
+			if w.usual[party], w.scripted[party] = terms.Consent, false; party == w.author {
+				w.author = nobody
+			}
+		}
+	}
+	return &w
+}
+
+// isAskedLater reports whether a party is a member of a stage after the first.
+func (v *Vote) isAskedLater(party int) bool {
+	return slices.ContainsFunc(v.procedure.Stages[1:], func(s terms.Stage) bool { return slices.Contains(s.Members, v.s.Parties[party].Capital) })
+}
+
+// hasScripted reports whether a party without a policy can be asked.
+func (v *Vote) hasScripted() bool {
+	for party, p := range v.s.Parties {
+		if v.scripted[party] && (slices.Contains(v.procedure.Stages[0].Members, p.Capital) || v.isAskedLater(party) ||
+			slices.ContainsFunc(v.s.Charter.Terms, func(t terms.Term) bool { return slices.Contains(t.ReservedTo, p.Capital) })) {
+			return true
+		}
+	}
+	return false
+}
