@@ -30,7 +30,7 @@ func TestSite(t *testing.T) {
 		t.Cleanup(func() { p.MustBeClean("blob:") })
 		p.Await(`document.body.classList.contains("ready") && document.querySelector(".opt.pass") !== null`)
 		browser.Eval[int](p, `(document.querySelector(".opt.pass").click(), 0)`)
-		p.Await(`document.querySelector("h1").textContent === "They have a deal."`)
+		p.Await(`document.querySelector("h1").textContent === "This draft would be adopted."`)
 		moves := browser.Eval[int](p, `parley.workbench.engine.ask("run", {text: parley.workbench.editor.text, seed: 1}).then((a) => a.film.runs[0].record.length)`)
 		if moves != 4 {
 			t.Errorf("the machines recorded %d moves, want 4", moves)
@@ -68,7 +68,7 @@ func TestSite(t *testing.T) {
 	t.Run("Firefox", func(t *testing.T) {
 		f := browser.OpenFirefox(t, "file://"+file)
 		f.Click(`//body[contains(@class, "ready")]//button[.="Aid only"]`)
-		f.Await(`//h2[.="All three accept."]`)
+		f.Await(`//h2[.="All three would accept."]`)
 	})
 }
 

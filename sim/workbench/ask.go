@@ -32,7 +32,7 @@ type Ways struct {
 // Way is one way to another outcome: a change of the file, or several changes together.
 type Way struct {
 	Sentence string `json:"sentence"` // the end of a sentence: "… South had consented."
-	Text     string `json:"text"`     // the file with the change
+	Text     string `json:"text"`     // the file with the change; "" if the open exercise does not allow it
 }
 
 const (
@@ -73,7 +73,11 @@ func (e *Engine) why(ctx context.Context, q *question, progress func(any)) (*Way
 		for _, change := range flip.Changes {
 			changes = append(changes, change.Text)
 		}
-		w.Ways = append(w.Ways, Way{"… " + report.Clean(strings.Join(changes, " and ")) + ".", flip.File})
+		way := Way{Sentence: "… " + report.Clean(strings.Join(changes, " and ")) + "."}
+		if q.allows(flip.File) {
+			way.Text = flip.File
+		}
+		w.Ways = append(w.Ways, way)
 	}
 	progress(w)
 	return w, nil
@@ -109,6 +113,10 @@ func analyze(ctx context.Context, q *question) (*Analysis, error) {
 				a.Block = append(a.Block, report.Clean(p.Text))
 			}
 		}
+	}
+	if q.keepsBack() {
+		a.Count = errKeptBack.Error()
+		return a, nil
 	}
 	r, err := deals.Analyze(ctx, s, deals.Options{Plan: q.Plan})
 	if errors.Is(err, deals.ErrNoSheets) {
@@ -168,7 +176,9 @@ func counts(ctx context.Context, q *question) (map[string]string, error) {
 		return nil, err
 	}
 	var o Outcome
-	o.addCounts(ctx, q.s, end, q.Plan)
+	if o.addCounts(ctx, q.s, end, q.Plan); q.keepsBack() {
+		o.Texts = ""
+	}
 	return map[string]string{"block": o.Block, "texts": o.Texts}, nil
 }
 
@@ -293,6 +303,9 @@ func (e *Engine) page(ctx context.Context, q *question) (map[string]string, erro
 
 // run plays a scenario on machines, and compares its end with the end without machines.
 func (e *Engine) run(ctx context.Context, q *question) (*Run, error) {
+	if q.paper {
+		q = q.unbargained()
+	}
 	run, err := e.play(ctx, q)
 	if err != nil {
 		return nil, err
@@ -331,6 +344,9 @@ func (e *Engine) run(ctx context.Context, q *question) (*Run, error) {
 	}
 	shown, _ := newBoard(q.s, end, end.plan)
 	shown.Bargaining = bargainingOf(q.s, run.Report, shown.Plan)
+	if err := q.finish(ctx, shown, expected); err != nil {
+		return nil, err
+	}
 	last := &shown.Frames[len(shown.Frames)-1]
 	last.Headline, last.Reason, r.Board = m.Headline, m.Reason, shown
 	for _, parties := range [][]Party{m.Parties, last.Heads} {

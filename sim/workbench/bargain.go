@@ -1,6 +1,7 @@
 package workbench
 
 import (
+	"context"
 	"errors"
 	"slices"
 
@@ -38,11 +39,11 @@ func bargainingOf(s *scenarios.Scenario, r *sim.Report, plan string) bargaining 
 // would draft, or nobody has anything against any text.
 func wouldBargain(s *scenarios.Scenario, plan string) (all []*scenarios.Party) {
 	draft := &s.Plan(plan).Draft
-	proc, reserved := s.Charter.Procedure(draft.Procedure), s.Charter.Reserved(draft.Terms)
+	proc := s.Charter.Procedure(draft.Procedure)
 	drafts, wants := false, false
 	for i := range s.Parties {
 		p, role := &s.Parties[i], s.Charter.Capitals[i].Role
-		asked := slices.Contains(reserved, p.Capital) || slices.ContainsFunc(proc.Stages, func(x terms.Stage) bool { return slices.Contains(x.Members, p.Capital) })
+		asked := isAsked(&s.Charter, draft, p.Capital)
 		named := slices.Contains(proc.Amenders, p.Capital)
 		mediates := !asked && (named || len(proc.Amenders) == 0 && role == terms.Mediator)
 		if role == terms.Observer || !mediates && (!asked || p.Policy == nil && len(p.Scores) == 0) {
@@ -61,36 +62,102 @@ func wouldBargain(s *scenarios.Scenario, plan string) (all []*scenarios.Party) {
 }
 
 // letBargain answers the question "bargain": the file in which the capitals bargain over a plan or,
-// with q.Stop, in which none does.
-func letBargain(q *question) (map[string]string, error) {
-	f := q.file()
-	path := func(p *scenarios.Party, more ...string) []string {
-		return append([]string{"capitals", p.Capital, "policy"}, more...)
+// with q.Stop, in which none does. For a paper, it adds a working text, whose id is under "plan".
+func letBargain(ctx context.Context, q *question) (map[string]string, error) {
+	if q.Stop {
+		f := q.withoutBargainers()
+		_, err := f.parse()
+		return map[string]string{"text": f.text}, err
 	}
-	switch {
-	case q.Stop:
-		for i := range q.s.Parties {
-			if p := &q.s.Parties[i]; p.Policy != nil && p.Policy.Bargains {
-				f.remove(path(p, "bargains")...)
-			}
-		}
-	case q.s.Plan(q.Plan) == nil || len(wouldBargain(q.s, q.Plan)) == 0:
+	if q.s.Plan(q.Plan) == nil || len(wouldBargain(q.s, q.Plan)) == 0 {
 		return nil, errors.New("nobody else can bargain over this text: give the parties points or red lines, and let one of them amend it")
-	default:
-		for _, p := range wouldBargain(q.s, q.Plan) {
-			switch _, written := f.find(path(p)...); {
-			case f.has(path(p, "program")...): // this page does not run it, but the file keeps it
-			case p.Policy == nil:
-				f.set("{bargains: true, replies_in: 6h..24h}", path(p)...)
-			case written == string(scenarios.AnswerConsent):
-				f.set("{bargains: true}", path(p)...)
-			case written == string(p.Policy.Otherwise):
-				f.set("{bargains: true, otherwise: "+written+"}", path(p)...)
-			default:
-				f.set("true", path(p, "bargains")...)
-			}
+	}
+	end, err := q.end(ctx)
+	if err != nil {
+		return nil, err
+	}
+	f, answer := q.file(), map[string]string{}
+	if end.needsCopy(q.Plan) {
+		answer["plan"], _ = end.addWorkingText(f, q.Plan, nil) // the plan was proposed, and no value is read
+	}
+	for _, p := range wouldBargain(q.s, q.Plan) {
+		switch path := []string{"capitals", p.Capital, "policy"}; {
+		case f.has(append(path, "program")...): // this page does not run it, but the file keeps it
+		case p.Policy == nil:
+			f.set("{bargains: true, replies_in: 6h..24h}", path...)
+		default:
+			f.openPolicy(p.Capital)
+			f.set("true", append(path, "bargains")...)
 		}
 	}
-	_, err := f.parse()
-	return map[string]string{"text": f.text}, err
+	_, err = f.parse()
+	answer["text"] = f.text
+	return answer, err
+}
+
+// withoutBargainers returns the file in which no capital bargains.
+func (q *question) withoutBargainers() *sourceFile {
+	f := q.file()
+	for i := range q.s.Parties {
+		if p := &q.s.Parties[i]; p.Policy != nil && p.Policy.Bargains {
+			f.remove("capitals", p.Capital, "policy", "bargains")
+		}
+	}
+	return f
+}
+
+// paperTab stands before the id of a plan in the tab that shows it as it was tabled, if bargainers
+// have amended it. The tab with the plain id has their text.
+const paperTab = "paper:"
+
+// isBargained reports whether policies have changed the text of a plan.
+func (c *Conference) isBargained(plan string) bool { return c.book.Paper(plan) != nil }
+
+// unbargained returns the same question about the file in which no capital bargains.
+func (q *question) unbargained() *question {
+	other := *q
+	other.Text, other.bargained = q.withoutBargainers().text, q
+	if other.read(q.readings); other.s == nil {
+		return q
+	}
+	return &other
+}
+
+// paperTabs gives each paper that bargainers have amended a tab before that of their text. The latter
+// goes if a working text takes its place.
+func (q *question) paperTabs(ctx context.Context, b *board) error {
+	if q.bargained != nil {
+		q = q.bargained
+	}
+	if !q.s.Bargains() {
+		return nil
+	}
+	talks, err := q.end(ctx)
+	if err != nil {
+		return err
+	}
+	papers, err := q.unbargained().end(ctx)
+	if err != nil {
+		return err
+	}
+	shown, f := b.Tabs, q.file()
+	b.Tabs, talks.onBoard, papers.onBoard = nil, true, true
+	for _, t := range shown {
+		id := t.Plan
+		if q.paper {
+			t = talks.tab(id)
+		}
+		if talks.isTabled(id) && talks.isBargained(id) {
+			paper := papers.tab(id)
+			paper.Plan = paperTab + id
+			if b.Tabs = append(b.Tabs, paper); q.paper && id == b.Plan {
+				b.Plan, b.Bargaining = paper.Plan, bargaining{Active: true}
+			}
+			if id != b.Plan && slices.ContainsFunc(q.s.Plans, func(p scenarios.Plan) bool { return p.Working && baseOf(f, p.ID) == id }) {
+				continue
+			}
+		}
+		b.Tabs = append(b.Tabs, t)
+	}
+	return nil
 }

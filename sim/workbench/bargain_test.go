@@ -2,6 +2,7 @@ package workbench_test
 
 import (
 	"fmt"
+	"maps"
 	"os"
 	"strings"
 	"testing"
@@ -16,8 +17,8 @@ func TestLetThemBargain(t *testing.T) {
 	}
 	e := workbench.New(nil, nil)
 	for name, c := range map[string]struct{ text, plan, badge, note string }{
-		"points":          {string(strait), "strait", "ADOPTED", "Nash point"},
-		"shared policies": {library(t, "the-council"), "strong", "ADOPTED", "no forecast"},
+		"points":          {string(strait), "strait", "WOULD BE ADOPTED", "Nash point"},
+		"shared policies": {library(t, "the-council"), "strong", "WOULD BE ADOPTED", "no forecast"},
 		"28 articles":     {library(t, "points-28"), "american", "", "no deal exists: no text can pass, whatever it says on “7. Membership of NATO” and “21. Territory”"},
 	} {
 		state := func(text string) (board, bargaining object) {
@@ -28,8 +29,14 @@ func TestLetThemBargain(t *testing.T) {
 		if _, b := state(c.text); b["possible"] != true || b["talks"] != nil {
 			t.Errorf("%s: at first the board says %v, want that bargaining is possible", name, b)
 		}
-		text := fmt.Sprint(ask(t, e, "bargain", object{"text": c.text, "plan": c.plan})["text"])
+		before, paper := papers(t, e, c.text), c.plan
+		answer := ask(t, e, "bargain", object{"text": c.text, "plan": paper})
+		text := fmt.Sprint(answer["text"])
+		c.plan = fmt.Sprint(answer["plan"])
 		board, b := state(text)
+		if board["working"] == nil || !maps.Equal(papers(t, e, text), before) {
+			t.Errorf("%s: want a working text, and the papers as they were: got %v", name, board["tabs"])
+		}
 		if tabs := each(board["tabs"], "plan", "badge"); b["possible"] != nil || !strings.Contains(fmt.Sprint(b["talks"]), c.note) || !strings.Contains(tabs, c.plan+" "+c.badge) {
 			t.Errorf("%s: got the tabs %s and %v, want %s, and talks with %q", name, tabs, b, c.badge, c.note)
 		}
@@ -37,6 +44,7 @@ func TestLetThemBargain(t *testing.T) {
 			t.Errorf("%s: got marks for %s, want none while they bargain", name, marks)
 		}
 		stopped := fmt.Sprint(ask(t, e, "bargain", object{"text": text, "stop": true})["text"])
+		stopped, c.plan = fmt.Sprint(ask(t, e, "edit", object{"text": stopped, "change": object{"plan": c.plan, "discard": true}})["text"]), paper
 		if _, b := state(stopped); b["active"] != nil || b["possible"] != true || name == "points" && stopped != c.text {
 			t.Errorf("%s: after the stop the board says %v, want the same as at first; the file is\n%s", name, b, stopped)
 		}

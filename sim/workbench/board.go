@@ -10,6 +10,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/matrix"
+	"github.com/parley-sim/parley/sim/internal/standing"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -35,6 +36,17 @@ type board struct {
 	Order    string   `json:"order,omitempty"`  // the label for "all in order", such as "1 to 28"
 
 	Bargaining bargaining `json:"bargaining,omitzero"`
+
+	Press    string   `json:"press,omitempty"` // what a press on a value does; "" if none is offered
+	Working  *working `json:"working,omitempty"`
+	Exercise bool     `json:"exercise,omitempty"` // neither drafts nor positions can be added
+	Fixed    []string `json:"fixed,omitempty"`    // the terms whose values cannot be pressed
+}
+
+// working describes a text that nobody has tabled.
+type working struct {
+	Note    string   `json:"note"`
+	Changed []string `json:"changed,omitempty"` // the terms in which it differs from the plan that it is based on
 }
 
 // tab is a plan and its state.
@@ -44,6 +56,7 @@ type tab struct {
 	Badge    string `json:"badge"`
 	Symbol   Symbol `json:"sign"`
 	Proposed bool   `json:"proposed"`
+	Working  bool   `json:"working,omitempty"`
 	Note     string `json:"note,omitempty"`    // who refuses it, or that it is in force
 	Verdict  string `json:"verdict,omitempty"` // only in a comparison
 }
@@ -56,6 +69,7 @@ type frame struct {
 	Symbol   Symbol     `json:"sign"`
 	Headline string     `json:"headline"`
 	Reason   string     `json:"reason"`
+	Press    bool       `json:"press,omitempty"` // the page says after the reason what a press does
 	Heads    []Party    `json:"heads"`           // the parties that have a column
 	Rest     string     `json:"rest,omitempty"`  // the answers of the others
 	Version  int        `json:"version"`         // index in Versions
@@ -72,17 +86,50 @@ func showBoard(ctx context.Context, q *question) (*board, error) {
 	if err != nil {
 		return nil, err
 	}
-	b, d := newBoard(q.s, end, q.Plan)
-	if d != nil {
-		b.Answer = d.prospect(ctx, []string{d.plan}, 3).forPage(d)
+	seen, shown := q, end
+	if q.paper = q.paper && q.s.Plan(q.Plan) != nil && end.isTabled(q.Plan) && end.isBargained(q.Plan); q.paper {
+		seen = q.unbargained()
+		if shown, err = seen.end(ctx); err != nil {
+			return nil, err
+		}
 	}
-	b.Bargaining = bargainingOf(q.s, q.reading.played.Load(), b.Plan)
+	b, d := newBoard(seen.s, shown, q.Plan)
+	if d != nil && !q.keepsBack() {
+		b.Answer = d.answer(ctx)
+	}
+	plan := b.Plan
+	b.Bargaining = bargainingOf(seen.s, seen.reading.played.Load(), plan)
+	if err := seen.finish(ctx, b, shown); err != nil {
+		return nil, err
+	}
 	if b.Problems = problemsOf(q.s.Warnings, true); q.Places {
 		o := &Outcome{Problems: b.Problems, Folds: []Fold{}}
 		o.addNotes(q.s, q.file())
-		b.Problems, b.Folds, b.Cause = o.Problems, o.Folds, end.cause(b.Plan, q.file())
+		b.Problems, b.Folds, b.Cause = o.Problems, o.Folds, shown.cause(plan, q.file())
 	}
 	return b, ctx.Err()
+}
+
+// finish adds to a board what the user can do with its plan.
+func (q *question) finish(ctx context.Context, b *board, end *Conference) error {
+	switch p := q.s.Plan(b.Plan); {
+	case p == nil:
+	case q.lesson != nil:
+		q.fitToExercise(ctx, end, b)
+	case end.needsCopy(b.Plan):
+		b.Press = "Press a value to try it in a working text."
+	default:
+		b.Press = "Press a value to change this draft."
+		if !p.Working {
+			break
+		}
+		b.Working = &working{Note: "Nobody has tabled this working text."}
+		if base := q.s.Plan(baseOf(q.file(), p.ID)); base != nil {
+			b.Working.Note = "A working text, from " + end.words.Plan(base.ID) + "."
+			b.Working.Changed = differing(base.Draft.Terms, end.textOf(p.ID))
+		}
+	}
+	return q.paperTabs(ctx, b)
 }
 
 // newBoard describes a plan of a conference that has ended, without the answer at the top. The
@@ -165,31 +212,10 @@ func (c *Conference) textOf(plan string) []terms.Setting {
 }
 
 func (c *Conference) tab(plan string) tab {
-	t := tab{Plan: plan, Title: c.words.Title(plan), Badge: "NOT PROPOSED", Symbol: None}
-	v, proposed := c.State.Plan(plan)
-	if t.Proposed = proposed; !proposed {
-		return t
-	}
-	m := c.standing(plan, true)
-	t.Badge, t.Symbol = m.Badge, m.BadgeSymbol
-	var refusers []string
-	for _, p := range m.Parties {
-		if p.refuses {
-			refusers = append(refusers, p.ID)
-		}
-	}
-	names := c.words.List(refusers)
-	if len(refusers) > 3 {
-		names = Number(len(refusers)) + " parties"
-	}
-	switch {
-	case v.Agreement != nil:
-		t.Note = map[terms.Status]string{terms.InForce: "in force", terms.Awaiting: "not yet in force"}[v.Agreement.Status]
-	case len(refusers) == 0:
-	case v.Outcome == terms.Rejected:
-		t.Note = "by " + names
-	default: // not all who refuse have a veto
-		t.Note = "refused by " + names
+	t := tab{Plan: plan, Title: c.words.Title(plan), Badge: "NOT PROPOSED", Symbol: None, Working: c.s.Plan(plan).Working}
+	if t.Proposed = c.State.Version(plan) > 0; t.Proposed {
+		m := c.standing(plan, true)
+		t.Title, t.Badge, t.Symbol, t.Note = m.Title, m.Badge, m.BadgeSymbol, c.note(plan)
 	}
 	return t
 }
@@ -198,7 +224,8 @@ func (c *Conference) tab(plan string) tab {
 // the texts that the frames have. Without a plan, d is nil.
 func (c *Conference) frames(s *scenarios.Scenario, d *drafts) (all []frame, texts [][]terms.Setting) {
 	now, plan, version := NewConference(s), "", 0
-	if now.onBoard, now.timeline = true, c.timeline; d != nil {
+	now.Learn(c.timeline)
+	if now.onBoard = true; d != nil {
 		plan, texts = d.plan, [][]terms.Setting{s.Plan(d.plan).Draft.Terms}
 	}
 	add := func(story string, symbol Symbol, ended bool) {
@@ -225,12 +252,20 @@ func (c *Conference) frames(s *scenarios.Scenario, d *drafts) (all []frame, text
 		case !isNews || !room():
 			continue
 		case e.Move.Verb != terms.VerbClock && (about == plan || about == ""):
-			if last != nil && sameAnswer(last, e) {
+			if last != nil && sameAnswer(last, e) && now.book.IsComputed(&last.Move) == now.book.IsComputed(&e.Move) {
 				all, who = all[:len(all)-1], matrix.Alphabetical(&s.Charter, append(who, e.Move.Capital))
 			} else {
 				who = []string{e.Move.Capital}
 			}
 			story, symbol := now.story(who, e, events)
+			switch working := now.book.IsWorking(plan); {
+			case working && e.Move.Verb == terms.VerbPropose && !e.Result.Refused:
+				story = "The working text is put to the vote, as a trial."
+			case !working && now.book.IsComputed(&e.Move):
+				story += standing.Plural(len(who), " (by its policy)", " (by their policies)")
+			case working && about == plan:
+				story += " (simulated)"
+			}
 			add(story, symbol, false)
 			last = e
 		case len(events) > 0:
@@ -265,7 +300,7 @@ func (c *Conference) frame(d *drafts, ended bool) frame {
 	f := frame{Time: m.Time, At: m.At, Headline: m.Headline, Reason: m.Reason}
 	v, proposed := c.State.Plan(d.plan)
 	if !proposed {
-		f.Headline, f.Reason, m.Parties = "This text is not proposed.", d.rule+".", d.expected()
+		f.Headline, f.Reason = "This text is not proposed.", d.rule+"."
 	} else if v.Agreement != nil {
 		ending := c.words.Ending(&v)
 		for _, line := range ending.Lines {
@@ -279,7 +314,7 @@ func (c *Conference) frame(d *drafts, ended bool) frame {
 	if reasons := decisive(m.Parties); proposed && v.Agreement == nil && len(reasons) > 0 && (len(reasons) > 2 || slices.ContainsFunc(reasons, func(p Party) bool {
 		return p.articles > 2 || p.articles > 0 && p.Symbol == No
 	})) {
-		f.Reason = d.rule + ". Press a value to change this draft."
+		f.Reason, f.Press = d.rule+".", true
 	}
 	if proposed && (ended || v.Outcome != terms.Open) {
 		f.Reason = text.Fold(f.Reason + " " + c.scripted(&v, false))
@@ -300,14 +335,14 @@ func columnsOf(parties []Party) (heads []Party, rest string) {
 	}
 	rest = tally(slices.DeleteFunc(slices.Clone(parties), func(p Party) bool { return slices.Contains(heads, p) }))
 	for i, p := range heads {
-		if heads[i].Why = p.reason; p.Symbol == No && p.articles > 0 {
-			heads[i].Word = "no on " + text.Count(p.articles, "article")
+		if heads[i].Why = p.reason; p.Simulated && p.refuses && p.articles > 0 { // the cells below name them
+			heads[i].Detail = text.Count(p.articles, "article")
 		}
 	}
 	return heads, rest
 }
 
-// tally names those who refuse, and counts the others: "Says no: Oslo, Rome · accepts: 22".
+// tally names those who refuse, and counts the others: "Objects: Oslo, Rome · accepts: 22".
 func tally(parties []Party) string {
 	var words, parts []string
 	names, refuse := map[string][]string{}, map[string]bool{}

@@ -45,7 +45,7 @@ func shown(t *testing.T, text, plan string) string {
 	end, top := frames[len(frames)-1].(object), b["answer"].(object)
 	lines := []string{fmt.Sprint("answer: ", top["headline"], " ", strings.ReplaceAll(each(top["lead"], "text"), " | ", ""), " ", each(top["offers"], "text")),
 		"tabs: " + each(b["tabs"], "title", "badge", "note"), fmt.Sprint("open: ", b["plan"]), "verdict: " + each([]any{end}, "headline", "reason", "rest"),
-		"heads: " + each(end["heads"], "name", "word", "points"), "groups: " + each(b["groups"], "title", "terms"), "story: " + each(frames, "story"), fmt.Sprint(end["state"], end["steps"])}
+		"heads: " + each(end["heads"], "name", "word", "detail", "points"), "groups: " + each(b["groups"], "title", "terms"), "story: " + each(frames, "story"), fmt.Sprint(end["state"], end["steps"])}
 	for _, l := range b["versions"].([]any)[int(end["version"].(float64))].([]any) {
 		l := l.(object)
 		rail, _ := l["rail"].(object)
@@ -67,16 +67,16 @@ func TestRealText(t *testing.T) {
 	text := library(t, "points-28")
 	mustHave(t, "the American draft", shown(t, text, ""),
 		"answer: No deal exists within these limits. On articles 7 and 21, no value suits both Kyiv and Moscow.",
-		"tabs: The American draft REJECTED by Europe and Kyiv | The European version REJECTED by Moscow",
-		"verdict: Europe and Kyiv say no. All three must accept. Press a value to change this draft.",
-		"heads: Europe no on 2 articles | Kyiv no on 5 articles | Moscow accepts",
-		"groups: No value suits all [nato land] | Disputed [enlargement army nato-troops us-guarantee assets amnesty] | Different in the two drafts [non-aggression ",
+		"tabs: The American draft WOULD BE REJECTED Europe and Kyiv would refuse | The European version WOULD BE REJECTED Moscow would refuse",
+		"verdict: Europe and Kyiv would refuse. All three must accept.",
+		"heads: Europe would refuse 2 articles | Kyiv would refuse 5 articles | Moscow no known objection ",
+		"groups: The limits clash [nato land] | Disputed [enlargement army nato-troops us-guarantee assets amnesty] | Different in the two drafts [non-aggression ",
 		"6 Ceiling of the Ukrainian forces: 600,000 soldiers Kyiv [Kyiv below 800,000]",
-		"7 Membership of NATO: Barred by the constitution Kyiv | Depends on a consensus of the members Moscow [kyiv:[kind:refuses text:refuses] moscow:[kind:needs text:needs this]]")
-	mustHave(t, "the European version", shown(t, text, "european"), "Moscow no on 4 articles", "story: Europe proposes the text.")
+		"7 Membership of NATO: Barred by the constitution Kyiv | Depends on a consensus of the members Moscow [kyiv:[kind:refuses position:refuses text:refuses] moscow:[kind:suits position:needs text:needs this]]")
+	mustHave(t, "the European version", shown(t, text, "european"), "Europe its own paper", "Moscow would refuse 4 articles", "[europe:[kind:suits text:in its paper]]", "story: Europe proposes the text.")
 	c := ask(t, newEngine(), "compare", object{"text": text, "plans": []string{"american", "european"}})
 	mustHave(t, "compare", fmt.Sprint(c["differ"], each(c["drafts"], "verdict"), each(c["lines"], "number", "free")), "15 of 28 articles differ",
-		"Europe says no on 2 articles, Kyiv on 5. | Moscow says no on 4 articles.", "1 | 2 either | 3 no |", "6 800,000 or more | 7 no such value | 8 None", "14 Returned")
+		"Europe would refuse on 2 articles, Kyiv on 5. | Moscow would refuse on 4 articles.", "1 | 2 either | 3 no |", "6 800,000 or more | 7 no such value | 8 None", "14 Returned")
 }
 
 func TestBoard(t *testing.T) {
@@ -87,21 +87,21 @@ func TestBoard(t *testing.T) {
 	}
 	const signed = "scenario: s\nstart: 2025-01-01\ncapitals: {north: , south: {policy: consent}}\nprocedures: {p: {stages: [{rule: unanimous, window: 5d}]}}\n"
 	for name, c := range map[string][]string{
-		"all limits": {limits("consent", "{red_lines: [{jets: true}, {assets: frozen}], needs: [{land: ceded}]}"), "heads: North accepts | South no on 3 articles",
+		"all limits": {limits("consent", "{red_lines: [{jets: true}, {assets: frozen}], needs: [{land: ceded}]}"), "heads: North would accept | South would refuse 3 articles",
 			"A deal is three changes away. To have this draft adopted: jets: no; assets: free; land: ceded.", "jets: yes South | no", "assets: frozen South | free", "land: ceded | kept South"},
-		"a need": {limits("consent", "{needs: [{land: ceded}]}"), "A deal is one change away. Press a value with ✓, and both accept.", "verdict: South holds back. South asks for “land: ceded”."},
+		"a need": {limits("consent", "{needs: [{land: ceded}]}"), "A deal is one change away. Press a value with ✓, and both accept.", "verdict: South would hold back. South asks for “land: ceded”."},
 		"left out": {limits("{red_lines: [{land: ceded}]}", "{red_lines: [{land: kept}]}"),
 			"No deal exists unless an article is left out. On “land”, no value suits both North and South. To have this draft adopted: land: left out."},
 		"across articles": {limits("{needs: [{jets: true}, {land: kept}]}", "{red_lines: [{jets: true, land: kept}]}"),
 			"No deal exists within these limits. On “jets” and “land” together, no values suit both North and South."},
 		"ties":      {limits("{needs: [{assets: free}]}", "{red_lines: [{jets: true, land: kept}]}"), "Two equally short ways", "assets: free; land: ceded. | jets: no; assets: free."},
 		"points":    {strings.Replace(strait(t), "walk_away: 55", "walk_away: 99", 1), "No deal exists within these limits. Points fall short"},
-		"no limits": {limits("consent", "object"), "answer:  ", "verdict: South says no."},
+		"no limits": {limits("consent", "object"), "answer:  ", "verdict: South would refuse."},
 		"two are late": {signed + "plans: {truce: {steps: {guns: {by: north, within: 14d}, tanks: {by: south, within: 14d}}}}\nscript: [" + proposal + "]\n",
 			"They have a deal. Two steps are late.", "North was late with “guns”. South was late with “tanks”.", "[guns North", "[tanks South"},
-		"one quits": {signed + "plans: {truce: }\nscript: [" + proposal + ", {at: 3d, denounce: truce, by: south}]\n", "Their deal has collapsed.", "heads: North accepts | South quit", "It bound North and South."},
+		"one quits": {signed + "plans: {truce: }\nscript: [" + proposal + ", {at: 3d, denounce: truce, by: south}]\n", "Their deal has collapsed.", "heads: North its own paper | South quit", "It bound North and South."},
 		"two plans": {signed + "plans: {peace: , truce: , spare: }\nscript: [{at: 0h, propose: peace, by: south}, {at: 1d, object: peace, by: north}, {at: 2d, propose: truce, by: north}]\n",
-			"tabs: peace REJECTED by North | truce ADOPTED in force | spare NOT PROPOSED", "open: truce", "story: North proposes the text. | South accepts.\n"},
+			"tabs: peace REJECTED North objects | truce WOULD BE ADOPTED | spare NOT PROPOSED", "open: truce", "story: North proposes the text. | South accepts. (by its policy)\n"},
 		"no plan":      {"scenario: s\ncapitals: {north: , south: }\n", "verdict: Nobody has proposed anything."},
 		"an armistice": {library(t, "korea-1953"), "answer: They have a deal."},
 		"many parties": {library(t, "eu-council-vote"), "ccepts: "},
@@ -112,7 +112,7 @@ func TestBoard(t *testing.T) {
 
 func TestAddDraft(t *testing.T) {
 	got := ask(t, newEngine(), "edit", object{"text": strait(t), "change": object{"plan": "strait", "draft": true}})
-	mustHave(t, "a new draft", shown(t, got["text"].(string), got["plan"].(string)), "The text of the North REJECTED by South | Draft 2 REJECTED by South", "open: draft-2")
+	mustHave(t, "a new draft", shown(t, got["text"].(string), got["plan"].(string)), "The text of the North WOULD BE REJECTED South would refuse | Draft 2 WOULD BE REJECTED South would refuse", "open: draft-2")
 }
 
 // longText returns a scenario with many articles and parties, each of which has five red lines.
@@ -140,7 +140,7 @@ func longText(articles, parties int) string {
 
 // TestManyRefuse checks that those who refuse are named, although they have no columns.
 func TestManyRefuse(t *testing.T) {
-	mustHave(t, "200 articles", shown(t, longText(200, 27), ""), "changes away.", "ays no: Party", "ccepts: ", "heads: \n")
+	mustHave(t, "200 articles", shown(t, longText(200, 27), ""), "changes away.", "Would refuse: Party", "no known objection: 10", "heads: \n")
 }
 
 // BenchmarkPress measures what the engine does between a press and the new verdict.

@@ -17,17 +17,26 @@ import (
 	"github.com/parley-sim/parley/sim/internal/positions"
 )
 
-// Change is one change of the file: a capital proposes a plan, a term gets another value, a machine
-// or the line between two machines gets a fault, or somebody has filled in a sheet of the form.
+// Change is one change of the file: a capital proposes a plan, a term gets another value, a party
+// gets a position, a machine or the line between two machines gets a fault, or somebody has filled in
+// a sheet of the form. Other values for a tabled paper go into a working text, or its title says that
+// it is changed.
 type Change struct {
 	Propose bool `json:"propose"` // propose Plan or the first plan of the file, or a new one if the file has none
-	Draft   bool `json:"draft"`   // add a plan that is based on Plan, and propose it
+	Draft   bool `json:"draft"`   // add a working text that is based on Plan, and propose it
+	Table   bool `json:"table"`   // make a paper of the working text Plan
+	Discard bool `json:"discard"` // remove the working text Plan
 
 	Plan  string `json:"plan"`  // the id of the plan that the change is about
 	Term  string `json:"term"`  // the id of the term that gets another value
 	Value string `json:"value"` // the new value, as the file writes it
 
 	Set map[string]string `json:"set"` // instead of Term and Value: new values by the ids of their terms; "" leaves a term out
+
+	Party    string `json:"party"`    // with Term and Value: the id of the capital whose position on this value changes
+	Position string `json:"position"` // "unknown", "accepts", "refuses", "needs" or "unsure"
+
+	File string `json:"file"` // the whole new text, such as that of a [Way]
 
 	Fault    string   `json:"fault"`    // of a machine: "crash" or "restart"; of a line: "cut", "heal", "slow" or "drop" (it loses messages)
 	Capitals []string `json:"capitals"` // the id of the capital whose machine has the fault, or the ids of the two capitals that the line connects
@@ -38,34 +47,73 @@ type Change struct {
 	Remove bool                `json:"remove"` // remove the party or the term that the sheet is about
 }
 
-// edit makes the change that a question asks for. It returns the new text of the file, under the
-// key "text", and the id of a new draft under "plan".
+// edit makes the change that a question asks for. It returns the new text of the file under the key
+// "text" and, if the page should show another plan then, its id under "plan".
 func edit(ctx context.Context, q *question) (map[string]string, error) {
 	c := q.Change
 	if c == nil {
 		return nil, errors.New(`say what to change: the question "edit" needs the key "change"`)
 	}
 	var err error
-	s, f, answer := q.s, q.file(), map[string]string{}
-	switch {
+	f, plan := q.file(), ""
+	switch c.Plan = strings.TrimPrefix(c.Plan, paperTab); {
 	case c.Sheet != "":
-		err = changeForm(s, f, c)
+		err = changeForm(q.s, f, c)
 	case c.Propose:
-		propose(s, f, c.Plan)
-	case c.Draft:
-		answer["plan"], err = addDraft(s, f, c.Plan)
+		propose(q.s, f, c.Plan)
 	case c.Fault != "":
-		addFault(s, f, c)
-	case c.Set != nil:
-		err = setValues(ctx, q, f, c.Plan, c.Set)
+		addFault(q.s, f, c)
 	default:
-		err = setValues(ctx, q, f, c.Plan, map[string]string{c.Term: cmp.Or(c.Value, `""`)})
+		f, plan, err = editPlan(ctx, q)
 	}
-	if err == nil && f.text != q.Text {
+	if err == nil && (f.text != q.Text || f.err != nil) {
 		_, err = f.parse()
 	}
-	answer["text"] = f.text
-	return answer, err
+	if err != nil {
+		return nil, err
+	} else if !q.allows(f.text) {
+		return nil, q.notAllowed()
+	}
+	answer := map[string]string{"text": f.text}
+	if plan != "" && plan != c.Plan {
+		answer["plan"] = plan
+	}
+	return answer, nil
+}
+
+// editPlan makes a change that depends on how a plan has fared. It also returns the plan to show.
+func editPlan(ctx context.Context, q *question) (f *sourceFile, plan string, err error) {
+	c := q.Change
+	if q.s.Plan(c.Plan) == nil {
+		return nil, "", fmt.Errorf("the file has no plan %q", c.Plan)
+	}
+	end, err := q.end(ctx)
+	if err != nil {
+		return nil, "", err
+	}
+	values := c.Set
+	if f = q.file(); values == nil {
+		values = map[string]string{c.Term: cmp.Or(c.Value, `""`)}
+	}
+	switch {
+	case c.Draft:
+		plan, err = end.addDraft(f, c.Plan)
+	case c.Table:
+		err = end.table(f, c.Plan)
+	case c.Discard:
+		plan, err = end.discard(f, c.Plan)
+	case c.Party != "":
+		err = end.setPosition(f, c)
+	case c.File != "" && q.lesson != nil:
+		f.replace(c.File)
+	case c.File != "":
+		plan, err = end.takeFile(ctx, f, c.File, c.Plan)
+	case q.lesson != nil:
+		f, err = q.pressInExercise(ctx, end, c.Plan, values)
+	default:
+		plan, err = end.press(f, c.Plan, values)
+	}
+	return f, plan, err
 }
 
 // propose adds a step to the script, in which the first capital that is not an observer proposes
@@ -79,7 +127,7 @@ func propose(s *scenarios.Scenario, f *sourceFile, wanted string) {
 		values, lasts := []string{}, "forever"
 		for i := range s.Charter.Terms {
 			if t := &s.Charter.Terms[i]; len(options(s, t, nil)) > 0 {
-				values = append(values, t.ID+": "+positions.WriteValue(options(s, t, nil)[0]))
+				values = append(values, t.ID+": "+scenarios.WriteValue(options(s, t, nil)[0]))
 				if t.Kind == terms.KindDuration {
 					lasts = t.ID
 				}
@@ -102,65 +150,77 @@ func propose(s *scenarios.Scenario, f *sourceFile, wanted string) {
 	f.set("{at: 0h, propose: "+plan+", by: "+delegates[0]+"}", "script", strconv.Itoa(len(s.Script)))
 }
 
-// setValues writes other values for terms of a plan into the file. No other plan changes: one that
-// is based on this plan gets the old value.
-func setValues(ctx context.Context, q *question, f *sourceFile, plan string, values map[string]string) error {
-	if q.s.Plan(plan) == nil {
-		return fmt.Errorf("the file has no plan %q", plan)
+// readValue checks a value that a user has chosen or typed, and returns it as the file writes it.
+func readValue(s *scenarios.Scenario, term, typed string) (string, error) {
+	if typed == "" {
+		return "", nil
 	}
-	end, err := q.end(ctx)
-	if err != nil {
-		return err
+	words, doubtful := scenarios.NewWords(&s.Charter, s.Plans), false
+	words.Doubt = func(string) { doubtful = true }
+	v, err := words.Value("this value", term, typed)
+	if doubtful { // 5.000 stays as it was typed, so that the file's warning shows
+		return scenarios.WriteText(strings.Trim(typed, `"' `)), err
+	}
+	return scenarios.WriteValue(v), err
+}
+
+// setValues writes other values for terms of a plan where the file has them. No other plan changes:
+// one that is based on this plan keeps what it had.
+func (c *Conference) setValues(f *sourceFile, plan string, values map[string]string) error {
+	var heirs []string
+	for i := range c.s.Plans {
+		if id := c.s.Plans[i].ID; baseOf(f, id) == plan {
+			heirs = append(heirs, id)
+		}
 	}
 	for _, term := range slices.Sorted(maps.Keys(values)) {
-		path := end.pathOf(plan, term)
-		edits := []scenarios.Edit{{Path: path, Last: true}}
-		if values[term] != "" {
-			words, doubtful := scenarios.NewWords(&q.s.Charter, q.s.Plans), false
-			words.Doubt = func(string) { doubtful = true }
-			v, err := words.Value("this value", term, values[term])
-			if err != nil {
-				return err
-			}
-			if edits[0].Values = []string{positions.WriteValue(v)}; doubtful { // 5.000 stays as it was typed, so that the file's warning shows
-				edits[0].Values = []string{positions.Quote(strings.Trim(values[term], `"' `))}
+		value, err := readValue(c.s, term, values[term])
+		if err != nil {
+			return err
+		}
+		path := c.pathOf(plan, term)
+		for _, id := range heirs {
+			if path[0] == "plans" && !f.has("plans", id, "terms", term) {
+				c.setOwn(f, id, term, written(matrix.ValueIn(c.s.Plan(id).Draft.Terms, term)))
 			}
 		}
-		for i := range q.s.Plans {
-			other := &q.s.Plans[i]
-			own, old := []string{"plans", other.ID, "terms", term}, matrix.ValueIn(other.Draft.Terms, term)
-			if _, base := f.find("plans", other.ID, "based_on"); path[0] == "plans" && strings.Trim(base, `"'`) == plan && old != nil && !f.has(own...) {
-				edits = append(edits, scenarios.Edit{Path: own, Values: []string{positions.WriteValue(*old)}, Last: true})
-			}
+		switch {
+		case path[0] == "plans":
+			c.setOwn(f, plan, term, value)
+		case value == "":
+			f.remove(path...)
+		default:
+			f.set(value, path...)
 		}
-		f.change(edits...)
 	}
 	s, err := f.parse()
 	if err != nil {
 		return err
 	}
 	for i := range s.Plans {
-		if id := s.Plans[i].ID; id != plan && !reflect.DeepEqual(s.Plans[i].Draft.Terms, q.s.Plan(id).Draft.Terms) {
-			return fmt.Errorf("%s shares this part of the file, and would change too. Press Edit, and give it terms of its own under File", end.words.Plan(id))
+		if id := s.Plans[i].ID; id != plan && !reflect.DeepEqual(s.Plans[i].Draft.Terms, c.s.Plan(id).Draft.Terms) {
+			return fmt.Errorf("%s shares this part of the file, and would change too. Press Edit, and give it terms of its own under File", c.words.Plan(id))
 		}
 	}
 	return nil
 }
 
-// addDraft adds a rival of a plan, which the same capital proposes at the same time. It returns the
-// id of the new plan.
-func addDraft(s *scenarios.Scenario, f *sourceFile, plan string) (string, error) {
-	i := slices.IndexFunc(s.Script, func(step scenarios.Step) bool {
-		return step.Move != nil && step.Move.Verb == terms.VerbPropose && step.Move.Plan == plan
-	})
-	if i < 0 {
-		return "", errors.New("propose this text first; then you can add another draft of it")
+// setOwn gives a term a value in a plan itself or, for "", leaves it out, whatever the plan is based on.
+func (c *Conference) setOwn(f *sourceFile, plan, term, value string) {
+	if value != "" {
+		f.set(value, "plans", plan, "terms", term)
+		return
 	}
-	title := fmt.Sprintf("Draft %d", len(s.Plans)+1)
-	id := idsOf(s).New(title, "")
-	f.set(fmt.Sprintf("{title: %s, based_on: %s}", title, plan), "plans", id)
-	f.set(fmt.Sprintf("{at: %s, propose: %s, by: %s}", cmp.Or(s.Script[i].At, &scenarios.Span{}).Max, id, s.Script[i].By[0]), "script", strconv.Itoa(len(s.Script)))
-	return id, nil
+	if f.remove("plans", plan, "terms", term); baseOf(f, plan) == "" {
+		return
+	}
+	without := []string{scenarios.WriteText(term)}
+	for i := 0; f.has("plans", plan, "without", strconv.Itoa(i)); i++ {
+		if _, other := f.find("plans", plan, "without", strconv.Itoa(i)); other != without[0] && other != "[]" {
+			without = append(without, other)
+		}
+	}
+	f.set("["+strings.Join(without, ", ")+"]", "plans", plan, "without")
 }
 
 // idsOf returns the ids that a new capital, term or plan must not have.

@@ -40,9 +40,12 @@ type Engine struct {
 
 	readings *readings
 
-	mu      sync.Mutex         // protects running and stop
+	mu      sync.Mutex         // protects the fields below
 	running context.Context    // ends when the next question "stop" comes
 	stop    context.CancelFunc // ends the context above
+
+	lesson    *lessons.Lesson // see lessonOf
+	lessonKey string
 }
 
 // New returns an engine. The player runs scenarios on machines. The function film describes a run
@@ -61,6 +64,7 @@ type question struct {
 	Seed   *int64  `json:"seed"`   // for the random numbers of a run on machines; by default the seed in the file
 
 	Places bool     `json:"places"` // for "board": also find places in the file, for an open editor
+	Typed  bool     `json:"typed"`  // for "tries": the values are typed into the file, so no working text is made
 	Plans  []string `json:"plans"`  // for "compare": the ids of two plans
 	Lines  []string `json:"lines"`  // for "values": what somebody has typed as the values of a term
 	Format string   `json:"format"` // for "export": see [Export]
@@ -73,13 +77,16 @@ type question struct {
 
 	Simulated bool `json:"simulated"` // for "export": a party's version also has the computed answers of the others
 
-	Work *lesson.Work `json:"work"` // what a student has done in an exercise
+	Work *lesson.Work `json:"work"` // what a student has done in the exercise to which the file belongs
 	Do   string       `json:"do"`   // what the student wants to do: "predict", "check", "hint" or "solution"; "": only see the exercise
 
-	s        *scenarios.Scenario // the scenario in Text; nil if it has mistakes
-	mistakes []scenarios.Problem
-	reading  *reading
-	readings *readings
+	s         *scenarios.Scenario // the scenario in Text; nil if it has mistakes
+	mistakes  []scenarios.Problem
+	paper     bool            // the question is about Plan as it was tabled, before any bargaining
+	bargained *question       // if this question was made by unbargained: the one that was asked
+	lesson    *lessons.Lesson // the exercise of Work, or nil
+	reading   *reading
+	readings  *readings
 }
 
 // parse reads a scenario, or returns its mistakes. It ignores the results that the file expects.
@@ -137,7 +144,12 @@ func (e *Engine) Ask(ctx context.Context, name string, data json.RawMessage, pro
 			answer, err = nil, fmt.Errorf("the question could not be answered (%v). This is an error in Parley: please report it, and attach the scenario's file", r)
 		}
 	}()
-	q.read(e.readings)
+	if q.read(e.readings); q.Work != nil {
+		if q.lesson, err = e.lessonOf(q.Work); err != nil {
+			return nil, err
+		}
+	}
+	q.Plan, q.paper = strings.CutPrefix(q.Plan, paperTab)
 	ask := map[string]func() (any, error){
 		"stop":     func() (any, error) { return struct{}{}, nil },              // ends all other questions
 		"list":     func() (any, error) { return e.list() },                     // the examples and exercises
@@ -152,7 +164,7 @@ func (e *Engine) Ask(ctx context.Context, name string, data json.RawMessage, pro
 		"exercise": func() (any, error) { return e.exercise(ctx, q, progress) }, // what a student does in an exercise
 		"tries":    func() (any, error) { return tries(ctx, q, progress) },      // how the vote would end with other values
 		"edit":     func() (any, error) { return edit(ctx, q) },                 // the file after a change
-		"bargain":  func() (any, error) { return letBargain(q) },                // the file in which the capitals bargain
+		"bargain":  func() (any, error) { return letBargain(ctx, q) },           // the file in which the capitals bargain
 		"form":     func() (any, error) { return outlineOf(q.s, q.Plan) },       // the file as a form
 		"run":      func() (any, error) { return e.run(ctx, q) },                // how the scenario ends on machines
 		"page":     func() (any, error) { return e.page(ctx, q) },               // the page that shows the run on machines, as an HTML file
@@ -164,6 +176,8 @@ func (e *Engine) Ask(ctx context.Context, name string, data json.RawMessage, pro
 		return nil, fmt.Errorf(`there is no question %q; there are "quick", "form", "run" and others`, name)
 	case q.s == nil && !slices.Contains([]string{"stop", "list", "quick", "board", "values", "open", "exercise"}, name):
 		return nil, errMistake
+	case q.keepsBack() && (name == "why" || name == "export" && q.Format != "csv" && q.Format != "xlsx"):
+		return nil, errKeptBack
 	}
 	answer, err = ask()
 	switch {

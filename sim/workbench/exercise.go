@@ -28,6 +28,7 @@ type Exercise struct {
 	Command string       `json:"command,omitempty"` // only for an exercise that needs the command line: a sentence that says how to begin
 	Story   []string     `json:"story"`             // the task in paragraphs; in those that begin with a space, the page keeps the line breaks
 	Steps   []string     `json:"steps,omitempty"`   // what to do after the prediction
+	Brief   [2]string    `json:"brief"`             // the story and the steps as Markdown, which the page shows
 	Work    *lesson.Work `json:"work"`              // what the student has done so far
 
 	Machines bool `json:"machines,omitempty"` // its script has faults, so only a run on machines shows the outcome
@@ -45,9 +46,10 @@ type Exercise struct {
 // Question is a question to the student, who predicts the outcome of the scenario.
 type Question struct {
 	ID      string  `json:"id"`
-	Ask     string  `json:"ask"`     // the text of the question
-	Options []Value `json:"options"` // the answers to choose from; if there are none, the student writes a whole number
-	Now     string  `json:"now"`     // the student's present answer
+	Ask     string  `json:"ask"`            // the text of the question
+	Options []Value `json:"options"`        // the answers to choose from; if there are none, the student writes a whole number
+	Now     string  `json:"now"`            // the student's present answer
+	Text    bool    `json:"text,omitempty"` // the student answers in her own words, at any time; Parley does not mark them
 
 	// These fields are empty until the student has answered all questions for the first time:
 	Symbol Symbol `json:"sign,omitempty"`  // whether the first answer is right
@@ -73,10 +75,7 @@ func (e *Engine) exercise(ctx context.Context, q *question, progress func(any)) 
 	if q.Work == nil {
 		return nil, errors.New(`say which exercise: the question "exercise" needs the key "work"`)
 	}
-	l, err := q.Work.Exercise()
-	if err != nil {
-		return nil, err
-	}
+	l := q.lesson
 	if l.Number == programExercise {
 		return nil, fmt.Errorf("in this exercise you write a program, so you can do it only on the command line: parley lesson start %d", l.Number)
 	}
@@ -86,6 +85,7 @@ func (e *Engine) exercise(ctx context.Context, q *question, progress func(any)) 
 		return nil, errProgram
 	}
 	w := *q.Work
+	var err error
 	if w.Answers, err = lesson.NormalizeAnswers(l, w.Answers); err != nil {
 		return nil, err
 	}
@@ -97,7 +97,7 @@ func (e *Engine) exercise(ctx context.Context, q *question, progress func(any)) 
 	case "check":
 		g, err = e.check(ctx, l, &w, progress)
 	case "hint":
-		w.Hints = min(w.Hints+1, len(l.Hints))
+		w.Hints = min(max(w.Hints, 0)+1, len(l.Hints)+1)
 	case "solution":
 		w.SolutionUsed = true
 	default:
@@ -116,7 +116,7 @@ func (e *Engine) exercise(ctx context.Context, q *question, progress func(any)) 
 // predict stores the student's first answers as predictions. Later answers do not replace them.
 func predict(l *lessons.Lesson, w *lesson.Work) error {
 	for _, q := range l.Questions {
-		if w.Answers[q.ID] == "" {
+		if w.Answers[q.ID] == "" && !q.IsText() {
 			return errors.New("answer all questions first")
 		}
 	}
@@ -184,17 +184,22 @@ var errProgram = errors.New("this exercise runs a program, so you can do it only
 
 // show returns what the page shows of an exercise: the task, and what the student has done so far.
 func show(l *lessons.Lesson, w *lesson.Work) *Exercise {
-	hints := min(max(w.Hints, 0), len(l.Hints))
+	start, _ := parse(string(l.Files[l.Edit])) // the exercise's own file has no mistakes
+	all := slices.Clone(l.Hints)
+	if len(start.Plans) > 0 {
+		all = append(all, lastHint)
+	}
+	hints := min(max(w.Hints, 0), len(all))
 	x := &Exercise{Title: fmt.Sprintf("%d. %s", l.Number, l.Title), About: fmt.Sprintf("%d minutes · %s", cmp.Or(l.WorkbenchMinutes, l.Minutes), text.Join(l.Courses, "and")),
 		File: l.Edit, Work: w, Questions: []Question{},
-		Hints: append([]string{}, l.Hints[:hints]...), MoreHints: hints < len(l.Hints)}
+		Hints: append([]string{}, all[:hints]...), MoreHints: hints < len(all)}
 	if l.Number == 0 {
 		if x.Title, x.About = l.Title, "from your teacher"; l.Minutes > 0 {
 			x.About = text.Count(cmp.Or(l.WorkbenchMinutes, l.Minutes), "minute") + " · " + x.About
 		}
 	}
 	x.Story, x.Steps = l.Task()
-	start, _ := parse(string(l.Files[l.Edit])) // the exercise's own file has no mistakes
+	x.Brief[0], x.Brief[1] = l.Markdown()
 	x.Machines = slices.ContainsFunc(start.Script, func(step scenarios.Step) bool { return step.Fault != nil })
 	if l.Number == programExercise {
 		x.Command = fmt.Sprintf("%s: in this exercise you write a program. Install Parley and run: parley lesson start %d", x.Title, l.Number)
@@ -207,7 +212,7 @@ func show(l *lessons.Lesson, w *lesson.Work) *Exercise {
 	for i := range l.Questions {
 		q, r := &l.Questions[i], results[i]
 		v := Question{ID: q.ID, Ask: q.Ask, Options: optionsOf(l, q), Now: w.Answers[q.ID]}
-		if len(w.FirstAnswers) > 0 {
+		if v.Text = q.IsText(); len(w.FirstAnswers) > 0 && !v.Text {
 			v.Symbol, v.First, v.Says = No, label(w.FirstAnswers[q.ID]), r.Feedback
 			if w.FirstAnswers[q.ID] == q.Answer {
 				v.Symbol = Yes
@@ -229,7 +234,7 @@ func optionsOf(l *lessons.Lesson, q *lessons.Question) []Value {
 	for _, o := range q.Options {
 		all = append(all, Value{Value: o.Is, Label: label(o.Is), Says: o.Says})
 	}
-	if len(all) > 0 {
+	if len(all) > 0 || q.IsText() {
 		return all
 	}
 	s, _ := parse(string(l.Files[l.Edit])) // the exercise's own file has no mistakes

@@ -235,7 +235,7 @@ func (o *outline) refusedBy(id string) string {
 	for _, need := range p.Policy.Needs {
 		all = append(all, "a text without "+o.w.Limit(need))
 	}
-	return cmp.Or(strings.Join(all, "; "), "nothing: accepts any text")
+	return cmp.Or(strings.Join(all, "; "), map[bool]string{true: "nothing: accepts any text", false: "nothing is known"}[p.Policy.AcceptsAll])
 }
 
 // partySheet returns the sheet for a party: its name, the smallest number of points that it accepts
@@ -255,7 +255,7 @@ func (o *outline) partySheet(id string) *Sheet {
 			for _, kind := range []string{"less", "more"} {
 				f := Field{ID: kind + ":" + t.ID, Label: title + ": cannot accept " + kind + " than", Kind: "number", units: []string{t.ID, cmp.Or(t.Unit, t.ID)}}
 				for _, l := range limitsOf(p, f.ID) {
-					f.Value = []string{positions.WriteValue(l.Values[0])}
+					f.Value = []string{scenarios.WriteValue(l.Values[0])}
 				}
 				fields = append(fields, f)
 			}
@@ -264,7 +264,7 @@ func (o *outline) partySheet(id string) *Sheet {
 			for _, v := range all {
 				settings := []terms.Setting{{Term: t.ID, Value: v}}
 				if slices.ContainsFunc(limitsOf(p, f.ID), func(l limit) bool { return l.Holds(settings) == (l.list == "red_lines") }) {
-					f.Value = append(f.Value, positions.WriteValue(v))
+					f.Value = append(f.Value, scenarios.WriteValue(v))
 				}
 			}
 			fields = append(fields, f)
@@ -273,13 +273,6 @@ func (o *outline) partySheet(id string) *Sheet {
 	s := o.addSheet("party:"+id, name, fields...)
 	s.Remove = len(o.asked) > 1
 	return s
-}
-
-// limit is a red line or a need that tests only one term.
-type limit struct {
-	terms.Test
-	list string // "red_lines" or "needs"
-	at   int    // its index in this list
 }
 
 // limitsOf returns the red lines and needs that one field of a party's sheet shows. For example,
@@ -293,7 +286,7 @@ func limitsOf(p *scenarios.Party, field string) (all []limit) {
 	add := func(list string, items [][]terms.Test, ops map[string]terms.Op) {
 		for i, tests := range items {
 			if (len(tests) == 1 || kind == "" && positions.IsAbout(tests, term)) && tests[0].Term == term && (ops[kind] == "" || ops[kind] == tests[0].Op) {
-				all = append(all, limit{tests[0], list, i})
+				all = append(all, limitAt(p.Policy, list, tests, i))
 			}
 		}
 	}

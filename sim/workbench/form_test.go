@@ -101,27 +101,27 @@ func TestNewScenario(t *testing.T) {
 			t.Errorf("after %s: got the headline %q, want %q", after, got, want)
 		}
 	}
-	wantHeadline("opening the new file", "Both accept.")
+	wantHeadline("opening the new file", "No known objection. It would be adopted.")
 	for _, step := range []struct {
 		sheet    string
 		fields   object
 		headline string // "" if fill returns an error
 	}{
-		{"party:first", object{"name": list("North")}, "Both accept."},
-		{"party:second", object{"name": list("South: the islands")}, "Both accept."},
-		{"title", object{"title": list("A truce, at last")}, "Both accept."},
-		{"term", object{"title": list("Who watches the border"), "values": list("both sides", "the UN", "nobody")}, "Both accept."},
-		{"term", object{"title": list("Soldiers near the border"), "values": list("0 to 5000 soldiers")}, "Both accept."},
-		{"party:first", object{"refuses:who-watches-the-border": list("both-sides", "nobody")}, "North says no."},
-		{"party:second", object{"more:soldiers-near-the-border": list("300"), "refuses:length": list("30d")}, "Two say no."},
+		{"party:first", object{"name": list("North")}, "No known objection. It would be adopted."},
+		{"party:second", object{"name": list("South: the islands")}, "No known objection. It would be adopted."},
+		{"title", object{"title": list("A truce, at last")}, "No known objection. It would be adopted."},
+		{"term", object{"title": list("Who watches the border"), "values": list("both sides", "the UN", "nobody")}, "No known objection. It would be adopted."},
+		{"term", object{"title": list("Soldiers near the border"), "values": list("0 to 5000 soldiers")}, "No known objection. It would be adopted."},
+		{"party:first", object{"refuses:who-watches-the-border": list("both-sides", "nobody")}, "North would refuse."},
+		{"party:second", object{"more:soldiers-near-the-border": list("300"), "refuses:length": list("30d")}, "Two would refuse."},
 		{"term:length", object{"values": list("2, 3 or 4 months")}, ""}, // an error: South refuses 30 days, but this would no longer be a value
-		{"party:second", object{"refuses:length": list()}, "North says no."},
-		{"term:length", object{"values": list("2, 3 or 4 months")}, "North says no."},
-		{"window", object{"window": list("40")}, "North says no."},
-		{"start", object{"start": list("2025-06-02")}, "North says no."},
-		{"party", object{"name": list("The UN")}, "North says no."},
-		{"rule", object{"rule": list("{yes: 2}")}, "2 of 3 accept. Adopted."},
-		{"party:the-un", nil, "North says no."},
+		{"party:second", object{"refuses:length": list()}, "North would refuse."},
+		{"term:length", object{"values": list("2, 3 or 4 months")}, "North would refuse."},
+		{"window", object{"window": list("40")}, "North would refuse."},
+		{"start", object{"start": list("2025-06-02")}, "North would refuse."},
+		{"party", object{"name": list("The UN")}, "North would refuse."},
+		{"rule", object{"rule": list("{yes: 2}")}, "North would refuse. It would be adopted."},
+		{"party:the-un", nil, "North would refuse."},
 	} {
 		after, err := fill(t, text, step.sheet, step.fields)
 		if (err != "") != (step.headline == "") {
@@ -132,7 +132,7 @@ func TestNewScenario(t *testing.T) {
 		}
 	}
 	text = ask(t, e, "edit", object{"text": text, "change": object{"plan": "text", "term": "who-watches-the-border", "value": "the-un"}})["text"].(string)
-	wantHeadline("choosing the UN", "Both accept.")
+	wantHeadline("choosing the UN", "No known objection. It would be adopted.")
 	if want := `scenario: new
 title: A new text
 start: 2025-06-02
@@ -156,6 +156,7 @@ procedures:
 plans:
   text:
     title: "A truce, at last"
+    working: true # nobody has tabled it
     terms: {length: 2mo, who-watches-the-border: the-un, soldiers-near-the-border: 0}
     lasts: length
 

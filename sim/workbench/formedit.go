@@ -85,7 +85,7 @@ func (e *formEditor) fill(f *Field, values map[string][]string) error {
 	case len(now) == 0:
 		e.remove(f.path...)
 	case f.Kind == "text":
-		e.set(positions.Quote(now[0]), f.path...)
+		e.set(scenarios.WriteText(text.OneLine(now[0])), f.path...)
 	default:
 		e.set(now[0]+f.suffix, f.path...)
 	}
@@ -125,7 +125,7 @@ func (e *formEditor) addParty() error {
 }
 
 func (e *formEditor) writeParty(id, name string) {
-	e.set(fmt.Sprintf("{name: %s, policy: {replies_in: 1d}}", positions.Quote(name)), "capitals", id)
+	e.set(fmt.Sprintf("{name: %s, policy: {replies_in: 1d}}", scenarios.WriteText(text.OneLine(name))), "capitals", id)
 	e.changeMembers(func(ids []string) []string { return append(ids, id) })
 }
 
@@ -181,31 +181,6 @@ func (e *formEditor) writeRefusals(id string) error {
 		}
 	}
 	return nil
-}
-
-// addLimit adds an item to a party's "red_lines" or "needs".
-func (e *formEditor) addLimit(party, list, item string) {
-	path := []string{"capitals", party, "policy"}
-	switch _, word := e.find(path...); word { // the whole policy can be one word
-	case "consent", "scripted":
-		e.set("{}", path...)
-	case "object", "abstain", "silence":
-		e.set("{otherwise: "+word+"}", path...)
-	}
-	e.set(item, append(path, list, "999999")...) // at the end of the list
-}
-
-// removeLimits removes the given limits (red lines and needs) of a party from the file.
-func (e *formEditor) removeLimits(party string, all []limit) {
-	slices.SortFunc(all, func(a, b limit) int { return b.at - a.at }) // the last ones first, since a removal changes the indexes of the items after it
-	for _, l := range all {
-		list := []string{"capitals", party, "policy", l.list}
-		if item := append(slices.Clip(list), strconv.Itoa(l.at)); e.has(append(slices.Clip(list), "1")...) {
-			e.remove(item...)
-		} else {
-			e.remove(list...) // the list has no other item
-		}
-	}
 }
 
 // writeTerm writes the title and the values of a term. For a new term, the id is "".
@@ -267,6 +242,14 @@ func (e *formEditor) removeTerm(id string) {
 	for i := range e.s.Parties {
 		p := &e.s.Parties[i]
 		e.remove("capitals", p.Capital, "scores", id)
-		e.removeLimits(p.Capital, limitsOf(p, ":"+id))
+		stale := limitsOf(p, ":"+id)
+		if p.Policy != nil {
+			for at, tests := range p.Policy.Accepts {
+				if len(tests) == 1 && tests[0].Term == id {
+					stale = append(stale, limit{list: "accepts", at: at})
+				}
+			}
+		}
+		e.removeLimits(p.Capital, stale)
 	}
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/matrix"
-	"github.com/parley-sim/parley/sim/internal/positions"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -36,7 +35,7 @@ type Mark struct {
 	Term      string `json:"term"`                // the id of the term
 	Value     string `json:"value"`               // as the file writes it
 	Label     string `json:"label,omitempty"`     // the value in words; only in a range
-	Pass      *bool  `json:"pass"`                // whether the text is adopted and everybody accepts it; null if this is not known
+	Pass      *bool  `json:"pass"`                // whether the text would be adopted, and nobody would refuse it; null if this is not known
 	Says      string `json:"says"`                // how the vote would end, why this is not known, or why the value is forbidden
 	Forbidden bool   `json:"forbidden,omitempty"` // the rest of the text does not allow the value
 	InText    bool   `json:"now,omitempty"`       // the text already has this value
@@ -56,6 +55,13 @@ func tries(ctx context.Context, q *question, progress func(any)) (*Tries, error)
 	all, plan := &Tries{Terms: []TermPlace{}, Marks: []Mark{}}, cmp.Or(q.Plan, end.plan)
 	if plan == "" || q.s.Bargains() { // if they bargain, a ✓ would promise a deal that need not have the value
 		return all, nil
+	}
+	tried, copied := end, plan
+	if f := q.file(); end.needsCopy(plan) && q.lesson == nil && !q.Typed {
+		copied, _ = end.addWorkingText(f, plan, nil) // the plan was proposed, and no value is read
+		if tried, err = f.play(ctx); err != nil {
+			return nil, err
+		}
 	}
 	f, now, tests := q.file(), end.textOf(plan), matrix.TestsByTerm(q.s)
 	var changes []terms.Setting
@@ -84,7 +90,7 @@ func tries(ctx context.Context, q *question, progress func(any)) (*Tries, error)
 			if ctx.Err() != nil {
 				return nil, ctx.Err()
 			} else if slices.Contains(disputed, x.Term) == first {
-				all.Marks[i] = end.mark(ctx, q.s, plan, x)
+				all.Marks[i] = q.mark(ctx, tried, copied, x)
 				progress(&Tries{Marks: all.Marks[i : i+1]})
 			}
 		}
@@ -93,20 +99,32 @@ func tries(ctx context.Context, q *question, progress func(any)) (*Tries, error)
 }
 
 // mark tries one value in a plan of a conference that has ended.
-func (c *Conference) mark(ctx context.Context, s *scenarios.Scenario, plan string, x terms.Setting) Mark {
-	m, now := Mark{Term: x.Term, Value: positions.WriteValue(x.Value), Pass: new(bool)}, c.textOf(plan)
+func (q *question) mark(ctx context.Context, c *Conference, plan string, x terms.Setting) Mark {
+	s := c.s
+	m, now := Mark{Term: x.Term, Value: scenarios.WriteValue(x.Value), Pass: new(bool)}, c.textOf(plan)
 	if matrix.IsRange(s.Charter.Term(x.Term)) {
 		m.Label = c.words.Value(x.Term, x.Value)
 	}
 	end := c
-	if m.InText = matrix.SameValue(matrix.ValueIn(now, x.Term), &x.Value); !m.InText {
+	if m.InText = matrix.SameValue(matrix.ValueIn(now, x.Term), &x.Value); q.keepsBack() {
+		m.Pass = nil
+		return m
+	} else if !m.InText {
 		changed := matrix.With(now, x.Term, &x.Value)
 		if m.Says = Forbidden(s, changed); m.Says != "" {
 			m.Forbidden = true
 			return m
 		}
 		var err error
-		if end, err = play(ctx, c.edited(s, plan, changed, x.Term)); err != nil {
+		if q.lesson == nil || q.Typed {
+			end, err = play(ctx, c.edited(s, plan, changed, x.Term))
+		} else if f, refused := q.pressInExercise(ctx, c, plan, map[string]string{x.Term: m.Value}); refused != nil {
+			m.Pass = nil
+			return m
+		} else {
+			end, err = f.play(ctx)
+		}
+		if err != nil {
 			m.Pass, m.Says = nil, "The scenario could not be played with this value."
 			return m
 		}
@@ -136,7 +154,7 @@ func (c *Conference) edited(s *scenarios.Scenario, plan string, settings []terms
 func (c *Conference) amendmentOf(plan, term string) int {
 	for _, item := range slices.Backward(c.timeline) {
 		m := item.Move
-		if item.Kind != sim.ItemMove || m.Plan != plan || m.Code != "" {
+		if item.Kind != sim.ItemMove || m.Plan != plan || m.Code != "" || m.Policy {
 			continue
 		}
 		if m.Verb == terms.VerbPropose {
@@ -166,16 +184,12 @@ func (c *Conference) verdict(plan string) (pass bool, says string) {
 		return false, "Nobody proposes this text."
 	}
 	late := slices.DeleteFunc(c.asked(plan, terms.Absent), func(id string) bool { return !c.wouldAccept(&v, id) })
-	switch pass = v.Outcome == terms.Adopted && len(c.asked(plan, terms.Consent))+len(late) == len(c.asked(plan)); {
-	case !pass:
-		says = c.count(&v, true)
-	case len(late) > 0:
-		says = "All accept. Adopted before the answer of " + c.words.List(late) + "."
-	default:
-		says = "All accept. Adopted."
+	pass, says = v.Outcome == terms.Adopted && len(c.asked(plan, terms.Consent))+len(late) == len(c.asked(plan)), c.count(&v, true)
+	if pass && len(late) > 0 {
+		says = "No known objection. It would be adopted before the answer of " + c.words.List(late) + "."
 	}
 	if isOver(v.Agreement) && v.Agreement.Status == terms.Collapsed {
-		says += " Later the agreement collapses."
+		says += " Later the agreement would collapse."
 	}
 	return pass, text.OneLine(says + " " + c.scripted(&v, true))
 }
@@ -191,9 +205,9 @@ func (c *Conference) scripted(v *terms.PlanView, all bool) string {
 		}
 	}
 	var no, silent, against, yes []string
-	adopted := v.Outcome == terms.Adopted
+	adopted, positions := v.Outcome == terms.Adopted, c.book.Positions(v)
 	for _, id := range c.asked(v.ID) {
-		m, position := last[id], c.votes[v.ID].positions[id]
+		m, position := last[id], positions[id]
 		switch {
 		case position == terms.Absent && !adopted && matrix.PartyOf(c.s, id).Policy == nil && (m == nil || m.If == nil):
 			silent = append(silent, id)

@@ -1,6 +1,7 @@
 package workbench_test
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"strings"
@@ -26,18 +27,17 @@ const (
 func TestMarkFollowsTheFile(t *testing.T) {
 	for name, c := range map[string][4]string{
 		"a concession": {"north: {policy: consent}, south: {scores: {monitor: {none: 10, un: 6, nato: 0}}, walk_away: 5, policy: {replies_in: 1h, concession: {linear: true, over: 10d}}}",
-			"rule: unanimous, window: 1d", "{at: 12d, propose: truce, by: north}", "✓ All accept. Adopted."},
+			"rule: unanimous, window: 1d", "{at: 12d, propose: truce, by: north}", "✓ Both would accept."},
 		"a deadline": {"north: {policy: consent}, south: {policy: {replies_in: 3d, " + againstNATO + "}}",
-			"rule: unanimous, window: 2025-01-10", "{at: 2025-01-09, propose: truce, by: north}", "South did not answer."},
+			"rule: unanimous, window: 2025-01-10", "{at: 2025-01-09, propose: truce, by: north}", "South would not answer."},
 		"a majority": {"north: , south: {policy: {replies_in: 2h, " + againstNATO + "}}, isle: {policy: {replies_in: 3h, " + againstNATO + "}}",
-			"rule: {yes: 2}, window: 5d", proposal, "✓ All accept. Adopted before the answer of Isle."},
+			"rule: {yes: 2}, window: 5d", proposal, "✓ No known objection. It would be adopted before the answer of Isle."},
 		"a scripted no": {"north: , south: {policy: {replies_in: 1d, " + againstNATO + "}}",
-			"rule: unanimous, window: 5d", proposal + ", {at: 1h, object: truce, by: south}", "South says no. The script has a no from South, whatever the text."},
+			"rule: unanimous, window: 5d", proposal + ", {at: 1h, object: truce, by: south}", "South objects. The script has a no from South, whatever the text."},
 		"a scripted yes": {"north: , south: {policy: {needs: [{monitor: un}]}}, isle: ",
-			"rule: unanimous, window: 5d", proposal + ", {at: 12h, consent: truce, by: isle}", "✓ All accept. Adopted. The consent of Isle is in the script, whatever the text."},
-		"no answer": {"north: , south: ", "rule: unanimous, window: 5d", proposal, "South did not answer. The script has no answer from South."},
-		"against the proposer": {"north: {policy: {red_lines: [{monitor: un}]}}, south: {policy: consent}", "rule: unanimous", proposal,
-			"✓ All accept. Adopted. The text is outside the limits of North, whose consent comes from the script or from proposing it."},
+			"rule: unanimous, window: 5d", proposal + ", {at: 12h, consent: truce, by: isle}", "✓ All three would accept. The consent of Isle is in the script, whatever the text."},
+		"no answer":            {"north: , south: ", "rule: unanimous, window: 5d", proposal, "South would not answer. The script has no answer from South."},
+		"against the proposer": {"north: {policy: {red_lines: [{monitor: un}]}}, south: {policy: consent}", "rule: unanimous", proposal, "North would refuse."},
 	} {
 		if got := marks(t, monitor(c[0], c[1], c[2]))["monitor=un"]; got != c[3] {
 			t.Errorf("%s: got %q, want %q", name, got, c[3])
@@ -93,8 +93,9 @@ func TestEveryMarkEqualsItsPress(t *testing.T) {
 				if m["forbidden"] == true || m["now"] == true {
 					continue
 				}
-				edited, _ := ask(t, e, "edit", object{"text": text, "change": object{"plan": plan.ID, "term": m["term"], "value": m["value"]}})["text"].(string)
-				pass, says, adopted, err := workbench.Verdict(t.Context(), edited, plan.ID)
+				press := ask(t, e, "edit", object{"text": text, "change": object{"plan": plan.ID, "term": m["term"], "value": m["value"]}})
+				edited, _ := press["text"].(string)
+				pass, says, adopted, err := workbench.Verdict(t.Context(), edited, fmt.Sprint(cmp.Or[any](press["plan"], plan.ID)))
 				if err != nil || pass != m["pass"] || says != m["says"] || pass && !adopted {
 					t.Fatalf("%s, %s: the mark is %v, but the press gives %v, %q, adopted: %v (%v)\n%s", name, plan.ID, m, pass, says, adopted, err, edited)
 				} else if pass {

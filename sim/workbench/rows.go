@@ -9,7 +9,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/matrix"
-	"github.com/parley-sim/parley/sim/internal/positions"
+	"github.com/parley-sim/parley/sim/internal/standing"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
@@ -62,19 +62,6 @@ func allOf(n int) string {
 	return "all " + Number(n)
 }
 
-// expected returns what the parties' limits make of a plan that nobody has proposed.
-func (d *drafts) expected() (all []Party) {
-	for _, id := range d.Parties {
-		a := policy.Assess(d.s, id, d.s.Plan(d.plan).Draft.Terms)
-		p := d.end.scored(id, a)
-		if p.Word, p.reason = "not asked yet", because(d.w, id, a); p.reason != "" {
-			p.Symbol, p.Word, p.refuses = No, "would refuse", true
-		}
-		all = append(all, p)
-	}
-	return all
-}
-
 // heading names an article.
 type heading struct {
 	Term   string `json:"term"`
@@ -110,9 +97,32 @@ type rail struct {
 	Notes   []string         `json:"notes,omitempty"`   // who refuses them: "Kyiv below 800,000"
 }
 
+// cell is what is assumed of a party about one value. If nothing is known, a line has no cell.
 type cell struct {
-	Kind string `json:"kind"` // "refuses", "needs" or "points"
-	Text string `json:"text"`
+	Kind     string `json:"kind"` // "refuses", "suits" or "points"
+	Text     string `json:"text"`
+	Position string `json:"position,omitempty"` // the item of its menu that is chosen; "" for unknown
+}
+
+func (d *drafts) cell(party string, scores []scenarios.Score, settings []terms.Setting, term string) (c cell) {
+	position, refused := positionOf(matrix.PartyOf(d.s, party).Policy, settings, term)
+	if position != unknown {
+		c.Position = position
+	}
+	now, needed := matrix.ValueIn(settings, term), position == needs || position == unsure
+	switch {
+	case refused:
+		c.Kind, c.Text = "refuses", map[bool]string{true: "misses it", false: "refuses"}[now == nil]
+	case len(scores) > 0:
+		c.Kind, c.Text = "points", map[bool]string{true: "needs this · "}[needed]+policy.ScoreOf(scores, settings).String()
+	case needed:
+		c.Kind, c.Text = "suits", "needs this"
+	case position == accepts:
+		c.Kind, c.Text = "suits", "accepts"
+	case now != nil && d.end.book.Suits(party, terms.Setting{Term: term, Value: *now}) == standing.InItsPaper:
+		c.Kind, c.Text = "suits", "in its paper"
+	}
+	return c
 }
 
 func (d *drafts) names(ids []string) string {
@@ -128,7 +138,7 @@ func (d *drafts) chip(a *matrix.Article, settings []terms.Setting, v *terms.Valu
 	refuse, _ := a.Judge(settings, v)
 	c := chip{Label: a.Label(d.w, v), By: d.names(refuse)}
 	if v != nil {
-		c.Value = positions.WriteValue(*v)
+		c.Value = scenarios.WriteValue(*v)
 	}
 	return c
 }
@@ -149,19 +159,9 @@ func (d *drafts) lines(settings []terms.Setting, columns []string) []line {
 		} else {
 			l.Chips = d.chips(a, settings)
 		}
-		refuse, need := a.Judge(settings, now)
 		for _, id := range columns {
-			switch own := scores[id][a.ID]; {
-			case slices.Contains(refuse, id) && now == nil:
-				l.Cells[id] = cell{"refuses", "misses it"}
-			case slices.Contains(refuse, id):
-				l.Cells[id] = cell{"refuses", "refuses"}
-			case len(own) > 0 && slices.Contains(need, id):
-				l.Cells[id] = cell{"points", "needs this · " + policy.ScoreOf(own, settings).String()}
-			case len(own) > 0:
-				l.Cells[id] = cell{"points", policy.ScoreOf(own, settings).String()}
-			case slices.Contains(need, id):
-				l.Cells[id] = cell{"needs", "needs this"}
+			if c := d.cell(id, scores[id][a.ID], settings, a.ID); c.Kind != "" {
+				l.Cells[id] = c
 			}
 		}
 		all[i] = l
@@ -232,10 +232,10 @@ func groupsOf(t *matrix.Table, drafts int) (all []group, order string) {
 		return nil, ""
 	}
 	kinds := [...]group{
-		matrix.Stuck:     {ID: "stuck", Title: "No value suits all", Note: ": somebody must give way"},
-		matrix.Disputed:  {ID: "disputed", Title: "Disputed", Note: ": each has a value that nobody refuses"},
-		matrix.Different: {ID: "different", Title: "Different in the " + Number(drafts) + " drafts", Note: " that nobody refuses"},
-		matrix.Same:      {ID: "same", Title: [...]string{"Undisputed", "The same in both", "The same in all drafts"}[min(drafts, 3)-1], Note: " that nobody refuses"},
+		matrix.Stuck:     {ID: "stuck", Title: "The limits clash", Note: ": somebody must give way"},
+		matrix.Disputed:  {ID: "disputed", Title: "Disputed", Note: ": each has a value that nobody is known to refuse"},
+		matrix.Different: {ID: "different", Title: "Different in the " + Number(drafts) + " drafts", Note: " with no known objection"},
+		matrix.Same:      {ID: "same", Title: [...]string{"The other articles", "The same in both", "The same in all drafts"}[min(drafts, 3)-1], Note: " with no known objection"},
 	}
 	for i, articles := range t.Groups() {
 		g := kinds[i]

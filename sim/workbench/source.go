@@ -1,6 +1,7 @@
 package workbench
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"strings"
@@ -157,7 +158,20 @@ func (f *sourceFile) change(edits ...scenarios.Edit) {
 		f.err = errors.New("this page cannot make the change, because this part of the file is written in an unusual way. Make the change yourself, in the text under File")
 		return
 	}
-	f.text, f.lines, f.places = changed, nil, locate(changed)
+	f.replace(changed)
+}
+
+// replace gives the file another text.
+func (f *sourceFile) replace(text string) { f.text, f.lines, f.places = text, nil, locate(text) }
+
+// play returns the conference at the end of the changed file, played without machines.
+func (f *sourceFile) play(ctx context.Context) (*Conference, error) {
+	if _, err := f.parse(); err != nil {
+		return nil, err
+	}
+	q := &question{Text: f.text}
+	q.read(f.readings)
+	return q.end(ctx)
 }
 
 // parse reads the file after the changes. If a change was impossible or has led to a mistake in the

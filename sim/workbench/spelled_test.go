@@ -15,7 +15,7 @@ procedures: {signing: {stages: [{rule: unanimous}]}}
 plans:
   truce: {terms: &t {troops: 1000}}
   peace: {terms: *t}
-script: [{at: 0h, propose: truce, by: north}, {at: 0h, propose: peace, by: north}]
+script: [{at: 0h, propose: truce, by: north}]
 `
 	for typed, want := range map[string]string{"4 000": "4000", "4k": "4000", "4.000": "4.000"} {
 		x := ask(t, newEngine(), "edit", object{"text": text, "change": object{"plan": "peace", "term": "troops", "value": typed}})

@@ -10,7 +10,6 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/matrix"
-	"github.com/parley-sim/parley/sim/internal/positions"
 	"github.com/parley-sim/parley/sim/report"
 )
 
@@ -49,7 +48,7 @@ func Rows(s *scenarios.Scenario, settings []terms.Setting) []Row {
 		rows[i] = Row{Term: t.ID, Title: titleOf(&s.Charter, t.ID)}
 		now := matrix.ValueIn(settings, t.ID)
 		if now != nil {
-			rows[i].Now = positions.WriteValue(*now)
+			rows[i].Now = scenarios.WriteValue(*now)
 		}
 		if matrix.IsRange(t) {
 			rows[i].Range = &Range{json.Number(t.Min.String()), json.Number(t.Max.String()), json.Number(t.Step.String()), report.Clean(t.Unit)}
@@ -103,7 +102,7 @@ func labels(w report.Words, t *terms.Term, all []terms.Value) []Value {
 		} else if i > 0 {
 			label = w.Amount(t.ID, v)
 		}
-		values = append(values, Value{Value: positions.WriteValue(v), Label: report.Clean(label)})
+		values = append(values, Value{Value: scenarios.WriteValue(v), Label: report.Clean(label)})
 	}
 	return values
 }

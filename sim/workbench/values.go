@@ -99,7 +99,7 @@ func readValues(s string, old *terms.Term) (*positions.Article, error) {
 		for _, line := range lines {
 			row := positions.Row{Label: line}
 			if i := slices.IndexFunc(old.Options, func(id string) bool { return text.OneLine(old.Label(terms.Choice(id))) == line }); i >= 0 {
-				row.Value = positions.Quote(old.Options[i])
+				row.Value = scenarios.WriteText(old.Options[i])
 			} else {
 				row.Value = ids.New(line, "value")
 			}

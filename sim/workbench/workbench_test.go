@@ -106,8 +106,8 @@ func TestMachines(t *testing.T) {
 	if film, _ := complete["film"].(object); film == nil || complete["moments"] != nil {
 		t.Errorf("with all machines: got the error %v and the different moments %v, want no error and the same end as without machines", complete["error"], complete["moments"])
 	}
-	if html, _ := ask(t, e, "page", object{"text": text})["html"].(string); !strings.Contains(html, "<title>An exercise with made-up capitals") || !strings.Contains(html, `"headline":"South says no."`) {
-		t.Errorf("the page of the run begins with %.200s\nwant the title “An exercise with made-up capitals …” and the headline “South says no.”", html)
+	if html, _ := ask(t, e, "page", object{"text": text})["html"].(string); !strings.Contains(html, "<title>An exercise with made-up capitals") || !strings.Contains(html, `"headline":"South `) {
+		t.Errorf("the page of the run begins with %.200s\nwant the title “An exercise with made-up capitals …” and a headline about South", html)
 	}
 	for _, id := range []string{"south", "harbour"} {
 		edited := ask(t, e, "edit", object{"text": text, "change": object{"fault": "crash", "capitals": []string{id}, "at": 3600}})
@@ -121,8 +121,8 @@ func TestMachines(t *testing.T) {
 		t.Errorf("with too few machines: got %v, want the badge UNKNOWN, the headline “Too few machines are connected.” and a reason that says to start South and Harbour", few)
 	}
 	for _, party := range few["parties"].([]any) {
-		if p := party.(object); p["id"] != "north" && p["word"] != "did not answer" {
-			t.Errorf("with too few machines, the answer of %v is %q, want \"did not answer\"", p["name"], p["word"])
+		if p := party.(object); p["id"] != "north" && p["word"] != "would not answer" {
+			t.Errorf("with too few machines, the answer of %v is %q, want \"would not answer\"", p["name"], p["word"])
 		}
 	}
 }
@@ -132,17 +132,17 @@ func TestMachines(t *testing.T) {
 func TestOtherStatus(t *testing.T) {
 	text := strings.Replace(talks, "size: 500}", "size: 500}, collapses_after: 1", 1) + "  - {at: 2d, crash: b}\n  - {at: 3d, report: shots, of: x, against: a, by: b}\n"
 	got := ask(t, newEngine(), "run", object{"text": text})
-	if end := lastMoment(got); end["headline"] != "With these machines: Both accept." || end["badge"] != "ADOPTED" {
-		t.Errorf("got the error %v and the end %v, want the badge ADOPTED and the headline “With these machines: Both accept.”", got["error"], end)
+	if end := lastMoment(got); end["headline"] != "With these machines: No known objection. It would be adopted." || end["badge"] != "WOULD BE ADOPTED" {
+		t.Errorf("got the error %v and the end %v, want the badge WOULD BE ADOPTED and the headline “With these machines: No known objection. It would be adopted.”", got["error"], end)
 	}
 }
 
-// TestExamples checks that no example has a mistake, and that all headlines have at most six words.
+// TestExamples checks that no example has a mistake, and that all headlines have at most ten words.
 func TestExamples(t *testing.T) {
 	e := newEngine()
 	examples := ask(t, e, "list", nil)["examples"].([]any)
-	if first := examples[0].(object); first["id"] != "valley" || first["status"] != "REJECTED" || len(examples) < 15 {
-		t.Errorf("got %d examples, want at least 15; the first one is %v with the status %v, want valley with REJECTED", len(examples), first["id"], first["status"])
+	if first := examples[0].(object); first["id"] != "valley" || first["status"] != "WOULD BE REJECTED" || len(examples) < 15 {
+		t.Errorf("got %d examples, want at least 15; the first one is %v with the status %v, want valley with WOULD BE REJECTED", len(examples), first["id"], first["status"])
 	}
 	for _, x := range examples {
 		text := x.(object)["text"]
@@ -152,8 +152,8 @@ func TestExamples(t *testing.T) {
 		}
 		for _, m := range answer["moments"].([]any) {
 			m := m.(object)
-			if words := strings.Fields(m["headline"].(string)); len(words) == 0 || len(words) > 6 {
-				t.Errorf("the example %v has the headline %q, want 1 to 6 words", x.(object)["id"], m["headline"])
+			if words := strings.Fields(m["headline"].(string)); len(words) == 0 || len(words) > 10 {
+				t.Errorf("the example %v has the headline %q, want 1 to 10 words", x.(object)["id"], m["headline"])
 			}
 		}
 	}

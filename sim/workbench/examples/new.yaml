@@ -19,6 +19,7 @@ procedures:
 plans:
   text:
     title: The truce
+    working: true # nobody has tabled it
     terms: {length: 30d}
     lasts: length
 

@@ -2,16 +2,19 @@
 // present one. The row is one stop for the Tab key.
 
 import { h, put } from "../../internal/web/dom.js";
-import { sign } from "../../internal/web/outcome.js";
+import { partyCell } from "./position.js";
 
-/** @import {Cell, Chip, Head, Heading, Line, Mark, Rail} from "./types.js" */
-/** @typedef {{press: (term: string, value: string) => void, explain: (words: string) => void, markOf: (term: string) => Mark[]}} Hooks */
+/** @import {Chip, Head, Line, Mark, Rail} from "./types.js" */
+/**
+ * @typedef {{press: (term: string, value: string) => void, explain: (words: string) => void, markOf: (term: string) => Mark[],
+ *   position: (change: {party: string, term: string, value: string, position: string}) => void}} Hooks
+ */
 
 const SLIDER_PAUSE = 200; // ms without a move of the slider until the file changes
 
 /**
  * heading returns the first cell of a row.
- * @param {Heading} line
+ * @param {{number?: string, title: string}} line
  */
 export function heading({ number, title }) {
   return h("th", { scope: "row" }, h("span", {}, number ? h("i", {}, number) : null, h("bdi", {}, title)));
@@ -25,11 +28,6 @@ export function refusers(names) {
   return names ? h("small.by", {}, h("span.sr", {}, " refused by "), h("span", { "aria-hidden": "true" }, "✕ "), names) : null;
 }
 
-/** @param {Cell | undefined} cell */
-function partyCell(cell) {
-  return h("td.p", {}, cell ? h(`span.${cell.kind}`, {}, cell.kind === "refuses" ? sign("no") : null, cell.text) : null);
-}
-
 export class Article {
   /**
    * @param {Line} line
@@ -40,10 +38,11 @@ export class Article {
     this.hooks = hooks;
     this.drawn = "";
     this.waiting = 0;
+    this.fixed = false;
     /** @type {HTMLButtonElement[]} */
     this.buttons = [];
     this.opts = h("div.opts", { role: line.rail ? "group" : "radiogroup", "aria-label": line.title, onkeydown: (/** @type {KeyboardEvent} */ e) => this.key(e) });
-    this.el = h("tr.article", { "data-term": line.term }, heading(line), h("td", {}, this.opts));
+    this.el = h("tr.article", { "data-term": line.term, onkeydown: (/** @type {KeyboardEvent} */ e) => this.cellKey(e) }, heading(line), h("td", {}, this.opts));
     this.now = h("output.opt.now", { "aria-live": "off" });
     this.hatch = h("span.hatch", { "aria-hidden": "true" });
     this.notes = h("span.notes");
@@ -95,7 +94,7 @@ export class Article {
   /** @param {Chip} chip */
   choose(chip) {
     this.hooks.explain(chip.not ?? "");
-    if (!chip.not && chip.value !== this.line.now) this.hooks.press(this.line.term, chip.value);
+    if (!chip.not && !this.fixed && chip.value !== this.line.now) this.hooks.press(this.line.term, chip.value);
   }
 
   /**
@@ -113,6 +112,24 @@ export class Article {
     this.choose(this.line.chips[next]);
   }
 
+  /** @returns {HTMLElement[]} */
+  get cells() {
+    return [...this.el.querySelectorAll(".cell")];
+  }
+
+  /**
+   * cellKey goes to the parties' cells for P, and between them for ← and →.
+   * @param {KeyboardEvent} e
+   */
+  cellKey(e) {
+    const { cells } = this;
+    const at = cells.findIndex((cell) => cell === e.target);
+    const by = { p: 1, P: 1, ArrowRight: at < 0 ? 0 : 1, ArrowLeft: at < 0 ? 0 : -1 }[e.key];
+    if (!by || e.ctrlKey || e.metaKey || e.altKey) return;
+    e.preventDefault();
+    (cells[at + by] ?? this).focus();
+  }
+
   focus() {
     (this.slider ?? this.buttons.find((b) => b.tabIndex === 0))?.focus();
   }
@@ -120,14 +137,20 @@ export class Article {
   /**
    * @param {Line} line
    * @param {Head[]} heads the parties that have a column
+   * @param {{fixed: boolean, menus: boolean}} offered whether the values cannot be pressed, and whether the cells can
    */
-  show(line, heads) {
-    this.line = line;
-    const drawn = JSON.stringify([line, heads.map((p) => p.id)]);
+  show(line, heads, { fixed, menus }) {
+    Object.assign(this, { line, fixed });
+    const drawn = JSON.stringify([line, heads.map((p) => p.name), fixed, menus]);
     if (drawn !== this.drawn) {
       this.drawn = drawn;
+      const focused = this.cells.findIndex((cell) => cell === document.activeElement);
+      const label = line.chips.find((chip) => chip.value === line.now)?.label;
       for (const old of this.el.querySelectorAll("td.p")) old.remove();
-      this.el.append(...heads.map((p) => partyCell(line.cells?.[p.id])));
+      this.el.append(...heads.map((p) => partyCell(line.cells?.[p.id], `${p.name} on “${line.title}: ${label}”`,
+        menus && line.now !== "" ? (position) => this.hooks.position({ party: p.id, term: line.term, value: line.now, position }) : null)));
+      this.cells[focused]?.focus();
+      for (const control of this.slider ? [this.slider] : this.buttons) control.disabled = fixed;
       this.buttons.forEach((button, i) => put(button, h("bdi", {}, line.chips[i].label), refusers(line.chips[i].by)));
       if (line.rail) this.showRail(line.rail);
     }

@@ -8,7 +8,7 @@ import { Matrix } from "./matrix.js";
 
 /** @import {BoardData, Comparison, Frame, Group, Tab} from "./types.js" */
 /**
- * @typedef {{edit: (change: object) => void, choose: (plan: string) => void, addDraft: () => void,
+ * @typedef {{edit: (change: object) => void, choose: (plan: string) => void, undo: () => void,
  *   compare: (plans: string[], then: (answer: Comparison) => void) => void}} Hooks
  */
 
@@ -19,8 +19,8 @@ export class Board {
   /** @param {Hooks} hooks */
   constructor(hooks) {
     this.hooks = hooks;
-    this.top = new Top({ reveal: (term) => this.reveal(term), take: (offer) => this.write(offer.set) });
-    this.matrix = new Matrix((term, value) => this.write({ [term]: value }));
+    this.top = new Top({ reveal: (term) => this.reveal(term), take: (set) => hooks.edit({ set }) });
+    this.matrix = new Matrix({ press: (term, value) => hooks.edit({ set: { [term]: value } }), position: hooks.edit });
     this.strip = h("nav.drafts", { "aria-label": "Drafts" });
     this.comparison = h("div");
     this.state = h("section.state");
@@ -32,15 +32,14 @@ export class Board {
     this.groups = undefined;
     /** @type {string[] | null} the two plans that are compared */
     this.pair = null;
-    /** @type {Map<string, Record<string, string>>} by plan: the values that presses have replaced */
-    this.replaced = new Map();
+    /** @type {{plan: string, terms: string[]} | null} the last presses, while they can be undone */
+    this.trial = null;
     this.ordered = false;
     this.frame = 0;
   }
 
   /** reset forgets what the reader did with another file. */
   reset() {
-    this.replaced.clear();
     this.matrix.opened.clear();
     this.data = undefined;
     this.pair = null;
@@ -52,18 +51,13 @@ export class Board {
    * @param {boolean} pressed
    */
   set(data, pressed) {
-    if (!pressed || data.plan !== this.data?.plan) this.groups = data.groups;
+    if (!pressed || !this.data) this.groups = data.groups;
     this.data = data;
-    const replaced = this.replaced.get(data.plan) ?? {};
-    for (const { term, now } of this.lines) if (replaced[term] === now) delete replaced[term];
     if (this.pair?.some((plan) => !data.rivals?.includes(plan))) this.pair = null;
+    Object.assign(this.matrix, { fixed: data.fixed ?? [], menus: !data.exercise });
     this.drawStrip();
+    this.drawActions();
     this.compare();
-  }
-
-  /** lines has the articles of the draft as they stand at the end. */
-  get lines() {
-    return this.data?.versions[this.data.frames.at(-1)?.version ?? 0] ?? [];
   }
 
   /**
@@ -78,11 +72,12 @@ export class Board {
     this.frame = i;
     const title = data.tabs.find((tab) => tab.plan === data.plan)?.title ?? "";
     const own = !data.answer.headline;
-    this.top.show(own ? { headline: frame.headline, lead: [{ text: frame.reason }] } : data.answer, data.basis, data.sources);
+    const reason = [frame.reason, frame.press && !data.working && data.press].filter(Boolean).join(" ");
+    this.top.show(own ? { headline: frame.headline, lead: [{ text: reason }] } : data.answer, data.basis, data.sources);
     this.strip.hidden = this.sheet.hidden = !data.tabs.length;
     this.matrix.el.setAttribute("aria-label", title);
-    this.matrix.show(own ? { ...frame, headline: title, reason: "" } : frame, data.versions[frame.version] ?? [], this.ordered ? undefined : this.groups,
-      Object.keys(this.replaced.get(data.plan) ?? {}));
+    this.matrix.show({ ...frame, headline: own ? title : frame.headline, reason: [data.working?.note, own ? "" : reason].filter(Boolean).join(" ") },
+      data.versions[frame.version] ?? [], this.ordered ? undefined : this.groups, data.working?.changed ?? (this.trial?.plan === data.plan ? this.trial.terms : []));
     this.showState(frame);
   }
 
@@ -105,23 +100,35 @@ export class Board {
   }
 
   /** @param {Tab} tab */
-  tab({ plan, title, badge, sign, note }) {
+  tab({ plan, title, badge, sign, note, working }) {
     const current = plan === this.data?.plan && !this.pair;
-    const replaced = this.replaced.get(plan) ?? {};
-    return h("span.tab", { "data-current": current },
-      h("button", { type: "button", "aria-current": current && "true", "data-key": `tab-${plan}`, onclick: () => this.choose(plan) }, h("b", {}, h("bdi", {}, title)),
+    return h(working ? "span.tab.working" : "span.tab", { "data-current": current },
+      h("button", { type: "button", "aria-current": current && "true", "data-key": `tab-${plan}`, onclick: () => this.choose(plan) },
+        h("span.named", {}, h("b", {}, h("bdi", {}, title)), working ? h("span.aside", {}, " working text") : null),
         h("span.status", {}, h(`span.badge.${sign}`, {}, GLYPHS[sign] ? h("span", { "aria-hidden": "true" }, GLYPHS[sign]) : null, badge), note ? h("span.aside", {}, note) : null)),
-      Object.keys(replaced).length ? h("span.undo", {}, "changed · ", h("button.link", { type: "button", "data-key": `tab-${plan}`, "aria-label": `Undo the changes to ${title}`,
-        onclick: () => this.undo(plan) }, "undo")) : null);
+      this.trial?.plan === plan ? h("span.undo", {}, h("button.link", { type: "button", "data-key": `tab-${plan}`, "aria-label": `Undo the changes to ${title}`,
+        onclick: this.hooks.undo }, "undo")) : null);
+  }
+
+  /** drawActions offers what can be done with a working text. */
+  drawActions() {
+    const { working, tabs = [] } = this.data ?? {};
+    const button = (/** @type {string} */ words, /** @type {object} */ change, /** @type {string} */ title) => h("button.btn", { type: "button", title, onclick: () => {
+      this.top.headline.focus(); // this button goes away
+      this.hooks.edit(change);
+    } }, words);
+    this.matrix.actions.hidden = !working;
+    put(this.matrix.actions, working && [button("Table it", { table: true }, "Makes a paper of it, which the parties’ briefings hold"),
+      tabs.length > 1 && button("Discard", { discard: true }, "Removes this working text")]);
   }
 
   drawStrip() {
-    const { tabs = [], rivals = [], order = "", proposed = false } = this.data ?? {};
+    const { tabs = [], rivals = [], order = "", proposed = false, exercise = false } = this.data ?? {};
     const button = (/** @type {string} */ key, /** @type {unknown} */ words, /** @type {() => void} */ onclick, props = {}) => h("button.btn.plain", { type: "button", "data-key": key, onclick, ...props }, words);
     const glyph = (/** @type {string} */ text) => h("span", { "aria-hidden": "true" }, text);
     this.keepFocus(this.strip, () => put(this.strip, h("span.plans", {}, tabs.map((tab) => this.tab(tab)),
       rivals.length > 1 ? h("span.tab.both", { "data-current": Boolean(this.pair) }, h("button", { type: "button", "aria-current": this.pair && "true", "data-key": "compare", onclick: () => this.pair || this.toggleCompare() }, glyph("⇄"), h("b", {}, "Compare"))) : null,
-      proposed ? button("add", [glyph("+"), h(tabs.length > 1 ? "span.sr" : "span.wide", {}, "Add a draft")], this.hooks.addDraft, { title: "Add a draft" }) : null),
+      proposed && !exercise ? button("add", [glyph("+"), h(tabs.length > 1 ? "span.sr" : "span.wide", {}, "Add a draft")], () => this.hooks.edit({ draft: true }), { title: "Add a draft" }) : null),
     order ? h("span.order", {}, button("disputed", "Disputed first", () => this.order(false), { "aria-pressed": String(!this.ordered) }),
       button("ordered", order, () => this.order(true), { "aria-pressed": String(this.ordered) })) : null));
     const plans = this.strip.firstChild;
@@ -138,20 +145,6 @@ export class Board {
     const key = part.contains(document.activeElement) && document.activeElement?.getAttribute("data-key");
     draw();
     if (key) /** @type {HTMLElement | null} */ (part.querySelector(`[data-key="${CSS.escape(key)}"]`))?.focus();
-  }
-
-  /** @param {Record<string, string>} set the new value of each term; "" leaves it out */
-  write(set) {
-    const plan = this.data?.plan ?? "";
-    const old = this.lines.filter((line) => line.term in set).map((line) => [line.term, line.now]);
-    this.replaced.set(plan, { ...Object.fromEntries(old), ...this.replaced.get(plan) });
-    this.hooks.edit({ plan, set });
-  }
-
-  /** @param {string} plan */
-  undo(plan) {
-    this.hooks.edit({ plan, set: this.replaced.get(plan) });
-    this.replaced.delete(plan);
   }
 
   /** @param {string} plan */

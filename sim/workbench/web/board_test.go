@@ -33,14 +33,14 @@ func TestLongTextByKeys(t *testing.T) {
 	click(p, ".lead .link:last-of-type") // article 21
 	browser.Do(p, chromedp.KeyEvent(kb.ArrowDown))
 	browser.Do(p, chromedp.KeyEvent(kb.ArrowRight))
-	p.Await(`document.querySelector(".who").textContent.includes("Europeno on 1 article")`)
+	p.Await(`document.querySelector(".who").textContent.includes("would refuse 1 article")`)
 	if got := browser.Eval[string](p, `document.activeElement.closest("tr").dataset.term + " " + document.activeElement.ariaChecked + " " + `+order); got != "enlargement true "+before {
 		t.Errorf("after a press, the focus and the rows are %s, want them where they were: %s", got, before)
 	}
 	press(p, "undo")
-	p.Await(`document.querySelector(".who").textContent.includes("no on 2 articles") && !document.querySelector(".undo")`)
+	p.Await(`document.querySelector(".who").textContent.includes("would refuse 2 articles") && !document.querySelector(".undo")`)
 	browser.Do(p, chromedp.KeyEvent("]"))
-	awaitHeadline(p, "Moscow says no.")
+	awaitHeadline(p, "Moscow would refuse.")
 	browser.Do(p, chromedp.KeyEvent("d"))
 	p.Await(`document.querySelectorAll(".article").length === 28 && !document.querySelector(".group")`)
 	browser.Do(p, chromedp.KeyEvent("c"))
@@ -63,9 +63,9 @@ func TestSheetToBriefing(t *testing.T) {
 		return 0;
 	})()`)
 	press(p, "Open as a new scenario")
-	press(p, "Write it")
-	awaitHeadline(p, "They have a deal.")
-	awaitHeadline(p, "All three accept.")
+	press(p, "Show this text")
+	awaitHeadline(p, "This draft would be adopted.")
+	awaitHeadline(p, "All three would accept.")
 	press(p, "Export")
 	press(p, "Briefing for one party")
 	press(p, "Cestra")
@@ -91,7 +91,7 @@ func TestManyTabs(t *testing.T) {
 		t.Errorf("opening the page has written the file (%v)", err)
 	}
 	click(last, ".opt.pass")
-	awaitHeadline(first, "All three accept.")
+	awaitHeadline(first, "All three would accept.")
 }
 
 // TestNewerWork checks that the page leaves alone what a newer Parley has stored in the browser.

@@ -25,6 +25,6 @@ export function compare({ differ, drafts, lines, groups }, { tabs, ordered, open
   const byTerm = new Map(lines.map((line) => [line.term, row(line)]));
   return h("table.matrix.compare", { "aria-label": "Two drafts" }, h("colgroup", {}, h("col.t"), h("col"), h("col"), h("col.p")),
     h("thead", {}, h("tr", {}, h("td", {}, h("b", {}, differ)), drafts.map((draft, side) => h("th.d", { scope: "col" }, title(draft, side), h(`p.${draft.sign}`, {}, draft.verdict))),
-      h("th.p", { scope: "col" }, h("b", {}, "Nobody refuses")))),
+      h("th.p", { scope: "col" }, h("b", {}, "No known objection")))),
     grouped(groups && !ordered ? groups : inOrder(lines), 4, opened, (term) => byTerm.get(term)));
 }

@@ -6,12 +6,13 @@ import { Stopped } from "./calls.js";
 import { dialog } from "../../internal/web/dialog.js";
 import { choices } from "./dialogs.js";
 import { field } from "./fields.js";
+import { markdown } from "./markdown.js";
 import { sign } from "../../internal/web/outcome.js";
 
 export class Exercise {
   /** ask asks the engine. text returns the student's file, and write replaces it. predict shows the
       questions. onpredict is called after the prediction, onresult if there is something new to
-      read in the task, and onshow after each change. kept has the work in all exercises. now is
+      read in the task, onhelp if the board may show more, and onshow after each change. kept has the work in all exercises. now is
       the open exercise, or null. */
   constructor(hooks) {
     Object.assign(this, hooks, { now: null });
@@ -54,23 +55,29 @@ export class Exercise {
 
   draw(x) {
     this.hint.disabled = !x.moreHints;
-    put(this.task, h("h2", {}, x.title), h("p.sub", {}, x.about), x.story.map((text) => h(text.startsWith(" ") ? "pre" : "p", {}, text)),
+    put(this.task, h("h2", {}, x.title), h("p.sub", {}, x.about), markdown(x.brief[0]),
       this.predicting ? h("button.btn.main.next", { type: "button", onclick: this.predict }, "Predict what happens") : [
-        h("section", {}, h("h3", {}, "Now change the file"), (x.steps ?? []).map((text) => h("p", {}, text))),
-        h("section", {}, h("h3", {}, "Your predictions"), h("ul", {}, x.questions.map((q) => this.prediction(q)))),
+        h("section", {}, h("h3", {}, "Now change the file"), markdown(x.brief[1].replace(/^\d+/, "1"))), // the first steps were for the command line
+        h("section", {}, h("h3", {}, "Your predictions"), h("ul", {}, x.questions.filter((q) => !q.text).map((q) => this.prediction(q)))),
+        x.questions.some((q) => q.text) ? h("section.column", {}, h("h3", {}, "In your own words"), x.questions.filter((q) => q.text).map((q) => this.ownWords(q))) : null,
         x.result ? h("section.result", { role: "status", tabindex: -1 }, h("h3", {}, x.result), x.work.passed_at ? forTeacher(this.kept) : null, lines(x.checks), x.tries ? [h("p.sub", {}, `The file was played ${x.tries.length} times, with other delays each time:`), lines(x.tries, ".tries")] : null) : null,
         x.hints.length ? h("section.hints", {}, h("h3", {}, "Hints"), h("ol", {}, x.hints.map((text) => h("li", {}, text)))) : null,
         x.solution ? h("section.solved", {}, h("h3", {}, "The solution"), h("p", {}, "The file for your teacher says that you have seen the solution. "), h("button.btn", { type: "button", onclick: () => this.write(x.solution) }, "Write it into the file")) : null,
       ]);
     put(this.questions);
     if (!this.predicting) return;
-    const fields = x.questions.map((q) => [q.id, this.choice(q, () => this.answer(q.id, fields.find(([id]) => id === q.id)[1].value[0]))]);
+    const fields = x.questions.filter((q) => !q.text).map((q) => [q.id, this.choice(q, () => this.answer(q.id, fields.find(([id]) => id === q.id)[1].value[0]))]);
     put(this.questions, h("h1", {}, "What will happen?"), h("p.lead", {}, `Read the task, and ${x.file} under “File”. Then predict the outcome.`),
       fields.map(([, f]) => f.el), h("button.btn.main", { type: "button", onclick: () => this.do("predict") }, "See what happens"));
   }
 
   choice(q, onchange, label = q.ask) {
     return field({ label, kind: q.options.length ? "one" : "number", value: [q.now], options: q.options }, onchange);
+  }
+
+  /** ownWords returns the field for a question that the teacher marks. */
+  ownWords(q) {
+    return h("label.field", {}, h("span", {}, q.ask), h("textarea", { rows: 4, oninput: (e) => this.answer(q.id, e.target.value) }, q.now));
   }
 
   answer(id, value) {
@@ -94,11 +101,13 @@ export class Exercise {
     const progress = ({ result }) => put(this.check, result);
     try {
       const { predicting } = this;
+      const before = help(this.now.work);
       const x = await this.ask({ work: { ...this.now.work, text: this.text() }, do: what }, progress);
       if (x.work.lesson !== this.now?.work.lesson) return;
       x.work.text = this.text();
       this.show(x);
       if (predicting) this.onpredict();
+      else if (help(x.work) !== before) this.onhelp();
       const part = { check: ".result", hint: ".hints li:last-child", solution: ".solved" }[what];
       if (!part) return;
       this.onresult();
@@ -113,6 +122,11 @@ export class Exercise {
 
 function lines(all, spec = "") {
   return h(`ul${spec}`, {}, all.map(({ sign: kind, title, says }) => h("li", {}, sign(kind), h("b", {}, title), says ? h("span", {}, says) : null)));
+}
+
+/** help changes when the engine may show more of an exercise. */
+function help(work) {
+  return [work.hints, work.solution_used, work.passed_at].join();
 }
 
 function predicted(work) {

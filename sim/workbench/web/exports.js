@@ -5,17 +5,30 @@ import { h, put } from "../../internal/web/dom.js";
 import { dialog } from "../../internal/web/dialog.js";
 
 /** @import {Ask} from "./types.js" */
-/** @typedef {{name: string, content: string, holds: string, notes?: string[], readers?: {id: string, name: string}[]}} Exported */
+/** @typedef {{name: string, content: string, bytes?: string, holds: string, notes?: string[]}} Exported */
 
 export const HOLDS_ALL = "Holds every party’s limits.";
 
 /**
- * download saves a text as a file.
+ * download saves a file.
  * @param {string} name
- * @param {string} content
+ * @param {BlobPart} content
  */
 export function download(name, content) {
   h("a", { href: URL.createObjectURL(new Blob([content], { type: "application/octet-stream" })), download: name }).click();
+}
+
+/**
+ * saver returns a button that saves an export, and says so in an element.
+ * @param {string} words
+ * @param {() => Promise<Exported>} exported
+ * @param {HTMLElement} status
+ */
+function saver(words, exported, status, spec = "") {
+  return button(words, () => exported().then(({ name, content, bytes }) => {
+    download(name, bytes ? Uint8Array.from(atob(bytes), (c) => c.charCodeAt(0)) : content);
+    put(status, `${name} is among your downloads.`);
+  }, (err) => put(status, err.message)), spec);
 }
 
 /**
@@ -34,33 +47,34 @@ function notesOf({ holds, notes = [] }) {
 /**
  * briefing shows a briefing as it will be printed.
  * @param {Ask} ask
- * @param {string} reader the id of a party, "everyone", or "" for the mediator
+ * @param {{for?: string, simulated?: boolean}} version for the id of a party or "everyone"; without it, for the mediator
  * @param {boolean} [print] opens the browser's dialog for printing at once
  */
-export async function briefing(ask, reader, print) {
+export async function briefing(ask, version, print) {
   /** @type {Exported} */
-  const exported = await ask("export", { format: "html", for: reader });
+  const exported = await ask("export", { format: "html", ...version });
   const nonce = /** @type {HTMLElement} */ (document.querySelector("style[nonce]")).nonce; // the frame is also under this page's policy
   const frame = h("iframe", { title: "The briefing", srcdoc: exported.content.replace("<style>", `<style nonce="${nonce}">`), onload: () => print && frame.contentWindow.print() });
-  dialog("Briefing", notesOf(exported), h("p.row", {}, button("Print", () => frame.contentWindow.print(), ".main"), button("Save for a word processor", () => download(exported.name, exported.content)),
-    button("Save as Markdown", async () => {
-      const { name, content } = await ask("export", { format: "md", for: reader });
-      download(name, content);
-    })), frame).classList.add("large");
+  const status = h("span.sub", { role: "status" });
+  const save = (/** @type {string} */ words, /** @type {string} */ format) => saver(words, () => ask("export", { format, ...version }), status);
+  dialog("Briefing", notesOf(exported), h("p.row", {}, button("Print", () => frame.contentWindow.print(), ".main"),
+    save("Save for Word (.docx)", "docx"), save("Save as HTML", "html"), save("Save as Markdown", "md"), status), frame).classList.add("large");
 }
 
 /**
  * forOneParty asks whom a briefing is for.
  * @param {Ask} ask
- * @param {(reader: string) => void} open
+ * @param {(version: {for: string, simulated: boolean}) => void} open
  */
 export async function forOneParty(ask, open) {
   /** @type {{id: string, name: string}[]} */
   const readers = await ask("readers");
-  const el = dialog("Briefing for one party", h("p", {}, "It holds this party’s own limits and, of the others, only what they said."),
+  const simulated = h("input", { type: "checkbox" });
+  const el = dialog("Briefing for one party", h("p", {}, "It holds this party’s own limits, the tabled papers, and what the others said. It holds no working text."),
+    h("label.check", {}, simulated, "Also the answers that Parley computed for the others. They are clues to their limits."),
     h("div.column", {}, readers.map(({ id, name }) => button(name, () => {
       el.close();
-      open(id);
+      open({ for: id, simulated: simulated.checked });
     }))));
 }
 
@@ -71,9 +85,7 @@ export async function forOneParty(ask, open) {
 export async function spreadsheet(ask) {
   /** @type {Exported} */
   const exported = await ask("export", { format: "csv" });
-  const saved = h("span.sub", { role: "status" });
-  dialog("Spreadsheet", notesOf(exported), h("p.row", {}, button(`Save ${exported.name}`, () => {
-    download(exported.name, exported.content);
-    put(saved, "Saved. To bring it back, press Open.");
-  }, ".main"), saved));
+  const status = h("span.sub", { role: "status" });
+  dialog("Spreadsheet", notesOf(exported), h("p.row", {}, saver("Save as a workbook (.xlsx)", () => ask("export", { format: "xlsx" }), status, ".main"),
+    saver(`Save ${exported.name}`, async () => exported, status), status), h("p.sub", {}, "To bring it back, press Open."));
 }

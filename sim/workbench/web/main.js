@@ -53,15 +53,15 @@ class Workbench {
   }
 
   make(text) {
-    this.editor = new Editor(text, { ask: async (name, data) => (this.exercise.predicting ? null : this.engine.ask(name, { plan: this.plan, ...data })), onchange: () => this.changed() });
-    this.board = new Board({ edit: (change) => this.edit(change), choose: (plan) => this.choosePlan(plan), addDraft: () => this.edit({ plan: this.plan, draft: true }),
+    this.editor = new Editor(text, { ask: async (name, data) => (this.exercise.predicting ? null : this.ask(name, { plan: this.plan, typed: true, ...data })), onchange: () => this.changed() });
+    this.board = new Board({ edit: (change) => this.edit(change), choose: (plan) => this.choosePlan(plan), undo: () => this.editor.replace(this.trial.before),
       compare: (plans, then) => this.engine && this.askAbout("compare", { text: this.editor.text, plans }, then) });
     this.talks = new TalksPane((stop) => this.bargain(stop));
-    this.board.top.el.append(this.talks.offer);
+    this.board.top.foot.prepend(this.talks.offer);
     this.story = new Story((place) => this.player.go(place));
     this.more = new More({
-      ask: (name, onProgress) => this.engine.ask(name, { text: this.editor.text, plan: this.plan }, onProgress),
-      write: (now) => this.editor.replace(now), onopen: (open) => (this.after.hidden = open),
+      ask: (name, onProgress) => this.ask(name, { text: this.editor.text, plan: this.plan }, onProgress),
+      write: (file) => this.edit({ file }), onopen: (open) => (this.after.hidden = open),
     });
     this.player = new Player((place, i) => this.show(place, i));
     this.machines = new Machines({ press: (fault, capitals) => this.addFault(fault, capitals), onopen: () => this.updatePlaces(), speak: (words) => setText(this.spoken, words),
@@ -71,12 +71,12 @@ class Workbench {
       read: async (lines) => (await this.engine.ask("values", { lines })).says,
       change: async (change) => {
         if (this.exercise.predicting) throw new Error("Predict first. Then you can change the file.");
-        this.editor.replace((await this.engine.ask("edit", { text: this.editor.text, change: { plan: this.plan, ...change } })).text);
+        this.editor.replace((await this.ask("edit", { text: this.editor.text, change: { plan: this.plan, ...change } })).text);
       },
     });
     this.exercise = new Exercise({ kept: this.kept.exercises, text: () => this.editor.text, write: (text) => this.editor.replace(text), say: (words) => this.say(words),
       ask: (data, onProgress) => this.engine.ask("exercise", data, onProgress), predict: () => this.tab("outcome"), onshow: (x) => this.exerciseChanged(x), onresult: () => this.panes.show("Task"),
-      onpredict: () => {
+      onhelp: () => this.changed(), onpredict: () => {
         this.tab("outcome");
         this.changed();
       } });
@@ -93,7 +93,7 @@ class Workbench {
     this.changes = h("span.sub");
     this.mistakes = h("span");
     this.after = h("div.after", {}, this.story.el, this.more.el);
-    this.first = h("p.first", { hidden: true }, (this.propose = button(".main", "", () => this.edit({ propose: true, plan: this.plan }))));
+    this.first = h("p.first", { hidden: true }, (this.propose = button(".main", "", () => this.edit({ propose: true }))));
     this.player.el.append(this.machines.opener);
     this.editButton = button(".edit", "Edit", () => (this.editing ? this.closeEditor() : this.tab("file")));
     this.panes = new Panes({ Task: this.exercise.task, Form: this.form.el, File: this.editor.el }, (now) => now === "Form" && this.engine && this.form.show());
@@ -117,8 +117,8 @@ class Workbench {
       file: [{ words: "New", run: () => this.begin() }, { words: "Open", run: () => this.files() }, { words: "Save", note: HOLDS_ALL, run: () => this.download() },
         ...(this.opening.file ? [] : [{ words: "Forget", note: "Removes files from this browser.", run: () => this.forget() }])],
       exports: [
-        { words: "Briefing", note: `To print. ${HOLDS_ALL}`, run: exported((ask) => briefing(ask, "")) },
-        { words: "Briefing for one party …", note: "Its own limits, and what the others said.", run: exported((ask) => forOneParty(ask, (reader) => this.attempt(() => briefing(ask, reader)))) },
+        { words: "Briefing", note: `To print, or for Word. ${HOLDS_ALL}`, run: exported((ask) => briefing(ask, {})) },
+        { words: "Briefing for one party …", note: "Its own limits, and what the others said.", run: exported((ask) => forOneParty(ask, (version) => this.attempt(() => briefing(ask, version)))) },
         { words: "Spreadsheet", note: `Articles by parties. ${HOLDS_ALL}`, run: exported(spreadsheet) },
         { words: "Page of this run", note: `One file. ${HOLDS_ALL}`, run: exported(async (ask) => download(this.fileName.replace(/(\.ya?ml)?$/, ".html"), (await ask("page")).html)) },
       ],
@@ -127,10 +127,16 @@ class Workbench {
     };
   }
 
+  /** ask asks the engine. In an exercise, what it shows and changes depends on the student's work. */
+  ask(name, data, onProgress) {
+    const work = this.exercise.now && { ...this.exercise.now.work, text: "" };
+    return this.engine.ask(name, { work, ...data }, onProgress);
+  }
+
   /** askFile asks the engine about the present file. Before a prediction, nothing may show the outcome. */
   askFile = async (name, data) => {
     if (this.exercise.predicting && name !== "open") throw new Error("Predict first. Then you can export the file.");
-    return this.engine.ask(name, { text: this.editor.text, ...data });
+    return this.ask(name, { text: this.editor.text, ...data });
   };
 
   /** attempt calls a function, and shows its error. */
@@ -177,6 +183,9 @@ class Workbench {
   changed() {
     const turn = ++this.turn;
     const text = this.editor.text;
+    const { trial } = this;
+    if (text === trial?.before && this.plan === trial.plan) this.plan = trial.from; // its working text is gone
+    this.board.trial = text === trial?.after ? trial : null;
     this.showState();
     this.afterPause("keep", PAUSE.keep, () => this.keep());
     if (this.exercise.predicting) return this.ready && this.engine.stop();
@@ -219,7 +228,7 @@ class Workbench {
       this.busy.hidden = false;
     }, LONG);
     try {
-      const answer = await this.engine.ask(name, data, (part) => turn === this.turn && onProgress?.(part));
+      const answer = await this.ask(name, data, (part) => turn === this.turn && onProgress?.(part));
       if (turn === this.turn) then(answer);
       return true;
     } catch (err) {
@@ -325,14 +334,19 @@ class Workbench {
   // What a reader can do.
 
   /** edit has the engine change the file, and returns the first changed line. Each change waits for
-      the one before it, so that none is lost. */
+      the one before it, so that none is lost, and is about the plan to which that one has led. */
   edit(change) {
     return (this.edits = Promise.resolve(this.edits).then(() => this.attempt(async () => {
       const before = this.editor.text;
-      const { text, plan } = await this.engine.ask("edit", { text: before, change });
+      const from = this.plan;
+      const { text, plan = from } = await this.ask("edit", { text: before, change: { plan: from, ...change } });
       if (before !== this.editor.text) return;
-      if (change.set) this.pressed = text;
-      if (plan) this.plan = plan;
+      if (change.set || change.party) this.pressed = text;
+      if (change.set) {
+        const first = this.trial?.after === before && this.trial.plan === from ? this.trial : { before, from, terms: [] };
+        this.trial = { ...first, after: text, plan, terms: [...first.terms, ...Object.keys(change.set)] };
+      }
+      if (plan !== from) this.plan = plan;
       this.editor.replace(text);
       return changedLines(before, text)[0];
     })));
@@ -343,8 +357,9 @@ class Workbench {
   bargain(stop) {
     this.attempt(async () => {
       const before = this.editor.text;
-      const { text } = await this.engine.ask("bargain", { text: before, plan: this.plan, stop });
+      const { text, plan = this.plan } = await this.ask("bargain", { text: before, plan: this.plan, stop });
       if (before !== this.editor.text) return;
+      this.plan = plan;
       this.toPlay = stop ? null : text;
       this.editor.replace(text);
     });
@@ -407,7 +422,8 @@ class Workbench {
     this.panes.show(exercise ? "Task" : this.panes.now === "Task" ? "File" : this.panes.now);
     this.from = from;
     this.folded = this.played = false;
-    this.plan = this.quick = null;
+    this.plan = this.quick = this.trial = null;
+    this.machines.clear?.();
     this.board.reset();
     this.player.go(Infinity);
     this.setTitle(title);
@@ -608,7 +624,7 @@ class Workbench {
       return dialogs.keys();
     }
     const command = (e.ctrlKey || e.metaKey) && !e.altKey && !e.shiftKey;
-    const always = command && !e.target.closest("dialog") && { o: () => this.files(), s: () => this.download(), p: () => this.attempt(() => briefing(this.askFile, "", true)) }[e.key];
+    const always = command && !e.target.closest("dialog") && { o: () => this.files(), s: () => this.download(), p: () => this.attempt(() => briefing(this.askFile, {}, true)) }[e.key];
     const bracket = "[]".includes(e.key) && !e.metaKey; // many keyboards need Alt or AltGr for these
     if (always) always();
     else if (typing(e.target) || e.defaultPrevented) return;

@@ -5,14 +5,16 @@ import { sign } from "../../internal/web/outcome.js";
 import { Article } from "./article.js";
 import { grouped, inOrder } from "./groups.js";
 
+/** @import {Hooks} from "./article.js" */
 /** @import {Frame, Group, Head, Line, Mark} from "./types.js" */
 
 /**
  * partyHead shows a party's answer and, with a score sheet, its points.
  * @param {Head} head
  */
-function partyHead({ name, sign: kind, word, why, points, walkAway = 0, best }) {
-  const who = h(`span.who.${kind}`, { title: why }, sign(kind), h(name.length > 12 ? "b.long" : "b", {}, h("bdi", {}, name)), h("span.says", {}, word));
+function partyHead({ name, sign: kind, word, detail, simulated, why, points, walkAway = 0, best }) {
+  const who = h(`span.who.${kind}${simulated ? ".computed" : ""}`, { title: why }, sign(kind), h(name.length > 12 ? "b.long" : "b", {}, h("bdi", {}, name)), h("span.says", {}, word));
+  if (detail) who.append(h("span.detail", {}, " ", detail));
   if (points !== undefined) {
     const bar = h(`span.worth${points < walkAway ? ".below" : ""}`, { "aria-hidden": "true" });
     for (const [key, n] of Object.entries({ "--v": Math.max(points, 0), "--w": Math.max(walkAway, 0), "--of": Math.max(best ?? 0, walkAway, 1) })) bar.style.setProperty(key, String(n));
@@ -22,8 +24,8 @@ function partyHead({ name, sign: kind, word, why, points, walkAway = 0, best }) 
 }
 
 export class Matrix {
-  /** @param {(term: string, value: string) => void} press */
-  constructor(press) {
+  /** @param {Pick<Hooks, "press" | "position">} hooks */
+  constructor(hooks) {
     /** @type {Map<string, Article>} */
     this.rows = new Map();
     /** @type {Map<string, Mark[]>} */
@@ -39,13 +41,17 @@ export class Matrix {
     /** @type {Group[] | undefined} */
     this.groups = undefined;
     this.layout = "";
-    this.hooks = { press, explain: (/** @type {string} */ words) => setText(this.hint, words), markOf: (/** @type {string} */ term) => this.marks.get(term) ?? [] };
+    /** @type {string[]} the articles whose values cannot be pressed */
+    this.fixed = [];
+    this.menus = false;
+    this.hooks = { ...hooks, explain: (/** @type {string} */ words) => setText(this.hint, words), markOf: (/** @type {string} */ term) => this.marks.get(term) ?? [] };
     this.headline = h("h2", { "aria-live": "polite" });
     this.reason = h("p.reason");
     this.hint = h("p.hint");
     this.rest = h("p.rest");
     this.columns = h("colgroup");
-    this.top = h("tr", {}, h("td", { colspan: 2 }, this.headline, h("div.below", {}, this.reason, this.hint), this.rest));
+    this.actions = h("p.actions");
+    this.top = h("tr", {}, h("td", { colspan: 2 }, h("div.verdict-line", {}, this.headline, this.actions), h("div.below", {}, this.reason, this.hint), this.rest));
     this.el = h("table.matrix", { onkeydown: (/** @type {KeyboardEvent} */ e) => this.key(e) }, this.columns, h("thead", {}, this.top));
   }
 
@@ -96,7 +102,7 @@ export class Matrix {
     if (!line) return undefined;
     const row = this.rows.get(term) ?? new Article(line, this.hooks);
     this.rows.set(term, row);
-    row.show(line, this.heads);
+    row.show(line, this.heads, { fixed: this.fixed.includes(term), menus: this.menus });
     row.el.classList.toggle("changed", this.changed.includes(term));
     return row.el;
   }

@@ -14,8 +14,7 @@ export class TalksPane {
     /** @type {Bargaining | undefined} */
     this.shown = undefined;
     this.button = h("button.btn", { type: "button", onclick: () => change(this.stops) });
-    this.about = h("span.sub");
-    this.offer = h("p.bargain", { hidden: true }, this.button, this.about);
+    this.offer = h("p.bargain", { hidden: true }, this.button);
     this.el = h("div.bargained", { hidden: true });
   }
 
@@ -29,8 +28,8 @@ export class TalksPane {
     this.stops = active && !possible;
     this.offer.hidden = fixed || !(possible || active);
     setText(this.button, this.stops ? "Stop the bargaining" : "Let them bargain");
-    setText(this.about, this.stops ? "They draft by themselves. A value that you press goes into the text that they begin with."
-      : "Would they find a deal by themselves? Each says what it dislikes most, and they take turns to draft.");
+    this.button.title = this.stops ? "They draft by themselves. A value that you press goes into the text that they begin with."
+      : "Would they find a deal by themselves? Each says what it dislikes most, and they take turns to draft a working text.";
     const shape = JSON.stringify(talks ?? null);
     if (shape === this.shape) return;
     this.shape = shape;

@@ -2,22 +2,28 @@
 
 /** @typedef {{text: string, term?: string}} Phrase */
 /** @typedef {{text: string, set: Record<string, string>}} Offer */
-/** @typedef {{headline?: string, lead?: Phrase[], offers?: Offer[]}} Answer */
-/** @typedef {{plan: string, title: string, badge: string, sign: string, proposed: boolean, note?: string, verdict?: string}} Tab */
-/** @typedef {{id: string, name: string, sign: string, word: string, why?: string, points?: number, walkAway?: number, best?: number}} Head */
+/** @typedef {{term?: string, number?: string, title: string, cells: {text: string, note?: string, set?: Record<string, string>}[]}} Row */
+/** @typedef {{title: string, note?: string, alarm?: boolean, head: string[], rows: Row[]}} Table */
+/** @typedef {{headline?: string, lead?: Phrase[], tables?: Table[], offers?: Offer[]}} Answer */
+/** @typedef {{plan: string, title: string, badge: string, sign: string, proposed: boolean, working?: boolean, note?: string, verdict?: string}} Tab */
+/**
+ * @typedef {{id: string, name: string, sign: string, word: string, detail?: string, simulated?: boolean, why?: string,
+ *   points?: number, walkAway?: number, best?: number}} Head
+ */
 /** @typedef {{value: string, label: string, by?: string, not?: string}} Chip */
 /** @typedef {{min: number, max: number, step: number, low: string, high: string, refused?: number[][], notes?: string[]}} Rail */
-/** @typedef {{kind: string, text: string}} Cell */
+/** @typedef {{kind: string, text: string, position?: string}} Cell */
 /** @typedef {{term: string, number?: string, title: string}} Heading */
 /** @typedef {Heading & {now: string, chips: Chip[], rail?: Rail, cells?: Record<string, Cell>}} Line */
 /** @typedef {{id: string, title: string, note: string, terms: string[], folded?: boolean}} Group */
 /**
- * @typedef {{time: string, headline: string, reason: string, heads: Head[], rest?: string, version: number,
+ * @typedef {{time: string, headline: string, reason: string, press?: boolean, heads: Head[], rest?: string, version: number,
  *   state?: string[], steps?: string[][]}} Frame
  */
 /**
  * @typedef {{plan: string, proposed: boolean, tabs: Tab[], rivals?: string[], answer: Answer, basis?: string[], sources?: string[],
- *   frames: Frame[], versions: Line[][], groups?: Group[], order?: string}} BoardData
+ *   frames: Frame[], versions: Line[][], groups?: Group[], order?: string,
+ *   press?: string, working?: {note: string, changed?: string[]}, exercise?: boolean, fixed?: string[]}} BoardData
  */
 /** @typedef {{term: string, value: string, label?: string, pass: boolean | null, says: string, now?: boolean}} Mark */
 /** @typedef {Heading & {values: Chip[], free?: string, stuck?: boolean}} Compared */

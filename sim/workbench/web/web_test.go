@@ -74,17 +74,20 @@ func TestChooseValue(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	awaitHeadline(p, "South says no.")
+	awaitHeadline(p, "South would refuse.")
 	p.Await(`document.querySelectorAll(".opt.pass").length === 3`)
 	click(p, ".opt.pass")
-	awaitHeadline(p, "All three accept.")
+	awaitHeadline(p, "All three would accept.")
 	p.Await(`document.querySelector(".bar > .sub").textContent === "saved to strait.yaml"`)
 	after, err := os.ReadFile(file)
-	if want := strings.Replace(string(before), "patrols: 4, ports: open", "patrols: 0, ports: open", 1); err != nil || string(after) != want {
-		t.Errorf("after a click on the first value with ✓, the file (read with the error %v) is\n%s\nwant only “patrols: 4” changed to “patrols: 0”", err, after)
+	if want := "based_on: strait, working: true, terms: {patrols: 0}}"; err != nil || !strings.Contains(string(after), want) || !strings.Contains(string(after), "patrols: 4, ports: open") {
+		t.Errorf("after a click on the first value with ✓, the file (read with the error %v) is\n%s\nwant the paper as it was, and a working text with “patrols: 0”", err, after)
 	}
 	browser.Eval[int](p, `document.activeElement.blur(); document.body.dispatchEvent(new KeyboardEvent("keydown", {key: "z", ctrlKey: true, bubbles: true})); 0`)
-	awaitHeadline(p, "South says no.")
+	awaitHeadline(p, "South would refuse.")
+	if got := browser.Eval[string](p, `parley.workbench.editor.text`); got != string(before) {
+		t.Errorf("after Ctrl-Z, the file is\n%s", got)
+	}
 }
 
 // TestExampleReplacesFile checks that the dialog warns before an example replaces the user's file.
@@ -102,7 +105,7 @@ func TestExampleReplacesFile(t *testing.T) {
 // answers it.
 func TestOtherProgramWrites(t *testing.T) {
 	p, file := openEditor(t, nil, 1440, 900, false)
-	awaitHeadline(p, "South says no.")
+	awaitHeadline(p, "South would refuse.")
 	// While the field saving is set, the page does not save its text.
 	browser.Eval[int](p, `(() => {const w = parley.workbench; w.saving = "held back"; w.editor.replace(w.editor.text + "# mine\n"); return 0})()`)
 	if err := os.WriteFile(file, []byte("# theirs\n"), 0o600); err != nil {
@@ -111,7 +114,7 @@ func TestOtherProgramWrites(t *testing.T) {
 	p.Await(`document.querySelector(".notice").textContent.includes("Keep my text")`)
 	browser.Eval[int](p, `(() => {const w = parley.workbench, e = w.editor; w.saving = undefined;
 		e.replace(e.text.replace("patrols: 4, ports: open", "patrols: 0, ports: open")); return 0})()`)
-	awaitHeadline(p, "All three accept.")
+	awaitHeadline(p, "All three would accept.")
 	p.Await(`document.querySelector(".notice").textContent.includes("Keep my text")`)
 	click(p, ".notice button:last-child")
 	p.Await(`document.querySelector(".bar > .sub").textContent === "saved to strait.yaml"`)
@@ -126,13 +129,13 @@ func TestStepThroughMoments(t *testing.T) {
 	browser.Do(p, chromedp.KeyEvent(kb.Home))
 	awaitHeadline(p, "Nobody has answered yet.")
 	browser.Do(p, chromedp.KeyEvent(kb.ArrowRight))
-	awaitHeadline(p, "2 of 3 accept so far.")
+	awaitHeadline(p, "2 of 3 would accept so far.")
 	p.Await(`document.querySelector(".machines-button").textContent.startsWith("3 machines")`)
 	browser.Do(p, chromedp.KeyEvent("m")) // with the machines, there are more steps, but the page stays at the same moment
-	awaitHeadline(p, "2 of 3 accept so far.")
+	awaitHeadline(p, "2 of 3 would accept so far.")
 	p.Await(`document.querySelector(".clock").textContent === "Day 1 · 3 of 5" && location.hash === "#at=2"`)
 	browser.Do(p, chromedp.KeyEvent(kb.End))
-	awaitHeadline(p, "South says no.")
+	awaitHeadline(p, "South would refuse.")
 }
 
 // TestMistake checks the page after a mistake in the file. The page must still show the outcome
@@ -141,7 +144,7 @@ func TestMistake(t *testing.T) {
 	p, _ := openEditor(t, nil, 1440, 900, false)
 	browser.Eval[int](p, `(() => {const e = parley.workbench.editor; e.replace(e.text.replace("observers: un, patrols", "observers: nu, patrols")); return 0})()`)
 	p.Await(`document.querySelector(".notice").textContent.startsWith("Line 63 has a mistake. The page still shows the outcome from before the mistake.")`)
-	awaitHeadline(p, "South says no.")
+	awaitHeadline(p, "South would refuse.")
 	p.Await(`document.querySelector(".problem button")?.parentNode.textContent.includes("Did you mean un?")`)
 	browser.Eval[int](p, `(parley.workbench.editor.show({line: 63, column: 999}, true), 0)`)
 	browser.Do(p, chromedp.KeyEvent(" ")) // a real key: the browser changes the text, and the editor reads the change
@@ -178,9 +181,9 @@ func TestCutLine(t *testing.T) {
 // stopped machine changes the outcome.
 func TestStoryWithMachines(t *testing.T) {
 	p, _ := openEditor(t, func(text string) string { return text + "  - {at: 1h, crash: south}\n" }, 1440, 900, false)
-	awaitHeadline(p, "With these machines: South did not answer.")
+	awaitHeadline(p, "With these machines: South would not answer.")
 	got := browser.Eval[string](p, `[...document.querySelectorAll(".story .line")].map((line) => line.innerText.replace(/\s+/g, " ")).join("|") + " / " + document.querySelector(".clock").textContent`)
-	if want := "Day 1 North proposes the text.|Day 1 Harbour accepts.|Day 16 The vote closes. / Day 16 · the end"; got != want {
+	if want := "Day 1 North proposes the text.|Day 1 Harbour accepts. (by its policy)|Day 16 The vote closes. / Day 16 · the end"; got != want {
 		t.Errorf("the page lists the events %q, want %q", got, want)
 	}
 }
@@ -208,7 +211,7 @@ func TestSuggestedValues(t *testing.T) {
 		};
 		return [await offers(line.from + line.text.indexOf("360d") + 2), await offers(line.from)].join("|");
 	})()`)
-	if want := "360d: 90d Harbour holds back.; 180d ✓ All accept. Adopted.; 360d South says no. (now)|"; got != want {
+	if want := "360d: 90d Harbour would hold back.; 180d ✓ All three would accept.; 360d South would refuse. (now)|"; got != want {
 		t.Errorf("the values for “360d” and, after the sign |, for the beginning of the line: got %s, want %s", got, want)
 	}
 }
@@ -220,7 +223,7 @@ func TestMarkupIsText(t *testing.T) {
 		text = strings.Replace(text, "title: Who watches the strait", "title: '"+markup+"'", 1)
 		return strings.Replace(text, "title: An exercise", "title: "+markup+" An exercise", 1)
 	}, 1440, 900, false)
-	awaitHeadline(p, "South says no.")
+	awaitHeadline(p, "South would refuse.")
 	if n := browser.Eval[int](p, `document.querySelectorAll("img:not(.cm-widgetBuffer)").length`); n != 0 {
 		t.Errorf("the HTML in the titles has created %d images, want 0", n)
 	}
@@ -256,7 +259,7 @@ func TestForm(t *testing.T) {
 		document.querySelector("dialog .main").click();
 		return 0;
 	})()`)
-	awaitHeadline(p, "Both accept.")
+	awaitHeadline(p, "No known objection. It would be adopted.")
 	fill := func(sheet, fields string) {
 		t.Helper()
 		p.Await(`document.querySelector('[data-sheet="` + sheet + `"]') !== null`)
@@ -278,11 +281,11 @@ func TestForm(t *testing.T) {
 	fill("term", `{What: "Who watches", "What it can be": "both sides\nthe UN\nnobody"}`)
 	p.Await(`document.querySelector(".form").textContent.includes("both sides · the UN · nobody")`)
 	fill("party:second", `{"both sides": true}`)
-	awaitHeadline(p, "South says no.")
+	awaitHeadline(p, "South would refuse.")
 	p.Await(`document.querySelector(".form").textContent.includes("South“Who watches: both sides”")`)
 	p.Await(`document.querySelector(".opt.pass") !== null`)
 	click(p, ".opt.pass")
-	awaitHeadline(p, "Both accept.")
+	awaitHeadline(p, "No known objection. It would be adopted.")
 	p.Await(`document.querySelector(".bar > .sub").textContent === "saved to strait.yaml"`)
 	fill("term", `{What: "Distance", "What it can be": "0 to 20 km"}`)
 	p.Await(`document.querySelector(".matrix input[type=range]:enabled") !== null`)
