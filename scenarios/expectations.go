@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
 )
 
 // expectationKinds are the keys that say what an expectation is about. The key "plan" must be the
@@ -104,13 +105,45 @@ func (p *parser) expectPlan(e *Expectation, what, f value) {
 		}
 	}
 	e.BlockedBy = readKey(f, "blocked_by", p.someCapitals)
+	e.Terms, e.Points, e.NoBetterText = readKey(f, "terms", p.tests), readKey(f, "points", p.pointTests), readKey(f, "no_better_text", p.noBetterText)
 	state := f.has("outcome") || f.has("agreement")
 	if x, ok := f.get("within"); ok && !state {
 		p.reject(x.atKey(), "\"within\" belongs to outcome or agreement, but the expectation has neither: add one of them, or leave \"within\" out")
 	}
-	if !state && !f.has("version") && !f.has("stage") && !f.has("blocked_by") {
-		p.reject(f, "say what is expected of the plan: add outcome, agreement, version, stage or blocked_by")
+	if !state && !slices.ContainsFunc([]string{"version", "stage", "blocked_by", "terms", "points", "no_better_text"}, f.has) {
+		p.reject(f, "say what is expected of the plan: add outcome, agreement, version, stage or blocked_by, or terms, points or no_better_text")
 	}
+}
+
+// pointTests reads what a text must be worth to capitals: {north: ">= 65", south: 70}.
+func (p *parser) pointTests(v value) (all []terms.Test) {
+	for _, e := range p.pairs(v, "{north: \">= 65\"}") {
+		id, x := p.oneCapital(v.keyOf(e)), v.valueOf(e)
+		if x.kind != scalar {
+			p.reject(x, "write a number of points, or a comparison such as \">= 65\"")
+			continue
+		}
+		if slices.ContainsFunc(p.scenario.Parties, func(party Party) bool { return party.Capital == id && len(party.Scores) == 0 }) {
+			p.reject(v.keyOf(e), "%s has no score sheet, so no text is worth points to it: write \"scores\" under this capital", id)
+		}
+		op, operand := spelling.Comparison(x.text)
+		all = append(all, terms.Test{Term: id, Op: op, Values: []terms.Value{terms.Quantity(p.number(x.withText(operand, x.pos)))}})
+	}
+	if v.kind == mapping && len(v.entries) == 0 {
+		p.reject(v.atKey(), "name a capital and its points, such as {north: \">= 65\"}")
+	}
+	return all
+}
+
+// noBetterText reads the key "no_better_text".
+func (p *parser) noBetterText(v value) bool {
+	switch {
+	case !p.bool(v):
+		p.reject(v, "to expect that there is a better text, write no_better_text: true, not: true")
+	case !slices.ContainsFunc(p.scenario.Parties, func(party Party) bool { return len(party.Scores) > 0 }):
+		p.reject(v.atKey(), "no capital has a score sheet, so texts cannot be compared: write \"scores\" under the capitals")
+	}
+	return true
 }
 
 // readState reads the key "outcome" or "agreement" of an expectation. If the author gave this key a
@@ -163,6 +196,13 @@ func (e *Expectation) line() string {
 	add(e.Stage != "", "is in stage %s", e.Stage)
 	add(e.Version > 0, "has version %d", e.Version)
 	add(len(e.BlockedBy) > 0, "is blocked by %s", joinWords(e.BlockedBy, "and"))
+	for _, t := range e.Terms {
+		add(true, "has a text in which %s", t)
+	}
+	for _, t := range e.Points {
+		add(true, "has a text whose worth to %s", t)
+	}
+	add(e.NoBetterText, "has a text that no other beats for all")
 	text := strings.TrimSuffix(subject+" "+strings.Join(parts, " and "), " ")
 	if e.At != nil {
 		text += " at " + e.At.String()

@@ -8,6 +8,8 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/bargain"
+	"github.com/parley-sim/parley/sim/policy"
 )
 
 // examine reports whether an expectation holds now, and what was found.
@@ -18,6 +20,9 @@ func (r *runner) examine(e *scenarios.Expectation) Finding {
 	}
 	facts := &FindingFacts{}
 	held, found := r.compare(e, facts)
+	if facts.tooMany && held {
+		return Finding{Text: e.Text, Found: "nothing, because there are too many texts to rule out a better one. Expect points instead", Pos: e.Pos, Unjudged: true}
+	}
 	if e.Not {
 		held = !held
 	}
@@ -97,7 +102,57 @@ func (r *runner) comparePlan(e *scenarios.Expectation, facts *FindingFacts) (boo
 		}
 		note(ok, "agreement: %s%s", status, when)
 	}
+	r.compareText(e, &p, facts, note)
 	return held, strings.Join(found, ", ")
+}
+
+// compareText compares the latest text of a plan with what an expectation says about its content. It
+// calls note for each part.
+func (r *runner) compareText(e *scenarios.Expectation, p *terms.PlanView, facts *FindingFacts, note func(ok bool, format string, args ...any)) {
+	for _, t := range e.Terms {
+		if v := bargain.ValueIn(p.Terms, t.Term); v.Kind == "" {
+			note(t.Holds(p.Terms), "%s is not set", t.Term)
+		} else {
+			note(t.Holds(p.Terms), "%s is %s", t.Term, v)
+		}
+	}
+	points := func(id string, text []terms.Setting) terms.Number { return policy.Assess(r.scenario, id, text).Points }
+	for _, t := range e.Points {
+		n := points(t.Term, p.Terms)
+		facts.Points = append(facts.Points, Worth{t.Term, n})
+		note(t.Holds([]terms.Setting{{Term: t.Term, Value: terms.Quantity(n)}}), "worth %s to %s", n, t.Term)
+	}
+	if !e.NoBetterText {
+		return
+	}
+	voters := bargain.Voters(r.scenario, p.Procedure, p.Terms)
+	better, sure := bargain.BetterText(r.scenario, voters, p.Terms)
+	if facts.tooMany = !sure; better == nil {
+		note(true, "no better text was found")
+		return
+	}
+	facts.Better = &BetterText{Terms: better}
+	var gains []string
+	for _, v := range voters {
+		if len(v.Scores) > 0 {
+			now, then := points(v.Capital, p.Terms), points(v.Capital, better)
+			facts.Better.Now, facts.Better.Points = append(facts.Better.Now, Worth{v.Capital, now}), append(facts.Better.Points, Worth{v.Capital, then})
+			gains = append(gains, fmt.Sprintf("%s to %s (not %s)", then, v.Capital, now))
+		}
+	}
+	note(false, "another text is worth %s", strings.Join(gains, " and "))
+}
+
+// Worth is what a text is worth to a capital, by its score sheet.
+type Worth struct {
+	Capital string
+	Points  terms.Number
+}
+
+// BetterText is a text that gives one of those who vote more points than a plan's, and none fewer.
+type BetterText struct {
+	Terms       []terms.Setting
+	Points, Now []Worth // of this text and of the plan's, for each of them who has a score sheet
 }
 
 // compareCondition checks an expectation about pledges, about a step of an agreement, about who is

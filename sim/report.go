@@ -98,7 +98,7 @@ type Finding struct {
 	Held  bool   // the expectation is met
 	Found string // what really happened, as one line, such as "truce is open"
 
-	Unjudged bool               // it needs machines, but the run had no machines, so it was not checked; Held is false
+	Unjudged bool               // it was not checked, since it needs machines and the run had none, or there are too many texts; Held is false
 	Pos      scenarios.Position // where the file has the expectation
 
 	Facts *FindingFacts `json:",omitempty"` // Found as data, from which package report writes its sentence; nil if Unjudged
@@ -113,6 +113,10 @@ type FindingFacts struct {
 	Moves     []FoundMove        `json:",omitempty"` // the moves that fit, also those that came too late
 	Leader    string             `json:",omitempty"`
 	Elections int                `json:",omitempty"`
+
+	Points  []Worth     `json:",omitempty"` // of the plan's text, to the capitals that the expectation names
+	Better  *BetterText `json:",omitempty"` // nil if there is none, or if the expectation does not ask
+	tooMany bool        // the search for a better text gave up
 }
 
 // FoundMove says who made a move, and when it was recorded or refused.

@@ -287,7 +287,9 @@ func (l *lessonCall) solution(args []string) error {
 	}
 	var b strings.Builder
 	for _, q := range f.Lesson.Questions {
-		fmt.Fprintf(&b, "\n%s\n", lesson.Wrap(fmt.Sprintf("%s: %s. %s", q.ID, q.Answer, q.Why), l.style))
+		if !q.IsText() {
+			fmt.Fprintf(&b, "\n%s\n", lesson.Wrap(fmt.Sprintf("%s: %s. %s", q.ID, q.Answer, q.Why), l.style))
+		}
 	}
 	return l.print("The solution of %s is in %s. Your own files are unchanged.\n"+
 		"%s and the report for the class now say that you have used the solution.\n%s",

@@ -75,6 +75,11 @@ func (l *lessonCall) verify(dir string) error {
 		}
 		p.Para(look, mark, "    ", text.OneLine(t.Name+" "+t.Says))
 	}
+	for _, q := range x.Questions {
+		if q.IsText() {
+			p.Para(text.Plain, "  – ", "    ", fmt.Sprintf(`The question %s has no "answer", so it is free text. Parley gives no points for it: you mark it, from the CSV.`, q.ID))
+		}
+	}
 	if slices.ContainsFunc(trials, func(t lesson.Trial) bool { return !t.OK }) {
 		p.Para(text.Bad, "", "", "The exercise is not ready.")
 		return errors.Join(l.output(l.c, trials, p.String()), exit(sim.StatusFailed))

@@ -4,6 +4,7 @@ import "fmt"
 
 // Test is a check as data: which runs are played, and what must be true in each of them.
 type Test struct {
+	After    string    `yaml:"after"`    // the id of an earlier check that must hold first; "": this check is played and scored in any case
 	Runs     []Run     `yaml:"runs"`     // none: the student's file as it is
 	Seeds    int       `yaml:"seeds"`    // how often each run is played, with other random delays each time; 0: five times
 	Enough   int       `yaml:"enough"`   // the check holds if each run succeeds with so many of its seeds; 0: with all

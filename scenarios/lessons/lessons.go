@@ -19,6 +19,7 @@ import (
 	"maps"
 	"path"
 	"regexp"
+	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -66,7 +67,7 @@ type Question struct {
 	ID       string            `yaml:"id"`
 	Ask      string            `yaml:"ask"`     // the text of the question
 	Options  []Option          `yaml:"options"` // the possible answers; none: the answer is a whole number
-	Answer   string            `yaml:"answer"`  // the right answer, as the student writes it
+	Answer   string            `yaml:"answer"`  // the right answer, as the student writes it; "": see IsText
 	Points   int               `yaml:"points"`
 	Why      string            `yaml:"why"`      // shown with a right answer
 	Feedback map[string]string `yaml:"feedback"` // the text for each wrong answer; "*" is for all others
@@ -95,11 +96,13 @@ type Wrong struct {
 	Note     int               `yaml:"note"`     // the number of the common misunderstanding in notes.md that it shows; 0: none
 }
 
-// Points returns how many points a student can get.
+// Points returns how many points a student can get from Parley, which gives none for free text.
 func (l *Lesson) Points() int {
 	sum := 0
 	for _, q := range l.Questions {
-		sum += q.Points
+		if !q.IsText() {
+			sum += q.Points
+		}
 	}
 	for _, c := range l.Checks {
 		sum += c.Points
@@ -224,7 +227,13 @@ func (l *Lesson) Answers(given map[string]string) []byte {
 		for _, line := range wrapped(q.Ask, 78) {
 			fmt.Fprintf(&b, "# %s\n", line)
 		}
-		if len(q.Options) == 0 {
+		answer := given[q.ID]
+		if q.IsText() {
+			b.WriteString("#   in your own words, on as many lines as you like; your teacher reads them\n")
+			if answer != "" {
+				answer = strconv.Quote(answer) // YAML knows these escapes, too
+			}
+		} else if len(q.Options) == 0 {
 			b.WriteString("#   a whole number\n")
 		}
 		for _, o := range q.Options {
@@ -236,7 +245,7 @@ func (l *Lesson) Answers(given map[string]string) []byte {
 				o.Is = "" // the other lines of this option have only the text
 			}
 		}
-		b.WriteString(strings.TrimSpace(q.ID+": "+given[q.ID]) + "\n")
+		b.WriteString(strings.TrimSpace(q.ID+": "+answer) + "\n")
 	}
 	return bytes.Map(func(r rune) rune { // the texts can come from a stranger
 		if unicode.IsControl(r) && r != '\n' {

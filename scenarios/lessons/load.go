@@ -196,6 +196,10 @@ func (l *Lesson) checkQuestions() error {
 		switch {
 		case !word.MatchString(q.ID) || l.Question(q.ID) != q:
 			return fmt.Errorf(`question %d needs an "id" of one word that no other question has`, i+1)
+		case q.IsText() && q.Ask != "":
+			if len(q.Feedback) > 0 {
+				return fmt.Errorf(`the question %s has "feedback" on wrong answers, but no "answer". Add the answer or, for free text, leave the feedback out`, q.ID)
+			}
 		case q.Ask == "" || q.Points < 1:
 			return fmt.Errorf(`the question %s needs its text under "ask", and "points" of 1 or more`, q.ID)
 		case slices.ContainsFunc(q.Options, func(o Option) bool { return !word.MatchString(o.Is) }):
@@ -223,6 +227,8 @@ func (l *Lesson) checkChecks() error {
 			return fmt.Errorf(`the check %s needs a "text", and "points" of 1 or more`, c.ID)
 		case len(c.Expect) == 0 && l.Number == 0:
 			return fmt.Errorf(`the check %s needs "expect", with a line such as {plan: truce, outcome: adopted}`, c.ID)
+		case c.After != "" && !slices.ContainsFunc(l.Checks[:i], func(x Check) bool { return x.ID == c.After }):
+			return fmt.Errorf(`the check %s: "after" must be the id of a check above it, not %q`, c.ID, c.After)
 		case c.Enough < 0 || c.Enough > cmp.Or(c.Seeds, 5):
 			return fmt.Errorf(`the check %s: "enough" must be between 1 and the number of its seeds`, c.ID)
 		case c.Seeds < 0 || runs > mostRuns:

@@ -25,6 +25,9 @@ func Allows(l *lessons.Lesson, text string) bool {
 // checkUnchangedParts returns a mistake if the student changed more than the exercise allows.
 func checkUnchangedParts(s *submission) *mistake {
 	before, now := partsOf(s.givenWithFreeValues()), partsOf(s.mine)
+	if !comparesTexts(s.lesson) {
+		delete(before, "deals") // they were always free, and only such a check is sure to depend on them
+	}
 	for _, part := range slices.Sorted(maps.Keys(before)) {
 		if !slices.Contains(s.lesson.Parts, part) && !reflect.DeepEqual(before[part], now[part]) {
 			text := fmt.Sprintf("You changed the %s of %s. In this exercise you may change only this: %s. Undo your other changes.", part, s.lesson.Edit, s.lesson.Change)
@@ -34,24 +37,11 @@ func checkUnchangedParts(s *submission) *mistake {
 	return checkSteps(s)
 }
 
-// partsOf returns the parts of a scenario that decide what happens, by their names in
-// lessons.Lesson.Parts.
-func partsOf(s *scenarios.Scenario) map[string]any {
-	var plans, script []any
-	for _, p := range s.Plans {
-		plans = append(plans, p.ID, p.Draft)
-	}
-	for _, step := range s.Script {
-		script = append(script, meaningOf(step))
-	}
-	return map[string]any{"capitals": []any{s.Charter.Capitals, s.Charter.Groups}, "terms": s.Charter.Terms, "procedures": s.Charter.Procedures, "plans": plans,
-		"policies": s.Parties, "script": script, "machines": s.Machines, "start": s.Start, "horizon": s.Horizon}
-}
-
-// meaningOf returns a step without its place and its spelling in the file.
-func meaningOf(step scenarios.Step) scenarios.Step {
-	step.Pos, step.Text = scenarios.Position{}, ""
-	return step
+// comparesTexts reports whether a check of an exercise expects that no text is better.
+func comparesTexts(l *lessons.Lesson) bool {
+	return slices.ContainsFunc(l.Checks, func(c lessons.Check) bool {
+		return c.Test != nil && slices.ContainsFunc(c.Expect, func(e lessons.Line) bool { return e["no_better_text"] != nil })
+	})
 }
 
 // givenWithFreeValues returns the original scenario with the student's values at the paths that the

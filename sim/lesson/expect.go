@@ -136,6 +136,10 @@ func (s *submission) judgeBy(test *lessons.Test, r *run) *mistake {
 		return nil
 	}
 	e := &r.Scenario.Expect[failed]
+	if f := r.Findings[failed]; f.Unjudged {
+		s.fail(inputf("the exercise expects that %s, and Parley found %s", f.Text, f.Found))
+		return nil
+	}
 	say, about := cmp.Or(r.say, test.Say), r.Scenario.Expect[failed:failed+1]
 	from := len(test.Expect)
 	for _, m := range test.Mistakes {
@@ -163,6 +167,12 @@ func (s *submission) judgeBy(test *lessons.Test, r *run) *mistake {
 	if i := r.moveOf(about); i >= 0 {
 		item, by = i, s.names(r.Timeline[i].Move.Capital)
 		reason = cmp.Or(r.refusal(i), reason)
+	}
+	for _, f := range r.Findings {
+		if f.Facts != nil && f.Facts.Better != nil {
+			values = append(values, "better", report.WordsFor(r.Report).Worth(f.Facts.Better.Points))
+			break
+		}
 	}
 	values = append(values, "by", by, "reason", reason)
 	return s.mistake(cmp.Or(say, "This was expected: {expected}. This happened: {found}."), r.moment(item), append(values, s.aboutPlan(r, plan)...)...)

@@ -1,5 +1,5 @@
 // Package lesson grades exercises. It plays the files of a student several times, with different
-// seeds, and reports the first mistake.
+// seeds, and reports the first mistake of each check.
 //
 // The exercises are in scenarios/lessons, or in a teacher's own folder: see [Load]. Their checks are
 // data, which expect.go carries out. Checks that expectations cannot express have code, in
@@ -11,6 +11,7 @@ package lesson
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -58,15 +59,16 @@ const (
 
 // Result is the result of a question or a check. Its JSON is part of what parley lesson prints.
 type Result struct {
-	ID       string `json:"id"`                 // the id of the question or of the check
-	Kind     string `json:"kind"`               // Question or Check
-	Held     bool   `json:"held"`               // the answer is right, or the condition is met
-	Skipped  bool   `json:"skipped,omitempty"`  // not checked, since an earlier check failed
-	Given    string `json:"given,omitempty"`    // the answer to a question
-	Points   int    `json:"points"`             // the points that the student gets
-	Of       int    `json:"of"`                 // the most points that are possible
-	Runs     int    `json:"runs,omitempty"`     // how many runs the check has judged
-	Feedback string `json:"feedback,omitempty"` // what the student reads about the result
+	ID       string `json:"id"`                  // the id of the question or of the check
+	Kind     string `json:"kind"`                // Question or Check
+	Held     bool   `json:"held"`                // the answer is right, or the condition is met
+	Skipped  bool   `json:"skipped,omitempty"`   // not checked, since the check that it comes after failed, or the file has a forbidden change
+	FreeText bool   `json:"free_text,omitempty"` // a question that the teacher marks; it holds, even without an answer
+	Given    string `json:"given,omitempty"`     // the answer to a question
+	Points   int    `json:"points"`              // the points that the student gets
+	Of       int    `json:"of"`                  // the most points that are possible
+	Runs     int    `json:"runs,omitempty"`      // how many runs the check has judged
+	Feedback string `json:"feedback,omitempty"`  // what the student reads about the result
 
 	Text       string  `json:"-"` // the question, or the condition that must be met
 	FeedbackID string  `json:"-"` // the id of Feedback, such as too-many; for a wrong answer: QUESTION=ANSWER, such as stored=3; for a right answer: ""
@@ -125,12 +127,8 @@ func inputf(format string, args ...any) error { return &InputError{fmt.Errorf(fo
 // GradeFiles grades a student's files. The error is an [*InputError] if the student can correct it,
 // such as a mistake in a file. Any other error is technical.
 func GradeFiles(ctx context.Context, l *lessons.Lesson, files map[string][]byte, player Player, o Options) (*Grade, error) {
-	var ids []string
-	for _, q := range l.Questions {
-		ids = append(ids, q.ID)
-	}
 	name := filepath.Join(o.Folder, lessons.AnswersFile)
-	answers, err := scenarios.ReadAnswers(name, files[lessons.AnswersFile], ids)
+	answers, err := readAnswers(l, name, files[lessons.AnswersFile])
 	if err != nil {
 		return nil, &InputError{err}
 	}
@@ -148,36 +146,53 @@ func GradeFiles(ctx context.Context, l *lessons.Lesson, files map[string][]byte,
 		return nil, &InputError{err}
 	}
 	g := &Grade{Lesson: l, Of: l.Points(), submission: s}
-	g.Unanswered = slices.DeleteFunc(ids, func(id string) bool { return answers[id] != "" })
+	for _, q := range l.Questions {
+		if answers[q.ID] == "" && !q.IsText() {
+			g.Unanswered = append(g.Unanswered, q.ID)
+		}
+	}
 	if len(g.Unanswered) > 0 {
 		return g, nil
 	}
-	g.Results = GradePredictions(l, answers, o.First)
-	failed := false
-	for _, c := range l.Checks {
-		r := Result{ID: c.ID, Kind: Check, Text: c.Text, Of: c.Points, Skipped: failed}
-		if !failed {
-			m := checkUnchangedParts(s)
-			if how := s.checkFor(&c); m == nil {
-				m, r.Runs = s.firstMistake(how, how.seeds)
-			}
-			if s.err != nil {
-				return nil, s.err
-			}
-			if r.Held = m == nil; r.Held {
-				r.Points = c.Points
-			} else {
-				r.Feedback, r.FeedbackID, r.Moment, failed = m.text, m.id, m.moment, true
-			}
-		}
-		g.Results = append(g.Results, r)
+	checks, err := s.gradeChecks()
+	if err != nil {
+		return nil, err
 	}
+	g.Results = append(GradePredictions(l, answers, o.First), checks...)
 	g.Passed = true
 	for _, r := range g.Results {
 		g.Points += r.Points
 		g.Passed = g.Passed && r.Held
 	}
 	return g, nil
+}
+
+// gradeChecks carries out the checks. Each is scored by itself, unless it comes after another. A
+// change that the exercise does not allow fails the first check, and leaves out the others.
+func (s *submission) gradeChecks() (all []Result, err error) {
+	forbidden, held := checkUnchangedParts(s), map[string]bool{"": true}
+	for i, c := range s.lesson.Checks {
+		r := Result{ID: c.ID, Kind: Check, Text: c.Text, Of: c.Points, Skipped: forbidden != nil && i > 0 || c.Test != nil && !held[c.After]}
+		if !r.Skipped {
+			m := forbidden
+			if how := s.checkFor(&c); m == nil {
+				m, r.Runs = s.firstMistake(how, how.seeds)
+			}
+			if errors.As(s.err, new(*InputError)) && slices.ContainsFunc(all, func(r Result) bool { return !r.Held }) {
+				// The file is wrong anyway, and the student needs the feedback on that.
+				m, s.err = &mistake{id: "not-played", text: s.err.Error()}, nil
+			} else if s.err != nil {
+				return nil, s.err
+			}
+			if r.Held = m == nil; r.Held {
+				r.Points = c.Points
+			} else {
+				r.Feedback, r.FeedbackID, r.Moment = m.text, m.id, m.moment
+			}
+		}
+		all, held[c.ID] = append(all, r), r.Held
+	}
+	return all, nil
 }
 
 // Try is the result of a student's file, or of a changed copy of it, with one seed.
@@ -227,6 +242,12 @@ func NormalizeAnswers(l *lessons.Lesson, answers map[string]string) (map[string]
 	for i := range l.Questions {
 		q := &l.Questions[i]
 		given := strings.TrimSpace(answers[q.ID])
+		if q.IsText() {
+			if given != "" {
+				all[q.ID] = given
+			}
+			continue
+		}
 		known := []string{"a whole number"} // the possible answers
 		if len(q.Options) > 0 {
 			known = nil
@@ -256,6 +277,8 @@ func GradePredictions(l *lessons.Lesson, answers, firstAnswers map[string]string
 		given := answers[q.ID]
 		r := Result{ID: q.ID, Kind: Question, Text: q.Ask, Given: given, Of: q.Points, Held: given == q.Answer}
 		switch before, answered := firstAnswers[q.ID]; {
+		case q.IsText():
+			r.FreeText, r.Held, r.Of = true, true, 0
 		case !r.Held:
 			r.FeedbackID, r.Feedback = q.ID+"="+given, cmp.Or(q.Feedback[given], q.Feedback["*"], "This is not the right answer.")
 		case answered && before != q.Answer:

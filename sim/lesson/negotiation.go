@@ -5,12 +5,10 @@ import (
 	"maps"
 	"reflect"
 	"slices"
-	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/analysis/deals"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
@@ -153,58 +151,9 @@ func namesCapitals(r terms.Rule) bool {
 	return len(r.Capitals) > 0 || slices.ContainsFunc(r.Rules, namesCapitals)
 }
 
-// Exercise 9: draft the plan. The capitals decide by their score sheets.
-
-// planAdopted checks that the plan "truce" is adopted. If it is not, the mistake names all capitals
-// that objected to the plan's last version, each with its reasons.
-func planAdopted(s *submission, r *run) *mistake {
-	p := r.plan("truce")
-	if p.Outcome == terms.Adopted {
-		return nil
-	}
-	var reasons []string
-	for _, id := range p.Tally.Object {
-		if why := report.WordsIn(s.given).Limits([]string{id}, policy.Assess(s.given, id, p.Terms)); why != "" {
-			reasons = append(reasons, s.names(id)+": "+why+".")
-		}
-	}
-	if len(reasons) == 0 {
-		return s.wrongOutcome("not-adopted", r, "truce")
-	}
-	first := slices.IndexFunc(r.Timeline, func(it sim.Item) bool {
-		return it.Kind == sim.ItemMove && it.Move.Verb == terms.VerbObject && it.Move.Version == p.Version && it.Move.Code == ""
-	})
-	return s.mistake("below", r.moment(first), "who", s.names(p.Tally.Object...), "version", p.Version, "reasons", strings.Join(reasons, " "))
-}
-
-// noBetterPlan returns a mistake if another text of the plan would give at least one capital more
-// points than the student's text, and no capital fewer.
-func noBetterPlan(s *submission, r *run) *mistake {
-	if solvesFirstTask(s) {
-		return nil
-	}
-	all, err := deals.Analyze(s.ctx, s.given, deals.Options{})
-	if err != nil {
-		s.fail(err)
-		return nil
-	}
-	mine := r.plan("truce").Terms
-	for _, deal := range all.Pareto {
-		better, worse := false, false
-		for i := range s.given.Parties {
-			id := s.given.Parties[i].Capital
-			a, b := policy.Assess(s.given, id, deal.Terms).Points, policy.Assess(s.given, id, mine).Points
-			better, worse = better || a > b, worse || a < b
-		}
-		if better && !worse {
-			return s.mistake("unfinished", r.moment(r.decisionOf("truce")), "mine", s.points(mine), "better", s.points(deal.Terms))
-		}
-	}
-	return nil
-}
-
 // solvesFirstTask reports whether a file solves exercise 9 as release e324b4c0 set it. Its plan had
 // no "lasts", and the task was an adopted text after the fewest amendments of one term each: three.
+// Such work still passes, although there may be a better text.
 func solvesFirstTask(s *submission) bool {
 	draft, amendments := &s.mine.Plans[0].Draft, 0
 	for _, step := range s.mine.Script {
@@ -213,18 +162,6 @@ func solvesFirstTask(s *submission) bool {
 		}
 	}
 	return draft.LastsTerm == "" && amendments <= 3 && reflect.DeepEqual(draft.Terms, s.given.Plans[0].Draft.Terms)
-}
-
-// points writes the points of a plan for each capital with a score sheet: "65 to Amber and 70 to
-// Birch".
-func (s *submission) points(draft []terms.Setting) string {
-	var all []string
-	for i := range s.given.Parties {
-		if p := &s.given.Parties[i]; len(p.Scores) > 0 {
-			all = append(all, fmt.Sprintf("%s to %s", policy.Assess(s.given, p.Capital, draft).Points, s.names(p.Capital)))
-		}
-	}
-	return text.Join(all, "and")
 }
 
 // Exercise 12: play a capital. The student's program negotiates with capitals that have the

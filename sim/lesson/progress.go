@@ -78,7 +78,9 @@ func (s *State) StorePredictions(results []Result) {
 		s.FirstAnswers = map[string]string{}
 	}
 	for _, r := range results {
-		if _, known := s.FirstAnswers[r.ID]; r.Kind == Question && !known {
+		if _, known := s.FirstAnswers[r.ID]; r.FreeText {
+			s.FirstAnswers[r.ID] = "" // it is no prediction; the key says that the student was asked
+		} else if r.Kind == Question && !known {
 			s.FirstAnswers[r.ID] = r.Given
 		}
 	}

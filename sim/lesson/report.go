@@ -60,6 +60,14 @@ func Text(g *Grade, o text.Options) string {
 
 // write writes a line with the points, and the feedback below it.
 func (r *Result) write(p *text.Page) {
+	if r.FreeText {
+		says := "your teacher reads this answer"
+		if r.Given == "" {
+			says = "no answer yet. Write one into answers.yaml before you hand in: your teacher reads it"
+		}
+		p.Para(text.Unsure, "  –      ", "    ", r.ID+": "+says)
+		return
+	}
 	mark, look, line := "✓", text.Good, r.Text
 	if r.Kind == Question {
 		line = r.ID + ": " + r.Given

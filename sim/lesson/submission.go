@@ -14,6 +14,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/lessons"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -22,6 +23,7 @@ import (
 type check struct {
 	judge    judge                         // finds the mistake in a run, if there is one
 	variants func(s *submission) []variant // returns the copies of the student's file to play
+	excused  func(s *submission) bool      // reports whether the file solves the task as an earlier release set it; can be nil
 	seeds    []int64                       // each of them is played with these seeds
 	enough   int                           // so many of these seeds must show no mistake; 0: all
 	slow     bool                          // a run of a wrong file takes long, so the other seeds are played only if the first one shows no mistake
@@ -75,6 +77,9 @@ func seedsOf(l *lessons.Lesson, n int) []int64 {
 // firstMistake plays the scenarios of a check with some seeds. It returns the first mistake, or
 // nil, and how many runs it has judged.
 func (s *submission) firstMistake(c check, seeds []int64) (m *mistake, runs int) {
+	if c.excused != nil && c.excused(s) {
+		return nil, 0
+	}
 	parts := [][]int64{seeds}
 	if c.few {
 		parts = [][]int64{seeds[:max(1, len(seeds)/4)]}
@@ -162,15 +167,28 @@ func (s *submission) wrongOutcome(id string, r *run, plan string, values ...any)
 // aboutPlan returns the values with which a feedback can say what became of a plan.
 func (s *submission) aboutPlan(r *run, plan string) []any {
 	p := r.plan(plan)
-	because := ""
-	reasons := terms.PlanView{ID: plan, Version: max(1, p.Version), Outcome: p.Outcome, Because: p.Because}
-	for _, line := range report.WordsFor(r.Report).Ending(&reasons).Lines { // in the words of the report
+	because, words := "", report.WordsFor(r.Report)
+	ending := terms.PlanView{ID: plan, Version: max(1, p.Version), Outcome: p.Outcome, Because: p.Because}
+	for _, line := range words.Ending(&ending).Lines { // in the words of the report
 		because += " " + line.Text
 	}
 	if because == "" && p.Version > 0 { // its rule is met so far, but the vote goes on
 		because = "The vote has not ended yet."
 	}
-	return []any{"plan", plan, "outcome", p.Outcome, "because", cmp.Or(strings.TrimSpace(because), "Nobody has proposed it."),
+	var reasons []string
+	for _, id := range p.Tally.Object {
+		if why := words.Limits([]string{id}, policy.Assess(r.Scenario, id, p.Terms)); why != "" {
+			reasons = append(reasons, s.names(id)+": "+why+".")
+		}
+	}
+	var worth []sim.Worth
+	for _, party := range r.Scenario.Parties {
+		if len(party.Scores) > 0 {
+			worth = append(worth, sim.Worth{Capital: party.Capital, Points: policy.ScoreOf(party.Scores, p.Terms)})
+		}
+	}
+	return []any{"version", p.Version, "objectors", s.names(p.Tally.Object...), "reasons", strings.Join(reasons, " "), "points", words.Worth(worth),
+		"plan", plan, "outcome", p.Outcome, "because", cmp.Or(strings.TrimSpace(because), "Nobody has proposed it."),
 		"who", s.names(p.Tally.Consent...), "missing", s.names(p.Tally.Absent...)}
 }
 

@@ -21,7 +21,7 @@ func checksOf(number int) map[string]check {
 		5:  {"in-time": {judge: majoritySide}},
 		6:  {"tower": {judge: towerAdopted}, "fee": {judge: feeVetoed}},
 		8:  {"votes": {judge: votesByTreaty}, "all": {judge: allVotesByTreaty}},
-		9:  {"adopted": {judge: planAdopted}, "best": {judge: noBetterPlan}},
+		9:  {"best": {excused: solvesFirstTask}},
 		12: {"answers": {judge: programAnswers, slow: true}, "adopted": {judge: programSucceeds("not-adopted")}, "others": {judge: programSucceeds("not-adopted-others"), few: true}},
 		13: {"rest": {judge: machinesIdle("loops"), slow: true}, "longer": {judge: machinesIdle("longer-loops"), slow: true}},
 		14: {"recorded": {judge: moveRecorded}, "few": {judge: notAllGetEntries}},

@@ -52,6 +52,9 @@ func (w Words) expected(e *scenarios.Expectation) string {
 			only(e.Stage != "", "is in the stage "+text.Quoted(e.Stage)),
 			only(e.Version > 0, fmt.Sprint("has version ", e.Version)),
 			only(len(e.BlockedBy) > 0, "is blocked by "+w.ListAll(e.BlockedBy)),
+			only(len(e.Terms) > 0, "has a text in which "+w.Tests(e.Terms)),
+			only(len(e.Points) > 0, "is worth "+text.Join(each(e.Points, w.expectedPoints), "and")),
+			only(e.NoBetterText, "has a text that no other beats for all"),
 		}, func(s string) bool { return s == "" })
 		clause = w.Plan(e.Plan) + " " + text.Join(parts, "and")
 	}
@@ -109,7 +112,33 @@ func (w Words) found(e *scenarios.Expectation, f *sim.FindingFacts) string {
 	return w.Plan(v.ID) + ": " + state + rest + only(v.Agreement != nil, "; adopted on "+w.since(v.DecidedAt)) +
 		only(e.Version != 0, fmt.Sprint("; version ", v.Version)) +
 		only(e.Stage != "" && v.Outcome != terms.Open, "; last stage "+text.Quoted(v.Stage)) +
-		only(len(e.BlockedBy) > 0, "; blocked by "+cmp.Or(w.ListAll(f.Blockers), "nobody"))
+		only(len(e.BlockedBy) > 0, "; blocked by "+cmp.Or(w.ListAll(f.Blockers), "nobody")) + w.foundInText(e, f)
+}
+
+// expectedPoints writes a test of a capital's points: "at least 65 points to Amber".
+func (w Words) expectedPoints(t terms.Test) string {
+	return fillIn(comparisons[t.Op], points(t.Values[0].Quantity)) + " to " + w.Name(t.Term)
+}
+
+// Worth writes what a text is worth to capitals: "65 to Amber and 70 to Birch".
+func (w Words) Worth(all []sim.Worth) string {
+	return text.Join(each(all, func(x sim.Worth) string { return number(x.Points) + " to " + w.Name(x.Capital) }), "and")
+}
+
+// foundInText writes those parts of a plan's text that an expectation is about, each after a semicolon.
+func (w Words) foundInText(e *scenarios.Expectation, f *sim.FindingFacts) (found string) {
+	for _, t := range e.Terms {
+		if i := slices.IndexFunc(f.Plan.Terms, func(s terms.Setting) bool { return s.Term == t.Term }); i >= 0 {
+			found += "; " + w.Articles(f.Plan.Terms[i : i+1])[0]
+		} else {
+			found += "; the text leaves out " + w.Terms([]string{t.Term})
+		}
+	}
+	found += only(len(f.Points) > 0, "; the text is worth "+w.Worth(f.Points))
+	if f.Better != nil {
+		return found + "; another text is worth " + w.Worth(f.Better.Points) + ", and this one " + w.Worth(f.Better.Now)
+	}
+	return found + only(e.NoBetterText, "; no better text was found")
 }
 
 func (w Words) foundMoves(e *scenarios.Expectation, moves []sim.FoundMove) string {

@@ -73,6 +73,7 @@ checks:
       - {if: [{plan: truce, outcome: lapsed}], say: nobody}
     say: not-adopted
   - id: machines
+    after: adopted
     text: It is also adopted when the machines of Paris and Warsaw are down
     points: 4
     runs: [{add: [{at: 0h, crash: [paris, warsaw]}]}]

@@ -52,8 +52,8 @@ checks:
     text: On day 3 as many voting machines as possible are down, and Kyiv's words are recorded
     points: 4
     runs: &leaders [{}, {add: [{at: 6h, chair: paris}]}, {add: [{at: 6h, chair: washington}]}]
-  - {id: one-more, text: "One more voting machine is down, and Kyiv must wait", points: 4, runs: *leaders}
-  - {id: back, text: "One machine restarts, and Kyiv's words are recorded", points: 4, runs: *leaders}
+  - {id: one-more, after: most, text: "One more voting machine is down, and Kyiv must wait", points: 4, runs: *leaders}
+  - {id: back, after: one-more, text: "One machine restarts, and Kyiv's words are recorded", points: 4, runs: *leaders}
 
 feedback:
   other-steps: >-

@@ -77,6 +77,7 @@ questions:
 checks:
   - {id: unheard, text: "On day 4 Kyiv's consent is not in the record, and Kyiv cannot know this", points: 8}
   - id: once
+    after: unheard
     text: After the lines work again, it is recorded once, and the truce is adopted
     points: 4
     expect: [{plan: truce, outcome: adopted}]

@@ -64,6 +64,7 @@ checks:
       - {if: [{recorded: consent, by: kyiv, within: 3d}], say: cleared}
     say: missing
   - id: bridge
+    after: adopted
     text: It is also adopted if London's machine fails on day 4
     points: 4
     runs: [{add: [{at: 3d7h, crash: london}]}]

@@ -66,12 +66,14 @@ checks:
     mistakes: [{if: [{recorded: consent, by: kyiv, not: true}], step: {when: true}, say: deadlock}]
     say: not-both
   - id: no-truce
+    after: together
     text: If Moscow objects to the truce, neither is adopted
     points: 4
     expect: [{plan: exchange, outcome: adopted, not: true}]
     mistakes: [{step: {plan: exchange, if: true}, say: own-plan}]
     say: exchange-alone
   - id: no-exchange
+    after: together
     text: If Moscow objects to the exchange, neither is adopted
     points: 4
     runs: [{set: {capitals/moscow/policy/red_lines: [{prisoners: ">= 1"}]}}]

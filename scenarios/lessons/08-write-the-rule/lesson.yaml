@@ -44,7 +44,7 @@ questions:
 
 checks:
   - {id: votes, text: The six votes of the file have the right outcome, points: 4}
-  - {id: all, text: All other possible votes have the right outcome too, points: 8}
+  - {id: all, after: votes, text: All other possible votes have the right outcome too, points: 8}
 
 feedback:
   vote-wrong: >-

@@ -51,16 +51,28 @@ questions:
       border: Birch gains, but Amber loses.
 
 checks:
-  - {id: adopted, text: "All three accept the plan, and it is adopted", points: 6}
-  - {id: best, text: "No other text gives more to one of them, and less to nobody", points: 6}
+  - id: adopted
+    text: All three accept the plan, and it is adopted
+    points: 6
+    expect: [{plan: truce, outcome: adopted}]
+    mistakes:
+      - {if: [{plan: truce, points: {amber: ">= 65", birch: ">= 55", cedar: ">= 65"}}], say: not-adopted}
+      - {if: [{plan: truce, outcome: rejected}], say: below}
+    say: not-adopted
+  - id: best
+    text: No other text gives more to one of them, and less to nobody
+    points: 6
+    after: adopted
+    expect: [{plan: truce, no_better_text: true}]
+    say: unfinished
 
 feedback:
   other-steps: >-
     Your script has "{step}". Add only amendments by Dogwood. The score sheets decide what the other three say.
   below: >-
-    {who} objected to version {version}. {reasons}
+    {objectors} objected to version {version}. {reasons}
   unfinished: >-
-    All three accept your text. It is worth {mine}. But another text is worth {better}. So somebody gains, and nobody loses. Which value
+    All three accept your text. It is worth {points}. But another text is worth {better}. So somebody gains, and nobody loses. Which value
     costs one capital little, and is worth much to another?
   not-adopted: >-
     The plan is {outcome}. {because}

@@ -62,12 +62,14 @@ checks:
         say: kyiv-not-asked
     say: by-silence
   - id: longer
+    after: cut
     text: Kyiv is cut off for ten days and objects, and the plan is not adopted
     points: 4
     runs: [{script: [{at: 12h, propose: harbour, by: london}, {at: 1d, isolate: kyiv}, {at: 11d, heal: kyiv}]}]
     expect: [{plan: harbour, outcome: adopted, not: true}]
     say: longer-window
   - id: quiet
+    after: cut
     text: Kyiv consents and nobody objects, and the plan is adopted by day 10, although the machine of Paris is down
     points: 4
     runs:

@@ -46,8 +46,9 @@ questions:
 
 checks:
   - {id: answers, text: The program answers every line, points: 2}
-  - {id: adopted, text: "Its plan is adopted, and no version crosses one of its red lines", points: 4}
+  - {id: adopted, after: answers, text: "Its plan is adopted, and no version crosses one of its red lines", points: 4}
   - id: others
+    after: adopted
     text: It also works when the others have other policies
     points: 6
     runs:

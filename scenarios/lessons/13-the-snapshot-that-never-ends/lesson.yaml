@@ -54,6 +54,7 @@ questions:
 checks:
   - {id: rest, text: The machines become idle after the lines work again, points: 6}
   - id: longer
+    after: rest
     text: They also become idle if both sides have written more entries
     points: 6
     runs:

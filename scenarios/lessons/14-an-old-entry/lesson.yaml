@@ -51,7 +51,7 @@ questions:
 
 checks:
   - {id: recorded, text: "Paris's consent is recorded on day 4, while Paris leads", points: 8}
-  - {id: few, text: One more machine is enough, points: 4}
+  - {id: few, after: recorded, text: One more machine is enough, points: 4}
 
 feedback:
   other-steps: >-

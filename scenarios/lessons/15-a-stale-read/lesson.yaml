@@ -65,6 +65,7 @@ checks:
     expect: [{pledged: force, by: dogwood, not: true}]
     say: two-others
   - id: joins
+    after: alone
     text: It counts when three others have pledged, although the line is cut
     points: 6
     seeds: 2

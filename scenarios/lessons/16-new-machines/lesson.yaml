@@ -45,7 +45,7 @@ questions:
 
 checks:
   - {id: adopted, text: "All three machines are new by day 6, and the truce is adopted", points: 6}
-  - {id: fails, text: "It also works if the disk of Kyiv's machine fails meanwhile", points: 6}
+  - {id: fails, after: adopted, text: "It also works if the disk of Kyiv's machine fails meanwhile", points: 6}
 
 feedback:
   other-steps: >-

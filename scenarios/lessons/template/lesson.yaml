@@ -1,4 +1,4 @@
-# The page for teachers (scenarios/lessons/README.md, "Write your own exercise") explains every key.
+# The page for teachers (scenarios/lessons/WRITING.md) explains every key.
 title: Both must say yes
 minutes: 10
 
@@ -19,7 +19,7 @@ questions: # students answer these before they play
     feedback:
       adopted: Nobody is against it. But who is for it?
 
-checks: # in this order; the first one that fails ends the grading
+checks: # each is scored by itself; with "after: adopted", a check counts only if that one holds
   - id: adopted
     text: The truce is adopted
     points: 4

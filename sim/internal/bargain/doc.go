@@ -14,5 +14,6 @@
 // reads from the record ([Talks]), so it needs no memory that a crash could lose. The package knows
 // nothing of machines: its caller asks when a move is due, and makes the move.
 //
-// Only [Compare] reads several sheets. It is for the report, and no capital calls it.
+// Only [Compare] and [BetterText] read several sheets. They are for the report and for expectations,
+// and no capital calls them.
 package bargain

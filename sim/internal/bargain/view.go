@@ -79,23 +79,7 @@ func (t *Table) ballots(talks *Talks) []*terms.Ballot {
 // answer cites it. So is one that their sheets, their limits or the links name, unless it belongs to
 // other plans. A draft never drops a term that the present text has.
 func (t *Table) spaceOf(talks *Talks, parties ...*scenarios.Party) space {
-	named := map[string][]terms.Value{}
-	name := func(tests ...terms.Test) {
-		for _, x := range tests {
-			named[x.Term] = append(named[x.Term], x.Values...)
-		}
-	}
-	for _, p := range parties {
-		for _, line := range p.Scores {
-			name(line.Test)
-		}
-		if p.Policy != nil {
-			name(slices.Concat(slices.Concat(p.Policy.RedLines...), slices.Concat(p.Policy.Needs...))...)
-		}
-	}
-	for _, l := range t.links {
-		name(slices.Concat(l.If, l.Then)...)
-	}
+	named := t.namedBy(parties)
 	var s space
 	for i := range t.charter.Terms {
 		term := &t.charter.Terms[i]
@@ -116,6 +100,28 @@ func (t *Table) spaceOf(talks *Talks, parties ...*scenarios.Party) space {
 		}
 	}
 	return s
+}
+
+// namedBy returns the values that the sheets and limits of some parties, and the links, name, by term.
+func (t *Table) namedBy(parties []*scenarios.Party) map[string][]terms.Value {
+	named := map[string][]terms.Value{}
+	name := func(tests ...terms.Test) {
+		for _, x := range tests {
+			named[x.Term] = append(named[x.Term], x.Values...)
+		}
+	}
+	for _, p := range parties {
+		for _, line := range p.Scores {
+			name(line.Test)
+		}
+		if p.Policy != nil {
+			name(slices.Concat(slices.Concat(p.Policy.RedLines...), slices.Concat(p.Policy.Needs...))...)
+		}
+	}
+	for _, l := range t.links {
+		name(slices.Concat(l.If, l.Then)...)
+	}
+	return named
 }
 
 // top returns the points of the best legal deal that crosses no limit of the capital, or minus

@@ -1,0 +1,85 @@
+package lesson
+
+import (
+	"bytes"
+	"reflect"
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/lessons"
+)
+
+// This file tells what decides a grade from the words around it, such as titles and names.
+
+// partsOf returns the parts of a scenario that decide what happens, by their names in
+// lessons.Lesson.Parts.
+func partsOf(s *scenarios.Scenario) map[string]any {
+	var plans, script []any
+	for _, p := range s.Plans {
+		plans = append(plans, p.ID, untitled(p.Draft))
+	}
+	for _, step := range s.Script {
+		script = append(script, meaningOf(step))
+	}
+	capitals := without(s.Charter.Capitals, func(c *terms.Capital) { c.Name = "" })
+	return map[string]any{"capitals": []any{capitals, s.Charter.Groups}, "procedures": s.Charter.Procedures, "plans": plans,
+		"terms":    without(s.Charter.Terms, func(t *terms.Term) { t.Title, t.Titles, t.Unit = "", nil, "" }),
+		"policies": without(s.Parties, func(p *scenarios.Party) { p.Brief = "" }),
+		"deals":    without(s.Requirements, func(r *scenarios.Requirement) { r.Pos = scenarios.Position{} }),
+		"script":   script, "machines": s.Machines, "start": s.Start, "horizon": s.Horizon}
+}
+
+// without returns a copy of a list, from whose items a function has taken something away.
+func without[T any](list []T, strip func(*T)) []T {
+	list = slices.Clone(list)
+	for i := range list {
+		strip(&list[i])
+	}
+	return list
+}
+
+func untitled(d terms.Draft) terms.Draft {
+	d.Title, d.Steps = "", without(d.Steps, func(s *terms.Step) { s.Title = "" })
+	return d
+}
+
+// meaningOf returns a step without its place and its spelling in the file.
+func meaningOf(step scenarios.Step) scenarios.Step {
+	step.Pos, step.Text = scenarios.Position{}, ""
+	return step
+}
+
+// The values of [Summary.Version].
+const (
+	OtherWords = "earlier-words" // the student's copy of the exercise differs from the teacher's only in titles, hints and other words
+	OtherTask  = "earlier-task"  // it differs in the scenario, the questions or the checks
+)
+
+// versionOf says how a student's copy of an exercise differs from the original: "" if it does not.
+func versionOf(copied, original *lessons.Lesson) string {
+	a, _ := copied.Pack() // a copy that cannot be packed differs
+	b, _ := original.Pack()
+	switch {
+	case a != nil && bytes.Equal(a, b):
+		return ""
+	case reflect.DeepEqual(taskOf(copied), taskOf(original)):
+		return OtherWords
+	}
+	return OtherTask
+}
+
+// taskOf returns all of an exercise that decides a grade.
+func taskOf(l *lessons.Lesson) []any {
+	task := []any{l.Edit, l.Parts, l.StepRules}
+	if s, err := scenarios.Parse(l.Edit, l.Files[l.Edit]); err == nil {
+		task = append(task, partsOf(s))
+	}
+	for _, q := range l.Questions {
+		task = append(task, q.ID, q.Answer, q.Points, without(q.Options, func(o *lessons.Option) { o.Says = "" }))
+	}
+	for _, c := range l.Checks {
+		task = append(task, c.Points, c.After, c.Expect, c.Seeds, c.Enough, without(c.Runs, func(r *lessons.Run) { r.Say = "" }))
+	}
+	return task
+}
