@@ -117,7 +117,8 @@ func TestNoBetterTextAgainstAllTexts(t *testing.T) {
 
 // TestTooManyTexts checks that a search that gives up claims nothing, with or without "not".
 func TestTooManyTexts(t *testing.T) {
-	_, r := playText(t, string(grown.Sheet{Articles: 60, Parties: 50, Drafts: 1}.Scenario())+
+	noLimits := strings.ReplaceAll(string(grown.Sheet{Articles: 60, Parties: 50, Drafts: 1}.Scenario()), "red_lines:", "accepts:")
+	_, r := playText(t, noLimits+
 		"expect: [{plan: draft-1, no_better_text: true}, {plan: draft-1, no_better_text: true, not: true}]")
 	for _, f := range r.Findings {
 		if f.Held || !f.Unjudged {

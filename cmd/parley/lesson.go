@@ -18,7 +18,6 @@ import (
 	"github.com/parley-sim/parley/scenarios/lessons"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/lesson"
-	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/page"
 	"github.com/parley-sim/parley/sim/report/text"
 	"github.com/parley-sim/parley/sim/worker"
@@ -37,6 +36,7 @@ func (e *env) lessonCommand() *cli.Command {
 			"parley lesson solution           write the solution; the report for the class says that you used it\n" +
 			"parley lesson notes 1            for the instructor: purpose, time, debriefing\n" +
 			"parley lesson report class       for the instructor: grade the work of all students in the folder class\n" +
+			"parley lesson report all.zip     the same for a download of Moodle or Canvas, as it is\n" +
 			"parley lesson new mine           for the instructor: write a folder from which to begin an exercise of your own\n" +
 			"parley lesson check mine         check that its start fails, and that its solution passes\n" +
 			"parley lesson pack mine          write it as one file, which the page in the browser opens\n" +
@@ -50,7 +50,7 @@ func (e *env) lessonCommand() *cli.Command {
 			boolFlag("instructor", "start: write the instructor's notes too"),
 			jsonFlag(),
 			boolFlag("allow-programs", "report: run the programs of the students; check: run those of an exercise that does not come with Parley"),
-			&cli.StringSliceFlag{Name: "exercise", Usage: "report: grade your own exercise by its folder `DIR`, not by the copies that students hand in"},
+			&cli.StringSliceFlag{Name: "exercise", Usage: "report: grade your own exercise by its folder `DIR`, not by the copies that students hand in; repeat it for earlier versions"},
 			&cli.StringFlag{Name: "junit", Usage: "report: write JUnit XML to file `F`"},
 			&cli.StringFlag{Name: "csv", Usage: "report: write a table for a spreadsheet to file `F`"},
 		),
@@ -319,57 +319,35 @@ func (l *lessonCall) show(args []string, text func(*lessons.Lesson) string) erro
 	return l.print("%s", headed(x, text(x)))
 }
 
-// reportClass grades the work of a class: folders of exercises, and files that students have saved
-// in the browser. The report also lists the work that cannot be graded.
+// reportClass grades the work of a class: folders of exercises, files that students have saved
+// in the browser, and zips. The report also lists the work that cannot be graded.
 func (l *lessonCall) reportClass(dirs []string) error {
 	if len(dirs) == 0 {
-		return usagef("lesson report: name the folder with the work of the class")
+		return usagef("lesson report: name the folder or the zip with the work of the class")
 	}
 	junit, table := l.c.String("junit"), l.c.String("csv")
 	if err := checkWritable(junit, table); err != nil {
 		return err
 	}
-	originals, err := l.originals()
+	programs := l.c.Bool("allow-programs")
+	marking := lesson.Marking{Programs: programs, Player: func(x *lessons.Lesson) lesson.Player { return &lessonPlayer{l.pool, programs, x.Number == 0} }}
+	for _, path := range l.c.StringSlice("exercise") {
+		x, err := lesson.Load(path)
+		if err != nil {
+			return err
+		}
+		marking.Originals = append(marking.Originals, x)
+	}
+	all, err := marking.GradeAll(l.c.Context, dirs)
 	if err != nil {
 		return err
 	}
-	status := sim.StatusHeld
-	var all []lesson.Summary
-	for _, dir := range lesson.FindWork(dirs) {
-		folders, err := lesson.OpenAll(dir)
-		if err != nil {
-			folders = []*lesson.Folder{nil}
-		}
-		for _, f := range folders {
-			var g *lesson.Grade
-			if err == nil {
-				originals.replace(f)
-				g, err = l.grade(f, l.c.Bool("allow-programs"))
-			}
-			if err := l.c.Context.Err(); err != nil {
-				return err
-			}
-			one := lesson.Summarize(f, g, err)
-			one.Folder = dir
-			all = append(all, one)
-			switch input := (*lesson.InputError)(nil); {
-			case errors.As(err, &input):
-				status = report.Worse(status, sim.StatusInvalid)
-			case err != nil:
-				status = report.Worse(status, sim.StatusUnknown)
-			case !g.Passed:
-				status = report.Worse(status, sim.StatusFailed)
-			}
-			err = nil // the next exercise of the same file can still be graded
-		}
-	}
-	lesson.NameStudents(all, dirs)
 	err = errors.Join(writeFile(junit, func(w io.Writer) error { return lesson.JUnit(w, all) }),
 		writeFile(table, func(w io.Writer) error { return lesson.CSV(w, all) }))
 	if err != nil {
 		return err
 	}
-	return errors.Join(l.outputCharts(l.c, all, "", append(lesson.Class(all), originals.note()...)), exit(status))
+	return errors.Join(l.outputCharts(l.c, all, "", lesson.Class(all)), exit(lesson.Status(all)))
 }
 
 // withArgs returns a command with its arguments, so that people can type it. It quotes an argument

@@ -4,14 +4,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"os"
 	"slices"
 
 	"github.com/parley-sim/parley/scenarios/lessons"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/lesson"
-	"github.com/parley-sim/parley/sim/report/chart"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -106,41 +104,4 @@ func (l *lessonCall) pack(args []string) error {
 		return err
 	}
 	return l.print("Wrote %s. Students open it in the page, under Exercises, or run: parley lesson start %[1]s\n", file)
-}
-
-// originals are the exercises that --exercise names. A student can change the copy in their work.
-type originals struct {
-	byID    map[string]*lessons.Lesson
-	missing map[string]bool // the ids of own exercises that were graded by the students' copies
-}
-
-func (l *lessonCall) originals() (*originals, error) {
-	o := &originals{map[string]*lessons.Lesson{}, map[string]bool{}}
-	for _, path := range l.c.StringSlice("exercise") {
-		x, err := lesson.Load(path)
-		if err != nil {
-			return nil, err
-		}
-		o.byID[x.ID] = x
-	}
-	return o, nil
-}
-
-// replace gives a student's work the original of its exercise, if there is one.
-func (o *originals) replace(f *lesson.Folder) {
-	if x := o.byID[f.Lesson.ID]; x != nil {
-		f.Lesson = x
-	} else if f.Lesson.Number == 0 {
-		o.missing[f.Lesson.ID] = true
-	}
-}
-
-// note says which exercises were graded by the students' copies, if any.
-func (o *originals) note() []chart.Section {
-	if len(o.missing) == 0 {
-		return nil
-	}
-	words := fmt.Sprintf("The work in %s was graded by the copy of the exercise that each student handed in. To grade it by your original, add --exercise with its folder.",
-		text.Join(slices.Sorted(maps.Keys(o.missing)), "and"))
-	return []chart.Section{{Heading: "Your own exercises", Blocks: []chart.Block{chart.Para{Text: words, Look: chart.Unsure}}}}
 }

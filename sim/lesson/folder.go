@@ -43,7 +43,8 @@ type Folder struct {
 
 	Student string // the name of the student; only [OpenAll] sets it
 
-	files map[string][]byte // the student's files, if they come from the workbench; nil if they are in Dir
+	typedName string            // the name that the student has typed in the workbench
+	files     map[string][]byte // the student's files, if they come from the workbench; nil if they are in Dir
 }
 
 // Find returns the exercise for a word: the exercise's number or id, or the default name of its
@@ -325,6 +326,11 @@ func OpenAll(path string) ([]*Folder, error) {
 	} else if err != nil && !isMalformed(err) {
 		return nil, &InputError{err}
 	}
+	return openSaved(b, path)
+}
+
+// openSaved opens the exercises in the content of a file that the workbench has saved.
+func openSaved(b []byte, path string) (_ []*Folder, err error) {
 	var saved struct {
 		Student   string            `json:"student"`
 		Exercises []json.RawMessage `json:"exercises"`
@@ -340,7 +346,7 @@ func OpenAll(path string) ([]*Folder, error) {
 		if err := decode(one, &w); err != nil {
 			return nil, &InputError{err}
 		}
-		f := &Folder{Dir: path, Student: cmp.Or(saved.Student, strings.TrimSuffix(filepath.Base(path), ".json")), State: w.State}
+		f := &Folder{Dir: path, Student: cmp.Or(saved.Student, strings.TrimSuffix(filepath.Base(path), ".json")), State: w.State, typedName: saved.Student}
 		if f.Lesson, err = w.Exercise(); err != nil {
 			return nil, &InputError{err}
 		}

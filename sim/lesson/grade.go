@@ -83,7 +83,8 @@ type Grade struct {
 	Points, Of int      // the points that the student gets, and the most that are possible
 	Unanswered []string // the ids of the questions without an answer; if there are any, nothing was played
 
-	submission *submission // has the runs, for Tries
+	submission *submission       // has the runs, for Tries
+	texts      map[string]string // the answers in free text, by the question's id
 }
 
 // Verdict says in a sentence whether the exercise is passed.
@@ -145,9 +146,11 @@ func GradeFiles(ctx context.Context, l *lessons.Lesson, files map[string][]byte,
 	if s.mine, err = scenarios.Parse(filepath.Join(o.Folder, l.Edit), files[l.Edit]); err != nil {
 		return nil, &InputError{err}
 	}
-	g := &Grade{Lesson: l, Of: l.Points(), submission: s}
+	g := &Grade{Lesson: l, Of: l.Points(), submission: s, texts: map[string]string{}}
 	for _, q := range l.Questions {
-		if answers[q.ID] == "" && !q.IsText() {
+		if q.IsText() {
+			g.texts[q.ID] = answers[q.ID]
+		} else if answers[q.ID] == "" {
 			g.Unanswered = append(g.Unanswered, q.ID)
 		}
 	}

@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"cmp"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -17,7 +18,7 @@ var handedIn = []string{".json", ".yaml", ".yml", ".html", ".zip"}
 // folder, up to two levels down. A path without any work stays in the list.
 func FindWork(paths []string) (all []string) {
 	for _, path := range paths {
-		found := workBelow(path, 2)
+		found := workBelow(path, 2, func(string) bool { return false })
 		if len(found) == 0 {
 			found = []string{path} // OpenAll says what is wrong with it
 		}
@@ -27,15 +28,19 @@ func FindWork(paths []string) (all []string) {
 }
 
 // workBelow returns the paths of exercises' folders, and of files that students hand in. It
-// searches a path and the folders below it, down to the given number of levels.
-func workBelow(path string, levels int) (found []string) {
+// searches a path and the folders below it, down to the given number of levels. It also returns the
+// paths for which "whole" is true, and does not look into them.
+func workBelow(path string, levels int, whole func(string) bool) (found []string) {
+	if whole(path) {
+		return []string{path}
+	}
 	list, err := os.ReadDir(path)
 	if _, missing := os.Stat(filepath.Join(path, StateFile)); missing == nil || err != nil && slices.Contains(handedIn, strings.ToLower(filepath.Ext(path))) {
 		return []string{path}
 	}
 	for _, e := range list {
-		if levels > 0 && !strings.HasPrefix(e.Name(), ".") && !IsOwn(path) {
-			found = append(found, workBelow(filepath.Join(path, e.Name()), levels-1)...)
+		if levels > 0 && !isLitter(e.Name()) && !IsOwn(path) {
+			found = append(found, workBelow(filepath.Join(path, e.Name()), levels-1, whole)...)
 		}
 	}
 	return found
@@ -53,16 +58,16 @@ func NameStudents(all []Summary, paths []string) {
 	}
 	var folders []*Summary
 	for i := range all {
-		if info, err := os.Stat(all[i].Folder); err == nil && info.IsDir() && all[i].Student != "" {
+		if info, err := os.Stat(all[i].Folder); (all[i].place != "" || err == nil && info.IsDir()) && all[i].Student != "" {
 			folders = append(folders, &all[i])
 		}
 	}
 	for _, g := range folders {
-		dir := abs(g.Folder)
+		dir := abs(cmp.Or(g.place, g.Folder))
 		parent, name := filepath.Split(dir)
 		sibling, namesake := false, false // another folder beside it has the same exercise; one elsewhere has its name
 		for _, other := range folders {
-			otherParent, otherName := filepath.Split(abs(other.Folder))
+			otherParent, otherName := filepath.Split(abs(cmp.Or(other.place, other.Folder)))
 			sibling = sibling || otherParent == parent && otherName != name && other.ID == g.ID
 			namesake = namesake || otherParent != parent && otherName == name
 		}
@@ -71,4 +76,27 @@ func NameStudents(all []Summary, paths []string) {
 			g.Student = name
 		}
 	}
+}
+
+// zipInPath matches the extension of a zip in a path with slashes.
+var zipInPath = regexp.MustCompile(`(?i)\.zip(/|$)`)
+
+// withoutZips returns a path as it would be if each zip in it were unpacked into a folder of its name.
+func withoutZips(path string) string {
+	return filepath.FromSlash(zipInPath.ReplaceAllString(filepath.ToSlash(path), "$1"))
+}
+
+// ownersZip returns the path that stands for a folder when its student is named: that of the outermost
+// zip around it in which its exercise occurs only once, or else its own. So the folders within ana.zip
+// do not matter. Zips that end before the index "from" in the path do not count.
+func ownersZip(p *piece, all []piece, from int) string {
+	for _, at := range zipInPath.FindAllStringIndex(p.path, -1) {
+		zip := p.path[:at[0]+len(".zip")]
+		if at[0] >= from && !slices.ContainsFunc(all, func(x piece) bool {
+			return x.path != p.path && strings.HasPrefix(x.path, zip) && x.folder != nil && x.folder.Lesson.ID == p.folder.Lesson.ID
+		}) {
+			return zip
+		}
+	}
+	return p.path
 }

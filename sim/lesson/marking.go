@@ -1,0 +1,327 @@
+package lesson
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/lessons"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// Marking says how the work of a class is graded.
+type Marking struct {
+	Player func(*lessons.Lesson) Player // returns the player for the work in an exercise
+
+	// Originals are a teacher's own exercises. They replace the copies in the students' work, which a
+	// student can change. Of several versions of one exercise, the one that the student had counts, or
+	// else the first.
+	Originals []*lessons.Lesson
+
+	// Programs says that the players run programs. Work from a zip or a download is then written to a
+	// temporary folder.
+	Programs bool
+}
+
+// marker is one call of [Marking.GradeAll].
+type marker struct {
+	Marking
+	ctx     context.Context
+	all     []Summary
+	senders []sender           // in the order in which they were found
+	sent    map[sender][]entry // their files, with the paths that they gave them
+	where   map[sender]string  // the folder or first file of each
+	zips    []*os.File         // open until all is graded
+}
+
+// GradeAll grades all that a class has handed in below some paths: what [FindWork] finds, the same in
+// zips, and downloads of Moodle and Canvas, zipped or not. A student in a download has one summary for
+// each exercise, or else one with the reason why there is none. The error is that of the context.
+func (m Marking) GradeAll(ctx context.Context, paths []string) ([]Summary, error) {
+	k := &marker{Marking: m, ctx: ctx, sent: map[sender][]entry{}, where: map[sender]string{}}
+	defer func() {
+		for _, f := range k.zips {
+			_ = f.Close() // it was only read
+		}
+	}()
+	tops := slices.Clone(paths)
+	for _, top := range paths {
+		found := workBelow(top, 2, isFromPlatform)
+		if len(found) == 0 {
+			found = []string{top} // OpenAll says what is wrong with it
+		}
+		for _, file := range found {
+			switch info, err := os.Stat(file); {
+			case err == nil && isFromPlatform(file):
+				k.addFromDisk(file)
+			case err == nil && !info.IsDir() && strings.EqualFold(filepath.Ext(file), ".zip"):
+				k.gradeZip(file, file == top)
+			default:
+				k.gradeOnDisk(file)
+			}
+		}
+		if strings.EqualFold(filepath.Ext(top), ".zip") {
+			tops = append(tops, withoutZips(top))
+		}
+	}
+	NameStudents(k.all, tops)
+	k.gradeSenders()
+	return k.all, ctx.Err()
+}
+
+// isFromPlatform reports whether Moodle or Canvas has given a file or folder its name.
+func isFromPlatform(file string) bool {
+	_, _, ok := senderOf(filepath.Base(file))
+	return ok
+}
+
+// add gives a file to the student whom a platform names in the path below a folder, if it names one.
+func (k *marker) add(folder string, e entry) bool {
+	who, own, ok := senderOf(strings.TrimPrefix(e.path, folder+"/"))
+	if !ok {
+		return false
+	}
+	who.download = path.Join(folder, who.download)
+	if _, known := k.where[who]; !known {
+		first, _, _ := strings.Cut(strings.TrimPrefix(e.path, who.download+"/"), "/")
+		k.senders, k.where[who] = append(k.senders, who), filepath.FromSlash(path.Join(who.download, first))
+	}
+	e.path = own
+	k.sent[who] = append(k.sent[who], e)
+	return true
+}
+
+// addFromDisk notes a file or folder of a download that was unpacked.
+func (k *marker) addFromDisk(top string) {
+	top = filepath.Clean(top)
+	_ = filepath.WalkDir(top, func(file string, d fs.DirEntry, err error) error { // errors become entries
+		e := entry{path: filepath.ToSlash(file), err: err}
+		switch {
+		case err != nil:
+		case isLitter(d.Name()) && d.IsDir():
+			return fs.SkipDir
+		case !isLitter(d.Name()) && d.Type().IsRegular():
+			e.open = func() (io.ReadCloser, error) { return os.Open(file) }
+		}
+		k.add(filepath.ToSlash(filepath.Dir(top)), e)
+		return nil
+	})
+}
+
+// gradeOnDisk grades a folder, or a file of the workbench.
+func (k *marker) gradeOnDisk(file string) {
+	folders, err := OpenAll(file)
+	if err != nil {
+		k.all = append(k.all, k.grade(&piece{path: file, err: err}, nil))
+	}
+	for _, f := range folders {
+		k.all = append(k.all, k.grade(&piece{path: file, folder: f}, nil))
+	}
+}
+
+// gradeZip grades the work in a zip. What a platform has named is only noted, for gradeSenders. isTop
+// says that the teacher has named this zip, and not a folder above it.
+func (k *marker) gradeZip(file string, isTop bool) {
+	b, name := newBudget(mostClassBytes, mostClassFiles), filepath.ToSlash(filepath.Clean(file))
+	entries, err := k.openZip(file, name, b)
+	if err != nil {
+		entries = []entry{{path: name, err: err}}
+	}
+	isSent := func(e entry) bool { _, _, ok := senderOf(strings.TrimPrefix(e.path, name+"/")); return ok }
+	entries = b.expand(entries, isSent)
+	isDownload := slices.ContainsFunc(entries, isSent)
+	pieces, rest := b.piecesIn(slices.DeleteFunc(entries, func(e entry) bool { return k.add(name, e) }))
+	for _, e := range rest {
+		pieces = append(pieces, piece{path: e.path, err: noWorkIn([]entry{e})})
+	}
+	if len(pieces) == 0 && !isDownload {
+		pieces = []piece{{path: name, err: noWorkIn(nil)}}
+	}
+	for i := range pieces {
+		p := &pieces[i]
+		g := k.grade(p, b)
+		if g.Folder = filepath.FromSlash(p.path); p.beside != nil && p.folder != nil {
+			from := 0
+			if isTop {
+				from = len(name) + 1
+			}
+			g.place = withoutZips(ownersZip(p, pieces, from))
+			abs, _ := filepath.Abs(g.place) // fails only if the present folder was deleted
+			g.Student = filepath.Base(filepath.Dir(abs))
+		}
+		k.all = append(k.all, g)
+	}
+}
+
+func (k *marker) openZip(file, name string, b *budget) ([]entry, error) {
+	f, err := os.Open(file)
+	if err != nil {
+		return nil, err
+	}
+	k.zips = append(k.zips, f)
+	info, err := f.Stat()
+	if err != nil {
+		return nil, err
+	}
+	return b.list(entry{path: name}, f, info.Size())
+}
+
+// gradeSenders grades what the students in downloads have sent.
+func (k *marker) gradeSenders() {
+	first, shared := map[sender]string{}, map[string]bool{} // shared: two students in one download have this name
+	for _, who := range k.senders {
+		key := sender{download: who.download, name: who.name}
+		if id, known := first[key]; known && id != who.id {
+			shared[who.name] = true
+		}
+		first[key] = who.id
+	}
+	var rows []Summary
+	for _, who := range k.senders {
+		name := who.name
+		if shared[name] {
+			name += " (" + who.id + ")"
+		}
+		for _, g := range k.gradeSender(who) {
+			g.Student, g.StudentID, g.Folder, g.inDownload = name, who.id, k.where[who], true
+			rows = append(rows, g)
+		}
+	}
+	for i := range rows {
+		g := &rows[i]
+		var others []string
+		for _, x := range rows {
+			if x.Student != g.Student && g.Checks > 0 && g.Error == "" && x.content == g.content {
+				others = append(others, x.Student)
+			}
+		}
+		if n := len(others); n > 3 {
+			others = append(others[:2], fmt.Sprintf("%d others", n-2))
+		}
+		if others != nil {
+			g.Notes = append(g.Notes, "the same work as "+text.Join(others, "and"))
+		}
+	}
+	k.all = append(k.all, rows...)
+}
+
+// gradeSender returns the best work of a student in each exercise, or one summary with the reason why
+// she has none.
+func (k *marker) gradeSender(who sender) (rows []Summary) {
+	b := newBudget(mostStudentBytes, mostStudentFiles)
+	pieces, rest := b.piecesIn(b.expand(k.sent[who], func(entry) bool { return false }))
+	var unread []string
+	for i := range pieces {
+		p := &pieces[i]
+		g := k.grade(p, b)
+		if p.folder == nil {
+			unread = append(unread, g.Error)
+			continue
+		}
+		if typed := p.folder.typedName; !couldBe(typed, who.name) {
+			g.Notes = append(g.Notes, fmt.Sprintf("the file has the name “%.60s”", text.OneLine(typed)))
+		}
+		at := slices.IndexFunc(rows, func(x Summary) bool { return x.ID == g.ID })
+		if at < 0 {
+			rows = append(rows, g)
+			continue
+		}
+		if g.beats(&rows[at]) {
+			rows[at] = g
+		}
+		if note := "the best of several copies"; !slices.Contains(rows[at].Notes, note) {
+			rows[at].Notes = append(rows[at].Notes, note)
+		}
+	}
+	unread = unread[:min(len(unread), 3)]
+	if rows == nil {
+		if len(rest) > 0 || unread == nil {
+			unread = append(unread, noWorkIn(rest).Error())
+		}
+		return []Summary{Summarize(nil, nil, inputf("%s", strings.Join(unread, "; ")))}
+	}
+	rows[0].Notes = append(rows[0].Notes, unread...)
+	return rows
+}
+
+// grade grades a piece of work. b is nil if Parley reads it from the disk as it is.
+func (k *marker) grade(p *piece, b *budget) Summary {
+	f, err, version := p.folder, p.err, ""
+	if err != nil && b != nil {
+		err = &InputError{err}
+	}
+	var g *Grade
+	var files map[string][]byte
+	byCopy := false
+	if err == nil {
+		f.Lesson, version, byCopy = k.originalOf(f.Lesson)
+		if p.beside == nil {
+			files, err = f.Files()
+		} else if files, err = b.readFiles(p, f.Lesson); err != nil {
+			err = &InputError{err}
+		}
+	}
+	if err = cmp.Or(err, k.ctx.Err()); err == nil {
+		g, err = k.play(p, files, b)
+	}
+	out := Summarize(f, g, err)
+	if out.Folder, out.Version, out.byCopy = p.path, version, byCopy; f != nil {
+		out.content = sha256.Sum256(fmt.Append(f.State.encode(), files))
+	}
+	return out
+}
+
+// originalOf returns the exercise by which work with this copy is graded, and how the copy differs.
+func (k *marker) originalOf(copied *lessons.Lesson) (l *lessons.Lesson, version string, byCopy bool) {
+	versions := slices.DeleteFunc(slices.Clone(k.Originals), func(x *lessons.Lesson) bool { return x.ID != copied.ID })
+	if len(versions) == 0 {
+		return copied, "", copied.Number == 0
+	}
+	at := slices.IndexFunc(versions, func(x *lessons.Lesson) bool { return versionOf(copied, x) != OtherTask })
+	return versions[max(0, at)], versionOf(copied, versions[0]), false
+}
+
+// play grades the files of a piece of work.
+func (k *marker) play(p *piece, files map[string][]byte, b *budget) (g *Grade, err error) {
+	l, o := p.folder.Lesson, Options{First: p.folder.State.FirstAnswers}
+	if b == nil {
+		o.Folder = p.folder.Dir
+	} else if s, mistake := scenarios.Parse(l.Edit, files[l.Edit]); k.Programs && (len(files) > 2 || mistake == nil && len(sim.Programs(s)) > 0) {
+		if o.Folder, err = os.MkdirTemp("", "parley-lesson"); err != nil {
+			return nil, err
+		}
+		defer func() { err = errors.Join(err, os.RemoveAll(o.Folder)) }()
+		if err := b.write(o.Folder, files, p.beside); err != nil {
+			return nil, &InputError{err}
+		}
+	}
+	return GradeFiles(k.ctx, l, files, k.Player(l), o)
+}
+
+// Status returns the exit status of a report on a class.
+func Status(all []Summary) sim.Status {
+	status := sim.StatusHeld
+	for i := range all {
+		switch g := &all[i]; {
+		case g.technical:
+			status = report.Worse(status, sim.StatusUnknown)
+		case g.Error != "":
+			status = report.Worse(status, sim.StatusInvalid)
+		case !g.Passed:
+			status = report.Worse(status, sim.StatusFailed)
+		}
+	}
+	return status
+}

@@ -1,0 +1,153 @@
+package lesson
+
+import (
+	"archive/zip"
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"golang.org/x/text/encoding/charmap"
+	"golang.org/x/text/unicode/norm"
+)
+
+// Zips are read in memory, and unpacked only for programs. Each student has limits of her own, so that what one
+// has sent cannot cost another her mark. TEACHING.md in scenarios/lessons states them.
+const (
+	mostZipDepth = 4 // zips within each other
+
+	mostStudentBytes = 64 << 20 // read from the files of one student
+	mostStudentFiles = 5000     // in her zips
+	mostClassBytes   = 1 << 30  // read from one zip, outside of what a platform has named for a student
+	mostClassFiles   = 100_000
+)
+
+// entry is a file in a folder or in a zip.
+type entry struct {
+	path  string // with slashes; a zip counts as a folder
+	depth int    // in how many zips it is
+	open  func() (io.ReadCloser, error)
+	err   error // why this zip cannot be read
+}
+
+func (e *entry) isZip() bool { return e.open != nil && strings.EqualFold(path.Ext(e.path), ".zip") }
+
+// budget is how much can still be read.
+type budget struct{ bytes, files, mostBytes, mostFiles int }
+
+func newBudget(bytes, files int) *budget { return &budget{bytes, files, bytes, files} }
+
+// read returns the content of a file. It does not trust the size that a zip claims.
+func (b *budget) read(e entry, limit int) ([]byte, error) {
+	f, err := e.open()
+	if err != nil {
+		return nil, fmt.Errorf("%s cannot be read: %w", path.Base(e.path), err)
+	}
+	defer func() { _ = f.Close() }() // it was only read
+	content, err := io.ReadAll(io.LimitReader(f, int64(max(0, min(limit, b.bytes)))+1))
+	switch b.bytes -= len(content); {
+	case err != nil:
+		return nil, fmt.Errorf("%s is damaged: %w", path.Base(e.path), err)
+	case len(content) > limit:
+		return nil, fmt.Errorf("%s is too large: it can have at most %d MB", path.Base(e.path), limit>>20)
+	case b.bytes < 0:
+		return nil, fmt.Errorf("%s was not read: the files are too large, with more than %d MB together", path.Base(e.path), b.mostBytes>>20)
+	}
+	return content, nil
+}
+
+// write writes the files of an exercise into a folder, with all others that a program may need.
+func (b *budget) write(dir string, files map[string][]byte, others []entry) error {
+	if _, err := writeMissing(dir, files); err != nil {
+		return err
+	}
+	root, err := os.OpenRoot(dir) // no name leads out of it
+	if err != nil {
+		return err
+	}
+	defer func() { _ = root.Close() }() // each file is closed by itself
+	for _, e := range others {
+		if files[e.path] != nil {
+			continue
+		}
+		content, err := b.read(e, b.mostBytes)
+		if err == nil {
+			err = cmp.Or(root.MkdirAll(path.Dir(e.path), 0o700), root.WriteFile(e.path, content, 0o700))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// expand replaces the zips among some entries by their files, except those that it must keep. A zip
+// that cannot be read stays, with its error.
+func (b *budget) expand(entries []entry, keep func(entry) bool) (all []entry) {
+	for _, e := range entries {
+		if !e.isZip() || keep(e) {
+			all = append(all, e)
+			continue
+		}
+		content, err := b.read(e, b.mostBytes)
+		var inner []entry
+		if err == nil {
+			inner, err = b.list(e, bytes.NewReader(content), int64(len(content)))
+		}
+		if err != nil {
+			all = append(all, entry{path: e.path, err: err})
+		}
+		all = append(all, b.expand(inner, keep)...)
+	}
+	return all
+}
+
+// list returns the files of a zip, and its folders as entries that cannot be opened.
+func (b *budget) list(of entry, content io.ReaderAt, size int64) ([]entry, error) {
+	name := path.Base(of.path)
+	archive, err := zip.NewReader(content, size)
+	switch {
+	case err != nil && !errors.Is(err, zip.ErrInsecurePath): // the names are cleaned below
+		return nil, fmt.Errorf("%s is damaged, or no zip: %w", name, err)
+	case of.depth >= mostZipDepth:
+		return nil, fmt.Errorf("%s was not opened: at most %d zips can be within each other", name, mostZipDepth)
+	case len(archive.File) > b.files:
+		return nil, fmt.Errorf("%s was not opened: the zips have more than %d files", name, b.mostFiles)
+	}
+	b.files -= len(archive.File)
+	all := []entry{{path: of.path}}
+	for _, f := range archive.File {
+		e := entry{path: of.path + path.Clean("/"+nameInZip(f.Name)), depth: of.depth + 1}
+		const encrypted = 1
+		switch {
+		case slices.ContainsFunc(strings.Split(e.path[len(of.path):], "/"), isLitter):
+			continue
+		case f.Flags&encrypted != 0:
+			return nil, fmt.Errorf("%s has a password. Ask for the work without one", name)
+		case f.Mode().IsRegular() && !strings.HasSuffix(f.Name, `\`):
+			e.open = f.Open
+		}
+		all = append(all, e)
+	}
+	return all, nil
+}
+
+// nameInZip returns a name as it was meant. Windows writes backslashes and the code page of DOS, and
+// macOS writes accents apart from their letters.
+func nameInZip(name string) string {
+	if !utf8.ValidString(name) {
+		name, _ = charmap.CodePage850.NewDecoder().String(name) // every byte has a letter
+	}
+	return norm.NFC.String(strings.ReplaceAll(name, `\`, "/"))
+}
+
+// isLitter reports whether a file or folder is one that systems leave behind.
+func isLitter(name string) bool {
+	return strings.HasPrefix(name, ".") || slices.Contains([]string{"__MACOSX", "Thumbs.db", "desktop.ini"}, name)
+}
