@@ -75,6 +75,8 @@ type frame struct {
 	Version  int        `json:"version"`         // index in Versions
 	State    []string   `json:"state,omitempty"` // of the agreement
 	Steps    [][]string `json:"steps,omitempty"` // a table; the first row is its head
+
+	Simulated bool `json:"simulated,omitempty"` // the agreement rests on answers that nobody has given
 }
 
 // showBoard answers the question "board".
@@ -308,7 +310,7 @@ func (c *Conference) frame(d *drafts, ended bool) frame {
 				f.State = append(f.State, line.Text)
 			}
 		}
-		f.Steps = ending.Steps
+		f.Steps, f.Simulated = ending.Steps, c.book.IsSimulated(&v)
 	}
 	// The matrix shows red lines, so only the other reasons need words, if they are few.
 	if reasons := decisive(m.Parties); proposed && v.Agreement == nil && len(reasons) > 0 && (len(reasons) > 2 || slices.ContainsFunc(reasons, func(p Party) bool {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/grown"
 )
 
 func library(t testing.TB, id string) string {
@@ -145,13 +146,17 @@ func TestManyRefuse(t *testing.T) {
 
 // BenchmarkPress measures what the engine does between a press and the new verdict.
 func BenchmarkPress(b *testing.B) {
-	for _, c := range [][4]string{{"28", library(b, "points-28"), "american", "army"}, {"200", longText(200, 27), "text", "a0"}} {
+	for _, c := range [][6]string{{"28", library(b, "points-28"), "american", "army", "650000", "700000"}, {"200", longText(200, 27), "text", "a0", "some", "more"},
+		{"280", string(grown.Sheet{Articles: 280, Parties: 5, Drafts: 2}.Scenario()), "draft-1", "t1", "o1", "o2"}} {
 		b.Run(c[0], func(b *testing.B) {
-			e, text := newEngine(), c[1]
+			e := newEngine()
 			for i := 0; b.Loop(); i++ {
-				value := map[string][]string{"army": {"650000", "700000"}, "a0": {"some", "more"}}[c[3]][i%2]
-				text = ask(b, e, "edit", object{"text": fmt.Sprint(text, "#", i, "\n"), "change": object{"plan": c[2], "term": c[3], "value": value}})["text"].(string)
-				ask(b, e, "board", object{"text": text})
+				b.StopTimer()
+				text := fmt.Sprint(c[1], "#", i, "\n")
+				ask(b, e, "counts", object{"text": text}) // the page has shown this text before
+				b.StartTimer()
+				edited := ask(b, e, "edit", object{"text": text, "change": object{"plan": c[2], "term": c[3], "value": c[4+i%2]}})
+				ask(b, e, "board", edited)
 			}
 		})
 	}

@@ -92,9 +92,9 @@ export class Board {
   }
 
   /** @param {Frame} frame */
-  showState({ state = [], steps: [head, ...steps] = [] }) {
+  showState({ state = [], simulated, steps: [head, ...steps] = [] }) {
     this.state.hidden = !state.length || Boolean(this.pair);
-    put(this.state, h("h2", {}, "The agreement"), state.map((line) => h("p", {}, line)), head && h("table", { "aria-label": "Its steps" },
+    put(this.state, h("h2", {}, simulated ? "The agreement, in the simulation" : "The agreement"), state.map((line) => h("p", {}, line)), head && h("table", { "aria-label": "Its steps" },
       h("thead", {}, h("tr", {}, head.map((cell) => h("th", { scope: "col" }, cell)))),
       h("tbody", {}, steps.map(([what, ...rest]) => h("tr", {}, h("th", { scope: "row" }, what), rest.map((cell) => h("td", {}, cell)))))));
   }

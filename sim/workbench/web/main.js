@@ -57,7 +57,7 @@ class Workbench {
     this.board = new Board({ edit: (change) => this.edit(change), choose: (plan) => this.choosePlan(plan), undo: () => this.editor.replace(this.trial.before),
       compare: (plans, then) => this.engine && this.askAbout("compare", { text: this.editor.text, plans }, then) });
     this.talks = new TalksPane((stop) => this.bargain(stop));
-    this.board.top.foot.prepend(this.talks.offer);
+    this.board.top.foot.append(this.talks.offer);
     this.story = new Story((place) => this.player.go(place));
     this.more = new More({
       ask: (name, onProgress) => this.ask(name, { text: this.editor.text, plan: this.plan }, onProgress),
@@ -341,7 +341,7 @@ class Workbench {
       const from = this.plan;
       const { text, plan = from } = await this.ask("edit", { text: before, change: { plan: from, ...change } });
       if (before !== this.editor.text) return;
-      if (change.set || change.party) this.pressed = text;
+      if (change.set) this.pressed = text;
       if (change.set) {
         const first = this.trial?.after === before && this.trial.plan === from ? this.trial : { before, from, terms: [] };
         this.trial = { ...first, after: text, plan, terms: [...first.terms, ...Object.keys(change.set)] };
@@ -423,7 +423,7 @@ class Workbench {
     this.from = from;
     this.folded = this.played = false;
     this.plan = this.quick = this.trial = null;
-    this.machines.clear?.();
+    this.machines.clear();
     this.board.reset();
     this.player.go(Infinity);
     this.setTitle(title);

@@ -86,11 +86,15 @@ export class Matrix {
    */
   lay(layout, groups) {
     const focused = [...this.rows].find(([, row]) => row.el.contains(document.activeElement));
+    const cell = focused?.[1].cells.findIndex((el) => el === document.activeElement) ?? -1;
+    const home = groups.find((g) => g.terms.includes(focused?.[0] ?? ""));
+    if (home) this.opened.add(home.id); // a new position can move the row into a folded group
     this.layout = layout;
     this.rows.clear();
     for (const old of this.el.querySelectorAll("tbody")) old.remove();
     this.el.append(...grouped(groups, this.heads.length + 2, this.opened, (term) => this.rowOf(term)));
-    if (focused) this.rows.get(focused[0])?.focus();
+    const row = this.rows.get(focused?.[0] ?? "");
+    (row?.cells[cell] ?? row)?.focus();
   }
 
   /**

@@ -18,7 +18,7 @@
 /** @typedef {{id: string, title: string, note: string, terms: string[], folded?: boolean}} Group */
 /**
  * @typedef {{time: string, headline: string, reason: string, press?: boolean, heads: Head[], rest?: string, version: number,
- *   state?: string[], steps?: string[][]}} Frame
+ *   state?: string[], simulated?: boolean, steps?: string[][]}} Frame
  */
 /**
  * @typedef {{plan: string, proposed: boolean, tabs: Tab[], rivals?: string[], answer: Answer, basis?: string[], sources?: string[],

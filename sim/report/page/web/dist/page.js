@@ -4282,7 +4282,7 @@
       this.note = h("span.sub");
       this.el = h("li", {}, this.sign, this.name, this.word, this.points, this.bar, this.note);
     }
-    show({ name, sign: kind, word, points, walkAway, best, why }) {
+    show({ name, sign: kind, word, detail, points, walkAway, best, why }) {
       const scored = points !== void 0 && points !== null;
       this.el.className = `card party ${kind || "none"}`;
       put(this.sign, sign(kind));
@@ -4294,7 +4294,7 @@
         this.bar.className = `worth ${points < walkAway ? "below" : ""}`;
         for (const [k, v] of Object.entries({ "--v": points, "--w": walkAway ?? 0, "--of": best || 100 })) this.bar.style.setProperty(k, v);
       }
-      setText(this.note, why || (scored && walkAway !== void 0 ? `walks away below ${walkAway}` : ""));
+      setText(this.note, why || [detail, scored && walkAway !== void 0 && `walks away below ${walkAway}`].filter(Boolean).join(" · "));
       this.note.classList.toggle("why", Boolean(why));
     }
   };
