@@ -27,6 +27,11 @@ const (
 	HoldsBack Stance = "holds back" // it takes no position, since it needs other values of the cited terms: see [CiteLimits]
 )
 
+// IsReason reports whether the comment of a move is one of those that a bargainer objects with.
+func IsReason(comment string) bool {
+	return slices.Contains([]Stance{NotYet, TooLittle, RedLine, RedLines}, Stance(comment))
+}
+
 // couldLive reports whether the capital would sign the text in the end.
 func (s Stance) couldLive() bool { return s == Consents || s == NotYet }
 
@@ -85,6 +90,7 @@ type Talks struct {
 	periods []period          // for each stage, its first opening and the deadline that it had then
 	spoken  bool              // the plan failed only because all had answered, so it can be proposed anew
 	refused [][]terms.Setting // texts that the rules of the conference did not allow
+	vetoes  [][2]int          // the answers that are vetoes: the index of the version, and that of the answer
 }
 
 // period is a stretch of scenario time in which a stage is open. The end is 0 if there is none.
@@ -193,7 +199,7 @@ func (t *Talks) noteMove(m *terms.Move) {
 		t.noteAnswer(m, Abstains)
 	case m.Verb == terms.VerbVeto:
 		t.noteAnswer(m, Vetoes)
-	case m.Verb == terms.VerbObject && slices.Contains([]Stance{NotYet, TooLittle, RedLine, RedLines}, Stance(m.Text)):
+	case m.Verb == terms.VerbObject && IsReason(m.Text):
 		t.noteAnswer(m, Stance(m.Text))
 	case m.Verb == terms.VerbObject:
 		t.noteAnswer(m, Objects)
@@ -210,6 +216,9 @@ func (t *Talks) noteVersion(m *terms.Move, text []terms.Setting) {
 
 func (t *Talks) noteAnswer(m *terms.Move, s Stance) {
 	v := t.Last()
+	if s == Vetoes {
+		t.vetoes = append(t.vetoes, [2]int{len(t.Versions) - 1, len(v.Answers)})
+	}
 	v.Answers = append(v.Answers, Answer{By: m.Capital, At: m.Time, Stance: s, Citing: m.Citing})
 }
 
@@ -227,13 +236,11 @@ func (t *Talks) noteRefused(m *terms.Move, why terms.Refusal) {
 
 // lift forgets the vetoes of a capital against values that the present text has.
 func (t *Talks) lift(capital string) {
-	for i := range t.Versions {
-		v := &t.Versions[i]
-		for j := range v.Answers {
-			if a := &v.Answers[j]; a.By == capital && a.Stance == Vetoes && len(a.Citing) > 0 {
-				changed := Changed(v.Text, t.Last().Text)
-				a.lifted = a.lifted || !slices.ContainsFunc(a.Citing, func(id string) bool { return slices.Contains(changed, id) })
-			}
+	for _, at := range t.vetoes {
+		v := &t.Versions[at[0]]
+		if a := &v.Answers[at[1]]; a.By == capital && len(a.Citing) > 0 {
+			changed := Changed(v.Text, t.Last().Text)
+			a.lifted = a.lifted || !slices.ContainsFunc(a.Citing, func(id string) bool { return slices.Contains(changed, id) })
 		}
 	}
 }
