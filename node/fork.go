@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -93,6 +94,7 @@ func (n *Node) Forked() <-chan struct{} { return n.fork.stopped }
 // entries. unclear is true if a majority has answered, but it is not clear yet who is right.
 func (n *Node) findFork(ctx context.Context, voters []string, moves uint64, answers map[string]reply) (unclear bool) {
 	majority := len(voters)/2 + 1
+	answers = n.ofReaders(answers)
 	if against := n.contradictedBy(answers); len(against) >= majority {
 		n.stopForked("its record lacks moves that are in the records of " + strings.Join(against, " and "))
 		return false
@@ -126,7 +128,7 @@ func (n *Node) findFork(ctx context.Context, voters []string, moves uint64, answ
 		if slices.Contains(voters, n.cfg.ID) {
 			have[own] = append(have[own], n.cfg.ID)
 		}
-		for id, a := range n.askVoters(ctx, voters, length) {
+		for id, a := range n.ofReaders(n.askVoters(ctx, voters, length)) {
 			if a.Number == length {
 				hash := [sha256.Size]byte(a.Hash)
 				have[hash] = append(have[hash], id)
@@ -155,6 +157,16 @@ func (n *Node) findFork(ctx context.Context, voters []string, moves uint64, answ
 		"Start the capitals that are down. If that does not help, stop all capitals, and choose the record that is right. Copy it to all capitals: "+
 		"parley restore FOLDER --data DIR --force, where FOLDER is the data folder with this record, and DIR has the folders of all capitals", strings.Join(differ, " and ")))
 	return true
+}
+
+// ofReaders returns the answers of those capitals whose programs can read this capital's record.
+// The others have skipped entries, so a repair would replace the right record with a wrong one.
+func (n *Node) ofReaders(answers map[string]reply) map[string]reply {
+	answers = maps.Clone(answers)
+	for _, id := range n.membersBelow(n.fsm.Format()) {
+		delete(answers, id)
+	}
+	return answers
 }
 
 // skipped reports whether another capital's last move is missing in this capital's record, although

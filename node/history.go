@@ -1,10 +1,13 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 
+	"github.com/parley-sim/parley/node/internal/format"
+	"github.com/parley-sim/parley/node/storage"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -16,6 +19,9 @@ import (
 // once, the restore stores the id for them. Capitals that are restored one by one agree on an id
 // when they connect: see join.go. The first leader then records a move that names the id, before
 // any other move.
+//
+// A converted record of the first release has no id. Its first leader chooses one, and all capitals
+// take it from the record: see findHistory.
 
 // History returns the id of the history to which this capital's record belongs. It returns "" if
 // the record has none yet, or if the id cannot be read.
@@ -43,7 +49,13 @@ func (n *Node) checkHistory() error {
 	}
 	own, founded, named := n.History(), false, ""
 	n.fsm.View(func(s *terms.State) { founded, named = s.Charter() != nil, s.History() })
-	if !founded || own == "" {
+	if !founded {
+		return nil
+	}
+	if own == "" {
+		if converted, _ := n.stores.Converted(); converted && named == "" {
+			return ErrHistoryBegins
+		}
 		return nil
 	}
 	if named != own {
@@ -63,18 +75,48 @@ func (n *Node) RecordHistory(ctx context.Context) error {
 	}
 	defer end()
 	switch {
-	case n.History() == "": // this capital does not have the id yet
-		return ErrHistoryBegins
+	case n.History() == "":
+		return n.findHistory(ctx)
 	case n.checkHistory() == nil:
 		return nil
 	case !n.IsLeader():
 		return ErrHistoryBegins
 	}
+	return n.recordHistory(ctx, n.History())
+}
+
+// findHistory gives an id to a record that has begun without one. It returns nil once this capital
+// has stored the id that the record names.
+func (n *Node) findHistory(ctx context.Context) error {
+	r, raftErr := n.currentRaft()
+	own, err := n.readStored()
+	if err != nil || raftErr != nil || own.isFresh() || own.history != "" { // join.go gets the id for fresh stores
+		return cmp.Or(err, ErrHistoryBegins)
+	}
+	leads := n.IsLeader() && n.barrier(ctx, r) == nil // an id that an earlier attempt has chosen is applied now
+	founded, named := false, ""
+	n.fsm.View(func(s *terms.State) { founded, named = s.Charter() != nil, s.History() })
+	if named != "" {
+		return n.stores.SetHistory(named)
+	}
+	if !leads || !founded {
+		return ErrHistoryBegins
+	}
+	id := storage.NewHistory()
+	// Release bbdb4205 stores an id when it converts, and refuses capitals that have another.
+	for _, a := range n.askAll(ctx, n.membersBelow(format.Calendar+1), request{Kind: kindRecall}, recallTimeout) {
+		id = cmp.Or(a.History, id)
+	}
+	return cmp.Or(n.recordHistory(ctx, id), ErrHistoryBegins)
+}
+
+// recordHistory records the move that begins a history.
+func (n *Node) recordHistory(ctx context.Context, id string) error {
 	reason, err := n.stores.HistoryReason()
 	if err != nil {
 		return err
 	}
-	move := terms.Move{Verb: terms.VerbHistory, History: n.History(), Text: reason}
+	move := terms.Move{Verb: terms.VerbHistory, History: id, Text: reason}
 	n.fsm.View(func(s *terms.State) { move.Conference, move.Time = s.Charter().Conference, s.Now() })
 	encoded, err := move.AsSubmission().Encode()
 	if err != nil {

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -63,7 +64,7 @@ func (n *Node) recordAll(ctx context.Context, encoded []byte) reply {
 		return a
 	}
 	for i := range s.Moves {
-		if refused := s.Moves[i].Malformed(); refused != nil {
+		if refused := cmp.Or(s.Moves[i].Malformed(), n.misread(s.Moves[i])); refused != nil {
 			a.Results = []terms.Result{*refused}
 			return a
 		}
@@ -78,6 +79,22 @@ func (n *Node) recordAll(ctx context.Context, encoded []byte) reply {
 		n.fsm.View(func(state *terms.State) { a.Number = state.LastNumber(s.Moves[0].Capital) })
 	}
 	return a
+}
+
+// misread returns a refusal if the conference's edition of the rules would take a move for another
+// one, unless the record already has the move.
+func (n *Node) misread(move terms.Move) (refused *terms.Result) {
+	n.fsm.View(func(s *terms.State) {
+		if c := s.Charter(); c != nil {
+			refused = c.Rules().Misreads(&move)
+		}
+	})
+	if refused != nil {
+		if receipt, known := n.lookUp(move); known && receipt.Result.Sequence > 0 {
+			return nil
+		}
+	}
+	return refused
 }
 
 // apply gives an encoded submission to Raft when firstMove, its first move, is due: see awaitDue.

@@ -52,6 +52,14 @@ func (n *Node) Submit(ctx context.Context, move terms.Move) (Receipt, error) {
 	if err := n.outdated(); err != nil {
 		return unknown(move.Number, move.Number != 0, 0, err)
 	}
+	if move.Step != "" && n.fsm.AppliedIndex() == 0 { // misread needs the charter, and the leader may be a release that does not check
+		if _, err := n.Read(ctx, Linearizable, func(*terms.State) {}); err != nil {
+			return unknown(move.Number, move.Number != 0, 0, err)
+		}
+	}
+	if refused := n.misread(move); refused != nil {
+		return Receipt{Outcome: Refused, Number: move.Number, Result: *refused}, nil
+	}
 	if n.Leader() == "" { // no leader can be asked, but this capital's own record may have the move
 		if receipt, known := n.lookUp(move); known {
 			return receipt.conclude()
@@ -400,6 +408,12 @@ func (n *Node) record(ctx context.Context, o *submission) {
 		case n.commonFormat() < common && (a.needsUpgrade() || err == nil && a.Index == 0 && a.Results[0].Refused):
 			_ = n.pause(ctx, minPause) // a member has gone back to an earlier release: sign again, in its format
 			return
+		case err == nil && a.Results[0].Code == terms.RefusedNumber && n.mayHaveRecorded(ctx, signed.Moves[0], a.Index):
+			s.mu.Lock()
+			o.doubt, s.reason = true, "the leader has refused the number of the move, but the record of "+n.cfg.ID+" does not confirm this: see parley status"
+			s.mu.Unlock()
+			_ = n.pause(ctx, maxPause)
+			return
 		case a.needsUpgrade():
 			a.Results = []terms.Result{a.Result}
 		case err != nil, a.Results[0].Code == terms.RefusedSignature && n.adoptKey(ctx):
@@ -410,6 +424,21 @@ func (n *Node) record(ctx context.Context, o *submission) {
 		n.useKey(move.Key)
 	}
 	s.finish(o, &a)
+}
+
+// mayHaveRecorded is called when the leader has refused the number of a move at a log index. It
+// reports whether this capital has recorded the move nevertheless, or cannot tell. The leader's
+// record can have forked, and under a new number, the move would then be recorded twice. The call
+// includes the pause before the next try. Only capitals that compare their records check this.
+func (n *Node) mayHaveRecorded(ctx context.Context, move terms.Move, index uint64) bool {
+	if n.cfg.CompareInterval == 0 {
+		return false
+	}
+	if n.pause(ctx, minPause) != nil || n.waitApplied(ctx, index) != nil {
+		return true
+	}
+	receipt, known := n.lookUp(move)
+	return known && receipt.Result.Sequence > 0
 }
 
 // finish gives a receipt to each call of Submit whose move is in the submission o. But a move that

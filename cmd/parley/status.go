@@ -29,6 +29,7 @@ func (e *env) statusCommand() *cli.Command {
 			"  waiting   it cannot vote in Raft until it has received the record, or until the conference is founded\n" +
 			"  forked    its record differs from the others'; the text below the table says what to do\n" +
 			"  unsaved   its data file was deleted while it ran; the text below the table says what to do\n" +
+			"  outdated  its version of Parley cannot read the latest moves, so it must be upgraded\n" +
 			"  expelled  it runs, but no longer takes part\n\n" +
 			"The first line of the output ends with the id of the record's history. Each restore begins a new history.\n\n" +
 			"Exit status: 0 a capital answered; 1 a capital is forked; 3 no capital answered.",
@@ -65,7 +66,7 @@ func (e *env) statusText(ctx context.Context, c *cli.Context, s *session, st *ho
 		head += ", history " + st.History
 	}
 	rows := [][]string{{"CAPITAL", "ROLE", "STATE", "PID", "APPLIED", "STATE HASH", "API"}}
-	notes := "\n" + versionsText(st.Capitals)
+	notes := "\n" + versionsText(st)
 	for i := range st.Capitals {
 		x := &st.Capitals[i]
 		row := []string{x.ID, string(x.Role), x.State, "-", "-", "-", strings.TrimPrefix(x.API, "https://")}
@@ -99,9 +100,10 @@ func (e *env) statusText(ctx context.Context, c *cli.Context, s *session, st *ho
 	return head + "\n\n" + table(rows) + ansi.Wordwrap(notes, max(e.style(c).Width, 40), "") + plans, asJSON, err
 }
 
-// versionsText says which version of Parley each capital runs, in a line for each version.
-func versionsText(capitals []host.Machine) string {
-	who := map[string][]string{}
+// versionsText says which version of Parley each capital runs, in a line for each version. It also
+// names the edition of the rules, and who is not upgraded yet.
+func versionsText(st *host.ConferenceStatus) string {
+	capitals, who := st.Capitals, map[string][]string{}
 	for i := range capitals {
 		if x := &capitals[i]; x.Version != "" {
 			who[x.Version] = append(who[x.Version], x.ID)
@@ -110,6 +112,15 @@ func versionsText(capitals []host.Machine) string {
 	lines := ""
 	for _, version := range slices.Sorted(maps.Keys(who)) {
 		lines += fmt.Sprintf("Version %s: %s\n", text.Clean(version), strings.Join(who[version], ", "))
+	}
+	if st.Edition == terms.NewestEdition() {
+		lines += fmt.Sprintf("Rules: edition %d\n", st.Edition)
+	} else if st.Edition != 0 {
+		lines += fmt.Sprintf("Rules: edition %d, under which the conference was founded. New conferences have edition %d.\n", st.Edition, terms.NewestEdition())
+	}
+	if len(st.NotUpgraded) > 0 {
+		lines += fmt.Sprintf("Not known to run the latest version: %s. What is new in that version is used only when all members run it.\n",
+			text.Clean(strings.Join(st.NotUpgraded, ", ")))
 	}
 	if lines == "" {
 		return ""

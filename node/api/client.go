@@ -341,8 +341,7 @@ func (c *Client) SubmitUntilKnown(ctx context.Context, move terms.Move) (MoveAns
 		case err == nil:
 			return answer, nil
 		case errors.Is(err, node.ErrWrongNumber): // the move cannot be recorded with this number, so it needs a new number
-			assign, tried, tries = true, false, 0
-			continue
+			assign, tried, tries = true, false, 1 // the shortest pause: other clients of this capital compete for the numbers
 		case !canRetry(err):
 			return answer, err
 		}

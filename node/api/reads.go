@@ -167,6 +167,11 @@ func (s *server) status(w http.ResponseWriter, r *request) error {
 	if s.opt.Unsaved != nil {
 		a.Unsaved = s.opt.Unsaved()
 	}
+	if s.opt.Unrepaired != nil && a.Forked != "" {
+		if why := s.opt.Unrepaired(); why != "" {
+			a.Forked += ". " + why
+		}
+	}
 	index, err := s.capital.ReadExclusive(r.Context(), node.Local, func(state *terms.State) {
 		a.StateHash, a.Sequence, a.Now = hashOf(state), state.Sequence(), state.Now()
 		if c := state.Charter(); c != nil {

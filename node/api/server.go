@@ -131,7 +131,7 @@ type Capital interface {
 	Backup(ctx context.Context, c node.Consistency) (*record.Backup, error)
 }
 
-// Options are the settings of the interface. Page, Chaos, Gather and Unsaved can be nil.
+// Options are the settings of the interface. Page, Chaos, Gather, Unsaved and Unrepaired can be nil.
 type Options struct {
 	// Identify returns the capital in the certificate of a request's client. If it returns an
 	// error, the client can use only the routes that need no certificate, such as /v1/health.
@@ -151,6 +151,7 @@ type Options struct {
 
 	CertificateUntil func() time.Time      // when the capital's certificate ends
 	Unsaved          func() string         // see Status.Unsaved
+	Unrepaired       func() string         // why a fork is not repaired, or ""; the status adds it to the reason of the fork
 	Chaos            func(Fault)           // causes or ends a fault; if it is nil, there is no /v1/chaos
 	Page             http.Handler          // serves a web page about the conference at /page/ and /page/events; it gets these paths without /page
 	Gather           []prometheus.Gatherer // more metrics to show, such as those of RaftMetrics

@@ -1,8 +1,6 @@
 package host
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -24,6 +22,7 @@ const firstDataFormat = 2
 //
 // Raft's log, terms and votes stay as they are, because package record reads the old entries. So
 // each capital converts on its own, and Raft evens out logs of different lengths as after any stop.
+// The first leader chooses the id of the new history, so each conversion gets another one.
 // The format in ownerFile changes last: until then, the conversion can be repeated.
 func convertData(folder string, charter *terms.Charter, log *zap.Logger) error {
 	var o owner
@@ -51,7 +50,7 @@ func convertData(folder string, charter *terms.Charter, log *zap.Logger) error {
 	}
 	used, err := stores.Used()
 	if used {
-		err = stores.SetHistory(firstHistory(charter))
+		err = stores.SetConverted()
 	}
 	if err == nil {
 		o.Format, err = dataFormatOf(stores, charter)
@@ -64,16 +63,6 @@ func convertData(folder string, charter *terms.Charter, log *zap.Logger) error {
 	}
 	log.Warn("the data folder of an earlier version was converted, and a copy of the old folder was kept", zap.String("copy", kept))
 	return nil
-}
-
-// firstHistory returns the id of a converted record's history. It comes from the founders' keys, so
-// that all capitals have the same id without asking each other.
-func firstHistory(charter *terms.Charter) string {
-	sum := sha256.New()
-	for i := range charter.Capitals {
-		_, _ = sum.Write(charter.Capitals[i].Key) // never fails
-	}
-	return hex.EncodeToString(sum.Sum(nil)[:8])
 }
 
 // keepCopy copies a folder. The copy gets its name only when it is whole and on the disk. An earlier

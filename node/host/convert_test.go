@@ -88,3 +88,32 @@ func TestDataFoldersOfTheFirstReleaseAreConverted(t *testing.T) {
 		t.Errorf("after a second start, there are the copies %q, want one", copies)
 	}
 }
+
+// TestASecondConversionBeginsAnotherHistory goes back to the copies, and converts them again.
+func TestASecondConversionBeginsAnotherHistory(t *testing.T) {
+	configs := firstRelease(t)[:2] // a majority is enough
+	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	defer cancel()
+	var histories [2]string
+	for round := range histories {
+		hosts := []*host.Host{start(t, configs[0]), start(t, configs[1])}
+		for hosts[0].Node().History() == "" || hosts[1].Node().History() == "" {
+			if !host.Pause(ctx, 10*time.Millisecond) {
+				t.Fatal("the capitals have got no history")
+			}
+		}
+		if histories[round] = hosts[0].Node().History(); hosts[1].Node().History() != histories[round] {
+			t.Errorf("the capitals have the histories %s and %s", histories[round], hosts[1].Node().History())
+		}
+		for i, h := range hosts {
+			closeHost(t, h)
+			data := configs[i].DataFolder()
+			if err := errors.Join(os.RemoveAll(data), os.Rename(data+".format-2", data)); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	if histories[0] == histories[1] {
+		t.Errorf("both conversions have the history %s", histories[0])
+	}
+}

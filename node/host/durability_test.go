@@ -217,8 +217,8 @@ func TestDataFormats(t *testing.T) {
 		t.Fatal(err)
 	}
 	for content, want := range map[string]string{
-		`{"format": 5, "conference": "truce", "capital": "kyiv"}`:     "another version of parley wrote the data folder: its format is 5, and this version reads formats 1, 2 and 4",
-		`{"format": 3, "conference": "truce", "capital": "kyiv"}`:     "its format is 3, and this version reads formats 1, 2 and 4. Nothing was changed: use the version that wrote the folder",
+		`{"format": 6, "conference": "truce", "capital": "kyiv"}`:     "another version of parley wrote the data folder: its format is 6, and this version reads formats 1, 2, 4 and 5",
+		`{"format": 3, "conference": "truce", "capital": "kyiv"}`:     "its format is 3, and this version reads formats 1, 2, 4 and 5. Nothing was changed: use the version that wrote the folder",
 		`{"conference": "truce", "capital": "kyiv"}`:                  `"format" is missing or wrong in`,
 		`{"format": 4, "conference": "truce", "capital": "moscow"}`:   "it belongs to moscow in conference truce, not to kyiv in conference truce",
 		`{"format": 4, "conference": "another", "capital": "kyiv"}`:   "it belongs to kyiv in conference another",

@@ -57,6 +57,9 @@ type Host struct {
 	startup   startup
 	dataLost  atomic.Bool // the last result of checkData: true if the data file is gone
 
+	beforeRepair []terms.Entry // with Options.Memory: the record that the last repair has replaced
+	unrepaired   atomic.Value  // a string that says why a fork is not repaired; empty if there is no such fork
+
 	// peers has the addresses of all capitals. The capitals in the settings come first. The others
 	// were admitted later, and their addresses come from the record.
 	peers atomic.Pointer[[]wire.Peer]
@@ -219,7 +222,8 @@ func (h *Host) serve(id *identity.Identity, feed *api.Feed) error {
 		Clock: func() terms.Instant { return terms.Instant(h.node.Now().Unix()) },
 		Feed:  feed, InterfaceURL: h.interfaceURL, Gather: append(slices.Clip(h.options.Gather), h.metrics(id)), Page: h.options.Page, Logger: h.log, Limits: api.DefaultLimits(),
 		CertificateUntil: func() time.Time { return id.Certificate().NotAfter }, Unsaved: h.unsaved,
-		About: api.About{Version: h.options.Version, PID: os.Getpid(), API: "https://" + h.config.API.Address(), Raft: h.wire.Address()},
+		Unrepaired: func() string { why, _ := h.unrepaired.Load().(string); return why },
+		About:      api.About{Version: h.options.Version, PID: os.Getpid(), API: "https://" + h.config.API.Address(), Raft: h.wire.Address()},
 	}
 	if !h.options.Memory {
 		o.About.Data = h.config.DataFolder()

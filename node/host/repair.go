@@ -4,15 +4,21 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"time"
 
 	"go.uber.org/zap"
 
 	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/disk"
+	"github.com/parley-sim/parley/node/record"
+	"github.com/parley-sim/parley/node/terms"
 )
 
 // WaitAndRepair waits until ctx ends or the capital fails. If the capital's record differs from
-// that of a majority, WaitAndRepair repairs the record and waits again. It returns the host that
-// the caller must close, or nil if the capital is closed already.
+// that of a majority, WaitAndRepair repairs the record and waits again. But if a repair has led to
+// the same fork, the capital stays forked, and its status says why. WaitAndRepair returns the host
+// that the caller must close, or nil if the capital is closed already.
 func (h *Host) WaitAndRepair(ctx context.Context) (*Host, error) {
 	for {
 		select {
@@ -23,6 +29,14 @@ func (h *Host) WaitAndRepair(ctx context.Context) (*Host, error) {
 				return h, err
 			}
 		}
+		if why := h.sameForkAgain(); why != "" {
+			h.unrepaired.Store(why)
+			h.log.Error("this capital's record differs from that of a majority. " + why)
+			continue
+		}
+		if !Pause(ctx, repairPause) {
+			return h, nil
+		}
 		var err error
 		if h, err = h.Repair(ctx); ctx.Err() != nil {
 			return h, nil
@@ -30,6 +44,43 @@ func (h *Host) WaitAndRepair(ctx context.Context) (*Host, error) {
 			return nil, err
 		}
 	}
+}
+
+// repairPause is the time between a fork and its repair.
+const repairPause = time.Second
+
+// sameForkAgain returns what to do if the last repair has brought back the record that it had set
+// aside, and "" otherwise. It compares with the copy on disk, so a restart does not repair again.
+func (h *Host) sameForkAgain() string {
+	earlier, kept := h.beforeRepair, ""
+	if !h.options.Memory {
+		copies := setAsideAs(h.config.DataFolder(), "forked")
+		if restored, _ := h.stores.RestoredHash(); len(copies) == 0 || restored != "" { // a restored record comes from no repair
+			return ""
+		}
+		earlier, kept = recordIn(copies[len(copies)-1]), " Its record from before the repair is in "+copies[len(copies)-1]+"."
+	}
+	now := h.node.Record()
+	both := min(len(now), len(earlier))
+	if both == 0 || !slices.EqualFunc(now[:both], earlier[:both], record.SameMove) {
+		return ""
+	}
+	return "A repair has ended in the same fork, so the capital does not try again." + kept +
+		" The capitals probably apply the same log in different ways: run the same version of Parley everywhere, and start this capital again. " +
+		"If it stays forked, choose the record that is right: see parley restore --help"
+}
+
+// recordIn returns the record in a data folder that is not in use, or nil if it cannot be read.
+func recordIn(folder string) []terms.Entry {
+	stores, err := disk.Inspect(folder)
+	if err != nil {
+		return nil
+	}
+	defer func() { _ = stores.Close() }() // they were only read
+	applied, _ := stores.LastApplied()
+	f := record.NewFSM(record.Options{})
+	_, _ = f.Load(stores, applied) // after an error, the beginning of the record is enough
+	return f.Entries()
 }
 
 // Repair repairs a capital whose record differs from that of a majority. It closes the capital, and
@@ -48,5 +99,9 @@ func (h *Host) Repair(ctx context.Context) (*Host, error) {
 		}
 		h.log.Error("this capital's record differs from that of a majority. The old record is now in another folder, and the capital receives the record of the others", zap.String("folder", aside))
 	}
-	return Start(ctx, h.config, h.options)
+	repaired, err := Start(ctx, h.config, h.options)
+	if err == nil && h.options.Memory {
+		repaired.beforeRepair = h.node.Record()
+	}
+	return repaired, err
 }

@@ -166,3 +166,53 @@ func TestDeletedDataFolders(t *testing.T) {
 		}
 	}
 }
+
+// TestTheSameForkIsRepairedOnce runs a capital that reads one move in another way than the others.
+func TestTheSameForkIsRepairedOnce(t *testing.T) {
+	t.Parallel()
+	_, configs := newConference(t)
+	start(t, configs[0])
+	start(t, configs[1])
+	options := host.Options{Tune: func(n *node.Config) {
+		n.CompareInterval = 100 * time.Millisecond
+		n.Decode = func(entry []byte) (*terms.Submission, error) {
+			s, err := terms.DecodeSubmission(entry)
+			if err == nil && s.Moves[0].Text == "misread" {
+				return nil, errors.New("cannot be read")
+			}
+			return s, err
+		}
+	}}
+	for round := range 2 { // a restart does not repair again
+		h, err := tryStart(configs[2], options)
+		if err != nil {
+			t.Fatal(err)
+		}
+		ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+		ended := make(chan error, 1)
+		go func() {
+			h, err := h.WaitAndRepair(ctx)
+			if h != nil {
+				err = errors.Join(err, h.Close(context.Background()))
+			}
+			ended <- err
+		}()
+		if round == 0 {
+			say(t, client(t, configs[0]), "misread")
+		}
+		for c := client(t, configs[2]); ; {
+			if s, _ := c.Status(ctx); strings.Contains(s.Forked, "same fork") {
+				break
+			}
+			if !host.Pause(ctx, 50*time.Millisecond) {
+				t.Error("the capital does not say that it has stopped repairing")
+				break
+			}
+		}
+		cancel()
+		copies, _ := filepath.Glob(configs[2].DataFolder() + ".forked-*")
+		if err := <-ended; err != nil || len(copies) != 1 {
+			t.Fatalf("round %d: the copies are %q (error %v), want one", round, copies, err)
+		}
+	}
+}

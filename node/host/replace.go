@@ -3,7 +3,6 @@ package host
 import (
 	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -160,6 +159,19 @@ func setAside(folder, why string) (aside string, err error) {
 	return aside, err
 }
 
+// setAsideAs returns the paths to which setAside has moved data of a folder, the oldest first.
+func setAsideAs(folder, why string) (paths []string) {
+	for _, prefix := range []string{folder + "." + why + "-", filepath.Join(folder, why+"-")} {
+		files, _ := os.ReadDir(filepath.Dir(prefix))
+		for _, f := range files {
+			if strings.HasPrefix(f.Name(), filepath.Base(prefix)) {
+				paths = append(paths, filepath.Join(filepath.Dir(prefix), f.Name()))
+			}
+		}
+	}
+	return paths
+}
+
 func asideName(why string) string {
 	return why + "-" + time.Now().UTC().Format("20060102T150405.000000000")
 }
@@ -196,12 +208,8 @@ const lostAndFound = "lost+found"
 func oldRecords(folders ...string) string {
 	var old []string
 	for _, folder := range folders {
-		for _, prefix := range []string{folder + ".replaced-", filepath.Join(folder, "replaced-")} {
-			files, _ := os.ReadDir(filepath.Dir(prefix))
-			files = slices.DeleteFunc(files, func(f fs.DirEntry) bool { return !strings.HasPrefix(f.Name(), filepath.Base(prefix)) })
-			if len(files) > 0 {
-				old = append(old, filepath.Join(filepath.Dir(prefix), files[len(files)-1].Name()))
-			}
+		if all := setAsideAs(folder, "replaced"); len(all) > 0 {
+			old = append(old, all[len(all)-1])
 		}
 	}
 	if len(old) == 0 {

@@ -31,7 +31,7 @@ const (
 	electionTime = 5 * time.Second
 )
 
-// The states of a capital. If none of the first six applies, the state is that of the capital's
+// The states of a capital. If none of the first seven applies, the state is that of the capital's
 // Raft node, in lower case.
 const (
 	Down     = "down"     // the capital does not answer
@@ -40,6 +40,7 @@ const (
 	Expelled = "expelled" // the capital runs, but is no longer a member
 	Forked   = "forked"   // the capital's record differs from that of others
 	Unsaved  = "unsaved"  // the capital's data file is gone, so its data is lost when it stops
+	Outdated = "outdated" // the capital's program cannot read the latest entries
 
 	leader    = "leader"
 	follower  = "follower"
@@ -61,6 +62,9 @@ type ConferenceStatus struct {
 	ReadAt      string        `json:"read_at"`           // id of the capital that has sent the plans; "" if none has
 	Capitals    []Machine     `json:"capitals"`
 
+	Edition     terms.Edition `json:"edition,omitempty"`      // the edition of the rules under which the conference is held; 0 if it is not known
+	NotUpgraded []string      `json:"not_upgraded,omitempty"` // ids of the members that run an earlier version than others, or are not known to run a later one
+
 	Voters   int `json:"-"` // how many capitals vote in Raft; all capitals, if the record could not be read
 	Answered int `json:"-"` // how many of them have answered
 
@@ -79,12 +83,12 @@ type Machine struct {
 	API          string     `json:"api"`               // base URL of its interface
 	Raft         string     `json:"raft"`              // host:port for the other capitals
 	Data         string     `json:"data"`              // its data folder
-	State        string     `json:"state"`             // leader, follower, candidate, shutdown, waiting, expelled, forked, unsaved, down or unknown
+	State        string     `json:"state"`             // leader, follower, candidate, shutdown, waiting, expelled, forked, unsaved, outdated, down or unknown
 	AppliedIndex uint64     `json:"applied_index"`     // log index of the last entry that it has applied
 	Sequence     uint64     `json:"sequence"`          // number of moves in its record
 	StateHash    string     `json:"state_hash"`        // hash of the state to which its record leads
 	History      string     `json:"history,omitempty"` // id of its record's history; a restore of the conference begins a new one
-	Why          string     `json:"why,omitempty"`     // the reason, if it is down, unknown, waiting, forked or unsaved, or if it knows that it is expelled
+	Why          string     `json:"why,omitempty"`     // the reason, if it is down, unknown, waiting, forked, unsaved or outdated, or if it knows that it is expelled
 	Version      string     `json:"version,omitempty"` // the version of Parley that it runs; "" if it has not answered
 
 	CertificateUntil terms.Instant `json:"certificate_until,omitzero"` // when the capital's certificate expires
@@ -97,6 +101,10 @@ type Machine struct {
 	lost     bool     // see node.Stats.Lost
 	lastMove uint64   // log index of the last move in the state that has StateHash
 	voters   []string // ids of the capitals that vote in Raft, as far as this capital knows
+
+	edition       terms.Edition // 0 if the capital does not say it
+	programFormat int           // see node.Stats.ProgramFormat; 0 if the capital does not say it
+	notUpgraded   []string      // see node.Stats.NotUpgraded
 }
 
 // Status asks all capitals for their status. It reads the plans with the client in the parameter
@@ -132,8 +140,16 @@ func (c *Client) Status(ctx context.Context, reader *api.Client, consistency nod
 	st.findHistory()
 	st.findLeader()
 	st.compareStates()
+	st.findUpgrades()
+	if st.Edition == 0 && newest != nil && st.VotersKnown { // earlier releases name it only in the charter
+		limited, cancel := context.WithTimeout(ctx, lateTime)
+		defer cancel()
+		if charter, err := newest.Charter(limited, node.Local); err == nil {
+			st.Edition = charter.Rules()
+		}
+	}
 	for i := range st.Capitals { // not earlier, because findHistory and findLeader need the state in Raft
-		if x := &st.Capitals[i]; x.unsaved != "" && x.State != Forked && x.State != Expelled {
+		if x := &st.Capitals[i]; x.unsaved != "" && x.State != Forked && x.State != Expelled && x.State != Outdated {
 			x.State, x.Why = Unsaved, x.unsaved
 		}
 	}
@@ -186,7 +202,7 @@ func (st *ConferenceStatus) compareStates() {
 		same, others := 0, []string(nil)
 		for _, y := range st.Capitals {
 			switch {
-			case y.lastMove == 0 || y.lastMove != x.lastMove || y.History != x.History || y.Version != x.Version: // versions can hash in different ways
+			case y.lastMove == 0 || y.lastMove != x.lastMove || y.History != x.History:
 			case y.StateHash == x.StateHash:
 				same++
 			default:
@@ -198,6 +214,22 @@ func (st *ConferenceStatus) compareStates() {
 				"If a majority has one state hash, stop this capital, rename its data folder (%s), and start it again. Otherwise, choose the record that is right: see parley restore --help",
 				strings.Join(others, " and "), x.Data)
 		}
+	}
+}
+
+// findUpgrades sets st.Edition and st.NotUpgraded. A member counts as not upgraded if all capitals
+// with the latest program say so: one that has just started may not have met it yet.
+func (st *ConferenceStatus) findUpgrades() {
+	latest := 0
+	for i := range st.Capitals {
+		x := &st.Capitals[i]
+		if st.Edition = cmp.Or(st.Edition, x.edition); x.State == Expelled || x.programFormat < latest {
+			continue
+		}
+		if x.programFormat > latest {
+			latest, st.NotUpgraded = x.programFormat, slices.Clone(x.notUpgraded)
+		}
+		st.NotUpgraded = slices.DeleteFunc(st.NotUpgraded, func(id string) bool { return !slices.Contains(x.notUpgraded, id) })
 	}
 }
 
@@ -273,7 +305,8 @@ func (c *Client) askMachine(ctx context.Context, p Peer) Machine {
 		x.Certificate = identity.ExpiryNotice(x.ID, a.CertificateUntil.Time(), time.Now())
 	}
 	x.lost, x.lastMove = a.Lost, a.LastMoveIndex
-	for _, problem := range []struct{ state, why string }{{Waiting, a.NoVoteReason}, {Expelled, a.Expelled}, {Forked, a.Forked}} {
+	x.edition, x.programFormat, x.notUpgraded = a.Edition, a.ProgramFormat, a.NotUpgraded
+	for _, problem := range []struct{ state, why string }{{Waiting, a.NoVoteReason}, {Expelled, a.Expelled}, {Outdated, a.Outdated}, {Forked, a.Forked}} {
 		if problem.why != "" {
 			x.State, x.Why = problem.state, problem.why
 		}

@@ -72,7 +72,7 @@ func TestHistoryOfTheLeader(t *testing.T) {
 
 func TestEqualIndexesWithUnequalHashesAreAFork(t *testing.T) {
 	st := &ConferenceStatus{Voters: 5, Capitals: []Machine{{ID: "a", lastMove: 7, StateHash: "x"}, {ID: "b", lastMove: 7, StateHash: "x"}, {ID: "c", lastMove: 7, StateHash: "x"},
-		{ID: "differs", lastMove: 7, StateHash: "y"}, {ID: "lags", lastMove: 6, StateHash: "z"}, {ID: "down"}}}
+		{ID: "differs", Version: "other", lastMove: 7, StateHash: "y"}, {ID: "lags", lastMove: 6, StateHash: "z"}, {ID: "down"}}}
 	st.compareStates()
 	for _, x := range st.Capitals {
 		if (x.State == Forked) != (x.ID == "differs") {

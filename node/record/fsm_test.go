@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"errors"
+	"fmt"
 	"io"
 	"reflect"
 	"slices"
@@ -12,6 +13,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"github.com/parley-sim/parley/node/internal/format"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -140,7 +142,7 @@ func TestDamagedSnapshotsAreRefused(t *testing.T) {
 	damaged := map[string][]byte{
 		"empty": nil, "half": b[:len(b)/2], "without the last byte": b[:len(b)-1], "with an additional byte": append(slices.Clone(b), 'x'),
 		"with a wrong checksum":              bytes.Replace(b, []byte("xxx"), []byte("xyx"), 1),
-		"of another version":                 replace("snapshot 2", "snapshot 3"),
+		"of another version":                 replace("snapshot 2", "snapshot 1"),
 		"with another text in a move":        replace("xxx", "xyx"),
 		"with an unknown verb":               replace("\x03say", "\x03sax"),
 		"without the move number 3":          replace("\x04kyiv\x03", "\x04kyiv\x04"),
@@ -274,5 +276,34 @@ func BenchmarkApply(b *testing.B) {
 			b.Fatalf("Apply = %+v, want a recorded move", r)
 		}
 		index++
+	}
+}
+
+func TestALaterFormatStopsTheFSM(t *testing.T) {
+	later := []byte(fmt.Sprintf("parley submission %d\nnew fields", format.Newest+1))
+	f, stops := testFSM(t, 2), 0
+	f.OnStop = func() { stops++ }
+	next, err := (&terms.Submission{Moves: []terms.Move{testMove(2)}}).Encode()
+	if err != nil {
+		t.Fatal(err)
+	}
+	results := f.ApplyBatch([]*raft.Log{{Index: 6, Data: later}, {Index: 7, Data: next}})
+	if results[0] != nil || results[1] != nil || f.AppliedIndex() != 5 || !f.Stopped() || stops != 1 {
+		t.Errorf("results %v, applied up to %d, %d calls of OnStop; want no results, 5 and 1", results, f.AppliedIndex(), stops)
+	}
+	if _, err := f.Snapshot(); !errors.Is(err, format.ErrLater) {
+		t.Errorf("Snapshot = %v, but Raft would then delete the entry", err)
+	}
+
+	b := snapshotOf(t, testFSM(t, 2))
+	for name, change := range map[string][2]string{
+		"a later snapshot": {"snapshot 2", format.SnapshotName(format.NewestSnapshot + 1)[len("parley "):]},
+		"a later entry":    {"submission 1", fmt.Sprint("submission ", format.Newest+1)},
+	} {
+		changed := bytes.Replace(b[:len(b)-sha256.Size], []byte(change[0]), []byte(change[1]), 1)
+		sum, f := sha256.Sum256(changed), NewFSM(Options{})
+		if err := restore(f, append(changed, sum[:]...)); !errors.Is(err, format.ErrLater) || !f.Stopped() {
+			t.Errorf("%s: Restore = %v, stopped: %t", name, err, f.Stopped())
+		}
 	}
 }

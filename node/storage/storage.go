@@ -45,12 +45,13 @@ const (
 
 // The keys of Parley in the stable store.
 const (
-	historyKey  = "parley/history"  // the id of the record's history; each restore begins a new one
-	restoredKey = "parley/restored" // SHA-256 of the state that was restored, in hexadecimal
-	reasonKey   = "parley/reason"   // why the history begins: a text for people
-	roleKey     = "parley/role"     // the capital's role in Raft: see SetRole
-	appliedKey  = "parley/applied"  // the last applied log index: see SafeStores.SaveApplied
-	programsKey = "parley/programs" // what the other capitals ran last: see SetPrograms
+	historyKey   = "parley/history"   // the id of the record's history; each restore begins a new one
+	restoredKey  = "parley/restored"  // SHA-256 of the state that was restored, in hexadecimal
+	reasonKey    = "parley/reason"    // why the history begins: a text for people
+	roleKey      = "parley/role"      // the capital's role in Raft: see SetRole
+	appliedKey   = "parley/applied"   // the last applied log index: see SafeStores.SaveApplied
+	convertedKey = "parley/converted" // see SetConverted
+	programsKey  = "parley/programs"  // what the other capitals ran last: see SetPrograms
 )
 
 // number returns the number that the stable store has for a key, or 0 if the key has no value.
@@ -134,6 +135,15 @@ func (s Stores) RestoredHash() (string, error) { return s.text(restoredKey) }
 
 // HistoryReason returns a text that explains to people why a restored record has a new history.
 func (s Stores) HistoryReason() (string, error) { return s.text(reasonKey) }
+
+// Converted reports whether SetConverted was called.
+func (s Stores) Converted() (bool, error) {
+	n, err := s.number(convertedKey)
+	return n > 0, err
+}
+
+// SetConverted marks the stores as those of the first release, whose record had no history.
+func (s Stores) SetConverted() error { return s.Stable.SetUint64([]byte(convertedKey), 1) }
 
 // SetRestored marks the stores as restored from a backup. It stores the Raft term in which the
 // capital starts, the hash of the restored state, and a text that says why the new history begins.

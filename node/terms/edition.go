@@ -33,6 +33,15 @@ func (s *State) edition() Edition { return s.founded.Rules() }
 // deadline of a step. Before, two steps with one id were refused, and extend was read as confirm.
 func (e Edition) HasCalendar() bool { return e >= edition3 }
 
+// Misreads returns a refusal if the edition would carry out a move as another one. A capital must
+// not let such a move into the log: applying cannot refuse it, because old records may have it.
+func (e Edition) Misreads(m *Move) *Result {
+	if e == edition2 && m.Verb == VerbExtend && m.Step != "" { // edition 1 has no steps
+		return refuse(RefusedMalformed, "this conference is held under edition %d of the rules, in which the deadline of a step cannot be moved: that needs a new conference", e)
+	}
+	return nil
+}
+
 // countsPresent: a share of "present" is one of the members present. Before, it named a weight.
 func (e Edition) countsPresent() bool { return e >= edition3 }
 

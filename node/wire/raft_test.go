@@ -288,9 +288,10 @@ func TestStalledSnapshotTimesOut(t *testing.T) {
 	}
 	c.open("kyiv", "moscow")
 	end, sent := make(chan struct{}), make(chan error, 1)
-	go func() {
+	go func() { // with Raft's own transport, which sends while it reads
+		at := raft.ServerAddress("moscow@" + c.wires["moscow"].Address())
 		req := &raft.InstallSnapshotRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: 3, ID: []byte("kyiv")}, Size: 10 << 20}
-		sent <- c.wires["kyiv"].Transport().InstallSnapshot("moscow", "", req, &raft.InstallSnapshotResponse{},
+		sent <- c.wires["kyiv"].Transport().NetworkTransport.InstallSnapshot("moscow", at, req, &raft.InstallSnapshotResponse{},
 			stalledReader{bytes.NewReader(make([]byte, 1<<20)), end})
 	}()
 	rpc := receive(t, c.wires["moscow"].Transport().Consumer(), "the snapshot")
