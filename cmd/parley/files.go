@@ -3,8 +3,11 @@ package main
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"io"
 	"os"
+	"path/filepath"
+	"strings"
 	"unicode/utf8"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -35,6 +38,9 @@ func (e *env) read(name string) (*source, error) {
 		return nil, err
 	}
 	s, err := scenarios.Parse(file, text)
+	if err != nil && isSheet(name) && !strings.EqualFold(filepath.Ext(name), ".txt") {
+		return nil, fmt.Errorf("%s is a spreadsheet, and no scenario. Make one of it with: parley import %[1]s -o NAME.yaml", name)
+	}
 	if err == nil && (!utf8.Valid(text) || bytes.IndexByte(text, 0) >= 0) { // traces and sweeps store the text in JSON
 		saved, _ := textfile.Decode(text) // Parse has decoded it, too
 		text = []byte(saved.Text)

@@ -22,7 +22,8 @@ func (e *env) importCommand() *cli.Command {
 		Usage:     "make a scenario from a spreadsheet, or from Genius, GeniusWeb or NegMAS",
 		ArgsUsage: "SHEET|DOMAIN",
 		Description: "SHEET is a .csv or .xlsx file with the columns Article and Value, one column for each draft (an x at its values),\n" +
-			"and one for each party (refuses, needs, or points). To see one, type: parley export points-28 -o positions.csv\n\n" +
+			"and one for each party (refuses, needs, accepts, or points). To see one, type: parley export points-28 -o positions.xlsx\n" +
+			"Or it has the column Issue, and for each party a column with its positions in words.\n\n" +
 			"DOMAIN is the domain's folder, or the domain's file if the profiles are in the same folder. Each profile\n" +
 			"becomes a capital: its utilities become a score sheet, and its reservation value becomes the walk-away.\n" +
 			"Comments at the beginning of the scenario say what could not be imported, and which names were changed.\n\n" +
@@ -30,6 +31,10 @@ func (e *env) importCommand() *cli.Command {
 		Flags: []cli.Flag{
 			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write the scenario to the new file `F`", DefaultText: "standard output"},
 			&cli.StringFlag{Name: "into", Usage: "put the sheet back into scenario `FILE`: the result keeps what a sheet cannot hold", DefaultText: "a new scenario"},
+			&cli.StringSliceFlag{Name: "same", Usage: "with --into: the sheet has renamed something, as `OLD=NEW`; can be repeated"},
+			&cli.StringSliceFlag{Name: "new", Usage: "with --into: `NAME` is new, and nothing renamed; can be repeated"},
+			&cli.StringFlag{Name: "sheet", Usage: "read the sheet `NAME` of a workbook", DefaultText: "the open one"},
+			&cli.StringSliceFlag{Name: "column", Usage: "set the role of a column by its letter or heading, as `C=ROLE`: article, value, draft,\nparty, bridge, wording or notes; can be repeated"},
 			choiceFlag("format", "read the domain as `F`: "+strings.Join(formats, ", ")+"; genius and negmas can give\ndifferent points for the same file",
 				"", formats...),
 			&cli.StringSliceFlag{Name: "profile", Usage: "read profile `P`, by its name or file; can be repeated; the capital of the first profile makes the first proposal", DefaultText: "all"},
@@ -40,12 +45,17 @@ func (e *env) importCommand() *cli.Command {
 		Action: func(c *cli.Context) error {
 			if isSheet(c.Args().First()) {
 				return e.importSheet(c)
-			} else if c.IsSet("into") {
-				return usagef("import: --into is for a spreadsheet, whose name ends in .csv or .xlsx")
 			}
-			d, err := domains.Read(c.Args().First(), domains.Options{Format: domains.Format(c.String("format")), Steps: c.Int("steps"),
-				Profiles: c.StringSlice("profile")})
-			if err != nil {
+			for _, flag := range []string{"into", "same", "new", "sheet", "column"} {
+				if c.IsSet(flag) {
+					return usagef("import: --%s is for a spreadsheet, whose name ends in .csv or .xlsx", flag)
+				}
+			}
+			options := domains.Options{Format: domains.Format(c.String("format")), Steps: c.Int("steps"), Profiles: c.StringSlice("profile")}
+			d, err := untilInterrupted(c.Context, func() (*domains.Domain, error) { return domains.Read(c.Args().First(), options) })
+			if c.Err() != nil {
+				return c.Err()
+			} else if err != nil {
 				return usagef("import: %v", err)
 			}
 			out := c.String("output")

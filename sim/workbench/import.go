@@ -2,27 +2,39 @@ package workbench
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"path"
-	"reflect"
 	"slices"
-	"strconv"
 	"strings"
 
-	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/node/textfile"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/matrix"
+	"github.com/parley-sim/parley/sim/internal/grid"
 	"github.com/parley-sim/parley/sim/internal/positions"
+	"github.com/parley-sim/parley/sim/internal/workbook"
 	"github.com/parley-sim/parley/sim/report/text"
 )
+
+// MaxSheet is the size in bytes of the largest spreadsheet that is read.
+const MaxSheet = grid.MaxSize
 
 // Imported is the scenario that a spreadsheet of positions means.
 type Imported struct {
 	Text    string   // the scenario's file
 	Columns []string // how each column was read
-	Notes   []string // what was assumed where the sheet is silent, or kept from the scenario that it returned into
+	Notes   []string // what was not read, what was assumed where the sheet is silent, or what was kept from the scenario that it returned into
+	Changes []string // what it changes in that scenario
+}
+
+// ImportOptions say what a spreadsheet does not.
+type ImportOptions struct {
+	Name  string   // of a new scenario
+	Into  string   // the text of a scenario: then only what differs in the sheet is written into that text
+	Sheet string   // of a workbook; "" for the one that is open
+	Roles []string // the roles of columns, such as "C=notes" or "Priority=party"
+	Same  []string // with Into: "OLD=NEW" for what was renamed, and "=NEW" for what is new
 }
 
 // Cells divides a file with commas, semicolons or tabs into rows of cells. note says if the
@@ -32,185 +44,195 @@ func Cells(src []byte) (rows [][]string, note string, err error) {
 	if err != nil {
 		return nil, "", err
 	}
-	rows, _ = positions.Split(f.Text)
-	return rows, f.Note, nil
+	t, _ := positions.Split(f.Text)
+	return t.Rows, f.Note, nil
 }
 
-// Import reads the cells of a spreadsheet of positions. name is that of the new scenario. If into is
-// not "", it is the text of a scenario: then only what differs in the sheet is written into that
-// text. An error has a line for each wrong cell, with its cure.
+// Import is like [ImportFile], for cells that are all texts.
 func Import(cells [][]string, name, into string) (*Imported, error) {
-	sheet, err := positions.Read(cells)
+	g, err := grid.Of(cells)
 	if err != nil {
 		return nil, err
 	}
-	x := &Imported{Columns: sheet.Columns}
-	if into != "" {
-		q := &question{Text: into}
-		if q.read(&readings{}); q.s == nil {
-			return nil, errMistake
+	return importGrid(context.Background(), g, ImportOptions{Name: name, Into: into}).result()
+}
+
+// ImportFile reads a spreadsheet of positions: a workbook, or a text with commas, semicolons or tabs.
+// file is its name. An error has a line for each wrong cell, with its cure.
+func ImportFile(ctx context.Context, file string, src []byte, o ImportOptions) (*Imported, error) {
+	g, err := gridOf(file, src, o.Sheet)
+	if err != nil {
+		return nil, err
+	}
+	return importGrid(ctx, g, o).result()
+}
+
+func isWorkbook(file string) bool {
+	return slices.Contains([]string{".xlsx", ".xlsm", ".xls", ".ods"}, strings.ToLower(path.Ext(file)))
+}
+
+func gridOf(file string, src []byte, sheet string) (*grid.Grid, error) {
+	switch extension := strings.ToLower(path.Ext(file)); {
+	case len(src) > MaxSheet:
+		return nil, fmt.Errorf("the file is too large for a sheet of positions: it can have at most %d MB", MaxSheet>>20)
+	case extension == ".xls" || extension == ".ods":
+		return nil, fmt.Errorf("a file of the kind %s cannot be read: save it as .xlsx or .csv", extension)
+	case isWorkbook(file):
+		return workbook.Read(src, sheet, positions.HasHeadings)
+	case sheet != "":
+		return nil, errors.New("only a workbook (.xlsx) has sheets to choose from")
+	}
+	f, err := textfile.Decode(src)
+	if err != nil {
+		return nil, err
+	}
+	t, _ := positions.Split(f.Text)
+	g, err := t.Grid()
+	if err == nil && f.Note != "" {
+		g.Notes = append(g.Notes, text.UpperFirst(f.Note)+".")
+	}
+	return g, err
+}
+
+// importing is how far the import of a sheet came.
+type importing struct {
+	sheet     *positions.Sheet // never nil
+	text      string
+	assumed   []string // or, for a scenario that it returned into, what is kept
+	changes   []string
+	questions []positions.Question
+	err       error
+}
+
+func importGrid(ctx context.Context, g *grid.Grid, o ImportOptions) *importing {
+	if o.Into != "" {
+		return importInto(ctx, g, o)
+	}
+	x := &importing{}
+	if x.sheet, x.err = positions.Read(g, positions.Options{Roles: o.Roles}); x.err != nil {
+		return x
+	}
+	x.text, x.assumed = x.sheet.Scenario(o.Name)
+	if x.err = checkSize(x.text); x.err != nil {
+		return x
+	}
+	if s, mistakes := parse(x.text); s == nil {
+		x.err = positions.Mistakes{"The sheet does not give a scenario: " + text.OneLine(mistakes[0].Text) + "."}
+	}
+	return x
+}
+
+func checkSize(scenario string) error {
+	if len(scenario) <= scenarios.MaxSize {
+		return nil
+	}
+	return positions.Mistakes{fmt.Sprintf("The sheet holds too much for one scenario, which would have %d KB and can have %d KB. Divide the sheet, or leave out drafts, parties or points.",
+		(len(scenario)+1023)>>10, scenarios.MaxSize>>10)}
+}
+
+// result words an import for the command line.
+func (x *importing) result() (*Imported, error) {
+	r := &Imported{Text: x.text, Notes: slices.Concat(x.sheet.Notes, x.assumed), Changes: x.changes}
+	var doubts []string
+	for _, c := range x.sheet.Columns {
+		if r.Columns = append(r.Columns, c.String()); c.Doubt != "" {
+			doubts = append(doubts, c.String())
 		}
-		x.Text, x.Notes, err = merge(q, sheet)
-		return x, err
 	}
-	x.Text, x.Notes = sheet.Scenario(name)
-	if s, mistakes := parse(x.Text); s == nil {
-		return nil, positions.Mistakes{"The sheet does not give a scenario: " + text.OneLine(mistakes[0].Text) + "."}
+	if i := slices.IndexFunc(x.sheet.Columns, func(c *positions.Column) bool { return c.Doubt != "" }); i >= 0 {
+		c, other := x.sheet.Columns[i], positions.RoleParty
+		if c.Role == other {
+			other = positions.RoleDraft
+		}
+		hint := fmt.Sprintf("To give a column another role, write for example: --column %s=%s.", c.Name, other)
+		r.Notes, doubts = append(r.Notes, hint), append(doubts, hint)
 	}
-	return x, nil
+	var lines positions.Mistakes
+	for _, q := range x.questions {
+		lines = append(lines, fmt.Sprintf("%s If so, add: --same %s. If not, add: --new %s.", q.Text, shellWord(q.Old+"="+q.New), shellWord(q.New)))
+	}
+	if mistakes, is := errors.AsType[positions.Mistakes](x.err); is { // a note can tell their cause
+		lines = slices.Concat(mistakes, doubts, x.sheet.Notes[:min(len(x.sheet.Notes), 10)])
+	}
+	if lines != nil {
+		return nil, lines
+	}
+	if x.err != nil {
+		return nil, x.err
+	}
+	return r, nil
+}
+
+// shellWord quotes a text so that a shell passes it on unchanged. Windows knows only the first form.
+func shellWord(s string) string {
+	if !strings.ContainsAny(s, "\"$`\\!%") {
+		return `"` + s + `"`
+	}
+	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
 }
 
 // opened is a file that somebody has opened in the page, or cells that somebody has pasted.
 type opened struct {
-	Text     string   `json:"text"`
-	Note     string   `json:"note,omitempty"` // if the encoding of a scenario had to be guessed
-	Sheet    bool     `json:"sheet,omitempty"`
-	Columns  []string `json:"columns,omitempty"`
-	Defaults []string `json:"defaults,omitempty"`
-	Mistakes []string `json:"mistakes,omitempty"`
-	Merged   string   `json:"merged,omitempty"` // the present file with the sheet in it, if the sheet fits
-	Kept     string   `json:"kept,omitempty"`   // what then stays
+	Text     string              `json:"text"`
+	Note     string              `json:"note,omitempty"` // if the encoding of a scenario had to be guessed
+	Sheet    bool                `json:"sheet,omitempty"`
+	Columns  []string            `json:"columns,omitempty"`
+	Read     []*positions.Column `json:"read,omitempty"`  // the same in parts, also after a mistake
+	Roles    []positions.Role    `json:"roles,omitempty"` // that a column can have
+	Notes    []string            `json:"notes,omitempty"` // what was not read, or could mean something else
+	Defaults []string            `json:"defaults,omitempty"`
+	Mistakes []string            `json:"mistakes,omitempty"` // why it gives no new scenario
+
+	// If the sheet fits the present file:
+	Merged    string               `json:"merged,omitempty"` // that file with the sheet in it
+	Kept      string               `json:"kept,omitempty"`   // what then stays
+	Changes   []string             `json:"changes,omitempty"`
+	Questions []positions.Question `json:"questions,omitempty"` // to answer first, with Same
 }
 
-// open answers the question "open".
+// open answers the question "open". With the format "table", the bytes are a list of [grid.Pasted] in JSON.
 func open(q *question) (*opened, error) {
-	extension := strings.ToLower(path.Ext(q.Name))
-	if slices.Contains([]string{".xlsx", ".xls", ".ods"}, extension) {
-		return nil, errors.New("this page cannot open a workbook. Copy its cells and paste them here, or save it as CSV")
+	var g *grid.Grid
+	var err error
+	if q.Format == "table" {
+		g, err = grid.OfPasted(q.Bytes)
+	} else if f := scenarioIn(q.Name, q.Bytes); f != nil {
+		return &opened{Text: f.Text, Note: f.Note}, nil
+	} else {
+		g, err = gridOf(q.Name, q.Bytes, "")
 	}
-	f, err := textfile.Decode(q.Bytes)
 	if err != nil {
 		return nil, err
 	}
-	cells, headed := positions.Split(f.Text)
-	if isScenario := strings.Contains(f.Text, "scenario:") || extension == ".yaml" || extension == ".yml"; isScenario && !headed {
-		return &opened{Text: f.Text, Note: f.Note}, nil
+	ctx, options := context.Background(), ImportOptions{Name: cmp.Or(strings.TrimSuffix(q.Name, path.Ext(q.Name)), "positions"), Roles: q.Roles, Same: q.Same}
+	x := importGrid(ctx, g, options)
+	o := &opened{Sheet: true, Read: x.sheet.Columns, Roles: positions.Roles, Notes: x.sheet.Notes}
+	if o.Mistakes, _ = errors.AsType[positions.Mistakes](x.err); x.err == nil {
+		o.Text, o.Defaults = x.text, x.assumed
 	}
-	x, err := Import(cells, cmp.Or(strings.TrimSuffix(q.Name, path.Ext(q.Name)), "positions"), "")
-	if mistakes, is := errors.AsType[positions.Mistakes](err); is {
-		return &opened{Sheet: true, Mistakes: mistakes}, nil
+	if options.Into = q.Text; q.s != nil {
+		switch y := importGrid(ctx, g, options); {
+		case y.err == nil: // also a part of a sheet, which gives no scenario of its own
+			o.Merged, o.Kept, o.Changes, o.Questions, o.Read, o.Notes = y.text, strings.Join(y.assumed, " "), y.changes, y.questions, y.sheet.Columns, y.sheet.Notes
+		case x.err == nil && !errors.Is(y.err, positions.ErrOtherText):
+			o.Notes = append(o.Notes, "The sheet cannot go into the scenario that is open: "+strings.TrimSuffix(y.err.Error(), ".")+".")
+		}
 	}
-	o := &opened{Text: x.Text, Sheet: true, Columns: append(x.Columns, filled([]string{f.Note})...), Defaults: x.Notes}
-	if q.s == nil {
-		return o, nil
-	}
-	if x, err := Import(cells, "", q.Text); err == nil {
-		o.Merged, o.Kept = x.Text, strings.Join(x.Notes, " ")
-	} else if !errors.Is(err, errOtherText) {
-		o.Columns = append(o.Columns, "The sheet cannot go into the scenario that is open: "+err.Error()+".")
+	for _, c := range o.Read {
+		o.Columns = append(o.Columns, c.String())
 	}
 	return o, nil
 }
 
-var errOtherText = errors.New("most articles of the sheet are not in this scenario; import the sheet as a new one")
-
-// merger writes into a scenario what its sheet says differently. All else stays, also comments.
-type merger struct {
-	*formEditor
-	old, now *positions.Sheet
-	was      map[*positions.Article]*positions.Article // for each article of now that old has, too
-}
-
-func merge(q *question, sheet *positions.Sheet) (file string, notes []string, err error) {
-	old := positions.Of(q.s, nil)
-	if len(q.s.Plans) == 0 || !sheet.Bind(old, idsOf(q.s)) {
-		return "", nil, errOtherText
+// scenarioIn returns the text of a file if it is a scenario, and else nil.
+func scenarioIn(name string, src []byte) *textfile.File {
+	f, err := textfile.Decode(src)
+	if err != nil || isWorkbook(name) {
+		return nil
 	}
-	o, _ := outlineOf(q.s, "") // the file has a plan
-	m := &merger{&formEditor{o, q.file(), nil}, old, sheet, map[*positions.Article]*positions.Article{}}
-	for _, a := range sheet.Articles {
-		if i := slices.IndexFunc(old.Articles, func(b *positions.Article) bool { return b.ID == a.ID }); i < 0 {
-			m.set(a.Definition(), "terms", a.ID)
-		} else if m.was[a] = old.Articles[i]; !reflect.DeepEqual(a.Keys(), m.was[a].Keys()) {
-			m.redefine(a.ID, a)
-		}
+	extension := strings.ToLower(path.Ext(name))
+	if _, headed := positions.Split(f.Text); headed || extension != ".yaml" && extension != ".yml" && (extension == ".csv" || !strings.Contains(f.Text, "scenario:")) {
+		return nil
 	}
-	for _, p := range sheet.Parties {
-		m.party(p)
-	}
-	m.drafts()
-	if _, err := m.parse(); err != nil {
-		return "", nil, err
-	}
-	notes = []string{"The scenario keeps " + text.Join(beyondSheet(q.s, old), "and") + "."}
-	if len(m.was) < len(old.Articles) || slices.ContainsFunc(old.Parties, func(p *positions.Party) bool { return sheet.Party(p.ID) == nil }) ||
-		slices.ContainsFunc(old.Drafts, func(d *positions.Draft) bool { return sheet.Draft(d.ID) == nil }) {
-		notes = append(notes, "It also keeps the articles, drafts and parties that the sheet lacks.")
-	}
-	return m.text, notes, nil
-}
-
-func (m *merger) party(p *positions.Party) {
-	old, base := m.old.Party(p.ID), []string{"capitals", p.ID}
-	at := func(keys ...string) []string { return slices.Concat(base, keys) }
-	if old == nil {
-		m.writeParty(p.ID, p.Name)
-		old = &positions.Party{}
-	}
-	var stale []limit
-	added := map[string][]string{}
-	for _, a := range m.now.Articles {
-		scores, limits := "", map[string][]string{}
-		if b := m.was[a]; old.Cells[b] != nil {
-			scores, limits = b.Scores(old.Cells[b]), b.Limits(old.Cells[b])
-		}
-		if now := a.Scores(p.Cells[a]); now == "" && scores != "" {
-			m.remove(at("scores", a.ID)...)
-		} else if now != scores {
-			m.set(now, at("scores", a.ID)...)
-		}
-		for list, now := range a.Limits(p.Cells[a]) {
-			if !slices.Equal(now, limits[list]) {
-				added[list] = append(added[list], now...)
-				stale = append(stale, slices.DeleteFunc(limitsOf(matrix.PartyOf(m.s, p.ID), ":"+a.ID), func(l limit) bool { return l.list != list || l.Op == terms.OpUnset })...)
-			}
-		}
-	}
-	m.removeLimits(p.ID, stale)
-	for _, list := range []string{"red_lines", "needs"} {
-		for _, item := range added[list] {
-			m.addLimit(p.ID, list, item)
-		}
-	}
-	if p.WalkAway == nil {
-		m.remove(at("walk_away")...)
-	} else if old.WalkAway == nil || *old.WalkAway != *p.WalkAway {
-		m.set(scenarios.WriteNumber(*p.WalkAway), at("walk_away")...)
-	}
-}
-
-func (m *merger) drafts() {
-	for _, d := range m.now.Drafts {
-		if m.old.Draft(d.ID) == nil {
-			m.set(fmt.Sprintf("{title: %s, procedure: %s}", positions.Quote(d.Title), m.procedure.Name), "plans", d.ID)
-			m.set(fmt.Sprintf("{at: 0h, propose: %s, by: %s}", d.ID, proposerOf(m.s)), "script", strconv.Itoa(len(m.s.Script)+len(m.now.Drafts)))
-		}
-	}
-	for _, a := range m.now.Articles {
-		changed := func(d *positions.Draft) bool {
-			old := m.old.Draft(d.ID)
-			return old == nil || old.Value(m.was[a]) != d.Value(a)
-		}
-		some := slices.ContainsFunc(m.now.Drafts, changed)
-		for _, d := range m.now.Drafts {
-			switch own := []string{"plans", d.ID, "terms", a.ID}; {
-			case d.Value(a) == "" && changed(d) && m.old.Draft(d.ID) != nil && m.has("plans", d.ID, "based_on"):
-				m.err = fmt.Errorf("%s is based on another plan, so it cannot leave out %s. Give it an x there", d.Title, text.Quoted(a.Title))
-			case d.Value(a) == "":
-				m.remove(own...)
-			case changed(d), some && !m.has(own...): // the second would take the change of the plan that it is based on
-				m.set(d.Value(a), own...)
-			}
-		}
-	}
-}
-
-// proposerOf returns the capital that makes the first proposal or, without one, that can make it.
-func proposerOf(s *scenarios.Scenario) string {
-	for _, step := range s.Script {
-		if step.Move != nil && step.Move.Verb == terms.VerbPropose {
-			return step.By[0]
-		}
-	}
-	return capitalsThat(&s.Charter, func(id string) bool { return s.Charter.Capital(id).Role != terms.Observer })[0]
+	return f
 }

@@ -1,216 +1,211 @@
 package positions
 
 import (
+	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/grid"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
-// readColumns reads the drafts and the parties.
-func (r *reader) readColumns(width int) {
-	named := map[string]int{}
-	for c := range width {
-		head := r.cell(r.header, c)
-		say := func(format string, args ...any) {
-			r.Columns = append(r.Columns, fmt.Sprintf("%s, %s: ", columnName(c), text.Quoted(head))+fmt.Sprintf(format, args...)+".")
+// readColumns reads the drafts, the parties and the wording.
+func (r *reader) readColumns() {
+	open := r.checkNames()
+	if len(open) > maxDrafts+maxParties {
+		r.mistake(r.header, open[maxDrafts+maxParties].at, "A sheet can have at most %d drafts and %d parties. Divide the sheet.", maxDrafts, maxParties)
+		return
+	}
+	if r.inWords {
+		r.readInWords(open)
+	} else {
+		r.readMarks(open)
+	}
+	for _, c := range r.Columns {
+		switch c.Role {
+		case RoleArticle:
+			c.Says = text.Count(len(r.Articles), "article")
+		case RoleValue:
+			c.Says = "their values" + r.ranges()
+		case RoleWording:
+			r.readWording(c)
+		case RoleNotes:
+			c.Says = cmp.Or(c.Says, "notes, which are not read")
 		}
-		first, twice := named[key(head)]
-		switch named[key(head)] = c; {
-		case c == r.title:
-			say("%s", text.Count(len(r.Articles), "article"))
-		case c == r.value:
-			say("their values%s", r.ranges())
-		case r.isNotes(c):
-			say("notes, which are not read")
-		case head == "":
-			if i := slices.IndexFunc(r.rows[r.header:], func(row []string) bool { return c < len(row) && row[c] != "" }); i >= 0 {
-				r.mistake(r.header, c, "This column has no heading, but row %d has something in it. Write the name of a draft or a party, or Notes.", r.header+i+1)
+	}
+	r.Columns = slices.DeleteFunc(r.Columns, func(c *Column) bool { return c.Role == "" })
+	switch {
+	case len(r.mistakes) > 0:
+	case len(r.Parties) == 0 && r.Into == nil:
+		r.mistake(r.header, len(r.g.Columns), "The sheet has no party. Add a column with a name at the top, and refuses, needs or points below it.")
+	case len(r.Parties) > maxParties || len(r.Drafts) > maxDrafts:
+		r.mistake(r.header, open[len(open)-1].at, "A sheet can have at most %d drafts and %d parties. Divide the sheet.", maxDrafts, maxParties)
+	}
+}
+
+// checkNames returns the open columns that have a name of their own.
+func (r *reader) checkNames() (all []*Column) {
+	named := map[string]*Column{}
+	for _, c := range r.open() {
+		switch before := named[key(c.Heading)]; {
+		case c.Heading == "":
+			if i := slices.IndexFunc(r.counted(), func(i int) bool { return r.word(i, c.at) != "" }); i >= 0 {
+				r.mistake(r.body-1, c.at, "This column has no heading, but row %d has something in it. Write the name of a draft or a party, or Notes.", r.line(r.counted()[i]))
 			}
-		case twice:
-			r.mistake(r.header, c, "Column %s is called %s, too. Give one of them another name.", columnName(first), text.Quoted(head))
-		case r.isDraft(c):
-			d := r.readDraft(c)
-			r.Drafts = append(r.Drafts, d)
-			say("a draft%s", r.gaps(d))
+		case before != nil:
+			r.mistake(r.body-1, c.at, "Column %s is called %s, too. Give one of them another name.", before.Name, grid.Quoted(c.Heading))
 		default:
-			p := r.readParty(c)
-			r.Parties = append(r.Parties, p)
-			say("a party that %s", p.summary())
+			named[key(c.Heading)], all = c, append(all, c)
 		}
 	}
-	if len(r.Parties) == 0 && len(r.mistakes) == 0 {
-		r.mistake(r.header, width, "The sheet has no party. Add a column with a name at the top, and refuses, needs or points below it.")
+	return all
+}
+
+// counted returns the rows whose cells count.
+func (r *reader) counted() (rows []int) {
+	for _, a := range r.Articles {
+		for _, row := range a.Rows {
+			rows = append(rows, row.at)
+		}
 	}
+	if r.walk != 0 {
+		rows = append(rows, r.walk)
+	}
+	return rows
+}
+
+// readMarks reads the columns of a sheet that has a row for each value.
+func (r *reader) readMarks(open []*Column) {
+	partyFollows := false
+	for _, c := range slices.Backward(open) {
+		partyFollows = r.settleRole(c, partyFollows) || partyFollows
+	}
+	drafts := map[*Column]*Draft{}
+	for _, c := range open {
+		if c.Role == RoleDraft {
+			drafts[c] = r.readDraft(c)
+			r.Drafts = append(r.Drafts, drafts[c])
+		}
+	}
+	for _, c := range open { // after the drafts, because a party's limit can cut a row in two
+		if c.Role == RoleParty {
+			r.readParty(c)
+		}
+	}
+	for _, c := range open {
+		if d := drafts[c]; d != nil {
+			r.findAuthor(c, d)
+		}
+	}
+}
+
+// contents says what the cells of a column look like.
+type contents struct {
+	filled, ticks, words int  // words: such as "refuses"
+	ones, zeros          int  // 1 and 0, outside ranges
+	picks                int  // numbers that could be a draft's: they repeat their value, or lie in their stretch
+	several              bool // an article has more than one of ones and picks
+}
+
+func (r *reader) contentsOf(c *Column) (x contents) {
+	for _, a := range r.Articles {
+		before := x.ones + x.picks
+		for _, row := range a.Rows {
+			word := r.word(row.at, c.at)
+			if isUnticked(word) {
+				continue
+			}
+			switch x.filled++; {
+			case isTick(word):
+				x.ticks++
+			case stanceOf(word).word != "":
+				x.words++
+			case a.isRange():
+				if n, _, err := r.numberIn(a, row.at, c.at, word); err == nil && row.From <= n && n <= row.To {
+					x.picks++
+				}
+			case word == "1":
+				x.ones++
+			case word == "0":
+				x.zeros++
+			case word == r.word(row.at, r.value):
+				x.picks++
+			}
+		}
+		x.several = x.several || x.ones+x.picks > before+1
+	}
+	return x
+}
+
+// settleRole tells a draft from a party, and reports whether the column can only be a party. Drafts
+// usually stand before the parties.
+func (r *reader) settleRole(c *Column, partyFollows bool) (certain bool) {
+	head, x := key(c.Heading), r.contentsOf(c)
+	walks := r.walk != 0 && !isBlank(r.word(r.walk, c.at))
+	named := draftHead.MatchString(head) || draftHead.MatchString(c.above) || author.MatchString(head)
+	picksOne := !walks && !x.several && x.ones+x.picks > 0 && x.ones+x.picks+x.zeros == x.filled
+	switch known := r.knownRole(head); {
+	case c.Role == RoleBridge:
+		r.mistake(r.body-1, c.at, "The role bridge is for a sheet with one row for each article. Here, give each further value a row.")
+	case c.chosen:
+	case x.filled == 0 && !walks && (known == RoleDraft || known == "" && named):
+		c.Role, c.Says = RoleNotes, "a draft without values, which is left out"
+	case known != "":
+		c.Role = known
+	case x.ticks > 0, named && x.words == 0 && !walks, picksOne && x.ones+x.zeros == 0:
+		c.Role = RoleDraft
+	case picksOne && partyFollows:
+		c.Role, c.Doubt = RoleDraft, "Each 1 was read as an x, and not as a party’s point."
+	case picksOne:
+		c.Role, c.Doubt = RoleParty, "Its numbers were read as points, and not as the marks of a draft."
+	default:
+		c.Role = RoleParty
+	}
+	return c.Role == RoleParty && (x.words > 0 || walks || x.filled > 0 && !picksOne)
 }
 
 // ranges says which articles were read as ranges.
-func (r *reader) ranges() (s string) {
+func (r *reader) ranges() string {
+	var s strings.Builder
 	for _, a := range r.Articles {
-		if a.Kind == terms.KindQuantity {
-			s += fmt.Sprintf("; %s is a range from %s to %s in steps of %s", a.name(), a.Min, strings.TrimSpace(a.Max.String()+" "+a.Unit), a.Step)
+		if a.isRange() {
+			fmt.Fprintf(&s, "; %s is a range from %s to %s in steps of %s", a.name(), a.Min, strings.TrimSpace(a.Max.String()+" "+a.Unit), a.Step)
 		}
 	}
-	return s
+	return s.String()
 }
 
-// gaps names the articles that a draft leaves out.
-func (r *reader) gaps(d *Draft) string {
-	var names []string
-	for _, a := range r.Articles {
-		if _, set := d.Choices[a]; !set {
-			names = append(names, a.name())
-		}
+// readWording reads the language of each value. One text with {value} is for all values of its article.
+func (r *reader) readWording(c *Column) {
+	if r.HasWording {
+		r.mistake(r.body-1, c.at, "Another column has the wording already. Keep one.")
 	}
-	if len(names) == 0 {
-		return ""
-	}
-	return " that leaves out " + text.Join(names, "and")
-}
-
-// isDraft reports whether a column holds an x. A draft of ranges alone has none: it has no
-// walk-away, and at most one number in each range, which lies in the stretch of its row.
-func (r *reader) isDraft(c int) bool {
-	numbers, fits := 0, r.walk == 0 || r.cell(r.walk, c) == ""
+	r.HasWording, c.Says = true, "the language of the articles"
 	for _, a := range r.Articles {
-		before := numbers
-		for _, row := range a.Rows {
-			if cell := r.word(row.at, c); isCross(cell) {
-				return true
-			} else if cell != "" {
-				n, err := r.read(cell, a.Unit)
-				numbers++
-				fits = fits && a.Kind == terms.KindQuantity && err == nil && row.From <= n && n <= row.To && numbers == before+1
-			}
-		}
-	}
-	return fits && numbers > 0
-}
-
-func (r *reader) readDraft(c int) *Draft {
-	d := &Draft{Title: r.cell(r.header, c), Choices: map[*Article]Choice{}}
-	for _, a := range r.Articles {
+		general := ""
 		for i, row := range a.Rows {
-			cell, choice := r.word(row.at, c), Choice{Row: i, Number: row.From}
-			_, twice := d.Choices[a]
-			switch {
-			case isBlank(cell):
+			if isBlank(r.word(row.at, c.at)) {
 				continue
-			case a.Kind != terms.KindQuantity && !isCross(cell):
-				r.mistake(row.at, c, "%s has an x, so it is a draft, but this cell has %s. A draft has only an x at each of its values; a party has no x.", d.Title, text.Quoted(r.cell(row.at, c)))
-				continue
-			case twice && a.Kind == terms.KindQuantity:
-				r.mistake(row.at, c, "%s has two values for %s. Keep one number.", d.Title, a.name())
-			case twice:
-				r.mistake(row.at, c, "%s has two values for %s. Keep one x.", d.Title, a.name())
-			case a.Kind != terms.KindQuantity:
-			case !isCross(cell):
-				choice.Number = r.readNumber(a, row, c)
-			case row.From != row.To:
-				r.mistake(row.at, c, "%s is a range. In place of the x, write the number that %s has, from %s to %s.", a.name(), d.Title, row.From, row.To)
 			}
-			d.Choices[a] = choice
+			wording := r.cell(row.at, c.at)
+			if r.inWords && a.Kind != terms.KindFlag && !strings.Contains(wording, "{value}") {
+				if wording += " {value}"; i == 0 {
+					r.noteCell(row.at, c.at, "each value is added at its end. Write {value} to put it elsewhere.")
+				}
+			}
+			if r.inWords && row.Value == "false" && !strings.Contains(wording, "{value}") && len(a.Rows) > 1 {
+				continue // the language of a flag is that of yes
+			}
+			if a.Rows[i].Wording = wording; general == "" && strings.Contains(wording, "{value}") {
+				general = wording
+			}
 		}
-	}
-	if r.walk != 0 && !isBlank(r.word(r.walk, c)) {
-		r.mistake(r.walk, c, "%s is a draft, and only a party can walk away. Empty this cell.", d.Title)
-	}
-	return d
-}
-
-// readNumber reads the number of a draft in a range.
-func (r *reader) readNumber(a *Article, row Row, c int) terms.Number {
-	n, err := r.read(r.word(row.at, c), a.Unit, key(a.Unit))
-	switch {
-	case err != nil:
-		r.mistake(row.at, c, "%v.", err)
-	case n < row.From || n > row.To:
-		r.mistake(row.at, c, "%s is not in %s. Write the number in the row of its stretch.", n, text.Quoted(row.Label))
-	case (n-row.From)%a.Step != 0:
-		r.mistake(row.at, c, "%s goes in steps of %s, and %s is between two. Change the number, or write a smaller step after the stretch, such as: by 0.5.", a.name(), a.Step, n)
-	}
-	return n
-}
-
-func isBlank(cell string) bool { return isOneOf(cell, "", "-", "–", "—") }
-
-// position matches a party's cell: a word, points, or both.
-var position = regexp.MustCompile(`^(?:(refuses?|refused|red line)|(needs?|needed))?[\s,;:]*([-−+]?[\d.,].*)?$`)
-
-func (r *reader) readParty(c int) *Party {
-	p, scored := &Party{Name: r.cell(r.header, c), Cells: map[*Article][]Cell{}}, false
-	for _, a := range r.Articles {
-		cells := make([]Cell, len(a.Rows))
 		for i, row := range a.Rows {
-			cell := r.word(row.at, c)
-			m := position.FindStringSubmatch(cell)
-			switch {
-			case isBlank(cell):
-			case m == nil:
-				r.mistake(row.at, c, "%s has %s. Write refuses, needs, points such as 20, or nothing. A column of remarks needs the heading Notes.", p.Name, text.Quoted(r.cell(row.at, c)))
-			default:
-				cells[i] = Cell{Refuses: m[1] != "", Needs: m[2] != "", Scored: m[3] != "", Points: r.points(row.at, c, m[3])}
-				scored = scored || cells[i].Scored
+			if r.word(row.at, c.at) == "" {
+				a.Rows[i].Wording = general
 			}
 		}
-		if _, err := a.needs(cells); err != nil {
-			r.mistake(a.Rows[0].at, c, "%s %v.", p.Name, err)
-		}
-		p.Cells[a] = cells
 	}
-	if r.walk == 0 || isBlank(r.word(r.walk, c)) {
-		return p
-	}
-	if p.WalkAway = new(r.points(r.walk, c, r.word(r.walk, c))); !scored {
-		r.mistake(r.walk, c, "%s has no points, so it cannot walk away below %s. Give its values points, or empty this cell.", p.Name, *p.WalkAway)
-	}
-	return p
-}
-
-func (r *reader) points(row, c int, cell string) terms.Number {
-	if cell == "" {
-		return 0
-	}
-	n, err := r.read(strings.TrimPrefix(cell, "+"), "points", "point")
-	if err != nil {
-		r.mistake(row, c, "%v.", err)
-	}
-	return n
-}
-
-// summary says what a party's column holds.
-func (p *Party) summary() string {
-	var refused, needed, scored int
-	for _, cells := range p.Cells {
-		for _, c := range cells {
-			if c.Refuses {
-				refused++
-			}
-		}
-		if slices.ContainsFunc(cells, func(c Cell) bool { return c.Needs }) {
-			needed++
-		}
-		if slices.ContainsFunc(cells, func(c Cell) bool { return c.Scored }) {
-			scored++
-		}
-	}
-	var all []string
-	if refused > 0 {
-		all = append(all, "refuses "+text.Count(refused, "value"))
-	}
-	if needed > 0 {
-		all = append(all, "has needs on "+text.Count(needed, "article"))
-	}
-	switch {
-	case p.WalkAway != nil:
-		all = append(all, "walks away below "+text.Points(*p.WalkAway))
-	case scored > 0:
-		all = append(all, "gives points, which decide nothing without the row "+text.Quoted(walksAway))
-	case len(all) == 0:
-		return "accepts every value"
-	}
-	return text.Join(all, "and")
 }

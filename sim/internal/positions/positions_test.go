@@ -30,10 +30,18 @@ func parse(t *testing.T, src string) *scenarios.Scenario {
 	return s
 }
 
+func sheetOf(csv string, roles ...string) (*positions.Sheet, error) {
+	table, _ := positions.Split(csv)
+	g, err := table.Grid()
+	if err != nil {
+		return nil, err
+	}
+	return positions.Read(g, positions.Options{Roles: roles})
+}
+
 func read(t *testing.T, csv string) *scenarios.Scenario {
 	t.Helper()
-	rows, _ := positions.Split(csv)
-	sheet, err := positions.Read(rows)
+	sheet, err := sheetOf(csv)
 	if err != nil {
 		t.Fatalf("%v\n%s", err, csv)
 	}
@@ -71,8 +79,8 @@ func TestMeaning(t *testing.T) {
 
 func TestWrite(t *testing.T) {
 	want, _ := positions.Split(file(t, "positions.csv"))
-	if got := positions.Of(parse(t, file(t, "positions.yaml")), nil).Cells(); !reflect.DeepEqual(got, want) {
-		t.Errorf("got\n%q\nwant\n%q", got, want)
+	if got := positions.Of(parse(t, file(t, "positions.yaml")), nil).Cells(); !reflect.DeepEqual(got, want.Rows) {
+		t.Errorf("got\n%q\nwant\n%q", got, want.Rows)
 	}
 }
 
@@ -94,8 +102,7 @@ func TestMistakes(t *testing.T) {
 		{"Closed,,,", "Closed,refuses,,", "C12: First draft has an x, so it is a draft"},
 		{csv, "hello", "A1: No row has headings."},
 	} {
-		rows, _ := positions.Split(strings.Replace(csv, c[0], c[1], 1))
-		if _, err := positions.Read(rows); err == nil || !strings.HasPrefix(err.Error(), c[2]) || strings.Contains(err.Error(), "\n") {
+		if _, err := sheetOf(strings.Replace(csv, c[0], c[1], 1)); err == nil || !strings.HasPrefix(err.Error(), c[2]) || strings.Contains(err.Error(), "\n") {
 			t.Errorf("%q: got %v, want only %s", c[1], err, c[2])
 		}
 	}

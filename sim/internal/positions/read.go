@@ -1,273 +1,199 @@
-// Package positions reads and writes the spreadsheet in which analysts keep positions: one row for
-// each value of an article, one column for each draft and each party. sim/workbench/README.md
-// describes the layout. The package has no files, and does not play scenarios.
 package positions
 
 import (
-	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/node/textfile"
-	"github.com/parley-sim/parley/sim/internal/matrix"
-	"github.com/parley-sim/parley/sim/internal/sheet"
+	"github.com/parley-sim/parley/sim/internal/grid"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
-// Sheet is a spreadsheet without mistakes.
-type Sheet struct {
-	Title    string // above the header; can be ""
-	Articles []*Article
-	Drafts   []*Draft
-	Parties  []*Party
-	Columns  []string // how each column was read, in sentences
-}
-
-// Article is a term, and its rows.
-type Article struct {
-	terms.Term // with Title, Kind and, for a range, Min, Max, Step and Unit
-	Rows       []Row
-}
-
-// Row is a value of an article, or a stretch of a range.
-type Row struct {
-	Label    string
-	Value    string // as a scenario file writes it; "" in a range
-	From, To terms.Number
-	at       int // the row of the sheet, from 0
-}
-
-// Draft is a column with a text.
-type Draft struct {
-	ID, Title string
-	Choices   map[*Article]Choice // an article without one is left out
-}
-
-// Choice is a row of an article and, in a range, the number.
-type Choice struct {
-	Row    int
-	Number terms.Number
-}
-
-// Party is a column with positions.
-type Party struct {
-	ID, Name string
-	Cells    map[*Article][]Cell // one for each row
-	WalkAway *terms.Number
-}
-
-// Cell is what a party makes of a value.
-type Cell struct {
-	Refuses, Needs, Scored bool
-	Points                 terms.Number
-}
-
-// Mistakes names each wrong cell, and its cure.
-type Mistakes []string
-
-func (m Mistakes) Error() string { return strings.Join(m, "\n") }
-
+// What a scenario can hold.
 const (
-	maxMistakes = 20
-	walksAway   = "Walks away below"
+	maxArticles = 2000
+	maxValues   = 5000 // of one article
+	maxDrafts   = 1000
+	maxParties  = 999 // beside the mediator
 )
+
+const maxMistakes = 20
+
+// Options say more about a sheet than its cells do.
+type Options struct {
+	Roles []string // such as "C=notes" or "Priority=party"
+
+	// Into is the sheet of the scenario into which this one returns, or nil. What it has keeps its role,
+	// and the sheet can be a part of it.
+	Into *Sheet
+}
 
 type reader struct {
 	*Sheet
-	numbers
-	rows                 [][]string
-	header, title, value int // the row of the headings, and the columns Article and Value
-	walk                 int // the row "Walks away below"; 0: there is none
-	mistakes             Mistakes
+	Options
+	habit
+	g            *grid.Grid
+	words        [][]string // the key of each cell; "" if it is struck out
+	header, body int        // the first row of the headings, and the row below them
+	title, value int        // the columns Article and Value; -1: there is none
+	walk         int        // the row "Walks away below"; 0: there is none
+	guessed      string     // says which columns were taken for Article and Value, if no heading tells
+	unknown      []string   // the cells that say that a position is not known
+	known        map[string]*Article
+	mistakes     Mistakes
 }
 
-// Read reads the cells of a spreadsheet. The error is [Mistakes].
-func Read(cells [][]string) (*Sheet, error) {
-	r, width := &reader{Sheet: &Sheet{}, rows: make([][]string, len(cells))}, 0
-	for i, row := range cells {
-		for _, cell := range row {
-			r.rows[i] = append(r.rows[i], text.OneLine(sheet.Text(cell)))
+// Read reads a spreadsheet. If the error is [Mistakes], the sheet has only its columns and notes.
+func Read(g *grid.Grid, o Options) (*Sheet, error) {
+	r := &reader{Sheet: &Sheet{Notes: slices.Clone(g.Notes)}, Options: o, g: g, known: map[string]*Article{}}
+	if o.Into != nil {
+		for _, a := range o.Into.Articles {
+			r.known[key(a.Title)] = a
 		}
-		width = max(width, len(row))
 	}
-	r.numbers = numbersOf(slices.Concat(r.rows...)...)
-	if !r.findHeader() {
-		return nil, Mistakes{"A1: No row has headings. Begin with a row such as: Article, Value, First draft, North, South."}
+	// After a mistake, the next step would not know what the cells mean.
+	for _, step := range []func(){r.readWords, r.readHeadings, r.findArticles, r.checkFormulas, r.readValues, r.readColumns} {
+		if step(); len(r.mistakes) > 0 {
+			if r.guessed != "" {
+				r.mistakes = append(r.mistakes, r.guessed)
+			}
+			return &Sheet{Columns: r.Columns, Notes: r.Notes}, r.mistakes
+		}
 	}
-	r.findArticles(width)
-	for _, a := range r.Articles {
-		r.readValues(a, width)
-	}
-	if len(r.mistakes) == 0 { // otherwise the cells of the columns have no certain meaning
-		r.readColumns(width)
-	}
-	if len(r.mistakes) > 0 {
-		return nil, r.mistakes
+	if len(r.unknown) > 0 {
+		r.note("Not known, so nothing is recorded: %s.", text.Join(slices.Compact(r.unknown), "and"))
 	}
 	return r.Sheet, nil
 }
 
-func (r *reader) cell(row, column int) string {
-	if column < len(r.rows[row]) {
-		return r.rows[row][column]
+func (r *reader) readWords() {
+	var numbers []string
+	for _, row := range r.g.Cells {
+		words, struck := make([]string, len(row)), []string(nil)
+		for j, c := range row {
+			switch {
+			case c == nil, c.Struck && c.Copy:
+			case c.Struck:
+				struck = append(struck, c.Name()+" "+grid.Quoted(c.Text))
+			case c.Copy && len(c.Text) > 1000: // else the work would grow with the area under a long text
+				words[j] = "…"
+			default:
+				if words[j] = key(c.Text); c.Kind == grid.Text && strings.ContainsAny(words[j], ".,") {
+					numbers = append(numbers, words[j])
+				}
+			}
+		}
+		if r.words = append(r.words, words); struck != nil {
+			r.note("Struck out, so it does not count: %s.", text.Join(struck, "and"))
+		}
 	}
-	return ""
+	r.habit = habitOf(numbers)
 }
 
-// word returns a cell that is not prose.
-func (r *reader) word(row, column int) string { return key(textfile.Plain(r.cell(row, column))) }
+// cell returns the text of a cell. It is "" if the cell is struck out, or if the column is -1.
+func (r *reader) cell(row, column int) string {
+	if r.word(row, column) == "" {
+		return ""
+	}
+	return r.g.Cells[row][column].Text
+}
+
+// word returns the key of a cell.
+func (r *reader) word(row, column int) string {
+	if column < 0 {
+		return ""
+	}
+	return r.words[row][column]
+}
+
+func (r *reader) isStruck(row, column int) bool {
+	return column >= 0 && r.g.Cells[row][column] != nil && r.g.Cells[row][column].Struck
+}
+
+// place returns the name of a cell, such as D2. It can lie just outside the grid.
+func (r *reader) place(row, column int) string {
+	at := func(all []int, i int) int {
+		if last := len(all) - 1; i > last {
+			return all[last] + 1
+		}
+		return all[i]
+	}
+	if row < len(r.g.Rows) && column < len(r.g.Columns) && r.g.Cells[row][column] != nil {
+		return r.g.Cells[row][column].Name() // of a merged range, the cell in which one types
+	}
+	return (&grid.Cell{Row: at(r.g.Rows, row), Column: at(r.g.Columns, column)}).Name()
+}
+
+// line returns the number of a row in the spreadsheet.
+func (r *reader) line(row int) int { return r.g.Rows[row] + 1 }
 
 func (r *reader) mistake(row, column int, format string, args ...any) {
 	switch n := len(r.mistakes); {
 	case n < maxMistakes:
-		r.mistakes = append(r.mistakes, fmt.Sprintf("%s%d: %s", columnName(column), row+1, text.UpperFirst(fmt.Sprintf(format, args...))))
+		if m := r.place(row, column) + ": " + text.UpperFirst(fmt.Sprintf(format, args...)); !slices.Contains(r.mistakes, m) {
+			r.mistakes = append(r.mistakes, m)
+		}
 	case n == maxMistakes:
 		r.mistakes = append(r.mistakes, "There are more mistakes.")
 	}
 }
 
-func filled(cell string) bool { return cell != "" }
-
-// findHeader finds the headings. In another language, the first two are Article and Value.
-func (r *reader) findHeader() bool {
-	if r.header = slices.IndexFunc(r.rows, isHeader); r.header >= 0 {
-		r.title, r.value = slices.IndexFunc(r.rows[r.header], isArticleHead), slices.IndexFunc(r.rows[r.header], isValueHead)
-	} else if r.header = slices.IndexFunc(r.rows, isWide); r.header >= 0 {
-		r.title = slices.IndexFunc(r.rows[r.header], filled)
-		r.value = r.title + 1
-	} else {
-		return false
-	}
-	r.Title = cmp.Or(slices.Concat(r.rows[:r.header]...)...)
-	return true
+func (r *reader) note(format string, args ...any) {
+	r.Notes = append(r.Notes, fmt.Sprintf(format, args...))
 }
 
-var walksAwayRow = regexp.MustCompile(`^walks?[ -]?away( below)?:?$`)
+// noteCell says something about a cell, if it is not empty.
+func (r *reader) noteCell(row, column int, format string, args ...any) {
+	if r.word(row, column) != "" {
+		r.note("%s, %s: %s", r.place(row, column), grid.Quoted(r.cell(row, column)), fmt.Sprintf(format, args...))
+	}
+}
 
-// findArticles groups the rows by their articles.
-func (r *reader) findArticles(width int) {
-	var a *Article
-	for i := r.header + 1; i < len(r.rows); i++ {
-		title, label := r.cell(i, r.title), r.cell(i, r.value)
-		switch {
-		case !slices.ContainsFunc(r.rows[i], filled):
-			continue
-		case walksAwayRow.MatchString(key(cmp.Or(title, label))):
-			if r.walk != 0 {
-				r.mistake(i, r.title, "Row %d says %s already. Keep one such row.", r.walk+1, text.Quoted(walksAway))
+// noteRow says something about a row, which it names by its first cell.
+func (r *reader) noteRow(row int, says string) {
+	c := first(r.g.Cells[row], func(c *grid.Cell) bool { return c != nil && !c.Copy })
+	if c != nil {
+		r.note("Row %d, %s: %s", r.line(row), grid.Quoted(c.Text), says)
+	}
+}
+
+// checkFormulas refuses the cells that count, and whose content is not known.
+func (r *reader) checkFormulas() {
+	rows := []int{r.header, r.body - 1, r.walk}
+	for _, a := range r.Articles {
+		for _, row := range a.Rows {
+			rows = append(rows, row.at)
+		}
+	}
+	for _, i := range rows {
+		for _, c := range r.Columns {
+			switch x := r.g.Cells[i][c.at]; {
+			case x == nil || x.Kind != grid.Failed || x.Struck || c.Role == RoleNotes || i < r.header:
+			case strings.HasPrefix(x.Text, "="):
+				r.mistake(i, c.at, "The workbook has no result for the formula %s. Open it in a spreadsheet and save it again, or write the result here.", grid.Quoted(x.Text))
+			default:
+				r.mistake(i, c.at, "The formula here gives the error %s. Correct it, or write what it should give.", x.Text)
 			}
-			r.walk, a = i, nil
-			continue
-		case title != "" && (a == nil || key(title) != key(a.Title)):
-			if j := slices.IndexFunc(r.Articles, func(b *Article) bool { return key(b.Title) == key(title) }); j >= 0 {
-				r.mistake(i, r.title, "%s is the title of an earlier article. Move its rows together, or change one title.", text.Quoted(title))
-			}
-			a = &Article{Term: terms.Term{Title: title}}
-			r.Articles = append(r.Articles, a)
-		case a == nil:
-			r.mistake(i, r.title, "This row belongs to no article. Write the title of its article here.")
-			continue
 		}
-		if label != "" {
-			a.Rows = append(a.Rows, Row{Label: label, at: i})
-		} else if slices.ContainsFunc(r.otherColumns(width), func(c int) bool { return r.cell(i, c) != "" }) {
-			r.mistake(i, r.value, "This row has no value. Write the value that its other cells are about.")
-		}
-	}
-	r.Articles = slices.DeleteFunc(r.Articles, func(a *Article) bool { return len(a.Rows) == 0 }) // the heading of a chapter
-	if len(r.Articles) == 0 && len(r.mistakes) == 0 {
-		r.mistake(r.header+1, r.title, "The sheet has no article. Write one row for each value of each article.")
 	}
 }
 
-// otherColumns returns the columns that can be drafts or parties.
-func (r *reader) otherColumns(width int) (all []int) {
-	for c := range width {
-		if c != r.title && c != r.value && !r.isNotes(c) {
-			all = append(all, c)
-		}
+// number reads a cell, or the part of it that is given.
+func (r *reader) number(row, column int, part string, units ...string) (terms.Number, error) {
+	if c := r.g.Cells[row][column]; c.Kind == grid.Number {
+		return rounded(c.Stored)
 	}
-	return all
+	return r.read(strings.TrimPrefix(part, "+"), units...)
 }
 
-func (r *reader) isNotes(column int) bool {
-	return isOneOf(r.cell(r.header, column), "note", "notes", "comment", "comments", "remarks", "source", "sources", "#", "no.")
-}
-
-// name names an article in a message.
-func (a *Article) name() string {
-	number, heading := matrix.Split(&a.Term)
-	return matrix.List([]*matrix.Article{{Number: number, Heading: heading}})
-}
-
-// readValues finds out whether an article is a flag, a range or a choice.
-func (r *reader) readValues(a *Article, width int) {
-	for i, row := range a.Rows {
-		if j := slices.IndexFunc(a.Rows[:i], func(b Row) bool { return key(b.Label) == key(row.Label) }); j >= 0 {
-			r.mistake(row.at, r.value, "%s is in row %d, too. Keep one row for each value of %s.", text.Quoted(row.Label), a.Rows[j].at+1, a.name())
-			return
+// numberIn reads a number of a range. If that has whole steps, 800,000 is no fraction.
+func (r *reader) numberIn(a *Article, row, column int, part string) (n terms.Number, inThousands bool, err error) {
+	units := []string{a.Unit, currencies.Replace(a.Unit)}
+	if n, err = r.number(row, column, part, units...); err != nil && a.Step%terms.One == 0 {
+		if large, wrong := bothThousands.read(part, units...); wrong == nil && a.Min <= large && large <= a.Max {
+			return large, true, nil
 		}
 	}
-	crossed := slices.ContainsFunc(a.Rows, func(row Row) bool {
-		return slices.ContainsFunc(r.otherColumns(width), func(c int) bool { return isCross(r.word(row.at, c)) })
-	})
-	switch {
-	case !slices.ContainsFunc(a.Rows, func(row Row) bool { return !isOneOf(row.Label, "yes", "no", "true", "false") }):
-		a.Kind = terms.KindFlag
-		for i := range a.Rows {
-			a.Rows[i].Value = fmt.Sprint(isOneOf(a.Rows[i].Label, "yes", "true"))
-		}
-	case r.readRange(a, crossed):
-	case len(a.Rows) == 1:
-		r.mistake(a.Rows[0].at, r.value, "%s has only one value. Add a row with another, or write yes.", a.name())
-	default:
-		a.Kind = terms.KindChoice
-	}
-}
-
-// readRange reads the rows as stretches of one range, and reports whether they are meant so. Rows
-// that do not join up are words if a draft chooses one with an x: "1 to 2 weeks", "3 to 6 months".
-func (r *reader) readRange(a *Article, crossed bool) bool {
-	before, t, stretched := len(r.mistakes), terms.Term{Title: a.Title, Kind: terms.KindQuantity}, false
-	for i := range a.Rows {
-		row := &a.Rows[i]
-		x, err := r.stretch(row.Label)
-		stretched = stretched || x != nil
-		if m := amount.FindStringSubmatch(row.Label); x == nil && m != nil {
-			x = &Stretch{Unit: unitOf(m[1], m[2])}
-			x.From, err = r.read(m[1])
-			x.To = x.From
-		}
-		switch {
-		case x == nil:
-			r.mistake(row.at, r.value, "%s is a range, but %s is no stretch of it. Write it like this: 0 to 9 km.", a.name(), text.Quoted(row.Label))
-		case err != nil:
-			r.mistake(row.at, r.value, "%v.", err)
-		case x.Unit != "" && key(x.Unit) != key(cmp.Or(t.Unit, x.Unit)), x.Step != 0 && x.Step != cmp.Or(t.Step, x.Step):
-			r.mistake(row.at, r.value, "The rows of %s differ in their unit or step. Use the same in all of them.", a.name())
-		default:
-			row.From, row.To, t.Unit, t.Step = x.From, x.To, cmp.Or(t.Unit, x.Unit), cmp.Or(t.Step, x.Step)
-		}
-	}
-	t.Step = cmp.Or(t.Step, terms.One)
-	sorted := slices.SortedFunc(slices.Values(a.Rows), func(x, y Row) int { return cmp.Compare(x.From, y.From) })
-	for i, row := range sorted {
-		switch {
-		case len(r.mistakes) > before:
-		case (row.To-row.From)%t.Step != 0:
-			r.mistake(row.at, r.value, "Steps of %s do not lead from %s to %s. Write the step after the stretch, such as: by 0.5.", t.Step, row.From, row.To)
-		case i > 0 && row.From != sorted[i-1].To+t.Step:
-			r.mistake(row.at, r.value, "The stretch in row %d ends at %s, and both ends count. Begin this one at %s, or write the step, such as: by 5.", sorted[i-1].at+1, sorted[i-1].To, sorted[i-1].To+t.Step)
-		}
-	}
-	if !stretched || crossed && len(r.mistakes) > before && len(a.Rows) > 1 {
-		r.mistakes = r.mistakes[:before]
-		return false
-	}
-	t.Min, t.Max = sorted[0].From, sorted[len(sorted)-1].To
-	a.Term, a.Rows = t, sorted
-	return true
+	return n, false, err
 }

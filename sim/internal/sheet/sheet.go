@@ -1,5 +1,5 @@
-// Package sheet writes CSV files in which users' text stays text. Every CSV file of Parley goes
-// through it.
+// Package sheet writes CSV files and workbooks in which users' text stays text. Every CSV file of
+// Parley goes through it.
 package sheet
 
 import (

@@ -1,0 +1,197 @@
+package positions
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/grid"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// bindValues gives the values of an article their ids, and adds those that the sheet lacks. A sheet
+// reads durations, sets and short lists of numbers as words; here they get their kind back.
+func (b *binder) bindValues(a *Article) {
+	switch old := b.was[a]; {
+	case old == nil:
+	case a.isRange() && old.isRange():
+		b.bindRange(a, old)
+	case !old.isRange():
+		b.bindList(a, old)
+	}
+	switch {
+	case a.Kind != terms.KindChoice || len(a.Rows) > 1:
+	case b.inWords:
+		b.Notes = append(b.Notes, b.widen(a))
+	default:
+		b.wrong = append(b.wrong, text.UpperFirst(a.name())+" has only one value. Add a row with another, or write yes.")
+	}
+}
+
+// isRewritten reports whether a spreadsheet could have made one label of another: 50.00% of 50%, or a date of 2/3.
+func isRewritten(now, old string) bool {
+	number := func(s string) (terms.Number, error) { return scenarios.ReadNumber(strings.TrimSuffix(s, "%")) }
+	n, err1 := number(now)
+	o, err2 := number(old)
+	return err1 == nil && err2 == nil && n == o && strings.HasSuffix(now, "%") == strings.HasSuffix(old, "%") ||
+		scenarios.IsDate(now) && !scenarios.IsDate(old) && strings.ContainsAny(old, "/-.") && !strings.ContainsFunc(old, unicode.IsLetter)
+}
+
+func (b *binder) bindList(a, old *Article) {
+	label := func(row Row) string { return row.Label }
+	inPlace := func(i, j int) bool { return i == j && len(a.Rows) == len(old.Rows) && !b.inWords }
+	was := b.pair("value", each(a.Rows, label), each(old.Rows, label), func(i, j int) likeness {
+		switch {
+		case a.Kind == terms.KindFlag && old.Kind == terms.KindFlag && a.Rows[i].Value == old.Rows[j].Value:
+			return same
+		case !inPlace(i, j) || old.Kind == terms.KindFlag:
+			return unlike
+		case b.allThere || isRewritten(a.Rows[i].Label, old.Rows[j].Label):
+			return same
+		}
+		return perhaps // the limits of a party that the sheet lacks would pass to the new value
+	})
+	rows, from, isNew := slices.Clone(a.Rows), make([]int, len(a.Rows)), false
+	for i, j := range was {
+		row := &rows[i]
+		if from[i] = i; j >= 0 && Renamed(old.Rows[j].Label, row.Label) && isRewritten(row.Label, old.Rows[j].Label) {
+			b.Notes = append(b.Notes, fmt.Sprintf("%s in %s looks like what a spreadsheet makes of %s, so that value stays.", grid.Quoted(row.Label), a.name(), grid.Quoted(old.Rows[j].Label)))
+			row.Label = old.Rows[j].Label
+		}
+		length, err := scenarios.ReadLength(row.Label)
+		switch isNew = isNew || j < 0; {
+		case j >= 0 && (!Renamed(old.Rows[j].Label, row.Label) || old.Kind == terms.KindChoice || old.Kind == terms.KindFlag):
+			row.Value = old.Rows[j].Value
+		case old.Kind == terms.KindDuration && err == nil:
+			row.Value = scenarios.WriteValue(terms.Span(length))
+		case old.Kind == terms.KindChoice && !a.isRange():
+			row.Value = ""
+		default:
+			return // the term gets another kind
+		}
+	}
+	for j, row := range old.Rows {
+		if !slices.Contains(was, j) {
+			rows, from, was, b.kept[a] = append(rows, row), append(from, -1), append(was, j), append(b.kept[a], row)
+		}
+	}
+	if !isNew || b.inWords { // the order of the sheet counts only if it has a new value
+		place := func(i int) int { return cmp.Or(was[i]+1, len(rows)+1+i) }
+		order := make([]int, len(rows))
+		for i := range order {
+			order[i] = i
+		}
+		slices.SortFunc(order, func(i, j int) int { return place(i) - place(j) })
+		rows, from = each(order, func(i int) Row { return rows[i] }), each(order, func(i int) int { return from[i] })
+	}
+	a.Kind = terms.KindChoice // so that the rows count as a list while they move
+	b.rearrange(a, rows, from)
+	a.Kind, a.Min, a.Max, a.Step, a.Unit = old.Kind, old.Min, old.Max, old.Step, old.Unit
+}
+
+// bindRange adds the stretches below and above those of the sheet.
+func (b *binder) bindRange(a, old *Article) {
+	if a.Unit = cmp.Or(a.Unit, old.Unit); old.stepless && a.Step > old.Step && a.Step%old.Step == 0 && a.Step <= terms.One {
+		b.refine(a, old)
+	}
+	if a.Step != old.Step || (a.Min-old.Min)%a.Step != 0 {
+		return
+	}
+	var rows []Row
+	var from []int
+	keep := func(row Row, least, most terms.Number) {
+		if row.From, row.To = max(row.From, least), min(row.To, most); row.From <= row.To {
+			rows, from, b.kept[a] = append(rows, row), append(from, -1), append(b.kept[a], row)
+		}
+	}
+	for _, row := range old.Rows {
+		keep(row, old.Min, a.Min-a.Step)
+	}
+	for i, row := range a.Rows {
+		rows, from = append(rows, row), append(from, i)
+	}
+	for _, row := range old.Rows {
+		keep(row, a.Rows[len(a.Rows)-1].To+a.Step, old.Max)
+	}
+	b.rearrange(a, rows, from)
+	a.Min, a.Max = min(a.Min, old.Min), max(a.Max, old.Max)
+	for i := 1; i < len(a.Rows); i++ { // the sheet can leave a gap to what it lacks
+		a.Rows[i-1].To = a.Rows[i].From - a.Step
+	}
+}
+
+// refine gives a range the finer step of the scenario. A party's own sheet has only the step that its
+// own numbers need.
+func (b *binder) refine(a, old *Article) {
+	for i := 1; i < len(a.Rows); i++ {
+		for j := 1; j < len(old.Rows); j++ {
+			changes := func(p *Party) bool {
+				o := first(b.old.Parties, func(o *Party) bool { return !Renamed(o.Name, p.Name) })
+				return o != nil && o.Cells[old][j-1] != o.Cells[old][j]
+			}
+			if at := old.Rows[j].From; a.Rows[i-1].To < at && at < a.Rows[i].From && slices.ContainsFunc(b.Parties, changes) {
+				a.Rows[i].From = at
+			}
+		}
+		a.Rows[i-1].To = a.Rows[i].From - old.Step
+	}
+	a.Step = old.Step
+}
+
+// oldRow returns the row of the scenario's sheet in which a row lies, or -1.
+func oldRow(old *Article, row Row) int {
+	return slices.IndexFunc(old.Rows, func(o Row) bool {
+		return o.Value == row.Value && (o.Value != "" || o.From <= row.From && row.From <= o.To)
+	})
+}
+
+// keepCells fills in what the sheet cannot have changed: the rows that it lacks and, since a party's own
+// sheet does not show it, which limits are unsure.
+func (b *binder) keepCells() {
+	isOwn := len(b.Parties) == 1 && b.Parties[0].count(func(c Cell) bool { return c.Refuses == Unsure || c.Needs == Unsure }) == 0
+	parties := each(b.Parties, func(p *Party) *Party { return b.old.Party(p.ID) })
+	drafts := each(b.Drafts, func(d *Draft) *Draft { return b.old.Draft(d.ID) })
+	doubted := false
+	for a, old := range b.was {
+		for i, row := range a.Rows {
+			j := oldRow(old, row)
+			if j < 0 {
+				continue
+			}
+			isKept := slices.ContainsFunc(b.kept[a], func(k Row) bool { return k.Value == row.Value && k.From == row.From })
+			if !b.HasWording {
+				a.Rows[i].Wording = old.Rows[j].Wording
+			}
+			for k, p := range b.Parties {
+				if parties[k] == nil || p.Cells == nil {
+					continue
+				}
+				c, was := &p.Cells[a][i], parties[k].Cells[old][j]
+				if isKept {
+					*c = was
+				}
+				if isOwn && c.Refuses == Firm && was.Refuses == Unsure {
+					c.Refuses, doubted = Unsure, true
+				}
+				if isOwn && c.Needs == Firm && was.Needs == Unsure {
+					c.Needs, doubted = Unsure, true
+				}
+			}
+			for k, d := range b.Drafts {
+				if _, set := d.Choices[a]; set || !isKept || drafts[k] == nil || b.inWords {
+					continue
+				}
+				if c, set := drafts[k].Choices[old]; set && c.Row == j && (!a.isRange() || row.From <= c.Number && c.Number <= row.To) {
+					d.Choices[a] = Choice{i, c.Number}
+				}
+			}
+		}
+	}
+	if doubted {
+		b.Notes = append(b.Notes, fmt.Sprintf("The unsure limits of %s stay unsure, because a sheet for one party does not show which they are.", b.Parties[0].Name))
+	}
+}

@@ -1,0 +1,122 @@
+package positions
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/grid"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+func (r *reader) readDraft(c *Column) *Draft {
+	d, why := &Draft{Title: c.Heading, Choices: map[*Article]Choice{}}, " is a draft"
+	if r.hasAny(c, isTick) {
+		why = " has an x, so it is a draft"
+	}
+	for _, a := range r.Articles {
+		for i, row := range a.Rows {
+			word, choice := r.word(row.at, c.at), Choice{Row: i, Number: row.From}
+			_, twice := d.Choices[a]
+			switch repeats := word == r.word(row.at, r.value); {
+			case isUnticked(word) && !repeats, word == "0" && (a.isRange() && (row.From > 0 || row.To < 0) || !a.isRange() && !repeats):
+				continue
+			case unknown.MatchString(word) && !repeats:
+				r.unknown = append(r.unknown, r.place(row.at, c.at))
+				continue
+			case isUnticked(word) && a.Kind == terms.KindFlag: // FALSE beside FALSE is an empty box
+				continue
+			case !a.isRange() && !isTick(word) && word != "1" && !repeats:
+				r.mistake(row.at, c.at, "%s%s, but this cell has %s. A draft has only an x at each of its values; a party has no x.", d.Title, why, grid.Quoted(r.cell(row.at, c.at)))
+				continue
+			case twice && a.isRange():
+				r.mistake(row.at, c.at, "%s has two values for %s. Keep one number.", d.Title, a.name())
+			case twice:
+				r.mistake(row.at, c.at, "%s has two values for %s. Keep one x.", d.Title, a.name())
+			case !a.isRange():
+			case !isTick(word):
+				choice.Number = r.readNumber(a, row, c.at)
+			case row.From != row.To:
+				r.mistake(row.at, c.at, "%s is a range. In place of the x, write the number that %s has, from %s to %s.", a.name(), d.Title, row.From, row.To)
+			}
+			d.Choices[a] = choice
+		}
+	}
+	if r.walk != 0 && !isUnticked(r.word(r.walk, c.at)) {
+		r.mistake(r.walk, c.at, "%s is a draft, and only a party can walk away. Empty this cell.", d.Title)
+	}
+	return d
+}
+
+// readNumber reads the number of a draft in a range.
+func (r *reader) readNumber(a *Article, row Row, column int) terms.Number {
+	n, inThousands, err := r.numberIn(a, row.at, column, r.cell(row.at, column))
+	switch {
+	case err != nil:
+		r.mistake(row.at, column, "%v.", err)
+	case n < row.From || n > row.To:
+		r.mistake(row.at, column, "%s is not in %s. Write the number in the row of its stretch.", n, grid.Quoted(row.Label))
+	case (n-row.From)%a.Step != 0:
+		r.mistake(row.at, column, "%s goes in steps of %s, and %s is between two. Change the number, or write a smaller step after the stretch, such as: by 0.5.", a.name(), a.Step, n)
+	case inThousands:
+		r.noteCell(row.at, column, "it was read as %s.", n)
+		fallthrough
+	default:
+		return n
+	}
+	return row.From
+}
+
+const working = " (working text)"
+
+// heading returns the title of a draft, with its author.
+func (d *Draft) heading() string {
+	switch {
+	case d.Working:
+		return d.Title + working
+	case d.By != nil:
+		return d.Title + " (by " + d.By.Name + ")"
+	}
+	return d.Title
+}
+
+// findAuthor reads "(by North)" in the heading of a draft, and says what the column holds.
+func (r *reader) findAuthor(c *Column, d *Draft) {
+	into := cmp.Or(r.Into, &Sheet{})
+	isTitle := first(into.Drafts, func(old *Draft) bool { return key(old.Title) == key(c.Heading) }) != nil
+	if m := author.FindStringSubmatch(c.Heading); m != nil && !isTitle {
+		named := func(p *Party) bool {
+			return strings.TrimPrefix(key(p.Name), "the ") == strings.TrimPrefix(key(m[2]), "the ")
+		}
+		if d.By = cmp.Or(first(r.Parties, named), first(into.Parties, named)); d.By != nil {
+			d.Title = cmp.Or(m[1], "Paper of "+d.By.Name)
+		} else {
+			c.Doubt = fmt.Sprintf("No party is called %s, so it is no party’s paper.", grid.Quoted(m[2]))
+		}
+	}
+	if c.Says = "a draft"; d.By != nil {
+		c.Says = "a paper of " + d.By.Name
+	} else if title, is := strings.CutSuffix(d.Title, working); is && !isTitle {
+		c.Says, d.Title, d.Working = "a working text", title, true
+	}
+	c.Says += r.gaps(d, " that leaves out ")
+}
+
+// gaps names the articles that a draft leaves out, after some words.
+func (r *reader) gaps(d *Draft, words string) string {
+	const mostNamed = 40
+	var names []string
+	for _, a := range r.Articles {
+		if _, set := d.Choices[a]; !set && len(names) < mostNamed {
+			names = append(names, a.name())
+		}
+	}
+	if more := len(r.Articles) - len(d.Choices) - len(names); more > 0 {
+		names = append(names, fmt.Sprint(more, " more"))
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return words + text.Join(names, "and")
+}

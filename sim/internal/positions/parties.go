@@ -1,0 +1,302 @@
+package positions
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/grid"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// partyReader reads the column of a party.
+type partyReader struct {
+	*reader
+	p       *Party
+	column  int
+	largest terms.Number // of the numbers that can only be points
+	certain bool         // there is such a number
+	doubts  []doubt
+}
+
+// doubt is a number beside a range that has been read as points, and could be a limit.
+type doubt struct {
+	a    *Article
+	row  int
+	n    terms.Number
+	bare bool // no word stands before it
+}
+
+// bound is a limit such as "max 600k". It is about the whole range, in whichever row it stands.
+type bound struct {
+	stance
+	op  terms.Op
+	n   terms.Number
+	row int
+}
+
+func (r *reader) readParty(c *Column) {
+	x := &partyReader{reader: r, p: &Party{Name: c.Heading, Cells: map[*Article][]Cell{}}, column: c.at}
+	r.Parties = append(r.Parties, x.p)
+	for _, a := range r.Articles {
+		x.readArticle(a)
+	}
+	if word := r.word(r.walk, c.at); r.walk != 0 && !x.isEmpty(r.walk) {
+		x.p.WalkAway = new(x.points(r.walk, stanceOf(word).rest))
+		x.isPoints(*x.p.WalkAway)
+		if s := stanceOf(word); s.word != "" {
+			r.mistake(r.walk, c.at, "%s has %s. Write only the points below which it walks away.", x.p.Name, grid.Quoted(r.cell(r.walk, c.at)))
+		} else if s.unsure {
+			r.noteCell(r.walk, c.at, "it was read without the question mark.")
+		}
+		if r.Into == nil && x.p.count(func(c Cell) bool { return c.Scored }) == 0 {
+			r.mistake(r.walk, c.at, "%s has no points, so it cannot walk away below %s. Give its values points, or empty this cell.", x.p.Name, *x.p.WalkAway)
+		}
+	}
+	x.settleDoubts()
+	c.Says = "a party " + x.p.summary()
+}
+
+// isEmpty reports whether a cell records nothing.
+func (x *partyReader) isEmpty(row int) bool {
+	word := x.word(row, x.column)
+	if unknown.MatchString(word) {
+		x.unknown = append(x.unknown, x.place(row, x.column))
+		return true
+	}
+	return isBlank(word)
+}
+
+func (x *partyReader) readArticle(a *Article) {
+	var bounds []bound
+	cells := make([]Cell, len(a.Rows))
+	for i, row := range a.Rows {
+		if i > 0 && row.at == a.Rows[i-1].at { // the limit of another party has cut the row
+			cells[i] = cells[i-1]
+		} else if !x.isEmpty(row.at) && len(x.mistakes) <= maxMistakes {
+			s := stanceOf(x.word(row.at, x.column))
+			if op, _ := scenarios.SplitComparison(s.rest); op != terms.OpIn {
+				bounds = append(bounds, x.readBounds(a, row.at, s)...)
+			} else {
+				cells[i] = x.readCell(a, row, s)
+			}
+		}
+	}
+	x.p.Cells[a] = cells
+	for _, b := range bounds {
+		x.apply(a, b)
+	}
+	cells = x.p.Cells[a]
+	if i := slices.IndexFunc(cells, func(c Cell) bool { return c.Needs == Unsure }); i >= 0 && slices.ContainsFunc(cells, func(c Cell) bool { return c.Needs == Firm }) {
+		x.noteCell(a.Rows[i].at, x.column, "the needs of %s in %s are one limit, so all of it is unsure.", x.p.Name, a.name())
+	}
+	if i := slices.IndexFunc(cells, func(c Cell) bool { return c.Accepts && c.Needs == 0 }); i >= 0 && needOf(cells) == Firm {
+		x.noteCell(a.Rows[i].at, x.column, "%s needs another value of %s, and only the need counts. If this value will do, write needs here, too.", x.p.Name, a.name())
+	}
+	for _, row := range a.runs(cells, func(c Cell) bool { return c.Accepts }) {
+		if a.isRange() && row.From != a.Min && row.To != a.Max && len(a.listed(row)) > 1 {
+			x.noteCell(row.at, x.column, "only %s and %s are recorded as accepted, because the numbers between them are too many to list.", row.From, row.To)
+		}
+	}
+	if _, err := a.needs(cells); err != nil {
+		x.mistake(a.Rows[0].at, x.column, "%s %v.", x.p.Name, err)
+	}
+}
+
+var pointsWord = regexp.MustCompile(` ?(?:points?|pts?\.?)$`)
+
+func (x *partyReader) readCell(a *Article, row Row, s stance) (c Cell) {
+	switch {
+	case s.refuses:
+		c.Refuses = s.limit()
+	case s.needs:
+		c.Needs = s.limit()
+	case s.accepts && s.unsure:
+		x.unknown = append(x.unknown, x.place(row.at, x.column))
+	case s.unsure:
+		x.noteCell(row.at, x.column, "it was read without the question mark.")
+	default:
+		c.Accepts = s.accepts
+	}
+	if s.rest == "" {
+		return c
+	}
+	if start := []rune(strings.TrimLeft(currencies.Replace(s.rest), "+-.,") + " ")[0]; !unicode.IsDigit(start) && x.g.Cells[row.at][x.column].Kind != grid.Number {
+		x.mistake(row.at, x.column, "%s has %s. Write refuses, needs, accepts, points such as 20, or nothing. A column of remarks needs the heading Notes.", x.p.Name, grid.Quoted(x.cell(row.at, x.column)))
+		return c
+	}
+	c.Scored = true
+	if a.isRange() && !pointsWord.MatchString(s.rest) {
+		n, _, err := x.numberIn(a, row.at, x.column, s.rest)
+		_, notPoints := x.number(row.at, x.column, s.rest)
+		if inRow := row.From <= n && n <= row.To; err == nil && n != 0 && (inRow || s.word != "" && a.Min <= n && n <= a.Max) {
+			d := doubt{a, row.at, n, s.word == ""}
+			if c.Points, x.doubts = n, append(x.doubts, d); notPoints != nil { // it has the unit
+				x.refuse(d)
+			}
+			return c
+		}
+	}
+	c.Points = x.points(row.at, s.rest)
+	x.isPoints(c.Points)
+	return c
+}
+
+func (x *partyReader) points(row int, written string) terms.Number {
+	n, err := x.number(row, x.column, pointsWord.ReplaceAllString(written, ""))
+	if err != nil {
+		x.mistake(row, x.column, "%v.", err)
+	}
+	return n
+}
+
+func (x *partyReader) isPoints(n terms.Number) { x.largest, x.certain = max(x.largest, n, -n), true }
+
+// settleDoubts lets a number be points only if the party has others of about that size.
+func (x *partyReader) settleDoubts() {
+	for _, d := range x.doubts {
+		if d.bare && len(x.doubts) > 1 {
+			x.isPoints(d.n)
+		}
+	}
+	for _, d := range x.doubts {
+		switch {
+		case !x.certain || d.n > 100*terms.One && d.n/10 > x.largest && !d.bare:
+			x.refuse(d)
+		case !d.bare || d.n > 100*terms.One && d.n/10 > x.largest:
+			x.noteCell(d.row, x.column, "%s was read as points, and not as a limit on %s.", d.n, d.a.name())
+		}
+	}
+}
+
+func (x *partyReader) refuse(d doubt) {
+	x.mistake(d.row, x.column, "%s has two meanings. For points, write %s. For a limit on %s, write only: max %[4]s, or: min %[4]s.",
+		grid.Quoted(x.cell(d.row, x.column)), text.Quoted(stanceOf(x.word(d.row, x.column)).word+" "+scenarios.WriteNumber(d.n)+" points"), d.a.name(), scenarios.WriteNumber(d.n))
+}
+
+var boundGap = regexp.MustCompile(`; ?|, | and `)
+
+// readBounds reads "max 600k", "needs ≥ 800,000" or "min 5, max 20".
+func (x *partyReader) readBounds(a *Article, row int, s stance) (all []bound) {
+	cell := grid.Quoted(x.cell(row, x.column))
+	if !a.isRange() {
+		x.mistake(row, x.column, "%s is a limit on a number, but %s is no range. Write refuses at each value that %s rules out.", cell, a.name(), x.p.Name)
+		return nil
+	}
+	parts := boundGap.Split(s.rest, 2)
+	for _, part := range parts {
+		op, number := scenarios.SplitComparison(part)
+		n, inThousands, err := x.numberIn(a, row, x.column, number)
+		inclusive := op == terms.OpAtLeast || op == terms.OpAtMost
+		switch {
+		case op == terms.OpIn || op == terms.OpNot || len(parts) > 1 && s.word != "":
+			x.mistake(row, x.column, "%s is no limit that Parley can read. Write one such as: max 600k, or: min 5, max 20.", cell)
+		case err != nil:
+			x.mistake(row, x.column, "%v.", err)
+		case s.refuses && inclusive && (strings.HasPrefix(s.word, "red") || strings.HasPrefix(part, "m")):
+			x.mistake(row, x.column, "%s has two meanings. Write what %s accepts alone, as in: max %[3]s. Or write what it refuses, as in: refuses more than %[3]s.", cell, x.p.Name, scenarios.WriteNumber(n))
+		default:
+			if all = append(all, bound{s, op, n, row}); inThousands {
+				x.noteCell(row, x.column, "its number was read as %s.", n)
+			}
+		}
+	}
+	return all
+}
+
+// apply marks the rows that a bound is about. Without a word, the party refuses what lies beyond it.
+func (x *partyReader) apply(a *Article, b bound) {
+	test := terms.Test{Op: b.op, Values: []terms.Value{terms.Quantity(b.n)}}
+	holds := func(n terms.Number) bool { return test.Holds([]terms.Setting{{Value: terms.Quantity(n)}}) }
+	if b.n >= a.Min && b.n <= a.Max {
+		at := b.n - (b.n-a.Min)%a.Step
+		if holds(at) != holds(at+a.Step) {
+			at += a.Step
+		}
+		x.cut(a, at)
+	}
+	cells, marked := x.p.Cells[a], false
+	if b.needs && slices.ContainsFunc(cells, func(c Cell) bool { return c.Needs != 0 }) {
+		x.mistake(b.row, x.column, "%s has another need in %s. Keep one, or write both ends in one cell, as in: min 5, max 20.", x.p.Name, a.name())
+	}
+	for i, row := range a.Rows {
+		switch c := &cells[i]; {
+		case holds(row.From) == (b.word == ""):
+			continue
+		case b.needs:
+			c.Needs = b.limit()
+		case b.accepts:
+			c.Accepts = c.Accepts || !b.unsure
+		default:
+			c.Refuses = max(c.Refuses, b.limit())
+		}
+		marked = true
+	}
+	switch {
+	case b.accepts && b.unsure:
+		x.unknown = append(x.unknown, x.place(b.row, x.column))
+	case !marked && b.needs:
+		x.mistake(b.row, x.column, "No value from %s to %s meets this need. Change the number, or widen the range.", a.Min, a.Max)
+	case !marked:
+		x.noteCell(b.row, x.column, "it tells no values from %s to %s apart, so nothing is recorded.", a.Min, a.Max)
+	}
+}
+
+// cut lets a stretch of a range begin at a number.
+func (s *Sheet) cut(a *Article, at terms.Number) {
+	var rows []Row
+	var from []int
+	for i, row := range a.Rows {
+		if lower := row; row.From < at && at <= row.To {
+			lower.To, row.From = at-a.Step, at
+			rows, from = append(rows, lower), append(from, i)
+		}
+		rows, from = append(rows, row), append(from, i)
+	}
+	if len(rows) > len(a.Rows) {
+		s.rearrange(a, rows, from)
+	}
+}
+
+// count returns how many cells are of some kind.
+func (p *Party) count(is func(Cell) bool) (n int) {
+	for _, cells := range p.Cells {
+		for _, c := range cells {
+			if is(c) {
+				n++
+			}
+		}
+	}
+	return n
+}
+
+// summary says what a party's column holds.
+func (p *Party) summary() string {
+	var all []string
+	add := func(n int, before, noun, after string) {
+		if n > 0 {
+			all = append(all, before+text.Count(n, noun)+after)
+		}
+	}
+	var needs [Firm + 1]int
+	for _, cells := range p.Cells {
+		needs[needOf(cells)]++
+	}
+	add(p.count(func(c Cell) bool { return c.Refuses == Firm }), "refuses ", "value", "")
+	add(p.count(func(c Cell) bool { return c.Refuses == Unsure }), "may refuse ", "value", "")
+	add(needs[Firm], "has needs on ", "article", "")
+	add(needs[Unsure], "may have needs on ", "article", "")
+	add(p.count(func(c Cell) bool { return c.Accepts }), "accepts ", "value", "")
+	switch {
+	case p.WalkAway != nil:
+		all = append(all, "walks away below "+text.Points(*p.WalkAway))
+	case p.count(func(c Cell) bool { return c.Scored }) > 0:
+		all = append(all, "gives points, which decide nothing without the row "+text.Quoted(walksAway))
+	case len(all) == 0:
+		return "of which nothing is known"
+	}
+	return "that " + text.Join(all, "and")
+}
