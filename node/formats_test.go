@@ -55,13 +55,13 @@ func TestAMoveWaitsForTheLastMember(t *testing.T) {
 			}
 			programs[knows].reads.Store("oslo", format.Oldest)
 			c.cut("a", "b", knows == "c") // then the copy for the leader is in doubt
-			last := c.nodes["a"].Stats().LastIndex
+			last := c.nodes["a"].Stats().LastMoveIndex
 			receipt, err := c.nodes["b"].Submit(withTimeout(t, time.Minute), inMonths())
 			if !errors.Is(err, ErrMustUpgrade) || errors.Is(err, ErrNotRecorded) == (knows == "c") || receipt.Outcome != Unknown || !strings.Contains(err.Error(), "at oslo.") {
 				t.Errorf("if %s knows: Submit = %+v, %v; want a move that is not recorded because of oslo", knows, receipt, err)
 			}
-			if now := c.nodes["a"].Stats().LastIndex; now != last {
-				t.Errorf("if %s knows: the log has grown from %d to %d entries", knows, last, now)
+			if now := c.nodes["a"].Stats().LastMoveIndex; now != last {
+				t.Errorf("if %s knows: the last move is at log index %[3]d, and was at %[2]d", knows, last, now)
 			}
 			programs[knows].reads.Clear()
 			if receipt := c.submit("b", inMonths()); receipt.Result.Sequence == 0 || receipt.Number != 1 {

@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 )
@@ -33,20 +34,25 @@ func TestReleases(t *testing.T) {
 	checkout, err := filepath.Abs("../../..")
 	check(t, err)
 	present := build(t, checkout)
+	releases := map[string]func() version{} // each is built when a test first needs it
 	for _, line := range lines(t, "testdata/releases.txt") {
 		commit, promise, _ := strings.Cut(line, " ")
-		t.Run(commit, func(t *testing.T) {
-			t.Parallel()
-			source := t.TempDir()
+		source := t.TempDir()
+		release := sync.OnceValue(func() version {
 			tool(t, checkout, "git", "archive", "--output", filepath.Join(source, "source.tar"), commit)
 			tool(t, source, "tar", "-xf", "source.tar")
-			release := build(t, source)
-			t.Run("stored data", func(t *testing.T) { testStoredData(t, release, present) })
+			return build(t, source)
+		})
+		releases[commit] = release
+		t.Run(commit, func(t *testing.T) {
+			t.Parallel()
+			t.Run("stored data", func(t *testing.T) { testStoredData(t, release(), present) })
 			if promise == "programs" {
-				t.Run("programs", func(t *testing.T) { testPrograms(t, commit, release, present) })
+				t.Run("programs", func(t *testing.T) { testPrograms(t, commit, release(), present) })
 			}
 		})
 	}
+	t.Run("mixed", func(t *testing.T) { testMixed(t, releases["e3f340bc"](), releases["bbdb4205"](), present) })
 }
 
 func build(t *testing.T, source string) version {
