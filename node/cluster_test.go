@@ -73,6 +73,7 @@ func (c *cluster) config(id string) Config {
 	cfg := DefaultConfig()
 	cfg.ID, cfg.Key, cfg.Stores = id, c.keys[id], c.stores[id]
 	cfg.CompareInterval = 2 * time.Second // as on real machines, the capitals compare their records
+	cfg.Vouch = true
 	c.mu.Lock()
 	_, transport := raft.NewInmemTransportWithTimeout(raft.ServerAddress(id), 500*time.Millisecond)
 	c.transports[id] = transport

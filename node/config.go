@@ -59,9 +59,14 @@ type Config struct {
 	CompareInterval time.Duration
 
 	// Clock returns the current time. A leader gives a new move to Raft only when the clocks of a
-	// majority have reached the time of the move. But the founding move does not wait. If Clock is
-	// nil, as in simulations, the time of a move is not compared with any clock.
+	// majority have reached the time of the move, and refuses a move that is dated back by more than
+	// five seconds. The founding move is exempt. If Clock is nil, as in simulations, the time of a
+	// move is not compared with any clock.
 	Clock func() time.Time
+
+	// Vouch makes each signed move vouch for this capital's record, once all members run a program
+	// that can read this: see terms.Vouch. Then a capital can answer only a text that it has received.
+	Vouch bool
 
 	// AttemptTimeout limits how long this capital waits until another capital answers, or until
 	// Raft accepts a command. It should be longer than LeaderLeaseTimeout, because a leader that
@@ -104,6 +109,7 @@ func LiveConfig() Config {
 	c.HeartbeatTimeout, c.ElectionTimeout = 550*time.Millisecond, 550*time.Millisecond
 	c.LeaderLeaseTimeout, c.HeartbeatInterval = 550*time.Millisecond, 130*time.Millisecond
 	c.CommitTimeout, c.CompareInterval = 100*time.Millisecond, 4*time.Second
+	c.Vouch = true
 	return c
 }
 

@@ -96,7 +96,7 @@ func (r Receipt) conclude() (Receipt, error) {
 		why = fmt.Errorf("%w: %w", ErrWrongNumber, why)
 	case refusedFormat:
 		why = fault.Of(ErrMustUpgrade, why)
-	case terms.RefusedNotFounded, terms.RefusedConference, terms.RefusedHistory, terms.RefusedSignature:
+	case terms.RefusedNotFounded, terms.RefusedConference, terms.RefusedHistory, terms.RefusedSignature, terms.RefusedVouch:
 		// These reasons are technical, so the error is returned below.
 	default:
 		r.MayBeRecorded = false // an earlier copy is refused as well

@@ -6,6 +6,7 @@ import (
 
 	"go.uber.org/zap"
 
+	"github.com/parley-sim/parley/node/internal/format"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -24,18 +25,23 @@ func (n *Node) key() ed25519.PrivateKey {
 	return n.cfg.Key
 }
 
-// sign writes the id of the current history into the moves of a submission. Then it signs the
-// submission, if this capital has a key. The founding move belongs to no capital, so it is not
+// sign writes the id of the current history and the vouch into the moves of a submission. Then it signs
+// the submission, if this capital has a key. The founding move belongs to no capital, so it is not
 // signed.
 func (n *Node) sign(s *terms.Submission) {
 	history := n.History()
 	if history == "" { // this capital may have no record yet, while the leader has one
 		history = n.leaderHistory.get()
 	}
-	for i := range s.Moves {
-		s.Moves[i].History = history
+	signs := n.cfg.Key != nil && !s.Moves[0].Verb.HasNoCapital()
+	var vouch *terms.Vouch
+	if signs && n.cfg.Vouch && n.commonFormat() >= format.Vouching {
+		vouch = n.fsm.Vouch()
 	}
-	if n.cfg.Key != nil && !s.Moves[0].Verb.HasNoCapital() {
+	for i := range s.Moves {
+		s.Moves[i].History, s.Moves[i].Vouch = history, vouch
+	}
+	if signs {
 		s.Sign(n.key())
 	}
 }

@@ -418,6 +418,9 @@ func (n *Node) record(ctx context.Context, o *submission) {
 			a.Results = []terms.Result{a.Result}
 		case err != nil, a.Results[0].Code == terms.RefusedSignature && n.adoptKey(ctx):
 			return
+		case a.Results[0].Code == terms.RefusedUnseen:
+			n.awaitText(ctx, a.Index)
+			return
 		}
 	}
 	if move := &signed.Moves[0]; move.Verb == terms.VerbRekey && !a.Results[0].Refused {
@@ -439,6 +442,18 @@ func (n *Node) mayHaveRecorded(ctx context.Context, move terms.Move, index uint6
 	}
 	receipt, known := n.lookUp(move)
 	return known && receipt.Result.Sequence > 0
+}
+
+// awaitText waits until this capital has applied a log index, and so has the text that its move is
+// about. Then it can sign the move again. If that text was made after the time of the move, the
+// rules refuse the move for its time.
+func (n *Node) awaitText(ctx context.Context, index uint64) {
+	n.outbox.mu.Lock()
+	n.outbox.reason = n.cfg.ID + " has not received the present text of the plan yet, and signs only for what it has received"
+	n.outbox.mu.Unlock()
+	if n.pause(ctx, minPause) == nil {
+		_ = n.waitApplied(ctx, index) // after an error, sendQueued ends or tries again
+	}
 }
 
 // finish gives a receipt to each call of Submit whose move is in the submission o. But a move that

@@ -184,7 +184,7 @@ var schemaTypes = map[string]any{
 	"Reason": terms.Reason{}, "PlanView": terms.PlanView{}, "VetoView": terms.VetoView{},
 	"ConditionalView": terms.ConditionalView{}, "Agreement": terms.Agreement{}, "PledgeView": terms.PledgeView{},
 	"Setting": terms.Setting{}, "Value": terms.Value{}, "Condition": terms.Condition{}, "Test": terms.Test{},
-	"Draft": terms.Draft{}, "Charter": terms.Charter{}, "Capital": terms.Capital{}, "Weight": terms.Weight{},
+	"Draft": terms.Draft{}, "Vouch": terms.Vouch{}, "Charter": terms.Charter{}, "Capital": terms.Capital{}, "Weight": terms.Weight{},
 	"Group": terms.Group{}, "Term": terms.Term{}, "Procedure": terms.Procedure{}, "Stage": terms.Stage{},
 	"MotionView": terms.MotionView{}, "Rule": terms.Rule{}, "Length": terms.Lifetime{}, "Body": terms.Body{}, "Step": terms.Step{},
 	"Exit": terms.Exit{}, "StepView": terms.StepView{}, "Violation": terms.Violation{}, "Report": terms.Report{},
@@ -193,7 +193,7 @@ var schemaTypes = map[string]any{
 
 // addedByCapital lists the fields of a move that a request must not have, because the capital sets
 // them itself.
-var addedByCapital = []string{"conference", "history", "capital", "charter", "signature"}
+var addedByCapital = []string{"conference", "history", "capital", "charter", "signature", "vouch"}
 
 func TestDocumentDescribesEveryField(t *testing.T) {
 	d := loadDocument(t)

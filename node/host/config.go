@@ -55,6 +55,10 @@ type Config struct {
 	// is false in simulations, which have their own time.
 	KeepsTime bool `json:"keeps_time,omitempty"`
 
+	// NoVouching keeps the capital's moves from vouching for the record: see node.Config.Vouch. It is
+	// for the run of a scenario, in which a capital answers by its script what it has not received.
+	NoVouching bool `json:"no_vouching,omitempty"`
+
 	folder string // the absolute path of the folder that has config.json
 }
 

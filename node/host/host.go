@@ -191,6 +191,7 @@ func (h *Host) startNode(ctx context.Context, charter *terms.Charter, id *identi
 		}
 		return s, err
 	}
+	cfg.Vouch = !h.config.NoVouching
 	if h.config.KeepsTime {
 		cfg.Clock = time.Now
 	}

@@ -76,8 +76,8 @@ func (b *Backup) Write(to io.Writer) error {
 }
 
 // ReadBackup reads and verifies a backup. Every signature must be valid, and the record must lead
-// to the state that the first line describes. After an error, only the field Info of the result is
-// set, and it may be incomplete or wrong.
+// to the state that the first line describes. The error for a forgery wraps a [*ChangedError].
+// After an error, only the field Info of the result is set, and it may be incomplete or wrong.
 func ReadBackup(from io.Reader) (*Backup, error) {
 	b := &Backup{}
 	r := bufio.NewReaderSize(from, 4<<10)

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"sync"
 	"sync/atomic"
 
@@ -53,6 +54,7 @@ type FSM struct {
 	stopped atomic.Bool  // see Stopped
 
 	hashes hashes // the hashes that HashOf has already computed
+	chain  *chain // for vouches; Restore replaces it, together with the record
 
 	mu      sync.RWMutex // protects the fields below, OnApply and OnRestore
 	state   *terms.State
@@ -69,7 +71,7 @@ func NewFSM(o Options) *FSM {
 	if o.Decode == nil {
 		o.Decode = decode
 	}
-	return &FSM{Options: o, state: terms.New(o.Terms), changed: make(chan struct{})}
+	return &FSM{Options: o, chain: &chain{}, state: terms.New(o.Terms), changed: make(chan struct{})}
 }
 
 // decode reads a log entry of any release.
@@ -121,6 +123,8 @@ func (f *FSM) apply(log *raft.Log) []terms.Result {
 	var results []terms.Result
 	if err != nil {
 		s, results = &terms.Submission{Moves: make([]terms.Move, 1)}, []terms.Result{MalformedResult(err)}
+	} else if refused := f.checkVouch(s); refused != nil {
+		results = slices.Repeat([]terms.Result{*refused}, len(s.Moves))
 	} else {
 		results = f.state.ApplyAll(s)
 	}
@@ -200,6 +204,7 @@ func (f *FSM) Restore(from io.ReadCloser) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.state, f.record, f.applied, f.term, f.restored = read.state, read.record, read.applied, read.term, sum
+	f.chain = read.chain
 	f.format.Store(int64(read.Format()))
 	if f.OnRestore != nil {
 		f.OnRestore(f.applied, f.state.Hash)

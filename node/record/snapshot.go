@@ -76,6 +76,19 @@ var (
 // errLater is the error for a stored record that only a later version can read.
 var errLater = fmt.Errorf("%w: upgrade Parley", format.ErrLater)
 
+// ChangedError says that a stored record is not damaged, but is not what the capitals have signed.
+type ChangedError struct {
+	Move   uint64 // the first move that does not hold; 0 if each holds, but they lead to another state than the file names
+	Reason string // for people
+}
+
+func (e *ChangedError) Error() string {
+	if e.Move == 0 {
+		return e.Reason
+	}
+	return "the record was changed after it was written, so use another copy: " + e.Reason
+}
+
 // readSnapshot reads a snapshot and applies its record to a new state machine.
 func readSnapshot(from io.Reader, o Options) (*FSM, error) {
 	b, err := io.ReadAll(from)
@@ -106,8 +119,8 @@ func parseSnapshot(b []byte, o Options) (*FSM, error) {
 		return nil, err
 	}
 	if hash := f.state.Hash(); !bytes.Equal(hash[:], s.hash) {
-		return nil, errors.New("the moves of the record do not lead to the same state as when the record was written. " +
-			"Use the version of Parley that wrote the record. If that version refuses the record, too, somebody has changed it")
+		return nil, &ChangedError{Reason: "the moves of the record do not lead to the same state as when the record was written. " +
+			"Use the version of Parley that wrote the record. If that version refuses the record, too, somebody has changed it"}
 	}
 	return f, nil
 }
@@ -122,24 +135,26 @@ func readFirstSnapshot(b []byte, o Options) (*FSM, error) {
 	if err != nil {
 		return nil, err
 	}
-	return f, old.Compare(f.record, f.state)
+	if err := old.Compare(f.record, f.state); err != nil {
+		return nil, &ChangedError{Reason: err.Error()}
+	}
+	return f, nil
 }
 
 // replay applies the log entries to a new state machine, which checks every signature.
 func (s *snapshot) replay(o Options) (*FSM, error) {
 	f := NewFSM(o)
 	for i := range s.log {
-		l, sequence := &s.log[i], len(f.record)+1
+		l, sequence := &s.log[i], uint64(len(f.record)+1)
 		if l.Index <= f.applied || l.Index > s.index {
-			return nil, fmt.Errorf("the record was changed after it was written, so use another copy: move %d is out of order", sequence)
+			return nil, &ChangedError{sequence, fmt.Sprintf("move %d is out of order", sequence)}
 		}
 		r, _ := f.Apply(l).([]terms.Result)
 		if f.Stopped() {
 			return nil, errLater
 		}
-		if len(f.record) < sequence {
-			return nil, fmt.Errorf("the record was changed after it was written, so use another copy: move %d is not valid: %s",
-				sequence, cmp.Or(r[0].Reason, "the record already has this move"))
+		if uint64(len(f.record)) < sequence {
+			return nil, &ChangedError{sequence, fmt.Sprintf("move %d is not valid: %s", sequence, cmp.Or(r[0].Reason, "the record already has this move"))}
 		}
 	}
 	f.applied, f.term = s.index, s.raftTerm

@@ -231,7 +231,7 @@ func TestInvalidSubmissions(t *testing.T) {
 	}{
 		{nil, `the data begins with "", not with "parley submission 1"`},
 		{[]byte(`{"verb":"say"}`), `the data begins with "{\"verb\":\"say\"}"`},
-		{replace("submission 1", "submission 4"), `the data begins with "parley submission 4", not with "parley submission 1", so this version of Parley cannot read it: use the version that wrote the data`},
+		{replace("submission 1", "submission 5"), `the data begins with "parley submission 5", not with "parley submission 1", so this version of Parley cannot read it: use the version that wrote the data`},
 		{append(bytes.Clone(good), 0), "it has 1 byte after the last field"},
 		{good[:len(good)-1], "a number is incomplete"},
 		{replace("\x05peace", "\x85\x00peace"), "in more bytes than necessary"},

@@ -12,8 +12,8 @@ import (
 // new format: see Codec.Form. A test fails if a field is not listed.
 //
 // Moves have three formats. The second adds fields such as the steps of a plan, and the third adds
-// months and periods. A format is used only if one of its new fields is set. So older records keep
-// their bytes and hashes.
+// months and periods. Submissions have a fourth, which adds the vouch. A format is used only if one
+// of its new fields is set. So older records keep their bytes and hashes.
 
 func (c *Codec) value(v *Value) {
 	c.Fields((*string)(&v.Kind), &v.Flag, &v.Choice, &v.Quantity, &v.Duration, &v.Set)

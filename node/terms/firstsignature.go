@@ -10,7 +10,7 @@ import (
 
 // hasFirstSignature reports whether the submission is one move with a valid signature of that kind.
 func (s *Submission) hasFirstSignature(key []byte) bool {
-	if len(s.Moves) != 1 || s.Moves[0].History != "" {
+	if len(s.Moves) != 1 || s.Moves[0].History != "" || s.Moves[0].Vouch != nil {
 		return false
 	}
 	signed, fits := s.Moves[0].firstSignedBytes()

@@ -80,10 +80,21 @@ type Move struct {
 	// confirm or object has no Plan, it answers the reports in these words about all plans. If the
 	// move has no Against, it answers the reports against all capitals.
 	Incident string `json:"incident,omitempty"`
+
+	// Vouch is the record that the capital had when it signed the move; nil: it vouches for none.
+	// Like the signature, it belongs to the whole [Submission], and no rule or hash depends on it.
+	Vouch *Vouch `json:"vouch,omitempty"`
 }
 
-// Digest returns the SHA-256 hash of the move, without its time, history, signature and titles of
-// values. A move that is sent again has the same digest.
+// Vouch names the beginning of a record. A capital that signs it says: these were the moves before
+// mine. So its consent covers the text and the rule. Package record computes and checks it.
+type Vouch struct {
+	Length uint64 `json:"length"`         // number of moves, from the charter on
+	Hash   []byte `json:"hash,omitempty"` // SHA-256 over all that is stored of these moves; empty if there are none
+}
+
+// Digest returns the SHA-256 hash of the move, without its time, history, signature, vouch and
+// titles of values. A move that is sent again has the same digest.
 func (m *Move) Digest() [32]byte { return hashOf("parley move", func(c *Codec) { c.move(m) }) }
 
 // AsSubmission returns a submission that has only this move.

@@ -23,13 +23,15 @@ const (
 	RefusedConference     Refusal = "conference"      // the move is for another conference; such moves are not recorded
 	RefusedHistory        Refusal = "history"         // the move is for another history of the record; such moves are not recorded
 	RefusedNumber         Refusal = "number"          // the move's number is taken or not the next one of its capital, or the record already has a part of its submission; such moves are not recorded
-	RefusedTime           Refusal = "time"            // the move is earlier than the present time of the record, or too far ahead of the machines' clocks; such moves are not recorded
+	RefusedTime           Refusal = "time"            // the move is earlier than the present time of the record, or too far from the machines' clocks; such moves are not recorded
 	RefusedMalformed      Refusal = "malformed"       // a field is missing, unknown or wrong; most such moves are not recorded: see [Move.Malformed]
 	RefusedNotFounded     Refusal = "not-founded"     // the conference has no charter yet, or already has another one; such moves are not recorded
 	RefusedUnknown        Refusal = "unknown"         // the move names something that does not exist, such as a plan or a term, or does not say which plan it is about
 	RefusedNotAllowed     Refusal = "not-allowed"     // the capital has no right to this move; some moves of expelled capitals are not recorded
 	RefusedState          Refusal = "state"           // not possible at present, such as a consent to a plan that was rejected
 	RefusedVersion        Refusal = "version"         // the text has changed since the version that the move answers
+	RefusedVouch          Refusal = "vouch"           // the move vouches for another record than this one; such moves are not recorded
+	RefusedUnseen         Refusal = "unseen"          // the move answers a text that is newer than the record for which it vouches; such moves are not recorded
 	RefusedNoChange       Refusal = "no-change"       // an amendment or a new key that would change nothing
 )
 

@@ -1,6 +1,7 @@
 package terms
 
 import (
+	"bytes"
 	"crypto/ed25519"
 	"errors"
 	"fmt"
@@ -9,8 +10,8 @@ import (
 
 // Submission is one or more moves of a capital that are recorded together, with one signature. It
 // is one entry of Raft's log, and is encoded, signed, sent and stored as a whole. Its moves have
-// the same conference, history, capital and time, and consecutive numbers. So the encoding has
-// these fields only once. A move that belongs to no capital (see [Verb.HasNoCapital]) is alone in
+// the same conference, history, capital, time and vouch, and consecutive numbers. So the encoding
+// has these fields only once. A move that belongs to no capital (see [Verb.HasNoCapital]) is alone in
 // its submission, which needs no signature.
 type Submission struct {
 	Moves     []Move
@@ -71,6 +72,12 @@ func (s *Submission) check() error {
 			m.Number != first.Number+uint64(i) {
 			return errors.New("the moves of the submission differ in their conference, history, capital or time, or their numbers are not consecutive")
 		}
+		if !m.Vouch.equal(first.Vouch) {
+			return errors.New("the moves of the submission vouch for different records")
+		}
+		if m.Vouch != nil && m.Verb.HasNoCapital() {
+			return fmt.Errorf("a move with the verb %q is not signed, so it cannot vouch for a record", m.Verb)
+		}
 		if len(s.Moves) > 1 && m.Verb.HasNoCapital() {
 			return fmt.Errorf("a move with the verb %q must be submitted without other moves", m.Verb)
 		}
@@ -113,14 +120,22 @@ func (s *Submission) moves(c *Codec) {
 	}
 	c.Fields(&first.Conference, &first.History, &first.Capital, &first.Number, &first.Time)
 	List(c, &s.Moves, c.action)
+	if c.inFormat(4, first.Vouch != nil) {
+		Optional(c, &first.Vouch, func(v *Vouch) { c.Fields(&v.Length, &v.Hash) })
+	}
 	if !c.reads {
 		return
 	}
 	for i := range s.Moves {
 		m := &s.Moves[i]
 		m.Conference, m.History, m.Capital, m.Number, m.Time = first.Conference, first.History, first.Capital, first.Number+uint64(i), first.Time
+		m.Vouch = first.Vouch
 	}
 	if err := s.check(); err != nil {
 		c.Refuse(err)
 	}
+}
+
+func (v *Vouch) equal(other *Vouch) bool {
+	return v == other || v != nil && other != nil && v.Length == other.Length && bytes.Equal(v.Hash, other.Hash)
 }

@@ -161,6 +161,10 @@ func (w *cluster) makeFolder() (*host.Conference, error) {
 		return nil, err
 	}
 	for _, config := range c.Configs {
+		config.NoVouching = true
+		if err := config.Save(config.Folder()); err != nil {
+			return nil, err
+		}
 		w.capitals[config.Capital] = &capital{id: config.Capital, config: config}
 	}
 	return c, nil

@@ -19,7 +19,8 @@ import (
 const (
 	Oldest   = 2 // read by release e3f340bc
 	Calendar = 3 // read by release bbdb4205: months, periods, editions, zones, and the entries of the first release
-	Newest   = 3 // read by this program
+	Vouching = 4 // a signature covers the record before it: see terms.Vouch
+	Newest   = 4 // read by this program
 )
 
 // ErrLater is the error for an entry or a snapshot whose format is above Newest.

@@ -1,0 +1,114 @@
+package record
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/binary"
+	"fmt"
+	"sync"
+
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// chain has what is needed to make and check vouches: see terms.Vouch. It reads the record only
+// when it is asked, so a record without vouches costs nothing.
+type chain struct {
+	mu sync.Mutex // protects the fields below
+
+	// hashes[i] covers the submissions up to the one with move i+1, byte for byte, and their places
+	// in Raft's log. The hash of the state is not enough: it leaves out titles and signatures.
+	hashes [][sha256.Size]byte
+	texts  map[string]uint64 // by plan: the move that made the present version of its text
+}
+
+// extend adds the moves of the record that the chain does not have yet. The caller holds c.mu.
+func (c *chain) extend(record []terms.Entry) {
+	var last [sha256.Size]byte
+	if len(c.hashes) > 0 {
+		last = c.hashes[len(c.hashes)-1]
+	} else {
+		c.texts = map[string]uint64{}
+	}
+	added := record[len(c.hashes):]
+	for first, s := range terms.Submissions(added) {
+		encoded, _ := s.Encode() // it was decoded, so it can be encoded
+		b := append([]byte("parley record 1\n"), last[:]...)
+		b = binary.BigEndian.AppendUint64(b, added[first].Index)
+		b = binary.BigEndian.AppendUint64(b, added[first].RaftTerm)
+		last = sha256.Sum256(append(b, encoded...))
+		for i := range s.Moves {
+			c.hashes = append(c.hashes, last)
+			if e := &added[first+i]; makesText(e) {
+				c.texts[e.Move.Plan] = e.Result.Sequence
+			}
+		}
+	}
+}
+
+// hashOf returns the hash of the first moves, or nil for none. The caller holds c.mu.
+func (c *chain) hashOf(length uint64) []byte {
+	if length == 0 {
+		return nil
+	}
+	return c.hashes[length-1][:]
+}
+
+// makesText reports whether a move has made a version of a plan's text.
+func makesText(e *terms.Entry) bool {
+	return !e.Result.Refused && (e.Move.Verb == terms.VerbPropose || e.Move.Verb == terms.VerbAmend)
+}
+
+// Text is a version of a plan's text.
+type Text struct {
+	Version int
+	Made    *terms.Entry // the proposal or amendment that made it; nil if the plan was not proposed
+}
+
+// TextOf returns the version of a plan's text at the end of a record.
+func TextOf(record []terms.Entry, plan string) (t Text) {
+	for i := len(record) - 1; i >= 0 && t.Made == nil; i-- {
+		if e := &record[i]; e.Move.Plan == plan && makesText(e) {
+			t.Made = e
+			for _, event := range e.Result.Events { // the first ones can be of deadlines, and so of the version before
+				if event.Plan == plan {
+					t.Version = event.Version
+				}
+			}
+		}
+	}
+	return t
+}
+
+// Vouch returns the vouch for the whole record, which can be empty.
+func (f *FSM) Vouch() *terms.Vouch {
+	f.mu.RLock()
+	defer f.mu.RUnlock()
+	f.chain.mu.Lock()
+	defer f.chain.mu.Unlock()
+	f.chain.extend(f.record)
+	return &terms.Vouch{Length: uint64(len(f.record)), Hash: bytes.Clone(f.chain.hashOf(uint64(len(f.record))))}
+}
+
+// checkVouch refuses a submission that vouches for another record, or that is about a text which
+// was made after the moves for which it vouches. The caller holds f.mu.
+func (f *FSM) checkVouch(s *terms.Submission) *terms.Result {
+	first := &s.Moves[0]
+	v := first.Vouch
+	if v == nil || first.Number <= f.state.LastNumber(first.Capital) { // a repeated move gets its first result
+		return nil
+	}
+	f.chain.mu.Lock()
+	defer f.chain.mu.Unlock()
+	f.chain.extend(f.record)
+	if v.Length > uint64(len(f.record)) || !bytes.Equal(v.Hash, f.chain.hashOf(v.Length)) {
+		return &terms.Result{Refused: true, Code: terms.RefusedVouch,
+			Reason: fmt.Sprintf("when %.64s signed it, the record up to move %d was another than this one", first.Capital, v.Length)}
+	}
+	for i := range s.Moves {
+		if m := &s.Moves[i]; m.Verb != terms.VerbPropose && f.chain.texts[m.Plan] > v.Length {
+			return &terms.Result{Refused: true, Code: terms.RefusedUnseen, Reason: fmt.Sprintf("when %.64s signed it, it had the record up to move %d, "+
+				"and so not the text of %.64s that move %d made", m.Capital, v.Length, m.Plan, f.chain.texts[m.Plan])}
+		}
+	}
+	return nil
+}
