@@ -16,6 +16,11 @@ import (
 // maxEarly, the leader refuses it. Clocks that are synchronised over a network differ by less.
 const maxEarly = 2 * time.Second
 
+// maxLate is how far the time of a move may be behind these clocks when the leader gets it. A window
+// opens at the time of the proposal, so this is the most that a proposer can take from the others.
+// A time is cut to whole seconds, and the way through a relay can take an AttemptTimeout.
+const maxLate = 5 * time.Second
+
 // errEarly: the leader did not give a move to Raft, because it does not know yet that the clocks of
 // a majority have reached the time of the move. The caller can send the move again.
 var errEarly = errors.New("the move must wait until the clocks of a majority of the capitals have reached the time of the move")
@@ -80,54 +85,53 @@ func (n *Node) Now() time.Time {
 	return time.Now()
 }
 
-// aheadBy returns how far the time of a move is ahead of the clocks of a majority. Some moves need
-// not wait for these clocks, such as a move that is already in the record. For them, ahead is 0.
-// For all other moves, known is false if this capital does not know what these clocks show.
-func (n *Node) aheadBy(m *terms.Move) (ahead time.Duration, known bool) {
-	advancesTime := true
+// timeLimits says which limits hold for the time of a move. It must not be early if it advances the
+// time of the record. It must not be late if a capital makes it: the machines give their own moves
+// the time of the record. A move that is in the record already has no limits.
+func (n *Node) timeLimits(m *terms.Move) (notEarly, notLate bool) {
 	n.fsm.View(func(s *terms.State) {
-		advancesTime = s.Charter() != nil && m.Time > s.Now() && m.Number > s.LastNumber(m.Capital)
+		notLate = s.Charter() != nil && !m.Verb.HasNoCapital() && m.Number > s.LastNumber(m.Capital)
+		notEarly = notLate && m.Time > s.Now()
 	})
-	if !advancesTime || m.Verb == terms.VerbCharter {
-		return 0, true
-	}
-	now, known := n.clock.now()
-	if !known {
-		return 0, false
-	}
-	// A very large difference would not fit into a Duration, so return a value just over maxEarly.
-	if seconds := int64(m.Time) - now.Unix(); seconds > int64(maxEarly/time.Second)+1 {
-		return maxEarly + time.Second, true
-	}
-	return m.Time.Time().Sub(now), true
+	return notEarly, notLate
 }
 
-// awaitDue waits until the clocks of a majority have reached the time of a move. If these clocks
-// are more than maxEarly behind this time, awaitDue compares the clocks again. If they are still
-// too far behind, it refuses the move. Every error wraps errEarly: the caller can try again.
+// awaitDue waits until the clocks of a majority have reached the time of a move. If the move is
+// more than maxEarly ahead of these clocks, or was more than maxLate behind them when it arrived,
+// awaitDue compares the clocks again. If that changes nothing, it refuses the move. Every error
+// wraps errEarly: the caller can try again.
 func (n *Node) awaitDue(ctx context.Context, m *terms.Move) (refused *terms.Result, err error) {
 	if n.cfg.Clock == nil {
 		return nil, nil
 	}
+	arrived := time.Now()
 	for compared := false; ; {
-		ahead, known := n.aheadBy(m)
+		notEarly, notLate := n.timeLimits(m)
+		now, known := n.clock.now()
+		ahead := m.Time.Time().Sub(now) // a difference that does not fit is cut to the longest Duration
+		early, late := notEarly && ahead > maxEarly, notLate && ahead+time.Since(arrived) < -maxLate
 		switch {
-		case known && ahead <= 0:
+		case !notLate, known && !late && (!notEarly || ahead <= 0):
 			return nil, nil
-		case !compared && (!known || ahead > maxEarly):
+		case !compared && (!known || early || late):
 			compared = true
 			n.compareWithOthers(ctx)
 		case !known:
 			return nil, fmt.Errorf("%w: too few capitals have said what their clocks show", errEarly)
-		case ahead > maxEarly:
-			now, _ := n.clock.now()
-			reason := fmt.Sprintf("the move has the time %s, but the clocks of a majority of the capitals show %s: "+
-				"submit the move later, or correct the clock of the machine that sent the move", m.Time, terms.Instant(now.Unix()))
-			return &terms.Result{Refused: true, Code: terms.RefusedTime, Reason: reason}, nil
+		case early:
+			return refuseTime(m, now, "submit the move later, or correct the clock of the machine that sent the move"), nil
+		case late:
+			return refuseTime(m, now, fmt.Sprintf("a move cannot be dated back by more than %v, since that would take time from the others. "+
+				"Submit it without a time", maxLate)), nil
 		default:
 			if n.pause(ctx, ahead) != nil { // the request has ended
 				return nil, errEarly
 			}
 		}
 	}
+}
+
+func refuseTime(m *terms.Move, now time.Time, cure string) *terms.Result {
+	return &terms.Result{Refused: true, Code: terms.RefusedTime, Reason: fmt.Sprintf(
+		"the move has the time %s, but the clocks of a majority of the capitals show %s: %s", m.Time, terms.Instant(now.Unix()), cure)}
 }

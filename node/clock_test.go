@@ -145,3 +145,27 @@ func TestLeaderWithoutClocksRecordsNothing(t *testing.T) {
 		}
 	})
 }
+
+// TestLateMoves checks that no capital can date a move back by more than maxLate, even if no later
+// move is in the record. A repeated move still gets its first result.
+func TestLateMoves(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c, clocks := clusterWithClocks(t)
+		defer c.stop()
+		first := statementAfter(0)
+		first.Number = c.submit("kyiv", first).Number
+		clocks.set(-time.Hour, "kyiv") // the leader's own clock does not help it
+		for _, id := range c.ids {
+			time.Sleep(time.Minute)
+			for back := 40 * time.Second; back >= 0; back -= 4 * time.Second {
+				r := c.submit(id, statementAfter(-back))
+				if late := back > maxLate; late != (r.Result.Code == terms.RefusedTime) || late == (r.Result.Sequence > 0) {
+					t.Errorf("%s dated a move back by %v: got %+v", id, back, r)
+				}
+			}
+		}
+		if r := c.submit("kyiv", first); r.Outcome != Recorded || !r.Result.Repeat {
+			t.Errorf("a recorded move, sent again with its old time: got %+v, want its first result", r)
+		}
+	})
+}
