@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -58,52 +59,48 @@ func backupText(i *record.BackupInfo) string {
 		i.Capital, i.Index, i.StateHash)
 }
 
-// backUp writes a backup to a temporary file, and checks the backup. Then it renames the temporary
-// file to the name that the user has given. But if this name is "-", it copies the backup to
-// standard output.
+// backUp gets a backup and checks it. Then it writes it to a temporary file, which it renames to the
+// name that the user has given. If this name is "-", it writes to standard output, and needs no folder.
 func (e *env) backUp(ctx context.Context, s *session, file string, force bool) (info record.BackupInfo, err error) {
-	if target, err := filepath.EvalSymlinks(file); err == nil && file != "-" { // a link stays a link
-		file = target
+	var f *os.File
+	if file != "-" {
+		if target, err := filepath.EvalSymlinks(file); err == nil { // a link stays a link
+			file = target
+		}
+		if f, err = os.CreateTemp(filepath.Dir(file), ".backup-*"); err != nil {
+			return info, usagef("backup: no file can be created in %s: %v", filepath.Dir(file), err)
+		}
+		defer func() {
+			_ = f.Close()
+			_ = os.Remove(f.Name())
+		}()
 	}
-	folder := filepath.Dir(file)
-	if file == "-" {
-		folder = os.TempDir()
-	}
-	f, err := os.CreateTemp(folder, ".backup-*")
+	content, err := s.FetchBackup(ctx, s.at, s.consistency)
 	if err != nil {
-		return info, usagef("backup: no file can be created in %s: %v", folder, err)
-	}
-	defer func() {
-		_ = f.Close()
-		_ = os.Remove(f.Name())
-	}()
-	if err := s.Backup(ctx, s.at, s.consistency, f); err != nil {
 		return info, err
 	}
-	b, err := record.ReadBackup(f)
+	b, err := record.ReadBackup(bytes.NewReader(content))
 	if err != nil {
 		return info, fmt.Errorf("backup: nothing was saved, because the received backup cannot be used. Run the command again, or choose another capital with --at ID (%w)", err)
 	}
 	if b.Info.Sequence == 0 {
 		return info, fmt.Errorf("backup: nothing was saved, because the record of %s is empty. Choose another capital with --at ID; parley status shows which have the record", b.Info.Capital)
 	}
-	if file != "-" {
-		if err := errors.Join(f.Sync(), f.Close()); err != nil {
-			return info, err
-		}
-		if err := e.protectBackup(file, &b.Info, force); err != nil {
-			return info, err
-		}
-		if err := os.Rename(f.Name(), file); err != nil {
-			return info, usagef("backup: %s cannot be written: %v", file, err)
-		}
-		return b.Info, nil
+	if file == "-" {
+		_, err = e.stdout.Write(content)
+		return b.Info, err
 	}
-	if _, err := f.Seek(0, io.SeekStart); err != nil {
+	_, err = f.Write(content)
+	if err := errors.Join(err, f.Sync(), f.Close()); err != nil {
 		return info, err
 	}
-	_, err = io.Copy(e.stdout, f)
-	return b.Info, err
+	if err := e.protectBackup(file, &b.Info, force); err != nil {
+		return info, err
+	}
+	if err := os.Rename(f.Name(), file); err != nil {
+		return info, usagef("backup: %s cannot be written: %v", file, err)
+	}
+	return b.Info, nil
 }
 
 // protectBackup returns an error if a file has a backup that the next one cannot stand for. With

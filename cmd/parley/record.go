@@ -3,9 +3,11 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"time"
 
 	"github.com/urfave/cli/v2"
 
+	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report"
 )
@@ -14,7 +16,7 @@ func (e *env) recordCommand() *cli.Command {
 	return &cli.Command{
 		Name: "record", Usage: "print all moves in the record, refused ones included",
 		Description: "With --json, each move is one line of JSON. With --follow, the command continues until Ctrl-C. If the\n" +
-			"capital from which it reads stops, it reads from another one.",
+			"capital from which it reads stops or has no leader, it reads from another one. If it finds none with a leader, it says so.",
 		Flags: withText(readFlags(
 			boolFlag("follow", "print moves as they are made", "f"),
 			&cli.Uint64Flag{Name: "from", Usage: "begin with the `N`th move", Value: 1})...),
@@ -30,7 +32,7 @@ func (e *env) recordCommand() *cli.Command {
 			}
 			from := max(c.Uint64("from"), 1)
 			if c.Bool("follow") {
-				return s.follow(c.Context, from, show) // c.Context has no time limit
+				return e.follow(c.Context, s, from, show) // c.Context has no time limit
 			}
 			for from > 0 {
 				page, err := s.reader.Record(ctx, from, 0, s.consistency)
@@ -49,18 +51,39 @@ func (e *env) recordCommand() *cli.Command {
 	}
 }
 
+// leaderlessWarning is how long follow reads from capitals without a leader before it says so. That
+// is long enough for an election, and to go on at another capital.
+const leaderlessWarning = 5 * time.Second
+
 // follow calls show with each move of the record, until ctx ends. The parameter "first" is the
 // number of the move with which it begins.
-func (s *session) follow(ctx context.Context, first uint64, show func(*terms.Entry) error) error {
+func (e *env) follow(ctx context.Context, s *session, first uint64, show func(*terms.Entry) error) error {
+	var warning *time.Timer // nil while there is a leader
+	defer func() {
+		if warning != nil {
+			warning.Stop()
+		}
+	}()
 	for event, err := range s.reader.Follow(ctx, first-1) {
-		if ctx.Err() != nil {
+		switch raft := event.Raft; {
+		case ctx.Err() != nil:
 			return nil
-		}
-		if err == nil && event.Move != nil {
-			err = show(event.Move)
-		}
-		if err != nil {
+		case err != nil:
 			return err
+		case event.Move != nil:
+			if err := show(event.Move); err != nil {
+				return err
+			}
+		case raft == nil || raft.Kind != node.EventLeader:
+		case raft.Leader == "" && warning == nil:
+			warning = time.AfterFunc(leaderlessWarning, func() {
+				e.printErr("parley: warning: %s has no leader, so newer moves may be missing here. This command goes on waiting; parley status shows who can be reached", raft.Capital)
+			})
+		case raft.Leader != "" && warning != nil:
+			if !warning.Stop() {
+				e.printErr("parley: %s has a leader now, and the record goes on", raft.Capital)
+			}
+			warning = nil
 		}
 	}
 	return nil

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"os"
 	"path/filepath"
 	"strings"
 	"time"
@@ -11,16 +12,18 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/identity"
 	"github.com/parley-sim/parley/node/terms"
 )
 
 func (e *env) rotateCommand() *cli.Command {
 	return &cli.Command{
-		Name: "rotate", Usage: "give a capital a new certificate, or a new signing key", ArgsUsage: "certificate|key",
+		Name: "rotate", Usage: "make a new certificate or signing key for a capital, or a new certificate authority", ArgsUsage: "certificate|key|authority",
 		Description: "certificate: the conference's certificate authority issues a new one. The capital uses it within a second.\n" +
 			"key: the capital records a new signing key, in a move that is signed with the old one. signing.key keeps\n" +
-			"the earlier keys, so that older backups can still be restored.\n\n" +
+			"the earlier keys, so that older backups can still be restored.\n" +
+			"authority: writes a new certificate authority into the folder in --ca, and says how to put it in use.\n\n" +
 			"If the command is interrupted, run it again.",
 		Flags: moveFlags(
 			caFlag(),
@@ -31,8 +34,10 @@ func (e *env) rotateCommand() *cli.Command {
 				return e.rotateCertificate(c)
 			case "key":
 				return e.asCapital(e.rotateKey)(c)
+			case "authority":
+				return e.rotateAuthority(c)
 			}
-			return usagef("rotate: say what to replace: parley rotate certificate, or parley rotate key")
+			return usagef("rotate: say what to replace: parley rotate certificate, parley rotate key, or parley rotate authority")
 		},
 	}
 }
@@ -61,6 +66,31 @@ func (e *env) rotateCertificate(c *cli.Context) error {
 	until := capital.Certificate.NotAfter.UTC()
 	return e.output(c, map[string]any{"capital": capital.ID, "serial": capital.Certificate.SerialNumber.Text(16), "until": until.Format(time.RFC3339)},
 		fmt.Sprintf("%s has a new certificate, valid until %s.\n", capital.ID, until.Format("2 January 2006")))
+}
+
+// rotateAuthority makes a new certificate authority. It changes no capital's folder: each step of the
+// change must be finished on all machines before the next one begins.
+func (e *env) rotateAuthority(c *cli.Context) error {
+	s, err := findCapital(c, false)
+	if err != nil {
+		return err
+	}
+	folder := c.String("ca")
+	if entries, _ := os.ReadDir(folder); folder == "" || len(entries) > 0 {
+		return usagef("rotate: name a new or empty folder for the new certificate authority: --ca DIR")
+	}
+	authority, err := identity.NewAuthority(s.config.Conference)
+	if err == nil {
+		err = authority.Save(folder)
+	}
+	if err != nil {
+		return usagef("%v", err)
+	}
+	certificate := filepath.Join(folder, "ca.crt")
+	return e.output(c, map[string]any{"folder": folder, "until": authority.Certificate().NotAfter.UTC().Format(time.RFC3339)},
+		fmt.Sprintf("%s has a new certificate authority. Finish each step at all members before you begin the next:\n"+
+			"  1. Append %s to the capital's ca.crt.\n  2. parley rotate certificate --ca %s --as ID\n  3. Replace the capital's ca.crt by %[2]s.\n",
+			folder, certificate, child.Quote(folder)))
 }
 
 // rotateKey writes a new signing key to a separate file, unless one is there already, and submits a

@@ -29,6 +29,7 @@ type session struct {
 	config      *host.Config     // settings of the capital whose keys the command uses
 	configs     []*host.Config   // settings of all capitals in the folder that the user has named; nil without a folder
 	folder      string           // folder of the conference; "" if it is not known
+	named       bool             // the user has said whose keys to use
 	at          string           // id of the capital to read from; "" means any
 	reader      *api.Client      // client for reads
 	consistency node.Consistency // how recent the result of a read must be
@@ -123,7 +124,7 @@ func findCapital(c *cli.Context, mustName bool) (*session, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &session{consistency: node.Linearizable}
+	s := &session{consistency: node.Linearizable, named: who.As != "" || who.Identity != ""}
 	if who.Data != "" {
 		if s.configs, err = host.Configs(who.Data); err != nil {
 			return nil, err
@@ -184,6 +185,9 @@ func (s *session) connect(c *cli.Context) error {
 	if s.Client, err = s.config.Client(); err != nil {
 		return err
 	}
+	if !s.named {
+		s.UseKeysOf(s.configs)
+	}
 	for _, x := range s.configs { // s.Peers can lack capitals that were admitted after the settings were written
 		if !slices.ContainsFunc(s.Peers, func(p host.Peer) bool { return p.Capital == x.Capital }) {
 			_, _ = s.AddPeer(x.Capital, "https://"+x.API.Address()) // an expelled capital may have had the address; parley status reports a true conflict
@@ -229,7 +233,7 @@ func userError(err error) error {
 	switch p.Code {
 	case api.CodeNotFound:
 		return &failure{sim.StatusFailed, p.Detail}
-	case api.CodeUnknownClient, api.CodeNotYours, api.CodeMalformed, api.CodeInvalid, api.CodeTooLarge:
+	case api.CodeUnknownClient, api.CodeClientExpelled, api.CodeNotYours, api.CodeMalformed, api.CodeInvalid, api.CodeTooLarge:
 		return usagef("%s", p.Detail)
 	}
 	switch {
@@ -238,7 +242,7 @@ func userError(err error) error {
 	case errors.Is(err, context.DeadlineExceeded):
 		return errors.New("no answer came in time: try again, or allow more time with --wait; parley status shows which capitals answer")
 	case p.Code == api.CodeExpelled && p.Cause != "":
-		return errors.New(p.Cause + ". Ask another capital, or read what this one itself knows (--local)")
+		return errors.New(p.Cause + ". Use the folder of a member, or read what this one itself knows (--local)")
 	case p.Detail != "":
 		return errors.New(p.Detail)
 	case isUnreachable(err):

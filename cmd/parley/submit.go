@@ -14,6 +14,7 @@ import (
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
@@ -157,7 +158,7 @@ func (e *env) answerText(c *cli.Context, charter *terms.Charter, m *terms.Move, 
 		if a.Repeat {
 			answer += "; the record had it already"
 		}
-		answer += ".\n"
+		answer += ".\n" + versionText(charter, m, a)
 		for _, event := range report.Events(charter, a.Events) {
 			answer += "→ " + event + "\n"
 		}
@@ -171,4 +172,19 @@ func (e *env) answerText(c *cli.Context, charter *terms.Charter, m *terms.Move, 
 	}
 	const noBreak = "\u2011\u2011" // no-break hyphens, so that no line ends inside a flag such as --number
 	return strings.ReplaceAll(ansi.Wordwrap(strings.ReplaceAll(answer, "--", noBreak), e.style(c).Width, " "), noBreak, "--")
+}
+
+// versionText says which version of a text a recorded move has answered, if it is an answer.
+func versionText(charter *terms.Charter, m *terms.Move, a *api.MoveAnswer) string {
+	if a.Version == 0 {
+		return ""
+	}
+	line := fmt.Sprintf("It answers version %d of the text", a.Version)
+	if a.AmendedBy != "" {
+		line += ", as amended by " + report.WordsOf(charter).Name(a.AmendedBy)
+	}
+	if a.Version > 1 && m.Version == 0 {
+		line += fmt.Sprintf(": parley plan %s shows it. To answer only the version that you have read, add --version", child.Quote(m.Plan))
+	}
+	return text.OneLine(line) + ".\n"
 }

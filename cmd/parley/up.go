@@ -203,7 +203,7 @@ func (e *env) conference(c *cli.Context) (*host.Conference, error) {
 // checkMembers returns the role of each capital in the record, or [host.Expelled]. It prints what to do
 // about processes that do not answer, and about founders that are down because they have no folder.
 func (e *env) checkMembers(ctx context.Context, c *host.Conference) (map[string]string, error) {
-	client, err := c.Configs[0].Client()
+	client, err := c.Client()
 	if err != nil {
 		return nil, err
 	}
@@ -266,7 +266,7 @@ const watchPause = 500 * time.Millisecond
 // watch prints changes of the capitals' states. It returns nil when ctx ends, and an error when the
 // channel running.Ended() is closed.
 func (e *env) watch(ctx context.Context, c *host.Conference, running capitals) error {
-	client, err := c.Configs[0].Client()
+	client, err := c.Client()
 	if err != nil {
 		return err
 	}
@@ -337,7 +337,7 @@ func (e *env) downCommand() *cli.Command {
 // and prints how to stop them. parley down could not stop them, because it finds the process of a
 // capital by a lock file in the capital's folder.
 func (e *env) reportStrays(ctx context.Context, c *host.Conference) error {
-	client, err := c.Configs[0].Client()
+	client, err := c.Client()
 	if err != nil {
 		return err
 	}

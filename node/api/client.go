@@ -276,7 +276,7 @@ func (c *Client) Submit(ctx context.Context, move terms.Move) (MoveAnswer, error
 // submit is like Submit, but the parameter "tried" says whether the move may have been sent before.
 func (c *Client) submit(ctx context.Context, move terms.Move, tried bool) (MoveAnswer, error) {
 	request := MoveRequest{Move: move}
-	request.Conference, request.History, request.Capital, request.Signature = "", "", "", nil // the capital adds these fields
+	request.Conference, request.History, request.Capital, request.Signature, request.Vouch = "", "", "", nil, nil // the capital adds these fields
 	if move.Time != 0 {
 		request.Time = &move.Time
 	}
@@ -321,9 +321,13 @@ func (c *Client) NextNumber(ctx context.Context) (uint64, error) {
 // SubmitUntilKnown submits a move again and again until it is recorded or refused. It stops earlier
 // if ctx ends, or after an error that another try cannot change. A move without a Number first gets
 // one, so that it cannot be recorded twice. The errors are those of NextNumber and Submit.
+//
+// An answer without a Version is not carried over to a text that was amended while it waited for a
+// leader: it gets the version that the capital had, and is refused.
 func (c *Client) SubmitUntilKnown(ctx context.Context, move terms.Move) (MoveAnswer, error) {
 	answer := MoveAnswer{Outcome: node.Unknown, MayBeRecorded: move.Number != 0, Number: move.Number}
 	assign, tried := move.Number == 0, move.Number != 0
+	began, given := time.Now(), c.versionFor(ctx, &move)
 	for tries := 1; ; tries++ {
 		var err error
 		if assign {
@@ -333,6 +337,9 @@ func (c *Client) SubmitUntilKnown(ctx context.Context, move terms.Move) (MoveAns
 			return c.Submit(ctx, move)
 		}
 		if err == nil {
+			if !tried && given > 0 && time.Since(began) > catchUpTime && c.versionFor(ctx, &move) > given {
+				move.Version = given
+			}
 			assign = false
 			answer, err = c.submit(ctx, move, tried)
 			tried = tried || answer.MayBeRecorded

@@ -38,19 +38,26 @@ var errSilent = errors.New("api: the stream sends nothing any more")
 // capital usually sends a heartbeat every 15 seconds: see Limits.Heartbeat.
 const maxSilence = 45 * time.Second
 
+// errNoLeader says that Follow has left a capital that had no leader for maxLeaderless.
+var errNoLeader = errors.New("api: the capital has no leader")
+
+// maxLeaderless is how long Follow stays at a capital without a leader, if it knows others. Such a
+// capital may be cut off while the others go on. An election usually takes half as long.
+const maxLeaderless = 2 * time.Second
+
 // Follow returns the moves of the record, in order and each once, with Raft events between them.
 // The parameter lastMove is the number of the last move that the caller already has, or 0. If the
 // conference is restored from a backup, a HistoryChange says which moves are no longer in the
 // record, and the new moves follow.
 //
-// When a connection ends, Follow connects to the next URL of the client. If another capital answers
-// there, its first Raft event says who leads: see StreamEvent.Standing. If the client has only one
+// When a connection ends, or its capital has no leader for two seconds, Follow connects to the next
+// URL of the client. If another capital answers there, its first Raft event says who leads: see StreamEvent.Standing. If the client has only one
 // URL, the Raft events of the same capital continue, or a Gap says that some may be missing. Follow
 // ends when ctx ends, or with an error that a retry cannot change, such as CodeAhead: the caller
 // has more moves than the record.
 func (c *Client) Follow(ctx context.Context, lastMove uint64) iter.Seq2[StreamEvent, error] {
 	return func(yield func(StreamEvent, error) bool) {
-		last := position{moves: lastMove}
+		last := place{position: position{moves: lastMove}}
 		for turn, tries := int(c.preferred.Load()), 1; ; turn, tries = turn+1, tries+1 {
 			before := last
 			stopped, err := c.followOne(ctx, c.bases[turn%len(c.bases)], &last, func(e StreamEvent) bool { return yield(e, nil) })
@@ -73,15 +80,26 @@ func (c *Client) Follow(ctx context.Context, lastMove uint64) iter.Seq2[StreamEv
 	}
 }
 
+// place is how far Follow has come.
+type place struct {
+	position
+	leaderless bool // the last Raft event about the leader said that there is none
+}
+
 // followOne follows one capital until the connection ends. The result stopped is true if the caller
 // wants no more events.
-func (c *Client) followOne(ctx context.Context, base string, last *position, yield func(StreamEvent) bool) (stopped bool, err error) {
+func (c *Client) followOne(ctx context.Context, base string, last *place, yield func(StreamEvent) bool) (stopped bool, err error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	watchdog := time.AfterFunc(maxSilence, func() { cancel(errSilent) })
 	defer watchdog.Stop()
+	leave := time.AfterFunc(maxLeaderless, func() { cancel(errNoLeader) })
+	defer leave.Stop()
+	if !last.leaderless || len(c.bases) == 1 {
+		leave.Stop()
+	}
 	header := http.Header{"Accept": {"text/event-stream"}}
-	if *last != (position{}) {
+	if last.position != (position{}) {
 		header.Set(headerLastID, last.String())
 	}
 	answer, err := c.begin(ctx, http.MethodGet, base+"/v1/events", header, nil)
@@ -108,10 +126,17 @@ func (c *Client) followOne(ctx context.Context, base string, last *position, yie
 		if e == (StreamEvent{}) { // an unknown kind of event: the capital has a newer version of Parley
 			continue
 		}
-		if !e.follows(at, *last) {
-			return false, fmt.Errorf("api: %s has sent a wrong event: after the event %s came the event %s", base, last, at)
+		if !e.follows(at, last.position) {
+			return false, fmt.Errorf("api: %s has sent a wrong event: after the event %s came the event %s", base, last.position, at)
 		}
-		*last = at
+		last.position = at
+		if e.Raft != nil && e.Raft.Kind == node.EventLeader {
+			if last.leaderless = e.Raft.Leader == ""; last.leaderless && len(c.bases) > 1 {
+				leave.Reset(maxLeaderless)
+			} else {
+				leave.Stop()
+			}
+		}
 		watchdog.Stop() // the caller may need longer than maxSilence for this event
 		if !yield(e) {
 			return true, nil

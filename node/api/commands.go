@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+	"go.uber.org/zap"
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/internal/fault"
@@ -40,6 +41,7 @@ func (s *server) submit(w http.ResponseWriter, r *request) error {
 		Result: receipt.Result, Via: receipt.Via}
 	switch {
 	case err == nil:
+		s.addVersion(r.Context(), &asked.Move, &answer)
 		return sendJSON(w, http.StatusOK, answer)
 	case answer.Code == terms.RefusedSignature && !receipt.InDoubt:
 		return problem(http.StatusConflict, CodeWrongKey, "%s has no signing key that belongs to its public key in the record. "+
@@ -78,8 +80,8 @@ func (s *server) submit(w http.ResponseWriter, r *request) error {
 func checkMove(asked *MoveRequest) error {
 	m := &asked.Move
 	switch {
-	case m.Conference+m.History+m.Capital != "" || m.Charter != nil || m.Signature != nil:
-		return problem(http.StatusBadRequest, CodeMalformed, "a request must not have the field conference, history, capital, charter or signature: only the capital itself may set these fields")
+	case m.Conference+m.History+m.Capital != "" || m.Charter != nil || m.Signature != nil || m.Vouch != nil:
+		return problem(http.StatusBadRequest, CodeMalformed, "a request must not have the field conference, history, capital, charter, vouch or signature: only the capital itself may set these fields")
 	case m.Verb == "":
 		return problem(http.StatusUnprocessableEntity, CodeInvalid, "the field \"verb\" is missing; write one of %q", terms.Verbs())
 	case m.Verb == terms.VerbCharter || m.Verb == terms.VerbHistory:
@@ -87,34 +89,6 @@ func checkMove(asked *MoveRequest) error {
 			"the capitals make this move themselves when they start", m.Verb)
 	}
 	return nil
-}
-
-// submitWithTime submits a move. If the client has set no time, the move gets the later of two
-// times: that of the clock, and that of the last move in the record. If this time is refused as too
-// early, submitWithTime tries again with a new time. It makes at most five attempts.
-func (s *server) submitWithTime(ctx context.Context, asked *MoveRequest) (node.Receipt, error) {
-	move := asked.Move
-	if asked.Time != nil {
-		move.Time = *asked.Time
-		return s.capital.Submit(ctx, move)
-	}
-	consistency := node.Local
-	for tries := 1; ; tries++ {
-		move.Time = s.opt.Clock()
-		_, err := s.capital.Read(ctx, consistency, func(state *terms.State) { move.Time = max(move.Time, state.Now()) })
-		if err != nil {
-			return node.Receipt{Outcome: node.Unknown, MayBeRecorded: move.Number != 0, Number: move.Number},
-				fault.Of(node.ErrNotRecorded, fault.Of(fmt.Errorf("%s could not read the time of the last move in the record", s.capital.ID()), err))
-		}
-		receipt, err := s.capital.Submit(ctx, move)
-		if err != nil || receipt.Result.Code != terms.RefusedTime || tries == 5 {
-			return receipt, err
-		}
-		// The time of the move was too early: this capital did not have the latest moves yet, or
-		// another move came first. The refused move is not in the record, so it can be submitted
-		// again.
-		consistency = node.Linearizable
-	}
 }
 
 // sendJSON writes an answer in JSON. If it returns an error, it has written nothing.
@@ -140,6 +114,9 @@ func (s *server) leader(w http.ResponseWriter, r *request) error {
 	me, stats := s.capital.ID(), s.capital.Stats()
 	if asked.To == me && stats.State == raft.Leader.String() {
 		return sendJSON(w, http.StatusOK, LeaderAnswer{From: me, Leader: me})
+	}
+	if stats.State == raft.Leader.String() {
+		s.opt.Logger.Warn("a client asks this capital to hand over the leadership", zap.String("client", r.client), zap.String("from", r.RemoteAddr), zap.String("to", asked.To))
 	}
 	err := s.capital.TransferLeadership(r.Context(), asked.To)
 	switch {

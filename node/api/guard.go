@@ -69,9 +69,20 @@ func (s *server) handle(rt route, w *response, r *request) (err error) {
 		return problem(http.StatusTooManyRequests, CodeTooMany, "%s already has %d open %s, and cannot have more: close one, or wait until one ends",
 			from, most, kind).retryIn(time.Second)
 	}
-	if rt.access != anyone && certificateErr != nil {
-		return problem(http.StatusForbidden, CodeUnknownClient, "the request was refused because of its certificate: %s. "+
-			"%s is only for clients with a valid certificate of a capital of this conference", fault.Why(certificateErr), rt.path)
+	if rt.access != anyone {
+		if certificateErr != nil {
+			return problem(http.StatusForbidden, CodeUnknownClient, "the request was refused because of its certificate: %s. "+
+				"%s is only for clients with a valid certificate of a capital of this conference", fault.Why(certificateErr), rt.path)
+		}
+		if err := s.checkMember(rt, r); err != nil {
+			return err
+		}
+		if rt.method != http.MethodPost { // what was carried out is answered
+			w.mayWrite = func() error { return s.checkMember(rt, r) }
+		}
+	}
+	if rt.streams {
+		defer s.endWithAccess(rt, r)()
 	}
 	if me := s.capital.ID(); rt.access == thisCapital && r.client != me {
 		return problem(http.StatusForbidden, CodeNotYours, "your certificate belongs to %s, and this is %s's interface: only %s may use %s here. "+
@@ -120,6 +131,10 @@ type response struct {
 	control *http.ResponseController // sets the time limits
 	timeout time.Duration            // the time limit of one write
 	status  int                      // HTTP status of the answer; 0 until the answer begins
+
+	// mayWrite, if set, is asked before each write. The state may have gone past the client's
+	// expulsion since the request was allowed.
+	mayWrite func() error
 }
 
 // WriteHeader begins the answer, and records its status.
@@ -139,6 +154,11 @@ const maxWrite = 64 << 10
 func (w *response) Write(b []byte) (written int, err error) {
 	if w.status == 0 {
 		w.status = http.StatusOK
+	}
+	if w.mayWrite != nil {
+		if err := w.mayWrite(); err != nil {
+			return 0, err
+		}
 	}
 	for part := range slices.Chunk(b, maxWrite) {
 		if err := w.control.SetWriteDeadline(time.Now().Add(w.timeout)); err != nil && !errors.Is(err, http.ErrNotSupported) {

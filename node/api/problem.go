@@ -34,28 +34,29 @@ type Problem struct {
 
 // The values of Problem.Code, with the status of the answer.
 const (
-	CodeMalformed     = "malformed"              // 400: the request cannot be read, or has a wrong parameter or field
-	CodeUnknownClient = "unknown-client"         // 403: the client has no valid certificate of a capital of this conference
-	CodeNotYours      = "not-yours"              // 403: this path is only for clients with the certificate of the capital that answers
-	CodeNotFound      = "not-found"              // 404: there is no such path or plan
-	CodeMethod        = "method-not-allowed"     // 405: the path exists, but not with this method
-	CodeNotLeader     = "not-leader"             // 409: only the leader can do this
-	CodeAhead         = "ahead"                  // 409: the stream cannot continue after the given move, because the record ends earlier
-	CodeExpelled      = "expelled"               // 409: the capital is expelled and receives no new moves; ask another one
-	CodeWrongNumber   = "wrong-number"           // 409: the record does not have the move under its number: another move has the number, or an earlier number is not used yet
-	CodeWrongKey      = "wrong-key"              // 409: the capital lacks the signing key that belongs to the record, so this request has not recorded the move
-	CodeMustUpgrade   = "must-upgrade"           // 409: the program of a member could not read the move, so this request has not recorded it
-	CodeNotFounded    = "not-founded"            // 409: the conference has no charter yet
-	CodeTooLarge      = "too-large"              // 413: the body is too large
-	CodeMediaType     = "unsupported-media-type" // 415: the body is not declared as JSON
-	CodeInvalid       = "invalid"                // 422: the request is readable, but cannot be carried out
-	CodeTooMany       = "too-many"               // 429: this client has too many requests that have not ended
-	CodeInternal      = "internal"               // 500: an unexpected error; if the request was a move, the move may be recorded
-	CodeUnavailable   = "unavailable"            // 503: the request did not succeed in time, usually because no leader with a majority could be reached
-	CodeNotRecorded   = "not-recorded"           // 503: the move is certainly not in the record, usually because no leader with a majority could be reached
-	CodeBusy          = "busy"                   // 503: the capital is closing, or its Raft could not be restarted
-	CodeForked        = "forked"                 // 503: this capital's record differs from the others'; ask another one
-	CodeOutdated      = "outdated"               // 503: this capital cannot read the latest entries, and must be upgraded; ask another one
+	CodeMalformed      = "malformed"              // 400: the request cannot be read, or has a wrong parameter or field
+	CodeUnknownClient  = "unknown-client"         // 403: the client has no valid certificate of a capital of this conference
+	CodeClientExpelled = "client-expelled"        // 403: the client has the certificate of an expelled capital
+	CodeNotYours       = "not-yours"              // 403: this path is only for clients with the certificate of the capital that answers
+	CodeNotFound       = "not-found"              // 404: there is no such path or plan
+	CodeMethod         = "method-not-allowed"     // 405: the path exists, but not with this method
+	CodeNotLeader      = "not-leader"             // 409: only the leader can do this
+	CodeAhead          = "ahead"                  // 409: the stream cannot continue after the given move, because the record ends earlier
+	CodeExpelled       = "expelled"               // 409: the capital is expelled and receives no new moves; ask another one
+	CodeWrongNumber    = "wrong-number"           // 409: the record does not have the move under its number: another move has the number, or an earlier number is not used yet
+	CodeWrongKey       = "wrong-key"              // 409: the capital lacks the signing key that belongs to the record, so this request has not recorded the move
+	CodeMustUpgrade    = "must-upgrade"           // 409: the program of a member could not read the move, so this request has not recorded it
+	CodeNotFounded     = "not-founded"            // 409: the conference has no charter yet
+	CodeTooLarge       = "too-large"              // 413: the body is too large
+	CodeMediaType      = "unsupported-media-type" // 415: the body is not declared as JSON
+	CodeInvalid        = "invalid"                // 422: the request is readable, but cannot be carried out
+	CodeTooMany        = "too-many"               // 429: this client has too many requests that have not ended
+	CodeInternal       = "internal"               // 500: an unexpected error; if the request was a move, the move may be recorded
+	CodeUnavailable    = "unavailable"            // 503: the request did not succeed in time, usually because no leader with a majority could be reached
+	CodeNotRecorded    = "not-recorded"           // 503: the move is certainly not in the record, usually because no leader with a majority could be reached
+	CodeBusy           = "busy"                   // 503: the capital is closing, or its Raft could not be restarted
+	CodeForked         = "forked"                 // 503: this capital's record differs from the others'; ask another one
+	CodeOutdated       = "outdated"               // 503: this capital cannot read the latest entries, and must be upgraded; ask another one
 )
 
 // problem returns a Problem. format and args are the text of its Detail.
@@ -77,14 +78,15 @@ func (p *Problem) Error() string { return fmt.Sprintf("%s (%d %s)", p.Detail, p.
 // CodeExpelled implies node.ErrExpelled. The function errors.Is calls this method.
 func (p *Problem) Is(target error) bool {
 	return slices.Contains(map[string][]error{
-		CodeUnavailable: {node.ErrUnavailable},
-		CodeNotRecorded: {node.ErrNotRecorded},
-		CodeWrongNumber: {node.ErrNotRecorded, node.ErrWrongNumber},
-		CodeMustUpgrade: {node.ErrMustUpgrade},
-		CodeOutdated:    {node.ErrOutdated},
-		CodeExpelled:    {node.ErrExpelled},
-		CodeNotLeader:   {node.ErrNotLeader},
-		CodeForked:      {node.ErrForked},
+		CodeUnavailable:    {node.ErrUnavailable},
+		CodeNotRecorded:    {node.ErrNotRecorded},
+		CodeWrongNumber:    {node.ErrNotRecorded, node.ErrWrongNumber},
+		CodeMustUpgrade:    {node.ErrMustUpgrade},
+		CodeOutdated:       {node.ErrOutdated},
+		CodeExpelled:       {node.ErrExpelled},
+		CodeClientExpelled: {node.ErrExpelled},
+		CodeNotLeader:      {node.ErrNotLeader},
+		CodeForked:         {node.ErrForked},
 	}[p.Code], target)
 }
 
@@ -96,7 +98,7 @@ func (s *server) problemOf(err error) *Problem {
 	case errors.As(err, &p):
 		return p
 	case errors.Is(err, node.ErrExpelled):
-		p = problem(http.StatusConflict, CodeExpelled, "%s. Ask another capital, or read what %s itself knows (?consistency=local)", why, me)
+		p = problem(http.StatusConflict, CodeExpelled, "%s. Ask another capital with a member's certificate, or read what %s itself knows (?consistency=local)", why, me)
 		p.Cause = why
 		return p
 	case errors.Is(err, node.ErrForked):

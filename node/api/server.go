@@ -27,7 +27,8 @@ type access uint8
 
 const (
 	anyone      access = iota // every client
-	anyCapital                // a client with a capital's certificate
+	anyCapital                // a client with the certificate of a member, or of this capital
+	anyMember                 // like anyCapital, but an expelled capital is refused at its own interface, too
 	thisCapital               // a client with this capital's certificate
 )
 
@@ -58,7 +59,7 @@ func (s *server) routes() []route {
 		{method: "GET", path: "/v1/health", access: anyone, handle: s.health},
 		{method: "GET", path: "/v1/ready", access: anyone, handle: s.ready},
 		{method: "GET", path: "/metrics", access: anyCapital, handle: s.metrics},
-		{method: "POST", path: "/v1/leader", access: anyCapital, handle: s.leader, parameters: wait},
+		{method: "POST", path: "/v1/leader", access: anyMember, handle: s.leader, parameters: wait},
 		{method: "POST", path: "/v1/snapshot", access: thisCapital, handle: s.snapshot, parameters: wait},
 		{method: "GET", path: "/v1/backup", access: anyCapital, handle: s.backup, parameters: read, streams: true},
 	}

@@ -6,8 +6,8 @@ import (
 )
 
 // MoveRequest is the body of POST /v1/moves. The documentation of each [terms.Verb] names the
-// fields that a move with this verb has. Leave out Conference, History, Capital, Charter and
-// Signature, which only the capital itself may set. If the outcome of a move is unknown, send the
+// fields that a move with this verb has. Leave out Conference, History, Capital, Charter,
+// Vouch and Signature, which only the capital itself may set. If the outcome of a move is unknown, send the
 // same move again with the Number in the answer.
 type MoveRequest struct {
 	terms.Move
@@ -26,6 +26,9 @@ type MoveAnswer struct {
 	Index         uint64       `json:"index,omitempty"`           // index of the move's entry in Raft's log, or of one of its entries if it was sent twice; 0 if it is not known
 	terms.Result               // what the rules say; if the outcome is unknown, only Code and Reason can be set, to say why
 	Via           []string     `json:"via,omitempty"` // ids of the other capitals that passed the move on, and then of the leader
+
+	Version   int    `json:"version,omitempty"`    // for a recorded answer to a plan: the version of the text that it answered; 0 if the capital has not received the move in time
+	AmendedBy string `json:"amended_by,omitempty"` // id of the capital whose amendment made that version; "" if the text is as proposed
 }
 
 // ReadInfo describes the state from which an answer was read.

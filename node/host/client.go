@@ -25,6 +25,7 @@ type Client struct {
 
 	identity *identity.Identity // the keys and certificates of the client's own capital
 	capitals sync.Map           // the ids of the capitals, by the address of their interface; both are strings
+	others   map[string]string  // see UseKeysOf: the folders with the keys of other capitals, by their ids
 }
 
 // dialTime is the time limit for each of two steps: the connection to a capital, and the TLS
@@ -50,6 +51,27 @@ func (c *Config) Client() (*Client, error) {
 	return client, nil
 }
 
+// Client returns a client for all capitals of the conference: see [Client.UseKeysOf].
+func (c *Conference) Client() (*Client, error) {
+	client, err := c.Configs[0].Client()
+	if err == nil {
+		client.UseKeysOf(c.Configs)
+	}
+	return client, err
+}
+
+// UseKeysOf makes the client connect to each of these capitals with that capital's own certificate,
+// if it can be read. So the client still reaches them all after its own capital was expelled. Call
+// it before the first request.
+func (c *Client) UseKeysOf(configs []*Config) {
+	c.others = map[string]string{}
+	for _, config := range configs {
+		if config.Capital != c.identity.Capital() {
+			c.others[config.Capital] = config.IdentityFolder()
+		}
+	}
+}
+
 // dial opens a TLS connection to the capital at an address.
 func (c *Client) dial(ctx context.Context, network, address string) (net.Conn, error) {
 	capital, known := c.capitals.Load(address)
@@ -63,7 +85,13 @@ func (c *Client) dial(ctx context.Context, network, address string) (net.Conn, e
 	}
 	ctx, cancel := context.WithTimeout(ctx, dialTime)
 	defer cancel()
-	secured := tls.Client(conn, c.identity.Client(capital.(string), "http/1.1"))
+	keys := c.identity
+	if folder, found := c.others[capital.(string)]; found {
+		if own, err := identity.Open(folder, nil); err == nil && own.Check() == nil {
+			keys = own
+		}
+	}
+	secured := tls.Client(conn, keys.Client(capital.(string), "http/1.1"))
 	if err := secured.HandshakeContext(ctx); err != nil {
 		return nil, errors.Join(err, conn.Close())
 	}

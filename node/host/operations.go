@@ -1,6 +1,7 @@
 package host
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"io"
@@ -11,25 +12,34 @@ import (
 	"github.com/parley-sim/parley/node/api"
 )
 
-// Backup writes a backup of the record to a file. The parameter "id" names the capital that makes
-// the backup. If id is "", Backup asks one capital after another until it gets a backup.
+// Backup is like [Client.FetchBackup], but replaces the content of a file with the backup.
 func (c *Client) Backup(ctx context.Context, id string, consistency node.Consistency, f *os.File) error {
+	b, err := c.FetchBackup(ctx, id, consistency)
+	if err != nil {
+		return err
+	}
+	if _, err = f.WriteAt(b, 0); err == nil {
+		_, err = f.Seek(0, io.SeekStart)
+	}
+	return errors.Join(err, f.Truncate(int64(len(b))))
+}
+
+// FetchBackup returns a backup of the record. The parameter "id" names the capital that makes the
+// backup. If id is "", FetchBackup asks one capital after another until it gets a backup.
+func (c *Client) FetchBackup(ctx context.Context, id string, consistency node.Consistency) ([]byte, error) {
 	var errs []error
 	for _, p := range c.Peers {
 		if id != "" && p.Capital != id {
 			continue
 		}
-		_, err := f.Seek(0, io.SeekStart)
-		if err = errors.Join(err, f.Truncate(0)); err != nil {
-			return err
-		}
-		if err = c.Interfaces(p).Backup(ctx, consistency, f); err == nil {
-			_, err = f.Seek(0, io.SeekStart)
-			return err
+		var b bytes.Buffer
+		err := c.Interfaces(p).Backup(ctx, consistency, &b)
+		if err == nil {
+			return b.Bytes(), nil
 		}
 		errs = append(errs, err)
 	}
-	return errors.Join(errs...)
+	return nil, errors.Join(errs...)
 }
 
 // leaderTime is how long MakeLeader waits for the answer of one capital. A capital can hang.

@@ -230,7 +230,7 @@ func (c *Conference) AwaitWritable(ctx context.Context) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, startTime,
 		fmt.Errorf("the record cannot be written: no leader was elected, or the conference was not founded, within %v", startTime))
 	defer cancel()
-	client, err := c.Configs[0].Client()
+	client, err := c.Client()
 	if err != nil {
 		return err
 	}

@@ -116,6 +116,22 @@ func (d *RestoreResult) presentRecord(c *Config, mayRun bool) *record.Backup {
 	return b
 }
 
+// Record returns the record of this capital: from its data folder or, if it runs, from its node.
+// The data folder of a capital that has crashed can end with moves that were never committed.
+func (c *Config) Record() (*record.Backup, error) {
+	if !hasData(c.DataFolder()) {
+		return nil, record.ErrNoRecord
+	}
+	b, _, err := (&RestoreResult{records: map[string]storedRecord{}}).readRecord(c.DataFolder())
+	if errors.Is(err, disk.ErrInUse) {
+		b, err = c.askForRecord()
+	}
+	if err == nil && b.Info.Sequence == 0 {
+		err = record.ErrNoRecord
+	}
+	return b, err
+}
+
 // askForRecord returns the record of a running capital.
 func (c *Config) askForRecord() (*record.Backup, error) {
 	client, err := c.Client()
