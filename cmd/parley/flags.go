@@ -184,6 +184,7 @@ func checkArguments(c *cli.Context) error {
 	word, several := strings.CutSuffix(usage, "...")
 	several = several || strings.HasSuffix(usage, "TEXT")
 	what := cmp.Or(map[string]string{
+		"BACKUP":         "file that parley backup has written",
 		"DOMAIN":         "domain: its folder or its file",
 		"FILE":           "scenario file; parley scenarios lists the library",
 		"PLAN|STEP|TEXT": `plan, one step, or a report by its text, such as "shots at the bridge"`,

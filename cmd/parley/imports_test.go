@@ -111,6 +111,9 @@ func TestImports(t *testing.T) {
 	// A run with programs, as an ordinary scenario.
 	allowed["cmd/internal/keep"] = []string{"node/terms", "scenarios", "sim", "sim/policy"}
 	allowed["cmd/parley"] = append(allowed["cmd/parley"], "cmd/internal/keep")
+	// What the signatures of a record prove.
+	allowed["cmd/internal/proof"] = []string{"node/record", "node/terms", "sim/report", "sim/report/text"}
+	allowed["cmd/parley"] = append(allowed["cmd/parley"], "cmd/internal/proof")
 	// Capitals that bargain.
 	allowed["sim/internal/grown"] = nil
 	allowed["sim/internal/bargain"] = []string{"node/terms", "scenarios", "sim/policy"}

@@ -100,7 +100,7 @@ func (e *env) groups() []group {
 		{"Teach", []*cli.Command{e.lessonCommand(), e.classCommand()}},
 		{"Run a cluster: each capital is a process, on one machine or several", slices.Concat([]*cli.Command{e.upCommand(), e.downCommand(),
 			e.initCommand(), e.nodeCommand(), e.statusCommand()}, e.planCommands(), []*cli.Command{e.recordCommand()}, e.raftCommands(),
-			[]*cli.Command{e.backupCommand(), e.restoreCommand(), e.rotateCommand(), e.contextCommand(), e.benchCommand()})},
+			[]*cli.Command{e.backupCommand(), e.verifyCommand(), e.restoreCommand(), e.rotateCommand(), e.contextCommand(), e.benchCommand()})},
 		{"Make moves in a cluster, for one capital (--as ID)", append(e.moveCommands(), e.memberCommands()...)},
 		{"Other", []*cli.Command{e.versionCommand()}},
 	}

@@ -6,8 +6,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/charmbracelet/x/ansi"
 	"github.com/urfave/cli/v2"
 
+	"github.com/parley-sim/parley/cmd/internal/proof"
 	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/record"
@@ -31,6 +33,7 @@ type restoreResult struct {
 
 	DryRun  bool           `json:"dry_run,omitempty"` // nothing was changed
 	Dropped []droppedMoves `json:"dropped,omitempty"`
+	Proof   *proof.Proof   `json:"proof,omitempty"` // in a dry run: as in parley verify
 }
 
 // droppedMoves is a host.Dropped in JSON.
@@ -119,7 +122,8 @@ func (e *env) restore(c *cli.Context) error {
 		out.Dropped = append(out.Dropped, droppedMoves(x))
 	}
 	if out.DryRun && done.Record != nil {
-		text, textErr := e.dryRunText(c, done, len(configs) > 0, err == nil)
+		out.Proof = proof.Of(done.Record)
+		text, textErr := e.dryRunText(c, done, out.Proof, len(configs) > 0, err == nil)
 		if textErr = errors.Join(textErr, e.output(c, out, text)); err == nil {
 			return textErr
 		}
@@ -164,13 +168,14 @@ const maxDropped = 50
 
 // dryRunText says what a source holds. If there are folders and they have passed the checks, it also
 // lists the moves that a restore would drop.
-func (e *env) dryRunText(c *cli.Context, done *host.RestoreResult, hasFolders, passed bool) (string, error) {
+func (e *env) dryRunText(c *cli.Context, done *host.RestoreResult, p *proof.Proof, hasFolders, passed bool) (string, error) {
 	var b strings.Builder
 	state := done.Record.State
 	members := namesOf(state.Members(), func(x terms.Capital) string { return x.ID })
 	fmt.Fprintf(&b, "%s is whole, and all its signatures are valid: %s\nCapitals: %s. The record ends at %s.\n\n",
 		done.From, report.Clean(backupText(&done.Info)), report.Clean(strings.Join(members, ", ")), done.Info.Now)
 	err := report.WritePlans(&b, state.Charter(), state.Plans(), state.Pledges(), e.style(c))
+	b.WriteString("\n" + ansi.Wordwrap(p.Gaps(state.Charter()), e.style(c).Width, ""))
 	for _, x := range done.Dropped {
 		fmt.Fprintf(&b, "\nA restore would drop %s from the record of %s:\n", text.Count(len(x.Moves), "move"), text.Join(x.Capitals, "and"))
 		write := report.RecordWriter(&b, state.Charter(), e.style(c))

@@ -1,0 +1,103 @@
+package proof
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/node/record"
+	"github.com/parley-sim/parley/node/terms"
+)
+
+func unanimous(t *testing.T) *conference {
+	return newConference(t, terms.Stage{Rule: terms.Rule{Kind: terms.RuleUnanimous}, Window: 20, Silence: terms.SilenceConsent})
+}
+
+var consent = terms.Move{Verb: terms.VerbConsent, Plan: "truce"}
+
+func TestWhatIsProved(t *testing.T) {
+	for name, test := range map[string]struct {
+		moves func(*conference)
+		facts string // who has signed, is not proved, was silent, and vouches for the adoption; the moves that nobody else vouches for
+		words string
+	}{
+		"both sign": {func(c *conference) {
+			c.submit("moscow", consent)
+		}, "[kyiv moscow] [] [] [] [{3 3}]", "No other capital vouches for move 3."},
+		"a third vouches": {func(c *conference) {
+			c.submit("moscow", consent)
+			c.submit("london", terms.Move{Verb: terms.VerbSay, Text: "seen"})
+			c.submit("london", terms.Move{Verb: terms.VerbSay, Text: "again"})
+		}, "[kyiv moscow] [] [] [london] [{4 5}]", "The record up to the adoption is vouched for by london."},
+		"silence": {func(c *conference) {
+			c.now = 30
+			c.submit("kyiv", terms.Move{Verb: terms.VerbClock})
+		}, "[kyiv] [] [moscow] [] [{2 3}]", "Silence counted as consent, and no consent is signed: moscow."},
+		"a consent after the window": {func(c *conference) {
+			c.now = 30
+			c.submit("moscow", consent)
+		}, "[kyiv] [] [moscow] [] [{3 3}]", "Silence counted"},
+		"an older program": {func(c *conference) {
+			c.old = true
+			c.submit("moscow", consent)
+		}, "[kyiv] [moscow] [] [] [{2 3}]", "NOT PROVED: that the consent of moscow to truce went to this text"},
+		"vouched for after an upgrade": {func(c *conference) {
+			c.old = true
+			c.submit("moscow", consent)
+			c.old = false
+			c.submit("moscow", terms.Move{Verb: terms.VerbSay, Text: "upgraded"})
+		}, "[kyiv moscow] [] [] [moscow] [{3 4}]", "moscow vouches for the record up to move 3."},
+	} {
+		c := unanimous(t)
+		c.submit("kyiv", proposal("truce", "un"))
+		test.moves(c)
+		b, err := c.read(c.log)
+		if err != nil {
+			t.Fatal(err)
+		}
+		p := Of(b)
+		if text := p.Agreed[0]; fmt.Sprint(text.Signed, text.Unproven, text.Silent, text.Vouching, p.Unvouched) != test.facts {
+			t.Errorf("%s: got %+v, want %s", name, p, test.facts)
+		}
+		if words := strings.ToLower(p.Describe(b)); !strings.Contains(words, strings.ToLower(test.words)) {
+			t.Errorf("%s: got\n%s\nwant %q", name, words, test.words)
+		}
+	}
+}
+
+// The proposer puts an amendment between the record that Moscow vouches for and Moscow's consent.
+func TestAnswerDoesNotCountForAnUnseenText(t *testing.T) {
+	c := unanimous(t)
+	c.submit("kyiv", proposal("truce", "un"))
+	c.submit("moscow", consent)
+	log := slices.Insert(slices.Clone(c.log), 2, signed{key: c.keys["kyiv"], Submission: terms.Submission{Moves: []terms.Move{
+		{Conference: "three", History: c.history, Capital: "kyiv", Verb: terms.VerbAmend, Plan: "truce", Set: force("coalition")}}}})
+	c.signAgain(log, 2, "kyiv")
+	var changed *record.ChangedError
+	if _, err := c.read(log); !errors.As(err, &changed) || changed.Move != 4 {
+		t.Errorf("got %v, want that move 4 does not hold", err)
+	}
+}
+
+// No byte of a backup can be changed or cut off, except the name of who saved it, which is not part of the record.
+func TestDamagedFiles(t *testing.T) {
+	c := unanimous(t)
+	c.submit("kyiv", proposal("truce", "un"))
+	c.submit("moscow", consent)
+	whole := c.write(c.log)
+	saver := bytes.Index(whole, []byte(`"capital":"kyiv"`))
+	for i := range whole {
+		if _, err := record.ReadBackup(bytes.NewReader(whole[:i])); err == nil {
+			t.Errorf("the first %d bytes pass", i)
+		}
+		damaged := bytes.Clone(whole)
+		damaged[i] ^= 1
+		var changed *record.ChangedError
+		if _, err := record.ReadBackup(bytes.NewReader(damaged)); err == nil && (i < saver || i > saver+15) || errors.As(err, &changed) {
+			t.Errorf("after a change of byte %d: got %v, want an error that speaks of damage, not of forgery", i, err)
+		}
+	}
+}
