@@ -16,36 +16,55 @@ func (e *env) exportCommand() *cli.Command {
 		Name:      "export",
 		Usage:     "write a briefing with the bracketed text, or the positions as a spreadsheet",
 		ArgsUsage: "FILE",
-		Description: "FILE is a scenario. The name of the output says what to write: .html is the briefing, which prints on A4 and\n" +
-			"opens in a word processor; .md is the same as Markdown; .csv is the spreadsheet that parley import reads.\n" +
-			"Without --for, each holds the limits of every party. Programs that the file names are not run.\n\n" +
+		Description: "FILE is a scenario. The name of the output says what to write: .docx is the briefing for Word, .html the same\n" +
+			"for a browser, .md as Markdown; .xlsx and .csv are the spreadsheet that parley import reads.\n" +
+			"Without --for, each holds the limits of every party. With it, only what was said and tabled, and that party's\n" +
+			"own limits. Programs that the file names are not run.\n\n" +
 			"Exit status: 0 the file is written; 2 the scenario or the command line is wrong.",
-		Flags: []cli.Flag{&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write to the file `F`: NAME.html, NAME.md or NAME.csv"}, forFlag()},
-		Action: func(c *cli.Context) error {
-			out := c.String("output")
-			format := strings.TrimPrefix(strings.ToLower(filepath.Ext(out)), ".")
-			if !slices.Contains([]string{"html", "md", "csv"}, format) {
-				return usagef("export: name the output: -o briefing.html, -o briefing.md or -o positions.csv")
-			}
-			src, err := e.loadOne(c.Args().First())
-			if err != nil {
-				return err
-			}
-			if err := checkFor(c, src.Scenario); err != nil {
-				return err
-			}
-			x, err := workbench.Export(c.Context, decoded(src.text), format, partyOf(c.String("for"), src.Scenario))
-			if err != nil {
-				return usagef("export: %v", err)
-			}
-			for _, note := range x.Notes {
-				e.printErr("%s", note)
-			}
-			if err := writeFile(out, func(w io.Writer) error { _, err := io.WriteString(w, x.Content); return err }); err != nil {
-				return err
-			}
-			e.printErr("%s is written. %s", out, x.Holds)
-			return nil
+		Flags: []cli.Flag{
+			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write to the file `F`: NAME.docx, NAME.html, NAME.md, NAME.xlsx or NAME.csv"},
+			forFlag(),
+			boolFlag("simulated", "with --for: add the answers that follow from the others' limits; each is a clue to them"),
+			&cli.StringFlag{Name: "since", Usage: "begin the briefing with what moved since the scenario `OLD`"},
 		},
+		Action: e.export,
 	}
+}
+
+func (e *env) export(c *cli.Context) error {
+	out := c.String("output")
+	o := workbench.ExportOptions{Format: strings.TrimPrefix(strings.ToLower(filepath.Ext(out)), "."), Simulated: c.Bool("simulated")}
+	switch {
+	case !slices.Contains([]string{"docx", "html", "md", "xlsx", "csv"}, o.Format):
+		return usagef("export: name the output: -o briefing.docx, -o briefing.html, -o briefing.md, -o positions.xlsx or -o positions.csv")
+	case o.Simulated && !c.IsSet("for"):
+		return usagef("export: --simulated needs --for: the mediator's briefing always has the simulated answers")
+	}
+	src, err := e.loadOne(c.Args().First())
+	if err != nil {
+		return err
+	}
+	if err := checkFor(c, src.Scenario); err != nil {
+		return err
+	}
+	o.Reader = partyOf(c.String("for"), src.Scenario)
+	if c.IsSet("since") {
+		old, err := e.loadOne(c.String("since"))
+		if err != nil {
+			return err
+		}
+		o.Since = old.Scenario
+	}
+	x, err := workbench.ExportScenario(c.Context, src.Scenario, o)
+	if err != nil {
+		return usagef("export: %v", err)
+	}
+	for _, note := range x.Notes {
+		e.printErr("%s", note)
+	}
+	if err := writeFile(out, func(w io.Writer) error { _, err := w.Write(append(x.Bytes, x.Content...)); return err }); err != nil {
+		return err
+	}
+	e.printErr("%s is written. %s", out, x.Holds)
+	return nil
 }

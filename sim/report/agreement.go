@@ -35,7 +35,7 @@ func (w Words) aboutAgreement(v *terms.PlanView) []string {
 		adopted = fmt.Sprintf("Version %d was adopted on %s", v.Version, w.since(v.DecidedAt))
 	}
 	if p := w.charter.Procedure(v.Procedure); len(v.Tally.Consent) > 0 && p != nil && len(p.Stages) == 1 {
-		adopted += ", with the consent of " + w.List(v.Tally.Consent)
+		adopted += ", with the consent of " + w.listAmid(v.Tally.Consent)
 	}
 	if a.Since == v.DecidedAt {
 		adopted += "; in force at once"
@@ -106,7 +106,7 @@ func (w Words) whoever(ids []string) string {
 	case len(others) == 0:
 		return "all " + w.List(ids)
 	}
-	return w.List(ids) + ": all except " + w.ListAll(others)
+	return w.List(ids) + ": all except " + w.Amid(others)
 }
 
 // firstDay says that an agreement could not begin on the date that its text names.
@@ -141,7 +141,7 @@ func (w Words) Violation(x *terms.Violation) string {
 	case x.By == "":
 		return sentence("A violation was reported" + what)
 	}
-	return sentence("A violation by " + w.Name(x.By) + " is on record" + what)
+	return sentence("A violation by " + w.nameAmid(x.By) + " is on record" + what)
 }
 
 // accuses writes who accuses whom. In edition 1, a report need not name anybody.
@@ -149,7 +149,7 @@ func (w Words) accuses(accuser, accused string) string {
 	if accused == "" {
 		return w.do([]string{accuser}, "reports", "report") + " a violation"
 	}
-	return w.do([]string{accuser}, "accuses", "accuse") + " " + w.Name(accused)
+	return w.do([]string{accuser}, "accuses", "accuse") + " " + w.nameAmid(accused)
 }
 
 // Latest returns Words that list only the latest n violations of an agreement, and the latest n
@@ -206,12 +206,12 @@ func (w Words) violations(a *terms.Agreement) []string {
 			state += " yet"
 		}
 		if len(r.Objected) > 0 {
-			state += ", and " + w.do(r.Objected, "disputes", "dispute") + " it"
+			state += ", and " + w.DoAmid(r.Objected, "disputes", "dispute") + " it"
 		}
 		if r.Denied != 0 {
 			state += ". " + w.do([]string{r.Against}, "denies", "deny") + " it"
 		}
-		lines = append(lines, fmt.Sprintf("%s %s: %s. %s.", w.do(r.By, "accuses", "accuse"), w.Name(r.Against), text.Quoted(r.Text), state))
+		lines = append(lines, fmt.Sprintf("%s %s: %s. %s.", w.do(r.By, "accuses", "accuse"), w.nameAmid(r.Against), text.Quoted(r.Text), state))
 	}
 	return lines
 }

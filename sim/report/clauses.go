@@ -157,7 +157,7 @@ func (w Words) Condition(c terms.Condition) string {
 	case c.Violated != "":
 		clause = w.Plan(c.Violated) + " " + is + "violated"
 		if len(c.By) > 0 {
-			clause += " by " + w.ListAll(c.By)
+			clause += " by " + w.Amid(c.By)
 		}
 		if c.Times > 1 {
 			clause += fmt.Sprintf(" at least %d times", c.Times)
@@ -214,7 +214,7 @@ func planIs(state string, not bool) string {
 func (w Words) pledgers(c *terms.Condition) string {
 	var parts []string
 	if len(c.By) > 0 {
-		parts = append(parts, "by "+w.ListAll(c.By))
+		parts = append(parts, "by "+w.Amid(c.By))
 	}
 	if c.ByAtLeast > 0 {
 		parts = append(parts, "by at least "+text.Count(c.ByAtLeast, "capital"))

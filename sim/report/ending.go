@@ -44,7 +44,7 @@ func Plans(run *Run) []PlanEnding {
 		}
 		p := w.ending(&v, slices.Concat(prevented, down, failed), shown)
 		if len(failed) > 0 {
-			line := "The run ended early, because the program of " + w.ListAll(failed) + " failed. This is a technical fault, and nobody's decision."
+			line := "The run ended early, because the program of " + w.Amid(failed) + " failed. This is a technical fault, and nobody's decision."
 			p.Lines = slices.Insert(p.Lines, 0, Line{Text: line, Machine: true})
 		}
 		if x := FailedRequirement(&v, run.Report.Plans); x != nil {
@@ -229,7 +229,7 @@ func (w Words) missing(who, prevented []string, end string) (lines []string) {
 		lines = append(lines, w.do(silent, "has", "have")+" not consented"+end)
 	}
 	if len(silent) < len(who) {
-		lines = append(lines, "The record has no consent of "+w.ListAll(without(who, silent))+".")
+		lines = append(lines, "The record has no consent of "+w.Amid(without(who, silent))+".")
 	}
 	return lines
 }
@@ -243,7 +243,7 @@ func without(ids, others []string) []string {
 func (w Words) Pledges(all []terms.PledgeView) []string {
 	lines := []string{}
 	for _, v := range all {
-		line := "Pledged by " + w.Name(v.Capital) + ": " + w.Terms([]string{v.Term})
+		line := "Pledged by " + w.nameAmid(v.Capital) + ": " + w.Terms([]string{v.Term})
 		if v.Value != nil && v.Value.Kind != terms.KindFlag {
 			line += ", " + w.Value(v.Term, *v.Value)
 		}

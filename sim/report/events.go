@@ -81,7 +81,7 @@ func (t *Timeline) capitalEvent(e *terms.Event) (text.Look, string) {
 	case terms.EventStep:
 		return text.Plain, t.stepEvent(e) + " (" + who + ")"
 	case terms.EventDeadlineMoved:
-		return text.Good, "The deadline of " + t.Step(e.Detail) + " is moved to " + t.until(e.Until) + " by consent (" + who + ")"
+		return text.Good, "The deadline of " + t.Step(e.Detail) + " (" + who + ") is moved to " + t.until(e.Until) + " " + t.byConsent(e.Detail, e.Capitals[0])
 	case terms.EventViolation:
 		return text.Bad, t.violation(e)
 	}
@@ -90,9 +90,9 @@ func (t *Timeline) capitalEvent(e *terms.Event) (text.Look, string) {
 
 func (t *Timeline) vetoOf(e *terms.Event) string {
 	if len(e.Terms) == 0 || t.short {
-		return "The veto of " + t.ListAll(e.Capitals)
+		return "The veto of " + t.Amid(e.Capitals)
 	}
-	return "The veto of " + t.ListAll(e.Capitals) + t.citing(e.Terms) + ","
+	return "The veto of " + t.Amid(e.Capitals) + t.citing(e.Terms) + ","
 }
 
 // conditionalMove names the consent or the pledge whose condition is met, or no longer holds.
@@ -127,7 +127,7 @@ func (t *Timeline) violation(e *terms.Event) string {
 	} else if accuser := f.Accuser; accuser != "" {
 		line = t.accuses(accuser, accused) + "; nobody verifies. The accusation counts as a violation"
 	} else if accused != "" {
-		line += " by " + t.Name(accused) + " is on record"
+		line += " by " + t.nameAmid(accused) + " is on record"
 	} else {
 		line += " is on record"
 	}
@@ -155,7 +155,7 @@ func (t *Timeline) stageOpened(e *terms.Event) string {
 		until = ", until " + t.until(e.Until)
 	}
 	stage, ballot := t.stage(procedure, e.Stage), t.ballot(t.charter.Procedure(procedure), e.Stage, t.textOf(e.Plan))
-	line := "is put to " + t.List(e.Capitals) + stage + until
+	line := "is put to " + t.listAmid(e.Capitals) + stage + until
 	if ballot == nil {
 		return line
 	}

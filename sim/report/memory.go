@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/bargain"
 	"github.com/parley-sim/parley/sim/policy"
 )
 
@@ -12,6 +13,15 @@ type memory struct {
 	texts   map[string][][]terms.Setting  // by plan: the text of each version, the newest last
 	answers map[string]map[string]*answer // by plan and capital: its last answer in the present stage
 	accused map[accusation]bool
+
+	deadlines map[duty]deadline
+	delays    map[string]terms.Delay // by step: the last request for more time, and who has joined it
+}
+
+// deadline is the first deadline of a duty, and who consented when it was last moved.
+type deadline struct {
+	first   terms.Instant
+	movedBy []string
 }
 
 // accusation is the incident of a report, and the capital that it is against.
@@ -24,7 +34,8 @@ type answer struct {
 }
 
 func newMemory() memory {
-	return memory{texts: map[string][][]terms.Setting{}, answers: map[string]map[string]*answer{}, accused: map[accusation]bool{}}
+	return memory{texts: map[string][][]terms.Setting{}, answers: map[string]map[string]*answer{}, accused: map[accusation]bool{},
+		deadlines: map[duty]deadline{}, delays: map[string]terms.Delay{}}
 }
 
 // Take learns from the next entry of the record: the titles and texts of plans, and the answers of
@@ -39,6 +50,9 @@ func (w Words) Take(e *terms.Entry) {
 	}
 	for i := range events {
 		w.takeEvent(&events[i])
+	}
+	if slices.ContainsFunc(events, func(x terms.Event) bool { return x.Kind == terms.EventDeadlineMoved }) {
+		delete(w.delays, e.Move.Step)
 	}
 }
 
@@ -59,6 +73,13 @@ func (w Words) takeMove(m *terms.Move) {
 		for _, answers := range w.answers {
 			delete(answers, m.Capital)
 		}
+	case terms.VerbExtend:
+		d, asked := w.delays[m.Step], terms.Moment{After: m.For, At: m.Until}
+		if asked != (terms.Moment{}) && asked != d.For {
+			d = terms.Delay{For: asked}
+		}
+		d.Consent = append(without(d.Consent, []string{m.Capital}), m.Capital)
+		w.delays[m.Step] = d
 	case terms.VerbReport:
 		if m.Incident != "" {
 			w.accused[accusation{m.Incident, m.Against}] = true
@@ -83,7 +104,29 @@ func (w Words) takeEvent(e *terms.Event) {
 		w.answers[e.Plan] = map[string]*answer{}
 	case e.Kind == terms.EventDecided && w.answers[e.Plan] != nil:
 		w.answers[e.Plan][voteIsOver] = &answer{}
+	case e.Kind == terms.EventDeadlineMoved:
+		key := duty{e.Detail, e.Capitals[0]}
+		w.deadlines[key] = deadline{w.deadlines[key].first, w.delays[e.Detail].Consent}
+	case e.Kind == terms.EventStep && e.Facts != nil:
+		if key := (duty{e.Facts.Step, e.Capitals[0]}); e.Facts.Is == terms.StepDue && w.deadlines[key].movedBy == nil {
+			w.deadlines[key] = deadline{first: e.Until}
+		}
 	}
+}
+
+// Moved returns the deadline that a step had before it was moved, and who consented to the present
+// one. Both are zero unless the Words have taken the moves that did it.
+func (w Words) Moved(x *terms.StepView) (first terms.Instant, by []string) {
+	if d := w.deadlines[duty{x.ID, x.By}]; x.Moved != 0 && d.movedBy != nil {
+		return d.first, d.movedBy
+	}
+	return 0, nil
+}
+
+// byConsent writes who moved the deadline of a duty, if that is known.
+func (w Words) byConsent(step, capital string) string {
+	by := w.deadlines[duty{step, capital}].movedBy
+	return "by consent" + only(by != nil, " of "+w.listAmid(by))
 }
 
 // textOf returns the newest text of a plan that the Words have learnt.
@@ -109,7 +152,7 @@ const maxLag = 16
 // returns nil if the move has no comment, or one that somebody wrote. It needs the scenario, and
 // the record up to the move: see [Words.Take].
 func (w Words) Grounds(m *terms.Move) *policy.Grounds {
-	if w.scenario == nil || m.Text == "" || m.Verb != terms.VerbSay && m.Verb != terms.VerbObject && m.Verb != terms.VerbVeto {
+	if w.scenario == nil || m.Text == "" || bargain.IsReason(m.Text) || m.Verb != terms.VerbSay && m.Verb != terms.VerbObject && m.Verb != terms.VerbVeto {
 		return nil
 	}
 	for plan, d := range w.plans {

@@ -100,11 +100,13 @@ func (w Words) noun(m *terms.Move, plan func(id string) string) string {
 func (w Words) ownedMove(m *terms.Move) string { return w.Whose(m.Capital) + " " + w.noun(m, w.Plan) }
 
 // Whose returns the possessive form of a capital's name: "Kyiv's", "Rebels'".
-func (w Words) Whose(id string) string {
-	if name := w.Name(id); isPlural(name) && strings.HasSuffix(name, "s") {
+func (w Words) Whose(id string) string { return possessive(w.Name(id)) }
+
+func possessive(name string) string {
+	if isPlural(name) && strings.HasSuffix(name, "s") {
 		return name + "'"
 	}
-	return w.Name(id) + "'s"
+	return name + "'s"
 }
 
 // Moves writes that capitals made the same move, without a full stop. The parameter "adopted" says
@@ -139,7 +141,7 @@ func (w Words) moveSentence(capitals []string, m *terms.Move, adopted bool, plan
 		line += ": " + w.Value(m.Term, *m.Value)
 	}
 	if m.Against != "" && m.Verb != terms.VerbExpel {
-		line += " by " + w.Name(m.Against)
+		line += " by " + w.nameAmid(m.Against)
 	}
 	if len(m.Of) > 0 {
 		line += " (" + w.Terms(m.Of) + ")"
@@ -167,6 +169,9 @@ func (w Words) refused(m *terms.Move, origin string, why *terms.Result) string {
 	reason := sentence(w.Refusal(why))
 	if f := why.Facts; f == nil || len(f.Parts) == 0 || f.Parts[0].Plan == "" { // the id of a plan keeps its spelling
 		reason = text.UpperFirst(reason)
+	}
+	if m.Verb == terms.VerbObject && m.Step != "" && why.Code == terms.RefusedNotAllowed {
+		reason += " To put the complaint on record, report a violation: the move is “report”."
 	}
 	return text.OneLine(fmt.Sprintf("Refused: %s%s. %s", w.ownedMove(m), origin, reason))
 }

@@ -14,7 +14,7 @@ import (
 )
 
 // For returns the version of a run for one capital, or for [scenarios.Everyone]. It holds the
-// proposed texts, the outcomes and that capital's own limits. Of the others, it holds only their
+// proposed texts (but no working text), the outcomes and that capital's own limits. Of the others, it holds only their
 // answers and the terms that these cite. It says nothing about machines.
 //
 // The version is built anew, from [scenarios.Scenario.For] and from the moves without the comments
@@ -38,6 +38,10 @@ func (r *Run) For(capital string) (*Run, error) {
 	version.Scenario = r.Scenario.For(capital, proposed...)
 	t := &retelling{party: capital, words: WordsIn(r.Scenario), report: &sim.Report{Scenario: version.Scenario, Seed: r.Seed, NoQuorum: r.Report.NoQuorum},
 		state: terms.New(terms.Options{NoHashes: true, Verify: func(*terms.Submission, []byte) bool { return true }})}
+	t.working = map[string]bool{}
+	for _, p := range r.Scenario.Plans {
+		t.working[p.ID] = p.Working
+	}
 	t.retell(r.Report)
 	version.Report = t.report
 	return version, nil
@@ -49,6 +53,8 @@ type retelling struct {
 	words  Words // of the whole run
 	state  *terms.State
 	report *sim.Report
+
+	working map[string]bool // the plans that are working texts
 }
 
 func (t *retelling) retell(whole *sim.Report) {
@@ -72,7 +78,7 @@ func (t *retelling) retell(whole *sim.Report) {
 	}
 	slices.SortStableFunc(t.report.Timeline, func(a, b sim.Item) int { return int(a.At - b.At) })
 	for _, x := range whole.Waits {
-		if x.Ended || x.Capital != t.party && t.state.Version(x.Plan) == 0 {
+		if x.Ended || t.working[x.Plan] || x.Capital != t.party && t.state.Version(x.Plan) == 0 {
 			continue
 		}
 		if x.Capital != t.party {
@@ -89,17 +95,21 @@ func (t *retelling) retell(whole *sim.Report) {
 // take applies one entry of the record. played is nil if machines made its move.
 func (t *retelling) take(e *terms.Entry, played *sim.Played) {
 	m := e.Move
-	if m.Verb == terms.VerbClock && len(e.Result.Events) == 0 {
+	events := slices.DeleteFunc(slices.Clone(e.Result.Events), func(x terms.Event) bool { return t.working[x.Plan] })
+	g := t.words.Grounds(&m)
+	if t.working[m.Plan] || g != nil && t.working[g.Plan] || t.working[t.words.scenario.PlanOfStep(m.Step)] {
+		m, played = clockAt(&m, events), nil
+	}
+	if m.Verb == terms.VerbClock && len(events) == 0 {
 		return
 	}
 	if m.Capital != t.party && (played == nil || played.Policy) {
-		g := t.words.Grounds(&m)
 		if m.Text = ""; m.Verb == terms.VerbSay && g != nil {
 			m.Text = policy.Grounds{Plan: g.Plan, Version: g.Version}.Comment()
-		} else if events := e.Result.Events; m.Verb == terms.VerbSay && len(events) == 0 {
+		} else if m.Verb == terms.VerbSay && len(events) == 0 {
 			return
-		} else if m.Verb == terms.VerbSay { // keep the deadlines that passed before it
-			m, played = terms.Move{Verb: terms.VerbClock, Conference: m.Conference, History: m.History, Capital: m.Capital, Time: events[len(events)-1].Time}, nil
+		} else if m.Verb == terms.VerbSay {
+			m, played = clockAt(&m, events), nil
 		}
 	}
 	if m.Signature = nil; !m.Verb.HasNoCapital() {
@@ -121,6 +131,16 @@ func (t *retelling) take(e *terms.Entry, played *sim.Played) {
 	if item.Move != nil || len(item.Events) > 0 {
 		t.report.Timeline = append(t.report.Timeline, item)
 	}
+}
+
+// clockAt returns a move that stands for one that is left out. It keeps the deadlines that passed
+// before that move.
+func clockAt(m *terms.Move, events []terms.Event) terms.Move {
+	clock := terms.Move{Verb: terms.VerbClock, Conference: m.Conference, History: m.History, Capital: m.Capital}
+	if len(events) > 0 {
+		clock.Time = events[len(events)-1].Time
+	}
+	return clock
 }
 
 // Preface returns the paragraphs with which a report begins: what the scenario is about or, in the

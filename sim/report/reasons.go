@@ -15,7 +15,7 @@ func (w Words) Reason(plan string, r *terms.Reason) string {
 	f, who := r.Facts, r.Capitals
 	switch {
 	case r.Kind == terms.ReasonNoQuorum:
-		return "For a technical reason, moves of " + w.ListAll(who) + " could not be recorded."
+		return "For a technical reason, moves of " + w.Amid(who) + " could not be recorded."
 	case f == nil: // from an older version of Parley
 		return sentence(r.Text)
 	}
@@ -221,7 +221,7 @@ func (w Words) causeOfEnd(e *terms.Ending) string {
 	case 0:
 		left = "nobody was left"
 	case 1:
-		left = "only " + w.do(stayed, "was", "were") + " left"
+		left = "only " + w.DoAmid(stayed, "was", "were") + " left"
 	}
 	return did + ", and " + left + "."
 }

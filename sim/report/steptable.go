@@ -51,7 +51,7 @@ func (w Words) StepState(x *terms.StepView, a *terms.Agreement) string {
 		state = w.onceState(x, a)
 	}
 	if x.Moved != 0 {
-		state += "; deadline moved to " + w.until(x.Moved) + " by consent"
+		state += "; deadline moved to " + w.until(x.Moved) + " " + w.byConsent(x.ID, x.By)
 	}
 	if x.Facts.Uncounted {
 		state += only(x.Every != 0, "; the last period was missed") + "; not counted, since the agreement ended at that moment"
@@ -74,13 +74,13 @@ func (w Words) onceState(x *terms.StepView, a *terms.Agreement) string {
 	}
 	state += "; said done " + w.Date(said)
 	if len(x.Objected) > 0 {
-		state += ", disputed by " + w.ListAll(x.Objected)
+		state += ", disputed by " + w.Amid(x.Objected)
 	}
 	if agree := without(x.Confirmed, []string{x.By}); len(agree) > 0 {
 		state += "; " + w.do(agree, "agrees", "agree")
 	}
 	if silent := without(x.Facts.Verifiers, slices.Concat(x.Confirmed, x.Objected)); x.Claimed != 0 && len(silent) > 0 {
-		state += "; no answer from " + w.ListAll(silent)
+		state += "; no answer from " + w.Amid(silent)
 	}
 	return state
 }
@@ -101,12 +101,12 @@ func (w Words) doneState(x *terms.StepView) string {
 		state += " " + w.Date(done)
 	}
 	if len(x.Confirmed) > 0 {
-		if state += "; confirmed by " + w.List(x.Confirmed); w.Date(x.Since) != w.Date(done) {
+		if state += "; confirmed by " + w.listAmid(x.Confirmed); w.Date(x.Since) != w.Date(done) {
 			state += " on " + w.Date(x.Since)
 		}
 	}
 	if len(x.Objected) > 0 {
-		state += "; disputed by " + w.ListAll(x.Objected)
+		state += "; disputed by " + w.Amid(x.Objected)
 	}
 	return state
 }
@@ -132,7 +132,7 @@ func (w Words) undoneState(x *terms.StepView, a *terms.Agreement, over bool) str
 	case a.Status == terms.Awaiting:
 		return "waits until the agreement is in force"
 	case !slices.Contains(a.Bound, x.By):
-		return "waits until " + w.do([]string{x.By}, "is", "are") + " bound"
+		return "waits until " + w.DoAmid([]string{x.By}, "is", "are") + " bound"
 	}
 	return "not due yet"
 }

@@ -207,7 +207,7 @@ func (w Words) comparison(b bargained) []string {
 		notes = append(notes, nash+"It differs from the last text in "+changes(c.Nash))
 	}
 	if len(c.NashCrosses) > 0 {
-		notes[0] += " It counts only capitals with points, and is outside the limits of " + w.ListAll(c.NashCrosses) + "."
+		notes[0] += " It counts only capitals with points, and is outside the limits of " + w.Amid(c.NashCrosses) + "."
 	}
 	var gain []string
 	for _, p := range c.Parties {
@@ -219,7 +219,7 @@ func (w Words) comparison(b bargained) []string {
 	case len(gain) == len(c.Parties):
 		notes = append(notes, "A deal that is better for all of them: "+changes(c.Better))
 	case len(gain) > 0:
-		notes = append(notes, "A deal that is better for "+w.ListAll(gain)+", and no worse for the others: "+changes(c.Better))
+		notes = append(notes, "A deal that is better for "+w.Amid(gain)+", and no worse for the others: "+changes(c.Better))
 	case b.Outcome == terms.Adopted && c.Complete:
 		notes = append(notes, "No deal within everybody's limits is better for one of them without being worse for another.")
 	}

@@ -3,6 +3,7 @@ package report
 import (
 	"cmp"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -90,7 +91,41 @@ func (w Words) List(ids []string) string {
 }
 
 // ListAll names all capitals, however many they are. Use it for those who refuse or are blamed.
-func (w Words) ListAll(ids []string) string { return text.Join(w.names(ids), "and") }
+func (w Words) ListAll(ids []string) string {
+	names := each(ids, w.nameAmid)
+	if len(ids) > 0 {
+		names[0] = w.Name(ids[0])
+	}
+	return text.Join(names, "and")
+}
+
+// Amid is like [Words.ListAll], inside a sentence: "by the government", not "by The government".
+func (w Words) Amid(ids []string) string { return text.Join(each(ids, w.nameAmid), "and") }
+
+// DoAmid is like [Words.Do], and WhoseAmid like [Words.Whose], inside a sentence.
+func (w Words) DoAmid(capitals []string, one, many string) string {
+	if w.are(capitals) == "are" {
+		one = many
+	}
+	return w.Amid(capitals) + " " + one
+}
+
+func (w Words) WhoseAmid(id string) string { return possessive(w.nameAmid(id)) }
+
+func (w Words) listAmid(ids []string) string {
+	if len(ids) > maxNames {
+		return w.List(ids)
+	}
+	return w.Amid(ids)
+}
+
+func (w Words) nameAmid(id string) string {
+	name := w.Name(id)
+	if rest, has := strings.CutPrefix(name, "The "); has && rest != "Hague" && rest != "Gambia" {
+		return "the " + rest
+	}
+	return name
+}
 
 // Title returns the title of a plan. It returns the id if the plan has no title, or if w is for
 // somebody who types commands.
@@ -146,13 +181,24 @@ func (w Words) Value(term string, v terms.Value) string {
 	case v.Kind == terms.KindSet:
 		return text.Join(slices.Sorted(slices.Values(w.names(v.Set))), "and") // the set has the order of the ids
 	case v.Kind == terms.KindQuantity && t != nil && t.Unit != "" && !strings.EqualFold(t.Unit, w.term(term)):
-		return w.Amount(term, v) + " " + text.OneLine(t.Unit)
+		return w.Amount(term, v) + " " + unit(text.OneLine(t.Unit), v.Quantity)
 	case v.Kind == terms.KindQuantity:
 		return w.Amount(term, v)
 	case t != nil:
 		return text.OneLine(t.Label(v))
 	}
 	return text.OneLine(v.String())
+}
+
+// countable matches a unit whose first word is plainly a plural: "ships", "ships a month".
+var countable = regexp.MustCompile(`^([a-z]{2,}[^aeiosu\W]|[a-z]{2,}[^chiosxz\W]e)s\b`)
+
+// unit returns a unit as it follows a number: "1 ship", "2 ships".
+func unit(name string, n terms.Number) string {
+	if n == terms.One {
+		return countable.ReplaceAllString(name, "$1")
+	}
+	return name
 }
 
 // Amount writes the value of a term as [Words.Value] does, but a quantity without its unit.

@@ -27,17 +27,13 @@ type Conference struct {
 	plan   string        // the id of the plan that changed last; "" if nobody has proposed one
 
 	timeline []sim.Item // the moves with their places in the file: see Learn
-
-	votes map[string]vote
 }
-
-type vote struct{ positions map[string]terms.Position }
 
 // NewConference returns a conference before its first move. It needs the scenario's charter, and
 // also uses the scores and policies of the capitals, if the scenario has them.
 func NewConference(s *scenarios.Scenario) *Conference {
 	b := standing.New(s)
-	return &Conference{State: b.State, book: b, s: b.Scenario, words: b.Words, votes: map[string]vote{}}
+	return &Conference{State: b.State, book: b, s: b.Scenario, words: b.Words}
 }
 
 // Learn tells the conference which moves of a run policies and programs made, so that it words them
@@ -109,7 +105,6 @@ func (c *Conference) noteChange(plan string) {
 func (c *Conference) asked(plan string, only ...terms.Position) []string {
 	v, _ := c.State.Plan(plan)
 	positions := c.book.Positions(&v)
-	c.votes[plan] = vote{positions}
 	ids := capitalsThat(&c.s.Charter, func(id string) bool {
 		position, asked := positions[id]
 		return asked && (only == nil || slices.Contains(only, position))

@@ -186,7 +186,7 @@ func lateSteps(a *terms.Agreement) string {
 	if a == nil {
 		return ""
 	}
-	switch n := len(slices.DeleteFunc(slices.Clone(a.Steps), func(x terms.StepView) bool { return statusOf(&x) != terms.StepLate })); n {
+	switch n := len(slices.DeleteFunc(slices.Clone(a.Steps), func(x terms.StepView) bool { return x.Is != terms.StepLate && (!x.Facts.Uncounted || x.Every != 0) })); n {
 	case 0:
 		return ""
 	case 1:
@@ -204,7 +204,10 @@ func (c *Conference) headline(v *terms.PlanView, closed bool) string {
 	} else if isOver(v.Agreement) {
 		return "The agreement has " + string(v.Agreement.Status) + "."
 	}
-	return cmp.Or(lateSteps(v.Agreement), c.count(v, closed))
+	if late := lateSteps(v.Agreement); late != "" && !c.book.IsSimulated(v) {
+		return late
+	}
+	return c.count(v, closed)
 }
 
 // count says how the vote on a plan stands.

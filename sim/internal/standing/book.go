@@ -110,6 +110,14 @@ func (b *Book) IsWorking(plan string) bool {
 // Paper returns a plan as it was tabled, if its present text is a simulated one. Else it returns nil.
 func (b *Book) Paper(plan string) *Paper { return b.papers[plan] }
 
+// Author returns the party whose own paper the present text of a plan is, or "".
+func (b *Book) Author(plan string) string {
+	if v := b.votes[plan]; v != nil {
+		return v.author
+	}
+	return ""
+}
+
 // Take applies the next move of the record, and returns the events that it caused.
 func (b *Book) Take(e *terms.Entry) []terms.Event {
 	m := &e.Move

@@ -152,8 +152,8 @@ func (b *Book) of(v *terms.PlanView, in *vote, party string, closed bool) Standi
 	default:
 		x.Is = Waiting
 	}
-	if x.Computed && x.Refuses() {
-		x.Terms = x.Limits.Terms(v.Terms)
+	if outside := x.Limits.Terms(v.Terms); x.Computed && x.Refuses() && outside != nil {
+		x.Terms = outside
 	}
 	return x
 }

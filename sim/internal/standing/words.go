@@ -55,6 +55,8 @@ func (b *Book) Detail(x Standing) string {
 		return "bound until " + b.Words.Until(x.Until)
 	case !x.Refuses() || len(x.Terms) == 0:
 		return ""
+	case x.Computed && x.Is == HoldsBack:
+		return "on " + Articles(&b.Scenario.Charter, x.Terms)
 	case x.Computed:
 		return Articles(&b.Scenario.Charter, x.Terms)
 	}

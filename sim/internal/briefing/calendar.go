@@ -1,4 +1,4 @@
-package workbench
+package briefing
 
 import (
 	"cmp"
@@ -11,13 +11,15 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	doc "github.com/parley-sim/parley/sim/internal/document"
 	"github.com/parley-sim/parley/sim/internal/matrix"
+	"github.com/parley-sim/parley/sim/internal/standing"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
-// duty is one capital's step in the calendar of a briefing.
+// duty is a row of the calendar. A joint duty is one, unless its parts differ.
 type duty struct {
-	terms.Step                 // with the lengths that the text gives it
+	terms.Step // with the lengths that the text gives it
+	by         []string
 	state      *terms.StepView // nil in a draft
 	due        terms.Instant   // to sort by: its deadline if all before it keep theirs; undated if it has none
 }
@@ -30,24 +32,29 @@ func (d *duty) hasDate() bool {
 }
 
 // duties returns the steps of a plan by their due dates, undated ones last.
-func (b *briefing) duties(plan string, a *terms.Agreement) []*duty {
+func (t *Talks) duties(p *paper) []*duty {
+	a := p.agreement()
 	var all []*duty
-	start := b.end.time
+	start := t.s.Start
 	if a != nil && a.Since != 0 {
 		start = a.Since
 	}
-	for i, step := range b.s.Plan(plan).Draft.Steps {
-		d := &duty{Step: step}
-		if v := matrix.ValueIn(b.end.textOf(plan), step.WithinTerm); v != nil {
+	for i, step := range p.plan.Draft.Steps {
+		d := &duty{Step: step, by: []string{step.By}}
+		if v := matrix.ValueIn(p.text, step.WithinTerm); v != nil {
 			d.Within.After = v.Duration
 		}
-		if v := matrix.ValueIn(b.end.textOf(plan), step.AfterTerm); v != nil {
+		if v := matrix.ValueIn(p.text, step.AfterTerm); v != nil {
 			d.After.After = v.Duration
 		}
 		if a != nil {
 			d.state = &a.Steps[i]
 		}
-		all = append(all, d)
+		if last := len(all) - 1; last >= 0 && all[last].ID == d.ID && (a == nil || t.areAlike(a, all[last].state, d.state)) {
+			all[last].by = append(all[last].by, d.By)
+		} else {
+			all = append(all, d)
+		}
 	}
 	var dueOf func(d *duty) terms.Instant
 	dueOf = func(d *duty) terms.Instant {
@@ -73,8 +80,12 @@ func (b *briefing) duties(plan string, a *terms.Agreement) []*duty {
 		dueOf(d)
 	}
 	return slices.SortedStableFunc(slices.Values(all), func(x, y *duty) int {
-		return cmp.Or(cmp.Compare(x.due, y.due), cmp.Compare(slices.IndexFunc(all, sameID(x)), slices.IndexFunc(all, sameID(y))), cmp.Compare(b.w.Name(x.By), b.w.Name(y.By)))
+		return cmp.Or(cmp.Compare(x.due, y.due), cmp.Compare(slices.IndexFunc(all, sameID(x)), slices.IndexFunc(all, sameID(y))), cmp.Compare(t.w.Name(x.By), t.w.Name(y.By)))
 	})
+}
+
+func (t *Talks) areAlike(a *terms.Agreement, x, y *terms.StepView) bool {
+	return x.Due == y.Due && t.w.StepState(x, a) == t.w.StepState(y, a)
 }
 
 func sameID(d *duty) func(*duty) bool { return func(other *duty) bool { return other.ID == d.ID } }
@@ -101,34 +112,32 @@ func numbersOf(some, all []*duty) string {
 }
 
 // calendar returns who does what, by when. A draft counts in days, and has no state.
-func (b *briefing) calendar(plan string) []doc.Block {
-	v, _ := b.end.State.Plan(plan)
-	all := b.duties(plan, v.Agreement)
-	t := &doc.Table{Head: []string{"What", "Who", "By when", "Waits for", "Verifies", "State"}, Widths: []int{24, 17, 17, 9, 9, 24}, Roomy: true}
-	if v.Agreement == nil {
-		t.Head, t.Widths = t.Head[:5], []int{32, 16, 22, 16, 14}
+func (t *Talks) calendar(p *paper) []doc.Block {
+	all := t.duties(p)
+	table := &doc.Table{Head: []string{"What", "Who", "By when", "Waits for", "Verifies", "State"}, Widths: []int{24, 17, 17, 9, 9, 24}, Roomy: true}
+	if p.agreement() == nil {
+		table.Head, table.Widths = table.Head[:5], []int{32, 16, 22, 16, 14}
 	}
 	for i, d := range all {
 		waits := []string{numbersOf(waitsFor(d, all), all)}
 		for _, c := range d.Requires {
-			if !needsStep(c) || b.s.PlanOfStep(c.Step) != plan {
-				waits = append(waits, b.w.Condition(c))
+			if !needsStep(c) || t.s.PlanOfStep(c.Step) != p.plan.ID {
+				waits = append(waits, t.w.Condition(c))
 			}
 		}
-		verifiers := cmp.Or(d.VerifiedBy, b.s.Plan(plan).Draft.VerifiedBy, &terms.Body{}).Members
-		row := []doc.Text{doc.In(doc.Plain, b.w.Name(d.By)), b.byWhen(d, all), doc.In(doc.Plain, strings.Join(filled(waits), "; ")),
-			doc.In(doc.Plain, b.w.ListAll(matrix.Alphabetical(&b.s.Charter, verifiers)))}
+		row := []doc.Text{doc.In(doc.Plain, t.names(d.by...)), t.byWhen(d, all), doc.In(doc.Plain, strings.Join(filled(waits...), "; ")), doc.In(doc.Plain, t.verifiers(p, d.ID))}
 		if x := d.state; x != nil {
-			state := text.OneLine(b.w.StepState(x, v.Agreement))
+			state := t.stepState(step{paper: p, StepView: x})
 			if style, signed := map[terms.StepStatus]doc.Style{terms.StepDone: doc.Yes, terms.StepLate: doc.No}[statusOf(x)]; signed {
 				row = append(row, doc.In(style, string(statusOf(x))).And(doc.Below, text.UpperFirst(state)))
 			} else {
 				row = append(row, doc.In(doc.Plain, state))
 			}
+			row[1] = row[1].And(doc.Below, t.moved(x))
 		}
-		t.Groups = append(t.Groups, doc.Group{Number: strconv.Itoa(i + 1), Title: doc.In(doc.Bold, text.OneLine(cmp.Or(d.Title, d.ID))), Rows: [][]doc.Text{row}})
+		table.Groups = append(table.Groups, doc.Group{Number: strconv.Itoa(i + 1), Title: doc.In(doc.Bold, text.OneLine(cmp.Or(d.Title, d.ID))), Rows: [][]doc.Text{row}})
 	}
-	blocks := []doc.Block{b.above(b.w.Title(plan)), doc.Say(doc.Headline, "Who does what, by when"), doc.Say(doc.Lead, b.progress(&v, all)), t}
+	blocks := []doc.Block{t.above(p.title), doc.Say(doc.Headline, "Who does what, by when"), doc.Say(doc.Lead, t.progress(p, all)), table}
 	if notes := leftOpen(all); len(notes) > 0 {
 		blocks = append(blocks, doc.Say(doc.Heading, "What the calendar leaves open"), notes)
 	}
@@ -136,7 +145,7 @@ func (b *briefing) calendar(plan string) []doc.Block {
 }
 
 // byWhen writes the deadline of a step. One that waits keeps its date.
-func (b *briefing) byWhen(d *duty, all []*duty) doc.Text {
+func (t *Talks) byWhen(d *duty, all []*duty) doc.Text {
 	words, from := "no date", "entry into force"
 	switch before := waitsFor(d, all); {
 	case len(d.Requires) > 0 && len(before) == 0, slices.ContainsFunc(d.Requires, func(c terms.Condition) bool { return !needsStep(c) }), d.After != (terms.Moment{}):
@@ -146,17 +155,17 @@ func (b *briefing) byWhen(d *duty, all []*duty) doc.Text {
 	}
 	switch {
 	case d.Every != 0:
-		words = b.w.StepDue(&terms.StepView{Every: d.Every})
+		words = t.w.StepDue(&terms.StepView{Every: d.Every})
 	case d.state != nil && d.state.Due != 0:
-		words = b.w.StepDue(d.state)
+		words = t.w.StepDue(d.state)
 	case d.Within.At != 0:
-		words = b.w.StepDue(&terms.StepView{Due: d.Within.At})
+		words = t.w.StepDue(&terms.StepView{Due: d.Within.At})
 	case d.Within.After != 0:
 		words = report.Span(d.Within.After) + " after " + from
 	}
 	switch words = text.OneLine(words); {
 	case d.After.At != 0:
-		return doc.In(doc.Plain, words).And(doc.Below, "Not before "+b.w.Date(d.After.At)+".")
+		return doc.In(doc.Plain, words).And(doc.Below, "Not before "+t.w.Date(d.After.At)+".")
 	case d.After.After != 0:
 		return doc.In(doc.Plain, words).And(doc.Below, "Due after "+report.Span(d.After.After)+".")
 	}
@@ -172,25 +181,28 @@ func statusOf(x *terms.StepView) terms.StepStatus {
 }
 
 // progress says how the agreement stands, and counts its steps.
-func (b *briefing) progress(v *terms.PlanView, all []*duty) string {
-	if v.Agreement == nil {
+func (t *Talks) progress(p *paper, all []*duty) string {
+	v := p.view
+	if p.agreement() == nil {
 		return "This draft is not adopted, so none of its steps is due."
 	}
 	var counts []string
 	for _, is := range []terms.StepStatus{terms.StepDone, terms.StepLate, terms.StepDue, terms.StepWaiting} {
 		if n := len(slices.DeleteFunc(slices.Clone(all), func(d *duty) bool { return statusOf(d.state) != is })); n > 0 {
-			counts = append(counts, fmt.Sprintf("%s %s", Number(n), is))
+			counts = append(counts, fmt.Sprintf("%s %s", standing.Number(n), is))
 		}
 	}
 	since := ""
-	if v.Agreement.Since != 0 {
-		since = "Since " + b.w.Date(v.Agreement.Since) + ". "
+	if !t.isSigned(p) {
+		since = "The adoption is simulated, and so are the dates that follow from it. "
+	} else if v.Agreement.Since != 0 && t.hasDates() {
+		since = "Since " + t.w.Date(v.Agreement.Since) + ". "
 	}
 	steps := " Its steps: "
 	if status := v.Agreement.Status; status == terms.Expired || status == terms.Collapsed {
 		steps = " Its steps when it ended: "
 	}
-	return since + b.w.Agreement(v) + steps + text.Join(counts, "and") + "."
+	return since + t.w.Agreement(v) + steps + text.Join(counts, "and") + "."
 }
 
 // leftOpen says which steps can never be late, so that nobody takes the late ones for the guilty.

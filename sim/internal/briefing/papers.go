@@ -1,0 +1,130 @@
+package briefing
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	doc "github.com/parley-sim/parley/sim/internal/document"
+	"github.com/parley-sim/parley/sim/internal/standing"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// papersTable returns the papers, with the standing of each party.
+func (t *Talks) papersTable() *doc.Table {
+	var ids []string
+	for _, p := range t.papers {
+		ids = append(ids, each(t.standings(p), func(x standing.Standing) string { return x.Party })...)
+	}
+	slices.Sort(ids)
+	ids = t.alphabetical(slices.Compact(ids))
+	table := &doc.Table{Head: []string{"Paper", "Who does not consent", "The others"}, Widths: []int{28, 47, 25}}
+	if len(ids) <= mostColumns {
+		table = &doc.Table{Head: append([]string{"Paper"}, each(ids, t.w.Name)...), Widths: widths(32-len(ids), len(ids)), Names: len(ids)}
+	}
+	for _, p := range t.papers {
+		row := make([]doc.Text, len(table.Head)-1)
+		if len(ids) > mostColumns {
+			row = t.tally(p)
+		} else {
+			for _, x := range t.standings(p) {
+				style, word, detail := t.words(p, x)
+				row[slices.Index(ids, x.Party)] = doc.In(style, word).And(doc.Plain, only(detail != "", " "+detail)).And(doc.Below, t.points(x))
+			}
+		}
+		table.Groups = append(table.Groups, doc.Group{Number: p.letter, Title: doc.In(doc.Bold, p.title).And(doc.Below, t.history(p)), Rows: [][]doc.Text{row}})
+	}
+	return table
+}
+
+var styles = map[standing.Kind]doc.Style{standing.Accepts: doc.Yes, standing.Objects: doc.No, standing.Vetoes: doc.No, standing.HoldsBack: doc.No,
+	standing.Notice: doc.No, standing.Quit: doc.No, standing.Excluded: doc.No}
+
+// words writes a standing for a cell.
+func (t *Talks) words(p *paper, x standing.Standing) (style doc.Style, word, detail string) {
+	unanswered := x.Is >= standing.NoAnswer && x.Is <= standing.AskedAgain
+	switch {
+	case t.saidOnly && unanswered:
+		x.Is, word = 0, "no answer is recorded"
+	case t.reader != "" && x.Is == standing.NoKnownObjection: // what is known of a party is the author's secret
+		return doc.Plain, x.Word(), ""
+	case x.Is == standing.AcceptsIf:
+		return doc.Plain, strings.TrimSuffix(x.Word(), " …"), t.book.Detail(x)
+	default:
+		word, detail = x.Word(), t.book.Detail(x)
+	}
+	if x.Is == standing.NoKnownObjection || x.Is == standing.Notice && detail != "" {
+		detail = "(" + detail + ")"
+	}
+	// Who consented to a text does not refuse it, whatever is assumed of it.
+	if unanswered || x.Is == standing.SilentConsent && p.agreement() == nil {
+		if limits := t.book.Expected(x.Party, p.text); limits.Refuses() {
+			detail = "(" + strings.Join(filled(limits.Word(), t.book.Detail(limits)), " ") + ")"
+		}
+	}
+	return styles[x.Is], word, detail
+}
+
+func (t *Talks) points(x standing.Standing) string {
+	return only(x.Limits.Scored, text.Points(x.Limits.Points)+only(x.Limits.WalkAway != 0, ", walks away below "+x.Limits.WalkAway.String()))
+}
+
+// tally returns two cells for many parties: it names those who do not consent, and counts the others.
+func (t *Talks) tally(p *paper) []doc.Text {
+	var order []string
+	named, style, counts := map[string][]string{}, map[string]doc.Style{}, map[string]int{}
+	for _, x := range t.standings(p) {
+		s, word, detail := t.words(p, x)
+		if counts[word]++; counts[word] == 1 {
+			order, style[word] = append(order, word), s
+		}
+		if !x.Consents() && x.Is != standing.NotAsked {
+			named[word] = append(named[word], t.amid(x.Party)+only(detail != "", " ("+strings.Trim(detail, "()")+")"))
+		}
+	}
+	var against doc.Text
+	var others []string
+	for _, word := range order {
+		if named[word] == nil {
+			others = append(others, word+": "+standing.Number(counts[word]))
+		} else {
+			against = against.And(doc.Plain, only(against != nil, " ")).And(cmp.Or(style[word], doc.Bold), word).And(doc.Plain, ": "+strings.Join(named[word], ", ")+".")
+		}
+	}
+	return []doc.Text{against, doc.In(doc.Plain, strings.Join(others, " · "))}
+}
+
+// history says who tabled a paper, and what has become of it.
+func (t *Talks) history(p *paper) string {
+	var origin, state string
+	switch {
+	case p.from != nil:
+		origin = "No forecast"
+	case p.plan.Working:
+		origin = "Working text, not tabled"
+	case p.by != "":
+		origin = "Tabled by " + t.amid(p.by) + only(p.view != nil && t.wasAmended(p), ", and amended")
+	default:
+		origin = "Not tabled"
+	}
+	if v := p.view; v != nil && !(t.saidOnly && (v.Outcome == terms.Lapsed || v.Outcome == terms.Open)) {
+		state = t.book.Outcome(v)
+		if a := v.Agreement; t.isSigned(p) {
+			state = "adopted" + only(t.hasDates(), " "+t.w.Date(v.DecidedAt)) + " · " + map[terms.Status]string{terms.InForce: "in force", terms.Awaiting: "not in force", terms.Expired: "expired", terms.Collapsed: "collapsed"}[a.Status]
+		} else if standing.IsOver(a) {
+			state = "would be adopted, and " + map[terms.Status]string{terms.Expired: "expire", terms.Collapsed: "collapse"}[a.Status]
+		}
+	}
+	return strings.Join(filled(origin, state), " · ")
+}
+
+// wasAmended reports whether a said move has changed a paper since it was last proposed.
+func (t *Talks) wasAmended(p *paper) bool {
+	for _, e := range slices.Backward(t.record) {
+		if m := &e.Move; m.Plan == p.plan.ID && !e.Result.Refused && (m.Verb == terms.VerbPropose || m.Verb == terms.VerbAmend) {
+			return m.Verb == terms.VerbAmend
+		}
+	}
+	return false
+}

@@ -1,0 +1,63 @@
+package briefing
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/positions"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// Sheet returns the positions of a scenario as a sheet, and a note on what a sheet cannot hold. For the
+// reader, see [Options].
+func Sheet(ctx context.Context, s *scenarios.Scenario, reader string) (sh *positions.Sheet, note string, err error) {
+	var only []string
+	if reader != "" {
+		t, err := playFor(ctx, s, reader, false)
+		if err != nil {
+			return nil, "", err
+		}
+		if only = []string{reader}; reader == scenarios.Everyone {
+			only = []string{}
+		}
+		if isForClass(s) {
+			s = t.s
+		} else if s = t.forSheet(); len(s.Plans) == 0 {
+			return nil, "", errors.New("no draft is tabled, and a party's version holds only the values of tabled drafts")
+		}
+	}
+	sh = positions.Of(s, only)
+	if len(sh.Articles) == 0 {
+		return nil, "", errors.New("the scenario has no term with values to choose from, so a spreadsheet would be empty")
+	}
+	return sh, "A sheet cannot hold " + text.Join(BeyondSheet(s, sh), "or") + ". These are kept if the sheet returns into its scenario.", nil
+}
+
+// BeyondSheet names the parts of a scenario that its sheet does not hold.
+func BeyondSheet(s *scenarios.Scenario, sh *positions.Sheet) (all []string) {
+	policyHas := func(is func(*scenarios.Policy) bool) bool {
+		return slices.ContainsFunc(s.Parties, func(p scenarios.Party) bool { return p.Policy != nil && is(p.Policy) })
+	}
+	add := func(what string, is bool) {
+		if is {
+			all = append(all, what)
+		}
+	}
+	add("limits across articles", policyHas(func(p *scenarios.Policy) bool {
+		return slices.ContainsFunc(slices.Concat(p.RedLines, p.Needs), func(limit []terms.Test) bool { return !positions.IsAbout(limit, limit[0].Term) })
+	}))
+	add("limits on leaving an article out", policyHas(func(p *scenarios.Policy) bool {
+		return slices.ContainsFunc(slices.Concat(slices.Concat(p.RedLines, p.Needs)...), func(t terms.Test) bool { return t.Op == terms.OpUnset })
+	}))
+	add("links between articles", len(s.Requirements) > 0)
+	add("articles without a list of values", len(sh.Articles) < len(s.Charter.Terms))
+	add("plans without articles", len(sh.Drafts) < len(s.Plans))
+	add("which points and walk-aways are unsure", policyHas(func(p *scenarios.Policy) bool { return p.Unsure.WalkAway || len(p.Unsure.Scores) > 0 }))
+	add("steps", slices.ContainsFunc(s.Plans, func(p scenarios.Plan) bool { return len(p.Draft.Steps) > 0 }))
+	add("concessions and other answers of policies", policyHas(func(p *scenarios.Policy) bool { return p.Concession != nil || p.Otherwise != scenarios.AnswerConsent }))
+	add("briefs", slices.ContainsFunc(s.Parties, func(p scenarios.Party) bool { return p.Brief != "" }))
+	return append(all, "the rule of the vote", "dates", "the script")
+}
