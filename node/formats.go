@@ -40,8 +40,8 @@ var (
 const refusedFormat terms.Refusal = "must-upgrade"
 
 // commonFormat returns the highest format that new entries may have: the lowest that a member reads.
-// But it never falls below the format that the record has reached. A member that goes back then is
-// cut off anyway, and must not be able to switch off what the others rely on.
+// But once the record has a vouch, it stays. A member that goes back then is cut off anyway, and must
+// not be able to switch off what the others rely on.
 func (n *Node) commonFormat() int {
 	reached := n.fsm.Format()
 	if reached >= format.Newest || n.cfg.Programs == nil {
@@ -52,7 +52,10 @@ func (n *Node) commonFormat() int {
 		reads, _ := n.cfg.Programs.Reads(id)
 		common = min(common, reads)
 	}
-	return max(common, reached)
+	if reached >= format.Vouching {
+		return max(common, reached)
+	}
+	return common
 }
 
 // otherMembers returns the capitals that receive the log, except this one.
@@ -99,12 +102,18 @@ func (n *Node) checkFormat(ctx context.Context, entry []byte) error {
 	switch {
 	case needed > format.Newest:
 		return fmt.Errorf("the move comes from a later version of Parley, and %s cannot read it: upgrade %[1]s, and send the move again", n.cfg.ID)
-	case needed <= n.fsm.Format(), n.cfg.Programs == nil:
+	case needed == format.Oldest, n.cfg.Programs == nil:
+		return nil
+	case needed >= format.Vouching && needed <= n.fsm.Format(): // see commonFormat
 		return nil
 	case format.CharterIn(entry) != nil: // each capital has read the charter from its own folder
 		return nil
 	}
-	n.refreshFormats(ctx) // the first entry of a format ends the way back, so do not rely on old news
+	// Release bbdb4205 does not check. So its format can be in the record although a member has
+	// skipped those entries and still takes part.
+	if needed > n.fsm.Format() || len(n.membersBelow(needed)) > 0 {
+		n.refreshFormats(ctx) // do not rely on old news: the first entry of a format ends the way back
+	}
 	below := n.membersBelow(needed)
 	if len(below) == 0 {
 		return nil

@@ -33,7 +33,7 @@ func clusterWithPrograms(t *testing.T, ids ...string) (*cluster, map[string]*tes
 			programs[id].reads.Store(other, format.Oldest)
 		}
 	}
-	c.changeConfig = func(cfg *Config) { cfg.Programs = programs[cfg.ID] }
+	c.changeConfig = func(cfg *Config) { cfg.Programs, cfg.Vouch = programs[cfg.ID], true }
 	c.start()
 	c.makeLeader("a")
 	c.foundConference()
@@ -71,19 +71,27 @@ func TestAMoveWaitsForTheLastMember(t *testing.T) {
 	}
 }
 
-func TestTheCommonFormatNeverFallsBelowTheRecord(t *testing.T) {
+func TestVouchingBeginsWithTheLastUpgradeAndStays(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c, programs := clusterWithPrograms(t, "a", "b", "c")
 		defer c.stop()
-		c.say("a", "old words")
-		if s := c.nodes["a"].Stats(); s.CommonFormat != format.Oldest || s.RecordFormat != format.Oldest || len(s.NotUpgraded) != 2 || s.Edition != 2 {
-			t.Errorf("before the upgrade: %+v", s)
-		}
 		programs["a"].reads.Clear()
-		c.submit("a", inMonths())
-		programs["a"].reads.Store("c", format.Oldest)
-		if s := c.nodes["a"].Stats(); s.CommonFormat < format.Calendar || s.CommonFormat != s.RecordFormat {
-			t.Errorf("after c has gone back: %+v", s)
+		for i, step := range []struct {
+			reads, want int
+			move        terms.Move
+		}{
+			{format.Oldest, format.Oldest, statement("old words")},
+			{format.Calendar, format.Calendar, inMonths()},
+			{format.Oldest, format.Oldest, statement("c has gone back")},
+			{format.Newest, format.Newest, statement("all are upgraded")},
+			{format.Oldest, format.Newest, statement("c goes back too late")},
+		} {
+			programs["a"].reads.Store("c", step.reads)
+			c.submit("a", step.move)
+			record := c.nodes["a"].Record()
+			if s, vouch := c.nodes["a"].Stats(), record[len(record)-1].Move.Vouch; s.CommonFormat != step.want || (vouch != nil) != (step.want >= format.Vouching) {
+				t.Errorf("step %d: the common format is %d, and the vouch %v; want format %d", i+1, s.CommonFormat, vouch, step.want)
+			}
 		}
 	})
 }

@@ -135,6 +135,7 @@ func testHarmThatIsDone(t *testing.T, oldest, latest, present version) {
 	}
 	c.replace(present, "kyiv")
 	c.mustRecord("moscow", false)
+	c.mustWaitFor("kyiv", "moscow", "london")
 	c.await("the status shows the fork", func(context.Context) error {
 		if out, _, status := (user{present, t, c.folder}).try("status", "--data", "talks"); status != 1 {
 			return fmt.Errorf("status %d:\n%s", status, out)
