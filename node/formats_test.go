@@ -144,29 +144,31 @@ func TestAMoveThatTheEditionMisreadsIsRefused(t *testing.T) {
 // TestNoNewNumberForAMoveThatIsRecorded lets the leader skip an entry, as a release does that cannot
 // read it. The leader then refuses the number of the next move, which its capital records.
 func TestNoNewNumberForAMoveThatIsRecorded(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		c := newCluster(t, "a", "b", "c")
-		c.changeConfig = func(cfg *Config) {
-			cfg.OnApply, cfg.CompareInterval = nil, time.Hour
-			cfg.Decode = func(entry []byte) (*terms.Submission, error) {
-				if cfg.ID == "a" && strings.Contains(string(entry), "skipped") {
-					return nil, errors.New("cannot be read")
+	for _, vouch := range []bool{false, true} {
+		synctest.Test(t, func(t *testing.T) {
+			c := newCluster(t, "a", "b", "c")
+			c.changeConfig = func(cfg *Config) {
+				cfg.OnApply, cfg.CompareInterval, cfg.Vouch = nil, time.Hour, vouch
+				cfg.Decode = func(entry []byte) (*terms.Submission, error) {
+					if cfg.ID == "a" && strings.Contains(string(entry), "skipped") {
+						return nil, errors.New("cannot be read")
+					}
+					return terms.DecodeSubmission(entry)
 				}
-				return terms.DecodeSubmission(entry)
 			}
-		}
-		c.start()
-		defer c.stop()
-		c.makeLeader("b")
-		c.foundConference()
-		c.say("b", "skipped")
-		c.makeLeader("a")
-		receipt, err := c.nodes["b"].Submit(withTimeout(t, time.Second), statement("once"))
-		if errors.Is(err, ErrNotRecorded) || receipt.Number != 2 || receipt.Attempts > 25 {
-			t.Errorf("Submit = %+v, %v; want few attempts with number 2, and no claim that it is not recorded", receipt, err)
-		}
-		if record := c.nodes["b"].Record(); len(record) != 3 {
-			t.Errorf("the record has %d moves, want 3", len(record))
-		}
-	})
+			c.start()
+			defer c.stop()
+			c.makeLeader("b")
+			c.foundConference()
+			c.say("b", "skipped")
+			c.makeLeader("a")
+			receipt, err := c.nodes["b"].Submit(withTimeout(t, time.Second), statement("once"))
+			if errors.Is(err, ErrNotRecorded) || receipt.Number != 2 || receipt.Attempts > 25 {
+				t.Errorf("Submit = %+v, %v; want few attempts with number 2, and no claim that it is not recorded", receipt, err)
+			}
+			if record := c.nodes["b"].Record(); len(record) != 3 {
+				t.Errorf("the record has %d moves, want 3", len(record))
+			}
+		})
+	}
 }

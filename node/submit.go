@@ -408,9 +408,9 @@ func (n *Node) record(ctx context.Context, o *submission) {
 		case n.commonFormat() < common && (a.needsUpgrade() || err == nil && a.Index == 0 && a.Results[0].Refused):
 			_ = n.pause(ctx, minPause) // a member has gone back to an earlier release: sign again, in its format
 			return
-		case err == nil && a.Results[0].Code == terms.RefusedNumber && n.mayHaveRecorded(ctx, signed.Moves[0], a.Index):
+		case err == nil && n.recordedDespite(ctx, &a, signed.Moves[0]):
 			s.mu.Lock()
-			o.doubt, s.reason = true, "the leader has refused the number of the move, but the record of "+n.cfg.ID+" does not confirm this: see parley status"
+			o.doubt, s.reason = true, "the record of "+n.cfg.ID+" has the move, but that of the leader does not: see parley status"
 			s.mu.Unlock()
 			_ = n.pause(ctx, maxPause)
 			return
@@ -429,16 +429,18 @@ func (n *Node) record(ctx context.Context, o *submission) {
 	s.finish(o, &a)
 }
 
-// mayHaveRecorded is called when the leader has refused the number of a move at a log index. It
-// reports whether this capital has recorded the move nevertheless, or cannot tell. The leader's
-// record can have forked, and under a new number, the move would then be recorded twice. The call
-// includes the pause before the next try. Only capitals that compare their records check this.
-func (n *Node) mayHaveRecorded(ctx context.Context, move terms.Move, index uint64) bool {
-	if n.cfg.CompareInterval == 0 {
+// recordedDespite reports whether this capital has recorded a move whose number or vouch the leader
+// has refused. Then their records have forked, and the move would be recorded twice if it got a new
+// number. The call includes the pause before such a try. Only capitals that compare their records
+// check this, and not for long: a capital that reaches the leader through a relay gets no entries.
+func (n *Node) recordedDespite(ctx context.Context, a *reply, move terms.Move) bool {
+	if code := a.Results[0].Code; n.cfg.CompareInterval == 0 || code != terms.RefusedNumber && code != terms.RefusedVouch {
 		return false
 	}
-	if n.pause(ctx, minPause) != nil || n.waitApplied(ctx, index) != nil {
-		return true
+	ctx, cancel := context.WithTimeout(ctx, compareTimeout)
+	defer cancel()
+	if n.pause(ctx, minPause) == nil {
+		_ = n.waitApplied(ctx, a.Index)
 	}
 	receipt, known := n.lookUp(move)
 	return known && receipt.Result.Sequence > 0
