@@ -1,6 +1,7 @@
 package class
 
 import (
+	"cmp"
 	"fmt"
 	"net"
 	"net/http"
@@ -8,8 +9,10 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"unicode"
 
 	qr "github.com/piglig/go-qr"
+	"golang.org/x/net/idna"
 )
 
 // parseURL reads [Options.URL]. It returns nil for "". The path of the result ends with a slash.
@@ -21,7 +24,14 @@ func parseURL(address string) (*url.URL, error) {
 	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Hostname() == "" || u.User != nil || strings.ContainsAny(address, "?#") || len(address) > 200 {
 		return nil, inputf("--url takes the address that students open, such as https://class.example.org or http://example.org:8080/parley, not %.80q", address)
 	}
-	// Browsers send the host in small letters, and without the usual port.
+	// Browsers send the host in small ASCII letters, and without the usual port.
+	if name := u.Hostname(); strings.ContainsFunc(name, func(r rune) bool { return r > unicode.MaxASCII }) {
+		ascii, err := idna.Lookup.ToASCII(name)
+		if err != nil {
+			return nil, inputf("--url has the host %.80q, which is no valid name (%v): copy the address from a browser", name, err)
+		}
+		u.Host = ascii + strings.TrimPrefix(u.Host, name)
+	}
 	host := strings.TrimSuffix(strings.ToLower(u.Host), map[string]string{"http": ":80", "https": ":443"}[u.Scheme])
 	return &url.URL{Scheme: u.Scheme, Host: host, Path: strings.TrimSuffix(u.Path, "/") + "/"}, nil
 }
@@ -40,6 +50,34 @@ func (c *Class) knowsHost(hostPort string) bool {
 	host := strings.ToLower((&url.URL{Host: hostPort}).Hostname())
 	_, err := netip.ParseAddr(host)
 	return err == nil || host == "localhost" || c.url != nil && host == c.url.Hostname()
+}
+
+// refuseHost answers a request to a host that the class does not know. It says how to let it in.
+func (c *Class) refuseHost(w http.ResponseWriter, r *http.Request) {
+	cure := "start the class with --url and the address that students open"
+	if c.url != nil {
+		cure = fmt.Sprintf("let the proxy send the header \"Host: %s\" or \"Host: localhost\", or correct --url", c.url.Host)
+	}
+	http.Error(w, fmt.Sprintf("This class does not answer at the host %.100q.\nStudents: type the address that is on the wall.\nTeacher: if a proxy or tunnel has sent this request, %s.", r.Host, cure),
+		http.StatusMisdirectedRequest)
+}
+
+// setCookie sends a cookie to a phone. It is only for the class's own path, since a proxy can have
+// other sites at the same host.
+func (c *Class) setCookie(w http.ResponseWriter, r *http.Request, name, value string) {
+	cookie := &http.Cookie{Name: name, Value: value, Path: "/", MaxAge: cookieSeconds, HttpOnly: true, SameSite: http.SameSiteStrictMode}
+	if c.url != nil && c.cameByURL(r) {
+		cookie.Path, cookie.Secure = cmp.Or(strings.TrimSuffix(c.url.EscapedPath(), "/"), "/"), c.url.Scheme == "https" && r.Header.Get("Origin") == c.origin()
+	} else if c.url != nil && r.Method == http.MethodPost {
+		cookie.Path = "" // the browser takes the folder of /sit, wherever a proxy has put it
+	}
+	http.SetCookie(w, cookie)
+}
+
+// cameByURL reports whether a browser has opened the page at [Options.URL], and not in the room's
+// network. A proxy can replace the host and the path, but not these two headers.
+func (c *Class) cameByURL(r *http.Request) bool {
+	return r.Header.Get("Origin") == c.origin() || strings.HasPrefix(r.Referer(), c.origin()+"/") || c.url.Path != "/" && strings.HasPrefix(r.RequestURI, c.url.EscapedPath())
 }
 
 // belowPath serves the pages also below the path of [Options.URL], for a proxy that passes this
@@ -69,7 +107,11 @@ func (c *Class) Port() int { return c.phones.Addr().(*net.TCPAddr).Port }
 // works only on this computer. The caller holds c.mu.
 func (c *Class) addresses() (all []string) {
 	if c.url != nil {
-		all = append(all, strings.TrimSuffix(c.url.String(), "/"))
+		host := c.url.Host
+		if name, err := idna.Display.ToUnicode(c.url.Hostname()); err == nil && strings.Contains(host, "xn--") { // as people write it
+			host = name + strings.TrimPrefix(host, c.url.Hostname())
+		}
+		all = append(all, c.url.Scheme+"://"+host+strings.TrimSuffix(c.url.EscapedPath(), "/"))
 	}
 	if c.options.Network {
 		interfaces, _ := net.Interfaces() // if none is found, only this computer can join
@@ -114,7 +156,7 @@ func (c *Class) invitation() (address string, code *qr.QrCode) {
 	// no letters, and browsers also accept "HTTP".
 	link := "HTTP://" + all[chosen]
 	if c.url != nil && chosen == 0 {
-		link = all[0]
+		link = strings.TrimSuffix(c.url.String(), "/")
 	}
 	code, _ = qr.EncodeText(link+"/"+c.state.Code, qr.Medium) // never fails for a short text
 	return all[chosen], code

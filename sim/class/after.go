@@ -81,7 +81,7 @@ func (c *Class) discussion(ctx context.Context, names bool) *AfterState {
 	for i, r := range rooms {
 		t := r.table("")
 		if t.Plan.Outcome == terms.Adopted {
-			a.Rooms[i].limits, a.Rooms[i].apart = c.limitFacts(r.number, t), c.leftOut(t)
+			a.Rooms[i].limits, a.Rooms[i].apart = c.limitFacts(&a.Rooms[i], t), c.leftOut(t)
 			for _, id := range a.Rooms[i].apart {
 				a.Rooms[i].apartWhy = strings.TrimSpace(a.Rooms[i].apartWhy + " " + c.against(id, t.Plan.Terms, false))
 			}
@@ -91,7 +91,7 @@ func (c *Class) discussion(ctx context.Context, names bool) *AfterState {
 		a.Rooms[i].Why, a.Rooms[i].steps = c.ways(ctx, &t.Plan)
 		for _, p := range t.Now.Parties {
 			if len(a.Sheets) == 0 && p.Symbol == workbench.No {
-				a.Table = append(a.Table, Refusal{r.number, p.Name, c.words.Terms(t.Plan.Cited(p.ID))})
+				a.Table = append(a.Table, Refusal{r.number, c.player(p.ID, slices.Contains(a.Rooms[i].computers, p.ID)), c.words.Terms(t.Plan.Cited(p.ID))})
 			}
 		}
 	}
@@ -138,6 +138,30 @@ func (c *Class) afterRoom(r *room, names bool) AfterRoom {
 			a.Story[i].Points = c.points(t.Story[i].Terms)
 		}
 	}
+	a.Story = c.withIncidents(r, t, a.Story, names)
+	if f, lost, had := c.machineFact(r, t); had {
+		a.machines, a.lost = &f, lost
+	}
+	var silent []string
+	for _, p := range x.Parties {
+		_, answered := x.Answers[p.ID]
+		switch last := lastProposal(t); {
+		case x.byComputer(p.ID), !answered && last.Move.Capital == p.ID && c.computerMade(r, last):
+			a.computers = append(a.computers, p.ID)
+		case !answered && p.Symbol == workbench.None && c.policyPlays(place{r.number, p.ID}):
+			a.computers, silent = append(a.computers, p.ID), append(silent, p.ID)
+		}
+	}
+	if yes := slices.DeleteFunc(slices.Clone(a.computers), func(id string) bool { return !slices.Contains(t.Plan.Tally.Consent, id) }); x.Signed && len(yes) > 0 {
+		a.Result += " The computer accepted for " + c.words.List(yes) + "."
+	}
+	if slices.ContainsFunc(x.Parties, func(p workbench.Party) bool { return p.Symbol == workbench.No && x.byComputer(p.ID) }) {
+		a.held = c.sentences(x, workbench.No)
+	}
+	if len(silent) > 0 {
+		a.held = strings.TrimSpace(a.held + " The computer had not answered for " + c.words.List(silent) + ".")
+	}
+	a.accepted = c.studentsAccept(r, t)
 	return a
 }
 

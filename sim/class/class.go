@@ -83,7 +83,8 @@ type Class struct {
 	mu       sync.Mutex // protects the fields below, except lastTry
 	state    state
 	rooms    []*room                          // only grows
-	forgiven map[string]time.Time             // by IP address: when all its wrong codes are forgotten; see checkCode
+	forgiven map[string]time.Time             // by sender: when all its wrong codes are forgotten; see checkCode
+	polled   map[string]time.Time             // by reader: when a page of this reader last polled; see streamTo
 	store    storage.Stores                   // has the state on the disk
 	stored   []byte                           // the state as it is on the disk
 	pages    map[string][]*context.CancelFunc // by reader, such as "seat Mina": the functions that end the streams to this reader's pages; see streamTo
@@ -125,7 +126,7 @@ func inputf(format string, args ...any) error { return &InputError{fmt.Sprintf(f
 
 // Open starts a class, or continues the one in o.Folder. The caller closes the class.
 func Open(ctx context.Context, o Options) (c *Class, err error) {
-	c = &Class{options: o, now: o.now, pages: map[string][]*context.CancelFunc{}, lastTry: map[place]int{}, forgiven: map[string]time.Time{}}
+	c = &Class{options: o, now: o.now, pages: map[string][]*context.CancelFunc{}, lastTry: map[place]int{}, forgiven: map[string]time.Time{}, polled: map[string]time.Time{}}
 	if c.now == nil {
 		c.now = time.Now
 	}
@@ -263,7 +264,17 @@ func (c *Class) openRooms(ctx context.Context) error {
 	}
 	all.Wait()
 	c.rooms = slices.DeleteFunc(rooms, func(r *room) bool { return r == nil })
-	return errors.Join(errs...)
+	if err := errors.Join(errs...); err != nil {
+		return err
+	}
+	return c.change(func(s *state) error {
+		for _, r := range c.rooms {
+			if all := s.incidentsIn(r.number); len(all) > 0 && !s.Ended && all[len(all)-1].Kind != continued {
+				c.addIncident(r, incident{Kind: continued})
+			}
+		}
+		return nil
+	})
 }
 
 // openRoom opens the room with a number.

@@ -123,8 +123,8 @@ func TestTalk(t *testing.T) {
 	c.desk.mustPost(200, "/desk/clock", object{"do": "go"})
 	c.desk.mustPost(200, "/desk/news", object{"to": "1/north", "text": "The harbour is closed.", "seconds": 900})
 	c.advance(60)
-	c.desk.await("says no because of “Observers”", "rooms", 0, "seats", 1, "word") // this term costs South the most points
-	c.desk.await("says no because of “Patrols”", "rooms", 0, "seats", 2, "word")   // Harbour still hopes for more
+	c.desk.await("says no because of “Observers”", "rooms", 0, "seats", 1, "word")      // this term costs South the most points
+	c.desk.await("says “not yet” because of “Patrols”", "rooms", 0, "seats", 2, "word") // Harbour still hopes for more
 	c.wall.await([]any{"observers", "patrols"}, "rooms", 0, "cited")
 
 	ben.mustPost(200, "/seat/pen", object{})
@@ -196,8 +196,8 @@ func TestOldNo(t *testing.T) {
 	}
 	c.desk.await(want, "rooms", 0, "seats", 1, "word")
 	c.wall.await("South "+want+".", "rooms", 0, "reason")
-	if answer := bargain.Read(c.rooms[1].record())[0].Versions[1].StanceOf("south"); answer != bargain.NotYet {
-		t.Errorf("the computer's answer to the new text is %q, want %q", answer, bargain.NotYet)
+	if answer := bargain.Read(c.rooms[1].record())[0].Versions[1].StanceOf("south"); answer != bargain.Consents {
+		t.Errorf("the computer's answer to the new text is %q, want %q", answer, bargain.Consents)
 	}
 }
 
@@ -509,7 +509,7 @@ func TestBadInput(t *testing.T) {
 	c.desk.await([]any{"<img src=x>", "Zoë"}, "rooms", 0, "seats", 2, "people")
 
 	// After many wrong codes, even the right code is refused for a while. Jonas can continue.
-	for range mostWrong {
+	for range ofBrowser.most {
 		newcomer.mustPost(404, "/sit", object{"code": "0000", "person": "Eve"})
 	}
 	newcomer.mustPost(429, "/sit", object{"code": c.code, "person": "Eve"})

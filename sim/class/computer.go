@@ -8,6 +8,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/bargain"
 	"github.com/parley-sim/parley/sim/policy"
+	"github.com/parley-sim/parley/sim/workbench"
 )
 
 const (
@@ -91,6 +92,7 @@ func (c *Class) playPolicies(ctx context.Context, r *room) {
 		r.computer = c.newComputer(r, played, total)
 	}
 	c.follow(r, record)
+	yields := c.yields(r, t)
 	c.mu.Unlock()
 	// If several moves are due, the earliest comes first: that keeps the order of the turns.
 	clock := c.scenario.Start.Add(terms.Duration(now))
@@ -105,7 +107,10 @@ func (c *Class) playPolicies(ctx context.Context, r *room) {
 	}
 	slices.SortStableFunc(order, func(i, j int) int { return int(due[i] - due[j]) })
 	for _, i := range order {
-		m := r.computer.capitals[i].Move(t.State, clock)
+		m := yields[played[i].Seat]
+		if m == nil {
+			m = r.computer.capitals[i].Move(t.State, clock)
+		}
 		if m == nil {
 			m = c.duePledge(played[i], t.State, now-proposed)
 		}
@@ -116,6 +121,66 @@ func (c *Class) playPolicies(ctx context.Context, r *room) {
 			c.lastTry[played[i]] = now
 		}
 		return // the state has changed
+	}
+}
+
+// isNotYet reports whether a move is the computer's no to a text that it could live with.
+func isNotYet(m *terms.Move) bool {
+	return m.Verb == terms.VerbObject && bargain.Stance(m.Text) == bargain.NotYet
+}
+
+// studentsAccept reports whether students have accepted the text of a room, and all other students
+// with a vote have abstained. The caller holds c.mu.
+func (c *Class) studentsAccept(r *room, t *workbench.Table) (accept bool) {
+	tally := &t.Plan.Tally
+	for _, seat := range c.seats {
+		id, last := seat.ID, answerOf(t, seat.ID)
+		asked := slices.Contains(slices.Concat(tally.Consent, tally.Object, tally.Abstain, tally.Absent), id)
+		switch {
+		case c.policyPlays(place{r.number, id}), !asked && !c.hasVote(id):
+		case c.byComputer(r, last): // the students came later, and have not answered themselves
+			return false
+		case slices.Contains(tally.Consent, id):
+			accept = true
+		case last != nil && last.Entry.Move.Verb == terms.VerbAbstain:
+		case asked:
+			return false
+		case last != nil && last.Entry.Move.Verb == terms.VerbConsent, // in an earlier stage
+			last == nil && lastProposal(t).Move.Capital == id && c.madeBy(r, lastProposal(t)).Person != "":
+			accept = true
+		default:
+			return false
+		}
+	}
+	return accept
+}
+
+// yields returns the consents that the computer owes, by capital. Once all students have accepted a
+// text, it stops hoping for more, and accepts the text if that is within its limits. Otherwise it
+// would spoil the room's agreement. The caller holds c.mu.
+func (c *Class) yields(r *room, t *workbench.Table) map[string]*terms.Move {
+	v, all := &t.Plan, map[string]*terms.Move{}
+	if v.Outcome != terms.Open || !c.studentsAccept(r, t) {
+		return nil
+	}
+	for _, id := range slices.Concat(v.Tally.Object, v.Tally.Absent) {
+		if c.policyPlays(place{r.number, id}) && len(c.party(id).Scores) > 0 && policy.Assess(c.scenario, id, v.Terms).Stance() == policy.Accepts {
+			all[id] = &terms.Move{Verb: terms.VerbConsent, Plan: v.ID, Version: v.Version}
+		}
+	}
+	return all
+}
+
+// giveIn makes the moves of yields at once, so that the end of the talk cannot come between. If one
+// fails, playPolicies tries again. The caller holds r.moving.
+func (c *Class) giveIn(ctx context.Context, r *room) {
+	for _, seat := range c.seats {
+		c.mu.Lock()
+		m := c.yields(r, r.table(""))[seat.ID]
+		c.mu.Unlock()
+		if m != nil && c.move(ctx, r, seat.ID, "", *m) != nil {
+			return
+		}
 	}
 }
 

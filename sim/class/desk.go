@@ -48,10 +48,26 @@ func (c *Class) deskRequests() map[string]requestFunc {
 		}),
 		"claim": changing(func(s *state, q *request) error { return c.decideClaim(s.person(q.Person), q) }),
 		"room":  c.addRoom,
-		"fault": inRoom(func(ctx context.Context, r *room, q *request) error { return r.fault(ctx, q.Do, q.Capitals) }),
+		"fault": inRoom(c.fault),
 		"close": inRoom(func(ctx context.Context, r *room, _ *request) error { return c.closeVote(ctx, r) }),
 		"end":   c.end,
 	}
+}
+
+// fault carries out a fault of the lecturer, and keeps it for the discussion.
+func (c *Class) fault(ctx context.Context, r *room, q *request) error {
+	changed, err := r.fault(ctx, q.Do, q.Capitals)
+	if !changed {
+		return err
+	}
+	return c.change(func(*state) error {
+		kind := q.Do
+		if len(q.Capitals) == 2 && kind != "cut" {
+			kind = "heal"
+		}
+		c.addIncident(r, incident{Kind: kind, Capitals: q.Capitals})
+		return nil
+	})
 }
 
 // addRoom opens one more room.
@@ -88,6 +104,9 @@ func (c *Class) addRoom(ctx context.Context, q *request) error {
 func (c *Class) end(ctx context.Context, _ *request) error {
 	err := c.change(func(s *state) error {
 		s.Ended = true
+		for _, r := range c.rooms {
+			c.addElections(r)
+		}
 		c.setPhase(Over)
 		return nil
 	})
@@ -175,7 +194,9 @@ func (c *Class) setSeat(s *state, q *request) error {
 	switch {
 	case q.Do == "deal": // give seats to the people who wait
 		for _, name := range s.peopleAt(place{}) {
-			s.sit(name, slices.MinFunc(c.places(), func(a, b place) int { return len(s.peopleAt(a)) - len(s.peopleAt(b)) }), "")
+			s.sit(name, slices.MinFunc(c.places(), func(a, b place) int {
+				return c.turnOf(a, len(s.peopleAt(a))) - c.turnOf(b, len(s.peopleAt(b)))
+			}), "")
 		}
 	case q.Do == "remove" && p != nil:
 		s.People = slices.DeleteFunc(s.People, func(other *person) bool { return other == p })
@@ -264,11 +285,15 @@ func (c *Class) deskRoom(r *room) DeskRoom {
 			Hand: x.Hand != "", Minutes: now - proposed}
 		if i := slices.IndexFunc(d.Text.Parties, func(p workbench.Party) bool { return p.ID == id }); i >= 0 {
 			seat.Party = d.Text.Parties[i]
+			seat.Party.Name = name.Name // the desk says beside it who plays
+		}
+		if seat.notAsked = d.Text.Open && !t.State.IsAsked(t.Plan.ID, id); !c.hasVote(id) {
+			seat.Word = "has no vote"
 		}
 		if sheet := c.sheetOf(c.party(id), t.Plan.Terms); sheet != nil {
 			seat.Points, seat.WalkAway, seat.Best = sheet.Points, sheet.WalkAway, sheet.Best
 		}
-		seat.Online = slices.ContainsFunc(seat.People, func(name string) bool { return len(c.pages["seat "+name]) > 0 })
+		seat.Online = slices.ContainsFunc(seat.People, c.online)
 		if e := answerOf(t, id); e != nil {
 			seat.Minutes = now - c.madeBy(r, e.Entry).At/60
 			if len(seat.People) > 0 && c.byComputer(r, e) {
@@ -318,7 +343,7 @@ func (c *Class) firstNeed(rooms []DeskRoom) (most *Need) {
 			case len(x.People) == 0 && crowded && !c.state.seatAt(here).Policy:
 				add(3, Need{r.Room, "Nobody plays " + name, fmt.Sprintf("In room %d, the computer bargains for %s. Another seat has three students or more: move one of them to %s.", r.Room, name, name),
 					[]Action{{"Leave the seat to the computer", "policy", x.ID}}})
-			case r.Text.Open && x.Symbol == workbench.None && !x.Policy && x.Minutes >= silentMinutes && !helped:
+			case r.Text.Open && x.Symbol == workbench.None && !x.notAsked && !x.Policy && x.Minutes >= silentMinutes && !helped:
 				add(2, Need{r.Room, name + " has not answered", fmt.Sprintf("Room %d has waited %s for %s.", r.Room, text.Count(x.Minutes, "minute"), text.Join(x.People, "and")),
 					[]Action{hint, {"Let the computer play", "policy", x.ID}}})
 			}

@@ -33,8 +33,8 @@ func (c *Class) save(ctx context.Context) (err error) {
 	return err
 }
 
-// write writes one of the files. The table has the moves of all rooms, and then the notes, the news
-// and the students.
+// write writes one of the files. The table has the moves of all rooms with what happened to their
+// machines, and then the notes, the news and the students.
 func (a *AfterState) write(w io.Writer, file string) error {
 	if file == pageFile {
 		return web.After.Write(w, a)
@@ -46,7 +46,14 @@ func (a *AfterState) write(w io.Writer, file string) error {
 			if s.Points != nil {
 				points = s.Points
 			}
-			rows = append(rows, []string{fmt.Sprint(s.Minute), fmt.Sprint(r.Room), s.Seat, s.Person, string(s.verb), s.Text, points[s.Seat].String(), ""})
+			worth := points[s.Seat].String()
+			if s.Symbol == machineSign {
+				worth = ""
+			}
+			if s.Computer {
+				s.Person = "the computer"
+			}
+			rows = append(rows, []string{fmt.Sprint(s.Minute), fmt.Sprint(r.Room), s.Seat, s.Person, string(s.verb), s.Text, worth, ""})
 		}
 	}
 	for _, n := range a.Notes {

@@ -4,52 +4,28 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"math/rand/v2"
-	"net"
 	"net/http"
 	"slices"
-	"time"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 )
 
-// A whole class can be behind one address, and mistypes the code now and then. So an address may
-// send many wrong codes at once, but then only five a minute.
-const (
-	mostWrong  = 30               // how many wrong codes an address can send at once
-	wrongPause = 12 * time.Second // after this time, it can send one more
-
-	claimsPerMinute = 3 // how often other phones can ask to join as one person
-)
-
-// checkCode checks the code of the class. If an address has sent too many wrong codes, it refuses
-// the right one, too: otherwise the answer would still tell which code is right. The caller holds
-// c.mu.
-func (c *Class) checkCode(r *http.Request, code string) error {
-	from, _, _ := net.SplitHostPort(r.RemoteAddr)
-	now := c.now()
-	maps.DeleteFunc(c.forgiven, func(_ string, at time.Time) bool { return !at.After(now) })
-	at := cmp.Or(c.forgiven[from], now)
-	switch {
-	case at.Sub(now) > (mostWrong-1)*wrongPause:
-		return refusef(429, "There were too many wrong codes. Wait a few seconds, and look at the wall again.")
-	case code != c.state.Code:
-		c.forgiven[from] = at.Add(wrongPause)
-		return refusef(404, "No class has this code. Look at the wall again.")
-	}
-	return nil
-}
+// claimsPerMinute is how often other phones can ask to join as one person.
+const claimsPerMinute = 3
 
 // join answers GET /join/{code}. If the code is right, the answer has the seats of all rooms, so
 // that a student can choose one.
 func (c *Class) join(w http.ResponseWriter, r *http.Request) {
-	answer, err := c.seatsToChoose(r)
+	answer, err := c.seatsToChoose(w, r)
 	reply(w, answer, err)
 }
 
-func (c *Class) seatsToChoose(r *http.Request) (map[string]any, error) {
+func (c *Class) seatsToChoose(w http.ResponseWriter, r *http.Request) (map[string]any, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if err := c.checkCode(r, r.PathValue("code")); err != nil {
+	if err := c.checkCode(w, r, r.PathValue("code")); err != nil {
 		return nil, err
 	}
 	var rooms []map[string]any
@@ -66,7 +42,8 @@ func (c *Class) seatsToChoose(r *http.Request) (map[string]any, error) {
 }
 
 // nextSeat returns the seat for a student who does not choose one, or the zero value if all are
-// full. It is in the given room, unless that is 0. Room by room, each seat gets one student, then each a second one. Once the talk has begun,
+// full. It is in the given room, unless that is 0. Room by room, each seat gets one student, then
+// each a second one. In each round, seats without a vote come last. Once the talk has begun,
 // a latecomer is not sent alone into an empty room while a seat of a playing room has fewer than
 // two. The caller holds c.mu.
 func (c *Class) nextSeat(room int) place {
@@ -82,13 +59,31 @@ func (c *Class) nextSeat(room int) place {
 	rank := func(p place) int {
 		switch {
 		case c.state.seatAt(p).Policy: // the lecturer wants the computer there
-			return 2 * mostAtSeat
+			return c.turnOf(p, 2*mostAtSeat)
 		case c.state.Phase != Lobby && inRoom[p.Room] == 0:
-			return 3
+			return c.turnOf(p, 3)
 		}
-		return 2 * people[p]
+		return c.turnOf(p, 2*people[p])
 	}
 	return slices.MinFunc(free, func(a, b place) int { return rank(a) - rank(b) })
+}
+
+// turnOf orders the seats that are given to students: by round, and in a round, those with a vote
+// first.
+func (c *Class) turnOf(p place, round int) int {
+	if c.hasVote(p.Seat) {
+		return 2 * round
+	}
+	return 2*round + 1
+}
+
+// hasVote reports whether any stage asks a capital about a plan of the scenario.
+func (c *Class) hasVote(capital string) bool {
+	charter := &c.scenario.Charter
+	return slices.ContainsFunc(c.scenario.Plans, func(p scenarios.Plan) bool {
+		return slices.Contains(charter.Reserved(p.Draft.Terms), capital) ||
+			slices.ContainsFunc(charter.Procedure(p.Draft.Procedure).Stages, func(s terms.Stage) bool { return slices.Contains(s.Members, capital) })
+	})
 }
 
 // sit carries out a request to join. A new person gets the seat that they chose, or the next free
@@ -97,7 +92,7 @@ func (c *Class) sit(w http.ResponseWriter, r *http.Request, q *request) error {
 	name, err := oneLine(q.Person, "A name", longestName)
 	return c.change(func(s *state) error {
 		p, there := s.person(name), s.peopleAt(q.place)
-		if err := cmp.Or(c.checkCode(r, q.Code), err); err != nil {
+		if err := cmp.Or(c.checkCode(w, r, q.Code), err); err != nil {
 			return err
 		}
 		switch {
@@ -147,7 +142,7 @@ func (c *Class) joinAgain(w http.ResponseWriter, r *http.Request, p *person, sur
 		return refusef(429, "Too many phones have asked to join as %s. Wait a minute.", p.Name)
 	}
 	p.Claim = &claim{Key: c.newKey(w, r), Number: 10 + rand.IntN(90)}
-	if !p.Guarded && len(c.pages["seat "+p.Name]) == 0 {
+	if !p.Guarded && !c.online(p.Name) {
 		c.admit(p)
 	}
 	return nil

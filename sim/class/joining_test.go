@@ -211,14 +211,14 @@ func TestGuessing(t *testing.T) {
 	guesses := 0
 	for range 10*60 + 1 {
 		c.Class.mu.Lock()
-		for c.checkCode(&http.Request{RemoteAddr: "127.0.0.1:1"}, "0000").(*refused).Status == 404 {
+		for c.checkCode(httptest.NewRecorder(), &http.Request{RemoteAddr: "127.0.0.1:1"}, "0000").(*refused).Status == 404 {
 			guesses++
 		}
 		c.Class.mu.Unlock()
 		c.advance(1)
 	}
-	if guesses != mostWrong+50 {
-		t.Errorf("got %d guesses in ten minutes, want %d", guesses, mostWrong+50)
+	if guesses != 30+50 {
+		t.Errorf("got %d guesses in ten minutes, want %d", guesses, 30+50)
 	}
 }
 

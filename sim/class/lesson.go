@@ -37,10 +37,11 @@ func (c *Class) against(capital string, settings []terms.Setting, own bool) stri
 }
 
 // limitFacts returns a fact for each capital of a room that signed a text at its limit or below it.
-func (c *Class) limitFacts(room int, t *workbench.Table) (facts []fact) {
+func (c *Class) limitFacts(r *AfterRoom, t *workbench.Table) (facts []fact) {
+	room := r.Room
 	for _, x := range t.Now.Parties {
-		if x.Symbol != workbench.Yes {
-			continue // the text has passed without the consent of this capital
+		if x.Symbol != workbench.Yes || slices.Contains(r.computers, x.ID) {
+			continue // the text has passed without the consent of this capital, or there is no student to ask
 		}
 		if why := c.against(x.ID, t.Plan.Terms, false); why != "" {
 			facts = append(facts, fact{fmt.Sprintf("In room %d, %s signed below its limit.", room, x.Name), why, fmt.Sprintf("Why did %s sign?", x.Name), x.ID})
@@ -75,11 +76,11 @@ func (c *Class) powerFacts(rooms []AfterRoom) (facts []fact) {
 			}
 			var numbers []string
 			for _, x := range rooms {
-				if x.Symbol == r.Symbol && slices.Equal(x.apart, r.apart) {
+				if x.Symbol == r.Symbol && slices.Equal(x.apart, r.apart) && c.whoApart(&x) == c.whoApart(&r) {
 					numbers, told[x.Room] = append(numbers, fmt.Sprint(x.Room)), true
 				}
 			}
-			where, who := agree(numbers, "room ", "rooms ")+text.Join(numbers, "and"), c.words.List(r.apart)
+			where, who := agree(numbers, "room ", "rooms ")+text.Join(numbers, "and"), c.whoApart(&r)
 			f := fact{fmt.Sprintf("In %s, %s vetoed the text.", where, who), strings.Join(r.Why[:min(1, len(r.Why))], ""), "What would " + who + " have let pass?", r.apart[0]}
 			if signed {
 				f = fact{fmt.Sprintf("%s signed without %s.", text.UpperFirst(where), who), r.apartWhy, "Will this agreement hold?", r.apart[0]}
@@ -93,22 +94,37 @@ func (c *Class) powerFacts(rooms []AfterRoom) (facts []fact) {
 	return facts
 }
 
-// conclude sets the headline, which is about the first of these facts that is true: one of the
-// facts in first, a room was close to an agreement, a room missed a better text, a capital signed
+// whoApart names the capitals in r.apart.
+func (c *Class) whoApart(r *AfterRoom) string {
+	return c.players(r.apart, func(id string) bool { return slices.Contains(r.computers, id) })
+}
+
+// conclude sets the headline, which is about the first of these facts that is true: the machines
+// lost an answer, one of the facts in first, a room was close to an agreement, a room missed a better text, a capital signed
 // at its limit or below it. If none is true, the headline says how many rooms have signed.
 //
-// conclude also adds questions about up to four such facts.
+// conclude also adds questions about up to four such facts, and about the machines.
 func (a *AfterState) conclude(first []fact) {
-	var near, better, limits []fact
+	var lost, near, better, limits, machines []fact
 	agreed := 0
 	for _, r := range a.Rooms {
+		if r.lost { // its students are not asked why they did not sign
+			lost = append(lost, *r.machines)
+			continue
+		}
+		if r.machines != nil {
+			machines = append(machines, *r.machines)
+		}
 		if r.Symbol != workbench.Yes {
 			headline, question := fmt.Sprintf("Room %d was %s away from an agreement.", r.Room, text.Count(r.steps, "change")), "Why did the room not change its text in this way?"
 			if r.steps == 0 {
 				headline, question = fmt.Sprintf("Room %d had a text that could have passed, but did not sign it.", r.Room), "Why did the room not sign it?"
 			}
+			if r.steps == 0 && r.accepted && r.held != "" {
+				headline, question = fmt.Sprintf("In room %d, all students accepted, but the computer did not.", r.Room), "Would a person in the computer's seat have signed?"
+			}
 			if len(r.Why) > 0 && len(r.apart) == 0 {
-				near = append(near, fact{headline, r.Why[0], question, ""})
+				near = append(near, fact{headline, strings.TrimSpace(r.Why[0] + " " + r.held), question, ""})
 			}
 			continue
 		}
@@ -120,7 +136,7 @@ func (a *AfterState) conclude(first []fact) {
 		}
 		limits = append(limits, r.limits...)
 	}
-	facts := slices.Concat(first, near, better, limits)
+	facts := slices.Concat(lost, first, near, better, limits)
 	if a.Headline = roomsSigned(agreed, len(a.Rooms)); len(facts) > 0 {
 		a.Headline, a.Reason = facts[0].headline, strings.TrimSpace(facts[0].reason+" "+a.Headline)
 	}
@@ -129,7 +145,7 @@ func (a *AfterState) conclude(first []fact) {
 			a.Axis = f.about
 		}
 	}
-	for _, f := range facts[:min(len(facts), 4)] {
+	for _, f := range slices.Concat(facts[:min(len(facts), 4)], machines) {
 		a.Questions = append(a.Questions, text.OneLine(f.headline+" "+f.reason+" "+f.question))
 	}
 }

@@ -45,6 +45,7 @@ type Text struct {
 	Result   string            `json:"result,omitempty"`  // how the vote has ended
 	Answer   string            `json:"answer,omitempty"`  // only on the page of a seat: the answer of this seat, "yes", "if" (yes, under a condition), "no" or "abstain"
 	Abstain  bool              `json:"abstain,omitempty"` // the page of a seat has a button to abstain
+	NoVote   string            `json:"noVote,omitempty"`  // only on the page of a seat that is not asked about the open text: a sentence that says so
 
 	Answers map[string]Answer `json:"answers"`          // by capital, for those that have answered with a move
 	Changed map[string]string `json:"changed"`          // by term: the value that this version has replaced, in words
@@ -58,6 +59,9 @@ type Answer struct {
 	Ground string `json:"ground,omitempty"` // such as "because of “Patrols”" or "if “Patrols” is 2 boats"
 	Still  bool   `json:"still,omitempty"`  // it was given to an earlier version, and still counts
 	Yours  string `json:"yours"`            // the whole answer, for the place after "You"
+
+	NotYet   bool `json:"notYet,omitempty"`   // a no of the computer, which could live with the text, but still hopes for more
+	Computer bool `json:"computer,omitempty"` // the computer has given it
 }
 
 // Claim is the request of another phone to join as a person who is in the class.
@@ -94,8 +98,9 @@ type Message struct {
 	Seat   string           `json:"seat,omitempty"`   // for a move: the id of the capital that made it; "" if the lecturer or the clock closed a vote
 	Person string           `json:"person,omitempty"` // for a note: who wrote it; on the page for the discussion: who made the move
 
-	Points map[string]json.Number `json:"points,omitempty"` // on the page for the discussion, for a move that proposes or changes a text: the points of this text, by capital
-	verb   terms.Verb             // the verb of the move, for the table of all moves
+	Computer bool                   `json:"computer,omitempty"` // for a move: the computer made it
+	Points   map[string]json.Number `json:"points,omitempty"`   // on the page for the discussion, for a move that proposes or changes a text: the points of this text, by capital
+	verb     terms.Verb             // the verb of the move, for the table of all moves
 }
 
 // News is a message from the lecturer or the scenario. It goes to all, to a room, to a seat or to
@@ -185,6 +190,8 @@ type DeskSeat struct {
 	Policy  bool     `json:"policy"`  // the computer plays the seat by a policy, instead of students
 	Minutes int      `json:"minutes"` // how many minutes have passed since the seat answered; if it has not answered: since the text was proposed
 	Hand    bool     `json:"hand"`    // somebody at the seat has a question
+
+	notAsked bool // the open text needs no answer from it
 }
 
 // Machine is the machine of a capital: its Raft node in one room.
@@ -192,6 +199,13 @@ type Machine struct {
 	Name
 	Up     bool `json:"up"`     // the machine runs
 	Leader bool `json:"leader"` // the machine is the Raft leader
+
+	Votes       bool   `json:"votes"`            // it counts towards Raft's majority
+	Role        string `json:"role"`             // follower, candidate, leader or down
+	NoVote      bool   `json:"noVote,omitempty"` // it has started, and takes no part in elections yet
+	RaftTerm    uint64 `json:"term"`             // this and the indexes are 0 while it is down
+	LastIndex   uint64 `json:"last"`             // the index of the last entry in its log
+	CommitIndex uint64 `json:"commit"`           // the last index that it knows to be committed
 }
 
 // Line is the network connection between the machines of two capitals.
@@ -222,6 +236,18 @@ type WallState struct {
 	Headline string  `json:"headline"` // how many rooms have signed, in a sentence
 	Reason   string  `json:"reason"`   // in how many rooms somebody says no or the vote has failed, if there are any
 	Rooms    []*Text `json:"rooms"`    // the text of each room with students, with its vote; all rooms, until somebody sits down
+
+	Machines []WallMachines `json:"machines"` // of the same rooms
+}
+
+// WallMachines are the machines of a room, as the wall shows them.
+type WallMachines struct {
+	Room     int       `json:"room"`
+	Headline string    `json:"headline"` // who leads
+	Reason   string    `json:"reason"`   // how many machines run, and how many must
+	Machines []Machine `json:"machines"`
+	Lines    []Line    `json:"lines"` // only those that are cut
+	Story    []Message `json:"story"` // the last crashes, starts and elections
 }
 
 // AfterState is everything that the page for the discussion shows after the talk.
@@ -266,13 +292,19 @@ type AfterRoom struct {
 	Symbol workbench.Symbol       `json:"sign"`   // whether the room has signed
 	Points map[string]json.Number `json:"points"` // what the last text is worth, by capital
 	Rows   []workbench.Row        `json:"rows"`   // the terms of the last text, with their values
-	Story  []Message              `json:"story"`  // all moves in the room, as sentences
+	Story  []Message              `json:"story"`  // all moves in the room, and what happened to its machines, as sentences
 	Why    []string               `json:"why"`    // how the last text could have passed, in sentences
 	limits []fact                 // which capitals signed at their limit or below it
 	steps  int                    // how many values each sentence in Why changes; 0 if Why is empty
 
 	apart    []string // the capitals without which the text was signed or, if it was not signed, those that vetoed it
 	apartWhy string   // what speaks against a signed text for these capitals, in sentences
+
+	computers []string // the capitals whose last answer the computer gave, or that it played without an answer
+	held      string   // if the computer has not accepted the last text: who has said what, in sentences
+	accepted  bool     // all students have accepted the last text
+	machines  *fact    // what happened to the machines; nil if nothing did
+	lost      bool     // an answer to the last text is missing in the record
 }
 
 // AfterSheet is the score sheet of a capital. It was secret during the talk, and the page for the

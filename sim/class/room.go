@@ -7,8 +7,11 @@ import (
 	"maps"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"time"
+
+	"github.com/hashicorp/raft"
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/disk"
@@ -41,6 +44,12 @@ type room struct {
 	records map[string][]terms.Entry // the record of each capital, as the method table last read it
 	tables  map[int]*workbench.Table // earlier results of the method table, by the length of the record
 	lines   []Line                   // the lines between the machines
+
+	// The nodes report elections while others wait for them with r.mu or c.mu, so these have a lock
+	// of their own.
+	electing  sync.Mutex
+	elections []incident // since the last call of takeElections
+	seen      []Machine  // as the last tick saw them; only tick uses it
 }
 
 const (
@@ -92,6 +101,7 @@ func openRoom(ctx context.Context, number int, s *scenarios.Scenario, folder str
 		}
 		err = r.submit(ctx, by, terms.Move{Verb: terms.VerbPropose, Plan: plan.ID, Draft: &plan.Draft, NoConsent: true}, 0)
 	}
+	r.takeElections() // the first one is no news
 	return r, err
 }
 
@@ -102,6 +112,13 @@ func (r *room) start(ctx context.Context, id string) error {
 	cfg.ID, cfg.Stores, cfg.Transport = id, r.stores[id], r.net.Up(id)
 	cfg.Links = sim.Links(r.net, id, slices.DeleteFunc(slices.Clone(r.capitals), func(other string) bool { return other == id }))
 	cfg.OnApply = func(*terms.Entry, func() [32]byte) { r.changed() }
+	cfg.Observe = func(e node.RaftEvent) {
+		if e.Kind == node.EventState && e.State == raft.Leader.String() {
+			r.electing.Lock()
+			r.elections = append(r.elections, incident{Kind: elected, Capitals: []string{id}, RaftTerm: e.RaftTerm})
+			r.electing.Unlock()
+		}
+	}
 	if used, err := cfg.Stores.Used(); err != nil {
 		return err
 	} else if !used {
@@ -117,6 +134,14 @@ func (r *room) start(ctx context.Context, id string) error {
 	defer r.mu.Unlock()
 	r.nodes[id] = n
 	return nil
+}
+
+// takeElections returns the elections since its last call.
+func (r *room) takeElections() (all []incident) {
+	r.electing.Lock()
+	defer r.electing.Unlock()
+	all, r.elections = r.elections, nil
+	return all
 }
 
 // node returns the machine of a capital, or nil while it is down.
@@ -194,10 +219,10 @@ func (r *room) submit(ctx context.Context, capital string, m terms.Move, elapsed
 
 // fault stops or restarts the machine of one capital, or cuts or repairs the line between the
 // machines of two capitals. The parameter "do" is "crash" or "restart" for a machine, and "cut" or
-// "heal" for a line.
-func (r *room) fault(ctx context.Context, do string, capitals []string) error {
+// "heal" for a line. fault reports whether it has changed anything.
+func (r *room) fault(ctx context.Context, do string, capitals []string) (changed bool, err error) {
 	if slices.ContainsFunc(capitals, func(id string) bool { return !slices.Contains(r.capitals, id) }) {
-		return refusef(400, "There is no such capital.")
+		return false, refusef(400, "There is no such capital.")
 	}
 	r.faulting.Lock()
 	defer r.faulting.Unlock()
@@ -206,7 +231,8 @@ func (r *room) fault(ctx context.Context, do string, capitals []string) error {
 	case 1:
 		n := r.node(capitals[0])
 		if do == "restart" && n == nil {
-			return r.start(ctx, capitals[0])
+			err := r.start(ctx, capitals[0])
+			return err == nil, err
 		}
 		if do == "crash" && n != nil {
 			r.mu.Lock()
@@ -214,22 +240,23 @@ func (r *room) fault(ctx context.Context, do string, capitals []string) error {
 			r.mu.Unlock()
 			r.net.Down(capitals[0])
 			n.Crash()
+			changed = true
 		}
 	case 2:
 		r.mu.Lock()
 		defer r.mu.Unlock()
 		for i := range r.lines {
 			if l := &r.lines[i]; slices.Contains(capitals, l.A) && slices.Contains(capitals, l.B) {
-				l.Cut = do == "cut"
+				changed, l.Cut = l.Cut != (do == "cut"), do == "cut"
 				set := func(f *network.Faults) { f.Cut = l.Cut }
 				r.net.Change(l.A, l.B, set)
 				r.net.Change(l.B, l.A, set)
 			}
 		}
 	default:
-		return refusef(400, "Choose one machine, or two machines to cut or repair the line between them.")
+		return false, refusef(400, "Choose one machine, or two machines to cut or repair the line between them.")
 	}
-	return nil
+	return changed, nil
 }
 
 // machines returns the machines and the lines between them.
@@ -237,8 +264,13 @@ func (r *room) machines() (machines []Machine, lines []Line) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, id := range r.capitals {
-		n := r.nodes[id]
-		machines = append(machines, Machine{Name{id, r.public.Charter.Name(id)}, n != nil, n != nil && n.IsLeader()})
+		m := Machine{Name: Name{id, r.public.Charter.Name(id)}, Votes: r.public.Charter.Capital(id).VotesInRaft(), Role: "down"}
+		if n := r.nodes[id]; n != nil {
+			p := n.Progress()
+			m.Up, m.Leader, m.Role, m.NoVote = true, p.State == raft.Leader, strings.ToLower(p.State.String()), n.NoVoteReason() != ""
+			m.RaftTerm, m.LastIndex, m.CommitIndex = p.RaftTerm, p.LastIndex, p.CommitIndex
+		}
+		machines = append(machines, m)
 	}
 	return machines, slices.Clone(r.lines)
 }
@@ -260,85 +292,4 @@ func (r *room) close() error {
 	all.Wait()
 	r.net.Close()
 	return errors.Join(errs...)
-}
-
-const (
-	penWait   = 30 * time.Second // if nobody decides on a request for the pen (the right to make moves for a seat) in this time, the person who has asked gets the pen
-	savePause = 10 * time.Second // how often the clock of the talk is stored; after a crash, the clock continues from the last stored time
-)
-
-// run calls tick every second until ctx ends.
-func (c *Class) run(ctx context.Context) {
-	second := time.Tick(time.Second)
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-second:
-			c.tick(ctx)
-		}
-	}
-}
-
-// tick does what is due. It gives the pen (the right to make moves for a seat) to people who have
-// waited for it, sends news, makes moves for seats that a policy plays, and ends the talk and its
-// votes when no time is left. If the changed state cannot be stored, the next tick makes the
-// changes again.
-func (c *Class) tick(ctx context.Context) {
-	phase, ended := "", false
-	_ = c.change(func(s *state) error {
-		for _, x := range s.Seats {
-			if x.Asked != "" && c.now().Sub(x.AskedAt) >= penWait {
-				x.Pen, x.Asked = x.Asked, ""
-			}
-		}
-		if left := s.Total - c.elapsed(); s.Phase == Talk {
-			for i := range s.News {
-				if n := &s.News[i]; !n.Sent && n.Left > 0 && left <= n.Left {
-					s.send(n, c.elapsed()/60)
-				}
-			}
-			if left <= 0 {
-				c.setPhase(Over)
-			} else if c.now().Sub(s.Since) >= savePause {
-				c.setPhase(Talk)
-			}
-		}
-		phase, ended = s.Phase, s.Ended
-		return nil
-	})
-	switch phase {
-	case Over:
-		c.closeVotes(ctx, ended)
-	case Talk:
-		for _, r := range c.allRooms() {
-			c.playPolicies(ctx, r)
-		}
-	}
-}
-
-// objection returns the move with which a capital says no to a text. If the capital may veto the
-// text, the move is a veto. The parameter "citing" names the terms that are the reason, if there
-// are any.
-func objection(state *terms.State, id string, v *terms.PlanView, citing ...string) terms.Move {
-	m := terms.Move{Verb: terms.VerbObject, Plan: v.ID, Version: v.Version, Citing: citing}
-	if state.MayVeto(v.ID, id) {
-		m.Verb = terms.VerbVeto
-	}
-	return m
-}
-
-// move stores who makes a move and when, and then makes the move. person is "" if no student makes
-// it. The caller holds r.moving.
-func (c *Class) move(ctx context.Context, r *room, capital, person string, m terms.Move) error {
-	elapsed := 0
-	err := c.change(func(s *state) error {
-		elapsed = c.elapsed()
-		s.seatAt(place{r.number, capital}).Moves[r.table("").State.LastNumber(capital)+1] = moveOrigin{person, elapsed}
-		return nil
-	})
-	if err != nil {
-		return err
-	}
-	return r.submit(ctx, capital, m, elapsed)
 }

@@ -97,6 +97,9 @@ func (c *Class) answer(ctx context.Context, q *request) error {
 	if q.Version != v.Version {
 		return refusef(409, "The text has changed. Read it again.")
 	}
+	if why := c.whyNotAsked(t, at.Seat); why != "" && answerOf(t, at.Seat) == nil { // an answer that ended a stage can come twice
+		return refusef(409, "%s", why)
+	}
 	settings, err := c.withValues(nil, q.Values)
 	if err != nil {
 		return err
@@ -140,7 +143,11 @@ func (c *Class) answer(ctx context.Context, q *request) error {
 		}
 		return &refused{Status: 409, Ask: why + " Accept this text nevertheless?"}
 	}
-	return c.move(ctx, r, at.Seat, q.sender, m)
+	if err := c.move(ctx, r, at.Seat, q.sender, m); err != nil {
+		return err
+	}
+	c.giveIn(context.WithoutCancel(ctx), r)
+	return nil
 }
 
 // propose proposes a text with other values. If the vote on the last text is still open, the move
@@ -186,6 +193,7 @@ func (c *Class) propose(ctx context.Context, q *request) error {
 		if open {
 			c.acceptAsAsked(context.WithoutCancel(ctx), r, t, changed)
 		}
+		c.giveIn(context.WithoutCancel(ctx), r)
 	}
 	return c.change(func(s *state) error {
 		s.seatAt(at).Draft = Draft{}

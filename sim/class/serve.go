@@ -1,7 +1,6 @@
 package class
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"crypto/rand"
@@ -12,7 +11,6 @@ import (
 	"fmt"
 	"net"
 	"net/http"
-	"slices"
 	"time"
 
 	"github.com/parley-sim/parley/node/api"
@@ -126,6 +124,9 @@ func (c *Class) guardPhones(inner http.Handler) http.Handler {
 	if c.url != nil { // a proxy can replace the host of a request
 		_ = protection.AddTrustedOrigin(c.origin()) // never fails for a scheme and a host
 	}
+	protection.SetDenyHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		reply(w, nil, refusef(403, "This class takes no requests from a page at %.100q. If students open it there, the teacher must start it with this address in --url.", r.Header.Get("Origin")))
+	}))
 	inner = protection.Handler(inner)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(bodyTime)) // a stream sets its own deadlines
@@ -135,7 +136,7 @@ func (c *Class) guardPhones(inner http.Handler) http.Handler {
 		h.Set("X-Content-Type-Options", "nosniff")
 		h.Set("X-Frame-Options", "DENY")
 		if !c.knowsHost(r.Host) {
-			http.Error(w, "this page cannot be opened at this address. Type the address that is on the wall", http.StatusMisdirectedRequest)
+			c.refuseHost(w, r)
 			return
 		}
 		inner.ServeHTTP(w, r)
@@ -208,40 +209,6 @@ func reply(w http.ResponseWriter, result any, err error) {
 	_ = json.NewEncoder(w).Encode(result) // an error means that the connection is lost
 }
 
-// stream calls the function state, and sends its result to a page. It does so again after each
-// change in the class. It ends when ctx or the request ends, or when the function returns nil.
-func (c *Class) stream(ctx context.Context, w http.ResponseWriter, r *http.Request, state func() any) {
-	asked, cancel := context.WithCancel(r.Context())
-	defer cancel()
-	defer context.AfterFunc(ctx, cancel)()
-	w.Header().Set("Content-Type", "text/event-stream")
-	w.Header().Set("X-Accel-Buffering", "no") // otherwise nginx holds the messages back
-	out := http.NewResponseController(w)
-	for sent := []byte(nil); asked.Err() == nil; {
-		changed, now := *c.changed.Load(), state()
-		if now == nil {
-			return
-		}
-		data, err := json.Marshal(now)
-		message := fmt.Appendf(nil, "event: state\ndata: %s\n\n", data)
-		if bytes.Equal(message, sent) {
-			message = []byte(": still here\n\n")
-		} else {
-			sent = message
-		}
-		_ = out.SetWriteDeadline(time.Now().Add(bodyTime))
-		if _, failed := w.Write(message); errors.Join(err, failed, out.Flush()) != nil {
-			return
-		}
-		time.Sleep(streamPause)
-		select {
-		case <-changed:
-		case <-time.After(heartbeat):
-		case <-asked.Done():
-		}
-	}
-}
-
 // keyOf returns the hash of the secret in a request's cookie, or "".
 func keyOf(r *http.Request) string {
 	cookie, err := r.Cookie(cookieName)
@@ -270,30 +237,6 @@ func hashOf(secret string) string {
 // newKey sends a new secret to a phone, as a cookie. It returns the hash of the secret.
 func (c *Class) newKey(w http.ResponseWriter, r *http.Request) string {
 	secret := rand.Text()
-	secure := c.url != nil && c.url.Scheme == "https" && r.Header.Get("Origin") == c.origin()
-	http.SetCookie(w, &http.Cookie{Name: cookieName, Value: secret, Path: "/", MaxAge: cookieSeconds, HttpOnly: true, Secure: secure, SameSite: http.SameSiteStrictMode})
+	c.setCookie(w, r, cookieName, secret)
 	return hashOf(secret)
-}
-
-// streamTo calls stream for the page of a student or for the wall. The parameter "reader" is, for
-// example, "seat Mina" or, for the wall, "wall 10.0.0.5". If a reader has more than most
-// streams, streamTo ends the oldest one. A phone that has lost its connection can leave an old stream open.
-func (c *Class) streamTo(ctx context.Context, w http.ResponseWriter, r *http.Request, reader string, most int, state func() any) {
-	asked, end := context.WithCancel(r.Context())
-	defer end()
-	c.mu.Lock()
-	c.pages[reader] = append(c.pages[reader], &end)
-	if all := c.pages[reader]; len(all) > most {
-		(*all[0])()
-	}
-	c.mu.Unlock()
-	c.wake() // the lecturer's page shows who has a page open
-	c.stream(ctx, w, r.WithContext(asked), state)
-	c.mu.Lock()
-	c.pages[reader] = slices.DeleteFunc(c.pages[reader], func(p *context.CancelFunc) bool { return p == &end })
-	if len(c.pages[reader]) == 0 {
-		delete(c.pages, reader)
-	}
-	c.mu.Unlock()
-	c.wake()
 }

@@ -38,6 +38,8 @@ type state struct {
 	Requests []string  // the ids of the last requests that must not be carried out twice
 	Messages []Message // for the lecturer
 	Ended    bool      // the lecturer has ended the class
+
+	Incidents []incident `json:",omitempty"` // what has happened to the machines, in order
 }
 
 // place is a seat in a room. The zero value is the place of those who wait for a seat.

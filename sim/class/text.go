@@ -19,7 +19,7 @@ func (c *Class) textIn(r *room, t *workbench.Table) *Text {
 	x := &Text{Room: r.number, Version: v.Version, State: fmt.Sprintf("Text %d", v.Version), Rule: "The rule: " + c.words.Rule(stage.Rule) + ".", Headline: t.Now.Headline, Reason: t.Now.Reason,
 		Parties: slices.Clone(t.Now.Parties), Rows: c.rows(v.Terms, nil), Open: v.Outcome == terms.Open, Signed: v.Outcome == terms.Adopted, Cited: []string{},
 		Abstain: stage.Rule.Kind != terms.RuleUnanimous && stage.Rule.Kind != terms.RuleConsentOf, Changed: c.changes(t), Vetoes: vetoHolders(t)}
-	x.Title = x.State + ", by " + c.words.Name(lastProposal(t).Move.Capital)
+	x.Title = x.State + ", by " + c.player(lastProposal(t).Move.Capital, c.computerMade(r, lastProposal(t)))
 	if len(x.Vetoes) > 0 {
 		x.Veto = c.words.List(x.Vetoes) + agree(x.Vetoes, " has", " each have") + " a veto."
 	}
@@ -33,7 +33,7 @@ func (c *Class) textIn(r *room, t *workbench.Table) *Text {
 	case c.state.Phase == Over && !c.state.Ended: // the record keeps the vote open for more time: see closeVotes
 		x.State, x.Result, x.Open = "No agreement", "No agreement after "+text.Count(max(1, c.elapsed()/60), "minute")+".", false
 	}
-	c.addAnswers(x, t)
+	c.addAnswers(r, x, t)
 	return x
 }
 
@@ -101,16 +101,20 @@ func (c *Class) answerIn(m *terms.Move) (Answer, bool) {
 	case m.Verb != terms.VerbObject && m.Verb != terms.VerbVeto:
 		return Answer{}, false
 	case len(m.Citing) > 0:
-		return Answer{Kind: "no", Ground: "because of " + c.words.Terms(m.Citing)}, true
+		return Answer{Kind: "no", Ground: "because of " + c.words.Terms(m.Citing), NotYet: isNotYet(m)}, true
 	}
-	return Answer{Kind: "no"}, true
+	return Answer{Kind: "no", NotYet: isNotYet(m)}, true
 }
 
 // verbs has the verb of each kind of answer: after one capital, and after several or after "you".
-var verbs = map[string][2]string{"yes": {"accepts", "accept"}, "if": {"accepts", "accept"}, "abstain": {"abstains", "abstain"}, "no": {"says no", "say no"}, "veto": {"vetoes", "veto"}}
+var verbs = map[string][2]string{"yes": {"accepts", "accept"}, "if": {"accepts", "accept"}, "abstain": {"abstains", "abstain"}, "no": {"says no", "say no"}, "veto": {"vetoes", "veto"},
+	"not yet": {"says “not yet”", "say “not yet”"}}
 
 // words writes the answer for the place after its subject: "still says no because of “Patrols”".
 func (a Answer) words(plural bool) string {
+	if a.NotYet && a.Kind == "no" {
+		a.Kind = "not yet"
+	}
 	verb := verbs[a.Kind][0]
 	if plural {
 		verb = verbs[a.Kind][1]
@@ -130,14 +134,19 @@ func agree(ids []string, one, several string) string {
 }
 
 // addAnswers adds what each capital has answered and why. The reason of the text then names all
-// capitals that say no or, if none does, all that have a condition.
-func (c *Class) addAnswers(x *Text, t *workbench.Table) {
+// capitals that say no or, if none does, all that have a condition. The computer is named wherever
+// it has answered. The caller holds c.mu.
+func (c *Class) addAnswers(r *room, x *Text, t *workbench.Table) {
 	x.Answers = map[string]Answer{}
-	vetoing := vetoers(t)
+	vetoing := slices.DeleteFunc(vetoers(t), func(id string) bool { // while the vote is open, "not yet" can still become a yes
+		e := answerOf(t, id)
+		return x.Open && e != nil && isNotYet(&e.Entry.Move)
+	})
+	var refusing []string
 	for i := range x.Parties {
 		p := &x.Parties[i]
 		if p.Symbol == workbench.No {
-			x.Cited = append(x.Cited, t.Plan.Cited(p.ID)...)
+			refusing, x.Cited = append(refusing, p.ID), append(x.Cited, t.Plan.Cited(p.ID)...)
 		}
 		e := answerOf(t, p.ID)
 		if e == nil || p.Symbol == workbench.None { // an answer in an earlier stage no longer counts
@@ -147,8 +156,8 @@ func (c *Class) addAnswers(x *Text, t *workbench.Table) {
 			if a.Still = e.Entry.Move.Version != t.Plan.Version; slices.Contains(vetoing, p.ID) {
 				a.Kind = "veto"
 			}
-			a.Yours = a.words(true)
-			p.Word, x.Answers[p.ID] = a.words(false), a
+			a.Yours, a.Computer = a.words(true), c.byComputer(r, e)
+			p.Name, p.Word, x.Answers[p.ID] = c.player(p.ID, a.Computer), a.words(false), a
 		}
 	}
 	slices.Sort(x.Cited)
@@ -156,7 +165,17 @@ func (c *Class) addAnswers(x *Text, t *workbench.Table) {
 	if len(vetoing) > 2 {
 		x.Headline = text.UpperFirst(workbench.Number(len(vetoing))) + " veto the text."
 	} else if len(vetoing) > 0 {
-		x.Headline = c.words.List(vetoing) + agree(vetoing, " vetoes.", " veto.")
+		x.Headline = c.players(vetoing, x.byComputer) + agree(vetoing, " vetoes.", " veto.")
+	} else if !x.Signed && slices.ContainsFunc(refusing, x.byComputer) {
+		verb := verbs["not yet"]
+		if slices.ContainsFunc(refusing, func(id string) bool { return !x.Answers[id].NotYet }) {
+			verb = verbs["no"]
+		}
+		who := c.players(refusing, x.byComputer)
+		if len(refusing) > 2 {
+			who = text.UpperFirst(workbench.Number(len(refusing)))
+		}
+		x.Headline = who + " " + agree(refusing, verb[0], verb[1]) + "."
 	}
 	for _, symbol := range []workbench.Symbol{workbench.No, workbench.Unsure} {
 		if reason := c.sentences(x, symbol); reason != "" && !x.Signed {
@@ -165,6 +184,9 @@ func (c *Class) addAnswers(x *Text, t *workbench.Table) {
 		}
 	}
 }
+
+// byComputer reports whether the computer has given a capital's answer to the text.
+func (x *Text) byComputer(capital string) bool { return x.Answers[capital].Computer }
 
 // sentences says what the capitals with a symbol have answered. Those with the same answer share a
 // sentence. Abstentions are left out.
@@ -181,7 +203,7 @@ func (c *Class) sentences(x *Text, symbol workbench.Symbol) string {
 	}
 	var all []string
 	for _, a := range order {
-		all = append(all, c.words.List(who[a])+" "+a.words(len(who[a]) > 1)+".")
+		all = append(all, c.players(who[a], x.byComputer)+" "+a.words(len(who[a]) > 1)+".")
 	}
 	return strings.Join(all, " ")
 }

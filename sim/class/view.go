@@ -30,6 +30,36 @@ func (c *Class) byComputer(r *room, answer *workbench.Event) bool {
 	return answer != nil && c.madeBy(r, answer.Entry).Person == ""
 }
 
+// computerMade reports whether the computer has made a move. The first text comes from the scenario.
+// The caller holds c.mu.
+func (c *Class) computerMade(r *room, e *terms.Entry) bool {
+	origin, made := c.state.seatAt(place{r.number, e.Move.Capital}).Moves[e.Move.Number]
+	return made && origin.Person == ""
+}
+
+// player returns the name of a capital, and says so if the computer has acted for it.
+func (c *Class) player(capital string, computer bool) string {
+	if computer {
+		return c.words.Name(capital) + " (the computer)"
+	}
+	return c.words.Name(capital)
+}
+
+// players is player for several capitals.
+func (c *Class) players(ids []string, computer func(id string) bool) string {
+	if len(ids) > 1 && !slices.ContainsFunc(ids, func(id string) bool { return !computer(id) }) {
+		return c.words.List(ids) + " (" + agree(ids[1:], "both", "all") + " the computer)"
+	}
+	if !slices.ContainsFunc(ids, computer) {
+		return c.words.List(ids)
+	}
+	var names []string
+	for _, id := range ids {
+		names = append(names, c.player(id, computer(id)))
+	}
+	return text.Join(names, "and")
+}
+
 // lastProposal returns the move that made the present version of the text: a proposal or an
 // amendment.
 func lastProposal(t *workbench.Table) *terms.Entry {
@@ -62,11 +92,10 @@ func (c *Class) story(r *room, t *workbench.Table) []Message {
 		if m.Verb == terms.VerbClock || m.Verb == terms.VerbCall {
 			said.Seat = "" // the lecturer or the clock closes a vote
 		} else if a, is := c.answerIn(m); is {
-			name := c.words.Name(m.Capital)
-			if c.byComputer(r, &x) {
-				name += " (the computer)"
-			}
-			said.Text = name + " " + a.words(false) + "."
+			said.Computer = c.byComputer(r, &x)
+			said.Text = c.player(m.Capital, said.Computer) + " " + a.words(false) + "."
+		} else if said.Computer = c.computerMade(r, x.Entry); said.Computer {
+			said.Text += " The computer made this move."
 		}
 		all = append(all, said)
 	}
@@ -174,6 +203,7 @@ func (c *Class) seatState(key string) any {
 	if position, answered := t.State.PositionOf(t.Plan.ID, who.Seat); answered {
 		s.Text.Answer = answers[position]
 	}
+	s.Text.NoVote = c.whyNotAsked(t, who.Seat)
 	s.Capitals, s.NotesOn, s.Notes = c.seats, c.state.NotesOn, c.notes(who.Room, who.Seat)
 	s.News = slices.DeleteFunc(slices.Clone(c.state.News), func(n News) bool { return !n.Sent || !isFor(n.To, who.place) })
 	slices.SortStableFunc(s.News, func(a, b News) int { return a.Number - b.Number })
@@ -181,6 +211,17 @@ func (c *Class) seatState(key string) any {
 		s.Machine = "The machine of " + s.Seat.Name + " is down. Until it runs again, you cannot answer or propose a text."
 	}
 	return s
+}
+
+// whyNotAsked says why a seat cannot answer the open text, or returns "" if it can.
+func (c *Class) whyNotAsked(t *workbench.Table, capital string) string {
+	switch {
+	case t.Plan.Outcome != terms.Open || t.State.IsAsked(t.Plan.ID, capital):
+		return ""
+	case c.hasVote(capital):
+		return c.words.Name(capital) + " is not asked in this stage of the vote."
+	}
+	return c.words.Name(capital) + " has no vote. Help the others to find a text."
 }
 
 // notes returns the notes in a room that a seat has sent or received. If seat is "", it returns all

@@ -26,7 +26,7 @@ func (c *Class) wallPages(ctx context.Context, mux *http.ServeMux, public bool) 
 			most = mostPeople // behind a proxy, all have one address
 			if code := r.FormValue("code"); code != "" {
 				c.mu.Lock()
-				invites = c.checkCode(r, code) == nil
+				invites = c.checkCode(w, r, code) == nil
 				c.mu.Unlock()
 			}
 		}
@@ -50,7 +50,7 @@ func (c *Class) wallState() *WallState {
 		refusals := slices.DeleteFunc(slices.Clone(x.Parties), func(p workbench.Party) bool { return p.Symbol != workbench.No })
 		if len(refusals) > 0 && !x.Signed {
 			first := x.Answers[refusals[0].ID]
-			same := !slices.ContainsFunc(refusals, func(p workbench.Party) bool { return x.Answers[p.ID] != first })
+			same := !slices.ContainsFunc(refusals, func(p workbench.Party) bool { return x.Answers[p.ID].Yours != first.Yours })
 			if same && first.Ground != "" && !first.Still {
 				x.Reason = text.UpperFirst(first.Ground) + "." // this follows a headline such as "South says no."
 			} else if len(refusals) > 1 || !first.Still {
@@ -63,7 +63,7 @@ func (c *Class) wallState() *WallState {
 		case !x.Open || len(refusals) > 0:
 			no++
 		}
-		s.Rooms = append(s.Rooms, x)
+		s.Rooms, s.Machines = append(s.Rooms, x), append(s.Machines, c.wallMachines(r))
 	}
 	s.Headline = roomsSigned(yes, len(s.Rooms))
 	if no > 0 {

@@ -22,8 +22,9 @@ class After {
       !saved && this.button("Save page and CSV", () => this.save())),
     h("main", {}, h("section.lead", {}, h("h1", { "aria-live": "polite" }, headline), h("p", {}, reason)),
       this.chart ? this.chart.el : state.table?.length ? refusals(state.table) : null,
-      h("section.rooms", { "aria-label": "The rooms" }, this.table, h("p.key.sub", { "aria-hidden": "true" }, h("span", {}, h("i"), "new text"), h("span", {}, h("i.no"), "somebody says no"), h("span", {}, h("i.yes"), "signed")),
-        this.film.el, this.questions, people(state)),
+      h("section.rooms", { "aria-label": "The rooms" }, this.table, h("p.key.sub", { "aria-hidden": "true" }, h("span", {}, h("i"), "new text"), h("span", {}, h("i.no"), "somebody says no"), h("span", {}, h("i.yes"), "signed"),
+        rooms.some((room) => room.story.some((s) => s.sign === "machine")) && h("span", {}, h("i.machine"), "machines")),
+        this.film.el, this.questions, incidents(rooms), people(state)),
       this.sheets.length > 0 && h("section.printed", {}, h("h2", {}, "Score sheets"), this.drawSheets())));
     this.chart?.draw();
   }
@@ -36,7 +37,7 @@ class After {
     const { minutes } = this.state;
     const signed = sign === "yes" ? story.findLastIndex((s) => s.sign === "yes") : -1;
     const strip = h("span.strip", {}, story.map(({ minute, text: words, sign: says, points: isNew = !this.sheets.length && says === "none" }, i) => {
-      const kind = i === signed ? "yes" : says === "no" ? "no" : isNew ? "none" : "";
+      const kind = i === signed ? "yes" : says === "no" || says === "machine" ? says : isNew ? "none" : "";
       if (!kind) return null;
       const mark = h(`button.${kind}`, { type: "button", "aria-label": `Minute ${minute}: ${words}`, onclick: () => this.open(room, i) }, h("i"));
       mark.style.left = `${(minute / (minutes || 1)) * 100}%`;
@@ -71,7 +72,7 @@ class After {
       put(links, h("a.btn.main", { href: `after/discussion.html${end}`, download: "" }, "Save the page"), h("a.btn", { href: `after/moves.csv${end}`, download: "" }, "Save the CSV"));
     };
     draw();
-    dialog("Save", h("p", {}, "The page is one file that opens without Parley. The CSV has a line for each move, note, piece of news and student. Both have the private notes."), h("label.row", {}, names, "Leave out the students' names"), links);
+    dialog("Save", h("p", {}, "The page is one file that opens without Parley. The CSV has a line for each move, fault, note, piece of news and student. Both have the private notes."), h("label.row", {}, names, "Leave out the students' names"), links);
   }
 }
 
@@ -117,6 +118,15 @@ class Film {
     if (this.room) this.move(this.room.room, this.room.points);
     this.el.hidden = true;
   }
+}
+
+/** incidents lists what happened to the machines of each room. */
+function incidents(rooms) {
+  return rooms.map(({ room, story }) => {
+    const all = story.filter((s) => s.sign === "machine");
+    return all.length > 0 && h("details", { open: rooms.length === 1 }, h("summary", {}, `The machines of room ${room} (${all.length})`),
+      h("ul", {}, all.map((s) => h("li", {}, h("span.sub", {}, `${s.minute} min: `), s.text))));
+  });
 }
 
 /** people returns the students, their notes and the news. Each list is shut at first, since the

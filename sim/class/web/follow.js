@@ -3,9 +3,13 @@
 // A browser opens at most six connections to a server, and a stream holds one of them for good. So
 // the tabs that show the same page share one stream: the tab that was opened or looked at last
 // reads it, and passes on what it reads.
+//
+// Some tunnels hold back an answer until it has ended, so a stream stays silent. Then the page polls:
+// it asks for one state every second.
 
 const ANSWER_TIMEOUT = 4000; // ms that the server may take for its first answer
 const SILENCE_TIMEOUT = 12000; // ms without a message until the page connects again
+const POLL_PAUSE = 1000; // ms between two requests of a page that polls
 const RETRY_DELAY = 1000; // ms; the pauses between two attempts are computed from it
 
 /**
@@ -36,6 +40,7 @@ export function follow(address, { show, lost, none }) {
   let stream = null; // null while another tab reads
   let since = 0;
   let watch = 0;
+  let polls = false;
 
   /** @param {News} news */
   function take(news) {
@@ -70,7 +75,17 @@ export function follow(address, { show, lost, none }) {
       tabs?.postMessage(news);
       take(news);
     };
-    const ended = await read(address, mine, tell);
+    const ended = await read(polls ? `${address}${address.includes("?") ? "&" : "?"}once` : address, mine, tell);
+    if (mine !== stream) return;
+    if (ended === "silent" && !polls && !document.hidden) { // a hidden page may only have slept
+      polls = true;
+      return open();
+    }
+    if (ended === "worked" && polls) {
+      watch = window.setTimeout(open, POLL_PAUSE);
+      return;
+    }
+    if (ended === "failed" && !navigator.onLine) polls = false; // the network was the cause
     if (ended !== "worked") tell(ended === "no seat" ? { none: true } : { lost: true });
     if (mine === stream && ended !== "no seat") later(ended === "worked" ? RETRY_DELAY / 5 : RETRY_DELAY * (1 + Math.random()));
   }
@@ -99,14 +114,14 @@ export function follow(address, { show, lost, none }) {
  * @param {string} address
  * @param {AbortController} stream
  * @param {(news: News) => void} tell
- * @returns {Promise<"no seat" | "worked" | "failed">}
+ * @returns {Promise<"no seat" | "worked" | "silent" | "failed">}
  */
 async function read(address, stream, tell) {
   let timer = 0;
   /** @param {number} ms */
   const wait = (ms) => {
     clearTimeout(timer);
-    timer = window.setTimeout(() => stream.abort(), ms);
+    timer = window.setTimeout(() => stream.abort("silent"), ms);
   };
   let had = false;
   try {
@@ -129,5 +144,6 @@ async function read(address, stream, tell) {
   } finally {
     clearTimeout(timer);
   }
+  if (stream.signal.reason === "silent") return "silent";
   return had ? "worked" : "failed";
 }

@@ -86,6 +86,8 @@ var pageStates = []struct {
 	{"desk-end", "/desk", nil, `document.querySelector(".bar .main").click()`},
 	{"wall", "/wall", nil, ""},
 	{"wall-lobby", "/wall", func(s *fakeServer) { valueAt(s.states["wall"], "clock").(object)["phase"] = "lobby" }, ""},
+	{"wall-machines", "/wall?five", func(s *fakeServer) { setMachines(s, 5) }, `document.dispatchEvent(new KeyboardEvent("keydown", {key: "m"}))`},
+	{"wall-machines-many", "/wall?fifteen", func(s *fakeServer) { setMachines(s, 15) }, `document.dispatchEvent(new KeyboardEvent("keydown", {key: "m"}))`},
 	{"wall-text", "/wall", func(s *fakeServer) { s.states["wall"]["rooms"] = s.states["wall"]["rooms"].([]any)[3:4] }, ""},
 	{"wall-long", "/wall", func(s *fakeServer) { // long sentences, eight terms and fifteen parties
 		room := valueAt(s.states["wall"], "rooms", 3).(object)

@@ -1,9 +1,9 @@
 // The machines of the rooms. Press a machine to stop or restart it, or a line to cut or repair it.
 
 import { h, put, setText } from "../../internal/web/dom.js";
-import { DOWN, FOLLOWER, LEADER } from "../../internal/web/model.js";
 import { dialog } from "../../internal/web/dialog.js";
 import { Wires } from "../../internal/web/machines.js";
+import { runOf } from "./room.js";
 
 export class Machines {
   constructor(desk) {
@@ -67,14 +67,4 @@ function isWorking(room, chosen) {
 function faultsOf({ machines, lines }) {
   const name = (id) => machines.find((m) => m.id === id)?.name;
   return [...machines.filter((m) => !m.up).map((m) => `The machine of ${m.name} is stopped.`), ...lines.filter((l) => l.cut).map((l) => `The line between ${name(l.a)} and ${name(l.b)} is cut.`)];
-}
-
-/** runOf returns a room's machines and lines in the form that the class Wires needs. */
-function runOf({ machines, lines }) {
-  const at = (id) => machines.findIndex((m) => m.id === id);
-  return {
-    place: "class", capitals: machines.map((m) => ({ name: m.name, votes: true })), name: (i) => machines[i].name, reach: { at: () => null }, voteless: () => [], leader: () => machines.findIndex((m) => m.up && m.leader),
-    role: machines.map((m) => ({ at: () => [m.up ? (m.leader ? LEADER : FOLLOWER) : DOWN, 0] })),
-    linesAt: () => lines.filter((l) => l.cut).flatMap((l) => [{ from: at(l.a), to: at(l.b), cut: true }, { from: at(l.b), to: at(l.a), cut: true }]),
-  };
 }

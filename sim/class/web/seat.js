@@ -20,8 +20,9 @@ class Seat {
     this.table = new Table(this);
     this.news = new Part(h("div", { "aria-live": "polite" }), ({ text }) => text && h("p.card.news", {}, h("b", {}, "News"), h("span", {}, text),
       h("button.btn", { type: "button", onclick: () => this.closeNews() }, "Close")));
-    this.brief = new Part(h("div.column"), ({ common, own, limits }) => [h("section.card.words", {}, h("h2", {}, "For all"), h("p", {}, common)),
-      (own || limits.length > 0) && h("section.card.words", {}, h("h2", {}, "For you"), h("p.sub", {}, "Only you can read this."), own && h("p", {}, own), limits.map((limit) => h("p", {}, h("b", {}, limit))))]);
+    this.brief = new Part(h("div.column"), ({ common, own, limits }) => [common && h("section.card.words", {}, h("h2", {}, "For all"), h("p", {}, common)),
+      (own || limits.length > 0) && h("section.card.words", {}, h("h2", {}, "For you"), h("p.sub", {}, "Only you can read this."), own && h("p", {}, own), limits.map((limit) => h("p", {}, h("b", {}, limit)))),
+      !common && !own && !limits.length && h("p.sub", {}, "The scenario has no brief for you. Your teacher says what it is about.")]);
     this.hand = h("button.btn", { type: "button", onclick: () => this.send("seat/hand", { on: !this.state.hand }) });
     this.notes = new Notes(this);
     this.story = new Part(h("ol.card.story"), (lines) => (lines.length ? lines.map((l) => h("li", {}, h("span.sub", {}, `${l.minute} min`), h(`span.${l.sign || "none"}`, {}, l.text)))

@@ -112,7 +112,7 @@ func (s *fakeServer) stream(w http.ResponseWriter, r *http.Request, page string)
 			w.Header().Set("Content-Type", "text/event-stream")
 			_, err = fmt.Fprintf(w, "event: state\ndata: %s\n\n", data)
 		}
-		if err != nil || http.NewResponseController(w).Flush() != nil {
+		if err != nil || http.NewResponseController(w).Flush() != nil || r.URL.Query().Has("once") {
 			return
 		}
 		select {

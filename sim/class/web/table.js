@@ -100,7 +100,7 @@ export class Table {
     const by = drafting && !own && draft.by !== person ? draft.by : "";
     const not = drafting && !own ? draft.not : "";
     this.acts.show(locked || clock.phase !== "talk" ? { result: text.result || WHY_LOCKED[clock.phase], tries: !locked, drafting: drafting && (hasPen || Boolean(own)), not: !locked && not } : {
-      hasPen, drafting, by, pen, asked: penAsked, me: person, own: Boolean(own), not, answer: text.answer, open: text.open, votes: text.abstain, result: text.result,
+      hasPen, drafting, by, pen, asked: penAsked, me: person, own: Boolean(own), not, answer: text.answer, open: text.open, noVote: text.noVote, votes: text.abstain, result: text.result,
     });
   }
 
@@ -136,7 +136,7 @@ export class Table {
   /** drawActs returns the buttons and messages below the text. The parameter votes says whether the
       seat may abstain. The parameter by names the person who changed the draft last, if it was not
       this student. The parameter not says why the draft is not allowed. */
-  drawActs({ hasPen, drafting, by, pen, asked, me, own, not, answer, open, votes, result, tries }) {
+  drawActs({ hasPen, drafting, by, pen, asked, me, own, not, answer, open, noVote, votes, result, tries }) {
     const button = (look, label, press, props) => h(`button.btn${look}`, { type: "button", "data-key": label, onclick: press, ...props }, label);
     const rows = [result && h("p.result", {}, result)];
     if (not) rows.push(h("p.not", {}, not));
@@ -149,13 +149,14 @@ export class Table {
     if (hasPen && (drafting || !open)) rows.push(button(".main.long", "Propose this text", () => this.propose(), { disabled: Boolean(not) }));
     if (!hasPen && own) rows.push(button(".main.long", "Suggest this text", () => this.store(this.values)));
     if (drafting && (hasPen || own)) rows.push(button(".long", "Back to the proposed text", () => this.back()));
+    else if (noVote) rows.push(h("p.long", {}, noVote));
     else if (hasPen && open) {
       const pressed = (a) => ({ "aria-pressed": String(answer === a) });
       rows.push(button(".yes", "✓ Accept", () => this.answer({ answer: "yes" }), pressed("yes")), button(".if", "Accept if …", () => this.acceptIf(), pressed("if")),
         votes && button(".if", "Abstain", () => this.answer({ answer: "abstain" }), pressed("abstain")), button(".no", "✕ Say no …", () => this.sayNo(), pressed("no")));
       if (answer) rows.push(h("p.sub", {}, "You can change this answer until the vote closes."));
     }
-    if (!hasPen) rows.push(asked === me ? h("p.long", {}, `You asked ${pen} for the pen.`) : [h("p", {}, `${pen} holds the pen, and answers for all of you.`), button("", "Give me the pen", () => this.seat.send("seat/pen"))]);
+    if (!hasPen) rows.push(asked === me ? h("p.long", {}, `You asked ${pen} for the pen.`) : [h("p", {}, `${pen} holds the pen, and ${noVote ? "proposes texts" : "answers"} for all of you.`), button("", "Give me the pen", () => this.seat.send("seat/pen"))]);
     return rows;
   }
 

@@ -2,10 +2,12 @@
 
 import { h, put, setText } from "../../internal/web/dom.js";
 import { sign } from "../../internal/web/outcome.js";
+import { Network } from "../../internal/web/network.js";
 import { follow } from "./follow.js";
+import { runOf } from "./room.js";
 import { Clock, code, Part, ready, valueOf } from "./shared.js";
 
-const KEYS = { l: "Lobby", t: "Text", r: "Rooms", d: "Dark", b: "Blank" };
+const KEYS = { l: "Lobby", t: "Text", r: "Rooms", m: "Machines", d: "Dark", b: "Blank" };
 // If a text has more parties than this, its list names at most FEW - 1 parties that say no, and
 // counts the others.
 const FEW = 6;
@@ -18,7 +20,7 @@ const COUNTED = {
 class Wall {
   constructor() {
     this.chosen = ""; // the view that somebody has chosen; "" if nobody has chosen one yet
-    this.room = 0; // the view "text" shows the room with the index this.room % rooms.length
+    this.room = 0; // the views "text" and "machines" show the room with the index this.room % rooms.length
     this.clock = new Clock();
     this.headline = h("h1", { "aria-live": "polite" });
     this.view = new Part(h("div.view"), (shown) => this[shown.view](shown));
@@ -37,8 +39,8 @@ class Wall {
     if (key === "d") root.dataset.theme = root.dataset.theme === "dark" ? "light" : "dark";
     else if (key === "b") this.blank = !this.blank;
     else {
-      const view = { l: "lobby", t: "text", r: "table" }[key];
-      if (view === "text" && this.shown === "text" && !this.blank) this.room++; // the text of the next room
+      const view = { l: "lobby", t: "text", r: "table", m: "machines" }[key];
+      if (["text", "machines"].includes(view) && this.shown === view && !this.blank) this.room++; // the next room
       this.chosen = view;
       this.blank = false;
     }
@@ -61,7 +63,8 @@ class Wall {
     const several = rooms.length > 1;
     this.el.hidden = Boolean(this.blank);
     const { headline, reason, address, qr, people, closed } = state;
-    this.view.show({ lobby: { view: "lobby", code: state.code, address, qr, people, closed }, text: { view: "text", ...room, several }, table: { view: "table", headline, reason, rooms } }[this.shown]);
+    this.view.show({ lobby: { view: "lobby", code: state.code, address, qr, people, closed }, text: { view: "text", ...room, several }, table: { view: "table", headline, reason, rooms },
+      machines: { view: "machines", ...state.machines?.[this.room % rooms.length], several } }[this.shown]);
     this.fit();
   }
 
@@ -83,7 +86,8 @@ class Wall {
     });
     // Each reason is beside its party, unless there is a text below the headline or little room.
     const refusal = (p) => {
-      if (many || result || reason) return kind(p) === "veto" ? "vetoes" : "says no";
+      if (many || result || reason) return kind(p) === "veto" ? "vetoes" : answers[p.id]?.notYet ? "not yet" : "says no";
+      if (answers[p.id]?.notYet) return p.word;
       return kind(p) === "no" && !answers[p.id].still && answers[p.id].ground || p.word;
     };
     return h("section.text", {}, h("header", {}, h("p.quiet", {}, several ? `Room ${room} · ${title}` : title, h("br"), rule, veto && [h("br"), veto]), this.clock.el),
@@ -103,6 +107,20 @@ class Wall {
     list.style.setProperty("--rows", Math.ceil(rooms.length / columns));
     return h("section.rooms", {}, h("header", {}, h("div", {}, this.headline, h("p", {}, reason)), this.clock.el),
       list);
+  }
+
+  machines({ room, several, headline, reason, machines = [], lines = [], story = [] }) {
+    setText(this.headline, headline ?? "");
+    const network = new Network(runOf({ machines, lines }));
+    network.show({ t: 0 });
+    const many = machines.length > FEW;
+    const row = (m) => h(m.up ? "tr" : "tr.down", {}, h("th", { scope: "row" }, m.name), h("td", {}, m.noVote ? "no vote yet" : m.role), [m.term, m.last, m.commit].map((n) => h("td", {}, m.up ? String(n) : "")));
+    const table = (some) => h("table", {}, h("thead", {}, h("tr", {}, ["Machine", "Role", "Term", "Log", "Commit"].map((words) => h("th", { scope: "col" }, words)))), h("tbody", {}, some.map(row)));
+    const half = Math.ceil(machines.length / 2);
+    return h("section.machines", {}, h("header", {}, h("div", {}, this.headline, h("p", {}, several ? `Room ${room} · ${reason}` : reason)), this.clock.el),
+      h("div.both", {}, many ? [table(machines.slice(0, half)), table(machines.slice(half))] : [h("div.network", {}, network.svg), table(machines)]),
+      h("p.sr", {}, network.words.textContent),
+      h("ol", {}, story.map((s) => h("li", {}, h("span.quiet", {}, `${s.minute} min `), s.text))));
   }
 
   /** fit makes large letters smaller, and if necessary wraps the headline, until all is visible. */
