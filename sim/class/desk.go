@@ -289,6 +289,8 @@ func (c *Class) deskRoom(r *room) DeskRoom {
 		}
 		if seat.notAsked = d.Text.Open && !t.State.IsAsked(t.Plan.ID, id); !c.hasVote(id) {
 			seat.Word = "has no vote"
+		} else if seat.notAsked && seat.Word == "" {
+			seat.Word = "is not asked in this stage"
 		}
 		if sheet := c.sheetOf(c.party(id), t.Plan.Terms); sheet != nil {
 			seat.Points, seat.WalkAway, seat.Best = sheet.Points, sheet.WalkAway, sheet.Best

@@ -1,7 +1,6 @@
 package class
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -160,6 +159,7 @@ func (c *Class) withIncidents(r *room, t *workbench.Table, story []Message, name
 func (c *Class) machineFact(r *room, t *workbench.Table) (f fact, lost, had bool) {
 	count := map[string]int{}
 	var missing []string
+	computer := map[string]bool{}
 	for _, x := range c.state.incidentsIn(r.number) {
 		if x.Kind != notRecorded {
 			count[x.Kind]++
@@ -172,7 +172,7 @@ func (c *Class) machineFact(r *room, t *workbench.Table) (f fact, lost, had bool
 		_, isAnswer := c.answerIn(&x.Move)
 		if last := answerOf(t, x.Move.Capital); isAnswer && x.Move.Version == t.Plan.Version && x.After >= lastProposal(t).Result.Sequence &&
 			(last == nil || last.Entry.Result.Sequence <= x.After) && !slices.Contains(missing, x.Move.Capital) {
-			missing = append(missing, x.Move.Capital)
+			missing, computer[x.Move.Capital] = append(missing, x.Move.Capital), x.Person == ""
 		}
 	}
 	var parts []string
@@ -185,7 +185,8 @@ func (c *Class) machineFact(r *room, t *workbench.Table) (f fact, lost, had bool
 	f = fact{headline: fmt.Sprintf("Room %d had %s.", r.number, text.Join(parts, "and")), question: "When could its machines record a move, and when not?"}
 	if lost = len(missing) > 0 && t.Plan.Outcome != terms.Adopted; lost {
 		f.headline, f.reason = fmt.Sprintf("In room %d, the machines did not record every answer.", r.number),
-			fmt.Sprintf("%s answered the last text, but the record does not have this. That is no political decision. %s", c.words.ListAll(missing), f.headline)
+			fmt.Sprintf("%s answered the last text, but the record does not have this. That is no political decision. %s",
+				c.players(missing, func(id string) bool { return computer[id] }), f.headline)
 	}
 	return f, lost, len(parts) > 0
 }
@@ -214,7 +215,9 @@ func (c *Class) wallMachines(r *room) WallMachines {
 			leader = m
 		}
 	}
-	w.Headline = cmp.Or(leader.Name.Name, "Nobody") + " leads."
+	if w.Headline = "No machine leads."; leader.Leader {
+		w.Headline = c.words.Whose(leader.ID) + " machine leads."
+	}
 	w.Reason = fmt.Sprintf("Machines with a vote in Raft: %d of %d run. %d must store a move.", running, voters, voters/2+1)
 	return w
 }

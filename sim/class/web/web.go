@@ -6,9 +6,11 @@
 package web
 
 import (
+	"compress/gzip"
 	"embed"
 	"io"
 	"net/http"
+	"strings"
 
 	"github.com/parley-sim/parley/sim/report/htmlfile"
 )
@@ -28,10 +30,18 @@ const (
 	After Page = "after" // for the discussion after the talk
 )
 
-// ServeHTTP sends the page. The page then asks the server what to show.
-func (p Page) ServeHTTP(w http.ResponseWriter, _ *http.Request) {
+// ServeHTTP sends the page. The page then asks the server what to show. It is compressed, since a
+// whole class loads it at the same time.
+func (p Page) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
-	_ = p.Write(w, nil) // an error means that the connection has failed
+	w.Header().Set("Vary", "Accept-Encoding")
+	if !strings.Contains(r.Header.Get("Accept-Encoding"), "gzip") {
+		_ = p.Write(w, nil) // an error means that the connection has failed
+		return
+	}
+	w.Header().Set("Content-Encoding", "gzip")
+	packed := gzip.NewWriter(w)
+	_, _ = p.Write(packed, nil), packed.Close()
 }
 
 // Write writes a page as one HTML file. The saved discussion contains its state, so it needs no

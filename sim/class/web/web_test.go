@@ -1,9 +1,9 @@
 package web_test
 
 import (
-	"bytes"
 	"context"
 	"fmt"
+	"net/http/httptest"
 	"slices"
 	"strings"
 	"testing"
@@ -44,13 +44,12 @@ func awaitOneRequest(t *testing.T, s *fakeServer, address string) string {
 	return all[0]
 }
 
+// TestSize checks how much a phone has to load.
 func TestSize(t *testing.T) {
-	var b bytes.Buffer
-	if err := web.Seat.Write(&b, nil); err != nil {
-		t.Fatal(err)
-	}
-	if b.Len() > 40_000 {
-		t.Errorf("the page of a seat has %d bytes, want at most 40,000, since thirty phones load it at the same time", b.Len())
+	r, w := httptest.NewRequest("GET", "/", nil), httptest.NewRecorder()
+	r.Header.Set("Accept-Encoding", "gzip, deflate")
+	if web.Seat.ServeHTTP(w, r); w.Body.Len() > 20_000 {
+		t.Errorf("the page of a seat is sent as %d bytes, want at most 20,000, since thirty phones load it at the same time", w.Body.Len())
 	}
 }
 
