@@ -45,8 +45,8 @@ func grown(articles int) string {
 }
 
 // BenchmarkPress presses values in Chromium: of the 28 points, and of a text with 280 articles. It
-// reports the median time until the page shows the new verdict, and the longest time in which the
-// page could not answer a key meanwhile.
+// reports the median time until the page shows the new verdict and until it shows the whole board,
+// and the longest time in which it could not answer a key meanwhile.
 func BenchmarkPress(b *testing.B) {
 	b.Chdir("../..")
 	file := filepath.Join(b.TempDir(), "parley.html")
@@ -60,28 +60,35 @@ func BenchmarkPress(b *testing.B) {
 			p.Await(`document.body.classList.contains("ready")`)
 			text, _ := json.Marshal(c[1])
 			browser.Eval[int](p, `(parley.workbench.open({title: "", text: `+string(text)+`}), 0)`)
-			var verdict, busy []float64
+			var verdict, board, busy []float64
 			for b.Loop() {
 				p.Await(`parley.workbench.played`) // the run on machines after the last press has ended
 				ms := browser.Eval[[]float64](p, `new Promise((done) => {
-					const w = parley.workbench, answer = w.answer, start = performance.now();
+					const w = parley.workbench, {matrix} = w.board, start = performance.now();
 					let last = start, busy = 0;
 					const tick = () => (busy = Math.max(busy, performance.now() - last), last = performance.now());
 					const timer = setInterval(tick, 1);
 					w.played = false;
-					w.answer = (...all) => {
-						answer.apply(w, all);
-						delete w.answer;
+					let verdict = 0;
+					matrix.show = (...all) => {
+						delete matrix.show;
+						matrix.show(...all);
 						document.body.offsetHeight; // lays the page out
+						verdict = performance.now() - start;
+					};
+					w.answer = (...all) => {
+						delete w.answer;
+						w.answer(...all);
+						document.body.offsetHeight;
 						clearInterval(timer);
-						done([tick() - start, busy]);
+						done([verdict, tick() - start, busy]);
 					};
 					const rows = document.querySelectorAll(".article:has([role=radio])");
 					rows[(w.turn * 5) % rows.length].querySelector(".opt:not(.now)").click();
 				})`)
-				verdict, busy = append(verdict, ms[0]), append(busy, ms[1])
+				verdict, board, busy = append(verdict, ms[0]), append(board, ms[1]), append(busy, ms[2])
 			}
-			for unit, all := range map[string][]float64{"ms/verdict": verdict, "ms/busy": busy} {
+			for unit, all := range map[string][]float64{"ms/verdict": verdict, "ms/board": board, "ms/busy": busy} {
 				b.ReportMetric(slices.Sorted(slices.Values(all))[len(all)/2], unit)
 			}
 		})

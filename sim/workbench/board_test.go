@@ -147,7 +147,7 @@ func TestManyRefuse(t *testing.T) {
 // BenchmarkPress measures what the engine does between a press and the new verdict.
 func BenchmarkPress(b *testing.B) {
 	for _, c := range [][6]string{{"28", library(b, "points-28"), "american", "army", "650000", "700000"}, {"200", longText(200, 27), "text", "a0", "some", "more"},
-		{"280", string(grown.Sheet{Articles: 280, Parties: 5, Drafts: 2}.Scenario()), "draft-1", "t1", "o1", "o2"}} {
+		{"280", string(grown.Sheet{Articles: 280, Parties: 5, Drafts: 10}.Scenario()), "draft-1", "t1", "o1", "o2"}} {
 		b.Run(c[0], func(b *testing.B) {
 			e := newEngine()
 			for i := 0; b.Loop(); i++ {

@@ -49,7 +49,7 @@ type Change struct {
 
 // edit makes the change that a question asks for. It returns the new text of the file under the key
 // "text" and, if the page should show another plan then, its id under "plan".
-func edit(ctx context.Context, q *question) (map[string]string, error) {
+func edit(ctx context.Context, q *question, progress func(any)) (map[string]string, error) {
 	c := q.Change
 	if c == nil {
 		return nil, errors.New(`say what to change: the question "edit" needs the key "change"`)
@@ -64,7 +64,7 @@ func edit(ctx context.Context, q *question) (map[string]string, error) {
 	case c.Fault != "":
 		addFault(q.s, f, c)
 	default:
-		f, plan, err = editPlan(ctx, q)
+		f, plan, err = editPlan(ctx, q, progress)
 	}
 	if err == nil && (f.text != q.Text || f.err != nil) {
 		_, err = f.parse()
@@ -82,7 +82,7 @@ func edit(ctx context.Context, q *question) (map[string]string, error) {
 }
 
 // editPlan makes a change that depends on how a plan has fared. It also returns the plan to show.
-func editPlan(ctx context.Context, q *question) (f *sourceFile, plan string, err error) {
+func editPlan(ctx context.Context, q *question, progress func(any)) (f *sourceFile, plan string, err error) {
 	c := q.Change
 	if q.s.Plan(c.Plan) == nil {
 		return nil, "", fmt.Errorf("the file has no plan %q", c.Plan)
@@ -111,9 +111,44 @@ func editPlan(ctx context.Context, q *question) (f *sourceFile, plan string, err
 	case q.lesson != nil:
 		f, err = q.pressInExercise(ctx, end, c.Plan, values)
 	default:
+		if len(q.Text) > longFile {
+			end.foresee(ctx, c.Plan, values, progress)
+		}
 		plan, err = end.press(f, c.Plan, values)
 	}
 	return f, plan, err
+}
+
+// longFile is the size in bytes from which a browser needs a noticeable time to edit and parse a file.
+const longFile = 15_000
+
+// verdict is how a plan fares after a press, and the rows that the press changes.
+type verdict struct {
+	Frame frame  `json:"frame"`
+	Lines []line `json:"lines"`
+}
+
+// foresee gives the function progress the verdict on a press before the file is changed.
+func (c *Conference) foresee(ctx context.Context, plan string, values map[string]string, progress func(any)) {
+	settings, words := c.saidText(plan), scenarios.NewWords(&c.s.Charter, c.s.Plans)
+	for term, value := range values {
+		v, err := words.Value("this value", term, value)
+		if err != nil || c.s.Bargains() { // the edit reports the mistake; bargainers can change every row
+			return
+		}
+		settings = matrix.With(settings, term, &v)
+	}
+	s, plan := c.pressed(plan, settings, slices.Collect(maps.Keys(values))...)
+	end, err := play(ctx, s)
+	if err != nil {
+		return
+	}
+	end.onBoard = true
+	d := draftsOf(s, end, plan, []string{plan})
+	v := verdict{Frame: end.frame(d, true)}
+	d.Articles = slices.DeleteFunc(d.Articles, func(a *matrix.Article) bool { return values[a.ID] == "" })
+	v.Lines = d.lines(end.textOf(plan), d.Parties)
+	progress(v)
 }
 
 // propose adds a step to the script, in which the first capital that is not an observer proposes

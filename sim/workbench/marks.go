@@ -56,13 +56,6 @@ func tries(ctx context.Context, q *question, progress func(any)) (*Tries, error)
 	if plan == "" || q.s.Bargains() { // if they bargain, a ✓ would promise a deal that need not have the value
 		return all, nil
 	}
-	tried, copied := end, plan
-	if f := q.file(); end.needsCopy(plan) && q.lesson == nil && !q.Typed {
-		copied, _ = end.addWorkingText(f, plan, nil) // the plan was proposed, and no value is read
-		if tried, err = f.play(ctx); err != nil {
-			return nil, err
-		}
-	}
 	f, now, tests := q.file(), end.textOf(plan), matrix.TestsByTerm(q.s)
 	var changes []terms.Setting
 	for i := range q.s.Charter.Terms {
@@ -90,7 +83,7 @@ func tries(ctx context.Context, q *question, progress func(any)) (*Tries, error)
 			if ctx.Err() != nil {
 				return nil, ctx.Err()
 			} else if slices.Contains(disputed, x.Term) == first {
-				all.Marks[i] = q.mark(ctx, tried, copied, x)
+				all.Marks[i] = q.mark(ctx, end, plan, x)
 				progress(&Tries{Marks: all.Marks[i : i+1]})
 			}
 		}
@@ -116,8 +109,11 @@ func (q *question) mark(ctx context.Context, c *Conference, plan string, x terms
 			return m
 		}
 		var err error
-		if q.lesson == nil || q.Typed {
+		if q.Typed {
 			end, err = play(ctx, c.edited(s, plan, changed, x.Term))
+		} else if q.lesson == nil {
+			s, plan = c.pressed(plan, changed, x.Term)
+			end, err = play(ctx, s)
 		} else if f, refused := q.pressInExercise(ctx, c, plan, map[string]string{x.Term: m.Value}); refused != nil {
 			m.Pass = nil
 			return m

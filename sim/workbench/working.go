@@ -114,11 +114,7 @@ func (c *Conference) addWorkingText(f *sourceFile, base string, values map[strin
 			set = append(set, scenarios.WriteText(term)+": "+value)
 		}
 	}
-	title := ""
-	for n := len(c.s.Plans) + 1; title == "" || slices.ContainsFunc(c.s.Plans, func(p scenarios.Plan) bool { return p.Draft.Title == title }); n++ {
-		title = fmt.Sprint("Draft ", n)
-	}
-	id := idsOf(c.s).New(title, "")
+	id, title := c.nextDraft()
 	plan := fmt.Sprintf("title: %s, based_on: %s, working: true", title, scenarios.WriteText(base))
 	if set != nil {
 		plan += ", terms: {" + strings.Join(set, ", ") + "}"
@@ -126,16 +122,41 @@ func (c *Conference) addWorkingText(f *sourceFile, base string, values map[strin
 	if without != nil {
 		plan += ", without: [" + strings.Join(without, ", ") + "]"
 	}
-	step := fmt.Sprintf("{at: %s, propose: %s, by: %s}", scenarios.WriteValue(terms.Span(proposal.Time.Sub(c.s.Start))), id, c.neutralProposer(proposal))
+	by, noConsent := c.neutralProposer(proposal)
+	step := fmt.Sprintf("{at: %s, propose: %s, by: %s%s}", scenarios.WriteValue(terms.Span(proposal.Time.Sub(c.s.Start))), id, scenarios.WriteText(by), map[bool]string{true: ", consents: false"}[noConsent])
 	f.change(scenarios.Edit{Path: []string{"plans", id}, Values: []string{"{" + plan + "}"}, Last: true},
 		scenarios.Edit{Path: []string{"script", strconv.Itoa(len(c.s.Script))}, Values: []string{step}})
 	return id, nil
 }
 
-// neutralProposer writes who proposes the copy of a plan. To propose is to consent, but a working
+// nextDraft names a new plan.
+func (c *Conference) nextDraft() (id, title string) {
+	for n := len(c.s.Plans) + 1; title == "" || slices.ContainsFunc(c.s.Plans, func(p scenarios.Plan) bool { return p.Draft.Title == title }); n++ {
+		title = fmt.Sprint("Draft ", n)
+	}
+	return idsOf(c.s).New(title, ""), title
+}
+
+// pressed returns the scenario that a press makes if it gives some terms of a plan their values in a
+// text, and the plan that then has them. It is much faster than to edit and parse the file.
+func (c *Conference) pressed(plan string, settings []terms.Setting, changed ...string) (*scenarios.Scenario, string) {
+	if !c.needsCopy(plan) {
+		return c.edited(c.s, plan, settings, changed...), plan
+	}
+	s, proposal := *c.s, c.proposal(plan)
+	copied, at := scenarios.Plan{Draft: s.Plan(plan).Draft, Working: true}, proposal.Time.Sub(s.Start)
+	copied.ID, copied.Draft.Title = c.nextDraft()
+	by, noConsent := c.neutralProposer(proposal)
+	s.Plans = append(slices.Clip(s.Plans), copied)
+	s.Script = append(slices.Clip(s.Script), scenarios.Step{At: &scenarios.Span{Min: at, Max: at}, By: []string{by},
+		Move: &terms.Move{Verb: terms.VerbPropose, Plan: copied.ID, NoConsent: noConsent}})
+	return c.edited(&s, copied.ID, settings, changed...), copied.ID
+}
+
+// neutralProposer returns who proposes the copy of a plan. To propose is to consent, but a working
 // text must be judged by the limits of all. So a capital without a vote proposes it, or the author
 // of the paper leaves its answer to its policy.
-func (c *Conference) neutralProposer(proposal *sim.Played) string {
+func (c *Conference) neutralProposer(proposal *sim.Played) (id string, noConsent bool) {
 	draft := &c.s.Plan(proposal.Plan).Draft
 	procedure, author := c.s.Charter.Procedure(draft.Procedure), proposal.Capital
 	votes := func(id string) bool { return isAsked(&c.s.Charter, draft, id) }
@@ -147,9 +168,9 @@ func (c *Conference) neutralProposer(proposal *sim.Played) string {
 	case len(mediators) > 0:
 		author = mediators[0]
 	case proposal.NoConsent || matrix.PartyOf(c.s, author).Policy != nil:
-		return scenarios.WriteText(author) + ", consents: false"
+		noConsent = true
 	}
-	return scenarios.WriteText(author)
+	return author, noConsent
 }
 
 // isAsked reports whether a capital has a vote on a draft.

@@ -6,7 +6,7 @@ import { Top } from "./answer.js";
 import { compare } from "./compare.js";
 import { Matrix } from "./matrix.js";
 
-/** @import {BoardData, Comparison, Frame, Group, Tab} from "./types.js" */
+/** @import {BoardData, Comparison, Frame, Group, Line, Tab} from "./types.js" */
 /**
  * @typedef {{edit: (change: object) => void, choose: (plan: string) => void, undo: () => void,
  *   compare: (plans: string[], then: (answer: Comparison) => void) => void}} Hooks
@@ -70,6 +70,7 @@ export class Board {
     const frame = data?.frames[i];
     if (!data || !frame) return;
     this.frame = i;
+    this.el.classList.remove("behind");
     const title = data.tabs.find((tab) => tab.plan === data.plan)?.title ?? "";
     const own = !data.answer.headline;
     const reason = [frame.reason, frame.press && !data.working && data.press].filter(Boolean).join(" ");
@@ -79,6 +80,18 @@ export class Board {
     this.matrix.show({ ...frame, headline: own ? title : frame.headline, reason: [data.working?.note, own ? "" : reason].filter(Boolean).join(" ") },
       data.versions[frame.version] ?? [], this.ordered ? undefined : this.groups, data.working?.changed ?? (this.trial?.plan === data.plan ? this.trial.terms : []));
     this.showState(frame);
+  }
+
+  /**
+   * foresee shows the verdict on a press while a long file is still being changed. The rest of the
+   * board is paler until it follows.
+   * @param {{frame: Frame, lines: Line[]}} verdict
+   */
+  foresee({ frame, lines }) {
+    const { matrix } = this;
+    this.el.classList.add("behind");
+    matrix.mark(null);
+    matrix.show(frame, [...matrix.lines.values()].map((old) => lines.find((line) => line.term === old.term) ?? old), matrix.groups, matrix.changed);
   }
 
   /**

@@ -339,7 +339,10 @@ class Workbench {
     return (this.edits = Promise.resolve(this.edits).then(() => this.attempt(async () => {
       const before = this.editor.text;
       const from = this.plan;
-      const { text, plan = from } = await this.ask("edit", { text: before, change: { plan: from, ...change } });
+      const { text, plan = from } = await this.ask("edit", { text: before, change: { plan: from, ...change } }, (verdict) => this.board.foresee(verdict)).catch((err) => {
+        this.board.show(); // a verdict can have come before the error
+        throw err;
+      });
       if (before !== this.editor.text) return;
       if (change.set) this.pressed = text;
       if (change.set) {
