@@ -181,8 +181,8 @@ func (p *Procedure) lastStageOf(id string) int {
 // Term.ReservedTo.
 func (c *Charter) Reserved(text []Setting) []string {
 	var holders, ids []string
-	for i := range text {
-		if t := c.Term(text[i].Term); t != nil {
+	for i := range c.Terms {
+		if t := &c.Terms[i]; len(t.ReservedTo) > 0 && slices.ContainsFunc(text, func(x Setting) bool { return x.Term == t.ID }) {
 			holders = append(holders, t.ReservedTo...)
 		}
 	}

@@ -106,6 +106,7 @@ func (c *Conference) setPosition(f *sourceFile, change *Change) error {
 		}
 	}
 	x.choose(change.Position)
+	x.dropRepeated()
 	f.removeLimits(id, x.removed())
 	for _, l := range x.added() {
 		if l.list != "accepts" || !p.AcceptsAll {
@@ -156,12 +157,26 @@ func (x *entries) holds(t terms.Test, v terms.Value) bool {
 	return t.Holds([]terms.Setting{{Term: x.term.ID, Value: v}})
 }
 
-// add adds an item, unless its test can never hold or the list has it.
+// add adds an item, unless its test can never hold.
 func (x *entries) add(list string, doubted bool, t terms.Test) {
-	if (t.Op != terms.OpIn || len(t.Values) > 0) && !slices.ContainsFunc(x.now, func(l limit) bool {
-		return l.list == list && l.Op == t.Op && slices.EqualFunc(l.Values, t.Values, terms.Value.Equal)
-	}) {
+	if t.Op != terms.OpIn || len(t.Values) > 0 {
 		x.now = append(x.now, limit{t, list, doubted, -1})
+	}
+}
+
+// dropRepeated keeps one of equal items: a firm one, if there is one.
+func (x *entries) dropRepeated() {
+	all := x.now
+	x.now = nil
+	for _, l := range all {
+		i := slices.IndexFunc(x.now, func(n limit) bool {
+			return l.list == n.list && l.Op == n.Op && slices.EqualFunc(l.Values, n.Values, terms.Value.Equal)
+		})
+		if i < 0 {
+			x.now = append(x.now, l)
+		} else if x.now[i].unsure && !l.unsure {
+			x.now[i] = l
+		}
 	}
 }
 

@@ -138,10 +138,11 @@ func (c *Conference) nextDraft() (id, title string) {
 }
 
 // pressed returns the scenario that a press makes if it gives some terms of a plan their values in a
-// text, and the plan that then has them. It is much faster than to edit and parse the file.
+// text, and the plan that then has them. It is much faster than to edit and parse the file, and
+// can lack the moves on other plans.
 func (c *Conference) pressed(plan string, settings []terms.Setting, changed ...string) (*scenarios.Scenario, string) {
 	if !c.needsCopy(plan) {
-		return c.edited(c.s, plan, settings, changed...), plan
+		return alone(c.edited(c.s, plan, settings, changed...), plan), plan
 	}
 	s, proposal := *c.s, c.proposal(plan)
 	copied, at := scenarios.Plan{Draft: s.Plan(plan).Draft, Working: true}, proposal.Time.Sub(s.Start)
@@ -150,7 +151,20 @@ func (c *Conference) pressed(plan string, settings []terms.Setting, changed ...s
 	s.Plans = append(slices.Clip(s.Plans), copied)
 	s.Script = append(slices.Clip(s.Script), scenarios.Step{At: &scenarios.Span{Min: at, Max: at}, By: []string{by},
 		Move: &terms.Move{Verb: terms.VerbPropose, Plan: copied.ID, NoConsent: noConsent}})
-	return c.edited(&s, copied.ID, settings, changed...), copied.ID
+	return alone(c.edited(&s, copied.ID, settings, changed...), copied.ID), copied.ID
+}
+
+// alone takes the proposals of other plans out of a scenario, if they cannot affect a plan: the script
+// has only proposals at fixed times, and the plan waits for no condition.
+func alone(s *scenarios.Scenario, plan string) *scenarios.Scenario {
+	if d := &s.Plan(plan).Draft; len(d.Requires)+len(d.Steps)+len(d.LongestOf) == 0 && !s.Bargains() && !slices.ContainsFunc(s.Script, func(x scenarios.Step) bool {
+		return x.Move == nil || x.Move.Verb != terms.VerbPropose || x.When != nil || x.At == nil || x.At.Min != x.At.Max
+	}) {
+		s.Script = slices.DeleteFunc(s.Script, func(x scenarios.Step) bool {
+			return x.Move.Plan != plan && (s.Plan(x.Move.Plan).Working || !isAsked(&s.Charter, d, x.By[0])) // its own paper tells what suits a party
+		})
+	}
+	return s
 }
 
 // neutralProposer returns who proposes the copy of a plan. To propose is to consent, but a working

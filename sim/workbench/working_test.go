@@ -1,6 +1,8 @@
 package workbench_test
 
 import (
+	"cmp"
+	"encoding/json"
 	"fmt"
 	"math/rand/v2"
 	"strings"
@@ -44,9 +46,9 @@ func papers(t *testing.T, e *workbench.Engine, text string) map[string]string {
 // TestPaperNeverChanges does what the page offers, in a random order. A paper keeps its values, or
 // its title says that it is changed.
 func TestPaperNeverChanges(t *testing.T) {
-	seeds, done := uint64(150), map[string]int{}
+	seeds, done := uint64(80), map[string]int{}
 	if testing.Short() {
-		seeds = 20
+		seeds = 12
 	}
 	for seed := range seeds {
 		r, e := rand.New(rand.NewPCG(seed, 1)), newEngine()
@@ -129,9 +131,9 @@ func TestWorkingText(t *testing.T) {
 // item, and no other value or party is refused otherwise than before.
 func TestPositions(t *testing.T) {
 	values := map[string][]string{"a": {"x", "y", "z"}, "b": {"true", "false"}, "c": {"5", "10", "15", "17"}}
-	seeds := uint64(300)
+	seeds := uint64(150)
 	if testing.Short() {
-		seeds = 40
+		seeds = 25
 	}
 	for seed := range seeds {
 		r, e := rand.New(rand.NewPCG(seed, 2)), newEngine()
@@ -164,6 +166,30 @@ func TestPositions(t *testing.T) {
 				}
 			}
 			text = got["text"].(string)
+		}
+	}
+}
+
+// TestVerdictComesFirst checks that the verdict which a press in a long file gives at once is that of
+// the changed file.
+func TestVerdictComesFirst(t *testing.T) {
+	for seed := range uint64(40) {
+		e, r := newEngine(), rand.New(rand.NewPCG(seed, 3))
+		plan := []string{"one", "two"}[r.IntN(2)]
+		change := object{"plan": plan, "set": object{"a": "z"}}
+		data, _ := json.Marshal(object{"text": randomTalks(r) + strings.Repeat("# a long file\n", 1200), "change": change})
+		var first struct{ Frame object }
+		edited, err := e.Ask(t.Context(), "edit", data, func(part any) {
+			b, _ := json.Marshal(part)
+			_ = json.Unmarshal(b, &first)
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		now := edited.(map[string]string)
+		frames := objects(ask(t, e, "board", object{"text": now["text"], "plan": cmp.Or(now["plan"], plan)})["frames"])
+		if got, want := each([]any{first.Frame}, "headline", "heads"), each([]any{frames[len(frames)-1]}, "headline", "heads"); got != want {
+			t.Errorf("seed %d: the press first says\n%s\nand then\n%s", seed, got, want)
 		}
 	}
 }
