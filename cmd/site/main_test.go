@@ -63,6 +63,16 @@ func TestSite(t *testing.T) {
 			t.Errorf("a run that was stopped returned %s, want the error \"stopped\"", got)
 		}
 	})
+	t.Run("Forget", func(t *testing.T) {
+		p := browser.Open(t, "file://"+file, 1440, 900, false)
+		const stored = `(localStorage.getItem("parley.workbench") ?? "").includes("a secret")`
+		browser.Eval[int](p, `(parley.workbench.editor.replace(parley.workbench.editor.text + "# a secret\n"), 0)`)
+		p.Await(stored)
+		browser.Eval[int](p, `(parley.workbench.forget(), document.querySelector(".stored button").click(), parley.workbench.keep(), 0)`)
+		if browser.Eval[bool](p, stored+` || parley.workbench.editor.text.includes("a secret")`) {
+			t.Error("the browser still has a file that was forgotten")
+		}
+	})
 	t.Run("Exercise", func(t *testing.T) { testExercise(t, "file://"+file) })
 	t.Run("ExerciseWithoutText", func(t *testing.T) { testExerciseWithoutText(t, "file://"+file) })
 	t.Run("Firefox", func(t *testing.T) {

@@ -163,7 +163,7 @@ func (e *Engine) Ask(ctx context.Context, name string, data json.RawMessage, pro
 		"export":   func() (any, error) { return export(ctx, q) },               // a briefing or a spreadsheet
 		"exercise": func() (any, error) { return e.exercise(ctx, q, progress) }, // what a student does in an exercise
 		"tries":    func() (any, error) { return tries(ctx, q, progress) },      // how the vote would end with other values
-		"edit":     func() (any, error) { return edit(ctx, q, progress) },                 // the file after a change
+		"edit":     func() (any, error) { return edit(ctx, q, progress) },       // the file after a change
 		"bargain":  func() (any, error) { return letBargain(ctx, q) },           // the file in which the capitals bargain
 		"form":     func() (any, error) { return outlineOf(q.s, q.Plan) },       // the file as a form
 		"run":      func() (any, error) { return e.run(ctx, q) },                // how the scenario ends on machines

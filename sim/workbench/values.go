@@ -119,7 +119,7 @@ func readLengths(items []string) []positions.Row {
 			return nil
 		}
 		unit = cmp.Or(m[1], unit)
-		d, err := positions.ReadLength(strings.TrimSuffix(item, m[1]) + unit)
+		d, err := scenarios.ReadLength(strings.TrimSuffix(item, m[1]) + unit)
 		if err != nil {
 			return nil
 		}

@@ -484,7 +484,8 @@ class Workbench {
   }
 
   get intake() {
-    return { ask: this.askFile, open: (one) => this.open(one), replace: (text) => this.editor.replace(text), recent: this.opening.file ? [] : this.kept.recent, note: () => this.overwriting() };
+    return { ask: this.askFile, open: (one) => this.open(one), replace: (text) => this.editor.replace(text), recent: this.opening.file ? [] : this.kept.recent, note: () => this.overwriting(),
+      forget: () => this.forget() };
   }
 
   files() {

@@ -28,7 +28,7 @@ function element(token) {
   const inside = token.tokens?.map(element);
   switch (token.type) {
     case "paragraph": // an indented one with gaps is a table, drawn with spaces for the terminal
-      return /^ +\S.* {2}/.test(token.raw) ? h("pre", {}, token.raw) : h("p", {}, inside);
+      return /^ +\S.* {2}/.test(token.raw) ? h("pre", {}, token.raw.trimEnd()) : h("p", {}, inside);
     case "heading": return h(token.depth > 2 ? "h4" : "h3", {}, inside);
     case "code": return h("pre", {}, token.text);
     case "codespan": return h("code", {}, token.text);
