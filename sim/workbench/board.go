@@ -9,6 +9,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/briefing"
 	"github.com/parley-sim/parley/sim/internal/matrix"
 	"github.com/parley-sim/parley/sim/internal/standing"
 	"github.com/parley-sim/parley/sim/report"
@@ -138,7 +139,10 @@ func (q *question) finish(ctx context.Context, b *board, end *Conference) error 
 // drafts are nil if the file has no plan.
 func newBoard(s *scenarios.Scenario, end *Conference, plan string) (*board, *drafts) {
 	end.onBoard = true
-	b := &board{Title: titleOfScenario(s), Basis: basisOf(s), Tabs: []tab{}, Versions: [][]line{{}}, Plan: end.opening(plan)}
+	b := &board{Title: titleOfScenario(s), Tabs: []tab{}, Versions: [][]line{{}}, Plan: end.opening(plan)}
+	if first, rest := briefing.Basis(s); first != "" {
+		b.Basis = []string{first, rest}
+	}
 	for _, source := range s.Sources {
 		b.Sources = append(b.Sources, text.OneLine(source))
 	}
@@ -167,15 +171,6 @@ func newBoard(s *scenarios.Scenario, end *Conference, plan string) (*board, *dra
 	}
 	b.Groups, b.Order = groupsOf(d.Table, len(d.rivals))
 	return b, d
-}
-
-// basisOf divides the line on what the limits rest on into its first sentence and the rest.
-func basisOf(s *scenarios.Scenario) []string {
-	if s.Basis == "" {
-		return nil
-	}
-	first, rest, _ := strings.Cut(strings.TrimSuffix(text.OneLine(s.Basis), "."), ". ")
-	return []string{first, rest}
 }
 
 // plans returns the plans in the order in which they were proposed, and then the others.

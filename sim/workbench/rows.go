@@ -8,6 +8,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/briefing"
 	"github.com/parley-sim/parley/sim/internal/matrix"
 	"github.com/parley-sim/parley/sim/internal/standing"
 	"github.com/parley-sim/parley/sim/policy"
@@ -39,27 +40,8 @@ func draftsOf(s *scenarios.Scenario, end *Conference, plan string, rivals []stri
 	}
 	p := s.Charter.Procedure(s.Plan(plan).Draft.Procedure)
 	d := &drafts{Table: matrix.New(s, p.Name, texts...), s: s, end: end, w: end.words, plan: plan, rivals: rivals}
-	switch rule := p.Stages[0].Rule; {
-	case len(p.Stages) > 1:
-		d.rule = "It must pass " + Number(len(p.Stages)) + " stages"
-	case len(d.Parties) > 1 && len(d.Parties) == len(p.Stages[0].Members) && p.Stages[0].Silence != terms.SilenceConsent &&
-		(rule.Kind == terms.RuleUnanimous || rule.Kind == terms.RuleConsentOf && len(rule.Capitals) == len(d.Parties)):
-		d.rule = text.UpperFirst(allOf(len(d.Parties))) + " must accept"
-	default:
-		d.rule = "It passes if " + d.w.StageRule(p, p.Stages[0].Name, end.textOf(plan))
-	}
+	d.rule = briefing.Rule(d.w, &s.Charter, p.Name, end.textOf(plan))
 	return d
-}
-
-// allOf writes "both" or "all three".
-func allOf(n int) string {
-	switch n {
-	case 1:
-		return "all"
-	case 2:
-		return "both"
-	}
-	return "all " + Number(n)
 }
 
 // heading names an article.

@@ -4,7 +4,7 @@ import { h, put, setText } from "../../internal/web/dom.js";
 import { dialog } from "../../internal/web/dialog.js";
 import { heading } from "./article.js";
 
-/** @import {Answer, Offer, Table} from "./types.js" */
+/** @import {Answer, Offer, Row, Table} from "./types.js" */
 
 const ROOMY = matchMedia("(min-width: 761px)"); // on a phone, the tables would push the articles off the screen
 
@@ -56,8 +56,15 @@ export class Top {
   /** @param {Table} table */
   table({ title, alarm, head, rows }) {
     return h(alarm ? "table.alarm" : "table", { "aria-label": title }, h("thead", {}, h("tr", {}, head.map((words) => h(words ? "th" : "td", { scope: words ? "col" : null }, words)))),
-      h("tbody", {}, rows.map((row) => h("tr", {}, heading(row), row.cells.map(({ text, note, set }) =>
+      h("tbody", {}, rows.map((row) => h("tr", {}, this.heading(row), row.cells.map(({ text, note, set }) =>
         h("td", {}, h("bdi", {}, text), set ? [" ", this.showText({ text: `${row.title}: ${text}`, set })] : null, note ? h("small", {}, note) : null))))));
+  }
+
+  /** @param {Row} row */
+  heading(row) {
+    const th = heading(row);
+    if (row.note) th.append(h("span.sub", {}, row.note));
+    return th;
   }
 
   /** @param {Offer} offer */

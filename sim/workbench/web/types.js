@@ -2,7 +2,7 @@
 
 /** @typedef {{text: string, term?: string}} Phrase */
 /** @typedef {{text: string, set: Record<string, string>}} Offer */
-/** @typedef {{term?: string, number?: string, title: string, cells: {text: string, note?: string, set?: Record<string, string>}[]}} Row */
+/** @typedef {{term?: string, number?: string, title: string, note?: string, cells: {text: string, note?: string, set?: Record<string, string>}[]}} Row */
 /** @typedef {{title: string, note?: string, alarm?: boolean, head: string[], rows: Row[]}} Table */
 /** @typedef {{headline?: string, lead?: Phrase[], tables?: Table[], offers?: Offer[]}} Answer */
 /** @typedef {{plan: string, title: string, badge: string, sign: string, proposed: boolean, working?: boolean, note?: string, verdict?: string}} Tab */
