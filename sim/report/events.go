@@ -81,7 +81,7 @@ func (t *Timeline) capitalEvent(e *terms.Event) (text.Look, string) {
 	case terms.EventStep:
 		return text.Plain, t.stepEvent(e) + " (" + who + ")"
 	case terms.EventDeadlineMoved:
-		return text.Good, "The deadline of " + t.Step(e.Detail) + " (" + who + ") is moved to " + t.until(e.Until) + " " + t.byConsent(e.Detail, e.Capitals[0])
+		return text.Good, "The deadline of " + t.Step(e.Detail) + " (" + who + ") is moved to " + t.until(e.Until) + " " + t.byConsent(t.delays[e.Detail].Consent)
 	case terms.EventViolation:
 		return text.Bad, t.violation(e)
 	}

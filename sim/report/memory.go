@@ -15,7 +15,12 @@ type memory struct {
 	accused map[accusation]bool
 
 	deadlines map[duty]deadline
-	delays    map[string]terms.Delay // by step: the last request for more time, and who has joined it
+	delays    map[string]request // by step: the last request for more time, and who has joined it
+}
+
+type request struct {
+	terms.Delay
+	granted bool
 }
 
 // deadline is the first deadline of a duty, and who consented when it was last moved.
@@ -35,7 +40,7 @@ type answer struct {
 
 func newMemory() memory {
 	return memory{texts: map[string][][]terms.Setting{}, answers: map[string]map[string]*answer{}, accused: map[accusation]bool{},
-		deadlines: map[duty]deadline{}, delays: map[string]terms.Delay{}}
+		deadlines: map[duty]deadline{}, delays: map[string]request{}}
 }
 
 // Take learns from the next entry of the record: the titles and texts of plans, and the answers of
@@ -50,9 +55,6 @@ func (w Words) Take(e *terms.Entry) {
 	}
 	for i := range events {
 		w.takeEvent(&events[i])
-	}
-	if slices.ContainsFunc(events, func(x terms.Event) bool { return x.Kind == terms.EventDeadlineMoved }) {
-		delete(w.delays, e.Move.Step)
 	}
 }
 
@@ -75,8 +77,8 @@ func (w Words) takeMove(m *terms.Move) {
 		}
 	case terms.VerbExtend:
 		d, asked := w.delays[m.Step], terms.Moment{After: m.For, At: m.Until}
-		if asked != (terms.Moment{}) && asked != d.For {
-			d = terms.Delay{For: asked}
+		if d.granted || asked != (terms.Moment{}) && asked != d.For {
+			d = request{Delay: terms.Delay{For: asked}}
 		}
 		d.Consent = append(without(d.Consent, []string{m.Capital}), m.Capital)
 		w.delays[m.Step] = d
@@ -107,6 +109,7 @@ func (w Words) takeEvent(e *terms.Event) {
 	case e.Kind == terms.EventDeadlineMoved:
 		key := duty{e.Detail, e.Capitals[0]}
 		w.deadlines[key] = deadline{w.deadlines[key].first, w.delays[e.Detail].Consent}
+		w.delays[e.Detail] = request{w.delays[e.Detail].Delay, true}
 	case e.Kind == terms.EventStep && e.Facts != nil:
 		if key := (duty{e.Facts.Step, e.Capitals[0]}); e.Facts.Is == terms.StepDue && w.deadlines[key].movedBy == nil {
 			w.deadlines[key] = deadline{first: e.Until}
@@ -123,9 +126,8 @@ func (w Words) Moved(x *terms.StepView) (first terms.Instant, by []string) {
 	return 0, nil
 }
 
-// byConsent writes who moved the deadline of a duty, if that is known.
-func (w Words) byConsent(step, capital string) string {
-	by := w.deadlines[duty{step, capital}].movedBy
+// byConsent writes who moved a deadline, if that is known.
+func (w Words) byConsent(by []string) string {
 	return "by consent" + only(by != nil, " of "+w.listAmid(by))
 }
 

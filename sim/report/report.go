@@ -2,7 +2,7 @@
 // XML for build servers. It opens no files. It plays a scenario only to compare a run with the same
 // run without faults.
 //
-// It is the one place that turns facts into sentences: see [Words]. The pages, why and the class
+// [Words] writes the sentences about moves, rules and outcomes. The pages, why and the class
 // use it too. [Run.For] makes the version for a party.
 //
 // A technical failure, such as a lost quorum, is never reported as a decision of the parties.

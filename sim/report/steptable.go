@@ -51,7 +51,7 @@ func (w Words) StepState(x *terms.StepView, a *terms.Agreement) string {
 		state = w.onceState(x, a)
 	}
 	if x.Moved != 0 {
-		state += "; deadline moved to " + w.until(x.Moved) + " " + w.byConsent(x.ID, x.By)
+		state += "; deadline moved to " + w.until(x.Moved) + " " + w.byConsent(w.deadlines[duty{x.ID, x.By}].movedBy)
 	}
 	if x.Facts.Uncounted {
 		state += only(x.Every != 0, "; the last period was missed") + "; not counted, since the agreement ended at that moment"

@@ -214,7 +214,7 @@ func (t *Timeline) moveStep(items []sim.Item, last *sim.Item) Step {
 	switch m.Outcome {
 	case "refused":
 		t.Learn(&m.Move)
-		s.Text, s.Look = t.refused(&m.Move, t.origin([]string{m.Capital}, last), &terms.Result{Reason: m.Reason, Facts: m.Facts}), text.Bad
+		s.Text, s.Look = t.refused(&m.Move, t.origin([]string{m.Capital}, last), &terms.Result{Code: m.Code, Reason: m.Reason, Facts: m.Facts}), text.Bad
 		t.named = m.Plan
 		return s
 	case "unknown":

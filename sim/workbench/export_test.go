@@ -2,9 +2,6 @@ package workbench_test
 
 import (
 	"encoding/csv"
-	"math/rand/v2"
-	"os"
-	"reflect"
 	"regexp"
 	"strings"
 	"testing"
@@ -23,78 +20,10 @@ func export(t *testing.T, text, format, reader string) *workbench.Exported {
 	return x
 }
 
-func TestBriefings(t *testing.T) {
-	for file, c := range map[string][2]string{"points-28": {"points-28", ""}, "points-28-kyiv": {"points-28", "kyiv"}, "minsk-2015": {"minsk-2015", ""}} {
-		got, file := export(t, library(t, c[0]), "md", c[1]).Content, "testdata/"+file+".md"
-		if *update {
-			if err := os.WriteFile(file, []byte(got), 0o666); err != nil {
-				t.Fatal(err)
-			}
-		}
-		if want, err := os.ReadFile(file); err != nil || got != string(want) {
-			t.Errorf("the briefing differs from %s (%v); got\n%s\nIf this is right, run the test with -update.", file, err, got)
-		}
-	}
-}
-
-func TestBriefingOfALongText(t *testing.T) {
-	got := export(t, longText(200, 27), "md", "").Content
-	mustHave(t, "200 articles", got, "changes away.", "Overleaf: ", "The disputed articles, continued", "| Refused by | Needed by |")
-}
-
 func TestWordingIsPrinted(t *testing.T) {
 	text := strings.NewReplacer("title: The zone}", "title: The zone, wording: {small: A narrow strip stays empty., large: A wide one does.}}", "title: Its size}", `title: Its size, wording: "At most {value} guard it."}`,
-		"script:", "  y: {based_on: x, terms: {zone: large}}\nscript:").Replace(talks)
+		"script:", "  y: {based_on: x, terms: {zone: large}}\nscript:", "consent: x", "abstain: x").Replace(talks)
 	mustHave(t, "wording", export(t, text, "md", "").Content, `\[A narrow strip stays empty.\]`, `\[A wide one does.\]`, "Its size: At most 500 guard it.")
-}
-
-func TestRoleSheet(t *testing.T) {
-	text := library(t, "the-dam")
-	s, _ := scenarios.Parse("-", []byte(text))
-	got := export(t, text, "html", s.Parties[0].Capital).Content
-	words := func(brief string) string { return regexp.MustCompile(`[a-z][a-z ]{30,}`).FindString(brief) }
-	if own, other := words(s.Parties[0].Brief), words(s.Parties[1].Brief); own == "" || !strings.Contains(got, own) || own != other && strings.Contains(got, other) {
-		t.Errorf("want %q and not %q in\n%s", own, other, got)
-	}
-	for _, id := range scenarios.ForClass() {
-		s, _ := scenarios.Parse("-", []byte(library(t, id)))
-		if got := export(t, library(t, id), "md", s.Parties[0].Capital).Content; !strings.Contains(got, "# Role sheet") || strings.Contains(got, "Proposed by") {
-			t.Errorf("the role sheet of %s shows how the script solves it:\n%s", id, got)
-		}
-	}
-}
-
-// TestVersionKeepsSecrets changes what only others may know, so that their answers stay the same.
-// A party's version must not change by a byte.
-func TestVersionKeepsSecrets(t *testing.T) {
-	same := func(name, a, b, reader string) {
-		t.Helper()
-		if export(t, a, "md", "").Content == export(t, b, "md", "").Content && export(t, a, "csv", "").Content == export(t, b, "csv", "").Content {
-			t.Errorf("%s: the change does not even show for the mediator", name)
-		}
-		for _, format := range []string{"html", "md", "csv"} {
-			for _, reader := range []string{reader, scenarios.Everyone} {
-				if x, y := export(t, a, format, reader), export(t, b, format, reader); !reflect.DeepEqual(x, y) {
-					t.Errorf("%s: the %s for %s changes from\n%v\nto\n%v", name, format, reader, x, y)
-				}
-			}
-		}
-	}
-	points := library(t, "points-28")
-	for _, c := range [][2]string{
-		{"{assets: frozen}]", `{assets: frozen}, {army: "> 900000"}, {sanctions: kept}]`},
-		{"      needs: [{land: ceded}, {nato: barred}]\n", "    brief: We would settle.\n"},
-		{"script:", "  secret: {based_on: american, terms: {land: line}}\nscript:"},
-		{"Pravda.ru", "An envoy in confidence"},
-	} {
-		same(c[1], points, strings.Replace(points, c[0], c[1], 1), "kyiv")
-	}
-	same("a walk-away", strait(t), strings.Replace(strait(t), "walk_away: 55", "walk_away: 54", 1), "north")
-	same("points", strait(t), strings.Replace(strait(t), "360d: 6}", "360d: 7}", 1), "north")
-	for seed := range uint64(10) {
-		text := strings.Replace(randomTalks(rand.New(rand.NewPCG(seed, 0))), "capitals:\n", "capitals:\n  s: {policy: {needs: [{c: '> 12'}]}}\n", 1)
-		same(text, text, strings.Replace(text, "'> 12'", "'> 13'", 1), "p")
-	}
 }
 
 func TestExportsKeepText(t *testing.T) {
@@ -102,7 +31,7 @@ func TestExportsKeepText(t *testing.T) {
 	text := strings.NewReplacer("title: The zone", "title: '"+markup+"'", "scenario: talks", "scenario: talks\ntitle: '"+markup+"'\nbasis: '"+markup+"'",
 		"[none, small, large]", "{none: '@a', small: '-2+3', large: '"+markup+"'}", "policy: {}", "name: '"+markup+"', brief: '"+markup+"', policy: {red_lines: [{zone: small}]}", "x: {terms", "x: {title: '+"+markup+"', terms").Replace(talks)
 	for _, reader := range []string{"", "b"} {
-		if got := export(t, text, "html", reader).Content; strings.Contains(got, "<img") || strings.Count(got, "</style>") != 1 || !strings.Contains(got, "&lt;img src=x&gt;") {
+		if got := export(t, text, "html", reader).Content; strings.Contains(got, "<img") || strings.Count(got, "</style>") != 2 || !strings.Contains(got, "&lt;img src=x&gt;") {
 			t.Errorf("markup in\n%s", got)
 		}
 		if got := export(t, text, "md", reader).Content; regexp.MustCompile(`[^\\](<img|\*a\*|\[b)`).MatchString(got) || !strings.Contains(got, `\[b\](c) \| \\`) {
@@ -210,29 +139,5 @@ func TestValuesAsLines(t *testing.T) {
 		if got := ask(t, newEngine(), "values", object{"lines": strings.Split(typed, "\n")})["says"].(string); !strings.HasPrefix(got, want) {
 			t.Errorf("%q: got %q, want %q", typed, got, want)
 		}
-	}
-}
-
-func TestBriefingOfWeeklyFlights(t *testing.T) {
-	mustHave(t, "yemen-2022", export(t, library(t, "yemen-2022"), "md", "").Content, "| every week |")
-}
-
-// TestBriefingOfTheNextText checks that a later plan does not reopen the articles of an adopted one.
-func TestBriefingOfTheNextText(t *testing.T) {
-	got := export(t, library(t, "yemen-2022"), "md", "").Content
-	mustHave(t, "yemen-2022", got, "Hudaydah: 18 ships.", "Hudaydah: 54 ships.", "all times in UTC+03:00")
-
-	got = export(t, `scenario: next
-capitals: {a: {policy: {red_lines: [{troops: "> 30"}]}}, b: {policy: {}}}
-terms: {troops: {quantity: 0..50, title: Troops}}
-procedures: {p: {stages: [{rule: unanimous, window: 2d}]}}
-plans: {first: {terms: {troops: 40}}, truce: {terms: {troops: 20}}, peace: {terms: {troops: 10}}}
-script:
-  - {at: 0h, propose: first, by: b}
-  - {at: 5d, propose: truce, by: b}
-  - {when: {plan: truce, is: adopted}, propose: peace, by: b}
-`, "md", "").Content
-	if mustHave(t, "a failed draft and two adopted texts", got, "Troops: 20.", "Troops: 10."); strings.Contains(got, "with brackets") {
-		t.Errorf("an article of an adopted text is in brackets:\n%s", got)
 	}
 }

@@ -42,6 +42,9 @@ func Write(ctx context.Context, s *scenarios.Scenario, o Options) (*Briefing, er
 		return nil, err
 	}
 	d := t.document("Briefing for the mediator", "Confidential: holds every party’s limits", t.forMediator(s))
+	if last := &d.Parts[len(d.Parts)-1]; len(t.sources()) > shortSources {
+		*last = append(*last, heading("Sources", ""), doc.List(each(t.s.Sources, text.OneLine)))
+	}
 	if o.Since != nil {
 		old, err := play(ctx, o.Since)
 		if err != nil {

@@ -21,6 +21,12 @@ func (a *asking) concessions(p *feasible.Prospect) string {
 	if p.LeftOut != nil {
 		out = each(filter(p.LeftOut.Changes, func(c feasible.Change) bool { return c.To == nil }), func(c feasible.Change) string { return c.Term })
 	}
+	inClash := func(id string) bool {
+		return slices.ContainsFunc(p.Clashes, func(c feasible.Clash) bool { return slices.Contains(c.Terms, id) })
+	}
+	if slices.ContainsFunc(out, inClash) { // on the others, a value serves as well
+		out = filter(out, inClash)
+	}
 	leftOut := a.articles(out...) + standing.Plural(len(out), " is", " are") + " left out"
 	switch {
 	case len(p.Ways) > 0:

@@ -29,8 +29,8 @@ func (t *Talks) forMediator(file *scenarios.Scenario) [][]doc.Block {
 	questions := t.questions(main)
 	if done := t.doneTable(kept); signed && len(done.Rows) > 0 {
 		first = &done
-	} else if n := questions.Count(); n > 0 && len(main.adopted()) == 0 {
-		answer.say("On " + standing.Number(n) + only(!t.prospectOf(main).CanPass, " more") + standing.Plural(n, " article", " articles") + ", a value is open only because no objection is recorded.")
+	} else if n := questions.Count(); n > 0 && len(main.adopted()) == 0 && t.matrixOf(main).HasLimits() {
+		answer.say("On " + standing.Number(n) + only(len(t.clashing(main)) > 0, " more") + standing.Plural(n, " article", " articles") + ", a value is open only because no objection is recorded.")
 	}
 	page := &page{top: append([]doc.Block{t.above(t.title())}, answer.blocks()...), foot: t.restsOn(file)}
 	papers := t.papersTable()
@@ -97,6 +97,9 @@ func titles(papers []*paper) string {
 func (t *Talks) restsOn(file *scenarios.Scenario) []doc.Block {
 	first, rest := Basis(t.s)
 	assumed := slices.ContainsFunc(t.s.Parties, func(p scenarios.Party) bool { return p.Policy != nil || p.WalkAway != nil })
+	if first == "" && slices.ContainsFunc(t.families(), func(f *family) bool { return t.matrixOf(f).HasLimits() }) {
+		first = "The limits are assumed"
+	}
 	would := only(assumed, "“Would” marks what follows from the recorded positions. Nobody has said it.")
 	items := doc.Bullets{doc.In(doc.Bold, only(first != "", first+". ")).And(doc.Plain, strings.Join(filled(only(rest != "", rest+"."), would), " "))}
 	add := func(sentences ...string) {
@@ -118,8 +121,19 @@ func (t *Talks) restsOn(file *scenarios.Scenario) []doc.Block {
 	}
 	programs := each(filter(file.Parties, func(p scenarios.Party) bool { return p.Policy != nil && len(p.Policy.Program) > 0 }), func(p scenarios.Party) string { return p.Capital })
 	add(only(programs != nil, "A program plays "+t.amid(programs...)+". It was not run, and its limits were not read."))
-	add(only(len(t.s.Sources) > 0, "Sources: "+text.OneLine(strings.Join(t.s.Sources, "; "))))
+	if sources := t.sources(); len(sources) <= shortSources {
+		add(sources)
+	} else {
+		add("The sources are on the last page.")
+	}
 	return []doc.Block{heading("What this rests on", ""), doc.Bullets(filter(items, func(x doc.Text) bool { return len(x) > 0 }))}
+}
+
+// shortSources is how many characters of sources page 1 has room for.
+const shortSources = 200
+
+func (t *Talks) sources() string {
+	return only(len(t.s.Sources) > 0, "Sources: "+text.OneLine(strings.Join(t.s.Sources, "; ")))
 }
 
 // hypotheses returns what the author's description marks as such: from "Hypotheses:" to the end of

@@ -48,6 +48,12 @@ func (t *Talks) mustChange(f *family) map[string][]feasible.Change {
 	return f.changes
 }
 
+// isDisputed reports whether somebody refuses a value of an article, or a deal must change it.
+func (t *Talks) isDisputed(f *family, a *matrix.Article) bool {
+	refuseAbsence, _ := a.Judge(nil, nil)
+	return t.mustChange(f)[a.ID] != nil || len(refuseAbsence) > 0 || a.IsLinked() || len(a.Free(nil)) < len(a.Choices)
+}
+
 // judge returns who refuses and who needs a value, by itself or in any of some papers.
 func (t *Talks) judge(a *matrix.Article, v *terms.Value, in []*paper) (refuse, need []string) {
 	refuse, need = a.Judge(nil, v)
@@ -101,10 +107,9 @@ func (t *Talks) positions(f *family) []doc.Block {
 	}
 	clashing, groups := t.clashing(f), [2][]*matrix.Article{}
 	for _, a := range m.Articles {
-		refuseAbsence, _ := a.Judge(nil, nil)
 		if clashing[a.ID] {
 			groups[0] = append(groups[0], a)
-		} else if len(a.Free(nil)) < len(a.Choices) || len(refuseAbsence) > 0 || a.IsLinked() || t.mustChange(f)[a.ID] != nil {
+		} else if t.isDisputed(f, a) {
 			groups[1] = append(groups[1], a)
 		}
 	}

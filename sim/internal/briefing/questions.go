@@ -25,8 +25,12 @@ func (t *Talks) questions(f *family) *doc.Table {
 	if slices.ContainsFunc(adopted, t.isSigned) || !slices.ContainsFunc(t.s.Parties, func(p scenarios.Party) bool { return p.Policy != nil || p.Scores != nil }) {
 		return table
 	}
-	clashing := t.clashing(f)
-	for _, a := range m.Articles {
+	clashing, articles := t.clashing(f), m.Articles
+	if len(articles) > 20 { // page 1 has no room for all, so the disputed ones come first
+		disputed := func(a *matrix.Article) bool { return t.isDisputed(f, a) }
+		articles = append(filter(articles, disputed), slices.DeleteFunc(slices.Clone(articles), disputed)...)
+	}
+	for _, a := range articles {
 		if clashing[a.ID] {
 			continue
 		}
@@ -89,7 +93,7 @@ func (t *Talks) clashing(f *family) map[string]bool {
 func (t *Talks) worthAsking(f *family, a *matrix.Article) (all []matrix.Choice) {
 	papers := f.adopted()
 	if len(papers) == 0 {
-		if len(a.Free(nil)) < len(a.Choices) || a.IsLinked() || t.mustChange(f)[a.ID] != nil {
+		if t.isDisputed(f, a) {
 			return t.outlook(f).Open(a.ID)
 		}
 		papers = f.drafts()

@@ -146,7 +146,7 @@ func (all values) party(p scenarios.Party) scenarios.Party {
 			return !slices.ContainsFunc(line, func(x terms.Test) bool { return !x.Holds(nil) && (all[x.Term] == nil || isEmpty(x)) })
 		}
 		p.Policy = &scenarios.Policy{RedLines: filter(each(old.RedLines, cut), canHold), Needs: each(old.Needs, cut),
-			Accepts: filter(each(old.Accepts, cut), all.hasAll), AcceptsAll: old.AcceptsAll, Otherwise: old.Otherwise}
+			Accepts: filter(each(slices.Concat(old.Accepts...), func(x terms.Test) []terms.Test { return []terms.Test{all.cut(x)} }), all.hasAll), AcceptsAll: old.AcceptsAll, Otherwise: old.Otherwise}
 	}
 	return p
 }

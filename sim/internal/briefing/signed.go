@@ -68,6 +68,7 @@ func (a *asking) adopted(p *paper) {
 	} else {
 		a.say(a.duration(p))
 	}
+	a.say(only(signed, a.book.Refusers(a.standings(p))))
 	a.say(a.exits()...)
 	if n := count(kept.steps, func(x step) bool { return x.is == doneLate }); n > 0 {
 		a.say(text.UpperFirst(standing.Number(n)) + only(kept.has(late), " more") + standing.Plural(n, " step was", " steps were") + " done late.")
@@ -90,12 +91,16 @@ func (a *asking) signature(p *paper) {
 	} else {
 		a.Lead = append(a.Lead, Phrase{Text: a.names(yes...) + " adopted "}, Phrase{Text: p.title, bold: true}, Phrase{Text: on})
 	}
-	a.say(a.book.Refusers(a.standings(p)))
 }
 
 // simulation says on what a simulated adoption rests.
 func (a *asking) simulation(p *paper) {
-	refusers := a.book.Refusers(a.standings(p))
+	refusers := a.book.Refusers(each(a.standings(p), func(x standing.Standing) standing.Standing {
+		if x.Is == standing.NotAsked { // the vote was won without it, but its limits are known
+			return a.book.Expected(x.Party, p.text)
+		}
+		return x
+	}))
 	a.say(only(p.from != nil, "It is no forecast."), only(refusers == "", "No known limit stands in the way."), refusers, a.unknown(p))
 }
 

@@ -65,7 +65,7 @@ func compare(old, now *Talks) *comparison {
 	c.parties()
 	c.articles()
 	if c.then != c.says {
-		c.add(Change{Kind: OfAnswer}, "The answer was "+text.Quoted(c.then)+" Now it is "+text.Quoted(c.says))
+		c.add(Change{Kind: OfAnswer}, "The answer then: "+c.then+" Now: "+c.says)
 	}
 	return c
 }
@@ -160,6 +160,9 @@ func (t *Talks) disputes() map[string]dispute {
 	for _, f := range t.families() {
 		clashing := t.clashing(f)
 		for _, a := range t.matrixOf(f).Articles {
+			if all[a.ID] != 0 && f.papers[0].view == nil {
+				continue // a plan that nobody has proposed reopens nothing
+			}
 			if all[a.ID] = agreeable; clashing[a.ID] {
 				all[a.ID] = inClash
 			} else if len(f.adopted()) == 0 && !slices.ContainsFunc(t.alternatives(f, a), func(x alternative) bool { return x.in != nil && len(x.refuse) == 0 }) {

@@ -1,6 +1,6 @@
 // Package standing says where each party stands on a draft, and whether the party said so or Parley
 // computed it. It reads the record that a run reports, so the two cannot disagree. The briefing, the
-// workbench and the page of a run all ask [Book.Of].
+// workbench and the page of a run all ask [Book.All].
 package standing
 
 import (
@@ -9,6 +9,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/matrix"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report"
 )
@@ -38,8 +39,11 @@ type vote struct {
 	stage   int    // how many stages it has passed
 	decided bool
 
+	simulated bool // a stage was won with a consent that nobody has said
+
 	counted  map[string]count // each party in the last stage that asked it
 	answers  map[string]answer
+	vetoes   map[string]answer // the last veto of each party, also against earlier versions
 	joined   map[string]bool
 	assessed map[string]policy.Assessment
 }
@@ -47,10 +51,11 @@ type vote struct {
 // count is the position of a party in the tally of a stage.
 type count struct {
 	terms.Position
+	answer  answer // its Move is nil if the party made none in this stage
 	stage   int
-	silence bool // the stage takes silence for consent
-	passed  bool // the stage was won before its time was over
-	again   bool // the party had a position in an earlier stage
+	silence bool   // the stage takes silence for consent
+	passed  bool   // the stage was won before its time was over
+	earlier *count // its last position in an earlier stage, if it had one
 	away    Kind
 }
 
@@ -193,19 +198,18 @@ func (b *Book) takeMove(m *terms.Move) {
 		return
 	}
 	if v := b.votes[plan]; v != nil && !v.decided && m.Step+m.Incident == "" {
-		v.answers[m.Capital] = answer{m, v.stage, b.IsComputed(m) || b.IsWorking(plan)}
+		if v.answers[m.Capital] = (answer{m, v.stage, b.IsComputed(m) || b.IsWorking(plan)}); m.Verb == terms.VerbVeto {
+			v.vetoes[m.Capital] = v.answers[m.Capital]
+		}
 	}
 }
 
 // begin starts the vote on the version that a move has made. Only vetoes outlast an amendment.
 func (b *Book) begin(m *terms.Move) {
-	v := &vote{version: b.State.Version(m.Plan), counted: map[string]count{}, answers: map[string]answer{}, joined: map[string]bool{}, assessed: map[string]policy.Assessment{}}
+	v := &vote{version: b.State.Version(m.Plan), counted: map[string]count{}, answers: map[string]answer{}, vetoes: map[string]answer{},
+		joined: map[string]bool{}, assessed: map[string]policy.Assessment{}}
 	if old := b.votes[m.Plan]; old != nil && m.Verb == terms.VerbAmend {
-		for id, a := range old.answers {
-			if a.Verb == terms.VerbVeto {
-				v.answers[id] = answer{a.Move, -1, a.computed}
-			}
-		}
+		v.vetoes = old.vetoes
 	}
 	if b.votes[m.Plan] = v; b.IsComputed(m) || m.NoConsent {
 		return
@@ -227,18 +231,28 @@ func (b *Book) takeEvent(e *terms.Event) {
 	case e.Kind == terms.EventJoined:
 		v.joined[e.Capitals[0]] = true
 	case e.Kind == terms.EventStagePassed:
-		b.count(e.Plan, e.Stage, e.Tally, e.Detail == string(terms.ClosedWon))
+		b.count(e.Plan, e.Stage, e.Tally, true, e.Detail == string(terms.ClosedWon))
 		v.stage++
 	case e.Kind == terms.EventDecided:
-		if e.Detail != string(terms.Adopted) || v.stage == 0 { // else its last stage is counted
-			b.count(e.Plan, e.Stage, e.Tally, e.Detail == string(terms.Adopted))
+		if e.Detail != string(terms.Adopted) { // else its last stage is counted
+			b.count(e.Plan, e.Stage, e.Tally, false, false)
 		}
 		v.decided = true
 	}
 }
 
-// count stores the tally of the present stage of a plan.
-func (b *Book) count(plan, stage string, t *terms.Tally, passed bool) {
+func (a answer) consents() bool {
+	return a.Move != nil && (a.Verb == terms.VerbConsent || a.Verb == terms.VerbPropose || a.Verb == terms.VerbAmend)
+}
+
+// isPlayed reports whether a policy plays a party, so that its silence, too, is computed.
+func (b *Book) isPlayed(party string) bool {
+	return b.computed != nil && matrix.PartyOf(b.Scenario, party).Policy != nil
+}
+
+// count stores the tally of the present stage of a plan. passed says that it was won before its
+// time was over.
+func (b *Book) count(plan, stage string, t *terms.Tally, won, passed bool) {
 	v, silence := b.votes[plan], false
 	if t == nil {
 		return
@@ -248,8 +262,18 @@ func (b *Book) count(plan, stage string, t *terms.Tally, passed bool) {
 	}
 	for position, ids := range [...][]string{terms.Consent: t.Consent, terms.Object: t.Object, terms.Abstain: t.Abstain, terms.Absent: t.Absent} {
 		for _, id := range ids {
-			old := v.counted[id]
-			v.counted[id] = count{terms.Position(position), v.stage, silence, passed, old.again || old.stage < v.stage && old.Position != terms.Absent, b.away[id]}
+			old, a := v.counted[id], v.answers[id]
+			if a.stage != v.stage {
+				a = answer{}
+			}
+			if consented := a.consents(); won && terms.Position(position) == terms.Consent {
+				v.simulated = v.simulated || consented && a.computed || !consented && b.isPlayed(id)
+			}
+			earlier := old.earlier
+			if old.stage < v.stage && old.Position != terms.Absent {
+				earlier = new(old)
+			}
+			v.counted[id] = count{terms.Position(position), a, v.stage, silence, passed, earlier, b.away[id]}
 		}
 	}
 }
@@ -279,7 +303,7 @@ func (b *Book) Positions(v *terms.PlanView) map[string]terms.Position {
 func (b *Book) voteOn(v *terms.PlanView) *vote {
 	x := b.votes[v.ID]
 	if x != nil && !x.decided {
-		b.count(v.ID, v.Stage, &v.Tally, false)
+		b.count(v.ID, v.Stage, &v.Tally, false, false)
 	}
 	return x
 }

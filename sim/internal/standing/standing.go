@@ -93,11 +93,7 @@ func (b *Book) Parties(procedure string, text []terms.Setting) (ids []string) {
 	return ids
 }
 
-// Of returns where a party stands on a proposed plan.
-func (b *Book) Of(v *terms.PlanView, party string, closed bool) Standing {
-	return b.of(v, b.voteOn(v), party, closed || v.Outcome != terms.Open)
-}
-
+// of is the one function that says where a party stands on a proposed plan.
 func (b *Book) of(v *terms.PlanView, in *vote, party string, closed bool) Standing {
 	x := Standing{Party: party, Limits: b.Assess(v, party)}
 	x.Needed = v.Outcome != terms.Adopted && slices.ContainsFunc(v.Because, func(r terms.Reason) bool {
@@ -106,15 +102,18 @@ func (b *Book) of(v *terms.PlanView, in *vote, party string, closed bool) Standi
 	if x.Is, x.Until = exitOf(v.Agreement, party); x.Is != 0 {
 		return x
 	}
-	c, asked := in.counted[party]
-	a, verb := in.answers[party], terms.Verb("")
+	c, asked := in.position(v, party)
+	a, verb := c.answer, terms.Verb("")
 	vetoes := slices.ContainsFunc(v.Vetoes, func(x terms.VetoView) bool { return x.Capital == party })
-	if a.Move != nil && (a.stage == c.stage || vetoes) {
+	if vetoes && in.vetoes[party].computed && a.Move != nil && a.Verb == terms.VerbObject && !a.computed {
+		vetoes = false // what the party said goes before what its policy would do
+	} else if vetoes {
+		a = in.vetoes[party]
+	}
+	if a.Move != nil {
 		verb, x.Computed = a.Verb, a.computed
 	}
-	consented := verb == terms.VerbConsent || verb == terms.VerbPropose || verb == terms.VerbAmend
-	// The silence of a party that a policy plays is the policy's, and nobody tabled a simulated text.
-	unsaid := b.computed != nil && (matrix.PartyOf(b.Scenario, party).Policy != nil || b.IsWorking(v.ID))
+	unsaid := b.isPlayed(party) || b.IsWorking(v.ID)
 	switch {
 	case in.joined[party] && c.Position != terms.Consent:
 		x.Is, x.Computed = Accepts, b.IsWorking(v.ID)
@@ -127,7 +126,7 @@ func (b *Book) of(v *terms.PlanView, in *vote, party string, closed bool) Standi
 		}
 	case !asked:
 		x.Is, x.Computed = NotAsked, false
-	case c.Position == terms.Consent && c.silence && !consented:
+	case c.Position == terms.Consent && c.silence && !a.consents():
 		x.Is, x.Computed = SilentConsent, unsaid
 	case c.Position == terms.Consent && in.author == party:
 		x.Is, x.Computed = Own, false
@@ -147,7 +146,7 @@ func (b *Book) of(v *terms.PlanView, in *vote, party string, closed bool) Standi
 		x.Is, x.Computed = NotAsked, false
 	case closed:
 		x.Is, x.Computed = NoAnswer, unsaid
-	case c.again || verb != "":
+	case c.earlier != nil || verb != "":
 		x.Is, x.Computed = AskedAgain, false
 	default:
 		x.Is = Waiting
@@ -156,6 +155,14 @@ func (b *Book) of(v *terms.PlanView, in *vote, party string, closed bool) Standi
 		x.Terms = outside
 	}
 	return x
+}
+
+// position returns what counts for a party. In an adopted plan that is its last position in any stage.
+func (in *vote) position(v *terms.PlanView, party string) (c count, asked bool) {
+	if c, asked = in.counted[party]; v.Outcome == terms.Adopted && c.Position == terms.Absent && c.earlier != nil {
+		return *c.earlier, true
+	}
+	return c, asked
 }
 
 // exitOf returns how and when a party leaves an agreement, or 0.
@@ -230,13 +237,10 @@ func (b *Book) IsSimulated(v *terms.PlanView) bool {
 	case b.IsWorking(v.ID) || b.papers[v.ID] != nil:
 		return true
 	}
-	for party, c := range in.counted {
-		x := b.of(v, in, party, v.Outcome != terms.Open)
-		if a := in.answers[party]; v.Outcome == terms.Adopted && c.Position == terms.Consent && (a.computed && a.stage == c.stage || x.Computed) || x.Needed && x.Computed {
-			return true
-		}
+	if v.Outcome == terms.Adopted {
+		return in.simulated
 	}
-	return false
+	return slices.ContainsFunc(b.All(v, false), func(x Standing) bool { return x.Needed && x.Computed })
 }
 
 // Alphabetical sorts standings by the names of their parties, which favours none of them.

@@ -1,0 +1,198 @@
+package briefing
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/scenarios"
+	doc "github.com/parley-sim/parley/sim/internal/document"
+	"github.com/parley-sim/parley/sim/internal/grown"
+)
+
+var update = flag.Bool("update", false, "rewrite the expected briefings")
+
+// load reads a file of testdata or a scenario of the library, with some of its text replaced.
+func load(t testing.TB, name string, oldNew ...string) *scenarios.Scenario {
+	t.Helper()
+	src, err := os.ReadFile("testdata/" + name + ".yaml")
+	if err != nil {
+		if _, src, err = scenarios.Open(name); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return parse(t, strings.NewReplacer(oldNew...).Replace(string(src)))
+}
+
+func parse(t testing.TB, src string) *scenarios.Scenario {
+	t.Helper()
+	s, err := scenarios.Parse("-", []byte(src))
+	if err != nil {
+		t.Fatalf("%v\n%s", err, src)
+	}
+	return s
+}
+
+func markdown(t testing.TB, s *scenarios.Scenario, o Options) string {
+	t.Helper()
+	b, err := Write(t.Context(), s, o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.ReplaceAll(b.Markdown(), "\u00a0", " ")
+}
+
+// check looks for phrases in a text. One that begins with ! must not be there.
+func check(t *testing.T, name, got string, phrases ...string) {
+	t.Helper()
+	for _, phrase := range phrases {
+		if unwanted, not := strings.CutPrefix(phrase, "!"); strings.Contains(got, unwanted) == not {
+			t.Errorf("%s: want %q, got\n%s", name, phrase, got)
+		}
+	}
+}
+
+func TestWholeBriefings(t *testing.T) {
+	for _, c := range [][2]string{{"istanbul"}, {"drc-rwanda-2025"}, {"points-28"}, {"points-28", "kyiv"}, {"minsk-2015"}} {
+		got, file := markdown(t, load(t, c[0]), Options{Reader: c[1]}), "testdata/"+strings.Join(filled(c[:]...), "-")+".md"
+		if *update {
+			if err := os.WriteFile(file, []byte(got), 0o666); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if want, err := os.ReadFile(file); err != nil || got != string(want) {
+			t.Errorf("the briefing differs from %s (%v); got\n%s\nIf this is right, run the test with -update.", file, err, got)
+		}
+	}
+}
+
+func TestCases(t *testing.T) {
+	for name, phrases := range map[string][]string{
+		"accusation-as-fact":         {"Two accusations are open.", "An accusation. · South denies it. Nobody verifies it.", "!confirmed violation"},
+		"bargained-draft-keeps-name": {"| The island | belongs to North | A |", "B **Simulated text, from “North's memorandum”** · No forecast"},
+		"briefing-hides-violation":   {"# In force. One violation is confirmed.", "“offensive on the city”"},
+		"condition-is-no-answer":     {"# South did not answer.", "| accepts if South consents |"},
+		"deal-that-never-starts":     {"cannot enter into force", "!They have a deal"},
+		"late-steps-not-in-head":     {"as of 31 December 2025", "# In force. One step is late."},
+		"moved-by-consent-of-one":    {"first 25 September 2025, 02:00; moved by consent of North and South"},
+		"not-needed-and-blamed":      {"# Washington did not answer.", "| its own paper | was not asked | did not answer |", "!day "},
+		"notice-is-quit":             {"South gave notice, bound until day 182.", "gave notice (bound until day 182)", "!quit |"},
+		"plain-but-hopeless":         {`\[old\]`, "!line: old."},
+		"silence-accepts":            {"silent, which counts as consent", "!✓ accepts"},
+		"silence-is-consent":         {"would be adopted.", "No known limit stands in the way. South's position on article 1 is unknown.", "!They have a deal", "!brackets"},
+		"suits-all-but-no-deal":      {"|  | Left to later talks |", "|  | **Stored** |", `\[A board\]`, "The narrowest margin is North's"},
+		"trade":                      {"South would take article 1 as “Not for 15 years” only with article 2."},
+	} {
+		check(t, name, markdown(t, load(t, name), Options{}), phrases...)
+	}
+}
+
+func TestWhatMustGiveWay(t *testing.T) {
+	const gap = `scenario: gap
+capitals: {a: {policy: {red_lines: [{army: "> 600"}]}}, b: {policy: {needs: [{army: ">= 800"}]}}}
+terms: {army: {title: 1. Army, quantity: 0..1000, step: 1, unit: soldiers}}
+procedures: {p: {stages: [{rule: unanimous, window: 2d}]}}
+plans: {x: {terms: {army: 500}}}
+script: [{at: 0h, propose: x, by: a}]
+`
+	check(t, "a number", markdown(t, parse(t, gap), Options{}), "The gap: 600 to 800 soldiers")
+	check(t, "points", markdown(t, load(t, "untabled-option-leaks", "walk_away: 2", "walk_away: 3"), Options{}),
+		"North's walk-away would have to fall from 3 to 2", "South's walk-away would have to fall from 5 to 0")
+	scripted := strings.NewReplacer(`b: {policy: {needs: [{army: ">= 800"}]}}`, "b: {}", "army: 500", "army: 700", "by: a}]", "by: b}, {at: 1h, object: x, by: b}]").Replace(gap)
+	check(t, "a no in the script", markdown(t, parse(t, scripted), Options{}), "B objects.", "!No deal exists")
+}
+
+func TestWorkingText(t *testing.T) {
+	s := load(t, "trade", "script:", "  second: {title: Second, based_on: paper, working: true, terms: {guarantees: true}}\nscript:\n  - {at: 0h, propose: second, by: mediator}")
+	check(t, "the mediator", markdown(t, s, Options{}), "# A deal is one change away.", "“Second”, a working text, would be adopted.", "Working text, not tabled", "| 2 Security guarantees | no | yes |")
+}
+
+func TestVersions(t *testing.T) {
+	s := load(t, "fallback-leaks")
+	check(t, "what was said", markdown(t, s, Options{Reader: "south"}), "| no answer is recorded |", "Refuses “Never”", "!15 years", "!no known objection", "!rejected")
+	check(t, "simulated", markdown(t, s, Options{Reader: "south", Simulated: true}), "| no known objection |", "would be rejected", "!15 years")
+	check(t, "a need of its own", markdown(t, s, Options{Reader: "north"}), "Needs “Never”", "!15 years")
+	check(t, "points", fmt.Sprint(everythingFor(t, load(t, "untabled-option-leaks"), "south")), "Stays with North", "!Leased")
+	check(t, "silence", markdown(t, load(t, "silence-accepts"), Options{Reader: "north"}), "No objection is recorded", "!They have a deal")
+}
+
+func TestRoleSheet(t *testing.T) {
+	for _, id := range scenarios.ForClass() {
+		s := load(t, id)
+		got := markdown(t, s, Options{Reader: s.Parties[0].Capital})
+		check(t, id, got, "# Role sheet", "!Tabled by")
+		words := func(brief string) string { return regexp.MustCompile(`[a-z][a-z ]{30,}`).FindString(brief) }
+		if own, other := words(s.Parties[0].Brief), words(s.Parties[1].Brief); own != other && other != "" {
+			check(t, id, got, own, "!"+other)
+		}
+		for _, term := range s.Charter.Terms {
+			check(t, id, got, term.Titles...)
+		}
+	}
+}
+
+func TestSince(t *testing.T) {
+	old := load(t, "trade", "{alliance: free}", "{alliance: [free, moratorium]}")
+	now := load(t, "trade", "{red_lines: [{alliance: free}]}", "{unsure: {red_lines: [{alliance: free}]}}, scores: {guarantees: {true: 3}}, walk_away: 0", "Free choice", "Free, later: Later",
+		"south: {policy: {", "south: {name: The coast, policy: {needs: [{guarantees: true}], ", "moratorium, guarantees: false}}", "moratorium, guarantees: true}}\n  other: {terms: {alliance: free}}")
+	changes, err := Since(t.Context(), old, now)
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := []string{
+		"North: the red line “1. Alliances: Not for 15 years” is dropped.",
+		"North: the red line “1. Alliances: Free” is now unsure.",
+		"North: a walk-away of 0 is added.",
+		"North: the points for “yes” in article 2 (Security guarantees) go from 0 to 3.",
+		"The coast: the need “2. Security guarantees: yes” is added.",
+		"“Draft” changed in article 2 (Security guarantees): from “no” to “yes”.",
+		"“other” is a new paper.",
+		"Article 1 (Alliances) closed: nobody has to give way on it any more.",
+		"Article 2 (Security guarantees) closed: a draft has a value that nobody is known to refuse.",
+		"South is now called “The coast”.",
+		"Article 1 (Alliances): the value “Free choice” is now called “Free”.",
+		"Article 1 (Alliances) has the new value “Later”.",
+		"The answer then: No deal exists within these limits. Now: “Draft” would be adopted.",
+	}
+	if got := each(changes, func(c Change) string { return c.Text }); !slices.Equal(got, want) {
+		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
+	}
+	check(t, "the briefing", markdown(t, now, Options{Since: old}), "# What moved", "The answer then: **No deal exists within these limits.**", "is dropped.")
+	for _, id := range scenarios.All() {
+		if changes, err := Since(t.Context(), load(t, id), load(t, id)); changes != nil || err != nil {
+			t.Errorf("%s has moved since itself: %v, %v", id, changes, err)
+		}
+	}
+}
+
+// TestNextText checks that a later plan does not reopen the articles of an adopted one.
+func TestNextText(t *testing.T) {
+	check(t, "yemen-2022", markdown(t, load(t, "yemen-2022"), Options{}), "Hudaydah: 18 ships.", "Hudaydah: 54 ships.", "all times in UTC+03:00", "| every week |")
+}
+
+func TestPageOneOfALongText(t *testing.T) {
+	b, err := Write(t.Context(), parse(t, string(grown.Sheet{Articles: 120, Parties: 9, Drafts: 70}.Scenario())), Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if lines := doc.Lines(b.Parts[0]...); lines > doc.PageLines+4 {
+		t.Errorf("page 1 has %d lines", lines)
+	}
+	check(t, "70 drafts", b.Markdown(), "Overleaf: ", "The papers, continued", "| Refused by | Needed by |")
+}
+
+// BenchmarkExport shows how the time of a briefing grows with the drafts.
+func BenchmarkExport(b *testing.B) {
+	for _, drafts := range []int{10, 100} {
+		src := string(grown.Sheet{Articles: 28, Parties: 5, Drafts: drafts}.Scenario())
+		b.Run(fmt.Sprint(drafts, "-drafts"), func(b *testing.B) {
+			for b.Loop() {
+				markdown(b, parse(b, src), Options{})
+			}
+		})
+	}
+}
