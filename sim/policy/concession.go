@@ -3,6 +3,7 @@ package policy
 import (
 	"cmp"
 	"math"
+	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
@@ -44,9 +45,25 @@ func TimeToReach(c *scenarios.Concession, alpha float64, period terms.Duration) 
 // ScoreOf returns what a text, the terms of a plan, is worth to a capital: the sum of the points of
 // all lines in the score sheet whose condition holds.
 func ScoreOf(scores []scenarios.Score, text []terms.Setting) terms.Number {
+	var at map[string]int // so that a long text is not searched for each line
+	if len(text) > 40 {
+		at = make(map[string]int, len(text))
+		for i := range slices.Backward(text) {
+			at[text[i].Term] = i + 1
+		}
+	}
 	var sum terms.Number
-	for _, s := range scores {
-		if s.Test.Holds(text) {
+	var own []terms.Setting // the setting of the line's term, if the text has one
+	for k := range scores {
+		s := &scores[k]
+		if term := s.Test.Term; k == 0 || term != scores[k-1].Test.Term {
+			i := at[term] - 1
+			if at == nil {
+				i = slices.IndexFunc(text, func(x terms.Setting) bool { return x.Term == term })
+			}
+			own = text[max(i, 0) : i+1]
+		}
+		if s.Test.Holds(own) {
 			sum += s.Points
 		}
 	}
