@@ -10,20 +10,20 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/analysis/deals"
 	"github.com/parley-sim/parley/sim/analysis/power"
+	"github.com/parley-sim/parley/sim/report/chart"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
 func (e *env) analyzeCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "analyze",
-		Usage:     "show who can block a plan, and which deals could pass",
+		Usage:     "show whether there is a deal, what must give way, and who can block",
 		ArgsUsage: "FILE",
-		Description: "FILE is a scenario file, the id of a scenario of the library, or - for standard input. Nothing is\n" +
-			"played.\n\n" +
-			"The report starts with the answers: who can block each stage alone or together, and whether a deal is\n" +
-			"possible. If capitals have red lines or needs, it shows which values of each term everybody can accept, or\n" +
-			"which red lines and needs exclude each other.\n\n" +
-			"If capitals have score sheets, it also shows who accepts which deals, which deals pass the last stage,\n" +
+		Description: "FILE is a scenario file, the id of a scenario of the library, or - for standard input.\n\n" +
+			"If capitals have limits, the report starts with two answers: whether some text can pass all stages, and\n" +
+			"whether all accept one. It shows the nearest such text or, if none can pass, what must give way. Then it\n" +
+			"shows which values of each term the red lines and needs allow, and who can block each stage.\n\n" +
+			"If capitals have score sheets, it also shows who accepts which deals, how many deals pass,\n" +
 			"the Pareto frontier, the Nash point and the egalitarian point.\n\n" +
 			"Then come the Banzhaf and Shapley-Shubik indices, which measure voting power. The indices assume that the\n" +
 			"members of a coalition consent, and that all others object. Estimates are marked.\n\n" +
@@ -66,8 +66,19 @@ func (e *env) analyzeCommand() *cli.Command {
 				return err
 			}
 			title, all := text.OneLine(cmp.Or(s.Title, s.ID)), rules.JSON()
-			sections, figures := rules.Sections() // figures: the voting power, for the end of the report
-			sections = append(sections, deals.Answer(zone, bargain)...)
+			var sections []chart.Section
+			plans := deals.Options{Plan: choice.Plan, Procedure: choice.Procedure}
+			if c.Bool("json") {
+				all["prospects"], err = deals.Prospects(c.Context, s, plans)
+			}
+			if err == nil && (!c.Bool("json") || c.IsSet("html")) {
+				sections, err = deals.Overview(c.Context, s, plans, zone, bargain)
+			}
+			if err != nil {
+				return err
+			}
+			blocking, figures := rules.Sections() // figures: the voting power, for the end of the report
+			sections = append(sections, blocking...)
 			if zone != nil {
 				all["zone"] = zone
 			}

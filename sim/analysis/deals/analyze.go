@@ -12,11 +12,11 @@ import (
 // Options say by which rule a deal passes: the rule of a plan or of a procedure. If they name
 // neither, it is the rule of the first plan or, if the file has no plans, of the first procedure.
 type Options struct {
-	Plan      string // id of a plan: a deal must pass the last stage of this plan's procedure
-	Procedure string // name of a procedure: a deal must pass the last stage of this procedure; not used if Plan is set
+	Plan      string // id of a plan: a deal must pass all stages of this plan's procedure
+	Procedure string // name of a procedure: a deal must pass all stages of this procedure; not used if Plan is set
 
 	// MaxDeals is for callers that cannot wait: a lower limit than the constant [MaxDeals] for the
-	// deals that are compared, and for the combinations of values that [FindZone] tries. 0 sets none.
+	// deals that are compared. 0 sets none.
 	MaxDeals int
 
 	// Progress can be nil. It receives the share of the work that is done: a number from 0 to 1.
@@ -37,7 +37,7 @@ func Analyze(ctx context.Context, s *scenarios.Scenario, o Options) (*Result, er
 	if err != nil {
 		return nil, err
 	}
-	c := &dealCounter{model: m, counts: map[uint64]*Count{}}
+	c := &dealCounter{model: m, counts: map[string]*Count{}}
 	m.progress = func(part float64) { o.progress(0.6 * part) } // the shares are about those of the time
 	for d := range m.deals(ctx) {
 		c.add(d)
@@ -58,7 +58,7 @@ func Analyze(ctx context.Context, s *scenarios.Scenario, o Options) (*Result, er
 // dealCounter counts deals, and keeps the best ones.
 type dealCounter struct {
 	model  *model
-	counts map[uint64]*Count // for each set of conditions: how many deals break exactly these conditions, see deal.broken
+	counts map[string]*Count // for each set of conditions: how many deals break exactly these conditions, see deal.broken
 
 	greatestSum, egalitarian, nash best // the best deals by three measures: see the package comment
 
@@ -70,17 +70,17 @@ type dealCounter struct {
 // add counts all deals that d stands for: see deal. If d respects the red lines and needs of all
 // capitals with a score sheet, add also compares d with the best deals so far.
 func (c *dealCounter) add(d *deal) {
-	n := c.counts[d.broken]
+	n := c.counts[string(d.broken)]
 	if n == nil {
 		n = &Count{}
-		c.counts[d.broken] = n
+		c.counts[string(d.broken)] = n
 	}
 	n.Add(&n.Int, &d.count)
 	c.openings.add(c.model, d)
 	if c.model.accepted(d) {
 		c.accepted.add(d)
 	}
-	if d.broken&c.model.limits != 0 {
+	if d.broken.meets(c.model.limits) {
 		return
 	}
 	sum, least := terms.Number(0), terms.Number(math.MaxInt64)
@@ -113,14 +113,18 @@ func (c *dealCounter) setCounts(r *Result) {
 	for _, index := range c.accepted.indexes[:min(len(c.accepted.indexes), maxAccepted+1)] {
 		r.acceptedRows = append(r.acceptedRows, m.dealsWith(index, 1)...)
 	}
-	walkAways := uint64(1)<<len(m.scoredParties) - 1 // the set of all conditions that are walk-aways
-	for broken, n := range c.counts {
-		r.scoresRefuse = r.scoresRefuse || broken&walkAways != 0 && broken&m.reasons&^walkAways == 0
+	others := newSet(len(m.conditions)) // the reasons that are no walk-aways
+	for i := len(m.scoredParties); i < len(m.conditions) && m.reasons.has(i); i++ {
+		others.add(i)
+	}
+	for key, n := range c.counts {
+		broken := set(key)
+		r.scoresRefuse = r.scoresRefuse || broken.meets(m.reasons) && !broken.meets(others)
 		add := func(to *Count) { to.Add(&to.Int, &n.Int) }
 		add(r.Space)
 		refused, by := 0, 0
 		for j := range m.judges {
-			if broken&m.judges[j].conditions == 0 {
+			if !broken.meets(m.judges[j].conditions) {
 				add(&accepted[j])
 			} else {
 				refused, by = refused+1, j
@@ -131,13 +135,17 @@ func (c *dealCounter) setCounts(r *Result) {
 		} else if refused == 1 {
 			add(&refusedOnlyBy[by])
 		}
-		if broken&m.limits == 0 {
+		if !broken.meets(m.limits) {
 			add(r.Admissible)
 		}
-		if m.procedure != nil && m.passes(broken, terms.Object) {
+		if m.procedure == nil {
+			continue
+		}
+		asInRun, ifConsent := m.passes(broken)
+		if asInRun {
 			add(r.Passing)
 		}
-		if m.procedure != nil && m.passes(broken, terms.Consent) {
+		if ifConsent {
 			add(ifOthersConsent)
 		}
 	}

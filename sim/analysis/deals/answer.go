@@ -8,7 +8,8 @@ import (
 	prose "github.com/parley-sim/parley/sim/report/text"
 )
 
-// Answer returns the part of the report that says whether a deal is possible. If z is not nil, this
+// Answer returns the part of the report that says whether all accept some deal, also one that leaves
+// terms out; [Overview] says whether one can pass. If z is not nil, this
 // part also has the zone or, if the zone is empty, the reason. If z and r are nil, Answer returns
 // nil.
 func Answer(z *Zone, r *Result) []chart.Section {
@@ -28,12 +29,18 @@ func Answer(z *Zone, r *Result) []chart.Section {
 		blocks = append(blocks, chart.Para{Look: chart.Good, Text: "Yes: some deals respect all red lines and needs."})
 	}
 	if z != nil {
-		blocks = append(blocks, z.blocks(r != nil)...)
-		if z.Possible && r != nil && r.scoresRefuse {
-			blocks = append(blocks, chart.Para{Text: "The score sheets allow fewer deals: see below."})
-		}
+		blocks = append(blocks, z.withSheets(r)...)
 	}
 	return []chart.Section{{Heading: "Is there a deal?", Blocks: blocks}}
+}
+
+// withSheets is like blocks, and adds whether score sheets refuse more. The result can be nil.
+func (z *Zone) withSheets(r *Result) []chart.Block {
+	blocks := z.blocks(r != nil)
+	if z.Possible && r != nil && r.scoresRefuse {
+		blocks = append(blocks, chart.Para{Text: "The score sheets allow fewer deals: see below."})
+	}
+	return blocks
 }
 
 // blocks writes, for each term, the values that everybody can accept. If no deal is possible, it

@@ -138,20 +138,19 @@ func walkAwayOf(p *scenarios.Party) terms.Number {
 	return *p.WalkAway
 }
 
-// answerOf returns the position that a run gives a capital on a deal: see [policy.Assess]. Unlike
-// in a run, a score sheet without a walk-away refuses deals with less than 0 points. If the capital
-// has neither a score sheet nor a policy, known is false.
+// answerOf returns the position that a run gives a capital on a deal: see [policy.Assess]. If the
+// capital has neither a score sheet nor a policy, it is silent, and known is false.
 func (b *bruteForce) answerOf(p *scenarios.Party, deal []terms.Setting) (position terms.Position, known bool) {
 	a, sheet := policy.Assess(b.s, p.Capital, deal), len(p.Scores) > 0 || p.WalkAway != nil
 	switch {
-	case p.Policy == nil && !sheet || a.Stance() == policy.Refuses:
-		return terms.Object, p.Policy != nil || sheet
+	case p.Policy == nil && !sheet:
+		return terms.Absent, false
+	case a.Stance() == policy.Refuses:
+		return terms.Object, true
 	case a.Stance() == policy.HoldsBack:
 		return terms.Absent, true
 	case p.Policy != nil && !a.Scored && p.Policy.Otherwise != scenarios.AnswerConsent:
 		return map[scenarios.Answer]terms.Position{scenarios.AnswerObject: terms.Object, scenarios.AnswerAbstain: terms.Abstain}[p.Policy.Otherwise], true
-	case a.Points < walkAwayOf(p):
-		return terms.Object, true
 	}
 	return terms.Consent, true
 }
@@ -205,7 +204,11 @@ func (b *bruteForce) figures(t interface{ Fatal(...any) }) map[string]string {
 				positions[i] = terms.Consent
 			}
 		}
-		if ballot.Wins(positions) {
+		first := slices.Contains(slices.Collect(maps.Values(answers)), terms.Consent) // the first stage asks all for one consent
+		if held := b.s.Charter.Holders(proc, 0, deal); len(held) > 0 {
+			first = answers[held[0]] == terms.Consent
+		}
+		if first && ballot.Wins(positions) {
 			counts["passing"]++
 		}
 	}
@@ -288,7 +291,7 @@ func checkOpenings(t *rapid.T, b *bruteForce, r *Result) {
 		var fall terms.Number
 		for i := range b.s.Parties {
 			p := &b.s.Parties[i]
-			if score := policy.ScoreOf(p.Scores, deal); (len(p.Scores) > 0 || p.WalkAway != nil) && score < walkAwayOf(p) {
+			if score := policy.ScoreOf(p.Scores, deal); policy.IsScored(p) && score < walkAwayOf(p) {
 				violated = append(violated, p.Capital+" walk_away")
 				fall += walkAwayOf(p) - score
 			}

@@ -56,7 +56,8 @@ func (m *model) classify(a *axis) {
 
 // classOf says how score sheets, conditions and links treat a text that sets only one term, or none.
 func (m *model) classOf(term string, text []terms.Setting) valueClass {
-	c := valueClass{points: make([]terms.Number, len(m.scoredParties)), size: new(big.Int)}
+	c := valueClass{points: make([]terms.Number, len(m.scoredParties)), size: new(big.Int), holds: newSet(len(m.conditions)),
+		ifHolds: newSet(len(m.scenario.Requirements)), thenHolds: newSet(len(m.scenario.Requirements))}
 	for j, p := range m.scoredParties {
 		for _, s := range p.Scores {
 			if s.Term == term && s.Test.Holds(text) {
@@ -64,17 +65,17 @@ func (m *model) classOf(term string, text []terms.Setting) valueClass {
 			}
 		}
 	}
-	setIfTestsHold := func(bits *uint64, i int, tests []terms.Test) {
+	setIfTestsHold := func(s set, i int, tests []terms.Test) {
 		if !slices.ContainsFunc(tests, func(t terms.Test) bool { return t.Term == term && !t.Holds(text) }) {
-			*bits |= 1 << i
+			s.add(i)
 		}
 	}
 	for i := len(m.scoredParties); i < len(m.conditions); i++ {
-		setIfTestsHold(&c.holds, i, m.conditions[i].tests)
+		setIfTestsHold(c.holds, i, m.conditions[i].tests)
 	}
 	for i, r := range m.scenario.Requirements {
-		setIfTestsHold(&c.ifHolds, i, r.If)
-		setIfTestsHold(&c.thenHolds, i, r.Then)
+		setIfTestsHold(c.ifHolds, i, r.If)
+		setIfTestsHold(c.thenHolds, i, r.Then)
 	}
 	return c
 }
@@ -92,7 +93,11 @@ func (m *model) mayBeLeftOut(a *axis) bool {
 				return false
 			}
 		}
-		breaksMore := (c.holds ^ m.needs) &^ (none.holds ^ m.needs)
-		return breaksMore == 0 && c.ifHolds&^none.ifHolds == 0 && none.thenHolds&^c.thenHolds == 0
+		for i := range c.holds {
+			if (c.holds[i]^m.needs[i])&^(none.holds[i]^m.needs[i]) != 0 { // it breaks more
+				return false
+			}
+		}
+		return c.ifHolds.within(none.ifHolds) && none.thenHolds.within(c.thenHolds)
 	})
 }

@@ -21,17 +21,19 @@
 // A score sheet says how many points the values of the terms are worth to a capital. The score of a
 // deal is the sum of these points.
 //
-// The walk-away of a capital is the lowest score that it accepts: 0 if the file has no walk_away.
-// A capital with a score sheet accepts a deal if the deal's score is not lower than the walk-away,
-// and if the deal respects all red lines and needs of this capital. A capital without a sheet
-// accepts what its policy consents to. Observers do not vote, so they are left out.
+// The walk-away of a capital is the lowest score that it accepts. Without a walk_away in the file it
+// is 0 for a capital that concedes or bargains; any other then refuses no deal for its points. A
+// capital with a score sheet accepts a deal if the deal's score is not lower than the walk-away, and
+// if the deal respects all red lines and needs of this capital. A capital without a sheet accepts what
+// its policy consents to. Capitals without a vote are left out.
 //
-// The members of the last stage vote on each deal. Those that accept it consent. The others answer
-// as in a run: they object, but stay silent if a need is not met and no red line is crossed. The
-// deal passes if this is enough for the rule of the stage when it closes. If the deal sets a term that
-// is reserved to some capitals, these may have to consent, too. If the file does not say what a
-// member accepts, the member objects. The result also counts the deals that pass if such members
-// consent.
+// A deal passes if it wins every stage. Those that accept it consent. The others answer as in a run:
+// they object, but stay silent if a need is not met and no red line is crossed. If the deal sets a
+// term that is reserved to some capitals, these must consent, too. A capital with neither a policy
+// nor a sheet answers as the script has it, or not at all. The result also counts the deals that pass
+// if such capitals consent.
+//
+// [Prospects] and [Overview] need no count, so they also answer for large files.
 //
 // # Which deals are best
 //

@@ -168,17 +168,37 @@ capitals:
 	}
 }
 
+// TestManyLimits checks that no number of walk-aways, red lines or links is too large.
+func TestManyLimits(t *testing.T) {
+	src, links := "scenario: x\nterms: {n: {quantity: 0..99, step: 1}, f: {flag: true}}\ncapitals:\n", "deals:\n  require:\n"
+	for i := range 70 {
+		src += fmt.Sprintf("  c%d: {scores: {f: {true: 1}}, walk_away: 1, policy: {red_lines: [{n: %[1]d}]}}\n", i)
+		links += fmt.Sprintf("    - {if: {n: %d}, then: {f: false}}\n", i+1)
+	}
+	// All accept f with n from 71 to 99. The links forbid 70 of 200 deals.
+	if r := analyze(t, src+links, Options{}); r.Unanimous.String() != "29" || r.Space.String() != "130" {
+		t.Errorf("all accept %s of %s deals, want 29 of 130", r.Unanimous, r.Space)
+	}
+}
+
+// TestWithoutVote checks that capitals without a vote are not among those who accept or refuse.
+func TestWithoutVote(t *testing.T) {
+	r := analyze(t, `scenario: x
+capitals: {a: {scores: {f: {true: 1}}, walk_away: 1, policy: consent}, chair: {policy: {red_lines: [{f: true}]}}, guest: {scores: {f: {false: 1}}, walk_away: 1}}
+terms: {f: {flag: true}}
+procedures: {p: {stages: [{members: a, rule: unanimous}]}}
+`, Options{})
+	if r.Unanimous.String() != "1" || len(r.AcceptedBy) != 1 {
+		t.Errorf("all accept %s deals, by capital %v; want 1, and only the capital a", r.Unanimous, r.AcceptedBy)
+	}
+}
+
 func TestAnalyzeErrors(t *testing.T) {
 	const base = "scenario: x\nterms: {f: {flag: true}}\n"
-	sheets := ""
-	for i := range 70 {
-		sheets += fmt.Sprintf("  c%d: {scores: {f: {true: %d}}, walk_away: 1}\n", i, i)
-	}
 	for src, want := range map[string]string{
-		base + "capitals: {a: {}}\n":                                              "no capital has a score sheet",
-		base + "capitals: {a: {scores: {}, walk_away: 1}}\n":                      "no score sheet names a term",
-		base + "capitals: {a: {role: observer, scores: {f: {true: 1}}}, b: {}}\n": "no capital has a score sheet",
-		base + "capitals:\n" + sheets:                                             "70 conditions, but at most 64",
+		base + "capitals: {a: {}}\n":                                                                                           "no capital has a score sheet",
+		base + "capitals: {a: {scores: {}, walk_away: 1}}\n":                                                                   "no score sheet names a term",
+		base + "capitals: {a: {role: observer, scores: {f: {true: 1}}}, b: {}}\n":                                              "no capital has a score sheet",
 		base + "capitals: {a: {scores: {f: {true: 3000000000000.000001, false: 3000000000000}}, walk_away: 1}}\n":              "more than can be counted exactly",
 		"scenario: x\nterms: {f: {set: any}}\ncapitals:\n" + capitals17() + "  a: {scores: {f: {\"" + names17() + "\": 1}}}\n": "17 capitals are named for this term in score sheets",
 	} {

@@ -37,7 +37,7 @@ func (m *model) describe(d *deal, values []uint64) Deal {
 		x.Scores[m.scoredParties[j].Capital] = json.Number(s.String())
 	}
 	for _, j := range m.judges {
-		if d.broken&j.conditions != 0 {
+		if d.broken.meets(j.conditions) {
 			x.Refused = append(x.Refused, j.capitals...)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/feasible"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report"
 	prose "github.com/parley-sim/parley/sim/report/text"
@@ -18,11 +19,6 @@ import (
 // MaxDeals limits how many deals are compared, since each of them takes time. If no capital and
 // no link between terms treats two values differently, the two count as one value.
 const MaxDeals = 5_000_000
-
-// maxBits limits the number of conditions (see condition), and also the number of links between
-// terms (see [scenarios.Requirement]). The reason is that a uint64 stores a set of conditions or a
-// set of links, with one bit for each.
-const maxBits = 64
 
 // model has the terms of a scenario, and the reasons of each capital to refuse a deal.
 type model struct {
@@ -33,30 +29,32 @@ type model struct {
 	partial  bool               // deals that leave out a term could matter, but there are too many to count them
 	notes    []string           // what a reader must know about the counted deals, such as values that were left out
 
-	scoredParties []*scenarios.Party // capitals with a score sheet or a walk-away, except observers
+	scoredParties []*scenarios.Party // capitals with a score sheet or a walk-away, if they have a vote
 	walkAways     []terms.Number     // the lowest score that each of the scoredParties accepts, in their order
+	walks         []bool             // whether each of them refuses a deal with a lower score
 
 	judges     []judge        // first the capitals with a sheet, in the order of scoredParties
 	judgeOf    map[string]int // from capitals to indexes of judges
 	conditions []condition    // everything that a deal can break, such as a red line
 
-	// Sets of conditions: bit i stands for conditions[i].
-	needs   uint64 // the set of all needs; unlike a red line, a need is broken if its tests do not hold
-	limits  uint64 // the set of red lines and needs of capitals with a sheet; a high score cannot outweigh them
-	reasons uint64 // the set of reasons to refuse a deal: all conditions except those of kind reserved
+	needs   set // the set of all needs; unlike a red line, a need is broken if its tests do not hold
+	limits  set // the set of red lines and needs of capitals with a sheet; a high score cannot outweigh them
+	reasons set // the set of reasons to refuse a deal: all conditions except those of kind reserved
 
-	plan      string                   // id of the plan that the deals are about; "" without a plan
-	procedure *terms.Procedure         // a deal must pass the last stage of this procedure; nil if the file has none
-	ballots   map[uint64]*terms.Ballot // who votes on a deal in the last stage, and by which rule; the key is the set of reserved terms in the deal
+	plan      string           // id of the plan that the deals are about; "" without a plan
+	procedure *terms.Procedure // a deal must pass all stages of this procedure; nil if the file has none
+	votes     func(capital string) bool
+
+	vote, hopeful *feasible.Vote // the vote, and the vote if those consent of which the file says nothing
 }
 
 // judge says which deals a capital accepts. Capitals without a score sheet share a judge if they
 // have the same policy.
 type judge struct {
 	capitals   []string // one capital, or several with the same policy
-	conditions uint64   // a set of conditions; the judge accepts a deal that breaks none of them
+	conditions set      // a set of conditions; the judge accepts a deal that breaks none of them
 
-	otherwise scenarios.Answer // with a condition of the kind refusesAll: what its policy answers if nothing else speaks against a deal
+	never bool // it has a condition of the kind refusesAll
 }
 
 // condition is something that a deal can break, such as a red line. A capital refuses each deal
@@ -80,8 +78,8 @@ const (
 	reserved   = "reserved"  // broken if the deal sets a term that is reserved to some capitals: then these may have to consent, too
 )
 
-// ErrNoSheets is returned if no capital has a score sheet, or if only observers have one.
-var ErrNoSheets = errors.New("no capital has a score sheet (those of observers do not count), so deals cannot be compared: write \"scores:\" under a capital")
+// ErrNoSheets is returned if no capital has a score sheet, or if only capitals without a vote have one.
+var ErrNoSheets = errors.New("no capital has a score sheet (those of observers and others without a vote do not count), so deals cannot be compared: write \"scores:\" under a capital")
 
 // ErrNoTerms is returned if there is no term that deals could set.
 var ErrNoTerms = errors.New("no score sheet names a term, so there are no deals to compare: write a term under \"scores:\" of a capital")
@@ -96,9 +94,13 @@ func newModel(s *scenarios.Scenario, o Options) (*model, error) {
 	if err != nil {
 		return nil, err
 	}
-	m := &model{scenario: s, words: report.WordsIn(s), judgeOf: map[string]int{}, procedure: proc, ballots: map[uint64]*terms.Ballot{}}
+	m := &model{scenario: s, words: report.WordsIn(s), judgeOf: map[string]int{}, procedure: proc}
 	if plan != nil {
 		m.plan = plan.ID
+	}
+	m.votes = func(id string) bool {
+		return proc == nil || slices.ContainsFunc(proc.Stages, func(st terms.Stage) bool { return slices.Contains(st.Members, id) }) ||
+			slices.ContainsFunc(s.Charter.Terms, func(t terms.Term) bool { return slices.Contains(t.ReservedTo, id) })
 	}
 	if m.addWithSheet(); len(m.scoredParties) == 0 {
 		return nil, ErrNoSheets
@@ -130,35 +132,27 @@ func newModel(s *scenarios.Scenario, o Options) (*model, error) {
 			m.conditions = append(m.conditions, condition{kind: reserved, tests: []terms.Test{{Term: a.term.ID, Op: terms.OpSet}}})
 		}
 	}
-	switch {
-	case len(s.Requirements) > maxBits:
-		return nil, fmt.Errorf("there are %d links between terms under \"deals: require:\", but at most %d can be checked: remove some of them", len(s.Requirements), maxBits)
-	case len(m.conditions) > maxBits:
-		return nil, fmt.Errorf("deals can break %d conditions, but at most %d can be checked: remove some \"scores:\", \"red_lines:\", \"needs:\" or \"reserved_to:\"",
-			len(m.conditions), maxBits)
-	}
 	for j := range m.judges {
+		m.judges[j].conditions = newSet(len(m.conditions))
 		for _, id := range m.judges[j].capitals {
 			m.judgeOf[id] = j
 		}
 	}
-	m.reasons = 1<<reasons - 1
+	m.reasons, m.needs, m.limits = newSet(len(m.conditions)), newSet(len(m.conditions)), newSet(len(m.conditions))
 	for i, c := range m.conditions[:reasons] {
-		m.judges[c.judge].conditions |= 1 << i
+		m.reasons.add(i)
+		m.judges[c.judge].conditions.add(i)
 		if c.kind == need {
-			m.needs |= 1 << i
+			m.needs.add(i)
 		}
 		if (c.kind == redLine || c.kind == need) && c.judge < len(m.scoredParties) {
-			m.limits |= 1 << i
+			m.limits.add(i)
 		}
 	}
-	if err := m.classifyAll(o); err != nil {
-		return nil, err
-	}
 	if proc != nil {
-		_, err = m.ballot(0)
+		m.setVotes()
 	}
-	return m, err
+	return m, m.classifyAll(o)
 }
 
 // choosePlan returns the plan that the deals are about, and the procedure that decides on them. If
@@ -183,7 +177,7 @@ func choosePlan(s *scenarios.Scenario, o Options) (plan *scenarios.Plan, proc *t
 	return plan, proc, nil
 }
 
-// addWithSheet adds a [judge] for each capital with a score sheet or a walk-away, except observers.
+// addWithSheet adds a [judge] for each capital with a score sheet or a walk-away, if they have a vote.
 // It adds the walk-aways, red lines and needs of these capitals to m.conditions.
 func (m *model) addWithSheet() {
 	for i := range m.scenario.Parties {
@@ -194,16 +188,21 @@ func (m *model) addWithSheet() {
 		case m.scenario.Charter.Capital(p.Capital).Role == terms.Observer:
 			m.notes = append(m.notes, m.words.Name(p.Capital)+" is an observer, so its score sheet does not count")
 			continue
+		case !m.votes(p.Capital):
+			m.notes = append(m.notes, m.words.Name(p.Capital)+" has no vote, so its score sheet does not count")
+			continue
 		}
 		var walk terms.Number
 		if p.WalkAway != nil {
 			walk = *p.WalkAway
-		} else {
+		} else if policy.IsScored(p) {
 			m.notes = append(m.notes, m.words.Name(p.Capital)+" has no walk_away in the file, so its walk-away is 0")
+		} else {
+			m.notes = append(m.notes, m.words.Name(p.Capital)+" has no walk_away in the file, so it refuses no deal for its points; its surplus is counted from 0")
 		}
 		m.conditions = append(m.conditions, condition{judge: len(m.judges), kind: walkAway})
 		m.judges = append(m.judges, judge{capitals: []string{p.Capital}})
-		m.scoredParties, m.walkAways = append(m.scoredParties, p), append(m.walkAways, walk)
+		m.scoredParties, m.walkAways, m.walks = append(m.scoredParties, p), append(m.walkAways, walk), append(m.walks, policy.IsScored(p))
 	}
 	for j, p := range m.scoredParties {
 		if p.Policy != nil {
@@ -213,13 +212,13 @@ func (m *model) addWithSheet() {
 }
 
 // addWithoutSheet adds judges for the capitals that have a policy, but neither a score sheet nor a
-// walk-away, except observers. Nobody knows what a program accepts, so a capital with a program
+// walk-away, if they have a vote. Nobody knows what a program accepts, so a capital with a program
 // gets no judge. Capitals with the same policy accept the same deals, so they share a judge.
 func (m *model) addWithoutSheet() {
 	same := map[string]int{}
 	for i := range m.scenario.Parties {
 		p := &m.scenario.Parties[i]
-		if p.Policy == nil || len(p.Policy.Program) > 0 || len(p.Scores) > 0 || p.WalkAway != nil || m.scenario.Charter.Capital(p.Capital).Role == terms.Observer {
+		if p.Policy == nil || len(p.Policy.Program) > 0 || len(p.Scores) > 0 || p.WalkAway != nil || m.scenario.Charter.Capital(p.Capital).Role == terms.Observer || !m.votes(p.Capital) {
 			continue
 		}
 		key := fmt.Sprint(p.Policy.RedLines, p.Policy.Needs, p.Policy.Otherwise)
@@ -244,8 +243,8 @@ func (m *model) addPolicy(judge int, party *scenarios.Party) {
 	for _, tests := range p.Needs {
 		m.conditions = append(m.conditions, condition{judge, need, tests})
 	}
-	if p.Otherwise != scenarios.AnswerConsent && !policy.Assess(m.scenario, party.Capital, nil).Scored {
-		m.judges[judge].otherwise = p.Otherwise
+	if p.Otherwise != scenarios.AnswerConsent && !policy.IsScored(party) {
+		m.judges[judge].never = true
 		m.conditions = append(m.conditions, condition{judge: judge, kind: refusesAll})
 	}
 }

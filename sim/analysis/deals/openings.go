@@ -33,7 +33,8 @@ const maxOpenings = 32
 // break becomes an [Opening]. Conditions of the kind "reserved" do not count: see condition.
 type openings struct {
 	size int                // how many conditions these deals break; 0 if there is a deal that all capitals accept
-	sets map[uint64]nearest // for each set of conditions that such deals break: the nearest deal
+	sets map[string]nearest // for each set of conditions that such deals break: the nearest deal
+	key  set                // room for one key of sets
 }
 
 // nearest is the deal that lacks the fewest points, of all deals that break the same conditions. A
@@ -48,40 +49,46 @@ type nearest struct {
 // add keeps a deal if it breaks a condition, and no deal so far breaks fewer. Of the deals that
 // break the same conditions, only the nearest is kept.
 func (o *openings) add(m *model, d *deal) {
-	set := d.broken & m.reasons
-	size := bits.OnesCount64(set)
+	size := 0
+	for i, b := range d.broken {
+		size += bits.OnesCount8(b & m.reasons[i])
+	}
 	if o.sets == nil || size < o.size {
-		o.size, o.sets = size, map[uint64]nearest{}
+		o.size, o.sets = size, map[string]nearest{}
 	}
 	if size == 0 || size > o.size {
 		return
 	}
+	o.key = append(o.key[:0], d.broken...)
+	o.key.intersect(o.key, m.reasons)
 	x := nearest{index: d.index}
 	for j, s := range d.scores {
 		x.sum += s
-		if set>>j&1 == 1 {
+		if d.broken.has(j) {
 			x.fall += m.walkAways[j] - s
 		}
 	}
-	if old, known := o.sets[set]; !known || x.fall < old.fall || x.fall == old.fall && x.sum > old.sum {
-		o.sets[set] = x
+	if old, known := o.sets[string(o.key)]; !known || x.fall < old.fall || x.fall == old.fall && x.sum > old.sum {
+		o.sets[string(o.key)] = x
 	}
 }
 
 // write writes the openings into a result, but not more than maxOpenings. Openings that lower a
 // walk-away come first.
 func (o *openings) write(m *model, r *Result) {
-	sets := slices.SortedFunc(maps.Keys(o.sets), func(a, b uint64) int { return cmp.Compare(bits.Reverse64(b), bits.Reverse64(a)) })
+	sets := slices.SortedFunc(maps.Keys(o.sets), func(a, b string) int {
+		return slices.CompareFunc(set(a), set(b), func(x, y byte) int { return cmp.Compare(bits.Reverse8(y), bits.Reverse8(x)) })
+	})
 	if len(sets) > maxOpenings {
 		r.MoreOpenings, r.Openings = true, &Count{*big.NewInt(int64(len(sets)))}
 		sets = sets[:maxOpenings]
 	}
-	for _, set := range sets {
-		d := m.deal(o.sets[set].index)
+	for _, key := range sets {
+		d := m.deal(o.sets[key].index)
 		opening := Opening{Deal: &m.dealsWith(d.index, 1)[0]}
 		opening.Deal.Refused = nil // the conditions say who refuses
 		for i := range m.conditions {
-			if set>>i&1 == 1 {
+			if set(key).has(i) {
 				opening.Lift = append(opening.Lift, m.condition(i, d))
 			}
 		}

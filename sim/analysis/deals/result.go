@@ -14,14 +14,14 @@ import (
 
 // Result is the analysis of a scenario's deals.
 type Result struct {
-	Plan  string `json:"plan,omitempty"`  // id of the plan: a deal must pass the last stage of this plan's procedure; "" without a plan
-	Stage string `json:"stage,omitempty"` // name of the stage that a deal must pass; "" if the file has no procedure
+	Plan  string `json:"plan,omitempty"`  // id of the plan: a deal must pass all stages of this plan's procedure; "" without a plan
+	Stage string `json:"stage,omitempty"` // name of the last stage; "" if the file has no procedure
 	Rule  string `json:"rule,omitempty"`  // rule of this stage, in words
 
 	Space            *Count            `json:"space"`               // all deals, except those that a link between terms forbids
 	Exact            bool              `json:"exact"`               // always true: no figure is an estimate
-	Passing          *Count            `json:"passing"`             // deals that pass the rule; nil without a rule
-	Unanimous        *Count            `json:"unanimous"`           // deals that no capital refuses; a capital does not count if the file does not say what it accepts
+	Passing          *Count            `json:"passing"`             // deals that pass all stages; nil without a rule
+	Unanimous        *Count            `json:"unanimous"`           // deals that no capital with a vote refuses; a capital does not count if the file does not say what it accepts
 	AcceptedBy       map[string]*Count `json:"accepted_by"`         // by capital: deals that it accepts
 	AcceptedByAllBut map[string]*Count `json:"accepted_by_all_but"` // by capital: deals that all others accept
 	RefusedByOnly    map[string]*Count `json:"refused_by_only"`     // by capital: deals that only this capital refuses
@@ -42,7 +42,7 @@ type Result struct {
 	} `json:"counts"`
 
 	Admissible       *Count   `json:"admissible"`                            // deals that respect the red lines and needs of all capitals with a sheet
-	Unscored         []string `json:"unscored,omitempty"`                    // capitals that can vote in the stage, but the file does not say what they accept
+	Unscored         []string `json:"unscored,omitempty"`                    // capitals that can vote, but the file does not say what they accept
 	PassingIfConsent *Count   `json:"passing_if_unscored_consent,omitempty"` // deals that pass if the capitals in Unscored consent
 	Links            int      `json:"links"`                                 // number of links between terms, such as "if force is un, then troops is at least 5000"
 	Terms            []Term   `json:"terms"`                                 // the terms that deals set

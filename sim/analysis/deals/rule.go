@@ -1,103 +1,79 @@
 package deals
 
 import (
-	"fmt"
-	"math/bits"
+	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/feasible"
+	"github.com/parley-sim/parley/sim/policy"
 )
 
-// lastStage returns the last stage of the procedure. A deal that passes this stage is adopted.
+// lastStage returns the last stage of the procedure.
 func (m *model) lastStage() *terms.Stage { return &m.procedure.Stages[len(m.procedure.Stages)-1] }
 
-// reservedTerms returns the reserved terms of a deal: those that need the consent of some capitals.
-// The parameter "broken" is the set of conditions that the deal breaks. Each reserved term that the
-// deal sets counts as one broken condition.
-func (m *model) reservedTerms(broken uint64) (ids []string) {
+// setVotes prepares the votes. A capital with a score sheet goes by it, also without a policy.
+func (m *model) setVotes() {
+	parties := m.scenario.Parties
+	m.vote = feasible.NewVote(m.scenario, m.plan, m.procedure).With(func(i int) bool { return parties[i].Policy == nil && m.isJudged(parties[i].Capital) })
+	m.hopeful = m.vote.With(func(i int) bool { return !m.isJudged(parties[i].Capital) })
+}
+
+// isJudged reports whether the file says what a capital with a vote accepts.
+func (m *model) isJudged(capital string) bool {
+	_, known := m.judgeOf[capital]
+	return known
+}
+
+// reservedTerms returns the reserved terms of a deal, each of which counts as a broken condition.
+// For nil, it returns all that a deal can set.
+func (m *model) reservedTerms(broken set) (ids []string) {
 	for i, c := range m.conditions {
-		if c.kind == reserved && broken>>i&1 == 1 {
+		if c.kind == reserved && (broken == nil || broken.has(i)) {
 			ids = append(ids, c.tests[0].Term)
 		}
 	}
 	return ids
 }
 
-// ballot returns who votes on a deal in the last stage, and by which rule. If the deal sets a term
-// that is reserved to some capitals, these may have to consent, too. For the parameter "broken",
-// see reservedTerms.
-func (m *model) ballot(broken uint64) (*terms.Ballot, error) {
-	set := broken &^ m.reasons
-	if b, known := m.ballots[set]; known {
-		return b, nil
+// passes reports whether a deal that breaks some conditions passes all stages, and whether it does
+// if the capitals consent of which the file does not say what they accept. Else these answer as in
+// the script, and a program objects.
+func (m *model) passes(broken set) (asInRun, ifConsent bool) {
+	stances := slices.Repeat([]policy.Stance{policy.Accepts}, len(m.judges))
+	for _, kind := range []string{walkAway, need, redLine} { // the last decides
+		for i, c := range m.conditions {
+			if c.kind == kind && broken.has(i) {
+				if stances[c.judge] = policy.Refuses; kind == need {
+					stances[c.judge] = policy.HoldsBack
+				}
+			}
+		}
 	}
+	stance := func(other policy.Stance) func(int) policy.Stance {
+		return func(party int) policy.Stance {
+			if j, known := m.judgeOf[m.scenario.Parties[party].Capital]; known {
+				return stances[j]
+			}
+			return other
+		}
+	}
+	ids := m.reservedTerms(broken)
+	return m.vote.Passes(ids, stance(policy.Refuses)), m.hopeful.Passes(ids, stance(policy.Accepts))
+}
+
+// unscored returns the capitals that can vote, although the file does not say what they accept.
+func (m *model) unscored() (all []string) {
 	var text []terms.Setting
-	for _, id := range m.reservedTerms(set) {
+	for _, id := range m.reservedTerms(nil) {
 		text = append(text, terms.Setting{Term: id})
 	}
-	b, err := m.scenario.Charter.StageBallot(m.procedure, len(m.procedure.Stages)-1, text)
-	if err != nil {
-		err = fmt.Errorf("the rule of the procedure %s: %w", m.procedure.Name, err)
+	var asked []string
+	for _, stage := range slices.Backward(m.procedure.Stages) {
+		asked = append(asked, stage.Members...)
 	}
-	m.ballots[set] = b
-	return b, err
-}
-
-// passes reports whether a deal passes the last stage. The parameter "broken" is the set of
-// conditions that the deal breaks, such as red lines. The parameter "other" is the assumed answer
-// of all capitals of which the file does not say what they accept.
-func (m *model) passes(broken uint64, other terms.Position) bool {
-	b, err := m.ballot(broken)
-	if b == nil || err != nil { // the rule cannot be met together with the consents for reserved terms
-		return false
-	}
-	positions := make([]terms.Position, len(b.Voters()))
-	for i, v := range b.Voters() {
-		positions[i] = other
-		if j, known := m.judgeOf[v.ID]; known {
-			positions[i] = m.position(&m.judges[j], broken)
-		}
-		if positions[i] == terms.Absent && v.Member && m.silenceConsents() {
-			positions[i] = terms.Consent
-		}
-	}
-	return b.Wins(positions)
-}
-
-// position returns how a judge answers a deal that breaks some conditions. As in a run, a red line
-// decides first, then a need, then the points.
-func (m *model) position(j *judge, broken uint64) terms.Position {
-	breaks := map[string]bool{}
-	for own := broken & j.conditions; own != 0; own &= own - 1 {
-		breaks[m.conditions[bits.TrailingZeros64(own)].kind] = true
-	}
-	switch {
-	case len(breaks) == 0:
-		return terms.Consent
-	case breaks[redLine]:
-		return terms.Object
-	case breaks[need] || j.otherwise == scenarios.AnswerSilence:
-		return terms.Absent
-	case j.otherwise == scenarios.AnswerAbstain:
-		return terms.Abstain
-	}
-	return terms.Object
-}
-
-// silenceConsents reports whether the last stage has a deadline at which silent members consent.
-func (m *model) silenceConsents() bool {
-	s := m.lastStage()
-	return s.Silence == terms.SilenceConsent && (s.Window > 0 || s.Closes != 0)
-}
-
-// unscored returns the capitals that can vote in the last stage, although the file does not say
-// what they accept.
-func (m *model) unscored() (all []string) {
-	if b, _ := m.ballot(^uint64(0)); b != nil {
-		for _, v := range b.Voters() {
-			if _, known := m.judgeOf[v.ID]; !known {
-				all = append(all, v.ID)
-			}
+	for _, id := range append(asked, m.scenario.Charter.Reserved(text)...) {
+		if !m.isJudged(id) && !slices.Contains(all, id) {
+			all = append(all, id)
 		}
 	}
 	return all

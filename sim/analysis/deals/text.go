@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/report/chart"
 	prose "github.com/parley-sim/parley/sim/report/text"
 )
@@ -85,8 +84,10 @@ func (r *Result) acceptanceBlocks() []chart.Block {
 	for j := range r.m.judges {
 		note := "by its policy"
 		if j < len(r.Parties) {
-			note = "walk-away " + r.Parties[j].WalkAway.String()
-			if r.m.judges[j].conditions&r.m.limits != 0 {
+			if note = "no walk-away"; r.m.walks[j] {
+				note = "walk-away " + r.Parties[j].WalkAway.String()
+			}
+			if r.m.judges[j].conditions.meets(r.m.limits) {
 				note += ", with red lines or needs"
 			}
 		}
@@ -113,42 +114,41 @@ func (r *Result) acceptanceBlocks() []chart.Block {
 	return blocks
 }
 
-// ruleBlocks shows the rule of the last stage, and for how many deals the capitals' votes would
-// meet this rule.
-func (r *Result) ruleBlocks() []chart.Block {
-	if r.m.procedure == nil {
+// ruleBlocks shows the rules of the stages, and for how many deals the capitals' votes would meet
+// all of them.
+func (r *Result) ruleBlocks() (blocks []chart.Block) {
+	m := r.m
+	if m.procedure == nil {
 		return []chart.Block{chart.Para{Text: "The file has no procedure, so no rule says which deals can pass."}}
 	}
-	where := r.m.words.Stage(r.m.procedure.Name, r.Stage)
-	if r.Plan != "" {
-		where += " of the plan " + prose.Quoted(r.Plan)
-	}
-	asks := r.m.words.Rule(r.m.lastStage().Rule)
-	var consents []string
-	for _, id := range r.m.reservedTerms(^uint64(0)) {
-		// Holders leaves out the capitals that an earlier stage asks for this consent.
-		if holders := r.m.scenario.Charter.Holders(r.m.procedure, len(r.m.procedure.Stages)-1, []terms.Setting{{Term: id}}); len(holders) > 0 {
-			consents = append(consents, fmt.Sprintf("the consent of %s (if the deal sets %s)", r.m.words.List(holders), id))
+	var rules []string
+	for i, stage := range m.procedure.Stages {
+		where := m.words.Stage(m.procedure.Name, stage.Name)
+		if r.Plan != "" {
+			where += " of the plan " + prose.Quoted(m.words.Title(r.Plan))
 		}
+		asks := m.words.Rule(stage.Rule)
+		var consents []string
+		for _, id := range m.reservedTerms(nil) {
+			if holders := m.scenario.Charter.Holders(m.procedure, i, []terms.Setting{{Term: id}}); len(holders) > 0 {
+				consents = append(consents, fmt.Sprintf("the consent of %s (if the deal sets %s)", m.words.List(holders), id))
+			}
+		}
+		if len(consents) > 0 {
+			asks += ". Some terms are reserved, so the rule also needs " + prose.Join(consents, "and")
+		}
+		if stage.Silence == terms.SilenceConsent {
+			asks += ". Silence counts as consent"
+		}
+		rules = append(rules, where+" has this rule: "+asks+".")
 	}
-	if len(consents) > 0 {
-		asks += ". Some terms are reserved, so the rule also needs " + prose.Join(consents, "and")
-	}
-	answers := "consents to the deals that it accepts, and objects to the others"
-	holdsBack := r.m.needs != 0 || slices.ContainsFunc(r.m.judges, func(j judge) bool { return j.otherwise != "" && j.otherwise != scenarios.AnswerObject })
-	if holdsBack {
-		answers = "answers as in a run"
-	}
-	blocks := []chart.Block{chart.Para{Text: fmt.Sprintf("%s has this rule: %s. If each capital %s, %s can pass.", where, asks, answers, dealsText(r.Passing))}}
-	if r.m.needs != 0 {
+	blocks = append(blocks, chart.Para{Text: fmt.Sprintf("%s If each capital answers by its limits, %s can pass.", strings.Join(rules, " "), dealsText(r.Passing))})
+	if m.needs.meets(m.reasons) {
 		blocks = append(blocks, item("A capital objects if a red line is crossed. Otherwise, if a need is not met, it stays silent."))
 	}
-	if holdsBack && r.m.silenceConsents() {
-		blocks = append(blocks, item("In this stage, silence counts as consent."))
-	}
 	if len(r.Unscored) > 0 && r.PassingIfConsent.Cmp(&r.Passing.Int) != 0 {
-		blocks = append(blocks, item(fmt.Sprintf("The file does not say which deals are acceptable to %s. So an objection to each deal is assumed. If consent were assumed instead, %s could pass.",
-			r.m.words.List(r.Unscored), dealsText(r.PassingIfConsent))))
+		blocks = append(blocks, item(fmt.Sprintf("The file does not say which deals are acceptable to %s. So only a consent in the script is counted. If consent to each deal were assumed instead, %s could pass.",
+			m.words.List(r.Unscored), dealsText(r.PassingIfConsent))))
 	}
 	return blocks
 }
@@ -174,11 +174,13 @@ func (r *Result) openingBlocks() []chart.Block {
 	for _, d := range r.Egalitarian[:min(1, len(r.Egalitarian))] {
 		var by terms.Number // the most points that a capital lacks
 		for j, p := range r.Parties {
-			by = max(by, p.WalkAway-d.scores[j])
+			if r.m.walks[j] {
+				by = max(by, p.WalkAway-d.scores[j])
+			}
 		}
 		// A walk-away is the lowest score that a capital accepts. A capital without a score sheet
 		// has no walk-away. If such a capital refuses the deal, the sentence below would be wrong.
-		if by > 0 && !slices.ContainsFunc(d.Refused, func(id string) bool { return d.Scores[id] == "" || r.m.judges[r.m.judgeOf[id]].otherwise != "" }) {
+		if by > 0 && !slices.ContainsFunc(d.Refused, func(id string) bool { return d.Scores[id] == "" || r.m.judges[r.m.judgeOf[id]].never }) {
 			blocks = append(blocks, chart.Para{Text: fmt.Sprintf("If every walk-away fell by %s, all would accept this deal: %s.",
 				by, r.terms(&d))})
 		}

@@ -25,15 +25,14 @@ type axis struct {
 // valueClass is a group of values of one term that every score sheet, condition and link treats
 // alike. A link is a rule such as "if force is un, then troops is at least 5000".
 //
-// Each uint64 is a set: bit i stands for the condition or the link with the index i. If a red line,
-// a need or a link does not test this term, its bit is set, too.
+// If a red line, a need or a link does not test this term, it is in the sets, too.
 type valueClass struct {
 	spans     []span         // the values, as ranges of their numbers
 	size      *big.Int       // how many values the class has
 	points    []terms.Number // what each score sheet gives for these values
-	holds     uint64         // the set of conditions whose tests of this term hold
-	ifHolds   uint64         // the set of links whose tests of this term under "if" hold
-	thenHolds uint64         // the set of links whose tests of this term under "then" hold
+	holds     set            // the set of conditions whose tests of this term hold
+	ifHolds   set            // the set of links whose tests of this term under "if" hold
+	thenHolds set            // the set of links whose tests of this term under "then" hold
 }
 
 // span is a range of the values of an [axis]: span{2, 5} has those with the numbers 2, 3 and 4.

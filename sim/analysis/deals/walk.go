@@ -4,20 +4,21 @@ import (
 	"context"
 	"iter"
 	"math/big"
+	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
 )
 
 // deal is a combination of value classes, one for each term: see [valueClass]. It stands for all
-// deals with values in these classes. Its fields of the type uint64 are sets: see [maxBits].
+// deals with values in these classes.
 type deal struct {
 	index     int            // the number of this combination among all combinations
 	scores    []terms.Number // what each score sheet gives for the deal
 	count     big.Int        // how many deals have values in these classes
-	holds     uint64         // the set of conditions whose tests hold
-	ifHolds   uint64         // the set of links whose tests under "if" hold
-	thenHolds uint64         // the set of links whose tests under "then" hold
-	broken    uint64         // the set of conditions that the deal breaks
+	holds     set            // the set of conditions whose tests hold
+	ifHolds   set            // the set of links whose tests under "if" hold
+	thenHolds set            // the set of links whose tests under "then" hold
+	broken    set            // the set of conditions that the deal breaks
 }
 
 // extend sets d to a copy of base with one more term. The axis a says which term this is, and the
@@ -25,7 +26,9 @@ type deal struct {
 func (d *deal) extend(base *deal, a *axis, k int) {
 	c := &a.classes[k]
 	d.index = base.index*len(a.classes) + k
-	d.holds, d.ifHolds, d.thenHolds = base.holds&c.holds, base.ifHolds&c.ifHolds, base.thenHolds&c.thenHolds
+	d.holds.intersect(base.holds, c.holds)
+	d.ifHolds.intersect(base.ifHolds, c.ifHolds)
+	d.thenHolds.intersect(base.thenHolds, c.thenHolds)
 	d.count.Mul(&base.count, c.size)
 	for j, p := range c.points {
 		d.scores[j] = base.scores[j] + p
@@ -35,18 +38,22 @@ func (d *deal) extend(base *deal, a *axis, k int) {
 // setBroken finds out which conditions a deal breaks, and stores them in d.broken. It returns false
 // if a link between terms forbids the deal.
 func (m *model) setBroken(d *deal) bool {
-	d.broken = d.holds ^ m.needs
+	for i := range d.broken {
+		d.broken[i] = d.holds[i] ^ m.needs[i]
+	}
 	for j, walk := range m.walkAways {
-		if d.scores[j] < walk {
-			d.broken |= 1 << j
+		if d.scores[j] < walk && m.walks[j] {
+			d.broken.add(j)
 		}
 	}
-	return d.ifHolds&^d.thenHolds == 0
+	return d.ifHolds.within(d.thenHolds)
 }
 
 // newDeal returns a deal without any term. extend adds the terms.
 func (m *model) newDeal() *deal {
-	d := &deal{scores: make([]terms.Number, len(m.scoredParties)), holds: ^uint64(0), ifHolds: ^uint64(0), thenHolds: ^uint64(0)}
+	full := func(n int) set { return slices.Repeat(set{0xff}, len(newSet(n))) }
+	conditions, links := len(m.conditions), len(m.scenario.Requirements)
+	d := &deal{scores: make([]terms.Number, len(m.scoredParties)), holds: full(conditions), broken: newSet(conditions), ifHolds: full(links), thenHolds: full(links)}
 	d.count.SetInt64(1)
 	return d
 }
@@ -109,4 +116,4 @@ func (m *model) deal(index int) *deal {
 }
 
 // accepted reports whether no capital has a reason to refuse a deal.
-func (m *model) accepted(d *deal) bool { return d.broken&m.reasons == 0 }
+func (m *model) accepted(d *deal) bool { return !d.broken.meets(m.reasons) }

@@ -1,13 +1,12 @@
 package deals
 
 import (
-	"cmp"
 	"reflect"
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/policy"
+	"github.com/parley-sim/parley/sim/internal/feasible"
 	"github.com/parley-sim/parley/sim/report"
 )
 
@@ -46,26 +45,13 @@ type Limit struct {
 	Kind     string   `json:"kind"`     // "red_line", "need" or "link"
 	Text     string   `json:"text"`     // the limit in words, such as "territory is at least 28.5"
 
-	tests []terms.Test // what the red line or need says; for a link, the part after "if"
-	then  []terms.Test // the part of a link after "then"; nil for other limits
-}
-
-// respected reports whether a deal with these terms respects the limit.
-func (l *Limit) respected(text []terms.Setting) bool {
-	switch holds := policy.AllHold(l.tests, text); l.Kind {
-	case redLine:
-		return !holds
-	case need:
-		return holds
-	default:
-		return !holds || policy.AllHold(l.then, text)
-	}
+	limit feasible.Limit // as its first capital has it
 }
 
 // terms returns the ids of the terms that the limit is about.
 func (l *Limit) terms() []string {
 	var all []string
-	for _, t := range slices.Concat(l.tests, l.then) {
+	for _, t := range slices.Concat(l.limit.Tests, l.limit.Then) {
 		all = append(all, t.Term)
 	}
 	slices.Sort(all)
@@ -78,31 +64,18 @@ func (l *Limit) terms() []string {
 func limitsOf(s *scenarios.Scenario, votes func(capital string) bool) []Limit {
 	var all []Limit
 	words := report.WordsIn(s)
-	add := func(l Limit) {
-		if l.Text = words.Tests(l.tests); len(l.then) > 0 {
-			l.Text = "if " + l.Text + ", then " + words.Tests(l.then)
+	for _, x := range feasible.LimitsOf(s, votes) {
+		l := Limit{Capitals: []string{x.Capital}, Kind: string(x.Kind), Text: words.Tests(x.Tests), limit: x}
+		if x.Kind == feasible.Link {
+			l.Capitals, l.Text = []string{}, "if "+l.Text+", then "+words.Tests(x.Then)
 		}
 		if i := slices.IndexFunc(all, func(o Limit) bool {
-			return o.Kind == l.Kind && reflect.DeepEqual(o.tests, l.tests) && reflect.DeepEqual(o.then, l.then)
+			return o.Kind == l.Kind && o.Text == l.Text && reflect.DeepEqual(o.limit.Tests, x.Tests) && reflect.DeepEqual(o.limit.Then, x.Then)
 		}); i >= 0 {
 			all[i].Capitals = slices.Compact(append(all[i].Capitals, l.Capitals...)) // a capital can list a limit twice
 		} else {
 			all = append(all, l)
 		}
-	}
-	for _, p := range s.Parties {
-		if p.Policy == nil || !votes(p.Capital) {
-			continue
-		}
-		for _, tests := range p.Policy.RedLines {
-			add(Limit{Capitals: []string{p.Capital}, Kind: redLine, tests: tests})
-		}
-		for _, tests := range p.Policy.Needs {
-			add(Limit{Capitals: []string{p.Capital}, Kind: need, tests: tests})
-		}
-	}
-	for _, r := range s.Requirements {
-		add(Limit{Capitals: []string{}, Kind: "link", tests: r.If, then: r.Then})
 	}
 	return all
 }
@@ -110,48 +83,40 @@ func limitsOf(s *scenarios.Scenario, votes func(capital string) bool) []Limit {
 // FindZone returns the zone of possible agreement. It uses the red lines and needs of the capitals
 // that have a vote (see hasVote), and returns nil if these capitals have neither.
 func FindZone(s *scenarios.Scenario, o Options) (*Zone, error) {
-	z, named := &zoneFinder{axes: map[string]*axis{}, most: min(cmp.Or(o.MaxDeals, maxCombinations), maxCombinations), progress: o.progress}, map[string][]terms.Value{}
 	limits := limitsOf(s, func(id string) bool { return hasVote(s, o, id) })
 	if !slices.ContainsFunc(limits, func(l Limit) bool { return l.Kind != "link" }) {
 		return nil, nil
 	}
-	for _, l := range limits {
-		for _, t := range slices.Concat(l.tests, l.then) {
+	var own []feasible.Limit
+	var all []int
+	named, limiting := map[string][]terms.Value{}, map[string][]string{} // by term
+	for k, l := range limits {
+		own, all = append(own, l.limit), append(all, k)
+		for _, t := range slices.Concat(l.limit.Tests, l.limit.Then) {
 			named[t.Term] = append(named[t.Term], t.Values...)
+			limiting[t.Term] = append(limiting[t.Term], slices.DeleteFunc(slices.Clone(l.Capitals), func(id string) bool { return slices.Contains(limiting[t.Term], id) })...)
 		}
 	}
+	clauses := feasible.NewClauses(s, own, nil)
+	z := &Zone{Possible: clauses.CanKeep(all...), Terms: []Range{}, Conflicts: []Conflict{}, Linked: []Limit{}, words: report.WordsIn(s)}
+	if o.progress(0.5); !z.Possible {
+		z.Conflicts, z.Exact = conflicts(clauses, limits, all), true
+		return z, nil
+	}
+	has, combine := clauses.Zone(all)
 	for i := range s.Charter.Terms {
 		t := &s.Charter.Terms[i]
 		a, _, err := newAxis(t, &s.Charter, named[t.ID], true)
 		if err != nil {
 			return nil, err
 		}
-		z.axes[t.ID] = &a
+		spans := slices.DeleteFunc(a.spans(), func(x span) bool { return !has(t.ID, feasible.ValueIn(a.text(x), t.ID)) })
+		z.Terms = append(z.Terms, Range{t.ID, t.Title, a.inWords(z.words, spans), limiting[t.ID]})
 	}
-	out := &Zone{Terms: []Range{}, Conflicts: []Conflict{}, Linked: []Limit{}, words: report.WordsIn(s)}
-	found, allCombine := z.findValues(limits)
-	if out.Possible, out.Exact = found != nil, !z.tooMany; !out.Possible {
-		out.Conflicts = z.conflicts(limits)
-		return out, nil
+	if z.Exact = clauses.Exact(); !combine || !z.Exact {
+		z.Linked = slices.DeleteFunc(limits, func(l Limit) bool { return len(l.terms()) < 2 })
 	}
-	for i := range s.Charter.Terms {
-		t := &s.Charter.Terms[i]
-		spans := found[t.ID]
-		if spans == nil { // no limit is about this term
-			spans = z.axes[t.ID].spans()
-		}
-		r := Range{Term: t.ID, Title: t.Title, Values: z.axes[t.ID].inWords(out.words, spans)}
-		for _, l := range limits {
-			if slices.Contains(l.terms(), t.ID) {
-				r.Capitals = append(r.Capitals, slices.DeleteFunc(slices.Clone(l.Capitals), func(id string) bool { return slices.Contains(r.Capitals, id) })...)
-			}
-		}
-		out.Terms = append(out.Terms, r)
-	}
-	if !allCombine {
-		out.Linked = slices.DeleteFunc(limits, func(l Limit) bool { return len(l.terms()) < 2 })
-	}
-	return out, nil
+	return z, nil
 }
 
 // hasVote reports whether a capital is a member of any stage of the plan or procedure that the
@@ -176,117 +141,33 @@ func hasVote(s *scenarios.Scenario, o Options, capital string) bool {
 	return len(s.Plans) == 0 && o.Procedure == "" && s.Charter.Capital(capital).Role != terms.Observer
 }
 
-// zoneFinder finds the values that each term can have if a deal must respect certain limits.
-type zoneFinder struct {
-	axes     map[string]*axis // by term
-	most     int              // how many combinations of values are tried at most
-	progress func(part float64)
-	tooMany  bool // there are too many combinations, so limits on several terms were not checked
-}
-
-// maxCombinations is how many combinations of values findValues tries at most. If there are more,
-// findValues tries none of them, and does not check the limits on several terms.
-const maxCombinations = 1 << 20
-
-// findValues returns, for each term with a limit, the values that occur in deals that respect all
-// limits. It returns nil if there is no such deal. If every combination of these values respects
-// all limits, allCombine is true. Every limit treats the values of a span alike, so only one value
-// of each span is tried. If there are too many combinations, see maxCombinations.
-func (z *zoneFinder) findValues(limits []Limit) (found map[string][]span, allCombine bool) {
-	found = map[string][]span{}
-	var linked []Limit   // the limits on several terms
-	var several []string // their terms
-	for _, l := range limits {
-		ids := l.terms()
-		for _, id := range ids {
-			if found[id] == nil {
-				found[id] = z.axes[id].spans()
-			}
-		}
-		if len(ids) > 1 {
-			linked, several = append(linked, l), append(several, ids...)
-			continue
-		}
-		found[ids[0]] = slices.DeleteFunc(found[ids[0]], func(s span) bool { return !l.respected(z.axes[ids[0]].text(s)) })
-		if len(found[ids[0]]) == 0 {
-			return nil, false
-		}
-	}
-	slices.Sort(several)
-	order, combinations := slices.Compact(several), 1
-	for _, id := range order {
-		if combinations *= len(found[id]); combinations > z.most {
-			z.tooMany = true
-			return found, false
-		}
-	}
-	used, possible := make([]map[span]bool, len(order)), 0
-	picked := make([]span, len(order))
-	var pick func(n int, text []terms.Setting)
-	pick = func(n int, text []terms.Setting) {
-		if n < len(order) {
-			for _, picked[n] = range found[order[n]] {
-				pick(n+1, append(slices.Clip(text), z.axes[order[n]].text(picked[n])...))
-			}
-		} else if !slices.ContainsFunc(linked, func(l Limit) bool { return !l.respected(text) }) {
-			possible++
-			for i, s := range picked {
-				used[i][s] = true
-			}
-		}
-	}
-	for i := range used {
-		used[i] = map[span]bool{}
-	}
-	pick(0, nil)
-	all := 1
-	for i, id := range order {
-		found[id] = slices.DeleteFunc(found[id], func(s span) bool { return !used[i][s] })
-		all *= len(found[id])
-	}
-	if possible == 0 {
-		return nil, false
-	}
-	return found, possible == all
-}
-
 // conflicts says why no deal respects all limits. It returns each limit that no deal respects, and
 // each pair of limits that exclude each other. If there is no such limit or pair, it returns one
 // larger set of limits that exclude each other.
-func (z *zoneFinder) conflicts(limits []Limit) []Conflict {
-	var all []Conflict
-	add := func(some ...Limit) bool {
-		found, _ := z.findValues(some)
-		if found == nil {
-			all = append(all, newConflict(some))
+func conflicts(clauses *feasible.Clauses, limits []Limit, all []int) (found []Conflict) {
+	add := func(some ...int) bool {
+		if clauses.CanKeep(some...) {
+			return false
 		}
-		return found == nil
-	}
-	possible := slices.DeleteFunc(slices.Clone(limits), func(l Limit) bool { return add(l) })
-	for i := range possible {
-		for j := range i {
-			add(possible[j], possible[i])
+		var c Conflict
+		for _, k := range some {
+			c.Limits, c.Terms = append(c.Limits, limits[k]), append(c.Terms, limits[k].terms()...)
 		}
+		slices.Sort(c.Terms)
+		found = append(found, Conflict{c.Limits, slices.Compact(c.Terms)})
+		return true
 	}
-	if len(all) > 0 {
-		return all
-	}
-	rest := slices.Clone(limits)
-	for i := len(rest) - 1; i >= 0; i-- {
-		z.progress(1 - float64(i)/float64(len(limits)))
-		fewer := slices.Delete(slices.Clone(rest), i, i+1)
-		if found, _ := z.findValues(fewer); found == nil {
-			rest = fewer
+	possible := slices.DeleteFunc(slices.Clone(all), func(k int) bool { return add(k) })
+	for i, k := range possible {
+		ids := limits[k].terms()
+		for _, other := range possible[:i] {
+			if slices.ContainsFunc(ids, limits[other].limit.IsAbout) {
+				add(other, k)
+			}
 		}
 	}
-	return []Conflict{newConflict(rest)}
-}
-
-func newConflict(limits []Limit) Conflict {
-	var ids []string
-	for _, l := range limits {
-		ids = append(ids, l.terms()...)
+	if found == nil {
+		add(clauses.Core(all)...)
 	}
-	slices.Sort(ids)
-	return Conflict{limits, slices.Compact(ids)}
+	return found
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/feasible"
 	prose "github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -92,7 +93,7 @@ func (f *changeFinder) addExtension(p *scenarios.Plan, a *terms.Agreement) {
 func (f *changeFinder) addDurations(p *scenarios.Plan) {
 	all := p.Draft.Lifetimes()
 	for i, l := range all {
-		if now := valueOf(p.Draft.Terms, l.Term); now != nil && !slices.Contains(f.votePlans, p.ID) { // for the plans in votePlans, addTexts has added these values
+		if now := feasible.ValueIn(p.Draft.Terms, l.Term); now != nil && !slices.Contains(f.votePlans, p.ID) { // for the plans in votePlans, addTexts has added these values
 			f.addValues(f.scenario.Charter.Term(l.Term), now, nil, f.planName(p.ID), f.valueInPlan(p.ID, l.Term), !f.mayInherit(p.ID, l.Term))
 		} else if n := l.For.After.Months(); n > 0 {
 			f.addChange(KindRequirement, f.planName(p.ID)+" had been agreed for one more month", setKey(terms.Months(n+1).String(), itemPath(i, len(all), "plans", p.ID, "lasts")...))
@@ -105,29 +106,36 @@ func (f *changeFinder) addDurations(p *scenarios.Plan) {
 	}
 }
 
-// addViolations adds changes of three kinds: a violation does not happen, violations do not end the
-// agreement, or violations do not exclude a capital.
+// addViolations adds changes of three kinds: a confirmed violation does not happen or an accusation is
+// not made, violations do not end the agreement, or violations do not exclude a capital.
 func (f *changeFinder) addViolations(p *scenarios.Plan) {
 	for i := range f.scenario.Script {
 		m := f.scenario.Script[i].Move
 		if m == nil || m.Verb != terms.VerbReport || m.Plan != p.ID {
 			continue
 		}
-		var edits []edit  // they remove all reports of the incident, and the answers to them
+		var edits []edit // they remove all reports of the incident, and the answers to them
+		var accusers []string
 		repeated := false // true: an earlier report of the incident has added the change
 		for j := range f.scenario.Script {
 			o := f.scenario.Script[j].Move
 			if j == i || m.Incident != "" && o != nil && o.Incident == m.Incident && (o.Plan == m.Plan || o.Plan == "") && (o.Against == m.Against || o.Against == "") {
 				edits = append(edits, removeKey("script", strconv.Itoa(j)))
-				repeated = repeated || j < i && o.Verb == terms.VerbReport
+				if o.Verb == terms.VerbReport {
+					accusers, repeated = union(accusers, f.scenario.Script[j].By...), repeated || j < i
+				}
 			}
 		}
 		text := ""
 		if m.Incident != "" {
 			text = ": " + prose.Quoted(m.Incident)
 		}
-		if !repeated {
+		switch {
+		case repeated:
+		case p.Draft.VerifiedBy != nil && f.isConfirmed(m):
 			f.addChangeBy(KindMove, []string{m.Against}, "had not violated "+f.planName(p.ID)+f.dayOfStep(i)+text, edits...)
+		default: // only a party says that it happened
+			f.addChangeBy(KindMove, accusers, "had not accused "+f.words.Name(m.Against)+f.dayOfStep(i)+text, edits...)
 		}
 	}
 	if p.Draft.CollapsesAfter > 0 {
@@ -136,4 +144,11 @@ func (f *changeFinder) addViolations(p *scenarios.Plan) {
 	if p.Draft.ExcludesAfter > 0 {
 		f.addChange(KindRequirement, f.planName(p.ID)+" had not excluded capitals that violated it", removeKey("plans", p.ID, "excludes_after"))
 	}
+}
+
+// isConfirmed reports whether the verifiers of an agreement have confirmed what a move reports.
+func (f *changeFinder) isConfirmed(m *terms.Move) bool {
+	return slices.ContainsFunc(planOf(f.base, m.Plan).Agreement.Reports, func(r terms.Report) bool {
+		return r.Is == terms.ReportFound && r.Against == m.Against && r.Text == m.Incident
+	})
 }

@@ -2,6 +2,7 @@ package why
 
 import (
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/matrix"
 	"github.com/parley-sim/parley/sim/report"
 )
 
@@ -23,6 +24,8 @@ type Answer struct {
 	Causes []Cause `json:"causes"` // steps of the run that led to the outcome, or that are about machines
 	Facts  []Fact  `json:"facts"`  // conclusions that no single step shows
 
+	Prospect *Prospect `json:"prospect,omitempty"` // nil if the plan was adopted
+
 	Goal       Goal   `json:"goal"`       // the outcome that the flips lead to
 	Flips      []Flip `json:"flips"`      // changes that lead to the goal; for their order, see listFlips
 	Found      int    `json:"found"`      // number of all flips, including those that are not listed
@@ -30,10 +33,17 @@ type Answer struct {
 	Search     string `json:"search"`     // how groups of three changes or more were looked for; "" if none was tried
 	Exhaustive bool   `json:"exhaustive"` // true if the search was complete; false with Options.Singles, or if runs failed or were left out
 
-	noDeal       int // how many of the first facts say that no deal exists; they are printed before the causes
-	hiddenTrials int // with Options.NoMachines: how many runs failed or were left out
+	lead         []matrix.Line // the first facts, which say whether a text can pass; they are printed before the causes
+	hiddenTrials int           // with Options.NoMachines: how many runs failed or were left out
 
 	reachedInFacts bool // a fact names a run that has reached the goal, and that is not among the flips
+}
+
+// Prospect says whether there is a deal, as parley analyze does.
+type Prospect struct {
+	CanPass   bool `json:"can_pass"`   // some text of the plan passes all stages
+	AllAccept bool `json:"all_accept"` // some text is refused by no capital with a vote
+	Exact     bool `json:"exact"`      // false: the search was cut, so there can be a text that it did not find
 }
 
 // CauseKind says whether a cause is political or technical.
@@ -61,7 +71,7 @@ type Cause struct {
 type Fact struct {
 	Text     string   `json:"text"`
 	Capitals []string `json:"capitals"` // ids of the capitals that the text is about
-	Terms    []string `json:"terms"`    // ids of the terms because of which no deal exists; empty for other facts
+	Terms    []string `json:"terms"`    // ids of the terms that keep a text from passing, or that must change; empty for other facts
 }
 
 // Flip is a change that leads to the goal, or several changes that do so together. If one of the
@@ -183,6 +193,8 @@ type Tried struct {
 	Dropped        int `json:"dropped"`          // always 0: a change is played on real Raft only if no other run can show its outcome, so Raft overturns no flip
 	Idle           int `json:"idle"`             // how many single changes were not tried, since they change a term that matters to nobody
 	PairsOfAnswers int `json:"pairs_of_answers"` // how many pairs of two answers were not tried, since there are too many; all answers together were tried instead
+	PairsOfValues  int `json:"pairs_of_values"`  // how many pairs with a change of a value were not tried, since there are too many
+	BreakLinks     int `json:"break_links"`      // how many trials that reach the goal do not count, since their text breaks a link between terms
 	Void           int `json:"void"`             // how many trials do not count, since Parley refuses the changed file, or refuses a move because of a new time
 	Unwritten      int `json:"unwritten"`        // how many trials were not played, since their changes could not be written into the file
 }

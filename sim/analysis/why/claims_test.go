@@ -144,9 +144,10 @@ func printed(t *testing.T, text string, a *why.Answer) string {
 // TestNoDeal checks that an answer begins with the reason why no text can be accepted by all.
 func TestNoDeal(t *testing.T) {
 	for capitals, want := range map[string]string{
-		"a: {policy: {needs: [{backstop: true}, {truce: true}]}}, b: {policy: {red_lines: [{backstop: true}, {truce: true}]}},":               "No deal exists that respects all red lines and needs, because of truce and backstop.",
-		"a: {scores: {truce: {true: 5}}, walk_away: 5}, b: {scores: {truce: {false: 5}}, walk_away: 5, policy: {replies_in: 1h}},":            "No deal exists that is accepted by A and B.",
-		"a: {policy: {red_lines: [{truce: false}]}}, b: {policy: {red_lines: [{truce: true}]}, scores: {backstop: {true: 1}}, walk_away: 1},": "day 1",
+		"a: {policy: {needs: [{backstop: true}, {truce: true}]}}, b: {policy: {red_lines: [{backstop: true}, {truce: true}]}},":               "No text can pass within these limits, and none suits all.\nIt takes 2 concessions.\nOn truce, one",
+		"a: {scores: {truce: {true: 5}}, walk_away: 5}, b: {scores: {truce: {false: 5}}, walk_away: 5, policy: {replies_in: 1h}},":            "A run of this file adopts no text: for A there is no policy",
+		"a: {policy: {red_lines: [{truce: false}]}}, b: {policy: {red_lines: [{truce: true}]}, scores: {backstop: {true: 1}}, walk_away: 1},": "No text can pass within these limits, unless it leaves out an article.",
+		"a: {policy: consent}, b: {policy: {red_lines: [{truce: true}]}},":                                                                    "Yes: a text can pass",
 	} {
 		text := strings.Replace(twoVoters, "a: , b: ,", capitals, 1) + "script: [{at: 0h, propose: deal, by: c}]"
 		got := printed(t, text, explain(t, testPlayer{t, sim.Direct}, text, why.Options{Singles: true}))

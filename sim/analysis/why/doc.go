@@ -10,8 +10,9 @@
 // The Journal of Philosophy 70, 1973).
 //
 // Single changes are tried first. Then pairs are tried, mostly of changes that are not enough alone.
-// Three or more changes are tried together only if all of them are answers of capitals, values of
-// terms, or longer votes. The length of a vote and the time of a move change by an hour, six hours,
+// Three or more changes are tried together only if all of them are answers of capitals, longer votes,
+// or the values of the nearest text that can pass. A text that breaks a link between terms is no flip.
+// The length of a vote and the time of a move change by an hour, six hours,
 // a day, two days or a week. These changes are never tried together with those of another kind.
 //
 // A change is made in a copy of the parsed scenario, since parsing takes longer than a run. Terms

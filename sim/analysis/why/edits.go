@@ -64,7 +64,7 @@ func (f *changeFinder) newStep(capital string, at terms.Instant, m terms.Move) e
 
 // newStepWhen is like newStep, but the move is made as soon as its plan is in a state or a stage.
 func (f *changeFinder) newStepWhen(capital, is string, m terms.Move) edit {
-	return f.stepEdit(capital, fmt.Sprintf("when: {plan: %s, is: %s}", m.Plan, wordYAML(is)), &scenarios.Step{When: &terms.Condition{Plan: m.Plan, Is: is}, Move: &m})
+	return f.stepEdit(capital, fmt.Sprintf("when: {plan: %s, is: %s}", m.Plan, scenarios.WriteText(is)), &scenarios.Step{When: &terms.Condition{Plan: m.Plan, Is: is}, Move: &m})
 }
 
 // stepEdit returns the edit that adds a step. Its value has all keys of the step except "by",
@@ -72,7 +72,7 @@ func (f *changeFinder) newStepWhen(capital, is string, m terms.Move) edit {
 func (f *changeFinder) stepEdit(capital, time string, s *scenarios.Step) edit {
 	keys := fmt.Sprintf("%s, %s: %s", time, s.Move.Verb, cmp.Or(s.Move.Step, s.Move.Term, s.Move.Plan))
 	if s.Move.Value != nil {
-		keys += ", value: " + s.Move.Value.String()
+		keys += ", value: " + scenarios.WriteValue(*s.Move.Value)
 	}
 	if s.Move.For > 0 {
 		keys += ", for: " + s.Move.For.String()

@@ -48,8 +48,8 @@ func (x *changeSearch) addFacts(a *Answer, alone, time claim) {
 		}
 	}
 	hasLimits := slices.ContainsFunc(x.limitsFor(x.view.ID).holders, func(id string) bool { return x.policyOf(id) != nil })
-	if x.goal.Name == "adopted" && x.view.Version > 0 && x.texts > 2 && !x.textSucceeds && hasLimits {
-		a.addFact(nil, "None of the %d other texts that were tried would have been adopted.", x.texts)
+	if x.goal.Name == "adopted" && x.view.Version > 0 && len(x.texts) > 2 && !x.textSucceeds && hasLimits {
+		a.addFact(nil, "None of the %d other texts that were tried would have been adopted.", len(x.texts))
 	}
 	switch {
 	case time.holds:

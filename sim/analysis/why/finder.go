@@ -8,6 +8,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/feasible"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report"
 )
@@ -34,10 +35,11 @@ type changeFinder struct {
 
 	document func() *scenarios.Document // the tree of the file, which is read when it is needed; nil if there is no file
 
-	idle    idleParts       // what cannot matter for the plan
-	aliased map[string]bool // see aliasedParts
-	onText  bool            // all changes are made in the text of the file, and none in a [variant]
-	tryAll  bool            // also the changes that cannot matter are tried; tests compare the answers
+	tests   map[string][]terms.Test // by term: what limits, score sheets and links ask about it
+	idle    idleParts               // what cannot matter for the plan
+	aliased map[string]bool         // see aliasedParts
+	onText  bool                    // all changes are made in the text of the file, and none in a [variant]
+	tryAll  bool                    // also the changes that cannot matter are tried; tests compare the answers
 }
 
 // newFinder returns a finder that knows the goal and what the plan depends on, but no changes yet.
@@ -47,6 +49,7 @@ func newFinder(s *scenarios.Scenario, base *sim.Report, o Options) *changeFinder
 	if o.To != "" {
 		f.goal = goalNamed(o.To)
 	}
+	f.tests = feasible.TestsByTerm(s)
 	f.readRounds()
 	f.addDependencies()
 	if f.votePlans = f.plans; f.goal.afterAdoption {

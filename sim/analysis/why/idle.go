@@ -64,7 +64,7 @@ func findIdle(s *scenarios.Scenario, plan string) idleParts {
 	if len(sim.Programs(s)) > 0 || s.Bargains() { // a program can look at anything, and a draft can change any term
 		return idle
 	}
-	used, linked, alone := namesIn(s.Parties, s.Charter.Procedures), map[string]bool{}, true
+	used, linked, alone := namesIn(s.Parties, s.Charter.Procedures, s.Requirements), map[string]bool{}, true
 	for _, step := range s.Script {
 		if step.Move != nil { // that a move is about a plan does not link this plan to another
 			step.Move = new(*step.Move)

@@ -124,7 +124,7 @@ func TestAgreements(t *testing.T) {
 		"mandate":  {"mission": "it had been agreed for one more week", "observers": "A, B, C, D and E had agreed to extend it"},
 		"package":  {"arms": "B had consented to police (day 1)", "police": "B had consented to it (day 1)"},
 		"parties":  {"truce": "Rebels had not denounced it (day 31)"},
-		"patience": {"truce": "B had not violated it (day 25)"},
+		"patience": {"truce": "A had not accused B (day 25)"},
 		"phases":   {"phase-1": "A and B had agreed to extend it", "phase-2": "it had been agreed without an end"},
 		"renewal": {"silent": "it had been agreed for one more week", "asked": "Government and Rebels had agreed to extend it",
 			"ratified": "Rebels had agreed to extend it"},

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/feasible"
 	"github.com/parley-sim/parley/sim/policy"
 	prose "github.com/parley-sim/parley/sim/report/text"
 )
@@ -208,7 +209,7 @@ func sameValues(a, b []terms.Setting, ids []string) bool {
 		}
 	}
 	return !slices.ContainsFunc(ids, func(id string) bool {
-		x, y := valueOf(a, id), valueOf(b, id)
+		x, y := feasible.ValueIn(a, id), feasible.ValueIn(b, id)
 		return (x == nil) != (y == nil) || x != nil && !x.Equal(*y)
 	})
 }

@@ -56,25 +56,14 @@ func pathText(path []string) string {
 	return indexInPath.ReplaceAllString(strings.Join(path, "."), "[$1]")
 }
 
-var (
-	indexInPath = regexp.MustCompile(`\.(\d+)\b`)
-	plainWord   = regexp.MustCompile(`^[\pL\d][\pL\d._-]*$`)
-)
-
-// wordYAML writes a name that can have any characters, such as that of a stage.
-func wordYAML(name string) string {
-	if plainWord.MatchString(name) {
-		return name
-	}
-	return strconv.Quote(name)
-}
+var indexInPath = regexp.MustCompile(`\.(\d+)\b`)
 
 // listYAML writes words as a YAML list, or a single word without brackets.
 func listYAML(words []string) string {
 	if len(words) == 1 {
-		return words[0]
+		return scenarios.WriteText(words[0])
 	}
-	return "[" + strings.Join(words, ", ") + "]"
+	return scenarios.WriteValue(terms.Value{Kind: terms.KindSet, Set: words})
 }
 
 // ruleYAML writes a rule in the form of a scenario file, such as "{yes: 5}".

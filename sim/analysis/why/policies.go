@@ -74,7 +74,7 @@ func (b *policyFinder) addLimits() {
 		all := *l.in(b.Policy)
 		for i, tests := range all {
 			remove := func(p *scenarios.Policy) { *l.in(p) = slices.Concat(all[:i], all[i+1:]) }
-			b.addPolicyChange(l.text+b.words.Limit(tests), removeKey(itemPath(i, len(all), b.keyPath(l.key)...)...), remove).Terms = []string{tests[0].Term}
+			b.addPolicyChange(l.text+b.words.Limit(tests), removeKey(b.limitPath(l.key, i, len(all))...), remove).Terms = []string{tests[0].Term}
 		}
 	}
 	for _, p := range b.scenario.Parties { // capitals that share a policy can have different walk-aways
@@ -83,6 +83,19 @@ func (b *policyFinder) addLimits() {
 			b.addChangeBy(KindPolicy, []string{p.Capital}, "had accepted a text with any score", e)
 		}
 	}
+}
+
+// limitPath returns what to remove from the file so that it lacks the i-th of n red lines or needs.
+// The only item of a list goes with its list, which the file can write without brackets.
+func (b *policyFinder) limitPath(key string, i, n int) []string {
+	path := b.Policy.LimitPath(key, i)
+	list := path[:len(path)-1]
+	for other := range n {
+		if other != i && b.Policy.IsUnsure(key, other) == b.Policy.IsUnsure(key, i) {
+			list = path
+		}
+	}
+	return b.keyPath(list...)
 }
 
 // addPledgeChanges returns true if the plan depends on a pledge that the policy makes (its key
@@ -104,7 +117,7 @@ func (b *policyFinder) addPledgeChanges() (found bool) {
 // addReplyTimes adds changes with which the policy answers earlier or later.
 func (b *policyFinder) addReplyTimes() {
 	p := b.Policy
-	oneWord := len(p.RedLines)+len(p.Needs)+len(p.Joins) == 0 && p.Concession == nil && p.RepliesIn == (scenarios.Span{}) // such as "policy: consent"
+	oneWord := len(p.RedLines)+len(p.Needs)+len(p.Joins)+len(p.Accepts) == 0 && !p.Bargains && p.Concession == nil && p.RepliesIn == (scenarios.Span{}) // such as "policy: consent"
 	if oneWord && p.Otherwise == scenarios.AnswerSilence {
 		return // it never answers
 	}

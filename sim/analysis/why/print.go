@@ -57,15 +57,18 @@ func (p *printer) writeAnswer() {
 		p.writePara(prose.Plain, "", "", p.answer.Details)
 	}
 	p.Blank()
-	if noDeal := p.answer.Facts[:p.answer.noDeal]; len(noDeal) > 0 {
-		p.writePara(prose.Plain, "", "", noDeal[0].Text)
-		for _, f := range noDeal[1:] {
-			p.writePara(prose.Plain, "  · ", "    ", f.Text)
+	for _, l := range p.answer.lead {
+		if l.Item {
+			p.writePara(l.Look, "  · ", "    ", l.Text)
+		} else {
+			p.writePara(l.Look, "", "", l.Text)
 		}
+	}
+	if len(p.answer.lead) > 0 {
 		p.Blank()
 	}
 	p.writeCauses()
-	if facts := p.answer.Facts[p.answer.noDeal:]; len(facts) > 0 {
+	if facts := p.answer.Facts[len(p.answer.lead):]; len(facts) > 0 {
 		p.writeHeading("What is easy to miss")
 		for _, f := range facts {
 			p.writePara(prose.Plain, "  · ", "    ", f.Text)
@@ -288,6 +291,10 @@ func (p *printer) writeTried() {
 		text += fmt.Sprintf(", %d of them on real Raft", t.RealRuns)
 	}
 	text += "."
+	instead := ""
+	if a.Prospect != nil && a.Goal.Name == "adopted" {
+		instead = " The nearest text was searched instead."
+	}
 	for _, more := range []struct {
 		n    int
 		text string
@@ -298,6 +305,8 @@ func (p *printer) writeTried() {
 		{t.Void, "Changes that do not count, because the file or one of its moves would be refused: %d."},
 		{t.Idle, "Changes of terms that matter to nobody, which need no run: %d."},
 		{t.PairsOfAnswers, "Pairs of answers that were tried only together with all other answers: %d."},
+		{t.PairsOfValues, "Pairs with a change of a value that were not tried, because there are too many: %d." + instead},
+		{t.BreakLinks, "Changes that do not count, because their text breaks a link between terms: %d."},
 		{a.Found - len(a.Flips), "Changes, or groups of changes, that would also have changed the outcome but are not listed: %d. With --limit, you can list more."}} {
 		if more.n > 0 {
 			text += " " + fmt.Sprintf(more.text, more.n)

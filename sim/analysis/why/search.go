@@ -9,6 +9,7 @@ import (
 
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/feasible"
 )
 
 // Player plays a scenario on real Raft in virtual time. If the parameter "whole" is false, the
@@ -25,17 +26,18 @@ type changeSearch struct {
 	program *sim.Program // the scenario without changes
 	budget  int          // how many runs on real Raft are still allowed
 
-	singles        []*trial // the trials that playSingles plays
-	begun, planned int      // how many runs have begun, and how many single changes and pairs there can be
-	tried          Tried    // how many changes were tried, and with how many runs
-	texts          int      // how many trials have changed only texts
-	textSucceeds   bool     // one of them leads to the goal
+	singles        []*trial           // the trials that playSingles plays
+	begun, planned int                // how many runs have begun, and how many single changes and pairs there can be
+	tried          Tried              // how many changes were tried, and with how many runs
+	prospect       *feasible.Prospect // nil if the plan was adopted
+	texts          map[uint64]bool    // the other texts that were played with no other change: see keyOfText
+	textSucceeds   bool               // one of them leads to the goal
 }
 
 // newSearch returns a search that knows the changes to try.
 func newSearch(ctx context.Context, f *changeFinder, player Player) (*changeSearch, error) {
 	x := &changeSearch{changeFinder: f, ctx: ctx, player: player, budget: cmp.Or(f.options.RaftRuns, DefaultRaftRuns),
-		tried: Tried{ByKind: map[Kind]int{}, Plays: 1, RealRuns: 1}}
+		texts: map[uint64]bool{}, tried: Tried{ByKind: map[Kind]int{}, Plays: 1, RealRuns: 1}}
 	stepped := map[string]bool{} // the lengths and times that change by a few steps: see shifts
 	for _, c := range f.findChanges() {
 		if c.idle && !f.tryAll {
@@ -51,8 +53,8 @@ func newSearch(ctx context.Context, f *changeFinder, player Player) (*changeSear
 	x.tried.Bounded = len(stepped)
 	x.tried.Singles, x.planned = len(x.singles), len(x.singles)
 	if !f.options.Singles && f.goal.moreConsent {
-		_, pairs, _ := pairsOf(x.singles)
-		x.planned += pairs
+		_, counts := pairsOf(x.singles)
+		x.planned += counts.Pairs
 	}
 	var err error
 	x.program, err = sim.Compile(f.scenario)
@@ -70,14 +72,14 @@ func (x *changeSearch) findFlips() (found []*trial, combined bool) {
 	found = append(found, x.smallestFlips(x.playPairs())...)
 	found = append(found, x.findAnswers(found)...)
 	found = append(found, x.findWithoutCitedTerm()...)
-	return append(found, x.findValues(found)...), true
+	return append(found, x.findTexts(found)...), true
 }
 
 // playPairs plays the changes in pairs, and returns the pairs that lead to the goal. It leaves out
 // changes that reach the goal alone, and those without a known outcome.
 func (x *changeSearch) playPairs() (found []*trial) {
-	pairs, n, ofAnswers := pairsOf(slices.DeleteFunc(slices.Clone(x.singles), func(t *trial) bool { return t.result != missed }))
-	x.tried.Pairs, x.tried.PairsOfAnswers, x.planned = n, ofAnswers, x.begun+n
+	pairs, n := pairsOf(slices.DeleteFunc(slices.Clone(x.singles), func(t *trial) bool { return t.result != missed }))
+	x.tried.Pairs, x.tried.PairsOfAnswers, x.tried.PairsOfValues, x.planned = n.Pairs, n.PairsOfAnswers, n.PairsOfValues, x.begun+n.Pairs
 	var batch []*trial // there can be millions of pairs, so only some of them are in memory
 	play := func() {
 		x.play(batch...)
@@ -94,46 +96,60 @@ func (x *changeSearch) playPairs() (found []*trial) {
 	return found
 }
 
-// pairsOf returns the pairs of single changes to try, and their number. The two changes of a pair
-// must not change the same thing, and at least one of them must be a decision of a capital. The
-// result ofAnswers counts the pairs that are left out because there are too many: see manyPairs.
-func pairsOf(singles []*trial) (pairs iter.Seq2[*Change, *Change], n, ofAnswers int) {
+// pairsOf returns the pairs of single changes to try. The two changes of a pair must not change the
+// same thing, and at least one of them must be a decision of a capital. It counts these pairs, and
+// those that it leaves out because there are too many: see manyPairs.
+func pairsOf(singles []*trial) (pairs iter.Seq2[*Change, *Change], n Tried) {
 	var all []*Change
 	for _, t := range singles {
 		if !t.changes[0].onlySingle {
 			all = append(all, t.changes[0])
 		}
 	}
-	areAnswers := func(a, b *Change) bool { return a.Kind == KindPosition && b.Kind == KindPosition }
-	many := false
+	// Each level leaves out more: 1 pairs of two answers, 2 pairs of two values, 3 all pairs with a value.
+	level := 0
+	leftOutAt := func(a, b *Change) int {
+		switch {
+		case a.Kind == KindPosition && b.Kind == KindPosition:
+			return 1
+		case a.Kind == KindValue && b.Kind == KindValue:
+			return 2
+		case a.Kind == KindValue || b.Kind == KindValue:
+			return 3
+		}
+		return 4
+	}
 	pairs = func(yield func(a, b *Change) bool) {
 		for i, a := range all {
 			isDecision := ranks[a.Kind] == 0
 			for _, b := range all[i+1:] {
 				fit := (isDecision || ranks[b.Kind] == 0) && !strings.HasPrefix(a.target, b.target) && !strings.HasPrefix(b.target, a.target)
-				if fit && !(many && areAnswers(a, b)) && !yield(a, b) {
+				if fit && leftOutAt(a, b) > level && !yield(a, b) {
 					return
 				}
 			}
 		}
 	}
-	idle := 0
+	var at, matter [5]int // by level: all pairs that it leaves out, and those without an idle change
 	for a, b := range pairs {
-		if n++; a.idle || b.idle {
-			idle++
-		} else if areAnswers(a, b) {
-			ofAnswers++
+		if at[leftOutAt(a, b)]++; !a.idle && !b.idle {
+			matter[leftOutAt(a, b)]++
 		}
 	}
-	if many = n-idle > manyPairs; !many {
-		ofAnswers = 0
+	for left := matter[1] + matter[2] + matter[3] + matter[4]; left > manyPairs && level < 3; left -= matter[level] {
+		if level++; level == 1 {
+			n.PairsOfAnswers = at[1]
+		} else {
+			n.PairsOfValues += at[level]
+		}
 	}
-	return pairs, n - ofAnswers, ofAnswers
+	n.Pairs = at[1] + at[2] + at[3] + at[4] - n.PairsOfAnswers - n.PairsOfValues
+	return pairs, n
 }
 
-// manyPairs is a limit that we chose. If there are more pairs of changes, playPairs leaves out the
-// pairs in which both changes are answers of capitals, since findAnswers looks for these, too.
-// playPairs tries all other pairs, however many there are.
+// manyPairs is a limit that we chose. While there are more pairs of changes, playPairs leaves out
+// those of two answers, for which findAnswers looks, too; then those of two values, for which
+// findTexts does; then those of a value and another change. It tries all others.
 const manyPairs = 1500
 
 // smallestFlips returns the flips among trials with one change or with two: the trials that lead to

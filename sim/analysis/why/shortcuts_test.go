@@ -3,6 +3,7 @@ package why_test
 import (
 	"encoding/json"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -87,5 +88,39 @@ func BenchmarkExplain(b *testing.B) {
 				}
 			}
 		})
+	}
+}
+
+// BenchmarkSheet explains all drafts of a spreadsheet with points.
+func BenchmarkSheet(b *testing.B) {
+	for _, c := range []struct {
+		name     string
+		sheet    grown.Sheet
+		walkAway string
+	}{
+		{"28-articles-10-drafts", grown.Sheet{Articles: 28, Parties: 5, Drafts: 10}, "120"},
+		{"280-articles-2-drafts", grown.Sheet{Articles: 280, Parties: 5, Drafts: 2}, "1204"},
+		{"280-articles-no-deal", grown.Sheet{Articles: 280, Parties: 5, Drafts: 2}, "1650"},
+	} {
+		b.Run(c.name, func(b *testing.B) {
+			text := regexp.MustCompile(`walk_away: \d+`).ReplaceAllString(string(c.sheet.Scenario()), "walk_away: "+c.walkAway)
+			for b.Loop() {
+				for _, p := range parse(b, text).Plans {
+					explain(b, testPlayer{b, sim.Direct}, text, why.Options{Plan: p.ID})
+				}
+			}
+		})
+	}
+}
+
+// TestManyValues checks that a large text gets its nearest deal as a flip, without pairs of values.
+func TestManyValues(t *testing.T) {
+	text := string(grown.Sheet{Articles: 60, Parties: 5, Drafts: 1}.Scenario())
+	a := explain(t, testPlayer{t, sim.Direct}, text, why.Options{})
+	if len(a.Flips) == 0 || a.Flips[0].Size < 3 || len(a.Flips[0].Crosses) > 0 || a.Tried.Pairs > 1500 || a.Tried.PairsOfValues == 0 {
+		t.Fatalf("want a text that crosses no limit, and few pairs: got %v after %+v", flipsOf(a), a.Tried)
+	}
+	if got := printed(t, text, a); !strings.Contains(got, "Pairs with a change of a value that were not tried") {
+		t.Errorf("the answer does not say what was not tried:\n%s", got)
 	}
 }

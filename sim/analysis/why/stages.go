@@ -72,6 +72,9 @@ func (b *stageFinder) addRules(clause terms.Rule, place []int) {
 	}
 	switch clause.Kind {
 	case terms.RuleQuorum:
+		for _, by := range b.quorums(clause) {
+			add(phrase{before: fmt.Sprintf("had asked for “%s” instead of “%s”", b.words.Rule(by), b.words.Rule(clause))}, "", by)
+		}
 	case terms.RuleAll, terms.RuleAny:
 		for i := range clause.Rules {
 			b.addRules(clause.Rules[i], append(slices.Clone(place), i))
@@ -161,6 +164,21 @@ func (b *stageFinder) thresholds(clause terms.Rule) []terms.Rule {
 		possible := consents > 1 && (by.N >= 0 && by.N < members || by.Kind == terms.RuleYes && by.N == members)
 		if possible && !slices.ContainsFunc(all, func(x terms.Rule) bool { return x.String() == by.String() }) {
 			all = append(all, by)
+		}
+	}
+	return all
+}
+
+// quorums returns for each round that has missed a quorum the quorum that it has reached.
+func (b *stageFinder) quorums(clause terms.Rule) (all []terms.Rule) {
+	for _, round := range b.rounds {
+		present := slices.DeleteFunc(slices.Concat(round.tally.Consent, round.tally.Object, round.tally.Abstain), func(id string) bool {
+			return !slices.Contains(b.stage.Members, id) || len(clause.Among) > 0 && !slices.Contains(clause.Among, id)
+		})
+		ballot, err := terms.Compile(clause, round.ballot.Voters())
+		if err == nil && !ballot.Wins(round.positions(unchanged)) && b.goal.moreConsent && len(present) > 1 &&
+			!slices.ContainsFunc(all, func(r terms.Rule) bool { return r.N == len(present) }) {
+			all = append(all, terms.Rule{Kind: terms.RuleQuorum, N: len(present), Among: clause.Among})
 		}
 	}
 	return all

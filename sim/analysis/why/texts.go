@@ -8,6 +8,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/feasible"
 )
 
 // addTexts adds the changes that are about the texts of plans. With such a change, a plan or an
@@ -17,7 +18,7 @@ func (f *changeFinder) addTexts() {
 	for _, id := range f.votePlans {
 		for i := range f.scenario.Charter.Terms {
 			t := &f.scenario.Charter.Terms[i]
-			f.addValues(t, valueOf(f.scenario.Plan(id).Draft.Terms, t.ID), nil, f.planName(id), f.valueInPlan(id, t.ID), !f.mayInherit(id, t.ID))
+			f.addValues(t, feasible.ValueIn(f.scenario.Plan(id).Draft.Terms, t.ID), nil, f.planName(id), f.valueInPlan(id, t.ID), !f.mayInherit(id, t.ID))
 		}
 	}
 	for i := range f.scenario.Script {
@@ -28,8 +29,8 @@ func (f *changeFinder) addTexts() {
 		who, step := f.scenario.Script[i].By[0], strconv.Itoa(i)
 		before := f.textBefore(i)
 		for _, set := range m.Set {
-			f.addValues(f.scenario.Charter.Term(set.Term), &set.Value, valueOf(before, set.Term),
-				"the amendment of "+f.words.Name(who)+f.dayOfStep(i), valueInAmendment(i, set.Term), true)
+			f.addValues(f.scenario.Charter.Term(set.Term), &set.Value, feasible.ValueIn(before, set.Term),
+				f.amendmentName(i), valueInAmendment(i, set.Term), true)
 		}
 		f.addChangeBy(KindAmendment, []string{who}, "had not amended "+f.planName(m.Plan)+f.dayOfStep(i), removeKey("script", step))
 	}
@@ -39,7 +40,7 @@ func (f *changeFinder) addTexts() {
 // has no way to leave such a term out.
 func (f *changeFinder) mayInherit(plan, term string) bool {
 	_, based := f.options.Places.At("plans", plan, "based_on")
-	return based && slices.ContainsFunc(f.scenario.Plans, func(p scenarios.Plan) bool { return p.ID != plan && valueOf(p.Draft.Terms, term) != nil })
+	return based && slices.ContainsFunc(f.scenario.Plans, func(p scenarios.Plan) bool { return p.ID != plan && feasible.ValueIn(p.Draft.Terms, term) != nil })
 }
 
 // valueEdit returns the edit that gives a term a value or, if the value is nil, leaves it out.
@@ -50,7 +51,7 @@ func editOfValue(value *terms.Value, path ...string) edit {
 	if value == nil {
 		return removeKey(path...)
 	}
-	return setKey(value.String(), path...)
+	return setKey(scenarios.WriteValue(*value), path...)
 }
 
 // valueInPlan edits a term in the text of a plan.
@@ -64,7 +65,7 @@ func (f *changeFinder) valueInPlan(plan, term string) valueEdit {
 		}
 		return e.as(func(v *variant) {
 			d := v.draft(plan)
-			d.Terms = withValue(d.Terms, term, value)
+			d.Terms = feasible.With(d.Terms, term, value)
 		})
 	}
 }
@@ -74,7 +75,7 @@ func valueInAmendment(step int, term string) valueEdit {
 	return func(value *terms.Value) edit {
 		return editOfValue(value, "script", strconv.Itoa(step), "set", term).as(func(v *variant) {
 			m := v.move(step)
-			m.Set = withValue(m.Set, term, value)
+			m.Set = feasible.With(m.Set, term, value)
 			v.invalid = v.invalid || len(m.Set)+len(m.Drop) == 0
 		})
 	}
@@ -98,21 +99,17 @@ func (f *changeFinder) textBefore(step int) []terms.Setting {
 // earlierValue is the value that an amendment replaced, or nil. The earlier value is not tried.
 // canOmit says whether the file can leave the term out.
 func (f *changeFinder) addValues(t *terms.Term, fileValue, earlierValue *terms.Value, source string, set valueEdit, canOmit bool) {
-	tested := f.testedValues(t.ID)
+	tested := feasible.Named(f.tests[t.ID])
 	if fileValue == nil && len(tested) == 0 {
-		return // no policy or score sheet asks for this term
-	}
-	instead := ""
-	if fileValue != nil {
-		instead = " instead of " + f.words.Value(t.ID, *fileValue)
+		return // no policy, score sheet or link asks for this term
 	}
 	values := f.valuesOf(t, fileValue, tested)
 	for i, v := range values {
 		if fileValue != nil && v.Equal(*fileValue) || earlierValue != nil && v.Equal(*earlierValue) {
 			continue
 		}
-		c := f.addVariant(KindValue, phrase{source + " had set " + f.words.termName(t.ID) + " to ", instead}, f.words.Value(t.ID, v), set(&v))
-		if c.Terms, c.idle = []string{t.ID}, f.idle.terms[t.ID]; t.Kind == terms.KindQuantity {
+		c := f.valueChange(t.ID, fileValue, &v, source, set)
+		if f.changes = append(f.changes, c); t.Kind == terms.KindQuantity {
 			c.valueIndex, c.amount = i+1, f.words.Amount(t.ID, v)
 			c.skipsLower = i == 0 && v.Quantity > t.Min || i > 0 && v.Quantity > values[i-1].Quantity+cmp.Or(t.Step, terms.One)
 			c.skipsHigher = i == len(values)-1 && v.Quantity < t.Max
@@ -124,14 +121,19 @@ func (f *changeFinder) addValues(t *terms.Term, fileValue, earlierValue *terms.V
 	}
 }
 
-// valueOf returns the value that a text gives to a term, or nil if the text does not set the term.
-func valueOf(text []terms.Setting, term string) *terms.Value {
-	for i := range text {
-		if text[i].Term == term {
-			return &text[i].Value
-		}
+// valueChange returns the change with which a plan or an amendment sets a term to another value.
+func (f *changeFinder) valueChange(term string, from, to *terms.Value, source string, set valueEdit) *Change {
+	instead := ""
+	if from != nil {
+		instead = " instead of " + f.words.Value(term, *from)
 	}
-	return nil
+	c := newChange(KindValue, phrase{source + " had set " + f.words.termName(term) + " to ", instead}, f.words.Value(term, *to), set(to))
+	c.Terms, c.idle = []string{term}, f.idle.terms[term]
+	return c
+}
+
+func (f *changeFinder) amendmentName(step int) string {
+	return "the amendment of " + f.words.Name(f.scenario.Script[step].By[0]) + f.dayOfStep(step)
 }
 
 // manyValues is a limit for quantities. If a quantity can have more values than this, only some of
@@ -139,8 +141,8 @@ func valueOf(text []terms.Setting, term string) *terms.Value {
 const manyValues = 12
 
 // valuesOf returns the values to try for a term. If the term can have only a few values, valuesOf
-// returns all of them. Otherwise it returns the values in the parameter "tested" (see
-// testedValues). For a quantity, it also returns the next lower and higher value of each, and
+// returns all of them. Otherwise it returns the values in the parameter "tested", which
+// limits, score sheets and links name. For a quantity, it also returns the next lower and higher value of each, and
 // fileValue. For a duration, it also returns one hour less and more than each, and one week more
 // than fileValue. The parameter fileValue is the value in the file, or nil if the file does not set
 // the term.
@@ -187,25 +189,4 @@ func (f *changeFinder) valuesOf(t *terms.Term, fileValue *terms.Value, tested []
 		}
 	}
 	return allowed
-}
-
-// testedValues returns the values with which policies and score sheets compare a term.
-func (f *changeFinder) testedValues(term string) []terms.Value {
-	var all []terms.Value
-	for i := range f.scenario.Parties {
-		p := &f.scenario.Parties[i]
-		var tests []terms.Test
-		for _, s := range p.Scores {
-			tests = append(tests, s.Test)
-		}
-		if p.Policy != nil {
-			tests = slices.Concat(tests, slices.Concat(p.Policy.RedLines...), slices.Concat(p.Policy.Needs...))
-		}
-		for _, t := range tests {
-			if t.Term == term {
-				all = append(all, t.Values...)
-			}
-		}
-	}
-	return all
 }

@@ -1,6 +1,7 @@
 package why
 
 import (
+	"hash/maphash"
 	"runtime"
 	"slices"
 	"sync"
@@ -18,6 +19,7 @@ type trial struct {
 	onText  bool           // the changes are made in the text of the file, and not in a [variant]
 
 	result   result
+	unlinked bool             // it reached the goal, but its text breaks a link; so it counts as missed
 	view     *terms.PlanView  // how the plan ended, if the result is missed or reached
 	plans    []terms.PlanView // how all plans ended, if the result is reached
 	raftRuns int              // how many times the trial was played on real Raft
@@ -76,11 +78,26 @@ func (x *changeSearch) count(t *trial) {
 		x.tried.Unwritten++
 	case t.result == void:
 		x.tried.Void++
+	case t.unlinked:
+		x.tried.BreakLinks++
+		x.textSucceeds = true
 	case t.hasOnly(KindValue, KindAmendment):
-		x.texts++
+		if key := keyOfText(t.view.Terms); key != keyOfText(x.view.Terms) {
+			x.texts[key] = true
+		}
 		x.textSucceeds = x.textSucceeds || t.succeeds()
 	}
 }
+
+// keyOfText returns a hash that does not depend on the order of the terms.
+func keyOfText(text []terms.Setting) (key uint64) {
+	for _, x := range text {
+		key += maphash.Comparable(textSeed, [2]string{x.Term, x.Value.String()})
+	}
+	return key
+}
+
+var textSeed = maphash.MakeSeed()
 
 // forEach calls the given function for each trial. It handles as many trials at the same time as
 // there are processors. If the search is cancelled, it leaves out the rest.
@@ -194,7 +211,7 @@ func (x *changeSearch) setOutcome(t *trial, r *sim.Report) {
 	t.view, t.plans, t.result = planOf(r, x.view.ID), nil, missed
 	if t.hasOnly(KindTime) && x.losesMove(r, t.changes[0].newTime) {
 		t.view, t.result = nil, void
-	} else if x.goal.reached(t.view) {
+	} else if t.unlinked = x.goal.reached(t.view) && x.breaksLink(t); x.goal.reached(t.view) && !t.unlinked {
 		t.plans, t.result = r.Plans, reached
 	}
 }

@@ -67,15 +67,6 @@ func (v *variant) extendHorizon(by terms.Duration) {
 	v.Horizon += by
 }
 
-// withValue returns a text in which a term has another value or, if value is nil, none.
-func withValue(text []terms.Setting, term string, value *terms.Value) []terms.Setting {
-	text = slices.DeleteFunc(slices.Clone(text), func(s terms.Setting) bool { return s.Term == term })
-	if value == nil {
-		return text
-	}
-	return append(text, terms.Setting{Term: term, Value: *value})
-}
-
 // apply makes edits in the variant, with the same effect as editedFile has on the text.
 func (v *variant) apply(edits []sharedEdit) {
 	removed, added := map[int]bool{}, map[int][]scenarios.Step{}

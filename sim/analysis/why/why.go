@@ -88,6 +88,7 @@ func explain(ctx context.Context, f *changeFinder, player Player) (*Answer, erro
 		return nil, err
 	}
 	o := &f.options
+	x.prospect = f.findProspect()
 	found, combined := x.findFlips()
 	alone, time := x.tryEachCapital(found), x.tryMoreTime()
 	if combined {
@@ -102,7 +103,7 @@ func explain(ctx context.Context, f *changeFinder, player Player) (*Answer, erro
 	}
 	a.Technical = technical || a.Unknown
 	a.Flips, err = x.listFlips(found, cmp.Or(o.Limit, DefaultLimit), a.Technical)
-	x.addNoDeal(a)
+	x.addProspect(a)
 	if err = cmp.Or(ctx.Err(), err); err != nil {
 		return nil, err
 	}

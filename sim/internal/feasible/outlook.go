@@ -13,8 +13,9 @@ type Outlook struct {
 	Clashes  []Clash // one opening of each is needed
 	Ways     []Way   // whole packages: the fewest firm limits first, then the fewest limits, then the most evenly shared
 	MoreWays bool    // there are others, or there can be
-	Fewest   bool    // else there can be a smaller way than the first
+	Fewest   bool    // else there can be a smaller way than the first or, without Ways, any
 	Decisive []Limit // the limits in the ways that were found
+	Complete bool    // these are the limits of all ways
 
 	WithoutUnsure bool // the first way drops only limits that are unsure
 }
@@ -76,7 +77,7 @@ func (sp *space) outlook() (o Outlook, exact bool) {
 			o.Ways = append(o.Ways, w.Way)
 		}
 	}
-	if o.MoreWays = o.MoreWays || more; o.Ways == nil {
+	if o.Complete, o.MoreWays = !o.MoreWays, o.MoreWays || more; o.Ways == nil {
 		return Outlook{}, false
 	}
 	slices.SortStableFunc(o.Ways, func(a, b Way) int { return sp.compare(&a, &b) })

@@ -8,6 +8,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/policy"
 )
 
 // Draft is a text from which a search starts.
@@ -37,9 +38,10 @@ func DraftsOf(s *scenarios.Scenario) (all []Draft) {
 // Prospect says whether there is a deal and, if not, what must give way.
 type Prospect struct {
 	*Knowledge
-	Parties  []string // all with a vote, in the alphabetical order of their names
-	Scripted []Stand  // those of them without a policy
-	Limits   int      // how many limits they have
+	Parties   []string // all with a vote, in the alphabetical order of their names
+	Scripted  []Stand  // those of them without a policy
+	Limits    int      // how many limits they have
+	HasUnsure bool     // some of these are unsure
 
 	CanPass   bool // some text passes all stages
 	AllAccept bool // some text is refused by no party with a vote
@@ -151,7 +153,7 @@ func prospectOf(k *Knowledge, spaces []*space) *Prospect {
 		}
 		for _, d := range sp.drafts {
 			if d.Adopted && (p.Nearest == nil || len(p.Nearest.Changes) > 0) {
-				p.Nearest = &Deal{Plan: d.Plan, Text: d.Text, Fewest: true}
+				p.Adopt(d.Plan, d.Text)
 			}
 		}
 	}
@@ -160,6 +162,22 @@ func prospectOf(k *Knowledge, spaces []*space) *Prospect {
 		p.explain()
 	}
 	return p
+}
+
+// AllAcceptLess reports whether all accept a text that may leave articles out.
+func (p *Prospect) AllAcceptLess() bool {
+	return slices.ContainsFunc(p.spaces, func(sp *space) bool { return sp.nearest(sp.vote.ofAll(), true, &effort{left: searchSteps / 10}) != nil })
+}
+
+// Adopt notes that a run has adopted a text. So it can pass, whatever the limits say.
+func (p *Prospect) Adopt(plan string, text []terms.Setting) {
+	p.CanPass, p.Nearest = true, &Deal{Plan: plan, Text: text, Fewest: true}
+	p.Outlook, p.LeftOut, p.Blocked, p.Unblocked = Outlook{}, nil, nil, nil
+	for _, id := range p.Parties {
+		if policy.Assess(p.s, id, text).Stance() != policy.Accepts {
+			p.Nearest.Refusing = append(p.Nearest.Refusing, id)
+		}
+	}
 }
 
 func (p *Prospect) describeParties() {
@@ -172,6 +190,7 @@ func (p *Prospect) describeParties() {
 	p.Parties = slices.Compact(Alphabetical(&p.s.Charter, p.Parties))
 	for _, id := range p.Parties {
 		i, vote := p.party(id), p.spaces[0].vote
+		p.HasUnsure = p.HasUnsure || slices.ContainsFunc(p.spaces[0].of[i], func(k int) bool { return p.spaces[0].clauses[k].Unsure })
 		if p.Limits += len(p.spaces[0].of[i]); vote.scripted[i] {
 			p.Scripted = append(p.Scripted, Stand{id, vote.usual[i], true})
 		}
@@ -188,13 +207,13 @@ func (p *Prospect) explain() {
 			p.Outlook = o
 		}
 	}
-	if p.Fewest = p.Fewest && !cut; p.Ways != nil || cut {
+	if p.Fewest = !cut; p.Ways != nil || cut {
 		return
 	}
 	var willing []*space
 	for _, sp := range p.spaces {
 		w, v := *sp, sp.vote
-		w.vote = v.with(func(i int) bool { return v.usual[i] != terms.Consent || i == v.author && v.isAskedLater(i) })
+		w.vote = v.With(func(i int) bool { return v.usual[i] != terms.Consent || i == v.author && v.isAskedLater(i) })
 		for _, id := range p.Parties {
 			if i := p.party(id); sp == p.spaces[0] && (v.usual[i] != w.vote.usual[i] || i == v.author && w.vote.author != i) {
 				p.Blocked = append(p.Blocked, Stand{id, map[bool]terms.Position{false: v.usual[i], true: terms.Absent}[i == v.author], v.scripted[i]})

@@ -21,8 +21,7 @@ type search struct {
 	price []int64        // by clause: what it costs to drop it; 0: it does not count
 	least []terms.Number // by clause: the points that a walk-away asks for
 
-	ballots map[string][]ballot // by the reserved terms of a text
-	group   group
+	group group
 
 	*effort
 	best  *node
@@ -69,7 +68,7 @@ func (n *node) copy() *node {
 // newSearch returns a search in which no limit gives way, and each change to a draft has a cost. A
 // text can leave out what the draft does not set or, if leaveOut is true, any term.
 func (m *model) newSearch(vote *Vote, start []int, change int64, leaveOut bool, e *effort) *search {
-	s := &search{model: m, vote: vote, start: start, price: slices.Repeat([]int64{never}, len(m.clauses)), ballots: map[string][]ballot{}, effort: e, bound: never}
+	s := &search{model: m, vote: vote, start: start, price: slices.Repeat([]int64{never}, len(m.clauses)), effort: e, bound: never}
 	s.costs, s.least = make([][]int64, len(m.vars)), make([]terms.Number, len(m.clauses))
 	for v := range m.vars {
 		if s.costs[v] = slices.Repeat([]int64{change}, len(m.vars[v].options)); !leaveOut {
@@ -188,19 +187,13 @@ func (s *search) allows(n *node, v, option int) bool {
 // ballotsOf returns the ballots on the text of a node, or those with only the reserved terms that
 // every text of the node sets.
 func (s *search) ballotsOf(n *node, onText bool) []ballot {
-	var key []byte
-	var text []terms.Setting
+	var reserved []string
 	for _, v := range s.reserved {
 		if x := &s.vars[v]; n.text[v] != x.absent() && (onText || !s.allows(n, v, x.absent())) {
-			key, text = append(append(key, x.ID...), 0), append(text, terms.Setting{Term: x.ID})
+			reserved = append(reserved, x.ID)
 		}
 	}
-	all, known := s.ballots[string(key)]
-	if !known {
-		all = s.vote.ballots(text)
-		s.ballots[string(key)] = all
-	}
-	return all
+	return s.vote.ballots(reserved)
 }
 
 // run returns the cheapest text below a node that costs less than the bound, else the best so far.

@@ -2,6 +2,7 @@ package feasible
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
@@ -20,16 +21,19 @@ type Vote struct {
 
 	all       bool // the question is not whether the rule is met, but whether all who are asked consent
 	objecting bool // an objection can be better for a text than silence: it counts for a quorum, or lets a vote close
+
+	byReserved map[string][]ballot
 }
 
 // NewVote returns the vote on a plan, which can be "", by a procedure.
 func NewVote(s *scenarios.Scenario, plan string, procedure *terms.Procedure) *Vote {
-	v := &Vote{s: s, procedure: procedure, author: nobody}
+	v := &Vote{s: s, procedure: procedure, author: nobody, byReserved: map[string][]ballot{}}
 	said, author := map[string]terms.Position{}, ""
 	for _, step := range s.Script {
 		if m := step.Move; m != nil && m.Plan == plan && plan != "" && m.Step+m.Incident == "" && len(step.By) > 0 {
-			if position, answers := positionsByVerb[m.Verb]; answers {
-				for _, id := range step.By {
+			position, answers := positionsByVerb[m.Verb]
+			for _, id := range step.By { // a consent to one version stands for all
+				if answers && !m.NoConsent && said[id] != terms.Consent {
 					said[id] = position
 				}
 			}
@@ -59,7 +63,7 @@ func NewVote(s *scenarios.Scenario, plan string, procedure *terms.Procedure) *Vo
 
 var (
 	positionsByVerb = map[terms.Verb]terms.Position{terms.VerbConsent: terms.Consent, terms.VerbObject: terms.Object, terms.VerbVeto: terms.Object,
-		terms.VerbAbstain: terms.Abstain, terms.VerbLift: terms.Absent}
+		terms.VerbAbstain: terms.Abstain, terms.VerbLift: terms.Absent, terms.VerbAmend: terms.Consent}
 	positionsByAnswer = map[scenarios.Answer]terms.Position{"": terms.Consent, scenarios.AnswerConsent: terms.Consent, scenarios.AnswerObject: terms.Object,
 		scenarios.AnswerAbstain: terms.Abstain, scenarios.AnswerSilence: terms.Absent}
 )
@@ -115,8 +119,18 @@ type ballot struct {
 	positions []terms.Position // room for one count
 }
 
-// ballots returns the ballot of each stage for a text, or nil if a rule cannot be met.
-func (v *Vote) ballots(text []terms.Setting) (all []ballot) {
+// ballots returns the ballot of each stage for a text that sets some reserved terms, or nil if a
+// rule cannot be met.
+func (v *Vote) ballots(reserved []string) (all []ballot) {
+	key := strings.Join(reserved, " ")
+	if all, known := v.byReserved[key]; known {
+		return all
+	}
+	defer func() { v.byReserved[key] = all }()
+	var text []terms.Setting
+	for _, id := range reserved {
+		text = append(text, terms.Setting{Term: id})
+	}
 	for i := range v.procedure.Stages {
 		b, err := v.s.Charter.StageBallot(v.procedure, i, text)
 		if err != nil {
@@ -129,6 +143,23 @@ func (v *Vote) ballots(text []terms.Setting) (all []ballot) {
 		all = append(all, ballot{b, parties, make([]terms.Position, len(parties))})
 	}
 	return all
+}
+
+// Passes reports whether a text wins every stage, given the reserved terms that it sets and the
+// stance of each party. Parties are numbered as in the file.
+func (v *Vote) Passes(reserved []string, stance func(party int) policy.Stance) bool {
+	answers := make([]terms.Position, len(v.usual))
+	for party := range answers {
+		switch stance(party) {
+		case policy.Accepts:
+			answers[party] = v.position(party, accepts)
+		case policy.HoldsBack:
+			answers[party] = v.position(party, holdsBack)
+		default:
+			answers[party] = v.position(party, refuses)
+		}
+	}
+	return v.wins(v.ballots(reserved), answers)
 }
 
 // wins reports whether the answers of the parties win every stage.
@@ -165,15 +196,15 @@ func (v *Vote) wins(ballots []ballot, answers []terms.Position) bool {
 // ofAll returns the vote that a text wins if nobody who is asked has anything against it. A party
 // without a policy goes by its score sheet, unless the script has it object or abstain.
 func (v *Vote) ofAll() *Vote {
-	w := v.with(func(party int) bool {
+	w := v.With(func(party int) bool {
 		return v.scripted[party] && (v.usual[party] == terms.Absent || v.usual[party] == terms.Consent)
 	})
 	w.all = true
 	return w
 }
 
-// with returns the vote in which some parties consent to each text that breaks none of their limits.
-func (v *Vote) with(willing func(party int) bool) *Vote {
+// With returns the vote in which some parties consent to each text that breaks none of their limits.
+func (v *Vote) With(willing func(party int) bool) *Vote {
 	w := *v
 	w.usual, w.scripted = slices.Clone(v.usual), slices.Clone(v.scripted)
 	for party := range w.usual {

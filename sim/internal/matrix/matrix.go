@@ -1,8 +1,6 @@
-// Package matrix lays a text out as articles by parties: who refuses which value, on which articles
-// no value suits all, and which deals are nearest to a draft. A limit is a red line or a need.
-//
-// It knows the limits and the rule of the vote. It knows nothing of time or of the script: whether
-// a text is adopted in a run is found by playing the run.
+// Package matrix lays a text out as articles by parties: who refuses which value, and on which
+// articles no value suits all. It words values, and the answer of package feasible for a terminal. A
+// limit is a red line or a need.
 package matrix
 
 import (
@@ -10,6 +8,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/feasible"
 	"github.com/parley-sim/parley/sim/policy"
 )
 
@@ -172,12 +171,7 @@ const (
 
 // Groups returns the articles of each group, indexed by [Group].
 func (t *Table) Groups() (groups [Same + 1][]*Article) {
-	stuck := map[*Article]bool{}
-	for _, c := range t.Clashes() {
-		for _, a := range c.Articles {
-			stuck[a] = true
-		}
-	}
+	stuck := t.stuck()
 	for _, a := range t.Articles {
 		refused := slices.ContainsFunc(t.drafts, func(d []terms.Setting) bool {
 			refuse, _ := a.Judge(d, ValueIn(d, a.ID))
@@ -185,7 +179,7 @@ func (t *Table) Groups() (groups [Same + 1][]*Article) {
 		})
 		g := Same
 		switch {
-		case stuck[a]:
+		case stuck[a.ID]:
 			g = Stuck
 		case refused || a.IsLinked() || len(a.Free(nil)) < len(a.Choices):
 			g = Disputed
@@ -195,6 +189,35 @@ func (t *Table) Groups() (groups [Same + 1][]*Article) {
 		groups[g] = append(groups[g], a)
 	}
 	return groups
+}
+
+// stuck returns the terms on which no value suits all, and those whose limits clash across articles.
+func (t *Table) stuck() map[string]bool {
+	limits := feasible.LimitsOf(t.s, func(id string) bool { return slices.Contains(t.Parties, id) })
+	stuck, left := map[string]bool{}, []int(nil)
+	for _, a := range t.Articles {
+		stuck[a.ID] = a.ListsAll() && len(a.Free(nil)) == 0
+	}
+	if len(t.s.Requirements) == 0 && !slices.ContainsFunc(t.Articles, func(a *Article) bool { return a.IsLinked() || !a.ListsAll() }) {
+		return stuck
+	}
+	for k := range limits {
+		left = append(left, k)
+	}
+	tests := func(k int) []terms.Test { return slices.Concat(limits[k].Tests, limits[k].Then) }
+	for clauses := feasible.NewClauses(t.s, limits, t.drafts[0]); ; {
+		left = slices.DeleteFunc(left, func(k int) bool {
+			return slices.ContainsFunc(tests(k), func(x terms.Test) bool { return stuck[x.Term] })
+		})
+		if clauses.CanKeep(left...) {
+			return stuck
+		}
+		for _, k := range clauses.Core(left) {
+			for _, x := range tests(k) {
+				stuck[x.Term] = true
+			}
+		}
+	}
 }
 
 // Differs reports whether the drafts differ on an article.

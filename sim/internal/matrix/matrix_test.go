@@ -14,14 +14,14 @@ import (
 	"github.com/parley-sim/parley/sim/report"
 )
 
-func parse(t *testing.T, src string) (*scenarios.Scenario, *matrix.Table, []terms.Setting) {
+func parse(t *testing.T, src string) (*scenarios.Scenario, *matrix.Table) {
 	t.Helper()
 	s, err := scenarios.Parse("-", []byte(src))
 	if err != nil {
 		t.Fatalf("%v\n%s", err, src)
 	}
 	d := &s.Plans[0].Draft
-	return s, matrix.New(s, d.Procedure, d.Terms), d.Terms
+	return s, matrix.New(s, d.Procedure, d.Terms)
 }
 
 // random writes a scenario with three parties, three articles, and limits of all kinds.
@@ -48,65 +48,32 @@ func random(r *rand.Rand) string {
 		"plans: {d: {terms: {a: x, b: true, c: 4}}}\nscript: [{at: 0h, propose: d, by: p}]\n"
 }
 
-// passes assesses a text for each party, and counts the votes.
-func passes(s *scenarios.Scenario, text []terms.Setting) (wins, suitsAll bool) {
-	procedure := &s.Charter.Procedures[0]
-	b, _ := s.Charter.StageBallot(procedure, 0, text)
-	var positions []terms.Position
-	suitsAll = true
-	for _, v := range b.Voters() {
-		a := policy.Assess(s, v.ID, text)
-		p := map[policy.Stance]terms.Position{policy.Accepts: terms.Consent, policy.Refuses: terms.Object, policy.HoldsBack: terms.Absent}[a.Stance()]
-		if p == terms.Absent && procedure.Stages[0].Silence == terms.SilenceConsent {
-			p = terms.Consent
-		}
-		positions, suitsAll = append(positions, p), suitsAll && len(a.RedLines)+len(a.Needs) == 0
-	}
-	return b.Wins(positions), suitsAll
-}
-
-// TestSearchAgainstAllTexts compares the nearest deal and the clashes with an assessment of every
-// text.
-func TestSearchAgainstAllTexts(t *testing.T) {
-	seen := map[int]int{}
+// TestStuckAgainstAllTexts checks that some article is stuck if, and only if, no text keeps all
+// red lines and needs.
+func TestStuckAgainstAllTexts(t *testing.T) {
+	seen := map[bool]int{}
 	for seed := range uint64(300) {
 		src := random(rand.New(rand.NewPCG(seed, 0)))
-		s, table, draft := parse(t, src)
-		leaveOut := seed%2 == 0
-		const none = 4
-		fewest, suits := none, false
-		var try func(i, changes int, text []terms.Setting)
-		try = func(i, changes int, text []terms.Setting) {
-			if i == 3 {
-				wins, suitsAll := passes(s, text)
-				if suits = suits || suitsAll && len(text) == 3; wins {
-					fewest = min(fewest, changes)
-				}
-				return
-			}
-			term := &s.Charter.Terms[i]
-			try(i+1, changes, text)
+		s, table := parse(t, src)
+		texts := [][]terms.Setting{nil}
+		for i := range s.Charter.Terms {
+			term, shorter := &s.Charter.Terms[i], texts
+			texts = nil
 			for _, v := range matrix.Values(term, []terms.Value{terms.Quantity(terms.Int(2)), terms.Quantity(terms.Int(5)), terms.Quantity(terms.Int(8))}) {
-				try(i+1, changes+1, matrix.With(text, term.ID, &v))
-			}
-			if leaveOut {
-				try(i+1, changes+1, matrix.With(text, term.ID, nil))
+				for _, text := range shorter {
+					texts = append(texts, matrix.With(text, term.ID, &v))
+				}
 			}
 		}
-		try(0, 0, draft)
-		found, got := table.Nearest(draft, leaveOut), none
-		for _, deal := range found.Deals {
-			if wins, _ := passes(s, deal.Apply(draft)); !wins {
-				t.Errorf("seed %d: %v does not pass\n%s", seed, deal.Apply(draft), src)
-			}
-			got = len(deal)
+		suits := slices.ContainsFunc(texts, func(text []terms.Setting) bool {
+			return !slices.ContainsFunc(table.Parties, func(id string) bool { return len(policy.Assess(s, id, text).Terms(text)) > 0 })
+		})
+		if stuck := table.Groups()[matrix.Stuck]; suits != (len(stuck) == 0) {
+			t.Fatalf("seed %d: %d articles are stuck, and a text keeps all limits: %t\n%s", seed, len(stuck), suits, src)
 		}
-		if clashes := table.Clashes(); got != fewest || !found.Exact || suits != (len(clashes) == 0) {
-			t.Fatalf("seed %d: %d changes (exact: %v) and %d clashes; want %d changes, and a text within all limits: %v\n%s", seed, got, found.Exact, len(clashes), fewest, suits, src)
-		}
-		seen[fewest]++
+		seen[suits]++
 	}
-	if len(seen) < 5 {
+	if len(seen) < 2 {
 		t.Errorf("the scenarios are too much alike: %v", seen)
 	}
 }
@@ -118,7 +85,7 @@ func TestStretches(t *testing.T) {
 		{"0..10", `{n: "<= 5"}, {n: ">= 6"}`, "5 or less|above 5 to below 6|6 or more", "5.5"},
 		{"-10..10", `{n: "<= -5"}`, "-5 or less|above -5", "-4"},
 	} {
-		s, table, _ := parse(t, "scenario: s\ncapitals: {p: {policy: {red_lines: ["+c.lines+"]}}}\nterms: {n: {quantity: "+c.term+"}}\n"+
+		s, table := parse(t, "scenario: s\ncapitals: {p: {policy: {red_lines: ["+c.lines+"]}}}\nterms: {n: {quantity: "+c.term+"}}\n"+
 			"procedures: {v: {stages: [{rule: unanimous}]}}\nplans: {d: {terms: {n: 0}}}\n")
 		a := table.Articles[0]
 		var got []string

@@ -1,0 +1,100 @@
+package why
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/feasible"
+	"github.com/parley-sim/parley/sim/internal/matrix"
+	"github.com/parley-sim/parley/sim/policy"
+)
+
+// text returns the text from which changes of values start: the last version of the plan or, if
+// capitals write versions by themselves, the one in the file.
+func (f *changeFinder) text() []terms.Setting {
+	if f.view.Version == 0 || f.scenario.Bargains() {
+		return f.scenario.Plan(f.view.ID).Draft.Terms
+	}
+	return f.view.Terms
+}
+
+// findProspect says whether some text of the plan can pass, or returns nil if the plan was adopted.
+func (f *changeFinder) findProspect() *feasible.Prospect {
+	if phaseOf(f.view) != notAdopted {
+		return nil
+	}
+	drafts := feasible.DraftsOf(f.scenario)
+	own := drafts[slices.IndexFunc(drafts, func(d feasible.Draft) bool { return d.Plan == f.view.ID })]
+	own.Text, own.By = f.text(), "" // an amended text is not the paper of its proposer
+	return feasible.FindFor(f.scenario, own, drafts...)
+}
+
+// addProspect adds the first facts of an answer: whether a text can pass, and what must give way.
+func (x *changeSearch) addProspect(a *Answer) {
+	p := x.prospect
+	if p == nil {
+		return
+	}
+	if a.Prospect = (&Prospect{p.CanPass, p.AllAccept, p.Exact}); p.Limits == 0 {
+		return
+	}
+	a.lead = matrix.Answer(x.scenario, p)
+	for _, l := range a.lead {
+		a.Facts = append(a.Facts, Fact{l.Text, append([]string{}, l.Capitals...), append([]string{}, l.Terms...)})
+	}
+}
+
+// findTexts plays the nearest text that can pass, and the nearest that all accept. It returns those
+// that lead to the goal and are not among the flips.
+func (x *changeSearch) findTexts(flips []*trial) (found []*trial) {
+	if x.prospect == nil || x.goal.Name != "adopted" {
+		return nil
+	}
+	for _, d := range []*feasible.Deal{x.prospect.Nearest, x.prospect.ForAll} {
+		if d == nil || len(d.Changes) < 2 { // each single change was played
+			continue
+		}
+		t := &trial{}
+		for _, c := range d.Changes {
+			t.changes = append(t.changes, x.changeTo(c))
+		}
+		if x.play(t); t.succeeds() && !slices.ContainsFunc(slices.Concat(flips, found), func(o *trial) bool { return x.covers(o, t) }) {
+			found = append(found, t)
+		}
+	}
+	return found
+}
+
+// covers reports whether a flip changes no other terms than a text does, and crosses no more limits.
+func (x *changeSearch) covers(flip, text *trial) bool {
+	if !flip.hasOnly(KindValue) || slices.ContainsFunc(flip.changes, func(c *Change) bool {
+		return !slices.ContainsFunc(text.changes, func(o *Change) bool { return o.target == c.target })
+	}) {
+		return false
+	}
+	own, _ := x.crossingsOf(flip)
+	other, _ := x.crossingsOf(text)
+	return len(own) <= len(other)
+}
+
+// changeTo returns the change that gives a term of the plan's text another value. It edits the last
+// amendment that has set the term, else the plan.
+func (f *changeFinder) changeTo(c feasible.Change) *Change {
+	for _, r := range slices.Backward(f.roundsOf(f.view.ID)) {
+		if step := f.stepOf(r.openedBy); step >= 0 && r.openedBy.Verb == terms.VerbAmend && feasible.ValueIn(r.openedBy.Set, c.Term) != nil {
+			return f.valueChange(c.Term, c.From, c.To, f.amendmentName(step), valueInAmendment(step, c.Term))
+		}
+	}
+	return f.valueChange(c.Term, c.From, c.To, f.planName(f.view.ID), f.valueInPlan(f.view.ID, c.Term))
+}
+
+// breaksLink reports whether the values that a trial changes break a link between terms. The vote
+// ignores links, but nobody would put such a text to it.
+func (x *changeSearch) breaksLink(t *trial) bool {
+	return slices.ContainsFunc(x.scenario.Requirements, func(r scenarios.Requirement) bool {
+		link := feasible.Limit{Tests: r.If, Then: r.Then}
+		return policy.AllHold(r.If, t.view.Terms) && !policy.AllHold(r.Then, t.view.Terms) &&
+			slices.ContainsFunc(t.changes, func(c *Change) bool { return c.Kind == KindValue && link.IsAbout(c.Terms[0]) })
+	})
+}

@@ -1,0 +1,312 @@
+package matrix
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/feasible"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// Line is a paragraph of an answer.
+type Line struct {
+	Text            string
+	Item            bool // it is an item of a list
+	Look            text.Look
+	Capitals, Terms []string // that it is about
+}
+
+// A list in an answer has at most this many items. The others are counted.
+const maxItems = 8
+
+// answer writes a prospect.
+type answer struct {
+	s     *scenarios.Scenario
+	w     report.Words
+	tests map[string][]terms.Test
+	lines []Line
+}
+
+// Answer says whether a text can pass and whether all accept one. Then it gives the nearest such
+// text, or what must give way. The commands analyze and why begin with it.
+func Answer(s *scenarios.Scenario, p *feasible.Prospect) []Line {
+	a := &answer{s: s, w: report.WordsIn(s), tests: TestsByTerm(s)}
+	supposed := p.Unblocked != nil
+	if supposed {
+		a.blocked(p.Blocked)
+		p = p.Unblocked
+	}
+	a.verdict(p, supposed)
+	switch {
+	case p.CanPass:
+		a.nearest(p)
+	case p.Ways != nil:
+		a.giveWay(p)
+	}
+	if d := p.LeftOut; d != nil {
+		var out []string
+		for _, c := range d.Changes {
+			if c.To == nil {
+				out = append(out, c.Term)
+			}
+		}
+		a.add(Line{Terms: out}, "A text that leaves out %s can pass.", a.names(out))
+	}
+	return a.lines
+}
+
+// Plans names some drafts.
+func Plans(w report.Words, drafts []feasible.Draft) string {
+	var names []string
+	for _, d := range drafts {
+		names = append(names, text.Quoted(w.Title(d.Plan)))
+	}
+	return some(names)
+}
+
+// some joins the first items of a list, and counts the others.
+func some(items []string) string {
+	if len(items) > maxItems+1 {
+		items = append(items[:maxItems:maxItems], fmt.Sprint(len(items)-maxItems, " more"))
+	}
+	return text.Join(items, "and")
+}
+
+func (a *answer) names(ids []string) string {
+	names := make([]string, len(ids))
+	for i := range ids {
+		names[i] = a.w.Terms(ids[i : i+1])
+	}
+	return some(names)
+}
+
+func (a *answer) add(l Line, format string, args ...any) {
+	l.Text = report.Clean(fmt.Sprintf(format, args...))
+	a.lines = append(a.lines, l)
+}
+
+// list adds an item for each of the first of n things.
+func (a *answer) list(n int, item func(i int)) {
+	for i := range n {
+		if i == maxItems && n > maxItems+1 {
+			a.add(Line{Item: true}, "and %d more", n-i)
+			return
+		}
+		item(i)
+	}
+}
+
+func (a *answer) blocked(stands []feasible.Stand) {
+	var all, reasons []string
+	for _, scripted := range []bool{true, false} {
+		for _, position := range []terms.Position{terms.Object, terms.Abstain, terms.Absent} {
+			var who []string
+			for _, x := range stands {
+				if x.Scripted == scripted && x.Position == position {
+					who = append(who, x.Capital)
+				}
+			}
+			does := map[terms.Position]string{terms.Object: "an objection", terms.Abstain: "an abstention", terms.Absent: "no answer"}[position]
+			if all = append(all, who...); who != nil && scripted {
+				reasons = append(reasons, "for "+a.w.ListAll(who)+" there is no policy, and "+does+" in the script")
+			} else if who != nil {
+				reasons = append(reasons, "the policy of "+a.w.ListAll(who)+" gives "+does+" to any text")
+			}
+		}
+	}
+	a.add(Line{Look: text.Unsure, Capitals: all}, "A run of this file adopts no text: %s. Suppose that %s consented to each text within %s limits.",
+		strings.Join(reasons, "; "), a.w.ListAll(all), map[bool]string{true: "its", false: "their"}[len(all) == 1])
+}
+
+// verdict answers both questions. If supposed is true, it follows a supposition.
+func (a *answer) verdict(p *feasible.Prospect, supposed bool) {
+	line, lead, rule, all := Line{Look: text.Bad, Capitals: p.Parties}, "", "no text can pass within these limits", ", and none suits all"
+	if p.CanPass {
+		line.Look, lead, rule = text.Good, "Yes, by the rule: ", "a text can pass"
+	}
+	switch {
+	case p.CanPass && p.AllAccept:
+		lead, all = "Yes: ", ", and there is one that no party with a vote refuses"
+	case p.CanPass && !p.Exact:
+		all = ". None was found that suits all"
+	case p.CanPass && p.AllAcceptLess():
+		all = ". None suits all, unless it leaves out an article"
+	case p.CanPass:
+		all = ". None suits all"
+	case !p.Exact:
+		line.Look, rule, all = text.Unsure, "no text was found that can pass within these limits", ", but there are too many to try all"
+	case p.LeftOut != nil:
+		all = ", unless it leaves out an article"
+	case p.Ways == nil && p.Fewest:
+		rule, all = "no text can pass, even without any limits", ""
+	case p.AllAccept:
+		all = ", although there is one that nobody refuses"
+	}
+	if supposed {
+		lead = "Then "
+	}
+	for _, c := range p.Clashes {
+		line.Terms = append(line.Terms, c.Terms...)
+	}
+	a.add(line, "%s.", text.UpperFirst(lead+rule+all))
+}
+
+func (a *answer) nearest(p *feasible.Prospect) {
+	d := p.Nearest
+	switch {
+	case d.Plan == "": // the file has no plan
+	case len(d.Changes) == 0:
+		a.add(Line{}, "%s can pass as it is.", text.Quoted(a.w.Title(d.Plan)))
+	default:
+		a.changes("The nearest", d)
+	}
+	if d.Refusing != nil && d.Plan != "" {
+		a.add(Line{Capitals: d.Refusing}, "This text crosses a limit of %s, and would be adopted all the same.", a.w.ListAll(d.Refusing))
+		if p.AllAccept && len(p.ForAll.Changes) > 0 {
+			a.changes("The nearest text that nobody refuses", p.ForAll)
+		}
+	}
+	if margins := p.Margins(); len(margins) > 0 {
+		m, bound := margins[0], "at least "
+		if m.Exact {
+			bound = ""
+		}
+		var who []string
+		for _, o := range margins {
+			if o.BreakEven-o.WalkAway == m.BreakEven-m.WalkAway {
+				who = append(who, o.Capital)
+			}
+		}
+		if len(who) > 1 {
+			a.add(Line{Capitals: who}, "The narrowest margins are those of %s: the walk-away of any one of them could rise by %s%s.", a.w.ListAll(who), bound, text.Points(m.BreakEven-m.WalkAway))
+		} else {
+			a.add(Line{Capitals: who}, "The narrowest margin is that of %s: it walks away below %s, and a text can pass with %s%s for it%s.", a.w.Name(m.Capital),
+				m.WalkAway, bound, text.Points(m.BreakEven), map[bool]string{true: " at most"}[m.Exact])
+		}
+	}
+}
+
+// changes lists the changes of a deal, and points out its untried values.
+func (a *answer) changes(subject string, d *feasible.Deal) {
+	a.add(Line{}, "%s is %s%s away from %s:", subject, atMost(d.Fewest), text.Count(len(d.Changes), "change"), text.Quoted(a.w.Title(d.Plan)))
+	a.list(len(d.Changes), func(i int) {
+		c, note := d.Changes[i], ""
+		if c.From != nil {
+			note = ", instead of " + a.article(c.Term).Label(a.w, c.From)
+		}
+		if c.Untried {
+			note += fmt.Sprintf(". No draft has %s. It passes only because nothing is recorded of %s on it", text.Quoted(a.article(c.Term).Label(a.w, c.To)), a.w.List(c.Unknown))
+		}
+		a.add(Line{Item: true, Terms: []string{c.Term}}, "%s: %s%s", a.article(c.Term).Name(), a.values(c), note)
+	})
+}
+
+func atMost(exact bool) string { return map[bool]string{false: "at most "}[exact] }
+
+func (a *answer) article(term string) *Article { return Alone(a.s.Charter.Term(term), a.tests[term]) }
+
+func (a *answer) values(c feasible.Change) string {
+	if c.To == nil {
+		return "left out"
+	}
+	return a.article(c.Term).Either(a.w, c.Either)
+}
+
+func (a *answer) giveWay(p *feasible.Prospect) {
+	first := p.Ways[0]
+	size, unsure := len(first.Limits), false
+	for _, w := range p.Ways {
+		size = min(size, len(w.Limits))
+		unsure = unsure || slices.ContainsFunc(w.Limits, func(l feasible.Limit) bool { return l.Unsure })
+	}
+	decide := fmt.Sprintf(" Of the %s, %d decide.", text.Count(p.Limits, "limit"), len(p.Decisive))
+	if len(p.Decisive) == p.Limits || len(p.Decisive) == 1 || !p.Complete {
+		decide = ""
+	}
+	a.add(Line{}, "It takes %s%s.%s", atMost(p.Fewest && (!unsure || !p.MoreWays)), text.Count(size, "concession"), decide)
+	if p.WithoutUnsure {
+		a.add(Line{Look: text.Unsure}, "A text can pass without the limits that are unsure.")
+	} else if p.HasUnsure && p.Fewest {
+		a.add(Line{}, "Even without the limits that are unsure, no text can pass.")
+	}
+	for _, c := range p.Clashes[:min(len(p.Clashes), maxItems)] {
+		a.clash(c)
+	}
+	if n := len(p.Clashes) - maxItems; n > 0 {
+		var ids []string
+		for _, c := range p.Clashes[maxItems:] {
+			ids = append(ids, c.Terms...)
+		}
+		a.add(Line{Terms: ids}, "Further clashes: %d, on %s.", n, a.names(ids))
+	}
+	subject := "With the first of these, the nearest text"
+	if len(p.Clashes) > 1 {
+		a.add(Line{}, "One package gives up %s.", a.limits(first.Limits))
+		subject = "Its text"
+	}
+	if len(first.Changes) == 0 && first.Plan != "" {
+		a.add(Line{}, "%s is %s as it is.", subject, text.Quoted(a.w.Title(first.Plan)))
+	} else if first.Plan != "" {
+		a.changes(subject, &first.Deal)
+	}
+}
+
+func (a *answer) clash(c feasible.Clash) {
+	on, gap := "On points", ""
+	if c.Terms != nil {
+		on = "On " + a.names(c.Terms)
+		if slices.ContainsFunc(c.Either, func(o feasible.Opening) bool {
+			return slices.ContainsFunc(o.Limits, func(l feasible.Limit) bool { return l.Kind == feasible.WalkAway })
+		}) {
+			on += ", and on points"
+		}
+	}
+	if c.Gap != nil {
+		x := a.article(c.Terms[0])
+		gap = fmt.Sprintf(" (the gap is from %s to %s)", x.Bare().Label(a.w, &c.Gap.Low), x.Label(a.w, &c.Gap.High))
+	}
+	a.add(Line{Capitals: c.Parties, Terms: c.Terms}, "%s%s, %s must give way:", on, gap, map[bool]string{true: "this", false: "one of these"}[len(c.Either) == 1])
+	a.list(len(c.Either), func(i int) {
+		o, line := c.Either[i], Line{Item: true}
+		var opens []string
+		for _, x := range o.Opens {
+			if len(c.Terms) == 1 && x.To == nil {
+				opens = append(opens, "a text without it")
+			} else if len(c.Terms) == 1 {
+				opens = append(opens, text.Quoted(a.values(x)))
+			} else if len(c.Terms) <= 3 || slices.ContainsFunc(o.Limits, func(l feasible.Limit) bool { return l.IsAbout(x.Term) }) {
+				opens = append(opens, text.Quoted(a.article(x.Term).Name()+": "+a.values(x)))
+			}
+			line.Terms = append(line.Terms, x.Term)
+		}
+		for _, l := range o.Limits {
+			line.Capitals = slices.Compact(append(line.Capitals, l.Capital))
+		}
+		if opens == nil {
+			a.add(line, "%s", a.limits(o.Limits))
+		} else {
+			a.add(line, "%s: this opens %s", a.limits(o.Limits), some(opens))
+		}
+	})
+}
+
+// limits writes limits that give way: "Kyiv's unsure red line “Territory: ceded”".
+func (a *answer) limits(limits []feasible.Limit) string {
+	var all []string
+	for _, l := range limits {
+		whose := a.w.Whose(l.Capital) + map[bool]string{true: " unsure"}[l.Unsure]
+		switch l.Kind {
+		case feasible.WalkAway:
+			all = append(all, fmt.Sprintf("%s walk-away (from %s to %s)", whose, l.From, l.To))
+		case feasible.Need:
+			all = append(all, whose+" need "+a.w.Limit(l.Tests))
+		default:
+			all = append(all, whose+" red line "+a.w.Limit(l.Tests))
+		}
+	}
+	return some(all)
+}
