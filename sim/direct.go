@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/parley-sim/parley/node"
@@ -35,6 +36,7 @@ type Program struct {
 	scenario *scenarios.Scenario
 	founding terms.Entry  // the move that founds the conference, with its result
 	founded  *terms.State // the state after this move
+	brief    bool         // see CompileBrief
 
 	OldStages map[policy.Matter]terms.Instant // can be nil: see [policy.Policy]
 }
@@ -42,8 +44,14 @@ type Program struct {
 // Compile prepares a scenario for runs without messages between machines. Do not change the
 // scenario afterwards. Compile returns an error if the charter is not valid. This never happens if
 // scenarios.Parse has read the scenario.
-func Compile(s *scenarios.Scenario) (*Program, error) {
-	p := &Program{scenario: s, founded: terms.New(terms.Options{NoHashes: true})}
+func Compile(s *scenarios.Scenario) (*Program, error) { return compile(s, false) }
+
+// CompileBrief is like [Compile], for callers that only count outcomes. Its reports have no sentences
+// in their findings and in the reasons of plans, and the findings have no facts.
+func CompileBrief(s *scenarios.Scenario) (*Program, error) { return compile(s, true) }
+
+func compile(s *scenarios.Scenario, brief bool) (*Program, error) {
+	p := &Program{scenario: s, brief: brief, founded: terms.New(terms.Options{NoHashes: true, NoReasonTexts: brief})}
 	p.founding.Move = terms.Move{Verb: terms.VerbCharter, Conference: s.Charter.Conference, Time: s.Charter.Start, Charter: &s.Charter}
 	p.founding.Result = p.founded.Apply(&p.founding.Move)
 	p.founding.Index = p.founding.Result.Sequence
@@ -56,7 +64,7 @@ func Compile(s *scenarios.Scenario) (*Program, error) {
 // With returns the program of a variant of the scenario. The variant must have the same charter and
 // start. Its horizon, plans, policies, script and expectations may differ.
 func (p *Program) With(variant *scenarios.Scenario) *Program {
-	return &Program{scenario: variant, founding: p.founding, founded: p.founded}
+	return &Program{scenario: variant, founding: p.founding, founded: p.founded, brief: p.brief}
 }
 
 // KeepDelays sets OldStages to the stages in the timeline of another run. So the policies answer
@@ -81,6 +89,26 @@ func (p *Program) Play(seed int64) *Report {
 	_ = r.play() // no error: the run plays no faults, and nobody can stop it
 	return r.report
 }
+
+// Read plays like [Program.Play], and passes the report to a function. The next run uses its memory
+// again, so the function must not keep the report, its record or its timeline.
+func (p *Program) Read(seed int64, read func(*Report)) {
+	old := spareMemory.Get().(*memory)
+	r := p.runnerIn(old, seed, Options{On: Direct})
+	_ = r.play() // as in Play
+	read(r.report)
+	*old = memory{r.report.Record[:0], r.report.Timeline[:0], r.moves[:0]}
+	spareMemory.Put(old)
+}
+
+// memory has the large lists of a run, empty. Allocating them takes a quarter of the time of a short run.
+type memory struct {
+	record   []terms.Entry
+	timeline []Item
+	moves    []queued
+}
+
+var spareMemory = sync.Pool{New: func() any { return &memory{} }}
 
 // PlayFaults plays the scenario with a seed, including the faults of its script. The report has no
 // checks and no hashes. All errors wrap [ErrNeedsRaft].
@@ -120,13 +148,17 @@ func playDirect(ctx context.Context, s *scenarios.Scenario, seed int64, o Option
 
 // runner returns a runner that plays the scenario once, without messages between machines.
 func (p *Program) runner(seed int64, o Options) *runner {
+	return p.runnerIn(&memory{record: make([]terms.Entry, 0, 16+len(p.scenario.Script))}, seed, o)
+}
+
+func (p *Program) runnerIn(m *memory, seed int64, o Options) *runner {
 	s := p.scenario
-	r := &runner{scenario: s, options: o, seed: seed, ctx: context.Background(), now: s.Start, state: p.founded.Clone(),
+	r := &runner{scenario: s, options: o, seed: seed, ctx: context.Background(), now: s.Start, state: p.founded.Clone(), brief: p.brief,
 		byID: make(map[string]*capital, len(s.Charter.Capitals)), capitals: make([]*capital, 0, len(s.Charter.Capitals))}
 	w := &direct{r: r, certain: true, grouped: true}
 	r.world = w
-	r.report = &Report{Scenario: s, Seed: seed, On: string(o.On), Record: make([]terms.Entry, 1, 16+len(s.Script))}
-	r.report.Record[0] = p.founding
+	r.report = &Report{Scenario: s, Seed: seed, On: string(o.On), Record: append(m.record, p.founding), Timeline: m.timeline}
+	r.moves, r.agenda = m.moves, make(agenda, 0, 2*len(s.Script)+len(s.Expect))
 	r.journal.applied = make([]uint64, len(s.Charter.Capitals))
 	for i := range s.Charter.Capitals {
 		c := newCapital(s, i, seed)

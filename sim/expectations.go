@@ -26,6 +26,9 @@ func (r *runner) examine(e *scenarios.Expectation) Finding {
 	if e.Not {
 		held = !held
 	}
+	if r.brief {
+		return Finding{Text: e.Text, Held: held, Pos: e.Pos}
+	}
 	return Finding{Text: e.Text, Held: held, Found: found, Pos: e.Pos, Facts: facts}
 }
 
@@ -61,8 +64,9 @@ func (r *runner) comparePlan(e *scenarios.Expectation, facts *FindingFacts) (boo
 	held := true
 	var found []string
 	note := func(ok bool, format string, args ...any) {
-		held = held && ok
-		found = append(found, fmt.Sprintf(format, args...))
+		if held = held && ok; !r.brief {
+			found = append(found, fmt.Sprintf(format, args...))
+		}
 	}
 	decided := p.DecidedAt.Sub(r.scenario.Start)
 	switch {
@@ -257,7 +261,10 @@ func (r *runner) findMove(e *scenarios.Expectation, verb terms.Verb, refused boo
 			none = fmt.Sprintf("no such move was %s within %s, only later", did, *e.Within)
 			continue
 		}
-		seen[m.Capital] = true
+		if seen[m.Capital] = true; r.brief {
+			found = append(found, "")
+			continue
+		}
 		what := fmt.Sprintf("%s by %s was %s %s after the start", verb, m.Capital, did, after)
 		if m.Reason != "" {
 			what += ": " + m.Reason

@@ -41,9 +41,21 @@ type tryResult struct {
 func (r *runner) enqueue(c *capital, m terms.Move, byPolicy bool) *Played {
 	m.Capital, m.Conference = c.id, r.scenario.Charter.Conference
 	r.moveCount++
-	p := &Played{Move: m, Outcome: string(node.Unknown), First: r.now, Policy: byPolicy}
-	c.queue = append(c.queue, &pending{order: r.moveCount, played: p})
-	return p
+	if len(r.moves) == cap(r.moves) { // a new list, since there are pointers into the old one
+		r.moves = make([]queued, 0, max(8, min(2*cap(r.moves), 256)))
+	}
+	r.moves = r.moves[:len(r.moves)+1]
+	q := &r.moves[len(r.moves)-1]
+	q.played = Played{Move: m, Outcome: string(node.Unknown), First: r.now, Policy: byPolicy}
+	q.pending = pending{order: r.moveCount, played: &q.played}
+	c.queue = append(c.queue, &q.pending)
+	return &q.played
+}
+
+// queued is the memory of one move.
+type queued struct {
+	pending pending
+	played  Played
 }
 
 // submitQueued submits the moves in the capital's queue. If the parameter "wait" is true,
@@ -90,7 +102,7 @@ func (r *runner) await(c *capital, p *pending) bool {
 func (r *runner) prepareTry(c *capital, p *pending) (m terms.Move, timeout time.Duration) {
 	timeout = unreachableTimeout
 	switch {
-	case r.canRecord(c):
+	case r.options.On == Direct || r.canRecord(c):
 		timeout = cmp.Or(r.scenario.Machines.SettleWithin, submitTimeout)
 	case !p.inTimeline && r.findsLeader(c, r.reaches):
 		timeout = time.Duration(len(r.capitals)-1) * node.DefaultConfig().AttemptTimeout
@@ -143,11 +155,18 @@ func (r *runner) finishMove(c *capital, p *pending, s tryResult) bool {
 		p.wait.end(p)
 		p.wait.Answered = r.now
 	}
-	r.journal.checker.Acknowledged(c.id, s.receipt.Number, s.receipt.Result)
+	r.acknowledge(c, &s.receipt)
 	if s.receipt.Result.Sequence > 0 && c.program != nil {
 		c.program.ownMoves++
 	}
 	return true
+}
+
+// acknowledge notes the answer that a capital got, for the checks of the machines if there are any.
+func (r *runner) acknowledge(c *capital, receipt *node.Receipt) {
+	if _, none := r.world.(*direct); !none {
+		r.journal.checker.Acknowledged(c.id, receipt.Number, receipt.Result)
+	}
 }
 
 // end notes that a move no longer waits, because it was recorded or refused.
@@ -231,7 +250,7 @@ func (r *runner) tickClock() {
 		receipt, err := c.machine.Submit(r.ctx, terms.Move{Capital: c.id, Conference: r.scenario.Charter.Conference,
 			Verb: terms.VerbClock, Time: r.now}, submitTimeout)
 		if err == nil && receipt.Outcome == node.Recorded {
-			r.journal.checker.Acknowledged(c.id, receipt.Number, receipt.Result)
+			r.acknowledge(c, &receipt)
 			r.stalled = false
 			r.settle()
 			return

@@ -24,20 +24,28 @@ func (r *runner) consultPolicies() {
 		if c.policy == nil || c.machine == nil {
 			continue
 		}
-		var tasks []policy.Task
-		c.view(func(s *terms.State) {
-			if r.mayHaveNewTasks(c, s.Sequence()) {
-				tasks = c.policy.Tasks(s)
-			}
-			c.movesWhenAsked = s.Sequence() + 1
-		})
-		for _, t := range tasks {
+		if r.options.On == Direct && !r.mayHaveNewTasks(c, r.state.Sequence()) { // all have this state
+			c.movesWhenAsked = r.state.Sequence() + 1
+			continue
+		}
+		for _, t := range r.tasksOf(c) {
 			if !c.tasks[t.Matter] && (c.bargainer == nil || t.Matter.Pledge != "") {
 				c.tasks[t.Matter] = true
 				r.agenda.add(r.now.Add(c.policy.Delay(t)), priorityReply, func() { r.reply(c, t) })
 			}
 		}
 	}
+}
+
+// tasksOf asks the policy of a capital for its tasks, if it may have new ones.
+func (r *runner) tasksOf(c *capital) (tasks []policy.Task) {
+	c.view(func(s *terms.State) {
+		if r.mayHaveNewTasks(c, s.Sequence()) {
+			tasks = c.policy.Tasks(s)
+		}
+		c.movesWhenAsked = s.Sequence() + 1
+	})
+	return tasks
 }
 
 // mayHaveNewTasks reports whether a capital's policy must be asked again, now that its machine has

@@ -17,6 +17,7 @@ type runner struct {
 	scenario *scenarios.Scenario
 	options  Options
 	seed     int64
+	brief    bool            // see CompileBrief
 	stop     <-chan struct{} // closed when the caller cancels the run
 	alive    *atomic.Uint64  // increased to show the watchdog that the run makes progress; can be nil
 	ctx      context.Context // in real time, it ends when the caller cancels the run; otherwise it never ends: use stop
@@ -32,6 +33,7 @@ type runner struct {
 
 	agenda       agenda            // planned actions, the earliest first
 	waitingSteps []*scenarios.Step // steps that wait until their condition ("when") is true
+	moves        []queued          // memory for the next moves: see enqueue
 	moveCount    int               // how many moves the capitals have made so far, recorded or not
 
 	began   time.Time     // start of Raft time; zero if there are no machines

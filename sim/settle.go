@@ -30,6 +30,9 @@ const (
 // If no majority is connected, they are idle when no machine leads. If the machines take too long,
 // settle adds this to the report and returns.
 func (r *runner) settle() {
+	if r.options.On == Direct { // there is nothing to wait for
+		return
+	}
 	timeout := settleTimeout
 	if d := r.scenario.Machines.SettleWithin; d > 0 {
 		timeout = d

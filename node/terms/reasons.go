@@ -102,7 +102,9 @@ func (s *State) whyNot(p *plan, pos []Position, o Outcome) (why []Reason, absent
 // reason returns a reason about the plan's present stage, with its stored sentence.
 func (s *State) reason(p *plan, kind ReasonKind, who []string, facts ReasonFacts, citing ...string) Reason {
 	r := Reason{Kind: kind, Capitals: append([]string{}, who...), Terms: append([]string{}, citing...), Facts: &facts}
-	r.Text = s.storedReason(p, &r)
+	if !s.options.NoReasonTexts {
+		r.Text = s.storedReason(p, &r)
+	}
 	return r
 }
 

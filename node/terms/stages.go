@@ -7,6 +7,11 @@ import "slices"
 // texts, the weights from the founding count, because older records depend on this.
 func (s *State) ballot(p *Procedure, stage int, text []Setting) (*Ballot, error) {
 	if len(s.charter.Reserved(text)) == 0 {
+		for i := range s.founded.Procedures {
+			if &s.founded.Procedures[i] == p && s.ballots[i][stage] != nil {
+				return s.ballots[i][stage], nil
+			}
+		}
 		return s.founded.StageBallot(p, stage, text)
 	}
 	return s.charter.StageBallot(p, stage, text)
@@ -215,4 +220,17 @@ func earlier(a, b Instant) Instant {
 		return b
 	}
 	return a
+}
+
+// plainBallots returns the ballot of each stage of each procedure for a text without reserved terms,
+// or nil where there is none. Ballots never change, so all plans can share them.
+func (c *Charter) plainBallots() [][]*Ballot {
+	all := make([][]*Ballot, len(c.Procedures))
+	for i := range c.Procedures {
+		all[i] = make([]*Ballot, len(c.Procedures[i].Stages))
+		for stage := range all[i] {
+			all[i][stage], _ = c.StageBallot(&c.Procedures[i], stage, nil) // State.ballot reports the error
+		}
+	}
+	return all
 }

@@ -10,10 +10,11 @@ import (
 // goroutines may read it while none applies moves.
 type State struct {
 	options     Options
-	charter     *Charter // the charter as it is now; nil before the founding
-	founded     *Charter // the charter as it was at the founding
-	foundedHash [32]byte // hash of founded
-	charterHash [32]byte // hash of charter
+	charter     *Charter    // the charter as it is now; nil before the founding
+	founded     *Charter    // the charter as it was at the founding
+	ballots     [][]*Ballot // by procedure and stage of founded: who decides on a text without reserved terms
+	foundedHash [32]byte    // hash of founded
+	charterHash [32]byte    // hash of charter
 
 	capitals  []capital        // in the charter's order
 	index     map[string]int   // by capital id: the index in capitals
@@ -54,6 +55,9 @@ type Options struct {
 	// returns a wrong hash, and State.Apply refuses a repeated move instead of returning its first
 	// result.
 	NoHashes bool
+
+	// NoReasonTexts leaves each Reason.Text empty, for simulations that read only the facts.
+	NoReasonTexts bool
 }
 
 // New returns the state before the founding move.
@@ -179,7 +183,7 @@ func (s *State) applyCharter(m *Move) Result {
 		return *refuse(RefusedMalformed, "%v", err)
 	}
 	s.charter, s.founded = m.Charter, m.Charter
-	s.foundedHash = m.Charter.hash()
+	s.foundedHash, s.ballots = m.Charter.hash(), m.Charter.plainBallots()
 	s.charterHash = s.foundedHash
 	s.capitals = make([]capital, len(m.Charter.Capitals))
 	s.index = make(map[string]int, len(m.Charter.Capitals))

@@ -6,6 +6,7 @@ import (
 	"io"
 	"testing"
 
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/analysis/sweep"
 )
 
@@ -79,5 +80,26 @@ func TestPlayAllStops(t *testing.T) {
 	cancel()
 	if err := w.PlayAll(ctx, sweep.Shard{}, 3, w.OnStateMachine, count); !errors.Is(err, context.Canceled) {
 		t.Errorf("ctx was cancelled: PlayAll returned the error %v, want %q", err, context.Canceled)
+	}
+}
+
+// BenchmarkMonth measures single runs of one-month-truce in which only the seed varies.
+func BenchmarkMonth(b *testing.B) {
+	file, text, err := scenarios.Open("one-month-truce")
+	if err != nil {
+		b.Fatal(err)
+	}
+	s, err := scenarios.Parse(file, text)
+	if err != nil {
+		b.Fatal(err)
+	}
+	w, err := sweep.New(sweep.Config{Runs: sweep.MaxRuns, Seed: 1, Direct: true}, s)
+	if err != nil {
+		b.Fatal(err)
+	}
+	for run := 1; b.Loop(); run++ {
+		if _, err := w.OnStateMachine(b.Context(), run); err != nil {
+			b.Fatal(err)
+		}
 	}
 }

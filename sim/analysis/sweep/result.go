@@ -82,16 +82,17 @@ func (w *Sweep) ResultOf(run int, r *sim.Report) *Result {
 }
 
 // playDirect plays a run on the state machine alone, without Raft.
-func (w *Sweep) playDirect(run int) *Result {
+func (w *Sweep) playDirect(run int) (out *Result) {
 	s := w.Variant(run)
 	p := w.program.With(s)
 	if slices.ContainsFunc(w.inputs, func(in *input) bool { return in.last }) { // a window is part of the charter
 		var err error
-		if p, err = sim.Compile(s); err != nil {
+		if p, err = sim.CompileBrief(s); err != nil {
 			return w.Unfinished(run)
 		}
 	}
-	return w.result(run, p.Play(s.Seed))
+	p.Read(s.Seed, func(r *sim.Report) { out = w.result(run, r) })
+	return out
 }
 
 // Unfinished returns the result of a run that could not be played to its end.

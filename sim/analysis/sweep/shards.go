@@ -75,22 +75,33 @@ func (w *Sweep) PlayRest(ctx context.Context, s Shard, played, workers int, play
 	}
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	busy := make(chan bool, workers)               // has a value for each worker that plays
+	type job struct {
+		run   int
+		ended chan outcome
+	}
+	jobs := make(chan job, 16*workers)
 	started := make(chan chan outcome, 16*workers) // one channel for each run, in the order of the runs
 	var all sync.WaitGroup
 	all.Go(func() {
 		defer close(started)
+		defer close(jobs)
 		for i := played; i < s.Count(w.Runs) && ctx.Err() == nil; i++ {
-			busy <- true // wait until a worker is free
 			ended := make(chan outcome, 1)
 			started <- ended
-			all.Go(func() {
-				r, err := play(ctx, s.First()+i*s.parts())
-				ended <- outcome{r, err}
-				<-busy
-			})
+			jobs <- job{s.First() + i*s.parts(), ended}
 		}
 	})
+	for range workers { // a new goroutine for each run would have to grow its stack each time
+		all.Go(func() {
+			for j := range jobs {
+				var o outcome
+				if ctx.Err() == nil {
+					o.result, o.err = play(ctx, j.run)
+				}
+				j.ended <- o
+			}
+		})
+	}
 	for ended := range started {
 		o := <-ended
 		if o.err == nil && ctx.Err() == nil {

@@ -84,7 +84,7 @@ func New(c Config, s *scenarios.Scenario) (*Sweep, error) {
 		return nil, fmt.Errorf("the inputs of all %d runs are the same, since --vary gives each input only one value (%s): list more values", w.Runs, strings.Join(w.Vary, ", "))
 	}
 	var err error
-	w.program, err = sim.Compile(s)
+	w.program, err = sim.CompileBrief(s)
 	return w, err
 }
 
