@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/grown"
 )
 
@@ -55,6 +56,13 @@ func BenchmarkCommands(b *testing.B) {
 		b.Fatalf("%v\n%s", err, out)
 	}
 	const direct, page = "run --on direct", "run --html page.html"
+	bargainers := func(articles, parties int) command {
+		return command{direct, grown.Sheet{Articles: articles, Parties: parties, Drafts: 1, Bargains: true}.Scenario()}
+	}
+	_, month, err := scenarios.Open("one-month-truce")
+	if err != nil {
+		b.Fatal(err)
+	}
 	for _, c := range []struct {
 		name         string
 		large, small command
@@ -64,7 +72,10 @@ func BenchmarkCommands(b *testing.B) {
 		{name: "why/scored=28", large: command{"why", grown.Scenario(grown.Scored, 28)}},
 		{name: "why/plans=10", large: command{"why", grown.Scenario(grown.Plans, 10)}},
 		{name: "analyze/weighted=27", large: command{"analyze", grown.Scenario(grown.Weighted, 27)}},
+		{name: "sweep/one-month-truce", large: command{"sweep --direct --runs 20000", month}},
 		{"direct/plans=300:30", command{direct, grown.Scenario(grown.Plans, 300)}, command{direct, grown.Scenario(grown.Plans, 30)}},
+		{"bargainers/articles=280:28", bargainers(280, 5), bargainers(28, 5)},
+		{"bargainers/parties=50:5", bargainers(28, 50), bargainers(28, 5)},
 		{"run/duties=800:80", command{"run", grown.Scenario(grown.Duties, 800)}, command{"run", grown.Scenario(grown.Duties, 80)}},
 		{"page/reports=1000:100", command{page, grown.Scenario(grown.Reports, 1000)}, command{page, grown.Scenario(grown.Reports, 100)}},
 		{"page:run/capitals=193", command{page, grown.Scenario(grown.Capitals, 193)}, command{"run", grown.Scenario(grown.Capitals, 193)}},

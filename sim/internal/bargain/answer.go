@@ -46,9 +46,9 @@ func (c *Capital) answer(r *round, now terms.Instant) *terms.Move {
 	case len(a.RedLines)+len(a.Needs) > 0:
 		why, m.Citing = limitsCrossed(a, v.Text)
 	case a.TooFewPoints():
-		why, m.Citing = TooLittle, c.viewOf(r.Talks).worstTerm(v.Text)
+		why, m.Citing = TooLittle, c.worstTerm(r)
 	case c.hasSheet() && v.By != c.id && now < c.contentAt(r, a.Points):
-		why, m.Citing = NotYet, c.viewOf(r.Talks).worstTerm(v.Text)
+		why, m.Citing = NotYet, c.worstTerm(r)
 	case c.otherwise() == scenarios.AnswerAbstain:
 		m.Verb = terms.VerbAbstain
 	case c.otherwise() == scenarios.AnswerConsent:
@@ -56,6 +56,12 @@ func (c *Capital) answer(r *round, now terms.Instant) *terms.Move {
 	}
 	m.Text = string(why)
 	return m
+}
+
+// worstTerm returns the term of the present text that costs the capital most.
+func (c *Capital) worstTerm(r *round) []string {
+	v := c.viewOf(r.Talks)
+	return v.worstTerm(v.deals[len(v.deals)-1])
 }
 
 // limitsCrossed names all values that the capital refuses by themselves, which saves a round for

@@ -48,7 +48,7 @@ func (c *Capital) draft(k *known, now terms.Instant) deal {
 		// If a text can pass without some capitals, those that it cannot do without count three times.
 		needed := slices.DeleteFunc(slices.Clone(others), func(id string) bool { return !k.needs(id) })
 		for _, id := range others {
-			f := k.estimate(r.Talks, id)
+			f := k.estimate(k.answers[slices.Index(k.voters, id)])
 			if sums = append(sums, f); len(needed) < len(others) && slices.Contains(needed, id) {
 				sums = append(sums, f, f)
 			}
@@ -102,10 +102,7 @@ func (c *Capital) isSafe(r *round, v *Version) bool {
 // that the capital could live with.
 func (c *Capital) lastText(k *known) deal {
 	r := k.round
-	var estimates []sum
-	for _, id := range k.voters {
-		estimates = append(estimates, k.estimate(r.Talks, id))
-	}
+	var estimates []sum // made when the first safe text is found
 	var best deal
 	most := 0.0
 	for n, d := range k.deals {
@@ -113,6 +110,9 @@ func (c *Capital) lastText(k *known) deal {
 		offeredAgain := slices.ContainsFunc(k.deals[n+1:], func(later deal) bool { return slices.Equal(later, d) }) // the later answers count
 		if slices.Contains(d, -1) || offeredAgain || !c.isSafe(r, v) || c.mustRefuse(v.Text) || !k.couldPass(d) {
 			continue
+		}
+		for _, answers := range k.answers[len(estimates):] {
+			estimates = append(estimates, k.estimate(answers))
 		}
 		product := 1.0
 		for _, f := range estimates {

@@ -11,22 +11,22 @@ import (
 // counts (a+1) / (a+3b+2), so a value that nothing is known about counts one half. The estimate is
 // the mean over the terms, less most of what even the worst deal has: else all deals would look
 // nearly alike.
-func (v *view) estimate(t *Talks, capital string) sum {
+func (v *view) estimate(answers []placed) sum {
 	a, b := v.newSum(), v.newSum()
-	for n := range t.Versions {
-		for _, x := range t.Versions[n].Answers {
-			if x.By != capital || x.lifted {
+	for _, x := range answers {
+		d := v.deals[x.version]
+		yes, no := x.weights(len(v.space))
+		for i, k := range d {
+			if k < 0 {
 				continue
 			}
-			yes, no := x.weights(len(v.space))
-			for i, k := range v.deals[n] {
-				if k < 0 {
-					continue
-				}
-				a.parts[i][k] += yes
-				if len(x.Citing) == 0 || slices.Contains(x.Citing, v.space[i].term.ID) {
-					b.parts[i][k] += no
-				}
+			if a.parts[i][k] += yes; len(x.Citing) == 0 {
+				b.parts[i][k] += no
+			}
+		}
+		for n, id := range x.Citing {
+			if i, has := v.axes[id]; has && d[i] >= 0 && !slices.Contains(x.Citing[:n], id) {
+				b.parts[i][d[i]] += no
 			}
 		}
 	}

@@ -10,12 +10,19 @@ import (
 type known struct {
 	*view
 	round     *round
-	voters    []string // of all stages that a new text must pass
-	seats     [][]int  // by stage and voter of its ballot: the index in voters
-	away      []bool   // by voter
+	voters    []string   // of all stages that a new text must pass
+	seats     [][]int    // by stage and voter of its ballot: the index in voters
+	away      []bool     // by voter
+	answers   [][]placed // by voter: those that it has not taken back, in the record's order
 	positions []terms.Position
 	bans      []ban
 	lost      []refusal
+}
+
+// placed is an answer with the index of its version.
+type placed struct {
+	*Answer
+	version int
 }
 
 // refusal says that a voter refuses one whole deal.
@@ -28,24 +35,31 @@ type refusal struct {
 // known reason, since a capital can take those back.
 func newKnown(v *view, r *round, onlyFirm bool) *known {
 	k := &known{view: v, round: r, bans: slices.Clone(v.links)}
+	index := map[string]int{}
 	for _, b := range r.ahead {
 		var seats []int
 		for _, x := range b.Voters() {
-			i := slices.Index(k.voters, x.ID)
-			if i < 0 {
+			i, has := index[x.ID]
+			if !has {
+				index[x.ID] = len(k.voters)
 				i, k.voters, k.away = len(k.voters), append(k.voters, x.ID), append(k.away, r.isAway(x.ID))
 			}
 			seats = append(seats, i)
 		}
 		k.seats = append(k.seats, seats)
 	}
-	k.positions = make([]terms.Position, len(k.voters))
+	k.positions, k.answers = make([]terms.Position, len(k.voters)), make([][]placed, len(k.voters))
 	for n := range r.Versions {
 		x := &r.Versions[n]
-		for _, a := range x.Answers {
-			by := slices.Index(k.voters, a.By)
+		for j := range x.Answers {
+			a := &x.Answers[j]
+			by, votes := index[a.By]
+			if !votes || a.lifted {
+				continue
+			}
+			k.answers[by] = append(k.answers[by], placed{a, n})
 			switch {
-			case by < 0 || a.lifted || !a.Stance.Against() || a.Stance == NotYet || x.StanceOf(a.By) == Consents:
+			case !a.Stance.Against() || a.Stance == NotYet || x.StanceOf(a.By) == Consents:
 			case (a.Stance == RedLines || a.Stance == HoldsBack) && len(a.Citing) > 0:
 				for i := range a.Citing {
 					k.ban(by, v.deals[n], a.Citing[i:i+1])

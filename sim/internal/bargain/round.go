@@ -21,6 +21,10 @@ type round struct {
 
 	first  map[string]int // by capital: the index of its first answer; see firstAnswerOf
 	listed int            // how many answers first covers
+	spoke  int            // so many voters at the start of the ballot are known to have answered
+
+	order, unordered []string // the last result of drafters, and the same in the charter's order
+	orderedAt        int      // how many first answers there were then
 
 	least  terms.Duration // the shortest time between two texts
 	reply  terms.Duration // the longest reply of a policy, but not less than least

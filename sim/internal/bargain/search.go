@@ -97,6 +97,7 @@ type search struct {
 	weigh func(d deal) float64
 
 	levels     []level
+	floors     []float64 // by sum
 	scales     []float64 // by sum: a factor that makes it about 1
 	deal, best deal
 	product    float64 // of the best deal, with scaled sums
@@ -110,6 +111,7 @@ type level struct {
 	axis   int
 	values []int     // those that are not ruled out by themselves, the most promising first
 	gains  []float64 // by value: what it adds to all scaled sums together
+	parts  []float64 // by value, then by sum: what it adds; side by side, since visit takes most of the time
 	bans   []*ban    // those that are decided at this level
 	totals []float64 // by sum: the total of the levels before this one
 	rest   []float64 // by sum: the most that the levels after this one can add
@@ -190,6 +192,7 @@ func (s *search) prepare() bool {
 	}
 	for j, f := range s.sums {
 		most, usual := 0.0, 0.0
+		s.floors = append(s.floors[:j], f.floor)
 		for k := len(levels) - 1; k >= 0; k-- {
 			l, top, all := &levels[k], math.Inf(-1), 0.0
 			for _, v := range l.values {
@@ -205,9 +208,12 @@ func (s *search) prepare() bool {
 	gain := 0.0
 	for k := len(levels) - 1; k >= 0; k-- {
 		l := &levels[k]
-		l.gains = make([]float64, len(s.space[l.axis].values))
+		count := len(s.space[l.axis].values)
+		numbers := make([]float64, count*(1+n))
+		l.gains, l.parts = numbers[:count], numbers[count:]
 		for _, v := range l.values {
 			for j := range s.sums {
+				l.parts[v*n+j] = s.sums[j].parts[l.axis][v]
 				l.gains[v] += float64(s.sums[j].parts[l.axis][v] * s.scales[j]) // unfused, so that all processors round alike
 			}
 		}
@@ -248,7 +254,8 @@ const better = 1 + 1e-9
 
 // visit tries the values at one level. gained is the total of the scaled sums so far.
 func (s *search) visit(k int, gained float64) {
-	l, next := &s.levels[k], &s.levels[k+1]
+	l, n := &s.levels[k], len(s.floors)
+	floors, scales, before, after, rest := s.floors, s.scales[:n], l.totals[:n], s.levels[k+1].totals[:n], l.rest[:n]
 values:
 	for _, v := range l.values {
 		// A product of n numbers is at most the n-th power of their mean. The values that follow add
@@ -257,27 +264,28 @@ values:
 			return
 		}
 		bound := 1.0
-		for j := range s.sums {
-			f := &s.sums[j]
-			next.totals[j] = l.totals[j] + f.parts[l.axis][v]
-			most := next.totals[j] + l.rest[j]
-			if most < f.floor {
+		for j, part := range l.parts[v*n:][:n] {
+			total := before[j] + part
+			most := total + rest[j]
+			if most < floors[j] {
 				continue values
 			}
-			bound *= most * s.scales[j]
+			after[j], bound = total, bound*(most*scales[j])
 		}
 		if bound <= s.product*better {
 			continue
 		}
 		s.deal[l.axis] = v
 		switch {
-		case !s.apply(l.bans, 1):
+		case l.bans != nil && !s.apply(l.bans, 1):
 		case k+1 < len(s.space):
 			s.visit(k+1, gained+l.gains[v])
 		default:
 			s.consider(bound)
 		}
-		s.apply(l.bans, -1)
+		if l.bans != nil {
+			s.apply(l.bans, -1)
+		}
 	}
 }
 

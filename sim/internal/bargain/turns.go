@@ -61,12 +61,16 @@ func (r *round) tooLate(at terms.Instant) bool {
 // drafters returns the bargainers that may draft, in the order of their turns: mediators, who have
 // no vote; then objectors; then the others. Among equals, the oldest last offer comes first.
 func (t *Table) drafters(r *round) []string {
-	var order []string
+	order := make([]string, 0, len(t.bargainers))
 	for _, id := range t.bargainers {
 		if allows(r.procedure.Amenders, id) && (!r.spoken || allows(r.procedure.Proposers, id)) && !r.isAway(id) {
 			order = append(order, id)
 		}
 	}
+	if r.firstAnswerOf(""); len(r.first) == r.orderedAt && slices.Equal(order, r.unordered) { // most moves change nothing here
+		return r.order
+	}
+	r.orderedAt, r.unordered, r.order = len(r.first), slices.Clone(order), order
 	place := make(map[string]int, len(order))
 	for _, v := range r.Versions {
 		place[v.By] = v.Number
@@ -100,7 +104,11 @@ func (r *round) firstAnswerOf(id string) *Answer {
 
 // awaitsAnswer reports whether somebody who is asked, and present, has not said anything yet.
 func (r *round) awaitsAnswer() bool {
-	return !r.spoken && slices.ContainsFunc(r.ballot.Voters(), func(v terms.Voter) bool {
+	voters := r.ballot.Voters()
+	for r.spoke < len(voters) && r.firstAnswerOf(voters[r.spoke].ID) != nil {
+		r.spoke++
+	}
+	return !r.spoken && slices.ContainsFunc(voters[r.spoke:], func(v terms.Voter) bool {
 		if r.firstAnswerOf(v.ID) != nil {
 			return false
 		}

@@ -11,12 +11,13 @@ import (
 // view is how one capital sees the texts that a plan could have.
 type view struct {
 	space
-	points   sum     // the capital's own score sheet
-	own      []ban   // its red lines and needs
-	links    []ban   // what the links between terms forbid
-	best     float64 // see top; NaN until it is needed
-	versions int     // the view is that of this many versions
-	deals    []deal  // of each version
+	axes     map[string]int // by term: the index in space
+	points   sum            // the capital's own score sheet
+	own      []ban          // its red lines and needs
+	links    []ban          // what the links between terms forbid
+	best     float64        // see top; NaN until it is needed
+	versions int            // the view is that of this many versions
+	deals    []deal         // of each version
 
 	procedure string
 	ballots   []*terms.Ballot // of each stage of the procedure
@@ -42,7 +43,7 @@ func (v *view) isOutdated(t *Talks) bool {
 	for i := v.versions - 1; i < len(t.Versions); i++ {
 		x := &t.Versions[i]
 		for _, a := range x.Answers {
-			if slices.ContainsFunc(a.Citing, func(id string) bool { return v.find(id) < 0 }) {
+			if slices.ContainsFunc(a.Citing, func(id string) bool { _, has := v.axes[id]; return !has }) {
 				return true
 			}
 		}
@@ -57,6 +58,10 @@ func (v *view) isOutdated(t *Talks) bool {
 
 func (c *Capital) newView(t *Talks) *view {
 	v := &view{space: c.table.spaceOf(t, c.party), best: math.NaN(), procedure: t.draft.Procedure}
+	v.axes = make(map[string]int, len(v.space))
+	for i := range v.space {
+		v.axes[v.space[i].term.ID] = i
+	}
 	v.points, v.own, v.links = v.space.points(c.party.Scores), v.limits(always, c.party.Policy), v.illegal(c.table.links)
 	v.ballots = c.table.ballots(t)
 	return v
@@ -137,12 +142,12 @@ func (v *view) top() float64 {
 	return v.best
 }
 
-// worstTerm returns the term in which a text loses the capital most points, the first on a tie, or
+// worstTerm returns the term in which a deal loses the capital most points, the first on a tie, or
 // nothing if it loses none.
-func (v *view) worstTerm(text []terms.Setting) []string {
+func (v *view) worstTerm(d deal) []string {
 	var worst []string
 	most := 0.0
-	for i, k := range v.locate(text) {
+	for i, k := range d {
 		if loss := slices.Max(v.points.parts[i]) - v.points.parts[i][k]; loss > most {
 			worst, most = []string{v.space[i].term.ID}, loss
 		}
