@@ -26,8 +26,9 @@ type Ballot struct {
 	edition Edition
 	rule    Rule
 	voters  []Voter
-	members []Number    // 1 for each voter that is a member, and 0 for the others
-	root    Requirement // the same rule as in the field rule, but in numbers
+	index   map[string]int // by id: the index in voters, plus 1; nil except in a large ballot that plans share
+	members []Number       // 1 for each voter that is a member, and 0 for the others
+	root    Requirement    // the same rule as in the field rule, but in numbers
 }
 
 // Requirement is a rule in numbers. Suppose that some voters consent, and all others object. Then

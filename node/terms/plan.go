@@ -38,6 +38,9 @@ func (p *plan) agreementLasts() bool { return p.Agreement != nil && !p.Agreement
 
 // voterIndex returns the capital's index among the stage's voters, or -1 if it is not one of them.
 func (p *plan) voterIndex(id string) int {
+	if index := p.ballot.index; index != nil {
+		return index[id] - 1
+	}
 	return slices.IndexFunc(p.ballot.voters, func(v Voter) bool { return v.ID == id })
 }
 

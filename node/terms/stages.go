@@ -229,7 +229,13 @@ func (c *Charter) plainBallots() [][]*Ballot {
 	for i := range c.Procedures {
 		all[i] = make([]*Ballot, len(c.Procedures[i].Stages))
 		for stage := range all[i] {
-			all[i][stage], _ = c.StageBallot(&c.Procedures[i], stage, nil) // State.ballot reports the error
+			b, _ := c.StageBallot(&c.Procedures[i], stage, nil) // State.ballot reports the error
+			if all[i][stage] = b; b != nil && len(b.voters) > 16 {
+				b.index = make(map[string]int, len(b.voters))
+				for k, v := range slices.Backward(b.voters) {
+					b.index[v.ID] = k + 1
+				}
+			}
 		}
 	}
 	return all

@@ -104,16 +104,23 @@ func (p *plan) isInLastStage() bool { return p.stage == len(p.procedure.Stages)-
 func (w *world) stageVote(p *plan, stage int) *vote {
 	stages := p.procedure.Stages
 	v := &vote{world: w, rule: &stages[stage].Rule, members: stages[stage].Members, asked: slices.Clone(stages[stage].Members)}
+	var holders []string // of the terms that the text sets
+	for i := range w.charter.Terms {
+		if t := &w.charter.Terms[i]; len(t.ReservedTo) > 0 && valueOf(p.Terms, t.ID) != nil {
+			holders = append(holders, t.ReservedTo...)
+		}
+	}
 	v.reserved = w.capitalsThat(func(capital string) bool {
+		if !slices.Contains(holders, capital) {
+			return false
+		}
 		last := len(stages) - 1
 		for i := range stages {
 			if p.procedure.OnAmendment != terms.Stay && slices.Contains(stages[i].Members, capital) {
 				last = i
 			}
 		}
-		return last == stage && slices.ContainsFunc(w.charter.Terms, func(t terms.Term) bool {
-			return slices.Contains(t.ReservedTo, capital) && valueOf(p.Terms, t.ID) != nil
-		})
+		return last == stage
 	})
 	for _, c := range v.reserved {
 		if !slices.Contains(v.asked, c) {

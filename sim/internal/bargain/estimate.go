@@ -12,7 +12,10 @@ import (
 // the mean over the terms, less most of what even the worst deal has: else all deals would look
 // nearly alike.
 func (v *view) estimate(answers []placed) sum {
-	a, b := v.newSum(), v.newSum()
+	a, b := v.newSum(), v.against
+	for _, part := range b.parts {
+		clear(part)
+	}
 	for _, x := range answers {
 		d := v.deals[x.version]
 		yes, no := x.weights(len(v.space))

@@ -13,6 +13,7 @@ type view struct {
 	space
 	axes     map[string]int // by term: the index in space
 	points   sum            // the capital's own score sheet
+	against  sum            // memory for estimate
 	own      []ban          // its red lines and needs
 	links    []ban          // what the links between terms forbid
 	best     float64        // see top; NaN until it is needed
@@ -58,7 +59,7 @@ func (v *view) isOutdated(t *Talks) bool {
 
 func (c *Capital) newView(t *Talks) *view {
 	v := &view{space: c.table.spaceOf(t, c.party), best: math.NaN(), procedure: t.draft.Procedure}
-	v.axes = make(map[string]int, len(v.space))
+	v.axes, v.against = make(map[string]int, len(v.space)), v.newSum()
 	for i := range v.space {
 		v.axes[v.space[i].term.ID] = i
 	}
