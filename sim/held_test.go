@@ -112,7 +112,7 @@ func TestPageShowsWhatNodesHold(t *testing.T) {
 			t.Fatal(err)
 		}
 		s, err := scenarios.Parse(file, text) // some files are no scenarios, or have a mistake on purpose
-		if err != nil || !slices.ContainsFunc(s.Script, func(x scenarios.Step) bool { return x.Fault != nil }) || testing.Short() && strings.Contains(file, "solution") {
+		if err != nil || !slices.ContainsFunc(s.Script, func(x scenarios.Step) bool { return x.Fault != nil }) || testing.Short() && (strings.Contains(file, "solution") || strings.Contains(file, "new-machines")) {
 			continue
 		}
 		compared++

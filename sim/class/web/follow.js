@@ -125,7 +125,7 @@ async function read(address, stream, tell) {
   };
   let had = false;
   try {
-    wait(ANSWER_TIMEOUT);
+    wait(address.endsWith("once") ? SILENCE_TIMEOUT : ANSWER_TIMEOUT); // a poll has nothing to fall back on
     const response = await fetch(address, { signal: stream.signal, cache: "no-store" });
     if (response.status === 204) return "no seat";
     if (!response.ok || !response.body) return "failed";

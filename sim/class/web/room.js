@@ -26,7 +26,7 @@ export function runOf({ machines, lines }) {
     place: "class",
     capitals: machines.map((m) => ({ name: m.name, votes: m.votes ?? true })),
     name: (/** @type {number} */ i) => machines[i].name,
-    reach: { at: () => null },
+    reach: { at: /** @returns {null} */ () => null },
     voteless: () => machines.flatMap((m, i) => (m.noVote && m.votes ? [i] : [])),
     leader: () => machines.indexOf(leaders[0]),
     role: machines.map((m) => ({ at: () => [!m.up ? DOWN : m.leader ? LEADER : m.role === "candidate" ? CANDIDATE : FOLLOWER, m.term ?? 0] })),
