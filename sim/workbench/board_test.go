@@ -45,7 +45,7 @@ func shown(t *testing.T, text, plan string) string {
 	}
 	end, top := frames[len(frames)-1].(object), b["answer"].(object)
 	lines := []string{fmt.Sprint("answer: ", top["headline"], " ", strings.ReplaceAll(each(top["lead"], "text"), " | ", ""), " ", each(top["offers"], "text")),
-		"tabs: " + each(b["tabs"], "title", "badge", "note"), fmt.Sprint("open: ", b["plan"]), "verdict: " + each([]any{end}, "headline", "reason", "rest"),
+		"tables: " + tables(top), "tabs: " + each(b["tabs"], "title", "badge", "note"), fmt.Sprint("open: ", b["plan"]), "verdict: " + each([]any{end}, "headline", "reason", "rest"),
 		"heads: " + each(end["heads"], "name", "word", "detail", "points"), "groups: " + each(b["groups"], "title", "terms"), "story: " + each(frames, "story"), fmt.Sprint(end["state"], end["steps"])}
 	for _, l := range b["versions"].([]any)[int(end["version"].(float64))].([]any) {
 		l := l.(object)
@@ -53,6 +53,17 @@ func shown(t *testing.T, text, plan string) string {
 		lines = append(lines, fmt.Sprint(each([]any{l}, "number", "title"), ": ", each(l["chips"], "label", "by"), " ", rail["notes"], " ", l["cells"]))
 	}
 	return strings.NewReplacer("\u00a0", " ", " <nil>", "", "map", "").Replace(strings.Join(lines, "\n"))
+}
+
+// tables writes the tables of the head.
+func tables(top object) (all string) {
+	for _, table := range objects(top["tables"]) {
+		all += fmt.Sprint(table["title"], table["head"])
+		for _, row := range objects(table["rows"]) {
+			all += fmt.Sprint(" ", row["title"], ": ", each(row["cells"], "text"), ";")
+		}
+	}
+	return all
 }
 
 func mustHave(t *testing.T, name, got string, wants ...string) {
@@ -67,7 +78,8 @@ func mustHave(t *testing.T, name, got string, wants ...string) {
 func TestRealText(t *testing.T) {
 	text := library(t, "points-28")
 	mustHave(t, "the American draft", shown(t, text, ""),
-		"answer: No deal exists within these limits. On articles 7 and 21, no value suits both Kyiv and Moscow.",
+		"answer: No deal exists within these limits. It takes two concessions.",
+		"Territory: All of Donbas is de facto Russian | Talks begin from the line of contact;",
 		"tabs: The American draft WOULD BE REJECTED Europe and Kyiv would refuse | The European version WOULD BE REJECTED Moscow would refuse",
 		"verdict: Europe and Kyiv would refuse. All three must accept.",
 		"heads: Europe would refuse 2 articles | Kyiv would refuse 5 articles | Moscow no known objection ",
@@ -89,18 +101,18 @@ func TestBoard(t *testing.T) {
 	const signed = "scenario: s\nstart: 2025-01-01\ncapitals: {north: , south: {policy: consent}}\nprocedures: {p: {stages: [{rule: unanimous, window: 5d}]}}\n"
 	for name, c := range map[string][]string{
 		"all limits": {limits("consent", "{red_lines: [{jets: true}, {assets: frozen}], needs: [{land: ceded}]}"), "heads: North would accept | South would refuse 3 articles",
-			"A deal is three changes away. To have this draft adopted: jets: no; assets: free; land: ceded.", "jets: yes South | no", "assets: frozen South | free", "land: ceded | kept South"},
-		"a need": {limits("consent", "{needs: [{land: ceded}]}"), "A deal is one change away. Press a value with ✓, and both accept.", "verdict: South would hold back. South asks for “land: ceded”."},
+			"A deal is three changes away.", "jets: yes | no;", "assets: frozen | free;", "jets: yes South | no", "assets: frozen South | free", "land: ceded | kept South"},
+		"a need": {limits("consent", "{needs: [{land: ceded}]}"), "A deal is one change away. Press a value with ✓", "verdict: South would hold back. South asks for “land: ceded”."},
 		"left out": {limits("{red_lines: [{land: ceded}]}", "{red_lines: [{land: kept}]}"),
-			"No deal exists unless an article is left out. On “land”, no value suits both North and South. To have this draft adopted: land: left out."},
+			"It takes one concession, or “land” is left out."},
 		"across articles": {limits("{needs: [{jets: true}, {land: kept}]}", "{red_lines: [{jets: true, land: kept}]}"),
-			"No deal exists within these limits. On “jets” and “land” together, no values suit both North and South."},
-		"ties":      {limits("{needs: [{assets: free}]}", "{red_lines: [{jets: true, land: kept}]}"), "Two equally short ways", "assets: free; land: ceded. | jets: no; assets: free."},
-		"points":    {strings.Replace(strait(t), "walk_away: 55", "walk_away: 99", 1), "No deal exists within these limits. Points fall short"},
+			"No deal exists within these limits. It takes one concession.", "If North gives way If South gives way"},
+		"ties":      {limits("{needs: [{assets: free}]}", "{red_lines: [{jets: true, land: kept}]}"), "A deal is two changes away."},
+		"points":    {strings.Replace(strait(t), "walk_away: 55", "walk_away: 99", 1), "No deal exists within these limits. It takes one concession."},
 		"no limits": {limits("consent", "object"), "answer:  ", "verdict: South would refuse."},
 		"two are late": {signed + "plans: {truce: {steps: {guns: {by: north, within: 14d}, tanks: {by: south, within: 14d}}}}\nscript: [" + proposal + "]\n",
-			"They have a deal. Two steps are late.", "North was late with “guns”. South was late with “tanks”.", "[guns North", "[tanks South"},
-		"one quits": {signed + "plans: {truce: }\nscript: [" + proposal + ", {at: 3d, denounce: truce, by: south}]\n", "Their deal has collapsed.", "heads: North its own paper | South quit", "It bound North and South."},
+			"This draft would be adopted. Two steps would be late.", "North was late with “guns”. South was late with “tanks”.", "[guns North", "[tanks South"},
+		"one quits": {signed + "plans: {truce: }\nscript: [" + proposal + ", {at: 3d, denounce: truce, by: south}]\n", "This draft would be adopted, and later collapse.", "heads: North its own paper | South quit", "It bound North and South."},
 		"two plans": {signed + "plans: {peace: , truce: , spare: }\nscript: [{at: 0h, propose: peace, by: south}, {at: 1d, object: peace, by: north}, {at: 2d, propose: truce, by: north}]\n",
 			"tabs: peace REJECTED North objects | truce WOULD BE ADOPTED | spare NOT PROPOSED", "open: truce", "story: North proposes the text. | South accepts. (by its policy)\n"},
 		"no plan":      {"scenario: s\ncapitals: {north: , south: }\n", "verdict: Nobody has proposed anything."},

@@ -28,6 +28,7 @@ export class Top {
     this.summary = h("summary");
     this.tables = h("div.tables", { tabindex: 0, role: "group" });
     this.ways = h("details.ways", { open: ROOMY.matches }, this.summary, this.tables);
+    ROOMY.addEventListener("change", () => (this.ways.open = ROOMY.matches));
     this.el = h("section.answer", {}, h("div.said", {}, this.headline, this.lead), this.ways, this.foot);
   }
 

@@ -41,6 +41,7 @@ export class Board {
   /** reset forgets what the reader did with another file. */
   reset() {
     this.matrix.opened.clear();
+    this.top.show({}); // its texts belong to the other file
     this.data = undefined;
     this.pair = null;
   }

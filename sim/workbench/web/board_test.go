@@ -30,7 +30,7 @@ func TestLongTextByKeys(t *testing.T) {
 	p, _ := openEditor(t, points28, 1440, 900, false)
 	const order = `[...document.querySelectorAll(".article")].map((row) => row.dataset.term).join()`
 	before := browser.Eval[string](p, order)
-	click(p, ".lead .link:last-of-type") // article 21
+	browser.Eval[int](p, `(parley.workbench.board.reveal("land"), 0)`) // article 21
 	browser.Do(p, chromedp.KeyEvent(kb.ArrowDown))
 	browser.Do(p, chromedp.KeyEvent(kb.ArrowRight))
 	p.Await(`document.querySelector(".who").textContent.includes("would refuse 1 article")`)
