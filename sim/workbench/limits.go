@@ -16,13 +16,22 @@ import (
 // because says in sentences all that a capital has against a text. It returns "" if there is
 // nothing.
 func because(w report.Words, capital string, a policy.Assessment) string {
+	return against(w, capital, a, " refuses ", " asks for ")
+}
+
+// wouldBecause is like because, for an answer that nobody has said.
+func wouldBecause(w report.Words, capital string, a policy.Assessment) string {
+	return against(w, capital, a, " would refuse ", " would ask for ")
+}
+
+func against(w report.Words, capital string, a policy.Assessment, refuses, asks string) string {
 	var all []string
 	name := w.Name(capital)
 	if len(a.RedLines) > 0 {
-		all = append(all, name+" refuses "+limitsText(w, a.RedLines)+".")
+		all = append(all, name+refuses+limitsText(w, a.RedLines)+".")
 	}
 	if len(a.Needs) > 0 {
-		all = append(all, name+" asks for "+limitsText(w, a.Needs)+".")
+		all = append(all, name+asks+limitsText(w, a.Needs)+".")
 	}
 	if a.TooFewPoints() {
 		all = append(all, fmt.Sprintf("The text is worth %s to %s, which walks away below %s.", text.Points(a.Points), name, a.WalkAway))

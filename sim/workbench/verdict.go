@@ -137,6 +137,9 @@ func (c *Conference) party(settings []terms.Setting, x standing.Standing) Party 
 	}
 	if a.Stance() != policy.Accepts && (p.refuses || x.Is >= standing.NoAnswer && x.Is <= standing.AskedAgain && len(a.Needs) > 0) {
 		p.reason, p.term, p.articles = because(c.words, x.Party, a), worstTerm(c.s, x.Party, settings, a), len(a.Terms(settings))
+		if x.Computed {
+			p.reason = wouldBecause(c.words, x.Party, a)
+		}
 	}
 	if !onlyPoints(a) {
 		p.Why = p.reason

@@ -105,7 +105,9 @@ func (t *Talks) document(title, notice string, parts [][]doc.Block) *doc.Documen
 	for _, f := range t.families() {
 		texts = append(texts, t.texts(f)...)
 	}
-	if texts != nil {
+	if last := len(parts) - 1; last > 0 && doc.Lines(parts[last]...)+doc.Lines(texts...) <= doc.PageLines {
+		d.Parts[last] = append(parts[last], texts...) // a short text shares the page of the matrix
+	} else if texts != nil {
 		d.Parts = append(d.Parts, texts)
 	}
 	for _, p := range t.papers {

@@ -3,6 +3,7 @@ package briefing
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -76,18 +77,19 @@ func (t *Talks) tally(p *paper) []doc.Text {
 	named, style, counts := map[string][]string{}, map[string]doc.Style{}, map[string]int{}
 	for _, x := range t.standings(p) {
 		s, word, detail := t.words(p, x)
+		detail = strings.Join(filled(strings.Trim(detail, "()"), only(x.Limits.TooFewPoints(), t.points(x))), "; ")
 		if counts[word]++; counts[word] == 1 {
 			order, style[word] = append(order, word), s
 		}
 		if !x.Consents() && x.Is != standing.NotAsked {
-			named[word] = append(named[word], t.amid(x.Party)+only(detail != "", " ("+strings.Trim(detail, "()")+")"))
+			named[word] = append(named[word], t.amid(x.Party)+only(detail != "", " ("+detail+")"))
 		}
 	}
 	var against doc.Text
 	var others []string
 	for _, word := range order {
 		if named[word] == nil {
-			others = append(others, word+": "+standing.Number(counts[word]))
+			others = append(others, word+": "+strconv.Itoa(counts[word]))
 		} else {
 			against = against.And(doc.Plain, only(against != nil, " ")).And(cmp.Or(style[word], doc.Bold), word).And(doc.Plain, ": "+strings.Join(named[word], ", ")+".")
 		}

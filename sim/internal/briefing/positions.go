@@ -143,7 +143,7 @@ func (t *Talks) positions(f *family) []doc.Block {
 			}
 		}
 	}
-	note := share(n, len(m.Articles)) + " disputed · an empty cell is unknown"
+	note := share(n, len(m.Articles)) + " disputed" + only(len(m.Parties) <= mostColumns, " · an empty cell is unknown")
 	return []doc.Block{heading(only(len(t.families()) > 1, titles(f.drafts())+": ")+"The assumed positions", note), table}
 }
 
@@ -161,6 +161,13 @@ func (t *Talks) position(f *family, a *matrix.Article, c matrix.Choice, open []m
 	}
 	row, parties := []doc.Text{value, doc.In(doc.Muted, letters(in))}, t.matrixOf(f).Parties
 	if len(parties) > mostColumns {
+		var points []string
+		for _, id := range parties {
+			if scores := scoresOf(t.s, id, a.ID); scores != nil && len(parties) <= 2*mostColumns {
+				points = append(points, t.w.Name(id)+" "+policy.ScoreOf(scores, matrix.With(nil, a.ID, &v)).String())
+			}
+		}
+		row[0] = row[0].And(doc.Below, only(points != nil, "Points: "+strings.Join(points, ", ")))
 		return append(row, doc.In(doc.No, t.refusers(refuse, a.ID, &v)), doc.In(doc.Plain, t.names(need...)))
 	}
 	for _, id := range parties {

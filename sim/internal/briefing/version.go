@@ -138,6 +138,7 @@ func (t *Talks) ownLimits(own *scenarios.Party, allValues bool) *doc.Table {
 // ownLimit writes a limit of the reader. It names no option that is in no paper.
 func (t *Talks) ownLimit(a *matrix.Article, limit []terms.Test, needs bool, tabled values, allValues bool) string {
 	verb := map[bool]string{true: "Needs ", false: "Refuses "}[needs]
+	allValues = allValues || matrix.IsRange(a.Term) // its stretches come from the reader's own numbers
 	meeting := filter(shown(a, tabled, allValues), func(c matrix.Choice) bool { return policy.AllHold(limit, matrix.With(nil, a.ID, &c.Low)) })
 	switch {
 	case !matrix.SpansArticles(limit) && len(meeting) > 0 && a.ListsAll() && (a.Kind != terms.KindQuantity || allValues):

@@ -158,7 +158,7 @@ func (b *Book) keepPaper(m *terms.Move) {
 		if v, proposed := b.State.Plan(m.Plan); proposed {
 			paper = &Paper{v.Terms, b.All(&v, false)}
 			for i, x := range paper.Standings {
-				if x.Is == Waiting || x.Is == AskedAgain {
+				if x.Computed || x.Is == Waiting || x.Is == AskedAgain { // a bargainer's first no says nothing of its limits
 					paper.Standings[i] = b.Expected(x.Party, v.Terms)
 				}
 			}

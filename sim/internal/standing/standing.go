@@ -151,7 +151,7 @@ func (b *Book) of(v *terms.PlanView, in *vote, party string, closed bool) Standi
 	default:
 		x.Is = Waiting
 	}
-	if outside := x.Limits.Terms(v.Terms); x.Computed && x.Refuses() && outside != nil {
+	if outside := x.Limits.Terms(v.Terms); x.Computed && x.Refuses() && (outside != nil || x.Limits.Scored) {
 		x.Terms = outside
 	}
 	return x
