@@ -11,6 +11,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/briefing"
 	"github.com/parley-sim/parley/sim/internal/grid"
 	"github.com/parley-sim/parley/sim/internal/matrix"
 	"github.com/parley-sim/parley/sim/internal/positions"
@@ -35,11 +36,22 @@ func importInto(ctx context.Context, g *grid.Grid, o ImportOptions) *importing {
 		m := &merger{formEditor: &formEditor{form, q.file(), nil}, old: old, now: x.sheet, was: map[*positions.Article]*positions.Article{}}
 		var after *scenarios.Scenario
 		if after, x.err = m.merge(); x.err == nil {
-			x.text, x.assumed = m.text, []string{"The scenario keeps " + text.Join(beyondSheet(q.s, positions.Of(q.s, nil)), "and") + "."}
-			_, _ = after, ctx
+			x.text, x.assumed = m.text, []string{"The scenario keeps " + text.Join(briefing.BeyondSheet(q.s, positions.Of(q.s, nil)), "and") + "."}
+		}
+		if x.err == nil && x.text != o.Into {
+			x.changes, x.err = changes(ctx, q.s, after)
 		}
 	}
 	return x
+}
+
+// changes lists what differs between two scenarios.
+func changes(ctx context.Context, old, now *scenarios.Scenario) (lines []string, err error) {
+	all, err := briefing.Since(ctx, old, now)
+	for _, c := range all {
+		lines = append(lines, c.Text)
+	}
+	return lines, err
 }
 
 // merger writes into a scenario what its sheet says differently. All else stays, also comments.
@@ -79,11 +91,15 @@ func (m *merger) flush() {
 	for len(m.edits) > 0 && m.err == nil {
 		var now, rest []scenarios.Edit
 		adds, begun := slices.ContainsFunc(m.edits, func(e scenarios.Edit) bool { return e.Values != nil }), map[string]bool{}
-		for _, e := range m.edits {
-			have := len(e.Path) - 1
-			for have > 0 && !m.has(e.Path[:have]...) {
-				have--
+		depth := func(e scenarios.Edit) (have int) {
+			for have < len(e.Path)-1 && m.has(e.Path[:have+1]...) {
+				have++
 			}
+			return have
+		}
+		slices.SortStableFunc(m.edits, func(a, b scenarios.Edit) int { return depth(b) - depth(a) }) // where two mappings end together, the inner one ends first
+		for _, e := range m.edits {
+			have := depth(e)
 			missing := strings.Join(e.Path[:have+1], "\x00")
 			if adds && e.Values == nil || begun[missing] {
 				rest = append(rest, e)
@@ -125,105 +141,6 @@ func (m *merger) article(a *positions.Article) {
 				value = keys[i][1]
 			}
 			m.later(value, "terms", a.ID, key)
-		}
-	}
-}
-
-func (m *merger) party(p *positions.Party) {
-	old := m.old.Party(p.ID)
-	switch {
-	case old == nil:
-		old = &positions.Party{}
-		m.addMember(p)
-	case positions.Renamed(old.Name, p.Name):
-		m.later(scenarios.WriteText(p.Name), "capitals", p.ID, "name")
-	}
-	if p.Cells == nil {
-		return
-	}
-	for _, a := range m.now.Articles {
-		if now, b := a.Scores(p.Cells[a]), m.was[a]; now != b.Scores(old.Cells[b]) {
-			m.later(now, "capitals", p.ID, "scores", a.ID)
-		}
-	}
-	for _, list := range positions.Lists {
-		m.list(p, old, list)
-	}
-	switch {
-	case !m.now.HasWalkAways:
-	case p.WalkAway == nil:
-		m.later("", "capitals", p.ID, "walk_away")
-		m.later("", "capitals", p.ID, "policy", "unsure", "walk_away")
-	case old.WalkAway == nil || *old.WalkAway != *p.WalkAway:
-		m.later(scenarios.WriteNumber(*p.WalkAway), "capitals", p.ID, "walk_away")
-	}
-}
-
-// addMember adds a party to the file, and to those whose consent is needed.
-func (m *merger) addMember(p *positions.Party) {
-	m.set(fmt.Sprintf("{name: %s, policy: {replies_in: 1d}}", scenarios.WriteText(p.Name)), "capitals", p.ID)
-	m.changeMembers(func(ids []string) []string {
-		for _, q := range m.now.Parties[:slices.Index(m.now.Parties, p)+1] {
-			if m.old.Party(q.ID) == nil {
-				ids = append(ids, q.ID)
-			}
-		}
-		return ids
-	})
-}
-
-// list replaces the items of a policy's list that are about an article whose cells have changed.
-func (m *merger) list(p, old *positions.Party, list positions.List) {
-	before := &scenarios.Policy{}
-	if old.ID != "" {
-		before = cmp.Or(matrix.PartyOf(m.s, p.ID).Policy, before)
-	}
-	var added []string
-	changed := map[string]bool{}
-	for _, a := range m.now.Articles {
-		if now, b := a.Items(list, p.Cells[a]), m.was[a]; !slices.Equal(now, b.Items(list, old.Cells[b])) {
-			added, changed[a.ID] = append(added, now...), true
-		}
-	}
-	if len(changed) == 0 || list.Key == "accepts" && before.AcceptsAll {
-		return
-	}
-	items := map[positions.List][][]terms.Test{{Key: "accepts"}: before.Accepts,
-		{Key: "red_lines"}: before.RedLines[:len(before.RedLines)-len(before.Unsure.RedLines)], {Key: "red_lines", Unsure: true}: before.Unsure.RedLines,
-		{Key: "needs"}: before.Needs[:len(before.Needs)-len(before.Unsure.Needs)], {Key: "needs", Unsure: true}: before.Unsure.Needs}[list]
-	var stale []int
-	for i, tests := range slices.Backward(items) {
-		isChanged := func(t terms.Test) bool { return changed[t.Term] && t.Op != terms.OpUnset }
-		if slices.ContainsFunc(tests, isChanged) && (list.Key == "accepts" || positions.IsAbout(tests, tests[0].Term)) {
-			stale = append(stale, i)
-			for _, t := range tests {
-				if list.Key == "accepts" && !isChanged(t) { // there each test counts on its own
-					added = append(added, scenarios.WriteTests([]terms.Test{t}))
-				}
-			}
-		}
-	}
-	path := limit{list: list.Key, unsure: list.Unsure}.path(p.ID)
-	if list.Key == "accepts" && old.ID != "" && matrix.PartyOf(m.s, p.ID).Policy == nil && !m.has(append(path[:3:3], "program")...) &&
-		!slices.ContainsFunc(m.now.Articles, func(a *positions.Article) bool { return slices.ContainsFunc(p.Cells[a], positions.Cell.IsLimit) }) {
-		m.set("{otherwise: silence}", path[:3]...) // the script still answers for it
-	}
-	m.openPolicy(p.ID)
-	switch {
-	case len(stale) == len(items) && added == nil:
-		m.later("", path...)
-	case len(stale) == len(items):
-		m.later("["+strings.Join(added, ", ")+"]", path...)
-	case len(items) == 1: // it can stand without a list
-		m.addTo(path, strings.Join(added[:1], ""))
-		added = added[1:]
-		fallthrough
-	default:
-		if len(added) > 0 {
-			m.edits = append(m.edits, scenarios.Edit{Path: append(slices.Clip(path), "999999"), Values: added})
-		}
-		for _, i := range stale {
-			m.later("", append(slices.Clip(path), strconv.Itoa(i))...)
 		}
 	}
 }

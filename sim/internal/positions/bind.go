@@ -45,6 +45,12 @@ func (s *Sheet) Bind(old *Sheet, taken IDs, answers []string) ([]Question, error
 	}
 	b.pairParties()
 	b.pairDrafts()
+	for _, p := range s.Parties {
+		isScored := func(c Cell) bool { return c.Scored }
+		if o := old.Party(p.ID); p.WalkAway != nil && p.count(isScored) == 0 && b.questions == nil && (o == nil || o.WalkAway == nil && o.count(isScored) == 0) {
+			b.wrong = append(b.wrong, fmt.Sprintf("%s has no points, so it cannot walk away below %s. Give its values points, or empty that cell.", p.Name, *p.WalkAway))
+		}
+	}
 	for _, answer := range answers {
 		if !b.used[answer] {
 			b.wrong = append(b.wrong, fmt.Sprintf("%s fits nothing. Write the name in the scenario, =, and the name in the sheet.", grid.Quoted(answer)))
@@ -122,7 +128,9 @@ func (b *binder) column(p *Party, isOld bool) string {
 				a = now
 			}
 			for _, list := range Lists {
-				all = append(all, a.Items(list, p.Cells[a])...)
+				for _, item := range a.Items(list, p.Cells[a]) {
+					all = append(all, fmt.Sprint(list, item))
+				}
 			}
 			all = append(all, a.Scores(p.Cells[a]))
 		}
@@ -164,7 +172,7 @@ func (b *binder) pairDrafts() {
 			}), "\n")
 		})
 	}
-	now, old, all := texts(b.Drafts, false), texts(b.old.Drafts, true), len(b.Drafts) >= len(b.oldDrafts())
+	now, old, all := texts(b.Drafts, false), texts(b.old.Drafts, true), len(b.Drafts) >= len(b.oldDrafts()) && len(b.was) == len(b.old.Articles) && !b.inWords
 	words, oldWords := each(each(b.Drafts, title), wordsOf), each(each(b.old.Drafts, title), wordsOf)
 	for i, j := range b.pair("draft", each(b.Drafts, title), each(b.old.Drafts, title), func(i, j int) likeness {
 		d, o := b.Drafts[i], b.old.Drafts[j]
@@ -203,7 +211,7 @@ func (b *binder) noteKept() {
 	}
 	var articles, drafts, parties []string
 	for _, a := range b.old.Articles {
-		if b.Article(a.ID) == nil {
+		if b.Article(a.ID) == nil && !a.isFixed() {
 			articles = append(articles, grid.Quoted(a.Title))
 		}
 	}

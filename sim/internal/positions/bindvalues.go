@@ -182,7 +182,7 @@ func (b *binder) keepCells() {
 				}
 			}
 			for k, d := range b.Drafts {
-				if _, set := d.Choices[a]; set || !isKept || drafts[k] == nil || b.inWords {
+				if d.has(a) || !isKept || drafts[k] == nil || b.inWords {
 					continue
 				}
 				if c, set := drafts[k].Choices[old]; set && c.Row == j && (!a.isRange() || row.From <= c.Number && c.Number <= row.To) {

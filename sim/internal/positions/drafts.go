@@ -3,6 +3,7 @@ package positions
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -18,7 +19,7 @@ func (r *reader) readDraft(c *Column) *Draft {
 	for _, a := range r.Articles {
 		for i, row := range a.Rows {
 			word, choice := r.word(row.at, c.at), Choice{Row: i, Number: row.From}
-			_, twice := d.Choices[a]
+			twice := d.has(a)
 			switch repeats := word == r.word(row.at, r.value); {
 			case isUnticked(word) && !repeats, word == "0" && (a.isRange() && (row.From > 0 || row.To < 0) || !a.isRange() && !repeats):
 				continue
@@ -91,6 +92,8 @@ func (r *reader) findAuthor(c *Column, d *Draft) {
 		}
 		if d.By = cmp.Or(first(r.Parties, named), first(into.Parties, named)); d.By != nil {
 			d.Title = cmp.Or(m[1], "Paper of "+d.By.Name)
+		} else if slices.ContainsFunc(into.Drafts, func(old *Draft) bool { return key(old.Title) == key(m[1]) }) {
+			d.Title, c.Doubt = m[1], fmt.Sprintf("No party is called %s, so its author stays as it is.", grid.Quoted(m[2]))
 		} else {
 			c.Doubt = fmt.Sprintf("No party is called %s, so it is no party’s paper.", grid.Quoted(m[2]))
 		}
@@ -108,7 +111,7 @@ func (r *reader) gaps(d *Draft, words string) string {
 	const mostNamed = 40
 	var names []string
 	for _, a := range r.Articles {
-		if _, set := d.Choices[a]; !set && len(names) < mostNamed {
+		if !d.has(a) && len(names) < mostNamed {
 			names = append(names, a.name())
 		}
 	}

@@ -216,12 +216,17 @@ func (r *reader) open() []*Column {
 
 // findLayout settles which columns have the articles and the values. In another language, they are the first two.
 func (r *reader) findLayout() {
-	unchosen := func(c *Column) bool { return c.Role == "" && c.Heading != "" && c.at > r.title }
+	unchosen := func(c *Column) bool { return (c.Role == "" || c.Doubt != "") && c.Heading != "" && c.at > r.title }
 	isNamed := r.title >= 0
-	if c := first(r.open(), unchosen); !isNamed && c != nil {
+	if c := first(r.Columns, unchosen); !isNamed && c != nil {
 		r.title = c.at
 	}
 	next := first(r.open(), func(c *Column) bool { return c.at > r.title })
+	isInWords := next != nil && next.chosen
+	if next != nil && !isInWords {
+		next = first(r.Columns, func(c *Column) bool { return c == next || unchosen(c) })
+		isInWords = r.value < 0 && isNamed && r.isInWords(next.at)
+	}
 	switch {
 	case r.title < 0 || r.value < 0 && next == nil:
 		r.mistake(r.header, 0, "The sheet needs a column for the articles, and others beside it. Write headings such as: Article, Value, First draft, North, South.")
@@ -230,7 +235,7 @@ func (r *reader) findLayout() {
 		r.mistake(r.header, r.title, "The parties are in rows here. Parley needs a column for each party, and a row for each issue: copy the cells, and paste them with the option Transpose.")
 		return
 	case r.value >= 0:
-	case next.chosen || isNamed && r.isInWords():
+	case isInWords:
 		r.inWords = true
 	default:
 		r.value = next.at
@@ -242,11 +247,14 @@ func (r *reader) findLayout() {
 			r.mistake(r.header, r.title, "This row has positions, and no row above it has headings. Add a row such as: Article, Value, First draft, North, South.")
 		}
 	}
-	if r.Columns[r.title].Role = RoleArticle; r.value >= 0 {
-		r.Columns[r.value].Role = RoleValue
+	for role, at := range map[Role]int{RoleArticle: r.title, RoleValue: r.value} {
+		if at >= 0 {
+			r.Columns[at].Role, r.Columns[at].Says, r.Columns[at].Doubt = role, "", ""
+		}
 	}
 	for _, c := range r.open() {
-		if c.at < r.title && !c.chosen && r.knownRole(key(c.Heading)) == "" && !r.hasAny(c, isPosition) && (r.inWords || r.walkIn(c) == "") {
+		isEmpty := c.Heading == "" && !r.hasAny(c, func(string) bool { return true })
+		if c.at < r.title && !isEmpty && !c.chosen && r.knownRole(key(c.Heading)) == "" && !r.hasAny(c, isPosition) && (r.inWords || r.walkIn(c) == "") {
 			c.Role, c.Says, c.Doubt = RoleNotes, "not read", "It stands before the articles, and has no x and no word such as refuses."
 		}
 	}

@@ -64,8 +64,5 @@ func (s *Sheet) name(taken IDs) {
 	}
 }
 
-// WriteValue writes a value as a scenario file has it.
-func WriteValue(v terms.Value) string { return scenarios.WriteValue(v) }
-
 // ReadLength reads the value of a term that is a duration.
 func ReadLength(s string) (terms.Duration, error) { return scenarios.ReadLength(s) }

@@ -18,8 +18,19 @@ import (
 func Of(s *scenarios.Scenario, only []string) *Sheet {
 	sh := sheetOf(s, only != nil)
 	sh.Parties = slices.DeleteFunc(sh.Parties, func(p *Party) bool { return only == nil && p.noVote || only != nil && !slices.Contains(only, p.ID) })
-	sh.Drafts = slices.DeleteFunc(sh.Drafts, func(d *Draft) bool { return len(d.Choices) == 0 })
+	if only == nil { // a party's version can have one of several values
+		sh.Articles = slices.DeleteFunc(sh.Articles, (*Article).isFixed)
+	}
+	sh.Drafts = slices.DeleteFunc(sh.Drafts, func(d *Draft) bool { return !slices.ContainsFunc(sh.Articles, d.has) })
 	return sh
+}
+
+// isFixed reports whether the article has only one value.
+func (a *Article) isFixed() bool { return len(a.Rows) == 1 && !a.isRange() }
+
+func (d *Draft) has(a *Article) bool {
+	_, set := d.Choices[a]
+	return set
 }
 
 // Whole returns the sheet of a scenario with a column for each plan and each capital, also those
@@ -126,7 +137,7 @@ func (sh *Sheet) add(s *scenarios.Scenario, w report.Words, t *terms.Term, tests
 			a.Rows = append(a.Rows, Row{Label: text.OneLine(w.Value(t.ID, v)), Value: scenarios.WriteValue(v)})
 		}
 	}
-	if isCut := isVersion && (t.Kind == terms.KindFlag || len(t.Options)+len(t.Durations) > 0); len(a.Rows) == 0 || len(a.Rows) == 1 && !a.isRange() && !isCut {
+	if len(a.Rows) == 0 || a.isFixed() && t.Kind != terms.KindFlag && len(t.Options)+len(t.Durations) == 0 {
 		return
 	}
 	sh.Articles = append(sh.Articles, a)

@@ -1,6 +1,7 @@
 package positions
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -12,28 +13,35 @@ import (
 // This file reads the layout with one row for each article, and positions in words.
 
 // isInWords reports whether a sheet without the heading Value has that layout. The other one can
-// have its headings in any language: it shows by its marks, and by articles with several rows.
-func (r *reader) isInWords() bool {
+// have its headings in any language: it shows by its marks, and by articles with several rows. value
+// is the column that has its values.
+func (r *reader) isInWords(value int) bool {
 	open := slices.DeleteFunc(r.open(), func(c *Column) bool { return c.at < r.title })
 	titles, untitled, words, marks, ownValues := map[string]bool{}, 0, 0, 0, false
 	for i := r.body; i < len(r.words); i++ {
-		title, label := r.word(i, r.title), r.word(i, open[0].at)
-		if label != "" && (title == "" || titles[title]) {
+		title, label := r.word(i, r.title), r.word(i, value)
+		switch {
+		case walkRow.MatchString(cmp.Or(title, label)):
+			return false
+		case label == "":
+		case title == "" || titles[title]:
 			untitled++
-		} else if label != "" {
+		default:
 			stretch, _ := r.stretch(label)
 			titles[title], ownValues = true, ownValues || stretch == nil && !isOneOf(label, "yes", "no", "true", "false")
 		}
-		for _, c := range open[1:] {
-			switch word := r.word(i, c.at); {
-			case isPosition(word):
+		for _, c := range open {
+			word := r.word(i, c.at)
+			switch s := stanceOf(pointsWord.ReplaceAllString(word, "")); {
+			case c.at == value:
+			case isTick(word), s.word != "" && (s.rest == "" || isNumeral(s.rest)):
 				marks++
-			case !isMark(word) && !isNumeral(pointsWord.ReplaceAllString(stanceOf(word).rest, "")):
+			case !isMark(word) && !isNumeral(s.rest):
 				words++
 			}
 		}
 	}
-	return 2*untitled <= len(titles)-1 && (words > marks || marks+untitled == 0 && ownValues)
+	return (untitled == 0 || 2*untitled < len(titles)) && (words > marks || marks+untitled == 0 && ownValues)
 }
 
 // readInWords makes each cell a value, and the column of each party its paper.

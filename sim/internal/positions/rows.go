@@ -27,18 +27,17 @@ func (r *reader) findArticles() {
 	for i := r.body; i < len(r.words); i++ {
 		x.hasWalk = x.hasWalk || walkRow.MatchString(cmp.Or(r.word(i, r.title), r.word(i, r.value)))
 	}
-	for i := r.body; i < len(r.words) && len(r.mistakes) <= maxMistakes; i++ {
+	for i := r.body; i < len(r.words) && len(r.mistakes) <= maxMistakes && len(r.Articles) <= maxArticles; i++ {
 		if why := x.whyNotRead(i); why != "" {
 			r.noteRow(i, why)
 		} else if !x.readWalkRow(i) {
 			x.readRow(i)
 		}
-		if len(r.Articles) > maxArticles {
-			r.mistake(i, r.title, "A sheet can have at most %d articles, and this is one more. Divide the sheet.", maxArticles)
-			return
-		}
 	}
 	x.begin(nil, 0)
+	if len(r.Articles) > maxArticles {
+		r.mistake(r.Articles[maxArticles].Rows[0].at, r.title, "A sheet can have at most %d articles, and this is one more. Divide the sheet.", maxArticles)
+	}
 	if len(r.Articles) == 0 && len(r.mistakes) == 0 {
 		r.mistake(r.body, r.title, "The sheet has no article. Write one row for each value of each article.")
 	}

@@ -74,14 +74,22 @@ type stance struct {
 var stanceWord = regexp.MustCompile(`^(?:(refuse[sd]?|red[ -]?line|reject(?:s|ed)?|veto(?:es|ed)?|unacceptable)|(need(?:s|ed)?|must(?:[ -]have)?|require[sd]?)|` +
 	`((?:(?:could|can|would) )?accept(?:s|ed|able)?|ok(?:ay)?|prefer(?:s|red)?))(?:$|[\s,;:]+|([^\pL]))`)
 
-var questionMarks = strings.NewReplacer("(?)", "", "?", "", "？", "", "؟", "")
+var questionMarks = strings.NewReplacer("(?)", "", "?", "", "؟", "")
 
 func stanceOf(word string) stance {
+	word = strings.Map(func(r rune) rune {
+		if r >= '！' && r <= '～' { // as a keyboard for Chinese or Japanese types them
+			return r - '！' + '!'
+		}
+		return r
+	}, word)
 	s := stance{rest: strings.TrimSpace(questionMarks.Replace(word))}
 	s.unsure = s.rest != word
 	if m := stanceWord.FindStringSubmatch(s.rest); m != nil {
 		s.refuses, s.needs, s.accepts, s.word = m[1] != "", m[2] != "", m[3] != "", m[1]+m[2]+m[3]
-		s.rest = s.rest[len(m[0])-len(m[4]):]
+		if s.rest = s.rest[len(m[0])-len(m[4]):]; s.rest == "." || s.rest == "!" {
+			s.rest = ""
+		}
 	}
 	return s
 }

@@ -58,6 +58,19 @@ func (s *Sheet) row(a *Article, i int) []string {
 	return row
 }
 
+// Shown returns cells as a written sheet has them: with one word each, so a limit hides the others.
+func Shown(cells []Cell) []Cell {
+	cells = slices.Clone(cells)
+	for i := range cells {
+		if c := &cells[i]; c.IsLimit() {
+			if c.Accepts = false; c.Refuses != 0 {
+				c.Needs = 0
+			}
+		}
+	}
+	return cells
+}
+
 func (a *Article) cellText(c Cell) (cell string) {
 	switch {
 	case c.Refuses != 0:

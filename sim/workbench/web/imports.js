@@ -2,14 +2,26 @@
 
 import { h, put } from "../../internal/web/dom.js";
 import { dialog } from "../../internal/web/dialog.js";
+import { pasted } from "./clipboard.js";
 import { choices } from "./dialogs.js";
+
+export { pasted };
 
 /** @import {Ask} from "./types.js" */
 /** @typedef {{title: string, text: string, at?: number}} Chosen */
-/** @typedef {{text?: string, note?: string, sheet?: boolean, columns?: string[], defaults?: string[], mistakes?: string[], merged?: string, kept?: string}} Opened */
-/** @typedef {{ask: Ask, open: (file: Chosen) => void, replace: (text: string) => void, recent: Chosen[], note: () => unknown}} Hooks */
+/** @typedef {{name: string, heading: string, role: string, says: string, doubt: string}} Column */
+/** @typedef {{roles: string[], same: string[]}} Choices */
+/**
+ * @typedef {{text?: string, note?: string, sheet?: boolean, read?: Column[], roles?: string[], notes?: string[], defaults?: string[], mistakes?: string[],
+ *   merged?: string, kept?: string, changes?: string[], questions?: {old: string, new: string, text: string}[]}} Opened
+ */
+/** @typedef {{ask: Ask, open: (file: Chosen) => void, replace: (text: string) => void, recent: Chosen[], note: () => unknown, forget: () => void}} Hooks */
 
 const MAX_FILE = 700_000; // bytes; as base64, more would not fit into a question
+const MAX_TABLE = 1_500_000; // a pasted table needs more bytes for the same cells
+
+/** @type {Record<string, string>} */
+const ROLES = { article: "Articles", value: "Values", draft: "A draft", party: "A party", bridge: "Values in no paper", wording: "Wording", notes: "Notes, not read" };
 
 /**
  * @param {string} title
@@ -20,27 +32,67 @@ function list(title, items = []) {
 }
 
 /**
- * receive opens a file. Of a spreadsheet, it first shows how each column was read.
+ * receive opens a file, or what was pasted. Of a spreadsheet, it first shows how each column was read.
  * @param {Hooks} hooks
  * @param {Blob} file
- * @param {string} name
+ * @param {string} name "" for what was pasted
  */
-export async function receive({ ask, open, replace, note }, file, name) {
-  if (file.size > MAX_FILE) throw new Error(`${name || "This text"} is too large for a scenario or a sheet of positions.`);
+export async function receive(hooks, file, name) {
+  const format = !name && file.type === "application/json" ? "table" : "";
+  if (file.size > (format ? MAX_TABLE : MAX_FILE)) throw new Error(`${name || "This text"} is too large for this page. The command parley import reads larger sheets.`);
   const bytes = btoa(Array.from(new Uint8Array(await file.arrayBuffer()), (b) => String.fromCharCode(b)).join(""));
+  const read = (/** @type {Choices} */ said) => hooks.ask("open", { bytes, name, format, ...said });
   /** @type {Opened} */
-  const { text = "", note: doubt, sheet, columns, defaults, mistakes = [], merged, kept } = await ask("open", { bytes, name });
-  if (doubt) dialog(name, h("p", {}, doubt));
-  if (!sheet) return open({ title: name, text });
-  if (mistakes.length) return void dialog("The sheet cannot be read yet", list("Correct this in the spreadsheet, and bring it again", mistakes));
-  const button = (/** @type {string} */ spec, /** @type {string} */ words, /** @type {() => void} */ run) => h(`button.btn${spec}`, { type: "button", onclick: () => {
-    el.close();
-    run();
-  } }, words);
-  const el = dialog("Positions from a spreadsheet", list("How the columns were read", columns), list("What a new scenario assumes", defaults),
-    merged ? h("p", {}, "The sheet fits the scenario that is open. ", kept) : null, note(),
-    h("p.row", {}, merged ? button(".main", "Put it into this scenario", () => replace(merged)) : null, button(merged ? "" : ".main", "Open as a new scenario", () => open({ title: name, text }))));
-  /** @type {HTMLElement} */ (el.querySelector(".main")).focus();
+  const first = await read({ roles: [], same: [] });
+  if (first.note) dialog(name, h("p", {}, first.note));
+  if (first.sheet) preview(hooks, name, first, read);
+  else hooks.open({ title: name, text: first.text ?? "" });
+}
+
+/**
+ * preview shows what a sheet means, and reads it again when the user sets a role or answers a question.
+ * @param {Hooks} hooks
+ * @param {string} name
+ * @param {Opened} first
+ * @param {(said: Choices) => Promise<Opened>} read
+ */
+function preview({ open, replace, note }, name, first, read) {
+  /** @type {Map<string, string>} */
+  const roles = new Map();
+  /** @type {string[]} */
+  let same = [];
+  let latest = 0;
+  const body = h("div"), el = dialog("Positions from a spreadsheet", body);
+  const again = async (/** @type {string} */ focus) => {
+    const mine = ++latest;
+    const now = await read({ roles: Array.from(roles, (pair) => pair.join("=")), same }).catch((err) => ({ mistakes: [err.message] }));
+    if (mine === latest) show(now, focus);
+  };
+  const button = (/** @type {string} */ spec, /** @type {string} */ words, /** @type {() => void} */ onclick) => h(`button.btn${spec}`, { type: "button", onclick }, words);
+  const ending = (/** @type {() => void} */ run) => () => (el.close(), run());
+  const answer = (/** @type {string} */ said) => () => (same.push(said), again(""));
+  const column = (/** @type {Column} */ c, /** @type {string[]} */ all) => h("label.field", {}, h("span", {}, `${c.name}, “${c.heading}”`),
+    h("select", { name: c.name, onchange: (/** @type {Event} */ e) => {
+      const role = /** @type {HTMLSelectElement} */ (e.target).value;
+      for (const [other, had] of roles) if (had === role && (role === "article" || role === "value")) roles.delete(other);
+      roles.set(c.name, role);
+      same = [];
+      again(c.name);
+    } }, c.role ? null : h("option", { value: "" }, "Not known yet"), all.map((role) => h("option", { value: role, selected: role === c.role }, ROLES[role] ?? role))),
+    h("span.sub", {}, c.says, c.doubt ? h("b", {}, `. ${c.doubt}`) : null));
+  const show = (/** @type {Opened} */ { text, read: columns = [], roles: all = [], notes, defaults, mistakes, merged, kept, changes, questions = [] }, /** @type {string} */ focus) => {
+    const fits = !!merged || questions.length > 0;
+    put(body, fits ? null : list("The sheet cannot be read yet. Correct this in the spreadsheet and bring it again, or set the role of a column", mistakes),
+      questions.slice(0, 1).map((q) => [h("h3", {}, "Before it can go into the scenario that is open"), h("p", {}, q.text),
+        h("p.row", {}, button(".main", "Yes, it was renamed", answer(`${q.old}=${q.new}`)), button("", "No, it is new", answer(`=${q.new}`)))]),
+      merged ? list("What it changes in the scenario that is open", changes?.length ? changes : ["Nothing."]) : null,
+      columns.length ? [h("h3", {}, "How the columns were read"), h("div.columns", {}, columns.map((c) => column(c, all)))] : null,
+      list("Notes on rows and cells", notes), list("What a new scenario assumes", defaults), merged ? h("p", {}, "The sheet fits the scenario that is open. ", kept) : null, note(),
+      h("p.row", {}, merged ? button(".main", "Put it into this scenario", ending(() => replace(merged))) : null,
+        text ? button(fits ? "" : ".main", "Open as a new scenario", ending(() => open({ title: name, text }))) : null));
+    (body.querySelector(focus ? `select[name="${focus}"]` : ".main") ?? el.querySelector("button")).focus({ preventScroll: true });
+  };
+  show(first, "");
 }
 
 /**
@@ -50,16 +102,21 @@ export async function receive({ ask, open, replace, note }, file, name) {
 export function chooseFile(hooks) {
   const wrong = h("p.notice.told", { role: "alert", hidden: true });
   const take = (/** @type {Blob} */ file, /** @type {string} */ name) => receive(hooks, file, name).then(() => el.close(), (err) => (put(wrong, err.message).hidden = false));
-  const pick = h("input", { type: "file", accept: ".yaml,.yml,.txt,.csv,.tsv", hidden: true, onchange: () => pick.files[0] && take(pick.files[0], pick.files[0].name) });
-  const cells = h("textarea", { rows: 3, placeholder: "Article, Value, First draft, North, South …", oninput: (/** @type {InputEvent} */ e) => e.inputType === "insertFromPaste" && read() });
+  const pick = h("input", { type: "file", accept: ".yaml,.yml,.txt,.csv,.tsv,.xlsx", hidden: true, onchange: () => pick.files[0] && take(pick.files[0], pick.files[0].name) });
+  const cells = h("textarea", { rows: 3, placeholder: "Article, Value, First draft, North, South …", onpaste: (/** @type {ClipboardEvent} */ e) => {
+    const table = e.clipboardData && pasted(e.clipboardData);
+    if (!table?.type) return;
+    e.preventDefault();
+    take(table, "");
+  }, oninput: (/** @type {InputEvent} */ e) => e.inputType === "insertFromPaste" && read() });
   const read = () => take(new Blob([cells.value]), "");
   const when = new Intl.DateTimeFormat("en-GB", { dateStyle: "medium", timeStyle: "short" });
   const el = dialog("Open", hooks.note(), h("p.row", {}, h("button.btn.main", { type: "button", onclick: () => pick.click() }, "Open a file"), h("span.sub", {}, "A scenario (.yaml), or positions (.csv)"), pick),
     h("label.field", {}, h("span", {}, "Or paste the cells of a spreadsheet"), cells,
-      h("span.sub", {}, "One row for each value. A draft has an x at its value. A party has refuses, needs, or points.")),
+      h("span.sub", {}, "One row for each value: a draft has an x, and a party has refuses, needs, accepts or points. Or one row for each issue, with each party’s position in words.")),
     h("p.row", {}, h("button.btn", { type: "button", onclick: read }, "Read the cells")), wrong,
     hooks.recent.length ? [h("h3", {}, "Recent"), choices(hooks.recent.map((r) => ({ ...r, parties: when.format(r.at) })), (/** @type {Chosen} */ file) => {
       el.close();
       hooks.open(file);
-    })] : h("p.sub", {}, "If you open another file, this one stays here under Recent."));
+    }), h("p.row", {}, h("button.btn", { type: "button", onclick: () => (el.close(), hooks.forget()) }, "Forget a file …"))] : h("p.sub", {}, "If you open another file, this one stays here under Recent."));
 }

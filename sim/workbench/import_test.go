@@ -1,0 +1,287 @@
+package workbench_test
+
+import (
+	"archive/zip"
+	"bytes"
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/xuri/excelize/v2"
+
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/positions"
+	"github.com/parley-sim/parley/sim/workbench"
+)
+
+// importAll returns all that an import gives: the scenario and what is said about it, or the error.
+func importAll(t *testing.T, file, src string, o workbench.ImportOptions) string {
+	t.Helper()
+	o.Name = "s"
+	x, err := workbench.ImportFile(t.Context(), file, []byte(src), o)
+	if err != nil {
+		return "REFUSED\n" + err.Error()
+	}
+	return strings.Join(append(append(append([]string{x.Text}, x.Columns...), x.Notes...), x.Changes...), "\n")
+}
+
+// wantParts checks a result for texts. One that begins with ! must be missing.
+func wantParts(t *testing.T, name, got string, parts ...string) {
+	t.Helper()
+	if strings.HasPrefix(got, "REFUSED") != (parts[0] == "REFUSED") {
+		t.Errorf("%s: got\n%s", name, got)
+		return
+	}
+	for _, part := range parts {
+		if part, not := strings.CutPrefix(part, "!"); strings.Contains(got, part) == not {
+			t.Errorf("%s: has %q: %v, in\n%s", name, part, not, got)
+		}
+	}
+}
+
+func TestSheetsAsAnalystsKeepThem(t *testing.T) {
+	const head, two = "Article,Value,Draft,North,South\n", "Monitors,UN,x,refuses,10\n,OSCE,,10,5\n"
+	for _, c := range [][]string{
+		// Words
+		{head + "Alliances,Neutrality,x,needs,\n,Free choice,,,\n,Moratorium,,needs,\n", "{alliances: [neutrality, moratorium]}", "policy: {}", "!consent"},
+		{head + "Monitors,UN,x,accepts,prefers\n,AU,,refuses?,?\n", "accepts:\n        - {monitors: un}\n      unsure:\n        red_lines:\n          - {monitors: au}", "recorded: E3."},
+		{head + "Monitors,UN,x,accepts?,must have\n,AU,,,ok\n", "recorded: D2.", "E3, “ok”: South needs another value"},
+		{"Article,Value,Memo (by the North),Plan (by Isle),North\nTruce,yes,x,x,\n", "title: Memo\n", "propose: memo, by: north", "No party is called “Isle”"},
+		{head + "Monitors,UN,x,Refuses.,ｎｅｅｄｓ？\n,AU,,,\n", "refuses 1 value", "may have needs"},
+		// Numbers and ranges
+		{head + "Troops,0 to 900000,\"700,000\",max 600k,\"≥ 800,000\"\n", `{troops: ">= 600001"}`, `{troops: "<= 799999"}`, "troops: 700000", "E2, “≥ 800,000”: its number was read as 800000"},
+		{head + "Zone,0 to 30 km,5,\"min 5, max 20 km\",needs at least 10?\n", `{zone: "<= 4"}`, `{zone: ">= 21"}`, "unsure:\n        needs:\n          - {zone: \">= 10\"}"},
+		{head + "Troops,0 to 900000,500000,needs 800000,\n", "REFUSED", "D2: “needs 800000” has two meanings"},
+		{head + two + "Troops,0 to 900000,500000,needs 800000,\n", "REFUSED", "D4: “needs 800000” has two meanings"},
+		{head + "Troops,0 to 900000,500000,red line: max 600k,\n", "REFUSED", "D2: “red line: max 600k” has two meanings"},
+		{head + two + "Zone,0 to 30 km,5,needs 20,needs 7 points\n", `zone: {">= 0": 20}`, `zone: {">= 0": 7}`, "D4, “needs 20”: 20 was read as points", "!E4"},
+		{head + "Monitors,UN,x,max 5,\n,AU,,,\n", "REFUSED", "is no range"},
+		{head + "Troops,600-800k,700k,needs,\n", "REFUSED", "B2: ", "two meanings"},
+		{head + "Troops,600k to 1 million,700k,needs,\n", "600000..1000000", "!unit"},
+		{head + "Fund,$50-$100 billion,60,needs,\n", "50..100", `unit: "billion $"`},
+		{head + "Zone,0 to 9,5,needs,\n,10 or more,,,refuses\n", "REFUSED", "B3: ", "only one end"},
+		{head + "Troops,0 to 600k,500k,needs,\n,601k to 800k,,,refuses\n", "REFUSED", "by 1000"},
+		{head + "Troops,\"0 to 600,000\",5,needs,\n,\"600,001 to 800,000\",,,refuses\n", "0..800000", "read in thousands"},
+		{head + "Start,01-03-2025,,needs,\n,04-06-2025,,,refuses\nVote,2025-2026,x,,\n,2027-2028,,,\n", "choice: {01-03-2025", "choice: {2025-2026"},
+		{head + "Monitors,UN,x,33.3333333333333,١٠\n,OSCE,,0.5,5\n", "un: 33.333333", "un: 10,"},
+		// Roles of columns
+		{head + "Monitors,UN,0,refuses,10\n,OSCE,1,10,5\n", "monitors: osce"},
+		{head + "Troops,600000,,needs,\n,800000,800000,,refuses\n", "C, “Draft”: a draft."},
+		{"Article,Value,Geneva,North\nMonitors,UN,0,refuses\n,OSCE,1,\n", "C, “Geneva”: a draft. Each 1 was read as an x", "--column C=party"},
+		{"Article,Value,North,South\nMonitors,UN,0,1\n,OSCE,1,0\n", "[north, south]", "read as points"},
+		{"Article,Value,Draft,Draft B,North,Priority\nTruce,yes,x,,refuses,3\n", "members: [north]", "D, “Draft B”: a draft without values", "F, “Priority”: not read. Its heading"},
+		{"N°;Article;Valeur;Projet;Nord;Remarques\n1;Observateurs;ONU;x;refuse;\n;;OSCE;;2,5;vu en mai\n", "members: [nord]", "osce: 2.5"},
+		{"Article,Value,Drafts,Parties,\n,,A,North,South\n" + two, "members: [north, south]", "Row 1, "},
+		{"Monitors,UN,x,20,10\nMonitors,OSCE,,10,5\n", "REFUSED", "no row above it has headings"},
+		{"Party,Monitors,Troops\nNorth,UN,600000\nSouth,OSCE,800000\n", "REFUSED", "parties are in rows"},
+		{"Date,Event,Dead\nMay,a,1\n", "REFUSED", "“Date” and “Event” were taken"},
+		// Roles of rows
+		{head + two + ",BATNA,,5,12\n", "walk_away: 12", "Row 4, “BATNA”"},
+		{head + two + ",Total,,10,15\n" + head + "\n,Source: press\n", "choice: {un: UN, osce: OSCE}", "Row 4, “Total”", "Row 5, “Article”: it repeats", "Row 7, "},
+		{head + "Relief,Partial,x,5,\n,Total,,10,\n", "total: Total", "Row 3, “Total”: it was read as a value"},
+		{head + two + ",B. SETTLEMENT\nTruce,yes,x\n", "choice: {un: UN, osce: OSCE}", "Row 4, "},
+		// Quotation marks
+		{head + "Monitors,\"UN, \"armed\" police\",x,refuses,\n,\"Neutral\" states,,,\n", `"UN, \"armed\" police"`, `"\"Neutral\" states"`},
+		{"Article,Value,Draft,North,Notes\nA,yes,x,,\"never\nB,yes,x,refuses,\nC,yes,x,,again\"\n", "3 articles", "E2: its quotation mark"},
+		{"Article\tValue\tDraft\tNorth\nMonitors\tUN\tx\trefuses\nOSCE\t\t10\n", "REFUSED", "one cell fewer"},
+		{"\xd1\xf2;\xc7\xed;\xcf\xf0;\xd1\xe5\n\xcd;\xce;\xf5;refuses\n;\xc1;;\n", "REFUSED", "UTF-8"},
+		// One row for each issue
+		{"Issue,North,South,Possible bridge,Wording\nCeasefire,Later,At once,In May,It begins: {value}.\nAmnesty,yes,no,,All go free.\nRoads,Open,?,,\n",
+			`choice: {later: Later, at-once: At once, in-may: In May}, wording: "It begins: {value}."`, "flag: true, wording: {true: All go free.}", "propose: paper-of-south, by: south",
+			"ceasefire: at-once\n      amnesty: false\n\n", "“Something else” was added", "recorded: C4.", "!red_lines"},
+		{"Issue,Priority,North,South\nRoads,2,Open,Closed\n", "members: [north, south]", "B, “Priority”: not read"},
+		{"Article,Description,Draft,North\nZone,0 to 9 km,5,needs 2 points\n", "B, “Description”: their values"},
+		{"Issue,North,South\nTroops,600000,800000\n", "a party, and its paper"},
+	} {
+		wantParts(t, c[0], importAll(t, "s.csv", c[0], workbench.ImportOptions{}), c[1:]...)
+	}
+	roles := func(all ...string) string {
+		return importAll(t, "s.csv", "Article,Value,Draft,North,Priority\nTruce,yes,x,refuses,3\n", workbench.ImportOptions{Roles: all})
+	}
+	wantParts(t, "roles", roles("priority=party", "D=notes"), "members: [priority]", "!--column")
+	wantParts(t, "a wrong role", roles("D=actor", "Z=notes"), "REFUSED", "“D=actor” sets no role", "no column “Z”")
+}
+
+func TestSheetBeyondItsLimits(t *testing.T) {
+	rows := func(n int, format string) string {
+		var b strings.Builder
+		for i := range n {
+			fmt.Fprintf(&b, format, i)
+		}
+		return "Article,Value,Draft,North\n" + b.String()
+	}
+	for src, want := range map[string]string{
+		rows(2001, "A%d,yes,x,\n"):                            "at most 2000 articles",
+		rows(5001, "A,v%d,,\n"):                               "at most 5000 values",
+		rows(1200, "%d"+strings.Repeat("a", 900)+",yes,x,\n"): "The sheet holds too much for one scenario",
+		rows(1000, "A%d\n") + strings.Repeat("a,", 1000):      "the sheet is too large",
+	} {
+		wantParts(t, want, importAll(t, "s.csv", src, workbench.ImportOptions{}), "REFUSED", want)
+	}
+}
+
+// workbookWith returns a workbook whose only sheet has some XML. Its styles show dates, per cent and km.
+func workbookWith(t testing.TB, sheetXML string) []byte {
+	var file bytes.Buffer
+	archive := zip.NewWriter(&file)
+	for name, content := range map[string]string{
+		"_rels/.rels":                `<R><Relationship Type="x/officeDocument" Target="/xl/workbook.xml"/></R>`,
+		"xl/workbook.xml":            `<workbook><workbookPr date1904="1"/><sheets><sheet name="A" id="a"/></sheets></workbook>`,
+		"xl/_rels/workbook.xml.rels": `<R><Relationship Id="a" Target="a.xml"/><Relationship Type="x/styles" Target="styles.xml"/></R>`,
+		"xl/styles.xml":              `<s><numFmts><numFmt numFmtId="164" formatCode="0 &quot;km&quot;"/></numFmts><cellXfs><xf/><xf numFmtId="14"/><xf numFmtId="9"/><xf numFmtId="164"/><xf numFmtId="2"/></cellXfs></s>`,
+		"xl/a.xml":                   "<worksheet>" + sheetXML + "</worksheet>",
+	} {
+		w, err := archive.CreateHeader(&zip.FileHeader{Name: name})
+		if err == nil {
+			_, err = w.Write([]byte(content))
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	if err := archive.Close(); err != nil {
+		t.Fatal(err)
+	}
+	return file.Bytes()
+}
+
+// sheetData writes rows of cells, which are divided by |. A cell that begins with < is XML.
+func sheetData(rows ...string) string {
+	var b strings.Builder
+	for _, row := range rows {
+		b.WriteString("<row>")
+		for cell := range strings.SplitSeq(row, "|") {
+			if !strings.HasPrefix(cell, "<") {
+				cell = `<c t="inlineStr"><is><t>` + cell + `</t></is></c>`
+			}
+			b.WriteString(cell)
+		}
+		b.WriteString("</row>")
+	}
+	return "<sheetData>" + b.String() + "</sheetData>"
+}
+
+var workbookCases = [][]string{
+	{sheetData("Article|Value|Draft|North", `<c s="4"><v>1.1</v></c>|<c s="1"><v>44255</v></c>|x|<c s="3"><v>19.6</v></c>`, `|<c s="2"><v>0.335</v></c>||<c><f>1+1</f><v>2</v></c>`, `<c r="XFD1048576" t="str"><v> </v></c>`),
+		"title: 1.10,", "{2025-03-01: 2025-03-01, 33-5: 33.5%}", "{2025-03-01: 19.6, 33-5: 2}"},
+	{sheetData("Article|Value|Draft|North|Notes", `Truce|yes|x|<c><f>E2+2</f></c>|<c><f>1</f></c>`, `|no||<c t="e"><v>#REF!</v></c>`), "REFUSED", "D2: The workbook has no result for the formula “=E2+2”", "D3: ", "#REF!", "!E2: "},
+	{sheetData("Article|Value|Draft|North", `Truce|yes|x|<c t="inlineStr"><is><r><rPr><strike/></rPr><t>refuses</t></r><r><t> accepts</t></r></is></c>`) + `<cols><col min="4" max="4" hidden="1"/></cols>`,
+		"accepts:", "!red_lines", "D2: a part is struck out", "Column D is hidden"},
+	{sheetData("Article|Value|Draft|North|South", "Truce|yes|x|refuses|needs") + `<mergeCells><mergeCell ref="D2:XFD1048576"/></mergeCells>`, "E2, “needs”: it lies under the merged cell D2", "!needs:"},
+	{sheetData(`<c t="s"><v>7</v></c>`), "REFUSED", "cannot be read as a workbook"},
+}
+
+func TestWorkbookCells(t *testing.T) {
+	for _, c := range workbookCases {
+		wantParts(t, c[0], importAll(t, "s.xlsx", string(workbookWith(t, c[0])), workbench.ImportOptions{}), c[1:]...)
+	}
+}
+
+func TestWorkbookSheets(t *testing.T) {
+	book := excelize.NewFile()
+	err := book.SetSheetRow("Sheet1", "A1", &[]string{"Article", "The title"})
+	for _, name := range []string{"March", "May"} {
+		_, wrong := book.NewSheet(name)
+		err = errors.Join(err, wrong, book.SetSheetRow(name, "A1", &[]string{"Article", "Value", "Draft", "North"}), book.SetSheetRow(name, "A2", &[]string{name, "yes", "x"}))
+	}
+	read := func(open int, name string) string {
+		book.SetActiveSheet(open)
+		b, wrong := book.WriteToBuffer()
+		if err := errors.Join(err, wrong); err != nil {
+			t.Fatal(err)
+		}
+		return importAll(t, "s.xlsx", b.String(), workbench.ImportOptions{Sheet: name})
+	}
+	wantParts(t, "the open sheet", read(2, ""), "title: May", "“May” was read, and not “Sheet1” or “March”")
+	wantParts(t, "a cover", read(0, ""), "title: March")
+	wantParts(t, "a chosen sheet", read(2, "march"), "title: March")
+	wantParts(t, "a missing sheet", read(2, "June"), "REFUSED", "choose “Sheet1”, “March” or “May”")
+}
+
+// TestWorkbookIsWritten opens the workbook with another reader, and lets it return.
+func TestWorkbookIsWritten(t *testing.T) {
+	text := strings.NewReplacer("1. Monitors", `"1.10"`, "a: UN", `a: "=1+1 <b> _x0041_"`).Replace(secondRound)
+	s, err := scenarios.Parse("-", []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	file, err := positions.Of(s, nil).XLSX()
+	if err != nil {
+		t.Fatal(err)
+	}
+	book, err := excelize.OpenReader(bytes.NewReader(file))
+	if err != nil {
+		t.Fatal(err)
+	}
+	id, _ := book.GetCellStyle("Positions", "A2")
+	style, _ := book.GetStyle(id)
+	title, _ := book.GetCellValue("Positions", "A2")
+	panes, _ := book.GetPanes("Positions")
+	lists, _ := book.GetDataValidations("Positions")
+	if title != "1.10" || style.NumFmt != 49 || !panes.Freeze || panes.YSplit != 1 || len(lists) != 2 || !strings.Contains(lists[0].Formula1, "refuses?") {
+		t.Errorf("got the title %q, the style %+v, the panes %+v and the lists %+v", title, style, panes, lists)
+	}
+	if x, err := workbench.ImportFile(t.Context(), "s.xlsx", file, workbench.ImportOptions{Into: text}); err != nil || x.Text != text {
+		t.Errorf("the workbook changes its scenario: %v %+v", err, x)
+	}
+}
+
+// FuzzImport reads any bytes as a text, as a workbook, as the XML of a sheet, and as a pasted table.
+func FuzzImport(f *testing.F) {
+	for _, c := range workbookCases {
+		f.Add([]byte(c[0]))
+	}
+	f.Add([]byte(secondSheet))
+	f.Add(workbookWith(f, workbookCases[0][0]))
+	f.Add([]byte("T\nNo.\tArticle\tValue\tD (by N)\tN\tWording\n1\tZone\t0 to 30 km by 5\t5\tmin 5, max 20?\t{value}\n\tB\t\"a\nb\"\t1\tneeds 2\n\t\tc\t\tok\n\tBATNA\t\t\t3\n"))
+	f.Add([]byte("Issue;North;South;Bridge\n1. Monitors;UN;AU;?\nZone;0 to 5;yes;\n"))
+	f.Add([]byte(`[{"text":"Article"},{"column":1,"text":"Value"},{"column":2,"text":"N"},{"row":1,"rows":2,"text":"1","number":1,"date":true},{"row":1,"column":1,"text":"yes"}]`))
+	f.Fuzz(func(t *testing.T, src []byte) {
+		name := "s.csv"
+		switch {
+		case bytes.HasPrefix(src, []byte("[")):
+			if got := fmt.Sprint(ask(t, newEngine(), "open", object{"format": "table", "bytes": src})); strings.Contains(got, "error in Parley") {
+				t.Fatal(got)
+			}
+			return
+		case bytes.HasPrefix(src, []byte("<")):
+			name, src = "s.xlsx", workbookWith(t, string(src))
+		case bytes.HasPrefix(src, []byte("PK")):
+			name = "s.xlsx"
+		}
+		for _, into := range []string{"", secondRound} {
+			if x, err := workbench.ImportFile(t.Context(), name, src, workbench.ImportOptions{Name: "s", Into: into}); err == nil {
+				if _, err := scenarios.Parse("-", []byte(x.Text)); err != nil {
+					t.Fatal(err)
+				}
+			}
+		}
+	})
+}
+
+// BenchmarkImport shows that ten times the cells take about ten times as long.
+func BenchmarkImport(b *testing.B) {
+	sheet := func(articles int, cell string) []byte {
+		rows := []string{"Article,Value,Draft,A,B,C,D,E"}
+		for i := range articles {
+			rows = append(rows, fmt.Sprintf("%d. Topic %[1]d,one,x,%s,1,2,3,4\n,two,,5,6,7,8,9\n,three,,,,,,refuses", i, cell))
+		}
+		return []byte(strings.Join(rows, "\n"))
+	}
+	for _, n := range []int{28, 280} {
+		x, err := workbench.ImportFile(b.Context(), "s.csv", sheet(n, "refuses"), workbench.ImportOptions{Name: "s"})
+		if err != nil {
+			b.Fatal(err)
+		}
+		for name, into := range map[string]string{"new": "", "into": x.Text} {
+			b.Run(fmt.Sprint(name, "/", n), func(b *testing.B) {
+				for src := sheet(n, "accepts 3"); b.Loop(); {
+					if _, err := workbench.ImportFile(b.Context(), "s.csv", src, workbench.ImportOptions{Name: "s", Into: into}); err != nil {
+						b.Fatal(err)
+					}
+				}
+			})
+		}
+	}
+}
