@@ -4,7 +4,6 @@ import (
 	"reflect"
 	"testing"
 
-	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 )
@@ -27,7 +26,7 @@ func TestBriefRuns(t *testing.T) {
 				all = append(all, *it.Move)
 			}
 		}
-		return append(all, r.Moves, r.Status(), append([]terms.Entry(nil), r.Record[len(r.Record)-1]), len(r.Record))
+		return append(all, r.Moves, r.Status(), r.Record[len(r.Record)-1].Move, len(r.Record))
 	}
 	for _, name := range scenarios.All() {
 		file, text, err := scenarios.Open(name)
