@@ -73,8 +73,9 @@ func (e *env) submit(ctx context.Context, c *cli.Context, s *session, m *terms.M
 	reason, _, _ := strings.Cut(known.Error(), "\n")
 	var problem *api.Problem
 	wrongKey := errors.As(err, &problem) && problem.Code == api.CodeWrongKey
+	mustUpgrade := errors.Is(err, node.ErrMustUpgrade) || errors.Is(err, node.ErrOutdated)
 	switch {
-	case wrongKey: // the reason says what to do
+	case wrongKey, mustUpgrade: // the reason says what to do
 	case c.Context.Err() != nil:
 		reason = "the command was interrupted"
 	case isUnreachable(err):
@@ -86,7 +87,7 @@ func (e *env) submit(ctx context.Context, c *cli.Context, s *session, m *terms.M
 	}
 	answer.Outcome, answer.Reason = node.Unknown, strings.TrimRight(reason, ".")
 	switch {
-	case errors.Is(err, node.ErrWrongNumber), wrongKey && !answer.MayBeRecorded: // the reason says what to do
+	case errors.Is(err, node.ErrWrongNumber), (wrongKey || mustUpgrade) && !answer.MayBeRecorded: // the reason says what to do
 	case answer.MayBeRecorded:
 		answer.Reason += fmt.Sprintf(". The move may be in the record already, or get there later. To make sure that it is recorded, but only once, "+
 			"run the same command with --number %d", answer.Number)

@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -59,6 +60,10 @@ func (s *server) submitWithTime(ctx context.Context, asked *MoveRequest) (node.R
 				fault.Of(node.ErrNotRecorded, fault.Of(fmt.Errorf("%s could not read the time of the last move in the record", s.capital.ID()), err))
 		}
 		receipt, err := s.capital.Submit(ctx, move)
+		if asked.Number == 0 && errors.Is(err, node.ErrWrongNumber) && !receipt.MayBeRecorded && tries < maxTimings {
+			move.Number, inDoubt = 0, false // another move has taken the number, so no earlier copy can be recorded
+			continue
+		}
 		inDoubt = inDoubt || receipt.InDoubt
 		if receipt.Result.Code != terms.RefusedTime || tries == maxTimings || err != nil && !inDoubt {
 			receipt.InDoubt = inDoubt

@@ -3,6 +3,8 @@ package host_test
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
+	"io"
 	"os"
 	"path/filepath"
 	"sync"
@@ -98,6 +100,10 @@ func post(t *testing.T, c *host.Config, m terms.Move) (node.Outcome, terms.Refus
 		return "", "", err
 	}
 	defer func() { _ = answer.Body.Close() }()
+	if answer.StatusCode/100 != 2 {
+		problem, _ := io.ReadAll(answer.Body)
+		return "", "", errors.New(string(problem))
+	}
 	var a api.MoveAnswer
 	err = json.NewDecoder(answer.Body).Decode(&a)
 	return a.Outcome, a.Code, err

@@ -156,6 +156,10 @@ func testOlderEdition(t *testing.T, oldest, present version) {
 		t.Errorf("more time for a step: %+v, %v; want a refusal that is not in the record", answer, err)
 	}
 	now := user{present, t, c.folder}
+	out, _, status := now.try(strings.Fields("extend plan-1 --for 3mo --as kyiv --data talks")...)
+	if out = strings.Join(strings.Fields(out), " "); status != 3 || !strings.HasPrefix(out, "NOT RECORDED") || !strings.HasSuffix(out, "moscow and london, then send the move again.") {
+		t.Errorf("a move with months: status %d: %s", status, out)
+	}
 	for command, wants := range map[string][]string{
 		"status":        {"edition 2", "latest version: moscow, london."},
 		"status --json": {`"edition"`, `"not_upgraded"`},
