@@ -36,6 +36,8 @@ func (e *env) importSheet(c *cli.Context) error {
 	if o.Into != "" {
 		if report["changes"] = append([]string{}, x.Changes...); x.Text == o.Into {
 			lines = append(lines, "The sheet changes nothing.")
+		} else if x.Changes == nil {
+			lines = append(lines, "The sheet changes only how the file is written.")
 		} else {
 			lines = append(lines, strings.Join(append([]string{"The sheet changes this:"}, x.Changes...), "\n  "))
 		}

@@ -77,6 +77,7 @@ func TestSheetsAsAnalystsKeepThem(t *testing.T) {
 		{"Party,Monitors,Troops\nNorth,UN,600000\nSouth,OSCE,800000\n", "REFUSED", "parties are in rows"},
 		{"Date,Event,Dead\nMay,a,1\n", "REFUSED", "“Date” and “Event” were taken"},
 		// Roles of rows
+		{"# a comment\nOur talks\n" + head + two, "title: Our talks", "Row 1, “# a comment”"},
 		{head + two + ",BATNA,,5,12\n", "walk_away: 12", "Row 4, “BATNA”"},
 		{head + two + ",Total,,10,15\n" + head + "\n,Source: press\n", "choice: {un: UN, osce: OSCE}", "Row 4, “Total”", "Row 5, “Article”: it repeats", "Row 7, "},
 		{head + "Relief,Partial,x,5,\n,Total,,10,\n", "total: Total", "Row 3, “Total”: it was read as a value"},

@@ -274,7 +274,7 @@ func (r *reader) walkIn(c *Column) string {
 func (r *reader) readTitle() {
 	for i := range r.header {
 		j := slices.IndexFunc(r.words[i], func(word string) bool { return word != "" })
-		if j < 0 || r.Title != "" || j > max(r.title, r.value) && slices.ContainsFunc(r.words[i], partiesHead.MatchString) || r.g.Cells[i][j].Kind == grid.Failed {
+		if j < 0 || r.Title != "" || strings.HasPrefix(r.word(i, j), "# ") || j > max(r.title, r.value) && slices.ContainsFunc(r.words[i], partiesHead.MatchString) || r.g.Cells[i][j].Kind == grid.Failed {
 			r.noteRow(i, "it stands above the headings, and is not read.")
 			continue
 		}

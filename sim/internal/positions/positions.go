@@ -34,7 +34,8 @@ type Sheet struct {
 type Article struct {
 	terms.Term // with Title, Kind and, for a range, Min, Max, Step and Unit
 	Rows       []Row
-	stepless   bool // the scenario has no step, so Step is the finest that its numbers need
+	stepless   bool            // the scenario has no step, so Step is the finest that its numbers need
+	labels     map[string]bool // see hasLabel
 }
 
 // Row is a value of an article, or a stretch of a range.

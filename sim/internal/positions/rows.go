@@ -76,7 +76,7 @@ func (x *rowReader) isKnown(i int) bool {
 	if x.word(i, x.title) == "" && x.a != nil {
 		old = x.known[key(x.a.Title)]
 	}
-	return old != nil && (x.inWords || old.rowOf(x.label(i)) >= 0)
+	return old != nil && (x.inWords || old.hasLabel(x.label(i)))
 }
 
 // whyNotRead says why a row has no value, or returns "".
@@ -213,7 +213,13 @@ func (r *reader) shortHint(row int) string {
 	return ""
 }
 
-// rowOf returns the row whose label has this key, or -1.
-func (a *Article) rowOf(word string) int {
-	return slices.IndexFunc(a.Rows, func(row Row) bool { return key(row.Label) == word })
+// hasLabel reports whether the label of some row has this key. The rows must not change any more.
+func (a *Article) hasLabel(word string) bool {
+	if a.labels == nil {
+		a.labels = map[string]bool{}
+		for _, row := range a.Rows {
+			a.labels[key(row.Label)] = true
+		}
+	}
+	return a.labels[word]
 }

@@ -57,7 +57,7 @@ func (a *Article) readFlag() bool {
 
 func (r *reader) readKind(a *Article, ticked []*Column) {
 	old := r.known[key(a.Title)]
-	isOld := func(row Row) bool { return old != nil && old.rowOf(key(row.Label)) >= 0 }
+	isOld := func(row Row) bool { return old != nil && old.hasLabel(key(row.Label)) }
 	switch {
 	case a.readFlag():
 	case old != nil && !old.isRange() && slices.ContainsFunc(a.Rows, isOld): // such as the words 1-2 and 3-4
