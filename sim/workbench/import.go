@@ -45,7 +45,7 @@ func Cells(src []byte) (rows [][]string, note string, err error) {
 		return nil, "", err
 	}
 	t, _ := positions.Split(f.Text)
-	return t.Rows, f.Note, nil
+	return t.Rows(), f.Note, nil
 }
 
 // Import is like [ImportFile], for cells that are all texts.

@@ -2,90 +2,106 @@ package grid
 
 import (
 	"fmt"
-	"slices"
 	"strings"
+
+	"github.com/parley-sim/parley/sim/internal/sheet"
 )
 
-// Table is a text that has been divided into cells. An empty line is a row, so that a cell has the
-// name that a spreadsheet shows.
+// Table is a text whose separator is known. An empty line is a row, so that a cell has the name that
+// a spreadsheet shows.
 type Table struct {
-	Rows      [][]string
+	Rank      int // of the row that is most like the headings
+	src       string
 	separator byte
 	notes     []string
-}
-
-// Split divides a text at commas, semicolons or tabs: at those with which a row gets the highest
-// rank as a row of headings.
-func Split(src string, rank func(row []string) int) *Table {
-	if first, rest, _ := strings.Cut(src, "\n"); strings.HasPrefix(strings.Trim(first, `"`), "sep=") { // for Excel, which hides this line
-		src = rest
-	}
-	best, highest := byte(','), 0
-	for _, separator := range []byte(",;\t") {
-		start := &Table{separator: separator}
-		start.read(src[:min(len(src), 256<<10)])
-		for _, row := range start.Rows {
-			if n := rank(row); n > 0 {
-				if n > highest {
-					best, highest = separator, n
-				}
-				if n >= Certain {
-					break
-				}
-			}
-		}
-	}
-	t := &Table{separator: best}
-	t.read(src)
-	return t
 }
 
 // Certain is the rank of a row that has the headings beyond doubt.
 const Certain = 1 << 20
 
-// Grid returns the cells of the table.
-func (t *Table) Grid() (*Grid, error) {
-	g, err := Of(t.Rows)
-	if err != nil {
-		return nil, err
+// Split chooses among commas, semicolons and tabs: those with which an early row gets the highest
+// rank as a row of headings.
+func Split(src string, rank func(row []string) int) *Table {
+	if first, rest, _ := strings.Cut(src, "\n"); strings.HasPrefix(strings.Trim(first, `"`), "sep=") { // for Excel, which hides this line
+		src = rest
 	}
-	g.Notes, g.Short = append(g.Notes, t.notes...), map[int]bool{}
-	if t.separator == '\t' && len(t.Rows) > 0 {
-		longest := len(slices.MaxFunc(t.Rows, func(a, b []string) int { return len(a) - len(b) }))
-		for _, row := range g.Rows {
-			g.Short[row] = len(t.Rows[row]) == longest-1
+	t := &Table{src: src, separator: ','}
+	for _, separator := range []byte(",;\t") {
+		if t.Rank >= Certain {
+			break
+		}
+		for _, row := range (&Table{src: src[:min(len(src), 256<<10)], separator: separator}).Rows() {
+			if n := rank(row); n > t.Rank {
+				if t.separator, t.Rank = separator, n; n >= Certain {
+					break
+				}
+			}
 		}
 	}
-	return g, nil
+	return t
 }
 
-func (t *Table) read(src string) {
-	ends := string([]byte{t.separator, '\n'})
-	var row []string
-	for src != "" || row != nil {
+// Rows returns the texts of all cells, also the empty ones.
+func (t *Table) Rows() (rows [][]string) {
+	t.read(func(c Cell) {
+		rows = append(rows, make([][]string, c.Row+1-len(rows))...)
+		rows[c.Row] = append(rows[c.Row], c.Text)
+	})
+	return rows
+}
+
+// Grid returns the cells of the table.
+func (t *Table) Grid() (*Grid, error) {
+	s, widths, widest := &Source{}, map[int]int{}, 0
+	t.read(func(c Cell) {
+		if c.Text != "" && len(s.Cells) <= MaxCells {
+			c.Text = sheet.Text(c.Text)
+			s.Cells = append(s.Cells, c)
+		}
+		if widest = max(widest, c.Column+1); t.separator == '\t' && len(s.Cells) > 0 && s.Cells[len(s.Cells)-1].Row == c.Row {
+			widths[c.Row] = c.Column + 1
+		}
+	})
+	if s.Notes = t.notes; len(s.Cells) > MaxCells {
+		return nil, ErrTooLarge
+	}
+	g, err := s.Grid()
+	if err == nil {
+		g.Short = map[int]bool{}
+		for row, width := range widths {
+			g.Short[row] = width == widest-1
+		}
+	}
+	return g, err
+}
+
+func (t *Table) read(visit func(Cell)) {
+	t.notes = nil
+	src, ends := t.src, string([]byte{t.separator, '\n'})
+	for c := (Cell{}); src != "" || c.Column > 0; {
 		if t.separator != '\t' {
 			src = strings.TrimLeft(src, " \t")
 		}
-		cell, n := t.quoted(src, len(row))
-		if n == 0 {
+		n := 0
+		if c.Text, n = t.quoted(src, c); n == 0 {
 			if n = strings.IndexAny(src, ends); n < 0 {
 				n = len(src)
 			}
-			cell = src[:n]
+			c.Text = src[:n]
 		}
 		last := n == len(src) || src[n] == '\n'
-		if src = src[min(n+1, len(src)):]; cell != "" || row != nil || !last {
-			row = append(row, cell)
+		if src = src[min(n+1, len(src)):]; c.Text != "" || c.Column > 0 || !last {
+			visit(c)
 		}
-		if last {
-			t.Rows, row = append(t.Rows, row), nil
+		if c.Column++; last {
+			c = Cell{Row: c.Row + 1}
 		}
 	}
 }
 
 // quoted reads a cell in quotation marks, and returns its length in src. That is 0 if the marks
 // belong to the words, as in: "Never again" (the minister).
-func (t *Table) quoted(src string, column int) (cell string, n int) {
+func (t *Table) quoted(src string, at Cell) (cell string, n int) {
 	if !strings.HasPrefix(src, `"`) {
 		return "", 0
 	}
@@ -104,7 +120,7 @@ func (t *Table) quoted(src string, column int) (cell string, n int) {
 		return t.withLoneMarks(src)
 	}
 	cell = strings.ReplaceAll(src[1:end-1], `""`, `"`)
-	name, s := (&Cell{Row: len(t.Rows), Column: column}).Name(), string(t.separator)
+	name, s := at.Name(), string(t.separator)
 	switch _, later, _ := strings.Cut(cell, "\n"); {
 	case strings.Contains(later, s) && (s == "\t" || strings.Contains(later, s+s) || strings.Contains(later, s+"x"+s)):
 		t.notes = append(t.notes, name+": its quotation mark is closed only in a later row, so it was read as a part of the words.")

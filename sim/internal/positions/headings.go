@@ -17,7 +17,7 @@ import (
 // reports whether a row has the headings Article and Value.
 func Split(src string) (t *grid.Table, headed bool) {
 	t = grid.Split(src, rank)
-	return t, slices.ContainsFunc(t.Rows[:min(len(t.Rows), 1000)], func(row []string) bool { return rank(row) >= grid.Certain })
+	return t, t.Rank >= grid.Certain
 }
 
 // HasHeadings reports whether a row of a grid names the column of the articles, and others beside it.

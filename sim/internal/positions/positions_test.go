@@ -79,8 +79,8 @@ func TestMeaning(t *testing.T) {
 
 func TestWrite(t *testing.T) {
 	want, _ := positions.Split(file(t, "positions.csv"))
-	if got := positions.Of(parse(t, file(t, "positions.yaml")), nil).Cells(); !reflect.DeepEqual(got, want.Rows) {
-		t.Errorf("got\n%q\nwant\n%q", got, want.Rows)
+	if got := positions.Of(parse(t, file(t, "positions.yaml")), nil).Cells(); !reflect.DeepEqual(got, want.Rows()) {
+		t.Errorf("got\n%q\nwant\n%q", got, want.Rows())
 	}
 }
 

@@ -76,7 +76,8 @@ function preview({ open, replace, note }, name, first, read) {
       const role = /** @type {HTMLSelectElement} */ (e.target).value;
       for (const [other, had] of roles) if (had === role && (role === "article" || role === "value")) roles.delete(other);
       roles.set(c.name, role);
-      same = [];
+      const movesAll = [role, c.role].some((one) => one === "article" || one === "value");
+      same = same.filter((said) => !movesAll && !said.endsWith(`=${c.heading}`));
       again(c.name);
     } }, c.role ? null : h("option", { value: "" }, "Not known yet"), all.map((role) => h("option", { value: role, selected: role === c.role }, ROLES[role] ?? role))),
     h("span.sub", {}, c.says, c.doubt ? h("b", {}, `. ${c.doubt}`) : null));
