@@ -9,6 +9,7 @@ import (
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/feasible"
 	"github.com/parley-sim/parley/sim/internal/matrix"
+	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/chart"
 )
@@ -49,7 +50,7 @@ func Prospects(ctx context.Context, s *scenarios.Scenario, o Options) ([]Prospec
 		if ctx.Err() != nil {
 			return nil, ctx.Err()
 		}
-		p := q.find(d)
+		p, _ := q.find(d)
 		x := Prospect{Plan: d.Plan, CanPass: p.CanPass, AllAccept: p.AllAccept, Exact: p.Exact && (p.Ways == nil || p.Fewest), Ways: []Way{}, MoreWays: p.MoreWays}
 		if p.CanPass {
 			x.Nearest = p.Nearest.Text
@@ -86,26 +87,32 @@ func newQuestion(s *scenarios.Scenario, o Options) *question {
 }
 
 // find answers for some drafts together. Before it says no, it plays the script, in which a capital
-// can consent against its own limits.
-func (q *question) find(drafts ...feasible.Draft) *feasible.Prospect {
-	p := q.finder.Find(drafts...)
-	if p.CanPass {
-		return p
+// can consent against its own limits. unlinked has the plans that this run adopts although they
+// break a link between terms: the vote ignores links, but such a text is no deal.
+func (q *question) find(drafts ...feasible.Draft) (p *feasible.Prospect, unlinked []feasible.Draft) {
+	if p = q.finder.Find(drafts...); p.CanPass {
+		return p, nil
 	}
 	if q.run == nil {
 		program, err := sim.Compile(q.s)
 		if err != nil {
-			return p
+			return p, nil
 		}
 		q.run = program.Play(q.s.Seed)
 	}
 	for _, v := range q.run.Plans {
-		if v.Outcome == terms.Adopted && slices.ContainsFunc(drafts, func(d feasible.Draft) bool { return d.Plan == v.ID }) {
+		switch i := slices.IndexFunc(drafts, func(d feasible.Draft) bool { return d.Plan == v.ID }); {
+		case i < 0 || v.Outcome != terms.Adopted:
+		case slices.ContainsFunc(q.s.Requirements, func(r scenarios.Requirement) bool {
+			return policy.AllHold(r.If, v.Terms) && !policy.AllHold(r.Then, v.Terms)
+		}):
+			unlinked = append(unlinked, drafts[i])
+		default:
 			p.Adopt(v.ID, v.Terms)
-			break
+			return p, nil
 		}
 	}
-	return p
+	return p, unlinked
 }
 
 // Overview returns the part of the report that says whether a text can pass and what must give way,
@@ -132,7 +139,7 @@ func Overview(ctx context.Context, s *scenarios.Scenario, o Options, z *Zone, r 
 		if ctx.Err() != nil {
 			return nil, ctx.Err()
 		}
-		p := q.find(g...)
+		p, unlinked := q.find(g...)
 		if p.Limits == 0 {
 			continue
 		}
@@ -145,6 +152,9 @@ func Overview(ctx context.Context, s *scenarios.Scenario, o Options, z *Zone, r 
 				para.Mark = "-"
 			}
 			blocks = append(blocks, para)
+		}
+		if unlinked != nil {
+			blocks = append(blocks, chart.Para{Look: chart.Unsure, Text: "A run adopts " + matrix.Plans(w, unlinked) + ", but a text that breaks a link between terms does not count."})
 		}
 		clashes = clashes || p.Clashes != nil
 	}

@@ -66,10 +66,11 @@ func (x *changeSearch) findTexts(flips []*trial) (found []*trial) {
 	return found
 }
 
-// covers reports whether a flip changes no other terms than a text does, and crosses no more limits.
+// covers reports whether a flip sets no other terms than a text does, leaves none out, and crosses
+// no more limits.
 func (x *changeSearch) covers(flip, text *trial) bool {
 	if !flip.hasOnly(KindValue) || slices.ContainsFunc(flip.changes, func(c *Change) bool {
-		return !slices.ContainsFunc(text.changes, func(o *Change) bool { return o.target == c.target })
+		return c.variant == "" || !slices.ContainsFunc(text.changes, func(o *Change) bool { return o.target == c.target })
 	}) {
 		return false
 	}

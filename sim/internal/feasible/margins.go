@@ -60,7 +60,10 @@ func (s *search) mostPoints(walks, text []int) []int {
 			}
 		}
 	}
-	return s.improve(text).text
+	if n := s.improve(text); n != nil { // nil only if the points are too large to be costs
+		return n.text
+	}
+	return text
 }
 
 // improve returns the cheapest text that passes, given one that does. It first keeps the parties

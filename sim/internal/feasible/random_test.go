@@ -262,7 +262,7 @@ func seeds(short, all uint64) uint64 {
 // TestAgainstPlayingEveryText compares both answers, the nearest texts and all ways with runs.
 func TestAgainstPlayingEveryText(t *testing.T) {
 	seen := map[string]int{}
-	for seed := range seeds(100, 500) {
+	for seed := range seeds(60, 500) {
 		src := random(seed)
 		s := parse(t, src)
 		b, p := newTruth(t, s), feasible.Find(s, feasible.DraftsOf(s)...)

@@ -84,6 +84,13 @@ func (a *answer) names(ids []string) string {
 	return some(names)
 }
 
+func (a *answer) parties(ids []string) string {
+	if len(ids) > maxItems {
+		return fmt.Sprint(len(ids), " parties")
+	}
+	return a.w.Amid(ids)
+}
+
 func (a *answer) add(l Line, format string, args ...any) {
 	l.Text = report.Clean(fmt.Sprintf(format, args...))
 	a.lines = append(a.lines, l)
@@ -112,14 +119,14 @@ func (a *answer) blocked(stands []feasible.Stand) {
 			}
 			does := map[terms.Position]string{terms.Object: "an objection", terms.Abstain: "an abstention", terms.Absent: "no answer"}[position]
 			if all = append(all, who...); who != nil && scripted {
-				reasons = append(reasons, "for "+a.w.ListAll(who)+" there is no policy, and "+does+" in the script")
+				reasons = append(reasons, "for "+a.w.Amid(who)+" there is no policy, and "+does+" in the script")
 			} else if who != nil {
-				reasons = append(reasons, "the policy of "+a.w.ListAll(who)+" gives "+does+" to any text")
+				reasons = append(reasons, "the policy of "+a.w.Amid(who)+" gives "+does+" to any text")
 			}
 		}
 	}
 	a.add(Line{Look: text.Unsure, Capitals: all}, "A run of this file adopts no text: %s. Suppose that %s consented to each text within %s limits.",
-		strings.Join(reasons, "; "), a.w.ListAll(all), map[bool]string{true: "its", false: "their"}[len(all) == 1])
+		strings.Join(reasons, "; "), a.w.Amid(all), map[bool]string{true: "its", false: "their"}[len(all) == 1])
 }
 
 // verdict answers both questions. If supposed is true, it follows a supposition.
@@ -165,7 +172,7 @@ func (a *answer) nearest(p *feasible.Prospect) {
 		a.changes("The nearest", d)
 	}
 	if d.Refusing != nil && d.Plan != "" {
-		a.add(Line{Capitals: d.Refusing}, "This text crosses a limit of %s, and would be adopted all the same.", a.w.ListAll(d.Refusing))
+		a.add(Line{Capitals: d.Refusing}, "This text crosses a limit of %s, and would be adopted all the same.", a.w.Amid(d.Refusing))
 		if p.AllAccept && len(p.ForAll.Changes) > 0 {
 			a.changes("The nearest text that nobody refuses", p.ForAll)
 		}
@@ -182,9 +189,9 @@ func (a *answer) nearest(p *feasible.Prospect) {
 			}
 		}
 		if len(who) > 1 {
-			a.add(Line{Capitals: who}, "The narrowest margins are those of %s: the walk-away of any one of them could rise by %s%s.", a.w.ListAll(who), bound, text.Points(m.BreakEven-m.WalkAway))
+			a.add(Line{Capitals: who}, "The narrowest margins are those of %s: the walk-away of any one of them could rise by %s%s.", a.w.Amid(who), bound, text.Points(m.BreakEven-m.WalkAway))
 		} else {
-			a.add(Line{Capitals: who}, "The narrowest margin is that of %s: it walks away below %s, and a text can pass with %s%s for it%s.", a.w.Name(m.Capital),
+			a.add(Line{Capitals: who}, "The narrowest margin is that of %s: it walks away below %s, and a text can pass with %s%s for it%s.", a.w.Amid(who),
 				m.WalkAway, bound, text.Points(m.BreakEven), map[bool]string{true: " at most"}[m.Exact])
 		}
 	}
@@ -199,7 +206,7 @@ func (a *answer) changes(subject string, d *feasible.Deal) {
 			note = ", instead of " + a.article(c.Term).Label(a.w, c.From)
 		}
 		if c.Untried {
-			note += fmt.Sprintf(". No draft has %s. It passes only because nothing is recorded of %s on it", text.Quoted(a.article(c.Term).Label(a.w, c.To)), a.w.List(c.Unknown))
+			note += fmt.Sprintf(". No draft has %s. It passes only because nothing is recorded of %s on it", text.Quoted(a.article(c.Term).Label(a.w, c.To)), a.parties(c.Unknown))
 		}
 		a.add(Line{Item: true, Terms: []string{c.Term}}, "%s: %s%s", a.article(c.Term).Name(), a.values(c), note)
 	})
@@ -287,9 +294,9 @@ func (a *answer) clash(c feasible.Clash) {
 			line.Capitals = slices.Compact(append(line.Capitals, l.Capital))
 		}
 		if opens == nil {
-			a.add(line, "%s", a.limits(o.Limits))
+			a.add(line, "%s", text.UpperFirst(a.limits(o.Limits)))
 		} else {
-			a.add(line, "%s: this opens %s", a.limits(o.Limits), some(opens))
+			a.add(line, "%s: this opens %s", text.UpperFirst(a.limits(o.Limits)), some(opens))
 		}
 	})
 }
@@ -298,7 +305,7 @@ func (a *answer) clash(c feasible.Clash) {
 func (a *answer) limits(limits []feasible.Limit) string {
 	var all []string
 	for _, l := range limits {
-		whose := a.w.Whose(l.Capital) + map[bool]string{true: " unsure"}[l.Unsure]
+		whose := a.w.WhoseAmid(l.Capital) + map[bool]string{true: " unsure"}[l.Unsure]
 		switch l.Kind {
 		case feasible.WalkAway:
 			all = append(all, fmt.Sprintf("%s walk-away (from %s to %s)", whose, l.From, l.To))
