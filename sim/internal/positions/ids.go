@@ -63,6 +63,3 @@ func (s *Sheet) name(taken IDs) {
 		}
 	}
 }
-
-// ReadLength reads the value of a term that is a duration.
-func ReadLength(s string) (terms.Duration, error) { return scenarios.ReadLength(s) }

@@ -63,6 +63,7 @@ function preview({ open, replace, note }, name, first, read) {
   let same = [];
   let latest = 0;
   const body = h("div"), el = dialog("Positions from a spreadsheet", body);
+  body.style.display = "contents"; // so that the dialog spaces its parts
   const again = async (/** @type {string} */ focus) => {
     const mine = ++latest;
     const now = await read({ roles: Array.from(roles, (pair) => pair.join("=")), same }).catch((err) => ({ mistakes: [err.message] }));
