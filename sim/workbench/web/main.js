@@ -9,7 +9,7 @@ import { Editor } from "./editor.js";
 import { bar } from "./bar.js";
 import { Board } from "./board.js";
 import { HOLDS_ALL, briefing, download, forOneParty, spreadsheet } from "./exports.js";
-import { chooseFile, receive } from "./imports.js";
+import { chooseFile, pasted, receive } from "./imports.js";
 import { More, Story } from "../../internal/web/story.js";
 import { Player } from "../../internal/web/player.js";
 import { Machines } from "../../internal/web/machines.js";
@@ -512,8 +512,8 @@ class Workbench {
 
   /** paste reads cells that are pasted outside a field. */
   paste(e) {
-    const text = e.clipboardData.getData("text/plain");
-    if (text && !typing(e.target)) this.attempt(() => receive(this.intake, new Blob([text]), ""));
+    const cells = pasted(e.clipboardData);
+    if (cells && !typing(e.target)) this.attempt(() => receive(this.intake, cells, ""));
   }
 
   download() {

@@ -161,7 +161,9 @@ func TestMistake(t *testing.T) {
 // TestCutLine checks that a user can cut the line between the machines of North and South. The page
 // must then write the fault into the file, and play the scenario again.
 func TestCutLine(t *testing.T) {
-	p, _ := openEditor(t, nil, 1440, 900, false)
+	p, _ := openEditor(t, func(text string) string {
+		return strings.Replace(text, "    lasts: length", "    working: true\n    lasts: length", 1)
+	}, 1440, 900, false)
 	p.Await(`document.querySelector(".machines-button").textContent.startsWith("3 machines")`)
 	browser.Do(p, chromedp.KeyEvent("m"))
 	browser.Eval[int](p, `(document.querySelector("line.press").dispatchEvent(new MouseEvent("click", {bubbles: true})), 0)`)
