@@ -57,9 +57,14 @@ func (r *runner) compare(e *scenarios.Expectation, facts *FindingFacts) (held bo
 // comparePlan compares a plan with everything that an expectation says about the plan. It returns
 // whether all of this is true, and a text with the present state of the plan.
 func (r *runner) comparePlan(e *scenarios.Expectation, facts *FindingFacts) (bool, string) {
-	p, proposed := r.state.Plan(e.Plan)
-	if p.ID, facts.Plan = e.Plan, &p; !proposed {
+	p := r.state.Outline(e.Plan)
+	if p == nil {
+		facts.Plan = &terms.PlanView{ID: e.Plan}
 		return false, e.Plan + " was not proposed"
+	}
+	if !r.brief || len(e.BlockedBy) > 0 || e.Agreement != "" {
+		whole, _ := r.state.Plan(e.Plan)
+		p, facts.Plan = &whole, &whole
 	}
 	held := true
 	var found []string
@@ -85,7 +90,7 @@ func (r *runner) comparePlan(e *scenarios.Expectation, facts *FindingFacts) (boo
 		note(e.Stage == p.Stage, "in stage %s", p.Stage)
 	}
 	if len(e.BlockedBy) > 0 {
-		blockers := blockedBy(&p)
+		blockers := blockedBy(p)
 		facts.Blockers = blockers
 		ok := p.Outcome != terms.Adopted
 		for _, id := range e.BlockedBy {
@@ -98,7 +103,7 @@ func (r *runner) comparePlan(e *scenarios.Expectation, facts *FindingFacts) (boo
 		ok := false
 		if p.Agreement != nil {
 			status = string(p.Agreement.Status)
-			after := statusSince(&p).Sub(r.scenario.Start)
+			after := statusSince(p).Sub(r.scenario.Start)
 			ok = p.Agreement.Status == e.Agreement && (e.Within == nil || after <= *e.Within)
 			if e.Within != nil {
 				when = " after " + after.String()
@@ -106,7 +111,7 @@ func (r *runner) comparePlan(e *scenarios.Expectation, facts *FindingFacts) (boo
 		}
 		note(ok, "agreement: %s%s", status, when)
 	}
-	r.compareText(e, &p, facts, note)
+	r.compareText(e, p, facts, note)
 	return held, strings.Join(found, ", ")
 }
 

@@ -70,6 +70,16 @@ func (s *State) Plan(id string) (PlanView, bool) {
 	return PlanView{}, false
 }
 
+// Outline returns a plan without copying it, or nil if it was not proposed. Only what a move or a
+// deadline sets is up to date, such as its text, version, stage and outcome; its tally, reasons and
+// agreement are not. Do not change it, and do not use it after the next move.
+func (s *State) Outline(id string) *PlanView {
+	if p := s.find(id); p != nil {
+		return &p.PlanView
+	}
+	return nil
+}
+
 // Plans returns the states of all plans, in the order in which they were first proposed.
 func (s *State) Plans() []PlanView {
 	views := make([]PlanView, len(s.plans))
