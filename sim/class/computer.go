@@ -176,9 +176,9 @@ func (c *Class) yields(r *room, t *workbench.Table) map[string]*terms.Move {
 func (c *Class) giveIn(ctx context.Context, r *room) {
 	for _, seat := range c.seats {
 		c.mu.Lock()
-		m := c.yields(r, r.table(""))[seat.ID]
+		all := c.yields(r, r.table(""))
 		c.mu.Unlock()
-		if m != nil && c.move(ctx, r, seat.ID, "", *m) != nil {
+		if m := all[seat.ID]; len(all) == 0 || m != nil && c.move(ctx, r, seat.ID, "", *m) != nil {
 			return
 		}
 	}

@@ -81,10 +81,7 @@ export function follow(address, { show, lost, none }) {
       polls = true;
       return open();
     }
-    if (ended === "worked" && polls) {
-      watch = window.setTimeout(open, POLL_PAUSE);
-      return;
-    }
+    if (ended === "worked" && polls) return later(POLL_PAUSE);
     if (ended === "failed" && !navigator.onLine) polls = false; // the network was the cause
     if (ended !== "worked") tell(ended === "no seat" ? { none: true } : { lost: true });
     if (mine === stream && ended !== "no seat") later(ended === "worked" ? RETRY_DELAY / 5 : RETRY_DELAY * (1 + Math.random()));
