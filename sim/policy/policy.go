@@ -5,11 +5,10 @@
 package policy
 
 import (
-	"fmt"
 	"hash/fnv"
-	"io"
 	"iter"
 	"slices"
+	"strconv"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
@@ -102,7 +101,7 @@ func (p *Policy) Delay(t Task) terms.Duration {
 	}
 	what := "join " + m.Pledge
 	if m.Pledge == "" {
-		what = fmt.Sprintf("%s v%d %s %d", m.Plan, m.Version, m.Stage, opened)
+		what = m.Plan + " v" + strconv.Itoa(m.Version) + " " + m.Stage + " " + strconv.FormatInt(int64(opened), 10)
 	}
 	return Draw(p.seed, p.party.Policy.RepliesIn, p.party.Capital, what)
 }
@@ -210,11 +209,12 @@ func Draw(seed int64, span scenarios.Span, purpose ...string) terms.Duration {
 // Hash returns a random number that depends only on the seed and the purpose: words that say what
 // the number is for.
 func Hash(seed int64, purpose ...string) uint64 {
-	h := fnv.New64a()
-	_, _ = fmt.Fprint(h, seed) // a hash returns no error
+	b := strconv.AppendInt(make([]byte, 0, 128), seed, 10)
 	for _, s := range purpose {
-		_, _ = io.WriteString(h, "\x00"+s)
+		b = append(append(b, 0), s...)
 	}
+	h := fnv.New64a()
+	_, _ = h.Write(b) // a hash returns no error
 	return Mix(h.Sum64())
 }
 
