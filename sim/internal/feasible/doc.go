@@ -9,7 +9,7 @@
 // no text that crosses its own limits.
 //
 // The search starts from the draft. While the vote is lost, it takes a party that does not accept,
-// and tries both: this party must accept, or it is outvoted (search.go). A limit ties its articles
+// and tries both: this party must accept, or it is outvoted (branch.go). A limit ties its articles
 // into a group only once a text has broken it, and each group is solved alone (group.go). Points tie
 // many articles together; there a Lagrangian bound and a greedy text keep the search short
 // (points.go). Work is counted in steps, so a search that is cut gives the same answer everywhere.
