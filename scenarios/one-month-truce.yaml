@@ -41,7 +41,7 @@ terms:
   truce.energy:   {flag: true, title: No attacks on energy infrastructure}
   truce.land:     {flag: true, title: No attacks along the front line}
   truce.duration: {duration: [14d, 30d, 60d], title: Length of the truce}
-  force:          {choice: [none, european], title: Troops that watch over the truce}
+  force:          {choice: {none: None, european: European}, title: Troops that watch over the truce}
 
 rules:
   all-drafters: {unanimous: true}

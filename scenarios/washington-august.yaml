@@ -35,9 +35,9 @@ groups:
   europeans: [london, paris, berlin]
 
 terms:
-  guarantee: {choice: [none, article-five-style], title: Security guarantees outside the alliance}
+  guarantee: {choice: {none: None, article-five-style: In the style of Article 5}, title: Security guarantees outside the alliance}
   arms:      {quantity: 0..90, unit: billion dollars, title: An arms deal of Kyiv with Washington}
-  meeting:   {choice: [bilateral, trilateral], title: Who meets}
+  meeting:   {choice: {bilateral: The two parties, trilateral: The two parties and Washington}, title: Who meets}
   pressure:  {flag: true, title: More tariffs and sanctions}
 
 procedures:

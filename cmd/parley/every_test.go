@@ -67,7 +67,7 @@ var ruleCases = map[string]everyCase{
 	"consensus":         {rule: "consensus, decides: at-close", run: "no member objects", why: "{consensus_minus: 1}"},
 	"consensus_minus":   {rule: "{consensus_minus: 0}, decides: at-close", run: "at most 0", why: "{consensus_minus: 1}"},
 	"all_but":           {rule: "{all_but: 0}", run: "not consent", why: "{all_but: 1}"},
-	"quorum":            {rule: "{quorum: 3, share: 1/2, of: cast}, decides: at-close", script: "{at: 1d, consent: truce, by: north}", run: "take a position", why: "the rule had asked"},
+	"quorum":            {rule: "{quorum: 3, share: 1/2, of: cast}, decides: at-close", script: "{at: 1d, consent: truce, by: north}", run: "take a position", why: "quorum: 2"},
 	"all":               {rule: "{all: [{yes: 3}, {consent_of: north}]}", run: ", and North consents", why: "yes: 2"},
 	"any":               {rule: "{any: [{yes: 3}, {consent_of: south}]}", run: ", or South consents", why: "yes: 2"},
 }
