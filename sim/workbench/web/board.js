@@ -56,6 +56,7 @@ export class Board {
     this.data = data;
     if (this.pair?.some((plan) => !data.rivals?.includes(plan))) this.pair = null;
     Object.assign(this.matrix, { fixed: data.fixed ?? [], menus: !data.exercise });
+    this.el.classList.toggle("bargains", Boolean(data.bargaining?.active));
     this.drawStrip();
     this.drawActions();
     this.compare();
