@@ -66,6 +66,7 @@ type Config struct {
 
 	// Vouch makes each signed move vouch for this capital's record, once all members run a program
 	// that can read this: see terms.Vouch. Then a capital can answer only a text that it has received.
+	// If the record has a vouch already, the capital vouches without this setting, too.
 	Vouch bool
 
 	// AttemptTimeout limits how long this capital waits until another capital answers, or until

@@ -35,7 +35,7 @@ func (n *Node) sign(s *terms.Submission) {
 	}
 	signs := n.cfg.Key != nil && !s.Moves[0].Verb.HasNoCapital()
 	var vouch *terms.Vouch
-	if signs && n.cfg.Vouch && n.commonFormat() >= format.Vouching {
+	if signs && (n.cfg.Vouch && n.commonFormat() >= format.Vouching || n.fsm.Format() >= format.Vouching) {
 		vouch = n.fsm.Vouch()
 	}
 	for i := range s.Moves {

@@ -175,13 +175,14 @@ func loadNode(c *cli.Context) (*host.Config, error) {
 
 // servePage serves the page of a capital's conference to browsers of this machine. If there can be
 // no page, it returns nil and, unless ctx has ended, prints the reason. The caller closes the page.
-func (e *env) servePage(ctx context.Context, config *host.Config) (p *live.Server) {
+func (e *env) servePage(ctx context.Context, config *host.Config, others ...*host.Config) (p *live.Server) {
 	charter, err := config.LoadCharter()
 	var client *host.Client
 	if err == nil {
 		client, err = config.Client()
 	}
 	if err == nil {
+		client.UseKeysOf(others)
 		p, err = live.Serve(ctx, client, charter)
 	}
 	if err != nil && ctx.Err() == nil {

@@ -19,7 +19,7 @@ import (
 
 func (e *env) rotateCommand() *cli.Command {
 	return &cli.Command{
-		Name: "rotate", Usage: "make a new certificate or signing key for a capital, or a new certificate authority", ArgsUsage: "certificate|key|authority",
+		Name: "rotate", Usage: "make a new certificate, signing key or certificate authority", ArgsUsage: "certificate|key|authority",
 		Description: "certificate: the conference's certificate authority issues a new one. The capital uses it within a second.\n" +
 			"key: the capital records a new signing key, in a move that is signed with the old one. signing.key keeps\n" +
 			"the earlier keys, so that older backups can still be restored.\n" +

@@ -25,7 +25,7 @@ func (e *env) statusCommand() *cli.Command {
 		Name: "status", Usage: "show whether each capital runs, and the state of the plans",
 		Description: "The command asks every capital for its state. These states need an explanation:\n\n" +
 			"  down      it does not answer\n" +
-			"  unknown   the address of its interface is not known yet\n" +
+			"  unknown   the address of its interface is not known yet, or it refuses your certificate\n" +
 			"  waiting   it cannot vote in Raft until it has received the record, or until the conference is founded\n" +
 			"  forked    its record differs from the others'; the text below the table says what to do\n" +
 			"  unsaved   its data file was deleted while it ran; the text below the table says what to do\n" +
@@ -133,6 +133,9 @@ const noAnswer = "%s does not answer, although its process runs. If this does no
 
 // noMajority says that too few capitals answered, and how many are needed if this is known.
 func noMajority(st *host.ConferenceStatus) string {
+	if i := slices.IndexFunc(st.Capitals, func(x host.Machine) bool { return x.Refuses }); i >= 0 {
+		return "The other capitals do not answer this certificate: " + st.Capitals[i].Why + "."
+	}
 	if !st.VotersKnown {
 		return "No move can be recorded now, because too few capitals answered. Start the capitals that are down, with parley up or parley node."
 	}

@@ -91,7 +91,7 @@ func (e *env) up(c *cli.Context) (err error) {
 	}
 	address := ""
 	if !c.Bool("no-page") && !detach {
-		if p := e.servePage(ctx, conference.Configs[0]); p != nil {
+		if p := e.servePage(ctx, conference.Configs[0], conference.Configs...); p != nil {
 			defer p.Close()
 			address = p.Address
 		}

@@ -87,6 +87,15 @@ func TestExpelledCapitalIsShutOut(t *testing.T) {
 	if _, err := all.Interfaces(all.Peers...).State(minutes(t, 1), node.Linearizable); err != nil {
 		t.Errorf("the client of the whole conference cannot read: %v", err)
 	}
+	if _, err := all.MakeLeader(minutes(t, 1), "moscow"); err != nil {
+		t.Errorf("the client of the whole conference cannot move the leadership: %v", err)
+	}
+	own, err := kyiv.Client()
+	must(t, err)
+	defer own.Close()
+	if x := own.Machines(minutes(t, 1), own.Peers[1:2])[0]; !x.Hangs && (x.State != host.Unknown || !x.Refuses) {
+		t.Errorf("a capital that runs, as the expelled one sees it: %+v", x)
+	}
 }
 
 func TestStreamEndsWithItsAuthority(t *testing.T) {

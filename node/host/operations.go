@@ -50,9 +50,10 @@ const leaderTime = 2 * time.Second
 func (c *Client) MakeLeader(ctx context.Context, to string) (a api.LeaderAnswer, err error) {
 	var running []Peer
 	for i, x := range c.Machines(ctx, c.Peers) {
-		if x.Answered() {
+		switch {
+		case x.Answered(), x.Refuses:
 			running = append(running, c.Peers[i])
-		} else if x.ID == to {
+		case x.ID == to:
 			return a, inputf("%s is down, so it cannot lead: %s", to, x.Why)
 		}
 	}
@@ -62,7 +63,13 @@ func (c *Client) MakeLeader(ctx context.Context, to string) (a api.LeaderAnswer,
 			a, err = c.Interfaces(p).MakeLeader(once, to)
 			cancel()
 			var problem *api.Problem
-			if err == nil || errors.As(err, &problem) && problem.Status < 500 && problem.Code != api.CodeNotLeader {
+			errors.As(err, &problem)
+			switch {
+			case err == nil:
+				return a, nil
+			case problem == nil, problem.Status >= 500, problem.Code == api.CodeNotLeader:
+			case problem.Code == api.CodeClientExpelled && len(c.others) > 0: // the next capital gets another certificate
+			default:
 				return a, err
 			}
 		}

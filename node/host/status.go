@@ -35,7 +35,7 @@ const (
 // Raft node, in lower case.
 const (
 	Down     = "down"     // the capital does not answer
-	Unknown  = "unknown"  // the address of the capital's interface is not known, or wrong
+	Unknown  = "unknown"  // the address of the capital's interface is not known, or wrong; or it refuses the client
 	Waiting  = "waiting"  // the capital cannot vote in Raft yet, for example because it waits for the record
 	Expelled = "expelled" // the capital runs, but is no longer a member
 	Forked   = "forked"   // the capital's record differs from that of others
@@ -94,6 +94,7 @@ type Machine struct {
 	CertificateUntil terms.Instant `json:"certificate_until,omitzero"` // when the capital's certificate expires
 	Certificate      string        `json:"certificate,omitempty"`      // what to do, because the certificate ends soon or has ended; "" otherwise
 
+	Refuses  bool     `json:"-"` // it runs, but refuses the client's certificate, whose capital was expelled
 	Hangs    bool     `json:"-"` // it did not answer in time
 	Leader   string   `json:"-"` // id of the leader that this capital knows; "" if it knows none
 	RaftTerm uint64   `json:"-"` // the latest Raft term that this capital knows
@@ -292,6 +293,8 @@ func (c *Client) askMachine(ctx context.Context, p Peer) Machine {
 	if err != nil {
 		if x.Why, _, _ = strings.Cut(err.Error(), "\n"); ctx.Err() != nil {
 			x.Hangs, x.Why = true, "the capital does not answer: its process hangs, or its machine cannot be reached"
+		} else if p := (*api.Problem)(nil); errors.As(err, &p) && p.Code == api.CodeClientExpelled {
+			x.State, x.Refuses, x.Why = Unknown, true, p.Detail
 		} else if expired := (*identity.ExpiredError)(nil); errors.As(err, &expired) {
 			x.Certificate = expired.Cause.Error()
 		}

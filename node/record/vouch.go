@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"sync"
 
+	"github.com/parley-sim/parley/node/internal/format"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -94,12 +95,15 @@ func (f *FSM) Vouch() *terms.Vouch {
 func (f *FSM) checkVouch(s *terms.Submission) *terms.Result {
 	first := &s.Moves[0]
 	v := first.Vouch
-	if v == nil || first.Number <= f.state.LastNumber(first.Capital) { // a repeated move gets its first result
+	if v == nil && f.Format() < format.Vouching || first.Number <= f.state.LastNumber(first.Capital) { // a repeated move gets its first result
 		return nil
 	}
 	f.chain.mu.Lock()
 	defer f.chain.mu.Unlock()
 	f.chain.extend(f.record)
+	if v == nil {
+		return f.checkUnvouched(s)
+	}
 	if v.Length > uint64(len(f.record)) || !bytes.Equal(v.Hash, f.chain.hashOf(v.Length)) {
 		return &terms.Result{Refused: true, Code: terms.RefusedVouch,
 			Reason: fmt.Sprintf("when %.64s signed it, the record up to move %d was another than this one", first.Capital, v.Length)}
@@ -108,6 +112,20 @@ func (f *FSM) checkVouch(s *terms.Submission) *terms.Result {
 		if m := &s.Moves[i]; m.Verb != terms.VerbPropose && f.chain.texts[m.Plan] > v.Length {
 			return &terms.Result{Refused: true, Code: terms.RefusedUnseen, Reason: fmt.Sprintf("when %.64s signed it, it had the record up to move %d, "+
 				"and so not the text of %.64s that move %d made", m.Capital, v.Length, m.Plan, f.chain.texts[m.Plan])}
+		}
+	}
+	return nil
+}
+
+// checkUnvouched refuses a submission without a vouch that is about a text whose author has vouched.
+// It comes from a capital that has gone back to an earlier release, which cannot have received that
+// text. The caller holds f.mu and f.chain.mu.
+func (f *FSM) checkUnvouched(s *terms.Submission) *terms.Result {
+	for i := range s.Moves {
+		m := &s.Moves[i]
+		if made := f.chain.texts[m.Plan]; m.Verb != terms.VerbPropose && made > 0 && f.record[made-1].Move.Vouch != nil {
+			return &terms.Result{Refused: true, Code: terms.RefusedUnseen, Reason: fmt.Sprintf("%.64s does not vouch for the text of %.64s that move %d made. "+
+				"An earlier version of Parley cannot receive this text: upgrade %[1]s", m.Capital, m.Plan, made)}
 		}
 	}
 	return nil

@@ -6,7 +6,6 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
-	"slices"
 
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/terms"
@@ -26,14 +25,17 @@ type Proof struct {
 type Capital struct {
 	ID          string `json:"id"`
 	Keys        []Key  `json:"keys"`          // the present one last; none if its moves are not signed
-	VouchesUpTo uint64 `json:"vouches_up_to"` // 0: it vouches for nothing
+	VouchesUpTo uint64 `json:"vouches_up_to"` // with any of its keys; 0: it vouches for nothing
 	Expelled    bool   `json:"expelled,omitempty"`
 }
 
-// Key is a public signing key.
+// Key is a public signing key. Anybody can name another's public key as a new key, so a fingerprint
+// confirms only what that very key vouches for.
 type Key struct {
 	Fingerprint string `json:"fingerprint"`
 	Since       uint64 `json:"since"` // the move that gave it to the capital
+	VouchesUpTo uint64 `json:"vouches_up_to"`
+	Admitted    bool   `json:"admitted,omitempty"` // the others gave it to the capital, when they admitted it
 }
 
 // Span is the moves from First to Last.
@@ -47,6 +49,7 @@ type Text struct {
 	Plan      string          `json:"plan"`
 	Version   int             `json:"version"`
 	Terms     []terms.Setting `json:"terms"`
+	Proposed  *terms.Draft    `json:"proposed"` // with the duration, the steps and the other provisions, which no amendment changes
 	AdoptedBy uint64          `json:"adopted_by_move"`
 
 	// Each capital that counted as consenting is in one of these lists.
@@ -101,72 +104,71 @@ func capitals(entries []terms.Entry, state *terms.State) []Capital {
 		byID[c.ID] = &all[i]
 	}
 	signs := map[string]bool{}
-	give := func(id string, key []byte, since uint64) {
+	give := func(id string, key []byte, since uint64, admitted bool) {
 		if signs[id] = len(key) > 0; signs[id] {
-			byID[id].Keys = append(byID[id].Keys, Key{Fingerprint(key), since})
+			byID[id].Keys = append(byID[id].Keys, Key{Fingerprint: Fingerprint(key), Since: since, Admitted: admitted})
 		}
 	}
 	for _, c := range entries[0].Move.Charter.Capitals {
-		give(c.ID, c.Key, 1)
+		give(c.ID, c.Key, 1, false)
 	}
 	for i := range entries {
 		m, result := &entries[i].Move, &entries[i].Result
 		if m.Vouch != nil && signs[m.Capital] { // without a key, anybody could have written it
-			byID[m.Capital].VouchesUpTo = max(byID[m.Capital].VouchesUpTo, m.Vouch.Length)
+			c := byID[m.Capital]
+			key := &c.Keys[len(c.Keys)-1]
+			c.VouchesUpTo, key.VouchesUpTo = max(c.VouchesUpTo, m.Vouch.Length), max(key.VouchesUpTo, m.Vouch.Length)
 		}
 		for _, e := range result.Events {
 			switch e.Kind {
 			case terms.EventRekeyed:
-				give(m.Capital, m.Key, result.Sequence)
+				give(m.Capital, m.Key, result.Sequence, false)
 			case terms.EventAdmitted:
-				// The others chose this key, so what it signs says nothing of a capital that had the id before.
-				byID[m.Admit.ID].VouchesUpTo = 0
-				give(m.Admit.ID, m.Admit.Key, result.Sequence)
+				give(m.Admit.ID, m.Admit.Key, result.Sequence, true)
 			}
 		}
 	}
 	return all
 }
 
+// reach returns how far the capital vouches with the key that signed a move, and with the keys that
+// it chose afterwards. The others choose the key of a capital that they admit again.
+func (c *Capital) reach(move uint64) (upTo uint64) {
+	for _, key := range c.Keys {
+		switch {
+		case key.Since < move:
+			upTo = key.VouchesUpTo
+		case key.Admitted:
+			return upTo
+		default:
+			upTo = max(upTo, key.VouchesUpTo)
+		}
+	}
+	return upTo
+}
+
 // text finds who has consented to the adopted version of a plan, and whether that is proved.
 func (p *Proof) text(entries []terms.Entry, plan *terms.PlanView) Text {
 	t := Text{Plan: plan.ID, Version: plan.Version, Terms: plan.Terms, Signed: []string{}, Unproven: []string{}, Silent: []string{}, Vouching: []string{}}
 	made := record.TextOf(entries, plan.ID).Made
-	counted, said := map[string]bool{}, map[string]bool{}
-	for i := made.Result.Sequence - 1; t.AdoptedBy == 0; i++ {
-		e := &entries[i]
-		for _, event := range e.Result.Events {
-			switch {
-			case event.Plan != plan.ID || event.Version != plan.Version:
-			case event.Kind == terms.EventStagePassed:
-				for _, id := range event.Tally.Consent {
-					counted[id] = true
-				}
-				for _, id := range slices.Concat(event.Tally.Object, event.Tally.Abstain) {
-					counted[id] = false
-				}
-			case event.Kind == terms.EventDecided:
-				t.AdoptedBy = e.Result.Sequence
-			}
-		}
-		m := &e.Move
-		afterwards := t.AdoptedBy > 0 && m.Time > plan.DecidedAt // the window had closed before this move
-		if m.Plan == plan.ID && !e.Result.Refused && !afterwards && m.Step == "" && m.Incident == "" {
-			switch m.Verb {
-			case terms.VerbPropose, terms.VerbAmend:
-				said[m.Capital] = !m.NoConsent
-			case terms.VerbConsent, terms.VerbObject, terms.VerbAbstain, terms.VerbVeto:
-				said[m.Capital] = m.Verb == terms.VerbConsent
-			}
+	for proposal := made; t.Proposed == nil; proposal = record.TextOf(entries[:proposal.Result.Sequence-1], plan.ID).Made {
+		if proposal.Move.Verb == terms.VerbPropose {
+			t.Proposed = proposal.Move.Draft
 		}
 	}
+	v := vote{plan: plan, said: map[string]uint64{}, counted: map[string]uint64{}}
+	for i := made.Result.Sequence - 1; v.adoptedBy == 0; i++ {
+		v.follow(&entries[i])
+	}
+	t.AdoptedBy = v.adoptedBy
 	for _, c := range p.Capitals {
-		hasSeen := c.VouchesUpTo >= made.Result.Sequence || c.ID == made.Move.Capital && made.Move.Vouch != nil && c.VouchesUpTo > 0
+		consent, counts := v.counted[c.ID]
+		reach := c.reach(consent)
 		switch {
-		case !counted[c.ID]:
-		case !said[c.ID]:
+		case !counts:
+		case consent == 0:
 			t.Silent = append(t.Silent, c.ID)
-		case hasSeen:
+		case reach >= made.Result.Sequence, consent == made.Result.Sequence && made.Move.Vouch != nil && reach > 0:
 			t.Signed = append(t.Signed, c.ID)
 		default:
 			t.Unproven = append(t.Unproven, c.ID)

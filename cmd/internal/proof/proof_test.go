@@ -18,6 +18,17 @@ func unanimous(t *testing.T) *conference {
 
 var consent = terms.Move{Verb: terms.VerbConsent, Plan: "truce"}
 
+// readmit expels Moscow, and admits it with another key, with which it makes a move.
+func readmit(c *conference) {
+	c.old, c.keys["moscow"] = false, keyOf("made by Kyiv")
+	for _, m := range []terms.Move{{Verb: terms.VerbExpel, Against: "moscow"},
+		{Verb: terms.VerbAdmit, Admit: &terms.Capital{ID: "moscow", Role: terms.Belligerent, Key: public(c.keys["moscow"])}}} {
+		c.submit("kyiv", m)
+		c.submit("london", m)
+	}
+	c.submit("moscow", terms.Move{Verb: terms.VerbSay, Text: "back"})
+}
+
 func TestWhatIsProved(t *testing.T) {
 	for name, test := range map[string]struct {
 		moves func(*conference)
@@ -40,19 +51,38 @@ func TestWhatIsProved(t *testing.T) {
 			c.now = 30
 			c.submit("moscow", consent)
 		}, "[kyiv] [] [moscow] [] [{3 3}]", "Silence counted"},
-		"an older program": {func(c *conference) {
-			c.old = true
+		"silence after a consent that was given up": {func(c *conference) {
+			c.submit("kyiv", terms.Move{Verb: terms.VerbLeave}, terms.Move{Verb: terms.VerbReturn})
 			c.submit("moscow", consent)
-		}, "[kyiv] [moscow] [] [] [{2 3}]", "NOT PROVED: that the consent of moscow to truce went to this text"},
-		"vouched for after an upgrade": {func(c *conference) {
-			c.old = true
+			c.now = 30
+			c.submit("moscow", terms.Move{Verb: terms.VerbClock})
+		}, "[moscow] [] [kyiv] [] [{5 6}]", "no consent is signed: kyiv."},
+		"a new key that has signed nothing": {func(c *conference) {
+			c.submit("moscow", consent)
+			c.submit("moscow", terms.Move{Verb: terms.VerbRekey, Key: public(keyOf("the true Moscow"))})
+		}, "[kyiv moscow] [] [] [moscow] [{3 4}]", Fingerprint(public(keyOf("the true Moscow"))) + "\n    since move 4; it vouches for no move"},
+		"older programs": {func(c *conference) {
+			c.submit("moscow", consent)
+		}, "[] [kyiv moscow] [] [] [{1 3}]", "NOT PROVED: that the consent of kyiv and moscow to truce went to this text"},
+		"older programs, and a move after the upgrade": {func(c *conference) {
 			c.submit("moscow", consent)
 			c.old = false
 			c.submit("moscow", terms.Move{Verb: terms.VerbSay, Text: "upgraded"})
-		}, "[kyiv moscow] [] [] [moscow] [{3 4}]", "moscow vouches for the record up to move 3."},
+		}, "[moscow] [kyiv] [] [moscow] [{3 4}]", "moscow vouches for the record up to move 3."},
+		"older programs, and a key that the others chose": {func(c *conference) {
+			c.submit("moscow", consent)
+			readmit(c)
+		}, "[kyiv] [moscow] [] [kyiv moscow london] [{8 8}]", "since move 7, by admission; it vouches up to move 7"},
+		"admitted again": {func(c *conference) {
+			c.submit("moscow", consent)
+			readmit(c)
+		}, "[kyiv moscow] [] [] [kyiv moscow london] [{8 8}]", "- lasts: \"10d\"\n  - steps: {\"id\":\"pull\",\"by\":\"moscow\"}"},
 	} {
 		c := unanimous(t)
-		c.submit("kyiv", proposal("truce", "un"))
+		c.old = strings.HasPrefix(name, "older")
+		truce := proposal("truce", "un")
+		truce.Draft.Lasts, truce.Draft.Steps = 10*24*3600, []terms.Step{{ID: "pull", By: "moscow"}}
+		c.submit("kyiv", truce)
 		test.moves(c)
 		b, err := c.read(c.log)
 		if err != nil {
@@ -79,6 +109,20 @@ func TestAnswerDoesNotCountForAnUnseenText(t *testing.T) {
 	var changed *record.ChangedError
 	if _, err := c.read(log); !errors.As(err, &changed) || changed.Move != 4 {
 		t.Errorf("got %v, want that move 4 does not hold", err)
+	}
+}
+
+// A capital that has gone back to an earlier release receives no entries, but could still send its consent.
+func TestAnswerWithoutAVouchIsRefused(t *testing.T) {
+	c := unanimous(t)
+	c.submit("kyiv", proposal("truce", "un"))
+	c.submit("moscow", consent)
+	last := &c.log[2]
+	last.Moves[0].Vouch = nil
+	last.Sign(last.key)
+	var changed *record.ChangedError
+	if _, err := c.read(c.log); !errors.As(err, &changed) || changed.Move != 3 {
+		t.Errorf("got %v, want that move 3 does not hold", err)
 	}
 }
 

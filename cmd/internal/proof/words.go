@@ -1,7 +1,12 @@
 package proof
 
 import (
+	"bytes"
+	"encoding/json"
+	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/parley-sim/parley/node/record"
@@ -28,6 +33,13 @@ func (p *Proof) Describe(b *record.Backup) string {
 		for _, article := range w.Articles(t.Terms) {
 			indent("- " + article)
 		}
+		for _, provision := range provisions(t.Proposed) {
+			indent("- " + provision)
+		}
+		procedure := b.State.Charter().Procedure(plan.Procedure)
+		for _, stage := range procedure.Stages {
+			indent(fmt.Sprintf("Rule of the stage %s: %s.", stage.Name, w.StageRule(procedure, stage.Name, t.Terms)))
+		}
 		for _, s := range t.consents(w) {
 			indent(s)
 		}
@@ -51,14 +63,49 @@ func (p *Proof) Describe(b *record.Backup) string {
 			add("%s vouches for the record up to move %d.", name, c.VouchesUpTo)
 		}
 		for _, key := range c.Keys {
-			indent(fmt.Sprintf("key %s since move %d", key.Fingerprint, key.Since))
+			indent("key " + key.Fingerprint)
+			lines = append(lines, "    "+key.describe())
 		}
 	}
 	add("")
 	add("%s", p.gaps())
-	add("The file cannot show that these keys are the capitals' own: ask each capital for its fingerprint. " +
-		"Nor can it show that the times are true, or that no later moves were cut off.")
+	add("The file cannot show that these keys are the capitals' own: ask each capital for its fingerprint, which confirms the moves " +
+		"that this one key vouches for. Nor can the file show that the times are true, or that no later moves were cut off.")
 	return strings.Join(lines, "\n") + "\n"
+}
+
+func (k *Key) describe() string {
+	since := fmt.Sprintf("since move %d", k.Since)
+	if k.Admitted {
+		since += ", by admission"
+	}
+	if k.VouchesUpTo == 0 {
+		return since + "; it vouches for no move, so its fingerprint confirms nothing"
+	}
+	return fmt.Sprintf("%s; it vouches up to move %d", since, k.VouchesUpTo)
+}
+
+// provisions lists all that a proposal has beside its articles, as the API writes it. No words of
+// ours stand between the reader and what was signed, and no field can be forgotten.
+func provisions(proposed *terms.Draft) (lines []string) {
+	rest := *proposed
+	rest.Title, rest.Terms = "", nil
+	var b bytes.Buffer
+	encoder := json.NewEncoder(&b)
+	encoder.SetEscapeHTML(false)
+	var fields map[string]json.RawMessage
+	_ = errors.Join(encoder.Encode(rest), json.Unmarshal(b.Bytes(), &fields)) // every field of a draft can be encoded
+	delete(fields, "procedure")
+	for _, name := range slices.Sorted(maps.Keys(fields)) {
+		var items []json.RawMessage
+		if json.Unmarshal(fields[name], &items) != nil {
+			items = []json.RawMessage{fields[name]}
+		}
+		for _, item := range items {
+			lines = append(lines, name+": "+string(item))
+		}
+	}
+	return lines
 }
 
 // Gaps words what the signatures of a backup do not prove, in lines that are not wrapped.
