@@ -104,8 +104,9 @@ wasm: ## build the simulator for WebAssembly, play a scenario with Node, and com
 	echo "the same in WebAssembly: $$here"
 	@if command -v node >/dev/null; then GOOS=js GOARCH=wasm $(GO) test -exec "env -i PATH=$$PATH $$($(GO) env GOROOT)/lib/wasm/go_js_wasm_exec" -run '^(TestStrait|TestMachines)$$' ./sim/workbench; fi
 
-bench: ## run the benchmarks
-	$(GO) test -run '^$$' -bench . -benchmem ./node/terms ./sim ./sim/analysis/...
+bench: ## run the benchmarks; the last needs Chromium
+	$(GO) test -run '^$$' -bench . -benchmem ./node/terms ./sim ./sim/analysis/... ./sim/internal/... ./sim/workbench
+	$(GO) test -run '^$$' -bench Press -benchtime 15x ./cmd/site
 
 WEB   := sim/report/page/web
 BENCH := sim/workbench/web

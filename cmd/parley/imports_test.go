@@ -43,7 +43,7 @@ func TestImports(t *testing.T) {
 		"sim/report/chart":   {"sim/report/text"},
 		"sim/report/text":    nil,
 		"sim/analysis/deals": {"node/terms", "scenarios", "sim/policy", "sim/report", "sim/report/chart", "sim/report/text"},
-		"sim/analysis/why":   {"node/terms", "scenarios", "sim", "sim/analysis/deals", "sim/policy", "sim/report", "sim/report/text"},
+		"sim/analysis/why":   {"node/terms", "scenarios", "sim", "sim/policy", "sim/report", "sim/report/text"},
 		"cmd/parley": {"node", "node/api", "node/disk", "node/host", "node/identity", "node/record", "node/terms", "node/wire", "scenarios", "sim", "sim/bubble",
 			"sim/analysis/deals", "sim/analysis/power", "sim/analysis/why", "sim/report/chart",
 			"sim/check", "sim/network", "sim/report", "sim/report/text"},
@@ -121,6 +121,25 @@ func TestImports(t *testing.T) {
 	for _, name := range []string{"sim", "sim/report", "sim/class"} {
 		allowed[name] = append(allowed[name], "sim/internal/bargain")
 	}
+	// Which programs can read a log entry.
+	allowed["node/internal/format"] = []string{"node/internal/legacy", "node/terms"}
+	for _, name := range []string{"node", "node/record", "node/wire", "node/host"} {
+		allowed[name] = append(allowed[name], "node/internal/format")
+	}
+	// The one search for texts. It words nothing, and bargainers must not use it: it knows all limits.
+	allowed["sim/internal/feasible"] = []string{"node/terms", "scenarios", "sim", "sim/policy"}
+	allowed["sim/internal/matrix"] = append(allowed["sim/internal/matrix"], "sim/internal/feasible")
+	for _, name := range []string{"sim/analysis/deals", "sim/analysis/why", "sim/workbench"} {
+		allowed[name] = append(allowed[name], "sim", "sim/internal/feasible", "sim/internal/matrix")
+	}
+	// What is handed over, and the spreadsheets that come back.
+	allowed["sim/internal/standing"] = []string{"node/terms", "scenarios", "sim", "sim/internal/matrix", "sim/policy", "sim/report", "sim/report/text"}
+	allowed["sim/internal/briefing"] = append([]string{"sim/internal/document", "sim/internal/feasible", "sim/internal/positions", "sim/internal/standing"},
+		allowed["sim/internal/standing"]...)
+	allowed["sim/internal/grid"] = []string{"sim/report/text"}
+	allowed["sim/internal/workbook"] = []string{"sim/internal/grid", "sim/report/text"}
+	allowed["sim/internal/positions"] = append(allowed["sim/internal/positions"], "sim/internal/grid")
+	allowed["sim/workbench"] = append(allowed["sim/workbench"], "sim/internal/briefing", "sim/internal/grid", "sim/internal/standing", "sim/internal/workbook")
 	// Files as people type and save them.
 	allowed["scenarios/internal/spelling"] = []string{"node/terms"}
 	allowed["scenarios/internal/yamltree"], allowed["sim/internal/sheet"] = nil, nil
@@ -137,7 +156,7 @@ func TestImports(t *testing.T) {
 	// Libraries, and the only packages that may import them.
 	restricted := map[string][]string{
 		"testing/synctest":                    {"sim/bubble"},
-		"github.com/xuri/excelize/v2":         {"cmd/parley"}, // too large for the page
+		"github.com/xuri/excelize/v2":         {"sim/internal/workbook"}, // too large for the page, whose build leaves it out
 		"github.com/urfave/cli/v2":            {"cmd/parley"},
 		"github.com/chromedp/chromedp":        {"sim/report/page/browser"},
 		"go.yaml.in/yaml/v4":                  {"scenarios/internal/yamltree", "scenarios/lessons"},
