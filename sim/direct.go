@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"sync"
 	"time"
 
 	"github.com/parley-sim/parley/node"
@@ -46,10 +45,6 @@ type Program struct {
 // scenarios.Parse has read the scenario.
 func Compile(s *scenarios.Scenario) (*Program, error) { return compile(s, false) }
 
-// CompileBrief is like [Compile], for callers that only count outcomes. Its reports have no sentences
-// in their findings and in the reasons of plans, and the findings have no facts.
-func CompileBrief(s *scenarios.Scenario) (*Program, error) { return compile(s, true) }
-
 func compile(s *scenarios.Scenario, brief bool) (*Program, error) {
 	p := &Program{scenario: s, brief: brief, founded: terms.New(terms.Options{NoHashes: true, NoReasonTexts: brief})}
 	p.founding.Move = terms.Move{Verb: terms.VerbCharter, Conference: s.Charter.Conference, Time: s.Charter.Start, Charter: &s.Charter}
@@ -89,26 +84,6 @@ func (p *Program) Play(seed int64) *Report {
 	_ = r.play() // no error: the run plays no faults, and nobody can stop it
 	return r.report
 }
-
-// Read plays like [Program.Play], and passes the report to a function. The next run uses its memory
-// again, so the function must not keep the report, its record or its timeline.
-func (p *Program) Read(seed int64, read func(*Report)) {
-	old := spareMemory.Get().(*memory)
-	r := p.runnerIn(old, seed, Options{On: Direct})
-	_ = r.play() // as in Play
-	read(r.report)
-	*old = memory{r.report.Record[:0], r.report.Timeline[:0], r.moves[:0]}
-	spareMemory.Put(old)
-}
-
-// memory has the large lists of a run, empty. Allocating them takes a quarter of the time of a short run.
-type memory struct {
-	record   []terms.Entry
-	timeline []Item
-	moves    []queued
-}
-
-var spareMemory = sync.Pool{New: func() any { return &memory{} }}
 
 // PlayFaults plays the scenario with a seed, including the faults of its script. The report has no
 // checks and no hashes. All errors wrap [ErrNeedsRaft].
@@ -165,6 +140,9 @@ func (p *Program) runnerIn(m *memory, seed int64, o Options) *runner {
 		c.machine = &directMachine{world: w, capital: c}
 		if c.policy != nil {
 			c.policy.OldStages = p.OldStages
+			if last := len(m.tasks) - 1; last >= 0 {
+				c.tasks, m.tasks = m.tasks[last], m.tasks[:last]
+			}
 		}
 		r.addCapital(c)
 		if w.leader == nil && c.votes {

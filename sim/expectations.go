@@ -18,7 +18,10 @@ func (r *runner) examine(e *scenarios.Expectation) Finding {
 		return Finding{Text: e.Text, Found: "nothing, because this run has no machines, so it has no leaders. To check this, leave out --on direct",
 			Pos: e.Pos, Unjudged: true}
 	}
-	facts := &FindingFacts{}
+	facts := &r.unreadFacts
+	if *facts = (FindingFacts{}); !r.brief {
+		facts = &FindingFacts{}
+	}
 	held, found := r.compare(e, facts)
 	if facts.tooMany && held {
 		return Finding{Text: e.Text, Found: "nothing, because there are too many texts to rule out a better one. Expect points instead", Pos: e.Pos, Unjudged: true}
@@ -75,6 +78,8 @@ func (r *runner) comparePlan(e *scenarios.Expectation, facts *FindingFacts) (boo
 	}
 	decided := p.DecidedAt.Sub(r.scenario.Start)
 	switch {
+	case r.brief:
+		held = e.Outcome == "" || e.Outcome == p.Outcome
 	case p.Outcome == terms.Open:
 		note(e.Outcome == "" || e.Outcome == terms.Open, "%s is open", p.ID)
 	default:

@@ -138,7 +138,7 @@ func (r *runner) finishMove(c *capital, p *pending, s tryResult) bool {
 		return false
 	}
 	r.collect()
-	c.queue = c.queue[1:]
+	c.queue = slices.Delete(c.queue, 0, 1)
 	p.played.Outcome = string(s.receipt.Outcome)
 	p.played.Code, p.played.Reason = s.receipt.Result.Code, s.receipt.Result.Reason
 	if via := s.receipt.Via; len(via) > 0 {

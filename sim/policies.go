@@ -30,11 +30,16 @@ func (r *runner) consultPolicies() {
 		}
 		for _, t := range r.tasksOf(c) {
 			if !c.tasks[t.Matter] && (c.bargainer == nil || t.Matter.Pledge != "") {
-				c.tasks[t.Matter] = true
-				r.agenda.add(r.now.Add(c.policy.Delay(t)), priorityReply, func() { r.reply(c, t) })
+				r.scheduleReply(c, t)
 			}
 		}
 	}
+}
+
+// scheduleReply notes a new task, and puts it on the agenda.
+func (r *runner) scheduleReply(c *capital, t policy.Task) {
+	c.tasks[t.Matter] = true
+	r.agenda.add(r.now.Add(c.policy.Delay(t)), priorityReply, func() { r.reply(c, t) })
 }
 
 // tasksOf asks the policy of a capital for its tasks, if it may have new ones.

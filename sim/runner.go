@@ -43,6 +43,7 @@ type runner struct {
 	state   *terms.State  // the state after all moves in report.Record
 	report  *Report
 
+	unreadFacts    FindingFacts       // takes the facts of all findings of a brief run
 	publicComments map[comment]string // what programs are told in place of the comments of policies
 }
 

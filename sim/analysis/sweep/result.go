@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 )
 
@@ -83,7 +84,13 @@ func (w *Sweep) ResultOf(run int, r *sim.Report) *Result {
 
 // playDirect plays a run on the state machine alone, without Raft.
 func (w *Sweep) playDirect(run int) (out *Result) {
-	s := w.Variant(run)
+	var s *scenarios.Scenario
+	if len(w.inputs) == 1 && w.Vary[0] == "seed" { // the parts can stay shared
+		s = new(*w.Base)
+		w.inputs[0].apply(s, w.inputs[0].draw(run))
+	} else {
+		s = w.Variant(run)
+	}
 	p := w.program.With(s)
 	if slices.ContainsFunc(w.inputs, func(in *input) bool { return in.last }) { // a window is part of the charter
 		var err error
