@@ -24,7 +24,7 @@ func (r *runner) consultPolicies() {
 		if c.policy == nil || c.machine == nil {
 			continue
 		}
-		if r.options.On == Direct && !r.mayHaveNewTasks(c, r.state.Sequence()) { // all have this state
+		if r.options.On == Direct && !r.hasWork(c) {
 			c.movesWhenAsked = r.state.Sequence() + 1
 			continue
 		}
@@ -34,6 +34,18 @@ func (r *runner) consultPolicies() {
 			}
 		}
 	}
+}
+
+// hasWork reports whether the policy of a capital must be asked in a run without faults, in which all
+// capitals have the runner's state. It is quicker than asking.
+func (r *runner) hasWork(c *capital) bool {
+	if !r.mayHaveNewTasks(c, r.state.Sequence()) {
+		return false
+	}
+	for range r.state.Unanswered(c.id) {
+		return true
+	}
+	return len(r.scenario.Parties[c.index].Policy.Joins) > 0
 }
 
 // scheduleReply notes a new task, and puts it on the agenda.

@@ -114,6 +114,9 @@ func (r *runner) connected(a, b *capital) bool { return r.reaches(a, b) && r.rea
 
 // reaches reports whether messages from one capital to another arrive.
 func (r *runner) reaches(a, b *capital) bool {
+	if r.options.On == Direct { // it plays no faults
+		return true
+	}
 	if r.reachable == nil {
 		r.reachable = make([][]bool, len(r.capitals))
 		for i, from := range r.capitals {

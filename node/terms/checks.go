@@ -244,6 +244,9 @@ func (s *State) checkSetting(set Setting) *refusal {
 	if wrong := t.Fault(set.Value); wrong != "" {
 		return refuse(RefusedMalformed, "%s", wrong)
 	}
+	if len(set.Value.Set) == 0 {
+		return nil
+	}
 	return s.checkCapitals("the value of "+t.ID, set.Value.Set...)
 }
 

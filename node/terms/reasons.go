@@ -8,6 +8,9 @@ func (b *Ballot) tally(p []Position) Tally {
 	lists := [...]*[]string{Absent: &t.Absent, Consent: &t.Consent, Object: &t.Object, Abstain: &t.Abstain, gone: &t.Absent}
 	for i, v := range b.voters {
 		list := lists[p[i]]
+		if cap(*list) == 0 {
+			*list = make([]string, 0, min(len(b.voters)-i, 8))
+		}
 		*list = append(*list, v.ID)
 	}
 	return t

@@ -152,6 +152,9 @@ func (s *State) apply(m *Move, signed func() *Submission) Result {
 		s.keepHashes(read)
 	}
 	c := s.capital(m.Capital)
+	if c.results == nil {
+		c.results = make([]stored, 0, 4)
+	}
 	c.results = append(c.results, stored{digest, r})
 	r.Events = s.events
 	return r
