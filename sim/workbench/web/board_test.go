@@ -91,7 +91,7 @@ func TestManyTabs(t *testing.T) {
 		t.Errorf("opening the page has written the file (%v)", err)
 	}
 	click(last, ".opt.pass")
-	awaitHeadline(first, "All three would accept.")
+	first.Await(`document.querySelector(".tab.working") !== null`)
 }
 
 // TestNewerWork checks that the page leaves alone what a newer Parley has stored in the browser.

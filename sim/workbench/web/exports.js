@@ -54,7 +54,7 @@ export async function briefing(ask, version, print) {
   /** @type {Exported} */
   const exported = await ask("export", { format: "html", ...version });
   const nonce = /** @type {HTMLElement} */ (document.querySelector("style[nonce]")).nonce; // the frame is also under this page's policy
-  const frame = h("iframe", { title: "The briefing", srcdoc: exported.content.replace("<style>", `<style nonce="${nonce}">`), onload: () => print && frame.contentWindow.print() });
+  const frame = h("iframe", { title: "The briefing", srcdoc: exported.content.replaceAll("<style>", `<style nonce="${nonce}">`), onload: () => print && frame.contentWindow.print() });
   const status = h("span.sub", { role: "status" });
   const save = (/** @type {string} */ words, /** @type {string} */ format) => saver(words, () => ask("export", { format, ...version }), status);
   dialog("Briefing", notesOf(exported), h("p.row", {}, button("Print", () => frame.contentWindow.print(), ".main"),
