@@ -26,7 +26,7 @@ import (
 // liveConference writes the folder of a conference with n capitals, and returns their settings.
 func liveConference(b *testing.B, n int) []*host.Config {
 	b.Helper()
-	charter := &terms.Charter{Conference: "bench"}
+	charter := &terms.Charter{Conference: "bench", Start: benchStart}
 	var ids []string
 	for i := range n {
 		ids = append(ids, fmt.Sprintf("capital-%d", i+1))
@@ -75,7 +75,7 @@ func BenchmarkLeaderCrash(b *testing.B) {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 		defer cancel()
 		for {
-			r, err := hosts[i].Node().Submit(ctx, terms.Move{Verb: terms.VerbSay, Text: "Is anybody there?"})
+			r, err := hosts[i].Node().Submit(ctx, terms.Move{Verb: terms.VerbSay, Time: benchStart, Text: "Is anybody there?"})
 			if err == nil && r.Outcome == node.Recorded {
 				return
 			}
@@ -127,7 +127,7 @@ func TestCapitalProcess(t *testing.T) {
 	}
 	go func() { // one capital submits 500 moves
 		for i := 0; i < 500 && c.Capital == "capital-1"; i++ {
-			_, _ = h.Node().Submit(context.Background(), terms.Move{Verb: terms.VerbSay, Text: "We are still here."})
+			_, _ = h.Node().Submit(context.Background(), terms.Move{Verb: terms.VerbSay, Time: benchStart, Text: "We are still here."})
 		}
 	}()
 	_, _ = io.Copy(io.Discard, os.Stdin)
@@ -214,3 +214,6 @@ func residentMiB(b *testing.B, pid int) float64 {
 	}
 	return float64(n) / 1024
 }
+
+// benchStart is the time of all moves. It lies ahead, because a leader refuses moves that are dated back.
+var benchStart = terms.Instant(time.Date(2200, 1, 1, 0, 0, 0, 0, time.UTC).Unix())

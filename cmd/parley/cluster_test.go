@@ -310,7 +310,7 @@ func TestClusterUsageErrors(t *testing.T) {
 		"consent truce --as kyiv --data DIR --context x":                  "there is no context",
 		"chair nobody --data DIR --wait 30s":                              "not a capital",
 		"admit oslo --as kyiv --data DIR --role guard --key F":            "--role takes",
-		"rotate everything --as kyiv --data DIR":                          "parley rotate certificate, or parley rotate key",
+		"rotate everything --as kyiv --data DIR":                          "parley rotate certificate, parley rotate key, or",
 		"report truce --as kyiv --data DIR --of force --against nowhere":  "there is no capital",
 		"say --as kyiv --data DIR":                                        "name one text",
 		"propose truce --as kyiv --data DIR --from /nonexistent/file.yml": "there is no file",

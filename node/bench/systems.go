@@ -29,7 +29,8 @@ const text = "We are ready to talk, here and now, and about everything."
 
 // newConference creates a conference of n capitals in a folder, and opens the conference.
 func newConference(folder string, n int) (*host.Conference, error) {
-	charter := &terms.Charter{Conference: "bench"}
+	// All moves have the time of the start. It lies ahead, because a leader refuses moves that are dated back.
+	charter := &terms.Charter{Conference: "bench", Start: terms.Instant(time.Now().AddDate(1, 0, 0).Unix())}
 	var ids []string
 	for i := range n {
 		id := fmt.Sprintf("capital-%d", i+1)
