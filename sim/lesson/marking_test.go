@@ -170,6 +170,7 @@ func TestEachStudentHasOneRow(t *testing.T) {
 		{files{"talks.yaml": work["talks.yaml"]}, "0", "with its lesson.json"},
 		{files{"cut.zip": work.zipped()[:100]}, "0", "cut.zip is damaged"},
 		{files{"empty.zip": files{}.zipped()}, "0", "no file was handed in"},
+		{files{"hidden.zip": files{"mine/.DS_Store": ""}.zipped()}, "0", "no file was handed in"},
 		{files{"notes.json": "{}"}, "0", "notes.json: this file has no exercise"},
 	}
 	for seed := range uint64(16) {

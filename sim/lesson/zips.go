@@ -125,9 +125,12 @@ func (b *budget) list(of entry, content io.ReaderAt, size int64) ([]entry, error
 	for _, f := range archive.File {
 		e := entry{path: of.path + path.Clean("/"+nameInZip(f.Name)), depth: of.depth + 1}
 		const encrypted = 1
-		switch {
-		case slices.ContainsFunc(strings.Split(e.path[len(of.path):], "/"), isLitter):
+		parts := strings.Split(e.path[len(of.path):], "/") // the first is empty
+		switch litter := slices.IndexFunc(parts, isLitter); {
+		case litter == 1:
 			continue
+		case litter > 1: // its folder can be all that there is of a student
+			e.path = of.path + strings.Join(parts[:litter], "/")
 		case f.Flags&encrypted != 0:
 			return nil, fmt.Errorf("%s has a password. Ask for the work without one", name)
 		case f.Mode().IsRegular() && !strings.HasSuffix(f.Name, `\`):
