@@ -102,7 +102,7 @@ func (w Words) whoever(ids []string) string {
 	others := without(each(w.charter.Capitals, func(c terms.Capital) string { return c.ID }), ids)
 	switch {
 	case len(ids) <= maxNames || len(others) >= len(ids) || w.verbose:
-		return w.ListAll(ids)
+		return w.Amid(ids)
 	case len(others) == 0:
 		return "all " + w.List(ids)
 	}

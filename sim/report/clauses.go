@@ -45,7 +45,15 @@ func (w Words) Tests(all []terms.Test) string { return strings.Join(each(all, w.
 
 // Limit names a red line or a need: “Who watches: Harbour, together with Patrols: at least 4 boats”.
 func (w Words) Limit(tests []terms.Test) string {
-	return text.Quoted(strings.Join(each(tests, func(t terms.Test) string { return w.term(t.Term) + ": " + w.compared(t) }), ", together with "))
+	var parts []string
+	for i, t := range tests {
+		if i > 0 && t.Term == tests[i-1].Term { // two bounds of one number
+			parts[len(parts)-1] += " and " + w.compared(t)
+		} else {
+			parts = append(parts, w.term(t.Term)+": "+w.compared(t))
+		}
+	}
+	return text.Quoted(strings.Join(parts, ", together with "))
 }
 
 // Limits writes as a clause all that a capital has against a text: "the text crosses its red line

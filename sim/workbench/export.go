@@ -104,5 +104,3 @@ func readers(s *scenarios.Scenario) (all []map[string]string) {
 	}
 	return append(all, map[string]string{"id": scenarios.Everyone, "name": "All parties, with nobody’s limits"})
 }
-
-var beyondSheet = briefing.BeyondSheet

@@ -78,6 +78,8 @@ func TestPressIsAllowed(t *testing.T) {
 		e, w, text := newEngine(), lesson.NewWork(l, time.Time{}), string(l.Files[l.Edit])
 		if w.Pack, err = l.Pack(); l != own {
 			w.Pack = nil
+		} else if err != nil {
+			t.Fatal(err)
 		}
 		board := ask(t, e, "board", object{"text": text, "work": w})
 		for _, line := range linesOf(board) {

@@ -138,7 +138,11 @@ func (t *Talks) overall() (Answer, *family) {
 		first := t.foremost(adopted)
 		f = all[slices.IndexFunc(all, func(f *family) bool { return slices.Contains(f.papers, first) })]
 	}
-	return t.answer(f), f
+	answer := t.answer(f)
+	if len(all) > 1 && len(adopted) == 0 && t.matrixOf(f).HasLimits() { // the others can have another answer
+		answer.Lead = append([]Phrase{{Text: "This is about " + text.Quoted(titles(f.drafts())) + ". "}}, answer.Lead...)
+	}
+	return answer, f
 }
 
 // verdict begins the answer with how the vote on a paper stands, since the limits do not decide it.

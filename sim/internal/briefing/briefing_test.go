@@ -106,6 +106,34 @@ script: [{at: 0h, propose: x, by: a}]
 	check(t, "a no in the script", markdown(t, parse(t, scripted), Options{}), "B objects.", "!No deal exists")
 }
 
+// TestNothingIsSaidTooSimply has answers that are true only with a further sentence.
+func TestNothingIsSaidTooSimply(t *testing.T) {
+	const file = `scenario: s
+capitals: {chair: {role: mediator}, %s}
+terms: {line: {title: Line, choice: [river, front, old]}, watch: {title: Watch, choice: [none, un]}, zone: {title: Zone, quantity: 0..30, step: 1}}
+procedures:
+  all: {stages: [{members: [north, south], rule: unanimous, window: 2d}]}
+  one: {stages: [{members: [north, south], rule: {yes: 1}, window: 2d}]}
+%s
+`
+	const draft = "plans: {x: {procedure: all, terms: {line: river, watch: un, zone: 15}}}\nscript: [{at: 0h, propose: x, by: %s}]"
+	chair, opposed := fmt.Sprintf(draft, "chair"), "north: {policy: {needs: [{line: river}]}}, south: {policy: {needs: [{line: front}]}}"
+	for name, c := range map[string][]string{
+		"points decide": {"north: {policy: {}, scores: {line: {river: 0, front: 10}}, walk_away: 8}, south: {policy: {}, scores: {line: {river: 10}}, walk_away: 8}", chair,
+			`\[river\]`, `\[front\]`, "| 10 points | 0 points |"},
+		"a broken link": {"north: {policy: {}}, south: {policy: {}}", "deals: {require: [{if: {watch: un}, then: {line: old}}]}\n" + chair,
+			"It breaks a link", "!No known limit"},
+		"against its own limit": {"north: {policy: {red_lines: [{watch: un}]}}, south: {policy: {}}", fmt.Sprintf(draft, "north"),
+			"North has consented, although the text crosses its red line", "!No known limit"},
+		"an unsure need":        {"north: {policy: {unsure: {needs: [{line: front}]}}}, south: {policy: {}}", chair, "? may need this", "!needs this"},
+		"outvoted":              {opposed, "plans: {x: {procedure: one, terms: {line: old}}}\nscript: [{at: 0h, propose: x, by: chair}]", "be outvoted", "!no objection is recorded"},
+		"two questions":         {opposed, "plans: {x: {title: Treaty, procedure: all, terms: {line: river}}, y: {procedure: one, terms: {watch: un}}}", "This is about “Treaty”."},
+		"the middle of a range": {`north: {policy: {red_lines: [{zone: ">= 10", term: {zone: "<= 19"}}]}}, south: {policy: {red_lines: [{zone: "< 10"}, {zone: "> 19"}]}}`, chair, "What must give way", "!The gap"},
+	} {
+		check(t, name, markdown(t, parse(t, fmt.Sprintf(file, c[0], c[1])), Options{}), c[2:]...)
+	}
+}
+
 func TestWorkingText(t *testing.T) {
 	s := load(t, "trade", "script:", "  second: {title: Second, based_on: paper, working: true, terms: {guarantees: true}}\nscript:\n  - {at: 0h, propose: second, by: mediator}")
 	check(t, "the mediator", markdown(t, s, Options{}), "# A deal is one change away.", "“Second”, a working text, would be adopted.", "Working text, not tabled", "| 2 Security guarantees | no | yes |")

@@ -148,6 +148,9 @@ func (a *asking) opening(p *feasible.Prospect, o feasible.Opening) Cell {
 			doubts = append(doubts, "unsure: ask whether "+a.amid(l.Capital)+must)
 		}
 	}
+	if len(o.Limits) > 1 {
+		parts = append(parts, "that is "+counted(len(o.Limits), "concession"))
+	}
 	cell := Cell{Text: strings.Join(parts, "; "), Note: strings.Join(slices.Compact(doubts), "; "), style: doc.Bold, asks: true}
 	if i := slices.IndexFunc(p.Ways, func(w feasible.Way) bool {
 		return !slices.ContainsFunc(o.Limits, func(l feasible.Limit) bool {

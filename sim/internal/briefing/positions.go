@@ -37,6 +37,11 @@ func (t *Talks) mustChange(f *family) map[string][]feasible.Change {
 	} else if len(p.Ways) > 0 {
 		all = slices.Clone(p.Ways[0].Changes)
 	}
+	for i, way := range p.Ways { // a walk-away is about no article, so its clash does not show what would change
+		if i > 0 && slices.ContainsFunc(way.Limits, func(l feasible.Limit) bool { return l.Kind == feasible.WalkAway }) {
+			all = append(all, way.Changes...)
+		}
+	}
 	for _, c := range p.Clashes {
 		for _, o := range c.Either {
 			all = append(all, o.Opens...)
@@ -52,6 +57,19 @@ func (t *Talks) mustChange(f *family) map[string][]feasible.Change {
 func (t *Talks) isDisputed(f *family, a *matrix.Article) bool {
 	refuseAbsence, _ := a.Judge(nil, nil)
 	return t.mustChange(f)[a.ID] != nil || len(refuseAbsence) > 0 || a.IsLinked() || len(a.Free(nil)) < len(a.Choices)
+}
+
+// mayNeed reports whether all needs of a party that are about a term are unsure.
+func (t *Talks) mayNeed(party, term string) (unsure bool) {
+	p := matrix.PartyOf(t.s, party).Policy
+	for i := 0; p != nil && i < len(p.Needs); i++ {
+		if slices.ContainsFunc(p.Needs[i], func(x terms.Test) bool { return x.Term == term }) {
+			if unsure = p.IsUnsure("needs", i); !unsure {
+				return false
+			}
+		}
+	}
+	return unsure
 }
 
 // judge returns who refuses and who needs a value, by itself or in any of some papers.
@@ -168,7 +186,9 @@ func (t *Talks) position(f *family, a *matrix.Article, c matrix.Choice, open []m
 			}
 		}
 		row[0] = row[0].And(doc.Below, only(points != nil, "Points: "+strings.Join(points, ", ")))
-		return append(row, doc.In(doc.No, t.refusers(refuse, a.ID, &v)), doc.In(doc.Plain, t.names(need...)))
+		return append(row, doc.In(doc.No, t.refusers(refuse, a.ID, &v)), doc.In(doc.Plain, text.UpperFirst(text.Join(each(need, func(id string) string {
+			return t.amid(id) + only(t.mayNeed(id, a.ID), " (unsure)")
+		}), "and"))))
 	}
 	for _, id := range parties {
 		x := terms.Setting{Term: a.ID, Value: v}

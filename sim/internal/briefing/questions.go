@@ -41,6 +41,9 @@ func (t *Talks) questions(f *family) *doc.Table {
 			var suits, ask []string
 			for _, id := range m.Parties {
 				cell, star := doc.In(doc.Yes, t.known(f, id, terms.Setting{Term: a.ID, Value: v})), only(t.saysOtherwise(f, id, a.ID, c), " *")
+				if cell != nil && t.mayNeed(id, a.ID) { // the value suits it, but the analyst doubts that it insists
+					cell[0].Style = doc.Ask
+				}
 				if cell == nil {
 					cell, ask = doc.In(doc.Ask, "ask"+star), append(ask, t.amid(id)+star)
 				} else {
@@ -133,6 +136,9 @@ func (t *Talks) known(f *family, party string, x terms.Setting) string {
 		if slices.ContainsFunc(slices.Concat(matrix.PartyOf(t.s, party).Policy.Needs...), func(test terms.Test) bool {
 			return test.Term == x.Term && test.Op == terms.OpIn && len(test.Values) == 1
 		}) {
+			if t.mayNeed(party, x.Term) {
+				return "may need this"
+			}
 			return "needs this"
 		}
 		return "accepts"

@@ -8,6 +8,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	doc "github.com/parley-sim/parley/sim/internal/document"
 	"github.com/parley-sim/parley/sim/internal/standing"
+	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -95,13 +96,25 @@ func (a *asking) signature(p *paper) {
 
 // simulation says on what a simulated adoption rests.
 func (a *asking) simulation(p *paper) {
-	refusers := a.book.Refusers(each(a.standings(p), func(x standing.Standing) standing.Standing {
+	all := each(a.standings(p), func(x standing.Standing) standing.Standing {
 		if x.Is == standing.NotAsked { // the vote was won without it, but its limits are known
 			return a.book.Expected(x.Party, p.text)
 		}
 		return x
-	}))
-	a.say(only(p.from != nil, "It is no forecast."), only(refusers == "", "No known limit stands in the way."), refusers, a.unknown(p))
+	})
+	against := filled(a.book.Refusers(all))
+	for _, x := range all { // its author, or the script, consents whatever is assumed
+		if limits := a.w.Limits([]string{x.Party}, x.Limits); (x.Is == standing.Own || x.Is == standing.Accepts) && !x.Computed && limits != "" {
+			against = append(against, a.w.Do([]string{x.Party}, "has consented", "have consented")+", although "+limits+".")
+		}
+	}
+	for _, link := range a.s.Requirements {
+		if policy.AllHold(link.If, p.text) && !policy.AllHold(link.Then, p.text) {
+			against = append(against, "It breaks a link: "+a.w.Limit(link.If)+" needs "+a.w.Limit(link.Then)+".")
+		}
+	}
+	a.say(only(p.from != nil, "It is no forecast."), only(against == nil, "No known limit stands in the way."))
+	a.say(append(against, a.unknown(p))...)
 }
 
 // duration says when an agreement begins or ends, or why it has ended. It can be "".

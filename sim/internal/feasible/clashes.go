@@ -102,5 +102,10 @@ func gapOf(either []Opening) *Gap {
 	if g == nil || magnitude(&g.Low) >= magnitude(&g.High) {
 		return nil
 	}
+	for _, o := range either { // a party that wants the middle stands on neither side
+		if all := o.Opens[0].Either; magnitude(&all[0].Low) > magnitude(&g.Low) && magnitude(&all[len(all)-1].High) < magnitude(&g.High) {
+			return nil
+		}
+	}
 	return g
 }

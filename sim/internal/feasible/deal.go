@@ -23,7 +23,7 @@ type Change struct {
 	Either   []Choice     // all values that serve, To among them, with any of those of the other changes
 
 	InNoDraft bool     // no tabled paper has the value To
-	Unknown   []string // the parties with a vote of which it is not known that To suits them
+	Unknown   []string // the parties with a vote, and not outvoted, of which it is not known that To suits them
 	Untried   bool     // both, and no concession opens it: it passes only because nothing is recorded
 }
 
@@ -134,7 +134,9 @@ func (sp *space) deal(f *found, limits []Limit) *Deal {
 func (sp *space) changes(f *found, vars []int, limits []Limit) (all []Change) {
 	var asked []string
 	for _, party := range f.asked() {
-		asked = append(asked, sp.s.Parties[party].Capital)
+		if f.vote.scripted[party] || f.stance(f.node, party) == accepts { // the text passes without the others
+			asked = append(asked, sp.s.Parties[party].Capital)
+		}
 	}
 	asked = Alphabetical(&sp.s.Charter, asked)
 	options := f.widen(vars)

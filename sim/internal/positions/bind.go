@@ -13,7 +13,7 @@ import (
 )
 
 // ErrOtherText is the error about a sheet that does not belong to a scenario.
-var ErrOtherText = errors.New("most articles of the sheet are not in this scenario; import the sheet as a new one")
+var ErrOtherText = errors.New("most articles of the sheet are not in this scenario; if they were only renamed, pair them with --same; else import the sheet as a new one")
 
 // binder fits a sheet to that of the scenario into which it returns.
 type binder struct {
