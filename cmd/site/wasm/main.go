@@ -34,7 +34,9 @@ func main() {
 			answer, err := engine.Ask(context.Background(), name, json.RawMessage(data), func(part any) {
 				onProgress.Invoke(toJSON(part))
 				if time.Since(paused) > 15*time.Millisecond { // a pause can take 4 ms
-					time.Sleep(time.Nanosecond) // lets JavaScript run, so that the page can ask another question
+					// Lets JavaScript run, so that the page can ask another question. A shorter pause can be
+					// over before Go has left its scheduler.
+					time.Sleep(time.Millisecond)
 					paused = time.Now()
 				}
 			})
