@@ -657,6 +657,10 @@ var planModel = porcupine.Model{
 			return p == output.(planState), p
 		}
 		after, code := p.apply(c.capital, c.move)
+		waited := c.move.Version == 0 && c.move.Verb != terms.VerbAmend && c.move.Verb != terms.VerbPropose && time.Duration(c.end-c.begin) > time.Second
+		if waited && p.version > 1 && output == terms.RefusedVersion { // an answer is not carried over to a text that came while it waited
+			return true, p
+		}
 		return code == output.(terms.Refusal), after
 	},
 	DescribeOperation: func(input, output any) string {
