@@ -28,6 +28,7 @@ func testPrograms(t *testing.T, commit string, release, present version) {
 		o.addTags(t, v)
 		o.addScenarios(u, filepath.Join(release.source, "scenarios"))
 		o.addAnalyses(u, filepath.Join(release.source, "scenarios"))
+		o.addExports(u)
 		o.addCluster(u)
 		return o
 	}
@@ -133,6 +134,23 @@ func (o offer) addAnalyses(u user, library string) {
 		out, _, status := u.try(args...)
 		o.add("parley %s --json has the status %d", command, status)
 		o.addOutput(u.t, args[0], out)
+	}
+}
+
+// addExports adds which values the exports of a scenario name, if the version has exports.
+func (o offer) addExports(u user) {
+	scenario, err := filepath.Abs("testdata/fallback.yaml")
+	check(u.t, err)
+	for _, flags := range []string{"-o all.md", "-o all.csv", "--for south -o south.md", "--for south -o south.csv"} {
+		args := strings.Fields(flags)
+		if _, _, status := u.try(append([]string{"export", scenario}, args...)...); status != 0 {
+			continue
+		}
+		written, err := os.ReadFile(filepath.Join(u.folder, args[len(args)-1]))
+		check(u.t, err)
+		for _, value := range regexp.MustCompile(`\b(never|moratorium)\b`).FindAll(written, -1) {
+			o.add("export fallback.yaml %s names the value %s", flags, value)
+		}
 	}
 }
 
