@@ -146,7 +146,7 @@ func TestLeaderWithoutClocksRecordsNothing(t *testing.T) {
 	})
 }
 
-// TestLateMoves checks that no capital can date a move back by more than maxLate, even if no later
+// TestLateMoves checks that no capital can date a move back by more than the stated 5 s, even if no later
 // move is in the record. A repeated move still gets its first result.
 func TestLateMoves(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
@@ -159,7 +159,7 @@ func TestLateMoves(t *testing.T) {
 			time.Sleep(time.Minute)
 			for back := 40 * time.Second; back >= 0; back -= 4 * time.Second {
 				r := c.submit(id, statementAfter(-back))
-				if late := back > maxLate; late != (r.Result.Code == terms.RefusedTime) || late == (r.Result.Sequence > 0) {
+				if late := back > 5*time.Second; late != (r.Result.Code == terms.RefusedTime) || late == (r.Result.Sequence > 0) {
 					t.Errorf("%s dated a move back by %v: got %+v", id, back, r)
 				}
 			}
