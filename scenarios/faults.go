@@ -2,7 +2,6 @@ package scenarios
 
 import (
 	"slices"
-	"time"
 
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 )
@@ -36,8 +35,7 @@ func (p *parser) fault(k FaultKind, f value) *Fault {
 	case FaultPartition:
 		p.partition(out, v)
 	case FaultSlow:
-		out.Links = p.linksOf(v, "slow")
-		out.By = p.raftTime(p.detail(f, v, "by", "the delay, such as 200ms"), time.Microsecond, time.Hour)
+		p.slow(out, f, v)
 	case FaultDrop:
 		out.Links = p.linksOf(v, "drop")
 		out.Rate = p.rate(p.detail(f, v, "rate", "the part of the messages that is lost, such as 30%"))

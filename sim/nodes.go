@@ -11,6 +11,7 @@ import (
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/storage"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/bubble"
 	"github.com/parley-sim/parley/sim/check"
 	"github.com/parley-sim/parley/sim/network"
@@ -25,7 +26,8 @@ type nodes struct {
 }
 
 func newNodes(r *runner) *nodes {
-	return &nodes{Network: network.New(network.Config{Seed: r.seed, Trace: r.watch.messages(r.options.Trace)}), r: r}
+	config := network.Config{Seed: r.seed, RPCTimeout: scenarios.RaftPatience, Trace: r.watch.messages(r.options.Trace)}
+	return &nodes{Network: network.New(config), r: r}
 }
 
 // nodeMachine is a capital's [Machine] that runs in this process, on the simulated network.

@@ -1,0 +1,30 @@
+package scenarios
+
+import (
+	"slices"
+	"time"
+)
+
+// RaftPatience is how long a simulated machine waits for the answer to a request of Raft.
+const RaftPatience = 500 * time.Millisecond
+
+// RoundTrip returns the longest delay that a fault adds to a message and its answer together. From
+// [RaftPatience] on, no answer comes in time.
+func (f *Fault) RoundTrip() time.Duration {
+	hasWayBack := func(l Link) bool { return slices.Contains(f.Links, Link{From: l.To, To: l.From}) }
+	if f.By > 0 && slices.ContainsFunc(f.Links, hasWayBack) {
+		return 2 * f.By
+	}
+	return f.By
+}
+
+// slow reads which lines become slow, and by how much. v is the value of the key "slow" in the step f.
+func (p *parser) slow(out *Fault, f, v value) {
+	out.Links = p.linksOf(v, "slow")
+	by := p.detail(f, v, "by", "the delay, such as 200ms")
+	out.By = p.raftTime(by, time.Microsecond, time.Hour)
+	if trip := out.RoundTrip(); trip >= RaftPatience {
+		p.warn(by, "a message and its answer take %v, and Raft waits only %v, so for Raft this line is as good as cut: write a delay below %v, or write cut",
+			trip, RaftPatience, RaftPatience/(trip/out.By))
+	}
+}
