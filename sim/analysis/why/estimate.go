@@ -28,7 +28,7 @@ func Estimate(s *scenarios.Scenario, base *sim.Report, o Options) time.Duration 
 	}
 	each, r := fastest(trial{})
 	total := each * time.Duration(x.planned)
-	if r == leftOut {
+	if r == leftOut || r == unpromising {
 		total += base.WallTime * time.Duration(min(x.planned, x.budget))
 	} else if len(x.idle.plans) > 0 || len(s.Script) > 100 {
 		// Each listed change is played whole, twice, and once more after the file was parsed again.

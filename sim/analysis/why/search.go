@@ -1,7 +1,6 @@
 package why
 
 import (
-	"cmp"
 	"context"
 	"iter"
 	"slices"
@@ -39,7 +38,7 @@ type changeSearch struct {
 
 // newSearch returns a search that knows the changes to try.
 func newSearch(ctx context.Context, f *changeFinder, player Player) (*changeSearch, error) {
-	x := &changeSearch{changeFinder: f, ctx: ctx, player: player, budget: cmp.Or(f.options.RaftRuns, DefaultRaftRuns),
+	x := &changeSearch{changeFinder: f, ctx: ctx, player: player, budget: raftRunsAllowed(f.scenario, f.options),
 		texts: map[uint64]bool{}, tried: Tried{ByKind: map[Kind]int{}, Plays: 1}}
 	if f.base.On != string(sim.Direct) {
 		x.tried.RealRuns = 1
@@ -89,7 +88,8 @@ func (x *changeSearch) findFlips() (found []*trial, combined bool) {
 // playPairs plays the changes in pairs, and returns the pairs that lead to the goal. It leaves out
 // changes that reach the goal alone, and those without a known outcome.
 func (x *changeSearch) playPairs() (found []*trial) {
-	pairs, n := pairsOf(slices.DeleteFunc(slices.Clone(x.singles), func(t *trial) bool { return t.result != missed && t.result != tooLong }))
+	needsNoPartner := func(t *trial) bool { return t.result != missed && t.result != tooLong && t.result != unpromising }
+	pairs, n := pairsOf(slices.DeleteFunc(slices.Clone(x.singles), needsNoPartner))
 	if x.tried.LongSingles > 0 { // then not all answers are tried together either
 		x.tried.LongPairs = n.Pairs + n.PairsOfAnswers + n.PairsOfValues
 		return nil

@@ -30,13 +30,14 @@ type trial struct {
 type result int
 
 const (
-	leftOut   result = iota // it was not played: it needs real Raft, and no more such runs are allowed
-	failed                  // the run on real Raft failed
-	tooLong                 // it was not played: capitals bargain, and no more negotiations are allowed
-	unwritten               // the changes could not be written into the text of the file
-	void                    // Parley refuses the changed file, or a new time makes it refuse a move
-	missed                  // the plan did not reach the goal
-	reached                 // the plan reached the goal
+	leftOut     result = iota // it was not played: it needs real Raft, and no more such runs are allowed
+	unpromising               // it was not played: it needs real Raft, and misses the goal without slow lines
+	failed                    // the run on real Raft failed
+	tooLong                   // it was not played: capitals bargain, and no more negotiations are allowed
+	unwritten                 // the changes could not be written into the text of the file
+	void                      // Parley refuses the changed file, or a new time makes it refuse a move
+	missed                    // the plan did not reach the goal
+	reached                   // the plan reached the goal
 )
 
 // succeeds reports whether the changes of a trial lead to the goal.
@@ -71,7 +72,7 @@ func (x *changeSearch) count(t *trial) {
 		x.tried.Larger++
 	}
 	switch {
-	case t.result == leftOut:
+	case t.result == leftOut, t.result == unpromising:
 		x.tried.LeftOut++
 	case t.result == failed:
 		x.tried.Failed++
@@ -182,6 +183,9 @@ func (x *changeSearch) playWithoutMachines(t *trial) {
 	p = p.With(&v.Scenario)
 	x.playProgram(t, p)
 	x.checkDelays(t, p)
+	if t.result == leftOut && choosesRaftRuns(x.scenario, x.options) {
+		x.setAsideIfUnpromising(t, p, &v.Scenario)
+	}
 }
 
 // playProgram plays a changed scenario without machines, if this can show the outcome.

@@ -20,7 +20,7 @@ type Options struct {
 	To       string // the outcome to look for: one of Goals(), or "" for the default (see [Goal])
 	Singles  bool   // try only single changes
 	Limit    int    // the greatest number of flips in the answer (see [Flip]); similar flips count as one; 0 for DefaultLimit
-	RaftRuns int    // the greatest number of runs on real Raft; 0 for DefaultRaftRuns
+	RaftRuns int    // the greatest number of runs on real Raft; 0 for DefaultRaftRuns, or for a few if a line is too slow for Raft
 
 	// Negotiations limits the single changes and pairs that are played if capitals bargain, since each
 	// is a whole negotiation. With 0, the limit depends on the size of the talks.

@@ -1,0 +1,65 @@
+package why
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+)
+
+// Only real Raft shows what a slow line does. If the line is too slow for Raft, such a run is also a
+// hundred times as long, since the machines wait for each timeout. So a run without machines, in which
+// the line is cut, chooses the changes that are worth it. That run proves nothing: a move can
+// still arrive over a slow line, though its answer does not.
+
+// movePatience is how long a capital waits for the answer to a move that it sends to another.
+const movePatience = 2 * time.Second
+
+// hasTooSlowLine reports whether the script makes a line so slow that Raft gets no answer on it.
+func hasTooSlowLine(s *scenarios.Scenario) bool {
+	return slices.ContainsFunc(s.Script, func(step scenarios.Step) bool {
+		return step.Fault != nil && step.Fault.RoundTrip() >= scenarios.RaftPatience
+	})
+}
+
+// choosesRaftRuns reports whether only promising changes are played on real Raft.
+func choosesRaftRuns(s *scenarios.Scenario, o Options) bool {
+	return o.RaftRuns == 0 && hasTooSlowLine(s)
+}
+
+// raftRunsAllowed returns how many changes may be played on real Raft.
+func raftRunsAllowed(s *scenarios.Scenario, o Options) int {
+	if choosesRaftRuns(s, o) {
+		return cmp.Or(o.Limit, DefaultLimit) // no more can be listed
+	}
+	return cmp.Or(o.RaftRuns, DefaultRaftRuns)
+}
+
+// withoutSlowLines returns the scenario with a cut in place of each line that is too slow for a
+// move, and without the other delays.
+func withoutSlowLines(s *scenarios.Scenario) *scenarios.Scenario {
+	copied := *s
+	copied.Script = slices.Clone(s.Script)
+	for i, step := range s.Script {
+		if step.Fault == nil || step.Fault.Kind != scenarios.FaultSlow {
+			continue
+		}
+		fault := *step.Fault
+		fault.By = 0
+		if step.Fault.RoundTrip() >= movePatience {
+			fault.Kind = scenarios.FaultCut
+		}
+		copied.Script[i].Fault = &fault
+	}
+	return &copied
+}
+
+// setAsideIfUnpromising keeps a trial from real Raft if it misses the goal without slow lines.
+func (x *changeSearch) setAsideIfUnpromising(t *trial, p *sim.Program, s *scenarios.Scenario) {
+	r, err := p.With(withoutSlowLines(s)).PlayFaults(x.options.Seed)
+	if err == nil && !x.goal.reached(planOf(r, x.view.ID)) {
+		t.result = unpromising
+	}
+}
