@@ -50,7 +50,7 @@ func (e *env) lessonCommand() *cli.Command {
 			boolFlag("instructor", "start: write the instructor's notes too"),
 			jsonFlag(),
 			boolFlag("allow-programs", "report: run the programs of the students; check: run those of an exercise that does not come with Parley"),
-			&cli.StringSliceFlag{Name: "exercise", Usage: "report: grade your own exercise by its folder `DIR`, not by the copies that students hand in; repeat it for earlier versions"},
+			&cli.StringSliceFlag{Name: "exercise", Usage: "report: only exercise `N`, with one line for each student. Or the folder of your own exercise, which then counts instead of the copies that students hand in; repeat it for earlier versions"},
 			&cli.StringFlag{Name: "junit", Usage: "report: write JUnit XML to file `F`"},
 			&cli.StringFlag{Name: "csv", Usage: "report: write a table for a spreadsheet to file `F`"},
 		),
@@ -330,19 +330,20 @@ func (l *lessonCall) reportClass(dirs []string) error {
 		return err
 	}
 	programs := l.c.Bool("allow-programs")
-	marking := lesson.Marking{Programs: programs, Player: func(x *lessons.Lesson) lesson.Player { return &lessonPlayer{l.pool, programs, x.Number == 0} }}
-	for _, path := range l.c.StringSlice("exercise") {
-		x, err := lesson.Load(path)
-		if err != nil {
-			return err
-		}
-		marking.Originals = append(marking.Originals, x)
+	only, originals, err := exercisesToMark(l.c.StringSlice("exercise"))
+	if err != nil {
+		return err
 	}
+	marking := lesson.Marking{Programs: programs, Originals: originals,
+		Player: func(x *lessons.Lesson) lesson.Player { return &lessonPlayer{l.pool, programs, x.Number == 0} }}
 	stop := l.countSeconds("marking")
 	all, err := marking.GradeAll(l.c.Context, dirs)
 	stop()
 	if err != nil {
 		return err
+	}
+	if only != nil {
+		all = lesson.OnlyExercise(all, only)
 	}
 	err = errors.Join(writeFile(junit, func(w io.Writer) error { return lesson.JUnit(w, all) }),
 		writeFile(table, func(w io.Writer) error { return lesson.CSV(w, all) }))

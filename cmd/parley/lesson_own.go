@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"slices"
+	"strconv"
 
 	"github.com/parley-sim/parley/scenarios/lessons"
 	"github.com/parley-sim/parley/sim"
@@ -29,6 +30,30 @@ func findExercise(word string) (*lessons.Lesson, error) {
 		return lesson.Load(word)
 	}
 	return x, err
+}
+
+// exercisesToMark reads the values of --exercise: the one exercise to report, or nil for all, and the
+// teacher's own exercises.
+func exercisesToMark(values []string) (only *lessons.Lesson, originals []*lessons.Lesson, err error) {
+	for _, value := range values {
+		x, err := lesson.Load(value)
+		if err == nil {
+			originals = append(originals, x)
+			continue
+		}
+		x, unknown := lesson.Find(value)
+		if _, notNumber := strconv.Atoi(value); unknown != nil && notNumber != nil {
+			return nil, nil, err
+		}
+		if unknown != nil {
+			return nil, nil, unknown
+		}
+		if len(values) > 1 {
+			return nil, nil, usagef("lesson report: --exercise %s reports only that exercise: leave out the other --exercise", value)
+		}
+		only = x
+	}
+	return only, originals, nil
 }
 
 // headed returns a text of an exercise below its title, without characters that control a terminal.

@@ -239,12 +239,7 @@ func (k *marker) gradeSender(who sender) (rows []Summary) {
 			rows = append(rows, g)
 			continue
 		}
-		if g.beats(&rows[at]) {
-			rows[at] = g
-		}
-		if note := "the best of several copies"; !slices.Contains(rows[at].Notes, note) {
-			rows[at].Notes = append(rows[at].Notes, note)
-		}
+		rows[at] = bestCopy(rows[at], g)
 	}
 	unread = unread[:min(len(unread), 3)]
 	if rows == nil {
@@ -254,6 +249,9 @@ func (k *marker) gradeSender(who sender) (rows []Summary) {
 		return []Summary{Summarize(nil, nil, inputf("%s", strings.Join(unread, "; ")))}
 	}
 	rows[0].Notes = append(rows[0].Notes, unread...)
+	for i := range rows {
+		rows[i].unread = unread
+	}
 	return rows
 }
 

@@ -50,6 +50,8 @@ type Summary struct {
 	technical  bool     // the error is not the student's or the teacher's
 	byCopy     bool     // a teacher's own exercise was graded by the student's copy
 	inDownload bool     // a platform has named the student
+	absent     bool     // the student has handed in only other exercises
+	unread     []string // why some of the files that the student has sent could not be read
 	place      string   // for a folder in a zip: the path by which its student is named
 	content    [32]byte // the hash of the progress and the files
 }
@@ -84,6 +86,9 @@ func Summarize(f *Folder, g *Grade, err error) Summary {
 func (g *Summary) whyNot(feedback bool) string {
 	if g.Error != "" {
 		return strings.Join(strings.Fields(text.OneLine(g.Error)), " ")
+	}
+	if g.absent {
+		return g.noWork()
 	}
 	if len(g.Unanswered) > 0 {
 		return "no prediction for " + text.Join(g.Unanswered, "and")
@@ -169,6 +174,10 @@ func JUnit(w io.Writer, grades []Summary) error {
 		if g.Error != "" {
 			suite.AddTestcase(junit.Testcase{Name: "can be graded", Classname: class, Time: "0.000",
 				Error: &junit.Result{Message: "not graded", Type: "input", Data: text.Clean(g.Error)}})
+		}
+		if g.absent {
+			suite.AddTestcase(junit.Testcase{Name: "is handed in", Classname: class, Time: "0.000",
+				Failure: &junit.Result{Message: g.noWork(), Type: "input"}})
 		}
 		for _, q := range g.Unanswered {
 			suite.AddTestcase(junit.Testcase{Name: q, Classname: class + ".question", Time: "0.000",
