@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -35,11 +36,15 @@ func (p *parser) terms(f value) {
 // term reads one term: its kind, the values that it allows, and its other keys.
 func (p *parser) term(id string, v value) terms.Term {
 	t := terms.Term{ID: id, Title: readKey(v, "title", p.text), Unit: readKey(v, "unit", p.text)}
+	kindHint := "for a number from 0 to 90, write " + id + ": {quantity: 0..90}; for true or false, write " + id + ": {flag: true}"
+	if v.kind == scalar || v.kind == list {
+		p.problem(v.pos, v.path, cmp.Or(p.spaceHint(v.pos.Line), kindHint), "a term must be a mapping, not %s; possible keys: %s", v.describe(), joinWords(keysOf["term"], "and"))
+	}
 	p.checkMapping(v, "a term", keysOf["term"])
 	kinds := words([]terms.Kind{terms.KindFlag, terms.KindChoice, terms.KindQuantity, terms.KindDuration, terms.KindSet})
 	given := slices.DeleteFunc(slices.Clone(kinds), func(kind string) bool { return !v.has(kind) })
 	if len(given) != 1 {
-		hint, found := "if the value is only true or false, write "+id+": {flag: true}", ""
+		hint, found := kindHint, ""
 		if len(given) > 1 {
 			hint, found = "", ", but this has "+joinWords(given, "and")
 		}
@@ -86,15 +91,18 @@ func (p *parser) term(id string, v value) terms.Term {
 
 // quantities reads the range of a quantity: 0..30000, or "0 to 30 000".
 func (p *parser) quantities(t *terms.Term, v value) (least, most terms.Number) {
+	const how = "write the least and the greatest value, such as 0..90"
+	if v.kind != scalar {
+		p.reject(v, "a quantity needs a range, not %s: %s", v.describe(), how)
+	}
 	from, to, isRange, err := spelling.NumberRange(p.word(v), unitsOf(t)...)
 	if err != nil {
 		p.reject(v, "%v", err)
 	}
-	least, most = readEnds(p, v, from, to, func(end value) terms.Number { return p.amount(t, end) })
 	if !isRange {
-		p.reject(v, "%s is not a range: write the least and the greatest value, such as 0..30000", quote(v.text))
+		p.reject(v, "%s is not a range: %s", quote(v.text), how)
 	}
-	return least, most
+	return readEnds(p, v, from, to, func(end value) terms.Number { return p.amount(t, end) })
 }
 
 // warnOfEqualLengths warns if tests cannot tell two values of a duration term apart.

@@ -28,7 +28,7 @@ capitals:
   paris:
 ---
 terms:
-  truce: # error: terms.truce: a term must have exactly one of the keys flag, choice … if the value is only true or false, write truce: {flag: true}
+  truce: # error: terms.truce: a term must have exactly one of the keys flag, choice … for true or false, write truce: {flag: true}
   force: {choice: [none, un, coalition]}
   troops: {quantity: 0..30000, step: 1000}
   length: {duration: [14d, 30d]}

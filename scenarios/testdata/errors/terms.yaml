@@ -4,7 +4,7 @@ terms:
   c: {flag: false} # error: terms.c.flag: false has no meaning here; leave the key out
   d: {choice: [x]} # error: terms.d.choice: a choice needs two options or more
   e: {choice: [x, x]} # error: terms.e.choice[1]: x is given twice
-  f: {quantity: 5} # error: terms.f.quantity: "5" is not a range: write the least and the greatest value, such as 0..30000
+  f: {quantity: 5} # error: terms.f.quantity: "5" is not a range: write the least and the greatest value, such as 0..90
   g: {quantity: 5..1} # error: terms.g.quantity: 5 is more than 1
   h: {quantity: 0..x} # error: terms.h.quantity: "x" is not a number
   i: {quantity: 0..10, step: 0} # error: terms.i.step: a step must be more than 0
