@@ -52,6 +52,7 @@ type env struct {
 	stdout io.Writer
 	stderr io.Writer
 	pool   *worker.Pool // processes that play scenarios
+	began  bool         // the command line was accepted, and its command has begun
 }
 
 // run executes one command line and returns the exit status: see [sim.Status].
@@ -86,6 +87,9 @@ func run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.
 	if err == nil {
 		err = app.RunContext(ctx, append([]string{"parley"}, arranged...))
 	}
+	if err != nil && !e.began {
+		err = errors.Join(err, replaceOldJUnit(args[1:], err))
+	}
 	return e.report(err)
 }
 
@@ -113,6 +117,11 @@ func (e *env) app() *cli.App {
 	}
 	for _, c := range app.Commands {
 		c.OnUsageError, c.Before, c.HideHelp, c.Flags = app.OnUsageError, checkArguments, true, append(c.Flags, helpFlag())
+		action := c.Action
+		c.Action = func(ctx *cli.Context) error {
+			e.began = true
+			return action(ctx)
+		}
 	}
 	return app
 }
