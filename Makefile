@@ -25,13 +25,13 @@ build: ## build bin/parley
 dist: ## build archives for Linux, macOS and Windows in dist/, with their checksums (TARGETS=linux/amd64 builds one)
 	$(GO) run ./cmd/dist -version "$(VERSION)" $(TARGETS)
 
-site: ## build the workbench as one HTML file, which works without Parley and without a network
+site: ## build the workbench and the manual as one HTML file each; they work without Parley and without a network
 	$(GO) run ./cmd/site -out dist/parley.html
 
 # The tests of clusters mostly wait, so the number of packages that are tested at the same time is twice the number of processors.
 PACKAGES := $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN || echo 2))))
 # The packages with pages. A browser needs a processor of its own, so these are tested apart.
-PAGES := ./cmd/site ./sim/report/page ./sim/workbench/web ./sim/class/...
+PAGES := ./cmd/site ./cmd/internal/manual ./sim/report/page ./sim/workbench/web ./sim/class/...
 
 # The tests note their ports in this folder, so that none takes the port of another's crashed capital.
 test long race releases pages: export PARLEY_TEST_PORTS = $(CURDIR)/bin/test-ports
@@ -54,7 +54,7 @@ endif
 race: export PARLEY_CHROMIUM = none
 race: export PARLEY_FIREFOX = none
 # These packages start no goroutines, so the race detector would only slow them down. The tests that it skips run other programs.
-SEQUENTIAL := /scenarios|/node/terms|/sim/policy|/sim/report$$|/sim/lesson|/sim/internal|/sim/analysis/power
+SEQUENTIAL := /scenarios|/node/terms|/sim/policy|/sim/report$$|/sim/lesson|/sim/internal|/sim/analysis/power|/cmd/internal/manual
 # These slow tests edit files, read sheets, and count votes or bytes. Other tests of their packages look for races.
 SEQUENTIAL_TESTS := Agree|PagesOfTheLibraryAreSmall|FormKeepsOtherLines|PaperNeverChanges|PressIsAllowed|NoCellIsLost
 SEQUENTIAL_TESTS := $(SEQUENTIAL_TESTS)|SamePositionsInEveryLayout|ShuffledTables|ShuffledCells|SheetReturns|OwnSheetsReturn

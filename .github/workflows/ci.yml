@@ -39,9 +39,9 @@ jobs:
           make build
           bin/parley version | grep -F "parley ${GITHUB_REF_NAME#v}+"
       - run: make dist site
-      - name: Attach the archives and the page
+      - name: Attach the archives, the page and the manual
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
           gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --verify-tag --title "Parley ${GITHUB_REF_NAME#v}" --notes ""
-          gh release upload "$GITHUB_REF_NAME" dist/parley-* dist/SHA256SUMS dist/parley.html --clobber
+          gh release upload "$GITHUB_REF_NAME" dist/parley-* dist/SHA256SUMS dist/parley.html dist/manual.html --clobber

@@ -1,5 +1,5 @@
 // Dist builds archives for people without Go: run it with `make dist`. Each archive has the program
-// as one file, the licences of all that it links, and the guides. The same sources and the same
+// as one file, the licences of all that it links, and the manual. The same sources and the same
 // version of Go give the same archives.
 package main
 
@@ -23,6 +23,7 @@ import (
 	"testing/fstest"
 	"time"
 
+	"github.com/parley-sim/parley/cmd/internal/manual"
 	"github.com/parley-sim/parley/cmd/internal/notices"
 )
 
@@ -105,7 +106,11 @@ func documents(system, processor string) (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	files := map[string][]byte{"LICENSE": licence, "NOTICES.txt": []byte(linked), "README.txt": readme}
+	onePage, err := manual.Build(os.DirFS("."))
+	if err != nil {
+		return nil, err
+	}
+	files := map[string][]byte{"LICENSE": licence, "NOTICES.txt": []byte(linked), "README.txt": readme, "manual.html": onePage}
 	pages, err := guides(os.DirFS("."))
 	for name, content := range pages {
 		files["guides/"+name] = content

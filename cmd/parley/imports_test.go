@@ -46,6 +46,8 @@ var layers = []struct{ who, mustNotImport, why string }{
 	{"ours -sim/report/page/browser", "github.com/chromedp/chromedp/...", "only tests need a browser"},
 	{"ours -scenarios/internal/yamltree -scenarios/lessons", "go.yaml.in/yaml/...", "mistakes in YAML are worded in one place"},
 	{"ours -node/disk", "github.com/hashicorp/raft-boltdb/... go.etcd.io/bbolt/...", "one package opens and checks the stores"},
+	{"ours -cmd/internal/manual", "github.com/yuin/goldmark/...", "the program does not link the converter of the manual"},
+	{"ours -cmd/site -cmd/dist", "cmd/internal/manual", "the program does not link the converter of the manual"},
 	{"ours -sim/class", "github.com/piglig/go-qr/...", "only a class shows a QR code"},
 }
 

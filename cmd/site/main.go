@@ -1,6 +1,6 @@
 // Site writes the workbench, the page on which somebody edits a scenario, as one HTML file. The
 // file also contains the examples and the engine, which checks and plays scenarios. So the page
-// needs no server, and sends nothing to anybody.
+// needs no server, and sends nothing to anybody. Beside it, Site writes the manual as manual.html.
 package main
 
 import (
@@ -15,6 +15,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/parley-sim/parley/cmd/internal/manual"
 	"github.com/parley-sim/parley/cmd/internal/notices"
 	"github.com/parley-sim/parley/sim/workbench"
 	"github.com/parley-sim/parley/sim/workbench/web"
@@ -27,7 +28,11 @@ const maxSize = 10_000_000
 func main() {
 	out := flag.String("out", "dist/parley.html", "write the page to this file")
 	flag.Parse()
-	if err := write(context.Background(), *out); err != nil {
+	err := write(context.Background(), *out)
+	if err == nil {
+		err = writeManual(filepath.Join(filepath.Dir(*out), "manual.html"))
+	}
+	if err != nil {
 		fmt.Fprintln(os.Stderr, "site:", err)
 		os.Exit(1)
 	}
@@ -71,6 +76,18 @@ func write(ctx context.Context, out string) error {
 		return err
 	}
 	fmt.Printf("%s: %.1f MB. Open it in a browser.\n", out, float64(page.Len())/1e6)
+	return nil
+}
+
+func writeManual(out string) error {
+	page, err := manual.Build(os.DirFS("."))
+	if err != nil {
+		return err
+	}
+	if err := os.WriteFile(out, page, 0o666); err != nil {
+		return err
+	}
+	fmt.Printf("%s: the manual as one page, with a search.\n", out)
 	return nil
 }
 

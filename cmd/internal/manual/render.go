@@ -1,0 +1,99 @@
+package manual
+
+import (
+	"bytes"
+	"encoding/base64"
+	"fmt"
+	"html/template"
+	"io/fs"
+	"path"
+	"strings"
+
+	"github.com/yuin/goldmark/ast"
+)
+
+// render sets the HTML of a page. Its links then lead to places in the one file, which also holds its pictures.
+func (s *pageSet) render(p *page) error {
+	for _, link := range all[*ast.Link](p.tree) {
+		if err := s.redirect(p, link); err != nil {
+			return err
+		}
+	}
+	for _, picture := range all[*ast.Image](p.tree) {
+		if err := s.embed(p, picture); err != nil {
+			return err
+		}
+	}
+	for _, h := range all[*ast.Heading](p.tree) {
+		h.Level = min(h.Level+1, 6) // the manual's own title is the only one of level 1
+	}
+	var out bytes.Buffer
+	if err := markdown.Renderer().Render(&out, p.source, p.tree); err != nil {
+		return err
+	}
+	p.HTML = template.HTML(scrollable.Replace(out.String()))
+	return nil
+}
+
+// scrollable lets what is too wide for a phone scroll by itself, also by keys.
+var scrollable = strings.NewReplacer("<table>", `<div class="wide" tabindex="0"><table>`, "</table>", "</table></div>", "<pre>", `<pre tabindex="0">`)
+
+// redirect makes a link work in the one file.
+func (s *pageSet) redirect(from *page, link *ast.Link) error {
+	file, anchor := from.target(link.Destination)
+	if file == "" {
+		return nil
+	}
+	to := s.byPath[file]
+	if to == nil {
+		if _, err := fs.Stat(s.project, file); err != nil {
+			return fmt.Errorf("the link %s is dead: %w", link.Destination, err)
+		}
+		from.replaceByPath(link, file)
+		return nil
+	}
+	id := to.ID
+	if anchor != "" {
+		id = to.anchors[anchor]
+	}
+	if id == "" {
+		return fmt.Errorf("the link %s is dead: that page has no such heading", link.Destination)
+	}
+	link.Destination = []byte("#" + id)
+	return nil
+}
+
+// replaceByPath turns a link to a file that the manual lacks, such as source code, into its words and the file's path.
+func (p *page) replaceByPath(link *ast.Link, file string) {
+	parent := link.Parent()
+	wordsArePath := strings.HasSuffix(file, p.words(link))
+	if wordsArePath {
+		parent.ReplaceChild(parent, link, markup("<code>%s</code>", file))
+		return
+	}
+	for link.HasChildren() {
+		parent.InsertBefore(parent, link, link.FirstChild())
+	}
+	parent.ReplaceChild(parent, link, markup(" (<code>%s</code>)", file))
+}
+
+// markup returns HTML with a text in it, as a node that is written as it is.
+func markup(format, text string) ast.Node {
+	n := ast.NewString(fmt.Appendf(nil, format, template.HTMLEscapeString(text)))
+	n.SetCode(true)
+	return n
+}
+
+// embed puts a picture's file into the page.
+func (s *pageSet) embed(p *page, picture *ast.Image) error {
+	file, _ := p.target(picture.Destination)
+	if path.Ext(file) != ".png" {
+		return fmt.Errorf("the picture %s must be a PNG file of the project", picture.Destination)
+	}
+	content, err := fs.ReadFile(s.project, file)
+	if err != nil {
+		return err
+	}
+	picture.Destination = base64.StdEncoding.AppendEncode([]byte("data:image/png;base64,"), content)
+	return nil
+}
