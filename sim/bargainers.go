@@ -16,6 +16,7 @@ type bargainer struct {
 	wakes terms.Instant // when it is asked for a move
 	alarm int           // the number of the action on the agenda that wakes it; 0: none; other actions do nothing
 	count int           // how many such actions there have been
+	lost  int           // the alarm that was set when its machine crashed
 }
 
 // seatBargainers gives each capital that bargains its bargainer.
@@ -32,6 +33,9 @@ func (r *runner) seatBargainers() {
 // plans nothing while its machine is down, or while one of its moves waits to be recorded.
 func (r *runner) consultBargainer(c *capital) {
 	b := c.bargainer
+	if c.machine == nil && b.alarm != 0 {
+		b.lost = b.alarm
+	}
 	if c.machine == nil || len(c.queue) > 0 {
 		b.heard, b.alarm = 0, 0
 		return
@@ -59,6 +63,8 @@ func (r *runner) consultBargainer(c *capital) {
 		r.agenda.add(at, priorityReply, func() {
 			if b.alarm == alarm {
 				r.bargain(c)
+			} else if b.lost == alarm && c.machine == nil {
+				r.dropTurn(c)
 			}
 		})
 	})

@@ -91,6 +91,7 @@ func (r *runner) mayHaveNewTasks(c *capital, moves uint64) bool {
 // restart.
 func (r *runner) reply(c *capital, t policy.Task) {
 	if c.machine == nil {
+		r.dropReply(c, t)
 		delete(c.tasks, t.Matter)
 		c.movesWhenAsked = 0
 		return

@@ -1,0 +1,171 @@
+// Package account says what became of a plan: its outcome, whether a fault decided it, and the answer
+// of each party. Every output words this one account, and corrects nothing.
+//
+// A tally alone cannot say it. It counts silence as consent, a veto as an objection, and an answer
+// that the machines lost as no answer. So a [Book] follows the record, and is told what is known of
+// the machines. For the end of a run, [Of] does both.
+//
+// The package writes no sentence, and knows nothing of what an analyst assumes.
+package account
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// Kind is what a party has answered. The values are those of the JSON key "answer".
+type Kind string
+
+// The kinds of answer.
+const (
+	Consented   Kind = "consented"    // by a move; its condition, if it has one, holds
+	OnCondition Kind = "on-condition" // it consented on a condition that does not hold
+	Objected    Kind = "objected"
+	Vetoed      Kind = "vetoed"
+	Abstained   Kind = "abstained"
+	Silent      Kind = "silent"   // the record has no answer, and the stage counted that as consent
+	None        Kind = "none"     // the record has no answer, or none yet
+	KeptOut     Kind = "kept-out" // the record has no answer because of a fault; Counts says what the vote made of that
+)
+
+// Answer is what a party has answered to the present text of a plan.
+type Answer struct {
+	Capital string
+	Is      Kind
+	Stage   string         // the stage that asked it; "" if none has yet
+	Counts  terms.Position // what that stage counts
+
+	Entry *terms.Entry // the move that gave the answer; nil without one, or if the book lacks it
+	By    Maker        // who made that move for the party
+
+	Fault *Hindrance // what a fault did to the party; also set if it has an answer, and a later move was lost
+
+	// These say more of a party without an answer.
+	HeldBack *terms.Move  // the statement by which it held back
+	Refused  *terms.Entry // its last answer, which the rules refused
+	Away     Absence
+	Undone   int // the earlier version to which it had consented; 0 if there is none
+
+	Earlier *Answer // its last answer in an earlier stage, if it gave one by a move
+	Joined  bool    // it has joined the agreement after the adoption
+}
+
+// IsMove reports whether the party gave the answer by a move that is in the record.
+func (a Answer) IsMove() bool { return a.Is != Silent && a.Is != None && a.Is != KeptOut }
+
+// SaysNo reports whether the party has objected or vetoed.
+func (a Answer) SaysNo() bool { return a.Is == Objected || a.Is == Vetoed }
+
+// BySilence reports whether the vote counts the party as consenting, although the record has no answer of it.
+func (a Answer) BySilence() bool { return !a.IsMove() && a.Counts == terms.Consent }
+
+// Maker is what made a move in the place of the script or a person. It is "" for these.
+type Maker string
+
+// The makers.
+const (
+	Policy  Maker = "policy"
+	Program Maker = "program"
+)
+
+// Absence says why a party takes no part in the talks. It is "" if it does.
+type Absence string
+
+// The absences.
+const (
+	Left     Absence = "left"
+	Expelled Absence = "expelled"
+)
+
+// Cause says whether a fault decided an outcome. The values are those of the JSON key "decided_by".
+type Cause string
+
+// The causes.
+const (
+	Unknown    Cause = "unknown"     // nothing shows how the plan fares without faults
+	Parties    Cause = "parties"     // no fault decided
+	Fault      Cause = "fault"       // without its faults, the same run has another outcome
+	MaybeFault Cause = "maybe-fault" // a fault hindered a move that could have changed the outcome, and no run can show whether it would
+)
+
+// Plan is the account of a plan at one moment.
+type Plan struct {
+	View    *terms.PlanView // its outcome and its agreement, as the rules have them
+	Answers []Answer        // in the order of the charter; while more answers can come, without the parties of later stages
+	Stages  []Stage         // those that the present text has reached
+	Closed  bool            // no more answers will come: the plan is decided, or the run is over
+
+	Amendment *terms.Event // that made the present text; nil if a proposal did
+
+	Cause      Cause
+	Hindrances []Hindrance     // what faults did to the plan, whether or not that decided
+	Faultless  *terms.PlanView // the plan at the end of the same run without faults; nil if that is not known
+}
+
+// Stage is one vote on a text.
+type Stage struct {
+	Name    string
+	Answers []Answer // of those who are asked, in the order of the charter
+	Passed  bool
+	Early   bool // it was won before its time was over, so it did not wait for all
+}
+
+// Who returns the capitals of the answers for which a test is true.
+func Who(all []Answer, is func(Answer) bool) (capitals []string) {
+	for _, a := range all {
+		if is(a) {
+			capitals = append(capitals, a.Capital)
+		}
+	}
+	return capitals
+}
+
+// With returns the capitals whose answer is of one of the kinds.
+func (p *Plan) With(kinds ...Kind) []string {
+	return Who(p.Answers, func(a Answer) bool { return slices.Contains(kinds, a.Is) })
+}
+
+// Answer returns the answer of a capital, or nil if it is no party to the plan.
+func (p *Plan) Answer(capital string) *Answer {
+	if i := slices.IndexFunc(p.Answers, func(a Answer) bool { return a.Capital == capital }); i >= 0 {
+		return &p.Answers[i]
+	}
+	return nil
+}
+
+// Present returns the stage in which the plan is, or was decided. It is empty if nobody has proposed the plan.
+func (p *Plan) Present() Stage {
+	if len(p.Stages) == 0 {
+		return Stage{}
+	}
+	return p.Stages[len(p.Stages)-1]
+}
+
+// Outcome is how a plan has ended, without dates and texts.
+type Outcome struct {
+	Proposed  bool
+	Vote      terms.Outcome
+	Agreement terms.Status // "" if the plan is not adopted
+}
+
+// OutcomeOf returns the outcome of a plan.
+func OutcomeOf(v *terms.PlanView) Outcome {
+	o := Outcome{Proposed: v.Version > 0, Vote: v.Outcome}
+	if v.Agreement != nil {
+		o.Agreement = v.Agreement.Status
+	}
+	return o
+}
+
+// Differs reports whether a plan ends otherwise with faults than without them. An agreement that
+// began later, and so has not run its course yet when the run ends, does not.
+func Differs(with, without *terms.PlanView) bool {
+	a, b := OutcomeOf(with), OutcomeOf(without)
+	if a.Agreement == terms.InForce && b.Agreement == terms.Expired {
+		end := without.Agreement.Facts.Ending
+		ranItsCourse := end != nil && end.Cause == terms.EndedAsAgreed
+		return !ranItsCourse || with.Agreement.Since <= without.Agreement.Since
+	}
+	return a != b
+}

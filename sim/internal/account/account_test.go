@@ -1,0 +1,123 @@
+package account_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/bubble"
+	"github.com/parley-sim/parley/sim/internal/account"
+)
+
+func init() { bubble.EnableSeed() }
+
+// play plays talks in which Lake proposes a plan at the start.
+func play(t *testing.T, south, stages, plan string, script ...string) *sim.Report {
+	t.Helper()
+	text := fmt.Sprintf(`scenario: s
+horizon: 20d
+capitals: {lake: {}, north: {}, south: %s}
+terms: {troops: {choice: [many, none]}}
+procedures: {talks: {stages: [%s]}}
+plans: {truce: {terms: {troops: many}%s}}
+script:
+  - {at: 0h, propose: truce, by: lake}
+`, south, stages, plan)
+	for _, step := range script {
+		text += "  - {" + step + "}\n"
+	}
+	s, err := scenarios.Parse("s.yaml", []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := sim.Play(t.Context(), s, sim.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+// brief writes an account in a line.
+func brief(p *account.Plan) string {
+	parts := []string{string(p.View.Outcome) + " by " + string(p.Cause)}
+	for _, a := range p.Answers {
+		part := fmt.Sprint(a.Capital, " ", a.Is, " ", a.By)
+		if a.Fault != nil {
+			part += fmt.Sprint(" ", a.Fault.Is, " ", a.Fault.Move.Verb)
+		}
+		parts = append(parts, strings.Join(strings.Fields(part), " "))
+	}
+	return strings.Join(parts, ", ")
+}
+
+func TestAccountOfARun(t *testing.T) {
+	const (
+		both    = "{members: [north, south], rule: unanimous, window: 3d}"
+		silence = "{members: [north, south], rule: unanimous, window: 3d, silence: consent}"
+		one     = "{members: [north, south], rule: {yes: 1}, window: 3d, decides: at-close}"
+		two     = "{name: a, members: [lake, north], rule: unanimous, window: 3d, silence: consent}, {name: b, members: [north, south], rule: unanimous, window: 3d}"
+		vetoes  = "{policy: {red_lines: [{troops: many}], replies_in: 60h}}"
+		north   = "at: 2h, consent: truce, by: north"
+	)
+	for _, c := range []struct {
+		name, south, stages, plan string
+		script                    []string
+		want                      string
+	}{
+		{"silence is no consent", "{}", silence, "", []string{north}, "adopted by parties, north consented, south silent"},
+		{"a policy's veto is a veto", vetoes, both, "", nil, "rejected by parties, north none, south vetoed policy"},
+		{"an objection does not end a veto", "{}", both, "", []string{"at: 1h, veto: truce, by: south", "at: 2h, object: truce, by: south"}, "rejected by parties, north none, south vetoed"},
+		{"a lifted veto leaves silence", "{}", silence, "", []string{"at: 1h, veto: truce, by: south", "at: 2h, lift: truce, by: south"}, "adopted by parties, north silent, south silent"},
+		{"an amendment undoes a consent", "{}", silence, "", []string{north, "at: 3h, amend: truce, set: {troops: none}, by: lake"}, "adopted by parties, north silent, south silent"},
+		{"a condition", "{}", both, "", []string{"at: 1h, consent: truce, by: south, if: {consented: north}"}, "lapsed by parties, north none, south on-condition"},
+		{"two stages", "{}", two, "", []string{"at: 4d, abstain: truce, by: north"}, "rejected by parties, lake consented, north abstained, south none"},
+		{"a lost veto", "{}", silence, "", []string{"at: 1h, isolate: south", "at: 1d, veto: truce, by: south", "at: 5d, heal: everything"},
+			"adopted by fault, north silent, south kept-out not-recorded veto"},
+		{"a lost change of mind", "{}", silence, "", []string{"at: 1h, consent: truce, by: south", "at: 2h, isolate: south", "at: 1d, veto: truce, by: south"},
+			"adopted by fault, north silent, south consented not-recorded veto"},
+		{"a dropped veto", vetoes, silence, "", []string{"at: 59h55m, crash: south", "at: 60h2m, restart: south"}, "adopted by fault, north silent, south kept-out dropped veto"},
+		{"a lost objection that changes nothing", "{}", one, "", []string{"at: 1h, crash: south", north, "at: 1d, object: truce, by: south"},
+			"adopted by parties, north consented, south kept-out not-recorded object"},
+		{"a scripted party that is down", "{}", both, "", []string{"at: 1h, crash: south", north}, "lapsed by maybe-fault, north consented, south kept-out down"},
+		{"a scripted party that is down, and not needed", "{}", one, "", []string{"at: 1h, crash: south", north}, "adopted by parties, north consented, south kept-out down"},
+		{"a crash that is over in time", vetoes, silence, "", []string{"at: 1h, crash: south", "at: 2h, restart: south"}, "rejected by parties, north silent, south vetoed policy"},
+		{"a late step", "{}", both, ", collapses_after: 1, steps: {law: {by: south, within: 2d}}",
+			[]string{"at: 1h, consent: truce, by: [north, south]", "at: 5h, crash: south", "at: 1d, do: law, by: south", "at: 4d, restart: south"},
+			"adopted by fault, north consented, south consented not-recorded do"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			if got := brief(account.Of(play(t, c.south, c.stages, c.plan, c.script...))[0]); got != c.want {
+				t.Errorf("got  %s\nwant %s", got, c.want)
+			}
+		})
+	}
+}
+
+func TestARealConferenceKnowsOnlyItsOutages(t *testing.T) {
+	r := play(t, "{}", "{members: [north, south], rule: unanimous, window: 3d, silence: consent}", "")
+	start := r.Scenario.Start
+	for back, want := range map[terms.Duration]string{
+		1 * terms.Day: "adopted by maybe-fault, north silent, south silent outage",
+		4 * terms.Day: "adopted by maybe-fault, north silent, south kept-out outage",
+	} {
+		b := account.New(&r.Scenario.Charter)
+		for i := range r.Record {
+			b.Take(&r.Record[i])
+		}
+		b.Observe("south", false, start.Add(terms.Hour))
+		b.Observe("south", true, start.Add(back))
+		if got := brief(b.Plan(&r.Plans[0])); got != want {
+			t.Errorf("got  %s\nwant %s", got, want)
+		}
+	}
+}
+
+func TestWithoutTheRecordNoSilenceIsTakenForConsent(t *testing.T) {
+	r := play(t, "{}", "{members: [north, south], rule: unanimous, window: 3d, silence: consent}", "")
+	if p := account.New(&r.Scenario.Charter).Plan(&r.Plans[0]); len(p.Answers) > 0 {
+		t.Errorf("got %s, want no answer", brief(p))
+	}
+}

@@ -1,0 +1,221 @@
+package account
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// Plan returns the account of a plan, whose state after the moves so far is v.
+//
+// If the book has not followed the vote on this text, the answers are those of the tally. A consent
+// that may have been silence is then left out.
+func (b *Book) Plan(v *terms.PlanView) *Plan {
+	p := &Plan{View: v, Closed: b.ended || v.Outcome != terms.Open}
+	vote := b.votes[v.ID]
+	switch {
+	case v.Version == 0:
+	case vote == nil || vote.version != v.Version:
+		vote = nil
+		p.Stages = []Stage{{Name: v.Stage, Answers: b.fromTally(v), Passed: v.Outcome == terms.Adopted}}
+		p.Answers = slices.Clone(p.Stages[0].Answers)
+	default:
+		p.Amendment = vote.amendment
+		for _, s := range vote.stages {
+			p.Stages = append(p.Stages, b.stage(v.ID, s, &v.Tally))
+		}
+		p.Answers = b.lastAnswers(p, vote)
+	}
+	b.addHindrances(p, vote)
+	b.addCause(p)
+	return p
+}
+
+// Closed returns the stage that an event of the record has closed.
+func (b *Book) Closed(e *terms.Event) Stage {
+	if v := b.votes[e.Plan]; v != nil {
+		for _, s := range slices.Backward(v.past) {
+			if s.version == e.Version && s.name == e.Stage {
+				return b.stage(e.Plan, s, e.Tally)
+			}
+		}
+	}
+	return Stage{Name: e.Stage, Answers: b.fromTally(&terms.PlanView{Stage: e.Stage, Tally: *e.Tally})}
+}
+
+// stage returns the answers in a stage. tally is that of the stage, if it is open.
+func (b *Book) stage(plan string, s *stage, tally *terms.Tally) Stage {
+	told, vetoes, away := Stage{Name: s.name}, b.votes[plan].vetoes, b.away
+	if s.end != nil {
+		tally, vetoes, away = s.end.Tally, s.vetoes, s.away
+		told.Passed = s.end.Kind == terms.EventStagePassed
+		told.Early = told.Passed && s.end.Detail == string(terms.ClosedWon)
+	}
+	told.Answers = b.counted(s.name, tally)
+	for i := range told.Answers {
+		a := &told.Answers[i]
+		a.Is, a.Entry = kindOf(a.Counts, s.moves[a.Capital], vetoes[a.Capital])
+		a.By = b.machines.makerOf(a.Entry)
+		if !a.IsMove() {
+			a.HeldBack, a.Away = s.heldBack[a.Capital], away[a.Capital]
+		}
+		b.hinder(a, plan, s)
+	}
+	return told
+}
+
+// kindOf is the one place that tells what a counted position was. move is the capital's last answer
+// in the stage, and veto the one that stands; both can be nil.
+func kindOf(counts terms.Position, move, veto *terms.Entry) (Kind, *terms.Entry) {
+	switch {
+	case counts == terms.Object && veto != nil:
+		return Vetoed, veto
+	case counts == terms.Object:
+		return Objected, move
+	case counts == terms.Abstain:
+		return Abstained, move
+	case counts == terms.Consent && consents(move):
+		return Consented, move
+	case counts == terms.Consent:
+		return Silent, nil
+	case consents(move) && move.Move.If != nil:
+		return OnCondition, move
+	}
+	return None, nil
+}
+
+// counted returns an answer with its position for each capital of a tally, in the order of the charter.
+func (b *Book) counted(stage string, t *terms.Tally) (all []Answer) {
+	positions := map[string]terms.Position{}
+	for position, ids := range [...][]string{terms.Consent: t.Consent, terms.Object: t.Object, terms.Abstain: t.Abstain, terms.Absent: t.Absent} {
+		for _, id := range ids {
+			positions[id] = terms.Position(position)
+		}
+	}
+	for i := range b.charter.Capitals {
+		id := b.charter.Capitals[i].ID
+		if position, asked := positions[id]; asked {
+			all = append(all, Answer{Capital: id, Stage: stage, Counts: position})
+		}
+	}
+	return all
+}
+
+// fromTally returns the answers of a vote whose moves are not known.
+func (b *Book) fromTally(v *terms.PlanView) (all []Answer) {
+	conditional := slices.Clone(v.Conditional)
+	for _, r := range v.Because {
+		if r.Facts != nil {
+			conditional = append(conditional, r.Facts.Conditional...)
+		}
+	}
+	stage := b.stageNamed(v.Procedure, v.Stage)
+	maybeSilence := v.Outcome != terms.Open && (stage == nil || stage.Silence == terms.SilenceConsent)
+	for _, a := range b.counted(v.Stage, &v.Tally) {
+		a.Is, _ = kindOf(a.Counts, nil, nil)
+		switch {
+		case a.Counts == terms.Consent && maybeSilence:
+			continue
+		case a.Counts == terms.Consent:
+			a.Is = Consented
+		case slices.ContainsFunc(v.Vetoes, func(x terms.VetoView) bool { return x.Capital == a.Capital }):
+			a.Is = Vetoed
+		case slices.ContainsFunc(conditional, func(x terms.ConditionalView) bool { return x.Capital == a.Capital }):
+			a.Is = OnCondition
+		}
+		all = append(all, a)
+	}
+	return all
+}
+
+func (b *Book) stageNamed(procedure, name string) *terms.Stage {
+	if p := b.charter.Procedure(procedure); p != nil {
+		if i := slices.IndexFunc(p.Stages, func(s terms.Stage) bool { return s.Name == name }); i >= 0 {
+			return &p.Stages[i]
+		}
+	}
+	return nil
+}
+
+// lastAnswers returns the answer of each party in the last stage that asked it.
+func (b *Book) lastAnswers(p *Plan, v *vote) (all []Answer) {
+	last := map[string]Answer{}
+	for _, s := range p.Stages {
+		for _, a := range s.Answers {
+			if before, asked := last[a.Capital]; asked {
+				a = after(before, a, p.View.Outcome == terms.Adopted)
+			}
+			last[a.Capital] = a
+		}
+	}
+	later := b.laterParties(p)
+	for i := range b.charter.Capitals {
+		id := b.charter.Capitals[i].ID
+		a, asked := last[id]
+		switch veto := v.vetoes[id]; {
+		case asked:
+		case veto != nil: // it outlasted an amendment, and its stage has not come again
+			a = Answer{Capital: id, Is: Vetoed, Entry: veto, By: b.machines.makerOf(veto)}
+		case later[id]:
+			a = Answer{Capital: id, Is: None, Away: b.away[id]}
+		default:
+			continue
+		}
+		if !a.IsMove() {
+			a.Refused, a.Undone = b.refused[seat{p.View.ID, id}], v.consented[id]
+		}
+		a.Joined = v.joined[id] && a.Counts != terms.Consent
+		all = append(all, a)
+	}
+	return all
+}
+
+// after returns what stands of a party's answers in two stages. As in the rules, an adopted plan has
+// its last position in any stage.
+func after(before, now Answer, adopted bool) Answer {
+	hasNoPosition := !now.IsMove() && !now.BySilence()
+	if adopted && hasNoPosition && before.Counts != terms.Absent {
+		if now.Fault != nil {
+			before.Fault = now.Fault
+		}
+		return before
+	}
+	if now.Earlier = before.Earlier; before.IsMove() {
+		now.Earlier = &before
+	}
+	return now
+}
+
+// laterParties returns whom the stages that a plan has not reached would have asked, if no more answers will come.
+func (b *Book) laterParties(p *Plan) map[string]bool {
+	later, procedure := map[string]bool{}, b.charter.Procedure(p.View.Procedure)
+	if !p.Closed || procedure == nil {
+		return later
+	}
+	reached := slices.IndexFunc(procedure.Stages, func(s terms.Stage) bool { return s.Name == p.View.Stage })
+	for i := reached + 1; i < len(procedure.Stages); i++ {
+		for _, id := range slices.Concat(procedure.Stages[i].Members, b.charter.Holders(procedure, i, p.View.Terms)) {
+			later[id] = true
+		}
+	}
+	return later
+}
+
+// Awaited returns those whose silence will count as consent when the time of an open vote ends, and
+// the others of whom it has no answer. Both are nil if the stage does not count silence.
+func (b *Book) Awaited(p *Plan) (counted, others []string) {
+	stage := b.stageNamed(p.View.Procedure, p.View.Stage)
+	if p.View.Outcome != terms.Open || p.View.Closes == 0 || stage == nil || stage.Silence != terms.SilenceConsent {
+		return nil, nil
+	}
+	for _, a := range p.Present().Answers {
+		switch {
+		case a.IsMove():
+		case a.Away == "" && slices.Contains(stage.Members, a.Capital):
+			counted = append(counted, a.Capital)
+		default:
+			others = append(others, a.Capital)
+		}
+	}
+	return counted, others
+}

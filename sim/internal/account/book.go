@@ -1,0 +1,221 @@
+package account
+
+import (
+	"maps"
+
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// Book follows a record, move by move. It applies no rule: it notes which move stands behind each
+// position that the rules have counted.
+type Book struct {
+	charter *terms.Charter
+	votes   map[string]*vote // by plan
+	away    map[string]Absence
+	refused map[seat]*terms.Entry // the last refused answer to the present text
+
+	now      terms.Instant
+	ended    bool
+	machines machines
+}
+
+// seat is a capital in the vote on a plan.
+type seat struct{ plan, capital string }
+
+// vote follows a plan from its last proposal on.
+type vote struct {
+	version   int
+	amendment *terms.Event
+	stages    []*stage // of the present version
+	past      []*stage // the closed stages of all versions
+	decided   bool
+
+	vetoes    map[string]*terms.Entry // those that stand, also against earlier versions
+	consented map[string]int          // the earlier version to which a capital last consented
+	joined    map[string]bool
+}
+
+// stage is one vote on one version.
+type stage struct {
+	name           string
+	version        int
+	asked          []string
+	opened, closed terms.Instant
+	moves          map[string]*terms.Entry // the last answer of each capital
+	heldBack       map[string]*terms.Move
+
+	// These are set when it closes.
+	end    *terms.Event // it has the tally
+	vetoes map[string]*terms.Entry
+	away   map[string]Absence
+}
+
+// New returns the book of a conference before its first move.
+func New(charter *terms.Charter) *Book {
+	return &Book{charter: charter, votes: map[string]*vote{}, away: map[string]Absence{}, refused: map[seat]*terms.Entry{}}
+}
+
+// Take follows the next entry of the record.
+func (b *Book) Take(entry *terms.Entry) {
+	e := new(*entry)
+	events := e.Result.Events
+	for ; len(events) > 0 && events[0].Time < e.Move.Time; events = events[1:] { // deadlines before the move
+		b.takeEvent(&events[0])
+	}
+	if !e.Result.Refused {
+		b.takeMove(e)
+	} else if IsAnswer(&e.Move) {
+		b.refused[seat{e.Move.Plan, e.Move.Capital}] = e
+	}
+	for i := range events {
+		b.takeEvent(&events[i])
+	}
+	b.Reach(e.Move.Time)
+}
+
+// Reach lets time pass without a move.
+func (b *Book) Reach(at terms.Instant) { b.now = max(b.now, at) }
+
+// End says that no move comes after this time.
+func (b *Book) End(at terms.Instant) {
+	b.Reach(at)
+	b.ended = true
+}
+
+// HoldBack says that a statement in the record holds back on a version of a plan. The record alone does not show that.
+func (b *Book) HoldBack(plan string, version int, m *terms.Move) {
+	if v := b.votes[plan]; v != nil && v.version == version && !v.decided {
+		v.present().heldBack[m.Capital] = new(*m)
+	}
+}
+
+// IsAnswer reports whether a move takes a position on a text, and not on a step or a report.
+func IsAnswer(m *terms.Move) bool {
+	switch m.Verb {
+	case terms.VerbConsent, terms.VerbAbstain, terms.VerbVeto:
+		return true
+	case terms.VerbObject:
+		return m.Step == "" && m.Incident == ""
+	}
+	return false
+}
+
+// consents reports whether a move that stands in a stage is a consent. Who writes a text consents to it.
+func consents(e *terms.Entry) bool {
+	return e != nil && (e.Move.Verb == terms.VerbConsent || e.Move.Verb == terms.VerbPropose || e.Move.Verb == terms.VerbAmend)
+}
+
+func (b *Book) takeMove(e *terms.Entry) {
+	m, v := &e.Move, b.votes[e.Move.Plan]
+	switch {
+	case m.Verb == terms.VerbLeave:
+		b.part(m.Capital, Left)
+	case m.Verb == terms.VerbReturn:
+		delete(b.away, m.Capital)
+	case m.Verb == terms.VerbPropose:
+		b.propose(e)
+	case v == nil || v.decided:
+	case m.Verb == terms.VerbAmend:
+		b.forgetRefused(m.Plan)
+		v.amend(e)
+	case m.Verb == terms.VerbLift:
+		delete(v.present().moves, m.Capital)
+	case IsAnswer(m):
+		s := v.present()
+		s.moves[m.Capital] = e
+		delete(s.heldBack, m.Capital)
+		delete(v.consented, m.Capital)
+		delete(b.refused, seat{m.Plan, m.Capital})
+		if m.Verb == terms.VerbVeto {
+			v.vetoes[m.Capital] = e
+		}
+	}
+}
+
+func (b *Book) propose(e *terms.Entry) {
+	v := &vote{version: 1, vetoes: map[string]*terms.Entry{}, consented: map[string]int{}, joined: map[string]bool{}}
+	if old := b.votes[e.Move.Plan]; old != nil {
+		v.version, v.past = old.version+1, old.past
+		b.forgetRefused(e.Move.Plan)
+	}
+	v.begin(e)
+	b.votes[e.Move.Plan] = v
+}
+
+func (b *Book) forgetRefused(plan string) {
+	maps.DeleteFunc(b.refused, func(s seat, _ *terms.Entry) bool { return s.plan == plan })
+}
+
+// part takes a capital out of the talks, and its answers out of the open votes.
+func (b *Book) part(capital string, how Absence) {
+	b.away[capital] = how
+	for _, v := range b.votes {
+		if v.decided {
+			continue
+		}
+		delete(v.present().moves, capital)
+		delete(v.present().heldBack, capital)
+		if how == Expelled {
+			delete(v.vetoes, capital)
+		}
+	}
+}
+
+func (b *Book) takeEvent(e *terms.Event) {
+	switch v := b.votes[e.Plan]; {
+	case e.Kind == terms.EventExpelled && len(e.Capitals) > 0:
+		b.part(e.Capitals[0], Expelled)
+	case e.Kind == terms.EventAdmitted && len(e.Capitals) > 0:
+		delete(b.away, e.Capitals[0])
+	case v == nil:
+	case e.Kind == terms.EventVersion:
+		v.amendment = e
+	case e.Kind == terms.EventVetoCleared && len(e.Capitals) > 0:
+		delete(v.vetoes, e.Capitals[0])
+	case e.Kind == terms.EventJoined && len(e.Capitals) > 0:
+		v.joined[e.Capitals[0]] = true
+	case e.Kind == terms.EventStageOpened:
+		if v.present().end != nil {
+			v.open(e.Time)
+		}
+		v.present().name, v.present().asked = e.Stage, e.Capitals
+	case e.Kind == terms.EventStagePassed || e.Kind == terms.EventDecided:
+		v.decided = e.Kind == terms.EventDecided
+		if s := v.present(); s.end == nil && e.Tally != nil { // an adoption has both events
+			s.end, s.closed, s.vetoes, s.away = e, e.Time, maps.Clone(v.vetoes), maps.Clone(b.away)
+			v.past = append(v.past, s)
+		}
+	}
+}
+
+func (v *vote) present() *stage { return v.stages[len(v.stages)-1] }
+
+func (v *vote) open(at terms.Instant) {
+	v.stages = append(v.stages, &stage{version: v.version, opened: at, moves: map[string]*terms.Entry{}, heldBack: map[string]*terms.Move{}})
+}
+
+// begin opens the vote on the text that a move has made.
+func (v *vote) begin(e *terms.Entry) {
+	v.stages = nil
+	v.open(e.Move.Time)
+	if !e.Move.NoConsent {
+		v.present().moves[e.Move.Capital] = e
+	}
+}
+
+// amend begins the next version. It keeps its stage, unless an event opens another one.
+func (v *vote) amend(e *terms.Entry) {
+	for _, s := range v.stages {
+		for _, capital := range s.asked {
+			if consents(s.moves[capital]) {
+				v.consented[capital] = v.version
+			} else if s.moves[capital] != nil {
+				delete(v.consented, capital)
+			}
+		}
+	}
+	old := v.present()
+	v.version++
+	v.begin(e)
+	v.present().name, v.present().asked = old.name, old.asked
+}

@@ -1,0 +1,202 @@
+package account
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// Hindrance is what a fault did to a capital.
+type Hindrance struct {
+	Is   Harm
+	Move terms.Move // it has at least the capital; its verb is "" if no move is known, or if that is secret
+}
+
+// Harm is the kind of a hindrance. The values are those of the JSON key "fault".
+type Harm string
+
+// The harms.
+const (
+	Lost      Harm = "not-recorded" // its move was made in time, but recorded too late or never
+	Dropped   Harm = "dropped"      // the move of its policy was due while its machine was down
+	Down      Harm = "down"         // its machine was down at the end of the vote
+	Unheard   Harm = "unheard"      // it did not hear of the vote
+	HeardLate Harm = "heard-late"
+	Outage    Harm = "outage"  // in a real conference, it could not record a move for all or part of the vote
+	Delayed   Harm = "delayed" // its move missed no deadline, but was recorded later than it was made
+)
+
+// machines is what is known beyond the record. Its zero value knows nothing.
+type machines struct {
+	run     *Run              // nil in a real conference
+	outages map[string][]span // by capital
+}
+
+// Know tells the book the run whose record it follows. The account of a moment has nothing that
+// happened later, except whether the outcome that it has reached is that of a fault.
+func (b *Book) Know(r *Run) { b.machines.run = r }
+
+// Observe tells the book of a real conference whether a capital can record a move from now on.
+func (b *Book) Observe(capital string, canRecord bool, at terms.Instant) {
+	if b.machines.outages == nil {
+		b.machines.outages = map[string][]span{}
+	}
+	all := b.machines.outages[capital]
+	switch lasts := len(all) > 0 && all[len(all)-1].until == 0; {
+	case !lasts && !canRecord:
+		b.machines.outages[capital] = append(all, span{from: at})
+	case lasts && canRecord:
+		all[len(all)-1].until = at
+	}
+}
+
+// Lose tells the book of a real conference that a move was made at a time, and never recorded.
+func (b *Book) Lose(m *terms.Move, at terms.Instant) {
+	if b.machines.run == nil {
+		b.machines.run = &Run{heldBy: map[string][]heldMove{}}
+	}
+	b.machines.run.hold(heldMove{Move: *m, span: span{from: at}})
+}
+
+func (m *machines) makerOf(e *terms.Entry) Maker {
+	if m.run == nil || e == nil {
+		return ""
+	}
+	return m.run.makers[moveID{e.Move.Capital, e.Move.Number}]
+}
+
+// lastsAt reports whether a span has begun at an instant, and is not over.
+func (s span) lastsAt(at terms.Instant) bool { return s.from <= at && (s.until == 0 || at < s.until) }
+
+// missed reports whether a move was made in time for a deadline, and its result came too late for it.
+func (m *heldMove) missed(deadline terms.Instant) bool {
+	return m.lastsAt(deadline) || m.refused && m.from < deadline && m.until == deadline
+}
+
+// hinder adds to an answer what a fault did to it in a stage.
+func (b *Book) hinder(a *Answer, plan string, s *stage) {
+	end, last := b.now, b.now
+	if s.end != nil {
+		end, last = s.closed, s.closed-1 // who is back only at the close had no time to answer
+	}
+	a.Fault = b.machines.lostAnswer(a.Capital, plan, end)
+	hasSpoken := a.IsMove() || a.HeldBack != nil || a.Away != ""
+	keptOut := a.Fault != nil
+	if a.Fault == nil && !hasSpoken {
+		a.Fault, keptOut = b.machines.silenced(a.Capital, plan, s, last)
+	}
+	if keptOut && !a.IsMove() {
+		a.Is = KeptOut
+	}
+}
+
+// lostAnswer returns the last answer of a capital that missed the end of a vote, or nil.
+func (m *machines) lostAnswer(capital, plan string, end terms.Instant) *Hindrance {
+	if m.run == nil {
+		return nil
+	}
+	for _, x := range slices.Backward(m.run.heldBy[capital]) {
+		if x.Plan == plan && (IsAnswer(&x.Move) || x.Verb == "") && x.missed(end) {
+			return &Hindrance{Lost, x.Move}
+		}
+	}
+	return nil
+}
+
+// silenced returns the fault that hindered a capital without a move in a stage, up to an instant, or
+// nil. keptOut is false if the capital had time to answer afterwards, and nothing shows that it would have.
+func (m *machines) silenced(capital, plan string, s *stage, last terms.Instant) (h *Hindrance, keptOut bool) {
+	harm := func(is Harm) *Hindrance { return &Hindrance{is, terms.Move{Capital: capital, Plan: plan}} }
+	for _, x := range slices.Backward(m.outages[capital]) {
+		if x.from <= last && (x.until == 0 || x.until > s.opened) {
+			return harm(Outage), x.lastsAt(last)
+		}
+	}
+	r := m.run
+	if r == nil || r.report == nil {
+		return nil, false
+	}
+	for _, x := range slices.Backward(r.dropped) {
+		if x.Capital == capital && x.Plan == plan && s.opened <= x.First && x.First <= last {
+			return &Hindrance{Dropped, x.Move}, true
+		}
+	}
+	if slices.ContainsFunc(r.downs[capital], func(x span) bool { return x.lastsAt(last) }) {
+		return harm(Down), true
+	}
+	for _, x := range r.report.Unheard {
+		switch {
+		case x.Capital != capital || x.Plan != plan || x.Opened != s.opened:
+		case !x.Heard || x.Until > last:
+			return harm(Unheard), true
+		default:
+			return harm(HeardLate), r.answersWithoutFaults(capital, plan, s.version)
+		}
+	}
+	return nil, false
+}
+
+// addHindrances lists what faults did to a plan. v is nil if the book has not followed its vote.
+func (b *Book) addHindrances(p *Plan, v *vote) {
+	for _, m := range b.heldFor(p.View) {
+		if slices.ContainsFunc(b.deadlines(p.View, v, &m), m.missed) {
+			p.Hindrances = append(p.Hindrances, Hindrance{Lost, m.Move})
+		}
+	}
+	listed := map[string]bool{}
+	for _, s := range slices.Backward(p.Stages) {
+		for _, a := range s.Answers {
+			if a.Fault != nil && a.Fault.Is != Lost && !listed[a.Capital] {
+				p.Hindrances, listed[a.Capital] = append(p.Hindrances, *a.Fault), true
+			}
+		}
+	}
+}
+
+// heldFor returns the moves that were held back so far, and can concern a plan.
+func (b *Book) heldFor(v *terms.PlanView) (all []heldMove) {
+	if b.machines.run == nil {
+		return nil
+	}
+	for _, m := range b.machines.run.held {
+		concerns := m.Plan == v.ID
+		switch {
+		case m.Plan != "":
+		case m.Step != "":
+			concerns = v.Agreement != nil && slices.ContainsFunc(v.Agreement.Steps, func(s terms.StepView) bool { return s.ID == m.Step })
+		default: // any plan can wait for a pledge, for example
+			concerns = m.Verb != terms.VerbSay
+		}
+		if concerns && m.from <= b.now {
+			all = append(all, m)
+		}
+	}
+	return all
+}
+
+// deadlines returns the instants that a move had to meet to count for a plan. While the plan can
+// still change, now is one of them.
+func (b *Book) deadlines(p *terms.PlanView, v *vote, m *heldMove) (all []terms.Instant) {
+	if v != nil {
+		for _, s := range v.past {
+			all = append(all, s.closed)
+		}
+	}
+	a := p.Agreement
+	switch {
+	case a == nil && p.Outcome != terms.Open:
+		return append(all, p.DecidedAt)
+	case a != nil && (a.Status == terms.Expired || a.Status == terms.Collapsed):
+		all = append(all, a.Until)
+	case m.lastsAt(b.now):
+		all = append(all, b.now)
+	}
+	if a != nil {
+		for _, x := range a.Violations {
+			if x.Step != "" && x.Step == m.Step {
+				all = append(all, x.At)
+			}
+		}
+	}
+	return all
+}

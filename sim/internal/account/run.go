@@ -1,0 +1,153 @@
+package account
+
+import (
+	"slices"
+	"sync"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+)
+
+// Of returns the accounts at the end of a run, in the order of r.Plans. If the run had faults, Of
+// plays it again without them, and without machines.
+func Of(r *sim.Report) []*Plan {
+	b := New(&r.Scenario.Charter)
+	b.Know(RunOf(r.Scenario, r))
+	for i := range r.Record {
+		b.Take(&r.Record[i])
+	}
+	b.End(r.EndedAt)
+	all := make([]*Plan, len(r.Plans))
+	for i := range r.Plans {
+		all[i] = b.Plan(&r.Plans[i])
+	}
+	return all
+}
+
+// Run is what a run knows beyond its record. Several books can share it.
+type Run struct {
+	scenario *scenarios.Scenario
+	report   *sim.Report
+
+	makers  map[moveID]Maker
+	held    []heldMove
+	heldBy  map[string][]heldMove // the same, by capital
+	dropped []*sim.Played
+	downs   map[string][]span
+
+	faulted   bool // faults were played, or that is kept secret
+	faultless func() *sim.Report
+}
+
+type moveID struct {
+	capital string
+	number  uint64
+}
+
+// span is the time from one instant to another. Its end is 0 while it lasts.
+type span struct{ from, until terms.Instant }
+
+// heldMove is a move that the machines held back from its making until its result.
+type heldMove struct {
+	terms.Move
+	span
+	refused bool
+}
+
+// RunOf reads what the machines of a run did to the moves of its capitals.
+func RunOf(s *scenarios.Scenario, r *sim.Report) *Run {
+	run := &Run{scenario: s, report: r, makers: map[moveID]Maker{}, heldBy: map[string][]heldMove{}, downs: map[string][]span{}}
+	run.faulted = r.On == "" // the version for a party does not say where it ran
+	run.faultless = sync.OnceValue(run.playWithoutFaults)
+	for i := range r.Timeline {
+		switch it := &r.Timeline[i]; {
+		case it.Kind == sim.ItemMove && it.Move != nil:
+			run.takeMove(it)
+		case it.Kind == sim.ItemDropped && it.Move != nil:
+			run.dropped = append(run.dropped, it.Move)
+		case it.Kind == sim.ItemFault && it.Fault != nil:
+			run.takeFault(it)
+		}
+	}
+	for _, x := range r.Waits {
+		if !x.Ended {
+			m := terms.Move{Capital: x.Capital, Verb: x.Verb, Plan: x.Plan, Term: x.Term, Step: x.Step, Incident: x.Incident}
+			run.hold(heldMove{Move: m, span: span{from: x.Since}})
+		}
+	}
+	return run
+}
+
+func (r *Run) takeMove(it *sim.Item) {
+	m := it.Move
+	if m.Policy && m.Index > 0 {
+		maker := Policy
+		if slices.ContainsFunc(r.report.Programs, func(p sim.ProgramRun) bool { return p.Capital == m.Capital }) {
+			maker = Program
+		}
+		r.makers[moveID{m.Capital, m.Number}] = maker
+	}
+	if m.First != 0 && m.First < it.At {
+		r.hold(heldMove{m.Move, span{m.First, it.At}, m.Code != ""})
+	}
+}
+
+func (r *Run) hold(m heldMove) {
+	r.held, r.heldBy[m.Capital] = append(r.held, m), append(r.heldBy[m.Capital], m)
+}
+
+func (r *Run) takeFault(it *sim.Item) {
+	r.faulted = true
+	for _, id := range it.Fault.Capitals {
+		downs := r.downs[id]
+		isDown := len(downs) > 0 && downs[len(downs)-1].until == 0
+		switch kind := it.Fault.Kind; {
+		case !isDown && (kind == scenarios.FaultCrash || kind == scenarios.FaultWipe):
+			r.downs[id] = append(downs, span{from: it.At})
+		case isDown && kind == scenarios.FaultRestart:
+			downs[len(downs)-1].until = it.At
+		}
+	}
+}
+
+// Faultless returns the same run without its faults. It is nil if the run had none, or if only
+// another run with programs could show it.
+func (r *Run) Faultless() *sim.Report { return r.faultless() }
+
+func (r *Run) playWithoutFaults() *sim.Report {
+	if !r.faulted || r.report.On == "" || len(sim.Programs(r.scenario)) > 0 {
+		return nil
+	}
+	program, err := sim.Compile(r.scenario)
+	if err != nil {
+		return nil
+	}
+	program.KeepDelays(r.report.Timeline) // otherwise, other random delays could change the outcome
+	return program.Play(r.report.Seed)
+}
+
+// isScripted reports whether only the script plays a capital, such as a kept program. A run without
+// faults cannot show what such a capital would have answered.
+func (r *Run) isScripted(capital string) bool {
+	return slices.ContainsFunc(r.scenario.Parties, func(p scenarios.Party) bool { return p.Capital == capital && p.Policy == nil })
+}
+
+// answersWithoutFaults reports whether the run without faults is known to have an answer of a capital to a text.
+func (r *Run) answersWithoutFaults(capital, plan string, version int) bool {
+	ideal := r.Faultless()
+	return ideal != nil && slices.ContainsFunc(ideal.Record, func(e terms.Entry) bool {
+		m := &e.Move
+		return m.Capital == capital && m.Plan == plan && m.Version == version && IsAnswer(m) && !e.Result.Refused
+	})
+}
+
+func planIn(r *sim.Report, id string) *terms.PlanView {
+	if r == nil {
+		return nil
+	}
+	if i := slices.IndexFunc(r.Plans, func(v terms.PlanView) bool { return v.ID == id }); i >= 0 {
+		return &r.Plans[i]
+	}
+	return nil
+}
