@@ -105,13 +105,14 @@ func (p *parser) expectPlan(e *Expectation, what, f value) {
 		}
 	}
 	e.BlockedBy = readKey(f, "blocked_by", p.someCapitals)
+	e.Tally = readKey(f, "tally", p.tally)
 	e.Terms, e.Points, e.NoBetterText = readKey(f, "terms", p.tests), readKey(f, "points", p.pointTests), readKey(f, "no_better_text", p.noBetterText)
 	state := f.has("outcome") || f.has("agreement")
 	if x, ok := f.get("within"); ok && !state {
 		p.reject(x.atKey(), "\"within\" belongs to outcome or agreement, but the expectation has neither: add one of them, or leave \"within\" out")
 	}
-	if !state && !slices.ContainsFunc([]string{"version", "stage", "blocked_by", "terms", "points", "no_better_text"}, f.has) {
-		p.reject(f, "say what is expected of the plan: add outcome, agreement, version, stage or blocked_by, or terms, points or no_better_text")
+	if !state && !slices.ContainsFunc([]string{"version", "stage", "blocked_by", "tally", "terms", "points", "no_better_text"}, f.has) {
+		p.reject(f, "say what is expected of the plan: add outcome, agreement, version, stage, blocked_by or tally, or terms, points or no_better_text")
 	}
 }
 
@@ -196,6 +197,9 @@ func (e *Expectation) line() string {
 	add(e.Stage != "", "is in stage %s", e.Stage)
 	add(e.Version > 0, "has version %d", e.Version)
 	add(len(e.BlockedBy) > 0, "is blocked by %s", joinWords(e.BlockedBy, "and"))
+	if e.Tally != nil {
+		add(true, "has a tally of %s", e.Tally)
+	}
 	for _, t := range e.Terms {
 		add(true, "has a text in which %s", t)
 	}

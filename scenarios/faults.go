@@ -41,11 +41,11 @@ func (p *parser) fault(k FaultKind, f value) *Fault {
 		out.Rate = p.rate(p.detail(f, v, "rate", "the part of the messages that is lost, such as 30%"))
 	case FaultRestart:
 		p.restart(out, v)
-	default: // isolate, crash, wipe, chair
+	default: // isolate, crash, wipe, chair, timeout
 		out.Capitals = p.someCapitals(v)
 		if k == FaultChair && len(out.Capitals) > 1 {
 			p.reject(v, "only one machine can lead: name one capital")
-		} else if k == FaultChair {
+		} else if k == FaultChair || k == FaultTimeout {
 			p.checkLeader(v, out.Capitals...)
 		}
 	}

@@ -11,7 +11,7 @@ import (
 // with the schema.
 var keysOf = map[string][]string{
 	"scenario": {"scenario", "title", "about", "brief", "sources", "basis", "zone", "start", "horizon", "seed", "capitals", "groups", "terms", "rules",
-		"procedures", "plans", "deals", "machines", "script", "talk", "news", "questions", "expect"},
+		"procedures", "plans", "deals", "machines", "answers_wait", "script", "talk", "news", "questions", "expect"},
 	"news":     {"text", "left", "to"},
 	"machines": {"trailing_logs", "snapshot_threshold", "snapshot_interval", "settle_within"},
 	"capital":  {"name", "role", "brief", "weights", "voter", "policy", "scores", "walk_away"},
@@ -35,12 +35,13 @@ var keysOf = map[string][]string{
 	"condition": {"consented", "to", "pledged", "by_at_least", "by", "total_at_least", "plan", "is", "step",
 		"bound", "violated", "times", "in", "term", "all", "any", "not"},
 	"pledged": {"by_at_least", "by", "total_at_least"},
+	"tally":   {"consent", "object", "abstain", "absent"},
 	"isSet":   {"set"},
 	"oneWay":  {"from", "to"},
 	"slow":    {"link", "from", "to", "by"},
 	"drop":    {"link", "from", "to", "rate"},
 
-	"planExpectation":      {"plan", "outcome", "agreement", "within", "version", "stage", "blocked_by", "terms", "points", "no_better_text", "at", "not"},
+	"planExpectation":      {"plan", "outcome", "agreement", "within", "version", "stage", "blocked_by", "tally", "terms", "points", "no_better_text", "at", "not"},
 	"refusedExpectation":   {"refused", "by", "plan", "at", "not"},
 	"recordedExpectation":  {"recorded", "by", "plan", "within", "at", "not"},
 	"pledgedExpectation":   {"pledged", "by_at_least", "by", "total_at_least", "at", "not"},
@@ -64,9 +65,14 @@ var verbKeys = map[string][]string{
 	string(terms.VerbPledge):  {"value", "if"},
 	string(terms.VerbReport):  {"of", "against"},
 	string(terms.VerbExtend):  {"for"},
-	string(FaultCut):          {"only"},
-	string(FaultSlow):         {"by"},
-	string(FaultDrop):         {"rate"},
+	string(FaultCut):          {"only", "for"},
+	string(FaultSlow):         {"by", "for"},
+	string(FaultDrop):         {"rate", "for"},
+	string(FaultIsolate):      {"for"},
+	string(FaultPartition):    {"for"},
+	string(FaultHold):         {"for"},
+	string(FaultCrash):        {"for"},
+	string(FaultWipe):         {"for"},
 }
 
 // verbs lists all verbs of the script: moves such as "propose", and faults such as "crash".

@@ -89,6 +89,7 @@ func (p *parser) read(f value) {
 	p.parties(f)
 	p.deals(f)
 	p.machines(f)
+	p.scenario.AnswersWait = readKey(f, "answers_wait", p.bool)
 	p.script(f)
 	p.class(f)
 	for _, x := range f.at("expect").asList() {

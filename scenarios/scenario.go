@@ -38,6 +38,8 @@ type Scenario struct {
 	Expect   []Expectation // the results that the run should have
 	Warnings []Problem     // what is allowed, but probably a mistake
 
+	AnswersWait bool // if a fault delays what a move of the script answers, the move waits for it
+
 	Talk      terms.Duration // for a class: how long the players negotiate; 0: 45 minutes
 	News      []News         // for a class: what is announced during the talks
 	Questions []string       // for a class: what is discussed afterwards
@@ -184,6 +186,8 @@ type Step struct {
 	Fault    *Fault      // nil if the step is a move
 	NoSettle bool        // true: after this step, the run does not wait until the machines are idle (settle: false)
 	Text     string      // the step as one line, for messages
+
+	For *terms.Duration `json:",omitempty"` // the fault ends by itself after this time, which can be months; nil: it lasts
 }
 
 // FaultKind names a fault.
@@ -203,12 +207,13 @@ const (
 	FaultRestart   FaultKind = "restart"   // machines start again (Capitals; none: all that are down)
 	FaultWipe      FaultKind = "wipe"      // machines stop, and their disks are erased (Capitals)
 	FaultChair     FaultKind = "chair"     // a capital's machine becomes the Raft leader (Capitals, with one item)
+	FaultTimeout   FaultKind = "timeout"   // machines stand for election at once (Capitals)
 )
 
 // faultKinds lists all kinds of faults.
 func faultKinds() []FaultKind {
 	return []FaultKind{FaultCut, FaultIsolate, FaultPartition, FaultSlow, FaultDrop, FaultHeal, FaultHold, FaultRelease,
-		FaultCrash, FaultRestart, FaultWipe, FaultChair}
+		FaultCrash, FaultRestart, FaultWipe, FaultChair, FaultTimeout}
 }
 
 // Link carries messages from one capital to another, in one direction. The reports call it a line.
@@ -241,6 +246,8 @@ type Expectation struct {
 	Stage     string          // the name of the stage that the plan is in; "": not checked
 	BlockedBy []string        // capitals that each keep the plan from passing: they object, or their consent is missing; there can be others
 	Agreement terms.Status    // the state of the agreement that the adopted plan has become, such as expired; "": not checked
+
+	Tally *Tally `json:",omitempty"` // the count of the plan's latest vote; nil: not checked
 
 	Terms        []terms.Test // all of them hold for the plan's latest text
 	Points       []terms.Test // tests of what that text is worth to capitals; Term is the id of the capital

@@ -46,6 +46,9 @@ func (p *parser) step(v value) Step {
 		s.Move, s.By = p.move(terms.Verb(verb), v), p.capitalsOfMove(terms.Verb(verb), v)
 	} else {
 		s.Fault = p.fault(FaultKind(verb), v)
+		if length, ends := v.get("for"); ends {
+			s.For = new(p.length(length))
+		}
 	}
 	s.NoSettle = readKey(v, "settle", func(v value) bool { return !p.bool(v) })
 	s.At = readKey(v, "at", p.offset)

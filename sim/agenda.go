@@ -12,7 +12,8 @@ import (
 type priority uint8
 
 const (
-	priorityScript      priority = iota // steps of the script
+	priorityRepair      priority = iota // the end of a fault that lasts for a time
+	priorityScript                      // steps of the script
 	priorityReply                       // moves that a policy or a program chooses
 	priorityDeadline                    // deadlines: they are not on the agenda, but runner.next compares the next deadline with the agenda's first action
 	priorityExpectation                 // checks of the expectations that have a time
@@ -23,6 +24,7 @@ type action struct {
 	at       terms.Instant // scenario time
 	priority priority
 	do       func()
+	timeout  bool // it is a step "timeout" of the script
 }
 
 // agenda is the list of planned actions, the earliest first.
@@ -30,8 +32,12 @@ type agenda []action
 
 // add adds an action after all others of the same time and priority.
 func (a *agenda) add(at terms.Instant, p priority, do func()) {
-	i, _ := slices.BinarySearchFunc(*a, action{at: at, priority: p}, func(x, added action) int {
+	a.insert(action{at: at, priority: p, do: do})
+}
+
+func (a *agenda) insert(added action) {
+	i, _ := slices.BinarySearchFunc(*a, added, func(x, added action) int {
 		return cmp.Or(cmp.Compare(x.at, added.at), cmp.Compare(x.priority, added.priority), -1)
 	})
-	*a = slices.Insert(*a, i, action{at, p, do})
+	*a = slices.Insert(*a, i, added)
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/parley-sim/parley/node"
@@ -63,16 +64,25 @@ func (p *Program) With(variant *scenarios.Scenario) *Program {
 }
 
 // KeepDelays sets OldStages to the stages in the timeline of another run. So the policies answer
-// with the same random delays as in that run.
+// with the same random delays as in that run. If answers wait, no fault changes these delays, and
+// KeepDelays does nothing.
 func (p *Program) KeepDelays(timeline []Item) {
-	p.OldStages = map[policy.Matter]terms.Instant{}
+	if !p.scenario.AnswersWait {
+		p.OldStages = stagesOf(timeline)
+	}
+}
+
+// stagesOf returns when each stage in a timeline opened.
+func stagesOf(timeline []Item) map[policy.Matter]terms.Instant {
+	stages := map[policy.Matter]terms.Instant{}
 	for _, it := range timeline {
 		for _, e := range it.Events {
 			if e.Kind == terms.EventStageOpened {
-				p.OldStages[policy.Matter{Plan: e.Plan, Version: e.Version, Stage: e.Stage}] = e.Time
+				stages[policy.Matter{Plan: e.Plan, Version: e.Version, Stage: e.Stage}] = e.Time
 			}
 		}
 	}
+	return stages
 }
 
 // Play plays the scenario with a seed, but without the faults of its script. It never starts the
@@ -87,8 +97,25 @@ func (p *Program) Play(seed int64) *Report {
 
 // PlayFaults plays the scenario with a seed, including the faults of its script. The report has no
 // checks and no hashes. All errors wrap [ErrNeedsRaft].
-func (p *Program) PlayFaults(seed int64) (*Report, error) {
+func (p *Program) PlayFaults(seed int64) (*Report, error) { return p.playFaults(seed, nil) }
+
+// FaultPlayer returns a function that is like [Program.PlayFaults], but plays another script: the
+// scenario's own steps, with faults added or left out. If answers wait, that is quicker than
+// [Program.With]. The function is safe for concurrent use.
+func (p *Program) FaultPlayer(seed int64) func(script []scenarios.Step) (*Report, error) {
+	shared := sync.OnceValue(func() *cues { return p.rehearse(seed) })
+	return func(script []scenarios.Step) (*Report, error) {
+		variant := *p.scenario
+		if variant.Script = script; !variant.AnswersWait {
+			return p.With(&variant).playFaults(seed, nil)
+		}
+		return p.With(&variant).playFaults(seed, shared())
+	}
+}
+
+func (p *Program) playFaults(seed int64, known *cues) (*Report, error) {
 	r := p.runner(seed, Options{On: directWithFaults})
+	r.cues = known
 	for i := range p.scenario.Script {
 		if step := &p.scenario.Script[i]; step.NoSettle {
 			return nil, fmt.Errorf("line %d: a step with \"settle: false\" does not wait for the machines: %w", step.Pos.Line, ErrNeedsRaft)

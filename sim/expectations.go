@@ -65,7 +65,7 @@ func (r *runner) comparePlan(e *scenarios.Expectation, facts *FindingFacts) (boo
 		facts.Plan = &terms.PlanView{ID: e.Plan}
 		return false, e.Plan + " was not proposed"
 	}
-	if !r.brief || len(e.BlockedBy) > 0 || e.Agreement != "" {
+	if !r.brief || len(e.BlockedBy) > 0 || e.Agreement != "" || e.Tally != nil {
 		whole, _ := r.state.Plan(e.Plan)
 		p, facts.Plan = &whole, &whole
 	}
@@ -102,6 +102,9 @@ func (r *runner) comparePlan(e *scenarios.Expectation, facts *FindingFacts) (boo
 			ok = ok && slices.Contains(blockers, id)
 		}
 		note(ok, "blocked by %s", cmp.Or(strings.Join(blockers, ", "), "nobody"))
+	}
+	if e.Tally != nil {
+		note(e.Tally.Fits(&p.Tally), "with a tally of %s", scenarios.TallyOf(&p.Tally))
 	}
 	if e.Agreement != "" {
 		status, when := "none", ""

@@ -7,13 +7,25 @@ import (
 	"github.com/parley-sim/parley/sim/network"
 )
 
-// inject carries out a fault of the script, and adds it to the timeline.
-func (r *runner) inject(written *scenarios.Fault, text string) {
-	f, failed := r.targetsOf(written)
+// beginFault plays a step of the script that is a fault.
+func (r *runner) beginFault(step *scenarios.Step) {
+	r.prepareCues()
+	f, failed := r.targetsOf(step.Fault)
+	r.inject(f, step.Text, failed, r.carryOut)
+	if failed == "" {
+		r.stand(f, step)
+	}
+	if !step.NoSettle {
+		r.settleAfterFault()
+	}
+}
+
+// inject adds a fault to the timeline, and carries it out unless it has failed already.
+func (r *runner) inject(f *scenarios.Fault, text, failed string, carryOut func(*scenarios.Fault) string) {
 	r.report.Timeline = append(r.report.Timeline, Item{Kind: ItemFault, At: r.now, RaftAt: r.raftTime(), Fault: f, Text: text})
 	place := len(r.report.Timeline) - 1
 	if failed == "" {
-		failed = r.carryOut(f)
+		failed = carryOut(f)
 	}
 	r.reachable = nil
 	r.hearing.faulted = true
@@ -44,6 +56,9 @@ func (r *runner) targetsOf(f *scenarios.Fault) (found *scenarios.Fault, failed s
 	// A fault that is not played names no capital: the report must not take one for crashed.
 	notPlayed := &scenarios.Fault{Kind: f.Kind, Capitals: []string{scenarios.Leader}}
 	leader := r.leader()
+	if w, ok := r.world.(*direct); ok && !w.certain && leader != "" {
+		w.fail("a fault hits the leader, and an election has decided who that is")
+	}
 	if leader == "" {
 		return notPlayed, "there is no leader now"
 	}
@@ -58,22 +73,6 @@ func (r *runner) targetsOf(f *scenarios.Fault) (found *scenarios.Fault, failed s
 // otherwise "".
 func (r *runner) carryOut(f *scenarios.Fault) string {
 	switch f.Kind {
-	case scenarios.FaultCut, scenarios.FaultIsolate, scenarios.FaultPartition:
-		if f.LosesEntries {
-			r.changeLines(f, func(l *network.Faults) { l.LosesEntries = true })
-		} else {
-			r.changeLines(f, func(l *network.Faults) { l.Cut = true })
-		}
-	case scenarios.FaultSlow:
-		r.changeLines(f, func(l *network.Faults) { l.Slow = f.By })
-	case scenarios.FaultDrop:
-		r.changeLines(f, func(l *network.Faults) { l.Drop = f.Rate })
-	case scenarios.FaultHold:
-		r.changeLines(f, func(l *network.Faults) { l.Held = true })
-	case scenarios.FaultRelease:
-		r.changeLines(f, func(l *network.Faults) { l.Held = false })
-	case scenarios.FaultHeal:
-		r.changeLines(f, func(l *network.Faults) { *l = network.Faults{} })
 	case scenarios.FaultCrash:
 		for _, id := range f.Capitals {
 			r.crash(r.byID[id])
@@ -92,27 +91,51 @@ func (r *runner) carryOut(f *scenarios.Fault) string {
 		return strings.Join(failed, "; ")
 	case scenarios.FaultChair:
 		return r.makeLeader(r.byID[f.Capitals[0]])
+	case scenarios.FaultTimeout:
+		return r.timeOut(f.Capitals)
+	default:
+		for _, l := range r.linksOf(f) {
+			r.setLine(l, withFault(r.lines[l], f))
+		}
 	}
 	return ""
 }
 
-// changeLines changes all lines that a fault affects in the same way.
-func (r *runner) changeLines(f *scenarios.Fault, change func(*network.Faults)) {
+// withFault returns what a fault makes of a line that it affects.
+func withFault(l network.Faults, f *scenarios.Fault) network.Faults {
+	switch f.Kind {
+	case scenarios.FaultCut, scenarios.FaultIsolate, scenarios.FaultPartition:
+		if f.LosesEntries {
+			l.LosesEntries = true
+		} else {
+			l.Cut = true
+		}
+	case scenarios.FaultSlow:
+		l.Slow = f.By
+	case scenarios.FaultDrop:
+		l.Drop = f.Rate
+	case scenarios.FaultHold:
+		l.Held = true
+	case scenarios.FaultRelease:
+		l.Held = false
+	case scenarios.FaultHeal:
+		l = network.Faults{}
+	}
+	return l
+}
+
+// linksOf returns the lines that a fault affects.
+func (r *runner) linksOf(f *scenarios.Fault) []scenarios.Link {
 	ids := make([]string, len(r.capitals))
 	for i, c := range r.capitals {
 		ids[i] = c.id
 	}
-	for _, l := range f.AffectedLinks(ids) {
-		r.changeLine(l, change)
-	}
+	return f.AffectedLinks(ids)
 }
 
-// changeLine changes the faults of a line, in one direction.
-func (r *runner) changeLine(l scenarios.Link, change func(*network.Faults)) {
-	old := r.lines[l]
-	now := old
-	change(&now)
-	if now == old {
+// setLine sets the faults of a line, in one direction.
+func (r *runner) setLine(l scenarios.Link, now network.Faults) {
+	if now == r.lines[l] {
 		return
 	}
 	if r.lines == nil {

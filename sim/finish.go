@@ -31,6 +31,10 @@ func (r *runner) finish() {
 		rep.NoQuorum = rep.Voteless != nil
 	}
 	rep.RaftTime = r.raftTime()
+	for _, p := range r.early { // they count like other moves that were never recorded
+		c := r.byID[p.played.Capital]
+		c.queue = append(c.queue, p)
+	}
 	r.countMoves()
 	rep.Plans = r.plans()
 	rep.Pledges = r.state.Pledges()

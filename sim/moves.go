@@ -8,6 +8,7 @@ import (
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 )
 
 // How long a capital usually tries to record a move, in Raft time: see prepareTry. If the capital
@@ -28,6 +29,8 @@ type pending struct {
 	result     chan tryResult // receives the result of a try that is under way; nil if there is none
 	inTimeline bool           // the timeline has the move with its result
 	ended      terms.Instant  // when it was recorded or refused, in scenario time
+
+	step *scenarios.Step // the step that made it; nil if a policy or a program did
 }
 
 // tryResult is the result of one try to record a move.
@@ -39,6 +42,13 @@ type tryResult struct {
 // enqueue adds a move to the queue of its capital, and returns it. The parameter byPolicy is true
 // if the capital's policy or program chose the move, and false if the script did.
 func (r *runner) enqueue(c *capital, m terms.Move, byPolicy bool) *Played {
+	p := r.newPending(c, m, byPolicy)
+	c.queue = append(c.queue, p)
+	return p.played
+}
+
+// newPending returns a move that a capital makes now.
+func (r *runner) newPending(c *capital, m terms.Move, byPolicy bool) *pending {
 	m.Capital, m.Conference = c.id, r.scenario.Charter.Conference
 	r.moveCount++
 	if len(r.moves) == cap(r.moves) { // a new list, since there are pointers into the old one
@@ -48,8 +58,7 @@ func (r *runner) enqueue(c *capital, m terms.Move, byPolicy bool) *Played {
 	q := &r.moves[len(r.moves)-1]
 	q.played = Played{Move: m, Outcome: string(node.Unknown), First: r.now, Policy: byPolicy}
 	q.pending = pending{order: r.moveCount, played: &q.played}
-	c.queue = append(c.queue, &q.pending)
-	return &q.played
+	return &q.pending
 }
 
 // queued is the memory of one move.
@@ -112,6 +121,7 @@ func (r *runner) prepareTry(c *capital, p *pending) (m terms.Move, timeout time.
 	m = p.played.Move
 	m.Time, m.Number = r.now, p.number
 	p.played.Tries++
+	p.played.Early = !r.scenario.AnswersWait && r.comesTooEarly(p)
 	return m, timeout
 }
 

@@ -222,6 +222,10 @@ type Played struct {
 
 	Pos scenarios.Position // where the scenario file has the step that made it; zero if Policy is true
 
+	// Early says that a fault had delayed what this move of the script answers, so it came too soon.
+	// With [scenarios.Scenario.AnswersWait], it would have waited.
+	Early bool `json:",omitempty"`
+
 	Written string `json:",omitempty"` // the move as a program wrote it, in JSON; "" if no program made it
 	Unsent  bool   `json:",omitempty"` // a program gave a term a value that it cannot have, so the move was refused before it was sent
 }

@@ -27,11 +27,14 @@ type runner struct {
 	capitals  []*capital // in the charter's order
 	byID      map[string]*capital
 	lines     map[scenarios.Link]network.Faults // the present faults of the line from one capital to another
+	standing  []*scenarios.Fault                // the faults so far, without those that have ended by themselves
 	reachable [][]bool                          // [from][to], by capital.index: whether messages arrive; nil if this must be computed again
 	journal   journal                           // what the machines have reported
 	shared    *shared                           // results that all capitals can use, so that they are computed once
 
 	agenda       agenda            // planned actions, the earliest first
+	early        []*pending        // moves of the script that wait for what they answer, the earliest first
+	cues         *cues             // what these moves answer; nil if that is not needed, or not yet
 	waitingSteps []*scenarios.Step // steps that wait until their condition ("when") is true
 	moves        []queued          // memory for the next moves: see enqueue
 	moveCount    int               // how many moves the capitals have made so far, recorded or not
@@ -143,7 +146,7 @@ func (r *runner) schedule() {
 			r.agenda.add(at, priorityScript, func() { r.waitingSteps = append(r.waitingSteps, step) })
 			continue
 		}
-		r.agenda.add(at, priorityScript, func() { r.act(step) })
+		r.scheduleStep(at, step)
 	}
 	r.report.Findings = make([]Finding, len(s.Expect))
 	for i := range s.Expect {
@@ -155,6 +158,12 @@ func (r *runner) schedule() {
 			})
 		}
 	}
+}
+
+// scheduleStep puts a step of the script on the agenda.
+func (r *runner) scheduleStep(at terms.Instant, step *scenarios.Step) {
+	timeout := step.Fault != nil && step.Fault.Kind == scenarios.FaultTimeout
+	r.agenda.insert(action{at: at, priority: priorityScript, do: func() { r.act(step) }, timeout: timeout})
 }
 
 // next carries out the next deadline or the next action of the agenda, whichever comes first. It
@@ -199,6 +208,7 @@ func (r *runner) react() {
 	if r.stalled {
 		r.tickClock()
 	}
+	r.releaseEarly()
 	r.scheduleWaitingSteps()
 	r.consultPolicies()
 }
@@ -213,7 +223,7 @@ func (r *runner) scheduleWaitingSteps() {
 			continue
 		}
 		at := r.scenario.Charter.Zone.Add(r.now, r.draw(step.After, "after", step.Pos.Line))
-		r.agenda.add(at, priorityScript, func() { r.act(step) })
+		r.scheduleStep(at, step)
 	}
 	r.waitingSteps = waiting
 }
@@ -226,18 +236,24 @@ func (r *runner) act(step *scenarios.Step) {
 		r.report.NotPlayed++
 		r.report.Timeline = append(r.report.Timeline, Item{Kind: ItemNotPlayed, At: r.now, Fault: step.Fault, Text: step.Text})
 	case step.Fault != nil:
-		r.inject(step.Fault, step.Text)
-		if settles {
-			r.settle()
-		}
+		r.beginFault(step)
 	}
 	for _, id := range step.By {
 		c := r.byID[id]
-		r.enqueue(c, r.fill(step.Move, c), false).Pos = step.Pos
-		r.submitQueued(c, settles)
-		if settles {
-			r.settle()
+		p := r.newPending(c, r.fill(step.Move, c), false)
+		p.played.Pos, p.step = step.Pos, step
+		if !r.waitsForCue(c, p) {
+			r.makeScripted(c, p, settles)
 		}
+	}
+}
+
+// makeScripted submits a move of the script.
+func (r *runner) makeScripted(c *capital, p *pending, settles bool) {
+	c.queue = append(c.queue, p)
+	r.submitQueued(c, settles)
+	if settles {
+		r.settle()
 	}
 }
 
@@ -246,18 +262,25 @@ func (r *runner) act(step *scenarios.Step) {
 // machine knows.
 func (r *runner) fill(template *terms.Move, c *capital) terms.Move {
 	m := *template
-	switch m.Verb {
-	case terms.VerbPropose:
+	switch {
+	case m.Verb == terms.VerbPropose:
 		if p := r.scenario.Plan(m.Plan); p != nil {
 			draft := p.Draft
 			m.Draft = &draft
 		}
-	case terms.VerbConsent, terms.VerbObject, terms.VerbAbstain, terms.VerbVeto, terms.VerbAmend:
-		if m.Version == 0 {
-			m.Version = c.versionOf(m.Plan)
-		}
+	case lacksVersion(template):
+		m.Version = c.versionOf(m.Plan)
 	}
 	return m
+}
+
+// lacksVersion reports whether a move is about one version of a plan, but does not name it.
+func lacksVersion(m *terms.Move) bool {
+	return m.Version == 0 && (isVote(m.Verb) || m.Verb == terms.VerbAmend)
+}
+
+func isVote(v terms.Verb) bool {
+	return v == terms.VerbConsent || v == terms.VerbObject || v == terms.VerbAbstain || v == terms.VerbVeto
 }
 
 // raftTime returns how long the machines have run.

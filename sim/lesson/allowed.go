@@ -120,7 +120,9 @@ func asYAML(value any) string {
 func checkSteps(s *submission) *mistake {
 	rules := s.lesson.StepRules
 	forbidden := func(step scenarios.Step, other []scenarios.Step) bool {
-		return len(rules) > 0 && !slices.ContainsFunc(rules, func(r lessons.StepRule) bool { return fits(&r, &step) }) &&
+		// A fault with "for" also ends, at a time that no rule has allowed.
+		allowed := step.For == nil && slices.ContainsFunc(rules, func(r lessons.StepRule) bool { return fits(&r, &step) })
+		return len(rules) > 0 && !allowed &&
 			!slices.ContainsFunc(other, func(x scenarios.Step) bool { return reflect.DeepEqual(meaningOf(x), meaningOf(step)) })
 	}
 	only := " In this exercise you may change only this: " + s.lesson.Change + "."

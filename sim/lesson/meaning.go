@@ -27,7 +27,7 @@ func partsOf(s *scenarios.Scenario) map[string]any {
 		"terms":    without(s.Charter.Terms, func(t *terms.Term) { t.Title, t.Titles, t.Unit = "", nil, "" }),
 		"policies": without(s.Parties, func(p *scenarios.Party) { p.Brief = "" }),
 		"deals":    without(s.Requirements, func(r *scenarios.Requirement) { r.Pos = scenarios.Position{} }),
-		"script":   script, "machines": s.Machines, "start": s.Start, "horizon": s.Horizon}
+		"script":   []any{script, s.AnswersWait}, "machines": s.Machines, "start": s.Start, "horizon": s.Horizon}
 }
 
 // without returns a copy of a list, from whose items a function has taken something away.

@@ -217,6 +217,7 @@ var faultWords = map[scenarios.FaultKind]string{
 	scenarios.FaultRestart:   "Machines restarted",
 	scenarios.FaultWipe:      "Disks lost",
 	scenarios.FaultChair:     "New Raft leader",
+	scenarios.FaultTimeout:   "Election timeout",
 }
 
 // fault writes a fault of machines or lines: "Lines cut: Kyiv - Moscow". If only the messages from

@@ -52,6 +52,7 @@ func (w Words) expected(e *scenarios.Expectation) string {
 			only(e.Stage != "", "is in the stage "+text.Quoted(e.Stage)),
 			only(e.Version > 0, fmt.Sprint("has version ", e.Version)),
 			only(len(e.BlockedBy) > 0, "is blocked by "+w.ListAll(e.BlockedBy)),
+			only(e.Tally != nil, "has a tally of "+e.Tally.String()),
 			only(len(e.Terms) > 0, "has a text in which "+w.Tests(e.Terms)),
 			only(len(e.Points) > 0, "is worth "+text.Join(each(e.Points, w.expectedPoints), "and")),
 			only(e.NoBetterText, "has a text that no other beats for all"),
@@ -112,6 +113,7 @@ func (w Words) found(e *scenarios.Expectation, f *sim.FindingFacts) string {
 	return w.Plan(v.ID) + ": " + state + rest + only(v.Agreement != nil, "; adopted on "+w.since(v.DecidedAt)) +
 		only(e.Version != 0, fmt.Sprint("; version ", v.Version)) +
 		only(e.Stage != "" && v.Outcome != terms.Open, "; last stage "+text.Quoted(v.Stage)) +
+		only(e.Tally != nil, "; a tally of "+scenarios.TallyOf(&v.Tally).String()) +
 		only(len(e.BlockedBy) > 0, "; blocked by "+cmp.Or(w.ListAll(f.Blockers), "nobody")) + w.foundInText(e, f)
 }
 

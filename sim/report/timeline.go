@@ -74,6 +74,7 @@ type Timeline struct {
 	explained  map[string]bool  // by plan, stage, rule and voters: whether a step has written them already
 	streaks    map[duty]streak  // for steps with periods: what has happened since the last line about them
 	ending     []terms.PlanView // the end of the report explains the outcomes of these plans, so the steps do not explain them
+	toldEarly  bool             // a move that came too early has been explained
 }
 
 // NewTimeline returns the timeline of a conference before anything has happened.
@@ -170,7 +171,7 @@ func (t *Timeline) steps(items []sim.Item) []Step {
 		steps := t.deadlines(it.Events[:before])
 		s = t.moveStep(items, it)
 		s.Lines = append(s.Lines, t.events(it.Events[before:])...)
-		return append(steps, s)
+		return append(append(steps, s), t.tooEarly(items)...)
 	case sim.ItemEvents:
 		return t.deadlines(it.Events)
 	case sim.ItemFault:
@@ -204,6 +205,17 @@ func (t *Timeline) steps(items []sim.Item) []Step {
 		return nil
 	}
 	return []Step{s}
+}
+
+// tooEarly names the key answers_wait after the first move that came before what it answers.
+func (t *Timeline) tooEarly(items []sim.Item) []Step {
+	i := slices.IndexFunc(items, func(it sim.Item) bool { return it.Move.Early })
+	if i < 0 || t.toldEarly {
+		return nil
+	}
+	t.toldEarly = true
+	return []Step{{At: items[i].At, Machine: true, Look: text.Unsure, Text: "A fault has delayed what this move of " + t.Name(items[i].Capital) +
+		" answers. With “answers_wait: true” in the file, such moves wait."}}
 }
 
 // moveStep describes a move, with the terms that it sets. The parameter "items" has one item for

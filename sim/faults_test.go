@@ -1,0 +1,161 @@
+package sim_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+)
+
+const fiveCapitals = `scenario: five
+capitals: [london, paris, kyiv, washington, moscow]
+terms: {x: {choice: [a, b]}}
+procedures:
+  talks: {stages: [{members: [kyiv, moscow], rule: unanimous, window: 2d}]}
+  most: {stages: [{rule: {yes: 3}, window: 2d}]}
+  twice: {stages: [{name: one, members: [kyiv, moscow], rule: unanimous, window: 2d}, {name: two, members: [kyiv, paris], rule: unanimous, window: 2d}]}
+plans:
+  truce: {procedure: talks, terms: {x: a}, steps: {leave: {by: [kyiv, moscow], within: 5d, verified_by: {members: [paris], rule: unanimous}}}}
+  motion: {procedure: most}
+  treaty: {procedure: twice}
+`
+
+// playHeld plays five capitals with a script, and fails the test if an expectation does not hold.
+func playHeld(t *testing.T, rest string, seed int64) *sim.Report {
+	t.Helper()
+	s, err := scenarios.Parse("five.yaml", []byte(fiveCapitals+rest))
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := play(t, s, sim.Options{Seed: &seed})
+	for _, f := range r.Findings {
+		if !f.Held {
+			t.Errorf("seed %d: expected %s, but found %s", seed, f.Text, f.Found)
+		}
+	}
+	if r.Unsettled > 0 {
+		t.Errorf("seed %d: the machines did not become idle", seed)
+	}
+	return r
+}
+
+func TestTimeoutDecidesTheElection(t *testing.T) {
+	for name, c := range map[string]struct{ faults, elections string }{
+		"after a crash":    {"{at: 1d, crash: leader}", "2"},
+		"beside a leader":  {"{at: 1d, say: hello, by: paris}", "2"},
+		"of the leader":    {"{at: 0h, chair: kyiv}", "3"},
+		"after a draw":     {"{at: 12h, crash: leader}", "3"},
+		"of a candidate":   {"{at: 0h, isolate: everyone}, {at: 1h, say: hello, by: paris}, {at: 2h, say: hello, by: moscow}, {at: 1d, heal: everything}", "2..3"},
+		"as a fault ends":  {"{at: 0h, crash: [london, paris, moscow], for: 1d}", "2..3"},
+		"without settling": {"{at: 1d, isolate: leader, settle: false}", "2"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			for seed := range int64(4) {
+				playHeld(t, fmt.Sprintf("script: [%s, {at: 1d, timeout: kyiv}]\nexpect: [{leader: kyiv}, {elections: %s}]", c.faults, c.elections), seed)
+			}
+		})
+	}
+}
+
+func TestTimeoutCannotElectAnybody(t *testing.T) {
+	playHeld(t, "script: [{at: 1d, isolate: kyiv}, {at: 1d, timeout: kyiv}]\nexpect: [{leader: london}]", 1)
+	r := playHeld(t, "script: [{at: 1d, crash: kyiv}, {at: 1d, timeout: kyiv}]\nexpect: [{leader: london}]", 1)
+	if got := r.Timeline[len(r.Timeline)-1].Failed; got != "Kyiv's machine is down" {
+		t.Errorf("the timeout of a crashed machine failed with %q", got)
+	}
+}
+
+// TestFaultEndsOnlyItself has Kyiv speak on day 2, and checks when that is recorded.
+func TestFaultEndsOnlyItself(t *testing.T) {
+	for faults, recorded := range map[string]string{
+		"{at: 0h, crash: kyiv, for: 2d}":                                                  "2d",
+		"{at: 0h, crash: kyiv, for: 1d}":                                                  "1d",
+		"{at: 0h, crash: kyiv, for: 1mo}":                                                 "31d",
+		"{at: 0h, wipe: kyiv, for: 2d}":                                                   "2d",
+		"{at: 0h, isolate: kyiv, for: 2d}":                                                "2d",
+		"{at: 0h, hold: kyiv, for: 2d}":                                                   "2d",
+		"{at: 0h, drop: kyiv, rate: 100%, for: 2d}":                                       "2d",
+		"{at: 0h, cut: [kyiv, everyone], for: 2d}":                                        "2d",
+		"{at: 0h, chair: kyiv}, {at: 0h, crash: leader, for: 2d}":                         "2d",
+		"{at: 0h, partition: [[kyiv, paris], [london, moscow, washington]], for: 2d}":     "2d",
+		"{at: 0h, crash: kyiv, for: 2d}, {at: 1h, crash: kyiv, for: 3d}":                  "3d1h",
+		"{at: 0h, crash: kyiv, for: 2d}, {at: 1h, crash: kyiv}, {at: 4d, restart: kyiv}":  "4d",
+		"{at: 0h, isolate: kyiv}, {at: 1h, isolate: kyiv, for: 2d}, {at: 4d, heal: kyiv}": "4d",
+		"{at: 0h, isolate: kyiv, for: 3d}, {at: 1h, slow: kyiv, by: 5ms, for: 2d}":        "3d",
+		"{at: 0h, isolate: kyiv, for: 9d}, {at: 2d, heal: everything}":                    "2d",
+	} {
+		t.Run(faults, func(t *testing.T) {
+			r := playHeld(t, "horizon: 40d\nscript: ["+faults+", {at: 1d, say: hello, by: kyiv}]\nexpect: [{recorded: say}]", 1)
+			if got := r.Findings[0].Facts.Moves[0].At.Sub(r.Scenario.Start).String(); got != recorded {
+				t.Errorf("recorded after %s, want %s", got, recorded)
+			}
+		})
+	}
+}
+
+func TestTally(t *testing.T) {
+	playHeld(t, `script: [{at: 0h, propose: motion, by: london}, {at: 1h, object: motion, by: kyiv}, {at: 1h, abstain: motion, by: paris}, {at: 2h, consent: motion, by: [moscow, washington]}]
+expect:
+  - {plan: motion, tally: {consent: 3, object: 1, abstain: 1, absent: 0}}
+  - {plan: motion, tally: {consent: 1, absent: 2}, at: 1h}
+  - {plan: motion, tally: {consent: 3, object: 0}, not: true}
+  - {plan: motion, tally: {abstain: 2}, not: true}
+  - {plan: truce, tally: {consent: 0}, not: true}`, 1)
+}
+
+func TestAnswersWait(t *testing.T) {
+	const adopt = "{at: 0h, propose: truce, by: london}, {at: 1d, consent: truce, by: [kyiv, moscow]}, "
+	for name, c := range map[string]struct {
+		script, expect string
+		early          bool // without the key, a move comes too early
+	}{
+		"for the proposal": {"{at: 0h, crash: london, for: 3d}, " + adopt, "{plan: truce, outcome: adopted, within: 3d}", true},
+		"for an amendment": {"{at: 0h, propose: truce, by: london}, {at: 1h, isolate: london, for: 1d}, {at: 2h, amend: truce, set: {x: b}, by: london}, {at: 1d, consent: truce, by: [kyiv, moscow]}",
+			"{plan: truce, outcome: adopted, version: 2}", true},
+		"for a text that it has not heard of": {"{at: 0h, propose: truce, by: london}, {at: 1h, isolate: kyiv, for: 1d}, {at: 2h, amend: truce, set: {x: b}, by: london}, {at: 1d, consent: truce, by: [kyiv, moscow]}",
+			"{plan: truce, outcome: adopted, version: 2}", true},
+		"for the next stage": {"{at: 0h, propose: treaty, by: london}, {at: 0h, crash: moscow, for: 1d}, {at: 1h, consent: treaty, by: [kyiv, moscow]}, {at: 2h, consent: treaty, by: [kyiv, paris]}",
+			"{plan: treaty, outcome: adopted}", true},
+		"for the agreement": {"{at: 1d, crash: moscow, for: 1d}, " + adopt + "{at: 1d1h, do: leave, by: [kyiv, moscow]}, {at: 1d2h, confirm: leave, by: paris}",
+			"{step: leave, is: done}", true},
+		"for each part of a step": {adopt + "{at: 2d, crash: moscow, for: 1d}, {at: 2d, do: leave, by: [kyiv, moscow]}, {at: 2d1h, confirm: leave, by: paris}",
+			"{step: leave, is: done}", true},
+		"not for another answer": {"{at: 0h, propose: motion, by: london}, {at: 0h, crash: paris}, {at: 1h, consent: motion, by: [paris, kyiv]}, {at: 2h, consent: motion, by: moscow}",
+			"{plan: motion, outcome: adopted, within: 2h}", false},
+		"not if it is meant to be early": {"{at: 0h, crash: paris}, {at: 0h, consent: truce, by: kyiv}, {at: 1h, propose: truce, by: london}",
+			"{refused: consent}", false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			script := "script: [" + strings.TrimSuffix(c.script, ", ") + "]\n"
+			isEarly := func(it sim.Item) bool { return it.Kind == sim.ItemMove && it.Move.Early }
+			if r := playHeld(t, script+"answers_wait: true\nexpect: ["+c.expect+"]", 1); slices.ContainsFunc(r.Timeline, isEarly) {
+				t.Error("with the key, a move came too early")
+			}
+			expect := c.expect
+			if c.early {
+				expect = strings.TrimSuffix(expect, "}") + ", not: true}"
+			}
+			if r := playHeld(t, script+"expect: ["+expect+"]", 1); slices.ContainsFunc(r.Timeline, isEarly) != c.early {
+				t.Errorf("without the key, a move is marked as early: %t, want %t", !c.early, c.early)
+			}
+		})
+	}
+}
+
+// TestDelaysStayIfAnswersWait checks that a proposal that is a minute late gets its answers a minute later.
+func TestDelaysStayIfAnswersWait(t *testing.T) {
+	decided := func(length string) int64 {
+		s, err := scenarios.Parse("", []byte(`{scenario: late, answers_wait: true, capitals: {a: , b: {policy: {replies_in: 1h..9d}}, c: },
+procedures: {p: {stages: [{members: b, rule: unanimous}]}}, plans: {deal: {}}, script: [{at: 0h, crash: a, for: `+length+`}, {at: 0h, propose: deal, by: a}]}`))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return int64(play(t, s, sim.Options{}).Plans[0].DecidedAt)
+	}
+	if got := decided("1min") - decided("0h"); got != 60 {
+		t.Errorf("the answer came %d seconds later, want 60", got)
+	}
+}
