@@ -28,6 +28,7 @@ func (r *runner) inject(f *scenarios.Fault, text, failed string, carryOut func(*
 		failed = carryOut(f)
 	}
 	r.reachable = nil
+	r.inVain = inVain{}
 	r.hearing.faulted = true
 	r.emitReach()
 	if failed != "" {

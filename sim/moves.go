@@ -111,6 +111,8 @@ func (r *runner) await(c *capital, p *pending) bool {
 func (r *runner) prepareTry(c *capital, p *pending) (m terms.Move, timeout time.Duration) {
 	timeout = unreachableTimeout
 	switch {
+	case p.wait != nil && slices.Contains(r.inVain.move, c):
+		timeout = unreachableRetry
 	case r.options.On == Direct || r.canRecord(c):
 		timeout = cmp.Or(r.scenario.Machines.SettleWithin, submitTimeout)
 	case !p.inTimeline && r.findsLeader(c, r.reaches):
@@ -145,6 +147,7 @@ func (r *runner) finishMove(c *capital, p *pending, s tryResult) bool {
 	}
 	if s.err != nil || s.receipt.Outcome == node.Unknown {
 		r.reportWait(c, p, r.whyNotRecorded(c), s.receipt.MayBeRecorded)
+		r.giveUpOnMove(c)
 		return false
 	}
 	r.collect()

@@ -28,9 +28,10 @@ type runner struct {
 	byID      map[string]*capital
 	lines     map[scenarios.Link]network.Faults // the present faults of the line from one capital to another
 	standing  []*scenarios.Fault                // the faults so far, without those that have ended by themselves
-	reachable [][]bool                          // [from][to], by capital.index: whether messages arrive; nil if this must be computed again
-	journal   journal                           // what the machines have reported
-	shared    *shared                           // results that all capitals can use, so that they are computed once
+	inVain    inVain
+	reachable [][]bool // [from][to], by capital.index: whether messages arrive; nil if this must be computed again
+	journal   journal  // what the machines have reported
+	shared    *shared  // results that all capitals can use, so that they are computed once
 
 	agenda       agenda            // planned actions, the earliest first
 	early        []*pending        // moves of the script that wait for what they answer, the earliest first

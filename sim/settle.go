@@ -45,6 +45,7 @@ func (r *runner) settle() {
 			break
 		}
 		if time.Now().After(end) {
+			r.giveUpOnLogs()
 			r.report.Unsettled++
 			r.report.Timeline = append(r.report.Timeline, Item{Kind: ItemUnsettled, At: r.now, RaftAt: r.raftTime(),
 				Text: fmt.Sprintf("%s, although Parley waited %v", why, timeout)})
@@ -91,6 +92,9 @@ func (r *runner) whyNotSettled() string {
 	lastMove := r.journal.lastMove()
 	for _, c := range r.capitals {
 		if c.machine == nil || c != leader && !r.connected(leader, c) {
+			continue
+		}
+		if c != leader && slices.Contains(r.inVain.log, c) {
 			continue
 		}
 		if c == leader && statuses[c.index].Applied < lastEntry {

@@ -9,8 +9,8 @@ import (
 	"github.com/parley-sim/parley/sim"
 )
 
-// Only real Raft shows what a slow line does. If the line is too slow for Raft, such a run is also a
-// hundred times as long, since the machines wait for each timeout. So a run without machines, in which
+// Only real Raft shows what a slow line does. If the line is too slow for Raft, such a run is also
+// many times as long, since the machines wait for each timeout. So a run without machines, in which
 // the line is cut, chooses the changes that are worth it. That run proves nothing: a move can
 // still arrive over a slow line, though its answer does not.
 
