@@ -40,6 +40,9 @@ type Stats struct {
 	NotUpgraded   []string      `json:"not_upgraded,omitempty"`   // ids of the members that are not known to read ProgramFormat
 	NoVouching    bool          `json:"no_vouching,omitempty"`    // its settings keep its moves from being the first that vouch: see Config.Vouch
 
+	StorageError   string        `json:"storage_error,omitempty"`   // why its last failed write has failed; "" if there was none, or a move was stored since
+	StorageErrorAt terms.Instant `json:"storage_error_at,omitzero"` // when that was, by its own clock
+
 	LastTerm  uint64    `json:"-"`                   // Raft term of the entry at LastIndex; 0 if that is only in a snapshot
 	ClocksOff ClocksOff `json:"clocks_off,omitzero"` // the clocks that were off at this capital's last comparison
 }
@@ -56,6 +59,9 @@ func (n *Node) Stats() Stats {
 	})
 	s.ProgramFormat, s.RecordFormat, s.CommonFormat, s.NotUpgraded = format.Newest, n.fsm.Format(), n.commonFormat(), n.membersBelow(format.Newest)
 	s.NoVouching = !n.cfg.Vouch
+	if failure := n.safe.LastFailure(); failure != nil {
+		s.StorageError, s.StorageErrorAt = failure.Err.Error(), terms.Instant(failure.At.Unix())
+	}
 	if err := n.outdated(); err != nil {
 		s.Outdated = fault.Why(err)
 	}

@@ -34,7 +34,7 @@ func answersText(m *terms.Move) bool {
 // the request.
 func (s *server) submitWithTime(ctx context.Context, asked *MoveRequest) (node.Receipt, error) {
 	move, inDoubt := asked.Move, false
-	lacksVersion := isYes(&move) && move.Version == 0 && !s.opt.AnswerUnseen
+	lacksVersion := LacksVersion(&move) && !s.opt.AnswerUnseen
 	given := s.answerGiven(0)
 	opensWindow := move.Verb == terms.VerbPropose || move.Verb == terms.VerbAmend
 	known := 0

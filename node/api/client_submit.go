@@ -43,7 +43,7 @@ func (c *Client) SubmitUntilKnown(ctx context.Context, move terms.Move) (MoveAns
 func (c *Client) SubmitGivenAt(ctx context.Context, move terms.Move, began time.Time) (MoveAnswer, error) {
 	answer := MoveAnswer{Outcome: node.Unknown, MayBeRecorded: move.Number != 0, Number: move.Number}
 	assign, tried := move.Number == 0, move.Number != 0
-	lacksVersion := isYes(&move) && move.Version == 0 && !tried // with a number it may be recorded, and then the capital finds its version
+	lacksVersion := LacksVersion(&move) && !tried // with a number it may be recorded, and then the capital finds its version
 	for tries := 1; ; tries++ {
 		var seen seenAnswer
 		var err error

@@ -52,7 +52,7 @@ func (s *server) submit(w http.ResponseWriter, r *request) error {
 	case errors.Is(err, node.ErrOutdated) && !receipt.InDoubt && receipt.Attempts == 0:
 		return err
 	case receipt.MayBeRecorded:
-		answer.Reason, answer.Version = cmp.Or(answer.Reason, fault.Why(err)), asked.Version
+		answer.Reason, answer.Version = cmp.Or(answer.Reason, fault.Why(err))+s.storageNote(), asked.Version
 		// The code RefusedTime tells the client that this request has certainly not recorded the
 		// move, so only an earlier request can have done so. If this is not certain, or if the code
 		// is another one, leave out the code.
@@ -71,8 +71,18 @@ func (s *server) submit(w http.ResponseWriter, r *request) error {
 	case terms.RefusedNotFounded:
 		return problem(http.StatusConflict, CodeNotFounded, "%s. To found the conference, start all capitals", answer.Reason).retryIn(time.Second)
 	}
-	return problem(http.StatusServiceUnavailable, CodeNotRecorded, "the move was not recorded: %s. Submit the move again in a moment. "+
-		"If this happens again, check with parley status whether a majority of the capitals is running", fault.Why(err)).retryIn(time.Second)
+	return problem(http.StatusServiceUnavailable, CodeNotRecorded, "the move was not recorded: %s%s. Submit the move again in a moment. "+
+		"If this happens again, check with parley status whether a majority of the capitals is running", fault.Why(err), s.storageNote()).retryIn(time.Second)
+}
+
+// storageNote returns a sentence to add to a technical failure if this capital has a storage error,
+// and "" otherwise.
+func (s *server) storageNote() string {
+	why := s.capital.Stats().StorageError
+	if why == "" {
+		return ""
+	}
+	return fmt.Sprintf(". %s could not write to its disk: %s", s.capital.ID(), why)
 }
 
 // checkMove returns an error for a move that no client can submit over this interface. The node

@@ -57,6 +57,11 @@ func (s *server) handle(rt route, w *response, r *request) (err error) {
 		w.Header().Set("Allow", rt.method)
 		return problem(http.StatusMethodNotAllowed, CodeMethod, "%s needs the method %s, not %.16q", rt.path, rt.method, r.Method)
 	}
+	if s.opt.Ending != nil {
+		if err := s.opt.Ending(); err != nil {
+			return problem(http.StatusServiceUnavailable, CodeBusy, "%v", err)
+		}
+	}
 	var certificateErr error
 	r.client, certificateErr = s.opt.Identify(r.Request)
 	from := cmp.Or(r.client, host(r.RemoteAddr))

@@ -111,7 +111,7 @@ func (s *server) problemOf(err error) *Problem {
 	case errors.Is(err, node.ErrUnavailable):
 		return problem(http.StatusServiceUnavailable, CodeUnavailable, "%s could not get the newest moves from a leader: %s. "+
 			"Try again, wait longer (?wait=30s), or read what %s itself knows (?consistency=local)",
-			me, why, me).retryIn(time.Second)
+			me, why+s.storageNote(), me).retryIn(time.Second)
 	case errors.Is(err, context.DeadlineExceeded), errors.Is(err, context.Canceled):
 		return problem(http.StatusServiceUnavailable, CodeUnavailable, "%s. Try again, or wait longer (?wait=30s)", why).retryIn(time.Second)
 	}

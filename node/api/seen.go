@@ -26,6 +26,10 @@ func isYes(m *terms.Move) bool {
 	return answersText(m) && m.Verb != terms.VerbObject && m.Verb != terms.VerbVeto
 }
 
+// LacksVersion reports whether a move helps a text to pass, but does not say which version of it.
+// Its node then has to guess what the capital has read.
+func LacksVersion(m *terms.Move) bool { return isYes(m) && m.Version == 0 }
+
 // seenAnswer is the answer to GET /v1/plans/{id}/seen. It is empty if nobody has proposed the plan.
 type seenAnswer struct {
 	Version int    `json:"version,omitempty"` // the version that a yes without one goes to

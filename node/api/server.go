@@ -167,6 +167,9 @@ type Options struct {
 	// Reach tries the lines to some capitals, for GET /v1/status?reach=a,b.
 	Reach func(ctx context.Context, capitals []string) Reach
 
+	// Ending returns an error if the capital is about to end. Then every request is refused. It can be nil.
+	Ending func() error
+
 	CertificateUntil func() time.Time      // when the capital's certificate ends
 	Unsaved          func() string         // see Status.Unsaved
 	Unrepaired       func() string         // why a fork is not repaired, or ""; the status adds it to the reason of the fork
@@ -185,6 +188,7 @@ type About struct {
 	API     string `json:"api,omitempty"`     // base URL of this interface
 	Raft    string `json:"raft,omitempty"`    // the host:port where the other capitals connect
 	Data    string `json:"data,omitempty"`    // the capital's data folder
+	Folder  string `json:"folder,omitempty"`  // the folder with the capital's config.json
 }
 
 // Limits says how much clients can send and receive, and how long they can take. DefaultLimits has

@@ -125,6 +125,7 @@ type Status struct {
 type Reach struct {
 	Unreachable []string `json:"unreachable,omitempty"` // ids of the capitals in the parameter that it has not reached
 	Blocked     []string `json:"blocked,omitempty"`     // ids of all capitals to which a simulated fault lets none of its messages pass
+	Impaired    []Fault  `json:"impaired,omitempty"`    // the simulated faults "slow" and "drop" of its messages, each to one capital
 }
 
 // Health is the answer to GET /v1/health and /v1/ready.

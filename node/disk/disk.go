@@ -18,6 +18,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/parley-sim/parley/node/hlog"
+	"github.com/parley-sim/parley/node/internal/system"
 	"github.com/parley-sim/parley/node/storage"
 )
 
@@ -31,6 +32,7 @@ var (
 
 const (
 	dataFile          = "raft.db"   // the file with Raft's log, and single values such as the Raft term
+	snapshotsFolder   = "snapshots" // as Raft names it
 	lockTimeout       = time.Second // how long Open waits for another process to close the folder
 	snapshotsRetained = 2           // how many of the latest snapshots are kept
 	logCacheEntries   = 512         // how many of the latest log entries are kept in memory
@@ -40,10 +42,15 @@ const (
 // user of the machine can read. If Open finds damage, the error wraps ErrDamaged and names the file
 // or the snapshot. The error does not say what the user can do: the caller must add this.
 func Open(dir string, logger *zap.Logger) (storage.Stores, error) {
+	return OpenWithout(dir, logger, nil)
+}
+
+// OpenWithout is like Open, but first sets the foreign snapshots aside, in the same folder.
+func OpenWithout(dir string, logger *zap.Logger, foreign Foreign) (storage.Stores, error) {
 	if logger == nil {
 		logger = zap.NewNop()
 	}
-	s, err := open(dir, logger, false)
+	s, err := open(dir, logger, foreign, false)
 	if err != nil {
 		return storage.Stores{}, fmt.Errorf("cannot open the data folder: %w", err)
 	}
@@ -52,8 +59,11 @@ func Open(dir string, logger *zap.Logger) (storage.Stores, error) {
 
 // Inspect is like Open, but changes no data. The folder must have a data file, and the stores must
 // only be read.
-func Inspect(dir string) (storage.Stores, error) {
-	s, err := open(dir, zap.NewNop(), true)
+func Inspect(dir string) (storage.Stores, error) { return InspectWithout(dir, nil) }
+
+// InspectWithout is like Inspect, but a foreign snapshot is an error.
+func InspectWithout(dir string, foreign Foreign) (storage.Stores, error) {
+	s, err := open(dir, zap.NewNop(), foreign, true)
 	if errors.Is(err, errUnused) {
 		return storage.Memory(), nil
 	} else if err != nil {
@@ -62,8 +72,8 @@ func Inspect(dir string) (storage.Stores, error) {
 	return s, nil
 }
 
-func open(dir string, logger *zap.Logger, readOnly bool) (s storage.Stores, err error) {
-	snapshotFolder := filepath.Join(dir, "snapshots")
+func open(dir string, logger *zap.Logger, foreign Foreign, readOnly bool) (s storage.Stores, err error) {
+	snapshotFolder := filepath.Join(dir, snapshotsFolder)
 	for _, d := range []string{dir, snapshotFolder} { // Raft would create the second folder with mode 0755
 		if err := os.MkdirAll(d, 0o700); err != nil {
 			return s, err
@@ -92,19 +102,23 @@ func open(dir string, logger *zap.Logger, readOnly bool) (s storage.Stores, err 
 		return s, err
 	}
 	log := &checkedLog{bolt}
+	if err := foreign.setAside(dir, storage.Stores{Log: log, Stable: bolt, Snapshots: snapshots}, logger, readOnly); err != nil {
+		return s, err
+	}
 	if err := checkEntries(dir, log, snapshots); err != nil {
 		return s, err
 	}
-	opened, err := os.Stat(path)
+	cache, err := raft.NewLogCache(logCacheEntries, log)
 	if err != nil {
 		return s, err
 	}
-	lost := func() bool { // the file can be deleted, moved or replaced while it is open
-		now, err := os.Stat(path)
-		return errors.Is(err, os.ErrNotExist) || err == nil && !os.SameFile(opened, now)
+	folder, err := system.MarkFolder(dir)
+	if err != nil {
+		return s, err
 	}
-	cache, err := raft.NewLogCache(logCacheEntries, log)
-	return storage.Stores{Log: cache, Stable: bolt, Snapshots: snapshots, Closer: bolt, Lost: lost}, err
+	own := &ownSnapshots{SnapshotStore: snapshots, dir: dir, data: bolt}
+	own.folder.Store(folder)
+	return storage.Stores{Log: &cachedLog{cache, bolt}, Stable: bolt, Snapshots: own, Closer: own, Lost: bolt.lost, Replaced: bolt.replaced, Rescue: own.rescue}, nil
 }
 
 // checkNotMissing returns an error if there are snapshots, but no data file. With a new data file,
@@ -121,7 +135,7 @@ func checkNotMissing(path, snapshotFolder string) error {
 }
 
 // openDataFile checks and opens the data file. It creates the file if there is none.
-func openDataFile(path string, logger *zap.Logger, readOnly bool) (*raftboltdb.BoltStore, error) {
+func openDataFile(path string, logger *zap.Logger, readOnly bool) (*ownFile, error) {
 	// With NoFreelistSync, bbolt does not write its list of free pages at each commit. Instead, it
 	// builds the list when the file is opened.
 	options := bbolt.Options{Timeout: lockTimeout, NoFreelistSync: true, FreelistType: bbolt.FreelistMapType, ReadOnly: readOnly}
@@ -139,11 +153,22 @@ func openDataFile(path string, logger *zap.Logger, readOnly bool) (*raftboltdb.B
 	if err != nil {
 		return nil, err
 	}
-	bolt, err := raftboltdb.New(raftboltdb.Options{Path: path, BoltOptions: &options})
+	own := &ownFile{}
+	options.OpenFile = func(name string, flag int, mode os.FileMode) (f *os.File, err error) {
+		own.file, err = os.OpenFile(name, flag, mode)
+		return own.file, err
+	}
+	own.BoltStore, err = raftboltdb.New(raftboltdb.Options{Path: path, BoltOptions: &options})
 	if errors.Is(err, bolterrors.ErrTimeout) {
 		return nil, ErrInUse
+	} else if err != nil {
+		return nil, err
 	}
-	return bolt, err
+	if own.mark, err = system.MarkOpenFile(path); err != nil {
+		return nil, errors.Join(err, own.Close())
+	}
+	own.noteHeader()
+	return own, nil
 }
 
 // errUnused means that a process ended directly after it had created the data file.
@@ -222,7 +247,7 @@ func checkEntries(dir string, log raft.LogStore, snapshots raft.SnapshotStore) e
 	if len(list) > 0 {
 		_, content, err := snapshots.Open(list[0].ID) // Open verifies the snapshot's checksum
 		if err != nil {
-			return fmt.Errorf("%s: %w: %w", filepath.Join(dir, "snapshots", list[0].ID), ErrDamaged, err)
+			return fmt.Errorf("%s: %w: %w", filepath.Join(dir, snapshotsFolder, list[0].ID), ErrDamaged, err)
 		}
 		if err := content.Close(); err != nil {
 			return err

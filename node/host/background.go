@@ -25,7 +25,7 @@ const (
 //   - If it leads, it founds the conference and updates Raft's configuration. If Config.KeepsTime
 //     is set, it also records that deadlines have passed.
 //   - It warns before its certificate expires.
-//   - It checks whether it was expelled, and whether its data file is still in its place.
+//   - It checks whether it was expelled, and whether its folder and its data file are still in their place.
 //   - If its record differs from that of a majority, it reports this: see Failed.
 //   - It connects to new capitals.
 func (h *Host) runBackground(charter *terms.Charter, id *identity.Identity) {
@@ -46,6 +46,9 @@ func (h *Host) runBackground(charter *terms.Charter, id *identity.Identity) {
 	every(24*time.Hour, checkCertificate)
 	every(3*time.Second, func() { h.node.CheckExpelled(ctx) })
 	every(checkInterval, h.connectNewcomers)
+	if h.options.EndWithFolder {
+		every(homeInterval, func() { _ = h.checkHome() }) // Failed gets the error
+	}
 	if h.stores.Lost != nil {
 		h.ownData()
 		every(checkInterval, h.ownData)

@@ -26,6 +26,7 @@ type Client struct {
 	identity *identity.Identity // the keys and certificates of the client's own capital
 	capitals sync.Map           // the ids of the capitals, by the address of their interface; both are strings
 	others   map[string]string  // see UseKeysOf: the folders with the keys of other capitals, by their ids
+	folders  map[string]*Config // see StayIn: the settings, by the capitals' ids
 }
 
 // dialTime is the time limit for each of two steps: the connection to a capital, and the TLS
@@ -92,7 +93,10 @@ func (c *Client) dial(ctx context.Context, network, address string) (net.Conn, e
 		}
 	}
 	secured := tls.Client(conn, keys.Client(capital.(string), "http/1.1"))
-	if err := secured.HandshakeContext(ctx); err != nil {
+	if err = secured.HandshakeContext(ctx); err == nil {
+		err = c.checkFolder(ctx, secured, capital.(string))
+	}
+	if err != nil {
 		return nil, errors.Join(err, conn.Close())
 	}
 	return secured, nil

@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/node/internal/system"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -34,6 +35,8 @@ type Conference struct {
 	Folder  string         // the folder of the conference
 	Charter *terms.Charter // the charter on which the conference was founded
 	Configs []*Config      // the capitals' settings, in the charter's order; capitals that were admitted later come last
+
+	locked *system.Mark // the file that Lock has locked; nil before
 }
 
 // IsConference reports whether a folder has a charter. The result is true for the folder of a
@@ -117,12 +120,18 @@ func (c *Conference) CheckCharter(charter *terms.Charter) error {
 		return nil
 	}
 	return inputf("%s already has the conference %s. That conference was founded on another scenario, or on another version of the scenario %s. "+
-		"To continue that conference, run parley up --data %s. To begin a new conference, name another folder with --data", c.Folder, c.Charter.Conference, charter.Conference, child.Quote(c.Folder))
+		"To continue that conference, run parley up --data %s. To begin a new conference, add --fresh, or name another folder with --data", c.Folder, c.Charter.Conference, charter.Conference, child.Quote(c.Folder))
 }
 
 // Lock prevents other processes from starting the conference, until the result is closed. The error
 // is a [*RunningError] if another process has the lock.
-func (c *Conference) Lock() (io.Closer, error) { return lock(c.lockPath()) }
+func (c *Conference) Lock() (io.Closer, error) {
+	held, err := lock(c.lockPath())
+	if err == nil {
+		c.locked, _ = system.MarkOpenFile(c.lockPath()) // some systems have no locks, and so no file
+	}
+	return held, err
+}
 
 func (c *Conference) lockPath() string { return filepath.Join(c.Folder, lockFile) }
 
@@ -130,7 +139,7 @@ func (c *Conference) lockPath() string { return filepath.Join(c.Folder, lockFile
 // a [*RunningError] if another process has the lock.
 func (c *Config) Lock() (io.Closer, error) { return lock(c.lockPath()) }
 
-func (c *Config) lockPath() string { return filepath.Join(c.folder, "node.lock") }
+func (c *Config) lockPath() string { return filepath.Join(c.folder, nodeLockFile) }
 
 // PID returns the id of the process that runs the capital on this machine, or 0. The capital's own
 // process must not call PID, because it would lose its lock.

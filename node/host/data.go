@@ -10,6 +10,7 @@ import (
 
 	"github.com/parley-sim/parley/node/disk"
 	"github.com/parley-sim/parley/node/internal/system"
+	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/storage"
 )
 
@@ -82,7 +83,7 @@ func makeDataFolder(folder string) error {
 // ownData gives the files of a capital that runs as root to the owner of the data folder. Otherwise
 // the service could not start after somebody has tried the capital by hand.
 func (h *Host) ownData() {
-	if folder := h.config.DataFolder(); !h.options.Memory {
+	if folder := h.config.DataFolder(); !h.options.Memory && h.atHome() && !h.stores.Replaced() {
 		system.OwnTreeLike(filepath.Join(folder, "raft.db"), folder)
 		system.OwnTreeLike(filepath.Join(folder, "snapshots"), folder)
 	}
@@ -91,7 +92,7 @@ func (h *Host) ownData() {
 // openStores opens the stores in the data folder of a capital. If data is damaged, the error says
 // what to do.
 func openStores(folder string, logger *zap.Logger) (storage.Stores, error) {
-	stores, err := disk.Open(folder, logger)
+	stores, err := disk.OpenWithout(folder, logger, record.ForeignSnapshot)
 	if errors.Is(err, disk.ErrDamaged) {
 		err = fmt.Errorf("%w. Rename %s and keep it. Then start this capital again: it receives the record from the others. "+
 			"If only half of the capitals or fewer still have their data, go on with the record of those: parley restore FOLDER --without ID,ID. "+
@@ -104,14 +105,14 @@ func openStores(folder string, logger *zap.Logger) (storage.Stores, error) {
 // the open file, because the others may need this capital for a majority.
 func (h *Host) checkData() {
 	lost := h.stores.Lost()
-	if !h.dataLost.Swap(lost) && lost {
+	lostBefore := h.dataLost.Swap(lost)
+	if lost && !lostBefore {
 		h.log.Error("this capital is unsaved: " + h.unsaved())
 	}
-	if !lost {
+	// The rescue waits for the second look, because the whole folder may be about to go.
+	onlyDataIsGone := lost && lostBefore && h.atHome() && h.hasSettings()
+	if !onlyDataIsGone || h.stores.Rescue() != nil {
 		return
-	}
-	if _, err := os.Stat(filepath.Dir(h.config.DataFolder())); err != nil {
-		return // the whole folder of the capital was moved, so do not create it again
 	}
 	// The snapshots may be gone, too. Without one, a leader may be unable to send the whole record.
 	if snapshot, _ := h.stores.LatestSnapshot(); snapshot == nil {
@@ -119,9 +120,9 @@ func (h *Host) checkData() {
 	}
 }
 
-// unsaved returns what to do if checkData has found that the data file is gone, and "" otherwise.
+// unsaved returns what to do if the data file is gone, and "" otherwise.
 func (h *Host) unsaved() string {
-	if !h.dataLost.Load() {
+	if h.stores.Lost == nil || !h.stores.Lost() {
 		return ""
 	}
 	return fmt.Sprintf("its data file was deleted, moved or replaced, so its data is lost when it stops. First make a backup: parley backup -o FILE. "+

@@ -9,19 +9,13 @@ import (
 	"net"
 	"os"
 	"path/filepath"
-	"slices"
 	"time"
 
-	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/identity"
 )
 
-// As in a simulated run, a fault outlasts the process that it hits. So it is noted in the capital's
-// folder.
-const (
-	cutsFile    = "cuts.json" // the ids of the capitals to which its lines are cut
-	crashedFile = "crashed"   // exists from Crash until Restart
-)
+// crashedFile exists in a capital's folder from Crash until Restart.
+const crashedFile = "crashed"
 
 // memoryLockFile is locked by a process that runs all capitals of a conference in memory.
 const memoryLockFile = "memory.lock"
@@ -43,70 +37,6 @@ func IsLoopback(address string) bool {
 	return name == "localhost" || net.ParseIP(name).IsLoopback()
 }
 
-// cuts returns the capitals to which this one's lines are cut.
-func (c *Config) cuts() (ids []string, err error) {
-	err = readJSON(c.path(cutsFile), &ids)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, fmt.Errorf("%w; it only lists the lines that are cut, so you can delete it", err)
-	}
-	return ids, nil
-}
-
-// restoreCuts cuts the lines that were cut when the capital ended. Call it before the node starts.
-func (h *Host) restoreCuts() error {
-	if !h.config.Chaos {
-		return nil
-	}
-	ids, err := h.config.cuts()
-	if len(ids) > 0 {
-		h.causeFault(api.Fault{Do: api.FaultCut, To: ids})
-	}
-	return err
-}
-
-// SetLines cuts or heals the lines from the capital to others, in that direction. It does not
-// matter whether the capital runs. Healing also ends the other faults of these lines.
-func (c *Config) SetLines(ctx context.Context, to []string, cut bool) error {
-	ids, err := c.cuts()
-	if err != nil {
-		return err
-	}
-	fault := api.Fault{Do: api.FaultHeal, To: to}
-	ids = slices.DeleteFunc(ids, func(id string) bool { return slices.Contains(to, id) })
-	if cut {
-		fault.Do = api.FaultCut
-		ids = append(ids, to...)
-	}
-	if len(ids) == 0 {
-		err = removeIfThere(c.path(cutsFile))
-	} else {
-		err = writeJSON(c.path(cutsFile), ids)
-	}
-	if err != nil {
-		return err
-	}
-	client, err := c.Client()
-	if err != nil {
-		return err
-	}
-	defer client.Close()
-	err = client.OwnInterface().CauseFault(ctx, fault)
-	var problem *api.Problem
-	var op *net.OpError
-	switch {
-	case errors.As(err, &op) && op.Op == "dial" && IsLoopback(c.API.Address()): // it is down, and reads the file when it starts
-		return nil
-	case errors.As(err, &problem) && problem.Code == api.CodeNotFound:
-		return inputf("%s was started before its config.json allowed faults: stop it, and start it again", c.Capital)
-	case err != nil:
-		return fmt.Errorf("%s has not confirmed that its lines are changed: %w", c.Capital, err)
-	}
-	return nil
-}
-
 func removeIfThere(path string) error {
 	if err := os.Remove(path); !errors.Is(err, fs.ErrNotExist) {
 		return err
@@ -114,15 +44,15 @@ func removeIfThere(path string) error {
 	return nil
 }
 
-// EndFaults heals the lines that SetLines has cut, and forgets the crashes. It reports whether a
-// line was cut.
+// EndFaults heals the lines that ChangeLines has changed, and forgets the crashes. It reports whether a
+// line had a fault.
 func (c *Conference) EndFaults(ctx context.Context) (healed bool, err error) {
 	for _, config := range c.Configs {
 		if !config.Chaos {
 			continue
 		}
-		ids, err := config.cuts()
-		if len(ids) > 0 {
+		l, err := config.readLineFaults()
+		if ids := l.receivers(); len(ids) > 0 {
 			healed = true
 			err = config.SetLines(ctx, ids, false)
 		}

@@ -21,6 +21,7 @@ const (
 	scenarioFile    = "scenario.yaml" // the conference's scenario; also in the founding capitals' folders
 	authorityFolder = "ca"            // the certificate authority; no capital needs the authority's private key
 	lockFile        = "up.lock"       // locked by the process that has started the capitals
+	nodeLockFile    = "node.lock"     // in a capital's folder: locked by the capital's process
 
 	// ConfigFile is the file with a capital's settings. It is in the capital's own folder.
 	ConfigFile = "config.json"

@@ -72,7 +72,7 @@ func highestFormat(stores storage.Stores) (highest int, err error) {
 // guardData raises the format of the data folder if its content needs that. Otherwise it changes
 // the stores so that they raise it before they take such content.
 func (h *Host) guardData(charter *terms.Charter) error {
-	g := &dataGuard{file: filepath.Join(h.config.DataFolder(), ownerFile), harmless: format.OfCharter(charter)}
+	g := &dataGuard{file: filepath.Join(h.config.DataFolder(), ownerFile), harmless: format.OfCharter(charter), lost: h.stores.Lost}
 	if err := readJSON(g.file, &g.owner); err != nil || g.owner.Format == guardedDataFormat {
 		return err
 	}
@@ -86,8 +86,9 @@ func (h *Host) guardData(charter *terms.Charter) error {
 
 // dataGuard raises the format of a data folder.
 type dataGuard struct {
-	file     string // the folder's ownerFile
-	harmless int    // the highest format of entries that the folder can hold without that
+	file     string      // the folder's ownerFile
+	harmless int         // the highest format of entries that the folder can hold without that
+	lost     func() bool // see storage.Stores.Lost
 
 	mu     sync.Mutex // protects owner, and the file
 	owner  owner
@@ -101,6 +102,9 @@ func (g *dataGuard) admit(needed int) error {
 	}
 	g.mu.Lock()
 	defer g.mu.Unlock()
+	if g.lost != nil && g.lost() { // the path may lead into another folder
+		return errors.New("cannot raise the format of the data folder: its data file was deleted, moved or replaced")
+	}
 	g.owner.Format = guardedDataFormat
 	if err := writeJSON(g.file, g.owner); err != nil {
 		return fmt.Errorf("cannot raise the format of the data folder: %w", err)

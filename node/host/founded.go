@@ -34,6 +34,9 @@ func (h *Host) markFounded() {
 	if h.options.Memory || h.options.Founded || h.config.wasFounded() || len(h.node.Record()) == 0 {
 		return
 	}
+	if !h.atHome() || !h.hasSettings() {
+		return
+	}
 	if err := h.config.writeFounded(); err != nil {
 		h.log.Warn("this capital cannot note in its folder that the conference is founded. If the data folders of all capitals were missing, "+
 			"they would found an empty conference. To prevent this, start them with --founded from now on", zap.Error(err))

@@ -43,6 +43,10 @@ type Options struct {
 	// notes this in its folder by itself, unless the folder is read-only.
 	Founded bool
 
+	// EndWithFolder makes the capital refuse all requests, and fail with ErrFolderGone, once its folder is
+	// deleted, moved or replaced. Otherwise it goes on with its open data file, and is unsaved.
+	EndWithFolder bool
+
 	// After is a closed capital whose record in memory this one continues; it can be nil.
 	After *Host
 }
@@ -58,6 +62,7 @@ type Host struct {
 	stores    storage.Stores         // the capital's data
 	historyID atomic.Pointer[string] // id of the record's history; nil until the method history has read it
 	startup   startup
+	home      home
 	dataLost  atomic.Bool // the last result of checkData: true if the data file is gone
 
 	unexamined sync.Map // by capital: the error of the last attempt to find out which earlier release it runs
@@ -83,7 +88,7 @@ func Start(ctx context.Context, c *Config, o Options) (h *Host, err error) {
 	if o.Logger == nil {
 		o.Logger = zap.NewNop()
 	}
-	h = &Host{config: c, options: o, log: o.Logger.With(zap.String("capital", c.Capital)), failed: make(chan error, 3)}
+	h = &Host{config: c, options: o, log: o.Logger.With(zap.String("capital", c.Capital)), failed: make(chan error, 4)}
 	h.sparseLog = hlog.OncePerMinute(h.log)
 	h.ctx, h.stop = context.WithCancel(context.Background())
 	h.updatePeers(nil)
@@ -93,6 +98,9 @@ func Start(ctx context.Context, c *Config, o Options) (h *Host, err error) {
 			h = nil
 		}
 	}()
+	if err := h.markHome(); err != nil {
+		return h, err
+	}
 	charter, err := c.LoadCharter()
 	if err != nil {
 		return h, err
@@ -107,6 +115,7 @@ func Start(ctx context.Context, c *Config, o Options) (h *Host, err error) {
 	if err != nil {
 		return h, err
 	}
+	id.ReloadOnlyIf(h.atHome)
 	if id.Conference() != c.Conference || id.Capital() != c.Capital {
 		return h, fmt.Errorf(`%s has the keys of %s in conference %s, not those of %s in conference %s: put the right keys there, or correct "identity" in config.json`,
 			c.IdentityFolder(), id.Capital(), id.Conference(), c.Capital, c.Conference)
@@ -151,7 +160,7 @@ func Start(ctx context.Context, c *Config, o Options) (h *Host, err error) {
 	if err != nil {
 		return h, err
 	}
-	if err := h.restoreCuts(); err != nil {
+	if err := h.restoreLineFaults(); err != nil {
 		return h, err
 	}
 	feed := api.NewFeed()
@@ -191,6 +200,9 @@ func (h *Host) startNode(ctx context.Context, charter *terms.Charter, id *identi
 	cfg.ID, cfg.Transport, cfg.Links, cfg.Stores = h.config.Capital, h.wire.Transport(), h.wire, h.stores
 	cfg.Logger, cfg.Observe, cfg.Key, cfg.Programs = h.log, feed.Observe, id.Signing().Ed25519(), programs{h.wire, h, id}
 	cfg.Keys = func(public ed25519.PublicKey) (ed25519.PrivateKey, error) {
+		if !h.atHome() {
+			return nil, ErrFolderGone
+		}
 		found, err := identity.SigningKeyFor(h.config.IdentityFolder(), public)
 		return found.Ed25519(), err
 	}
@@ -235,9 +247,10 @@ func (h *Host) serve(id *identity.Identity, feed *api.Feed) error {
 		Clock: func() terms.Instant { return terms.Instant(h.node.Now().Unix()) },
 		Feed:  feed, InterfaceURL: h.interfaceURL, Gather: append(slices.Clip(h.options.Gather), h.metrics(id)), Page: h.options.Page, Logger: h.log, Limits: api.DefaultLimits(),
 		CertificateUntil: func() time.Time { return id.Certificate().NotAfter }, Unsaved: h.unsaved, Reach: h.reach, AnswerUnseen: h.config.NoVouching,
+		Ending:     h.checkHome,
 		Restarted:  h.options.Founded || !h.options.Memory && h.config.wasFounded(),
 		Unrepaired: func() string { why, _ := h.unrepaired.Load().(string); return why },
-		About:      api.About{Version: h.options.Version, PID: os.Getpid(), API: "https://" + h.config.API.Address(), Raft: h.wire.Address()},
+		About:      api.About{Version: h.options.Version, PID: os.Getpid(), API: "https://" + h.config.API.Address(), Raft: h.wire.Address(), Folder: h.config.folder},
 	}
 	if !h.options.Memory {
 		o.About.Data = h.config.DataFolder()
@@ -318,7 +331,7 @@ func (h *Host) Wire() *wire.Wire { return h.wire }
 
 // Failed returns a channel that receives an error if the capital must be repaired or closed. If the
 // error wraps node.ErrForked, the capital's record differs from that of a majority: call Repair.
-// Otherwise the capital's interface has failed, or its service for probes: call Close.
+// Otherwise the capital's interface or its service for probes has failed, or its folder is gone: call Close.
 func (h *Host) Failed() <-chan error { return h.failed }
 
 // Close stops the capital: its interface first, then its node, its connections and its stores. It
@@ -336,6 +349,7 @@ func (h *Host) Close(ctx context.Context) error {
 		if h.wire != nil {
 			errs = append(errs, h.wire.Close())
 		}
+		h.home.folder.Close()
 		h.closeErr = errors.Join(append(errs, h.stores.Close())...)
 	})
 	return h.closeErr

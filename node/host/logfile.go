@@ -6,6 +6,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"runtime/debug"
 	"sync"
 
@@ -23,8 +24,9 @@ func OpenLog(path string) (io.Writer, error) { return openLog(path, MaxLogBytes)
 // logFile is a file of limited size for log messages. If the process crashes, Go's runtime writes
 // the reason to the file, too. Several goroutines can call Write at the same time.
 type logFile struct {
-	path  string
-	limit int64 // size in bytes at which the file is full
+	path   string
+	limit  int64        // size in bytes at which the file is full
+	folder *system.Mark // of the file; no new file is made in another folder
 
 	mu   sync.Mutex // protects file and size
 	file *os.File
@@ -32,7 +34,11 @@ type logFile struct {
 }
 
 func openLog(path string, limit int64) (*logFile, error) {
-	l := &logFile{path: path, limit: limit}
+	folder, err := system.MarkFolder(filepath.Dir(path))
+	if err != nil {
+		return nil, err
+	}
+	l := &logFile{path: path, limit: limit, folder: folder}
 	return l, l.open()
 }
 
@@ -57,7 +63,7 @@ func (l *logFile) open() error {
 func (l *logFile) Write(b []byte) (int, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.size > 0 && l.size+int64(len(b)) > l.limit {
+	if l.size > 0 && l.size+int64(len(b)) > l.limit && l.folder.InPlace() {
 		err := os.Rename(l.path, l.path+".1")
 		// ErrNotExist means that there is no file to rename. For example, an earlier Write has
 		// renamed the file, but could not open a new one.

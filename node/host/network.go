@@ -12,7 +12,7 @@ import (
 // probeTime is how long a capital waits for another one before it calls it unreachable.
 const probeTime = 1500 * time.Millisecond
 
-// reach tries the lines to some capitals. It also lists all lines that a simulated fault blocks.
+// reach tries the lines to some capitals. It also lists all lines that a simulated fault blocks or impairs.
 func (h *Host) reach(ctx context.Context, capitals []string) (r api.Reach) {
 	ctx, cancel := context.WithTimeout(ctx, probeTime)
 	defer cancel()
@@ -32,6 +32,13 @@ func (h *Host) reach(ctx context.Context, capitals []string) (r api.Reach) {
 		if h.wire.Faults().Blocks(id) {
 			r.Blocked = append(r.Blocked, id)
 		}
+		line := h.wire.Faults().Line(id)
+		if line.Delay > 0 {
+			r.Impaired = append(r.Impaired, api.Fault{Do: api.FaultSlow, To: []string{id}, By: line.Delay.String()})
+		}
+		if line.Drop > 0 {
+			r.Impaired = append(r.Impaired, api.Fault{Do: api.FaultDrop, To: []string{id}, Rate: line.Drop})
+		}
 	}
 	return r
 }
@@ -46,7 +53,8 @@ type Network struct {
 
 	broken    map[[2]string]bool // pairs of capitals, in both orders, between which messages do not arrive
 	simulated bool
-	machines  map[string]Machine // of the capitals in Running
+	impaired  map[string][]api.Fault // see Impaired
+	machines  map[string]Machine     // of the capitals in Running
 }
 
 // Network asks all capitals for their status, and makes them try their lines to each other.
@@ -57,7 +65,7 @@ func (c *Client) Network(ctx context.Context) *Network {
 // probe makes the machines that have answered try their lines to each other. A capital of an
 // earlier release cannot, so its lines are known only from their other ends.
 func (c *Client) probe(ctx context.Context, machines []Machine) *Network {
-	n := &Network{broken: map[[2]string]bool{}, machines: map[string]Machine{}}
+	n := &Network{broken: map[[2]string]bool{}, impaired: map[string][]api.Fault{}, machines: map[string]Machine{}}
 	newest := uint64(0)
 	for _, x := range machines {
 		switch {
@@ -83,6 +91,7 @@ func (c *Client) probe(ctx context.Context, machines []Machine) *Network {
 	work.Wait()
 	for i, p := range c.Peers {
 		n.simulated = n.simulated || len(answers[i].Blocked) > 0
+		n.impaired[p.Capital] = answers[i].Impaired
 		for _, other := range slices.Concat(answers[i].Unreachable, answers[i].Blocked) {
 			n.broken[[2]string{p.Capital, other}] = true
 			n.broken[[2]string{other, p.Capital}] = true
@@ -104,6 +113,17 @@ func (n *Network) Broken(a, b string) bool { return n.broken[[2]string{a, b}] }
 
 // Simulated reports whether a simulated fault blocks a line, which healing would end.
 func (n *Network) Simulated() bool { return n.simulated }
+
+// Impaired returns the simulated faults that delay or lose the messages of a running capital.
+func (n *Network) Impaired(id string) []api.Fault { return n.impaired[id] }
+
+// Machines returns the status of the capitals in Running.
+func (n *Network) Machines() (all []Machine) {
+	for _, id := range n.Running {
+		all = append(all, n.machines[id])
+	}
+	return all
+}
 
 // connected reports whether two capitals run and reach each other. A running capital reaches itself.
 func (n *Network) connected(a, b string) bool { return n.runs(a) && n.runs(b) && !n.Broken(a, b) }
@@ -135,7 +155,7 @@ func (n *Network) CanElect() bool {
 func (n *Network) behind(id string) bool {
 	x := n.machines[id]
 	return slices.ContainsFunc(n.Running, func(other string) bool {
-		return n.machines[other].History == x.History && n.machines[other].AppliedIndex > x.logEnd
+		return n.machines[other].History == x.History && n.machines[other].AppliedIndex > x.LastIndex
 	})
 }
 

@@ -71,11 +71,18 @@ func Loopback(capitals []string) (map[string]Location, error) {
 // The parameter "idle" has the capitals that do not run. If one of them needs a new port while
 // other capitals run, AvoidBusyPorts returns an error, because the running capitals would not learn
 // the new port.
+//
+// If both ports of a capital are taken, a copy of the folder probably runs. Then all ports change:
+// the nodes of both folders have the same keys, and would work together if they found each other.
 func (c *Conference) AvoidBusyPorts(idle []*Config, notices io.Writer) error {
+	busy, ofCopy := busyEndpoints(idle)
+	if ofCopy = ofCopy && len(idle) == len(c.Configs); ofCopy {
+		_, _ = fmt.Fprintf(notices, "parley: another process uses the ports of %s, such as the node of a copy: all its capitals now have new ports\n", c.Folder)
+	}
 	var moved []*Config
 	for _, config := range idle {
 		for _, endpoint := range []*Endpoint{&config.Raft, &config.API} {
-			if endpoint.Advertise != "" || !isBusy(endpoint.Listen) {
+			if !busy[endpoint] && !(ofCopy && isMovable(endpoint)) {
 				continue
 			}
 			if len(idle) < len(c.Configs) {
@@ -86,7 +93,9 @@ func (c *Conference) AvoidBusyPorts(idle []*Config, notices io.Writer) error {
 			if err != nil {
 				return err
 			}
-			_, _ = fmt.Fprintf(notices, "parley: another process uses %s, the old address of %s: the capital now listens on %s\n", endpoint.Listen, config.Capital, free[0])
+			if !ofCopy {
+				_, _ = fmt.Fprintf(notices, "parley: another process uses %s, the old address of %s: the capital now listens on %s\n", endpoint.Listen, config.Capital, free[0])
+			}
 			endpoint.Listen, moved = free[0], append(moved, config)
 		}
 	}
@@ -113,16 +122,30 @@ func (c *Conference) AvoidBusyPorts(idle []*Config, notices io.Writer) error {
 	return nil
 }
 
-// isBusy reports whether another process uses a port of the loopback interface. For other
-// addresses, and for names such as localhost, it returns false: a person has chosen them, so they
-// must not be changed. isBusy waits up to a second, because the system can take that long to free
-// the ports of a killed process.
-func isBusy(address string) bool {
-	name, _, err := net.SplitHostPort(address)
-	if ip := net.ParseIP(name); err != nil || ip == nil || !ip.IsLoopback() {
-		return false
+// busyEndpoints returns the movable endpoints whose ports another process uses, and whether a capital
+// has two of them. It waits up to a second, because the system can take that long to free the ports
+// of a killed process.
+func busyEndpoints(configs []*Config) (busy map[*Endpoint]bool, both bool) {
+	busy, end := map[*Endpoint]bool{}, time.Now().Add(time.Second)
+	for _, c := range configs {
+		for _, endpoint := range []*Endpoint{&c.Raft, &c.API} {
+			busy[endpoint] = isMovable(endpoint) && isBusy(endpoint.Listen, end)
+		}
+		both = both || busy[&c.Raft] && busy[&c.API]
 	}
-	for end := time.Now().Add(time.Second); ; time.Sleep(10 * time.Millisecond) {
+	return busy, both
+}
+
+// isMovable reports whether an endpoint may get another port: it is on the loopback interface. Other
+// addresses, and names such as localhost, a person has chosen.
+func isMovable(e *Endpoint) bool {
+	name, _, _ := net.SplitHostPort(e.Listen)
+	return e.Advertise == "" && net.ParseIP(name).IsLoopback()
+}
+
+// isBusy reports whether another process uses a port until a time.
+func isBusy(address string, end time.Time) bool {
+	for ; ; time.Sleep(10 * time.Millisecond) {
 		l, err := net.Listen("tcp", address)
 		if err == nil {
 			_ = l.Close()

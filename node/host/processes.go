@@ -241,7 +241,7 @@ func (c *Conference) AwaitWritable(ctx context.Context) error {
 		}
 	}
 	capitals := client.Interfaces(client.Peers...)
-	for {
+	for began := time.Now(); !c.Gone(); {
 		requestCtx, cancel := context.WithTimeout(ctx, 10*answerTime) // a capital can hang
 		page, err := capitals.Record(requestCtx, 1, 1, node.Linearizable)
 		cancel()
@@ -251,12 +251,15 @@ func (c *Conference) AwaitWritable(ctx context.Context) error {
 		machines := client.Machines(context.WithoutCancel(ctx), client.Peers)
 		if !slices.ContainsFunc(machines, func(x Machine) bool { return !x.lost }) {
 			return fmt.Errorf("no capital has its record, but the conference was founded before. If the disks with the data folders are not mounted, mount them. "+
-				"Otherwise restore a backup: parley restore FILE --data %s. To begin again with an empty record, delete the file %q in the folder of each capital", child.Quote(c.Folder), FoundedFile)
+				"Otherwise restore a backup: parley restore FILE --data %s. To begin again with an empty record, add --fresh, or delete the file %q in the folder of each capital", child.Quote(c.Folder), FoundedFile)
 		}
 		if lost := lostMajority(machines); len(lost) > 0 {
 			return fmt.Errorf("%d of %d capitals have lost their record: %s. Without them, no leader can be elected. To continue with the record of the others, "+
 				"run parley down --data %s, then parley restore %[4]s --data %[4]s --without %[5]s, and then parley up --data %[4]s",
 				len(lost), len(machines), strings.Join(lost, ", "), child.Quote(c.Folder), strings.Join(lost, ","))
+		}
+		if failed := storageErrors(machines); failed != nil && time.Since(began) > electionTime {
+			return fmt.Errorf("the record cannot be written. Check the disk, and run parley up again:\n%w", failed)
 		}
 		if Pause(ctx, 5*time.Millisecond) {
 			continue
@@ -281,6 +284,21 @@ func (c *Conference) AwaitWritable(ctx context.Context) error {
 		}
 		return errors.Join(errs...)
 	}
+	return fmt.Errorf("%s cannot start, because %w", c.Charter.Conference, ErrFolderGone)
+}
+
+// storageErrors returns the storage errors of the machines if half of them or more have one, and nil otherwise.
+func storageErrors(machines []Machine) error {
+	var errs []error
+	for i := range machines {
+		if x := &machines[i]; x.StorageError != "" {
+			errs = append(errs, fmt.Errorf("%s could not write to its disk: %s", x.ID, x.StorageError))
+		}
+	}
+	if 2*len(errs) < len(machines) {
+		return nil
+	}
+	return errors.Join(errs...)
 }
 
 // lostMajority returns the capitals that have lost their record, if the others are no majority of

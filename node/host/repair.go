@@ -88,8 +88,12 @@ func recordIn(folder string) []terms.Entry {
 // old record is on disk, Repair first moves it to another folder, and logs the path of this folder.
 // After an error, the capital stays closed.
 func (h *Host) Repair(ctx context.Context) (*Host, error) {
+	atHome := h.atHome() && (h.options.Memory || !h.stores.Replaced())
 	if err := h.Close(ctx); err != nil {
 		return nil, fmt.Errorf("the record of %s differs from that of a majority, and was not repaired, because there was an error when the capital closed: %w. Start the capital again: then it repairs its record", h.config.Capital, err)
+	}
+	if !atHome {
+		return nil, fmt.Errorf("the record of %s differs from that of a majority, and was not repaired, because %w", h.config.Capital, ErrFolderGone)
 	}
 	if !h.options.Memory {
 		aside, err := setAside(h.config.DataFolder(), "forked")

@@ -102,7 +102,7 @@ type storedRecord struct {
 // withStores opens a data folder, calls f with the stores in it, and closes them. If the folder has
 // a higher Raft term than d.raftTerm, withStores sets d.raftTerm to the higher one.
 func (d *RestoreResult) withStores(folder string, f func(storage.Stores) error) error {
-	stores, err := disk.Inspect(folder)
+	stores, err := disk.InspectWithout(folder, record.ForeignSnapshot)
 	if errors.Is(err, disk.ErrInUse) {
 		return fmt.Errorf("%w: stop the capital first", err)
 	}

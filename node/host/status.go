@@ -96,6 +96,13 @@ type Machine struct {
 	Why          string     `json:"why,omitempty"`     // the reason, if it is down, unknown, waiting, forked, unsaved or outdated, or if it knows that it is expelled
 	Version      string     `json:"version,omitempty"` // the version of Parley that it runs; "" if it has not answered
 
+	RaftTerm    uint64 `json:"raft_term"`    // the latest Raft term that it knows
+	LastIndex   uint64 `json:"last_index"`   // index of the last entry in its log
+	CommitIndex uint64 `json:"commit_index"` // index of the last entry that it knows to be committed
+
+	StorageError   string        `json:"storage_error,omitempty"`   // see node.Stats.StorageError
+	StorageErrorAt terms.Instant `json:"storage_error_at,omitzero"` // when that write has failed
+
 	CertificateUntil terms.Instant `json:"certificate_until,omitzero"` // when the capital's certificate expires
 	Certificate      string        `json:"certificate,omitempty"`      // what to do, because the certificate ends soon or has ended; "" otherwise
 
@@ -105,11 +112,9 @@ type Machine struct {
 	Refuses  bool     `json:"-"` // it runs, but refuses the client's certificate, whose capital was expelled
 	Hangs    bool     `json:"-"` // it did not answer in time
 	Leader   string   `json:"-"` // id of the leader that this capital knows; "" if it knows none
-	RaftTerm uint64   `json:"-"` // the latest Raft term that this capital knows
 	unsaved  string   // see api.Status.Unsaved
 	lost     bool     // see node.Stats.Lost
 	lastMove uint64   // log index of the last move in the state that has StateHash
-	logEnd   uint64   // index of the last entry in its log
 	voters   []string // ids of the capitals that vote in Raft, as far as this capital knows
 
 	edition       terms.Edition // 0 if the capital does not say it
@@ -148,11 +153,15 @@ func (c *Client) Status(ctx context.Context, reader *api.Client, consistency nod
 	if err != nil {
 		state, err = readState(ctx, newest, node.Local, statusTime)
 	}
+	elected := err == nil && !slices.ContainsFunc(st.Capitals, func(x Machine) bool { return x.RaftTerm >= state.RaftTerm })
+	if elected { // during the read, so the machines would show an earlier Raft term than the leader's
+		st.Capitals = c.Machines(ctx, c.Peers)
+	}
 	if err == nil {
 		c.addRecord(ctx, st, &state)
 		st.countVoters(state.Capitals) // again, because addRecord also asks capitals that were admitted later
 	}
-	if len(c.Peers) != asked || len(st.Capitals) != asked { // the record has added or removed capitals
+	if elected || len(c.Peers) != asked || len(st.Capitals) != asked { // the record may have added or removed capitals
 		st.Network = c.probe(ctx, st.Capitals)
 	}
 	for i := range st.Capitals {
@@ -331,7 +340,9 @@ func (c *Client) askMachine(ctx context.Context, p Peer) Machine {
 	if a.CertificateUntil != 0 { // the first release does not say when its certificate ends
 		x.Certificate = identity.ExpiryNotice(x.ID, a.CertificateUntil.Time(), time.Now())
 	}
-	x.lost, x.lastMove, x.logEnd = a.Lost, a.LastMoveIndex, a.LastIndex
+	x.lost, x.lastMove = a.Lost, a.LastMoveIndex
+	x.LastIndex, x.CommitIndex = a.LastIndex, a.CommitIndex
+	x.StorageError, x.StorageErrorAt = a.StorageError, a.StorageErrorAt
 	x.edition, x.programFormat, x.notUpgraded = a.Edition, a.ProgramFormat, a.NotUpgraded
 	x.vouching = vouching{a.RecordFormat, a.CommonFormat, a.NoVouching}
 	x.clocksOff = a.ClocksOff

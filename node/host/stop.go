@@ -18,20 +18,25 @@ const killTime = 10 * time.Second
 // process that had started them was still running, the result has only the conference's name. The
 // parameter "notices" receives a line for each process that Stop had to kill.
 func (c *Conference) Stop(ctx context.Context, notices io.Writer) (stopped []string, err error) {
+	foundStarter, stopped, err := c.stop(ctx, c.Charter.Conference, notices)
+	if foundStarter {
+		return []string{c.Charter.Conference}, err
+	}
+	return stopped, err
+}
+
+// stop is Stop without the charter. Messages call the conference by the parameter "name".
+func (c *Conference) stop(ctx context.Context, name string, notices io.Writer) (foundStarter bool, stopped []string, err error) {
 	for _, config := range c.Configs {
 		if pid, err := config.PID(); err == nil && pid != 0 {
 			resume(pid)
 		}
 	}
-	foundStarter, err := stopHolder(ctx, c.Charter.Conference, c.lockPath(), notices)
-	if err != nil {
-		return nil, err
+	if foundStarter, err = stopHolder(ctx, name, c.lockPath(), notices); err != nil {
+		return false, nil, err
 	}
 	stopped, err = c.StopCapitals(ctx, notices)
-	if foundStarter {
-		return []string{c.Charter.Conference}, err
-	}
-	return stopped, err
+	return foundStarter, stopped, err
 }
 
 // StopCapitals is like [Conference.Stop], but leaves the process that has started the capitals.

@@ -23,9 +23,10 @@ type Identity struct {
 	changed func(error)             // called after the files have changed: see Open
 	loaded  atomic.Pointer[Capital] // the keys and certificates in use
 
-	mu      sync.Mutex // protects checked and stamps
-	checked time.Time  // when the files were last checked
-	stamps  string     // the times and sizes of the files when they were last read; "" if they must be read again
+	mu      sync.Mutex  // protects the fields below
+	isOwn   func() bool // see ReloadOnlyIf; nil: always
+	checked time.Time   // when the files were last checked
+	stamps  string      // the times and sizes of the files when they were last read; "" if they must be read again
 }
 
 // Open reads a capital's folder. If its files change later, the Identity reads them again. Then it
@@ -43,6 +44,14 @@ func Open(folder string, changed func(error)) (*Identity, error) {
 	}
 	i.loaded.Store(c)
 	return i, nil
+}
+
+// ReloadOnlyIf keeps the Identity from reading changed files while isOwn returns false. The path of a
+// deleted folder can come to name that of another conference.
+func (i *Identity) ReloadOnlyIf(isOwn func() bool) {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	i.isOwn = isOwn
 }
 
 // Conference returns the conference's name.
@@ -102,7 +111,7 @@ func (i *Identity) Reload() error {
 func (i *Identity) reload() error {
 	i.checked = time.Now()
 	stamps := fileStamps(i.folder)
-	if stamps == i.stamps {
+	if stamps == i.stamps || i.isOwn != nil && !i.isOwn() {
 		return nil
 	}
 	i.stamps = stamps

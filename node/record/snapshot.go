@@ -103,16 +103,9 @@ func parseSnapshot(b []byte, o Options) (*FSM, error) {
 	if legacy.Is(b) {
 		return readFirstSnapshot(b, o)
 	}
-	s := &snapshot{version: max(format.SnapshotVersion(b), oldestSnapshot)}
-	if s.version > format.NewestSnapshot {
-		return nil, errLater
-	}
-	end := max(0, len(b)-sha256.Size)
-	if sum := sha256.Sum256(b[:end]); !bytes.Equal(sum[:], b[end:]) {
-		return nil, errors.New("the record is damaged: its checksum is wrong. Use another copy of the record")
-	}
-	if err := terms.Decode(b[:end], s.fields); err != nil {
-		return nil, fmt.Errorf("cannot read the record: %w", err)
+	s := &snapshot{}
+	if err := s.decode(b); err != nil {
+		return nil, err
 	}
 	f, err := s.replay(o)
 	if err != nil {
@@ -123,6 +116,21 @@ func parseSnapshot(b []byte, o Options) (*FSM, error) {
 			"Use the version of Parley that wrote the record. If that version refuses the record, too, somebody has changed it"}
 	}
 	return f, nil
+}
+
+// decode reads what write has written, and checks its SHA-256.
+func (s *snapshot) decode(b []byte) error {
+	if s.version = max(format.SnapshotVersion(b), oldestSnapshot); s.version > format.NewestSnapshot {
+		return errLater
+	}
+	end := max(0, len(b)-sha256.Size)
+	if sum := sha256.Sum256(b[:end]); !bytes.Equal(sum[:], b[end:]) {
+		return errors.New("the record is damaged: its checksum is wrong. Use another copy of the record")
+	}
+	if err := terms.Decode(b[:end], s.fields); err != nil {
+		return fmt.Errorf("cannot read the record: %w", err)
+	}
+	return nil
 }
 
 // readFirstSnapshot is readSnapshot for version 1 of the format.

@@ -31,9 +31,10 @@ type SafeStores struct {
 	// KeepSnapshotEntry makes DeleteRange keep this entry: see AlignLog.
 	KeepSnapshotEntry bool
 
-	log     *zap.Logger   // for log messages
-	applied func() uint64 // returns the index of the last applied log entry; nil if ProtectApplied was not called
-	saved   atomic.Uint64 // the index that SaveApplied has stored last, perhaps before a restart; 0 if there is none
+	log     *zap.Logger             // for log messages
+	applied func() uint64           // returns the index of the last applied log entry; nil if ProtectApplied was not called
+	saved   atomic.Uint64           // the index that SaveApplied has stored last, perhaps before a restart; 0 if there is none
+	failure atomic.Pointer[Failure] // see LastFailure
 
 	mu      sync.Mutex     // protects crashed
 	crashed bool           // true after Crash: nothing is written any more
@@ -71,7 +72,7 @@ func (s *SafeStores) write(store func() error) error {
 	s.writes.Add(1)
 	s.mu.Unlock()
 	defer s.writes.Done()
-	return store()
+	return s.noteFailure(store())
 }
 
 // writeAfterTerm calls the function store. If the Raft term could not be stored before,
@@ -141,7 +142,11 @@ func (s *SafeStores) StoreLog(entry *raft.Log) error { return s.StoreLogs([]*raf
 
 // StoreLogs stores entries. If a Raft term could not be stored before, it is stored first.
 func (s *SafeStores) StoreLogs(entries []*raft.Log) error {
-	return s.writeAfterTerm(func() error { return s.LogStore.StoreLogs(entries) })
+	err := s.writeAfterTerm(func() error { return s.LogStore.StoreLogs(entries) })
+	if err == nil {
+		s.noteStored(entries)
+	}
+	return err
 }
 
 // ProtectApplied makes DeleteRange refuse to delete applied moves that no snapshot has. The
@@ -217,6 +222,12 @@ func (s *SafeStores) Create(version raft.SnapshotVersion, index, raftTerm uint64
 type safeSink struct {
 	raft.SnapshotSink
 	stores *SafeStores
+}
+
+// Write adds content to the snapshot.
+func (s *safeSink) Write(b []byte) (int, error) {
+	n, err := s.SnapshotSink.Write(b)
+	return n, s.stores.noteFailure(err)
 }
 
 // Close completes the snapshot. After a crash, Close removes the snapshot instead.

@@ -23,6 +23,8 @@ type Stores struct {
 	Snapshots raft.SnapshotStore // copies of the record, which replace old log entries
 	Closer    io.Closer          // closes the data folder; nil for stores in memory
 	Lost      func() bool        // reports whether the data file is no longer in the data folder; nil for stores in memory
+	Replaced  func() bool        // reports whether other data has taken the place of the data file; nil for stores in memory
+	Rescue    func() error       // makes a deleted data folder again, so that it can take snapshots; nil for stores in memory
 }
 
 // Close closes the data folder. The node that uses it must be closed first.

@@ -17,11 +17,19 @@ func (w *Wire) Reaches(ctx context.Context, capital string) bool {
 
 // Blocks reports whether no message to a capital arrives now. f may be nil.
 func (f *Faults) Blocks(to string) bool {
+	l := f.Line(to)
+	return l.Cut || l.Hold || l.Drop >= 1
+}
+
+// Line returns the faults of the messages to a capital. f may be nil.
+func (f *Faults) Line(to string) Line {
 	if f == nil {
-		return false
+		return Line{}
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	l := f.lines[to]
-	return l != nil && (l.Cut || l.Hold || l.Drop >= 1)
+	if l := f.lines[to]; l != nil {
+		return l.Line
+	}
+	return Line{}
 }

@@ -1,0 +1,65 @@
+package host
+
+import (
+	"errors"
+	"fmt"
+	"path/filepath"
+	"sync/atomic"
+	"time"
+
+	"github.com/parley-sim/parley/node/internal/system"
+)
+
+// ErrFolderGone means that a capital with [Options.EndWithFolder] must end.
+var ErrFolderGone = errors.New("its folder was deleted, moved or replaced")
+
+// homeInterval is the time between two looks whether a capital must end with its folder.
+const homeInterval = 200 * time.Millisecond
+
+// home is the folder from which a capital was started.
+type home struct {
+	folder *system.Mark
+	lock   *system.Mark // by this file, parley down finds the process; nil without Options.EndWithFolder
+	gone   atomic.Bool  // checkHome has failed; this lasts even if the folder comes back
+}
+
+// markHome remembers the capital's folder.
+func (h *Host) markHome() (err error) {
+	if h.options.EndWithFolder {
+		h.home.lock, _ = system.MarkOpenFile(h.config.lockPath()) // a capital in memory has none
+	}
+	if h.config.folder != "" { // settings that a program has made come from no folder
+		h.home.folder, err = system.MarkFolder(h.config.folder)
+	}
+	return err
+}
+
+// atHome reports whether the paths of the settings still lead into the capital's own folder. If not,
+// the capital must neither write nor read there.
+func (h *Host) atHome() bool {
+	return !h.home.gone.Load() && h.home.folder.InPlace() && h.home.lock.InPlace()
+}
+
+// hasSettings reports whether the capital's folder still has its config.json, and so is not being emptied.
+func (h *Host) hasSettings() bool { return exists(filepath.Join(h.config.folder, ConfigFile)) }
+
+// checkHome returns an error if the capital must end with its folder, and reports it once to Failed.
+// A capital whose data alone was deleted goes on, because it may have the last copy: see checkData.
+func (h *Host) checkHome() error {
+	if !h.options.EndWithFolder {
+		return nil
+	}
+	otherData := h.stores.Replaced != nil && h.stores.Replaced()
+	if h.atHome() && !otherData {
+		return nil
+	}
+	err := fmt.Errorf("the node of %s ends, because %w: %s", h.config.Capital, ErrFolderGone, h.config.folder)
+	if !h.home.gone.Swap(true) {
+		h.failed <- err
+	}
+	return err
+}
+
+// Gone reports whether the folder was deleted, moved or replaced since [Conference.Lock]. Its path may
+// then name the folder of other processes.
+func (c *Conference) Gone() bool { return !c.locked.InPlace() }
