@@ -19,15 +19,15 @@ import (
 const sequences, atOnce = 50, 5
 
 // testMixed runs clusters of the present version and of the releases that can connect to it: oldest
-// cannot read months, calendar can, and vouching also reads moves that vouch.
-func testMixed(t *testing.T, oldest, calendar, vouching, present version) {
+// cannot read months, calendar can, vouching also reads moves that vouch, and latest is the last release.
+func testMixed(t *testing.T, oldest, calendar, vouching, latest, present version) {
 	var work sync.WaitGroup
 	free := make(chan struct{}, atOnce)
 	run := func(name string, test func(*testing.T)) {
 		free <- struct{}{}
 		work.Go(func() { t.Run(name, test); <-free })
 	}
-	for name, release := range map[string]version{"oldest": oldest, "calendar": calendar, "vouching": vouching} {
+	for name, release := range map[string]version{"oldest": oldest, "calendar": calendar, "vouching": vouching, "latest": latest} {
 		run("one by one from the "+name, func(t *testing.T) { testOneByOne(t, release, present, release != oldest) })
 	}
 	run("three versions", func(t *testing.T) { testThreeVersions(t, oldest, calendar, present) })
@@ -35,7 +35,7 @@ func testMixed(t *testing.T, oldest, calendar, vouching, present version) {
 	run("harm that is done", func(t *testing.T) { testHarmThatIsDone(t, oldest, calendar, present) })
 	run("an older edition", func(t *testing.T) { testOlderEdition(t, oldest, present) })
 	for seed := range uint64(sequences) {
-		run(fmt.Sprint("seed ", seed), func(t *testing.T) { testSequence(t, seed, []version{oldest, calendar, vouching}[seed%3], present) })
+		run(fmt.Sprint("seed ", seed), func(t *testing.T) { testSequence(t, seed, []version{oldest, calendar, vouching, latest}[seed%4], present) })
 	}
 	work.Wait()
 }
