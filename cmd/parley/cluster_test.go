@@ -368,7 +368,8 @@ func TestStatusShowsAllCapitals(t *testing.T) {
 		text = m.do(0, "status", "--as", "kyiv").out
 	}
 	wantText(t, text, "london mediator down", "Version test: kyiv, moscow", `truce: OPEN in the stage “parties”`)
-	for _, line := range strings.Split(text, "\n") {
+	_, belowTable, _ := strings.Cut(text, "Version test") // the table is narrowed only for a terminal
+	for _, line := range strings.Split(belowTable, "\n") {
 		if n := len([]rune(line)); n > 80 {
 			t.Errorf("parley status printed a line of %d columns, want at most 80: %s", n, line)
 		}

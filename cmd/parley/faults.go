@@ -30,12 +30,20 @@ var faultKinds = []struct {
 	{scenarios.FaultIsolate, "cut all lines of capitals", "CAPITAL [CAPITAL...]", "kyiv"},
 	{scenarios.FaultCut, "cut the line between two capitals, both ways", "CAPITAL CAPITAL", "kyiv moscow"},
 	{scenarios.FaultPartition, "cut all lines between two or more sides", "SIDE SIDE [SIDE...]", "kyiv,paris london,moscow,ankara"},
+	{scenarios.FaultSlow, "delay the messages on a line, or on all lines of a capital", "CAPITAL [CAPITAL]", "kyiv moscow --by 200ms"},
+	{scenarios.FaultDrop, "lose some messages on a line, or on all lines of a capital", "CAPITAL [CAPITAL]", "kyiv moscow --rate 30%"},
 	{scenarios.FaultHeal, "mend all lines, those of a capital, or the one between two", "[everything | CAPITAL | CAPITAL CAPITAL]", "kyiv moscow"},
+}
+
+// faultDetails has the flag that says how bad a fault is. It has the name of that key in a script.
+var faultDetails = map[scenarios.FaultKind]struct{ flag, usage string }{
+	scenarios.FaultSlow: {"by", "delay each message by `TIME`, such as 200ms"},
+	scenarios.FaultDrop: {"rate", "lose `SHARE` of the messages, such as 30%"},
 }
 
 // faultsHelp is what all commands for faults have in common.
 const faultsHelp = "The words are those of a script: a CAPITAL can also be a group, or leader: whoever leads now.\n" +
-	"The command waits for an election, and says who still has a quorum. Lines stay cut until parley heal\n" +
+	"The command waits for an election, and says who still has a quorum. Lines stay so until parley heal\n" +
 	"or parley up, also over a restart.\n\n" +
 	"Faults work on a conference that parley up founded. Any other needs \"chaos\": true in each config.json.\n\n" +
 	"Exit status: 0 done, also if no quorum is left; 2 the command line is wrong, or faults are not allowed;\n" +
@@ -44,11 +52,19 @@ const faultsHelp = "The words are those of a script: a CAPITAL can also be a gro
 func (e *env) faultCommands() (all []*cli.Command) {
 	for _, x := range faultKinds {
 		example := fmt.Sprintf("parley %s %s", x.kind, x.example)
+		var own []cli.Flag
+		detail, hasDetail := faultDetails[x.kind]
+		if hasDetail {
+			own = append(own, &cli.StringFlag{Name: detail.flag, Usage: detail.usage})
+		}
 		all = append(all, &cli.Command{
-			Name: string(x.kind), Usage: x.usage, ArgsUsage: x.arguments, Flags: withText(clusterFlags()...),
+			Name: string(x.kind), Usage: x.usage, ArgsUsage: x.arguments, Flags: withText(clusterFlags(own...)...),
 			Description: "Example: " + example + "\n\n" + faultsHelp,
 			Action: func(c *cli.Context) error {
 				step, err := faultStep(x.kind, c.Args().Slice())
+				if err == nil && hasDetail {
+					step, err = withDetail(step, detail.flag, c.String(detail.flag))
+				}
 				if err != nil {
 					return usagef("%s: %v, such as: %s", x.kind, err, example)
 				}
@@ -87,6 +103,8 @@ func faultStep(kind scenarios.FaultKind, args []string) (string, error) {
 		value = sides
 	case kind == scenarios.FaultCut && len(words) != 2:
 		return "", errors.New("parley isolate cuts all lines of a capital. For one line, name its two ends")
+	case faultDetails[kind].flag != "" && (len(words) == 0 || len(words) > 2):
+		return "", errors.New("name the two ends of a line, or one capital for all its lines")
 	case len(words) == 1:
 		value = words[0]
 	case len(words) == 0 && (kind == scenarios.FaultCrash || kind == scenarios.FaultIsolate):
@@ -94,8 +112,19 @@ func faultStep(kind scenarios.FaultKind, args []string) (string, error) {
 	case len(words) == 0:
 		value = nil // everything
 	}
-	step, err := json.Marshal(map[scenarios.FaultKind]any{kind: value})
-	return string(step), err
+	b, err := json.Marshal(value)
+	return fmt.Sprintf("%s: %s", kind, b), err
+}
+
+// withDetail adds a key to a step, unless it is written as in a script and may have the key inside.
+func withDetail(step, key, value string) (string, error) {
+	switch {
+	case value != "":
+		return fmt.Sprintf("%s\n%s: %s", step, key, value), nil
+	case strings.Contains(step, "{"):
+		return step, nil
+	}
+	return "", fmt.Errorf("add --%s", key)
 }
 
 // causeFault carries out a fault, and says what is now so.
@@ -123,7 +152,7 @@ func (e *env) causeFault(ctx context.Context, c *cli.Context, s *session, kind s
 	}
 	awaitNetwork(ctx, s, (*host.Network).Settled)
 	n := s.Status(c.Context, nil, node.Local).Network // also after the time of --wait
-	text := done + "\n" + quorumText(n) + linesText(n)
+	text := done + "\n" + quorumText(n) + linesText(n) + impairedText(n) + storageText(n.Machines())
 	if len(n.Down) > 0 {
 		text += "Down: " + and(n.Down) + ". To start what is down, run parley restart.\n"
 	}

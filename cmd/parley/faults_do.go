@@ -10,6 +10,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/scenarios"
 )
@@ -92,7 +93,7 @@ func changeLines(ctx context.Context, conference *host.Conference, f *scenarios.
 		go func() {
 			var err error
 			if to := receivers[config.Capital]; len(to) > 0 {
-				err = config.SetLines(ctx, to, f.Kind != scenarios.FaultHeal)
+				err = config.ChangeLines(ctx, lineFault(f, to))
 			}
 			errs <- err
 		}()
@@ -107,26 +108,37 @@ func changeLines(ctx context.Context, conference *host.Conference, f *scenarios.
 	return linesDone(f), nil
 }
 
+// lineFault returns what a fault of lines does to the messages from one capital to some others.
+func lineFault(f *scenarios.Fault, to []string) api.Fault {
+	switch f.Kind {
+	case scenarios.FaultHeal:
+		return api.Fault{Do: api.FaultHeal, To: to}
+	case scenarios.FaultSlow:
+		return api.Fault{Do: api.FaultSlow, To: to, By: f.By.String()}
+	case scenarios.FaultDrop:
+		return api.Fault{Do: api.FaultDrop, To: to, Rate: f.Rate}
+	}
+	return api.Fault{Do: api.FaultCut, To: to}
+}
+
 // linesDone says what a fault of lines did.
 func linesDone(f *scenarios.Fault) string {
-	var parts []string
-	for i, l := range f.Links {
-		switch back := slices.Index(f.Links, scenarios.Link{From: l.To, To: l.From}); {
-		case back < 0:
-			parts = append(parts, "from "+l.From+" to "+l.To)
-		case back > i:
-			parts = append(parts, l.From+" | "+l.To)
-		}
+	var links [][2]string
+	for _, l := range f.Links {
+		links = append(links, [2]string{l.From, l.To})
 	}
+	lines := linksText(links)
 	switch {
 	case f.Kind == scenarios.FaultIsolate:
 		return "Isolated: " + and(f.Capitals) + "."
 	case f.Kind == scenarios.FaultPartition:
 		return "Partitioned: " + strings.Join(namesOf(f.Sides, func(side []string) string { return strings.Join(side, ", ") }), " | ") + "."
 	case f.Kind == scenarios.FaultCut:
-		return "Cut: " + strings.Join(parts, "; ") + "."
-	case len(parts) > 0:
-		return "Lines that work now: " + strings.Join(parts, "; ") + "."
+		return "Cut: " + lines + "."
+	case f.Kind == scenarios.FaultSlow, f.Kind == scenarios.FaultDrop:
+		return "Now " + impairment(lineFault(f, nil)) + ": " + lines + "."
+	case lines != "":
+		return "Lines that work now: " + lines + "."
 	case len(f.Capitals) > 0:
 		return "Healed: the lines of " + and(f.Capitals) + "."
 	}

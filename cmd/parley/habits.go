@@ -30,7 +30,7 @@ var commandHabits = []struct{ words, hint string }{
 	{"exercise exercises tutorial", "did you mean lesson?"},
 	{"move moves", "parley help moves lists the moves"},
 	{"fault faults chaos", "parley help faults lists the faults"},
-	{"slow drop hold release wipe", "only a script has this fault; parley help faults lists those of a cluster"},
+	{"hold release wipe", "only a script has this fault; parley help faults lists those of a cluster"},
 }
 
 // flagHabits has, for flags that people know from other programs, the flags that can be meant. The

@@ -15,11 +15,11 @@ import (
 	"github.com/parley-sim/parley/sim"
 )
 
-// noLeader names the capitals that are down and the broken lines, if they may explain why there is
+// noLeader names the capitals that are down and the faults of lines and disks, if they may explain why there is
 // no leader. Otherwise it returns "".
 func (s *session) noLeader(st *host.ConferenceStatus) string {
 	n := st.Network
-	lines := linesText(n)
+	lines := linesText(n) + impairedText(n) + storageText(st.Capitals)
 	switch {
 	case !st.HasMajority():
 		return strings.TrimSpace("there is no leader. " + s.noMajority(st) + "\n" + lines)

@@ -58,7 +58,7 @@ func ownFlags() map[string]cli.Flag {
 		"drop":       &cli.StringSliceFlag{Name: "drop", Usage: "remove `TERMS` from the text: a,b"},
 		"procedure":  &cli.StringFlag{Name: "procedure", Usage: "decide on the plan by procedure `NAME`", DefaultText: "the only procedure"},
 		"title":      &cli.StringFlag{Name: "title", Usage: "the plan's title: `TEXT`"},
-		"version":    countFlag("version", "answer only version `N` of the text; if the text has changed, the move is refused", 0, 1<<30, "the current one; for a yes, the one that parley plan or plans has shown you last, if any"),
+		"version":    countFlag("version", "answer only version `N` of the text; if the text has changed, the move is refused", 0, 1<<30, "the current one; for a yes to an amended plan, a terminal asks, and a script gets the one that parley plan has shown last, if any"),
 		"if":         &cli.StringFlag{Name: "if", Usage: "the move counts only while `CONDITION` holds, such as '{consented: paris, to: truce}'; write it as in a scenario file"},
 		"citing":     &cli.StringSliceFlag{Name: "citing", Usage: "say that `TERMS` are the reason: a,b"},
 		"no-consent": boolFlag("no-consent", "propose the text without consenting to it"),
@@ -85,6 +85,17 @@ func (e *env) moveCommands() (all []*cli.Command) {
 				move, err := e.readMove(ctx, c, s, kind.verb, strings.Join(c.Args().Slice(), " "))
 				if err != nil {
 					return err
+				}
+				if e.asksPerson(c) {
+					asked, err := e.confirmText(ctx, c, s, move)
+					if err != nil {
+						return err
+					}
+					if asked { // the time in which she has read does not count for --wait
+						var cancel context.CancelFunc
+						ctx, cancel = context.WithTimeout(c.Context, c.Duration("wait"))
+						defer cancel()
+					}
 				}
 				answer, err := e.submit(ctx, c, s, move)
 				if err != nil {

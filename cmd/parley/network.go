@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -147,12 +148,23 @@ func (s *session) whyNoAnswer(ctx context.Context, err error) string {
 	return "no answer came in time" + advice
 }
 
-// diagnose finds out why a capital got no answer from a leader, and what to do. If neither broken
-// lines nor a lack of running capitals explain it, it returns "".
+// diagnose finds out why a capital got no answer from a leader, and what to do. It returns "" if all
+// disks and lines work, and enough capitals run.
 func (s *session) diagnose(ctx context.Context, capital string) string {
 	ctx, cancel := context.WithTimeout(ctx, diagnosisTime)
 	defer cancel()
 	n := s.Network(ctx)
+	cause := s.lackOfQuorum(n, capital)
+	hindrances := strings.TrimRight(storageText(n.Machines())+impairedText(n), ".\n")
+	if hindrances == "" {
+		return cause
+	}
+	return cmp.Or(cause, "no quorum has confirmed this in time") + ".\n" + hindrances
+}
+
+// lackOfQuorum says how broken lines or a lack of running capitals keep a capital from a leader, and
+// what to do. It returns "" if they do not.
+func (s *session) lackOfQuorum(n *host.Network, capital string) string {
 	down := those(n.Voters, func(id string) bool { return slices.Contains(n.Down, id) })
 	broken, advice := len(brokenLines(n)) > 0, lineAdvice(n)
 	wouldReach := slices.ContainsFunc(down, func(id string) bool { return !n.Broken(capital, id) })

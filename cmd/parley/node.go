@@ -42,6 +42,7 @@ func (e *env) nodeCommand() *cli.Command {
 			&cli.StringFlag{Name: "probes", Usage: "serve /v1/health, /v1/ready and /metrics without TLS on `HOST:PORT`, for services that watch the capital", DefaultText: "as in its settings"},
 			boolFlag("founded", "never found the conference again, even if all data folders are empty; only needed if the capital's folder is read-only"),
 			&cli.BoolFlag{Name: "with-parent", Usage: "end when standard input ends", Hidden: true},
+			&cli.BoolFlag{Name: "with-folder", Usage: "end when the capital's folder is deleted, moved or replaced", Hidden: true},
 			&cli.StringFlag{Name: "log-file", Usage: "log to `FILE`, and print errors on standard output", Hidden: true},
 		},
 		Action: func(c *cli.Context) error {
@@ -98,7 +99,8 @@ func (e *env) runNode(c *cli.Context) error {
 	}
 	shown := live.NewPage(config)
 	defer shown.Close()
-	h, err := host.Start(running, config, host.Options{Logger: log, Version: version(), Gather: []prometheus.Gatherer{raftMetrics}, Page: shown, Founded: c.Bool("founded")})
+	h, err := host.Start(running, config, host.Options{Logger: log, Version: version(), Gather: []prometheus.Gatherer{raftMetrics}, Page: shown,
+		Founded: c.Bool("founded"), EndWithFolder: c.Bool("with-folder")})
 	if running.Err() != nil && err != nil { // the capital was asked to end, so this is no error
 		return nil
 	} else if err != nil {
@@ -116,7 +118,8 @@ func (e *env) runNode(c *cli.Context) error {
 			log.Info("this capital was asked to stop", zap.String("capital", config.Capital), zap.NamedError("cause", context.Cause(running)))
 		}
 	}
-	if h != nil && (c.Context.Err() != nil || running.Err() == nil) { // the other capitals go on, so one of them should lead
+	allEnding := c.Context.Err() == nil && running.Err() != nil || errors.Is(err, host.ErrFolderGone)
+	if h != nil && !allEnding { // the other capitals go on, so one of them should lead
 		ctx, cancel := context.WithTimeout(context.Background(), successorTime)
 		defer cancel()
 		if err := h.Node().HandOver(ctx); err != nil {

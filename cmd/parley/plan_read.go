@@ -3,6 +3,8 @@ package main
 import (
 	"context"
 	"errors"
+	"fmt"
+	"slices"
 	"time"
 
 	"github.com/urfave/cli/v2"
@@ -10,6 +12,7 @@ import (
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim"
 )
 
 // ownNodeTime is how long parley plan waits for the capital's own node before it asks the others.
@@ -19,8 +22,10 @@ const ownNodeTime = 3 * time.Second
 // readPlan reads a plan for a person. It prefers the capital's own node, since that node gives a
 // consent without a version to the text that it has shown. It says so if another node has answered.
 func (e *env) readPlan(ctx context.Context, c *cli.Context, s *session, id string) (api.PlanAnswer, error) {
-	actsForOne := s.actsForOne()
-	if actsForOne && s.at == "" {
+	if !s.actsForOne() {
+		return s.readPlanForNobody(ctx, id)
+	}
+	if s.at == "" {
 		own, cancel := context.WithTimeout(ctx, min(ownNodeTime, c.Duration("wait")/2))
 		defer cancel()
 		a, err := s.OwnInterface().Plan(own, id, s.consistency)
@@ -30,11 +35,33 @@ func (e *env) readPlan(ctx context.Context, c *cli.Context, s *session, id strin
 		}
 	}
 	a, err := s.reader.Plan(ctx, id, s.consistency)
-	if err == nil && actsForOne && a.Capital != s.config.Capital {
+	if err == nil && a.Capital != s.config.Capital {
 		e.printErr("parley: the node of %s has answered, not that of %s. To consent to this text and no other, add --version %d",
 			a.Capital, s.config.Capital, a.Plan.Version)
 	}
 	return a, err
+}
+
+// readPlanForNobody takes a plan from the whole state. The session has the keys of all capitals, so
+// the node that was asked for this one plan would note that its own capital has read it.
+func (s *session) readPlanForNobody(ctx context.Context, id string) (api.PlanAnswer, error) {
+	state, err := s.reader.State(ctx, s.consistency)
+	if err != nil {
+		return api.PlanAnswer{}, err
+	}
+	plan, found := planIn(&state, id)
+	if !found {
+		return api.PlanAnswer{}, &failure{sim.StatusFailed, fmt.Sprintf("the record of %s has no plan with the id %.64q. Check the id in the list of all plans", state.Capital, id)}
+	}
+	return api.PlanAnswer{ReadInfo: state.ReadInfo, Plan: plan}, nil
+}
+
+func planIn(state *api.State, id string) (plan terms.PlanView, found bool) {
+	i := slices.IndexFunc(state.Plans, func(p terms.PlanView) bool { return p.ID == id })
+	if i < 0 {
+		return plan, false
+	}
+	return state.Plans[i], true
 }
 
 // actsForOne reports whether it is clear which capital the user speaks for.

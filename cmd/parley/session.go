@@ -29,6 +29,7 @@ type session struct {
 	config      *host.Config     // settings of the capital whose keys the command uses
 	configs     []*host.Config   // settings of all capitals in the folder that the user has named; nil without a folder
 	folder      string           // folder of the conference; "" if it is not known
+	given       string           // the folder whose nodes alone the command may reach; "" if the user has named an address
 	heldSince   time.Time        // when a move began to wait for a look-up of names at the leader; zero if it did not
 	named       bool             // the user has said whose keys to use
 	at          string           // id of the capital to read from; "" means any
@@ -104,7 +105,7 @@ func withSession(makesMove bool, f clusterAction) cli.ActionFunc {
 		defer s.Close()
 		ctx, cancel := context.WithTimeout(c.Context, cmp.Or(c.Duration("wait"), defaultWait)) // parley view has no --wait
 		defer cancel()
-		if makesMove {
+		if err = s.CheckFolders(ctx); err == nil && makesMove {
 			s.charter, err = s.readCharter(ctx)
 		}
 		if err == nil {
@@ -112,6 +113,9 @@ func withSession(makesMove bool, f clusterAction) cli.ActionFunc {
 		}
 		if withStatus := (*failure)(nil); err != nil && c.Context.Err() != nil && !errors.As(err, &withStatus) {
 			return context.Canceled // the user has interrupted the command, so the error only follows from that
+		}
+		if elsewhere := (*host.ElsewhereError)(nil); errors.As(err, &elsewhere) {
+			return refusalOfCopy(s.given, elsewhere)
 		}
 		if errors.Is(err, node.ErrUnavailable) || errors.Is(err, context.DeadlineExceeded) {
 			asked := s.at // other reads ask all capitals, so no single one is the cause
@@ -155,6 +159,9 @@ func findCapital(c *cli.Context, mustName bool) (*session, error) {
 		if s.config = s.configs[i]; host.IsConference(folder) && s.config.Folder() != folder {
 			s.folder = who.Data
 		}
+		if who.API == "" {
+			s.given = who.Data
+		}
 	} else if who.API == "" || who.Identity == "" {
 		return nil, usagef("say where the conference is: --data DIR, PARLEY_DATA or parley context (or --api with --identity)")
 	} else {
@@ -197,6 +204,11 @@ func (s *session) connect(c *cli.Context) error {
 	}
 	if !s.named {
 		s.UseKeysOf(s.configs)
+	}
+	if s.given != "" && s.folder != "" {
+		s.StayIn(s.configs...)
+	} else if s.given != "" {
+		s.StayIn(slices.Concat(s.config.Neighbours(), s.configs)...)
 	}
 	for _, x := range s.configs { // s.Peers can lack capitals that were admitted after the settings were written
 		if !slices.ContainsFunc(s.Peers, func(p host.Peer) bool { return p.Capital == x.Capital }) {

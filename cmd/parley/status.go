@@ -31,27 +31,46 @@ func (e *env) statusCommand() *cli.Command {
 			"  unsaved   its data file was deleted while it ran; the text below the table says what to do\n" +
 			"  outdated  its version of Parley cannot read the latest moves, so it must be upgraded\n" +
 			"  expelled  it runs, but no longer takes part\n\n" +
+			"TERM is a node's Raft term. LAST, COMMIT and APPLIED are indexes of its log: of the last entry that it has\n" +
+			"stored, that it knows to be committed, and that it has applied. A narrow terminal lacks the column API.\n\n" +
 			"The first line of the output ends with the id of the record's history. Each restore begins a new history.\n\n" +
 			"Exit status: 0 a capital answered; 1 a capital is forked; 3 no capital answered.",
-		Flags: withText(readFlags()...),
-		Action: e.inCluster(func(ctx context.Context, c *cli.Context, s *session) error {
-			st := s.Status(ctx, s.reader, s.consistency)
-			text, plans, err := e.statusText(ctx, c, s, st)
-			if err != nil {
-				return err
+		Flags: withText(readFlags(boolFlag("watch", "show the status again whenever it changes, until Ctrl-C; with --json, one line each", "w"))...),
+		Action: func(c *cli.Context) error {
+			if c.Bool("watch") {
+				return e.watchStatus(c)
 			}
-			status := sim.StatusHeld
-			if !slices.ContainsFunc(st.Capitals, func(x host.Machine) bool { return x.Answered() }) {
-				status = sim.StatusUnknown
-			} else if slices.ContainsFunc(st.Capitals, func(x host.Machine) bool { return x.State == host.Forked }) {
-				status = sim.StatusFailed
-			}
-			return errors.Join(exit(status), e.output(c, struct {
-				*host.ConferenceStatus
-				Plans []any `json:"plans"`
-			}{st, plans}, text))
-		}),
+			return e.inCluster(e.printStatus)(c)
+		},
 	}
+}
+
+// shownStatus is what parley status prints: the fields with --json, and otherwise the text.
+type shownStatus struct {
+	*host.ConferenceStatus
+	Plans []any `json:"plans"`
+
+	text string
+}
+
+func (e *env) readStatus(ctx context.Context, c *cli.Context, s *session) (shown shownStatus, err error) {
+	shown.ConferenceStatus = s.Status(ctx, s.reader, s.consistency)
+	shown.text, shown.Plans, err = e.statusText(ctx, c, s, shown.ConferenceStatus)
+	return shown, err
+}
+
+func (e *env) printStatus(ctx context.Context, c *cli.Context, s *session) error {
+	shown, err := e.readStatus(ctx, c, s)
+	if err != nil {
+		return err
+	}
+	status := sim.StatusHeld
+	if !slices.ContainsFunc(shown.Capitals, func(x host.Machine) bool { return x.Answered() }) {
+		status = sim.StatusUnknown
+	} else if slices.ContainsFunc(shown.Capitals, func(x host.Machine) bool { return x.State == host.Forked }) {
+		status = sim.StatusFailed
+	}
+	return errors.Join(exit(status), e.output(c, shown, shown.text))
 }
 
 // statusText describes the machines, the plans and the pledges. It also returns the plans as --json
@@ -68,16 +87,17 @@ func (e *env) statusText(ctx context.Context, c *cli.Context, s *session, st *ho
 	if st.History != "" {
 		head += ", history " + st.History
 	}
-	rows := [][]string{{"CAPITAL", "ROLE", "STATE", "PID", "APPLIED", "STATE HASH", "API"}}
+	rows := [][]string{{"CAPITAL", "ROLE", "STATE", "PID", "APPLIED", "STATE HASH", "API", "TERM", "LAST", "COMMIT"}} // scripts count the columns, so new ones go last
 	notes := "\n" + versionsText(st)
 	for i := range st.Capitals {
 		x := &st.Capitals[i]
-		row := []string{x.ID, string(x.Role), x.State, "-", "-", "-", strings.TrimPrefix(x.API, "https://")}
+		row := []string{x.ID, string(x.Role), x.State, "-", "-", "-", cmp.Or(strings.TrimPrefix(x.API, "https://"), "-"), "-", "-", "-"}
 		if x.CutOff && (x.Why == "" || x.State == host.Waiting) {
 			row[2] = "cut-off" // one word, for programs that count columns
 		}
 		if x.Answered() {
 			row[3], row[4], row[5] = fmt.Sprint(x.PID), fmt.Sprint(x.AppliedIndex), x.StateHash[:min(10, len(x.StateHash))]
+			row[7], row[8], row[9] = fmt.Sprint(x.RaftTerm), fmt.Sprint(x.LastIndex), fmt.Sprint(x.CommitIndex)
 		}
 		rows = append(rows, row)
 		if x.Hangs {
@@ -95,6 +115,11 @@ func (e *env) statusText(ctx context.Context, c *cli.Context, s *session, st *ho
 	}
 	for _, sentence := range st.ClocksOff.Describe() {
 		notes += text.UpperFirst(text.Clean(sentence)) + ".\n\n"
+	}
+	for _, lines := range []string{storageText(st.Capitals), impairedText(st.Network)} {
+		if lines != "" {
+			notes += lines + "\n"
+		}
 	}
 	plans, asJSON, err := "", []any{}, error(nil)
 	if !st.HasMajority() {
@@ -115,7 +140,21 @@ func (e *env) statusText(ctx context.Context, c *cli.Context, s *session, st *ho
 	if st.ReadAt != "" && st.Consistency != "linearizable" && s.consistency != node.Local {
 		notes += fmt.Sprintf("No leader with a majority answered; this is what %s knows:\n", st.ReadAt)
 	}
-	return head + "\n\n" + table(rows) + e.wrap(c, notes) + plans, asJSON, err
+	return head + "\n\n" + e.statusTable(c, rows) + e.wrap(c, notes) + plans, asJSON, err
+}
+
+// statusTable lays out the machines. On a terminal that is too narrow, it leaves out their addresses.
+func (e *env) statusTable(c *cli.Context, rows [][]string) string {
+	whole := table(rows)
+	header, _, _ := strings.Cut(whole, "\n")
+	if _, onTerminal := terminal(e.stdout); !onTerminal || len(header) <= e.style(c).Width {
+		return whole
+	}
+	column := slices.Index(rows[0], "API")
+	for i := range rows {
+		rows[i] = slices.Delete(rows[i], column, column+1)
+	}
+	return table(rows)
 }
 
 // versionsText says which version of Parley each capital runs, in a line for each version. It also

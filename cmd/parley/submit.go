@@ -73,10 +73,13 @@ func (e *env) submit(ctx context.Context, c *cli.Context, s *session, m *terms.M
 	}
 	reason, _, _ := strings.Cut(known.Error(), "\n")
 	var problem *api.Problem
+	var elsewhere *host.ElsewhereError
 	wrongKey := errors.As(err, &problem) && problem.Code == api.CodeWrongKey
 	mustUpgrade := errors.Is(err, node.ErrMustUpgrade) || errors.Is(err, node.ErrOutdated)
 	switch {
 	case wrongKey, mustUpgrade: // the reason says what to do
+	case errors.As(err, &elsewhere):
+		reason = fmt.Sprintf("%v, not from %s. %s", elsewhere, s.given, s.downAdvice())
 	case c.Context.Err() != nil:
 		reason = "the command was interrupted"
 	case isUnreachable(err):
@@ -90,8 +93,8 @@ func (e *env) submit(ctx context.Context, c *cli.Context, s *session, m *terms.M
 	case answer.MayBeRecorded:
 		answer.Reason += fmt.Sprintf(". The move may be in the record already, or get there later. To make sure that it is recorded, but only once, "+
 			"run the same command with --number %d", answer.Number)
-		if answer.Version != m.Version && answer.Version != 0 {
-			answer.Reason += fmt.Sprintf(" --version %d", answer.Version)
+		if version := cmp.Or(answer.Version, m.Version); version != 0 && !c.IsSet("version") {
+			answer.Reason += fmt.Sprintf(" --version %d", version)
 		}
 	default:
 		answer.Reason += ". You can then run the same command again"

@@ -35,6 +35,8 @@ func (e *env) upCommand() *cli.Command {
 			"not played. Each capital is a process with a folder in DIR. Only this machine can reach the capitals.\n\n" +
 			"Ctrl-C stops the capitals. parley up --data DIR starts them again, also after a crash. The log of a capital\n" +
 			"is DIR/CAPITAL/node.log.\n\n" +
+			"With --fresh, a new conference takes the place of the one in DIR, which is stopped and kept under another name.\n" +
+			"If DIR is deleted, moved or replaced, its capitals end.\n\n" +
 			"To try faults, such as parley crash leader, see parley help faults. parley up ends all of them.\n\n" +
 			"Exit status: 0 the capitals were stopped; 2 the command line or a file is wrong; 3 a capital could not run, or\n" +
 			"the record could not be written.",
@@ -42,6 +44,7 @@ func (e *env) upCommand() *cli.Command {
 			folderFlag("the conference's folder `DIR`; by default " + dataHome + "/ID"),
 			boolFlag("dev", "run all capitals in this process, and keep their records only in memory"),
 			boolFlag("detach", "end the command when the capitals are ready, but let them run until parley down", "d"),
+			boolFlag("fresh", "start over: stop the conference in DIR, rename its folder, and found a new one"),
 			chaosFlag(),
 			boolFlag("no-page", "serve no page of the conference to browsers of this machine"),
 			logLevelFlag(),
@@ -62,7 +65,7 @@ func (e *env) up(c *cli.Context) (err error) {
 	ctx, stop := host.NotifyAllEnd(c.Context) // for parley down
 	defer stop()
 	e.outliveReaders()
-	conference, err := e.conference(c)
+	conference, err := e.conference(ctx, c)
 	if err != nil {
 		return err
 	}
@@ -74,12 +77,15 @@ func (e *env) up(c *cli.Context) (err error) {
 		return withHint(err, conference)
 	}
 	defer func() { _ = lock.Close() }()
+	if err := checkCopy(ctx, conference); err != nil {
+		return err
+	}
 	healed, err := conference.EndFaults(ctx)
 	if err != nil {
 		return err
 	}
 	if healed {
-		e.printErr("parley: the lines that were cut are healed")
+		e.printErr("parley: the lines that had faults are healed")
 	}
 	running, err := e.start(ctx, c, conference)
 	if err != nil {
@@ -90,7 +96,7 @@ func (e *env) up(c *cli.Context) (err error) {
 		if !detach || err != nil {
 			err = errors.Join(err, running.Stop())
 		}
-		if watched && !dev { // those that parley restart has started are no children of this process
+		if watched && !dev && !conference.Gone() { // those that parley restart has started are no children of this process
 			_, failed := conference.StopCapitals(context.WithoutCancel(ctx), e.stderr)
 			err = errors.Join(err, failed)
 		}
@@ -144,7 +150,7 @@ func (e *env) start(ctx context.Context, c *cli.Context, conference *host.Confer
 func (e *env) startOptions(detach bool, logLevel string) host.StartOptions {
 	return host.StartOptions{Detached: detach, Notices: e.stderr, Command: func(config *host.Config) *exec.Cmd {
 		return e.command("node", "--config", filepath.Join(config.Folder(), host.ConfigFile), "--log-level", logLevel,
-			"--log-file", filepath.Join(config.Folder(), host.LogFile), "--with-parent="+strconv.FormatBool(!detach))
+			"--log-file", filepath.Join(config.Folder(), host.LogFile), "--with-folder", "--with-parent="+strconv.FormatBool(!detach))
 	}}
 }
 
@@ -174,9 +180,12 @@ func withHint(err error, c *host.Conference) error {
 }
 
 // conference opens the conference's folder, or creates it.
-func (e *env) conference(c *cli.Context) (*host.Conference, error) {
-	folder, scenario := c.String("data"), c.Args().First()
+func (e *env) conference(ctx context.Context, c *cli.Context) (*host.Conference, error) {
+	folder := c.String("data")
+	scenario, err := scenarioForUp(c)
 	switch {
+	case err != nil:
+		return nil, err
 	case scenario == "" && folder == "":
 		return nil, usagef("up: name a scenario (parley scenarios lists the library), or an existing conference with --data DIR")
 	case scenario == "" && !host.IsConference(folder):
@@ -194,6 +203,11 @@ func (e *env) conference(c *cli.Context) (*host.Conference, error) {
 			}
 		}
 		charter, folder = &s.Charter, cmp.Or(folder, filepath.Join(dataHome, s.ID))
+		if c.Bool("fresh") {
+			if err := e.retire(ctx, folder); err != nil {
+				return nil, err
+			}
+		}
 		if !host.IsConference(folder) {
 			places, err := host.Loopback(capitalIDs(charter))
 			if err != nil {
@@ -215,10 +229,10 @@ func (e *env) conference(c *cli.Context) (*host.Conference, error) {
 	}
 	for _, config := range conference.Configs {
 		if _, err := os.Stat(config.DataFolder()); c.Bool("dev") && err == nil {
-			return nil, usagef("up: %s already has a record, but --dev would begin another record in memory; leave out --dev, or name a new folder with --data", folder)
+			return nil, usagef("up: %s already has a record, but --dev would begin another record in memory; leave out --dev, add --fresh, or name a new folder with --data", folder)
 		}
 		if c.Bool("chaos") && (!config.Chaos || config.KeepsTime) {
-			return nil, usagef("up: --chaos works only for a new conference, but %s has a conference already; name a new folder with --data", folder)
+			return nil, usagef("up: --chaos works only for a new conference, but %s has a conference already; add --fresh, or name a new folder with --data", folder)
 		}
 	}
 	return conference, nil
@@ -288,7 +302,7 @@ func startText(c *host.Conference, roles map[string]string, inProcess bool, addr
 const watchPause = 500 * time.Millisecond
 
 // watch prints changes of the capitals' states. It returns nil when ctx ends, and an error when all
-// capitals have ended by themselves.
+// capitals have ended by themselves, or the folder is gone.
 func (e *env) watch(ctx context.Context, c *host.Conference, running capitals) error {
 	client, err := c.Client()
 	if err != nil {
@@ -297,7 +311,7 @@ func (e *env) watch(ctx context.Context, c *host.Conference, running capitals) e
 	defer client.Close()
 	known, ended := map[string]string{}, running.Ended()
 	goesOn := func(config *host.Config) bool { return config.Crashed() || pidOf(c.Configs, config.Capital) != 0 }
-	for {
+	for !c.Gone() {
 		for _, x := range client.Machines(ctx, client.Peers) {
 			state := x.State
 			if why, _, _ := strings.Cut(running.ExitReason(x.ID), "\n"); why != "" && !x.Answered() {
@@ -318,13 +332,14 @@ func (e *env) watch(ctx context.Context, c *host.Conference, running capitals) e
 		case <-time.After(watchPause):
 		case <-ctx.Done():
 		case <-ended:
-			if slices.ContainsFunc(c.Configs, goesOn) { // parley restart can start them again, or has done so
+			if c.Gone() || slices.ContainsFunc(c.Configs, goesOn) { // parley restart can start them again, or has done so
 				host.Pause(ctx, watchPause)
 				continue
 			}
 			return fmt.Errorf("all processes of parley up have ended; their logs may say why: %s", filepath.Join(c.Folder, "*", host.LogFile))
 		}
 	}
+	return fmt.Errorf("%s was deleted, moved or replaced, so its capitals have ended", c.Folder)
 }
 
 func (e *env) downCommand() *cli.Command {
@@ -354,6 +369,9 @@ func (e *env) downCommand() *cli.Command {
 			if err := e.reportStrays(c.Context, conference); err != nil {
 				return err
 			}
+			if elsewhere := runningElsewhere(c.Context, conference); elsewhere != nil {
+				e.printErr("parley: %v, so it was not stopped. %s", elsewhere, stopAdvice(elsewhere))
+			}
 			if len(stopped) == 0 {
 				return e.print("no capital of %s was running\n", conference.Charter.Conference)
 			}
@@ -376,7 +394,7 @@ func (e *env) reportStrays(ctx context.Context, c *host.Conference) error {
 		return !slices.Contains(missing, p.Capital) || !host.IsLoopback(p.API)
 	})
 	for _, x := range client.Machines(ctx, strays) {
-		if x.Answered() {
+		if x.Answered() && !host.IsConference(filepath.Dir(x.Data)) { // otherwise it has a folder, elsewhere
 			e.printErr("parley: %s still runs, although its folder is gone. To stop it, run %s", x.ID, stopCommand(x.PID))
 		}
 	}

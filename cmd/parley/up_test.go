@@ -357,13 +357,18 @@ func TestUpEndsAtTheSecondInterrupt(t *testing.T) {
 	up.waitFor("stopping")
 	interrupts := time.NewTicker(signalPause)
 	defer interrupts.Stop()
-	for ended := false; !ended; {
+	for ended, tooLate := false, time.After(timeout); !ended; {
 		select {
+		case <-tooLate:
+			t.Fatal("parley up has not ended")
 		case <-up.ended:
 			ended = true
 		case <-interrupts.C:
 			_ = up.cmd.Process.Signal(os.Interrupt)
 		}
+	}
+	if up.cmd.ProcessState.Exited() { // it also ends by itself, when it has killed the paused capital
+		t.Errorf("parley up was not ended by the second interrupt, but with %v: %s", up.cmd.ProcessState, &up.stderr)
 	}
 	_ = signalProcess(pid, sigCont) // on Linux, the paused process was killed; on other systems, it ends by itself, but only if it continues
 	waitForAllExits(t, c)
@@ -462,6 +467,8 @@ func TestFolderOfACapitalIsLost(t *testing.T) {
 	}
 	do("3 capitals", "", "up", talks, "--detach")
 	c, _ := openCluster(t, folder)
+	kill(t, configOf(c, "moscow"), syscall.SIGTERM) // a node of parley up would end with its folder
+	startParley(t, "node", "--config", filepath.Join(moscow, host.ConfigFile)).waitFor("listening")
 	if err := os.Rename(moscow, kept); err != nil {
 		t.Fatal(err)
 	}

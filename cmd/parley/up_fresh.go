@@ -1,0 +1,93 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/node/host"
+)
+
+// scenarioForUp returns the scenario that parley up was given. To start over, the conference's own will do.
+func scenarioForUp(c *cli.Context) (string, error) {
+	folder := c.String("data")
+	if c.NArg() > 0 || !c.Bool("fresh") || !host.IsConference(folder) {
+		return c.Args().First(), nil
+	}
+	_, file, err := host.Scenario(folder)
+	if err != nil {
+		return "", usagef("up: name a scenario, because that of the conference cannot be read: %v", err)
+	}
+	return file, nil
+}
+
+// retire makes room for a new conference in a folder, for --fresh.
+func (e *env) retire(ctx context.Context, folder string) error {
+	kept, err := host.Retire(ctx, folder, e.stderr)
+	if kept == "" {
+		return err
+	}
+	return errors.Join(err, e.print("The old conference is stopped, and kept in %s.\nTo go on with it: parley up --data %s\n\n", kept, child.Quote(kept)))
+}
+
+// runningElsewhere returns a node that answers at an address of the conference, but runs from another
+// folder. It returns nil if there is none.
+func runningElsewhere(ctx context.Context, c *host.Conference) (elsewhere *host.ElsewhereError) {
+	client, err := c.Client()
+	if err != nil {
+		return nil // the caller needs the same keys, and reports that
+	}
+	defer client.Close()
+	client.StayIn(c.Configs...)
+	errors.As(client.CheckFolders(ctx), &elsewhere)
+	return elsewhere
+}
+
+// checkCopy returns an error if a copy cannot run beside its original. New ports keep the two apart
+// only if the copy has the folders of all members: otherwise both would send to the same node.
+func checkCopy(ctx context.Context, c *host.Conference) error {
+	elsewhere := runningElsewhere(ctx, c)
+	if elsewhere == nil {
+		return nil
+	}
+	client, err := c.Client()
+	if err != nil {
+		return err
+	}
+	defer client.Close()
+	for _, x := range client.Status(ctx, nil, node.Local).Capitals {
+		if !slices.ContainsFunc(c.Configs, func(config *host.Config) bool { return config.Capital == x.ID }) {
+			return usagef("nothing was started: %v, and %s has no folder of %s, so the two would share its node. %s",
+				elsewhere, c.Folder, x.ID, stopAdvice(elsewhere))
+		}
+	}
+	return nil
+}
+
+// refusalOfCopy says why a command for a folder was not sent to the nodes that answer.
+func refusalOfCopy(folder string, elsewhere *host.ElsewhereError) error {
+	if elsewhere.Gone {
+		return usagef("nothing was done: %v. What it records does not get into %s. %s", elsewhere, folder, stopAdvice(elsewhere))
+	}
+	refusal := fmt.Sprintf("nothing was done: %v, not from %s.\nTo use that folder, write --data %s", elsewhere, folder, child.Quote(elsewhere.Folder))
+	for _, whole := range []string{folder, filepath.Join(folder, "..")} { // it can be the folder of a capital
+		if _, err := host.OpenConference(whole); err == nil {
+			return usagef("%s\nTo use this one, start its own nodes first: parley up --data %s", refusal, child.Quote(whole))
+		}
+	}
+	return usagef("%s", refusal)
+}
+
+// stopAdvice says how to stop the nodes of another folder.
+func stopAdvice(elsewhere *host.ElsewhereError) string {
+	if _, err := host.OpenConference(elsewhere.Folder); err != nil || elsewhere.Gone {
+		return "To stop that node, run " + stopCommand(elsewhere.PID)
+	}
+	return "To stop those nodes, run parley down --data " + child.Quote(elsewhere.Folder)
+}
