@@ -35,7 +35,9 @@ func testMixed(t *testing.T, oldest, calendar, vouching, latest, present version
 	run("harm that is done", func(t *testing.T) { testHarmThatIsDone(t, oldest, calendar, present) })
 	run("an older edition", func(t *testing.T) { testOlderEdition(t, oldest, present) })
 	for seed := range uint64(sequences) {
-		run(fmt.Sprint("seed ", seed), func(t *testing.T) { testSequence(t, seed, []version{oldest, calendar, vouching, latest}[seed%4], present) })
+		run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			testSequence(t, seed, []version{oldest, calendar, vouching, latest}[seed%4], present)
+		})
 	}
 	work.Wait()
 }
