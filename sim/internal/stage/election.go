@@ -1,0 +1,150 @@
+package stage
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/hashicorp/raft"
+
+	"github.com/parley-sim/parley/sim/internal/raftsteps"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// timeOut lets the election timer of a follower or a candidate run out.
+func (s *Stage) timeOut(c int) {
+	n := s.nodes[c]
+	n.process.timeOut()
+	s.timeouts++
+	n.timedOut, n.votes = s.timeouts, 1
+	_, now := s.look(c)
+	step := s.names.Stands(c, now.term, raftsteps.TimedOut).And("It asks the others for their votes.")
+	for _, m := range s.collect(c) {
+		step.Arrows = append(step.Arrows, m.arrow())
+	}
+	s.tell(step)
+}
+
+// vote gives a node a request for its vote.
+func (s *Stage) vote(m *message, r *raft.RequestVoteRequest) {
+	voter := s.nodes[m.to]
+	answer := voter.process.receive(r).(*raft.RequestVoteResponse)
+	before, now := s.look(m.to)
+	s.tellIfDeposed(m, before, r.Term)
+	asked := raftsteps.Request{Asker: idOf(m.from), Term: r.Term, VoterTerm: now.term, Disk: voter.disk,
+		AskerEnd: raftsteps.End{Index: r.LastLogIndex, Term: r.LastLogTerm}, VoterEnd: now.end()}
+	reason, other := asked.Reason()
+	s.answer(m, answer)
+	step := s.names.Votes(raftsteps.Vote{Voter: m.to, Asker: m.from, Granted: answer.Granted, Reason: reason, Other: placeOf(other),
+		Term: r.Term, VoterTerm: now.term, AskerEnd: asked.AskerEnd, VoterEnd: asked.VoterEnd})
+	s.tell(withNewTerm(step, before, now))
+}
+
+// withNewTerm adds that a request has given its receiver a later term, or has ended its candidacy. A
+// leader has a step of its own for that.
+func withNewTerm(step raftsteps.Step, before, now state) raftsteps.Step {
+	switch {
+	case before.role == raft.Candidate && now.role == raft.Follower:
+		return step.And("It is no longer a candidate, but a follower in term %d.", now.term)
+	case before.role == raft.Follower && now.term > before.term:
+		return step.And("It is now in term %d.", now.term)
+	}
+	return step
+}
+
+// tellIfDeposed makes a step if a request has ended its receiver's leadership. The picture has the new
+// role and term, but not yet what else the request does.
+func (s *Stage) tellIfDeposed(m *message, before state, later uint64) {
+	now := s.shown[m.to]
+	if before.role != raft.Leader || now.role == raft.Leader {
+		return
+	}
+	between := now
+	between.log, between.commit = before.log, before.commit
+	s.shown[m.to] = between
+	s.tell(s.names.Deposed(m.to, before.term, m.from, later))
+	s.shown[m.to] = now
+}
+
+// countVote gives a node the answer to its request for a vote.
+func (s *Stage) countVote(m *message, answer *raft.RequestVoteResponse) {
+	c, term := m.to, m.call.request.(*raft.RequestVoteRequest).Term
+	n, name := s.nodes[c], s.names[c]
+	s.giveAnswer(m)
+	before, now := s.look(c)
+	what := "no"
+	if answer.Granted {
+		what = "vote"
+	}
+	step := raftsteps.Step{Head: fmt.Sprintf("%s gets %s's %s", name, s.names[m.from], what), Arrows: []raftsteps.Arrow{m.arrow()}}
+	stood := before.is(raft.Candidate, term)
+	if stood && answer.Granted {
+		n.votes++
+	}
+	switch {
+	case before.is(raft.Leader, term):
+		step = step.And("It leads already.")
+	case !stood:
+		step = step.And("It is no longer a candidate in term %d.", term)
+	case now.role == raft.Leader:
+		s.greet(c, step)
+		return
+	case now.role == raft.Follower:
+		step = step.And("That is of term %d, so %s is a follower again, in that term.", now.term, name)
+	default:
+		step = step.And("It has %s, and needs %d.", text.Count(n.votes, "vote"), majority)
+		if rivals := s.splitBetween(term); rivals != nil {
+			step = step.And("The vote is split between %s: only a new term can bring a leader.", s.names.List(rivals))
+		}
+	}
+	s.tell(step)
+}
+
+// splitBetween returns the candidates of a term if there are several, nobody leads in it, and no message
+// of their election is left.
+func (s *Stage) splitBetween(term uint64) []int {
+	ofElection := func(m *message) bool {
+		if m.call == nil {
+			return false
+		}
+		r, isVote := m.call.request.(*raft.RequestVoteRequest)
+		return isVote && r.Term == term
+	}
+	rivals := those(func(c int) bool { return s.shown[c].is(raft.Candidate, term) })
+	behind := those(func(c int) bool { return s.runs(c) && s.shown[c].term < term }) // each could still stand in this term
+	won := slices.ContainsFunc(s.shown[:], func(n state) bool { return n.end().Term == term })
+	if len(rivals) < 2 || len(behind) > 0 || won || slices.ContainsFunc(s.queue, ofElection) {
+		return nil
+	}
+	return rivals
+}
+
+// greet makes the step of a new leader. Its first messages are empty, and lost unseen: the next ones have
+// its own entry, so that an election needs one round of messages less.
+func (s *Stage) greet(c int, step raftsteps.Step) {
+	n := s.nodes[c]
+	n.process.wait(firstPause)
+	_, now := s.look(c)
+	s.collect(c)
+	n.process.wait(firstPause)
+	s.collect(c)
+	n.acked = [capitals]uint64{}
+	step.Head, step.Why = fmt.Sprintf("%s is elected leader of term %d", s.names[c], now.term), fmt.Sprintf("it has %d of the %d votes", n.votes, capitals)
+	s.tell(step.And("It stores an empty entry %d, a no-op, and sends it to the others.", now.last())).Decided = true
+	s.tellIfOldEntry(c)
+}
+
+// nextToTimeOut returns the node whose timer Next lets run out, if a majority is connected and has no
+// leader. They take turns, since not each can win.
+func (s *Stage) nextToTimeOut() (c int, found bool) {
+	if slices.ContainsFunc(s.leaders(), s.reachesMajority) {
+		return 0, false
+	}
+	able := those(func(c int) bool {
+		hearsLeader := slices.ContainsFunc(s.leaders(), func(leader int) bool { return s.connected(c, leader) })
+		return s.reachesMajority(c) && !hearsLeader
+	})
+	if len(able) == 0 {
+		return 0, false
+	}
+	return slices.MinFunc(able, func(a, b int) int { return s.nodes[a].timedOut - s.nodes[b].timedOut }), true
+}

@@ -1,0 +1,107 @@
+package stage
+
+import (
+	"strings"
+
+	"github.com/hashicorp/raft"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/raftsteps"
+)
+
+// Columns is how many indexes of the logs a frame has. So its size does not grow with the logs.
+const Columns = 5
+
+// Frame is a step, with the whole picture after it.
+type Frame struct {
+	Head   string            `json:"head"` // what happened
+	Rest   string            `json:"rest"` // what follows the head, beginning with its punctuation
+	Arrows []raftsteps.Arrow `json:"arrows,omitempty"`
+
+	Nodes  [capitals]Node    `json:"nodes"`
+	First  uint64            `json:"first"`            // the index of the first column
+	Cut    [][2]int          `json:"cut,omitempty"`    // the lines that are cut
+	Flying []raftsteps.Arrow `json:"flying,omitempty"` // the messages on their way, the oldest first; Lost: it cannot arrive now
+	Plan   string            `json:"plan"`             // open, stopped or adopted
+
+	Decided   bool   `json:"decided,omitempty"`   // the step elects a leader or commits an entry
+	Scene     string `json:"scene,omitempty"`     // the scene to which it belongs
+	SceneEnds bool   `json:"sceneEnds,omitempty"` // it is the last step of that scene
+}
+
+// Node is a capital and its machine.
+type Node struct {
+	Name     string     `json:"name"`
+	Role     string     `json:"role"` // follower, candidate, leader or down
+	Term     uint64     `json:"term"`
+	Commit   uint64     `json:"commit"`
+	Last     uint64     `json:"last"`               // the index at which its log ends
+	Entries  []Entry    `json:"entries"`            // those in the frame's columns
+	GoneFrom uint64     `json:"goneFrom,omitempty"` // the step deletes its entries from this index on
+	Answer   terms.Verb `json:"answer,omitempty"`   // its committed answer to the plan
+
+	// Presses has those that are possible now: consent, abstain, veto, lift, timeout, isolate, reconnect,
+	// crash and restart.
+	Presses []string `json:"presses"`
+}
+
+// Entry is an entry of a log.
+type Entry struct {
+	Term uint64 `json:"term"`
+	What string `json:"what"`         // the move, "no-op" or "config"
+	By   string `json:"by,omitempty"` // the capital of a move
+}
+
+// tell adds a step to those of the present press. The caller may complete its frame until the next call.
+func (s *Stage) tell(step raftsteps.Step) *Frame {
+	s.resting = false
+	f := Frame{Head: step.Head, Rest: step.Rest(), Arrows: step.Arrows, Plan: s.plan.standing(), Scene: s.scene}
+	for c, n := range s.shown {
+		role := strings.ToLower(n.role.String())
+		if n.role == raft.Shutdown {
+			role = "down"
+		}
+		f.Nodes[c] = Node{Name: s.names[c], Role: role, Term: n.term, Commit: n.commit, Last: n.last(), Answer: s.plan.answerOf(c), Presses: s.pressesOn(c)}
+		for other := range c {
+			if s.cut[other][c] {
+				f.Cut = append(f.Cut, [2]int{other, c})
+			}
+		}
+	}
+	for _, m := range s.queue {
+		a := m.arrow()
+		a.Lost = s.obstacleOf(m) != none
+		f.Flying = append(f.Flying, a)
+	}
+	f.show(s, s.longestLog())
+	s.frames = append(s.frames, f)
+	return &s.frames[len(s.frames)-1]
+}
+
+func (s *Stage) longestLog() (last uint64) {
+	for _, n := range s.shown {
+		last = max(last, n.last())
+	}
+	return last
+}
+
+// show fills the columns with the end of the logs, or with earlier indexes if the step is about one.
+func (f *Frame) show(s *Stage, index uint64) {
+	f.First = max(min(max(s.longestLog(), Columns)-Columns+1, index), 1)
+	for c, n := range s.shown {
+		f.Nodes[c].Entries = []Entry{}
+		for i := f.First; i < f.First+Columns && i <= n.last(); i++ {
+			f.Nodes[c].Entries = append(f.Nodes[c].Entries, s.describe(n.log[i-1]))
+		}
+	}
+}
+
+func (s *Stage) describe(e entry) Entry {
+	switch e.kind {
+	case raft.LogCommand:
+		return Entry{e.term, nouns[e.move.Verb], s.names[e.move.By]}
+	case raft.LogNoop:
+		return Entry{Term: e.term, What: "no-op"}
+	}
+	return Entry{Term: e.term, What: "config"}
+}

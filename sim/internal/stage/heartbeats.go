@@ -1,0 +1,90 @@
+package stage
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/hashicorp/raft"
+
+	"github.com/parley-sim/parley/sim/internal/raftsteps"
+)
+
+// beat moves the clocks of the leaders until they have sent to each follower. If some have news, only
+// the one with the latest term sends, so that one story is told at a time.
+func (s *Stage) beat() {
+	leaders := s.leaders()
+	if some := slices.DeleteFunc(s.leaders(), func(c int) bool { return !s.hasNews(c) }); len(some) > 0 {
+		leaders = []int{slices.MaxFunc(some, func(a, b int) int { return cmp.Compare(s.shown[a].term, s.shown[b].term) })}
+	}
+	for _, c := range leaders {
+		s.nodes[c].process.wait(longestPause)
+		if _, now := s.look(c); now.role != raft.Leader {
+			s.tell(s.names.GivesUp(c, 0).And("Unlike the paper's leader, that of hashicorp/raft gives up when no majority has answered it for long."))
+		}
+		s.collect(c)
+	}
+}
+
+// hasNews reports whether a leader's next messages would change anything, or be lost for the first time.
+func (s *Stage) hasNews(leader int) bool {
+	l := s.shown[leader]
+	lacking := those(func(c int) bool {
+		switch n := s.shown[c]; {
+		case c == leader:
+			return false
+		case !s.connected(leader, c):
+			return s.lossTold[leader][c] != l.end()
+		default:
+			return n.term != l.term || n.leader != leader || n.commit < l.commit || s.nodes[leader].acked[c] < l.last()
+		}
+	})
+	return len(lacking) > 0
+}
+
+// isCalm reports whether a message is a heartbeat that can at most raise a commit index.
+func (s *Stage) isCalm(m *message) bool {
+	r, isAppend := m.body.(*raft.AppendEntriesRequest)
+	if !isAppend || len(r.Entries) > 0 || s.obstacleOf(m) != none {
+		return false
+	}
+	n := s.shown[m.to]
+	return n.is(raft.Follower, r.Term) && n.termAt(r.PrevLogEntry) == r.PrevLogTerm
+}
+
+// deliverHeartbeats makes one step of a calm heartbeat and of those like it.
+func (s *Stage) deliverHeartbeats(first *message) {
+	leader, like := first.from, first.body.(*raft.AppendEntriesRequest)
+	var reached, learners []int
+	var arrows []raftsteps.Arrow
+	for _, m := range slices.Clone(s.queue) {
+		r, _ := m.body.(*raft.AppendEntriesRequest)
+		isLike := s.isCalm(m) && r.Term == like.Term && r.LeaderCommitIndex == like.LeaderCommitIndex
+		if !isLike {
+			continue
+		}
+		s.take(m)
+		s.lossTold[leader][m.to] = raftsteps.End{}
+		answer := s.nodes[m.to].process.receive(r)
+		if before, now := s.look(m.to); now.commit > before.commit {
+			learners = append(learners, m.to)
+		}
+		s.confirmUnseen(m, answer)
+		reached, arrows = append(reached, m.to), append(arrows, m.arrow())
+	}
+	if len(learners) > 0 {
+		s.tell(s.names.Learn(learners, leader, like.LeaderCommitIndex)).show(s, like.LeaderCommitIndex)
+		return
+	}
+	s.tell(raftsteps.Step{Head: fmt.Sprintf("%s's heartbeat reaches %s", s.names[leader], s.names.List(reached)), Arrows: arrows}.
+		And("It has no entries, and says that the leader is alive."))
+	s.resting = true
+}
+
+// confirmUnseen returns the yes to a heartbeat at once. It needs no step, since it changes no index.
+func (s *Stage) confirmUnseen(m *message, answer any) {
+	if s.stillRuns(m.caller) {
+		s.giveAnswer(&message{body: answer, call: m.call, caller: m.caller})
+		s.collect(m.from)
+	}
+}

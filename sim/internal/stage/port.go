@@ -1,0 +1,88 @@
+package stage
+
+import (
+	"errors"
+	"io"
+	"sync"
+
+	"github.com/hashicorp/raft"
+)
+
+// port is a node's raft.Transport. It sends nothing by itself: each request waits until the stage
+// answers or loses it. Its channels belong to the node's bubble.
+type port struct {
+	id     string
+	inbox  chan raft.RPC
+	closed chan struct{} // when the node crashes
+
+	mu   sync.Mutex
+	sent []*call // those that the stage has not taken yet
+}
+
+// call is a request whose sender waits.
+type call struct {
+	to      string
+	request any
+	answer  chan any // nil says that the request or its answer was lost
+}
+
+var errLost = errors.New("no answer")
+
+func newPort(id string) *port {
+	return &port{id: id, inbox: make(chan raft.RPC), closed: make(chan struct{})}
+}
+
+// take returns the requests since the last call.
+func (p *port) take() []*call {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	sent := p.sent
+	p.sent = nil
+	return sent
+}
+
+func ask[Answer any](p *port, to raft.ServerID, request any, answer *Answer) error {
+	c := &call{string(to), request, make(chan any, 1)}
+	p.mu.Lock()
+	p.sent = append(p.sent, c)
+	p.mu.Unlock()
+	select {
+	case a := <-c.answer:
+		if a != nil {
+			*answer = *a.(*Answer)
+			return nil
+		}
+	case <-p.closed:
+	}
+	return errLost
+}
+
+func (p *port) AppendEntries(to raft.ServerID, _ raft.ServerAddress, r *raft.AppendEntriesRequest, a *raft.AppendEntriesResponse) error {
+	return ask(p, to, new(*r), a)
+}
+
+// RequestVote marks each request as one of a transfer. Otherwise a voter of hashicorp/raft refuses while
+// it knows a leader, which figure 2 of the paper does not have.
+func (p *port) RequestVote(to raft.ServerID, _ raft.ServerAddress, r *raft.RequestVoteRequest, a *raft.RequestVoteResponse) error {
+	marked := *r
+	marked.LeadershipTransfer = true
+	return ask(p, to, &marked, a)
+}
+
+func (p *port) AppendEntriesPipeline(raft.ServerID, raft.ServerAddress) (raft.AppendPipeline, error) {
+	return nil, raft.ErrPipelineReplicationNotSupported
+}
+
+func (p *port) InstallSnapshot(raft.ServerID, raft.ServerAddress, *raft.InstallSnapshotRequest, *raft.InstallSnapshotResponse, io.Reader) error {
+	return errNoSnapshots
+}
+
+func (p *port) TimeoutNow(raft.ServerID, raft.ServerAddress, *raft.TimeoutNowRequest, *raft.TimeoutNowResponse) error {
+	return errors.ErrUnsupported
+}
+
+func (p *port) Consumer() <-chan raft.RPC                               { return p.inbox }
+func (p *port) LocalAddr() raft.ServerAddress                           { return raft.ServerAddress(p.id) }
+func (p *port) EncodePeer(_ raft.ServerID, a raft.ServerAddress) []byte { return []byte(a) }
+func (p *port) DecodePeer(peer []byte) raft.ServerAddress               { return raft.ServerAddress(peer) }
+func (p *port) SetHeartbeatHandler(func(raft.RPC))                      {}

@@ -1,0 +1,167 @@
+package stage
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"github.com/hashicorp/raft"
+
+	"github.com/parley-sim/parley/sim/internal/raftsteps"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// submit makes a capital's move. A follower passes it on to the node that it takes for the leader.
+func (s *Stage) submit(m move) {
+	switch leader := s.shown[m.By].leader; leader {
+	case m.By:
+		s.store(m.By, m, nil)
+	case raftsteps.Nobody:
+		s.tell(raftsteps.Step{Head: m.words(s.names) + " is not stored", Why: s.names[m.By] + " knows no leader"}.And("Only a leader adds entries to the log."))
+	default:
+		sent := &message{from: m.By, to: leader, body: m}
+		s.queue = append(s.queue, sent)
+		s.tell(raftsteps.Step{Head: fmt.Sprintf("%s is on its way to %s", m.words(s.names), s.names[leader]),
+			Why: fmt.Sprintf("%s takes it for the leader, and only a leader adds entries to the log", s.names[m.By]), Arrows: []raftsteps.Arrow{sent.arrow()}})
+	}
+}
+
+// store gives a node a move for its log.
+func (s *Stage) store(c int, m move, arrows []raftsteps.Arrow) {
+	data, err := json.Marshal(m)
+	must(err)
+	p := s.nodes[c].process
+	p.do(func() { p.raft.Apply(data, 0) })
+	before, now := s.look(c)
+	s.collect(c)
+	if now.last() == before.last() {
+		s.tell(raftsteps.Step{Head: m.words(s.names) + " is not stored", Why: s.names[c] + " does not lead now", Arrows: arrows})
+		return
+	}
+	what := m.words(s.names)
+	if m.By == c {
+		what = "its own " + m.noun()
+	}
+	step := raftsteps.Step{Head: fmt.Sprintf("%s stores %s as entry %d", s.names[c], what, now.last()),
+		Why: fmt.Sprintf("it takes itself for the leader, in term %d", now.term), Arrows: arrows}
+	s.tell(step.And("Until it is committed, the %s counts for nothing.", nouns[m.Verb]))
+}
+
+// appendEntries gives a node a leader's request.
+func (s *Stage) appendEntries(m *message, r *raft.AppendEntriesRequest) {
+	c, name := m.to, s.names[m.to]
+	answer := s.nodes[c].process.receive(r).(*raft.AppendEntriesResponse)
+	before, now := s.look(c)
+	s.tellIfDeposed(m, before, r.Term)
+	first, last := entriesOf(r)
+	if !answer.Success {
+		s.answer(m, answer)
+		step := s.names.Refuses(raftsteps.Refusal{Follower: c, Leader: m.from, Entries: uint64(len(r.Entries)), Term: r.Term, OwnTerm: before.term,
+			Before: raftsteps.End{Index: r.PrevLogEntry, Term: r.PrevLogTerm}, Has: before.termAt(r.PrevLogEntry)})
+		s.tell(withNewTerm(step, before, now)).show(s, min(r.PrevLogEntry, now.last()))
+		return
+	}
+	fresh := first // the first entry that the node did not have
+	for fresh <= last && before.termAt(fresh) == now.termAt(fresh) {
+		fresh++
+	}
+	if fresh <= min(last, before.last()) {
+		s.tellDeletion(m, before, fresh)
+	}
+	step := raftsteps.Step{Arrows: []raftsteps.Arrow{m.arrow()}}
+	switch {
+	case len(r.Entries) == 0:
+		step.Head = fmt.Sprintf("%s accepts %s's heartbeat", name, s.names[m.from])
+	case fresh > last:
+		step.Head, step.Why = fmt.Sprintf("%s stores nothing new", name), fmt.Sprintf("it has %s already, and says so again", raftsteps.Entries(first, last))
+	default:
+		step.Head = fmt.Sprintf("%s stores %s", name, raftsteps.Entries(fresh, last))
+		step.Why = fmt.Sprintf("its log agrees with %s's up to entry %d", s.names[m.from], fresh-1)
+	}
+	step = withNewTerm(step, before, now)
+	if now.commit > before.commit {
+		step = step.And("It learns that entry %d is committed.", now.commit)
+	}
+	if len(r.Entries) == 0 {
+		s.confirmUnseen(m, answer)
+	} else {
+		s.answer(m, answer)
+	}
+	s.tell(step).show(s, last)
+	if s.shown[m.from].is(raft.Leader, r.Term) {
+		s.tellIfOldEntry(m.from)
+	}
+}
+
+// tellDeletion makes the step between a conflict and the storing of the leader's entries.
+func (s *Stage) tellDeletion(m *message, before state, first uint64) {
+	now := s.shown[m.to]
+	conflict := raftsteps.Conflict{Follower: m.to, Leader: m.from, First: first, Last: before.last(),
+		Term: before.termAt(first), LeadersTerm: now.termAt(first), Sent: m.label()}
+	gone := before.log[first-1:]
+	moves := slices.DeleteFunc(slices.Clone(gone), func(e entry) bool { return e.kind != raft.LogCommand })
+	effect := ""
+	if len(moves) == 1 {
+		effect = fmt.Sprintf(", so %s has not counted", moves[0].move.words(s.names))
+	} else if len(moves) > 1 {
+		effect = fmt.Sprintf(", so their %d moves have not counted", len(moves))
+	}
+	between := now
+	between.log, between.commit = before.log, before.commit
+	s.shown[m.to] = between
+	f := s.tell(s.names.Deletes(conflict).And("%s%s.", conflict.NeverCommitted(), effect))
+	f.show(s, first)
+	f.Nodes[m.to].GoneFrom = first
+	s.shown[m.to] = now
+}
+
+// tellIfOldEntry makes a step when a majority first has an entry that a leader may not count.
+func (s *Stage) tellIfOldEntry(leader int) {
+	logs := raftsteps.Logs{Voters: those(func(int) bool { return true }), Committed: s.plan.applied,
+		TermAt: func(c int, index uint64) uint64 { return s.shown[c].termAt(index) }}
+	n := s.shown[leader]
+	entry, found := logs.OldEntry(leader, n.term, n.last())
+	if isTold := s.oldEntry.term == n.term && s.oldEntry.index == entry.Index; found && !isTold {
+		s.oldEntry.term, s.oldEntry.index = n.term, entry.Index
+		s.tell(s.names.MayNotCount(leader, n.term, entry)).show(s, entry.Index)
+	}
+}
+
+// hearFollower gives a node the answer to its AppendEntries request.
+func (s *Stage) hearFollower(m *message, answer *raft.AppendEntriesResponse) {
+	c, r := m.to, m.call.request.(*raft.AppendEntriesRequest)
+	n, name, follower := s.nodes[c], s.names[c], s.names[m.from]
+	s.giveAnswer(m)
+	before, now := s.look(c)
+	sent := s.collect(c)
+	_, last := entriesOf(r)
+	step := raftsteps.Step{Head: fmt.Sprintf("%s gets %s's answer", name, follower), Arrows: []raftsteps.Arrow{m.arrow()}}
+	switch {
+	case !before.is(raft.Leader, r.Term):
+		s.tell(step.And("It no longer leads in term %d, so nothing changes.", r.Term))
+	case now.role != raft.Leader:
+		s.tell(s.names.Deposed(c, before.term, m.from, answer.Term).And("hashicorp/raft takes that term only with the next request."))
+	case !answer.Success:
+		from, to := entriesOf(sent[0].body.(*raft.AppendEntriesRequest))
+		s.tell(s.names.GoesBack(c, m.from, from, to)).show(s, from-1)
+	case now.commit > before.commit:
+		n.acked[m.from] = last
+		step = s.names.Commits(c, m.from, now.commit, now.term)
+		if effect := s.plan.apply(now.log, now.commit, s.names); effect != "" {
+			step = step.And("%s", effect)
+		}
+		f := s.tell(step)
+		f.show(s, now.commit)
+		f.Decided = true
+	default:
+		n.acked[m.from] = last
+		step.Head = fmt.Sprintf("%s learns that %s has entry %d", name, follower, last)
+		if last <= now.commit {
+			step = step.And("It is committed already.")
+		} else if now.termAt(last) == now.term {
+			have := those(func(other int) bool { return other == c || n.acked[other] >= last })
+			step = step.And("It knows of %s with this entry, and needs %d to commit it.", text.Count(len(have), "log"), majority)
+		}
+		s.tell(step).show(s, last)
+	}
+}

@@ -1,0 +1,62 @@
+package stage
+
+import (
+	"flag"
+	"os"
+	"strings"
+	"testing"
+)
+
+var update = flag.Bool("update", false, "write the files in testdata again")
+
+func open(t testing.TB, scene string) (*Stage, Frame) {
+	t.Helper()
+	s, first, err := Open(scene)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(s.Close)
+	return s, first
+}
+
+func do(t testing.TB, s *Stage, p Press) []Frame {
+	t.Helper()
+	frames, _, err := s.Press(p)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return frames
+}
+
+func textOf(frames []Frame) string {
+	var b strings.Builder
+	for _, f := range frames {
+		b.WriteString(f.Head + f.Rest + "\n")
+	}
+	return b.String()
+}
+
+// TestScenes plays each scene with Next alone, several times. Its file has what a lecturer reads.
+func TestScenes(t *testing.T) {
+	for _, scene := range Scenes() {
+		for range 5 {
+			s, first := open(t, scene.ID)
+			frames := []Frame{first}
+			for !frames[len(frames)-1].SceneEnds {
+				more := do(t, s, Press{Do: "next"})
+				if frames = append(frames, more...); len(more) == 0 || len(frames) > 60 {
+					t.Fatalf("the scene %s does not reach its end:\n%s", scene.ID, textOf(frames))
+				}
+			}
+			file := "testdata/" + scene.ID + ".txt"
+			if *update {
+				if err := os.WriteFile(file, []byte(textOf(frames)), 0o666); err != nil {
+					t.Fatal(err)
+				}
+			}
+			if want, err := os.ReadFile(file); err != nil || string(want) != textOf(frames) {
+				t.Fatalf("the scene differs from %s (%v):\n%s", file, err, textOf(frames))
+			}
+		}
+	}
+}

@@ -1,0 +1,130 @@
+// Package stage plays five hashicorp/raft nodes for a lecture, one press at a time.
+//
+// The nodes stay alive between presses. No clock runs and no message travels until a press says so.
+// A step is worded from what a node held before and after it, and is never computed again.
+//
+// The nodes follow figure 2 of the Raft paper as far as the library allows, so they are bare nodes and not
+// those of package node. The package knows nothing of the page: it returns a [Frame] for each step.
+package stage
+
+import (
+	"github.com/hashicorp/raft"
+
+	"github.com/parley-sim/parley/sim/internal/raftsteps"
+)
+
+// Stage is five nodes and the lines between them. It is not safe for concurrent use.
+type Stage struct {
+	names raftsteps.Names
+	nodes [capitals]*node
+	cut   [capitals][capitals]bool
+	queue []*message // on their way, the oldest first
+	plan  *plan
+
+	lossTold [capitals][capitals]raftsteps.End // by sender and receiver: see Stage.isOldLoss
+	oldEntry struct{ term, index uint64 }      // the last one that a leader may not count
+	timeouts int                               // how many there have been
+	resting  bool                              // the last step was a heartbeat that changed nothing
+	cues     []cue                             // what the scene has still to do
+	scene    string                            // the one that is being played, or ""
+
+	shown  [capitals]state // the nodes as of the last step
+	frames []Frame         // the steps of the present press
+}
+
+// node is a capital's machine.
+type node struct {
+	disk     *disk
+	process  *process         // nil while it is down
+	votes    int              // how many it has got in its last election
+	acked    [capitals]uint64 // as a leader: up to which index each node has confirmed its log
+	timedOut int              // the number of its last timeout
+}
+
+// state is what a node holds.
+type state struct {
+	role   raft.RaftState
+	term   uint64
+	commit uint64
+	leader int // whom it takes for the leader, or raftsteps.Nobody
+	log    []entry
+}
+
+func (s state) last() uint64 { return uint64(len(s.log)) }
+
+// termAt returns the term of an entry, or 0 if the log has none at the index.
+func (s state) termAt(index uint64) uint64 {
+	if index == 0 || index > s.last() {
+		return 0
+	}
+	return s.log[index-1].term
+}
+
+func (s state) end() raftsteps.End { return raftsteps.End{Index: s.last(), Term: s.termAt(s.last())} }
+
+// is reports whether the node has a role in a term.
+func (s state) is(role raft.RaftState, term uint64) bool { return s.role == role && s.term == term }
+
+// newStage starts five followers. The caller must call Close.
+func newStage() *Stage {
+	s := &Stage{plan: newPlan()}
+	var members raft.Configuration
+	for c := range capitals {
+		s.names = append(s.names, conference().Charter.Name(idOf(c)))
+		members.Servers = append(members.Servers, raft.Server{ID: raft.ServerID(idOf(c)), Address: raft.ServerAddress(idOf(c))})
+	}
+	for c := range capitals {
+		d := &disk{InmemStore: raft.NewInmemStore()}
+		must(raft.BootstrapCluster(configOf(idOf(c)), d, d, raft.NewDiscardSnapshotStore(), nil, members))
+		s.nodes[c] = &node{disk: d, process: startProcess(idOf(c), d)}
+		s.look(c)
+	}
+	return s
+}
+
+// Close ends the nodes.
+func (s *Stage) Close() {
+	for _, n := range s.nodes {
+		if n.process != nil {
+			n.process.stop()
+			n.process = nil
+		}
+	}
+}
+
+// look reads a node that has acted, and returns what it held before and what it holds now.
+func (s *Stage) look(c int) (before, now state) {
+	n, before := s.nodes[c], s.shown[c]
+	now = state{role: raft.Shutdown, term: before.term, leader: raftsteps.Nobody, log: n.disk.entries()}
+	if n.process != nil {
+		r := n.process.raft
+		_, leader := r.LeaderWithID()
+		now.role, now.term, now.commit, now.leader = r.State(), r.CurrentTerm(), r.CommitIndex(), placeOf(string(leader))
+	}
+	s.shown[c] = now
+	return before, now
+}
+
+func (s *Stage) runs(c int) bool { return s.nodes[c].process != nil }
+
+// connected reports whether messages between two running nodes arrive.
+func (s *Stage) connected(a, b int) bool { return s.runs(a) && s.runs(b) && !s.cut[a][b] }
+
+// reachesMajority reports whether a node and those that it is connected to are a majority.
+func (s *Stage) reachesMajority(c int) bool {
+	return len(those(func(other int) bool { return s.connected(c, other) })) >= majority
+}
+
+func (s *Stage) leaders() []int {
+	return those(func(c int) bool { return s.shown[c].role == raft.Leader })
+}
+
+// those returns the capitals of which something is true.
+func those(is func(capital int) bool) (some []int) {
+	for c := range capitals {
+		if is(c) {
+			some = append(some, c)
+		}
+	}
+	return some
+}
