@@ -23,6 +23,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/lessons"
+	"github.com/parley-sim/parley/sim/internal/stage"
 	"github.com/parley-sim/parley/sim/lesson"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/trace"
@@ -39,6 +40,7 @@ type Engine struct {
 	list   func() (*List, error) // returns the examples and exercises
 
 	readings *readings
+	stages   stage.House
 
 	mu      sync.Mutex         // protects the fields below
 	running context.Context    // ends when the next question "stop" comes
@@ -123,6 +125,9 @@ func (e *Engine) Ask(ctx context.Context, name string, data json.RawMessage, pro
 	q := &question{}
 	if len(data) > MaxQuestion {
 		return nil, fmt.Errorf("the file is too large: a scenario can have at most %d bytes", scenarios.MaxSize)
+	}
+	if name == "stage" { // a press on the stage, which has no file
+		return e.stages.Ask(data)
 	}
 	if err := json.Unmarshal(data, q); len(data) > 0 && err != nil {
 		return nil, fmt.Errorf("the data of the question cannot be read: %w", err)

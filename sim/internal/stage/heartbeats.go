@@ -14,16 +14,29 @@ import (
 // the one with the latest term sends, so that one story is told at a time.
 func (s *Stage) beat() {
 	leaders := s.leaders()
-	if some := slices.DeleteFunc(s.leaders(), func(c int) bool { return !s.hasNews(c) }); len(some) > 0 {
-		leaders = []int{slices.MaxFunc(some, func(a, b int) int { return cmp.Compare(s.shown[a].term, s.shown[b].term) })}
+	withNews := slices.DeleteFunc(s.leaders(), func(c int) bool { return !s.hasNews(c) })
+	if len(withNews) > 0 {
+		leaders = []int{slices.MaxFunc(withNews, func(a, b int) int { return cmp.Compare(s.shown[a].term, s.shown[b].term) })}
 	}
 	for _, c := range leaders {
 		s.nodes[c].process.wait(longestPause)
 		if _, now := s.look(c); now.role != raft.Leader {
 			s.tell(s.names.GivesUp(c, 0).And("Unlike the paper's leader, that of hashicorp/raft gives up when no majority has answered it for long."))
 		}
-		s.collect(c)
+		for _, m := range s.collect(c) {
+			if len(withNews) > 0 && s.changesNothing(m) {
+				s.take(m)
+				s.confirmUnseen(m, s.nodes[m.to].process.receive(m.body))
+			}
+		}
 	}
+	s.dropOldLosses()
+}
+
+// changesNothing reports whether a message is a heartbeat that tells its receiver only what it knows.
+func (s *Stage) changesNothing(m *message) bool {
+	n := s.shown[m.to]
+	return s.isCalm(m) && n.leader == m.from && n.commit >= m.body.(*raft.AppendEntriesRequest).LeaderCommitIndex
 }
 
 // hasNews reports whether a leader's next messages would change anything, or be lost for the first time.

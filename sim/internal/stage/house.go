@@ -2,6 +2,7 @@ package stage
 
 import (
 	"crypto/rand"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -37,8 +38,12 @@ type Answer struct {
 	Scenes []Scene `json:"scenes,omitempty"` // only for "open"
 }
 
-// Press answers a question. The page can show the text of an error.
-func (h *House) Press(q Question) (a *Answer, err error) {
+// Ask answers a [Question] in JSON. The page can show the text of an error.
+func (h *House) Ask(data []byte) (a *Answer, err error) {
+	var q Question
+	if err := json.Unmarshal(data, &q); err != nil {
+		return nil, fmt.Errorf("the press cannot be read: %w", err)
+	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	defer func() { // a stage that has failed does not return into the list

@@ -117,7 +117,7 @@ func (p *process) stop() {
 	}
 }
 
-// must is for errors that disks in memory and a constant configuration do not have. [House.Press]
+// must is for errors that disks in memory and a constant configuration do not have. [House.Ask]
 // reports the panic.
 func must(err error) {
 	if err != nil {

@@ -141,7 +141,6 @@ func (s *Stage) next() {
 	}
 	if len(s.queue) == 0 {
 		s.beat()
-		s.dropOldLosses()
 	}
 	if !s.loseBlocked() && len(s.queue) > 0 {
 		s.deliver(s.queue[0])
@@ -167,7 +166,6 @@ func (s *Stage) runOn() {
 func (s *Stage) loseNext() {
 	if s.upcoming() == nil {
 		s.beat()
-		s.dropOldLosses()
 	}
 	if m := s.upcoming(); m != nil {
 		s.loseOne(m)

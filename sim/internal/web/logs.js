@@ -2,6 +2,7 @@
 // The number in a box is the Raft term of the entry. All of this is in the film.
 
 import { h, put, setText } from "./dom.js";
+import { at, indexRow, logRow, termClass } from "./logrows.js";
 import { DOWN } from "./model.js";
 
 const BOX = 36; // px, with the space between boxes
@@ -40,12 +41,10 @@ export class Logs {
     this.el.classList.toggle("stacked", width < NARROW);
     this.stops = new Set();
     this.words = this.exact ? "Press an entry to see what it is." : "";
-    put(this.indexes, h("span.log-head", {}, end > room && [turn("Earlier", room - 1, first > 1), turn("Later", 1 - room, last < end)], "Index"),
-      h("span.boxes", { "aria-hidden": "true" }, Array.from({ length: Math.max(last - first + 1, 0) }, (_, i) => h("span", {}, String(first + i)))));
-    put(this.rows, machines.map((m, c) => h(m.role === DOWN ? "li.down" : "li", {},
-      h("span.log-head", {}, h("b", {}, m.name), h("small", {}, this.status(m, first)), h("span.sr", {}, `; ${this.summary(m)}`)),
-      h("span.boxes", {}, [...m.log].filter(([i]) => i >= first && i <= last).sort(([a], [b]) => a - b).map(([i, entry]) => at(this.box(m, c, i, entry), i - first)),
-        m.snapshot >= first && this.bar(m, c, Math.min(m.snapshot, last) - first + 1)))));
+    put(this.indexes, indexRow([end > room && [turn("Earlier", room - 1, first > 1), turn("Later", 1 - room, last < end)], "Index"], first, last));
+    put(this.rows, machines.map((m, c) => logRow({ name: m.name, status: this.status(m, first), summary: this.summary(m), down: m.role === DOWN },
+      [[...m.log].filter(([i]) => i >= first && i <= last).sort(([a], [b]) => a - b).map(([i, entry]) => at(this.box(m, c, i, entry), i - first)),
+        m.snapshot >= first && this.bar(m, c, Math.min(m.snapshot, last) - first + 1)])));
     setText(this.told, this.words);
     put(this.note, "Each box is an entry with its Raft term. ",
       this.exact ? [h("i.box.sure"), " committed, as this machine knows ", h("i.box"), " stored; this machine does not know whether it is committed. "]
@@ -82,7 +81,7 @@ export class Logs {
   box(machine, c, index, { term, replaced, standIn }) {
     const { name, commit } = machine;
     const leftOver = this.isLeftOver(machine, index, term);
-    const look = `box${!this.exact ? ".untold" : leftOver ? ".left-over" : index <= commit ? ".sure" : ""}${replaced ? ".replaced" : ""}.term-${term % 4}`;
+    const look = `box${!this.exact ? ".untold" : leftOver ? ".left-over" : index <= commit ? ".sure" : ""}${replaced ? ".replaced" : ""}.${termClass(term)}`;
     const number = [replaced ? h("s", {}, String(replaced)) : null, String(term)];
     if (!this.exact) return h(`i.${look}`, { "aria-hidden": "true" }, number);
     const what = standIn ? "A stand-in for the last entry of the snapshot. It has only that entry's index and Raft term." : this.run.entries.get(`${index} ${term}`) ?? "";
@@ -108,10 +107,4 @@ export class Logs {
     return h(`button.${look}`, { type: "button", "data-key": key, "aria-label": label, "aria-pressed": String(key === this.chosen), tabindex: again ? -1 : null,
       onclick: () => this.change({ chosen: key === this.chosen ? "" : key }) }, content);
   }
-}
-
-/** at puts an element into a column of its row, counted from 0, or into several. */
-function at(el, column, span = 1) {
-  el.style.gridColumn = `${column + 1} / span ${span}`;
-  return el;
 }

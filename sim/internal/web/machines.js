@@ -32,6 +32,7 @@ export class Machines {
     this.note = h("p.sub");
     this.picture = h("div.network");
     this.rest = h("div");
+    this.course = h("details.course");
     this.el = h("section.card.machines", { id, hidden: true },
       (this.wires = h("div.wires", {}, this.picture, h("div", {}, this.title, this.stepper.el, this.event, this.state, this.choices, this.note))), this.rest);
     this.opener = h("button.btn.plain.machines-button", { type: "button", "aria-controls": id, onclick: () => this.toggle() });
@@ -149,11 +150,13 @@ export class Machines {
     this.network = this.offered.length ? new Wires(run, (chosen) => this.choose(chosen), this.offers(LINE).length > 0) : new Network(run);
     this.lanes = new Lanes(run, { explain: this.speak, seek: (to) => this.seekTo(to) });
     if (this.chosen) this.network.choose(this.chosen);
-    put(this.picture, this.network.svg);
+    put(this.picture, this.network.svg, this.network.legend);
     this.wires.classList.toggle("wide", run.capitals.length > FEW);
     this.wires.classList.toggle("middle", run.capitals.length > 4 && run.capitals.length <= FEW);
     this.parts = [run.logs.length ? new Logs(run) : null, this.lanes, ...this.more].filter(Boolean);
-    put(this.rest, this.parts.map((part) => part.el));
+    put(this.course, h("summary", {}, "The course of events"), this.lanes.el);
+    put(this.rest, this.parts.map((part) => (part === this.lanes ? this.course : part.el)));
+    this.network.resized();
   }
 
   /** redraw draws everything again, after something was added to the run. */
@@ -183,7 +186,7 @@ export class Machines {
     const before = this.run.steps[this.moment.step];
     const isOver = (this.exact || this.moment.idle) && (before?.detail || this.tellsAll); // the picture shows a later state than that step's
     const last = isOver ? null : before;
-    this.network.showMessage(last?.arrow);
+    this.network.showMessages(last?.arrows);
     setText(this.event, last && (last.machine || last.plain || this.tellsAll) ? last.text : ""); // the texts of other steps are not about machines
     this.describe();
   }
@@ -248,8 +251,8 @@ function faultOf(run, [a, b], t) {
 
 /** Wires is a network in which machines and lines can be pressed. */
 export class Wires extends Network {
-  constructor(run, choose, withLines = true) {
-    super(run);
+  constructor(run, choose, withLines = true, sizes = {}) {
+    super(run, sizes);
     this.svg.removeAttribute("aria-hidden");
     this.svg.setAttribute("role", "group");
     this.svg.setAttribute("aria-label", "The network");

@@ -6,7 +6,6 @@
 
 import { Track, countUpTo } from "./track.js";
 import { Axis } from "./axis.js";
-import { describe } from "./details.js";
 
 // The roles of a machine. One that only asks for pre-votes is no candidate yet.
 export const DOWN = 0, FOLLOWER = 1, CANDIDATE = 2, LEADER = 3, ASKS_ONLY = 4;
@@ -79,7 +78,7 @@ export class Run {
     this.messages = [];
     this.messageCount = 0;
     this.leftOut = {};
-    this.details = film.details?.list ?? []; // see details.js
+    this.details = film.details?.list ?? []; // see details.go
     this.detailsLeftOut = film.details?.left_out ?? 0;
     this.append(film);
   }
@@ -121,11 +120,11 @@ export class Run {
     this.cachedAxis = null;
   }
 
-  /** showDetails makes the votes and commits steps of the run, or takes them out again. */
+  /** showDetails makes the small steps of Raft, such as votes and commits, steps of the run, or takes them out again. */
   showDetails(on) {
     const main = this.steps.filter((s) => !s.detail);
     const days = this.clock.map(([t]) => t);
-    const small = (on ? this.details : []).map(([t, ...item]) => ({ ...describe(item, (c) => this.name(c)), t, detail: true, machine: true, who: [],
+    const small = (on ? this.details : []).map(({ t, text, arrows }) => ({ text, arrows, t, detail: true, machine: true, who: [],
       at: this.clock[countUpTo(days, t) - 1]?.[1] ?? this.start }));
     this.steps = [...small, ...main].sort((a, b) => a.t - b.t);
     this.stepTimes = this.steps.map((s) => s.t);

@@ -2,41 +2,40 @@
 // majority.
 
 import { and, h, put, s, setText } from "./dom.js";
+import { LEAST, crosses, boxOf, keepApart, widthOf } from "./labels.js";
 import { ASKS_ONLY, CANDIDATE, DOWN, LEADER } from "./model.js";
+import { faultSign, kindOf, legendOf } from "./signs.js";
 
-const SIZE = 420; // px: the machines are drawn in a square of this size
+const SIZE = 420; // the machines are drawn in a square of this size
 const CENTRE = SIZE / 2;
-const LETTER = 9; // the width in px that a letter of a name needs
+const ABOVE = 6; // the largest number of machines whose names stand above and below them
 export const FEW = 9; // the largest number of machines for which all lines are drawn
 
 export class Network {
-  constructor(run) {
+  /** sizes can have the radius of the circle of machines, and that of a node. */
+  constructor(run, sizes = {}) {
     this.run = run;
     const n = run.capitals.length;
-    this.radius = n > 12 ? 150 : 138;
-    this.node = n > 24 ? 7 : n > 12 ? 11 : 16;
+    this.radius = sizes.radius ?? (n > 12 ? 150 : 138);
+    this.node = sizes.node ?? (n > 24 ? 7 : n > 12 ? 11 : 16);
     this.places = run.capitals.map((_, i) => {
       const a = (2 * Math.PI * i) / n - Math.PI / 2;
       return { x: CENTRE + this.radius * Math.cos(a), y: CENTRE + this.radius * Math.sin(a), a };
     });
     this.lines = s("g");
-    this.message = s("g.message");
+    this.message = s("g");
     this.nodes = run.capitals.map((c, i) => this.makeNode(c, i));
-    const beside = Math.max(...run.capitals.map((c) => c.name.length * LETTER)) - 50; // room for the longest name
-    this.svg = s("svg", { viewBox: `${-beside} 0 ${SIZE + 2 * beside} ${SIZE}`, "aria-hidden": "true", focusable: "false" }, this.lines, this.nodes.map((x) => x.g), this.message);
+    this.svg = s("svg", { "aria-hidden": "true", focusable: "false" }, this.lines, this.nodes.map((x) => x.g), this.message);
     this.words = h("p");
-    if (n <= FEW) this.compact();
+    this.legend = h("ul.signs");
+    this.fit(SIZE, SIZE);
+    new ResizeObserver(() => requestAnimationFrame(() => this.resized())).observe(this.svg);
   }
 
   makeNode(c, i) {
-    const { x, y, a } = this.places[i];
+    const { x, y } = this.places[i];
     const r = this.node;
-    const out = r + 9;
-    const side = Math.cos(a);
-    const label = s("text", {
-      x: x + out * Math.cos(a), y: y + out * Math.sin(a) + (Math.abs(side) < 0.3 ? Math.sign(Math.sin(a)) * 5 : 0) + 4,
-      "text-anchor": Math.abs(side) < 0.3 ? "middle" : side > 0 ? "start" : "end",
-    }, c.name);
+    const label = s("text");
     const ring = s("circle.ring", { cx: x, cy: y, r: r + 5 });
     const disc = s("circle.disc", { cx: x, cy: y, r: c.votes ? r : r * 0.7 });
     const star = s("path.star", { d: starPath(x, y, r * 0.72) });
@@ -44,24 +43,57 @@ export class Network {
     return { g: s("g.node", {}, ring, disc, star, cross, label), label };
   }
 
-  /** compact is for a network of few machines. It writes large names above or below the machines,
-      and removes the space around the picture. */
-  compact() {
-    let [top, bottom] = [Infinity, 0];
-    this.places.forEach(({ x: centre, y, a }, i) => {
-      const x = centre + 20 * Math.cos(a);
-      const above = y < CENTRE - 1; // outside the circle, where no message is drawn
+  /** resized fits the picture into the room that the page gives it now. */
+  resized() {
+    const width = this.svg.clientWidth;
+    const height = parseFloat(getComputedStyle(this.svg).maxHeight) || width;
+    if (!width || this.room === `${width} ${height}`) return;
+    this.room = `${width} ${height}`;
+    this.fit(width, height);
+    this.showMessages(this.arrows);
+  }
+
+  /** fit writes the names for a picture of at most so many pixels. It sets least, the smallest size of
+      letters in the picture's units, and names, the boxes that a message's label must not cross. */
+  fit(width, height) {
+    const { view, labels } = this.places.length > ABOVE ? this.namesAround(width, height) : this.namesAbove(width, height);
+    this.svg.setAttribute("viewBox", `${view.left} ${view.top} ${view.right - view.left} ${view.bottom - view.top}`);
+    const written = keepApart(labels, view, this.least, this.places.length <= FEW);
+    written.forEach(({ text, x, y, size, anchor }, i) => {
       const { label } = this.nodes[i];
-      const letters = label.textContent.length * 0.7; // the width of the name, as a multiple of its height
-      const size = Math.min(24, SIZE / letters);
+      setText(label, text);
+      for (const [name, value] of Object.entries({ x, y, "text-anchor": anchor })) label.setAttribute(name, value);
       label.style.fontSize = `${size}px`;
-      label.setAttribute("x", Math.min(Math.max(x, (letters * size) / 2), SIZE - (letters * size) / 2));
-      label.setAttribute("y", above ? y - this.node - 12 : y + this.node + 30);
-      label.setAttribute("text-anchor", "middle");
-      top = Math.min(top, y - this.node - (above ? 40 : 8));
-      bottom = Math.max(bottom, y + this.node + (above ? 8 : 40));
     });
-    this.svg.setAttribute("viewBox", `0 ${top} ${SIZE} ${bottom - top}`);
+    this.names = written.filter((l) => l.text).map(boxOf);
+  }
+
+  /** namesAbove is for few machines: large names above or below them, where no message is drawn. */
+  namesAbove(width, height) {
+    const isAbove = ({ y }) => y < CENTRE - 1;
+    const top = Math.min(...this.places.map((p) => p.y - this.node - (isAbove(p) ? 46 : 8)));
+    const bottom = Math.max(...this.places.map((p) => p.y + this.node + (isAbove(p) ? 8 : 46)));
+    const scale = Math.min(width / SIZE, height / (bottom - top));
+    this.least = LEAST / scale;
+    const size = Math.max(24, this.least);
+    const half = width / scale / 2;
+    return { view: { left: CENTRE - half, right: CENTRE + half, top, bottom }, labels: this.places.map((p, i) => (
+      { text: this.run.capitals[i].name, size, anchor: "middle", x: p.x + 20 * Math.cos(p.a), y: isAbove(p) ? p.y - this.node - 12 : p.y + this.node + 8 + 0.9 * size })) };
+  }
+
+  /** namesAround is for many machines: each name points away from the centre. */
+  namesAround(width, height) {
+    const out = this.radius + this.node + 9;
+    const longest = this.run.capitals.reduce((most, c) => Math.max(most, widthOf(c.name, LEAST)), 0);
+    const scale = Math.min((width - 2 * Math.min(longest + 4, width / 4)) / (2 * out), (height - 4 * LEAST) / (2 * out), 1.2);
+    this.least = LEAST / scale;
+    const size = Math.max(15, this.least);
+    const [half, high] = [width / scale / 2, out + 2 * this.least];
+    return { view: { left: CENTRE - half, right: CENTRE + half, top: CENTRE - high, bottom: CENTRE + high }, labels: this.places.map(({ a }, i) => {
+      const [across, down] = [Math.cos(a), Math.sin(a)];
+      const anchor = Math.abs(across) < 0.1 ? "middle" : across > 0 ? "start" : "end";
+      return { text: this.run.capitals[i].name, size, anchor, x: CENTRE + out * across, y: CENTRE + out * down + size * (0.35 + 0.5 * down ** 7) };
+    }) };
   }
 
   /** clearState makes the next call of show draw the network again. */
@@ -91,20 +123,42 @@ export class Network {
       this.nodes[c].g.setAttribute("class", classes.join(" "));
     });
     put(this.lines, this.drawWorkingLines(lines, roles, leader), this.drawFaults(lines));
+    put(this.legend, legendOf(lines));
     setText(this.words, this.sentence(leader, roles, reach, lines, voteless));
   }
 
-  /** showMessage draws one message (see Arrow in details.js), or none. */
-  showMessage(m) {
-    if (!m) return put(this.message);
-    const [a, b] = [this.places[m.from], this.places[m.to]];
-    const gap = (this.node + 7) / Math.max(Math.hypot(b.x - a.x, b.y - a.y), 3 * (this.node + 7));
-    const along = (f) => ({ x: a.x + (b.x - a.x) * f, y: a.y + (b.y - a.y) * f });
-    const [p, q, middle] = [along(gap), along(1 - gap), along(0.5)];
-    const inwards = (v) => v + (CENTRE - v) * 0.6; // the names are outside the circle
-    this.message.setAttribute("class", m.refuses ? "message refuses" : "message");
-    put(this.message, s("line", { x1: p.x, y1: p.y, x2: q.x, y2: q.y }), s("path", { d: arrow(p, q, 1, 18) }),
-      s("text", { x: inwards(middle.x), y: inwards(middle.y) + 7, "text-anchor": "middle" }, m.label));
+  /** showMessages draws the messages of a step (see Arrow in package raftsteps). They share one label. */
+  showMessages(arrows = []) {
+    this.arrows = arrows;
+    put(this.message, arrows.map((m, i) => {
+      const [a, b] = [this.places[m.from], this.places[m.to]];
+      const gap = (this.node + 7) / Math.max(Math.hypot(b.x - a.x, b.y - a.y), 3 * (this.node + 7));
+      const [p, q] = [along(a, b, gap), along(a, b, m.lost ? 0.5 : 1 - gap)];
+      const end = m.lost ? [s("circle", { cx: q.x, cy: q.y, r: 13 }), s("path.lost", { d: `M${q.x - 5} ${q.y - 5}l10 10m0 -10l-10 10` })] : s("path", { d: arrow(p, q, 1, 18) });
+      return s(m.refuses || m.lost ? "g.message.refuses" : "g.message", {}, s("line", { x1: p.x, y1: p.y, x2: along(p, q, 0.93).x, y2: along(p, q, 0.93).y }), end,
+        i === arrows.length - 1 && this.messageLabel(arrows));
+    }));
+  }
+
+  /** messageLabel writes what messages are: near their line, but where it hides no name, machine or loss. */
+  messageLabel(arrows) {
+    const [{ from, to, label, lost }] = arrows;
+    const [a, b] = [this.places[from], this.places[to]];
+    const size = Math.max(17, this.least);
+    const start = arrows.length > 1 ? a : along(a, b, lost ? 0.7 : 0.5);
+    const around = ({ x, y }, r) => ({ left: x - r, right: x + r, top: y - r, bottom: y + r });
+    const ends = lost ? arrows.map((m) => along(a, this.places[m.to], 0.5)) : [];
+    const taken = [...this.names, ...this.places.map((p) => around(p, this.node + 4)), ...ends.map((p) => around(p, 10))];
+    const isShort = Math.hypot(b.x - a.x, b.y - a.y) < 1.5 * this.radius; // the label would hide the whole arrow
+    for (const inwards of [0, 0.2, 0.35, 0.5, 0.65, 0.8, 1].slice(isShort ? 2 : 0)) {
+      const { x, y } = along(start, { x: CENTRE, y: CENTRE }, inwards);
+      const [wide, high] = [widthOf(label, size) / 2 + 0.6 * size, 0.9 * size];
+      if (taken.some((box) => crosses(box, { left: x - wide, right: x + wide, top: y - high, bottom: y + high }))) continue;
+      const text = s("text", { x, y: y + 0.35 * size, "text-anchor": "middle" }, label);
+      text.style.fontSize = `${size}px`;
+      return [s("rect", { x: x - wide, y: y - high, width: 2 * wide, height: 2 * high, rx: high }), text];
+    }
+    return null; // the step's sentence says it, too
   }
 
   /** drawWorkingLines draws the lines without faults. In a large conference, it draws only the
@@ -140,21 +194,15 @@ export class Network {
 
   drawLine(l, both, many) {
     let [p, q] = [this.places[l.from], this.places[l.to]];
-    const kind = l.cut ? "cut" : l.held ? "held" : l.drop || l.entries ? "drop" : "slow";
+    const kind = kindOf(l);
     if (!both) { // leave room for the line of the other direction
       const length = Math.hypot(q.x - p.x, q.y - p.y) || 1;
       const [ox, oy] = [(-(q.y - p.y) / length) * 6, ((q.x - p.x) / length) * 6];
       [p, q] = [{ x: p.x + ox, y: p.y + oy }, { x: q.x + ox, y: q.y + oy }];
     }
-    const [mx, my] = both ? [(p.x + q.x) / 2, (p.y + q.y) / 2] : [p.x + (q.x - p.x) * 0.6, p.y + (q.y - p.y) * 0.6];
     const parts = [s(`line.bad.${kind}`, { x1: p.x, y1: p.y, x2: q.x, y2: q.y })];
-    if (!both) parts.push(s(`path.arrow.${kind}`, { d: arrow(p, q, l.cut ? 0.48 : 0.85) }));
-    if (kind === "cut" && !many) {
-      parts.push(s("circle.spot", { cx: mx, cy: my, r: 8 }), s("path.cutmark", { d: `M${mx - 4} ${my - 4}l8 8m0 -8l-8 8` }));
-    } else if (kind !== "cut" && !many) {
-      const words = kind === "held" ? "held" : l.entries ? "no log entries" : kind === "drop" ? `${Math.round(l.drop * 100)} %` : `+${l.slow} ms`;
-      parts.push(s("text.what", { x: mx, y: my - 5, "text-anchor": "middle" }, words));
-    }
+    if (!both) parts.push(s(`path.arrow.${kind}`, { d: arrow(p, q, l.cut ? 0.48 : 0.8, 14) }));
+    if (!many) parts.push(faultSign(kind, along(p, q, both ? 0.5 : 0.6)));
     return s("g", {}, parts);
   }
 
@@ -198,7 +246,12 @@ function same(a, b) {
   return !!a.cut === !!b.cut && !!a.held === !!b.held && (a.drop ?? 0) === (b.drop ?? 0) && (a.slow ?? 0) === (b.slow ?? 0) && !!a.entries === !!b.entries;
 }
 
-function arrow(p, q, at, size = 9) {
+/** along returns the point at a share of the way from a to b. */
+export function along(a, b, share) {
+  return { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share };
+}
+
+export function arrow(p, q, at, size = 9) {
   const [x, y] = [p.x + (q.x - p.x) * at, p.y + (q.y - p.y) * at];
   const a = Math.atan2(q.y - p.y, q.x - p.x);
   const wing = (d) => `${x - size * Math.cos(a + d)} ${y - size * Math.sin(a + d)}`;

@@ -1,65 +1,60 @@
 package page
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/raftsteps"
 	"github.com/parley-sim/parley/sim/network"
 )
 
 // mostDetails limits the details of a run, so that the page stays small and its slider usable.
 const mostDetails = 2000
 
-// details are the small steps that the page shows behind a switch: votes and commits. The page's
-// JavaScript makes their sentences: see details.js.
+// details are the small steps that the page shows behind a switch: those of elections and of replication.
 type details struct {
-	LeftOut int `json:"left_out,omitempty"` // how many are not in the page
-	// List has these numbers for each: the Raft time in ms, the kind, the capital, and then
-	//	- for a campaign: the Raft term
-	//	- for a vote: the asker, the Raft term, 1 if it is granted, the reason (an index in
-	//	  voteReasons, or -1), the index and the term of the asker's last entry, the same of the
-	//	  voter's, the voter's Raft term, sim.Vote.Other, and the fate of the answer (see messages.List)
-	//	- for a commit: the sender of the message that caused it or -1, the commit index, the Raft term
-	List [][]float64 `json:"list"`
+	LeftOut int          `json:"left_out,omitempty"` // how many are not in the page
+	List    []filmDetail `json:"list"`
 }
 
-// The kinds of detail.
-const (
-	asksForPreVotes = iota
-	asksForVotes
-	asksAsTold
-	preVote
-	vote
-	leaderCommits
-	followerCommits
-)
+type filmDetail struct {
+	T      float64           `json:"t"` // Raft time in ms
+	Text   string            `json:"text"`
+	Arrows []raftsteps.Arrow `json:"arrows,omitempty"`
+}
 
-var voteReasons = []sim.VoteReason{sim.VoteNotYet, sim.VoteHasLeader, sim.VoteOldTerm, sim.VoteNoVoter, sim.VoteGiven, sim.VoteLogBehind, sim.VoteLogFits}
-
-// detail is an item of details.List, before its time is known.
+// detail is a small step, before its time is known.
 type detail struct {
 	stop
-	kind, capital int
-	facts         []float64
+	raftsteps.Step
+	isNotice bool // followers learn of a commit
 }
 
 // findDetails returns the details of a run in their order, and how many it has left out. If they
 // are too many, the commits of followers go first, and then the last details.
 func findDetails(events []sim.Event, traffic []network.Message, capitals []filmCapital) (all []detail, leftOut int) {
-	f := newDetailFinder(traffic, capitals)
-	for i := range events {
-		if d, is := f.take(&events[i]); is {
-			d.stop = stopAfter(events, i)
-			all = append(all, d)
-		}
+	if !slices.ContainsFunc(events, func(e sim.Event) bool { return e.Kind == sim.EventState }) {
+		return nil, 0 // an older trace, or a cluster
 	}
-	found := len(all)
-	if found > mostDetails {
-		all = slices.DeleteFunc(all, func(d detail) bool { return d.kind == followerCommits })
+	f := newDetailFinder(events, traffic, capitals)
+	for i := range events {
+		for ; len(traffic) > 0 && traffic[0].At < events[i].At; traffic = traffic[1:] {
+			f.takeMessage(&traffic[0], i)
+		}
+		f.takeEvent(i)
+	}
+	for i := range traffic {
+		f.takeMessage(&traffic[i], len(events))
+	}
+	all = f.found
+	slices.SortStableFunc(all, func(a, b detail) int { return cmp.Compare(a.after, b.after) }) // a notice has the place of its last follower
+	if len(all) > mostDetails {
+		all = slices.DeleteFunc(all, func(d detail) bool { return d.isNotice })
 	}
 	all = all[:min(len(all), mostDetails)]
-	return all, found - len(all)
+	return all, len(f.found) - len(all)
 }
 
 // detailsOf returns the details for the page, or nil if there are none.
@@ -69,17 +64,22 @@ func detailsOf(all []detail, leftOut int) *details {
 	}
 	out := &details{LeftOut: leftOut}
 	for _, d := range all {
-		out.List = append(out.List, append([]float64{millis(d.at), float64(d.kind), float64(d.capital)}, d.facts...))
+		out.List = append(out.List, filmDetail{millis(d.at), d.Text(), d.Arrows})
 	}
 	return out
 }
 
+// detailFinder follows the events and the messages of a run, and finds the facts of its small steps.
 type detailFinder struct {
-	places  map[string]int
-	commits []uint64                     // the commit index of each machine
-	leads   []bool                       // whether each machine leads
-	arrived map[arrival]*network.Message // the messages that can change a commit index
-	fates   map[answerID]int64           // of the answers to requests for votes that were lost or held back
+	events []sim.Event
+	names  raftsteps.Names
+	places map[string]int
+	found  []detail
+
+	arrived map[arrival]*network.Message // the messages of Raft
+	fates   map[requestID]int64          // of the answers to requests for votes that were lost or held back
+
+	replication
 }
 
 type arrival struct {
@@ -87,99 +87,100 @@ type arrival struct {
 	at time.Duration
 }
 
-type answerID struct {
+// requestID identifies a request: see network.Message.
+type requestID struct {
 	from, to string
-	pre      bool
-	request  uint64
+	kind     network.Kind
+	number   uint64
 }
 
-func newDetailFinder(traffic []network.Message, capitals []filmCapital) *detailFinder {
-	f := &detailFinder{places: map[string]int{}, commits: make([]uint64, len(capitals)), leads: make([]bool, len(capitals)),
-		arrived: map[arrival]*network.Message{}, fates: map[answerID]int64{}}
+// requestOf returns the request to which a message is the answer.
+func requestOf(answer *network.Message) requestID {
+	return requestID{answer.To, answer.From, answer.Kind, answer.Request}
+}
+
+func newDetailFinder(events []sim.Event, traffic []network.Message, capitals []filmCapital) *detailFinder {
+	f := &detailFinder{events: events, places: map[string]int{}, arrived: map[arrival]*network.Message{}, fates: map[requestID]int64{},
+		replication: newReplication(capitals)}
 	for i, c := range capitals {
-		f.places[c.ID] = i
+		f.places[c.ID], f.names = i, append(f.names, c.Name)
 	}
 	for i := range traffic {
 		m := &traffic[i]
-		switch m.Kind {
-		case network.Append, network.CommitNotice, network.Snapshot:
-			if m.Event == network.Delivered && (m.OK || !m.Answer) {
-				f.arrived[arrival{m.To, m.At}] = m
-			}
-		case network.PreVote, network.Vote:
-			id := answerID{m.From, m.To, m.Kind == network.PreVote, m.Request}
-			if m.Answer && m.Event == network.Lost {
-				f.fates[id] |= fateLost
-			} else if m.Answer && m.Event == network.Held {
-				f.fates[id] |= fateHeld
-			}
+		answersVote := m.Answer && (m.Kind == network.PreVote || m.Kind == network.Vote)
+		switch {
+		case m.Event == network.Delivered && m.Kind != network.Call && m.Kind != network.PreVote:
+			f.arrived[arrival{m.To, m.At}] = m
+		case m.Event == network.Lost && answersVote:
+			f.fates[requestOf(m)] |= fateLost
+		case m.Event == network.Held && answersVote:
+			f.fates[requestOf(m)] |= fateHeld
 		}
 	}
 	return f
 }
 
-// place returns the index of a capital, or -1.
+// place returns the index of a capital, or raftsteps.Nobody.
 func (f *detailFinder) place(id string) int {
 	if i, known := f.places[id]; known {
 		return i
 	}
-	return -1
+	return raftsteps.Nobody
 }
 
-// take takes the next event, and returns its detail if it has one.
-func (f *detailFinder) take(e *sim.Event) (d detail, is bool) {
-	d.capital = f.place(e.Capital)
+// add adds the step of the event with this index.
+func (f *detailFinder) add(event int, step raftsteps.Step) {
+	f.found = append(f.found, detail{stop: stopAfter(f.events, event), Step: step})
+}
+
+// cause returns the message that has reached an event's machine in the same instant, and its sender.
+// Without one, it returns an empty message.
+func (f *detailFinder) cause(e *sim.Event) (m *network.Message, sender int) {
+	if m := f.arrived[arrival{e.Capital, e.At}]; m != nil && f.place(m.From) != raftsteps.Nobody {
+		return m, f.place(m.From)
+	}
+	return &network.Message{Kind: network.Call}, raftsteps.Nobody
+}
+
+func (f *detailFinder) takeEvent(i int) {
+	e := &f.events[i]
+	if e.Kind == sim.EventTime || isFault(e) { // who learns of a commit after this has a step of its own
+		clear(f.notices)
+	}
+	c := f.place(e.Capital)
 	switch {
-	case d.capital < 0:
-	case e.Kind == sim.EventRole:
-		f.leads[d.capital] = e.Role == "Leader"
+	case c == raftsteps.Nobody:
 	case e.Kind == sim.EventCampaign && e.Vote != nil:
-		d.kind, d.facts = campaignKind(e.Vote), []float64{float64(e.RaftTerm)}
-	case e.Kind == sim.EventVote && e.Vote != nil && f.place(e.To) >= 0:
-		d.kind, d.facts = f.vote(e)
-	case e.Kind == sim.EventState:
-		if e.Index > f.commits[d.capital] { // it falls only when the machine stops
-			d.kind, d.facts = f.commit(e, f.leads[d.capital])
-		}
-		f.commits[d.capital] = e.Index
+		f.add(i, f.campaign(c, e))
+	case e.Kind == sim.EventVote && e.Vote != nil && f.place(e.To) != raftsteps.Nobody:
+		f.add(i, f.vote(c, e))
+	default:
+		f.replicate(i, c)
 	}
-	return d, d.facts != nil
 }
 
-func campaignKind(v *sim.Vote) int {
+func (f *detailFinder) campaign(c int, e *sim.Event) raftsteps.Step {
 	switch {
-	case v.Pre:
-		return asksForPreVotes
-	case v.Transfer:
-		return asksAsTold
+	case e.Vote.Pre:
+		return f.names.AsksForPreVotes(c, e.RaftTerm)
+	case e.Vote.Transfer:
+		return f.names.Stands(c, e.RaftTerm, raftsteps.WasTold)
 	}
-	return asksForVotes
+	return f.names.Stands(c, e.RaftTerm, raftsteps.HasPreVotes)
 }
 
-func (f *detailFinder) vote(e *sim.Event) (kind int, facts []float64) {
-	v, granted := e.Vote, 0.0
-	kind = vote
+func (f *detailFinder) vote(c int, e *sim.Event) raftsteps.Step {
+	v, kind := e.Vote, network.Vote
 	if v.Pre {
-		kind = preVote
+		kind = network.PreVote
 	}
-	if v.Granted {
-		granted = 1
+	step := f.names.Votes(raftsteps.Vote{Voter: c, Asker: f.place(e.To), Pre: v.Pre, Granted: v.Granted, Reason: raftsteps.Reason(v.Reason),
+		Other: f.place(v.Other), Term: e.RaftTerm, VoterTerm: v.Term, AskerEnd: raftsteps.End(v.Asker), VoterEnd: raftsteps.End(v.Voter)})
+	switch fate := f.fates[requestID{e.To, e.Capital, kind, v.Request}]; {
+	case fate&fateLost != 0:
+		return step.And("The answer is lost.")
+	case fate&fateHeld != 0:
+		return step.And("The line holds the answer back.")
 	}
-	return kind, []float64{float64(f.place(e.To)), float64(e.RaftTerm), granted, float64(slices.Index(voteReasons, v.Reason)),
-		float64(v.Asker.Index), float64(v.Asker.Term), float64(v.Voter.Index), float64(v.Voter.Term), float64(v.Term),
-		float64(f.place(v.Other)), float64(f.fates[answerID{e.Capital, e.To, v.Pre, v.Request}])}
-}
-
-// commit finds the message that has raised a commit index: for a leader an answer, for a follower a
-// request, in the same instant.
-func (f *detailFinder) commit(e *sim.Event, leads bool) (kind int, facts []float64) {
-	sender := -1
-	if m := f.arrived[arrival{e.Capital, e.At}]; m != nil && m.Answer == leads {
-		sender = f.place(m.From)
-	}
-	kind = followerCommits
-	if leads {
-		kind = leaderCommits
-	}
-	return kind, []float64{float64(sender), float64(e.Index), float64(e.RaftTerm)}
+	return step
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -52,39 +53,41 @@ func TestStepsShowTheirOwnState(t *testing.T) {
 	}
 }
 
-// TestDetails checks that each small step has a time of its own, and shows the roles and terms of
-// which it speaks.
+// TestDetails checks that the small steps are in order, and show the roles and terms of which they speak.
 func TestDetails(t *testing.T) {
 	f := filmOf(playExercise(t, "14-an-old-entry", "term.yaml"))
-	kinds := map[int]bool{}
-	for i, d := range f.Details.List {
-		kind, c := int(d[1]), int(d[2])
-		kinds[kind] = true
-		if i > 0 && d[0] <= f.Details.List[i-1][0] {
-			t.Errorf("the detail %v is not later than the one before it", d)
-		}
-		roles, raftTerms := rolesAt(&f, d[0])
-		right := true
-		switch kind {
-		case asksForPreVotes:
-			right = roles[c] == asksOnly && raftTerms[c] == d[3]-1
-		case asksForVotes, asksAsTold:
-			right = roles[c] == roleCode("Candidate") && raftTerms[c] == d[3]
-		case vote:
-			right = d[5] == 0 || roles[c] == roleCode("Follower") && raftTerms[c] == d[4]
-		case leaderCommits, followerCommits:
-			leader := c
-			if kind == followerCommits {
-				leader = max(int(d[3]), 0)
-			}
-			right = d[3] >= 0 && roles[leader] == roleCode("Leader")
-		}
-		if !right {
-			t.Errorf("at the detail %v, the machines have the roles %v and the Raft terms %v", d, roles, raftTerms)
-		}
+	claims := map[string]struct {
+		role float64
+		lag  float64 // by how much the machine's term is behind the one that the step names
+	}{
+		`^(\w+) asks for pre-votes.* in term (\d+)`:           {asksOnly, 1},
+		`^(\w+) begins term (\d+) .* pre-votes\.$`:            {roleCode("Candidate"), 0},
+		`^(\w+) votes for`:                                    {roleCode("Follower"), 0},
+		`^(\w+)'s commit index rises .* own term \((\d+)\)`:   {roleCode("Leader"), 0},
+		`learns? that .* the leader, (\w+), `:                 {roleCode("Leader"), 0},
+		`may not count it .* and (\w+) leads in term (\d+)\.`: {roleCode("Leader"), 0},
+		`^(\w+) goes back`:                                    {roleCode("Leader"), 0},
 	}
-	if len(kinds) != followerCommits+1 {
-		t.Errorf("the run has only these kinds of detail: %v", kinds)
+	for pattern, want := range claims {
+		seen := false
+		for i, d := range f.Details.List {
+			if i > 0 && d.T < f.Details.List[i-1].T {
+				t.Errorf("the step %q is earlier than the one before it", d.Text)
+			}
+			m := regexp.MustCompile(pattern).FindStringSubmatch(d.Text)
+			if m == nil {
+				continue
+			}
+			seen = true
+			c := slices.IndexFunc(f.Capitals, func(c filmCapital) bool { return c.Name == m[1] })
+			roles, raftTerms := rolesAt(&f, d.T)
+			if roles[c] != want.role || len(m) > 2 && fmt.Sprint(raftTerms[c]+want.lag) != m[2] {
+				t.Errorf("at the step %q, the machines have the roles %v and the Raft terms %v", d.Text, roles, raftTerms)
+			}
+		}
+		if !seen {
+			t.Errorf("no step is like %s", pattern)
+		}
 	}
 	if got, want := f.Ending.Trouble.Headline, "Paris's consent never got into the record."; got != want {
 		t.Errorf("the headline is %q, want %q", got, want)

@@ -18,6 +18,7 @@ import { forgetFiles } from "./stored.js";
 import { Exercise, exercises, forTeacher } from "./exercise.js";
 import { Form } from "./form.js";
 import { Panes } from "./panes.js";
+import { Stage, askServer } from "./stage.js";
 import { TalksPane } from "./talks.js";
 import { fileIn, linkTo } from "./share.js";
 import { changedLines } from "./changes.js";
@@ -84,6 +85,7 @@ class Workbench {
         if (NARROW.matches) this.exercise.showTask();
         this.changed();
       } });
+    this.stage = new Stage((question) => this.engine.ask("stage", question), true);
     this.build();
   }
 
@@ -127,7 +129,8 @@ class Workbench {
         { words: "Spreadsheet", note: `Articles by parties. ${HOLDS_ALL}`, run: exported(spreadsheet) },
         { words: "Page of this run", note: `One file. ${HOLDS_ALL}`, run: exported(async (ask) => download(this.fileName.replace(/(\.ya?ml)?$/, ".html"), (await ask("page")).html)) },
       ],
-      more: [{ words: "Examples", run: () => this.examples() }, ...(this.opening.file ? [] : [{ words: "Exercises", run: () => this.exercises() }]), { words: "Share", run: () => this.share() }],
+      more: [{ words: "Examples", run: () => this.examples() }, ...(this.opening.file ? [] : [{ words: "Exercises", run: () => this.exercises() },
+        { words: "The stage", note: "Raft for a lecture, one press at a time.", run: () => this.stage.open() }]), { words: "Share", run: () => this.share() }],
       narrow: [{ words: "Machines", run: () => this.exercise.predicting || (this.tab("outcome"), this.machines.toggle()) }, { words: "Keys", run: dialogs.keys }],
     };
   }
@@ -558,7 +561,7 @@ class Workbench {
   /** paste reads cells that are pasted outside a field. */
   paste(e) {
     const cells = pasted(e.clipboardData);
-    if (cells && !typing(e.target)) this.attempt(() => receive(this.intake, cells, ""));
+    if (cells && !typing(e.target) && !this.stage.isOpen) this.attempt(() => receive(this.intake, cells, ""));
   }
 
   download() {
@@ -667,6 +670,7 @@ class Workbench {
   }
 
   key(e) {
+    if (this.stage.isOpen) return;
     if (e.key === "F1") {
       e.preventDefault();
       return dialogs.keys();
@@ -705,6 +709,8 @@ function typing(target) {
   return Boolean(target.closest?.("input:not([type=range], .stepper *), select, textarea, [contenteditable=true], dialog"));
 }
 
-const workbench = new Workbench(JSON.parse(document.getElementById("data").textContent));
+const opening = JSON.parse(document.getElementById("data").textContent);
+const workbench = opening.onlyStage ? null : new Workbench(opening);
+if (opening.onlyStage) new Stage(askServer, false).open();
 document.documentElement.dataset.ready = "yes";
 export { fileIn, linkTo, workbench };

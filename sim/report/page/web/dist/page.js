@@ -167,69 +167,6 @@
     return parts;
   }
 
-  // sim/internal/web/details.js
-  var ASKS_FOR_PRE_VOTES = 0;
-  var ASKS_FOR_VOTES = 1;
-  var ASKS_AS_TOLD = 2;
-  var PRE_VOTE = 3;
-  var VOTE = 4;
-  var LEADER_COMMITS = 5;
-  var NOT_YET = 0;
-  var HAS_LEADER = 1;
-  var OLD_TERM = 2;
-  var NO_VOTER = 3;
-  var GIVEN = 4;
-  var LOG_BEHIND = 5;
-  var LOG_FITS = 6;
-  var LOST = 1;
-  var HELD = 2;
-  function describe([kind, c, ...facts], name) {
-    const who = name(c);
-    switch (kind) {
-      case ASKS_FOR_PRE_VOTES:
-        return { text: `${who} asks for pre-votes, that is, whether the others would vote for it in term ${facts[0]}: it has heard from no leader in time.` };
-      case ASKS_FOR_VOTES:
-        return { text: `${who} begins term ${facts[0]} as a candidate, and votes for itself: a majority has given it pre-votes.` };
-      case ASKS_AS_TOLD:
-        return { text: `${who} begins term ${facts[0]} as a candidate, and votes for itself: it was told to, so it asks for no pre-votes.` };
-      case PRE_VOTE:
-      case VOTE:
-        return vote(kind === PRE_VOTE, c, facts, name);
-    }
-    return commit(kind === LEADER_COMMITS, c, facts, name);
-  }
-  function vote(pre, voter, [asker, term, granted, reason, askerIndex, askerTerm, ownIndex, ownTerm, voterTerm, other, fate], name) {
-    const logs = () => compareLogs(name(asker), [askerIndex, askerTerm], [ownIndex, ownTerm]);
-    const reasons = {
-      [NOT_YET]: () => "its machine has just started, and takes no part in elections until it is sure of its record",
-      [HAS_LEADER]: () => other === voter ? "it is the leader itself" : `it still takes ${name(other)} for the leader`,
-      [OLD_TERM]: () => `the request is for term ${term}, and it is in term ${voterTerm} already`,
-      [NO_VOTER]: () => `in the configuration that it has, ${name(asker)} is no voter`,
-      [GIVEN]: () => `it has voted for ${other === voter ? "itself" : name(other)} in term ${term}`,
-      [LOG_BEHIND]: logs,
-      [LOG_FITS]: logs
-    };
-    const [yes, no2] = pre ? ["would vote", "would not vote"] : ["votes", "does not vote"];
-    const because = reason in reasons ? `: ${reasons[reason]()}` : "";
-    const way = fate & LOST ? " The answer is lost." : fate & HELD ? " The line holds the answer back." : "";
-    return {
-      text: `${name(voter)} ${granted ? yes : no2} for ${name(asker)}${because}.${way}`,
-      arrow: { from: voter, to: asker, label: `${pre ? "pre-vote" : "vote"}: ${granted ? "yes" : "no"}`, refuses: !granted }
-    };
-  }
-  function compareLogs(asker, [index, term], [ownIndex, ownTerm]) {
-    if (term !== ownTerm) return `${asker}'s last entry (term ${term}) is ${term > ownTerm ? "newer" : "older"} than its own (term ${ownTerm})`;
-    if (index === ownIndex) return `both logs end with the same entry (index ${index}, term ${term})`;
-    return `both logs end in term ${term}, and ${asker}'s (to index ${index}) is ${index > ownIndex ? "longer" : "shorter"} than its own (to index ${ownIndex})`;
-  }
-  function commit(leads, c, [sender, index, term], name) {
-    const rises = `${name(c)}'s commit index rises to ${index}`;
-    const stored = `a majority has stored entry ${index}, which is of its own term (${term})`;
-    if (sender < 0) return { text: leads ? `${rises}: ${stored}.` : `${rises}.` };
-    if (leads) return { text: `${rises}: with the answer of ${name(sender)}, it knows that ${stored}.`, arrow: { from: sender, to: c, label: "stored", refuses: false } };
-    return { text: `${rises}: the leader, ${name(sender)}, tells it that these entries are committed.`, arrow: { from: sender, to: c, label: "committed", refuses: false } };
-  }
-
   // sim/internal/web/model.js
   var DOWN = 0;
   var CANDIDATE = 2;
@@ -240,7 +177,7 @@
   var COMMIT = 1;
   var APPEND = 2;
   var PREVOTE = 3;
-  var VOTE2 = 4;
+  var VOTE = 4;
   var CALL = 7;
   var KINDS = [
     "heartbeat",
@@ -253,8 +190,8 @@
     "request outside Raft"
   ];
   var ANSWER = 16;
-  var LOST2 = 1;
-  var HELD2 = 2;
+  var LOST = 1;
+  var HELD = 2;
   var OK = 4;
   var DECLINED = 8;
   var NO_ANSWER = 16;
@@ -298,7 +235,7 @@
   }
   function indexWords({ kind, answer, ok, index }) {
     if (!index) return "";
-    if (!answer && (kind === VOTE2 || kind === PREVOTE)) return `, the sender's log ends at index ${index}`;
+    if (!answer && (kind === VOTE || kind === PREVOTE)) return `, the sender's log ends at index ${index}`;
     if (!answer) return kind === COMMIT ? `, for a log that reaches index ${index}` : `, up to index ${index}`;
     return ok ? `, stored up to index ${index}` : `, the sender's log ends at index ${index}`;
   }
@@ -360,7 +297,7 @@
       for (const [t12, c, role, term] of all(film.roles)) this.role[c].push(t12, [role, term]);
       for (const [t12, c, n] of all(film.stored)) this.stored[c].push(t12, n);
       this.logs = this.logs.concat(all(film.logs));
-      for (const [t12, c, commit2, snapshot, noVote] of all(film.held)) this.held[c].push(t12, { commit: commit2, snapshot, noVote: noVote === 1 });
+      for (const [t12, c, commit, snapshot, noVote] of all(film.held)) this.held[c].push(t12, { commit, snapshot, noVote: noVote === 1 });
       for (const [t12, c, n] of all(film.applied)) this.applied[c].push(t12, n);
       for (const line of all(film.lines)) {
         this.lines.push(line);
@@ -387,12 +324,13 @@
       this.raftEnd = Math.max(this.raftEnd, film.raft_end ?? 0, last);
       this.cachedAxis = null;
     }
-    /** showDetails makes the votes and commits steps of the run, or takes them out again. */
+    /** showDetails makes the small steps of Raft, such as votes and commits, steps of the run, or takes them out again. */
     showDetails(on2) {
       const main = this.steps.filter((s2) => !s2.detail);
       const days = this.clock.map(([t12]) => t12);
-      const small = (on2 ? this.details : []).map(([t12, ...item]) => ({
-        ...describe(item, (c) => this.name(c)),
+      const small = (on2 ? this.details : []).map(({ t: t12, text, arrows }) => ({
+        text,
+        arrows,
         t: t12,
         detail: true,
         machine: true,
@@ -426,8 +364,8 @@
           to: to2,
           kind: kind % ANSWER,
           answer: kind >= ANSWER,
-          lost: (fate & LOST2) !== 0,
-          held: (fate & HELD2) !== 0,
+          lost: (fate & LOST) !== 0,
+          held: (fate & HELD) !== 0,
           ok: (fate & OK) !== 0,
           term,
           index,
@@ -538,7 +476,7 @@
       if (m.kind === APPEND && !m.answer) what = m.entries === 1 ? "1 entry of the log" : `${m.entries} entries of the log`;
       let text = `${from} to ${to2}: ${what}`;
       if (m.answer) {
-        const yes = m.declined ? "an error" : m.kind === VOTE2 || m.kind === PREVOTE ? m.ok ? "granted" : "not granted" : m.ok ? "done" : "refused";
+        const yes = m.declined ? "an error" : m.kind === VOTE || m.kind === PREVOTE ? m.ok ? "granted" : "not granted" : m.ok ? "done" : "refused";
         text = `${from} to ${to2}: answer to a ${what}, ${yes}`;
       }
       text += indexWords(m);
@@ -3135,14 +3073,14 @@
       const moments = run.axis.moments.filter((p) => this.visible(p.x0, p.x1) && this.px(p.x1) - this.px(p.x0) >= MIN_WIDTH);
       const [from, to2] = [run.axis.at(this.xAt(0)).t, run.axis.at(this.xAt(this.width)).t];
       const chosen = [];
-      let inView = 0;
+      let inView2 = 0;
       for (const p of moments) {
         const byRank = [[], [], [], [], []];
         const first = Math.max(countUpTo(run.sentTimes ?? [], p.t0 - 1e-9), 0);
         for (let i = first; i < run.messages.length && run.messages[i].sent <= p.t1; i++) {
           const m = run.messages[i];
           if (m.sent > to2 || m.end < from) continue;
-          inView++;
+          inView2++;
           byRank[rank(m)].push(m);
         }
         const width = Math.min(this.px(p.x1), this.width) - Math.max(this.px(p.x0), 0);
@@ -3153,13 +3091,13 @@
           room -= n;
         }
       }
-      return { chosen, inView, wideEnough: moments.length > 0 };
+      return { chosen, inView: inView2, wideEnough: moments.length > 0 };
     }
     drawMessages(g) {
-      const { chosen, inView, wideEnough } = this.chooseMessages();
+      const { chosen, inView: inView2, wideEnough } = this.chooseMessages();
       this.drawn = chosen;
       this.wideEnough = wideEnough;
-      this.inView = inView;
+      this.inView = inView2;
       for (const m of [...chosen].reverse()) this.drawMessage(g, m, false);
     }
     ends(m) {
@@ -3857,6 +3795,22 @@
     }
   };
 
+  // sim/internal/web/logrows.js
+  function termClass(term) {
+    return `term-${term % 5}`;
+  }
+  function indexRow(head, first, last) {
+    const indexes = Array.from({ length: Math.max(last - first + 1, 0) }, (_, i) => h("span", {}, String(first + i)));
+    return [h("span.log-head", {}, head), h("span.boxes", { "aria-hidden": "true" }, indexes)];
+  }
+  function logRow({ name, status, summary, down }, boxes) {
+    return h(down ? "li.down" : "li", {}, h("span.log-head", {}, h("b", {}, name), h("small", {}, status), h("span.sr", {}, `; ${summary}`)), h("span.boxes", {}, boxes));
+  }
+  function at2(el, column, span = 1) {
+    el.style.gridColumn = `${column + 1} / span ${span}`;
+    return el;
+  }
+
   // sim/internal/web/logs.js
   var BOX = 36;
   var NAMES = 264;
@@ -3892,21 +3846,13 @@
       this.el.classList.toggle("stacked", width < NARROW);
       this.stops = /* @__PURE__ */ new Set();
       this.words = this.exact ? "Press an entry to see what it is." : "";
-      put(
-        this.indexes,
-        h("span.log-head", {}, end > room && [turn("Earlier", room - 1, first > 1), turn("Later", 1 - room, last < end)], "Index"),
-        h("span.boxes", { "aria-hidden": "true" }, Array.from({ length: Math.max(last - first + 1, 0) }, (_, i) => h("span", {}, String(first + i))))
-      );
-      put(this.rows, machines.map((m, c) => h(
-        m.role === DOWN ? "li.down" : "li",
-        {},
-        h("span.log-head", {}, h("b", {}, m.name), h("small", {}, this.status(m, first)), h("span.sr", {}, `; ${this.summary(m)}`)),
-        h(
-          "span.boxes",
-          {},
+      put(this.indexes, indexRow([end > room && [turn("Earlier", room - 1, first > 1), turn("Later", 1 - room, last < end)], "Index"], first, last));
+      put(this.rows, machines.map((m, c) => logRow(
+        { name: m.name, status: this.status(m, first), summary: this.summary(m), down: m.role === DOWN },
+        [
           [...m.log].filter(([i]) => i >= first && i <= last).sort(([a], [b]) => a - b).map(([i, entry]) => at2(this.box(m, c, i, entry), i - first)),
           m.snapshot >= first && this.bar(m, c, Math.min(m.snapshot, last) - first + 1)
-        )
+        ]
       )));
       setText(this.told, this.words);
       put(
@@ -3924,11 +3870,11 @@
       this.show({ t: this.t });
     }
     /** status says what a machine is. It names a snapshot that ends before the first index in view. */
-    status({ role, does, term, commit: commit2, snapshot, noVote }, first) {
+    status({ role, does, term, commit, snapshot, noVote }, first) {
       return [
         does,
         `term ${term}`,
-        this.exact && role !== DOWN && `commit ${commit2}`,
+        this.exact && role !== DOWN && `commit ${commit}`,
         noVote && role !== DOWN && "no vote yet",
         snapshot > 0 && snapshot < first && `snapshot to ${snapshot}`
       ].filter(Boolean).join(" · ");
@@ -3938,23 +3884,23 @@
       return index <= snapshot && term !== (this.run.committedTerm(index) ?? term);
     }
     summary(machine) {
-      const { log, commit: commit2 } = machine;
+      const { log, commit } = machine;
       const replaced = [...log.values()].filter((e) => e.replaced).length;
       return [
         `entries: ${log.size}`,
-        this.exact && `committed: ${[...log].filter(([i, e]) => i <= commit2 && !this.isLeftOver(machine, i, e.term)).length}`,
+        this.exact && `committed: ${[...log].filter(([i, e]) => i <= commit && !this.isLeftOver(machine, i, e.term)).length}`,
         replaced && `stored in place of another entry: ${replaced}`
       ].filter(Boolean).join(", ");
     }
     box(machine, c, index, { term, replaced, standIn }) {
-      const { name, commit: commit2 } = machine;
+      const { name, commit } = machine;
       const leftOver = this.isLeftOver(machine, index, term);
-      const look = `box${!this.exact ? ".untold" : leftOver ? ".left-over" : index <= commit2 ? ".sure" : ""}${replaced ? ".replaced" : ""}.term-${term % 4}`;
+      const look = `box${!this.exact ? ".untold" : leftOver ? ".left-over" : index <= commit ? ".sure" : ""}${replaced ? ".replaced" : ""}.${termClass(term)}`;
       const number = [replaced ? h("s", {}, String(replaced)) : null, String(term)];
       if (!this.exact) return h(`i.${look}`, { "aria-hidden": "true" }, number);
       const what = standIn ? "A stand-in for the last entry of the snapshot. It has only that entry's index and Raft term." : this.run.entries.get(`${index} ${term}`) ?? "";
       const label = `Entry ${index}, Raft term ${term}`;
-      const known = leftOver ? `It is not committed: ${name}'s snapshot stands for another entry at this index.` : index <= commit2 ? `${name} knows that it is committed.` : `${name} does not know whether it is committed.`;
+      const known = leftOver ? `It is not committed: ${name}'s snapshot stands for another entry at this index.` : index <= commit ? `${name} knows that it is committed.` : `${name} does not know whether it is committed.`;
       return this.button(look, `${c} ${index} ${term}`, label, `${label}. ${what} ${known}`, number);
     }
     /** bar returns a snapshot that is as wide as some boxes. */
@@ -3979,68 +3925,181 @@
       }, content);
     }
   };
-  function at2(el, column, span = 1) {
-    el.style.gridColumn = `${column + 1} / span ${span}`;
-    return el;
+
+  // sim/internal/web/labels.js
+  var LEAST = 12.5;
+  var ruler;
+  function widthOf(text, size) {
+    if (!ruler) {
+      ruler = /** @type {CanvasRenderingContext2D} */
+      document.createElement("canvas").getContext("2d");
+      ruler.font = `700 100px ${getComputedStyle(document.body).fontFamily}`;
+    }
+    return ruler.measureText(text).width * size / 100;
+  }
+  function boxOf({ text, x, y, size, anchor }) {
+    const width = widthOf(text, size);
+    const left = x - width * ["start", "middle", "end"].indexOf(anchor) / 2;
+    return { left, right: left + width, top: y - size, bottom: y + 0.3 * size };
+  }
+  function crosses(a, b) {
+    return a.left < b.right + 4 && b.left < a.right + 4 && a.top < b.bottom && b.top < a.bottom;
+  }
+  function keepApart(labels, view, least, needsEach) {
+    const fitted = labels.map((label) => inView(label, view));
+    const isWhole = fitted.every((label, i) => label.text === labels[i].text);
+    if (needsEach && isWhole && !crossing(fitted)) return fitted;
+    const small = labels.map((label) => inView({ ...label, size: least }, view));
+    if (!needsEach) return thinnedOut(small);
+    for (let pair = crossing(small); pair; pair = crossing(small)) {
+      const [longer] = pair.sort((a, b) => b.text.length - a.text.length);
+      longer.text = shorter(longer.text);
+    }
+    return small;
+  }
+  function crossing(labels) {
+    const written = labels.filter((label) => label.text);
+    for (const [i, a] of written.entries()) {
+      const b = written.slice(0, i).find((other) => crosses(boxOf(a), boxOf(other)));
+      if (b) return [a, b];
+    }
+    return null;
+  }
+  function thinnedOut(labels) {
+    const taken = [];
+    return labels.map((label) => {
+      const box = boxOf(label);
+      if (taken.some((other) => crosses(box, other))) return { ...label, text: "" };
+      taken.push(box);
+      return label;
+    });
+  }
+  function inView(label, view) {
+    const { left, right } = boxOf(label);
+    const [before, after] = [Math.max(view.left - left, 0), Math.max(right - view.right, 0)];
+    if (!label.text || before + after === 0) return { ...label };
+    const canMove = label.anchor === "middle" && right - left <= view.right - view.left;
+    return canMove ? { ...label, x: label.x + before - after } : inView({ ...label, text: shorter(label.text) }, view);
+  }
+  function shorter(text) {
+    const letters = [...text].slice(0, -2);
+    return letters.length ? `${letters.join("")}…` : "";
+  }
+
+  // sim/internal/web/signs.js
+  var SHAPES = {
+    cut: "M-4.5 -4.5l9 9m0 -9l-9 9",
+    held: "M-3 -5v10M3 -5v10",
+    entries: "M-4 -4h8v8h-8z",
+    drop: "M0 -6v11M-4.5 1L0 5.5 4.5 1",
+    slow: "M0 -6V0.5H5"
+  };
+  function kindOf2(line) {
+    return (
+      /** @type {const} */
+      ["cut", "held", "entries", "drop"].find((kind) => line[kind]) ?? "slow"
+    );
+  }
+  function faultSign(kind, { x, y }) {
+    return s(`g.fault-sign.${kind}`, { transform: `translate(${x} ${y})` }, s("circle", { r: 11 }), s("path", { d: SHAPES[kind] }));
+  }
+  function legendOf(lines) {
+    return [...new Set(lines.map(kindOf2))].map((kind) => h(
+      "li",
+      {},
+      s("svg", { viewBox: "-12 -12 24 24", "aria-hidden": "true" }, faultSign(kind, { x: 0, y: 0 })),
+      wordsOf(kind, lines.filter((line) => kindOf2(line) === kind))
+    ));
+  }
+  function wordsOf(kind, lines) {
+    const range = (all) => [.../* @__PURE__ */ new Set([Math.min(...all), Math.max(...all)])].join(" to ");
+    if (kind === "drop") return `loses ${range(lines.map((line) => Math.round((line.drop ?? 0) * 100)))} % of the messages`;
+    if (kind === "slow") return `${range(lines.map((line) => line.slow ?? 0))} ms slower`;
+    return { cut: "cut", held: "holds messages back", entries: "loses log entries" }[kind];
   }
 
   // sim/internal/web/network.js
   var SIZE = 420;
   var CENTRE = SIZE / 2;
-  var LETTER = 9;
+  var ABOVE = 6;
   var FEW = 9;
   var Network = class {
-    constructor(run) {
+    /** sizes can have the radius of the circle of machines, and that of a node. */
+    constructor(run, sizes = {}) {
       this.run = run;
       const n = run.capitals.length;
-      this.radius = n > 12 ? 150 : 138;
-      this.node = n > 24 ? 7 : n > 12 ? 11 : 16;
+      this.radius = sizes.radius ?? (n > 12 ? 150 : 138);
+      this.node = sizes.node ?? (n > 24 ? 7 : n > 12 ? 11 : 16);
       this.places = run.capitals.map((_, i) => {
         const a = 2 * Math.PI * i / n - Math.PI / 2;
         return { x: CENTRE + this.radius * Math.cos(a), y: CENTRE + this.radius * Math.sin(a), a };
       });
       this.lines = s("g");
-      this.message = s("g.message");
+      this.message = s("g");
       this.nodes = run.capitals.map((c, i) => this.makeNode(c, i));
-      const beside = Math.max(...run.capitals.map((c) => c.name.length * LETTER)) - 50;
-      this.svg = s("svg", { viewBox: `${-beside} 0 ${SIZE + 2 * beside} ${SIZE}`, "aria-hidden": "true", focusable: "false" }, this.lines, this.nodes.map((x) => x.g), this.message);
+      this.svg = s("svg", { "aria-hidden": "true", focusable: "false" }, this.lines, this.nodes.map((x) => x.g), this.message);
       this.words = h("p");
-      if (n <= FEW) this.compact();
+      this.legend = h("ul.signs");
+      this.fit(SIZE, SIZE);
+      new ResizeObserver(() => requestAnimationFrame(() => this.resized())).observe(this.svg);
     }
     makeNode(c, i) {
-      const { x, y, a } = this.places[i];
+      const { x, y } = this.places[i];
       const r = this.node;
-      const out = r + 9;
-      const side = Math.cos(a);
-      const label = s("text", {
-        x: x + out * Math.cos(a),
-        y: y + out * Math.sin(a) + (Math.abs(side) < 0.3 ? Math.sign(Math.sin(a)) * 5 : 0) + 4,
-        "text-anchor": Math.abs(side) < 0.3 ? "middle" : side > 0 ? "start" : "end"
-      }, c.name);
+      const label = s("text");
       const ring = s("circle.ring", { cx: x, cy: y, r: r + 5 });
       const disc = s("circle.disc", { cx: x, cy: y, r: c.votes ? r : r * 0.7 });
       const star = s("path.star", { d: starPath(x, y, r * 0.72) });
       const cross = s("path.cross", { d: `M${x - r * 0.5} ${y - r * 0.5}L${x + r * 0.5} ${y + r * 0.5}M${x + r * 0.5} ${y - r * 0.5}L${x - r * 0.5} ${y + r * 0.5}` });
       return { g: s("g.node", {}, ring, disc, star, cross, label), label };
     }
-    /** compact is for a network of few machines. It writes large names above or below the machines,
-        and removes the space around the picture. */
-    compact() {
-      let [top, bottom] = [Infinity, 0];
-      this.places.forEach(({ x: centre, y, a }, i) => {
-        const x = centre + 20 * Math.cos(a);
-        const above = y < CENTRE - 1;
+    /** resized fits the picture into the room that the page gives it now. */
+    resized() {
+      const width = this.svg.clientWidth;
+      const height = parseFloat(getComputedStyle(this.svg).maxHeight) || width;
+      if (!width || this.room === `${width} ${height}`) return;
+      this.room = `${width} ${height}`;
+      this.fit(width, height);
+      this.showMessages(this.arrows);
+    }
+    /** fit writes the names for a picture of at most so many pixels. It sets least, the smallest size of
+        letters in the picture's units, and names, the boxes that a message's label must not cross. */
+    fit(width, height) {
+      const { view, labels } = this.places.length > ABOVE ? this.namesAround(width, height) : this.namesAbove(width, height);
+      this.svg.setAttribute("viewBox", `${view.left} ${view.top} ${view.right - view.left} ${view.bottom - view.top}`);
+      const written = keepApart(labels, view, this.least, this.places.length <= FEW);
+      written.forEach(({ text, x, y, size, anchor }, i) => {
         const { label } = this.nodes[i];
-        const letters = label.textContent.length * 0.7;
-        const size = Math.min(24, SIZE / letters);
+        setText(label, text);
+        for (const [name, value] of Object.entries({ x, y, "text-anchor": anchor })) label.setAttribute(name, value);
         label.style.fontSize = `${size}px`;
-        label.setAttribute("x", Math.min(Math.max(x, letters * size / 2), SIZE - letters * size / 2));
-        label.setAttribute("y", above ? y - this.node - 12 : y + this.node + 30);
-        label.setAttribute("text-anchor", "middle");
-        top = Math.min(top, y - this.node - (above ? 40 : 8));
-        bottom = Math.max(bottom, y + this.node + (above ? 8 : 40));
       });
-      this.svg.setAttribute("viewBox", `0 ${top} ${SIZE} ${bottom - top}`);
+      this.names = written.filter((l) => l.text).map(boxOf);
+    }
+    /** namesAbove is for few machines: large names above or below them, where no message is drawn. */
+    namesAbove(width, height) {
+      const isAbove = ({ y }) => y < CENTRE - 1;
+      const top = Math.min(...this.places.map((p) => p.y - this.node - (isAbove(p) ? 46 : 8)));
+      const bottom = Math.max(...this.places.map((p) => p.y + this.node + (isAbove(p) ? 8 : 46)));
+      const scale2 = Math.min(width / SIZE, height / (bottom - top));
+      this.least = LEAST / scale2;
+      const size = Math.max(24, this.least);
+      const half = width / scale2 / 2;
+      return { view: { left: CENTRE - half, right: CENTRE + half, top, bottom }, labels: this.places.map((p, i) => ({ text: this.run.capitals[i].name, size, anchor: "middle", x: p.x + 20 * Math.cos(p.a), y: isAbove(p) ? p.y - this.node - 12 : p.y + this.node + 8 + 0.9 * size })) };
+    }
+    /** namesAround is for many machines: each name points away from the centre. */
+    namesAround(width, height) {
+      const out = this.radius + this.node + 9;
+      const longest = this.run.capitals.reduce((most, c) => Math.max(most, widthOf(c.name, LEAST)), 0);
+      const scale2 = Math.min((width - 2 * Math.min(longest + 4, width / 4)) / (2 * out), (height - 4 * LEAST) / (2 * out), 1.2);
+      this.least = LEAST / scale2;
+      const size = Math.max(15, this.least);
+      const [half, high] = [width / scale2 / 2, out + 2 * this.least];
+      return { view: { left: CENTRE - half, right: CENTRE + half, top: CENTRE - high, bottom: CENTRE + high }, labels: this.places.map(({ a }, i) => {
+        const [across, down] = [Math.cos(a), Math.sin(a)];
+        const anchor = Math.abs(across) < 0.1 ? "middle" : across > 0 ? "start" : "end";
+        return { text: this.run.capitals[i].name, size, anchor, x: CENTRE + out * across, y: CENTRE + out * down + size * (0.35 + 0.5 * down ** 7) };
+      }) };
     }
     /** clearState makes the next call of show draw the network again. */
     clearState() {
@@ -4068,23 +4127,45 @@
         this.nodes[c].g.setAttribute("class", classes.join(" "));
       });
       put(this.lines, this.drawWorkingLines(lines, roles, leader), this.drawFaults(lines));
+      put(this.legend, legendOf(lines));
       setText(this.words, this.sentence(leader, roles, reach, lines, voteless));
     }
-    /** showMessage draws one message (see Arrow in details.js), or none. */
-    showMessage(m) {
-      if (!m) return put(this.message);
-      const [a, b] = [this.places[m.from], this.places[m.to]];
-      const gap = (this.node + 7) / Math.max(Math.hypot(b.x - a.x, b.y - a.y), 3 * (this.node + 7));
-      const along = (f) => ({ x: a.x + (b.x - a.x) * f, y: a.y + (b.y - a.y) * f });
-      const [p, q2, middle] = [along(gap), along(1 - gap), along(0.5)];
-      const inwards = (v) => v + (CENTRE - v) * 0.6;
-      this.message.setAttribute("class", m.refuses ? "message refuses" : "message");
-      put(
-        this.message,
-        s("line", { x1: p.x, y1: p.y, x2: q2.x, y2: q2.y }),
-        s("path", { d: arrow(p, q2, 1, 18) }),
-        s("text", { x: inwards(middle.x), y: inwards(middle.y) + 7, "text-anchor": "middle" }, m.label)
-      );
+    /** showMessages draws the messages of a step (see Arrow in package raftsteps). They share one label. */
+    showMessages(arrows = []) {
+      this.arrows = arrows;
+      put(this.message, arrows.map((m, i) => {
+        const [a, b] = [this.places[m.from], this.places[m.to]];
+        const gap = (this.node + 7) / Math.max(Math.hypot(b.x - a.x, b.y - a.y), 3 * (this.node + 7));
+        const [p, q2] = [along(a, b, gap), along(a, b, m.lost ? 0.5 : 1 - gap)];
+        const end = m.lost ? [s("circle", { cx: q2.x, cy: q2.y, r: 13 }), s("path.lost", { d: `M${q2.x - 5} ${q2.y - 5}l10 10m0 -10l-10 10` })] : s("path", { d: arrow(p, q2, 1, 18) });
+        return s(
+          m.refuses || m.lost ? "g.message.refuses" : "g.message",
+          {},
+          s("line", { x1: p.x, y1: p.y, x2: along(p, q2, 0.93).x, y2: along(p, q2, 0.93).y }),
+          end,
+          i === arrows.length - 1 && this.messageLabel(arrows)
+        );
+      }));
+    }
+    /** messageLabel writes what messages are: near their line, but where it hides no name, machine or loss. */
+    messageLabel(arrows) {
+      const [{ from, to: to2, label, lost }] = arrows;
+      const [a, b] = [this.places[from], this.places[to2]];
+      const size = Math.max(17, this.least);
+      const start = arrows.length > 1 ? a : along(a, b, lost ? 0.7 : 0.5);
+      const around = ({ x, y }, r) => ({ left: x - r, right: x + r, top: y - r, bottom: y + r });
+      const ends = lost ? arrows.map((m) => along(a, this.places[m.to], 0.5)) : [];
+      const taken = [...this.names, ...this.places.map((p) => around(p, this.node + 4)), ...ends.map((p) => around(p, 10))];
+      const isShort = Math.hypot(b.x - a.x, b.y - a.y) < 1.5 * this.radius;
+      for (const inwards of [0, 0.2, 0.35, 0.5, 0.65, 0.8, 1].slice(isShort ? 2 : 0)) {
+        const { x, y } = along(start, { x: CENTRE, y: CENTRE }, inwards);
+        const [wide, high] = [widthOf(label, size) / 2 + 0.6 * size, 0.9 * size];
+        if (taken.some((box) => crosses(box, { left: x - wide, right: x + wide, top: y - high, bottom: y + high }))) continue;
+        const text = s("text", { x, y: y + 0.35 * size, "text-anchor": "middle" }, label);
+        text.style.fontSize = `${size}px`;
+        return [s("rect", { x: x - wide, y: y - high, width: 2 * wide, height: 2 * high, rx: high }), text];
+      }
+      return null;
     }
     /** drawWorkingLines draws the lines without faults. In a large conference, it draws only the
         lines of the leader. */
@@ -4117,21 +4198,15 @@
     }
     drawLine(l, both, many) {
       let [p, q2] = [this.places[l.from], this.places[l.to]];
-      const kind = l.cut ? "cut" : l.held ? "held" : l.drop || l.entries ? "drop" : "slow";
+      const kind = kindOf2(l);
       if (!both) {
         const length = Math.hypot(q2.x - p.x, q2.y - p.y) || 1;
         const [ox, oy] = [-(q2.y - p.y) / length * 6, (q2.x - p.x) / length * 6];
         [p, q2] = [{ x: p.x + ox, y: p.y + oy }, { x: q2.x + ox, y: q2.y + oy }];
       }
-      const [mx, my] = both ? [(p.x + q2.x) / 2, (p.y + q2.y) / 2] : [p.x + (q2.x - p.x) * 0.6, p.y + (q2.y - p.y) * 0.6];
       const parts = [s(`line.bad.${kind}`, { x1: p.x, y1: p.y, x2: q2.x, y2: q2.y })];
-      if (!both) parts.push(s(`path.arrow.${kind}`, { d: arrow(p, q2, l.cut ? 0.48 : 0.85) }));
-      if (kind === "cut" && !many) {
-        parts.push(s("circle.spot", { cx: mx, cy: my, r: 8 }), s("path.cutmark", { d: `M${mx - 4} ${my - 4}l8 8m0 -8l-8 8` }));
-      } else if (kind !== "cut" && !many) {
-        const words = kind === "held" ? "held" : l.entries ? "no log entries" : kind === "drop" ? `${Math.round(l.drop * 100)} %` : `+${l.slow} ms`;
-        parts.push(s("text.what", { x: mx, y: my - 5, "text-anchor": "middle" }, words));
-      }
+      if (!both) parts.push(s(`path.arrow.${kind}`, { d: arrow(p, q2, l.cut ? 0.48 : 0.8, 14) }));
+      if (!many) parts.push(faultSign(kind, along(p, q2, both ? 0.5 : 0.6)));
       return s("g", {}, parts);
     }
     sentence(leader, roles, reach, lines, voteless) {
@@ -4171,6 +4246,9 @@
   };
   function same(a, b) {
     return !!a.cut === !!b.cut && !!a.held === !!b.held && (a.drop ?? 0) === (b.drop ?? 0) && (a.slow ?? 0) === (b.slow ?? 0) && !!a.entries === !!b.entries;
+  }
+  function along(a, b, share) {
+    return { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share };
   }
   function arrow(p, q2, at3, size = 9) {
     const [x, y] = [p.x + (q2.x - p.x) * at3, p.y + (q2.y - p.y) * at3];
@@ -4233,6 +4311,7 @@
       this.note = h("p.sub");
       this.picture = h("div.network");
       this.rest = h("div");
+      this.course = h("details.course");
       this.el = h(
         "section.card.machines",
         { id, hidden: true },
@@ -4341,11 +4420,13 @@
       this.network = this.offered.length ? new Wires(run, (chosen) => this.choose(chosen), this.offers(LINE).length > 0) : new Network(run);
       this.lanes = new Lanes(run, { explain: this.speak, seek: (to2) => this.seekTo(to2) });
       if (this.chosen) this.network.choose(this.chosen);
-      put(this.picture, this.network.svg);
+      put(this.picture, this.network.svg, this.network.legend);
       this.wires.classList.toggle("wide", run.capitals.length > FEW);
       this.wires.classList.toggle("middle", run.capitals.length > 4 && run.capitals.length <= FEW);
       this.parts = [run.logs.length ? new Logs(run) : null, this.lanes, ...this.more].filter(Boolean);
-      put(this.rest, this.parts.map((part) => part.el));
+      put(this.course, h("summary", {}, "The course of events"), this.lanes.el);
+      put(this.rest, this.parts.map((part) => part === this.lanes ? this.course : part.el));
+      this.network.resized();
     }
     /** redraw draws everything again, after something was added to the run. */
     redraw() {
@@ -4372,7 +4453,7 @@
       const before = this.run.steps[this.moment.step];
       const isOver = (this.exact || this.moment.idle) && (before?.detail || this.tellsAll);
       const last = isOver ? null : before;
-      this.network.showMessage(last?.arrow);
+      this.network.showMessages(last?.arrows);
       setText(this.event, last && (last.machine || last.plain || this.tellsAll) ? last.text : "");
       this.describe();
     }
@@ -4434,8 +4515,8 @@
     return line.cut || line.held ? "cut" : line.drop ? "drop" : "slow";
   }
   var Wires = class extends Network {
-    constructor(run, choose, withLines = true) {
-      super(run);
+    constructor(run, choose, withLines = true, sizes = {}) {
+      super(run, sizes);
       this.svg.removeAttribute("aria-hidden");
       this.svg.setAttribute("role", "group");
       this.svg.setAttribute("aria-label", "The network");

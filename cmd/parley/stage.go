@@ -1,0 +1,28 @@
+package main
+
+import (
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/sim/live"
+	"github.com/parley-sim/parley/sim/workbench/web"
+)
+
+func (e *env) stageCommand() *cli.Command {
+	return &cli.Command{
+		Name:  "stage",
+		Usage: "show Raft in a lecture, one press at a time",
+		Description: "Opens a page with five capitals on real Raft nodes. You choose whose timer runs out, which line is cut and\n" +
+			"which message is lost, or you play one of five scenes. Only this machine can open the page. Ctrl-C ends the\n" +
+			"command.\n\n" +
+			"Exit status: 0 the command was stopped; 2 the command line is wrong.",
+		Flags: []cli.Flag{noOpenFlag()},
+		Action: func(c *cli.Context) error {
+			p, err := live.Stage(c.Context, web.WriteStage)
+			if err != nil {
+				return usagef("%v", err)
+			}
+			defer p.Close()
+			return e.showUntilInterrupted(c, p.Address+"\n", p.Address)
+		},
+	}
+}

@@ -1,0 +1,103 @@
+// The labels of the network: how much room they need, and how to keep them from crossing.
+
+/** @typedef {{text: string, x: number, y: number, size: number, anchor: string}} Label */
+/** @typedef {{left: number, right: number, top: number, bottom: number}} Box */
+
+export const LEAST = 12.5; // px: no label is smaller on the screen
+
+/** @type {CanvasRenderingContext2D | undefined} */
+let ruler;
+
+/**
+ * widthOf measures a text in bold letters, which any name can get when its machine leads.
+ * @param {string} text
+ * @param {number} size
+ */
+export function widthOf(text, size) {
+  if (!ruler) {
+    ruler = /** @type {CanvasRenderingContext2D} */ (document.createElement("canvas").getContext("2d"));
+    ruler.font = `700 100px ${getComputedStyle(document.body).fontFamily}`;
+  }
+  return (ruler.measureText(text).width * size) / 100;
+}
+
+/**
+ * @param {Label} label
+ * @returns {Box}
+ */
+export function boxOf({ text, x, y, size, anchor }) {
+  const width = widthOf(text, size);
+  const left = x - width * ["start", "middle", "end"].indexOf(anchor) / 2;
+  return { left, right: left + width, top: y - size, bottom: y + 0.3 * size };
+}
+
+/**
+ * @param {Box} a
+ * @param {Box} b
+ */
+export function crosses(a, b) {
+  return a.left < b.right + 4 && b.left < a.right + 4 && a.top < b.bottom && b.top < a.bottom;
+}
+
+/**
+ * keepApart returns the labels so that all are in view, and none crosses another. First all get smaller.
+ * Then, if each is needed, the longer of two is cut short; otherwise the later one is left out.
+ * @param {Label[]} labels
+ * @param {Box} view
+ * @param {number} least the smallest size
+ * @param {boolean} needsEach
+ */
+export function keepApart(labels, view, least, needsEach) {
+  const fitted = labels.map((label) => inView(label, view));
+  const isWhole = fitted.every((label, i) => label.text === labels[i].text);
+  if (needsEach && isWhole && !crossing(fitted)) return fitted;
+  const small = labels.map((label) => inView({ ...label, size: least }, view));
+  if (!needsEach) return thinnedOut(small);
+  for (let pair = crossing(small); pair; pair = crossing(small)) {
+    const [longer] = pair.sort((a, b) => b.text.length - a.text.length);
+    longer.text = shorter(longer.text);
+  }
+  return small;
+}
+
+/** @param {Label[]} labels */
+function crossing(labels) {
+  const written = labels.filter((label) => label.text);
+  for (const [i, a] of written.entries()) {
+    const b = written.slice(0, i).find((other) => crosses(boxOf(a), boxOf(other)));
+    if (b) return [a, b];
+  }
+  return null;
+}
+
+/** @param {Label[]} labels */
+function thinnedOut(labels) {
+  /** @type {Box[]} */
+  const taken = [];
+  return labels.map((label) => {
+    const box = boxOf(label);
+    if (taken.some((other) => crosses(box, other))) return { ...label, text: "" };
+    taken.push(box);
+    return label;
+  });
+}
+
+/**
+ * inView moves a centred label into the picture, and cuts short what is still outside.
+ * @param {Label} label
+ * @param {Box} view
+ * @returns {Label}
+ */
+function inView(label, view) {
+  const { left, right } = boxOf(label);
+  const [before, after] = [Math.max(view.left - left, 0), Math.max(right - view.right, 0)];
+  if (!label.text || before + after === 0) return { ...label };
+  const canMove = label.anchor === "middle" && right - left <= view.right - view.left;
+  return canMove ? { ...label, x: label.x + before - after } : inView({ ...label, text: shorter(label.text) }, view);
+}
+
+/** @param {string} text */
+function shorter(text) {
+  const letters = [...text].slice(0, -2);
+  return letters.length ? `${letters.join("")}…` : "";
+}

@@ -1,0 +1,44 @@
+package live
+
+import (
+	"context"
+	"encoding/json"
+	"io"
+	"net/http"
+	"sync"
+
+	"github.com/parley-sim/parley/sim/internal/stage"
+)
+
+// maxPress is the size in bytes of the largest press that is read.
+const maxPress = 1 << 10
+
+// Stage starts a server for the stage: five Raft nodes that a lecturer moves one press at a time. The
+// parameter "page" writes the page. Each page that is open has nodes of its own.
+func Stage(ctx context.Context, page func(io.Writer) error) (*Server, error) {
+	return start(ctx, func(ctx context.Context, work *sync.WaitGroup) (http.Handler, error) {
+		house := &stage.House{}
+		work.Go(func() {
+			<-ctx.Done()
+			house.Close()
+		})
+		mux := http.NewServeMux()
+		mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, _ *http.Request) {
+			w.Header().Set("Content-Type", "text/html; charset=utf-8")
+			_ = page(w) // an error means that the browser has closed the connection
+		})
+		mux.HandleFunc("POST /press", func(w http.ResponseWriter, r *http.Request) {
+			var answer any
+			data, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxPress))
+			if err == nil {
+				answer, err = house.Ask(data)
+			}
+			if err != nil {
+				answer = line{Error: err.Error()}
+			}
+			w.Header().Set("Content-Type", "application/json")
+			_ = json.NewEncoder(w).Encode(answer)
+		})
+		return mux, nil
+	})
+}

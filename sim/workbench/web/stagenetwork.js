@@ -1,0 +1,90 @@
+// The network of the machine view, as the stage shows it: larger, with each node's term and role, and
+// with the messages that are on their way.
+
+import { put, s, setText } from "../../internal/web/dom.js";
+import { LEAST, boxOf } from "../../internal/web/labels.js";
+import { termClass } from "../../internal/web/logrows.js";
+import { Wires } from "../../internal/web/machines.js";
+import { CANDIDATE, DOWN, FOLLOWER, LEADER } from "../../internal/web/model.js";
+import { along, arrow } from "../../internal/web/network.js";
+
+/** @typedef {import("./stage.js").Frame} Frame */
+
+/** @type {Record<string, number>} */
+const ROLES = { down: DOWN, follower: FOLLOWER, candidate: CANDIDATE, leader: LEADER };
+
+const VIEW = { left: -50, top: -34, width: 520, height: 412 };
+
+/** Where the name of each capital stands, seen from its node. Its role is below the name. */
+const NAMES = [[0, -65], [32, -65], [96, -2], [-96, -2], [-32, -65]];
+
+export class StageNetwork extends Wires {
+  /**
+   * @param {Frame} frame
+   * @param {(chosen: number[]) => void} choose
+   */
+  constructor(frame, choose) {
+    super(runOf(frame), choose, true, { radius: 152, node: 27 });
+    this.flying = s("g.flying");
+    this.message.before(this.flying);
+    this.captions = this.places.map((/** @type {{x: number, y: number}} */ { x, y }, /** @type {number} */ c) => {
+      const [across, down] = NAMES[c];
+      const term = s("text.node-term", { x, y: y + 8 });
+      const role = s("text.node-role", { x: x + across, y: y + down + 22 });
+      this.nodes[c].g.append(term, role);
+      this.nodes[c].g.addEventListener("click", () => choose([c]));
+      return { term, role };
+    });
+  }
+
+  /**
+   * @param {number} width
+   * @param {number} height
+   */
+  fit(width, height) {
+    this.least = LEAST / Math.min(width / VIEW.width, height / VIEW.height);
+    this.svg.setAttribute("viewBox", Object.values(VIEW).join(" "));
+    this.svg.style.setProperty("--least", `${this.least}px`);
+    this.names = NAMES.map(([across, down], c) => {
+      const label = { text: this.run.name(c), x: this.places[c].x + across, y: this.places[c].y + down, size: 20, anchor: "middle" };
+      const el = this.nodes[c].label;
+      setText(el, label.text);
+      el.setAttribute("x", label.x);
+      el.setAttribute("y", label.y);
+      return { ...boxOf(label), bottom: label.y + 28 };
+    });
+  }
+
+  /** @param {Frame} frame */
+  showFrame(frame) {
+    this.run = runOf(frame);
+    this.show({ t: 0 });
+    frame.nodes.forEach(({ role, term }, c) => {
+      this.nodes[c].g.classList.add(termClass(term)); // show has set the other classes again if a term has changed
+      setText(this.captions[c].term, role === "down" ? "" : String(term));
+      setText(this.captions[c].role, role === "leader" ? "★ leader" : role);
+    });
+    put(this.flying, (frame.flying ?? []).map(({ from, to }) => {
+      const [a, b] = [this.places[from], this.places[to]];
+      return s("path", { d: arrow(a, along(a, b, 62 / Math.hypot(b.x - a.x, b.y - a.y)), 1, 17) });
+    }));
+    this.showMessages(frame.arrows);
+  }
+}
+
+/**
+ * runOf returns a frame as a run with one moment.
+ * @param {Frame} frame
+ */
+function runOf({ nodes, cut = [] }) {
+  const leaders = nodes.filter((n) => n.role === "leader").sort((a, b) => b.term - a.term);
+  return {
+    capitals: nodes.map(({ name }) => ({ name, votes: true })),
+    name: (/** @type {number} */ c) => nodes[c].name,
+    reach: { at: /** @returns {null} */ () => null },
+    voteless: /** @returns {number[]} */ () => [],
+    leader: () => nodes.indexOf(leaders[0]),
+    role: nodes.map(({ role, term }) => ({ at: () => [ROLES[role], term] })),
+    linesAt: () => cut.flatMap(([a, b]) => [{ from: a, to: b, cut: true }, { from: b, to: a, cut: true }]),
+  };
+}
