@@ -1,6 +1,7 @@
 // The labels of the network: how much room they need, and how to keep them from crossing.
 
-/** @typedef {{text: string, x: number, y: number, size: number, anchor: string}} Label */
+/** @typedef {{text: string, x: number, y: number, size: number, anchor: string}} Words */
+/** @typedef {Words & {room: Box}} Label room is the part of the picture in which it must stay */
 /** @typedef {{left: number, right: number, top: number, bottom: number}} Box */
 
 export const LEAST = 12.5; // px: no label is smaller on the screen
@@ -22,7 +23,7 @@ export function widthOf(text, size) {
 }
 
 /**
- * @param {Label} label
+ * @param {Words} label
  * @returns {Box}
  */
 export function boxOf({ text, x, y, size, anchor }) {
@@ -40,18 +41,17 @@ export function crosses(a, b) {
 }
 
 /**
- * keepApart returns the labels so that all are in view, and none crosses another. First all get smaller.
+ * keepApart returns the labels so that each is in its room, and none crosses another. First all get smaller.
  * Then, if each is needed, the longer of two is cut short; otherwise the later one is left out.
  * @param {Label[]} labels
- * @param {Box} view
  * @param {number} least the smallest size
  * @param {boolean} needsEach
  */
-export function keepApart(labels, view, least, needsEach) {
-  const fitted = labels.map((label) => inView(label, view));
+export function keepApart(labels, least, needsEach) {
+  const fitted = labels.map((label) => inRoom(label));
   const isWhole = fitted.every((label, i) => label.text === labels[i].text);
   if (needsEach && isWhole && !crossing(fitted)) return fitted;
-  const small = labels.map((label) => inView({ ...label, size: least }, view));
+  const small = labels.map((label) => inRoom({ ...label, size: least }));
   if (!needsEach) return thinnedOut(small);
   for (let pair = crossing(small); pair; pair = crossing(small)) {
     const [longer] = pair.sort((a, b) => b.text.length - a.text.length);
@@ -83,17 +83,17 @@ function thinnedOut(labels) {
 }
 
 /**
- * inView moves a centred label into the picture, and cuts short what is still outside.
+ * inRoom moves a centred label into its room, and cuts short what is still outside.
  * @param {Label} label
- * @param {Box} view
  * @returns {Label}
  */
-function inView(label, view) {
+function inRoom(label) {
+  const { room } = label;
   const { left, right } = boxOf(label);
-  const [before, after] = [Math.max(view.left - left, 0), Math.max(right - view.right, 0)];
+  const [before, after] = [Math.max(room.left - left, 0), Math.max(right - room.right, 0)];
   if (!label.text || before + after === 0) return { ...label };
-  const canMove = label.anchor === "middle" && right - left <= view.right - view.left;
-  return canMove ? { ...label, x: label.x + before - after } : inView({ ...label, text: shorter(label.text) }, view);
+  const canMove = label.anchor === "middle" && right - left <= room.right - room.left;
+  return canMove ? { ...label, x: label.x + before - after } : inRoom({ ...label, text: shorter(label.text) });
 }
 
 /** @param {string} text */

@@ -58,7 +58,7 @@ export class Network {
   fit(width, height) {
     const { view, labels } = this.places.length > ABOVE ? this.namesAround(width, height) : this.namesAbove(width, height);
     this.svg.setAttribute("viewBox", `${view.left} ${view.top} ${view.right - view.left} ${view.bottom - view.top}`);
-    const written = keepApart(labels, view, this.least, this.places.length <= FEW);
+    const written = keepApart(labels, this.least, this.places.length <= FEW);
     written.forEach(({ text, x, y, size, anchor }, i) => {
       const { label } = this.nodes[i];
       setText(label, text);
@@ -77,8 +77,10 @@ export class Network {
     this.least = LEAST / scale;
     const size = Math.max(24, this.least);
     const half = width / scale / 2;
-    return { view: { left: CENTRE - half, right: CENTRE + half, top, bottom }, labels: this.places.map((p, i) => (
-      { text: this.run.capitals[i].name, size, anchor: "middle", x: p.x + 20 * Math.cos(p.a), y: isAbove(p) ? p.y - this.node - 12 : p.y + this.node + 8 + 0.9 * size })) };
+    const view = { left: CENTRE - half, right: CENTRE + half, top, bottom };
+    const sideOf = ({ x }) => (x < CENTRE - 1 ? { ...view, right: CENTRE - 3 } : x > CENTRE + 1 ? { ...view, left: CENTRE + 3 } : view);
+    return { view, labels: this.places.map((p, i) => ({ text: this.run.capitals[i].name, size, anchor: "middle", room: sideOf(p),
+      x: p.x + 20 * Math.cos(p.a), y: isAbove(p) ? p.y - this.node - 12 : p.y + this.node + 8 + 0.9 * size })) };
   }
 
   /** namesAround is for many machines: each name points away from the centre. */
@@ -89,10 +91,11 @@ export class Network {
     this.least = LEAST / scale;
     const size = Math.max(15, this.least);
     const [half, high] = [width / scale / 2, out + 2 * this.least];
-    return { view: { left: CENTRE - half, right: CENTRE + half, top: CENTRE - high, bottom: CENTRE + high }, labels: this.places.map(({ a }, i) => {
+    const view = { left: CENTRE - half, right: CENTRE + half, top: CENTRE - high, bottom: CENTRE + high };
+    return { view, labels: this.places.map(({ a }, i) => {
       const [across, down] = [Math.cos(a), Math.sin(a)];
       const anchor = Math.abs(across) < 0.1 ? "middle" : across > 0 ? "start" : "end";
-      return { text: this.run.capitals[i].name, size, anchor, x: CENTRE + out * across, y: CENTRE + out * down + size * (0.35 + 0.5 * down ** 7) };
+      return { text: this.run.capitals[i].name, size, anchor, room: view, x: CENTRE + out * across, y: CENTRE + out * down + size * (0.35 + 0.5 * down ** 7) };
     }) };
   }
 

@@ -108,6 +108,7 @@ func TestSlider(t *testing.T) {
 	}
 	// The lanes are the picture that has a row for each capital. A click on them also changes the
 	// moment. A tooltip explains what is below the pointer.
+	unfoldLanes(p)
 	browser.Do(p, chromedp.ScrollIntoView(".lane-area"))
 	browser.Eval[int](p, twoFrames)
 	sendToLanes := func(event string) {
@@ -194,6 +195,12 @@ func TestMarkupIsText(t *testing.T) {
 	p.MustBeClean()
 }
 
+// unfoldLanes opens "The course of events".
+func unfoldLanes(p *browser.Tab) {
+	browser.Eval[int](p, `(document.querySelector(".course").open = true, 0)`)
+	browser.Eval[int](p, twoFrames)
+}
+
 // clippedNames is a JavaScript expression for the names that do not fit into the picture of the
 // network.
 const clippedNames = `[...document.querySelectorAll(".network text")].filter((name) => {
@@ -250,6 +257,10 @@ func TestCrash(t *testing.T) {
 	for _, run := range []*Run{playLibrary(t, "moscow-red-line"), play(t, "hostile.yaml", []byte(text))} {
 		p := browser.Open(t, savePage(t, "", run), wide, 900, false)
 		press(p, "m")
+		if browser.Eval[bool](p, `document.querySelector(".lane-area").checkVisibility()`) {
+			t.Error("the course of events is not folded away")
+		}
+		unfoldLanes(p)
 		if got := browser.Eval[string](p, `(() => {
 			const area = document.querySelector(".lane-area"), {left, top, width} = area.getBoundingClientRect(), down = [];
 			for (let x = 0; x < width; x += 4) {

@@ -3073,14 +3073,14 @@
       const moments = run.axis.moments.filter((p) => this.visible(p.x0, p.x1) && this.px(p.x1) - this.px(p.x0) >= MIN_WIDTH);
       const [from, to2] = [run.axis.at(this.xAt(0)).t, run.axis.at(this.xAt(this.width)).t];
       const chosen = [];
-      let inView2 = 0;
+      let inView = 0;
       for (const p of moments) {
         const byRank = [[], [], [], [], []];
         const first = Math.max(countUpTo(run.sentTimes ?? [], p.t0 - 1e-9), 0);
         for (let i = first; i < run.messages.length && run.messages[i].sent <= p.t1; i++) {
           const m = run.messages[i];
           if (m.sent > to2 || m.end < from) continue;
-          inView2++;
+          inView++;
           byRank[rank(m)].push(m);
         }
         const width = Math.min(this.px(p.x1), this.width) - Math.max(this.px(p.x0), 0);
@@ -3091,13 +3091,13 @@
           room -= n;
         }
       }
-      return { chosen, inView: inView2, wideEnough: moments.length > 0 };
+      return { chosen, inView, wideEnough: moments.length > 0 };
     }
     drawMessages(g) {
-      const { chosen, inView: inView2, wideEnough } = this.chooseMessages();
+      const { chosen, inView, wideEnough } = this.chooseMessages();
       this.drawn = chosen;
       this.wideEnough = wideEnough;
-      this.inView = inView2;
+      this.inView = inView;
       for (const m of [...chosen].reverse()) this.drawMessage(g, m, false);
     }
     ends(m) {
@@ -3945,11 +3945,11 @@
   function crosses(a, b) {
     return a.left < b.right + 4 && b.left < a.right + 4 && a.top < b.bottom && b.top < a.bottom;
   }
-  function keepApart(labels, view, least, needsEach) {
-    const fitted = labels.map((label) => inView(label, view));
+  function keepApart(labels, least, needsEach) {
+    const fitted = labels.map((label) => inRoom(label));
     const isWhole = fitted.every((label, i) => label.text === labels[i].text);
     if (needsEach && isWhole && !crossing(fitted)) return fitted;
-    const small = labels.map((label) => inView({ ...label, size: least }, view));
+    const small = labels.map((label) => inRoom({ ...label, size: least }));
     if (!needsEach) return thinnedOut(small);
     for (let pair = crossing(small); pair; pair = crossing(small)) {
       const [longer] = pair.sort((a, b) => b.text.length - a.text.length);
@@ -3974,12 +3974,13 @@
       return label;
     });
   }
-  function inView(label, view) {
+  function inRoom(label) {
+    const { room } = label;
     const { left, right } = boxOf(label);
-    const [before, after] = [Math.max(view.left - left, 0), Math.max(right - view.right, 0)];
+    const [before, after] = [Math.max(room.left - left, 0), Math.max(right - room.right, 0)];
     if (!label.text || before + after === 0) return { ...label };
-    const canMove = label.anchor === "middle" && right - left <= view.right - view.left;
-    return canMove ? { ...label, x: label.x + before - after } : inView({ ...label, text: shorter(label.text) }, view);
+    const canMove = label.anchor === "middle" && right - left <= room.right - room.left;
+    return canMove ? { ...label, x: label.x + before - after } : inRoom({ ...label, text: shorter(label.text) });
   }
   function shorter(text) {
     const letters = [...text].slice(0, -2);
@@ -4067,7 +4068,7 @@
     fit(width, height) {
       const { view, labels } = this.places.length > ABOVE ? this.namesAround(width, height) : this.namesAbove(width, height);
       this.svg.setAttribute("viewBox", `${view.left} ${view.top} ${view.right - view.left} ${view.bottom - view.top}`);
-      const written = keepApart(labels, view, this.least, this.places.length <= FEW);
+      const written = keepApart(labels, this.least, this.places.length <= FEW);
       written.forEach(({ text, x, y, size, anchor }, i) => {
         const { label } = this.nodes[i];
         setText(label, text);
@@ -4085,7 +4086,16 @@
       this.least = LEAST / scale2;
       const size = Math.max(24, this.least);
       const half = width / scale2 / 2;
-      return { view: { left: CENTRE - half, right: CENTRE + half, top, bottom }, labels: this.places.map((p, i) => ({ text: this.run.capitals[i].name, size, anchor: "middle", x: p.x + 20 * Math.cos(p.a), y: isAbove(p) ? p.y - this.node - 12 : p.y + this.node + 8 + 0.9 * size })) };
+      const view = { left: CENTRE - half, right: CENTRE + half, top, bottom };
+      const sideOf = ({ x }) => x < CENTRE - 1 ? { ...view, right: CENTRE - 3 } : x > CENTRE + 1 ? { ...view, left: CENTRE + 3 } : view;
+      return { view, labels: this.places.map((p, i) => ({
+        text: this.run.capitals[i].name,
+        size,
+        anchor: "middle",
+        room: sideOf(p),
+        x: p.x + 20 * Math.cos(p.a),
+        y: isAbove(p) ? p.y - this.node - 12 : p.y + this.node + 8 + 0.9 * size
+      })) };
     }
     /** namesAround is for many machines: each name points away from the centre. */
     namesAround(width, height) {
@@ -4095,10 +4105,11 @@
       this.least = LEAST / scale2;
       const size = Math.max(15, this.least);
       const [half, high] = [width / scale2 / 2, out + 2 * this.least];
-      return { view: { left: CENTRE - half, right: CENTRE + half, top: CENTRE - high, bottom: CENTRE + high }, labels: this.places.map(({ a }, i) => {
+      const view = { left: CENTRE - half, right: CENTRE + half, top: CENTRE - high, bottom: CENTRE + high };
+      return { view, labels: this.places.map(({ a }, i) => {
         const [across, down] = [Math.cos(a), Math.sin(a)];
         const anchor = Math.abs(across) < 0.1 ? "middle" : across > 0 ? "start" : "end";
-        return { text: this.run.capitals[i].name, size, anchor, x: CENTRE + out * across, y: CENTRE + out * down + size * (0.35 + 0.5 * down ** 7) };
+        return { text: this.run.capitals[i].name, size, anchor, room: view, x: CENTRE + out * across, y: CENTRE + out * down + size * (0.35 + 0.5 * down ** 7) };
       }) };
     }
     /** clearState makes the next call of show draw the network again. */
