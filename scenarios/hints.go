@@ -28,7 +28,7 @@ func (p *parser) spaceHint(line int) string {
 }
 
 // textKeys are keys with a text as their value. Inside { }, a text with a comma needs quotes.
-var textKeys = []string{"title", "about", "brief", "text", "saying", "say", "report", "name", "unit", "basis", "wording"}
+var textKeys = []string{"title", "about", "brief", "text", "saying", "say", "report", "name", "unit", "basis", "wording", "as_of", "heading", "words"}
 
 // isTextKey reports whether the value of a key is a text.
 func isTextKey(key string) bool { return slices.Contains(textKeys, key) }

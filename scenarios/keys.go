@@ -10,8 +10,9 @@ import (
 // see [keysOfVerb]. The names of the mappings are those in schema.json. A test compares the keys
 // with the schema.
 var keysOf = map[string][]string{
-	"scenario": {"scenario", "title", "about", "brief", "sources", "basis", "zone", "start", "horizon", "seed", "capitals", "groups", "terms", "rules",
-		"procedures", "plans", "deals", "machines", "answers_wait", "script", "talk", "news", "questions", "expect"},
+	"scenario": {"scenario", "title", "about", "brief", "sources", "basis", "as_of", "zone", "start", "horizon", "seed", "capitals", "groups", "terms", "rules",
+		"procedures", "plans", "deals", "machines", "answers_wait", "script", "talk", "news", "questions", "unread", "expect"},
+	"unread":   {"party", "term", "heading", "words"},
 	"news":     {"text", "left", "to"},
 	"machines": {"trailing_logs", "snapshot_threshold", "snapshot_interval", "settle_within"},
 	"capital":  {"name", "role", "brief", "weights", "voter", "policy", "scores", "walk_away"},

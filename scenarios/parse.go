@@ -92,6 +92,7 @@ func (p *parser) read(f value) {
 	p.scenario.AnswersWait = readKey(f, "answers_wait", p.bool)
 	p.script(f)
 	p.class(f)
+	p.unread(f)
 	for _, x := range f.at("expect").asList() {
 		p.scenario.Expect = append(p.scenario.Expect, p.expectation(x))
 	}
@@ -123,6 +124,7 @@ func (p *parser) heading(f value) {
 	s.Brief = cmp.Or(readKey(f, "brief", p.text), s.About)
 	s.Sources = readKey(f, "sources", p.texts)
 	s.Basis = readKey(f, "basis", p.text)
+	s.AsOf = readKey(f, "as_of", p.text)
 	s.Charter.Edition, s.Charter.Zone = terms.NewestEdition(), readKey(f, "zone", p.zone)
 	before := len(p.problems)
 	s.Start, _ = ReadInstantIn(defaultStart, s.Charter.Zone)

@@ -10,7 +10,7 @@ import "slices"
 // Whatever is made from the copy alone cannot tell another capital's secret. A new field of
 // Scenario stays out of the copy until it is listed here.
 func (s *Scenario) For(capital string, proposed ...string) *Scenario {
-	c := &Scenario{ID: s.ID, Title: s.Title, Start: s.Start, Dating: s.Dating, Horizon: s.Horizon, Seed: s.Seed, Charter: s.Charter,
+	c := &Scenario{ID: s.ID, Title: s.Title, AsOf: s.AsOf, Start: s.Start, Dating: s.Dating, Horizon: s.Horizon, Seed: s.Seed, Charter: s.Charter,
 		Wordings: s.Wordings, Machines: s.Machines, Talk: s.Talk, Requirements: s.Requirements}
 	if s.Brief != s.About { // else the file has no brief
 		c.Brief = s.Brief

@@ -24,6 +24,7 @@ type Scenario struct {
 	Brief   string         // for a class of students: what all players may read; if the file has no brief, the same as About
 	Sources []string       // where the facts and figures of the scenario come from
 	Basis   string         // one line on what the capitals' limits rest on, such as "The limits are hypotheses."
+	AsOf    string         // the day for which the positions hold, as it is written; "" if the file has none
 	Start   terms.Instant  // the date and time at which the run begins
 	Dating  Dating         // whether the file gives its times as dates, or as times since the start
 	Horizon terms.Duration // the run ends at the latest when this time has passed
@@ -43,6 +44,8 @@ type Scenario struct {
 	Talk      terms.Duration // for a class: how long the players negotiate; 0: 45 minutes
 	News      []News         // for a class: what is announced during the talks
 	Questions []string       // for a class: what is discussed afterwards
+
+	Unread []Unread // what may be limits, in the author's words
 
 	Requirements []Requirement // conditions that every deal must meet, for the analysis of deals, a class, the page of parley edit and capitals that bargain; the vote ignores them
 }

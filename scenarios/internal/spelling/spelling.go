@@ -8,6 +8,7 @@ package spelling
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -116,16 +117,29 @@ var comparisons = []struct {
 	op            terms.Op
 	before, after []string
 }{
-	{terms.OpAtLeast, []string{">=", "=>", "> =", "≥", "⩾", "≧", "at least ", "no less than ", "not less than ", "min ", "min. ", "minimum "}, []string{" or more", " or longer", "+"}},
-	{terms.OpAtMost, []string{"<=", "=<", "< =", "≤", "⩽", "≦", "at most ", "up to ", "no more than ", "not more than ", "max ", "max. ", "maximum "}, []string{" or less", " or fewer", " or shorter"}},
+	{terms.OpAtLeast, []string{">=", "=>", "> =", "≥", "⩾", "≧", "at least ", "min ", "min. ", "minimum "}, []string{" or more", " or longer", "+"}},
+	{terms.OpAtMost, []string{"<=", "=<", "< =", "≤", "⩽", "≦", "at most ", "up to ", "max ", "max. ", "maximum "}, []string{" or less", " or fewer", " or shorter"}},
 	{terms.OpNot, []string{"!=", "<>", "≠"}, nil},
 	{terms.OpMore, []string{">", "more than ", "longer than ", "over ", "above "}, nil},
 	{terms.OpLess, []string{"<", "less than ", "fewer than ", "shorter than ", "under ", "below "}, nil},
 }
 
-// Comparison splits a test of a number, a length or a share, such as "≥ 65 %" or "30d or more". If
+// Comparison splits a test of a number, a length or a share, such as "≥ 65 %" or "no more than 30d". If
 // the text is a value alone, op is [terms.OpIn].
 func Comparison(s string) (op terms.Op, value string) {
+	t := Word(s)
+	if no, rest, _ := strings.Cut(t, " "); slices.Contains([]string{"no", "not", "never"}, strings.ToLower(no)) {
+		switch op, value := comparison(rest); op {
+		case terms.OpMore:
+			return terms.OpAtMost, value
+		case terms.OpLess:
+			return terms.OpAtLeast, value
+		}
+	}
+	return comparison(s)
+}
+
+func comparison(s string) (op terms.Op, value string) {
 	t := Word(s)
 	for _, c := range comparisons {
 		for _, sign := range c.before {
