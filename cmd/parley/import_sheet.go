@@ -77,6 +77,7 @@ func (e *env) sheetOptions(c *cli.Context) (o workbench.ImportOptions, err error
 		id = filepath.Base(c.String("output"))
 	}
 	o = workbench.ImportOptions{Name: strings.TrimSuffix(id, filepath.Ext(id)), Sheet: c.String("sheet"), Layout: c.String("layout"), Roles: c.StringSlice("column"), Same: c.StringSlice("same")}
+	o.Command = importLine(c)
 	for _, name := range c.StringSlice("new") {
 		o.Same = append(o.Same, "="+name)
 	}
@@ -91,6 +92,22 @@ func (e *env) sheetOptions(c *cli.Context) (o workbench.ImportOptions, err error
 		o.Into = decoded(src.text)
 	}
 	return o, err
+}
+
+// importLine returns the command that imports the sheet again, without a layout.
+func importLine(c *cli.Context) []string {
+	words := []string{"parley", "import", c.Args().First()}
+	for _, flag := range []string{"sheet", "into", "output"} {
+		if c.IsSet(flag) {
+			words = append(words, "--"+flag, c.String(flag))
+		}
+	}
+	for _, flag := range []string{"column", "same", "new"} {
+		for _, value := range c.StringSlice(flag) {
+			words = append(words, "--"+flag, value)
+		}
+	}
+	return words
 }
 
 // decoded returns the text of a scenario that has been read without a mistake.

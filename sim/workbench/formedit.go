@@ -39,6 +39,7 @@ func changeForm(s *scenarios.Scenario, f *sourceFile, c *Change) error {
 	switch {
 	case c.Remove && kind == "party":
 		e.remove("capitals", id)
+		e.removeUnread(func(u scenarios.Unread) bool { return u.Party == id })
 		e.changeMembers(func(ids []string) []string {
 			return slices.DeleteFunc(ids, func(other string) bool { return other == id })
 		})
@@ -232,6 +233,7 @@ func (f *sourceFile) redefine(id string, a *positions.Article) {
 // sheets, and the red lines and needs that are only about this term.
 func (e *formEditor) removeTerm(id string) {
 	e.remove("terms", id)
+	e.removeUnread(func(u scenarios.Unread) bool { return u.Term == id })
 	for i := range e.s.Plans {
 		p := &e.s.Plans[i]
 		e.remove("plans", p.ID, "terms", id)

@@ -38,7 +38,23 @@ type ImportOptions struct {
 	Layout string   // what has a row: "values", "issues", "parties", or "long" for each party and issue; "" for the one that fits
 	Roles  []string // the roles of columns, such as "C=notes" or "Priority=party"
 	Same   []string // with Into: "OLD=NEW" for what was renamed, and "=NEW" for what is new
+
+	// Command has the words of the command line that asks; the default is "parley import" and the file. Where
+	// a sheet can be read in two ways, the error repeats it with the flags for each.
+	Command []string
 }
+
+func (o ImportOptions) forSheet(into *positions.Sheet) positions.Options {
+	words := slices.Clone(o.Command)
+	for i, word := range words {
+		if word == "" || needsQuotes().MatchString(word) {
+			words[i] = shellWord(word)
+		}
+	}
+	return positions.Options{Roles: o.Roles, Layout: positions.Layout(o.Layout), Command: strings.Join(words, " "), Into: into}
+}
+
+var needsQuotes = grid.Pattern(`[^\pL\pN./=_-]`)
 
 // Cells divides a file with commas, semicolons or tabs into rows of cells. note says if the
 // encoding had to be guessed.
@@ -70,6 +86,9 @@ func ImportFile(ctx context.Context, file string, src []byte, o ImportOptions) (
 	g, err := gridOf(file, src, o.Sheet)
 	if err != nil {
 		return nil, err
+	}
+	if o.Command == nil {
+		o.Command = []string{"parley", "import", file}
 	}
 	return importGrid(ctx, g, o).result()
 }
@@ -119,7 +138,7 @@ func importGrid(ctx context.Context, g *grid.Grid, o ImportOptions) *importing {
 		return importInto(ctx, g, o)
 	}
 	x := &importing{}
-	if x.sheet, x.err = positions.Read(g, positions.Options{Roles: o.Roles, Layout: positions.Layout(o.Layout)}); x.err != nil {
+	if x.sheet, x.err = positions.Read(g, o.forSheet(nil)); x.err != nil {
 		return x
 	}
 	x.text, x.assumed = x.sheet.Scenario(o.Name)

@@ -21,8 +21,8 @@ func withTrade(troops, aid string) string {
 var keptTables = [][]string{
 	// Layouts
 	{"Country,Zone,Monitors\nNorth,Wide,Joint\nSouth,Narrow,Nobody\n", "members: [north, south]"},
-	{"Country,North,South\nZone,Wide,Narrow\nMonitors,Joint,Nobody\n", "members: [north, south]"},
-	{"Issue,Zone,Monitors\nNorth,Wide,Joint\nSouth,Narrow,Nobody\n", "members: [north, south]"},
+	{"Country,North,South\nZone,Wide,Narrow\nMonitors,Joint,Nobody\n", "members: [zone, monitors]", "s.csv --layout issues"},
+	{"Issue,Zone,Monitors\nNorth,Wide,Joint\nSouth,Narrow,Nobody\n", "members: [zone, monitors]", "s.csv --layout parties"},
 	{",Aldria,Borvia\nCeasefire,Now,Later\n", "members: [aldria, borvia]"},
 	{",Aldria,Borvia\nEld,Ours,Theirs\n", "REFUSED", "A1: Two layouts fit", "!\nA2", "!--layout chooses"},
 	{"Party,Leader,Zone,Notes\nNorth,N,Wide,a\nSouth,S,Narrow,\nSource: press,,,\n", "members: [north, south]", "B, “Leader”: not read", "--column B=article", "Row 4, "},
@@ -45,7 +45,8 @@ var keptTables = [][]string{
 	{"class,water,aid\nred,n,y\nred,n,?\nblue,y,y\n", "REFUSED", "A1: Several rows of marks have the same name", "!Keep one"},
 	{"Party,water,aid\nred 1,n,y\nred 2,n,?\nblue,y,y\n", "members: [red-1, red-2, blue]"},
 	{"Punkt,Lösung,Nord,Süd\nAmnestie,ja,refuses,\nAmnestie,nein,,refuses\n", "members: [nord, süd]"},
-	{"Eld,Fen,Gap\nEld,Chad,Chad\nMoor,Treaty,0\nMoor,Treaty,100\n", "REFUSED", "REFUSED\nA1: No row has"},
+	{"Eld,Fen,Gap\nEld,Chad,Chad\nMoor,Treaty,0\nMoor,Treaty,100\n", "REFUSED", "REFUSED\nB1: Two layouts fit"},
+	{"Eld,Fen,Gap\nEld,Chad,Chad\nMoor,Treaty,0\nMoor,Pact,100\nMoor,Truce,5\n", "REFUSED", "REFUSED\nA1: No row has"},
 	{"Item,Status\nBlockade,Active\n", "REFUSED", "A1: No column beside the issues", "--column B=party", "!no values"},
 	{"Issue,US Position,UK Position,Triage Impact\nLaw,Ours,Theirs,Yellow\n", "members: [us-position, uk-position]"},
 	// Marks

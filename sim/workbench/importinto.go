@@ -26,7 +26,7 @@ func importInto(ctx context.Context, g *grid.Grid, o ImportOptions) *importing {
 		return x
 	}
 	old := positions.Whole(q.s)
-	if x.sheet, x.err = positions.Read(g, positions.Options{Roles: o.Roles, Layout: positions.Layout(o.Layout), Into: old}); x.err != nil {
+	if x.sheet, x.err = positions.Read(g, o.forSheet(old)); x.err != nil {
 		return x
 	}
 	if len(q.s.Plans) == 0 {
@@ -70,7 +70,9 @@ func (m *merger) merge() (*scenarios.Scenario, error) {
 		m.party(p)
 	}
 	m.drafts()
-	if m.flush(); m.err == nil && checkSize(m.text) != nil {
+	m.date()
+	m.flush()
+	if m.setUnread(m.s.Unread, m.now.UnreadAfter(m.s.Unread)); m.err == nil && checkSize(m.text) != nil {
 		return nil, checkSize(m.text)
 	}
 	return m.pinDrafts()

@@ -1,6 +1,7 @@
 package positions
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/parley-sim/parley/sim/internal/grid"
@@ -12,23 +13,32 @@ type aspect int
 const (
 	noAspect aspect = iota
 	positionAspect
-	redLineAspect
 	otherAspect // such as its interests
+	redLineAspect
+	fallbackAspect
+	bottomLineAspect
+	unknownAspect // "North minimum" beside "North position": it may be a limit
 )
 
+func (a aspect) isLimit() bool { return a >= redLineAspect }
+
 const (
-	positionWords = `(?:(?:opening|stated|current|public) )?positions?|stance|demands?|prefers|preference`
-	redLineWords  = `red[ -]?lines?`
-	aspectWords   = positionWords + `|` + redLineWords + `|fall-?backs?|bottom line|interests?|priority|salience|weight|importance|flexibility|batna|rationale|reasons?|` +
-		`notes?|comments?|remarks?|sources?|confidence`
+	positionWords   = `(?:(?:opening|stated|current|public) )?positions?|stance|demands?|prefers|preference`
+	redLineWords    = `red[ -]?lines?`
+	fallbackWords   = `fall[ -]?backs?`
+	bottomLineWords = `bottom lines?`
+	aspectWords     = positionWords + `|` + redLineWords + `|` + fallbackWords + `|` + bottomLineWords +
+		`|interests?|priority|salience|weight|importance|flexibility|batna|rationale|reasons?|notes?|comments?|remarks?|sources?|confidence`
 )
 
 var (
-	redLineHead  = anyOf(redLineWords + `|` + redLineWords + `\?`)
-	stanceHead   = anyOf(positionWords)
-	aspectHead   = anyOf(aspectWords)
-	aspectAfter  = grid.Pattern(`(?i)^(.+?)(?:['’]s?)?(?: ?\(|[ :,_–—-]+)(` + aspectWords + `)\)?$`) // for a heading as it is written
-	aspectBefore = grid.Pattern(`(?i)^(` + aspectWords + `)(?: of |: ?| [–—-] | ?\()(.+?)\)?$`)
+	redLineHead    = anyOf(redLineWords + `|` + redLineWords + `\?`)
+	fallbackHead   = anyOf(fallbackWords)
+	bottomLineHead = anyOf(bottomLineWords)
+	stanceHead     = anyOf(positionWords)
+	aspectHead     = anyOf(aspectWords)
+	aspectAfter    = grid.Pattern(`(?i)^(.+?)(?:['’]s?)?(?: ?\(|[ :,_–—-]+)(` + aspectWords + `)\)?$`) // for a heading as it is written
+	aspectBefore   = grid.Pattern(`(?i)^(` + aspectWords + `)(?: of |: ?| [–—-] | ?\()(.+?)\)?$`)
 )
 
 // splitAspect divides a heading such as "North red line".
@@ -44,12 +54,48 @@ func splitAspect(heading string) (owner string, a aspect) {
 	switch word = key(word); {
 	case word == "":
 		return heading, noAspect
-	case stanceHead().MatchString(word):
-		return owner, positionAspect
 	case redLineHead().MatchString(word):
 		return owner, redLineAspect
+	case fallbackHead().MatchString(word):
+		return owner, fallbackAspect
+	case bottomLineHead().MatchString(word):
+		return owner, bottomLineAspect
+	case !stanceHead().MatchString(word):
+		return owner, otherAspect
 	}
-	return owner, otherAspect
+	if name, limit := splitAspect(owner); limit.isLimit() { // "North fallback position"
+		return name, limit
+	}
+	return owner, positionAspect
+}
+
+// part names what a column has of its party: "red line".
+func (c *Column) part() string {
+	switch c.aspect {
+	case redLineAspect:
+		return "red line"
+	case fallbackAspect:
+		return "fallback"
+	case bottomLineAspect:
+		return "bottom line"
+	case unknownAspect:
+		return afterOwner(c.Heading, c.owner)
+	}
+	return "position"
+}
+
+var afterName = grid.Pattern(`^(?:['’]s?)?(?: ?\(([^()]+)\)|[ :,_–—-]+(.+))$`)
+
+// afterOwner returns the words of a heading that follow a name, or "" if it does not begin with that name.
+func afterOwner(heading, owner string) string {
+	rest, begins := strings.CutPrefix(heading, owner)
+	if !begins || owner == "" {
+		return ""
+	}
+	if m := afterName().FindStringSubmatch(rest); m != nil {
+		return m[1] + m[2]
+	}
+	return ""
 }
 
 // findAspects gives each column its owner and its aspect. A heading stays whole unless another column has
@@ -70,9 +116,38 @@ func findAspects(columns []*Column) {
 		anyShared = anyShared || c.owner != "" && c.aspect != noAspect && owners[key(c.owner)] > 1
 	}
 	for _, c := range columns {
-		isShared := c.owner != "" && (owners[key(c.owner)] > 1 || c.aspect == redLineAspect || c.aspect == positionAspect && anyShared)
-		if !isShared {
+		isShared := owners[key(c.owner)] > 1 || c.aspect.isLimit() || c.aspect == positionAspect && anyShared
+		if c.owner == "" || !isShared {
 			c.owner, c.aspect = c.Heading, noAspect
+		}
+	}
+}
+
+// findOwners gives a party the further columns that begin with its name, whatever word follows. So "North ideal"
+// beside "North red line" is its position, and "North minimum" beside "North position" is no second party.
+func findOwners(columns []*Column) {
+	own := map[string][]*Column{}
+	for _, c := range columns {
+		own[key(c.owner)] = append(own[key(c.owner)], c)
+	}
+	for _, c := range columns {
+		siblings := own[key(c.owner)]
+		if c.aspect == noAspect || c.aspect == otherAspect || slices.ContainsFunc(siblings, func(o *Column) bool { return o.aspect == noAspect }) {
+			continue // beside "Sudan", "Sudan Liberation Army" is a party
+		}
+		hasPosition := slices.ContainsFunc(siblings, func(o *Column) bool { return o.aspect == positionAspect })
+		for _, o := range columns {
+			part := afterOwner(o.Heading, c.owner)
+			if part == "" || o.aspect > positionAspect || len(own[key(o.owner)]) > 1 || o.owner == c.owner || author().MatchString(o.Heading) {
+				continue
+			}
+			switch {
+			case !hasPosition:
+				o.owner, o.aspect, hasPosition = c.owner, positionAspect, true
+				own[key(c.owner)] = append(own[key(c.owner)], o)
+			case o.aspect == noAspect && !draftHead().MatchString(key(part)) && !analystHead().MatchString(key(part)):
+				o.owner, o.aspect = c.owner, unknownAspect
+			}
 		}
 	}
 }

@@ -125,6 +125,8 @@ func (b *binder) bindList(a, old *Article) {
 
 // bindRange adds the stretches below, between and above those of the sheet.
 func (b *binder) bindRange(a, old *Article) {
+	a.edges = slices.Concat(a.edges, old.edges) // a limit that has not moved is written as it was
+	old.edges = a.edges
 	if a.Unit = cmp.Or(a.Unit, old.Unit); old.stepless && a.Step > old.Step && a.Step%old.Step == 0 && a.Step <= terms.One {
 		b.refine(a, old)
 	}

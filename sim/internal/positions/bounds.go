@@ -1,6 +1,7 @@
 package positions
 
 import (
+	"errors"
 	"slices"
 	"strings"
 
@@ -16,45 +17,80 @@ type bound struct {
 	n      terms.Number
 	row    int
 	trades []trade // if it has any, the party takes what lies beyond it only with them
+
+	hasTwoMeanings bool // "red line: max 600k" can name what is refused, or what is not
 }
 
 var boundGap = grid.Pattern(`; ?|, | and `)
 
-// readBounds reads "max 600k", "needs ≥ 800,000" or "min 5, max 20".
-func (x *partyReader) readBounds(a *Article, row int, s stance) (all []bound) {
+var errNoBound = errors.New("it is no limit on a number")
+
+// boundsIn reads "max 600k", "needs ≥ 800,000" or "min 5, max 20", in every layout. number reads each number.
+func boundsIn(s stance, number func(string) (terms.Number, error)) (all []bound, err error) {
+	parts := boundGap().Split(s.rest, 2)
+	for _, part := range parts {
+		op, written := scenarios.SplitComparison(part)
+		if op == terms.OpIn || op == terms.OpNot || len(parts) > 1 && s.word != "" {
+			return nil, errNoBound
+		}
+		n, err := number(written)
+		if err != nil {
+			return nil, err
+		}
+		b := bound{stance: s, op: op, n: n}
+		b.hasTwoMeanings = s.refuses && b.isInclusive() && (strings.HasPrefix(s.word, "red") || strings.HasPrefix(part, "m"))
+		all = append(all, b)
+	}
+	return all, nil
+}
+
+func (b bound) isInclusive() bool { return b.op == terms.OpAtLeast || b.op == terms.OpAtMost }
+
+// holds reports whether a number meets the comparison.
+func (b bound) holds(n terms.Number) bool {
+	test := terms.Test{Op: b.op, Values: []terms.Value{terms.Quantity(b.n)}}
+	return test.Holds([]terms.Setting{{Value: terms.Quantity(n)}})
+}
+
+// readBounds reads the limits of a cell beside a range.
+func (x *partyReader) readBounds(a *Article, row int, s stance) []bound {
 	cell := grid.Quoted(x.cell(row, x.column))
 	if !a.isRange() {
 		x.mistake(row, x.column, "%s is a limit on a number, but %s is no range. Write refuses at each value that %s rules out.", cell, a.name(), x.p.Name)
 		return nil
 	}
-	parts := boundGap().Split(s.rest, 2)
-	for _, part := range parts {
-		op, number := scenarios.SplitComparison(part)
-		n, inThousands, err := x.numberIn(a, row, x.column, number)
-		inclusive := op == terms.OpAtLeast || op == terms.OpAtMost
-		switch {
-		case op == terms.OpIn || op == terms.OpNot || len(parts) > 1 && s.word != "":
-			x.mistake(row, x.column, "%s is no limit that Parley can read. Write one such as: max 600k, or: min 5, max 20.", cell)
-		case err != nil:
-			x.mistake(row, x.column, "%v.", err)
-		case s.refuses && inclusive && (strings.HasPrefix(s.word, "red") || strings.HasPrefix(part, "m")):
-			x.mistake(row, x.column, "%s has two meanings. Write what %s accepts alone, as in: max %[3]s. Or write what it refuses, as in: refuses more than %[3]s.", cell, x.p.Name, scenarios.WriteNumber(n))
-		default:
-			if all = append(all, bound{stance: s, op: op, n: n, row: row}); inThousands {
-				x.noteCell(row, x.column, "its number was read as %s.", n)
-			}
-		}
+	all, err := boundsIn(s, x.numbersOf(a, row))
+	switch {
+	case errors.Is(err, errNoBound):
+		x.mistake(row, x.column, "%s is no limit that Parley can read. Write one such as: max 600k, or: min 5, max 20.", cell)
+	case err != nil:
+		x.mistake(row, x.column, "%v.", err)
+	case all[0].hasTwoMeanings:
+		x.mistake(row, x.column, "%s has two meanings. Write what %s accepts alone, as in: max %[3]s. Or write what it refuses, as in: refuses more than %[3]s.", cell, x.p.Name, scenarios.WriteNumber(all[0].n))
+		return nil
+	}
+	for i := range all {
+		all[i].row = row
 	}
 	return all
 }
 
+// numbersOf returns what reads the numbers of a cell beside a range.
+func (x *partyReader) numbersOf(a *Article, row int) func(string) (terms.Number, error) {
+	return func(written string) (terms.Number, error) {
+		n, inThousands, err := x.numberIn(a, row, x.column, written)
+		if inThousands {
+			x.noteCell(row, x.column, "its number was read as %s.", n)
+		}
+		return n, err
+	}
+}
+
 // apply marks the rows that a bound is about. Without a word, the party refuses what lies beyond it.
 func (x *partyReader) apply(a *Article, b bound) {
-	test := terms.Test{Op: b.op, Values: []terms.Value{terms.Quantity(b.n)}}
-	holds := func(n terms.Number) bool { return test.Holds([]terms.Setting{{Value: terms.Quantity(n)}}) }
 	if b.n >= a.Min && b.n <= a.Max {
 		at := b.n - (b.n-a.Min)%a.Step
-		if holds(at) != holds(at+a.Step) {
+		if b.holds(at) != b.holds(at+a.Step) {
 			at += a.Step
 		}
 		x.cut(a, at)
@@ -65,7 +101,7 @@ func (x *partyReader) apply(a *Article, b bound) {
 	}
 	for i, row := range a.Rows {
 		switch c := &cells[i]; {
-		case holds(row.From) == (b.word == ""):
+		case b.holds(row.From) == (b.word == ""):
 			continue
 		case b.trades != nil:
 			c.trades, x.hasTrades = append(slices.Clip(c.trades), b.trades...), true
@@ -86,6 +122,17 @@ func (x *partyReader) apply(a *Article, b bound) {
 	case !marked:
 		x.noteCell(b.row, x.column, "it tells no values from %s to %s apart, so nothing is recorded.", a.Min, a.Max)
 	}
+}
+
+// isolate gives a number of a range a row of its own, and returns that.
+func (s *Sheet) isolate(a *Article, n terms.Number) int {
+	s.cut(a, n)
+	s.cut(a, n+a.Step)
+	return a.rowOf(n)
+}
+
+func (a *Article) rowOf(n terms.Number) int {
+	return slices.IndexFunc(a.Rows, func(row Row) bool { return row.From <= n && n <= row.To })
 }
 
 // cut lets a stretch of a range begin at a number.

@@ -23,10 +23,13 @@ func (r *reader) readColumns() {
 	} else {
 		r.readMarks(open)
 	}
-	for _, c := range r.Columns {
+	r.quoteColumns()
+	for _, c := range r.columns {
 		switch c.Role {
 		case RoleArticle:
-			c.Says = text.Count(len(r.Articles), "article")
+			if c.Says = text.Count(len(r.Articles), "article"); r.inWords {
+				c.Says += r.ranges()
+			}
 		case RoleValue:
 			c.Says = "their values" + r.ranges()
 		case RoleWording:
@@ -35,7 +38,6 @@ func (r *reader) readColumns() {
 			c.Says = cmp.Or(c.Says, "notes, which are not read")
 		}
 	}
-	r.Columns = slices.DeleteFunc(r.Columns, func(c *Column) bool { return c.Role == "" })
 	switch {
 	case len(r.mistakes) > 0:
 	case len(r.Parties) == 0 && r.Into == nil:
@@ -47,7 +49,7 @@ func (r *reader) readColumns() {
 
 // endOfHeadings names the cell after the last heading or, in a sheet that was turned, its first party.
 func (r *reader) endOfHeadings() string {
-	if r.source != nil {
+	if r.isTurned {
 		return r.place(0, max(r.title, r.value)+1)
 	}
 	return r.place(r.header, len(r.g.Columns))
@@ -86,14 +88,6 @@ func (r *reader) counted() (rows []int) {
 
 // readMarks reads the columns of a sheet that has a row for each value.
 func (r *reader) readMarks(open []*Column) {
-	isCross := func(word string) bool {
-		return !isTick(word) && againstMark().MatchString(strings.TrimSuffix(word, "\ufe0f"))
-	}
-	r.crosses = slices.ContainsFunc(open, func(c *Column) bool { return r.hasAny(c, isCross) })
-	partyFollows := false
-	for _, c := range slices.Backward(open) {
-		partyFollows = r.settleRole(c, partyFollows) || partyFollows
-	}
 	drafts := map[*Column]*Draft{}
 	for _, c := range open {
 		if c.Role == RoleDraft {
@@ -102,7 +96,7 @@ func (r *reader) readMarks(open []*Column) {
 		}
 	}
 	for _, c := range open { // after the drafts, because a party's limit can cut a row in two
-		if c.Role == RoleParty {
+		if c.Role == RoleParty && !c.aspect.isLimit() {
 			r.readParty(c)
 		}
 	}
@@ -111,71 +105,6 @@ func (r *reader) readMarks(open []*Column) {
 			r.findAuthor(c, d)
 		}
 	}
-}
-
-// contents says what the cells of a column look like.
-type contents struct {
-	filled, ticks, words int  // words: such as "refuses"
-	ones, zeros          int  // 1 and 0, outside ranges
-	picks                int  // numbers that could be a draft's: they repeat their value, or lie in their stretch
-	several              bool // an article has more than one of ones and picks
-}
-
-func (r *reader) contentsOf(c *Column) (x contents) {
-	for _, a := range r.Articles {
-		before := x.ones + x.picks
-		for _, row := range a.Rows {
-			word := r.word(row.at, c.at)
-			if isUnticked(word) {
-				continue
-			}
-			switch x.filled++; {
-			case isTick(word):
-				x.ticks++
-			case stanceOf(word).word != "", tradeStart().MatchString(word):
-				x.words++
-			case a.isRange():
-				if n, _, err := r.numberIn(a, row.at, c.at, word); err == nil && row.From <= n && n <= row.To {
-					x.picks++
-				}
-			case word == "1":
-				x.ones++
-			case word == "0":
-				x.zeros++
-			case word == r.word(row.at, r.value):
-				x.picks++
-			}
-		}
-		x.several = x.several || x.ones+x.picks > before+1
-	}
-	return x
-}
-
-// settleRole tells a draft from a party, and reports whether the column can only be a party. Drafts
-// usually stand before the parties.
-func (r *reader) settleRole(c *Column, partyFollows bool) (certain bool) {
-	head, x := key(c.Heading), r.contentsOf(c)
-	walks := r.walk != 0 && !isBlank(r.word(r.walk, c.at))
-	named := draftHead().MatchString(head) || draftHead().MatchString(key(c.group)) || author().MatchString(head) || assumedFor().MatchString(head)
-	picksOne := !walks && !x.several && x.ones+x.picks > 0 && x.ones+x.picks+x.zeros == x.filled
-	switch known := r.knownRole(head); {
-	case c.Role == RoleBridge:
-		r.mistake(r.body-1, c.at, "The role bridge is for a sheet with one row for each article. Here, give each further value a row.")
-	case c.chosen:
-	case x.filled == 0 && !walks && known == "" && named:
-		c.Role, c.Says = RoleNotes, "a draft without values, which is left out"
-	case known != "":
-		c.Role = known
-	case x.ticks > 0 && (named || !r.crosses), named && x.words == 0 && !walks, picksOne && x.ones+x.zeros == 0:
-		c.Role = RoleDraft
-	case picksOne && partyFollows:
-		c.Role, c.Doubt = RoleDraft, "Each 1 was read as an x, and not as a party’s point."
-	case picksOne:
-		c.Role, c.Doubt = RoleParty, "Its numbers were read as points, and not as the marks of a draft."
-	default:
-		c.Role = RoleParty
-	}
-	return c.Role == RoleParty && (x.words > 0 || walks || x.filled > 0 && !picksOne)
 }
 
 // ranges says which articles were read as ranges.

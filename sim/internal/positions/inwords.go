@@ -26,18 +26,31 @@ type wordReader struct {
 func (r *reader) readInWords(open []*Column) {
 	x := &wordReader{reader: r, holders: r.holders(open)}
 	x.names = namesOf(x.holders)
+	for _, h := range x.holders {
+		if h.party == nil {
+			r.addPart(x.partyOf(h), h.column)
+		}
+	}
+	r.Articles = slices.DeleteFunc(r.Articles, x.quoteRow)
 	rows := each(r.Articles, func(a *Article) []*position { return x.positions(a.Rows[0].at) })
-	keys := each(rows, partyKeys)
+	keys := make([][]string, len(rows))
+	for i, a := range r.Articles {
+		if !x.readRangeRow(a, rows[i]) {
+			keys[i] = partyKeys(rows[i])
+		}
+	}
 	x.marking = markingOf(keys)
 	allAreMarks := !slices.ContainsFunc(keys, func(row []string) bool { return x.marking.count(row)[noSide] > 0 && !x.marking.isRow(row, false) })
 	marked := 0
 	for i, a := range r.Articles {
 		old := r.known[key(a.Title)]
 		a.isMarked = x.marking.isRow(keys[i], allAreMarks) && len(keys[i]) > 0 && (old == nil || old.Kind == terms.KindFlag)
-		if a.isMarked {
+		switch {
+		case a.isRange():
+		case a.isMarked:
 			marked++
 			x.readMarkRow(a, rows[i])
-		} else {
+		default:
 			x.readWordRow(a, rows[i])
 		}
 	}
@@ -54,7 +67,7 @@ func (r *reader) readInWords(open []*Column) {
 		r.note("%s", x.marking.note(marked))
 	}
 	if x.marking.scale {
-		r.note("Numbers were read as the names of values, and give no limits. For marks, use only 1 (for), 0 (neutral) and -1 (against).")
+		r.note("Numbers alone give no limits. For marks, use only 1 (for), 0 (neutral) and -1 (against).")
 	}
 	if x.likes != nil {
 		r.note("Read as the value of another: %s.", text.Join(x.likes, "and"))
@@ -82,7 +95,7 @@ func (x *wordReader) readMarkRow(a *Article, row []*position) {
 		}
 		switch {
 		case s.kind == noSide && !isBlank(p.word):
-			x.noteCell(at, p.column.at, "it is neither for nor against, so nothing is recorded.")
+			x.quote(a, p.party, at, p.column, "it is neither for nor against, so it is not read.")
 		case s.accepts && s.unsure && p.conditions == nil:
 			x.unknown = append(x.unknown, x.place(at, p.column.at))
 		case s.refuses:
@@ -101,7 +114,7 @@ func (x *wordReader) readMarkRow(a *Article, row []*position) {
 			cells[0] = Cell{Needs: p.need}
 		}
 		p.party.Cells[a] = cells
-		x.readRedLine(a, p)
+		x.readLimits(a, p, row)
 	}
 }
 
@@ -129,30 +142,33 @@ func (x *wordReader) readWordRow(a *Article, row []*position) {
 			x.noteCell(at, p.column.at, "most of its row is in words, so it was read as the name of a value.")
 		}
 	}
-	if len(a.Rows) == 0 {
-		x.noteRow(at, "it has no values, so it is not read.")
-		return
+	for _, p := range row {
+		for _, l := range x.limitCells(p) {
+			value := x.fallbackOf(a, l, row)
+			if _, seen := rows[key(value)]; value != "" && !seen {
+				rows[key(value)], a.Rows = len(a.Rows), append(a.Rows, Row{Label: value, at: at})
+			}
+		}
 	}
 	for _, p := range row {
-		if p.party != nil {
+		if p.party != nil && len(a.Rows) > 0 {
 			p.party.Cells[a] = make([]Cell, len(a.Rows))
 		}
 	}
 	for _, p := range row {
-		party := x.partyOf(p.holder)
-		if c, set := p.draft.Choices[a]; set && p.need != 0 && party != nil {
-			party.Cells[a][c.Row].Needs = p.need
-		} else if set && p.need != 0 {
-			x.noteCell(at, p.column.at, "it is in no party’s column, so its red line is not read.")
-		}
-		x.readRedLine(a, p)
+		x.readNeed(a, p)
+		x.readLimits(a, p, row)
+	}
+	if len(a.Rows) == 0 {
+		x.noteRow(at, "it has no values, so it is no article.")
+		return
 	}
 	if a.readFlag() {
 		return
 	}
 	a.Kind = terms.KindChoice
 	if len(a.Rows) == 1 && x.Into == nil {
-		x.Notes = append(x.Notes, x.widen(a))
+		x.note("%s", x.widen(a))
 	}
 }
 
@@ -165,33 +181,6 @@ func (x *wordReader) partyOf(h *holder) *Party {
 		return first(x.Parties, func(p *Party) bool { return bare(p.Name) == bare(m[2]) })
 	}
 	return nil
-}
-
-// readRedLine reads a party's cell in its column of red lines. Analysts write there both what a party must
-// have and what it rules out. So only its own position is a need, and only another value of the row a refusal.
-func (x *wordReader) readRedLine(a *Article, p *position) {
-	if p.redLines == nil {
-		return
-	}
-	word := x.word(p.row, p.redLines.at)
-	value := strings.TrimSpace(questionMarks.Replace(word))
-	limit, s := stance{unsure: value != word}.limit(), sideOf(word)
-	named := slices.IndexFunc(a.Rows, func(row Row) bool { return key(row.Label) == value })
-	own, hasOwn := p.draft.Choices[a]
-	cells, isTicked := p.party.Cells[a], s.accepts || isX(value) || redLineHead().MatchString(value)
-	switch {
-	case isBlank(word), value == "none" && named < 0, s.kind == likelySide && s.refuses && (named < 0 || a.isMarked):
-	case unknown().MatchString(word):
-		x.unknown = append(x.unknown, x.place(p.row, p.redLines.at))
-	case hasOwn && a.isMarked && own.Row == 1 && isTicked: // it refuses yes already
-	case hasOwn && (named == own.Row || isTicked && named < 0):
-		cells[own.Row] = Cell{Needs: limit}
-	case hasOwn && named >= 0:
-		cells[named].Refuses = limit
-		x.noteCell(p.row, p.redLines.at, "it was read as a value that %s refuses.", p.party.Name)
-	default:
-		x.noteCell(p.row, p.redLines.at, "it is not read, because %s could need this or refuse it. Repeat its own position for a need, or that of another for a refusal.", p.party.Name)
-	}
 }
 
 // readConditions reads the trades of a row, once all articles have their values.
@@ -213,6 +202,9 @@ func (x *wordReader) readConditions(a *Article, row []*position) {
 func (x *wordReader) addDrafts() {
 	var assumed *Party
 	for _, h := range x.holders {
+		for _, c := range h.limits {
+			c.Says = limitsOf(h.party, c)
+		}
 		c, d := h.column, h.draft
 		switch {
 		case c == nil:
@@ -224,7 +216,7 @@ func (x *wordReader) addDrafts() {
 			x.Drafts = append(x.Drafts, d)
 			x.findAuthor(c, d)
 		case len(d.Choices) == 0, d.isAssumed && !h.inWords:
-			c.Says = "a party " + h.party.summary()
+			c.Says = "a party " + h.party.summaryInWords()
 		default:
 			x.Drafts, c.Says = append(x.Drafts, d), "a party, and its paper"
 			if d.isAssumed {
@@ -232,7 +224,7 @@ func (x *wordReader) addDrafts() {
 			}
 			c.Says += x.gaps(d, ", which leaves out ")
 			if h.party.count(Cell.IsLimit) > 0 {
-				c.Says += "; it " + strings.TrimPrefix(h.party.summary(), "that ")
+				c.Says += "; it " + strings.TrimPrefix(h.party.summaryInWords(), "that ")
 			}
 		}
 	}
@@ -241,6 +233,19 @@ func (x *wordReader) addDrafts() {
 			grid.Quoted(assumed.Name+" (by "+assumed.Name+")"))
 		x.note("A position says what a party wants, and not what it refuses. For a need, write (red line) after it.")
 	}
+}
+
+// summaryInWords does not count the stretches of a range, which a sheet in words does not show.
+func (p *Party) summaryInWords() string {
+	rest, bounds := &Party{Cells: map[*Article][]Cell{}}, 0
+	for a, cells := range p.Cells {
+		if len(a.Rows) > 0 && a.isRange() && slices.ContainsFunc(cells, Cell.IsLimit) {
+			bounds++
+		} else {
+			rest.Cells[a] = cells
+		}
+	}
+	return rest.summary(bounds)
 }
 
 // widen gives a choice with one value a second, since a choice needs two. It returns a note.

@@ -38,7 +38,7 @@ func (b *binder) keepCells() {
 			}
 		}
 	}
-	hasLimits := slices.ContainsFunc(b.Parties, func(p *Party) bool { return p.count(Cell.IsLimit) > 0 })
+	hasLimits := b.Unread != nil || slices.ContainsFunc(b.Parties, func(p *Party) bool { return p.count(Cell.IsLimit) > 0 })
 	hasTrades := slices.ContainsFunc(b.Parties, func(p *Party) bool { return p.count(func(c Cell) bool { return c.trades != nil }) > 0 })
 	for _, p := range b.Parties {
 		if old := b.old.Party(p.ID); old != nil {
@@ -49,14 +49,17 @@ func (b *binder) keepCells() {
 }
 
 // cutAtTrades lets a stretch of a range begin wherever a trade of the scenario begins or ends, so
-// that a trade which stays keeps all its numbers.
+// that a trade which stays keeps all its numbers. A sheet in words can hide more, so it gets all stretches.
 func (b *binder) cutAtTrades(a, old *Article) {
-	if !a.isRange() || !old.isRange() || a.Step != old.Step || (a.Min-old.Min)%a.Step != 0 {
+	if !a.isRange() || !old.isRange() {
+		return
+	}
+	if hasOldNumbers := a.Step == old.Step || b.inWords; !hasOldNumbers || (a.Min-old.Min)%a.Step != 0 {
 		return
 	}
 	for j := 1; j < len(old.Rows); j++ {
 		changes := func(p *Party) bool { return !reflect.DeepEqual(p.Cells[old][j-1].trades, p.Cells[old][j].trades) }
-		if slices.ContainsFunc(b.old.Parties, changes) {
+		if b.inWords || slices.ContainsFunc(b.old.Parties, changes) {
 			b.cut(a, old.Rows[j].From)
 		}
 	}
@@ -83,7 +86,7 @@ func (k *keeper) keepParty() {
 	k.isOwn = len(k.Parties) == 1 && !k.inWords && k.p.count(func(c Cell) bool { return c.Refuses == Unsure || c.Needs == Unsure }) == 0
 	for a, old := range k.was {
 		cells := k.p.Cells[a]
-		hasNeed := needOf(cells) != 0
+		hasNeed := needOf(cells) != 0 || a.isRange() && slices.ContainsFunc(cells, Cell.IsLimit)
 		for i, row := range a.Rows {
 			j := oldRow(old, row)
 			switch {
@@ -125,22 +128,28 @@ func (k *keeper) keepUnshown(c *Cell, was Cell) {
 }
 
 // overlay returns the old cell j of an article, with what a sheet in words says about it. That has no points,
-// and of limits only marks, a need for one value, and a column of red lines.
+// and of limits only marks, bounds, a need for one value, and columns of red lines and fallbacks.
 func (k *keeper) overlay(a *Article, c Cell, old []Cell, j int, hasNeed bool) Cell {
 	now := old[j]
 	needs := len(slices.DeleteFunc(slices.Clone(old), func(c Cell) bool { return c.Needs == 0 }))
+	hasRedLines, hasFallbacks := k.parts[part{k.p, "red line"}], k.parts[part{k.p, "fallback"}]
 	switch {
 	case a.isMarked && k.was[a].Rows[j].Value == "true":
 		now.Refuses, now.Needs, now.Accepts = c.Refuses, c.Needs, c.Accepts
 	case c.IsLimit():
 		now.Refuses, now.Needs, now.Accepts = c.Refuses, c.Needs, false
-	case hasNeed, needs == 1 && k.liftsNeeds:
+	case a.isRange() && (hasNeed || k.liftsNeeds):
+		now.Refuses, now.Needs = 0, 0
+	case hasNeed, k.liftsNeeds && (needs == 1 || hasFallbacks):
 		now.Needs = 0
-	case now.Needs != 0 && !k.liftsNeeds:
+	case !k.liftsNeeds && (now.Needs != 0 || a.isRange() && now.Refuses != 0 && !hasRedLines):
 		k.keptNeed = true
 	}
-	if k.p.hasRedLines && !a.isMarked {
+	if hasRedLines && !a.isMarked {
 		now.Refuses = c.Refuses
+	}
+	if (hasFallbacks || c.Accepts) && !a.isMarked {
+		now.Accepts = c.Accepts
 	}
 	if c.trades != nil || k.liftsTrades {
 		now.trades = c.trades

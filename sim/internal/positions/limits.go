@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 )
 
@@ -77,6 +78,12 @@ func (a *Article) among(rows []Row) []string {
 // second comparison stands under the key "term".
 func (a *Article) within(row Row) string {
 	from, to := fmt.Sprintf(`%s: ">= %s"`, a.ID, scenarios.WriteNumber(row.From)), fmt.Sprintf(`%s: "<= %s"`, a.ID, scenarios.WriteNumber(row.To))
+	if below := row.From - a.Step; slices.Contains(a.edges, edge{terms.OpMore, below}) { // her 50, and not 51
+		from = fmt.Sprintf(`%s: "> %s"`, a.ID, scenarios.WriteNumber(below))
+	}
+	if above := row.To + a.Step; slices.Contains(a.edges, edge{terms.OpLess, above}) {
+		to = fmt.Sprintf(`%s: "< %s"`, a.ID, scenarios.WriteNumber(above))
+	}
 	switch {
 	case row.To == a.Max:
 		return "{" + from + "}"

@@ -22,15 +22,15 @@ var (
 	oneGroup       = grid.Pattern(`^(-?[1-9]\d{0,2})([.,])(\d{3})($|[^\d.,].*)`)
 	computed       = grid.Pattern(`^-?\d+[.,]\d{7,}$`)
 	stepWords      = grid.Pattern(`(?i)^(.*[^,]),? (?:by|in steps of) ([$€£]?\p{Nd}.*)$`)
-	leadingDash    = grid.Pattern(`(^|to )[–—‒]([$€£]?\d)`)
+	leadingDash    = grid.Pattern(`(^|to )\p{Pd}([$€£]?\p{Nd})`)
 	currencies     = strings.NewReplacer("$", "", "€", "", "£", "", "−", "-")
 )
 
-// plainSigns takes the currencies out of a number, and makes a dash before it a minus.
+// plainSigns takes the currencies out of a number, and makes a dash before its digits a minus.
 func plainSigns(s string) string { return currencies.Replace(withMinus(s)) }
 
 func withMinus(s string) string {
-	if !strings.ContainsAny(s, "–—‒") {
+	if !strings.ContainsFunc(s, func(r rune) bool { return r > unicode.MaxASCII && unicode.Is(unicode.Pd, r) }) {
 		return s
 	}
 	return leadingDash().ReplaceAllString(s, "$1-$2")

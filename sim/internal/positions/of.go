@@ -128,6 +128,11 @@ func (sh *Sheet) add(s *scenarios.Scenario, w report.Words, t *terms.Term, tests
 		if a.stepless = a.Step == 0; a.stepless {
 			a.Step = grainOf(append(named, terms.Quantity(t.Min), terms.Quantity(t.Max)))
 		}
+		for _, test := range tests {
+			if test.Op == terms.OpMore || test.Op == terms.OpLess {
+				a.edges = append(a.edges, edge{test.Op, test.Values[0].Quantity})
+			}
+		}
 		choices = feasible.Stretches(&a.Term, tests)
 		for i, c := range choices {
 			a.Rows = append(a.Rows, Row{Label: a.stretchLabel(c, i == 0), From: c.Low.Quantity, To: c.High.Quantity})

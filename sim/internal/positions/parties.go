@@ -35,6 +35,11 @@ func (r *reader) readParty(c *Column) {
 	for _, a := range r.Articles {
 		x.readArticle(a)
 	}
+	for _, limits := range r.columns {
+		if limits.Role == RoleParty && limits.aspect.isLimit() && limits.owner == c.Heading {
+			r.readBesideValues(x.p, limits)
+		}
+	}
 	if word := r.word(r.walk, c.at); r.walk != 0 && !x.isEmpty(r.walk) {
 		x.p.WalkAway = new(x.points(r.walk, stanceOf(word).rest))
 		x.isPoints(*x.p.WalkAway)
@@ -48,7 +53,7 @@ func (r *reader) readParty(c *Column) {
 		}
 	}
 	x.settleDoubts()
-	c.Says = "a party " + x.p.summary()
+	c.Says = "a party " + x.p.summary(0)
 	if r.Into == nil && x.p.WalkAway == nil && x.p.count(func(c Cell) bool { return c.Scored }) > 0 {
 		c.Says += ", which decide nothing without the row " + text.Quoted(walksAway)
 	}
@@ -106,6 +111,10 @@ func (x *partyReader) readRow(a *Article, row Row) (Cell, []bound) {
 	}
 	word, conditions := cutTrades(x.word(row.at, x.column))
 	s := stanceOf(word)
+	if value, limit := cutRedLine(word); limit != 0 && isLimitText(value) { // "at least 60% (red line)"
+		s = stanceOf(value)
+		s.unsure = s.unsure || limit == Unsure
+	}
 	if s.word == "" && !isNumeral(word) && sideOf(word).kind >= likelySide && word != "false" {
 		s = sideOf(word).stance
 	}
@@ -203,8 +212,8 @@ func (p *Party) count(is func(Cell) bool) (n int) {
 	return n
 }
 
-// summary says what a party's column holds.
-func (p *Party) summary() string {
+// summary says what a party's column holds, beside its limits on some numbers.
+func (p *Party) summary(bounds int) string {
 	var all []string
 	add := func(n int, before, noun, after string) {
 		if n > 0 {
@@ -218,6 +227,7 @@ func (p *Party) summary() string {
 	add(p.count(func(c Cell) bool { return c.Refuses == Firm }), "refuses ", "value", "")
 	add(p.count(func(c Cell) bool { return c.Refuses == Unsure }), "may refuse ", "value", "")
 	add(p.count(func(c Cell) bool { return c.trades != nil && c.Refuses != Firm }), "takes ", "value", " only in a trade")
+	add(bounds, "has limits on ", "number", "")
 	add(needs[Firm], "has needs on ", "article", "")
 	add(needs[Unsure], "may have needs on ", "article", "")
 	add(p.count(func(c Cell) bool { return c.Accepts }), "accepts ", "value", "")

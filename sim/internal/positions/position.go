@@ -17,6 +17,10 @@ type position struct {
 	need       Limit
 	conditions []string // see cutTrades
 	like       *holder  // it has the value of that one
+	hidesLimit bool     // it speaks of a red line, but not as a remark after the value
+
+	cells      []limitCell // see limitCells
+	limitsRead bool
 }
 
 var (
@@ -74,7 +78,7 @@ func (x *wordReader) position(h *holder, row int) *position {
 	case m != nil && (strings.EqualFold(m[1], "same as") || acronym().MatchString(m[2])):
 		x.noteCell(row, h.column.at, "no single party is called %s, so these words were read as a value.", grid.Quoted(m[2]))
 	case namesRedLine().MatchString(word) && sideOf(word).kind == noSide:
-		x.noteCell(row, h.column.at, "all of it was read as a value. For a need, write (red line) after the value.")
+		p.hidesLimit = true
 	}
 	p.label, p.word = label, word
 	return p
@@ -82,16 +86,25 @@ func (x *wordReader) position(h *holder, row int) *position {
 
 // cutRemarks reads "(red line)" and a trade, and returns the cell without them.
 func (p *position) cutRemarks(label string) string {
-	if remark := redLineRemark().FindString(label); remark != "" && remark != label {
-		label = strings.TrimSpace(strings.Replace(label, remark, "", 1))
-		p.need = stance{unsure: strings.Contains(remark, "?")}.limit()
-	}
+	label, p.need = cutRedLine(label)
 	m := tradeRemark().FindStringSubmatch(label)
 	if m == nil {
 		return label
 	}
 	_, p.conditions = cutTrades(key(m[1] + m[2]))
 	return cmp.Or(strings.TrimSuffix(label, m[0]), onlyTrade)
+}
+
+// cutRedLine returns a cell without the remark "(red line)", and the limit that this stands for.
+func cutRedLine(cell string) (string, Limit) {
+	if !strings.Contains(strings.ToLower(cell), "line") {
+		return cell, 0
+	}
+	remark := redLineRemark().FindString(cell)
+	if remark == "" || remark == cell {
+		return cell, 0
+	}
+	return strings.TrimSpace(strings.Replace(cell, remark, "", 1)), stance{unsure: strings.Contains(remark, "?")}.limit()
 }
 
 // onlyTrade stands for a cell that has a trade and no value: it is the mark that records nothing more.

@@ -2,6 +2,7 @@
 // sim/workbench/SPREADSHEETS.md describes its layouts. The package has no files, and does not play
 // scenarios.
 //
+// A sheet is read in two steps: [guess] finds its shape, and [read] takes the cells in that shape.
 // Every cell that is not empty ends up in the [Sheet], in a note that names it or its row or its
 // column, or in a mistake.
 package positions
@@ -20,18 +21,23 @@ import (
 type Sheet struct {
 	Layout   Layout // "" if none was found
 	Title    string // above the headings; can be ""
+	AsOf     string // the date above the headings; can be ""
 	Articles []*Article
 	Drafts   []*Draft
 	Parties  []*Party
 	Columns  []*Column // how each column was read
 	Notes    []string  // what was not read, or could mean something else
 
+	Unread []Unread // the limits that stay in their author's words
+
 	HasWalkAways bool // it has the row for them
 	HasWording   bool // it has the column for it
 	inWords      bool // it has one row for each article, and positions in words or marks
 	hasTrades    bool // an empty cell of it says that there is no trade
 
-	byName map[string][]*Article // see articleNamed
+	wordRows map[string]bool       // in words: the keys of the titles of all rows, also of those without values
+	parts    map[part]bool         // the columns that can have unread cells
+	byName   map[string][]*Article // see articleNamed
 }
 
 // Article is a term, and its rows.
@@ -41,7 +47,15 @@ type Article struct {
 	stepless   bool            // the scenario has no step, so Step is the finest that its numbers need
 	labels     map[string]bool // see hasLabel
 	number     string          // from a column such as "No."
+	edges      []edge          // the bounds that its limits name: see within
+	sheetRows  []int           // the rows of the table from which it was read
 	isMarked   bool            // it is a row of marks for and against
+}
+
+// edge is a comparison with which a limit begins or ends, such as "> 50".
+type edge struct {
+	op terms.Op
+	n  terms.Number
 }
 
 // Row is a value of an article, or a stretch of a range.
@@ -73,11 +87,10 @@ type Choice struct {
 
 // Party is a column with positions.
 type Party struct {
-	ID, Name    string
-	Cells       map[*Article][]Cell // one for each row
-	WalkAway    *terms.Number
-	noVote      bool
-	hasRedLines bool // it has a column for them
+	ID, Name string
+	Cells    map[*Article][]Cell // one for each row
+	WalkAway *terms.Number
+	noVote   bool
 }
 
 // Cell is what a party makes of a value.
@@ -127,13 +140,12 @@ type Column struct {
 	Doubt   string `json:"doubt"` // a sentence, if it could have another role
 	Instead Role   `json:"-"`     // that role; "" for a party, or of a party a draft
 
-	at     int    // in the grid
-	group  string // the heading above its own, such as Drafts
-	owner  string // its heading without the aspect
-	aspect aspect
-	isMade bool // it has the red lines of a party that has a row, so the sheet has no such heading
-	wanted Role // what the user has asked for
-	chosen bool // it has got that role
+	at       int    // in the grid
+	group    string // the heading above its own, such as Drafts
+	owner    string // its heading without the aspect
+	aspect   aspect
+	isMade   bool // it has the limits of a party that has a row, so the sheet has no such heading
+	isQuoted bool // it has limits of no known party, which the briefing quotes
 }
 
 func (c *Column) String() string {

@@ -1,7 +1,7 @@
 package positions
 
 import (
-	"fmt"
+	"cmp"
 	"slices"
 	"strings"
 	"unicode"
@@ -19,172 +19,98 @@ const (
 	maxParties  = 999 // beside the mediator
 )
 
-const maxMistakes = 20
-
 // Options say more about a sheet than its cells do.
 type Options struct {
 	Roles  []string // such as "C=notes" or "Priority=party"
 	Layout Layout   // "": the one that fits
+
+	// Command is the command line that reads the sheet, which a question repeats with each answer. It is "" in the page.
+	Command string
 
 	// Into is the sheet of the scenario into which this one returns, or nil. What it has keeps its role,
 	// and the sheet can be a part of it.
 	Into *Sheet
 }
 
-type reader struct {
-	*Sheet
-	Options
-	habit
-	g            *grid.Grid
-	words        [][]string // the key of each cell; "" if it is struck out
-	header, body int        // the first row of the headings, and the row below them
-	title, value int        // the columns Article and Value; -1: there is none
-	walk         int        // the row "Walks away below"; 0: there is none
-	guessed      string     // says which columns were taken for Article and Value, if no heading tells
-	unknown      []string   // the cells that say that a position is not known
-	rounded      []string   // the pasted points whose stored numbers are not known
-	source       []*Column  // those of the sheet, if it has been turned; else nil
-	unmatched    []string   // the Roles for columns that only the turned sheet can have
-	crosses      bool       // some column has marks against a value, so a tick is a mark for it
-	known        map[string]*Article
-	mistakes     Mistakes
+// Read reads a spreadsheet. If the error is [Mistakes], the sheet has only its layout, columns and notes.
+func Read(g *grid.Grid, o Options) (*Sheet, error) {
+	t := newTable(g, remembered(key))
+	t.notes = slices.Concat(g.Notes, t.notes)
+	s, mistakes := guess(t, o)
+	t = t.withShape(s)
+	if mistakes != nil {
+		return &Sheet{Layout: s.layout, Columns: t.columns, Notes: t.notes}, mistakes
+	}
+	return read(t, s, o.Into)
 }
 
-// Read reads a spreadsheet. If the error is [Mistakes], the sheet has only its columns and notes.
-func Read(g *grid.Grid, o Options) (*Sheet, error) {
-	r := &reader{Sheet: &Sheet{Notes: slices.Clone(g.Notes)}, Options: o, g: g, known: map[string]*Article{}}
-	if o.Into != nil {
-		for _, a := range o.Into.Articles {
-			r.known[key(a.Title)] = a
+// reader reads the cells of a table that has a column for each party, and a role for each column.
+type reader struct {
+	*Sheet
+	table
+	Into        *Sheet
+	known       map[string]*Article // those of Into, by the keys of their titles
+	allArticles []*Article          // also the rows in words that turn out to be none
+	walk        int                 // the row "Walks away below"; 0: there is none
+	unknown     []string            // the cells that say that a position is not known
+	rounded     []string            // the pasted points whose stored numbers are not known
+}
+
+// read reads a table in the shape that it has been given.
+func read(source table, s shape, into *Sheet) (*Sheet, error) {
+	sheet := &Sheet{Layout: s.layout}
+	sheet.Title, sheet.AsOf = source.readTitle()
+	t := source
+	if s.layout.hasPartiesInRows() {
+		var ok bool
+		if t, ok = source.turned(s.layout); !ok {
+			return &Sheet{Layout: s.layout, Columns: source.columns, Notes: source.notes}, source.mistakes
 		}
+		t.setColumns(s.names)
+	}
+	sheet.inWords = t.value < 0
+	r := &reader{Sheet: sheet, table: t, Into: into, known: map[string]*Article{}}
+	for _, a := range cmp.Or(into, &Sheet{}).Articles {
+		r.known[key(a.Title)] = a
 	}
 	// After a mistake, the next step would not know what the cells mean.
-	for _, step := range []func(){r.readWords, r.findHeadings, r.chooseLayout, r.readHeadings, r.findArticles, r.checkFormulas, r.readValues, r.readColumns} {
-		step()
-		if len(r.mistakes) > 0 {
-			if r.guessed != "" {
-				r.mistakes = slices.Insert(r.mistakes, 0, r.guessed) // it can be the cause of the others
-			}
-			return &Sheet{Layout: r.Sheet.Layout, Columns: r.allColumns(), Notes: r.Notes}, r.mistakes
+	for _, step := range []func(){r.findArticles, r.checkFormulas, r.readValues, r.readColumns, r.noteGaps} {
+		if step(); len(r.mistakes) > 0 {
+			break
 		}
 	}
+	sheet.Columns, sheet.Notes = r.shownColumns(source.columns), r.notes
+	if len(r.mistakes) == 0 {
+		return sheet, nil
+	}
+	if s.doubt != "" {
+		r.mistakes = slices.Insert(r.mistakes, 0, s.doubt)
+	}
+	return &Sheet{Layout: s.layout, Columns: sheet.Columns, Notes: r.notes}, r.mistakes
+}
+
+func (r *reader) noteGaps() {
 	if len(r.unknown) > 0 {
 		r.note("Not known, so nothing is recorded: %s.", text.Join(slices.Compact(r.unknown), "and"))
 	}
 	if len(r.rounded) > 0 {
 		r.note("The paste has points only as they are shown, as in %s: a 20 can be a rounded 19.6. For the stored numbers, open the workbook itself.", r.rounded[0])
 	}
-	r.Columns = r.allColumns()
-	return r.Sheet, nil
-}
-
-// allColumns returns the columns of the sheet and, if it has been turned, its parties and drafts after them.
-func (r *reader) allColumns() []*Column {
-	if r.source == nil {
-		return r.Columns
-	}
-	isEmpty := func(c *Column) bool { return c.Heading == "" && c.Role == RoleNotes }
-	isMade := func(c *Column) bool { return c.isMade }
-	return append(slices.DeleteFunc(r.source, isEmpty), slices.DeleteFunc(r.Columns[max(r.title, r.value)+1:], isMade)...)
-}
-
-func (r *reader) readWords() {
-	var numbers []string
-	r.words = nil
-	for _, row := range r.g.Cells {
-		words, struck := make([]string, len(row)), []string(nil)
-		for j, c := range row {
-			switch {
-			case c == nil, c.Struck && c.Copy:
-			case c.Struck:
-				struck = append(struck, c.Name()+" "+grid.Quoted(c.Text))
-			case c.Copy && len(c.Text) > 1000: // else the work would grow with the area under a long text
-				words[j] = "…"
-			default:
-				if words[j] = key(c.Text); c.Kind == grid.Text && strings.ContainsAny(words[j], ".,") {
-					numbers = append(numbers, words[j])
-				}
-			}
-		}
-		if r.words = append(r.words, words); struck != nil {
-			r.note("Struck out, so it does not count: %s.", text.Join(struck, "and"))
-		}
-	}
-	r.habit = habitOf(numbers)
-}
-
-// cell returns the text of a cell. It is "" if the cell is struck out, or if the column is -1.
-func (r *reader) cell(row, column int) string {
-	if r.word(row, column) == "" {
-		return ""
-	}
-	return r.g.Cells[row][column].Text
-}
-
-// word returns the key of a cell.
-func (r *reader) word(row, column int) string {
-	if column < 0 {
-		return ""
-	}
-	return r.words[row][column]
-}
-
-func (r *reader) isStruck(row, column int) bool {
-	return column >= 0 && r.g.Cells[row][column] != nil && r.g.Cells[row][column].Struck
-}
-
-// place returns the name of a cell, such as D2. It can lie just outside the grid.
-func (r *reader) place(row, column int) string {
-	at := func(all []int, i int) int {
-		if last := len(all) - 1; i > last {
-			return all[last] + 1
-		}
-		return all[i]
-	}
-	if row < len(r.g.Rows) && column < len(r.g.Columns) && r.g.Cells[row][column] != nil {
-		return r.g.Cells[row][column].Name() // of a merged range, the cell in which one types
-	}
-	return (&grid.Cell{Row: at(r.g.Rows, row), Column: at(r.g.Columns, column)}).Name()
-}
-
-// line returns the number of a row in the spreadsheet.
-func (r *reader) line(row int) int { return r.g.Rows[row] + 1 }
-
-func (r *reader) mistake(row, column int, format string, args ...any) {
-	r.mistakeAt(r.place(row, column), format, args...)
-}
-
-func (r *reader) mistakeAt(cell, format string, args ...any) {
-	switch n := len(r.mistakes); {
-	case n < maxMistakes:
-		m := cell + ": " + text.UpperFirst(fmt.Sprintf(format, args...))
-		if !slices.Contains(r.mistakes, m) {
-			r.mistakes = append(r.mistakes, m)
-		}
-	case n == maxMistakes:
-		r.mistakes = append(r.mistakes, "There are more mistakes.")
+	if len(r.Unread) > 0 {
+		r.note("Your briefing quotes %s that Parley could not read.", text.Count(len(r.Unread), "cell"))
 	}
 }
 
-func (r *reader) note(format string, args ...any) {
-	r.Notes = append(r.Notes, fmt.Sprintf(format, args...))
-}
-
-// noteCell says something about a cell, if it is not empty.
-func (r *reader) noteCell(row, column int, format string, args ...any) {
-	if r.word(row, column) != "" {
-		r.note("%s, %s: %s", r.place(row, column), grid.Quoted(r.cell(row, column)), fmt.Sprintf(format, args...))
+// shownColumns returns the columns of the sheet and, if it has been turned, its parties and drafts after them.
+func (r *reader) shownColumns(source []*Column) []*Column {
+	all := source
+	if r.isTurned {
+		all = slices.Concat(source, r.columns[max(r.title, r.value)+1:])
 	}
-}
-
-// noteRow says something about a row, which it names by its first cell.
-func (r *reader) noteRow(row int, says string) {
-	c := first(r.g.Cells[row], func(c *grid.Cell) bool { return c != nil && !c.Copy })
-	if c != nil && r.source != nil {
-		r.note("%s, %s: %s", c.Name(), grid.Quoted(c.Text), says)
-	} else if c != nil {
-		r.note("Row %d, %s: %s", r.line(row), grid.Quoted(c.Text), says)
-	}
+	return slices.DeleteFunc(all, func(c *Column) bool {
+		isEmpty := c.Heading == "" && (r.isTurned && c.Role == RoleNotes || c.Says == "" && len(r.mistakes) == 0)
+		return isEmpty || c.isMade
+	})
 }
 
 // checkFormulas refuses the cells that count, and whose content is not known.
@@ -196,9 +122,9 @@ func (r *reader) checkFormulas() {
 		}
 	}
 	for _, i := range rows {
-		for _, c := range r.Columns {
+		for _, c := range r.columns {
 			switch x := r.g.Cells[i][c.at]; {
-			case x == nil || x.Struck || c.Role == RoleNotes || i < r.header:
+			case x == nil || x.Struck || c.Role == RoleNotes && !c.isQuoted || i < r.header:
 			case strings.ContainsRune(x.Text, unicode.ReplacementChar):
 				r.mistake(i, c.at, "A letter was lost here when the file was saved or converted. Type it again, and save the file as UTF-8.")
 			case x.Kind != grid.Failed:

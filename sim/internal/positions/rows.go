@@ -30,6 +30,7 @@ func (r *reader) findArticles() {
 		r.mistake(r.header, r.title, "No column beside the issues is read as a party or a draft. Head a column with the name of each party.")
 		return
 	}
+	x.others = append(x.others, r.quotedColumns()...)
 	for i := r.body; i < len(r.words); i++ {
 		x.hasWalk = x.hasWalk || walkRow().MatchString(cmp.Or(r.word(i, r.title), r.word(i, r.value)))
 		x.titled[r.word(i, r.title)]++
@@ -42,6 +43,11 @@ func (r *reader) findArticles() {
 		}
 	}
 	x.begin(nil, 0)
+	r.allArticles, r.wordRows = slices.Clone(r.Articles), map[string]bool{}
+	for _, a := range r.Articles {
+		a.sheetRows = each(a.Rows, func(row Row) int { return row.at })
+		r.wordRows[key(a.Title)] = r.inWords
+	}
 	// Parley 0.4.0 and earlier wrote each title once, and no trades. Such a sheet must not lift them.
 	r.hasTrades = !x.untitled && !r.inWords
 	if len(r.Articles) > maxArticles {
@@ -50,23 +56,6 @@ func (r *reader) findArticles() {
 	if len(r.Articles) == 0 && len(r.mistakes) == 0 {
 		r.mistake(r.body, r.title, "The sheet has no article. Write one below the headings.")
 	}
-}
-
-// label returns the key of a row's value. A title that is merged over the row is none.
-func (x *rowReader) label(i int) string {
-	if x.spreads(i, x.value) {
-		return ""
-	}
-	return x.word(i, x.value)
-}
-
-// spreads reports whether a cell is a copy of one in the column of the titles or values, or before them.
-func (x *rowReader) spreads(i, column int) bool {
-	if column < 0 {
-		return false
-	}
-	c := x.g.Cells[i][column]
-	return c != nil && c.Copy && c.Column != x.g.Columns[column] && c.Column <= x.g.Columns[max(x.title, x.value)]
 }
 
 // marks returns the keys that the drafts and parties have in a row.
@@ -127,8 +116,6 @@ func (x *rowReader) whyNotRead(i int) string {
 		return "it looks like a sum, and is not read. If it is a value, give it a longer name."
 	case x.inWords && remarksHead().MatchString(title):
 		return "it has remarks, and is not read. If it is an issue, give it a longer name."
-	case x.inWords && isWalkRow(title) && (onlyNumbers || title != "threshold"):
-		return "it is not read, because walk-aways need points for each value. If it is an issue, give it a longer name."
 	case !x.inWords && likeWalkRow().MatchString(cmp.Or(title, label)) && (title == "" || label == "") && (x.hasWalk || !onlyNumbers):
 		return fmt.Sprintf("it is not read. Walk-aways are points in one row, %s.", text.Quoted(walksAway))
 	}
@@ -160,7 +147,7 @@ func (x *rowReader) readWalkRow(i int) bool {
 	if x.walk != 0 {
 		x.mistake(i, column, "Row %d has the walk-aways already. Keep one such row.", x.line(x.walk))
 	}
-	for _, c := range x.Columns {
+	for _, c := range x.columns {
 		if c.at != column && (c.Role == RoleValue || c.Role == RoleWording) && !x.spreads(i, c.at) {
 			x.noteCell(i, c.at, "it stands beside the walk-aways, and is not read.")
 		}
@@ -184,7 +171,7 @@ func (x *rowReader) begin(a *Article, row int) {
 		if x.isStruck(x.titleRow, x.title) {
 			x.note("%s, %s: it is still the title of the rows below it, which are not struck out.", x.place(x.titleRow, x.title), grid.Quoted(x.a.Title))
 		}
-		for _, c := range x.Columns {
+		for _, c := range x.columns {
 			if c.Role == RoleWording && x.titleRow != x.a.Rows[0].at && !x.isStruck(x.titleRow, x.value) && !x.spreads(x.titleRow, c.at) {
 				x.noteCell(x.titleRow, c.at, "it stands beside no value, and is not read.")
 			}
@@ -198,7 +185,7 @@ func (x *rowReader) begin(a *Article, row int) {
 func (x *rowReader) add(a *Article) {
 	earlier := x.byTitle[key(a.Title)]
 	if earlier == nil {
-		if c := first(x.Columns, func(c *Column) bool { return numberHead().MatchString(key(c.Heading)) }); c != nil {
+		if c := first(x.columns, func(c *Column) bool { return numberHead().MatchString(key(c.Heading)) }); c != nil {
 			a.number = strings.TrimSuffix(x.word(x.titleRow, c.at), ".")
 		}
 		x.byTitle[key(a.Title)], x.Articles = a, append(x.Articles, a)

@@ -5,7 +5,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/grid"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -99,7 +101,7 @@ func markingOf(rows [][]string) *marking {
 		m.plus = m.plus || word == "+"
 		m.pluses = m.pluses || word != "" && strings.Trim(word, "+") == ""
 		m.otherFor = m.otherFor || sideOf(word).accepts
-		n, err := strconv.ParseFloat(strings.Replace(plainSigns(word), ",", ".", 1), 64)
+		n, err := strconv.ParseFloat(strings.Replace(plainNumber(word), ",", ".", 1), 64)
 		m.scale = m.scale || err == nil && n != 0 && n != 1 && n != -1 && max(n, -n) <= largestOfScale
 	}
 	var all tally
@@ -130,7 +132,7 @@ func remembered[T any](meaning func(word string) T) func(word string) T {
 
 func (m *marking) sideOf(word string) side {
 	is, isNot := stance{accepts: true, word: word}, stance{refuses: true, word: word}
-	switch number := strings.TrimSuffix(plainSigns(word), ".0"); {
+	switch number := strings.TrimSuffix(plainNumber(word), ".0"); {
 	case isX(word) && (m.ticks || m.plus), m.plus && isMinus(word):
 		return side{isNot, plainSide}
 	case isX(word) && !m.otherFor:
@@ -144,6 +146,17 @@ func (m *marking) sideOf(word string) side {
 		return side{stance{word: word}, neutralSide}
 	}
 	return sideOf(word)
+}
+
+// plainNumber writes a number in the digits 0 to 9. Any other key stays as it is.
+func plainNumber(word string) string {
+	word = plainSigns(word)
+	if strings.ContainsFunc(word, func(r rune) bool { return r > unicode.MaxASCII && unicode.IsDigit(r) }) {
+		if n, err := scenarios.ReadNumber(word); err == nil {
+			return n.String()
+		}
+	}
+	return word
 }
 
 func isMinus(word string) bool { return word == "-" || word == "–" || word == "−" }

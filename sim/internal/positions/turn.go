@@ -2,114 +2,114 @@ package positions
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/parley-sim/parley/sim/internal/grid"
-	"github.com/parley-sim/parley/sim/report/text"
 )
 
-// entry is what a sheet with parties in rows, or a long one, has of one party on one issue. All but the
-// first two cells can be nil.
+// entry is a cell of a sheet whose parties have rows, with what it is about. value and cell can be nil.
 type entry struct {
-	party, issue, value *grid.Cell
-	position, redLine   *grid.Cell
+	party, issue, value, cell *grid.Cell
+	column                    *Column
 }
 
-// turn lays out the entries of a sheet with a column for each party. From here on, all layouts are read by
-// the same code. Each cell keeps its name, so messages point to the sheet as its author has it.
-func (r *reader) turn(entries []entry) {
-	if len(entries) == 0 && len(r.mistakes) == 0 {
-		r.mistake(r.body, 0, "The sheet has no position. Write a party and its positions into each row.")
+// turned returns a table that has the cells of this one, with a column for each party. So all layouts are read
+// by the same code. Each cell keeps its name, and messages point to the sheet as its author has it.
+func (t *table) turned(layout Layout) (_ table, ok bool) {
+	entries := t.entriesByParty
+	if layout == Long {
+		entries = t.longEntries
 	}
-	if len(r.mistakes) > 0 {
-		return
+	all := entries()
+	if len(all) == 0 && len(t.mistakes) == 0 {
+		t.mistake(t.body, 0, "The sheet has no position. Write a party and its positions into each row.")
 	}
 	corner := func(heading string) *grid.Cell {
-		return &grid.Cell{Row: r.g.Rows[r.header], Column: r.g.Columns[0], Text: heading}
+		return &grid.Cell{Row: t.g.Rows[t.header], Column: t.g.Columns[0], Text: heading}
 	}
-	t := &table{heads: []*grid.Cell{corner("Issue")}, rowOf: map[[2]string]int{}, columnOf: map[string]int{}, made: map[int]bool{}, cells: map[[2]int]*grid.Cell{}}
-	hasValues := slices.ContainsFunc(entries, func(e entry) bool { return e.value != nil })
-	if hasValues {
-		t.heads = append(t.heads, corner("Value"))
+	x := &turning{table: t, heads: []*grid.Cell{corner("Issue")}, rowOf: map[[2]string]int{}, columnOf: map[string]int{}, made: map[int]bool{}, cells: map[[2]int]*grid.Cell{}}
+	value := -1
+	if slices.ContainsFunc(all, func(e entry) bool { return e.value != nil }) {
+		x.heads, value = append(x.heads, corner("Value")), 1
 	}
-	for _, e := range entries {
-		row := t.row(e)
-		r.put(t, row, t.column(e.party, ""), e, e.position)
-		if e.redLine != nil {
-			r.put(t, row, t.column(e.party, " red line"), e, e.redLine)
-		}
+	for _, e := range all {
+		x.put(e)
 	}
-	if len(t.heads)*len(t.lines) > grid.MaxCells {
-		r.mistakes = append(r.mistakes, "The sheet is too large: its parties times its issues can be at most a million. Divide the sheet.")
+	if len(x.heads)*len(x.lines) > grid.MaxCells {
+		t.mistakes = append(t.mistakes, "The sheet is too large: its parties times its issues can be at most a million. Divide the sheet.")
 	}
-	if len(r.mistakes) > 0 {
-		return
+	if len(t.mistakes) > 0 {
+		return table{}, false
 	}
-	r.source, r.g = r.Columns, t.grid(r.g)
-	r.readWords()
-	r.header, r.body, r.title, r.value, r.Columns = 0, 1, 0, -1, nil
-	if hasValues {
-		r.value = 1
+	turned := newTable(x.grid(), t.keyOf)
+	turned.body, turned.title, turned.value, turned.isTurned, turned.notes = 1, 0, value, true, t.notes
+	for j, c := range x.heads {
+		turned.columns = append(turned.columns, &Column{Name: c.Name(), Heading: c.Text, at: j, isMade: x.made[j]})
 	}
-	for j, c := range t.heads {
-		r.Columns = append(r.Columns, &Column{Name: c.Name(), Heading: c.Text, at: j, isMade: t.made[j]})
-	}
+	return turned, true
 }
 
-// table collects entries in rows for the issues or their values, and columns for the parties.
-type table struct {
+// turning collects entries in rows for the issues or their values, and columns for the parties.
+type turning struct {
+	*table
 	heads    []*grid.Cell
 	lines    []int // for each row, the first row of the sheet that has it
 	rowOf    map[[2]string]int
 	columnOf map[string]int
-	made     map[int]bool // the columns of red lines
+	made     map[int]bool // the columns of limits
 	cells    map[[2]int]*grid.Cell
 }
 
-func (t *table) row(e entry) int {
-	name := [2]string{key(e.issue.Text), key(cmp.Or(e.value, &grid.Cell{}).Text)}
-	if t.rowOf[name] == 0 {
-		t.lines = append(t.lines, cmp.Or(e.value, e.issue).Row)
-		row := len(t.lines)
-		t.rowOf[name], t.cells[[2]int{row, 0}] = row, e.issue
+func (x *turning) row(e entry) int {
+	name := [2]string{x.keyOf(e.issue.Text)}
+	if e.value != nil {
+		name[1] = x.keyOf(e.value.Text)
+	}
+	if x.rowOf[name] == 0 {
+		x.lines = append(x.lines, cmp.Or(e.value, e.issue).Row)
+		row := len(x.lines)
+		x.rowOf[name], x.cells[[2]int{row, 0}] = row, e.issue
 		if e.value != nil {
-			t.cells[[2]int{row, 1}] = e.value
+			x.cells[[2]int{row, 1}] = e.value
 		}
 	}
-	return t.rowOf[name]
+	return x.rowOf[name]
 }
 
-func (t *table) column(party *grid.Cell, suffix string) int {
-	head := *party
-	head.Text += suffix
-	name := key(head.Text)
-	if t.columnOf[name] == 0 {
-		t.made[len(t.heads)] = suffix != ""
-		t.columnOf[name], t.heads = len(t.heads), append(t.heads, &head)
+func (x *turning) column(party *grid.Cell, suffix string) int {
+	name := x.keyOf(party.Text + suffix)
+	if x.columnOf[name] == 0 {
+		head := *party
+		head.Text += suffix
+		x.made[len(x.heads)] = suffix != ""
+		x.columnOf[name], x.heads = len(x.heads), append(x.heads, &head)
 	}
-	return t.columnOf[name]
+	return x.columnOf[name]
 }
 
-func (r *reader) put(t *table, row, column int, e entry, c *grid.Cell) {
-	switch before := t.cells[[2]int{row, column}]; {
-	case c == nil:
+func (x *turning) put(e entry) {
+	at := [2]int{x.row(e), x.column(e.party, "")}
+	if e.column.aspect.isLimit() { // also for an empty cell, which lifts a limit in the next round
+		at[1] = x.column(e.party, " "+e.column.part())
+	}
+	switch before := x.cells[at]; {
+	case e.cell == nil:
 	case before == nil:
-		t.cells[[2]int{row, column}] = c
-	case key(before.Text) != key(c.Text):
-		r.mistakeAt(c.Name(), "%s has another position of %s on %s. Keep one.", before.Name(), e.party.Text, grid.Quoted(cmp.Or(e.value, e.issue).Text))
+		x.cells[at] = e.cell
+	case x.keyOf(before.Text) != x.keyOf(e.cell.Text):
+		x.mistakeAt(e.cell.Name(), "%s has another %s of %s on %s. Keep one.", before.Name(), e.column.part(), e.party.Text, grid.Quoted(cmp.Or(e.value, e.issue).Text))
 	}
 }
 
-func (t *table) grid(source *grid.Grid) *grid.Grid {
-	g := &grid.Grid{Rows: append([]int{t.heads[0].Row}, t.lines...), Pasted: source.Pasted}
-	for j, c := range t.heads {
-		g.Columns, t.cells[[2]int{0, j}] = append(g.Columns, j), c
+func (x *turning) grid() *grid.Grid {
+	g := &grid.Grid{Rows: append([]int{x.heads[0].Row}, x.lines...), Pasted: x.g.Pasted}
+	for j, c := range x.heads {
+		g.Columns, x.cells[[2]int{0, j}] = append(g.Columns, j), c
 	}
 	for range g.Rows {
-		g.Cells = append(g.Cells, make([]*grid.Cell, len(t.heads)))
+		g.Cells = append(g.Cells, make([]*grid.Cell, len(x.heads)))
 	}
-	for at, c := range t.cells {
+	for at, c := range x.cells {
 		alone := *c
 		alone.Copy = false // it has no neighbours here
 		g.Cells[at[0]][at[1]] = &alone
@@ -118,92 +118,90 @@ func (t *table) grid(source *grid.Grid) *grid.Grid {
 }
 
 // filled returns a cell, or nil if it is empty or struck out, or if there is no such column.
-func (r *reader) filled(row int, c *Column) *grid.Cell {
-	if c == nil || r.word(row, c.at) == "" {
+func (t *table) filled(row int, c *Column) *grid.Cell {
+	if c == nil || t.word(row, c.at) == "" {
 		return nil
 	}
-	return r.g.Cells[row][c.at]
+	return t.g.Cells[row][c.at]
+}
+
+func (t *table) columnsWith(role Role) []*Column {
+	return slices.DeleteFunc(slices.Clone(t.columns), func(c *Column) bool { return c.Role != role })
 }
 
 // whyNoEntry says why a row of a sheet that is turned has no positions, or returns "". names are the columns
 // that say whose they are and what they are about, and others have them.
-func (r *reader) whyNoEntry(i int, names, others []*Column) string {
+func (t *table) whyNoEntry(i int, names, others []*Column) string {
 	var own []*grid.Cell // without the copies of a cell that is merged over the row
 	for _, c := range slices.Concat(names, others) {
-		x := r.filled(i, c)
-		if x != nil && !slices.ContainsFunc(own[:min(len(own), 1)], func(y *grid.Cell) bool { return y.Name() == x.Name() }) {
+		if x := t.filled(i, c); x != nil && (len(own) == 0 || own[0].Row != x.Row || own[0].Column != x.Column) {
 			own = append(own, x)
 		}
 	}
+	isNoHeading := func(c *Column) bool { return t.word(i, c.at) != key(c.Heading) }
 	switch {
-	case slices.ContainsFunc(names, func(c *Column) bool { return r.isStruck(i, c.at) }):
+	case slices.ContainsFunc(names, func(c *Column) bool { return t.isStruck(i, c.at) }):
 		return "it is struck out, so the row is not read."
-	case !slices.ContainsFunc(names, func(c *Column) bool { return r.word(i, c.at) != key(c.Heading) }) && len(own) > 1 && r.word(i, names[0].at) != "":
-		return "it repeats the headings, and is not read."
 	case len(own) <= 1:
 		return "it has no position, and is not read."
+	case t.word(i, names[0].at) != "" && !slices.ContainsFunc(names, isNoHeading):
+		return "it repeats the headings, and is not read."
 	}
 	return ""
 }
 
+const noPartyHere = "This row belongs to no party. Write the name of its party here."
+
 // entriesByParty reads a sheet with a row for each party, and a column for each issue.
-func (r *reader) entriesByParty() (entries []entry) {
-	names := cmp.Or(first(r.Columns, func(c *Column) bool { return c.wanted == RoleParty }), r.Columns[r.leadColumn()])
-	issues := r.issueColumns(names)
-	r.title, r.value = names.at, -1
-	r.readTitle()
-	for i := r.body; i < len(r.words) && len(r.mistakes) <= maxMistakes; i++ {
-		party := r.filled(i, names)
-		if why := r.whyNoEntry(i, []*Column{names}, issues); why != "" {
-			r.noteRow(i, why)
+func (t *table) entriesByParty() (entries []entry) {
+	names, issues := t.columnWith(RoleParty), t.columnsWith(RoleArticle)
+	titles := each(issues, func(c *Column) *grid.Cell {
+		return &grid.Cell{Row: t.g.Rows[t.body-1], Column: t.g.Columns[c.at], Text: c.owner}
+	})
+	for i := t.body; i < len(t.words) && len(t.mistakes) <= maxMistakes; i++ {
+		party := t.filled(i, names)
+		if why := t.whyNoEntry(i, []*Column{names}, issues); why != "" {
+			t.noteRow(i, why)
 			continue
 		}
 		if party == nil {
-			r.mistake(i, names.at, "This row belongs to no party. Write the name of its party here.")
+			t.mistake(i, names.at, noPartyHere)
 			continue
 		}
-		for _, c := range issues {
-			e := entry{party: party, issue: &grid.Cell{Row: r.g.Rows[r.body-1], Column: r.g.Columns[c.at], Text: c.owner}, position: r.filled(i, c)}
-			if c.aspect == redLineAspect {
-				e.position, e.redLine = nil, e.position
-			}
-			entries = append(entries, e)
+		for j, c := range issues {
+			entries = append(entries, entry{party: party, issue: titles[j], cell: t.filled(i, c), column: c})
 		}
 	}
 	return entries
 }
 
-// issueColumns gives the columns of a sheet with a row for each party their roles, and returns the issues.
-func (r *reader) issueColumns(names *Column) (issues []*Column) {
-	findAspects(r.Columns)
-	uses := map[string]int{}
-	for _, c := range r.Columns {
-		uses[key(c.Heading)]++
-	}
-	for _, c := range r.Columns {
-		head := key(c.Heading)
-		c.Role, c.Says, c.Instead = RoleNotes, "notes, which are not read", RoleArticle
+// longEntries reads a sheet with a row for each party and issue. An empty party or issue is that of the row
+// above, as under a merged cell.
+func (t *table) longEntries() (entries []entry) {
+	parties, issues, values, positions := t.columnWith(RoleParty), t.columnWith(RoleArticle), t.columnWith(RoleValue), t.columnsWith(RolePosition)
+	var above entry
+	for i := t.body; i < len(t.words) && len(t.mistakes) <= maxMistakes; i++ {
+		e := entry{party: t.filled(i, parties), issue: t.filled(i, issues), value: t.filled(i, values)}
+		if why := t.whyNoEntry(i, []*Column{parties, issues}, append([]*Column{values}, positions...)); why != "" {
+			t.noteRow(i, why)
+			above = e // it can be the heading of the rows below
+			continue
+		}
+		e.party, e.issue = cmp.Or(e.party, above.party), cmp.Or(e.issue, above.issue)
+		above = e
 		switch {
-		case c == names:
-			c.Role, c.Says = RoleParty, "the parties"
-		case c.wanted == RoleNotes, head == "" && len(r.texts(c.at)) == 0:
-		case c.wanted != "" && c.wanted != RoleArticle:
-			r.mistake(r.body-1, c.at, "In a sheet with %s, one column has the role party, and the others article or notes.", ByParty.Words())
-		case c.wanted == "" && (remarksHead().MatchString(head) || numberHead().MatchString(head) || c.aspect == otherAspect || r.isStruck(r.body-1, c.at)):
-		case c.wanted == "" && (c.at < names.at || aboutPartyHead().MatchString(head) || partiesHead().MatchString(head)):
-			c.Says, c.Doubt = "not read", "It seems to describe the parties, and to be no issue."
-		case head == "":
-			r.mistake(r.body-1, c.at, "This column has no heading. Write the title of its issue, or Notes.")
+		case e.party == nil:
+			t.mistake(i, parties.at, noPartyHere)
+		case e.issue == nil:
+			t.mistake(i, issues.at, "This row belongs to no issue. Write the title of its issue here.")
+		case values != nil && e.value == nil && !isWalkRow(key(e.issue.Text)):
+			t.mistake(i, values.at, "This row has no value. Write the value that its position is about.")
 		default:
-			if uses[head] > 1 && c.group != "" {
-				c.owner = c.group + ": " + c.owner
+			for _, e.column = range positions {
+				e.cell = t.filled(i, e.column)
+				entries = append(entries, e)
 			}
-			c.Role, c.Says = RoleArticle, "an article"
-			if c.aspect == redLineAspect {
-				c.Says = fmt.Sprintf("the red lines on %s", text.Quoted(c.owner))
-			}
-			issues = append(issues, c)
 		}
 	}
-	return issues
+	return entries
 }

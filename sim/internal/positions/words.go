@@ -4,10 +4,13 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/node/textfile"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/grid"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -82,6 +85,31 @@ func isBlank(word string) bool { return slices.Contains([]string{"", "-", "–",
 
 // isUnticked reports whether a key in the column of a draft marks nothing.
 func isUnticked(word string) bool { return isBlank(word) || word == "false" || word == "☐" }
+
+// isMark reports whether a key is what drafts and parties have in their cells.
+func isMark(word string) bool {
+	s := stanceOf(word)
+	return isTick(word) || isUnticked(word) || unknown().MatchString(word) || s.word != "" && (s.rest == "" || isNumeral(s.rest)) || isNumeral(word) || sideOf(word).kind == plainSide
+}
+
+// isNumeral reports whether a key has digits and no letter.
+func isNumeral(word string) bool {
+	return strings.ContainsFunc(word, unicode.IsDigit) && !strings.ContainsFunc(word, unicode.IsLetter)
+}
+
+// isPosition reports whether a key is a tick, or only a word such as "refuses".
+func isPosition(word string) bool {
+	s := stanceOf(word)
+	return isTick(word) || s.word != "" && s.rest == ""
+}
+
+// isLimitText reports whether a key begins like a limit beside a value: "refuses 20", "max 600k", "only with …".
+func isLimitText(word string) bool {
+	s := stanceOf(word)
+	op, number := scenarios.SplitComparison(s.rest)
+	number, _ = cutUnit(number)
+	return s.word != "" && s.rest == "" || number != "" && (s.word != "" || op != terms.OpIn) || tradeStart().MatchString(word)
+}
 
 var unknown = anyOf(`\?+|n/?a|n\.a\.|tb[dc]|unknown|unclear|not known`)
 

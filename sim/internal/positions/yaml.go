@@ -36,7 +36,11 @@ func (s *Sheet) Scenario(name string) (file string, defaults []string) {
 	var b strings.Builder
 	line := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }
 	mediator, members := ids.New("mediator", ""), []string{}
-	line("scenario: %s\ntitle: %s\nhorizon: 30d\n\ncapitals:", IDs{}.New(name, "positions"), scenarios.WriteText(cmp.Or(s.Title, text.UpperFirst(text.OneLine(name)), "Positions")))
+	line("scenario: %s\ntitle: %s", IDs{}.New(name, "positions"), scenarios.WriteText(cmp.Or(s.Title, text.UpperFirst(text.OneLine(name)), "Positions")))
+	if s.AsOf != "" {
+		line("as_of: %s", scenarios.WriteText(s.AsOf))
+	}
+	line("horizon: 30d\n\ncapitals:")
 	line("  %s: {name: Mediator, role: mediator} # proposes %s, and is not asked", mediator, proposes)
 	for _, p := range s.Parties {
 		members = append(members, p.ID)
@@ -61,6 +65,12 @@ func (s *Sheet) Scenario(name string) (file string, defaults []string) {
 	line("\nscript:")
 	for _, d := range drafts {
 		line("  - {at: 0h, propose: %s, by: %s}", d.ID, cmp.Or(d.By, &Party{ID: mediator}).ID)
+	}
+	if s.Unread != nil {
+		line("\nunread: # the briefing quotes these words, and nothing is computed from them")
+	}
+	for _, u := range s.Unread {
+		line("  - %s", WriteUnread(u.inScenario()))
 	}
 	return b.String(), defaults
 }

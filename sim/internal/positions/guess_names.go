@@ -21,34 +21,47 @@ var (
 		`tax|wage|tariff|trade|health|education|immigration|climate|energy|housing|pension|defen[cs]e|rights|aid\b|should\b|must\b|are\b|is\b)`)
 )
 
-// partyLikeness is 1 if all names look like parties, and -1 if all look like issues. into can be nil.
-func partyLikeness(names []string, into *Sheet) float64 {
+// look says what some names look like.
+type look int
+
+const (
+	likeIssues look = iota - 1
+	likeNeither
+	likeParties
+)
+
+func (x *guesser) look(names []string) look { return lookOf(names, x.Into) }
+
+// lookOf returns the look of which some names have a quarter more than of the other. into can be nil.
+func lookOf(names []string, into *Sheet) look {
 	const sample, longName = 200, 6 // names, and words
-	if len(names) == 0 {
-		return 0
-	}
 	names = names[:min(len(names), sample)]
-	known, sum := map[string]int{}, 0
+	known, count := map[string]look{}, map[look]int{}
 	if into != nil {
 		for _, a := range into.Articles {
-			known[key(a.Title)] = -1
+			known[key(a.Title)] = likeIssues
 		}
 		for _, p := range into.Parties {
-			known[key(p.Name)] = 1
+			known[key(p.Name)] = likeParties
 		}
 	}
 	for _, name := range names {
 		name, _ = splitAspect(name)
 		switch word := key(name); {
-		case known[word] != 0:
-			sum += known[word]
+		case known[word] != likeNeither:
+			count[known[word]]++
 		case country().MatchString(word), author().MatchString(name):
-			sum++
+			count[likeParties]++
 		case issueWord().MatchString(word), strings.Count(word, " ") >= longName:
-			sum--
+			count[likeIssues]++
 		case partyWord().MatchString(word), acronym().MatchString(name):
-			sum++
+			count[likeParties]++
 		}
 	}
-	return float64(sum) / float64(len(names))
+	for _, l := range []look{likeParties, likeIssues} {
+		if lead := count[l] - count[-l]; lead > 0 && 4*lead >= len(names) {
+			return l
+		}
+	}
+	return likeNeither
 }
