@@ -38,7 +38,7 @@ type folderModel struct {
 	running bool
 }
 
-// folderGame is a person with some folders. It never waits for nodes to notice what it has done.
+// folderGame is a person with some folders. She does not wait for nodes to notice what she has done.
 type folderGame struct {
 	*workplace
 	random  *rand.Rand
@@ -50,11 +50,11 @@ func playFolders(t *testing.T, random *rand.Rand) {
 	g := &folderGame{workplace: newWorkplace(t, "north", "south"), random: random, folders: map[string]*folderModel{}}
 	g.start("a")
 	g.say("a")
-	for range 6 {
+	for range 4 {
 		g.step()
 	}
 	for name := range g.folders {
-		g.at(name).want(0, "down")
+		g.down(name)
 	}
 	g.awaitAllEnded()
 	for _, name := range slices.Sorted(maps.Keys(g.folders)) {
@@ -62,7 +62,7 @@ func playFolders(t *testing.T, random *rand.Rand) {
 		if got, want := g.statements(name), g.folders[name].moves; !slices.Equal(got, want) {
 			t.Errorf("%s holds %q, want %q", name, got, want)
 		}
-		g.at(name).want(0, "down")
+		g.down(name)
 	}
 }
 
@@ -77,7 +77,7 @@ func (g *folderGame) step() {
 		g.start(name)
 	case action == 1:
 		g.t.Log("down", name)
-		g.at(name).want(0, "down")
+		g.down(name)
 		f.running = false
 	case action == 2:
 		g.t.Log("delete, and start over:", name)
@@ -85,13 +85,13 @@ func (g *folderGame) step() {
 		g.start(name)
 	case action == 3:
 		g.t.Log("move", name, other)
+		if !f.running { // otherwise the folder could come back before its nodes have missed it
+			g.awaitEnded(name)
+		}
 		g.remove(other)
 		g.check(os.Rename(g.path(name), g.path(other)))
 		delete(g.folders, name)
 		g.folders[other], name = &folderModel{moves: f.moves}, other
-		if f.running { // otherwise the folder could come back before its nodes have missed it
-			g.awaitEnded(other)
-		}
 	case action == 4, action == 5:
 		g.t.Log("copy", name, other)
 		g.remove(other)

@@ -69,6 +69,14 @@ func (w *workplace) up(name string, args ...string) string {
 	return stdout + stderr
 }
 
+func (w *workplace) down(name string) {
+	w.t.Helper()
+	var out strings.Builder
+	if status := run(w.t.Context(), []string{"parley", "down", "--data", w.path(name)}, nil, &out, &out); status != 0 {
+		w.t.Fatalf("parley down for %s: exit status %d: %s", name, status, &out)
+	}
+}
+
 func (w *workplace) openLocks(name string) (locks []*os.File) {
 	paths, _ := fs.Glob(os.DirFS(w.path(name)), "*/node.lock")
 	for _, path := range paths {
