@@ -36,7 +36,9 @@ func importInto(ctx context.Context, g *grid.Grid, o ImportOptions) *importing {
 		m := &merger{formEditor: &formEditor{form, q.file(), nil}, old: old, now: x.sheet, was: map[*positions.Article]*positions.Article{}}
 		var after *scenarios.Scenario
 		if after, x.err = m.merge(); x.err == nil {
-			x.text, x.assumed = m.text, []string{"The scenario keeps " + text.Join(briefing.BeyondSheet(q.s, positions.Of(q.s, nil)), "and") + "."}
+			before := *q.s
+			before.Unread = x.sheet.UnreadBeyond(q.s.Unread)
+			x.text, x.assumed = m.text, []string{"The scenario keeps " + text.Join(briefing.BeyondSheet(&before, positions.Of(q.s, nil)), "and") + "."}
 		}
 		if x.err == nil && x.text != o.Into {
 			x.changes, x.err = changes(ctx, q.s, after)

@@ -93,12 +93,14 @@ func (t *Talks) facts(other *Talks) []fact {
 			l.add("reserved to", byID(x.ReservedTo), t.amid(x.ReservedTo...))
 		}
 	}
+	t.unreadFacts(l)
 	l.of(Change{Kind: OfRules}, "", "The conference")
 	if rule := charter.Membership; rule != nil {
 		l.add("rule for admissions", *rule, t.w.Rule(*rule))
 	}
 	l.about.Kind = OfTable
 	l.add("title", s.Title, only(s.Title != "", text.Quoted(s.Title)))
+	l.add("date", s.AsOf, s.AsOf)
 	l.add("start", s.Start, t.w.When(s.Start))
 	l.add("last day", s.End(), t.w.Date(s.End()-1))
 	l.add("basis", s.Basis, only(s.Basis != "", text.Quoted(s.Basis)))

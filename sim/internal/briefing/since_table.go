@@ -40,6 +40,8 @@ func (c *comparison) articles() {
 			if was, is := c.old.span(old), c.now.span(term); was != is {
 				c.add(about, name+" now ranges "+is+", no longer "+was+".")
 			}
+		} else if term.Kind == terms.KindQuantity {
+			c.add(about, name+" is now a number "+c.now.span(term)+".")
 		} else {
 			c.values(about, name, old, term)
 		}

@@ -159,6 +159,11 @@ func (s *Sheet) UnreadAfter(old []scenarios.Unread) []scenarios.Unread {
 	return append(all, slices.DeleteFunc(fresh, func(u scenarios.Unread) bool { return wasThere[u] })...)
 }
 
+// UnreadBeyond returns those unread words of a scenario whose cells the bound sheet does not have.
+func (s *Sheet) UnreadBeyond(old []scenarios.Unread) []scenarios.Unread {
+	return slices.DeleteFunc(slices.Clone(old), s.hasCellOf)
+}
+
 func (s *Sheet) hasCellOf(u scenarios.Unread) bool {
 	p, heading := s.Party(u.Party), key(u.Heading)
 	if p == nil && u.Party != "" {

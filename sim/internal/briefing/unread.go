@@ -1,0 +1,70 @@
+package briefing
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	doc "github.com/parley-sim/parley/sim/internal/document"
+	"github.com/parley-sim/parley/sim/internal/matrix"
+	"github.com/parley-sim/parley/sim/internal/standing"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// This file quotes what may be limits, and stands only in the analyst's words. A party's version has none.
+
+// hasUnread reports whether there are such words. Then no sentence may say that a limit is missing.
+func (t *Talks) hasUnread() bool { return len(t.s.Unread) > 0 }
+
+// unreadWarning says that an answer does not rest on them. It returns "" if there are none.
+func (t *Talks) unreadWarning() string {
+	n := len(t.s.Unread)
+	return only(n > 0, "This answer leaves out "+counted(n, "remark")+" that Parley could not read, and that may "+standing.Plural(n, "be a limit.", "be limits."))
+}
+
+// unread returns them by article, and by the names of their parties.
+func (t *Talks) unread() []doc.Block {
+	if !t.hasUnread() {
+		return nil
+	}
+	rows := map[string][][]doc.Text{}
+	all := slices.Clone(t.s.Unread)
+	place := func(party string) int {
+		return slices.IndexFunc(t.s.Parties, func(p scenarios.Party) bool { return p.Capital == party })
+	}
+	slices.SortStableFunc(all, func(a, b scenarios.Unread) int { return cmp.Compare(place(a.Party), place(b.Party)) })
+	for _, u := range all {
+		whose := strings.Join(filled(only(u.Party != "", t.w.Name(u.Party)), text.OneLine(u.Heading)), ": ")
+		rows[u.Term] = append(rows[u.Term], []doc.Text{doc.In(doc.Plain, whose), doc.In(doc.Plain, text.Quoted(text.OneLine(u.Words)))})
+	}
+	table := &doc.Table{Head: []string{"Article", "Cell", "Words"}, Widths: []int{26, 28, 46}}
+	for _, x := range append(slices.Clip(t.s.Charter.Terms), terms.Term{Title: "Other"}) {
+		if number, title := matrix.Split(&x); rows[x.ID] != nil {
+			table.Groups = append(table.Groups, doc.Group{Number: number, Title: doc.In(doc.Bold, title), Rows: rows[x.ID]})
+		}
+	}
+	return []doc.Block{heading("Not read", "in the author's words; nothing is computed from them"), table}
+}
+
+// unreadFacts adds them to what is compared with another round.
+func (t *Talks) unreadFacts(l *factList) {
+	words := map[scenarios.Unread][]string{}
+	var cells []scenarios.Unread
+	for _, u := range t.s.Unread {
+		cell := scenarios.Unread{Party: u.Party, Term: u.Term, Heading: u.Heading}
+		if words[cell] == nil {
+			cells = append(cells, cell)
+		}
+		words[cell] = append(words[cell], text.Quoted(u.Words))
+	}
+	for _, cell := range cells {
+		subject := filled(only(cell.Party != "", t.w.Name(cell.Party)))
+		if cell.Term != "" {
+			subject = append(subject, t.article(cell.Term))
+		}
+		l.of(Change{Kind: OfPositions, Party: cell.Party, Term: cell.Term}, "unread "+cell.Party+" "+cell.Term, text.UpperFirst(cmp.Or(strings.Join(subject, " on "), "the file")))
+		l.add("unread words"+only(cell.Heading != "", " under "+text.Quoted(cell.Heading)), words[cell], strings.Join(words[cell], ", "))
+	}
+}
