@@ -59,6 +59,7 @@ func (r *runner) settle() {
 // whyNotSettled returns why the machines are not idle, or "" if they are.
 func (r *runner) whyNotSettled() string {
 	statuses := make([]MachineStatus, len(r.capitals))
+	name := r.scenario.Charter.Name
 	var leader *capital
 	for _, c := range r.capitals {
 		if c.machine == nil {
@@ -67,18 +68,18 @@ func (r *runner) whyNotSettled() string {
 		s := c.machine.Status()
 		statuses[c.index] = s
 		if s.Silent {
-			return c.id + " does not answer"
+			return name(c.id) + " does not answer"
 		}
 		if s.Leads {
 			if leader != nil {
-				return "both " + leader.id + " and " + c.id + " lead"
+				return "both " + name(leader.id) + " and " + name(c.id) + " lead"
 			}
 			leader = c
 		}
 	}
 	if !r.majorityConnected() {
 		if leader != nil {
-			return leader.id + " still leads without a majority"
+			return name(leader.id) + " still leads without a majority"
 		}
 		return ""
 	}
@@ -86,7 +87,7 @@ func (r *runner) whyNotSettled() string {
 		return "nobody leads"
 	}
 	if !r.reachesMajority(leader) {
-		return leader.id + " leads, but cannot reach a majority"
+		return name(leader.id) + " leads, but cannot reach a majority"
 	}
 	lastEntry := statuses[leader.index].Last
 	lastMove := r.journal.lastMove()
@@ -98,16 +99,16 @@ func (r *runner) whyNotSettled() string {
 			continue
 		}
 		if c == leader && statuses[c.index].Applied < lastEntry {
-			return c.id + " leads, but has not committed its whole log"
+			return name(c.id) + " leads, but has not committed its whole log"
 		}
 		if statuses[c.index].Applied < lastEntry || r.journal.appliedBy(c) < lastMove {
-			return c.id + " has not applied the whole log of " + leader.id
+			return name(c.id) + " has not applied the whole log of " + name(leader.id)
 		}
 		if statuses[c.index].Leader != leader.id {
-			return c.id + " does not follow " + leader.id
+			return name(c.id) + " does not follow " + name(leader.id)
 		}
 		if why := statuses[c.index].NoVote; why != "" {
-			return c.id + " cannot vote in Raft yet: " + why
+			return name(c.id) + " cannot vote in Raft yet: " + why
 		}
 	}
 	if n := r.world.InFlight(); n > 0 {

@@ -28,11 +28,11 @@ func TestWhyNotSettled(t *testing.T) {
 	}{
 		{"all are idle", "", func(_, _ *MachineStatus) {}},
 		{"nobody leads", "nobody leads", func(a, _ *MachineStatus) { a.Leads = false }},
-		{"two lead", "both a and b lead", func(_, b *MachineStatus) { b.Leads = true }},
-		{"one does not answer", "b does not answer", func(_, b *MachineStatus) { b.Silent = true }},
-		{"one lacks an entry", "b has not applied the whole log", func(_, b *MachineStatus) { b.Applied = 4 }},
-		{"one knows no leader", "b does not follow a", func(_, b *MachineStatus) { b.Leader = "" }},
-		{"one has no vote", "b cannot vote in Raft yet: it waits", func(_, b *MachineStatus) { b.NoVote = "it waits" }},
+		{"two lead", "both A and B lead", func(_, b *MachineStatus) { b.Leads = true }},
+		{"one does not answer", "B does not answer", func(_, b *MachineStatus) { b.Silent = true }},
+		{"one lacks an entry", "B has not applied the whole log", func(_, b *MachineStatus) { b.Applied = 4 }},
+		{"one knows no leader", "B does not follow A", func(_, b *MachineStatus) { b.Leader = "" }},
+		{"one has no vote", "B cannot vote in Raft yet: it waits", func(_, b *MachineStatus) { b.NoVote = "it waits" }},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			r := newRunner(t.Context(), s, 1, Options{})

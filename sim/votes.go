@@ -1,12 +1,12 @@
 package sim
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/hashicorp/raft"
 
 	"github.com/parley-sim/parley/node/storage"
+	"github.com/parley-sim/parley/sim/internal/raftsteps"
 	"github.com/parley-sim/parley/sim/network"
 )
 
@@ -36,13 +36,13 @@ type VoteReason string
 
 // The reasons, in the order in which a voter looks at them. Only the last one grants the vote.
 const (
-	VoteNotYet    VoteReason = "no-vote-yet" // the voter takes no part in elections yet: see MachineStatus.NoVote
-	VoteHasLeader VoteReason = "has-leader"  // the voter still has a leader: Vote.Other, which can be the voter itself
-	VoteOldTerm   VoteReason = "old-term"    // the voter is in a later Raft term
-	VoteNoVoter   VoteReason = "no-voter"    // in the voter's configuration, the asker has no vote
-	VoteGiven     VoteReason = "given"       // the voter has voted for Vote.Other in this Raft term
-	VoteLogBehind VoteReason = "log-behind"  // the asker's log is less up to date than the voter's (§5.4.1 of the Raft paper)
-	VoteLogFits   VoteReason = "log-fits"    // the asker's log is at least as up to date
+	VoteNotYet    = VoteReason(raftsteps.NotYet)    // the voter takes no part in elections yet: see MachineStatus.NoVote
+	VoteHasLeader = VoteReason(raftsteps.HasLeader) // the voter still has a leader: Vote.Other, which can be the voter itself
+	VoteOldTerm   = VoteReason(raftsteps.OldTerm)   // the voter is in a later Raft term
+	VoteNoVoter   = VoteReason(raftsteps.NoVoter)   // in the voter's configuration, the asker has no vote
+	VoteGiven     = VoteReason(raftsteps.Given)     // the voter has voted for Vote.Other in this Raft term
+	VoteLogBehind = VoteReason(raftsteps.LogBehind) // the asker's log is less up to date than the voter's (§5.4.1 of the Raft paper)
+	VoteLogFits   = VoteReason(raftsteps.LogFits)   // the asker's log is at least as up to date
 )
 
 // polls is what the watcher remembers of requests for votes.
@@ -132,34 +132,15 @@ func requestOf(m *network.Message) *Vote {
 	return &Vote{Pre: m.Kind == network.PreVote, Transfer: m.Transfer, Asker: LogEnd{m.Index, m.LastTerm}}
 }
 
-// reasonFor returns the reason for an answer that the node has just given. hashicorp/raft does not
-// report it, so this follows its methods requestVote and requestPreVote.
-func (h *held) reasonFor(request *network.Message, v *Vote) (reason VoteReason, other string) {
-	leader := h.node.Progress().Leader
-	chosen := votedFor(h.disk, request.Term)
-	switch {
-	case leader != "" && leader != request.From && !v.Transfer:
-		return VoteHasLeader, leader
-	case request.Term < v.Term:
-		return VoteOldTerm, ""
-	case !v.Granted && lacksVote(h.disk, request.From):
-		return VoteNoVoter, ""
-	case !v.Pre && chosen != "" && chosen != request.From:
-		return VoteGiven, chosen
-	case cmp.Or(cmp.Compare(v.Asker.Term, v.Voter.Term), cmp.Compare(v.Asker.Index, v.Voter.Index)) < 0:
-		return VoteLogBehind, ""
+// reasonFor returns the reason for an answer that the node has just given.
+func (h *held) reasonFor(request *network.Message, v *Vote) (VoteReason, string) {
+	asked := raftsteps.Request{Asker: request.From, Pre: v.Pre, Term: request.Term, VoterTerm: v.Term, AskerEnd: raftsteps.End(v.Asker),
+		VoterEnd: raftsteps.End(v.Voter), LacksVote: !v.Granted && lacksVote(h.disk, request.From), Disk: h.disk.Stable}
+	if !v.Transfer {
+		asked.Leader = h.node.Progress().Leader
 	}
-	return VoteLogFits, ""
-}
-
-// votedFor returns the id of the capital that has got a machine's vote in a Raft term, or "". The
-// keys are those of hashicorp/raft.
-func votedFor(disk storage.Stores, raftTerm uint64) string {
-	if last, _ := disk.Stable.GetUint64([]byte("LastVoteTerm")); last != raftTerm { // an error means that it has never voted
-		return ""
-	}
-	id, _ := disk.Stable.Get([]byte("LastVoteCand"))
-	return string(id)
+	reason, other := asked.Reason()
+	return VoteReason(reason), other
 }
 
 // logEnd returns where the log on a disk ends. Disks in memory fail only for what they do not have.

@@ -39,6 +39,7 @@ type Lesson struct {
 	WorkbenchMinutes int      `yaml:"page"`    // how long a student needs in the workbench, the page in the browser; 0: as long as Minutes
 	Courses          []string `yaml:"courses"` // the courses that use the exercise: systems, negotiation
 	Edit             string   `yaml:"edit"`    // the name of the scenario file that the student may change
+	Moment           string   `yaml:"moment"`  // the time of the script that the questions are about, such as 6d; "": the end
 	Change           string   `yaml:"change"`  // what may be changed in this file, in words
 
 	Parts     []string   `yaml:"parts"` // the parts of the file that may be changed, such as script, and paths of single values, such as plans/truce/terms

@@ -15,6 +15,7 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/node/textfile"
 	"github.com/parley-sim/parley/scenarios/internal/lazy"
 )
@@ -173,7 +174,10 @@ var written = []string{AnswersFile, "brief.md", "lesson.json", "page.html", "sol
 
 // checkKeys returns an error if a key that every exercise needs is missing.
 func (l *Lesson) checkKeys() error {
+	_, badMoment := terms.ParseDuration(l.Moment)
 	switch {
+	case l.Moment != "" && badMoment != nil:
+		return fmt.Errorf(`"moment" must be a time since the start, such as 6d, not %q`, l.Moment)
 	case l.Title == "":
 		return errors.New(`"title" is missing`)
 	case l.Files[l.Edit] == nil:

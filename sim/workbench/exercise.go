@@ -34,6 +34,7 @@ type Exercise struct {
 
 	Machines bool     `json:"machines,omitempty"` // its script has faults, so only a run on machines shows the outcome
 	Logs     bool     `json:"logs,omitempty"`     // it has faults and no text to work on, so the page shows the machines in place of the board
+	Moment   *int64   `json:"moment,omitempty"`   // the page opens the run so many seconds after its start; nil: at its end
 	Form     bool     `json:"form,omitempty"`     // the form can make a change that it allows
 	Faults   []string `json:"faults"`             // those that a student may add with a press: see Change.Fault
 
@@ -207,6 +208,9 @@ func show(l *lessons.Lesson, w *lesson.Work) *Exercise {
 	x.Story, x.Steps = l.Task()
 	x.Brief[0], x.Brief[1] = l.Markdown()
 	x.Machines, x.Logs, x.Faults = machines, logs, offeredFaults(l)
+	if moment, err := terms.ParseDuration(l.Moment); err == nil {
+		x.Moment = new(int64(start.Start.Add(moment) - start.Start))
+	}
 	if form, err := outlineOf(start, ""); err == nil { // a file without a plan has no form
 		x.Form = form.fitTo(l)
 	}

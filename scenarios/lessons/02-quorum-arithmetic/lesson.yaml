@@ -3,6 +3,7 @@ teaches: how many machines can fail, and why a sixth machine does not help
 minutes: 20
 courses: [systems]
 edit: quorum.yaml
+moment: 3d
 change: which machines the three steps crash and restart
 parts: [script]
 steps: [{do: [crash, restart], at: [1d, 3d, 5d]}]

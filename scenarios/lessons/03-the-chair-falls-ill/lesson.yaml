@@ -3,6 +3,7 @@ teaches: "a move is recorded, refused or unknown, and unknown does not mean no"
 minutes: 30
 courses: [systems]
 edit: chair.yaml
+moment: 2d2h
 change: the four steps of day 3 at 09:00 that cut lines
 parts: [script]
 steps: [{do: cut, at: 2d}, {do: heal}]

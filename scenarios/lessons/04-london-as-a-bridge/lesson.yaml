@@ -3,6 +3,7 @@ teaches: other capitals pass your moves on, but they do not send you the record
 minutes: 25
 courses: [systems]
 edit: bridge.yaml
+moment: 2d
 change: Kyiv's steps, and who is in the chair
 parts: [script]
 steps: [{do: chair}, {do: [abstain, consent, lift, object, say, veto], by: kyiv}]

@@ -3,6 +3,7 @@ teaches: a minority cannot record anything; its moves wait, and may come too lat
 minutes: 25
 courses: [systems]
 edit: sides.yaml
+moment: 2d
 change: in which group each capital is, in the partition of day 3
 parts: [script]
 steps: [{do: partition, at: 2d}]

@@ -3,6 +3,7 @@ teaches: "a known fault of hashicorp/raft, and the setting that avoids it"
 minutes: 35
 courses: [systems]
 edit: loop.yaml
+moment: 4d
 change: trailing_logs, that is, how many old entries are kept after a snapshot
 parts: [machines/trailing_logs, script]
 steps: [{do: say}, {do: crash, at: 3d}] # in these, the file of releases up to 0.4.0 differs; the checks play their own scripts
@@ -10,7 +11,7 @@ steps: [{do: say}, {do: crash, at: 3d}] # in these, the file of releases up to 0
 facts:
   - "day 2: Network split: Paris, Madrid, Bern, Oslo, Accra, Doha and Lima | London, Warsaw and Rome"
   - "day 5: Lines restored: everything"
-  - "day 5: The machines did not become idle: paris has not applied the whole log"
+  - "day 5: The machines did not become idle: Paris has not applied the whole log"
 
 questions:
   - id: tail
@@ -54,7 +55,7 @@ questions:
 
 checks:
   - id: rest
-    text: The machines become idle after the lines work again
+    text: All machines catch up after the lines work again
     points: 6
     runs:
       - script:
@@ -68,7 +69,7 @@ checks:
           - {at: 5d, say: Good to see you, by: rome}
   - id: longer
     after: rest
-    text: They also become idle if both sides have written more entries
+    text: They also catch up if both sides have written more entries
     points: 6
     runs:
       - script: # the side of Paris writes six entries instead of three
@@ -83,14 +84,14 @@ checks:
 
 feedback:
   none-kept: >-
-    With trailing_logs: 0 the machines become idle only by chance. They keep no old entry, so a machine that lacks one entry gets the whole
+    With trailing_logs: 0 the machines catch up only by chance. They keep no old entry, so a machine that lacks one entry gets the whole
     state. Keep more entries, not fewer.
   loops: >-
-    On {day} the lines work again, but the machines do not become idle: {text}. There were {snapshots} snapshots. Paris installs a
+    On {day} the lines work again, but Raft does not finish its work: {text}. There were {snapshots} snapshots. Paris installs a
     snapshot, but keeps the wrong end of its log. The leader's next entry does not fit after it, so the leader sends the snapshot
     again. If it still had the older entries, it could replace the wrong entries of Paris one by one.
   longer-loops: >-
-    Now the log of Paris has six wrong entries instead of three. On {day} the machines do not become idle: {text}. There were
+    Now the log of Paris has six wrong entries instead of three. On {day} Raft does not finish its work: {text}. There were
     {snapshots} snapshots. {trailing} is enough for the short cut, but not for a longer one. How many entries can be written during a cut?
     What does it cost to keep some thousands of them?
 

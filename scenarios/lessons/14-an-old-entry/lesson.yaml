@@ -3,6 +3,7 @@ teaches: an entry of an earlier Raft term is not committed by counting machines
 minutes: 40
 courses: [systems]
 edit: term.yaml
+moment: 3d12h
 change: which machines do not get the entries of Paris on day 4
 parts: [script]
 steps: [{do: cut, at: 3d}]

@@ -3,6 +3,7 @@ teaches: "a machine's copy of the record can be old, so check where you write"
 minutes: 35
 courses: [systems]
 edit: copy.yaml
+moment: 3d
 change: Dogwood's policy, and steps in which Dogwood pledges
 parts: [capitals/dogwood/policy, script]
 steps: [{do: pledge, by: dogwood}]

@@ -3,6 +3,7 @@ teaches: "change the members one at a time, since a majority must store each cha
 minutes: 35
 courses: [systems]
 edit: renew.yaml
+moment: 2d
 change: when the machines of Paris, London and Warsaw are replaced
 parts: [script]
 steps: [{do: [wipe, restart], when: false}]

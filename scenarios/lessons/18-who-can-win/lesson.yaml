@@ -3,6 +3,7 @@ teaches: a machine votes only for a log that is at least as up to date as its ow
 minutes: 25
 courses: [systems]
 edit: logs.yaml
+moment: 4d
 change: which machines start again on day 5
 parts: [script]
 steps: [{do: restart, at: 4d, most: 1}]

@@ -3,6 +3,7 @@ teaches: what is not committed survives or vanishes with the next leader
 minutes: 25
 courses: [systems]
 edit: tail.yaml
+moment: 6d
 change: which machines crash on day 3
 parts: [script]
 steps: [{do: crash, at: 2d, most: 1}]

@@ -61,8 +61,7 @@ func (s *Stage) isCalm(m *message) bool {
 	if !isAppend || len(r.Entries) > 0 || s.obstacleOf(m) != none {
 		return false
 	}
-	n := s.shown[m.to]
-	return n.is(raft.Follower, r.Term) && n.termAt(r.PrevLogEntry) == r.PrevLogTerm
+	return s.shown[m.to].term == r.Term // the receiver has confirmed the leader's whole log, or there would be entries
 }
 
 // deliverHeartbeats makes one step of a calm heartbeat and of those like it.

@@ -47,7 +47,7 @@ func (s *Stage) store(c int, m move, arrows []raftsteps.Arrow) {
 	s.tell(step.And("Until it is committed, the %s counts for nothing.", nouns[m.Verb]))
 }
 
-// appendEntries gives a node a leader's request.
+// appendEntries gives a node a leader's entries, or a heartbeat that it refuses.
 func (s *Stage) appendEntries(m *message, r *raft.AppendEntriesRequest) {
 	c, name := m.to, s.names[m.to]
 	answer := s.nodes[c].process.receive(r).(*raft.AppendEntriesResponse)
@@ -69,12 +69,9 @@ func (s *Stage) appendEntries(m *message, r *raft.AppendEntriesRequest) {
 		s.tellDeletion(m, before, fresh)
 	}
 	step := raftsteps.Step{Arrows: []raftsteps.Arrow{m.arrow()}}
-	switch {
-	case len(r.Entries) == 0:
-		step.Head = fmt.Sprintf("%s accepts %s's heartbeat", name, s.names[m.from])
-	case fresh > last:
+	if fresh > last {
 		step.Head, step.Why = fmt.Sprintf("%s stores nothing new", name), fmt.Sprintf("it has %s already, and says so again", raftsteps.Entries(first, last))
-	default:
+	} else {
 		step.Head = fmt.Sprintf("%s stores %s", name, raftsteps.Entries(fresh, last))
 		step.Why = fmt.Sprintf("its log agrees with %s's up to entry %d", s.names[m.from], fresh-1)
 	}
@@ -82,11 +79,7 @@ func (s *Stage) appendEntries(m *message, r *raft.AppendEntriesRequest) {
 	if now.commit > before.commit {
 		step = step.And("It learns that entry %d is committed.", now.commit)
 	}
-	if len(r.Entries) == 0 {
-		s.confirmUnseen(m, answer)
-	} else {
-		s.answer(m, answer)
-	}
+	s.answer(m, answer)
 	s.tell(step).show(s, last)
 	if s.shown[m.from].is(raft.Leader, r.Term) {
 		s.tellIfOldEntry(m.from)

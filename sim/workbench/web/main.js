@@ -352,6 +352,8 @@ class Workbench {
       run, but only if the outcome is not the same as without machines. */
   showRun({ film, board }) {
     const awaited = this.awaitsRun;
+    const isFirst = !this.played;
+    if (this.opened === this.player.places[this.player.place]) this.player.go(Infinity); // after a change, the student wants the outcome
     this.played = true;
     this.awaitsRun = false;
     this.machines.setFilm(film, !board && !this.onLogs);
@@ -361,6 +363,14 @@ class Workbench {
       this.editor.mark({ cause: null }); // this value led to the outcome without machines
     }
     if (this.machines.open || board || this.onLogs || awaited) this.updatePlaces();
+    if (isFirst && this.onLogs && this.editor.text === this.from) this.openAt(this.exercise.now.moment);
+  }
+
+  /** openAt goes to the moment that an exercise asks about, if it names one. */
+  openAt(moment) {
+    if (moment === undefined) return;
+    this.player.go(this.machines.stepAt(moment));
+    this.opened = this.player.places[this.player.place];
   }
 
   // What a reader can do.

@@ -1,0 +1,239 @@
+package stage
+
+import (
+	"cmp"
+	"encoding/json"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// moment is a step, with the nodes before and after its press.
+type moment struct {
+	before, now [capitals]truth
+	frame       *Frame
+	history     *history
+
+	subject int   // the first capital that the step names
+	who     []int // the capitals in the words that are checked
+	n       []int // the numbers in them
+	words   string
+}
+
+// claims reads each sentence that the stage can say, and compares it with the nodes. In a pattern, @ is
+// one or more capitals, # a number, and % some entries, which give two numbers.
+var claims = []struct {
+	pattern string
+	holds   func(m *moment) bool
+}{
+	{`@ begins term # as a candidate, and votes for itself: its election timer has run out. It asks the others for their votes.`, func(m *moment) bool {
+		return m.is().role == "candidate" && m.is().term == m.n[0] && m.was().term == m.n[0]-1 && m.is().votedFor == m.subject
+	}},
+	{`@ votes for @:`, func(m *moment) bool { return m.is().votedFor == m.who[1] }},
+	{`@ does not vote for @:`, func(m *moment) bool { return m.is().votedFor != m.who[1] || strings.Contains(m.frame.Rest, "already") }},
+	{`both logs end with the same entry \(index #, term #\).`, func(m *moment) bool { return len(m.is().log) == m.n[0] && m.is().termAt(m.n[0]) == m.n[1] }},
+	{`@'s last entry \(term #\) is (newer|older) than its own \(term #\).`, func(m *moment) bool {
+		return m.is().termAt(len(m.is().log)) == m.n[1] && m.has("newer") == (m.n[0] > m.n[1]) && m.has("newer") == m.grants()
+	}},
+	{`both logs end in term #, and @'s \(to index #\) is (longer|shorter) than its own \(to index #\).`, func(m *moment) bool {
+		return len(m.is().log) == m.n[2] && m.is().termAt(m.n[2]) == m.n[0] && m.has("longer") == (m.n[1] > m.n[2]) && m.has("longer") == m.grants()
+	}},
+	{`it has voted for (itself|@) in term #.`, func(m *moment) bool {
+		return m.was().votedFor == append(m.who, m.subject)[0] && m.was().term == m.n[0] && !m.grants()
+	}},
+	{`the request is for term #, and it is in term # already.`, func(m *moment) bool { return m.was().term == m.n[1] && m.n[0] < m.n[1] && !m.grants() }},
+	{`It is now in term #.`, func(m *moment) bool { return m.is().term == m.n[0] && m.was().term < m.n[0] }},
+	{`It is no longer a candidate, but a follower in term #.`, func(m *moment) bool {
+		return m.was().role == "candidate" && m.is().role == "follower" && m.is().term == m.n[0]
+	}},
+	{`@ gets @'s (vote|no|answer).`, func(m *moment) bool { return m.is().role != "down" && m.is().commit == m.was().commit }},
+	{`It leads already.`, func(m *moment) bool { return m.was().role == "leader" }},
+	{`It is no longer a candidate in term #.`, func(m *moment) bool { return m.was().role != "candidate" || m.was().term > m.n[0] }},
+	{`That is of term #, so @ is a follower again, in that term.`, func(m *moment) bool { return m.is().role == "follower" && m.is().term == m.n[0] }},
+	{`It has # votes?, and needs 3.`, func(m *moment) bool { return m.is().role == "candidate" && m.n[0] < 3 && m.mayHaveVotes(m.n[0]) }},
+	{`The vote is split between @: only a new term can bring a leader.`, func(m *moment) bool {
+		_, won := m.history.leaders[m.is().term]
+		return !won && len(m.who) > 1 && m.each(m.who, func(c int) bool { return m.now[c].role == "candidate" && m.now[c].term == m.is().term })
+	}},
+	{`@ is elected leader of term #: it has 3 of the 5 votes. It stores an empty entry #, a no-op, and sends it to the others.`, func(m *moment) bool {
+		return m.is().role == "leader" && m.is().term == m.n[0] && m.mayHaveVotes(3) && len(m.is().log) == m.n[1] && m.is().termAt(m.n[1]) == m.n[0]
+	}},
+	{`@ steps down: it has led in term #, and a message of @ is of term #.`, func(m *moment) bool {
+		return m.was().role == "leader" && m.was().term == m.n[0] && m.is().role == "follower" && m.n[0] < m.n[1] && m.now[m.who[1]].term >= m.n[1]
+	}},
+	{`hashicorp/raft takes that term only with the next request.`, func(m *moment) bool { return m.is().term == m.was().term }},
+
+	{`@'s [a-z ]+ is on its way to @: @ takes it for the leader, and only a leader adds entries to the log.`, func(m *moment) bool {
+		return m.history.leaders[m.is().term] == m.who[1] && m.noLogChanges()
+	}},
+	{`@'s [a-z ]+ is not stored: @ (knows no leader. Only a leader adds entries to the log|does not lead now).`, func(m *moment) bool {
+		return m.now[m.who[1]].role != "leader" && m.noLogChanges()
+	}},
+	{`@ stores (its own|@'s) [a-z ]+ as entry #: it takes itself for the leader, in term #. Until it is committed, the \w+ counts for nothing.`, func(m *moment) bool {
+		made := m.moveAt(m.is(), m.n[0])
+		return m.is().role == "leader" && m.is().termAt(m.n[0]) == m.n[1] && len(m.was().log) == m.n[0]-1 && m.is().commit < m.n[0] &&
+			made.By == m.who[len(m.who)-1] && m.has(made.noun())
+	}},
+	{`@ stores %: its log agrees with @'s up to entry #.`, func(m *moment) bool {
+		return m.was().termAt(m.n[0]) != m.is().termAt(m.n[0]) && len(m.is().log) == m.n[1] && m.n[2] == m.n[0]-1 && startsWith(m.was().log, m.is().log[:m.n[2]])
+	}},
+	{`@ stores nothing new: it has % already, and says so again.`, func(m *moment) bool { return m.noLogChanges() && len(m.was().log) >= m.n[1] }},
+	{`@ refuses @'s (heartbeat|%):`, func(m *moment) bool { return m.noLogChanges() && m.is().commit == m.was().commit }},
+	{`the message is of term #, and @ is in term # already.`, func(m *moment) bool { return m.n[0] < m.n[1] && m.was().term == m.n[1] }},
+	{`the message must follow entry #, which is not in its log.`, func(m *moment) bool { return len(m.was().log) < m.n[0] }},
+	{`the message must follow an entry # of term #, but its own entry # is of term #.`, func(m *moment) bool {
+		return m.n[0] == m.n[2] && m.n[1] != m.n[3] && m.was().termAt(m.n[0]) == m.n[3]
+	}},
+	{`@ goes back, and sends @ %: after a refusal, it looks for the last entry that both logs share.`, func(m *moment) bool {
+		return m.is().role == "leader" && len(m.is().log) >= m.n[1] && m.n[0] < m.n[1]
+	}},
+	{`@ deletes its %: (it|its entry \d+) is of term #, and the leader's entry #, which replaces it, is of term #. (It was|They were) never committed`, func(m *moment) bool {
+		first, old := m.n[0], m.n[2]
+		wasCommitted := first <= len(m.history.committed) && int(m.history.committed[first-1].Term) == old
+		return len(m.was().log) == m.n[1] && m.was().termAt(first) == old && m.is().termAt(first) == m.n[4] && old != m.n[4] && !wasCommitted
+	}},
+	{`, so (@'s [a-z ]+ has|their # moves have) not counted.`, func(m *moment) bool { return m.frame.Nodes[m.subject].GoneFrom > 0 }},
+	{`A majority has entry #, but @ may not count it as committed: it is of term #, and @ leads in term #. It is committed only with a later entry of the leader's own term.`, func(m *moment) bool {
+		return m.is().role == "leader" && m.is().term == m.n[2] && m.n[1] < m.n[2] && m.copies(m.n[0], m.n[1]) >= 3 && len(m.history.committed) < m.n[0]
+	}},
+	{`@ learns that @ has entry #.`, func(m *moment) bool { return m.is().role == "leader" && m.is().commit == m.was().commit }},
+	{`It is committed already.`, func(m *moment) bool { return m.was().commit >= numbersIn(m.frame.Head)[0] }},
+	{`It knows of # logs with this entry, and needs 3 to commit it.`, func(m *moment) bool { return m.n[0] < 3 && m.is().commit < numbersIn(m.frame.Head)[0] }},
+	{`It no longer leads in term #, so nothing changes.`, func(m *moment) bool {
+		return (m.was().role != "leader" || m.was().term > m.n[0]) && m.is().role == m.was().role && m.is().term == m.was().term
+	}},
+	{`@'s commit index rises to #: with the answer of @, it knows that a majority has stored entry #, which is of its own term \(#\).`, func(m *moment) bool {
+		return m.was().commit < m.n[0] && m.is().commit == m.n[0] && m.is().term == m.n[2] && m.is().termAt(m.n[0]) == m.n[2] && m.copies(m.n[0], m.n[2]) >= 3
+	}},
+	{`@'s [a-z ]+ counts now(, and stops the plan|, and the plan is \w+)?.`, func(m *moment) bool {
+		standing := m.frame.Plan
+		return m.isNewlyCommitted() && (!m.has("stops") || standing == "stopped") && (!m.has("plan is") || m.has(standing))
+	}},
+	{`That commits # moves(, and the plan is \w+)?.`, func(m *moment) bool { return m.is().commit-m.was().commit >= m.n[0] }},
+	{`But the rules refuse @'s [a-z ]+: .*`, (*moment).isNewlyCommitted},
+	{`@ learns? that entry # is committed: the leader, @, sends its commit index.`, func(m *moment) bool {
+		return m.each(m.who[:len(m.who)-1], func(c int) bool { return m.before[c].commit < m.n[0] && m.now[c].commit == m.n[0] })
+	}},
+	{`It learns that entry # is committed.`, func(m *moment) bool { return m.was().commit < m.n[0] && m.is().commit == m.n[0] }},
+	{`@'s heartbeat reaches @. It has no entries, and says that the leader is alive.`, func(m *moment) bool {
+		return m.noLogChanges() && m.each(m.who[1:], func(c int) bool { return m.history.leaders[m.now[c].term] == m.subject })
+	}},
+
+	{`@'s [a-z0-9 ]+ does not reach @: the (line is|lines are) cut.`, func(m *moment) bool { return m.each(m.who[1:], m.isCutFrom) }},
+	{`@'s [a-z0-9 ]+ does not reach @: (@ is|they are) down.`, func(m *moment) bool {
+		return m.each(m.who[1:], func(c int) bool { return m.now[c].role == "down" })
+	}},
+	{`@'s answer does not reach @: (@ has|they have) crashed since the request, and nothing waits for it.`, (*moment).noLogChanges},
+	{`@'s [a-z0-9 :]+ does not reach @: it is lost on the way. Neither of them is told of this.`, (*moment).noLogChanges},
+	{`@ crashes. Its log, its term and its vote are on its disk. Its role and its commit index are gone.`, func(m *moment) bool {
+		return m.is().role == "down" && m.noLogChanges() && m.is().term == m.was().term && m.is().votedFor == m.was().votedFor
+	}},
+	{`@ starts again, as a follower in term #. It has its log, but does not know which entries are committed.`, func(m *moment) bool {
+		return m.is().role == "follower" && m.is().term == m.n[0] && m.is().commit == 0 && m.noLogChanges()
+	}},
+	{`@ (is|are) cut off from (all|the) others. No node is told of this.`, func(m *moment) bool { return m.each(others(m.who...), m.isCutFrom) }},
+	{`The line between @ is cut. No node is told of this.`, func(m *moment) bool { return m.isCutFrom(m.who[1]) }},
+	{`The line between @ works again.`, func(m *moment) bool { return !m.isCutFrom(m.who[1]) }},
+	{`All lines( of @)? work again.`, func(m *moment) bool { return !slices.ContainsFunc(others(), m.isCutFrom) }},
+}
+
+var (
+	capitalNames = []string{"London", "Paris", "Kyiv", "Moscow", "Washington"}
+	aName        = regexp.MustCompile(strings.Join(capitalNames, "|"))
+	aNumber      = regexp.MustCompile(`\d+`)
+	expressions  = compileClaims()
+)
+
+func compileClaims() (all []*regexp.Regexp) {
+	name := "(?:" + aName.String() + ")"
+	expand := strings.NewReplacer("@", name+"(?:(?:, | and )"+name+")*", "#", `(?P<n>\d+)`, "%", `entr(?:y|ies) (?P<range>\d+(?: (?:and|to) \d+)?)`)
+	for _, c := range claims {
+		all = append(all, regexp.MustCompile("^"+expand.Replace(c.pattern)))
+	}
+	return all
+}
+
+// falseIn returns the first words of a step that are false, or that no claim reads. It notes which claims it has used.
+func falseIn(m *moment, used map[int]bool) string {
+	rest := m.frame.Head + m.frame.Rest
+	m.subject = append(capitalsIn(rest), london)[0]
+	for ; rest != "" && rest != "."; rest = strings.TrimSpace(rest[len(m.words):]) {
+		i := slices.IndexFunc(expressions, func(x *regexp.Regexp) bool { return x.MatchString(rest) })
+		if i < 0 {
+			return rest
+		}
+		groups := expressions[i].FindStringSubmatch(rest)
+		m.words, m.who, m.n, used[i] = groups[0], capitalsIn(groups[0]), nil, true
+		for g, kind := range expressions[i].SubexpNames() {
+			if numbers := numbersIn(groups[g]); kind == "n" {
+				m.n = append(m.n, numbers...)
+			} else if kind == "range" && numbers != nil {
+				m.n = append(m.n, numbers[0], numbers[len(numbers)-1])
+			}
+		}
+		if !claims[i].holds(m) {
+			return m.words
+		}
+	}
+	return ""
+}
+
+func capitalsIn(words string) (all []int) {
+	for _, name := range aName.FindAllString(words, -1) {
+		all = append(all, slices.Index(capitalNames, name))
+	}
+	return all
+}
+
+func numbersIn(words string) (all []int) {
+	for _, digits := range aNumber.FindAllString(words, -1) {
+		n, _ := strconv.Atoi(digits)
+		all = append(all, n)
+	}
+	return all
+}
+
+func (m *moment) was() truth            { return m.before[m.subject] }
+func (m *moment) is() truth             { return m.now[m.subject] }
+func (m *moment) has(words string) bool { return strings.Contains(m.words, words) }
+func (m *moment) grants() bool          { return !strings.Contains(m.frame.Head, "does not") }
+
+func (m *moment) each(some []int, is func(int) bool) bool {
+	return !slices.ContainsFunc(some, func(c int) bool { return !is(c) })
+}
+
+func (m *moment) noLogChanges() bool {
+	return m.each(others(), func(c int) bool { return slices.EqualFunc(m.before[c].log, m.now[c].log, same) })
+}
+
+func (m *moment) isCutFrom(c int) bool {
+	return slices.Contains(m.frame.Cut, [2]int{min(c, m.subject), max(c, m.subject)})
+}
+
+// mayHaveVotes allows for voters that have gone on to a later term.
+func (m *moment) mayHaveVotes(votes int) bool {
+	return votes <= len(those(func(c int) bool {
+		order := cmp.Compare(m.now[c].term, m.is().term)
+		return order > 0 || order == 0 && m.now[c].votedFor == m.subject
+	}))
+}
+
+func (m *moment) copies(index, term int) int {
+	return len(those(func(c int) bool { return m.now[c].termAt(index) == term }))
+}
+
+func (m *moment) moveAt(n truth, index int) (made move) {
+	_ = json.Unmarshal(n.log[index-1].Data, &made) // other entries give no move
+	return made
+}
+
+// isNewlyCommitted reports whether the subject has just committed the move that the words name.
+func (m *moment) isNewlyCommitted() bool {
+	for index := m.was().commit + 1; index <= m.is().commit; index++ {
+		if made := m.moveAt(m.is(), index); made.Verb != "" && m.has(made.words(capitalNames)) {
+			return true
+		}
+	}
+	return false
+}

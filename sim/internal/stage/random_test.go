@@ -1,0 +1,194 @@
+package stage
+
+import (
+	"encoding/json"
+	"fmt"
+	"math/rand/v2"
+	"reflect"
+	"slices"
+	"testing"
+
+	"github.com/hashicorp/raft"
+)
+
+// truth is what a node holds, read from hashicorp/raft and its store, and not from the stage.
+type truth struct {
+	role         string
+	term, commit int
+	log          []raft.Log
+	votedFor     int // in its term; -1 for nobody
+}
+
+func (n truth) termAt(index int) int {
+	if index < 1 || index > len(n.log) {
+		return 0
+	}
+	return int(n.log[index-1].Term)
+}
+
+func truthOf(s *Stage) (all [capitals]truth) {
+	for c, n := range s.nodes {
+		term, _ := n.disk.GetUint64([]byte("CurrentTerm"))
+		all[c] = truth{role: "down", term: int(term), votedFor: -1}
+		if voted, _ := n.disk.GetUint64([]byte("LastVoteTerm")); voted == term {
+			id, _ := n.disk.Get([]byte("LastVoteCand"))
+			all[c].votedFor = placeOf(string(id))
+		}
+		for l := (raft.Log{}); n.disk.GetLog(uint64(len(all[c].log)+1), &l) == nil; {
+			all[c].log = append(all[c].log, l)
+		}
+		if n.process != nil {
+			all[c].role = map[raft.RaftState]string{raft.Follower: "follower", raft.Candidate: "candidate", raft.Leader: "leader"}[n.process.raft.State()]
+			all[c].commit = int(n.process.raft.CommitIndex())
+		}
+	}
+	return all
+}
+
+// history has what the safety properties of figure 3 of the Raft paper need.
+type history struct {
+	leaders   map[int]int // by term
+	committed []raft.Log
+	byTerm    []int // for each committed entry: the term of the node that first knew it
+}
+
+func same(a, b raft.Log) bool { return a.Term == b.Term && string(a.Data) == string(b.Data) }
+
+func startsWith(log, prefix []raft.Log) bool {
+	return len(log) >= len(prefix) && slices.EqualFunc(log[:len(prefix)], prefix, same)
+}
+
+// check returns the property that no longer holds, or "".
+func (h *history) check(before, now [capitals]truth) string {
+	for c, n := range now {
+		for len(h.committed) < n.commit {
+			h.committed, h.byTerm = append(h.committed, n.log[len(h.committed)]), append(h.byTerm, n.term)
+		}
+		if !startsWith(h.committed, n.log[:n.commit]) {
+			return "state machine safety"
+		}
+		for _, other := range now[:c] {
+			shared := min(len(n.log), len(other.log))
+			for n.termAt(shared) != other.termAt(shared) {
+				shared--
+			}
+			if !startsWith(n.log, other.log[:shared]) {
+				return "log matching"
+			}
+		}
+		if n.role != "leader" {
+			continue
+		}
+		if other, known := h.leaders[n.term]; known && other != c {
+			return "election safety"
+		}
+		h.leaders[n.term] = c
+		if before[c].term == n.term && !startsWith(n.log, before[c].log) {
+			return "leader append-only"
+		}
+		for i, e := range h.committed {
+			if h.byTerm[i] < n.term && (i >= len(n.log) || !same(e, n.log[i])) {
+				return "leader completeness"
+			}
+		}
+	}
+	return ""
+}
+
+// randomPress mostly goes on, so that elections and commits come to their end.
+func randomPress(r *rand.Rand, s *Stage) Press {
+	p := Press{Capital: r.IntN(capitals), Other: r.IntN(capitals)}
+	switch n := r.IntN(100); {
+	case n < 62:
+		p.Do = "next"
+	case n < 66:
+		p.Do = "run"
+	case n < 73:
+		p.Do = "lose"
+	case n < 78:
+		p.Do = []string{"cut", "heal"}[r.IntN(2)]
+	default:
+		possible := s.pressesOn(p.Capital)
+		p.Do = possible[r.IntN(len(possible))]
+	}
+	return p
+}
+
+// TestRandomPresses is the stage's invariant: each step is something that a real node did, with its true
+// reason, and no press changes a step that was shown.
+func TestRandomPresses(t *testing.T) {
+	sequences, used := 200, map[int]bool{}
+	if testing.Short() {
+		sequences = 20
+	}
+	for seed := range sequences {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { pressAtRandom(t, uint64(seed), used) })
+	}
+	for i, c := range claims {
+		if !used[i] && !testing.Short() {
+			t.Errorf("no step has said %s", c.pattern)
+		}
+	}
+}
+
+func pressAtRandom(t *testing.T, seed uint64, used map[int]bool) {
+	r := rand.New(rand.NewPCG(seed, 0))
+	s, first := open(t, append(Scenes(), Scene{})[seed%6].ID)
+	h := &history{leaders: map[int]int{}}
+	h.check(truthOf(s), truthOf(s))
+	past, shown := []Frame{first}, []string{jsonOf(first)}
+	fail := func(format string, args ...any) {
+		t.Helper()
+		t.Fatalf("%s\nThe last steps:\n%s", fmt.Sprintf(format, args...), textOf(past[max(len(past)-25, 0):]))
+	}
+	for range 200 {
+		p, before := randomPress(r, s), truthOf(s)
+		frames := do(t, s, p)
+		now := truthOf(s)
+		for _, f := range frames {
+			past, shown = append(past, f), append(shown, jsonOf(f))
+		}
+		if broken := h.check(before, now); broken != "" {
+			fail("after %+v, %s does not hold", p, broken)
+		}
+		if len(frames) == 0 && p.Do == "next" && !s.isIdle() {
+			fail("Next has made no step, although the nodes have work left")
+		}
+		if wrong := differs(&past[len(past)-1], now); wrong != "" {
+			fail("after %+v, the picture of %s is not that of its node", p, wrong)
+		}
+		if p.Do == "run" { // its steps are those of Next, but the nodes were not read between them
+			continue
+		}
+		for _, f := range frames {
+			if wrong := falseIn(&moment{before: before, now: now, frame: &f, history: h}, used); wrong != "" {
+				fail("this is false, or no claim knows it: %q", wrong)
+			}
+		}
+	}
+	for i, f := range past {
+		if jsonOf(f) != shown[i] {
+			fail("step %d has changed after it was shown", i)
+		}
+	}
+}
+
+func jsonOf(f Frame) string {
+	b, _ := json.Marshal(f)
+	return string(b)
+}
+
+// differs returns the name of a node that a frame shows wrongly, or "".
+func differs(f *Frame, now [capitals]truth) string {
+	for c, n := range f.Nodes {
+		got := []any{n.Role, int(n.Term), int(n.Commit), int(n.Last)}
+		want := []any{now[c].role, now[c].term, now[c].commit, len(now[c].log)}
+		for i, e := range n.Entries {
+			got, want = append(got, int(e.Term)), append(want, now[c].termAt(int(f.First)+i))
+		}
+		if !reflect.DeepEqual(got, want) {
+			return n.Name
+		}
+	}
+	return ""
+}
