@@ -4394,6 +4394,13 @@
         return detail ? place : { ...place, story: machine || refused || !index ? text : `${text} Recorded.` };
       });
     }
+    /** stepAt returns the step for a time in seconds since the start: the last fault of that time or, without
+        one, the last step until then. */
+    stepAt(seconds) {
+      const { steps, start } = this.run;
+      const fault = steps.findLastIndex((step) => step.kind === "fault" && step.at === start + seconds);
+      return fault >= 0 ? fault : steps.findLastIndex((step) => step.at <= start + seconds);
+    }
     /** end returns the place after all steps. */
     end() {
       const { run } = this;
