@@ -130,23 +130,27 @@ func findOwners(columns []*Column) {
 	for _, c := range columns {
 		own[key(c.owner)] = append(own[key(c.owner)], c)
 	}
+	isAlone := func(c *Column) bool {
+		return c.aspect <= positionAspect && len(own[key(c.owner)]) == 1 && !author().MatchString(c.Heading)
+	}
 	for _, c := range columns {
-		siblings := own[key(c.owner)]
-		if c.aspect == noAspect || c.aspect == otherAspect || slices.ContainsFunc(siblings, func(o *Column) bool { return o.aspect == noAspect }) {
-			continue // beside "Sudan", "Sudan Liberation Army" is a party
+		owner, a := splitAspect(c.Heading)
+		hasOwn := slices.ContainsFunc(own[key(owner)], func(o *Column) bool { return o.aspect <= positionAspect })
+		if a != positionAspect && (!a.isLimit() || hasOwn) {
+			continue // beside "Sudan" and "Sudan red line", "Sudan Liberation Army" is a party
 		}
-		hasPosition := slices.ContainsFunc(siblings, func(o *Column) bool { return o.aspect == positionAspect })
 		for _, o := range columns {
-			part := afterOwner(o.Heading, c.owner)
-			if part == "" || o.aspect > positionAspect || len(own[key(o.owner)]) > 1 || o.owner == c.owner || author().MatchString(o.Heading) {
+			part := key(afterOwner(o.Heading, owner))
+			if o == c || part == "" || !isAlone(o) {
 				continue
 			}
-			switch {
-			case !hasPosition:
-				o.owner, o.aspect, hasPosition = c.owner, positionAspect, true
-				own[key(c.owner)] = append(own[key(c.owner)], o)
-			case o.aspect == noAspect && !draftHead().MatchString(key(part)) && !analystHead().MatchString(key(part)):
-				o.owner, o.aspect = c.owner, unknownAspect
+			if a.isLimit() {
+				o.owner, o.aspect = owner, positionAspect
+				own[key(owner)] = append(own[key(owner)], o)
+				break
+			}
+			if _, itsAspect := splitAspect(o.Heading); itsAspect == noAspect && !draftHead().MatchString(part) && !analystHead().MatchString(part) {
+				c.owner, c.aspect, o.owner, o.aspect = owner, positionAspect, owner, unknownAspect
 			}
 		}
 	}

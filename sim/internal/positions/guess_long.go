@@ -73,6 +73,8 @@ func (x *guesser) isLong() bool {
 		return true
 	case isHeaded && l.issue != nil && l.value != nil:
 		return len(rest) <= 1
+	case isHeaded && l.issue != nil && len(rest) <= 1 && slices.ContainsFunc(x.columns, x.hasLimits):
+		return true
 	case isHeaded && l.issue != nil && len(rest) == 1:
 		return x.repeats(l.party) || x.repeats(l.issue)
 	case isHeaded && l.issue != nil:

@@ -161,12 +161,13 @@ func whyNoNeed(a *Article, value string) string {
 		return slices.ContainsFunc(unitsIn(other), func(unit string) bool { return slices.Contains(unitsIn(key(value)), unit) })
 	}
 	unit, isNumber := bareNumber(value)
+	isAmongWords := len(others) == 0 && len(a.Rows) > 1 && a.rowNamed(value) >= 0 && strings.ContainsFunc(unit, unicode.IsLetter) // "1967 borders"
 	switch f, isFigure := (&figures{habit: bothThousands}).read(value); {
 	case isFigure && isDoubtful(f.bounds) && a.rowNamed(value) < 0:
 		return twoSides(f.written)
 	case isFigure && f.bounds != nil:
 		return "its limit is not read, because the values of its row are not all numbers in one unit. Write them so, or repeat the words of a value."
-	case isNumber && (len(others) > 0 || !strings.ContainsFunc(unit, unicode.IsLetter) || a.rowNamed(value) < 0):
+	case isNumber && !isAmongWords:
 		return twoSides(value)
 	case slices.ContainsFunc(others, sharesUnit):
 		return "its limit is not read, because it does not say which numbers are refused. Write only numbers in this row, and a limit such as “at least 40%” or “at most 40%”."

@@ -160,7 +160,7 @@ func (r *reader) readRange(a *Article, ticked []*Column, old *Article) bool {
 	if inThousands {
 		r.noteCell(x.Rows[0].at, r.value, "the numbers of %s were read in thousands, up to %s, because only so do they give a range.", a.name(), x.Max)
 	}
-	*a = x.Article
+	a.Term, a.Rows = x.Term, x.Rows
 	return true
 }
 
