@@ -9,6 +9,9 @@ import (
 
 // beginFault plays a step of the script that is a fault.
 func (r *runner) beginFault(step *scenarios.Step) {
+	if step.For != nil && *step.For == 0 { // it is over before it begins
+		return
+	}
 	r.prepareCues()
 	f, failed := r.targetsOf(step.Fault)
 	r.inject(f, step.Text, failed, r.carryOut)

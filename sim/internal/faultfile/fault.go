@@ -1,0 +1,132 @@
+// Package faultfile adds faults to the text of a scenario file, so that what a search has found can
+// be played again with parley run. It does not know how they were found.
+package faultfile
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/account"
+)
+
+// Fault is a crash, an isolation, a cut or a partition that lasts for a time, or a timeout or a new chair.
+type Fault struct {
+	Kind     scenarios.FaultKind
+	Capitals []string   // for a cut: the two ends of its line
+	Sides    [][]string // for a partition
+	At, For  terms.Duration
+
+	Follows int // for a timeout: how many of the faults with the same time come before it
+}
+
+func (f Fault) lasts() bool {
+	return f.Kind != scenarios.FaultTimeout && f.Kind != scenarios.FaultChair
+}
+
+// Lasting returns the fault with another length.
+func (f Fault) Lasting(length terms.Duration) Fault {
+	f.For = length
+	return f
+}
+
+// String writes the fault as a step: {at: 1d, crash: kyiv, for: 6h}.
+func (f Fault) String() string {
+	whom := list(f.Capitals)
+	if f.Kind == scenarios.FaultPartition {
+		whom = "[" + list(f.Sides[0]) + ", " + list(f.Sides[1]) + "]"
+	}
+	if !f.lasts() {
+		return fmt.Sprintf("{at: %s, %s: %s}", Duration(f.At), f.Kind, whom)
+	}
+	return fmt.Sprintf("{at: %s, %s: %s, for: %s}", Duration(f.At), f.Kind, whom, Duration(f.For))
+}
+
+func list(ids []string) string {
+	if len(ids) == 1 {
+		return scenarios.WriteText(ids[0])
+	}
+	return scenarios.WriteValue(terms.Value{Kind: terms.KindSet, Set: ids})
+}
+
+// Duration writes a duration for a file.
+func Duration(d terms.Duration) string { return scenarios.WriteValue(terms.Span(d)) }
+
+// Step returns what the parser makes of the fault's line, except for its position and its text.
+func (f Fault) Step() scenarios.Step {
+	step := scenarios.Step{At: &scenarios.Span{Min: f.At, Max: f.At}, Fault: &scenarios.Fault{Kind: f.Kind, Capitals: f.Capitals, Sides: f.Sides}}
+	if f.lasts() {
+		step.For = &f.For
+	}
+	if f.Kind == scenarios.FaultCut {
+		a, b := f.Capitals[0], f.Capitals[1]
+		step.Fault.Capitals, step.Fault.Links = nil, []scenarios.Link{{From: a, To: b}, {From: b, To: a}}
+	}
+	return step
+}
+
+// placeIn returns the index of the step before which the fault belongs. Steps with the same time are
+// played in their order, and a fault must come before the moves that it is to hit.
+func (f Fault) placeIn(script []scenarios.Step) int {
+	passed := 0
+	for i := range script {
+		switch step := &script[i]; {
+		case step.At == nil || step.When != nil || step.At.Min != f.At:
+		case f.Kind != scenarios.FaultTimeout && step.Move != nil, f.Kind == scenarios.FaultTimeout && f.Follows == 0:
+			return i
+		case f.Kind == scenarios.FaultTimeout && step.Fault != nil:
+			if passed++; passed == f.Follows {
+				return i + 1
+			}
+		}
+	}
+	place := 0 // after all that comes no later, which is where a reader looks for it
+	for i := range script {
+		if at := script[i].At; at != nil && at.Min <= f.At {
+			place = i + 1
+		}
+	}
+	return place
+}
+
+// Script returns a script with faults added.
+func Script(script []scenarios.Step, faults ...Fault) []scenarios.Step {
+	all := append(make([]scenarios.Step, 0, len(script)+len(faults)), script...)
+	for _, f := range faults {
+		all = slices.Insert(all, f.placeIn(all), f.Step())
+	}
+	return all
+}
+
+// Expectation writes that a plan has an outcome. The further keys, such as "version: 2", say more of it.
+func Expectation(plan string, o account.Outcome, more ...string) string {
+	plan = scenarios.WriteText(plan)
+	if !o.Proposed {
+		return "{recorded: propose, plan: " + plan + ", not: true}"
+	}
+	keys := []string{"plan: " + plan, "outcome: " + string(o.Vote)}
+	if o.Agreement != "" {
+		keys = append(keys, "agreement: "+string(o.Agreement))
+	}
+	return "{" + strings.Join(append(keys, more...), ", ") + "}"
+}
+
+// Shortest returns a length, in whole minutes, for which a test holds, while it does not for a minute
+// less. The test must hold for the given length. The result is 0 if it holds even then.
+func Shortest(length terms.Duration, holds func(terms.Duration) (bool, error)) (terms.Duration, error) {
+	tooShort := -terms.Minute
+	for try := length - terms.Minute; try > tooShort && try >= 0; try = tooShort + (length-tooShort)/(2*terms.Minute)*terms.Minute {
+		ok, err := holds(try)
+		switch {
+		case err != nil:
+			return 0, err
+		case ok:
+			length = try
+		default:
+			tooShort = try
+		}
+	}
+	return length, nil
+}

@@ -1,0 +1,126 @@
+package faultfile
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/policy"
+)
+
+// File is a valid scenario file. Its methods return changed copies.
+type File struct {
+	Text     string
+	Scenario *scenarios.Scenario
+}
+
+// Read parses a text.
+func Read(text string) (*File, error) {
+	s, err := scenarios.Parse("", []byte(text))
+	if err != nil {
+		return nil, fmt.Errorf("the changed file cannot be read: %w", err)
+	}
+	return &File{text, s}, nil
+}
+
+// Set returns the edit that gives one place of a file a value, or removes it if the value is "".
+func Set(value string, path ...string) scenarios.Edit {
+	e := scenarios.Edit{Path: path, Last: true, Alone: true}
+	if value != "" {
+		e.Values = []string{value}
+	}
+	return e
+}
+
+// Has reports whether the file has a place.
+func (f *File) Has(path ...string) bool {
+	_, found := scenarios.Locate("", []byte(f.Text)).At(path...)
+	return found
+}
+
+// Edited makes edits that do not overlap.
+func (f *File) Edited(edits ...scenarios.Edit) (*File, error) {
+	if len(edits) == 0 {
+		return f, nil
+	}
+	text, err := scenarios.Locate("", []byte(f.Text)).Edited(edits...)
+	if err != nil {
+		return nil, fmt.Errorf("the file cannot be changed: %w", err)
+	}
+	return Read(text)
+}
+
+// Fixed returns the file with a seed and without its expectations. Each range of times in its script
+// is replaced by the time that the seed draws, since that draw depends on where the step stands.
+func (f *File) Fixed(seed int64) (*File, error) {
+	var edits []scenarios.Edit
+	for i, step := range f.Scenario.Script {
+		if step.At != nil && step.At.Min != step.At.Max {
+			edits = append(edits, Set(Duration(policy.Draw(seed, *step.At, "at", strconv.Itoa(i))), "script", strconv.Itoa(i), "at"))
+		}
+		if step.After.Min != step.After.Max {
+			edits = append(edits, Set(Duration(policy.Draw(seed, step.After, "after", strconv.Itoa(step.Pos.Line))), "script", strconv.Itoa(i), "after"))
+		}
+	}
+	f, err := f.Edited(edits...)
+	if err == nil && f.Has("expect") {
+		f, err = f.Edited(Set("", "expect"))
+	}
+	if err == nil && seed != f.Scenario.Seed {
+		f, err = f.Edited(Set(strconv.FormatInt(seed, 10), "seed"))
+	}
+	return f, err
+}
+
+// Waiting returns the file with answers that wait.
+func (f *File) Waiting() (*File, error) { return f.Edited(Set("true", "answers_wait")) }
+
+// With returns the file with faults added, each where [Script] puts it. The file must be [File.Fixed].
+func (f *File) With(faults ...Fault) (*File, error) {
+	old := f.Scenario.Script
+	script, lines := slices.Clone(old), make([]string, len(old)) // "" stands for a step of the file
+	for _, x := range faults {
+		i := x.placeIn(script)
+		script, lines = slices.Insert(script, i, x.Step()), slices.Insert(lines, i, x.String())
+	}
+	var edits []scenarios.Edit
+	for next := 0; len(lines) > 0; next++ {
+		n := slices.Index(append(lines, ""), "")
+		if n > 0 {
+			edits = append(edits, scenarios.Edit{Path: []string{"script", strconv.Itoa(next)}, Values: lines[:n], Before: next < len(old), Alone: true})
+		}
+		lines = lines[min(n+1, len(lines)):]
+	}
+	return f.Edited(edits...)
+}
+
+// Finished returns the file as it is handed over: with a new id, a comment in its first line, and expectations.
+func (f *File) Finished(id, comment string, expect []string) (*File, error) {
+	f, err := f.Edited(Set(scenarios.WriteText(id), "scenario"), Set("["+strings.Join(expect, ", ")+"]", "expect"))
+	if err != nil {
+		return nil, err
+	}
+	lineEnd := "\n"
+	if strings.Contains(f.Text, "\r\n") {
+		lineEnd = "\r\n"
+	}
+	return Read("# " + strings.Join(strings.Fields(comment), " ") + lineEnd + strings.TrimPrefix(f.Text, "\ufeff"))
+}
+
+// Names gives files ids that differ, and that are short enough.
+type Names map[string]bool
+
+// New returns an id of some words.
+func (n Names) New(words ...string) string {
+	const longest = 56 // in bytes, which leaves room for a number
+	stem := strings.Join(words, "-")
+	stem = strings.TrimRight(strings.ToValidUTF8(stem[:min(len(stem), longest)], ""), "-_.")
+	id := stem
+	for i := 2; n[id]; i++ {
+		id = stem + "-" + strconv.Itoa(i)
+	}
+	n[id] = true
+	return id
+}

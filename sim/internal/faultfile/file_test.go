@@ -1,0 +1,83 @@
+package faultfile
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+)
+
+func must[T any](x T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return x
+}
+
+const head = "scenario: x\ncapitals: [a, b, \"no\"]\nprocedures: {p: {stages: [{rule: unanimous}]}}\nplans: {deal: {}}\n"
+
+// TestFaultsChangeNothingElse checks, for files in several styles, that the text gets the steps of
+// Script, and that the moves keep the times that the seed draws for them.
+func TestFaultsChangeNothingElse(t *testing.T) {
+	const steps = "  - {at: 0h..9h, propose: deal, by: a} # first\n  - at: 1d\n    consent: deal\n    by: b\n  - {when: {consented: b, to: deal}, after: 1h..9d, consent: deal, by: \"no\"}\n"
+	for name, text := range map[string]string{
+		"expect first": head + "expect:\n  - {plan: deal, outcome: open}\n  - {plan: deal, version: 1}\nscript:\n" + steps,
+		"CRLF and BOM": "\ufeff" + strings.ReplaceAll("---\n"+head+"answers_wait: false\nscript:\n"+steps, "\n", "\r\n"),
+		"aliases":      head + "script:\n- &p {at: 0h..9h, propose: deal, by: a}\n- *p\n- {at: 1d, consent: deal, by: b}\n",
+		"JSON":         `{"scenario": "x", "expect": [], "capitals": ["a", "b", "no"], "procedures": {"p": {"stages": [{"rule": "unanimous"}]}}, "plans": {"deal": {}}, "script": [{"at": "1d", "propose": "deal", "by": "a"}]}`,
+		"no script":    head,
+	} {
+		t.Run(name, func(t *testing.T) {
+			given := must(Read(text))
+			fixed := must(must(given.Fixed(7)).Waiting())
+			faults := []Fault{
+				{Kind: scenarios.FaultCrash, Capitals: []string{"no"}, At: terms.Day, For: 5 * terms.Minute},
+				{Kind: scenarios.FaultTimeout, Capitals: []string{"b"}, At: terms.Day, Follows: 1},
+				{Kind: scenarios.FaultCut, Capitals: []string{"a", "b"}, For: terms.Hour},
+				{Kind: scenarios.FaultPartition, Sides: [][]string{{"a"}, {"b", "no"}}, At: 20*terms.Day + 1, For: 99 * terms.Day},
+			}
+			done := must(must(fixed.With(faults...)).Finished("y", "A\ncomment", []string{"{plan: deal, outcome: adopted}"}))
+			meaning := func(script []scenarios.Step) []scenarios.Step {
+				for i := range script {
+					script[i].Pos, script[i].Text = scenarios.Position{}, ""
+				}
+				return script
+			}
+			if got, want := meaning(done.Scenario.Script), meaning(Script(fixed.Scenario.Script, faults...)); !reflect.DeepEqual(got, want) {
+				t.Errorf("the script is not that of Script:\n%s", done.Text)
+			}
+			times := func(s *scenarios.Scenario, seed int64) (all []terms.Instant) {
+				for _, e := range must(sim.Compile(s)).Play(seed).Record {
+					all = append(all, e.Move.Time)
+				}
+				return all
+			}
+			s := done.Scenario
+			if !reflect.DeepEqual(times(s, s.Seed), times(given.Scenario, 7)) || s.Seed != 7 || s.ID != "y" || !s.AnswersWait || len(s.Expect) != 1 {
+				t.Errorf("the file is wrong:\n%s", done.Text)
+			}
+		})
+	}
+}
+
+func TestShortest(t *testing.T) {
+	for least := range terms.Duration(40) {
+		got := must(Shortest(39*terms.Minute, func(d terms.Duration) (bool, error) { return d >= least*terms.Minute, nil }))
+		if got != least*terms.Minute {
+			t.Errorf("got %s, want %d minutes", got, least)
+		}
+	}
+}
+
+func TestNamesAreValidAndDiffer(t *testing.T) {
+	names, long := Names{}, strings.Repeat("é", 64)
+	a, b := names.New(long, "crash"), names.New(long, "cut")
+	for _, id := range []string{a, b, names.New("x", "quorum", "")} {
+		if _, err := must(Read(head)).Finished(id, "", []string{"{elections: 1}"}); err != nil || a == b {
+			t.Errorf("%s: %v", id, err)
+		}
+	}
+}
