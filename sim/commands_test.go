@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"reflect"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 
@@ -66,6 +67,11 @@ func BenchmarkCommands(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
+	_, council, err := scenarios.Open("eu-council-vote")
+	if err != nil {
+		b.Fatal(err)
+	}
+	b.Run("stress:run/library", func(b *testing.B) { benchmarkStress(b, program) })
 	for _, c := range []struct {
 		name         string
 		large, small command
@@ -81,6 +87,7 @@ func BenchmarkCommands(b *testing.B) {
 		{name: "analyze/majority=27", large: command{"analyze --samples 100", grown.Assembly{Articles: 12, Parties: 27, Yes: 14}.Scenario()}},
 		{name: "start", large: command{args: "version"}},
 		{name: "analyze/weighted=27", large: command{"analyze", grown.Scenario(grown.Weighted, 27)}},
+		{name: "stress/eu-council-vote", large: command{"stress", council}},
 		{name: "sweep/one-month-truce", large: command{"sweep --direct --runs 20000", month}},
 		{"direct/plans=300:30", command{direct, grown.Scenario(grown.Plans, 300)}, command{direct, grown.Scenario(grown.Plans, 30)}},
 		{"bargainers/articles=280:28", bargainers(direct, 280, 5), bargainers(direct, 28, 5)},
@@ -110,6 +117,19 @@ func BenchmarkCommands(b *testing.B) {
 			}
 		})
 	}
+}
+
+// benchmarkStress reports how many times the processor time of run stress takes, for the library's median scenario.
+func benchmarkStress(b *testing.B, program string) {
+	var ratios []float64
+	for b.Loop() {
+		for _, id := range scenarios.All() {
+			ratios = append(ratios, command{args: "stress " + id}.run(b, program).seconds/command{args: "run " + id}.run(b, program).seconds)
+		}
+	}
+	slices.Sort(ratios)
+	b.ReportMetric(0, "ns/op")
+	b.ReportMetric(ratios[len(ratios)/2], "x-time")
 }
 
 func (c *cost) add(more cost) {

@@ -25,7 +25,7 @@ func (e *env) groups() []group {
 	return []group{
 		{title: "Play a negotiation", commands: []*cli.Command{e.runCommand(), e.viewCommand(), e.editCommand(), e.scenariosCommand(),
 			e.checkCommand(), e.importCommand(), e.exportCommand()}},
-		{title: "Analyse a negotiation", commands: []*cli.Command{e.whyCommand(), e.analyzeCommand(), e.sweepCommand()}},
+		{title: "Analyse a negotiation", commands: []*cli.Command{e.whyCommand(), e.analyzeCommand(), e.stressCommand(), e.sweepCommand()}},
 		{title: "Teach", commands: []*cli.Command{e.lessonCommand(), e.classCommand(), e.stageCommand()}},
 		{title: "Run a cluster", commands: slices.Concat([]*cli.Command{e.upCommand(), e.downCommand(), e.statusCommand()}, plans, []*cli.Command{e.recordCommand()})},
 		{title: "Make moves in it, for one capital", topic: "moves", commands: append(e.moveCommands(), e.memberCommands()...),

@@ -37,7 +37,8 @@ func (e *env) sweepCommand() *cli.Command {
 			"  truce.window=10d..60d     the window of each of its stages; the horizon grows with it\n" +
 			"  crashes=0.1/d for 1h..1d  random crashes: how many a day in the whole\n" +
 			"                            conference, and for how long\n" +
-			"  cuts=0.2/d for 1h..1d     random cuts of lines between two capitals\n\n" +
+			"  cuts=0.2/d for 1h..1d     random cuts of lines between two capitals\n" +
+			"  partitions=0.1/d for 1d   the capitals fall into two random sides\n\n" +
 			"Instead of a capital, you can name a group, or write only the setting. Then each capital that has the setting\n" +
 			"gets a random value of its own.\n\n" +
 			"To divide a sweep between machines, play --shard 1/8 on one, 2/8 on the next, and so on, each with --out.\n" +
@@ -52,6 +53,7 @@ func (e *env) sweepCommand() *cli.Command {
 			&cli.Int64Flag{Name: "seed", Usage: "draw the random inputs with seed `N`", Value: 1},
 			countFlag("workers", "play `N` runs at a time", runtime.NumCPU(), 1024, "one for each processor"),
 			&cli.StringFlag{Name: "out", Usage: "write the inputs and the outcome of each run to file `F`, which ends with .jsonl or .csv"},
+			&cli.StringFlag{Name: "examples", Usage: "for each outcome that faults decided, write one run as a scenario file into folder `DIR`"},
 			boolFlag("resume", "play only the runs that the .jsonl file of --out does not have yet"),
 			&cli.StringFlag{Name: "shard", Usage: "play only part `I/N` of the runs: 2/8 is the second of 8 parts"},
 			&cli.StringFlag{Name: "shard-from-zero", Usage: "like --shard `I/N`, but 0/8 is the first of 8 parts, as an indexed Job of Kubernetes counts"},
@@ -159,7 +161,7 @@ func (e *env) onRaft(w *sweep.Sweep) sweep.Player {
 func (e *env) mergeSweep(c *cli.Context, files []string) error {
 	for _, flag := range []string{"runs", "vary", "direct", "seed", "workers", "shard", "shard-from-zero", "resume"} {
 		if c.IsSet(flag) {
-			return usagef("sweep: merge takes no --%s, because it only reads results and plays nothing", flag)
+			return usagef("sweep: merge takes no --%s, because the results files say what was played", flag)
 		}
 	}
 	if len(files) == 0 {
@@ -194,6 +196,9 @@ func (e *env) summarize(c *cli.Context, w *sweep.Sweep, shard sweep.Shard, play 
 	if err := checkWritable(c.String("html")); err != nil {
 		return err
 	}
+	if err := checkFolder(c, "examples"); err != nil {
+		return err
+	}
 	out, sum, total := c.String("out"), w.NewSum(shard), shard.Count(w.Runs)
 	write, closeResults, err := openResults(out, c.Bool("resume"), w, shard, sum)
 	if err != nil {
@@ -215,7 +220,8 @@ func (e *env) summarize(c *cli.Context, w *sweep.Sweep, shard sweep.Shard, play 
 		return err
 	}
 	s := sum.Summary()
-	if err := e.outputCharts(c, s, s.Title(), s.Report()); err != nil {
+	unwritten := e.writeExamples(c, sum, s)
+	if err := errors.Join(e.outputCharts(c, s, s.Title(), s.Report()), unwritten); err != nil {
 		return err
 	}
 	for _, t := range s.Technical {

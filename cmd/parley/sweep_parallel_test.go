@@ -10,7 +10,7 @@ import (
 )
 
 // TestSweepUnderGNUParallel checks that GNU parallel can play a sweep in parts, as described in
-// sim/analysis/SWEEP.md. The merged parts must give the same summary as the whole sweep.
+// sim/analysis/SHARDS.md. The merged parts must give the same summary as the whole sweep.
 func TestSweepUnderGNUParallel(t *testing.T) {
 	t.Parallel()
 	parallel, err := exec.LookPath("parallel")

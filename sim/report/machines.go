@@ -66,8 +66,8 @@ func machineLines(run *Run, short bool) []Line {
 	if p := run.Replays; p != nil {
 		say("With the same seed: %s.", p)
 		if p.RecordHashes > 1 {
-			say("The replays have different records. Raft leaves something to chance: after crashes and cut lines, a move can be recorded " +
-				"later in one replay than in another. This can change the outcome.")
+			say("The replays have different records. Raft leaves something to chance: it draws all timeouts from one stream, in the order in which this computer runs the machines. " +
+				"So after a single fault, replays can elect different leaders, and that can change the outcome. A step “timeout” chooses the leader.")
 		}
 	}
 	return lines

@@ -13,13 +13,17 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/faultfile"
 )
 
 // The kinds of random faults.
 const (
-	crashes = "crashes" // a capital's machine crashes, and restarts after a while
-	cuts    = "cuts"    // the line between two capitals is cut, and works again after a while
+	crashes    = "crashes"    // a capital's machine crashes, and restarts after a while
+	cuts       = "cuts"       // the line between two capitals is cut, and works again after a while
+	partitions = "partitions" // the capitals fall into two sides for a while
 )
+
+func isFaults(key string) bool { return key == crashes || key == cuts || key == partitions }
 
 // maxFaults limits the rate that --vary can give: on average, a run may have at most this many
 // faults of one kind.
@@ -28,10 +32,11 @@ const maxFaults = 1000
 // faults are random faults of one kind. A fault is equally likely to begin at each moment of the
 // run (a Poisson process). Each fault hits one of the machines or lines.
 type faults struct {
-	rate     float64              // faults per second of scenario time, of all machines or lines together
-	duration scenarios.Span       // each fault lasts a random time in this range
-	horizon  terms.Duration       // length of the run
-	targets  [][2]scenarios.Fault // for each machine or line that can fail: how a fault begins, and how it ends
+	rate     float64           // faults per second of scenario time, of all machines or lines together
+	duration scenarios.Span    // each fault lasts a random time in this range
+	horizon  terms.Duration    // length of the run
+	targets  []faultfile.Fault // a fault for each machine or line that can fail, without its times
+	parted   []string          // for partitions, which have no targets: all capitals
 }
 
 // faultInput returns the input for random faults of a kind. Its value is a seed, from which the
@@ -44,11 +49,17 @@ func (w *Sweep) faultInput(kind string) *input {
 			return err
 		}
 		in.perRun = d.rate * float64(d.horizon)
-		number := func(x uint64) int { return len(d.draw(x)) / 2 }
+		number := func(x uint64) int { return len(d.draw(x)) }
 		in.text = func(x uint64) string { return strconv.Itoa(number(x)) }
 		// The random time of a step depends on its number in the script. Faults are added at the
 		// end, so that the other steps keep their numbers.
-		in.apply = func(s *scenarios.Scenario, x uint64) { s.Script = append(s.Script, d.draw(x)...) }
+		in.faults, in.apply = d.draw, func(s *scenarios.Scenario, x uint64) {
+			for _, f := range d.draw(x) {
+				step := f.Step()
+				step.Text = fmt.Sprintf("at %s: a random %s", f.At, f.Kind)
+				s.Script = append(s.Script, step)
+			}
+		}
 		in.labels = []string{"0", "1", "2 to 3", "4 to 7", "8 to 15", "16 to 31", "32 to 63", "64 or more"}
 		in.classOf = func(x uint64) int { return min(bits.Len(uint(number(x))), 7) }
 		return nil
@@ -78,7 +89,7 @@ func (w *Sweep) readFaults(kind, values string) (*faults, error) {
 	d.duration.Max, err2 = scenarios.ReadDuration(strings.TrimSpace(cmp.Or(to, from)))
 	switch mean := d.rate * float64(d.horizon); {
 	case w.Direct:
-		return nil, errors.New("--direct plays without machines, so there are no crashes and no cuts: leave --direct out")
+		return nil, errors.New("--direct plays without machines, so there are no faults: leave --direct out")
 	case err != nil || err2 != nil:
 		return nil, cmp.Or(err, err2)
 	case d.duration.Min > d.duration.Max:
@@ -91,20 +102,22 @@ func (w *Sweep) readFaults(kind, values string) (*faults, error) {
 		return nil, errors.New("random faults need two or more capitals, but the conference has only one: leave this --vary out")
 	}
 	for i, a := range capitals {
-		if kind == crashes {
-			d.targets = append(d.targets, [2]scenarios.Fault{{Kind: scenarios.FaultCrash, Capitals: []string{a.ID}}, {Kind: scenarios.FaultRestart, Capitals: []string{a.ID}}})
-			continue
-		}
-		for _, b := range capitals[i+1:] {
-			line := []scenarios.Link{{From: a.ID, To: b.ID}, {From: b.ID, To: a.ID}}
-			d.targets = append(d.targets, [2]scenarios.Fault{{Kind: scenarios.FaultCut, Links: line}, {Kind: scenarios.FaultHeal, Links: line}})
+		switch kind {
+		case partitions:
+			d.parted = append(d.parted, a.ID)
+		case crashes:
+			d.targets = append(d.targets, faultfile.Fault{Kind: scenarios.FaultCrash, Capitals: []string{a.ID}})
+		default:
+			for _, b := range capitals[i+1:] {
+				d.targets = append(d.targets, faultfile.Fault{Kind: scenarios.FaultCut, Capitals: []string{a.ID, b.ID}})
+			}
 		}
 	}
-	// The end of a random fault would also end a fault of the script on the same target.
-	d.targets = slices.DeleteFunc(d.targets, func(t [2]scenarios.Fault) bool {
-		return slices.ContainsFunc(w.Base.Script, func(s scenarios.Step) bool { return s.Fault != nil && sameTarget(s.Fault, &t[0]) })
+	// The script's own restart or heal would end a random fault on the same target.
+	d.targets = slices.DeleteFunc(d.targets, func(t faultfile.Fault) bool {
+		return slices.ContainsFunc(w.Base.Script, func(s scenarios.Step) bool { return s.Fault != nil && sameTarget(s.Fault, t.Step().Fault) })
 	})
-	if len(d.targets) == 0 {
+	if len(d.targets)+len(d.parted) == 0 {
 		return nil, fmt.Errorf("no machine or line is left for random %s, since the script has faults for all of them: leave this --vary out", kind)
 	}
 	return d, nil
@@ -124,29 +137,40 @@ func sameTarget(f, random *scenarios.Fault) bool {
 	})
 }
 
-// draw returns the faults of a run as steps of a script: one step begins each fault, and one ends
-// it. If the drawn machine or line still has an earlier random fault, the new fault hits the next
-// one that has none. If all still have one, the new fault is left out.
-func (d *faults) draw(seed uint64) []scenarios.Step {
+// draw returns the faults of a run. If the drawn machine or line still has an earlier random fault,
+// the new fault hits the next one that has none. If all still have one, the new fault is left out.
+func (d *faults) draw(seed uint64) (all []faultfile.Fault) {
 	r := rand.New(rand.NewPCG(seed, 0))
-	var all []scenarios.Step
-	add := func(at terms.Duration, f scenarios.Fault, what string) {
-		all = append(all, scenarios.Step{At: &scenarios.Span{Min: at, Max: at}, Fault: &f, Text: fmt.Sprintf("at %s: %s", at, what)})
-	}
 	until := make([]terms.Duration, len(d.targets)) // when each target can have its next random fault
-	for t := r.ExpFloat64() / d.rate; t <= float64(d.horizon) && len(all) < 20*maxFaults; t += r.ExpFloat64() / d.rate {
+	for t := r.ExpFloat64() / d.rate; t <= float64(d.horizon) && len(all) < 10*maxFaults; t += r.ExpFloat64() / d.rate {
 		begin := terms.Duration(t)
-		end := begin + d.duration.Min + terms.Duration(r.Int64N(int64(d.duration.Max-d.duration.Min)/int64(terms.Minute)+1))*terms.Minute
+		length := d.duration.Min + terms.Duration(r.Int64N(int64(d.duration.Max-d.duration.Min)/int64(terms.Minute)+1))*terms.Minute
+		if d.parted != nil {
+			all = append(all, faultfile.Fault{Kind: scenarios.FaultPartition, Sides: drawSides(r, d.parted), At: begin, For: length})
+			continue
+		}
 		first := r.IntN(len(d.targets))
 		for i := range d.targets {
 			if n := (first + i) % len(d.targets); until[n] <= begin {
-				until[n] = end + 1
-				fault := "a random " + string(d.targets[n][0].Kind)
-				add(begin, d.targets[n][0], fault)
-				add(end, d.targets[n][1], "the end of "+fault)
+				until[n] = begin + length + 1
+				all = append(all, faultfile.Fault{Kind: d.targets[n].Kind, Capitals: d.targets[n].Capitals, At: begin, For: length})
 				break
 			}
 		}
 	}
 	return all
+}
+
+// drawSides divides capitals into two sides. All divisions are equally likely.
+func drawSides(r *rand.Rand, capitals []string) [][]string {
+	for {
+		sides := make([][]string, 2)
+		for _, id := range capitals {
+			side := r.IntN(2)
+			sides[side] = append(sides[side], id)
+		}
+		if len(sides[0]) > 0 && len(sides[1]) > 0 {
+			return sides
+		}
+	}
 }

@@ -258,7 +258,7 @@ func FuzzReader(f *testing.F) {
 }
 
 func TestRandomFaults(t *testing.T) {
-	for _, spec := range []string{"crashes=0.5/d for 1h..2d", "cuts=1/d for 6h", "crashes=30/d for 3d..9d"} {
+	for _, spec := range []string{"crashes=0.5/d for 1h..2d", "cuts=1/d for 6h", "partitions=1/d", "crashes=30/d for 3d..9d"} {
 		w, err := newSweep(t, 1000, 3, false, spec)
 		if err != nil {
 			t.Fatal(err)
@@ -267,22 +267,20 @@ func TestRandomFaults(t *testing.T) {
 		for run := 1; run <= runs; run++ {
 			s := w.Variant(run)
 			added := s.Script[len(w.Base.Script):]
-			if len(added)%2 != 0 {
-				t.Fatalf("%s: got %d new steps in the script, want two for each fault: its beginning and its end", spec, len(added))
-			}
 			until := map[string]int64{}
-			for i := 0; i < len(added); i += 2 {
-				begin, end := added[i], added[i+1]
-				target := fmt.Sprint(begin.Fault.Capitals, begin.Fault.Links)
-				at := int64(begin.At.Min)
-				if target != fmt.Sprint(end.Fault.Capitals, end.Fault.Links) || end.At.Min <= begin.At.Min || begin.Fault.Kind == end.Fault.Kind ||
-					at < 0 || begin.At.Min > w.Base.Horizon || at < until[target] {
-					t.Fatalf("%s, run %d: got the steps %q %v and %q %v, want a fault that begins during the run on a machine or line that works (this one works from second %d on), and then the end of this fault",
-						spec, run, begin.Text, *begin.Fault, end.Text, *end.Fault, until[target])
+			for _, x := range added {
+				target, at := fmt.Sprint(x.Fault.Capitals, x.Fault.Links), int64(x.At.Min)
+				overlaps := at < until[target] && x.Fault.Sides == nil
+				if x.For == nil || *x.For <= 0 || at < 0 || x.At.Min > w.Base.Horizon || overlaps {
+					t.Fatalf("%s, run %d: got the step %q %v, want a fault that begins during the run on a machine or line that works (this one works from second %d on), and ends",
+						spec, run, x.Text, *x.Fault, until[target])
 				}
-				until[target] = int64(end.At.Min)
+				if sides := x.Fault.Sides; sides != nil && (len(sides[0]) == 0 || len(sides[1]) == 0 || len(sides[0])+len(sides[1]) != len(s.Parties)) {
+					t.Fatalf("%s, run %d: got the sides %v, want all capitals on two sides", spec, run, sides)
+				}
+				until[target] = at + int64(*x.For)
 			}
-			faults += len(added) / 2
+			faults += len(added)
 		}
 		mean := float64(faults) / float64(runs)
 		t.Logf("%s: %.2f faults per run", spec, mean)
@@ -291,7 +289,7 @@ func TestRandomFaults(t *testing.T) {
 			if mean < 13.5 || mean > 15.5 {
 				t.Errorf("%s: got %.2f faults per run, want about 15", spec, mean)
 			}
-		case "cuts=1/d for 6h":
+		case "cuts=1/d for 6h", "partitions=1/d":
 			if mean < 28.5 || mean > 31.5 {
 				t.Errorf("%s: got %.2f faults per run, want about 30", spec, mean)
 			}

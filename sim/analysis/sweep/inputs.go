@@ -12,6 +12,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/faultfile"
 	"github.com/parley-sim/parley/sim/policy"
 )
 
@@ -33,6 +34,7 @@ type input struct {
 	apply  func(s *scenarios.Scenario, x uint64) // sets value number x in a scenario
 	last   bool                                  // it is applied after the other inputs, since it builds on them
 	perRun float64                               // for random faults: how many a run has on average
+	faults func(x uint64) []faultfile.Fault      // for random faults: those of value number x; otherwise nil
 
 	labels  []string           // names of the classes in which values are counted, at most maxClasses; none for the seed
 	classOf func(x uint64) int // returns the class of value number x, as an index of labels; 0 for the seed
@@ -122,8 +124,8 @@ func (w *Sweep) unknownKey(all []*input, key string) error {
 	}
 	var examples []string
 	for _, k := range known {
-		isGeneral := !strings.Contains(k, ".")               // such as needs, which stands for the needs of each capital
-		isPossible := !w.Direct || k != crashes && k != cuts // without machines, there are no crashes and no cuts
+		isGeneral := !strings.Contains(k, ".")  // such as needs, which stands for the needs of each capital
+		isPossible := !w.Direct || !isFaults(k) // without machines, there are no faults
 		if (isGeneral || len(near) > 0) && isPossible && len(examples) < 12 && !slices.Contains(examples, k) {
 			examples = append(examples, k)
 		}
@@ -144,7 +146,7 @@ func (w *Sweep) possibleInputs() []*input {
 			}
 			return nil
 		}}
-	all := []*input{seed, w.faultInput(crashes), w.faultInput(cuts)}
+	all := []*input{seed, w.faultInput(crashes), w.faultInput(cuts), w.faultInput(partitions)}
 	for i := range s.Parties {
 		if s.Parties[i].Policy != nil {
 			all = append(all, policyInputs(s, i)...)

@@ -116,6 +116,12 @@ func (s *Summary) planSection(p *PlanSummary) chart.Section {
 	}
 	for _, c := range p.Changed {
 		add(chart.Para{Mark: "- ", Text: fmt.Sprintf("%s with machines, %s without them: %s", c.Outcome, c.WithoutFaults, text.Count(c.Runs, "run"))})
+		if c.Example != "" {
+			add(para(chart.Plain, "To see one of them: parley run %s", c.Example))
+		}
+	}
+	if len(p.Changed) > 0 && !slices.ContainsFunc(p.Changed, func(c ChangedOutcome) bool { return c.Example != "" }) {
+		add(para(chart.Plain, "To see such runs, add --examples DIR: parley sweep then writes one of each kind as a scenario file, with only the faults that it needs."))
 	}
 	if p.Time != nil {
 		add(p.Time.barChart())
@@ -123,11 +129,13 @@ func (s *Summary) planSection(p *PlanSummary) chart.Section {
 	if len(p.Blocked) > 0 {
 		add(blockersChart(p)...)
 	}
-	if len(p.Depends) == 0 {
+	// The summary of a file of format 1 still has the number of random faults among them.
+	depends := slices.DeleteFunc(slices.Clone(p.Depends), func(d Dependence) bool { return s.Permutations > 0 && isFaults(d.Input) })
+	if len(depends) == 0 {
 		return sec
 	}
-	add(s.dependenceChart(p.Depends))
-	if d := p.Depends[0]; !d.Clear {
+	add(s.dependenceChart(depends))
+	if d := depends[0]; !d.Clear {
 		add(para(chart.Plain, "Chance alone could explain each of these values."))
 	} else if p.Time != nil && p.Time.Runs < p.Known { // some runs adopted the plan, and some did not
 		add(s.classesChart(d.Input, p))

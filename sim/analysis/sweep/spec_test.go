@@ -335,7 +335,7 @@ func TestInputsAreIndependent(t *testing.T) {
 }
 
 // TestFaultsOfScript checks that random faults never hit a machine or line that has a fault in the
-// script. Otherwise, the end of a random fault would also end the fault of the script.
+// script. Otherwise, the end of the fault of the script would also end a random one.
 func TestFaultsOfScript(t *testing.T) {
 	for _, c := range []struct{ kind, script, want string }{
 		{"crashes", "crash: a", "[b] [c]"},

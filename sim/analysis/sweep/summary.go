@@ -90,6 +90,8 @@ type ChangedOutcome struct {
 	Outcome       string `json:"outcome"`        // the outcome with machines
 	WithoutFaults string `json:"without_faults"` // the outcome of the same inputs without machines
 	Runs          int    `json:"runs"`           // number of runs with these two outcomes
+
+	Example string `json:"example,omitempty"` // the scenario file of one such run, if it was written: see [Sum.Examples]
 }
 
 // InputSummary says how often each plan was adopted for the different values of an input. If there
@@ -149,6 +151,8 @@ type planCounts struct {
 	tables   []contingencyTable    // for each input: the runs with a known outcome, by the class of the value and by the outcome
 	waiting  int                   // number of runs that adopted the plan, but in which it did not enter into force
 	grid     *grid                 // can be nil
+
+	examples map[string][]int // by the keys of changed: the numbers of the first such runs
 }
 
 // maxDistinct limits how many different combinations of inputs are counted, since each one that is
@@ -161,7 +165,7 @@ func (w *Sweep) NewSum(s Shard) *Sum {
 	m := &Sum{sweep: w, shard: s, seen: map[uint64]bool{}, technical: map[string]int{}, expected: map[string]int{}, classes: make([][maxClasses]int, len(w.inputs)),
 		machines: make([]contingencyTable, len(w.inputs))}
 	for _, p := range w.Base.Plans {
-		m.plans = append(m.plans, planCounts{map[terms.Outcome]int{}, nil, map[string]int{}, map[string]*Blocker{}, map[string]int{}, make([]contingencyTable, len(w.inputs)), 0, w.newGrid(p.ID)})
+		m.plans = append(m.plans, planCounts{map[terms.Outcome]int{}, nil, map[string]int{}, map[string]*Blocker{}, map[string]int{}, make([]contingencyTable, len(w.inputs)), 0, w.newGrid(p.ID), map[string][]int{}})
 	}
 	return m
 }
@@ -187,14 +191,14 @@ func (m *Sum) Add(r *Result) {
 	}
 	for i := range m.plans {
 		if p := r.Plans[m.sweep.Base.Plans[i].ID]; p != nil {
-			m.plans[i].add(p, classes)
+			m.plans[i].add(r.Run, p, classes)
 		}
 	}
 }
 
 // add counts the result of the plan in one run. The parameter "classes" has, for each input, the
 // class to which its value in this run belongs.
-func (p *planCounts) add(r *PlanResult, classes []int) {
+func (p *planCounts) add(run int, r *PlanResult, classes []int) {
 	p.outcomes[r.Outcome]++
 	p.grid.add(r.Outcome, classes)
 	if r.Outcome == terms.Adopted {
@@ -209,7 +213,11 @@ func (p *planCounts) add(r *PlanResult, classes []int) {
 		}
 	}
 	if r.WithoutFaults != "" { // the faults decided the outcome, so nobody counts as a blocker
-		p.changed[string(r.Outcome+" "+r.WithoutFaults)]++
+		key := string(r.Outcome + " " + r.WithoutFaults)
+		p.changed[key]++
+		runs := append(p.examples[key], run)
+		slices.Sort(runs)
+		p.examples[key] = runs[:min(len(runs), maxCandidates)]
 		return
 	}
 	p.addBlockers(r.Blocked)
@@ -225,7 +233,7 @@ func (m *Sum) Summary() *Summary {
 		Technical:    sharesOf(m.technical, technicalOutcomes, m.Played),
 		Expectations: sharesOf(m.expected, []string{Held, NotHeld, Unjudged}, m.Played), Plans: []PlanSummary{}, Inputs: []InputSummary{}, Amended: w.amended(),
 		AtLeast: len(m.seen) == maxDistinct, Interval: "95 % Wilson interval", Measure: "uncertainty coefficient (Theil), less what chance gives",
-		Machines: m.dependences(m.machines, "machines")}
+		Machines: m.dependences(m.machines, "machines", true)}
 	if w.first {
 		s.Permutations = firstPermutations
 	}
@@ -294,25 +302,26 @@ func (m *Sum) planSummary(i int) PlanSummary {
 	blocked := known - p.outcomes[terms.Adopted] // runs that did not adopt the plan; the loop subtracts those in which faults changed the outcome
 	for _, key := range mostFrequentFirst(p.changed) {
 		outcome, without, _ := strings.Cut(key, " ")
-		out.Changed = append(out.Changed, ChangedOutcome{outcome, without, p.changed[key]})
+		out.Changed = append(out.Changed, ChangedOutcome{Outcome: outcome, WithoutFaults: without, Runs: p.changed[key]})
 		if changed += p.changed[key]; outcome != string(Unknown) && outcome != string(terms.Adopted) {
 			blocked -= p.changed[key]
 		}
 	}
 	out.ChangedShare = shareOf(changed, all)
 	out.Blocked, out.Together = p.summarizeBlockers(blocked)
-	if out.Depends = m.dependences(p.tables, out.ID); m.sweep.first {
+	if out.Depends = m.dependences(p.tables, out.ID, m.sweep.first); m.sweep.first {
 		out.Time = summarizeFirstTimes(p.times, m.sweep.Base.Horizon)
 	}
 	return out
 }
 
 // dependences measures how much an outcome depends on each input. There is one table for each
-// input. name says which outcome this is.
-func (m *Sum) dependences(tables []contingencyTable, name string) []Dependence {
+// input. name says which outcome this is. The classes of random faults hold only their number, while
+// a plan's outcome depends on whom they hit, and when: so they are measured only on request.
+func (m *Sum) dependences(tables []contingencyTable, name string, withFaults bool) []Dependence {
 	all := []Dependence{}
 	for i := range tables {
-		if d, measured := tables[i].dependence(); measured {
+		if d, measured := tables[i].dependence(); measured && (withFaults || m.sweep.inputs[i].faults == nil) {
 			if d.Input = m.sweep.inputs[i].keys[0]; m.sweep.first {
 				tables[i].permute(&d, policy.Hash(m.sweep.Seed, "permutations", name, d.Input))
 			}

@@ -1,0 +1,137 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"runtime/debug"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/analysis/stress"
+	"github.com/parley-sim/parley/sim/worker"
+)
+
+func (e *env) stressCommand() *cli.Command {
+	return &cli.Command{
+		Name:      "stress",
+		Usage:     "add one fault at a time: does the plan survive it?",
+		ArgsUsage: "FILE",
+		Description: "FILE is a scenario file, the id of a scenario of the library, or - for standard input.\n\n" +
+			"The command plays the file with each capital down, with each cut off, with each line to the leader cut, and\n" +
+			"with the quorum lost. It lists the shortest fault that makes each change to an outcome, the worst first.\n\n" +
+			"Exit status: 0 done; 1 a fault no longer than --survives changes an outcome; 2 a file or the command\n" +
+			"line is wrong; 3 interrupted, or a run could not be finished.",
+		Flags: withText(
+			&cli.StringFlag{Name: "out", Usage: "write each finding as a scenario file into folder `DIR`"},
+			&cli.StringFlag{Name: "survives", Usage: "exit with 1 if a fault of `TIME` or less changes an outcome, such as 6h"},
+			seedFlag(),
+			jsonFlag(),
+		),
+		Action: e.stress,
+	}
+}
+
+func (e *env) stress(c *cli.Context) error {
+	survives, err := survivesOf(c)
+	if err != nil {
+		return err
+	}
+	s, err := e.loadOne(c.Args().First())
+	if err != nil {
+		return err
+	}
+	if err := checkFolder(c, "out"); err != nil {
+		return err
+	}
+	debug.SetGCPercent(400) // the runs need little memory, so less frequent garbage collection is faster
+	bar := e.newProgress("trying faults", 1)
+	r, err := stress.Test(c.Context, s.text, stress.Options{Seed: seedOf(c, s.Scenario), Play: e.playOnRaft,
+		Progress: func(done, all int) { bar.set(0, float64(done)/float64(all)) }})
+	bar.done()
+	switch {
+	case errors.Is(err, stress.ErrPrograms), errors.Is(err, stress.ErrNoPlan):
+		return usagef("stress: %v", err)
+	case err != nil:
+		return err
+	}
+	files := map[string]string{}
+	for _, f := range r.Findings {
+		files[f.Name] = f.Text
+	}
+	folder := c.String("out")
+	unwritten := writeScenarios(folder, files)
+	if unwritten != nil {
+		folder = ""
+	}
+	if c.Bool("json") {
+		err = e.printJSON(r)
+	} else {
+		err = r.WriteText(e.stdout, e.style(c), folder)
+	}
+	if err != nil || unwritten != nil {
+		return errors.Join(err, unwritten)
+	}
+	if f := r.Shortest(); f != nil && f.For <= survives {
+		return &failure{sim.StatusFailed, s.ID + " does not survive every fault of " + survives.Words() + ". " + r.Sentence(f)}
+	}
+	return nil
+}
+
+// survivesOf returns the time of --survives, or 0 without that flag.
+func survivesOf(c *cli.Context) (terms.Duration, error) {
+	if !c.IsSet("survives") {
+		return 0, nil
+	}
+	d, err := scenarios.ReadDuration(c.String("survives"))
+	if err != nil {
+		return 0, usagef("stress: --survives: %v", err)
+	}
+	if d < terms.Minute {
+		return 0, usagef("stress: --survives: the shortest fault is a minute long; write a time such as 6h")
+	}
+	return d, nil
+}
+
+// playOnRaft plays a scenario in a worker process.
+func (e *env) playOnRaft(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
+	r := e.pool.Play(ctx, &worker.Job{Scenario: s})
+	return r.Report, r.Err
+}
+
+// checkFolder makes the folder that a flag names, so that a long search does not end in that error.
+func checkFolder(c *cli.Context, flag string) error {
+	if !c.IsSet(flag) {
+		return nil
+	}
+	if c.String(flag) == "" {
+		return usagef("--%s needs the name of a folder", flag)
+	}
+	if err := os.MkdirAll(c.String(flag), 0o777); err != nil {
+		return usagef("--%s: the folder cannot be made: %v", flag, err)
+	}
+	return nil
+}
+
+// writeScenarios writes texts, by their names, into a folder, unless that is "". If one would replace
+// a file with another text, which its owner may have edited, it writes none.
+func writeScenarios(folder string, files map[string]string) error {
+	if folder == "" {
+		return nil
+	}
+	for name, text := range files {
+		if old, err := os.ReadFile(filepath.Join(folder, name)); err == nil && string(old) != text {
+			return usagef("no file was written, because %s already exists with another text: empty the folder, or name another one", filepath.Join(folder, name))
+		}
+	}
+	for name, text := range files {
+		if err := os.WriteFile(filepath.Join(folder, name), []byte(text), 0o666); err != nil {
+			return usagef("a result cannot be written: %v", err)
+		}
+	}
+	return nil
+}

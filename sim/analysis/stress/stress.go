@@ -1,0 +1,216 @@
+// Package stress looks for single faults that change the outcome of a scenario: a capital that is
+// down or cut off, a cut line to the leader, a lost quorum, another winner of an election.
+//
+// A fault is a target, a start and a length. Until it starts, the run is the one without it, so only
+// the moments of that run matter as starts. Until it ends, the run is the one in which it never ends,
+// so the moments of that run are the first ends to try. Between two ends with different outcomes, the
+// search bisects. It plays these runs without messages where [sim.Program.PlayFaults] can, which is
+// fifty times as fast. Real Raft plays the others, each fault for the whole run, and each finding
+// from its file, also with a fault that is a minute shorter.
+package stress
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"runtime"
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/faultfile"
+)
+
+// Player plays a scenario on real Raft. It is called from several goroutines.
+type Player func(context.Context, *scenarios.Scenario) (*sim.Report, error)
+
+// Options say how a scenario is put under stress.
+type Options struct {
+	Seed     int64
+	Play     Player
+	Progress func(done, all int) // can be nil; called from several goroutines
+}
+
+// The errors for scenarios that cannot be put under stress.
+var (
+	ErrPrograms = errors.New("programs play capitals in this scenario, and would have to play it a thousand times: " +
+		"write one run of them as an ordinary file with parley run --allow-programs --keep NEW.yaml, and use that file")
+	ErrNoPlan = errors.New("the scenario has no plan, so a fault can change no outcome")
+)
+
+// tester has what all searches in one scenario share.
+type tester struct {
+	Options
+	ctx   context.Context
+	file  *faultfile.File                             // what the faults are added to
+	base  *sim.Report                                 // its run on real Raft
+	model func([]scenarios.Step) (*sim.Report, error) // plays without messages; nil if that gets the base wrong
+	limit limits
+
+	// What the result must own up to: see [NotTried].
+	drawn, unrepeatable atomic.Bool
+	someElections       bool
+}
+
+// Test adds one fault at a time to a scenario file, and returns those that change an outcome.
+func Test(ctx context.Context, text []byte, o Options) (*Result, error) {
+	given, err := faultfile.Read(string(text))
+	switch {
+	case err != nil:
+		return nil, err
+	case len(sim.Programs(given.Scenario)) > 0:
+		return nil, ErrPrograms
+	case len(given.Scenario.Plans) == 0:
+		return nil, ErrNoPlan
+	}
+	t := &tester{Options: o, ctx: ctx}
+	r := &Result{Scenario: given.Scenario.ID, Seed: o.Seed, Findings: []*Finding{}, CanBeDown: []string{}, scenario: given.Scenario}
+	if err := t.prepare(given, r); err != nil {
+		return nil, err
+	}
+	if r.Findings, err = t.otherLeaders(); err != nil {
+		return nil, err
+	}
+	if err := t.searchAll(r); err != nil {
+		return nil, err
+	}
+	slices.SortStableFunc(r.Findings, func(a, b *Finding) int {
+		return cmp.Or(slices.Index(effects, a.Effect)-slices.Index(effects, b.Effect), cmp.Compare(a.For, b.For), cmp.Compare(a.From, b.From),
+			slices.Index(kinds, a.Kind)-slices.Index(kinds, b.Kind))
+	})
+	return r, r.writeFiles()
+}
+
+// prepare plays the file without an added fault.
+func (t *tester) prepare(given *faultfile.File, r *Result) error {
+	fixed, err := given.Fixed(t.Seed)
+	if err != nil {
+		return err
+	}
+	if t.file, err = fixed.Waiting(); err != nil {
+		return err
+	}
+	if t.base, err = t.onRaft(t.file.Scenario); err != nil {
+		return err
+	}
+	for i := range t.base.Plans {
+		r.Plans = append(r.Plans, Plan{t.base.Plans[i].ID, outcomeOf(&t.base.Plans[i])})
+	}
+	if hasFaults(fixed.Scenario) && !fixed.Scenario.AnswersWait {
+		plain, err := t.onRaft(fixed.Scenario)
+		if err != nil {
+			return err
+		}
+		r.WithoutWaiting = t.changesIn(plain)
+	}
+	program, err := sim.CompileBrief(t.file.Scenario)
+	if err != nil {
+		return err
+	}
+	t.model = program.FaultPlayer(t.Seed)
+	if modelled, err := t.model(t.file.Scenario.Script); err == nil && len(t.changesIn(modelled)) > 0 {
+		t.model = nil
+	}
+	t.limit = limitsOf(t.base)
+	return nil
+}
+
+func hasFaults(s *scenarios.Scenario) bool {
+	return slices.ContainsFunc(s.Script, func(x scenarios.Step) bool { return x.Fault != nil })
+}
+
+// searchAll searches the faults of each target.
+func (t *tester) searchAll(r *Result) error {
+	var targets []*search
+	targets, r.NotTried.Capitals = t.targets()
+	var done atomic.Int64
+	err := inParallel(len(targets), func(i int) error {
+		err := targets[i].run()
+		if t.Progress != nil {
+			t.Progress(int(done.Add(1)), len(targets))
+		}
+		return err
+	})
+	r.NotTried.OtherWinners, r.NotTried.Unrepeatable = t.drawn.Load(), t.unrepeatable.Load()
+	r.NotTried.SomeMoments = slices.DeleteFunc(slices.Clone(kinds), func(k Kind) bool {
+		return !(k == Election && t.someElections) && !slices.ContainsFunc(targets, func(x *search) bool { return x.kind == k && x.thinned })
+	})
+	for _, x := range targets {
+		if x.restarted {
+			r.NotTried.Restarted = append(r.NotTried.Restarted, x.capital)
+		}
+		r.Findings = append(r.Findings, x.findings...)
+		if x.kind == Crash && x.harmlessThroughout {
+			r.CanBeDown = append(r.CanBeDown, x.capital)
+		}
+	}
+	return err
+}
+
+// inParallel does n jobs, one on each processor, until one fails.
+func inParallel(n int, do func(i int) error) error {
+	var next atomic.Int64
+	var failed atomic.Pointer[error]
+	var all sync.WaitGroup
+	for range runtime.NumCPU() {
+		all.Go(func() {
+			for i := int(next.Add(1)) - 1; i < n && failed.Load() == nil; i = int(next.Add(1)) - 1 {
+				if err := do(i); err != nil {
+					failed.CompareAndSwap(nil, &err)
+				}
+			}
+		})
+	}
+	all.Wait()
+	if err := failed.Load(); err != nil {
+		return *err
+	}
+	return nil
+}
+
+// onRaft plays a scenario on real Raft.
+func (t *tester) onRaft(s *scenarios.Scenario) (*sim.Report, error) {
+	r, err := t.Play(t.ctx, s)
+	if err == nil && !r.ChecksHeld() {
+		return nil, errors.New("a check failed in a run: this is an error in Parley; please report it: see “Report a fault” in Parley's CONTRIBUTING.md")
+	}
+	return r, err
+}
+
+// trial is a run of the file with added faults.
+type trial struct {
+	*sim.Report
+	file *faultfile.File
+}
+
+// try writes faults into the file, and plays that on real Raft.
+func (t *tester) try(faults ...faultfile.Fault) (trial, error) {
+	file, err := t.file.With(faults...)
+	if err != nil {
+		return trial{}, err
+	}
+	r, err := t.onRaft(file.Scenario)
+	return trial{r, file}, err
+}
+
+// modelled plays the file with a fault, without messages. It returns nil if only real Raft can.
+func (t *tester) modelled(f faultfile.Fault) *sim.Report {
+	if t.model == nil {
+		return nil
+	}
+	faults := []faultfile.Fault{f}
+	if f.Kind == scenarios.FaultCut { // the model must be told who has won the elections so far
+		faults = []faultfile.Fault{{Kind: scenarios.FaultChair, Capitals: f.Capitals[:1], At: f.At}, f}
+	}
+	r, err := t.model(faultfile.Script(t.file.Scenario.Script, faults...))
+	if err != nil {
+		return nil
+	}
+	return r
+}
+
+// sinceStart returns how long after the start an instant is.
+func (t *tester) sinceStart(at terms.Instant) terms.Duration { return at.Sub(t.file.Scenario.Start) }

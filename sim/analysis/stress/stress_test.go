@@ -1,0 +1,169 @@
+package stress_test
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/analysis/stress"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+const procedure = "procedures: {talks: {stages: [{members: [kyiv, moscow], rule: unanimous, window: 2d}]}}\n"
+
+const talks = "scenario: talks\ncapitals: [london, paris, kyiv, washington, moscow]\n" + procedure + `plans: {truce: {title: Truce}}
+script:
+  - {at: 0h, propose: truce, by: london}
+  - {at: 1d, consent: truce, by: kyiv}
+  - {at: 1d12h, consent: truce, by: moscow}
+`
+
+// stressed returns the result for a file, and its text on one line for each paragraph. It checks each finding.
+func stressed(t *testing.T, file string, play stress.Player) (*stress.Result, string) {
+	t.Helper()
+	r, err := stress.Test(t.Context(), []byte(file), stress.Options{Seed: 1, Play: play})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, f := range r.Findings {
+		checkFinding(t, f, play)
+	}
+	var b strings.Builder
+	if err := r.WriteText(&b, text.Options{Width: 1000}, ""); err != nil {
+		t.Fatal(err)
+	}
+	return r, b.String()
+}
+
+func wantText(t *testing.T, got string, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		if !strings.Contains(got, part) {
+			t.Errorf("%q is missing in:\n%s", part, got)
+		}
+	}
+}
+
+func TestAProposerThatIsDownOnlyDelays(t *testing.T) {
+	_, got := stressed(t, talks, onRaft)
+	want := `Without an added fault, “Truce” is adopted.
+
+What loses a plan, or ends an agreement
+- Moscow down or cut off, or the quorum lost, for more than 12 hours from day 2, 12:00: “Truce” lapses.
+- Kyiv down or cut off for more than 1 day from day 2, 00:00: “Truce” lapses.
+
+What leaves a plan undecided
+- London down or cut off from day 1, 00:00 until the run ends: “Truce” is never proposed.
+
+Can be down throughout, one at a time: Paris and Washington.
+Not tried: two added faults at once; other partitions; slow, lossy and one-way lines; lost disks; other seeds.
+`
+	if got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}
+
+func TestALostVetoComesFirst(t *testing.T) {
+	if testing.Short() {
+		t.Skip("tries 15 capitals")
+	}
+	_, file, _ := scenarios.Open("security-council-vote")
+	r, got := stressed(t, string(file), quickly)
+	wantText(t, got, "otherwise is not\n- Paris down or cut off for more than 1 day and 23 hours from 3 June 2025, 11:00: “A survey of the seabed” is adopted.\n\n")
+	if f := r.Findings[0]; f.Effect != stress.Adopts || f.Capital != "paris" {
+		t.Errorf("the first finding is %+v", f)
+	}
+}
+
+func TestWhatPoliciesMiss(t *testing.T) {
+	_, got := stressed(t, `scenario: slow
+capitals: {london: , kyiv: {policy: consent}, moscow: {policy: {otherwise: object, replies_in: 60h}}}
+procedures: {talks: {stages: [{members: [kyiv, moscow], rule: unanimous, window: 3d, silence: consent}]}}
+plans: {truce: {}}
+script: [{at: 0h, propose: truce, by: london}]
+`, quickly)
+	wantText(t, got, "- Moscow down for a minute from day 3, 12:00: truce is adopted.", // its time to answer begins again
+		"Moscow cut off, or the line from Moscow to the leader (London) cut, for more than 12 hours from day 1, 00:00: truce is adopted.")
+}
+
+func TestALostExtensionAndALostAmendment(t *testing.T) {
+	_, got := stressed(t, strings.Replace(talks, "Truce}", "Truce, lasts: 5d, extended_by: {members: [kyiv, moscow], rule: unanimous}}", 1)+
+		"  - {at: 6d, extend: truce, for: 5d, by: [kyiv, moscow]}\n", quickly)
+	wantText(t, got, "Kyiv or Moscow down or cut off, or the quorum lost, for more than 12 hours from day 7, 00:00: “Truce” expires sooner")
+	_, got = stressed(t, "scenario: amended\ncapitals: {london: , kyiv: {policy: {replies_in: 1d}}, moscow: {policy: {replies_in: 1d}}}\nterms: {x: {choice: [a, b]}}\n"+procedure+
+		"plans: {truce: {terms: {x: a}}}\nscript: [{at: 0h, propose: truce, by: london}, {at: 20h, amend: truce, set: {x: b}, by: london}]\n", quickly)
+	wantText(t, got, "London down or cut off for more than 4 hours from day 1, 20:00: truce is adopted with another text, version 1.")
+}
+
+// deaf has a policy that hears nothing if Kyiv leads.
+const deaf = `scenario: deaf
+horizon: 3d
+capitals: {london: , paris: , kyiv: , moscow: {policy: consent}, rome: }
+procedures: {talks: {stages: [{members: moscow, rule: unanimous, window: 1d}]}}
+plans: {truce: {}}
+script:
+  - {at: 0h, cut: [kyiv, moscow]}
+  - {at: 1h, crash: london}
+%s  - {at: 2h, propose: truce, by: paris}
+`
+
+func TestAnElectionThatDecidesHasACure(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays all faults on real Raft")
+	}
+	isDraw := func(f *stress.Finding) bool { return f.Kind == stress.Draw }
+	r := must(stress.Test(t.Context(), fmt.Appendf(nil, deaf, ""), stress.Options{Seed: 1, Play: onRaft}))
+	i := slices.IndexFunc(r.Findings, isDraw)
+	if i < 0 {
+		t.Fatal("no finding is about the election")
+	}
+	checkFinding(t, r.Findings[i], onRaft)
+	cured := parse(t, fmt.Sprintf(deaf, "  - "+r.Findings[i].Cure+"\n"))
+	for cured.Seed = range 10 {
+		if got := must(onRaft(t.Context(), cured)).Plans[0].Outcome; got != r.Plans[0].Vote {
+			t.Errorf("with %s and seed %d, the plan is %s, want %s", r.Findings[i].Cure, cured.Seed, got, r.Plans[0].Vote)
+		}
+	}
+}
+
+func TestNobodyIsDownThroughoutWhomTheFileRestarts(t *testing.T) {
+	r, got := stressed(t, talks+"  - {at: 3d, crash: paris}\n  - {at: 4d, restart: paris}\n", quickly)
+	if !slices.Equal(r.CanBeDown, []string{"washington"}) {
+		t.Errorf("can be down: %v, want only washington", r.CanBeDown)
+	}
+	wantText(t, got, "such as Paris down throughout")
+}
+
+func TestItSaysIfWaitingChangesTheFile(t *testing.T) {
+	_, got := stressed(t, strings.Replace(talks, "script:\n", "script:\n  - {at: 0h, isolate: london, for: 2d}\n", 1), quickly)
+	wantText(t, got, "“Truce” is adopted.\nThat is with “answers_wait: true”", "there “Truce” lapses.")
+}
+
+func TestManyCapitalsGetFewerFaults(t *testing.T) {
+	if testing.Short() {
+		t.Skip("tries 80 capitals")
+	}
+	var ids []string
+	for i := range 80 {
+		ids = append(ids, fmt.Sprint("c", i))
+	}
+	r, got := stressed(t, strings.Replace(talks, "paris, ", strings.Join(ids, ", ")+", ", 1), quickly)
+	if n := r.NotTried.Capitals; len(n) == 0 || slices.Contains(n, "moscow") || slices.Contains(r.CanBeDown, n[0]) {
+		t.Errorf("left out: %v; can be down: %v", n, r.CanBeDown)
+	}
+	wantText(t, got, "To save time, it tried no faults of C", "Moscow down or cut off")
+}
+
+func TestWhatCannotBePutUnderStress(t *testing.T) {
+	for file, want := range map[string]error{
+		"scenario: a\ncapitals: [a, b]\n":                                            stress.ErrNoPlan,
+		strings.Replace(talks, "paris,", "{paris: {policy: {program: [play]}}},", 1): stress.ErrPrograms,
+	} {
+		if _, err := stress.Test(t.Context(), []byte(file), stress.Options{Play: onRaft}); !errors.Is(err, want) {
+			t.Errorf("got %v, want %v", err, want)
+		}
+	}
+}

@@ -1,0 +1,179 @@
+package sweep
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/faultfile"
+)
+
+// maxCandidates is how many runs are tried as the example of an outcome.
+const maxCandidates = 10
+
+// Example is a run whose outcome faults decided, as a scenario file. It has the inputs of the run, and
+// only those of its random faults that the outcome needs, none a minute longer than necessary.
+type Example struct {
+	Plan string
+	Of   *ChangedOutcome // in the summary
+	Name string          // of the file
+	Text string          // "" if no file gave the outcome again
+
+	// Impatient says that none of the runs that were tried has this outcome if answers wait, so the
+	// file lacks that key.
+	Impatient bool
+}
+
+// Examples returns an example for each changed outcome in the summary of the sum. The function play
+// plays a scenario on real Raft.
+func (m *Sum) Examples(ctx context.Context, s *Summary, play func(context.Context, *scenarios.Scenario) (*sim.Report, error)) ([]Example, error) {
+	var all []Example
+	names := faultfile.Names{}
+	for i := range s.Plans {
+		for j := range s.Plans[i].Changed {
+			x := Example{Plan: s.Plans[i].ID, Of: &s.Plans[i].Changed[j]}
+			id := names.New(s.Scenario, x.Plan, x.Of.Outcome)
+			c := cutter{ctx: ctx, play: play, plan: x.Plan, outcome: terms.Outcome(x.Of.Outcome)}
+			run, err := c.choose(m.sweep, m.plans[i].examples[x.Of.Outcome+" "+x.Of.WithoutFaults])
+			if err == nil && run > 0 {
+				x.Name, x.Impatient = id+".yaml", !c.file.Scenario.AnswersWait
+				x.Text, err = c.write(id, fmt.Sprintf("From run %d of a sweep of %s. The outcome of %s is %s; without faults, %s.",
+					run, s.Scenario, x.Plan, x.Of.Outcome, x.Of.WithoutFaults))
+			}
+			if err != nil {
+				return nil, err
+			}
+			all = append(all, x)
+		}
+	}
+	return all, nil
+}
+
+// cutter cuts a run down to the faults that an outcome needs.
+type cutter struct {
+	ctx     context.Context
+	play    func(context.Context, *scenarios.Scenario) (*sim.Report, error)
+	plan    string
+	outcome terms.Outcome
+
+	file   *faultfile.File // with the inputs of the run, but without its random faults
+	faults []faultfile.Fault
+	seen   account.Outcome // in the last run that had the outcome
+}
+
+// choose takes the first of some runs whose file has the outcome, and returns its number, or 0. It
+// prefers one in which answers wait: there the outcome does not rest on an answer that came too early.
+func (c *cutter) choose(w *Sweep, runs []int) (int, error) {
+	for _, wait := range []bool{true, false} {
+		for _, run := range runs {
+			file, err := w.fileOf(run)
+			if err == nil && wait {
+				file, err = file.Waiting()
+			}
+			if err != nil {
+				return 0, err
+			}
+			c.file = file
+			if ok, err := c.take(w.faultsOf(run)); ok || err != nil {
+				return run, err
+			}
+		}
+	}
+	return 0, nil
+}
+
+// faultsOf returns the random faults of a run.
+func (w *Sweep) faultsOf(run int) (all []faultfile.Fault) {
+	for _, in := range w.inputs {
+		if in.faults != nil {
+			all = append(all, in.faults(in.draw(run))...)
+		}
+	}
+	return all
+}
+
+// take plays the file with some faults, and keeps them if they give the outcome.
+func (c *cutter) take(faults []faultfile.Fault) (bool, error) {
+	file, err := c.file.With(faults...)
+	if err != nil {
+		return false, err
+	}
+	r, err := c.play(c.ctx, file.Scenario)
+	if err != nil {
+		return false, err
+	}
+	view := &r.Plans[slices.IndexFunc(r.Plans, func(v terms.PlanView) bool { return v.ID == c.plan })]
+	if planResult(r, view).Outcome != c.outcome {
+		return false, nil
+	}
+	c.faults, c.seen = faults, account.OutcomeOf(view)
+	return true, nil
+}
+
+// write cuts the faults down, and returns the file.
+func (c *cutter) write(id, comment string) (string, error) {
+	for changed := true; changed; { // a shorter fault can make another one needless
+		err := c.leaveOut()
+		if err == nil {
+			changed, err = c.shorten()
+		}
+		if err != nil {
+			return "", err
+		}
+	}
+	file, err := c.file.With(c.faults...)
+	if err != nil {
+		return "", err
+	}
+	c.seen.Agreement = "" // a sweep counts only the vote
+	if file, err = file.Finished(id, comment, []string{faultfile.Expectation(c.plan, c.seen)}); err != nil {
+		return "", err
+	}
+	return file.Text, nil
+}
+
+// leaveOut drops the faults that the outcome does not need: first by halves, at last one by one.
+func (c *cutter) leaveOut() error {
+	for size := len(c.faults); size > 0; {
+		before := len(c.faults)
+		for i := 0; i < len(c.faults); {
+			ok, err := c.take(slices.Concat(c.faults[:i], c.faults[min(i+size, len(c.faults)):]))
+			if err != nil {
+				return err
+			}
+			if !ok {
+				i += size
+			}
+		}
+		if size > 1 || len(c.faults) == before {
+			size /= 2
+		}
+	}
+	return nil
+}
+
+// shorten makes each fault as short as the outcome allows, and lets it begin at a full minute if it can.
+func (c *cutter) shorten() (changed bool, err error) {
+	for i := range c.faults {
+		with := func(f faultfile.Fault) (bool, error) {
+			return c.take(slices.Replace(slices.Clone(c.faults), i, i+1, f))
+		}
+		old := c.faults[i]
+		if even := old; old.At%terms.Minute != 0 {
+			even.At -= old.At % terms.Minute
+			if _, err := with(even.Lasting(old.For + terms.Minute)); err != nil {
+				return false, err
+			}
+		}
+		f := c.faults[i]
+		if _, err := faultfile.Shortest(f.For, func(length terms.Duration) (bool, error) { return with(f.Lasting(length)) }); err != nil {
+			return false, err
+		}
+		changed = changed || c.faults[i].At != old.At || c.faults[i].For != old.For
+	}
+	return changed, nil
+}

@@ -1,0 +1,171 @@
+package sweep
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/faultfile"
+)
+
+// fileOf returns the scenario file with the inputs of a run, except for its random faults.
+func (w *Sweep) fileOf(run int) (*faultfile.File, error) {
+	want := w.Variant(run)
+	file, err := faultfile.Read(w.Text)
+	if err == nil {
+		file, err = file.Fixed(want.Seed)
+	}
+	if err != nil {
+		return nil, err
+	}
+	v := &varied{file: file}
+	if want.Horizon != w.Base.Horizon {
+		v.set(faultfile.Duration(want.Horizon), "horizon")
+	}
+	for i := range want.Charter.Procedures {
+		v.procedure(&want.Charter.Procedures[i])
+	}
+	for range 2 { // a plan can be based on a later one, and takes over what is changed there
+		for i := range want.Plans {
+			v.plan(i, &want.Plans[i])
+		}
+	}
+	for i := range want.Parties {
+		if want.Parties[i].Policy != nil {
+			v.party(i, &want.Parties[i])
+		}
+	}
+	return v.file, v.err
+}
+
+// varied writes into a file what a variant has otherwise. After an error, it does nothing more.
+type varied struct {
+	file *faultfile.File
+	err  error
+}
+
+func (v *varied) set(value string, path ...string) {
+	if v.err != nil {
+		return
+	}
+	file, err := v.file.Edited(faultfile.Set(value, path...))
+	if v.err = err; err == nil {
+		v.file = file
+	}
+}
+
+// part returns what the file has at a path of keys, or nil.
+func (v *varied) part(path ...string) *scenarios.Document {
+	d, _ := scenarios.ReadDocument("", []byte(v.file.Text)) // the file is valid
+	for _, key := range path {
+		i := slices.IndexFunc(d.Keys, func(k string) bool { return strings.EqualFold(k, key) })
+		if n, err := strconv.Atoi(key); err == nil && d.Keys == nil && n < len(d.Items) {
+			i = n
+		}
+		if i < 0 {
+			return nil
+		}
+		d = d.Items[i]
+	}
+	return d
+}
+
+func (v *varied) procedure(want *terms.Procedure) {
+	// A plan with a window of its own gets a copy of its procedure: see setWindow.
+	for name := want.Name; v.err == nil && v.file.Scenario.Charter.Procedure(want.Name) == nil; {
+		name = name[:max(0, strings.LastIndexByte(name, '-'))]
+		if original := v.part("procedures", name); original != nil {
+			v.name()
+			v.set(inline(original), "procedures", want.Name)
+		} else if name == "" {
+			v.err = fmt.Errorf("the procedure %s cannot be written into a file", want.Name)
+		}
+	}
+	for i := 0; v.err == nil && i < len(want.Stages); i++ {
+		if has := &v.file.Scenario.Charter.Procedure(want.Name).Stages[i]; has.Window != want.Stages[i].Window {
+			v.set(faultfile.Duration(want.Stages[i].Window), "procedures", want.Name, "stages", strconv.Itoa(i), "window")
+		}
+	}
+}
+
+// name makes each plan name its procedure, as it must once there are two.
+func (v *varied) name() {
+	for _, p := range v.file.Scenario.Plans {
+		v.set(scenarios.WriteText(p.Draft.Procedure), "plans", p.ID, "procedure")
+	}
+}
+
+// inline writes a part of a file on one line.
+func inline(d *scenarios.Document) string {
+	var items []string
+	for i, item := range d.Items {
+		if items = append(items, inline(item)); d.Keys != nil {
+			items[i] = scenarios.WriteText(d.Keys[i]) + ": " + items[i]
+		}
+	}
+	switch {
+	case d.Keys != nil:
+		return "{" + strings.Join(items, ", ") + "}"
+	case d.Items != nil:
+		return "[" + strings.Join(items, ", ") + "]"
+	case d.Text == "":
+		return "null"
+	}
+	return scenarios.WriteText(d.Text)
+}
+
+func (v *varied) plan(i int, want *scenarios.Plan) {
+	has := v.file.Scenario.Plans[i].Draft
+	if has.Procedure != want.Draft.Procedure {
+		v.set(scenarios.WriteText(want.Draft.Procedure), "plans", want.ID, "procedure")
+	}
+	for _, x := range want.Draft.Terms {
+		if !slices.ContainsFunc(has.Terms, func(y terms.Setting) bool { return x.Term == y.Term && x.Value.Equal(y.Value) }) {
+			v.set(scenarios.WriteValue(x.Value), "plans", want.ID, "terms", x.Term)
+		}
+	}
+}
+
+func (v *varied) party(i int, want *scenarios.Party) {
+	has := v.file.Scenario.Parties[i]
+	capital := []string{"capitals", want.Capital}
+	if !v.file.Has(capital...) { // the capitals are a list
+		capital = []string{"capitals", strconv.Itoa(i), want.Capital}
+	}
+	if !reflect.DeepEqual(has.WalkAway, want.WalkAway) {
+		v.set(scenarios.WriteNumber(*want.WalkAway), append(capital, "walk_away")...)
+	}
+	policy := slices.Clip(append(capital, "policy"))
+	old, now := has.Policy, want.Policy
+	setKey := func(differs bool, value string, key ...string) {
+		if !differs {
+			return
+		}
+		if d := v.part(policy...); d != nil && d.Text != "" { // "policy: consent" has no place for a key
+			v.set("{otherwise: "+string(old.Otherwise)+"}", policy...)
+		}
+		v.set(value, append(policy, key...)...)
+	}
+	setKey(old.RepliesIn != now.RepliesIn, faultfile.Duration(now.RepliesIn.Min), "replies_in")
+	setKey(old.Otherwise != now.Otherwise, string(now.Otherwise), "otherwise")
+	setKey(old.Bargains != now.Bargains, strconv.FormatBool(now.Bargains), "bargains")
+	if c := now.Concession; c != nil {
+		number := func(x float64) string { return scenarios.WriteNumber(terms.Number(x*float64(terms.One) + 0.5)) }
+		setKey(*c != *old.Concession, fmt.Sprintf("{exponent: %s, initial: %s, over: %s}", number(c.Exponent), number(c.Initial), faultfile.Duration(c.Over)), "concession")
+	}
+	setLimits := func(key string, old, now, unsure [][]terms.Test) {
+		var written []string
+		for _, limit := range now {
+			written = append(written, scenarios.WriteTests(limit))
+		}
+		differs := len(old) != len(now)
+		setKey(differs && len(unsure) > 0, "[]", "unsure", key) // a run counts them like the others
+		setKey(differs, "["+strings.Join(written, ", ")+"]", key)
+	}
+	setLimits("red_lines", old.RedLines, now.RedLines, old.Unsure.RedLines)
+	setLimits("needs", old.Needs, now.Needs, old.Unsure.Needs)
+}
