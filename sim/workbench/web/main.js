@@ -721,6 +721,7 @@ function typing(target) {
 
 const opening = JSON.parse(document.getElementById("data").textContent);
 const workbench = opening.onlyStage ? null : new Workbench(opening);
-if (opening.onlyStage) new Stage(askServer, false).open();
+const stage = workbench?.stage ?? new Stage(askServer, false);
+if (!workbench) stage.open();
 document.documentElement.dataset.ready = "yes";
-export { fileIn, linkTo, workbench };
+export { fileIn, linkTo, stage, workbench };

@@ -1,0 +1,133 @@
+package page
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/scenarios/lessons"
+	"github.com/parley-sim/parley/sim/report/page/browser"
+)
+
+func detailTexts(f *filmRun) (all []string) {
+	for _, d := range f.Details.List {
+		all = append(all, d.Text)
+	}
+	return all
+}
+
+// TestReplicationHasSteps reads the small steps of the exercises about replication.
+func TestReplicationHasSteps(t *testing.T) {
+	for _, test := range []struct {
+		folder, file string
+		want         []string // patterns, in their order
+	}{
+		{"19-the-old-leaders-tail", "tail.yaml", []string{
+			`^London, Warsaw, Kyiv and Moscow learn that entry 5 is committed`,
+			`^Paris deletes its entries 6 to 8: its entry 6 is of term 2, and the leader's entry 6, which replaces it, is of term \d. They were never committed.`}},
+		{"14-an-old-entry", "term.yaml", []string{
+			`^Warsaw refuses Paris's entry \d+: the message must follow entry \d+, which is not in its log.`,
+			`^Paris goes back, and sends Warsaw entries 6 to`,
+			`^A majority has entry \d+, but Paris may not count it as committed: it is of term 2, and Paris leads in term 4.`,
+			`^London refuses Moscow's entry 7: the message must follow an entry 6 of term 3, but its own entry 6 is of term 2.`,
+			`^London deletes its entries 6 to`}},
+		{"05-the-minority-that-kept-talking", "sides.yaml", []string{`^Washington steps down: for 5\d\d ms, no majority has answered it.`}},
+		{"13-the-snapshot-that-never-ends", "loop.yaml", []string{`goes back, and sends Paris its snapshot`}},
+	} {
+		f := filmOf(playExercise(t, test.folder, test.file))
+		steps := detailTexts(&f)
+		for _, want := range test.want {
+			i := slices.IndexFunc(steps, regexp.MustCompile(want).MatchString)
+			if i < 0 {
+				t.Fatalf("%s: no step is like %s; those after the last one that was found are:\n%s", test.folder, want, strings.Join(steps, "\n"))
+			}
+			steps = steps[i+1:]
+		}
+	}
+}
+
+func TestLeaderIsDeposed(t *testing.T) {
+	f := filmOf(play(t, "chair.yaml", []byte("scenario: chair\ncapitals: [paris, kyiv, rome]\nscript: [{at: 1h, chair: paris}, {at: 2h, chair: kyiv}]\n")))
+	deposed := regexp.MustCompile(`^Paris steps down: it has led in term \d, and a message of (Kyiv|Rome) is of term \d.$`)
+	if steps := detailTexts(&f); !slices.ContainsFunc(steps, deposed.MatchString) {
+		t.Errorf("no step is like %s:\n%s", deposed, strings.Join(steps, "\n"))
+	}
+}
+
+// TestStudentsReadNoInnerWords reads all steps of the exercises on machines.
+func TestStudentsReadNoInnerWords(t *testing.T) {
+	all, err := lessons.All()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, l := range all {
+		if l.Moment == "" || testing.Short() && l.Number < 16 {
+			continue
+		}
+		f := filmOf(play(t, l.Edit, l.Files[l.Edit]))
+		inner, texts := `\bidle\b| > `, detailTexts(&f)
+		for _, c := range f.Capitals {
+			inner += `|\b` + c.ID + `\b`
+		}
+		for _, s := range f.Steps {
+			texts = append(texts, s.Text)
+		}
+		for _, line := range f.Ending.Machines {
+			texts = append(texts, line.Text)
+		}
+		if i := slices.IndexFunc(texts, regexp.MustCompile(inner).MatchString); i >= 0 {
+			t.Errorf("%s: a student reads %q", l.ID, texts[i])
+		}
+	}
+}
+
+// crowded goes through all steps, and returns the labels of the network that are too small, outside the
+// picture, or cross another.
+const crowded = `(async () => {
+	const slider = document.querySelector(".play input"), svg = document.querySelector(".network > svg"), flaws = new Set();
+	document.querySelector(".stepper input").click();
+	for (let frames = 0; frames < 3; frames++) await new Promise(requestAnimationFrame);
+	for (let step = 0; step <= Math.min(slider.max, 150); step++) {
+		slider.value = step;
+		slider.dispatchEvent(new Event("input"));
+		const edge = svg.getBoundingClientRect();
+		const labels = [...svg.querySelectorAll("text")].filter((el) => el.textContent).map((el) => (
+			{text: el.textContent, box: el.getBoundingClientRect(), size: parseFloat(getComputedStyle(el).fontSize) * el.getScreenCTM().a}));
+		labels.forEach(({text, box, size}, i) => {
+			if (size < 12) flaws.add(text + " has " + size + " pixels");
+			if (box.left < edge.left - 1 || box.right > edge.right + 1 || box.top < edge.top - 1 || box.bottom > edge.bottom + 1) flaws.add(text + " is cut off");
+			for (const {text: other, box: b} of labels.slice(0, i)) {
+				if (box.left < b.right && b.left < box.right && box.top < b.bottom && b.top < box.bottom) flaws.add(text + " crosses " + other);
+			}
+		});
+		if (svg.querySelector(".fault-sign") && !document.querySelector(".signs li")) flaws.add("a sign has no legend");
+	}
+	return [...flaws].join("\n");
+})()`
+
+func TestLabelsOfTheNetwork(t *testing.T) {
+	if !browser.Installed() {
+		t.Skip("NOT RUN: the labels of the network need Chromium")
+	}
+	runs := []*Run{playExercise(t, "14-an-old-entry", "term.yaml")}
+	for _, n := range []int{2, 4, 6, 9, 30} {
+		var ids []string
+		for i := range n {
+			ids = append(ids, fmt.Sprint("washington", i))
+		}
+		text := fmt.Sprintf("scenario: many\ncapitals: [%s]\nscript: [{at: 1h, slow: [washington0, washington1], by: 20ms}, {at: 2h, say: Hello, by: washington0}]\n", strings.Join(ids, ", "))
+		runs = append(runs, play(t, "many.yaml", []byte(text)))
+	}
+	for _, run := range runs {
+		address := savePage(t, "", run)
+		for _, width := range []int64{wide, 390} {
+			p := browser.Open(t, address, width, 900, false)
+			press(p, "m")
+			if flaws := browser.Eval[string](p, crowded); flaws != "" {
+				t.Errorf("%d capitals, at a width of %d:\n%s", len(run.Scenario.Parties), width, flaws)
+			}
+		}
+	}
+}
