@@ -58,7 +58,7 @@ func machineLines(run *Run, short bool) []Line {
 		say("The seed did not reach Raft, so elections can differ in a replay. To change this, set GODEBUG=randseednop=0.")
 	}
 	if r.Unsettled > 0 {
-		say("How often Parley waited in vain for the machines to become idle: %d.", r.Unsettled)
+		say("How often the run went on before Raft had finished its work: %d.", r.Unsettled)
 	}
 	if r.NoQuorum || len(r.Voteless) > 0 {
 		say("%s", w.noQuorum(r))
