@@ -18,7 +18,7 @@ type Prospect struct {
 	CanPass   bool   `json:"can_pass"`   // some text passes all stages
 	AllAccept bool   `json:"all_accept"` // some text is refused by no capital with a vote
 	Exact     bool   `json:"exact"`      // false: a search was cut, so there can be a text or a smaller way that it did not find
-	Ways      []Way  `json:"ways"`       // unless CanPass, at most 12: the fewest firm concessions first, then the fewest; the first is the briefing's package
+	Ways      []Way  `json:"ways"`       // unless CanPass, at most 12: the fewest firm concessions first, then the fewest
 	MoreWays  bool   `json:"more_ways,omitempty"`
 
 	// Concessions is the count that the report gives: that of the smallest way, in which the limits
@@ -26,7 +26,7 @@ type Prospect struct {
 	Concessions int      `json:"concessions,omitempty"`
 	Supposes    []string `json:"supposes,omitempty"`
 
-	Nearest Text `json:"nearest,omitempty"` // if CanPass: such a text with the fewest changes
+	Nearest Text `json:"nearest,omitempty"` // if CanPass: such a text with the fewest changes; none is made of positions in words, or of an objection to a number
 }
 
 // Way is a set of limits, with none to spare, whose dropping lets a text pass.
@@ -65,13 +65,14 @@ func Prospects(ctx context.Context, s *scenarios.Scenario, o Options) ([]Prospec
 		for _, stand := range p.Blocked {
 			x.Supposes = append(x.Supposes, stand.Capital)
 		}
-		if p.CanPass {
+		x.Supposes = feasible.Alphabetical(&s.Charter, x.Supposes)
+		if talks.MayShow(p.Nearest) {
 			x.Nearest = p.Nearest.Text
 		}
 		for _, w := range p.Ways {
 			way := Way{Text: w.Text}
 			for _, l := range w.Limits {
-				c := Concession{Capital: l.Capital, Kind: string(l.Kind), Index: l.Index, Unsure: l.Unsure}
+				c := Concession{Capital: l.Capital, Kind: string(l.Kind), Index: talks.IndexInFile(l), Unsure: l.Unsure}
 				if l.Kind == feasible.WalkAway {
 					c.FallsTo = &l.To
 				}

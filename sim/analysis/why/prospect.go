@@ -29,6 +29,7 @@ func (x *changeSearch) findProspect() error {
 		return err
 	}
 	x.prospect = talks.Prospect(x.view.ID, x.text())
+	x.nearest = slices.DeleteFunc([]*feasible.Deal{x.prospect.Nearest, x.prospect.ForAll}, func(d *feasible.Deal) bool { return !talks.MayShow(d) })
 	if x.prospect.Limits > 0 {
 		x.lead = talks.Summary(x.view.ID).Lines
 	}
@@ -51,8 +52,8 @@ func (x *changeSearch) findTexts(flips []*trial) (found []*trial) {
 	if x.prospect == nil || x.goal.Name != "adopted" {
 		return nil
 	}
-	for _, d := range []*feasible.Deal{x.prospect.Nearest, x.prospect.ForAll} {
-		if d == nil || len(d.Changes) < 2 { // each single change was played
+	for _, d := range x.nearest {
+		if len(d.Changes) < 2 { // each single change was played
 			continue
 		}
 		t := &trial{}

@@ -31,6 +31,7 @@ type changeSearch struct {
 	begun, planned int                // how many runs have begun, and how many single changes and pairs there can be
 	tried          Tried              // how many changes were tried, and with how many runs
 	prospect       *feasible.Prospect // nil if the plan was adopted
+	nearest        []*feasible.Deal   // its nearest texts that may be shown
 	lead           []briefing.Line    // its words
 	texts          map[uint64]bool    // the other texts that were played with no other change: see keyOfText
 	textSucceeds   bool               // one of them leads to the goal

@@ -17,6 +17,35 @@ type Answer struct {
 	Offers   []Offer  `json:"offers,omitempty"`
 
 	look text.Look // of the headline, in a terminal
+	gist gist
+}
+
+// gist has the facts on which a headline rests. Two rounds have the same answer if these are equal,
+// whatever its words are.
+type gist struct {
+	kind     kind
+	counts   []int
+	outcomes map[string]string // if it says what happened: by plan
+}
+
+type kind int
+
+const (
+	happened kind = iota
+	onlyDiffer
+	inWords
+	noDeal
+	notKnown
+	dealExists
+	dealIsNear
+	needsConsent
+	outvotes
+	passes
+	wouldBeAdopted
+)
+
+func (a *Answer) headline(k kind, look text.Look, words string, counts ...int) {
+	a.Headline, a.look, a.gist = words, look, gist{kind: k, counts: counts}
 }
 
 // Phrase is a part of the lead. If it names an article, Term is its id.

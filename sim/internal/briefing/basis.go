@@ -29,7 +29,7 @@ func (t *Talks) restsOn() []doc.Block {
 	if t.hasHistory() {
 		add("The moves"+only(t.hasDates(), " and their dates")+" are those of the scenario.", only(drawn, "Where it gives a range of times, one was drawn at random."), hypotheses(t.s))
 	}
-	searched := slices.ContainsFunc(t.families(), func(f *family) bool { return t.isOpen(f) && t.hasLimits(f) })
+	searched := slices.ContainsFunc(t.families(), func(f *family) bool { return t.isOpen(f) && t.hasLimits(f) && !t.inWords(f) })
 	if rules := t.rules(); !slices.ContainsFunc(t.papers, t.isSigned) || len(t.papers) > 1 {
 		add(append(rules, only(searched, "Only the listed values were tried. Concessions are counted, not weighed."))...)
 	}

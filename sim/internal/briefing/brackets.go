@@ -21,17 +21,11 @@ func (t *Talks) texts(f *family) (all []doc.Block) {
 		return nil
 	}
 	for _, p := range t.settled(f) {
-		table := &doc.Table{Head: []string{"Article", "Text"}, Widths: []int{35, 65}}
-		for _, a := range t.matrixOf(f).Articles {
-			if v := feasible.ValueIn(p.text, a.ID); v != nil {
-				table.Groups = append(table.Groups, t.plain(a, v, 1))
-			}
-		}
-		if len(table.Groups) > 0 {
+		if table := t.whole(f, p); len(table.Groups) > 0 {
 			all = append(all, doc.Say(doc.Above, p.title), doc.Say(doc.Headline, "The text"+only(!t.isSigned(p), " that would be adopted")), table)
 		}
 	}
-	if t.settled(f) == nil {
+	if t.settled(f) == nil && !t.inWords(f) { // positions in words are no text, and stand side by side
 		all = t.brackets(f)
 	}
 	for _, p := range f.papers {
@@ -42,11 +36,14 @@ func (t *Talks) texts(f *family) (all []doc.Block) {
 	return all
 }
 
-// beside returns how a working or simulated text differs from a paper.
+// beside returns a working or simulated text: how it differs from its paper or, among several, all of it.
 func (t *Talks) beside(f *family, p *paper) []doc.Block {
 	from, kind, note := p.from, "Simulated", "no forecast, and no party has offered it"
 	if from == nil {
-		from, kind, note = slices.MinFunc(f.drafts(), func(x, y *paper) int { return len(t.differences(x.text, p.text)) - len(t.differences(y.text, p.text)) }), "Working text", "a working text, which nobody has tabled"
+		from, kind, note = f.drafts()[0], "Working text", "a working text, which nobody has tabled"
+	}
+	if p.from == nil && len(f.drafts()) > 1 {
+		return []doc.Block{heading(p.title, note), t.whole(f, p)}
 	}
 	table := &doc.Table{Head: []string{"Article", "In " + t.named(from), kind}, Widths: []int{30, 35, 35}}
 	for _, id := range t.differences(from.text, p.text) {
@@ -58,6 +55,15 @@ func (t *Talks) beside(f *family, p *paper) []doc.Block {
 		return []doc.Block{heading(p.title, note), doc.Say(doc.Prose, "It is the same as "+t.named(from)+".")}
 	}
 	return []doc.Block{heading(p.title, note), table}
+}
+
+// whole returns all articles of a paper.
+func (t *Talks) whole(f *family, p *paper) *doc.Table {
+	table := &doc.Table{Head: []string{"Article", "Text"}, Widths: []int{35, 65}}
+	for _, id := range t.differences(nil, p.text) {
+		table.Groups = append(table.Groups, t.plain(t.matrixOf(f).Article(id), feasible.ValueIn(p.text, id), 1))
+	}
+	return table
 }
 
 // differences returns the terms on which two texts differ, in the order of the file.
@@ -174,7 +180,7 @@ func (t *Talks) alternatives(f *family, a *matrix.Article) (all []alternative) {
 		}
 	}
 	var more []feasible.Choice
-	if t.reader == "" && t.isOpen(f) && !slices.ContainsFunc(all, func(x alternative) bool { return len(x.refuse) == 0 }) {
+	if t.reader == "" && t.isOpen(f) && !t.inWords(f) && !slices.ContainsFunc(all, func(x alternative) bool { return len(x.refuse) == 0 }) {
 		more = slices.Clone(t.outlook(f).Open(a.ID))
 	}
 	for _, c := range t.mustChange(f)[a.ID] {

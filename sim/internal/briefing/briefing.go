@@ -60,7 +60,7 @@ func Write(ctx context.Context, s *scenarios.Scenario, o Options) (*Briefing, er
 		}
 		d.Parts = slices.Insert(d.Parts, 0, t.whatMoved(compare(old, t)))
 	}
-	return &Briefing{Document: d}, ctx.Err()
+	return &Briefing{Document: d, Notes: t.staleWarnings()}, ctx.Err()
 }
 
 // Whose says whose limits a reader gets: "every party’s", "Kyiv's", "nobody’s".

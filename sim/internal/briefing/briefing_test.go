@@ -75,16 +75,16 @@ func TestCases(t *testing.T) {
 		"accusation-as-fact":         {"“mines”", "An accusation · South denied it. Nobody verifies it.", "!confirmed violation"},
 		"bargained-draft-keeps-name": {"| The island | belongs to North | A |", "B **Simulated text, from “North's memorandum”** · No forecast"},
 		"briefing-hides-violation":   {"# In force, with a confirmed violation.", "“offensive on the city”"},
-		"condition-is-no-answer":     {"# South did not answer.", "Isle consented on day 1, if South consents."},
+		"condition-is-no-answer":     {"# “The truce” has lapsed.", "Isle consented on day 1, if South consents."},
 		"deal-that-never-starts":     {"cannot enter into force", "!They have a deal"},
 		"late-steps-not-in-head":     {"as of 31 December 2025", "# “The agreement” is in force, with a late step."},
 		"moved-by-consent-of-one":    {"first 25 September 2025, 02:00; moved by consent of North and South"},
-		"not-needed-and-blamed":      {"# Washington did not answer.", "No answer is recorded of Washington.", "The vote ended without an answer of"},
+		"not-needed-and-blamed":      {"# “The truce” has lapsed.", "No answer is recorded of Washington.", "The vote ended without an answer of"},
 		"notice-is-quit":             {"South gave notice, bound until day 182.", "!no longer bound"},
 		"plain-but-hopeless":         {`\[old\]`, "!line: old."},
 		"silence-accepts":            {"!They have a deal", "!✓ accepts"},
-		"silence-is-consent":         {"# No known limit stands against", "Nothing is recorded of what South would take.", "!They have a deal", "!would be adopted"},
-		"suits-all-but-no-deal":      {"|  | Left to later talks |", "|  | **Stored** |", `\[A board\]`, "!margin"},
+		"silence-is-consent":         {"# A deal exists", "| North's paper | nothing | South |", "!They have a deal", "!would be adopted"},
+		"suits-all-but-no-deal":      {"|  | Left to later talks |", "|  | Stored |", `\[A board\]`, "!margin"},
 		"trade":                      {"| only with 2: yes |", "!✕ refuses | only"},
 	} {
 		check(t, name, markdown(t, load(t, name), Options{}), phrases...)
@@ -103,7 +103,7 @@ script: [{at: 0h, propose: x, by: a}]
 	check(t, "points", markdown(t, load(t, "untabled-option-leaks", "walk_away: 2", "walk_away: 3"), Options{}),
 		"North's walk-away would have to fall from 3 to 2", "South's walk-away would have to fall from 5 to 0")
 	scripted := strings.NewReplacer(`b: {policy: {needs: [{army: ">= 800"}]}}`, "b: {}", "army: 500", "army: 700", "by: a}]", "by: b}, {at: 1h, object: x, by: b}]").Replace(gap)
-	check(t, "a no in the script", markdown(t, parse(t, scripted), Options{}), "B objected on day 1.", "With the consent of B, a deal is", "!No deal exists")
+	check(t, "a no in the script", markdown(t, parse(t, scripted), Options{}), "B objected on day 1.", "It is not known what must change.", "!No deal exists")
 }
 
 // TestNothingIsSaidTooSimply has answers that are true only with a further sentence.
@@ -124,10 +124,10 @@ procedures:
 		"a broken link": {"north: {policy: {}}, south: {policy: {}}", "deals: {require: [{if: {watch: un}, then: {line: old}}]}\n" + chair,
 			"it breaks a link", "!No known limit"},
 		"against its own limit": {"north: {policy: {red_lines: [{watch: un}]}}, south: {policy: {}}", fmt.Sprintf(draft, "north"),
-			"North has consented, although the text crosses its red line", "!No known limit"},
+			"North consented to x with “Watch: un”, although the assumed red line is “Watch: un”.", "!would refuse"},
 		"an unsure need":        {"north: {policy: {unsure: {needs: [{line: front}]}}}, south: {policy: {}}", chair, "? may need this", "!needs this"},
-		"outvoted":              {opposed, "plans: {x: {procedure: one, terms: {line: old}}}\nscript: [{at: 0h, propose: x, by: chair}]", "whose consent it does not need", "!no objection is recorded"},
-		"two questions":         {opposed, "plans: {x: {title: Treaty, procedure: all, terms: {line: river}}, y: {procedure: one, terms: {watch: un}}}", "# “Treaty”: No deal exists"},
+		"outvoted":              {opposed, "plans: {x: {procedure: one, terms: {line: old}}}\nscript: [{at: 0h, propose: x, by: chair}]", "It is outside the limits of one party, whose consent it does not need.", "!no objection is recorded"},
+		"two questions":         {opposed, "plans: {x: {title: Treaty, procedure: all, terms: {line: river}}, y: {procedure: one, terms: {watch: un}}}", "What could pass · Treaty\n\n**No deal exists", "!# No deal"},
 		"the middle of a range": {`north: {policy: {red_lines: [{zone: ">= 10", term: {zone: "<= 19"}}]}}, south: {policy: {red_lines: [{zone: "< 10"}, {zone: "> 19"}]}}`, chair, "What must give way", "!The gap"},
 	} {
 		check(t, name, markdown(t, parse(t, fmt.Sprintf(file, c[0], c[1])), Options{}), c[2:]...)
@@ -183,7 +183,7 @@ func TestSince(t *testing.T) {
 		"South is now called “The coast”.",
 		"Article 1 (Alliances): the value “Free choice” is now called “Free”.",
 		"Article 1 (Alliances) has the new value “Later”.",
-		"The answer then: No deal exists within these limits. Now: “Draft” would be adopted.",
+		"The answer then: No deal exists within these limits. Now: A deal exists within these limits.",
 	}
 	if got := each(changes, func(c Change) string { return c.Text }); !slices.Equal(got, want) {
 		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
@@ -202,14 +202,15 @@ func TestNextText(t *testing.T) {
 }
 
 func TestPageOneOfALongText(t *testing.T) {
-	b, err := Write(t.Context(), parse(t, string(grown.Sheet{Articles: 120, Parties: 9, Drafts: 70}.Scenario())), Options{})
+	b, err := Write(t.Context(), parse(t, string(grown.Sheet{Articles: 120, Parties: 9, Drafts: 30}.Scenario())), Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if lines := doc.Lines(b.Parts[0]...); lines > doc.PageLines+4 {
-		t.Errorf("page 1 has %d lines", lines)
+	i := slices.IndexFunc(b.Parts[0], func(x doc.Block) bool { _, is := x.(*doc.Table); return is })
+	if rows := len(b.Parts[0][i].(*doc.Table).Groups); rows != 30 {
+		t.Errorf("page 1 has the rows of %d papers, want all", rows)
 	}
-	check(t, "70 drafts", b.Markdown(), "!Overleaf", "!continued", "| Against it | Meets a need of |")
+	check(t, "30 drafts", b.Markdown(), "!Overleaf", "!continued", "| Against it | Meets a need of |")
 }
 
 // BenchmarkExport shows how the time of a briefing grows with the drafts.

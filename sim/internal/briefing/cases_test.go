@@ -47,15 +47,15 @@ const (
 
 func TestWhatCouldPass(t *testing.T) {
 	for name, c := range map[string][]string{
-		"the near edge": {talksOf(apart, "unanimous", twoPapers), "South would give way on article 1 (40)", "The gap: 40 to 70. Both could move into it.", "| North | **70** |"},
+		"the near edge": {talksOf(apart, "unanimous", twoPapers), "| South (unsure) | **40** |", "The gap: 40 to 70. Both could move into it.", "| North | **70** |"},
 		"one step is one concession": {talksOf("north: {policy: {red_lines: [{watch: un}], needs: [{watch: none}]}}, south: {policy: {red_lines: [{watch: none}], needs: [{watch: un}]}}", "unanimous", oneDraft),
 			"It takes one concession."},
 		"no limits": {talksOf("north: {policy: {}}, south: {policy: {}}", "unanimous", twoPapers), "# The papers differ on 2 of 2 articles. No limit is recorded.", "| Article | North | South |", "!would be adopted"},
 		"its own paper says otherwise": {talksOf(`north: {policy: {red_lines: [{guns: "> 40"}]}}, south: {policy: {red_lines: [{watch: joint}]}}`, "unanimous", twoPapers),
-			"# No known limit stands against “a”.", "Ask South", "It goes against the own paper of South on two articles."},
-		"a tie": {talksOf("north: {policy: {red_lines: [{watch: un}]}}, south: {policy: {red_lines: [{guns: 10}]}}, isle: {policy: consent}", "{yes: 2}", oneDraft), "Other texts are as near."},
+			"# A deal exists within these limits.", "| a | nothing | South |", "| b | 1 Guns: 40 or less · one change |"},
+		"a tie": {talksOf("north: {policy: {red_lines: [{watch: un}]}}, south: {policy: {red_lines: [{guns: 10}]}}, isle: {policy: consent}", "{yes: 2}", oneDraft), "Several texts are as near", "| 2 Watch | un | **joint or none, or as it is**", "| 1 Guns | 10 |"},
 		"a late yes": {talksOf("north: {}, south: {}", "unanimous", oneDraft+"  - {at: 1d, consent: a, by: north}\n  - {at: 7d, consent: a, by: south}\n"),
-			"# South consented too late.", "South consented on day 8, two days late.", "!No answer", "!did not answer"},
+			"# “a” has lapsed.", "South consented on day 8, two days late.", "!No answer", "!did not answer"},
 		"a policy was first": {talksOf("north: {policy: consent}, south: {policy: consent}", "unanimous", oneDraft+"  - {at: 1d, object: a, citing: watch, by: south}\n"),
 			"South objected on day 2", "On the moves that were made, it is rejected.", "!They have a deal", "!# “a” would be adopted"},
 		"a lifted objection": {talksOf("north: {policy: {needs: [{watch: un}]}}, south: {}", "unanimous", oneDraft+"  - {at: 1d, object: a, citing: watch, by: south}\n  - {at: 2d, lift: a, by: south}\n"),
@@ -100,7 +100,7 @@ func TestTheLibraryDoesNotMislead(t *testing.T) {
 		"colombia-2016":         {"Hypothesis: the agreement itself has no later date"},
 		"gaza-phases-2025":      {"It could not begin when its text says, on 19 January 2025, 06:30"},
 		"lebanon-2024":          {"counted as late on 26 January 2025 and 19 February 2025"},
-		"the-council":           {"It is outside the limits of Cedar", "!outvoted"},
+		"the-council":           {"outside the limits of Cedar", "!outvoted"},
 		"security-council-vote": {"!an earlier version", "!Seoul on one article"},
 		"minsk-2015":            {"only after “Local elections are held” and “The constitution is reformed”", "10 April 2015: OSCE", "We cannot verify the pull-back"},
 		"temporary-pause":       {"so each accusation counts as one", "the agreement ends after two violations"},
@@ -130,12 +130,11 @@ func TestARowShowsWhoCanSettleAClashAlone(t *testing.T) {
 	check(t, "one party alone", markdown(t, parse(t, src), Options{}), "| South | **1 Guns: 35; 2 Watch: un**")
 }
 
-func TestTheAnswerForAPlanNamesARivalThatPasses(t *testing.T) {
+func TestTheAnswerForAPlanIsThatForItsRivals(t *testing.T) {
 	talks, err := Play(t.Context(), parse(t, talksOf(`north: {policy: {red_lines: [{guns: "> 40"}]}}, south: {policy: {red_lines: [{watch: joint}]}}`, "unanimous", twoPapers)))
 	if err != nil {
 		t.Fatal(err)
 	}
 	lines := talks.Summary("b").Lines
-	check(t, "the first line", lines[0].Text, "No known limit stands against “a”.")
-	check(t, "the second line", lines[1].Text, "“b”: A deal is one change away.")
+	check(t, "the lines", fmt.Sprint(lines), "A deal exists within these limits.", "in “a”: nothing. Ask South.", "in “b”: 1 Guns: 40 or less (one change).")
 }

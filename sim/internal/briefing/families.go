@@ -8,6 +8,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/internal/feasible"
 	"github.com/parley-sim/parley/sim/internal/matrix"
+	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // family is the rival drafts of one round.
@@ -31,7 +32,7 @@ func (t *Talks) families() []*family {
 	}
 	signed := filter(t.papers, t.isSigned)
 	// The longest paper founds a family, so that one on a few of its articles finds it.
-	for _, p := range slices.SortedStableFunc(slices.Values(t.papers), func(p, q *paper) int { return len(cmp.Or(q.from, q).text) - len(cmp.Or(p.from, p).text) }) {
+	for _, p := range slices.SortedStableFunc(slices.Values(t.papers), longestFirst) {
 		round := count(signed, func(x *paper) bool {
 			return x.plan != p.plan && matrix.AreRivals(x.text, p.text) && viewIn(t.alone, x.plan.ID).DecidedAt < p.at
 		})
@@ -52,6 +53,12 @@ func (t *Talks) families() []*family {
 	return t.grouped
 }
 
+// longestFirst orders papers by their articles, and not by their titles.
+func longestFirst(p, q *paper) int {
+	x, y := cmp.Or(p.from, p).text, cmp.Or(q.from, q).text
+	return cmp.Or(len(y)-len(x), slices.CompareFunc(x, y, func(a, b terms.Setting) int { return cmp.Compare(a.Term, b.Term) }))
+}
+
 // buildsOn reports whether a paper requires that another has passed. Then the two are no rivals.
 func (p *paper) buildsOn(other *paper) bool {
 	return slices.ContainsFunc(p.plan.Draft.Requires, func(c terms.Condition) bool {
@@ -60,11 +67,12 @@ func (p *paper) buildsOn(other *paper) bool {
 }
 
 // belongsTo reports whether a paper is about the same as a longer one. In a table of positions, a
-// party's paper is also if it speaks of only a few of the articles.
+// party's paper is also if it speaks of only a few of the articles. Assumed positions always are.
 func (t *Talks) belongsTo(p, longer *paper) bool {
 	shares := slices.ContainsFunc(p.text, func(x terms.Setting) bool { return feasible.ValueIn(longer.text, x.Term) != nil })
 	isOwn := slices.Contains(t.book.Parties(longer.plan.Draft.Procedure, longer.text), t.author(p)) && t.author(p) != t.author(longer)
-	return matrix.AreRivals(p.text, longer.text) || shares && isOwn && IsTableOfPositions(t.s)
+	arePositions := p.holder != "" && longer.holder != ""
+	return matrix.AreRivals(p.text, longer.text) || shares && isOwn && IsTableOfPositions(t.s) || arePositions
 }
 
 func (t *Talks) familyOf(p *paper) *family {
@@ -86,8 +94,8 @@ func (f *family) drafts() []*paper {
 
 // starts returns the drafts of which a deal can be made. One on a few of the articles is none.
 func (f *family) starts() []*paper {
-	longest := slices.MaxFunc(f.drafts(), func(p, q *paper) int { return len(p.text) - len(q.text) })
-	return filter(f.drafts(), func(p *paper) bool { return p == longest || matrix.AreRivals(p.text, longest.text) })
+	longest := slices.MinFunc(f.drafts(), longestFirst).text
+	return filter(f.drafts(), func(p *paper) bool { return len(p.text) == len(longest) || matrix.AreRivals(p.text, longest) })
 }
 
 // isOpen reports whether it makes sense to ask what could pass: there is a text, and none is signed.
@@ -104,6 +112,9 @@ func (t *Talks) openPapers() []*paper {
 func (t *Talks) settled(f *family) []*paper {
 	if signed := filter(f.drafts(), t.isSigned); signed != nil {
 		return signed
+	}
+	if t.inWords(f) {
+		return nil
 	}
 	return filter(f.starts(), t.wouldBeAdopted)
 }
@@ -130,7 +141,8 @@ func (t *Talks) hasLimits(f *family) bool {
 func (t *Talks) matrixOf(f *family) *matrix.Table {
 	if f.table == nil {
 		texts := each(f.drafts(), func(p *paper) []terms.Setting { return p.text })
-		f.table = matrix.New(t.known.WithCited(), f.drafts()[0].plan.Draft.Procedure, texts...)
+		procedures := each(f.drafts(), func(p *paper) string { return p.plan.Draft.Procedure })
+		f.table = matrix.ForProcedures(t.known.WithCited(), slices.Compact(procedures), texts...)
 		f.table.Known = t.known
 	}
 	return f.table
@@ -144,9 +156,20 @@ func (t *Talks) prospectOf(f *family) *feasible.Prospect {
 	return f.prospect
 }
 
+// prospectFrom returns what can be made of one paper.
+func (t *Talks) prospectFrom(p *paper) *feasible.Prospect {
+	if f := t.familyOf(p); slices.Equal(f.starts(), []*paper{p}) {
+		return t.prospectOf(f)
+	}
+	if p.prospect == nil {
+		p.prospect = t.search().Find(t.draft(p))
+	}
+	return p.prospect
+}
+
 func titles(papers []*paper) string {
 	if len(papers) > mostColumns {
-		return papers[0].title + " and " + counted(len(papers)-1, "other draft")
+		return text.UpperFirst(counted(len(papers), "paper"))
 	}
 	return strings.Join(each(papers, func(p *paper) string { return p.title }), " · ")
 }

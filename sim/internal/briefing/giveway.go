@@ -1,6 +1,7 @@
 package briefing
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -12,8 +13,8 @@ import (
 )
 
 // noDeal answers if no text can pass. Package feasible has chosen the count, the rows and the package.
-func (q *question) noDeal(p *feasible.Prospect, supposed []string) {
-	q.Headline, q.look = "No deal exists within these limits.", text.Bad
+func (q *question) noDeal(p *feasible.Prospect) {
+	q.headline(noDeal, text.Bad, "No deal exists within these limits.")
 	if !p.Exact {
 		q.Headline, q.look = "No deal was found within these limits.", text.Unsure
 	}
@@ -22,14 +23,16 @@ func (q *question) noDeal(p *feasible.Prospect, supposed []string) {
 		return
 	}
 	q.say(only(p.WithoutUnsure, "A deal would exist without the limits that are unsure."))
-	q.suppose(supposed, p.Ways[0].Grounds().Blank)
+	q.suppose(q.supposed, p.Ways[0].Grounds().Blank)
 	table := Table{Title: "What must give way", Alarm: true, Head: []string{"Article", "Who gives way", "To what"}, widths: []int{28, 29, 43}}
 	for _, c := range p.Clashes {
-		table.Rows = append(table.Rows, q.clash(c)...)
+		table.Rows = append(table.Rows, q.clash(c, len(p.Clashes) == 1)...)
 	}
 	if len(p.Clashes) > 1 {
 		table.Note = standing.Number(len(p.Clashes)) + " clashes; a deal takes one row of each"
-		q.Offers = append(q.Offers, q.onePackage(&p.Ways[0]))
+	}
+	if len(p.Clashes) > 1 && p.Package != nil {
+		q.Offers = append(q.Offers, q.onePackage(p.Package))
 	}
 	if table.Rows != nil {
 		q.Tables = append(q.Tables, table)
@@ -45,7 +48,7 @@ func (q *question) whatItTakes(p *feasible.Prospect) string {
 	leftOut := only(out != nil, "A text that leaves out "+q.articles(out...)+" could pass"+only(p.LeftOut != nil && len(p.LeftOut.Changes) > len(out), ", with other changes")+".")
 	switch {
 	case p.Ways != nil:
-		return "It takes " + only(!p.Proved && p.Count > 1, "at most ") + counted(p.Count, "concession") + "." + only(out != nil && !q.isTraded(out), " "+leftOut)
+		return "It takes " + only(!p.Proved && p.Count > 1, "at most ") + counted(p.Count, "concession") + "." + only(areTheClashes(out, p.Clashes) && !q.isTraded(out), " "+leftOut)
 	case out != nil:
 		return leftOut
 	case !p.Fewest:
@@ -53,20 +56,28 @@ func (q *question) whatItTakes(p *feasible.Prospect) string {
 	case len(q.s.Requirements) > 0:
 		return "No text both keeps to the links between articles and gets the answers that the rule needs."
 	}
-	return "No text gets the answers that the rule needs. " + q.rule(q.drafts[0])
+	return "No text gets the answers that the rule needs. " + strings.Join(q.rules(), " ")
+}
+
+// areTheClashes reports whether each clash is about one of some articles. Else other articles could be
+// left out as well, and to name these would take a side.
+func areTheClashes(articles []string, clashes []feasible.Clash) bool {
+	return len(articles) == len(clashes) && !slices.ContainsFunc(clashes, func(c feasible.Clash) bool {
+		return len(c.Terms) != 1 || !slices.Contains(articles, c.Terms[0])
+	})
 }
 
 // isTraded reports whether a trade is about one of some articles. A trade is stored as a red line on
 // the other values, so a text without the article crosses none, and yet does not give what was asked.
 func (q *question) isTraded(articles []string) bool {
-	return slices.ContainsFunc(feasible.LimitsOf(q.s, func(string) bool { return true }), func(l feasible.Limit) bool {
+	return slices.ContainsFunc(feasible.LimitsOf(q.assumed, func(string) bool { return true }), func(l feasible.Limit) bool {
 		across := slices.ContainsFunc(l.Tests, func(x terms.Test) bool { return x.Term != l.Tests[0].Term })
 		return l.Kind == feasible.RedLine && across && slices.ContainsFunc(articles, l.IsAbout)
 	})
 }
 
 // clash returns the rows of a clash.
-func (q *question) clash(c feasible.Clash) (rows []Row) {
+func (q *question) clash(c feasible.Clash, isOnly bool) (rows []Row) {
 	head := Row{Title: "The points", line: Line{Text: "On points"}}
 	if len(c.Terms) > 0 {
 		a := q.article(c.Terms[0])
@@ -75,11 +86,7 @@ func (q *question) clash(c feasible.Clash) (rows []Row) {
 	if len(c.Terms) > 1 {
 		head.Number, head.Title = "", some(each(c.Terms, q.titled), "and")
 	}
-	var notes []string
-	if g := c.Gap; g != nil {
-		a := q.article(c.Terms[0])
-		notes = append(notes, "The gap: "+a.Bare().Label(q.w, &g.Low)+" to "+a.Label(q.w, &g.High)+"."+only(g.Room, " Both could move into it."))
-	}
+	notes := filled(q.gap(c))
 	if c.MoreRows > 0 {
 		notes = append(notes, text.UpperFirst(counted(c.MoreRows, "other text"))+" that would settle it "+standing.Plural(c.MoreRows, "was", "were")+" found.")
 	}
@@ -89,7 +96,7 @@ func (q *question) clash(c feasible.Clash) (rows []Row) {
 		if i == 0 {
 			row = head
 		}
-		who, what := q.whoGivesWay(r), q.opens(c, r)
+		who, what := q.whoGivesWay(r), q.opens(c, r, isOnly)
 		row.Cells = []Cell{who, what}
 		row.line = Line{Text: "If " + who.amid + " gave way: " + what.Text + only(who.Note != "", " ("+who.Note+")"), Capitals: slices.Concat(r.Must, r.Among), Terms: c.Terms}
 		if i == 0 {
@@ -98,6 +105,15 @@ func (q *question) clash(c feasible.Clash) (rows []Row) {
 		rows = append(rows, row)
 	}
 	return rows
+}
+
+// gap writes the gap of a clash on a number, or "".
+func (q *question) gap(c feasible.Clash) string {
+	if c.Gap == nil {
+		return ""
+	}
+	a := q.article(c.Terms[0])
+	return "The gap: " + a.Bare().Label(q.w, &c.Gap.Low) + " to " + a.Label(q.w, &c.Gap.High) + "." + only(c.Gap.Room, " Both could move into it.")
 }
 
 // titled names an article by its number and its title: "4 Fordow".
@@ -109,7 +125,7 @@ func (q *question) titled(term string) string {
 // whoGivesWay writes the parties of a row: "Ash and any two of Elm, Fir and Oak".
 func (q *question) whoGivesWay(r feasible.Row) Cell {
 	var notes []string
-	names := each(r.Must, func(id string) string {
+	names := each(q.alphabetical(r.Must), func(id string) string {
 		own := filter(r.Limits, func(l feasible.Limit) bool { return l.Capital == id })
 		for _, l := range own {
 			if l.Kind == feasible.WalkAway {
@@ -122,24 +138,26 @@ func (q *question) whoGivesWay(r feasible.Row) Cell {
 	})
 	if r.Any > 0 {
 		names = append(names, "any "+standing.Number(r.Any)+" of "+q.amid(r.Among...))
-	}
-	if r.OrOthers {
-		notes = append(notes, "other parties could give way instead")
+	} else if r.Among != nil {
+		names = append(names, "some of "+q.amid(r.Among...))
 	}
 	return Cell{Text: text.UpperFirst(text.Join(names, "and")), amid: text.Join(names, "and"), Note: strings.Join(slices.Compact(notes), "; ")}
 }
 
-// opens writes the text of a row.
-func (q *question) opens(c feasible.Clash, r feasible.Row) Cell {
-	cell := Cell{Text: q.named(q.draftOf(&r.Way.Deal)) + " as it is", Set: q.changesTo(&r.Way.Deal), style: doc.Bold}
-	parts := each(r.Opens, func(x feasible.Change) string {
-		return only(len(r.Opens) > 1 || len(c.Terms) == 0, q.titled(x.Term)+": ") + q.to(x)
-	})
-	if len(parts) > mostItems+1 {
-		parts = append(parts[:mostItems], "and "+counted(len(parts)-mostItems, "more article"))
+// opens writes the text of a row. If there are other clashes, a press on it leaves them as they are.
+func (q *question) opens(c feasible.Clash, r feasible.Row, isOnly bool) Cell {
+	cell := Cell{Text: q.listed(r.Opens), style: doc.Bold}
+	switch {
+	case r.Opens == nil:
+		cell.Text = "A paper as it is"
+	case len(r.Opens) == 1 && len(c.Terms) > 0:
+		cell.Text = q.to(r.Opens[0])
 	}
-	if parts != nil {
-		cell.Text = strings.Join(parts, "; ")
+	if !evades(r.Opens) {
+		cell.Set = q.changesTo(r.Way.Text)
+		maps.DeleteFunc(cell.Set, func(term, _ string) bool {
+			return !isOnly && !slices.ContainsFunc(r.Opens, func(x feasible.Change) bool { return x.Term == term })
+		})
 	}
 	return cell
 }
@@ -152,7 +170,7 @@ func (q *question) onePackage(way *feasible.Way) Offer {
 		own := filter(way.Limits, func(l feasible.Limit) bool { return l.Capital == id })
 		for _, a := range q.s.Charter.Terms {
 			if slices.ContainsFunc(own, func(l feasible.Limit) bool { return l.IsAbout(a.ID) }) {
-				on = append(on, q.articles(a.ID)+" ("+q.article(a.ID).Label(q.w, feasible.ValueIn(way.Text, a.ID))+")")
+				on = append(on, q.articles(a.ID))
 			}
 		}
 		if last := own[len(own)-1]; last.Kind == feasible.WalkAway {
@@ -161,5 +179,9 @@ func (q *question) onePackage(way *feasible.Way) Offer {
 		parts = append(parts, q.amid(id)+" would give way on "+some(on, "and"))
 	}
 	size := counted(feasible.Concessions(way.Limits), "concession")
-	return Offer{Text: "One package, of " + size + ": " + strings.Join(parts, "; ") + ".", Set: q.changesTo(&way.Deal)}
+	offer := Offer{Text: "One package, of " + size + ": " + strings.Join(parts, "; ") + "."}
+	if !evades(way.Changes) {
+		offer.Set = q.changesTo(way.Text)
+	}
+	return offer
 }

@@ -1,7 +1,6 @@
 package briefing
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -69,16 +68,6 @@ func (a *account) blocks() []doc.Block {
 		}
 	}
 	return all
-}
-
-// foremost returns the signed paper that the headline is about: one in force before others, then one
-// with troubles, then the latest.
-func (t *Talks) foremost(signed []*paper) *paper {
-	ranks := map[terms.Status]int{terms.InForce: 2, terms.Awaiting: 1}
-	return slices.MaxFunc(signed, func(p, q *paper) int {
-		x, y := viewIn(t.alone, p.plan.ID), viewIn(t.alone, q.plan.ID)
-		return cmp.Or(ranks[x.Agreement.Status]-ranks[y.Agreement.Status], min(len(troubles(x.Agreement)), 1)-min(len(troubles(y.Agreement)), 1), cmp.Compare(x.DecidedAt, y.DecidedAt))
-	})
 }
 
 // headline says how a signed plan stands. It counts nothing: counts stand in the block. With named,

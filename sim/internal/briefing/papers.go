@@ -63,7 +63,7 @@ func (t *Talks) words(p *paper, x standing.Standing) (style doc.Style, word, det
 	}
 	// Who consented to a text does not refuse it, whatever is assumed of it.
 	if unanswered || x.Is == standing.SilentConsent && p.agreement() == nil {
-		if limits := t.book.Expected(x.Party, p.text); limits.Refuses() {
+		if limits := t.expected(x.Party, p.text); limits.Refuses() {
 			detail = strings.Join(filled(limits.Word(), t.book.Detail(limits)), " ")
 		}
 	}
@@ -114,7 +114,7 @@ func (t *Talks) standings(p *paper) []standing.Standing {
 	}
 	if p.view == nil || p.amendedLater {
 		for _, id := range t.alphabetical(t.book.Parties(p.plan.Draft.Procedure, p.text)) {
-			p.standings = append(p.standings, t.book.Expected(id, p.text))
+			p.standings = append(p.standings, t.expected(id, p.text))
 		}
 		return p.standings
 	}
@@ -123,10 +123,17 @@ func (t *Talks) standings(p *paper) []standing.Standing {
 		silent := x.Is == standing.NotAsked || x.Is == standing.NoAnswer
 		unsaid := x.Computed && x.Is != standing.Own || silent && (!t.hasHistory() || feasible.PartyOf(t.s, x.Party).Policy != nil)
 		if unsaid && t.reader == "" {
-			p.standings[i] = t.book.Expected(x.Party, p.text)
+			p.standings[i] = t.expected(x.Party, p.text)
 		}
 	}
 	return p.standings
+}
+
+// expected returns what follows for a party from its limits, without the stale ones.
+func (t *Talks) expected(party string, text []terms.Setting) standing.Standing {
+	book := *t.book
+	book.Scenario = t.assumed
+	return book.Expected(party, text)
 }
 
 // origin says who tabled a paper.

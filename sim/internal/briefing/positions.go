@@ -17,43 +17,33 @@ func (t *Talks) outlook(f *family) *feasible.Prospect {
 	return t.prospectOf(f).Supposed()
 }
 
-// mustChange returns, by article, the changes that the nearest deal makes or, if there is no deal,
+// mustChange returns, by article, the changes that would let a draft pass or, if there is no deal,
 // those that concessions open.
 func (t *Talks) mustChange(f *family) map[string][]feasible.Change {
 	if f.changes != nil {
 		return f.changes
 	}
 	f.changes = map[string][]feasible.Change{}
-	if t.reader != "" || !t.isOpen(f) {
+	if t.reader != "" || !t.isOpen(f) || t.inWords(f) || t.onlyDiffer(f) {
 		return f.changes
 	}
 	var all []feasible.Change
-	p := t.outlook(f)
-	if p.Nearest != nil && p.Nearest.Grounds().Evades == nil {
-		all = p.Nearest.Changes
-	} else if len(p.Ways) > 0 {
-		all = slices.Clone(p.Ways[0].Changes)
-	}
-	for i, way := range p.Ways { // a walk-away is about no article, so its clash does not show what would change
-		if i > 0 && slices.ContainsFunc(way.Limits, func(l feasible.Limit) bool { return l.Kind == feasible.WalkAway }) {
-			all = append(all, way.Changes...)
+	for _, c := range t.outlook(f).Clashes {
+		for _, row := range c.Rows {
+			all = append(all, row.Opens...)
 		}
 	}
-	for _, c := range p.Clashes {
-		for _, o := range c.Rows {
-			all = append(all, o.Opens...)
+	if t.outlook(f).CanPass {
+		for _, p := range f.drafts() {
+			if d := t.dealFrom(p); d != nil {
+				all = append(all, d.AllChanges()...)
+			}
 		}
 	}
-	for _, c := range all {
+	for _, c := range filter(all, func(c feasible.Change) bool { return c.Evades == nil }) {
 		f.changes[c.Term] = append(f.changes[c.Term], c)
 	}
 	return f.changes
-}
-
-// isDisputed reports whether the parties or their papers differ on an article, or a deal must change it.
-func (t *Talks) isDisputed(f *family, a *matrix.Article) bool {
-	m := t.matrixOf(f)
-	return t.mustChange(f)[a.ID] != nil || m.Differs(a) || m.PartiesDiffer(a)
 }
 
 // against names who stands against a value: by a said objection, by assumed limits, or unless
@@ -85,39 +75,21 @@ func (t *Talks) against(f *family, a *matrix.Article, v *terms.Value) (cell doc.
 	return cell
 }
 
-// positions returns the matrix: what is assumed of each party on the articles that have limits.
+// positions returns the matrix: what is assumed of each party on each article that has a limit, points
+// or differing papers.
 func (t *Talks) positions(f *family) []doc.Block {
 	m := t.matrixOf(f)
-	if !m.HasLimits() || !t.isOpen(f) || t.settled(f) != nil {
-		return nil
-	}
-	clashing, groups := t.clashing(f), [3][]*matrix.Article{}
-	for _, a := range m.Articles {
-		if clashing[a.ID] {
-			groups[0] = append(groups[0], a)
-		} else if t.mustChange(f)[a.ID] != nil || a.HasLimits() && t.isDisputed(f, a) {
-			groups[1] = append(groups[1], a)
-		} else if a.HasLimits() {
-			groups[2] = append(groups[2], a)
-		}
-	}
-	if len(slices.Concat(groups[:]...)) == 0 {
+	isAssumed := func(a *matrix.Article) bool { return a.HasLimits() || m.HasPoints(a) }
+	if !slices.ContainsFunc(m.Articles, isAssumed) {
 		return nil
 	}
 	table := &doc.Table{Head: []string{"Article", "Value", "Paper", "Against it", "Meets a need of"}, Widths: []int{21, 29, 10, 24, 16}}
 	if k := len(m.Parties); k <= mostColumns {
 		table = &doc.Table{Head: append(table.Head[:3], each(m.Parties, t.w.Name)...), Widths: append([]int{24 - k, 68 - 12*k, 8}, slices.Repeat([]int{13}, k)...), Names: k}
 	}
-	for i, band := range []doc.Text{doc.In(doc.Bold, "Somebody must give way"), doc.In(doc.Bold, "Disputed").And(doc.Plain, " · open values are in bold"), doc.In(doc.Bold, "Limits against values that nobody is known to ask for")} {
-		if len(groups[i]) > 0 {
-			table.Groups = append(table.Groups, doc.Group{Band: band, Alarm: i == 0})
-		}
-		for _, a := range groups[i] {
-			var open []feasible.Choice
-			if i == 1 {
-				open = t.outlook(f).Open(a.ID)
-			}
-			rows := each(a.Choices, func(c feasible.Choice) []doc.Text { return t.position(f, a, c, open) })
+	for _, a := range m.Articles {
+		if isAssumed(a) || m.Differs(a) {
+			rows := each(a.Choices, func(c feasible.Choice) []doc.Text { return t.position(f, a, c) })
 			table.Groups = append(table.Groups, doc.Group{Number: a.Number, Title: doc.In(doc.Plain, a.Heading), Rows: rows})
 		}
 	}
@@ -125,21 +97,18 @@ func (t *Talks) positions(f *family) []doc.Block {
 	return []doc.Block{heading(only(len(t.families()) > 1, titles(f.drafts())+": ")+"The assumed positions", note), table}
 }
 
-// position returns the row of a value in the matrix.
-func (t *Talks) position(f *family, a *matrix.Article, c feasible.Choice, open []feasible.Choice) []doc.Text {
+// position returns the row of a value in the matrix. Limits and points are the same for all of a stretch.
+func (t *Talks) position(f *family, a *matrix.Article, c feasible.Choice) []doc.Text {
 	m := t.matrixOf(f)
-	v, in := t.sample(f, a, c)
+	v, in := c.Low, draftsWith(f, a, c)
 	value := doc.Wording(doc.Plain, a.Describe(t.w, c))
-	if slices.ContainsFunc(open, func(o feasible.Choice) bool { return o.Has(v) || c.Has(o.Low) }) {
-		value[0].Style = doc.Bold
-	}
 	if len(in) > 0 && len(in) <= mostColumns && !c.Low.Equal(c.High) {
 		numbers := each(in, func(p *paper) string { return p.letter + ": " + a.Bare().Label(t.w, feasible.ValueIn(p.text, a.ID)) })
 		value = value.And(doc.Muted, " ("+strings.Join(numbers, "; ")+")")
 	}
 	row := []doc.Text{value, doc.In(doc.Muted, letters(in))}
 	if len(m.Parties) <= mostColumns {
-		return append(row, each(m.Parties, func(id string) doc.Text { return t.positionOf(m, id, a, v) })...)
+		return append(row, each(m.Parties, func(id string) doc.Text { return t.positionOf(m, id, a, c) })...)
 	}
 	var points, need []string
 	for _, id := range m.Parties {
@@ -155,7 +124,8 @@ func (t *Talks) position(f *family, a *matrix.Article, c feasible.Choice, open [
 }
 
 // positionOf returns the cell of a party in the matrix.
-func (t *Talks) positionOf(m *matrix.Table, party string, a *matrix.Article, v terms.Value) doc.Text {
+func (t *Talks) positionOf(m *matrix.Table, party string, a *matrix.Article, c feasible.Choice) doc.Text {
+	v := c.Low
 	x, scores := m.Position(party, a, &v), scoresOf(t.s, party, a.ID)
 	switch {
 	case t.known.Objected(party, a.ID, &v):
@@ -173,7 +143,8 @@ func (t *Talks) positionOf(m *matrix.Table, party string, a *matrix.Article, v t
 	case scores != nil:
 		return doc.In(doc.Plain, text.Points(policy.ScoreOf(scores, feasible.With(nil, a.ID, &v))))
 	}
-	return doc.In(doc.Plain, t.whySuits(party, a, v))
+	why, _ := t.whySuits(party, a, c)
+	return doc.In(doc.Plain, why)
 }
 
 // mostSideBySide is how many papers can each have a column on A4.

@@ -22,7 +22,8 @@ func (t *Talks) questions(f *family) *doc.Table {
 	if n := len(m.Parties); columns {
 		table = &doc.Table{Head: append(table.Head[:2], each(m.Parties, t.w.Name)...), Widths: append([]int{36 - 2*n, 64 - 11*n}, slices.Repeat([]int{13}, n)...), Names: n}
 	}
-	if !slices.ContainsFunc(t.s.Parties, func(p scenarios.Party) bool { return p.Policy != nil || p.Scores != nil }) {
+	isAssumed := slices.ContainsFunc(t.s.Parties, func(p scenarios.Party) bool { return p.Policy != nil || p.Scores != nil })
+	if !isAssumed || t.inWords(f) || t.onlyDiffer(f) {
 		return table
 	}
 	clashing := t.clashing(f)
@@ -33,18 +34,19 @@ func (t *Talks) questions(f *family) *doc.Table {
 		g, settled := doc.Group{Number: a.Number, Title: doc.In(doc.Plain, a.Heading)}, false
 		starred := false
 		for _, c := range t.worthAsking(f, a) {
-			v, in := t.sample(f, a, c)
+			v, in := c.Low, draftsWith(f, a, c)
 			row := []doc.Text{doc.Wording(doc.Plain, a.Describe(t.w, c)).And(doc.Muted, only(len(in) == 0 && !t.wasInDraft(t.papers, a, c), " (in no draft)"))}
 			var suits, ask []string
 			for _, id := range m.Parties {
-				cell, star := doc.In(doc.Yes, t.whySuits(id, a, v)), only(t.known.SaysOtherwise(id, a.ID, c), " *")
+				why, whole := t.whySuits(id, a, c)
+				cell, star := doc.In(doc.Yes, why), only(t.known.SaysOtherwise(id, a.ID, c), " *")
 				if x := m.Position(id, a, &v); x.OnlyWith != nil {
 					cell, ask = doc.In(doc.Plain, x.Condition(t.w)), append(ask, t.amid(id)+" ("+x.Condition(t.w)+")")
-				} else if cell == nil && t.hasConsentedIf(id, a.ID, v) {
+				} else if !whole && c.Low.Equal(c.High) && t.hasConsentedIf(id, a.ID, v) {
 					cell, suits = doc.In(doc.Plain, "consented with a condition"), append(suits, t.w.Name(id)+" (with a condition)")
-				} else if cell == nil {
+				} else if !whole {
 					starred = starred || star != ""
-					cell, ask = doc.In(doc.Ask, "ask"+star), append(ask, t.amid(id)+star)
+					cell, ask = doc.In(doc.Ask, "ask"+star).And(doc.Below, why), append(ask, t.amid(id)+star)
 				} else {
 					suits = append(suits, t.w.Name(id))
 				}
@@ -53,10 +55,7 @@ func (t *Talks) questions(f *family) *doc.Table {
 			if !columns {
 				row = []doc.Text{row[0], doc.In(doc.Plain, few(suits)), doc.In(doc.Ask, few(ask))}
 			}
-			g.Rows, settled = append(g.Rows, row), ask == nil
-			if settled {
-				break
-			}
+			g.Rows, settled = append(g.Rows, row), settled || ask == nil
 		}
 		if !settled && g.Rows != nil {
 			table.Groups, f.starred = append(table.Groups, g), f.starred || starred
@@ -88,11 +87,17 @@ func (t *Talks) hasConsentedIf(party, term string, v terms.Value) bool {
 // clashing returns the articles on which somebody must give way.
 func (t *Talks) clashing(f *family) map[string]bool {
 	all := map[string]bool{}
-	if t.isOpen(f) && t.reader == "" {
-		for _, c := range t.outlook(f).Clashes {
-			for _, id := range c.Terms {
-				all[id] = true
-			}
+	if !t.isOpen(f) || t.reader != "" {
+		return all
+	}
+	for _, c := range t.outlook(f).Clashes {
+		for _, id := range c.Terms {
+			all[id] = true
+		}
+	}
+	if t.inWords(f) { // red lines collide also where the rule could outvote a party
+		for _, a := range filter(t.matrixOf(f).Articles, func(a *matrix.Article) bool { return a.ListsAll() && a.Free(nil) == nil }) {
+			all[a.ID] = true
 		}
 	}
 	return all
@@ -118,16 +123,12 @@ func (t *Talks) worthAsking(f *family, a *matrix.Article) (all []feasible.Choice
 	return all
 }
 
-// sample returns a value of a choice, if possible one of a draft, and the drafts that have the choice.
-func (t *Talks) sample(f *family, a *matrix.Article, c feasible.Choice) (terms.Value, []*paper) {
-	in := filter(f.drafts(), func(p *paper) bool {
+// draftsWith returns the drafts that have a value of a choice.
+func draftsWith(f *family, a *matrix.Article, c feasible.Choice) []*paper {
+	return filter(f.drafts(), func(p *paper) bool {
 		v := feasible.ValueIn(p.text, a.ID)
 		return v != nil && c.Has(*v)
 	})
-	if len(in) == 0 {
-		return c.Low, nil
-	}
-	return *feasible.ValueIn(in[0].text, a.ID), in
 }
 
 // wasInDraft reports whether some version of one of some papers has had a value of a choice.
@@ -142,9 +143,17 @@ func (t *Talks) wasInDraft(papers []*paper, a *matrix.Article, c feasible.Choice
 var reasons = map[feasible.Reason]string{feasible.Needed: "suits", feasible.InItsPaper: "in its paper", feasible.Consented: "consented", feasible.InItsPosition: "assumed position",
 	feasible.Listed: "suits", feasible.HasPoints: "has points"}
 
-// whySuits writes why a value is known to suit a party, or "".
-func (t *Talks) whySuits(party string, a *matrix.Article, v terms.Value) string {
-	return reasons[t.known.Suits(party, a.ID, v)]
+// whySuits writes why a choice is known to suit a party, or "", and reports whether all of it does. If
+// only some numbers of a stretch do, it gives these.
+func (t *Talks) whySuits(party string, a *matrix.Article, c feasible.Choice) (why string, whole bool) {
+	all, whole := t.known.SuitsWithin(party, a.ID, c)
+	switch {
+	case whole && len(all) == 1:
+		return reasons[all[0].Reason], true
+	case whole:
+		return reasons[feasible.Listed], true
+	}
+	return strings.Join(each(all, func(x feasible.Suited) string { return reasons[x.Reason] + ": " + a.Bare().Either(t.w, x.Values) }), "; "), false
 }
 
 // decides reports whether a limit is one of some unsure ones without which a clash would take fewer
@@ -167,7 +176,7 @@ func decides(l feasible.Limit, clashes []feasible.Clash) bool {
 func (t *Talks) doubts(f *family) (all doc.List) {
 	o := t.outlook(f)
 	unsure := filter(o.Decisive, func(l feasible.Limit) bool { return l.Unsure && decides(l, o.Clashes) })
-	for _, id := range feasible.Yielding(unsure) {
+	for _, id := range t.alphabetical(feasible.Yielding(unsure)) {
 		var refuse, insist, questions []string
 		for _, l := range filter(unsure, func(l feasible.Limit) bool { return l.Capital == id }) {
 			switch l.Kind {

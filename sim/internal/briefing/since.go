@@ -76,7 +76,7 @@ func compare(old, now *Talks) *comparison {
 	c.parties()
 	c.articles()
 	slices.SortStableFunc(c.changes, func(x, y Change) int { return slices.Index(kinds, x.Kind) - slices.Index(kinds, y.Kind) })
-	if !reflect.DeepEqual(old.gist(), now.gist()) {
+	if !reflect.DeepEqual(then.gist, says.gist) {
 		c.add(Change{Kind: OfAnswer}, "The answer then: "+c.then+" Now: "+c.says)
 	}
 	return c
@@ -127,7 +127,10 @@ func (c *comparison) papers() {
 		first := only(!feasible.SameText(after, p.text), ", in its first version,")
 		for _, id := range c.now.differences(before, after) {
 			about.Term = id
-			c.add(about, name+first+" changed in "+c.now.article(id)+": from "+c.old.value(id, feasible.ValueIn(before, id))+" to "+c.now.value(id, feasible.ValueIn(after, id))+".")
+			from, to := c.old.value(id, feasible.ValueIn(before, id)), c.now.value(id, feasible.ValueIn(after, id))
+			if from != to { // else the same words have become a number
+				c.add(about, name+first+" changed in "+c.now.article(id)+": from "+from+" to "+to+".")
+			}
 		}
 	}
 	for _, p := range c.old.papers {
@@ -169,7 +172,7 @@ func (t *Talks) blocking() (articles map[string]bool, concessions int) {
 	for _, f := range filter(t.families(), t.isOpen) {
 		maps.Copy(articles, t.clashing(f))
 	}
-	if _, f := t.overall(); f != nil && t.outlook(f).Proved {
+	if _, f := t.overall(); f != nil && !t.inWords(f) && t.outlook(f).Proved {
 		concessions = t.outlook(f).Count
 	}
 	return articles, concessions

@@ -36,12 +36,14 @@ func (t *Talks) Summaries(ctx context.Context, procedure string) (all []Summary,
 			return nil, ctx.Err()
 		}
 		q := &question{Talks: t, family: f}
-		q.drafts = filter(f.starts(), func(p *paper) bool { return procedure == "" || p.plan.Draft.Procedure == procedure })
+		q.drafts = filter(f.drafts(), func(p *paper) bool { return procedure == "" || p.plan.Draft.Procedure == procedure })
 		switch {
 		case q.drafts == nil || !t.isOpen(f) && !t.matrixOf(f).HasLimits():
 		case !t.isOpen(f) && slices.ContainsFunc(q.drafts, t.isSigned):
-			all = append(all, t.Summary(t.foremost(filter(q.drafts, t.isSigned)).plan.ID))
-		case len(q.drafts) == len(f.starts()):
+			q.drafts = filter(q.drafts, t.isSigned)
+			q.Headline, q.look = t.adopted(q.drafts), text.Good
+			all = append(all, q.summary(t.search().Find(each(q.drafts, t.draft)...)))
+		case len(q.drafts) == len(f.drafts()):
 			q.Answer = t.couldPass(f)
 			all = append(all, q.summary(t.prospectOf(f)))
 		default:
@@ -53,7 +55,7 @@ func (t *Talks) Summaries(ctx context.Context, procedure string) (all []Summary,
 	return all, nil
 }
 
-// Summary returns the answer for one plan. If it cannot pass as it is and a rival can, that comes first.
+// Summary returns the answer for one plan and its rivals. If one of these is in force, that comes first.
 func (t *Talks) Summary(plan string) Summary {
 	p := t.tabled(plan)
 	q, found := t.about(p)
@@ -62,27 +64,14 @@ func (t *Talks) Summary(plan string) Summary {
 		return q.summary(found)
 	}
 	q.answer(found)
-	rival := t.passingRival(p)
-	if rival == nil || found.Supposed().AsIs != nil {
+	signed := filter(q.family.papers, t.isSignedAndNotOver)
+	if signed == nil {
 		return q.summary(found)
 	}
 	q.Headline = text.UpperFirst(t.named(p)) + ": " + q.Headline
 	s := q.summary(found)
-	s.Lines = slices.Insert(s.Lines, 0, Line{Text: report.Clean(rival.Headline), Look: rival.look})
+	s.Lines = slices.Insert(s.Lines, 0, Line{Text: report.Clean(t.adopted(signed)), Look: text.Good})
 	return s
-}
-
-// passingRival returns the briefing's answer if a rival of a paper is signed or passes as it is, else nil.
-func (t *Talks) passingRival(p *paper) *Answer {
-	f := t.familyOf(p)
-	if signed := filter(f.papers, t.isSignedAndNotOver); signed != nil {
-		return &Answer{Headline: t.accountOf(t.foremost(signed)).headline(true), look: text.Good}
-	}
-	if len(f.starts()) == 1 || !t.isOpen(f) || t.onlyDiffer(f) || t.prospectOf(f).Supposed().AsIs == nil {
-		return nil
-	}
-	answer := t.couldPass(f)
-	return &answer
 }
 
 // Prospect returns what the search finds from the last version of a plan, or from another text of it.
@@ -91,13 +80,19 @@ func (t *Talks) Prospect(plan string, other []terms.Setting) *feasible.Prospect 
 	d := t.draft(p)
 	if other != nil && !feasible.SameText(other, p.text) {
 		d.Text, d.Adopted = other, false
-		return feasible.NewFinder(t.s, t.said, append(each(t.papers, t.draft), d)...).Find(d)
+		return feasible.NewFinder(t.assumed, t.said, append(each(t.papers, t.draft), d)...).Find(d)
 	}
-	if f := t.familyOf(p); slices.Equal(f.starts(), []*paper{p}) {
-		return t.prospectOf(f)
-	}
-	return t.search().Find(d)
+	return t.prospectFrom(p)
 }
+
+// MayShow reports whether a deal that can be nil may be shown. None is that comes from positions in
+// words, or that only steps around an objection to a number.
+func (t *Talks) MayShow(d *feasible.Deal) bool {
+	return d != nil && !evades(d.AllChanges()) && !t.inWords(t.familyOf(t.tabled(d.Plan)))
+}
+
+// IndexInFile returns the place of a limit of a prospect in its party's list.
+func (t *Talks) IndexInFile(l feasible.Limit) int { return t.stale.IndexInFile(l) }
 
 func (q *question) summary(found *feasible.Prospect) Summary {
 	p := found.Supposed()
@@ -113,6 +108,9 @@ func (q *question) summary(found *feasible.Prospect) Summary {
 		first.Terms = append(first.Terms, c.Terms...)
 	}
 	add(first)
+	for _, x := range q.staleIn(q.family) {
+		add(Line{Text: q.staleLine(x), Look: text.Unsure, Capitals: []string{x.Capital}})
+	}
 	for _, table := range q.Tables {
 		for i, row := range table.Rows {
 			if i >= maxRows && !row.continues && len(table.Rows) > maxRows+1 {
@@ -126,9 +124,9 @@ func (q *question) summary(found *feasible.Prospect) Summary {
 		}
 	}
 	for _, o := range filter(q.Offers, func(o Offer) bool { return !o.inTable }) {
-		add(Line{Text: o.Text, Capitals: feasible.Yielding(p.Ways[0].Limits)})
+		add(Line{Text: o.Text, Capitals: feasible.Yielding(p.Package.Limits)})
 	}
-	if p.CanPass && p.Limits > 0 {
+	if p.CanPass && p.Limits > 0 && q.gist.kind != inWords && q.gist.kind != notKnown {
 		add(Line{Text: q.forAll(p)})
 		add(q.margin(p))
 	}
@@ -143,9 +141,11 @@ func (q *question) forAll(p *feasible.Prospect) string {
 	switch {
 	case p.Nearest.Refusing == nil:
 		return ""
+	case p.AllAccept && (len(q.drafts) > 1 || p.ForAll.Tied != nil || evades(p.ForAll.Changes)):
+		return "There is a text that no party with a vote refuses."
 	case p.AllAccept:
 		changes := each(p.ForAll.Changes, func(c feasible.Change) string { return text.Quoted(q.article(c.Term).Name() + ": " + q.to(c)) })
-		return "There is a text that no party with a vote refuses: " + q.named(q.draftOf(p.ForAll)) + only(changes != nil, " with "+some(changes, "and")) + "."
+		return "There is a text that no party with a vote refuses: " + q.named(q.drafts[0]) + only(changes != nil, " with "+some(changes, "and")) + "."
 	case !p.Exact:
 		return "No text was found that nobody refuses."
 	case p.AllAcceptLess():

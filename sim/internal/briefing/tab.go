@@ -9,13 +9,21 @@ import (
 func (t *Talks) Answer(plan string) Answer {
 	t.search().Quick()
 	p := t.current(plan)
+	x := t.answerFor(p)
+	x.say(each(t.staleIn(t.familyOf(p)), t.staleLine)...)
+	return x
+}
+
+func (t *Talks) answerFor(p *paper) Answer {
 	f := t.familyOf(p)
 	inForce := filter(f.papers, t.isSignedAndNotOver)
 	switch {
 	case t.isSigned(p):
 		return t.accountOf(p).answer()
+	case len(inForce) == 1 && !p.plan.Working:
+		return t.accountOf(inForce[0]).answer()
 	case inForce != nil && !p.plan.Working:
-		return t.accountOf(t.foremost(inForce)).answer()
+		return Answer{Headline: t.adopted(inForce)}
 	case len(t.matrixOf(f).Articles) == 0 && t.wouldBeAdopted(p):
 		return Answer{Headline: t.vote(p)}
 	case len(t.matrixOf(f).Articles) == 0:
@@ -25,9 +33,9 @@ func (t *Talks) Answer(plan string) Answer {
 	q.shown = p
 	q.answer(found)
 	switch {
-	case !t.leadsWithVote(p, found) && q.unwilling == nil:
+	case t.inWords(f), !t.leadsWithVote(p, found) && q.unwilling == nil:
 		return q.Answer
-	case found.Limits == 0 || found.Supposed().AsIs != nil: // the search adds nothing to the vote
+	case found.Limits == 0 || len(q.drafts) == 1 && found.Supposed().AsIs != nil: // the search adds nothing to the vote
 		return Answer{}
 	}
 	return Answer{Lead: append([]Phrase{{Text: q.Headline + only(q.Lead != nil, " ")}}, q.Lead...), Tables: q.Tables, Offers: q.Offers}

@@ -26,6 +26,8 @@ type Talks struct {
 	saidOnly bool   // no policy was played, so a missing answer says nothing
 
 	said    *feasible.Said
+	stale   feasible.Contradictions
+	assumed *scenarios.Scenario // s without the stale limits; all that could pass follows from it
 	known   *feasible.Knowledge
 	finder  *feasible.Finder // see search
 	grouped []*family
@@ -47,6 +49,7 @@ type paper struct {
 	amendedLater bool   // a said move amended it after policies had ended the vote
 
 	standings []standing.Standing // see Talks.standings
+	prospect  *feasible.Prospect  // see Talks.prospectFrom
 }
 
 // newTalks returns the talks of a run, given the book of the same scenario without policies.
@@ -56,6 +59,8 @@ func newTalks(book, alone *standing.Book) *Talks {
 		t.said = &book.Said
 	}
 	t.markUnsaid()
+	t.stale = t.said.Contradictions(t.s)
+	t.assumed = t.stale.Without(t.s)
 	for i := range t.s.Plans {
 		t.papers = append(t.papers, t.papersOf(&t.s.Plans[i])...)
 	}
@@ -69,7 +74,7 @@ func newTalks(book, alone *standing.Book) *Talks {
 			p.letter = string(rune('A'+(n-1)%26)) + p.letter
 		}
 	}
-	t.known = feasible.Know(t.s, t.said, each(t.papers, t.draft)...)
+	t.known = feasible.Know(t.assumed, t.said, each(t.papers, t.draft)...)
 	return t
 }
 
@@ -184,7 +189,7 @@ func (t *Talks) draft(p *paper) feasible.Draft {
 // search returns the finder for all papers.
 func (t *Talks) search() *feasible.Finder {
 	if t.finder == nil {
-		t.finder = feasible.NewFinder(t.s, t.said, each(t.papers, t.draft)...)
+		t.finder = feasible.NewFinder(t.assumed, t.said, each(t.papers, t.draft)...)
 	}
 	return t.finder
 }

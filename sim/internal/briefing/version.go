@@ -29,7 +29,7 @@ func writeVersion(ctx context.Context, s *scenarios.Scenario, o Options) (*Brief
 	if err != nil {
 		return nil, err
 	}
-	b, roleRule := &Briefing{Notes: append(t.answersThatGoOut(), t.warnings(whole)...)}, ""
+	b, roleRule := &Briefing{Notes: slices.Concat(t.answersThatGoOut(), t.warnings(whole), t.staleWarnings())}, ""
 	if isForClass(s) {
 		roleRule = Rule(t.w, &s.Charter, s.Plans[0].Draft.Procedure, s.Plans[0].Draft.Terms) + "."
 		b.Notes = []string{"This is a scenario for a class, so this is a role sheet: it shows nothing of the script."}
@@ -78,7 +78,7 @@ func (t *Talks) forParty(roleRule string, caveat []doc.Block) []doc.Block {
 func (t *Talks) passed() Answer {
 	var a Answer
 	if signed := filter(t.papers, t.isSigned); signed != nil {
-		a.Headline = t.accountOf(t.foremost(signed)).headline(true)
+		a.Headline = t.adopted(signed)
 		a.say("On the moves that were made.")
 		return a
 	}
@@ -86,7 +86,7 @@ func (t *Talks) passed() Answer {
 		a.Headline = "With the simulated answers, " + t.allNamed(adopted, "and") + " would be adopted."
 		return a
 	}
-	a.Headline = [...]string{"No draft is tabled yet.", "The draft has not passed.", "Neither draft has passed.", "No draft has passed."}[min(len(t.papers), 3)]
+	a.Headline = nonePassed(len(t.papers))
 	a.say(only(t.saidOnly && len(t.papers) > 0, "On the moves that were made."))
 	own, whose := feasible.PartyOf(t.s, t.reader), Whose(t.s, t.reader)
 	if len(t.papers) > mostColumns || own.WalkAway == nil && (own.Policy == nil || len(own.Policy.RedLines)+len(own.Policy.Needs) == 0) {

@@ -2,6 +2,7 @@ package feasible
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -9,8 +10,8 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 )
 
-// A search takes the first of equally good texts. So that the order of a file favours nobody, it
-// gets the parties, articles, values, limits and drafts in the order of their names.
+// A search takes the first of equally good texts. So that neither the order of a file nor a name favours
+// anybody, it gets articles and values by their ids, and parties and drafts by what they hold.
 
 // ByName returns a copy of a scenario in which each list of capitals in the charter is alphabetical.
 func ByName(file *scenarios.Scenario) *scenarios.Scenario {
@@ -50,9 +51,18 @@ func ruleByName(c *terms.Charter, r terms.Rule) terms.Rule {
 
 func compareNames(a, b string) int { return cmp.Compare(strings.ToLower(a), strings.ToLower(b)) }
 
-// forSearch is like [ByName], and also sorts the terms, their options and the score sheets.
-func forSearch(file *scenarios.Scenario) *scenarios.Scenario {
+// forSearch returns a copy of a scenario with its parties in some order, and with its terms, their
+// options and the score sheets sorted.
+func forSearch(file *scenarios.Scenario, rank map[string]int) *scenarios.Scenario {
 	s := ByName(file)
+	byRank := func(a, b string) int { return rank[a] - rank[b] }
+	slices.SortFunc(s.Parties, func(a, b scenarios.Party) int { return byRank(a.Capital, b.Capital) })
+	slices.SortFunc(s.Charter.Capitals, func(a, b terms.Capital) int { return byRank(a.ID, b.ID) })
+	for _, p := range s.Charter.Procedures {
+		for _, stage := range p.Stages {
+			slices.SortFunc(stage.Members, byRank)
+		}
+	}
 	s.Charter.Terms = slices.SortedFunc(slices.Values(s.Charter.Terms), func(a, b terms.Term) int { return cmp.Compare(a.ID, b.ID) })
 	for i := range s.Charter.Terms {
 		t := &s.Charter.Terms[i]
@@ -63,6 +73,30 @@ func forSearch(file *scenarios.Scenario) *scenarios.Scenario {
 		p.Scores = slices.SortedStableFunc(slices.Values(p.Scores), func(a, b scenarios.Score) int { return cmp.Compare(a.Term, b.Term) })
 	}
 	return s
+}
+
+// ranksOf numbers the capitals from 1, by their limits and points. Names decide only between those
+// that have the same.
+func ranksOf(s *scenarios.Scenario) map[string]int {
+	holds := map[string][]string{}
+	for _, l := range withWalkAways(s) {
+		holds[l.Capital] = append(holds[l.Capital], fmt.Sprint(sortedTests(l.Tests), l.Kind, l.Unsure, l.From))
+	}
+	var ids []string
+	for _, p := range s.Parties {
+		for _, x := range p.Scores {
+			holds[p.Capital] = append(holds[p.Capital], fmt.Sprint(x.Test, x.Points))
+		}
+		slices.Sort(holds[p.Capital])
+		ids = append(ids, p.Capital)
+	}
+	ids = Alphabetical(&s.Charter, ids)
+	slices.SortStableFunc(ids, func(a, b string) int { return slices.Compare(holds[a], holds[b]) })
+	rank := map[string]int{}
+	for i, id := range ids {
+		rank[id] = i + 1
+	}
+	return rank
 }
 
 // sortedLimits sorts limits, and the tests in each. A walk-away stays the last limit of its party.
@@ -117,13 +151,12 @@ func compareTests(a, b []terms.Test) int {
 	})
 }
 
-// sortedDrafts returns drafts in the order of their titles.
-func sortedDrafts(s *scenarios.Scenario, drafts []Draft) []Draft {
-	titles := map[string]string{}
-	for _, p := range s.Plans {
-		titles[p.ID] = cmp.Or(p.Draft.Title, p.ID)
+// sortedDrafts returns drafts in the order of their texts.
+func sortedDrafts(drafts []Draft) []Draft {
+	bySetting := func(x, y terms.Setting) int {
+		return cmp.Or(cmp.Compare(x.Term, y.Term), cmp.Compare(x.Value.String(), y.Value.String()))
 	}
 	return slices.SortedStableFunc(slices.Values(drafts), func(a, b Draft) int {
-		return cmp.Or(compareNames(titles[a.Plan], titles[b.Plan]), cmp.Compare(a.Plan, b.Plan))
+		return cmp.Or(slices.CompareFunc(a.Text, b.Text, bySetting), cmp.Compare(a.Plan, b.Plan))
 	})
 }

@@ -70,7 +70,7 @@ func TestClashes(t *testing.T) {
 	for name, want := range map[string]string{
 		"gap":             "north buffer: 0 5 10, south buffer: 20 25 30",
 		"linked":          "isle monitors: river un, north line: front none, south line: river none",
-		"majority":        "isle road: river open, lake road: river closed, north line: front open", // and one more
+		"majority":        "lake road: river closed, north line: front open, south line: river open", // or Isle, for the same text
 		"three-way":       "isle monitors: none, north monitors: un, south monitors: joint",
 		"two-against-one": "south amnesty: none, isle amnesty + north amnesty: full",
 		"veto":            "north line: front, south line: river",

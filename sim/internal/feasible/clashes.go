@@ -6,7 +6,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 )
 
-// maxRows is how many texts are shown for a clash.
+// maxRows is how many texts are shown for a clash: see shown.
 const maxRows = 3
 
 // Clash is a choice of who gives way.
@@ -100,12 +100,9 @@ func (r *wayBuilder) clash(p *part, openings [][]int) (c Clash) {
 	for _, drop := range openings {
 		c.Openings = append(c.Openings, r.limits(drop))
 	}
-	wanted := maxRows
-	if len(vars) == 1 { // the gap depends on all rows
-		wanted = maxWays
-	}
-	for _, x := range r.inOrderOfRows(r.settlements(p, openings, vars)) {
-		if len(c.Rows) == wanted {
+	for _, x := range inOrderOfRows(r.settlements(p, openings, vars)) {
+		isWorse := len(c.Rows) >= maxRows && !slices.Equal(x.rank, c.Rows[maxRows-1].rank)
+		if isWorse && len(vars) != 1 || len(c.Rows) == maxWays { // the gap on one number depends on all rows
 			c.MoreRows++
 		} else if row := r.row(p, x, vars, among); row != nil && !slices.ContainsFunc(c.Rows, row.isLike) {
 			c.Rows = append(c.Rows, *row)
@@ -114,10 +111,23 @@ func (r *wayBuilder) clash(p *part, openings [][]int) (c Clash) {
 	if len(vars) == 1 {
 		c.Gap = gapOf(&r.vars[vars[0]], c.Rows)
 	}
-	if len(c.Rows) > maxRows {
-		c.Rows, c.MoreRows = c.Rows[:maxRows], c.MoreRows+len(c.Rows)-maxRows
-	}
+	n := shown(c.Rows)
+	c.Rows, c.MoreRows = c.Rows[:n], c.MoreRows+len(c.Rows)-n
 	return c
+}
+
+// shown returns how many rows a clash shows. To cut between equally good rows would take a side, so
+// it cuts before them or, if that leaves no choice, after them.
+func shown(rows []Row) int {
+	isCut := func(n int) bool { return n >= len(rows) || !slices.Equal(rows[n-1].rank, rows[n].rank) }
+	n := maxRows
+	if !isCut(n) && isCut(n-1) {
+		return n - 1
+	}
+	for !isCut(n) {
+		n++
+	}
+	return min(n, len(rows))
 }
 
 func (l *Limit) is(o Limit) bool {
@@ -130,7 +140,7 @@ func gapOf(x *variable, rows []Row) *Gap {
 	var g *Gap
 	for _, o := range rows {
 		all := o.either(x.ID)
-		if len(all) == 0 || all[0].Low.Kind != terms.KindQuantity && all[0].Low.Kind != terms.KindDuration {
+		if slices.ContainsFunc(o.Opens, func(c Change) bool { return c.Evades != nil }) || len(all) == 0 || all[0].Low.Kind != terms.KindQuantity && all[0].Low.Kind != terms.KindDuration {
 			return nil
 		}
 		top, bottom := all[len(all)-1].High, all[0].Low

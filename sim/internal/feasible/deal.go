@@ -14,7 +14,7 @@ type Deal struct {
 	Changes  []Change // in the order of the file
 	Fewest   bool     // else a text with fewer changes can exist
 	Refusing []string // the parties with a vote whose limits it breaks, and who are outvoted
-	Others   bool     // it is the nearest, and another text was found that is as near
+	Tied     []Change // if it is the nearest to one draft, and other texts are as near: the changes of them all
 
 	space   *space
 	ballots []ballot
@@ -28,9 +28,23 @@ type Change struct {
 	Either   []Choice     // all values that serve, To among them, with any of those of the other changes
 	Edge     bool         // a party gives way on this number, and To is the nearest to its limit that serves
 
-	InNoDraft bool     // no tabled paper has the value To
-	Unknown   []string // the parties with a vote, and not outvoted, of which it is not known that To suits them
-	Untried   bool     // both, and no concession opens it: it passes only because nothing is recorded
+	MayStay bool // only in Deal.Tied: one of the texts does not make this change
+
+	// Untried says that no paper has had a value of Either, none is known to suit all, and no concession
+	// opens it: it passes only because nothing is recorded.
+	Untried bool
+
+	// Evades has the parties whose objection to a number it only steps around. That tells nothing of
+	// other numbers, so To and Either must not be shown.
+	Evades []string
+}
+
+// AllChanges returns the changes of the deal, with those of the texts that are as near.
+func (d *Deal) AllChanges() []Change {
+	if d.Tied != nil {
+		return d.Tied
+	}
+	return d.Changes
 }
 
 // asked returns the parties that vote on the text.
@@ -116,7 +130,7 @@ func (sp *space) deal(f *found, limits []Limit) *Deal {
 			vars = append(vars, v)
 		}
 	}
-	d.Changes = slices.DeleteFunc(sp.changes(f, vars, limits), func(c Change) bool { return SameValue(c.From, c.To) })
+	d.Changes = slices.DeleteFunc(sp.changes(f, vars, f.widen(vars), limits), func(c Change) bool { return SameValue(c.From, c.To) })
 	d.Text = slices.DeleteFunc(slices.Clone(f.draft.Text), func(x terms.Setting) bool {
 		return slices.ContainsFunc(d.Changes, func(c Change) bool { return c.Term == x.Term })
 	})
@@ -135,37 +149,60 @@ func (sp *space) deal(f *found, limits []Limit) *Deal {
 	return d
 }
 
-// changes describes the values of some variables in a text, in the order of the file.
-func (sp *space) changes(f *found, vars []int, limits []Limit) (all []Change) {
-	var asked []string
-	for _, party := range f.asked() {
-		if f.vote.scripted[party] || f.stance(f.node, party) == accepts { // the text passes without the others
-			asked = append(asked, sp.s.Parties[party].Capital)
-		}
-	}
-	options := f.widen(vars)
+// changes describes some variables of a text, with the options that serve, in the order of the file.
+func (sp *space) changes(f *found, vars []int, options [][]int, limits []Limit) (all []Change) {
 	for _, v := range vars {
 		x := &sp.vars[v]
 		c := Change{Term: x.ID, From: ValueIn(f.draft.Text, x.ID), Either: sp.choices(x, options[v])}
+		near := x.options[f.text[v]]
+		if !slices.Contains(options[v], f.text[v]) || near == nil {
+			near = c.Either
+		}
 		switch bounds := f.bounds(v, limits); {
 		case len(bounds) > 0: // a party gives way no further than it must
 			c.To, c.Edge = sp.prefer(x, c.Either, bounds...), true
-		case f.text[v] == f.start[v]:
-			c.To = c.From
 		case c.From == nil:
-			c.To = sp.prefer(x, x.options[f.text[v]])
+			c.To = sp.prefer(x, near)
+		case f.text[v] == f.start[v] && slices.Contains(options[v], f.start[v]):
+			c.To = c.From
 		default:
-			c.To = sp.prefer(x, x.options[f.text[v]], *c.From)
+			c.To = sp.prefer(x, near, *c.From)
 		}
 		if c.To != nil {
-			c.InNoDraft = !sp.InDraft(x.ID, *c.To)
-			c.Unknown = slices.DeleteFunc(slices.Clone(asked), func(id string) bool { return sp.Suits(id, x.ID, *c.To) != Unknown })
-			c.Untried = c.InNoDraft && len(c.Unknown) > 0 && !slices.ContainsFunc(limits, func(l Limit) bool { return l.IsAbout(x.ID) })
+			c.Untried = sp.isUntried(f, c) && !slices.ContainsFunc(limits, func(l Limit) bool { return l.IsAbout(x.ID) })
+			c.Evades = sp.evaded(c)
 		}
 		all = append(all, c)
 	}
 	slices.SortFunc(all, func(a, b Change) int { return sp.place[a.Term] - sp.place[b.Term] })
 	return all
+}
+
+// isUntried reports whether no paper has had a value of a change, and none is known to suit all who are asked.
+func (sp *space) isUntried(f *found, c Change) bool {
+	if slices.ContainsFunc(sp.said.byTerm[c.Term], func(x held) bool { return c.has(*x.value) }) {
+		return false
+	}
+	return !slices.ContainsFunc(c.Either, func(choice Choice) bool {
+		return !slices.ContainsFunc(f.asked(), func(party int) bool {
+			_, suits := sp.SuitsWithin(sp.s.Parties[party].Capital, c.Term, choice)
+			return !suits
+		})
+	})
+}
+
+func (c Change) has(v terms.Value) bool {
+	return slices.ContainsFunc(c.Either, func(x Choice) bool { return x.Has(v) })
+}
+
+// evaded returns the parties that have objected to a number which a change avoids.
+func (sp *space) evaded(c Change) (capitals []string) {
+	for _, o := range sp.ObjectionsToNumber(c.Term) {
+		if !c.has(*ValueIn(o.To.Text, c.Term)) {
+			capitals = append(capitals, o.Capital)
+		}
+	}
+	return capitals
 }
 
 // bounds returns, if a variable is a number or a duration, the values at which some limits that

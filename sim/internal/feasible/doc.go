@@ -21,5 +21,6 @@
 // If the search is cut and there are at most about a million texts, a walk goes through all of them
 // (every.go), also for the ways (everyway.go).
 //
-// Ties go by name, never by the order of the file (byname.go, ties.go).
+// Neither names nor the order of the file decide a tie (byname.go). What is worded has the values of
+// all equally near texts (ties.go).
 package feasible

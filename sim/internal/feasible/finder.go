@@ -41,17 +41,19 @@ func Find(s *scenarios.Scenario, drafts ...Draft) *Prospect {
 type Finder struct {
 	model  *model
 	known  *Knowledge
-	byName *scenarios.Scenario // without the objections, so it shows who has no policy
+	sorted *scenarios.Scenario // without the objections, so it shows who has no policy
 }
 
 // NewFinder returns a finder for some drafts. Each said objection to them is a red line; said can be nil.
 func NewFinder(s *scenarios.Scenario, said *Said, drafts ...Draft) *Finder {
-	f := &Finder{known: Know(s, said, drafts...), byName: forSearch(s)}
+	f := &Finder{known: Know(s, said, drafts...)}
+	f.known.rank = ranksOf(f.known.said.withObjections(s, drafts, false))
+	f.sorted = forSearch(s, f.known.rank)
 	var texts [][]terms.Setting
-	for _, d := range sortedDrafts(s, drafts) {
+	for _, d := range sortedDrafts(drafts) {
 		texts = append(texts, d.Text)
 	}
-	f.known.s = f.known.said.withObjections(f.byName, drafts, false)
+	f.known.s = f.known.said.withObjections(f.sorted, drafts, false)
 	f.model = newModel(f.known.s, f.known.sortedLimits(withWalkAways(f.known.s)), texts...)
 	return f
 }
@@ -59,7 +61,7 @@ func NewFinder(s *scenarios.Scenario, said *Said, drafts ...Draft) *Finder {
 // vote returns the vote on a draft. A party of the script that has consented to one version and
 // objected to another answers by its objections.
 func (f *Finder) vote(d Draft) *Vote {
-	s := f.byName
+	s := f.sorted
 	v := NewVote(s, d.Plan, s.Charter.Procedure(d.Procedure))
 	return v.With(func(party int) bool {
 		return v.scripted[party] && v.usual[party] == terms.Consent && f.known.s.Parties[party].Policy != nil
@@ -86,7 +88,7 @@ func (f *Finder) Adopted(d Draft) *Deal {
 
 func (f *Finder) spacesOf(drafts []Draft) (spaces []*space) {
 	byKey := map[string]*space{}
-	for _, d := range sortedDrafts(f.byName, drafts) {
+	for _, d := range sortedDrafts(drafts) {
 		vote, start := f.vote(d), f.model.optionsOf(d.Text)
 		key := fmt.Append(nil, d.Procedure, vote.usual, vote.author, vote.called)
 		for v, o := range start {

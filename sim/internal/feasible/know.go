@@ -14,13 +14,13 @@ type Knowledge struct {
 	s      *scenarios.Scenario // for a search: see [NewFinder]
 	said   *Said               // with the drafts that no said move has tabled
 	drafts []Draft
-	rank   map[string]int // by capital: its place in the alphabetical order, from 1
+	rank   map[string]int // by capital: its place in a search, from 1
 	place  map[string]int // by term: its place in the file
 }
 
 // Know returns what a file, the said moves and some drafts say about values. said can be nil.
 func Know(s *scenarios.Scenario, said *Said, drafts ...Draft) *Knowledge {
-	k := &Knowledge{file: s, said: &Said{}, drafts: drafts, rank: map[string]int{}, place: map[string]int{}}
+	k := &Knowledge{file: s, said: &Said{}, drafts: drafts, place: map[string]int{}}
 	if said != nil {
 		k.said.Objections = said.Objections
 		for _, v := range said.Versions {
@@ -31,9 +31,6 @@ func Know(s *scenarios.Scenario, said *Said, drafts ...Draft) *Knowledge {
 		if !d.Working && k.said.Last(d.Plan) == nil {
 			k.said.add(&Version{Plan: d.Plan, Text: d.Text, Author: d.By, Consented: []string{d.By}})
 		}
-	}
-	for i, c := range CharterByName(&s.Charter).Capitals {
-		k.rank[c.ID] = i + 1
 	}
 	for i := range s.Charter.Terms {
 		k.place[s.Charter.Terms[i].ID] = i
@@ -62,6 +59,61 @@ func (k *Knowledge) InDraft(term string, v terms.Value) bool {
 // Suits says why a value is known to suit a party.
 func (k *Knowledge) Suits(capital, term string, v terms.Value) Reason {
 	return k.said.Suits(PartyOf(k.file, capital), term, v)
+}
+
+// Suited has the values of a choice that suit a party for one reason.
+type Suited struct {
+	Reason
+	Values []Choice
+}
+
+// SuitsWithin returns the values of a choice that are known to suit a party, and whether all do. One
+// number says nothing of the others in a stretch.
+func (k *Knowledge) SuitsWithin(capital, term string, c Choice) (all []Suited, whole bool) {
+	whole = true
+	for _, piece := range k.pieces(capital, term, c) {
+		reason := k.Suits(capital, term, piece.Low)
+		switch i := slices.IndexFunc(all, func(x Suited) bool { return x.Reason == reason }); {
+		case reason == Unknown:
+			whole = false
+		case i < 0:
+			all = append(all, Suited{reason, []Choice{piece}})
+		default:
+			all[i].Values = append(all[i].Values, piece)
+		}
+	}
+	return all, whole
+}
+
+// pieces cuts a stretch at each number of a paper, and wherever a party's policy or points change.
+func (k *Knowledge) pieces(capital, term string, c Choice) (all []Choice) {
+	if c.Low.Equal(c.High) {
+		return []Choice{c}
+	}
+	var cuts []terms.Test
+	party := PartyOf(k.file, capital)
+	if p := party.Policy; p != nil {
+		cuts = slices.Concat(slices.Concat(p.RedLines, p.Needs, p.Accepts)...)
+	}
+	for _, x := range party.Scores {
+		cuts = append(cuts, x.Test)
+	}
+	for _, x := range k.said.byTerm[term] {
+		cuts = append(cuts, terms.Test{Term: term, Op: terms.OpIn, Values: []terms.Value{*x.value}})
+	}
+	cuts = slices.DeleteFunc(cuts, func(x terms.Test) bool { return x.Term != term })
+	for _, piece := range Stretches(k.file.Charter.Term(term), cuts) {
+		if piece.Low.Quantity <= c.Low.Quantity {
+			piece.Low, piece.Above = c.Low, c.Above
+		}
+		if piece.High.Quantity >= c.High.Quantity {
+			piece.High, piece.Below = c.High, c.Below
+		}
+		if piece.Low.Quantity <= piece.High.Quantity {
+			all = append(all, piece)
+		}
+	}
+	return all
 }
 
 // Objected reports whether a party's objection cites a value. nil is a text without the term.
@@ -158,4 +210,20 @@ func judge(p *scenarios.Policy, term string, v *terms.Value) (refused, needed bo
 		}
 	}
 	return refused, needed
+}
+
+// ObjectionsToNumber returns the objections that cite a number or a duration which no assumed limit
+// of their party refuses. Nothing says then which other values the party would take.
+func (k *Knowledge) ObjectionsToNumber(term string) (all []Objection) {
+	for _, o := range k.said.Objections {
+		v := ValueIn(o.To.Text, term)
+		isCited := o.Term == term || o.Term == "" && len(o.To.Text) == 1
+		if !isCited || v == nil || v.Kind != terms.KindQuantity && v.Kind != terms.KindDuration {
+			continue
+		}
+		if refused, _ := judge(PartyOf(k.file, o.Capital).Policy, term, v); !refused {
+			all = append(all, o)
+		}
+	}
+	return all
 }

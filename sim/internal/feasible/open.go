@@ -7,8 +7,11 @@ import (
 )
 
 // Open returns the values of a term that nobody refuses and, if a text can pass, that such a text
-// was found to have.
+// was found to have. After an objection to a number, no other is known to be open.
 func (p *Prospect) Open(term string) []Choice {
+	if p.ObjectionsToNumber(term) != nil {
+		return nil
+	}
 	m := p.spaces[0].model
 	v, matters := m.index[term]
 	if !matters {

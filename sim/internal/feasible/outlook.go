@@ -11,7 +11,8 @@ type Outlook struct {
 	Proved bool // else a way with fewer concessions can exist
 
 	Clashes  []Clash // one row of each is needed
-	Ways     []Way   // the fewest firm concessions first, then the fewest, then the most evenly shared; the first is the package
+	Ways     []Way   // the fewest firm concessions first, then the fewest, then the most evenly shared
+	Package  *Way    // the first way, unless another is as good
 	MoreWays bool    // there are others, or there can be
 	Fewest   bool    // else there can be a way with fewer firm limits than any here or, without Ways, any way
 	Decisive []Limit // the limits in the ways that were found
@@ -23,7 +24,7 @@ type Outlook struct {
 // Way is a set of limits, with none to spare, and the nearest text that passes without them. On a
 // number, the text is as near to the limit that gives way as it can be.
 type Way struct {
-	Limits []Limit // by the names of their parties
+	Limits []Limit // those of one party are neighbours
 	Deal
 }
 
@@ -82,12 +83,15 @@ func (sp *space) outlook() (o Outlook, exact bool) {
 	o.Complete, o.MoreWays = !o.MoreWays, o.MoreWays || more
 	slices.SortStableFunc(o.Ways, func(a, b Way) int { return sp.compare(&a, &b) })
 	r.count(&o)
+	if len(o.Ways) == 1 || slices.Compare(costOf(o.Ways[0].Limits), costOf(o.Ways[1].Limits)) < 0 {
+		o.Package = &o.Ways[0]
+	}
 	o.WithoutUnsure = !slices.ContainsFunc(o.Ways[0].Limits, func(l Limit) bool { return !l.Unsure })
 	o.Clashes, o.Decisive = r.clashes(complete)
 	return o, o.Fewest
 }
 
-// limits returns the limits of some clauses, by the names of their parties.
+// limits returns the limits of some clauses, party by party.
 func (sp *space) limits(clauses []int) (all []Limit) {
 	for _, k := range clauses {
 		all = append(all, sp.clauses[k].Limit)
@@ -134,27 +138,29 @@ func (sp *space) canBreakBoth(c, d *clause) bool {
 	return false
 }
 
-// compareLimits orders ways: see Outlook.Ways. The names of the parties decide last.
-func (k *Knowledge) compareLimits(a, b []Limit) int {
-	key := func(limits []Limit) []int64 {
-		var firm, all, uneven, fall, ofParty int64
-		isFirm := false // the present concession
-		for i, l := range limits {
-			if i == 0 || l.Capital != limits[i-1].Capital {
-				ofParty = 0
-			}
-			if i == 0 || !sameConcession(limits[i-1], l) {
-				all, ofParty, isFirm = all+1, ofParty+1, false
-				uneven += ofParty
-			}
-			if !l.Unsure && !isFirm {
-				firm, isFirm = firm+1, true
-			}
-			fall += int64(l.From - l.To)
+// costOf returns what orders ways: see Outlook.Ways.
+func costOf(limits []Limit) []int64 {
+	var firm, all, uneven, fall, ofParty int64
+	isFirm := false // the present concession
+	for i, l := range limits {
+		if i == 0 || l.Capital != limits[i-1].Capital {
+			ofParty = 0
 		}
-		return []int64{firm, all, uneven, fall}
+		if i == 0 || !sameConcession(limits[i-1], l) {
+			all, ofParty, isFirm = all+1, ofParty+1, false
+			uneven += ofParty
+		}
+		if !l.Unsure && !isFirm {
+			firm, isFirm = firm+1, true
+		}
+		fall += int64(l.From - l.To)
 	}
-	if c := slices.Compare(key(a), key(b)); c != 0 {
+	return []int64{firm, all, uneven, fall}
+}
+
+// compareLimits orders ways by their cost, and then as a search meets them.
+func (k *Knowledge) compareLimits(a, b []Limit) int {
+	if c := slices.Compare(costOf(a), costOf(b)); c != 0 {
 		return c
 	}
 	return slices.CompareFunc(a, b, k.compareLimit)

@@ -1,6 +1,7 @@
 package feasible
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -20,7 +21,7 @@ type Prospect struct {
 	Exact     bool // else a search was cut, and false above means that no such text was found
 
 	Nearest *Deal   // if CanPass: of the texts with the fewest changes, one that the fewest refuse
-	AsIs    []*Deal // the drafts that pass as they are, in the order of their titles
+	AsIs    []*Deal // the drafts that pass as they are
 	ForAll  *Deal   // if AllAccept: the nearest text that all accept
 	LeftOut *Deal   // unless CanPass: the nearest text that passes without some articles, or nil
 
@@ -69,15 +70,12 @@ func prospectOf(k *Knowledge, spaces []*space) *Prospect {
 	for _, sp := range spaces {
 		passes.left = searchSteps
 		sp.passing = sp.leastRefused(sp.nearest(sp.vote, false, passes))
-		deal := sp.deal(sp.passing, nil)
-		if deal != nil {
-			deal.Others = sp.hasOthers(sp.passing)
-		}
+		deal := sp.nearestDeal(sp.passing)
 		p.Nearest, p.AsIs = nearer(p.Nearest, deal), append(p.AsIs, sp.asTheyAre()...)
 		all.left = searchSteps
 		switch {
 		case sp.vote.hasScripted(), deal != nil && !sp.passing.suitsAll():
-			p.ForAll = nearer(p.ForAll, sp.deal(sp.nearest(sp.vote.ofAll(), false, all), nil))
+			p.ForAll = nearer(p.ForAll, sp.nearestDeal(sp.nearest(sp.vote.ofAll(), false, all)))
 		default: // a text that all accept would pass
 			p.ForAll, all.cut = nearer(p.ForAll, deal), all.cut || passes.cut
 		}
@@ -91,6 +89,15 @@ func prospectOf(k *Knowledge, spaces []*space) *Prospect {
 		p.explain()
 	}
 	return p
+}
+
+// nearestDeal describes a nearest text with its ties, or returns nil.
+func (sp *space) nearestDeal(f *found) *Deal {
+	d := sp.deal(f, nil)
+	if d != nil {
+		d.Tied = sp.tied(f)
+	}
+	return d
 }
 
 // AllAcceptLess reports whether all accept a text that may leave articles out.
@@ -128,6 +135,26 @@ func (p *Prospect) explain() {
 		}
 	}
 	p.Fewest, p.Proved = fewest, proved
+	p.listByName()
+}
+
+// listByName puts equally good ways and rows into the order of their parties' names. All are chosen by now.
+func (p *Prospect) listByName() {
+	byName := func(a, b Limit) int { return slices.Index(p.Parties, a.Capital) - slices.Index(p.Parties, b.Capital) }
+	for i := range p.Ways {
+		p.Ways[i].Limits = slices.SortedStableFunc(slices.Values(p.Ways[i].Limits), byName)
+	}
+	slices.SortStableFunc(p.Ways, func(a, b Way) int {
+		return cmp.Or(slices.Compare(costOf(a.Limits), costOf(b.Limits)), slices.CompareFunc(a.Limits, b.Limits, byName))
+	})
+	for _, c := range p.Clashes {
+		for _, r := range c.Rows {
+			slices.SortStableFunc(r.Limits, byName)
+		}
+		slices.SortStableFunc(c.Rows, func(a, b Row) int {
+			return cmp.Or(slices.Compare(a.rank, b.rank), slices.CompareFunc(a.Limits, b.Limits, byName))
+		})
+	}
 }
 
 // unblock finds the answer if the parties that consent to no text did.

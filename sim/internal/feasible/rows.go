@@ -13,10 +13,11 @@ type Row struct {
 	Limits []Limit  // of one set of parties that is enough
 	Way    *Way     // a whole package with this row
 
-	Must     []string // these parties must give way,
-	Any      int      // and so many
-	Among    []string // of these
-	OrOthers bool     // other parties than Must could give way for the same text
+	Must  []string // these parties must give way,
+	Any   int      // and so many, or 0 if that depends on who they are,
+	Among []string // of these
+
+	rank []int64 // of its settlement
 }
 
 // settlement is an opening of a clash, with the number of a way of its part that has it.
@@ -24,7 +25,7 @@ type settlement struct {
 	drop   []int
 	limits []Limit
 	way    int
-	values []int // the options of the clash's variables
+	rank   []int64 // the order of rows; it knows no names
 }
 
 // settlements returns, of the openings that lead to the same text, the first.
@@ -45,53 +46,33 @@ func (r *wayBuilder) settlements(p *part, openings [][]int, vars []int) (all []s
 			}
 		}
 		if !seen[string(key)] {
-			seen[string(key)], all = true, append(all, settlement{drop, r.limits(drop), way, values})
+			seen[string(key)], all = true, append(all, settlement{drop: drop, limits: r.limits(drop), way: way})
 		}
 	}
 	return all
 }
 
-// inOrderOfRows reorders settlements, which begin with the best. So that a few rows show each side,
-// the smallest comes next, then those in which one party alone gives way, then one that spares a party
-// of the first, and then the one that has other values on most of the articles on which all before it agree.
-func (r *wayBuilder) inOrderOfRows(rest []settlement) (all []settlement) {
-	take := func(i int) { all, rest = append(all, rest[i]), slices.Delete(rest, i, i+1) }
-	take(0)
-	smallest, fewest := -1, Concessions(all[0].limits)
-	for i, x := range rest {
-		if n := Concessions(x.limits); n < fewest {
-			smallest, fewest = i, n
+// inOrderOfRows ranks settlements, which begin with the best. So that a few rows show each side, the
+// smallest come next, then those in which one party alone gives way, then those that spare a party
+// which gives way in all of the best.
+func inOrderOfRows(all []settlement) []settlement {
+	best, fewest := costOf(all[0].limits), Concessions(all[0].limits)
+	always := Yielding(all[0].limits)
+	for _, x := range all {
+		fewest = min(fewest, Concessions(x.limits))
+		if slices.Equal(costOf(x.limits), best) {
+			always = slices.DeleteFunc(always, func(id string) bool { return !slices.Contains(Yielding(x.limits), id) })
 		}
 	}
-	if smallest >= 0 {
-		take(smallest)
+	for i, x := range all {
+		who, cost := Yielding(x.limits), costOf(x.limits)
+		isSmallest := Concessions(x.limits) == fewest && fewest < Concessions(all[0].limits)
+		spares := slices.ContainsFunc(always, func(id string) bool { return !slices.Contains(who, id) })
+		group := slices.Index([]bool{slices.Equal(cost, best), isSmallest, spares && len(who) == 1, spares, true}, true)
+		all[i].rank = append([]int64{int64(group)}, cost...)
 	}
-	isNewAlone := func(x settlement) bool {
-		who := Yielding(x.limits)
-		return len(who) == 1 && !slices.ContainsFunc(all, func(shown settlement) bool { return slices.Equal(Yielding(shown.limits), who) })
-	}
-	for slices.ContainsFunc(rest, isNewAlone) {
-		take(slices.IndexFunc(rest, isNewAlone))
-	}
-	for _, l := range all[0].limits {
-		spares := func(x settlement) bool { return !slices.Contains(Yielding(x.limits), l.Capital) }
-		if i := slices.IndexFunc(rest, spares); i >= 0 && !slices.ContainsFunc(all, spares) {
-			take(i)
-		}
-	}
-	news := func(x settlement) (n int) {
-		for i, value := range all[0].values {
-			if x.values[i] != value && !slices.ContainsFunc(all, func(shown settlement) bool { return shown.values[i] != value }) {
-				n++
-			}
-		}
-		return n
-	}
-	for len(all) < maxRows && len(rest) > 0 {
-		most := news(slices.MaxFunc(rest, func(a, b settlement) int { return news(a) - news(b) }))
-		take(slices.IndexFunc(rest, func(x settlement) bool { return news(x) == most }))
-	}
-	return append(all, rest...)
+	slices.SortStableFunc(all, func(a, b settlement) int { return slices.Compare(a.rank, b.rank) })
+	return all
 }
 
 // Yielding returns the parties of some limits that are in the order of a [Way].
@@ -111,7 +92,7 @@ func (r *wayBuilder) row(p *part, x settlement, vars, among []int) *Row {
 	if w == nil {
 		return nil
 	}
-	row := &Row{Way: &w.Way, Opens: r.changes(w.found, r.withTied(p, w.found, vars), w.Limits)}
+	row := &Row{Way: &w.Way, Opens: r.opens(p, w, vars), rank: x.rank}
 	row.Limits = slices.DeleteFunc(slices.Clone(w.Limits), func(l Limit) bool {
 		return !slices.ContainsFunc(x.drop, func(k int) bool { return r.clauses[k].is(l) })
 	})
@@ -123,6 +104,51 @@ func (r *wayBuilder) row(p *part, x settlement, vars, among []int) *Row {
 		r.findStandIns(row, w.found, among)
 	}
 	return row
+}
+
+// opens returns the values of the variables of a clash, and of those that must change with them, in
+// the texts of a way that are the nearest to a draft. Only its own part counts, so that it does not
+// depend on who gives way elsewhere.
+func (r *wayBuilder) opens(p *part, w *builtWay, vars []int) []Change {
+	if len(p.vars) == 1 && !p.voted {
+		return r.changes(w.found, vars, w.found.widen(vars), w.Limits)
+	}
+	var nearest []*found
+	e := &effort{}
+	for i := range r.drafts {
+		e.left = max(e.left, searchSteps/200)
+		s := r.newSearch(r.vote, r.starts[i], 1, false, e)
+		s.price, s.least = w.found.price, w.found.least
+		for v, o := range w.found.text {
+			if !slices.Contains(p.vars, v) {
+				s.costs[v][o] = 0
+			}
+		}
+		s.improve(w.found.text)
+		f := &found{search: s, node: s.best, draft: &r.drafts[i]}
+		switch {
+		case s.best == nil: // the text leaves out what this draft has
+		case nearest == nil || f.cost < nearest[0].cost:
+			nearest = []*found{f}
+		case f.cost == nearest[0].cost:
+			nearest = append(nearest, f)
+		}
+	}
+	options, shown := make([][]int, len(r.vars)), slices.Clone(vars)
+	e.left = tieSteps
+	for _, f := range nearest {
+		for _, g := range f.alike(r.vote, p.vars, options, e) {
+			tied := r.withTied(p, g, vars)
+			for v, serving := range g.widen(tied) {
+				options[v] = append(options[v], serving...)
+			}
+			shown = append(shown, tied...)
+		}
+	}
+	for v := range options {
+		options[v] = slices.Compact(slices.Sorted(slices.Values(options[v])))
+	}
+	return r.changes(w.found, slices.Compact(slices.Sorted(slices.Values(shown))), options, w.Limits)
 }
 
 // isLike reports whether two rows have the same text, and the same walk-aways fall.
@@ -137,11 +163,16 @@ func (r *Row) isLike(other Row) bool {
 // withTied adds to the variables of a clash those that must change with them: through a link, a red
 // line on several articles, or because the vote needs other parties now.
 func (r *wayBuilder) withTied(p *part, f *found, vars []int) []int {
-	all := slices.Clone(vars)
+	var drops [][]int
+	for _, e := range p.ways {
+		drops = append(drops, e.drop)
+	}
+	all, inClashes := slices.Clone(vars), r.varsOf(drops)
+	isNew := func(v int) bool { return !slices.Contains(all, v) && !slices.Contains(inClashes, v) } // another clash has its own rows
 	for i := 0; i < len(all); i++ {
 		for _, k := range r.vars[all[i]].clauses {
 			for _, v := range r.clauses[k].vars {
-				if !slices.Contains(all, v) && f.ties(k, v) {
+				if isNew(v) && f.ties(k, v) {
 					all = append(all, v)
 				}
 			}
@@ -150,13 +181,8 @@ func (r *wayBuilder) withTied(p *part, f *found, vars []int) []int {
 	if !p.voted {
 		return all
 	}
-	var drops [][]int
-	for _, e := range p.ways {
-		drops = append(drops, e.drop)
-	}
-	inClashes := r.varsOf(drops)
 	for _, v := range p.vars {
-		if f.text[v] != f.start[v] && !slices.Contains(all, v) && !slices.Contains(inClashes, v) {
+		if f.text[v] != f.start[v] && isNew(v) {
 			all = append(all, v)
 		}
 	}
@@ -214,12 +240,13 @@ func (r *wayBuilder) findStandIns(row *Row, f *found, among []int) {
 	if size <= 0 || size >= len(others) {
 		return
 	}
-	row.OrOthers = !forAllSets(others, nil, size, func(set []int) bool {
+	isEnough := func(set []int) bool {
 		tried++
 		return tried <= maxSetsTried && wins(must, set)
-	})
-	if !row.OrOthers {
-		row.Must, row.Any, row.Among = r.capitals(must), size, r.capitals(others)
+	}
+	row.Must, row.Among = r.capitals(must), r.capitals(others)
+	if forAllSets(others, nil, size, isEnough) {
+		row.Any = size
 	}
 }
 

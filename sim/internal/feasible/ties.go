@@ -2,6 +2,7 @@ package feasible
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
 )
@@ -37,34 +38,85 @@ func (sp *space) leastRefused(f *found) *found {
 	return f
 }
 
-// hasOthers reports whether a text was found that is as near as f, and is not just f with other
-// values that serve.
-func (sp *space) hasOthers(f *found) bool {
-	var changed []int
-	for v := range f.text {
-		if f.text[v] != f.start[v] {
-			changed = append(changed, v)
+// alike returns f and other texts that win a vote and are as near, so that each of some variables has
+// among them each option that it has in any such text. It adds these options to a list.
+func (f *found) alike(vote *Vote, vars []int, options [][]int, e *effort) []*found {
+	var all []*found
+	take := func(g *found) {
+		all = append(all, g)
+		for v, serving := range g.widen(g.changed()) {
+			options[v] = slices.Compact(slices.Sorted(slices.Values(slices.Concat(options[v], serving))))
 		}
 	}
-	e, serving := &effort{left: tieSteps}, f.widen(changed)
-	for i := range sp.drafts {
-		for _, v := range changed {
-			if !e.spend(len(sp.vars)) {
-				return false
-			}
-			s := sp.asNear(f, sp.vote, i, e)
-			for _, o := range serving[v] {
+	take(f)
+	for _, v := range vars {
+		for len(options[v]) < len(f.vars[v].options) && e.spend(len(f.vars)) {
+			s := *f.search
+			s.vote, s.effort, s.best, s.bound = vote, e, nil, f.cost+1
+			s.group, s.costs = group{}, slices.Clone(s.costs)
+			s.costs[v] = slices.Clone(s.costs[v])
+			for _, o := range options[v] {
 				s.costs[v][o] = never
+			}
+			if slices.Min(s.costs[v]) == never {
+				break
 			}
 			if root := s.root(); root != nil {
 				s.try(root) // not worth a walk through every text
 			}
-			if s.best != nil {
-				return true
+			if s.best == nil {
+				break
 			}
+			g := &found{search: f.search, node: s.best, draft: f.draft}
+			take(g)
 		}
 	}
-	return false
+	return all
+}
+
+// changed returns the variables in which a text differs from its draft.
+func (f *found) changed() (vars []int) {
+	for v := range f.text {
+		if f.text[v] != f.start[v] {
+			vars = append(vars, v)
+		}
+	}
+	return vars
+}
+
+// tied returns the changes of all texts that are as near as f, and that as few refuse. It is nil if
+// these are just f with other values that serve. f can be nil.
+func (sp *space) tied(f *found) []Change {
+	if f == nil || len(sp.drafts) > 1 {
+		return nil
+	}
+	vote, e := *f.vote, &effort{left: tieSteps}
+	if sp.quick {
+		e.left /= 5
+	}
+	vote.fewerThan = vote.dissent(f.ballotsOf(f.node, true), f.answers(f.node)) + 1
+	options := make([][]int, len(f.vars))
+	if len(f.alike(&vote, f.changed(), options, e)) == 1 { // another text would differ in one of these
+		return nil
+	}
+	every := make([]int, len(f.vars))
+	for v := range every {
+		every[v] = v
+	}
+	f.alike(&vote, every, options, e)
+	var vars []int
+	stays := map[string]bool{}
+	for v := range options {
+		stays[f.vars[v].ID] = slices.Contains(options[v], f.start[v])
+		if options[v] = slices.DeleteFunc(options[v], func(o int) bool { return o == f.start[v] }); len(options[v]) > 0 {
+			vars = append(vars, v)
+		}
+	}
+	all := sp.changes(f, vars, options, nil)
+	for i := range all {
+		all[i].MayStay = stays[all[i].Term]
+	}
+	return all
 }
 
 // nearer returns the deal with fewer changes, or else the one that fewer refuse. Either can be nil.
@@ -77,7 +129,6 @@ func nearer(a, b *Deal) *Deal {
 		best = *b
 	}
 	best.Fewest = a.Fewest && b.Fewest || len(best.Changes) == 0
-	best.Others = best.Others || order == 0 && !SameText(a.Text, b.Text)
 	return &best
 }
 

@@ -138,6 +138,7 @@ func choicesOf(t *terms.Term, tests []terms.Test, inDrafts []terms.Value) (all [
 		return Stretches(t, tests), true
 	}
 	named, seen := Named(tests), map[string]bool{}
+	slices.SortStableFunc(named, func(a, b terms.Value) int { return cmp.Compare(magnitude(&a), magnitude(&b)) })
 	for _, v := range Values(t, slices.Concat(inDrafts, named)) {
 		all, seen[outcomes(tests, &v)] = append(all, Choice{Low: v, High: v}), true
 	}

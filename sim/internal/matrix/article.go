@@ -15,7 +15,7 @@ type Article struct {
 	Number  string // with which the author begins the title, such as "7"; can be ""
 	Heading string // the title without the number
 
-	// Choices has all values. For a range, it has the stretches in which no limit changes its verdict.
+	// Choices has all values. For a range, it has the stretches in which no limit changes its verdict, and no party its points.
 	Choices []feasible.Choice
 
 	bare   bool                // see Bare

@@ -20,18 +20,24 @@ type Table struct {
 	// of the table and the file count.
 	Known *feasible.Knowledge
 
-	s         *scenarios.Scenario
-	procedure *terms.Procedure
-	drafts    [][]terms.Setting
+	s      *scenarios.Scenario
+	drafts [][]terms.Setting
 }
 
 // New returns the table for drafts that are decided by a procedure. Its articles are the terms that
 // a draft sets or a party needs, and those with limits or points that belong to no other plan.
 func New(s *scenarios.Scenario, procedure string, drafts ...[]terms.Setting) *Table {
-	t := &Table{s: s, procedure: s.Charter.Procedure(procedure), drafts: drafts}
+	return ForProcedures(s, []string{procedure}, drafts...)
+}
+
+// ForProcedures is like [New], for drafts that are not all decided alike.
+func ForProcedures(s *scenarios.Scenario, procedures []string, drafts ...[]terms.Setting) *Table {
+	t := &Table{s: s, drafts: drafts}
 	t.Parties = s.Charter.Reserved(slices.Concat(drafts...))
-	for _, stage := range t.procedure.Stages {
-		t.Parties = append(t.Parties, stage.Members...)
+	for _, name := range procedures {
+		for _, stage := range s.Charter.Procedure(name).Stages {
+			t.Parties = append(t.Parties, stage.Members...)
+		}
 	}
 	t.Parties = slices.Compact(feasible.Alphabetical(&s.Charter, t.Parties))
 	inPlan, tests := map[string]bool{}, feasible.TestsByTerm(s)
@@ -53,7 +59,7 @@ func New(s *scenarios.Scenario, procedure string, drafts ...[]terms.Setting) *Ta
 		if len(values) == 0 && !needed && (inPlan[a.ID] || len(a.tests) == 0) {
 			continue
 		}
-		a.describe(limits, values)
+		a.describe(append(limits, t.scored(a)...), values)
 		t.Articles = append(t.Articles, a)
 	}
 	return t
@@ -68,6 +74,18 @@ func (t *Table) Article(term string) *Article {
 	limits, _ := t.findJudges(a)
 	a.describe(limits, nil)
 	return a
+}
+
+// scored returns the tests of an article for which the parties have points.
+func (t *Table) scored(a *Article) (tests []terms.Test) {
+	for _, id := range t.Parties {
+		for _, x := range feasible.PartyOf(t.s, id).Scores {
+			if x.Term == a.ID {
+				tests = append(tests, x.Test)
+			}
+		}
+	}
+	return tests
 }
 
 // AreRivals reports whether two texts are drafts of the same thing: of the articles that either

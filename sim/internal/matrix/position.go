@@ -158,3 +158,6 @@ func (t *Table) PartiesDiffer(a *Article) bool {
 
 // HasLimits reports whether a party has a red line or a need on the article.
 func (a *Article) HasLimits() bool { return len(a.judges.Parties) > 0 }
+
+// HasPoints reports whether a party has points for an article.
+func (t *Table) HasPoints(a *Article) bool { return t.scored(a) != nil }

@@ -1,4 +1,4 @@
-# want: # “trade” would be adopted.
+# want: # If the parties answer as assumed, both papers would be adopted.
 # want: On the moves that were made, it has lapsed.
 # want: !They have a deal
 scenario: s
