@@ -36,7 +36,7 @@ func (e *env) confirmText(ctx context.Context, c *cli.Context, s *session, m *te
 		m.Version = 1 // so the yes cannot go to an amendment that nobody was shown
 		return false, nil
 	}
-	shown, _, err := e.planText(ctx, c, s, []terms.PlanView{plan}, nil)
+	shown, _, err := e.planText(ctx, c, s, []terms.PlanView{plan}, nil, nil)
 	if err != nil {
 		return false, err
 	}

@@ -14,7 +14,6 @@ import (
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/host"
-	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -190,19 +189,6 @@ func (s *session) lackOfQuorum(n *host.Network, capital string) string {
 		return fmt.Sprintf("%s reaches the leader, %s, only through another capital, and no answer came that way in time. Allow more time with --wait. %s", capital, n.Leader, advice)
 	}
 	return ""
-}
-
-// unheardText names those whose answer an open or lapsed plan lacks, and who cannot record one now.
-func (s *session) unheardText(ctx context.Context, v *terms.PlanView) string {
-	if len(v.Tally.Absent) == 0 || v.Outcome != terms.Open && v.Outcome != terms.Lapsed {
-		return ""
-	}
-	n := s.Network(ctx)
-	unable := those(v.Tally.Absent, func(id string) bool { return n.CutOff(id) || slices.Contains(n.Down, id) })
-	if len(unable) == 0 || ctx.Err() != nil {
-		return ""
-	}
-	return "Now cut off or not answering: " + and(unable) + " (see parley status). The record lacks any answer that did not reach a quorum.\n"
 }
 
 // wrap breaks sentences into lines of the width of the output. Unlike ansi.Wordwrap, it keeps a

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"slices"
 	"time"
 
 	"github.com/urfave/cli/v2"
@@ -68,26 +67,6 @@ func (s *session) eachMove(ctx context.Context, from uint64, consistency node.Co
 		from = page.Next
 	}
 	return nil
-}
-
-// withDenials returns the plans with the denials that came too late for the rules, which only the record has.
-func (s *session) withDenials(ctx context.Context, plans []terms.PlanView) ([]terms.PlanView, error) {
-	if !slices.ContainsFunc(plans, proof.MayLackDenial) {
-		return plans, nil
-	}
-	var entries []terms.Entry
-	// The reader has just sent the plans, so its own record is new enough. And status must work without a leader.
-	err := s.eachMove(ctx, 1, node.Local, func(x *terms.Entry) error {
-		if x.Move.Incident != "" {
-			entries = append(entries, *x)
-		}
-		return nil
-	})
-	plans = slices.Clone(plans)
-	for i := range plans {
-		plans[i] = proof.WithDenials(plans[i], entries)
-	}
-	return plans, err
 }
 
 // recordOfFile lists the moves of a backup, if it holds.

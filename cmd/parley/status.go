@@ -15,7 +15,6 @@ import (
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -135,7 +134,7 @@ func (e *env) statusText(ctx context.Context, c *cli.Context, s *session, st *ho
 		notes += lines + "\n"
 	}
 	if st.ReadAt != "" {
-		plans, asJSON, err = e.planText(ctx, c, s, st.Plans, st.Pledges)
+		plans, asJSON, err = e.planText(ctx, c, s, st.Plans, st.Pledges, st.Network)
 	}
 	if st.ReadAt != "" && st.Consistency != "linearizable" && s.consistency != node.Local {
 		notes += fmt.Sprintf("No leader with a majority answered; this is what %s knows:\n", st.ReadAt)
@@ -213,7 +212,7 @@ func (e *env) planCommands() []*cli.Command {
 				return err
 			}
 			s.readOpenPlans(ctx, &state)
-			text, plans, err := e.planText(ctx, c, s, state.Plans, state.Pledges)
+			text, plans, err := e.planText(ctx, c, s, state.Plans, state.Pledges, nil)
 			if err != nil {
 				return err
 			}
@@ -226,35 +225,11 @@ func (e *env) planCommands() []*cli.Command {
 			if err != nil {
 				return err
 			}
-			text, plans, err := e.planText(ctx, c, s, []terms.PlanView{a.Plan}, nil)
+			text, plans, err := e.planText(ctx, c, s, []terms.PlanView{a.Plan}, nil, nil)
 			if err != nil {
 				return err
-			}
-			if !c.Bool("json") {
-				text += e.wrap(c, s.unheardText(ctx, &a.Plan))
 			}
 			return e.output(c, plans[0], text)
 		}),
 	}}
-}
-
-// planText returns the state of plans and pledges as text for people, and the plans as --json
-// prints them.
-func (e *env) planText(ctx context.Context, c *cli.Context, s *session, plans []terms.PlanView, pledges []terms.PledgeView) (string, []any, error) {
-	charter, err := s.readCharter(ctx)
-	if err != nil {
-		return "", nil, err
-	}
-	asJSON := []any{}
-	for i := range plans {
-		asJSON = append(asJSON, report.PlanJSON(charter, &plans[i]))
-	}
-	if !c.Bool("json") {
-		if plans, err = s.withDenials(ctx, plans); err != nil {
-			return "", nil, err
-		}
-	}
-	var b strings.Builder
-	err = report.WritePlans(&b, charter, plans, pledges, e.style(c))
-	return b.String(), asJSON, err
 }

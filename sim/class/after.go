@@ -13,6 +13,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/deals"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report/text"
 	"github.com/parley-sim/parley/sim/workbench"
@@ -142,17 +143,20 @@ func (c *Class) afterRoom(r *room, names bool) AfterRoom {
 	if f, lost, had := c.machineFact(r, t); had {
 		a.machines, a.lost = &f, lost
 	}
+	told := c.accountOf(r, t)
+	unanswered := told.With(account.None, account.Silent, account.KeptOut)
 	var silent []string
 	for _, p := range x.Parties {
 		_, answered := x.Answers[p.ID]
 		switch last := lastProposal(t); {
 		case x.byComputer(p.ID), !answered && last.Move.Capital == p.ID && c.computerMade(r, last):
 			a.computers = append(a.computers, p.ID)
-		case !answered && p.Symbol == workbench.None && c.policyPlays(place{r.number, p.ID}):
+		case !answered && slices.Contains(unanswered, p.ID) && c.policyPlays(place{r.number, p.ID}):
 			a.computers, silent = append(a.computers, p.ID), append(silent, p.ID)
 		}
 	}
-	if yes := slices.DeleteFunc(slices.Clone(a.computers), func(id string) bool { return !slices.Contains(t.Plan.Tally.Consent, id) }); x.Signed && len(yes) > 0 {
+	consented := told.With(account.Consented)
+	if yes := slices.DeleteFunc(slices.Clone(a.computers), func(id string) bool { return !slices.Contains(consented, id) }); x.Signed && len(yes) > 0 {
 		a.Result += " The computer accepted for " + c.words.List(yes) + "."
 	}
 	if slices.ContainsFunc(x.Parties, func(p workbench.Party) bool { return p.Symbol == workbench.No && x.byComputer(p.ID) }) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/report/text"
 	"github.com/parley-sim/parley/sim/workbench"
 )
@@ -153,28 +154,43 @@ func (c *Class) withIncidents(r *room, t *workbench.Table, story []Message, name
 	return append(all, story[next:]...)
 }
 
+// accountOf returns the account of a room's last text. It knows of each capital's last answer to that
+// text, if the machines did not record it. The caller holds c.mu.
+func (c *Class) accountOf(r *room, t *workbench.Table) *account.Plan {
+	book, record := account.New(&c.scenario.Charter), r.record()
+	for i := range record {
+		book.Take(&record[i])
+	}
+	for _, x := range c.state.incidentsIn(r.number) {
+		if x.Kind != notRecorded || !account.IsAnswer(&x.Move) || c.recordedLate(r, &x) {
+			continue
+		}
+		last := answerOf(t, x.Move.Capital)
+		isToThisText := x.Move.Version == t.Plan.Version && x.After >= lastProposal(t).Result.Sequence
+		if isToThisText && (last == nil || last.Entry.Result.Sequence <= x.After) {
+			book.Lose(&x.Move, t.Plan.Opened)
+		}
+	}
+	return book.Plan(&t.Plan)
+}
+
 // machineFact returns what the machines have done to a room, and false if nothing has happened to
 // them. lost is true if a capital's last answer to the last text is missing in the record. The
 // caller holds c.mu.
 func (c *Class) machineFact(r *room, t *workbench.Table) (f fact, lost, had bool) {
 	count := map[string]int{}
-	var missing []string
 	computer := map[string]bool{}
 	for _, x := range c.state.incidentsIn(r.number) {
-		if x.Kind != notRecorded {
-			count[x.Kind]++
-			continue
-		}
-		if c.recordedLate(r, &x) {
+		if x.Kind == notRecorded && c.recordedLate(r, &x) {
 			continue
 		}
 		count[x.Kind]++
-		_, isAnswer := c.answerIn(&x.Move)
-		if last := answerOf(t, x.Move.Capital); isAnswer && x.Move.Version == t.Plan.Version && x.After >= lastProposal(t).Result.Sequence &&
-			(last == nil || last.Entry.Result.Sequence <= x.After) && !slices.Contains(missing, x.Move.Capital) {
-			missing, computer[x.Move.Capital] = append(missing, x.Move.Capital), x.Person == ""
+		if x.Kind == notRecorded {
+			computer[x.Move.Capital] = x.Person == ""
 		}
 	}
+	told := c.accountOf(r, t)
+	missing := account.Who(told.Answers, func(a account.Answer) bool { return a.Fault != nil })
 	var parts []string
 	for _, kind := range [][3]string{{"crash", "crash", "crashes"}, {"cut", "cut line", "cut lines"}, {elected, "election", "elections"},
 		{notRecorded, "move that was not recorded", "moves that were not recorded"}} {
@@ -183,7 +199,7 @@ func (c *Class) machineFact(r *room, t *workbench.Table) (f fact, lost, had bool
 		}
 	}
 	f = fact{headline: fmt.Sprintf("Room %d had %s.", r.number, text.Join(parts, "and")), question: "When could its machines record a move, and when not?"}
-	if lost = len(missing) > 0 && t.Plan.Outcome != terms.Adopted; lost {
+	if lost = len(missing) > 0 && (t.Plan.Outcome != terms.Adopted || told.Cause == account.MaybeFault); lost {
 		f.headline, f.reason = fmt.Sprintf("In room %d, the machines did not record every answer.", r.number),
 			fmt.Sprintf("%s answered the last text, but the record does not have this. That is no political decision. %s",
 				c.players(missing, func(id string) bool { return computer[id] }), f.headline)

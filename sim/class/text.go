@@ -20,6 +20,9 @@ func (c *Class) textIn(r *room, t *workbench.Table) *Text {
 		Parties: slices.Clone(t.Now.Parties), Rows: c.rows(v.Terms, nil), Open: v.Outcome == terms.Open, Signed: v.Outcome == terms.Adopted, Cited: []string{},
 		Abstain: stage.Rule.Kind != terms.RuleUnanimous && stage.Rule.Kind != terms.RuleConsentOf, Changed: c.changes(t), Vetoes: vetoHolders(t)}
 	x.Title = x.State + ", by " + c.player(lastProposal(t).Move.Capital, c.computerMade(r, lastProposal(t)))
+	if stage.Silence == terms.SilenceConsent && v.Closes != 0 {
+		x.Rule += " Silence will count as consent."
+	}
 	if len(x.Vetoes) > 0 {
 		x.Veto = c.words.List(x.Vetoes) + agree(x.Vetoes, " has", " each have") + " a veto."
 	}

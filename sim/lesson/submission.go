@@ -14,6 +14,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/lessons"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
@@ -170,8 +171,13 @@ func (s *submission) aboutPlan(r *run, plan string) []any {
 	because, words := "", report.WordsFor(r.Report)
 	ending := terms.PlanView{ID: plan, Version: max(1, p.Version), Outcome: p.Outcome, Because: p.Because, Procedure: p.Procedure, Stage: p.Stage}
 	for _, line := range words.Ending(&ending).Lines { // in the words of the report
-		because += " " + line.Text
+		if line.Kind != report.AboutTally {
+			because += " " + line.Text
+		}
 	}
+	answers := words.Book().Plan(p).Present().Answers
+	consented := account.Who(answers, func(a account.Answer) bool { return a.Is == account.Consented })
+	missing := account.Who(answers, func(a account.Answer) bool { return !a.IsMove() || a.Is == account.OnCondition })
 	if because == "" && p.Version > 0 { // its rule is met so far, but the vote goes on
 		because = "The vote has not ended yet."
 	}
@@ -189,7 +195,7 @@ func (s *submission) aboutPlan(r *run, plan string) []any {
 	}
 	return []any{"version", p.Version, "objectors", s.names(p.Tally.Object...), "reasons", strings.Join(reasons, " "), "points", words.Worth(worth),
 		"plan", plan, "outcome", p.Outcome, "because", cmp.Or(strings.TrimSpace(because), "Nobody has proposed it."),
-		"who", s.names(p.Tally.Consent...), "missing", s.names(p.Tally.Absent...)}
+		"who", s.names(consented...), "missing", s.names(missing...)}
 }
 
 // adopted returns a judge that checks that a plan is adopted. If it is not, the student gets the

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -22,20 +23,19 @@ func (w Words) Agreement(v *terms.PlanView) string {
 
 // aboutAgreement returns sentences about an adopted plan. They say, for example, since when it is
 // in force, why it ended, which capitals it binds, who voted against it, and who violated it.
-func (w Words) aboutAgreement(v *terms.PlanView) []string {
+func (w Words) aboutAgreement(p *account.Plan) []string {
 	var lines []string
 	add := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
-	a := v.Agreement
+	v, a := p.View, p.View.Agreement
 	over := a.Status == terms.Expired || a.Status == terms.Collapsed
-	if over && (w.verbose || a.Facts.Ending == nil || a.Facts.Ending.Cause != terms.EndedAsAgreed) {
-		add("%s", w.endedOr(a.Facts.Ending, a.Because, a.Extensions > 0))
-	}
 	adopted := "Adopted on " + w.since(v.DecidedAt)
 	if v.Version > 1 {
 		adopted = fmt.Sprintf("Version %d was adopted on %s", v.Version, w.since(v.DecidedAt))
 	}
-	if p := w.charter.Procedure(v.Procedure); len(v.Tally.Consent) > 0 && p != nil && len(p.Stages) == 1 {
-		adopted += ", with the consent of " + w.listAmid(v.Tally.Consent)
+	consents := p.With(account.Consented)
+	isOmitted := func(id string) bool { return w.omitted != nil && w.omitted(v.ID, id) }
+	if len(consents) > 0 && !slices.ContainsFunc(consents, isOmitted) {
+		adopted += ", with the consent of " + w.listAmid(consents)
 	}
 	if a.Since == v.DecidedAt {
 		adopted += "; in force at once"
@@ -46,6 +46,12 @@ func (w Words) aboutAgreement(v *terms.PlanView) []string {
 		adopted += "; extended " + text.Count(a.Extensions, "time")
 	}
 	add("%s.", adopted)
+	for _, l := range w.silenceLines(p) {
+		add("%s", l.Text)
+	}
+	if over && (w.verbose || a.Facts.Ending == nil || a.Facts.Ending.Cause != terms.EndedAsAgreed) {
+		add("%s", w.endedOr(a.Facts.Ending, a.Because, a.Extensions > 0))
+	}
 	if a.Facts.FirstDay != 0 {
 		add("%s", w.firstDay(v))
 	}
@@ -60,7 +66,7 @@ func (w Words) aboutAgreement(v *terms.PlanView) []string {
 	}
 	add("It %s %s.", binds, cmp.Or(w.whoever(bound), "nobody"))
 	var others []string
-	for _, g := range w.positions(v.ID, &terms.Tally{Object: v.Tally.Object, Abstain: v.Tally.Abstain, Absent: v.Tally.Absent}) {
+	for _, g := range groupsOf(slices.DeleteFunc(slices.Clone(p.Answers), func(x account.Answer) bool { return x.Counts == terms.Consent })) {
 		if g.refuses {
 			others = append(others, w.ListAll(g.capitals)+" "+g.did)
 		} else {
@@ -70,7 +76,7 @@ func (w Words) aboutAgreement(v *terms.PlanView) []string {
 	if len(others) > 0 {
 		add("In the vote %s.", strings.Join(others, "; "))
 	}
-	answers, _ := w.answersAgainst(v)
+	answers, _ := w.answersAgainst(p)
 	lines = append(lines, answers...)
 	for _, x := range a.Leaving {
 		if over {

@@ -106,7 +106,6 @@ func TestWhatAFaultDecided(t *testing.T) {
 		status                           sim.Status
 	}{
 		{"policy: {replies_in: 3h}", cut, "{plan: truce, outcome: lapsed, at: 1d}", "Cut off from all others: South", "has not consented", sim.StatusFailed},
-		{"policy: {replies_in: 3h}", cut, "{plan: truce, blocked_by: south, at: 1d}", "Held only because of technical faults", "would hold", sim.StatusHeld},
 		{"", quits + dark, "{plan: truce, agreement: in-force, at: 2d}", "North quit", "unknown, because", sim.StatusFailed},
 		{"", quits + dark, "{plan: truce, agreement: in-force, at: 12d}", "North quit", "unknown, because", sim.StatusFailed},
 		{"", "{at: 3h, crash: [north, isle]}, {at: 4h, consent: truce, by: south}", "{plan: truce, outcome: adopted, at: 2d}", "no majority", "has not consented", sim.StatusUnknown},
@@ -133,5 +132,19 @@ func TestNothingHoldsOfATimeThatWasNotPlayed(t *testing.T) {
 	}
 	if run.Status() != sim.StatusUnknown {
 		t.Errorf("got the status %d", run.Status())
+	}
+}
+
+func TestAFaultThatDecidedNoOutcomeGetsOneClause(t *testing.T) {
+	const cut = "{at: 1h, isolate: south}, {at: 2d, heal: everything}"
+	run := playOnMachines(t, talks("policy: {replies_in: 3h}", "", cut, "{plan: truce, blocked_by: south, at: 1d}"))
+	all, _ := outputs(t, run)
+	if got, want := all["--quiet"], "held  blame: truce in force; faults decided no outcome, only 1 expectation; 1 of 1 expectations held\n"; got != want {
+		t.Errorf("got  %swant %s", got, want)
+	}
+	for _, form := range []string{"JSON", "JUnit"} {
+		if !strings.Contains(all[form], "Held only because of technical faults") {
+			t.Errorf("%s does not name the expectation:\n%s", form, all[form])
+		}
 	}
 }

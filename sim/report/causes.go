@@ -7,6 +7,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -42,7 +43,8 @@ const mostAlike = 10
 type diagnosis struct {
 	run   *Run
 	words Words
-	ideal *sim.Report // the run without faults; can be nil: see withoutFaults
+	known *account.Run
+	ideal *sim.Report // the run without faults; can be nil
 	plans []PlanEnding
 	steps []Step // the timeline in words; nil if no cause needs it
 
@@ -50,8 +52,8 @@ type diagnosis struct {
 }
 
 func diagnose(run *Run) *diagnosis {
-	d := &diagnosis{run: run, words: run.words(), ideal: withoutFaults(run)}
-	d.plans = endings(run, d.ideal)
+	known := account.RunOf(run.Scenario, run.Report)
+	d := &diagnosis{run: run, words: run.words(), known: known, ideal: known.Faultless(), plans: endings(run, known)}
 	d.technical = d.ended()
 	for i := range d.plans {
 		d.technical = append(d.technical, d.faultsOf(&d.plans[i])...)
@@ -59,7 +61,7 @@ func diagnose(run *Run) *diagnosis {
 	d.technical = append(d.technical, d.waits(func(x *sim.Wait) bool { return !x.Ended })...)
 	listFaults := len(run.Report.Programs) > 0 // then no run without faults can show that they did not matter
 	if len(d.technical) == 0 {
-		d.technical = d.heldByFaults()
+		d.technical = firstOf(d.heldByFaults())
 		listFaults = listFaults || len(d.technical) > 0
 	}
 	if run.Report.Status() == sim.StatusHeld && !listFaults {
@@ -71,6 +73,12 @@ func diagnose(run *Run) *diagnosis {
 		d.technical = slices.Concat(d.technical, firstOf(delayed), d.faults(run.Report.EndedAt))
 	}
 	return d
+}
+
+// isHarmless reports whether faults did something in the run, but decided the outcome of no plan.
+func (d *diagnosis) isHarmless() bool {
+	isInDoubt := func(p PlanEnding) bool { return p.cause != account.Parties }
+	return len(d.technical) > 0 && len(d.plans) > 0 && d.ended() == nil && !slices.ContainsFunc(d.plans, isInDoubt)
 }
 
 // of returns the causes of an expectation, the most telling first. One that held has none.
@@ -111,7 +119,7 @@ func (d *diagnosis) of(f *finding) []cause {
 		technical = append(technical, d.faultsOf(ending)...)
 	}
 	holds, known := d.holdsWithoutFaults(f)
-	if ending != nil && ending.scripted && !holds {
+	if ending != nil && ending.cause == account.MaybeFault && !holds {
 		known = false
 	}
 	switch {
@@ -145,7 +153,7 @@ func (d *diagnosis) heldByFaults() (all []cause) {
 			all = append(all, cause{Kind: causeIdeal, Technical: true, Text: sentence("Held only because of technical faults: " + expected)})
 		}
 	}
-	return firstOf(all)
+	return all
 }
 
 // holdsWithoutFaults says whether an expectation holds in the run without faults, if that is known.

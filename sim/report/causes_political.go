@@ -16,15 +16,11 @@ func (d *diagnosis) endingAt(v *terms.PlanView, at terms.Instant) (ending *PlanE
 	if i := slices.IndexFunc(record, func(e terms.Entry) bool { return e.Move.Time > at }); i >= 0 {
 		record = record[:i]
 	}
-	w := d.run.words().after(record)
-	prevented := w.hindrancesOf(v, r, at+1).capitals(v.ID)
-	for _, x := range r.Waits {
-		if x.Since <= at && (at < x.Until || !x.Ended) {
-			prevented = append(prevented, x.Capital)
-		}
-	}
-	then := w.ending(v, prevented, nil)
-	return &then, len(prevented) > 0
+	w := d.run.words().after(record, d.known)
+	w.book.Reach(at)
+	told := w.book.Plan(v)
+	then := w.ending(told, nil, nil)
+	return &then, len(told.Hindrances) > 0
 }
 
 // political returns what the parties did about the plan v, with the refused moves that could have met

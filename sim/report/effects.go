@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -50,7 +51,11 @@ func (t *Timeline) events(events []terms.Event) []Line {
 		next := func(kind terms.EventKind) bool {
 			return i+1 < len(events) && events[i+1].Kind == kind && events[i+1].Plan == e.Plan
 		}
-		undisputed := t.short && e.Tally != nil && len(e.Tally.Object)+len(e.Tally.Abstain)+len(e.Tally.Absent) == 0
+		var answers []account.Answer
+		if e.Tally != nil {
+			answers = t.book.Closed(e).Answers
+		}
+		undisputed := t.short && e.Tally != nil && len(account.Who(answers, hasConsented)) == len(answers)
 		var line Line
 		switch {
 		case e.Kind == terms.EventStagePassed && next(terms.EventDecided):
@@ -73,7 +78,7 @@ func (t *Timeline) events(events []terms.Event) []Line {
 			line.Look, line.Text = t.event(e)
 		}
 		if lines = append(lines, line); e.Tally != nil && !undisputed && !(t.short && t.explainedAtEnd(e)) {
-			lines = append(lines, details(AboutTally, t.tally(e.Plan, e.Tally))...)
+			lines = append(lines, details(AboutTally, t.tally(answers))...)
 		}
 		for _, reason := range e.Reasons {
 			if reason.Kind != terms.ReasonWon && !t.explainedAtEnd(e) { // the tally shows that the rule is met

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -20,12 +20,20 @@ type PlanEnding struct {
 	Lines []Line     // since when and why it has this state, who is bound, and who has which position
 	Steps [][]string // the steps of its agreement as a table, whose first row is the head; empty if there are none
 
-	scripted bool // see [Words.scripted]
+	cause account.Cause
 }
 
 // Plans describes the plans of a run at its end.
 func Plans(run *Run) []PlanEnding {
-	all := endings(run, withoutFaults(run))
+	return run.shown(endings(run, account.RunOf(run.Scenario, run.Report)))
+}
+
+// shown returns copies of endings, with the marks that the reader of the run gets.
+func (run *Run) shown(endings []PlanEnding) []PlanEnding {
+	all := slices.Clone(endings)
+	for i := range all {
+		all[i].Lines = slices.Clone(all[i].Lines)
+	}
 	for _, p := range all {
 		for i := range p.Lines {
 			p.Lines[i].Machine = p.Lines[i].Machine && !run.NoMachines
@@ -40,15 +48,10 @@ func Plans(run *Run) []PlanEnding {
 // aboutProgram marks the line of an ending about a program that failed, which a cause says better.
 const aboutProgram LineKind = 255
 
-// endings is like [Plans], but always marks the technical lines. faultless is from withoutFaults.
-func endings(run *Run, faultless *sim.Report) []PlanEnding {
-	all, w := []PlanEnding{}, run.words().after(run.Report.Record)
-	var ideal []terms.PlanView
-	if faultless != nil {
-		ideal = faultless.Plans
-	}
+// endings is like [Plans], but always marks the technical lines.
+func endings(run *Run, known *account.Run) []PlanEnding {
+	all, w := []PlanEnding{}, run.words().atEnd(run.Report, known)
 	for i, v := range run.Report.Plans {
-		hindered := w.hindrancesOf(&v, run.Report, run.Scenario.End()+1)
 		shown := run.Report.Plans[:i]
 		if run.Verbose {
 			shown = nil
@@ -59,8 +62,7 @@ func endings(run *Run, faultless *sim.Report) []PlanEnding {
 				failed = append(failed, x.Capital)
 			}
 		}
-		p := w.ending(&v, append(hindered.capitals(v.ID), failed...), shown)
-		p.scripted = w.scripted(hindered)
+		p := w.ending(w.book.Plan(&v), failed, shown)
 		if len(failed) > 0 {
 			line := "The run ended early, because the program of " + w.Amid(failed) + " failed. This is a technical fault, and nobody's decision."
 			p.Lines = slices.Insert(p.Lines, 0, Line{Text: line, Machine: true, Kind: aboutProgram})
@@ -68,9 +70,6 @@ func endings(run *Run, faultless *sim.Report) []PlanEnding {
 		if x := FailedRequirement(&v, run.Report.Plans); x != nil {
 			line := "This plan cannot enter into force, because " + w.Plan(x.ID) + " " + planIs(string(x.Outcome), false) + "."
 			p.Lines = slices.Insert(p.Lines, 0, Line{Text: line, Look: text.Bad})
-		}
-		if fault := w.technical(&v, hindered, ideal); fault != "" {
-			p.Lines = append(p.Lines, Line{Text: fault, Machine: true})
 		}
 		all = append(all, p)
 	}
@@ -167,36 +166,47 @@ func (w Words) Stage(procedure, stage string) string {
 }
 
 // Ending describes the present state of a plan, and the reasons for it.
-func (w Words) Ending(v *terms.PlanView) PlanEnding { return w.ending(v, nil, nil) }
+func (w Words) Ending(v *terms.PlanView) PlanEnding { return w.ending(w.book.Plan(v), nil, nil) }
 
-// ending describes a plan. A technical fault kept the capitals in prevented from answering, so it
-// does not blame them. The reader has seen the texts of the plans in shown.
-func (w Words) ending(view *terms.PlanView, prevented []string, shown []terms.PlanView) PlanEnding {
-	state, rest, look := w.State(view)
-	p := PlanEnding{ID: view.ID, Title: w.Title(view.ID), Look: look, State: state + rest, Lines: []Line{}, Steps: [][]string{}}
-	if p.Text = p.Title + ": " + p.State + "."; view.Version == 0 {
-		return p
-	}
-	v := *view
-	v.Tally.Absent = without(v.Tally.Absent, prevented)
-	v.Tally.Consent = without(v.Tally.Consent, w.silent(&v))
-	if v.Agreement != nil {
-		for _, line := range w.aboutAgreement(&v) {
+// ending words the account of a plan. It does not blame the capitals whose programs have failed. The
+// reader has seen the texts of the plans in shown.
+func (w Words) ending(told *account.Plan, failed []string, shown []terms.PlanView) PlanEnding {
+	v := told.View
+	state, rest, look := w.State(v)
+	p := PlanEnding{ID: v.ID, Title: w.Title(v.ID), Look: look, State: state + rest, Lines: []Line{}, Steps: [][]string{}, cause: told.Cause}
+	p.Text = p.Title + ": " + only(isOver(v.Agreement), "ADOPTED, then ") + p.State + "."
+	switch {
+	case v.Version == 0:
+	case v.Agreement != nil:
+		for _, line := range w.aboutAgreement(told) {
 			p.Lines = append(p.Lines, Line{Text: line})
 		}
-		p.Lines = append(p.Lines, w.silenceLines(&v)...)
-		p.Steps = w.stepTable(v.Agreement)
-	} else {
-		p.Lines = slices.Concat(w.whyNotAdopted(&v, prevented), w.silenceLines(&v), details(AboutTally, w.tally(v.ID, &v.Tally, v.Conditional...)))
+		p.Lines, p.Steps = append(p.Lines, w.textLines(v, shown)...), w.stepTable(v.Agreement)
+	default:
+		counted := slices.DeleteFunc(slices.Clone(told.Present().Answers), func(a account.Answer) bool { return !a.IsMove() && slices.Contains(failed, a.Capital) })
+		p.Lines = slices.Concat(p.Lines, w.whyNotAdopted(told, failed), w.silenceLines(told), details(AboutTally, w.tally(counted)), w.textLines(v, shown))
 	}
-	p.Lines = append(p.Lines, w.textLines(&v, shown)...)
+	switch fault := (Line{Text: w.technical(told), Machine: true}); {
+	case fault.Text == "":
+	case told.Cause == account.Fault:
+		p.Lines = slices.Insert(p.Lines, 0, fault)
+	default:
+		p.Lines = append(p.Lines, fault)
+	}
 	return p
+}
+
+// isOver reports whether there is an agreement, and it has expired or collapsed.
+func isOver(a *terms.Agreement) bool {
+	return a != nil && (a.Status == terms.Expired || a.Status == terms.Collapsed)
 }
 
 // whyNotAdopted names every capital that stands in the way of a plan, with all its reasons. Then it
 // says what the rule is, and how the vote closed.
-func (w Words) whyNotAdopted(v *terms.PlanView, prevented []string) []Line {
-	answers, named := w.answersAgainst(v)
+func (w Words) whyNotAdopted(p *account.Plan, failed []string) []Line {
+	v, prevented := p.View, slices.Concat(failed, each(p.Hindrances, func(h account.Hindrance) string { return h.Move.Capital }))
+	answers, named := w.answersAgainst(p)
+	named = append(named, w.book.Awaited(p)...) // their consent is not missing: see silenceLines
 	conditional := v.Conditional
 	for _, r := range v.Because {
 		if r.Facts != nil && v.Outcome != terms.Open {
@@ -221,16 +231,13 @@ func (w Words) whyNotAdopted(v *terms.PlanView, prevented []string) []Line {
 			}
 		case r.Kind == terms.ReasonWindow:
 			closed = append(closed, Line{Text: w.Reason(v.ID, &r)})
-			missing = append(missing, w.missing(v, without(f.Absent, named), prevented, ", either.")...)
+			missing = append(missing, w.missing(p, without(f.Absent, named), prevented, ", either.")...)
 		case r.Facts != nil && r.Kind == terms.ReasonMissing && !f.Abstained:
-			missing = append(missing, w.missing(v, without(r.Capitals, named), prevented, ".")...)
+			missing = append(missing, w.missing(p, without(r.Capitals, named), prevented, ".")...)
 		case r.Facts != nil && r.Kind == terms.ReasonObjection:
 			if r.Capitals = without(r.Capitals, named); len(r.Capitals) > 0 {
 				refusals = append(refusals, w.Reason(v.ID, &r))
 			}
-		case r.Kind == terms.ReasonWon: // an exercise asks why a plan passed
-			r.Capitals = without(r.Capitals, w.silent(v))
-			refusals = append(refusals, w.Reason(v.ID, &r))
 		default:
 			refusals = append(refusals, w.Reason(v.ID, &r))
 		}
@@ -242,9 +249,27 @@ func (w Words) whyNotAdopted(v *terms.PlanView, prevented []string) []Line {
 	return slices.Concat(lines, rule, closed)
 }
 
+// Refusals returns the sentences that say why a plan has not passed or, if these are many, its rule.
+// Like [Words.Book], it is for Parley's own packages.
+func (w Words) Refusals(p *account.Plan) []string {
+	const most = 3
+	var reasons, rule []string
+	for _, l := range w.whyNotAdopted(p, nil) {
+		if l.Kind == AboutRule {
+			rule = append(rule, l.Text)
+		} else if !l.Machine {
+			reasons = append(reasons, l.Text)
+		}
+	}
+	if len(reasons) > most {
+		return rule
+	}
+	return reasons
+}
+
 // missing writes whose consent is missing. It does not blame the capitals in prevented.
-func (w Words) missing(v *terms.PlanView, who, prevented []string, end string) (lines []string) {
-	undone, line := w.undone(v, who)
+func (w Words) missing(p *account.Plan, who, prevented []string, end string) (lines []string) {
+	undone, line := w.undone(p, who)
 	if len(undone) > 0 {
 		lines = append(lines, line)
 	}

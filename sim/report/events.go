@@ -31,12 +31,12 @@ func (t *Timeline) planEvent(e *terms.Event) (text.Look, string) {
 	case terms.EventStageOpened:
 		rest = t.stageOpened(e)
 	case terms.EventStagePassed:
-		look, rest = text.Good, "passes the stage "+text.Quoted(e.Stage)+closings[terms.Closing(e.Detail)]
+		look, rest = text.Good, "passes the stage "+text.Quoted(e.Stage)+closings[terms.Closing(e.Detail)]+t.bySilence(e)
 	case terms.EventVersion:
 		rest = fmt.Sprintf("is now at version %d", e.Version)
 	case terms.EventDecided:
 		t.adopted[e.Plan] = e.Detail == string(terms.Adopted)
-		look, rest = outcomeLooks[terms.Outcome(e.Detail)], "is "+strings.ToUpper(e.Detail)
+		look, rest = outcomeLooks[terms.Outcome(e.Detail)], "is "+strings.ToUpper(e.Detail)+t.bySilence(e)
 	case terms.EventInForce:
 		look, rest = text.Good, t.entersIntoForce(e)
 	case terms.EventExtended:
@@ -156,24 +156,26 @@ func (t *Timeline) stageOpened(e *terms.Event) string {
 	}
 	stage, ballot := t.stage(procedure, e.Stage), t.ballot(t.charter.Procedure(procedure), e.Stage, t.textOf(e.Plan))
 	line := "is put to " + t.listAmid(e.Capitals) + stage + until
+	silence := t.silenceWillCount(procedure, e)
 	if ballot == nil {
-		return line
+		return line + silence
 	}
 	r := ballot.Rule()
 	key := strings.Join(append([]string{e.Plan, e.Stage, t.Rule(r)}, e.Capitals...), "\x00")
+	needsAll := r.Kind == terms.RuleUnanimous || r.Kind == terms.RuleConsentOf && len(without(e.Capitals, r.Capitals)) == 0
 	switch known := t.explained[key]; {
 	case known && t.short && stage == "":
 		line = "is put to the vote again" + until
 	case known && t.short:
 		line = "is" + stage + until
 	case known:
-	case r.Kind == terms.RuleUnanimous || r.Kind == terms.RuleConsentOf && len(without(e.Capitals, r.Capitals)) == 0:
+	case needsAll && silence == "":
 		line += ". " + [...]string{"Nobody", "This capital", "Both", "All"}[min(len(e.Capitals), 3)] + " must consent"
 	default:
 		line += ". It passes if " + t.Rule(r)
 	}
 	t.explained[key] = true
-	return line
+	return line + silence
 }
 
 // StageRule writes the rule by which a stage decides on a text. If a term of the text is reserved

@@ -13,6 +13,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/check"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -69,6 +70,19 @@ type jsonPlan struct {
 	Vetoes      []jsonVeto              `json:"vetoes"`      // the vetoes that still apply
 	Conditional []terms.ConditionalView `json:"conditional"` // while the plan is open: consents whose conditions do not hold
 	State       string                  `json:"state"`       // the present state, in the words of the report
+
+	Answers   []jsonAnswer  `json:"answers"`
+	DecidedBy account.Cause `json:"decided_by"`
+}
+
+// jsonAnswer is the JSON of a party's answer to the present text of a plan.
+type jsonAnswer struct {
+	Capital  string        `json:"capital"`
+	Answer   account.Kind  `json:"answer"`
+	Stage    string        `json:"stage,omitempty"`     // that asked it last
+	By       account.Maker `json:"by,omitempty"`        // "policy" or "program"
+	Fault    account.Harm  `json:"fault,omitempty"`     // what a fault did to it
+	LostMove terms.Verb    `json:"lost_move,omitempty"` // the verb of the move that this fault hit
 }
 
 // jsonAgreement is the JSON of an agreement. The fields from Until on replace the fields of
@@ -138,8 +152,9 @@ func object(run *Run) any {
 		NotPlayed: r.NotPlayed, Pledges: []jsonPledge{}, Waits: list(r.Waits), Replays: run.Replays, Timeline: items(run),
 		Bargaining: bargainingObjects(run), Causes: d.technical, Logs: logsObject(run),
 	}
+	w := run.words().atEnd(r, d.known)
 	for i := range r.Plans {
-		o.Plans = append(o.Plans, planObject(run.words(), &r.Plans[i]))
+		o.Plans = append(o.Plans, planObject(w, &r.Plans[i]))
 	}
 	for _, f := range run.findings() {
 		o.Findings = append(o.Findings, jsonFinding{f.Text, f.Held, f.Found, f.Pos.Line, f.Unjudged, d.of(&f)})
@@ -180,10 +195,18 @@ func fields(v any, except ...string) map[string]any {
 // planObject returns a plan as a value for encoding/json.
 func planObject(w Words, p *terms.PlanView) jsonPlan {
 	state, rest, _ := w.State(p)
+	told := w.book.Plan(p)
 	o := jsonPlan{
 		ID: p.ID, Version: p.Version, Outcome: p.Outcome, Stage: p.Stage, DecidedAt: instant(p.DecidedAt), Tally: tally(&p.Tally),
-		Because: reasons(p.Because), Title: p.Title, Proposer: p.Proposer, Verdict: p.Verdict, Terms: sim.FileText(p.Terms),
-		State: text.OneLine(state + rest), Vetoes: []jsonVeto{}, Conditional: list(p.Conditional),
+		Because: w.reasons(p.Because, told.Present()), Title: p.Title, Proposer: p.Proposer, Verdict: p.Verdict, Terms: sim.FileText(p.Terms),
+		State: text.OneLine(state + rest), Vetoes: []jsonVeto{}, Conditional: list(p.Conditional), Answers: []jsonAnswer{}, DecidedBy: told.Cause,
+	}
+	for _, a := range told.Answers {
+		x := jsonAnswer{Capital: a.Capital, Answer: a.Is, Stage: a.Stage, By: a.By}
+		if a.Fault != nil {
+			x.Fault, x.LostMove = a.Fault.Is, a.Fault.Move.Verb
+		}
+		o.Answers = append(o.Answers, x)
 	}
 	for _, v := range p.Vetoes {
 		o.Vetoes = append(o.Vetoes, jsonVeto{v, list(v.Citing)})
@@ -208,11 +231,14 @@ func tally(t *terms.Tally) terms.Tally {
 }
 
 // reasons copies reasons for JSON. A list that is nil becomes an empty list, so JSON has [] and not
-// null.
-func reasons(all []terms.Reason) []terms.Reason {
+// null. The stored sentence of an adoption calls silence a consent, so it is written anew if the stage had any.
+func (w Words) reasons(all []terms.Reason, stage account.Stage) []terms.Reason {
 	out := make([]terms.Reason, len(all))
 	for i, r := range all {
 		r.Capitals, r.Terms = list(r.Capitals), list(r.Terms)
+		if r.Kind == terms.ReasonWon && slices.ContainsFunc(stage.Answers, account.Answer.BySilence) {
+			r.Text = text.OneLine(w.won(stage))
+		}
 		out[i] = r
 	}
 	return out
@@ -237,6 +263,7 @@ func seconds(d time.Duration) float64 { return math.Round(d.Seconds()*1000) / 10
 //	fault       fault, text
 //	election    capital, raft_term
 //	waiting     capital, move, text
+//	dropped     capital, move
 //	program     capital, text
 //	unsettled   text
 //	not-played  fault, text
@@ -250,6 +277,7 @@ func items(run *Run) []map[string]any {
 		if run.NoMachines && (it.Kind != sim.ItemMove && it.Kind != sim.ItemEvents || it.Move != nil && it.Move.Outcome == "unknown") {
 			continue
 		}
+		w.follow(it)
 		o := map[string]any{"text": it.Text, "capital": it.Capital, "raft_term": it.RaftTerm}
 		if it.Move != nil {
 			m := *it.Move
@@ -269,7 +297,7 @@ func items(run *Run) []map[string]any {
 		}
 		var events []map[string]any
 		for j := range it.Events {
-			events = append(events, eventObject(&it.Events[j]))
+			events = append(events, w.eventObject(&it.Events[j]))
 		}
 		o["events"] = events
 		if it.Fault != nil {
@@ -312,14 +340,14 @@ func moveObject(m *sim.Played) map[string]any {
 }
 
 // eventObject returns an event as a value for encoding/json.
-func eventObject(e *terms.Event) map[string]any {
+func (w Words) eventObject(e *terms.Event) map[string]any {
 	o := fields(e, "time", "reasons")
 	o["at"] = e.Time
 	if e.Tally != nil {
 		o["tally"] = tally(e.Tally)
 	}
-	if len(e.Reasons) > 0 {
-		o["because"] = reasons(e.Reasons)
+	if len(e.Reasons) > 0 && e.Tally != nil {
+		o["because"] = w.reasons(e.Reasons, w.book.Closed(e))
 	}
 	return o
 }

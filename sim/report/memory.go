@@ -4,14 +4,16 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/bargain"
 	"github.com/parley-sim/parley/sim/policy"
 )
 
 // memory is what [Words] have learnt from the record.
 type memory struct {
-	texts   map[string][][]terms.Setting  // by plan: the text of each version, the newest last
-	answers map[string]map[string]*answer // by plan and capital: its last answer in the present stage
+	book    *account.Book
+	texts   map[string][][]terms.Setting // by plan: the text of each version, the newest last
 	accused map[accusation]bool
 
 	extended map[string]bool // by plan: its agreement was extended
@@ -34,21 +36,15 @@ type deadline struct {
 // accusation is the incident of a report, and the capital that it is against.
 type accusation struct{ incident, against string }
 
-// answer is a move by which a capital took a position on a plan, or held back.
-type answer struct {
-	terms.Move
-	grounds *policy.Grounds // nil unless a policy gave them
-}
-
-func newMemory() memory {
-	return memory{texts: map[string][][]terms.Setting{}, answers: map[string]map[string]*answer{}, accused: map[accusation]bool{}, extended: map[string]bool{},
+func newMemory(charter *terms.Charter) memory {
+	return memory{book: account.New(charter), texts: map[string][][]terms.Setting{}, accused: map[accusation]bool{}, extended: map[string]bool{},
 		deadlines: map[duty]deadline{}, delays: map[string]request{}}
 }
 
 // Take learns from the next entry of the record: the titles and texts of plans, and the answers of
 // the capitals. Words that have taken the record can give all reasons of a capital.
 func (w Words) Take(e *terms.Entry) {
-	w.takeVotes(e)
+	w.book.Take(e)
 	events := e.Result.Events
 	for ; len(events) > 0 && events[0].Time < e.Move.Time; events = events[1:] { // deadlines before the move
 		w.takeEvent(&events[0])
@@ -59,6 +55,16 @@ func (w Words) Take(e *terms.Entry) {
 	for i := range events {
 		w.takeEvent(&events[i])
 	}
+}
+
+// follow gives the book what an item of a timeline has added to the record.
+func (w Words) follow(it *sim.Item) {
+	e := terms.Entry{Move: terms.Move{Verb: terms.VerbClock, Time: it.At}, Result: terms.Result{Events: it.Events}}
+	if m := it.Move; it.Kind == sim.ItemMove && m != nil {
+		e.Move, e.Result.Refused = m.Move, m.Outcome != "recorded"
+		e.Move.Time = it.At
+	}
+	w.book.Take(&e)
 }
 
 // takeMove learns from a move that was not refused.
@@ -74,10 +80,6 @@ func (w Words) takeMove(m *terms.Move) {
 			return slices.Contains(m.Drop, s.Term) || settingOf(m.Set, s.Term) != nil
 		})
 		w.texts[m.Plan] = append(w.texts[m.Plan], append(kept, m.Set...))
-	case terms.VerbLeave:
-		for _, answers := range w.answers {
-			delete(answers, m.Capital)
-		}
 	case terms.VerbExtend:
 		d, asked := w.delays[m.Step], terms.Moment{After: m.For, At: m.Until}
 		if d.granted || asked != (terms.Moment{}) && asked != d.For {
@@ -90,28 +92,16 @@ func (w Words) takeMove(m *terms.Move) {
 			w.accused[accusation{m.Incident, m.Against}] = true
 		}
 	case terms.VerbSay:
-		if g := w.Grounds(m); g != nil && g.Version == len(w.texts[g.Plan]) && w.answers[g.Plan] != nil {
-			w.answers[g.Plan][m.Capital] = &answer{*m, g}
-		}
-	case terms.VerbConsent, terms.VerbObject, terms.VerbVeto, terms.VerbAbstain, terms.VerbLift:
-		if answers := w.answers[m.Plan]; answers != nil && m.Step+m.Incident == "" && answers[voteIsOver] == nil {
-			answers[m.Capital] = &answer{*m, w.Grounds(m)}
+		if g := w.Grounds(m); g != nil {
+			w.book.HoldBack(g.Plan, g.Version, m)
 		}
 	}
 }
 
-// voteIsOver is a key among the answers to a decided plan. Later moves are about its agreement.
-const voteIsOver = ""
-
 func (w Words) takeEvent(e *terms.Event) {
-	if e.Kind == terms.EventExtended {
-		w.extended[e.Plan] = true
-	}
 	switch {
-	case e.Kind == terms.EventStageOpened || e.Kind == terms.EventVersion:
-		w.answers[e.Plan] = map[string]*answer{}
-	case e.Kind == terms.EventDecided && w.answers[e.Plan] != nil:
-		w.answers[e.Plan][voteIsOver] = &answer{}
+	case e.Kind == terms.EventExtended:
+		w.extended[e.Plan] = true
 	case e.Kind == terms.EventDeadlineMoved:
 		key := duty{e.Detail, e.Capitals[0]}
 		w.deadlines[key] = deadline{w.deadlines[key].first, w.delays[e.Detail].Consent}

@@ -53,7 +53,7 @@ func TestPluralNames(t *testing.T) {
 			t.Errorf("the step of the timeline is %q, want it to begin with %q", got, want)
 		}
 	}
-	lines := w.aboutAgreement(&terms.PlanView{Agreement: &terms.Agreement{Status: terms.InForce, Out: []terms.Exit{{Capital: "rebels", Reason: "denounced"}}}})
+	lines := w.aboutAgreement(w.book.Plan(&terms.PlanView{Agreement: &terms.Agreement{Status: terms.InForce, Out: []terms.Exit{{Capital: "rebels", Reason: "denounced"}}}}))
 	if !slices.ContainsFunc(lines, func(s string) bool {
 		return strings.Contains(s, "Rebels were bound until") && strings.Contains(s, ": they quit")
 	}) {

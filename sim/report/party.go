@@ -74,6 +74,9 @@ func (t *retelling) retell(whole *sim.Report) {
 			played[key{it.Move.Capital, it.Move.Number}] = it.Move
 		case it.Kind == sim.ItemFault: // never shown, but no capital is blamed for the silence of a crashed machine
 			t.report.Timeline = append(t.report.Timeline, sim.Item{Kind: it.Kind, At: it.At, Fault: it.Fault})
+		case it.Kind == sim.ItemDropped && it.Move != nil && it.Move.Plan != "" && !t.working[it.Move.Plan]: // likewise; what it would have answered is its secret
+			unsaid := &sim.Played{Move: terms.Move{Capital: it.Capital, Plan: it.Move.Plan}, Outcome: it.Move.Outcome, First: it.At}
+			t.report.Timeline = append(t.report.Timeline, sim.Item{Kind: it.Kind, At: it.At, Capital: it.Capital, Move: unsaid})
 		}
 	}
 	for i := range whole.Record {
@@ -96,7 +99,7 @@ func (t *retelling) retell(whole *sim.Report) {
 		if x.Capital != t.party {
 			x.Verb, x.Step, x.Incident = "", "", "" // an answer that never went out
 		}
-		t.report.Waits = append(t.report.Waits, sim.Wait{Capital: x.Capital, Verb: x.Verb, Plan: x.Plan, Term: t.table.Term(x.Term), Step: x.Step, Incident: x.Incident})
+		t.report.Waits = append(t.report.Waits, sim.Wait{Capital: x.Capital, Verb: x.Verb, Plan: x.Plan, Term: t.table.Term(x.Term), Step: x.Step, Incident: x.Incident, Since: x.Since})
 	}
 	t.report.Unheard = slices.DeleteFunc(slices.Clone(whole.Unheard), func(x sim.Unheard) bool { return t.working[x.Plan] })
 	t.report.Plans, t.report.Pledges, t.report.EndedAt = t.state.Plans(), t.state.Pledges(), t.state.Now()

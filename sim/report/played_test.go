@@ -68,7 +68,7 @@ func TestStepsOfRunningConference(t *testing.T) {
 	if err := report.WritePlans(&b, &r.Scenario.Charter, r.Plans, nil, report.Options{Width: 1000}); err != nil {
 		t.Fatal(err)
 	}
-	if want := "done 27 February 2025, 3 days late; confirmed by Doha"; !strings.Contains(b.String(), want) {
+	if want := "done 27 February 2025, 4 days late; confirmed by Doha"; !strings.Contains(b.String(), want) {
 		t.Errorf("got the plans\n%s\nwant in them: %s", &b, want)
 	}
 }
@@ -158,7 +158,7 @@ func TestReasons(t *testing.T) {
 		{name: "late consent", old: "observers: lake, p", new: "observers: un, p", script: "{at: 0h, isolate: north}, {at: 20d, heal: everything}",
 			want: "The record has no consent of North.", not: "North has not consented"},
 		{name: "crash before the veto", script: "{at: 2d, crash: isle}",
-			want: "For a technical reason, Isle could no longer answer. Without technical faults, the plan would have been vetoed"},
+			want: "For a technical reason, Isle's veto of truce was dropped when it was due. Without technical faults, the plan would have been vetoed"},
 		{name: "fault that changes nothing", old: "observers: lake, p", new: "observers: un, p", script: "{at: 2d, isolate: isle}, {at: 20d, heal: everything}",
 			want: "For a technical reason, Isle's consent to truce was not recorded in time. Without technical faults, the outcome would be the same."},
 		{name: "veto and unmet need", old: "prisoners: 300", new: "prisoners: 100", want: "North holds back: the text misses its need “Prisoners: at least 200”."},
@@ -169,7 +169,7 @@ func TestReasons(t *testing.T) {
 			script: "{at: 4d, isolate: north}, {at: 5d, do: release, by: north}, {at: 20d, heal: everything}",
 			want:   "For a technical reason, North's statement that “release” is done was not recorded in time."},
 		{name: "late step", old: "observers: lake, p", new: "observers: un, p", script: "{at: 15d, do: release, by: north}, {at: 20d, confirm: release, by: lake}",
-			want: "done 17 March 2026, 2 days late; confirmed by Lake on 22 March 2026"},
+			want: "done 17 March 2026, 3 days late; confirmed by Lake on 22 March 2026"},
 	} {
 		src := strings.Replace(ceasefire, c.old, c.new, 1)
 		for _, step := range strings.SplitAfter(c.script, "}, ") {

@@ -34,10 +34,7 @@ func (w Words) Reason(plan string, r *terms.Reason) string {
 		}
 		return w.do(who, "has", "have") + " not consented."
 	case terms.ReasonWon:
-		if len(who) == 0 {
-			return "Nobody consented, but the rule was met."
-		}
-		return w.List(who) + " consented, and that was enough."
+		return w.won(w.book.Last(plan, who))
 	case terms.ReasonWithdrawn:
 		return w.ListAll(who) + " withdrew the plan."
 	}
@@ -85,71 +82,6 @@ func (w Words) citing(ids []string) string {
 		return ""
 	}
 	return ", citing " + w.Terms(ids)
-}
-
-// answersAgainst writes the grounds and comments of the capitals that object or hold back, and
-// returns who these are. Capitals that said the same share a sentence. A veto has its own reason.
-func (w Words) answersAgainst(v *terms.PlanView) (lines, named []string) {
-	var order []*answer
-	alike := map[string][]string{}
-	key := func(a *answer) string { return string(a.Verb) + w.because(nil, &a.Move, a.grounds) }
-	for _, id := range slices.Concat(v.Tally.Object, v.Tally.Absent) {
-		a := w.answers[v.ID][id]
-		if a == nil || a.Text == "" || a.Verb != terms.VerbSay && !slices.Contains(v.Tally.Object, id) ||
-			slices.ContainsFunc(v.Because, func(r terms.Reason) bool { return r.Facts != nil && r.Facts.Vetoed && r.Capitals[0] == id }) {
-			continue
-		}
-		k := key(a)
-		if alike[k] == nil {
-			order = append(order, a)
-		}
-		alike[k], named = append(alike[k], id), append(named, id)
-	}
-	return each(order, func(a *answer) string {
-		who := alike[key(a)]
-		if a.Verb == terms.VerbSay {
-			return sentence(w.do(who, "holds", "hold") + " back" + w.because(who, &a.Move, a.grounds))
-		}
-		return sentence(w.do(who, "objects", "object") + w.because(who, &a.Move, a.grounds))
-	}), named
-}
-
-// positionGroup is the capitals with one position in a vote.
-type positionGroup struct {
-	position, did string // "object", "objected"
-	capitals      []string
-	refuses       bool
-}
-
-// positions sorts the capitals of a tally. A capital that held back, or whose condition did not
-// hold, counts as absent in the vote, but it did answer.
-func (w Words) positions(plan string, t *terms.Tally, unmet ...terms.ConditionalView) []positionGroup {
-	const holdsBack, conditional, silent = 3, 4, 5
-	groups := []positionGroup{{"consent", "consented", t.Consent, false}, {"object", "objected", t.Object, true}, {"abstain", "abstained", t.Abstain, false},
-		holdsBack: {"hold back", "held back", nil, true}, conditional: {"unmet condition", "set a condition that was not met", nil, false},
-		silent: {"no answer", "did not answer", nil, false}}
-	for _, id := range t.Absent {
-		i := silent
-		if a := w.answers[plan][id]; a != nil && a.Verb == terms.VerbSay {
-			i = holdsBack
-		} else if a != nil && a.If != nil || slices.ContainsFunc(unmet, func(c terms.ConditionalView) bool { return c.Capital == id }) {
-			i = conditional
-		}
-		groups[i].capitals = append(groups[i].capitals, id)
-	}
-	return slices.DeleteFunc(groups, func(g positionGroup) bool { return len(g.capitals) == 0 })
-}
-
-// tally writes one line for each position that capitals have: "consent (2): Kyiv and Moscow". If
-// more than maxNames capitals have a position, it writes only their number, unless they refuse.
-func (w Words) tally(plan string, t *terms.Tally, unmet ...terms.ConditionalView) []string {
-	return each(w.positions(plan, t, unmet...), func(g positionGroup) string {
-		line := fmt.Sprintf("%s (%d)", g.position, len(g.capitals))
-		if len(g.capitals) <= maxNames || g.refuses || w.verbose {
-			line += ": " + w.ListAll(g.capitals)
-		}
-		return line
-	})
 }
 
 // Refusal writes why a move was refused, without a full stop.
@@ -208,9 +140,10 @@ func (w Words) causeOfEnd(e *terms.Ending, extended bool) string {
 		return fmt.Sprintf("The count of violations reached %d.", e.Violations)
 	case terms.EndedUnextended:
 		var why []string
-		for i, who := range [][]string{e.Objected, e.Abstained, e.Silent} {
+		silent := slices.DeleteFunc(slices.Clone(e.Silent), w.book.WasHindered)
+		for i, who := range [][]string{e.Objected, e.Abstained, silent, without(e.Silent, silent)} {
 			if len(who) > 0 {
-				why = append(why, w.ListAll(who)+[]string{" objected", " abstained", " did not answer"}[i])
+				why = append(why, w.ListAll(who)+[]string{" objected", " abstained", " did not answer", " had no answer on record"}[i])
 			}
 		}
 		if len(why) == 0 {

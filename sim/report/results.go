@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -26,8 +27,8 @@ func (p *page) result(s sim.Status, line string) {
 
 // results writes the results of the expectations and the checks. It leaves out those about machines
 // if run.NoMachines is true. A summary leaves out those that held, and has the causes instead.
-func (p *page) results(run *Run, summary bool) {
-	d := diagnose(run)
+func (p *page) results(d *diagnosis, summary bool) {
+	run := d.run
 	var held, checks []string
 	expectations := 0
 	for _, f := range run.findings() {
@@ -59,6 +60,7 @@ func (p *page) results(run *Run, summary bool) {
 		held = append(held, text.Count(len(checks), "check"))
 	}
 	switch {
+	case summary && d.isHarmless(): // the last line says so
 	case summary:
 		p.causes(run, "  ", besides(d.technical, p.named))
 	case len(held) == 0:
@@ -103,15 +105,20 @@ func (p *page) causes(run *Run, indent string, all []cause) {
 
 // verdict writes in one line how the run ended: "held  one-month-truce: truce in force; 1 of 1
 // expectations held". If there are no expectations, it writes "played" instead of "held". It names
-// the scenario and its plans by their ids.
-func (p *page) verdict(run *Run) {
+// the scenario and its plans by their ids. d is nil if the run has no report.
+func (p *page) verdict(run *Run, d *diagnosis) {
 	var parts []string
 	if r := run.Report; r == nil {
 		parts = []string{notFinished + firstLines(run.Err.Error(), 1)}
 	} else {
 		for i := range r.Plans {
 			state, _, _ := p.words.State(&r.Plans[i])
-			parts = append(parts, r.Plans[i].ID+" "+strings.ToLower(state))
+			parts = append(parts, r.Plans[i].ID+" "+only(isOver(r.Plans[i].Agreement), "adopted, then ")+strings.ToLower(state)+
+				only(d.plans[i].cause == account.Fault, ", because of a technical fault"))
+		}
+		if d.isHarmless() {
+			n := len(d.heldByFaults())
+			parts = append(parts, "faults decided no outcome"+only(n > 0, ", only "+text.Count(n, "expectation")))
 		}
 		if all := run.findings(); len(all) > 0 {
 			held := slices.DeleteFunc(slices.Clone(all), func(f finding) bool { return !f.Held })

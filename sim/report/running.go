@@ -9,13 +9,19 @@ import (
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
-// WritePlans writes the plans and the pledges of a running conference for a person to read. It
-// names plans by their ids. It returns only errors of w.
+// WritePlans is [Words.WritePlans] without the record. It cannot tell a consent from a silence that
+// has counted as one, and names neither.
 func WritePlans(w io.Writer, charter *terms.Charter, plans []terms.PlanView, pledges []terms.PledgeView, o Options) error {
-	p := newPage(o, wordsForCommands(charter))
+	return WordsForCommands(charter).WritePlans(w, plans, pledges, o)
+}
+
+// WritePlans writes the plans and the pledges of a running conference for a person to read. The Words
+// should have taken its record. It returns only errors of out.
+func (w Words) WritePlans(out io.Writer, plans []terms.PlanView, pledges []terms.PledgeView, o Options) error {
+	p, charter := newPage(o, w), w.charter
 	for i := range plans {
 		plan := p.words.Ending(&plans[i])
-		if plans[i].Agreement != nil { // say also how the vote ended
+		if a := plans[i].Agreement; a != nil && !isOver(a) { // say also how the vote ended
 			plan.Text = fmt.Sprintf("%s: ADOPTED, %s.", plan.Title, plan.State)
 		}
 		p.plan(&plan)
@@ -27,22 +33,25 @@ func WritePlans(w io.Writer, charter *terms.Charter, plans []terms.PlanView, ple
 	if charter.Zone != 0 && len(plans) > 0 {
 		p.line(text.Faint, politics, "All times are in "+charter.Zone.String()+".")
 	}
-	return p.writeTo(w)
+	return p.writeTo(out)
+}
+
+// PlanJSON is [Words.PlanJSON] without the record: see [WritePlans].
+func PlanJSON(charter *terms.Charter, v *terms.PlanView) any {
+	return WordsForCommands(charter).PlanJSON(v)
 }
 
 // PlanJSON returns a plan of a running conference for encoding/json, as in a run's JSON.
-func PlanJSON(charter *terms.Charter, v *terms.PlanView) any {
-	return planObject(wordsForCommands(charter), v)
-}
+func (w Words) PlanJSON(v *terms.PlanView) any { return planObject(w, v) }
 
 // Noun names a move for a sentence: "Kyiv's consent to truce".
 func Noun(charter *terms.Charter, m *terms.Move) string {
-	return wordsForCommands(charter).ownedMove(m)
+	return WordsForCommands(charter).ownedMove(m)
 }
 
 // Events describes each event in one line.
 func Events(charter *terms.Charter, events []terms.Event) []string {
-	t := NewTimeline(wordsForCommands(charter))
+	t := NewTimeline(WordsForCommands(charter))
 	var lines []string
 	for i := range events {
 		_, line := t.event(&events[i])
@@ -54,9 +63,10 @@ func Events(charter *terms.Charter, events []terms.Event) []string {
 // RecordWriter returns a function that writes one move of a running conference for a person to
 // read, with its number in the record, its scenario time and what followed from it.
 func RecordWriter(w io.Writer, charter *terms.Charter, o Options) func(*terms.Entry) error {
-	t := NewTimeline(wordsForCommands(charter))
+	t := NewTimeline(WordsForCommands(charter))
 	return func(e *terms.Entry) error {
 		t.Learn(&e.Move)
+		t.book.Take(e)
 		p, look := newPage(o, t.Words), text.Plain
 		var lines []Line
 		if e.Result.Refused {

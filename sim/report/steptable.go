@@ -94,7 +94,7 @@ func (w Words) doneState(x *terms.StepView) string {
 	switch {
 	case done == 0: // an older version of Parley has sent no facts
 	case x.Due != 0 && done > x.Due:
-		state += " " + w.Date(done) + ", " + roughly(done.Sub(x.Due)) + " late"
+		state += " " + w.Date(done) + ", " + roughly(w.Lateness(x.Due, done)) + " late"
 	case x.Due != 0 && x.Since > x.Due:
 		state += " " + w.Date(done) + ", in time"
 	default:

@@ -113,7 +113,7 @@ func talksOf(run *Run, plans []bargained, withMap bool) (all []Talks) {
 		if b.by == nobody {
 			continue
 		}
-		w := run.words().after(run.Report.Record)
+		w := run.words().after(run.Report.Record, nil)
 		t := Talks{Plan: b.Plan, Heading: "How they bargained over " + w.Plan(b.Plan), Versions: w.versionTable(b.Talks)}
 		for _, x := range b.Impasses {
 			t.Notes = append(t.Notes, sentence(w.impasse(x.By, x.Terms)))

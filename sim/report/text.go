@@ -56,12 +56,14 @@ func (p *page) writeTo(w io.Writer) error {
 // each thing once.
 func Text(w io.Writer, run *Run, o Options) error {
 	p := newPage(o, run.words())
+	var d *diagnosis
 	if run.Report != nil {
+		d = diagnose(run)
 		p.head(run)
 		p.timeline(run)
 		p.talks(run)
 		p.section("What was agreed")
-		for _, plan := range Plans(run) {
+		for _, plan := range run.shown(d.plans) {
 			p.plan(&plan)
 		}
 		if len(run.Report.Plans) == 0 {
@@ -85,29 +87,31 @@ func Text(w io.Writer, run *Run, o Options) error {
 		switch {
 		case run.NoMachines && len(run.findings()) > 0:
 			p.section("What was expected")
-			p.results(run, false)
+			p.results(d, false)
 		case !run.NoMachines && (run.Verbose || !held): // else the last line says it all
 			p.section("What was expected and checked")
-			p.results(run, false)
+			p.results(d, false)
 		}
 		if run.NoMachines && held {
 			return p.writeTo(w)
 		}
 		p.Blank()
 	}
-	p.verdict(run)
+	p.verdict(run, d)
 	return p.writeTo(w)
 }
 
 // Summary writes in one line how a run ended. Above this line, it writes the expectations and
 // checks that did not hold, unless run.NoMachines leaves them out, each with its causes. It names
-// every technical cause, also if all held.
+// every technical cause that may have decided an outcome, also if all held.
 func Summary(w io.Writer, run *Run, o Options) error {
 	p := newPage(o, run.words())
+	var d *diagnosis
 	if run.Report != nil {
-		p.results(run, true)
+		d = diagnose(run)
+		p.results(d, true)
 	}
-	p.verdict(run)
+	p.verdict(run, d)
 	return p.writeTo(w)
 }
 

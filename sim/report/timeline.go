@@ -7,6 +7,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -79,7 +80,7 @@ type Timeline struct {
 
 // NewTimeline returns the timeline of a conference before anything has happened.
 func NewTimeline(w Words) *Timeline {
-	w.memory = newMemory()
+	w.memory = newMemory(w.charter)
 	return &Timeline{Words: w, adopted: map[string]bool{}, programs: map[string]bool{}, explained: map[string]bool{}, streaks: map[duty]streak{}}
 }
 
@@ -87,6 +88,7 @@ func NewTimeline(w Words) *Timeline {
 func timelineOf(run *Run) *Timeline {
 	t := NewTimeline(run.words())
 	t.noMachines = run.NoMachines
+	t.book.Know(account.RunOf(run.Scenario, run.Report))
 	for _, p := range run.Report.Programs {
 		t.programs[p.Capital] = true
 	}
@@ -157,6 +159,9 @@ func (t *Timeline) Together(items []sim.Item) []Step {
 // steps describes items in words. The items must be the same move by several capitals, or a single
 // item of any kind. Deadlines that passed before a move get steps of their own.
 func (t *Timeline) steps(items []sim.Item) []Step {
+	for i := range items {
+		t.follow(&items[i])
+	}
 	it := &items[len(items)-1]
 	s := Step{At: it.At, Machine: true, Look: text.Unsure}
 	switch it.Kind {
@@ -195,6 +200,10 @@ func (t *Timeline) steps(items []sim.Item) []Step {
 			s.Text = fmt.Sprintf("%s cannot know whether %s %s is recorded: %s", t.Name(m.Capital), t.its([]string{m.Capital}), t.noun(&m.Move, t.plan), it.Text)
 		} else {
 			s.Text = t.Whose(m.Capital) + " " + t.noun(&m.Move, t.plan) + " cannot be recorded yet: " + it.Text
+		}
+	case sim.ItemDropped:
+		if m := it.Move; m != nil {
+			s.Text = t.ownedMove(&m.Move) + " is due, but its machine is down. It is dropped: after a restart, its policy takes its time to answer anew"
 		}
 	case sim.ItemProgram:
 		s.Look, s.Text = text.Bad, fmt.Sprintf("%s program has failed, so the run ends here: %s", t.Whose(it.Capital), it.Text)

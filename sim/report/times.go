@@ -68,6 +68,15 @@ func (w Words) heading(at terms.Instant) string {
 // Span writes a duration: "1 day and 12 hours".
 func Span(d terms.Duration) string { return text.Unbroken(d.Words()) }
 
+// Lateness returns how long after a deadline something happened. From a day on, it counts the days
+// between the two dates as they are written: what is due by 14 March and done on 17 March is three days late.
+func (w Words) Lateness(deadline, at terms.Instant) terms.Duration {
+	if late := at.Sub(deadline); late < terms.Day {
+		return late
+	}
+	return terms.Duration(w.Day(at)-w.Day(deadline-1)) * terms.Day
+}
+
 // roughly writes only the largest unit of a duration: "1 day".
 func roughly(d terms.Duration) string {
 	for _, unit := range []terms.Duration{terms.Day, terms.Hour, terms.Minute} {

@@ -10,31 +10,32 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // Words writes capitals, plans, terms, rules, times and reasons for a person to read. It writes
 // every sentence from data, and never reads or edits one. Copies of a Words share what it learns.
 type Words struct {
-	charter  *terms.Charter          // the capitals, terms and procedures of the conference
-	scenario *scenarios.Scenario     // has the limits of the capitals; nil if they are not known
-	plans    map[string]*terms.Draft // the title, terms and steps of each known plan, by the plan's id
-	dating   scenarios.Dating        // how times are written
-	ids      bool                    // name plans by their ids, for somebody who types commands
-	verbose  bool                    // leave out nothing: List names all capitals, however many they are
-	latest   int                     // if not 0: only this many violations and accusations are listed, the latest ones
-	votes    map[string]*vote        // by plan
+	charter  *terms.Charter                  // the capitals, terms and procedures of the conference
+	scenario *scenarios.Scenario             // has the limits of the capitals; nil if they are not known
+	plans    map[string]*terms.Draft         // the title, terms and steps of each known plan, by the plan's id
+	dating   scenarios.Dating                // how times are written
+	ids      bool                            // name plans by their ids, for somebody who types commands
+	verbose  bool                            // leave out nothing: List names all capitals, however many they are
+	latest   int                             // if not 0: only this many violations and accusations are listed, the latest ones
+	omitted  func(plan, capital string) bool // see Omitting; can be nil
 	memory
 }
 
 // WordsOf returns the [Words] for a running conference. They write the id of a plan instead of its
 // title until Take or Learn gets the move that proposes the plan.
 func WordsOf(charter *terms.Charter) Words {
-	return Words{charter: charter, plans: map[string]*terms.Draft{}, votes: map[string]*vote{}, dating: scenarios.Dates, memory: newMemory()}
+	return Words{charter: charter, plans: map[string]*terms.Draft{}, dating: scenarios.Dates, memory: newMemory(charter)}
 }
 
-// wordsForCommands returns the Words for somebody who types commands, and so needs ids of plans.
-func wordsForCommands(charter *terms.Charter) Words {
+// WordsForCommands returns the Words for somebody who types commands, and so needs ids of plans.
+func WordsForCommands(charter *terms.Charter) Words {
 	w := WordsOf(charter)
 	w.ids = true
 	return w
@@ -50,13 +51,28 @@ func WordsIn(s *scenarios.Scenario) Words {
 	return w
 }
 
-// WordsFor returns the [Words] for the end of a run: they have taken its whole record.
-func WordsFor(r *sim.Report) Words { return WordsIn(r.Scenario).after(r.Record) }
+// WordsFor returns the [Words] for the end of a run: they have taken its whole record, and know its faults.
+func WordsFor(r *sim.Report) Words { return WordsIn(r.Scenario).atEnd(r, account.RunOf(r.Scenario, r)) }
 
-func (w Words) after(record []terms.Entry) Words {
+func (w Words) atEnd(r *sim.Report, known *account.Run) Words {
+	w.after(r.Record, known).book.End(r.EndedAt)
+	return w
+}
+
+func (w Words) after(record []terms.Entry, known *account.Run) Words {
+	w.book.Know(known)
 	for i := range record {
 		w.Take(&record[i])
 	}
+	return w
+}
+
+// Book returns the account that the Words word. It is for Parley's own packages, and can change in any release.
+func (w Words) Book() *account.Book { return w.book }
+
+// Omitting returns Words that do not name some of the consents to adopted plans, such as those that a signature does not prove.
+func (w Words) Omitting(consent func(plan, capital string) bool) Words {
+	w.omitted = consent
 	return w
 }
 

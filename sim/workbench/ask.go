@@ -16,6 +16,7 @@ import (
 	"github.com/parley-sim/parley/sim/analysis/deals"
 	"github.com/parley-sim/parley/sim/analysis/power"
 	"github.com/parley-sim/parley/sim/analysis/why"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/network"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/chart"
@@ -316,6 +317,8 @@ func (e *Engine) run(ctx context.Context, q *question) (*Run, error) {
 		return nil, err
 	}
 	end := after(q.s, run.Report)
+	end.words.Book().Know(account.RunOf(q.s, run.Report))
+	end.words.Book().End(run.Report.EndedAt)
 	if end.plan = expected.plan; q.s.Plan(q.Plan) != nil {
 		end.plan = q.Plan
 	}
@@ -326,19 +329,18 @@ func (e *Engine) run(ctx context.Context, q *question) (*Run, error) {
 	}
 	r.Moments = end.moments(q.s)
 	m := &r.Moments[len(r.Moments)-1]
-	unrecorded := unrecordedMoves(run.Report, end.plan)
+	if a.Version == 0 {
+		a.ID, a.Outcome = end.plan, terms.Open
+	}
+	told, recorded := end.words.Book().Plan(&a), end.Recorded(&a)
 	switch {
 	case len(run.Report.Voteless) > 0 && a.DecidedAt == 0:
-		m.Headline, m.Badge, m.BadgeSymbol, m.Reason = "Too few machines to decide.", "UNKNOWN", Open, "The machines that can vote are no majority, so they have no leader."
-		if unrecorded != nil {
-			m.Reason += " " + end.words.Reason(end.plan, unrecorded)
-		}
+		m.Headline, m.Badge, m.BadgeSymbol = "Too few machines to decide.", "UNKNOWN", Open
+		m.Reason = text.OneLine("The machines that can vote are no majority, so they have no leader. " + strings.Join(end.words.Hindrances(told), " "))
 	case run.Report.NoQuorum && a.DecidedAt == 0:
 		m.Headline, m.Badge, m.BadgeSymbol, m.Reason = "Too few machines are connected.", "UNKNOWN", Open, end.repairs(run.Events)
-	case unrecorded != nil && a.DecidedAt == 0: // such a capital has answered, so its silence must not be the headline
-		m.Headline, m.Badge, m.BadgeSymbol, m.Reason = "With these machines: no decision.", "UNKNOWN", Open, end.words.Reason(end.plan, unrecorded)
-	case unrecorded != nil:
-		m.Headline, m.Reason = "With these machines: moves are missing.", end.words.Reason(end.plan, unrecorded)
+	case told.Cause == account.Fault:
+		m.Headline, m.Badge, m.BadgeSymbol, m.Reason = recorded.Headline, recorded.Badge, recorded.BadgeSymbol, recorded.Reason
 	default:
 		m.Headline = "With these machines: " + m.Headline
 	}
@@ -351,8 +353,9 @@ func (e *Engine) run(ctx context.Context, q *question) (*Run, error) {
 	last.Headline, last.Reason, r.Board = m.Headline, m.Reason, shown
 	for _, parties := range [][]Party{m.Parties, last.Heads} {
 		for i, p := range parties {
-			if unrecorded != nil && p.Symbol == None && slices.Contains(unrecorded.Capitals, p.ID) {
-				parties[i].Word = "not recorded"
+			if j := slices.IndexFunc(recorded.Parties, func(card Party) bool { return card.ID == p.ID && card.Fault != "" }); j >= 0 {
+				card := recorded.Parties[j]
+				parties[i].Word, parties[i].Symbol, parties[i].Detail, parties[i].Why = card.Word, card.Symbol, card.Fault, ""
 			}
 		}
 	}
@@ -362,18 +365,6 @@ func (e *Engine) run(ctx context.Context, q *question) (*Run, error) {
 		}
 	}
 	return r, nil
-}
-
-// unrecordedMoves returns the reason which says whose moves on a plan could not be recorded, or nil.
-func unrecordedMoves(r *sim.Report, plan string) *terms.Reason {
-	for _, p := range r.Plans {
-		for i, why := range p.Because {
-			if p.ID == plan && why.Kind == terms.ReasonNoQuorum {
-				return &p.Because[i]
-			}
-		}
-	}
-	return nil
 }
 
 // repairs says what to repair, so that a majority of the machines is connected again.

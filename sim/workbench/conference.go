@@ -37,7 +37,7 @@ func NewConference(s *scenarios.Scenario) *Conference {
 }
 
 // KnowOnlyRecord tells the conference that a party may have given an answer that was never recorded,
-// so that it does not say "did not answer".
+// so that [Conference.Moment] does not say "did not answer".
 func (c *Conference) KnowOnlyRecord() { c.book.RecordOnly = true }
 
 // Learn tells the conference which moves of a run policies and programs made, so that it words them

@@ -19,6 +19,7 @@ const (
 	Yes    Symbol = "yes"    // drawn as ✓
 	No     Symbol = "no"     // drawn as ✕
 	Unsure Symbol = "unsure" // drawn as …, for an answer that is neither yes nor no
+	Fault  Symbol = "fault"  // drawn as !, for an answer that a fault has kept out
 	None   Symbol = "none"   // nothing is drawn
 	Open   Symbol = "open"   // drawn as …, for the badge of a plan that is not decided, or of an agreement that has expired
 )
@@ -63,6 +64,7 @@ type Party struct {
 
 	Detail    string `json:"detail,omitempty"`    // what follows the word, such as the articles or the condition
 	Simulated bool   `json:"simulated,omitempty"` // nobody has said this answer: Parley computed it
+	Fault     string `json:"fault,omitempty"`     // what a technical fault did to the capital
 
 	reason string // like Why, but also set if the points show the reason
 	term   string // the term that is the reason; "" if this is not known

@@ -21,10 +21,15 @@ import (
 func (c *Conference) Moment(plan string, ended bool) Moment {
 	m := c.standing(plan, ended)
 	if v, proposed := c.State.Plan(plan); proposed {
-		tests := feasible.TestsByTerm(c.s)
-		m.Text = slices.DeleteFunc(Rows(c.s, v.Terms), func(r Row) bool { return r.Now == "" && len(feasible.Named(tests[r.Term])) == 0 })
+		m.Text = c.rows(&v)
 	}
 	return m
+}
+
+// rows returns the terms that a plan sets, or on which a party has limits.
+func (c *Conference) rows(v *terms.PlanView) []Row {
+	tests := feasible.TestsByTerm(c.s)
+	return slices.DeleteFunc(Rows(c.s, v.Terms), func(r Row) bool { return r.Now == "" && len(feasible.Named(tests[r.Term])) == 0 })
 }
 
 // standing is Moment without the text.

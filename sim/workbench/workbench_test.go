@@ -121,8 +121,8 @@ func TestMachines(t *testing.T) {
 		t.Errorf("with too few machines: got %v, want the badge UNKNOWN, the headline “Too few machines are connected.” and a reason that says to start South and Harbour", few)
 	}
 	for _, party := range few["parties"].([]any) {
-		if p := party.(object); p["id"] != "north" && p["word"] != "would not answer" {
-			t.Errorf("with too few machines, the answer of %v is %q, want \"would not answer\"", p["name"], p["word"])
+		if p := party.(object); p["id"] != "north" && p["word"] != "kept out by a fault" {
+			t.Errorf("with too few machines, the answer of %v is %q, want \"kept out by a fault\"", p["name"], p["word"])
 		}
 	}
 }
@@ -132,8 +132,8 @@ func TestMachines(t *testing.T) {
 func TestOtherStatus(t *testing.T) {
 	text := strings.Replace(talks, "size: 500}", "size: 500}, collapses_after: 1", 1) + "  - {at: 2d, crash: b}\n  - {at: 3d, report: shots, of: x, against: a, by: b}\n"
 	got := ask(t, newEngine(), "run", object{"text": text})
-	if end := lastMoment(got); end["headline"] != "With these machines: No known objection. It would be adopted." || end["badge"] != "WOULD BE ADOPTED" {
-		t.Errorf("got the error %v and the end %v, want the badge WOULD BE ADOPTED and the headline “With these machines: No known objection. It would be adopted.”", got["error"], end)
+	if end := lastMoment(got); end["headline"] != "Adopted. A technical fault held up B's report." || end["badge"] != "ADOPTED" {
+		t.Errorf("got the error %v and the end %v, want the badge ADOPTED and a headline that names the fault", got["error"], end)
 	}
 }
 

@@ -25,7 +25,7 @@ func (p *Proof) describeText(g *page, t *Text) {
 	view.ID, view.Terms = Label(view.ID), nil // a mark must not get into an article that names a capital
 	view.Agreement = withExcerpts(*view.Agreement)
 	var b strings.Builder
-	_ = report.WritePlans(&b, charter, []terms.PlanView{view}, nil, g.style) // a Builder does not fail
+	_ = p.wordsAtEnd(charter, Label).WritePlans(&b, []terms.PlanView{view}, nil, g.style) // a Builder does not fail
 	g.Line(strings.TrimSuffix(b.String(), "\n"))
 	for _, s := range p.conductText(report.WordsOf(charter), t) {
 		g.add(inner+inner, "%s", s)
@@ -61,20 +61,31 @@ func findingText(w report.Words, t *Text) (sentences []string) {
 	return sentences
 }
 
-// provedView returns the plan without the parts of its tally that the signatures contradict. The rules count
-// silence and given keys as consent, and a capital as absent whose answer did not count.
+// provedView returns the plan without what only the absence of a move supports.
 func (p *Proof) provedView(t *Text) terms.PlanView {
 	view := *t.view
 	view.Agreement, _ = p.provedAgreement(t)
 	view.Title = ""
-	if slices.ContainsFunc(view.Tally.Consent, func(id string) bool { return !slices.Contains(t.Signed, id) }) {
-		view.Tally.Consent = nil
-	}
-	view.Tally.Absent = slices.DeleteFunc(slices.Clone(view.Tally.Absent), func(id string) bool {
-		return slices.ContainsFunc(slices.Concat(t.Conditions, t.Removed), func(a Act) bool { return a.Capital == id })
-	})
 	return view
 }
+
+// wordsAtEnd returns Words that have the account of the whole record, with each plan under the id
+// that label gives it. They know no comment of a move, and name no consent that is not proved.
+func (p *Proof) wordsAtEnd(charter *terms.Charter, label func(string) string) report.Words {
+	w := report.WordsForCommands(charter).Omitting(func(plan, capital string) bool {
+		return slices.ContainsFunc(p.Agreed, func(t Text) bool { return label(t.Plan) == plan && !slices.Contains(t.Signed, capital) })
+	})
+	for _, e := range p.backup.Entries() {
+		e.Move.Plan, e.Move.Text, e.Result.Events = label(e.Move.Plan), "", slices.Clone(e.Result.Events)
+		for i := range e.Result.Events {
+			e.Result.Events[i].Plan = label(e.Result.Events[i].Plan)
+		}
+		w.Book().Take(&e)
+	}
+	return w
+}
+
+func asItIs(id string) string { return id }
 
 func (p *Proof) describeStages(g *page, t *Text) {
 	procedure := p.backup.State.Charter().Procedure(t.view.Procedure)
@@ -202,7 +213,7 @@ func (p *Proof) describeVouches(g *page, t *Text) {
 		g.add(inner, "No capital vouches for the record up to move %d, so an answer before it could be missing.", t.AdoptedBy)
 		return
 	}
-	unheard := slices.DeleteFunc(slices.Concat(t.Silent, p.provedView(t).Tally.Absent), func(id string) bool { return slices.Contains(t.Vouching, id) })
+	unheard := slices.DeleteFunc(slices.Clone(t.unanswered), func(id string) bool { return slices.Contains(t.Vouching, id) })
 	if len(unheard) > 0 {
 		g.add(inner, "An answer of %s could be missing: only a capital's own vouch shows that it gave none.", w.Amid(slices.Compact(slices.Sorted(slices.Values(unheard)))))
 	}

@@ -41,10 +41,10 @@ func Of(b *record.Backup) *Proof {
 	p := &Proof{Agreed: []Text{}, Changes: []Change{}, Unvouched: []Span{}, backup: b}
 	p.followKeys()
 	p.findUnvouched()
-	votes := p.followVotes()
+	votes, words := p.followVotes(), p.wordsAtEnd(b.State.Charter(), asItIs)
 	for _, plan := range b.State.Plans() {
 		if plan.Outcome == terms.Adopted {
-			t := p.text(votes.all[plan.ID], &plan)
+			t := p.text(votes.all[plan.ID], &plan, words)
 			t.EarlierNoes = p.earlierNoes(&t, votes.noes)
 			t.RefusedNoes = p.refusedNoes(&t, votes.refused)
 			p.Agreed = append(p.Agreed, t)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/report"
 )
 
 // Text is an adopted plan, and what became of it.
@@ -43,6 +44,8 @@ type Text struct {
 	// The capitals that vouch for the record up to the adoption, and those in whose names only a given key does.
 	Vouching      []string `json:"adoption_vouched_by"`
 	GivenVouching []string `json:"adoption_vouched_by_given_key"`
+
+	unanswered []string // whose answer the record lacks, although a stage asked them
 
 	view    *terms.PlanView
 	vote    *vote
@@ -84,7 +87,7 @@ func addOwn(list *[]Act, a Act) {
 }
 
 // text finds who has signed what about an adopted plan.
-func (p *Proof) text(v *vote, plan *terms.PlanView) Text {
+func (p *Proof) text(v *vote, plan *terms.PlanView, words report.Words) Text {
 	t := Text{Plan: plan.ID, Version: plan.Version, Terms: plan.Terms, Proposed: v.proposed, AdoptedBy: v.adoptedBy, view: plan, vote: v,
 		AdoptedAt: plan.DecidedAt, Status: plan.Agreement.Status, Until: plan.Agreement.Until, Bound: append([]string{}, plan.Agreement.Bound...)}
 	for _, list := range []*[]string{&t.Signed, &t.Unproven, &t.Silent, &t.InNamesOf, &t.Vouching, &t.GivenVouching} {
@@ -94,7 +97,8 @@ func (p *Proof) text(v *vote, plan *terms.PlanView) Text {
 		*list = []Act{}
 	}
 	t.denials = untakenDenials(plan, p.backup.Entries(), func(e *terms.Entry) bool { return p.act(e).GivenBy == nil })
-	counted := p.readStages(&t)
+	p.readStages(&t)
+	counted := p.readAnswers(&t, words)
 	for i := range p.Capitals {
 		c := &p.Capitals[i]
 		consent, counts := counted[c.ID]
@@ -143,10 +147,8 @@ func (c *Capital) covers(made *terms.Entry) bool {
 	return m.Capital == c.ID && m.Vouch != nil && c.VouchesUpTo > 0 && c.givenAt(made.Result.Sequence) == nil
 }
 
-// readStages fills in the stages, conditions and objections. For each capital that counted as
-// consenting to the adopted version, it returns the move with that consent, or nil for silence.
-func (p *Proof) readStages(t *Text) map[string]*terms.Entry {
-	counted := map[string]*terms.Entry{}
+// readStages fills in the stages, and the objections that stood when they were passed.
+func (p *Proof) readStages(t *Text) {
 	procedure := p.backup.State.Charter().Procedure(t.view.Procedure)
 	for i, x := range t.vote.passed {
 		tally := x.event.Tally
@@ -156,22 +158,35 @@ func (p *Proof) readStages(t *Text) map[string]*terms.Entry {
 				addOwn(&t.Objected, p.act(answer))
 			}
 		}
-		if x.event.Version != t.Version {
-			continue
-		}
-		for _, id := range slices.Concat(tally.Consent, tally.Absent) {
-			answer, consents := x.answers[id], slices.Contains(tally.Consent, id)
-			if consents && (answer != nil || counted[id] == nil) {
-				counted[id] = answer
+	}
+}
+
+// readAnswers fills in the conditions, from the account of the plan. For each capital that counted as
+// consenting to the adopted version, it returns the move with that consent, or nil for silence.
+func (p *Proof) readAnswers(t *Text, words report.Words) map[string]*terms.Entry {
+	counted, told := map[string]*terms.Entry{}, words.Book().Plan(t.view)
+	for _, stage := range told.Stages {
+		for _, a := range stage.Answers {
+			var move *terms.Entry
+			if a.Entry != nil {
+				move = &p.backup.Entries()[a.Entry.Result.Sequence-1] // with its comment
 			}
-			if answer != nil && p.act(answer).If != nil {
-				a := p.act(answer)
-				a.Unmet = !consents
-				addOwn(&t.Conditions, a)
+			switch {
+			case a.Counts == terms.Object || a.Counts == terms.Abstain:
+				delete(counted, a.Capital)
+			case a.Counts == terms.Consent && (a.IsMove() || counted[a.Capital] == nil):
+				counted[a.Capital] = move
+			}
+			if move != nil && p.act(move).If != nil {
+				act := p.act(move)
+				act.Unmet = a.Counts != terms.Consent
+				addOwn(&t.Conditions, act)
 			}
 		}
-		for _, id := range slices.Concat(tally.Object, tally.Abstain) {
-			delete(counted, id)
+	}
+	for _, a := range told.Answers {
+		if !a.IsMove() && a.Away == "" && counted[a.Capital] == nil {
+			t.unanswered = append(t.unanswered, a.Capital)
 		}
 	}
 	return counted

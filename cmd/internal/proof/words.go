@@ -60,7 +60,7 @@ func (p *Proof) Brief(o text.Options) string {
 		return slices.ContainsFunc(c.Keys, func(k Key) bool { return k.GivenBy != nil })
 	})
 	var b strings.Builder
-	_ = report.WritePlans(&b, charter, plans, p.backup.State.Pledges(), o) // a Builder does not fail
+	_ = p.wordsAtEnd(charter, asItIs).WritePlans(&b, plans, p.backup.State.Pledges(), o) // a Builder does not fail
 	g := p.newPage(o)
 	p.describeChanges(g)
 	g.add("", "%s", p.gaps())

@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/policy"
+	"github.com/parley-sim/parley/sim/report"
 	prose "github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -168,42 +168,25 @@ func (x *changeSearch) refuses(r *round, id string) bool {
 	return r.positionOf(id) == terms.Object || r.lastAnswerOf(id) == nil && len(policy.Assess(x.scenario, id, r.text).Needs) > 0
 }
 
-// silenced returns the voters without an answer that only the script plays, such as a kept program,
-// and that a fault kept from hearing of a vote. A run without faults cannot show their answer.
-func (x *changeSearch) silenced() (ids []string) {
-	for _, p := range x.scenario.Parties {
-		unheard := slices.ContainsFunc(x.base.Unheard, func(u sim.Unheard) bool { return u.Capital == p.Capital && u.Plan == x.view.ID })
-		unanswered := slices.ContainsFunc(x.rounds, func(r *round) bool {
-			return r.plan == x.view.ID && r.version == x.view.Version && slices.Contains(r.voters(), p.Capital) && r.lastAnswerOf(p.Capital) == nil
-		})
-		if p.Policy == nil && unheard && unanswered {
-			ids = append(ids, p.Capital)
-		}
+// withoutFaults words what the account says of faults. It returns "" if there is nothing to say.
+func (x *changeSearch) withoutFaults(told *account.Plan) string {
+	is, was := told.Faultless, x.view // the plan without faults, and with them
+	otherText := ""
+	if is != nil && account.OtherText(was, is) {
+		otherText = ", with another text"
 	}
-	return ids
-}
-
-// withoutFaults plays the scenario without its faults. text says what the faults changed, and
-// technical is true if they decided the outcome. text is empty if the script has no faults, or if
-// they did not decide the outcome and the answer leaves out machines.
-func (x *changeSearch) withoutFaults() (text string, technical bool) {
-	if !slices.ContainsFunc(x.scenario.Script, func(s scenarios.Step) bool { return s.Fault != nil }) {
-		return "", false
-	}
-	x.tried.Plays++
-	is, was := planOf(x.program.Play(x.options.Seed), x.view.ID), x.view // the plan without faults, and with them
-	technical = is.Outcome != was.Outcome || phaseOf(is) != phaseOf(was) || (is.Version > 0) != (was.Version > 0)
 	switch {
-	case technical && x.options.NoMachines:
-		return "The parties did not decide the outcome alone: there is a technical reason, too.", true
-	case technical:
-		return "The outcome has a technical reason. Without the faults of machines and lines, the plan would be: " + x.words.statusText(is) + ".", true
-	case x.options.NoMachines:
-		return "", false
+	case told.Cause == account.Fault && x.options.NoMachines:
+		return "The parties did not decide the outcome alone: there is a technical reason, too."
+	case told.Cause == account.Fault:
+		return report.Clean("A technical fault decided the outcome. " + strings.Join(x.words.Hindrances(told), " ") +
+			" Without the faults of machines and lines, the plan would be: " + x.words.statusText(is) + otherText + ".")
+	case x.options.NoMachines || is == nil:
+		return ""
 	}
-	text = "No technical fault decided the outcome: without the faults, it is the same."
-	if scripted := x.silenced(); len(scripted) > 0 {
-		text = "Without the faults, the outcome is the same. But only the script plays " + x.words.Amid(scripted) +
+	text := "No technical fault decided the outcome: without the faults, it is the same" + otherText + "."
+	if told.Cause == account.MaybeFault {
+		text = "Without the faults, the outcome is the same. But only the script plays " + x.words.Amid(x.silenced(told)) +
 			", so this does not show an answer that a fault may have prevented."
 	}
 	if late := was.DecidedAt.Sub(is.DecidedAt); late > 0 {
@@ -211,5 +194,15 @@ func (x *changeSearch) withoutFaults() (text string, technical bool) {
 	} else if was.Agreement != nil && was.Agreement.Since > is.Agreement.Since {
 		text += fmt.Sprintf(" The faults delayed the entry into force by %s.", was.Agreement.Since.Sub(is.Agreement.Since).Words())
 	}
-	return text, false
+	return text
+}
+
+// silenced returns the voters that only the script plays, and that a fault hindered before they made a move.
+func (x *changeSearch) silenced(told *account.Plan) (ids []string) {
+	for _, p := range x.scenario.Parties {
+		if p.Policy == nil && slices.ContainsFunc(told.Hindrances, func(h account.Hindrance) bool { return h.Move.Capital == p.Capital && h.Is != account.Lost }) {
+			ids = append(ids, p.Capital)
+		}
+	}
+	return ids
 }

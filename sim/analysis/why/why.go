@@ -10,6 +10,8 @@ import (
 
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/briefing"
 	"github.com/parley-sim/parley/sim/report"
 )
 
@@ -100,7 +102,11 @@ func explain(ctx context.Context, f *changeFinder, player Player) (*Answer, erro
 	if combined {
 		found = slices.Concat(found, alone.flips, time.flips)
 	}
-	faults, technical := x.withoutFaults()
+	told := report.WordsFor(f.base).Book().Plan(f.view)
+	if told.Faultless != nil {
+		x.tried.Plays++
+	}
+	faults, technical := x.withoutFaults(told), told.Cause == account.Fault
 	a := &Answer{Scenario: f.scenario.ID, Seed: o.Seed, Plan: f.view.ID, Title: f.view.Title, Ending: endingOf(f.view), Proposed: f.view.Version > 0,
 		Stage: f.view.Stage, Goal: f.goal, Causes: f.findCauses(), Facts: []Fact{}, Found: len(found)}
 	a.Status, a.Details = report.Clean(f.words.statusText(f.view)), report.Clean(cmp.Or(f.detailsText(), x.unansweredText()))
@@ -109,6 +115,10 @@ func explain(ctx context.Context, f *changeFinder, player Player) (*Answer, erro
 	}
 	a.Technical = technical || a.Unknown
 	a.Flips, err = x.listFlips(found, cmp.Or(o.Limit, DefaultLimit), a.Technical)
+	if technical { // whom to ask is of no use until the reader knows that nobody decided this
+		x.lead = []briefing.Line{{Text: faults}}
+		a.lead, faults = x.lead, ""
+	}
 	x.addProspect(a)
 	if err = cmp.Or(ctx.Err(), err); err != nil {
 		return nil, err

@@ -180,7 +180,7 @@ func TestIsolatedCapital(t *testing.T) {
 	if technical < 3 { // the cut lines, the consent that waits, and the restored lines
 		t.Errorf("got %d technical causes, want at least 3; all causes: %+v", technical, a.Causes)
 	}
-	if !hasFact(a, "The outcome has a technical reason") {
+	if !hasFact(a, "A technical fault decided the outcome") {
 		t.Errorf("facts = %+v, want one which says that the outcome has a technical reason", a.Facts)
 	}
 }

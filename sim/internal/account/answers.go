@@ -15,9 +15,12 @@ func (b *Book) Plan(v *terms.PlanView) *Plan {
 	vote := b.votes[v.ID]
 	switch {
 	case v.Version == 0:
-	case vote == nil || vote.version != v.Version:
+	case !vote.isAt(v):
 		vote = nil
 		p.Stages = []Stage{{Name: v.Stage, Answers: b.fromTally(v), Passed: v.Outcome == terms.Adopted}}
+		for i := range p.Stages[0].Answers {
+			b.hinder(&p.Stages[0].Answers[i], v.ID, &stage{version: v.Version, opened: v.Opened, closed: v.DecidedAt})
+		}
 		p.Answers = slices.Clone(p.Stages[0].Answers)
 	default:
 		p.Amendment = vote.amendment
@@ -29,6 +32,12 @@ func (b *Book) Plan(v *terms.PlanView) *Plan {
 	b.addHindrances(p, vote)
 	b.addCause(p)
 	return p
+}
+
+// isAt reports whether a vote has come as far as a plan. A cluster sends its plans and its record in
+// two answers, so one of them can be newer.
+func (v *vote) isAt(p *terms.PlanView) bool {
+	return v != nil && v.version == p.Version && v.present().name == p.Stage && v.decided == (p.Outcome != terms.Open)
 }
 
 // Closed returns the stage that an event of the record has closed.
@@ -43,6 +52,14 @@ func (b *Book) Closed(e *terms.Event) Stage {
 	return Stage{Name: e.Stage, Answers: b.fromTally(&terms.PlanView{Stage: e.Stage, Tally: *e.Tally})}
 }
 
+// Last returns the stage that has adopted a plan, which these capitals have won.
+func (b *Book) Last(plan string, winners []string) Stage {
+	if v := b.votes[plan]; v != nil && v.decided && v.present().end != nil {
+		return b.stage(plan, v.present(), nil)
+	}
+	return Stage{Answers: b.fromTally(&terms.PlanView{Tally: terms.Tally{Consent: winners}})}
+}
+
 // stage returns the answers in a stage. tally is that of the stage, if it is open.
 func (b *Book) stage(plan string, s *stage, tally *terms.Tally) Stage {
 	told, vetoes, away := Stage{Name: s.name}, b.votes[plan].vetoes, b.away
@@ -55,6 +72,9 @@ func (b *Book) stage(plan string, s *stage, tally *terms.Tally) Stage {
 	for i := range told.Answers {
 		a := &told.Answers[i]
 		a.Is, a.Entry = kindOf(a.Counts, s.moves[a.Capital], vetoes[a.Capital])
+		if a.Is == Silent && s.end == nil { // silence counts only at the close, so the book lacks this move yet
+			a.Is = Consented
+		}
 		a.By = b.machines.makerOf(a.Entry)
 		if !a.IsMove() {
 			a.HeldBack, a.Away = s.heldBack[a.Capital], away[a.Capital]
@@ -101,6 +121,11 @@ func (b *Book) counted(stage string, t *terms.Tally) (all []Answer) {
 	return all
 }
 
+// Extension returns the answers in an open vote on extending an agreement. Silence counts only when it closes.
+func (b *Book) Extension(t *terms.Tally) []Answer {
+	return b.fromTally(&terms.PlanView{Outcome: terms.Open, Tally: *t})
+}
+
 // fromTally returns the answers of a vote whose moves are not known.
 func (b *Book) fromTally(v *terms.PlanView) (all []Answer) {
 	conditional := slices.Clone(v.Conditional)
@@ -109,8 +134,7 @@ func (b *Book) fromTally(v *terms.PlanView) (all []Answer) {
 			conditional = append(conditional, r.Facts.Conditional...)
 		}
 	}
-	stage := b.stageNamed(v.Procedure, v.Stage)
-	maybeSilence := v.Outcome != terms.Open && (stage == nil || stage.Silence == terms.SilenceConsent)
+	maybeSilence := v.Outcome != terms.Open && b.mayCountSilence(v)
 	for _, a := range b.counted(v.Stage, &v.Tally) {
 		a.Is, _ = kindOf(a.Counts, nil, nil)
 		switch {
@@ -126,6 +150,15 @@ func (b *Book) fromTally(v *terms.PlanView) (all []Answer) {
 		all = append(all, a)
 	}
 	return all
+}
+
+// mayCountSilence reports whether the stage of a plan counts silence or, if it is not known, whether any does.
+func (b *Book) mayCountSilence(v *terms.PlanView) bool {
+	counts := func(s terms.Stage) bool { return s.Silence == terms.SilenceConsent }
+	if s := b.stageNamed(v.Procedure, v.Stage); s != nil {
+		return counts(*s)
+	}
+	return slices.ContainsFunc(b.charter.Procedures, func(p terms.Procedure) bool { return slices.ContainsFunc(p.Stages, counts) })
 }
 
 func (b *Book) stageNamed(procedure, name string) *terms.Stage {
@@ -201,21 +234,11 @@ func (b *Book) laterParties(p *Plan) map[string]bool {
 	return later
 }
 
-// Awaited returns those whose silence will count as consent when the time of an open vote ends, and
-// the others of whom it has no answer. Both are nil if the stage does not count silence.
-func (b *Book) Awaited(p *Plan) (counted, others []string) {
+// Awaited returns those whose silence will count as consent when the time of an open vote ends.
+func (b *Book) Awaited(p *Plan) []string {
 	stage := b.stageNamed(p.View.Procedure, p.View.Stage)
 	if p.View.Outcome != terms.Open || p.View.Closes == 0 || stage == nil || stage.Silence != terms.SilenceConsent {
-		return nil, nil
+		return nil
 	}
-	for _, a := range p.Present().Answers {
-		switch {
-		case a.IsMove():
-		case a.Away == "" && slices.Contains(stage.Members, a.Capital):
-			counted = append(counted, a.Capital)
-		default:
-			others = append(others, a.Capital)
-		}
-	}
-	return counted, others
+	return Who(p.Present().Answers, func(a Answer) bool { return !a.IsMove() && a.Away == "" && slices.Contains(stage.Members, a.Capital) })
 }

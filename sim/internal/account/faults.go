@@ -58,6 +58,12 @@ func (b *Book) Lose(m *terms.Move, at terms.Instant) {
 	b.machines.run.hold(heldMove{Move: *m, span: span{from: at}})
 }
 
+// WasHindered reports whether the machines have held back a move of a capital so far.
+func (b *Book) WasHindered(capital string) bool {
+	r := b.machines.run
+	return r != nil && slices.ContainsFunc(r.heldBy[capital], func(m heldMove) bool { return m.from <= b.now })
+}
+
 func (m *machines) makerOf(e *terms.Entry) Maker {
 	if m.run == nil || e == nil {
 		return ""
@@ -76,7 +82,7 @@ func (m *heldMove) missed(deadline terms.Instant) bool {
 // hinder adds to an answer what a fault did to it in a stage.
 func (b *Book) hinder(a *Answer, plan string, s *stage) {
 	end, last := b.now, b.now
-	if s.end != nil {
+	if s.closed != 0 {
 		end, last = s.closed, s.closed-1 // who is back only at the close had no time to answer
 	}
 	a.Fault = b.machines.lostAnswer(a.Capital, plan, end)

@@ -116,7 +116,8 @@ func (r *Run) takeFault(it *sim.Item) {
 func (r *Run) Faultless() *sim.Report { return r.faultless() }
 
 func (r *Run) playWithoutFaults() *sim.Report {
-	if !r.faulted || r.report.On == "" || len(sim.Programs(r.scenario)) > 0 {
+	hasFaults := slices.ContainsFunc(r.scenario.Script, func(x scenarios.Step) bool { return x.Fault != nil })
+	if !hasFaults || !r.faulted || r.report.On == "" || len(sim.Programs(r.scenario)) > 0 {
 		return nil
 	}
 	program, err := sim.Compile(r.scenario)

@@ -56,12 +56,8 @@ func (a *account) answerWords(m standing.Move) string {
 		words += ", if " + a.w.Condition(*m.Move.If)
 	}
 	words += only(len(m.Move.Citing) > 0, ", citing "+a.w.Terms(m.Move.Citing))
-	late := m.Move.Time.Sub(v.DecidedAt)
-	if m.Result.Code == terms.RefusedState && v.Outcome == terms.Lapsed && late > 0 {
-		if late >= terms.Day { // as a reader counts from the printed dates
-			late = terms.Duration(a.w.Day(m.Move.Time)-a.w.Day(v.DecidedAt)) * terms.Day
-		}
-		return words + ", " + roughly(late) + " late" + quote(m)
+	if m.Result.Code == terms.RefusedState && v.Outcome == terms.Lapsed && m.Move.Time > v.DecidedAt {
+		return words + ", " + roughly(a.w.Lateness(v.DecidedAt, m.Move.Time)) + " late (answers were due by " + a.w.Until(v.DecidedAt) + ")" + quote(m)
 	}
 	return words + quote(m) + a.notCounted(m)
 }

@@ -55,7 +55,7 @@ func TestWhatCouldPass(t *testing.T) {
 			"# A deal exists within these limits.", "| a | nothing | South |", "| b | 1 Guns: 40 or less · one change |"},
 		"a tie": {talksOf("north: {policy: {red_lines: [{watch: un}]}}, south: {policy: {red_lines: [{guns: 10}]}}, isle: {policy: consent}", "{yes: 2}", oneDraft), "Several texts are as near", "| 2 Watch | un | **joint or none, or as it is**", "| 1 Guns | 10 |"},
 		"a late yes": {talksOf("north: {}, south: {}", "unanimous", oneDraft+"  - {at: 1d, consent: a, by: north}\n  - {at: 7d, consent: a, by: south}\n"),
-			"# “a” has lapsed.", "South consented on day 8, two days late.", "!No answer", "!did not answer"},
+			"# “a” has lapsed.", "South consented on day 8, three days late (answers were due by day 5).", "!No answer", "!did not answer"},
 		"a policy was first": {talksOf("north: {policy: consent}, south: {policy: consent}", "unanimous", oneDraft+"  - {at: 1d, object: a, citing: watch, by: south}\n"),
 			"South objected on day 2", "On the moves that were made, it is rejected.", "!They have a deal", "!# “a” would be adopted"},
 		"a lifted objection": {talksOf("north: {policy: {needs: [{watch: un}]}}, south: {}", "unanimous", oneDraft+"  - {at: 1d, object: a, citing: watch, by: south}\n  - {at: 2d, lift: a, by: south}\n"),

@@ -1,6 +1,6 @@
 // Package standing says where each party stands on a draft, and whether the party said so or Parley
-// computed it. It reads the record that a run reports, so the two cannot disagree. The briefing, the
-// workbench and the page of a run all ask [Book.All].
+// computed it. It starts from the account of the plan, so it cannot disagree with a run. The briefing,
+// the workbench and the class all ask [Book.All].
 package standing
 
 import (
@@ -33,7 +33,6 @@ type Book struct {
 	RecordOnly bool
 
 	computed map[moveKey]bool // the moves of policies and programs; nil: all moves count as said
-	away     map[string]Kind  // who has left the talks, or is expelled
 	votes    map[string]*vote // by plan
 	papers   map[string]*Paper
 }
@@ -69,7 +68,7 @@ func New(s *scenarios.Scenario) *Book {
 	own := *s
 	valid := func(*terms.Submission, []byte) bool { return true } // signatures are not checked again
 	return &Book{Scenario: &own, File: s, State: terms.New(terms.Options{Verify: valid}), Words: report.WordsIn(&own),
-		away: map[string]Kind{}, votes: map[string]*vote{}, papers: map[string]*Paper{}}
+		votes: map[string]*vote{}, papers: map[string]*Paper{}}
 }
 
 // After returns the book at the end of a run.
@@ -140,8 +139,8 @@ func (b *Book) Take(e *terms.Entry) []terms.Event {
 	for ; len(events) > 0 && events[0].Time < m.Time; events = events[1:] { // deadlines before the move
 		b.takeEvent(&events[0])
 	}
-	if !e.Result.Refused {
-		b.takeMove(m)
+	if !e.Result.Refused && (m.Verb == terms.VerbPropose || m.Verb == terms.VerbAmend) {
+		b.begin(m)
 	}
 	if !m.Verb.HasNoCapital() && m.Verb != terms.VerbClock && !b.IsComputed(m) {
 		b.hear(e)
@@ -192,45 +191,9 @@ func (b *Book) keepPaper(m *terms.Move) {
 	}
 }
 
-func (b *Book) takeMove(m *terms.Move) {
-	plan := m.Plan
-	switch m.Verb {
-	case terms.VerbLeave:
-		b.away[m.Capital] = Left
-		return
-	case terms.VerbReturn:
-		delete(b.away, m.Capital)
-		return
-	case terms.VerbPropose, terms.VerbAmend:
-		b.begin(m)
-		if m.NoConsent {
-			return
-		}
-	case terms.VerbSay:
-		g := b.Words.Grounds(m)
-		if g == nil || b.votes[g.Plan] == nil || b.votes[g.Plan].version != g.Version {
-			return
-		}
-		plan = g.Plan
-	case terms.VerbConsent, terms.VerbObject, terms.VerbVeto, terms.VerbAbstain, terms.VerbLift:
-	default:
-		return
-	}
-	if v := b.votes[plan]; v != nil && !v.decided && m.Step+m.Incident == "" {
-		v.answers[m.Capital] = answer{m, v.stage, b.IsComputed(m) || b.IsWorking(plan)}
-		if m.Verb == terms.VerbVeto {
-			v.vetoes[m.Capital] = v.answers[m.Capital]
-		}
-	}
-}
-
-// begin starts the vote on the version that a move has made. Only vetoes outlast an amendment.
+// begin starts the vote on the version that a move has made.
 func (b *Book) begin(m *terms.Move) {
-	v := &vote{version: b.State.Version(m.Plan), counted: map[string]count{}, answers: map[string]answer{}, vetoes: map[string]answer{},
-		said: map[string]Move{}, joined: map[string]bool{}, assessed: map[string]policy.Assessment{}}
-	if old := b.votes[m.Plan]; old != nil && m.Verb == terms.VerbAmend {
-		v.vetoes = old.vetoes
-	}
+	v := &vote{version: b.State.Version(m.Plan), said: map[string]Move{}, assessed: map[string]policy.Assessment{}}
 	if m.Verb == terms.VerbPropose && !m.NoConsent && !b.IsComputed(m) {
 		v.author = m.Capital
 	}
@@ -243,21 +206,7 @@ func (b *Book) begin(m *terms.Move) {
 }
 
 func (b *Book) takeEvent(e *terms.Event) {
-	switch v := b.votes[e.Plan]; {
-	case e.Kind == terms.EventExpelled:
-		b.away[e.Capitals[0]] = Expelled
-	case e.Kind == terms.EventAdmitted:
-		delete(b.away, e.Capitals[0])
-	case v == nil:
-	case e.Kind == terms.EventJoined:
-		v.joined[e.Capitals[0]] = true
-	case e.Kind == terms.EventStagePassed:
-		b.count(e.Plan, e.Stage, e.Tally, true, e.Detail == string(terms.ClosedWon))
-		v.stage++
-	case e.Kind == terms.EventDecided:
-		if e.Detail != string(terms.Adopted) { // else its last stage is counted
-			b.count(e.Plan, e.Stage, e.Tally, false, false)
-		}
-		v.decided, v.adopted = true, e.Detail == string(terms.Adopted)
+	if v := b.votes[e.Plan]; v != nil && e.Kind == terms.EventDecided {
+		v.adopted = e.Detail == string(terms.Adopted)
 	}
 }

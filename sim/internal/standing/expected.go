@@ -5,6 +5,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/feasible"
 	"github.com/parley-sim/parley/sim/policy"
 )
@@ -70,16 +71,16 @@ func (b *Book) acceptance(party string, text []terms.Setting) (Kind, []string) {
 
 // IsSimulated reports whether the outcome of a plan rests on something that nobody has said.
 func (b *Book) IsSimulated(v *terms.PlanView) bool {
-	in := b.voteOn(v)
 	switch {
-	case in == nil || b.computed == nil:
+	case b.votes[v.ID] == nil || b.computed == nil:
 		return false
 	case b.IsWorking(v.ID) || b.papers[v.ID] != nil:
 		return true
 	case b.Unsaid != nil:
 		return b.Unsaid[v.ID]
 	case v.Outcome == terms.Adopted:
-		return in.simulated
+		isUnsaid := func(a account.Answer) bool { return a.Counts == terms.Consent && b.isUnsaid(v.ID, a) }
+		return slices.ContainsFunc(b.Account(v).Stages, func(s account.Stage) bool { return slices.ContainsFunc(s.Answers, isUnsaid) })
 	}
 	return slices.ContainsFunc(b.counted(v, false), func(x Standing) bool { return x.Needed && x.Computed })
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/policy"
 )
 
@@ -98,8 +99,7 @@ func (b *Book) asSaid(v *terms.PlanView, x Standing) Standing {
 
 // counted is like [Book.All], but has only what the vote counted.
 func (b *Book) counted(v *terms.PlanView, closed bool) (all []Standing) {
-	x := b.voteOn(v)
-	if x == nil {
+	if b.votes[v.ID] == nil {
 		return nil
 	}
 	closed = closed || v.Outcome != terms.Open
@@ -107,10 +107,18 @@ func (b *Book) counted(v *terms.PlanView, closed bool) (all []Standing) {
 	if closed {
 		later = b.Parties(v.Procedure, v.Terms)
 	}
+	told, answers := b.Account(v), map[string]account.Answer{}
+	for _, a := range told.Answers {
+		answers[a.Capital] = a
+	}
 	for i := range b.Scenario.Charter.Capitals {
 		id := b.Scenario.Charter.Capitals[i].ID
-		if _, asked := x.counted[id]; asked || slices.Contains(later, id) {
-			all = append(all, b.of(v, x, id, closed))
+		a, has := answers[id]
+		if !has {
+			a = account.Answer{Capital: id, Is: account.None}
+		}
+		if a.Stage != "" || slices.Contains(later, id) {
+			all = append(all, b.of(told, a, closed))
 		}
 	}
 	return all
@@ -131,8 +139,9 @@ func (b *Book) Parties(procedure string, text []terms.Setting) (ids []string) {
 	return ids
 }
 
-// of is the one function that says where a party stands on a proposed plan.
-func (b *Book) of(v *terms.PlanView, in *vote, party string, closed bool) Standing {
+// of adds to the recorded answer of a party whether the party said it, and what is assumed of the party.
+func (b *Book) of(told *account.Plan, a account.Answer, closed bool) Standing {
+	v, in, party := told.View, b.votes[told.View.ID], a.Capital
 	x := Standing{Party: party, Limits: b.Assess(v, party)}
 	x.Needed = v.Outcome != terms.Adopted && slices.ContainsFunc(v.Because, func(r terms.Reason) bool {
 		return (r.Kind == terms.ReasonVeto || r.Kind == terms.ReasonObjection || r.Kind == terms.ReasonMissing) && slices.Contains(r.Capitals, party)
@@ -141,75 +150,63 @@ func (b *Book) of(v *terms.PlanView, in *vote, party string, closed bool) Standi
 	if x.Is != 0 {
 		return x
 	}
-	c, asked := in.position(v, party)
-	a, verb := c.answer, terms.Verb("")
-	vetoes := slices.ContainsFunc(v.Vetoes, func(x terms.VetoView) bool { return x.Capital == party })
-	if vetoes && in.vetoes[party].computed && a.Move != nil && a.Verb == terms.VerbObject && !a.computed {
-		vetoes = false // what the party said goes before what its policy would do
-	} else if vetoes {
-		a = in.vetoes[party]
+	if a.Is == account.OnCondition && v.Outcome == terms.Adopted && a.Earlier != nil { // that position binds it
+		a = *a.Earlier
 	}
-	if a.Move != nil {
-		verb, x.Computed = a.Verb, a.computed
+	said, hasSaid := in.said[party]
+	hasSaid = hasSaid && !said.Result.Refused
+	x.Computed = b.isUnsaid(v.ID, a)
+	if a.Is == account.Vetoed && x.Computed && hasSaid && said.Move.Verb == terms.VerbObject {
+		a.Is, a.Entry, x.Computed = account.Objected, said.Entry, false // what the party said goes before what its policy would do
 	}
-	unsaid := b.isPlayed(party) || b.IsWorking(v.ID)
+	move := cmp.Or(a.Entry, &terms.Entry{}).Move
+	wasNotAwaited := slices.ContainsFunc(told.Stages, func(s account.Stage) bool { return s.Name == a.Stage && s.Early })
 	switch {
-	case in.joined[party] && c.Position != terms.Consent:
+	case a.Joined:
 		x.Is, x.Computed = Accepts, b.IsWorking(v.ID)
-	case !asked && vetoes, c.Position == terms.Object:
-		x.Is = Objects
-		if vetoes {
+	case a.SaysNo():
+		x.Is, x.Terms = Objects, v.Cited(party)
+		if a.Is == account.Vetoed {
 			x.Is = Vetoes
 		}
-		x.Terms = v.Cited(party)
-		if verb != "" && x.Terms == nil {
-			x.Terms = a.Citing
+		if x.Terms == nil {
+			x.Terms = move.Citing
 		}
-	case !asked:
+	case a.Stage == "":
 		x.Is, x.Computed = NotAsked, false
-	case c.Position == terms.Consent && c.silence && !a.consents():
-		x.Is, x.Computed = SilentConsent, unsaid
-	case c.Position == terms.Consent && in.author == party:
+	case a.BySilence():
+		x.Is = SilentConsent
+	case a.Is == account.Consented && in.author == party:
 		x.Is, x.Computed = Own, false
-	case c.Position == terms.Consent && in.holder == party:
+	case a.Is == account.Consented && in.holder == party:
 		x.Is, x.Computed = Own, true
-	case c.Position == terms.Consent && x.Computed:
+	case a.Is == account.Consented && x.Computed:
 		x.Is, x.Unknown = b.acceptance(party, v.Terms)
-	case c.Position == terms.Consent:
-		x.Is = Accepts
-		if verb == terms.VerbConsent {
-			x.Met = a.If
-		}
-	case c.Position == terms.Abstain:
+	case a.Is == account.Consented:
+		x.Is, x.Met = Accepts, move.If
+	case a.Is == account.Abstained:
 		x.Is = Abstains
-	case c.away != 0:
-		x.Is, x.Computed = c.away, false
-	case verb == terms.VerbConsent && a.If != nil:
-		x.Is, x.If = AcceptsIf, a.If
-	case verb == terms.VerbSay:
+	case a.Away == account.Left:
+		x.Is, x.Computed = Left, false
+	case a.Away == account.Expelled:
+		x.Is, x.Computed = Expelled, false
+	case a.Is == account.OnCondition:
+		x.Is, x.If = AcceptsIf, move.If
+	case a.HeldBack != nil:
 		x.Is = HoldsBack
-	case c.passed:
+	case wasNotAwaited:
 		x.Is, x.Computed = NotAsked, false
 	case closed:
-		x.Is, x.Computed = NoAnswer, unsaid
-	case c.earlier != nil || verb != "":
+		x.Is = NoAnswer
+	case a.Earlier != nil || hasSaid:
 		x.Is, x.Computed = AskedAgain, false
 	default:
-		x.Is = Waiting
+		x.Is, x.Computed = Waiting, false
 	}
 	if outside := x.Limits.Terms(v.Terms); x.Computed && x.Refuses() && (outside != nil || x.Limits.Scored) {
 		x.Terms, x.Unsure = outside, b.isUnsure(party, v.Terms, x.Limits)
 	}
 	return x
-}
-
-// position returns what counts for a party. In an adopted plan that is its last position in any stage.
-func (in *vote) position(v *terms.PlanView, party string) (c count, asked bool) {
-	c, asked = in.counted[party]
-	if v.Outcome == terms.Adopted && c.Position == terms.Absent && c.earlier != nil {
-		return *c.earlier, true
-	}
-	return c, asked
 }
 
 // exitOf returns how and when a party leaves an agreement, or 0.

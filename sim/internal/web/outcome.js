@@ -2,7 +2,7 @@
 
 import { h, put, setText } from "./dom.js";
 
-const GLYPHS = { yes: "✓", no: "✕", unsure: "…", open: "…" };
+const GLYPHS = { yes: "✓", no: "✕", unsure: "…", open: "…", fault: "!" };
 
 /** sign returns the symbol for an answer, such as ✓ for yes. */
 export function sign(kind) {
@@ -67,15 +67,18 @@ class Party {
     this.points = h("span.n");
     this.bar = h("div.worth", { "aria-hidden": "true" });
     this.note = h("span.sub");
-    this.el = h("li", {}, this.sign, this.name, this.word, this.points, this.bar, this.note);
+    this.fault = h("span.hindered");
+    this.el = h("li", {}, this.sign, this.name, this.word, this.points, this.bar, this.fault, this.note);
   }
 
-  show({ name, sign: kind, word, detail, points, walkAway, best, why }) {
+  show({ name, sign: kind, word, detail, points, walkAway, best, why, fault }) {
     const scored = points !== undefined && points !== null;
     this.el.className = `card party ${kind || "none"}`;
     put(this.sign, sign(kind));
     setText(this.name, name);
     setText(this.word, word ?? "");
+    setText(this.fault, fault ?? "");
+    this.fault.hidden = !fault;
     this.points.hidden = this.bar.hidden = !scored;
     if (scored) {
       put(this.points, String(points), h("span.sr", {}, points === 1 ? " point" : " points"));

@@ -3,7 +3,6 @@ package page
 import (
 	"cmp"
 	"fmt"
-	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -11,6 +10,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
 	"github.com/parley-sim/parley/sim/workbench"
@@ -59,22 +59,26 @@ func filmOf(run *Run) filmRun {
 	}
 	f.addSteps(run, stops)
 	politics := newPolitics(s)
-	if !run.NoMachines {
-		politics.waits = r.Waits
-	}
-	politics.conference.Learn(r.Timeline)
-	applied := time.Duration(0)
+	politics.book().Know(account.RunOf(s, r))
+	politics.political = run.NoMachines
+	applied, waiting := time.Duration(0), f.waitingSteps()
 	for i := range r.Record {
-		politics.take(&r.Record[i], &f.happenings)
 		applied = max(applied, machines.first[i]) // a move that no machine has applied gets the time of the previous move
+		for ; len(waiting) > 0 && waiting[0].T < millis(applied); waiting = waiting[1:] {
+			politics.wait(waiting[0])
+		}
+		politics.take(&r.Record[i], &f.happenings)
 		f.Record = append(f.Record, entryOf(politics, &r.Record[i], applied, f.Capitals))
 		if run.NoMachines {
 			f.Record[i].Term = 0
 		}
 	}
+	for _, step := range waiting {
+		politics.wait(step)
+	}
 	f.Entries = logEntries(events, r.Record, f.Record, politics.words)
 	endings := report.Plans(run.forReport())
-	politics.end(endings, &f.happenings)
+	politics.end(r, endings, &f.happenings)
 	f.Agreements = politics.agreements()
 	f.Ending = endingOf(run)
 	f.Ending.Trouble = troubleOf(run, f.Steps, endings)
@@ -132,6 +136,16 @@ func (f *filmRun) addSteps(run *Run, stops []stop) {
 	slices.SortStableFunc(f.Steps, func(a, b filmStep) int { return cmp.Compare(a.T, b.T) })
 }
 
+// waitingSteps returns the steps in which a move is held back or dropped.
+func (f *filmRun) waitingSteps() (all []*filmStep) {
+	for i := range f.Steps {
+		if s := &f.Steps[i]; s.Kind == string(sim.ItemWaiting) || s.Kind == string(sim.ItemDropped) {
+			all = append(all, s)
+		}
+	}
+	return all
+}
+
 // stepOf converts a step of the report into a step of the page.
 func stepOf(item *sim.Item, step *report.Step, capitals []filmCapital) filmStep {
 	s := filmStep{Item: step.Item + 1, T: millis(max(item.RaftAt, 0)), At: int64(step.At), Kind: string(item.Kind), Machine: step.Machine,
@@ -165,7 +179,7 @@ func stepOf(item *sim.Item, step *report.Step, capitals []filmCapital) filmStep 
 // p.take(e). The parameter "applied" is the Raft time for filmEntry.T.
 func entryOf(p *politics, e *terms.Entry, applied time.Duration, capitals []filmCapital) filmEntry {
 	return filmEntry{T: millis(applied), At: int64(e.Move.Time), Index: e.Index, Term: e.RaftTerm, Who: placeIn(capitals, e.Move.Capital),
-		Text: report.Clean(p.words.Move(e, p.views[e.Move.Plan].Outcome == terms.Adopted)), Refused: e.Result.Refused}
+		Text: report.Clean(p.words.Move(e, p.isAdopted(e.Move.Plan))), Refused: e.Result.Refused}
 }
 
 // endingOf returns what the machines did, and the results of the expectations and checks.
@@ -195,111 +209,4 @@ func (run *Run) forReport() *report.Run {
 		return &version
 	}
 	return &report.Run{Scenario: run.Scenario, Seed: run.Seed, On: run.On, Report: run.Report, NoMachines: run.NoMachines}
-}
-
-// politics replays a record, move by move. Package workbench describes the plans after each move,
-// so the page's JavaScript need not know any rules.
-type politics struct {
-	words      report.Words              // writes moves, plans and times as text for people
-	conference *workbench.Conference     // the conference after the moves so far
-	k          int                       // how many moves of the record were applied; for the final states, one more: see the method end
-	views      map[string]terms.PlanView // the state of each plan after the moves so far, by id
-	pledged    []string                  // one sentence for each pledge, after the moves so far
-	waits      []sim.Wait                // the moves of the whole run that were not recorded at once
-}
-
-// A page has the state of a plan after every move. These limits keep its size in proportion to the
-// number of moves.
-const (
-	mostViolations = 10  // listed for one moment; the end of the run has all of them, and so has the story
-	mostSteps      = 100 // rows of the table of steps; a longer table is left out
-)
-
-// newPolitics returns a replay that has not applied any move yet.
-func newPolitics(s *scenarios.Scenario) *politics {
-	return &politics{words: report.WordsIn(s), conference: workbench.NewConference(s), views: map[string]terms.PlanView{}}
-}
-
-// take applies the next move of the record. If the move changes plans or pledges, take adds their
-// new state to the parameter out.
-func (p *politics) take(e *terms.Entry, out *happenings) {
-	p.conference.Take(e)
-	p.words.Take(e)
-	p.k++
-	for _, v := range p.conference.State.Plans() {
-		if !reflect.DeepEqual(v, p.views[v.ID]) {
-			p.views[v.ID] = v
-			if a := v.Agreement; a != nil && len(a.Steps) >= mostSteps { // the table would be written and not shown
-				v.Agreement = new(*a)
-				v.Agreement.Steps = nil
-			}
-			out.Plans = append(out.Plans, p.plan(&v, false, p.words.Latest(mostViolations).Ending(&v)))
-		}
-	}
-	if list := p.words.Pledges(p.conference.State.Pledges()); !slices.Equal(list, p.pledged) {
-		out.Pledges = append(out.Pledges, pledges{p.k, list})
-		p.pledged = list
-	}
-}
-
-// end adds the final state of each proposed plan to the parameter out. If a state has K = 3, the
-// page shows it after the third move. The K of the final states is one more than the number of all
-// moves, so the page shows them only at the end of the run.
-func (p *politics) end(endings []report.PlanEnding, out *happenings) {
-	p.k++
-	for _, ending := range endings {
-		if v, proposed := p.views[ending.ID]; proposed {
-			out.Plans = append(out.Plans, p.plan(&v, true, ending))
-		}
-	}
-}
-
-// plan describes a plan. The parameter atEnd says whether the run has ended.
-func (p *politics) plan(v *terms.PlanView, atEnd bool, ending report.PlanEnding) filmPlan {
-	f := filmPlan{K: p.k, Version: v.Version, Steps: ending.Steps, Lines: []report.Line{}, Moment: p.conference.Moment(v.ID, atEnd)}
-	if atEnd || v.Outcome != terms.Open {
-		creditAnswers(&f.Moment, v, p.waits, p.words)
-	}
-	if len(f.Steps) > mostSteps {
-		f.Steps = nil
-	}
-	if rule := p.words.StageRule(p.conference.State.Charter().Procedure(v.Procedure), v.Stage, v.Terms); v.Outcome == terms.Open && rule != "" {
-		f.Lines = append(f.Lines, report.Line{Text: "It passes if " + report.Clean(rule) + "."})
-	}
-	for _, l := range ending.Lines { // the page shows the text and the tally in places of their own
-		if line := report.Clean(l.Text); line != f.Reason && (l.Kind == 0 || l.Kind == report.AboutRule && v.Outcome != terms.Open) {
-			f.Lines = append(f.Lines, report.Line{Text: line, Machine: l.Machine})
-		}
-	}
-	return f
-}
-
-// agreements returns all adopted plans with their dates.
-func (p *politics) agreements() []filmAgreement {
-	var all []filmAgreement
-	w := p.words
-	for _, v := range p.conference.State.Plans() {
-		a := v.Agreement
-		if a == nil {
-			continue
-		}
-		f := filmAgreement{Title: w.Title(v.ID), Text: report.Clean(w.Agreement(&v)), Status: a.Status, Adopted: int64(v.DecidedAt),
-			Since: int64(a.Since), Until: int64(a.Until), Marks: []filmMark{}}
-		for _, x := range a.Violations {
-			f.Marks = append(f.Marks, filmMark{int64(x.At), "violation", report.Clean(w.Violation(&x))})
-		}
-		for _, x := range a.Steps {
-			if x.Moved != 0 && x.Is != terms.StepDue {
-				f.Marks = append(f.Marks, filmMark{int64(x.Moved), "due", "The deadline of " + w.Step(x.ID) + " was moved to this time by consent (" + w.Name(x.By) + ")"})
-			}
-			switch {
-			case x.Is == terms.StepDone:
-				f.Marks = append(f.Marks, filmMark{int64(x.Since), "done", w.Step(x.ID) + " is done (" + w.Name(x.By) + ")"})
-			case x.Is == terms.StepDue && x.Due != 0:
-				f.Marks = append(f.Marks, filmMark{int64(x.Due), "due", w.Name(x.By) + " must do " + w.Step(x.ID) + " by this time"})
-			}
-		}
-		all = append(all, f)
-	}
-	return all
 }

@@ -120,6 +120,8 @@ type filmStep struct {
 	Decided string        `json:"decided,omitempty"` // if the step decided a plan, the outcome, such as "adopted"
 	Refused bool          `json:"refused,omitempty"` // the move was refused
 	Index   uint64        `json:"index,omitempty"`   // the Index of the step's move: see sim.Played; 0 if the step has no move
+
+	Plans []filmPlan `json:"plans,omitempty"` // if a fault holds a move back: the plans whose account that changes, until the next move
 }
 
 // filmEntry is a move of the record.

@@ -32,7 +32,7 @@ type Live struct {
 	capitals []filmCapital
 	machines []Machine        // the last known status of each machine, in the order of capitals
 	lines    liveLines        // the last known state of the lines
-	outages  []outage         // when capitals could not record a move, as far as the page has seen it
+	outages  []outage         // when capitals became unable or able to record a move, as far as the page has seen it
 	politics *politics        // describes the plans after each move
 	timeline *report.Timeline // describes each move in words
 
@@ -72,8 +72,10 @@ func (l *Live) begin() {
 	l.machines = make([]Machine, len(l.capitals))
 	l.lines = liveLines{}
 	l.politics = newPolitics(&scenarios.Scenario{Charter: *l.charter, Start: l.charter.Start, Dating: report.WordsOf(l.charter).Dating()})
-	l.politics.conference.KnowOnlyRecord()
 	l.timeline = report.NewTimeline(report.WordsOf(l.charter))
+	for _, x := range l.outages {
+		l.observe(x)
+	}
 	l.generation++ // so the streams tell the browsers to load the page again
 	l.parts, l.steps, l.raftEnd = nil, 0, 0
 	for i := range l.entries {
@@ -112,9 +114,6 @@ func (l *Live) take(e *terms.Entry) {
 	at := max(since, l.raftEnd) // the time of a move has no fractions of a second, so it can be before the last part
 	var now happenings
 	l.politics.take(e, &now)
-	for i := range now.Plans {
-		l.explainSilence(&now.Plans[i])
-	}
 	now.Agreements = l.politics.agreements()
 	now.Record = []filmEntry{entryOf(l.politics, e, at, l.capitals)}
 	item := &sim.Item{Kind: sim.ItemMove, At: e.Move.Time, RaftAt: at, Events: e.Result.Events, Capital: e.Move.Capital}

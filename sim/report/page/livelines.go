@@ -28,7 +28,7 @@ type liveLines struct {
 func (l *Live) SetNetwork(n Network, at time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.noteOutages(n, l.charter.Start.Add(terms.Duration(at.Sub(l.charter.Start.Time())/time.Second)))
+	l.noteOutages(n, at)
 	before, now := l.lines, l.linesOf(n)
 	if reflect.DeepEqual(before, now) {
 		return
@@ -55,6 +55,40 @@ func (l *Live) SetNetwork(n Network, at time.Time) {
 		}
 		l.add(t, item, &happenings{})
 	}
+}
+
+// outage says that a capital can no longer record a move from an instant on, or that it can again.
+type outage struct {
+	capital string
+	over    bool
+	at      terms.Instant
+}
+
+// noteOutages begins and ends outages, and tells the plans whose account that changes. The caller holds mu.
+func (l *Live) noteOutages(n Network, at time.Time) {
+	t, known := max(at.Sub(l.charter.Start.Time()), 0, l.raftEnd), len(l.outages)
+	now := l.charter.Start.Add(terms.Duration(t / time.Second))
+	for _, c := range l.capitals {
+		wasAble := true
+		for _, x := range l.outages {
+			if x.capital == c.ID {
+				wasAble = x.over
+			}
+		}
+		if x := (outage{c.ID, n.CanRecord(c.ID), now}); x.over != wasAble {
+			l.outages = append(l.outages, x)
+			l.observe(x)
+		}
+	}
+	if len(l.outages) > known {
+		l.politics.book().Reach(now)
+		l.add(t, nil, &happenings{Plans: l.politics.changed()})
+	}
+}
+
+func (l *Live) observe(x outage) {
+	l.politics.book().Observe(x.capital, x.over, x.at)
+	l.timeline.Book().Observe(x.capital, x.over, x.at)
 }
 
 func (l *Live) linesOf(n Network) liveLines {

@@ -2,7 +2,6 @@ package page
 
 import (
 	"net/http/httptest"
-	"slices"
 	"strings"
 	"testing"
 
@@ -81,11 +80,11 @@ func TestLivePageDoesNotBlameWhoWasCutOff(t *testing.T) {
 			plans = append(plans, part.Plans...)
 		}
 		last := plans[len(plans)-1]
-		i := slices.IndexFunc(last.Lines, func(x report.Line) bool { return x.Machine })
-		if (i >= 0) != test.want || test.want && last.Lines[i].Text != technical {
-			t.Errorf("%s: the reasons are %v; a technical one is wanted: %v", test.name, last.Lines, test.want)
+		want := map[bool]string{false: "Lapsed. No answer from South.", true: "Lapsed. A technical fault hindered South."}[test.want]
+		if test.stage != "" {
+			want = "Adopted. A technical fault hindered South."
 		}
-		if test.stage == "" && (last.Headline != "South has no answer on record." || strings.Contains(last.Reason, technical) != test.want) {
+		if last.Headline != want || strings.Contains(last.Reason, technical) != test.want {
 			t.Errorf("%s: the page begins with %q and %q", test.name, last.Headline, last.Reason)
 		}
 	}

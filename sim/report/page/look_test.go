@@ -56,8 +56,8 @@ func press(p *browser.Tab, key string) {
 func TestKeyboard(t *testing.T) {
 	p := browser.Open(t, savePage(t, "at=3", playLibrary(t, "one-month-truce")), wide, 900, false)
 	for _, c := range []struct{ key, clock, headline string }{
-		{"", "Day 1 · 2 of 16", "Paris would refuse."}, {"ArrowRight", "Day 1 · 3 of 16", "1 of 3 accepts so far."}, {"ArrowLeft", "Day 1 · 2 of 16", "Paris would refuse."},
-		{"Home", "Day 1 · 1 of 16", "Nobody has answered yet."}, {"End", "Day 37 · the end", "The agreement would expire."},
+		{"", "Day 1 · 2 of 16", "Paris vetoes."}, {"ArrowRight", "Day 1 · 3 of 16", "1 of 3 has consented."}, {"ArrowLeft", "Day 1 · 2 of 16", "Paris vetoes."},
+		{"Home", "Day 1 · 1 of 16", "1 of 3 has consented."}, {"End", "Day 37 · the end", "Adopted. All five consented."},
 	} {
 		if c.key != "" {
 			press(p, c.key)

@@ -145,8 +145,8 @@ func TestFilmMatchesReport(t *testing.T) {
 			compared++
 			got, answers := final[want.ID], map[workbench.Symbol]int{}
 			for _, party := range got.Parties {
-				if party.Simulated && slices.Contains(want.Tally.Consent, party.ID) && party.Symbol != workbench.No {
-					party.Symbol = workbench.Yes // a policy's consent can be "no known objection"
+				if party.Word == "silent, counted as consent" {
+					party.Symbol = workbench.Yes
 				}
 				answers[party.Symbol]++
 			}

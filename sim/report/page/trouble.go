@@ -7,12 +7,10 @@ import (
 	"sort"
 	"time"
 
-	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/network"
 	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/workbench"
 )
 
 // trouble tells how a run with faults has ended, beginning with the machines. An exercise about
@@ -159,29 +157,4 @@ func snapshotLoop(traffic []network.Message, at time.Duration, w report.Words) s
 	}
 	slices.Sort(receivers)
 	return report.Clean(fmt.Sprintf("%s sends the snapshot of entries 1 to %d again and again, to %s.", w.Name(loop.from), loop.index, w.List(slices.Compact(receivers))))
-}
-
-// creditAnswers corrects the picture of a plan that has not passed, for the capitals that did
-// answer but whose answers the machines did not record in time.
-func creditAnswers(m *workbench.Moment, v *terms.PlanView, waits []sim.Wait, w report.Words) {
-	answers := []terms.Verb{terms.VerbConsent, terms.VerbObject, terms.VerbVeto, terms.VerbAbstain}
-	var missed []sim.Wait
-	for _, x := range waits {
-		inTime := x.Ended && (v.DecidedAt == 0 || x.Until <= v.DecidedAt)
-		madeLate := v.DecidedAt != 0 && x.Since > v.DecidedAt
-		if x.Plan == v.ID && slices.Contains(answers, x.Verb) && slices.Contains(v.Tally.Absent, x.Capital) && !inTime && !madeLate {
-			missed = append(missed, x)
-		}
-	}
-	if len(missed) == 0 || v.Outcome == terms.Adopted {
-		return
-	}
-	for i, p := range m.Parties {
-		if slices.ContainsFunc(missed, func(x sim.Wait) bool { return x.Capital == p.ID }) {
-			m.Parties[i].Word = "not recorded"
-		}
-	}
-	if v.Outcome == terms.Lapsed || v.Outcome == terms.Open { // otherwise the answers of others have decided
-		m.Headline, m.Reason = movesOf(missed, w)+" did not get into the record in time.", "This is a technical failure, not a decision of a party."
-	}
 }

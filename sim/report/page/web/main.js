@@ -53,7 +53,9 @@ class Column {
   show(place, i, last) {
     const { run } = this;
     const moment = run.moment(place.at[run.place]);
-    const plans = run.plansAt(last && !run.live ? Infinity : run.moves(moment.t));
+    const moves = last && !run.live ? Infinity : run.moves(moment.t);
+    const hindered = run.steps.flatMap((s, j) => (j <= moment.step ? s.plans ?? [] : [])).filter((p) => p.k === moves); // by a fault, since the last move
+    const plans = run.plansAt(moves).map((p) => hindered.findLast((x) => x.plan === p.plan) ?? p);
     const latest = run.steps.findLast((s, j) => j <= moment.step && plans.some((p) => p.plan === s.plan))?.plan;
     const plan = plans.find((p) => p.plan === (this.chosen || latest)) ?? plans.at(-1);
     this.redraw = () => this.show(place, i, last);
@@ -76,7 +78,7 @@ class Column {
     put(this.plans, plans.map((p) => h("button.btn", { type: "button", "aria-pressed": String(p === plan), onclick: () => {
       this.chosen = this.chosen === p.plan ? "" : p.plan;
       this.redraw();
-    } }, sign(p.badgeSign), p.title, h("span.sr", {}, `: ${p.badge}`))));
+    } }, sign(p.badgeSign), p.title, h("span.sub", {}, ` ${p.badge.toLowerCase()}`))));
   }
 }
 

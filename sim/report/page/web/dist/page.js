@@ -4574,7 +4574,7 @@
   };
 
   // sim/internal/web/outcome.js
-  var GLYPHS = { yes: "✓", no: "✕", unsure: "…", open: "…" };
+  var GLYPHS = { yes: "✓", no: "✕", unsure: "…", open: "…", fault: "!" };
   function sign(kind) {
     return h(`i.sign.${kind || "none"}`, { "aria-hidden": "true" }, GLYPHS[kind] ?? "");
   }
@@ -4630,14 +4630,17 @@
       this.points = h("span.n");
       this.bar = h("div.worth", { "aria-hidden": "true" });
       this.note = h("span.sub");
-      this.el = h("li", {}, this.sign, this.name, this.word, this.points, this.bar, this.note);
+      this.fault = h("span.hindered");
+      this.el = h("li", {}, this.sign, this.name, this.word, this.points, this.bar, this.fault, this.note);
     }
-    show({ name, sign: kind, word, detail, points, walkAway, best, why }) {
+    show({ name, sign: kind, word, detail, points, walkAway, best, why, fault }) {
       const scored = points !== void 0 && points !== null;
       this.el.className = `card party ${kind || "none"}`;
       put(this.sign, sign(kind));
       setText(this.name, name);
       setText(this.word, word ?? "");
+      setText(this.fault, fault ?? "");
+      this.fault.hidden = !fault;
       this.points.hidden = this.bar.hidden = !scored;
       if (scored) {
         put(this.points, String(points), h("span.sr", {}, points === 1 ? " point" : " points"));
@@ -4981,7 +4984,9 @@
     show(place, i, last) {
       const { run } = this;
       const moment = run.moment(place.at[run.place]);
-      const plans = run.plansAt(last && !run.live ? Infinity : run.moves(moment.t));
+      const moves = last && !run.live ? Infinity : run.moves(moment.t);
+      const hindered = run.steps.flatMap((s2, j) => j <= moment.step ? s2.plans ?? [] : []).filter((p) => p.k === moves);
+      const plans = run.plansAt(moves).map((p) => hindered.findLast((x) => x.plan === p.plan) ?? p);
       const latest = run.steps.findLast((s2, j) => j <= moment.step && plans.some((p) => p.plan === s2.plan))?.plan;
       const plan = plans.find((p) => p.plan === (this.chosen || latest)) ?? plans.at(-1);
       this.redraw = () => this.show(place, i, last);
@@ -5004,7 +5009,7 @@
       put(this.plans, plans.map((p) => h("button.btn", { type: "button", "aria-pressed": String(p === plan), onclick: () => {
         this.chosen = this.chosen === p.plan ? "" : p.plan;
         this.redraw();
-      } }, sign(p.badgeSign), p.title, h("span.sr", {}, `: ${p.badge}`))));
+      } }, sign(p.badgeSign), p.title, h("span.sub", {}, ` ${p.badge.toLowerCase()}`))));
     }
   };
   function table2([head, ...rows]) {

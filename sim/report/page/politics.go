@@ -1,0 +1,147 @@
+package page
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/workbench"
+)
+
+// politics replays a record, move by move, and words the account of each plan whenever it changes.
+// So the page's JavaScript need not know any rules.
+type politics struct {
+	words      report.Words             // writes moves, plans and times as text for people
+	conference *workbench.Conference    // the conference after the moves so far
+	k          int                      // how many moves of the record were applied; for the final states, one more: see the method end
+	told       map[string]*account.Plan // the last account of each plan that the page has, by id
+	pledged    []string                 // one sentence for each pledge, after the moves so far
+	political  bool                     // no line is marked as one about machines
+}
+
+// A page has the state of a plan after every move. These limits keep its size in proportion to the
+// number of moves.
+const (
+	mostViolations = 10  // listed for one moment; the end of the run has all of them, and so has the story
+	mostSteps      = 100 // rows of the table of steps; a longer table is left out
+)
+
+// newPolitics returns a replay that has not applied any move yet.
+func newPolitics(s *scenarios.Scenario) *politics {
+	c := workbench.NewConference(s)
+	return &politics{words: c.Words(), conference: c, told: map[string]*account.Plan{}}
+}
+
+func (p *politics) book() *account.Book { return p.words.Book() }
+
+func (p *politics) isAdopted(plan string) bool {
+	return p.told[plan] != nil && p.told[plan].View.Outcome == terms.Adopted
+}
+
+// take applies the next move of the record, and adds to out the plans and pledges that have changed.
+func (p *politics) take(e *terms.Entry, out *happenings) {
+	p.conference.Take(e)
+	p.k++
+	out.Plans = append(out.Plans, p.changed()...)
+	if list := p.words.Pledges(p.conference.State.Pledges()); !slices.Equal(list, p.pledged) {
+		out.Pledges = append(out.Pledges, pledges{p.k, list})
+		p.pledged = list
+	}
+}
+
+// wait gives a step that adds nothing to the record the plans whose account it changes.
+func (p *politics) wait(step *filmStep) {
+	p.book().Reach(terms.Instant(step.At))
+	step.Plans = p.changed()
+	for _, f := range step.Plans { // a page without machines lacks this step, so the next move tells the change again
+		p.told[f.Plan] = &account.Plan{View: p.told[f.Plan].View}
+	}
+}
+
+// changed describes the plans whose account is not the one that the page has.
+func (p *politics) changed() (all []filmPlan) {
+	for _, v := range p.conference.State.Plans() {
+		told := p.book().Plan(&v)
+		if reflect.DeepEqual(told, p.told[v.ID]) {
+			continue
+		}
+		p.told[v.ID] = told
+		shown := v
+		if a := v.Agreement; a != nil && len(a.Steps) >= mostSteps { // the table would be written and not shown
+			shown.Agreement = new(*a)
+			shown.Agreement.Steps = nil
+		}
+		all = append(all, p.plan(&v, p.words.Latest(mostViolations).Ending(&shown)))
+	}
+	return all
+}
+
+// end adds to out the final state of each plan that was proposed, or would have been without faults.
+// If a state has K = 3, the page shows it after the third move. The K of the final states is one
+// more than the number of all moves, so the page shows them only at the end of the run.
+func (p *politics) end(r *sim.Report, endings []report.PlanEnding, out *happenings) {
+	p.k++
+	p.book().End(r.EndedAt)
+	for i, ending := range endings {
+		if told := p.told[ending.ID]; told != nil {
+			out.Plans = append(out.Plans, p.plan(told.View, ending))
+		} else if v := &r.Plans[i]; v.Version == 0 && p.book().Plan(v).Hindrances != nil {
+			out.Plans = append(out.Plans, p.plan(v, ending))
+		}
+	}
+}
+
+// plan describes a plan.
+func (p *politics) plan(v *terms.PlanView, ending report.PlanEnding) filmPlan {
+	f := filmPlan{K: p.k, Version: v.Version, Steps: ending.Steps, Lines: []report.Line{}, Moment: p.conference.Recorded(v)}
+	if len(f.Steps) > mostSteps {
+		f.Steps = nil
+	}
+	if v.Version > 0 && v.Outcome == terms.Open {
+		if rule := p.words.StageRule(p.conference.State.Charter().Procedure(v.Procedure), v.Stage, v.Terms); rule != "" {
+			f.Lines = append(f.Lines, report.Line{Text: "It passes if " + report.Clean(rule) + "."})
+		}
+	}
+	for _, l := range ending.Lines { // the page shows the text and the tally in places of their own
+		line, hasNoPlace := report.Clean(l.Text), l.Kind == 0 || l.Kind == report.AboutRule && v.Outcome != terms.Open
+		if hasNoPlace && !strings.Contains(f.Reason, line) {
+			f.Lines = append(f.Lines, report.Line{Text: line, Machine: l.Machine && !p.political})
+		}
+	}
+	return f
+}
+
+// agreements returns all adopted plans with their dates.
+func (p *politics) agreements() []filmAgreement {
+	var all []filmAgreement
+	w := p.words
+	for _, v := range p.conference.State.Plans() {
+		a := v.Agreement
+		if a == nil {
+			continue
+		}
+		f := filmAgreement{Title: w.Title(v.ID), Text: report.Clean(w.Agreement(&v)), Status: a.Status, Adopted: int64(v.DecidedAt),
+			Since: int64(a.Since), Until: int64(a.Until), Marks: []filmMark{}}
+		for _, x := range a.Violations {
+			f.Marks = append(f.Marks, filmMark{int64(x.At), "violation", report.Clean(w.Violation(&x))})
+		}
+		for _, x := range a.Steps {
+			if x.Moved != 0 && x.Is != terms.StepDue {
+				f.Marks = append(f.Marks, filmMark{int64(x.Moved), "due", "The deadline of " + w.Step(x.ID) + " was moved to this time by consent (" + w.Name(x.By) + ")"})
+			}
+			switch {
+			case x.Is == terms.StepDone:
+				f.Marks = append(f.Marks, filmMark{int64(x.Since), "done", w.Step(x.ID) + " is done (" + w.Name(x.By) + ")"})
+			case x.Is == terms.StepDue && x.Due != 0:
+				f.Marks = append(f.Marks, filmMark{int64(x.Due), "due", w.Name(x.By) + " must do " + w.Step(x.ID) + " by this time"})
+			}
+		}
+		all = append(all, f)
+	}
+	return all
+}

@@ -1,0 +1,145 @@
+package workbench
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// faces has the word and the symbol on the card of each kind of answer.
+var faces = map[account.Kind]struct {
+	word   string
+	symbol Symbol
+}{
+	account.Consented:   {"consented", Yes},
+	account.OnCondition: {"consented on a condition", Unsure},
+	account.Objected:    {"objected", No},
+	account.Vetoed:      {"vetoed", No},
+	account.Abstained:   {"abstained", Unsure},
+	account.Silent:      {"silent, counted as consent", Unsure},
+	account.None:        {"no answer", None},
+	account.KeptOut:     {"kept out by a fault", Fault},
+}
+
+// card words the recorded answer of a party.
+func (c *Conference) card(p *account.Plan, a account.Answer) Party {
+	card := c.scored(a.Capital, c.assess(p.View, a.Capital))
+	card.Word, card.Symbol = faces[a.Is].word, faces[a.Is].symbol
+	switch {
+	case a.Is != account.None:
+	case a.Away == account.Left:
+		card.Word = "left the talks"
+	case a.Away == account.Expelled:
+		card.Word = "expelled"
+	case a.HeldBack != nil:
+		card.Word, card.Symbol = "held back", Unsure
+	case a.Stage == "":
+		card.Word = "not asked"
+	case !p.Closed && a.Stage == p.View.Stage:
+		card.Word = "no answer yet"
+	}
+	notes := slices.DeleteFunc(slices.Concat(c.aboutMove(p, a), c.aboutSilence(a), []string{c.exit(p.View.Agreement, a)}), func(s string) bool { return s == "" })
+	card.Detail = text.OneLine(strings.Join(notes, " · "))
+	if a.Fault != nil {
+		card.Fault = faultNote(a)
+	}
+	return card
+}
+
+// aboutMove returns notes on the move that gave an answer.
+func (c *Conference) aboutMove(p *account.Plan, a account.Answer) (notes []string) {
+	if a.Entry == nil {
+		return nil
+	}
+	m := &a.Entry.Move
+	if a.By != "" {
+		notes = append(notes, "by its "+string(a.By))
+	}
+	switch {
+	case m.Verb == terms.VerbPropose:
+		notes = append(notes, "it proposed the text")
+	case m.Verb == terms.VerbAmend:
+		notes = append(notes, "it amended the text")
+	case m.If != nil && a.Is == account.Consented:
+		notes = append(notes, "if "+c.words.Condition(*m.If)+", which holds")
+	case m.If != nil:
+		notes = append(notes, "only if "+c.words.Condition(*m.If)+", which does not hold")
+	case len(m.Citing) > 0:
+		notes = append(notes, "citing "+c.words.Terms(m.Citing))
+	}
+	if p.View.Outcome != terms.Adopted && a.Stage != "" && a.Stage != p.View.Stage {
+		notes = append(notes, "in an earlier stage")
+	}
+	return notes
+}
+
+// aboutSilence returns notes on a party whose answer the vote lacks.
+func (c *Conference) aboutSilence(a account.Answer) (notes []string) {
+	if a.IsMove() {
+		return nil
+	}
+	if a.Is == account.KeptOut && a.BySilence() {
+		notes = append(notes, "the vote counted it as consenting")
+	}
+	if a.HeldBack != nil && a.Is != account.None {
+		notes = append(notes, "it had held back")
+	}
+	if a.Refused != nil && a.Fault == nil {
+		notes = append(notes, "the rules refused its "+nounOf(&a.Refused.Move))
+	}
+	if a.Earlier != nil {
+		notes = append(notes, faces[a.Earlier.Is].word+" in an earlier stage")
+	} else if a.Undone > 0 {
+		notes = append(notes, fmt.Sprint("consented to version ", a.Undone))
+	}
+	return notes
+}
+
+// exit says how a party has joined or left an agreement, or returns "".
+func (c *Conference) exit(x *terms.Agreement, a account.Answer) string {
+	if x == nil {
+		return ""
+	}
+	isOwn := func(e terms.Exit) bool { return e.Capital == a.Capital }
+	switch out := slices.IndexFunc(x.Out, isOwn); {
+	case out >= 0 && x.Out[out].Reason == terms.ExitExcluded:
+		return "later excluded"
+	case out >= 0:
+		return "later quit"
+	case slices.ContainsFunc(x.Leaving, isOwn):
+		return "later gave notice"
+	case a.Joined:
+		return "later joined"
+	}
+	return ""
+}
+
+// faultNote says on a card what a fault did to its party.
+func faultNote(a account.Answer) string {
+	move := "its " + nounOf(&a.Fault.Move)
+	note := map[account.Harm]string{
+		account.Lost:      move + " was not recorded in time",
+		account.Dropped:   move + " was dropped",
+		account.Delayed:   move + " was delayed",
+		account.Down:      "it could not answer",
+		account.Unheard:   "it did not hear of the vote",
+		account.HeardLate: "it heard of the vote late",
+		account.Outage:    "it could not record a move",
+	}[a.Fault.Is]
+	if a.Is == account.KeptOut {
+		return note
+	}
+	return "technical fault: " + note
+}
+
+var nouns = map[terms.Verb]string{"": "answer", terms.VerbConsent: "consent", terms.VerbObject: "objection", terms.VerbVeto: "veto", terms.VerbAbstain: "abstention",
+	terms.VerbPropose: "proposal", terms.VerbAmend: "amendment", terms.VerbDo: "step", terms.VerbConfirm: "confirmation", terms.VerbExtend: "request for more time", terms.VerbPledge: "pledge",
+	terms.VerbReport: "report"}
+
+// nounOf names a move in a word or two.
+func nounOf(m *terms.Move) string { return cmp.Or(nouns[m.Verb], "move") }

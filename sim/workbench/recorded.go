@@ -1,0 +1,264 @@
+package workbench
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/standing"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// Words returns the Words of the conference, which have taken its moves so far.
+func (c *Conference) Words() report.Words { return c.words }
+
+// Recorded words the account of a plan, as the page of a run shows it: the outcome first, then a
+// fault that decided it. Unlike [Conference.Moment], it tells only the record, and supposes nothing.
+func (c *Conference) Recorded(v *terms.PlanView) Moment {
+	p := c.words.Book().Plan(v)
+	m := Moment{Time: c.date(c.time), At: int64(c.time.Sub(c.s.Start)), Plan: v.ID, Title: c.words.Title(v.ID), Parties: []Party{}, Text: []Row{}}
+	if v.Version > 0 {
+		m.Text = c.rows(v)
+	}
+	for _, a := range p.Answers {
+		m.Parties = append(m.Parties, c.card(p, a))
+	}
+	m.Badge, m.BadgeSymbol = badgeOf(v)
+	clause, lead := c.faultClause(p), c.faultLead(p)
+	if clause == "" {
+		clause = c.answersClause(p)
+	}
+	m.Headline = text.OneLine(outcomeClause(p) + " " + clause)
+	m.Reason = text.OneLine(strings.Join(append(lead, c.lead(p)...), " "))
+	return m
+}
+
+func badgeOf(v *terms.PlanView) (string, Symbol) {
+	switch a := v.Agreement; {
+	case v.Version == 0:
+		return "NEVER PROPOSED", Open
+	case v.Outcome == terms.Open:
+		return "OPEN", Open
+	case a == nil:
+		return strings.ToUpper(string(v.Outcome)), No
+	case a.Status == terms.Collapsed:
+		return "ADOPTED, THEN COLLAPSED", No
+	case a.Status == terms.Expired:
+		return "ADOPTED, THEN EXPIRED", Yes
+	}
+	return "ADOPTED", Yes
+}
+
+// outcomeClause returns the beginning of a headline. It is "" while the vote goes on.
+func outcomeClause(p *account.Plan) string {
+	switch v, a := p.View, p.View.Agreement; {
+	case v.Version == 0:
+		return "Never proposed."
+	case v.Outcome == terms.Open && p.Closed:
+		return "Still open."
+	case v.Outcome == terms.Open:
+		return ""
+	case a != nil && (a.Status == terms.Collapsed || a.Status == terms.Expired && faultEndedIt(p)):
+		return "Adopted, then " + string(a.Status) + "."
+	}
+	return text.UpperFirst(string(p.View.Outcome)) + "."
+}
+
+// faultEndedIt reports whether a fault decided what became of an agreement, and not its adoption.
+func faultEndedIt(p *account.Plan) bool {
+	return p.Cause == account.Fault && p.Faultless.Agreement != nil && !account.OtherText(p.View, p.Faultless)
+}
+
+// answersClause says whose answers have made the outcome, or stand in its way.
+func (c *Conference) answersClause(p *account.Plan) string {
+	v, yes := p.View, p.With(account.Consented)
+	switch {
+	case v.Version == 0 || v.Agreement != nil && v.Agreement.Status == terms.Collapsed:
+		return ""
+	case v.Outcome == terms.Withdrawn:
+		return c.who([]string{v.Proposer}, "took it back", "took it back")
+	case v.Outcome != terms.Adopted:
+		return c.blockers(p)
+	case lateSteps(v.Agreement) != "" && !isOver(v.Agreement):
+		return lateSteps(v.Agreement)
+	case slices.ContainsFunc(p.Answers, account.Answer.BySilence):
+		return "Silence counted as consent."
+	case len(yes) < len(p.Answers):
+		return fmt.Sprintf("%d of %d consented.", len(yes), len(p.Answers))
+	case len(yes) == 1:
+		return c.who(yes, "consented", "consented")
+	}
+	return text.UpperFirst(standing.AllOf(len(yes))) + " consented."
+}
+
+// refusal is one way to stand in the way of a plan, with its verb: said of one party and of several
+// while the vote is open, and afterwards.
+type refusal struct {
+	is              func(account.Answer) bool
+	one, many, past string
+}
+
+func kind(k account.Kind) func(account.Answer) bool {
+	return func(a account.Answer) bool { return a.Is == k }
+}
+
+// refusals has groups of refusals. A headline tells the first group that has some.
+var refusals = [][]refusal{{
+	{kind(account.Vetoed), "vetoes", "veto", "vetoed"},
+	{kind(account.Objected), "objects", "object", "objected"},
+}, {
+	{func(a account.Answer) bool { return a.Is == account.None && a.HeldBack != nil }, "holds back", "hold back", "held back"},
+	{func(a account.Answer) bool { return a.Is == account.None && a.Away == account.Left }, "has left the talks", "have left the talks", "left the talks"},
+	{func(a account.Answer) bool { return a.Is == account.None && a.Away == account.Expelled }, "is expelled", "are expelled", "had been expelled"},
+	{kind(account.Abstained), "", "", "abstained"},
+	{kind(account.OnCondition), "", "", "set a condition"},
+	{func(a account.Answer) bool { return !a.IsMove() && a.HeldBack == nil && a.Away == "" }, "", "", ""},
+}}
+
+// blockers names the parties that the rule needs, and that have not consented.
+func (c *Conference) blockers(p *account.Plan) string {
+	needed := map[string]bool{}
+	for _, r := range p.View.Because {
+		for _, id := range r.Capitals {
+			needed[id] = needed[id] || r.Kind != terms.ReasonNoQuorum
+		}
+	}
+	isOpen := p.View.Outcome == terms.Open
+	for _, group := range refusals {
+		var clauses []string
+		for _, r := range group {
+			ids := account.Who(p.Answers, func(a account.Answer) bool { return r.is(a) && (needed[a.Capital] || isOpen && a.Is == account.Vetoed) })
+			switch {
+			case ids == nil:
+			case !isOpen && r.past == "": // that they did not answer is more than the record shows
+				clauses = append(clauses, "No answer from "+c.few(ids)+".")
+			case !isOpen:
+				clauses = append(clauses, c.who(ids, r.past, r.past))
+			case r.one != "":
+				clauses = append(clauses, c.who(ids, r.one, r.many))
+			}
+		}
+		if clauses != nil {
+			return strings.Join(clauses, " ")
+		}
+	}
+	switch yes := len(p.With(account.Consented)); {
+	case !isOpen:
+		return "The rule was not met."
+	case !slices.ContainsFunc(p.Answers, func(a account.Answer) bool { return a.IsMove() || a.Fault != nil }):
+		return "No answer is on record yet."
+	default:
+		return fmt.Sprintf("%d of %d %s consented.", yes, len(p.Answers), standing.Plural(yes, "has", "have"))
+	}
+}
+
+// mostInHeadline is how many parties a headline names. The cards below it name all.
+const mostInHeadline = 3
+
+// who writes "South objects." or "Four object."
+func (c *Conference) who(ids []string, one, many string) string {
+	if len(ids) > mostInHeadline {
+		return text.UpperFirst(Number(len(ids))) + " " + many + "."
+	}
+	return c.words.Do(ids, one, many) + "."
+}
+
+// few names some parties inside a headline, or counts them.
+func (c *Conference) few(ids []string) string {
+	if len(ids) > mostInHeadline {
+		return Number(len(ids)) + " parties"
+	}
+	return c.words.Amid(ids)
+}
+
+// lead returns the sentences below the headline: what became of the agreement, or why the plan has not passed.
+func (c *Conference) lead(p *account.Plan) (all []string) {
+	v, w := p.View, c.words
+	if a := v.Agreement; a != nil {
+		all = append(all, "Adopted on "+w.When(v.DecidedAt)+".", w.Agreement(v))
+		if a.Facts.Ending != nil {
+			all = append(all, w.EndedAfter(a))
+		}
+		return all
+	}
+	isRefused := func(a account.Answer) bool { return a.SaysNo() || a.HeldBack != nil || a.Is == account.OnCondition }
+	if v.Outcome != terms.Open || slices.ContainsFunc(p.Answers, isRefused) {
+		all = w.Refusals(p)
+	}
+	if v.Closes == 0 {
+		return all
+	}
+	if len(all) == 0 || w.Book().Awaited(p) != nil {
+		all = append(all, "The vote is open until "+w.Until(v.Closes)+".")
+	}
+	if w.Book().Awaited(p) != nil {
+		all = append(all, "Silence will then count as consent.")
+	}
+	return all
+}
+
+// faultClause says in a headline what a fault did, if it has decided the outcome or may have.
+func (c *Conference) faultClause(p *account.Plan) string {
+	if p.Cause != account.Fault && p.Cause != account.MaybeFault {
+		return ""
+	}
+	var ids []string
+	for _, h := range p.Hindrances {
+		if !slices.Contains(ids, h.Move.Capital) {
+			ids = append(ids, h.Move.Capital)
+		}
+	}
+	isSure := func(h account.Hindrance) bool { return h.Is != account.HeardLate }
+	switch {
+	case p.Cause == account.MaybeFault && !slices.ContainsFunc(p.Hindrances, isSure):
+		return ""
+	case len(ids) == 0:
+		return "A technical fault decided this."
+	case len(ids) > 1:
+		return "A technical fault hindered " + c.few(ids) + "."
+	}
+	h := p.Hindrances[0]
+	if a := p.Answer(ids[0]); a != nil && a.Fault != nil {
+		h = *a.Fault
+	}
+	whose := c.words.WhoseAmid(ids[0])
+	switch {
+	case h.Is == account.Down || h.Is == account.Unheard || h.Is == account.HeardLate || h.Is == account.Outage:
+		return "A technical fault hindered " + c.words.Amid(ids) + "."
+	case h.Is != account.Delayed && (h.Move.Verb == "" || account.IsAnswer(&h.Move)):
+		return "A technical fault kept out " + whose + " " + nounOf(&h.Move) + "."
+	}
+	return "A technical fault held up " + whose + " " + nounOf(&h.Move) + "."
+}
+
+// faultLead returns the sentences on a fault that has decided the outcome, or may have.
+func (c *Conference) faultLead(p *account.Plan) []string {
+	switch p.Cause {
+	case account.MaybeFault:
+		return append(c.words.Hindrances(p), "Whether that changed the outcome is not known.")
+	case account.Fault:
+		return append(c.words.Hindrances(p), "A fault decided: without faults, the same run ends with the plan "+c.endWithoutFaults(p)+".")
+	}
+	return nil
+}
+
+// endWithoutFaults writes how a plan ends without faults, after "with the plan".
+func (c *Conference) endWithoutFaults(p *account.Plan) string {
+	v := p.Faultless
+	switch a := v.Agreement; {
+	case v.Version == 0:
+		return "never proposed"
+	case a == nil:
+		return string(v.Outcome)
+	case account.OtherText(p.View, v):
+		return "adopted with another text"
+	case a.Status == terms.Awaiting:
+		return "adopted, but not in force"
+	case a.Status == terms.InForce:
+		return "adopted and in force"
+	}
+	return "adopted, then " + string(v.Agreement.Status) + " on " + c.words.When(v.Agreement.Until)
+}
