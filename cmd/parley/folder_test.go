@@ -3,6 +3,7 @@
 package main
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -82,12 +83,40 @@ func TestANodeOfUpOutlivesItsData(t *testing.T) {
 	m := w.at("talks")
 	m.want(0, "say first")
 	w.check(os.RemoveAll(w.path("talks", "north", "data")))
-	w.await("it has written a snapshot", func() bool {
-		written, _ := filepath.Glob(w.path("talks", "north", "data", "snapshots", "*[0-9]"))
-		return len(written) > 0
-	})
 	m.want(0, "status", "North is unsaved")
 	m.want(0, "backup -o "+w.path("backup"), "2 moves")
+	m.want(0, "say second", "RECORDED", "WARNING: the data file of north's node was deleted")
+	if _, notice := runParley(t, 0, "down", "--data", m.folder); !strings.Contains(notice, "parley restore") {
+		t.Errorf("parley down does not say how to go on: %q", notice)
+	}
+	if out, _ := runParley(t, 0, "restore", w.path("talks", "north", "data"), "--dry-run"); !strings.Contains(out, "3 moves") {
+		t.Errorf("the rescued data folder as a source: %s", out)
+	}
+	if _, refusal := runParley(t, 3, "up", "--detach", "--data", m.folder); !strings.Contains(refusal, "snapshots were rescued") {
+		t.Errorf("parley up does not name the rescued record: %s", refusal)
+	}
+	runParley(t, 0, "restore", m.folder, "--data", m.folder)
+	w.up("talks")
+	w.wantStatements("talks", "first second")
+}
+
+// TestOneCapitalLosesItsFiles deletes first the data of one capital, and then its folder.
+func TestOneCapitalLosesItsFiles(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	w := newWorkplace(t, "north", "south", "isle")
+	w.up("talks", w.scenario)
+	m := w.at("talks")
+	m.want(0, "say first --as isle")
+	w.check(os.RemoveAll(w.path("talks", "isle", "data")))
+	w.down("talks")
+	w.up("talks")
+	m.want(0, "record --at isle", "first")
+	w.check(os.RemoveAll(w.path("talks", "isle")))
+	m.want(2, "say second --as isle", "has no folder of isle")
+	m.want(0, "say second --as north")
+	w.down("talks")
+	w.awaitAllEnded()
 }
 
 // TestANodeByHandWhoseFolderIsReplaced has a node that parley up has not started, and that therefore goes on.
@@ -103,7 +132,10 @@ func TestANodeByHandWhoseFolderIsReplaced(t *testing.T) {
 	w.copy("talks", "saved")
 	w.check(os.RemoveAll(w.path("talks")))
 	w.check(os.Rename(w.path("saved"), w.path("talks")))
-	w.at("talks").want(2, "say second", "has been deleted, moved or replaced since", "To stop that node, run kill")
+	refusal := w.at("talks").want(2, "say second", "has been deleted, moved or replaced since", "To stop that node, run kill")
+	_, advice, _ := strings.Cut(refusal, "run parley ")
+	advice, _, _ = strings.Cut(advice, " To stop")
+	w.at("talks").want(0, strings.Replace(advice, "FILE", w.path("advised"), 1), "2 moves")
 	w.at("keys").want(0, "backup -o "+w.path("backup"), "2 moves")
 }
 
@@ -117,6 +149,9 @@ func TestACommandForACopyIsRefused(t *testing.T) {
 	for _, command := range []string{"say no --as north", "status", "record", "plans", "snapshot", "chair south", "crash north", "restart",
 		"isolate north", "slow north --by 1s", "rotate key --as north", "backup -o " + w.path("backup")} {
 		trial.want(2, command, "nothing was done", "runs from "+talks.folder+", not from "+trial.folder)
+	}
+	for _, lock := range w.openLocks("trial") { // a read-only copy, at least for a user who is not root
+		w.check(errors.Join(lock.Chmod(0o400), lock.Close()))
 	}
 	w.at("trial/north").want(2, "say no", "runs from "+talks.folder)
 	if _, notice := runParley(t, 0, "down", "--data", trial.folder); !strings.Contains(notice, "runs from "+talks.folder) {

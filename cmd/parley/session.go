@@ -103,9 +103,10 @@ func withSession(makesMove bool, f clusterAction) cli.ActionFunc {
 			return err
 		}
 		defer s.Close()
+		err = s.CheckFolders(c.Context)                                                        // before the time of --wait begins
 		ctx, cancel := context.WithTimeout(c.Context, cmp.Or(c.Duration("wait"), defaultWait)) // parley view has no --wait
 		defer cancel()
-		if err = s.CheckFolders(ctx); err == nil && makesMove {
+		if err == nil && makesMove {
 			s.charter, err = s.readCharter(ctx)
 		}
 		if err == nil {
@@ -146,7 +147,10 @@ func findCapital(c *cli.Context, mustName bool) (*session, error) {
 		ids := namesOf(s.configs, func(x *host.Config) string { return x.Capital })
 		who.As = scenarios.MatchID(who.As, ids)
 		i := max(slices.Index(ids, who.As), 0)
+		_, isPeer := s.configs[0].RaftAddress(who.As)
 		switch {
+		case who.As != "" && ids[i] != who.As && isPeer:
+			return nil, usagef("%s has no folder of %s, and so not its keys. If that folder was moved, copy it back, or name it with --data", who.Data, who.As)
 		case who.As != "" && ids[i] != who.As:
 			return nil, usagef("%s has no capital %q%s", who.Data, who.As, oneOf(who.As, ids))
 		case mustName && who.As == "" && len(ids) > 1:

@@ -179,6 +179,9 @@ func (e *env) answerText(c *cli.Context, charter *terms.Charter, m *terms.Move, 
 			answer = fmt.Sprintf("UNKNOWN: the outcome of %s. %s\n", noun, reason)
 		}
 	}
+	if a.Unsaved {
+		answer += fmt.Sprintf("WARNING: the data file of %s's node was deleted, moved or replaced. Make a backup now: parley backup -o FILE. Then see parley status.\n", m.Capital)
+	}
 	const noBreak = "\u2011\u2011" // no-break hyphens, so that no line ends inside a flag such as --number
 	return strings.ReplaceAll(ansi.Wordwrap(strings.ReplaceAll(answer, "--", noBreak), e.style(c).Width, " "), noBreak, "--")
 }

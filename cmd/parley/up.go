@@ -369,6 +369,7 @@ func (e *env) downCommand() *cli.Command {
 			if err := e.reportStrays(c.Context, conference); err != nil {
 				return err
 			}
+			e.reportRescued(conference)
 			if elsewhere := runningElsewhere(c.Context, conference); elsewhere != nil {
 				e.printErr("parley: %v, so it was not stopped. %s", elsewhere, stopAdvice(elsewhere))
 			}

@@ -73,7 +73,9 @@ func checkCopy(ctx context.Context, c *host.Conference) error {
 // refusalOfCopy says why a command for a folder was not sent to the nodes that answer.
 func refusalOfCopy(folder string, elsewhere *host.ElsewhereError) error {
 	if elsewhere.Gone {
-		return usagef("nothing was done: %v. What it records does not get into %s. %s", elsewhere, folder, stopAdvice(elsewhere))
+		return usagef("nothing was done: %v. What it records does not get into %s.\n"+
+			"To save its record, run parley backup -o FILE --local --data %s --as %s --at %[4]s --api %s\n%s",
+			elsewhere, folder, child.Quote(folder), elsewhere.Capital, elsewhere.API, stopAdvice(elsewhere))
 	}
 	refusal := fmt.Sprintf("nothing was done: %v, not from %s.\nTo use that folder, write --data %s", elsewhere, folder, child.Quote(elsewhere.Folder))
 	for _, whole := range []string{folder, filepath.Join(folder, "..")} { // it can be the folder of a capital
@@ -82,6 +84,20 @@ func refusalOfCopy(folder string, elsewhere *host.ElsewhereError) error {
 		}
 	}
 	return usagef("%s", refusal)
+}
+
+// reportRescued names the stopped capitals that have lost their data files.
+func (e *env) reportRescued(c *host.Conference) {
+	var ids []string
+	for _, config := range c.Configs {
+		if config.Rescued() {
+			ids = append(ids, config.Capital)
+		}
+	}
+	if len(ids) > 0 {
+		e.printErr("parley: the data file is gone at %s, and a snapshot there has the record. If parley up cannot go on with the others, "+
+			"run parley restore %s --data %[2]s", and(ids), child.Quote(c.Folder))
+	}
 }
 
 // stopAdvice says how to stop the nodes of another folder.

@@ -38,7 +38,7 @@ func (s *server) submit(w http.ResponseWriter, r *request) error {
 	}
 	s.meters.moves.WithLabelValues(string(receipt.Outcome)).Inc()
 	answer := MoveAnswer{Outcome: receipt.Outcome, MayBeRecorded: receipt.MayBeRecorded, Number: receipt.Number, Index: receipt.Index,
-		Result: receipt.Result, Via: receipt.Via}
+		Result: receipt.Result, Via: receipt.Via, Unsaved: s.opt.Unsaved != nil && s.opt.Unsaved() != ""}
 	switch {
 	case err == nil:
 		s.addVersion(r.Context(), &asked.Move, &answer)

@@ -29,6 +29,8 @@ type MoveAnswer struct {
 
 	Version   int    `json:"version,omitempty"`    // for a recorded answer to a plan: the version of the text that it answered, or 0 if that is not known; if the outcome is unknown: the Version with which to send the move again
 	AmendedBy string `json:"amended_by,omitempty"` // id of the capital whose amendment made that version; "" if the text is as proposed
+
+	Unsaved bool `json:"unsaved,omitempty"` // the data file of the capital that answers is gone: see Status.Unsaved
 }
 
 // ReadInfo describes the state from which an answer was read.
@@ -117,7 +119,7 @@ type Status struct {
 	Reach
 
 	CertificateUntil terms.Instant `json:"certificate_until,omitzero"` // when the capital's certificate ends
-	Unsaved          string        `json:"unsaved,omitempty"`          // why the capital's data is lost when it stops, and what to do; "" if the data is safe
+	Unsaved          string        `json:"unsaved,omitempty"`          // that the capital's data file is gone, and what to do; "" if the data is safe
 }
 
 // Reach is what a capital has found out about its lines. The status has it only if the request has

@@ -57,8 +57,8 @@ func OpenWithout(dir string, logger *zap.Logger, foreign Foreign) (storage.Store
 	return s, nil
 }
 
-// Inspect is like Open, but changes no data. The folder must have a data file, and the stores must
-// only be read.
+// Inspect is like Open, but changes no data. The folder must have a data file or snapshots, and the
+// stores must only be read.
 func Inspect(dir string) (storage.Stores, error) { return InspectWithout(dir, nil) }
 
 // InspectWithout is like Inspect, but a foreign snapshot is an error.
@@ -80,7 +80,11 @@ func open(dir string, logger *zap.Logger, foreign Foreign, readOnly bool) (s sto
 		}
 	}
 	path := filepath.Join(dir, dataFile)
-	if err := checkNotMissing(path, snapshotFolder); err != nil {
+	if err := checkNotMissing(path, snapshotFolder); readOnly && errors.Is(err, ErrDamaged) {
+		s = storage.Memory()
+		s.Snapshots, err = raft.NewFileSnapshotStoreWithLogger(dir, snapshotsRetained, hlog.New(logger))
+		return s, err
+	} else if err != nil {
 		return s, fmt.Errorf("%s: %w", path, err)
 	}
 	bolt, err := openDataFile(path, logger, readOnly)

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"io/fs"
@@ -49,6 +50,9 @@ func IsConference(folder string) bool {
 // OpenConference reads the folder of a conference. Folders of capitals can be missing: see
 // [Conference.Missing].
 func OpenConference(folder string) (*Conference, error) {
+	if err := checkExists(folder); err != nil {
+		return nil, err
+	}
 	charter := &terms.Charter{}
 	if err := readJSON(filepath.Join(folder, charterFile), charter); err != nil {
 		return nil, inputf("%s is not the folder of a conference: %v", folder, err)
@@ -62,6 +66,13 @@ func OpenConference(folder string) (*Conference, error) {
 		return nil, err
 	}
 	return &Conference{Folder: folder, Charter: charter, Configs: all}, nil
+}
+
+func checkExists(folder string) error {
+	if _, err := os.Stat(folder); errors.Is(err, fs.ErrNotExist) {
+		return inputf("%s is not the folder of a conference or of a capital: it does not exist", folder)
+	}
+	return nil
 }
 
 // Missing returns the ids of the capitals in the charter whose folders are missing.
@@ -78,6 +89,9 @@ func (c *Conference) Missing() []string {
 // Configs reads the settings of capitals. The folder can be that of a conference, or of one
 // capital. The settings are in the charter's order. Capitals that were admitted later come last.
 func Configs(folder string) ([]*Config, error) {
+	if err := checkExists(folder); err != nil {
+		return nil, err
+	}
 	files, _ := fs.Glob(os.DirFS(folder), ConfigFile) // an error would mean that the pattern is wrong
 	if len(files) == 0 {
 		files, _ = fs.Glob(os.DirFS(folder), "*/"+ConfigFile)

@@ -100,32 +100,3 @@ func openStores(folder string, logger *zap.Logger) (storage.Stores, error) {
 	}
 	return stores, err
 }
-
-// checkData notices if the data file was deleted, moved or replaced. The capital keeps running with
-// the open file, because the others may need this capital for a majority.
-func (h *Host) checkData() {
-	lost := h.stores.Lost()
-	lostBefore := h.dataLost.Swap(lost)
-	if lost && !lostBefore {
-		h.log.Error("this capital is unsaved: " + h.unsaved())
-	}
-	// The rescue waits for the second look, because the whole folder may be about to go.
-	onlyDataIsGone := lost && lostBefore && h.atHome() && h.hasSettings()
-	if !onlyDataIsGone || h.stores.Rescue() != nil {
-		return
-	}
-	// The snapshots may be gone, too. Without one, a leader may be unable to send the whole record.
-	if snapshot, _ := h.stores.LatestSnapshot(); snapshot == nil {
-		_ = h.node.Snapshot(h.ctx) // after an error, the next call tries again
-	}
-}
-
-// unsaved returns what to do if the data file is gone, and "" otherwise.
-func (h *Host) unsaved() string {
-	if h.stores.Lost == nil || !h.stores.Lost() {
-		return ""
-	}
-	return fmt.Sprintf("its data file was deleted, moved or replaced, so its data is lost when it stops. First make a backup: parley backup -o FILE. "+
-		"Then stop the capital, rename its data folder (%s) if it still exists, and start the capital again: it receives the record from the others. "+
-		"Do this with one capital at a time, and wait until parley status no longer shows it as waiting. If it does not receive the record, restore the backup", h.config.DataFolder())
-}

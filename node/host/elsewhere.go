@@ -25,6 +25,7 @@ import (
 type ElsewhereError struct {
 	Capital string // the capital's id
 	Folder  string // the folder of that node's conference or, if it lies in none, of its capital
+	API     string // host:port of that node's interface
 	PID     int    // the id of that node's process
 	Gone    bool   // the node's data is no longer in Folder
 }
@@ -56,6 +57,8 @@ func (c *Client) CheckFolders(ctx context.Context) error {
 			continue
 		}
 		work.Go(func() {
+			ctx, cancel := context.WithTimeout(ctx, c.folders[p.Capital].checkTime())
+			defer cancel()
 			var conn net.Conn
 			if conn, errs[i] = c.dial(ctx, "tcp", p.API); errs[i] == nil {
 				_ = conn.Close()
@@ -69,6 +72,15 @@ func (c *Client) CheckFolders(ctx context.Context) error {
 	return nil
 }
 
+// checkTime limits how long CheckFolders waits for a node. The nodes of a folder without data usually
+// run elsewhere by right, and one that hangs must not hold up each command.
+func (c *Config) checkTime() time.Duration {
+	if hasData(c.DataFolder()) {
+		return dialTime
+	}
+	return answerTime
+}
+
 // checkFolder returns an [*ElsewhereError] if a new connection leads to a node of another folder.
 func (c *Client) checkFolder(ctx context.Context, conn net.Conn, capital string) error {
 	config := c.folders[capital]
@@ -80,16 +92,16 @@ func (c *Client) checkFolder(ctx context.Context, conn net.Conn, capital string)
 		return err
 	}
 	theirs := cmp.Or(status.Folder, filepath.Dir(status.Data)) // releases up to 0.5.0 name only the data folder
-	elsewhere := &ElsewhereError{Capital: capital, Folder: cmp.Or(conferenceAround(theirs), theirs), PID: status.PID}
-	hasRecord := hasData(config.DataFolder())
+	elsewhere := &ElsewhereError{Capital: capital, Folder: cmp.Or(conferenceAround(theirs), theirs), API: conn.RemoteAddr().String(), PID: status.PID}
+	hasOwn := hasData(config.DataFolder())
 	if pid, _ := runnerOf(theirs); pid == 0 || pid != status.PID {
 		// It runs behind a tunnel, or in a container. Or it has lost its folder, and with it the lock.
-		if elsewhere.Gone = hasRecord && status.Unsaved != ""; elsewhere.Gone {
+		if elsewhere.Gone = hasOwn && status.Unsaved != ""; elsewhere.Gone {
 			return elsewhere
 		}
 		return nil
 	}
-	isCopy := hasRecord || conferenceAround(config.folder) != "" && conferenceAround(theirs) != ""
+	isCopy := hasOwn || conferenceAround(config.folder) != "" && conferenceAround(theirs) != ""
 	if !isCopy { // it only holds the keys: it is a client's folder, or the one from which the nodes were installed
 		return nil
 	}

@@ -37,7 +37,11 @@ func Retire(ctx context.Context, folder string, notices io.Writer) (kept string,
 	for n := 2; exists(kept); n++ {
 		kept = fmt.Sprintf("%s-%d", stamped, n)
 	}
-	if err := rename(target, kept); err != nil {
+	err = rename(target, kept)
+	for end := time.Now().Add(lockTime); err != nil && time.Now().Before(end) && Pause(ctx, retryPause); {
+		err = rename(target, kept) // Windows refuses until the processes have closed their logs, after their locks
+	}
+	if err != nil {
 		return "", fmt.Errorf("the capitals are stopped, but their folder cannot be renamed: %w", err)
 	}
 	if exists(filepath.Clean(folder)) { // a link, which must lead somewhere again

@@ -44,7 +44,7 @@ func (h *Host) atHome() bool {
 func (h *Host) hasSettings() bool { return exists(filepath.Join(h.config.folder, ConfigFile)) }
 
 // checkHome returns an error if the capital must end with its folder, and reports it once to Failed.
-// A capital whose data alone was deleted goes on, because it may have the last copy: see checkData.
+// A capital whose data alone was deleted goes on, because it may have the last copy: see rescue.go.
 func (h *Host) checkHome() error {
 	if !h.options.EndWithFolder {
 		return nil
@@ -53,9 +53,9 @@ func (h *Host) checkHome() error {
 	if h.atHome() && !otherData {
 		return nil
 	}
-	err := fmt.Errorf("the node of %s ends, because %w: %s", h.config.Capital, ErrFolderGone, h.config.folder)
+	err := fmt.Errorf("the node of %s ends, because %w", h.config.Capital, ErrFolderGone) // every client gets this text
 	if !h.home.gone.Swap(true) {
-		h.failed <- err
+		h.failed <- fmt.Errorf("%w: %s", err, h.config.folder)
 	}
 	return err
 }

@@ -139,6 +139,9 @@ func Start(ctx context.Context, c *Config, o Options) (h *Host, err error) {
 		if err := finishRestore(c.DataFolder()); err != nil {
 			return h, err
 		}
+		if err := setRescuedAside(c.DataFolder(), h.log); err != nil {
+			return h, err
+		}
 		if err := ensureOwner(c.DataFolder(), c.Conference, c.Capital); err != nil {
 			return h, err
 		}
@@ -342,6 +345,7 @@ func (h *Host) Close(ctx context.Context) error {
 		h.work.Wait()
 		var errs []error
 		if h.node != nil {
+			h.rescue(ctx)
 			errs = append(errs, h.node.Close(ctx))
 			h.markFounded()
 			h.ownData()

@@ -51,7 +51,7 @@ func wholeFile() *syscall.Flock_t {
 // must not call lockHolder for a file that it has locked itself, because lockHolder opens and
 // closes the file. By the rules of POSIX, a process that closes a file loses its locks on the file.
 func lockHolder(path string) (pid int, err error) {
-	f, err := os.OpenFile(path, os.O_RDWR, 0)
+	f, err := os.Open(path) // the folder can be read-only
 	if errors.Is(err, os.ErrNotExist) {
 		return 0, nil
 	}

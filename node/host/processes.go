@@ -249,7 +249,12 @@ func (c *Conference) AwaitWritable(ctx context.Context) error {
 			return err
 		}
 		machines := client.Machines(context.WithoutCancel(ctx), client.Peers)
-		if !slices.ContainsFunc(machines, func(x Machine) bool { return !x.lost }) {
+		allLost := !slices.ContainsFunc(machines, func(x Machine) bool { return !x.lost })
+		if allLost && slices.ContainsFunc(c.Configs, func(x *Config) bool { return rescuedBefore(x.DataFolder()) != nil }) {
+			return fmt.Errorf("no capital has its record. But snapshots were rescued when data files were deleted. "+
+				"To see what they hold, run parley restore %s --data %[1]s --dry-run. To go on with that, leave out --dry-run, and run parley up again", child.Quote(c.Folder))
+		}
+		if allLost {
 			return fmt.Errorf("no capital has its record, but the conference was founded before. If the disks with the data folders are not mounted, mount them. "+
 				"Otherwise restore a backup: parley restore FILE --data %s. To begin again with an empty record, add --fresh, or delete the file %q in the folder of each capital", child.Quote(c.Folder), FoundedFile)
 		}

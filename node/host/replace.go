@@ -143,7 +143,7 @@ func keepsName(folder string) bool {
 // moveAway sets a data folder aside as replaced: see setAside.
 func moveAway(folder string) (replaced string, err error) { return setAside(folder, "replaced") }
 
-// setAside moves the data of a folder to a new name that says why: "replaced" or "forked". The
+// setAside moves the data of a folder to a new name that says why: "replaced", "forked" or "rescued". The
 // result is the new path, or "" if there was nothing to move.
 func setAside(folder, why string) (aside string, err error) {
 	if _, err := os.Stat(folder); err != nil {
@@ -186,7 +186,7 @@ func moveData(from, to string) error {
 	// The last names are moved first, so the snapshots are moved before raft.db. If only the
 	// snapshots were left after a crash, the capital could not start.
 	for _, f := range slices.Backward(files) {
-		if slices.ContainsFunc([]string{"forked-", "replaced-", "restore.", lostAndFound}, func(p string) bool { return strings.HasPrefix(f.Name(), p) }) {
+		if slices.ContainsFunc([]string{"forked-", "replaced-", "rescued-", "restore.", lostAndFound}, func(p string) bool { return strings.HasPrefix(f.Name(), p) }) {
 			continue
 		}
 		if err := makeDataFolder(to); err != nil {

@@ -41,10 +41,26 @@ func (d *RestoreResult) longestRecord(configs []*Config, o RestoreOptions) (best
 			folders = append(folders, c.DataFolder())
 		}
 	}
+	if best, err = d.longestOf(folders, o); best == nil && err == nil {
+		best, err = d.longestOf(rescuedBefore(folders...), o)
+	}
+	switch {
+	case err != nil:
+		return nil, err
+	case best == nil:
+		return nil, fmt.Errorf("%s has no record: name a backup, or a folder with the data of a capital%s", source, oldRecords(folders...))
+	case !hasData(d.From):
+		d.Warnings = append(d.Warnings, fmt.Sprintf("raft.db is missing in %s, so this record ends with the last snapshot there", d.From))
+	}
+	return best, nil
+}
+
+// longestOf returns the longest record in some data folders, or nil if they have none.
+func (d *RestoreResult) longestOf(folders []string, o RestoreOptions) (best *record.Backup, err error) {
 	var longest record.LogPosition
 	var unreadable error
 	for _, folder := range folders {
-		if !hasData(folder) || slices.Contains(d.read, folder) {
+		if !hasRecord(folder) || slices.Contains(d.read, folder) {
 			continue
 		}
 		d.read = append(d.read, folder)
@@ -64,8 +80,6 @@ func (d *RestoreResult) longestRecord(configs []*Config, o RestoreOptions) (best
 		return nil, fmt.Errorf("%w. Name another source, such as a backup", unreadable)
 	case unreadable != nil && !o.Replace:
 		return nil, fmt.Errorf("%w. A record that cannot be read may be the longest one. If this data cannot be repaired, add --force: then the longest of the other records is used", unreadable)
-	case best == nil:
-		return nil, fmt.Errorf("%s has no record: name a backup, or a folder with the data of a capital%s", source, oldRecords(folders...))
 	}
 	return best, nil
 }
@@ -120,11 +134,14 @@ func hasData(folder string) bool {
 	return !errors.Is(err, os.ErrNotExist)
 }
 
+// hasRecord reports whether a folder has the Raft log of a capital, or at least its snapshots.
+func hasRecord(folder string) bool { return hasData(folder) || hasSnapshots(folder) }
+
 // dataFolders returns the data folders in a source. The source is a data folder, the folder of a
 // capital, or the folder of a conference. Unless the source is a data folder, dataFolders ignores
 // the capitals in leftOut.
 func dataFolders(source string, leftOut []string) (folders []string, err error) {
-	if hasData(source) {
+	if hasRecord(source) {
 		folder, err := filepath.Abs(source)
 		return []string{folder}, err
 	}

@@ -39,7 +39,7 @@ const (
 	Waiting  = "waiting"  // the capital cannot vote in Raft yet, for example because it waits for the record
 	Expelled = "expelled" // the capital runs, but is no longer a member
 	Forked   = "forked"   // the capital's record differs from that of others
-	Unsaved  = "unsaved"  // the capital's data file is gone, so its data is lost when it stops
+	Unsaved  = "unsaved"  // the capital's data file is gone, so it cannot start again with its data
 	Outdated = "outdated" // the capital's program cannot read the latest entries
 
 	leader    = "leader"
