@@ -36,7 +36,6 @@ var layers = []struct{ who, mustNotImport, why string }{
 	{"sim", "sim/report/... sim/analysis/... sim/internal/... -sim/internal/bargain -sim/internal/raftsteps", "playing is apart from reporting and analysis"},
 	{"sim/report", "sim/analysis/... sim/workbench/...", "a report says what happened"},
 	{"sim/internal/account", "ours -node/terms -scenarios -sim", "every output words the account, so it words nothing"},
-	{"sim/internal/account", "ours -node/terms -scenarios -sim", "every output words the account, so it words nothing"},
 	{"sim/internal/feasible", "ours -node/terms -scenarios -sim -sim/policy", "the search words nothing"},
 	{"sim/internal/raftsteps", "ours -sim/report/text", "it words facts, wherever they were observed"},
 	{"sim/internal/grid sim/internal/workbook", "node/terms scenarios/... sim", "they read cells, and not what these mean"},
