@@ -17,6 +17,7 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -224,6 +225,20 @@ func follow(ctx context.Context, capitals *api.Client, live *page.Live, last uin
 	}
 }
 
+// withDisks is a network in which nobody can record while disk errors prevent an election. So a silence
+// in that time is not told as a political one.
+type withDisks struct{ *host.Network }
+
+func (n withDisks) CanRecord(id string) bool {
+	storing := 0
+	for _, x := range n.Machines() {
+		if x.StorageError == "" && slices.Contains(n.Voters, x.ID) {
+			storing++
+		}
+	}
+	return n.Network.CanRecord(id) && (n.Leader != "" || storing >= n.Quorum())
+}
+
 // watch updates the state of the machines on the page until ctx ends.
 func watch(ctx context.Context, c *host.Client, live *page.Live) {
 	for round := 0; ctx.Err() == nil; round++ {
@@ -241,7 +256,7 @@ func watch(ctx context.Context, c *host.Client, live *page.Live) {
 				}
 				m := page.Machine{}
 				if err == nil {
-					m = page.Machine{Answers: true, Role: s.State, RaftTerm: s.RaftTerm, Leader: s.Leader, LastIndex: s.LastIndex, Applied: s.Sequence}
+					m = page.Machine{Answers: true, Role: s.State, RaftTerm: s.RaftTerm, Leader: s.Leader, LastIndex: s.LastIndex, Applied: s.Sequence, DiskError: s.StorageError != ""}
 				}
 				live.SetStatus(peer.Capital, m, time.Now())
 			})
@@ -249,7 +264,7 @@ func watch(ctx context.Context, c *host.Client, live *page.Live) {
 		all.Wait()
 		if round%(1+len(c.Peers)/probedPerPoll) == 0 {
 			if n := c.Network(ctx); ctx.Err() == nil {
-				live.SetNetwork(n, time.Now())
+				live.SetNetwork(withDisks{n}, time.Now())
 			}
 		}
 		host.Pause(ctx, pollPause)

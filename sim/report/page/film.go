@@ -192,5 +192,6 @@ type filmReach struct {
 	Majority []int   `json:"majority"` // the capitals that could lead, as indexes in filmRun.Capitals
 	Record   []int   `json:"record"`   // the capitals that can record moves, as indexes in filmRun.Capitals
 
-	CutOff []int `json:"cut_off,omitempty"` // only on a live page: who runs, but cannot record because of broken lines
+	CutOff    []int `json:"cut_off,omitempty"`    // only on a live page: who runs, but cannot record because of broken lines
+	DiskError []int `json:"disk_error,omitempty"` // only on a live page: who has a Machine.DiskError
 }

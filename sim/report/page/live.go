@@ -51,6 +51,7 @@ type Machine struct {
 	Leader    string // the id of the capital that leads, as far as the machine knows; "" if it knows no leader
 	LastIndex uint64 // the index of the last entry in its Raft log
 	Applied   uint64 // how many moves of the record its state machine has applied
+	DiskError bool   // a write to its disk has failed, and it has stored no move since
 }
 
 // NewLive returns an empty page for a conference. Call Move and SetStatus to add what happens.
@@ -152,7 +153,7 @@ func (l *Live) SetStatus(capital string, m Machine, at time.Time) {
 	if m.Role != before.Role || m.RaftTerm != before.RaftTerm {
 		now.Roles = [][4]float64{{millis(t), place, roleCode(m.Role), float64(m.RaftTerm)}}
 	}
-	if m.Leader != before.Leader {
+	if m.Leader != before.Leader || m.DiskError != before.DiskError || m.Answers != before.Answers && l.diskErrors() != nil {
 		now.Reach = []filmReach{l.reach(t)}
 	}
 	if m.Answers {
@@ -188,13 +189,14 @@ func (l *Live) itemOf(c int, before, m *Machine, t time.Duration) *sim.Item {
 // reach returns which capitals can record a move: while all lines work, those whose machines have a
 // leader. The field Majority leaves out capitals that do not vote in Raft.
 func (l *Live) reach(t time.Duration) filmReach {
-	r := filmReach{T: millis(t), Majority: []int{}, Record: []int{}}
+	r := filmReach{T: millis(t), Majority: []int{}, Record: []int{}, DiskError: l.diskErrors()}
 	if len(l.lines.broken) > 0 {
 		r.Majority, r.Record, r.CutOff = l.lines.canLead, l.lines.canRecord, l.lines.cutOff
 		return r
 	}
+	onlyDisks := r.DiskError != nil && l.quorumAnswers() // then the lack of a leader says nothing about the lines
 	for c, m := range l.machines {
-		if m.Leader != "" {
+		if m.Leader != "" || onlyDisks && m.Answers {
 			r.Record = append(r.Record, c)
 			if l.capitals[c].Votes {
 				r.Majority = append(r.Majority, c)
@@ -202,6 +204,29 @@ func (l *Live) reach(t time.Duration) filmReach {
 		}
 	}
 	return r
+}
+
+// diskErrors returns the capitals whose machines have a DiskError, or nil.
+func (l *Live) diskErrors() (capitals []int) {
+	for c, m := range l.machines {
+		if m.DiskError {
+			capitals = append(capitals, c)
+		}
+	}
+	return capitals
+}
+
+func (l *Live) quorumAnswers() bool {
+	voters, answering := 0, 0
+	for c, m := range l.machines {
+		if !l.capitals[c].Votes {
+			continue
+		}
+		if voters++; m.Answers {
+			answering++
+		}
+	}
+	return 2*answering > voters
 }
 
 // add adds a part to the page, with what has happened at the Raft time t. If item is not nil, the

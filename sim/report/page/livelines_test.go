@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/page/browser"
 )
 
@@ -40,6 +39,15 @@ func TestLivePageSaysWhoIsCutOff(t *testing.T) {
 	p.Await(`document.querySelector(".machines-button").dataset.trouble.includes("no leader")`)
 	l.SetNetwork(isolated(""), at.Add(1e9))
 	p.Await(`!document.body.innerText.includes("Cut off by") && ![...document.querySelectorAll(".party")].some((card) => card.textContent.includes("cut off"))`)
+
+	// With full disks, machines lose their leader, although all lines work.
+	for _, c := range run.Scenario.Charter.Capitals {
+		l.SetStatus(c.ID, Machine{Answers: true, Role: "Follower", RaftTerm: 3, DiskError: c.ID == "moscow"}, at.Add(2e9))
+	}
+	p.Await(`document.querySelector(".notice.trouble").textContent.includes("Could not write to the disk, which may be full: Moscow.")`)
+	if r := l.reach(0); len(r.Record) != len(run.Scenario.Charter.Capitals) {
+		t.Errorf("only the capitals %v are shown to reach a majority, but no line is broken", r.Record)
+	}
 }
 
 // southIsSilent is a scenario in which a vote lasts from day 2 to day 7. Its stage can be added to.

@@ -3,7 +3,7 @@
 import { h, setText } from "../../../internal/web/dom.js";
 import { DOWN } from "../../../internal/web/model.js";
 
-/** Trouble says who is cut off or down: above the plan, on each card, and on the button of the
+/** Trouble says who is cut off, down or unable to write: above the plan, on each card, and on the button of the
     machines. Otherwise a capital that cannot answer would look like one that does not want to. */
 export class Trouble {
   /** @param {import("../../../internal/web/model.js").Run} run
@@ -27,6 +27,8 @@ export class Trouble {
     const sentences = [];
     if (apart.length) sentences.push(`Cut off by the network: ${names(apart)}.`);
     if (down.length) sentences.push(`Machine not answering: ${names(down)}.`);
+    const unwritten = run.capitals.filter((_, c) => reach?.disk_error?.includes(c));
+    if (unwritten.length) sentences.push(`Could not write to the disk, which may be full: ${names(unwritten)}.`);
     const voters = run.capitals.filter((c) => c.votes);
     const tooFew = 2 * voters.filter((c) => !down.includes(c)).length <= voters.length;
     const leaderless = !tooFew && run.leader(t) < 0 && run.linesAt(t).length > 0;
@@ -36,8 +38,9 @@ export class Trouble {
     const text = sentences.join(" ");
     this.el.hidden = !text;
     setText(this.el, text && `${text} This is a technical matter, not an answer of a party.`);
-    this.opener.dataset.trouble = [apart.length ? `${apart.length} cut off · ` : "", down.length ? `${down.length} down · ` : "", leaderless ? "no leader · " : ""].join("");
-    outcome.showTrouble(new Map([...apart.map((c) => [c.id, "cut off"]), ...down.map((c) => [c.id, "machine down"])]));
+    this.opener.dataset.trouble = [apart.length ? `${apart.length} cut off · ` : "", down.length ? `${down.length} down · ` : "", leaderless ? "no leader · " : "",
+      unwritten.length ? "disk error · " : ""].join("");
+    outcome.showTrouble(new Map([...unwritten.map((c) => [c.id, "disk error"]), ...apart.map((c) => [c.id, "cut off"]), ...down.map((c) => [c.id, "machine down"])]));
   }
 }
 

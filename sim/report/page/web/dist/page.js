@@ -3635,6 +3635,8 @@
       const sentences = [];
       if (apart.length) sentences.push(`Cut off by the network: ${names(apart)}.`);
       if (down.length) sentences.push(`Machine not answering: ${names(down)}.`);
+      const unwritten = run.capitals.filter((_, c) => reach?.disk_error?.includes(c));
+      if (unwritten.length) sentences.push(`Could not write to the disk, which may be full: ${names(unwritten)}.`);
       const voters = run.capitals.filter((c) => c.votes);
       const tooFew = 2 * voters.filter((c) => !down.includes(c)).length <= voters.length;
       const leaderless = !tooFew && run.leader(t12) < 0 && run.linesAt(t12).length > 0;
@@ -3644,8 +3646,13 @@
       const text = sentences.join(" ");
       this.el.hidden = !text;
       setText(this.el, text && `${text} This is a technical matter, not an answer of a party.`);
-      this.opener.dataset.trouble = [apart.length ? `${apart.length} cut off · ` : "", down.length ? `${down.length} down · ` : "", leaderless ? "no leader · " : ""].join("");
-      outcome.showTrouble(new Map([...apart.map((c) => [c.id, "cut off"]), ...down.map((c) => [c.id, "machine down"])]));
+      this.opener.dataset.trouble = [
+        apart.length ? `${apart.length} cut off · ` : "",
+        down.length ? `${down.length} down · ` : "",
+        leaderless ? "no leader · " : "",
+        unwritten.length ? "disk error · " : ""
+      ].join("");
+      outcome.showTrouble(new Map([...unwritten.map((c) => [c.id, "disk error"]), ...apart.map((c) => [c.id, "cut off"]), ...down.map((c) => [c.id, "machine down"])]));
     }
   };
   function follow(address, onmore) {
