@@ -52,7 +52,7 @@ func (x *guesser) headedArticles() *Column {
 	case gap > 1 && isArticleHead(corner):
 		return names
 	case isIssueHead(head):
-	case gap > 0 && isQualified(head) && x.headedAs(positionHead) == nil:
+	case gap > 0 && isQualified(head) && x.headedAs(positionHead) == nil, x.isMostly(c, isVote):
 		return nil
 	case gap > 0, isQualified(head), memberHead().MatchString(corner):
 		x.rival = names

@@ -124,6 +124,8 @@ func (x *guesser) isRowBelow(header, i int) bool {
 		return false
 	case namesParties(header) != namesParties(i):
 		return namesParties(header)
+	case above[0] == "" && !partiesHead().MatchString(below[0]), slices.ContainsFunc(below[1:], isVote):
+		return true
 	}
 	return !slices.ContainsFunc(below[:2], isPlain)
 }

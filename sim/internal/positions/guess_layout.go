@@ -3,6 +3,7 @@ package positions
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/parley-sim/parley/sim/internal/grid"
@@ -134,7 +135,7 @@ func (x *guesser) layoutOfValues(titles *Column, beside []*Column) (_ Layout, is
 	case len(others) == 1 && x.Into == nil && x.repeats(values) && !x.isMostly(values, isVote):
 		x.ask(values, question, asValues, way{means: "each row is one party on one issue", layout: Long})
 		return "", true
-	case x.isMostly(values, isNumeral) && x.look(headingsOf(others)) != likeParties:
+	case x.isMostly(values, isNumeral) && x.look(headingsOf(others)) != likeParties && (len(others) == 1 || x.hasSingleRow(titles)):
 		x.ask(values, question, asValues, rowsAreIssues(values))
 		return "", true
 	}
@@ -182,13 +183,25 @@ func (x *guesser) hasRowsOfValues(titles, values *Column, others []*Column) bool
 	return x.repeats(titles) || slices.ContainsFunc(others, isDraft) || x.isMostly(values, isStretch) && slices.ContainsFunc(others, hasLimits)
 }
 
+// hasSingleRow reports whether some title has only one row, and so no values to choose from.
+func (x *guesser) hasSingleRow(titles *Column) bool {
+	rows, title := map[string]int{}, ""
+	for _, row := range x.words[x.body:] {
+		title = cmp.Or(row[titles.at], title)
+		if filledIn(row) > 1 {
+			rows[title]++
+		}
+	}
+	return slices.Contains(slices.Collect(maps.Values(rows)), 1)
+}
+
 // hasChoices reports whether a column has mostly what is written beside a value: an x, or a word such as "refuses".
 func (x *guesser) hasChoices(c *Column) bool { return x.isMostly(c, isPosition) }
 
 // hasWords reports whether a column that can be a party has mostly what cannot stand beside a value.
 func (x *guesser) hasWords(c *Column) bool {
 	head := key(c.Heading)
-	if notesHead().MatchString(head) || doubtHead().MatchString(head) {
+	if notesHead().MatchString(head) || doubtHead().MatchString(head) || isArticleHead(head) {
 		return false
 	}
 	return x.isMostly(c, func(word string) bool {

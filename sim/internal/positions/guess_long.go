@@ -76,7 +76,8 @@ func (x *guesser) isLong() bool {
 	case isHeaded && l.issue != nil && len(rest) <= 1 && slices.ContainsFunc(x.columns, x.hasLimits):
 		return true
 	case isHeaded && l.issue != nil && len(rest) == 1:
-		return x.repeats(l.party) || x.repeats(l.issue)
+		isOneOfSeveral := l.party.at < l.issue.at && !isIssueHead(key(l.issue.Heading)) // Party, Term, Area
+		return x.repeats(l.party) || x.repeats(l.issue) && !isOneOfSeveral
 	case isHeaded && l.issue != nil:
 		return partiesHead().MatchString(key(l.party.Heading)) && x.repeats(l.party) && x.repeats(l.issue)
 	case l.value != nil:

@@ -46,7 +46,9 @@ func (r *reader) findArticles() {
 	r.allArticles, r.wordRows = slices.Clone(r.Articles), map[string]bool{}
 	for _, a := range r.Articles {
 		a.sheetRows = each(a.Rows, func(row Row) int { return row.at })
-		r.wordRows[key(a.Title)] = r.inWords
+	}
+	for title := range x.titled {
+		r.wordRows[title] = r.inWords
 	}
 	// Parley 0.4.0 and earlier wrote each title once, and no trades. Such a sheet must not lift them.
 	r.hasTrades = !x.untitled && !r.inWords

@@ -59,10 +59,14 @@ func TestHeadingsWin(t *testing.T) {
 		{"Issue,Aldria,Borvia\nZone,Wide,Narrow\nWalks away below,35,35\n", "members: [aldria, borvia]", "words: 35"},
 		{"ISSUE,LEVEL,NORTH,SOUTH\nZone,Wide,5,10\n,Narrow,10,5\n", northSouth, "B1, “LEVEL”: no heading says Value"},
 		{"Issue,Amount,North,South\nTroops,100,5,10\n,200,10,5\n", northSouth, "value-100: 5"},
+		{"Issue,Amount,Aldria,Borvia,Open questions\nTroops,100,5,10,Who pays\n,200,10,5,When\n", "members: [aldria, borvia]"},
 		// A word such as Policy away from the corner is the title of one issue, or of remarks.
 		{"Group,Border,Economic Policy,Environment\nFarmers,Open,Free,Cautious\nWorkers,Open,Social,Green\n", "members: [farmers, workers]", "title: Economic Policy"},
 		{"Bloc,Economic Policy,Border,Tax\nFarmers,Free,Open,Low\nWorkers,Free,Closed,High\n", "members: [farmers, workers]"},
 		{"Party,Economic Policy,Eld\nAldria,Free,Ours\nBorvia,Free,Theirs\n", "members: [aldria, borvia]"},
+		{"Country,Term,Area\nAldria,Short,Wide\nBorvia,Short,Narrow\n", "members: [aldria, borvia]", "title: Area"},
+		{"Bloc,Economic Policy,Tax\nAldria,✗,✓\nBorvia,✗,✗\n", "members: [aldria, borvia]"},
+		{",Aldria,Borvia\nTerm,Short,Long\nBorder,Open,Shut\n", "members: [aldria, borvia]"},
 		{"Party,Zone,Values\nAldria,Wide,Old\nBorvia,Narrow,New\n", "members: [aldria, borvia]"},
 		{"Dispute,North,South,Open questions\nEld,Ours,Theirs,Who pays\n", northSouth, "D, “Open questions”: not read"},
 		{"Topic,North,South,Article\nZone,Wide,Narrow,Art. 5 (b)\n", northSouth, "title: Zone"},
@@ -95,7 +99,7 @@ func TestTwoReadings(t *testing.T) {
 		"Dispute,State,Rebels\nCeasefire,Now,Later\nBorder,Open,Shut\n":              {"[state, rebels]", "[now, open]"},
 		"Wer,Was,Position\nAa,Eld,ja\nAa,Fen,nein\nBb,Eld,nein\nBb,Fen,ja\n":         {"[aa, bb]", "[eld, fen]"},
 		"Party,Issue,May,June\nAa,Eld,p,q\nAa,Fen,r,s\nBb,Eld,t,u\nBb,Fen,v,w\n":     {"{p: p, t: t}", "{q: q, u: u}"},
-		"Issue,Aldria,Borvia,Cestra\nTroops,100,5,7\n,200,10,8\nAid,1,2,3\n,4,5,6\n": {"[borvia, cestra]", "A3: This row belongs to no article"},
+		"Issue,Aldria,Borvia,Cestra\nTroops,100,5,7\n,200,10,8\nAid,1,2,3\n": {"B4: “Aid” has only one value", "A3: This row belongs to no article"},
 	} {
 		lines := strings.Split(told(t, csv, onTheCommandLine), "\n")
 		if len(lines) != 4 || lines[0] != "REFUSED" {

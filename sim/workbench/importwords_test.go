@@ -1,0 +1,58 @@
+package workbench_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/sim/workbench"
+)
+
+const limitsInWords = `As of 13 February 2020
+Issue,North position,North fallback,North red line,South position,South fallback,South red line
+Gas,40%,50%,No more than 50%,75%,60%,At least 60%
+Police,National,,No separate force,Separate force,Regional command,
+Flow,31 bcm,,37 bcm,40 bcm,,
+Courts,,,,,,No foreign judges
+`
+
+func scenarioOf(t *testing.T, sheet string) string {
+	t.Helper()
+	x, err := workbench.ImportFile(t.Context(), "s.csv", []byte(sheet), workbench.ImportOptions{Name: "s"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return x.Text
+}
+
+func TestLimitsInWordsInTheSecondRound(t *testing.T) {
+	t.Parallel()
+	first := scenarioOf(t, limitsInWords)
+	edited := func(edits ...string) string { return strings.NewReplacer(edits...).Replace(limitsInWords) }
+	for _, sheet := range []string{limitsInWords, export(t, first, "csv", "").Content, "Issue,North,South\nGas,40%,75%\nPolice,National,Separate force\n"} {
+		if x, err := workbench.ImportFile(t.Context(), "s.csv", []byte(sheet), workbench.ImportOptions{Into: first}); err != nil || x.Text != first {
+			t.Errorf("it changes its scenario: %v %+v\n%s", err, x, sheet)
+		}
+	}
+	for _, c := range [][]string{
+		{edited("No more than 50%", "No more than 62.5%"), `{gas: "> 62.5"}`, `{gas: "< 60"}`, "North takes up to 62.5", "no longer blocks", "!South takes"},
+		{edited("No more than 50%", ""), `!"> 50"`, `{gas: "< 60"}`},
+		{edited("75%,60%", "75%,65%"), "{gas: 65}", "!{gas: 60}"},
+		{edited("75%,60%,At least 60%", "150%,,At least 120%"), `{gas: "< 120"}`, `{gas: "> 50"}`, "gas: 150"},
+		{edited("No separate force", "No army"), "words: No army", "“No army” (was “No separate force”)", "words: 37 bcm"},
+		{edited("No separate force", "", "No foreign judges", "", "37 bcm", ""), "!unread:", "none (was “No foreign judges”)"},
+		{edited("37 bcm", "at most 37 bcm"), `{flow: "> 37"}`, "!words: 37 bcm", "“Flow” is now a number"},
+		{edited("40%,50%,No more than 50%", "Equal shares,,No more than 50%"), "words: No more than 50%", "words: At least 60%", "!quantity"},
+		{edited("13 February", "20 February"), "as_of: 20 February 2020", "20 February 2020 (was 13 February 2020)"},
+		{edited("As of", "Talks as of", "13 February", "20 February"), "title: Talks as of 20 February 2020", "!as_of"},
+	} {
+		wantParts(t, c[0], importAll(t, "s.csv", c[0], workbench.ImportOptions{Into: first}), c[1:]...)
+	}
+	plain := scenarioOf(t, "Talks as of 1 May 2019\nIssue,North,South\nGas,40%,75%\nPolice,National,Separate force\nFlow,31 bcm,40 bcm\n")
+	wantParts(t, "the first limits", importAll(t, "s.csv", limitsInWords, workbench.ImportOptions{Into: plain}), `{gas: "> 50"}`, "words: No separate force", "words: No foreign judges", "as_of: 13", "!title: Talks")
+}
+
+func TestUnreadWordsLeaveWithTheirArticle(t *testing.T) {
+	got := fmt.Sprint(ask(t, newEngine(), "edit", object{"text": scenarioOf(t, limitsInWords), "change": object{"sheet": "term:police", "remove": true}}))
+	wantParts(t, "removed", got, "words: 37 bcm", "!No separate force")
+}
