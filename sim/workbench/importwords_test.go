@@ -42,6 +42,7 @@ func TestLimitsInWordsInTheSecondRound(t *testing.T) {
 		{edited("No separate force", "No army"), "words: No army", "“No army” (was “No separate force”)", "words: 37 bcm"},
 		{edited("No separate force", "", "No foreign judges", "", "37 bcm", ""), "!unread:", "none (was “No foreign judges”)"},
 		{edited("37 bcm", "at most 37 bcm"), `{flow: "> 37"}`, "!words: 37 bcm", "“Flow” is now a number"},
+		{edited("37 bcm", "at most 37 bcm", "40 bcm", "45 bcm"), "from “40 bcm” to “45 bcm”", "!from “31 bcm”"},
 		{edited("40%,50%,No more than 50%", "Equal shares,,No more than 50%"), "words: No more than 50%", "words: At least 60%", "!quantity"},
 		{edited("13 February", "20 February"), "as_of: 20 February 2020", "20 February 2020 (was 13 February 2020)"},
 		{edited("As of", "Talks as of", "13 February", "20 February"), "title: Talks as of 20 February 2020", "!as_of"},
@@ -50,6 +51,17 @@ func TestLimitsInWordsInTheSecondRound(t *testing.T) {
 	}
 	plain := scenarioOf(t, "Talks as of 1 May 2019\nIssue,North,South\nGas,40%,75%\nPolice,National,Separate force\nFlow,31 bcm,40 bcm\n")
 	wantParts(t, "the first limits", importAll(t, "s.csv", limitsInWords, workbench.ImportOptions{Into: plain}), `{gas: "> 50"}`, "words: No separate force", "words: No foreign judges", "as_of: 13", "!title: Talks")
+}
+
+func TestLimitsInWordsReachTheBriefing(t *testing.T) {
+	t.Parallel()
+	briefing := func(sheet, reader string) string {
+		return strings.ReplaceAll(export(t, scenarioOf(t, sheet), "md", reader).Content, "\u00a0", " ")
+	}
+	wantParts(t, "the mediator", briefing(limitsInWords, ""), "as of 13 February 2020", "above 50 %", "below 60 %", "“No separate force”", "“37 bcm”", "“No foreign judges”", "leaves out three remarks")
+	wantParts(t, "South", briefing(limitsInWords, "south"), "as of 13 February 2020", "!No separate force", "!37 bcm")
+	wantParts(t, "an overlap", briefing("Issue,North,South\nGas,No more than 50% (red line),At least 40% (red line)\n", ""), "No two red lines collide", "!No deal")
+	wantParts(t, "a bare number", briefing("Issue,North,South\nGas,50% (red line),60% (red line)\n", ""), "“50% (red line)”", "!No limit is recorded", "!collide", "!✕")
 }
 
 func TestUnreadWordsLeaveWithTheirArticle(t *testing.T) {

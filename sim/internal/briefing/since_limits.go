@@ -119,10 +119,15 @@ func (c *comparison) limits(party string) {
 			other, is := y.bound()
 			return isBound && is && other == b
 		})
+		alike := slices.IndexFunc(dropped, func(y assumption) bool { // the option "35 bcm" has become a number
+			return y.kind == x.kind && y.unsure == x.unsure && y.tests[0].Term == x.tests[0].Term && c.old.w.Limit(y.tests) == c.now.w.Limit(x.tests)
+		})
 		switch {
 		case known && old.unsure != x.unsure:
 			tell(c.now, x, "is now "+x.certainty())
 		case known:
+		case alike >= 0:
+			dropped = slices.Delete(dropped, alike, alike+1)
 		case moved >= 0:
 			c.movedBound(party, dropped[moved], x)
 			dropped = slices.Delete(dropped, moved, moved+1)

@@ -41,6 +41,8 @@ func (a *Article) Describe(w report.Words, c feasible.Choice) string {
 		return with(high) + " or less"
 	case last && c.Above:
 		return "above " + with(low-1)
+	case last && !first && a.hasTest(terms.OpMore, low-grain): // the number that the file has
+		return "above " + with(low-grain)
 	case last && !first:
 		return with(low) + " or more"
 	}
@@ -52,6 +54,10 @@ func (a *Article) Describe(w report.Words, c feasible.Choice) string {
 		to = "below " + with(high+1)
 	}
 	return from + " to " + to
+}
+
+func (a *Article) hasTest(op terms.Op, n terms.Number) bool {
+	return slices.ContainsFunc(a.tests, func(t terms.Test) bool { return t.Op == op && t.Values[0].Quantity == n })
 }
 
 // Either writes some choices, with neighbouring stretches as one: "None or Returned".

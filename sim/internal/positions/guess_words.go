@@ -122,14 +122,17 @@ func (x *guesser) findAuthors(open []*Column) {
 
 // findStrayLimits finds the columns of limits whose heading names no party of the sheet: "Known red lines".
 func (x *guesser) findStrayLimits(open []*Column) {
-	parties := map[string]bool{}
+	parties, uses := map[string]bool{}, map[string]int{}
 	for _, c := range open {
 		if c.Role == RoleParty && !c.aspect.isLimit() {
 			parties[bare(c.owner)] = true
 		}
+		if c.Role == RoleParty && !c.isMade {
+			uses[bare(c.owner)]++
+		}
 	}
 	for _, c := range open {
-		isKnown := parties[bare(c.owner)] || x.wanted[c] != "" || x.knownRole(&Column{Heading: c.owner}) == RoleParty
+		isKnown := parties[bare(c.owner)] || uses[bare(c.owner)] > 1 || x.wanted[c] != "" || x.knownRole(&Column{Heading: c.owner}) == RoleParty
 		if c.Role == RoleParty && len(parties) > 0 && !isKnown {
 			c.quote(fmt.Sprintf("No column has the positions of %s. If it is a party, write the same name in both headings.", grid.Quoted(c.owner)))
 		}

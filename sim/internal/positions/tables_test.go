@@ -84,6 +84,7 @@ func TestHeadingsWin(t *testing.T) {
 		{"Issue,Aldria,Borvia,Cestra\nGas,40,60,at least 50 (red line)\n", "members: [aldria, borvia, cestra]"},
 		{"Issue,North position,North minimum,South position,South minimum\nGas,40%,30%,70%,60%\n", northSouth, "heading: Minimum, words: 30%", "!red_lines"},
 		{"Issue,North ideal,North red line,South ideal,South red line\nGas,40%,max 50%,70%,\n", northSouth, `{gas: "> 50"}`},
+		{"Issue,North,South fallback,South red line\nGas,40,65,min 60\n", northSouth, `{gas: "< 60"}`},
 		{"Issue,Sudan,Sudan red line,Sudan Liberation Army\nAid,Now,Now,Later\n", "members: [sudan, sudan-liberation-army]"},
 		{"Issue,North,,,South,,\n,Position,Fallback position,Red line,Position,Fallback position,Red line\nGas,40,45,max 50,70,,\n", northSouth, "{gas: 45}", `{gas: "> 50"}`},
 		{"Issue,Kind,North,South\nGas,Position,40,75\n,Red line,50,60\n", "REFUSED", "B2: Positions, fallbacks and red lines need columns"},
@@ -93,13 +94,13 @@ func TestHeadingsWin(t *testing.T) {
 // TestTwoReadings wants one mistake with two commands, and that each of them reads the sheet.
 func TestTwoReadings(t *testing.T) {
 	for csv, members := range map[string][2]string{
-		",Aldria,Borvia\nEld,Ours,Theirs\n":                                          {"[aldria, borvia]", "[eld]"},
-		",Kenya,EU\nChad,Ours,Theirs\n":                                              {"[kenya, eu]", "[chad]"},
-		"Group,Policy,Eld\nReds,Left,Ours\nBlues,Right,Theirs\n":                     {"[eld]", "[reds, blues]"},
-		"Dispute,State,Rebels\nCeasefire,Now,Later\nBorder,Open,Shut\n":              {"[state, rebels]", "[now, open]"},
-		"Wer,Was,Position\nAa,Eld,ja\nAa,Fen,nein\nBb,Eld,nein\nBb,Fen,ja\n":         {"[aa, bb]", "[eld, fen]"},
-		"Party,Issue,May,June\nAa,Eld,p,q\nAa,Fen,r,s\nBb,Eld,t,u\nBb,Fen,v,w\n":     {"{p: p, t: t}", "{q: q, u: u}"},
-		"Issue,Aldria,Borvia,Cestra\nTroops,100,5,7\n,200,10,8\nAid,1,2,3\n": {"B4: “Aid” has only one value", "A3: This row belongs to no article"},
+		",Aldria,Borvia\nEld,Ours,Theirs\n":                                      {"[aldria, borvia]", "[eld]"},
+		",Kenya,EU\nChad,Ours,Theirs\n":                                          {"[kenya, eu]", "[chad]"},
+		"Group,Policy,Eld\nReds,Left,Ours\nBlues,Right,Theirs\n":                 {"[eld]", "[reds, blues]"},
+		"Dispute,State,Rebels\nCeasefire,Now,Later\nBorder,Open,Shut\n":          {"[state, rebels]", "[now, open]"},
+		"Wer,Was,Position\nAa,Eld,ja\nAa,Fen,nein\nBb,Eld,nein\nBb,Fen,ja\n":     {"[aa, bb]", "[eld, fen]"},
+		"Party,Issue,May,June\nAa,Eld,p,q\nAa,Fen,r,s\nBb,Eld,t,u\nBb,Fen,v,w\n": {"{p: p, t: t}", "{q: q, u: u}"},
+		"Issue,Aldria,Borvia,Cestra\nTroops,100,5,7\n,200,10,8\nAid,1,2,3\n":     {"B4: “Aid” has only one value", "A3: This row belongs to no article"},
 	} {
 		lines := strings.Split(told(t, csv, onTheCommandLine), "\n")
 		if len(lines) != 4 || lines[0] != "REFUSED" {
