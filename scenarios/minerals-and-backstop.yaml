@@ -5,9 +5,9 @@ about: |
   the day on which it was to be signed, it was stopped. Washington said that US companies and workers in the country
   would deter another attack. London welcomed the deal, but did not see it as a replacement for a military backstop.
 
-  Until day 10 the scenario plays what the reports describe: the deal is offered as the guarantee, but not accepted as
-  one. Nothing is signed or pledged. Here Kyiv signs only if there is a guarantee. What comes after day 12 is a
-  hypothesis: Washington gives the guarantee only if the deal is signed.
+  The reports describe that the deal is offered as the guarantee, and that London does not accept it as one. Nothing
+  is signed or pledged. Hypotheses: the vetoes of Kyiv and Paris, of which the reports say nothing; that Kyiv signs only
+  if there is a guarantee; and, from day 12, that Washington gives the guarantee only if the deal is signed.
 
   Watch two consents, each of which waits for the other plan. In the end both plans are adopted at the same moment.
 sources:
@@ -20,11 +20,11 @@ capitals:
   washington: {role: guarantor}
   kyiv:
     role: belligerent
-    policy: &stake-is-no-guarantee
+    policy: &supposed-to-follow-london # a hypothesis, so the red line is unsure
       replies_in: 6h..18h
-      red_lines: [{guarantee: economic-stake}]
-  london: {role: mediator, policy: *stake-is-no-guarantee}
-  paris:  {role: mediator, policy: *stake-is-no-guarantee}
+      unsure: {red_lines: [{guarantee: economic-stake}]}
+  london: {role: mediator, policy: {replies_in: 6h..18h, red_lines: [{guarantee: economic-stake}]}}
+  paris:  {role: mediator, policy: *supposed-to-follow-london}
 
 terms:
   minerals:  {flag: true, title: A share of the revenues from minerals}
@@ -56,7 +56,7 @@ script:
   - {at: 3h, consent: minerals, by: kyiv, if: {plan: security, is: adopted}}
   # London puts the backstop on the table. Kyiv and Paris consent by their policies; Washington says nothing.
   - {at: 2d, propose: security, by: london}
-  # Washington's answer: the stake is the guarantee. Three capitals object, and each holds a veto in this stage.
+  # Washington's answer: the stake is the guarantee. London vetoes and, by hypothesis, so do Kyiv and Paris.
   - {at: 4d, amend: security, by: washington, set: {guarantee: economic-stake}}
   # London changes this term back. The vetoes cited the term, so they end. Washington does not answer.
   - {at: 7d, amend: security, by: london, set: {guarantee: backstop}}

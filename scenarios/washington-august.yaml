@@ -3,8 +3,8 @@ title: "Ukraine 2025: a meeting of two, one of three, and two weeks to answer"
 about: |
   On 18 August 2025 European leaders and Kyiv met in Washington. Guarantees in the style of NATO's article
   five were to be worked out at once. Washington began to arrange a meeting of Kyiv and Moscow, and one of all three
-  after it; according to Berlin, Moscow had agreed to meet within two weeks. If it did not, more tariffs and sanctions
-  were spoken of.
+  after it. Kyiv said that it was ready for both. According to Berlin, Moscow had agreed to meet within two weeks. If it
+  did not, more tariffs and sanctions were spoken of.
 
   The reports end before the two weeks end. In this scenario Moscow does not answer within the two weeks. This is a
   hypothesis: it is the case for which the pressure was announced. To play the other case, write consent instead of
@@ -14,7 +14,7 @@ about: |
   for the meeting of three, and this meeting waits for the meeting of two.
 sources:
   - News report on the talks in Washington, 18 and 19 August 2025, drawing on an agency, a broadcaster and two papers
-    (two meetings; two weeks; guarantees; an arms deal of 90 billion dollars proposed by Kyiv; pressure)
+    (two meetings, and Kyiv ready for both; two weeks; guarantees; an arms deal of 90 billion dollars proposed by Kyiv; pressure)
 start: 2025-08-18T20:00:00Z
 horizon: 30d
 
@@ -22,7 +22,7 @@ capitals:
   washington: {role: guarantor}
   kyiv:
     role: belligerent
-    policy: {replies_in: 1h..6h} # ready for both meetings
+    policy: {replies_in: 1h..6h, accepts: [{meeting: [bilateral, trilateral]}]} # it said that it is ready for both meetings
   moscow:
     role: belligerent
     policy: silence # the hypothesis: no answer

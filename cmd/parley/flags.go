@@ -45,6 +45,14 @@ func checkFor(c *cli.Context, s *scenarios.Scenario) error {
 	return nil
 }
 
+// warnFor prints what the sender of the version that --for names should know first.
+func (e *env) warnFor(c *cli.Context, s *scenarios.Scenario) {
+	version, err := (&report.Run{Scenario: s}).For(partyOf(c.String("for"), s))
+	if c.IsSet("for") && err == nil && report.SenderNote(version) != "" {
+		e.printErr("%s", report.SenderNote(version))
+	}
+}
+
 // partyOf returns the id that a value of --for means in a scenario.
 func partyOf(word string, s *scenarios.Scenario) string {
 	return scenarios.MatchID(word, append(namesOf(s.Charter.Capitals, func(x terms.Capital) string { return x.ID }), scenarios.Everyone))

@@ -99,6 +99,7 @@ func (e *env) loadForRun(c *cli.Context) ([]*source, error) {
 		if err := checkFor(c, s.Scenario); err != nil {
 			return nil, err
 		}
+		e.warnFor(c, s.Scenario)
 	}
 	if err := checkPrograms(c, sources); err != nil {
 		return nil, err

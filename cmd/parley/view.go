@@ -82,6 +82,7 @@ func (e *env) viewCommand() *cli.Command {
 				if err := checkFor(c, run.Scenario); err != nil {
 					return err
 				}
+				e.warnFor(c, run.Scenario)
 			}
 			at, _ := momentOf(c.String("at"), runs[0].Scenario.Charter.Zone) // it has been checked above
 			if c.IsSet("port") {

@@ -18,6 +18,9 @@ func (w Words) compared(t terms.Test) string {
 			values[i] = "a group with " + values[i]
 		}
 	}
+	if len(values) == 0 { // a party's version has lost them
+		values = []string{"something that is in no paper"}
+	}
 	if t.Op == terms.OpNot && len(values) > 1 {
 		return "neither " + text.Join(values, "nor")
 	}

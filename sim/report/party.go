@@ -15,7 +15,7 @@ import (
 )
 
 // For returns the version of a run for one capital, or for [scenarios.Everyone]. It holds the
-// proposed texts (but no working text), the outcomes and that capital's own limits. Of the others, it holds only their
+// proposed texts (but no working text), the outcomes and that capital's own position and limits. Of the others, it holds only their
 // answers and the terms that these cite. It says nothing about machines, and names no term or
 // option that is only in the file: where it must refer to one, that has an id such as "untabled-1".
 //
@@ -27,10 +27,11 @@ func (r *Run) For(capital string) (*Run, error) {
 		return nil, fmt.Errorf("%s has no capital %q: name one of %s, or %s", r.Scenario.ID, capital, strings.Join(ids, ", "), scenarios.Everyone)
 	}
 	version := &Run{Seed: r.Seed, NoMachines: true, Verbose: r.Verbose, party: capital}
-	table := tabled.New(r.Scenario)
+	table := tabled.New(r.Scenario, capital)
 	if r.Report == nil {
 		version.Scenario, version.Err = r.Scenario.For(capital), errors.New("there is no result")
 		table.Cut(version.Scenario)
+		version.position = table.Position()
 		return version, nil
 	}
 	var proposed []string
@@ -47,7 +48,7 @@ func (r *Run) For(capital string) (*Run, error) {
 		t.working[p.ID] = p.Working
 	}
 	t.retell(r.Report)
-	version.Report = t.report
+	version.Report, version.position = t.report, table.Position()
 	return version, nil
 }
 
@@ -202,7 +203,14 @@ func (r *Run) own() *scenarios.Party {
 	return nil
 }
 
-// OwnLimits writes, for the version of one party, its brief, its limits and its points, and how
+// OwnPosition returns, for the version of one party, the position that is assumed of it: the values of
+// the working texts that it proposes. For other runs it returns nothing.
+func OwnPosition(run *Run) []terms.Setting { return run.position }
+
+// SenderNote returns what the sender of a party's version should know before it goes out, or "".
+func SenderNote(run *Run) string { return only(run.position != nil, tabled.OwnNotes) }
+
+// OwnLimits writes, for the version of one party, its brief, its position, its limits and its points, and how
 // each proposed text compares with them. For other runs it returns nothing.
 func OwnLimits(run *Run) []string {
 	p, w := run.own(), run.words()
@@ -212,6 +220,9 @@ func OwnLimits(run *Run) []string {
 	var lines []string
 	if p.Brief != "" {
 		lines = append(lines, "Brief: "+text.OneLine(p.Brief))
+	}
+	for _, x := range inOrder(w.charter, run.position, func(x terms.Setting) string { return x.Term }) {
+		lines = append(lines, "Position: "+w.Limit([]terms.Test{{Term: x.Term, Op: terms.OpIn, Values: []terms.Value{x.Value}}})+".")
 	}
 	if p.Policy != nil {
 		lines = append(lines, each(p.Policy.RedLines, func(l []terms.Test) string { return "Red line: " + w.Limit(l) + "." })...)
@@ -251,5 +262,5 @@ func ownObject(run *Run) map[string]any {
 	for _, v := range run.Report.Plans {
 		plans[v.ID] = policy.Assess(run.Scenario, p.Capital, v.Terms)
 	}
-	return map[string]any{"brief": p.Brief, "red_lines": list(limits.RedLines), "needs": list(limits.Needs), "scores": scores, "walk_away": p.WalkAway, "plans": plans}
+	return map[string]any{"brief": p.Brief, "position": list(run.position), "red_lines": list(limits.RedLines), "needs": list(limits.Needs), "scores": scores, "walk_away": p.WalkAway, "plans": plans}
 }

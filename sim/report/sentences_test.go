@@ -54,7 +54,7 @@ func TestSentencesAreTrueAndWhole(t *testing.T) {
 
 func TestVersionForAParty(t *testing.T) {
 	run := playDirect(t, "sentences/secrets-shown-to-parties")
-	north := []string{"walk-away of 7", "9 points for “observers: Untabled value 1”"}
+	north := []string{"walk-away of 7", "4 points for “observers: un”"}
 	south := []string{"more than 2,000", "SECRETBRIEF"}
 	for party, own := range map[string][]string{"north": north, "south": south, "isle": nil, scenarios.Everyone: nil} {
 		parts := append([]string{"REJECTED", "North objects", "South vetoes", "troops"}, own...)

@@ -72,7 +72,7 @@ func TestWhatCouldPass(t *testing.T) {
 }
 
 func TestAPartysVersion(t *testing.T) {
-	s := parse(t, talksOf("north: {policy: {red_lines: [{watch: un}], unsure: {red_lines: [{watch: none}]}}}, south: {}", "unanimous", twoPapers))
+	s := parse(t, talksOf("north: {policy: {red_lines: [{watch: un}], unsure: {red_lines: [{watch: none}]}}}, south: {}", "unanimous", strings.Replace(twoPapers, "by: north", "by: envoy", 1)))
 	check(t, "one row", markdown(t, s, Options{Reader: "north"}), "As we understand your position", "| Refuses “un or none” | ✕ outside: un | ✕ outside: none |", "!within:")
 
 	s = parse(t, talksOf("north: {}, south: {policy: {red_lines: [{watch: un}]}}, isle: {}", "{yes: 2, no_objection_from: south}, decides: at-close", oneDraft+"  - {at: 1d, consent: a, by: [north, isle]}\n"))

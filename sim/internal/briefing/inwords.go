@@ -72,7 +72,7 @@ func (q *question) collisions(articles []*matrix.Article) Table {
 				continue
 			}
 			who := q.w.Name(id) + only(count(own, func(l feasible.Limit) bool { return l.Unsure }) == len(own), " (unsure)")
-			what := strings.Join(q.ownPosition(feasible.PartyOf(limits, id).Policy, a, nil, true), ". ")
+			what := strings.Join(q.limitsOn(feasible.PartyOf(limits, id).Policy, a), ". ")
 			row.Cells, row.line = []Cell{{Text: who}, {Text: what}}, Line{Text: who + ": " + what, Capitals: []string{id}, Terms: []string{a.ID}}
 			table.Rows, row = append(table.Rows, row), Row{continues: true}
 		}

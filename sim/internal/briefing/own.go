@@ -1,6 +1,7 @@
 package briefing
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -13,12 +14,9 @@ import (
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
-// ownLimits returns a row for each article on which the reader has limits, and whether each paper
-// is within all of them. It is nil without such limits.
-func (t *Talks) ownLimits(own *scenarios.Party, allValues bool) *doc.Table {
-	if own.Policy == nil {
-		return nil
-	}
+// ownLimits returns a row for each article on which the reader has a position or limits, and whether
+// each paper is within all of these limits.
+func (t *Talks) ownLimits(own *scenarios.Party) *doc.Table {
 	table, columns := &doc.Table{Head: []string{"Article", "Your position"}, Widths: []int{35, 65}, Roomy: true}, len(t.papers) <= mostColumns
 	if n := len(t.papers); n > 0 && columns {
 		table.Head, table.Widths = append(table.Head, each(t.papers, func(p *paper) string { return p.title })...), append([]int{20}, widths(26, n)...)
@@ -28,25 +26,26 @@ func (t *Talks) ownLimits(own *scenarios.Party, allValues bool) *doc.Table {
 	} else if n > 0 {
 		table.Head, table.Widths = append(table.Head, "Papers within it", "Papers outside it"), []int{25, 35, 20, 20}
 	}
-	tabled := tabledValues(t.book.Record)
-	for i := range t.s.Charter.Terms {
-		term := &t.s.Charter.Terms[i]
-		about := func(x terms.Test) bool { return x.Term == term.ID }
-		tests := filter(slices.Concat(slices.Concat(own.Policy.RedLines, own.Policy.Needs)...), about)
-		if tests == nil {
+	limits := cmp.Or(own.Policy, &scenarios.Policy{})
+	for i := range t.book.File.Charter.Terms {
+		term := &t.book.File.Charter.Terms[i]
+		tests := testsOf(term.ID, limits.RedLines, limits.Needs)
+		a := matrix.Alone(term, tests)
+		words := t.ownWords(limits, a)
+		if words == nil {
 			continue
 		}
-		a := matrix.Alone(term, tests)
-		row := []doc.Text{doc.In(doc.Plain, strings.Join(t.ownPosition(own.Policy, a, tabled, allValues), ". "))}
+		row := []doc.Text{doc.Wording(doc.Plain, strings.Join(words, ". "))}
 		var within, outside []*paper
 		for _, p := range t.papers {
-			verdict := doc.In(doc.Yes, "within")
-			if slices.Contains(policy.Assess(t.s, t.reader, p.text).Terms(p.text), a.ID) {
-				verdict, outside = doc.In(doc.No, "outside"), append(outside, p)
-			} else {
-				within = append(within, p)
+			switch value := a.Label(t.w, feasible.ValueIn(p.text, a.ID)); {
+			case tests == nil: // a position is no limit
+				row = append(row, doc.Wording(doc.Plain, value))
+			case slices.Contains(policy.Assess(t.assumed, t.reader, p.text).Terms(p.text), a.ID):
+				row, outside = append(row, doc.In(doc.No, "outside").And(doc.Plain, ": "+value)), append(outside, p)
+			default:
+				row, within = append(row, doc.In(doc.Yes, "within").And(doc.Plain, ": "+value)), append(within, p)
 			}
-			row = append(row, verdict.And(doc.Plain, ": "+a.Label(t.w, feasible.ValueIn(p.text, a.ID))))
 		}
 		if !columns {
 			row = []doc.Text{row[0], doc.In(doc.Yes, letters(within)), doc.In(doc.No, letters(outside))}
@@ -56,14 +55,36 @@ func (t *Talks) ownLimits(own *scenarios.Party, allValues bool) *doc.Table {
 	return table
 }
 
-// ownPosition writes the limits of the reader on an article. It names no option that is in no paper.
-func (t *Talks) ownPosition(p *scenarios.Policy, a *matrix.Article, tabled values, allValues bool) (all []string) {
-	about := func(x terms.Test) bool { return x.Term == a.ID }
-	needs := filter(slices.Concat(p.Needs...), about)
-	lines := filter(p.RedLines, func(line []terms.Test) bool { return slices.ContainsFunc(line, about) })
-	allValues = allValues || feasible.IsRange(a.Term) // its stretches come from the reader's own numbers
+// testsOf returns the tests of one term in some lists of limits.
+func testsOf(term string, lists ...[][]terms.Test) []terms.Test {
+	return filter(slices.Concat(slices.Concat(lists...)...), func(x terms.Test) bool { return x.Term == term })
+}
+
+// ownWords writes the reader's position on an article, what else it accepts, and its limits.
+func (t *Talks) ownWords(p *scenarios.Policy, a *matrix.Article) (all []string) {
+	needs := testsOf(a.ID, p.Needs)
+	for _, x := range filter(t.ownColumn, func(x terms.Setting) bool { return x.Term == a.ID }) {
+		isNeeded := slices.ContainsFunc(needs, func(n terms.Test) bool { return n.Op == terms.OpIn && len(n.Values) == 1 && n.Values[0].Equal(x.Value) })
+		if !isNeeded { // else the need says it
+			all = append(all, a.Label(t.w, &x.Value))
+		}
+	}
+	if accepts := testsOf(a.ID, p.Accepts); t.ownColumn != nil && accepts != nil {
+		cut := matrix.Alone(a.Term, accepts)
+		listed := filter(cut.Choices, func(c feasible.Choice) bool {
+			return slices.ContainsFunc(accepts, func(x terms.Test) bool { return x.Holds(feasible.With(nil, a.ID, &c.Low)) })
+		})
+		all = append(all, "Accepts "+text.Quoted(cut.Either(t.w, listed)))
+	}
+	return append(all, t.limitsOn(p, a)...)
+}
+
+// limitsOn writes the limits of a party on an article.
+func (t *Talks) limitsOn(p *scenarios.Policy, a *matrix.Article) (all []string) {
+	needs := testsOf(a.ID, p.Needs)
+	lines := filter(p.RedLines, func(line []terms.Test) bool { return testsOf(a.ID, [][]terms.Test{line}) != nil })
 	var taken, refused []feasible.Choice
-	for _, c := range shown(a, tabled, allValues) {
+	for _, c := range a.Choices {
 		alone := feasible.With(nil, a.ID, &c.Low)
 		crosses := slices.ContainsFunc(lines, func(line []terms.Test) bool { return !matrix.SpansArticles(line) && policy.AllHold(line, alone) })
 		if crosses || !policy.AllHold(needs, alone) {
@@ -72,43 +93,29 @@ func (t *Talks) ownPosition(p *scenarios.Policy, a *matrix.Article, tabled value
 			taken = append(taken, c)
 		}
 	}
-	asWritten := func(verb string, limit []terms.Test) string {
-		if slices.ContainsFunc(limit, isEmpty) {
-			return verb + "something that is in no paper"
-		}
-		return verb + t.w.Limit(limit)
-	}
-	switch listed := a.ListsAll() && (a.Kind != terms.KindQuantity || allValues); {
-	case listed && needs != nil && taken != nil:
+	switch {
+	case a.ListsAll() && needs != nil && taken != nil:
 		all, lines = append(all, "Needs "+text.Quoted(a.Either(t.w, taken))), filter(lines, matrix.SpansArticles)
 	case needs != nil:
-		all = append(all, asWritten("Needs ", needs))
-	case listed && refused != nil:
+		all = append(all, "Needs "+t.w.Limit(needs))
+	case a.ListsAll() && refused != nil:
 		all, lines = append(all, "Refuses "+text.Quoted(a.Either(t.w, refused))), filter(lines, matrix.SpansArticles)
 	}
 	for _, line := range lines {
-		all = append(all, asWritten("Refuses ", line))
+		all = append(all, "Refuses "+t.w.Limit(line))
 	}
 	return all
 }
 
-// shown returns the values of an article that a party's version may name.
-func shown(a *matrix.Article, tabled values, allValues bool) []feasible.Choice {
-	if allValues {
-		return a.Choices
-	}
-	return each(tabled[a.ID], func(v terms.Value) feasible.Choice { return feasible.Choice{Low: v, High: v} })
-}
-
 // scoreSheet returns the values of each article, with the reader's points if it has any.
-func (t *Talks) scoreSheet(own *scenarios.Party, allValues bool) *doc.Table {
-	table, tabled, tests := &doc.Table{Head: []string{"Article", "Value"}, Widths: []int{40, 45}}, tabledValues(t.book.Record), feasible.TestsByTerm(t.s)
+func (t *Talks) scoreSheet(own *scenarios.Party) *doc.Table {
+	table, tests := &doc.Table{Head: []string{"Article", "Value"}, Widths: []int{40, 45}}, feasible.TestsByTerm(t.s)
 	if len(own.Scores) > 0 {
 		table.Head, table.Widths = append(table.Head, "Own points"), append(table.Widths, 15)
 	}
-	for i := range t.s.Charter.Terms {
-		a := matrix.Alone(&t.s.Charter.Terms[i], tests[t.s.Charter.Terms[i].ID])
-		rows := each(shown(a, tabled, allValues), func(c feasible.Choice) []doc.Text {
+	for _, term := range t.book.File.Charter.Terms {
+		a := matrix.Alone(&term, tests[term.ID])
+		rows := each(a.Choices, func(c feasible.Choice) []doc.Text {
 			points := policy.ScoreOf(scoresOf(t.s, t.reader, a.ID), feasible.With(nil, a.ID, &c.Low))
 			return []doc.Text{doc.In(doc.Plain, a.Describe(t.w, c)), doc.In(doc.Plain, points.String())}[:len(table.Head)-1]
 		})

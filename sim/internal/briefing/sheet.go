@@ -7,7 +7,9 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/feasible"
 	"github.com/parley-sim/parley/sim/internal/positions"
+	"github.com/parley-sim/parley/sim/internal/tabled"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -15,6 +17,7 @@ import (
 // reader, see [Options].
 func Sheet(ctx context.Context, s *scenarios.Scenario, reader string) (sh *positions.Sheet, note string, err error) {
 	var only []string
+	warning := ""
 	if reader != "" {
 		t, err := playFor(ctx, s, reader, false)
 		if err != nil {
@@ -22,6 +25,9 @@ func Sheet(ctx context.Context, s *scenarios.Scenario, reader string) (sh *posit
 		}
 		if only = []string{reader}; reader == scenarios.Everyone {
 			only = []string{}
+		}
+		if t.ownColumn != nil {
+			warning = tabled.OwnNotes + " "
 		}
 		if isForClass(s) {
 			s = t.book.File
@@ -33,7 +39,20 @@ func Sheet(ctx context.Context, s *scenarios.Scenario, reader string) (sh *posit
 	if len(sh.Articles) == 0 {
 		return nil, "", errors.New("the scenario has no term with values to choose from, so a spreadsheet would be empty")
 	}
-	return sh, "A sheet cannot hold " + text.Join(BeyondSheet(s, sh), "or") + ". These are kept if the sheet returns into its scenario.", nil
+	return sh, warning + "A sheet cannot hold " + text.Join(BeyondSheet(s, sh), "or") + ". These are kept if the sheet returns into its scenario.", nil
+}
+
+// forSheet returns the scenario of a party's version, with the articles of its papers and their authors.
+func (t *Talks) forSheet() *scenarios.Scenario {
+	isInPaper := func(term string) bool {
+		return slices.ContainsFunc(t.said.Versions, func(v *feasible.Version) bool { return feasible.ValueIn(v.Text, term) != nil })
+	}
+	s := new(*t.book.File)
+	s.Charter.Terms = filter(s.Charter.Terms, func(x terms.Term) bool { return isInPaper(x.ID) })
+	for _, p := range t.papers { // the sheet names the author of a paper from its proposal
+		s.Script = append(s.Script, scenarios.Step{At: &scenarios.Span{}, By: []string{p.by}, Move: &terms.Move{Verb: terms.VerbPropose, Plan: p.plan.ID, NoConsent: t.author(p) == "" && !t.wasAmended(p)}})
+	}
+	return s
 }
 
 // BeyondSheet names the parts of a scenario that its sheet does not hold.

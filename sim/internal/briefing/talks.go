@@ -25,6 +25,8 @@ type Talks struct {
 	reader   string // see Options
 	saidOnly bool   // no policy was played, so a missing answer says nothing
 
+	ownColumn []terms.Setting // the position that is assumed of the reader
+
 	said    *feasible.Said
 	stale   feasible.Contradictions
 	assumed *scenarios.Scenario // s without the stale limits; all that could pass follows from it

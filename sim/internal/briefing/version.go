@@ -10,6 +10,7 @@ import (
 	doc "github.com/parley-sim/parley/sim/internal/document"
 	"github.com/parley-sim/parley/sim/internal/feasible"
 	"github.com/parley-sim/parley/sim/internal/standing"
+	"github.com/parley-sim/parley/sim/internal/tabled"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
@@ -30,6 +31,9 @@ func writeVersion(ctx context.Context, s *scenarios.Scenario, o Options) (*Brief
 		return nil, err
 	}
 	b, roleRule := &Briefing{Notes: slices.Concat(t.answersThatGoOut(), t.warnings(whole), t.staleWarnings())}, ""
+	if t.ownColumn != nil {
+		b.Notes = append(b.Notes, tabled.OwnNotes)
+	}
 	if isForClass(s) {
 		roleRule = Rule(t.w, &s.Charter, s.Plans[0].Draft.Procedure, s.Plans[0].Draft.Terms) + "."
 		b.Notes = []string{"This is a scenario for a class, so this is a role sheet: it shows nothing of the script."}
@@ -40,7 +44,7 @@ func writeVersion(ctx context.Context, s *scenarios.Scenario, o Options) (*Brief
 
 // forParty returns the first part of a party's version. With the rule of a class, it is a role sheet.
 func (t *Talks) forParty(roleRule string, caveat []doc.Block) []doc.Block {
-	own, answer := feasible.PartyOf(t.s, t.reader), t.passed()
+	own, answer := feasible.PartyOf(t.assumed, t.reader), t.passed()
 	if roleRule != "" {
 		answer.Headline = "Role sheet"
 	}
@@ -60,9 +64,9 @@ func (t *Talks) forParty(roleRule string, caveat []doc.Block) []doc.Block {
 	}
 	page = slices.Concat(page, caveat, t.happened(), t.otherMoves())
 	section("The papers"+only(!t.saidOnly, ", with simulated answers"), t.papersTable(t.openPapers()))
-	section("As we understand your position", t.ownLimits(own, roleRule != ""))
+	section("As we understand your position", t.ownLimits(own))
 	if len(own.Scores) > 0 || roleRule != "" {
-		section("The articles and their values", t.scoreSheet(own, roleRule != ""))
+		section("The articles and their values", t.scoreSheet(own))
 	}
 	holds := "Of the others, this briefing holds only what they said. A party need not cite every article that it objects to."
 	if roleRule != "" {
@@ -88,12 +92,12 @@ func (t *Talks) passed() Answer {
 	}
 	a.Headline = nonePassed(len(t.papers))
 	a.say(only(t.saidOnly && len(t.papers) > 0, "On the moves that were made."))
-	own, whose := feasible.PartyOf(t.s, t.reader), Whose(t.s, t.reader)
+	own, whose := feasible.PartyOf(t.assumed, t.reader), Whose(t.s, t.reader)
 	if len(t.papers) > mostColumns || own.WalkAway == nil && (own.Policy == nil || len(own.Policy.RedLines)+len(own.Policy.Needs) == 0) {
 		return a
 	}
 	for _, p := range t.papers {
-		title, x := text.UpperFirst(t.named(p)), policy.Assess(t.s, t.reader, p.text)
+		title, x := text.UpperFirst(t.named(p)), policy.Assess(t.assumed, t.reader, p.text)
 		switch n := len(x.Terms(p.text)); {
 		case n > 0:
 			a.say(title + " is outside " + whose + " limits on " + counted(n, "article") + ".")

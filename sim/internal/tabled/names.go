@@ -10,11 +10,11 @@ import (
 type names func(term string, v terms.Value) (string, terms.Value)
 
 // each keeps nil apart from an empty list, as JSON does.
-func each[T any](all []T, of func(T) T) []T {
+func each[T, U any](all []T, of func(T) U) []U {
 	if all == nil {
 		return nil
 	}
-	result := make([]T, len(all))
+	result := make([]U, len(all))
 	for i, x := range all {
 		result[i] = of(x)
 	}

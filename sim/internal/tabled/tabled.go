@@ -1,8 +1,10 @@
-// Package tabled keeps out of a party's version the articles and values that nobody has put on the table.
-// They are the analyst's words, and can hold what another party has told her in confidence.
+// Package tabled is the filter of a party's version. It keeps out the articles and values that nobody
+// has put on the table: they are the analyst's words, and can hold what another party has told her in
+// confidence. Only the reader's own assumed position stays.
 //
-// What the version must refer to, such as a value that the reader needs, gets a neutral name: "Untabled
-// value 1". So limits and votes give the same results as in the whole scenario. The rest is left out.
+// What a move refers to without tabling it gets a neutral name: "Untabled value 1". The reader's own
+// limits are cut to what the version has, so they give the same results on its texts. No name, number
+// or order depends on what is left out. Only report.Run.For calls the filter, and all outputs print its result.
 package tabled
 
 import (
@@ -26,40 +28,77 @@ func nameOf(term string, v terms.Value) name {
 	return name{term: term}
 }
 
-type set map[name]bool
+// set has names, each with a number from 1 that tells which came first.
+type set map[name]int
+
+func (s set) has(x name) bool { return s[x] > 0 }
+
+func (s set) put(x name) {
+	if !s.has(x) {
+		s[x] = len(s) + 1
+	}
+}
 
 // add is a [names] that collects them.
 func (s set) add(term string, v terms.Value) (string, terms.Value) {
-	s[name{term: term}], s[nameOf(term, v)] = true, true
+	s.put(name{term: term})
+	s.put(nameOf(term, v))
 	return term, v
 }
 
 // Table has what a version may name. Call Take for each of its moves, then Cut, and then Move.
 type Table struct {
-	shown   set // the moves have named it
+	shown   set // the moves have named it, or it is in the reader's position
 	needed  set // the version refers to it
-	limited set // the reader's limits or points do
 	working set // a working text has it
 
+	reader   string
+	position []terms.Setting // that is assumed of the reader
+
+	// In a file with assumed positions, the order of options and the range of a number come from
+	// what all parties are assumed to want.
+	hasPositions bool
+	numbers      map[string][]terms.Number // by term: those that the version has
+
 	ids   map[name]string // in the version
-	terms []terms.Term    // of the version
+	terms []terms.Term    // of the version's record
 }
 
-// New returns an empty table for a whole scenario.
-func New(whole *scenarios.Scenario) *Table {
-	t := &Table{shown: set{}, needed: set{}, limited: set{}, working: set{}, ids: map[name]string{}}
+// New returns an empty table for a whole scenario, and for the id of a capital or of everyone.
+func New(whole *scenarios.Scenario, reader string) *Table {
+	t := &Table{shown: set{}, needed: set{}, working: set{}, reader: reader, numbers: map[string][]terms.Number{}, ids: map[name]string{}}
 	for _, p := range whole.Plans {
 		if p.Working {
 			names(t.working.add).draft(p.Draft)
 		}
 	}
+	for _, p := range whole.Parties {
+		position := PositionOf(whole, p.Capital)
+		t.hasPositions = t.hasPositions || position != nil
+		if p.Capital == reader {
+			t.position = position
+		}
+	}
 	return t
+}
+
+// need is a [names] that notes what the version refers to.
+func (t *Table) need(term string, v terms.Value) (string, terms.Value) {
+	if v.Kind == terms.KindQuantity {
+		t.numbers[term] = append(t.numbers[term], v.Quantity)
+	}
+	return t.needed.add(term, v)
+}
+
+// show is like need, for what the version may also name.
+func (t *Table) show(term string, v terms.Value) (string, terms.Value) {
+	return t.shown.add(t.need(term, v))
 }
 
 // Take notes what a move names. What a policy cites is not tabled. Its offer is, but for what it takes
 // from a working text.
 func (t *Table) Take(m terms.Move, byPolicy bool) {
-	names(t.needed.add).move(m)
+	names(t.need).move(m)
 	if byPolicy {
 		m.Citing = nil
 	}
@@ -70,18 +109,22 @@ func (t *Table) Take(m terms.Move, byPolicy bool) {
 	offered := set{}
 	names(offered.add).move(m)
 	for x := range offered {
-		t.shown[x] = t.shown[x] || !t.working[x]
+		if !t.working.has(x) {
+			t.shown.put(x)
+		}
 	}
 }
 
 // Cut changes a copy that [scenarios.Scenario.For] has made, but none of the parts that it shares.
 func (t *Table) Cut(s *scenarios.Scenario) {
-	for _, p := range s.Parties {
-		names(t.needed.add).party(p)
-		names(t.limited.add).party(p)
-	}
+	s.Parties = each(s.Parties, func(p scenarios.Party) scenarios.Party {
+		if p.Capital == t.reader {
+			t.showPosition(p.Policy)
+			p = names(t.need).party(t.cutParty(p, len(s.Plans) > 0))
+		}
+		return p
+	})
 	t.cutTerms(s)
-	s.Charter.Terms = t.terms
 	s.Parties = each(s.Parties, names(t.rename).party)
 	s.Plans = each(s.Plans, func(p scenarios.Plan) scenarios.Plan {
 		p.Draft = names(t.rename).draft(p.Draft)
@@ -110,6 +153,9 @@ func (t *Table) Move(m terms.Move) terms.Move {
 	return names(t.rename).move(m)
 }
 
+// Position returns the position that is assumed of the reader, as the version has it.
+func (t *Table) Position() []terms.Setting { return each(t.position, names(t.rename).setting) }
+
 // Term returns the id of an article in the version, or "" if that does not have it.
 func (t *Table) Term(id string) string { return t.ids[name{term: id}] }
 
@@ -127,74 +173,7 @@ func (t *Table) rename(term string, v terms.Value) (string, terms.Value) {
 // showsAll reports whether some tests name only articles and options that are tabled.
 func (t *Table) showsAll(tests ...terms.Test) bool {
 	return !slices.ContainsFunc(tests, func(x terms.Test) bool {
-		isHidden := func(v terms.Value) bool { return v.Kind == terms.KindChoice && !t.shown[nameOf(x.Term, v)] }
-		return !t.shown[name{term: x.Term}] || slices.ContainsFunc(x.Values, isHidden)
+		isHidden := func(v terms.Value) bool { return v.Kind == terms.KindChoice && !t.shown.has(nameOf(x.Term, v)) }
+		return !t.shown.has(name{term: x.Term}) || slices.ContainsFunc(x.Values, isHidden)
 	})
-}
-
-func (t *Table) cutTerms(s *scenarios.Scenario) {
-	taken, untabled := ids{}, 0
-	for _, x := range s.Charter.Terms {
-		taken[x.ID] = t.shown[name{term: x.ID}]
-	}
-	for _, p := range s.Plans { // a step cannot have the id of a term
-		for _, step := range p.Draft.Steps {
-			taken[step.ID] = true
-		}
-	}
-	for _, x := range s.Charter.Terms {
-		article := name{term: x.ID}
-		if !t.needed[article] {
-			continue
-		}
-		t.cutValues(&x)
-		if t.shown[article] {
-			x.ID = taken.shown(x.ID, x.Title)
-		} else {
-			untabled++
-			x.ID, x.Title, x.Unit = taken.free(fmt.Sprint("untabled-", untabled)), fmt.Sprint("Untabled article ", untabled), ""
-		}
-		t.ids[article] = x.ID
-		t.terms = append(t.terms, x)
-	}
-}
-
-func (t *Table) cutValues(x *terms.Term) {
-	durations := slices.DeleteFunc(slices.Clone(x.Durations), func(d terms.Duration) bool { return !t.needed[nameOf(x.ID, terms.Span(d))] })
-	if len(durations) > 0 { // an empty list would allow any
-		x.Durations = durations
-	}
-	whole, taken, kept := *x, ids{}, 0
-	for _, option := range whole.Options {
-		taken[option] = t.shown[name{x.ID, option}]
-		if t.needed[name{x.ID, option}] {
-			kept++
-		}
-	}
-	spare := max(0, 2-kept) // a choice has two options or more
-	if t.limited[name{term: x.ID}] {
-		spare = max(spare, 1) // else the reader might seem to refuse all
-	}
-	x.Options, x.Titles = nil, nil
-	untabled := 0
-	for _, option := range whole.Options {
-		value, id, title := name{x.ID, option}, "", whole.Label(terms.Choice(option))
-		switch {
-		case t.shown[value]:
-			id = taken.shown(option, title)
-		case t.needed[value] || spare > 0:
-			if !t.needed[value] {
-				spare--
-			}
-			untabled++
-			id, title = taken.free(fmt.Sprint("untabled-", untabled)), fmt.Sprint("Untabled value ", untabled)
-		default:
-			continue
-		}
-		t.ids[value] = id
-		x.Options, x.Titles = append(x.Options, id), append(x.Titles, title)
-	}
-	if whole.Titles == nil && untabled == 0 {
-		x.Titles = nil
-	}
 }

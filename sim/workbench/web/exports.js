@@ -72,7 +72,7 @@ export async function forOneParty(ask, open) {
   /** @type {{id: string, name: string}[]} */
   const readers = await ask("readers");
   const simulated = h("input", { type: "checkbox" });
-  const el = dialog("Briefing for one party", h("p", {}, "It holds this party’s own limits, the tabled papers, and what the others said. It holds no working text."),
+  const el = dialog("Briefing for one party", h("p", {}, "It holds this party’s own position and limits, the tabled papers, and what the others said. Its position and limits are your own notes: read them before you send it."),
     h("label.check", {}, simulated, "Also the answers that Parley computed for the others. They are clues to their limits."),
     h("div.column", {}, readers.map(({ id, name }) => button(name, () => {
       el.close();

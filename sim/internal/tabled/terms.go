@@ -1,0 +1,105 @@
+package tabled
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+)
+
+// cutTerms leaves the articles that the version refers to.
+func (t *Table) cutTerms(s *scenarios.Scenario) {
+	whole, taken, untabled := s.Charter.Terms, ids{}, 0
+	for _, x := range whole {
+		taken[x.ID] = t.shown.has(name{term: x.ID})
+	}
+	for _, p := range s.Plans { // a step cannot have the id of a term
+		for _, step := range p.Draft.Steps {
+			taken[step.ID] = true
+		}
+	}
+	s.Charter.Terms = nil
+	for _, x := range whole {
+		article := name{term: x.ID}
+		if !t.needed.has(article) {
+			continue
+		}
+		t.cutOptions(&x)
+		t.cutRange(&x)
+		x.Durations = slices.DeleteFunc(slices.Clone(x.Durations), func(d terms.Duration) bool { return !t.needed.has(nameOf(x.ID, terms.Span(d))) })
+		if t.shown.has(article) {
+			x.ID = taken.shown(x.ID, x.Title)
+		} else {
+			untabled++
+			x.ID, x.Title, x.Unit = taken.free(fmt.Sprint("untabled-", untabled)), fmt.Sprint("Untabled article ", untabled), ""
+		}
+		t.ids[article] = x.ID
+		s.Charter.Terms, t.terms = append(s.Charter.Terms, x), append(t.terms, withTwoOptions(x))
+	}
+}
+
+// cutOptions leaves the options that the version refers to. Those without a name come last, in the
+// order in which the moves have them.
+func (t *Table) cutOptions(x *terms.Term) {
+	whole, taken := *x, ids{}
+	var named, unnamed []string
+	for _, option := range whole.Options {
+		switch value := (name{x.ID, option}); {
+		case t.shown.has(value):
+			named, taken[option] = append(named, option), true
+		case t.needed.has(value):
+			unnamed = append(unnamed, option)
+		}
+	}
+	asMet := func(a, b string) int { return t.needed[name{x.ID, a}] - t.needed[name{x.ID, b}] }
+	slices.SortFunc(unnamed, asMet)
+	if t.hasPositions {
+		slices.SortFunc(named, asMet)
+	}
+	x.Options, x.Titles = nil, nil
+	for i, option := range slices.Concat(named, unnamed) {
+		title := whole.Label(terms.Choice(option))
+		id := ""
+		if n := i + 1 - len(named); n > 0 {
+			id, title = taken.free(fmt.Sprint("untabled-", n)), fmt.Sprint("Untabled value ", n)
+		} else {
+			id = taken.shown(option, title)
+		}
+		t.ids[name{x.ID, option}] = id
+		x.Options, x.Titles = append(x.Options, id), append(x.Titles, title)
+	}
+	if slices.Equal(x.Options, x.Titles) {
+		x.Titles = nil
+	}
+}
+
+// cutRange ends a range one step beyond the numbers that the version has, if its ends can tell those of others.
+func (t *Table) cutRange(x *terms.Term) {
+	if x.Kind != terms.KindQuantity || !t.hasPositions {
+		return
+	}
+	numbers, step := append(t.numbers[x.ID], 0), x.Step
+	if step == 0 {
+		step = terms.One
+	}
+	onStep := func(n terms.Number) terms.Number { return n - (n-x.Min)%step }
+	low, high := onStep(slices.Min(numbers)), onStep(slices.Max(numbers))+2*step
+	if low != 0 {
+		low -= step
+	}
+	x.Min, x.Max = low, high
+}
+
+// withTwoOptions returns a term for the record, in which a choice must have two options or more.
+func withTwoOptions(x terms.Term) terms.Term {
+	taken := ids{}
+	for _, option := range x.Options {
+		taken[option] = true
+	}
+	for x.Kind == terms.KindChoice && len(x.Options) < 2 {
+		titles := each(x.Options, func(o string) string { return x.Label(terms.Choice(o)) })
+		x.Options, x.Titles = append(slices.Clip(x.Options), taken.free("untabled")), append(titles, "Untabled value")
+	}
+	return x
+}
