@@ -78,6 +78,9 @@ var keptTables = [][]string{
 	{"Issue,North,South,Our assessment\nZone,Wide,Narrow,A bluff\nThreshold,35,35,\n", "members: [north, south]", "!bluff", "Row 3, “Threshold”"},
 	{"Issue,Option,North,South\nZone,Wide,30,–5\n,Narrow,0,30\n,Threshold,25,25\n", "walk_away: 25", "wide: -5"},
 	{"Issue,North,South\n1. Zone,Wide; only with 2: Now,Narrow\n2. Aid,Now,Later\n", "{zone: wide, aid: later}"},
+	{"Issue,North,North fallback,North red line,South\nZone,4,5,max 6,min 2 (red line)\nAid,Now,Soon,No delay,Later\n", `{zone: "> 6"}`, "{aid: soon}", "words: No delay"},
+	{"Party,Issue,Position,Fallback,Red line\nNorth,Zone,4,5,max 6\nSouth,Zone,9,,7\n", `{zone: "> 6"}`, "{zone: 5}", "words: 7"},
+	{"Article,Value,North,North red line,North fallback\nZone,0 to 30 km,,max 6,5\nAid,yes,needs,no,x\n", `{zone: ">= 7"}`, "words: "},
 	// Trades
 	{withTrade("", "only with 3: Automatic"), "- {aid: true, snapback: [by-vote, never]}"},
 	{withTrade("", "5; only if Snapback is Automatic or By vote?"), "unsure:\n        red_lines:\n          - {aid: true, snapback: never}", "true: 5"},
@@ -189,6 +192,7 @@ func TestShuffledTables(t *testing.T) {
 	t.Parallel()
 	words := strings.Split("||||x|✓|✗|1|0|-1|yes|no|?|-|+|for|against|Neutral|refuses|needs?|UN (red line)|yes (red line?)|(red line)|Same as North|Supports South|Flexible|"+
 		"only with 1: UN|UN; only with 5: yes|max 5; 9 if 4 is 3|0 to 9|Party|Issue|Value|Position|Red line|North|South|North red line|North (by North)|(by South)|Draft|Bridge|"+
+		"max 5 (red line)|5 (red line)|at least 2.5|over 3?|Fallback|North fallback|North position|As of 1 May 2020|"+
 		"A (assumed for North)|(working text)|Wording|Notes|No.|Threshold|Walks away below|1. Monitors|5. Amnesty|4. Zone|Memo", "|")
 	sheets := uint64(*shuffled)
 	if testing.Short() {

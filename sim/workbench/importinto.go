@@ -117,11 +117,11 @@ func (m *merger) flush() {
 }
 
 // apply makes edits. If they touch each other, it makes one half after the other.
-func (m *merger) apply(edits []scenarios.Edit) {
-	if m.change(edits...); m.err != nil && len(edits) > 1 {
-		m.err = nil
-		if m.apply(edits[:len(edits)/2]); m.err == nil {
-			m.apply(edits[len(edits)/2:])
+func (f *sourceFile) apply(edits []scenarios.Edit) {
+	if f.change(edits...); f.err != nil && len(edits) > 1 {
+		f.err = nil
+		if f.apply(edits[:len(edits)/2]); f.err == nil {
+			f.apply(edits[len(edits)/2:])
 		}
 	}
 }

@@ -59,8 +59,8 @@ func (f *sourceFile) setUnread(old, now []scenarios.Unread) {
 	if len(added) > 0 {
 		f.change(scenarios.Edit{Path: []string{"unread", "999999"}, Values: added})
 	}
-	for _, e := range slices.Backward(stale) {
-		f.change(e)
+	if slices.Reverse(stale); f.err == nil && stale != nil {
+		f.apply(stale)
 	}
 }
 

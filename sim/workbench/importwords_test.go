@@ -41,6 +41,7 @@ func TestLimitsInWordsInTheSecondRound(t *testing.T) {
 		{edited("75%,60%,At least 60%", "150%,,At least 120%"), `{gas: "< 120"}`, `{gas: "> 50"}`, "gas: 150"},
 		{edited("No separate force", "No army"), "words: No army", "“No army” (was “No separate force”)", "words: 37 bcm"},
 		{edited("No separate force", "", "No foreign judges", "", "37 bcm", ""), "!unread:", "none (was “No foreign judges”)"},
+		{edited("No separate force", "", "37 bcm", ""), "!words: No separate force", "!words: 37 bcm", "words: No foreign judges"},
 		{edited("37 bcm", "at most 37 bcm"), `{flow: "> 37"}`, "!words: 37 bcm", "“Flow” is now a number"},
 		{edited("37 bcm", "at most 37 bcm", "40 bcm", "45 bcm"), "from “40 bcm” to “45 bcm”", "!from “31 bcm”"},
 		{edited("40%,50%,No more than 50%", "Equal shares,,No more than 50%"), "words: No more than 50%", "words: At least 60%", "!quantity"},
@@ -49,6 +50,8 @@ func TestLimitsInWordsInTheSecondRound(t *testing.T) {
 	} {
 		wantParts(t, c[0], importAll(t, "s.csv", c[0], workbench.ImportOptions{Into: first}), c[1:]...)
 	}
+	scored := scenarioOf(t, "Article,Value,North,South\nGas,40%,5,\n,75%,,5\n")
+	wantParts(t, "points", importAll(t, "s.csv", "Issue,North,South\nGas,max 50% (red line),75%\n", workbench.ImportOptions{Into: scored}), "REFUSED", "A2: A bound would make")
 	plain := scenarioOf(t, "Talks as of 1 May 2019\nIssue,North,South\nGas,40%,75%\nPolice,National,Separate force\nFlow,31 bcm,40 bcm\n")
 	wantParts(t, "the first limits", importAll(t, "s.csv", limitsInWords, workbench.ImportOptions{Into: plain}), `{gas: "> 50"}`, "words: No separate force", "words: No foreign judges", "as_of: 13", "!title: Talks")
 }

@@ -114,7 +114,10 @@ var numberAndUnit = grid.Pattern(`([$€£]?)\p{Nd}[\p{Nd}.,]*[ -]?(%|\pL*)`)
 
 // unitsIn returns what each number in some words counts: the currency before it, or the word after it.
 func unitsIn(words string) []string {
-	return each(numberAndUnit().FindAllStringSubmatch(words, 10), func(m []string) string { return cmp.Or(m[1], strings.TrimSuffix(m[2], "s")) })
+	const most = 10
+	units := each(numberAndUnit().FindAllStringSubmatch(words, most), func(m []string) string { return cmp.Or(m[1], strings.TrimSuffix(m[2], "s")) })
+	slices.Sort(units)
+	return slices.Compact(units)
 }
 
 // isDoubtful reports whether the bounds under a heading Red line can name either side. "At most 50" is what the

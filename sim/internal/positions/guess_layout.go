@@ -33,6 +33,8 @@ func (x *guesser) findLayout() Layout {
 	lead := cmp.Or(parties, x.issueColumn())
 	beside := x.after(lead)
 	switch {
+	case len(beside) == 0 && lead.at == x.title && len(x.candidates()) > 2 && x.rival == nil: // as in a sheet that runs from right to left
+		return ByIssue
 	case len(beside) == 0:
 		x.mistake(x.header, lead.at, "No layout fits: the sheet needs a column for the issues, and others beside it. Write headings such as: Issue, North, South.")
 		return ""

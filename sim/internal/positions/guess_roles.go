@@ -56,8 +56,10 @@ func (x *guesser) rolesBesideArticles() {
 		c.owner = c.Heading
 		x.giveRole(c)
 	}
-	for _, c := range x.open() {
-		if c.at < x.title && x.describesArticles(c) {
+	open := x.open()
+	isLast := x.value < 0 && len(open) > 1 && open[len(open)-1].at < x.title
+	for _, c := range open {
+		if c.at < x.title && !isLast && x.describesArticles(c) {
 			c.Role, c.Says, c.Doubt = RoleNotes, "not read", "It stands before the articles, and has no x and no word such as refuses."
 		}
 	}

@@ -11,8 +11,11 @@ import (
 
 // rolesInWords tells parties, drafts and remarks apart in a table with one row for each issue.
 func (x *guesser) rolesInWords() {
-	findAspects(x.columns[x.title+1:])
-	open := x.open()
+	open, beside := x.open(), x.columns[x.title+1:]
+	if len(open) > 0 && open[0].at < x.title {
+		beside = slices.Concat(x.columns[:x.title], beside)
+	}
+	findAspects(beside)
 	findOwners(open)
 	for _, c := range open {
 		if m := author().FindStringSubmatch(c.owner); m != nil && c.aspect.isLimit() {

@@ -87,7 +87,10 @@ func partyKeys(row []*position) (keys []string) {
 // readMarkRow makes the article a flag, whose yes each party accepts, needs or refuses.
 func (x *wordReader) readMarkRow(a *Article, row []*position) {
 	at := a.Rows[0].at
-	a.Kind, a.Rows = terms.KindFlag, []Row{{Label: "yes", Value: "true", at: at}, {Label: "no", Value: "false", at: at}}
+	a.Rows = nil
+	a.addValue("yes", at)
+	a.addValue("no", at)
+	a.readFlag()
 	for _, p := range row {
 		s := x.marking.side(p.word)
 		if p.party == nil && isX(p.word) {
@@ -120,7 +123,7 @@ func (x *wordReader) readMarkRow(a *Article, row []*position) {
 
 // readWordRow gives the article the values of its cells. Without any, it has no rows.
 func (x *wordReader) readWordRow(a *Article, row []*position) {
-	at, rows := a.Rows[0].at, map[string]int{}
+	at := a.Rows[0].at
 	a.Rows = nil
 	graded := slices.ContainsFunc(partyKeys(row), isGrade)
 	for _, p := range row {
@@ -134,19 +137,15 @@ func (x *wordReader) readWordRow(a *Article, row []*position) {
 			}
 			continue
 		}
-		if _, seen := rows[p.word]; !seen {
-			rows[p.word], a.Rows = len(a.Rows), append(a.Rows, Row{Label: p.label, at: at})
-		}
-		p.draft.Choices[a], p.inWords = Choice{Row: rows[p.word]}, true
+		p.draft.Choices[a], p.inWords = Choice{Row: a.addValue(p.label, at)}, true
 		if x.marking.side(p.word).kind == plainSide && !isNumeral(p.word) {
 			x.noteCell(at, p.column.at, "most of its row is in words, so it was read as the name of a value.")
 		}
 	}
 	for _, p := range row {
 		for _, l := range x.limitCells(p) {
-			value := x.fallbackOf(a, l, row)
-			if _, seen := rows[key(value)]; value != "" && !seen {
-				rows[key(value)], a.Rows = len(a.Rows), append(a.Rows, Row{Label: value, at: at})
+			if value := x.fallbackOf(a, l, row); value != "" {
+				a.addValue(value, at)
 			}
 		}
 	}

@@ -48,8 +48,9 @@ type Article struct {
 	labels     map[string]bool // see hasLabel
 	number     string          // from a column such as "No."
 	edges      []edge          // the bounds that its limits name: see within
-	sheetRows  []int           // the rows of the table from which it was read
-	isMarked   bool            // it is a row of marks for and against
+	values     wordValues
+	sheetRows  []int // the rows of the table from which it was read
+	isMarked   bool  // it is a row of marks for and against
 }
 
 // edge is a comparison with which a limit begins or ends, such as "> 50".

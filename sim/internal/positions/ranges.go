@@ -18,9 +18,9 @@ type rangeRow struct {
 
 // readRangeRow makes the article a range, and reports whether its row is one.
 func (x *wordReader) readRangeRow(a *Article, row []*position) bool {
-	old := x.known[key(a.Title)]
-	if old != nil && !old.isRange() {
-		old = nil
+	var old, list *Article // what the scenario has under this title: a range, or something else
+	if list = x.known[key(a.Title)]; list != nil && list.isRange() {
+		old, list = list, nil
 	}
 	if old == nil && !slices.ContainsFunc(row, x.hasLimit) {
 		return false
@@ -28,6 +28,9 @@ func (x *wordReader) readRangeRow(a *Article, row []*position) bool {
 	r := cmp.Or(x.figuresOf(row, old, false), x.figuresOf(row, old, true))
 	if r == nil || old == nil && !slices.ContainsFunc(row, func(p *position) bool { return x.hasBound(r, p) }) {
 		return false
+	}
+	if list != nil && !x.canBecomeRange(list) {
+		x.mistake(a.Rows[0].at, x.title, "A bound would make %s a range, and its values in the scenario would lose their points or their kind. Export the scenario, and write refuses beside the values there.", a.name())
 	}
 	r.span(a, old)
 	for _, p := range row {
@@ -43,6 +46,12 @@ func (x *wordReader) readRangeRow(a *Article, row []*position) bool {
 	}
 	x.checkThousands(a, r)
 	return true
+}
+
+// canBecomeRange reports whether an article of the scenario has no more than a sheet in words gives it.
+func (x *wordReader) canBecomeRange(old *Article) bool {
+	hasPoints := func(p *Party) bool { return slices.ContainsFunc(p.Cells[old], func(c Cell) bool { return c.Scored }) }
+	return old.Kind == terms.KindChoice && !slices.ContainsFunc(x.Into.Parties, hasPoints)
 }
 
 // checkThousands lets "4,500" stand for thousands only among large numbers.
@@ -92,15 +101,20 @@ func (x *wordReader) figuresOf(row []*position, old *Article, scaled bool) *rang
 	isMixed := false // in some numbers a million is the unit, and in others it is not
 	add := func(c *Column, cell string) bool {
 		f, ok := r.read(cell)
+		if !ok {
+			return false
+		}
 		isFirst := len(r.of) == 0 && old == nil
-		if ok && !isFirst && !scaled && (hasScale(f.unit) || hasScale(r.unit)) && key(f.unit) != key(r.unit) {
-			isMixed = true
+		if !isFirst && key(f.unit) != key(r.unit) {
+			isMixed = isMixed || hasScale(f.unit) || hasScale(r.unit)
 		}
-		if ok = ok && areOneUnit(r.unit, f.unit); ok {
-			r.of[c] = f
-			r.unit = slices.MaxFunc([]string{r.unit, f.unit}, func(a, b string) int { return len(a) - len(b) }) // the plural
+		if !areOneUnit(r.unit, f.unit) {
+			return false
 		}
-		return ok
+		if r.of[c] = f; len(f.unit) > len(r.unit) { // the plural
+			r.unit = f.unit
+		}
+		return true
 	}
 	for _, p := range row {
 		if !isBlank(p.word) && p.column.Role != RoleBridge && !add(p.column, p.label) {

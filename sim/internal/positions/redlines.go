@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 	"unicode"
-
-	"github.com/parley-sim/parley/node/terms"
 )
 
 // This file reads needs, red lines and fallbacks in a row whose values are words. What could mean two things
@@ -54,8 +52,38 @@ func (l limitCell) saysNone(a *Article) bool {
 	return isNo && (a.isMarked || a.rowNamed(l.value) < 0)
 }
 
+// wordValues is an index of the values of a row in words.
+type wordValues struct {
+	rows    map[string]int // by the keys of their labels
+	numbers int            // how many have a digit
+	units   map[string]int // how many have a number with this unit
+}
+
+// addValue gives a row in words a value, unless it has it, and returns its place.
+func (a *Article) addValue(label string, at int) int {
+	v, word := &a.values, key(label)
+	if v.rows == nil {
+		v.rows, v.units = map[string]int{}, map[string]int{}
+	}
+	if i, has := v.rows[word]; has {
+		return i
+	}
+	v.rows[word], a.Rows = len(a.Rows), append(a.Rows, Row{Label: label, at: at})
+	if hasDigit(word) {
+		v.numbers++
+		for _, unit := range unitsIn(word) {
+			v.units[unit]++
+		}
+	}
+	return len(a.Rows) - 1
+}
+
+// rowNamed returns the place of a value in a row in words, or -1.
 func (a *Article) rowNamed(label string) int {
-	return slices.IndexFunc(a.Rows, func(row Row) bool { return row.Label != "" && key(row.Label) == key(label) })
+	if i, has := a.values.rows[key(label)]; has {
+		return i
+	}
+	return -1
 }
 
 // fallbackOf returns the value that a cell accepts as a fallback, or "".
@@ -154,22 +182,22 @@ func (x *wordReader) readRedLine(a *Article, p *position, l limitCell) {
 // whyNoNeed says why a red line on a value would say more than its author has, or returns "". Who needs 50%
 // may take 60%, or 40%.
 func whyNoNeed(a *Article, value string) string {
-	others := slices.DeleteFunc(each(a.Rows, func(row Row) string { return key(row.Label) }), func(label string) bool {
-		return label == key(value) || !hasDigit(label)
-	})
-	sharesUnit := func(other string) bool {
-		return slices.ContainsFunc(unitsIn(other), func(unit string) bool { return slices.Contains(unitsIn(key(value)), unit) })
+	own := 0 // how often the value itself is counted
+	if a.rowNamed(value) >= 0 {
+		own = 1
 	}
+	isShared := func(unit string) bool { return a.values.units[unit] > own }
 	unit, isNumber := bareNumber(value)
-	isAmongWords := len(others) == 0 && len(a.Rows) > 1 && a.rowNamed(value) >= 0 && strings.ContainsFunc(unit, unicode.IsLetter) // "1967 borders"
+	isOnlyNumber := own == 1 && a.values.numbers == 1 && len(a.Rows) > 1
+	isAmongWords := isOnlyNumber && strings.ContainsFunc(unit, unicode.IsLetter) // "1967 borders"
 	switch f, isFigure := (&figures{habit: bothThousands}).read(value); {
-	case isFigure && isDoubtful(f.bounds) && a.rowNamed(value) < 0:
+	case isFigure && isDoubtful(f.bounds) && own == 0:
 		return twoSides(f.written)
 	case isFigure && f.bounds != nil:
 		return "its limit is not read, because the values of its row are not all numbers in one unit. Write them so, or repeat the words of a value."
 	case isNumber && !isAmongWords:
 		return twoSides(value)
-	case slices.ContainsFunc(others, sharesUnit):
+	case slices.ContainsFunc(unitsIn(key(value)), isShared):
 		return "its limit is not read, because it does not say which numbers are refused. Write only numbers in this row, and a limit such as “at least 40%” or “at most 40%”."
 	}
 	return ""
@@ -189,42 +217,4 @@ func limitsOf(p *Party, c *Column) string {
 		return "words on " + p.Name + ", " + quotedSays
 	}
 	return "the " + c.part() + "s of " + p.Name
-}
-
-// readBesideValues reads a column such as "North red line" where each value has a row. A bound is read, and so
-// is a fallback's tick or number.
-func (r *reader) readBesideValues(p *Party, c *Column) {
-	x := &partyReader{reader: r, p: p, column: c.at}
-	r.addPart(p, c)
-	c.Says = limitsOf(p, c)
-	for _, a := range r.Articles {
-		for _, at := range a.sheetRows {
-			if r.says(at, c) && !x.readBesideValue(a, at, c.aspect == fallbackAspect) {
-				why := "it is not read here. Write refuses, needs or accepts in the column " + p.Name + "."
-				if _, isNumber := bareNumber(r.cell(at, c.at)); isNumber && a.isRange() {
-					why = twoSides(r.cell(at, c.at))
-				}
-				r.quote(a, p, at, c, why)
-			}
-		}
-	}
-}
-
-func (x *partyReader) readBesideValue(a *Article, at int, isFallback bool) (isRead bool) {
-	word := x.word(at, x.column)
-	s := stanceOf(word)
-	bounds, err := boundsIn(s, x.numbersOf(a, at))
-	n, _, notNumber := x.numberIn(a, at, x.column, word)
-	switch {
-	case a.isRange() && err == nil && (isFallback && len(bounds) == 1 || !isFallback && !isDoubtful(bounds)):
-		x.applyAll(a, at, bounds, isFallback)
-	case a.isRange() && isFallback && notNumber == nil && a.has(n):
-		row := x.isolate(a, n)
-		x.p.Cells[a][row].Accepts = true
-	case isFallback && a.Kind != terms.KindQuantity && (isTick(word) || sideOf(word).accepts && !s.unsure):
-		x.p.Cells[a][slices.IndexFunc(a.Rows, func(row Row) bool { return row.at == at })].Accepts = true
-	default:
-		return false
-	}
-	return true
 }

@@ -85,6 +85,7 @@ func TestHeadingsWin(t *testing.T) {
 		{"Issue,North position,North minimum,South position,South minimum\nGas,40%,30%,70%,60%\n", northSouth, "heading: Minimum, words: 30%", "!red_lines"},
 		{"Issue,North ideal,North red line,South ideal,South red line\nGas,40%,max 50%,70%,\n", northSouth, `{gas: "> 50"}`},
 		{"Issue,North,South fallback,South red line\nGas,40,65,min 60\n", northSouth, `{gas: "< 60"}`},
+		{"South red line,South position,North position,Issue\nmin 60,75,40,Gas\n", "members: [south, north]", `{gas: "< 60"}`},
 		{"Issue,Sudan,Sudan red line,Sudan Liberation Army\nAid,Now,Now,Later\n", "members: [sudan, sudan-liberation-army]"},
 		{"Issue,North,,,South,,\n,Position,Fallback position,Red line,Position,Fallback position,Red line\nGas,40,45,max 50,70,,\n", northSouth, "{gas: 45}", `{gas: "> 50"}`},
 		{"Issue,Kind,North,South\nGas,Position,40,75\n,Red line,50,60\n", "REFUSED", "B2: Positions, fallbacks and red lines need columns"},

@@ -60,6 +60,8 @@ func (r *reader) quote(a *Article, p *Party, row int, c *Column, why string) {
 	switch {
 	case !r.inWords:
 		u.heading += ", at " + text.Quoted(r.cell(row, r.value))
+	case len(a.Rows) == 0 && p != nil && !c.aspect.isLimit(): // the row is "Red lines"
+		u.article, u.heading = nil, a.Title
 	case len(a.Rows) == 0:
 		u.article, u.heading = nil, a.Title+", "+u.heading
 	}
@@ -118,9 +120,6 @@ func (x *wordReader) quoteRow(a *Article) bool {
 		for _, c := range append([]*Column{h.column}, h.limits...) {
 			if c != nil && x.says(at, c) {
 				x.quote(a, h.party, at, c, "")
-			}
-			if n := len(x.Unread) - 1; n >= 0 && h.party != nil && x.Unread[n].heading == a.Title+", Position" {
-				x.Unread[n].heading = a.Title
 			}
 		}
 	}
