@@ -39,7 +39,7 @@ type Request struct {
 // Reason returns the reason for the answer and, for HasLeader and Given, the id of the other machine.
 // hashicorp/raft does not report it, so this follows its methods requestVote and requestPreVote.
 func (r *Request) Reason() (reason Reason, other string) {
-	chosen := votedFor(r.Disk, r.Term)
+	chosen := VotedFor(r.Disk, r.Term)
 	switch {
 	case r.Leader != "" && r.Leader != r.Asker:
 		return HasLeader, r.Leader
@@ -55,9 +55,9 @@ func (r *Request) Reason() (reason Reason, other string) {
 	return LogFits, ""
 }
 
-// votedFor returns the id of the machine that has got a vote in a Raft term, or "". The keys are those
+// VotedFor returns the id of the machine that has got a vote in a Raft term, or "". The keys are those
 // of hashicorp/raft.
-func votedFor(disk raft.StableStore, term uint64) string {
+func VotedFor(disk raft.StableStore, term uint64) string {
 	if last, _ := disk.GetUint64([]byte("LastVoteTerm")); last != term { // an error means that it has never voted
 		return ""
 	}

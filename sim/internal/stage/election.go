@@ -2,6 +2,7 @@ package stage
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/hashicorp/raft"
@@ -99,8 +100,8 @@ func (s *Stage) countVote(m *message, answer *raft.RequestVoteResponse) {
 	s.tell(step)
 }
 
-// splitBetween returns the candidates of a term if there are several, nobody leads in it, and no message
-// of their election is left.
+// splitBetween returns the candidates of a term if there are several, no message of their election is
+// left, and neither those who voted for one node nor those who can still vote are a majority.
 func (s *Stage) splitBetween(term uint64) []int {
 	ofElection := func(m *message) bool {
 		if m.call == nil {
@@ -110,9 +111,14 @@ func (s *Stage) splitBetween(term uint64) []int {
 		return isVote && r.Term == term
 	}
 	rivals := those(func(c int) bool { return s.shown[c].is(raft.Candidate, term) })
-	behind := those(func(c int) bool { return s.runs(c) && s.shown[c].term < term }) // each could still stand in this term
-	won := slices.ContainsFunc(s.shown[:], func(n state) bool { return n.end().Term == term })
-	if len(rivals) < 2 || len(behind) > 0 || won || slices.ContainsFunc(s.queue, ofElection) {
+	votes := map[string]int{}
+	for c, n := range s.nodes {
+		if s.shown[c].term > term { // its disk may no longer have its vote
+			return nil
+		}
+		votes[raftsteps.VotedFor(n.disk, term)]++
+	}
+	if len(rivals) < 2 || slices.Max(slices.Collect(maps.Values(votes))) >= majority || slices.ContainsFunc(s.queue, ofElection) {
 		return nil
 	}
 	return rivals

@@ -44,7 +44,7 @@ func (s *Stage) Press(p Press) (frames []Frame, note string, err error) {
 		s.act(p)
 	}
 	if len(s.frames) == 0 {
-		return nil, s.whyStill(), nil
+		return nil, s.whyStill(p), nil
 	}
 	return s.frames, "", nil
 }
@@ -179,12 +179,12 @@ func (s *Stage) loseOne(m *message) {
 }
 
 // whyStill says why a press has made no step.
-func (s *Stage) whyStill() string {
+func (s *Stage) whyStill(p Press) string {
 	switch {
+	case p.Do == "lose":
+		return "There is no message to lose."
 	case len(those(s.reachesMajority)) == 0:
 		return "No majority is connected, so nothing can be decided. Press a capital or a line."
-	case len(s.leaders()) == 0:
-		return "No message is on its way."
 	}
 	return "Nothing new happens until you press a capital or a line."
 }

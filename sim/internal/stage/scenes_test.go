@@ -60,3 +60,21 @@ func TestScenes(t *testing.T) {
 		}
 	}
 }
+
+// TestLostVotesAreNoSplit has two candidates, of which one has a majority's votes but never gets them.
+func TestLostVotesAreNoSplit(t *testing.T) {
+	s, _ := open(t, "")
+	do(t, s, Press{Do: "timeout", Capital: paris})
+	do(t, s, Press{Do: "timeout", Capital: kyiv})
+	var frames []Frame
+	for m := s.upcoming(); m != nil; m = s.upcoming() {
+		press := "next"
+		if m.label() == "vote: yes" {
+			press = "lose"
+		}
+		frames = append(frames, do(t, s, Press{Do: press})...)
+	}
+	if said := textOf(frames); strings.Contains(said, "split") || !strings.Contains(said, "Kyiv gets Washington's no. It has 1 vote, and needs 3.") {
+		t.Errorf("the steps are:\n%s", said)
+	}
+}
