@@ -223,15 +223,23 @@ var faultWords = map[scenarios.FaultKind]string{
 }
 
 // fault writes a fault of machines or lines: "Lines cut: Kyiv - Moscow". If only the messages from
-// Kyiv to Moscow are concerned, it writes "Kyiv > Moscow".
+// Kyiv to Moscow are concerned, it writes "from Kyiv to Moscow".
 func (w Words) fault(f *scenarios.Fault) string {
-	var what []string
+	var what, senders []string
+	receivers := map[string][]string{}
 	for i, l := range f.Links {
-		if back := slices.Index(f.Links, scenarios.Link{From: l.To, To: l.From}); back < 0 {
-			what = append(what, w.Name(l.From)+" > "+w.Name(l.To))
-		} else if back > i {
+		switch back := slices.Index(f.Links, scenarios.Link{From: l.To, To: l.From}); {
+		case back > i:
 			what = append(what, w.Name(l.From)+" - "+w.Name(l.To))
+		case back < 0:
+			if receivers[l.From] == nil {
+				senders = append(senders, l.From)
+			}
+			receivers[l.From] = append(receivers[l.From], l.To)
 		}
+	}
+	for _, from := range senders {
+		what = append(what, "from "+w.Name(from)+" to "+w.ListAll(receivers[from]))
 	}
 	for _, capitals := range slices.Concat(f.Sides, [][]string{f.Capitals}) {
 		if len(capitals) > 0 {

@@ -208,7 +208,7 @@ func (t *Timeline) steps(items []sim.Item) []Step {
 	case sim.ItemProgram:
 		s.Look, s.Text = text.Bad, fmt.Sprintf("%s program has failed, so the run ends here: %s", t.Whose(it.Capital), it.Text)
 	case sim.ItemUnsettled:
-		s.Text = "The machines did not become idle: " + it.Text
+		s.Text = "Raft has not finished its work: " + it.Text
 	}
 	if s.Text = sentence(s.Text); s.Text == "" {
 		return nil

@@ -11,7 +11,7 @@ steps: [{do: say}, {do: crash, at: 3d}] # in these, the file of releases up to 0
 facts:
   - "day 2: Network split: Paris, Madrid, Bern, Oslo, Accra, Doha and Lima | London, Warsaw and Rome"
   - "day 5: Lines restored: everything"
-  - "day 5: The machines did not become idle: Paris has not applied the whole log"
+  - "day 5: Raft has not finished its work: Paris has not applied the whole log"
 
 questions:
   - id: tail

@@ -11,7 +11,7 @@ steps: [{do: [wipe, restart], when: false}]
 facts:
   - "day 2: Disks lost: Paris, London and Warsaw"
   - "day 3: Machines restarted: Paris, London and Warsaw"
-  - "day 3: The machines did not become idle: nobody leads"
+  - "day 3: Raft has not finished its work: nobody leads"
   - "day 7: Moscow's consent to “A truce in the air” cannot be recorded yet"
 
 questions:

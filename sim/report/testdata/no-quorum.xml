@@ -16,7 +16,7 @@ Also in this run:
 For a technical reason, Kyiv's consent to “The Paris text” was not recorded in time.
 technical: Kyiv's consent to “The Paris text”, made on 4 March 2025, 15:00, was never recorded: no quorum.
 technical: 3 March 2025, 15:00: Network split: London and Paris | Kyiv | Moscow and Washington.
-technical: 4 March 2025, 15:00: The machines did not become idle: votes were still in flight after 30 s of Raft time.]]></error>
+technical: 4 March 2025, 15:00: Raft has not finished its work: votes were still in flight after 30 s of Raft time.]]></error>
 		</testcase>
 		<testcase name="election-safety" classname="one-month-truce.check" time="0.000"></testcase>
 		<testcase name="log-matching" classname="one-month-truce.check" time="0.000"></testcase>
@@ -28,6 +28,6 @@ technical: 4 March 2025, 15:00: The machines did not become idle: votes were sti
 For a technical reason, Kyiv's consent to “The Paris text” was not recorded in time.
 technical: Kyiv's consent to “The Paris text”, made on 4 March 2025, 15:00, was never recorded: no quorum.
 technical: 3 March 2025, 15:00: Network split: London and Paris | Kyiv | Moscow and Washington.
-technical: 4 March 2025, 15:00: The machines did not become idle: votes were still in flight after 30 s of Raft time.]]></system-out>
+technical: 4 March 2025, 15:00: Raft has not finished its work: votes were still in flight after 30 s of Raft time.]]></system-out>
 	</testsuite>
 </testsuites>
