@@ -2,6 +2,7 @@ package storage
 
 import (
 	"errors"
+	"io/fs"
 	"slices"
 	"time"
 
@@ -20,9 +21,14 @@ func (s *SafeStores) LastFailure() *Failure { return s.failure.Load() }
 
 // noteFailure keeps the error of a write, and returns it.
 func (s *SafeStores) noteFailure(err error) error {
-	if err != nil && !errors.Is(err, ErrCrashed) {
-		s.failure.Store(&Failure{err, time.Now()})
+	if err == nil || errors.Is(err, ErrCrashed) {
+		return err
 	}
+	failure := &Failure{err, time.Now()}
+	if cause, found := errors.AsType[*fs.PathError](err); found { // which write it was does not help anybody
+		failure.Err = cause
+	}
+	s.failure.Store(failure)
 	return err
 }
 

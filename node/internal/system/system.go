@@ -1,5 +1,6 @@
 // Package system hides what differs between operating systems: who owns a new file, how a busy port
-// is reported, and whether an open file can be renamed. It knows nothing of capitals.
+// is reported, whether an open file can be renamed, and whether a path still names the same folder.
+// It knows nothing of capitals.
 package system
 
 import (
