@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/faultfile"
 )
@@ -12,8 +13,11 @@ import (
 // confirm turns the candidates into findings, by playing their files on real Raft. It returns false if
 // one of them does not make its change there.
 func (s *search) confirm() (confirmed bool, err error) {
+	place := func(x candidate) int {
+		return slices.IndexFunc(s.file.Scenario.Plans, func(p scenarios.Plan) bool { return p.ID == x.change.ID })
+	}
 	slices.SortStableFunc(s.shortest, func(a, b candidate) int {
-		return cmp.Or(cmp.Compare(a.fault.For, b.fault.For), cmp.Compare(a.fault.At, b.fault.At))
+		return cmp.Or(cmp.Compare(a.fault.For, b.fault.For), cmp.Compare(a.fault.At, b.fault.At), place(a)-place(b))
 	})
 	confirmed = true
 	for rest := s.shortest; len(rest) > 0; {

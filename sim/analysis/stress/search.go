@@ -76,11 +76,8 @@ func (s *search) playThroughout() error {
 
 // tryStarts tries the target's fault at each moment at which it can begin to matter.
 func (s *search) tryStarts() error {
-	starts := s.starts()
-	starts = slices.DeleteFunc(starts, func(start terms.Duration) bool {
-		_, possible := s.fault(start)
-		return !possible
-	})
+	likely, others := s.starts()
+	starts := slices.Concat(likely, others)
 	if len(starts) == 0 {
 		return nil
 	}
@@ -89,7 +86,9 @@ func (s *search) tryStarts() error {
 		runs = s.limit.onRaft
 	}
 	n, _ := shape(runs, len(starts))
-	starts = s.spread(starts, n)
+	likely = s.spread(likely, n)
+	starts = slices.Concat(likely, s.spread(others, n-len(likely)))
+	slices.Sort(starts)
 	for _, start := range starts {
 		f, _ := s.fault(start)
 		if err := s.tryLengths(f, len(starts)); err != nil {

@@ -11,7 +11,7 @@ import (
 	"github.com/parley-sim/parley/sim/internal/faultfile"
 )
 
-// limits keep the search to about three minutes of processor time. They come from the size of the
+// limits keep the search to a few minutes of processor time. They come from the size of the
 // scenario and not from a clock, so that every computer finds the same.
 type limits struct {
 	capitals        int // how many get faults
@@ -21,7 +21,7 @@ type limits struct {
 // limitsOf estimates the time of a run from its capitals and moves. The factors are fitted to the library.
 func limitsOf(base *sim.Report) limits {
 	const (
-		forFindings, forSearch = 150 * time.Second, 30 * time.Second
+		forFindings, forSearch = 150 * time.Second, 60 * time.Second
 		confirmations          = 12 // runs on real Raft for each capital
 		targetsOfCapital       = 3
 	)
@@ -51,7 +51,7 @@ func (s *search) spread(all []terms.Duration, n int) []terms.Duration {
 	s.thinned = true
 	some := make([]terms.Duration, n)
 	for i := range some {
-		some[i] = all[i*(len(all)-1)/(n-1)]
+		some[i] = all[i*(len(all)-1)/max(n-1, 1)]
 	}
 	return some
 }
@@ -118,18 +118,30 @@ func (s *search) fault(start terms.Duration) (faultfile.Fault, bool) {
 	return f, true
 }
 
-// starts returns the moments at which the target's fault can begin to matter: those at which the
-// capital moves or, if it has a policy, hears something new. If the fault can cost the quorum, or
-// meet one of the file, every moment can.
-func (s *search) starts() []terms.Duration {
-	if s.kind == Quorum || len(s.voters()) < 3 || hasFaults(s.file.Scenario) {
-		return s.moments(s.base, func(*sim.Item) bool { return true })
+// starts returns the moments at which the target's fault can begin to matter. The likely ones are those
+// at which the capital moves or, if it has a policy, hears something new. If the fault can cost the quorum,
+// or meet one of the file, all others can matter, too.
+func (s *search) starts() (likely, others []terms.Duration) {
+	all := s.moments(s.base, func(*sim.Item) bool { return true })
+	if s.kind == Quorum {
+		return s.possible(all), nil
 	}
 	policy := s.policy()
 	isNews := func(e terms.Event) bool { return e.Kind == terms.EventStageOpened || e.Kind == terms.EventVersion }
-	return s.moments(s.base, func(it *sim.Item) bool {
+	likely = s.moments(s.base, func(it *sim.Item) bool {
 		hears := policy != nil && (policy.Bargains || len(policy.Joins) > 0 || slices.ContainsFunc(it.Events, isNews))
 		return it.Capital == s.capital || hears
+	})
+	if len(s.voters()) < 3 || hasFaults(s.file.Scenario) {
+		others = slices.DeleteFunc(all, func(at terms.Duration) bool { return slices.Contains(likely, at) })
+	}
+	return s.possible(likely), s.possible(others)
+}
+
+func (s *search) possible(starts []terms.Duration) []terms.Duration {
+	return slices.DeleteFunc(starts, func(start terms.Duration) bool {
+		_, possible := s.fault(start)
+		return !possible
 	})
 }
 
