@@ -125,6 +125,8 @@ func (r *runner) prepareCues() {
 	}
 }
 
+const waitsForItsCue = "it waits for what it answers"
+
 // waitsForCue is called with each move of the script. If it returns false, the caller makes the move.
 func (r *runner) waitsForCue(c *capital, p *pending) bool {
 	switch {
@@ -138,7 +140,7 @@ func (r *runner) waitsForCue(c *capital, p *pending) bool {
 		return false
 	}
 	r.early = append(r.early, p)
-	r.reportWait(c, p, "it waits for what it answers, which a fault has delayed", false)
+	r.reportWait(c, p, waitsForItsCue, false)
 	return true
 }
 
@@ -150,17 +152,34 @@ func (r *runner) answerLatest(p *pending) {
 	}
 }
 
-// releaseEarly makes the waiting moves whose cues have come, the earliest first.
-func (r *runner) releaseEarly() {
-	for i := 0; i < len(r.early); i++ {
+// releaseEarly makes the waiting moves whose cues have come, the earliest first, up to but without
+// the move with some number. It reports whether there was one.
+func (r *runner) releaseEarly(before int) (released bool) {
+	for i := 0; i < len(r.early) && r.early[i].order < before; i++ {
 		p := r.early[i]
 		if r.answerLatest(p); r.comesTooEarly(p) {
 			continue
 		}
 		r.early = slices.Delete(r.early, i, i+1)
 		r.makeScripted(r.byID[p.played.Capital], p, true)
-		i = -1 // it may have been the cue of an earlier one
+		i, released = -1, true // it may have been the cue of an earlier one
 	}
+	return released
+}
+
+// putsBack lets the next move in a capital's queue wait, if it is too early now that the capital's
+// earlier moves are recorded: a step that is done again must follow the objection to the first time.
+func (r *runner) putsBack(c *capital) bool {
+	p := c.queue[0]
+	mayBeRecorded := p.number != 0 || p.result != nil || p.inTimeline
+	if !r.scenario.AnswersWait || mayBeRecorded || !r.comesTooEarly(p) {
+		return false
+	}
+	c.queue = slices.Delete(c.queue, 0, 1)
+	i, _ := slices.BinarySearchFunc(r.early, p, func(a, b *pending) int { return a.order - b.order })
+	r.early = slices.Insert(r.early, i, p)
+	r.reportWait(c, p, waitsForItsCue, false)
+	return true
 }
 
 // comesTooEarly reports whether a fault has delayed what a move of the script answers.

@@ -123,6 +123,10 @@ func TestAnswersWait(t *testing.T) {
 			"{step: leave, is: done}", true},
 		"for each part of a step": {adopt + "{at: 2d, crash: moscow, for: 1d}, {at: 2d, do: leave, by: [kyiv, moscow]}, {at: 2d1h, confirm: leave, by: paris}",
 			"{step: leave, is: done}", true},
+		"for the objection to a step": {adopt + "{at: 2d, crash: kyiv, for: 1d}, {at: 2d, do: leave, by: [kyiv, moscow]}, {at: 2d1h, object: leave, against: kyiv, by: paris}, " +
+			"{at: 2d2h, do: leave, by: kyiv}, {at: 2d3h, confirm: leave, by: paris}", "{step: leave, is: done}", true},
+		"for an objection that is held back, too": {adopt + "{at: 2d, crash: kyiv, for: 1d}, {at: 2d, crash: paris, for: 2d}, {at: 2d, do: leave, by: [kyiv, moscow]}, " +
+			"{at: 2d1h, object: leave, against: kyiv, by: paris}, {at: 2d2h, do: leave, by: kyiv}, {at: 2d3h, confirm: leave, by: paris}", "{step: leave, is: done}", true},
 		"not for another answer": {"{at: 0h, propose: motion, by: london}, {at: 0h, crash: paris}, {at: 1h, consent: motion, by: [paris, kyiv]}, {at: 2h, consent: motion, by: moscow}",
 			"{plan: motion, outcome: adopted, within: 2h}", false},
 		"not if it is meant to be early": {"{at: 0h, crash: paris}, {at: 0h, consent: truce, by: kyiv}, {at: 1h, propose: truce, by: london}",

@@ -234,6 +234,9 @@ func (r *runner) retry() {
 			return
 		}
 		p := c.queue[0]
+		if r.releaseEarly(p.order) || r.putsBack(c) { // then another move can be the earliest
+			continue
+		}
 		if p.result != nil && len(p.result) == 0 || !r.await(c, p) {
 			tried = append(tried, c)
 			continue

@@ -209,7 +209,7 @@ func (r *runner) react() {
 	if r.stalled {
 		r.tickClock()
 	}
-	r.releaseEarly()
+	r.releaseEarly(r.moveCount + 1)
 	r.scheduleWaitingSteps()
 	r.consultPolicies()
 }

@@ -23,10 +23,14 @@ func (s *search) confirm() (confirmed bool, err error) {
 	for rest := s.shortest; len(rest) > 0; {
 		f := rest[0].fault
 		var changes []Change
+		var upTo terms.Duration
 		for ; len(rest) > 0 && rest[0].fault.At == f.At && rest[0].fault.For == f.For; rest = rest[1:] {
 			changes = append(changes, rest[0].change)
+			if own := rest[0].upTo; own != 0 {
+				upTo = min(own, cmp.Or(upTo, own))
+			}
 		}
-		ok, err := s.addFinding(f, changes)
+		ok, err := s.addFinding(f, changes, upTo)
 		if err != nil {
 			return false, err
 		}
@@ -36,7 +40,7 @@ func (s *search) confirm() (confirmed bool, err error) {
 }
 
 // addFinding adds a fault as a finding, if its file makes the changes.
-func (s *search) addFinding(f faultfile.Fault, changes []Change) (confirmed bool, err error) {
+func (s *search) addFinding(f faultfile.Fault, changes []Change, upTo terms.Duration) (confirmed bool, err error) {
 	shows := func(r *sim.Report) bool {
 		seen := s.changesIn(r)
 		return !slices.ContainsFunc(changes, func(c Change) bool { return !slices.Contains(seen, c) })
@@ -62,6 +66,7 @@ func (s *search) addFinding(f faultfile.Fault, changes []Change) (confirmed bool
 			found.Elected = append(found.Elected, x.Capitals[0])
 		}
 	}
+	found.UpTo = upTo
 	found.needsOnlyElection = len(winners) > 0 && len(faults) == 1
 	s.findings = append(s.findings, found)
 	return true, nil

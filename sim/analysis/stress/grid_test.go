@@ -19,7 +19,7 @@ import (
 
 var (
 	seeds     = flag.Int("seeds", 100, "how many scenarios TestAgainstAGrid draws")
-	raftEvery = flag.Int("raft-every", 20, "every so many of them are played on real Raft alone")
+	raftEvery = flag.Int("raft-every", 50, "every so many of them are played on real Raft alone")
 )
 
 func onRaft(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
@@ -97,7 +97,7 @@ func smallScenario(seed int) string {
 		agreement = ", lasts: 5d, extended_by: {members: [b, c], rule: unanimous}"
 		add(110, "extend: deal, for: 9d, by: [b, c]")
 	}
-	if r.IntN(10) == 0 {
+	if r.IntN(40) == 0 { // rarely, since such a scenario needs many runs on real Raft
 		add(r.IntN(40), "%s: %s, for: %dh", pick("crash", "isolate"), pick(ids[1:]...), 1+r.IntN(40))
 	}
 	return fmt.Sprintf("scenario: small\nhorizon: 10d\ncapitals: {%s}\nterms: {x: {choice: [one, two]}}\nprocedures: {p: {stages: [%s]}}\nplans: {deal: {terms: {x: one}%s}}\nscript:\n  - %s\n",

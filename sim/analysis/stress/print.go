@@ -29,7 +29,7 @@ func (r *Result) WriteText(to io.Writer, o text.Options, folder string) error {
 	}
 	page.Para(text.Plain, "", "", "Without an added fault, "+strings.Join(outcomes, "; ")+".")
 	for _, c := range r.WithoutWaiting {
-		otherwise = append(otherwise, w.Plan(c.ID)+" "+r.became(c, nil))
+		otherwise = append(otherwise, w.Plan(c.ID)+" "+r.became(c))
 	}
 	if len(otherwise) > 0 {
 		page.Para(text.Unsure, "", "", "That is with “answers_wait: true”, as in all runs here. Your file lacks it, so there "+strings.Join(otherwise, "; ")+".")
@@ -55,7 +55,7 @@ func (r *Result) WriteText(to io.Writer, o text.Options, folder string) error {
 		page.Para(text.Good, "", "", "No fault that was tried changes an outcome.")
 	}
 	if len(r.CanBeDown) > 0 {
-		page.Para(text.Plain, "", "", "Can be down throughout"+only(len(r.CanBeDown) > 1, ", one at a time")+": "+w.ListAll(r.CanBeDown)+".")
+		page.Para(text.Plain, "", "", "Can be down throughout (from the start"+only(len(r.CanBeDown) > 1, ", one at a time")+") with the same outcomes: "+w.ListAll(r.CanBeDown)+".")
 	} else if len(r.NotTried.Capitals)+len(r.NotTried.Restarted) == 0 {
 		page.Para(text.Plain, "", "", "No capital can be down throughout.")
 	}
@@ -96,7 +96,7 @@ func (f *Finding) isElection() bool { return f.Kind == Election || f.Kind == Dra
 
 func (f *Finding) isLike(g *Finding) bool {
 	sameSort := f.Kind == g.Kind || !f.isElection() && !g.isElection()
-	return sameSort && f.From == g.From && f.For == g.For && slices.Equal(f.Changes, g.Changes) && slices.Equal(f.Elected, g.Elected)
+	return sameSort && f.From == g.From && f.For == g.For && f.UpTo == g.UpTo && slices.Equal(f.Changes, g.Changes) && slices.Equal(f.Elected, g.Elected)
 }
 
 // Sentence says what a finding's fault is, and what it changes.
@@ -107,7 +107,7 @@ func (r *Result) sentence(equal []*Finding) string {
 	f, w := equal[0], r.words()
 	var changes []string
 	for _, c := range f.Changes {
-		changes = append(changes, w.Plan(c.ID)+" "+r.became(c, equal))
+		changes = append(changes, w.Plan(c.ID)+" "+r.became(c))
 	}
 	then := ": " + strings.Join(changes, "; ") + "."
 	switch f.Kind {
@@ -131,8 +131,14 @@ func (r *Result) span(f *Finding) string {
 	switch {
 	case f.From.Add(f.For) > r.scenario.End():
 		return from + " until the run ends"
+	case f.UpTo == f.For:
+		return "for exactly " + f.For.Words() + " " + from
+	case f.UpTo != 0:
+		return "for " + f.For.Words() + " up to " + f.UpTo.Words() + " " + from
 	case f.For == terms.Minute:
-		return "for a minute " + from
+		return "for a minute or more " + from
+	case f.For%terms.Hour == 0:
+		return "for " + f.For.Words() + " or more " + from
 	}
 	return "for more than " + (f.For - terms.Minute).Words() + " " + from
 }
@@ -181,13 +187,11 @@ func (o Outcome) phrase() string {
 	return "is adopted and " + agreementPhrases[o.Agreement]
 }
 
-// became says what a fault makes of a plan. The findings are those that make the change.
-func (r *Result) became(c Change, findings []*Finding) string {
+// became says what a fault makes of a plan.
+func (r *Result) became(c Change) string {
 	switch {
-	case c.Sooner && len(findings) == 1:
-		return "expires sooner, on " + r.words().Until(planIn(findings[0].run.Report, c.ID).Agreement.Until)
 	case c.Sooner:
-		return "expires sooner"
+		return "expires sooner than on " + r.words().Until(planIn(r.base, c.ID).Agreement.Until)
 	case c.Version != 0:
 		return fmt.Sprintf("is adopted with another text, version %d", c.Version)
 	case c.Vote == c.Was.Vote:
@@ -225,6 +229,6 @@ func (r *Result) notTried() string {
 	}
 	return "Not tried: " + strings.Join(all, "; ") + "." +
 		only(len(fewer) > 0, " To save time, it tried "+strings.Join(fewer, ", and ")+".") +
-		only(r.scenario.Bargains(), " It compared the outcomes of the bargaining, not its texts.") +
+		" Not compared: " + only(r.scenario.Bargains(), "the texts of bargainers, ") + "who is bound, steps, violations that end nothing, and the file's expectations." +
 		only(n.Unrepeatable, " A change is left out, because a second run did not show it.")
 }

@@ -24,6 +24,7 @@ type Result struct {
 	WithoutWaiting []Change `json:"without_answers_wait,omitempty"`
 
 	scenario *scenarios.Scenario
+	base     *sim.Report
 }
 
 // Plan is a plan with its outcome.
@@ -91,7 +92,8 @@ type Finding struct {
 	Capital string         `json:"capital,omitempty"` // "" for Quorum
 	Leader  string         `json:"leader,omitempty"`  // for Cut: the other end; for Election and Draw: who leads otherwise
 	From    terms.Instant  `json:"from"`
-	For     terms.Duration `json:"for"` // a minute less does not make the changes; 0 for Draw
+	For     terms.Duration `json:"for"`            // a minute less does not make the changes; 0 for Draw
+	UpTo    terms.Duration `json:"up_to,omitzero"` // a minute more does not make them either; 0: all longer faults that were tried do
 	Effect  Effect         `json:"effect"`
 	Changes []Change       `json:"changes"`
 	Elected []string       `json:"if_elected,omitempty"` // it needs these winners of elections

@@ -28,6 +28,7 @@ type search struct {
 type candidate struct {
 	change Change
 	fault  faultfile.Fault
+	upTo   terms.Duration // from the same start, a fault that is a minute longer than this does not make the change; 0: all do
 }
 
 // run fills in the findings.
@@ -117,17 +118,39 @@ func (s *search) tryLengths(f faultfile.Fault, starts int) error {
 		runs = s.limit.onRaft
 	}
 	_, n := shape(runs, starts)
-	last := sample{}
+	samples := []sample{{}}
 	for _, length := range s.spread(s.lengths(f, longest), n) {
 		next, err := s.sample(f.Lasting(length))
 		if err == nil {
-			err = s.bisect(f, last, next)
+			samples, err = s.bisect(f, samples, next)
 		}
-		if last = next; err != nil {
+		if err != nil {
 			return err
 		}
 	}
+	s.note(f, samples)
 	return nil
+}
+
+// note keeps each change in some samples, which are in order, if no shorter fault is known for it.
+func (s *search) note(f faultfile.Fault, samples []sample) {
+	for i, first := range samples {
+		for _, c := range first.changes {
+			known := slices.IndexFunc(s.shortest, func(x candidate) bool { return x.change == c })
+			if known >= 0 && s.shortest[known].fault.For <= first.length {
+				continue
+			}
+			found := candidate{change: c, fault: f.Lasting(first.length)}
+			if n := slices.IndexFunc(samples[i:], func(x sample) bool { return !slices.Contains(x.changes, c) }); n > 0 {
+				found.upTo = samples[i+n-1].length
+			}
+			if known < 0 {
+				s.shortest = append(s.shortest, found)
+			} else {
+				s.shortest[known] = found
+			}
+		}
+	}
 }
 
 // lengths returns the lengths with which a fault ends just in time for a moment of its longest run, or
@@ -146,38 +169,30 @@ func (s *search) lengths(f faultfile.Fault, longest *sim.Report) []terms.Duratio
 	return slices.Compact(all)
 }
 
-// bisect tries lengths between two samples until each change of outcome is known to the minute.
-func (s *search) bisect(f faultfile.Fault, short, long sample) error {
-	half := (long.length - short.length) / (2 * terms.Minute) * terms.Minute
-	if half == 0 || slices.Equal(short.changes, long.changes) {
-		return nil
+// bisect adds a longer sample to some, and before it as many as fix each change of outcome to the minute.
+func (s *search) bisect(f faultfile.Fault, samples []sample, long sample) ([]sample, error) {
+	for {
+		short := samples[len(samples)-1]
+		half := (long.length - short.length) / (2 * terms.Minute) * terms.Minute
+		if half == 0 || slices.Equal(short.changes, long.changes) {
+			return append(samples, long), nil
+		}
+		middle, err := s.sample(f.Lasting(short.length + half))
+		if err == nil {
+			samples, err = s.bisect(f, samples, middle)
+		}
+		if err != nil {
+			return nil, err
+		}
 	}
-	middle, err := s.sample(f.Lasting(short.length + half))
-	if err == nil {
-		err = s.bisect(f, short, middle)
-	}
-	if err == nil {
-		err = s.bisect(f, middle, long)
-	}
-	return err
 }
 
-// sample plays a fault, and notes it for each change for which it is the shortest so far.
 func (s *search) sample(f faultfile.Fault) (sample, error) {
 	r, _, err := s.play(f)
 	if err != nil {
 		return sample{}, err
 	}
-	changes := s.changesIn(r)
-	for _, c := range changes {
-		switch i := slices.IndexFunc(s.shortest, func(x candidate) bool { return x.change == c }); {
-		case i < 0:
-			s.shortest = append(s.shortest, candidate{c, f})
-		case f.For < s.shortest[i].fault.For:
-			s.shortest[i].fault = f
-		}
-	}
-	return sample{f.For, changes}, nil
+	return sample{f.For, s.changesIn(r)}, nil
 }
 
 // play plays the file with a fault, as quickly as possible.

@@ -96,6 +96,7 @@ func (t *tester) prepare(given *faultfile.File, r *Result) error {
 	if t.base, err = t.onRaft(t.file.Scenario); err != nil {
 		return err
 	}
+	r.base = t.base
 	for i := range t.base.Plans {
 		r.Plans = append(r.Plans, Plan{t.base.Plans[i].ID, outcomeOf(&t.base.Plans[i])})
 	}

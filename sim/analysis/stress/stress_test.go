@@ -58,8 +58,8 @@ What loses a plan, or ends an agreement
 What leaves a plan undecided
 - London down or cut off from day 1, 00:00 until the run ends: “Truce” is never proposed.
 
-Can be down throughout, one at a time: Paris and Washington.
-Not tried: two added faults at once; other partitions; slow, lossy and one-way lines; lost disks; other seeds.
+Can be down throughout (from the start, one at a time) with the same outcomes: Paris and Washington.
+Not tried: two added faults at once; other partitions; slow, lossy and one-way lines; lost disks; other seeds. Not compared: who is bound, steps, violations that end nothing, and the file's expectations.
 `
 	if got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
@@ -85,17 +85,32 @@ procedures: {talks: {stages: [{members: [kyiv, moscow], rule: unanimous, window:
 plans: {truce: {}}
 script: [{at: 0h, propose: truce, by: london}]
 `, quickly)
-	wantText(t, got, "- Moscow down for a minute from day 3, 12:00: truce is adopted.", // its time to answer begins again
+	wantText(t, got, "- Moscow down for a minute or more from day 3, 12:00: truce is adopted.", // its time to answer begins again
 		"Moscow cut off, or the line from Moscow to the leader (London) cut, for more than 12 hours from day 1, 00:00: truce is adopted.")
 }
 
 func TestALostExtensionAndALostAmendment(t *testing.T) {
 	_, got := stressed(t, strings.Replace(talks, "Truce}", "Truce, lasts: 5d, extended_by: {members: [kyiv, moscow], rule: unanimous}}", 1)+
 		"  - {at: 6d, extend: truce, for: 5d, by: [kyiv, moscow]}\n", quickly)
-	wantText(t, got, "Kyiv or Moscow down or cut off, or the quorum lost, for more than 12 hours from day 7, 00:00: “Truce” expires sooner")
+	wantText(t, got, "Kyiv or Moscow down or cut off, or the quorum lost, for more than 12 hours from day 7, 00:00: “Truce” expires sooner than on day 12, 12:00.")
 	_, got = stressed(t, "scenario: amended\ncapitals: {london: , kyiv: {policy: {replies_in: 1d}}, moscow: {policy: {replies_in: 1d}}}\nterms: {x: {choice: [a, b]}}\n"+procedure+
 		"plans: {truce: {terms: {x: a}}}\nscript: [{at: 0h, propose: truce, by: london}, {at: 20h, amend: truce, set: {x: b}, by: london}]\n", quickly)
 	wantText(t, got, "London down or cut off for more than 4 hours from day 1, 20:00: truce is adopted with another text, version 1.")
+}
+
+func TestALongerFaultCanBeHarmless(t *testing.T) {
+	_, got := stressed(t, `scenario: call
+capitals: [oslo, bern, north, south]
+procedures: {talks: {stages: [{rule: {yes: 1, no_objection_from: south}, window: 9d, decides: at-close}]}}
+plans: {truce: {}}
+script:
+  - {at: 0h, propose: truce, by: oslo}
+  - {at: 2d, call: truce, by: oslo}
+  - {at: 1d, consent: truce, by: north}
+  - {at: 2d3h, object: truce, by: south}
+  - {at: 2d5h, abstain: truce, by: south}
+`, quickly)
+	wantText(t, got, "Oslo down or cut off for 3 hours and 1 minute up to 5 hours from day 3, 00:00: truce is vetoed.")
 }
 
 // deaf has a policy that hears nothing if Kyiv leads.
