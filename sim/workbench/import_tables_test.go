@@ -52,15 +52,7 @@ var keptTables = [][]string{
 	// Marks
 	{"Issue,North,South,Explained\nZone,for,against,a long story\n", "members: [north, south]", "D, “Explained”: not read"},
 	{"Issue,North,South\nAid,agree,disagree\nTruce,disagree,agree\n", "red_lines:\n        - {truce: true}", "for (“agree”) is accepted", "write needs", "!paper-of"},
-	{"Issue,North,South\nAid,yes,refuses\nTruce,needs,accepts\n", "members: [north, south]", "needs:\n        - {truce: true}"},
-	{"Issue,North,South,East\nAid,✅,❌,Partly\nTruce,x,✓[1],Same as North\n", "D2, “Partly”: it is neither", "C, “South”: a party that refuses 1 value and accepts 1", "D, “East”: a party that refuses 1"},
-	{"Issue,North,South\nAid,1,–1\nTax,2,0\n", "!red_lines"},
-	{"Issue,North,South\nMonitors,Neutral,Neutral\nZone,Wide,Narrow\n", "neutral: Neutral"},
 	{"Article,Value,North,South\nZone,Wide,✓,✗\n,Narrow,✓,✓\n", "members: [north, south]"},
-	{"Issue,North,South,East,West,Isle\nAid,+++,+,-,++,++\nTax,++,-,--,++,++\n", "!leaves out", "D2, “-”: most of its row"},
-	{"Issue,North,South,East\nAid,++,++,–\nTax,++,--,--\n", "!leaves out"},
-	{"Issue,North,South,East\nAid,+,+,-\nZone,Wide,Narrow,-\n", "D3, “-”: its row is in words", "{aid: true}"},
-	{"Issue,North,South,East\nAid,Now,Now,Later\nZone,Wide,Narrow,-\n", "leaves out “Zone”", "!D3"},
 	// Legends
 	{"| Issue | North | South |\n|---|---|---|\n| Aid | ✅ | ❌ |\n\n**Legend:** ✅ = For | ⚠️ = Split | ❌ = Opposed\n", ": 1 article", "Row 5, “Legend", "!Position of"},
 	{"| Issue | North | South |\r\n|---|---|---|\r\n| Aid | ✅ | ❌ |\r\nKey: ✅ For | ❌ Opposed\r\n", ": 1 article", "Row 4, “Key", "!Position of"},

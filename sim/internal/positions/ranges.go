@@ -44,6 +44,11 @@ func (x *wordReader) readRangeRow(a *Article, row []*position) bool {
 	for _, p := range row {
 		x.readRangeLimits(a, r, p)
 	}
+	for _, p := range row { // only now has the range all its stretches
+		if c, asks := p.draft.Choices[a]; asks {
+			p.draft.Choices[a] = Choice{a.rowOf(c.Number), c.Number}
+		}
+	}
 	x.checkThousands(a, r)
 	return true
 }
@@ -207,7 +212,7 @@ func (x *wordReader) readAsked(a *Article, r *rangeRow, p *position) {
 	if p.conditions != nil {
 		x.isolate(a, f.n)
 	}
-	p.draft.Choices[a], p.inWords = Choice{a.rowOf(f.n), f.n}, true
+	p.draft.Choices[a], p.inWords = Choice{Number: f.n}, true
 }
 
 // readRangeLimits reads what a party refuses and accepts in a range.

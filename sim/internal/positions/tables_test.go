@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/positions"
 )
 
@@ -20,7 +21,9 @@ func told(t *testing.T, csv string, o positions.Options) string {
 		return "REFUSED\n" + err.Error()
 	}
 	src, _ := sheet.Scenario("positions")
-	parse(t, src)
+	if _, err := scenarios.Parse("-", []byte(src)); err != nil {
+		t.Fatalf("%v\n%s", err, src)
+	}
 	for _, c := range sheet.Columns {
 		src += c.String() + "\n"
 	}
