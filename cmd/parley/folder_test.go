@@ -112,6 +112,19 @@ func TestOneCapitalLosesItsFiles(t *testing.T) {
 	w.down("talks")
 	w.up("talks")
 	m.want(0, "record --at isle", "first")
+
+	// A rescue on a full disk leaves only an unfinished snapshot. And a log that cannot be opened is named.
+	m.want(0, "crash isle")
+	w.check(os.RemoveAll(w.path("talks", "isle", "data")))
+	w.check(os.MkdirAll(w.path("talks", "isle", "data", "snapshots", "2-5-1.tmp"), 0o700))
+	log := w.path("talks", "isle", "node.log")
+	w.check(errors.Join(os.Remove(log), os.Mkdir(log, 0o700)))
+	if _, refusal := runParley(t, 3, "restart", "--data", m.folder); !strings.Contains(refusal, "is a directory") {
+		t.Errorf("parley restart does not say why the node has ended: %s", refusal)
+	}
+	w.check(os.Remove(log))
+	w.up("talks")
+	m.want(0, "record --at isle", "first")
 	w.check(os.RemoveAll(w.path("talks", "isle")))
 	m.want(2, "say second --as isle", "has no folder of isle")
 	m.want(0, "say second --as north")
@@ -216,6 +229,15 @@ func TestUpFresh(t *testing.T) {
 	w.wantStatements("talks", "")
 	w.up(filepath.Base(kept[0]))
 	w.wantStatements(filepath.Base(kept[0]), "old")
+
+	// A capital's folder from before has the same names, but other keys.
+	w.down("talks")
+	w.check(os.RemoveAll(w.path("talks", "north")))
+	w.copy(filepath.Base(kept[0])+"/north", "talks/north")
+	w.at("talks").want(2, "status", "north belongs to another founding")
+	if _, refusal := runParley(t, 2, "up", "--data", w.path("talks")); !strings.Contains(refusal, "another founding") {
+		t.Errorf("parley up with a folder of the old conference: %q", refusal)
+	}
 
 	// A folder with other things is never renamed.
 	if _, refusal := runParley(t, 2, "up", w.scenario, "--fresh", "--data", w.dir); !strings.Contains(refusal, "not the folder of a conference") {

@@ -49,21 +49,29 @@ func (e *env) nodeCommand() *cli.Command {
 			if c.String("config") == "" {
 				return usagef("node: name the capital's settings: --config FILE")
 			}
-			if c.IsSet("log-file") {
-				log, err := host.OpenLog(c.String("log-file"))
-				if err != nil {
-					return err
-				}
-				e.stderr = log
-			}
 			e.outliveReaders()
-			err := e.runNode(c)
+			err := e.logToFile(c)
+			if err == nil {
+				err = e.runNode(c)
+			}
 			if err != nil && (c.IsSet("log-file") || c.Bool("with-parent")) {
 				_ = e.print("%s\n", host.FormatFailure(err)) // for the process that has started this one: see [host.StartOptions]
 			}
 			return err
 		},
 	}
+}
+
+// logToFile makes the file of --log-file the standard error, if that flag is set.
+func (e *env) logToFile(c *cli.Context) error {
+	if !c.IsSet("log-file") {
+		return nil
+	}
+	log, err := host.OpenLog(c.String("log-file"))
+	if err == nil {
+		e.stderr = log
+	}
+	return err
 }
 
 // runNode runs a capital until it is asked to end.

@@ -193,6 +193,9 @@ func findCapital(c *cli.Context, mustName bool) (*session, error) {
 // connect reads the keys of the capital that findCapital has found. It also prepares the clients
 // that send requests to the capitals.
 func (s *session) connect(c *cli.Context) error {
+	if err := s.checkFounding(); err != nil {
+		return err
+	}
 	id, err := identity.Open(s.config.IdentityFolder(), nil)
 	if err == nil {
 		err = id.Check()
@@ -233,6 +236,18 @@ func (s *session) connect(c *cli.Context) error {
 		s.reader = s.Interfaces(s.Peers[i])
 	}
 	return nil
+}
+
+// checkFounding returns an error if the folder of the conference mixes two foundings.
+func (s *session) checkFounding() error {
+	if s.folder == "" {
+		return nil
+	}
+	conference, err := host.OpenConference(s.folder)
+	if err != nil {
+		return nil // a command can do without the conference's own charter.json
+	}
+	return conference.CheckFounding()
 }
 
 // readCharter asks the capitals for the charter. If this fails, it reads the copy in the folder of

@@ -36,7 +36,8 @@ func (e *env) upCommand() *cli.Command {
 			"Ctrl-C stops the capitals. parley up --data DIR starts them again, also after a crash. The log of a capital\n" +
 			"is DIR/CAPITAL/node.log.\n\n" +
 			"With --fresh, a new conference takes the place of the one in DIR, which is stopped and kept under another name.\n" +
-			"If DIR is deleted, moved or replaced, its capitals end.\n\n" +
+			"If DIR is deleted, moved or replaced, its capitals end. Run parley down before you move it to another disk:\n" +
+			"moves that are recorded while the files are being copied would be lost.\n\n" +
 			"To try faults, such as parley crash leader, see parley help faults. parley up ends all of them.\n\n" +
 			"Exit status: 0 the capitals were stopped; 2 the command line or a file is wrong; 3 a capital could not run, or\n" +
 			"the record could not be written.",
@@ -224,6 +225,9 @@ func (e *env) conference(ctx context.Context, c *cli.Context) (*host.Conference,
 	if err == nil && charter != nil {
 		err = conference.CheckCharter(charter)
 	}
+	if err == nil {
+		err = conference.CheckFounding()
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -369,7 +373,9 @@ func (e *env) downCommand() *cli.Command {
 			if err := e.reportStrays(c.Context, conference); err != nil {
 				return err
 			}
-			e.reportRescued(conference)
+			if len(stopped) > 0 {
+				e.reportLostData(conference)
+			}
 			if elsewhere := runningElsewhere(c.Context, conference); elsewhere != nil {
 				e.printErr("parley: %v, so it was not stopped. %s", elsewhere, stopAdvice(elsewhere))
 			}

@@ -86,17 +86,23 @@ func refusalOfCopy(folder string, elsewhere *host.ElsewhereError) error {
 	return usagef("%s", refusal)
 }
 
-// reportRescued names the stopped capitals that have lost their data files.
-func (e *env) reportRescued(c *host.Conference) {
-	var ids []string
+// reportLostData names the stopped capitals that have no data file, and those that have rescued their record.
+func (e *env) reportLostData(c *host.Conference) {
+	var lost, rescued []string
 	for _, config := range c.Configs {
+		if config.LacksData() {
+			lost = append(lost, config.Capital)
+		}
 		if config.Rescued() {
-			ids = append(ids, config.Capital)
+			rescued = append(rescued, config.Capital)
 		}
 	}
-	if len(ids) > 0 {
-		e.printErr("parley: the data file is gone at %s, and a snapshot there has the record. If parley up cannot go on with the others, "+
-			"run parley restore %s --data %[2]s", and(ids), child.Quote(c.Folder))
+	if len(lost) > 0 {
+		e.printErr("parley: the data file is gone at %s.", and(lost))
+	}
+	if len(rescued) > 0 {
+		e.printErr("A snapshot at %s has the record. If parley up cannot go on with the others, run parley restore %s --data %[2]s",
+			and(rescued), child.Quote(c.Folder))
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -80,7 +81,7 @@ func open(dir string, logger *zap.Logger, foreign Foreign, readOnly bool) (s sto
 		}
 	}
 	path := filepath.Join(dir, dataFile)
-	if err := checkNotMissing(path, snapshotFolder); readOnly && errors.Is(err, ErrDamaged) {
+	if err := checkNotMissing(dir); readOnly && errors.Is(err, ErrDamaged) {
 		s = storage.Memory()
 		s.Snapshots, err = raft.NewFileSnapshotStoreWithLogger(dir, snapshotsRetained, hlog.New(logger))
 		return s, err
@@ -127,15 +128,17 @@ func open(dir string, logger *zap.Logger, foreign Foreign, readOnly bool) (s sto
 
 // checkNotMissing returns an error if there are snapshots, but no data file. With a new data file,
 // the capital would not know how it has voted in Raft, and could vote a second time.
-func checkNotMissing(path, snapshotFolder string) error {
-	snapshots, err := os.ReadDir(snapshotFolder)
-	if err != nil || len(snapshots) == 0 {
-		return err
-	}
-	if _, err := os.Stat(path); errors.Is(err, os.ErrNotExist) {
+func checkNotMissing(dir string) error {
+	if _, err := os.Stat(filepath.Join(dir, dataFile)); errors.Is(err, os.ErrNotExist) && HasSnapshots(dir) {
 		return fmt.Errorf("%w: the file is missing, but there are snapshots", ErrDamaged)
 	}
 	return nil
+}
+
+// HasSnapshots reports whether a data folder has a snapshot that was finished.
+func HasSnapshots(dir string) bool {
+	snapshots, _ := os.ReadDir(filepath.Join(dir, snapshotsFolder))
+	return slices.ContainsFunc(snapshots, func(s fs.DirEntry) bool { return filepath.Ext(s.Name()) != ".tmp" })
 }
 
 // openDataFile checks and opens the data file. It creates the file if there is none.

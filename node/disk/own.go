@@ -3,7 +3,9 @@ package disk
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"sync"
@@ -161,7 +163,12 @@ func (s *ownSnapshots) Create(version raft.SnapshotVersion, index, raftTerm uint
 		return nil, err
 	}
 	sink, err := s.SnapshotStore.Create(version, index, raftTerm, members, membersIndex, transport)
-	if err != nil {
+	if err != nil { // Raft leaves the folder that it has begun, on a full disk one for each attempt
+		snapshots := filepath.Join(s.dir, snapshotsFolder)
+		begun, _ := fs.Glob(os.DirFS(snapshots), fmt.Sprintf("%d-%d-*.tmp", raftTerm, index))
+		for _, name := range begun {
+			_ = os.RemoveAll(filepath.Join(snapshots, name)) // otherwise the next start removes it
+		}
 		return nil, err
 	}
 	return &ownSink{SnapshotSink: sink, store: s}, nil

@@ -86,6 +86,20 @@ func (c *Conference) Missing() []string {
 	return ids
 }
 
+// CheckFounding returns an error if the folder of a capital comes from another founding, such as the
+// one before parley up --fresh. It has the same names, but other keys, so its node would never join.
+func (c *Conference) CheckFounding() error {
+	sameKey := func(a, b terms.Capital) bool { return bytes.Equal(a.Key, b.Key) }
+	for _, config := range c.Configs {
+		own, err := config.LoadCharter() // its node reports an error
+		if err == nil && !slices.EqualFunc(own.Capitals, c.Charter.Capitals, sameKey) {
+			return inputf("%s belongs to another founding of %s: its charter.json has other keys than that of %s. Move it out. "+
+				"If you have no right folder of %s, expel that capital, and admit it again", config.folder, c.Charter.Conference, c.Folder, config.Capital)
+		}
+	}
+	return nil
+}
+
 // Configs reads the settings of capitals. The folder can be that of a conference, or of one
 // capital. The settings are in the charter's order. Capitals that were admitted later come last.
 func Configs(folder string) ([]*Config, error) {

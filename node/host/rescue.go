@@ -3,11 +3,11 @@ package host
 import (
 	"context"
 	"fmt"
-	"os"
 	"path/filepath"
 
 	"go.uber.org/zap"
 
+	"github.com/parley-sim/parley/node/disk"
 	"github.com/parley-sim/parley/node/identity"
 )
 
@@ -38,8 +38,7 @@ func (h *Host) rescue(ctx context.Context) {
 	if !onlyDataIsGone || h.stores.Rescue() != nil {
 		return
 	}
-	if folder := h.config.DataFolder(); !isRescued(folder) {
-		_ = ensureOwner(folder, h.config.Conference, h.config.Capital)
+	if folder := h.config.DataFolder(); !isRescued(folder) && ensureOwner(folder, h.config.Conference, h.config.Capital) == nil {
 		_ = identity.WriteFile(filepath.Join(folder, rescuedFile), []byte(rescuedText), 0o600)
 	}
 	if snapshot, _ := h.stores.LatestSnapshot(); snapshot == nil || snapshot.Index < h.node.Stats().LastMoveIndex {
@@ -61,9 +60,14 @@ func isRescued(folder string) bool {
 	return exists(filepath.Join(folder, rescuedFile)) && !hasData(folder)
 }
 
+// LacksData reports whether the capital has had a record, but has no data file now.
+func (c *Config) LacksData() bool { return c.wasFounded() && !hasData(c.DataFolder()) }
+
 // Rescued reports whether the capital has lost its data file while it ran, and has kept its record in
 // a snapshot. It is false again after the next start.
-func (c *Config) Rescued() bool { return isRescued(c.DataFolder()) && hasSnapshots(c.DataFolder()) }
+func (c *Config) Rescued() bool {
+	return isRescued(c.DataFolder()) && disk.HasSnapshots(c.DataFolder())
+}
 
 // setRescuedAside lets a capital start as after a lost disk. It cannot start from its snapshot, since
 // it no longer knows how it has voted in Raft.
@@ -86,9 +90,4 @@ func rescuedBefore(folders ...string) (kept []string) {
 		}
 	}
 	return kept
-}
-
-func hasSnapshots(folder string) bool {
-	snapshots, _ := os.ReadDir(filepath.Join(folder, "snapshots"))
-	return len(snapshots) > 0
 }

@@ -135,7 +135,7 @@ func hasData(folder string) bool {
 }
 
 // hasRecord reports whether a folder has the Raft log of a capital, or at least its snapshots.
-func hasRecord(folder string) bool { return hasData(folder) || hasSnapshots(folder) }
+func hasRecord(folder string) bool { return hasData(folder) || disk.HasSnapshots(folder) }
 
 // dataFolders returns the data folders in a source. The source is a data folder, the folder of a
 // capital, or the folder of a conference. Unless the source is a data folder, dataFolders ignores
