@@ -54,7 +54,7 @@ func outcomeOf(v *terms.PlanView) Outcome {
 type Change struct {
 	Plan
 	Was     Outcome `json:"was"`
-	Sooner  bool    `json:"expires_sooner,omitempty"` // its agreement expires in both runs, but sooner in this one
+	Sooner  bool    `json:"expires_sooner,omitempty"` // its agreement expires in both runs, but sooner in this one, for lack of an extension
 	Version int     `json:"version,omitempty"`        // it is adopted in both runs, but with the other text of this version
 }
 
@@ -136,9 +136,9 @@ func (t *tester) changesIn(r *sim.Report) (all []Change) {
 		case account.Differs(now, was):
 		case now.Outcome != terms.Adopted:
 			continue
-		case c.Agreement == terms.Expired && now.Agreement.Until < was.Agreement.Until:
+		case account.EndedSooner(now, was) && now.Agreement.Until < was.Agreement.Until:
 			c.Sooner = true
-		case now.Version != was.Version && !t.file.Scenario.Bargains() && !sameText(now.Terms, was.Terms): // bargainers end at another text after any delay
+		case now.Version != was.Version && !t.file.Scenario.Bargains() && account.OtherText(now, was): // bargainers end at another text after any delay
 			c.Version = now.Version
 		default:
 			continue
@@ -150,10 +150,6 @@ func (t *tester) changesIn(r *sim.Report) (all []Change) {
 
 func planIn(r *sim.Report, id string) *terms.PlanView {
 	return &r.Plans[slices.IndexFunc(r.Plans, func(v terms.PlanView) bool { return v.ID == id })]
-}
-
-func sameText(a, b []terms.Setting) bool {
-	return slices.EqualFunc(a, b, func(x, y terms.Setting) bool { return x.Term == y.Term && x.Value.Equal(y.Value) })
 }
 
 func (c Change) effect() Effect {

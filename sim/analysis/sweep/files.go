@@ -26,6 +26,9 @@ type fileHeader struct {
 	Config
 	On    string `json:"on,omitempty"`    // only in format 1, instead of Config.Direct: virtual or direct
 	Shard string `json:"shard,omitempty"` // the part of the sweep, such as 2/8: see the type Shard; "" for the whole sweep
+
+	// FaultsApart is missing in the files of releases up to 0.5.0, if they have random faults: see Sweep.measuresFaults.
+	FaultsApart bool `json:"faults_apart,omitempty"`
 }
 
 // format is the version of the file format. Raise it whenever older versions of parley would
@@ -38,7 +41,7 @@ const format = 2
 // file does not contain the scenario.
 func (w *Sweep) NewWriter(name string, s Shard, to io.Writer) (write func(*Result) error, err error) {
 	if !strings.HasSuffix(name, ".csv") {
-		h := fileHeader{Format: format, Config: w.Config, Shard: s.String()}
+		h := fileHeader{Format: format, Config: w.Config, Shard: s.String(), FaultsApart: w.hasRandomFaults() && !w.measuresFaults}
 		if w.first {
 			h.Format = 1
 		}
@@ -164,6 +167,7 @@ func newReader(file string, in io.Reader) (*Reader, error) {
 	if h.Format == 1 {
 		r.Sweep.useFirstFormat()
 	}
+	r.Sweep.measuresFaults = !h.FaultsApart
 	r.next = r.Shard.First()
 	return r, nil
 }

@@ -146,7 +146,10 @@ func (w *Sweep) possibleInputs() []*input {
 			}
 			return nil
 		}}
-	all := []*input{seed, w.faultInput(crashes), w.faultInput(cuts), w.faultInput(partitions)}
+	all := []*input{seed, w.faultInput(crashes), w.faultInput(cuts)}
+	if s.Charter.Term(partitions) == nil { // a term keeps its key
+		all = append(all, w.faultInput(partitions))
+	}
 	for i := range s.Parties {
 		if s.Parties[i].Policy != nil {
 			all = append(all, policyInputs(s, i)...)

@@ -129,8 +129,8 @@ func (s *Summary) planSection(p *PlanSummary) chart.Section {
 	if len(p.Blocked) > 0 {
 		add(blockersChart(p)...)
 	}
-	// The summary of a file of format 1 still has the number of random faults among them.
-	depends := slices.DeleteFunc(slices.Clone(p.Depends), func(d Dependence) bool { return s.Permutations > 0 && isFaults(d.Input) })
+	// The summary of the results of an earlier release still has the number of random faults among them.
+	depends := slices.DeleteFunc(slices.Clone(p.Depends), func(d Dependence) bool { return d.Input == crashes || d.Input == cuts })
 	if len(depends) == 0 {
 		return sec
 	}

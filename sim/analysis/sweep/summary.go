@@ -309,7 +309,7 @@ func (m *Sum) planSummary(i int) PlanSummary {
 	}
 	out.ChangedShare = shareOf(changed, all)
 	out.Blocked, out.Together = p.summarizeBlockers(blocked)
-	if out.Depends = m.dependences(p.tables, out.ID, m.sweep.first); m.sweep.first {
+	if out.Depends = m.dependences(p.tables, out.ID, m.sweep.measuresFaults); m.sweep.first {
 		out.Time = summarizeFirstTimes(p.times, m.sweep.Base.Horizon)
 	}
 	return out

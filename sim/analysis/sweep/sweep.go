@@ -43,6 +43,10 @@ type Sweep struct {
 	inputs  []*input            // what varies from run to run
 	program *sim.Program        // the scenario, ready to be played without Raft
 	first   bool                // the sweep comes from a results file of format 1
+
+	// measuresFaults keeps the number of random faults in PlanSummary.Depends, so that the results of an
+	// earlier release give the JSON that they gave. The report leaves it out.
+	measuresFaults bool
 }
 
 // New returns the sweep of a configuration. The error says what is wrong with the configuration.
@@ -86,6 +90,10 @@ func New(c Config, s *scenarios.Scenario) (*Sweep, error) {
 	var err error
 	w.program, err = sim.CompileBrief(s)
 	return w, err
+}
+
+func (w *Sweep) hasRandomFaults() bool {
+	return slices.ContainsFunc(w.inputs, func(in *input) bool { return in.faults != nil })
 }
 
 // drawsFromSeed reports whether any time in the scenario is random, so that it depends on the seed.

@@ -28,7 +28,7 @@ func (b *Book) addCause(p *Plan) {
 			p.Cause = MaybeFault
 		}
 	case p.View.Version != final.Version: // it was proposed again, and only the ends of the runs are compared
-	case !Differs(final, ideal) && !r.hasOtherText(final, ideal) && !endedSooner(final, ideal):
+	case !Differs(final, ideal) && !r.hasOtherText(final, ideal) && !EndedSooner(final, ideal):
 		p.Cause, p.Faultless = Parties, ideal
 		if b.couldMatter(p, func(h Hindrance) bool { return h.Is != Lost && r.isScripted(h.Move.Capital) }) {
 			p.Cause = MaybeFault
@@ -53,8 +53,8 @@ func (r *Run) hasOtherText(with, without *terms.PlanView) bool {
 	return OtherText(with, without) && !r.scenario.Bargains()
 }
 
-// endedSooner reports whether an agreement has expired for lack of an extension that it gets without faults.
-func endedSooner(with, without *terms.PlanView) bool {
+// EndedSooner reports whether an agreement has expired for lack of an extension that it gets without faults.
+func EndedSooner(with, without *terms.PlanView) bool {
 	a, b := with.Agreement, without.Agreement
 	return a != nil && b != nil && a.Status == terms.Expired && a.Extensions < b.Extensions
 }
