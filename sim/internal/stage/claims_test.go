@@ -70,13 +70,16 @@ var claims = []struct {
 	{`@'s [a-z ]+ is not stored: @ (knows no leader. Only a leader adds entries to the log|does not lead now).`, func(m *moment) bool {
 		return m.now[m.who[1]].role != "leader" && m.noLogChanges()
 	}},
-	{`@ stores (its own|@'s) [a-z ]+ as entry #: it takes itself for the leader, in term #. Until it is committed, the \w+ counts for nothing.`, func(m *moment) bool {
+	{`@ stores (its own|@'s) [a-z ]+ as entry #: it takes itself for the leader, in term #. Until it is committed, this \w+ counts for nothing.`, func(m *moment) bool {
 		made := m.moveAt(m.is(), m.n[0])
 		return m.is().role == "leader" && m.is().termAt(m.n[0]) == m.n[1] && len(m.was().log) == m.n[0]-1 && m.is().commit < m.n[0] &&
 			made.By == m.who[len(m.who)-1] && m.has(made.noun())
 	}},
 	{`@ stores %: its log agrees with @'s up to entry #.`, func(m *moment) bool {
 		return m.was().termAt(m.n[0]) != m.is().termAt(m.n[0]) && len(m.is().log) == m.n[1] && m.n[2] == m.n[0]-1 && startsWith(m.was().log, m.is().log[:m.n[2]])
+	}},
+	{`@ tries again, and sends % to @: its last messages? there got no answer.`, func(m *moment) bool {
+		return m.is().role == "leader" && len(m.is().log) >= m.n[1] && m.noLogChanges() && !slices.ContainsFunc(m.who[1:], m.isCutFrom)
 	}},
 	{`@ stores nothing new: it has % already, and says so again.`, func(m *moment) bool { return m.noLogChanges() && len(m.was().log) >= m.n[1] }},
 	{`@ refuses @'s (heartbeat|%):`, func(m *moment) bool { return m.noLogChanges() && m.is().commit == m.was().commit }},
@@ -93,7 +96,7 @@ var claims = []struct {
 		wasCommitted := first <= len(m.history.committed) && int(m.history.committed[first-1].Term) == old
 		return len(m.was().log) == m.n[1] && m.was().termAt(first) == old && m.is().termAt(first) == m.n[4] && old != m.n[4] && !wasCommitted
 	}},
-	{`, so (@'s [a-z ]+ has|their # moves have) not counted.`, func(m *moment) bool { return m.frame.Nodes[m.subject].GoneFrom > 0 }},
+	{`, so the (\w+ in (it|them) has|moves in them have) not counted.`, func(m *moment) bool { return m.frame.Nodes[m.subject].GoneFrom > 0 }},
 	{`A majority has entry #, but @ may not count it as committed: it is of term #, and @ leads in term #. It is committed only with a later entry of the leader's own term.`, func(m *moment) bool {
 		return m.is().role == "leader" && m.is().term == m.n[2] && m.n[1] < m.n[2] && m.copies(m.n[0], m.n[1]) >= 3 && len(m.history.committed) < m.n[0]
 	}},
@@ -111,7 +114,7 @@ var claims = []struct {
 		return m.isNewlyCommitted() && (!m.has("stops") || standing == "stopped") && (!m.has("plan is") || m.has(standing))
 	}},
 	{`That commits # moves(, and the plan is \w+)?.`, func(m *moment) bool { return m.is().commit-m.was().commit >= m.n[0] }},
-	{`But the rules refuse @'s [a-z ]+: .*`, (*moment).isNewlyCommitted},
+	{`But the rules refuse @'s [a-z ]+ \(.*`, (*moment).isNewlyCommitted},
 	{`@ learns? that entry # is committed: the leader, @, sends its commit index.`, func(m *moment) bool {
 		return m.each(m.who[:len(m.who)-1], func(c int) bool { return m.before[c].commit < m.n[0] && m.now[c].commit == m.n[0] })
 	}},

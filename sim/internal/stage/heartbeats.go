@@ -36,7 +36,28 @@ func (s *Stage) beat() {
 // changesNothing reports whether a message is a heartbeat that tells its receiver only what it knows.
 func (s *Stage) changesNothing(m *message) bool {
 	n := s.shown[m.to]
-	return s.isCalm(m) && n.leader == m.from && n.commit >= m.body.(*raft.AppendEntriesRequest).LeaderCommitIndex
+	if !s.isCalm(m) || s.hasLost(m.from, m.to) {
+		return false
+	}
+	return n.leader == m.from && n.commit >= m.body.(*raft.AppendEntriesRequest).LeaderCommitIndex
+}
+
+// tellRetries makes steps of the entries that a beat has put on their way, and reports whether there are
+// any. A leader waits for a beat with entries only after a message without an answer.
+func (s *Stage) tellRetries() bool {
+	retries := slices.DeleteFunc(slices.Clone(s.queue), func(m *message) bool {
+		return len(m.body.(*raft.AppendEntriesRequest).Entries) == 0 || s.obstacleOf(m) != none
+	})
+	for rest := retries; len(rest) > 0; {
+		first, arrows, alike := rest[0], []raftsteps.Arrow{}, 0
+		for ; alike < len(rest) && rest[alike].from == first.from && rest[alike].label() == first.label(); alike++ {
+			arrows = append(arrows, rest[alike].arrow())
+		}
+		s.tell(raftsteps.Step{Head: fmt.Sprintf("%s tries again, and sends %s to %s", s.names[first.from], first.label(), s.names.List(receiversOf(rest[:alike]))),
+			Why: raftsteps.Agree(alike, "its last message there", "its last messages there") + " got no answer", Arrows: arrows})
+		rest = rest[alike:]
+	}
+	return len(retries) > 0
 }
 
 // hasNews reports whether a leader's next messages would change anything, or be lost for the first time.
@@ -49,7 +70,9 @@ func (s *Stage) hasNews(leader int) bool {
 		case !s.connected(leader, c):
 			return s.lossTold[leader][c] != l.end()
 		default:
-			return n.term != l.term || n.leader != leader || n.commit < l.commit || s.nodes[leader].acked[c] < l.last()
+			follows := n.term == l.term && n.leader == leader
+			isBehind := n.commit < l.commit || s.nodes[leader].acked[c] < l.last()
+			return !follows || isBehind || s.hasLost(leader, c)
 		}
 	})
 	return len(lacking) > 0

@@ -160,6 +160,9 @@ func (s *Stage) isOldLoss(m *message) bool {
 	return isAppend && s.lossTold[m.from][m.to] == reachOf(r)
 }
 
+// hasLost reports whether the last that a step has shown of a leader's messages to a node is a loss.
+func (s *Stage) hasLost(leader, c int) bool { return s.lossTold[leader][c] != raftsteps.End{} }
+
 // reachOf returns the last entry that a request has or follows.
 func reachOf(r *raft.AppendEntriesRequest) raftsteps.End {
 	_, last := entriesOf(r)
@@ -190,11 +193,6 @@ func (s *Stage) loseBlocked() bool {
 			lost = append(lost, m)
 		}
 	}
-	for _, m := range lost {
-		if r, isAppend := m.body.(*raft.AppendEntriesRequest); isAppend {
-			s.lossTold[m.from][m.to] = reachOf(r)
-		}
-	}
 	step, n := s.lose(lost), len(lost)
 	switch why {
 	case lineCut:
@@ -213,6 +211,9 @@ func (s *Stage) lose(lost []*message) raftsteps.Step {
 	first := lost[0]
 	step := raftsteps.Step{Head: fmt.Sprintf("%s's %s does not reach %s", s.names[first.from], first.noun(), s.names.List(receiversOf(lost)))}
 	for _, m := range lost {
+		if r, isAppend := m.body.(*raft.AppendEntriesRequest); isAppend {
+			s.lossTold[m.from][m.to] = reachOf(r)
+		}
 		s.drop(m)
 		a := m.arrow()
 		a.Lost = true

@@ -122,7 +122,7 @@ func (p *plan) applyMove(m move, names raftsteps.Names) string {
 	p.view, _ = p.state.Plan(whole.Plan)
 	switch now := p.standing(); {
 	case result.Refused:
-		return fmt.Sprintf("But the rules refuse %s: %s.", m.words(names), report.WordsIn(s).Refusal(&result))
+		return fmt.Sprintf("But the rules refuse %s (%s).", m.words(names), report.WordsIn(s).Refusal(&result))
 	case now != before && now == stopped:
 		return m.words(names) + " counts now, and stops the plan."
 	case now != before:

@@ -141,6 +141,9 @@ func (s *Stage) next() {
 	}
 	if len(s.queue) == 0 {
 		s.beat()
+		if s.tellRetries() {
+			return
+		}
 	}
 	if !s.loseBlocked() && len(s.queue) > 0 {
 		s.deliver(s.queue[0])

@@ -44,7 +44,7 @@ func (s *Stage) store(c int, m move, arrows []raftsteps.Arrow) {
 	}
 	step := raftsteps.Step{Head: fmt.Sprintf("%s stores %s as entry %d", s.names[c], what, now.last()),
 		Why: fmt.Sprintf("it takes itself for the leader, in term %d", now.term), Arrows: arrows}
-	s.tell(step.And("Until it is committed, the %s counts for nothing.", nouns[m.Verb]))
+	s.tell(step.And("Until it is committed, this %s counts for nothing.", nouns[m.Verb]))
 }
 
 // appendEntries gives a node a leader's entries, or a heartbeat that it refuses.
@@ -67,6 +67,7 @@ func (s *Stage) appendEntries(m *message, r *raft.AppendEntriesRequest) {
 	}
 	if fresh <= min(last, before.last()) {
 		s.tellDeletion(m, before, fresh)
+		before.role, before.term = now.role, now.term // that step has shown them
 	}
 	step := raftsteps.Step{Arrows: []raftsteps.Arrow{m.arrow()}}
 	if fresh > last {
@@ -93,11 +94,11 @@ func (s *Stage) tellDeletion(m *message, before state, first uint64) {
 		Term: before.termAt(first), LeadersTerm: now.termAt(first), Sent: m.label()}
 	gone := before.log[first-1:]
 	moves := slices.DeleteFunc(slices.Clone(gone), func(e entry) bool { return e.kind != raft.LogCommand })
-	effect := ""
-	if len(moves) == 1 {
-		effect = fmt.Sprintf(", so %s has not counted", moves[0].move.words(s.names))
+	effect, where := "", raftsteps.Agree(len(gone), "it", "them")
+	if len(moves) == 1 { // the same move can count from another entry
+		effect = fmt.Sprintf(", so the %s in %s has not counted", nouns[moves[0].move.Verb], where)
 	} else if len(moves) > 1 {
-		effect = fmt.Sprintf(", so their %d moves have not counted", len(moves))
+		effect = ", so the moves in them have not counted"
 	}
 	between := now
 	between.log, between.commit = before.log, before.commit

@@ -78,3 +78,14 @@ func TestLostVotesAreNoSplit(t *testing.T) {
 		t.Errorf("the steps are:\n%s", said)
 	}
 }
+
+func TestLostHeartbeatIsSentAgain(t *testing.T) {
+	s, _ := open(t, "")
+	var frames []Frame
+	for _, press := range []string{"lose", "next", "next", "next"} {
+		frames = append(frames, do(t, s, Press{Do: press})...)
+	}
+	if len(frames) != 3 || frames[0].Head != "London's heartbeat does not reach Paris" || frames[2].Head != "London's heartbeat reaches Paris" {
+		t.Errorf("the steps are:\n%s", textOf(frames))
+	}
+}

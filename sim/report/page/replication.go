@@ -173,7 +173,7 @@ func (f *detailFinder) deletion(i, c int) {
 	switch {
 	case m.Answer || r.log[first] == 0:
 	case m.Kind == network.Snapshot:
-		f.add(i, f.names.DeletesForSnapshot(c, leader, first, r.last))
+		f.add(f.lastOfInstant(i), f.names.DeletesForSnapshot(c, leader, first, r.last))
 	case m.Kind == network.Append:
 		conflict := raftsteps.Conflict{Follower: c, Leader: leader, First: first, Last: r.last, Term: r.log[first], LeadersTerm: f.nextStored(i),
 			Sent: raftsteps.Entries(m.Index+1-uint64(m.Entries), m.Index)}
@@ -181,8 +181,24 @@ func (f *detailFinder) deletion(i, c int) {
 		if f.committed[first] != conflict.Term { // it can have been, if disks were lost
 			step = step.And("%s.", conflict.NeverCommitted())
 		}
-		f.add(i, step)
+		f.add(f.lastOfInstant(i), step)
 	}
+}
+
+// lastOfInstant returns the last event of the same machine and message. Only then do the events have its
+// new role and term, which the node has taken first.
+func (f *detailFinder) lastOfInstant(i int) int {
+	last := i
+	for j := i + 1; j < len(f.events) && f.events[j].At == f.events[i].At; j++ {
+		e := &f.events[j]
+		if e.Kind == sim.EventTime || isFault(e) {
+			break
+		}
+		if e.Capital == f.events[i].Capital {
+			last = j
+		}
+	}
+	return last
 }
 
 // nextStored returns the term of the next entry that the machine of an event stores, or 0.

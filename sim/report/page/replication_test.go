@@ -48,6 +48,14 @@ func TestReplicationHasSteps(t *testing.T) {
 	}
 }
 
+func TestFollowerDeletesInTheLeadersTerm(t *testing.T) {
+	f := filmOf(playExercise(t, "19-the-old-leaders-tail", "tail.yaml"))
+	d := f.Details.List[slices.IndexFunc(detailTexts(&f), func(text string) bool { return strings.HasPrefix(text, "Paris deletes") })]
+	if _, raftTerms := rolesAt(&f, d.T); raftTerms[d.Arrows[0].To] != raftTerms[d.Arrows[0].From] {
+		t.Errorf("at the step %q, the machines have the Raft terms %v", d.Text, raftTerms)
+	}
+}
+
 func TestLeaderIsDeposed(t *testing.T) {
 	f := filmOf(play(t, "chair.yaml", []byte("scenario: chair\ncapitals: [paris, kyiv, rome]\nscript: [{at: 1h, chair: paris}, {at: 2h, chair: kyiv}]\n")))
 	deposed := regexp.MustCompile(`^Paris steps down: it has led in term \d, and a message of (Kyiv|Rome) is of term \d.$`)

@@ -44,7 +44,8 @@ export class Stage {
     this.scenes = h("nav.scenes", { "aria-label": "Scenes" });
     this.picture = h("div.network");
     this.owner = h("b");
-    this.buttons = PRESSES.map(() => h("button.btn", { type: "button", onclick: (/** @type {Event} */ e) => this.pressCapital(/** @type {HTMLElement} */ (e.target)) }));
+    this.buttons = PRESSES.map((group) => h("button.btn", { type: "button", disabled: true,
+      onclick: (/** @type {Event} */ e) => this.pressCapital(/** @type {HTMLElement} */ (e.target)) }, Object.values(group)[0]));
     this.logs = h("div");
     this.plan = h("section.card.stage-plan", { "aria-label": "The plan" });
     this.sentence = h("p", {}, "The nodes start …");
@@ -210,9 +211,9 @@ export class Stage {
     const { flying = [], nodes, sceneEnds } = this.frames[at];
     if (at < this.seen) return `Looking back: step ${at} of ${this.seen}. A press acts on the present.`;
     if (sceneEnds) return "The end of the scene. Go on as you like.";
-    const next = flying.find((m) => !m.lost);
+    const [next, ...more] = flying.filter((m) => !m.lost);
     const isAhead = at < this.frames.length - 1; // the nodes have done more than this step shows
-    return next && !isAhead ? `On its way: ${nodes[next.from].name} to ${nodes[next.to].name} (${next.label})${flying.length > 1 ? `, and ${flying.length - 1} more` : ""}` : "";
+    return next && !isAhead ? `On its way: ${nodes[next.from].name} to ${nodes[next.to].name} (${next.label})${more.length ? `, and ${more.length} more` : ""}` : "";
   }
 
   showPresses() {

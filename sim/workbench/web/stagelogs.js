@@ -17,7 +17,7 @@ export function logsOf({ nodes, first }) {
     h("ul", {}, nodes.map((node) => {
       const down = node.role === "down";
       const isOutside = node.last < first || node.last > last;
-      const status = [down ? "down" : `commit ${node.commit}`, isOutside && `ends at ${node.last}`].filter(Boolean).join(" · ");
+      const status = isOutside ? `log ends at ${node.last}` : down ? "down" : `commit ${node.commit}`;
       return logRow({ name: node.role === "leader" ? `${node.name} ★` : node.name, status, summary: `${node.role} in term ${node.term}`, down },
         node.entries.map((entry, i) => boxFor(node, first + i, entry)));
     })),
