@@ -32,7 +32,16 @@ func TestNoSideIsTaken(t *testing.T) {
 		"a need is not stale by another matter": {talksOf(`north: {policy: {needs: [{guns: 10}]}}, south: {}`, "unanimous", "plans: {a: {terms: {watch: un}}}\nscript: [{at: 0h, propose: a, by: north}]"), "!although"},
 		"a stale walk-away": {talksOf("north: {policy: {}, scores: {watch: {un: 2, none: 9}}, walk_away: 5}, south: {policy: consent}", "unanimous", strings.Replace(oneDraft, "envoy", "north", 1)),
 			"North consented to a at 2 points, although the assumed walk-away is 5."},
-		"two are adopted": {talksOf("north: {}, south: {}", "unanimous", twoPapers+"  - {at: 1d, consent: a, by: south}\n  - {at: 2d, consent: b, by: north}\n"), "# Both papers were adopted."},
+		"a refused position differs":          {talksOf("north: {policy: {}}, south: {policy: {red_lines: [{guns: 10}]}}", "unanimous", strings.Replace(positions, "guns: 95, ", "", 1)), "differ on 2 of 2 issues"},
+		"an assumed position is no said move": {talksOf("north: {policy: {red_lines: [{watch: un}]}}, south: {policy: {}}", "unanimous", positions), "!although"},
+		"an objection to a text of one number": {talksOf(`north: {policy: {needs: [{guns: ">= 50"}]}}, south: {}`, "unanimous", "plans: {a: {terms: {guns: 50}}}\nscript:\n  - {at: 0h, propose: a, by: envoy}\n"+
+			"  - {at: 1d, object: a, by: south}\n  - {at: 2d, amend: a, by: envoy, set: {guns: 10}}\n"), "It is not known what must change.", "!55 or more**"},
+		"an objection to its one need": {talksOf("north: {policy: {needs: [{watch: un}]}}, south: {policy: consent}", "unanimous", oneDraft+"  - {at: 0h, object: a, citing: watch, by: north}\n"),
+			"North objected to a with “2. Watch: un”, although the assumed need is “2. Watch: un”.", "!No deal exists"},
+		"a text that one refuses is not as near": {talksOf("north: {policy: {red_lines: [{watch: un, guns: 10}]}}, south: {policy: {red_lines: [{watch: un}]}}, isle: {policy: consent}", "{yes: 2}", oneDraft),
+			"| 2 Watch | un | **joint or none**", "!Several texts"},
+		"a working text beside several papers": {talksOf(apart, "unanimous", strings.Replace(twoPapers, "plans: {", "plans: {w: {working: true, terms: {guns: 50, watch: un}}, ", 1)), "| Article | Text |\n|---|---|\n| 1 Guns | 50 |\n| 2 Watch | un |"},
+		"two are adopted":                      {talksOf("north: {}, south: {}", "unanimous", twoPapers+"  - {at: 1d, consent: a, by: south}\n  - {at: 2d, consent: b, by: north}\n"), "# Both papers were adopted."},
 	} {
 		check(t, name, markdown(t, parse(t, c[0]), Options{}), c[1:]...)
 	}
@@ -67,8 +76,11 @@ func TestAccusations(t *testing.T) {
 		"in the order of time": {file("verified_by: [envoy, isle]", shots, mines, "at: 4d, confirm: shots, by: envoy", "at: 4d, object: mines, by: north", "at: 5d, object: mines, by: isle"),
 			"| “shots” · day 3 | North | South | ? An accusation · Envoy confirmed it. It lacks the confirmation of Isle. |\n" +
 				"| “mines” · day 4 | South | North | ? An accusation · North denied it. Isle disputed it. It lacks the confirmation of Envoy. |"},
-		"confirmed":    {file("verified_by: envoy, collapses_after: 3", shots, "at: 3d, confirm: shots, by: envoy"), "✕ A confirmed violation", "ends after three violations.", "!no verifier", "!denied"},
-		"two accusers": {file("collapses_after: 5", shots, strings.Replace(shots, "by: north", "by: isle", 1)), "Isle", "Nobody verifies it.", "It has no verifier"},
+		"confirmed":               {file("verified_by: envoy, collapses_after: 3", shots, "at: 3d, confirm: shots, by: envoy"), "✕ A confirmed violation", "ends after three violations.", "!no verifier", "!denied"},
+		"only the accused denies": {file("verified_by: [envoy, isle]", shots, "at: 3d, object: shots, by: isle"), "Isle disputed it.", "!denied"},
+		"after the end":           {file("lasts: 1d", shots), "The report did not count"},
+		"within some time":        {file("collapses_after: {violations: 2, within: 7d}", shots), "ends after two violations within 7 days."},
+		"two accusers":            {file("collapses_after: 5", shots, strings.Replace(shots, "by: north", "by: isle", 1)), "Isle", "Nobody verifies it.", "It has no verifier"},
 	} {
 		check(t, name, markdown(t, parse(t, c[0]), Options{}), c[1:]...)
 	}
@@ -83,4 +95,55 @@ func TestTheLibraryShowsItsDispute(t *testing.T) {
 	} {
 		check(t, id, markdown(t, load(t, id), Options{}), phrases...)
 	}
+}
+
+func TestEquallyGoodRowsAreNotCut(t *testing.T) {
+	const src = `scenario: s
+capitals: {a: {policy: {needs: [{seat: w}]}}, b: {policy: {needs: [{seat: x}]}}, c: {policy: {needs: [{seat: y}]}}, d: {policy: {needs: [{seat: z}]}}}
+terms: {seat: {choice: [w, x, y, z]}}
+procedures: {p: {stages: [{rule: unanimous, window: 2d}]}}
+plans: {draft: {terms: {seat: w}}}
+`
+	check(t, "four seats", markdown(t, parse(t, src), Options{}), "| B, C and D | **w** |", "| A, C and D | **x** |", "| A, B and D | **y** |", "| A, B and C | **z** |", "!other text")
+}
+
+func TestTheBoardOffersOnlyWhatARowSays(t *testing.T) {
+	answer := func(limits string) Answer {
+		talks, err := Play(t.Context(), parse(t, talksOf(limits, "unanimous", twoPapers)))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return talks.Answer("b")
+	}
+	rows := answer(`north: {policy: {red_lines: [{guns: "> 40"}]}}, south: {policy: {}}`).Tables[0].Rows
+	if other, own := rows[0].Cells[0].Set, rows[1].Cells[0].Set; other != nil || fmt.Sprint(own) != "map[guns:40]" {
+		t.Errorf("got the presses %v and %v, want only guns: 40, for the paper that is shown", other, own)
+	}
+	for _, row := range answer("north: {policy: {needs: [{watch: un}, {guns: 10}]}}, south: {policy: {needs: [{watch: none}, {guns: 95}]}}").Tables[0].Rows {
+		if set := row.Cells[1].Set; len(set) > 1 {
+			t.Errorf("a press on %q also settles the other clash: %v", row.Cells[1].Text, set)
+		}
+	}
+}
+
+func TestProgramsGetNoDealThatABriefingWithholds(t *testing.T) {
+	const limits = "north: {policy: {red_lines: [{watch: un}]}}, south: {policy: {}}"
+	for src, want := range map[string]bool{
+		talksOf(limits, "unanimous", oneDraft):                                                           true,
+		talksOf(limits, "unanimous", oneDraft+"  - {at: 0h, object: a, citing: guns, by: south}\n"):      false,
+		talksOf(limits, "unanimous", strings.ReplaceAll(twoPapers, "{terms:", "{working: true, terms:")): false,
+	} {
+		talks, err := Play(t.Context(), parse(t, src))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := talks.MayShow(talks.Prospect("a", nil).Nearest); got != want {
+			t.Errorf("the nearest text may be shown: %t, want %t, in\n%s", got, want, src)
+		}
+	}
+}
+
+func TestSimulatedAnswersDoNotBargain(t *testing.T) {
+	s := load(t, "fallback-leaks")
+	check(t, "a version", markdown(t, s, Options{Reader: "south", Simulated: true}), "!Simulated text", "!simulated text")
 }
