@@ -37,6 +37,10 @@ func (q *question) compareWords() {
 		q.Tables = append(q.Tables, q.collisions(collisions))
 	}
 	q.headline(inWords, look, words, n, len(m.Articles), len(collisions))
+	for _, p := range q.drafts { // a mediator's draft is judged as it is, and nothing is made of it
+		isFree := !slices.ContainsFunc(m.Parties, func(id string) bool { return q.expected(id, p.text).Refuses() })
+		q.say(only(isFree && !q.isPosition(p), "No known limit stands against "+q.named(p)+"."))
+	}
 }
 
 // partiesDiffer reports whether the papers of two parties have different values for an article, or a

@@ -37,7 +37,7 @@ func randomSheet(own, others uint64) string {
 		row("Monitors", hidden(), hidden(), cell(r), pick(r, "Drones", "The UN", "Nobody")) +
 		row("Border", hidden(), hidden(), pick(r, "", cell(r)), pick(r, "Drones", "Nobody")) +
 		row("Zzq payment", hidden(), pick(secret, "", hidden()), "", "") +
-		row("Share", fmt.Sprintf("At least %d%% (red line)", 10*secret.IntN(30)+10), "", pick(r, "No more than 50% (red line)", "At least 20% (red line)"), "")
+		row("Share", "At least "+pick(secret, "10", "60", "250", "12.25")+"% (red line)", "", pick(r, "No more than 50% (red line)", "At least 20% (red line)"), pick(r, "", "30%"))
 }
 
 func importSheet(t *testing.T, sheet string) *scenarios.Scenario {

@@ -13,6 +13,8 @@ func TestNoSideIsTaken(t *testing.T) {
 	for name, c := range map[string][]string{
 		"positions in words": {talksOf("north: {policy: {needs: [{watch: un}]}}, south: {policy: {}}", "unanimous", positions),
 			"# The parties differ on 2 of 2 issues. No two red lines collide.", "!would have to change", "!would be adopted", "!What to ask", "!with brackets"},
+		"a draft beside positions in words": {talksOf("north: {policy: {needs: [{watch: un}]}}, south: {policy: {}}", "unanimous",
+			strings.Replace(positions, "plans: {", "plans: {c: {terms: {guns: 50, watch: un}}, ", 1)+"  - {at: 0h, propose: c, by: envoy}\n"), "collide.\n\nNo known limit stands against “c”.\n"},
 		"an empty cell differs from nothing": {talksOf("north: {policy: {needs: [{watch: un}]}}, south: {policy: {}}", "unanimous", strings.Replace(positions, "guns: 95, ", "", 1)), "differ on 1 of 2 issues"},
 		"red lines collide, although one party could be outvoted": {talksOf(collide, "{yes: 1}", positions),
 			"Red lines collide on two.", "| 2 Watch | North | Needs “un” |", "|  | South | Needs “none” |", "!No deal"},
@@ -146,4 +148,11 @@ func TestProgramsGetNoDealThatABriefingWithholds(t *testing.T) {
 func TestSimulatedAnswersDoNotBargain(t *testing.T) {
 	s := load(t, "fallback-leaks")
 	check(t, "a version", markdown(t, s, Options{Reader: "south", Simulated: true}), "!Simulated text", "!simulated text")
+}
+
+func TestAFallbackThatBecomesThePositionIsNotDropped(t *testing.T) {
+	old := talksOf("north: {policy: {accepts: [{watch: [joint, none]}]}}, south: {policy: {}}", "unanimous", twoPapers)
+	now := strings.NewReplacer("{accepts: [{watch: [joint, none]}]}", "{}", "watch: un}", "watch: joint}").Replace(old)
+	changes, err := Since(t.Context(), parse(t, old), parse(t, now))
+	check(t, "what moved", fmt.Sprint(changes, err), "from “un” to “joint”", "“2. Watch: none” is dropped", "!“2. Watch: joint” is dropped")
 }

@@ -136,7 +136,9 @@ func (c *comparison) limits(party string) {
 		}
 	}
 	for _, x := range dropped {
-		tell(c.old, x, "is dropped")
+		if !c.now.stillSuits(party, x) {
+			tell(c.old, x, "is dropped")
+		}
 	}
 	all := func(t *Talks) bool {
 		p := feasible.PartyOf(t.s, party).Policy
@@ -145,6 +147,13 @@ func (c *comparison) limits(party string) {
 	if all(c.old) != all(c.now) && c.old.s.Charter.Capital(party) != nil {
 		c.add(Change{Kind: OfPositions, Party: party}, name+": every value is "+only(all(c.now), "now")+only(all(c.old), "no longer")+" taken to suit it.")
 	}
+}
+
+// stillSuits reports whether a value that is no longer listed as accepted is known to suit its party
+// in another way, as when a fallback has become its position.
+func (t *Talks) stillSuits(party string, x assumption) bool {
+	test := x.tests[0]
+	return x.kind == accepted && test.Op == terms.OpIn && t.known.Suits(party, test.Term, test.Values[0]) != feasible.Unknown
 }
 
 func (x assumption) certainty() string {

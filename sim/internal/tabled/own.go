@@ -10,9 +10,9 @@ import (
 // OwnNotes is what the sender of a version must be told if it has the reader's assumed position.
 const OwnNotes = "It shows the position that you assume of this party, in the words of your own notes. Read them before you send it."
 
-// PositionOf returns the position that is assumed of a capital: the working texts that it proposes,
+// positionOf returns the position that is assumed of a capital: the working texts that it proposes,
 // and on which it has a vote.
-func PositionOf(s *scenarios.Scenario, capital string) (all []terms.Setting) {
+func positionOf(s *scenarios.Scenario, capital string) (all []terms.Setting) {
 	for _, step := range s.Script {
 		m := step.Move
 		if m == nil || m.Verb != terms.VerbPropose || m.NoConsent || !slices.Contains(step.By, capital) {

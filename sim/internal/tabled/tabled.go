@@ -53,12 +53,8 @@ type Table struct {
 	working set // a working text has it
 
 	reader   string
-	position []terms.Setting // that is assumed of the reader
-
-	// In a file with assumed positions, the order of options and the range of a number come from
-	// what all parties are assumed to want.
-	hasPositions bool
-	numbers      map[string][]terms.Number // by term: those that the version has
+	position []terms.Setting           // that is assumed of the reader
+	numbers  map[string][]terms.Number // by term: those that the version has
 
 	ids   map[name]string // in the version
 	terms []terms.Term    // of the version's record
@@ -72,13 +68,7 @@ func New(whole *scenarios.Scenario, reader string) *Table {
 			names(t.working.add).draft(p.Draft)
 		}
 	}
-	for _, p := range whole.Parties {
-		position := PositionOf(whole, p.Capital)
-		t.hasPositions = t.hasPositions || position != nil
-		if p.Capital == reader {
-			t.position = position
-		}
-	}
+	t.position = positionOf(whole, reader)
 	return t
 }
 

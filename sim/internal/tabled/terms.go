@@ -39,8 +39,8 @@ func (t *Table) cutTerms(s *scenarios.Scenario) {
 	}
 }
 
-// cutOptions leaves the options that the version refers to. Those without a name come last, in the
-// order in which the moves have them.
+// cutOptions leaves the options that the version refers to. They stand in the order in which it meets
+// them, since that of the file can come from the columns of others. Those without a name come last.
 func (t *Table) cutOptions(x *terms.Term) {
 	whole, taken := *x, ids{}
 	var named, unnamed []string
@@ -54,9 +54,7 @@ func (t *Table) cutOptions(x *terms.Term) {
 	}
 	asMet := func(a, b string) int { return t.needed[name{x.ID, a}] - t.needed[name{x.ID, b}] }
 	slices.SortFunc(unnamed, asMet)
-	if t.hasPositions {
-		slices.SortFunc(named, asMet)
-	}
+	slices.SortFunc(named, asMet)
 	x.Options, x.Titles = nil, nil
 	for i, option := range slices.Concat(named, unnamed) {
 		title := whole.Label(terms.Choice(option))
@@ -74,21 +72,40 @@ func (t *Table) cutOptions(x *terms.Term) {
 	}
 }
 
-// cutRange ends a range one step beyond the numbers that the version has, if its ends can tell those of others.
+// cutRange narrows a range to the next power of ten, and to the decimals, of the numbers that the version
+// has. An import makes the ends and the step of all cells, so these could tell the numbers of others.
 func (t *Table) cutRange(x *terms.Term) {
-	if x.Kind != terms.KindQuantity || !t.hasPositions {
+	if x.Kind != terms.KindQuantity {
 		return
 	}
-	numbers, step := append(t.numbers[x.ID], 0), x.Step
-	if step == 0 {
-		step = terms.One
+	numbers := append(t.numbers[x.ID], max(x.Min, 0))
+	grain := terms.One
+	for slices.ContainsFunc(numbers, func(n terms.Number) bool { return n%grain != 0 }) {
+		grain /= 10
 	}
-	onStep := func(n terms.Number) terms.Number { return n - (n-x.Min)%step }
-	low, high := onStep(slices.Min(numbers)), onStep(slices.Max(numbers))+2*step
-	if low != 0 {
-		low -= step
+	if x.Step != 0 && grain%x.Step == 0 && x.Min%grain == 0 {
+		x.Step = grain
 	}
-	x.Min, x.Max = low, high
+	low := terms.Number(0)
+	if least := slices.Min(numbers); least < 0 {
+		low = -powerAbove(-least, -x.Min)
+	}
+	if low > x.Min {
+		x.Min = low - (low-x.Min)%max(x.Step, 1)
+	}
+	x.Max = powerAbove(slices.Max(numbers), x.Max)
+}
+
+// powerAbove returns the least power of ten above n, from 10, or a limit if that is less.
+func powerAbove(n, limit terms.Number) terms.Number {
+	power := 10 * terms.One
+	for power <= n && power <= limit/10 {
+		power *= 10
+	}
+	if power <= n {
+		return limit
+	}
+	return min(power, limit)
 }
 
 // withTwoOptions returns a term for the record, in which a choice must have two options or more.
