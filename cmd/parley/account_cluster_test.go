@@ -1,0 +1,102 @@
+package main
+
+import (
+	"fmt"
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim"
+)
+
+// clusterWith returns a cluster that has made the moves of a run's record, at their times.
+func clusterWith(t *testing.T, r *sim.Report) *cluster {
+	t.Helper()
+	places, err := host.Loopback(accountCapitals)
+	if err != nil {
+		t.Fatal(err)
+	}
+	m := &cluster{t: t, folder: filepath.Join(t.TempDir(), "talks"), hosts: map[string]*host.Host{}}
+	if err := host.Init(m.folder, &r.Scenario.Charter, places, true); err != nil { // with chaos, so that it keeps no time of its own
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { m.stop(slices.Collect(maps.Keys(m.hosts))...) })
+	m.start(accountCapitals...)
+	for i, e := range r.Record[1:] {
+		config, err := host.LoadConfig(filepath.Join(m.folder, e.Move.Capital, host.ConfigFile))
+		if err != nil {
+			t.Fatal(err)
+		}
+		client, err := config.Client()
+		if err != nil {
+			t.Fatal(err)
+		}
+		m.awaitSequence(e.Move.Capital, uint64(i+1))
+		move := e.Move
+		move.Number, move.Signature, move.Vouch, move.History = 0, nil, nil, ""
+		answer, err := client.OwnInterface().SubmitUntilKnown(t.Context(), move)
+		if client.Close(); err != nil || answer.Sequence != e.Result.Sequence {
+			t.Fatalf("move %d, %+v: got %+v, %v", e.Result.Sequence, move, answer, err)
+		}
+	}
+	return m
+}
+
+// TestAClusterTellsTheSameAccount gives the records of runs to real nodes, and asks their commands.
+func TestAClusterTellsTheSameAccount(t *testing.T) {
+	most, records := 10, map[uint64]*sim.Report{}
+	if testing.Short() {
+		most = 1
+	}
+	for seed := uint64(0); len(records) < most; seed++ {
+		text, faults := randomTalks(seed)
+		r := playTalks(t, text+faults, sim.Virtual)
+		hasSilence := slices.Contains(slices.Collect(maps.Values(recordedAnswers(r))), "silent")
+		if hasSilence && r.Plans[0].Outcome == terms.Adopted || len(records)%2 == 1 {
+			records[seed] = r
+		}
+	}
+	for seed, r := range records {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			t.Parallel()
+			m, v, want := clusterWith(t, r), &r.Plans[0], recordedAnswers(r)
+			var plan jsonAccount
+			var plans []jsonAccount
+			var status struct{ Plans []jsonAccount }
+			m.read(&plan, 0, "plan", "truce")
+			m.read(&plans, 0, "plans")
+			m.read(&status, 0, "status")
+			for _, got := range []jsonAccount{plan, plans[0], status.Plans[0]} {
+				for id, is := range got.answers() {
+					if is != want[id] || got.Outcome != string(v.Outcome) || got.DecidedBy != "unknown" {
+						t.Errorf("got %+v, want %s with %v", got, v.Outcome, want)
+					}
+				}
+			}
+			backup := filepath.Join(t.TempDir(), "talks.backup")
+			m.do(0, "backup", "-o", backup)
+			texts := map[string]string{"plan": m.do(0, "plan", "truce", "--width", "1000").out, "plans": m.do(0, "plans", "--width", "1000").out, "status": m.do(0, "status", "--width", "1000").out}
+			if v.Outcome == terms.Adopted {
+				texts["verify"] = strings.ReplaceAll(runInProcess(t, "verify", backup).out, "\n      ", " ")
+				proved := fromJSON[struct {
+					Agreed []struct {
+						SignedBy []string `json:"signed_by"`
+						Silent   []string
+					}
+				}](t, runInProcess(t, "verify", backup, "--json").out).Agreed[0]
+				for id, is := range want {
+					if slices.Contains(proved.SignedBy, id) != (is == "consented") || slices.Contains(proved.Silent, id) != (is == "silent") {
+						t.Errorf("verify --json has %+v, but %s is %s", proved, id, is)
+					}
+				}
+			}
+			for command, text := range texts {
+				checkSentences(t, command, text[max(0, strings.Index(text, "  truce: ")):], v, want, want)
+			}
+		})
+	}
+}

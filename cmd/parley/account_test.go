@@ -1,0 +1,363 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"math/rand/v2"
+	"net/http/httptest"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/analysis/why"
+	"github.com/parley-sim/parley/sim/bubble"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/page"
+	"github.com/parley-sim/parley/sim/trace"
+	"github.com/parley-sim/parley/sim/workbench"
+)
+
+var accountCapitals = []string{"kyiv", "london", "moscow", "paris"}
+
+// randomTalks returns a scenario with policies and silence, and the lines that add faults to its script.
+// Its stages ask different capitals, and its policies take fixed times, so a test can tell what must be.
+func randomTalks(seed uint64) (text, faults string) {
+	r := rand.New(rand.NewPCG(seed, 61))
+	one := func(all ...string) string { return all[r.IntN(len(all))] }
+	voter := func() string { return one("kyiv", "moscow", "paris") }
+	text = "scenario: s\nstart: 2025-03-01\nhorizon: 20d\ncapitals:\n  london: {}\n"
+	for _, id := range []string{"kyiv", "moscow", "paris"} {
+		limits := one("", "", "", "red_lines: [{troops: many}], ", "needs: [{troops: none}], ", "otherwise: silence, ", "otherwise: abstain, ")
+		text += fmt.Sprintf("  %s: %s\n", id, one("{}", fmt.Sprintf("{policy: {%sreplies_in: %dh}}", limits, 5+r.IntN(60))))
+	}
+	stage := func(name, members, rule string) string {
+		return fmt.Sprintf("{name: %s, members: [%s], rule: %s, window: 3d%s%s}", name, members, rule, one("", ", silence: consent"), one("", ", decides: at-close"))
+	}
+	all := func() string {
+		return stage("all", "kyiv, moscow, paris", one("unanimous", "consensus", "{yes: 2}", "{yes: 1, no_objection_from: moscow}"))
+	}
+	text += "terms: {troops: {choice: [many, few, none]}}\n" +
+		"procedures: {talks: {stages: [" + one(all(), all(), stage("first", "paris", "unanimous")+", "+stage("second", "kyiv, moscow", "unanimous")) + "]}}\n" +
+		"plans: {truce: {terms: {troops: many}" + one("", ", lasts: 5d", ", collapses_after: 1, steps: {law: {by: kyiv, within: 6d}}") + "}}\n" +
+		"script:\n  - {at: 0h, propose: truce, by: london}\n"
+	for hour := 2; hour < 100; hour += 1 + r.IntN(40) {
+		move := one("consent: truce", "consent: truce", "consent: truce", "consent: truce", "object: truce", "veto: truce", "abstain: truce",
+			"consent: truce, if: {consented: london}", "amend: truce, set: {troops: "+one("few", "none")+"}, consents: false")
+		text += fmt.Sprintf("  - {at: %dh, %s, by: %s}\n", hour, move, voter())
+	}
+	if strings.Contains(text, "law:") {
+		text += "  - {at: 5d, do: law, by: kyiv}\n"
+	}
+	for _, id := range r.Perm(3)[:[]int{0, 1, 1, 1, 1, 2}[r.IntN(6)]] {
+		from, who := 1+r.IntN(60), []string{"kyiv", "moscow", "paris"}[id]
+		kind := r.IntN(2)
+		faults += fmt.Sprintf("  - {at: %dh30m, %s: %s}\n", from, []string{"crash", "isolate"}[kind], who)
+		if r.IntN(4) > 0 {
+			faults += fmt.Sprintf("  - {at: %dh30m, %s: %s}\n", from+1+r.IntN(200), []string{"restart", "heal"}[kind], who)
+		}
+	}
+	return text, faults
+}
+
+func playTalks(t *testing.T, text string, on sim.Backend) *sim.Report {
+	t.Helper()
+	s, err := scenarios.Parse("s.yaml", []byte(text))
+	if err != nil {
+		t.Fatalf("%v\n%s", err, text)
+	}
+	r, err := sim.Play(t.Context(), s, sim.Options{On: on})
+	if err != nil {
+		t.Fatalf("%v\n%s", err, text)
+	}
+	return r
+}
+
+// answers has the kind of each capital's answer, as JSON writes it.
+type answers map[string]string
+
+// recordedAnswers works out from the record alone, and without package account, what each party has answered.
+func recordedAnswers(r *sim.Report) answers {
+	v, moves, counted, over := &r.Plans[0], map[string]terms.Move{}, map[string]bool{}, false
+	for _, e := range r.Record {
+		if !e.Result.Refused && !over && e.Move.Plan == v.ID && e.Move.Verb != terms.VerbDo && (v.DecidedAt == 0 || e.Move.Time <= v.DecidedAt) {
+			if moves[e.Move.Capital] = e.Move; e.Move.Verb == terms.VerbAmend {
+				moves, counted = map[string]terms.Move{}, map[string]bool{}
+			}
+		}
+		for _, x := range e.Result.Events {
+			over = over || x.Kind == terms.EventDecided
+			if x.Tally != nil && x.Version == v.Version {
+				for _, id := range x.Tally.Consent {
+					counted[id] = true
+				}
+			}
+		}
+	}
+	want := answers{}
+	for _, id := range []string{"kyiv", "moscow", "paris"} {
+		m := moves[id]
+		switch want[id] = map[terms.Verb]string{terms.VerbConsent: "consented", terms.VerbObject: "objected", terms.VerbAbstain: "abstained"}[m.Verb]; {
+		case slices.ContainsFunc(v.Vetoes, func(x terms.VetoView) bool { return x.Capital == id }):
+			want[id] = "vetoed"
+		case m.If != nil: // London is never asked, so it never consents
+			want[id] = "on-condition"
+		case want[id] == "" && counted[id]:
+			want[id] = "silent"
+		case want[id] == "":
+			want[id] = "none"
+		}
+	}
+	return want
+}
+
+// jsonAccount is what JSON has of the account of a plan.
+type jsonAccount struct {
+	Outcome   string
+	DecidedBy string `json:"decided_by"`
+	Because   []struct{ Text string }
+	Answers   []struct{ Capital, Answer, By, Fault string }
+}
+
+func (p *jsonAccount) answers() answers {
+	all := answers{}
+	for _, a := range p.Answers {
+		all[a.Capital] = a.Answer
+	}
+	return all
+}
+
+func fromJSON[T any](t *testing.T, v any) (out T) {
+	t.Helper()
+	b, err := json.Marshal(v)
+	if raw, is := v.(string); is {
+		b = []byte(raw)
+	}
+	if err == nil {
+		err = json.Unmarshal(b, &out)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return out
+}
+
+const someNames = `((?:Kyiv|Moscow|Paris|, | and )+)`
+
+// sentenceKinds finds who gave which answer in the text about a plan.
+var sentenceKinds = map[string]*regexp.Regexp{
+	"consented":    regexp.MustCompile(`with the consent of ` + someNames + `|(?m)^ +consent \(\d\): ` + someNames),
+	"vetoed":       regexp.MustCompile(`veto \(\d\): ` + someNames + `|` + someNames + ` vetoe[ds]`),
+	"objected":     regexp.MustCompile(`object \(\d\): ` + someNames + `|` + someNames + ` objected`),
+	"abstained":    regexp.MustCompile(`abstain \(\d\): ` + someNames + `|` + someNames + ` abstained`),
+	"on-condition": regexp.MustCompile(`unmet condition \(\d\): ` + someNames + `|` + someNames + ` set a condition`),
+	"none":         regexp.MustCompile(`(?:no answer|hold back) \(\d\): ` + someNames + `|` + someNames + ` (?:did not answer|held back)`),
+	"kept-out":     regexp.MustCompile(`kept out by a fault \(\d\): ` + someNames + `|` + someNames + ` had no answer on record`),
+	"silent":       regexp.MustCompile(`Silence counted as consent[^:]*: the record has no answer of ` + someNames),
+}
+
+// checkSentences checks that a text gives no party another answer, and gives one to each party of the last stage.
+func checkSentences(t *testing.T, output, text string, v *terms.PlanView, want, recorded answers) {
+	t.Helper()
+	told := map[string]bool{}
+	for kind, pattern := range sentenceKinds {
+		for _, m := range pattern.FindAllStringSubmatch(text, -1) {
+			for _, id := range regexp.MustCompile(`kyiv|moscow|paris`).FindAllString(strings.ToLower(strings.Join(m[1:], " ")), -1) {
+				if told[id] = true; kind != want[id] && (kind != "silent" || recorded[id] != "silent") {
+					t.Errorf("%s has %s as %s, want %s:\n%s", output, id, kind, want[id], text)
+				}
+			}
+		}
+	}
+	for _, id := range slices.Concat(v.Tally.Consent, v.Tally.Object, v.Tally.Abstain, v.Tally.Absent) {
+		if !told[id] {
+			t.Errorf("%s does not tell the answer of %s:\n%s", output, id, text)
+		}
+	}
+	state := strings.ToUpper(string(v.Outcome))
+	if heading, _, _ := strings.Cut(strings.TrimSpace(text), "\n"); !strings.Contains(strings.Replace(heading, "IN FORCE", "ADOPTED", 1), state) {
+		t.Errorf("%s begins with %q, want %s", output, heading, state)
+	}
+}
+
+var cardKinds = map[string]string{"consented": "consented", "consented on a condition": "on-condition", "objected": "objected", "vetoed": "vetoed", "abstained": "abstained",
+	"silent, counted as consent": "silent", "kept out by a fault": "kept-out", "no answer": "none", "no answer yet": "none", "held back": "none", "not asked": "none"}
+
+var hypothetical = regexp.MustCompile(`(?i)\bwould\b|no known|unknown`)
+
+// checkTop checks all moments of a page for guesses, and the last for its answers and its outcome. It returns that moment.
+func checkTop(t *testing.T, output string, moments []workbench.Moment, v *terms.PlanView, want answers) workbench.Moment {
+	t.Helper()
+	for _, m := range moments {
+		if all := fmt.Sprint(m.Badge, m.Headline, m.Reason, m.Parties); hypothetical.MatchString(all) {
+			t.Errorf("%s words a record as a hypothesis: %s", output, all)
+		}
+	}
+	last := moments[len(moments)-1]
+	for _, p := range last.Parties {
+		if cardKinds[p.Word] != want[p.ID] {
+			t.Errorf("%s has %q on the card of %s, want %s", output, p.Word, p.ID, want[p.ID])
+		}
+	}
+	inHeadline := v.Outcome == terms.Open || strings.HasPrefix(strings.ToLower(last.Headline), string(v.Outcome))
+	if !inHeadline || !strings.HasPrefix(strings.ToLower(last.Badge), string(v.Outcome)) || v.Outcome != terms.Open && len(last.Parties) != len(want) {
+		t.Errorf("%s ends with %s, %q and %d cards, but the plan is %s", output, last.Badge, last.Headline, len(last.Parties), v.Outcome)
+	}
+	return last
+}
+
+func pageMoments(t *testing.T, r *sim.Report, party string) []workbench.Moment {
+	t.Helper()
+	var html strings.Builder
+	if err := page.Write(&html, "", &page.Run{Run: &trace.Run{Scenario: r.Scenario, Seed: r.Seed, On: r.On, Report: r}, For: party}); err != nil {
+		t.Fatal(err)
+	}
+	_, data, _ := strings.Cut(html.String(), `id="data"`)
+	data, _, _ = strings.Cut(data[strings.Index(data, ">")+1:], "</script>")
+	return fromJSON[struct {
+		Runs []struct{ Plans []workbench.Moment }
+	}](t, data).Runs[0].Plans
+}
+
+func liveMoments(t *testing.T, r *sim.Report) (all []workbench.Moment) {
+	t.Helper()
+	live := page.NewLive(&r.Scenario.Charter)
+	for i := range r.Record {
+		live.Move(&r.Record[i])
+	}
+	ended, cancel := context.WithCancel(t.Context())
+	cancel() // so the stream ends after its first event, which has everything so far
+	stream := httptest.NewRecorder()
+	live.Handler().ServeHTTP(stream, httptest.NewRequestWithContext(ended, "GET", "/events?film=1", nil))
+	_, data, _ := strings.Cut(stream.Body.String(), "data: ")
+	for _, part := range fromJSON[[]struct{ Plans []workbench.Moment }](t, data) {
+		all = append(all, part.Plans...)
+	}
+	return all
+}
+
+// checkJSON checks the account of a run's JSON against its record, and against the run without faults.
+func checkJSON(t *testing.T, got *jsonAccount, r, faultless *sim.Report, recorded answers, hasFaults bool) {
+	t.Helper()
+	v, ideal := &r.Plans[0], &faultless.Plans[0]
+	for id, is := range got.answers() {
+		hasNone := recorded[id] == "none" || recorded[id] == "silent"
+		isLost := slices.ContainsFunc(r.Waits, func(x sim.Wait) bool {
+			return x.Capital == id && !x.Ended && x.Verb == terms.VerbVeto && x.Since <= v.DecidedAt && slices.Contains(slices.Concat(v.Tally.Consent, v.Tally.Absent), id)
+		})
+		if is != recorded[id] && (is != "kept-out" || !hasNone || !hasFaults) || hasNone && isLost && is != "kept-out" {
+			t.Errorf("JSON has %s as %s, and the record as %s; its veto was lost: %t", id, is, recorded[id], isLost)
+		}
+		if name := r.Scenario.Charter.Name(id); recorded[id] == "silent" && regexp.MustCompile(name+`[A-Za-z, ]* consented`).MatchString(fmt.Sprint(got.Because)) {
+			t.Errorf("JSON calls the silence of %s a consent: %v", id, got.Because)
+		}
+	}
+	state := func(v *terms.PlanView) string {
+		if v.Agreement == nil {
+			return string(v.Outcome)
+		}
+		return fmt.Sprint(v.Agreement.Status, v.Terms)
+	}
+	if differs := state(v) != state(ideal); differs != (got.DecidedBy == "fault") || !hasFaults && got.DecidedBy != "parties" {
+		t.Errorf("JSON says that it was decided by %q; it is %s, and without faults %s", got.DecidedBy, state(v), state(ideal))
+	}
+}
+
+// classKinds has the kinds of answer that each word of a class can stand for.
+var classKinds = map[string]string{"accepts": "consented", "accepts if …": "on-condition", "says no": "objected vetoed", "abstains": "abstained",
+	"silent, which counts as consent": "silent", "did not answer": "none", "no answer yet": "none", "was not asked": "none", "holds back": "none"}
+
+func checkWhy(t *testing.T, r *sim.Report, text string, byFault bool) {
+	t.Helper()
+	s, places := r.Scenario, scenarios.Locate("s.yaml", []byte(text))
+	player := func(ctx context.Context, s *scenarios.Scenario, _ bool) (*sim.Report, error) {
+		return sim.Play(ctx, s, sim.Options{})
+	}
+	a, err := why.Explain(t.Context(), s, r, player, why.Options{Plan: "truce", Seed: r.Seed, Singles: true, RaftRuns: 1, Places: places})
+	if err != nil {
+		t.Fatal(err)
+	}
+	opensWithFault := len(a.Facts) > 0 && strings.HasPrefix(a.Facts[0].Text, "A technical fault decided")
+	if opensWithFault != byFault || a.Outcome != r.Plans[0].Outcome {
+		t.Errorf("why finds the plan %s, and opens with %v; a fault decided: %t", a.Outcome, a.Facts, byFault)
+	}
+}
+
+// TestAllOutputsTellOneAccount checks that, for one record, all outputs give each party the same
+// answer, and the plan the same outcome and cause.
+func TestAllOutputsTellOneAccount(t *testing.T) {
+	bubble.EnableSeed()
+	runs, seen := uint64(300), map[string]int{}
+	if testing.Short() {
+		runs = 25
+	}
+	for seed := range runs {
+		text, faults := randomTalks(seed)
+		r := playTalks(t, text+faults, sim.Virtual)
+		run, v, recorded := report.Run{Scenario: r.Scenario, Seed: r.Seed, On: r.On, Report: r}, &r.Plans[0], recordedAnswers(r)
+		told := &fromJSON[struct{ Plans []jsonAccount }](t, report.JSON([]report.Run{run})).Plans[0]
+		checkJSON(t, told, r, playTalks(t, text, sim.Direct), recorded, faults != "")
+		want, byFault := told.answers(), told.DecidedBy == "fault"
+
+		var full, quiet, plans strings.Builder
+		wide, cluster := report.Options{Width: 1000}, report.WordsForCommands(&r.Scenario.Charter)
+		for i := range r.Record {
+			cluster.Take(&r.Record[i])
+		}
+		for _, err := range []error{report.Text(&full, &run, wide), report.Summary(&quiet, &run, wide), cluster.WritePlans(&plans, r.Plans, nil, wide)} {
+			if err != nil {
+				t.Fatal(err)
+			}
+		}
+		_, ending, _ := strings.Cut(full.String(), "What was agreed\n")
+		ending, _, _ = strings.Cut(ending, "What the machines did")
+		checkSentences(t, "run", ending, v, want, recorded)
+		checkSentences(t, "plans", plans.String(), v, recorded, recorded)
+		top := checkTop(t, "the page", pageMoments(t, r, ""), v, want)
+		checkTop(t, "the live page", liveMoments(t, r), v, recorded)
+		for output, says := range map[string]bool{
+			"run":      strings.Contains(ending, "Without technical faults, the plan would") || strings.Contains(ending, "another text would"),
+			"--quiet":  strings.Contains(quiet.String(), "because of a technical fault"),
+			"the page": strings.Contains(top.Headline, "technical fault") && strings.Contains(top.Reason, "A fault decided"),
+		} {
+			if says != byFault {
+				t.Errorf("%s says that a fault decided: %t, but JSON: %t", output, says, byFault)
+			}
+		}
+		if lines := strings.Count(quiet.String(), "\n"); told.DecidedBy == "parties" && !r.NoQuorum && lines > 1 {
+			t.Errorf("no fault decided, but --quiet has %d lines:\n%s", lines, &quiet)
+		}
+		for _, a := range told.Answers {
+			card := top.Parties[slices.IndexFunc(top.Parties, func(p workbench.Party) bool { return p.ID == a.Capital })]
+			if (a.Fault != "") != (card.Fault != "") || (a.By == "policy") != strings.Contains(card.Detail, "by its policy") {
+				t.Errorf("JSON has %+v, but the card %+v", a, card)
+			}
+			seen[a.Answer]++
+		}
+		for _, p := range workbench.Follow(r.Scenario, r.Record).Now.Parties {
+			hasJoined := p.Word == "accepts" && v.Agreement != nil && slices.Contains(v.Agreement.Bound, p.ID) && recorded[p.ID] != "silent"
+			if !strings.Contains(classKinds[p.Word], recorded[p.ID]) && !hasJoined {
+				t.Errorf("a class has %q for %s, want %s", p.Word, p.ID, recorded[p.ID])
+			}
+		}
+		version := pageMoments(t, r, "london")
+		if all := fmt.Sprint(version); strings.Contains(all, "red line") || regexp.MustCompile(`(veto|objection|consent) (of|to) truce was (not recorded in time|dropped)`).MatchString(all) && r.Moves.Refused == 0 {
+			t.Errorf("London's version tells a secret: %s", all)
+		}
+		if seed%10 == 0 {
+			checkWhy(t, r, text+faults, byFault)
+		}
+		if seen[told.DecidedBy]++; t.Failed() {
+			t.Fatalf("seed %d:\n%s%s\n%s", seed, text, faults, &full)
+		}
+	}
+	for _, kind := range []string{"consented", "on-condition", "objected", "vetoed", "abstained", "silent", "none", "kept-out", "parties", "fault"} {
+		if seen[kind] == 0 {
+			t.Errorf("no run has %s: %v", kind, seen)
+		}
+	}
+}

@@ -1,0 +1,78 @@
+package page
+
+import (
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/page/browser"
+)
+
+// topOf has the top of the page in one line: the badge, the headline, its reason and the cards.
+const topOf = `document.querySelector(".outcome").innerText.replace(/\s+/g, " ")`
+
+// TestPagesOfTheLibraryTellTheRecord reads the top of each page in a browser, beside the JSON of its run.
+func TestPagesOfTheLibraryTellTheRecord(t *testing.T) {
+	ids := scenarios.All()
+	if testing.Short() {
+		ids = []string{"one-month-truce"}
+	}
+	words := map[string]string{"on-condition": "consented on a condition", "silent": "silent, counted as consent", "kept-out": "kept out by a fault",
+		"none": "(no answer|held back|not asked|left the talks|expelled)"}
+	for _, id := range ids {
+		t.Run(id, func(t *testing.T) {
+			run := playLibrary(t, id)
+			p, w := browser.Open(t, savePage(t, "", run), wide, 900, false), report.WordsFor(run.Report)
+			for _, v := range run.Report.Plans {
+				if v.Version == 0 {
+					continue
+				}
+				browser.Eval[int](p, `[...document.querySelectorAll(".plans button")].find((b) => b.childNodes[1].textContent === `+strconv.Quote(w.Title(v.ID))+`).click(); 0`)
+				top := browser.Eval[string](p, topOf)
+				if regexp.MustCompile(`(?i)would (be|expire|refuse|object|accept|lapse|collapse|hold|not)|no known|articles? unknown`).MatchString(top) {
+					t.Errorf("%s is worded as a hypothesis: %s", v.ID, top)
+				}
+				if headline := browser.Eval[string](p, textOf("h1")); !strings.HasPrefix(strings.ToLower(strings.TrimPrefix(headline, "Still ")), string(v.Outcome)) {
+					t.Errorf("%s is %s, but its headline is %q", v.ID, v.Outcome, headline)
+				}
+				for _, a := range w.Book().Plan(&v).Answers {
+					word, differs := words[string(a.Is)]
+					if !differs {
+						word = string(a.Is)
+					}
+					if !regexp.MustCompile(regexp.QuoteMeta(w.Name(a.Capital)) + " " + word).MatchString(top) {
+						t.Errorf("%s: no card has %s as %s: %s", v.ID, a.Capital, a.Is, top)
+					}
+				}
+			}
+		})
+	}
+}
+
+// TestALostVetoStandsInTheHeadline also checks that the card says so from the moment of the veto on.
+func TestALostVetoStandsInTheHeadline(t *testing.T) {
+	run := play(t, "lost.yaml", []byte(`scenario: lost
+capitals: [london, kyiv, moscow]
+procedures: {talks: {stages: [{members: [kyiv, moscow], rule: unanimous, silence: consent, window: 2d}]}}
+plans: {truce: {title: Truce}}
+script:
+  - {at: 0h, propose: truce, by: london}
+  - {at: 1h, isolate: moscow}
+  - {at: 1d, veto: truce, by: moscow}
+`))
+	p := browser.Open(t, savePage(t, "", run), wide, 900, false)
+	for _, c := range []struct{ at, want string }{
+		{"", "Adopted. A technical fault kept out Moscow's veto."},
+		{"", "Kyiv silent, counted as consent ! Moscow kept out by a fault its veto was not recorded in time"},
+		{"at=2", "Silence will then count as consent. Kyiv no answer yet Moscow no answer yet"},
+		{"at=4", "Kyiv no answer yet ! Moscow kept out by a fault"},
+	} {
+		browser.Eval[int](p, `location.hash = "`+c.at+`"; dispatchEvent(new HashChangeEvent("hashchange")); 0`)
+		if top := browser.Eval[string](p, topOf); !strings.Contains(top, c.want) {
+			t.Errorf("at %q, the page has %q, want %q in it", c.at, top, c.want)
+		}
+	}
+}
