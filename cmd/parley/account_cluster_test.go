@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
@@ -27,14 +28,7 @@ func clusterWith(t *testing.T, r *sim.Report) *cluster {
 	t.Cleanup(func() { m.stop(slices.Collect(maps.Keys(m.hosts))...) })
 	m.start(accountCapitals...)
 	for i, e := range r.Record[1:] {
-		config, err := host.LoadConfig(filepath.Join(m.folder, e.Move.Capital, host.ConfigFile))
-		if err != nil {
-			t.Fatal(err)
-		}
-		client, err := config.Client()
-		if err != nil {
-			t.Fatal(err)
-		}
+		client := m.client(e.Move.Capital)
 		m.awaitSequence(e.Move.Capital, uint64(i+1))
 		move := e.Move
 		move.Number, move.Signature, move.Vouch, move.History = 0, nil, nil, ""
@@ -44,6 +38,36 @@ func clusterWith(t *testing.T, r *sim.Report) *cluster {
 		}
 	}
 	return m
+}
+
+func (m *cluster) client(capital string) *host.Client {
+	m.t.Helper()
+	config, err := host.LoadConfig(filepath.Join(m.folder, capital, host.ConfigFile))
+	if err != nil {
+		m.t.Fatal(err)
+	}
+	client, err := config.Client()
+	if err != nil {
+		m.t.Fatal(err)
+	}
+	return client
+}
+
+// checkAPI checks that the API, which has no answers, does not say of a silent capital that it consented.
+func checkAPI(t *testing.T, m *cluster, want answers) {
+	t.Helper()
+	client := m.client("london")
+	defer client.Close()
+	a, err := client.OwnInterface().Plan(t.Context(), "truce", node.Linearizable)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, r := range a.Plan.Because {
+		isSilent := func(id string) bool { return want[id] == "silent" }
+		if r.Kind == terms.ReasonWon && slices.ContainsFunc(r.Capitals, isSilent) && !strings.Contains(r.Text, "silence") {
+			t.Errorf("the API gives the reason %q, but the answers are %v", r.Text, want)
+		}
+	}
 }
 
 // TestAClusterTellsTheSameAccount gives the records of runs to real nodes, and asks their commands.
@@ -77,11 +101,12 @@ func TestAClusterTellsTheSameAccount(t *testing.T) {
 					}
 				}
 			}
+			checkAPI(t, m, want)
 			backup := filepath.Join(t.TempDir(), "talks.backup")
 			m.do(0, "backup", "-o", backup)
 			texts := map[string]string{"plan": m.do(0, "plan", "truce", "--width", "1000").out, "plans": m.do(0, "plans", "--width", "1000").out, "status": m.do(0, "status", "--width", "1000").out}
 			if v.Outcome == terms.Adopted {
-				texts["verify"] = strings.ReplaceAll(runInProcess(t, "verify", backup).out, "\n      ", " ")
+				texts["verify"], _, _ = strings.Cut(strings.ReplaceAll(runInProcess(t, "verify", backup).out, "\n      ", " "), "Provisions:") // the rest has refused moves, too
 				proved := fromJSON[struct {
 					Agreed []struct {
 						SignedBy []string `json:"signed_by"`

@@ -189,6 +189,8 @@ var cardKinds = map[string]string{"consented": "consented", "consented on a cond
 
 var hypothetical = regexp.MustCompile(`(?i)\bwould\b|no known|unknown`)
 
+var namesLostAnswer = regexp.MustCompile(`(veto|objection|consent) (of|to) truce was (not recorded in time|dropped)`)
+
 // checkTop checks all moments of a page for guesses, and the last for its answers and its outcome. It returns that moment.
 func checkTop(t *testing.T, output string, moments []workbench.Moment, v *terms.PlanView, want answers) workbench.Moment {
 	t.Helper()
@@ -344,8 +346,8 @@ func TestAllOutputsTellOneAccount(t *testing.T) {
 				t.Errorf("a class has %q for %s, want %s", p.Word, p.ID, recorded[p.ID])
 			}
 		}
-		version := pageMoments(t, r, "london")
-		if all := fmt.Sprint(version); strings.Contains(all, "red line") || regexp.MustCompile(`(veto|objection|consent) (of|to) truce was (not recorded in time|dropped)`).MatchString(all) && r.Moves.Refused == 0 {
+		version, anyArrived := pageMoments(t, r, "london"), slices.ContainsFunc(r.Waits, func(x sim.Wait) bool { return x.Ended })
+		if all := fmt.Sprint(version); strings.Contains(all, "red line") || namesLostAnswer.MatchString(all) && !anyArrived {
 			t.Errorf("London's version tells a secret: %s", all)
 		}
 		if seed%10 == 0 {

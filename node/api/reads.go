@@ -59,7 +59,7 @@ func (s *server) state(w http.ResponseWriter, r *request) (err error) {
 		if c := state.Charter(); c != nil {
 			a.Conference = c.Conference
 		}
-		a.Capitals, a.Plans, a.Pledges = s.capitalsOf(state), state.Plans(), state.Pledges()
+		a.Capitals, a.Plans, a.Pledges = s.capitalsOf(state), plansOf(state), state.Pledges()
 	})
 	stats := s.capital.Stats() // after the read, because there may have been an election during the read
 	a.Leader, a.RaftTerm = stats.Leader, stats.RaftTerm
@@ -76,7 +76,7 @@ func (s *server) capitals(w http.ResponseWriter, r *request) (err error) {
 // plans answers GET /v1/plans.
 func (s *server) plans(w http.ResponseWriter, r *request) (err error) {
 	var a PlanList
-	a.ReadInfo, err = s.readState(r, func(state *terms.State) { a.Plans = state.Plans() })
+	a.ReadInfo, err = s.readState(r, func(state *terms.State) { a.Plans = plansOf(state) })
 	return sendRead(w, &a.ReadInfo, &a, err)
 }
 
@@ -84,7 +84,11 @@ func (s *server) plans(w http.ResponseWriter, r *request) (err error) {
 func (s *server) plan(w http.ResponseWriter, r *request) (err error) {
 	var a PlanAnswer
 	proposed := false
-	a.ReadInfo, err = s.readState(r, func(state *terms.State) { a.Plan, proposed = state.Plan(r.PathValue("id")) })
+	a.ReadInfo, err = s.readState(r, func(state *terms.State) {
+		if a.Plan, proposed = state.Plan(r.PathValue("id")); proposed {
+			mindSilence(state.Charter(), &a.Plan)
+		}
+	})
 	if r.client == s.capital.ID() && r.Method == http.MethodGet { // also without the plan: it may read it at another node
 		s.noteRead(r.PathValue("id"), a.Plan.Version, err)
 	}

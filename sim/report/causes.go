@@ -77,7 +77,7 @@ func diagnose(run *Run) *diagnosis {
 
 // isHarmless reports whether faults did something in the run, but decided the outcome of no plan.
 func (d *diagnosis) isHarmless() bool {
-	isInDoubt := func(p PlanEnding) bool { return p.cause != account.Parties }
+	isInDoubt := func(p PlanEnding) bool { return p.told.Cause != account.Parties }
 	return len(d.technical) > 0 && len(d.plans) > 0 && d.ended() == nil && !slices.ContainsFunc(d.plans, isInDoubt)
 }
 
@@ -119,7 +119,7 @@ func (d *diagnosis) of(f *finding) []cause {
 		technical = append(technical, d.faultsOf(ending)...)
 	}
 	holds, known := d.holdsWithoutFaults(f)
-	if ending != nil && ending.cause == account.MaybeFault && !holds {
+	if ending != nil && ending.told.Cause == account.MaybeFault && !holds {
 		known = false
 	}
 	switch {

@@ -20,7 +20,7 @@ type PlanEnding struct {
 	Lines []Line     // since when and why it has this state, who is bound, and who has which position
 	Steps [][]string // the steps of its agreement as a table, whose first row is the head; empty if there are none
 
-	cause account.Cause
+	told *account.Plan
 }
 
 // Plans describes the plans of a run at its end.
@@ -173,7 +173,7 @@ func (w Words) Ending(v *terms.PlanView) PlanEnding { return w.ending(w.book.Pla
 func (w Words) ending(told *account.Plan, failed []string, shown []terms.PlanView) PlanEnding {
 	v := told.View
 	state, rest, look := w.State(v)
-	p := PlanEnding{ID: v.ID, Title: w.Title(v.ID), Look: look, State: state + rest, Lines: []Line{}, Steps: [][]string{}, cause: told.Cause}
+	p := PlanEnding{ID: v.ID, Title: w.Title(v.ID), Look: look, State: state + rest, Lines: []Line{}, Steps: [][]string{}, told: told}
 	p.Text = p.Title + ": " + only(isOver(v.Agreement), "ADOPTED, then ") + p.State + "."
 	switch {
 	case v.Version == 0:

@@ -83,6 +83,7 @@ type jsonAnswer struct {
 	By       account.Maker `json:"by,omitempty"`        // "policy" or "program"
 	Fault    account.Harm  `json:"fault,omitempty"`     // what a fault did to it
 	LostMove terms.Verb    `json:"lost_move,omitempty"` // the verb of the move that this fault hit
+	Joined   bool          `json:"joined,omitempty"`    // it joined the agreement after the vote
 }
 
 // jsonAgreement is the JSON of an agreement. The fields from Until on replace the fields of
@@ -202,7 +203,7 @@ func planObject(w Words, p *terms.PlanView) jsonPlan {
 		State: text.OneLine(state + rest), Vetoes: []jsonVeto{}, Conditional: list(p.Conditional), Answers: []jsonAnswer{}, DecidedBy: told.Cause,
 	}
 	for _, a := range told.Answers {
-		x := jsonAnswer{Capital: a.Capital, Answer: a.Is, Stage: a.Stage, By: a.By}
+		x := jsonAnswer{Capital: a.Capital, Answer: a.Is, Stage: a.Stage, By: a.By, Joined: a.Joined}
 		if a.Fault != nil {
 			x.Fault, x.LostMove = a.Fault.Is, a.Fault.Move.Verb
 		}

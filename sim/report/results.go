@@ -111,10 +111,8 @@ func (p *page) verdict(run *Run, d *diagnosis) {
 	if r := run.Report; r == nil {
 		parts = []string{notFinished + firstLines(run.Err.Error(), 1)}
 	} else {
-		for i := range r.Plans {
-			state, _, _ := p.words.State(&r.Plans[i])
-			parts = append(parts, r.Plans[i].ID+" "+only(isOver(r.Plans[i].Agreement), "adopted, then ")+strings.ToLower(state)+
-				only(d.plans[i].cause == account.Fault, ", because of a technical fault"))
+		for _, plan := range d.plans {
+			parts = append(parts, plan.ID+" "+p.words.inShort(plan.told))
 		}
 		if d.isHarmless() {
 			n := len(d.heldByFaults())
@@ -149,6 +147,20 @@ func (p *page) verdict(run *Run, d *diagnosis) {
 		parts = append(parts, "from "+text.OneLine(run.apart))
 	}
 	p.Para(mark.look, mark.word+"  ", strings.Repeat(" ", len(mark.word)+2), run.Scenario.ID+": "+strings.Join(parts, "; "))
+}
+
+// inShort writes the outcome of a plan for the last line, and whether a fault decided it.
+func (w Words) inShort(p *account.Plan) string {
+	state, _, _ := w.State(p.View)
+	state = strings.ToLower(state)
+	fault := only(p.Cause == account.Fault, " because of a technical fault")
+	switch {
+	case !isOver(p.View.Agreement):
+		return state + only(fault != "", ",") + fault
+	case p.FaultCameLater():
+		return "adopted, then " + state + fault
+	}
+	return "adopted" + fault + ", then " + state
 }
 
 // programEnded says why a run ended early.

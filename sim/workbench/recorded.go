@@ -61,15 +61,10 @@ func outcomeClause(p *account.Plan) string {
 		return "Still open."
 	case v.Outcome == terms.Open:
 		return ""
-	case a != nil && (a.Status == terms.Collapsed || a.Status == terms.Expired && faultEndedIt(p)):
+	case a != nil && (a.Status == terms.Collapsed || a.Status == terms.Expired && p.FaultCameLater()):
 		return "Adopted, then " + string(a.Status) + "."
 	}
 	return text.UpperFirst(string(p.View.Outcome)) + "."
-}
-
-// faultEndedIt reports whether a fault decided what became of an agreement, and not its adoption.
-func faultEndedIt(p *account.Plan) bool {
-	return p.Cause == account.Fault && p.Faultless.Agreement != nil && !account.OtherText(p.View, p.Faultless)
 }
 
 // answersClause says whose answers have made the outcome, or stand in its way.

@@ -142,6 +142,11 @@ func (p *Plan) Present() Stage {
 	return p.Stages[len(p.Stages)-1]
 }
 
+// FaultCameLater reports whether a fault decided what became of an agreement, and not its adoption.
+func (p *Plan) FaultCameLater() bool {
+	return p.Cause == Fault && p.View.Agreement != nil && p.Faultless.Agreement != nil && !OtherText(p.View, p.Faultless)
+}
+
 // Outcome is how a plan has ended, without dates and texts.
 type Outcome struct {
 	Proposed  bool
