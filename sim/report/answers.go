@@ -97,9 +97,10 @@ func (w Words) won(s account.Stage) string {
 	return "Nobody consented, but the rule was met."
 }
 
-// bySilence writes, after the words for the end of a vote, whether it counted somebody's silence as consent.
+// bySilence writes, after the words for the end of a vote, whether it passed with somebody's silence as consent.
 func (w Words) bySilence(e *terms.Event) string {
-	return only(e.Tally != nil && slices.ContainsFunc(w.book.Closed(e).Answers, account.Answer.BySilence), ". Silence counts as consent")
+	passes := e.Kind == terms.EventStagePassed || e.Detail == string(terms.Adopted)
+	return only(passes && e.Tally != nil && slices.ContainsFunc(w.book.Closed(e).Answers, account.Answer.BySilence), ". Silence counts as consent")
 }
 
 // answersAgainst writes the grounds and comments of the capitals that object or hold back, and
@@ -143,10 +144,46 @@ func (w Words) silenceLines(p *account.Plan) (lines []Line) {
 			lines = append(lines, Line{Text: "Silence counted as consent" + w.stage(p.View.Procedure, s.Name) + ": the record has no answer of " + w.listAmid(silent) + "."})
 		}
 	}
+	if w.omitted == nil {
+		lines = append(lines, w.uncounted(p)...)
+	}
 	if awaited := w.book.Awaited(p); awaited != nil {
 		lines = append(lines, Line{Text: "Silence will count as consent when the time ends: the record has no answer of " + w.listAmid(awaited) + " yet."})
 	}
 	return lines
+}
+
+// uncounted tells what the parties whose silence has counted as consent did say.
+func (w Words) uncounted(p *account.Plan) (lines []Line) {
+	for _, a := range p.Answers {
+		if !a.BySilence() {
+			continue
+		}
+		if no := a.PastNo; no != nil {
+			did := map[terms.Verb]string{terms.VerbVeto: "vetoed", terms.VerbObject: "objected to"}[no.Verb]
+			lines = append(lines, Line{Text: fmt.Sprintf("%s had %s version %d%s.", w.Name(a.Capital), did, no.Version, w.afterNo(p.View, no))})
+		}
+		if a.Refused != nil && a.Fault == nil {
+			lines = append(lines, Line{Text: fmt.Sprintf("The rules refused %s %s, on %s.", w.WhoseAmid(a.Capital), w.noun(&a.Refused.Move, w.Plan), w.since(a.Refused.Move.Time))})
+		}
+	}
+	return lines
+}
+
+// afterNo writes the end of the sentence about a no that does not count any more.
+func (w Words) afterNo(v *terms.PlanView, no *account.PastNo) string {
+	texts := w.texts[v.ID]
+	isInText := func(x terms.Setting) bool {
+		y := settingOf(v.Terms, x.Term)
+		return y != nil && y.Value.Equal(x.Value)
+	}
+	switch {
+	case no.Lifted:
+		return ", and then lifted that"
+	case no.Version > len(texts) || len(texts[no.Version-1]) != len(v.Terms):
+		return ""
+	}
+	return only(!slices.ContainsFunc(texts[no.Version-1], func(x terms.Setting) bool { return !isInText(x) }), ", which has the same articles")
 }
 
 // undone returns those of the capitals that consented only to an earlier version of a plan, and a

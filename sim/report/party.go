@@ -77,6 +77,9 @@ func (t *retelling) retell(whole *sim.Report) {
 			t.report.Timeline = append(t.report.Timeline, sim.Item{Kind: it.Kind, At: it.At, Fault: it.Fault})
 		case it.Kind == sim.ItemDropped && it.Move != nil && it.Move.Plan != "" && !t.working[it.Move.Plan]: // likewise; what it would have answered is its secret
 			unsaid := &sim.Played{Move: terms.Move{Capital: it.Capital, Plan: it.Move.Plan}, Outcome: it.Move.Outcome, First: it.At}
+			if it.Capital == t.party {
+				unsaid.Verb = it.Move.Verb
+			}
 			t.report.Timeline = append(t.report.Timeline, sim.Item{Kind: it.Kind, At: it.At, Capital: it.Capital, Move: unsaid})
 		}
 	}

@@ -26,6 +26,8 @@ func (w Words) technical(p *account.Plan) string {
 	case p.Cause == account.Fault:
 		state, rest, _ := w.State(x)
 		all = append(all, "Without technical faults, the plan would "+wouldHave[state]+rest+".")
+	case p.Cause == account.MaybeFault:
+		all = append(all, "Whether that changed the outcome is not known.")
 	case p.Cause != account.Parties || x == nil || all == nil:
 	case sameCourse(p.View.Agreement, x.Agreement):
 		all = append(all, "Without technical faults, the outcome would be the same.")
@@ -42,6 +44,7 @@ var harms = []struct {
 	{account.Dropped, "was dropped when it was due", "were dropped when they were due"},
 	{account.Delayed, "was delayed", "were delayed"},
 	{account.Down, "could no longer answer", ""},
+	{account.NoQuorum, "could not record an answer at the end", ""},
 	{account.Unheard, "did not hear of the vote in time", ""},
 	{account.HeardLate, "heard of the vote late", ""},
 	{account.Outage, "could not record an answer during all or part of the vote", ""},

@@ -70,7 +70,8 @@ func (w Words) after(record []terms.Entry, known *account.Run) Words {
 // Book returns the account that the Words word. It is for Parley's own packages, and can change in any release.
 func (w Words) Book() *account.Book { return w.book }
 
-// Omitting returns Words that do not name some of the consents to adopted plans, such as those that a signature does not prove.
+// Omitting returns Words that do not name some of the consents to adopted plans, such as those that a signature
+// does not prove. They also leave it to the caller to tell the answers that did not count.
 func (w Words) Omitting(consent func(plan, capital string) bool) Words {
 	w.omitted = consent
 	return w

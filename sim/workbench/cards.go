@@ -92,6 +92,11 @@ func (c *Conference) aboutSilence(a account.Answer) (notes []string) {
 	if a.Refused != nil && a.Fault == nil {
 		notes = append(notes, "the rules refused its "+nounOf(&a.Refused.Move))
 	}
+	if no := a.PastNo; no != nil && no.Lifted {
+		notes = append(notes, "it had lifted its "+nouns[no.Verb])
+	} else if no != nil {
+		notes = append(notes, fmt.Sprint("it had ", map[terms.Verb]string{terms.VerbVeto: "vetoed", terms.VerbObject: "objected to"}[no.Verb], " version ", no.Version))
+	}
 	if a.Earlier != nil {
 		notes = append(notes, faces[a.Earlier.Is].word+" in an earlier stage")
 	} else if a.Undone > 0 {
@@ -127,6 +132,7 @@ func faultNote(a account.Answer) string {
 		account.Dropped:   move + " was dropped",
 		account.Delayed:   move + " was delayed",
 		account.Down:      "it could not answer",
+		account.NoQuorum:  "nothing could be recorded",
 		account.Unheard:   "it did not hear of the vote",
 		account.HeardLate: "it heard of the vote late",
 		account.Outage:    "it could not record a move",
@@ -139,7 +145,7 @@ func faultNote(a account.Answer) string {
 
 var nouns = map[terms.Verb]string{"": "answer", terms.VerbConsent: "consent", terms.VerbObject: "objection", terms.VerbVeto: "veto", terms.VerbAbstain: "abstention",
 	terms.VerbPropose: "proposal", terms.VerbAmend: "amendment", terms.VerbDo: "step", terms.VerbConfirm: "confirmation", terms.VerbExtend: "request for more time", terms.VerbPledge: "pledge",
-	terms.VerbReport: "report"}
+	terms.VerbReport: "report", terms.VerbLift: "lifting of its no"}
 
 // nounOf names a move in a word or two.
 func nounOf(m *terms.Move) string { return cmp.Or(nouns[m.Verb], "move") }

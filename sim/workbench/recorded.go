@@ -57,6 +57,8 @@ func outcomeClause(p *account.Plan) string {
 	switch v, a := p.View, p.View.Agreement; {
 	case v.Version == 0:
 		return "Never proposed."
+	case v.Outcome == terms.Open && p.Stalled:
+		return "Undecided."
 	case v.Outcome == terms.Open && p.Closed:
 		return "Still open."
 	case v.Outcome == terms.Open:
@@ -183,7 +185,7 @@ func (c *Conference) lead(p *account.Plan) (all []string) {
 	if v.Outcome != terms.Open || slices.ContainsFunc(p.Answers, isRefused) {
 		all = w.Refusals(p)
 	}
-	if v.Closes == 0 {
+	if v.Closes == 0 || p.Stalled {
 		return all
 	}
 	if len(all) == 0 || w.Book().Awaited(p) != nil {
@@ -197,6 +199,9 @@ func (c *Conference) lead(p *account.Plan) (all []string) {
 
 // faultClause says in a headline what a fault did, if it has decided the outcome or may have.
 func (c *Conference) faultClause(p *account.Plan) string {
+	if p.Stalled && p.View.Outcome == terms.Open {
+		return "A technical fault stopped the record."
+	}
 	if p.Cause != account.Fault && p.Cause != account.MaybeFault {
 		return ""
 	}
@@ -229,15 +234,20 @@ func (c *Conference) faultClause(p *account.Plan) string {
 	return "A technical fault held up " + whose + " " + nounOf(&h.Move) + "."
 }
 
-// faultLead returns the sentences on a fault that has decided the outcome, or may have.
-func (c *Conference) faultLead(p *account.Plan) []string {
-	switch p.Cause {
-	case account.MaybeFault:
-		return append(c.words.Hindrances(p), "Whether that changed the outcome is not known.")
-	case account.Fault:
-		return append(c.words.Hindrances(p), "A fault decided: without faults, the same run ends with the plan "+c.endWithoutFaults(p)+".")
+// faultLead returns the sentences on whether a fault has decided the outcome.
+func (c *Conference) faultLead(p *account.Plan) (all []string) {
+	if p.Stalled {
+		all = append(all, "For a technical reason, nothing more could be recorded at the end.")
 	}
-	return nil
+	switch {
+	case p.Cause == account.MaybeFault:
+		return slices.Concat(all, c.words.Hindrances(p), []string{"Whether that changed the outcome is not known."})
+	case p.Cause == account.Fault:
+		return slices.Concat(all, c.words.Hindrances(p), []string{"A fault decided: without faults, the same run ends with the plan " + c.endWithoutFaults(p) + "."})
+	case p.Faultless != nil && p.Hindrances != nil: // a card names the fault
+		return append(all, "No fault decided the outcome.")
+	}
+	return all
 }
 
 // endWithoutFaults writes how a plan ends without faults, after "with the plan".

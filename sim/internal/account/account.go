@@ -45,10 +45,19 @@ type Answer struct {
 	HeldBack *terms.Move  // the statement by which it held back
 	Refused  *terms.Entry // its last answer, which the rules refused
 	Away     Absence
-	Undone   int // the earlier version to which it had consented; 0 if there is none
+	Undone   int     // the earlier version to which it had consented; 0 if there is none
+	PastNo   *PastNo // its last answer, if that was a no which no longer counts
 
 	Earlier *Answer // its last answer in an earlier stage, if it gave one by a move
 	Joined  bool    // it has joined the agreement after the adoption
+}
+
+// PastNo is an objection or a veto that its party has lifted, or that a later version has ended.
+// Others can bring that about alone, so a silence after it must not read as if the party had never spoken.
+type PastNo struct {
+	Verb    terms.Verb
+	Version int
+	Lifted  bool
 }
 
 // IsMove reports whether the party gave the answer by a move that is in the record.
@@ -95,6 +104,7 @@ type Plan struct {
 	Answers []Answer        // in the order of the charter; while more answers can come, without the parties of later stages
 	Stages  []Stage         // those that the present text has reached
 	Closed  bool            // no more answers will come: the plan is decided, or the run is over
+	Stalled bool            // the plan could still change, but the run ended without a quorum, so nothing more was recorded
 
 	Amendment *terms.Event // that made the present text; nil if a proposal did
 

@@ -12,6 +12,7 @@ import (
 // that may have been silence is then left out.
 func (b *Book) Plan(v *terms.PlanView) *Plan {
 	p := &Plan{View: v, Closed: b.ended || v.Outcome != terms.Open}
+	p.Stalled = b.isStalled() && (v.Outcome == terms.Open || v.Agreement != nil && !isOver(v))
 	vote := b.votes[v.ID]
 	switch {
 	case v.Version == 0:
@@ -196,6 +197,9 @@ func (b *Book) lastAnswers(p *Plan, v *vote) (all []Answer) {
 		}
 		if !a.IsMove() {
 			a.Refused, a.Undone = b.refused[seat{p.View.ID, id}], v.consented[id]
+			if no, has := v.noes[id]; has && (no.Lifted || no.Version < v.version) {
+				a.PastNo = &no
+			}
 		}
 		a.Joined = v.joined[id] && a.Counts != terms.Consent
 		all = append(all, a)
@@ -237,7 +241,8 @@ func (b *Book) laterParties(p *Plan) map[string]bool {
 // Awaited returns those whose silence will count as consent when the time of an open vote ends.
 func (b *Book) Awaited(p *Plan) []string {
 	stage := b.stageNamed(p.View.Procedure, p.View.Stage)
-	if p.View.Outcome != terms.Open || p.View.Closes == 0 || stage == nil || stage.Silence != terms.SilenceConsent {
+	willClose := p.View.Outcome == terms.Open && p.View.Closes != 0 && !p.Stalled
+	if !willClose || stage == nil || stage.Silence != terms.SilenceConsent {
 		return nil
 	}
 	return Who(p.Present().Answers, func(a Answer) bool { return !a.IsMove() && a.Away == "" && slices.Contains(stage.Members, a.Capital) })

@@ -32,6 +32,7 @@ type vote struct {
 
 	vetoes    map[string]*terms.Entry // those that stand, also against earlier versions
 	consented map[string]int          // the earlier version to which a capital last consented
+	noes      map[string]PastNo       // the last answer of a capital, if that was a no; also to an earlier proposal
 	joined    map[string]bool
 }
 
@@ -120,12 +121,19 @@ func (b *Book) takeMove(e *terms.Entry) {
 		v.amend(e)
 	case m.Verb == terms.VerbLift:
 		delete(v.present().moves, m.Capital)
+		if no, has := v.noes[m.Capital]; has {
+			v.noes[m.Capital] = PastNo{no.Verb, no.Version, true}
+		}
 	case IsAnswer(m):
 		s := v.present()
 		s.moves[m.Capital] = e
 		delete(s.heldBack, m.Capital)
 		delete(v.consented, m.Capital)
 		delete(b.refused, seat{m.Plan, m.Capital})
+		delete(v.noes, m.Capital)
+		if m.Verb == terms.VerbVeto || m.Verb == terms.VerbObject {
+			v.noes[m.Capital] = PastNo{Verb: m.Verb, Version: v.version}
+		}
 		if m.Verb == terms.VerbVeto {
 			v.vetoes[m.Capital] = e
 		}
@@ -133,9 +141,9 @@ func (b *Book) takeMove(e *terms.Entry) {
 }
 
 func (b *Book) propose(e *terms.Entry) {
-	v := &vote{version: 1, vetoes: map[string]*terms.Entry{}, consented: map[string]int{}, joined: map[string]bool{}}
+	v := &vote{version: 1, vetoes: map[string]*terms.Entry{}, consented: map[string]int{}, noes: map[string]PastNo{}, joined: map[string]bool{}}
 	if old := b.votes[e.Move.Plan]; old != nil {
-		v.version, v.past = old.version+1, old.past
+		v.version, v.past, v.noes = old.version+1, old.past, old.noes
 		b.forgetRefused(e.Move.Plan)
 	}
 	v.begin(e)
@@ -200,6 +208,7 @@ func (v *vote) begin(e *terms.Entry) {
 	v.open(e.Move.Time)
 	if !e.Move.NoConsent {
 		v.present().moves[e.Move.Capital] = e
+		delete(v.noes, e.Move.Capital)
 	}
 }
 

@@ -21,6 +21,7 @@ const (
 	Dropped   Harm = "dropped"      // the move of its policy was due while its machine was down
 	Down      Harm = "down"         // its machine was down at the end of the vote
 	Unheard   Harm = "unheard"      // it did not hear of the vote
+	NoQuorum  Harm = "no-quorum"    // the run ended without a quorum while the vote was open
 	HeardLate Harm = "heard-late"
 	Outage    Harm = "outage"  // in a real conference, it could not record a move for all or part of the vote
 	Delayed   Harm = "delayed" // its move missed no deadline, but was recorded later than it was made
@@ -91,9 +92,18 @@ func (b *Book) hinder(a *Answer, plan string, s *stage) {
 	if a.Fault == nil && !hasSpoken {
 		a.Fault, keptOut = b.machines.silenced(a.Capital, plan, s, last)
 	}
+	if !keptOut && !hasSpoken && s.closed == 0 && b.isStalled() {
+		a.Fault, keptOut = &Hindrance{NoQuorum, terms.Move{Capital: a.Capital, Plan: plan}}, true
+	}
 	if keptOut && !a.IsMove() {
 		a.Is = KeptOut
 	}
+}
+
+// isStalled reports whether the run is over, and had no quorum at its end.
+func (b *Book) isStalled() bool {
+	r := b.machines.run
+	return b.ended && r != nil && r.report != nil && r.report.NoQuorum
 }
 
 // lostAnswer returns the last answer of a capital that missed the end of a vote, or nil.

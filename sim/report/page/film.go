@@ -137,10 +137,11 @@ type filmEntry struct {
 
 // filmPlan is the state of a plan after the first K moves of the record.
 type filmPlan struct {
-	K       int           `json:"k"`       // how many moves were in the record when the plan got this state; for its final state, one more: see politics.end
-	Version int           `json:"version"` // the version of the plan's text, from 1
-	Lines   []report.Line `json:"lines"`   // sentences about the plan, such as what it needs to pass, or whom it binds
-	Steps   [][]string    `json:"steps"`   // the steps of the agreement, as a table; the first row has the headings; empty if there are none or too many
+	K       int           `json:"k"`                 // how many moves were in the record when the plan got this state; for its final state, one more: see politics.end
+	Version int           `json:"version"`           // the version of the plan's text, from 1
+	Lines   []report.Line `json:"lines"`             // sentences about the plan, such as what it needs to pass, or whom it binds
+	Steps   [][]string    `json:"steps"`             // the steps of the agreement, as a table; the first row has the headings; empty if there are none or too many
+	ByFault bool          `json:"byFault,omitempty"` // a fault has decided its outcome
 	workbench.Moment
 }
 

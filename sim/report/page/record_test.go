@@ -35,7 +35,7 @@ func TestPagesOfTheLibraryTellTheRecord(t *testing.T) {
 				if regexp.MustCompile(`(?i)would (be|expire|refuse|object|accept|lapse|collapse|hold|not)|no known|articles? unknown`).MatchString(top) {
 					t.Errorf("%s is worded as a hypothesis: %s", v.ID, top)
 				}
-				if headline := browser.Eval[string](p, textOf("h1")); !strings.HasPrefix(strings.ToLower(strings.TrimPrefix(headline, "Still ")), string(v.Outcome)) {
+				if headline := browser.Eval[string](p, textOf("h1")); !strings.HasPrefix(strings.ToLower(strings.NewReplacer("Still ", "", "Undecided", "open").Replace(headline)), string(v.Outcome)) {
 					t.Errorf("%s is %s, but its headline is %q", v.ID, v.Outcome, headline)
 				}
 				for _, a := range w.Book().Plan(&v).Answers {
@@ -49,6 +49,33 @@ func TestPagesOfTheLibraryTellTheRecord(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// TestTheTopOfAPageHidesNothing checks what a reader sees first, where a short telling would be one-sided.
+func TestTheTopOfAPageHidesNothing(t *testing.T) {
+	const talks = `scenario: s
+capitals: [london, kyiv, moscow]
+terms: {days: {quantity: 1..9}}
+procedures: {talks: {stages: [{members: [kyiv, moscow], rule: unanimous, silence: consent, window: 2d}]}}
+plans: {a: {terms: {days: 2}}, b: {terms: {days: 3}}}
+script:
+  - {at: 0h, propose: a, by: london}
+`
+	for _, c := range []struct{ script, want, not string }{
+		{"{at: 1h, isolate: moscow}; {at: 2h, veto: a, by: moscow}; {at: 3d, heal: everything}; {at: 4d, propose: b, by: london}",
+			"a adopted · a fault decided .* Adopted. A technical fault kept out Moscow's veto", "b adopted ·"},
+		{"{at: 1h, veto: a, by: moscow}; {at: 2h, amend: a, set: {days: 5}, by: london}; {at: 3h, amend: a, set: {days: 2}, by: london}",
+			"Moscow silent, counted as consent it had vetoed version 1 .* Moscow had vetoed version 1, which has the same articles", "fault"},
+		{"{at: 3d, veto: a, by: moscow}", "Moscow silent, counted as consent the rules refused its veto .* The rules refused Moscow's veto", "fault"},
+		{"{at: 1h, crash: [london, moscow]}; {at: 1d, veto: a, by: moscow}", "Undecided. A technical fault stopped the record.* Kyiv kept out by a fault", "will"},
+	} {
+		run := play(t, "s.yaml", []byte(talks+"  - "+strings.ReplaceAll(c.script, "; ", "\n  - ")+"\n"))
+		p := browser.Open(t, savePage(t, "", run), wide, 900, false)
+		got := browser.Eval[string](p, `[".plans", ".outcome", ".reasons"].map((x) => document.querySelector(x).innerText).join(" | ").replace(/\s+/g, " ")`)
+		if !regexp.MustCompile(c.want).MatchString(got) || strings.Contains(got, c.not) {
+			t.Errorf("%s: the page has %q, want %q and not %q", c.script, got, c.want, c.not)
+		}
 	}
 }
 

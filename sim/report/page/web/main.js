@@ -57,7 +57,8 @@ class Column {
     const hindered = run.steps.flatMap((s, j) => (j <= moment.step ? s.plans ?? [] : [])).filter((p) => p.k === moves); // by a fault, since the last move
     const plans = run.plansAt(moves).map((p) => hindered.findLast((x) => x.plan === p.plan) ?? p);
     const latest = run.steps.findLast((s, j) => j <= moment.step && plans.some((p) => p.plan === s.plan))?.plan;
-    const plan = plans.find((p) => p.plan === (this.chosen || latest)) ?? plans.at(-1);
+    const first = last && plans.find((p) => p.byFault)?.plan; // at the end, no outcome of a fault hides behind another plan
+    const plan = plans.find((p) => p.plan === (this.chosen || first || latest)) ?? plans.at(-1);
     this.redraw = () => this.show(place, i, last);
     this.outcome.show({ ...(plan ?? run.before), time: when(moment.s, run) + zoneName(run), title: plan?.version > 1 ? `${plan.title}, version ${plan.version}` : plan?.title });
     this.trouble?.show(moment.t, this.outcome);
@@ -78,7 +79,7 @@ class Column {
     put(this.plans, plans.map((p) => h("button.btn", { type: "button", "aria-pressed": String(p === plan), onclick: () => {
       this.chosen = this.chosen === p.plan ? "" : p.plan;
       this.redraw();
-    } }, sign(p.badgeSign), p.title, h("span.sub", {}, ` ${p.badge.toLowerCase()}`))));
+    } }, sign(p.byFault ? "fault" : p.badgeSign), p.title, h("span.sub", {}, ` ${p.badge.toLowerCase()}${p.byFault ? " · a fault decided" : ""}`))));
   }
 }
 
