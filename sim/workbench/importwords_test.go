@@ -67,6 +67,37 @@ func TestLimitsInWordsReachTheBriefing(t *testing.T) {
 	wantParts(t, "a bare number", briefing("Issue,North,South\nGas,50% (red line),60% (red line)\n", ""), "“50% (red line)”", "!No limit is recorded", "!collide", "!✕")
 }
 
+// TestOnlyTheChangedRowsReturn wants yes and no read as in the first round, whatever rows stand beside them.
+func TestOnlyTheChangedRowsReturn(t *testing.T) {
+	const head, words = "Issue,North,South\n", "Court,Ours,Theirs\nZone,Wide,Narrow\n"
+	for _, others := range []string{words, words + "Aid,✓,✗\n"} {
+		first := scenarioOf(t, head+others+"Visas,no,yes\n")
+		into := func(rows string) string {
+			x, err := workbench.ImportFile(t.Context(), "s.csv", []byte(head+rows+"Visas,yes,yes\n"), workbench.ImportOptions{Into: first})
+			if err != nil {
+				t.Fatal(err)
+			}
+			return x.Text
+		}
+		whole := into(others)
+		for _, rows := range []string{"", "Court,Ours,Theirs\n"} {
+			if got := into(rows); got != whole || strings.Contains(got, "visas: false") {
+				t.Errorf("got\n%s\nwant\n%s", got, whole)
+			}
+		}
+	}
+}
+
+func TestRangeTellsNoSecret(t *testing.T) {
+	sheetFor := func(fallback, redLine string) string {
+		text := scenarioOf(t, "Issue,North (by North),North fallback,North red line,South (by South),South red line\nBill,20,"+fallback+","+redLine+",60,At least 40\n")
+		return export(t, text, "csv", "south").Content
+	}
+	if a, b := sheetFor("39", "No more than 45"), sheetFor("39.25", "No more than 120"); a != b {
+		t.Errorf("South gets\n%s\nor\n%s", a, b)
+	}
+}
+
 func TestUnreadWordsLeaveWithTheirArticle(t *testing.T) {
 	got := fmt.Sprint(ask(t, newEngine(), "edit", object{"text": scenarioOf(t, limitsInWords), "change": object{"sheet": "term:police", "remove": true}}))
 	wantParts(t, "removed", got, "words: 37 bcm", "!No separate force")

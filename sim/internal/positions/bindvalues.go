@@ -130,7 +130,7 @@ func (b *binder) bindRange(a, old *Article) {
 	if a.Unit = cmp.Or(a.Unit, old.Unit); old.stepless && a.Step > old.Step && a.Step%old.Step == 0 && a.Step <= terms.One {
 		b.refine(a, old)
 	}
-	if a.Step != old.Step || (a.Min-old.Min)%a.Step != 0 {
+	if a.stepless = old.stepless && (a.stepless || a.Step == old.Step); a.Step != old.Step || (a.Min-old.Min)%a.Step != 0 {
 		return
 	}
 	var rows []Row

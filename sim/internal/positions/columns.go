@@ -112,7 +112,10 @@ func (r *reader) ranges() string {
 	var s strings.Builder
 	for _, a := range r.Articles {
 		if a.isRange() {
-			fmt.Fprintf(&s, "; %s is a range from %s to %s in steps of %s", a.name(), a.Min, strings.TrimSpace(a.Max.String()+" "+a.Unit), a.Step)
+			fmt.Fprintf(&s, "; %s is a range from %s to %s", a.name(), a.Min, strings.TrimSpace(a.Max.String()+" "+a.Unit))
+		}
+		if a.isRange() && !a.stepless {
+			fmt.Fprintf(&s, " in steps of %s", a.Step)
 		}
 	}
 	return s.String()

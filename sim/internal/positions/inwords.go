@@ -43,8 +43,7 @@ func (r *reader) readInWords(open []*Column) {
 	allAreMarks := !slices.ContainsFunc(keys, func(row []string) bool { return x.marking.count(row)[noSide] > 0 && !x.marking.isRow(row, false) })
 	marked := 0
 	for i, a := range r.Articles {
-		old := r.known[key(a.Title)]
-		a.isMarked = x.marking.isRow(keys[i], allAreMarks) && len(keys[i]) > 0 && (old == nil || old.Kind == terms.KindFlag)
+		a.isMarked = len(keys[i]) > 0 && x.isMarkRow(r.known[key(a.Title)], keys[i], allAreMarks)
 		switch {
 		case a.isRange():
 		case a.isMarked:
@@ -72,6 +71,43 @@ func (r *reader) readInWords(open []*Column) {
 	if x.likes != nil {
 		r.note("Read as the value of another: %s.", text.Join(x.likes, "and"))
 	}
+}
+
+// isMarkRow reports whether the parties' keys in a row are marks. Yes and no can also be values, which the other
+// rows decide. The next round may lack those, so it reads them as the scenario has them. old can be nil.
+func (x *wordReader) isMarkRow(old *Article, keys []string, allAreMarks bool) bool {
+	if old != nil && old.Kind != terms.KindFlag {
+		return false
+	}
+	isOther := func(word string) bool { return !isBlank(word) && !isOneOf(word, "yes", "no") }
+	if old != nil && !slices.ContainsFunc(keys, isOther) {
+		if asMarks, isKnown := x.Into.hasAsMarks(old); isKnown {
+			return asMarks
+		}
+	}
+	return x.marking.isRow(keys, allAreMarks)
+}
+
+// hasAsMarks reports whether the assumed positions on a flag came from marks, which also accept or refuse yes.
+func (s *Sheet) hasAsMarks(a *Article) (asMarks, isKnown bool) {
+	yes := slices.IndexFunc(a.Rows, func(row Row) bool { return row.Value == "true" })
+	for _, d := range s.Drafts {
+		if !d.Working || d.By == nil || !d.has(a) || yes < 0 {
+			continue
+		}
+		c := d.By.Cells[a][yes]
+		if !c.Accepts && !c.IsLimit() {
+			return false, true
+		}
+		asMarks = asMarks || c.Accepts && d.Choices[a].Row == yes
+	}
+	return asMarks, asMarks
+}
+
+// hasPositionOf reports whether the scenario has an assumed position of a party, which its marks then change, too.
+func (x *wordReader) hasPositionOf(p *Party) bool {
+	isIts := func(d *Draft) bool { return d.Working && d.By != nil && bare(d.By.Name) == bare(p.Name) }
+	return x.Into != nil && slices.ContainsFunc(x.Into.Drafts, isIts)
 }
 
 // partyKeys returns the keys of what the parties themselves have in a row.
@@ -214,7 +250,7 @@ func (x *wordReader) addDrafts() {
 		case h.party == nil:
 			x.Drafts = append(x.Drafts, d)
 			x.findAuthor(c, d)
-		case len(d.Choices) == 0, d.isAssumed && !h.inWords:
+		case len(d.Choices) == 0, d.isAssumed && !h.inWords && !x.hasPositionOf(h.party):
 			c.Says = "a party " + h.party.summaryInWords()
 		default:
 			x.Drafts, c.Says = append(x.Drafts, d), "a party, and its paper"

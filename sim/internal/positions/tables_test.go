@@ -138,7 +138,7 @@ func TestBoundsInWords(t *testing.T) {
 	want(t, onTheCommandLine, [][]string{
 		{two + "Gas,No more than 50% (red line),At least 40% (red line?)\n", `- {gas: "> 50"}`, "unsure:\n        red_lines:\n          - {gas: \"< 40\"}", "quantity: 0..100,", "gas: 50\n", "gas: 40\n", "!needs", "!unread"},
 		{two + "Gas,More than 50 (red line),refuses more than 70\n", `{gas: "<= 50"}`, "gas: 51\n", `{gas: "> 70"}`, "!gas: 70"},
-		{two + "Gas,at most 2.5 bcm (red line),100 bcm\n", "quantity: 0..1000, step: 0.1, unit: bcm", `"> 2.5"`},
+		{two + "Gas,at most 2.5 bcm (red line),100 bcm\n", "quantity: 0..1000, unit: bcm", `"> 2.5"`},
 		{two + "Term,at least ten years (red line),1 year\n", `term: "< 10"}`, "unit: years"},
 		{two + "Fund,not above $1 billion (red line),$500 million\n", `"> 1000000000"`, "fund: 500000000"},
 		{two + "Fund,not above $1 billion (red line),$2 billion\n", `"> 1"`, `unit: "billion $"`},
@@ -153,6 +153,8 @@ func TestBoundsInWords(t *testing.T) {
 			northSouth, `{gas: ">= 51"}`, `{gas: "<= 59"}`, "{gas: 45}", "{aid: now}", "words: never"},
 		{"Article,Value,North\nAid,Now,–١٠\n,Later,‒5\n", "now: -10, later: -5"},
 		{two + "Aid,١,–١\n", "red_lines:\n        - {aid: true}"},
+		{three + "Gas,40,45,refuses more than 50,75\n", `{gas: "> 50"}`, "{gas: 45}", "!unread"},
+		{"Party,Issue,Position,Red line\nNorth,Gas,40,max 50\nNorth,Gas,40,max 55\n", "REFUSED", "D3: D2 has another red line of North"},
 		// A position is no limit.
 		{two + "Gas,at most 50%,at least 60%\n", "choice:", "!red_lines", "!unread", "B2, “at most 50%”: it is what North asks for"},
 		{two + "Gas,at most 50%,at least 60% (red line)\n", `{gas: "< 60"}`, `!"> 50"`, "words: at most 50%"},

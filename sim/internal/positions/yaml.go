@@ -151,7 +151,7 @@ func (a *Article) Keys() [][2]string {
 		return [][2]string{{"duration", "[" + strings.Join(values, ", ") + "]"}}
 	case terms.KindQuantity:
 		keys := [][2]string{{"quantity", scenarios.WriteNumber(a.Min) + ".." + scenarios.WriteNumber(a.Max)}}
-		if a.Step != 0 {
+		if a.Step != 0 && !a.stepless {
 			keys = append(keys, [2]string{"step", scenarios.WriteNumber(a.Step)})
 		}
 		if a.Unit != "" {
