@@ -31,6 +31,7 @@ type scripted struct {
 type cue struct {
 	progress
 	accepted bool // the rules took the move in the rehearsal
+	overdue  bool // see isOverdue
 }
 
 // progress is how far a plan has come.
@@ -76,6 +77,18 @@ func (r *runner) progressOf(plan string) progress {
 	return p
 }
 
+// isOverdue reports whether a vote has opened after the date on which it was to close. It then closes
+// within this instant, and a move that has waited for it must not slip in: the date would count for nothing.
+func (r *runner) isOverdue(plan string) bool {
+	v := r.state.Outline(plan)
+	if v == nil || v.Outcome != terms.Open {
+		return false
+	}
+	return slices.ContainsFunc(r.scenario.Charter.Procedure(v.Procedure).Stages, func(s terms.Stage) bool {
+		return s.Name == v.Stage && s.Closes != 0 && s.Closes < v.Opened
+	})
+}
+
 // rehearse plays the scenario without faults, and returns the cues of its moves.
 func (p *Program) rehearse(seed int64) *cues {
 	s := *p.scenario
@@ -90,7 +103,7 @@ func (p *Program) rehearse(seed int64) *cues {
 // learnCue notes the cue of a move that is about to be made in the rehearsal, and makes it.
 func (r *runner) learnCue(c *capital, p *pending) {
 	m := p.step.Move
-	x := cue{progress: r.progressOf(m.Plan)}
+	x := cue{progress: r.progressOf(m.Plan), overdue: r.isOverdue(m.Plan)}
 	if x.phase > unproposed && isVote(m.Verb) && !r.state.IsAsked(m.Plan, c.id) { // a late answer to an earlier stage
 		stages := r.scenario.Charter.Procedure(r.state.Outline(m.Plan).Procedure).Stages
 		for x.stage > 0 && !slices.Contains(stages[x.stage].Members, c.id) {
@@ -198,6 +211,8 @@ func (r *runner) comesTooEarly(p *pending) bool {
 	case now.version < x.version && now.phase > voting: // an earlier text was decided, so only a new proposal can bring its own
 		return r.holdsBack(p, func(earlier *terms.Move) bool { return earlier.Verb == terms.VerbPropose && earlier.Plan == m.Plan })
 	case now.isBehind(x.progress), unheardText:
+		return true
+	case r.scenario.AnswersWait && !x.overdue && r.isOverdue(m.Plan):
 		return true
 	case !x.accepted || now.phase == over:
 		return false

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 )
@@ -146,6 +147,20 @@ func TestAnswersWait(t *testing.T) {
 				t.Errorf("without the key, a move is marked as early: %t, want %t", !c.early, c.early)
 			}
 		})
+	}
+}
+
+func TestAnswersThatWaitMissADate(t *testing.T) {
+	for length, want := range map[string]terms.Outcome{"3d": terms.Adopted, "3d1m": terms.Lapsed} {
+		s, err := scenarios.Parse("", []byte(`{scenario: dated, answers_wait: true, capitals: [a, b, c], plans: {deal: {}},
+procedures: {p: {stages: [{members: [b, c], rule: unanimous, window: 2025-01-03}]}},
+script: [{at: 0h, crash: a, for: `+length+`}, {at: 0h, propose: deal, by: a}, {at: 1d, consent: deal, by: [b, c]}]}`))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := play(t, s, sim.Options{}).Plans[0].Outcome; got != want {
+			t.Errorf("with the proposer down for %s, the plan is %s, want %s", length, got, want)
+		}
 	}
 }
 

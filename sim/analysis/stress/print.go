@@ -229,6 +229,6 @@ func (r *Result) notTried() string {
 	}
 	return "Not tried: " + strings.Join(all, "; ") + "." +
 		only(len(fewer) > 0, " To save time, it tried "+strings.Join(fewer, ", and ")+".") +
-		" Not compared: " + only(r.scenario.Bargains(), "the texts of bargainers, ") + "who is bound, steps, violations that end nothing, and the file's expectations." +
+		" Not compared: " + only(r.scenario.Bargains(), "the texts of bargainers, ") + "a later end, who is bound, steps, violations that end nothing, and the file's expectations." +
 		only(n.Unrepeatable, " A change is left out, because a second run did not show it.")
 }

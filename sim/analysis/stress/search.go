@@ -17,6 +17,7 @@ type search struct {
 
 	onlyRaft bool // the runs without messages have been wrong about this target
 	shortest []candidate
+	spare    int // how many more runs may look between two lengths with the same outcomes, for this start
 
 	findings           []*Finding
 	harmlessThroughout bool
@@ -97,102 +98,6 @@ func (s *search) tryStarts() error {
 		}
 	}
 	return nil
-}
-
-// sample is what a fault of some length changes.
-type sample struct {
-	length  terms.Duration
-	changes []Change
-}
-
-// tryLengths tries a fault, which is as long as it can be, with all lengths that can matter.
-func (s *search) tryLengths(f faultfile.Fault, starts int) error {
-	longest, onRaft, err := s.play(f)
-	// A policy can be silent because of the file's own faults. A short delay may then let it speak, unlike a long one.
-	shortCanMatter := hasFaults(s.file.Scenario) && (s.kind == Quorum || s.policy() != nil)
-	if err != nil || !shortCanMatter && sameRecord(longest.Record, s.base.Record) {
-		return err
-	}
-	runs := s.limit.without
-	if onRaft {
-		runs = s.limit.onRaft
-	}
-	_, n := shape(runs, starts)
-	samples := []sample{{}}
-	for _, length := range s.spread(s.lengths(f, longest), n) {
-		next, err := s.sample(f.Lasting(length))
-		if err == nil {
-			samples, err = s.bisect(f, samples, next)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	s.note(f, samples)
-	return nil
-}
-
-// note keeps each change in some samples, which are in order, if no shorter fault is known for it.
-func (s *search) note(f faultfile.Fault, samples []sample) {
-	for i, first := range samples {
-		for _, c := range first.changes {
-			known := slices.IndexFunc(s.shortest, func(x candidate) bool { return x.change == c })
-			if known >= 0 && s.shortest[known].fault.For <= first.length {
-				continue
-			}
-			found := candidate{change: c, fault: f.Lasting(first.length)}
-			if n := slices.IndexFunc(samples[i:], func(x sample) bool { return !slices.Contains(x.changes, c) }); n > 0 {
-				found.upTo = samples[i+n-1].length
-			}
-			if known < 0 {
-				s.shortest = append(s.shortest, found)
-			} else {
-				s.shortest[known] = found
-			}
-		}
-	}
-}
-
-// lengths returns the lengths with which a fault ends just in time for a moment of its longest run, or
-// just too late. What the fault has delayed can also miss a later moment, so the lengths in between double.
-func (s *search) lengths(f faultfile.Fault, longest *sim.Report) []terms.Duration {
-	all := []terms.Duration{terms.Minute, f.For - terms.Minute, f.For}
-	for _, at := range s.moments(longest, func(*sim.Item) bool { return true }) {
-		inTime := (at - f.At) / terms.Minute * terms.Minute
-		all = append(all, inTime, inTime+terms.Minute)
-	}
-	for length := 3 * terms.Hour; length < f.For; length *= 2 {
-		all = append(all, length)
-	}
-	all = slices.DeleteFunc(all, func(length terms.Duration) bool { return length <= 0 || length > f.For })
-	slices.Sort(all)
-	return slices.Compact(all)
-}
-
-// bisect adds a longer sample to some, and before it as many as fix each change of outcome to the minute.
-func (s *search) bisect(f faultfile.Fault, samples []sample, long sample) ([]sample, error) {
-	for {
-		short := samples[len(samples)-1]
-		half := (long.length - short.length) / (2 * terms.Minute) * terms.Minute
-		if half == 0 || slices.Equal(short.changes, long.changes) {
-			return append(samples, long), nil
-		}
-		middle, err := s.sample(f.Lasting(short.length + half))
-		if err == nil {
-			samples, err = s.bisect(f, samples, middle)
-		}
-		if err != nil {
-			return nil, err
-		}
-	}
-}
-
-func (s *search) sample(f faultfile.Fault) (sample, error) {
-	r, _, err := s.play(f)
-	if err != nil {
-		return sample{}, err
-	}
-	return sample{f.For, s.changesIn(r)}, nil
 }
 
 // play plays the file with a fault, as quickly as possible.

@@ -3,8 +3,8 @@
 //
 // A fault is a target, a start and a length. Until it starts, the run is the one without it, so only
 // the moments of that run matter as starts. Until it ends, the run is the one in which it never ends,
-// so the moments of that run are the first ends to try. Between two ends with different outcomes, the
-// search bisects. It plays these runs without messages where [sim.Program.PlayFaults] can, which is
+// so the moments of that run are the first ends to try. Between two ends with different outcomes, or
+// with another order of events, the search bisects. It plays these runs without messages where [sim.Program.PlayFaults] can, which is
 // fifty times as fast. Real Raft plays the others, each fault for the whole run, and each finding
 // from its file, also with a fault that is a minute shorter.
 package stress

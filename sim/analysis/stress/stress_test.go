@@ -59,7 +59,7 @@ What leaves a plan undecided
 - London down or cut off from day 1, 00:00 until the run ends: “Truce” is never proposed.
 
 Can be down throughout (from the start, one at a time) with the same outcomes: Paris and Washington.
-Not tried: two added faults at once; other partitions; slow, lossy and one-way lines; lost disks; other seeds. Not compared: who is bound, steps, violations that end nothing, and the file's expectations.
+Not tried: two added faults at once; other partitions; slow, lossy and one-way lines; lost disks; other seeds. Not compared: a later end, who is bound, steps, violations that end nothing, and the file's expectations.
 `
 	if got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
@@ -111,6 +111,26 @@ script:
   - {at: 2d5h, abstain: truce, by: south}
 `, quickly)
 	wantText(t, got, "Oslo down or cut off for 3 hours and 1 minute up to 5 hours from day 3, 00:00: truce is vetoed.")
+}
+
+func TestADelayShiftsTheWeeksOfADuty(t *testing.T) {
+	r, got := stressed(t, `scenario: weekly
+horizon: 30d
+capitals: [oslo, north, south]
+procedures: {talks: {stages: [{members: [north, south], rule: unanimous, window: 5d}]}}
+plans: {truce: {title: Truce, lasts: 21d, collapses_after: 1, steps: {convoy: {by: north, every: 7d}}}}
+script:
+  - {at: 0h, propose: truce, by: oslo}
+  - {at: 1d, consent: truce, by: [north, south]}
+  - {at: 2d, do: convoy, by: north}
+  - {at: 8d2h, do: convoy, by: north}
+  - {at: 15d6h, do: convoy, by: north}
+  - {at: 21d, do: convoy, by: north}
+`, quickly)
+	i := slices.IndexFunc(r.Findings, func(f *stress.Finding) bool { return f.Kind == stress.Crash && f.Capital == "oslo" })
+	if i < 0 || r.Findings[i].For.String() != "1d2h" || r.Findings[i].UpTo == 0 {
+		t.Errorf("want Oslo down for 1 day and 2 hours, but not for all longer times:\n%s", got)
+	}
 }
 
 // deaf has a policy that hears nothing if Kyiv leads.
