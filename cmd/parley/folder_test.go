@@ -260,3 +260,40 @@ func TestUpFreshBehindALinkAndAfterDamage(t *testing.T) {
 		t.Errorf("the old record is not beside the target of the link: %q", kept)
 	}
 }
+
+func TestACopyOfACapitalInsideTheFolderIsNotUsed(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	w := newWorkplace(t, "north")
+	w.up("talks", w.scenario)
+	w.copy("talks/north", "talks/2026-north")
+	w.at("talks").want(0, "say first")
+	w.down("talks")
+	if out := w.up("talks"); !strings.Contains(out, "not used") || !strings.Contains(out, "2026-north") {
+		t.Errorf("parley up does not name the copy: %s", out)
+	}
+	w.wantStatements("talks", "first")
+}
+
+// TestDownSavesWhatNoNodeCanRescue puts another folder in the place of the data, in which the node writes no snapshot.
+func TestDownSavesWhatNoNodeCanRescue(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	w := newWorkplace(t, "north")
+	w.up("talks", w.scenario)
+	w.at("talks").want(0, "say first")
+	w.await("it has noted the founding", func() bool { _, err := os.Stat(w.path("talks", "north", "founded")); return err == nil })
+	data := w.path("talks", "north", "data")
+	w.check(errors.Join(os.RemoveAll(data), os.Mkdir(data, 0o700)))
+	cmd := parleyCommand(t, ".", "down", "--data", w.path("talks"))
+	cmd.Env = append(os.Environ(), "TMPDIR="+w.dir)
+	down := startCommand(t, cmd)
+	down.waitForExit(0)
+	saved, _ := filepath.Glob(w.path("*.backup"))
+	if len(saved) != 1 || !strings.Contains(down.stderr.String(), saved[0]) {
+		t.Fatalf("want that one backup is written and named; got %q and: %s", saved, &down.stderr)
+	}
+	if out, _ := runParley(t, 0, "record", saved[0]); !strings.Contains(out, "first") {
+		t.Errorf("the backup lacks the move: %s", out)
+	}
+}

@@ -78,6 +78,9 @@ func (e *env) up(c *cli.Context) (err error) {
 		return withHint(err, conference)
 	}
 	defer func() { _ = lock.Close() }()
+	if unused := conference.Unused(); len(unused) > 0 {
+		e.printErr("parley: not used, because a capital runs from only one folder: %s in %s", and(unused), conference.Folder)
+	}
 	if err := checkCopy(ctx, conference); err != nil {
 		return err
 	}
@@ -366,6 +369,7 @@ func (e *env) downCommand() *cli.Command {
 					return err
 				}
 			}
+			lastCopy := lastCopyOfRecord(c.Context, conference)
 			stopped, err := conference.Stop(c.Context, e.stderr)
 			if err != nil {
 				return err
@@ -374,7 +378,7 @@ func (e *env) downCommand() *cli.Command {
 				return err
 			}
 			if len(stopped) > 0 {
-				e.reportLostData(conference)
+				e.reportLostData(conference, lastCopy)
 			}
 			if elsewhere := runningElsewhere(c.Context, conference); elsewhere != nil {
 				e.printErr("parley: %v, so it was not stopped. %s", elsewhere, stopAdvice(elsewhere))

@@ -1,9 +1,11 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 
@@ -86,8 +88,41 @@ func refusalOfCopy(folder string, elsewhere *host.ElsewhereError) error {
 	return usagef("%s", refusal)
 }
 
+// lastCopyOfRecord returns a backup if no capital has a data file, and nil otherwise. The nodes rescue
+// their records when they stop, but on a full disk they cannot.
+func lastCopyOfRecord(ctx context.Context, c *host.Conference) []byte {
+	if slices.ContainsFunc(c.Configs, func(x *host.Config) bool { return !x.LacksData() }) {
+		return nil
+	}
+	client, err := c.Client()
+	if err != nil {
+		return nil
+	}
+	defer client.Close()
+	client.StayIn(c.Configs...)
+	ctx, cancel := context.WithTimeout(ctx, defaultWait)
+	defer cancel()
+	newest := slices.MaxFunc(client.Machines(ctx, client.Peers), func(a, b host.Machine) int { return cmp.Compare(a.Sequence, b.Sequence) })
+	backup, _ := client.FetchBackup(ctx, newest.ID, node.Local) // perhaps none runs
+	return backup
+}
+
+// saveLastCopy writes a backup into the folder for temporary files, which is often on another disk.
+func (e *env) saveLastCopy(backup []byte) {
+	f, err := os.CreateTemp("", "parley-*.backup")
+	if err == nil {
+		_, err = f.Write(backup)
+		err = errors.Join(err, f.Sync(), f.Close())
+	}
+	if err != nil {
+		e.printErr("No node could write a snapshot, and no backup could be written either, so the record is lost: %v", err)
+		return
+	}
+	e.printErr("No node could write a snapshot. The only copy of the record is now %s: keep it, and see parley restore --help", f.Name())
+}
+
 // reportLostData names the stopped capitals that have no data file, and those that have rescued their record.
-func (e *env) reportLostData(c *host.Conference) {
+func (e *env) reportLostData(c *host.Conference, lastCopy []byte) {
 	var lost, rescued []string
 	for _, config := range c.Configs {
 		if config.LacksData() {
@@ -103,6 +138,8 @@ func (e *env) reportLostData(c *host.Conference) {
 	if len(rescued) > 0 {
 		e.printErr("A snapshot at %s has the record. If parley up cannot go on with the others, run parley restore %s --data %[2]s",
 			and(rescued), child.Quote(c.Folder))
+	} else if lastCopy != nil {
+		e.saveLastCopy(lastCopy)
 	}
 }
 

@@ -128,9 +128,31 @@ func Configs(folder string) ([]*Config, error) {
 		}
 		return i
 	}
-	slices.SortStableFunc(all, func(a, b *Config) int { return cmp.Or(index(a)-index(b), strings.Compare(a.Capital, b.Capital)) })
-	// If a capital's folder was copied, only one of the copies may run.
+	slices.SortStableFunc(all, func(a, b *Config) int {
+		return cmp.Or(index(a)-index(b), strings.Compare(a.Capital, b.Capital), a.folderRank()-b.folderRank())
+	})
+	// If a capital's folder was copied, only one of the copies may run: the one with the capital's name.
 	return slices.CompactFunc(all, func(a, b *Config) bool { return a.Capital == b.Capital }), nil
+}
+
+// folderRank is 0 if a capital's folder has a name that Init can give it, and 1 otherwise.
+func (c *Config) folderRank() int {
+	if strings.TrimLeft(filepath.Base(c.folder), "_") == strings.TrimLeft(c.Capital, "_") {
+		return 0
+	}
+	return 1
+}
+
+// Unused returns the names of the folders that [Configs] has left out, because their capital has another.
+func (c *Conference) Unused() (names []string) {
+	files, _ := fs.Glob(os.DirFS(c.Folder), "*/"+ConfigFile)
+	for _, file := range files {
+		name := filepath.Dir(file)
+		if !slices.ContainsFunc(c.Configs, func(x *Config) bool { return filepath.Base(x.folder) == name }) {
+			names = append(names, name)
+		}
+	}
+	return names
 }
 
 // CheckCharter returns an error unless the conference has this charter. Keys, addresses and the
