@@ -113,8 +113,8 @@ var claims = []struct {
 		standing := m.frame.Plan
 		return m.isNewlyCommitted() && (!m.has("stops") || standing == "stopped") && (!m.has("plan is") || m.has(standing))
 	}},
-	{`That commits # moves(, and the plan is \w+)?.`, func(m *moment) bool { return m.is().commit-m.was().commit >= m.n[0] }},
-	{`But the rules refuse @'s [a-z ]+ \(.*`, (*moment).isNewlyCommitted},
+	{`# moves count now(, and the plan is \w+)?.`, func(m *moment) bool { return m.is().commit-m.was().commit >= m.n[0] }},
+	{`The rules refuse (# moves, first )?@'s [a-z ]+ \(.*`, (*moment).isNewlyCommitted},
 	{`@ learns? that entry # is committed: the leader, @, sends its commit index.`, func(m *moment) bool {
 		return m.each(m.who[:len(m.who)-1], func(c int) bool { return m.before[c].commit < m.n[0] && m.now[c].commit == m.n[0] })
 	}},

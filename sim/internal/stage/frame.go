@@ -99,6 +99,9 @@ func (f *Frame) show(s *Stage, index uint64) {
 func (s *Stage) describe(e entry) Entry {
 	switch e.kind {
 	case raft.LogCommand:
+		if e.move.Verb == terms.VerbAbstain { // its noun is wider than a column
+			return Entry{e.term, string(e.move.Verb), s.names[e.move.By]}
+		}
 		return Entry{e.term, nouns[e.move.Verb], s.names[e.move.By]}
 	case raft.LogNoop:
 		return Entry{Term: e.term, What: "no-op"}

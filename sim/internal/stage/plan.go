@@ -92,43 +92,49 @@ func newPlan() *plan {
 	return p
 }
 
-// apply applies a log up to an index, and says what that means for the plan, or "".
-func (p *plan) apply(log []entry, commit uint64, names raftsteps.Names) string {
-	var said []string
+// apply applies a log up to an index, and says in sentences what that means for the plan.
+func (p *plan) apply(log []entry, commit uint64, names raftsteps.Names) (said []string) {
+	var counted, refused []string
 	before := p.standing()
 	for ; p.applied < commit; p.applied++ {
-		if e := log[p.applied]; e.kind == raft.LogCommand {
-			said = append(said, p.applyMove(e.move, names))
+		e := log[p.applied]
+		if e.kind != raft.LogCommand {
+			continue
+		}
+		if result := p.applyMove(e.move); result.Refused {
+			refused = append(refused, fmt.Sprintf("%s (%s)", e.move.words(names), report.WordsIn(conference()).Refusal(&result)))
+		} else {
+			counted = append(counted, e.move.words(names))
 		}
 	}
-	switch {
-	case len(said) == 0:
-		return ""
-	case len(said) == 1:
-		return said[0]
-	case p.standing() == before:
-		return fmt.Sprintf("That commits %d moves.", len(said))
+	effect := ""
+	if now := p.standing(); now == stopped && before != stopped && len(counted) == 1 {
+		effect = ", and stops the plan"
+	} else if now != before {
+		effect = ", and the plan is " + now
 	}
-	return fmt.Sprintf("That commits %d moves, and the plan is %s.", len(said), p.standing())
+	if len(counted) == 1 {
+		said = append(said, counted[0]+" counts now"+effect+".")
+	} else if len(counted) > 1 {
+		said = append(said, fmt.Sprintf("%d moves count now%s.", len(counted), effect))
+	}
+	if len(refused) == 1 {
+		said = append(said, "The rules refuse "+refused[0]+".")
+	} else if len(refused) > 1 {
+		said = append(said, fmt.Sprintf("The rules refuse %d moves, first %s.", len(refused), refused[0]))
+	}
+	return said
 }
 
-func (p *plan) applyMove(m move, names raftsteps.Names) string {
-	s, id, before := conference(), idOf(m.By), p.standing()
+func (p *plan) applyMove(m move) terms.Result {
+	s, id := conference(), idOf(m.By)
 	whole := &terms.Move{Conference: s.Charter.Conference, Capital: id, Number: p.state.LastNumber(id) + 1, Time: s.Start, Verb: m.Verb, Plan: s.Plans[0].ID}
 	if m.Verb == terms.VerbPropose {
 		whole.Draft, whole.NoConsent = &s.Plans[0].Draft, true
 	}
 	result := p.state.Apply(whole)
 	p.view, _ = p.state.Plan(whole.Plan)
-	switch now := p.standing(); {
-	case result.Refused:
-		return fmt.Sprintf("But the rules refuse %s (%s).", m.words(names), report.WordsIn(s).Refusal(&result))
-	case now != before && now == stopped:
-		return m.words(names) + " counts now, and stops the plan."
-	case now != before:
-		return fmt.Sprintf("%s counts now, and the plan is %s.", m.words(names), now)
-	}
-	return m.words(names) + " counts now."
+	return result
 }
 
 // stopped is the standing of an open plan against which a veto is committed. It is not vetoed for good:

@@ -141,9 +141,7 @@ func (s *Stage) hearFollower(m *message, answer *raft.AppendEntriesResponse) {
 	case now.commit > before.commit:
 		n.acked[m.from] = last
 		step = s.names.Commits(c, m.from, now.commit, now.term)
-		if effect := s.plan.apply(now.log, now.commit, s.names); effect != "" {
-			step = step.And("%s", effect)
-		}
+		step.More = s.plan.apply(now.log, now.commit, s.names)
 		f := s.tell(step)
 		f.show(s, now.commit)
 		f.Decided = true

@@ -89,3 +89,16 @@ func TestLostHeartbeatIsSentAgain(t *testing.T) {
 		t.Errorf("the steps are:\n%s", textOf(frames))
 	}
 }
+
+// TestLateVetoIsRefusedAloud commits a veto together with the consents before it.
+func TestLateVetoIsRefusedAloud(t *testing.T) {
+	s, _ := open(t, "")
+	for c := range capitals {
+		do(t, s, Press{Do: "consent", Capital: c})
+	}
+	do(t, s, Press{Do: "veto", Capital: moscow})
+	said := textOf(do(t, s, Press{Do: "run"})) + textOf(do(t, s, Press{Do: "run"}))
+	if want := "4 moves count now, and the plan is adopted. The rules refuse Moscow's veto ("; !strings.Contains(said, want) {
+		t.Errorf("no step says %q:\n%s", want, said)
+	}
+}

@@ -21,7 +21,7 @@ export function logsOf({ nodes, first }) {
       return logRow({ name: node.role === "leader" ? `${node.name} ★` : node.name, status, summary: `${node.role} in term ${node.term}`, down },
         node.entries.map((entry, i) => boxFor(node, first + i, entry)));
     })),
-    h("p.key", {}, "Filled: committed, as this node knows. Dashed: only stored. Colour and number: the Raft term."),
+    h("p.key", {}, "Filled: this node knows that it is committed. Dashed: it does not. Colour, number: the term."),
   ];
 }
 
@@ -37,12 +37,12 @@ function boxFor({ commit, goneFrom = Infinity }, index, { term, what, by }) {
 }
 
 /** @type {Record<string, string>} */
-const SIGNS = { open: "open", stopped: "no", adopted: "yes", consent: "yes", veto: "no", abstain: "unsure" };
+const SIGNS = { open: "open", stopped: "no", adopted: "yes", consent: "yes", veto: "no" };
 
 /** @param {Frame} frame */
 export function answersOf({ nodes, plan }) {
   return [
     h("p", {}, h("b", {}, "The truce"), h(`span.badge.${SIGNS[plan]}`, {}, plan), h("span", {}, "Committed answers. It needs the consent of all five.")),
-    h("ul", {}, nodes.map(({ name, answer }) => h("li", {}, sign(SIGNS[answer ?? ""]), name, h("span.sr", {}, `: ${answer ?? "no answer"}`)))),
+    h("ul", {}, nodes.map(({ name, answer }) => h("li", {}, answer === "abstain" ? h("i.sign.unsure", { "aria-hidden": "true" }, "–") : sign(SIGNS[answer ?? ""]), name, h("span.sr", {}, `: ${answer ?? "no answer"}`)))),
   ];
 }
