@@ -92,6 +92,9 @@ func (b *Book) hinder(a *Answer, plan string, s *stage) {
 	if a.Fault == nil && !hasSpoken {
 		a.Fault, keptOut = b.machines.silenced(a.Capital, plan, s, last)
 	}
+	if goesOn := s.closed == 0 && !b.ended; goesOn && a.Fault != nil && a.Fault.Is == Unheard {
+		keptOut = false // it may still hear of the vote, or answer through another capital
+	}
 	if !keptOut && !hasSpoken && s.closed == 0 && b.isStalled() {
 		a.Fault, keptOut = &Hindrance{NoQuorum, terms.Move{Capital: a.Capital, Plan: plan}}, true
 	}
