@@ -24,7 +24,7 @@ type positionSet struct {
 	cells   []held
 	facts   []string
 	noted   []string // texts of cells that a note must name
-	secrets []string // words that no party's version may have
+	secrets []string // words that only their party's version may have
 }
 
 var (
@@ -322,7 +322,13 @@ func (p *positionSet) checkExports(t *testing.T, seed uint64, scenario string) {
 		}
 	}
 	version := export(t, scenario, "md", "south").Content
-	if i := slices.IndexFunc(p.secrets, func(words string) bool { return strings.Contains(version, words) }); i >= 0 {
+	isLeaked := func(words string) bool {
+		isOwn := func(fact string) bool {
+			return strings.HasPrefix(fact, "South wants ") && strings.HasSuffix(fact, words)
+		}
+		return strings.Contains(version, words) && !slices.ContainsFunc(p.facts, isOwn)
+	}
+	if i := slices.IndexFunc(p.secrets, isLeaked); i >= 0 {
 		t.Fatalf("seed %d: South's version has %q", seed, p.secrets[i])
 	}
 }

@@ -32,7 +32,7 @@ func (x *wordReader) readRangeRow(a *Article, row []*position) bool {
 	if list != nil && !x.canBecomeRange(list) {
 		x.mistake(a.Rows[0].at, x.title, "A bound would make %s a range, and its values in the scenario would lose their points or their kind. Export the scenario, and write refuses beside the values there.", a.name())
 	}
-	r.span(a, old, x.tabledIn(r, row))
+	r.span(a, old)
 	for _, p := range row {
 		if p.party != nil {
 			p.party.Cells[a] = make([]Cell, 1)
@@ -143,21 +143,9 @@ func (x *wordReader) figuresOf(row []*position, old *Article, scaled bool) *rang
 	return r
 }
 
-// tabledIn returns the largest number that a paper has in a row, or 0.
-func (x *wordReader) tabledIn(r *rangeRow, row []*position) (high terms.Number) {
-	for _, p := range row {
-		if p.column != nil && author().MatchString(p.column.Heading) {
-			high = max(high, r.of[p.column].n)
-		}
-	}
-	return high
-}
-
 // span gives the article a range that reaches beyond all numbers of the row, so that each bound tells some apart.
-// A party's spreadsheet shows the range, which must not tell of secret numbers. So the scenario gets no step, and
-// the end lies far beyond what is tabled.
-func (r *rangeRow) span(a *Article, old *Article, tabled terms.Number) {
-	const room = 10
+// The scenario gets no step, which would tell a party how fine the others' secret numbers are.
+func (r *rangeRow) span(a *Article, old *Article) {
 	var numbers []terms.Value
 	low, high := terms.Number(0), terms.Number(0)
 	for _, f := range r.of {
@@ -166,7 +154,7 @@ func (r *rangeRow) span(a *Article, old *Article, tabled terms.Number) {
 		}
 	}
 	a.Kind, a.Unit, a.Step, a.stepless = terms.KindQuantity, r.unit, grainOf(numbers), old == nil || old.stepless
-	a.Max = roundAbove(max(high, room*min(tabled, largest/room)))
+	a.Max = roundAbove(high)
 	if r.unit == "%" && high <= 100*terms.One {
 		a.Max = 100 * terms.One
 	}
@@ -195,10 +183,9 @@ func (a *Article) adopt(old *Article, numbers []terms.Value) {
 	}
 }
 
-const largest = 1_000_000_000_000 * terms.One
-
 // roundAbove returns the next power of ten, or as much as a scenario can hold.
 func roundAbove(n terms.Number) terms.Number {
+	const largest = 1_000_000_000_000 * terms.One
 	round := 10 * terms.One
 	for round <= n && round < largest {
 		round *= 10
