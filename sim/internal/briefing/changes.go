@@ -122,7 +122,7 @@ func (q *question) changesIn(p *paper) Cell {
 	}
 	notes := filled(distance(d), only(d.Tied != nil, "several texts are as near, and not every combination passes"), outside)
 	cell := Cell{Text: q.listed(d.AllChanges()), Note: strings.Join(notes, "; ")}
-	if p == q.shown && d.Tied == nil {
+	if p == q.shown {
 		cell.Set = q.changesTo(d.Text)
 	}
 	return cell

@@ -72,20 +72,13 @@ func (t *Table) cutOptions(x *terms.Term) {
 	}
 }
 
-// cutRange narrows a range to the next power of ten, and to the decimals, of the numbers that the version
-// has. An import makes the ends and the step of all cells, so these could tell the numbers of others.
+// cutRange narrows a range to the power of ten above the numbers that the version has. An import makes
+// its ends of all cells, so these could tell the numbers of others.
 func (t *Table) cutRange(x *terms.Term) {
 	if x.Kind != terms.KindQuantity {
 		return
 	}
 	numbers := append(t.numbers[x.ID], max(x.Min, 0))
-	grain := terms.One
-	for slices.ContainsFunc(numbers, func(n terms.Number) bool { return n%grain != 0 }) {
-		grain /= 10
-	}
-	if x.Step != 0 && grain%x.Step == 0 && x.Min%grain == 0 {
-		x.Step = grain
-	}
 	low := terms.Number(0)
 	if least := slices.Min(numbers); least < 0 {
 		low = -powerAbove(-least, -x.Min)
