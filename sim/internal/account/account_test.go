@@ -88,6 +88,8 @@ func TestAccountOfARun(t *testing.T) {
 			"adopted by fault, north silent, south silent not-recorded amend"},
 		{"a lost extension", "{}", both, ", lasts: 5d", []string{"at: 1h, consent: truce, by: [north, south]", "at: 2d, isolate: south", "at: 3d, extend: truce, by: [north, south]"},
 			"adopted by fault, north consented, south consented not-recorded extend"},
+		{"another's veto stops it anyway", "{}", "{members: [north, south], rule: {yes: 1, no_objection_from: north}, window: 3d, silence: consent}", "",
+			[]string{"at: 1h, crash: south", "at: 2h, veto: truce, by: north"}, "vetoed by parties, north vetoed, south kept-out down"},
 		{"a lost quorum", "{}", silence, "", []string{"at: 1h, crash: [lake, south]", "at: 1d, veto: truce, by: south"}, "open by fault, north kept-out no-quorum, south kept-out not-recorded veto"},
 		{"a late step", "{}", both, ", collapses_after: 1, steps: {law: {by: south, within: 2d}}",
 			[]string{"at: 1h, consent: truce, by: [north, south]", "at: 5h, crash: south", "at: 1d, do: law, by: south", "at: 4d, restart: south"},

@@ -103,7 +103,8 @@ func (b *Book) couldMatter(p *Plan, counts func(Hindrance) bool) bool {
 	})
 }
 
-// couldTurn reports whether a stage would have closed otherwise, had some parties all consented, or all objected.
+// couldTurn reports whether a stage would have passed instead of failed, or the reverse, had some
+// parties all consented, or all objected. Another way to fail leaves the no that stopped it as the cause.
 func (b *Book) couldTurn(v *terms.PlanView, s Stage, isHindered func(Answer) bool) bool {
 	procedure := b.charter.Procedure(v.Procedure)
 	if procedure == nil {
@@ -121,16 +122,16 @@ func (b *Book) couldTurn(v *terms.PlanView, s Stage, isHindered func(Answer) boo
 	for _, a := range s.Answers {
 		answers[a.Capital] = a
 	}
-	outcomeIf := func(position func(Answer) terms.Position) terms.Outcome {
+	passesIf := func(position func(Answer) terms.Position) bool {
 		var all []terms.Position
 		for _, voter := range ballot.Voters() {
 			all = append(all, position(answers[voter.ID]))
 		}
-		return ballot.OutcomeAtClose(all)
+		return ballot.Wins(all)
 	}
-	was := outcomeIf(func(a Answer) terms.Position { return a.Counts })
+	was := passesIf(func(a Answer) terms.Position { return a.Counts })
 	return slices.ContainsFunc([]terms.Position{terms.Consent, terms.Object}, func(guess terms.Position) bool {
-		return was != outcomeIf(func(a Answer) terms.Position {
+		return was != passesIf(func(a Answer) terms.Position {
 			if !isHindered(a) {
 				return a.Counts
 			}

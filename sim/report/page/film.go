@@ -141,7 +141,7 @@ type filmPlan struct {
 	Version int           `json:"version"`           // the version of the plan's text, from 1
 	Lines   []report.Line `json:"lines"`             // sentences about the plan, such as what it needs to pass, or whom it binds
 	Steps   [][]string    `json:"steps"`             // the steps of the agreement, as a table; the first row has the headings; empty if there are none or too many
-	ByFault bool          `json:"byFault,omitempty"` // a fault has decided its outcome
+	ByFault string        `json:"byFault,omitempty"` // says that a fault has decided its outcome, or may have
 	workbench.Moment
 }
 

@@ -99,7 +99,7 @@ func (p *politics) end(r *sim.Report, endings []report.PlanEnding, out *happenin
 // plan describes a plan.
 func (p *politics) plan(v *terms.PlanView, ending report.PlanEnding) filmPlan {
 	f := filmPlan{K: p.k, Version: v.Version, Steps: ending.Steps, Lines: []report.Line{}, Moment: p.conference.Recorded(v)}
-	f.ByFault = p.book().Plan(v).Cause == account.Fault
+	f.ByFault = map[account.Cause]string{account.Fault: "a fault decided", account.MaybeFault: "a fault may have decided"}[p.book().Plan(v).Cause]
 	if len(f.Steps) > mostSteps {
 		f.Steps = nil
 	}

@@ -79,7 +79,7 @@ class Column {
     put(this.plans, plans.map((p) => h("button.btn", { type: "button", "aria-pressed": String(p === plan), onclick: () => {
       this.chosen = this.chosen === p.plan ? "" : p.plan;
       this.redraw();
-    } }, sign(p.byFault ? "fault" : p.badgeSign), p.title, h("span.sub", {}, ` ${p.badge.toLowerCase()}${p.byFault ? " · a fault decided" : ""}`))));
+    } }, sign(p.byFault ? "fault" : p.badgeSign), p.title, h("span.sub", {}, ` ${p.badge.toLowerCase()}${p.byFault ? ` · ${p.byFault}` : ""}`))));
   }
 }
 
