@@ -262,9 +262,10 @@ func TestCrash(t *testing.T) {
 		}
 		unfoldLanes(p)
 		if got := browser.Eval[string](p, `(() => {
-			const area = document.querySelector(".lane-area"), {left, top, width} = area.getBoundingClientRect(), down = [];
+			const area = document.querySelector(".lane-area"), {left, width} = area.getBoundingClientRect(), down = [];
 			for (let x = 0; x < width; x += 4) {
-				area.dispatchEvent(new MouseEvent("click", {clientX: left + x, clientY: top + 70, bubbles: true}));
+				const clientY = area.getBoundingClientRect().bottom - 1; // below the marks, which would draw a click to their step
+				area.dispatchEvent(new MouseEvent("click", {clientX: left + x, clientY, bubbles: true}));
 				const now = document.querySelectorAll(".node.down").length;
 				if (now !== down.at(-1)) down.push(now);
 			}
