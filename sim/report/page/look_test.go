@@ -98,7 +98,7 @@ func TestSlider(t *testing.T) {
 	if got := browser.Eval[int](p, `document.querySelectorAll(".network .bad.cut").length`); got != 1 {
 		t.Errorf("%d lines are drawn as cut, want 1", got)
 	}
-	if got := browser.Eval[string](p, textOf(".parties")); !strings.Contains(got, "London\nits own paper") || !strings.Contains(got, "Kyiv\nno answer yet") {
+	if got := browser.Eval[string](p, textOf(".parties")); !strings.Contains(got, "London\nconsented") || !strings.Contains(got, "Kyiv\nno answer yet") {
 		t.Errorf("the parties are %q, want London's consent and no answer from Kyiv", got)
 	}
 	ahead := browser.Eval[int](p, `document.querySelectorAll(".record tr.ahead").length`)

@@ -43,36 +43,45 @@ const misfits = `[...document.querySelectorAll(".stage, .stage :is(.card, .bar, 
 
 // TestScenesInTheBrowser plays each scene 20 times with Next alone, and looks at each step once.
 func TestScenesInTheBrowser(t *testing.T) {
-	times := 20
+	tabs, times := 4, 5 // a test has only so long for one tab
 	if testing.Short() {
-		times = 1
+		tabs, times = 1, 1
 	}
 	for _, scene := range stage.Scenes() {
-		t.Run(scene.ID, func(t *testing.T) {
-			want, err := os.ReadFile("../../internal/stage/testdata/" + scene.ID + ".txt")
-			if err != nil {
-				t.Fatal(err)
-			}
-			p, begin := openStage(t), fmt.Sprintf(`button(%q, ".scenes")`, scene.Title)
-			for range times {
-				got := browser.Eval[string](p, `(async () => {
-					let all = await `+begin+` + "\n";
-					for (let i = 0; i < 60 && !isOver(); i++) all += await button("Next") + "\n";
-					return all;
-				})()`)
-				if got != string(want) {
-					t.Fatalf("the scene is:\n%s\nwant:\n%s", got, want)
+		want, err := os.ReadFile("../../internal/stage/testdata/" + scene.ID + ".txt")
+		if err != nil {
+			t.Fatal(err)
+		}
+		play := fmt.Sprintf(`(async () => {
+			let all = await button(%q, ".scenes") + "\n";
+			for (let i = 0; i < 60 && !isOver(); i++) all += await button("Next") + "\n";
+			return all;
+		})()`, scene.Title)
+		for tab := range tabs {
+			t.Run(scene.ID, func(t *testing.T) {
+				p := openStage(t)
+				for range times {
+					if got := browser.Eval[string](p, play); got != string(want) {
+						t.Fatalf("the scene is:\n%s\nwant:\n%s", got, want)
+					}
 				}
-			}
-			for range strings.Count(string(want), "\n") {
-				step := browser.Eval[string](p, `key("ArrowLeft")`)
-				if wrong := browser.Eval[string](p, misfits); wrong != "" {
-					t.Fatalf("at the step %q, this does not fit:\n%s", step, wrong)
+				if tab == 0 {
+					lookBack(t, p, strings.Count(string(want), "\n"))
 				}
-			}
-			p.MustBeLegible(scene.ID, ".stage")
-		})
+			})
+		}
 	}
+}
+
+// lookBack goes back through the steps of a scene, each of which must fit the window.
+func lookBack(t *testing.T, p *browser.Tab, steps int) {
+	for range steps {
+		step := browser.Eval[string](p, `key("ArrowLeft")`)
+		if wrong := browser.Eval[string](p, misfits); wrong != "" {
+			t.Fatalf("at the step %q, this does not fit:\n%s", step, wrong)
+		}
+	}
+	p.MustBeLegible(t.Name(), ".stage")
 }
 
 func TestPressesOnTheStage(t *testing.T) {
