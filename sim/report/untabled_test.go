@@ -10,11 +10,14 @@ import (
 	"github.com/parley-sim/parley/sim/workbench"
 )
 
-// wantNoSecret looks for the planted word zzq in all that is written for each party.
-func wantNoSecret(t *testing.T, src string, tabledWord string) {
+// wantNoSecret looks for the planted word zzq in all that is written for some parties, or else for each.
+func wantNoSecret(t *testing.T, src string, tabledWord string, parties ...string) {
 	t.Helper()
 	run := play(t, parse(t, src))
-	for _, party := range []string{"north", "south", "isle", scenarios.Everyone} {
+	if parties == nil {
+		parties = []string{"north", "south", "isle", scenarios.Everyone}
+	}
+	for _, party := range parties {
 		outputs := []string{everythingFor(t, run, party)}
 		for _, format := range []string{"md", "html", "csv"} {
 			x, err := workbench.ExportScenario(t.Context(), parse(t, src), workbench.ExportOptions{Format: format, Reader: party})
@@ -66,7 +69,9 @@ func TestVersionNamesNothingUntabled(t *testing.T) {
 				"1. Filling,Four years (red line),Nine zzq (red line),Same as South,Seven years,Eight zzq\n" +
 				fmt.Sprintf("2. Disputes,Talks%s,Court zzq%s,Panel zzq%s,Talks,\n", limit(), limit(), limit()) +
 				fmt.Sprintf("3. Payment zzq,,Pays zzq%s,Never zzq%s,,\n", limit(), limit())
-			wantNoSecret(t, imported(t, sheet, ""), "Seven years")
+			wantNoSecret(t, imported(t, sheet, ""), "Seven years", "north", scenarios.Everyone)
+			ownColumn := strings.NewReplacer("Nine zzq", "Nine", "Court zzq", "Court", "Payment zzq", "Payment", "Pays zzq", "Pays")
+			wantNoSecret(t, imported(t, ownColumn.Replace(sheet), ""), "Seven years", "south")
 		})
 	}
 }

@@ -182,7 +182,9 @@ func (r *wayBuilder) withTied(p *part, f *found, vars []int) []int {
 		return all
 	}
 	for _, v := range p.vars {
-		if f.text[v] != f.start[v] && isNew(v) {
+		// Points come from the whole text, and among several papers none is the base of a row.
+		hasPoints := slices.ContainsFunc(r.vars[v].clauses, func(k int) bool { return r.clauses[k].Kind == WalkAway })
+		if isNew(v) && (f.text[v] != f.start[v] || hasPoints && len(r.Knowledge.drafts) > 1) {
 			all = append(all, v)
 		}
 	}

@@ -49,7 +49,7 @@ func (t *Table) showPosition(p *scenarios.Policy) {
 }
 
 // cutParty returns the reader's limits and points, as far as they concern what the version has. A need
-// of something else stays if there are texts, which then miss it.
+// of something else stays if there are texts, which then miss it. So does a red line on one of its articles.
 func (t *Table) cutParty(p scenarios.Party, hasTexts bool) scenarios.Party {
 	scores := p.Scores
 	p.Scores = nil
@@ -64,10 +64,11 @@ func (t *Table) cutParty(p scenarios.Party, hasTexts bool) scenarios.Party {
 	if p.Policy == nil {
 		return p
 	}
-	cut := func(limits [][]terms.Test, keepAll bool) (kept [][]terms.Test) {
+	cut := func(limits [][]terms.Test, keepAll, isRedLine bool) (kept [][]terms.Test) {
 		for _, limit := range limits {
 			limit = each(limit, t.cutTest)
-			if keepAll || !slices.ContainsFunc(limit, func(x terms.Test) bool { return !t.canHold(x) }) {
+			isAlone := isRedLine && len(limit) == 1 && t.needed.has(name{term: limit[0].Term})
+			if keepAll || isAlone || !slices.ContainsFunc(limit, func(x terms.Test) bool { return !t.canHold(x) }) {
 				kept = append(kept, limit)
 			}
 		}
@@ -75,7 +76,7 @@ func (t *Table) cutParty(p scenarios.Party, hasTexts bool) scenarios.Party {
 	}
 	own := *p.Policy
 	singles := each(slices.Concat(own.Accepts...), func(x terms.Test) []terms.Test { return []terms.Test{x} })
-	own.RedLines, own.Needs, own.Accepts = cut(own.RedLines, false), cut(own.Needs, hasTexts), cut(singles, false)
+	own.RedLines, own.Needs, own.Accepts = cut(own.RedLines, false, true), cut(own.Needs, hasTexts, false), cut(singles, false, false)
 	p.Policy = &own
 	return p
 }
