@@ -31,7 +31,7 @@ func (r *Run) For(capital string) (*Run, error) {
 	if r.Report == nil {
 		version.Scenario, version.Err = r.Scenario.For(capital), errors.New("there is no result")
 		table.Cut(version.Scenario)
-		version.position = table.Position()
+		version.position = new(table.Position())
 		return version, nil
 	}
 	var proposed []string
@@ -48,7 +48,7 @@ func (r *Run) For(capital string) (*Run, error) {
 		t.working[p.ID] = p.Working
 	}
 	t.retell(r.Report)
-	version.Report, version.position = t.report, table.Position()
+	version.Report, version.position = t.report, new(table.Position())
 	return version, nil
 }
 
@@ -208,10 +208,15 @@ func (r *Run) own() *scenarios.Party {
 
 // OwnPosition returns, for the version of one party, the position that is assumed of it: the values of
 // the working texts that it proposes. For other runs it returns nothing.
-func OwnPosition(run *Run) []terms.Setting { return run.position }
+func OwnPosition(run *Run) []terms.Setting {
+	if run.position == nil {
+		return nil
+	}
+	return *run.position
+}
 
 // SenderNote returns what the sender of a party's version should know before it goes out, or "".
-func SenderNote(run *Run) string { return only(run.position != nil, tabled.OwnNotes) }
+func SenderNote(run *Run) string { return only(OwnPosition(run) != nil, tabled.OwnNotes) }
 
 // OwnLimits writes, for the version of one party, its brief, its position, its limits and its points, and how
 // each proposed text compares with them. For other runs it returns nothing.
@@ -224,7 +229,7 @@ func OwnLimits(run *Run) []string {
 	if p.Brief != "" {
 		lines = append(lines, "Brief: "+text.OneLine(p.Brief))
 	}
-	for _, x := range inOrder(w.charter, run.position, func(x terms.Setting) string { return x.Term }) {
+	for _, x := range inOrder(w.charter, OwnPosition(run), func(x terms.Setting) string { return x.Term }) {
 		lines = append(lines, "Position: "+w.Limit([]terms.Test{{Term: x.Term, Op: terms.OpIn, Values: []terms.Value{x.Value}}})+".")
 	}
 	if p.Policy != nil {
@@ -265,5 +270,5 @@ func ownObject(run *Run) map[string]any {
 	for _, v := range run.Report.Plans {
 		plans[v.ID] = policy.Assess(run.Scenario, p.Capital, v.Terms)
 	}
-	return map[string]any{"brief": p.Brief, "position": list(run.position), "red_lines": list(limits.RedLines), "needs": list(limits.Needs), "scores": scores, "walk_away": p.WalkAway, "plans": plans}
+	return map[string]any{"brief": p.Brief, "position": list(OwnPosition(run)), "red_lines": list(limits.RedLines), "needs": list(limits.Needs), "scores": scores, "walk_away": p.WalkAway, "plans": plans}
 }

@@ -31,9 +31,9 @@ type Run struct {
 	NoMachines bool // leave out everything about machines; the limits of all capitals stay in: see [Run.For]
 	Verbose    bool // the text leaves out nothing, also where it repeats itself
 
-	party    string          // for whom [Run.For] has made this version; "" if it holds everything
-	position []terms.Setting // see [OwnPosition]
-	apart    string          // what tells it from other runs of a scenario with the same id: see [TellApart]
+	party    string           // for whom [Run.For] has made this version; "" if it holds everything
+	position *[]terms.Setting // see [OwnPosition]; a pointer keeps Run comparable
+	apart    string           // what tells it from other runs of a scenario with the same id: see [TellApart]
 }
 
 // name returns the id of the scenario, and what tells the run from others with this id.
