@@ -86,5 +86,5 @@ func (s *session) tellOutages(ctx context.Context, words report.Words, plans []t
 	if len(unable) == 0 {
 		return ""
 	}
-	return "Now cut off or not answering: " + and(unable) + " (see parley status). The record lacks any answer that did not reach a quorum.\n"
+	return "Now cut off or not answering: " + and(unable) + " (see parley status). An answer counts only once it is recorded.\n"
 }

@@ -114,13 +114,15 @@ func (p *page) verdict(run *Run, d *diagnosis) {
 		for _, plan := range d.plans {
 			parts = append(parts, plan.ID+" "+p.words.inShort(plan.told))
 		}
+		byFaults := 0 // the expectations that would fail without these faults
 		if d.isHarmless() {
-			n := len(d.heldByFaults())
-			parts = append(parts, "faults decided no outcome"+only(n > 0, ", only "+text.Count(n, "expectation")))
+			parts = append(parts, "faults decided no outcome")
+			byFaults = len(d.heldByFaults())
 		}
 		if all := run.findings(); len(all) > 0 {
 			held := slices.DeleteFunc(slices.Clone(all), func(f finding) bool { return !f.Held })
-			parts = append(parts, fmt.Sprintf("%d of %d expectations held", len(held), len(all)))
+			thanks := only(byFaults > 0, fmt.Sprintf(", %d only because of faults", byFaults))
+			parts = append(parts, fmt.Sprintf("%d of %d expectations held%s", len(held), len(all), thanks))
 		}
 		if !r.ChecksHeld() {
 			parts = append(parts, "a check failed")
