@@ -189,7 +189,7 @@ func TestManyCapitalsGetFewerFaults(t *testing.T) {
 	if n := r.NotTried.Capitals; len(n) == 0 || slices.Contains(n, "moscow") || slices.Contains(r.CanBeDown, n[0]) {
 		t.Errorf("left out: %v; can be down: %v", n, r.CanBeDown)
 	}
-	wantText(t, got, "To save time, it tried no faults of C", "Moscow down or cut off")
+	wantText(t, got, fmt.Sprintf("To save time, it tried no faults of %d capitals", len(r.NotTried.Capitals)), "Moscow down or cut off")
 }
 
 func TestWhatCannotBePutUnderStress(t *testing.T) {

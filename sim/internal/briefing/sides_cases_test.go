@@ -83,7 +83,7 @@ func TestAccusations(t *testing.T) {
 		"confirmed":               {file("verified_by: envoy, collapses_after: 3", shots, "at: 3d, confirm: shots, by: envoy"), "✕ A confirmed violation", "ends after three violations.", "!no verifier", "!denied"},
 		"only the accused denies": {file("verified_by: [envoy, isle]", shots, "at: 3d, object: shots, by: isle"), "Isle disputed it.", "!denied"},
 		"after the end":           {file("lasts: 1d", shots), "The report did not count"},
-		"within some time":        {file("collapses_after: {violations: 2, within: 7d}", shots), "ends after two violations within 7 days."},
+		"within some time":        {file("collapses_after: {times: 2, within: 7d}", shots), "ends after two violations within 7 days."},
 		"two accusers":            {file("collapses_after: 5", shots, strings.Replace(shots, "by: north", "by: isle", 1)), "Isle", "Nobody verifies it.", "It has no verifier"},
 	} {
 		check(t, name, markdown(t, parse(t, c[0]), Options{}), c[1:]...)
