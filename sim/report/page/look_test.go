@@ -29,7 +29,7 @@ const twoFrames = `new Promise(r => requestAnimationFrame(() => requestAnimation
 func TestPlansAndMachines(t *testing.T) {
 	run := playLibrary(t, "security-council-vote")
 	p := browser.Open(t, savePage(t, "", run), wide, 900, false)
-	if got, want := browser.Eval[string](p, `document.querySelector(".plans").textContent`), "✓A survey of the surface: ADOPTED✕A survey of the seabed: VETOED✕"; !strings.HasPrefix(got, want) {
+	if got, want := browser.Eval[string](p, `document.querySelector(".plans").textContent`), "✓A survey of the surface adopted✕A survey of the seabed vetoed✕"; !strings.HasPrefix(got, want) {
 		t.Errorf("the list of the plans is %q, want it to begin with %q", got, want)
 	}
 	browser.Eval[int](p, `(document.querySelectorAll(".plans button")[1].click(), 0)`)

@@ -60,6 +60,7 @@ func TestScenesInTheBrowser(t *testing.T) {
 		for tab := range tabs {
 			t.Run(scene.ID, func(t *testing.T) {
 				p := openStage(t)
+				browser.Eval[string](p, `document.body.style.visibility = "hidden"`) // to paint 2,000 steps takes minutes
 				for range times {
 					if got := browser.Eval[string](p, play); got != string(want) {
 						t.Fatalf("the scene is:\n%s\nwant:\n%s", got, want)
@@ -75,6 +76,7 @@ func TestScenesInTheBrowser(t *testing.T) {
 
 // lookBack goes back through the steps of a scene, each of which must fit the window.
 func lookBack(t *testing.T, p *browser.Tab, steps int) {
+	browser.Eval[string](p, `document.body.style.visibility = ""`)
 	for range steps {
 		step := browser.Eval[string](p, `key("ArrowLeft")`)
 		if wrong := browser.Eval[string](p, misfits); wrong != "" {
