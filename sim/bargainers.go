@@ -17,6 +17,7 @@ type bargainer struct {
 	alarm int           // the number of the action on the agenda that wakes it; 0: none; other actions do nothing
 	count int           // how many such actions there have been
 	lost  int           // the alarm that was set when its machine crashed
+	own   uint64        // the place of its last move in the record
 }
 
 // seatBargainers gives each capital that bargains its bargainer.
@@ -30,7 +31,8 @@ func (r *runner) seatBargainers() {
 }
 
 // consultBargainer schedules the next move of a bargainer, if its machine has applied new moves. It
-// plans nothing while its machine is down, or while one of its moves waits to be recorded.
+// plans nothing while its machine is down, or while one of its moves waits to be recorded. Nor does it
+// until its machine has applied its last move, which it would otherwise make again and again.
 func (r *runner) consultBargainer(c *capital) {
 	b := c.bargainer
 	if c.machine == nil && b.alarm != 0 {
@@ -41,7 +43,7 @@ func (r *runner) consultBargainer(c *capital) {
 		return
 	}
 	c.view(func(s *terms.State) {
-		if s.Sequence()+1 == b.heard {
+		if s.Sequence()+1 == b.heard || s.Sequence() < b.own {
 			return
 		}
 		b.heard = s.Sequence() + 1

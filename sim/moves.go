@@ -172,6 +172,9 @@ func (r *runner) finishMove(c *capital, p *pending, s tryResult) bool {
 	if s.receipt.Result.Sequence > 0 && c.program != nil {
 		c.program.ownMoves++
 	}
+	if p.played.Policy && c.bargainer != nil {
+		c.bargainer.own = max(c.bargainer.own, s.receipt.Result.Sequence)
+	}
 	return true
 }
 
