@@ -43,6 +43,7 @@ func TestSheetsAsAnalystsKeepThem(t *testing.T) {
 		{head + two + ",Total,,10,15\n" + head + "\n,Source: press\n", "choice: {un: UN, osce: OSCE}", "Row 4, “Total”", "Row 5, “Article”: it repeats", "Row 7, "},
 		{head + "Relief,Partial,x,5,\n,Total,,10,\n", "total: Total", "Row 3, “Total”: it was read as a value"},
 		{head + two + ",B. SETTLEMENT\nTruce,yes,x\n", "choice: {un: UN, osce: OSCE}", "Row 4, "},
+		{head + two + "Red line,,,Monitors: UN,\n", "REFUSED", "A4: Limits stand beside the values"},
 		// Quotation marks
 		{head + "Monitors,\"UN, \"armed\" police\",x,refuses,\n,\"Neutral\" states,,,\n", `"UN, \"armed\" police"`, `"\"Neutral\" states"`},
 		{"Article,Value,Draft,North,Notes\nA,yes,x,,\"never\nB,yes,x,refuses,\nC,yes,x,,again\"\n", "3 articles", "E2: its quotation mark"},

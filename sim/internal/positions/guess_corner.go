@@ -40,6 +40,9 @@ func (x *guesser) headedArticles() *Column {
 	if c != nil && x.isMostly(c, isNumeral) { // such as Item before Topic
 		c = cmp.Or(x.headedBut(c, articleHeads), c)
 	}
+	if c != nil && x.isLastRemark(c) {
+		c = x.headedBut(c, articleHeads)
+	}
 	if c == nil {
 		return nil
 	}
@@ -58,6 +61,12 @@ func (x *guesser) headedArticles() *Column {
 		x.rival = names
 	}
 	return c
+}
+
+// isLastRemark reports whether a column such as "Open questions" ends a table whose rows have their names before it.
+func (x *guesser) isLastRemark(c *Column) bool {
+	before := x.between(-1, c.at)
+	return isQualified(key(c.Heading)) && len(x.after(c)) == 0 && len(before) > 2 && x.hasNames(before[0]) && !x.repeats(c)
 }
 
 func isArticleHead(head string) bool { return headed([]string{head}, articleHeads) >= 0 }

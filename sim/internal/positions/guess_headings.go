@@ -3,6 +3,7 @@ package positions
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/parley-sim/parley/sim/internal/grid"
 	"github.com/parley-sim/parley/sim/internal/sheet"
@@ -120,7 +121,7 @@ func (x *guesser) isRowBelow(header, i int) bool {
 	}
 	namesParties := func(row int) bool { return x.look(x.g.Texts(row)[1:]) == likeParties }
 	switch {
-	case hasAspects(below), isIssueHead(below[0]):
+	case hasAspects(below), isIssueHead(below[0]), slices.ContainsFunc(below[:2], x.headsIssues):
 		return false
 	case namesParties(header) != namesParties(i):
 		return namesParties(header)
@@ -128,6 +129,12 @@ func (x *guesser) isRowBelow(header, i int) bool {
 		return true
 	}
 	return !slices.ContainsFunc(below[:2], isPlain)
+}
+
+// headsIssues reports whether a key is a heading such as "Key issue", and no title such as "Refugee issue".
+func (x *guesser) headsIssues(word string) bool {
+	_, rest, _ := strings.Cut(word, " ")
+	return isIssueHead(rest) && x.look([]string{word}) == likeNeither
 }
 
 // headingRowOfTwo is for a table of two columns. Whatever its corner says, the headings are no position.
@@ -218,5 +225,6 @@ func (x *guesser) hasSecondHeader() bool {
 			hasGroups = hasGroups || above[j] == "" || repeatsIn(above, above[j])
 		}
 	}
-	return aspects || filledIn(each(names, key)) > 1 && (hasGroups || x.look(names) == likeParties)
+	canBeTitle := rank(above) < named && x.look(x.g.Texts(x.header)[1:]) != likeParties
+	return aspects || filledIn(each(names, key)) > 1 && (hasGroups || canBeTitle || x.look(names) == likeParties)
 }

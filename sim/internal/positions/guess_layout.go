@@ -92,11 +92,12 @@ const twoLayouts = "Two layouts fit, and no heading says which. Write Issue or P
 
 // layoutByNames is for a sheet whose headings do not say what its rows are.
 func (x *guesser) layoutByNames(lead *Column, beside []*Column) Layout {
-	down, across, rows := x.look(x.texts(lead)), x.look(headingsOf(beside)), len(x.words)-x.body
+	down, across := leadOfParties(x.texts(lead), x.Into), leadOfParties(headingsOf(beside), x.Into)
+	rows := len(x.words) - x.body
 	taken, other := rowsAreIssues(beside[0]), rowsAreParties(lead)
 	switch {
-	case across > down:
-	case down > across && rows <= maxParties:
+	case across-down >= clearLead:
+	case down-across >= clearLead && rows <= maxParties:
 		taken, other = other, taken
 	case rows > maxArticles:
 		x.mistake(x.header, lead.at, "No layout fits: no heading says Article, Issue or Party, and the sheet has more than %d rows. Is it a table of positions?", maxArticles)

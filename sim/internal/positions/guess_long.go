@@ -50,7 +50,7 @@ func (x *guesser) unnamed(l longColumns) []*Column {
 		head := key(c.Heading)
 		isAside := notesHead().MatchString(head) || doubtHead().MatchString(head) && !pointsHead().MatchString(head)
 		isNamed := x.wanted[c] != "" || x.hasLimits(c) || slices.Contains([]*Column{l.party, l.issue, l.value, l.position}, c)
-		return isAside || isNamed
+		return isAside || isNamed || l.position != nil && x.isLastRemark(c)
 	})
 }
 

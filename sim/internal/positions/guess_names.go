@@ -32,8 +32,22 @@ const (
 
 func (x *guesser) look(names []string) look { return lookOf(names, x.Into) }
 
-// lookOf returns the look of which some names have a quarter more than of the other. into can be nil.
+// clearLead is the share of names by which one look must lead.
+const clearLead = 0.25
+
+// lookOf returns the look that leads among some names. into can be nil.
 func lookOf(names []string, into *Sheet) look {
+	switch lead := leadOfParties(names, into); {
+	case lead >= clearLead:
+		return likeParties
+	case lead <= -clearLead:
+		return likeIssues
+	}
+	return likeNeither
+}
+
+// leadOfParties returns the share of names that look like parties, less the share that look like issues.
+func leadOfParties(names []string, into *Sheet) float64 {
 	const sample, longName = 200, 6 // names, and words
 	names = names[:min(len(names), sample)]
 	known, count := map[string]look{}, map[look]int{}
@@ -58,10 +72,5 @@ func lookOf(names []string, into *Sheet) look {
 			count[likeParties]++
 		}
 	}
-	for _, l := range []look{likeParties, likeIssues} {
-		if lead := count[l] - count[-l]; lead > 0 && 4*lead >= len(names) {
-			return l
-		}
-	}
-	return likeNeither
+	return float64(count[likeParties]-count[likeIssues]) / float64(max(1, len(names)))
 }

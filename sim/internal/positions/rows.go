@@ -164,7 +164,7 @@ func (x *rowReader) begin(a *Article, row int) {
 	switch {
 	case x.a == nil:
 	case len(x.a.Rows) == 0:
-		if !x.isStruck(x.titleRow, x.value) {
+		if !x.isStruck(x.titleRow, x.value) && x.marks(x.titleRow) == nil { // with marks, the row has had its mistake
 			x.noteRow(x.titleRow, "it has no values, so it is not read."+x.shortHint(x.titleRow))
 		}
 	case x.byTitle[key(x.a.Title)] != nil && x.inWords:
@@ -209,6 +209,8 @@ func (x *rowReader) readRow(i int) {
 		x.mistake(i, x.title, "This row belongs to no article. Write the title of its article here.")
 	case x.inWords:
 		x.a.Rows = []Row{{at: i}} // the columns give the values
+	case label == "" && !bare && isAboutLimits(title):
+		x.mistake(i, x.title, "Limits stand beside the values, and have no row of their own. Write refuses, needs or accepts beside each value that this row is about, and delete it.")
 	case label == "" && !bare:
 		x.mistake(i, x.value, "This row has no value. Write the value that its other cells are about.%s", x.shortHint(i))
 	case label == "" && i != x.titleRow:

@@ -78,6 +78,16 @@ func TestHeadingsWin(t *testing.T) {
 		{",North,South\nForeign policy,Neutral,Allied\nTerm,Short,Long\n", northSouth, ": 2 articles"},
 		{"Talks,May,Secret\nParty,Zone,Aid\nNorth,Wide,Now\nSouth,Narrow,Later\n", northSouth},
 		{"Issue,North,South,Options\nZone,Wide,Narrow,Half\n", northSouth, "half: Half", "1 further value"},
+		{"Topic,Wer,Position,Open questions\nEld,Aldria,✗,Who pays\nFen,Aldria,✓,When\nEld,EU,✓,Where\nFen,EU,✗,Why\n", "members: [aldria, eu]", "title: Eld"},
+		{"Punkt,Lösung,Entwurf,Aldria,Borvia,Open questions\nEld,Wide,x,20,10,Who pays\nEld,Narrow,,5,0,When\n", "members: [aldria, borvia]", "title: Eld"},
+		// A title can be as wide as the table.
+		{"Talks,May,Secret\nKey issue,Aldria,Borvia\nEld,Ours,Theirs\n", "members: [aldria, borvia]", "title: Talks\n"},
+		{"Talks,May,Secret\nWer,Key issue,Answer\nCDU,Eld,yes\nCDU,Fen,yes\nSPD,Eld,no\nSPD,Fen,yes\n", "members: [cdu, spd]", "title: Talks\n"},
+		{"Dispute,Aldria,Borvia\nRefugee issue,Return,Pay\nBorder,Open,Shut\n", "members: [aldria, borvia]", ": 2 articles"},
+		{"Talks,May,Secret\n,Eld,Fen\nNorth,Ours,Ours\nSouth,Theirs,Half\n", northSouth, "title: Eld"},
+		{"Dispute,North,South\n,Five km,Three km\nAid,Now,Later\n", "REFUSED", "A2: This row belongs to no article"},
+		// One heading that looks like an issue weighs less than a column of them.
+		{"Dispute,Aldria,Borvia,Cestra,Status\nCeasefire,Now,Never,Soon,open\nBorder,Open,Shut,Half,agreed\n", "members: [aldria, borvia, cestra]"},
 		// Names that speak against the corner give a note, and no more.
 		{"Issue,Trade ministry,Border guards\nKosovo,Ours,Theirs\n", "members: [trade-ministry, border-guards]", "s.csv --layout parties"},
 		{"Issue,North,South\nZone,Wide,Narrow\n", northSouth, "!--layout"},
