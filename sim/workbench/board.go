@@ -111,13 +111,17 @@ func showBoard(ctx context.Context, q *question) (*board, error) {
 	if q.lesson == nil && hasOnlyPositions(q.s, shown) {
 		b.showPositions(q.s, talks)
 	}
+	b.hideVerdictOnStartingText(talks)
 	if err := seen.finish(ctx, b, shown); err != nil {
 		return nil, err
 	}
 	if b.Problems = problemsOf(q.s.Warnings, true); q.Places {
 		o := &Outcome{Problems: b.Problems, Folds: []Fold{}}
 		o.addNotes(q.s, q.file())
-		b.Problems, b.Folds, b.Cause = o.Problems, o.Folds, shown.cause(plan, q.file())
+		b.Problems, b.Folds = o.Problems, o.Folds
+		if !talks.IsUnwritten(plan) {
+			b.Cause = shown.cause(plan, q.file())
+		}
 	}
 	return b, ctx.Err()
 }

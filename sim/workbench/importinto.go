@@ -77,7 +77,29 @@ func (m *merger) merge() (*scenarios.Scenario, error) {
 	if m.setUnread(m.s.Unread, m.now.UnreadAfter(m.s.Unread)); m.err == nil && checkSize(m.text) != nil {
 		return nil, checkSize(m.text)
 	}
-	return m.pinDrafts()
+	after, err := m.pinDrafts()
+	if err != nil {
+		return nil, err
+	}
+	return m.keepStartingText(after)
+}
+
+// keepStartingText makes a text that nobody wrote anew for new articles and values, unless the sheet has
+// changed it. Else it would pass for somebody's draft.
+func (m *merger) keepStartingText(after *scenarios.Scenario) (*scenarios.Scenario, error) {
+	for _, old := range m.s.Plans {
+		now := after.Plan(old.ID)
+		untouched := now.Working && now.Draft.Title == old.Draft.Title && feasible.SameText(now.Draft.Terms, old.Draft.Terms)
+		if !untouched || !positions.IsStartingText(m.s, &old) || positions.IsStartingText(after, now) {
+			continue
+		}
+		for _, x := range positions.StartingText(after) {
+			m.later(x[1], "plans", old.ID, "terms", x[0])
+		}
+		m.flush()
+		return m.parse()
+	}
+	return after, nil
 }
 
 // later sets a value at the next flush. For "", it removes the key.

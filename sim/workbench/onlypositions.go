@@ -42,3 +42,21 @@ func (b *board) showPositions(s *scenarios.Scenario, talks *briefing.Talks) {
 		}
 	}
 }
+
+// hideVerdictOnStartingText takes from a board what the parties make of a text that nobody wrote.
+func (b *board) hideVerdictOnStartingText(talks *briefing.Talks) {
+	for i, t := range b.Tabs {
+		if talks.IsUnwritten(t.Plan) {
+			b.Tabs[i].Badge, b.Tabs[i].Symbol, b.Tabs[i].Note = "TO START FROM", None, ""
+		}
+	}
+	if !talks.IsUnwritten(b.Plan) {
+		return
+	}
+	last := b.Frames[len(b.Frames)-1]
+	f := frame{Time: last.Time, At: last.At, Symbol: None, Headline: "This is only a text to start from.", Heads: []Party{}}
+	for _, p := range last.Heads {
+		f.Heads = append(f.Heads, Party{ID: p.ID, Name: p.Name, Symbol: None})
+	}
+	b.Frames = []frame{f}
+}

@@ -26,7 +26,7 @@ type Prospect struct {
 	Concessions int      `json:"concessions,omitempty"`
 	Supposes    []string `json:"supposes,omitempty"`
 
-	Nearest Text `json:"nearest,omitempty"` // if CanPass: such a text with the fewest changes; none is made of positions in words, or of an objection to a number
+	Nearest Text `json:"nearest,omitempty"` // if CanPass: such a text with the fewest changes; none is made of positions in words, of a text that nobody wrote, or of an objection to a number
 }
 
 // Way is a set of limits, with none to spare, whose dropping lets a text pass.

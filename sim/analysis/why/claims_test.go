@@ -204,3 +204,20 @@ func TestProbeOfBargainers(t *testing.T) {
 		t.Errorf("the answer contradicts its facts:\n%s", &b)
 	}
 }
+
+// TestStartingText checks that the answer is the same whether or not a text that nobody wrote is adopted.
+func TestStartingText(t *testing.T) {
+	for _, refused := range []string{"drones", "patrols"} {
+		text := `scenario: made-up
+capitals: {a: {policy: consent}, b: {policy: {red_lines: [{watch: ` + refused + `}]}}, c: {role: mediator}}
+terms: {watch: {choice: [patrols, drones]}}
+procedures: {p: {stages: [{members: [a, b], rule: unanimous, window: 2d}]}}
+plans: {draft: {title: Draft, working: true, terms: {watch: drones}}}
+script: [{at: 0h, propose: draft, by: c}]
+`
+		got := printed(t, text, explain(t, testPlayer{t, sim.Direct}, text, why.Options{Singles: true}))
+		if !strings.Contains(got, "A deal exists within these limits.") || !strings.Contains(got, "“Draft” is only a text to start from") {
+			t.Errorf("b refuses %s:\n%s", refused, got)
+		}
+	}
+}

@@ -7,6 +7,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/briefing"
 	"github.com/parley-sim/parley/sim/internal/feasible"
+	"github.com/parley-sim/parley/sim/internal/positions"
 )
 
 // text returns the text from which changes of values start: the last version of the plan or, if
@@ -19,9 +20,11 @@ func (f *changeFinder) text() []terms.Setting {
 }
 
 // findProspect says whether some text of the plan can pass. It leaves the prospect nil if the plan
-// was adopted.
+// was adopted, unless nobody wrote it.
 func (x *changeSearch) findProspect() error {
-	if phaseOf(x.view) != notAdopted {
+	plan := x.scenario.Plan(x.view.ID)
+	unwritten := plan != nil && positions.IsStartingText(x.scenario, plan)
+	if phaseOf(x.view) != notAdopted && !unwritten {
 		return nil
 	}
 	talks, err := briefing.Play(x.ctx, x.scenario)
@@ -30,7 +33,7 @@ func (x *changeSearch) findProspect() error {
 	}
 	x.prospect = talks.Prospect(x.view.ID, x.text())
 	x.nearest = slices.DeleteFunc([]*feasible.Deal{x.prospect.Nearest, x.prospect.ForAll}, func(d *feasible.Deal) bool { return !talks.MayShow(d) })
-	if x.prospect.Limits > 0 {
+	if x.prospect.Limits > 0 || unwritten {
 		x.lead = talks.Summary(x.view.ID).Lines
 	}
 	return nil

@@ -25,10 +25,10 @@ func (t *Talks) texts(f *family) (all []doc.Block) {
 			all = append(all, doc.Say(doc.Above, p.title), doc.Say(doc.Headline, "The text"+only(!t.isSigned(p), " that would be adopted")), table)
 		}
 	}
-	if t.settled(f) == nil && !t.inWords(f) { // positions in words are no text, and stand side by side
+	if t.settled(f) == nil && f.hasDraft() && !t.inWords(f) { // positions in words are no text, and stand side by side
 		all = t.brackets(f)
 	}
-	for _, p := range f.papers {
+	for _, p := range f.written() {
 		if !slices.Contains(f.drafts(), p) {
 			all = append(all, t.beside(f, p)...)
 		}
@@ -42,7 +42,7 @@ func (t *Talks) beside(f *family, p *paper) []doc.Block {
 	if from == nil {
 		from, kind, note = f.drafts()[0], "Working text", "a working text, which nobody has tabled"
 	}
-	if p.from == nil && len(f.drafts()) > 1 {
+	if from.unwritten || p.from == nil && len(f.drafts()) > 1 {
 		return []doc.Block{heading(p.title, note), t.whole(f, p)}
 	}
 	table := &doc.Table{Head: []string{"Article", "In " + t.named(from), kind}, Widths: []int{30, 35, 35}}

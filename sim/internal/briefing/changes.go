@@ -81,6 +81,27 @@ func (q *question) notKnown() {
 	}
 }
 
+// withoutDraft answers if there is no draft to count changes from. It picks no text.
+func (q *question) withoutDraft(p *feasible.Prospect) {
+	q.headline(dealExists, text.Good, "A deal exists within these limits.")
+	d := p.AnyDeal()
+	if d == nil || d.Tied == nil {
+		q.suppose(q.supposed, nil)
+		return
+	}
+	table := Table{Title: "The values that a deal can have", Head: []string{"Article", "Values"}, widths: []int{35, 65}}
+	for _, c := range d.Tied {
+		a, values := q.article(c.Term), q.to(c)
+		table.Rows = append(table.Rows, Row{Term: a.ID, Number: a.Number, Title: a.Heading, Cells: []Cell{{Text: values}}, line: Line{Text: a.Name() + ": " + values, Terms: []string{a.ID}}})
+		if len(c.Either) > 1 {
+			table.Note = "a combination of them can still fail"
+		}
+	}
+	table.Rows[0].intro = table.Title + only(table.Note != "", " ("+table.Note+")") + ":"
+	q.Tables = append(q.Tables, table)
+	q.restsOnParties(d, q.supposed)
+}
+
 // eachPaper answers with the same row for each paper, so that none is the base of the deal.
 func (q *question) eachPaper() {
 	if !slices.ContainsFunc(q.drafts, func(p *paper) bool { return q.dealFrom(p) != nil }) {

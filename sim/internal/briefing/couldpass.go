@@ -40,7 +40,7 @@ func (t *Talks) couldPass(f *family) Answer {
 func (t *Talks) about(p *paper) (*question, *feasible.Prospect) {
 	f := t.familyOf(p)
 	q := &question{Talks: t, family: f, drafts: f.drafts()}
-	if t.isOpen(f) && (!p.isTried() || t.inWords(f) || !t.draft(p).Adopted && t.outlook(f).Ways != nil) {
+	if t.isOpen(f) && (!p.isTried() || p.unwritten || t.inWords(f) || !t.draft(p).Adopted && t.outlook(f).Ways != nil) {
 		return q, t.prospectOf(f)
 	}
 	q.drafts = []*paper{p}
@@ -61,9 +61,8 @@ func (q *question) answer(found *feasible.Prospect) {
 		q.differ(count(q.matrixOf(q.family).Articles, q.matrixOf(q.family).Differs))
 	case !p.CanPass:
 		q.noDeal(p)
-	case len(first.text) == 0 && first.view == nil: // there is no draft to count changes from
-		q.headline(passes, text.Good, "Yes: a text can pass.")
-		q.suppose(q.supposed, nil)
+	case first.unwritten, len(first.text) == 0 && first.view == nil:
+		q.withoutDraft(p)
 	case !several && p.AsIs != nil:
 		q.passes(p.AsIs[0])
 	case several || q.isPosition(first):
@@ -137,8 +136,11 @@ func (q *question) passes(d *feasible.Deal) {
 // restsOnParties says who would refuse a deal, whom to ask, and what it leaves out.
 func (q *question) restsOnParties(d *feasible.Deal, supposed []string) {
 	q.say(only(d.Refusing != nil, "It is outside the limits of "+q.outvoted(d)+", whose consent it does not need."))
-	g := d.Grounds()
-	q.say(only(g.Ask != nil, "Ask "+q.parties(g.Ask)+": this text is not known to suit "+standing.Plural(len(g.Ask), "it.", "them.")))
+	g, notKnown := d.Grounds(), ": this text is not known to suit "
+	if q.drafts[0].unwritten {
+		notKnown = ": no such text is known to suit "
+	}
+	q.say(only(g.Ask != nil, "Ask "+q.parties(g.Ask)+notKnown+standing.Plural(len(g.Ask), "it.", "them.")))
 	against := each(filter(q.alphabetical(g.Ask), func(id string) bool { return g.Otherwise[id] != nil }), func(id string) string {
 		return q.amid(id) + " on " + counted(len(g.Otherwise[id]), "article")
 	})

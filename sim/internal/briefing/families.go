@@ -81,16 +81,27 @@ func (t *Talks) familyOf(p *paper) *family {
 }
 
 // drafts returns the papers that the answer is about: those of parties and mediators or, without
-// any, the working texts.
+// any, the working texts. One that nobody wrote is the last resort.
 func (f *family) drafts() []*paper {
 	if f.tabled == nil {
 		f.tabled = filter(f.papers, func(p *paper) bool { return !p.isTried() })
 	}
 	if f.tabled == nil {
-		f.tabled = filter(f.papers, func(p *paper) bool { return p.from == nil })
+		f.tabled = filter(f.written(), func(p *paper) bool { return p.from == nil })
+	}
+	if f.tabled == nil {
+		f.tabled = f.papers[:1]
 	}
 	return f.tabled
 }
+
+// written returns the papers that a briefing shows.
+func (f *family) written() []*paper {
+	return filter(f.papers, func(p *paper) bool { return !p.unwritten })
+}
+
+// hasDraft reports whether somebody wrote a text from which the search starts.
+func (f *family) hasDraft() bool { return !f.drafts()[0].unwritten }
 
 // starts returns the drafts of which a deal can be made. One on a few of the articles is none.
 func (f *family) starts() []*paper {
@@ -127,7 +138,7 @@ func (t *Talks) wouldBeAdopted(p *paper) bool {
 	}
 	d := t.draft(p)
 	deal := t.search().Adopted(d)
-	return d.Adopted && deal != nil && deal.Grounds().Firm
+	return d.Adopted && !p.unwritten && deal != nil && deal.Grounds().Firm
 }
 
 // hasLimits reports whether a party has limits or points for a family's articles, or has objected.

@@ -42,7 +42,7 @@ func (q *question) noDeal(p *feasible.Prospect) {
 // whatItTakes counts the concessions of the smallest way. They are never weighed.
 func (q *question) whatItTakes(p *feasible.Prospect) string {
 	var out []string
-	if p.LeftOut != nil {
+	if p.LeftOut != nil && !q.drafts[0].unwritten {
 		out = each(filter(p.LeftOut.Changes, func(c feasible.Change) bool { return c.To == nil }), func(c feasible.Change) string { return c.Term })
 	}
 	leftOut := only(out != nil, "A text that leaves out "+q.articles(out...)+" could pass"+only(p.LeftOut != nil && len(p.LeftOut.Changes) > len(out), ", with other changes")+".")

@@ -59,7 +59,10 @@ func (t *Talks) afterAnswer(f *family, level doc.Kind) (all []section) {
 	if questions := t.questions(f); len(questions.Groups) > 0 {
 		all = append(all, section{[]doc.Block{titled(level, title, t.questionsNote(f)), questions}, true})
 	}
-	return append(all, section{[]doc.Block{titled(level, "The papers", ""), t.papersTable(f.papers)}, true})
+	if papers := f.written(); papers != nil {
+		all = append(all, section{[]doc.Block{titled(level, "The papers", ""), t.papersTable(papers)}, true})
+	}
+	return all
 }
 
 // layOut keeps on page 1 the sections that cannot move, and the others until one does not fit. No

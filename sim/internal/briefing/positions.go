@@ -93,6 +93,9 @@ func (t *Talks) positions(f *family) []doc.Block {
 			table.Groups = append(table.Groups, doc.Group{Number: a.Number, Title: doc.In(doc.Plain, a.Heading), Rows: rows})
 		}
 	}
+	if !f.hasDraft() {
+		table = table.Without(2)
+	}
 	note := only(len(m.Parties) <= mostColumns, "an empty cell is unknown")
 	return []doc.Block{heading(only(len(t.families()) > 1, titles(f.drafts())+": ")+"The assumed positions", note), table}
 }

@@ -35,7 +35,7 @@ func (t *Talks) questions(f *family) *doc.Table {
 		starred := false
 		for _, c := range t.worthAsking(f, a) {
 			v, in := c.Low, draftsWith(f, a, c)
-			row := []doc.Text{doc.Wording(doc.Plain, a.Describe(t.w, c)).And(doc.Muted, only(len(in) == 0 && !t.wasInDraft(t.papers, a, c), " (in no draft)"))}
+			row := []doc.Text{doc.Wording(doc.Plain, a.Describe(t.w, c)).And(doc.Muted, only(f.hasDraft() && len(in) == 0 && !t.wasInDraft(t.papers, a, c), " (in no draft)"))}
 			var suits, ask []string
 			for _, id := range m.Parties {
 				why, whole := t.whySuits(id, a, c)
@@ -108,7 +108,7 @@ func (t *Talks) clashing(f *family) map[string]bool {
 func (t *Talks) worthAsking(f *family, a *matrix.Article) (all []feasible.Choice) {
 	papers := t.settled(f)
 	if len(papers) == 0 {
-		if t.mustChange(f)[a.ID] != nil || t.matrixOf(f).PartiesDiffer(a) {
+		if !f.hasDraft() || t.mustChange(f)[a.ID] != nil || t.matrixOf(f).PartiesDiffer(a) {
 			return t.outlook(f).Open(a.ID)
 		}
 		papers = f.drafts()
@@ -127,7 +127,7 @@ func (t *Talks) worthAsking(f *family, a *matrix.Article) (all []feasible.Choice
 func draftsWith(f *family, a *matrix.Article, c feasible.Choice) []*paper {
 	return filter(f.drafts(), func(p *paper) bool {
 		v := feasible.ValueIn(p.text, a.ID)
-		return v != nil && c.Has(*v)
+		return v != nil && c.Has(*v) && !p.unwritten
 	})
 }
 

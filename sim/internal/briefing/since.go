@@ -106,7 +106,10 @@ func (t *Talks) whatMoved(c *comparison) []doc.Block {
 func (c *comparison) papers() {
 	for _, p := range filter(c.now.papers, func(p *paper) bool { return p.from == nil }) {
 		about, name := Change{Kind: OfPapers, Plan: p.plan.ID}, c.now.named(p)
-		if c.old.s.Plan(p.plan.ID) == nil {
+		if p.unwritten {
+			continue
+		}
+		if c.old.s.Plan(p.plan.ID) == nil || c.old.tabled(p.plan.ID).unwritten {
 			c.add(about, name+" is a new "+p.noun()+only(p.by != "", ", tabled by "+c.now.amid(filled(p.by)...))+".")
 			continue
 		}
@@ -134,7 +137,7 @@ func (c *comparison) papers() {
 		}
 	}
 	for _, p := range c.old.papers {
-		if p.from == nil && c.now.s.Plan(p.plan.ID) == nil {
+		if p.from == nil && !p.unwritten && c.now.s.Plan(p.plan.ID) == nil {
 			c.add(Change{Kind: OfPapers, Plan: p.plan.ID}, c.old.named(p)+" is gone.")
 		}
 	}

@@ -64,6 +64,7 @@ func (t *Talks) Summary(plan string) Summary {
 		return q.summary(found)
 	}
 	q.answer(found)
+	q.say(only(p.unwritten, t.named(p)+" is only a text to start from, so a vote on it says nothing of a deal."))
 	signed := filter(q.family.papers, t.isSignedAndNotOver)
 	if signed == nil {
 		return q.summary(found)
@@ -86,9 +87,9 @@ func (t *Talks) Prospect(plan string, other []terms.Setting) *feasible.Prospect 
 }
 
 // MayShow reports whether a deal that can be nil may be shown. None is that comes from positions in
-// words, or that only steps around an objection to a number.
+// words or from a text that nobody wrote, or that only steps around an objection to a number.
 func (t *Talks) MayShow(d *feasible.Deal) bool {
-	return d != nil && !evades(d.AllChanges()) && !t.inWords(t.familyOf(t.tabled(d.Plan)))
+	return d != nil && !evades(d.AllChanges()) && !t.tabled(d.Plan).unwritten && !t.inWords(t.familyOf(t.tabled(d.Plan)))
 }
 
 // IndexInFile returns the place of a limit of a prospect in its party's list.
@@ -141,7 +142,7 @@ func (q *question) forAll(p *feasible.Prospect) string {
 	switch {
 	case p.Nearest.Refusing == nil:
 		return ""
-	case p.AllAccept && (len(q.drafts) > 1 || p.ForAll.Tied != nil || evades(p.ForAll.Changes)):
+	case p.AllAccept && (len(q.drafts) > 1 || q.drafts[0].unwritten || p.ForAll.Tied != nil || evades(p.ForAll.Changes)):
 		return "There is a text that no party with a vote refuses."
 	case p.AllAccept:
 		changes := each(p.ForAll.Changes, func(c feasible.Change) string { return text.Quoted(q.article(c.Term).Name() + ": " + q.to(c)) })

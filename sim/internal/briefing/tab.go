@@ -50,6 +50,11 @@ func (t *Talks) leadsWithVote(p *paper, found *feasible.Prospect) bool {
 	return found.Unblocked != nil || found.AsIs != nil || found.Limits == 0
 }
 
+// IsUnwritten reports whether a plan is still the text that an import made for a sheet without a draft.
+func (t *Talks) IsUnwritten(plan string) bool {
+	return t.s.Plan(plan) != nil && t.current(plan).unwritten
+}
+
 // IsUnfounded reports whether a run adopts a plan only because too little is recorded against it.
 func (t *Talks) IsUnfounded(plan string) bool {
 	p := t.current(plan)

@@ -8,6 +8,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/feasible"
+	"github.com/parley-sim/parley/sim/internal/positions"
 	"github.com/parley-sim/parley/sim/internal/standing"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
@@ -49,6 +50,7 @@ type paper struct {
 	superseded   bool   // policies have amended it
 	from         *paper // it is the simulated text that they made of this paper
 	amendedLater bool   // a said move amended it after policies had ended the vote
+	unwritten    bool   // an import made it for a sheet without a draft; nothing is judged or counted from it
 
 	standings []standing.Standing // see Talks.standings
 	prospect  *feasible.Prospect  // see Talks.prospectFrom
@@ -123,6 +125,8 @@ func (t *Talks) papersOf(plan *scenarios.Plan) []*paper {
 			}
 		}
 	}
+	last := t.said.Last(plan.ID)
+	p.unwritten = positions.IsStartingText(t.book.File, plan) && (last == nil || feasible.SameText(last.Text, p.text))
 	v, proposed := t.book.State.Plan(plan.ID)
 	if tabled := t.book.Paper(plan.ID); tabled != nil {
 		p.text, p.superseded, p.standings = tabled.Text, true, t.book.Alphabetical(tabled.Standings)
@@ -131,7 +135,7 @@ func (t *Talks) papersOf(plan *scenarios.Plan) []*paper {
 	if proposed {
 		p.text, p.view = v.Terms, &v
 	}
-	if last := t.said.Last(plan.ID); last != nil && last.Number > v.Version && v.Agreement == nil {
+	if last != nil && last.Number > v.Version && v.Agreement == nil {
 		p.text, p.amendedLater = last.Text, true
 	}
 	return []*paper{p}
@@ -185,7 +189,7 @@ func (t *Talks) tabled(plan string) *paper {
 func (t *Talks) draft(p *paper) feasible.Draft {
 	objected := slices.ContainsFunc(t.s.Parties, func(x scenarios.Party) bool { return t.said.Against(x.Capital, p.text) != nil })
 	return feasible.Draft{Plan: p.plan.ID, Procedure: p.plan.Draft.Procedure, Text: p.text, Working: p.isTried(), Signed: t.isSigned(p),
-		Adopted: p.agreement() != nil && (!objected || t.isSigned(p))}
+		Unwritten: p.unwritten, Adopted: p.agreement() != nil && (!objected || t.isSigned(p))}
 }
 
 // search returns the finder for all papers.

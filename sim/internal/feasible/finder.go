@@ -16,6 +16,8 @@ type Draft struct {
 	Signed  bool   // the said moves alone adopt it
 	Working bool   // it is no tabled paper
 	Adopted bool   // a run has adopted this text, so it can pass, whatever the limits say
+
+	Unwritten bool // nobody wrote it, so no text is nearer to it than another
 }
 
 // DraftsOf returns the plans as the file has them, before any amendment.

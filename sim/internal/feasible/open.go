@@ -36,6 +36,22 @@ func (p *Prospect) Open(term string) []Choice {
 	return p.choices(x, open)
 }
 
+// AnyDeal returns the deals for one draft that nobody wrote, as if all were as near: each article with
+// its open values. It is nil if an article has none, since somebody is outvoted on each.
+func (p *Prospect) AnyDeal() *Deal {
+	d := *p.Nearest
+	d.Refusing, d.Tied = nil, nil
+	for _, x := range d.draft() {
+		open := p.Open(x.Term)
+		if open == nil {
+			return nil
+		}
+		d.Tied = append(d.Tied, Change{Term: x.Term, Either: open})
+	}
+	slices.SortFunc(d.Tied, func(a, b Change) int { return p.place[a.Term] - p.place[b.Term] })
+	return &d
+}
+
 // canHave reports whether a text with an option was found to pass.
 func (sp *space) canHave(v, option int) bool {
 	if sp.passing == nil || sp.passing.passesWith(v, option) || sp.roomy().passesWith(v, option) {

@@ -117,7 +117,11 @@ func (r *wayBuilder) opens(p *part, w *builtWay, vars []int) []Change {
 	e := &effort{}
 	for i := range r.drafts {
 		e.left = max(e.left, searchSteps/200)
-		s := r.newSearch(r.vote, r.starts[i], 1, false, e)
+		change := int64(1)
+		if r.drafts[i].Unwritten {
+			change = 0
+		}
+		s := r.newSearch(r.vote, r.starts[i], change, false, e)
 		s.price, s.least = w.found.price, w.found.least
 		for v, o := range w.found.text {
 			if !slices.Contains(p.vars, v) {
@@ -184,7 +188,7 @@ func (r *wayBuilder) withTied(p *part, f *found, vars []int) []int {
 	for _, v := range p.vars {
 		// Points come from the whole text, and among several papers none is the base of a row.
 		hasPoints := slices.ContainsFunc(r.vars[v].clauses, func(k int) bool { return r.clauses[k].Kind == WalkAway })
-		if isNew(v) && (f.text[v] != f.start[v] || hasPoints && len(r.Knowledge.drafts) > 1) {
+		if isNew(v) && (f.text[v] != f.start[v] || f.draft.Unwritten || hasPoints && len(r.Knowledge.drafts) > 1) {
 			all = append(all, v)
 		}
 	}

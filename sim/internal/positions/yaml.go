@@ -75,21 +75,6 @@ func (s *Sheet) Scenario(name string) (file string, defaults []string) {
 	return b.String(), defaults
 }
 
-// firstDraft makes a text for a sheet without one. It does not depend on the order of the rows.
-func (s *Sheet) firstDraft(ids IDs) *Draft {
-	d := &Draft{ID: ids.New("draft", ""), Title: "Draft", Working: true, Choices: map[*Article]Choice{}}
-	for _, a := range s.Articles {
-		row := 0
-		for i := 1; i < len(a.Rows) && !a.isRange(); i++ {
-			if a.Rows[i].Value == "true" && a.Kind == terms.KindFlag || a.Kind != terms.KindFlag && key(a.Rows[i].Label) < key(a.Rows[row].Label) {
-				row = i
-			}
-		}
-		d.Choices[a] = Choice{row, a.Min}
-	}
-	return d
-}
-
 func (s *Sheet) writeParty(line func(string, ...any), p *Party) {
 	var scores []string
 	for _, a := range s.Articles {
