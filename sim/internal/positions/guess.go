@@ -24,6 +24,17 @@ type guesser struct {
 
 // guess returns the shape of a table. After a mistake, the shape has what was found until then.
 func guess(t table, o Options) (shape, Mistakes) {
+	s, mistakes := guessWith(t, o)
+	if s.layout != "" || o.Layout != "" || o.Roles == nil {
+		return s, mistakes
+	}
+	// A column that she has set aside may have told the layout, which her choice must not take away.
+	unchosen, _ := guessWith(t, Options{Into: o.Into})
+	o.Layout = unchosen.layout
+	return guessWith(t, o)
+}
+
+func guessWith(t table, o Options) (shape, Mistakes) {
 	t.notes = nil
 	x := &guesser{table: t, Options: o, wanted: map[*Column]Role{}, unmatched: o.Roles}
 	var names []*Column

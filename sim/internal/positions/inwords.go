@@ -276,9 +276,10 @@ func (p *Party) summaryInWords() string {
 	for a, cells := range p.Cells {
 		if len(a.Rows) > 0 && a.isRange() && slices.ContainsFunc(cells, Cell.IsLimit) {
 			bounds++
-		} else {
-			rest.Cells[a] = cells
+			accepted := a.runs(cells, func(c Cell) bool { return c.Accepts })
+			cells = slices.Repeat([]Cell{{Accepts: true}}, len(accepted))
 		}
+		rest.Cells[a] = cells
 	}
 	return rest.summary(bounds)
 }

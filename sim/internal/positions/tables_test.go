@@ -141,6 +141,9 @@ func TestChosenRolesWin(t *testing.T) {
 	want(t, positions.Options{Roles: []string{"B=draft"}}, []string{sheet, "members: [south, isle]"})
 	want(t, positions.Options{Roles: []string{"D=notes"}}, []string{sheet, "members: [north, south, isle]", "!red_lines", "!unread"})
 	want(t, positions.Options{Roles: []string{"South=notes"}}, []string{sheet, "members: [north, isle]", "!60"})
+	// The layout stays when the column that told it is set aside.
+	want(t, positions.Options{Roles: []string{"B=notes"}}, []string{",North,Borvia,Cestra\nEld,Ours,Theirs,Half\n", "members: [borvia, cestra]"})
+	want(t, positions.Options{Roles: []string{"D=notes"}}, []string{"Issue,Amount,Aldria,Borvia\nEld,100,5,10\n,200,10,5\n", "members: [aldria]", "value-100: 5"})
 }
 
 func TestBoundsInWords(t *testing.T) {
@@ -155,7 +158,7 @@ func TestBoundsInWords(t *testing.T) {
 		{two + "Cold,at least –٥ (red line),‒१०\n", `{cold: "< -5"}`, "cold: -10"},
 		{two + "Troops,\"max 4,500 (red line)\",9000\n", `"> 4500"`, "read in thousands"},
 		{two + "Flow,\"max 4,500 (red line)\",3\n", "REFUSED", "B2: ", "two meanings"},
-		{three + "Gas,40%,50%,No more than 50%,75%\n", `- {gas: "> 50"}`, "accepts:\n        - {gas: 50}", "gas: 40\n", "!unread"},
+		{three + "Gas,40%,50%,No more than 50%,75%\n", `- {gas: "> 50"}`, "accepts:\n        - {gas: 50}", "limits on 1 number and accepts 1 value", "gas: 40\n", "!unread"},
 		{three + "Gas,40,up to 45,\"min 30, max 50\",75\n", `{gas: "< 30"}`, `{gas: "> 50"}`, "accepts:\n        - {gas: \"<= 45\"}"},
 		{"Issue,North,North bottom line,South\nGas,40,max 50,75\nAid,Now,Later,Later\n", `{gas: "> 50"}`, "heading: Bottom line, words: Later", "!{aid: later}"},
 		{"Party,Issue,Red line\nNorth,Gas,max 50\nSouth,Gas,min 60\n", northSouth, `{gas: "> 50"}`, `{gas: "< 60"}`},
