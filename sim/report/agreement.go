@@ -23,9 +23,14 @@ func (w Words) Agreement(v *terms.PlanView) string {
 
 // aboutAgreement returns sentences about an adopted plan. They say, for example, since when it is
 // in force, why it ended, which capitals it binds, who voted against it, and who violated it.
-func (w Words) aboutAgreement(p *account.Plan) []string {
-	var lines []string
-	add := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
+func (w Words) aboutAgreement(p *account.Plan) []Line {
+	var lines []Line
+	add := func(format string, args ...any) { lines = append(lines, Line{Text: fmt.Sprintf(format, args...)}) }
+	addAll := func(sentences []string) {
+		for _, s := range sentences {
+			lines = append(lines, Line{Text: s})
+		}
+	}
 	v, a := p.View, p.View.Agreement
 	over := a.Status == terms.Expired || a.Status == terms.Collapsed
 	adopted := "Adopted on " + w.since(v.DecidedAt)
@@ -46,11 +51,9 @@ func (w Words) aboutAgreement(p *account.Plan) []string {
 		adopted += "; extended " + text.Count(a.Extensions, "time")
 	}
 	add("%s.", adopted)
-	for _, l := range w.silenceLines(p) {
-		add("%s", l.Text)
-	}
+	lines = append(lines, w.silenceLines(p)...)
 	if over && (w.verbose || a.Facts.Ending == nil || a.Facts.Ending.Cause != terms.EndedAsAgreed) {
-		add("%s", w.endedOr(a.Facts.Ending, a.Because, a.Extensions > 0))
+		lines = append(lines, Line{Text: w.endedOr(a.Facts.Ending, a.Because, a.Extensions > 0), Kind: AboutEnd})
 	}
 	if a.Facts.FirstDay != 0 {
 		add("%s", w.firstDay(v))
@@ -77,7 +80,7 @@ func (w Words) aboutAgreement(p *account.Plan) []string {
 		add("In the vote %s.", strings.Join(others, "; "))
 	}
 	answers, _ := w.answersAgainst(p)
-	lines = append(lines, answers...)
+	addAll(answers)
 	for _, x := range a.Leaving {
 		if over {
 			add("%s had denounced the agreement, but it ended before the notice did.", w.Name(x.Capital))
@@ -90,9 +93,10 @@ func (w Words) aboutAgreement(p *account.Plan) []string {
 		add("%s bound until %s: %s.", w.do(who, "was", "were"), w.When(x.At), exits[w.are(who)][x.Reason])
 	}
 	if a.Status == terms.InForce {
-		lines = append(lines, w.requests(a)...)
+		addAll(w.requests(a))
 	}
-	return append(lines, w.violations(a)...)
+	addAll(w.violations(a))
+	return lines
 }
 
 // exits says why an agreement no longer binds a capital. The first key is the verb after the

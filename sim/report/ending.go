@@ -178,15 +178,12 @@ func (w Words) ending(told *account.Plan, failed []string, shown []terms.PlanVie
 	switch {
 	case v.Version == 0:
 	case v.Agreement != nil:
-		for _, line := range w.aboutAgreement(told) {
-			p.Lines = append(p.Lines, Line{Text: line})
-		}
-		p.Lines, p.Steps = append(p.Lines, w.textLines(v, shown)...), w.stepTable(v.Agreement)
+		p.Lines, p.Steps = slices.Concat(w.aboutAgreement(told), w.textLines(v, shown)), w.stepTable(v.Agreement)
 	default:
 		counted := slices.DeleteFunc(slices.Clone(told.Present().Answers), func(a account.Answer) bool { return !a.IsMove() && slices.Contains(failed, a.Capital) })
 		p.Lines = slices.Concat(p.Lines, w.whyNotAdopted(told, failed), w.silenceLines(told), details(AboutTally, w.tally(counted)), w.textLines(v, shown))
 	}
-	switch fault := (Line{Text: w.technical(told), Machine: true}); {
+	switch fault := (Line{Text: w.technical(told), Machine: true, Kind: AboutFault}); {
 	case fault.Text == "":
 	case told.Cause == account.Fault:
 		p.Lines = slices.Insert(p.Lines, 0, fault)
@@ -230,7 +227,7 @@ func (w Words) whyNotAdopted(p *account.Plan, failed []string) []Line {
 				closed = append(closed, Line{Text: w.Reason(v.ID, &r), Machine: true})
 			}
 		case r.Kind == terms.ReasonWindow:
-			closed = append(closed, Line{Text: w.Reason(v.ID, &r)})
+			closed = append(closed, Line{Text: w.Reason(v.ID, &r), Kind: AboutRefusal})
 			missing = append(missing, w.missing(p, without(f.Absent, named), prevented, ", either.")...)
 		case r.Facts != nil && r.Kind == terms.ReasonMissing && !f.Abstained:
 			missing = append(missing, w.missing(p, without(r.Capitals, named), prevented, ".")...)
@@ -244,27 +241,23 @@ func (w Words) whyNotAdopted(p *account.Plan, failed []string) []Line {
 	}
 	var lines []Line
 	for _, s := range slices.Concat(refusals, answers, missing) {
-		lines = append(lines, Line{Text: s})
+		lines = append(lines, Line{Text: s, Kind: AboutRefusal})
 	}
 	return slices.Concat(lines, rule, closed)
 }
 
 // Refusals returns the sentences that say why a plan has not passed or, if these are many, its rule.
 // Like [Words.Book], it is for Parley's own packages.
-func (w Words) Refusals(p *account.Plan) []string {
+func (w Words) Refusals(p *account.Plan) []Line {
 	const most = 3
-	var reasons, rule []string
+	byKind := map[LineKind][]Line{}
 	for _, l := range w.whyNotAdopted(p, nil) {
-		if l.Kind == AboutRule {
-			rule = append(rule, l.Text)
-		} else if !l.Machine {
-			reasons = append(reasons, l.Text)
-		}
+		byKind[l.Kind] = append(byKind[l.Kind], l)
 	}
-	if len(reasons) > most {
-		return rule
+	if len(byKind[AboutRefusal]) > most {
+		return byKind[AboutRule]
 	}
-	return reasons
+	return byKind[AboutRefusal]
 }
 
 // missing writes whose consent is missing. It does not blame the capitals in prevented.

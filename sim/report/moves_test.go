@@ -54,10 +54,10 @@ func TestPluralNames(t *testing.T) {
 		}
 	}
 	lines := w.aboutAgreement(w.book.Plan(&terms.PlanView{Agreement: &terms.Agreement{Status: terms.InForce, Out: []terms.Exit{{Capital: "rebels", Reason: "denounced"}}}}))
-	if !slices.ContainsFunc(lines, func(s string) bool {
-		return strings.Contains(s, "Rebels were bound until") && strings.Contains(s, ": they quit")
+	if !slices.ContainsFunc(lines, func(l Line) bool {
+		return strings.Contains(l.Text, "Rebels were bound until") && strings.Contains(l.Text, ": they quit")
 	}) {
-		t.Errorf("got the lines %q, want one with “Rebels were bound until” and “: they quit”", lines)
+		t.Errorf("got the lines %v, want one with “Rebels were bound until” and “: they quit”", lines)
 	}
 }
 

@@ -36,9 +36,12 @@ type LineKind uint8
 
 // The kinds of line.
 const (
-	AboutText  LineKind = iota + 1 // an article of a text, or the heading of the articles
-	AboutTally                     // the capitals that have one position
-	AboutRule                      // the rule of the stage
+	AboutText    LineKind = iota + 1 // an article of a text, or the heading of the articles
+	AboutTally                       // the capitals that have one position
+	AboutRule                        // the rule of the stage
+	AboutRefusal                     // why a plan has not passed
+	AboutEnd                         // why an agreement has ended
+	AboutFault                       // what faults did to a plan, and whether that decided
 )
 
 // Paragraph writes a step and its lines as running text.

@@ -49,6 +49,8 @@ type Moment struct {
 	Reason      string  `json:"reason"`          // the details, such as why a capital says no; "" if there are none
 	Parties     []Party `json:"parties"`         // the answers of the capitals
 	Text        []Row   `json:"text"`            // the terms of the plan with their values
+
+	Tells []report.LineKind `json:"-"` // the lines of the plan's ending that Reason has already
 }
 
 // Party describes the answer of a capital to the text.

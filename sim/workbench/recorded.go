@@ -27,12 +27,22 @@ func (c *Conference) Recorded(v *terms.PlanView) Moment {
 		m.Parties = append(m.Parties, c.card(p, a))
 	}
 	m.Badge, m.BadgeSymbol = badgeOf(v)
-	clause, lead := c.faultClause(p), c.faultLead(p)
+	clause := c.faultClause(p)
 	if clause == "" {
 		clause = c.answersClause(p)
 	}
 	m.Headline = text.OneLine(outcomeClause(p) + " " + clause)
-	m.Reason = text.OneLine(strings.Join(append(lead, c.lead(p)...), " "))
+	reason := c.faultLead(p)
+	if p.Cause == account.MaybeFault { // where a fault decided, the report's line says more
+		m.Tells = append(m.Tells, report.AboutFault)
+	}
+	for _, l := range c.lead(p) {
+		reason = append(reason, l.Text)
+		if l.Kind != 0 {
+			m.Tells = append(m.Tells, l.Kind)
+		}
+	}
+	m.Reason = text.OneLine(strings.Join(reason, " "))
 	return m
 }
 
@@ -172,12 +182,12 @@ func (c *Conference) few(ids []string) string {
 }
 
 // lead returns the sentences below the headline: what became of the agreement, or why the plan has not passed.
-func (c *Conference) lead(p *account.Plan) (all []string) {
+func (c *Conference) lead(p *account.Plan) (all []report.Line) {
 	v, w := p.View, c.words
 	if a := v.Agreement; a != nil {
-		all = append(all, "Adopted on "+w.When(v.DecidedAt)+".", w.Agreement(v))
+		all = append(all, report.Line{Text: "Adopted on " + w.When(v.DecidedAt) + "."}, report.Line{Text: w.Agreement(v)})
 		if a.Facts.Ending != nil {
-			all = append(all, w.EndedAfter(a))
+			all = append(all, report.Line{Text: w.EndedAfter(a), Kind: report.AboutEnd})
 		}
 		return all
 	}
@@ -189,10 +199,10 @@ func (c *Conference) lead(p *account.Plan) (all []string) {
 		return all
 	}
 	if len(all) == 0 || w.Book().Awaited(p) != nil {
-		all = append(all, "The vote is open until "+w.Until(v.Closes)+".")
+		all = append(all, report.Line{Text: "The vote is open until " + w.Until(v.Closes) + "."})
 	}
 	if w.Book().Awaited(p) != nil {
-		all = append(all, "Silence will then count as consent.")
+		all = append(all, report.Line{Text: "Silence will then count as consent."})
 	}
 	return all
 }

@@ -95,6 +95,14 @@ func TestLivePageDoesNotBlameWhoWasCutOff(t *testing.T) {
 		if last.Headline != want || strings.Contains(last.Reason, technical) != test.want {
 			t.Errorf("%s: the page begins with %q and %q", test.name, last.Headline, last.Reason)
 		}
+		if mark := map[bool]string{true: "a fault may have decided"}[test.want]; last.ByFault != mark {
+			t.Errorf("%s: the plan's tab has the mark %q, want %q", test.name, last.ByFault, mark)
+		}
+		for _, l := range last.Lines {
+			if strings.Contains(last.Reason, l.Text) {
+				t.Errorf("%s: the page repeats %q", test.name, l.Text)
+			}
+		}
 	}
 }
 

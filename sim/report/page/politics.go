@@ -3,7 +3,6 @@ package page
 import (
 	"reflect"
 	"slices"
-	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
@@ -108,10 +107,13 @@ func (p *politics) plan(v *terms.PlanView, ending report.PlanEnding) filmPlan {
 			f.Lines = append(f.Lines, report.Line{Text: "It passes if " + report.Clean(rule) + "."})
 		}
 	}
-	for _, l := range ending.Lines { // the page shows the text and the tally in places of their own
-		line, hasNoPlace := report.Clean(l.Text), l.Kind == 0 || l.Kind == report.AboutRule && v.Outcome != terms.Open
-		if hasNoPlace && !strings.Contains(f.Reason, line) {
-			f.Lines = append(f.Lines, report.Line{Text: line, Machine: l.Machine && !p.political})
+	shown := slices.Concat(f.Tells, []report.LineKind{report.AboutText, report.AboutTally}) // these have places of their own
+	if v.Outcome == terms.Open {
+		shown = append(shown, report.AboutRule)
+	}
+	for _, l := range ending.Lines {
+		if !slices.Contains(shown, l.Kind) {
+			f.Lines = append(f.Lines, report.Line{Text: report.Clean(l.Text), Machine: l.Machine && !p.political})
 		}
 	}
 	return f
