@@ -160,19 +160,30 @@ var sentenceKinds = map[string]*regexp.Regexp{
 	"silent":       regexp.MustCompile(`Silence counted as consent[^:]*: the record has no answer of ` + someNames),
 }
 
-// checkSentences checks that a text gives no party another answer, and gives one to each party of the last stage.
-func checkSentences(t *testing.T, output, text string, v *terms.PlanView, want, recorded answers) {
+// checkNoOtherAnswer checks that a text gives no party another answer. It returns to whom it gives one.
+func checkNoOtherAnswer(t *testing.T, output, text string, want, recorded answers) map[string]bool {
 	t.Helper()
 	told := map[string]bool{}
 	for kind, pattern := range sentenceKinds {
 		for _, m := range pattern.FindAllStringSubmatch(text, -1) {
-			for _, id := range regexp.MustCompile(`kyiv|moscow|paris`).FindAllString(strings.ToLower(strings.Join(m[1:], " ")), -1) {
+			for _, id := range idsIn(strings.Join(m[1:], " ")) {
 				if told[id] = true; kind != want[id] && (kind != "silent" || recorded[id] != "silent") {
 					t.Errorf("%s has %s as %s, want %s:\n%s", output, id, kind, want[id], text)
 				}
 			}
 		}
 	}
+	return told
+}
+
+func saysFaultDecided(ending string) bool {
+	return strings.Contains(ending, "Without technical faults, the plan would") || strings.Contains(ending, "another text would")
+}
+
+// checkSentences checks that a text gives no party another answer, and gives one to each party of the last stage.
+func checkSentences(t *testing.T, output, text string, v *terms.PlanView, want, recorded answers) {
+	t.Helper()
+	told := checkNoOtherAnswer(t, output, text, want, recorded)
 	for _, id := range slices.Concat(v.Tally.Consent, v.Tally.Object, v.Tally.Abstain, v.Tally.Absent) {
 		if !told[id] {
 			t.Errorf("%s does not tell the answer of %s:\n%s", output, id, text)
@@ -322,7 +333,7 @@ func TestAllOutputsTellOneAccount(t *testing.T) {
 		top := checkTop(t, "the page", pageMoments(t, r, ""), v, want)
 		checkTop(t, "the live page", liveMoments(t, r), v, recorded)
 		for output, says := range map[string]bool{
-			"run":      strings.Contains(ending, "Without technical faults, the plan would") || strings.Contains(ending, "another text would"),
+			"run":      saysFaultDecided(ending),
 			"--quiet":  strings.Contains(quiet.String(), "because of a technical fault"),
 			"the page": strings.Contains(top.Headline, "technical fault") && strings.Contains(top.Reason, "A fault decided"),
 		} {
@@ -350,6 +361,8 @@ func TestAllOutputsTellOneAccount(t *testing.T) {
 		if all := fmt.Sprint(version); strings.Contains(all, "red line") || namesLostAnswer.MatchString(all) && !anyArrived {
 			t.Errorf("London's version tells a secret: %s", all)
 		}
+		checkBriefing(t, text, r.Scenario)
+		checkExercise(t, text+faults, r, want, byFault)
 		if seed%10 == 0 {
 			checkWhy(t, r, text+faults, byFault)
 		}

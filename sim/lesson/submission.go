@@ -169,20 +169,20 @@ func (s *submission) wrongOutcome(id string, r *run, plan string, values ...any)
 func (s *submission) aboutPlan(r *run, plan string) []any {
 	p := r.plan(plan)
 	because, words := "", report.WordsFor(r.Report)
-	ending := terms.PlanView{ID: plan, Version: max(1, p.Version), Outcome: p.Outcome, Because: p.Because, Procedure: p.Procedure, Stage: p.Stage}
-	for _, line := range words.Ending(&ending).Lines { // in the words of the report
-		if line.Kind != report.AboutTally {
+	for _, line := range words.Ending(p).Lines { // in the words of the report
+		if line.Kind != report.AboutTally && line.Kind != report.AboutText {
 			because += " " + line.Text
 		}
 	}
 	answers := words.Book().Plan(p).Present().Answers
 	consented := account.Who(answers, func(a account.Answer) bool { return a.Is == account.Consented })
+	objectors := account.Who(answers, account.Answer.SaysNo)
 	missing := account.Who(answers, func(a account.Answer) bool { return !a.IsMove() || a.Is == account.OnCondition })
 	if because == "" && p.Version > 0 { // its rule is met so far, but the vote goes on
 		because = "The vote has not ended yet."
 	}
 	var reasons []string
-	for _, id := range p.Tally.Object {
+	for _, id := range objectors {
 		if why := words.Limits([]string{id}, policy.Assess(r.Scenario, id, p.Terms)); why != "" {
 			reasons = append(reasons, s.names(id)+": "+why+".")
 		}
@@ -193,7 +193,7 @@ func (s *submission) aboutPlan(r *run, plan string) []any {
 			worth = append(worth, sim.Worth{Capital: party.Capital, Points: policy.ScoreOf(party.Scores, p.Terms)})
 		}
 	}
-	return []any{"version", p.Version, "objectors", s.names(p.Tally.Object...), "reasons", strings.Join(reasons, " "), "points", words.Worth(worth),
+	return []any{"version", p.Version, "objectors", s.names(objectors...), "reasons", strings.Join(reasons, " "), "points", words.Worth(worth),
 		"plan", plan, "outcome", p.Outcome, "because", cmp.Or(strings.TrimSpace(because), "Nobody has proposed it."),
 		"who", s.names(consented...), "missing", s.names(missing...)}
 }

@@ -77,14 +77,13 @@ func roughly(d terms.Duration) string {
 func (a *account) silences() []string {
 	v := viewIn(a.alone, a.view.ID)
 	played := a.alone != a.Talks.book // then it depends on the policies how far the vote has come
-	var none, inStage, consenting, unasked []string
+	consenting := a.alone.BySilence(&v)
+	var none, inStage, unasked []string
 	for _, x := range a.alone.All(&v, true) {
 		hasAnswered := slices.ContainsFunc(a.alone.Moves, func(m standing.Move) bool {
 			return m.Move.Plan == v.ID && m.Move.Capital == x.Party && m.Version == v.Version && (m.IsAnswer() || writes(m))
 		})
 		switch {
-		case x.Is == standing.SilentConsent:
-			consenting = append(consenting, x.Party)
 		case x.Is == standing.NotAsked && !played:
 			unasked = append(unasked, x.Party)
 		case x.Is != standing.NoAnswer && x.Is != standing.NotAsked:

@@ -81,7 +81,7 @@ func (a *account) headline(named bool) string {
 		}
 		return alone
 	}
-	silent := slices.ContainsFunc(a.book.All(&a.view, true), func(x standing.Standing) bool { return x.Is == standing.SilentConsent })
+	silent := a.book.BySilence(&a.view) != nil
 	switch {
 	case !a.fact:
 		return subject + " is adopted, and " + fate(&a.view, true) + "."

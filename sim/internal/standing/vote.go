@@ -26,6 +26,11 @@ func (b *Book) isPlayed(party string) bool {
 // Account returns what the record says of a plan. A standing adds to it what is assumed of the parties.
 func (b *Book) Account(v *terms.PlanView) *account.Plan { return b.Words.Book().Plan(v) }
 
+// BySilence returns the parties whose silence a vote has counted as consent.
+func (b *Book) BySilence(v *terms.PlanView) []string {
+	return account.Who(b.Account(v).Answers, account.Answer.BySilence)
+}
+
 // isUnsaid reports whether nobody has said an answer to a plan: a policy gave it, or kept silent.
 func (b *Book) isUnsaid(plan string, a account.Answer) bool {
 	switch {
