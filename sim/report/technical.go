@@ -21,7 +21,7 @@ var wouldHave = map[string]string{
 func (w Words) technical(p *account.Plan) string {
 	all := w.Hindrances(p)
 	switch x := p.Faultless; {
-	case x != nil && account.OtherText(p.View, x) && (all != nil || p.Cause == account.Fault):
+	case p.Cause == account.Fault && account.OtherText(p.View, x):
 		all = append(all, "Without technical faults, another text would have been adopted.")
 	case p.Cause == account.Fault:
 		state, rest, _ := w.State(x)

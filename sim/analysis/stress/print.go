@@ -192,8 +192,8 @@ func (r *Result) became(c Change) string {
 	switch {
 	case c.Sooner:
 		return "expires sooner than on " + r.words().Until(planIn(r.base, c.ID).Agreement.Until)
-	case c.Version != 0:
-		return fmt.Sprintf("is adopted with another text, version %d", c.Version)
+	case c.OtherText:
+		return "is adopted with another text"
 	case c.Vote == c.Was.Vote:
 		return agreementPhrases[c.Agreement]
 	}
@@ -209,7 +209,7 @@ func isRepair(x scenarios.Step) bool {
 // notTried says what the search has left out.
 func (r *Result) notTried() string {
 	n := r.NotTried
-	all := []string{"two added faults at once", "other partitions", "slow, lossy and one-way lines", "lost disks", "other seeds"}
+	all := []string{"two added faults at once", "other partitions and cut lines", "slow, lossy and one-way lines", "lost disks", "other seeds"}
 	if slices.ContainsFunc(r.scenario.Script, isRepair) {
 		all = append(all, "faults that go on after the file's own restart or heal"+only(len(n.Restarted) > 0, ", such as "+r.words().List(n.Restarted)+" down throughout"))
 	}
@@ -229,6 +229,6 @@ func (r *Result) notTried() string {
 	}
 	return "Not tried: " + strings.Join(all, "; ") + "." +
 		only(len(fewer) > 0, " To save time, it tried "+strings.Join(fewer, ", and ")+".") +
-		" Not compared: " + only(r.scenario.Bargains(), "the texts of bargainers, ") + "a later end, who is bound, steps, violations that end nothing, and the file's expectations." +
+		" Not compared: a later end, who is bound, steps, violations that end nothing, and the file's expectations." +
 		only(n.Unrepeatable, " A change is left out, because a second run did not show it.")
 }

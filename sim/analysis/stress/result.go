@@ -53,9 +53,9 @@ func outcomeOf(v *terms.PlanView) Outcome {
 // Change is a plan with another outcome than without the added fault.
 type Change struct {
 	Plan
-	Was     Outcome `json:"was"`
-	Sooner  bool    `json:"expires_sooner,omitempty"` // its agreement expires in both runs, but sooner in this one, for lack of an extension
-	Version int     `json:"version,omitempty"`        // it is adopted in both runs, but with the other text of this version
+	Was       Outcome `json:"was"`
+	Sooner    bool    `json:"expires_sooner,omitempty"` // its agreement expires in both runs, but sooner in this one, for lack of an extension
+	OtherText bool    `json:"other_text,omitempty"`     // it is adopted in both runs, but with different texts
 }
 
 // Kind is a kind of fault.
@@ -138,8 +138,8 @@ func (t *tester) changesIn(r *sim.Report) (all []Change) {
 			continue
 		case account.EndedSooner(now, was) && now.Agreement.Until < was.Agreement.Until:
 			c.Sooner = true
-		case now.Version != was.Version && !t.file.Scenario.Bargains() && account.OtherText(now, was): // bargainers end at another text after any delay
-			c.Version = now.Version
+		case account.OtherText(now, was):
+			c.OtherText = true
 		default:
 			continue
 		}
@@ -185,7 +185,7 @@ func (r *Result) writeFiles() error {
 	for _, f := range r.Findings {
 		var expect []string
 		for _, c := range f.Changes {
-			expect = append(expect, f.expectation(c))
+			expect = append(expect, r.expectation(f, c))
 		}
 		id := names.New(r.Scenario, string(f.Kind), f.Capital)
 		file, err := f.run.file.Finished(id, "Found by parley stress in "+r.Scenario+". "+r.sentence([]*Finding{f}), expect)
@@ -197,14 +197,32 @@ func (r *Result) writeFiles() error {
 	return nil
 }
 
-func (f *Finding) expectation(c Change) string {
-	o := account.OutcomeOf(planIn(f.run.Report, c.ID))
+// expectation writes what holds with the fault of a finding, and not without it.
+func (r *Result) expectation(f *Finding, c Change) string {
+	v := planIn(f.run.Report, c.ID)
+	o := account.OutcomeOf(v)
 	switch {
 	case c.Sooner:
-		until := planIn(f.run.Report, c.ID).Agreement.Until
-		return faultfile.Expectation(c.ID, o, "within: "+faultfile.Duration(until.Sub(f.run.file.Scenario.Start)))
-	case c.Version != 0:
-		return faultfile.Expectation(c.ID, o, "version: "+strconv.Itoa(c.Version))
+		return faultfile.Expectation(c.ID, o, "within: "+faultfile.Duration(v.Agreement.Until.Sub(f.run.file.Scenario.Start)))
+	case c.OtherText:
+		tests := differences(v.Terms, planIn(r.base, c.ID).Terms)
+		return faultfile.Expectation(c.ID, o, "version: "+strconv.Itoa(v.Version), "terms: "+scenarios.WriteTests(tests))
 	}
 	return faultfile.Expectation(c.ID, o)
+}
+
+// differences returns a test for each article in which a text differs from another. The text passes them.
+func differences(text, other []terms.Setting) (all []terms.Test) {
+	for _, x := range text {
+		isSame := func(y terms.Setting) bool { return y.Term == x.Term && y.Value.Equal(x.Value) }
+		if !slices.ContainsFunc(other, isSame) {
+			all = append(all, terms.Test{Term: x.Term, Op: terms.OpIn, Values: []terms.Value{x.Value}})
+		}
+	}
+	for _, y := range other {
+		if unset := (terms.Test{Term: y.Term, Op: terms.OpUnset}); unset.Holds(text) {
+			all = append(all, unset)
+		}
+	}
+	return all
 }

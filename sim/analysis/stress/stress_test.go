@@ -59,7 +59,7 @@ What leaves a plan undecided
 - London down or cut off from day 1, 00:00 until the run ends: “Truce” is never proposed.
 
 Can be down throughout (from the start, one at a time) with the same outcomes: Paris and Washington.
-Not tried: two added faults at once; other partitions; slow, lossy and one-way lines; lost disks; other seeds. Not compared: a later end, who is bound, steps, violations that end nothing, and the file's expectations.
+Not tried: two added faults at once; other partitions and cut lines; slow, lossy and one-way lines; lost disks; other seeds. Not compared: a later end, who is bound, steps, violations that end nothing, and the file's expectations.
 `
 	if got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
@@ -95,7 +95,7 @@ func TestALostExtensionAndALostAmendment(t *testing.T) {
 	wantText(t, got, "Kyiv or Moscow down or cut off, or the quorum lost, for more than 12 hours from day 7, 00:00: “Truce” expires sooner than on day 12, 12:00.")
 	_, got = stressed(t, "scenario: amended\ncapitals: {london: , kyiv: {policy: {replies_in: 1d}}, moscow: {policy: {replies_in: 1d}}}\nterms: {x: {choice: [a, b]}}\n"+procedure+
 		"plans: {truce: {terms: {x: a}}}\nscript: [{at: 0h, propose: truce, by: london}, {at: 20h, amend: truce, set: {x: b}, by: london}]\n", quickly)
-	wantText(t, got, "London down or cut off for more than 4 hours from day 1, 20:00: truce is adopted with another text, version 1.")
+	wantText(t, got, "London down or cut off for more than 4 hours from day 1, 20:00: truce is adopted with another text.")
 }
 
 func TestALongerFaultCanBeHarmless(t *testing.T) {
@@ -201,4 +201,30 @@ func TestWhatCannotBePutUnderStress(t *testing.T) {
 			t.Errorf("got %v, want %v", err, want)
 		}
 	}
+}
+
+// Without Delta, its silence adopts the first text. With it, the two bargain for another.
+func TestTheTextOfBargainersIsAnOutcome(t *testing.T) {
+	r, got := stressed(t, `scenario: river
+horizon: 6d
+capitals:
+  geneva:
+  upland: {scores: {water: {low: 60, mid: 45, high: 0}}, walk_away: 45, policy: {bargains: true, replies_in: 12h}}
+  delta: {scores: {water: {low: 0, mid: 45, high: 70}}, walk_away: 42, policy: {bargains: true, replies_in: 12h}}
+terms: {water: {choice: [low, mid, high]}}
+procedures: {talks: {on_amendment: stay, stages: [{members: [upland, delta], rule: unanimous, window: 4d, silence: consent}]}}
+plans: {treaty: {terms: {water: low}}}
+script:
+  - {at: 0h, propose: treaty, by: upland}
+`, quickly)
+	if !slices.Equal(r.CanBeDown, []string{"geneva"}) {
+		t.Errorf("can be down: %v, want only geneva", r.CanBeDown)
+	}
+	i := slices.IndexFunc(r.Findings, func(f *stress.Finding) bool {
+		return f.Kind == stress.Crash && f.Capital == "delta" && f.Changes[0].OtherText
+	})
+	if i < 0 {
+		t.Fatalf("no crash of Delta changes the text:\n%s", got)
+	}
+	wantText(t, r.Findings[i].Text, "terms: {water: low}")
 }

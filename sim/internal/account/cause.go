@@ -28,12 +28,12 @@ func (b *Book) addCause(p *Plan) {
 			p.Cause = MaybeFault
 		}
 	case p.View.Version != final.Version: // it was proposed again, and only the ends of the runs are compared
-	case !Differs(final, ideal) && !r.hasOtherText(final, ideal) && !EndedSooner(final, ideal):
+	case !Differs(final, ideal) && !OtherText(final, ideal) && !EndedSooner(final, ideal):
 		p.Cause, p.Faultless = Parties, ideal
 		if b.couldMatter(p, func(h Hindrance) bool { return h.Is != Lost && r.isScripted(h.Move.Capital) }) {
 			p.Cause = MaybeFault
 		}
-	case final.Outcome != ideal.Outcome || r.hasOtherText(final, ideal) || OutcomeOf(p.View) == OutcomeOf(final) && (b.ended || isOver(p.View)):
+	case final.Outcome != ideal.Outcome || OtherText(final, ideal) || OutcomeOf(p.View) == OutcomeOf(final) && (b.ended || isOver(p.View)):
 		p.Cause, p.Faultless = Fault, ideal
 		b.addDelays(p)
 	default: // the parties adopted it, and a fault will decide what becomes of the agreement
@@ -46,11 +46,6 @@ func (b *Book) addCause(p *Plan) {
 func OtherText(a, b *terms.PlanView) bool {
 	same := func(x, y terms.Setting) bool { return x.Term == y.Term && x.Value.Equal(y.Value) }
 	return a.Agreement != nil && b.Agreement != nil && !slices.EqualFunc(a.Terms, b.Terms, same)
-}
-
-// hasOtherText is like OtherText. But any delay can lead capitals that bargain to another text, so theirs does not count.
-func (r *Run) hasOtherText(with, without *terms.PlanView) bool {
-	return OtherText(with, without) && !r.scenario.Bargains()
 }
 
 // EndedSooner reports whether an agreement has expired for lack of an extension that it gets without faults.
