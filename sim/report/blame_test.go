@@ -148,3 +148,16 @@ func TestAFaultThatDecidedNoOutcomeGetsOneClause(t *testing.T) {
 		}
 	}
 }
+
+func TestAVoteThatOpensAfterItsDateGetsNoOtherDeadline(t *testing.T) {
+	got := unwrapped(t, playOnMachines(t, `scenario: dated
+start: 2025-03-01
+capitals: [isle, north, south]
+procedures: {talks: {stages: [{members: [north, south], rule: unanimous, window: 2025-03-04}]}}
+plans: {truce: {}}
+script: [{at: 15d, propose: truce, by: isle}]
+`))
+	if want := "is put to North and South, with no time left before the date for answers."; !strings.Contains(got, want) || strings.Contains(got, "until") {
+		t.Errorf("want %q, and no deadline, in:\n%s", want, got)
+	}
+}

@@ -151,7 +151,11 @@ func (t *Timeline) stageOpened(e *terms.Event) string {
 	if d := t.plans[e.Plan]; d != nil {
 		procedure = d.Procedure
 	}
-	if e.Until != 0 {
+	switch {
+	case e.Until == 0:
+	case e.Until == e.Time: // the rules close it at once
+		until = ", with no time left before the date for answers"
+	default:
 		until = ", until " + t.until(e.Until)
 	}
 	stage, ballot := t.stage(procedure, e.Stage), t.ballot(t.charter.Procedure(procedure), e.Stage, t.textOf(e.Plan))
