@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/urfave/cli/v2"
 
@@ -303,113 +302,6 @@ func startText(c *host.Conference, roles map[string]string, inProcess bool, addr
 	return fmt.Sprintf("%s: %s, ready to record moves\n\n%s\nAdd --data %s to all commands for this conference, such as parley status.\nOr type once: %s\n"+
 		"To watch the conference in a browser of this machine: %s\nTo stop the capitals: parley down --data %s\n", c.Charter.Conference, text.Count(members, "capital"),
 		table(rows), c.Folder, exportCommand("PARLEY_DATA", c.Folder), cmp.Or(address, "parley view --data "+child.Quote(c.Folder)), child.Quote(c.Folder)), nil
-}
-
-// watchPause is how long parley up waits before it asks the capitals for their states again.
-const watchPause = 500 * time.Millisecond
-
-// watch prints changes of the capitals' states. It returns nil when ctx ends, and an error when all
-// capitals have ended by themselves, or the folder is gone.
-func (e *env) watch(ctx context.Context, c *host.Conference, running capitals) error {
-	client, err := c.Client()
-	if err != nil {
-		return err
-	}
-	defer client.Close()
-	known, ended := map[string]string{}, running.Ended()
-	goesOn := func(config *host.Config) bool { return config.Crashed() || pidOf(c.Configs, config.Capital) != 0 }
-	for !c.Gone() {
-		for _, x := range client.Machines(ctx, client.Peers) {
-			state := x.State
-			if why, _, _ := strings.Cut(running.ExitReason(x.ID), "\n"); why != "" && !x.Answered() {
-				state += "; its process ended: " + why
-			}
-			if ctx.Err() != nil { // then a capital can seem to be down, although it runs
-				return nil
-			}
-			if known[x.ID] != state {
-				err = errors.Join(err, e.print("%s: %s\n", x.ID, state))
-			}
-			known[x.ID] = state
-		}
-		if err != nil {
-			return err
-		}
-		select {
-		case <-time.After(watchPause):
-		case <-ctx.Done():
-		case <-ended:
-			if c.Gone() || slices.ContainsFunc(c.Configs, goesOn) { // parley restart can start them again, or has done so
-				host.Pause(ctx, watchPause)
-				continue
-			}
-			return fmt.Errorf("all processes of parley up have ended; their logs may say why: %s", filepath.Join(c.Folder, "*", host.LogFile))
-		}
-	}
-	return fmt.Errorf("%s was deleted, moved or replaced, so its capitals have ended", c.Folder)
-}
-
-func (e *env) downCommand() *cli.Command {
-	return &cli.Command{
-		Name:  "down",
-		Usage: "stop the capitals that parley up started",
-		Description: "The command stops all capitals of the conference in DIR that run on this machine, and waits until they\n" +
-			"have ended. The record stays: parley up --data DIR starts them again.",
-		Flags: []cli.Flag{folderFlag("the folder of the conference: `DIR`")},
-		Action: func(c *cli.Context) error {
-			if c.String("data") == "" {
-				return usagef("down: name the conference's folder: --data DIR")
-			}
-			conference, err := host.OpenConference(c.String("data"))
-			if err != nil {
-				return err
-			}
-			for _, config := range conference.Configs { // if a process was just killed, RunningPID waits until it has ended
-				if _, err := config.RunningPID(c.Context); err != nil {
-					return err
-				}
-			}
-			lastCopy := lastCopyOfRecord(c.Context, conference)
-			stopped, err := conference.Stop(c.Context, e.stderr)
-			if err != nil {
-				return err
-			}
-			if err := e.reportStrays(c.Context, conference); err != nil {
-				return err
-			}
-			if len(stopped) > 0 {
-				e.reportLostData(conference, lastCopy)
-			}
-			if elsewhere := runningElsewhere(c.Context, conference); elsewhere != nil {
-				e.printErr("parley: %v, so it was not stopped. %s", elsewhere, stopAdvice(elsewhere))
-			}
-			if len(stopped) == 0 {
-				return e.print("no capital of %s was running\n", conference.Charter.Conference)
-			}
-			return e.print("stopped %s\n", strings.Join(stopped, ", "))
-		},
-	}
-}
-
-// reportStrays looks for founders that still run on this machine, although their folders are gone,
-// and prints how to stop them. parley down could not stop them, because it finds the process of a
-// capital by a lock file in the capital's folder.
-func (e *env) reportStrays(ctx context.Context, c *host.Conference) error {
-	client, err := c.Client()
-	if err != nil {
-		return err
-	}
-	defer client.Close()
-	missing := c.Missing()
-	strays := slices.DeleteFunc(slices.Clone(client.Peers), func(p host.Peer) bool {
-		return !slices.Contains(missing, p.Capital) || !host.IsLoopback(p.API)
-	})
-	for _, x := range client.Machines(ctx, strays) {
-		if x.Answered() && !host.IsConference(filepath.Dir(x.Data)) { // otherwise it has a folder, elsewhere
-			e.printErr("parley: %s still runs, although its folder is gone. To stop it, run %s", x.ID, stopCommand(x.PID))
-		}
-	}
-	return nil
 }
 
 // folderFlag returns the flag --data, for the folder of a conference.

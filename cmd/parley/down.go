@@ -1,0 +1,75 @@
+package main
+
+import (
+	"context"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/node/host"
+)
+
+func (e *env) downCommand() *cli.Command {
+	return &cli.Command{
+		Name:  "down",
+		Usage: "stop the capitals that parley up started",
+		Description: "The command stops all capitals of the conference in DIR that run on this machine, and waits until they\n" +
+			"have ended. The record stays: parley up --data DIR starts them again.",
+		Flags: []cli.Flag{folderFlag("the folder of the conference: `DIR`")},
+		Action: func(c *cli.Context) error {
+			if c.String("data") == "" {
+				return usagef("down: name the conference's folder: --data DIR")
+			}
+			conference, err := host.OpenConference(c.String("data"))
+			if err != nil {
+				return err
+			}
+			for _, config := range conference.Configs { // if a process was just killed, RunningPID waits until it has ended
+				if _, err := config.RunningPID(c.Context); err != nil {
+					return err
+				}
+			}
+			lastCopy := lastCopyOfRecord(c.Context, conference)
+			stopped, err := conference.Stop(c.Context, e.stderr)
+			if err != nil {
+				return err
+			}
+			if err := e.reportStrays(c.Context, conference); err != nil {
+				return err
+			}
+			if len(stopped) > 0 {
+				e.reportLostData(conference, lastCopy)
+			}
+			if elsewhere := runningElsewhere(c.Context, conference); elsewhere != nil {
+				e.printErr("parley: %v, so it was not stopped. %s", elsewhere, stopAdvice(elsewhere))
+			}
+			if len(stopped) == 0 {
+				return e.print("no capital of %s was running\n", conference.Charter.Conference)
+			}
+			return e.print("stopped %s\n", strings.Join(stopped, ", "))
+		},
+	}
+}
+
+// reportStrays looks for founders that still run on this machine, although their folders are gone,
+// and prints how to stop them. parley down could not stop them, because it finds the process of a
+// capital by a lock file in the capital's folder.
+func (e *env) reportStrays(ctx context.Context, c *host.Conference) error {
+	client, err := c.Client()
+	if err != nil {
+		return err
+	}
+	defer client.Close()
+	missing := c.Missing()
+	strays := slices.DeleteFunc(slices.Clone(client.Peers), func(p host.Peer) bool {
+		return !slices.Contains(missing, p.Capital) || !host.IsLoopback(p.API)
+	})
+	for _, x := range client.Machines(ctx, strays) {
+		if x.Answered() && !host.IsConference(filepath.Dir(x.Data)) { // otherwise it has a folder, elsewhere
+			e.printErr("parley: %s still runs, although its folder is gone. To stop it, run %s", x.ID, stopCommand(x.PID))
+		}
+	}
+	return nil
+}

@@ -1,0 +1,57 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/parley-sim/parley/node/host"
+)
+
+// watchPause is how long parley up waits before it asks the capitals for their states again.
+const watchPause = 500 * time.Millisecond
+
+// watch prints changes of the capitals' states. It returns nil when ctx ends, and an error when all
+// capitals have ended by themselves, or the folder is gone.
+func (e *env) watch(ctx context.Context, c *host.Conference, running capitals) error {
+	client, err := c.Client()
+	if err != nil {
+		return err
+	}
+	defer client.Close()
+	known, ended := map[string]string{}, running.Ended()
+	goesOn := func(config *host.Config) bool { return config.Crashed() || pidOf(c.Configs, config.Capital) != 0 }
+	for !c.Gone() {
+		for _, x := range client.Machines(ctx, client.Peers) {
+			state := x.State
+			if why, _, _ := strings.Cut(running.ExitReason(x.ID), "\n"); why != "" && !x.Answered() {
+				state += "; its process ended: " + why
+			}
+			if ctx.Err() != nil { // then a capital can seem to be down, although it runs
+				return nil
+			}
+			if known[x.ID] != state {
+				err = errors.Join(err, e.print("%s: %s\n", x.ID, state))
+			}
+			known[x.ID] = state
+		}
+		if err != nil {
+			return err
+		}
+		select {
+		case <-time.After(watchPause):
+		case <-ctx.Done():
+		case <-ended:
+			if c.Gone() || slices.ContainsFunc(c.Configs, goesOn) { // parley restart can start them again, or has done so
+				host.Pause(ctx, watchPause)
+				continue
+			}
+			return fmt.Errorf("all processes of parley up have ended; their logs may say why: %s", filepath.Join(c.Folder, "*", host.LogFile))
+		}
+	}
+	return fmt.Errorf("%s was deleted, moved or replaced, so its capitals have ended", c.Folder)
+}
