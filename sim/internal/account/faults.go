@@ -109,17 +109,23 @@ func (b *Book) isStalled() bool {
 	return b.ended && r != nil && r.report != nil && r.report.NoQuorum
 }
 
-// lostAnswer returns the last answer of a capital that missed the end of a vote, or nil.
-func (m *machines) lostAnswer(capital, plan string, end terms.Instant) *Hindrance {
+// lostAnswer returns the answer of a capital that missed the end of a vote, or nil. Of different
+// answers, any could have decided, so it names none.
+func (m *machines) lostAnswer(capital, plan string, end terms.Instant) (lost *Hindrance) {
 	if m.run == nil {
 		return nil
 	}
-	for _, x := range slices.Backward(m.run.heldBy[capital]) {
-		if x.Plan == plan && (IsAnswer(&x.Move) || x.Verb == "") && x.missed(end) {
-			return &Hindrance{Lost, x.Move}
+	for _, x := range m.run.heldBy[capital] {
+		isAnswer := x.Plan == plan && (IsAnswer(&x.Move) || x.Verb == "")
+		if !isAnswer || !x.missed(end) {
+			continue
 		}
+		if lost != nil && lost.Move.Verb != x.Verb {
+			return &Hindrance{Lost, terms.Move{Capital: capital, Plan: plan}}
+		}
+		lost = &Hindrance{Lost, x.Move}
 	}
-	return nil
+	return lost
 }
 
 // silenced returns the fault that hindered a capital without a move in a stage, up to an instant, or

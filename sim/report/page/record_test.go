@@ -67,6 +67,8 @@ script:
 			"a adopted · a fault decided .* Adopted. A technical fault kept out Moscow's veto", "b adopted ·"},
 		{"{at: 1h, veto: a, by: moscow}; {at: 2h, amend: a, set: {days: 5}, by: london}; {at: 3h, amend: a, set: {days: 2}, by: london}",
 			"Moscow silent, counted as consent it had vetoed version 1 .* Moscow had vetoed version 1, which has the same articles", "fault"},
+		{"{at: 1h, isolate: moscow}; {at: 2h, consent: a, by: moscow}; {at: 3h, veto: a, by: moscow}",
+			"Adopted. A technical fault kept out Moscow's answer.* its answer was not recorded in time", "its veto"},
 		{"{at: 3d, veto: a, by: moscow}", "Moscow silent, counted as consent the rules refused its veto .* The rules refused Moscow's veto", "fault"},
 		{"{at: 1h, crash: [london, moscow]}; {at: 1d, veto: a, by: moscow}", "Undecided. A technical fault stopped the record.* Kyiv kept out by a fault", "will"},
 	} {
