@@ -3,6 +3,8 @@ package workbench_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -17,69 +19,34 @@ func withTrade(troops, aid string) string {
 	return strings.NewReplacer("TROOPS", `"`+troops+`"`, "AID", `"`+aid+`"`).Replace(tradeSheet)
 }
 
-// keptTables has sheets, each with what its import must say: see wantParts.
+// keptTables has sheets in Markdown, and some whose import names a flag: see wantParts. Package positions has the others.
 var keptTables = [][]string{
-	// Layouts
-	{"Country,Zone,Monitors\nNorth,Wide,Joint\nSouth,Narrow,Nobody\n", "members: [north, south]"},
-	{"Country,North,South\nZone,Wide,Narrow\nMonitors,Joint,Nobody\n", "members: [zone, monitors]", "s.csv --layout issues"},
-	{"Issue,Zone,Monitors\nNorth,Wide,Joint\nSouth,Narrow,Nobody\n", "members: [zone, monitors]", "s.csv --layout parties"},
-	{",Aldria,Borvia\nCeasefire,Now,Later\n", "members: [aldria, borvia]"},
 	{",Aldria,Borvia\nEld,Ours,Theirs\n", "REFUSED", "A1: Two layouts fit", "!\nA2", "!--layout chooses"},
 	{"Party,Leader,Zone,Notes\nNorth,N,Wide,a\nSouth,S,Narrow,\nSource: press,,,\n", "members: [north, south]", "B, “Leader”: not read", "--column B=article", "Row 4, "},
-	{"Party,Issue,Option,Position\nNorth,Zone,Wide,refuses\nSouth,Zone,Narrow,against\n", "members: [north, south]", "{zone: wide}", "{zone: narrow}"},
-	{"Issue,Party,Position,Source\nZone,North,10,a\n,South,20,\n", "members: [north, south]", "D, “Source”: notes"},
-	{"Wer,Was,Wie\nSPD,Miete,ja\nSPD,Bahn,nein\nCDU,Miete,nein\nCDU,Bahn,ja\n", "members: [spd, cdu]"},
-	{"Party,Issue,Position\nNorth,Zone,Wide\nNorth,Zone,Narrow\n", "REFUSED", "C3: C2 has another position of North"},
-	{"Punkt;Lösung;Entwurf;Nord\nZone;Breit, mit Posten, Zaun, Minen, Licht;x;refuses\n;Schmal;;\n", "name: Nord"},
-	{"party_id,statement_id,answer\n0,0,1\n0,1,-1\n1,0,0\n1,1,1\n", "members: [party-0, party-1]", "B, “statement_id”: the articles"},
-	{"Name,Party,Aid,Tax\nA,Reds,for,for\nB,Blues,against,for\nC,Reds,for,against\n", "members: [a, b, c]", "B, “Party”: not read"},
-	{"Country,Aid\nFrance,Y\nChina,N\n", "members: [france, china]"},
 	{"# Talks\n\n| Issue | **North** | South |\n|---|:-:|---|\n| Term | 6, 12, 24, 36 months | a \\| b |\n", "members: [north, south]", "6, 12, 24, 36 months", "a | b"},
-	{"Article,Value,North\n1. Zone,Wide,refuses\n1. Zone,Narrow,\n1. Area,None,\n", "REFUSED", "A4: “1. Area” has a value of “1. Zone”"},
-	{"Party,Zone\nNorth,Wi\ufffdde\n", "REFUSED", "B2: A letter was lost"},
-	{"NAME_EN,vote\nAlbania,IN FAVOR\nBelarus,AGAINST\nChina,ABSTENTION\n", "members: [albania, belarus, china]", "{vote: true}"},
-	{"NAME_EN,vote\nAldria,IN FAVOR\nBorvia,AGAINST\n", "REFUSED", "A1: Two layouts fit"},
-	{"Albania,IN FAVOR\nBelarus,AGAINST\n", "REFUSED", "A1: No row has headings", "begin it with Party"},
-	{"CDU,SPD,FDP\n1,0,0\n0,0,1\n0,0,\n", "REFUSED", "A1: No column says what the rows are about", "!Keep one"},
-	{"Issue,CDU,SPD,FDP\nRent,1,0,0\nRail,0,0,1\nTax,0,0,\n", "members: [cdu, spd, fdp]"},
-	{"class,water,aid\nred,n,y\nred,n,?\nblue,y,y\n", "REFUSED", "A1: Several rows of marks have the same name", "!Keep one"},
-	{"Party,water,aid\nred 1,n,y\nred 2,n,?\nblue,y,y\n", "members: [red-1, red-2, blue]"},
-	{"Punkt,Lösung,Nord,Süd\nAmnestie,ja,refuses,\nAmnestie,nein,,refuses\n", "members: [nord, süd]"},
-	{"Eld,Fen,Gap\nEld,Chad,Chad\nMoor,Treaty,0\nMoor,Treaty,100\n", "REFUSED", "REFUSED\nB1: Two layouts fit"},
-	{"Eld,Fen,Gap\nEld,Chad,Chad\nMoor,Treaty,0\nMoor,Pact,100\nMoor,Truce,5\n", "REFUSED", "REFUSED\nA1: No row has"},
 	{"Item,Status\nBlockade,Active\n", "REFUSED", "A1: No column beside the issues", "--column B=party", "!no values"},
-	{"Issue,US Position,UK Position,Triage Impact\nLaw,Ours,Theirs,Yellow\n", "members: [us-position, uk-position]"},
-	// Marks
-	{"Issue,North,South,Explained\nZone,for,against,a long story\n", "members: [north, south]", "D, “Explained”: not read"},
-	{"Issue,North,South\nAid,agree,disagree\nTruce,disagree,agree\n", "red_lines:\n        - {truce: true}", "for (“agree”) is accepted", "write needs", "!paper-of"},
-	{"Article,Value,North,South\nZone,Wide,✓,✗\n,Narrow,✓,✓\n", "members: [north, south]"},
-	// Legends
 	{"| Issue | North | South |\n|---|---|---|\n| Aid | ✅ | ❌ |\n\n**Legend:** ✅ = For | ⚠️ = Split | ❌ = Opposed\n", ": 1 article", "Row 5, “Legend", "!Position of"},
 	{"| Issue | North | South |\r\n|---|---|---|\r\n| Aid | ✅ | ❌ |\r\nKey: ✅ For | ❌ Opposed\r\n", ": 1 article", "Row 4, “Key", "!Position of"},
 	{"Key: ✅ For | ⚠️ Split | ❌ Opposed\n\nIssue | North | South\n---|---|---\nAid | ✅ | ❌\n\nAs of May | Draft | Secret\n", ": 1 article", "members: [north, south]", "Row 7, "},
 	{"| Issue | North | South |\n|---|---|---|\nAid | ✅ | ❌ |\n\n| Tax | ❌ | ✅ |\n", ": 2 articles"},
-	// Own words
-	{"Issue,North,South\nTroops,Leave (red line),Stay\n", "{leave: Leave, stay: Stay}", "paper-of-north:\n    title: Position of North\n    working: true", "propose: paper-of-north, by: north"},
-	{"Issue,North (by North),South,Our plan\nTroops,Leave (red line?),Stay,Half\n", "title: Paper of North\n    terms", "title: Our plan\n    working: true", "unsure:", "members: [north, south]"},
-	{"Issue,Greek Cypriots,Turkish Cypriots,Greece\nTroops,None,Some,Same as GC\nLand,Same as today,Supports a map,Supports TC\n", "troops: none\n      land: supports-a-map", "B3, “Same as today”: no single party"},
-	{"Issue,North position,North red line,South position,South red line,South interests\nZone,Wide,Narrow,Narrow,Narrow,calm\nAid,Now,No delay,Later,,\n",
-		"members: [north, south]", "red_lines:\n        - {zone: narrow}", "needs:\n        - {zone: narrow}", "C3, “No delay”: it is not read", "F, “South interests”: notes on South"},
-	{"Issue,North,,South,\n,Position,Red line,Position,Red line\nZone,Wide,✓,Narrow,\n", "members: [north, south]", "needs:\n        - {zone: wide}"},
-	{",North,,South,\nIssue,Position,Red line,Position,Red line\nZone,Wide,✓,Narrow,\n", "members: [north, south]", "needs:\n        - {zone: wide}"},
-	{"Issue,Position,,Red line,\n,North,South,North,South\nZone,Wide,Narrow,Wide,\n", "members: [north, south]", "needs:\n        - {zone: wide}"},
-	{"Issue,North,South,Our assessment\nZone,Wide,Narrow,A bluff\nThreshold,35,35,\n", "members: [north, south]", "!bluff", "Row 3, “Threshold”"},
-	{"Issue,Option,North,South\nZone,Wide,30,–5\n,Narrow,0,30\n,Threshold,25,25\n", "walk_away: 25", "wide: -5"},
-	{"Issue,North,South\n1. Zone,Wide; only with 2: Now,Narrow\n2. Aid,Now,Later\n", "{zone: wide, aid: later}"},
-	{"Issue,North,North fallback,North red line,South\nZone,4,5,max 6,min 2 (red line)\nAid,Now,Soon,No delay,Later\n", `{zone: "> 6"}`, "{aid: soon}", "words: No delay"},
-	{"Party,Issue,Position,Fallback,Red line\nNorth,Zone,4,5,max 6\nSouth,Zone,9,,7\n", `{zone: "> 6"}`, "{zone: 5}", "words: 7"},
-	{"Article,Value,North,North red line,North fallback\nZone,0 to 30 km,,max 6,5\nAid,yes,needs,no,x\n", `{zone: ">= 7"}`, "words: "},
-	// Trades
-	{withTrade("", "only with 3: Automatic"), "- {aid: true, snapback: [by-vote, never]}"},
-	{withTrade("", "5; only if Snapback is Automatic or By vote?"), "unsure:\n        red_lines:\n          - {aid: true, snapback: never}", "true: 5"},
-	{withTrade("max 4,500; 6,000 if the stockpile is 300 kg or less", ""), `{troops: ">= 6500"}`, `{troops: ">= 5000", stockpile-of-fuel: "> 300"}`},
-	{withTrade("", "only with 1: 1000 to 2000 and 3: Never"), `{aid: true, troops: "< 1000"}`, `{aid: true, troops: "> 2000"}`, "{aid: true, snapback: [automatic, by-vote]}"},
-	{withTrade("", "only with 9: Automatic"), "REFUSED", "D7: ", "only with 6: Automatic"},
-	{withTrade("", "refuses only if 3 is Never"), "REFUSED", "D7: ", "only with 6: Automatic"},
+}
+
+// seedTables returns the sheets with which this package and positions are tested, to make others of them.
+func seedTables(t testing.TB) (all []string) {
+	for _, c := range keptTables {
+		all = append(all, c[0])
+	}
+	plainSheet := regexp.MustCompile(`(?m)^== .*\n((?:[^-\n].*\n)+)-- (?:has|gives)`)
+	for _, topic := range []string{"layouts", "marks", "trades", "words"} {
+		cases, err := os.ReadFile("../internal/positions/testdata/sheets/" + topic + ".txt")
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, m := range plainSheet.FindAllSubmatch(cases, -1) {
+			all = append(all, string(m[1]))
+		}
+	}
+	return all
 }
 
 func TestTablesAsPeopleKeepThem(t *testing.T) {
@@ -186,13 +153,13 @@ func TestShuffledTables(t *testing.T) {
 		"only with 1: UN|UN; only with 5: yes|max 5; 9 if 4 is 3|0 to 9|Party|Issue|Value|Position|Red line|North|South|North red line|North (by North)|(by South)|Draft|Bridge|"+
 		"max 5 (red line)|5 (red line)|at least 2.5|over 3?|Fallback|North fallback|North position|As of 1 May 2020|"+
 		"A (assumed for North)|(working text)|Wording|Notes|No.|Threshold|Walks away below|1. Monitors|5. Amnesty|4. Zone|Memo", "|")
-	sheets := uint64(*shuffled)
+	tables, sheets := seedTables(t), uint64(*shuffled)
 	if testing.Short() {
 		sheets /= 5
 	}
 	for seed := range sheets {
 		r := rand.New(rand.NewPCG(seed, 56))
-		src := strings.NewReplacer("Zone", "1. Monitors", "Aid", "5. Amnesty").Replace(pick(r, keptTables...)[0])
+		src := strings.NewReplacer("Zone", "1. Monitors", "Aid", "5. Amnesty").Replace(pick(r, tables...))
 		rows, _, _ := workbench.Cells([]byte(src))
 		rows = slices.DeleteFunc(rows, func(row []string) bool { return row == nil })
 		rows = rows[:len(rows)-r.IntN(8)/7]
@@ -205,8 +172,8 @@ func TestShuffledTables(t *testing.T) {
 }
 
 func FuzzLayouts(f *testing.F) {
-	for i, c := range keptTables {
-		f.Add(c[0], uint8(i))
+	for i, c := range seedTables(f) {
+		f.Add(c, uint8(i))
 	}
 	f.Fuzz(readInLayout)
 }

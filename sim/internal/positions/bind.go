@@ -246,7 +246,8 @@ func (b *binder) noteKept() {
 	add("the party", "the parties", parties)
 	for _, a := range b.Articles {
 		if a.Kind != terms.KindFlag {
-			add("of "+a.name()+" the value", "of "+a.name()+" the values", each(b.kept[a], func(row Row) string { return grid.Quoted(row.Label) }))
+			labels := each(b.kept[a], func(row Row) string { return grid.Quoted(row.Label) })
+			add("of "+a.name()+" the value", "of "+a.name()+" the values", slices.Compact(labels))
 		}
 	}
 	if all != nil {

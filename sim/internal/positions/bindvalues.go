@@ -125,6 +125,9 @@ func (b *binder) bindList(a, old *Article) {
 
 // bindRange adds the stretches below, between and above those of the sheet.
 func (b *binder) bindRange(a, old *Article) {
+	if old.stepless && a.stepless && a.Step < old.Step {
+		old.takeStep(a.Step)
+	}
 	a.edges = slices.Concat(a.edges, old.edges) // a limit that has not moved is written as it was
 	old.edges = a.edges
 	if a.Unit = cmp.Or(a.Unit, old.Unit); old.stepless && a.Step > old.Step && a.Step%old.Step == 0 && a.Step <= terms.One {
@@ -147,6 +150,9 @@ func (b *binder) bindRange(a, old *Article) {
 		}
 		rows, from, least = append(rows, row), append(from, i), row.To+a.Step
 	}
+	if least < old.Min { // nothing is known of the numbers between the two
+		rows, from = append(rows, Row{From: least, To: old.Min - a.Step}), append(from, -1)
+	}
 	for _, row := range old.Rows {
 		keep(row, least, old.Max)
 	}
@@ -155,6 +161,20 @@ func (b *binder) bindRange(a, old *Article) {
 	for i := 1; i < len(a.Rows); i++ { // the sheet can leave a gap to what it lacks
 		a.Rows[i-1].To = a.Rows[i].From - a.Step
 	}
+}
+
+// takeStep gives a range without a step a finer one. What lay beyond 50 then begins at 50.1, and not at 51.
+func (a *Article) takeStep(step terms.Number) {
+	for i := 1; i < len(a.Rows); i++ {
+		lower, upper := &a.Rows[i-1], &a.Rows[i]
+		endsLower := func(e edge) bool { return e.n == lower.To && e.op != terms.OpAtLeast && e.op != terms.OpLess }
+		if slices.ContainsFunc(a.edges, endsLower) {
+			upper.From = lower.To + step
+		} else {
+			lower.To = upper.From - step
+		}
+	}
+	a.Step = step
 }
 
 // refine gives a range the finer step of the scenario. A party's own sheet has only the step that its

@@ -43,7 +43,7 @@ func (r *reader) readDraft(c *Column) *Draft {
 			d.Choices[a] = choice
 		}
 	}
-	if r.walk != 0 && !isUnticked(r.word(r.walk, c.at)) {
+	if r.walk != 0 && !isUnticked(r.word(r.walk, c.at)) && !r.spreads(r.walk, c.at) {
 		r.mistake(r.walk, c.at, "%s is a draft, and only a party can walk away. Empty this cell.", d.Title)
 	}
 	return d

@@ -95,6 +95,9 @@ func (x *guesser) checkChoices() {
 
 // chosenAs returns the first column to which the user has given a role, or nil.
 func (x *guesser) chosenAs(role Role) *Column {
+	if role == RoleArticle && x.Layout == ByParty { // then that column is one issue, and does not list them
+		return nil
+	}
 	return first(x.columns, func(c *Column) bool { return x.wanted[c] == role })
 }
 

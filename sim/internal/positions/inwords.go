@@ -276,8 +276,7 @@ func (p *Party) summaryInWords() string {
 	for a, cells := range p.Cells {
 		if len(a.Rows) > 0 && a.isRange() && slices.ContainsFunc(cells, Cell.IsLimit) {
 			bounds++
-			accepted := a.runs(cells, func(c Cell) bool { return c.Accepts })
-			cells = slices.Repeat([]Cell{{Accepts: true}}, len(accepted))
+			cells = each(cells, func(c Cell) Cell { return Cell{Accepts: c.Accepts} })
 		}
 		rest.Cells[a] = cells
 	}

@@ -129,8 +129,8 @@ func (sh *Sheet) add(s *scenarios.Scenario, w report.Words, t *terms.Term, tests
 			a.Step = grainOf(append(named, terms.Quantity(t.Min), terms.Quantity(t.Max)))
 		}
 		for _, test := range tests {
-			if test.Op == terms.OpMore || test.Op == terms.OpLess {
-				a.edges = append(a.edges, edge{test.Op, test.Values[0].Quantity})
+			for _, v := range test.Values {
+				a.edges = append(a.edges, edge{test.Op, v.Quantity})
 			}
 		}
 		choices = feasible.Stretches(&a.Term, tests)

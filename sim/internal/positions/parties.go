@@ -157,8 +157,10 @@ func (x *partyReader) readCell(a *Article, row Row, s stance) Cell {
 		_, notPoints := x.number(row.at, x.column, s.rest)
 		if inRow := row.From <= n && n <= row.To; err == nil && n != 0 && (inRow || s.word != "" && a.Min <= n && n <= a.Max) {
 			d := doubt{a, row.at, n, s.word == ""}
-			if c.Points, x.doubts = n, append(x.doubts, d); notPoints != nil { // it has the unit
+			if c.Points = n; notPoints != nil { // it has the unit
 				x.refuse(d)
+			} else {
+				x.doubts = append(x.doubts, d)
 			}
 			return c
 		}
@@ -200,14 +202,10 @@ func (x *partyReader) refuse(d doubt) {
 		grid.Quoted(x.cell(d.row, x.column)), text.Quoted(stanceOf(x.word(d.row, x.column)).word+" "+scenarios.WriteNumber(d.n)+" points"), d.a.name(), scenarios.WriteNumber(d.n))
 }
 
-// count returns how many cells are of some kind.
+// count returns how many cells are of some kind. Neighbours in a range are one, since another party can have cut it.
 func (p *Party) count(is func(Cell) bool) (n int) {
-	for _, cells := range p.Cells {
-		for _, c := range cells {
-			if is(c) {
-				n++
-			}
-		}
+	for a, cells := range p.Cells {
+		n += len(a.runs(cells, is))
 	}
 	return n
 }

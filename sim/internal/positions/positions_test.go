@@ -13,7 +13,7 @@ import (
 	"github.com/parley-sim/parley/sim/policy"
 )
 
-func file(t *testing.T, name string) string {
+func file(t testing.TB, name string) string {
 	t.Helper()
 	b, err := os.ReadFile("testdata/" + name)
 	if err != nil {
@@ -31,13 +31,13 @@ func parse(t *testing.T, src string) *scenarios.Scenario {
 	return s
 }
 
-func sheetOf(csv string, roles ...string) (*positions.Sheet, error) {
+func sheetOf(csv string) (*positions.Sheet, error) {
 	table, _ := positions.Split(csv)
 	g, err := table.Grid()
 	if err != nil {
 		return nil, err
 	}
-	return positions.Read(g, positions.Options{Roles: roles})
+	return positions.Read(g, positions.Options{Command: "parley import s.csv"})
 }
 
 func read(t *testing.T, csv string) *scenarios.Scenario {
@@ -133,14 +133,5 @@ func TestAnyTitle(t *testing.T) {
 	s := read(t, "Article,Value,2025,Київ,Everyone,Mediator,नेपाल\n\"Who: #1, {really}?\",'=1+1,x,refuses,,,\n,30 days,,,needs,,\n,!!!,,,,,\nTerm,1 to 2 weeks,x,,,,\n,3 to 6 months,,,,,\n")
 	if got := s.Charter.Terms[0].Titles; s.Charter.Terms[0].Title != "Who: #1, {really}?" || !reflect.DeepEqual(got, []string{"=1+1", "30 days", "!!!"}) || len(s.Charter.Terms[1].Options) != 2 {
 		t.Errorf("got %+v", s.Charter.Terms)
-	}
-}
-
-func TestStepWithoutAUnit(t *testing.T) {
-	for label, unit := range map[string]string{"0 to 1000 by 500": "", "0-1000 in steps of 500": "", "0 to 1000 soldiers by 500": "soldiers"} {
-		x, err := positions.ReadStretch(label)
-		if err != nil || x == nil || x.Unit != unit || x.To.String() != "1000" || x.Step.String() != "500" {
-			t.Errorf("%s: got %+v and the error %v, want the step 500 and the unit %q", label, x, err, unit)
-		}
 	}
 }

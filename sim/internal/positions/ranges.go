@@ -224,6 +224,7 @@ func (x *wordReader) readRangeLimits(a *Article, r *rangeRow, p *position) {
 	var limits []bound
 	switch {
 	case !isFigure, !p.isLimit() && f.bounds == nil:
+	case p.column.Role == RoleBridge && f.bounds != nil: // readAsked has quoted it
 	case !p.isLimit():
 		x.quote(a, party, p.row, p.column, "only its number was read, as what is asked for. If all others are refused, write (red line) after it.")
 	case party == nil:

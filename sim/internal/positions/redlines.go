@@ -134,7 +134,7 @@ func (x *wordReader) readLimits(a *Article, p *position, row []*position) {
 	for _, l := range x.limitCells(p) {
 		switch fallback := a.rowNamed(x.fallbackOf(a, l, row)); {
 		case l.saysNone(a):
-		case fallback >= 0:
+		case fallback >= 0 && p.party.Cells[a][fallback].Refuses == 0:
 			p.party.Cells[a][fallback].Accepts = true
 		case l.isRed:
 			x.readRedLine(a, p, l)
@@ -195,9 +195,9 @@ func whyNoNeed(a *Article, value string) string {
 		return twoSides(f.written)
 	case isFigure && f.bounds != nil:
 		return "its limit is not read, because the values of its row are not all numbers in one unit. Write them so, or repeat the words of a value."
-	case isNumber && !isAmongWords:
+	case isNumber && !isAmongWords && !hasComparison(value):
 		return twoSides(value)
-	case slices.ContainsFunc(unitsIn(key(value)), isShared):
+	case isNumber && hasComparison(value), slices.ContainsFunc(unitsIn(key(value)), isShared):
 		return "its limit is not read, because it does not say which numbers are refused. Write only numbers in this row, and a limit such as “at least 40%” or “at most 40%”."
 	}
 	return ""
