@@ -104,7 +104,7 @@ func TestBoard(t *testing.T) {
 			"A deal is three changes away.", "jets: yes | no;", "assets: frozen | free;", "jets: yes South | no", "assets: frozen South | free", "land: ceded | kept South"},
 		"a need": {limits("consent", "{needs: [{land: ceded}]}"), "A deal is one change away.", "Press a value with ✓", "verdict: South would hold back. South would ask for “land: ceded”."},
 		"left out": {limits("{red_lines: [{land: ceded}]}", "{red_lines: [{land: kept}]}"),
-			"It takes one concession. A text that leaves out “land” could pass."},
+			"It takes one concession."},
 		"across articles": {limits("{needs: [{jets: true}, {land: kept}]}", "{red_lines: [{jets: true, land: kept}]}"),
 			"No deal exists within these limits. It takes one concession.", "South | jets: yes; land: kept;", "text:only with land: ceded"},
 		"ties":      {limits("{needs: [{assets: free}]}", "{red_lines: [{jets: true, land: kept}]}"), "A deal is two changes away."},

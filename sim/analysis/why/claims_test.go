@@ -146,7 +146,7 @@ func TestNoDeal(t *testing.T) {
 	for capitals, want := range map[string]string{
 		"a: {policy: {needs: [{backstop: true}, {truce: true}]}}, b: {policy: {red_lines: [{backstop: true}, {truce: true}]}},":               "No deal exists within these limits. It takes two concessions.\nOn “truce”, one",
 		"a: {scores: {truce: {true: 5}}, walk_away: 5}, b: {scores: {truce: {false: 5}}, walk_away: 5, policy: {replies_in: 1h}},":            "No deal exists within these limits. It takes one concession. This supposes the consent of A.",
-		"a: {policy: {red_lines: [{truce: false}]}}, b: {policy: {red_lines: [{truce: true}]}, scores: {backstop: {true: 1}}, walk_away: 1},": "No deal exists within these limits. It takes one concession. A text that leaves out “truce” could pass",
+		"a: {policy: {red_lines: [{truce: false}]}}, b: {policy: {red_lines: [{truce: true}]}, scores: {backstop: {true: 1}}, walk_away: 1},": "No deal exists within these limits. It takes one concession.",
 		"a: {policy: consent}, b: {policy: {red_lines: [{truce: true}]}},":                                                                    "A deal is one change away.",
 	} {
 		text := strings.Replace(twoVoters, "a: , b: ,", capitals, 1) + "script: [{at: 0h, propose: deal, by: c}]"

@@ -2,7 +2,6 @@ package briefing
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -10,7 +9,6 @@ import (
 	doc "github.com/parley-sim/parley/sim/internal/document"
 	"github.com/parley-sim/parley/sim/internal/feasible"
 	"github.com/parley-sim/parley/sim/internal/matrix"
-	"github.com/parley-sim/parley/sim/internal/standing"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -91,24 +89,11 @@ func (t *Talks) plain(a *matrix.Article, v *terms.Value, cells int) doc.Group {
 	return doc.Group{Number: a.Number, Title: doc.Wording(doc.Plain, a.Heading), Rows: [][]doc.Text{row}}
 }
 
-// share writes "3 of 28 articles are", "all 28 articles are" or "the one article is".
-func share(n, of int) string {
-	switch {
-	case of == 1:
-		return "the one article is"
-	case n == of && of == 2:
-		return "both articles are"
-	case n == of:
-		return fmt.Sprintf("all %d articles are", n)
-	}
-	return fmt.Sprintf("%d of %d articles %s", n, of, standing.Plural(n, "is", "are"))
-}
-
 // brackets returns the text in order. An article is plain if all drafts agree, nobody refuses it,
 // and a deal need not change it.
 func (t *Talks) brackets(f *family) []doc.Block {
 	table := &doc.Table{Head: []string{"Article", "Alternatives", "In paper", "Against it"}, Widths: []int{27, 39, 13, 21}}
-	clashing, open := t.clashing(f), 0
+	clashing, hasBrackets := t.clashing(f), false
 	for _, a := range t.matrixOf(f).Articles {
 		all := t.alternatives(f, a)
 		if len(all) == 1 && all[0].value == nil && (len(all[0].refuse) == 0 || t.reader != "") {
@@ -118,7 +103,7 @@ func (t *Talks) brackets(f *family) []doc.Block {
 			continue
 		}
 		g := doc.Group{Number: a.Number, Title: doc.In(doc.Plain, a.Heading)}
-		open++
+		hasBrackets = true
 		if clashing[a.ID] {
 			g.Title = doc.In(doc.Bold, a.Heading).And(doc.Below, "Somebody must give way")
 		}
@@ -129,26 +114,23 @@ func (t *Talks) brackets(f *family) []doc.Block {
 		table.Groups = append(table.Groups, g)
 	}
 	drafts := f.drafts()
-	headline, lead := "The text, with brackets", text.UpperFirst(share(open, len(table.Groups)))+" in [brackets]."
+	headline := "The text, with brackets"
 	switch {
 	case len(table.Groups) == 0:
 		return nil
-	case open == 0:
-		headline, lead, table.Head[1] = "The text, not agreed", "", "Text"
+	case !hasBrackets:
+		headline, table.Head[1] = "The text, not agreed", "Text"
 	}
 	for _, column := range []int{3, 2} {
 		if table.IsEmpty(column) {
 			table = table.Without(column)
 		}
 	}
-	if len(drafts) > 1 && open > 0 && open < len(table.Groups) {
-		lead += " The rest is the same in " + standing.AllOf(len(drafts)) + " drafts."
-	}
 	above := titles(drafts)
 	if len(drafts) <= 2*mostColumns {
 		above = strings.Join(each(drafts, func(p *paper) string { return p.letter + ": " + p.title }), " · ")
 	}
-	return []doc.Block{doc.Say(doc.Above, above), doc.Say(doc.Headline, headline), doc.Say(doc.Lead, lead), table}
+	return []doc.Block{doc.Say(doc.Above, above), doc.Say(doc.Headline, headline), table}
 }
 
 // alternative is a value of an article in the bracketed text.

@@ -2,7 +2,6 @@ package briefing
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"slices"
 	"strconv"
@@ -100,6 +99,11 @@ func waitsFor(d *duty, all []*duty) []*duty {
 	})
 }
 
+// otherConditions writes what a step requires beside that other steps of its paper are done.
+func (t *Talks) otherConditions(d *duty, p *paper) []string {
+	return each(filter(d.Requires, func(c terms.Condition) bool { return !needsStep(c) || t.s.PlanOfStep(c.Step) != p.plan.ID }), t.w.Condition)
+}
+
 // numbersOf writes the places of some steps in the calendar: "6 and 8".
 func numbersOf(some, all []*duty) string {
 	var numbers []string
@@ -114,18 +118,14 @@ func (t *Talks) calendar(p *paper) []doc.Block {
 	all := t.duties(p, nil, t.w)
 	table := Table{Head: []string{"What", "Who", "By when", "Waits for", "Verifies"}, widths: []int{32, 16, 22, 16, 14}}
 	for i, d := range all {
-		waits := []string{numbersOf(waitsFor(d, all), all)}
-		for _, c := range d.Requires {
-			if !needsStep(c) || t.s.PlanOfStep(c.Step) != p.plan.ID {
-				waits = append(waits, t.w.Condition(c))
-			}
-		}
-		cells := []Cell{t.cellOf(d.by), t.byWhen(d, numbersOf(waitsFor(d, all), all)), {Text: strings.Join(filled(waits...), "; ")}, t.cellOf(verifiers(p, d))}
+		before := numbersOf(waitsFor(d, all), all)
+		waits := append([]string{before}, t.otherConditions(d, p)...)
+		cells := []Cell{t.cellOf(d.by), t.byWhen(d, before), {Text: strings.Join(filled(waits...), "; ")}, t.cellOf(verifiers(p, d))}
 		table.Rows = append(table.Rows, Row{Number: strconv.Itoa(i + 1), Title: d.title(), Cells: cells, style: doc.Bold})
 	}
 	table.tidy(map[int]string{0: "All steps are those of ", 3: "All steps are verified by "})
 	blocks := []doc.Block{doc.Say(doc.Above, p.title), doc.Say(doc.Headline, "Who would do what, by when")}
-	return append(append(blocks, table.blocks(doc.Subheading)...), leftOpen(all))
+	return append(blocks, table.blocks(doc.Subheading)...)
 }
 
 func (d *duty) title() string { return text.OneLine(cmp.Or(d.Title, d.ID)) }
@@ -159,23 +159,4 @@ func (t *Talks) byWhen(d *duty, before string) Cell {
 		cell.Note = "Due after " + report.Span(d.After.After) + "."
 	}
 	return cell
-}
-
-// leftOpen says which steps can never be late, so that nobody takes the late ones for the guilty.
-func leftOpen(all []*duty) (notes doc.List) {
-	open := slices.DeleteFunc(slices.Clone(all), (*duty).hasDate)
-	switch len(open) {
-	case 0:
-		return nil
-	case 1:
-		notes = append(notes, "Step "+numbersOf(open, all)+" has no date, so it can never be late.")
-	default:
-		notes = append(notes, "Steps "+numbersOf(open, all)+" have no date, so they can never be late.")
-	}
-	for i, d := range all {
-		if before := slices.DeleteFunc(waitsFor(d, all), func(x *duty) bool { return !slices.Contains(open, x) }); len(before) > 0 && d.hasDate() {
-			notes = append(notes, fmt.Sprintf("Step %d waits for %s, without a date. A step that waits is not counted as late.", i+1, numbersOf(before, all)))
-		}
-	}
-	return notes
 }

@@ -131,8 +131,8 @@ func (q *question) eachPaper() {
 // changesIn returns what would have to change in a paper.
 func (q *question) changesIn(p *paper) Cell {
 	d := q.dealFrom(p)
-	switch found := q.prospectFrom(p).Supposed(); {
-	case !found.CanPass:
+	switch {
+	case !q.prospectFrom(p).Supposed().CanPass:
 		return Cell{Text: "no change was found that is enough"}
 	case d == nil:
 		return Cell{Text: "not known"}

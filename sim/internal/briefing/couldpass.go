@@ -141,10 +141,6 @@ func (q *question) restsOnParties(d *feasible.Deal, supposed []string) {
 		notKnown = ": no such text is known to suit "
 	}
 	q.say(only(g.Ask != nil, "Ask "+q.parties(g.Ask)+notKnown+standing.Plural(len(g.Ask), "it.", "them.")))
-	against := each(filter(q.alphabetical(g.Ask), func(id string) bool { return g.Otherwise[id] != nil }), func(id string) string {
-		return q.amid(id) + " on " + counted(len(g.Otherwise[id]), "article")
-	})
-	q.say(only(against != nil, "It goes against "+q.ownPapers(q.family, len(against))+" of "+text.Join(against, "and")+"."))
 	q.say(only(g.IfOnly != nil, "The consent of "+q.parties(g.IfOnly)+" has a condition."))
 	q.suppose(filter(supposed, func(id string) bool { return !slices.Contains(g.Ask, id) && !slices.Contains(g.IfOnly, id) }), g.Blank)
 	var missing []string
@@ -163,18 +159,6 @@ func (q *question) outvoted(d *feasible.Deal) string {
 		return standing.Number(len(d.Refusing)) + standing.Plural(len(d.Refusing), " party", " parties")
 	}
 	return q.parties(d.Refusing)
-}
-
-// ownPapers names what parties have put forward in a family, for n of them.
-func (t *Talks) ownPapers(f *family, n int) string {
-	assumed := count(f.papers, func(p *paper) bool { return p.holder != "" })
-	switch {
-	case assumed == 0:
-		return standing.Plural(n, "the own paper", "the own papers")
-	case assumed == count(f.papers, func(p *paper) bool { return slices.Contains(t.matrixOf(f).Parties, t.author(p)) }):
-		return standing.Plural(n, "the assumed position", "the assumed positions")
-	}
-	return standing.Plural(n, "the paper or assumed position", "the papers or assumed positions")
 }
 
 // suppose names the parties whose consent an answer supposes, and those of which nothing is recorded.

@@ -17,8 +17,6 @@ type family struct {
 	tabled []*paper // see drafts
 	round  int      // how many rivals were adopted before its papers were proposed
 
-	starred bool // its table of questions has a star, which then needs a legend
-
 	table    *matrix.Table
 	prospect *feasible.Prospect
 	changes  map[string][]feasible.Change

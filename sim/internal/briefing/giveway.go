@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/node/terms"
 	doc "github.com/parley-sim/parley/sim/internal/document"
 	"github.com/parley-sim/parley/sim/internal/feasible"
 	"github.com/parley-sim/parley/sim/internal/standing"
@@ -41,39 +40,17 @@ func (q *question) noDeal(p *feasible.Prospect) {
 
 // whatItTakes counts the concessions of the smallest way. They are never weighed.
 func (q *question) whatItTakes(p *feasible.Prospect) string {
-	var out []string
-	if p.LeftOut != nil && !q.drafts[0].unwritten {
-		out = each(filter(p.LeftOut.Changes, func(c feasible.Change) bool { return c.To == nil }), func(c feasible.Change) string { return c.Term })
-	}
-	leftOut := only(out != nil, "A text that leaves out "+q.articles(out...)+" could pass"+only(p.LeftOut != nil && len(p.LeftOut.Changes) > len(out), ", with other changes")+".")
 	switch {
 	case p.Ways != nil:
-		return "It takes " + only(!p.Proved && p.Count > 1, "at most ") + counted(p.Count, "concession") + "." + only(areTheClashes(out, p.Clashes) && !q.isTraded(out), " "+leftOut)
-	case out != nil:
-		return leftOut
+		return "It takes " + only(!p.Proved && p.Count > 1, "at most ") + counted(p.Count, "concession") + "."
+	case p.LeftOut != nil:
+		return "Only a text that leaves out an article was found to pass."
 	case !p.Fewest:
 		return "There are too many texts to try all."
 	case len(q.s.Requirements) > 0:
 		return "No text both keeps to the links between articles and gets the answers that the rule needs."
 	}
 	return "No text gets the answers that the rule needs. " + strings.Join(q.rules(), " ")
-}
-
-// areTheClashes reports whether each clash is about one of some articles. Else other articles could be
-// left out as well, and to name these would take a side.
-func areTheClashes(articles []string, clashes []feasible.Clash) bool {
-	return len(articles) == len(clashes) && !slices.ContainsFunc(clashes, func(c feasible.Clash) bool {
-		return len(c.Terms) != 1 || !slices.Contains(articles, c.Terms[0])
-	})
-}
-
-// isTraded reports whether a trade is about one of some articles. A trade is stored as a red line on
-// the other values, so a text without the article crosses none, and yet does not give what was asked.
-func (q *question) isTraded(articles []string) bool {
-	return slices.ContainsFunc(feasible.LimitsOf(q.assumed, func(string) bool { return true }), func(l feasible.Limit) bool {
-		across := slices.ContainsFunc(l.Tests, func(x terms.Test) bool { return x.Term != l.Tests[0].Term })
-		return l.Kind == feasible.RedLine && across && slices.ContainsFunc(articles, l.IsAbout)
-	})
 }
 
 // clash returns the rows of a clash.

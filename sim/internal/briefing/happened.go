@@ -70,11 +70,11 @@ func (a *account) blocks() []doc.Block {
 	return all
 }
 
-// headline says how a signed plan stands. It counts nothing: counts stand in the block. With named,
-// it names the plan if there are several.
-func (a *account) headline(named bool) string {
+// headline says how a signed plan stands. It counts nothing: counts stand in the block. It
+// names the plan if there are several.
+func (a *account) headline() string {
 	x, subject := a.view.Agreement, a.named(a.paper)
-	named = named && count(a.s.Plans, func(p scenarios.Plan) bool { return !p.Working }) > 1
+	named := count(a.s.Plans, func(p scenarios.Plan) bool { return !p.Working }) > 1
 	say := func(alone, withName string) string {
 		if named {
 			return withName

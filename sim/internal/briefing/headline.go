@@ -73,7 +73,7 @@ func (t *Talks) adopted(signed []*paper) string {
 	}
 	highest := slices.Max(each(signed, rank))
 	if first := filter(signed, func(p *paper) bool { return rank(p) == highest }); len(first) == 1 {
-		return t.accountOf(first[0]).headline(true)
+		return t.accountOf(first[0]).headline()
 	}
 	haveEnded := !slices.ContainsFunc(signed, t.isSignedAndNotOver)
 	which := standing.AllOf(len(signed))

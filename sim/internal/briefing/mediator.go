@@ -56,8 +56,9 @@ func (t *Talks) afterAnswer(f *family, level doc.Kind) (all []section) {
 		all = append(all, section{[]doc.Block{titled(level, title, "the unsure limits that decide"), doubts}, true})
 		title = "What else to ask"
 	}
-	if questions := t.questions(f); len(questions.Groups) > 0 {
-		all = append(all, section{[]doc.Block{titled(level, title, t.questionsNote(f)), questions}, true})
+	if questions, starred := t.questions(f); len(questions.Groups) > 0 {
+		note := "values that nobody is known to refuse" + only(starred, " · * that party's paper or assumed position says otherwise")
+		all = append(all, section{[]doc.Block{titled(level, title, note), questions}, true})
 	}
 	if papers := f.written(); papers != nil {
 		all = append(all, section{[]doc.Block{titled(level, "The papers", ""), t.papersTable(papers)}, true})

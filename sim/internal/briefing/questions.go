@@ -14,17 +14,17 @@ import (
 )
 
 // questions returns what to ask next: the open values of the articles that are in no clash, where
-// none is known to suit all.
-func (t *Talks) questions(f *family) *doc.Table {
+// none is known to suit all. It reports whether a cell has a star, which then needs a legend.
+func (t *Talks) questions(f *family) (table *doc.Table, hasStar bool) {
 	m := t.matrixOf(f)
-	table := &doc.Table{Head: []string{"Article", "Value", "Known to suit", "Ask"}, Widths: []int{26, 28, 23, 23}}
+	table = &doc.Table{Head: []string{"Article", "Value", "Known to suit", "Ask"}, Widths: []int{26, 28, 23, 23}}
 	columns := len(m.Parties) <= mostColumns
 	if n := len(m.Parties); columns {
 		table = &doc.Table{Head: append(table.Head[:2], each(m.Parties, t.w.Name)...), Widths: append([]int{36 - 2*n, 64 - 11*n}, slices.Repeat([]int{13}, n)...), Names: n}
 	}
 	isAssumed := slices.ContainsFunc(t.s.Parties, func(p scenarios.Party) bool { return p.Policy != nil || p.Scores != nil })
 	if !isAssumed || t.inWords(f) || t.onlyDiffer(f) {
-		return table
+		return table, false
 	}
 	clashing := t.clashing(f)
 	for _, a := range m.Articles {
@@ -58,10 +58,10 @@ func (t *Talks) questions(f *family) *doc.Table {
 			g.Rows, settled = append(g.Rows, row), settled || ask == nil
 		}
 		if !settled && g.Rows != nil {
-			table.Groups, f.starred = append(table.Groups, g), f.starred || starred
+			table.Groups, hasStar = append(table.Groups, g), hasStar || starred
 		}
 	}
-	return table
+	return table, hasStar
 }
 
 // few lists names, or counts them if they are many.
@@ -70,11 +70,6 @@ func few(names []string) string {
 		return standing.Number(len(names)) + " parties"
 	}
 	return text.UpperFirst(strings.Join(names, ", "))
-}
-
-// questionsNote explains a table of questions, and its star if it has one.
-func (t *Talks) questionsNote(f *family) string {
-	return "values that nobody is known to refuse" + only(f.starred, " · * "+t.ownPapers(f, 1)+" of that party says otherwise")
 }
 
 // hasConsentedIf reports whether a party has consented with a condition to a version with a value.

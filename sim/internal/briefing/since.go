@@ -72,7 +72,6 @@ func compare(old, now *Talks) *comparison {
 	c.links()
 	c.happenings()
 	c.disputes()
-	c.count()
 	c.parties()
 	c.articles()
 	slices.SortStableFunc(c.changes, func(x, y Change) int { return slices.Index(kinds, x.Kind) - slices.Index(kinds, y.Kind) })
@@ -181,23 +180,18 @@ func (t *Talks) blocking() (articles map[string]bool, concessions int) {
 	return articles, concessions
 }
 
-// disputes lists the articles that have begun or ceased to block a deal. It never says that one is agreed.
+// disputes lists the articles that have begun or ceased to block a deal, and says if it takes more or
+// fewer concessions. It never says that an article is agreed.
 func (c *comparison) disputes() {
-	before, _ := c.old.blocking()
-	after, _ := c.now.blocking()
+	before, took := c.old.blocking()
+	after, takes := c.now.blocking()
 	for i := range c.now.s.Charter.Terms {
 		id := c.now.s.Charter.Terms[i].ID
 		if before[id] != after[id] {
 			c.add(Change{Kind: OfDisputes, Term: id}, text.UpperFirst(c.now.article(id))+only(before[id], " no longer blocks.")+only(after[id], " now blocks."))
 		}
 	}
-}
-
-// count says if it takes more or fewer concessions than before.
-func (c *comparison) count() {
-	_, before := c.old.blocking()
-	_, after := c.now.blocking()
-	if before != after && before > 0 && after > 0 {
-		c.add(Change{Kind: OfDisputes}, "It takes "+counted(after, "concession")+" (was "+standing.Number(before)+").")
+	if took != takes && took > 0 && takes > 0 {
+		c.add(Change{Kind: OfDisputes}, "It takes "+counted(takes, "concession")+" (was "+standing.Number(took)+").")
 	}
 }

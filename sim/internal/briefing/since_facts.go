@@ -26,14 +26,8 @@ type fact struct {
 // facts lists the facts that differ between the files.
 func (c *comparison) facts() {
 	before, after := c.old.facts(c.now), c.now.facts(c.old)
-	index := func(all []fact) map[string]fact {
-		byKey := map[string]fact{}
-		for _, x := range all {
-			byKey[x.key] = x
-		}
-		return byKey
-	}
-	was, is := index(before), index(after)
+	key := func(x fact) string { return x.key }
+	was, is := byKey(before, key), byKey(after, key)
 	for _, x := range after {
 		if old := was[x.key]; old.words != x.words && !reflect.DeepEqual(old.value, x.value) {
 			c.add(x.about, x.subject+": "+cmp.Or(x.words, "none")+" (was "+cmp.Or(old.words, "none")+").")

@@ -100,14 +100,7 @@ func assumptions(s *scenarios.Scenario, party string) (all []assumption) {
 // limits lists the limits of a party that were dropped or added, or became sure or unsure.
 func (c *comparison) limits(party string) {
 	before, after, name := assumptions(c.old.s, party), assumptions(c.now.s, party), c.now.w.Name(party)
-	index := func(all []assumption) map[string]assumption {
-		byKey := map[string]assumption{}
-		for _, x := range all {
-			byKey[x.key()] = x
-		}
-		return byKey
-	}
-	was, is := index(before), index(after)
+	was, is := byKey(before, assumption.key), byKey(after, assumption.key)
 	tell := func(t *Talks, x assumption, what string) {
 		c.add(Change{Kind: OfPositions, Party: party, Term: x.tests[0].Term}, name+": the "+nouns[x.kind]+" "+t.w.Limit(x.tests)+" "+what+".")
 	}

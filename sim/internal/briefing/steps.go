@@ -104,9 +104,9 @@ func (a *account) steps() Table {
 // prerequisites says what a step requires, which explains why it is not late after its date.
 // before has the titles of the steps among them.
 func (a *account) prerequisites(d *duty, before []string) string {
-	others := filter(d.Requires, func(c terms.Condition) bool { return !needsStep(c) || a.s.PlanOfStep(c.Step) != a.paper.plan.ID })
+	others := a.otherConditions(d, a.paper)
 	after := only(len(before) > 0, "only after "+text.Join(before, "and"))
-	provided := only(others != nil, "only if "+text.Join(each(others, a.w.Condition), "and"))
+	provided := only(others != nil, "only if "+text.Join(others, "and"))
 	return text.OneLine(strings.Join(filled(after, provided), ", and "))
 }
 

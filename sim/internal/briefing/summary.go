@@ -60,7 +60,7 @@ func (t *Talks) Summary(plan string) Summary {
 	p := t.tabled(plan)
 	q, found := t.about(p)
 	if t.isSigned(p) {
-		q.Headline, q.look = t.accountOf(p).headline(true), text.Good
+		q.Headline, q.look = t.accountOf(p).headline(), text.Good
 		return q.summary(found)
 	}
 	q.answer(found)
@@ -142,7 +142,7 @@ func (q *question) forAll(p *feasible.Prospect) string {
 	switch {
 	case p.Nearest.Refusing == nil:
 		return ""
-	case p.AllAccept && (len(q.drafts) > 1 || q.drafts[0].unwritten || p.ForAll.Tied != nil || evades(p.ForAll.Changes)):
+	case p.AllAccept && (len(q.drafts) > 1 || p.ForAll.Tied != nil || !q.MayShow(p.ForAll)):
 		return "There is a text that no party with a vote refuses."
 	case p.AllAccept:
 		changes := each(p.ForAll.Changes, func(c feasible.Change) string { return text.Quoted(q.article(c.Term).Name() + ": " + q.to(c)) })

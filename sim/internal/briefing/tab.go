@@ -63,7 +63,7 @@ func (t *Talks) IsUnfounded(plan string) bool {
 
 // answer returns an adopted plan for the workbench, which shows its steps and its answers below.
 func (a *account) answer() Answer {
-	x := Answer{Headline: a.headline(true)}
+	x := Answer{Headline: a.headline()}
 	x.say(a.outcome()...)
 	x.say(a.countOfSteps(), a.book.Refusers(a.book.Alphabetical(a.book.All(&a.view, true))))
 	x.say(a.exits()...)

@@ -11,7 +11,6 @@ import (
 	"github.com/parley-sim/parley/sim/internal/feasible"
 	"github.com/parley-sim/parley/sim/internal/standing"
 	"github.com/parley-sim/parley/sim/internal/tabled"
-	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -78,7 +77,7 @@ func (t *Talks) forParty(roleRule string, caveat []doc.Block) []doc.Block {
 	return append(page, heading("What this rests on", ""), doc.List(notes))
 }
 
-// passed is the answer in a party's version: what the table has seen, and the reader's own limits.
+// passed is the answer in a party's version: what the table has seen.
 func (t *Talks) passed() Answer {
 	var a Answer
 	if signed := filter(t.papers, t.isSigned); signed != nil {
@@ -92,21 +91,6 @@ func (t *Talks) passed() Answer {
 	}
 	a.Headline = nonePassed(len(t.papers))
 	a.say(only(t.saidOnly && len(t.papers) > 0, "On the moves that were made."))
-	own, whose := feasible.PartyOf(t.assumed, t.reader), Whose(t.s, t.reader)
-	if len(t.papers) > mostColumns || own.WalkAway == nil && (own.Policy == nil || len(own.Policy.RedLines)+len(own.Policy.Needs) == 0) {
-		return a
-	}
-	for _, p := range t.papers {
-		title, x := text.UpperFirst(t.named(p)), policy.Assess(t.assumed, t.reader, p.text)
-		switch n := len(x.Terms(p.text)); {
-		case n > 0:
-			a.say(title + " is outside " + whose + " limits on " + counted(n, "article") + ".")
-		case x.TooFewPoints():
-			a.say(title + " is worth " + text.Points(x.Points) + ", below " + whose + " walk-away.")
-		default:
-			a.say(title + " is within " + whose + " limits.")
-		}
-	}
 	return a
 }
 

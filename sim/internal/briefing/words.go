@@ -73,6 +73,14 @@ func each[T, U any](all []T, make func(T) U) (made []U) {
 	return made
 }
 
+func byKey[T any](all []T, key func(T) string) map[string]T {
+	m := map[string]T{}
+	for _, x := range all {
+		m[key(x)] = x
+	}
+	return m
+}
+
 // only returns some words if a condition holds, and else "".
 func only(holds bool, words string) string {
 	if holds {

@@ -61,10 +61,9 @@ type Table struct {
 	Groups []Group
 }
 
-// Group is some rows, or a band across the table.
+// Group is some rows with one title.
 type Group struct {
-	Band  Text
-	Alarm bool // the band, or else the rows, have the colour of a refusal
+	Alarm bool // the rows have the colour of a refusal
 
 	Number string // of an article or a step
 	Title  Text   // the first cell of all rows; without rows, it takes the whole width

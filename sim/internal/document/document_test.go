@@ -17,7 +17,7 @@ import (
 // sample has every kind of block, and the words wherever a user's text can stand.
 func sample(words string, articles int) *Document {
 	x := In(Plain, words)
-	long := &Table{Head: []string{"Article", "Value", words}, Widths: []int{30, 45, 25}, Names: 1, Groups: []Group{{Band: x, Alarm: true}, {Title: x}}}
+	long := &Table{Head: []string{"Article", "Value", words}, Widths: []int{30, 45, 25}, Names: 1, Groups: []Group{{Title: x, Alarm: true}, {Title: x}}}
 	for i := range articles {
 		long.Groups = append(long.Groups, Group{Number: fmt.Sprint(i + 1), Title: In(Plain, fmt.Sprint("Title", i+1, "x")),
 			Rows: [][]Text{{x, In(Ask, "ask")}, {In(Plain, fmt.Sprint("Last", i+1, "x")), In(Yes, "accepts")}}})

@@ -213,7 +213,7 @@ func (t *Table) writeWord(b *strings.Builder) {
 	}
 	b.WriteString("</w:tr>")
 	for _, g := range t.Groups {
-		style, title := "Cell", slices.Concat(g.Band, g.Title).runs()
+		style, title := "Cell", g.Title.runs()
 		if g.Number != "" {
 			style, title = "NumberedCell", In(Muted, g.Number).runs()+tab+title
 		}
@@ -223,11 +223,7 @@ func (t *Table) writeWord(b *strings.Builder) {
 		}
 		if len(g.Rows) == 0 {
 			b.WriteString(newRow)
-			keep := ""
-			if g.Band != nil {
-				keep = keepNext
-			}
-			write(textWidth, fmt.Sprintf(`<w:gridSpan w:val="%d"/>`, len(widths))+lineBelow("CFD3D8")+g.shade(), paragraph(style, keep, title))
+			write(textWidth, fmt.Sprintf(`<w:gridSpan w:val="%d"/>`, len(widths))+lineBelow("CFD3D8")+g.shade(), paragraph(style, "", title))
 			b.WriteString("</w:tr>")
 		}
 		for i, row := range g.Rows {
@@ -257,11 +253,8 @@ func lineBelow(colour string) string {
 }
 
 func (g Group) shade() string {
-	switch {
-	case g.Alarm:
+	if g.Alarm {
 		return `<w:shd w:val="clear" w:color="auto" w:fill="FDE5D6"/>`
-	case g.Band != nil:
-		return `<w:shd w:val="clear" w:color="auto" w:fill="F3F2EE"/>`
 	}
 	return ""
 }

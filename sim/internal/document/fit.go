@@ -49,7 +49,7 @@ func (t Text) lines(width int) int {
 
 func (t *Table) lines(g Group) (n int) {
 	if len(g.Rows) == 0 {
-		return slices.Concat(g.Band, g.Title).lines(100)
+		return g.Title.lines(100)
 	}
 	for _, row := range g.Rows {
 		most := 1

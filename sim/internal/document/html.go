@@ -106,9 +106,6 @@ func (t *Table) writeHTML(b *strings.Builder) {
 			title, class = `<span class="number">`+htmlText(g.Number)+"</span> "+title, ` class="numbered"`
 		}
 		var classes []string
-		if g.Band != nil {
-			classes = append(classes, "band")
-		}
 		if g.Alarm {
 			classes = append(classes, "alarm")
 		}
@@ -119,12 +116,9 @@ func (t *Table) writeHTML(b *strings.Builder) {
 		if classes != nil {
 			body = `<tbody class="` + strings.Join(classes, " ") + `">`
 		}
-		switch {
-		case g.Band != nil:
-			fmt.Fprintf(b, `%s<tr><th scope="rowgroup" align="left" colspan="%d">%s</th></tr>`, body, len(t.Head), g.Band.html())
-		case len(g.Rows) == 0:
+		if len(g.Rows) == 0 {
 			fmt.Fprintf(b, `%s<tr><td colspan="%d"%s>%s</td></tr>`, body, len(t.Head), class, title)
-		default:
+		} else {
 			fmt.Fprintf(b, `%s<tr><th scope="rowgroup" align="left" rowspan="%d"%s>%s</th>`, body, len(g.Rows), class, title)
 		}
 		for i, row := range g.Rows {

@@ -50,7 +50,7 @@ func markdownOf(block Block, first bool) string {
 		row(head...)
 		lines = append(lines, "|"+strings.Repeat("---|", len(head)))
 		for _, g := range x.Groups {
-			title := slices.Concat(g.Band, g.Title)
+			title := g.Title
 			if g.Number != "" {
 				title = append(In(Plain, g.Number+" "), title...)
 			}

@@ -11,10 +11,9 @@ import (
 // Grounds says how much is known of the consents on which a deal counts. If several values serve, or
 // several texts are as near, it holds for each of them.
 type Grounds struct {
-	Ask       []string            // the parties that are not known to accept its text
-	Blank     []string            // those of them that have no move, paper, points or policy
-	Otherwise map[string][]string // for those of Ask: the articles on which their own paper has another value
-	IfOnly    []string            // the parties that have consented to it with a condition
+	Ask    []string // the parties that are not known to accept its text
+	Blank  []string // those of them that have no move, paper, points or policy
+	IfOnly []string // the parties that have consented to it with a condition
 
 	// Firm says that it passes even if each party objects of which nothing is known on its articles, or
 	// whose own paper has another value than one that is not known to suit it.
@@ -24,7 +23,6 @@ type Grounds struct {
 // Grounds returns on what a deal rests.
 func (d *Deal) Grounds() (g Grounds) {
 	sp, answers, values := d.space, slices.Clone(d.answers), d.values()
-	g.Otherwise = map[string][]string{}
 	for party := range answers {
 		p := PartyOf(sp.file, sp.s.Parties[party].Capital)
 		if d.Tied != nil { // who is outvoted depends on the text
@@ -47,12 +45,10 @@ func (d *Deal) Grounds() (g Grounds) {
 		if blank && p.Policy == nil && !sp.hasMoved(p.Capital) {
 			g.Blank = append(g.Blank, p.Capital)
 		}
-		for _, c := range unknown {
-			if !slices.ContainsFunc(c.Either, func(x Choice) bool { return !sp.SaysOtherwise(p.Capital, c.Term, x) }) {
-				g.Otherwise[p.Capital] = append(g.Otherwise[p.Capital], c.Term)
-			}
-		}
-		if blank || g.Otherwise[p.Capital] != nil || p.Policy == nil {
+		saysOtherwise := slices.ContainsFunc(unknown, func(c Change) bool {
+			return !slices.ContainsFunc(c.Either, func(x Choice) bool { return !sp.SaysOtherwise(p.Capital, c.Term, x) })
+		})
+		if blank || saysOtherwise || p.Policy == nil {
 			answers[party] = terms.Object
 		}
 	}
