@@ -59,6 +59,9 @@ func (n names) draft(d terms.Draft) terms.Draft {
 	d.LastsTerm = n.term(d.LastsTerm)
 	d.LongestOf = each(d.LongestOf, func(l terms.Lifetime) terms.Lifetime {
 		l.Term = n.term(l.Term)
+		if l.While != nil {
+			l.While = new(n.condition(*l.While))
+		}
 		return l
 	})
 	d.Steps = each(d.Steps, func(s terms.Step) terms.Step {
