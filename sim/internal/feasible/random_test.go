@@ -3,6 +3,7 @@ package feasible_test
 import (
 	"cmp"
 	"fmt"
+	"math/bits"
 	"math/rand/v2"
 	"slices"
 	"strconv"
@@ -274,11 +275,13 @@ func (b *truth) fewestConcessions(ways [][]string) int {
 	return fewest
 }
 
-// checkTie checks that no text as near as a deal is refused by fewer, where each party consents within its limits.
+// checkTie checks that no text as near as a deal is refused by fewer, where each party consents within its
+// limits, and that the deal has just the values of those that are refused by as many.
 func checkTie(b *truth, d *feasible.Deal, fail func(string, ...any)) {
 	if slices.ContainsFunc(b.s.Parties[1:], func(p scenarios.Party) bool { return p.Policy == nil || p.Policy.Otherwise != scenarios.AnswerConsent }) {
 		return
 	}
+	var tied [][]terms.Setting
 	for _, text := range b.texts {
 		asked := b.s.Charter.Reserved(text)
 		for _, stage := range b.s.Charter.Procedures[0].Stages {
@@ -286,8 +289,30 @@ func checkTie(b *truth, d *feasible.Deal, fail func(string, ...any)) {
 		}
 		slices.Sort(asked)
 		refusing := slices.DeleteFunc(slices.Compact(asked), func(id string) bool { return policy.Assess(b.s, id, text).Stance() == policy.Accepts })
-		if b.distance(text) == len(d.Changes) && len(refusing) < len(d.Refusing) && b.passes(b.s.Parties, text) {
+		if b.distance(text) != len(d.Changes) || len(refusing) > len(d.Refusing) || !b.passes(b.s.Parties, text) {
+			continue
+		}
+		if tied = append(tied, text); len(refusing) < len(d.Refusing) {
 			fail("%v is refused by %v, but %v only by %v", d.Text, d.Refusing, text, refusing)
+		}
+	}
+	for i := range b.s.Charter.Terms {
+		term := &b.s.Charter.Terms[i]
+		from, c := feasible.ValueIn(b.s.Plans[0].Draft.Terms, term.ID), feasible.Change{MayStay: true}
+		if at := slices.IndexFunc(d.AllChanges(), func(c feasible.Change) bool { return c.Term == term.ID }); at >= 0 {
+			c = d.AllChanges()[at]
+		}
+		isInATie := func(v *terms.Value) bool {
+			return slices.ContainsFunc(tied, func(text []terms.Setting) bool { return feasible.SameValue(feasible.ValueIn(text, term.ID), v) })
+		}
+		if c.MayStay != isInATie(from) {
+			fail("%s may stay: %t, but the nearest texts are %v", term.ID, c.MayStay, tied)
+		}
+		for _, v := range feasible.Values(term, nil) {
+			isListed := slices.ContainsFunc(c.Either, func(x feasible.Choice) bool { return x.Has(v) })
+			if !feasible.SameValue(from, &v) && isListed != isInATie(&v) {
+				fail("%s: %s is listed: %t, but the nearest texts are %v", term.ID, v, isListed, tied)
+			}
 		}
 	}
 }
@@ -367,6 +392,9 @@ func TestAgainstPlayingEveryText(t *testing.T) {
 				}
 			}
 			product = longer
+			for _, row := range c.Rows {
+				checkStandIns(b, c, row, fail)
+			}
 		}
 		if seen[fmt.Sprint("clashes ", min(len(p.Clashes), 2))]++; !p.MoreWays && len(product) != len(want) || slices.ContainsFunc(product, func(l []feasible.Limit) bool { return !isWay(l) }) {
 			fail("the clashes %+v do not give the ways %v", p.Clashes, want)
@@ -396,6 +424,29 @@ func checkDeal(b *truth, parties []scenarios.Party, d *feasible.Deal, changes in
 	for _, text := range texts {
 		if b.breaksLink(text) || !b.passes(parties, text) {
 			fail("%v does not pass", text)
+		}
+	}
+}
+
+// checkStandIns checks that any so many of the parties of a row are enough for its text.
+func checkStandIns(b *truth, c feasible.Clash, row feasible.Row, fail func(string, ...any)) {
+	for set := uint(0); row.Any > 0 && set < 1<<len(row.Among); set++ {
+		if bits.OnesCount(set) != row.Any {
+			continue
+		}
+		givesWay := func(l feasible.Limit) bool {
+			at := slices.Index(row.Among, l.Capital)
+			return slices.Contains(row.Must, l.Capital) || at >= 0 && set&(1<<at) != 0
+		}
+		elsewhere := slices.DeleteFunc(slices.Clone(row.Way.Limits), func(l feasible.Limit) bool {
+			return slices.Contains(names(row.Limits), names([]feasible.Limit{l})[0])
+		})
+		dropped := slices.DeleteFunc(slices.Concat(c.Openings...), func(l feasible.Limit) bool { return !givesWay(l) })
+		for i := range dropped { // a walk-away falls to the points of the text
+			dropped[i].To = policy.Assess(b.s, dropped[i].Capital, row.Way.Text).Points
+		}
+		if !b.passes(b.without(append(dropped, elsewhere...)), row.Way.Text) {
+			fail("%v and any %d of %v give way, but %v are not enough", row.Must, row.Any, row.Among, names(dropped))
 		}
 	}
 }
