@@ -35,9 +35,13 @@ func (r *wayBuilder) settlements(p *part, openings [][]int, vars []int) (all []s
 		way := slices.IndexFunc(p.ways, func(e *escape) bool {
 			return within(drop, e.drop) && !slices.ContainsFunc(e.drop, func(k int) bool { return slices.Contains(among, k) && !slices.Contains(drop, k) })
 		})
+		text := p.ways[way].text
+		if w := r.buildWith(p, way); w != nil { // a row shows the nearest text, and not the first that was met
+			text = w.found.text
+		}
 		var values []int
 		for _, v := range vars {
-			values = append(values, p.ways[way].text[v])
+			values = append(values, text[v])
 		}
 		key := fmt.Append(nil, values)
 		for _, k := range drop {
@@ -50,6 +54,13 @@ func (r *wayBuilder) settlements(p *part, openings [][]int, vars []int) (all []s
 		}
 	}
 	return all
+}
+
+// buildWith builds one way of a part, with the first of each other part.
+func (r *wayBuilder) buildWith(p *part, way int) *builtWay {
+	picks := make([]int, len(r.parts))
+	picks[slices.Index(r.parts, p)] = way
+	return r.build(picks)
 }
 
 // inOrderOfRows ranks settlements, which begin with the best. So that a few rows show each side, the
@@ -86,9 +97,7 @@ func Yielding(limits []Limit) (ids []string) {
 // row describes a settlement, or returns nil if a run does not adopt its text. vars and among are
 // the variables and the clauses of its clash.
 func (r *wayBuilder) row(p *part, x settlement, vars, among []int) *Row {
-	picks := make([]int, len(r.parts))
-	picks[slices.Index(r.parts, p)] = x.way
-	w := r.build(picks)
+	w := r.buildWith(p, x.way)
 	if w == nil {
 		return nil
 	}
