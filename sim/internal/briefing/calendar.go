@@ -99,11 +99,6 @@ func waitsFor(d *duty, all []*duty) []*duty {
 	})
 }
 
-// otherConditions writes what a step requires beside that other steps of its paper are done.
-func (t *Talks) otherConditions(d *duty, p *paper) []string {
-	return each(filter(d.Requires, func(c terms.Condition) bool { return !needsStep(c) || t.s.PlanOfStep(c.Step) != p.plan.ID }), t.w.Condition)
-}
-
 // numbersOf writes the places of some steps in the calendar: "6 and 8".
 func numbersOf(some, all []*duty) string {
 	var numbers []string
@@ -119,7 +114,8 @@ func (t *Talks) calendar(p *paper) []doc.Block {
 	table := Table{Head: []string{"What", "Who", "By when", "Waits for", "Verifies"}, widths: []int{32, 16, 22, 16, 14}}
 	for i, d := range all {
 		before := numbersOf(waitsFor(d, all), all)
-		waits := append([]string{before}, t.otherConditions(d, p)...)
+		others := filter(d.Requires, func(c terms.Condition) bool { return !needsStep(c) || t.s.PlanOfStep(c.Step) != p.plan.ID })
+		waits := append([]string{before}, each(others, t.w.Condition)...)
 		cells := []Cell{t.cellOf(d.by), t.byWhen(d, before), {Text: strings.Join(filled(waits...), "; ")}, t.cellOf(verifiers(p, d))}
 		table.Rows = append(table.Rows, Row{Number: strconv.Itoa(i + 1), Title: d.title(), Cells: cells, style: doc.Bold})
 	}

@@ -102,7 +102,7 @@ func TestTheLibraryDoesNotMislead(t *testing.T) {
 		"lebanon-2024":          {"counted as late on 26 January 2025 and 19 February 2025"},
 		"the-council":           {"outside the limits of Cedar", "!outvoted"},
 		"security-council-vote": {"!an earlier version", "!Seoul on one article"},
-		"minsk-2015":            {"only after “Local elections are held” and “The constitution is reformed”", "10 April 2015: OSCE", "We cannot verify the pull-back"},
+		"minsk-2015":            {"only if “Local elections are held” is done", "10 April 2015: OSCE", "We cannot verify the pull-back"},
 		"temporary-pause":       {"so each accusation counts as one", "the agreement ends after two violations"},
 		"energy-2025":           {"Expired on 18 April 2025", "!as agreed"},
 		"eu-council-vote":       {"!They have a deal", "a real one also binds the outvoted"},

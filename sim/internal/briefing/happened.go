@@ -160,7 +160,7 @@ var fates = map[string][2]string{
 // outcome returns sentences on how a plan ended.
 func (a *account) outcome() []string {
 	v, w := &a.view, a.book.Words
-	tabled := only(a.paper.by != "", "Tabled by "+a.amid(filled(a.paper.by)...)+" on "+w.Date(a.paper.at)+".")
+	tabled := only(a.paper.by != "", "Tabled by "+a.amid(filled(a.paper.by)...)+" on "+w.Date(a.paper.byAt)+".")
 	switch {
 	case !a.fact:
 		run, alone := viewIn(a.Talks.book, v.ID), viewIn(a.alone, v.ID)

@@ -106,7 +106,7 @@ func byID(ids []string) []string { return slices.Sorted(slices.Values(ids)) }
 
 func (t *Talks) planFacts(l *factList, d *terms.Draft) {
 	l.add("procedure", d.Procedure, text.Quoted(d.Procedure))
-	l.add("start", d.Starts, t.moment(d.Starts))
+	l.add("start", d.Starts, moment(d.Starts, t.w.When))
 	l.add("length", d.Lifetimes(), strings.Join(each(d.Lifetimes(), t.lifetime), ", or "))
 	l.add("what it requires", d.Requires, t.conditions(d.Requires))
 	l.add("notice", d.Notice, span(d.Notice))
@@ -123,10 +123,10 @@ func (t *Talks) planFacts(l *factList, d *terms.Draft) {
 			continue // a further part of a joint duty
 		}
 		by := each(filter(d.Steps, same), func(x terms.Step) string { return x.By })
-		length := func(m terms.Moment, term string) string {
-			return cmp.Or(t.moment(m), only(term != "", "the length in "+t.w.Terms(filled(term))))
+		length := func(m terms.Moment, term string, date func(terms.Instant) string) string {
+			return cmp.Or(moment(m, date), only(term != "", "the length in "+t.w.Terms(filled(term))))
 		}
-		within, after := length(step.Within, step.WithinTerm), length(step.After, step.AfterTerm)
+		within, after := length(step.Within, step.WithinTerm, t.w.Until), length(step.After, step.AfterTerm, t.w.When)
 		words := filled(only(step.Title != "", text.Quoted(step.Title)), "by "+t.amid(by...), only(within != "", "deadline "+within), only(after != "", "not before "+after),
 			only(step.Every != 0, "every "+span(step.Every)), only(step.Requires != nil, "once "+t.conditions(step.Requires)), only(step.VerifiedBy != nil, "verified by "+t.body(step.VerifiedBy)))
 		step.By = ""
@@ -171,9 +171,10 @@ func (t *Talks) partyFacts(l *factList, party *scenarios.Party) {
 
 func span(d terms.Duration) string { return only(d != 0, report.Span(d)) }
 
-func (t *Talks) moment(m terms.Moment) string {
+// moment writes a length or a date. A beginning and an end at one midnight are on different days.
+func moment(m terms.Moment, date func(terms.Instant) string) string {
 	if m.At != 0 {
-		return t.w.Until(m.At)
+		return date(m.At)
 	}
 	return span(m.After)
 }
@@ -185,7 +186,7 @@ func (t *Talks) lifetime(l terms.Lifetime) string {
 	case l.Term != "":
 		return "the length in " + t.w.Terms([]string{l.Term})
 	}
-	return only(l.For.At != 0, "until ") + t.moment(l.For)
+	return only(l.For.At != 0, "until ") + moment(l.For, t.w.Until)
 }
 
 func (t *Talks) conditions(all []terms.Condition) string {

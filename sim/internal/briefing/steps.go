@@ -90,8 +90,8 @@ func (a *account) steps() Table {
 		if days := a.countedLate(d); days != nil && d.state.Every == 0 && (d.state.Moved != 0 || len(days) > 1 || d.state.Is == terms.StepDue || d.state.Is == terms.StepWaiting) {
 			state.Note = strings.Join(filled(state.Note, "counted as late on "+text.Join(days, "and")), "; ")
 		}
-		if d.state.Is == terms.StepWaiting {
-			state.Note = strings.Join(filled(state.Note, a.prerequisites(d, before)), "; ")
+		if d.state.Is == terms.StepWaiting && d.Requires != nil && standing.IsOver(a.view.Agreement) { // why it is not late after its date
+			state.Note += text.OneLine("; only if " + a.w.Condition(terms.Condition{All: d.Requires}))
 		}
 		table.Rows = append(table.Rows, Row{Title: d.title(), Cells: []Cell{a.cellOf(d.by), due, a.cellOf(verifiers(a.paper, d)), state}})
 	}
@@ -99,15 +99,6 @@ func (a *account) steps() Table {
 		table.tidy(map[int]string{0: "All steps are those of ", 2: "All steps are verified by "})
 	}
 	return table
-}
-
-// prerequisites says what a step requires, which explains why it is not late after its date.
-// before has the titles of the steps among them.
-func (a *account) prerequisites(d *duty, before []string) string {
-	others := a.otherConditions(d, a.paper)
-	after := only(len(before) > 0, "only after "+text.Join(before, "and"))
-	provided := only(others != nil, "only if "+text.Join(others, "and"))
-	return text.OneLine(strings.Join(filled(after, provided), ", and "))
 }
 
 // countedLate returns the days on which a step was counted as late.

@@ -45,7 +45,8 @@ type paper struct {
 	view   *terms.PlanView // in the run with the policies; nil if nobody has proposed it, or if it is superseded
 	by     string          // who has tabled it by a said move
 	holder string          // see standing.Book.Holder
-	at     terms.Instant   // when it was proposed
+	at     terms.Instant   // when it was first proposed
+	byAt   terms.Instant   // when it was proposed by the party of by
 
 	superseded   bool   // policies have amended it
 	from         *paper // it is the simulated text that they made of this paper
@@ -121,7 +122,7 @@ func (t *Talks) papersOf(plan *scenarios.Plan) []*paper {
 		if e := &t.book.Record[i]; e.Move.Verb == terms.VerbPropose && e.Move.Plan == plan.ID && !e.Result.Refused {
 			p.at = min(p.at, e.Move.Time)
 			if !t.book.IsComputed(&e.Move) {
-				p.by = e.Move.Capital
+				p.by, p.byAt = e.Move.Capital, e.Move.Time
 			}
 		}
 	}
