@@ -49,6 +49,9 @@ func (s *Sheet) Bind(old *Sheet, taken IDs, answers []string) ([]Question, error
 	}
 	b.pairParties()
 	b.pairDrafts()
+	for _, a := range s.Articles {
+		b.checkKind(a)
+	}
 	for _, p := range s.Parties {
 		isScored := func(c Cell) bool { return c.Scored }
 		if o := old.Party(p.ID); p.WalkAway != nil && p.count(isScored) == 0 && b.questions == nil && (o == nil || o.WalkAway == nil && o.count(isScored) == 0) {

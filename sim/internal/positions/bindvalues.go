@@ -11,6 +11,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/grid"
+	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // bindValues gives the values of an article their ids, and adds those that the sheet lacks. A sheet
@@ -30,6 +31,34 @@ func (b *binder) bindValues(a *Article) {
 	default:
 		b.wrong = append(b.wrong, grid.Quoted(a.Title)+" is a new article with only one value. Add a row with another, or write yes.")
 	}
+}
+
+// checkKind refuses to turn words into a range, or back, while a column that the sheet lacks has the old values.
+func (b *binder) checkKind(a *Article) {
+	old := b.was[a]
+	if old == nil || a.Kind == old.Kind || !a.isRange() && !old.isRange() || b.questions != nil {
+		return
+	}
+	var lacked []string
+	for _, d := range b.old.Drafts {
+		if d.has(old) && b.Draft(d.ID) == nil {
+			lacked = append(lacked, grid.Quoted(d.Title))
+		}
+	}
+	namesValue := func(c Cell) bool { return c.IsLimit() || c.Accepts || c.Scored || c.trades != nil }
+	for _, p := range b.old.Parties {
+		if slices.ContainsFunc(p.Cells[old], namesValue) && b.Party(p.ID) == nil {
+			lacked = append(lacked, p.Name)
+		}
+	}
+	if lacked == nil {
+		return
+	}
+	change := "makes " + a.name() + " a range"
+	if old.isRange() {
+		change = "replaces the range of " + a.name() + " by a list"
+	}
+	b.wrong = append(b.wrong, fmt.Sprintf("The sheet %s, so it must also say what becomes of %s there. Add their cells.", change, text.Join(lacked, "and")))
 }
 
 // isRewritten reports whether a spreadsheet could have made one label of another: 50.00% of 50%, or a date of 2/3.

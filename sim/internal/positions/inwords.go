@@ -266,7 +266,7 @@ func (x *wordReader) addDrafts() {
 	if assumed != nil {
 		x.note("A position in words is your assumption, so only that party’s own version shows it. If a party has tabled these very words, say so after its name: %s.",
 			grid.Quoted(assumed.Name+" (by "+assumed.Name+")"))
-		x.note("A position says what a party wants, and not what it refuses. For a need, write (red line) after it.")
+		x.note("A position says what a party wants, and not what it refuses. For a need, write (red line) after it. If anything will do, leave the cell empty.")
 	}
 }
 

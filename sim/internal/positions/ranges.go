@@ -70,7 +70,7 @@ func (x *wordReader) checkThousands(a *Article, r *rangeRow) {
 	if slices.ContainsFunc(x.columns, isSmall) {
 		x.mistake(a.Rows[0].at, c.at, "%v.", r.of[c].doubt)
 	} else {
-		x.noteCell(a.Rows[0].at, c.at, "such numbers of %s were read in thousands.", a.name())
+		x.noteCell(a.Rows[0].at, c.at, "in such numbers of %s, the comma or point was read as standing between thousands.", a.name())
 	}
 }
 
@@ -122,7 +122,10 @@ func (x *wordReader) figuresOf(row []*position, old *Article, scaled bool) *rang
 		return true
 	}
 	for _, p := range row {
-		if !isBlank(p.word) && p.column.Role != RoleBridge && !add(p.column, p.label) {
+		if isBlank(p.word) || p.column.Role == RoleBridge {
+			continue
+		}
+		if !add(p.column, p.label) || old == nil && !p.isLimit() && !p.asksFor(r.of[p.column]) {
 			return nil
 		}
 	}
@@ -196,20 +199,27 @@ func roundAbove(n terms.Number) terms.Number {
 // has reports whether a range has a number.
 func (a *Article) has(n terms.Number) bool { return a.Min <= n && n <= a.Max && (n-a.Min)%a.Step == 0 }
 
-// readAsked reads a position. Of a bound, the holder's text has the number at its edge.
+// asksFor reports whether a figure gives the holder's text its number. "At least 50" gives the 50 to what is only
+// assumed of a party, or is its limit. A paper must not be quoted with other words than its own.
+func (p *position) asksFor(f figure) bool {
+	if f.bounds == nil {
+		return true
+	}
+	hasItsNumber := len(f.bounds) == 1 && f.bounds[0].word == "" && f.bounds[0].isInclusive()
+	return hasItsNumber && (p.draft.isAssumed || p.isLimit())
+}
+
+// readAsked reads a position.
 func (x *wordReader) readAsked(a *Article, r *rangeRow, p *position) {
 	f, isFigure := r.of[p.column]
 	switch {
 	case isBlank(p.word):
 		return
-	case !isFigure || p.column.Role == RoleBridge && f.bounds != nil:
+	case !isFigure:
 		x.quote(a, nil, p.row, p.column, "it is no number like the others of its row, so it is not read.")
 		return
-	case len(f.bounds) > 1 || f.bounds != nil && f.bounds[0].word != "":
-		return // it names no number that the party asks for
-	case f.bounds != nil:
-		f.n += map[terms.Op]terms.Number{terms.OpMore: a.Step, terms.OpLess: -a.Step}[f.bounds[0].op]
-		f.n = min(max(f.n, a.Min), a.Rows[len(a.Rows)-1].To)
+	case !p.asksFor(f):
+		return
 	}
 	if p.conditions != nil {
 		x.isolate(a, f.n)
@@ -224,7 +234,8 @@ func (x *wordReader) readRangeLimits(a *Article, r *rangeRow, p *position) {
 	var limits []bound
 	switch {
 	case !isFigure, !p.isLimit() && f.bounds == nil:
-	case p.column.Role == RoleBridge && f.bounds != nil: // readAsked has quoted it
+	case !p.isLimit() && !p.asksFor(f):
+		x.quote(a, party, p.row, p.column, "it is not read, because its row is a range. Write one number.")
 	case !p.isLimit():
 		x.quote(a, party, p.row, p.column, "only its number was read, as what is asked for. If all others are refused, write (red line) after it.")
 	case party == nil:

@@ -100,7 +100,7 @@ func columnsOf(s *positions.Sheet) string {
 // usualNotes have a tag each. They stand together in the last line.
 var usualNotes = strings.NewReplacer(
 	"A position in words is your assumption, so only that party’s own version shows it. If a party has tabled these very words, say so after its name: ", "#assumed ",
-	"A position says what a party wants, and not what it refuses. For a need, write (red line) after it.", "#wants",
+	"A position says what a party wants, and not what it refuses. For a need, write (red line) after it. If anything will do, leave the cell empty.", "#wants",
 	"Nothing is tabled. Each text is tried out on the first day.", "#untabled",
 	"All parties must accept within 15 days.", "#15d",
 	"A mediator proposes each draft on the first day, and is not asked.", "#mediator",
