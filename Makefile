@@ -56,10 +56,10 @@ race: export PARLEY_FIREFOX = none
 # These packages start no goroutines, so the race detector would only slow them down. The tests that it skips run other programs.
 SEQUENTIAL := /scenarios|/node/terms|/sim/policy|/sim/report$$|/sim/lesson|/sim/internal|/sim/analysis/power|/cmd/internal/manual
 # These slow tests edit files, read sheets, and count votes or bytes. Other tests of their packages look for races.
-SEQUENTIAL_TESTS := Agree|PagesOfTheLibraryAreSmall|FormKeepsOtherLines|PaperNeverChanges|PressIsAllowed|NoCellIsLost
+SEQUENTIAL_TESTS := Agree|FormKeepsOtherLines|PaperNeverChanges|PressIsAllowed|NoCellIsLost
 SEQUENTIAL_TESTS := $(SEQUENTIAL_TESTS)|SamePositionsInEveryLayout|ShuffledTables|ShuffledCells|SheetReturns|OwnSheetsReturn
 race: ## run the same tests with the race detector; needs a C compiler
-	CGO_ENABLED=1 $(GO) test -race -short -vet=off -p $(PACKAGES) -timeout 30m -skip '^Test(Pages|Scripts|TheProgramOnThePage.*|$(SEQUENTIAL_TESTS))$$' \
+	CGO_ENABLED=1 $(GO) test -race -short -vet=off -p $(PACKAGES) -timeout 30m -skip '^Test(Pages|Scripts|$(SEQUENTIAL_TESTS))$$' \
 	  $$($(GO) list ./... | grep -Ev '$(SEQUENTIAL)')
 
 long: ## run the tests in full, except those of `make pages`

@@ -18,7 +18,7 @@ func TestEachFolderKeepsItsOwnMoves(t *testing.T) {
 	t.Parallel()
 	sequences := 30
 	if testing.Short() {
-		sequences = 2
+		sequences = 1
 	}
 	var work sync.WaitGroup
 	free := make(chan struct{}, 5) // clusters mostly wait for elections

@@ -9,6 +9,9 @@ import (
 )
 
 func TestTheProgramOnThePageForGoRuns(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: it links a program")
+	}
 	t.Parallel()
 	page, err := os.ReadFile("../GO.md")
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -142,6 +143,8 @@ func TestPages(t *testing.T) {
 	}
 }
 
+var slowPages = []string{"sim/README.md", "sim/analysis/STRESS.md", "sim/BARGAINING.md"}
+
 func testPage(t *testing.T, repo, path, searchPath string) {
 	b, err := os.ReadFile(path)
 	if err != nil {
@@ -158,6 +161,9 @@ func testPage(t *testing.T, repo, path, searchPath string) {
 	list := parseSteps(t, page)
 	if len(list) == 0 {
 		return
+	}
+	if name, _ := filepath.Rel(repo, path); testing.Short() && slices.Contains(slowPages, filepath.ToSlash(name)) {
+		t.Skip("NOT RUN with -short: the commands of this page play thousands of runs")
 	}
 	dir, out := t.TempDir(), t.TempDir()
 	script := prelude

@@ -26,7 +26,7 @@ var (
 func TestAgree(t *testing.T) {
 	counts := map[string]int{}
 	if testing.Short() {
-		*conferences = min(*conferences, 400)
+		*conferences = min(*conferences, 200)
 	}
 	for seed := *from; seed < *from+*conferences; seed++ {
 		random := rand.NewChaCha8([32]byte{byte(seed), byte(seed >> 8), byte(seed >> 16)})

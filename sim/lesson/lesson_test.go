@@ -154,11 +154,15 @@ func TestTries(t *testing.T) {
 // TestFacts checks that the exercises are right about their unchanged files: the steps of each run
 // must contain the sentences in lessons.Lesson.Facts.
 func TestFacts(t *testing.T) {
+	seeds := int64(5)
+	if testing.Short() {
+		seeds = 1
+	}
 	for _, l := range allLessons(t) {
 		if l.Number != 12 && len(l.Facts) == 0 {
 			t.Errorf("%s has no facts, want at least one", l.ID)
 		}
-		for seed := int64(1); seed <= 5 && len(l.Facts) > 0; seed++ {
+		for seed := int64(1); seed <= seeds && len(l.Facts) > 0; seed++ {
 			s, err := scenarios.Parse(l.Edit, l.Files[l.Edit])
 			if err != nil {
 				t.Fatal(err)

@@ -15,6 +15,9 @@ import (
 // TestSolvedWithReleases checks that work which a release has passed still passes, with all
 // points. No flag rewrites its files: if this test fails, a change has broken students' work.
 func TestSolvedWithReleases(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: it grades 30 exercises")
+	}
 	for release, want := range map[string]int{"e324b4c0": 14, "e3f340bc": 16} {
 		archive, err := txtar.ParseFile("testdata/releases/" + release + ".txtar")
 		if err != nil {

@@ -64,6 +64,9 @@ func TestMistakes(t *testing.T) {
 // TestLongStory checks a scenario with very many moves. The answer must have a limited number of
 // moments (states of the plan after a move), and the last moment must be the end of the scenario.
 func TestLongStory(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: 5,000 moves of 100 capitals")
+	}
 	var capitals, script strings.Builder
 	for i := range 100 {
 		fmt.Fprintf(&capitals, "  c%d: {}\n", i)

@@ -177,7 +177,7 @@ func checkFinding(t *testing.T, f *stress.Finding, play stress.Player) {
 func TestAgainstAGrid(t *testing.T) {
 	n, changes := *seeds, 0
 	if testing.Short() {
-		n = 4
+		n = 2
 	}
 	for seed := 1; seed <= n; seed++ {
 		text, play := smallScenario(seed), quickly

@@ -165,6 +165,9 @@ func TestAnElectionThatDecidesHasACure(t *testing.T) {
 }
 
 func TestNobodyIsDownThroughoutWhomTheFileRestarts(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: a search on real Raft")
+	}
 	r, got := stressed(t, talks+"  - {at: 3d, crash: paris}\n  - {at: 4d, restart: paris}\n", quickly)
 	if !slices.Equal(r.CanBeDown, []string{"washington"}) {
 		t.Errorf("can be down: %v, want only washington", r.CanBeDown)
@@ -173,6 +176,9 @@ func TestNobodyIsDownThroughoutWhomTheFileRestarts(t *testing.T) {
 }
 
 func TestItSaysIfWaitingChangesTheFile(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: a search on real Raft")
+	}
 	_, got := stressed(t, strings.Replace(talks, "script:\n", "script:\n  - {at: 0h, isolate: london, for: 2d}\n", 1), quickly)
 	wantText(t, got, "“Truce” is adopted.\nThat is with “answers_wait: true”", "there “Truce” lapses.")
 }

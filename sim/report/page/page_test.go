@@ -116,6 +116,9 @@ func TestScenarioTextIsEscaped(t *testing.T) {
 }
 
 func TestPagesOfTheLibraryAreSmall(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: a page for each scenario of the library")
+	}
 	const minSize, maxSize = 150_000, 2 << 20
 	for _, id := range scenarios.Library() {
 		if n := len(renderPage(t, "", playLibrary(t, id))); n > maxSize || n < minSize {

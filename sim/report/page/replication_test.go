@@ -66,12 +66,15 @@ func TestLeaderIsDeposed(t *testing.T) {
 
 // TestStudentsReadNoInnerWords reads all steps of the exercises on machines.
 func TestStudentsReadNoInnerWords(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: all steps of the exercises on machines")
+	}
 	all, err := lessons.All()
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, l := range all {
-		if l.Moment == "" || testing.Short() && l.Number < 16 {
+		if l.Moment == "" {
 			continue
 		}
 		f := filmOf(play(t, l.Edit, l.Files[l.Edit]))
