@@ -124,6 +124,7 @@ deals:
     - {if: {talks-or-never: secret}, then: {watch: un}}
     - {if: {watch: un}, then: {talks-or-never: [rare, secret]}}
     - {if: {watch: un}, then: {pay: 5}}
+    - {if: {watch: un}, then: {untabled-1: false}}
 procedures: {p: {stages: [{members: [north, south], rule: unanimous, window: 5d}]}}
 plans:
   draft: {terms: {talks-or-never: often-or-weekly, watch: un, untabled-1: true}, steps: {talks: {by: north}}}
@@ -175,7 +176,7 @@ func TestNamesInAVersion(t *testing.T) {
 		{len(whole.Charter.Terms), "6"},
 		{s.Plans[0].Draft.Terms, "[{talks-2 often-2} {untabled-1 true} {watch un}]"},
 		{s.Wordings, "[{talks-2 is often-2 They meet often.}]"},
-		{s.Requirements, "[{{0 0} [talks-2 is often-2] [watch is un]} {{0 0} [watch is un] [talks-2 is often-2]}]"},
+		{s.Requirements, "[{{0 0} [talks-2 is often-2] [watch is un]} {{0 0} [watch is un] [talks-2 is often-2]} {{0 0} [watch is un] [untabled-1 is false]}]"},
 		{s.Parties[0].Policy.RedLines, "[[talks-2 is often-2 untabled-1-2 is 5] [talks-2 is not untabled-1-2]]"},
 		{table.Move(said).Set, "[{talks-2 untabled-1-2} {watch unknown}]"},
 		{table.Move(said).Citing, "[untabled-1-2 unknown]"},
@@ -196,5 +197,51 @@ func TestThePositionOfAPartyWithAReservedArticle(t *testing.T) {
 	}
 	if slices.Contains(s.Charter.Terms[0].Titles, "Secret") {
 		t.Errorf("got the options %q", s.Charter.Terms[0].Titles)
+	}
+}
+
+// TestTabledPapers has a party's paper, which is no assumed position, and no secret if a policy offers its values.
+func TestTabledPapers(t *testing.T) {
+	whole, err := scenarios.Parse("-", []byte(strings.NewReplacer("by: south}", "by: north}", "  mine: {working: true, ", "  mine: {").Replace(remarks)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	table, s := New(whole, "north"), whole.For("north")
+	offer := func(option string, byPolicy bool) {
+		table.Take(terms.Move{Verb: terms.VerbAmend, Set: []terms.Setting{{Term: "talks-or-never", Value: terms.Choice(option)}}}, byPolicy)
+	}
+	offer("mine-or-less", true)
+	offer("secret", false) // a said move tables it
+	table.Cut(s)
+	if got := s.Charter.Terms[0].Titles; table.Position() != nil || !slices.Equal(got, []string{"Mine", "Secret"}) {
+		t.Errorf("got the position %v and the options %q", table.Position(), got)
+	}
+}
+
+func TestWithoutTexts(t *testing.T) {
+	north := scenarios.Party{Capital: "north", Scores: []scenarios.Score{{Term: "x", Test: terms.Test{Term: "x", Op: terms.OpSet}}},
+		Policy: &scenarios.Policy{Needs: [][]terms.Test{{{Term: "x", Op: terms.OpSet}}}}}
+	s := &scenarios.Scenario{Parties: []scenarios.Party{north}}
+	if New(s, "north").Cut(s); s.Parties[0].Scores != nil || s.Parties[0].Policy.Needs != nil {
+		t.Errorf("a version without any text has %+v", s.Parties[0])
+	}
+}
+
+func TestUnnamedOptionsStandAsTheyWereMet(t *testing.T) {
+	table := New(&scenarios.Scenario{}, "north")
+	table.need("x", terms.Choice("b"))
+	table.need("x", terms.Choice("a"))
+	table.cutOptions(&terms.Term{ID: "x", Kind: terms.KindChoice, Options: []string{"a", "b"}})
+	if got := table.ids[name{"x", "b"}]; got != "untabled-1" {
+		t.Errorf("the first is called %s", got)
+	}
+}
+
+func TestOnlyAChoiceGetsTwoOptions(t *testing.T) {
+	if x := withTwoOptions(terms.Term{Kind: terms.KindFlag}); x.Options != nil {
+		t.Errorf("a flag has the options %q", x.Options)
+	}
+	if x := withTwoOptions(terms.Term{Kind: terms.KindChoice, Options: []string{"untabled"}}); !slices.Equal(x.Options, []string{"untabled", "untabled-2"}) {
+		t.Errorf("got the options %q", x.Options)
 	}
 }

@@ -20,6 +20,7 @@ terms:
   pay: {title: Pay, choice: [much, little]}
   guns: {quantity: 0..9000, step: 0.1}
   truce: {duration: [10d, 20d, 30d]}
+  jets: {flag: true}
 procedures: {talks: {stages: [{members: [north, south], rule: unanimous, window: 5d}]}}
 plans:
   draft: {terms: {watch: un, guns: 100, truce: 10d}}
@@ -89,8 +90,12 @@ func TestWhatAVersionHas(t *testing.T) {
 		"a walk-away without points":  {version(t, "policy: {}, scores: {watch: {secret: 9}}, walk_away: 3", "envoy", "north"), onlyTabled + "; 0 for guns[]"},
 		"its column, but not whom it refuses": {version(t, `policy: {needs: [{pay: much}], accepts: [{watch: none}], red_lines: [{watch: secret}, {guns: "> 1000.5"}]}`, "north", "north"),
 			"watch[un own none]; Pay[much]; guns 0..9000 by 0.1; truce 1; refuses watch[]; refuses guns[1000.5]; needs pay[much]; accepts watch[none]"},
-		"what a policy cites": {version(t, "", "envoy", "north", terms.Move{Verb: terms.VerbVeto, Citing: []string{"pay"}}), "watch[un]; Untabled article 1[]; guns 0..1000 by 0.1; truce 1"},
-		"offers":              {version(t, "", "envoy", "north", offer("own"), offer("none"), offer("bridge")), "watch[un none untabled-1 untabled-2]; guns 0..1000 by 0.1; truce 1"},
+		"the article of its red line": {version(t, `policy: {red_lines: [{jets: true}, {pay: much, truce: 10d}]}`, "north", "north"), "watch[un own]; guns 0..1000 by 0.1; truce 1; jets 0; refuses jets[true]"},
+		"all but a secret": {version(t, `policy: {red_lines: [{watch: "!= secret"}, {guns: 7}, {pay: {set: false}}, {jets: true}]}`, "envoy", "north"),
+			"watch[un]; Untabled article 1[]; guns 0..1000 by 0.1; truce 1; refuses watch[]; refuses guns[7]; refuses untabled-1[]"},
+		"what a policy proposes": {version(t, "", "envoy", "north", terms.Move{Verb: terms.VerbPropose, Draft: &terms.Draft{Terms: offer("bridge").Set}}), "watch[un bridge]; guns 0..1000 by 0.1; truce 1"},
+		"what a policy cites":    {version(t, "", "envoy", "north", terms.Move{Verb: terms.VerbVeto, Citing: []string{"pay"}}), "watch[un]; Untabled article 1[]; guns 0..1000 by 0.1; truce 1"},
+		"offers":                 {version(t, "", "envoy", "north", offer("own"), offer("none"), offer("bridge")), "watch[un none untabled-1 untabled-2]; guns 0..1000 by 0.1; truce 1"},
 	} {
 		if c[0] != c[1] {
 			t.Errorf("%s: got %s, want %s", name, c[0], c[1])
