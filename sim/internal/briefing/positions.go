@@ -1,6 +1,7 @@
 package briefing
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -171,7 +172,7 @@ func (t *Talks) sideBySide(f *family) *doc.Table {
 		if len(drafts) <= mostSideBySide {
 			g.Rows = [][]doc.Text{each(drafts, func(p *paper) doc.Text {
 				v := feasible.ValueIn(p.text, a.ID)
-				return doc.Wording(doc.Plain, only(v != nil, a.Label(t.w, v)))
+				return doc.Wording(doc.Plain, cmp.Or(t.unreadIn(p, a.ID), only(v != nil, a.Label(t.w, v))))
 			})}
 		} else {
 			for _, x := range filter(t.alternatives(f, a), func(x alternative) bool { return x.value != nil }) {

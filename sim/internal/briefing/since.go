@@ -1,6 +1,7 @@
 package briefing
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"reflect"
@@ -129,8 +130,9 @@ func (c *comparison) papers() {
 		first := only(!feasible.SameText(after, p.text), ", in its first version,")
 		for _, id := range c.now.differences(before, after) {
 			about.Term = id
-			from, to := c.old.value(id, feasible.ValueIn(before, id)), c.now.value(id, feasible.ValueIn(after, id))
-			if from != to { // else the same words have become a number
+			from := cmp.Or(c.old.unreadIn(old, id), c.old.value(id, feasible.ValueIn(before, id)))
+			to := cmp.Or(c.now.unreadIn(p, id), c.now.value(id, feasible.ValueIn(after, id)))
+			if from != to { // else the same words are read in another way
 				c.add(about, name+first+" changed in "+c.now.article(id)+": from "+from+" to "+to+".")
 			}
 		}

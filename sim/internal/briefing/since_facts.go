@@ -87,7 +87,7 @@ func (t *Talks) facts(other *Talks) []fact {
 			l.add("reserved to", byID(x.ReservedTo), t.amid(x.ReservedTo...))
 		}
 	}
-	t.unreadFacts(l)
+	t.unreadFacts(l, other)
 	l.of(Change{Kind: OfRules}, "", "The conference")
 	if rule := charter.Membership; rule != nil {
 		l.add("rule for admissions", *rule, t.w.Rule(*rule))

@@ -8,6 +8,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	doc "github.com/parley-sim/parley/sim/internal/document"
+	"github.com/parley-sim/parley/sim/internal/feasible"
 	"github.com/parley-sim/parley/sim/internal/matrix"
 	"github.com/parley-sim/parley/sim/internal/standing"
 	"github.com/parley-sim/parley/sim/report/text"
@@ -17,6 +18,38 @@ import (
 
 // hasUnread reports whether there are such words. Then no sentence may say that a limit is missing.
 func (t *Talks) hasUnread() bool { return len(t.s.Unread) > 0 }
+
+// ofPosition is the heading under which an import keeps the cell of a party's own position.
+const ofPosition = "Position"
+
+// stands reports whether some words are what a paper says on their article.
+func (t *Talks) stands(u scenarios.Unread, p *paper) bool {
+	if u.Party == "" {
+		return u.Heading == p.title
+	}
+	return u.Heading == ofPosition && u.Party == t.author(p)
+}
+
+// unreadIn quotes what a paper says on an article in words that were not read whole, or returns "".
+func (t *Talks) unreadIn(p *paper, term string) string {
+	i := slices.IndexFunc(t.s.Unread, func(u scenarios.Unread) bool { return u.Term == term && t.stands(u, p) })
+	if i < 0 {
+		return ""
+	}
+	return text.Quoted(t.s.Unread[i].Words)
+}
+
+// unreadNotes tells the sender of a party's version which words of its papers and of the reader's position it lacks.
+func (t *Talks) unreadNotes(reader string) (all []string) {
+	for _, p := range filter(t.papers, func(p *paper) bool { return !p.plan.Working || p.holder == reader }) {
+		for _, x := range t.s.Charter.Terms {
+			if words := t.unreadIn(p, x.ID); words != "" {
+				all = append(all, "Warning: "+words+" in "+t.named(p)+", on "+t.article(x.ID)+", was not read whole, so this version does not have these words.")
+			}
+		}
+	}
+	return all
+}
 
 // unreadWarning says that an answer does not rest on them. It returns "" if there are none.
 func (t *Talks) unreadWarning() string {
@@ -48,11 +81,17 @@ func (t *Talks) unread() []doc.Block {
 	return []doc.Block{heading("Not read", "in the author's words; nothing is computed from them"), table}
 }
 
-// unreadFacts adds them to what is compared with another round.
-func (t *Talks) unreadFacts(l *factList) {
+// unreadFacts adds them to what is compared with another round, but not those that were read as a value there.
+func (t *Talks) unreadFacts(l *factList, other *Talks) {
 	words := map[scenarios.Unread][]string{}
 	var cells []scenarios.Unread
 	for _, u := range t.s.Unread {
+		wasValue := func(p *paper) bool {
+			return other.stands(u, p) && other.value(u.Term, feasible.ValueIn(p.text, u.Term)) == text.Quoted(u.Words)
+		}
+		if slices.ContainsFunc(other.papers, wasValue) {
+			continue
+		}
 		cell := scenarios.Unread{Party: u.Party, Term: u.Term, Heading: u.Heading}
 		if words[cell] == nil {
 			cells = append(cells, cell)

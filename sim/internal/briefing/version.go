@@ -29,7 +29,7 @@ func writeVersion(ctx context.Context, s *scenarios.Scenario, o Options) (*Brief
 	if err != nil {
 		return nil, err
 	}
-	b, roleRule := &Briefing{Notes: slices.Concat(t.answersThatGoOut(), t.warnings(whole), t.staleWarnings())}, ""
+	b, roleRule := &Briefing{Notes: slices.Concat(t.answersThatGoOut(), t.warnings(whole), t.staleWarnings(), whole.unreadNotes(o.Reader))}, ""
 	if t.ownColumn != nil {
 		b.Notes = append(b.Notes, tabled.OwnNotes)
 	}
