@@ -104,7 +104,7 @@ func (x *partyReader) apply(a *Article, b bound) {
 		case b.holds(row.From) == (b.word == ""):
 			continue
 		case b.trades != nil:
-			c.trades, x.hasTrades = append(slices.Clip(c.trades), b.trades...), true
+			c.trades = append(slices.Clip(c.trades), b.trades...)
 		case b.needs:
 			c.Needs = b.limit()
 		case b.accepts:

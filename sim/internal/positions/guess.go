@@ -54,8 +54,8 @@ func (x *guesser) rolesOfNames() []*Column {
 		x.checkChoices()
 		return nil
 	}
-	trial := x.table // the reader says what is wrong with the rows
-	trial.notes = nil
+	trial := x.table  // the reader says what is wrong with the rows
+	trial.notes = nil // so that it cannot write into ours
 	turned, ok := trial.turned(x.layout)
 	if !ok {
 		return nil

@@ -128,7 +128,6 @@ func (x *partyReader) readRow(a *Article, row Row) (Cell, []bound) {
 	}
 	c := x.readCell(a, row, s)
 	c.trades = x.readTrades(a, conditions, row.at, x.column)
-	x.hasTrades = x.hasTrades || c.trades != nil
 	return c, nil
 }
 

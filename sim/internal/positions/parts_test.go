@@ -10,6 +10,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/internal/grid"
 	"github.com/parley-sim/parley/sim/internal/positions"
 )
@@ -75,6 +76,21 @@ func TestALimitHidesTheOtherWords(t *testing.T) {
 	want := []positions.Cell{{Refuses: unsure}, {Needs: firm, Points: 5}, {Accepts: true}}
 	if got := positions.Shown(cells); !reflect.DeepEqual(got, want) || !cells[0].Accepts {
 		t.Errorf("got %+v of %+v, want %+v of unchanged cells", got, cells, want)
+	}
+}
+
+func TestALimitAboutOneTerm(t *testing.T) {
+	limit := []terms.Test{{Term: "a"}, {Term: "a"}, {Term: "b"}}
+	if !positions.IsAbout(limit[:2], "a") || positions.IsAbout(limit, "a") || positions.IsAbout(limit, "b") {
+		t.Error("only the first two tests are about a alone")
+	}
+}
+
+// TestRangeWithoutAStep is for the workbench, which makes articles of its own.
+func TestRangeWithoutAStep(t *testing.T) {
+	a := &positions.Article{Term: terms.Term{Title: "Gas", Kind: terms.KindQuantity, Max: terms.One}, Rows: []positions.Row{{To: terms.One}}}
+	if got := a.Definition(); got != "{title: Gas, quantity: 0..1}" {
+		t.Errorf("got %s", got)
 	}
 }
 

@@ -68,6 +68,9 @@ func TestSheets(t *testing.T) {
 		t.Fatal("no cases: ", err)
 	}
 	for _, name := range names {
+		if testing.Short() && filepath.Base(name) == "odd.txt" {
+			continue
+		}
 		var rewritten []string
 		for _, c := range casesIn(t, "sheets/"+filepath.Base(name)) {
 			whole, short := c.run(t)
@@ -132,6 +135,9 @@ func (c sheetCase) run(t testing.TB) (whole, short string) {
 }
 
 func (c sheetCase) checkScenario(t testing.TB, text string) {
+	if testing.Short() { // parsing takes longer than all else
+		return
+	}
 	if _, err := scenarios.Parse("-", []byte(text)); err != nil {
 		t.Errorf("%s\n%v\n%s", c.input, err, text)
 	}
