@@ -93,6 +93,9 @@ func (x *guesser) headingRow() int {
 	const near = 3 // far below the first wide row, a word such as "issue" is no heading
 	header, level := -1, 0
 	for i, words := range x.words {
+		if header >= 0 && i >= header+near && headed(words, valueHeads) < 0 { // ranking each row of a long table is slow
+			continue
+		}
 		switch n := rank(words); {
 		case n == grid.Certain:
 			return i

@@ -18,6 +18,7 @@ type wordReader struct {
 	holders []*holder
 	names   holderNames
 	marking *marking
+	isBound func(word string) bool
 	likes   []string // the cells that refer to another
 }
 
@@ -26,6 +27,7 @@ type wordReader struct {
 func (r *reader) readInWords(open []*Column) {
 	x := &wordReader{reader: r, holders: r.holders(open)}
 	x.names = namesOf(x.holders)
+	x.isBound = remembered(func(word string) bool { return hasDigit(word) && isLimitText(word) })
 	for _, h := range x.holders {
 		if h.party == nil {
 			r.addPart(x.partyOf(h), h.column)

@@ -17,6 +17,7 @@ type position struct {
 	need       Limit
 	conditions []string // see cutTrades
 	like       *holder  // it has the value of that one
+	isBound    bool     // its key begins like a limit on a number
 	hidesLimit bool     // it speaks of a red line, but not as a remark after the value
 
 	cells      []limitCell // see limitCells
@@ -51,7 +52,7 @@ func (x *wordReader) positions(row int) []*position {
 			x.noteCell(row, p.column.at, "that one has no position here, so nothing is recorded.")
 			continue
 		}
-		p.label, p.word = from.label, from.word
+		p.label, p.word, p.isBound = from.label, from.word, from.isBound
 		x.likes = append(x.likes, fmt.Sprintf("%s (%s)", x.place(row, p.column.at), p.like.name()))
 	}
 	return all
@@ -80,7 +81,7 @@ func (x *wordReader) position(h *holder, row int) *position {
 	case namesRedLine().MatchString(word) && sideOf(word).kind == noSide:
 		p.hidesLimit = true
 	}
-	p.label, p.word = label, word
+	p.label, p.word, p.isBound = label, word, x.isBound(word)
 	return p
 }
 

@@ -81,7 +81,7 @@ func (x *wordReader) hasLimit(p *position) bool {
 
 // isLimit reports whether a position says that it is a limit: "… (red line)", "refuses more than 20".
 func (p *position) isLimit() bool {
-	return p.need != 0 || hasDigit(p.word) && stanceOf(p.word).word != "" && isLimitText(p.word)
+	return p.need != 0 || p.isBound && stanceOf(p.word).word != ""
 }
 
 // hasBound reports whether a party has a limit that can be read.

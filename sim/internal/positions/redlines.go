@@ -114,7 +114,7 @@ func (x *wordReader) readNeed(a *Article, p *position) {
 		x.quote(a, party, p.row, p.column, "all of it was read as a value. For a need, write (red line) after the value.")
 	case p.need == 0 && p.isLimit():
 		x.quote(a, party, p.row, p.column, cmp.Or(whyNoNeed(a, p.label), "all of it was read as a value."))
-	case p.need == 0 && party != nil && hasDigit(p.word) && isLimitText(p.word) && p.conditions == nil:
+	case p.need == 0 && party != nil && p.isBound && p.conditions == nil:
 		x.noteCell(p.row, p.column.at, "it is what %s asks for. If it refuses all other numbers, write (red line) after it.", party.Name)
 	case p.need == 0:
 	case party == nil:

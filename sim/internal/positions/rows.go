@@ -15,6 +15,7 @@ import (
 type rowReader struct {
 	*reader
 	others   []*Column           // the drafts and the parties
+	numbers  *Column             // such as "No."; can be nil
 	a        *Article            // the article of the row above; nil if there is none
 	titleRow int                 // where its title stands
 	dropped  bool                // its title is struck out
@@ -31,6 +32,7 @@ func (r *reader) findArticles() {
 		return
 	}
 	x.others = append(x.others, r.quotedColumns()...)
+	x.numbers = first(r.columns, func(c *Column) bool { return numberHead().MatchString(key(c.Heading)) })
 	for i := r.body; i < len(r.words); i++ {
 		x.hasWalk = x.hasWalk || walkRow().MatchString(cmp.Or(r.word(i, r.title), r.word(i, r.value)))
 		x.titled[r.word(i, r.title)]++
@@ -187,8 +189,8 @@ func (x *rowReader) begin(a *Article, row int) {
 func (x *rowReader) add(a *Article) {
 	earlier := x.byTitle[key(a.Title)]
 	if earlier == nil {
-		if c := first(x.columns, func(c *Column) bool { return numberHead().MatchString(key(c.Heading)) }); c != nil {
-			a.number = strings.TrimSuffix(x.word(x.titleRow, c.at), ".")
+		if x.numbers != nil {
+			a.number = strings.TrimSuffix(x.word(x.titleRow, x.numbers.at), ".")
 		}
 		x.byTitle[key(a.Title)], x.Articles = a, append(x.Articles, a)
 		return
