@@ -105,7 +105,7 @@ func TestUnsure(t *testing.T) {
 	if want := "isle amnesty + north amnesty; south amnesty"; waysOf(p) != want || !p.WithoutUnsure {
 		t.Errorf("got %q, and a deal without unsure limits: %t; want %q and true", waysOf(p), p.WithoutUnsure, want)
 	}
-	if p := open(t, "two-against-one", "isle: {policy: "+firm, "isle: {policy: {unsure: "+firm+"}"); p.WithoutUnsure || !p.HasUnsure {
+	if p := open(t, "two-against-one", "isle: {policy: "+firm, "isle: {policy: {unsure: "+firm+"}"); p.WithoutUnsure {
 		t.Errorf("with one unsure limit of two: got a deal without it")
 	}
 }

@@ -11,8 +11,7 @@ const maxRows = 3
 
 // Clash is a choice of who gives way.
 type Clash struct {
-	Terms    []string // that the limits are about, in the order of the file; none if only walk-aways clash
-	Parties  []string
+	Terms    []string  // that the limits are about, in the order of the file; none if only walk-aways clash
 	Openings [][]Limit // each set of limits that settles it
 
 	Rows     []Row // the best texts that settle it
@@ -89,10 +88,6 @@ func (r *wayBuilder) varsOf(openings [][]int) (vars []int) {
 func (r *wayBuilder) clash(p *part, openings [][]int) (c Clash) {
 	slices.SortStableFunc(openings, func(a, b []int) int { return r.compareLimits(r.limits(a), r.limits(b)) })
 	vars, among := r.varsOf(openings), slices.Concat(openings...)
-	for _, k := range among {
-		c.Parties = append(c.Parties, r.clauses[k].Capital)
-	}
-	c.Parties = slices.Compact(Alphabetical(&r.s.Charter, c.Parties))
 	for _, v := range vars {
 		c.Terms = append(c.Terms, r.vars[v].ID)
 	}

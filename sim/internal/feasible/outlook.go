@@ -16,7 +16,6 @@ type Outlook struct {
 	MoreWays bool    // there are others, or there can be
 	Fewest   bool    // else there can be a way with fewer firm limits than any here or, without Ways, any way
 	Decisive []Limit // the limits in the ways that were found
-	Complete bool    // these are the limits of all ways
 
 	WithoutUnsure bool // the first way drops only limits that are unsure
 }
@@ -80,7 +79,7 @@ func (sp *space) outlook() (o Outlook, exact bool) {
 	if o.Ways == nil {
 		return Outlook{}, false
 	}
-	o.Complete, o.MoreWays = !o.MoreWays, o.MoreWays || more
+	o.MoreWays = o.MoreWays || more
 	slices.SortStableFunc(o.Ways, func(a, b Way) int { return sp.compare(&a, &b) })
 	r.count(&o)
 	if len(o.Ways) == 1 || slices.Compare(costOf(o.Ways[0].Limits), costOf(o.Ways[1].Limits)) < 0 {

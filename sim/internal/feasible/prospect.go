@@ -11,10 +11,8 @@ import (
 // Prospect says whether there is a deal and, if not, what must give way.
 type Prospect struct {
 	*Knowledge
-	Parties   []string // all with a vote, in the alphabetical order of their names
-	Scripted  []Stand  // those of them without a policy
-	Limits    int      // how many limits they have
-	HasUnsure bool     // some of these are unsure
+	Parties []string // all with a vote, in the alphabetical order of their names
+	Limits  int      // how many limits they have
 
 	CanPass   bool // some text passes all stages
 	AllAccept bool // some text is refused by no party with a vote
@@ -114,12 +112,7 @@ func (p *Prospect) describeParties() {
 	}
 	p.Parties = slices.Compact(Alphabetical(&p.s.Charter, p.Parties))
 	for _, id := range p.Parties {
-		i, vote := p.party(id), p.spaces[0].vote
-		p.HasUnsure = p.HasUnsure || slices.ContainsFunc(p.spaces[0].of[i], func(k int) bool { return p.spaces[0].clauses[k].Unsure })
-		p.Limits += len(p.spaces[0].of[i])
-		if vote.scripted[i] {
-			p.Scripted = append(p.Scripted, Stand{id, vote.usual[i], true})
-		}
+		p.Limits += len(p.spaces[0].of[p.party(id)])
 	}
 }
 
