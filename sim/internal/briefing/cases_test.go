@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/grown"
 )
 
 // TestSayLess checks files on which a briefing once misled. Their first lines say what it must
@@ -137,4 +138,13 @@ func TestTheAnswerForAPlanIsThatForItsRivals(t *testing.T) {
 	}
 	lines := talks.Summary("b").Lines
 	check(t, "the lines", fmt.Sprint(lines), "A deal exists within these limits.", "in “a”: nothing. Ask South.", "in “b”: 1 Guns: 40 or less (one change).")
+}
+
+func TestACutSearchClaimsLess(t *testing.T) {
+	talks, err := Play(t.Context(), parse(t, string(grown.Assembly{Articles: 12, Parties: 27, Yes: 14}.Scenario())))
+	if err != nil {
+		t.Fatal(err)
+	}
+	a := talks.Answer(talks.s.Plans[0].ID)
+	check(t, "the board", a.Headline+" "+a.lead(), "No deal was found within these limits. It takes at most ")
 }

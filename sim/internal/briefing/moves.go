@@ -100,13 +100,6 @@ func (t *Talks) walkOuts() []string {
 			all.add(m.Move.Capital, m.Move.Time, verb+" on "+t.w.Date(m.Move.Time)+quote(m)+t.notCounted(m))
 		}
 	}
-	for i := range t.alone.Record {
-		for _, e := range t.alone.Record[i].Result.Events {
-			if e.Kind == terms.EventExpelled {
-				all.add(e.Capitals[0], e.Time, "had to leave the talks on "+t.w.Date(e.Time)+", by expulsion")
-			}
-		}
-	}
 	return all.lines(t)
 }
 

@@ -50,7 +50,7 @@ func (t *Talks) forSheet() *scenarios.Scenario {
 	s := new(*t.book.File)
 	s.Charter.Terms = filter(s.Charter.Terms, func(x terms.Term) bool { return isInPaper(x.ID) })
 	for _, p := range t.papers { // the sheet names the author of a paper from its proposal
-		s.Script = append(s.Script, scenarios.Step{At: &scenarios.Span{}, By: []string{p.by}, Move: &terms.Move{Verb: terms.VerbPropose, Plan: p.plan.ID, NoConsent: t.author(p) == "" && !t.wasAmended(p)}})
+		s.Script = append(s.Script, scenarios.Step{At: &scenarios.Span{}, By: []string{p.by}, Move: &terms.Move{Verb: terms.VerbPropose, Plan: p.plan.ID}})
 	}
 	return s
 }

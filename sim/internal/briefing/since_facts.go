@@ -88,11 +88,7 @@ func (t *Talks) facts(other *Talks) []fact {
 		}
 	}
 	t.unreadFacts(l, other)
-	l.of(Change{Kind: OfRules}, "", "The conference")
-	if rule := charter.Membership; rule != nil {
-		l.add("rule for admissions", *rule, t.w.Rule(*rule))
-	}
-	l.about.Kind = OfTable
+	l.of(Change{Kind: OfTable}, "", "The conference")
 	l.add("title", s.Title, only(s.Title != "", text.Quoted(s.Title)))
 	l.add("date", s.AsOf, s.AsOf)
 	l.add("start", s.Start, t.w.When(s.Start))

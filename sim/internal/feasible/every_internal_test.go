@@ -37,3 +37,19 @@ func (p *Prospect) ByTreeAndByWalk() (tree, walk []string) {
 	}
 	return tree, walk
 }
+
+// WithLittleEffort returns the fewest changes that a search with some steps finds, and whether it says
+// that it was cut: first alone, and then with the walk that follows it.
+func (p *Prospect) WithLittleEffort(steps int) (changes [2]int64, cut [2]bool) {
+	sp := p.spaces[0]
+	for i := range changes {
+		s := sp.newSearch(sp.vote, sp.starts[0], 1, false, &effort{left: steps})
+		if root := s.root(); i == 1 {
+			s.run(root)
+		} else if root != nil {
+			s.try(root)
+		}
+		changes[i], cut[i] = s.bound, s.cut
+	}
+	return changes, cut
+}

@@ -22,6 +22,28 @@ func TestTheWalkEqualsTheSearch(t *testing.T) {
 	}
 }
 
+// TestACutSearchSaysSo gives a search too few steps. It must be right or say that it was cut, and the walk must mend it.
+func TestACutSearchSaysSo(t *testing.T) {
+	cuts := 0
+	for seed := range seeds(30, 300) {
+		s := parse(t, random(seed))
+		p := feasible.Find(s, feasible.DraftsOf(s)...)
+		right, _ := p.WithLittleEffort(1_000_000)
+		for _, steps := range []int{0, 10, 40} {
+			changes, cut := p.WithLittleEffort(steps)
+			if changes[0] != right[0] && !cut[0] || changes[1] != right[0] || cut[1] {
+				t.Fatalf("seed %d, %d steps: %v changes (cut: %v), want %d", seed, steps, changes, cut, right[0])
+			}
+			if cut[0] {
+				cuts++
+			}
+		}
+	}
+	if cuts == 0 {
+		t.Error("no search was cut")
+	}
+}
+
 // countEveryText returns the fewest changes with which enough parties accept a text, and the fewest
 // red lines that must go for it. Each red line is about one article.
 func countEveryText(s *scenarios.Scenario, enough int) (changes, concessions int) {
@@ -91,8 +113,9 @@ func TestAMajorityOfManyIsExact(t *testing.T) {
 func TestAQuickFinderDoesNotWalkFar(t *testing.T) {
 	s := parse(t, string(grown.Assembly{Articles: 12, Parties: 27, Yes: 14}.Scenario()))
 	drafts := feasible.DraftsOf(s)
-	if feasible.NewFinder(s, nil, drafts...).Quick().Find(drafts...).Exact {
-		t.Error("it went through 531,441 texts")
+	p := feasible.NewFinder(s, nil, drafts...).Quick().Find(drafts...)
+	if p.Exact || p.CanPass || p.Fewest || p.Proved || !p.MoreWays {
+		t.Errorf("without going through 531,441 texts: exact %t, can pass %t, fewest %t, proved %t, more ways %t", p.Exact, p.CanPass, p.Fewest, p.Proved, p.MoreWays)
 	}
 }
 
