@@ -27,9 +27,13 @@ func (t *Talks) papersTable(papers []*paper) *doc.Table {
 	}
 	for _, p := range papers {
 		row := make([]doc.Text, len(table.Head)-1)
-		if len(ids) > mostColumns {
+		origin := t.origin(p)
+		switch {
+		case p.holder != "" && slices.ContainsFunc(p.text, func(x terms.Setting) bool { return t.unreadIn(p, x.Term) != "" }):
+			origin += "; not read whole, so no answer is computed"
+		case len(ids) > mostColumns:
 			row = t.tally(p)
-		} else {
+		default:
 			for _, x := range t.standings(p) {
 				style, word, detail := t.words(p, x)
 				if detail != "" && !x.Refuses() && x.If == nil && x.Met == nil { // it does not continue the word
@@ -38,7 +42,7 @@ func (t *Talks) papersTable(papers []*paper) *doc.Table {
 				row[slices.Index(ids, x.Party)] = doc.In(style, word).And(doc.Plain, only(detail != "", " "+detail)).And(doc.Below, t.points(x))
 			}
 		}
-		table.Groups = append(table.Groups, doc.Group{Number: p.letter, Title: doc.In(doc.Bold, p.title).And(doc.Below, t.origin(p)), Rows: [][]doc.Text{row}})
+		table.Groups = append(table.Groups, doc.Group{Number: p.letter, Title: doc.In(doc.Bold, p.title).And(doc.Below, origin), Rows: [][]doc.Text{row}})
 	}
 	return table
 }
