@@ -2,6 +2,7 @@ package briefing
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"slices"
 	"strconv"
@@ -121,7 +122,7 @@ func (t *Talks) calendar(p *paper) []doc.Block {
 	}
 	table.tidy(map[int]string{0: "All steps are those of ", 3: "All steps are verified by "})
 	blocks := []doc.Block{doc.Say(doc.Above, p.title), doc.Say(doc.Headline, "Who would do what, by when")}
-	return append(blocks, table.blocks(doc.Subheading)...)
+	return append(append(blocks, table.blocks(doc.Subheading)...), leftOpen(all))
 }
 
 func (d *duty) title() string { return text.OneLine(cmp.Or(d.Title, d.ID)) }
@@ -155,4 +156,23 @@ func (t *Talks) byWhen(d *duty, before string) Cell {
 		cell.Note = "Due after " + report.Span(d.After.After) + "."
 	}
 	return cell
+}
+
+// leftOpen says which steps can never be late, so that nobody takes the late ones for the guilty.
+func leftOpen(all []*duty) (notes doc.List) {
+	open := slices.DeleteFunc(slices.Clone(all), (*duty).hasDate)
+	switch len(open) {
+	case 0:
+		return nil
+	case 1:
+		notes = append(notes, "Step "+numbersOf(open, all)+" has no date, so it can never be late.")
+	default:
+		notes = append(notes, "Steps "+numbersOf(open, all)+" have no date, so they can never be late.")
+	}
+	for i, d := range all {
+		if before := slices.DeleteFunc(waitsFor(d, all), func(x *duty) bool { return !slices.Contains(open, x) }); len(before) > 0 && d.hasDate() {
+			notes = append(notes, fmt.Sprintf("Step %d waits for %s, without a date. A step that waits is not counted as late.", i+1, numbersOf(before, all)))
+		}
+	}
+	return notes
 }
