@@ -83,9 +83,7 @@ func withoutWorkingTexts(s *scenarios.Scenario) *scenarios.Scenario {
 	isWorking := func(plan string) bool { return s.Plan(plan) != nil && s.Plan(plan).Working }
 	c := new(*s)
 	c.Plans = filter(s.Plans, func(p scenarios.Plan) bool { return !p.Working })
-	c.Script = filter(s.Script, func(x scenarios.Step) bool {
-		return x.Move == nil || !isWorking(x.Move.Plan) && !isWorking(s.PlanOfStep(x.Move.Step))
-	})
+	c.Script = filter(s.Script, func(x scenarios.Step) bool { return x.Move == nil || !isWorking(x.Move.Plan) })
 	for i := range c.Script { // a drawn delay depends on the line of its step, and a secret can add lines
 		c.Script[i].Pos.Line = i + 1
 	}
