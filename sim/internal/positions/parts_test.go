@@ -50,6 +50,8 @@ func TestReadStretch(t *testing.T) {
 		"1,500 to 1,000,000":        "1500 1000000 0 ",
 		"$600k to $1 million":       "600000 1000000 0 $",
 		"1 to 2 million":            "1 2 0 million",
+		"–9 to ‒5":                  "-9 -5 0 ",
+		"$600 to $800k":             "error",
 		"5 to 5":                    "5 5 0 ",
 		"0 to 9 by 0":               "error",
 		"9 to 0":                    "error",
@@ -76,6 +78,13 @@ func TestALimitHidesTheOtherWords(t *testing.T) {
 	want := []positions.Cell{{Refuses: unsure}, {Needs: firm, Points: 5}, {Accepts: true}}
 	if got := positions.Shown(cells); !reflect.DeepEqual(got, want) || !cells[0].Accepts {
 		t.Errorf("got %+v of %+v, want %+v of unchanged cells", got, cells, want)
+	}
+}
+
+func TestColumnAsASentence(t *testing.T) {
+	c := &positions.Column{Name: "C", Heading: "North", Says: "a party"}
+	if got := c.String(); got != "C, “North”: a party." {
+		t.Errorf("got %q", got)
 	}
 }
 
@@ -155,7 +164,7 @@ func TestWorkbook(t *testing.T) {
 }
 
 func TestNameOfAScenario(t *testing.T) {
-	for name, want := range map[string]string{"nile talks": "scenario: nile-talks\ntitle: Nile talks\n", "": "scenario: positions\ntitle: Positions\n"} {
+	for name, want := range map[string]string{"nile\n talks": "scenario: nile-talks\ntitle: Nile talks\n", "": "scenario: positions\ntitle: Positions\n"} {
 		sheet, err := sheetOf("Issue,North\nZone,Wide\n")
 		if err != nil {
 			t.Fatal(err)
