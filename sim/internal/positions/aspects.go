@@ -98,6 +98,8 @@ func afterOwner(heading, owner string) string {
 	return ""
 }
 
+var capitalisedWords = grid.Pattern(`^\p{Lu}\S*(?: \p{Lu}\S*)+$`)
+
 // findAspects gives each column its owner and its aspect. A heading stays whole unless another column has
 // the same owner: "Water sources" is an issue. A bare "Red line" that repeats belongs to the column before it.
 func findAspects(columns []*Column) {
@@ -148,6 +150,9 @@ func findOwners(columns []*Column) {
 				o.owner, o.aspect = owner, positionAspect
 				own[key(owner)] = append(own[key(owner)], o)
 				break
+			}
+			if capitalisedWords().MatchString(afterOwner(o.Heading, owner)) { // "Sudan Liberation Army" beside "Sudan position"
+				continue
 			}
 			if _, itsAspect := splitAspect(o.Heading); itsAspect == noAspect && !draftHead().MatchString(part) && !analystHead().MatchString(part) {
 				c.owner, c.aspect, o.owner, o.aspect = owner, positionAspect, owner, unknownAspect
