@@ -118,7 +118,7 @@ func (g *folderGame) start(name string) {
 }
 
 func (g *folderGame) remove(name string) {
-	g.check(os.RemoveAll(g.path(name)))
+	g.delete(name)
 	delete(g.folders, name)
 }
 

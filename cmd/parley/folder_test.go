@@ -25,7 +25,7 @@ func TestADeletedConferenceStaysAway(t *testing.T) {
 	w.at("talks").want(0, "say old --as north")
 	old := w.locks
 	w.signalAll(syscall.SIGSTOP)
-	w.check(os.RemoveAll(w.path("talks")))
+	w.delete("talks")
 	w.up("talks", w.scenario)
 	w.at("talks").want(0, "say new --as north")
 	w.signalAll(syscall.SIGCONT)
@@ -47,7 +47,7 @@ func TestUpEndsWithItsFolder(t *testing.T) {
 		w.at("copy").want(2, "say hello", "runs from "+w.path("talks"))
 
 		w.check(up.cmd.Process.Signal(syscall.SIGSTOP))
-		w.check(os.RemoveAll(w.path("talks")))
+		w.delete("talks")
 		w.up("talks", w.scenario)
 		w.check(up.cmd.Process.Signal(syscall.SIGCONT))
 		up.waitForExit(3)
@@ -82,7 +82,7 @@ func TestANodeOfUpOutlivesItsData(t *testing.T) {
 	w.up("talks", w.scenario)
 	m := w.at("talks")
 	m.want(0, "say first")
-	w.check(os.RemoveAll(w.path("talks", "north", "data")))
+	w.delete("talks", "north", "data")
 	m.want(0, "status", "North is unsaved")
 	m.want(0, "backup -o "+w.path("backup"), "2 moves")
 	m.want(0, "say second", "RECORDED", "WARNING: the data file of north's node was deleted")
@@ -108,14 +108,14 @@ func TestOneCapitalLosesItsFiles(t *testing.T) {
 	w.up("talks", w.scenario)
 	m := w.at("talks")
 	m.want(0, "say first --as isle")
-	w.check(os.RemoveAll(w.path("talks", "isle", "data")))
+	w.delete("talks", "isle", "data")
 	w.down("talks")
 	w.up("talks")
 	m.want(0, "record --at isle", "first")
 
 	// A rescue on a full disk leaves only an unfinished snapshot. And a log that cannot be opened is named.
 	m.want(0, "crash isle")
-	w.check(os.RemoveAll(w.path("talks", "isle", "data")))
+	w.delete("talks", "isle", "data")
 	w.check(os.MkdirAll(w.path("talks", "isle", "data", "snapshots", "2-5-1.tmp"), 0o700))
 	log := w.path("talks", "isle", "node.log")
 	w.check(errors.Join(os.Remove(log), os.Mkdir(log, 0o700)))
@@ -125,7 +125,7 @@ func TestOneCapitalLosesItsFiles(t *testing.T) {
 	w.check(os.Remove(log))
 	w.up("talks")
 	m.want(0, "record --at isle", "first")
-	w.check(os.RemoveAll(w.path("talks", "isle")))
+	w.delete("talks", "isle")
 	m.want(2, "say second --as isle", "has no folder of isle")
 	m.want(0, "say second --as north")
 	w.down("talks")
@@ -143,7 +143,7 @@ func TestANodeByHandWhoseFolderIsReplaced(t *testing.T) {
 	w.at("talks").want(0, "say first")
 	w.at("keys").want(2, "say second", "runs from "+w.path("talks"))
 	w.copy("talks", "saved")
-	w.check(os.RemoveAll(w.path("talks")))
+	w.delete("talks")
 	w.check(os.Rename(w.path("saved"), w.path("talks")))
 	refusal := w.at("talks").want(2, "say second", "has been deleted, moved or replaced since", "To stop that node, run kill")
 	_, advice, _ := strings.Cut(refusal, "run parley ")
@@ -175,7 +175,7 @@ func TestACommandForACopyIsRefused(t *testing.T) {
 	w.check(os.Symlink(talks.folder, w.path("link")))
 	w.at("link").want(0, "say link --as north")
 	w.copy("talks/north", "elsewhere/laptop")
-	w.check(os.RemoveAll(w.path("elsewhere/laptop/data")))
+	w.delete("elsewhere/laptop/data")
 	w.at("elsewhere/laptop").want(0, "say laptop")
 	c, _ := openCluster(t, talks.folder)
 	trial.want(0, "say address --as north --api "+configOf(c, "north").API.Address())
@@ -195,7 +195,7 @@ func TestACopyRunsBesideItsOriginal(t *testing.T) {
 	w.copy("talks", "part")
 	talks.want(0, "crash north")
 
-	w.check(os.RemoveAll(w.path("part", "isle")))
+	w.delete("part", "isle")
 	if _, refusal := runParley(t, 2, "up", "--detach", "--data", w.path("part")); !strings.Contains(refusal, "has no folder of isle") {
 		t.Errorf("a copy that would share a node with its original: %q", refusal)
 	}
@@ -232,7 +232,7 @@ func TestUpFresh(t *testing.T) {
 
 	// A capital's folder from before has the same names, but other keys.
 	w.down("talks")
-	w.check(os.RemoveAll(w.path("talks", "north")))
+	w.delete("talks", "north")
 	w.copy(filepath.Base(kept[0])+"/north", "talks/north")
 	w.at("talks").want(2, "status", "north belongs to another founding")
 	if _, refusal := runParley(t, 2, "up", "--data", w.path("talks")); !strings.Contains(refusal, "another founding") {

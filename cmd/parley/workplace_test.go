@@ -3,6 +3,7 @@
 package main
 
 import (
+	"errors"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -35,6 +36,16 @@ func (w *workplace) check(err error) {
 	if err != nil {
 		w.t.Fatal(err)
 	}
+}
+
+// delete removes a folder, and tries again as a person would if a running node has just written a file there.
+func (w *workplace) delete(names ...string) {
+	w.t.Helper()
+	err := os.RemoveAll(w.path(names...))
+	for errors.Is(err, syscall.ENOTEMPTY) {
+		err = os.RemoveAll(w.path(names...))
+	}
+	w.check(err)
 }
 
 func (w *workplace) path(names ...string) string {
