@@ -11,6 +11,9 @@ import (
 )
 
 func TestBenchMeasuresParleyAndRaft(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: it keeps all processors busy")
+	}
 	t.Parallel()
 	var out, errs bytes.Buffer
 	args := []string{"parley", "bench", "--capitals", "3", "--clients", "4", "--rounds", "2", "--time", "50ms", "--through", "followers", "--data", t.TempDir(), "--json"}

@@ -75,6 +75,9 @@ var ruleCases = map[string]everyCase{
 // TestEveryVerbAndRule finds the verbs and the kinds of rule in the source of package terms. So a new
 // one fails here until the API, the reports, the second calculation and why know it.
 func TestEveryVerbAndRule(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: each verb and rule in every command")
+	}
 	t.Parallel()
 	source := func(folder string) (all string) {
 		files, _ := filepath.Glob("../../" + folder)

@@ -143,7 +143,8 @@ func TestPages(t *testing.T) {
 	}
 }
 
-var slowPages = []string{"sim/README.md", "sim/analysis/STRESS.md", "sim/BARGAINING.md"}
+// firstPages are those whose commands run in the short form, too.
+var firstPages = []string{"README.md", "node/README.md", "scenarios/README.md", "cmd/README.md", "sim/workbench/ANALYST.md"}
 
 func testPage(t *testing.T, repo, path, searchPath string) {
 	b, err := os.ReadFile(path)
@@ -162,8 +163,8 @@ func testPage(t *testing.T, repo, path, searchPath string) {
 	if len(list) == 0 {
 		return
 	}
-	if name, _ := filepath.Rel(repo, path); testing.Short() && slices.Contains(slowPages, filepath.ToSlash(name)) {
-		t.Skip("NOT RUN with -short: the commands of this page play thousands of runs")
+	if name, _ := filepath.Rel(repo, path); testing.Short() && !slices.Contains(firstPages, filepath.ToSlash(name)) {
+		t.Skip("NOT RUN with -short: the commands of this page")
 	}
 	dir, out := t.TempDir(), t.TempDir()
 	script := prelude

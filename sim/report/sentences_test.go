@@ -53,6 +53,9 @@ func TestSentencesAreTrueAndWhole(t *testing.T) {
 }
 
 func TestVersionForAParty(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: all outputs for five readers")
+	}
 	run := playDirect(t, "sentences/secrets-shown-to-parties")
 	north := []string{"walk-away of 7", "4 points for “observers: un”"}
 	south := []string{"more than 2,000", "SECRETBRIEF"}

@@ -58,6 +58,9 @@ func TestOwnExercise(t *testing.T) {
 // TestNewMachines checks that the page does not blame Moscow in exercise 16, where Moscow consents
 // but too few machines can vote.
 func TestNewMachines(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: an exercise on real Raft")
+	}
 	l, err := lesson.Find("16")
 	if err != nil {
 		t.Fatal(err)

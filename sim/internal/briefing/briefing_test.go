@@ -202,6 +202,9 @@ func TestNextText(t *testing.T) {
 }
 
 func TestPageOneOfALongText(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: a long text")
+	}
 	b, err := Write(t.Context(), parse(t, string(grown.Sheet{Articles: 120, Parties: 9, Drafts: 30}.Scenario())), Options{})
 	if err != nil {
 		t.Fatal(err)

@@ -20,6 +20,9 @@ import (
 
 // TestCommandsAgree compares what analyze, why and the workbench say with playing every text.
 func TestCommandsAgree(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: three commands on many files")
+	}
 	engine := workbench.New(workbench.LocalPlayer(), page.Film)
 	for seed := range seeds(25, 500) {
 		src := random(seed)

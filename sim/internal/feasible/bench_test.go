@@ -79,6 +79,9 @@ func BenchmarkFind(b *testing.B) {
 
 // TestLargeFiles checks that the search answers large files, and which answers it proves.
 func TestLargeFiles(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: large files")
+	}
 	for _, c := range large {
 		s := parse(t, c.src)
 		p := feasible.Find(s, feasible.DraftsOf(s)...)

@@ -130,6 +130,9 @@ func TestPagesOfTheLibraryAreSmall(t *testing.T) {
 // TestFilmMatchesReport checks that the film (the data that the page draws) ends with the same
 // plans and record as the report.
 func TestFilmMatchesReport(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: a film for each scenario of the library")
+	}
 	for _, id := range scenarios.Library() {
 		run := playLibrary(t, id)
 		f := filmOf(run)
