@@ -75,6 +75,8 @@ func TestServices(t *testing.T) {
 			t.Errorf("the probe %+v: got status %s; want status 200, and port %d in all probes", p, answer.Status, pod.ReadinessProbe.HTTPGet.Port)
 		}
 	}
+	// A quorum can have founded the conference without North, so this waits until North has the record.
+	runParley(t, 0, "plans", "--data", "strait", "--at", "north", "--wait", timeout.String())
 	t.Setenv("TMPDIR", "missing") // as in an image that has nothing but the program
 	runParley(t, 0, "backup", "--data", filepath.Join("strait", "north"), "-o", "-", "--wait", timeout.String())
 	for _, n := range nodes {
