@@ -78,6 +78,8 @@ func TestAccountOfARun(t *testing.T) {
 			"adopted by fault, north silent, south kept-out not-recorded veto"},
 		{"a lost change of mind", "{}", silence, "", []string{"at: 1h, consent: truce, by: south", "at: 2h, isolate: south", "at: 1d, veto: truce, by: south"},
 			"adopted by fault, north silent, south consented not-recorded veto"},
+		{"two different lost answers", "{}", both, "", []string{"at: 1h, isolate: south", north, "at: 1d, consent: truce, by: south", "at: 2d, veto: truce, by: south"},
+			"lapsed by fault, north consented, south kept-out not-recorded"},
 		{"a dropped veto", vetoes, silence, "", []string{"at: 59h55m, crash: south", "at: 60h2m, restart: south"}, "adopted by fault, north silent, south kept-out dropped veto"},
 		{"a lost objection that changes nothing", "{}", one, "", []string{"at: 1h, crash: south", north, "at: 1d, object: truce, by: south"},
 			"adopted by parties, north consented, south kept-out not-recorded object"},
