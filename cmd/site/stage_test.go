@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp"
+
 	"github.com/parley-sim/parley/sim/report/page/browser"
 )
 
@@ -36,18 +38,30 @@ func testStage(t *testing.T, address string) {
 	p.Await(`document.querySelector(".board").checkVisibility()`)
 }
 
-// BenchmarkAddress opens an address of 300 clicks in a new tab. Its time includes the start of the engine.
+// longLecture has 300 clicks: the scene "Figure 8" to its end, and then twelve crashes, each with a restart and an election.
+var longLecture = "n60" + strings.Repeat("c1n2s1t1n15c2n2s2t2n15", 6)
+
+// openLongLecture opens that lecture in a new tab, and returns after how many milliseconds its step 250 was shown.
+func openLongLecture(t testing.TB, address string) float64 {
+	p := browser.Open(t, address+"#stage=figure8.250."+longLecture, 1280, 720, false)
+	shown := browser.Eval[float64](p, `parley.stage.turns.then(() => performance.now())`)
+	if got := browser.Eval[string](p, `parley.stage.at + "." + parley.stage.clicks`); got != "250."+longLecture {
+		t.Fatalf("the stage is at %s, and says: %s", got, browser.Eval[string](p, `parley.stage.note.textContent`))
+	}
+	browser.Do(p, chromedp.Navigate("about:blank")) // so that its engine does not slow down the next tab
+	return shown
+}
+
+// BenchmarkAddress opens an address of 300 clicks. Its time includes the start of the page and of the engine.
 func BenchmarkAddress(b *testing.B) {
 	b.Chdir("../..")
 	file := filepath.Join(b.TempDir(), "parley.html")
 	if err := write(b.Context(), file); err != nil {
 		b.Fatal(err)
 	}
-	clicks := "n60" + strings.Repeat("c1n8s1n9t2n20", 6)
 	var all []float64
 	for b.Loop() {
-		p := browser.Open(b, "file://"+file+"#stage=figure8.250."+clicks, 1280, 720, false)
-		all = append(all, browser.Eval[float64](p, `parley.stage.turns.then(() => parley.stage.at === 250 ? performance.now() : Promise.reject(parley.stage.note.textContent))`))
+		all = append(all, openLongLecture(b, "file://"+file))
 	}
 	b.ReportMetric(slices.Sorted(slices.Values(all))[len(all)/2], "ms/address")
 }
