@@ -170,6 +170,7 @@ class Workbench {
   }
 
   async engineReady() {
+    if (this.stage.isOpen) await this.stage.turns; // the workbench is hidden, and its questions would hold up the stage
     this.ready = true;
     const id = this.kept.exercise;
     const work = this.kept.exercises[id];

@@ -95,17 +95,25 @@ class Thread {
     file. */
 function inside() {
   const send = (message) => self.postMessage(message);
-  const unpack = (text) => { // see pack in web.go
-    const bytes = new Uint8Array(parseInt(text));
-    for (let i = text.indexOf(":") + 1, n = 0, bits = 0, held = 0; i < text.length; i++) {
+  // These two undo pack in web.go. One loop for both takes nearly twice as long.
+  const groupsIn = (text) => {
+    const groups = new Uint8Array(Math.ceil(parseInt(text) * 8 / 7) + 1);
+    for (let i = text.indexOf(":") + 1, n = 0; i < text.length; i++) {
       const code = text.charCodeAt(i);
-      held = code < 128 ? held << 7 | code : held << 14 | [0, 10, 13, 60][(code >> 7) - 1] << 7 | code & 127;
-      for (bits += code < 128 ? 7 : 14; bits >= 8; bits -= 8) bytes[n++] = held >> bits - 8;
+      if (code > 127) groups[n++] = [0, 10, 13, 60][(code >> 7) - 1];
+      groups[n++] = code & 127;
+    }
+    return groups;
+  };
+  const bytesOf = (groups, length) => {
+    const bytes = new Uint8Array(length);
+    for (let n = 0, i = 0; n < length; i++) { // eight groups hold seven bytes
+      for (let shift = 1; shift < 8; shift++, i++) bytes[n++] = groups[i] << shift | groups[i + 1] >> 7 - shift;
     }
     return bytes;
   };
   const begin = async (packed) => {
-    const bytes = unpack(packed);
+    const bytes = bytesOf(groupsIn(packed), parseInt(packed));
     const wasm = new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip")));
     const go = new self.Go();
     const { instance } = await WebAssembly.instantiate(await wasm.arrayBuffer(), go.importObject);
