@@ -4,6 +4,7 @@
 import { h, put, setText } from "./dom.js";
 import { at, indexRow, logRow, termClass } from "./logrows.js";
 import { DOWN } from "./model.js";
+import { FEW } from "./network.js";
 
 const BOX = 36; // px, with the space between boxes
 const MOVE_BOX = 82; // px, for a box that names its move
@@ -12,7 +13,7 @@ const NAMES_IN_LINE = 288; // px, for a name with its role beside it
 const NARROW = 560; // px; below this width, each name stands above its log
 
 export class Logs {
-  /** withMoves makes each box name its move, and each row one line. */
+  /** withMoves makes each box name its move, and each row one line. Then most of many nodes share a row. */
   constructor(run, withMoves = false) {
     this.run = run;
     this.exact = run.entries.size > 0;
@@ -32,7 +33,8 @@ export class Logs {
     const width = (this.width ||= this.el.clientWidth) || 700;
     const forBoxes = width < NARROW ? width : width - (this.withMoves ? NAMES_IN_LINE : NAMES);
     const room = this.withMoves ? Math.max(Math.floor(forBoxes / MOVE_BOX), 2) : Math.max(Math.floor(forBoxes / BOX), 5);
-    const machines = run.logsAt(t).map((log, c) => ({ log, name: run.name(c), role: run.role[c].at(t)[0], does: run.roleAt(c, t), term: run.role[c].at(t)[1], ...run.held[c].at(t) }));
+    const all = run.logsAt(t).map((log, c) => ({ c, log, name: run.name(c), role: run.role[c].at(t)[0], does: run.roleAt(c, t), term: run.role[c].at(t)[1], ...run.held[c].at(t) }));
+    const machines = this.withMoves && all.length > FEW ? withSharedRow(all) : all;
     const state = JSON.stringify([width, this.back, this.chosen, machines.map((m) => ({ ...m, log: [...m.log] }))]);
     this.t = t;
     if (state === this.state) return;
@@ -47,9 +49,9 @@ export class Logs {
     this.stops = new Set();
     this.words = this.exact ? "Click an entry to see what it is." : "";
     put(this.indexes, indexRow([end > room && [turn("Earlier", room - 1, first > 1), turn("Later", 1 - room, last < end)], "Index"], first, last));
-    put(this.rows, machines.map((m, c) => logRow({ name: m.name, status: this.status(m, first), summary: this.summary(m), down: m.role === DOWN },
-      [[...m.log].filter(([i]) => i >= first && i <= last).sort(([a], [b]) => a - b).map(([i, entry]) => at(this.box(m, c, i, entry), i - first)),
-        m.snapshot >= first && this.bar(m, c, Math.min(m.snapshot, last) - first + 1)])));
+    put(this.rows, machines.map((m) => logRow({ name: m.others ? `${m.name} and ${m.others} others` : m.name, status: this.status(m, first), summary: this.summary(m), down: m.role === DOWN },
+      [[...m.log].filter(([i]) => i >= first && i <= last).sort(([a], [b]) => a - b).map(([i, entry]) => at(this.box(m, i, entry), i - first)),
+        m.snapshot >= first && this.bar(m, Math.min(m.snapshot, last) - first + 1)])));
     setText(this.told, this.words);
     put(this.note, "Each box is an entry with its Raft term. ",
       this.exact ? [h("i.box.sure"), " known to be committed. ", h("i.box"), " not yet. "]
@@ -83,8 +85,8 @@ export class Logs {
       replaced && `stored in place of another entry: ${replaced}`].filter(Boolean).join(", ");
   }
 
-  box(machine, c, index, { term, replaced, standIn }) {
-    const { name, commit } = machine;
+  box(machine, index, { term, replaced, standIn }) {
+    const { c, name, commit } = machine;
     const leftOver = this.isLeftOver(machine, index, term);
     const look = `box${!this.exact ? ".untold" : leftOver ? ".left-over" : index <= commit ? ".sure" : ""}${replaced ? ".replaced" : ""}.${termClass(term)}`;
     const number = [replaced ? h("s", {}, String(replaced)) : null, String(term)];
@@ -99,7 +101,7 @@ export class Logs {
   }
 
   /** bar returns a snapshot that is as wide as some boxes. */
-  bar({ name, snapshot }, c, boxes) {
+  bar({ c, name, snapshot }, boxes) {
     const label = `Snapshot of entries 1 to ${snapshot}`;
     const words = `${label}. ${name} has stored the state after these entries, so it can delete them from its log.`;
     const width = boxes * (this.withMoves ? MOVE_BOX : BOX);
@@ -116,4 +118,21 @@ export class Logs {
     return h(`button.${look}`, { type: "button", "data-key": key, [labelled]: label, "aria-pressed": String(key === this.chosen), tabindex: again ? -1 : null,
       onclick: () => this.change({ chosen: key === this.chosen ? "" : key }) }, content);
   }
+}
+
+/**
+ * withSharedRow lets one node stand for the largest group whose rows would be the same, since they would hide those that differ.
+ * @template {{log: Map<number, object>, does: string, term: number, commit: number, snapshot: number, noVote: boolean}} Node
+ * @param {Node[]} nodes
+ * @returns {(Node & {others?: number})[]}
+ */
+function withSharedRow(nodes) {
+  const groups = new Map();
+  for (const node of nodes) {
+    const row = JSON.stringify([node.does, node.term, node.commit, node.snapshot, node.noVote, [...node.log]]);
+    groups.set(row, [...groups.get(row) ?? [], node]);
+  }
+  const [[first, ...others]] = [...groups.values()].sort((a, b) => b.length - a.length);
+  if (others.length < 2) return nodes;
+  return nodes.filter((node) => !others.includes(node)).map((node) => (node === first ? { ...node, others: others.length } : node));
 }

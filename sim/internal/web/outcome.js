@@ -78,7 +78,11 @@ class Party {
     this.el = h("li", {}, this.sign, this.name, this.word, this.points, this.bar, this.fault, this.note);
   }
 
-  show({ name, sign: kind, word, detail, points, walkAway, best, why, fault }) {
+  show(party) {
+    const state = JSON.stringify(party);
+    if (state === this.state) return; // most steps change one card at most
+    this.state = state;
+    const { name, sign: kind, word, detail, points, walkAway, best, why, fault } = party;
     const scored = points !== undefined && points !== null;
     this.el.className = `card party ${kind || "none"}`;
     put(this.sign, sign(kind));

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -174,4 +175,26 @@ func TestBesideTheResult(t *testing.T) {
 			t.Errorf("%s: beside the result stands %q, want %q", name, got, c.want)
 		}
 	}
+}
+
+// TestEqualNodesShareALog goes through a run of twelve nodes, in which one crashes and one is partitioned.
+func TestEqualNodesShareALog(t *testing.T) {
+	text := strings.NewReplacer("capitals: [london, kyiv, moscow]", "capitals: [london, kyiv, moscow, a, b, c, d, e, f, g, h, i]",
+		"partition: [[london, kyiv], [moscow]], for: 4d}", "isolate: moscow}\n  - {at: 2d, crash: e}").Replace(lostVeto)
+	p := browser.Open(t, savePage(t, "", play(t, "many.yaml", []byte(text))), 1280, 800, false)
+	rows := textsOf(".logs li b")
+	if got, want := browser.Eval[string](p, rows), "London | Kyiv and 8 others | Moscow | E"; got != want {
+		t.Errorf("at the end, the logs are those of %q, want %q", got, want)
+	}
+	for place := range browser.Eval[int](p, `Number(document.querySelector(".track input").max)`) {
+		got := browser.Eval[string](p, fmt.Sprintf(`((slider) => (slider.value = %d, slider.dispatchEvent(new Event("input")), %s))(document.querySelector(".track input"))`, place, rows))
+		others := 0
+		if _, after, isShared := strings.Cut(got, " and "); isShared {
+			others, _ = strconv.Atoi(strings.Fields(after)[0])
+		}
+		if nodes := strings.Count(got, " | ") + 1 + others; nodes != 12 {
+			t.Errorf("at place %d, the rows %q stand for %d nodes, want 12", place, got, nodes)
+		}
+	}
+	p.MustBeClean()
 }

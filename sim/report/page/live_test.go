@@ -52,11 +52,13 @@ func TestLivePage(t *testing.T) {
 	}
 	q := browser.Open(t, server.URL+"/", wide, 900, false)
 	showNodes(q)
-	for _, part := range []string{".outcome", "section.text", ".machine-state", ".record"} {
+	for _, part := range []string{".outcome", "section.text", ".machine-state"} {
 		if a, b := browser.Eval[string](p, textOf(part)), browser.Eval[string](q, textOf(part)); a != b {
 			t.Errorf("%s: the first page shows %q, and the page that was opened later shows %q", part, a, b)
 		}
 	}
+	q.Await(`document.querySelector(".record tr.now") !== null`) // out of sight, the record is drawn later
+	p.Await(fmt.Sprintf("%s === %q", textsOf(".record"), browser.Eval[string](q, textsOf(".record"))))
 	p.MustBeClean(server.URL + "/events")
 }
 
@@ -80,9 +82,7 @@ func TestLiveRecord(t *testing.T) {
 		l.Move(&record[3+i])
 	}
 	p.Await(`document.querySelectorAll(".record tbody tr").length === 5`)
-	if got, want := browser.Eval[string](p, textOf(".record-card header .sub")), "2 of 5 entries"; got != want {
-		t.Errorf("after two new moves, the record says %q, want %q", got, want)
-	}
+	p.Await(textsOf(".record-card header .sub") + ` === "2 of 5 entries"`)
 	for row, want := range map[int]string{4: "<img", 5: "“more”"} {
 		browser.Eval[int](p, fmt.Sprintf(`(document.querySelector(".record tbody tr:nth-child(%d) button").click(), 0)`, row))
 		if got := browser.Eval[string](p, textOf(".story [aria-current]")); !strings.Contains(got, want) {

@@ -107,11 +107,11 @@ func TestSlider(t *testing.T) {
 	if got := browser.Eval[string](p, textOf(".parties")); !strings.Contains(got, "London\nconsented") || !strings.Contains(got, "Kyiv\nno answer yet") {
 		t.Errorf("the parties are %q, want London's consent and no answer from Kyiv", got)
 	}
-	ahead := browser.Eval[int](p, `document.querySelectorAll(".record tr.ahead").length`)
+	const movesAhead = `document.querySelectorAll(".record tr.ahead").length`
+	p.Await(`document.querySelector(".record tr.now + tr.ahead") !== null`) // out of sight, the record is drawn later
+	ahead := browser.Eval[int](p, movesAhead)
 	moveSlider(0)
-	if got := browser.Eval[int](p, `document.querySelectorAll(".record tr.ahead").length`); ahead == 0 || got <= ahead {
-		t.Errorf("after the cut, the record marks %d moves as future, and at the first step %d; want at least 1, and more at the first step", ahead, got)
-	}
+	p.Await(fmt.Sprintf("%s > %d", movesAhead, ahead))
 	// The lanes are the picture that has a row for each capital. A click on them also changes the
 	// moment. A tooltip explains what is below the pointer.
 	unfoldLanes(p)

@@ -5,6 +5,8 @@
 import { and, h, setText } from "../../../internal/web/dom.js";
 import { when } from "../../../internal/web/time.js";
 
+const REST = 200; // ms
+
 export class Record {
   constructor(run, { seek, first }) {
     Object.assign(this, { run, seek, first, rows: [] });
@@ -24,7 +26,9 @@ export class Record {
     // the table scrolls to the present row only while a reader can see the table.
     new IntersectionObserver(([e]) => {
       this.seen = e.isIntersecting;
-      if (this.seen) this.keepInView(this.rows[(this.k ?? 0) - 1]?.row);
+      if (!this.seen) return;
+      if (this.t !== undefined) this.draw();
+      this.keepInView(this.rows[(this.k ?? 0) - 1]?.row);
     }).observe(this.el);
   }
 
@@ -45,8 +49,16 @@ export class Record {
     }
   }
 
+  /** show draws a moment. Out of sight, the table waits until the slider rests, because its squares take long to paint. */
   show({ t }) {
-    const { run } = this;
+    this.t = t;
+    clearTimeout(this.waiting);
+    if (this.seen) this.draw();
+    else this.waiting = setTimeout(() => this.draw(), REST);
+  }
+
+  draw() {
+    const { run, t } = this;
     const k = run.moves(t);
     const touched = new Set();
     run.capitals.forEach((_, c) => {

@@ -535,6 +535,7 @@
   }
 
   // sim/report/page/web/record.js
+  var REST = 200;
   var Record = class {
     constructor(run, { seek, first }) {
       Object.assign(this, { run, seek, first, rows: [] });
@@ -573,7 +574,9 @@
       this.append();
       new IntersectionObserver(([e]) => {
         this.seen = e.isIntersecting;
-        if (this.seen) this.keepInView(this.rows[(this.k ?? 0) - 1]?.row);
+        if (!this.seen) return;
+        if (this.t !== void 0) this.draw();
+        this.keepInView(this.rows[(this.k ?? 0) - 1]?.row);
       }).observe(this.el);
     }
     /** append adds the rows of new moves. */
@@ -599,8 +602,15 @@
         this.body.append(row);
       }
     }
+    /** show draws a moment. Out of sight, the table waits until the slider rests, because its squares take long to paint. */
     show({ t: t12 }) {
-      const { run } = this;
+      this.t = t12;
+      clearTimeout(this.waiting);
+      if (this.seen) this.draw();
+      else this.waiting = setTimeout(() => this.draw(), REST);
+    }
+    draw() {
+      const { run, t: t12 } = this;
       const k = run.moves(t12);
       const touched = /* @__PURE__ */ new Set();
       run.capitals.forEach((_, c) => {
@@ -4420,130 +4430,6 @@
     return el;
   }
 
-  // sim/internal/web/logs.js
-  var BOX = 36;
-  var MOVE_BOX = 82;
-  var NAMES = 264;
-  var NAMES_IN_LINE = 288;
-  var NARROW = 560;
-  var Logs = class {
-    /** withMoves makes each box name its move, and each row one line. */
-    constructor(run, withMoves = false) {
-      this.run = run;
-      this.exact = run.entries.size > 0;
-      this.withMoves = withMoves && this.exact;
-      this.back = 0;
-      this.chosen = "";
-      this.indexes = h("div.indexes");
-      this.rows = h("ul");
-      this.told = h("p.log-told", { role: "status" });
-      this.note = h("p.sub");
-      this.el = h(this.withMoves ? "section.logs.with-moves" : "section.logs", { "aria-labelledby": `logs-${run.place}` }, h("h3", { id: `logs-${run.place}` }, "The logs"), this.indexes, this.rows, this.told, this.note);
-      new ResizeObserver(() => requestAnimationFrame(() => this.t !== void 0 && this.el.clientWidth && this.change({ width: this.el.clientWidth }))).observe(this.el);
-    }
-    show({ t: t12 }) {
-      const { run } = this;
-      const width = (this.width ||= this.el.clientWidth) || 700;
-      const forBoxes = width < NARROW ? width : width - (this.withMoves ? NAMES_IN_LINE : NAMES);
-      const room = this.withMoves ? Math.max(Math.floor(forBoxes / MOVE_BOX), 2) : Math.max(Math.floor(forBoxes / BOX), 5);
-      const machines = run.logsAt(t12).map((log, c) => ({ log, name: run.name(c), role: run.role[c].at(t12)[0], does: run.roleAt(c, t12), term: run.role[c].at(t12)[1], ...run.held[c].at(t12) }));
-      const state = JSON.stringify([width, this.back, this.chosen, machines.map((m) => ({ ...m, log: [...m.log] }))]);
-      this.t = t12;
-      if (state === this.state) return;
-      this.state = state;
-      const end = machines.reduce((n, m) => Math.max(n, m.snapshot, ...m.log.keys()), 0);
-      this.back = Math.max(Math.min(this.back, end - room), 0);
-      const last = end - this.back;
-      const first = Math.max(last - room + 1, 1);
-      const focused = this.el.contains(document.activeElement) && document.activeElement.dataset.key;
-      const turn = (key, by, can) => h("button.btn", { type: "button", "data-key": key, disabled: !can, onclick: () => this.change({ back: this.back + by }) }, key);
-      this.el.classList.toggle("stacked", width < NARROW);
-      this.stops = /* @__PURE__ */ new Set();
-      this.words = this.exact ? "Click an entry to see what it is." : "";
-      put(this.indexes, indexRow([end > room && [turn("Earlier", room - 1, first > 1), turn("Later", 1 - room, last < end)], "Index"], first, last));
-      put(this.rows, machines.map((m, c) => logRow(
-        { name: m.name, status: this.status(m, first), summary: this.summary(m), down: m.role === DOWN },
-        [
-          [...m.log].filter(([i]) => i >= first && i <= last).sort(([a], [b]) => a - b).map(([i, entry]) => at2(this.box(m, c, i, entry), i - first)),
-          m.snapshot >= first && this.bar(m, c, Math.min(m.snapshot, last) - first + 1)
-        ]
-      )));
-      setText(this.told, this.words);
-      put(
-        this.note,
-        "Each box is an entry with its Raft term. ",
-        this.exact ? [h("i.box.sure"), " known to be committed. ", h("i.box"), " not yet. "] : "This trace is from an earlier version of Parley: it has no commit indexes and no snapshots. ",
-        machines.some((m) => [...m.log.values()].some((e) => e.replaced)) && [h("i.box.replaced", {}, h("s", {}, "n")), " replaced an entry of term n. "],
-        machines.some((m) => [...m.log].some(([i, e]) => this.isLeftOver(m, i, e.term))) && [h("i.box.left-over"), " never committed, but still there below a snapshot. "],
-        this.exact && machines.some((m) => m.role === DOWN) && "A node that is down has lost its commit index, which was only in its memory."
-      );
-      if (focused) this.el.querySelector(`[data-key="${focused}"]`)?.focus();
-    }
-    change(values) {
-      Object.assign(this, values);
-      this.show({ t: this.t });
-    }
-    /** status says what a machine is. It names a snapshot that ends before the first index in view. */
-    status({ role, does, term, commit, snapshot, noVote }, first) {
-      return [
-        does,
-        `term ${term}`,
-        this.exact && role !== DOWN && `commit ${commit}`,
-        noVote && role !== DOWN && "no vote yet",
-        snapshot > 0 && snapshot < first && `snapshot to ${snapshot}`
-      ].filter(Boolean).join(" · ");
-    }
-    /** isLeftOver says whether an entry has stayed below a snapshot that stands for another one. */
-    isLeftOver({ snapshot }, index, term) {
-      return index <= snapshot && term !== (this.run.committedTerm(index) ?? term);
-    }
-    summary(machine) {
-      const { log, commit } = machine;
-      const replaced = [...log.values()].filter((e) => e.replaced).length;
-      return [
-        `entries: ${log.size}`,
-        this.exact && `committed: ${[...log].filter(([i, e]) => i <= commit && !this.isLeftOver(machine, i, e.term)).length}`,
-        replaced && `stored in place of another entry: ${replaced}`
-      ].filter(Boolean).join(", ");
-    }
-    box(machine, c, index, { term, replaced, standIn }) {
-      const { name, commit } = machine;
-      const leftOver = this.isLeftOver(machine, index, term);
-      const look = `box${!this.exact ? ".untold" : leftOver ? ".left-over" : index <= commit ? ".sure" : ""}${replaced ? ".replaced" : ""}.${termClass(term)}`;
-      const number = [replaced ? h("s", {}, String(replaced)) : null, String(term)];
-      if (!this.exact) return h(`i.${look}`, { "aria-hidden": "true" }, number);
-      const entry = this.run.entries.get(`${index} ${term}`);
-      const content = this.withMoves ? [h("span", {}, standIn ? "stand-in" : entry?.word), h("small", {}, number)] : number;
-      const what = standIn ? "A stand-in for the last entry of the snapshot. It has only that entry's index and Raft term." : entry?.text ?? "";
-      const label = `Entry ${index}, Raft term ${term}`;
-      const known = leftOver ? `It is not committed: ${name}'s snapshot stands for another entry at this index.` : index <= commit ? `${name} knows that it is committed.` : `${name} does not know whether it is committed.`;
-      return this.button(look, `${c} ${index} ${term}`, label, `${label}. ${what} ${known}`, content);
-    }
-    /** bar returns a snapshot that is as wide as some boxes. */
-    bar({ name, snapshot }, c, boxes) {
-      const label = `Snapshot of entries 1 to ${snapshot}`;
-      const words = `${label}. ${name} has stored the state after these entries, so it can delete them from its log.`;
-      const width = boxes * (this.withMoves ? MOVE_BOX : BOX);
-      return at2(this.button("snapshot", `${c} snapshot`, label, words, width > 6 * BOX ? label : width > 2 * BOX ? "Snapshot" : "S"), 0, boxes);
-    }
-    /** button returns something to press, which then says the words. Of equal entries, the key Tab
-        reaches only the first. */
-    button(look, key, label, words, content) {
-      const again = this.stops.has(label);
-      this.stops.add(label);
-      if (key === this.chosen) this.words = words;
-      const labelled = this.withMoves ? "title" : "aria-label";
-      return h(`button.${look}`, {
-        type: "button",
-        "data-key": key,
-        [labelled]: label,
-        "aria-pressed": String(key === this.chosen),
-        tabindex: again ? -1 : null,
-        onclick: () => this.change({ chosen: key === this.chosen ? "" : key })
-      }, content);
-    }
-  };
-
   // sim/internal/web/network.js
   var SIZE2 = 420;
   var CENTRE = SIZE2 / 2;
@@ -4800,6 +4686,141 @@
       d += `${i ? "L" : "M"}${(x + k * Math.cos(a)).toFixed(2)} ${(y + k * Math.sin(a)).toFixed(2)}`;
     }
     return `${d}Z`;
+  }
+
+  // sim/internal/web/logs.js
+  var BOX = 36;
+  var MOVE_BOX = 82;
+  var NAMES = 264;
+  var NAMES_IN_LINE = 288;
+  var NARROW = 560;
+  var Logs = class {
+    /** withMoves makes each box name its move, and each row one line. Then most of many nodes share a row. */
+    constructor(run, withMoves = false) {
+      this.run = run;
+      this.exact = run.entries.size > 0;
+      this.withMoves = withMoves && this.exact;
+      this.back = 0;
+      this.chosen = "";
+      this.indexes = h("div.indexes");
+      this.rows = h("ul");
+      this.told = h("p.log-told", { role: "status" });
+      this.note = h("p.sub");
+      this.el = h(this.withMoves ? "section.logs.with-moves" : "section.logs", { "aria-labelledby": `logs-${run.place}` }, h("h3", { id: `logs-${run.place}` }, "The logs"), this.indexes, this.rows, this.told, this.note);
+      new ResizeObserver(() => requestAnimationFrame(() => this.t !== void 0 && this.el.clientWidth && this.change({ width: this.el.clientWidth }))).observe(this.el);
+    }
+    show({ t: t12 }) {
+      const { run } = this;
+      const width = (this.width ||= this.el.clientWidth) || 700;
+      const forBoxes = width < NARROW ? width : width - (this.withMoves ? NAMES_IN_LINE : NAMES);
+      const room = this.withMoves ? Math.max(Math.floor(forBoxes / MOVE_BOX), 2) : Math.max(Math.floor(forBoxes / BOX), 5);
+      const all = run.logsAt(t12).map((log, c) => ({ c, log, name: run.name(c), role: run.role[c].at(t12)[0], does: run.roleAt(c, t12), term: run.role[c].at(t12)[1], ...run.held[c].at(t12) }));
+      const machines = this.withMoves && all.length > FEW ? withSharedRow(all) : all;
+      const state = JSON.stringify([width, this.back, this.chosen, machines.map((m) => ({ ...m, log: [...m.log] }))]);
+      this.t = t12;
+      if (state === this.state) return;
+      this.state = state;
+      const end = machines.reduce((n, m) => Math.max(n, m.snapshot, ...m.log.keys()), 0);
+      this.back = Math.max(Math.min(this.back, end - room), 0);
+      const last = end - this.back;
+      const first = Math.max(last - room + 1, 1);
+      const focused = this.el.contains(document.activeElement) && document.activeElement.dataset.key;
+      const turn = (key, by, can) => h("button.btn", { type: "button", "data-key": key, disabled: !can, onclick: () => this.change({ back: this.back + by }) }, key);
+      this.el.classList.toggle("stacked", width < NARROW);
+      this.stops = /* @__PURE__ */ new Set();
+      this.words = this.exact ? "Click an entry to see what it is." : "";
+      put(this.indexes, indexRow([end > room && [turn("Earlier", room - 1, first > 1), turn("Later", 1 - room, last < end)], "Index"], first, last));
+      put(this.rows, machines.map((m) => logRow(
+        { name: m.others ? `${m.name} and ${m.others} others` : m.name, status: this.status(m, first), summary: this.summary(m), down: m.role === DOWN },
+        [
+          [...m.log].filter(([i]) => i >= first && i <= last).sort(([a], [b]) => a - b).map(([i, entry]) => at2(this.box(m, i, entry), i - first)),
+          m.snapshot >= first && this.bar(m, Math.min(m.snapshot, last) - first + 1)
+        ]
+      )));
+      setText(this.told, this.words);
+      put(
+        this.note,
+        "Each box is an entry with its Raft term. ",
+        this.exact ? [h("i.box.sure"), " known to be committed. ", h("i.box"), " not yet. "] : "This trace is from an earlier version of Parley: it has no commit indexes and no snapshots. ",
+        machines.some((m) => [...m.log.values()].some((e) => e.replaced)) && [h("i.box.replaced", {}, h("s", {}, "n")), " replaced an entry of term n. "],
+        machines.some((m) => [...m.log].some(([i, e]) => this.isLeftOver(m, i, e.term))) && [h("i.box.left-over"), " never committed, but still there below a snapshot. "],
+        this.exact && machines.some((m) => m.role === DOWN) && "A node that is down has lost its commit index, which was only in its memory."
+      );
+      if (focused) this.el.querySelector(`[data-key="${focused}"]`)?.focus();
+    }
+    change(values) {
+      Object.assign(this, values);
+      this.show({ t: this.t });
+    }
+    /** status says what a machine is. It names a snapshot that ends before the first index in view. */
+    status({ role, does, term, commit, snapshot, noVote }, first) {
+      return [
+        does,
+        `term ${term}`,
+        this.exact && role !== DOWN && `commit ${commit}`,
+        noVote && role !== DOWN && "no vote yet",
+        snapshot > 0 && snapshot < first && `snapshot to ${snapshot}`
+      ].filter(Boolean).join(" · ");
+    }
+    /** isLeftOver says whether an entry has stayed below a snapshot that stands for another one. */
+    isLeftOver({ snapshot }, index, term) {
+      return index <= snapshot && term !== (this.run.committedTerm(index) ?? term);
+    }
+    summary(machine) {
+      const { log, commit } = machine;
+      const replaced = [...log.values()].filter((e) => e.replaced).length;
+      return [
+        `entries: ${log.size}`,
+        this.exact && `committed: ${[...log].filter(([i, e]) => i <= commit && !this.isLeftOver(machine, i, e.term)).length}`,
+        replaced && `stored in place of another entry: ${replaced}`
+      ].filter(Boolean).join(", ");
+    }
+    box(machine, index, { term, replaced, standIn }) {
+      const { c, name, commit } = machine;
+      const leftOver = this.isLeftOver(machine, index, term);
+      const look = `box${!this.exact ? ".untold" : leftOver ? ".left-over" : index <= commit ? ".sure" : ""}${replaced ? ".replaced" : ""}.${termClass(term)}`;
+      const number = [replaced ? h("s", {}, String(replaced)) : null, String(term)];
+      if (!this.exact) return h(`i.${look}`, { "aria-hidden": "true" }, number);
+      const entry = this.run.entries.get(`${index} ${term}`);
+      const content = this.withMoves ? [h("span", {}, standIn ? "stand-in" : entry?.word), h("small", {}, number)] : number;
+      const what = standIn ? "A stand-in for the last entry of the snapshot. It has only that entry's index and Raft term." : entry?.text ?? "";
+      const label = `Entry ${index}, Raft term ${term}`;
+      const known = leftOver ? `It is not committed: ${name}'s snapshot stands for another entry at this index.` : index <= commit ? `${name} knows that it is committed.` : `${name} does not know whether it is committed.`;
+      return this.button(look, `${c} ${index} ${term}`, label, `${label}. ${what} ${known}`, content);
+    }
+    /** bar returns a snapshot that is as wide as some boxes. */
+    bar({ c, name, snapshot }, boxes) {
+      const label = `Snapshot of entries 1 to ${snapshot}`;
+      const words = `${label}. ${name} has stored the state after these entries, so it can delete them from its log.`;
+      const width = boxes * (this.withMoves ? MOVE_BOX : BOX);
+      return at2(this.button("snapshot", `${c} snapshot`, label, words, width > 6 * BOX ? label : width > 2 * BOX ? "Snapshot" : "S"), 0, boxes);
+    }
+    /** button returns something to press, which then says the words. Of equal entries, the key Tab
+        reaches only the first. */
+    button(look, key, label, words, content) {
+      const again = this.stops.has(label);
+      this.stops.add(label);
+      if (key === this.chosen) this.words = words;
+      const labelled = this.withMoves ? "title" : "aria-label";
+      return h(`button.${look}`, {
+        type: "button",
+        "data-key": key,
+        [labelled]: label,
+        "aria-pressed": String(key === this.chosen),
+        tabindex: again ? -1 : null,
+        onclick: () => this.change({ chosen: key === this.chosen ? "" : key })
+      }, content);
+    }
+  };
+  function withSharedRow(nodes) {
+    const groups = /* @__PURE__ */ new Map();
+    for (const node of nodes) {
+      const row = JSON.stringify([node.does, node.term, node.commit, node.snapshot, node.noVote, [...node.log]]);
+      groups.set(row, [...groups.get(row) ?? [], node]);
+    }
+    const [[first, ...others]] = [...groups.values()].sort((a, b) => b.length - a.length);
+    if (others.length < 2) return nodes;
+    return nodes.filter((node) => !others.includes(node)).map((node) => node === first ? { ...node, others: others.length } : node);
   }
 
   // sim/internal/web/stepper.js
@@ -5169,7 +5190,11 @@
       this.fault = h("span.hindered");
       this.el = h("li", {}, this.sign, this.name, this.word, this.points, this.bar, this.fault, this.note);
     }
-    show({ name, sign: kind, word, detail, points, walkAway, best, why, fault }) {
+    show(party) {
+      const state = JSON.stringify(party);
+      if (state === this.state) return;
+      this.state = state;
+      const { name, sign: kind, word, detail, points, walkAway, best, why, fault } = party;
       const scored = points !== void 0 && points !== null;
       this.el.className = `card party ${kind || "none"}`;
       put(this.sign, sign(kind));
