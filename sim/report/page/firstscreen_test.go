@@ -61,6 +61,12 @@ const belowTheFold = `["h1", ".badge.simulation", ".parties", ".timeline > svg",
 	return !el?.checkVisibility() || el.getBoundingClientRect().top + needs > document.querySelector(".play").getBoundingClientRect().top;
 }).join(", ")`
 
+// onTheBar returns the labels of the lanes that reach into the bar of the plan.
+const onTheBar = `[...document.querySelectorAll(".timeline text.plain")].filter((label) => {
+	const bar = document.querySelector(".timeline .phase")?.getBBox();
+	return bar && label.getBBox().y + 1 < bar.y + bar.height;
+}).map((label) => label.textContent).join(", ")`
+
 // TestFirstScreens opens the pages of the library, and of seeded runs with faults, on a laptop and on a phone.
 // If PARLEY_SHOTS is a folder, it writes their pictures there.
 func TestFirstScreens(t *testing.T) {
@@ -108,6 +114,9 @@ func lookAtFirstScreen(t *testing.T, p *browser.Tab, name string, run *Run) {
 		p.Resize(width, 800)
 		p.MustBeLegible(name, ".bar, .plans, .outcome, .timeline, .machines, section.text, .play")
 		p.MustBeAccessible(name)
+		if labels := browser.Eval[string](p, onTheBar); labels != "" {
+			t.Errorf("%s: at a width of %d, the bar of the plan is touched by: %s", name, width, labels)
+		}
 		if !browser.Eval[bool](p, `!document.querySelector(".timeline .trouble") || document.querySelector(".timeline text.fault") !== null`) {
 			t.Errorf("%s: at a width of %d, the timeline draws a fault, but names none", name, width)
 		}

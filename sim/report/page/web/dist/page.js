@@ -3927,7 +3927,7 @@
       this.lines = [];
       this.height = this.top + 2;
       for (const lane of lanes) {
-        const { above, below } = this.roomOf(lane, lanes.length <= 3);
+        const { above, below } = this.roomOf(lane, lanes);
         this.lines.push(this.height + above);
         this.height += above + below;
       }
@@ -3941,12 +3941,15 @@
     }
     /**
      * roomOf returns the px that a lane needs. A fault is named below the line, and a no can be named above the marks beside it.
+     * The labels of the first lane must stay clear of the plan's bar.
      * @param {Lane} lane
-     * @param {boolean} areFew
+     * @param {Lane[]} lanes
      */
-    roomOf({ capitals, saysNo }, areFew) {
-      const hasTrouble = this.course.sharedTroubles(capitals).length > 0;
-      return { above: (areFew || saysNo ? 25 : 18) + (this.namesAbove ? 17 : 0), below: hasTrouble ? 26 : areFew ? 14 : MARK };
+    roomOf(lane, lanes) {
+      const areFew = lanes.length <= 3;
+      const isHigh = areFew || lane.saysNo || lane === lanes[0];
+      const hasTrouble = this.course.sharedTroubles(lane.capitals).length > 0;
+      return { above: (isHigh ? 25 : 18) + (this.namesAbove ? 17 : 0), below: hasTrouble ? 26 : areFew ? 14 : MARK };
     }
     /** @param {number} x from 0 to 1 */
     px(x) {
