@@ -150,6 +150,7 @@ type applyGate struct {
 	mu         lock         // protects stopped; held while a command enters the queue
 	stopped    *raft.Raft   // the Raft for which the gate is closed; nil if there is none
 	unanswered atomic.Int64 // number of commands that Raft has not answered
+	futures    futures
 }
 
 // execute uses the function put to add a command to Raft's queue, and waits for Raft's answer. If
@@ -164,7 +165,7 @@ func (g *applyGate) execute(r *raft.Raft, put func() raft.Future) error {
 	defer g.unanswered.Add(-1)
 	f := put()
 	g.mu.Unlock()
-	return f.Error()
+	return g.futures.wait(f)
 }
 
 // barrier commits an empty entry and waits until all earlier entries are applied.

@@ -37,6 +37,7 @@ type Node struct {
 	leaderHistory   text        // id of the history of the leader's record, as learnNumber last received it; "" if unknown
 	historyRecorded atomic.Bool // true when checkHistory has found the id of this history in the record
 	gate            applyGate   // passes commands to Raft; closed when Raft stops
+	futures         futures     // waits for Raft's answers
 
 	peers     *peers.Peers // carries Raft's messages
 	joining   joinState    // how far the capital takes part in Raft, and why it has no vote yet
@@ -74,8 +75,9 @@ func Start(ctx context.Context, cfg Config) (*Node, error) {
 	}
 	n := &Node{
 		cfg: cfg, log: cfg.Logger, fsm: record.NewFSM(cfg.Options), wakeOffset: offsetOf(cfg.ID),
-		gate: applyGate{mu: newLock()}, fork: newFork(), lifecycle: newLock(), fetched: fetched{turn: make(chan struct{}, 1)},
+		futures: make(futures), fork: newFork(), lifecycle: newLock(), fetched: fetched{turn: make(chan struct{}, 1)},
 	}
+	n.gate = applyGate{mu: newLock(), futures: n.futures}
 	n.peers = peers.New(cfg.Transport, func(message any) error { return n.joining.currentRole().allows(message) })
 	if cfg.HeartbeatInterval > 0 { // on real machines; a simulation shows Raft's own pauses
 		n.peers.Resend = n.awaitResend
@@ -218,6 +220,7 @@ func (n *Node) shutDown(ctx context.Context) error {
 		} else {
 			err = n.cfg.Transport.Close()
 		}
+		n.futures.abandon()
 		n.watch.stop()
 		stopped <- err
 	}()
@@ -229,7 +232,7 @@ func (n *Node) shutDown(ctx context.Context) error {
 	case <-ctx.Done():
 		return fmt.Errorf("node: %s could not be closed: %w", n.cfg.ID, context.Cause(ctx))
 	}
-	// When Raft stops, it may leave some calls without an answer. So do not wait for ever.
+	// A task can hang on the disk, so do not wait for ever.
 	ctx, cancel := context.WithTimeout(ctx, lastCallsTimeout)
 	defer cancel()
 	if err := n.group.wait(ctx); err != nil {

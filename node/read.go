@@ -143,7 +143,7 @@ const maxVerify = 3
 func (n *Node) verify(ctx context.Context, r *raft.Raft, raftTerm uint64) error {
 	began := time.Now()
 	for range maxVerify {
-		if err := n.await(ctx, func() error { return r.VerifyLeader().Error() }); err != nil {
+		if err := n.await(ctx, func() error { return n.futures.wait(r.VerifyLeader()) }); err != nil {
 			return err
 		}
 		conf := r.GetConfiguration()

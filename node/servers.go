@@ -131,7 +131,7 @@ func (n *Node) removeServer(ctx context.Context, r *raft.Raft, id raft.ServerID)
 	if isSelf {
 		return n.TransferLeadership(ctx, successor) // the new leader removes this capital
 	}
-	return r.RemoveServer(id, 0, n.cfg.AttemptTimeout).Error()
+	return n.futures.wait(r.RemoveServer(id, 0, n.cfg.AttemptTimeout))
 }
 
 // setServer adds a machine to Raft's configuration, updates its address, or takes its vote away. A
@@ -141,9 +141,9 @@ func (n *Node) setServer(r *raft.Raft, w RaftServer, hasVote bool) error {
 	id, address := raft.ServerID(w.ID), raft.ServerAddress(w.Address)
 	switch {
 	case hasVote && w.Votes: // its address has changed
-		return r.AddVoter(id, address, 0, n.cfg.AttemptTimeout).Error()
+		return n.futures.wait(r.AddVoter(id, address, 0, n.cfg.AttemptTimeout))
 	case hasVote:
-		return r.DemoteVoter(id, 0, n.cfg.AttemptTimeout).Error()
+		return n.futures.wait(r.DemoteVoter(id, 0, n.cfg.AttemptTimeout))
 	}
-	return r.AddNonvoter(id, address, 0, n.cfg.AttemptTimeout).Error()
+	return n.futures.wait(r.AddNonvoter(id, address, 0, n.cfg.AttemptTimeout))
 }

@@ -122,7 +122,7 @@ func (n *Node) TransferLeadership(ctx context.Context, to string) error {
 		return err
 	}
 	err = n.await(ctx, func() error {
-		return r.LeadershipTransferToServer(raft.ServerID(to), address).Error()
+		return n.futures.wait(r.LeadershipTransferToServer(raft.ServerID(to), address))
 	})
 	if err != nil {
 		n.watchTransfer(r)

@@ -100,7 +100,7 @@ func (n *Node) takeVote(capital string) (terms.Result, error) {
 			return nil
 		}
 		n.log.Warn(capital + " may have lost its record or a part of it, so it cannot vote in Raft until it has received the record again")
-		return r.DemoteVoter(s.ID, 0, n.cfg.AttemptTimeout).Error()
+		return n.futures.wait(r.DemoteVoter(s.ID, 0, n.cfg.AttemptTimeout))
 	})
 }
 
@@ -119,7 +119,7 @@ func (n *Node) giveVote(capital string) (terms.Result, error) {
 			return nil
 		}
 		n.log.Info(capital + " has received the whole record, so it gets its vote in Raft now")
-		return r.AddVoter(s.ID, s.Address, 0, n.cfg.AttemptTimeout).Error()
+		return n.futures.wait(r.AddVoter(s.ID, s.Address, 0, n.cfg.AttemptTimeout))
 	})
 }
 
