@@ -181,8 +181,8 @@ func (n *Node) currentRaft() (*raft.Raft, error) {
 	return n.raft, nil
 }
 
-// Close stops the capital: pending calls return, Raft stops, and the transport is closed. If a call
-// takes too long, or if ctx ends first, Close returns an error. A second Close does nothing.
+// Close stops the capital: pending calls return, Raft stops, and the transport is closed. If ctx ends
+// first, or has no deadline and a call takes too long, Close returns an error. A second Close does nothing.
 func (n *Node) Close(ctx context.Context) error {
 	if !n.group.close() {
 		return nil
@@ -232,9 +232,11 @@ func (n *Node) shutDown(ctx context.Context) error {
 	case <-ctx.Done():
 		return fmt.Errorf("node: %s could not be closed: %w", n.cfg.ID, context.Cause(ctx))
 	}
-	// A task can hang on the disk, so do not wait for ever.
-	ctx, cancel := context.WithTimeout(ctx, lastCallsTimeout)
-	defer cancel()
+	if _, isLimited := ctx.Deadline(); !isLimited { // a task can hang on the disk, so do not wait for ever
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, lastCallsTimeout)
+		defer cancel()
+	}
 	if err := n.group.wait(ctx); err != nil {
 		return fmt.Errorf("node: %s has stopped, but some of its tasks did not end in time: %w", n.cfg.ID, err)
 	}
@@ -243,7 +245,7 @@ func (n *Node) shutDown(ctx context.Context) error {
 }
 
 const (
-	lastCallsTimeout = 5 * time.Second        // how long shutDown waits for pending calls after Raft has stopped
+	lastCallsTimeout = 5 * time.Second        // how long shutDown waits for pending calls after Raft has stopped, if its caller sets no limit
 	lastMovesTimeout = 100 * time.Millisecond // how long stopRaft waits until the state machine has applied all received moves
 )
 

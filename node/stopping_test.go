@@ -61,3 +61,22 @@ func TestCloseWhileRaftHasAQueue(t *testing.T) {
 		})
 	}
 }
+
+// TestCloseWaitsAsLongAsItsCallerAllows closes a node with a task that takes long, as on a stalled disk.
+func TestCloseWaitsAsLongAsItsCallerAllows(t *testing.T) {
+	const task = 2 * lastCallsTimeout
+	for limit, endsInTime := range map[time.Duration]bool{0: false, task / 4: false, 2 * task: true} {
+		synctest.Test(t, func(t *testing.T) {
+			n := foundedCluster(t, "kyiv").nodes["kyiv"]
+			n.group.run(func() { time.Sleep(task) })
+			ctx := context.Background()
+			if limit > 0 {
+				ctx = withTimeout(t, limit)
+			}
+			if err := n.Close(ctx); (err == nil) != endsInTime {
+				t.Errorf("with a task of %v and a limit of %v, Close returns %v", task, limit, err)
+			}
+			time.Sleep(task) // a bubble must not end before its goroutines
+		})
+	}
+}

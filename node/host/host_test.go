@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"runtime/pprof"
 	"strings"
 	"testing"
 	"time"
@@ -67,10 +68,11 @@ func tryStart(c *host.Config, o host.Options) (*host.Host, error) {
 
 func closeHost(t *testing.T, h *host.Host) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), 20*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
 	if err := h.Close(ctx); err != nil {
 		t.Error(err)
+		_ = pprof.Lookup("goroutine").WriteTo(t.Output(), 1) // shows what has not ended
 	}
 }
 
