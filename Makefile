@@ -41,6 +41,9 @@ ports:
 	@rm -rf bin/test-ports
 	@mkdir -p bin/test-ports
 
+# Collecting garbage less often saves the linker and the tests about a fifth of their time, and costs memory.
+test: export GOGC ?= 300
+
 ifeq ($(FORM),long)
 test: vet long pages
 else
