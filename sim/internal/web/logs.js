@@ -122,14 +122,14 @@ export class Logs {
 
 /**
  * withSharedRow lets one node stand for the largest group whose rows would be the same, since they would hide those that differ.
- * @template {{log: Map<number, object>, does: string, term: number, commit: number, snapshot: number, noVote: boolean}} Node
+ * @template {{c: number, name: string, log: Map<number, object>}} Node
  * @param {Node[]} nodes
  * @returns {(Node & {others?: number})[]}
  */
 function withSharedRow(nodes) {
   const groups = new Map();
   for (const node of nodes) {
-    const row = JSON.stringify([node.does, node.term, node.commit, node.snapshot, node.noVote, [...node.log]]);
+    const row = JSON.stringify({ ...node, c: null, name: null, log: [...node.log] });
     groups.set(row, [...groups.get(row) ?? [], node]);
   }
   const [[first, ...others]] = [...groups.values()].sort((a, b) => b.length - a.length);

@@ -26,9 +26,7 @@ export class Record {
     // the table scrolls to the present row only while a reader can see the table.
     new IntersectionObserver(([e]) => {
       this.seen = e.isIntersecting;
-      if (!this.seen) return;
-      if (this.t !== undefined) this.draw();
-      this.keepInView(this.rows[(this.k ?? 0) - 1]?.row);
+      if (this.seen) this.keepInView(this.rows[(this.k ?? 0) - 1]?.row);
     }).observe(this.el);
   }
 
@@ -51,14 +49,14 @@ export class Record {
 
   /** show draws a moment. Out of sight, the table waits until the slider rests, because its squares take long to paint. */
   show({ t }) {
-    this.t = t;
     clearTimeout(this.waiting);
-    if (this.seen) this.draw();
-    else this.waiting = setTimeout(() => this.draw(), REST);
+    if (this.seen) this.draw(t);
+    else this.waiting = setTimeout(() => this.draw(t), REST);
   }
 
-  draw() {
-    const { run, t } = this;
+  /** @param {number} t */
+  draw(t) {
+    const { run } = this;
     const k = run.moves(t);
     const touched = new Set();
     run.capitals.forEach((_, c) => {

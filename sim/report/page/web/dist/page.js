@@ -574,9 +574,7 @@
       this.append();
       new IntersectionObserver(([e]) => {
         this.seen = e.isIntersecting;
-        if (!this.seen) return;
-        if (this.t !== void 0) this.draw();
-        this.keepInView(this.rows[(this.k ?? 0) - 1]?.row);
+        if (this.seen) this.keepInView(this.rows[(this.k ?? 0) - 1]?.row);
       }).observe(this.el);
     }
     /** append adds the rows of new moves. */
@@ -604,13 +602,13 @@
     }
     /** show draws a moment. Out of sight, the table waits until the slider rests, because its squares take long to paint. */
     show({ t: t12 }) {
-      this.t = t12;
       clearTimeout(this.waiting);
-      if (this.seen) this.draw();
-      else this.waiting = setTimeout(() => this.draw(), REST);
+      if (this.seen) this.draw(t12);
+      else this.waiting = setTimeout(() => this.draw(t12), REST);
     }
-    draw() {
-      const { run, t: t12 } = this;
+    /** @param {number} t */
+    draw(t12) {
+      const { run } = this;
       const k = run.moves(t12);
       const touched = /* @__PURE__ */ new Set();
       run.capitals.forEach((_, c) => {
@@ -4818,7 +4816,7 @@
   function withSharedRow(nodes) {
     const groups = /* @__PURE__ */ new Map();
     for (const node of nodes) {
-      const row = JSON.stringify([node.does, node.term, node.commit, node.snapshot, node.noVote, [...node.log]]);
+      const row = JSON.stringify({ ...node, c: null, name: null, log: [...node.log] });
       groups.set(row, [...groups.get(row) ?? [], node]);
     }
     const [[first, ...others]] = [...groups.values()].sort((a, b) => b.length - a.length);
