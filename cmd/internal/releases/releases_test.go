@@ -53,7 +53,7 @@ func TestReleases(t *testing.T) {
 		})
 	}
 	t.Run("mixed", func(t *testing.T) {
-		testMixed(t, releases["e3f340bc"](), releases["bbdb4205"](), releases["b59976a7"](), releases["c07f8884"](), present)
+		testMixed(t, releases["e3f340bc"](), releases["bbdb4205"](), releases["b59976a7"](), releases["610a736b"](), present)
 	})
 }
 
