@@ -39,6 +39,8 @@ type Scenario struct {
 	Expect   []Expectation // the results that the run should have
 	Warnings []Problem     // what is allowed, but probably a mistake
 
+	Added []Added `json:",omitempty"` // the steps of the script that are not in the file
+
 	AnswersWait bool // if a fault delays what a move of the script answers, the move waits for it
 
 	Talk      terms.Duration // for a class: how long the players negotiate; 0: 45 minutes
@@ -224,6 +226,9 @@ func faultKinds() []FaultKind {
 	return []FaultKind{FaultCut, FaultIsolate, FaultPartition, FaultSlow, FaultDrop, FaultHeal, FaultHold, FaultRelease,
 		FaultCrash, FaultRestart, FaultWipe, FaultChair, FaultTimeout}
 }
+
+// Repairs reports whether a fault of this kind ends others: heal, release and restart.
+func (k FaultKind) Repairs() bool { return k == FaultHeal || k == FaultRelease || k == FaultRestart }
 
 // Link carries messages from one capital to another, in one direction. The reports call it a line.
 type Link struct{ From, To string }

@@ -33,6 +33,7 @@ func (e *env) runCommand() *cli.Command {
 			"With several files, the exit status is the worst of all: 2 is the worst, then 1, then 3.",
 		Flags: withText(
 			seedFlag(),
+			withFlag(),
 			choiceFlag("on", "the `KIND` of nodes: virtual, wall, cluster or direct", string(sim.Virtual), string(sim.Virtual), string(sim.Wall), string(sim.Cluster), string(sim.Direct)),
 			directFlag(),
 			boolFlag("json", "print JSON: an object, or an array for several files or a folder"),
@@ -91,7 +92,7 @@ func (e *env) loadForRun(c *cli.Context) ([]*source, error) {
 	case c.IsSet("html") && len(files) > 2:
 		return nil, usagef("run: --html shows one run, or two side by side: name one or two files, not %d", len(files))
 	}
-	sources, err := e.load(files...)
+	sources, err := e.loadWith(c, files...)
 	if err != nil {
 		return nil, err
 	}

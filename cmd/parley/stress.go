@@ -32,6 +32,7 @@ func (e *env) stressCommand() *cli.Command {
 			&cli.StringFlag{Name: "survives", Usage: "exit with 1 if a fault of `TIME` or less changes an outcome, such as 6h; without --json and --out, try no longer fault"},
 			boolFlag("verbose", "print every finding, and what was not tried"),
 			seedFlag(),
+			withFlag(),
 			jsonFlag(),
 		),
 		Action: e.stress,
@@ -43,7 +44,7 @@ func (e *env) stress(c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	s, err := e.loadOne(c.Args().First())
+	s, err := e.loadOneWith(c, c.Args().First())
 	if err != nil {
 		return err
 	}
@@ -52,7 +53,7 @@ func (e *env) stress(c *cli.Context) error {
 	}
 	debug.SetGCPercent(400) // the runs need little memory, so less frequent garbage collection is faster
 	bar := e.newProgress("trying faults", 1)
-	r, err := stress.Test(c.Context, s.text, stress.Options{Seed: seedOf(c, s.Scenario), Play: e.playOnRaft,
+	r, err := stress.Test(c.Context, s.text, stress.Options{Seed: seedOf(c, s.Scenario), Play: e.playOnRaft, Added: s.Added,
 		Survives: survives, NoLonger: !c.Bool("json") && !c.IsSet("out"),
 		Progress: func(done, all int) { bar.set(0, float64(done)/float64(all)) }})
 	bar.done()

@@ -16,6 +16,7 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
@@ -32,12 +33,13 @@ func (e *env) viewCommand() *cli.Command {
 		ArgsUsage: "FILE|TRACE [FILE|TRACE]  |  --data DIR",
 		Description: "FILE is a scenario file or the id of a scenario of the library: it is played. TRACE is a file that\n" +
 			"parley run --trace wrote: it is only shown. The page is one file, and needs no network. If there are two runs,\n" +
-			"the page names the first difference.\n\n" +
+			"the page names the first difference. It changes nothing: to drag faults and moves, use parley edit FILE.\n\n" +
 			"With --data and without a file, the command shows a running cluster to browsers of this machine until Ctrl-C.\n\n" +
 			"Exit status: 0 the page is written; 2 a file or the command line is wrong; 3 a run could not be\n" +
 			"finished.",
 		Flags: append([]cli.Flag{
 			seedFlag(),
+			withFlag(),
 			&cli.Int64Flag{Name: "against", Usage: "play the scenario again with seed `N`, and show both", DefaultText: "no second run"},
 			&cli.StringFlag{Name: "at", Usage: "open the page at `M`: the number of an event, from 1, or a time such as 2025-03-08T21:05:00Z", DefaultText: "the end"},
 			&cli.StringFlag{Name: "html", Usage: "write the page to file `F`", DefaultText: "a temporary file; for a browser on Linux in ~/" + pagesFolder + ", for a week"},
@@ -85,6 +87,7 @@ func (e *env) viewCommand() *cli.Command {
 				e.warnFor(c, run.Scenario)
 			}
 			at, _ := momentOf(c.String("at"), runs[0].Scenario.Charter.Zone) // it has been checked above
+			e.pointToEdit(c, names)
 			if c.IsSet("port") {
 				return e.serveRuns(c, at, runs)
 			}
@@ -109,6 +112,20 @@ func (e *env) viewCommand() *cli.Command {
 			return e.print("%s\n", path)
 		},
 	}
+}
+
+// pointToEdit says how to get to the page in which the run can be changed, if one scenario is shown.
+func (e *env) pointToEdit(c *cli.Context, names []string) {
+	if len(names) > 1 || names[0] == "-" || c.IsSet("for") {
+		return
+	}
+	if f, err := os.Open(names[0]); err == nil {
+		defer func() { _ = f.Close() }()
+		if isTrace(f) {
+			return
+		}
+	}
+	e.printErr("To drag a fault or a move, and see what changes: parley edit %s", child.Quote(names[0]))
 }
 
 // momentOf returns the value of --at as page.Write needs it, such as "at=7".
@@ -137,13 +154,16 @@ func (e *env) runsOf(c *cli.Context, name string) ([]*trace.Run, error) {
 		if c.IsSet("seed") || c.IsSet("against") {
 			return nil, usagef("view: %s is a trace, which was played already: leave out --seed and --against", name)
 		}
+		if c.IsSet("with") {
+			return nil, usagef("view: %s is a trace, which was played already: leave out --with, or name the scenario", name)
+		}
 		runs, err := trace.Read(name, f)
 		if err != nil {
 			return nil, usagef("view: %v", err)
 		}
 		return runs, nil
 	}
-	s, err := e.loadOne(name)
+	s, err := e.loadOneWith(c, name)
 	if err != nil {
 		return nil, err
 	}
@@ -235,6 +255,9 @@ func portError(err error) error {
 func (e *env) viewCluster(c *cli.Context) error {
 	if c.IsSet("at") || c.IsSet("seed") || c.IsSet("against") || c.IsSet("html") || c.IsSet("for") {
 		return usagef("view: --at, --seed, --against, --for and --html do not work with a running cluster: name a scenario or a trace, or leave these flags out")
+	}
+	if c.IsSet("with") {
+		return usagef("view: --with does not work with a running cluster: name a scenario, or leave it out")
 	}
 	return e.inCluster(func(ctx context.Context, _ *cli.Context, s *session) error {
 		charter, err := s.readCharter(ctx)

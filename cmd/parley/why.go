@@ -39,11 +39,12 @@ func (e *env) whyCommand() *cli.Command {
 				fmt.Sprintf("%d, or a few if a link is too slow for Raft", why.DefaultRaftRuns)),
 			countFlag("negotiations", "if capitals bargain, play at most `N` single changes and pairs", 0, 1_000_000, "fewer for longer talks"),
 			seedFlag(),
+			withFlag(),
 			noMachinesFlag(),
 			boolFlag("json", "print JSON: an array of plans, or an object if you use --plan"),
 		),
 		Action: func(c *cli.Context) error {
-			s, err := e.loadOne(c.Args().First())
+			s, err := e.loadOneWith(c, c.Args().First())
 			if err != nil {
 				return err
 			}

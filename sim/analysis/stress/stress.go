@@ -33,6 +33,8 @@ type Options struct {
 	Play     Player
 	Progress func(done, all int) // can be nil; called from several goroutines
 
+	Added []scenarios.Added // the steps of the text that are not in the user's file
+
 	// Survives is the length of the faults that the scenario should survive, or 0. With it, every capital
 	// that a rule names is tried, however long that takes.
 	Survives terms.Duration
@@ -77,6 +79,7 @@ func Test(ctx context.Context, text []byte, o Options) (*Result, error) {
 	case len(given.Scenario.Plans) == 0:
 		return nil, ErrNoPlan
 	}
+	given.Scenario.SetAdded(o.Added)
 	t := &tester{Options: o, ctx: ctx}
 	if o.NoLonger {
 		t.longest = o.Survives

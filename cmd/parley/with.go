@@ -1,0 +1,44 @@
+package main
+
+import (
+	"slices"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/scenarios"
+)
+
+func withFlag() cli.Flag {
+	return &cli.StringSliceFlag{Name: "with", Usage: "add `STEP` to the script, such as '{at: 4d, heal: everything}', and check no expectations; can be repeated"}
+}
+
+// loadWith is like load, and adds the steps of --with to each scenario.
+func (e *env) loadWith(c *cli.Context, names ...string) ([]*source, error) {
+	sources, err := e.load(names...)
+	if err != nil || !c.IsSet("with") {
+		return sources, err
+	}
+	for i, own := range sources {
+		s, text, err := scenarios.ParseWith(own.File, own.text, "--with", c.StringSlice("with")...)
+		if err != nil {
+			return nil, usagef("%s: a step cannot be added to %s:\n%v", c.Command.Name, own.ID, err)
+		}
+		for _, w := range s.Warnings {
+			isPrinted := slices.ContainsFunc(own.Warnings, func(x scenarios.Problem) bool { return x.Pos == w.Pos && x.Text == w.Text })
+			if w.Misread && !isPrinted {
+				e.printErr("warning: %s", w)
+			}
+		}
+		sources[i] = &source{s, text}
+	}
+	return sources, nil
+}
+
+// loadOneWith is like loadOne, and adds the steps of --with.
+func (e *env) loadOneWith(c *cli.Context, name string) (*source, error) {
+	all, err := e.loadWith(c, name)
+	if err != nil {
+		return nil, err
+	}
+	return all[0], nil
+}
