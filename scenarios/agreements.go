@@ -6,6 +6,7 @@ import (
 	"unicode"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
 )
 
 // forever is the value of the key "lasts" for an agreement without end.
@@ -132,6 +133,8 @@ func (p *parser) lasts(d *terms.Draft, v value) {
 func (p *parser) lifetime(d *terms.Draft, v value) terms.Lifetime {
 	t, term := v.text, p.scenario.Charter.Term(v.text)
 	switch {
+	case term == nil && p.broken[spelling.Key(t)]:
+		p.follows(v)
 	case term != nil:
 		if term.Kind != terms.KindDuration && term.Kind != "" {
 			p.reject(v, "%s is a %s, but only a term of the kind duration can say how long an agreement lasts", t, term.Kind)
@@ -165,7 +168,7 @@ func (p *parser) body(v value, keys string) *terms.Body {
 	if r, given := v.get("rule"); given {
 		b.Rule = p.rule(r)
 	}
-	b.Silence = readOneOf(p, v, "silence", "meaning of silence", terms.SilenceAbsent, terms.SilenceConsent)
+	b.Silence = p.silence(v, &b.Rule)
 	p.addRuleWork(v.pos, &b.Rule, len(b.Members))
 	if _, err := terms.Compile(b.Rule, p.voters(b.Members)); b.Rule.Kind != "" && len(b.Members) > 0 && err != nil {
 		p.reject(v, "%v", err)

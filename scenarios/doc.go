@@ -28,9 +28,14 @@
 //   - faults.go, slow.go, targets.go: the faults, and whom they hit; machines.go: Raft's settings
 //   - expectations.go, tally.go: what a run should give
 //
+// Short forms, each of which stands for a long one:
+//   - short.go, short_rules.go: those of keys, ids, procedures and rules
+//   - infer.go, infer_kinds.go, infer_slips.go: the terms of a file that declares none; declare.go writes them out
+//   - short_edits.go: finds and changes a short form by the path of the long one
+//
 // Mistakes:
 //   - problems.go collects them, and errors.go prints them
-//   - syntax.go, hints.go, commas.go, suggest.go: what the author probably meant
+//   - syntax.go, hints.go, commas.go, suggest.go: what the author probably meant; cures.go: a line to paste
 //   - lint.go, lint_agreements.go, lint_expectations.go, lint_scores.go, swallowed.go: warnings about valid files
 //
 // Changing a text:
@@ -40,7 +45,7 @@
 //   - write.go: writes values as YAML; added.go: adds the steps of --with
 //
 // For other packages:
-//   - library.go: the scenarios and the schema that the program contains
+//   - library.go: the scenarios and the schema that the program contains; starter.go: what parley new writes
 //   - party.go: what one capital may know of a scenario
 //   - words.go, wrong_value.go: values and moves from elsewhere, such as the command line
 //   - document.go: YAML files that are not scenarios

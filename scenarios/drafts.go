@@ -12,7 +12,7 @@ import (
 // have. The title, the mark "working" and the steps are not taken: a step's name belongs to one
 // plan. chain has the plans that led here.
 func (p *parser) withBase(plans value, id string, chain ...string) value {
-	own := plans.at(id)
+	own := p.planTerms(plans.at(id))
 	name, given := own.get("based_on")
 	if !given {
 		if x, has := own.get("without"); has && len(chain) == 0 && len(p.termIDs(x)) > 0 {

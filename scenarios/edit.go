@@ -50,11 +50,19 @@ type splice struct {
 // Edited returns the text of the file after some edits. Everything else stays, also comments and line
 // ends, but the text is UTF-8: [textfile.File.Encode] gives it the encoding of the file. Only
 // comments in or next to a removed or replaced value can be lost. There is an error if an edit
-// cannot be made, or if two edits overlap.
+// cannot be made, or if two edits overlap. A short form stays, if it can say what the edit says.
 func (l *Places) Edited(edits ...Edit) (string, error) {
 	if l == nil || l.root == nil {
 		return "", errors.New("there is no file, or it could not be read, so nothing can be edited")
 	}
+	if l.needsDeclaration(edits) {
+		return l.editedAfterDeclaration(edits)
+	}
+	return l.editedAsWritten(l.asWritten(edits))
+}
+
+// editedAsWritten makes edits whose paths are those of the file.
+func (l *Places) editedAsWritten(edits []Edit) (string, error) {
 	own, err := l.unshared(edits)
 	if err != nil {
 		return "", err

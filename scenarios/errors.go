@@ -62,6 +62,9 @@ func (p Problem) String() string {
 	if p.Hint != "" {
 		text += "\n    " + p.Hint
 	}
+	if p.Corrected != "" {
+		text += "\n    write: " + p.Corrected
+	}
 	return text
 }
 

@@ -96,7 +96,7 @@ func (p *parser) expectPlan(e *Expectation, what, f value) {
 	if e.Not { // perhaps nobody should propose the plan, so do not warn that it is unused
 		p.used[child("plans", e.Plan)] = true
 	}
-	e.Outcome = readState(p, f, "outcome", "agreement", terms.Outcomes(), terms.Statuses())
+	e.Outcome = readState(p, f, "outcome", "agreement", append(terms.Outcomes(), Failed), terms.Statuses())
 	e.Agreement = readState(p, f, "agreement", "outcome", terms.Statuses(), terms.Outcomes())
 	e.Version = readKey(f, "version", p.positive)
 	if x, ok := f.get("stage"); ok {
@@ -192,7 +192,8 @@ func (e *Expectation) line() string {
 		subject = fmt.Sprintf("the number of Raft elections is %d", e.Elections.Min)
 		add(e.Elections.Min != e.Elections.Max, "to %d", e.Elections.Max)
 	}
-	add(e.Outcome != "", "is %s%s", e.Outcome, within)
+	add(e.Outcome == Failed, "has failed%s", within)
+	add(e.Outcome != "" && e.Outcome != Failed, "is %s%s", e.Outcome, within)
 	add(e.Agreement != "", "%s%s", agreementWords[e.Agreement], within)
 	add(e.Stage != "", "is in stage %s", e.Stage)
 	add(e.Version > 0, "has version %d", e.Version)

@@ -28,7 +28,8 @@ func (p *parser) spaceHint(line int) string {
 }
 
 // textKeys are keys with a text as their value. Inside { }, a text with a comma needs quotes.
-var textKeys = []string{"title", "about", "brief", "text", "saying", "say", "report", "name", "unit", "basis", "wording", "as_of", "heading", "words"}
+var textKeys = []string{"title", "about", "brief", "text", "saying", "say", "report", "name", "unit", "basis", "wording", "as_of", "heading", "words",
+	"description", "reason"}
 
 // isTextKey reports whether the value of a key is a text.
 func isTextKey(key string) bool { return slices.Contains(textKeys, key) }
@@ -44,6 +45,9 @@ var allKeys = sync.OnceValue(func() map[string]bool {
 	}
 	for _, key := range slices.Concat(lists...) {
 		all[key] = true
+	}
+	for _, prose := range []string{"description", "reason"} { // in a text, these are no sign of a swallowed key
+		delete(all, prose)
 	}
 	return all
 })
@@ -87,8 +91,13 @@ var meanings = []struct {
 	{"saying", []string{"comment", "reason", "because", "text", "note"}},
 	{"at", []string{"on", "day", "date", "time"}},
 	{"by", []string{"who", "from", "capital", "party"}},
-	{"consent", []string{"accept", "agree", "approve", "sign", "ratify", "join", "vote", "yes"}},
+	{"consent", []string{"accept", "agree", "approve", "sign", "ratify", "join", "yes"}},
 	{"object", []string{"reject", "refuse", "disagree", "no"}},
+	{"crash", []string{"down", "offline", "kill", "fail"}},
+	{"restart", []string{"recover", "up", "online", "reboot"}},
+	{"script", []string{"events", "timeline", "moves", "steps"}},
+	{"set", []string{"changes", "change"}},
+	{"veto", []string{"veto_holders", "veto_powers", "veto_power"}},
 	{"adopted", []string{"signed", "accepted", "agreed", "passed", "approved", "success"}},
 	{"rejected", []string{"refused", "failed", "defeated"}},
 	{"unanimous", []string{"all", "everyone", "everybody", "unanimity"}},

@@ -43,13 +43,18 @@ func (p *parser) id(v value) string {
 		p.reject(v, "%s is given twice, in two spellings that look the same; write it only once", plain)
 		return ""
 	}
-	hint := p.spaceHint(v.pos.Line)
-	if words := strings.Fields(plain); hint == "" && isID(strings.Join(words, "-")) {
-		hint = "write it without spaces: " + strings.Join(words, "-")
+	hint, joined := p.spaceHint(v.pos.Line), strings.Join(strings.Fields(plain), "-")
+	hasSpaces := hint == "" && isID(joined)
+	if hasSpaces {
+		hint = "write it without spaces: " + joined
+		p.meant[v.pos] = respelling{from: t, to: joined}
 	} else if hint == "" && strings.Contains(t, "..") {
 		hint = "write only one dot between two letters or digits"
 	}
 	p.problem(v.pos, v.path, hint, "a name must consist of letters and digits, with - _ . only between them, and have at most %d characters; %s is not such a name", maxID, quote(t))
+	if hasSpaces {
+		p.assume(v, joined)
+	}
 	p.broken[spelling.Key(t)] = t != ""
 	return ""
 }

@@ -11,7 +11,8 @@ import (
 // with the schema.
 var keysOf = map[string][]string{
 	"scenario": {"scenario", "title", "about", "brief", "sources", "basis", "as_of", "zone", "start", "horizon", "seed", "capitals", "groups", "terms", "rules",
-		"procedures", "plans", "deals", "machines", "answers_wait", "script", "talk", "news", "questions", "unread", "expect"},
+		"procedures", "plans", "deals", "machines", "answers_wait", "script", "talk", "news", "questions", "unread", "expect",
+		"procedure", "name", "description"},
 	"unread":   {"party", "term", "heading", "words"},
 	"news":     {"text", "left", "to"},
 	"machines": {"trailing_logs", "snapshot_threshold", "snapshot_interval", "settle_within"},
@@ -19,8 +20,9 @@ var keysOf = map[string][]string{
 	"term":     {"flag", "choice", "quantity", "duration", "set", "title", "wording", "unit", "step", "reserved_to", "withheld"},
 	"rule": {"yes", "weight", "share", "of", "among", "consent_of", "no_objection_from", "unanimous", "consensus", "consensus_minus",
 		"all_but", "quorum", "all", "any"},
-	"procedure": {"on_amendment", "proposers", "amenders", "callers", "binds", "stages"},
-	"stage":     {"name", "members", "rule", "window", "silence", "decides"},
+	"procedure": {"on_amendment", "proposers", "amenders", "callers", "binds", "stages",
+		"name", "members", "rule", "window", "silence", "decides", "veto"},
+	"stage": {"name", "members", "rule", "window", "silence", "decides", "veto"},
 	"plan": {"title", "procedure", "terms", "starts", "requires", "lasts", "notice", "extended_by", "verified_by",
 		"excludes_after", "collapses_after", "steps", "based_on", "without", "working"},
 	"planStep":    {"title", "by", "requires", "after", "within", "every", "verified_by"},
@@ -86,7 +88,10 @@ func isMove(verb string) bool { return slices.Contains(terms.Verbs(), terms.Verb
 func keysOfVerb(verb string) []string {
 	keys := []string{verb, "at", "when", "after", "settle"}
 	if isMove(verb) {
-		keys = append(keys, "by", "saying")
+		keys = append(keys, "by", "saying", shortKeys["saying"])
+	}
+	if verb == string(terms.VerbAmend) {
+		keys = append(keys, shortKeys["set"])
 	}
 	return append(keys, verbKeys[verb]...)
 }

@@ -36,12 +36,12 @@ func (p *parser) lint(f value) {
 	p.lintUnused(f)
 	for i := range p.scenario.Charter.Procedures {
 		proc := &p.scenario.Charter.Procedures[i]
-		for j, x := range f.at("procedures", proc.Name, "stages").asList() {
+		for j, x := range stagesIn(procedureIn(f, proc.Name)) {
 			p.lintStage(proc, j, x)
 		}
 	}
 	for i := range p.scenario.Plans {
-		p.lintAgreement(&p.scenario.Plans[i], f.at("plans", p.scenario.Plans[i].ID))
+		p.lintAgreement(&p.scenario.Plans[i], f.at("plans", p.scenario.Plans[i].ID), p.wholePlans[i].has("lasts"))
 	}
 	p.lintCycles(f.at("plans"))
 	p.lintNeeds(f)
@@ -192,6 +192,9 @@ func (p *parser) lintScript(values []value) {
 			at = by
 		}
 		if why := cmp.Or(p.refusal(s.Move, s.By), p.whyNoDelay(s)); why != "" {
+			if s.Move.Verb == terms.VerbVeto {
+				why += "; a member without a veto says no with object: " + WriteText(s.Move.Plan)
+			}
 			p.warn(at, "a move in this step will be refused: %s", why)
 		}
 	}

@@ -8,13 +8,14 @@ import (
 )
 
 // lintAgreement warns about a plan that is valid but looks wrong: for example, its agreement would
-// end before the scenario begins. The parameter v is the plan as the file has it.
-func (p *parser) lintAgreement(plan *Plan, v value) {
+// end before the scenario begins. The parameter v is the plan as the file has it, and hasEnd says
+// whether it or its base has the key "lasts".
+func (p *parser) lintAgreement(plan *Plan, v value, hasEnd bool) {
 	d := &plan.Draft
 	if len(d.Terms) == 0 && d.Title == "" {
 		p.warn(v.atKey(), "the plan sets no term, and has no title that says what it is about: add one of them")
 	}
-	p.lintDuration(d, v)
+	p.lintDuration(d, v, hasEnd)
 	reported := slices.ContainsFunc(p.scenario.Script, func(s Step) bool {
 		return s.Move != nil && s.Move.Verb == terms.VerbReport && s.Move.Plan == plan.ID
 	})
@@ -46,13 +47,13 @@ func (p *parser) bindableCapitals(plan *Plan) []string {
 // lintDuration warns if one of the terms is a duration, but the plan does not have the key "lasts".
 // It also warns about an agreement that ends before the scenario starts, or that can end at once
 // because it lasts only while certain conditions hold.
-func (p *parser) lintDuration(d *terms.Draft, v value) {
-	x, given := v.get("lasts")
+func (p *parser) lintDuration(d *terms.Draft, v value, hasEnd bool) {
+	x := v.at("lasts")
 	i := slices.IndexFunc(d.Terms, func(s terms.Setting) bool {
 		timesStep := func(x terms.Step) bool { return x.AfterTerm == s.Term || x.WithinTerm == s.Term }
 		return s.Value.Kind == terms.KindDuration && !slices.ContainsFunc(d.Steps, timesStep)
 	})
-	if !given && i >= 0 {
+	if !hasEnd && i >= 0 {
 		term := d.Terms[i].Term
 		p.warn(v.atKey(), "the agreement has no end; if the term %s says how long the agreement lasts, write lasts: %s; otherwise, write lasts: %s", term, term, forever)
 	}

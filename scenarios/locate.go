@@ -13,6 +13,8 @@ type Places struct {
 	saved *textfile.File // how the file was saved
 	root  *node          // nil if the file could not be read
 	all   *[]alias       // the aliases in the text; a pointer, so that Places stays comparable
+
+	parsed *func() *parser // reads the scenario, for what its short forms stand for
 }
 
 // Locate finds the position of each part of a scenario file. If the file cannot be read, the result
@@ -27,14 +29,14 @@ func Locate(file string, src []byte) *Places {
 // At returns the position of the value at a path of keys. A number is an index in a list, from 0:
 // ("procedures", "plan", "stages", "0", "rule"). A value that is not a list counts as a list with
 // one item. If the path does not exist, At returns false, and the position of the last part of the
-// path that exists.
+// path that exists. The path of a long form also leads to a short form that stands for it.
 func (l *Places) At(path ...string) (at Position, found bool) {
 	if l == nil || l.root == nil {
 		return Position{}, false
 	}
 	n := l.root
 	at = n.pos
-	for _, key := range path {
+	for _, key := range l.writtenPath(path) {
 		next := n.child(key)
 		if next == nil {
 			return at, false

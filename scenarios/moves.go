@@ -11,13 +11,13 @@ import (
 // move reads a move, but not who makes it: see [parser.capitalsOfMove]. The parameter f is a step
 // of the script, or a single move: see [Words.Move].
 func (p *parser) move(verb terms.Verb, f value) *terms.Move {
-	m := &terms.Move{Verb: verb, Text: readKey(f, "saying", p.text)}
+	m := &terms.Move{Verb: verb, Text: readKey(f, p.oneKey(f, "saying"), p.text)}
 	what := f.at(string(verb))
 	switch verb {
 	case terms.VerbLeave, terms.VerbReturn:
 	case terms.VerbSay:
-		if v, given := f.get("saying"); given {
-			p.reject(v.atKey(), "write the text after \"say:\", and leave \"saying\" out")
+		if v, given := f.get(f.writtenKey("saying")); given {
+			p.reject(v.atKey(), "write the text after \"say:\", and leave %q out", f.writtenKey("saying"))
 		}
 		m.Text = p.text(p.need(f, "say", "what the capital says"))
 	case terms.VerbReport:
@@ -25,8 +25,9 @@ func (p *parser) move(verb terms.Verb, f value) *terms.Move {
 	case terms.VerbPledge:
 		p.pledge(m, what, f)
 	case terms.VerbUnpledge:
-		p.useTerm(what)
-		m.Term = what.text
+		if t := p.useTerm(what); t != nil {
+			m.Term = t.ID
+		}
 	case terms.VerbDo:
 		if m.Plan, m.Step = p.steps[p.word(what)], what.text; m.Plan == "" {
 			p.rejectUnknown(what, "step", p.stepWords())
@@ -79,7 +80,7 @@ func namesCapitals(v value) bool { return v.kind != null && !v.is("true") && !v.
 // amend reads the changes to a plan: set: {force: un}, drop: [troops].
 func (p *parser) amend(m *terms.Move, f value) {
 	before := len(p.problems)
-	m.Set = readKey(f, "set", p.termValues)
+	m.Set = readKey(f, p.oneKey(f, "set"), p.amendedTerms)
 	m.Drop = readKey(f, "drop", p.termIDs)
 	if len(m.Set)+len(m.Drop) == 0 && len(p.problems) == before {
 		p.reject(f, "an amendment must change something: set: {term: value}, or drop: [term]")
@@ -101,11 +102,14 @@ func (p *parser) pledge(m *terms.Move, what, f value) {
 		e := what.entries[0]
 		what, val, given = what.keyOf(e), what.valueOf(e), e.value.kind != null
 	}
-	if t := p.useTerm(what); t != nil && given {
-		v := p.termValue(t, val)
-		m.Value = &v
+	t := p.useTerm(what)
+	if t == nil {
+		p.widenBy(what, val)
+		return
 	}
-	m.Term = what.text
+	if m.Term = t.ID; given {
+		m.Value = new(p.termValue(t, val))
+	}
 }
 
 // confirmOrObject reads what a capital confirms or objects to: a step, or an incident, which is

@@ -36,12 +36,17 @@ type parser struct {
 	wrongValues int // how many of the problems are values that their terms cannot have
 
 	respellings map[Position][]respelling // see respell.go
-	meant       map[Position]string       // the word that was suggested for the one at a position
-	guesses     []guess                   // misspelled keys, from earlier passes and from this one
+	meant       map[Position]respelling   // the word that was suggested for the one at a position
+	guesses     []Problem                 // misspelled keys, from earlier passes and from this one
 	broken      map[string]bool           // the ids that were refused where they were defined
 	reported    map[string]int            // by kind: the problem that stands for all of its kind: see rejectOnce
 	hasHorizon  bool                      // the file says how long the run lasts
 	badTimes    bool                      // the start or the horizon has a mistake, so no time can be compared with them
+
+	whole      value      // the scenario file; it has no node if something else is read
+	wholePlans []value    // with what each plan takes from the one that it is based on
+	days       int64      // see daysOfScript
+	inference  *inference // nil if the file declares its terms
 
 	scenario  *Scenario               // what has been read so far
 	groups    definitions[[]string]   // the capitals of each group
@@ -58,7 +63,7 @@ type parser struct {
 
 func newParser(file string) *parser {
 	p := &parser{file: file, scenario: &Scenario{File: file}, steps: map[string]string{}, used: map[string]bool{},
-		meant: map[Position]string{}, broken: map[string]bool{}, reported: map[string]int{}}
+		meant: map[Position]respelling{}, broken: map[string]bool{}, reported: map[string]int{}}
 	p.groups = definitions[[]string]{unread: map[string]value{}, done: map[string][]string{}, read: p.someCapitals}
 	p.rules = definitions[terms.Rule]{unread: map[string]value{}, done: map[string]terms.Rule{}, read: p.rule}
 	return p
@@ -76,16 +81,23 @@ func (p *parser) read(f value) {
 	if p.checkMapping(f, "a scenario", keysOf["scenario"]); f.kind != mapping {
 		return
 	}
+	p.whole = f
 	p.heading(f)
 	p.capitals(f)
 	if len(p.scenario.Charter.Capitals) == 0 {
 		return // otherwise every later mention of a capital would be a problem of its own
 	}
 	p.namedGroups(f)
-	p.terms(f)
+	plans := p.byID(f.at("plans"))
+	p.limitEntries(plans, maxPlans, "plans")
+	if f.hasKey("terms") {
+		p.terms(f)
+	} else {
+		p.inferTerms(plans, f.at("script"))
+	}
 	p.rules.add(p, f.at("rules"), "{majority: {share: \"> 50%\"}}")
 	p.procedures(f)
-	p.plans(f)
+	p.plans(plans)
 	p.parties(f)
 	p.deals(f)
 	p.machines(f)
@@ -114,13 +126,9 @@ func (p *parser) root(src []byte) value {
 // heading reads the keys that describe the scenario as a whole.
 func (p *parser) heading(f value) {
 	s := p.scenario
-	id := p.need(f, "scenario", "the scenario's id, which is the file's name without .yaml")
-	s.ID = p.id(id)
-	if base := strings.TrimSuffix(filepath.Base(p.file), filepath.Ext(p.file)); spelling.Word(s.ID) != spelling.Word(base) && p.file != "-" && p.file != "" {
-		p.warn(id, "the file is called %s; give the scenario and its file the same name", base)
-	}
-	s.Title = readKey(f, "title", p.text)
-	s.About = readKey(f, "about", p.text)
+	s.ID = p.scenarioID(f)
+	s.Title = readKey(f, p.oneKey(f, "title"), p.text)
+	s.About = readKey(f, p.oneKey(f, "about"), p.text)
 	s.Brief = cmp.Or(readKey(f, "brief", p.text), s.About)
 	s.Sources = readKey(f, "sources", p.texts)
 	s.Basis = readKey(f, "basis", p.text)
@@ -141,6 +149,20 @@ func (p *parser) heading(f value) {
 		s.Seed = p.int64(v)
 	}
 	s.Charter.Conference, s.Charter.Start = s.ID, s.Start
+}
+
+// scenarioID reads the key "scenario", or makes an id of the file's name.
+func (p *parser) scenarioID(f value) string {
+	if !f.has("scenario") {
+		return idOfFile(p.file)
+	}
+	v := p.need(f, "scenario", "the scenario's id, which is the file's name without .yaml")
+	id := p.id(v)
+	base := strings.TrimSuffix(filepath.Base(p.file), filepath.Ext(p.file))
+	if spelling.Word(id) != spelling.Word(base) && p.file != "-" && p.file != "" {
+		p.warn(v, "the file is called %s; give the scenario and its file the same name", base)
+	}
+	return id
 }
 
 // class reads the keys "talk", "news" and "questions", which only a class uses.

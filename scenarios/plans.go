@@ -3,20 +3,18 @@ package scenarios
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
 )
 
 // plans reads the plans that the capitals can propose, as in plans: {truce: {terms: {...}}}.
-func (p *parser) plans(f value) {
-	v := f.at("plans")
-	p.limitEntries(v, maxPlans, "plans")
+func (p *parser) plans(v value) {
 	entries := p.named(v, "{truce: {terms: {...}}}", keysOf["plan"])
-	whole := make([]value, len(entries)) // with what each plan takes from the one that it is based on
-	for i, e := range entries {
-		p.checkMapping(v.valueOf(e), "a plan", keysOf["plan"])
+	for _, e := range entries {
+		p.checkPlanKeys(v, v.valueOf(e))
 		of := p.withBase(v, e.key)
-		whole[i] = of
+		p.wholePlans = append(p.wholePlans, of)
 		p.scenario.Plans = append(p.scenario.Plans, Plan{ID: e.key, Pos: e.pos, Working: readKey(of, "working", p.bool), Draft: terms.Draft{
 			Title: readKey(of, "title", p.text), Procedure: p.procedureOf(of), Terms: readKey(of, "terms", p.termValues)}})
 	}
@@ -25,7 +23,7 @@ func (p *parser) plans(f value) {
 	}
 	for i, e := range entries {
 		draft := &p.scenario.Plans[i].Draft
-		p.agreement(draft, whole[i])
+		p.agreement(draft, p.wholePlans[i])
 		proposal := terms.Move{Verb: terms.VerbPropose, Plan: e.key, Draft: draft}
 		if why := proposal.Malformed(); why != nil && len(p.problems) == 0 { // after a problem, the draft can be incomplete
 			p.reject(v.keyOf(e), "this plan cannot be proposed: %s", why.Reason)
@@ -40,6 +38,13 @@ func (p *parser) procedureOf(plan value) string {
 	v, given := plan.get("procedure")
 	name := v.text
 	switch {
+	case v.kind == mapping:
+		hint := "move it to the top of the file: procedure: " + p.suggestProcedure(v)
+		if len(names) > 0 || len(p.whole.at("plans").entries) > 1 {
+			name := "for-" + strings.TrimPrefix(plan.path, "plans.")
+			hint = "write procedure: " + name + " here, and below procedures at the top: " + name + ": " + p.suggestProcedure(v)
+		}
+		p.problem(v.pos, v.path, hint, "a plan names its procedure, so one word goes here, not a mapping")
 	case given:
 		if name = p.word(v); !slices.Contains(names, name) {
 			p.rejectUnknown(v, "procedure", names)
@@ -47,7 +52,9 @@ func (p *parser) procedureOf(plan value) string {
 	case len(names) == 1:
 		name = names[0]
 	case len(names) == 0:
-		p.problem(v.pos, v.path, "write one: procedures: {signing: {stages: [{rule: unanimous}]}}", "a plan needs a procedure, and the file has none")
+		keys := value{node: filledFrom(plan.node, p.whole.node)}.only([]string{"members", "rule", "window", "silence", "veto"})
+		hint := "write one at the top of the file: procedure: " + p.suggestProcedure(keys)
+		p.problem(v.pos, v.path, hint, "a plan needs a procedure, and the file has none")
 	default:
 		p.reject(v, "write which procedure decides on the plan: %s", joinWords(names, "or"))
 	}

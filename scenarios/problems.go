@@ -26,13 +26,10 @@ func (p *parser) catch(f func()) error {
 	if len(p.problems)+len(p.guesses) == 0 {
 		return nil
 	}
-	shown := slices.DeleteFunc(slices.Clone(p.problems), func(x Problem) bool {
-		return x.Text == "" || slices.ContainsFunc(p.guesses, func(g guess) bool { return isInside(x.Path, g.path) })
-	})
-	for _, g := range p.guesses {
-		shown = append(shown, g.problem)
-	}
-	shown = sortProblems(shown)
+	p.hintAtDeclaration()
+	shown := slices.DeleteFunc(slices.Clone(p.problems), func(x Problem) bool { return x.Text == "" })
+	shown = sortProblems(append(shown, p.guesses...))
+	correctLines(shown)
 	return &Errors{Problems: shown[:min(len(shown), maxProblems)], More: p.more || len(shown) > maxProblems}
 }
 
@@ -50,7 +47,7 @@ func (p *parser) problem(pos Position, path, hint, format string, args ...any) {
 		panic(stopped{})
 	}
 	x := p.newProblem(pos, path, hint, fmt.Sprintf(format, args...))
-	x.Meant = p.meant[pos]
+	x.written, x.Meant = p.meant[pos].from, p.meant[pos].to
 	delete(p.meant, pos) // a mapping begins where its first key does
 	p.problems = append(p.problems, x)
 }

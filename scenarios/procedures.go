@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -9,7 +10,24 @@ import (
 
 // procedures reads how the capitals decide on plans, as in procedures: {plan: {stages: [...]}}.
 func (p *parser) procedures(f value) {
-	v := f.at("procedures")
+	v := p.byID(f.at("procedures"))
+	one, isOne := f.get("procedure")
+	isNamed := func(e entry) bool { return e.key != "stages" && (e.value.hasKey("stages") || e.value.hasKey("rule")) }
+	switch {
+	case isOne && f.has("procedures"):
+		hint := "leave it out, or move it below procedures: " + onlyProcedure + ": " + one.yaml()
+		p.problem(one.key, one.path, hint, "a file has either one procedure, or procedures with names")
+	case one.kind == mapping && slices.ContainsFunc(one.entries, isNamed):
+		p.problem(one.key, "", "write procedures: "+one.yaml(), "procedures with names stand below the key procedures")
+		v = one
+	case v.at("rule").kind == scalar:
+		p.problem(v.key, "", "write procedure: "+p.suggestProcedure(v), "a procedure without a name stands below the key procedure")
+		one = v
+		fallthrough
+	case isOne:
+		p.scenario.Charter.Procedures = []terms.Procedure{p.procedure(onlyProcedure, one)}
+		return
+	}
 	for _, e := range p.named(v, "{plan: {stages: [...]}}", keysOf["procedure"]) {
 		p.scenario.Charter.Procedures = append(p.scenario.Charter.Procedures, p.procedure(e.key, v.valueOf(e)))
 	}
@@ -18,7 +36,7 @@ func (p *parser) procedures(f value) {
 // procedure reads one procedure, and checks that the members of each stage can meet its rule: three
 // members cannot give nine consents.
 func (p *parser) procedure(name string, v value) terms.Procedure {
-	p.checkMapping(v, "a procedure", keysOf["procedure"])
+	p.checkProcedureKeys(name, v)
 	proc := terms.Procedure{
 		Name:        name,
 		OnAmendment: readOneOf(p, v, "on_amendment", "way of going on after an amendment", terms.Restart, terms.Stay),
@@ -27,10 +45,9 @@ func (p *parser) procedure(name string, v value) terms.Procedure {
 		Callers:     readKey(v, "callers", p.someCapitals),
 		Binds:       readKey(v, "binds", p.someCapitals),
 	}
-	stages := p.need(v, "stages", "one or more, such as [{members: everyone, rule: {unanimous: true}}]")
-	items := stages.asList()
+	items := stagesIn(v)
 	if len(items) == 0 {
-		p.reject(stages, "a procedure needs one stage or more")
+		p.reject(v.at("stages"), "a procedure needs one stage or more, such as %s", p.suggestProcedure(v.only(nil)))
 	}
 	before := len(p.problems)
 	for i, x := range items {
@@ -54,6 +71,24 @@ func (p *parser) procedure(name string, v value) terms.Procedure {
 	return proc
 }
 
+// checkProcedureKeys checks that a procedure has either stages, or the keys of its one stage.
+func (p *parser) checkProcedureKeys(name string, v value) {
+	if v.path == "procedure" {
+		name = v.path
+	}
+	known := keysOf["procedure"]
+	switch {
+	case v.kind == list:
+		p.problem(v.pos, v.path, "write "+name+": {stages: "+v.yaml()+"}", "a procedure must be a mapping, not a list")
+	case len(v.entries) == 0:
+		hint := cmp.Or(p.spaceHint(v.pos.Line), "write "+name+": "+p.suggestProcedure(v))
+		p.problem(v.pos, v.path, hint, "a procedure must be a mapping with a rule, or with stages")
+	case v.has("stages"):
+		known = known[:slices.Index(known, "stages")+1]
+	}
+	p.checkMapping(v, "a procedure", known)
+}
+
 // stage reads one stage of a procedure. If the file does not name the stage, its name is the
 // parameter "name".
 func (p *parser) stage(v value, name string) terms.Stage {
@@ -67,13 +102,16 @@ func (p *parser) stage(v value, name string) terms.Stage {
 	if x, given := v.get("members"); given {
 		s.Members = p.someVoters(x)
 	}
-	x := p.need(v, "rule", "the rule by which the stage passes, such as {yes: 9}, or the name of a rule")
+	x := p.need(v, "rule", "the rule by which the stage passes, such as rule: unanimous, or rule: majority")
 	s.Rule = p.rule(x)
+	if v.has("veto") {
+		p.addVeto(&s, v)
+	}
 	p.addRuleWork(x.pos, &s.Rule, len(s.Members))
 	window := readKey(v, "window", p.endMoment)
 	s.Window, s.Closes = window.After, window.At
-	s.Silence = readOneOf(p, v, "silence", "meaning of silence", terms.SilenceAbsent, terms.SilenceConsent)
-	s.Decides = readOneOf(p, v, "decides", "time to decide", terms.WhenWon, terms.AtClose)
+	s.Silence = p.silence(v, &s.Rule)
+	s.Decides = cmp.Or(readOneOf(p, v, "decides", "time to decide", terms.WhenWon, terms.AtClose), s.Decides)
 	return s
 }
 

@@ -33,7 +33,7 @@ func readRespelled(file string, src []byte, read func(*parser, value)) (*parser,
 	if err := first.catch(func() { root = first.root(src) }); root.node == nil {
 		return first, err
 	}
-	var guesses []guess
+	var guesses []Problem
 	for pass := 1; ; pass++ {
 		p := newParser(file)
 		p.lines, p.work, p.problems, p.warnings, p.guesses = first.lines, first.work, slices.Clone(first.problems), slices.Clone(first.warnings), guesses
@@ -106,7 +106,7 @@ func (p *parser) suggest(v value, known []string) string {
 	if len(same) == 0 && len(parts) > 1 && !slices.ContainsFunc(parts, func(w string) bool { return len(sameWords(w, known)) == 0 }) {
 		p.respell(v, respelling{list: parts})
 	}
-	p.meant[v.pos] = meantWord(v.text, known)
+	p.meant[v.pos] = respelling{from: v.text, to: meantWord(v.text, known)}
 	return suggest(v.text, known)
 }
 
@@ -163,17 +163,12 @@ func (v value) asItems() []value {
 	return v.asList()
 }
 
-// guess is a key that is probably misspelled. The next passes read the file as if it were the
-// other key, so that the mistake gives one message, and not one for everything that depends on it.
-type guess struct {
-	problem Problem
-	path    string // of the key that is assumed
-}
-
-// assume notes a guess about the key that the last problem is about.
-func (p *parser) assume(key value, meant, path string) {
-	if last := p.problems[len(p.problems)-1]; last.Path == key.path && p.respellings[key.pos] == nil && len(p.guesses) < maxProblems {
-		p.guesses = append(slices.Clip(p.guesses), guess{last, path})
+// assume notes a guess about the key that the last problem is about. The next passes read the file as
+// if it had the other key, so that the mistake gives one message, and hides no other.
+func (p *parser) assume(key value, meant string) {
+	last := p.problems[len(p.problems)-1]
+	if last.Pos == key.pos && p.respellings[key.pos] == nil && len(p.guesses) < maxProblems {
+		p.guesses = append(slices.Clip(p.guesses), last)
 		p.respell(key, respelling{to: meant})
 	}
 }

@@ -34,15 +34,7 @@ func (p *parser) findRule(v value) terms.Rule {
 		p.used[child("rules", v.text)] = true
 		return r
 	}
-	builtIn := []string{string(terms.RuleUnanimous), string(terms.RuleConsensus)}
-	if slices.Contains(builtIn, v.text) {
-		return terms.Rule{Kind: terms.RuleKind(v.text)}
-	}
-	if strings.Contains(strings.ToLower(v.text), "majority") && len(sameWords(v.text, slices.Collect(p.rules.names()))) == 0 {
-		p.problem(v.pos, v.path, "write {share: \"> 50%\"}", "there is no rule %s", quote(v.text))
-	}
-	p.rejectUnknown(v, "rule", slices.AppendSeq(builtIn, p.rules.names()))
-	return terms.Rule{}
+	return p.shortRule(v)
 }
 
 // clauses reads a rule that is a mapping. Each key except "of" and "among" is a rule, and all of these rules

@@ -292,6 +292,9 @@ type Problem struct {
 
 	Meant string // the known word that Hint suggests for the unknown one at Pos; can be ""
 
+	Corrected string `json:",omitempty"` // Line with each suggested word in place of the unknown one; can be ""
+	written   string // the unknown word
+
 	// Misread marks a warning that the file may be read otherwise than its author meant, as 5.000
 	// is. This can change an outcome, so a program should show the warning whenever it plays.
 	Misread bool

@@ -99,10 +99,20 @@ func (p *parser) verb(v value) string {
 		choices = fmt.Sprintf("a move (%s) or a fault (%s)", joinWords(words(terms.Verbs()), "or"), joinWords(words(faultKinds()), "or"))
 	}
 	at, hint := p.unknownKey(v, known, allowed)
+	for _, e := range v.entries {
+		if hint == "" && slices.Contains(allowed, e.value.text) && v.has("plan") {
+			hint = fmt.Sprintf("in place of %s and plan, write %s: %s", e.key, e.value.text, v.at("plan").yaml())
+		}
+	}
 	if v.has("suspend") || v.has("resume") {
 		hint = "a suspension is denounce, with a notice in the plan, and a consent takes it back: see docs/scenarios/how-do-i-say.md"
 	}
 	p.problem(at, v.path, hint, "the %s has no verb, so it does not say what happens: write %s", what, choices)
+	for _, e := range v.entries {
+		if meant := meantWord(e.key, allowed); e.pos == at && meant != "" && v.path != "" {
+			p.assume(v.withText(e.key, at), meant)
+		}
+	}
 	return ""
 }
 
@@ -117,6 +127,7 @@ func (p *parser) unknownKey(v value, known, meant []string) (at Position, hint s
 	}
 	for _, e := range v.entries {
 		if !slices.Contains(known, e.key) {
+			p.meant[e.pos] = respelling{from: e.key, to: meantWord(e.key, meant)}
 			return e.pos, suggest(e.key, meant)
 		}
 	}
@@ -143,7 +154,7 @@ func (s *Step) line(verb string, v value) string {
 		text += " by " + joinWords(s.By, "and")
 	}
 	for _, key := range verbKeys[verb] {
-		if x, given := v.get(key); given {
+		if x, given := v.get(v.writtenKey(key)); given {
 			text += ", " + key + " " + x.String()
 		}
 	}

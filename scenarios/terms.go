@@ -43,6 +43,7 @@ func (p *parser) term(id string, v value) terms.Term {
 	t := terms.Term{ID: id, Title: readKey(v, "title", p.text), Unit: readKey(v, "unit", p.text)}
 	kindHint := "for a number from 0 to 90, write " + id + ": {quantity: 0..90}; for true or false, write " + id + ": {flag: true}"
 	if v.kind == scalar || v.kind == list {
+		kindHint += "; a value belongs in a plan, and then the file needs no terms at its top"
 		p.problem(v.pos, v.path, cmp.Or(p.spaceHint(v.pos.Line), kindHint), "a term must be a mapping, not %s; possible keys: %s", v.describe(), joinWords(keysOf["term"], "and"))
 	}
 	p.checkMapping(v, "a term", keysOf["term"])
@@ -154,7 +155,10 @@ func (p *parser) options(t *terms.Term, v value) {
 
 // findTerm reads the id of a term, and returns the term. It returns nil if there is no such term.
 func (p *parser) findTerm(v value) *terms.Term {
-	t := p.scenario.Charter.Term(p.word(v))
+	if t := p.inference.find(p.word(v)); t != nil {
+		return &t.Term
+	}
+	t := p.scenario.Charter.Term(v.text)
 	if t == nil {
 		p.rejectUnknown(v, "term", p.termWords())
 	}
@@ -191,6 +195,8 @@ func (p *parser) termValues(v value) []terms.Setting {
 	for _, e := range p.pairs(v, "{force: un}") {
 		if t := p.useTerm(v.keyOf(e)); t != nil {
 			all = append(all, terms.Setting{Term: t.ID, Value: p.termValue(t, v.valueOf(e))})
+		} else {
+			p.widenBy(v.keyOf(e), v.valueOf(e))
 		}
 	}
 	slices.SortFunc(all, func(a, b terms.Setting) int { return strings.Compare(a.Term, b.Term) })
@@ -207,7 +213,11 @@ func (p *parser) termValue(t *terms.Term, v value) terms.Value {
 	before := len(p.problems)
 	x := p.valueOfKind(t, v)
 	if why := t.Fault(x); why != "" && t.Kind != "" {
+		isOfKind := len(p.problems) == before
 		p.problem(v.pos, v.path, p.suggest(v, t.Options), "%s", why)
+		if p.inference != nil && isOfKind && len(p.problems) > before {
+			p.widen(t, x)
+		}
 	}
 	p.wrongValues += len(p.problems) - before
 	return x

@@ -87,6 +87,8 @@ func (p *parser) tests(v value) (all []terms.Test) {
 			all = append(all, p.tests(v.valueOf(e))...)
 		} else if t := p.findTerm(v.keyOf(e)); t != nil {
 			all = append(all, p.test(t, v.valueOf(e)))
+		} else {
+			p.widenBy(v.keyOf(e), v.valueOf(e))
 		}
 	}
 	if len(v.entries) == 0 {

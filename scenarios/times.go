@@ -167,7 +167,9 @@ func (p *parser) offset(v value) *Span {
 		s.Min, s.Max = p.sinceStart(s.Min), p.sinceStart(s.Max)
 	}
 	if s.Min > horizon {
-		p.rejectOnce("horizon", v, "this is %s after the start, but the run ends at its horizon, %s: choose an earlier time, or a longer horizon", s.Min, horizon)
+		days := max(p.daysOfScript(), int64(s.Max/terms.Day)) + int64(defaultHorizon/terms.Day)
+		p.rejectOnce("horizon", v, "this is %s after the start, but the run ends at its horizon, %s: "+
+			"choose an earlier time, or a longer horizon at the top of the file, such as horizon: %dd", s.Min, horizon, days)
 	} else if s.Max > horizon {
 		p.warn(v, "this can be %s after the start, but the run ends at its horizon, %s: choose an earlier time, or a longer horizon", s.Max, horizon)
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"github.com/parley-sim/parley/scenarios/internal/yamltree"
 )
@@ -85,14 +86,18 @@ func (p *parser) places(src []byte) *Places {
 	case err != nil:
 		p.rejectYAML(text, err)
 	case len(documents) == 0:
-		p.stop(Position{1, 1}, "", "the file is empty; if it should be a scenario, begin it with scenario: and capitals:")
+		p.stop(Position{1, 1}, "", "the file is empty; if it should be a scenario, begin it with capitals:, or let parley new write one")
 	case len(documents) > 1:
 		p.stop(Position(documents[1].Pos), "", "a second document begins here, because the line --- or ... before it ends the first; remove that line, or put the second document into a file of its own")
 	}
 	b := builder{p: p, anchors: map[string]*node{}}
 	root := b.build(documents[0], 1)
 	b.warnOfUnusedAnchors()
-	return &Places{text, saved, root, &b.aliases}
+	parsed := sync.OnceValue(func() *parser {
+		read, _ := readRespelled("", []byte(text), (*parser).read) // a file with mistakes can be edited, too
+		return read
+	})
+	return &Places{text, saved, root, &b.aliases, &parsed}
 }
 
 // builder converts the tree of package yamltree into nodes. It resolves aliases and merge keys.

@@ -95,16 +95,26 @@ func (p *parser) checkMapping(v value, what string, known []string) {
 		if slices.Contains(known, e.key) || p.endsAtComma(v, i) {
 			continue
 		}
-		hint, meant, before := p.suggest(v.keyOf(e), known), meantWord(e.key, known), len(p.problems)
-		if slices.Contains(known, "policy") && slices.Contains(keysOf["policy"], e.key) {
-			hint = "write it as a part of the policy: policy: {" + e.key + ": …}"
-			meant = ""
+		key, before := v.keyOf(e), len(p.problems)
+		if hint := p.misplaced(v, e, known); hint != "" {
+			p.rejectKey(key, what, known, hint)
+			continue
 		}
-		p.problem(e.pos, child(v.path, e.key), hint, "unknown key %s; %s can have %s", quote(e.key), what, joinWords(known, "and"))
-		if meant != "" && !v.has(meant) && len(p.problems) > before {
-			p.assume(v.keyOf(e), meant, child(v.path, meant))
+		hint, meant := p.suggest(key, known), meantWord(e.key, known)
+		if meant != "" && v.has(v.writtenKey(meant)) {
+			hint, meant = hint+" That is given already, so leave out one of the two", ""
+			delete(p.meant, e.pos)
+		}
+		p.rejectKey(key, what, known, hint)
+		if meant != "" && len(p.problems) > before {
+			p.assume(key, meant)
 		}
 	}
+}
+
+// rejectKey reports a key that is none of the known ones.
+func (p *parser) rejectKey(key value, what string, known []string, hint string) {
+	p.problem(key.pos, key.path, hint, "unknown key %s; %s can have %s", quote(key.text), what, joinWords(known, "and"))
 }
 
 // need returns the value of a key, and reports a problem if this value is missing or an empty text.

@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"errors"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -15,6 +16,10 @@ type Words struct {
 	// Doubt, if it is not nil, gets a warning of one line if a text may be read otherwise than it
 	// was meant: see [Problem.Misread].
 	Doubt func(warning string)
+
+	// File, if it is not nil, returns the text of the scenario. If that declares no terms, a term can be
+	// named as it is there, and an error says how to allow another value: see [ErrUndeclared].
+	File func() []byte
 
 	charter *terms.Charter
 	plans   []Plan   // the plans that a move can name
@@ -34,17 +39,38 @@ func (w *Words) read(source, text string, f func(p *parser, v value)) error {
 	if strings.TrimSpace(text) == "" {
 		return errors.New(strings.TrimPrefix(source+": the value is missing", ": "))
 	}
-	p, err := readRespelled(source, []byte(text), func(p *parser, v value) {
+	var inferred *inference
+	read := func(p *parser, v value) {
 		w.prepare(p)
+		if inferred != nil {
+			p.inference = new(*inferred)
+		}
 		f(p, v)
-	})
+	}
+	p, err := readRespelled(source, []byte(text), read)
+	if err != nil && w.File != nil {
+		inferred = w.inference()
+		p, err = readRespelled(source, []byte(text), read)
+	}
 	if wrong := (*Errors)(nil); errors.As(err, &wrong) {
+		if p.inference != nil && len(p.inference.refused) > 0 {
+			return undeclaredError{wrong.firstProblem()}
+		}
 		return wrong.firstProblem()
 	}
 	if i := slices.IndexFunc(p.warnings, func(w Problem) bool { return w.Misread }); i >= 0 && w.Doubt != nil {
 		w.Doubt((&Errors{Problems: p.warnings[i:]}).firstProblem().Error())
 	}
 	return nil
+}
+
+// inference returns what the file's terms are inferred from, or nil if these are not the charter's.
+func (w *Words) inference() *inference {
+	p, err := readRespelled("", w.File(), (*parser).read)
+	if err != nil || !reflect.DeepEqual(p.scenario.Charter.Terms, w.charter.Terms) {
+		return nil
+	}
+	return p.inference
 }
 
 // prepare tells a parser what a text can name.

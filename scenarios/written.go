@@ -24,7 +24,7 @@ func (l *Places) Written(path ...string) (w Written, found bool) {
 		return w, false
 	}
 	n := l.root
-	for _, key := range path {
+	for _, key := range l.writtenPath(path) {
 		i := n.index(key)
 		if i < 0 {
 			return Written{}, false

@@ -79,11 +79,11 @@ func (r *runner) comparePlan(e *scenarios.Expectation, facts *FindingFacts) (boo
 	decided := p.DecidedAt.Sub(r.scenario.Start)
 	switch {
 	case r.brief:
-		held = e.Outcome == "" || e.Outcome == p.Outcome
+		held = e.Allows(p.Outcome)
 	case p.Outcome == terms.Open:
 		note(e.Outcome == "" || e.Outcome == terms.Open, "%s is open", p.ID)
 	default:
-		note(e.Outcome == "" || e.Outcome == p.Outcome, "%s is %s after %s", p.ID, p.Outcome, decided)
+		note(e.Allows(p.Outcome), "%s is %s after %s", p.ID, p.Outcome, decided)
 	}
 	if e.Within != nil && (e.Outcome != "" || e.Agreement == "") {
 		held = held && (p.Outcome == terms.Open && e.Outcome == terms.Open || p.Outcome != terms.Open && decided <= *e.Within)

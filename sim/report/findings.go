@@ -47,7 +47,8 @@ func (w Words) expected(e *scenarios.Expectation) string {
 		}
 	default:
 		parts := slices.DeleteFunc([]string{
-			only(e.Outcome != "", planIs(string(e.Outcome), false)+by),
+			only(e.Outcome == scenarios.Failed, "has failed"+by),
+			only(e.Outcome != "" && e.Outcome != scenarios.Failed, planIs(string(e.Outcome), false)+by),
 			only(e.Agreement != "", planIs(string(e.Agreement), false)+by),
 			only(e.Stage != "", "is in the stage "+text.Quoted(e.Stage)),
 			only(e.Version > 0, fmt.Sprint("has version ", e.Version)),

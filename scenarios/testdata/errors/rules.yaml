@@ -29,7 +29,7 @@ capitals: {london: , paris: , kyiv: , moscow: , ankara: }
 rules: {a: {weight: 3}} # error: rules.a.of: "of" is missing or empty: write a name, such as votes, and write under each capital how many votes it has
 ---
 procedures:
-  a: {} # error: procedures.a.stages: "stages" is missing or empty: write one or more
+  a: {} # error: procedures.a: a procedure must be a mapping with a rule, or with stages; write a: {rule: unanimous, window: 7d}
   b: {stages: []} # error: procedures.b.stages: a procedure needs one stage or more
   c: {stages: [{members: [london, paris], rule: {yes: 3}}]} # error: c.stages[0].rule: in stage "1": the rule (3 or more consent) can never be won
   d: {stages: [{members: [london], rule: {consent_of: paris}}]} # error: d.stages[0].rule: in stage "1": consent_of names paris, which is not one of the members that vote

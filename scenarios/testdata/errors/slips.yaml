@@ -8,7 +8,7 @@ procedures:
   way:
     stages:
       - {name: a, members: kyiv, moscow, rule: unanimous} # error: procedures.way.stages[0].members: a comma ends the value, so "moscow" is read as a key … put several words into brackets: members: [kyiv, moscow]
-      - {name: b, rule: majority} # error: there is no rule "majority" … write {share: "> 50%"}
+      - {name: b, rule: two-thirds majority} # error: there is no rule "two-thirds majority" … write rule: two-thirds
       - {name: c, rule: {share: 50}} # error: a share must be at most 1, or 100%: … not 50 … did you mean 50%?
       - {name: f, rule: unanimous, deadline: 3d} # error: unknown key "deadline" … did you mean window?
 script:

@@ -1,0 +1,168 @@
+package scenarios
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
+)
+
+// This file writes lines that an author can paste in place of a mistake.
+
+// correctLines gives each problem with a suggested word its line, with all such words in it replaced.
+// The problems must be in the order of the file.
+func correctLines(problems []Problem) {
+	const longest = 300
+	lines := map[int]string{}
+	var corrected []*Problem
+	for i := range slices.Backward(problems) { // from the right, so that the columns stay true
+		x := &problems[i]
+		if x.Meant == "" || len(x.Line) > longest {
+			continue
+		}
+		line := []rune(cmp.Or(lines[x.Pos.Line], x.Line))
+		at := max(0, min(x.Pos.Column-1, len(line)))
+		if rest, found := strings.CutPrefix(string(line[at:]), x.written); found {
+			lines[x.Pos.Line] = string(line[:at]) + WriteText(x.Meant) + rest
+			corrected = append(corrected, x)
+		}
+	}
+	for _, x := range corrected {
+		x.Corrected = printable(strings.TrimSpace(lines[x.Pos.Line]))
+	}
+}
+
+// pair writes a key with its value.
+func (e *entry) pair() string { return WriteText(e.key) + ": " + e.value.yaml() }
+
+// misplaced returns the hint on an unknown key that belongs to another mapping than v, or "".
+func (p *parser) misplaced(v value, e entry, known []string) string {
+	isKeyOf := func(what string) bool { return slices.Contains(keysOf[what], e.key) }
+	knows := func(key string) bool { return slices.Contains(known, key) }
+	switch {
+	case knows("policy") && isKeyOf("policy"):
+		return "write it as a part of the policy: policy: {" + e.key + ": …}"
+	case knows("window") && isKeyOf("rule"):
+		clauses := v.only(keysOf["rule"]).yaml()
+		if v.has("rule") {
+			clauses = "{all: [" + v.at("rule").yaml() + ", " + clauses + "]}"
+		}
+		return "write it as a part of the rule: rule: " + clauses
+	case knows("stages") && isKeyOf("stage"):
+		return "write it in each stage for which it holds: " + e.pair()
+	case knows("no_objection_from") && e.key == "veto":
+		return "write it beside the rule, and not in it: " + e.pair()
+	case knows("procedure") && isKeyOf("stage") && e.key != "name" && e.value.kind != mapping:
+		return "write it as a part of the procedure: " + e.pair()
+	case knows("propose") && e.key == "terms":
+		return "write it in the plan, below plans: " + e.pair()
+	case knows("amend") && p.inference.find(e.key) != nil:
+		return "write set: {" + e.pair() + "}"
+	}
+	return ""
+}
+
+// suggestProcedure writes a procedure with some keys of a stage. Without a window, a vote that fails
+// would never end. So it has one that is open for the whole script.
+func (p *parser) suggestProcedure(stage value) string {
+	keys := namesOf(stage.entries, (*entry).pair)
+	if stage.kind == scalar {
+		keys = []string{"rule: " + stage.yaml()}
+	} else if !stage.has("rule") {
+		keys = append(keys, "rule: unanimous")
+	}
+	if !stage.has("window") {
+		keys = append(keys, fmt.Sprintf("window: %dd", max(7, p.daysOfScript())))
+	}
+	return "{" + strings.Join(keys, ", ") + "}"
+}
+
+// daysOfScript returns a number of days within which all steps with a time are made.
+func (p *parser) daysOfScript() int64 {
+	if p.days > 0 || p.whole.node == nil {
+		return p.days
+	}
+	var last terms.Duration
+	for _, step := range p.whole.at("script").asList() {
+		at := step.at("at").text
+		_, latest := spelling.LengthRange(at)
+		if day, err := ReadInstantIn(at, p.scenario.Charter.Zone); err == nil {
+			last = max(last, day.Sub(p.scenario.Start))
+		} else if d, err := ReadLength(latest); err == nil {
+			last = max(last, p.sinceStart(d))
+		}
+	}
+	p.days = int64(last/terms.Day) + 1
+	return p.days
+}
+
+// byID refuses a list whose items have their id as a key, and returns the mapping that is meant, so
+// that the rest of the file can be checked. Any other value stays as it is.
+func (p *parser) byID(v value) value {
+	if v.kind != list || len(v.entries) == 0 {
+		return v
+	}
+	var all []entry
+	for _, item := range v.asList() {
+		i := item.index("id")
+		if i < 0 {
+			i = item.index("name")
+		}
+		if i < 0 || idFrom(item.entries[i].value.text) == "" {
+			return v
+		}
+		rest := item.withEntries(slices.Delete(slices.Clone(item.entries), i, i+1))
+		all = append(all, entry{key: idFrom(item.entries[i].value.text), pos: item.pos, value: rest.node})
+	}
+	meant := v.withEntries(all)
+	p.problem(v.key, "", "write "+v.path+": "+meant.yaml(), "%s must be a mapping with the ids as its keys, not a list", v.path)
+	return meant
+}
+
+// checkPlanKeys reports the unknown keys of a plan, each with what its value suggests.
+func (p *parser) checkPlanKeys(plans, plan value) {
+	known := keysOf["plan"]
+	var strays []entry
+	for _, e := range plan.entries {
+		if plan.kind != mapping || e.bare || slices.Contains(known, e.key) {
+			continue
+		}
+		isSlip := Nearest(e.key, known) != "" || len(sameWords(e.key, known)) > 0
+		if isSlip || p.misplaced(plan, e, known) != "" {
+			continue
+		}
+		key, meant := plan.keyOf(e), meantWord(e.key, append([]string{"about"}, known...))
+		isText := meant == "about" || meant == "title" || e.key == "about"
+		switch {
+		case plans.has(e.value.text) && plans.at(e.value.text).path != plan.path && !plan.has("based_on"):
+			p.rejectKey(key, "a plan", known, "to begin with the terms of that plan, write based_on: "+e.value.yaml())
+		case isText && plan.has("title"):
+			p.rejectKey(key, "a plan", known, "leave it out, or keep it as a comment: # "+e.pair())
+		case isText && meant != "title":
+			p.rejectKey(key, "a plan", known, "write title: "+e.value.yaml())
+		case isText, meant != "" && meant != "verified_by" && plan.has("terms"): // checkMapping suggests that key
+		case p.inference != nil || p.scenario.Charter.Term(e.key) != nil:
+			strays = append(strays, e)
+		}
+	}
+	p.rejectStrayTerms(plan, strays)
+	p.checkMapping(plan, "a plan", known)
+}
+
+// rejectStrayTerms reports in one message the keys of a plan that belong below its "terms".
+func (p *parser) rejectStrayTerms(plan value, strays []entry) {
+	if len(strays) == 0 {
+		return
+	}
+	all := slices.Concat(asSettings(plan.at("terms")).entries, strays)
+	names := joinWords(namesOf(strays, func(e *entry) string { return e.key }), "and")
+	hint := "to have " + names + " in the text, write terms: " + flatText(all)
+	p.rejectKey(plan.keyOf(strays[0]), "a plan", keysOf["plan"], hint)
+	for _, e := range strays {
+		p.follows(plan.keyOf(e))
+		p.broken[spelling.Key(e.key)] = true
+	}
+}

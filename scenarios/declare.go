@@ -1,0 +1,125 @@
+package scenarios
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// ErrUndeclared marks an error of [Words] that says how the scenario's file can allow a value.
+var ErrUndeclared = errors.New("the scenario does not name this value")
+
+// undeclaredError is an error that is also [ErrUndeclared].
+type undeclaredError struct{ error }
+
+func (undeclaredError) Is(target error) bool { return target == ErrUndeclared }
+
+// declaration writes inferred terms as the value of the key "terms".
+func declaration(all []terms.Term) string {
+	var entries []string
+	for i := range all {
+		t := &all[i]
+		keys := string(cmp.Or(t.Kind, terms.KindFlag)) + ": " + allowedValues(t)
+		if t.Unit != "" {
+			keys += ", unit: " + WriteText(t.Unit)
+		}
+		if t.Title != "" {
+			keys += ", title: " + WriteText(t.Title)
+		}
+		entries = append(entries, WriteText(t.ID)+": {"+keys+"}")
+	}
+	return "{" + strings.Join(entries, ", ") + "}"
+}
+
+func allowedValues(t *terms.Term) string {
+	switch t.Kind {
+	case terms.KindChoice:
+		return writeList(t.Options, WriteText)
+	case terms.KindQuantity:
+		return WriteNumber(t.Min) + ".." + WriteNumber(t.Max)
+	case terms.KindDuration:
+		return writeList(t.Durations, func(d terms.Duration) string { return WriteValue(terms.Span(d)) })
+	case terms.KindSet:
+		return writeList(t.Members, WriteText)
+	}
+	return "true"
+}
+
+// declaring returns the edits that declare some terms in the file. The first adds the declaration,
+// and the others rewrite the texts that only a file without one can have.
+func (x *inference) declaring(all []terms.Term) []Edit {
+	edits := []Edit{{Path: []string{"terms"}, Values: []string{declaration(all)}}}
+	for _, t := range x.texts {
+		if long := x.longText(t.value).yaml(); long != t.yaml() {
+			edits = append(edits, Edit{Path: t.keys, Values: []string{long}, KeepComments: true, Alone: true})
+		}
+	}
+	return edits
+}
+
+// widen notes that the last problem is a value, or a whole term, that the file could declare.
+func (p *parser) widen(term *terms.Term, v terms.Value) {
+	x := p.inference
+	if x.wider == nil {
+		x.wider = slices.Clone(p.scenario.Charter.Terms)
+	}
+	x.refused = append(x.refused, len(p.problems)-1)
+	i := slices.IndexFunc(x.wider, func(t terms.Term) bool { return t.ID == term.ID })
+	if i < 0 {
+		x.wider = append(x.wider, *term)
+		return
+	}
+	switch t := &x.wider[i]; v.Kind {
+	case terms.KindChoice:
+		t.Options = union(t.Options, v.Choice)
+	case terms.KindQuantity:
+		t.Min, t.Max = min(t.Min, v.Quantity), max(t.Max, v.Quantity)
+	case terms.KindDuration:
+		t.Durations = union(t.Durations, v.Duration)
+	case terms.KindSet:
+		t.Members = union(t.Members, v.Set...)
+	}
+}
+
+// widenBy is like widen, if the last problem is a term that no text sets, and v is its value.
+func (p *parser) widenBy(name, v value) {
+	if p.inference == nil || len(p.problems) == 0 || !isID(name.text) || v.kind != scalar {
+		return
+	}
+	if last := p.problems[len(p.problems)-1]; last.Pos != name.pos || last.Meant != "" {
+		return
+	}
+	if _, operand, compared := cutSign(v.text); compared {
+		v = v.withText(operand, v.pos)
+	}
+	t := terms.Term{ID: name.text}
+	p.inferKind(&t, []value{v})
+	p.widen(&t, p.valueOfKind(&t, v))
+}
+
+// hintAtDeclaration gives the values that [parser.widen] has noted one declaration that allows them all.
+func (p *parser) hintAtDeclaration() {
+	x := p.inference
+	if x == nil || len(x.refused) == 0 {
+		return
+	}
+	first := &p.problems[x.refused[0]]
+	hint := "the terms and their values are those that the plans and amendments name; to allow this, add to the scenario"
+	for i, e := range x.declaring(x.wider) {
+		if i > 0 {
+			hint += ", and write under " + strings.Join(e.Path[:2], ".")
+		}
+		hint += ": " + e.Path[len(e.Path)-1] + ": " + e.Values[0]
+	}
+	if first.Hint != "" {
+		hint = first.Hint + " If not: " + hint
+	}
+	first.Hint = printable(hint)
+	for _, i := range x.refused[1:] {
+		p.problems[i].Hint = fmt.Sprintf("the terms that are shown for line %d allow this, too", first.Pos.Line)
+	}
+}

@@ -1,0 +1,117 @@
+package scenarios
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
+)
+
+// builtInRules has the rules that every file can name, unless it has its own with that name.
+var builtInRules = map[string]terms.Rule{
+	"unanimous": {Kind: terms.RuleUnanimous},
+	"unanimity": {Kind: terms.RuleUnanimous},
+	"consensus": {Kind: terms.RuleConsensus},
+	"majority":  {Kind: terms.RuleShare, Number: terms.One / 2, Strict: true, Of: terms.Members},
+}
+
+// shortRule reads a word that is not exactly the name of one of the file's rules.
+func (p *parser) shortRule(v value) terms.Rule {
+	own := slices.Collect(p.rules.names())
+	known := append([]string{"unanimous", "consensus"}, own...)
+	if !slices.Contains(known, v.text) && len(sameWords(v.text, known)) > 0 {
+		p.rejectUnknown(v, "rule", known) // the next pass has the other spelling
+		return terms.Rule{}
+	}
+	if r, found := builtInRules[spelling.Key(v.text)]; found {
+		return r
+	}
+	if share := strings.ReplaceAll(v.text, "_", " "); isShare(share) {
+		r := terms.Rule{Kind: terms.RuleShare, Of: terms.Members}
+		p.share(&r, v.withText(share, v.pos))
+		return r
+	}
+	p.rejectRule(v, append(known, "majority"))
+	return terms.Rule{}
+}
+
+// isShare reports whether a word is a share, and cannot be a number of members.
+func isShare(word string) bool {
+	_, rest := spelling.Comparison(word)
+	_, _, notShare := spelling.Share(rest)
+	_, notCount := spelling.Whole(rest)
+	return notShare == nil && notCount != nil
+}
+
+// rejectRule reports a word that names no rule. Only a share or a number in it says which is meant:
+// a "qualified majority" is not the rule majority.
+func (p *parser) rejectRule(v value, known []string) {
+	key := spelling.Key(v.text)
+	if p.broken[key] {
+		p.follows(v)
+		return
+	}
+	rest := strings.Trim(strings.Replace(key, "majority", "", 1), "-")
+	hint := "write rule: majority for more than half of the members, rule: 2/3 for at least that share, " +
+		"or rule: {yes: 3} for at least that number"
+	if n, err := spelling.Whole(v.text); err == nil && n > 0 && n <= int64(len(p.everyone())) {
+		hint = fmt.Sprintf("if at least so many must consent, write rule: {yes: %d}", n)
+	} else if isShare(rest) {
+		hint = "write rule: " + WriteText(rest)
+	} else if rest == key && meantWord(v.text, known) != "" {
+		hint = p.suggest(v, known)
+	}
+	choices := append(slices.Compact(slices.Sorted(slices.Values(known))), "a share")
+	p.problem(v.pos, v.path, hint, "there is no rule %s; write %s", quote(v.text), joinWords(choices, "or"))
+}
+
+// addVeto reads the key "veto" of a stage, after its rule. The stage then decides at its close, so
+// that a quick majority cannot outrun a veto.
+func (p *parser) addVeto(s *terms.Stage, stage value) {
+	v := stage.at("veto")
+	namesNobody := p.isKeyword(v, "true", "yes", "false", "no", "none") || len(v.asList()) == 0
+	if namesNobody {
+		hint := "leave the key out if nobody has one; for all members, write veto: " + writeList(s.Members, WriteText)
+		p.problem(v.pos, v.path, hint, "name the capitals that have a veto")
+	}
+	veto := terms.Rule{Kind: terms.RuleNoObjectionFrom, Capitals: p.someCapitals(v)}
+	if s.Rule.Kind == "" {
+		return
+	}
+	clauses := []terms.Rule{s.Rule}
+	if written := stage.at("rule"); s.Rule.Kind == terms.RuleAll && len(written.entries) > 1 {
+		clauses = s.Rule.Rules // the veto is one more key of this mapping
+	}
+	s.Rule = terms.Rule{Kind: terms.RuleAll, Rules: append(clauses, veto)}
+	s.Decides = terms.AtClose
+}
+
+// silence reads the key "silence" of a stage, or of those who extend an agreement.
+func (p *parser) silence(of value, rule *terms.Rule) terms.Silence {
+	v, given := of.get("silence")
+	switch {
+	case !given:
+		return ""
+	case v.is("consent"):
+		return terms.SilenceConsent
+	case v.is("absent"), v.is("abstain") && !countsAbstentions(rule):
+		return terms.SilenceAbsent
+	case v.is("abstain"):
+		p.problem(v.pos, v.path, "write silence: absent, and a step with abstain for each member that abstains",
+			"this rule counts a member that abstains as present, but a silent one is not")
+	default:
+		p.problem(v.pos, v.path, "write silence: absent if it must not count as a yes, or silence: consent if it must",
+			"%s is not a known meaning of silence; write absent or consent. Only a move can object", quote(p.word(v)))
+	}
+	return ""
+}
+
+// countsAbstentions reports whether it matters to a rule if a member abstains or is absent.
+func countsAbstentions(r *terms.Rule) (counts bool) {
+	eachRule(r, func(part *terms.Rule) {
+		counts = counts || part.Kind == terms.RuleQuorum || part.Of == terms.Present
+	})
+	return counts
+}

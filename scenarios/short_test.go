@@ -1,0 +1,272 @@
+package scenarios
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"reflect"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// readDraft returns one of twenty model-written first drafts. Its first line says what it means.
+func readDraft(t *testing.T, name string) string {
+	t.Helper()
+	b, err := os.ReadFile("testdata/drafts/" + name + ".yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(b)
+}
+
+// cures has, for each draft that is refused, pairs of a part of it and what the messages put there.
+var cures = map[string][]string{
+	"d04": {"veto_holders: [arden, belmar]", "veto: [arden, belmar]"},
+	"d05": {"duration: 45d\n    buffer_km: 5\n    monitors: freeport", "terms: {duration: 45d, buffer_km: 5, monitors: freeport}"},
+	"d09": {"silence: reject", "silence: absent"},
+	"d12": {"length: 7d, buffer: 3km", "terms: {length: 7d, buffer: 3km}"},
+	"d15": {"description: Stops", "# description: Stops", "reject: strait", "object: strait", "changes:", "set:"},
+	"d16": {"vetoes: [ironhold], window", "veto: [ironhold], window"},
+	"d17": {"- Port Amber", "- Port-Amber", "- New Cordell", "- New-Cordell", "deadline: 6d", "window: 6d", "events:", "script:",
+		"plans:\n  - id: border-truce\n    title: Border truce\n    terms:\n      length: 30d\n      buffer_km: 12",
+		"plans: {border-truce: {title: Border truce, terms: {length: 30d, buffer_km: 12}}}"},
+	"d18": {"silence: veto", "silence: absent", "amends: draft", "based_on: draft", "down: haven", "crash: haven"},
+	"d19": {"recover: larch", "restart: larch",
+		"terms:\n      length: 6 months\n      buffer_km: 7.5\n      monitors:\n        count: 60\n        armed: false",
+		"terms: {length: 6 months, buffer_km: 7.5, monitors_count: 60, monitors_armed: false}"},
+}
+
+// cured follows the messages about a text once, and returns the result.
+func cured(t *testing.T, text string, pairs ...string) *Scenario {
+	t.Helper()
+	_, err := Parse("-", []byte(text))
+	if wrong, _ := errors.AsType[*Errors](err); wrong != nil && len(wrong.Problems) != len(pairs)/2 {
+		t.Errorf("want %d messages, got:\n%v", len(pairs)/2, err)
+	}
+	for i := 0; i < len(pairs); i += 2 {
+		if !strings.Contains(fmt.Sprint(err), strings.TrimSpace(pairs[i+1])) {
+			t.Errorf("no message has %q:\n%v", pairs[i+1], err)
+		}
+		text = strings.Replace(text, pairs[i], pairs[i+1], 1)
+	}
+	s, err := Parse("-", []byte(text))
+	if err != nil {
+		t.Fatalf("after one round:\n%v", err)
+	}
+	return s
+}
+
+// CuredDraft is for the test that plays the drafts.
+func CuredDraft(t *testing.T, name string) (s *Scenario, means []string) {
+	text := readDraft(t, name)
+	return cured(t, text, cures[name]...), strings.Fields(text)[2:4]
+}
+
+const (
+	shortProcedure = "procedure: {rule: majority, window: 5d}\n"
+	shortFile      = "capitals: [north, south, isle]\n" + shortProcedure + `plans:
+  truce: {terms: {buffer: 20 km, monitors: UN}}
+script:
+  - {at: 0h, propose: truce, by: isle}
+  - {at: 9d, amend: truce, set: {buffer: 10 km}, by: isle}
+`
+)
+
+func TestEachHintLeadsOut(t *testing.T) {
+	const text, limit = "terms: {buffer: 20 km, monitors: UN}", "[{north: {policy: {needs: %s}}},"
+	for _, x := range [][]string{ // a part of shortFile, the mistake in its place, and the cures
+		{shortProcedure, "#\n", "#", "procedure: {rule: unanimous, window: 10d}"},
+		{shortProcedure, "procedure: 2/3\n", "procedure: 2/3", "procedure: {rule: 2/3, window: 10d}"},
+		{"procedure:", "procedures:", "procedures: {rule", "procedure: {rule"},
+		{shortProcedure, "procedure: {a: {rule: 2/3}}\n", "procedure: {a", "procedures: {a"},
+		{shortProcedure, "procedure: [{rule: 2/3}]\n", "[{rule: 2/3}]", "{stages: [{rule: 2/3}]}"},
+		{"majority", "3", "rule: 3", "rule: {yes: 3}"},
+		{"majority", "1", "rule: 1", "rule: {yes: 1}"},
+		{"majority", "majorty", "rule: majorty", "rule: majority"},
+		{"majority", "qualified majority", "rule: qualified majority", "rule: 2/3"},
+		{"majority", "majority, quorum: 2", "rule: majority, quorum: 2", "rule: {all: [majority, {quorum: 2}]}"},
+		{"majority", "majority, veto: true", "veto: true", "veto: [north, south, isle]"},
+		{"majority", "{yes: 1, quorum: 2}, silence: abstain", "silence: abstain", "silence: absent"},
+		{"majority", "{share: 50%, of: present}, silence: abstain", "silence: abstain", "silence: absent"},
+		{"window: 5d", "deadline: 5", "deadline", "window", "5", "5d"},
+		{text, "terms: [buffer: 20 km]", "terms: [buffer: 20 km]", "terms: {buffer: 20 km}"},
+		{text, "terms: Stop firing", "terms: Stop firing", "terms: [Stop firing]"},
+		{text, "terms: {swap: }", "swap: ", "swap: true"},
+		{text, "description: Peace", "description: Peace", "title: Peace"},
+		{text, text + ", duration: 5d", "duration: 5d", "lasts: 5d"},
+		{"set: {buffer: 10 km}", "set: [No drones]", "set: [No drones]", "set: {No drones: true}"},
+		{"propose: truce", "action: propose, plan: truce", "action: propose, plan: truce", "propose: truce"},
+		{"at: 9d", "at: 40d", "", "horizon: 71d\n"},
+		{"script:\n  - {at: 0h, propose: truce, by: isle}", "events:\n  - {at: 0h, propse: truce, by: ilse}",
+			"events:", "script:", "propse: truce, by: ilse", "propose: truce, by: isle", "", ""},
+		{"[north,", fmt.Sprintf(limit, "{monitors: OSCE, buffer: 30, aid: yes}"), "", "", "", "", "",
+			"terms: {buffer: {quantity: 10..30, unit: km}, monitors: {choice: [UN, None, OSCE]}, aid: {flag: true}}\n"},
+	} {
+		t.Run(x[1], func(t *testing.T) { cured(t, strings.Replace(shortFile, x[0], x[1], 1), x[2:]...) })
+	}
+}
+
+// withTexts returns a short file with a plan for each text.
+func withTexts(texts ...string) string {
+	file := "capitals: [north, south, isle]\n" + shortProcedure + "plans:\n"
+	for i, text := range texts {
+		file += fmt.Sprintf("  p%d: {terms: %s}\n", i, text)
+	}
+	return file
+}
+
+func TestValuesGiveTheKind(t *testing.T) {
+	for values, want := range map[string]string{
+		"yes|false":                  "flag: true",
+		"1|0":                        "quantity: 0..1",
+		"1 ship|5 ships|3":           "quantity: 1..5, unit: ships",
+		"7.5%|-2%":                   `quantity: -2..7.5, unit: "%"`,
+		"6 months|0|2w|14 days":      "duration: [0h, 14d, 6mo]",
+		"500m|800m":                  "choice: [500m, 800m]",
+		"500 m":                      "choice: [500 m, None]",
+		"5.000":                      "choice: [5.000, None]",
+		"10 km|5 miles":              "choice: [10 km, 5 miles]",
+		"38th parallel":              "choice: [38th parallel, None]",
+		"yes|partly":                 `choice: ["yes", partly]`,
+		"none":                       "choice: [none, Some]",
+		"isle":                       "choice: [isle, None]",
+		"[South, north]|isle|[]":     "set: [south, north, isle]",
+		"[UN, OSCE]|[UN]|[north]|[]": `choice: ["UN, OSCE", UN, north, None]`,
+	} {
+		var texts []string
+		for v := range strings.SplitSeq(values, "|") {
+			texts = append(texts, "{x: "+v+"}")
+		}
+		file := withTexts(texts...)
+		s := cured(t, file)
+		if got := declaration(s.Charter.Terms); got != "{x: {"+want+"}}" {
+			t.Errorf("%s: got %s, want %s", values, got, want)
+		}
+		declared, err := Locate("", []byte(file)).editedAfterDeclaration(nil)
+		if long := cured(t, declared); err != nil || !reflect.DeepEqual([]any{long.Charter, long.Plans}, []any{s.Charter, s.Plans}) {
+			t.Errorf("%s: the declaration has another meaning (%v):\n%s", values, err, declared)
+		}
+	}
+}
+
+func TestShortFormsRefuse(t *testing.T) {
+	for file, want := range map[string]string{
+		withTexts("{x: [north, soth]}"):                       "did you mean south?",
+		withTexts("{x: 1, X: 2}"):                             "given twice",
+		withTexts("{x: [[a]]}"):                               "only words",
+		withTexts("{x: 5,000}"):                               "a comma ends the value",
+		withTexts("{x: " + strings.Repeat("a", 70_000) + "}"): "bytes",
+		withTexts("{x: 1}") + "terms:\n":                      "there is no term",
+		withTexts("[A b]") + "Terms: {a-b: {flag: true}}\n":   "must be a mapping",
+		shortFile + "name: a\ntitle: b\n":                     "name stands for title",
+		shortFile + "procedures: {a: {rule: 2/3}}\n":          "either one procedure",
+		manyTerms(maxTerms + 1):                               "at most 2000",
+	} {
+		if _, err := Parse("-", []byte(file)); !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("%.300s: got %.300v, want %q", file, err, want)
+		}
+	}
+}
+
+func TestAnOwnRuleComesFirst(t *testing.T) {
+	for _, own := range []string{"rules: {majority: {yes: 1}}", "Rules: {Majority: {yes: 1}}"} {
+		if r := cured(t, shortFile+own).Charter.Procedures[0].Stages[0].Rule; r.Kind != terms.RuleYes {
+			t.Errorf("%s: got the rule %s", own, r)
+		}
+	}
+}
+
+func TestSlipsInInferredNames(t *testing.T) {
+	for texts, want := range map[string]bool{
+		"{buffer: 1}|{bufer: 2}": true, "{buffer: 1}|{bufefr: 2}": true, "{zone: 1}|{zine: 2}": true,
+		"{phase1: 1}|{phase2: 2}": false, "{zone_a: 1, zone_b: 2}": false, "{aid: 1}|{air: 2}": false, "{east: 1}|{seat: 2}": false,
+	} {
+		warned := false
+		for _, w := range cured(t, withTexts(strings.Split(texts, "|")...)).Warnings {
+			warned = warned || w.Misread
+		}
+		if warned != want {
+			t.Errorf("%s: warned is %v", texts, warned)
+		}
+	}
+}
+
+func TestIDOfAFileWithoutOne(t *testing.T) {
+	for file, want := range map[string]string{
+		"a/My talks (2).yaml": "my-talks-2", "Río.yml": "Río", "-": "untitled", "": "untitled", "!.yaml": "untitled",
+		strings.Repeat("ab ", 40): strings.Repeat("ab-", 19) + "ab",
+	} {
+		s, err := Parse(file, []byte(shortFile))
+		if err != nil || s.ID != want || cured(t, string(WithID([]byte(shortFile), s.ID))).ID != want {
+			t.Errorf("%q: got %v, %v, want %s", file, s, err, want)
+		}
+	}
+}
+
+func TestAnEditWritesNoMoreThanItMust(t *testing.T) {
+	withVeto := strings.Replace(shortFile, "majority", "majority, veto: [north, south]", 1)
+	withLimit := strings.Replace(shortFile, "[north,", "[{north: {policy: {red_lines: {monitors: UN}}}},", 1)
+	const rule = "procedures talks stages 0 rule"
+	for _, x := range [][4]string{
+		{shortFile, "plans truce terms buffer", "15", "{buffer: 15 km, monitors: UN}"},
+		{shortFile, "procedures second", "{rule: 2/3}", "procedures: {talks: {rule: majority, window: 5d}, second: {rule: 2/3}}"},
+		{withVeto, rule, `{all: [{share: "> 50%"}, {no_objection_from: north}]}`, "rule: majority, veto: [north], window"},
+		{withVeto, rule, "{all: [{share: 40%}, {no_objection_from: [north, south]}]}", "rule: {share: 40%}, veto: [north, south]"},
+		{withVeto, rule, "{yes: 2}", "rule: {yes: 2}, decides: at-close, window"},
+		{withLimit, "plans truce terms monitors", "None", "\nterms: {buffer: {quantity: 10..20, unit: km}, monitors: {choice: [UN, None]}}"},
+		{withTexts("[A b, A b!]", "[C d]"), "plans p1 terms a-b-2", "true", `[C d, "A b!"]`},
+		{withTexts("[A b]", "{x: 1 km}"), "plans p0 terms x", "1", "{A b: true, x: 1 km}"},
+	} {
+		got, err := Locate("", []byte(x[0])).Edited(Edit{Path: strings.Fields(x[1]), Values: []string{x[2]}})
+		if err != nil || !strings.Contains(got, x[3]) {
+			t.Errorf("%s: want %s, got %v:\n%s", x[1], x[3], err, got)
+		}
+	}
+}
+
+func TestAnInheritedEndGetsNoWarning(t *testing.T) {
+	file := withTexts("{length: 14d}, lasts: length", "{length: 7d}, based_on: p0") + "script: [{at: 0h, propose: p1, by: isle}]"
+	if warnings := cured(t, file).Warnings; len(warnings) > 0 {
+		t.Error(warnings)
+	}
+}
+
+func manyTerms(n int) string {
+	var b strings.Builder
+	b.WriteString(withTexts() + "  truce:\n    terms:\n")
+	for i := range n {
+		fmt.Fprintf(&b, "      article%d: %s\n", i, []string{"yes", "30d", "10 km", "UN", "[isle]"}[i%5])
+	}
+	return b.String()
+}
+
+func BenchmarkParse(b *testing.B) {
+	_, truce, _ := Open("one-month-truce")
+	for _, x := range [][2]string{{"one-month-truce", string(truce)}, {"infer-200", manyTerms(200)}, {"infer-2000", manyTerms(2000)}} {
+		b.Run(x[0], func(b *testing.B) {
+			for b.Loop() {
+				if _, err := Parse("-", []byte(x[1])); err != nil {
+					b.Fatal(err)
+				}
+			}
+		})
+	}
+}
+
+func TestWordsSayHowToDeclareAValue(t *testing.T) {
+	file := withTexts("{length: 14d, guards: [isle]}", "[No drones!]")
+	s := cured(t, file)
+	words := NewWords(&s.Charter, s.Plans)
+	words.File = func() []byte { return []byte(file) }
+	_, err := words.Move("amend", "isle", "{amend: p0, set: {length: 9d, guards: [north]}}")
+	const want = `terms: {length: {duration: [14d, 9d]}, guards: {set: [isle, north]}, no-drones: {flag: true, title: "No drones!"}}, ` +
+		"and write under plans.p1: terms: {no-drones: true}"
+	if !errors.Is(err, ErrUndeclared) || !strings.HasSuffix(err.Error(), want) {
+		t.Errorf("got %v", err)
+	}
+	if m, err := words.Move("veto", "isle", "{veto: p1, citing: No drones!}"); err != nil || m.Citing[0] != "no-drones" {
+		t.Errorf("got %v, %v", m, err)
+	}
+}
