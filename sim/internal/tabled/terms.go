@@ -31,6 +31,7 @@ func (t *Table) cutTerms(s *scenarios.Scenario) {
 			continue
 		}
 		t.cutOptions(&x)
+		t.hideEnds(&x)
 		t.cutRange(&x)
 		x.Durations = slices.DeleteFunc(slices.Clone(x.Durations), func(d terms.Duration) bool { return !t.needed.has(nameOf(x.ID, terms.Span(d))) })
 		if t.shown.has(article) {
@@ -132,6 +133,38 @@ func (t *Table) cutRange(x *terms.Term) {
 		x.Min = low - (low-x.Min)%max(x.Step, 1)
 	}
 	x.Max = powerAbove(slices.Max(numbers), x.Max)
+}
+
+// hideEnds moves an end of a range out to a round number, if it is the number of a text that the version lacks.
+func (t *Table) hideEnds(x *terms.Term) {
+	if x.Kind != terms.KindQuantity || !endsAreOfTexts(t.whole, x) {
+		return
+	}
+	const far = 1e12 * terms.One // cutRange narrows it again
+	if !slices.Contains(t.numbers[x.ID], x.Min) {
+		x.Min = min(x.Min, -far)
+	}
+	if !slices.Contains(t.numbers[x.ID], x.Max) {
+		x.Max = max(x.Max, far)
+	}
+}
+
+// endsAreOfTexts reports whether a range reaches just from one text's number to another's, as it does if the file
+// does not declare it. Either text can be one that nobody has tabled.
+func endsAreOfTexts(s *scenarios.Scenario, x *terms.Term) bool {
+	var all []terms.Setting
+	for i := range s.Plans {
+		all = append(all, s.Plans[i].Draft.Terms...)
+	}
+	for _, step := range s.Script {
+		if step.Move != nil {
+			all = append(all, step.Move.Set...)
+		}
+	}
+	isSet := func(n terms.Number) bool {
+		return slices.ContainsFunc(all, func(y terms.Setting) bool { return y.Term == x.ID && y.Value.Quantity == n })
+	}
+	return x.Step == 0 && isSet(x.Min) && isSet(x.Max)
 }
 
 // powerAbove returns the least power of ten above n, from 10, or a limit if that is less.
