@@ -31,7 +31,7 @@
 // Short forms, each of which stands for a long one:
 //   - short.go, short_rules.go: those of keys, ids, procedures and rules
 //   - infer.go, infer_kinds.go, infer_slips.go: the terms of a file that declares none; declare.go writes them out
-//   - short_edits.go: finds and changes a short form by the path of the long one
+//   - short_edits.go, listed_capitals.go: find and change a short form by the path of the long one
 //
 // Mistakes:
 //   - problems.go collects them, and errors.go prints them

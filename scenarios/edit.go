@@ -55,6 +55,9 @@ func (l *Places) Edited(edits ...Edit) (string, error) {
 	if l == nil || l.root == nil {
 		return "", errors.New("there is no file, or it could not be read, so nothing can be edited")
 	}
+	if slices.ContainsFunc(edits, l.isOfListedCapital) {
+		return l.editedCapitals(edits)
+	}
 	if l.needsDeclaration(edits) {
 		return l.editedAfterDeclaration(edits)
 	}

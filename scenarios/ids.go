@@ -50,6 +50,8 @@ func (p *parser) id(v value) string {
 		p.meant[v.pos] = respelling{from: t, to: joined}
 	} else if hint == "" && strings.Contains(t, "..") {
 		hint = "write only one dot between two letters or digits"
+	} else if hint == "" && idFrom(t) != "" && printable(t) == t {
+		hint = "write " + idFrom(t) + ", here and wherever the file names it"
 	}
 	p.problem(v.pos, v.path, hint, "a name must consist of letters and digits, with - _ . only between them, and have at most %d characters; %s is not such a name", maxID, quote(t))
 	if hasSpaces {

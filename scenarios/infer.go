@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -122,6 +123,7 @@ func (p *parser) newTerm(name value) *inferred {
 	if name.text == "" {
 		p.reject(name, "a term needs a name, or one sentence")
 	}
+	p.warnOfHash(name)
 	t := &inferred{name: name}
 	stem := cmp.Or(idFrom(name.text), "term")
 	t.ID = stem
@@ -147,13 +149,14 @@ func (p *parser) checkInferable(of value, name string, v value) bool {
 		hint := "give each part a term; write terms: " + flatText(of.entries)
 		p.problem(v.key, v.path, hint, "a term has one value, and no keys of its own")
 	case v.kind != list && v.text == "":
-		hint := cmp.Or(p.spaceHint(v.key.Line), "for yes, write "+WriteText(name)+": true")
+		hint := cmp.Or(p.spaceHint(v.key.Line), fmt.Sprintf("write one, such as %s: true or %[1]s: none", WriteText(name)))
 		p.problem(v.key, v.path, hint, "a value is missing here")
 	case slices.ContainsFunc(v.entries, hasParts):
 		p.reject(v, "a list that is the value of a term can have only words")
 	case len(v.text) > terms.MaxText:
 		p.text(v)
 	default:
+		p.warnOfHash(v)
 		return true
 	}
 	return false

@@ -48,6 +48,8 @@ func (l *Places) writtenPath(long []string) []string {
 		shorten(0)
 	case path[0] == "script" && len(path) > 2:
 		shorten(2)
+	case path[0] == "capitals" && len(path) > 1:
+		return l.capitalPath(path)
 	case path[0] == "procedures" && len(path) > 1:
 		return l.procedurePath(path)
 	}

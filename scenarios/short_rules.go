@@ -77,6 +77,7 @@ func (p *parser) addVeto(s *terms.Stage, stage value) {
 		p.problem(v.pos, v.path, hint, "name the capitals that have a veto")
 	}
 	veto := terms.Rule{Kind: terms.RuleNoObjectionFrom, Capitals: p.someCapitals(v)}
+	p.checkVetoHolders(s, v, veto.Capitals)
 	if s.Rule.Kind == "" {
 		return
 	}
@@ -86,6 +87,26 @@ func (p *parser) addVeto(s *terms.Stage, stage value) {
 	}
 	s.Rule = terms.Rule{Kind: terms.RuleAll, Rules: append(clauses, veto)}
 	s.Decides = terms.AtClose
+}
+
+// checkVetoHolders reports those that are no members. As members they would count for the rule, so the
+// hint also says how to keep that as it is.
+func (p *parser) checkVetoHolders(s *terms.Stage, v value, holders []string) {
+	all := union(s.Members, holders...)
+	if len(all) == len(s.Members) || len(s.Members) == 0 {
+		return
+	}
+	hint := "write members: " + writeList(all, WriteText)
+	members, share := writeList(s.Members, WriteText), s.Rule.Share()
+	if s.Rule.Strict {
+		share = "> " + share
+	}
+	if s.Rule.Kind == terms.RuleUnanimous {
+		hint += "; if only the others must consent, also rule: {consent_of: " + members + "}"
+	} else if s.Rule.Of == terms.Members && s.Rule.Among == nil {
+		hint += "; if only the others count, also rule: {share: " + WriteText(share) + ", among: " + members + "}"
+	}
+	p.problem(v.pos, v.path, hint, "only a member can have a veto, and the members lack %s", joinWords(all[len(s.Members):], "and"))
 }
 
 // silence reads the key "silence" of a stage, or of those who extend an agreement.

@@ -90,6 +90,7 @@ func TestEachHintLeadsOut(t *testing.T) {
 		{"majority", "majority, veto: true", "veto: true", "veto: [north, south, isle]"},
 		{"majority", "{yes: 1, quorum: 2}, silence: abstain", "silence: abstain", "silence: absent"},
 		{"majority", "{share: 50%, of: present}, silence: abstain", "silence: abstain", "silence: absent"},
+		{"majority", "majority, members: [north, south], veto: isle", "members: [north, south]", "members: [north, south, isle]"},
 		{"window: 5d", "deadline: 5", "deadline", "window", "5", "5d"},
 		{text, "terms: [buffer: 20 km]", "terms: [buffer: 20 km]", "terms: {buffer: 20 km}"},
 		{text, "terms: Stop firing", "terms: Stop firing", "terms: [Stop firing]"},
@@ -193,6 +194,15 @@ func TestSlipsInInferredNames(t *testing.T) {
 	}
 }
 
+func TestAHashInAnInferredValue(t *testing.T) {
+	for term, want := range map[string]int{"gate: Gate #4": 1, "- Open gate #4": 1, "gate: Gate # the 4th": 0, `gate: "Gate #4"`: 0} {
+		s := cured(t, withTexts()+"  p:\n    terms:\n      "+term+"\nscript: [{at: 0h, propose: p, by: isle}]")
+		if len(s.Warnings) != want {
+			t.Errorf("%s: got %v", term, s.Warnings)
+		}
+	}
+}
+
 func TestIDOfAFileWithoutOne(t *testing.T) {
 	for file, want := range map[string]string{
 		"a/My talks (2).yaml": "my-talks-2", "Río.yml": "Río", "-": "untitled", "": "untitled", "!.yaml": "untitled",
@@ -214,6 +224,8 @@ func TestAnEditWritesNoMoreThanItMust(t *testing.T) {
 		{shortFile, "procedures second", "{rule: 2/3}", "procedures: {talks: {rule: majority, window: 5d}, second: {rule: 2/3}}"},
 		{withVeto, rule, `{all: [{share: "> 50%"}, {no_objection_from: north}]}`, "rule: majority, veto: [north], window"},
 		{withVeto, rule, "{all: [{share: 40%}, {no_objection_from: [north, south]}]}", "rule: {share: 40%}, veto: [north, south]"},
+		{shortFile, "capitals lake", "{}", "capitals: [north, south, isle, lake]"},
+		{withLimit, "capitals south name", "S", "{monitors: UN}}}, south: {name: S}, isle: {}}"},
 		{withVeto, rule, "{yes: 2}", "rule: {yes: 2}, decides: at-close, window"},
 		{withLimit, "plans truce terms monitors", "None", "\nterms: {buffer: {quantity: 10..20, unit: km}, monitors: {choice: [UN, None]}}"},
 		{withTexts("[A b, A b!]", "[C d]"), "plans p1 terms a-b-2", "true", `[C d, "A b!"]`},

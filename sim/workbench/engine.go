@@ -230,6 +230,8 @@ var blank string
 
 // List has the files with which a user can begin.
 type List struct {
+	Starter string `json:"starter"` // the file that parley new writes
+
 	New       Example     `json:"new"` // the file for a new scenario
 	Examples  []Example   `json:"examples"`
 	Exercises []*Exercise `json:"exercises"`
@@ -268,6 +270,7 @@ func list() (*List, error) {
 		return nil, err
 	}
 	l := &List{New: Example{ID: "new", Title: "New", Sentence: "Write a text of your own, in a form.", Symbol: None, Text: blank}}
+	l.Starter = scenarios.Starter
 	for _, exercise := range all {
 		l.Exercises = append(l.Exercises, show(exercise, lesson.NewWork(exercise, time.Time{})))
 	}

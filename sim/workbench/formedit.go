@@ -232,15 +232,7 @@ func (f *sourceFile) redefine(id string, a *positions.Article) {
 // removeTerm removes a term from the file, with its values in the plans, its points in the score
 // sheets, and the red lines and needs that are only about this term.
 func (e *formEditor) removeTerm(id string) {
-	e.remove("terms", id)
 	e.removeUnread(func(u scenarios.Unread) bool { return u.Term == id })
-	for i := range e.s.Plans {
-		p := &e.s.Plans[i]
-		e.remove("plans", p.ID, "terms", id)
-		if p.Draft.LastsTerm == id {
-			e.remove("plans", p.ID, "lasts")
-		}
-	}
 	for i := range e.s.Parties {
 		p := &e.s.Parties[i]
 		for _, key := range []string{"scores", "written", "refers"} {
@@ -256,4 +248,12 @@ func (e *formEditor) removeTerm(id string) {
 		}
 		e.removeLimits(p.Capital, stale)
 	}
+	for i := range e.s.Plans {
+		p := &e.s.Plans[i]
+		if p.Draft.LastsTerm == id {
+			e.remove("plans", p.ID, "lasts")
+		}
+		e.remove("plans", p.ID, "terms", id)
+	}
+	e.remove("terms", id)
 }

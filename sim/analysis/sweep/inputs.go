@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math/bits"
+	"reflect"
 	"regexp"
 	"slices"
 	"strconv"
@@ -20,6 +21,7 @@ import (
 // functions below, the parameter x is the number of a value.
 type input struct {
 	doubts []string // see Sweep.Warnings
+	file   string   // the text of the scenario
 
 	keys     []string                  // its names in --vary, such as kyiv.needs and needs; reports use the first
 	replaces []string                  // the parts of the scenario that it sets, such as "force in plan truce"; two inputs must not set the same part
@@ -96,6 +98,7 @@ func (w *Sweep) parseVary(spec string) ([]*input, error) {
 	}
 	for _, in := range found {
 		in.values = cmp.Or(values, "any")
+		in.file = w.Text
 		if err := in.read(values); err != nil {
 			return nil, err
 		}
@@ -360,9 +363,12 @@ func (in *input) valueOf(s *scenarios.Scenario, t *terms.Term, item string) (ter
 		return terms.Choice(item), nil
 	}
 	charter := s.Charter
-	charter.Terms = []terms.Term{*t}
+	if !reflect.DeepEqual(charter.Term(t.ID), t) { // a setting, such as a window, is read like a term
+		charter.Terms = []terms.Term{*t}
+	}
 	words := scenarios.NewWords(&charter, s.Plans)
 	words.Doubt = func(warning string) { in.doubts = append(in.doubts, "--vary "+in.keys[0]+": "+warning) }
+	words.File = func() []byte { return []byte(in.file) }
 	return words.Value("", t.ID, item)
 }
 

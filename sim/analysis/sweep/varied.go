@@ -58,29 +58,18 @@ func (v *varied) set(value string, path ...string) {
 	}
 }
 
-// part returns what the file has at a path of keys, or nil.
-func (v *varied) part(path ...string) *scenarios.Document {
-	d, _ := scenarios.ReadDocument("", []byte(v.file.Text)) // the file is valid
-	for _, key := range path {
-		i := slices.IndexFunc(d.Keys, func(k string) bool { return strings.EqualFold(k, key) })
-		if n, err := strconv.Atoi(key); err == nil && d.Keys == nil && n < len(d.Items) {
-			i = n
-		}
-		if i < 0 {
-			return nil
-		}
-		d = d.Items[i]
-	}
-	return d
+// written returns how the file has the value at a path.
+func (v *varied) written(path ...string) (scenarios.Written, bool) {
+	return scenarios.Locate("", []byte(v.file.Text)).Written(path...)
 }
 
 func (v *varied) procedure(want *terms.Procedure) {
 	// A plan with a window of its own gets a copy of its procedure: see setWindow.
 	for name := want.Name; v.err == nil && v.file.Scenario.Charter.Procedure(want.Name) == nil; {
 		name = name[:max(0, strings.LastIndexByte(name, '-'))]
-		if original := v.part("procedures", name); original != nil {
+		if original, found := v.written("procedures", name); found {
 			v.name()
-			v.set(inline(original), "procedures", want.Name)
+			v.set(original.YAML, "procedures", want.Name)
 		} else if name == "" {
 			v.err = fmt.Errorf("the procedure %s cannot be written into a file", want.Name)
 		}
@@ -99,25 +88,6 @@ func (v *varied) name() {
 	}
 }
 
-// inline writes a part of a file on one line.
-func inline(d *scenarios.Document) string {
-	var items []string
-	for i, item := range d.Items {
-		if items = append(items, inline(item)); d.Keys != nil {
-			items[i] = scenarios.WriteText(d.Keys[i]) + ": " + items[i]
-		}
-	}
-	switch {
-	case d.Keys != nil:
-		return "{" + strings.Join(items, ", ") + "}"
-	case d.Items != nil:
-		return "[" + strings.Join(items, ", ") + "]"
-	case d.Text == "":
-		return "null"
-	}
-	return scenarios.WriteText(d.Text)
-}
-
 func (v *varied) plan(i int, want *scenarios.Plan) {
 	has := v.file.Scenario.Plans[i].Draft
 	if has.Procedure != want.Draft.Procedure {
@@ -133,9 +103,6 @@ func (v *varied) plan(i int, want *scenarios.Plan) {
 func (v *varied) party(i int, want *scenarios.Party) {
 	has := v.file.Scenario.Parties[i]
 	capital := []string{"capitals", want.Capital}
-	if !v.file.Has(capital...) { // the capitals are a list
-		capital = []string{"capitals", strconv.Itoa(i), want.Capital}
-	}
 	if !reflect.DeepEqual(has.WalkAway, want.WalkAway) {
 		v.set(scenarios.WriteNumber(*want.WalkAway), append(capital, "walk_away")...)
 	}
@@ -145,7 +112,7 @@ func (v *varied) party(i int, want *scenarios.Party) {
 		if !differs {
 			return
 		}
-		if d := v.part(policy...); d != nil && d.Text != "" { // "policy: consent" has no place for a key
+		if w, _ := v.written(policy...); w.Word != "" { // "policy: consent" has no place for a key
 			v.set("{otherwise: "+string(old.Otherwise)+"}", policy...)
 		}
 		v.set(value, append(policy, key...)...)

@@ -1,6 +1,7 @@
 package why
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -12,12 +13,19 @@ import (
 )
 
 // placesOf says where in the file an edit is, and what a person must write or remove there. There
-// are several places only if several steps replace one.
+// are several places if several steps replace one, or if the file has a short form there.
 func (f *changeFinder) placesOf(e scenarios.Edit) (all []Where) {
 	for ; len(e.Values) > 1; e.Values = e.Values[1:] {
 		all = append(all, f.placeOf(scenarios.Edit{Path: e.Path, Values: e.Values[:1], Before: true}))
 	}
-	return append(all, f.placeOf(e))
+	for _, written := range f.options.Places.AsWritten(e) {
+		if written.Key != "" { // one key goes, and another comes
+			all = append(all, f.placeOf(scenarios.Edit{Path: written.Path}))
+			written.Path = append(slices.Clone(written.Path[:len(written.Path)-1]), written.Key)
+		}
+		all = append(all, f.placeOf(written))
+	}
+	return all
 }
 
 func (f *changeFinder) placeOf(e scenarios.Edit) Where {
@@ -45,7 +53,7 @@ func (f *changeFinder) placeOf(e scenarios.Edit) Where {
 		w.How, w.Write = removes, name
 	default:
 		if w.Write = name + ": " + e.Values[0]; !found {
-			w.How, w.Path = adds, pathText(e.Path[:last])
+			w.How, w.Path = adds, cmp.Or(pathText(e.Path[:last]), "the file")
 		}
 	}
 	return f.inFile(w)

@@ -124,7 +124,8 @@ class Workbench {
   commands() {
     const exported = (run) => () => this.attempt(() => run(this.askFile));
     return {
-      file: [{ words: "New", run: () => this.begin() }, { words: "Open", run: () => this.files() }, { words: "Save", note: HOLDS_ALL, run: () => this.download() },
+      file: [{ words: "New", run: () => this.begin() }, { words: "New form", note: "Parties and terms, without YAML.", run: () => this.beginForm() },
+        { words: "Open", run: () => this.files() }, { words: "Save", note: HOLDS_ALL, run: () => this.download() },
         ...(this.opening.file ? [] : [{ words: "Forget", note: "Removes files from this browser.", run: () => this.forget() }])],
       exports: [
         { words: "Briefing", note: `To print, or for Word. ${HOLDS_ALL}`, run: exported((ask) => briefing(ask, {})) },
@@ -518,13 +519,24 @@ class Workbench {
     }
   }
 
-  /** begin opens a new scenario in the form. */
+  /** begin opens the file of `parley new` on Run. */
   begin() {
-    const run = () => {
+    this.confirmNew(() => {
+      this.open({ title: "New", text: this.opening.list.starter, view: "run" });
+      this.panes.show("File");
+    });
+  }
+
+  /** beginForm opens a new scenario in the form. */
+  beginForm() {
+    this.confirmNew(() => {
       this.open({ ...this.opening.list.new, view: "terms" });
       this.panes.show("Form");
       this.tab("file");
-    };
+    });
+  }
+
+  confirmNew(run) {
     if (this.opening.file) dialogs.confirm("New", this.overwriting(), "Begin a new scenario", run);
     else run();
   }
