@@ -46,7 +46,7 @@ func (e *env) classCommand() *cli.Command {
 			if err != nil {
 				return usagef("class: %v", err)
 			}
-			running, err := class.Open(c.Context, class.Options{Scenario: string(s.text), Folder: folder, Rooms: c.Int("rooms"), Network: c.Bool("network"),
+			running, err := class.Open(c.Context, class.Options{Scenario: string(s.named()), Folder: folder, Rooms: c.Int("rooms"), Network: c.Bool("network"),
 				URL: c.String("url"), Port: c.Int("port")})
 			if err != nil {
 				return err

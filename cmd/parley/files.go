@@ -23,6 +23,9 @@ type source struct {
 	text []byte // the scenario in YAML, as it was read, but in UTF-8
 }
 
+// named returns the text for a reader that does not get the name of the file, from which the id can come.
+func (s *source) named() []byte { return scenarios.WithID(s.text, s.ID) }
+
 // read reads a scenario: a file, a scenario of the library, or "-" for standard input.
 func (e *env) read(name string) (*source, error) {
 	file, text, err := name, []byte(nil), error(nil)

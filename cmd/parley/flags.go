@@ -222,6 +222,7 @@ func checkArguments(c *cli.Context) error {
 		"BACKUP":         "file that parley backup has written",
 		"DOMAIN":         "domain: its folder or its file",
 		"FILE":           "scenario file; parley scenarios lists the library",
+		"NAME":           "file to write, such as talks.yaml",
 		"PLAN|STEP|TEXT": `plan, one step, or a report by its text, such as "shots at the bridge"`,
 		"PLAN|TEXT":      `plan, or text such as "shots at the bridge"`,
 		"PLAN":           "plan; parley plans lists them",
@@ -231,6 +232,8 @@ func checkArguments(c *cli.Context) error {
 		"TEXT":           `text, such as "We go on"`,
 	}[word], strings.ToLower(strings.ReplaceAll(word, "|", " or ")))
 	switch isWord := strings.Trim(word, "ABCDEFGHIJKLMNOPQRSTUVWXYZ|") == ""; {
+	case isWithSplit(c):
+		return usagef("%s: the shell has split the step of --with at its spaces. Put it into double quotes: --with %s", name, rejoinedWith(c))
 	case name == "down" && c.NArg() > 0:
 		return usagef("down stops all capitals, and takes only flags, not %q; parley crash CAPITAL stops one", c.Args().First())
 	case usage == "" && c.NArg() > 0:

@@ -23,8 +23,8 @@ type group struct {
 func (e *env) groups() []group {
 	plans, raft := e.planCommands(), e.raftCommands()
 	return []group{
-		{title: "Play a negotiation", commands: []*cli.Command{e.runCommand(), e.viewCommand(), e.editCommand(), e.scenariosCommand(),
-			e.checkCommand(), e.importCommand(), e.exportCommand()}},
+		{title: "Play a negotiation", commands: []*cli.Command{e.newCommand(), e.runCommand(), e.viewCommand(), e.editCommand(), e.scenariosCommand(),
+			e.importCommand(), e.exportCommand()}},
 		{title: "Analyse a negotiation", commands: []*cli.Command{e.whyCommand(), e.analyzeCommand(), e.stressCommand(), e.sweepCommand()}},
 		{title: "Teach", commands: []*cli.Command{e.lessonCommand(), e.classCommand(), e.stageCommand()}},
 		{title: "Run a cluster", commands: slices.Concat(
@@ -34,7 +34,7 @@ func (e *env) groups() []group {
 		{title: "Break and heal it", topic: "faults", commands: append(e.faultCommands(), e.skipCommand()), about: faultsHelp},
 		{title: "Other", topic: "other", about: "parley help COMMAND explains each.", commands: slices.Concat(raft, []*cli.Command{
 			e.initCommand(), e.nodeCommand(), e.backupCommand(), e.verifyCommand(), e.restoreCommand(), e.rotateCommand(), e.contextCommand(),
-			e.benchCommand(), e.schemaCommand(), e.completionCommand(), e.versionCommand()})},
+			e.benchCommand(), e.checkCommand(), e.schemaCommand(), e.completionCommand(), e.versionCommand()})},
 	}
 }
 

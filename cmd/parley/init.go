@@ -43,7 +43,7 @@ func (e *env) initCommand() *cli.Command {
 			if err != nil {
 				return err
 			}
-			made, err := host.CreateConference(folder, &s.Charter, s.text, places, c.Bool("chaos"))
+			made, err := host.CreateConference(folder, &s.Charter, s.named(), places, c.Bool("chaos"))
 			if err != nil {
 				return err
 			}

@@ -53,7 +53,7 @@ func (e *env) keepRun(ctx context.Context, name string, s *source, r *sim.Report
 			return err
 		})
 	}
-	first, err := keep.Scenario(s.text, r, keep.Programs)
+	first, err := keep.Scenario(s.named(), r, keep.Programs)
 	if err != nil {
 		return usagef("run: the run cannot be kept in %s: %v", name, err)
 	}
@@ -65,7 +65,7 @@ func (e *env) keepRun(ctx context.Context, name string, s *source, r *sim.Report
 		return nil
 	}
 	for _, scope := range []keep.Scope{keep.Programs, keep.SameInstants, keep.Everybody} {
-		text, err := keep.Scenario(s.text, r, scope)
+		text, err := keep.Scenario(s.named(), r, scope)
 		if err != nil {
 			continue
 		}

@@ -126,15 +126,27 @@ func (e *env) readMove(ctx context.Context, c *cli.Context, s *session, verb ter
 		return nil, err
 	}
 	words.Doubt = func(warning string) { e.printErr("parley: warning: %s", warning) }
+	words.File = func() []byte {
+		text, _, _ := host.Scenario(cmp.Or(s.folder, s.config.IdentityFolder())) // without it, a hint is missing
+		return text
+	}
 	if verb == terms.VerbPropose {
 		return e.readProposal(c, s, words, argument)
 	}
 	move, err := words.Move(string(verb), s.config.Capital, stepOf(c, verb, argument))
 	if err != nil {
-		return nil, usagef("%v", err)
+		return nil, wrongMove(err)
 	}
 	move.Version, move.NoConsent = c.Int("version"), c.Bool("no-consent")
 	return &move, nil
+}
+
+// wrongMove returns the error for a move that cannot be read.
+func wrongMove(err error) error {
+	if errors.Is(err, scenarios.ErrUndeclared) {
+		return usagef("%v\nA conference keeps its terms, so then start a new one: parley down, and parley up FILE --fresh", err)
+	}
+	return usagef("%v", err)
 }
 
 // lookUpTime limits the search for a name before a consent. The sooner the consent reaches its node,
@@ -210,7 +222,7 @@ func (e *env) readProposal(c *cli.Context, s *session, words *scenarios.Words, i
 	if c.IsSet("set") {
 		change, err := words.Move("propose", s.config.Capital, stepOf(c, terms.VerbAmend, id))
 		if err != nil {
-			return nil, usagef("%v", err)
+			return nil, wrongMove(err)
 		}
 		kept := slices.DeleteFunc(slices.Clone(draft.Terms), func(old terms.Setting) bool {
 			return slices.ContainsFunc(change.Set, func(x terms.Setting) bool { return x.Term == old.Term })

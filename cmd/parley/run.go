@@ -3,17 +3,13 @@ package main
 import (
 	"errors"
 	"io"
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/node/child"
-	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/report/text"
 	"github.com/parley-sim/parley/sim/worker"
 )
 
@@ -71,7 +67,7 @@ func (e *env) run(c *cli.Context) error {
 		return errors.Join(err, junitOfError(c.String("junit"), err))
 	}
 	kept := e.keepRun(c.Context, c.String("keep"), sources[0], runs[0].Report)
-	return errors.Join(err, kept, e.printRuns(c, runs), exit(report.Status(runs)))
+	return errors.Join(err, kept, e.printRuns(c, sources, runs), exit(report.Status(runs)))
 }
 
 // loadForRun reads the scenarios, and returns an error if they cannot be played as the flags say.
@@ -204,12 +200,13 @@ func compareReplays(results []worker.Result) *report.Replays {
 }
 
 // printRuns prints the report of each run. With --junit, it also writes a JUnit file.
-func (e *env) printRuns(c *cli.Context, runs []report.Run) error {
+func (e *env) printRuns(c *cli.Context, sources []*source, runs []report.Run) error {
 	for i := range runs {
 		if why := report.WhyUnfinished(&runs[i]); why != "" {
 			e.printErr("parley: %s", why)
 		}
 	}
+	whole := runs
 	if c.IsSet("for") {
 		var err error
 		if runs, err = e.versionsFor(c.String("for"), runs); err != nil {
@@ -222,36 +219,28 @@ func (e *env) printRuns(c *cli.Context, runs []report.Run) error {
 		if len(runs) == 1 && isFolder(c.Args().First()) { // the shape must not depend on how many files a folder has
 			v = []any{v}
 		}
+		for i, s := range sources {
+			e.printSurprises(s, whole[i].Report)
+		}
 		return errors.Join(err, e.printJSON(v))
 	}
 	runs = report.TellApart(runs)
 	for i := range runs {
 		if c.Bool("quiet") {
 			err = errors.Join(err, report.Summary(e.stdout, &runs[i], e.style(c)))
+			e.printSurprises(sources[i], whole[i].Report)
 			continue
 		}
 		if i > 0 {
 			err = errors.Join(err, e.print("\n\n"))
 		}
 		err = errors.Join(err, report.Text(e.stdout, &runs[i], e.style(c)))
-		e.printWarnings(runs[i].Scenario)
+		untold := e.printSurprises(sources[i], whole[i].Report)
+		if !c.IsSet("for") { // a warning can quote a limit
+			e.printWarnings(sources[i].File, untold)
+		}
 	}
 	return err
-}
-
-// mostWarnings is how many warnings of a file follow its report.
-const mostWarnings = 3
-
-// printWarnings prints the first warnings of a file, since one of them can explain a failed
-// expectation. Those that the file may be misread were printed when it was loaded.
-func (e *env) printWarnings(s *scenarios.Scenario) {
-	all := slices.DeleteFunc(slices.Clone(s.Warnings), func(w scenarios.Problem) bool { return w.Misread })
-	for _, w := range all[:min(len(all), mostWarnings)] {
-		e.printErr("warning: %s", w)
-	}
-	if len(all) > mostWarnings {
-		e.printErr("%s has %s: see parley check %s", s.File, text.Count(len(all)-mostWarnings, "more warning"), child.Quote(s.File))
-	}
 }
 
 // versionsFor returns the runs as one party may see them. These versions have no expectations and

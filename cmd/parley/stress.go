@@ -54,7 +54,7 @@ func (e *env) stress(c *cli.Context) error {
 	}
 	debug.SetGCPercent(400) // the runs need little memory, so less frequent garbage collection is faster
 	bar := e.newProgress("trying faults", 1)
-	r, err := stress.Test(c.Context, s.text, stress.Options{Seed: seedOf(c, s.Scenario), Play: e.playOnRaft, Added: s.Added,
+	r, err := stress.Test(c.Context, s.named(), stress.Options{Seed: seedOf(c, s.Scenario), Play: e.playOnRaft, Added: s.Added,
 		Survives: survives, NoLonger: !c.Bool("json") && !c.IsSet("out"),
 		Progress: func(done, all int) { bar.set(0, float64(done)/float64(all)) }})
 	bar.done()

@@ -220,7 +220,7 @@ func (e *env) conference(ctx context.Context, c *cli.Context) (*host.Conference,
 			if err != nil {
 				return nil, err
 			}
-			made, err := host.CreateConference(folder, charter, s.text, places, c.Bool("chaos"))
+			made, err := host.CreateConference(folder, charter, s.named(), places, c.Bool("chaos"))
 			if err != nil {
 				return nil, err
 			}

@@ -2,6 +2,7 @@ package main
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/urfave/cli/v2"
 
@@ -11,6 +12,30 @@ import (
 func withFlag() cli.Flag {
 	const usage = "add `STEP` to the script, such as '{at: 4d, heal: everything}', and check no expectations; can be repeated"
 	return &cli.StringSliceFlag{Name: "with", Usage: usage}
+}
+
+// isWithSplit reports whether a step of --with was cut at a space, so that its rest seems to name files.
+func isWithSplit(c *cli.Context) bool {
+	return c.NArg() > 1 && slices.ContainsFunc(c.StringSlice("with"), isStartOfStep)
+}
+
+func isStartOfStep(word string) bool {
+	isOpen := strings.Count(word, "{") > strings.Count(word, "}") || strings.HasSuffix(word, ":")
+	return isOpen && !strings.Contains(word, " ")
+}
+
+// rejoinedWith returns such a step in quotes. If there are several, it returns an example.
+func rejoinedWith(c *cli.Context) string {
+	words := slices.Clone(c.StringSlice("with"))
+	if len(words) > 1 {
+		return `"{at: 4d, heal: everything}"`
+	}
+	for _, word := range c.Args().Slice() {
+		if !isYAML(word) && !slices.Contains(scenarios.All(), word) {
+			words = append(words, word)
+		}
+	}
+	return `"` + strings.Trim(strings.Join(words, " "), "'") + `"`
 }
 
 // loadWith is like load, and adds the steps of --with to each scenario.
