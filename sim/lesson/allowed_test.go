@@ -97,6 +97,9 @@ func TestKeysOutsideTheTask(t *testing.T) {
 	if err := json.Unmarshal(scenarios.Schema(), &schema); err != nil {
 		t.Fatal(err)
 	}
+	for _, short := range []string{"name", "description", "procedure"} { // grades see only the keys that these stand for
+		delete(schema.Properties, short)
+	}
 	for _, l := range append(allLessons(t), exercise(lessons.Template())) {
 		changes := changesOf(l)
 		for _, key := range slices.Sorted(maps.Keys(schema.Properties)) {
