@@ -152,7 +152,7 @@ func (r *runner) waitsForCue(c *capital, p *pending) bool {
 	if r.answerLatest(p); !r.comesTooEarly(p) {
 		return false
 	}
-	r.early = append(r.early, p)
+	r.early, p.played.Unreleased = append(r.early, p), true
 	r.reportWait(c, p, waitsForItsCue, false)
 	return true
 }
@@ -174,6 +174,7 @@ func (r *runner) releaseEarly(before int) (released bool) {
 			continue
 		}
 		r.early = slices.Delete(r.early, i, i+1)
+		p.played.Unreleased, p.played.Released = false, r.now
 		r.makeScripted(r.byID[p.played.Capital], p, true)
 		i, released = -1, true // it may have been the cue of an earlier one
 	}
@@ -190,7 +191,7 @@ func (r *runner) putsBack(c *capital) bool {
 	}
 	c.queue = slices.Delete(c.queue, 0, 1)
 	i, _ := slices.BinarySearchFunc(r.early, p, func(a, b *pending) int { return a.order - b.order })
-	r.early = slices.Insert(r.early, i, p)
+	r.early, p.played.Unreleased = slices.Insert(r.early, i, p), true
 	r.reportWait(c, p, waitsForItsCue, false)
 	return true
 }
@@ -241,6 +242,13 @@ func (r *runner) holdsBack(p *pending, test func(*terms.Move) bool) bool {
 
 // wouldRefuse reports whether the rules would refuse a move now.
 func (r *runner) wouldRefuse(m terms.Move) bool {
+	_, result := r.applied(m)
+	return result.Refused
+}
+
+// applied returns a copy of the state in which a move has been made now, and the result of the move.
+func (r *runner) applied(m terms.Move) (*terms.State, terms.Result) {
 	m.Time, m.Number = r.now, r.state.LastNumber(m.Capital)+1
-	return r.state.Clone().Apply(&m).Refused
+	after := r.state.Clone()
+	return after, after.Apply(&m)
 }

@@ -145,6 +145,7 @@ func (r *runner) addEntry(e *terms.Entry, result *terms.Result) {
 		return
 	}
 	r.report.Record = append(r.report.Record, *e)
+	r.confirmEarly()
 	switch e.Move.Verb {
 	case terms.VerbCharter, terms.VerbHistory:
 		return
@@ -179,6 +180,9 @@ func (r *runner) addToTimeline(p *pending, e *terms.Entry) {
 		item.At, item.Events = e.Move.Time, e.Result.Events
 		if p.wait != nil && r.now > item.At {
 			item.CommittedAt = r.now
+		}
+		if p.mayBeEarly {
+			r.followEarly(p, e)
 		}
 	}
 	r.report.Timeline = append(r.report.Timeline, item)

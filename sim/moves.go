@@ -30,7 +30,9 @@ type pending struct {
 	inTimeline bool           // the timeline has the move with its result
 	ended      terms.Instant  // when it was recorded or refused, in scenario time
 
-	step *scenarios.Step // the step that made it; nil if a policy or a program did
+	step       *scenarios.Step // the step that made it; nil if a policy or a program did
+	mayBeEarly bool            // see judgeEarly
+	meaning
 }
 
 // tryResult is the result of one try to record a move.
@@ -43,6 +45,7 @@ type tryResult struct {
 // if the capital's policy or program chose the move, and false if the script did.
 func (r *runner) enqueue(c *capital, m terms.Move, byPolicy bool) *Played {
 	p := r.newPending(c, m, byPolicy)
+	r.noteMeaning(c, p)
 	c.queue = append(c.queue, p)
 	return p.played
 }
@@ -79,7 +82,7 @@ func (r *runner) submitQueued(c *capital, wait bool) {
 			return
 		}
 		if !wait {
-			if p.result == nil {
+			if p.result == nil && !r.isLate(p) {
 				m, timeout := r.prepareTry(c, p)
 				ctx, machine, done := r.ctx, c.machine, make(chan tryResult, 1)
 				p.result = done
@@ -99,6 +102,9 @@ func (r *runner) submitQueued(c *capital, wait bool) {
 func (r *runner) await(c *capital, p *pending) bool {
 	if p.result != nil {
 		return r.finishMove(c, p, <-p.result)
+	}
+	if r.isLate(p) {
+		return r.refuseLate(c, p)
 	}
 	m, timeout := r.prepareTry(c, p)
 	return r.finishMove(c, p, submit(r.ctx, c.machine, m, timeout))
@@ -121,9 +127,9 @@ func (r *runner) prepareTry(c *capital, p *pending) (m terms.Move, timeout time.
 		timeout = unreachableRetry
 	}
 	m = p.played.Move
-	m.Time, m.Number = r.now, p.number
+	m.Time, m.Number, m.Version = r.now, p.number, r.versionToSend(p)
 	p.played.Tries++
-	p.played.Early = !r.scenario.AnswersWait && r.comesTooEarly(p)
+	r.judgeEarly(p)
 	return m, timeout
 }
 
@@ -270,16 +276,21 @@ func (r *runner) nextWaiting(except []*capital) *capital {
 func (r *runner) tickClock() {
 	r.stalled = true
 	for _, c := range r.capitals {
-		if len(c.queue) > 0 || !r.canRecord(c) {
-			continue
-		}
-		receipt, err := c.machine.Submit(r.ctx, terms.Move{Capital: c.id, Conference: r.scenario.Charter.Conference,
-			Verb: terms.VerbClock, Time: r.now}, submitTimeout)
-		if err == nil && receipt.Outcome == node.Recorded {
-			r.acknowledge(c, &receipt)
-			r.stalled = false
-			r.settle()
+		if len(c.queue) == 0 && r.canRecord(c) && r.tickClockAt(c) {
 			return
 		}
 	}
+}
+
+// tickClockAt lets one capital record a clock move, and reports whether it could.
+func (r *runner) tickClockAt(c *capital) bool {
+	clock := terms.Move{Capital: c.id, Conference: r.scenario.Charter.Conference, Verb: terms.VerbClock, Time: r.now}
+	receipt, err := c.machine.Submit(r.ctx, clock, submitTimeout)
+	if err != nil || receipt.Outcome != node.Recorded {
+		return false
+	}
+	r.acknowledge(c, &receipt)
+	r.stalled = false
+	r.settle()
+	return true
 }

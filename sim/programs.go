@@ -225,11 +225,16 @@ func (r *runner) wakeProgram(c *capital, after terms.Duration) {
 // refuseValue refuses a move with a wrong value before it is sent. So the record has only moves
 // that a script can make, too, and the run can be kept as a scenario.
 func (r *runner) refuseValue(c *capital, m *programMove) {
-	x := refusal{heard: viewMove{By: c.id, Verb: m.move.Verb, Plan: m.move.Plan, Term: m.move.Term, Saying: m.move.Text, Refused: m.wrong}}
-	c.view(func(s *terms.State) { x.after = s.Sequence() })
-	c.program.refusals = append(c.program.refusals, x)
+	tellRefusal(c, &m.move, m.wrong)
 	played := &Played{Move: m.move, Outcome: "refused", Code: terms.RefusedMalformed, Reason: m.wrong, First: r.now, Policy: true, Written: m.written, Unsent: true}
 	r.report.Timeline = append(r.report.Timeline, Item{Kind: ItemMove, At: r.now, RaftAt: r.raftTime(), Capital: c.id, Move: played})
+}
+
+// tellRefusal adds to the next view of a program that a move was refused, which the record does not have.
+func tellRefusal(c *capital, m *terms.Move, why string) {
+	x := refusal{heard: viewMove{By: c.id, Verb: m.Verb, Plan: m.Plan, Term: m.Term, Saying: m.Text, Refused: why}}
+	c.view(func(s *terms.State) { x.after = s.Sequence() })
+	c.program.refusals = append(c.program.refusals, x)
 }
 
 // exchange sends a view to the program and returns its answer. Before the first view, it sends a

@@ -230,6 +230,14 @@ type Played struct {
 	// With [scenarios.Scenario.AnswersWait], it would have waited.
 	Early bool `json:",omitempty"`
 
+	// With AnswersWait, a move can wait for what it answers. It is made when that wait ends.
+	Unreleased bool          `json:",omitempty"` // it still waits
+	Released   terms.Instant `json:",omitempty"` // when the wait ended; 0 if there was none
+
+	// Late says that a fault delayed this answer to a vote past the adoption. The rules would have
+	// read it as an answer to an extension, so it was refused without an entry in the record.
+	Late bool `json:",omitempty"`
+
 	Written string `json:",omitempty"` // the move as a program wrote it, in JSON; "" if no program made it
 	Unsent  bool   `json:",omitempty"` // a program gave a term a value that it cannot have, so the move was refused before it was sent
 }

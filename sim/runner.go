@@ -35,6 +35,7 @@ type runner struct {
 
 	agenda       agenda            // planned actions, the earliest first
 	early        []*pending        // moves of the script that wait for what they answer, the earliest first
+	beforeCue    []*pending        // moves of the script that were recorded before what they answer
 	cues         *cues             // what these moves answer; nil if that is not needed, or not yet
 	waitingSteps []*scenarios.Step // steps that wait until their condition ("when") is true
 	moves        []queued          // memory for the next moves: see enqueue
@@ -251,6 +252,8 @@ func (r *runner) act(step *scenarios.Step) {
 
 // makeScripted submits a move of the script.
 func (r *runner) makeScripted(c *capital, p *pending, settles bool) {
+	r.noteMeaning(c, p)
+	p.mayBeEarly = !r.scenario.AnswersWait && r.comesTooEarly(p)
 	c.queue = append(c.queue, p)
 	r.submitQueued(c, settles)
 	if settles {
@@ -260,7 +263,7 @@ func (r *runner) makeScripted(c *capital, p *pending, settles bool) {
 
 // fill completes a move from the script or a program. A proposal gets the content of its plan. If
 // an answer or an amendment names no version of the plan, it gets the one that the capital's own
-// machine knows.
+// machine knows. If that knows none, see noteMeaning.
 func (r *runner) fill(template *terms.Move, c *capital) terms.Move {
 	m := *template
 	switch {

@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
@@ -20,7 +21,8 @@ func machineLines(run *Run, short bool) []Line {
 	say := func(format string, args ...any) {
 		lines = append(lines, Line{Text: fmt.Sprintf(format, args...), Machine: true})
 	}
-	logged := only(r.Moves.Refused > 0, " logged as") // the log also keeps the moves that the rules refuse
+	hasLate := slices.ContainsFunc(r.Timeline, func(it sim.Item) bool { return it.Move != nil && it.Move.Late })
+	logged := only(r.Moves.Refused > 0 && !hasLate, " logged as") // the log also keeps the moves that the rules refuse
 	moves := fmt.Sprintf("%s recorded, %d%s refused", text.Count(r.Moves.Recorded, "move"), r.Moves.Refused, logged)
 	checks := only(short && len(r.Checks) > 0 && r.ChecksHeld(), " "+text.Count(len(r.Checks), "check")+" held.")
 	if r.On == string(sim.Direct) {

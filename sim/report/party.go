@@ -70,8 +70,11 @@ func (t *retelling) retell(whole *sim.Report) {
 		number  uint64
 	}
 	played := map[key]*sim.Played{}
+	waits := slices.Clone(whole.Waits)
 	for _, it := range whole.Timeline {
 		switch {
+		case it.Kind == sim.ItemMove && it.Move != nil && it.Move.Late: // it has never reached the record
+			waits = append(waits, sim.Wait{Capital: it.Capital, Verb: it.Move.Verb, Plan: it.Move.Plan, Since: it.Move.First})
 		case it.Kind == sim.ItemMove && it.Move != nil && it.Move.Index > 0:
 			played[key{it.Move.Capital, it.Move.Number}] = it.Move
 		case it.Kind == sim.ItemFault: // never shown, but no capital is blamed for the silence of a crashed machine
@@ -97,7 +100,7 @@ func (t *retelling) retell(whole *sim.Report) {
 		t.words.Take(e)
 	}
 	slices.SortStableFunc(t.report.Timeline, func(a, b sim.Item) int { return int(a.At - b.At) })
-	for _, x := range whole.Waits {
+	for _, x := range waits {
 		if x.Ended || t.working[x.Plan] || x.Capital != t.party && t.state.Version(x.Plan) == 0 {
 			continue
 		}

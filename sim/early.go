@@ -1,0 +1,48 @@
+package sim
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// Unless answers wait, a move can come before what it answers. A fault can also make it too late, or prevent
+// what it answers for good, and the rules refuse all three alike. This file tells them apart: see Played.Early.
+
+// judgeEarly is called before each try of a move.
+func (r *runner) judgeEarly(p *pending) {
+	if p.inTimeline {
+		return
+	}
+	p.mayBeEarly = p.mayBeEarly && r.comesTooEarly(p)
+	m := &p.played.Move
+	canBeAwaited := func(earlier *terms.Move) bool {
+		return earlier.Plan == m.Plan || earlier.Verb == terms.VerbPledge || answers(m, earlier)
+	}
+	isOfUnheardText := p.mayBeEarly && m.Version != 0 && m.Version < r.state.Version(m.Plan)
+	p.played.Early = isOfUnheardText || p.mayBeEarly && r.holdsBack(p, canBeAwaited)
+}
+
+// followEarly is called when the record has a move that may be early.
+func (r *runner) followEarly(p *pending, e *terms.Entry) {
+	deadlines, _ := e.SplitEvents()
+	switch {
+	case len(deadlines) > 0 && !r.isBeforeCue(p): // only the record was behind, for lack of a quorum
+		p.played.Early = false
+	case !p.played.Early && r.isBeforeCue(p):
+		r.beforeCue = append(r.beforeCue, p)
+	}
+}
+
+// confirmEarly marks the recorded moves whose cues have come after all.
+func (r *runner) confirmEarly() {
+	r.beforeCue = slices.DeleteFunc(r.beforeCue, func(p *pending) bool {
+		p.played.Early = !r.isBeforeCue(p) && r.progressOf(p.played.Plan).phase != over
+		return p.played.Early
+	})
+}
+
+// isBeforeCue reports whether the plan of a scripted move has not come as far as in the rehearsal.
+func (r *runner) isBeforeCue(p *pending) bool {
+	return r.progressOf(p.played.Plan).isBehind(r.cues.of[scripted{p.step.Move, p.played.Capital}].progress)
+}
