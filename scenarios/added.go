@@ -17,9 +17,29 @@ type Added struct {
 }
 
 // SetAdded says that some steps of the script are not in the file. The expectations are for the file, so they go.
+// The other steps keep the times that they draw in the file.
 func (s *Scenario) SetAdded(added []Added) {
 	if len(added) > 0 {
 		s.Added, s.Expect = added, nil
+		s.keepDraws()
+	}
+}
+
+// keepDraws gives the file's steps the keys that they have there. Added steps count as if they came last.
+func (s *Scenario) keepDraws() {
+	s.Script = slices.Clone(s.Script)
+	own := 0
+	for i := range s.Script {
+		step := &s.Script[i]
+		key := DrawKey{own, s.LineInFile(step.Pos.Line)}
+		if n := slices.IndexFunc(s.Added, func(a Added) bool { return a.Index == i }); n >= 0 {
+			key = DrawKey{len(s.Script) - len(s.Added) + n, step.Pos.Line}
+		} else {
+			own++
+		}
+		if step.IsDrawn() {
+			step.Key = &key
+		}
 	}
 }
 
@@ -62,7 +82,7 @@ func ParseWith(file string, src []byte, origin string, steps ...string) (*Scenar
 	}
 	atEnd := slices.Clone(a.before)
 	for i := range steps {
-		a.before[i] = placeOf(&s.Script[len(own.Script)+i], own.Script)
+		a.before[i] = s.Script[len(own.Script)+i].PlaceIn(own.Script)
 	}
 	if slices.Equal(a.before, atEnd) {
 		return s, text, nil
@@ -93,11 +113,12 @@ func oneStep(written string) (string, *Problem) {
 	return list.text[len("- "):list.offset(list.root.entries[0].to)], nil
 }
 
-// placeOf returns the index of the step before which an added one belongs.
-func placeOf(added *Step, script []Step) int {
-	begins := added.Fault != nil && !added.Fault.Kind.Repairs() && added.When == nil
+// PlaceIn returns the index that a step gets when it is added to a script. Steps with the same time are
+// played in their order. So it comes last, except that a fault comes before the moves of its time, to hit them.
+func (s *Step) PlaceIn(script []Step) int {
+	begins := s.Fault != nil && !s.Fault.Kind.Repairs() && s.When == nil
 	for i := range script {
-		if step := &script[i]; begins && step.Move != nil && step.When == nil && *step.At == *added.At {
+		if step := &script[i]; begins && step.Move != nil && step.When == nil && *step.At == *s.At {
 			return i
 		}
 	}

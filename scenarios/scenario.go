@@ -194,6 +194,8 @@ type Step struct {
 	Text     string      // the step as one line, for messages
 
 	For *terms.Duration `json:",omitempty"` // the fault ends by itself after this time, which can be months; nil: it lasts
+
+	Key *DrawKey `json:",omitempty"` // in a changed script: where the step stood before; nil: where it stands
 }
 
 // FaultKind names a fault.

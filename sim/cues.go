@@ -174,7 +174,9 @@ func (r *runner) releaseEarly(before int) (released bool) {
 			continue
 		}
 		r.early = slices.Delete(r.early, i, i+1)
-		p.played.Unreleased, p.played.Released = false, r.now
+		if p.played.Unreleased { // else it was made before, and put back
+			p.played.Unreleased, p.played.Released = false, r.now
+		}
 		r.makeScripted(r.byID[p.played.Capital], p, true)
 		i, released = -1, true // it may have been the cue of an earlier one
 	}
@@ -191,7 +193,7 @@ func (r *runner) putsBack(c *capital) bool {
 	}
 	c.queue = slices.Delete(c.queue, 0, 1)
 	i, _ := slices.BinarySearchFunc(r.early, p, func(a, b *pending) int { return a.order - b.order })
-	r.early, p.played.Unreleased = slices.Insert(r.early, i, p), true
+	r.early = slices.Insert(r.early, i, p)
 	r.reportWait(c, p, waitsForItsCue, false)
 	return true
 }

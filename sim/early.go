@@ -14,10 +14,14 @@ func (r *runner) judgeEarly(p *pending) {
 	if p.inTimeline {
 		return
 	}
-	p.mayBeEarly = p.mayBeEarly && r.comesTooEarly(p)
+	p.mayBeEarly = !r.scenario.AnswersWait && r.comesTooEarly(p)
 	m := &p.played.Move
 	canBeAwaited := func(earlier *terms.Move) bool {
-		return earlier.Plan == m.Plan || earlier.Verb == terms.VerbPledge || answers(m, earlier)
+		if r.isBeforeCue(p) {
+			return earlier.Plan == m.Plan || earlier.Verb == terms.VerbPledge
+		}
+		isOnSameThing := earlier.Plan == m.Plan && earlier.Step == m.Step && !earlier.IsAnswer()
+		return isOnSameThing || answers(m, earlier)
 	}
 	isOfUnheardText := p.mayBeEarly && m.Version != 0 && m.Version < r.state.Version(m.Plan)
 	p.played.Early = isOfUnheardText || p.mayBeEarly && r.holdsBack(p, canBeAwaited)

@@ -14,14 +14,14 @@ import (
 // meaning is what an answer is about.
 type meaning struct {
 	ofVote     bool          // it answers the vote on its plan, and no extension
-	unlessBy   terms.Instant // a deadline before this can have ended that vote unrecorded; 0: that is no matter
+	unlessBy   terms.Instant // not if a deadline before this turns out to have ended the vote; can be 0
 	fromRecord bool          // its node knew no version, so it has that of the record
 }
 
-// noteMeaning is called when a move is made.
+// noteMeaning is called when a move is made, and again if it was put back.
 func (r *runner) noteMeaning(c *capital, p *pending) {
 	m := p.played
-	if r.options.On == Direct || !m.IsAnswer() {
+	if r.options.On == Direct || !m.IsAnswer() || p.ofVote {
 		return
 	}
 	p.meaning = meaning{fromRecord: m.Version == 0}
@@ -81,7 +81,9 @@ func (r *runner) isLate(p *pending) bool {
 func (r *runner) refuseLate(c *capital, p *pending) bool {
 	m := p.played
 	m.Tries++
-	arrives := r.canRecord(c) && r.leader() != ""
+	// canRecord does not see slow and lossy links, but a try that has failed shows them.
+	hasFailed := slices.Contains(r.inVain.move, c) || p.wait != nil && m.First == r.now
+	arrives := !hasFailed && r.canRecord(c) && r.leader() != ""
 	if arrives && !isAdopted(r.state, m.Plan) {
 		arrives = r.tickClockAt(c)
 	}

@@ -2,10 +2,8 @@ package sim
 
 import (
 	"slices"
-	"strconv"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/bargain"
 	"github.com/parley-sim/parley/sim/policy"
 )
@@ -126,10 +124,4 @@ func (r *runner) hasQueued(c *capital, m *terms.Move) bool {
 		}
 	}
 	return false
-}
-
-// draw returns a random duration from a span that the scenario file sets, such as "at" of a step.
-// With the same seed, field and position in the file, the duration is always the same.
-func (r *runner) draw(span scenarios.Span, field string, position int) terms.Duration {
-	return policy.Draw(r.seed, span, field, strconv.Itoa(position))
 }

@@ -3,12 +3,14 @@ package sim
 import (
 	"context"
 	"fmt"
+	"strconv"
 	"sync/atomic"
 	"time"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/network"
+	"github.com/parley-sim/parley/sim/policy"
 )
 
 // runner plays one scenario. All its methods except raftTime run on one goroutine. The machines run
@@ -33,13 +35,13 @@ type runner struct {
 	journal   journal  // what the machines have reported
 	shared    *shared  // results that all capitals can use, so that they are computed once
 
-	agenda       agenda            // planned actions, the earliest first
-	early        []*pending        // moves of the script that wait for what they answer, the earliest first
-	beforeCue    []*pending        // moves of the script that were recorded before what they answer
-	cues         *cues             // what these moves answer; nil if that is not needed, or not yet
-	waitingSteps []*scenarios.Step // steps that wait until their condition ("when") is true
-	moves        []queued          // memory for the next moves: see enqueue
-	moveCount    int               // how many moves the capitals have made so far, recorded or not
+	agenda       agenda        // planned actions, the earliest first
+	early        []*pending    // moves of the script that wait for what they answer, the earliest first
+	beforeCue    []*pending    // moves of the script that were recorded before what they answer
+	cues         *cues         // what these moves answer; nil if that is not needed, or not yet
+	waitingSteps []waitingStep // steps that wait until their condition ("when") is true
+	moves        []queued      // memory for the next moves: see enqueue
+	moveCount    int           // how many moves the capitals have made so far, recorded or not
 
 	began   time.Time     // start of Raft time; zero if there are no machines
 	now     terms.Instant // scenario time
@@ -51,6 +53,12 @@ type runner struct {
 
 	unreadFacts    FindingFacts       // takes the facts of all findings of a brief run
 	publicComments map[comment]string // what programs are told in place of the comments of policies
+}
+
+// waitingStep is a step with a condition, and the time that was drawn for its After.
+type waitingStep struct {
+	*scenarios.Step
+	delay terms.Duration
 }
 
 // newRunner prepares a run with machines. For a run without machines, see [Program.runner].
@@ -139,13 +147,14 @@ func (r *runner) schedule() {
 	s := r.scenario
 	for i := range s.Script {
 		step := &s.Script[i]
+		since, after := policy.DrawStep(r.seed, step, i)
 		if step.At == nil {
-			r.waitingSteps = append(r.waitingSteps, step)
+			r.waitingSteps = append(r.waitingSteps, waitingStep{step, after})
 			continue
 		}
-		at := s.Start.Add(r.draw(*step.At, "at", i))
+		at := s.Start.Add(since)
 		if step.When != nil { // the step starts to wait for its condition at this time
-			r.agenda.add(at, priorityScript, func() { r.waitingSteps = append(r.waitingSteps, step) })
+			r.agenda.add(at, priorityScript, func() { r.waitingSteps = append(r.waitingSteps, waitingStep{step, after}) })
 			continue
 		}
 		r.scheduleStep(at, step)
@@ -153,7 +162,7 @@ func (r *runner) schedule() {
 	r.report.Findings = make([]Finding, len(s.Expect))
 	for i := range s.Expect {
 		if e := &s.Expect[i]; e.At != nil {
-			at := s.Start.Add(r.draw(*e.At, "expect", i))
+			at := s.Start.Add(policy.Draw(r.seed, *e.At, "expect", strconv.Itoa(i)))
 			r.agenda.add(at, priorityExpectation, func() {
 				r.report.Findings[i] = r.examine(e)
 				r.report.Findings[i].Settled = !r.hearing.faulted || r.majorityConnected() && r.leader() != ""
@@ -224,8 +233,8 @@ func (r *runner) scheduleWaitingSteps() {
 			waiting = append(waiting, step)
 			continue
 		}
-		at := r.scenario.Charter.Zone.Add(r.now, r.draw(step.After, "after", step.Pos.Line))
-		r.scheduleStep(at, step)
+		at := r.scenario.Charter.Zone.Add(r.now, step.delay)
+		r.scheduleStep(at, step.Step)
 	}
 	r.waitingSteps = waiting
 }
@@ -253,7 +262,6 @@ func (r *runner) act(step *scenarios.Step) {
 // makeScripted submits a move of the script.
 func (r *runner) makeScripted(c *capital, p *pending, settles bool) {
 	r.noteMeaning(c, p)
-	p.mayBeEarly = !r.scenario.AnswersWait && r.comesTooEarly(p)
 	c.queue = append(c.queue, p)
 	r.submitQueued(c, settles)
 	if settles {

@@ -207,6 +207,15 @@ func Draw(seed int64, span scenarios.Span, purpose ...string) terms.Duration {
 	return span.Min + terms.Duration(Hash(seed, purpose...)%steps)*unit
 }
 
+// DrawStep returns the times that a seed gives to a step with some index in its script. Without At, at is 0.
+func DrawStep(seed int64, step *scenarios.Step, index int) (at, after terms.Duration) {
+	key := step.KeyAt(index)
+	if step.At != nil {
+		at = Draw(seed, *step.At, "at", strconv.Itoa(key.Index))
+	}
+	return at, Draw(seed, step.After, "after", strconv.Itoa(key.Line))
+}
+
 // Hash returns a random number that depends only on the seed and the purpose: words that say what
 // the number is for.
 func Hash(seed int64, purpose ...string) uint64 {

@@ -137,7 +137,11 @@ func (in *reader) readHeader(line []byte) (*Run, error) {
 			return nil, in.wrong("the trace names an added step that its script does not have: play the scenario again with --trace")
 		}
 	}
+	asInText := run.Scenario.Script
 	run.Scenario.SetAdded(h.Added)
+	if !h.KeepsDraws {
+		run.Scenario.Script = asInText
+	}
 	return run, nil
 }
 

@@ -26,6 +26,7 @@ import (
 	"errors"
 	"hash"
 	"io"
+	"slices"
 	"sync"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -72,6 +73,8 @@ type header struct {
 	Text     string `json:"text"` // the text of the scenario's file
 
 	Added []scenarios.Added `json:"added,omitempty"` // the steps of that text which the file does not have
+
+	KeepsDraws bool `json:"keeps_draws,omitempty"` // the other steps drew the file's times; up to 0.8.0, those of the text
 }
 
 // resultLine is the line with the report, the line that says why there is no report, or the last
@@ -136,7 +139,8 @@ type Writer struct {
 func NewWriter(w io.Writer, run *Run) *Writer {
 	out := &Writer{w: bufio.NewWriterSize(w, 64<<10), sum: sha256.New(), scenario: run.Scenario.ID}
 	out.enc = json.NewEncoder(io.MultiWriter(out.w, out.sum))
-	out.write(header{markTrace, Version, run.Scenario.ID, run.File, run.Seed, run.On, string(run.Text), run.Scenario.Added})
+	keepsDraws := slices.ContainsFunc(run.Scenario.Script, func(x scenarios.Step) bool { return x.Key != nil })
+	out.write(header{markTrace, Version, run.Scenario.ID, run.File, run.Seed, run.On, string(run.Text), run.Scenario.Added, keepsDraws})
 	return out
 }
 

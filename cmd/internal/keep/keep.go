@@ -39,9 +39,12 @@ func Scenario(file []byte, r *sim.Report, scope Scope) (string, error) {
 		}
 	}
 	for i, step := range s.Script {
+		at, after := policy.DrawStep(r.Seed, &step, i)
+		if step.At != nil && step.KeyAt(i).Index != i { // an added step has moved it
+			edits = append(edits, scenarios.Edit{Path: []string{"script", strconv.Itoa(i), "at"}, Values: []string{at.String()}})
+		}
 		// Such a delay is drawn by the step's line in the file, which may change.
 		if step.After.Max > step.After.Min {
-			after := policy.Draw(r.Seed, step.After, "after", strconv.Itoa(step.Pos.Line))
 			edits = append(edits, scenarios.Edit{Path: []string{"script", strconv.Itoa(i), "after"}, Values: []string{after.String()}})
 		}
 	}
