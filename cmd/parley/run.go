@@ -155,6 +155,9 @@ func (e *env) playRuns(c *cli.Context, sources []*source) ([]report.Run, error) 
 		if c.IsSet("replays") {
 			runs[i].Replays = compareReplays(results[i*each : (i+1)*each])
 		}
+		if err := e.findCauses(c, &runs[i]); err != nil {
+			return nil, err
+		}
 		traces = append(traces, first.Trace...)
 	}
 	err = writeFile(c.String("trace"), func(w io.Writer) error {
@@ -169,6 +172,17 @@ func (e *env) playRuns(c *cli.Context, sources []*source) ([]report.Run, error) 
 		return runs, err
 	}
 	return runs, e.writePage(c.Context, c.String("html"), "", audienceOf(c), shown)
+}
+
+// findCauses plays the replays that the report of a run needs. If one fails, the run itself still stands.
+func (e *env) findCauses(c *cli.Context, run *report.Run) error {
+	if c.IsSet("for") { // a party is not told of faults
+		return nil
+	}
+	if err := run.FindCauses(c.Context); err != nil && c.Context.Err() == nil {
+		e.printErr("parley: %s: no fault is singled out, because a replay failed: %v", run.Scenario.ID, err)
+	}
+	return c.Context.Err()
 }
 
 // compareReplays compares the records of several plays, and the messages between their machines.

@@ -57,7 +57,7 @@ func diagnose(run *Run) *diagnosis {
 	known := run.known()
 	d := &diagnosis{run: run, words: run.words(), known: known, ideal: known.Faultless(), plans: endings(run, known)}
 	d.words.book.Know(known)
-	d.words.book.Reach(run.Report.EndedAt)
+	d.words.book.End(run.Report.EndedAt)
 	d.technical = d.ended()
 	for i := range d.plans {
 		d.technical = append(d.technical, d.faultsOf(&d.plans[i])...)

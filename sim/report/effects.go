@@ -23,21 +23,26 @@ func follows(e, before *terms.Event) bool {
 	return true
 }
 
-// deadlines returns a step for each deadline that caused events.
-func (t *Timeline) deadlines(events []terms.Event) []Step {
+// deadlines returns a step for each deadline that caused events. A reader who follows the nodes gets it
+// at the time at which they recorded it, so that time runs forward.
+func (t *Timeline) deadlines(events []terms.Event, recorded terms.Instant) []Step {
 	var steps []Step
 	for len(events) > 0 {
-		t.reach(events[0].Time)
+		due, at := events[0].Time, events[0].Time
+		if due < t.reached && !t.noMachines {
+			at = recorded
+		}
+		t.reach(at)
 		n := 1
 		for n < len(events) && events[n].Time == events[0].Time && follows(&events[n], &events[n-1]) {
 			n++
 		}
 		if lines := t.events(events[:n]); len(lines) > 0 {
-			goesBack := t.reached != 0 && t.Day(events[0].Time) < t.Day(t.reached)
-			if goesBack && !t.noMachines {
-				lines = append(lines, Line{Text: "The nodes recorded this deadline late, and it keeps its date.", Machine: true})
+			if due < at {
+				late := "This was due on " + t.When(due) + ", and counts from then. The nodes could record it only now."
+				lines = append(lines, Line{Text: late, Machine: true})
 			}
-			steps = append(steps, Step{At: events[0].Time, Look: lines[0].Look, Text: lines[0].Text, Lines: lines[1:]})
+			steps = append(steps, Step{At: at, Due: due, Look: lines[0].Look, Text: lines[0].Text, Lines: lines[1:]})
 		}
 		events = events[n:]
 	}

@@ -125,6 +125,16 @@ func (w Words) State(v *terms.PlanView) (state, rest string, look text.Look) {
 	return strings.ToUpper(string(a.Status)), " on " + w.since(a.Until), text.Unsure
 }
 
+// stateOf is like [Words.State], but does not call a vote open after its deadline.
+func (w Words) stateOf(p *account.Plan) (state, rest string, look text.Look) {
+	v := p.View
+	if !p.Overdue {
+		return w.State(v)
+	}
+	rest = w.stage(v.Procedure, v.Stage) + ": the vote ran until " + w.Closing(v.Closes) + ", and its end is not recorded"
+	return "UNDECIDED", rest, text.Unsure
+}
+
 // inForceWords writes how long an agreement is in force: until an instant (0 if there is none), and
 // after that as long as one of the given conditions holds.
 func (w Words) inForceWords(until terms.Instant, while []terms.Condition) string {
@@ -175,7 +185,7 @@ func (w Words) Ending(v *terms.PlanView) PlanEnding { return w.ending(w.book.Pla
 // reader has seen the texts of the plans in shown.
 func (w Words) ending(told *account.Plan, failed []string, shown []terms.PlanView) PlanEnding {
 	v := told.View
-	state, rest, look := w.State(v)
+	state, rest, look := w.stateOf(told)
 	p := PlanEnding{ID: v.ID, Title: w.Title(v.ID), Look: look, State: state + rest, Lines: []Line{}, Steps: [][]string{}, told: told}
 	p.Text = p.Title + ": " + only(isOver(v.Agreement), "ADOPTED, then ") + p.State + "."
 	switch {

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -49,6 +50,16 @@ func (w Words) theFailures() string {
 	return w.nameFailures(all, true)
 }
 
+// theFaults is like theFailures, but lists no kinds.
+func (w Words) theFaults() string {
+	all := w.book.Struck()
+	isOfOtherKind := func(f *account.Failure) bool { return failureNouns[f.Fault.Kind] != failureNouns[all[0].Fault.Kind] }
+	if slices.ContainsFunc(all, isOfOtherKind) {
+		return "the faults"
+	}
+	return w.theFailures()
+}
+
 // allFailures is like theFailures, after "without". It lists none if only some have decided the fate of a plan.
 func (w Words) allFailures(p *account.Plan) string {
 	isHarmless := func(f *account.Failure) bool {
@@ -84,8 +95,8 @@ func (w Words) linesOf(all []*account.Failure) (lines []int) {
 	return slices.Compact(lines)
 }
 
-// Jointly returns " together" for separate failures, which can cancel out: only a run without all of them
-// is known. Like [Words.Book], it is for Parley's own packages.
+// Jointly returns " together" for failures that a reader takes for several.
+// Like [Words.Book], it is for Parley's own packages.
 func (w Words) Jointly(all []*account.Failure) string {
 	isSeparate := func(f *account.Failure) bool { return f.From != all[0].From || f.Fault.Kind != all[0].Fault.Kind }
 	return only(slices.ContainsFunc(all, isSeparate), " together")
@@ -182,15 +193,21 @@ func (w Words) didTo(h *account.Hindrance) string {
 // Cause writes as a clause which fault has decided the fate of a plan, and how: "a partition kept out
 // Moscow's veto". Like [Words.Book], it is for Parley's own packages.
 func (w Words) Cause(p *account.Plan) string {
-	failures := p.Culprits
-	subject := w.Failures(failures) + only(p.Together, " together")
-	if failures == nil && len(w.book.Failures()) > 1 {
+	if p.Cause == account.MaybeFault && len(p.Deciding) > 0 {
+		return w.Hindered(p.Deciding)
+	}
+	subject := w.Failures(p.Culprits) + only(p.Share == account.AllNeeded, w.Jointly(p.Culprits))
+	if p.Culprits == nil && len(w.book.Failures()) > 1 {
 		subject = "technical faults"
 	}
 	if len(p.Deciding) == 0 {
-		return subject + " changed the course of the talks"
+		return subject + " changed the course of the talks" + eachEnough(p)
 	}
-	return w.hindered(subject, failures, p.Deciding)
+	return w.hindered(subject, p.Culprits, p.Deciding) + eachEnough(p)
+}
+
+func eachEnough(p *account.Plan) string {
+	return only(p.Share == account.EachEnough, " (each fault alone would give this outcome)")
 }
 
 // Hindered is like [Words.Cause], for any hindrances.
@@ -225,8 +242,24 @@ func (w Words) hindered(subject string, failures []*account.Failure, all []accou
 	switch {
 	case isAlike && w.hindering(first) != "":
 		return subject + fillIn(w.hindering(first), whom)
-	case isAlike && len(moves) <= mostNamed:
-		return subject + w.didTo(first) + " " + text.Join(moves, "and")
+	case slices.ContainsFunc(all, func(h account.Hindrance) bool { return w.hindering(&h) != "" }):
+		return subject + "hindered " + whom
 	}
-	return subject + "hindered " + whom
+	did := "held up"
+	if isAlike {
+		did = w.didTo(first)
+	}
+	if len(moves) > mostNamed {
+		return subject + did + " " + strconv.Itoa(len(moves)) + " " + pluralOf(all)
+	}
+	return subject + did + " " + text.Join(moves, "and")
+}
+
+// pluralOf names the moves of some hindrances: "consents".
+func pluralOf(all []account.Hindrance) string {
+	m := &all[0].Move
+	if slices.ContainsFunc(all, func(h account.Hindrance) bool { return h.Move.Verb != m.Verb }) {
+		return "moves"
+	}
+	return cmp.Or(irregularPlurals[m.Verb], MoveNoun(m)+"s")
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -22,7 +23,11 @@ func (w Words) Finding(r *sim.Report, i int) (expected, found string) {
 	if f.Facts == nil { // it was not checked, or an older version of Parley did
 		return text.OneLine(w.expected(e)), text.OneLine(f.Found)
 	}
-	return text.OneLine(w.expected(e)), text.OneLine(w.found(e, f.Facts))
+	at := r.EndedAt
+	if e.At != nil {
+		at = min(at, w.scenario.Start.Add(e.At.Min))
+	}
+	return text.OneLine(w.expected(e)), text.OneLine(w.found(e, f.Facts, at))
 }
 
 // expected writes an expectation as a clause. Its times are dates or days, as in the timeline.
@@ -92,7 +97,7 @@ func (w Words) expectedMove(e *scenarios.Expectation, by []string) string {
 }
 
 // found writes the state that an expectation was compared with.
-func (w Words) found(e *scenarios.Expectation, f *sim.FindingFacts) string {
+func (w Words) found(e *scenarios.Expectation, f *sim.FindingFacts, at terms.Instant) string {
 	switch {
 	case e.Refused+e.Recorded != "":
 		return w.foundMoves(e, f.Moves)
@@ -110,7 +115,7 @@ func (w Words) found(e *scenarios.Expectation, f *sim.FindingFacts) string {
 		return w.foundInAgreement(e.Condition, f.Plan)
 	}
 	v := f.Plan
-	state, rest, _ := w.State(v)
+	state, rest, _ := w.stateOf(&account.Plan{View: v, Overdue: account.IsOverdue(v, at)})
 	return w.Plan(v.ID) + ": " + state + rest + only(v.Agreement != nil, "; adopted on "+w.since(v.DecidedAt)) +
 		only(e.Version != 0, fmt.Sprint("; version ", v.Version)) +
 		only(e.Stage != "" && v.Outcome != terms.Open, "; last stage "+text.Quoted(v.Stage)) +

@@ -202,13 +202,13 @@ func fields(v any, except ...string) map[string]any {
 
 // planObject returns a plan as a value for encoding/json.
 func planObject(w Words, p *terms.PlanView) jsonPlan {
-	state, rest, _ := w.State(p)
 	told := w.book.Plan(p)
+	state, rest, _ := w.stateOf(told)
 	o := jsonPlan{
 		ID: p.ID, Version: p.Version, Outcome: p.Outcome, Stage: p.Stage, DecidedAt: instant(p.DecidedAt), Tally: tally(&p.Tally),
 		Because: w.reasons(p.Because, told.Present()), Title: p.Title, Proposer: p.Proposer, Verdict: p.Verdict, Terms: sim.FileText(p.Terms),
 		State: text.OneLine(state + rest), Vetoes: []jsonVeto{}, Conditional: list(p.Conditional), Answers: []jsonAnswer{}, DecidedBy: told.Cause,
-		FaultLines: w.linesOf(told.Culprits), FaultsTogether: told.Together,
+		FaultLines: w.linesOf(told.Culprits), FaultsTogether: told.Share == account.EachEnough || told.Share == account.NoneNeeded,
 	}
 	for _, a := range told.Answers {
 		x := jsonAnswer{Capital: a.Capital, Answer: a.Is, Stage: a.Stage, By: a.By, Joined: a.Joined}

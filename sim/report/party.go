@@ -9,6 +9,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/tabled"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report/text"
@@ -111,6 +112,11 @@ func (t *retelling) retell(whole *sim.Report) {
 	}
 	t.report.Unheard = slices.DeleteFunc(slices.Clone(whole.Unheard), func(x sim.Unheard) bool { return t.working[x.Plan] })
 	t.report.Plans, t.report.Pledges, t.report.EndedAt = t.state.Plans(), t.state.Pledges(), t.state.Now()
+	for _, v := range t.report.Plans {
+		if account.IsOverdue(&v, whole.EndedAt) {
+			t.report.EndedAt = max(t.report.EndedAt, v.Closes)
+		}
+	}
 	for _, p := range whole.Programs {
 		t.report.Programs = append(t.report.Programs, sim.ProgramRun{Capital: p.Capital, Fault: only(p.Fault != "", "it failed")})
 	}

@@ -53,7 +53,7 @@ func TestRecordOfAdoptedPlan(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for _, want := range []string{"South consents to truce.", "Isle also signs truce.", "South objects to an extension of truce."} {
+	for _, want := range []string{"South consents to truce.", "Isle also signs truce.", "South objects to truce (the vote is over,"} {
 		if !strings.Contains(b.String(), want) {
 			t.Errorf("the record has no line %q:\n%s", want, &b)
 		}

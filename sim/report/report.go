@@ -9,6 +9,7 @@
 package report
 
 import (
+	"context"
 	"fmt"
 	"slices"
 
@@ -76,6 +77,15 @@ func (r *Run) known() *account.Run {
 		return known.Unnamed()
 	}
 	return known
+}
+
+// FindCauses plays the run again without its faults, as far as its outputs need that. Otherwise the first
+// output does so, and cannot be stopped. If a replay fails, the outputs single out no fault.
+func (r *Run) FindCauses(ctx context.Context) error {
+	if r.Report == nil || r.NoMachines {
+		return nil
+	}
+	return account.Prepare(ctx, r.Report, nil)
 }
 
 // AboutMachines reports whether an expectation is about machines, and not about politics. The

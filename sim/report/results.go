@@ -117,10 +117,10 @@ func (p *page) verdict(run *Run, d *diagnosis) {
 			parts = append(parts, fmt.Sprintf("%d of %d expectations%s", len(held), len(all), verb))
 		}
 		for _, plan := range d.plans {
-			parts = append(parts, plan.ID+" "+p.words.inShort(plan.told))
+			parts = append(parts, plan.ID+" "+d.words.inShort(plan.told))
 		}
 		if d.isHarmless() {
-			parts = append(parts, d.words.theFailures()+d.words.Jointly(d.words.book.Struck())+" did not change that")
+			parts[len(parts)-1] += ", " + only(len(d.plans) > 1, "all ") + "as without " + d.words.theFaults()
 		}
 		if !r.ChecksHeld() {
 			parts = append(parts, "a check failed")
@@ -152,7 +152,7 @@ func (p *page) verdict(run *Run, d *diagnosis) {
 
 // inShort writes the outcome of a plan for the last line, and whether a fault decided it.
 func (w Words) inShort(p *account.Plan) string {
-	state, _, _ := w.State(p.View)
+	state, _, _ := w.stateOf(p)
 	state = strings.ToLower(state)
 	if isOver(p.View.Agreement) {
 		if p.Cause == account.Fault && !p.FaultCameLater() {

@@ -21,7 +21,10 @@ var wouldHave = map[string]string{
 // technical says what faults did to a plan, and how it fares without them. It returns "" if there is nothing to say.
 func (w Words) technical(p *account.Plan) string {
 	all := w.Hindrances(p)
-	if all != nil || p.Cause == account.Fault {
+	if all == nil && p.Cause == account.Fault {
+		all = []string{sentence(text.UpperFirst(w.Cause(p)))}
+	}
+	if all != nil {
 		all = append(all, w.WithoutFaults(p))
 	}
 	return strings.TrimSpace(strings.Join(all, " "))
@@ -30,7 +33,7 @@ func (w Words) technical(p *account.Plan) string {
 // WithoutFaults says in a sentence how a plan fares without the faults of its run, or that this is
 // not known. It can return "". Like [Words.Book], it is for Parley's own packages.
 func (w Words) WithoutFaults(p *account.Plan) string {
-	return w.withoutFaults(p) + only(p.Together, " It is not enough to take away only one of these faults.")
+	return w.withoutFaults(p) + only(p.Share == account.NoneNeeded, " It is not enough to take away only one of these faults.")
 }
 
 func (w Words) withoutFaults(p *account.Plan) string {
@@ -110,12 +113,17 @@ func (w Words) harmOf(h *account.Hindrance) harm {
 	return harms[h.Is]
 }
 
-// Hindrances writes a sentence for each kind of thing that faults did to a plan. Like [Words.Book], it is for Parley's own packages.
+// Hindrances writes a sentence for each kind of thing that faults did to a plan. If they have decided, it
+// has the faults and moves of [Words.Cause]. Like [Words.Book], it is for Parley's own packages.
 func (w Words) Hindrances(p *account.Plan) (all []string) {
+	told := p.Hindrances
+	if p.Cause == account.Fault {
+		told = p.Deciding
+	}
 	var order []harm
 	alike := map[harm][]account.Hindrance{}
 	for _, is := range harmOrder {
-		for _, h := range p.Hindrances {
+		for _, h := range told {
 			if harm := w.harmOf(&h); h.Is == is {
 				if alike[harm] == nil {
 					order = append(order, harm)
@@ -124,7 +132,7 @@ func (w Words) Hindrances(p *account.Plan) (all []string) {
 			}
 		}
 	}
-	for _, harm := range order {
+	for i, harm := range order {
 		var moves, capitals []string
 		these := alike[harm]
 		for _, h := range these {
@@ -146,10 +154,14 @@ func (w Words) Hindrances(p *account.Plan) (all []string) {
 			clause = text.Join(moves, "and") + " " + harm.many
 		}
 		because := "For a technical reason, "
-		if failures := account.FailuresOf(these); failures != nil {
+		failures := account.FailuresOf(these)
+		if p.Cause == account.Fault {
+			failures = p.Culprits
+		}
+		if failures != nil {
 			because = "Because of " + w.Failures(failures) + ", "
 		}
-		all = append(all, because+clause+".")
+		all = append(all, because+clause+only(i == len(order)-1, eachEnough(p))+".")
 	}
 	return all
 }

@@ -21,6 +21,8 @@ type Step struct {
 	Look    text.Look     // the style of Text
 	Text    string        // a sentence
 	Lines   []Line        // what followed from it
+
+	Due terms.Instant // for a deadline: its own time, which is before At if it passed without a quorum; otherwise 0
 }
 
 // Line is a line of a report, such as one below a step or a plan.
@@ -81,6 +83,7 @@ type Timeline struct {
 	streaks    map[duty]streak  // for steps with periods: what has happened since the last line about them
 	ending     []terms.PlanView // the end of the report explains the outcomes of these plans, so the steps do not explain them
 	reached    terms.Instant    // the time of the last item that has been told; 0 before the first
+	unsent     map[string]bool  // the reasons for which moves of the run wait without having been sent
 	toldEarly  bool             // a move that came too early has been explained
 	leader     string           // the capital that has won the last election
 }
@@ -101,6 +104,12 @@ func timelineOf(run *Run) *Timeline {
 	t.book.Know(run.known())
 	for _, p := range run.Report.Programs {
 		t.programs[p.Capital] = true
+	}
+	t.unsent = map[string]bool{}
+	for i := range run.Report.Timeline {
+		if it := &run.Report.Timeline[i]; it.Kind == sim.ItemWaiting && !it.Sent {
+			t.unsent[it.Text] = true
+		}
 	}
 	return t
 }
@@ -184,12 +193,12 @@ func (t *Timeline) steps(items []sim.Item) []Step {
 		if before < 0 {
 			before = len(it.Events)
 		}
-		steps := t.deadlines(it.Events[:before])
+		steps := t.deadlines(it.Events[:before], it.At)
 		s = t.moveStep(items, it)
 		s.Lines = append(s.Lines, t.events(it.Events[before:])...)
 		return append(append(steps, s), t.tooEarly(items)...)
 	case sim.ItemEvents:
-		return t.deadlines(it.Events)
+		return t.deadlines(it.Events, it.At)
 	case sim.ItemFault:
 		s.Look, s.Text = text.Plain, it.Text
 		if it.Fault != nil {
@@ -214,7 +223,7 @@ func (t *Timeline) steps(items []sim.Item) []Step {
 	case sim.ItemWaiting:
 		if t.reach(it.At); it.Move == nil || t.noMachines { // a step that is not shown must not count as naming the plan
 			s.Text = it.Text
-		} else if m := it.Move; it.Sent {
+		} else if m := it.Move; t.isInDoubt(it) {
 			s.Text = fmt.Sprintf("%s cannot know whether %s %s is recorded: %s", t.Name(m.Capital), t.its([]string{m.Capital}), t.noun(&m.Move, t.plan), it.Text)
 		} else {
 			s.Text = t.waits(&m.Move, it.Text)
@@ -249,12 +258,17 @@ func (t *Timeline) changesNoLeader(it *sim.Item) bool {
 	return isTransfer && slices.Equal(it.Fault.Capitals, []string{t.leader})
 }
 
+// isInDoubt reports whether to tell that a capital cannot know the result of a move. Of the moves that wait for
+// one reason, Raft's timers decide which were still sent. So they are told alike, unless that try got into the log.
+func (t *Timeline) isInDoubt(it *sim.Item) bool {
+	isRecorded := it.Move.Index > 0 && it.Move.Time == it.At
+	return it.Sent && (isRecorded || !t.unsent[it.Text])
+}
+
 // waits writes that a move is made, and why it cannot be recorded yet.
 func (t *Timeline) waits(m *terms.Move, why string) string {
-	p, noun := phraseFor(m, t.adopted[m.Plan]), MoveNoun(m)
+	p, noun := phraseFor(m, false), MoveNoun(m) // a node that is cut off may not know of an adoption
 	switch {
-	case m.Verb == terms.VerbConsent: // a node that is cut off may not know of an agreement to sign
-		p = phraseFor(m, false)
 	case m.Verb == terms.VerbSay:
 		p = phrase{one: "makes a statement", many: "make a statement"}
 	case m.Verb == terms.VerbDo || m.Verb == terms.VerbLift:
@@ -278,7 +292,9 @@ func (t *Timeline) refusedLate(m *sim.Played, origin string, why *terms.Result) 
 
 // tooEarly names the key answers_wait after the first move that came before what it answers.
 func (t *Timeline) tooEarly(items []sim.Item) []Step {
-	i := slices.IndexFunc(items, func(it sim.Item) bool { return it.Move.Early })
+	i := slices.IndexFunc(items, func(it sim.Item) bool {
+		return it.Move.Early && it.Move.Code != terms.RefusedVersion // that one came after the text, which it did not know
+	})
 	if i < 0 || t.toldEarly {
 		return nil
 	}

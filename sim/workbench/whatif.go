@@ -1,6 +1,7 @@
 package workbench
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/faultfile"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -26,11 +28,14 @@ type whatIf struct {
 	Step    int    `json:"step"` // the index that the gesture's step has in it
 	Film    Film   `json:"film"`
 	Horizon int64  `json:"horizon"`        // the latest time that a step can have
-	Note    string `json:"note,omitempty"` // what the run leaves out
+	Note    string `json:"note,omitempty"` // what the run leaves out, or what else the gesture has changed
 
 	Steps []handle `json:"steps,omitzero"` // one for each step of the script
 	Lanes []lane   `json:"lanes,omitzero"` // one for each capital
 }
+
+const timesAreFixed = "This change would have drawn other times for later steps, " +
+	"so the file now has their times in place of their ranges."
 
 // whatIf answers the question "play". With a gesture, it changes the file first.
 func (e *Engine) whatIf(ctx context.Context, q *question) (*whatIf, error) {
@@ -42,12 +47,22 @@ func (e *Engine) whatIf(ctx context.Context, q *question) (*whatIf, error) {
 		if err != nil {
 			return nil, errors.New(refusalOf(err))
 		}
+		kept, err := q.steps().KeepTimes(*cmp.Or(q.Seed, &q.s.Seed), g, changed)
+		if err != nil {
+			return nil, errors.New(refusalOf(err))
+		}
+		if kept != changed && q.allows(kept.Text) {
+			changed, answer.Note = kept, timesAreFixed
+		}
 		answer.Step = q.steps().PlaceOf(g)
 		q.Text = changed.Text
 		q.read(e.readings)
 	}
 	run, err := e.onNodes(ctx, q)
 	if err != nil {
+		return nil, err
+	}
+	if err := account.Prepare(ctx, run.Report, nil); err != nil {
 		return nil, err
 	}
 	answer.Text, answer.Film, answer.Horizon = q.Text, e.film(run), int64(q.s.Horizon)

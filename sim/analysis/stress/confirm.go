@@ -171,16 +171,5 @@ func (t *tester) onlyHorizon(f *Finding) (bool, error) {
 func (t *tester) playLonger(s *scenarios.Scenario) (*sim.Report, error) {
 	longer := *s
 	longer.Horizon *= 3
-	if t.model != nil {
-		modelled := longer
-		modelled.Script = t.forModel(longer.Script)
-		program, err := sim.CompileBrief(&modelled)
-		if err != nil {
-			return nil, err
-		}
-		if r, err := program.PlayFaults(t.Seed); err == nil {
-			return r, nil
-		}
-	}
-	return t.onRaft(&longer)
+	return t.replays.Play(t.ctx, &longer)
 }

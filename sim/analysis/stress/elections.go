@@ -7,6 +7,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/faultfile"
+	"github.com/parley-sim/parley/sim/internal/replay"
 )
 
 // Who leads matters only together with a fault: a leader is not heard by those to whom its link is
@@ -112,7 +113,7 @@ func (t *tester) winnerMatters(run trial, f faultfile.Fault, test func(*sim.Repo
 func (t *tester) otherLeaders(work *share) ([]*Finding, error) {
 	defer work.finish()
 	script := t.file.Scenario.Script
-	if !hasFaults(t.file.Scenario) {
+	if !replay.HasFaults(t.file.Scenario) {
 		return []*Finding{}, nil
 	}
 	draws := t.drawsIn(t.base, script)
@@ -126,7 +127,7 @@ func (t *tester) otherLeaders(work *share) ([]*Finding, error) {
 			return found, err
 		}
 		if len(t.changesIn(run.Report)) == 0 {
-			t.file, t.base, t.model, t.fixesWinners = run.file, run.Report, nil, true
+			t.file, t.base, t.replays, t.fixesWinners = run.file, run.Report, t.replays.OnlyRaft(), true
 		}
 	}
 	// An election can matter from the start, and after each fault of the file.

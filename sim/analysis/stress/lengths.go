@@ -8,6 +8,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/faultfile"
+	"github.com/parley-sim/parley/sim/internal/replay"
 )
 
 // sample is what a fault of some length changes.
@@ -25,7 +26,7 @@ func (s *search) tryLengths(f faultfile.Fault, starts int, work *share) error {
 		return err
 	}
 	// A policy can be silent because of the file's own faults. A short delay may then let it speak, unlike a long one.
-	shortCanMatter := hasFaults(s.file.Scenario) && (s.kind == Quorum || s.policy() != nil)
+	shortCanMatter := replay.HasFaults(s.file.Scenario) && (s.kind == Quorum || s.policy() != nil)
 	addsMove := len(longest.Waits) > len(s.base.Waits) // a shorter fault lets it through
 	if !shortCanMatter && !addsMove && sameRecord(longest.Record, s.base.Record) {
 		return nil

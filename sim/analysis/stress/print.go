@@ -216,7 +216,7 @@ func (r *Result) anyOf(equal []*Finding, kind Kind) string {
 }
 
 var (
-	votePhrases = map[terms.Outcome]string{NeverProposed: "is never proposed", terms.Open: "is still open at the end", terms.Adopted: "is adopted",
+	votePhrases = map[terms.Outcome]string{NeverProposed: "is never proposed", terms.Open: "is undecided at the end", terms.Adopted: "is adopted",
 		terms.Vetoed: "is vetoed", terms.Rejected: "is rejected", terms.Lapsed: "lapses", terms.Withdrawn: "is withdrawn"}
 	agreementPhrases = map[terms.Status]string{terms.Awaiting: "is not in force yet at the end", terms.InForce: "is in force at the end",
 		terms.Expired: "expires", terms.Collapsed: "collapses"}

@@ -4,7 +4,7 @@
 // A fault is a target, a start and a length. Until it starts, the run is the one without it, so only
 // the moments of that run matter as starts. Until it ends, the run is the one in which it never ends,
 // so the moments of that run are the first ends to try. Between two ends with different outcomes, or
-// with another order of events, the search bisects. It plays these runs without messages where [sim.Program.PlayFaults] can, which is
+// with another order of events, the search bisects. It plays these runs without messages where package replay can, which is
 // fifty times as fast. Real Raft plays the others, each fault for the whole run, and each finding
 // from its file, also with a fault that is a minute shorter.
 package stress
@@ -21,6 +21,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/faultfile"
+	"github.com/parley-sim/parley/sim/internal/replay"
 )
 
 // Player plays a scenario on real Raft. It is called from several goroutines.
@@ -52,15 +53,14 @@ var (
 // tester has what all searches in one scenario share.
 type tester struct {
 	Options
-	ctx   context.Context
-	file  *faultfile.File                             // what the faults are added to
-	base  *sim.Report                                 // its run on real Raft
-	model func([]scenarios.Step) (*sim.Report, error) // plays without messages; nil if that gets the base wrong
-	limit limits
+	ctx     context.Context
+	file    *faultfile.File // what the faults are added to
+	base    *sim.Report     // its run on real Raft
+	replays *replay.Player
+	limit   limits
 
-	fixed         *faultfile.File // the file before its answers wait, and before its winners are fixed
-	fixesWinners  bool            // see otherLeaders
-	ignoresDelays bool            // see slowsMildly
+	fixed        *faultfile.File // the file before its answers wait, and before its winners are fixed
+	fixesWinners bool            // see otherLeaders
 
 	longest    terms.Duration              // no longer fault is tried; 0: any
 	longerBase func() (*sim.Report, error) // see playLonger
@@ -136,20 +136,14 @@ func (t *tester) prepare(given *faultfile.File, r *Result) error {
 	}
 	t.limit = limitsOf(t.base)
 	t.longerBase = sync.OnceValues(func() (*sim.Report, error) { return t.playLonger(t.file.Scenario) })
-	return t.prepareModel()
+	return t.prepareReplays()
 }
 
-// prepareModel sets the model, unless that gets the base wrong.
-func (t *tester) prepareModel() error {
-	program, err := sim.CompileBrief(t.file.Scenario)
-	if err != nil {
-		return err
-	}
-	t.model, t.ignoresDelays = program.FaultPlayer(t.Seed), slowsMildly(t.file.Scenario)
-	if modelled := t.modelledScript(t.file.Scenario.Script); modelled != nil && len(t.changesIn(modelled)) > 0 {
-		t.model = nil
-	}
-	return nil
+// prepareReplays is called when the tester has its file and its base.
+func (t *tester) prepareReplays() (err error) {
+	o := replay.Options{Raft: replay.Raft(t.Play), Brief: true}
+	t.replays, err = replay.New(t.ctx, t.file.Scenario, t.base, o)
+	return err
 }
 
 // find adds the findings to the result, also if it returns an error.
@@ -172,10 +166,6 @@ func (t *tester) find(r *Result, work *share) error {
 		return err
 	}
 	return t.judge(r, forJudge)
-}
-
-func hasFaults(s *scenarios.Scenario) bool {
-	return slices.ContainsFunc(s.Script, func(x scenarios.Step) bool { return x.Fault != nil })
 }
 
 // searchAll searches the faults of each target.
@@ -222,11 +212,7 @@ func inParallel(n int, do func(i int) error) error {
 
 // onRaft plays a scenario on real Raft.
 func (t *tester) onRaft(s *scenarios.Scenario) (*sim.Report, error) {
-	r, err := t.Play(t.ctx, s)
-	if err == nil && !r.ChecksHeld() {
-		return nil, errors.New("a check failed in a run: this is an error in Parley; please report it: see “Report a fault” in Parley's CONTRIBUTING.md")
-	}
-	return r, err
+	return replay.Raft(t.Play).Play(t.ctx, s)
 }
 
 // trial is a run of the file with added faults.
@@ -256,13 +242,7 @@ func (t *tester) modelled(f faultfile.Fault) *sim.Report {
 
 // modelledScript is like modelled, but plays a whole script.
 func (t *tester) modelledScript(script []scenarios.Step) *sim.Report {
-	if t.model == nil {
-		return nil
-	}
-	r, err := t.model(t.forModel(script))
-	if err != nil {
-		return nil
-	}
+	r, _ := t.replays.ModelFaults(t.ctx, script) // if the context has ended, the run on Raft says so
 	return r
 }
 

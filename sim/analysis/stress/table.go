@@ -11,6 +11,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/replay"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -95,13 +96,13 @@ func (r *Result) verdict(hasRows bool) string {
 	if longest := r.NotTried.LongerThan; longest != 0 {
 		fault += " of at most " + longest.Words()
 	}
-	none := "no " + only(hasFaults(r.scenario), "further ") + fault + " that was tried changes that"
+	none := "no " + only(replay.HasFaults(r.scenario), "further ") + fault + " that was tried changes that"
 	none = text.UpperFirst(only(r.LostAnswer != nil && len(r.WithoutWaiting) == 0, withWaiting+", ") + none)
 	switch {
 	case r.NotTried.Interrupted:
 		return "The search was interrupted, and had " + text.Count(len(r.Findings), "finding") + " so far."
 	case r.weakest() != nil:
-		return "One " + only(hasFaults(r.scenario), "more ") + fault + " can change that."
+		return "One " + only(replay.HasFaults(r.scenario), "more ") + fault + " can change that."
 	case hasRows:
 		return "That depends on who wins an election."
 	case len(r.Findings) > 0:
@@ -306,6 +307,8 @@ func (c Change) state() string {
 		return string(c.Agreement) + " for another cause"
 	case c.Vote == NeverProposed:
 		return "never proposed"
+	case c.Vote == terms.Open: // its deadline can have passed without a quorum
+		return "undecided"
 	case c.Vote != terms.Adopted || c.Was.Vote != terms.Adopted:
 		return string(c.Vote)
 	case c.Agreement == terms.Awaiting:

@@ -9,6 +9,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/faultfile"
+	"github.com/parley-sim/parley/sim/internal/replay"
 )
 
 // limits keep the search to a few minutes of processor time. They come from the size of the
@@ -203,7 +204,7 @@ func (s *search) starts() (likely, others []terms.Duration) {
 		return it.Capital == s.capital || hears || missesEnd
 	})
 	likely = s.withLastMinutes(likely, isRepair)
-	if s.canHinderOthers() || policy != nil && hasFaults(s.file.Scenario) {
+	if s.canHinderOthers() || policy != nil && replay.HasFaults(s.file.Scenario) {
 		others = slices.DeleteFunc(all, func(at terms.Duration) bool { return slices.Contains(likely, at) })
 	}
 	return s.possible(likely), s.possible(others)
@@ -238,7 +239,7 @@ func (s *search) withLastMinutes(moments []terms.Duration, chosen func(*scenario
 func (s *search) canHinderOthers() bool {
 	out := map[string]bool{s.capital: true}
 	for _, step := range s.file.Scenario.Script {
-		if step.Fault == nil || isRepair(step.Fault) || step.Fault.Kind == scenarios.FaultSlow && s.ignoresDelays {
+		if step.Fault == nil || isRepair(step.Fault) || step.Fault.Kind == scenarios.FaultSlow && s.replays.IgnoresDelays() {
 			continue
 		}
 		takesOutNodes := step.Fault.Kind == scenarios.FaultCrash || step.Fault.Kind == scenarios.FaultIsolate

@@ -30,7 +30,7 @@ func (r *Result) Warnings() (all []string) {
 	add(len(r.WithoutWaiting) > 0, r.waitingNote())
 	add(!r.scenario.AnswersWait && drawsDelays(r.scenario),
 		"A fault that delays a vote draws the policies' random delays anew, and not each such draw was tried. To keep them, add “answers_wait: true”.")
-	add(drawsTimes(r.scenario), fmt.Sprintf("Each range of times in the script kept the time that seed %d draws. An added step can change that draw.", r.Seed))
+	add(drawsTimes(r.scenario), fmt.Sprintf("Each range of times in the script kept the time that seed %d draws. A step that you write into the file can change that draw.", r.Seed))
 	if i := slices.IndexFunc(r.Findings, func(f *Finding) bool { return f.Kind == Draw }); i >= 0 {
 		add(true, "An election decides an outcome, and its winner was assumed. "+r.Sentence(r.Findings[i]))
 	}

@@ -83,7 +83,7 @@ func (t *tester) asWritten(r *Result, file *faultfile.File) (*tester, error) {
 		}
 	}
 	written := &tester{Options: t.Options, ctx: t.ctx, file: &faultfile.File{Scenario: &s}, base: r.written, limit: t.limit, longest: t.longest}
-	return written, written.prepareModel()
+	return written, written.prepareReplays()
 }
 
 // shortestBeside returns the target's shortest fault that real Raft confirms, with a change that no finding

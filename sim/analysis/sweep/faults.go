@@ -51,8 +51,7 @@ func (w *Sweep) faultInput(kind string) *input {
 		in.perRun = d.rate * float64(d.horizon)
 		number := func(x uint64) int { return len(d.draw(x)) }
 		in.text = func(x uint64) string { return strconv.Itoa(number(x)) }
-		// The random time of a step depends on its number in the script. Faults are added at the
-		// end, so that the other steps keep their numbers.
+		// The faults come last, also after moves of their time: stored results were played so.
 		in.faults, in.apply = d.draw, func(s *scenarios.Scenario, x uint64) {
 			for _, f := range d.draw(x) {
 				step := f.Step()

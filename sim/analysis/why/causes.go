@@ -7,6 +7,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/report"
 	prose "github.com/parley-sim/parley/sim/report/text"
 )
@@ -100,7 +101,11 @@ func (f *changeFinder) causesFromOtherPlans() []Cause {
 		if a := v.Agreement; a != nil && a.Status != terms.InForce && a.Until != 0 {
 			at = a.Until
 		}
-		text := f.words.Plan(id) + ": " + f.words.statusText(v) + ". " + f.words.Plan(f.view.ID) + " depends on this outcome."
+		status := f.words.statusText(v)
+		if account.IsOverdue(v, f.base.EndedAt) {
+			status = "UNKNOWN, for a technical reason"
+		}
+		text := f.words.Plan(id) + ": " + status + ". " + f.words.Plan(f.view.ID) + " depends on this outcome."
 		all = append(all, Cause{Political, report.Clean(text), []string{}, []string{}, at, nil})
 	}
 	return all

@@ -9,6 +9,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/replay"
 	"github.com/parley-sim/parley/sim/report"
 	prose "github.com/parley-sim/parley/sim/report/text"
 )
@@ -151,8 +152,12 @@ func (x *changeSearch) unansweredText() string {
 	x.tried.Plays++
 	asked := x.told.Present().Answers
 	awaited := account.Who(asked, func(a account.Answer) bool { return a.Counts == terms.Absent })
+	r, err := replay.Faultless(x.ctx, &longer.Scenario, x.base)
+	if err != nil { // the search was cancelled, and explain says so
+		return ""
+	}
 	var late []string
-	for _, e := range x.program.With(&longer.Scenario).Play(x.options.Seed).Record {
+	for _, e := range r.Record {
 		m := &e.Move
 		answers := m.Plan == x.view.ID && m.IsAnswer() && !e.Result.Refused
 		if answers && m.Time >= x.scenario.End() && slices.Contains(awaited, m.Capital) {

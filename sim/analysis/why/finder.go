@@ -63,7 +63,7 @@ func newFinder(s *scenarios.Scenario, base *sim.Report, o Options) *changeFinder
 		d, _ := scenarios.ReadDocument(s.File, []byte(text))
 		return d
 	})
-	f.onText, f.aliased = err != nil || dependsOnLines(s), f.aliasedParts(text)
+	f.onText, f.aliased = err != nil, f.aliasedParts(text)
 	if !f.goal.reached(view) { // otherwise a change that does nothing reaches the goal, too
 		f.idle = findIdle(s, view.ID)
 	}

@@ -71,9 +71,8 @@ func findIdle(s *scenarios.Scenario, plan string) idleParts {
 			step.Move.Plan, step.Move.Step = "", ""
 		}
 		used.add(reflect.ValueOf(step))
-		// With faults, the moves of a capital wait for each other. A random time is drawn by the
-		// place of its step in the script.
-		alone = alone && step.Fault == nil && !step.NoSettle && (step.At == nil || step.At.Min == step.At.Max)
+		// With faults, the moves of a capital wait for each other.
+		alone = alone && step.Fault == nil && !step.NoSettle
 	}
 	for _, p := range s.Plans {
 		d := p.Draft

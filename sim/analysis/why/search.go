@@ -10,6 +10,7 @@ import (
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/briefing"
 	"github.com/parley-sim/parley/sim/internal/feasible"
+	"github.com/parley-sim/parley/sim/internal/replay"
 )
 
 // Player plays a scenario on real Raft in virtual time. If the parameter "whole" is false, the
@@ -17,15 +18,20 @@ import (
 // goroutines at the same time.
 type Player func(ctx context.Context, s *scenarios.Scenario, whole bool) (*sim.Report, error)
 
+// raft returns the player as package replay needs it.
+func (p Player) raft(whole bool) replay.Raft {
+	return func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) { return p(ctx, s, whole) }
+}
+
 // changeSearch plays the scenario with changes. It looks for changes with which the plan reaches
 // another outcome, the goal: see [Goal].
 type changeSearch struct {
 	*changeFinder
 	ctx     context.Context
 	player  Player
-	program *sim.Program // the scenario without changes
-	budget  int          // how many runs on real Raft are still allowed
-	talks   int          // see talksAllowed
+	replays *replay.Player
+	budget  int // how many runs on real Raft are still allowed
+	talks   int // see talksAllowed
 
 	singles        []*trial           // the trials that playSingles plays
 	begun, planned int                // how many runs have begun, and how many single changes and pairs there can be
@@ -68,7 +74,7 @@ func newSearch(ctx context.Context, f *changeFinder, player Player) (*changeSear
 		}
 	}
 	var err error
-	x.program, err = sim.Compile(f.scenario)
+	x.replays, err = replay.New(ctx, f.scenario, f.base, replay.Options{})
 	return x, err
 }
 

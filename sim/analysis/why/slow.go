@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/replay"
 )
 
 // Only real Raft shows what a slow line does. If the line is too slow for Raft, such a run is also
@@ -57,8 +57,8 @@ func withoutSlowLines(s *scenarios.Scenario) *scenarios.Scenario {
 }
 
 // setAsideIfUnpromising keeps a trial from real Raft if it misses the goal without slow lines.
-func (x *changeSearch) setAsideIfUnpromising(t *trial, p *sim.Program, s *scenarios.Scenario) {
-	r, err := p.With(withoutSlowLines(s)).PlayFaults(x.options.Seed)
+func (x *changeSearch) setAsideIfUnpromising(t *trial, p *replay.Player, s *scenarios.Scenario) {
+	r, err := p.Model(x.ctx, withoutSlowLines(s))
 	if err == nil && !x.goal.reached(planOf(r, x.view.ID)) {
 		t.result = unpromising
 	}

@@ -9,6 +9,8 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/faultfile"
+	"github.com/parley-sim/parley/sim/internal/replay"
 )
 
 // trial is a set of changes that are played together, and the outcome.
@@ -18,6 +20,7 @@ type trial struct {
 	does    string         // for a probe of answers: what the capital does, such as "objecting to every text"
 	onText  bool           // the changes are made in the text of the file, and not in a [variant]
 
+	file     string // the text that was played, if the result is reached
 	result   result
 	unlinked bool             // it reached the goal, but its text breaks a link; so it counts as missed
 	view     *terms.PlanView  // how the plan ended, if the result is missed or reached
@@ -153,6 +156,12 @@ func (x *changeSearch) scenarioOf(t *trial) *variant {
 		t.result = void // for example, the changed rule can never be met
 		return nil
 	}
+	file, err := x.keepingTimes(&faultfile.File{Text: text, Scenario: s}, t.changes)
+	if err != nil {
+		t.result = unwritten
+		return nil
+	}
+	s, t.file = file.Scenario, file.Text
 	s.Seed, s.Expect = x.options.Seed, nil
 	return &variant{Scenario: *s, newCharter: true}
 }
@@ -165,10 +174,10 @@ func (x *changeSearch) playWithoutMachines(t *trial) {
 	if v == nil {
 		return
 	}
-	p := x.program
+	p := x.replays
 	if v.newCharter {
 		var err error
-		if p, err = sim.Compile(&v.Scenario); err != nil {
+		if p, err = p.Under(&v.Scenario); err != nil {
 			t.result = void
 			return
 		}
@@ -176,21 +185,20 @@ func (x *changeSearch) playWithoutMachines(t *trial) {
 	if len(x.idle.plans) > 0 && !t.onText {
 		short := newVariant(&v.Scenario)
 		short.dropPlans(x.idle.plans)
-		if x.playProgram(t, p.With(&short.Scenario)); !t.succeeds() {
+		if x.playModel(t, p, short); !t.succeeds() {
 			return
 		}
 	}
-	p = p.With(&v.Scenario)
-	x.playProgram(t, p)
-	x.checkDelays(t, p)
+	x.playModel(t, p, v)
+	x.checkDelays(t, p, v)
 	if t.result == leftOut && choosesRaftRuns(x.scenario, x.options) {
 		x.setAsideIfUnpromising(t, p, &v.Scenario)
 	}
 }
 
-// playProgram plays a changed scenario without machines, if this can show the outcome.
-func (x *changeSearch) playProgram(t *trial, p *sim.Program) {
-	if r, err := p.PlayFaults(x.options.Seed); err == nil {
+// playModel plays a changed scenario without machines, if this can show the outcome.
+func (x *changeSearch) playModel(t *trial, p *replay.Player, v *variant) {
+	if r, err := p.Model(x.ctx, &v.Scenario); err == nil {
 		t.plays++
 		x.setOutcome(t, r)
 	}
@@ -204,7 +212,7 @@ func (x *changeSearch) playOnRaft(t *trial) {
 	if v == nil {
 		return
 	}
-	r, err := x.player(x.ctx, &v.Scenario, t.hasOnly(KindTime)) // for a new time, setOutcome needs the timeline
+	r, err := x.player.raft(t.hasOnly(KindTime)).Play(x.ctx, &v.Scenario) // for a new time, setOutcome needs the timeline
 	if t.plays, t.raftRuns, t.result = t.plays+1, 1, failed; err == nil {
 		x.setOutcome(t, r)
 	}
@@ -219,19 +227,23 @@ func (x *changeSearch) setOutcome(t *trial, r *sim.Report) {
 	} else if t.unlinked = x.goal.reached(t.view) && x.breaksLink(t); x.goal.reached(t.view) && !t.unlinked {
 		t.plans, t.result = r.Plans, reached
 	}
+	if !t.succeeds() {
+		t.file = "" // there can be thousands
+	}
 }
 
 // checkDelays plays a trial that reaches the goal again, with the random delays of the run without
 // changes. If the trial then misses the goal, it reached it by chance, and the new outcome counts.
-func (x *changeSearch) checkDelays(t *trial, p *sim.Program) {
+func (x *changeSearch) checkDelays(t *trial, p *replay.Player, v *variant) {
 	isRandom := func(p scenarios.Party) bool {
 		return p.Policy != nil && p.Policy.RepliesIn.Max > p.Policy.RepliesIn.Min
 	}
 	if !t.succeeds() || !slices.ContainsFunc(x.scenario.Parties, isRandom) {
 		return
 	}
-	t.plays, p.OldStages = t.plays+1, x.stages
-	if r, err := p.PlayFaults(x.options.Seed); err == nil && !x.goal.reached(planOf(r, x.view.ID)) {
+	t.plays++
+	r, err := p.KeepingDelays(x.stages).Model(x.ctx, &v.Scenario)
+	if err == nil && !x.goal.reached(planOf(r, x.view.ID)) {
 		t.view, t.plans, t.result = planOf(r, x.view.ID), nil, missed
 	}
 }
@@ -257,8 +269,8 @@ func (x *changeSearch) prove(flips []*trial) bool {
 	}
 	x.forEach(proofs, func(t *trial) {
 		if v := x.scenarioOf(t); v != nil {
-			if p, err := sim.Compile(&v.Scenario); err == nil {
-				x.playProgram(t, p)
+			if p, err := x.replays.Under(&v.Scenario); err == nil {
+				x.playModel(t, p, v)
 			}
 		}
 	})
@@ -266,6 +278,7 @@ func (x *changeSearch) prove(flips []*trial) bool {
 		if x.tried.Plays += t.plays; !t.succeeds() || !sameEnding(t.view, flips[i].view) {
 			return false
 		}
+		flips[i].file = t.file
 	}
 	return true
 }

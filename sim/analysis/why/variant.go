@@ -6,6 +6,8 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/faultfile"
+	"github.com/parley-sim/parley/sim/internal/replay"
 )
 
 // variant is a parsed scenario with changes. To make one is much faster than to edit the text and
@@ -19,7 +21,7 @@ type variant struct {
 // newVariant returns a variant without changes.
 func newVariant(s *scenarios.Scenario) *variant {
 	v := &variant{Scenario: *s}
-	v.Script = slices.Clone(s.Script)
+	v.Script = replay.Keyed(s.Script)
 	return v
 }
 
@@ -98,6 +100,16 @@ func (v *variant) apply(edits []sharedEdit) {
 	v.Script = append(script, added[len(v.Script)]...)
 }
 
+// keepingTimes returns the file with some changes, in which all other steps keep their random times.
+func (f *changeFinder) keepingTimes(edited *faultfile.File, changes []*Change) (*faultfile.File, error) {
+	if !slices.ContainsFunc(f.scenario.Script, func(x scenarios.Step) bool { return x.IsDrawn() }) {
+		return edited, nil
+	}
+	v := newVariant(f.scenario)
+	v.apply(shareEdits(changes))
+	return edited.Keeping(f.options.Seed, v.Script)
+}
+
 // canApply reports whether the edits of some changes have the same effect on a variant as on the
 // text of the file.
 func (f *changeFinder) canApply(changes []*Change) bool {
@@ -110,12 +122,6 @@ func (f *changeFinder) canApply(changes []*Change) bool {
 		}
 	}
 	return true
-}
-
-// dependsOnLines reports whether the lines of the file matter: the random delay after a condition
-// is drawn by the number of its line, which an edit can change.
-func dependsOnLines(s *scenarios.Scenario) bool {
-	return slices.ContainsFunc(s.Script, func(x scenarios.Step) bool { return x.After.Max > x.After.Min })
 }
 
 // aliasedParts returns the keys at the top of a file, such as "plans", below which a YAML alias

@@ -75,6 +75,10 @@ func PlayUnchanged(ctx context.Context, s *scenarios.Scenario, seed int64, playe
 // outcome. The parameter "base" is the report of the run without changes: see [PlayUnchanged].
 // If [scenarios.Parse] has read the scenario, Explain returns an error only if ctx ends.
 func Explain(ctx context.Context, s *scenarios.Scenario, base *sim.Report, player Player, o Options) (*Answer, error) {
+	// If a replay fails, the account singles out no fault.
+	if err := account.Prepare(ctx, base, player.raft(true)); err != nil && ctx.Err() != nil {
+		return nil, ctx.Err()
+	}
 	a, err := explain(ctx, newFinder(s, base, o), player)
 	if errors.Is(err, errNotProved) {
 		f := newFinder(s, base, o)
@@ -182,7 +186,7 @@ func (x *changeSearch) listFlips(found []*trial, limit int, technical bool) ([]F
 
 // addPlaces adds to a flip the text of the changed file, and the places of its edits.
 func (x *changeSearch) addPlaces(f *Flip) {
-	text, edits, _ := x.editedFile(f.trial.changes) // this text was played, so there is no error
+	_, edits, _ := x.editedFile(f.trial.changes) // this text was played, so there is no error
 	for i, c := range f.trial.changes {
 		var places []Where
 		for _, e := range edits {
@@ -192,7 +196,7 @@ func (x *changeSearch) addPlaces(f *Flip) {
 		}
 		f.Changes[i].Where, f.Changes[i].Also = places[0], places[1:]
 	}
-	f.File, f.trial = text, nil
+	f.File, f.trial = f.trial.file, nil
 }
 
 // crossesNobody reports whether some capitals have limits, such as red lines, and the flip crosses

@@ -144,6 +144,16 @@ const (
 	MaybeFault Cause = "maybe-fault" // a fault hindered a move that could have changed the outcome, and no run can show whether it would
 )
 
+// Share says how several faults have decided a fate. It is "" for one.
+type Share string
+
+// The shares.
+const (
+	AllNeeded  Share = "all-needed"  // without any one of them, the plan has another fate
+	EachEnough Share = "each-enough" // each gives this fate as the only fault of the run
+	NoneNeeded Share = "none-needed" // neither: only without all of them does the plan have another fate
+)
+
 // Plan is the account of a plan at one moment.
 type Plan struct {
 	View    *terms.PlanView // its outcome and its agreement, as the rules have them
@@ -151,18 +161,19 @@ type Plan struct {
 	Stages  []Stage         // those that the present text has reached
 	Closed  bool            // no more answers will come: the plan is decided, or the run is over
 	Stalled bool            // the plan could still change, but the run ended without a quorum, so nothing more was recorded
+	Overdue bool            // the deadline of its vote has passed, and there was no quorum to record that
 
 	Amendment *terms.Event // that made the present text; nil if a proposal did
 
 	Cause      Cause
 	Hindrances []Hindrance     // what faults did to the plan, whether or not that decided
-	Deciding   []Hindrance     // those of them that have decided its fate, or may have
+	Deciding   []Hindrance     // the moves through which they have decided its fate, or may have
 	Faultless  *terms.PlanView // the plan at the end of the same run without faults; nil if that is not known
 	Change     Change          // set if a fault has decided
 
 	// These are set if a fault has decided, and replays can single it out.
-	Culprits         []*Failure      // without the step of any of them, the plan has another fate
-	Together         bool            // only without all of them
+	Culprits         []*Failure      // without their steps, the plan has another fate
+	Share            Share           // of each of these steps
 	WithoutCulprits  *terms.PlanView // that other fate; nil if several steps matter alone
 	ChangeByCulprits Change          // how it differs
 }

@@ -14,6 +14,7 @@ import (
 func (b *Book) Plan(v *terms.PlanView) *Plan {
 	p := &Plan{View: v, Closed: b.ended || v.Outcome != terms.Open}
 	p.Stalled = b.isStalled() && canChange(v)
+	p.Overdue = b.isOverdue(v)
 	vote := b.votes[v.ID]
 	switch {
 	case v.Version == 0:
@@ -276,7 +277,7 @@ func (b *Book) laterParties(p *Plan) map[string]bool {
 // Awaited returns those whose silence will count as consent when the time of an open vote ends.
 func (b *Book) Awaited(p *Plan) []string {
 	stage := b.stageNamed(p.View.Procedure, p.View.Stage)
-	willClose := p.View.Outcome == terms.Open && p.View.Closes != 0 && !p.Stalled
+	willClose := p.View.Outcome == terms.Open && p.View.Closes != 0 && !p.Stalled && !p.Overdue
 	if !willClose || stage == nil || stage.Silence != terms.SilenceConsent {
 		return nil
 	}

@@ -41,7 +41,7 @@ script:
 					b.Fatal(err)
 				}
 				var told []*account.Plan
-				plain += timed(func() { account.WithoutReplays(r) })
+				plain += timed(func() { account.WithoutReplays(new(*r)) }) // a copy shares no replays
 				replayed += timed(func() { told = account.Of(r) })
 				if got := len(told[0].Culprits); got != c.culprits {
 					b.Fatalf("%d faults decided, want %d", got, c.culprits)

@@ -2,6 +2,7 @@ package account
 
 import (
 	"slices"
+	"sync"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
@@ -24,6 +25,7 @@ func (r *Run) Failures() []*Failure { return r.failures() }
 // Unnamed returns the same run for a reader who is told nothing about nodes. It knows no [Failure].
 func (r *Run) Unnamed() *Run {
 	unnamed := *r
+	unnamed.deciding = new(sync.Map)
 	unnamed.failures = func() []*Failure { return nil }
 	return &unnamed
 }

@@ -165,6 +165,17 @@ func (b *Book) isStalled() bool {
 	return b.ended && r != nil && r.report != nil && r.report.NoQuorum
 }
 
+// IsOverdue reports whether a record still has a vote as open, although its deadline was at an instant or earlier.
+func IsOverdue(v *terms.PlanView, at terms.Instant) bool {
+	return v.Outcome == terms.Open && v.Closes != 0 && v.Closes <= at
+}
+
+// isOverdue is [IsOverdue] for the present of a run. Until that has ended, a move at the deadline is in time.
+func (b *Book) isOverdue(v *terms.PlanView) bool {
+	r := b.machines.run
+	return r != nil && r.report != nil && IsOverdue(v, b.now) && (v.Closes < b.now || b.isStalled())
+}
+
 // lostAnswer returns the answer of a capital that missed the end of a vote on a version, or nil. An answer
 // to an earlier version counts only if there is no other. Of different answers, any could have decided, so it names none.
 func (m *machines) lostAnswer(capital, plan string, version int, end terms.Instant) (lost *Hindrance) {

@@ -1,8 +1,8 @@
 package account
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"math/bits"
 	"runtime"
 	"slices"
@@ -12,6 +12,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/replay"
 )
 
 const mostFaults = 8 // of more, none is singled out: there are too many groups
@@ -19,10 +20,13 @@ const mostFaults = 8 // of more, none is singled out: there are too many groups
 // faultSet has a bit for each step of [Run.faultSteps].
 type faultSet uint
 
-// replays are the runs without some faults that have been played for one report.
+// replays is what has been played for one report, and what that has shown.
 type replays struct {
 	sync.Mutex
-	without map[faultSet]*sim.Report // nil if that run is not possible
+	faultless *sim.Report
+	player    *replay.Player
+	without   map[faultSet]*sim.Report
+	culprits  map[string]culprits // by plan
 }
 
 // replaysByReport lets all outputs of a run share its replays. An entry goes with its report.
@@ -30,11 +34,47 @@ var replaysByReport sync.Map
 
 func replaysOf(r *sim.Report) *replays {
 	key := weak.Make(r)
-	all, known := replaysByReport.LoadOrStore(key, &replays{without: map[faultSet]*sim.Report{}})
+	none := &replays{without: map[faultSet]*sim.Report{}, culprits: map[string]culprits{}}
+	all, known := replaysByReport.LoadOrStore(key, none)
 	if !known {
 		runtime.AddCleanup(r, func(key weak.Pointer[sim.Report]) { replaysByReport.Delete(key) }, key)
 	}
 	return all.(*replays)
+}
+
+// Prepare plays all replays that the accounts of a run need; raft can be nil. Otherwise the first account
+// plays them, and nothing can stop it. If a replay fails, the account singles out no fault.
+func Prepare(ctx context.Context, report *sim.Report, raft replay.Raft) error {
+	r := RunOf(report.Scenario, report)
+	faultless, err := r.playFaultless(ctx)
+	for i := range report.Plans {
+		final := &report.Plans[i]
+		if ideal := planIn(faultless, final.ID); ideal != nil && Compare(final, ideal) != Unchanged {
+			_, failed := r.culpritsOf(ctx, raft, final)
+			err = cmp.Or(err, failed)
+		}
+	}
+	return err
+}
+
+// Faultless returns the same run without its faults. It is nil if the run had none, or if only
+// another run with programs could show it.
+func (r *Run) Faultless() *sim.Report {
+	faultless, _ := r.playFaultless(context.Background()) // see Prepare
+	return faultless
+}
+
+func (r *Run) playFaultless(ctx context.Context) (_ *sim.Report, err error) {
+	if !r.faulted || r.report.On == "" || !replay.HasFaults(r.scenario) || len(sim.Programs(r.scenario)) > 0 {
+		return nil, nil
+	}
+	known := r.replays()
+	known.Lock()
+	defer known.Unlock()
+	if known.faultless == nil { // with the expectations of the report, since all its readers share this
+		known.faultless, err = replay.Faultless(ctx, cmp.Or(r.report.Scenario, r.scenario), r.report)
+	}
+	return known.faultless, err
 }
 
 // faultSteps returns the places of the steps whose faults were played.
@@ -49,97 +89,122 @@ func (r *Run) faultSteps() (all []scenarios.Position) {
 
 // culprits is what replays show about the faults that have changed the fate of a plan.
 type culprits struct {
-	failures []*Failure    // none if they cannot be singled out
-	together bool          // none matters alone
-	without  []*sim.Report // the runs that show it
+	steps   []scenarios.Position // none if they cannot be singled out
+	share   Share
+	without []*sim.Report // the runs that show it
 }
 
-// culpritsOf plays the run without each fault and, if none matters alone, without ever larger groups.
-// The run without any fault must be known to change the fate.
-func (r *Run) culpritsOf(final *terms.PlanView) (c culprits) {
+// culpritsOf singles out the faults of a run, which must be known to have changed the fate of a plan.
+// With an error, it singles out none.
+func (r *Run) culpritsOf(ctx context.Context, raft replay.Raft, final *terms.PlanView) (culprits, error) {
 	steps := r.faultSteps()
 	unknown := culprits{without: []*sim.Report{r.Faultless()}}
 	canReplay := !r.noReplays && r.report.On != string(sim.Cluster) && !slices.Contains(steps, scenarios.Position{})
-	if len(steps) > mostFaults || len(steps) > 1 && !canReplay {
-		return unknown
+	if len(steps) == 0 || len(steps) > mostFaults || len(steps) > 1 && !canReplay {
+		return unknown, nil
 	}
-	all, named := faultSet(1)<<len(steps)-1, faultSet(0)
-	for size := 1; named == 0 && size <= len(steps); size++ {
-		for set := faultSet(1); set <= all && (size == 1 || named == 0); set++ {
+	known := r.replays()
+	known.Lock()
+	defer known.Unlock()
+	if c, has := known.culprits[final.ID]; has {
+		return c, nil
+	}
+	s := &search{replays: known, run: r, raft: raft, steps: steps, final: final}
+	c, err := s.find(ctx)
+	if err != nil || c.steps == nil {
+		c = unknown
+	}
+	if ctx.Err() == nil {
+		known.culprits[final.ID] = c
+	}
+	return c, err
+}
+
+// search looks for the culprits of one plan. Its replays are locked.
+type search struct {
+	*replays
+	run   *Run
+	raft  replay.Raft
+	steps []scenarios.Position
+	final *terms.PlanView
+}
+
+func (s *search) all() faultSet { return 1<<len(s.steps) - 1 }
+
+func (s *search) stepsOf(set faultSet) (steps []scenarios.Position) {
+	for i, pos := range s.steps {
+		if set&(1<<i) != 0 {
+			steps = append(steps, pos)
+		}
+	}
+	return steps
+}
+
+// find plays the run without each fault and, if none matters alone, without ever larger groups.
+func (s *search) find(ctx context.Context) (c culprits, err error) {
+	for size := 1; c.steps == nil && size <= len(s.steps); size++ {
+		for set := faultSet(1); set <= s.all(); set++ {
 			if bits.OnesCount(uint(set)) != size {
 				continue
 			}
-			replay := r.Faultless()
-			if set != all {
-				replay = r.without(steps, set)
+			matters, err := s.matters(ctx, set)
+			if err != nil {
+				return c, err
 			}
-			other := planIn(replay, final.ID)
-			if other == nil {
-				return unknown
+			if !matters {
+				continue
 			}
-			if Compare(final, other) != Unchanged {
-				named, c.together, c.without = named|set, size > 1, append(c.without, replay)
+			c.steps, c.without = append(c.steps, s.stepsOf(set)...), append(c.without, s.without[set])
+			if size > 1 {
+				c.share, err = s.shareOf(ctx, set)
+				return c, err
 			}
 		}
 	}
-	if named == 0 {
-		return unknown
+	if len(c.steps) > 1 {
+		c.share = AllNeeded
 	}
-	c.failures = slices.DeleteFunc(slices.Clone(r.Failures()), func(f *Failure) bool { return !named.has(steps, f.Pos) })
-	return c
+	return c, nil
 }
 
-func (s faultSet) has(steps []scenarios.Position, pos scenarios.Position) bool {
-	i := slices.Index(steps, pos)
-	return i >= 0 && s&(1<<i) != 0
+// shareOf plays each fault of a group, of which none is needed, as the only one.
+func (s *search) shareOf(ctx context.Context, group faultSet) (Share, error) {
+	for one := faultSet(1); one <= group; one <<= 1 {
+		if group&one == 0 {
+			continue
+		}
+		if needsOthers, err := s.matters(ctx, s.all()&^one); needsOthers || err != nil {
+			return NoneNeeded, err
+		}
+	}
+	return EachEnough, nil
 }
 
-// without returns the run without some of its faults, or nil. It uses Raft only if the outcome depends on it.
-func (r *Run) without(steps []scenarios.Position, set faultSet) *sim.Report {
-	known := replaysOf(r.report)
-	known.Lock()
-	defer known.Unlock()
-	if replay, played := known.without[set]; played {
-		return replay
-	}
-	variant := *r.scenario
-	variant.Expect, variant.Script = nil, slices.Clone(variant.Script)
-	for i := range variant.Script {
-		if step := &variant.Script[i]; step.Fault != nil && set.has(steps, step.Pos) {
-			step.For, step.NoSettle = new(terms.Duration), false // it keeps its place, from which random times are drawn
+// matters reports whether the plan has another fate without some faults.
+func (s *search) matters(ctx context.Context, set faultSet) (_ bool, err error) {
+	if s.without[set] == nil {
+		if s.without[set], err = s.playWithout(ctx, set); err != nil {
+			return false, err
 		}
 	}
-	program, err := sim.Compile(&variant)
-	if err != nil {
-		return nil
-	}
-	replay, err := program.PlayFaults(r.report.Seed)
-	if errors.Is(err, sim.ErrNeedsRaft) {
-		replay, err = sim.Play(context.Background(), &variant, sim.Options{Seed: &r.report.Seed})
-	}
-	if err != nil {
-		replay = nil
-	}
-	known.without[set] = replay
-	return replay
+	other := planIn(s.without[set], s.final.ID)
+	return other != nil && Compare(s.final, other) != Unchanged, nil
 }
 
-// fateWithout applies the record of a run again, without some moves, and returns what becomes of a plan.
-func fateWithout(r *sim.Report, plan string, leaveOut func(*terms.Move) bool) *terms.PlanView {
-	state := terms.New(terms.Options{NoHashes: true, NoReasonTexts: true})
-	apply := func(m terms.Move) {
-		if m.Capital != "" {
-			m.Number = state.LastNumber(m.Capital) + 1
-		}
-		state.Apply(&m)
+func (s *search) playWithout(ctx context.Context, set faultSet) (_ *sim.Report, err error) {
+	if set == s.all() {
+		return s.faultless, nil
 	}
-	for i := range r.Record {
-		if m := &r.Record[i].Move; !leaveOut(m) {
-			apply(*m)
+	if s.player == nil {
+		s.player, err = replay.New(ctx, s.run.scenario, s.run.report, replay.Options{Raft: s.raft})
+		if err != nil {
+			return nil, err
 		}
 	}
-	charter := &r.Scenario.Charter
-	apply(terms.Move{Conference: charter.Conference, Capital: charter.Capitals[0].ID, Verb: terms.VerbClock, Time: r.Scenario.End()})
-	v, _ := state.Plan(plan)
-	return &v
+	variant, leftOut := *s.run.scenario, s.stepsOf(set)
+	variant.Expect = nil
+	variant.Script = replay.Without(variant.Script, func(x scenarios.Step) bool {
+		return x.Fault != nil && slices.Contains(leftOut, x.Pos)
+	})
+	return s.player.Play(ctx, &variant)
 }

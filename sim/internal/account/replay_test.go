@@ -1,11 +1,15 @@
 package account_test
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
 	"testing"
 
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
 )
 
@@ -14,15 +18,15 @@ const bothMust = "{members: [north, south], rule: unanimous, window: 3d}"
 func TestTheCauseIsWhatAReplayShows(t *testing.T) {
 	const consents = "at: 5h, consent: truce, by: [north, south]"
 	for want, script := range map[string][]string{
-		"[isolate:south@1h-] false south consent": {"at: 1h, isolate: south", consents,
+		"[isolate:south@1h-]  south consent": {"at: 1h, isolate: south", consents,
 			"at: 6h, pledge: troops, by: south", "at: 1d, crash: south, for: 1h"},
-		"[isolate:south@1h- crash:south@2h-] true south consent": {"at: 1h, isolate: south", "at: 2h, crash: south", consents},
-		// North's consent is lost, too, but only since Lake is down as well.
-		"[crash:south@2h-] false south consent": {"at: 1h, crash: lake, for: 4d", "at: 2h, crash: south", consents},
+		"[isolate:south@1h- crash:south@2h-] each-enough south consent": {"at: 1h, isolate: south", "at: 2h, crash: south", consents},
+		// With Lake down, South's crash also costs North the quorum.
+		"[crash:south@2h-]  north consent south consent": {"at: 1h, crash: lake, for: 4d", "at: 2h, crash: south", consents},
 	} {
 		r := play(t, "{}", bothMust, "", script...)
 		p := account.Of(r)[0]
-		got := fmt.Sprint(describer{r.Scenario}.failures(p.Culprits), " ", p.Together)
+		got := fmt.Sprint(describer{r.Scenario}.failures(p.Culprits), " ", p.Share)
 		for _, h := range p.Deciding {
 			got += fmt.Sprint(" ", h.Move.Capital, " ", h.Move.Verb)
 		}
@@ -94,16 +98,21 @@ func TestAFaultIsNamedOnlyIfItsRemovalChangesTheFate(t *testing.T) {
 			return account.Compare(p.View, &play(t, "{}", stage, "", rest...).Plans[0]) != account.Unchanged
 		}
 		var named []int
+		isGroup := p.Share == account.EachEnough || p.Share == account.NoneNeeded
 		for i := range faults {
 			isNamed := slices.ContainsFunc(p.Culprits, func(f *account.Failure) bool { return f.Pos == r.Scenario.Script[i+1].Pos })
 			if isNamed {
 				named = append(named, i)
 			}
-			if matters(i) != (isNamed && !p.Together) {
-				t.Errorf("seed %d: fault %d of %q: named %v, together %v", seed, i, script, isNamed, p.Together)
+			if matters(i) != (isNamed && !isGroup) {
+				t.Errorf("seed %d: fault %d of %q: named %v, share %q", seed, i, script, isNamed, p.Share)
+			}
+			others := slices.Delete([]int{0, 1, 2}[:faults], i, i+1)
+			if isNamed && p.Share == account.EachEnough && matters(others...) {
+				t.Errorf("seed %d: fault %d of %q is not enough", seed, i, script)
 			}
 		}
-		if named == nil || p.Together && !matters(named...) {
+		if named == nil || isGroup && !matters(named...) {
 			t.Errorf("seed %d: the faults %v of %q do not matter together", seed, named, script)
 		}
 	}
@@ -119,8 +128,32 @@ func TestUpToEightFaultsAreSingledOut(t *testing.T) {
 			script = append(script, fmt.Sprintf("at: %dh, isolate: south, for: 5d", 3+i))
 		}
 		p := account.Of(play(t, "{}", bothMust, "", script...))[0]
-		if p.Cause != account.Fault || len(p.Culprits) != want || p.Together != (want > 0) {
-			t.Errorf("%d faults: the cause is %s, with %d faults and together %t; want %d", n, p.Cause, len(p.Culprits), p.Together, want)
+		if p.Cause != account.Fault || len(p.Culprits) != want || (p.Share == account.EachEnough) != (want > 0) {
+			t.Errorf("%d faults: the cause is %s, with %d faults and the share %q; want %d", n, p.Cause, len(p.Culprits), p.Share, want)
 		}
+	}
+}
+
+func TestReplaysEndWithTheirContextAndReturnTheirErrors(t *testing.T) {
+	r := play(t, "{}", bothMust, "", "at: 1h, drop: [lake, north], rate: 10%, for: 1h", "at: 3h, isolate: south",
+		"at: 5h, consent: truce, by: [north, south]")
+	ctx, cancel := context.WithCancel(t.Context())
+	interrupted := func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
+		cancel()
+		return sim.Play(ctx, s, sim.Options{})
+	}
+	if err := account.Prepare(ctx, r, interrupted); !errors.Is(err, context.Canceled) {
+		t.Errorf("got %v, want the error of the context", err)
+	}
+	if p := account.Of(r)[0]; len(p.Culprits) != 1 {
+		t.Errorf("a later account names %d faults, want 1", len(p.Culprits))
+	}
+	r, broken := new(*r), errors.New("the worker has died")
+	fails := func(context.Context, *scenarios.Scenario) (*sim.Report, error) { return nil, broken }
+	if err := account.Prepare(t.Context(), r, fails); !errors.Is(err, broken) {
+		t.Errorf("got %v, want the error of the replay", err)
+	}
+	if p := account.Of(r)[0]; p.Cause != account.Fault || p.Culprits != nil {
+		t.Errorf("after a failed replay, the cause is %s with %d faults", p.Cause, len(p.Culprits))
 	}
 }

@@ -51,9 +51,9 @@ type Run struct {
 	changes    func() []terms.Instant
 
 	faulted   bool // faults were played, or that is kept secret
-	faultless func() *sim.Report
+	replays   func() *replays
 	noReplays bool
-	needed    *sync.Map // the answers of [Run.needs]: a page asks at every moment
+	deciding  *sync.Map // the answers of [Book.deciding], by plan: a page asks at every moment
 }
 
 type moveID struct {
@@ -68,23 +68,24 @@ type span struct{ from, until terms.Instant }
 type heldMove struct {
 	terms.Move
 	span
-	refused bool
+	refused  bool
+	onlyCued bool // it only waited for what it answers: no fault has touched it
 }
 
 // RunOf reads what the machines of a run did to the moves of its capitals.
 func RunOf(s *scenarios.Scenario, r *sim.Report) *Run {
 	run := &Run{scenario: s, report: r, makers: map[moveID]Maker{}, heldBy: map[string][]heldMove{}, downs: map[string][]span{}}
 	run.faulted = r.On == "" // the version for a party does not say where it ran
-	run.needed = new(sync.Map)
-	run.faultless = sync.OnceValue(run.playWithoutFaults)
+	run.deciding = new(sync.Map)
+	run.replays = sync.OnceValue(func() *replays { return replaysOf(r) })
 	run.failures = sync.OnceValue(run.readFailures)
 	run.changes = sync.OnceValue(run.readChanges)
-	versions := map[sim.Wait]int{} // a wait lacks the version that its move answers
+	waiting := map[sim.Wait]*sim.Played{} // a wait lacks the version that its move answers
 	for i := range r.Timeline {
 		switch it := &r.Timeline[i]; {
 		case it.Kind == sim.ItemWaiting && it.Move != nil:
 			m := it.Move
-			versions[sim.Wait{Capital: m.Capital, Verb: m.Verb, Plan: m.Plan, Since: m.First}] = m.Version
+			waiting[sim.Wait{Capital: m.Capital, Verb: m.Verb, Plan: m.Plan, Since: m.First}] = m
 		case it.Kind == sim.ItemMove && it.Move != nil:
 			run.takeMove(it)
 		case it.Kind == sim.ItemDropped && it.Move != nil:
@@ -96,8 +97,11 @@ func RunOf(s *scenarios.Scenario, r *sim.Report) *Run {
 	for _, x := range r.Waits {
 		if !x.Ended {
 			m := terms.Move{Capital: x.Capital, Verb: x.Verb, Plan: x.Plan, Term: x.Term, Step: x.Step, Incident: x.Incident}
-			m.Version = versions[sim.Wait{Capital: x.Capital, Verb: x.Verb, Plan: x.Plan, Since: x.Since}]
-			run.hold(heldMove{Move: m, span: span{from: x.Since}})
+			held := heldMove{Move: m, span: span{from: x.Since}}
+			if played := waiting[sim.Wait{Capital: x.Capital, Verb: x.Verb, Plan: x.Plan, Since: x.Since}]; played != nil {
+				held.Version, held.onlyCued = played.Version, played.Unreleased
+			}
+			run.hold(held)
 		}
 	}
 	return run
@@ -113,7 +117,7 @@ func (r *Run) takeMove(it *sim.Item) {
 		r.makers[moveID{m.Capital, m.Number}] = maker
 	}
 	if m.First != 0 && m.First < it.At {
-		r.hold(heldMove{m.Move, span{m.First, it.At}, m.Code != ""})
+		r.hold(heldMove{m.Move, span{m.First, it.At}, m.Code != "", m.Released == it.At})
 	}
 }
 
@@ -133,23 +137,6 @@ func (r *Run) takeFault(it *sim.Item) {
 			downs[len(downs)-1].until = it.At
 		}
 	}
-}
-
-// Faultless returns the same run without its faults. It is nil if the run had none, or if only
-// another run with programs could show it.
-func (r *Run) Faultless() *sim.Report { return r.faultless() }
-
-func (r *Run) playWithoutFaults() *sim.Report {
-	hasFaults := slices.ContainsFunc(r.scenario.Script, func(x scenarios.Step) bool { return x.Fault != nil })
-	if !hasFaults || !r.faulted || r.report.On == "" || len(sim.Programs(r.scenario)) > 0 {
-		return nil
-	}
-	program, err := sim.Compile(r.scenario)
-	if err != nil {
-		return nil
-	}
-	program.KeepDelays(r.report.Timeline) // otherwise, other random delays could change the outcome
-	return program.Play(r.report.Seed)
 }
 
 // isScripted reports whether only the script plays a capital, such as a kept program. A run without

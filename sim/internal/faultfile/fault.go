@@ -10,6 +10,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/replay"
 )
 
 // Fault is a crash, an isolation, a cut or a partition that lasts for a time, or a timeout or a new chair.
@@ -67,33 +68,30 @@ func (f Fault) Step() scenarios.Step {
 	return step
 }
 
-// placeIn returns the index of the step before which the fault belongs. Steps with the same time are
-// played in their order, and a fault must come before the moves that it is to hit.
+// placeIn returns the index of the step before which the fault belongs. A timeout says itself where it
+// stands among the steps of its time.
 func (f Fault) placeIn(script []scenarios.Step) int {
+	if f.Kind != scenarios.FaultTimeout {
+		return replay.Place(script, new(f.Step()))
+	}
 	passed := 0
 	for i := range script {
 		switch step := &script[i]; {
 		case step.At == nil || step.When != nil || step.At.Min != f.At:
-		case f.Kind != scenarios.FaultTimeout && step.Move != nil, f.Kind == scenarios.FaultTimeout && f.Follows == 0:
+		case f.Follows == 0:
 			return i
-		case f.Kind == scenarios.FaultTimeout && step.Fault != nil:
+		case step.Fault != nil:
 			if passed++; passed == f.Follows {
 				return i + 1
 			}
 		}
 	}
-	place := 0 // after all that comes no later, which is where a reader looks for it
-	for i := range script {
-		if at := script[i].At; at != nil && at.Min <= f.At {
-			place = i + 1
-		}
-	}
-	return place
+	return replay.Place(script, &scenarios.Step{At: f.Step().At})
 }
 
 // Script returns a script with faults added.
 func Script(script []scenarios.Step, faults ...Fault) []scenarios.Step {
-	all := append(make([]scenarios.Step, 0, len(script)+len(faults)), script...)
+	all := replay.Keyed(script)
 	for _, f := range faults {
 		all = slices.Insert(all, f.placeIn(all), f.Step())
 	}

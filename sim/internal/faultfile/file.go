@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/policy"
 )
 
 // File is a valid scenario file. Its methods return changed copies.
@@ -57,23 +56,12 @@ func (f *File) Edited(edits ...scenarios.Edit) (*File, error) {
 // Fixed returns the file with a seed and without its expectations. Each range of times in its script
 // is replaced by the time that the seed draws, since that draw depends on where the step stands.
 func (f *File) Fixed(seed int64) (*File, error) {
-	var edits []scenarios.Edit
-	script := slices.Clone(f.Scenario.Script)
-	for i := range script {
-		step, place := &script[i], strconv.Itoa(i)
-		if step.At != nil && step.At.Min != step.At.Max {
-			at := policy.Draw(seed, *step.At, "at", place)
-			step.At = &scenarios.Span{Min: at, Max: at}
-			edits = append(edits, Set(Duration(at), "script", place, "at"))
-		}
-		if step.After.Min != step.After.Max {
-			after := policy.Draw(seed, step.After, "after", strconv.Itoa(step.Pos.Line))
-			step.After = scenarios.Span{Min: after, Max: after}
-			edits = append(edits, Set(Duration(after), "script", place, "after"))
-		}
+	f, err := f.pinned(seed, f.Scenario.Script, func(int) bool { return true })
+	if err != nil {
+		return nil, err
 	}
-	f, err := f.editedTo(script, edits...)
-	if err == nil && f.Has("expect") {
+	script := f.Scenario.Script
+	if f.Has("expect") {
 		f, err = f.editedTo(script, Set("", "expect"))
 	}
 	if err == nil && seed != f.Scenario.Seed {
@@ -100,7 +88,7 @@ func (f *File) editedTo(script []scenarios.Step, edits ...scenarios.Edit) (*File
 
 // sameStep reports whether two steps do the same, wherever and however they are written.
 func sameStep(a, b scenarios.Step) bool {
-	a.Pos, a.Text = b.Pos, b.Text
+	a.Pos, a.Text, a.Key = b.Pos, b.Text, b.Key
 	return reflect.DeepEqual(a, b)
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/replay"
 )
 
 // Action is what a gesture does to a step.
@@ -219,27 +220,14 @@ func (g Gesture) line() (string, error) {
 
 // PlaceOf returns the index that the step of a gesture has afterwards.
 func (s Steps) PlaceOf(g Gesture) int {
-	script := s.Scenario.Script
 	if g.Do != Add {
 		return g.Step
 	}
-	if slices.ContainsFunc(script, isDrawn) { // such a draw depends on where its step stands
-		return len(script)
-	}
+	added := scenarios.Step{At: &scenarios.Span{Min: g.At, Max: g.At}}
 	if slices.Contains(NodeFaults, g.Verb) {
-		return Fault{Kind: scenarios.FaultKind(g.Verb), At: g.At}.placeIn(script)
+		added.Fault = &scenarios.Fault{Kind: scenarios.FaultKind(g.Verb)}
 	}
-	place := 0
-	for i := range script {
-		if at := script[i].At; at != nil && at.Min <= g.At {
-			place = i + 1
-		}
-	}
-	return place
-}
-
-func isDrawn(step scenarios.Step) bool {
-	return step.At != nil && step.At.Min != step.At.Max || step.After.Min != step.After.Max
+	return replay.Place(s.Scenario.Script, &added)
 }
 
 // editedBeside makes edits that are meant to leave the other steps, and one more at an index.

@@ -59,7 +59,7 @@ func (s Steps) LockOf(index int, action Action) Lock {
 		return Instant
 	case isDrag && step.When != nil:
 		return Waiting
-	case isDrag && isDrawn(*step):
+	case isDrag && step.IsDrawn():
 		return Drawn
 	}
 	return Free

@@ -159,7 +159,7 @@ func stepOf(item *sim.Item, step *report.Step, capitals []filmCapital) filmStep 
 	s := filmStep{ID: step.Item + 1, Item: step.Item + 1, T: millis(max(item.RaftAt, 0)), At: int64(step.At), Kind: string(item.Kind), Machine: step.Machine,
 		Text: step.Text, Lines: step.Lines, item: item}
 	who := []string{item.Capital}
-	if step.At < item.At {
+	if step.Due != 0 {
 		who = nil // the step is a deadline that passed before the move
 	} else if m := item.Move; m != nil {
 		who = []string{m.Capital}

@@ -230,7 +230,7 @@ func TestRecordOfAdoptedPlan(t *testing.T) {
 		t.Fatal(err)
 	}
 	record := filmOf(play(t, "agreements.yaml", text)).Record
-	for _, want := range []string{"South consents to “The truce”.", "Isle also signs “The truce”.", "South objects to an extension of “The truce”."} {
+	for _, want := range []string{"South consents to “The truce”.", "Isle also signs “The truce”.", "South objects to “The truce” (the vote is over, so it counts only against an extension)."} {
 		if !slices.ContainsFunc(record, func(e filmEntry) bool { return e.Text == want }) {
 			t.Errorf("the record has no move %q", want)
 		}

@@ -89,11 +89,13 @@ func (p *politics) end(r *sim.Report, endings []report.PlanEnding, out *happenin
 	for i, ending := range endings {
 		if told := p.told[ending.ID]; told != nil {
 			out.Plans = append(out.Plans, p.plan(told.View, ending))
-		} else if v := &r.Plans[i]; v.Version == 0 && p.book().Plan(v).Hindrances != nil {
+		} else if v := &r.Plans[i]; v.Version == 0 && isTouched(p.book().Plan(v)) {
 			out.Plans = append(out.Plans, p.plan(v, ending))
 		}
 	}
 }
+
+func isTouched(p *account.Plan) bool { return p.Hindrances != nil || p.Cause == account.Fault }
 
 // plan describes a plan.
 func (p *politics) plan(v *terms.PlanView, ending report.PlanEnding) filmPlan {

@@ -1,4 +1,4 @@
-package stress
+package replay
 
 import (
 	"slices"
@@ -14,7 +14,7 @@ import (
 // Raft's patience is for the delays that every link has.
 const mildDelay = scenarios.RaftPatience - 20*time.Millisecond
 
-// slowsMildly reports whether no slow link of a scenario can hinder a move.
+// slowsMildly reports whether a scenario has slow links, and none of them can hinder a move.
 func slowsMildly(s *scenarios.Scenario) bool {
 	longest := map[scenarios.Link]time.Duration{}
 	for _, step := range s.Script {
@@ -34,14 +34,17 @@ func slowsMildly(s *scenarios.Scenario) bool {
 			return false
 		}
 	}
-	return s.Machines.SettleWithin == 0
+	return slices.ContainsFunc(s.Script, isSlow) && s.Machines.SettleWithin == 0
 }
+
+// IgnoresDelays reports whether the slow links of the scenario can hinder no move, so that the model leaves them out.
+func (p *Player) IgnoresDelays() bool { return p.ignoresDelays }
 
 // withoutDelays returns a script whose slow links have no delay. Its steps keep their places.
 func withoutDelays(script []scenarios.Step) []scenarios.Step {
 	script = slices.Clone(script)
 	for i, step := range script {
-		if step.Fault != nil && step.Fault.Kind == scenarios.FaultSlow {
+		if isSlow(step) {
 			prompt := *step.Fault
 			prompt.By, script[i].Fault = 0, &prompt
 		}
@@ -49,10 +52,5 @@ func withoutDelays(script []scenarios.Step) []scenarios.Step {
 	return script
 }
 
-// forModel returns a script as the runs without messages play it.
-func (t *tester) forModel(script []scenarios.Step) []scenarios.Step {
-	if t.ignoresDelays {
-		return withoutDelays(script)
-	}
-	return script
-}
+
+func isSlow(step scenarios.Step) bool { return step.Fault != nil && step.Fault.Kind == scenarios.FaultSlow }

@@ -1,0 +1,63 @@
+package faultfile
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/replay"
+	"github.com/parley-sim/parley/sim/policy"
+)
+
+// A text has no place for the key of a step's draws. So where a change moves a step with a range of times,
+// the text gets the time that the step had.
+
+// Keeping returns the file with the times that a seed gives to the same steps with their keys: see
+// [replay.Keyed]. It returns f itself if that draws them already.
+func (f *File) Keeping(seed int64, keyed []scenarios.Step) (*File, error) {
+	if len(keyed) != len(f.Scenario.Script) {
+		return nil, errOtherScript
+	}
+	script := slices.Clone(f.Scenario.Script)
+	for i := range script {
+		script[i].Key = keyed[i].Key
+	}
+	return f.pinned(seed, script, func(i int) bool {
+		at, after := policy.DrawStep(seed, &script[i], i)
+		atInText, afterInText := policy.DrawStep(seed, &f.Scenario.Script[i], i)
+		return at != atInText || after != afterInText
+	})
+}
+
+// pinned replaces the ranges of some steps by the times that a seed draws. The script is the file's, with keys.
+func (f *File) pinned(seed int64, script []scenarios.Step, wanted func(index int) bool) (*File, error) {
+	var edits []scenarios.Edit
+	script = slices.Clone(script)
+	for i := range script {
+		step := &script[i]
+		if !step.IsDrawn() || !wanted(i) {
+			continue
+		}
+		at, after := policy.DrawStep(seed, step, i)
+		if step.At != nil && step.At.Min != step.At.Max {
+			step.At = &scenarios.Span{Min: at, Max: at}
+			edits = append(edits, Set(Duration(at), pathOf(i, "at")...))
+		}
+		if step.After.Min != step.After.Max {
+			step.After = scenarios.Span{Min: after, Max: after}
+			edits = append(edits, Set(Duration(after), pathOf(i, "after")...))
+		}
+	}
+	return f.editedTo(script, edits...)
+}
+
+// KeepTimes returns the result of [Steps.Apply] with the times that a seed gave to the steps before the gesture.
+func (s Steps) KeepTimes(seed int64, g Gesture, changed *File) (*File, error) {
+	keyed := replay.Keyed(s.Scenario.Script)
+	switch g.Do {
+	case Add:
+		keyed = slices.Insert(keyed, s.PlaceOf(g), scenarios.Step{})
+	case Remove:
+		keyed = slices.Delete(keyed, g.Step, g.Step+1)
+	}
+	return changed.Keeping(seed, keyed)
+}

@@ -1,0 +1,131 @@
+package report_test
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/sim"
+)
+
+// sevenCapitals writes talks in which Isle proposes a truce at the start.
+func sevenCapitals(top, stages, plan string, script ...string) string {
+	return fmt.Sprintf(`scenario: talks
+horizon: 20d
+%s
+capitals: [isle, lake, hill, north, south, east, west]
+terms: {observers: {choice: [none, un]}}
+procedures: {talks: {stages: [%s]}}
+plans: {truce: {terms: {observers: un}%s}, pause: {}}
+script:
+  - {at: 0h, propose: truce, by: isle}
+  - {%s}
+`, top, stages, plan, strings.Join(script, "}\n  - {"))
+}
+
+func TestWhatAFaultDoesToAMove(t *testing.T) {
+	const (
+		both     = "{members: [north, south], rule: unanimous, window: 3d}"
+		silence  = "{members: [north, south], rule: unanimous, window: 3d, silence: consent}"
+		renews   = ", lasts: 10d, extended_by: {members: [north, south], rule: unanimous, silence: consent}"
+		noQuorum = "at: 1d, partition: [[isle, lake, north], [hill, south], [east, west]]"
+		consents = "at: 2d, consent: truce, by: [north, south]"
+		veto     = "at: 2d, veto: truce, by: south"
+		amend    = "at: 30h, amend: truce, set: {observers: none}, by: north"
+		fallback = "when: {plan: truce, is: rejected}, propose: pause, by: isle"
+	)
+	for name, c := range map[string]struct {
+		top, stages, plan string
+		script            []string
+		has, lacks        string // patterns
+	}{
+		"a consent from a crashed node keeps its version": {stages: both,
+			script: []string{"at: 1h, crash: south, for: 2d", "at: 1d, consent: truce, by: [north, south]", amend},
+			has:    "truce lapsed, because the crash of South kept out its consent to version 1"},
+		"so does one from a node that has not heard of the plan": {stages: both,
+			script: []string{"at: 1h, isolate: south, for: 2d", "at: 2h, propose: pause, by: isle",
+				"at: 1d, consent: pause, by: south", "at: 30h, amend: pause, set: {observers: none}, by: north"},
+			has: "pause lapsed"},
+		"a late veto stops no renewal": {stages: silence, plan: renews,
+			script: []string{"at: 1d, isolate: south, for: 4d", veto},
+			has:    "(?s)is refused: the vote .*is over.*truce in force", lacks: "against an extension"},
+		"nor does one that arrives before its deadline is recorded": {stages: silence, plan: renews,
+			script: []string{noQuorum + ", for: 4d", veto},
+			has:    "(?s)ADOPTED.*is refused: the vote .*is over.*truce in force"},
+		"behind a slow link, it arrives when that heals": {stages: silence, plan: renews,
+			script: []string{"at: 1d, slow: south, by: 5s, for: 4d", veto},
+			has:    "(?s)Day 6.*is refused: the vote .*is over.*truce in force"},
+		"a veto after the adoption stops the renewal": {stages: silence, plan: renews,
+			script: []string{noQuorum + ", for: 4d", "at: 4d, veto: truce, by: south"},
+			has:    "(?s)the vote is over, so it counts only against an extension.*then expired"},
+		"a fallback is not blamed on an answer that waits": {top: "answers_wait: true", stages: silence,
+			script: []string{"at: 1d, isolate: south, for: 3d", veto, fallback, "at: 5d, consent: pause, by: north"},
+			has:    "pause never proposed, because a partition changed the course of the talks$"},
+		"an answer to what never comes is not early": {stages: silence,
+			script: []string{"at: 1d, isolate: south, for: 3d", veto, fallback, "at: 5d, consent: pause, by: north"},
+			has:    "Refused: North's consent", lacks: "too early"},
+		"a late step is not early": {stages: both, plan: ", collapses_after: 1, steps: {guns: {by: south, within: 2d}}",
+			script: []string{"at: 1h, consent: truce, by: [north, south]", noQuorum + ", for: 3d", "at: 30h, do: guns, by: south"},
+			has:    "collapsed, because a partition held up South's step", lacks: "too early"},
+		"a lost amendment": {stages: silence,
+			script: []string{"at: 1h, crash: north, for: 4d", amend},
+			has:    "with a different text, because the crash of North held up its amendment"},
+		"all consents that the vote counts are named, and wait alike": {
+			stages: "{name: a, members: [isle, north], rule: unanimous}, {name: b, rule: {yes: 6}, window: 3d}",
+			script: []string{"at: 1d, consent: truce, by: north",
+				"at: 2d, partition: [[north, south, east], [isle, lake, hill, west]], for: 4d",
+				"at: 3d, consent: truce, by: [isle, lake, hill, north, south, west, east]"},
+			has: "kept out North's consent, South's consent and East's consent", lacks: "cannot know"},
+		"a consent that silence replaces is not named": {stages: silence,
+			script: []string{"at: 1h, isolate: [north, south]", "at: 1d, consent: truce, by: north", veto},
+			has:    "because a partition cut off South and kept out its veto"},
+		"many are counted": {stages: "{rule: unanimous, window: 3d}",
+			script: []string{noQuorum + ", for: 4d", "at: 2d, consent: truce, by: [lake, hill, north, south, east, west]"},
+			has:    "kept out 6 consents"},
+		"each fault is enough": {stages: both,
+			script: []string{"at: 1h, crash: north, for: 4d", "at: 2h, isolate: south, for: 4d", consents},
+			has:    "each fault alone", lacks: "together"},
+		"both are needed, and all sentences name them": {stages: both,
+			script: []string{"at: 1h, crash: south, for: 60h", "at: 50h, isolate: south", "at: 3h, crash: west", consents},
+			has: "(?s)Because of the crash of South and a partition, .*" +
+				"because the crash of South and a partition together kept out South's consent"},
+		"a deadline is told where it was recorded": {stages: both,
+			script: []string{noQuorum + ", for: 5d", consents},
+			has:    "(?s)Day 7.*LAPSED.*This was due on day 4, 00:00", lacks: "Day 4"},
+		"a vote is not open after its deadline": {top: "expect: [{plan: truce, outcome: adopted}]", stages: both,
+			script: []string{noQuorum, consents},
+			has:    "truce undecided", lacks: "(?i)open"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			got, _ := printed(t, runOfText(t, sevenCapitals(c.top, c.stages, c.plan, c.script...), sim.Virtual))
+			if !regexp.MustCompile(c.has).MatchString(got) {
+				t.Errorf("the report lacks %q:\n%s", c.has, got)
+			}
+			if c.lacks != "" && regexp.MustCompile(c.lacks).MatchString(got) {
+				t.Errorf("the report has %q:\n%s", c.lacks, got)
+			}
+		})
+	}
+}
+
+// The hash of a record covers the version that a move names.
+func TestADelayedAnswerThatIsReadRightlyNamesNoVersion(t *testing.T) {
+	file := sevenCapitals("", "{members: south, rule: unanimous}", "",
+		"at: 1h, crash: south, for: 2d", "at: 1d, consent: truce, by: south")
+	if all := countedAnswers(runOfText(t, file, sim.Virtual).Report); len(all) != 1 || all[0].Version != 0 {
+		t.Errorf("got the answers %+v, want one without a version", all)
+	}
+}
+
+func TestAPartysVersionDoesNotTakeALateVetoForSilence(t *testing.T) {
+	file := sevenCapitals("", "{members: south, rule: unanimous, window: 3d, silence: consent}", ", lasts: 30d",
+		"at: 1h, isolate: south, for: 4d", "at: 1d, veto: truce, by: south")
+	version, err := runOfText(t, file, sim.Virtual).For("south")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, _ := printed(t, version); !strings.Contains(got, "kept out its veto") {
+		t.Error(got)
+	}
+}
