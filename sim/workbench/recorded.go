@@ -27,6 +27,9 @@ func (c *Conference) Recorded(v *terms.PlanView) Moment {
 		m.Parties = append(m.Parties, c.card(p, a))
 	}
 	m.Badge, m.BadgeSymbol = badgeOf(v)
+	if p.Overdue {
+		m.Badge = "UNDECIDED"
+	}
 	clause := c.faultClause(p)
 	if clause == "" {
 		clause = c.answersClause(p)
@@ -64,7 +67,7 @@ func outcomeClause(p *account.Plan) string {
 	switch v, a := p.View, p.View.Agreement; {
 	case v.Version == 0:
 		return "Never proposed."
-	case v.Outcome == terms.Open && p.Stalled:
+	case v.Outcome == terms.Open && p.Stalled, p.Overdue:
 		return "Undecided."
 	case v.Outcome == terms.Open && p.Closed:
 		return "Still open."
@@ -231,7 +234,7 @@ func (c *Conference) lead(p *account.Plan) (all []report.Line) {
 	if v.Outcome != terms.Open || slices.ContainsFunc(p.Answers, isRefused) {
 		all = w.Refusals(p)
 	}
-	if v.Closes == 0 || p.Stalled {
+	if v.Closes == 0 || p.Stalled || p.Overdue {
 		return all
 	}
 	if len(all) == 0 || w.Book().Awaited(p) != nil {
@@ -246,7 +249,11 @@ func (c *Conference) lead(p *account.Plan) (all []report.Line) {
 // faultClause says in a headline what a fault did, if it has decided the outcome or may have.
 func (c *Conference) faultClause(p *account.Plan) string {
 	if p.Stalled && p.View.Outcome == terms.Open {
-		return text.UpperFirst(c.words.Failures(account.FailuresOf(p.Hindrances))) + " stopped the record."
+		failures := account.FailuresOf(p.Hindrances)
+		if p.Cause == account.Fault {
+			failures = p.Culprits
+		}
+		return text.UpperFirst(c.words.Failures(failures)) + " stopped the record."
 	}
 	isSure := func(h account.Hindrance) bool { return h.Is != account.HeardLate }
 	if p.Cause == account.Fault || slices.ContainsFunc(p.Deciding, isSure) {
@@ -265,7 +272,7 @@ func (c *Conference) faultLead(p *account.Plan) (all []report.Line) {
 	switch struck := w.Book().Struck(); {
 	case p.Cause == account.Fault || p.Cause == account.MaybeFault:
 		var sentences []string
-		if isInHeadline := len(p.Hindrances) == 1 && !p.Stalled && c.faultClause(p) != ""; !isInHeadline {
+		if isInHeadline := len(p.Deciding) == 1 && !p.Stalled && c.faultClause(p) != ""; !isInHeadline {
 			sentences = w.Hindrances(p)
 		}
 		without := w.WithoutFaults(p)
@@ -273,8 +280,10 @@ func (c *Conference) faultLead(p *account.Plan) (all []report.Line) {
 			without = "Whether the fault changed the outcome is not known."
 		}
 		return append(all, report.Line{Text: strings.Join(append(sentences, without), " "), Kind: report.AboutFault})
+	case p.Faultless != nil && w.Jointly(struck) != "": // they can cancel out, so nothing is known of each
+		return append(all, report.Line{Text: "The outcome is as without the faults."})
 	case p.Faultless != nil && (p.Hindrances != nil || len(struck) > 0):
-		return append(all, report.Line{Text: text.UpperFirst(w.Failures(struck)) + w.Jointly(struck) + " did not change the outcome."})
+		return append(all, report.Line{Text: text.UpperFirst(w.Failures(struck)) + " did not change the outcome."})
 	}
 	return all
 }
