@@ -73,7 +73,7 @@ func (r *Result) causeOf(f *Finding) (c cause) {
 		})
 	}
 	if was.Cause == account.Fault {
-		c.saved = slices.DeleteFunc(slices.Clone(was.Deciding), func(h account.Hindrance) bool {
+		c.saved = slices.DeleteFunc(account.KeptFrom(r.base, f.run.Report, plan), func(h account.Hindrance) bool {
 			return h.Is == account.Delayed || hasHindrance(now.Hindrances, h)
 		})
 	}

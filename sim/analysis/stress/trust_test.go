@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -234,4 +235,39 @@ script:
 		t.Fatalf("no crash of Baku is found:\n%s", shortText(r))
 	}
 	wantText(t, r.Findings[i].Reason, "3 moves are late, given a partition in the script")
+}
+
+// The script's fault keeps out an objection. One more can delay the vote until that arrives, or prevent the vote.
+func TestAMoveThatIsCalledInTimeHasCounted(t *testing.T) {
+	inTime := 0
+	for seed := range 12 {
+		random := rand.New(rand.NewPCG(uint64(seed), 0))
+		r := surviving(t, fmt.Sprintf(`scenario: saved
+horizon: 12d
+capitals: [oslo, rome, bern, riga, baku]
+procedures:
+  talks:
+    stages:
+      - {name: a, members: riga, rule: unanimous, window: 2d}
+      - {name: b, members: [rome, bern], rule: unanimous, window: 2d, silence: consent}
+plans: {truce: {lasts: 30d}}
+script:
+  - {at: 0h, propose: truce, by: oslo}
+  - {at: %dh, consent: truce, by: riga}
+  - {at: 1d, crash: bern, for: %dh}
+  - {at: %dh, object: truce, by: bern}
+`, 1+random.IntN(20), 50+random.IntN(60), 25+random.IntN(20)), terms.Day)
+		for _, f := range r.Findings {
+			if !strings.Contains(f.Reason, "objection is in time") {
+				continue
+			}
+			inTime++
+			if v := must(onRaft(t.Context(), parse(t, f.Text))).Plans[0]; !slices.Contains(v.Tally.Object, "bern") {
+				t.Errorf("seed %d: the vote has no objection, but %s", seed, f.Reason)
+			}
+		}
+	}
+	if inTime == 0 {
+		t.Error("no objection is called in time")
+	}
 }

@@ -55,6 +55,13 @@ func (b *Book) addDeciding(p *Plan, final *terms.PlanView) {
 	})
 }
 
+// KeptFrom returns the moves that give a plan its fate in another run, and that faults kept from that in this one.
+func KeptFrom(r, other *sim.Report, plan string) []Hindrance {
+	b := New(&r.Scenario.Charter)
+	b.Know(RunOf(r.Scenario, r))
+	return b.deciding(planIn(r, plan), []*sim.Report{other})
+}
+
 // deciding returns the moves that count for a plan in some replays, and that a fault kept from that in the run.
 func (b *Book) deciding(final *terms.PlanView, replays []*sim.Report) (all []Hindrance) {
 	r := b.machines.run
