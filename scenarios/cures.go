@@ -41,6 +41,7 @@ func (e *entry) pair() string { return WriteText(e.key) + ": " + e.value.yaml() 
 // misplaced returns the hint on an unknown key that belongs to another mapping than v, or "".
 func (p *parser) misplaced(v value, e entry, known []string) string {
 	isKeyOf := func(what string) bool { return slices.Contains(keysOf[what], e.key) }
+	isSlip := func(of []string) bool { return meantWord(e.key, of) != "" || len(sameWords(e.key, of)) > 0 }
 	knows := func(key string) bool { return slices.Contains(known, key) }
 	switch {
 	case knows("policy") && isKeyOf("policy"):
@@ -57,6 +58,8 @@ func (p *parser) misplaced(v value, e entry, known []string) string {
 		return "write it beside the rule, and not in it: " + e.pair()
 	case knows("procedure") && isKeyOf("stage") && e.key != "name" && e.value.kind != mapping:
 		return "write it as a part of the procedure: " + e.pair()
+	case knows("for") && knows("at") && isLength(e.value.text) && !isSlip(known):
+		return lengthHint(v.at("at").text, e.value.text)
 	case knows("propose") && e.key == "terms":
 		return "write it in the plan, below plans: " + e.pair()
 	case knows("amend") && p.inference.find(e.key) != nil:
@@ -65,9 +68,22 @@ func (p *parser) misplaced(v value, e entry, known []string) string {
 	return ""
 }
 
+// lengthHint is for a step with a second time under an unknown key, which can be its length or its end.
+func lengthHint(at, other string) string {
+	hint := "if this is how long it lasts, write for: " + other
+	from, err := ReadDuration(at)
+	if to, _ := ReadDuration(other); err == nil && 0 < from && from < to {
+		hint += "; if it is when it ends, write for: " + WriteValue(terms.Span(to-from))
+	}
+	return hint
+}
+
 // suggestProcedure writes a procedure with some keys of a stage. Without a window, a vote that fails
 // would never end. So it has one that is open for the whole script.
 func (p *parser) suggestProcedure(stage value) string {
+	if stage.has("stages") {
+		return stage.yaml()
+	}
 	keys := namesOf(stage.entries, (*entry).pair)
 	if stage.kind == scalar {
 		keys = []string{"rule: " + stage.yaml()}
@@ -78,6 +94,27 @@ func (p *parser) suggestProcedure(stage value) string {
 		keys = append(keys, fmt.Sprintf("window: %dd", max(7, p.daysOfScript())))
 	}
 	return "{" + strings.Join(keys, ", ") + "}"
+}
+
+// hintAtProcedures says how to move the procedures that stand in plans to the top, beside those that are there.
+func (p *parser) hintAtProcedures() string {
+	plans, named := p.whole.at("plans"), p.scenario.Charter.Procedures
+	p.addWork(plans.pos, nodeWork*len(plans.entries))
+	var all, uses []string
+	for _, x := range named {
+		all = append(all, x.Name+": "+procedureIn(p.whole, x.Name).yaml())
+	}
+	for _, e := range plans.entries {
+		switch own := plans.valueOf(e).at("procedure"); {
+		case own.kind == mapping:
+			all = append(all, "for-"+e.key+": "+p.suggestProcedure(own))
+			uses = append(uses, "procedure: for-"+e.key+" in "+e.key)
+		case own.kind == null && len(named) == 1:
+			uses = append(uses, "procedure: "+named[0].Name+" in "+e.key)
+		}
+	}
+	return "write " + joinWords(uses, "and") + ", and at the top, in place of any procedure there, " +
+		"procedures: {" + strings.Join(all, ", ") + "}"
 }
 
 // daysOfScript returns a number of days within which all steps with a time are made.

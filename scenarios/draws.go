@@ -8,7 +8,9 @@ type DrawKey struct {
 }
 
 // IsDrawn reports whether one of the times of a step is a range.
-func (s *Step) IsDrawn() bool { return s.At != nil && s.At.Min != s.At.Max || s.After.Min != s.After.Max }
+func (s *Step) IsDrawn() bool {
+	return s.At != nil && s.At.Min != s.At.Max || s.After.Min != s.After.Max
+}
 
 // KeyAt returns the key of a step that has some index in its script.
 func (s *Step) KeyAt(index int) DrawKey {

@@ -16,6 +16,8 @@ import (
 func (p *parser) inferKind(t *terms.Term, values []value) {
 	switch {
 	case len(values) == 0:
+	case slices.ContainsFunc(values, isLabel):
+		inferChoice(t, values)
 	case every(values, isYesOrNo):
 		t.Kind = terms.KindFlag
 	case inferQuantity(t, values, ""):
@@ -29,6 +31,15 @@ func (p *parser) inferKind(t *terms.Term, values []value) {
 
 func every[T any](items []T, holds func(T) bool) bool {
 	return !slices.ContainsFunc(items, func(x T) bool { return !holds(x) })
+}
+
+// isLabel reports whether a value only looks like a number, or a yes or no: it is in quotes, as "1.10", or
+// begins with a zero, as 0600.
+func isLabel(v value) bool {
+	if len(v.text) > 1 && v.text[0] == '0' && isDigits(v.text) {
+		return true
+	}
+	return v.quoted && (isYesOrNo(v) || isDigits(strings.ReplaceAll(v.text, ".", "")))
 }
 
 // isYesOrNo leaves out 1, 0, y and n, which are more often a number or a name.

@@ -3,7 +3,6 @@ package scenarios
 import (
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
 )
@@ -39,11 +38,7 @@ func (p *parser) procedureOf(plan value) string {
 	name := v.text
 	switch {
 	case v.kind == mapping:
-		hint := "move it to the top of the file: procedure: " + p.suggestProcedure(v)
-		if len(names) > 0 || len(p.whole.at("plans").entries) > 1 {
-			name := "for-" + strings.TrimPrefix(plan.path, "plans.")
-			hint = "write procedure: " + name + " here, and below procedures at the top: " + name + ": " + p.suggestProcedure(v)
-		}
+		hint := p.hintAtProcedures()
 		p.problem(v.pos, v.path, hint, "a plan names its procedure, so one word goes here, not a mapping")
 	case given:
 		if name = p.word(v); !slices.Contains(names, name) {

@@ -15,7 +15,7 @@ func (p *parser) procedures(f value) {
 	isNamed := func(e entry) bool { return e.key != "stages" && (e.value.hasKey("stages") || e.value.hasKey("rule")) }
 	switch {
 	case isOne && f.has("procedures"):
-		hint := "leave it out, or move it below procedures: " + onlyProcedure + ": " + one.yaml()
+		hint := "write procedure: " + onlyProcedure + " in its plans, and move it below procedures: " + onlyProcedure + ": " + one.yaml()
 		p.problem(one.key, one.path, hint, "a file has either one procedure, or procedures with names")
 	case one.kind == mapping && slices.ContainsFunc(one.entries, isNamed):
 		p.problem(one.key, "", "write procedures: "+one.yaml(), "procedures with names stand below the key procedures")

@@ -99,6 +99,8 @@ func TestEachHintLeadsOut(t *testing.T) {
 		{text, text + ", duration: 5d", "duration: 5d", "lasts: 5d"},
 		{"set: {buffer: 10 km}", "set: [No drones]", "set: [No drones]", "set: {No drones: true}"},
 		{"propose: truce", "action: propose, plan: truce", "action: propose, plan: truce", "propose: truce"},
+		{"at: 9d", "at: Day 9", "at: Day 9", "at: 8d"},
+		{"script:", "script:\n  - {at: 1d, crash: isle, until: 4d}", "until: 4d", "for: 3d"},
 		{"at: 9d", "at: 40d", "", "horizon: 71d\n"},
 		{"script:\n  - {at: 0h, propose: truce, by: isle}", "events:\n  - {at: 0h, propse: truce, by: ilse}",
 			"events:", "script:", "propse: truce, by: ilse", "propose: truce, by: isle", "", ""},
@@ -131,6 +133,9 @@ func TestValuesGiveTheKind(t *testing.T) {
 		"10 km|5 miles":              "choice: [10 km, 5 miles]",
 		"38th parallel":              "choice: [38th parallel, None]",
 		"yes|partly":                 `choice: ["yes", partly]`,
+		`"1.10"|1.1`:                 "choice: [1.10, 1.1]",
+		`"NO"`:                       `choice: ["NO", None]`,
+		"0600":                       "choice: [0600, None]",
 		"none":                       "choice: [none, Some]",
 		"isle":                       "choice: [isle, None]",
 		"[South, north]|isle|[]":     "set: [south, north, isle]",
@@ -169,6 +174,15 @@ func TestShortFormsRefuse(t *testing.T) {
 			t.Errorf("%.300s: got %.300v, want %q", file, err, want)
 		}
 	}
+}
+
+func TestAProcedureInAPlanMovesUpInOneRound(t *testing.T) {
+	_, err := Parse("-", []byte(withTexts("[A]", "[B], procedure: {rule: 2/3}")))
+	const top = "procedures: {talks: {rule: majority, window: 5d}, for-p1: {rule: 2/3, window: 7d}}"
+	if !containsInOrder(fmt.Sprint(err), "procedure: talks in p0 and procedure: for-p1 in p1 … "+top) {
+		t.Errorf("got %v", err)
+	}
+	cured(t, strings.Replace(withTexts("[A], procedure: talks", "[B], procedure: for-p1"), shortProcedure, top+"\n", 1))
 }
 
 func TestAnOwnRuleComesFirst(t *testing.T) {

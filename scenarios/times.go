@@ -1,7 +1,9 @@
 package scenarios
 
 import (
+	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -155,6 +157,11 @@ func (s Span) String() string {
 // or a date. The result is counted from the start.
 func (p *parser) offset(v value) *Span {
 	s, start, horizon := Span{}, p.scenario.Start, p.scenario.Horizon
+	if day, isDay := strings.CutPrefix(strings.ToLower(v.text), "day "); isDay {
+		if n, err := strconv.Atoi(day); err == nil && n > 0 {
+			p.problem(v.pos, v.path, fmt.Sprintf("times count from 0, so write at: %dd", n-1), "%s is not a duration", quote(v.text))
+		}
+	}
 	if IsDate(v.text) {
 		at := p.instant(v)
 		if at < start {

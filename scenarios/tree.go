@@ -32,6 +32,7 @@ type node struct {
 	pos     Position
 	entries []entry // the keys of a mapping, or the items of a list
 	flow    bool    // the list or mapping is written in brackets, or inside of the brackets of a list
+	quoted  bool    // the scalar is written in quotes
 	named   bool    // it has an anchor, such as &north
 }
 
@@ -113,6 +114,7 @@ type builder struct {
 // nested.
 func (b *builder) build(from *yamltree.Node, level int) *node {
 	n := &node{kind: scalar, text: from.Text, pos: Position(from.Pos), flow: from.Flow}
+	n.quoted = from.Kind == yamltree.Scalar && !from.Plain
 	b.countNode(n, n.pos, level)
 	if from.Tag == "!" {
 		b.p.doubtAt(n.pos, "", "YAML drops a ! before a value, so this is read as %s; write != if you mean any other value, or put a text with ! into quotes", quote(from.Text))

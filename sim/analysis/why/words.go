@@ -44,10 +44,14 @@ func (w words) endingText(e *Ending) string {
 	default:
 		text += ", " + string(e.Agreement)
 	}
-	if e.Until != nil {
-		text += fmt.Sprint(until, w.Day(*e.Until))
+	if e.Until == nil {
+		return text
 	}
-	return text
+	last := *e.Until
+	if e.Agreement == terms.InForce {
+		last-- // what ends at midnight holds until the day before, as in the report
+	}
+	return text + fmt.Sprint(until, w.Day(last))
 }
 
 // inStage writes " in stage 1" or, if the file names the stage, " in the stage “parties”".
