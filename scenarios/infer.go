@@ -70,6 +70,7 @@ func (p *parser) inferTerms(plans, script value) {
 	}
 	for _, t := range x.terms {
 		p.inferKind(&t.Term, t.values)
+		p.warnOfLostZeros(t)
 		p.scenario.Charter.Terms = append(p.scenario.Charter.Terms, t.Term)
 	}
 	p.warnOfSlips(x.terms)

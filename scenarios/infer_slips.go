@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 )
 
@@ -59,4 +60,17 @@ func (p *parser) warnOfHash(v value) {
 		return
 	}
 	p.doubt(v, "# begins a comment, so this is read as %s; if the rest belongs to it, write %q", quote(v.text), v.text+line[at:])
+}
+
+// warnOfLostZeros warns of a number such as 1.10, which can be the name of an article.
+func (p *parser) warnOfLostZeros(t *inferred) {
+	if t.Kind != terms.KindQuantity || t.Unit != "" {
+		return
+	}
+	for _, v := range t.values {
+		n, _ := ReadNumber(v.text) // it has given the term its kind
+		if strings.Contains(v.text, ".") && strings.HasSuffix(v.text, "0") && v.text != WriteNumber(n) {
+			p.doubt(v, "%s is read as the number %s; if it is a name, write %[1]q", v.text, n)
+		}
+	}
 }
