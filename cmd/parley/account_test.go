@@ -243,10 +243,14 @@ func checkAllOutputs(t *testing.T, seed uint64, seen map[string]int) {
 		}
 	}
 	_, ending, _ := strings.Cut(full.String(), "What was agreed\n")
-	checkSentences(t, "run", ending, v, want, recorded)
+	inRun := new(*v)
+	if v.Outcome == terms.Open && v.Closes != 0 && v.Closes <= r.EndedAt { // the record alone does not show that
+		inRun.Outcome = "undecided"
+	}
+	checkSentences(t, "run", ending, inRun, want, recorded)
 	checkSentences(t, "plans", plans.String(), v, recorded, recorded)
 	shown, live := pageMoments(t, r, ""), liveMoments(t, r)
-	top := checkTop(t, "the page", shown, v, want)
+	top := checkTop(t, "the page", shown, inRun, want)
 	checkTop(t, "the live page", live, v, recorded)
 	for items, step := range report.StepsTogether(&run) {
 		text := step.Text

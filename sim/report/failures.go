@@ -207,7 +207,7 @@ func (w Words) Cause(p *account.Plan) string {
 }
 
 func eachEnough(p *account.Plan) string {
-	return only(p.Share == account.EachEnough, " (each fault alone would give this outcome)")
+	return only(p.Share == account.EachEnough, " (each fault alone is enough)")
 }
 
 // Hindered is like [Words.Cause], for any hindrances.

@@ -23,6 +23,8 @@ func (w Words) technical(p *account.Plan) string {
 	all := w.Hindrances(p)
 	if all == nil && p.Cause == account.Fault {
 		all = []string{sentence(text.UpperFirst(w.Cause(p)))}
+	} else if p.Share == account.EachEnough {
+		all = append(all, "Each fault alone is enough.")
 	}
 	if all != nil {
 		all = append(all, w.WithoutFaults(p))
@@ -132,7 +134,7 @@ func (w Words) Hindrances(p *account.Plan) (all []string) {
 			}
 		}
 	}
-	for i, harm := range order {
+	for _, harm := range order {
 		var moves, capitals []string
 		these := alike[harm]
 		for _, h := range these {
@@ -161,7 +163,7 @@ func (w Words) Hindrances(p *account.Plan) (all []string) {
 		if failures != nil {
 			because = "Because of " + w.Failures(failures) + ", "
 		}
-		all = append(all, because+clause+only(i == len(order)-1, eachEnough(p))+".")
+		all = append(all, because+clause+".")
 	}
 	return all
 }
