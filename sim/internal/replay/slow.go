@@ -52,5 +52,6 @@ func withoutDelays(script []scenarios.Step) []scenarios.Step {
 	return script
 }
 
-
-func isSlow(step scenarios.Step) bool { return step.Fault != nil && step.Fault.Kind == scenarios.FaultSlow }
+func isSlow(step scenarios.Step) bool {
+	return step.Fault != nil && step.Fault.Kind == scenarios.FaultSlow
+}
