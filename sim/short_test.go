@@ -39,7 +39,9 @@ func (w *twoForms) either(short, long string) {
 	w.write(short, long)
 }
 
-func (w *twoForms) capital() string { return []string{"ash", "birch", "cedar", "elm", "fir"}[w.IntN(5)] }
+func (w *twoForms) capital() string {
+	return []string{"ash", "birch", "cedar", "elm", "fir"}[w.IntN(5)]
+}
 
 func (w *twoForms) stage() {
 	rules := [][2]string{
