@@ -28,17 +28,21 @@ func (s *Scenario) SetAdded(added []Added) {
 // keepDraws gives the file's steps the keys that they have there. Added steps count as if they came last.
 func (s *Scenario) keepDraws() {
 	s.Script = slices.Clone(s.Script)
-	own := 0
-	for i := range s.Script {
-		step := &s.Script[i]
-		key := DrawKey{own, s.LineInFile(step.Pos.Line)}
-		if n := slices.IndexFunc(s.Added, func(a Added) bool { return a.Index == i }); n >= 0 {
-			key = DrawKey{len(s.Script) - len(s.Added) + n, step.Pos.Line}
-		} else {
-			own++
-		}
+	var last DrawKey
+	keep := func(step *Step, line int) {
 		if step.IsDrawn() {
-			step.Key = &key
+			step.Key = &DrawKey{last.Index, line}
+		}
+		last = DrawKey{last.Index + 1, line}
+	}
+	for i := range s.Script {
+		if !slices.ContainsFunc(s.Added, func(a Added) bool { return a.Index == i }) {
+			keep(&s.Script[i], s.LineInFile(s.Script[i].Pos.Line))
+		}
+	}
+	for _, a := range s.Added {
+		if a.Index >= 0 && a.Index < len(s.Script) { // a trace can be damaged
+			keep(&s.Script[a.Index], last.Line+1)
 		}
 	}
 }

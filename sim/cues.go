@@ -244,13 +244,5 @@ func (r *runner) holdsBack(p *pending, test func(*terms.Move) bool) bool {
 
 // wouldRefuse reports whether the rules would refuse a move now.
 func (r *runner) wouldRefuse(m terms.Move) bool {
-	_, result := r.applied(m)
-	return result.Refused
-}
-
-// applied returns a copy of the state in which a move has been made now, and the result of the move.
-func (r *runner) applied(m terms.Move) (*terms.State, terms.Result) {
-	m.Time, m.Number = r.now, r.state.LastNumber(m.Capital)+1
-	after := r.state.Clone()
-	return after, after.Apply(&m)
+	return applyAt(r.state.Clone(), m, r.now).Refused
 }

@@ -13,34 +13,53 @@ import (
 
 // meaning is what an answer is about.
 type meaning struct {
-	ofVote     bool          // it answers the vote on its plan, and no extension
-	unlessBy   terms.Instant // not if a deadline before this turns out to have ended the vote; can be 0
-	fromRecord bool          // its node knew no version, so it has that of the record
+	noted      bool
+	question   question
+	ahead      func() question // see questionAhead; can be nil
+	fromRecord bool            // its node knew no version, so it has that of the record
 }
 
 // noteMeaning is called when a move is made, and again if it was put back.
 func (r *runner) noteMeaning(c *capital, p *pending) {
 	m := p.played
-	if r.options.On == Direct || !m.IsAnswer() || p.ofVote {
+	dependsOnState := m.IsAnswer() || m.Verb == terms.VerbExtend && m.Until == 0
+	if r.options.On == Direct || !dependsOnState || p.noted && m.IsAnswer() && !p.question.adopted {
 		return
 	}
-	p.meaning = meaning{fromRecord: m.Version == 0}
+	p.meaning = meaning{noted: true, fromRecord: m.IsAnswer() && m.Version == 0}
 	if p.fromRecord {
 		m.Version = max(1, r.state.Version(m.Plan))
 	}
-	switch {
-	case m.Policy: // it answers what its node shows
-		c.view(func(s *terms.State) { p.ofVote = !isAdopted(s, m.Plan) })
-	case m.Released != 0: // it answers what it has waited for
-		p.ofVote = r.cues.of[scripted{p.step.Move, c.id}].phase <= voting
-	default:
-		p.ofVote, p.unlessBy = !isAdopted(r.state, m.Plan), r.now
+	if m.Policy { // it answers what its node shows
+		c.view(func(s *terms.State) { p.question = r.questionIn(s, &m.Move) })
+		return
 	}
+	p.question = r.questionNow(&m.Move)
+	if m.Released != 0 && r.cues.of[scripted{p.step.Move, c.id}].phase <= voting {
+		p.question.adopted = false // it answers the vote that it has waited for
+		return
+	}
+	p.ahead = r.questionAhead(&m.Move)
 }
 
-func isAdopted(s *terms.State, plan string) bool {
-	v := s.Outline(plan)
-	return v != nil && v.Outcome == terms.Adopted
+// followOwnText is called when a capital learns the result of a move. If that made a new text, the
+// answers that the capital has made since mean this text, unless another amendment came between.
+func followOwnText(c *capital, m *Played, result *terms.Result) {
+	if result.Refused || m.Verb != terms.VerbAmend && m.Verb != terms.VerbPropose {
+		return
+	}
+	version := 0
+	for _, e := range result.Events {
+		if e.Plan == m.Plan {
+			version = max(version, e.Version)
+		}
+	}
+	for _, p := range c.queue {
+		namesNoVersion := p.step != nil && p.played.IsAnswer() && p.step.Move.Version == 0
+		if namesNoVersion && p.played.Plan == m.Plan && p.played.Version == version-1 {
+			p.played.Version = version
+		}
+	}
 }
 
 // versionToSend returns the version that a move names when it is submitted now.
@@ -57,24 +76,47 @@ func (r *runner) versionToSend(p *pending) int {
 	return meant
 }
 
-// isLate reports whether the rules would now count an answer to a vote as one to an extension.
-// A consent is never that: it joins the text that it has answered.
+// isLate reports whether the rules would now count an answer for a later question than its own.
 func (r *runner) isLate(p *pending) bool {
-	m := p.played.Move
-	if !p.ofVote || p.inTimeline || m.Verb == terms.VerbConsent {
+	if !p.noted || p.inTimeline {
 		return false
 	}
-	wasAdopted := isAdopted(r.state, m.Plan)
-	if !wasAdopted && !r.stalled {
+	m := &p.played.Move
+	now := r.questionNow(m)
+	meant := p.question
+	if meant == now || now.adopted && m.Verb == terms.VerbConsent { // a consent joins the text that it has answered
 		return false
 	}
-	after, result := r.applied(m)
-	if result.Refused || !isAdopted(after, m.Plan) {
-		return false
+	if p.ahead != nil {
+		if ahead := p.ahead(); ahead.version == now.version && !meant.isAfter(ahead) {
+			meant = ahead
+		}
 	}
-	v, _ := after.Plan(m.Plan)
-	endsVoteItself := !wasAdopted && v.DecidedAt == r.now
-	return !endsVoteItself && v.DecidedAt >= p.unlessBy
+	return r.misses(p, meant, now) && !r.wouldRefuse(*m)
+}
+
+// misses reports whether the question that a move means has given way to another.
+func (r *runner) misses(p *pending, meant, now question) bool {
+	isDelayed := r.hearing.faulted && p.made() < r.now
+	switch {
+	case !now.adopted:
+		return isDelayed && meant.asked && meant.stage < now.stage
+	case !meant.adopted && p.played.IsAnswer():
+		return true
+	}
+	isOtherLength := meant.length != terms.Moment{} && meant.length != now.length
+	return isDelayed && (meant.extensions < now.extensions || isOtherLength)
+}
+
+// whyLate returns the words before and after the plan in the refusal of a late move.
+func whyLate(p *pending, now question) (before, after string) {
+	switch {
+	case !now.adopted:
+		return "the vote on ", " in the stage that it answers is over"
+	case p.question.adopted || p.played.Verb == terms.VerbExtend:
+		return "the vote on that extension of ", " is over"
+	}
+	return "the vote on ", " is over: this plan is adopted already"
 }
 
 // refuseLate is like await, for a move that isLate. It refuses the move as soon as that could be recorded.
@@ -84,14 +126,15 @@ func (r *runner) refuseLate(c *capital, p *pending) bool {
 	// canRecord does not see slow and lossy links, but a try that has failed shows them.
 	hasFailed := slices.Contains(r.inVain.move, c) || p.wait != nil && m.First == r.now
 	arrives := !hasFailed && r.canRecord(c) && r.leader() != ""
-	if arrives && !isAdopted(r.state, m.Plan) {
+	now := r.questionNow(&m.Move)
+	if arrives && now != r.questionIn(r.state, &m.Move) { // the record lacks the deadline that it has missed
 		arrives = r.tickClockAt(c)
 	}
 	if !arrives {
 		r.reportWait(c, p, r.whyNotRecorded(c), false)
 		return false
 	}
-	const before, after = "the vote on ", " is over: this plan is adopted already"
+	before, after := whyLate(p, now)
 	m.Late, m.Time, m.Outcome = true, r.now, string(node.Refused)
 	m.Code, m.Reason = terms.RefusedState, before+m.Plan+after
 	m.Facts = &terms.RefusalFacts{Parts: []terms.Part{{Words: before}, {Plan: m.Plan}, {Words: after}}}

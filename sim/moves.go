@@ -158,6 +158,7 @@ func (r *runner) finishMove(c *capital, p *pending, s tryResult) bool {
 	}
 	r.collect()
 	c.queue = slices.Delete(c.queue, 0, 1)
+	followOwnText(c, p.played, &s.receipt.Result)
 	p.played.Outcome = string(s.receipt.Outcome)
 	p.played.Code, p.played.Reason = s.receipt.Result.Code, s.receipt.Result.Reason
 	if via := s.receipt.Via; len(via) > 0 {

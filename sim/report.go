@@ -234,8 +234,8 @@ type Played struct {
 	Unreleased bool          `json:",omitempty"` // it still waits
 	Released   terms.Instant `json:",omitempty"` // when the wait ended; 0 if there was none
 
-	// Late says that a fault delayed this answer to a vote past the adoption. The rules would have
-	// read it as an answer to an extension, so it was refused without an entry in the record.
+	// Late says that a fault delayed this answer past the end of its vote. The rules would have counted it
+	// for a later stage or an extension, so it was refused without an entry in the record.
 	Late bool `json:",omitempty"`
 
 	Written string `json:",omitempty"` // the move as a program wrote it, in JSON; "" if no program made it

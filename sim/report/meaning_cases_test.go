@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 )
 
@@ -33,6 +35,9 @@ func TestWhatAFaultDoesToAMove(t *testing.T) {
 		consents = "at: 2d, consent: truce, by: [north, south]"
 		veto     = "at: 2d, veto: truce, by: south"
 		amend    = "at: 30h, amend: truce, set: {observers: none}, by: north"
+		adopt    = "at: 1h, consent: truce, by: [north, south]"
+		twice    = "{name: a, members: south, rule: unanimous, window: 3d, silence: consent}, " +
+			"{name: b, members: [south], rule: unanimous, window: 3d}"
 		fallback = "when: {plan: truce, is: rejected}, propose: pause, by: isle"
 	)
 	for name, c := range map[string]struct {
@@ -68,6 +73,45 @@ func TestWhatAFaultDoesToAMove(t *testing.T) {
 		"a late step is not early": {stages: both, plan: ", collapses_after: 1, steps: {guns: {by: south, within: 2d}}",
 			script: []string{"at: 1h, consent: truce, by: [north, south]", noQuorum + ", for: 3d", "at: 30h, do: guns, by: south"},
 			has:    "collapsed, because a partition held up South's step", lacks: "too early"},
+		"a consent counts for no later stage": {stages: twice,
+			script: []string{"at: 1h, crash: south, for: 4d", "at: 1d, consent: truce, by: south"},
+			has:    "(?s)in the stage that it answers is over.*truce lapsed"},
+		"nor if the close of its stage is not recorded yet": {stages: twice,
+			script: []string{noQuorum + ", for: 4d", "at: 2d, consent: truce, by: south"},
+			has:    "(?s)in the stage that it answers is over.*truce lapsed"},
+		"two consents that wait keep their two stages": {stages: twice,
+			script: []string{"at: 1h, crash: south, for: 2d", "at: 2h, consent: truce, by: south",
+				"at: 3h, consent: truce, by: south"},
+			has: "truce in force", lacks: "refused"},
+		"a yes to one extension grants no other": {stages: both, plan: ", lasts: 10d",
+			script: []string{adopt, "at: 1d, extend: truce, for: 2d, by: north", "at: 2d, crash: south, for: 3d",
+				"at: 3d, extend: truce, by: south", "at: 4d, extend: truce, for: 30d, by: north"},
+			has: "(?s)that extension .*is over.*expired.*because the crash of South .* its request"},
+		"but it grants the same": {stages: both, plan: ", lasts: 15d",
+			script: []string{adopt, "at: 2d, crash: south, for: 3d", "at: 3d, extend: truce, by: south",
+				"at: 4d, extend: truce, by: north"},
+			has: "truce in force", lacks: "refused"},
+		"a no to one extension is none to the next": {stages: both, plan: ", lasts: 10d",
+			script: []string{adopt, "at: 2h, extend: truce, for: 2d, by: south", "at: 1d, crash: south, for: 3d",
+				veto, "at: 3d, extend: truce, by: north"},
+			has: "(?s)that extension .*is over.*because the crash of South .* its veto"},
+		"a no after an adoption that is held up counts": {stages: both, plan: ", lasts: 10d",
+			script: []string{noQuorum + ", for: 36h", consents, "at: 49h, extend: truce, by: south",
+				"at: 50h, veto: truce, by: south", "at: 5d, extend: truce, by: north"},
+			has: "then expired", lacks: "refused"},
+		"who amends and then answers means its own text": {stages: silence,
+			script: []string{"at: 1h, crash: north, for: 2d", amend, "at: 31h, veto: truce, by: north"},
+			has:    "truce rejected", lacks: "refused"},
+		"also behind a partition": {stages: silence,
+			script: []string{"at: 1h, isolate: north, for: 2d", amend, "at: 31h, veto: truce, by: north"},
+			has:    "truce rejected", lacks: "refused"},
+		"an answer that came before its text is not kept out": {stages: both,
+			script: []string{"at: 1h, crash: south, for: 60h", "at: 1h, crash: north, for: 2d", amend,
+				"at: 31h, consent: truce, by: south"},
+			has: "truce lapsed, because the crash of North", lacks: "North kept out"},
+		"a veto after the vote is not in the vote": {stages: "{rule: {yes: 2}}",
+			script: []string{"at: 1h, consent: truce, by: north", veto},
+			has:    "South answered after the vote", lacks: "In the vote.*tried to"},
 		"a lost amendment": {stages: silence,
 			script: []string{"at: 1h, crash: north, for: 4d", amend},
 			has:    "with a different text, because the crash of North held up its amendment"},
@@ -127,5 +171,25 @@ func TestAPartysVersionDoesNotTakeALateVetoForSilence(t *testing.T) {
 	}
 	if got, _ := printed(t, version); !strings.Contains(got, "kept out its veto") {
 		t.Error(got)
+	}
+}
+
+func TestAnAddedStepKeepsItsTimeBesideAnother(t *testing.T) {
+	file := []byte(sevenCapitals("", "{members: south, rule: unanimous}", "", "at: 1d, consent: truce, by: south"))
+	const drawn = "{when: {plan: truce, is: adopted}, after: 1h..190h, propose: pause, by: south}"
+	proposed := func(steps ...string) terms.Instant {
+		s, _, err := scenarios.ParseWith("talks.yaml", file, "--with", steps...)
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, err := sim.Play(t.Context(), s, sim.Options{On: sim.Direct})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return r.Plans[1].Opened
+	}
+	alone, beside := proposed(drawn), proposed(drawn, "{at: 1d, crash: hill, for: 1h}")
+	if alone == 0 || alone != beside {
+		t.Errorf("the step is played at %v, but beside another at %v", alone, beside)
 	}
 }

@@ -86,16 +86,19 @@ func printed(t *testing.T, run *report.Run) (whole, last string) {
 // countedAnswer is an answer that the rules took, with what the record had before it.
 type countedAnswer struct {
 	*sim.Played
-	amended, adopted terms.Instant // 0 if its plan was not
+	amended, passed, adopted terms.Instant // 0 if its plan was not
 }
 
 func countedAnswers(r *sim.Report) (all []countedAnswer) {
 	amended, adopted := map[string]terms.Instant{}, map[string]terms.Instant{}
+	passed := map[string]terms.Instant{}
 	note := func(events []terms.Event) {
 		for _, e := range events {
 			switch e.Kind {
 			case terms.EventVersion:
 				amended[e.Plan] = e.Time
+			case terms.EventStagePassed:
+				passed[e.Plan] = e.Time
 			case terms.EventInForce:
 				adopted[e.Plan] = e.Time
 			}
@@ -107,7 +110,7 @@ func countedAnswers(r *sim.Report) (all []countedAnswer) {
 		if e.Move.IsAnswer() && !e.Result.Refused {
 			isOwn := func(it sim.Item) bool { return it.Move != nil && it.Move.Index == e.Index }
 			played := r.Timeline[slices.IndexFunc(r.Timeline, isOwn)].Move
-			all = append(all, countedAnswer{played, amended[e.Move.Plan], adopted[e.Move.Plan]})
+			all = append(all, countedAnswer{played, amended[e.Move.Plan], passed[e.Move.Plan], adopted[e.Move.Plan]})
 		}
 		note(after)
 	}
@@ -147,6 +150,18 @@ func uncounted(r *sim.Report, m *terms.Move) (n int) {
 	return n
 }
 
+func followsOwnAmendment(r *sim.Report, a countedAnswer) bool {
+	return slices.ContainsFunc(r.Timeline, func(it sim.Item) bool {
+		m := it.Move
+		return m != nil && m.Verb == terms.VerbAmend && m.Capital == a.Capital && m.First <= a.First
+	})
+}
+
+func hasHappened(r *sim.Report, kind terms.EventKind, plan string, by terms.Instant) bool {
+	isIt := func(e terms.Event) bool { return e.Kind == kind && e.Plan == plan && e.Time <= by }
+	return slices.ContainsFunc(r.Record, func(e terms.Entry) bool { return slices.ContainsFunc(e.Result.Events, isIt) })
+}
+
 func TestAFaultNeverChangesWhatAnAnswerMeans(t *testing.T) {
 	const scripts = 500
 	decided, named := 0, 0
@@ -154,12 +169,18 @@ func TestAFaultNeverChangesWhatAnAnswerMeans(t *testing.T) {
 		file := faultyTalks(seed)
 		run := runOfText(t, file, sim.Virtual)
 		r := run.Report
+		faultless := runOfText(t, file, sim.Direct).Report
 		for _, a := range countedAnswers(r) {
 			made := max(a.First, a.Released)
-			if a.amended > made {
+			if a.amended > made && !followsOwnAmendment(r, a) {
 				t.Errorf("seed %d: the %s of %s counts for a later amendment", seed, a.Verb, a.Capital)
 			}
-			if a.adopted > made && a.Verb != terms.VerbConsent {
+			isAskedTwice := a.Capital == "north" && a.adopted == 0
+			if isAskedTwice && a.passed > made && !hasHappened(faultless, terms.EventStagePassed, a.Plan, made) {
+				t.Errorf("seed %d: the %s of %s counts for a later stage", seed, a.Verb, a.Capital)
+			}
+			isOfVote := a.adopted > made && !hasHappened(faultless, terms.EventInForce, a.Plan, made)
+			if isOfVote && a.Verb != terms.VerbConsent {
 				t.Errorf("seed %d: the %s of %s counts for an extension", seed, a.Verb, a.Capital)
 			}
 		}
@@ -172,7 +193,7 @@ func TestAFaultNeverChangesWhatAnAnswerMeans(t *testing.T) {
 		if !slices.IsSortedFunc(report.Steps(run), func(a, b report.Step) int { return int(a.At - b.At) }) {
 			t.Errorf("seed %d: time runs backwards", seed)
 		}
-		with, without := r.Plans[0], runOfText(t, file, sim.Direct).Report.Plans[0]
+		with, without := r.Plans[0], faultless.Plans[0]
 		if with.Outcome != without.Outcome || with.Version != without.Version {
 			decided++
 		}

@@ -150,6 +150,9 @@ func (d *difference) heldBack(m *terms.Move, in *round) *Hindrance {
 		if !isAlike(&x.Move, m) || x.onlyCued || x.from > in.closed || isTaken && x.until < in.closed {
 			continue
 		}
+		if x.precedesText(m, in) {
+			continue
+		}
 		if isTaken && d.countsLater(&x) {
 			return new(d.book.machines.delayed(&x, in.closed))
 		}
@@ -158,6 +161,13 @@ func (d *difference) heldBack(m *terms.Move, in *round) *Hindrance {
 		return &h
 	}
 	return nil
+}
+
+// precedesText reports whether an answer was made before the text that its like in the replay answers.
+// It would not have counted for that text if it had arrived at once.
+func (x *heldMove) precedesText(like *terms.Move, in *round) bool {
+	isOfOlderText := x.IsAnswer() && x.Version != 0 && x.Version < cmp.Or(like.Version, in.version)
+	return isOfOlderText && x.from < in.opened
 }
 
 // countsLater reports whether a recorded move, which has missed its vote, is part of a later one.
