@@ -159,8 +159,9 @@ func (r *runner) restart(c *capital) string {
 // otherwise "".
 func (r *runner) makeLeader(c *capital) string {
 	leader, name := r.byID[r.leader()], r.scenario.Charter.Name
+	w, isModel := r.world.(*direct)
 	switch {
-	case leader == c:
+	case leader == c && (!isModel || w.certain):
 		return ""
 	case leader == nil:
 		return "there is no leader now, and only a leader can choose the next one"

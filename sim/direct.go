@@ -157,7 +157,7 @@ func (p *Program) runnerIn(m *memory, seed int64, o Options) *runner {
 	s := p.scenario
 	r := &runner{scenario: s, options: o, seed: seed, ctx: context.Background(), now: s.Start, state: p.founded.Clone(), brief: p.brief,
 		byID: make(map[string]*capital, len(s.Charter.Capitals)), capitals: make([]*capital, 0, len(s.Charter.Capitals))}
-	w := &direct{r: r, certain: true, grouped: true}
+	w := &direct{r: r, grouped: true}
 	r.world = w
 	r.report = &Report{Scenario: s, Seed: seed, On: string(o.On), Record: append(m.record, p.founding), Timeline: m.timeline}
 	r.moves, r.agenda = m.moves, make(agenda, 0, 2*len(s.Script)+len(s.Expect))
@@ -173,7 +173,7 @@ func (p *Program) runnerIn(m *memory, seed int64, o Options) *runner {
 		}
 		r.addCapital(c)
 		if w.leader == nil && c.votes {
-			w.leader = c
+			w.lead(c)
 		}
 	}
 	return r
@@ -188,6 +188,8 @@ type direct struct {
 	changed bool     // machines, lines or the leader have changed since the last update
 	grouped bool     // the machines form separate groups: see haveSeparateGroups
 	failed  error    // why the run has to end; nil if it can continue
+
+	contenders []*capital // who can lead with real Raft; the first is the leader
 }
 
 // directMachine is a capital's machine in the direct world, where machines send no messages.
@@ -196,6 +198,7 @@ type directMachine struct {
 	capital *capital
 	behind  *terms.State // the state that it had when it lost the leader; nil while it is connected to a leader
 	fresh   bool         // it was restarted and has not been connected to a leader since
+	unsure  bool         // what it knows depends on who leads, or has led
 }
 
 // fail ends the run with ErrNeedsRaft. The parameter "why" says what the direct world cannot play,
@@ -218,29 +221,20 @@ func (w *direct) update() {
 	if !w.symmetric() {
 		w.fail("two nodes are connected in one direction only")
 	}
-	if w.leader != nil && !w.r.reachesMajority(w.leader) {
-		w.leader, w.certain = nil, false
-	}
-	if !w.certain {
-		if !w.grouped {
-			w.fail("some nodes are connected only through another node, so the outcome can depend on which node leads")
-		}
-		w.leader = nil
-		for _, c := range w.r.capitals {
-			if w.leader == nil && w.r.reachesMajority(c) {
-				w.leader = c
-			}
-		}
-	}
+	w.elect()
 	var now *terms.State
 	for _, c := range w.r.capitals {
 		m, up := c.machine.(*directMachine)
 		switch {
 		case !up:
+		case w.isContested(c, w.r.connected):
+			m.unsure = true
 		case w.follows(c):
-			m.behind, m.fresh = nil, false
-		case m.fresh:
+			m.behind, m.fresh, m.unsure = nil, false, false
+		case m.fresh && w.mayHaveSnapshots():
 			w.fail(c.id + " was restarted, but is not connected to a leader")
+		case m.fresh: // only a leader can tell it which entries of its log to apply
+			m.behind = terms.New(terms.Options{NoHashes: true})
 		case m.behind == nil:
 			if now == nil {
 				now = w.r.state.Clone()
@@ -248,6 +242,12 @@ func (w *direct) update() {
 			m.behind = now
 		}
 	}
+}
+
+// mayHaveSnapshots reports whether a real node could have compacted its log by now. Elections add entries, too.
+func (w *direct) mayHaveSnapshots() bool {
+	isLong := uint64(len(w.r.report.Timeline)) > node.DefaultConfig().SnapshotThreshold/4
+	return isLong || w.r.scenario.Machines.SnapshotThreshold > 0
 }
 
 // symmetric returns false if two machines are connected in one direction only.
@@ -285,9 +285,7 @@ func (w *direct) follows(c *capital) bool {
 // reachesLeader reports whether a capital reaches the leader, directly or through another capital.
 // Without faults, every capital reaches the leader.
 func (w *direct) reachesLeader(c *capital) bool {
-	return w.leader != nil && (c == w.leader || !w.playsFaults() || w.follows(c) || slices.ContainsFunc(w.r.capitals, func(bridge *capital) bool {
-		return bridge.machine != nil && w.follows(bridge) && w.r.connected(c, bridge)
-	}))
+	return w.leader != nil && w.passesTo(c, w.leader)
 }
 
 // playsFaults reports whether the script's faults are played.
@@ -296,8 +294,11 @@ func (w *direct) playsFaults() bool { return w.r.options.On == directWithFaults 
 func (m *directMachine) Submit(_ context.Context, move terms.Move, _ time.Duration) (node.Receipt, error) {
 	w := m.world
 	w.update()
+	if w.isContested(m.capital, w.passesTo) {
+		w.fail(dependsOnLeader)
+	}
 	if !w.reachesLeader(m.capital) {
-		if w.leader != nil && !w.grouped {
+		if !w.grouped && w.hasPathToLeader(m.capital) {
 			w.fail("whether a move of " + m.capital.id + " reaches the leader depends on which node passes it on")
 		}
 		return node.Receipt{Outcome: node.Unknown}, nil
@@ -314,6 +315,9 @@ func (m *directMachine) Submit(_ context.Context, move terms.Move, _ time.Durati
 
 func (m *directMachine) View(f func(*terms.State)) {
 	m.world.update()
+	if m.unsure {
+		m.world.fail(dependsOnLeader)
+	}
 	if m.behind != nil {
 		f(m.behind)
 		return
@@ -329,10 +333,14 @@ func (m *directMachine) Status() MachineStatus {
 func (m *directMachine) TransferLeadership(_ context.Context, to string) error {
 	w := m.world
 	c := w.r.byID[to]
+	if w.isContested(c, w.r.connected) {
+		w.fail(dependsOnLeader)
+	}
 	if !w.follows(c) {
 		return fmt.Errorf("messages from %s to %s, or in the other direction, do not arrive", to, m.capital.id)
 	}
-	w.leader, w.certain, w.changed = c, true, true
+	w.lead(c)
+	w.changed = true
 	return nil
 }
 

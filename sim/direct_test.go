@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"path/filepath"
 	"reflect"
 	"slices"
@@ -197,6 +198,32 @@ func TestDirectRandomScenarios(t *testing.T) {
 	})
 	if !testing.Short() && (moves < 50 || faults < 5) { // -short makes fewer attempts
 		t.Errorf("compared %d moves and %d runs with faults, want at least 50 and 5", moves, faults)
+	}
+}
+
+// Who wins an election can matter only beside a cut link, so these scripts always have both.
+func TestDirectWithAnUnknownLeader(t *testing.T) {
+	const scripts = 150
+	compared := 0
+	for seed := range scripts {
+		random := rand.New(rand.NewPCG(uint64(seed), 0))
+		pick := func(words ...string) string { return words[random.IntN(len(words))] }
+		anyone := func() string { return pick("a", "b", "c", "d", "e") }
+		script := "\nscript:\n  - {at: 9h, propose: deal, by: " + anyone() + "}\n"
+		for _, fault := range []string{"crash: a", "cut: [" + pick("a", "b") + ", " + pick("c", "d") + "]",
+			pick("isolate: "+anyone(), "crash: "+anyone(), "cut: [b, e]", "partition: [[a, b], [c, d, e]]")} {
+			script += fmt.Sprintf("  - {at: %dh, %s, for: %dh}\n", random.IntN(12), fault, 1+random.IntN(20))
+		}
+		for range 4 {
+			version := pick("", "version: 1, ")
+			script += fmt.Sprintf("  - {at: %dh, consent: deal, %sby: %s}\n", 10+random.IntN(20), version, anyone())
+		}
+		if _, ok := compareWithFaults(t, parseScript(t, script), int64(seed)); ok {
+			compared++
+		}
+	}
+	if t.Logf("the model has played %d scripts", compared); compared < scripts/2 {
+		t.Error("these are too few")
 	}
 }
 
