@@ -19,7 +19,7 @@ sources:
   - News agency report on the invitations to the summit, 2 March 2025 (Rome and The Hague among those invited)
 start: 2025-03-05T12:00:00Z # the day of the meeting of officials from the countries that could join
 horizon: 30d
-
+answers_wait: true
 capitals: # eighteen: those that the reports name
   london:     {role: mediator}
   paris:      {role: mediator}

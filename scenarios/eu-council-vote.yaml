@@ -15,7 +15,7 @@ sources:
     (a Union of 451,028,881 people, of whom 65 % are 293,168,773; shares in per cent, rounded)
 start: 2025-10-06T09:00:00Z
 horizon: 6d
-
+answers_wait: true
 capitals: # population: the member's share in per cent. Rounded as published, they add up to 100.01
   berlin:     {weights: {population: 18.49}}
   paris:      {weights: {population: 15.17}}

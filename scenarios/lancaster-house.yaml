@@ -17,7 +17,7 @@ sources:
     guarantee so far)
 start: 2025-03-02T14:00:00Z
 horizon: 30d
-
+answers_wait: true
 capitals: # eighteen countries sat at the summit; here are those that the plan asks, and two that watch
   london:
     role: mediator

@@ -15,7 +15,7 @@ sources:
   - Newspaper report before the summit, 2 March 2025 (the deal put on ice after the meeting in Washington)
 start: 2025-02-28T16:00:00Z # the Friday on which it was to be signed
 horizon: 30d
-
+answers_wait: true
 capitals:
   washington: {role: guarantor}
   kyiv:

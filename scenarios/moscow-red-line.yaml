@@ -14,7 +14,7 @@ sources:
   - News agency and newspaper reports before the London summit, 2 March 2025 (a deal has to be defended)
 start: 2025-03-06T09:00:00Z
 horizon: 20d
-
+answers_wait: true
 capitals:
   london: {role: mediator}
   paris:  {role: mediator}

@@ -15,7 +15,7 @@ sources:
   - Newspaper report on the plans for peacekeepers, 6 March 2025 (Moscow accepts no European force)
 start: 2025-03-02T15:00:00Z
 horizon: 40d # the drafting, the answers, and the month itself
-
+answers_wait: true
 capitals:
   london: {role: mediator}
   paris:

@@ -19,7 +19,7 @@ sources:
   - News report on the talks in Washington, 19 August 2025 (Kyiv and Washington speak of guarantees again)
 start: 2025-02-28T16:00:00Z
 horizon: 14d
-
+answers_wait: true
 capitals: # London is first: the others try it first if they cannot reach the leader
   london:     {role: mediator}
   paris:      {role: mediator}

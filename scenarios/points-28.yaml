@@ -20,6 +20,7 @@ sources:
   - Pravda.ru, December 2025, after NBC News (what Moscow insists on)
 start: 2025-11-20
 horizon: 30d
+answers_wait: true
 capitals:
   washington: {role: mediator, policy: consent}
   kyiv:

@@ -15,7 +15,7 @@ sources:
   - Membership of the Council in 2025, as published by the United Nations
 start: 2025-06-02T10:00:00Z
 horizon: 5d
-
+answers_wait: true
 capitals:
   beijing:
   london:

@@ -18,7 +18,7 @@ sources:
   - Newspaper report on the London summit, 3 March 2025 (Europe does the heavy lifting, with US backing; one month)
 start: 2025-04-01T08:00:00Z # an invented date: the reports know no such truce
 horizon: 45d
-
+answers_wait: true
 capitals:
   london: {role: mediator}
   paris:  {role: mediator}

@@ -17,7 +17,7 @@ sources:
     (two meetings, and Kyiv ready for both; two weeks; guarantees; an arms deal of 90 billion dollars proposed by Kyiv; pressure)
 start: 2025-08-18T20:00:00Z
 horizon: 30d
-
+answers_wait: true
 capitals:
   washington: {role: guarantor}
   kyiv:

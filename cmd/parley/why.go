@@ -38,6 +38,7 @@ func (e *env) whyCommand() *cli.Command {
 			countFlag("plays", "play at most `N` runs on real Raft, for changes whose outcome only real Raft can show", 0, 1_000_000,
 				fmt.Sprintf("%d, or a few if a link is too slow for Raft", why.DefaultRaftRuns)),
 			countFlag("negotiations", "if capitals bargain, play at most `N` single changes and pairs", 0, 1_000_000, "fewer for longer talks"),
+			boolFlag("verbose", "also print what was tried"),
 			seedFlag(),
 			withFlag(),
 			noMachinesFlag(),
@@ -62,6 +63,8 @@ func (e *env) whyCommand() *cli.Command {
 				return err
 			}
 			switch {
+			case !c.Bool("json") && c.Bool("verbose"):
+				err = why.WriteVerbose(e.stdout, s.Scenario, answers, e.style(c))
 			case !c.Bool("json"):
 				err = why.WriteText(e.stdout, s.Scenario, answers, e.style(c))
 			case plan != "":

@@ -9,6 +9,7 @@ sources:
   - Aceh Monitoring Mission, September 2005 to December 2006
 start: 2005-08-15
 horizon: 150d
+answers_wait: true
 capitals:
   jakarta: {role: belligerent}
   gam: {name: Free Aceh Movement, role: belligerent}

@@ -10,6 +10,7 @@ sources:
   - Reports of the Independent International Commission on Decommissioning, 26 September 2005 and 4 July 2011
 start: 1998-04-10
 horizon: 4400d
+answers_wait: true
 capitals:
   london:
   dublin:

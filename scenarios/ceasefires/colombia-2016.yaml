@@ -10,6 +10,7 @@ sources:
   - United Nations Mission in Colombia, certificate on the weapons, 26 June 2017
 start: 2016-09-26
 horizon: 280d
+answers_wait: true
 capitals:
   bogota: {name: Government of Colombia, role: belligerent}
   farc: {name: FARC, role: belligerent}

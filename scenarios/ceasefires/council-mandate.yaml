@@ -9,6 +9,7 @@ sources:
   - Resolution 363 of 29 November 1974, adopted in the same way
 start: 1974-05-31
 horizon: 250d
+answers_wait: true
 capitals:
   beijing:
   london:

@@ -16,6 +16,7 @@ sources:
 zone: "+03:00"
 start: 2025-03-18
 horizon: 2mo
+answers_wait: true
 capitals:
   washington: {role: mediator}
   moscow: {role: belligerent}

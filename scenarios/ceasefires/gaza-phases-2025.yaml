@@ -9,6 +9,7 @@ sources:
   - Reports on the exchanges of 19 January and of 22 to 27 February 2025
 start: 2025-01-17
 horizon: 50d
+answers_wait: true
 capitals:
   israel: {role: belligerent}
   hamas: {role: belligerent}

@@ -16,6 +16,7 @@ sources:
 zone: "+03:00"
 start: 2022-07-22
 horizon: 2023-08-31
+answers_wait: true
 capitals:
   kyiv: {role: belligerent}
   moscow: {role: belligerent}

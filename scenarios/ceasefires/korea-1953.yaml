@@ -9,6 +9,7 @@ sources:
   - Geneva Conference on Korea, 26 April to 15 June 1954
 start: 1953-07-27T01:00:00Z # ten in the morning at Panmunjom
 horizon: 340d
+answers_wait: true
 capitals:
   un-command: {name: United Nations Command, role: belligerent}
   pyongyang: {role: belligerent}

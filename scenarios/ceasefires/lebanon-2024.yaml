@@ -15,6 +15,7 @@ sources:
 zone: "+02:00"
 start: 2024-11-26
 horizon: 2025-03-31
+answers_wait: true
 capitals:
   israel: {role: belligerent}
   beirut: {role: belligerent}

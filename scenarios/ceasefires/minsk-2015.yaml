@@ -14,6 +14,7 @@ sources:
 zone: "+02:00"
 start: 2015-02-12
 horizon: 2022-02-28
+answers_wait: true
 capitals:
   kyiv:
   moscow:

@@ -10,6 +10,7 @@ sources:
   - Security Council resolution 2268 of 26 February 2016
 start: 2016-02-22
 horizon: 20d
+answers_wait: true
 capitals:
   moscow: {role: guarantor}
   washington: {role: guarantor}

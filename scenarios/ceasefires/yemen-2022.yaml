@@ -17,6 +17,7 @@ sources:
 zone: "+03:00"
 start: 2022-04-01
 horizon: 2022-10-15
+answers_wait: true
 capitals:
   government: {name: Government of Yemen, role: belligerent}
   ansar-allah: {name: Ansar Allah, role: belligerent, policy: {needs: [{salaries: all}]}}

@@ -135,7 +135,7 @@ func TestEditsThatTouch(t *testing.T) {
 func printed(t *testing.T, text string, a *why.Answer) string {
 	t.Helper()
 	var b strings.Builder
-	if err := why.WriteText(&b, parse(t, text), []*why.Answer{a}, report.Options{Width: 300}); err != nil {
+	if err := why.WriteVerbose(&b, parse(t, text), []*why.Answer{a}, report.Options{Width: 300}); err != nil {
 		t.Fatal(err)
 	}
 	return b.String()
@@ -197,7 +197,7 @@ func TestProbeOfBargainers(t *testing.T) {
 		t.Errorf("facts = %+v, want %q", a.Facts, want)
 	}
 	var b strings.Builder
-	if err := why.WriteText(&b, parse(t, text), []*why.Answer{a}, report.Options{Width: 200}); err != nil {
+	if err := why.WriteVerbose(&b, parse(t, text), []*why.Answer{a}, report.Options{Width: 200}); err != nil {
 		t.Fatal(err)
 	}
 	if strings.Contains(b.String(), "None of the changes") || !strings.Contains(b.String(), "that was played, and has this effect") {

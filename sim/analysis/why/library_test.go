@@ -82,7 +82,7 @@ func TestLibrary(t *testing.T) {
 			}
 			all := explainPlans(t, s, src, why.Options{})
 			var b bytes.Buffer
-			if err := why.WriteText(&b, s, all, report.Options{}); err != nil {
+			if err := why.WriteVerbose(&b, s, all, report.Options{}); err != nil {
 				t.Fatal(err)
 			}
 			for _, line := range strings.Split(b.String(), "\n") {

@@ -17,8 +17,17 @@ import (
 // WriteText writes answers for a person to read. Lines that start with "~" are about machines.
 // WriteText returns an error only if w does.
 func WriteText(w io.Writer, s *scenarios.Scenario, answers []*Answer, o report.Options) error {
+	return write(w, s, answers, o, false)
+}
+
+// WriteVerbose is like [WriteText], and also says what was tried.
+func WriteVerbose(w io.Writer, s *scenarios.Scenario, answers []*Answer, o report.Options) error {
+	return write(w, s, answers, o, true)
+}
+
+func write(w io.Writer, s *scenarios.Scenario, answers []*Answer, o report.Options, verbose bool) error {
 	for i, a := range answers {
-		p := &printer{Page: prose.NewPage(prose.Options(o)), words: words{report.WordsIn(s)}, answer: a}
+		p := &printer{Page: prose.NewPage(prose.Options(o)), words: words{report.WordsIn(s)}, answer: a, verbose: verbose}
 		if i == 0 {
 			p.writePara(prose.Faint, "", "", fmt.Sprintf("%s · seed %d", a.Scenario, a.Seed))
 			if added := report.AddedSteps(s); added != "" {
@@ -39,8 +48,9 @@ func WriteText(w io.Writer, s *scenarios.Scenario, answers []*Answer, o report.O
 // printer writes an [Answer]: why one plan ended as it did.
 type printer struct {
 	*prose.Page
-	words  words
-	answer *Answer
+	words   words
+	answer  *Answer
+	verbose bool
 }
 
 // writePara writes a paragraph. Its first line begins with firstPrefix, and all other lines begin
@@ -96,7 +106,11 @@ func (p *printer) writeAnswer() {
 		}
 		p.writeGroup(i+1, g)
 	}
-	p.writeTried()
+	if p.verbose {
+		p.writeTried()
+	} else {
+		p.writeLeftOut()
+	}
 }
 
 // writeCauses writes the steps that led to the outcome, day by day. Technical steps are in a
@@ -281,6 +295,24 @@ func (p *printer) crossingsText(flips []Flip) string {
 	return fmt.Sprintf("; crosses %s of %s (%s)", number, p.words.ListAll(who), limitsText(whose, limits))
 }
 
+// writeLeftOut says if the search, or its list of changes, is not complete.
+func (p *printer) writeLeftOut() {
+	a, t := p.answer, &p.answer.Tried
+	var notes []string
+	untried := t.LeftOut + t.LongSingles + t.LongPairs + t.Failed + a.hiddenTrials + t.Unwritten +
+		t.PairsOfAnswers + t.PairsOfValues
+	if untried > 0 {
+		notes = append(notes, "Some changes were not tried: --verbose says how many, and why.")
+	}
+	if n := a.Found - len(a.Flips); n > 0 {
+		notes = append(notes, fmt.Sprintf("With --limit, you can list %d more that would have changed the outcome.", n))
+	}
+	if notes != nil {
+		p.Blank()
+		p.writePara(prose.Plain, "", "", strings.Join(notes, " "))
+	}
+}
+
 // writeTried writes how many changes and runs were tried.
 func (p *printer) writeTried() {
 	a, t := p.answer, &p.answer.Tried
@@ -307,7 +339,7 @@ func (p *printer) writeTried() {
 		{t.Failed, "Runs that failed for a technical reason: %d."},
 		{a.hiddenTrials, "Changes that could not be tried, for a technical reason: %d."},
 		{t.Unwritten, "Changes that were not tried, because they could not be written into the file: %d."},
-		{t.Void, "Changes that do not count, because the file or one of its moves would be refused: %d."},
+		{t.Void, "Changes that do not count, because the file would be invalid, or a new time would only get a move refused: %d."},
 		{t.Idle, "Changes of terms that matter to nobody, which need no run: %d."},
 		{t.PairsOfAnswers, "Pairs of answers that were tried only together with all other answers: %d."},
 		{t.PairsOfValues, "Pairs with a change of a value that were not tried, because there are too many: %d." + instead},

@@ -548,7 +548,7 @@ script:
 `
 	a := explain(t, testPlayer{t: t}, text, why.Options{Limit: 100})
 	var b strings.Builder
-	if err := why.WriteText(&b, parse(t, text), []*why.Answer{a}, report.Options{Width: 200}); err != nil {
+	if err := why.WriteVerbose(&b, parse(t, text), []*why.Answer{a}, report.Options{Width: 200}); err != nil {
 		t.Fatal(err)
 	}
 	for _, want := range []string{"  1. it had set troops to any value from 0 to 7 instead of 10\n", "and it had set share to any value from 40 to 100 %", "crosses nobody's red line"} {
@@ -569,7 +569,7 @@ func TestUntriedValues(t *testing.T) {
 		text := strings.NewReplacer("b: ,", "b: {policy: {red_lines: ["+c.redLines+"]}},", "backstop: {flag: true}", "troops: {quantity: 0..100}",
 			"{truce: true}}", "{troops: "+c.value+"}}").Replace(twoVoters) + "script: [{at: 0h, propose: deal, by: a}]"
 		var b strings.Builder
-		if err := why.WriteText(&b, parse(t, text), []*why.Answer{explain(t, testPlayer{t: t}, text, why.Options{Singles: true})}, report.Options{}); err != nil {
+		if err := why.WriteVerbose(&b, parse(t, text), []*why.Answer{explain(t, testPlayer{t: t}, text, why.Options{Singles: true})}, report.Options{}); err != nil {
 			t.Fatal(err)
 		}
 		if !strings.Contains(b.String(), "it had set troops to "+c.want) {
@@ -656,7 +656,7 @@ func TestFaultInPair(t *testing.T) {
   - {at: 1d, consent: deal, by: b}
 `
 	var b strings.Builder
-	if err := why.WriteText(&b, parse(t, text), []*why.Answer{explain(t, testPlayer{t: t}, text, why.Options{})}, report.Options{}); err != nil {
+	if err := why.WriteVerbose(&b, parse(t, text), []*why.Answer{explain(t, testPlayer{t: t}, text, why.Options{})}, report.Options{}); err != nil {
 		t.Fatal(err)
 	}
 	if want := "\n~     and the fault “isolate b” had not happened"; !strings.Contains(b.String(), want) {
@@ -670,7 +670,7 @@ func TestFaultOfAScriptedCapital(t *testing.T) {
 	for _, fault := range []string{"isolate: b", "crash: b", "partition: [[a, c], [b]]"} {
 		text := twoVoters + "script:\n  - {at: 0h, " + fault + "}\n  - {at: 1h, propose: deal, by: a}\n"
 		var b strings.Builder
-		if err := why.WriteText(&b, parse(t, text), []*why.Answer{explain(t, testPlayer{t: t}, text, why.Options{})}, report.Options{Width: 400}); err != nil {
+		if err := why.WriteVerbose(&b, parse(t, text), []*why.Answer{explain(t, testPlayer{t: t}, text, why.Options{})}, report.Options{Width: 400}); err != nil {
 			t.Fatal(err)
 		}
 		if got := b.String(); strings.Contains(got, "No technical fault") || !strings.Contains(got, "But only the script plays") {
