@@ -74,6 +74,7 @@ func BenchmarkCommands(b *testing.B) {
 		b.Fatal(err)
 	}
 	b.Run("stress:run/library", func(b *testing.B) { benchmarkStress(b, program) })
+	b.Run("stress/eight", func(b *testing.B) { benchmarkEight(b, program) })
 	b.Run("stress-survives/library", func(b *testing.B) { benchmarkSurvives(b, program) })
 	for _, c := range []struct {
 		name         string
@@ -91,7 +92,7 @@ func BenchmarkCommands(b *testing.B) {
 		{name: "start", large: command{args: "version"}},
 		{name: "analyze/weighted=27", large: command{"analyze", grown.Scenario(grown.Weighted, 27)}},
 		{name: "stress/eu-council-vote", large: command{"stress", council}},
-		{name: "stress/coalition", large: command{args: "stress coalition-of-the-willing"}},
+		{name: "stress/capitals=50", large: command{"stress", grown.Troubled()}},
 		{name: "sweep/one-month-truce", large: command{"sweep --direct --runs 20000", month}},
 		{"direct/plans=300:30", command{direct, grown.Scenario(grown.Plans, 300)}, command{direct, grown.Scenario(grown.Plans, 30)}},
 		{"bargainers/articles=280:28", bargainers(direct, 280, 5), bargainers(direct, 28, 5)},
@@ -120,6 +121,26 @@ func BenchmarkCommands(b *testing.B) {
 				}
 			}
 		})
+	}
+}
+
+// benchmarkEight reports the processor time of stress for the eight scenarios on the talks of 2025.
+func benchmarkEight(b *testing.B, program string) {
+	var now, old float64
+	for b.Loop() {
+		for _, id := range []string{"coalition-of-the-willing", "lancaster-house", "minerals-and-backstop",
+			"moscow-red-line", "one-month-truce", "oval-office-rift", "temporary-pause", "washington-august"} {
+			c := command{args: "stress " + id}
+			now += c.run(b, program).seconds
+			if baseline := os.Getenv("PARLEY_BASELINE"); baseline != "" {
+				old += c.run(b, baseline).seconds
+			}
+		}
+	}
+	b.ReportMetric(0, "ns/op")
+	b.ReportMetric(now/float64(b.N), "cpu-s")
+	if old > 0 {
+		b.ReportMetric(old/now, "x-faster")
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime/debug"
+	"sync"
 
 	"github.com/urfave/cli/v2"
 
@@ -22,9 +23,9 @@ func (e *env) stressCommand() *cli.Command {
 		Usage:     "add one fault at a time: does the plan survive it?",
 		ArgsUsage: "FILE",
 		Description: "FILE is a scenario file, the id of a scenario of the library, or - for standard input.\n\n" +
-			"The command plays the file with each capital down, with each isolated, with each link to the leader cut, and\n" +
-			"with the quorum lost. It says which move has the least time to spare, and lists the shortest faults that\n" +
-			"change an outcome, the worst first. --survives judges the file as it is written, and\n" +
+			"The command plays the file with each capital down, with each isolated, with each link to the leader cut,\n" +
+			"with each bloc of like answers cut off, and with the quorum lost. It says which move has the least time to spare,\n" +
+			"and lists the shortest faults that change an outcome, the worst first. --survives judges the file as it is written, and\n" +
 			"warns of what was not tried.\n\n" +
 			"Exit status: 0 done; 1 a fault no longer than --survives changes an outcome; 2 a file or the command\n" +
 			"line is wrong; 3 interrupted, or a run could not be finished.",
@@ -52,9 +53,14 @@ func (e *env) stress(c *cli.Context) error {
 	if err := checkFolder(c, "out"); err != nil {
 		return err
 	}
-	debug.SetGCPercent(400) // the runs need little memory, so less frequent garbage collection is faster
+	play := e.playOnRaft
+	if len(s.Parties)*len(s.Script) >= largeScript {
+		play = oneAtATime(play)
+	} else {
+		debug.SetGCPercent(400) // the runs need little memory, so less frequent garbage collection is faster
+	}
 	bar := e.newProgress("trying faults", 1)
-	r, err := stress.Test(c.Context, s.named(), stress.Options{Seed: seedOf(c, s.Scenario), Play: e.playOnRaft, Added: s.Added,
+	r, err := stress.Test(c.Context, s.named(), stress.Options{Seed: seedOf(c, s.Scenario), Play: play, Added: s.Added,
 		Survives: survives, NoLonger: !c.Bool("json") && !c.IsSet("out"),
 		Progress: func(done, all int) { bar.set(0, float64(done)/float64(all)) }})
 	bar.done()
@@ -77,6 +83,18 @@ func (e *env) stress(c *cli.Context) error {
 		e.printErr("warning: %s", warning)
 	}
 	return nil
+}
+
+// From this many capitals times steps, each worker fills about 200 MB, so there is only one.
+const largeScript = 5000
+
+func oneAtATime(play stress.Player) stress.Player {
+	var mu sync.Mutex
+	return func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
+		mu.Lock()
+		defer mu.Unlock()
+		return play(ctx, s)
+	}
 }
 
 // printStress prints a result, and writes the files of --out.

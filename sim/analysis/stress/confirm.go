@@ -10,12 +10,11 @@ import (
 	"github.com/parley-sim/parley/sim/internal/faultfile"
 )
 
-// confirm turns the candidates into findings, by playing their files on real Raft. It returns false if
+// confirm turns some candidates into findings, by playing their files on real Raft. It returns false if
 // one of them does not make its change there.
-func (s *search) confirm(work *share) (confirmed bool, err error) {
-	s.sortCandidates()
+func (s *search) confirm(sorted []candidate, work *share) (confirmed bool, err error) {
 	confirmed = true
-	for rest := s.shortest; len(rest) > 0; {
+	for rest := slices.DeleteFunc(slices.Clone(sorted), s.needsNoBloc); len(rest) > 0; {
 		first := rest[0]
 		part := work.first(len(rest) + 1)
 		var changes []Change
@@ -90,7 +89,7 @@ func (s *search) addFinding(x candidate, changes []Change) (confirmed bool, err 
 // finding returns the finding of a trial of the target's fault, which is the first of some.
 func (s *search) finding(run trial, changes []Change, faults ...faultfile.Fault) *Finding {
 	found := newFinding(s.kind, run, changes, faults...)
-	if found.Capital = s.capital; s.kind == Cut {
+	if found.Capital, found.CutOff = s.capital, s.side; s.kind == Cut {
 		found.Leader = faults[0].Capitals[0]
 	}
 	return found
@@ -134,6 +133,11 @@ func (s *search) fixWinners(run trial, f faultfile.Fault, timeouts []faultfile.F
 // shorten makes the first of some faults as short as a test allows, and returns them with their run.
 // The others are timeouts. The test holds for the given run, which is that of all of them.
 func (s *search) shorten(run trial, faults []faultfile.Fault, test func(*sim.Report) bool) ([]faultfile.Fault, trial, error) {
+	if len(faults) == 1 && !s.onlyRaft {
+		if r := s.modelled(faults[0].Lasting(faults[0].For - terms.Minute)); r != nil && !test(r) {
+			return faults, run, nil
+		}
+	}
 	length, err := faultfile.Shortest(faults[0].For, func(length terms.Duration) (bool, error) {
 		other, err := s.try(append([]faultfile.Fault{faults[0].Lasting(length)}, faults[1:]...)...)
 		if err != nil || !test(other.Report) {

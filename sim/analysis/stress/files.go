@@ -3,6 +3,7 @@ package stress
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
@@ -19,7 +20,7 @@ func (r *Result) writeFiles(work *share) error {
 		for _, c := range f.Changes {
 			expect = append(expect, r.expectations(f, c)...)
 		}
-		id := names.New(r.Scenario, string(f.Kind), f.Capital)
+		id := names.New(r.Scenario, string(f.Kind), f.Capital+strings.Join(f.CutOff, "-"))
 		file, err := f.run.file.Finished(id, "Found by parley stress in "+r.Scenario+". "+r.sentence([]*Finding{f}), expect)
 		if err != nil {
 			return err

@@ -198,7 +198,7 @@ func TestAgainstAGrid(t *testing.T) {
 		if seed%*raftEvery == 0 {
 			play = onRaft
 		}
-		r := must(stress.Test(t.Context(), []byte(text), stress.Options{Seed: 1, Play: play}))
+		r := must(stress.Test(t.Context(), []byte(text+waiting), stress.Options{Seed: 1, Play: play}))
 		for change, length := range grid(t, text+waiting, 250, 200, 150, 100, 70, 48, 30, 18, 9, 3, 1) {
 			changes++
 			if !slices.ContainsFunc(r.Findings, func(f *stress.Finding) bool {

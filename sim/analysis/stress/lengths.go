@@ -2,7 +2,6 @@ package stress
 
 import (
 	"hash/fnv"
-	"io"
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -26,7 +25,8 @@ func (s *search) tryLengths(f faultfile.Fault, starts int, work *share) error {
 		return err
 	}
 	// A policy can be silent because of the file's own faults. A short delay may then let it speak, unlike a long one.
-	shortCanMatter := replay.HasFaults(s.file.Scenario) && (s.kind == Quorum || s.policy() != nil)
+	shortCanMatter := s.kind == Quorum && replay.HasFaults(s.file.Scenario) ||
+		s.hasPolicy(anyPolicy) && s.meetsScriptedFault()
 	addsMove := len(longest.Waits) > len(s.base.Waits) // a shorter fault lets it through
 	if !shortCanMatter && !addsMove && sameRecord(longest.Record, s.base.Record) {
 		return nil
@@ -46,18 +46,34 @@ func (s *search) tryLengths(f faultfile.Fault, starts int, work *share) error {
 		slices.Sort(lengths)
 		lengths = slices.Compact(lengths)
 	}
-	for i, length := range lengths {
-		next, err := s.sample(f.Lasting(length))
-		if err == nil {
-			samples, err = s.bisect(f, samples, next)
+	for len(lengths) > 0 {
+		n := 1
+		if s.Survives == 0 && len(lengths) > 1 && lengths[0] > terms.Minute && lengths[1]-lengths[0] == terms.Minute {
+			n = 2
 		}
-		if err != nil {
+		if samples, err = s.extend(f, samples, lengths[:n]); err != nil {
 			return err
 		}
-		work.first(len(lengths) - i).finish()
+		work.first(len(lengths)).finish()
+		lengths = lengths[n:]
 	}
 	s.note(f, samples)
 	return nil
+}
+
+// extend adds the samples for one length, or for two that end just in time for a moment and just too
+// late. Most moments make no difference, and then the longer of the two is enough.
+func (s *search) extend(f faultfile.Fault, samples []sample, lengths []terms.Duration) ([]sample, error) {
+	long, err := s.sample(f.Lasting(slices.Max(lengths)))
+	last := samples[len(samples)-1]
+	differs := last.course != long.course || !slices.Equal(last.changes, long.changes)
+	if err == nil && len(lengths) > 1 && differs {
+		samples, err = s.extend(f, samples, lengths[:1])
+	}
+	if err != nil {
+		return nil, err
+	}
+	return s.bisect(f, samples, long)
 }
 
 // redraws reports whether the fault of a run can have drawn the policies' delays anew, by delaying a vote.
@@ -153,23 +169,29 @@ func (s *search) looksBetween(short, long sample) bool {
 }
 
 // courseOf is a hash of the order of a run's moves and their effects, without their times.
-func courseOf(r *sim.Report) uint64 {
-	h := fnv.New64a()
-	add := func(words ...string) {
+// Between two other moves or effects, the order of answers, pledges and statements makes no difference.
+func courseOf(r *sim.Report) (course uint64) {
+	hash := func(words ...string) uint64 {
+		h := fnv.New64a()
 		for _, word := range words {
-			_, _ = io.WriteString(h, word) // a hash returns no error
+			_, _ = h.Write([]byte(word)) // a hash returns no error
 		}
+		return h.Sum64()
 	}
+	const odd = 0x9e3779b97f4a7c15 // multiplying by it makes the order count
 	for i := range r.Record {
-		e := &r.Record[i]
-		if !e.Move.Verb.HasNoCapital() {
-			add(e.Move.Capital, string(e.Move.Verb), e.Move.Plan, string(e.Result.Code))
+		e, m := &r.Record[i], &r.Record[i].Move
+		if !m.Verb.HasNoCapital() {
+			course += hash(m.Capital, string(m.Verb), m.Plan, string(e.Result.Code))
+			if !m.IsAnswer() && m.Verb != terms.VerbPledge && m.Verb != terms.VerbSay {
+				course *= odd
+			}
 		}
 		for _, x := range e.Result.Events {
-			add(string(x.Kind), x.Plan)
+			course = (course + hash(string(x.Kind), x.Plan)) * odd
 		}
 	}
-	return h.Sum64()
+	return course
 }
 
 func (s *search) sample(f faultfile.Fault) (sample, error) {

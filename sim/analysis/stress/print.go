@@ -23,15 +23,16 @@ var headings = map[Effect]string{
 // WriteVerbose is like [Result.WriteText], and goes on with every finding, and with what was not tried.
 func (r *Result) WriteVerbose(to io.Writer, o text.Options, folder string) error {
 	page := text.NewPage(o)
-	r.writeAnswer(page)
+	r.writeAnswer(page, r.Findings)
 	for _, effect := range effects {
 		r.writeFindings(page, headings[effect], folder, func(f *Finding) bool { return f.Effect == effect && !f.OnlyHorizon })
 	}
 	r.writeFindings(page, "What matters only because the run ends", folder, func(f *Finding) bool { return f.OnlyHorizon })
 	page.Gap()
-	if len(r.CanBeDown) > 0 {
-		page.Para(text.Plain, "", "", "Can be down throughout (from the start"+only(len(r.CanBeDown) > 1, ", one at a time")+") with the same outcomes: "+r.words().ListAll(r.CanBeDown)+".")
+	if len(r.own.CanBeDown) > 0 {
+		page.Para(text.Plain, "", "", "Can be down throughout (from the start"+only(len(r.own.CanBeDown) > 1, ", one at a time")+") with the same outcomes: "+r.words().ListAll(r.own.CanBeDown)+".")
 	}
+	r.writeTried(page)
 	page.Para(text.Faint, "", "", r.notTried())
 	_, err := io.WriteString(to, page.String())
 	return err
@@ -44,7 +45,7 @@ func (r *Result) writeFindings(page *text.Page, heading, folder string, chosen f
 			page.Gap()
 			page.Para(text.Bold, "", "", heading)
 		}
-		page.Para(text.Plain, "- ", "  ", r.sentence(equal))
+		page.Para(text.Plain, "- ", "  ", only(equal[0].needsWaiting, "(If answers wait.) ")+r.sentence(equal))
 		if equal[0].Kind == Draw {
 			r.writeCure(page, "  ", equal[0])
 		}
@@ -71,7 +72,8 @@ func (r *Result) together(chosen func(*Finding) bool) (groups [][]*Finding) {
 			continue
 		}
 		i := slices.IndexFunc(groups, func(g []*Finding) bool {
-			return g[0].isLike(f) && (g[0].Reason == f.Reason || r.ownReason(g[0]) == r.ownReason(f))
+			sameReason := g[0].Reason == f.Reason || r.ownReason(g[0]) == r.ownReason(f)
+			return g[0].isLike(f) && sameReason && g[0].needsWaiting == f.needsWaiting
 		})
 		if i < 0 {
 			i, groups = len(groups), append(groups, nil)
@@ -124,7 +126,7 @@ func (r *Result) faultOf(equal []*Finding) string {
 		return fmt.Sprintf("if %s loses the lead on %s, as after a fault of a minute, and %s wins the election",
 			w.Name(f.Leader), w.When(f.From), r.anyOf(equal, Election))
 	}
-	subjects := r.subjects(equal, len(equal))
+	subjects := r.subjects(equal)
 	span := "for " + f.length() + " from " + w.When(f.From)
 	if f.From.Add(f.For) > r.scenario.End() {
 		span = "from " + w.When(f.From) + " until the run ends"
@@ -177,15 +179,9 @@ func (f *Finding) mostThatHarms() terms.Duration {
 // hasGap reports whether some longer faults make a change of a finding, and others do not.
 func (f *Finding) hasGap() bool { return f.AlsoFor != 0 }
 
-// subjects says what fails: "Kyiv or Moscow down or isolated", "quorum lost". It counts the capitals if
-// there are more than a number.
-func (r *Result) subjects(equal []*Finding, mostNamed int) (all []string) {
-	who := func(kind Kind) string {
-		if n := len(ofKind(equal, kind)); n > mostNamed {
-			return "one of " + text.Count(n, "capital")
-		}
-		return r.anyOf(equal, kind)
-	}
+// subjects says what fails: "Kyiv or Moscow down or isolated", "quorum lost".
+func (r *Result) subjects(equal []*Finding) (all []string) {
+	who := func(kind Kind) string { return r.anyOf(equal, kind) }
 	downOrIsolated := r.anyOf(equal, Crash) == r.anyOf(equal, Isolate)
 	if who(Crash) != "" {
 		all = append(all, who(Crash)+" down"+only(downOrIsolated, " or isolated"))
@@ -195,6 +191,9 @@ func (r *Result) subjects(equal []*Finding, mostNamed int) (all []string) {
 	}
 	if cuts := ofKind(equal, Cut); len(cuts) > 0 {
 		all = append(all, "the link from "+who(Cut)+" to the leader ("+r.words().Name(cuts[0].Leader)+") cut")
+	}
+	for _, f := range ofKind(equal, Partition) {
+		all = append(all, r.words().ListAll(f.CutOff)+" cut off from the rest")
 	}
 	if len(ofKind(equal, Quorum)) > 0 {
 		all = append(all, "quorum lost")

@@ -53,15 +53,16 @@ func (r *Result) causeOf(f *Finding) (c cause) {
 		return cause{held: firstDelay(f, waits), runEnds: true, noQuorum: f.run.NoQuorum}
 	}
 	c.held = slices.DeleteFunc(slices.Clone(now.Deciding), func(h account.Hindrance) bool {
-		waitsAsUsual := h.Is == account.Delayed && waitOf(f.run.Waits, &h.Move) != nil && waitOf(waits, &h.Move) == nil
-		onlyFollows := isOfMove(h) && len(h.By) == 0 && h.Move.Capital != f.Capital    // it waits for what it answers
+		isInTime := h.Is == account.Delayed || h.OldVersion != 0 // for its deadline
+		waitsAsUsual := isInTime && waitOf(f.run.Waits, &h.Move) != nil && waitOf(waits, &h.Move) == nil
+		onlyFollows := isOfMove(h) && len(h.By) == 0 && !f.hits(h.Move.Capital)        // it waits for what it answers
 		decidesNoVote := h.Move.Incident != "" && f.worst().Vote != f.worst().Was.Vote // it is about a reported violation
 		return waitsAsUsual || onlyFollows || decidesNoVote || hasHindrance(was.Hindrances, h)
 	})
 	c.held = preferring(c.held, isOfMove)
 	if f.Kind != Quorum { // other capitals only wait for this one, unless its fault has cost them the quorum
 		c.held = preferring(c.held, func(h account.Hindrance) bool {
-			return h.Move.Capital == f.Capital || slices.ContainsFunc(h.By, f.isAdded)
+			return f.hits(h.Move.Capital) || slices.ContainsFunc(h.By, f.isAdded)
 		})
 	}
 	// No shorter fault has the effect, so it begins with the move that matters.
@@ -146,7 +147,7 @@ func firstDelay(f *Finding, waits []sim.Wait) []account.Hindrance {
 	for _, it := range f.run.Timeline {
 		isDelay := it.Kind == sim.ItemDropped || it.Kind == sim.ItemWaiting && waitOf(waits, &it.Move.Move) != nil
 		isDuring := it.At >= f.From && it.At <= f.From.Add(f.For)
-		if isDelay && isDuring && (f.Kind == Quorum || it.Move.Capital == f.Capital) {
+		if isDelay && isDuring && (f.Kind == Quorum || f.hits(it.Move.Capital)) {
 			return []account.Hindrance{{Is: account.Delayed, Move: it.Move.Move}}
 		}
 	}

@@ -31,6 +31,8 @@ type Result struct {
 	written  *sim.Report     // the run of the file as it is, with its expectations
 	accounts []*account.Plan // of the base
 	fatal    *Finding        // see Failure
+	own      *Result         // of the file as it is written: see searchWritten; the result itself if answers wait there
+	survived []Kind          // the faults that were tried, if the file survives them
 }
 
 // Plan is a plan with its outcome.
@@ -85,9 +87,11 @@ const (
 	Quorum   Kind = "quorum"   // all links are cut, so nothing can be recorded
 	Election Kind = "election" // the leader fails for a minute, and the capital wins the election
 	Draw     Kind = "draw"     // the capital wins an election that the file's own faults cause
+
+	Partition Kind = "partition" // several capitals are cut off from the others, who keep the quorum
 )
 
-var kinds = []Kind{Draw, Crash, Isolate, Cut, Quorum, Election}
+var kinds = []Kind{Draw, Crash, Isolate, Cut, Partition, Quorum, Election}
 
 // Effect says how bad a finding is.
 type Effect string
@@ -105,7 +109,8 @@ var effects = []Effect{Adopts, Loses, Alters, Delays}
 // Finding is the shortest fault of one target that makes some changes.
 type Finding struct {
 	Kind    Kind           `json:"fault"`
-	Capital string         `json:"capital,omitempty"` // "" for Quorum
+	Capital string         `json:"capital,omitempty"` // "" for Quorum and Partition
+	CutOff  []string       `json:"cut_off,omitempty"` // for Partition: the side without a quorum
 	Leader  string         `json:"leader,omitempty"`  // for Cut: the other end; for Election and Draw: who leads otherwise
 	From    terms.Instant  `json:"from"`
 	For     terms.Duration `json:"for"`            // a minute less does not make the changes; 0 for Draw
@@ -131,6 +136,14 @@ type Finding struct {
 
 	needsOnlyElection bool // the fault matters only because it changes who is elected
 	outlastsRun       bool // see [candidate]
+	needsWaiting      bool // it is not known to hold for the file as it is written
+}
+
+// hits reports whether the fault is aimed at a capital.
+func (f *Finding) hits(id string) bool { return id == f.Capital || slices.Contains(f.CutOff, id) }
+
+func (f *Finding) hasTargetOf(g *Finding) bool {
+	return f.Capital == g.Capital && slices.Equal(f.CutOff, g.CutOff)
 }
 
 // NotTried says where the search was narrower than usual.

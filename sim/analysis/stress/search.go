@@ -13,7 +13,9 @@ import (
 type search struct {
 	*tester
 	kind    Kind
-	capital string // "" for Quorum
+	capital string     // "" for Quorum and Partition
+	side    []string   // for Partition: who is cut off
+	alone   []*Finding // for Partition: see needsNoBloc
 
 	onlyRaft bool // the runs without messages have been wrong about this target
 	shortest []candidate
@@ -23,7 +25,6 @@ type search struct {
 	harmlessThroughout bool
 	restarted          bool // a step of the file ends its crash, so it cannot be down throughout
 	thinned            bool // only some of its moments were tried
-	holdsUpOthers      bool // in some run, a move waited for more than the end of the fault
 }
 
 // candidate is the shortest fault so far that makes a change.
@@ -46,7 +47,7 @@ func (s *search) run(work *share) error {
 		if err := s.tryStarts(work.first(2)); err != nil {
 			return err
 		}
-		confirmed, err := s.confirm(work)
+		confirmed, err := s.confirm(s.shortest, work)
 		if err != nil || confirmed {
 			return err
 		}
@@ -58,23 +59,31 @@ func (s *search) run(work *share) error {
 	}
 }
 
-// playThroughout plays the fault from the start to the end, on real Raft.
+// playThroughout finds out whether a capital can be down from the start to the end. Only real Raft can say yes.
 func (s *search) playThroughout() error {
-	f, possible := s.fault(0)
-	if !possible || s.longest != 0 {
+	if s.kind != Crash || s.longest != 0 {
 		return nil
 	}
-	run, err := s.try(f)
+	f, _ := s.fault(0)
+	isHarmless := func(r *sim.Report) bool { return len(s.changesIn(r)) == 0 }
+	restarts := func(it sim.Item) bool {
+		isRestart := it.Kind == sim.ItemFault && it.Fault.Kind == scenarios.FaultRestart
+		return isRestart && slices.Contains(it.Fault.Capitals, s.capital)
+	}
+	modelled := s.modelled(f)
+	if modelled != nil && !isHarmless(modelled) {
+		s.restarted = slices.ContainsFunc(modelled.Timeline, restarts)
+		return nil
+	}
+	run, err := s.tryUnwritten(f)
 	if err != nil {
 		return err
 	}
-	changes, modelled := s.changesIn(run.Report), s.modelled(f)
-	s.onlyRaft = modelled != nil && !slices.Equal(changes, s.changesIn(modelled))
-	s.restarted = s.kind == Crash && slices.ContainsFunc(run.Timeline, func(it sim.Item) bool {
-		return it.Kind == sim.ItemFault && it.Fault.Kind == scenarios.FaultRestart && slices.Contains(it.Fault.Capitals, s.capital)
-	})
-	if s.harmlessThroughout = len(changes) == 0 && !s.restarted; s.harmlessThroughout && s.kind == Crash && modelled == nil {
-		matters, err := s.winnerMatters(run, f, func(r *sim.Report) bool { return len(s.changesIn(r)) == 0 })
+	s.onlyRaft = modelled != nil && !isHarmless(run.Report)
+	s.restarted = slices.ContainsFunc(run.Timeline, restarts)
+	s.harmlessThroughout = isHarmless(run.Report) && !s.restarted
+	if s.harmlessThroughout && modelled == nil {
+		matters, err := s.winnerMatters(run, f, isHarmless)
 		s.harmlessThroughout = !matters
 		return err
 	}
@@ -103,6 +112,7 @@ func (s *search) tryStarts(work *share) error {
 			return err
 		}
 	}
+	s.sortCandidates()
 	return nil
 }
 
@@ -111,7 +121,6 @@ func (s *search) play(f faultfile.Fault) (r *sim.Report, onRaft bool, err error)
 	if err := s.ctx.Err(); err != nil {
 		return nil, false, err
 	}
-	defer func() { s.holdsUpOthers = s.holdsUpOthers || err == nil && s.othersWait(r, f) }()
 	if !s.onlyRaft {
 		if r := s.modelled(f); r != nil {
 			return r, false, nil
@@ -124,13 +133,8 @@ func (s *search) play(f faultfile.Fault) (r *sim.Report, onRaft bool, err error)
 	return run.Report, true, err
 }
 
-// othersWait reports whether a move waits in a run, and neither the file nor the target's own fault explains it.
-func (s *search) othersWait(r *sim.Report, f faultfile.Fault) bool {
-	return slices.ContainsFunc(r.Waits, func(w sim.Wait) bool {
-		isOwn := w.Capital == s.capital && s.sinceStart(w.Until) <= f.At+f.For
-		return !isOwn && !slices.ContainsFunc(s.base.Waits, func(usual sim.Wait) bool { return sameWait(w, usual) })
-	})
-}
+// hits reports whether the target's fault is aimed at a capital.
+func (s *search) hits(id string) bool { return id == s.capital || slices.Contains(s.side, id) }
 
 func sameWait(a, b sim.Wait) bool {
 	return a.Capital == b.Capital && a.Verb == b.Verb && a.Since == b.Since && a.Until == b.Until

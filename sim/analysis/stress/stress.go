@@ -1,12 +1,12 @@
 // Package stress looks for single faults that change the outcome of a scenario: a capital that is
-// down or cut off, a cut link to the leader, a lost quorum, another winner of an election.
+// down or cut off, a cut link to the leader, a bloc that is cut off, a lost quorum, another winner of an election.
 //
 // A fault is a target, a start and a length. Until it starts, the run is the one without it, so only
 // the moments of that run matter as starts. Until it ends, the run is the one in which it never ends,
 // so the moments of that run are the first ends to try. Between two ends with different outcomes, or
 // with another order of events, the search bisects. It plays these runs without messages where package replay can, which is
-// fifty times as fast. Real Raft plays the others, each fault for the whole run, and each finding
-// from its file, also with a fault that is a minute shorter.
+// fifty times as fast. Real Raft plays the others, each harmless crash for the whole run, and each finding
+// from its file.
 package stress
 
 import (
@@ -100,6 +100,12 @@ func Test(ctx context.Context, text []byte, o Options) (*Result, error) {
 	}
 	slices.SortStableFunc(r.Findings, worstFirst)
 	r.addReasons(last.first(2))
+	if r.own != r {
+		for _, f := range r.Findings {
+			f.needsWaiting = f.needsWaiting || r.NotTried.Interrupted
+		}
+		r.own.addReasons(last.first(4))
+	}
 	if err := r.writeFiles(last); err != nil {
 		return nil, err
 	}
@@ -127,20 +133,25 @@ func (t *tester) prepare(given *faultfile.File, r *Result) error {
 	if t.base, err = t.onRaft(t.file.Scenario); err != nil {
 		return err
 	}
-	r.base = t.base
-	for i := range t.base.Plans {
-		r.Plans = append(r.Plans, Plan{t.base.Plans[i].ID, outcomeOf(&t.base.Plans[i])})
-	}
+	r.base, r.Plans, r.own = t.base, plansOf(t.base), r
 	if !given.Scenario.AnswersWait {
 		r.WithoutWaiting = t.changesIn(r.written)
+		r.own = &Result{Plans: plansOf(r.written), scenario: r.scenario, base: r.written}
 	}
 	t.limit = limitsOf(t.base)
-	t.longerBase = sync.OnceValues(func() (*sim.Report, error) { return t.playLonger(t.file.Scenario) })
 	return t.prepareReplays()
+}
+
+func plansOf(r *sim.Report) (all []Plan) {
+	for i := range r.Plans {
+		all = append(all, Plan{r.Plans[i].ID, outcomeOf(&r.Plans[i])})
+	}
+	return all
 }
 
 // prepareReplays is called when the tester has its file and its base.
 func (t *tester) prepareReplays() (err error) {
+	t.longerBase = sync.OnceValues(func() (*sim.Report, error) { return t.playLonger(t.file.Scenario) })
 	o := replay.Options{Raft: replay.Raft(t.Play), Brief: true}
 	t.replays, err = replay.New(t.ctx, t.file.Scenario, t.base, o)
 	return err
@@ -154,25 +165,38 @@ func (t *tester) find(r *Result, work *share) error {
 	}
 	var targets []*search
 	targets, r.NotTried.Capitals = t.targets()
-	forAnswers := work.first(12)
-	forJudge := &share{meter: work.meter}
-	if t.searchesAgain(r) {
+	forWritten, forJudge := &share{meter: work.meter}, &share{meter: work.meter}
+	if r.own != r {
+		forWritten = work.first(3)
+	}
+	if t.searchesAgain() {
 		forJudge = work.first(3)
 	}
 	if err := t.searchAll(targets, r, work); err != nil {
 		return err
 	}
-	if err := t.findLostAnswer(targets, r, forAnswers); err != nil {
+	if err := t.searchWritten(targets, r, forWritten); err != nil {
 		return err
 	}
-	return t.judge(r, forJudge)
+	if err = t.judge(r, forJudge); err == nil && t.Survives != 0 && r.fatal == nil {
+		r.survived = slices.DeleteFunc(slices.Clone(kinds), func(k Kind) bool {
+			return !slices.ContainsFunc(targets, func(s *search) bool { return s.kind == k })
+		})
+	}
+	return err
 }
 
-// searchAll searches the faults of each target.
+// searchAll searches the faults of each target. The blocs come last, since they need the findings of their members.
 func (t *tester) searchAll(targets []*search, r *Result, work *share) error {
-	urgent := t.byUrgency(targets)
-	parts := work.split(len(urgent))
+	parts := work.split(len(targets))
+	urgent := slices.DeleteFunc(t.byUrgency(targets), func(s *search) bool { return s.kind == Partition })
 	err := inParallel(len(urgent), func(i int) error { return urgent[i].run(parts[i]) })
+	if blocs, alone := targets[len(urgent):], findingsOf(urgent); err == nil {
+		err = inParallel(len(blocs), func(i int) error {
+			blocs[i].alone = alone
+			return blocs[i].run(parts[len(urgent)+i])
+		})
+	}
 	r.NotTried.OtherWinners, r.NotTried.Unrepeatable = t.drawn.Load(), t.unrepeatable.Load()
 	r.NotTried.SomeMoments = slices.DeleteFunc(slices.Clone(kinds), func(k Kind) bool {
 		return !(k == Election && t.someElections) && !slices.ContainsFunc(targets, func(x *search) bool { return x.kind == k && x.thinned })
@@ -187,6 +211,13 @@ func (t *tester) searchAll(targets []*search, r *Result, work *share) error {
 		}
 	}
 	return err
+}
+
+func findingsOf(targets []*search) (all []*Finding) {
+	for _, s := range targets {
+		all = append(all, s.findings...)
+	}
+	return all
 }
 
 // inParallel does n jobs, one on each processor, until one fails.

@@ -52,9 +52,10 @@ func TestAProposerThatIsDownOnlyDelays(t *testing.T) {
 	want := `As written, “Truce” is adopted. One fault can change that.
 Weakest point: Moscow's consent on day 2, 12:00 has 12 hours to spare.
 
-FAULT                                    FROM         FOR    OUTCOME  BECAUSE
-Moscow down or isolated, or quorum lost  day 2 12:00  > 12h  lapsed   Moscow's consent is late
-Kyiv down or isolated                    day 2        > 1d   lapsed   its consent is late
+FAULT                    FROM   FOR       OUTCOME  BECAUSE
+Moscow down or isolated  day 2  over 12h  lapsed   its consent is late
+quorum lost              day 2  over 12h  lapsed   Moscow's consent is late
+Kyiv down or isolated    day 2  over 1d   lapsed   its consent is late
 
 What loses a plan, or ends an agreement
 - Moscow down or isolated, or quorum lost, for more than 12 hours from day 2, 12:00: “Truce” lapses, because Moscow's consent is late.
@@ -185,7 +186,7 @@ func TestItSaysIfWaitingChangesTheFile(t *testing.T) {
 		t.Skip("NOT RUN with -short: a search on real Raft")
 	}
 	_, got := stressed(t, strings.Replace(talks, "script:\n", "script:\n  - {at: 0h, isolate: london, for: 2d}\n", 1), quickly)
-	wantText(t, got, "With “answers_wait: true” in the file, “Truce” is adopted.", "Your file lacks that key, so “Truce” lapses.")
+	wantText(t, got, "As written, “Truce” lapses", "Your file lacks that key, so “Truce” lapses.")
 }
 
 func TestManyCapitalsGetFewerFaults(t *testing.T) {

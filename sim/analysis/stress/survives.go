@@ -2,6 +2,7 @@ package stress
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/internal/faultfile"
@@ -18,14 +19,25 @@ func (r *Result) Failure() string {
 	if f == nil {
 		return ""
 	}
-	if slices.Contains(r.Findings, f) {
-		return r.Sentence(f)
+	if slices.Contains(r.own.Findings, f) {
+		return r.own.Sentence(f)
 	}
-	sentence := text.UpperFirst(r.oneFault(f)) + ": " + r.changes(f.Changes)
+	sentence := text.UpperFirst(r.oneFault(f)) + ": " + r.own.changes(f.Changes)
 	if lost := r.LostAnswer; lost != nil && lost.finding == f && lost.move != nil {
-		sentence += ", because " + r.lostMove() + ". With “answers_wait: true”, it would wait for what it answers"
+		sentence += ", because " + r.lostMove()
 	}
 	return text.OneLine(sentence + ".")
+}
+
+// writeTried says which kinds of fault a file has survived, if it has.
+func (r *Result) writeTried(page *text.Page) {
+	var all []string
+	for _, k := range r.survived {
+		all = append(all, plurals[k])
+	}
+	if all != nil {
+		page.Para(text.Plain, "", "", "Tried: "+strings.Join(all, ", ")+".")
+	}
 }
 
 // oneFault is like faultOf, but says nothing of shorter and longer faults.
@@ -33,28 +45,28 @@ func (r *Result) oneFault(f *Finding) string {
 	if f.isElection() {
 		return r.faultOf([]*Finding{f})
 	}
-	return r.subjects([]*Finding{f}, 1)[0] + " for " + f.For.Words() + " from " + r.words().When(f.From) + r.ifElected(f)
+	return r.subjects([]*Finding{f})[0] + " for " + f.For.Words() + " from " + r.words().When(f.From) + r.ifElected(f)
 }
 
 // searchesAgain reports whether the findings leave open if the file survives: they are those of another
 // file, or most runs went to faults that are too long.
-func (t *tester) searchesAgain(r *Result) bool {
-	return t.Survives != 0 && (!r.scenario.AnswersWait || t.fixesWinners || !t.NoLonger)
+func (t *tester) searchesAgain() bool {
+	return t.Survives != 0 && (t.fixesWinners || !t.NoLonger)
 }
 
 // judge looks for a fault that the file does not survive.
 func (t *tester) judge(r *Result, work *share) error {
 	defer work.finish()
-	suspects := slices.Clone(r.Findings)
-	if r.LostAnswer != nil {
-		suspects = append(suspects, r.LostAnswer.finding)
+	suspects := slices.Clone(r.own.Findings)
+	if r.LostAnswer != nil { // of equal faults, this one has the better reason
+		suspects = slices.Insert(suspects, 0, r.LostAnswer.finding)
 	}
 	suspects = slices.DeleteFunc(suspects, func(f *Finding) bool { return f.Kind == Draw || f.For > t.Survives })
-	if !t.searchesAgain(r) {
+	if !t.searchesAgain() {
 		r.fatal = shortestOf(suspects)
 		return nil
 	}
-	written, err := t.asWritten(r, t.fixed)
+	written, err := t.asWritten(r)
 	if err != nil {
 		return err
 	}
@@ -96,7 +108,9 @@ func (t *tester) shortestOfAll(r *Result, work *share) (*Finding, error) {
 	targets, _ := t.targets()
 	found, parts := make([]*Finding, len(targets)), work.split(len(targets))
 	err := inParallel(len(targets), func(i int) (err error) {
-		found[i], err = targets[i].shortestBeside(nil, parts[i])
+		if err = targets[i].tryStarts(parts[i]); err == nil {
+			found[i], err = targets[i].shortestBeside(nil, nil)
+		}
 		return err
 	})
 	r.NotTried.OtherWinners = r.NotTried.OtherWinners || t.drawn.Load()

@@ -87,7 +87,7 @@ script:
 	if r.Shortest() == nil || r.Failure() != "" {
 		t.Errorf("got the failure %q, want none, but a finding:\n%s", r.Failure(), shortText(r))
 	}
-	wantText(t, strings.Join(r.Warnings(), "\n"), "Your file lacks that key, so truce lapses.")
+	wantText(t, shortText(r), "Your file lacks that key, so truce lapses.")
 }
 
 func TestOnlyTheLastHarmfulLengthIsAnUpperBound(t *testing.T) {
@@ -111,7 +111,7 @@ script:
 		}
 		wantText(t, r.Sentence(f), "Oslo down for 3 hours (or some longer times) from")
 	}
-	wantText(t, shortText(r), "3h, some longer")
+	wantText(t, shortText(r), "  3h  ")
 }
 
 func TestAPolicyThatMissesTheEndOfAVoteSignsLate(t *testing.T) {

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/replay"
 	"github.com/parley-sim/parley/sim/report"
@@ -20,13 +19,14 @@ import (
 // each capital and effect. If the files of the findings are in a folder, it says so.
 func (r *Result) WriteText(to io.Writer, o text.Options, folder string) error {
 	page := text.NewPage(o)
-	shown := r.writeAnswer(page)
+	shown := r.writeAnswer(page, slices.Concat(r.rows()...))
 	page.Gap()
 	more := ""
 	if n := len(r.Findings) - shown; n > 0 {
 		more = text.Count(n, "more finding") + ", and "
 	}
-	page.Para(text.Plain, "", "", strings.TrimSpace(r.canBeDown()+" --verbose shows "+more+"what was not tried."))
+	page.Para(text.Plain, "", "", strings.TrimSpace(r.own.canBeDown()+" --verbose shows "+more+"what was not tried."))
+	r.writeTried(page)
 	if folder != "" && len(r.Findings) > 0 {
 		page.Para(text.Plain, "", "", "Each finding is a file that parley run plays, such as:")
 		page.Line("  " + text.Clean(filepath.Join(folder, slices.Concat(r.weakest(), r.Findings)[0].Name)))
@@ -36,42 +36,36 @@ func (r *Result) WriteText(to io.Writer, o text.Options, folder string) error {
 }
 
 // writeAnswer writes what every text of the result begins with, and returns how many findings that shows.
-func (r *Result) writeAnswer(page *text.Page) (shown int) {
+// The listed findings are those of the whole text.
+func (r *Result) writeAnswer(page *text.Page, listed []*Finding) (shown int) {
 	rows := r.rows()
-	page.Para(text.Plain, "", "", r.opening()+" "+r.verdict(len(rows) > 0))
-	if equal := r.weakest(); equal != nil {
-		page.Para(text.Bold, "", "", "Weakest point: "+r.weakness(equal)+only(r.needsWaiting(equal[0].For), ", "+withWaiting)+".")
+	page.Para(text.Plain, "", "", r.own.opening()+" "+r.verdict())
+	if equal := r.own.weakest(); equal != nil {
+		page.Para(text.Bold, "", "", "Weakest point: "+r.own.weakness(equal)+".")
 	}
 	if len(rows) > 0 {
-		table := [][]string{{"FAULT", "FROM", "FOR", "OUTCOME", "BECAUSE"}}
-		for _, equal := range rows {
-			table, shown = append(table, r.cells(equal)), shown+len(equal)
-		}
 		page.Gap()
-		page.Table("", nil, table)
+		page.Table("", nil, r.table(rows, page.Width))
 	}
 	var cures []string
-	for _, equal := range rows {
+	for _, equal := range r.own.rows() {
 		if f := equal[0]; f.Kind == Draw && !slices.Contains(cures, f.Cure) {
 			cures = append(cures, f.Cure)
 			page.Gap()
 			r.writeCure(page, "", f)
 		}
 	}
-	if note := r.waitingNote(); note != "" {
+	if note := r.waitingNote(listed); note != "" {
 		page.Gap()
 		page.Para(text.Unsure, "", "", note)
 	}
-	return shown
+	return len(slices.Concat(rows...))
 }
 
 func (r *Result) writeCure(page *text.Page, indent string, f *Finding) {
 	page.Para(text.Plain, indent, indent, "The seed decides that election. To let "+r.words().Name(f.Leader)+" win with any seed, add this directly after the fault:")
 	page.Line("  - " + f.Cure)
 }
-
-// withWaiting marks what is true of the runs of the search, but not of the file as it is written.
-const withWaiting = "with “answers_wait: true” in the file"
 
 // opening says how the plans end without an added fault.
 func (r *Result) opening() string {
@@ -84,38 +78,27 @@ func (r *Result) opening() string {
 		}
 		outcomes = append(outcomes, outcome)
 	}
-	if len(r.WithoutWaiting) > 0 {
-		return text.UpperFirst(withWaiting) + ", " + strings.Join(outcomes, "; ") + "."
-	}
 	return "As written, " + strings.Join(outcomes, "; ") + "."
 }
 
 // verdict says whether one fault changes the outcomes.
-func (r *Result) verdict(hasRows bool) string {
+func (r *Result) verdict() string {
 	fault := "fault"
 	if longest := r.NotTried.LongerThan; longest != 0 {
 		fault += " of at most " + longest.Words()
 	}
-	none := "no " + only(replay.HasFaults(r.scenario), "further ") + fault + " that was tried changes that"
-	none = text.UpperFirst(only(r.LostAnswer != nil && len(r.WithoutWaiting) == 0, withWaiting+", ") + none)
+	none := "No " + only(replay.HasFaults(r.scenario), "further ") + fault + " that was tried changes that"
 	switch {
 	case r.NotTried.Interrupted:
 		return "The search was interrupted, and had " + text.Count(len(r.Findings), "finding") + " so far."
-	case r.weakest() != nil:
+	case r.own.weakest() != nil:
 		return "One " + only(replay.HasFaults(r.scenario), "more ") + fault + " can change that."
-	case hasRows:
+	case len(r.own.rows()) > 0:
 		return "That depends on who wins an election."
-	case len(r.Findings) > 0:
+	case len(r.own.Findings) > 0:
 		return none + ", unless the run ends before the talks have caught up."
 	}
 	return none + "."
-}
-
-// needsWaiting reports whether the file as it is written has a harmful fault that is shorter than a
-// length, or may have one: that file is searched last.
-func (r *Result) needsWaiting(length terms.Duration) bool {
-	isUnknown := r.NotTried.Interrupted && !r.scenario.AnswersWait
-	return isUnknown || r.LostAnswer != nil && r.LostAnswer.For < length
 }
 
 // weakest returns the row of the table with the shortest fault, or nil.
@@ -195,7 +178,7 @@ func (r *Result) rows() (rows [][]*Finding) {
 		if f.OnlyHorizon || r.repeatsElection(f) {
 			continue
 		}
-		key := subject{f.Capital, f.Effect, f.isElection()}
+		key := subject{f.Capital + strings.Join(f.CutOff, " "), f.Effect, f.isElection()}
 		if first[key] = cmp.Or(first[key], f); !f.isLike(first[key]) || f.Kind == Cut && first[key] != f {
 			continue
 		}
@@ -213,64 +196,15 @@ func (r *Result) rows() (rows [][]*Finding) {
 // delaysOneOf reports whether the reason of a finding is a move of a capital that fails in one of some others.
 func (f *Finding) delaysOneOf(others []*Finding) bool {
 	return slices.ContainsFunc(f.cause.held, func(h account.Hindrance) bool {
-		return slices.ContainsFunc(others, func(g *Finding) bool { return g.Capital == h.Move.Capital })
+		return slices.ContainsFunc(others, func(g *Finding) bool { return g.hits(h.Move.Capital) })
 	})
 }
 
 // ownReason is the reason of a finding beside its fault, which has named the capital already.
 func (r *Result) ownReason(f *Finding) string { return r.reason(f.cause, f.Capital) }
 
-// sharedReason is the reason of a row. Beside a lost quorum, "its" needs the name of the row's one capital.
-func (r *Result) sharedReason(equal []*Finding) string {
-	f := equal[0]
-	isOther := func(g *Finding) bool { return g.Kind != Quorum && g.Capital != f.Capital }
-	if len(ofKind(equal, Quorum)) > 0 && !slices.ContainsFunc(equal, isOther) {
-		return f.Reason
-	}
-	return r.ownReason(f)
-}
-
-// cells returns the row of equal findings.
-func (r *Result) cells(equal []*Finding) []string {
-	f := equal[0]
-	if f.isElection() {
-		return []string{"Raft elects " + r.anyOf(equal, f.Kind), r.shortTime(f.From), "", r.states(f), r.ownReason(f)}
-	}
-	const mostNamed = 4
-	fault := strings.Join(r.subjects(equal, mostNamed), ", or ") + r.ifElected(f)
-	return []string{fault, r.shortTime(f.From), f.shortSpan(), r.states(f), r.sharedReason(equal)}
-}
-
-// shortTime writes an instant for a cell. The year stands only where it is not that of the start.
-func (r *Result) shortTime(at terms.Instant) string {
-	zone := r.scenario.Charter.Zone
-	date := r.words().Date(at)
-	if r.words().Dating() != scenarios.DayNumbers {
-		date = zone.Time(at).Format("2 Jan" + only(zone.Time(at).Year() != zone.Time(r.scenario.Start).Year(), " 2006"))
-	}
-	return date + only(at != zone.Midnight(at), zone.Time(at).Format(" 15:04"))
-}
-
-// short writes a length as in a file, but minutes alone as 5min: 5m could be months.
-func short(d terms.Duration) string { return d.String() + only(d < terms.Hour, "in") }
-
-// shortSpan says in a cell how long a fault must last.
-func (f *Finding) shortSpan() string {
-	switch {
-	case f.hasGap():
-		return short(f.For) + ", some longer"
-	case f.UpTo == f.For:
-		return short(f.For)
-	case f.mostThatHarms() != 0:
-		return short(f.For) + " to " + short(f.UpTo)
-	case f.For == terms.Minute || f.For%terms.Hour == 0:
-		return "≥ " + short(f.For)
-	}
-	return "> " + short(f.For-terms.Minute)
-}
-
 // states says in a cell what becomes of the plans. Of several plans, it names the id of the worst.
-func (r *Result) states(f *Finding) string {
+func (r *Result) states(f *Finding, b brevity) string {
 	worst, others := f.worst(), len(f.Changes)-1
 	isOtherwise := func(c Change) bool { return c.state() != worst.state() }
 	switch {
@@ -278,7 +212,7 @@ func (r *Result) states(f *Finding) string {
 		return worst.state()
 	case len(f.Changes) == len(r.Plans) && !slices.ContainsFunc(f.Changes, isOtherwise):
 		return "all " + worst.state()
-	case others > 0:
+	case others > 0 && b < fewWords:
 		return fmt.Sprintf("%s %s, and %d more", worst.ID, worst.state(), others)
 	}
 	return worst.ID + " " + worst.state()

@@ -10,6 +10,7 @@ import (
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/faultfile"
 	"github.com/parley-sim/parley/sim/internal/replay"
+	"github.com/parley-sim/parley/sim/policy"
 )
 
 // limits keep the search to a few minutes of processor time. They come from the size of the
@@ -87,7 +88,7 @@ func (t *tester) targets() (all []*search, leftOut []string) {
 			all = append(all, &search{tester: t, kind: Isolate, capital: p.Capital}, &search{tester: t, kind: Cut, capital: p.Capital})
 		}
 	}
-	return all, leftOut
+	return append(all, t.blocTargets()...), leftOut
 }
 
 // byUrgency returns the targets in the order in which they are searched, so that an interrupted search
@@ -180,6 +181,8 @@ func (s *search) fault(start terms.Duration) (f faultfile.Fault, possible bool) 
 	case Cut:
 		leader := s.leaderAt(s.base, start)
 		f.Capitals, possible = []string{leader, s.capital}, leader != s.capital
+	case Partition:
+		f.Capitals, f.Sides = nil, [][]string{s.side, s.allBut(s.side)}
 	case Quorum: // if it never came back, the outcome would be unknown, which is no news
 		f.Kind, f.Capitals, f.For, possible = scenarios.FaultIsolate, s.voters(), rest, rest > 0
 	}
@@ -197,23 +200,46 @@ func (s *search) starts() (likely, others []terms.Duration) {
 	if s.kind == Quorum {
 		return s.possible(all), nil
 	}
-	policy := s.policy()
+	hasPolicy := s.hasPolicy(anyPolicy)
+	hearsAll := s.hasPolicy(func(p *scenarios.Policy) bool { return p.Bargains })
 	likely = s.moments(s.base, func(it *sim.Item) bool {
-		hears := policy != nil && (policy.Bargains || len(policy.Joins) > 0 || slices.ContainsFunc(it.Events, isNews))
-		missesEnd := policy != nil && s.kind != Crash && s.closesWithoutTarget(it)
-		return it.Capital == s.capital || hears || missesEnd
+		hears := hearsAll || hasPolicy && slices.ContainsFunc(it.Events, isNews)
+		missesEnd := hasPolicy && s.kind != Crash && s.closesWithoutTarget(it)
+		return it.Capital != "" && s.hits(it.Capital) || hears || missesEnd
 	})
-	likely = s.withLastMinutes(likely, isRepair)
-	if s.canHinderOthers() || policy != nil && replay.HasFaults(s.file.Scenario) {
+	likely = s.withLastMinutes(append(likely, s.pledgeNews()...), isRepair)
+	if s.canHinderOthers() || hasPolicy && s.meetsScriptedFault() {
 		others = slices.DeleteFunc(all, func(at terms.Duration) bool { return slices.Contains(likely, at) })
 	}
 	return s.possible(likely), s.possible(others)
 }
 
+// pledgeNews returns the moments at which a policy of the target gets or loses a reason to pledge.
+func (s *search) pledgeNews() (all []terms.Duration) {
+	file := s.file.Scenario
+	isAnswer := func(t policy.Task) bool { return t.Matter.Pledge == "" }
+	for i := range file.Parties {
+		party := &file.Parties[i]
+		if !s.hits(party.Capital) || party.Policy == nil || len(party.Policy.Joins) == 0 {
+			continue
+		}
+		state := terms.New(terms.Options{NoHashes: true, NoReasonTexts: true})
+		var before []policy.Task
+		for _, e := range s.base.Record {
+			state.Apply(&e.Move)
+			now := slices.DeleteFunc(policy.New(file, party, s.Seed).Tasks(state), isAnswer)
+			if !slices.Equal(now, before) {
+				all, before = append(all, s.sinceStart(e.Move.Time)), now
+			}
+		}
+	}
+	return all
+}
+
 // closesWithoutTarget reports whether an item ends a vote that the target has not answered. If it does
 // not hear of that, its policy still answers, and a late consent can bind it.
 func (s *search) closesWithoutTarget(it *sim.Item) bool {
-	return slices.ContainsFunc(it.Events, func(e terms.Event) bool { return e.Tally != nil && slices.Contains(e.Tally.Absent, s.capital) })
+	return slices.ContainsFunc(it.Events, func(e terms.Event) bool { return e.Tally != nil && slices.ContainsFunc(e.Tally.Absent, s.hits) })
 }
 
 // isNews reports whether an event asks a policy for an answer.
@@ -237,7 +263,12 @@ func (s *search) withLastMinutes(moments []terms.Duration, chosen func(*scenario
 // canHinderOthers reports whether the target's fault, together with those of the file, can hinder another
 // capital: by costing the quorum, or a link that the other needs, or by changing whom a step hits.
 func (s *search) canHinderOthers() bool {
-	out := map[string]bool{s.capital: true}
+	out := map[string]bool{}
+	for _, p := range s.file.Scenario.Parties {
+		if s.hits(p.Capital) {
+			out[p.Capital] = true
+		}
+	}
 	for _, step := range s.file.Scenario.Script {
 		if step.Fault == nil || isRepair(step.Fault) || step.Fault.Kind == scenarios.FaultSlow && s.replays.IgnoresDelays() {
 			continue
@@ -261,11 +292,21 @@ func (s *search) possible(starts []terms.Duration) []terms.Duration {
 	})
 }
 
-// policy returns the policy of the target's capital, which can be nil.
-func (s *search) policy() *scenarios.Policy {
-	parties := s.file.Scenario.Parties
-	return parties[slices.IndexFunc(parties, func(p scenarios.Party) bool { return p.Capital == s.capital })].Policy
+// meetsScriptedFault reports whether a fault of the file can hinder a capital of the target.
+func (s *search) meetsScriptedFault() bool {
+	hits := func(x scenarios.Step) bool { return x.Fault != nil && slices.ContainsFunc(x.Fault.Capitals, s.hits) }
+	file := s.file.Scenario
+	return replay.HasFaults(file) && (s.canHinderOthers() || slices.ContainsFunc(file.Script, hits))
 }
+
+// hasPolicy reports whether a capital of the target has a policy that passes a test.
+func (s *search) hasPolicy(test func(*scenarios.Policy) bool) bool {
+	return slices.ContainsFunc(s.file.Scenario.Parties, func(p scenarios.Party) bool {
+		return s.hits(p.Capital) && p.Policy != nil && test(p.Policy)
+	})
+}
+
+func anyPolicy(*scenarios.Policy) bool { return true }
 
 // moments returns the start, and when the chosen items of a run and their events happen.
 func (t *tester) moments(r *sim.Report, chosen func(*sim.Item) bool) []terms.Duration {

@@ -38,9 +38,9 @@ func TestWhenAnAgreementHoldsIsAnOutcome(t *testing.T) {
 		effect     stress.Effect
 	}{
 		{"plans: {truce: {collapses_after: 1, steps: {hostages: {by: moscow, within: 2d}}}}\n" + adopted +
-			"  - {at: 1d23h, do: hostages, by: moscow}\n  - {at: 28d, denounce: truce, by: kyiv}\n", "> 1h  collapsed sooner", stress.Loses},
+			"  - {at: 1d23h, do: hostages, by: moscow}\n  - {at: 28d, denounce: truce, by: kyiv}\n", "over 1h  collapsed sooner", stress.Loses},
 		{"plans: {truce: {lasts: 10d, extended_by: {members: [kyiv, moscow], rule: consensus, silence: consent}}}\n" + adopted +
-			"  - {at: 9d23h, object: truce, by: moscow}\n", "> 1h  extended more often", stress.Alters},
+			"  - {at: 9d23h, object: truce, by: moscow}\n", "over 1h  extended more often", stress.Alters},
 		{"start: 2025-04-19\nplans: {truce: {starts: 2025-04-19T18:00, lasts: 2025-04-20}}\n" + adopted, "never in force", stress.Loses},
 	} {
 		r := surviving(t, head+c.file, 3*terms.Day)
@@ -80,9 +80,9 @@ script:
   - {at: 10h, amend: truce, set: {x: b}, by: paris}
   - {at: 12h, consent: truce, by: [kyiv, moscow]}
 `
-	const shortest = "with Paris down for 2h1m"
-	wantText(t, shortText(surviving(t, file, 11*terms.Hour)), "With “answers_wait: true” in the file, no fault of at most 11 hours", shortest)
-	wantText(t, shortText(surviving(t, file, 3*terms.Day)), "to spare, with “answers_wait: true” in the file.", shortest)
+	const shortest = "with Paris down for 2 hours and 1 minute"
+	wantText(t, shortText(surviving(t, file, 11*terms.Hour)), "One fault of at most 11 hours can", shortest)
+	wantText(t, shortText(surviving(t, file, 3*terms.Day)), "Paris's amendment on day 1, 10:00 has 2 hours to spare.", shortest)
 }
 
 func TestAFaultCanProlongOneOfTheFile(t *testing.T) {
@@ -90,7 +90,7 @@ func TestAFaultCanProlongOneOfTheFile(t *testing.T) {
 	for _, own := range []string{"{at: 1d, isolate: moscow, for: 22h}", "{at: 1d, crash: moscow}\n  - {at: 1d22h, restart: moscow}",
 		"{at: 1d, hold: moscow}\n  - {at: 1d22h, release: moscow}"} {
 		r := surviving(t, talks+"  - "+own+"\n"+waiting, 3*terms.Hour)
-		wantText(t, shortText(r), "Weakest point: Moscow's consent on day 2, 12:00 has 2 hours to spare.", "day 2 21:59  > 2h1m")
+		wantText(t, shortText(r), "Weakest point: Moscow's consent on day 2, 12:00 has 2 hours to spare.", "day 2  about 2h")
 	}
 }
 
@@ -177,7 +177,7 @@ func TestAnInterruptedSearchKeepsItsFindings(t *testing.T) {
 	if !errors.Is(err, context.Canceled) || r == nil || !r.NotTried.Interrupted {
 		t.Fatalf("got the result %v and the error %v", r, err)
 	}
-	wantText(t, shortText(r), "The search was interrupted", "to spare, with “answers_wait: true” in the file.", "Moscow down or isolated")
+	wantText(t, shortText(r), "The search was interrupted", "The table assumes that.", "Moscow down or isolated")
 }
 
 func TestAFindingNamesTheFaultOfTheScriptThatItNeeds(t *testing.T) {
@@ -193,7 +193,12 @@ script:
   - {at: 1d, crash: leader}
   - {at: 2d, veto: truce, by: moscow}
 `), stress.Options{Seed: 1, Play: onRaft, Survives: 4 * terms.Day, NoLonger: true}))
-	wantText(t, shortText(r), "the script's “crash: leader” then hits Moscow, so its veto is late", "Moscow's veto is late, given the crash of London in the script")
+	wantText(t, shortText(r), "the script's “crash: leader” then hits Moscow, so its veto is late")
+	if !slices.ContainsFunc(r.Findings, func(f *stress.Finding) bool {
+		return f.Reason == "Moscow's veto is late, given the crash of London in the script"
+	}) {
+		t.Error("no reason names the crash of London")
+	}
 	for _, f := range r.Findings {
 		checkFinding(t, f, onRaft)
 		for _, id := range f.Elected {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
@@ -21,18 +22,17 @@ func (r *Result) Warnings() (all []string) {
 	}
 	n := r.NotTried
 	isProposed := func(p Plan) bool { return p.Vote != NeverProposed }
-	add(!slices.ContainsFunc(r.Plans, isProposed), "No plan is proposed, so no fault can change a vote.")
+	add(!slices.ContainsFunc(r.own.Plans, isProposed), "No plan is proposed, so no fault can change a vote.")
 	if i := slices.IndexFunc(r.written.Findings, func(f sim.Finding) bool { return !f.Held }); i >= 0 {
 		line := r.written.Findings[i].Pos.Line
 		add(true, fmt.Sprintf("The file's expectation in line %d fails without an added fault, so the outcome that was tested may not be the intended one.", line))
 	}
 	add(r.written.NoQuorum, "The file's own run ends without a quorum, so the outcome that was tested may not be the intended one.")
-	add(len(r.WithoutWaiting) > 0, r.waitingNote())
 	add(!r.scenario.AnswersWait && drawsDelays(r.scenario),
-		"A fault that delays a vote draws the policies' random delays anew, and not each such draw was tried. To keep them, add “answers_wait: true”.")
+		"A fault that delays a vote draws the policies' random delays anew, and not each such draw was tried.")
 	add(drawsTimes(r.scenario), fmt.Sprintf("Each range of times in the script kept the time that seed %d draws. A step that you write into the file can change that draw.", r.Seed))
-	if i := slices.IndexFunc(r.Findings, func(f *Finding) bool { return f.Kind == Draw }); i >= 0 {
-		add(true, "An election decides an outcome, and its winner was assumed. "+r.Sentence(r.Findings[i]))
+	if i := slices.IndexFunc(r.own.Findings, func(f *Finding) bool { return f.Kind == Draw }); i >= 0 {
+		add(true, "An election decides an outcome, and its winner was assumed. "+r.own.Sentence(r.own.Findings[i]))
 	}
 	add(n.OtherWinners, "An added fault causes an election whose winner can matter, and not each winner was tried.")
 	add(r.savings() != "", r.savings())
@@ -52,26 +52,30 @@ func drawsTimes(s *scenarios.Scenario) bool {
 	})
 }
 
-// waitingNote says what is otherwise in the file as it is written. It returns "" if nothing is known to be.
-func (r *Result) waitingNote() string {
-	var otherwise string
+// waitingNote names the key answers_wait, if it makes a difference to the file or to the listed findings.
+func (r *Result) waitingNote(listed []*Finding) string {
+	note := "With “answers_wait: true”, an answer waits for a delayed proposal. " +
+		only(len(r.rows()) > 0, "The table assumes that. ") + "Your file lacks that key"
+	weakestLength := func(x *Result) terms.Duration {
+		if equal := x.weakest(); equal != nil {
+			return equal[0].For
+		}
+		return 0
+	}
+	needsWaiting := func(f *Finding) bool { return f.needsWaiting }
 	switch lost := r.LostAnswer; {
 	case len(r.WithoutWaiting) > 0:
-		otherwise = r.changes(r.WithoutWaiting)
-	case lost == nil:
-		return ""
-	default:
-		otherwise = "with " + r.subjects([]*Finding{lost.finding}, 1)[0] + " for " + short(lost.For) + " from " + r.shortTime(lost.From) + ", "
+		return note + ", so " + r.changes(r.WithoutWaiting) + "."
+	case lost != nil:
+		note += ", so with " + r.oneFault(lost.finding) + ", "
 		if lost.move != nil {
-			otherwise += r.lostMove() + ", and "
+			note += r.lostMove() + ", and "
 		}
-		plan := "the plan"
-		if len(r.Plans) > 1 {
-			plan = text.OneLine(lost.Change.ID)
-		}
-		otherwise += plan + " " + r.became(lost.Change)
+		return note + r.own.changes(lost.finding.Changes) + "."
+	case slices.ContainsFunc(listed, needsWaiting), weakestLength(r) != weakestLength(r.own):
+		return note + "."
 	}
-	return "These runs have “answers_wait: true”, so that an answer waits for a delayed proposal. Your file lacks that key, so " + otherwise + "."
+	return ""
 }
 
 // lostMove says which move of the file comes too early with the fault of the result's LostAnswer.
@@ -88,7 +92,8 @@ func (r *Result) lostMove() string {
 	return move + " comes too early"
 }
 
-var plurals = map[Kind]string{Crash: "crashes", Isolate: "isolations", Cut: "cut links", Quorum: "losses of the quorum", Election: "elections"}
+var plurals = map[Kind]string{Crash: "crashes", Isolate: "isolations", Cut: "cut links", Partition: "partitions of blocs",
+	Quorum: "quorum losses", Election: "elections"}
 
 const unrepeatable = "A change is left out, because its file did not show it on real Raft."
 
@@ -109,7 +114,7 @@ func (r *Result) notTried() string {
 	}
 	return "Not tried: " + strings.Join(all, "; ") + "." + only(r.savings() != "", " "+r.savings()) +
 		" Not compared: a later end, steps, violations that end nothing, and the file's expectations." +
-		only(!r.scenario.AnswersWait, " All runs have “answers_wait: true”.") + only(n.Unrepeatable, " "+unrepeatable)
+		only(n.Unrepeatable, " "+unrepeatable)
 }
 
 // savings says what was left out because the runs are slow. It returns "" if nothing was.

@@ -10,13 +10,13 @@ import (
 )
 
 // The search lets answers wait, so that no finding rests on a consent that came before its proposal.
-// A file without answers_wait is another file, and a fault can do other harm to it. So the targets
-// that made an answer wait are searched again, in the file as it is written.
+// A file without answers_wait is another file, and a fault can do other harm to it. So it is searched
+// again as it is written, for all that a text says outside its table.
 
 // LostAnswer is a fault that makes a change only because answers do not wait.
 type LostAnswer struct {
 	Kind    Kind           `json:"fault"`
-	Capital string         `json:"capital"` // "" for Quorum
+	Capital string         `json:"capital"` // "" for Quorum and Partition
 	From    terms.Instant  `json:"from"`
 	For     terms.Duration `json:"for"`
 	Change  Change         `json:"change"`
@@ -33,33 +33,122 @@ type earlyMove struct {
 	refused  bool     // otherwise the move counts, such as for an older text
 }
 
-// findLostAnswer sets the result's LostAnswer to the shortest of all crashes and isolations.
-func (t *tester) findLostAnswer(targets []*search, r *Result, work *share) error {
+// searchWritten fills in the result of the file as it is written. Its findings are only the elections and
+// the shortest faults. The given targets have been searched with answers that wait.
+func (t *tester) searchWritten(waiting []*search, r *Result, work *share) error {
 	defer work.finish()
-	if r.scenario.AnswersWait {
+	if r.own == r {
 		return nil
 	}
-	written, err := t.asWritten(r, t.file)
+	written, err := t.asWritten(r)
 	if err != nil {
 		return err
 	}
-	targets = slices.DeleteFunc(t.byUrgency(targets), func(s *search) bool {
-		return !s.holdsUpOthers || s.kind != Crash && s.kind != Isolate
+	elections, err := written.otherLeaders(work.first(20))
+	if err != nil {
+		return err
+	}
+	written.file, t.fixesWinners = r.withOwnLines(written.file), t.fixesWinners || written.fixesWinners
+	targets, _ := written.targets()
+	parts := work.split(len(targets))
+	err = inParallel(len(targets), func(i int) error {
+		s := targets[i]
+		if err := s.playThroughout(); err != nil {
+			return err
+		}
+		s.onlyRaft = s.onlyRaft || s.twinIn(waiting).onlyRaft
+		return s.tryStarts(parts[i])
 	})
-	for i, waiting := range targets {
-		s := &search{tester: written, kind: waiting.kind, capital: waiting.capital, onlyRaft: waiting.onlyRaft}
-		f, err := s.shortestBeside(waiting.findings, work.first(len(targets)-i))
+	if err != nil {
+		return err
+	}
+	if err := r.own.addWeakest(elections, targets); err != nil {
+		return err
+	}
+	for _, s := range targets {
+		if r.noteThinning(s); s.harmlessThroughout {
+			r.own.CanBeDown = append(r.own.CanBeDown, s.capital)
+		}
+	}
+	r.NotTried.OtherWinners = r.NotTried.OtherWinners || written.drawn.Load()
+	r.NotTried.Unrepeatable = r.NotTried.Unrepeatable || written.unrepeatable.Load()
+	r.own.NotTried = r.NotTried
+	r.markWaiting(waiting, targets)
+	return r.findLostAnswer(waiting, written.byUrgency(targets))
+}
+
+// twinIn returns the search of the same target in another file, or an empty one.
+func (s *search) twinIn(others []*search) *search {
+	for _, x := range others {
+		if x.kind == s.kind && x.capital == s.capital && slices.Equal(x.side, s.side) {
+			return x
+		}
+	}
+	return &search{}
+}
+
+// addWeakest confirms the candidates of some targets, the shortest first, until one of them makes a row.
+func (r *Result) addWeakest(elections []*Finding, targets []*search) error {
+	var lengths []terms.Duration
+	for _, s := range targets {
+		for _, x := range s.shortest {
+			lengths = append(lengths, x.fault.For)
+		}
+	}
+	slices.Sort(lengths)
+	r.Findings = elections
+	for _, length := range slices.Compact(lengths) {
+		for _, s := range targets {
+			s.alone = findingsOf(targets)
+			due := slices.DeleteFunc(slices.Clone(s.shortest), func(x candidate) bool { return x.fault.For != length })
+			confirmed, err := s.confirm(due, newShare(nil))
+			if err != nil {
+				return err
+			}
+			if !confirmed {
+				s.unrepeatable.Store(true)
+			}
+		}
+		r.Findings = slices.Concat(elections, findingsOf(targets))
+		if slices.SortStableFunc(r.Findings, worstFirst); r.weakest() != nil {
+			break
+		}
+	}
+	return nil
+}
+
+// markWaiting marks the findings that the search of the file as it is written has not made, too.
+func (r *Result) markWaiting(waiting, written []*search) {
+	for _, f := range r.Findings {
+		f.needsWaiting = f.isElection() && !slices.ContainsFunc(r.own.Findings, func(g *Finding) bool {
+			return f.hasTargetOf(g) && f.isLike(g)
+		})
+	}
+	for _, s := range waiting {
+		for _, x := range s.shortest {
+			isShared := slices.ContainsFunc(s.twinIn(written).shortest, func(y candidate) bool {
+				return x.change == y.change && x.fault.At == y.fault.At && x.fault.For == y.fault.For && x.upTo == y.upTo
+			})
+			for _, f := range s.findings {
+				f.needsWaiting = f.needsWaiting || !isShared && slices.Contains(f.Changes, x.change)
+			}
+		}
+	}
+}
+
+// findLostAnswer sets LostAnswer to the shortest of all crashes and isolations.
+func (r *Result) findLostAnswer(waiting, written []*search) error {
+	for _, s := range written {
+		if s.kind != Crash && s.kind != Isolate {
+			continue
+		}
+		f, err := s.shortestBeside(s.twinIn(waiting).findings, r.LostAnswer)
 		if err != nil {
 			return err
 		}
-		if r.noteThinning(s); f == nil {
-			continue
+		if f != nil {
+			r.LostAnswer = lostAnswerOf(f)
 		}
-		r.LostAnswer = lostAnswerOf(f)
-		if f.For == terms.Minute {
-			break
-		}
-		written.longest = f.For - terms.Minute
 	}
 	return nil
 }
@@ -71,29 +160,33 @@ func (r *Result) noteThinning(s *search) {
 	}
 }
 
-// asWritten returns a tester for a file whose answers wait only if those of the user's file do. Its
-// moves have their lines in the user's file.
-func (t *tester) asWritten(r *Result, file *faultfile.File) (*tester, error) {
+// asWritten returns a tester for a file whose answers wait only if those of the user's file do.
+func (t *tester) asWritten(r *Result) (*tester, error) {
+	written := &tester{Options: t.Options, ctx: t.ctx, file: r.withOwnLines(t.fixed), base: r.written,
+		limit: t.limit, longest: t.longest}
+	return written, written.prepareReplays()
+}
+
+// withOwnLines returns a file whose moves have their lines in the user's file.
+func (r *Result) withOwnLines(file *faultfile.File) *faultfile.File {
 	s := *file.Scenario
-	s.AnswersWait, s.Added, s.Script = r.scenario.AnswersWait, r.scenario.Added, slices.Clone(s.Script)
+	s.Added, s.Script = r.scenario.Added, slices.Clone(s.Script)
 	moves := slices.DeleteFunc(slices.Clone(r.scenario.Script), func(x scenarios.Step) bool { return x.Move == nil })
 	for i := range s.Script {
 		if s.Script[i].Move != nil {
 			s.Script[i].Pos, moves = moves[0].Pos, moves[1:]
 		}
 	}
-	written := &tester{Options: t.Options, ctx: t.ctx, file: &faultfile.File{Scenario: &s}, base: r.written, limit: t.limit, longest: t.longest}
-	return written, written.prepareReplays()
+	return &faultfile.File{Text: file.Text, Scenario: &s}
 }
 
-// shortestBeside returns the target's shortest fault that real Raft confirms, with a change that no finding
-// has already. It returns nil if there is none.
-func (s *search) shortestBeside(findings []*Finding, work *share) (*Finding, error) {
-	if err := s.tryStarts(work); err != nil {
-		return nil, err
-	}
-	s.sortCandidates()
+// shortestBeside returns the shortest candidate that real Raft confirms, with a change that no finding has
+// already. It returns nil if there is none, or none that is shorter than a known fault, which can be nil.
+func (s *search) shortestBeside(findings []*Finding, known *LostAnswer) (*Finding, error) {
 	for _, x := range s.shortest {
+		if known != nil && x.fault.For >= known.For {
+			break
+		}
 		isKnown := func(f *Finding) bool { return f.For <= x.fault.For && slices.Contains(f.Changes, x.change) }
 		if slices.ContainsFunc(findings, isKnown) {
 			continue
