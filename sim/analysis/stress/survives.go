@@ -58,8 +58,9 @@ func (t *tester) searchesAgain() bool {
 func (t *tester) judge(r *Result, work *share) error {
 	defer work.finish()
 	suspects := slices.Clone(r.own.Findings)
-	if r.LostAnswer != nil { // of equal faults, this one has the better reason
-		suspects = slices.Insert(suspects, 0, r.LostAnswer.finding)
+	if lost := r.LostAnswer; lost != nil { // of equally long faults, this one has the more useful reason
+		suspects = slices.DeleteFunc(suspects, func(f *Finding) bool { return f.For == lost.For })
+		suspects = append(suspects, lost.finding)
 	}
 	suspects = slices.DeleteFunc(suspects, func(f *Finding) bool { return f.Kind == Draw || f.For > t.Survives })
 	if !t.searchesAgain() {
