@@ -323,7 +323,8 @@ func TestAFaultDoesNotExplainAConsent(t *testing.T) {
 
 func TestBoardPromisesNothingDespiteFaults(t *testing.T) {
 	_, file, _ := scenarios.Open("one-month-truce")
-	question := object{"text": strings.Replace(string(file), "{at: 4d12h, restart", "{at: 6d, restart", 1)}
+	longer := strings.NewReplacer("{at: 4d12h, restart", "{at: 6d, restart", "answers_wait: true", "")
+	question := object{"text": longer.Replace(string(file))}
 	e := newEngine()
 	if marks := string(encoded(t, ask(t, e, "tries", object{"text": string(file)}))); !strings.Contains(marks, `"pass":true`) {
 		t.Errorf("the short crash does no harm, but no value has a ✓:\n%s", marks)
