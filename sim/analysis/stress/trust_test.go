@@ -40,7 +40,7 @@ func TestWhenAnAgreementHoldsIsAnOutcome(t *testing.T) {
 		{"plans: {truce: {collapses_after: 1, steps: {hostages: {by: moscow, within: 2d}}}}\n" + adopted +
 			"  - {at: 1d23h, do: hostages, by: moscow}\n  - {at: 28d, denounce: truce, by: kyiv}\n", "over 1h  collapsed sooner", stress.Loses},
 		{"plans: {truce: {lasts: 10d, extended_by: {members: [kyiv, moscow], rule: consensus, silence: consent}}}\n" + adopted +
-			"  - {at: 9d23h, object: truce, by: moscow}\n", "over 1h  extended more often", stress.Alters},
+			"  - {at: 9d23h, object: truce, by: moscow}\n", "over 1h  in force", stress.Alters},
 		{"start: 2025-04-19\nplans: {truce: {starts: 2025-04-19T18:00, lasts: 2025-04-20}}\n" + adopted, "never in force", stress.Loses},
 	} {
 		r := surviving(t, head+c.file, 3*terms.Day)
