@@ -85,7 +85,7 @@ func (e *env) stress(c *cli.Context) error {
 	return nil
 }
 
-// From this many capitals times steps, each worker fills about 200 MB, so there is only one.
+// From this many capitals times steps, each worker fills 200 MB or more, so there is only one.
 const largeScript = 5000
 
 func oneAtATime(play stress.Player) stress.Player {
