@@ -171,11 +171,12 @@ func (w Words) inShort(p *account.Plan) string {
 
 // otherwise continues the outcome of a plan with what a fault has changed, if that is not the outcome itself.
 func (w Words) otherwise(p *account.Plan) string {
+	if p.Faultless != nil && account.OtherText(p.View, p.Faultless) { // the cause explains this, whatever came later
+		return " with a different text"
+	}
 	switch a := p.View.Agreement; p.Change {
 	case account.ChangedStage:
 		return w.stage(p.View.Procedure, p.View.Stage)
-	case account.ChangedText:
-		return " with a different text"
 	case account.ChangedStart:
 		if a.Since == 0 || a.Since == a.Until {
 			return " before it could hold"

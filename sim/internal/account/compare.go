@@ -66,6 +66,28 @@ func Compare(with, without *terms.PlanView) Change {
 	return Unchanged
 }
 
+// depth says how much of a plan's fate differs between two runs.
+type depth int
+
+const (
+	nowhere  depth = iota
+	inTies         // only whom the agreement binds
+	inCourse       // what becomes of the same adopted text
+	inVote         // how the vote ends, or on which text
+)
+
+func depthOf(with, without *terms.PlanView) depth {
+	switch change := Compare(with, without); {
+	case change == Unchanged:
+		return nowhere
+	case change == ChangedBound:
+		return inTies
+	case with.Agreement == nil || without.Agreement == nil || OtherText(with, without):
+		return inVote
+	}
+	return inCourse
+}
+
 // Tie says whether an agreement binds a capital.
 type Tie string
 

@@ -180,7 +180,8 @@ func (s *search) shareOf(ctx context.Context, group faultSet) (Share, error) {
 	return EachEnough, nil
 }
 
-// matters reports whether the plan has another fate without some faults.
+// matters reports whether the plan has another fate without some faults. A lesser difference than that
+// from the run without any fault does not count, since it cannot explain what the account tells.
 func (s *search) matters(ctx context.Context, set faultSet) (_ bool, err error) {
 	if s.without[set] == nil {
 		if s.without[set], err = s.playWithout(ctx, set); err != nil {
@@ -188,7 +189,8 @@ func (s *search) matters(ctx context.Context, set faultSet) (_ bool, err error) 
 		}
 	}
 	other := planIn(s.without[set], s.final.ID)
-	return other != nil && Compare(s.final, other) != Unchanged, nil
+	told := depthOf(s.final, planIn(s.faultless, s.final.ID))
+	return other != nil && depthOf(s.final, other) >= told, nil
 }
 
 func (s *search) playWithout(ctx context.Context, set faultSet) (_ *sim.Report, err error) {
