@@ -196,15 +196,23 @@ func (w Words) Cause(p *account.Plan) string {
 	if p.Cause == account.MaybeFault && len(p.Deciding) > 0 {
 		return w.Hindered(p.Deciding)
 	}
-	subject := w.Failures(p.Culprits) + only(p.Share == account.AllNeeded, w.Jointly(p.Culprits))
+	direct := p.Behind(p.Deciding)
+	subject := w.Failures(direct) + only(p.Share == account.AllNeeded, w.Jointly(direct))
 	if p.Culprits == nil && len(w.book.Failures()) > 1 {
 		subject = "technical faults"
 	}
 	if len(p.Deciding) == 0 {
-		return subject + " changed the course of the talks" + eachEnough(p)
+		return subject + changedCourse + eachEnough(p)
 	}
-	return w.hindered(subject, p.Culprits, p.Deciding) + eachEnough(p)
+	clause := w.hindered(subject, direct, p.Deciding)
+	if others := p.Indirect(); len(others) > 0 {
+		clause = w.Failures(others) + changedCourse + ", and " + clause
+	}
+	return clause + eachEnough(p)
 }
+
+// changedCourse is all that is known of a fault that has decided, and hindered none of the named moves.
+const changedCourse = " changed the course of the talks"
 
 func eachEnough(p *account.Plan) string {
 	return only(p.Share == account.EachEnough, " (each fault alone is enough)")

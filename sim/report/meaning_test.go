@@ -127,7 +127,8 @@ var (
 func keptOut(last string) (all []terms.Move) {
 	for _, clause := range keptOutClause.FindAllStringSubmatch(last, -1) {
 		for _, m := range ownedAnswer.FindAllStringSubmatch(clause[3], -1) {
-			capital := strings.ToLower(capitalName.FindString(m[1] + " " + clause[2]))
+			names := capitalName.FindAllString(clause[2]+" "+m[1], -1)
+			capital := strings.ToLower(names[len(names)-1]) // "its" means the last one named
 			verb := terms.Verb(strings.Replace(m[2], "abst", "abstain", 1))
 			all = append(all, terms.Move{Plan: clause[1], Capital: capital, Verb: verb})
 		}

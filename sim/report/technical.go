@@ -122,6 +122,9 @@ func (w Words) Hindrances(p *account.Plan) (all []string) {
 	if p.Cause == account.Fault {
 		told = p.Deciding
 	}
+	if others := p.Indirect(); len(others) > 0 {
+		all = append(all, sentence(text.UpperFirst(w.Failures(others))+changedCourse))
+	}
 	var order []harm
 	alike := map[harm][]account.Hindrance{}
 	for _, is := range harmOrder {
@@ -158,7 +161,7 @@ func (w Words) Hindrances(p *account.Plan) (all []string) {
 		because := "For a technical reason, "
 		failures := account.FailuresOf(these)
 		if p.Cause == account.Fault {
-			failures = p.Culprits
+			failures = p.Behind(these)
 		}
 		if failures != nil {
 			because = "Because of " + w.Failures(failures) + ", "

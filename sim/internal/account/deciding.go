@@ -23,6 +23,26 @@ func FailuresOf(hindrances []Hindrance) (all []*Failure) {
 	return all
 }
 
+// Behind returns the failures to name for some of the deciding moves: the culprits that hindered them, or else
+// whatever did. If that is not known, it returns all culprits.
+func (p *Plan) Behind(moves []Hindrance) []*Failure {
+	through := FailuresOf(moves)
+	if through == nil || p.Culprits == nil {
+		return p.Culprits
+	}
+	direct := slices.DeleteFunc(slices.Clone(p.Culprits), func(f *Failure) bool { return !slices.Contains(through, f) })
+	if len(direct) == 0 {
+		return through
+	}
+	return direct
+}
+
+// Indirect returns the culprits that hindered none of the deciding moves. One may have brought the vote about.
+func (p *Plan) Indirect() []*Failure {
+	direct := p.Behind(p.Deciding)
+	return slices.DeleteFunc(slices.Clone(p.Culprits), func(f *Failure) bool { return slices.Contains(direct, f) })
+}
+
 // addDeciding finds the faults that have changed the fate of a plan, and the moves through which they did.
 func (b *Book) addDeciding(p *Plan, final *terms.PlanView) {
 	r := b.machines.run
