@@ -89,6 +89,7 @@ func (w Words) aboutAgreement(p *account.Plan) []Line {
 	if len(others) > 0 {
 		add("In the vote %s.", strings.Join(others, "; "))
 	}
+	addAll(w.alsoKeptOut(p, lacking))
 	if len(latecomers) > 0 {
 		add("%s answered after the vote.", w.List(latecomers))
 	}
@@ -237,4 +238,25 @@ func (w Words) violations(a *terms.Agreement) []string {
 		lines = append(lines, fmt.Sprintf("%s %s: %s. %s.", w.do(r.By, "accuses", "accuse"), w.nameAmid(r.Against), text.Quoted(r.Text), state))
 	}
 	return lines
+}
+
+// alsoKeptOut says which noes a fault kept out of a vote, if the cause of the plan's fate names only other moves.
+func (w Words) alsoKeptOut(p *account.Plan, answers []account.Answer) []string {
+	if p.Cause != account.Fault || w.omitted != nil {
+		return nil
+	}
+	var lost []account.Hindrance
+	for _, a := range answers {
+		if a.Attempt() != account.AttemptLost || account.PositionOf(a.Fault.Move.Verb) != terms.Object {
+			continue
+		}
+		isSame := func(h account.Hindrance) bool { return h.Move.Capital == a.Capital && h.Move.Verb == a.Fault.Move.Verb }
+		if !slices.ContainsFunc(p.Deciding, isSame) {
+			lost = append(lost, *a.Fault)
+		}
+	}
+	if lost == nil {
+		return nil
+	}
+	return []string{sentence(text.UpperFirst(w.Hindered(lost)))}
 }
