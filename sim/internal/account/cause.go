@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim"
 )
 
 // addCause says whether a fault decided the outcome that a plan has now.
@@ -30,7 +31,10 @@ func (b *Book) addCause(p *Plan) {
 	case p.View.Version != final.Version: // it was proposed again, and only the ends of the runs are compared
 	case Compare(final, ideal) == Unchanged:
 		p.Cause, p.Faultless = Parties, ideal
-		if b.couldMatter(p, func(h Hindrance) bool { return h.Is != Lost && r.isScripted(h.Move.Capital) }) {
+		isUnshown := func(h Hindrance) bool {
+			return h.Is != Lost && r.isScripted(h.Move.Capital) && !hasAnswered(r.Faultless(), h.Move.Capital, final.ID)
+		}
+		if b.couldMatter(p, isUnshown) {
 			p.Cause = MaybeFault
 		}
 	case final.Agreement == nil || ideal.Agreement == nil || OtherText(final, ideal) || b.ended || isOver(p.View):
@@ -43,6 +47,14 @@ func (b *Book) addCause(p *Plan) {
 		p.Deciding = p.Hindrances
 	}
 	b.markParties(p)
+}
+
+// hasAnswered reports whether a record has an answer of a capital to a plan. The script then says what that
+// capital does, so there is nothing to guess.
+func hasAnswered(r *sim.Report, capital, plan string) bool {
+	return slices.ContainsFunc(r.Record, func(e terms.Entry) bool {
+		return e.Move.Capital == capital && e.Move.Plan == plan && e.Move.IsAnswer()
+	})
 }
 
 // markParties gives each party whose answer no fault hindered its last other hindrance, such as a late step.
