@@ -87,8 +87,9 @@ type Flip struct {
 	Search   bool       `json:"search"`        // it has three changes or more; not all such groups are tried, so a smaller one can exist
 	File     string     `json:"-"`             // text of the scenario file with the changes
 
-	trial   *trial  // the run with these changes, until it is proved on the text
-	crossed []limit // the limits in Crosses, one by one
+	trial    *trial   // the run with these changes, until it is proved on the text
+	crossed  []limit  // the limits in Crosses, one by one
+	refusers []string // see refusersOf
 }
 
 // Ending is the outcome of a plan.

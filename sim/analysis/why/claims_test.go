@@ -221,3 +221,26 @@ script: [{at: 0h, propose: draft, by: c}]
 		}
 	}
 }
+
+// A partition keeps out B's veto and the amendment that would have met its red line.
+func TestNoClaimOverlooksTheTextThatAFaultLetPass(t *testing.T) {
+	const text = `scenario: made-up
+capitals: {a: , b: {policy: {replies_in: 1d, red_lines: [{monitors: un}]}}, c: {policy: {replies_in: 2h, red_lines: [{monitors: eu}]}}}
+terms: {monitors: {choice: [none, un, au, eu]}}
+procedure: {stages: [{rule: majority, veto: [b], window: 3d}]}
+plans:
+  deal: {terms: {monitors: un}, lasts: 20d}
+  aid: {terms: {monitors: none}, lasts: 5d}
+script:
+  - {at: 0h, propose: deal, by: a}
+  - {at: 1h, isolate: b, for: 4d}
+  - {at: 3h, amend: deal, set: {monitors: au}, by: b}
+  - {when: {plan: deal, is: vetoed}, propose: aid, by: a}
+`
+	for plan, claim := range map[string]string{"deal": "nobody's red line", "aid": "“deal”: nothing"} {
+		a := explain(t, testPlayer{t: t}, text, why.Options{Plan: plan, Singles: true})
+		if got := printed(t, text, a); len(a.Flips) == 0 || strings.Contains(got, claim) {
+			t.Errorf("%s: want changes, and not %q:\n%s", plan, claim, got)
+		}
+	}
+}

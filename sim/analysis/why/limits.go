@@ -45,7 +45,7 @@ func (f *changeFinder) limitsFor(plan string) *planLimits {
 		l.voters[id] = true
 	}
 	if view := planOf(f.base, plan); phaseOf(view) != notAdopted {
-		l.accepted = f.crossedBy(view, nil)
+		l.accepted = f.allCrossedBy(view, nil)
 	}
 	left := map[string]int{} // by capital: how many limits it has, less the accepted ones
 	for _, x := range l.accepted {
@@ -112,11 +112,17 @@ func (f *changeFinder) decisionsOn(plan string) (all []decision) {
 	return all
 }
 
-// crossedBy returns the limits that the text of a plan crosses, or that some changes overrule.
-func (f *changeFinder) crossedBy(view *terms.PlanView, changes []*Change) (all []limit) {
+// crossedBy is like allCrossedBy, without the limits that the plan also crosses in the run without changes.
+func (f *changeFinder) crossedBy(view *terms.PlanView, changes []*Change) []limit {
+	accepted := f.limitsFor(view.ID).accepted
+	return slices.DeleteFunc(f.allCrossedBy(view, changes), func(x limit) bool { return slices.Contains(accepted, x) })
+}
+
+// allCrossedBy returns the limits that the text of a plan crosses, or that some changes overrule.
+func (f *changeFinder) allCrossedBy(view *terms.PlanView, changes []*Change) (all []limit) {
 	l := f.limitsFor(view.ID)
 	add := func(x limit) {
-		if !slices.Contains(l.accepted, x) && !slices.Contains(all, x) {
+		if !slices.Contains(all, x) {
 			all = append(all, x)
 		}
 	}
@@ -173,6 +179,17 @@ func (f *changeFinder) crossingsOf(t *trial) (crossed []limit, respected []strin
 		respected = without(respected, l.capital)
 	}
 	return crossed, respected
+}
+
+// refusersOf returns the capitals whose own limits the explained plan crosses in a trial, even if it
+// also does so without changes.
+func (f *changeFinder) refusersOf(t *trial) (ids []string) {
+	for _, l := range f.allCrossedBy(t.view, nil) {
+		if l.own {
+			ids = union(ids, l.capital)
+		}
+	}
+	return ids
 }
 
 // byCapital joins the limits of each capital.

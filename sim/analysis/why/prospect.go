@@ -5,6 +5,8 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/briefing"
 	"github.com/parley-sim/parley/sim/internal/feasible"
 	"github.com/parley-sim/parley/sim/internal/positions"
@@ -33,10 +35,27 @@ func (x *changeSearch) findProspect() error {
 	}
 	x.prospect = talks.Prospect(x.view.ID, x.text())
 	x.nearest = slices.DeleteFunc([]*feasible.Deal{x.prospect.Nearest, x.prospect.ForAll}, func(d *feasible.Deal) bool { return !talks.MayShow(d) })
-	if x.prospect.Limits > 0 || unwritten {
+	if (x.prospect.Limits > 0 || unwritten) && !x.faultsChangedAText() {
 		x.lead = talks.Summary(x.view.ID).Lines
 	}
 	return nil
+}
+
+// faultsChangedAText reports whether a plan has another last text without faults. The briefing plays no
+// faults, so it would speak of a text that this run does not have.
+func (x *changeSearch) faultsChangedAText() bool {
+	faultless := account.RunOf(x.scenario, x.base).Faultless()
+	return faultless != nil && slices.ContainsFunc(x.scenario.Plans, func(p scenarios.Plan) bool {
+		return !feasible.SameText(lastText(x.base, &p), lastText(faultless, &p))
+	})
+}
+
+// lastText returns the text of a plan at the end of a run, or that of the file if nobody proposed it.
+func lastText(r *sim.Report, p *scenarios.Plan) []terms.Setting {
+	if v := planOf(r, p.ID); v != nil && v.Version > 0 {
+		return v.Terms
+	}
+	return p.Draft.Terms
 }
 
 // addProspect adds the first facts of an answer: what the briefing says could pass.

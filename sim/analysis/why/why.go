@@ -161,6 +161,8 @@ func (x *changeSearch) listFlips(found []*trial, limit int, technical bool) ([]F
 		f := &flips[i]
 		f.trial, f.Size, f.After, f.Plays = t, len(t.changes), endingOf(t.view), t.raftRuns
 		f.crossed, f.Respects = x.crossingsOf(t)
+		f.refusers = x.refusersOf(t)
+		f.Respects = slices.DeleteFunc(f.Respects, func(id string) bool { return slices.Contains(f.refusers, id) })
 		f.Crosses, f.Search = byCapital(f.crossed), f.Size > 2
 		for _, c := range t.changes {
 			f.Changes = append(f.Changes, *c)
@@ -201,7 +203,9 @@ func (x *changeSearch) addPlaces(f *Flip) {
 
 // crossesNobody reports whether some capitals have limits, such as red lines, and the flip crosses
 // none of them.
-func (f *Flip) crossesNobody() bool { return len(f.Crosses) == 0 && len(f.Respects) > 0 }
+func (f *Flip) crossesNobody() bool {
+	return len(f.Crosses) == 0 && len(f.refusers) == 0 && len(f.Respects) > 0
+}
 
 // ranks gives each kind of change a rank. The lowest rank comes first. The kinds that are not
 // listed here have rank 0: they are decisions of capitals, such as a veto.
