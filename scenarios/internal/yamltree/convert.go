@@ -70,6 +70,9 @@ func newConverter(original string, fixes []fix, o Options) *converter {
 				for _, r := range f.with {
 					add(r, f.at)
 				}
+				if f.with == ": " { // the space is where a new value would be written
+					c.origin[len(c.origin)-1] = int32(f.end)
+				}
 				next = f.end
 			}
 		}
