@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 	"unicode/utf8"
 
@@ -29,6 +30,8 @@ type editor struct {
 	page   func(w io.Writer, text string) error // writes the page with the text of the file
 	seed   []byte                               // stands for the file until it exists; nil if it has existed from the start
 	saving sync.Mutex                           // so that only one request at a time writes the file
+
+	wasSeen atomic.Bool // the file has existed, so the seed no longer stands for it
 }
 
 // Edit starts a server for the page in which a scenario file is edited. The file must exist. The
@@ -56,8 +59,22 @@ func (e *editor) start(ctx context.Context) (*Server, error) {
 		mux.HandleFunc("GET /{$}", e.serve)
 		mux.HandleFunc("GET /events", func(w http.ResponseWriter, r *http.Request) { e.follow(ctx, w, r) })
 		mux.HandleFunc("POST /engine", func(w http.ResponseWriter, r *http.Request) { e.answer(ctx, w, r) })
+		if manual := Manual(); manual != "" {
+			mux.HandleFunc("GET /manual.html", func(w http.ResponseWriter, r *http.Request) { http.ServeFile(w, r, manual) })
+		}
 		return mux, nil
 	})
+}
+
+// Manual returns the path of the manual that an archive of Parley has beside the program, or "" if there is none.
+// The server of [Edit] offers it as manual.html.
+func Manual() string {
+	program, err := os.Executable()
+	manual := filepath.Join(filepath.Dir(program), "manual.html")
+	if _, missing := os.Stat(manual); err != nil || missing != nil {
+		return ""
+	}
+	return manual
 }
 
 // read returns the text of the file. The page always gets UTF-8 with "\n" as its line end, which is
@@ -73,11 +90,12 @@ func (e *editor) read() (string, error) {
 // open returns the text of the file, and how it was saved.
 func (e *editor) open() (*textfile.File, error) {
 	f, err := os.Open(e.file)
-	if errors.Is(err, fs.ErrNotExist) && e.seed != nil {
+	if errors.Is(err, fs.ErrNotExist) && e.seed != nil && !e.wasSeen.Load() {
 		return textfile.Decode(e.seed)
 	} else if err != nil {
 		return nil, err
 	}
+	e.wasSeen.Store(true)
 	defer func() { _ = f.Close() }()
 	src, err := io.ReadAll(io.LimitReader(f, scenarios.MaxSize+1))
 	if err != nil {
@@ -136,6 +154,9 @@ func (e *editor) answer(ctx context.Context, w http.ResponseWriter, r *http.Requ
 	case "read": // the page asks again and again, since a browser keeps only six streams to a server
 		text, failed := e.read()
 		last.Answer, err = map[string]string{"text": text}, failed
+		if errors.Is(failed, fs.ErrNotExist) {
+			last.Answer, err = map[string]bool{"gone": true}, nil
+		}
 	default:
 		last.Answer, err = e.engine.Ask(asked, q.Name, q.Data, func(part any) {
 			_ = out.Encode(line{Progress: part}) // an error means that the connection is lost, which also ends the question
@@ -156,6 +177,8 @@ func (e *editor) save(data json.RawMessage) error {
 	var q struct {
 		Text   *string `json:"text"`
 		Before *string `json:"before"`
+
+		OrBefore *string `json:"orBefore"` // the text of a save whose answer a closing page cannot await
 	}
 	if err := json.Unmarshal(data, &q); err != nil || q.Text == nil || q.Before == nil {
 		return errors.New("the file was not saved: the page did not send both the new text and the old text. Copy your text, and load the page again")
@@ -174,6 +197,7 @@ func (e *editor) save(data json.RawMessage) error {
 		return fmt.Errorf("the file was not saved: %w", err)
 	case now.Text == unix(*q.Text):
 		return nil
+	case q.OrBefore != nil && now.Text == unix(*q.OrBefore):
 	case now.Text != unix(*q.Before):
 		return errors.New("the file was not saved: another program or another page has changed it since this page read it. Copy your text, and load the page again")
 	}
@@ -184,6 +208,7 @@ func (e *editor) save(data json.RawMessage) error {
 	if err := replace(e.file, src); err != nil {
 		return fmt.Errorf("the file was not saved: %w", err)
 	}
+	e.wasSeen.Store(true)
 	return nil
 }
 
