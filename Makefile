@@ -124,6 +124,7 @@ bench: ## run the benchmarks; those of the pages need Chromium
 	$(GO) test -run '^$$' -bench Log -benchtime 50x ./cmd/parley
 	$(GO) test -run '^$$' -bench 'Press|Drag' -benchtime 15x ./cmd/site
 	$(GO) test -run '^$$' -bench 'Address|Watch' -benchtime 9x ./cmd/site
+	$(GO) test -run '^$$' -bench Strip -benchtime 3x ./cmd/site
 	$(GO) test -run '^$$' -bench Gestures -benchtime 1x ./cmd/site
 	$(GO) test -run '^$$' -bench Scrub -benchtime 3x ./sim/report/page
 

@@ -95,3 +95,6 @@ func keysOfVerb(verb string) []string {
 	}
 	return append(keys, verbKeys[verb]...)
 }
+
+// StepKeys lists the keys that a step of the script with some verb can have, the verb first.
+func StepKeys(verb string) []string { return keysOfVerb(verb) }

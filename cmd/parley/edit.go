@@ -51,6 +51,9 @@ func (e *env) editCommand() *cli.Command {
 				}
 				_, err = os.Stat(file)
 				opening.Unsaved = err != nil
+				if live.Manual() != "" {
+					opening.Manual = "manual.html"
+				}
 				return (&web.Page{Opening: opening}).Write(w)
 			}
 			var p *live.Server

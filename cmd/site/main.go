@@ -57,6 +57,7 @@ func write(ctx context.Context, out string) error {
 	if err != nil {
 		return err
 	}
+	opening.Manual = "manual.html"
 	var page bytes.Buffer
 	if err := (&web.Page{Opening: opening, Wasm: wasm, Glue: string(glue)}).Write(&page); err != nil {
 		return err

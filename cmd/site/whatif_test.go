@@ -51,7 +51,11 @@ func testExerciseOnRun(t *testing.T, address string) {
 	if free := browser.Eval[[]string](p, `[...document.querySelectorAll(".grip[role=slider]")].map((g) => g.ariaLabel)`); len(free) > 0 {
 		t.Errorf("the task is to choose which nodes crash, but these can be dragged: %q", free)
 	}
-	const move = `document.querySelector('.grip[aria-label="Moscow’s consent"]')`
+	if browser.Eval[bool](p, `document.querySelector(".strip").checkVisibility()`) {
+		t.Error("the exercise has a strip, which would give the answer away")
+	}
+	p.Await(`getComputedStyle(document.querySelector("path.direction")).strokeDasharray !== "none"`) // unlike a message
+	const move = `document.querySelector('.grip[aria-label^="Moscow’s consent"]')`
 	browser.Eval[int](p, `(`+move+`.dispatchEvent(new KeyboardEvent("keydown", {key: "ArrowRight"})), 0)`)
 	p.Await(`/exercise/.test(document.querySelector(".change .why-not")?.textContent)`)
 	if browser.Eval[bool](p, `parley.workbench.editor.text !== parley.workbench.whatIf.hooks.from()`) {
@@ -126,6 +130,43 @@ func BenchmarkDrag(b *testing.B) {
 			b.ReportMetric(engine, "ms/engine")
 			b.ReportMetric(page, "ms/page")
 			b.ReportMetric(page/engine, "page/engine")
+		})
+	}
+}
+
+// timeStrips points at each grip, and returns the time until its strip is whole, in runs of the engine.
+const timeStrips = `(async () => {
+	const {whatIf, editor} = parley.workbench, runs = [], strips = [];
+	const timed = async (times, work) => {
+		const began = performance.now();
+		await work();
+		times.push(performance.now() - began);
+	};
+	for (let n = 1; n <= 5; n++) {
+		await timed(runs, () => whatIf.hooks.play({text: editor.text, gesture: {do: "move", step: 0, at: 60 * n}, preview: true}));
+	}
+	for (const grip of document.querySelectorAll(".grip[role=slider]")) {
+		await timed(strips, async () => {
+			grip.dispatchEvent(new PointerEvent("pointerover", {bubbles: true}));
+			while (!whatIf.strip.outcomes.isWhole) await new Promise((done) => setTimeout(done));
+		});
+	}
+	return strips.map((time) => time / runs.sort((a, b) => a - b)[2]);
+})()`
+
+// BenchmarkStrip reports how many runs of the engine the strip takes, for the median grip and for the slowest.
+func BenchmarkStrip(b *testing.B) {
+	address := buildSite(b)
+	for _, id := range []string{"lost-veto", "one-month-truce", "coalition-of-the-willing"} {
+		b.Run(id, func(b *testing.B) {
+			p, _ := openOnRun(b, address, id)
+			var all, slowest []float64
+			for b.Loop() {
+				ratios := browser.Eval[[]float64](p, timeStrips)
+				all, slowest = append(all, ratios...), append(slowest, slices.Max(ratios))
+			}
+			b.ReportMetric(median(all), "runs/strip")
+			b.ReportMetric(median(slowest), "runs/slowest")
 		})
 	}
 }

@@ -46,6 +46,10 @@ func (c *Conference) card(p *account.Plan, a account.Answer) Party {
 		card.Word, card.Symbol = "answer waits", Fault
 	case !p.Closed && a.Stage == p.View.Stage:
 		card.Word = "no answer yet"
+	case a.Refused != nil && a.Late:
+		card.Word = "answered too late"
+	case a.Refused != nil:
+		card.Word = "answer not counted"
 	}
 	notes := slices.DeleteFunc(slices.Concat(c.aboutMove(p, a), c.aboutSilence(a), []string{c.exit(p.View.Agreement, a)}), func(s string) bool { return s == "" })
 	card.Detail = text.OneLine(strings.Join(notes, " · "))

@@ -19,6 +19,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -42,6 +43,8 @@ type Engine struct {
 
 	readings *readings
 	stages   stage.House
+	gestures atomic.Int32 // how many are being played; a strip waits for them
+	strips   atomic.Int64 // how many were asked for; only the last is finished
 
 	mu      sync.Mutex         // protects the fields below
 	running context.Context    // ends when the next question "stop" comes
@@ -68,6 +71,8 @@ type question struct {
 
 	Gesture *gesture `json:"gesture"` // for "play": a change that is made first
 	Preview bool     `json:"preview"` // likewise: the drag goes on, so the answer need not say what else can be changed
+
+	Range [2]int64 `json:"range"` // for "strip": the first and the last position of the gesture
 
 	Places bool     `json:"places"` // for "board": also find places in the file, for an open editor
 	Typed  bool     `json:"typed"`  // for "tries": the values are typed into the file, so no working text is made
@@ -199,6 +204,10 @@ func (e *Engine) Ask(ctx context.Context, name string, data json.RawMessage, pro
 		"page":     func() (any, error) { return e.page(ctx, q) },               // the page that shows the run on machines, as an HTML file
 		"why":      func() (any, error) { return e.why(ctx, q, progress) },      // changes that would lead to another outcome
 		"analyze":  func() (any, error) { return analyze(ctx, q) },              // who can block the plan, and which texts all would accept
+
+		// The outcome for each position of a drag: as far as the fast model can say, or also from real runs.
+		"strip":         func() (any, error) { return e.strip(ctx, q, false, progress) },
+		"strip-on-raft": func() (any, error) { return e.strip(ctx, q, true, progress) },
 	}[name]
 	switch {
 	case ask == nil:
@@ -300,7 +309,8 @@ type Opening struct {
 	Text string `json:"text"`           // the text of the file
 	File string `json:"file,omitempty"` // the name of the file in which the page can save the text; "" if it cannot save
 
-	Unsaved bool `json:"unsaved,omitempty"` // File does not exist until the first change
+	Unsaved bool   `json:"unsaved,omitempty"` // File does not exist until the first change
+	Manual  string `json:"manual,omitempty"`  // the address of the manual; "" if there is none
 
 	List  *List    `json:"list"`            // the examples and exercises to choose from
 	Quick *Outcome `json:"quick"`           // the mistakes in the file, or how the scenario ends without machines

@@ -12,12 +12,21 @@ type handle struct {
 	Line    int    `json:"line"`
 	Verb    string `json:"verb"`
 	IsFault bool   `json:"isFault,omitempty"`
-	AtWord  string `json:"atWord"`          // its times as the file writes them
-	ForWord string `json:"forWord"`         //
-	Node    string `json:"node,omitempty"`  // the one capital that a fault is about
-	Other   string `json:"other,omitempty"` // the other end of its link
+	AtWord  string `json:"atWord"`  // its times as the file writes them
+	ForWord string `json:"forWord"` //
 
-	By     []string                    `json:"by"`     // the capitals that make a move
+	Nodes []string          `json:"nodes"`          // see [faultfile.NodesOf]
+	Plan  string            `json:"plan,omitempty"` // of a move
+	Set   map[string]string `json:"set,omitempty"`  // by term: the values of an amendment
+
+	// Deprecated: Nodes has these: who makes a move, the one node of a fault, and the other end of its link.
+	By    []string `json:"by"`
+	Node  string   `json:"node,omitempty"`
+	Other string   `json:"other,omitempty"`
+
+	Ender     int   `json:"ender"` // see [faultfile.Ending]
+	LatestEnd int64 `json:"latestEnd,omitempty"`
+
 	Verbs  []string                    `json:"verbs"`  // into which it can turn
 	Locked map[faultfile.Action]string `json:"locked"` // what cannot be done to it, and why
 }
@@ -36,23 +45,18 @@ func (q *question) handles() []handle {
 	steps := q.steps()
 	all := make([]handle, len(q.s.Script))
 	for i := range all {
-		step := &q.s.Script[i]
-		h := handle{Line: step.Pos.Line, Verb: faultfile.VerbOf(step), IsFault: step.Fault != nil, Node: faultfile.NodeOf(step),
-			AtWord: steps.Word(i, "at"), ForWord: steps.Word(i, "for"), Verbs: []string{}, Locked: map[faultfile.Action]string{}}
-		h.By = step.By
-		if h.Node != "" && len(step.Fault.Links) > 0 {
-			h.Other = step.Fault.Links[0].To
-		}
+		h := handleOf(steps, i)
 		isFixed := q.taskFixes(i)
 		for _, action := range actionsOnSteps {
 			if lock := steps.LockOf(i, action); lock != faultfile.Free {
 				h.Locked[action] = refusalOf(lock)
 			} else if isFixed || !q.taskAllows(i, action) {
-				h.Locked[action] = "In this exercise you may change only this: " + q.lesson.Change + "."
+				h.Locked[action] = q.taskLock()
 			}
 		}
 		for _, verb := range steps.VerbsFor(i) {
-			turn := faultfile.Gesture{Do: faultfile.Turn, Step: i, Verb: verb, Other: q.otherThan(h.Node)}
+			turn := faultfile.Gesture{Do: faultfile.Turn, Step: i, Verb: verb}
+			turn.Nodes = withOther(h.Nodes, verb, q.otherThan(h.Nodes[0]))
 			if verb == h.Verb || !isFixed && q.allowsOneOf(turn) {
 				h.Verbs = append(h.Verbs, verb)
 			}
@@ -62,16 +66,46 @@ func (q *question) handles() []handle {
 	return all
 }
 
+// handleOf describes a step, without what can be done to it.
+func handleOf(steps faultfile.Steps, i int) handle {
+	step, end := &steps.Scenario.Script[i], steps.EndOf(i)
+	h := handle{
+		Line: step.Pos.Line, Verb: faultfile.VerbOf(step), IsFault: step.Fault != nil,
+		AtWord: steps.Word(i, "at"), ForWord: steps.Word(i, "for"), Ender: end.Step, LatestEnd: int64(end.Latest),
+		Nodes: append([]string{}, faultfile.NodesOf(step)...), Verbs: []string{}, Locked: map[faultfile.Action]string{},
+	}
+	if end.Step >= 0 {
+		h.ForWord = faultfile.Duration(end.At - step.At.Min)
+	}
+	switch {
+	case step.Move != nil:
+		h.By = h.Nodes
+	case len(h.Nodes) == 2 && len(step.Fault.Links) == 2:
+		h.Node, h.Other = h.Nodes[0], h.Nodes[1]
+	case len(step.Fault.Capitals) == 1:
+		h.Node = h.Nodes[0]
+	}
+	if m := step.Move; m != nil {
+		h.Plan, h.Set = m.Plan, map[string]string{}
+		for _, x := range m.Set {
+			h.Set[x.Term] = typedValue(steps.Scenario.Charter.Term(x.Term), x.Value)
+		}
+	}
+	return h
+}
+
 func (q *question) lanes() []lane {
 	all := make([]lane, len(q.s.Charter.Capitals))
 	for i, c := range q.s.Charter.Capitals {
 		policy, _ := q.reading.places().At("capitals", c.ID, "policy")
 		all[i].Line = policy.Line
-		crash := faultfile.Gesture{Do: faultfile.Add, Verb: "crash", Capital: c.ID, For: terms.Hour}
+		crash := faultfile.Gesture{Do: faultfile.Add, Verb: "crash", Nodes: []string{c.ID}, For: terms.Hour}
 		all[i].Fault = q.allowsOneOf(q.atTaskTimes(crash, 0)...)
-		for j := 0; j < len(q.s.Plans) && !all[i].Answer; j++ {
-			answer := faultfile.Gesture{Do: faultfile.Add, Verb: "consent", Capital: c.ID, Plan: q.s.Plans[j].ID}
-			all[i].Answer = q.allowsOneOf(q.atTaskTimes(answer, 0)...)
+		for _, plan := range q.s.Plans {
+			for _, verb := range faultfile.Answers {
+				answer := faultfile.Gesture{Do: faultfile.Add, Verb: verb, Nodes: []string{c.ID}, Plan: plan.ID}
+				all[i].Answer = all[i].Answer || q.allowsOneOf(q.atTaskTimes(answer, 0)...)
+			}
 		}
 	}
 	return all

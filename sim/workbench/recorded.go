@@ -178,6 +178,9 @@ func (c *Conference) unanswered(p *account.Plan, ids []string) (clauses []string
 			idle = append(idle, id)
 		default:
 			did := c.words.Did(*a)
+			if a.Attempt() == account.AttemptOtherText && !c.words.Book().KnowsOnlyRecord() { // that answer has not decided
+				did += fmt.Sprint(", and left version ", p.View.Version, " unanswered")
+			}
 			if tried[did] = append(tried[did], id); len(tried[did]) == 1 {
 				attempts = append(attempts, did)
 			}
@@ -197,7 +200,7 @@ func (c *Conference) unanswered(p *account.Plan, ids []string) (clauses []string
 	return clauses
 }
 
-// mostInHeadline is how many parties a headline names. The cards below it name all.
+// mostInHeadline is how many parties a headline names. The rows below it name all.
 const mostInHeadline = 3
 
 // who writes "South objects." or "Four object."

@@ -18,8 +18,36 @@ import (
 // gesture is a [faultfile.Gesture] as the page sends it, with times in seconds since the start.
 type gesture struct {
 	faultfile.Gesture
-	At  int64 `json:"at"`
-	For int64 `json:"for"`
+	At     int64 `json:"at"`
+	For    int64 `json:"for"`
+	Opened int64 `json:"opened"`
+
+	Capital string `json:"capital"` // in place of Nodes
+	Other   string `json:"other"`   // for a cut: the other end of the link
+}
+
+// gesture returns the gesture of a question.
+func (q *question) gesture() faultfile.Gesture {
+	sent, g := q.Gesture, q.Gesture.Gesture
+	g.At, g.For, g.Opened = terms.Duration(sent.At), terms.Duration(sent.For), terms.Duration(sent.Opened)
+	switch {
+	case g.Do == faultfile.Join:
+		g.Nodes = []string{idsOf(q.s).New(g.Typed, "capital")}
+	case g.Nodes != nil:
+	case g.Do == faultfile.Add:
+		g.Nodes = withOther([]string{sent.Capital}, g.Verb, sent.Other)
+	case g.Do == faultfile.Turn && g.Step >= 0 && g.Step < len(q.s.Script):
+		g.Nodes = withOther(faultfile.NodesOf(&q.s.Script[g.Step]), g.Verb, sent.Other)
+	}
+	return g
+}
+
+// withOther returns the ends of a link if the verb is that of a cut, and otherwise the nodes.
+func withOther(nodes []string, verb, other string) []string {
+	if verb != string(scenarios.FaultCut) || len(nodes) == 0 {
+		return nodes
+	}
+	return []string{nodes[0], other}
 }
 
 // whatIf is the answer to "play": a file, its run on nodes, and what can be changed on its timeline.
@@ -32,6 +60,10 @@ type whatIf struct {
 
 	Steps []handle `json:"steps,omitzero"` // one for each step of the script
 	Lanes []lane   `json:"lanes,omitzero"` // one for each capital
+
+	Plans  []planChoice `json:"plans,omitzero"`
+	Terms  []termChoice `json:"terms,omitzero"`
+	IsTask bool         `json:"isTask,omitempty"` // the file is that of an exercise
 }
 
 const timesAreFixed = "This change would have drawn other times for later steps, " +
@@ -39,24 +71,13 @@ const timesAreFixed = "This change would have drawn other times for later steps,
 
 // whatIf answers the question "play". With a gesture, it changes the file first.
 func (e *Engine) whatIf(ctx context.Context, q *question) (*whatIf, error) {
-	answer := &whatIf{}
+	e.gestures.Add(1)
+	defer e.gestures.Add(-1)
+	answer := &whatIf{IsTask: q.lesson != nil}
 	if q.Gesture != nil {
-		g := q.Gesture.Gesture
-		g.At, g.For = terms.Duration(q.Gesture.At), terms.Duration(q.Gesture.For)
-		changed, err := q.apply(g)
-		if err != nil {
+		if err := q.makeGesture(answer); err != nil {
 			return nil, errors.New(refusalOf(err))
 		}
-		kept, err := q.steps().KeepTimes(*cmp.Or(q.Seed, &q.s.Seed), g, changed)
-		if err != nil {
-			return nil, errors.New(refusalOf(err))
-		}
-		if kept != changed && q.allows(kept.Text) {
-			changed, answer.Note = kept, timesAreFixed
-		}
-		answer.Step = q.steps().PlaceOf(g)
-		q.Text = changed.Text
-		q.read(e.readings)
 	}
 	run, err := e.onNodes(ctx, q)
 	if err != nil {
@@ -68,11 +89,53 @@ func (e *Engine) whatIf(ctx context.Context, q *question) (*whatIf, error) {
 	answer.Text, answer.Film, answer.Horizon = q.Text, e.film(run), int64(q.s.Horizon)
 	if !q.Preview {
 		answer.Steps, answer.Lanes = q.handles(), q.lanes()
+		answer.Plans, answer.Terms = q.planChoices(), q.termChoices()
 	}
 	if q.reading.hasPrograms {
 		answer.Note = "This page runs no programs, so their capitals do only what the script says, and expectations are not checked."
 	}
 	return answer, nil
+}
+
+// makeGesture gives the question the text after its gesture.
+func (q *question) makeGesture(answer *whatIf) error {
+	g := q.gesture()
+	isTaken := func(c terms.Capital) bool { return strings.EqualFold(c.Name, g.Typed) }
+	if g.Do == faultfile.Join && (g.Typed == "" || slices.ContainsFunc(q.s.Charter.Capitals, isTaken)) {
+		return errors.New("give the new capital a name that no other has")
+	}
+	changed, err := q.apply(g)
+	if err != nil {
+		return err
+	}
+	kept, err := changed.KeepTimes(*cmp.Or(q.Seed, &q.s.Seed))
+	if err != nil {
+		return err
+	}
+	answer.Step, answer.Note = changed.Step, q.alsoChanged(g)
+	if kept != changed.File && q.allows(kept.Text) {
+		changed.File, answer.Note = kept, timesAreFixed
+	}
+	q.Text = changed.Text
+	q.read(q.readings)
+	return nil
+}
+
+// alsoChanged names what a gesture on a vote changes beside that vote, or returns "".
+func (q *question) alsoChanged(g faultfile.Gesture) string {
+	isPartition := func(step scenarios.Step) bool { return step.Fault != nil && step.Fault.Sides != nil }
+	if g.Do == faultfile.Join && slices.ContainsFunc(q.s.Script, isPartition) {
+		return "The new capital has also got a side in each partition."
+	}
+	plan := q.s.Plan(g.Plan)
+	sharesIt := func(p scenarios.Plan) bool { return p.ID != plan.ID && p.Draft.Procedure == plan.Draft.Procedure }
+	if g.Stage != "" && plan != nil && slices.ContainsFunc(q.s.Plans, sharesIt) {
+		return "This holds for all plans with this procedure."
+	}
+	if g.Do == faultfile.Deadline {
+		return "Each version that reaches this stage has this window."
+	}
+	return ""
 }
 
 // steps returns the script of the question's file, to be changed.
@@ -81,7 +144,7 @@ func (q *question) steps() faultfile.Steps {
 }
 
 // apply makes a gesture in the first of its forms that is allowed.
-func (q *question) apply(g faultfile.Gesture) (*faultfile.File, error) {
+func (q *question) apply(g faultfile.Gesture) (*faultfile.Changed, error) {
 	for _, form := range q.formsOf(g) {
 		changed, err := q.steps().Apply(form)
 		if err != nil {
@@ -94,17 +157,11 @@ func (q *question) apply(g faultfile.Gesture) (*faultfile.File, error) {
 	return nil, q.notAllowed()
 }
 
-// formsOf returns a gesture, and what can stand for it in an exercise: a new fault without an end, or another answer.
+// formsOf returns a gesture, and what can stand for it in an exercise: a new fault without an end.
 func (q *question) formsOf(g faultfile.Gesture) []faultfile.Gesture {
 	forms := []faultfile.Gesture{g}
-	switch {
-	case q.lesson == nil || g.Do != faultfile.Add:
-	case slices.Contains(faultfile.Answers, g.Verb):
-		for _, g.Verb = range faultfile.Answers {
-			forms = append(forms, g)
-		}
-	default:
-		g.For = 0
+	if q.lesson != nil && g.Do == faultfile.Add && slices.Contains(faultfile.NodeFaults, g.Verb) {
+		g.For, g.TypedFor = 0, ""
 		forms = append(forms, g)
 	}
 	return forms

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -70,6 +71,20 @@ var ownFiles = map[string]string{
   at: 7d
   for: 12h # a comment at the length
 `,
+	"short": `name: Short
+capitals: [north, south, east, west, isle]
+procedure: {rule: majority, veto: [south], window: 6d} # the vote
+plans: {truce: {terms: {buffer: 20 km, monitors: UN}}}
+script:
+  - {at:0h, propose: truce, by: east}
+  - {At: 1 day, consent: truce, by: north, if: {consented: west}, reason: Only together}
+  - {at: 1d12h, isolate: isle}
+  - {at: 2d, amend: truce, terms: {buffer: 10 km}, by: east}
+  - {at: 2d, isolate: south}
+  - {at: 3d, veto: truce, citing: buffer, by: south}
+  - {at: 4d, consent: truce, by: [north, west]}
+  - {at: 9d, heal: everything}
+`,
 	"dates": talksHead + `script:
   - {at: 2025-03-03 09:00, propose: truce, by: east}
   - {at: 2025-03-05, crash: south}
@@ -101,17 +116,31 @@ func encoded(t *testing.T, v any) []byte {
 func randomGesture(r *rand.Rand, s *scenarios.Scenario) object {
 	capital := func() string { return pick(r, s.Charter.Capitals...).ID }
 	g := object{
-		"do":      pick(r, "move", "move", "start", "end", "end", "add", "add", "remove", "turn", "type-at", "type-for"),
+		"do":      pick(r, "move", "move", "start", "end", "end", "add", "add", "remove", "turn", "turn", "type-at", "type-for"),
 		"step":    r.IntN(max(len(s.Script), 1)),
 		"at":      r.IntN(10)*day + pick(r, 0, 0, 3600, 60),
 		"for":     pick(r, 0, 3600, 2*day),
-		"verb":    pick(r, "veto", "object", "consent", "abstain", "crash", "isolate", "cut"),
+		"verb":    pick(r, "veto", "object", "consent", "abstain", "propose", "amend", "crash", "isolate", "partition", "cut"),
 		"typed":   pick(r, "2d", "1d12h", "", "soon", "3d # no comment", "1d}, {at: 2d"),
 		"capital": capital(),
 		"other":   capital(),
 	}
 	if len(s.Plans) > 0 {
-		g["plan"] = pick(r, s.Plans...).ID
+		plan := pick(r, s.Plans...)
+		g["plan"] = plan.ID
+		if len(plan.Draft.Terms) > 0 {
+			x := pick(r, plan.Draft.Terms...)
+			g["term"], g["value"] = x.Term, x.Value.String()
+		}
+		if r.IntN(5) == 0 {
+			g["stage"] = pick(r, s.Charter.Procedure(plan.Draft.Procedure).Stages...).Name
+			vote := pick(r, list("deadline", ""), list("window", "3d"), list("rule", "majority"), list("rule", "2/3"),
+				list("silence", "consent"), list("member", capital()), list("join", "Port Lake"))
+			g["do"], g["typed"] = vote[0], vote[1]
+		}
+	}
+	if r.IntN(2) == 0 {
+		g["nodes"] = slices.Compact(list(capital(), capital()))
 	}
 	return g
 }
@@ -126,7 +155,7 @@ func saved(t *testing.T, e *workbench.Engine, opened []byte, text string) []byte
 	return file
 }
 
-// After a gesture, the page has the run of the file that it would save, and that file differs in one step.
+// After a gesture, the page has the run of the file that it would save, and that file differs in one thing.
 func TestGesturesChangeOneStep(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it plays a thousand runs")
@@ -135,11 +164,11 @@ func TestGesturesChangeOneStep(t *testing.T) {
 	var files [][]byte
 	for _, id := range scenarios.All() {
 		src := []byte(library(t, id))
-		if s := parsed(t, src); len(s.Charter.Capitals) < 12 && len(s.Script) > 0 {
+		if s := parsed(t, src); len(s.Charter.Capitals) <= 18 && len(s.Script) > 0 {
 			files = append(files, src)
 		}
 	}
-	for _, name := range []string{"comments", "anchors", "block", "dates"} {
+	for _, name := range []string{"comments", "anchors", "block", "dates", "short"} {
 		lf := []byte(ownFiles[name])
 		crlf := bytes.ReplaceAll(lf, []byte("\n"), []byte("\r\n"))
 		files = append(files, lf, lf, crlf, append([]byte("\uFEFF"), crlf...))
@@ -161,7 +190,7 @@ func TestGesturesChangeOneStep(t *testing.T) {
 				continue
 			}
 			after := answer["text"].(string)
-			if wrong := wrongChange(t, text, after, int(answer["step"].(float64))); wrong != "" {
+			if wrong := wrongChange(t, text, after, g, int(answer["step"].(float64))); wrong != "" {
 				t.Fatalf("after %v, %s:\n%s\nIt was:\n%s", g, wrong, after, text)
 			}
 			file := saved(t, e, opened, after)
@@ -184,7 +213,7 @@ func TestGesturesChangeOneStep(t *testing.T) {
 
 func parsed(t *testing.T, file []byte) *scenarios.Scenario {
 	t.Helper()
-	s, err := scenarios.Parse("the scenario", file)
+	s, err := scenarios.Parse("the scenario", scenarios.WithID(file, "untitled"))
 	if err != nil {
 		t.Fatalf("%v\n%s", err, file)
 	}
@@ -223,7 +252,7 @@ func firstDifference(a, b []byte) string {
 var commentOrAnchor = regexp.MustCompile(`(?m)(^|\s)#.*$|&\w+`)
 
 // wrongChange says what a gesture on a step has changed although it must not, or "".
-func wrongChange(t *testing.T, before, after string, step int) string {
+func wrongChange(t *testing.T, before, after string, g object, step int) string {
 	t.Helper()
 	for _, kept := range commentOrAnchor.FindAllString(before, -1) {
 		if kept = strings.TrimSpace(kept); strings.Count(after, kept) < strings.Count(before, kept) {
@@ -231,16 +260,38 @@ func wrongChange(t *testing.T, before, after string, step int) string {
 		}
 	}
 	a, b := parsed(t, []byte(before)), parsed(t, []byte(after))
-	others := func(s, longest *scenarios.Scenario, text string) (lines []string) {
+	if g["stage"] != nil {
+		return wrongChangeOfVote(a, b, g["do"])
+	}
+	was := g["step"].(int)
+	switch g["do"] {
+	case "add":
+		was = -1
+	case "remove":
+		step = -1
+	}
+	// others returns the lines of the steps but one. With a fault, one repair can change or go.
+	others := func(s *scenarios.Scenario, text string, own int) (lines, repairs []string) {
 		all := strings.Split(text, "\n")
 		for i, x := range s.Script {
-			if i != step || len(s.Script) < len(longest.Script) {
-				lines = append(lines, strings.TrimSpace(all[x.Pos.Line-1]))
+			line := strings.TrimSpace(all[x.Pos.Line-1])
+			if strings.HasPrefix(line, "script: [") { // all steps share this line
+				line = x.Text
+			}
+			switch {
+			case i == own:
+			case x.Fault != nil && x.Fault.Kind.Repairs() && was >= 0 && a.Script[was].Fault != nil:
+				repairs = append(repairs, line)
+			default:
+				lines = append(lines, line)
 			}
 		}
-		return lines
+		return lines, repairs
 	}
-	if !slices.Equal(others(a, b, before), others(b, a, after)) {
+	old, oldRepairs := others(a, before, was)
+	now, repairs := others(b, after, step)
+	changed := slices.DeleteFunc(oldRepairs, func(line string) bool { return slices.Contains(repairs, line) })
+	if !slices.Equal(old, now) || len(changed) > 1 {
 		return "another step has changed"
 	}
 	head, _, _ := strings.Cut(before, "\nscript:")
@@ -249,6 +300,76 @@ func wrongChange(t *testing.T, before, after string, step int) string {
 		return "something outside the script has changed"
 	}
 	return ""
+}
+
+func wrongChangeOfVote(a, b *scenarios.Scenario, action any) string {
+	if action == "join" {
+		if len(b.Charter.Capitals) != len(a.Charter.Capitals)+1 || len(a.Script) != len(b.Script) {
+			return "there is not just one more capital"
+		}
+		return ""
+	}
+	changed := 0
+	for i, procedure := range a.Charter.Procedures {
+		for j, stage := range procedure.Stages {
+			now := b.Charter.Procedures[i].Stages[j]
+			for _, pair := range [][2]any{{stage.Members, now.Members}, {stage.Rule, now.Rule}, {stage.Silence, now.Silence},
+				{stage.Decides, now.Decides}, {fmt.Sprint(stage.Window, stage.Closes), fmt.Sprint(now.Window, now.Closes)}} {
+				if !reflect.DeepEqual(pair[0], pair[1]) {
+					changed++
+				}
+			}
+		}
+	}
+	if changed > 1 || !slices.EqualFunc(a.Script, b.Script, func(x, y scenarios.Step) bool { return x.Text == y.Text }) {
+		return "more than one key of one vote has changed"
+	}
+	return ""
+}
+
+// TestForms gives for each gesture all that it changes, as pairs of old and new words.
+func TestForms(t *testing.T) {
+	const crash, restart = "  - {at: 2025-03-05, crash: south}\n", "\n  - {at: 2025-03-10, restart: south}"
+	vote := func(action, typed string) object {
+		return object{"do": action, "plan": "truce", "stage": "1", "typed": typed, "opened": 2 * day, "at": 5 * day}
+	}
+	turn := func(step int, verb string, nodes ...string) object {
+		return object{"do": "turn", "step": step, "verb": verb, "nodes": nodes, "term": "buffer", "value": "5"}
+	}
+	e := newEngine()
+	for _, c := range []struct {
+		file    string
+		gesture object
+		pairs   []string
+	}{
+		{"short", object{"do": "move", "step": 0, "at": 3600}, list("at:0h", "at: 1h")},
+		{"short", object{"do": "move", "step": 1, "at": 3600}, list("At: 1 day", "At: 1h")},
+		{"short", turn(1, "veto"), list("consent: truce, by: north, if: {consented: west}", "veto: truce, by: north")},
+		{"short", turn(3, "object", "west"), list("amend: truce, terms: {buffer: 10 km}, by: east", "object: truce, by: west")},
+		{"short", turn(3, "amend"), list("10 km", "5 km")},
+		{"short", turn(5, "amend"), list("veto: truce, citing: buffer, by: south", "amend: truce, by: south, set: {buffer: 5 km}")},
+		{"short", turn(4, "crash"), list("isolate: south", "crash: south, for: 7d")},
+		{"short", turn(4, "partition", "south", "west"), list("isolate: south", "partition: [[north, east, isle], [south, west]]")},
+		{"short", object{"do": "end", "step": 4, "at": 4 * day}, list("isolate: south", "isolate: south, for: 2d")},
+		{"short", object{"do": "remove", "step": 4}, list("  - {at: 2d, isolate: south}\n", "")},
+		{"short", vote("deadline", ""), list("window: 6d", "window: 3d")},
+		{"short", vote("rule", "2/3"), list("majority", "2/3")},
+		{"short", vote("member", "isle"), list("6d}", "6d, members: [north, south, east, west]}")},
+		{"short", vote("join", "Port Lake"), list("west, isle]", "west, isle, port-lake]")},
+		{"dates", turn(1, "isolate"), list("crash: south", "isolate: south", restart, "", "05, isolate: south", "05, isolate: south, for: 5d")},
+		{"dates", turn(1, "crash", "east"), list("crash: south", "crash: east", "restart: south", "restart: east")},
+		{"dates", object{"do": "remove", "step": 1}, list(crash, "", restart, "")},
+		{"dates", object{"do": "type-at", "step": 1, "typed": "2025-03-06"}, list("05, crash", "06, crash", "03-10", "03-11")},
+		{"dates", object{"do": "type-for", "step": 1, "typed": "2d"}, list("03-10", "03-07")},
+	} {
+		want := ownFiles[c.file]
+		for pair := range slices.Chunk(c.pairs, 2) {
+			want = strings.Replace(want, pair[0], pair[1], 1)
+		}
+		if answer, err := try(t, e, "play", object{"text": ownFiles[c.file], "gesture": c.gesture}); answer["text"] != want {
+			t.Errorf("%v in %s gives (%v):\n%v", c.gesture, c.file, err, answer["text"])
+		}
+	}
 }
 
 func TestGestures(t *testing.T) {
@@ -266,6 +387,7 @@ func TestGestures(t *testing.T) {
 		{"dates", object{"do": "move", "step": 4, "at": 3 * day}, "2025-03-10,", "2025-03-06 09:00,"},
 		{"comments", object{"do": "end", "step": 2, "at": day}, "", "A fault must end after it begins."},
 		{"comments", object{"do": "type-at", "step": 2, "typed": "soon"}, "", "The file would have a mistake: "},
+		{"short", object{"do": "end", "step": 4, "at": 10 * day}, "", "A step that also ends other faults"},
 		{"anchors", object{"do": "move", "step": 1, "at": day}, "", "This time is an anchor or an alias"},
 		{"anchors", object{"do": "move", "step": 2, "at": day}, "", "An alias repeats this step"},
 		{"anchors", object{"do": "remove", "step": 0}, "", "This step has an anchor"},
@@ -297,6 +419,15 @@ func TestBoardHasDaysOfRun(t *testing.T) {
 	}
 	if !strings.Contains(all, "12 March") || strings.Contains(all, "6 March") || b["opensOnRun"] != true {
 		t.Errorf("the consent is recorded on 12 March, but the board is:\n%s", all)
+	}
+}
+
+func TestAnAnswerThatDidNotCountIsToldAsThat(t *testing.T) {
+	for now, want := range map[string]string{"- {at: 9d, consent": "answered too late", "#": "left version 2 unanswered"} {
+		text := strings.NewReplacer("- {at: 4d, consent", now, "  - {at: 3d, partition", "#").Replace(scenarios.Starter)
+		if all := string(encoded(t, ask(t, newEngine(), "play", object{"text": text}))); !strings.Contains(all, want) {
+			t.Errorf("the run lacks %q", want)
+		}
 	}
 }
 

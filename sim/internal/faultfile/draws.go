@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/replay"
 	"github.com/parley-sim/parley/sim/policy"
 )
 
@@ -50,14 +49,5 @@ func (f *File) pinned(seed int64, script []scenarios.Step, wanted func(index int
 	return f.editedTo(script, edits...)
 }
 
-// KeepTimes returns the result of [Steps.Apply] with the times that a seed gave to the steps before the gesture.
-func (s Steps) KeepTimes(seed int64, g Gesture, changed *File) (*File, error) {
-	keyed := replay.Keyed(s.Scenario.Script)
-	switch g.Do {
-	case Add:
-		keyed = slices.Insert(keyed, s.PlaceOf(g), scenarios.Step{})
-	case Remove:
-		keyed = slices.Delete(keyed, g.Step, g.Step+1)
-	}
-	return changed.Keeping(seed, keyed)
-}
+// KeepTimes returns the file with the times that a seed gave to the steps before the gesture.
+func (c *Changed) KeepTimes(seed int64) (*File, error) { return c.Keeping(seed, c.keyed) }

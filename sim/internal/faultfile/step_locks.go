@@ -36,8 +36,22 @@ func (l Lock) Error() string {
 var lasting = []scenarios.FaultKind{scenarios.FaultCut, scenarios.FaultIsolate, scenarios.FaultPartition, scenarios.FaultSlow,
 	scenarios.FaultDrop, scenarios.FaultHold, scenarios.FaultCrash, scenarios.FaultWipe}
 
-// LockOf says whether the way in which the file writes a step forbids an action.
+// LockOf says whether the way in which the file writes a step, or the one that ends it, forbids an action.
 func (s Steps) LockOf(index int, action Action) Lock {
+	if lock := s.lockOfStep(index, action); lock != Free || action == Start {
+		return lock
+	}
+	switch end := s.EndOf(index); {
+	case !end.IsOwn:
+		return Free
+	case action == Remove, action == Turn, action == TypeFor: // these can remove the step that ends it
+		return s.lockOfStep(end.Step, Remove)
+	default:
+		return s.lockOfStep(end.Step, Move)
+	}
+}
+
+func (s Steps) lockOfStep(index int, action Action) Lock {
 	step := &s.Scenario.Script[index]
 	written := func(keys ...string) scenarios.Written {
 		w, _ := s.Places.Written(pathOf(index, keys...)...)
@@ -51,11 +65,11 @@ func (s Steps) LockOf(index int, action Action) Lock {
 	switch {
 	case written().Shared:
 		return Repeated
-	case action == Remove && written().HasAnchor, action == Turn && (verb.HasAnchor || verb.Shared):
+	case action == Remove && written().HasAnchor, action == Turn && (verb.HasAnchor || verb.Shared || written("by").HasAnchor):
 		return Anchored
 	case changesAt && written("at").Shared, changesFor && written("for").Shared:
 		return SharedTime
-	case needsLength && (step.Fault == nil || !slices.Contains(lasting, step.Fault.Kind)):
+	case needsLength && !canLast(step):
 		return Instant
 	case isDrag && step.When != nil:
 		return Waiting
@@ -79,32 +93,33 @@ func VerbOf(step *scenarios.Step) string {
 	return string(step.Fault.Kind)
 }
 
-// NodeOf returns the one capital whose node a fault is about, or "". Of a link, it is the end that is written first.
-func NodeOf(step *scenarios.Step) string {
+// NodesOf returns the capitals that make a move, or that a fault is about: the ends of its one link, or the smaller
+// of two sides. It returns none if the fault has more links or sides.
+func NodesOf(step *scenarios.Step) []string {
 	f := step.Fault
 	switch {
 	case f == nil:
-	case len(f.Capitals) == 1:
-		return f.Capitals[0]
-	case len(f.Links) == 2 && f.Links[0].From == f.Links[1].To && f.Links[0].To == f.Links[1].From:
-		return f.Links[0].From
+		return step.By
+	case len(f.Sides) == 2 && len(f.Sides[0]) < len(f.Sides[1]):
+		return f.Sides[0]
+	case len(f.Sides) == 2:
+		return f.Sides[1]
+	case len(f.Links) == 1, len(f.Links) == 2 && f.Links[0] == scenarios.Link{From: f.Links[1].To, To: f.Links[1].From}:
+		return []string{f.Links[0].From, f.Links[0].To}
 	}
-	return ""
+	return f.Capitals
 }
 
-// VerbsFor returns the verbs into which a step can turn, with its own. It returns none if there is no choice.
+// VerbsFor returns the verbs into which a step can turn. It returns none if there is no choice.
 func (s Steps) VerbsFor(index int) []string {
 	step := &s.Scenario.Script[index]
-	verb := VerbOf(step)
-	switch {
-	case step.Move != nil && step.Move.Plan != "" && slices.Contains(Answers, verb):
-		return Answers
-	case step.Move != nil || !slices.Contains(NodeFaults, verb):
+	switch m := step.Move; {
+	case m != nil && m.Step == "" && m.Incident == "" && slices.Contains(Moves, VerbOf(step)):
+		return Moves
+	case !canLast(step) || NodesOf(step) == nil:
 		return nil
-	case NodeOf(step) != "":
-		return NodeFaults
-	case step.Fault.Kind != scenarios.FaultCut:
-		return NodeFaults[:2] // several nodes are no link
+	case step.Fault.Kind == scenarios.FaultWipe:
+		return append([]string{VerbOf(step)}, NodeFaults...)
 	}
-	return nil
+	return NodeFaults
 }

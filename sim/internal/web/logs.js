@@ -123,6 +123,7 @@ export class Logs {
     const initial = (name) => {
       const words = name.split(" ").filter((word) => /^\p{Lu}/u.test(word));
       if (words.length > 1) return words.slice(0, this.isLow ? 2 : 4).map((word) => start(word, 1)).join("");
+      if (this.isLow) return start(name, 1); // before a verb, two letters can read as a word: "No consent"
       return start(name, this.run.capitals.some((c) => c.name !== name && start(c.name, 1) === start(name, 1)) ? 2 : 1);
     };
     const initials = names.map(initial).join(", ");

@@ -35,6 +35,7 @@ type span struct {
 
 	Arrows     [][2]int `json:"arrows,omitempty"`     // sender and receiver of each link that has the fault in one direction only
 	AtDeadline bool     `json:"atDeadline,omitempty"` // it is the outcome of a vote whose time was over
+	Stage      string   `json:"stage,omitempty"`      // of an open vote
 }
 
 const (
@@ -62,6 +63,9 @@ type mark struct {
 	Step *scriptStep `json:"step,omitempty"`
 	Told int         `json:"told,omitempty"` // the ID of the filmStep that tells it; 0 if Text does
 	Text string      `json:"text,omitempty"` // what happened
+
+	About     []string `json:"about,omitempty"`     // what can follow its verb in a label, the longest first
+	HoldsBack bool     `json:"holdsBack,omitempty"` // by this statement, a policy gives no answer
 }
 
 // The kinds of mark.
@@ -77,6 +81,10 @@ const (
 type deadline struct {
 	Plan string `json:"plan"`
 	At   int64  `json:"at"`
+
+	Stage      string `json:"stage"`
+	Opened     int64  `json:"opened"`
+	Superseded bool   `json:"superseded,omitempty"` // another vote on the plan began before it
 }
 
 // scriptStep is a step of the scenario's script.
@@ -108,7 +116,7 @@ func newPlotter(run *filmRun, script []scenarios.Step) *plotter {
 func courseOf(run *filmRun, s *scenarios.Scenario, record []terms.Entry, w report.Words) *course {
 	p := newPlotter(run, s.Script)
 	p.addPlans(record, w)
-	p.addMarks()
+	p.addMarks(w)
 	if !run.Still {
 		p.addFaults(s)
 		p.addLeaders()
@@ -158,12 +166,20 @@ func (p *plotter) addPlans(record []terms.Entry, w report.Words) {
 
 // noteEvent adds the deadline or the violation that an event tells of.
 func (p *plotter) noteEvent(e *terms.Event, w report.Words) {
-	switch d := (deadline{e.Plan, int64(e.Until)}); {
-	case e.Kind == terms.EventStageOpened && e.Until != 0 && !slices.Contains(p.Deadlines, d):
-		p.Deadlines = append(p.Deadlines, d)
-	case e.Kind == terms.EventViolation:
+	switch e.Kind {
+	case terms.EventStageOpened:
+		for i := range p.Deadlines {
+			if d := &p.Deadlines[i]; d.Plan == e.Plan && d.At > int64(e.Time) {
+				d.Superseded = true
+			}
+		}
+		if e.Until != 0 {
+			p.Deadlines = append(p.Deadlines, deadline{Plan: e.Plan, At: int64(e.Until), Stage: e.Stage, Opened: int64(e.Time)})
+		}
+	case terms.EventViolation:
+		about := []string{" by " + report.Clean(w.List(e.Capitals))}
 		text := report.Clean("A violation by " + w.List(e.Capitals))
-		p.Marks = append(p.Marks, mark{Kind: markViolation, At: int64(e.Time), Lane: -1, Plan: e.Plan, Text: text})
+		p.Marks = append(p.Marks, mark{Kind: markViolation, At: int64(e.Time), Lane: -1, Plan: e.Plan, Text: text, About: about})
 	}
 }
 
@@ -172,8 +188,7 @@ type bar struct {
 	plan   string
 	end    int64 // of the run
 	spans  []span
-	stage  string        // of the open vote; "" if there is none
-	closes terms.Instant // its deadline
+	closes terms.Instant // the deadline of its latest vote
 }
 
 // take takes an event of the plan, with the step that caused it.
@@ -186,17 +201,8 @@ func (b *bar) take(e *terms.Event, step *scriptStep) {
 	isOpen := last != nil && last.Kind == string(terms.Open)
 	switch e.Kind {
 	case terms.EventStageOpened:
-		goesOn := isOpen && b.stage == e.Stage // with an amended text
-		b.stage, b.closes = e.Stage, e.Until
-		next.Kind, next.Words = string(terms.Open), []string{"open"}
-		switch {
-		case goesOn:
-			return
-		case isOpen:
-			next.Words = []string{"open: " + report.Clean(e.Stage), "open"}
-		case last != nil:
-			next.Words = []string{"open again", "open"}
-		}
+		b.closes = e.Until
+		next.Kind, next.Stage, next.Words = string(terms.Open), e.Stage, wordsOfVote(e, last != nil && !isOpen)
 	case terms.EventDecided:
 		next.Kind, next.Words, next.AtDeadline = e.Detail, []string{report.Clean(e.Detail)}, e.Time == b.closes
 		if e.Detail == string(terms.Adopted) {
@@ -229,7 +235,7 @@ type attempt struct {
 }
 
 // addMarks adds the moves. One that had to wait has two marks.
-func (p *plotter) addMarks() {
+func (p *plotter) addMarks(w report.Words) {
 	waiting := map[attempt][]int{} // indexes in p.Marks
 	arrived := map[attempt]bool{}
 	for _, i := range p.stepsOfMoves() {
@@ -237,7 +243,12 @@ func (p *plotter) addMarks() {
 		item, m := step.item, step.item.Move
 		key := attempt{m.Capital, m.Plan, m.Verb, m.First, m.Index, m.Pos}
 		next := mark{Kind: markMove, Verb: step.Verb, At: step.At, Lane: step.Who[0], Plan: m.Plan, Conditional: step.Conditional,
-			Policy: m.Policy, Step: p.script[m.Pos], Told: step.ID}
+			Policy: m.Policy, Step: p.script[m.Pos], Told: step.ID, About: aboutMove(m, w)}
+		if m.Verb == terms.VerbSay && m.Policy {
+			if grounds := w.Grounds(&m.Move); grounds != nil {
+				next.Plan, next.HoldsBack = grounds.Plan, true
+			}
+		}
 		switch item.Kind {
 		case sim.ItemDropped:
 			next.Kind = markDropped

@@ -110,7 +110,7 @@ func (l *Live) course() *course {
 	p := newPlotter(run, nil)
 	p.live = true
 	p.addPlans(l.entries, l.politics.words)
-	p.addMarks()
+	p.addMarks(l.politics.words)
 	p.addLeaders()
 	p.addObserved()
 	return &p.course

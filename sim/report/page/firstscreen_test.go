@@ -56,7 +56,7 @@ func talksWithFaults(seed uint64) string {
 }
 
 // belowTheFold returns those parts of the first screen that are missing, or that begin too far down to be read.
-const belowTheFold = `["h1", ".badge.simulation", ".parties", ".timeline .plot > svg", %q].filter((part) => {
+const belowTheFold = `["h1", ".badge.simulation", ".timeline .plot > svg", %q].filter((part) => {
 	const el = document.querySelector(part), needs = Math.min(el?.clientHeight, 50);
 	return !el?.checkVisibility() || el.getBoundingClientRect().top + needs > document.querySelector(".play").getBoundingClientRect().top;
 }).join(", ")`
@@ -66,6 +66,13 @@ const onTheBar = `[...document.querySelectorAll(".timeline text.plain")].filter(
 	const bar = document.querySelector(".timeline .phase")?.getBBox();
 	return bar && label.getBBox().y + 1 < bar.y + bar.height;
 }).map((label) => label.textContent).join(", ")`
+
+// overlaps counts the pairs of marks, and of faults, that lie on each other.
+const overlaps = `[".move rect", "rect.trouble:not(.stalled)"].flatMap((kind) => {
+	const boxes = [...document.querySelectorAll(".timeline " + kind)].map((el) => el.getBoundingClientRect());
+	const cross = (a, b) => a.left + 2 < b.right && b.left + 2 < a.right && a.top + 2 < b.bottom && b.top + 2 < a.bottom;
+	return boxes.flatMap((a, i) => boxes.slice(i + 1).filter((b) => cross(a, b)));
+}).length`
 
 // TestFirstScreens opens the pages of the library, and of seeded runs with faults, on a laptop and on a phone.
 // If PARLEY_SHOTS is a folder, it writes their pictures there.
@@ -105,6 +112,9 @@ func lookAtFirstScreen(t *testing.T, p *browser.Tab, name string, run *Run) {
 	if slices.ContainsFunc(run.Report.Timeline, func(item sim.Item) bool { return item.Kind == sim.ItemFault }) {
 		last = ".machines"
 	}
+	if len(run.Scenario.Charter.Capitals) > 6 { // their rows come first
+		last = "h1"
+	}
 	if parts := browser.Eval[string](p, fmt.Sprintf(belowTheFold, last)); parts != "" {
 		t.Errorf("%s: the first screen lacks %s", name, parts)
 	}
@@ -112,6 +122,9 @@ func lookAtFirstScreen(t *testing.T, p *browser.Tab, name string, run *Run) {
 		p.Resize(width, 800)
 		p.MustBeLegible(name, ".bar, .plans, .outcome, .timeline, .machines, section.text, .play")
 		p.MustBeAccessible(name)
+		if covered := browser.Eval[int](p, overlaps); covered > 0 {
+			t.Errorf("%s: at a width of %d, %d marks or faults lie on others", name, width, covered)
+		}
 		if labels := browser.Eval[string](p, onTheBar); labels != "" {
 			t.Errorf("%s: at a width of %d, the bar of the plan is touched by: %s", name, width, labels)
 		}
@@ -157,15 +170,6 @@ func TestTheLostVetoOnTheFirstScreen(t *testing.T) {
 		t.Errorf("after a click on the end of the partition, Moscow's log and the nodes without a quorum are %q, want %q", got, want)
 	}
 	p.MustBeClean()
-}
-
-func TestManyCapitalsShareALane(t *testing.T) {
-	text := strings.Replace(lostVeto, "capitals: [london, kyiv, moscow]", "capitals: [london, kyiv, moscow, a, b, c, d, e, f]", 1)
-	text = strings.Replace(text, "partition: [[london, kyiv], [moscow]]", "crash: e", 1)
-	p := browser.Open(t, savePage(t, "", play(t, "many.yaml", []byte(text))), 1280, 800, false)
-	if got, want := browser.Eval[string](p, textsOf(".timeline :is(.name, text.fault)")), "Kyiv | Moscow | E | 6 others | crashed"; got != want {
-		t.Errorf("the lanes and their faults are %q, want %q", got, want)
-	}
 }
 
 func TestBesideTheResult(t *testing.T) {

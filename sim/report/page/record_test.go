@@ -12,7 +12,7 @@ import (
 )
 
 // topOf has the top of the page in one line: the badge, the headline, its reason and the cards.
-const topOf = `document.querySelector(".outcome").innerText.replace(/\s+/g, " ")`
+const topOf = `[".outcome", ".parties"].map((x) => document.querySelector(x).innerText).join(" ").replace(/\s+/g, " ")`
 
 // TestPagesOfTheLibraryTellTheRecord reads the top of each page in a browser, beside the JSON of its run.
 func TestPagesOfTheLibraryTellTheRecord(t *testing.T) {
@@ -44,7 +44,7 @@ func TestPagesOfTheLibraryTellTheRecord(t *testing.T) {
 						word = string(a.Is)
 					}
 					if !regexp.MustCompile(regexp.QuoteMeta(w.Name(a.Capital)) + " " + word).MatchString(top) {
-						t.Errorf("%s: no card has %s as %s: %s", v.ID, a.Capital, a.Is, top)
+						t.Errorf("%s: no row has %s as %s: %s", v.ID, a.Capital, a.Is, top)
 					}
 				}
 			}
@@ -74,14 +74,14 @@ script:
 	} {
 		run := play(t, "s.yaml", []byte(talks+"  - "+strings.ReplaceAll(c.script, "; ", "\n  - ")+"\n"))
 		p := browser.Open(t, savePage(t, "", run), wide, 900, false)
-		got := browser.Eval[string](p, `[".plans", ".outcome", ".reasons"].map((x) => document.querySelector(x).innerText).join(" | ").replace(/\s+/g, " ")`)
+		got := browser.Eval[string](p, `[".plans", ".outcome", ".parties", ".reasons"].map((x) => document.querySelector(x).innerText).join(" | ").replace(/\s+/g, " ")`)
 		if !regexp.MustCompile(c.want).MatchString(got) || strings.Contains(got, c.not) {
 			t.Errorf("%s: the page has %q, want %q and not %q", c.script, got, c.want, c.not)
 		}
 	}
 }
 
-// TestALostVetoStandsInTheHeadline also checks that the card says so from the moment of the veto on.
+// TestALostVetoStandsInTheHeadline also checks that the row says so from the moment of the veto on.
 func TestALostVetoStandsInTheHeadline(t *testing.T) {
 	run := play(t, "lost.yaml", []byte(`scenario: lost
 capitals: [london, kyiv, moscow]
@@ -96,7 +96,7 @@ script:
 	for _, c := range []struct{ at, want string }{
 		{"", "Adopted. A partition cut off Moscow and kept out its veto."},
 		{"", "Kyiv silent, counted as consent ! Moscow kept out by a fault its veto was not recorded in time"},
-		{"at=2", "Silence will then count as consent. Kyiv no answer yet Moscow no answer yet"},
+		{"at=2", "Silence will then count as consent. London no vote Kyiv no answer yet Moscow no answer yet"},
 		{"at=4", "Kyiv no answer yet ! Moscow answer waits"},
 	} {
 		browser.Eval[int](p, `location.hash = "`+c.at+`"; dispatchEvent(new HashChangeEvent("hashchange")); 0`)

@@ -14,30 +14,36 @@ import (
 	"github.com/parley-sim/parley/sim/report/page/browser"
 )
 
-func TestTheHeadlinesPartyHasALane(t *testing.T) {
-	p := browser.Open(t, savePage(t, "", play(t, "many.yaml", []byte(`scenario: many
-capitals: [a, b, c, d, e, f, g, h]
-procedures: {talks: {stages: [{rule: unanimous, window: 2d}]}}
-plans: {deal: {}}
-script:
-  - {at: 0h, propose: deal, by: a}
-  - {at: 1d, consent: deal, by: [b, c, d, e, f, h]}
-`))), 1280, 800, false)
-	if got, want := browser.Eval[string](p, textsOf(".timeline .name")), "G | 7 others"; got != want {
-		t.Errorf("the lanes are %q, want %q", got, want)
+func TestOnlyVeryManyCapitalsAreFolded(t *testing.T) {
+	for capitals, want := range map[int]int{30: 30, 31: 1} {
+		var ids []string
+		for i := range capitals - 1 {
+			ids = append(ids, fmt.Sprint("c", i))
+		}
+		text := fmt.Sprintf(`capitals: [%s, last]
+procedure: {rule: unanimous, window: 2d, silence: consent}
+plans: {deal: {terms: {buffer: 5 km}}}
+script: [{at: 0h, propose: deal, by: c0}, {at: 1d, veto: deal, citing: buffer, by: last}]`, strings.Join(ids, ", "))
+		p := browser.Open(t, savePage(t, "", play(t, "many.yaml", []byte(text))), 1280, 800, false)
+		names := strings.Split(browser.Eval[string](p, textsOf(".timeline .name")), " | ")
+		if len(names) != want || names[want-1] != "Last" {
+			t.Errorf("%d capitals have the rows %q", capitals, names)
+		}
+		browser.Eval[int](p, `(document.querySelector(".timeline > .btn").click(), 0)`)
+		p.Await(fmt.Sprint(`document.querySelectorAll(".party").length === `, capitals))
+		p.Await(textsOf(".timeline text") + `.includes("vetoes: buffer")`)
+		browser.Eval[int](p, `(document.querySelector(".party.no button").click(), 0)`)
+		p.Await(`/Last: vetoed\s+citing buffer/.test(document.querySelector(".answer-detail").innerText)`)
 	}
 }
 
-// TestTheTimelineHoldsStill also checks that the cards end right above it, whatever room their words need.
 func TestTheTimelineHoldsStill(t *testing.T) {
 	const tops = `(() => {
 		const slider = document.querySelector(".track input"), tops = new Set();
 		for (let place = slider.max; place >= 0; place--) {
 			slider.value = place;
 			slider.dispatchEvent(new Event("input"));
-			const cards = document.querySelector(".party:last-child") ?? document.querySelector(".run-head");
-			const {top} = document.querySelector(".timeline").getBoundingClientRect();
-			tops.add(Math.round(top) + ", " + Math.round(top - cards.getBoundingClientRect().bottom) + " below the cards");
+			tops.add(document.querySelector(".timeline").getBoundingClientRect().top.toFixed());
 		}
 		return [...tops];
 	})()`

@@ -30,11 +30,14 @@ function menu(kind, label, commands) {
 
 /**
  * bar returns the bar.
- * @param {{title: HTMLElement, views: HTMLElement[], state: HTMLElement, edit: HTMLElement, file: Command[], exports: Command[], more: Command[], narrow: Command[]}} parts
+ * @param {{title: HTMLElement, views: HTMLElement[], state: HTMLElement, edit: HTMLElement, manual?: string,
+ *   file: Command[], exports: Command[], more: Command[], narrow: Command[]}} parts
  */
-export function bar({ title, views, state, edit, file, exports, more, narrow }) {
+export function bar({ title, views, state, edit, manual, file, exports, more, narrow }) {
   const button = (/** @type {Command} */ { words, note, run }) => h("button.btn.plain.wide", { type: "button", title: note, onclick: run }, words);
+  const toManual = manual ? [{ words: "Manual", run: () => open(manual) }] : [];
   return h("header.bar", {}, h("span.brand", {}, "Parley"), title, h("span.views", { role: "group", "aria-label": "View" }, views),
-    file.map(button), menu("wide", "Export", exports), state, h("span.gap"), more.map(button),
-    menu("narrow", "File", [...file, ...more, ...exports, ...narrow]), edit, h("i.loading", { "aria-hidden": "true" }));
+    menu("wide", "File", file), menu("wide.exports", "Export", exports), state, h("span.gap"), more.map(button),
+    manual && h("a.btn.plain.wide", { href: manual, target: "_blank" }, "Manual"),
+    menu("narrow", "File", [...file, ...more, ...exports, ...narrow, ...toManual]), edit, h("i.loading", { "aria-hidden": "true" }));
 }

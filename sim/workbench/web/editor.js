@@ -104,6 +104,10 @@ export class Editor {
     undo(this.view);
   }
 
+  get canUndo() {
+    return undo({ state: this.view.state, dispatch() {} });
+  }
+
   redo() {
     historyKeymap.find(({ key }) => key === "Mod-y").run(this.view);
   }

@@ -1,16 +1,18 @@
 // What lies over the timeline, so that mouse, finger and keys can change it. It makes gestures, and changes no file.
 
 import { h, setText } from "../../internal/web/dom.js";
+import { MARK, place } from "../../internal/web/run/layout.js";
 import { when } from "../../internal/web/time.js";
+import { Adders } from "./adders.js";
 import { partsOf } from "./parts.js";
 import { MINUTE, onGrid, snap, unitAt } from "./snap.js";
 
 /** @import {Geometry} from "../../internal/web/run/drawing.js" */
 /** @import {Timeline} from "../../internal/web/run/timeline.js" */
 /** @import {Run} from "../../internal/web/run/types.js" */
-/** @import {Box} from "../../internal/web/labels.js" */
+/** @import {Lane} from "../../internal/web/run/frame.js" */
 /** @import {Part} from "./parts.js" */
-/** @import {Gesture, Played} from "./types.js" */
+/** @import {Draft, Gesture, Played} from "./types.js" */
 /**
  * @typedef {object} Hooks
  * @property {() => boolean} begin a gesture begins; false says that none can
@@ -18,14 +20,16 @@ import { MINUTE, onGrid, snap, unitAt } from "./snap.js";
  * @property {(gesture: Gesture) => void} commit
  * @property {() => void} cancel
  * @property {(part: Part) => void} open a part was clicked
+ * @property {(draft: Draft, y: number) => void} draft a new step is begun in a row
+ * @property {() => void} point another part has the pointer or the focus
+ * @property {(part: Part) => number[][]} edgesOf the times on both sides of each change of the outcome
  * @property {(why: string, line?: number) => void} refuse
  */
 /**
  * @typedef {object} Drag
  * @property {Geometry} geometry as it was at the beginning
  * @property {Part} [part] without one, the drag adds a fault
- * @property {number} capital on whose lane it began; -1 for none
- * @property {Box} box
+ * @property {Lane} [lane] on which it began
  * @property {number} x where it began
  * @property {number} origin the time there
  * @property {number} [at] the present time; undefined until it has moved
@@ -35,11 +39,11 @@ const SLACK = 5; // px that a click can move
 const NOT_IN_TASK = "This exercise does not let you add that here.";
 
 /**
- * @param {HTMLElement} el
- * @param {Box} box
+ * anchorOf returns the point of a part that stands for its time.
+ * @param {Part} part
  */
-function place(el, { left, top, right, bottom }) {
-  Object.assign(el.style, { left: `${left}px`, top: `${top}px`, width: `${right - left}px`, height: `${bottom - top}px` });
+function anchorOf({ look, box }) {
+  return look === "body" ? box.left : (box.left + box.right) / 2;
 }
 
 export class Grips {
@@ -61,15 +65,20 @@ export class Grips {
     this.outline = h("div.was", { hidden: true });
     this.draft = h("div.draft", { hidden: true });
     this.chip = h("div.chip", { hidden: true });
-    this.plus = h("button.plus", { type: "button", hidden: true }, "+");
-    this.adders = h("div.adders");
+    this.adders = new Adders((lane, from, to) => this.beginStep(lane, from, to));
+    this.plus = this.adders.plus;
+    this.hovered = ""; // the key of a part
     this.layer = h("div", {}, this.outline, this.draft, this.chip, this.plus);
-    timeline.overlay.append(this.layer, this.adders);
+    timeline.overlay.append(this.layer, this.adders.el);
     const { plot } = timeline;
     plot.addEventListener("pointerdown", (/** @type {PointerEvent} */ e) => this.down(e));
     plot.addEventListener("pointermove", (/** @type {PointerEvent} */ e) => this.move(e));
     plot.addEventListener("pointerup", () => this.finish());
     plot.addEventListener("pointercancel", () => this.cancel());
+    plot.addEventListener("pointerover", (/** @type {PointerEvent} */ e) => this.hover(e.target));
+    plot.addEventListener("pointerleave", () => this.hover(plot));
+    plot.addEventListener("focusin", (/** @type {FocusEvent} */ e) => this.hover(e.target));
+    plot.addEventListener("focusout", () => setTimeout(hooks.point));
     plot.addEventListener("click", (/** @type {MouseEvent} */ e) => this.click(e), { capture: true });
   }
 
@@ -82,6 +91,19 @@ export class Grips {
     return this.drag?.at !== undefined;
   }
 
+  /** pointed is the part that is dragged, or has the pointer or the focus. */
+  get pointed() {
+    const focused = /** @type {HTMLElement | null} */ (document.activeElement)?.dataset?.key ?? "";
+    const parts = [this.drag?.part, this.shown.get(this.hovered)?.part, this.shown.get(focused)?.part];
+    return parts.find((part) => part && !part.locked);
+  }
+
+  /** @param {EventTarget | null} target */
+  hover(target) {
+    this.hovered = /** @type {HTMLElement} */ (target).dataset?.key ?? "";
+    this.hooks.point();
+  }
+
   /**
    * draw keeps the element of each part, so that it keeps the focus.
    * @param {Played} played
@@ -90,10 +112,12 @@ export class Grips {
   draw(played, isSettled) {
     const { geometry } = this.timeline;
     this.played = played;
+    for (const { mark, el } of geometry?.marks ?? []) {
+      if (played.steps[mark.step?.index ?? -1]?.locked.move) el.classList.add("hollow");
+    }
     if (!geometry || this.isDragging) return;
     if (isSettled) this.keyed = undefined;
     if (this.keyed) return;
-    this.draft.hidden = true;
     const before = this.shown;
     this.shown = new Map();
     for (const part of partsOf(geometry, this.run, played)) {
@@ -101,10 +125,10 @@ export class Grips {
       before.delete(part.key);
       this.shown.set(part.key, { part, el });
       this.describe(el, part);
-      this.put(el, part, part.box);
+      place(el, part.box);
     }
     for (const { el } of before.values()) el.remove();
-    this.drawAdders(geometry);
+    this.adders.draw(geometry, this.run, played);
   }
 
   /** @param {string} key */
@@ -122,9 +146,9 @@ export class Grips {
     el.className = `grip of-${part.look}${part.locked ? " locked" : ""}`;
     /** @type {Record<string, unknown>} */
     const attributes = {
-      role: !part.isTwin && (isSlider ? "slider" : "button"), tabindex: !part.isTwin && 0, "aria-label": !part.isTwin && part.name,
-      "aria-valuemin": isSlider && 0, "aria-valuemax": isSlider && Math.max(this.played.horizon, part.at - start),
-      "aria-valuenow": isSlider && part.at - start, "aria-valuetext": isSlider && when(part.at, this.run),
+      role: !part.isTwin && (isSlider ? "slider" : "button"), tabindex: part.isTwin ? -1 : 0, "aria-label": !part.isTwin && part.name,
+      "aria-valuemin": isSlider && part.min - start, "aria-valuemax": isSlider && Math.max(part.max, part.at) - start,
+      "aria-valuenow": isSlider && part.at - start, "aria-valuetext": isSlider && (part.isEndless ? "never" : when(part.at, this.run)),
     };
     for (const [name, value] of Object.entries(attributes)) {
       if (value === false) el.removeAttribute(name);
@@ -133,68 +157,31 @@ export class Grips {
   }
 
   /**
-   * put places the element of a part that fills a box, or stands at one of its ends.
-   * @param {HTMLElement} el
-   * @param {Part} part
-   * @param {Box} box
-   */
-  put(el, part, box) {
-    const x = part.look === "start" ? box.left : box.right;
-    const isEnd = part.look === "start" || part.look === "end";
-    place(el, isEnd ? { left: x - 6, right: x + 6, top: box.bottom - 20, bottom: box.bottom + 2 } : box);
-  }
-
-  /**
-   * drawAdders gives the keys what a pointer does on a lane. The buttons show only while they have the focus.
-   * @param {Geometry} geometry
-   */
-  drawAdders(geometry) {
-    const { start, end, course } = this.run;
-    const vote = course.spans.find((span) => span.kind === "open" && span.plan === geometry.plan) ?? { from: start, to: end };
-    const middle = (vote.from + vote.to) / 2;
-    const unit = unitAt(geometry, geometry.xOf(middle));
-    const at = onGrid(middle, start, unit);
-    const buttons = geometry.lanes.filter((lane) => lane.capitals.length === 1).flatMap(({ capitals: [c], y }) => {
-      const { name } = this.run.capitals[c];
-      return [
-        this.played.lanes[c]?.fault && { y, words: `Add a fault of ${name}’s node`, gesture: this.crash(c, at, at + unit) },
-        this.played.lanes[c]?.answer && { y, words: `Add an answer of ${name}`, gesture: this.answer(c, at) },
-      ];
-    });
-    this.adders.replaceChildren(...buttons.flatMap((one) => {
-      if (!one || !one.gesture) return [];
-      const el = h("button.btn", { type: "button", onclick: () => this.make(one.gesture) }, one.words);
-      Object.assign(el.style, { left: `${geometry.left}px`, top: `${one.y - 16}px` });
-      return [el];
-    }));
-  }
-
-  /**
-   * @param {number} c
+   * beginStep opens the form of a new move or, between two times, of a new fault.
+   * @param {Lane} lane
    * @param {number} from
    * @param {number} to
-   * @returns {Gesture}
    */
-  crash(c, from, to) {
-    return { do: "add", verb: "crash", capital: this.run.capitals[c].id, at: Math.min(from, to) - this.run.start, for: Math.abs(to - from) };
+  beginStep(lane, from, to) {
+    const { run, timeline: { geometry } } = this;
+    if (!geometry || !this.hooks.begin()) return;
+    const at = Math.min(from, to) - run.start;
+    this.hooks.draft({ capital: run.capitals[lane.capital].id, plan: geometry.plan, at, length: Math.abs(to - from) }, lane.y);
+    this.showDraft(geometry, lane, from, to);
+    this.plus.hidden = true;
   }
 
   /**
-   * answer returns the gesture that adds an answer to the plan which is open at a time, if one is.
-   * @param {number} c
-   * @param {number} at
-   * @returns {Gesture | undefined}
+   * @param {Geometry} geometry
+   * @param {Lane} lane
+   * @param {number} from
+   * @param {number} to
    */
-  answer(c, at) {
-    const votes = this.run.course.spans.filter((span) => span.kind === "open" && span.from <= at && at <= span.to);
-    const plan = (votes.find((span) => span.plan === this.timeline.geometry?.plan) ?? votes[0])?.plan;
-    return plan ? { do: "add", verb: "consent", capital: this.run.capitals[c].id, plan, at: at - this.run.start } : undefined;
-  }
-
-  /** @param {Gesture | undefined} gesture */
-  make(gesture) {
-    this.plus.hidden = true;
-    if (gesture && this.hooks.begin()) this.hooks.commit(gesture);
+  showDraft(geometry, { y }, from, to) {
+    const [left, right] = [Math.min(from, to), Math.max(from, to)].map(geometry.xOf);
+    const around = from === to ? MARK : 0;
+    this.draft.hidden = false;
+    place(this.draft, { left: left - around, right: right + around, top: y - MARK, bottom: y + MARK });
   }
 
   /**
@@ -205,15 +192,14 @@ export class Grips {
   under(e) {
     const { geometry, svg } = this.timeline;
     const target = /** @type {HTMLElement} */ (e.target);
-    if (!geometry || target.closest("button, .step-form")) return undefined;
+    if (!geometry || target.closest("button, .step-form, .answer-detail")) return undefined;
     const corner = svg.getBoundingClientRect();
     const [x, y] = [e.clientX - corner.left, e.clientY - corner.top];
     const part = this.shown.get(target.dataset.key ?? "")?.part;
     const lane = geometry.lanes.find(({ box }) => box.top <= y && y <= box.bottom);
-    const box = part?.box ?? lane?.box;
-    const capital = lane?.capitals.length === 1 ? lane.capitals[0] : -1;
-    if (!box || (!part && x < geometry.left - SLACK)) return undefined;
-    return { geometry, part, capital, box, x, origin: part?.at ?? this.within(snap(geometry, x, { start: this.run.start })) };
+    const isOnLane = lane && geometry.left - SLACK <= x && x <= geometry.right + SLACK;
+    if (!part && !isOnLane) return undefined;
+    return { geometry, part, lane, x, origin: part?.at ?? this.within(snap(geometry, x, { start: this.run.start })) };
   }
 
   /**
@@ -222,7 +208,7 @@ export class Grips {
    */
   within(at, part) {
     const { start } = this.run;
-    return Math.min(Math.max(at, part?.min ?? start), part?.max ?? Math.max(start + this.played.horizon, part?.at ?? 0));
+    return Math.min(Math.max(at, part?.min ?? start), part?.max ?? start + this.played.horizon);
   }
 
   /** @param {PointerEvent} e */
@@ -240,9 +226,10 @@ export class Grips {
     const moved = e.clientX - this.timeline.svg.getBoundingClientRect().left - drag.x;
     if (!this.isDragging && (Math.abs(moved) < SLACK || !this.pickUp(drag, e))) return;
     const { geometry, part, origin } = drag;
-    const x = (part ? geometry.xOf(origin) : drag.x) + moved;
-    const at = this.within(snap(geometry, x, { start: this.run.start, origin, isFine: e.shiftKey }), part);
-    this.goTo(drag, at);
+    const x = (part ? anchorOf(part) : drag.x) + moved;
+    const how = { start: this.run.start, isFine: e.shiftKey, edges: part && this.hooks.edgesOf(part), isDeadline: Boolean(part?.vote) };
+    const isBack = Math.abs(moved) < SLACK && !e.shiftKey;
+    this.goTo(drag, isBack ? origin : this.within(snap(geometry, x, how), part));
   }
 
   /**
@@ -250,16 +237,16 @@ export class Grips {
    * @param {Drag} drag
    * @param {PointerEvent} e
    */
-  pickUp({ part, capital }, e) {
+  pickUp({ part, lane }, e) {
     this.wasDragged = true;
     let why = part?.locked;
-    if (!part && capital < 0) why = "This lane has several capitals. Add their faults in the file.";
-    else if (!part && !this.played.lanes[capital]?.fault) why = NOT_IN_TASK;
-    if (why) this.hooks.refuse(why, part?.line ?? this.played.steps[part?.owner ?? -1]?.line);
+    if (!part && !this.played.lanes[lane?.capital ?? -1]?.fault) why = NOT_IN_TASK;
+    if (why) this.hooks.refuse(why, part?.line);
     if (why || !this.hooks.begin()) {
       this.drag = undefined;
       return false;
     }
+    if (e.pointerType === "touch") this.shown.get(part?.key ?? "")?.el.focus({ preventScroll: true }); // so that its strip stays
     this.timeline.plot.setPointerCapture(e.pointerId);
     return true;
   }
@@ -272,37 +259,45 @@ export class Grips {
   goTo(drag, at) {
     if (at === drag.at) return;
     drag.at = at;
+    const { geometry, part, lane, origin } = drag;
     const gesture = this.gestureOf(drag);
     if (gesture) this.hooks.preview(gesture); // first, so that the engine plays while the grip is drawn
-    else this.hooks.cancel();
-    const { geometry, part, box, origin } = drag;
-    const x = Math.min(geometry.xOf(at), geometry.width - 6);
-    const shift = x - geometry.xOf(origin);
+    else if (part) this.hooks.cancel();
+    const x = geometry.xOf(at);
+    if (part) this.showTaken(part, at, x - anchorOf(part));
+    else if (lane) this.showDraft(geometry, lane, origin, at);
     this.plus.hidden = true;
-    this.outline.hidden = !part;
-    this.draft.hidden = Boolean(part);
-    place(this.outline, box);
-    const el = this.shown.get(part?.key ?? "")?.el;
-    if (part && el) {
-      this.put(el, part, { ...box, left: box.left + shift, right: box.right + shift });
-      this.describe(el, { ...part, at });
-      el.classList.add("taken");
-    } else place(this.draft, { ...box, left: Math.min(x, x - shift), right: Math.max(x, x - shift) });
     this.timeline.plot.classList.add("dragged");
     this.chip.hidden = false;
     setText(this.chip, when(at, this.run));
     const left = Math.min(x + 14, geometry.width - this.chip.offsetWidth);
-    Object.assign(this.chip.style, { left: `${left}px`, top: `${box.top - 24}px` });
+    Object.assign(this.chip.style, { left: `${left}px`, top: `${((part ?? lane)?.box.top ?? 0) - 24}px` });
   }
 
   /**
-   * gestureOf returns what a drag has come to; nothing if it is back at its origin.
+   * showTaken draws a grip at another time, and an outline where it was.
+   * @param {Part} part
+   * @param {number} at
+   * @param {number} shift in px
+   */
+  showTaken(part, at, shift) {
+    const el = this.shown.get(part.key)?.el;
+    if (!el) return;
+    const { box } = part;
+    this.outline.hidden = false;
+    place(this.outline, box);
+    place(el, { ...box, left: box.left + shift, right: box.right + shift });
+    this.describe(el, { ...part, at, isEndless: false });
+    el.classList.add("taken");
+  }
+
+  /**
+   * gestureOf returns what the drag of a part has come to; nothing if it is back at its origin.
    * @param {Drag} drag
    * @returns {Gesture | undefined}
    */
-  gestureOf({ part, capital, origin, at = origin }) {
-    if (at === origin) return undefined;
-    return part ? { do: part.action ?? "", step: part.step, at: at - this.run.start } : this.crash(capital, origin, at);
+  gestureOf({ part, origin, at = origin }) {
+    return at === origin || !part?.gesture ? undefined : { ...part.gesture, at: at - this.run.start };
   }
 
   /** drop ends a drag, and returns it if it has moved. */
@@ -310,6 +305,7 @@ export class Grips {
     const drag = this.isDragging ? this.drag : undefined;
     this.drag = undefined;
     this.outline.hidden = this.chip.hidden = true;
+    if (drag) this.draft.hidden = true;
     this.timeline.plot.classList.remove("dragged");
     return drag;
   }
@@ -318,7 +314,9 @@ export class Grips {
     const drag = this.drop();
     if (!drag) return;
     const gesture = this.gestureOf(drag);
+    const { part, lane, origin, at = origin } = drag;
     if (gesture) this.hooks.commit(gesture);
+    else if (!part && lane && at !== origin) this.beginStep(lane, origin, at);
     else this.hooks.cancel();
   }
 
@@ -339,16 +337,10 @@ export class Grips {
     if (e.target === this.plus) return;
     this.plus.hidden = true;
     if (here?.part) this.hooks.open(here.part);
-    if (!here || here.capital < 0 || (here.part && here.part.look !== "body")) return;
+    const isBehindLine = here?.part?.isTwin && ["body", "line"].includes(here.part.look);
+    if (!here?.lane || (here.part && !isBehindLine) || !this.played.lanes[here.lane.capital]?.answer) return;
     const at = this.within(snap(here.geometry, here.x, { start: this.run.start }));
-    const gesture = this.answer(here.capital, at);
-    const mayAnswer = this.played.lanes[here.capital]?.answer;
-    if (!mayAnswer || (here.part && !gesture)) return;
-    const lane = here.geometry.lanes.find(({ capitals }) => capitals[0] === here.capital);
-    this.plus.hidden = false;
-    this.plus.setAttribute("aria-label", `Add an answer of ${this.run.capitals[here.capital].name}, ${when(at, this.run)}`);
-    this.plus.onclick = () => (gesture ? this.make(gesture) : this.hooks.refuse("No vote is open then, so there is nothing to answer."));
-    Object.assign(this.plus.style, { left: `${here.geometry.xOf(at)}px`, top: `${lane?.y}px` });
+    this.adders.offer(here.lane, here.geometry.xOf(at), at, this.run);
   }
 
   /**
@@ -357,7 +349,7 @@ export class Grips {
    */
   key(e, key) {
     const part = this.shown.get(key)?.part;
-    const direction = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1 }[e.key];
+    const direction = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1, Home: -Infinity, End: Infinity }[e.key];
     if (!part || e.ctrlKey || e.metaKey || e.altKey) return;
     if (direction) this.nudge(part, direction, e.shiftKey);
     else if (e.key === "Enter" || e.key === " ") this.hooks.open(part);
@@ -367,29 +359,29 @@ export class Grips {
   }
 
   /** @param {Part} part */
-  remove({ step, locked = "", line }) {
-    if (step === undefined) this.hooks.refuse(locked, line);
-    else this.make({ do: "remove", step });
+  remove({ owner, locked = "To let the vote last, empty its window in the form.", line }) {
+    if (owner === undefined) this.hooks.refuse(locked, line);
+    else if (this.hooks.begin()) this.hooks.commit({ do: "remove", step: owner });
   }
 
   /**
-   * nudge moves a part by one unit. Until the key is released, that is a drag.
+   * nudge moves a part by one unit or, in an infinite direction, as far as the axis goes. Until the key is released, that is a drag.
    * @param {Part} part
    * @param {number} direction
    * @param {boolean} isFine
    */
   nudge(part, direction, isFine) {
     const { geometry } = this.timeline;
-    if (part.locked) return this.hooks.refuse(part.locked, this.played.steps[part.owner ?? -1]?.line);
+    if (part.locked) return this.hooks.refuse(part.locked, part.line);
     if (!geometry || (!this.isDragging && !this.hooks.begin())) return;
     const now = this.keyed?.key === part.key ? this.keyed.at : part.at;
-    const shift = geometry.xOf(now) - geometry.xOf(part.at);
-    const box = { ...part.box, left: part.box.left + shift, right: part.box.right + shift };
-    if (!this.isDragging) this.drag = { geometry, part, capital: -1, box, x: 0, origin: now };
+    if (!this.isDragging) this.drag = { geometry, part, x: 0, origin: now };
     const unit = isFine ? MINUTE : unitAt(geometry, geometry.xOf(now) + direction * 5);
     const units = (now - this.run.start) / unit;
     const next = direction > 0 ? Math.floor(units) + 1 : Math.ceil(units) - 1;
-    this.keyed = { key: part.key, at: this.within(this.run.start + next * unit, part) };
+    const { start } = this.run;
+    const at = Number.isFinite(direction) ? start + next * unit : onGrid(geometry.timeAt(direction), start, unit);
+    this.keyed = { key: part.key, at: this.within(at, part) };
     this.goTo(/** @type {Drag} */ (this.drag), this.keyed.at);
   }
 

@@ -4,24 +4,26 @@
 import { Stopped } from "./calls.js";
 
 const WATCH = 700; // ms between two looks at the file
+const MOST_KEPT_ALIVE = 60000; // bytes that a browser still sends for a closed page
 
 export class LocalEngine {
-  constructor({ onready, onfile }) {
+  constructor({ onready, onfile, ongone }) {
     this.running = new AbortController();
     this.saves = 0; // grows when a save begins, and when it ends
-    this.watch(onfile);
+    this.watch(onfile, ongone);
     queueMicrotask(onready);
   }
 
   /** watch reports each change of the file. It asks again and again: a browser has only six
       connections to a server, so six tabs with a stream each would block all of them. */
-  async watch(onfile) {
+  async watch(onfile, ongone) {
     for (let known; ; await new Promise((done) => setTimeout(done, WATCH))) {
       const { saves } = this;
       const now = await this.ask("read", {}).catch(() => null);
       if (!now || saves % 2 || saves !== this.saves) continue; // the answer can be older than the save
       const seen = `${saves} ${now.text}`;
-      if (seen !== known) onfile(now.text);
+      if (now.gone) ongone();
+      else if (seen !== known) onfile(now.text);
       known = seen;
     }
   }
@@ -54,6 +56,18 @@ export class LocalEngine {
       if (name === "save") this.saves++;
     }
     throw new Error("The answer is not complete. Try again.");
+  }
+
+  /** saveAtLast sends a save that outlives the page. It says whether the text is short enough for that. */
+  saveAtLast(data) {
+    const body = JSON.stringify({ name: "save", data });
+    if (new Blob([body]).size > MOST_KEPT_ALIVE) return false;
+    if (body === this.lastBody) return true;
+    this.lastBody = body;
+    fetch("engine", { method: "POST", body, keepalive: true, headers: { "Content-Type": "application/json" } })
+      .catch(() => {}) // a page that stays saves again, and then shows the error
+      .finally(() => (this.lastBody = ""));
+    return true;
   }
 
   stop() {

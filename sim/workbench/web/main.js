@@ -49,12 +49,14 @@ class Workbench {
     if (known.tries) this.board.matrix.mark(known.tries.marks);
     this.board.lock(true);
     this.showState();
-    const hooks = { onready: () => this.engineReady(), oncrash: (crashed, forever) => this.engineStopped(crashed, forever), onfile: (now) => this.fileChanged(now) };
+    const hooks = { onready: () => this.engineReady(), oncrash: (crashed, forever) => this.engineStopped(crashed, forever), onfile: (now) => this.fileChanged(now),
+      ongone: () => this.fileGone() };
     this.engine = local ? new LocalEngine(hooks) : new WorkerEngine(hooks);
     this.receiveLink();
     window.addEventListener("hashchange", () => this.receiveLink());
-    if (!local) window.addEventListener("pagehide", () => this.keep()); // the last change can still be waiting
-    if (!local) document.addEventListener("visibilitychange", () => document.hidden && this.keep()); // a phone can end a hidden page without pagehide
+    window.addEventListener("beforeunload", (e) => this.leave() || e.preventDefault());
+    window.addEventListener("pagehide", () => this.leave());
+    document.addEventListener("visibilitychange", () => document.hidden && this.leave()); // a phone can end a hidden page without pagehide
   }
 
   make(text) {
@@ -71,6 +73,7 @@ class Workbench {
     });
     this.player = new Player((place, i) => this.show(place, i));
     this.whatIf = new WhatIf({ play: (data) => this.waitFor(this.ask("play", data)), text: () => this.editor.text, from: () => this.from,
+      ask: (name, data, onProgress) => this.ask(name, data, onProgress), canUndo: () => this.editor.canUndo,
       write: (now) => this.editor.replace(now), undo: () => this.editor.undo(), showLine: (line) => this.toFile({ line }) });
     this.form = new Form({
       ask: () => this.ask("form", { text: this.editor.text, plan: this.plan }),
@@ -109,7 +112,7 @@ class Workbench {
     this.panes.buttons.get("Task").hidden = true;
     this.panes.show(this.opening.file ? "File" : "Form");
     document.body.append(
-      bar({ title: this.title, views: [...this.views.values()], state: this.state, edit: this.editButton, ...this.commands() }),
+      bar({ title: this.title, views: [...this.views.values()], state: this.state, edit: this.editButton, manual: this.opening.manual, ...this.commands() }),
       h("main", {}, h("section.file", { "aria-label": "The scenario" }, h("div.over", {}, h("span.sr", { role: "heading", "aria-level": 1 }, "The file"), this.panes.el, this.changes), this.exercise.task, this.form.el, this.editor.el, this.exercise.el,
         h("div.foot.sub", {}, this.mistakes, h("span", {}, "Ctrl Space: values · ", h("button.link", { type: "button", onclick: dialogs.keys }, "F1: all keys")))),
       h("div.out.terms-tab", {}, this.terms, this.player.el), this.whatIf.el),
@@ -126,6 +129,7 @@ class Workbench {
     return {
       file: [{ words: "New", run: () => this.begin() }, { words: "New form", note: "Parties and terms, without YAML.", run: () => this.beginForm() },
         { words: "Open", run: () => this.files() }, { words: "Save", note: HOLDS_ALL, run: () => this.download() },
+        { words: "Share", run: () => this.share() },
         ...(this.opening.file ? [] : [{ words: "Forget", note: "Removes files from this browser.", run: () => this.forget() }])],
       exports: [
         { words: "Briefing", note: `To print, or for Word. ${HOLDS_ALL}`, run: exported((ask) => briefing(ask, {})) },
@@ -135,7 +139,7 @@ class Workbench {
         { words: "Page of this run", note: `One file. ${HOLDS_ALL}`, run: exported(async (ask) => download(this.fileName.replace(/(\.ya?ml)?$/, ".html"), (await ask("page")).html)) },
       ],
       more: [{ words: "Examples", run: () => this.examples() }, ...(this.opening.file ? [] : [{ words: "Exercises", run: () => this.exercises() },
-        { words: "The stage", note: "Raft for a lecture, one click at a time.", run: () => this.stage.open() }]), { words: "Share", run: () => this.share() }],
+        { words: "The stage", note: "Raft for a lecture, one click at a time.", run: () => this.stage.open() }])],
       narrow: [{ words: "Keys", run: dialogs.keys }],
     };
   }
@@ -632,6 +636,7 @@ class Workbench {
 
   setTitle(title) {
     setText(this.title, title);
+    this.title.title = title;
     document.title = `${title} · Parley`;
   }
 
@@ -641,6 +646,7 @@ class Workbench {
     this.editor.mark({ changed: this.showsChanges ? changed : null });
     put(this.changes, n ? [`${n} ${n === 1 ? "line" : "lines"} changed · `, h("button.link", { type: "button", onclick: () => this.toggleChanges() }, this.showsChanges ? "hide" : n === 1 ? "see it" : "see them")] : null);
     const isOriginal = this.opening.unsaved && !this.hasSaved && this.editor.text === this.saved;
+    if (this.isGone) return setText(this.state, `${this.opening.file} is gone; a change saves it again`);
     setText(this.state, isOriginal ? `a change saves ${this.opening.file}` : this.opening.file ? `${this.editor.text === this.saved ? "saved to" : "not yet saved to"} ${this.opening.file}`
       : this.editor.text === this.from ? "" : this.notKept ? "changed, but this browser cannot store it" : "changed, kept in this browser");
   }
@@ -660,6 +666,22 @@ class Workbench {
     this.showState();
   }
 
+  /** leave stores the last change at once, since the tab may close. It says whether nothing would then be lost. */
+  leave() {
+    const isWritten = this.whatIf.flush();
+    const { text } = this.editor;
+    if (!this.opening.file) this.keep();
+    if (!this.opening.file || (text === this.saved && this.saving === undefined)) return isWritten;
+    const isSent = this.theirs === undefined && this.engine.saveAtLast({ text, before: this.saved, orBefore: this.saving });
+    return isWritten && isSent && !this.hasFailed;
+  }
+
+  fileGone() {
+    if (this.isGone) return;
+    this.isGone = true;
+    this.showState();
+  }
+
   /** save writes the file to the disk, unless another program has changed the file. */
   async save(text) {
     if (this.theirs !== undefined) return this.chooseText();
@@ -669,8 +691,10 @@ class Workbench {
       await this.engine.ask("save", { text, before: this.saved });
       this.saved = text;
       this.hasSaved = true;
+      this.isGone = this.hasFailed = false;
       this.showState();
     } catch (err) {
+      this.hasFailed = true;
       this.say(err.message);
       return;
     } finally {
@@ -681,6 +705,8 @@ class Workbench {
 
   /** fileChanged is called when the file on the disk has changed. */
   fileChanged(text) {
+    this.isGone = false;
+    this.showState();
     if (this.theirs === undefined && text === this.saved) return;
     this.theirs = text; // this can be the saved text again, if the other program has undone its change
     if (this.editor.text === this.saved || this.editor.text === text) this.useTheirs();
@@ -701,7 +727,9 @@ class Workbench {
   useTheirs() {
     this.saved = this.theirs;
     this.theirs = undefined;
+    this.hasFailed = false;
     this.editor.replace(this.saved);
+    this.showState();
     this.say("");
   }
 

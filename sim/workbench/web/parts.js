@@ -1,37 +1,46 @@
 // Which parts of a timeline a hand can take, and why it cannot take others.
 
+import { and } from "../../internal/web/dom.js";
+import { BAR, RULER } from "../../internal/web/run/frame.js";
+import { GRIP, TRACK, endsOf } from "../../internal/web/run/layout.js";
+import { MINUTE, onGrid } from "./snap.js";
+import { voteOf } from "./votesubject.js";
+
 /** @import {Geometry} from "../../internal/web/run/drawing.js" */
-/** @import {Run, Span} from "../../internal/web/run/types.js" */
+/** @import {Run} from "../../internal/web/run/types.js" */
 /** @import {Box} from "../../internal/web/labels.js" */
-/** @import {Played} from "./types.js" */
+/** @import {Gesture, Played} from "./types.js" */
 /**
- * @typedef {object} Part
+ * @typedef {object} Piece
  * @property {string} key stays the same while the part is dragged
- * @property {"body" | "start" | "end" | "mark"} look
+ * @property {"body" | "start" | "end" | "mark" | "deadline" | "line" | "bar"} look
  * @property {string} name
- * @property {Box} box
+ * @property {Box} box where it can be taken
  * @property {number} at
- * @property {string} [action] of the gesture that drags it
- * @property {number} [step] that a drag changes
+ * @property {Gesture} [gesture] that drags it, without the new time
  * @property {number} [owner] the step that a click opens
+ * @property {{plan?: string, stage?: string}} [vote] or the vote
  * @property {string} [locked] why it cannot be dragged
- * @property {number} [line] that explains a part without a step
+ * @property {number} [line] that explains it
  * @property {number} [min]
  * @property {number} [max]
- * @property {boolean} [isTwin] another lane has the same part, for the keys
+ * @property {boolean} [isEndless]
+ * @property {boolean} [isTwin] the keys have another part for it
  */
+/** @typedef {Piece & {min: number, max: number}} Part */
 
 /** @type {Record<string, string>} */
 const NOUNS = { wipe: "lost disk", isolate: "isolation", cut: "cut link", slow: "slow link", drop: "lossy link", hold: "held link",
-  object: "objection", abstain: "abstention", propose: "proposal", amend: "amendment", withdraw: "withdrawal", say: "statement" };
+  object: "objection", abstain: "abstention", propose: "proposal", amend: "amendment", withdraw: "withdrawal", say: "statement",
+  unpledge: "end of a pledge", extend: "request for time", chair: "transfer of leadership" };
 
 /** @param {string} verb */
 export const nounOf = (verb) => NOUNS[verb] ?? verb;
 
-const TWO_STEPS = "This fault ends with a step of its own, and a gesture changes one step: drag its start or its end.";
 const ARRIVAL = "Here the move reached the log. Drag it where it was made.";
-const BY_POLICY = "A policy made this move, so the script has no step for it.";
+const BY_POLICY = "A policy made this move, so the script has no step for it. An answer that you add before it takes its place.";
 const BY_RUN = "This follows from the run, so the script has no step for it.";
+const OF_BAR = "The bar follows from the run. Click it to change the vote, or drag the deadline.";
 
 /**
  * @param {Geometry} geometry
@@ -40,54 +49,104 @@ const BY_RUN = "This follows from the run, so the script has no step for it.";
  * @returns {Part[]}
  */
 export function partsOf(geometry, run, played) {
-  const faults = geometry.spans.flatMap(({ span, box }) => partsOfFault(span, box, played));
+  const deadlines = geometry.deadlines.flatMap((deadline) => partsOfDeadline(deadline, geometry, run, played));
+  const faults = geometry.spans.flatMap((placed) => partsOfFault(placed, geometry, run, played));
   const marks = geometry.marks.map((placed) => partOfMark(placed, run, played));
   /** @type {Map<string, number>} */
   const seen = new Map();
-  return [...faults, ...marks].map((part) => {
+  return [...partsOfBar(geometry), ...deadlines, ...faults, ...marks].map((part) => {
     const n = seen.get(part.key) ?? 0;
     seen.set(part.key, n + 1);
-    return { ...part, key: `${part.key} ${n}`, isTwin: n > 0 || part.owner === undefined };
+    const isTwin = (n > 0 && part.look !== "mark") || (part.owner === undefined && !part.vote);
+    const latest = Math.max(run.start + played.horizon, part.isEndless ? 0 : part.at);
+    return { ...part, key: `${part.key} ${n}`, isTwin, min: part.min ?? run.start, max: part.max ?? latest };
   });
 }
 
 /**
- * @param {Span} span
- * @param {Box} box
- * @param {Played} played
- * @returns {Part[]}
+ * partsOfBar returns a part for each state of the plan. It opens the vote that is or was last open.
+ * @param {Geometry} geometry
+ * @returns {Piece[]}
  */
-function partsOfFault(span, box, { steps }) {
+function partsOfBar({ spans, plan }) {
+  let stage = "";
+  return spans.filter(({ span }) => span.plan).map(({ span, box }) => {
+    stage = span.stage ?? stage;
+    return { key: "bar", look: "bar", name: "The vote", box, at: span.from, vote: { plan, stage }, locked: OF_BAR };
+  });
+}
+
+/**
+ * @param {Geometry["deadlines"][number]} deadline
+ * @param {Geometry} geometry
+ * @param {Run} run
+ * @param {Played} played
+ * @returns {Piece[]}
+ */
+function partsOfDeadline({ plan, stage, opened, at, x }, geometry, run, played) {
+  const vote = { plan, stage };
+  const { locked, line } = voteOf(played, vote) ?? {};
+  const name = geometry.deadlines.length > 1 ? `The deadline of stage ${stage}` : "The deadline";
+  const gesture = { do: "deadline", ...vote, opened: opened - run.start };
+  const common = { key: `deadline ${stage} ${opened}`, name, at, min: opened + MINUTE, vote, gesture, locked, line };
+  const [left, right] = [x - GRIP, x + GRIP];
+  return [
+    { ...common, look: "deadline", box: { left, right, top: RULER - 2, bottom: RULER + BAR + 2 } },
+    { ...common, look: "line", box: { left, right, top: RULER + BAR, bottom: geometry.height } },
+  ];
+}
+
+/**
+ * @param {Geometry["spans"][number]} placed
+ * @param {Geometry} geometry
+ * @param {Run} run
+ * @param {Played} played
+ * @returns {Piece[]}
+ */
+function partsOfFault({ span, box }, geometry, run, { steps }) {
   const owner = span.step?.index;
   if (owner === undefined || span.plan || !steps[owner]?.isFault) return [];
-  const ender = span.endStep?.index;
-  const { locked } = steps[owner];
-  const noun = nounOf(span.kind);
-  const common = { box, owner, step: owner, at: span.from };
-  const ending = ender === undefined ? { action: "end", locked: locked.end } : { action: "move", step: ender, locked: steps[ender].locked.move };
-  const latestStart = span.open ? undefined : span.to - 60;
-  /** @type {Part[]} */
+  const { locked, line, verb, latestEnd, ender } = steps[owner];
+  const noun = nounOf(verb);
+  const track = { ...box, right: Math.max(box.right, box.left + 2), top: box.bottom - TRACK };
+  const [start, end] = endsOf(box).map((x) => ({ ...track, left: x - GRIP, right: x + GRIP }));
+  const by = (/** @type {string} */ action, step = owner) => ({ gesture: { do: action, step }, locked: steps[step].locked[action] });
+  const common = { owner, line, at: span.from };
+  const healer = span.endStep?.index;
+  const isPartlyHealed = healer !== undefined && healer !== owner && healer !== ender;
+  const ending = isPartlyHealed ? by("move", healer) : { ...by("end"), max: latestEnd && run.start + latestEnd };
+  const to = span.open ? onGrid(geometry.timeAt(geometry.right), run.start, MINUTE) : span.to;
+  const goesOn = run.course.spans.some((other) => !other.plan && other.step?.index === owner && other.from < span.from);
+  /** @type {Piece[]} */
   const ends = [
-    { ...common, key: `start ${owner}`, look: "start", name: `Start of the ${noun}`, action: "start", locked: locked.start, max: latestStart },
-    { ...common, key: `end ${owner} ${ender}`, look: "end", name: `End of the ${noun}`, at: span.to, min: span.from + 60, ...ending },
+    { ...common, key: `start ${owner}`, look: "start", name: `Start of the ${noun}`, box: start, ...by("start"),
+      max: span.open ? undefined : to - MINUTE },
+    { ...common, key: `end ${owner} ${isPartlyHealed && healer}`, look: "end", name: `End of the ${noun}`, box: end, ...ending,
+      at: to, min: span.from + MINUTE, isEndless: span.open },
   ];
-  const whyNot = locked.move ?? (ender === undefined ? undefined : TWO_STEPS);
-  return [{ ...common, key: `body ${owner}`, look: "body", name: `The ${noun}`, action: "move", locked: whyNot }, ...ends.filter((part) => !part.locked)];
+  /** @type {Piece} */
+  const body = { ...common, key: `body ${owner}`, look: "body", name: `The ${noun}`, box: track, ...by("move") };
+  body.locked = goesOn ? "This is the rest of a fault that is partly healed. Drag its first part." : locked.move;
+  const behindLine = box.top < track.top ? [{ ...body, box: { ...box, bottom: track.top } }] : [];
+  return [body, ...behindLine, ...ends.slice(goesOn ? 1 : 0).filter((part) => !part.locked)];
 }
 
 /**
  * @param {Geometry["marks"][number]} placed
  * @param {Run} run
  * @param {Played} played
- * @returns {Part}
+ * @returns {Piece}
  */
 function partOfMark({ mark, box }, run, { steps, lanes }) {
   const step = mark.step?.index;
   const noun = nounOf(mark.verb ?? mark.kind);
   const who = run.capitals[mark.lane]?.name;
-  /** @type {Part} */
-  const part = { key: `mark ${mark.kind}`, look: "mark", name: who ? `${who}’s ${noun}` : `The ${noun}`, box, at: mark.at };
-  if (mark.kind === "arrival" || mark.kind === "dropped") return { ...part, locked: ARRIVAL, line: mark.step?.line };
-  if (step === undefined || !steps[step]) return { ...part, locked: mark.policy ? BY_POLICY : BY_RUN, line: mark.policy ? lanes[mark.lane]?.line : undefined };
-  return { ...part, key: `mark ${step}`, action: "move", step, owner: step, locked: steps[step].locked.move };
+  /** @type {Piece} */
+  const part = { key: `mark ${mark.kind}`, look: "mark", name: who ? `${who}’s ${noun}` : `The ${noun}`, box, at: mark.at, line: mark.step?.line };
+  if (mark.policy) return { ...part, locked: BY_POLICY, line: lanes[mark.lane]?.line };
+  if (mark.kind === "arrival" || mark.kind === "dropped") return { ...part, locked: ARRIVAL };
+  if (step === undefined || !steps[step]) return { ...part, locked: BY_RUN };
+  const others = run.capitals.filter(({ id }, c) => c !== mark.lane && steps[step].nodes.includes(id)).map(({ name }) => name);
+  if (others.length) part.name += `, in one step with ${others.length > 2 ? `${others.length} others` : and(others)}`;
+  return { ...part, key: `mark ${step}`, gesture: { do: "move", step }, owner: step, locked: steps[step].locked.move };
 }

@@ -5,6 +5,7 @@
 export const MINUTE = 60;
 const HOUR = 3600;
 const DAY = 86400;
+const UNITS = [DAY, 6 * HOUR, HOUR, 10 * MINUTE]; // a drop takes the roundest time that is under the hand
 const ROOM = 8; // px that a unit needs, so that a hand can choose it
 const ON = 4; // px: so near to a time is on it
 const BESIDE = 14; // px: so near to a deadline is a minute before or after it
@@ -31,16 +32,32 @@ export function onGrid(at, start, unit) {
 }
 
 /**
- * snap returns the time for a position. Outcomes change at deadlines, so these attract it, and so does its origin.
+ * snap returns the time for a position. It is drawn to the edges of the strip, and stays on its side of them. Outcomes often
+ * change at deadlines, so these attract it, too.
  * @param {Geometry} geometry
  * @param {number} x
- * @param {{start: number, origin?: number, isFine?: boolean}} how
+ * @param {{start: number, isFine?: boolean, edges?: number[][], isDeadline?: boolean}} how
  */
-export function snap(geometry, x, { start, origin, isFine }) {
+export function snap(geometry, x, { start, isFine, edges = [], isDeadline }) {
   const at = geometry.timeAt(x);
   if (isFine) return onGrid(at, start, MINUTE);
-  if (origin !== undefined && Math.abs(geometry.xOf(origin) - x) <= ON) return origin;
-  const rounded = onGrid(at, start, unitAt(geometry, x));
+  const isPassed = (/** @type {number[]} */ [, after]) => geometry.xOf(after) + 1 < x;
+  const earliest = edges.findLast(isPassed)?.[1] ?? -Infinity;
+  const latest = edges.find((edge) => !isPassed(edge))?.[0] ?? Infinity;
+  const away = (/** @type {number} */ time) => (Number.isFinite(time) ? Math.abs(geometry.xOf(time) - x) : Infinity);
+  const nearest = away(earliest) < away(latest) ? earliest : latest;
+  if (away(nearest) <= ROOM) return nearest;
+  const isNear = (/** @type {number} */ time) => away(time) <= ROOM && time <= geometry.timeAt(Infinity);
+  const rounded = UNITS.map((unit) => onGrid(at, start, unit)).find(isNear) ?? onGrid(at, start, MINUTE);
+  return Math.min(Math.max(isDeadline ? rounded : nearDeadline(geometry, x, rounded), earliest), latest);
+}
+
+/**
+ * @param {Geometry} geometry
+ * @param {number} x
+ * @param {number} rounded the time if no deadline is near
+ */
+function nearDeadline(geometry, x, rounded) {
   const [deadline] = geometry.deadlines.filter((one) => Math.abs(one.x - x) <= BESIDE).sort((a, b) => Math.abs(a.x - x) - Math.abs(b.x - x));
   if (!deadline) return rounded;
   const away = x - deadline.x;

@@ -1,33 +1,44 @@
-// The small form of a step of the script: its kind, its times as the file writes them, and Remove.
+// The small form of the timeline. It shows one subject at a time: a move, a fault or a vote.
 
 import { h, put, setText } from "../../internal/web/dom.js";
-import { when } from "../../internal/web/time.js";
-import { nounOf } from "./parts.js";
 
 /** @import {Run} from "../../internal/web/run/types.js" */
-/** @import {Gesture, Handle} from "./types.js" */
+/** @import {Gesture, Played} from "./types.js" */
+/**
+ * @typedef {object} Subject
+ * @property {string} name
+ * @property {(played: Played, run: Run) => unknown[] | undefined} rows none if the file no longer has it
+ * @property {(step: number) => void} [written] its gesture is in the file
+ * @property {() => void} [refused]
+ * @property {number} [step]
+ */
+/**
+ * @typedef {object} Hooks
+ * @property {(gesture: Gesture) => void} commit
+ * @property {(line: number) => void} showLine
+ * @property {(opener: HTMLElement | null) => void} onclose opener is null unless the form had the focus
+ */
 
-/** @type {Record<string, string>} */
-const DOES = { veto: "vetoes", object: "objects", consent: "consents", abstain: "abstains", crash: "crashes", isolate: "is isolated" };
+const UNDER_PICTURE = 76; // px, for the strip and the changed line
+const CLEAR = 32; // px between the form and its row
 
 export class StepForm {
-  /** @param {{commit: (gesture: Gesture) => void, showLine: (line: number) => void}} hooks */
+  /** @param {Hooks} hooks */
   constructor(hooks) {
     this.hooks = hooks;
-    this.step = -1;
+    /** @type {Subject | undefined} */
+    this.subject = undefined;
     /** @type {HTMLElement | null} */
     this.opener = null;
-    this.kinds = h("p.opts");
-    this.at = this.field("type-at", "at");
-    this.length = this.field("type-for", "for");
-    this.times = h("span.sub");
-    this.remove = h("button.btn", { type: "button", onclick: () => hooks.commit({ do: "remove", step: this.step }) }, "Remove");
-    this.line = h("button.link", { type: "button" });
+    this.redraw = () => {};
+    this.isPressed = false;
+    this.y = 0;
+    this.body = h("div");
     this.message = h("p.why-not", { role: "status" });
     const close = h("button.btn.plain.shut", { type: "button", "aria-label": "Close", onclick: () => this.close() }, "✕");
     const onkeydown = (/** @type {KeyboardEvent} */ e) => this.key(e);
-    this.el = h("div.card.step-form", { role: "group", "aria-label": "The step", tabindex: -1, hidden: true, onkeydown },
-      this.kinds, h("p.opts", {}, this.at.el, this.length.el, this.times, this.remove, this.line), this.message, close);
+    const onpointerdown = (/** @type {PointerEvent} */ e) => this.press(e);
+    this.el = h("div.card.step-form", { role: "group", tabindex: -1, hidden: true, onkeydown, onpointerdown }, this.body, this.message, close);
   }
 
   /**
@@ -36,43 +47,81 @@ export class StepForm {
    */
   key(e) {
     const isDelete = e.key === "Delete" || e.key === "Backspace";
-    if (isDelete && e.target === this.el) this.hooks.commit({ do: "remove", step: this.step });
+    const step = this.subject?.step;
+    if (isDelete && e.target === this.el && step !== undefined) this.hooks.commit({ do: "remove", step });
   }
 
   /**
-   * @param {string} action
-   * @param {string} word
+   * press keeps a button until it is released. If it were drawn again meanwhile, the click would be lost.
+   * @param {PointerEvent} e
    */
-  field(action, word) {
-    const commit = () => this.hooks.commit({ do: action, step: this.step, typed: input.value.trim() });
-    const input = h("input", { size: 7, autocomplete: "off", autocapitalize: "off", spellcheck: "false", onchange: commit });
-    return { action, input, written: "", el: h("label", {}, `${word} `, input) };
+  press(e) {
+    if (!(e.target instanceof HTMLButtonElement)) return;
+    this.isPressed = true;
+    const pressing = new AbortController();
+    const release = () => {
+      pressing.abort();
+      this.isPressed = false;
+      this.redraw();
+    };
+    for (const type of ["click", "pointercancel", "keydown"]) addEventListener(type, release, { signal: pressing.signal });
   }
 
   get isOpen() {
-    return !this.el.hidden;
+    return Boolean(this.subject);
   }
 
   /**
-   * @param {number} step
-   * @param {number} x where the step is
+   * @param {Subject} subject
+   * @param {number} x where it is in the picture
+   * @param {number} y
    */
-  open(step, x) {
-    this.step = step;
+  open(subject, x, y) {
+    this.y = y;
+    this.subject = subject;
     this.opener = /** @type {HTMLElement} */ (document.activeElement);
+    this.el.setAttribute("aria-label", subject.name);
     this.el.style.setProperty("--x", `${x}px`);
     this.el.hidden = false;
-    for (const field of [this.at, this.length]) field.input.value = field.written = "";
+    put(this.body);
     this.say("");
     this.el.focus({ preventScroll: true });
+  }
+
+  /** place puts the form below the picture or, where the page would have to scroll, over other rows than its own. */
+  place() {
+    const picture = this.el.parentElement.getBoundingClientRect();
+    const screen = this.el.closest(".scroll").getBoundingClientRect();
+    const height = this.el.offsetHeight;
+    const below = Math.min(picture.height + UNDER_PICTURE, screen.bottom - picture.top - height - 4);
+    const above = this.y - CLEAR - height;
+    const goesAbove = below < this.y + CLEAR && above >= 0;
+    this.el.style.top = `${goesAbove ? above : Math.max(below, this.y + CLEAR)}px`;
   }
 
   /** close says whether it was open. */
   close() {
     if (!this.isOpen) return false;
-    if (this.el.contains(document.activeElement)) this.opener?.focus({ preventScroll: true });
+    this.hooks.onclose(this.el.contains(document.activeElement) ? this.opener : null);
+    this.subject = undefined;
     this.el.hidden = true;
     return true;
+  }
+
+  /** cancel closes the form, and forgets what is being typed. */
+  cancel() {
+    this.takeTyped();
+    return this.close();
+  }
+
+  /** takeTyped returns what is being typed, and takes it out, so that it does not count when its field goes. */
+  takeTyped() {
+    const input = document.activeElement;
+    const isTyped = input instanceof HTMLInputElement && this.el.contains(input) && input.value !== input.defaultValue;
+    if (!isTyped) return undefined;
+    const typed = input.value;
+    input.value = input.defaultValue;
+    return typed;
   }
 
   /** @param {string} words */
@@ -80,59 +129,32 @@ export class StepForm {
     setText(this.message, words);
   }
 
+  /** @param {number} line */
+  lineLink(line) {
+    return h("button.link", { type: "button", name: "line", onclick: () => this.hooks.showLine(line) }, `Line ${line}`);
+  }
+
   /**
-   * @param {Handle[]} steps
+   * @param {Played} played
    * @param {Run} run
    */
-  show(steps, run) {
-    const step = steps[this.step];
-    if (!step) this.close();
-    if (!this.isOpen) return;
-    this.showKinds(step, run);
-    for (const [field, written] of /** @type {const} */ ([[this.at, step.atWord], [this.length, step.forWord]])) {
-      if (field.input.value === field.written) field.input.value = written; // else it has what she is typing
-      field.written = written;
-      field.input.disabled = Boolean(step.locked[field.action]);
-      field.input.size = Math.max(written.length, 6);
+  show(played, run) {
+    this.redraw = () => this.show(played, run);
+    if (!this.subject || this.isPressed) return;
+    const rows = this.subject.rows(played, run);
+    if (!rows) {
+      this.cancel();
+      return;
     }
-    this.length.el.hidden = !step.forWord && this.length.input.disabled;
-    const span = run.course.spans.find((one) => !one.plan && one.step?.index === this.step);
-    const from = span?.from ?? run.course.marks.find((one) => one.step?.index === this.step)?.at;
-    const until = span && !span.open ? ` to ${when(span.to, run)}` : "";
-    setText(this.times, from === undefined ? "" : when(from, run) + until);
-    this.remove.hidden = Boolean(step.locked.remove);
-    setText(this.line, `Line ${step.line}`);
-    this.line.onclick = () => this.hooks.showLine(step.line);
+    const focused = this.body.contains(document.activeElement) && document.activeElement?.getAttribute("name");
+    const typed = this.takeTyped();
+    put(this.body, rows);
+    this.place();
+    if (!focused) return;
+    const successor = this.body.querySelector(`[name="${CSS.escape(focused)}"]:enabled`);
+    (successor ?? this.el).focus({ preventScroll: true });
+    if (!(successor instanceof HTMLInputElement)) return;
+    if (typed === undefined) successor.select();
+    else successor.value = typed;
   }
-
-  /**
-   * @param {Handle} step
-   * @param {Run} run
-   */
-  showKinds(step, run) {
-    const hadFocus = this.kinds.contains(document.activeElement);
-    const verbs = step.locked.turn ? [] : step.verbs;
-    const turn = (/** @type {string} */ verb, other = "") => this.hooks.commit({ do: "turn", step: this.step, verb, other });
-    const buttons = verbs.filter((verb) => verb !== "cut").map((verb) => h(verb === step.verb ? "button.opt.now" : "button.opt",
-      { type: "button", "aria-pressed": String(verb === step.verb), onclick: () => turn(verb) }, DOES[verb]));
-    const others = run.capitals.filter(({ id }) => id !== step.node);
-    const onchange = () => link.value && turn("cut", link.value);
-    const link = h(step.verb === "cut" ? "select.opt.now" : "select.opt", { "aria-label": "Loses its link to", onchange },
-      h("option", { value: "" }, "loses its link to …"),
-      others.map(({ id, name }) => h("option", { value: id, selected: step.verb === "cut" && id === step.other }, `loses its link to ${name}`)));
-    put(this.kinds, h("b", {}, titleOf(step, run, verbs.length > 0)), buttons, verbs.includes("cut") && link);
-    if (hadFocus) this.kinds.querySelector(".now")?.focus({ preventScroll: true });
-  }
-}
-
-/**
- * @param {Handle} step
- * @param {Run} run
- * @param {boolean} hasVerbs whether a verb follows
- */
-function titleOf(step, run, hasVerbs) {
-  const nameOf = (/** @type {string} */ id) => run.capitals.find((capital) => capital.id === id)?.name ?? id;
-  if (!hasVerbs) return `The ${nounOf(step.verb)}`;
-  if (step.isFault) return step.node ? `${nameOf(step.node)}’s node` : "Each node";
-  return step.by.map(nameOf).join(", ");
 }

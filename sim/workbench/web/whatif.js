@@ -8,6 +8,9 @@ import { Stopped } from "./calls.js";
 import { changeOf } from "./changeline.js";
 import { Grips } from "./grips.js";
 import { StepForm } from "./stepform.js";
+import { StepSubject, blank } from "./stepsubject.js";
+import { HINT, Strip } from "./strip.js";
+import { VoteSubject } from "./votesubject.js";
 
 /** @import {Part} from "./parts.js" */
 /** @import {Gesture, Played} from "./types.js" */
@@ -17,13 +20,18 @@ import { StepForm } from "./stepform.js";
  * @property {() => string} text
  * @property {() => string} from the text before the first change
  * @property {(text: string) => void} write
+ * @property {import("./strip.js").Ask} ask
+ * @property {() => boolean} canUndo
  * @property {() => void} undo
  * @property {(line: number) => void} showLine
  */
-/** @typedef {{gesture?: Gesture, isKept?: boolean, age: number, wasStopped?: boolean}} Job only the last of those that are not kept is played */
+/** @import {Subject} from "./stepform.js" */
+/**
+ * Of the jobs that are not kept, only the last is played. subject is the form that has sent one.
+ * @typedef {{gesture?: Gesture, isKept?: boolean, subject?: Subject, age: number, wasStopped?: boolean}} Job
+ */
 
 const HOVERS = matchMedia("(hover: hover)");
-const HINT = "Drag a move, or the end of a fault. Drag along a lane to add a fault. Click a lane, then +, to add an answer.";
 
 /** @param {import("../../internal/web/run/types.js").Film} film */
 function badgesOf(film) {
@@ -64,7 +72,13 @@ export class WhatIf {
     this.isAboutNodes = false; // the headline says how the nodes end, as an exercise on Raft needs it
     this.isAtEnd = true;
     this.isHeld = false;
-    this.form = new StepForm({ commit: (gesture) => this.begin(true) && this.commit(gesture), showLine: hooks.showLine });
+    this.form = new StepForm({ commit: (gesture) => this.begin(true) && this.commit(gesture), showLine: hooks.showLine,
+      onclose: (opener) => this.formClosed(opener) });
+    this.strip = new Strip(hooks.ask);
+    this.join = h("button.link", { type: "button", onclick: () => this.openJoin() }, "Add a capital");
+    /** @type {Job | undefined} the one that is being played */
+    this.job = undefined;
+    this.previewed = { gesture: "", before: "", after: "" };
     this.status = h("p.change", { role: "status" });
     this.expected = h("button", { type: "button", hidden: true, onclick: () => this.showExpectations() });
     this.before = h("span.sub.before");
@@ -100,7 +114,7 @@ export class WhatIf {
     return Boolean(this.played) && this.text === this.hooks.text();
   }
 
-  /** @param {{gesture?: Gesture, isKept?: boolean}} job */
+  /** @param {Omit<Job, "age">} job */
   send(job) {
     this.jobs = [...this.jobs.filter((one) => one.isKept), { ...job, age: this.age }];
     this.markBehind(true);
@@ -117,11 +131,21 @@ export class WhatIf {
   async work() {
     this.isWorking = true;
     try {
-      for (let job = this.jobs.shift(); job; job = this.jobs.shift()) await this.play(job);
+      for (this.job = this.jobs.shift(); this.job; this.job = this.jobs.shift()) await this.play(this.job);
     } finally {
       this.isWorking = false;
     }
+    this.showStrip();
     await this.playFirst();
+  }
+
+  /** flush writes a dropped grip into the file at once, if the drag has shown its text. It says whether no change still waits. */
+  flush() {
+    const waiting = [this.job, ...this.jobs].filter((job) => job?.isKept && job.age === this.age);
+    const { gesture, before, after } = this.previewed;
+    const isKnown = waiting.length === 1 && JSON.stringify(waiting[0]?.gesture) === gesture && before === this.hooks.text();
+    if (isKnown) this.hooks.write(after);
+    return isKnown || !waiting.length;
   }
 
   /** @param {Job} job */
@@ -141,8 +165,11 @@ export class WhatIf {
     if (!isCurrent()) return;
     if (job.isKept || !job.gesture) this.text = played.text;
     if (job.isKept) this.keep(text, played, /** @type {Gesture} */ (job.gesture));
+    else this.previewed = { gesture: JSON.stringify(job.gesture), before: text, after: played.text };
+    if (job.isKept) job.subject?.written?.(played.step);
+    const hadFocus = this.el.contains(document.activeElement);
     this.show(played, text);
-    if (job.isKept && job.gesture?.do === "add") this.openForm(played.step, this.parts?.view.run.start + (job.gesture.at ?? 0));
+    if (hadFocus && !this.el.contains(document.activeElement)) this.parts?.view.timeline.plot.focus({ preventScroll: true });
   }
 
   /**
@@ -153,7 +180,10 @@ export class WhatIf {
    */
   keep(before, played, gesture) {
     if (played.text !== before) this.last = { before, after: played.text };
-    if (gesture.do === "add" || gesture.do === "remove") this.age++;
+    const keepsIndex = gesture.do === "turn" && played.step === gesture.step;
+    if (played.steps.length !== this.played?.steps.length && !keepsIndex) this.age++;
+    if (this.parts && gesture.do === "add") this.parts.grips.draft.hidden = true;
+    if (this.parts && gesture.plan) this.parts.view.columns[0].chosen = gesture.plan; // so that the step stays in sight
     if (gesture.do === "remove") this.form.close();
     this.form.say("");
     this.hooks.write(played.text);
@@ -172,6 +202,7 @@ export class WhatIf {
     this.refuse(why);
     if (!this.parts) put(this.body, h("p.playing", { role: "status" }, why));
     if (!job.isKept) return;
+    job.subject?.refused?.();
     this.refusal = why;
     this.send({}); // the page can show a position of the drag
   }
@@ -196,7 +227,8 @@ export class WhatIf {
     this.moment = undefined;
     this.markBehind(this.jobs.length > 0);
     this.drawGrips();
-    this.form.show(played.steps, view.run);
+    this.form.show(played, view.run);
+    this.join.hidden = this.strip.el.hidden = Boolean(played.isTask); // the strip would give the answer away
     this.showChange(played.text, base);
     this.showVerdict();
     this.release();
@@ -212,10 +244,13 @@ export class WhatIf {
     const grips = new Grips(timeline, {
       begin: () => this.begin(false), preview: (gesture) => this.send({ gesture }), commit: (gesture) => this.commit(gesture), cancel: () => this.send({}),
       open: (part) => this.open(part), refuse: (why, line) => this.refuse(why, line),
+      draft: (draft, y) => this.openForm(new StepSubject(this.form, blank(draft)), view.run.start + draft.at, y),
+      point: () => this.showStrip(), edgesOf: (part) => this.strip.edgesOf(part),
     });
     this.parts = { view, grips };
     timeline.hint.hidden = true;
-    timeline.plot.after(this.status);
+    timeline.plot.after(this.strip.el, this.status);
+    timeline.foot.prepend(this.join);
     timeline.overlay.append(this.form.el);
     for (const type of ["pointerleave", "focusout"]) timeline.el.addEventListener(type, () => setTimeout(() => this.release()));
     view.outcome.el.querySelector(".verdict").append(this.expected, this.before);
@@ -223,6 +258,26 @@ export class WhatIf {
 
   drawGrips() {
     if (this.played) this.parts?.grips.draw(this.played, !this.jobs.length);
+    if (!this.isWorking) this.showStrip();
+  }
+
+  /** showStrip gives the strip the grip that is pointed at. During a gesture it keeps what it has. */
+  showStrip() {
+    if (!this.parts) return;
+    const { view: { geometry, run }, grips } = this.parts;
+    const part = grips.pointed;
+    if (grips.isDragging || (this.isWorking && part?.key === this.strip.about?.part.key)) return;
+    const isWanted = this.isShown && !this.isWorking && !this.played?.isTask;
+    if (isWanted && part && geometry?.plan) this.strip.show({ part, geometry, run }, this.text);
+    else this.strip.clear();
+  }
+
+  /** @param {HTMLElement | null} opener */
+  formClosed(opener) {
+    if (!this.parts) return;
+    const { view: { timeline }, grips } = this.parts;
+    grips.draft.hidden = true;
+    if (opener) (timeline.el.contains(opener) && !opener.hidden ? opener : timeline.plot).focus({ preventScroll: true });
   }
 
   /** playFirst finds the outcomes before the first change, if the page opened after it. */
@@ -269,26 +324,37 @@ export class WhatIf {
 
   /** @param {Gesture} gesture */
   commit(gesture) {
-    this.send({ gesture, isKept: true });
+    this.send({ gesture, isKept: true, subject: this.form.subject });
   }
 
   /** @param {Part} part */
   open(part) {
-    if (part.owner === undefined) return this.refuse(part.locked ?? "", part.line);
-    if (this.played) this.showChange(this.played.text, this.played.text); // in the place of an earlier refusal
-    this.openForm(part.owner, part.at);
-    this.form.say(part.locked ?? "");
+    const { played, form } = this;
+    const { owner, vote, at, box, locked = "" } = part;
+    if (!played || (owner === undefined && !vote)) return this.refuse(locked, part.line);
+    this.showChange(played.text, played.text); // in the place of an earlier refusal
+    if (owner === undefined) return this.openForm(new VoteSubject(form, vote ?? {}), at, box.top);
+    this.openForm(new StepSubject(form, played.steps[owner], owner), at, box.top + 8);
+    form.say(locked);
+  }
+
+  openJoin() {
+    const vote = this.parts?.view.geometry?.spans.findLast(({ span }) => span.stage)?.span;
+    this.openForm(new VoteSubject(this.form, { plan: vote?.plan, stage: vote?.stage }), 0, 0);
+    this.form.el.querySelector("input")?.focus();
   }
 
   /**
-   * @param {number} step
+   * @param {Subject} subject
    * @param {number} at
+   * @param {number} y of its row
    */
-  openForm(step, at) {
+  openForm(subject, at, y) {
     if (!this.parts || !this.played) return;
     const { view } = this.parts;
-    this.form.open(step, view.geometry?.xOf(at) ?? 0);
-    this.form.show(this.played.steps, view.run);
+    if (!this.isAtEnd) view.seek(0, Infinity); // the click on a row has gone to its moment
+    this.form.open(subject, view.geometry?.xOf(at) ?? 0, y);
+    this.form.show(this.played, view.run);
     this.form.el.scrollIntoView({ block: "nearest" });
   }
 
@@ -316,9 +382,10 @@ export class WhatIf {
     if (refusal) return this.refuse(refusal);
     const earlier = text === this.last.after ? this.last.before : this.hooks.from();
     const before = text === base ? earlier : base;
-    if (before === text) return void put(this.status, h("span.sub", {}, HINT, " ", this.played?.note));
+    if (before === text) return void put(this.status, h("span.sub", {}, this.played?.isTask && HINT, " ", this.played?.note));
     const { line, words } = changeOf(before, text);
-    put(this.status, this.lineLink(line), " ", words, " ", h("button.btn", { type: "button", onclick: this.hooks.undo }, "Undo"));
+    const undo = (text !== base || this.hooks.canUndo()) && h("button.btn", { type: "button", onclick: this.hooks.undo }, "Undo");
+    put(this.status, this.lineLink(line), " ", words, " ", undo, " ", h("span.sub", {}, this.played?.note));
   }
 
   /** showVerdict puts beside the outcome what the file expects, and what the outcome was. */
@@ -348,7 +415,7 @@ export class WhatIf {
 
   /** escape ends a drag or closes the form, and says whether there was one. */
   escape() {
-    return Boolean(this.parts?.grips.cancel()) || this.form.close();
+    return Boolean(this.parts?.grips.cancel()) || this.form.cancel();
   }
 
   /** @param {KeyboardEvent} e */

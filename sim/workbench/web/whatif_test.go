@@ -85,26 +85,31 @@ func TestGripTakesKeys(t *testing.T) {
 	browser.Eval[int](p, `(`+endGrip+`.focus(), 0)`)
 	browser.Do(p, chromedp.KeyEvent(kb.ArrowLeft+kb.ArrowLeft))
 	awaitText(p, strings.Replace(text, "for: 4d", "for: 2d", 1))
+	browser.Do(p, chromedp.KeyEvent(kb.Home))
+	awaitText(p, strings.Replace(text, "for: 4d", "for: 1min", 1))
 	browser.Do(p, chromedp.KeyEvent(kb.Delete))
 	p.Await(`!parley.workbench.editor.text.includes("partition: ")`)
 	awaitRun(p, "Rejected")
+	p.Await(`document.activeElement.closest(".timeline") !== null`)
 }
 
 func TestAddOnLane(t *testing.T) {
-	p, _ := openLostVeto(t, 1280)
+	p, text := openLostVeto(t, 1280)
 	p.Mouse(input.DispatchMouseEventTypeMousePressed, pointOf(p, 1, 2))
 	p.Mouse(input.DispatchMouseEventTypeMouseMoved, pointOf(p, 1, 3))
 	p.Mouse(input.DispatchMouseEventTypeMouseReleased, pointOf(p, 1, 3))
-	p.Await(`parley.workbench.editor.text.includes("{at: 2d, crash: kyiv, for: 1d}") && document.querySelector(".step-form").checkVisibility()`)
+	p.Await(`document.querySelector(".step-form").checkVisibility()`)
 	p.MustBeAccessible("the form of a fault")
-	click(p, ".step-form .opt:not(.now)")
+	awaitText(p, text) // nothing is written before a kind is chosen
+	choose(p, "verb crash", "{at: 2d, crash: kyiv, for: 1d}")
+	choose(p, "verb isolate", "isolate: kyiv")
 	p.Await(`parley.workbench.editor.text.includes("{at: 2d, isolate: kyiv, for: 1d}")`)
 
 	p.Mouse(input.DispatchMouseEventTypeMousePressed, pointOf(p, 2, 1))
 	p.Mouse(input.DispatchMouseEventTypeMouseReleased, pointOf(p, 2, 1))
 	click(p, ".plus")
-	p.Await(`parley.workbench.editor.text.includes("{at: 1d, consent: truce, by: moscow}")`)
-	p.Await(`document.activeElement.matches(".step-form")`)
+	choose(p, "verb consent", "{at: 1d, consent: truce, by: moscow}")
+	browser.Eval[int](p, `(document.querySelector(".step-form").focus(), 0)`)
 	browser.Do(p, chromedp.KeyEvent(kb.Delete))
 	p.Await(`!parley.workbench.editor.text.includes("consent: truce, by: moscow")`)
 }
@@ -124,7 +129,7 @@ func TestFingerDragsAndScrolls(t *testing.T) {
 	awaitText(p, changed)
 }
 
-// A longer run, or one with higher cards, gets its room when the button is up, although the mouse is still on the timeline.
+// A longer run gets its room when the button is up, although the mouse is still on the timeline.
 func TestRunGetsRoomAfterDrag(t *testing.T) {
 	p, _ := openLostVeto(t, 1280)
 	const closes = `[...document.querySelectorAll(".timeline text")].some((t) => t.textContent === "the vote closes")`

@@ -1,4 +1,4 @@
-// One run at one moment. The first screen has the result, its cause, the answers, a timeline, and the
+// One run at one moment. The first screen has the result, its cause, a row for each capital, and the
 // nodes or else the text.
 
 import { Bargaining } from "../bargaining.js";
@@ -14,7 +14,7 @@ import { Timeline } from "./timeline.js";
 /** @typedef {import("./types.js").Plan} Plan */
 /** @typedef {import("./types.js").Run} Run */
 /** @typedef {import("./view.js").Place} Place */
-/** @typedef {{el: HTMLElement, show: (t: number, outcome: import("../outcome.js").Outcome) => void}} Notice */
+/** @typedef {{el: HTMLElement, show: (t: number, answers: import("./answers.js").Answers) => void}} Notice */
 /**
  * @typedef {object} Hooks
  * @property {(step: number) => void} seek goes to a step of the run
@@ -39,7 +39,7 @@ export class Column {
     this.chosen = "";
     this.redraw = () => {};
     this.head = new Head(run, (plan) => {
-      this.chosen = this.chosen === plan ? "" : plan;
+      this.chosen = this.chosen === plan && !ondraw ? "" : plan; // under a hand, one plan always stays
       this.redraw();
     });
     this.timeline = new Timeline(run, { explain: speak, seek: (to) => this.seekTo(to), ondraw });
@@ -74,6 +74,17 @@ export class Column {
     this.head.setRun(run);
     this.timeline.setRun(run);
     this.fill();
+  }
+
+  /** pin keeps the plan that is drawn, since a hand is on its picture. */
+  pin() {
+    this.chosen = this.timeline.plan ?? "";
+  }
+
+  /** @returns {string | undefined} */
+  get pinned() {
+    const isThere = this.run.plans.has(this.chosen) || this.timeline.isHeld;
+    return (isThere && this.chosen) || undefined;
   }
 
   /** fill writes what is the same at all moments of the run. */
@@ -113,6 +124,7 @@ export class Column {
    */
   seekTo({ step, x }) {
     const { run, machines } = this;
+    this.pin();
     if (!machines) return this.hooks.seek(step ?? run.steps.findLastIndex((one) => one.t <= run.axis.at(x).t));
     if (!machines.open && !run.still) machines.toggle(false);
     machines.seekTo({ step, x });
@@ -137,12 +149,13 @@ export class Column {
     const { plans, plan } = this.plansAt(moment, isLast);
     this.redraw = () => this.show(place, i, isLast);
     this.head.show(plans, plan, moment.s);
-    this.notice?.show(moment.t, this.head.outcome);
+    this.notice?.show(moment.t, this.timeline.answers);
     this.terms.show(plan?.text ?? []);
     this.story.show(i);
     this.machines?.show(place.at[run.place]);
     const exact = this.machines?.open ? this.machines.moment : moment;
-    this.timeline.show(exact, (plan ?? run.plansAt(Infinity)[0])?.plan);
+    const drawn = this.pinned ?? (plan ?? run.plansAt(Infinity)[0])?.plan;
+    this.timeline.show(exact, drawn, plans.find((one) => one.plan === drawn));
     this.ofMachines.hidden = !this.machines?.open;
     if (this.machines?.open) this.record?.show(exact);
     this.did.hidden = this.verdicts.hidden = !isLast; // they tell of the whole run
@@ -164,8 +177,7 @@ export class Column {
     const plans = run.plansAt(moves).map((plan) => hindered.findLast((other) => other.plan === plan.plan) ?? plan);
     const latest = past.findLast((step) => plans.some((plan) => plan.plan === step.plan))?.plan;
     const first = isLast && plans.find((plan) => plan.byFault)?.plan; // at the end, no outcome of a fault hides behind another plan
-    const held = this.timeline.isHeld && this.timeline.frame?.plan;
-    return { plans, plan: plans.find((plan) => plan.plan === (this.chosen || held || first || latest)) ?? plans.at(-1) };
+    return { plans, plan: plans.find((plan) => plan.plan === (this.pinned || first || latest)) ?? plans.at(-1) };
   }
 
   /**

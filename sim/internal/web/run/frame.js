@@ -1,49 +1,76 @@
-// The frame of the timeline: its axis and its lanes, in px. Another run can be drawn into the same frame.
+// The frame of the timeline: its axis and a row for each capital, in px. Another run can be drawn into the same frame.
 
 import { widthOf } from "../labels.js";
-import { kindOf } from "../marks.js";
+import { MARK, TRACK, faultsOf, tracksOf } from "./layout.js";
 import { Scale } from "./scale.js";
 
-/** @typedef {import("./types.js").Run} Run */
-/** @typedef {import("./types.js").Span} Span */
-/** @typedef {import("../labels.js").Box} Box */
-/** @typedef {{name: string, capitals: number[], y: number, box: Box}} Lane y is that of its line */
+/** @import {Plan, Run} from "./types.js" */
+/** @import {Box} from "../labels.js" */
+/** @typedef {{name: string, capital: number, y: number, box: Box}} Lane y is that of its line */
 
 export const SIZE = 13; // px, of the letters
 export const RULER = 23; // px
-export const BAR = 20; // px
-export const MARK = 8; // px, the radius
-const MOST_LANES = 6;
-const LEAST_NAME = 70; // px, for the names at the left
+export const BAR = 22; // px
+const MOST_ROWS = 30;
+const LEAST_NAME = 56; // px, for the names at the left
+const ANSWERS = 190; // px, at least, for the answers at the right
+const SIGN = 26; // px, for an answer beside a name
+const NARROW = 640; // px: below this, there is no room for the answers' words
+const AROUND = 400; // px of the first screen that are no rows
+const LOWEST_ROW = 23; // px
 
 export class Frame {
   /**
    * @param {Run} run
    * @param {string | undefined} plan the id of the one that has the bar
    * @param {number} width
+   * @param {boolean} isUnfolded
    */
-  constructor(run, plan, width) {
+  constructor(run, plan, width, isUnfolded) {
     this.plan = plan;
     this.width = width;
-    this.scale = new Scale(run);
-    const noes = new Set(run.course.marks.filter((mark) => kindOf({ verb: mark.verb }) === "object" && mark.plan === plan).map((mark) => mark.lane));
-    const groups = groupsOf(run, plan, noes);
-    const longest = Math.max(LEAST_NAME, ...groups.map(({ name }) => widthOf(name, SIZE)));
-    this.namesAbove = longest > width / 3;
-    this.left = (this.namesAbove ? 0 : longest + 4) + MARK + 2;
-    this.right = width - 1;
-    let bottom = RULER + (plan ? BAR + 2 : 0) + 2;
-    const areFew = groups.length <= 3;
+    this.scale = new Scale(run, plan);
+    const capitals = rowsOf(run, plan, isUnfolded);
+    this.folded = run.capitals.length - capitals.length;
+    this.isNarrow = width < NARROW;
+    this.namesAt = this.isNarrow && plan ? SIGN : 0;
+    const longest = this.namesAt + Math.max(LEAST_NAME, ...capitals.map((c) => widthOf(run.capitals[c].name, SIZE)));
+    this.namesAbove = longest > width / 3.5;
+    this.left = (this.namesAbove ? 0 : longest) + MARK + 12;
+    this.right = width - (this.isNarrow || !plan ? MARK : answersWidth(run, plan));
+
+    const highest = Math.max(48, innerHeight / 16);
+    const row = Math.floor(Math.min(Math.max((innerHeight - AROUND) / capitals.length, LOWEST_ROW), highest));
+    const above = Math.max(row - MARK - TRACK - 2, Math.min(row - MARK - 1, 21));
+    let bottom = RULER + (plan ? BAR + 2 : 0) + Math.max(27 - above, 0); // the first row's labels stay clear of the bar
     /** @type {Lane[]} */
-    this.lanes = groups.map((group, i) => {
-      // A fault is named below the line, and a no above the marks beside it. The first lane's labels stay clear of the bar.
-      const isHigh = areFew || i === 0 || (group.capitals.length === 1 && noes.has(group.capitals[0]));
+    this.lanes = capitals.map((capital) => {
       const top = bottom;
-      const y = top + (isHigh ? 25 : 18) + (this.namesAbove ? 17 : 0);
-      bottom = y + (troublesOf(run, group.capitals).length ? 26 : areFew ? 14 : MARK);
-      return { ...group, y, box: { left: this.left, right: this.right, top, bottom } };
+      const y = top + (this.namesAbove ? 34 : above);
+      bottom = y + Math.max(this.namesAbove ? 0 : row - above, this.roomBelow(run, capital));
+      return { name: run.capitals[capital].name, capital, y, box: { left: this.left, right: this.right, top, bottom } };
     });
-    this.height = bottom;
+    this.height = bottom + 2;
+  }
+
+  /**
+   * roomBelow returns what a capital needs below its line, where its faults are named.
+   * @param {Run} run
+   * @param {number} capital
+   */
+  roomBelow(run, capital) {
+    const tracks = Math.max(-1, ...tracksOf(faultsOf(run, capital), this)) + 1;
+    return MARK + 1 + tracks * TRACK;
+  }
+
+  /**
+   * hasRoomFor says whether all of a run can be drawn here.
+   * @param {Run} run
+   */
+  hasRoomFor(run) {
+    const isOnAxis = new Scale(run, this.plan).knots.every(({ at }) => this.reaches(at));
+    const hasRows = this.lanes.length + this.folded === run.capitals.length;
+    return isOnAxis && hasRows && this.lanes.every(({ capital, y, box }) => y + this.roomBelow(run, capital) <= box.bottom);
   }
 
   /** @param {number} at a scenario time */
@@ -66,47 +93,33 @@ export class Frame {
 
   /** @param {number} capital */
   laneOf(capital) {
-    return this.lanes.find((lane) => lane.capitals.includes(capital));
+    return this.lanes.find((lane) => lane.capital === capital);
   }
 }
 
 /**
- * troublesOf returns the faults and stalls of a lane. One that several nodes share has only the stalls of all of them.
+ * answersWidth returns the room for the longest answer that a plan has at any moment.
  * @param {Run} run
- * @param {number[]} capitals
+ * @param {string} plan
  */
-export function troublesOf(run, capitals) {
-  const own = run.course.spans.filter((span) => span.kind !== "leader" && span.lanes?.some((/** @type {number} */ c) => capitals.includes(c)));
-  if (capitals.length === 1) return own;
-  const stalls = own.filter((span) => span.kind === "stalled");
-  const isOfAll = (/** @type {Span} */ span) => stalls.filter(({ from, to }) => from === span.from && to === span.to).length === capitals.length;
-  return own.filter((span) => span.kind !== "stalled" || (span.lanes?.[0] === capitals[0] && isOfAll(span)));
+function answersWidth(run, plan) {
+  /** @type {Plan[]} */
+  const states = run.plans.get(plan)?.values ?? [];
+  const words = new Set(states.flatMap(({ parties }) => parties.map(({ word }) => word)));
+  return Math.max(ANSWERS, ...[...words].map((word) => widthOf(word, SIZE) + SIGN + 2 * MARK));
 }
 
 /**
- * groupsOf gives each capital a lane. Of many, those get one whom a headline names; then, while there is room, those
- * with a fault or a no, and the plan's parties if they are few. The others share the last.
+ * rowsOf returns the capitals that have a row, in the order of the file. Of very many, these are the ones that the last
+ * headline names.
  * @param {Run} run
  * @param {string | undefined} plan
- * @param {Set<number>} noes
+ * @param {boolean} isUnfolded
  */
-function groupsOf(run, plan, noes) {
-  const all = run.capitals.map(({ name }, c) => ({ name, capitals: [c] }));
-  if (all.length <= MOST_LANES) return all;
-  /** @type {import("./types.js").Plan[]} */
-  const states = run.plans.get(plan)?.values ?? [];
-  const { parties = [], named = [] } = states.at(-1) ?? {};
-  const namedEarlier = new Set(states.flatMap((state) => state.named ?? []));
-  const reasons = run.capitals.map(({ id }, c) => {
-    const sign = parties.find((party) => party.id === id)?.sign;
-    const has = (/** @type {string[]} */ ...kinds) => run.course.spans.some((span) => kinds.includes(span.kind) && span.lanes?.includes(c));
-    return [named.includes(id), namedEarlier.has(id), sign === "fault", sign === "no", has("crash", "wipe"), has("partition", "isolate"), noes.has(c),
-      has("cut", "slow", "drop", "hold"), sign !== undefined && parties.length < MOST_LANES].indexOf(true); // the weightiest first
-  });
-  const areNamed = reasons.filter((reason) => reason === 0 || reason === 1).length;
-  const room = areNamed >= MOST_LANES ? MOST_LANES : MOST_LANES - 1;
-  const chosen = [...reasons.keys()].filter((c) => reasons[c] >= 0).sort((a, b) => reasons[a] - reasons[b]).slice(0, room);
-  const others = [...reasons.keys()].filter((c) => !chosen.includes(c));
-  if (others.length === 1) return all;
-  return [...all.filter((_, c) => chosen.includes(c)), { name: `${others.length} ${chosen.length ? "others" : "capitals"}`, capitals: others }];
+function rowsOf(run, plan, isUnfolded) {
+  const all = [...run.capitals.keys()];
+  if (all.length <= MOST_ROWS || isUnfolded) return all;
+  /** @type {Plan | undefined} */
+  const last = run.plans.get(plan)?.at(Infinity);
+  return all.filter((c) => last?.named?.includes(run.capitals[c].id)).slice(0, MOST_ROWS);
 }

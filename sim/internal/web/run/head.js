@@ -1,4 +1,4 @@
-// What stands above the timeline: the plans to choose from, the result, and the answers. It keeps one
+// What stands above the timeline: the plans to choose from, and the result. It keeps one
 // height at all moments of a run, so that the timeline stays where it is.
 
 import { h, put } from "../dom.js";
@@ -12,15 +12,8 @@ import { when, zoneName } from "../time.js";
 const SIZES = [
   (plan) => plan.headline.length,
   (plan) => plan.reason.length,
-  (plan) => Math.max(0, ...plan.parties.map(lengthOf)),
-  (plan) => plan.parties.reduce((sum, party) => sum + 40 + lengthOf(party), 0),
-  (plan) => 2 * plan.headline.length + plan.reason.length + 3 * Math.max(0, ...plan.parties.map(lengthOf)) + 20 * plan.parties.length,
+  (plan) => 2 * plan.headline.length + plan.reason.length,
 ];
-
-/** @param {import("./types.js").Party} party */
-function lengthOf({ word, detail = "", why = "", fault = "" }) {
-  return word.length + (why || detail).length + (fault ? 20 + fault.length : 0);
-}
 
 export class Head {
   /**

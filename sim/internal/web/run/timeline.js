@@ -2,6 +2,7 @@
 
 import { h, put, s, setText } from "../dom.js";
 import { Lanes } from "../lanes.js";
+import { Answers } from "./answers.js";
 import { Drawing } from "./drawing.js";
 import { Frame } from "./frame.js";
 
@@ -42,13 +43,17 @@ export class Timeline {
     this.svg = s("svg", { role: "img", "aria-label": label, onclick: (/** @type {MouseEvent} */ e) => this.click(e) },
       pattern("hatch", "M1 0v7"), pattern("cross-hatch", "M1 0v7M0 1h7"), this.picture, this.now);
     this.overlay = h("div.overlay"); // for what another page puts over the picture
-    this.plot = h("div.plot", {}, this.svg, this.overlay);
+    this.answers = new Answers();
+    this.plot = h("div.plot", { tabindex: -1 }, this.svg, this.overlay, this.answers.el);
+    this.isUnfolded = false;
+    this.folded = h("button.btn", { type: "button", hidden: true, onclick: () => this.unfold() });
+    this.legend = h("span", {}, " · ● a step of the script  ○ what followed, such as a policy’s answer");
     this.hint = h("span", {}, run.still ? "Click a moment to go there. " : "Click a moment to see the nodes then. ");
     this.shortened = h("span", {}, " · At //, a long idle time is drawn short.");
     this.switch = h("button.link", { type: "button", onclick: () => this.toggle() });
     this.detailed = h("div", { hidden: true });
-    this.foot = h("p.sub", {}, this.hint, this.switch, this.shortened);
-    this.el = h("section.card.timeline", {}, h("h2.sr", {}, "Timeline"), this.plot, this.detailed, this.foot);
+    this.foot = h("p.sub", {}, this.hint, this.switch, this.legend, this.shortened);
+    this.el = h("section.card.timeline", {}, h("h2.sr", {}, "Timeline"), this.plot, this.folded, this.detailed, this.foot);
     this.labelSwitch();
     this.observer = new ResizeObserver(() => requestAnimationFrame(() => this.resized()));
     this.observer.observe(this.el);
@@ -91,10 +96,17 @@ export class Timeline {
     this.detailed.hidden = !this.detailed.hidden;
     this.plot.hidden = !this.detailed.hidden;
     this.fillDetailed();
-    this.shortened.hidden = true;
+    this.shortened.hidden = this.legend.hidden = this.folded.hidden = true;
     this.drawing = undefined;
     if (this.plot.hidden) this.hooks.ondraw?.(undefined);
-    if (this.moment) this.show(this.moment, this.plan);
+    if (this.moment) this.show(this.moment, this.plan, this.state);
+  }
+
+  unfold() {
+    this.isUnfolded = true;
+    this.frame = this.drawing = undefined;
+    this.plot.focus({ preventScroll: true });
+    if (this.moment) this.show(this.moment, this.plan, this.state);
   }
 
   resized() {
@@ -102,7 +114,7 @@ export class Timeline {
     if (!width || width === this.width) return;
     this.width = width;
     this.frame = this.drawing = undefined;
-    if (this.moment) this.show(this.moment, this.plan);
+    if (this.moment) this.show(this.moment, this.plan, this.state);
   }
 
   /** redraw makes the next call of show draw everything again, after the run has changed. */
@@ -114,24 +126,30 @@ export class Timeline {
 
   /**
    * @param {Moment} moment
-   * @param {string | undefined} plan the id of the one that the page shows
+   * @param {string | undefined} plan the id of the one whose moves are drawn
+   * @param {import("./types.js").Plan | undefined} state of that plan, if it is proposed by then
    */
-  show(moment, plan) {
+  show(moment, plan, state) {
+    this.state = state;
     this.moment = moment;
     this.plan = plan;
     if (!this.detailed.hidden) return this.lanes?.show(moment);
-    if (!this.isHeld && this.frame?.plan !== plan) this.frame = this.drawing = undefined;
+    if (this.frame?.plan !== plan) this.frame = this.drawing = undefined;
     const { frame } = this.drawing ?? this.draw();
+    this.answers.show(this.run, frame, state);
     const isEnd = moment.idle && moment.x >= 1;
     this.now.setAttribute("d", isEnd ? "M0 0" : `M${frame.xOf(moment.s)} 18V${frame.height}`);
   }
 
   draw() {
     this.width ||= this.svg.clientWidth;
-    this.frame ??= new Frame(this.run, this.plan, this.width);
+    this.frame ??= new Frame(this.run, this.plan, this.width, this.isUnfolded);
     const drawing = (this.drawing = new Drawing(this.run, this.frame));
     this.svg.setAttribute("height", this.frame.height);
     this.shortened.hidden = !this.frame.scale.knots.some((knot) => knot.isShortened);
+    this.legend.hidden = !drawing.marks.some(({ mark }) => mark.policy || mark.kind === "arrival");
+    this.folded.hidden = !this.frame.folded;
+    setText(this.folded, `Show the rows of all ${this.run.capitals.length} capitals`);
     put(this.picture, drawing.elements);
     this.hooks.ondraw?.(drawing.geometry);
     return drawing;

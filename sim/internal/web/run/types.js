@@ -3,19 +3,24 @@
 /** @typedef {{index: number, line: number}} ScriptStep */
 /**
  * @typedef {{kind: string, from: number, to: number, open?: boolean, lanes?: number[], plan?: string, words: string[], step?: ScriptStep,
- *   endStep?: ScriptStep, arrows?: [number, number][], atDeadline?: boolean}} Span
+ *   endStep?: ScriptStep, arrows?: [number, number][], atDeadline?: boolean, stage?: string}} Span
  */
 /**
  * @typedef {{kind: string, verb?: string, at: number, lane: number, plan?: string, to?: number, open?: boolean, refused?: boolean,
- *   conditional?: boolean, policy?: boolean, decides?: boolean, step?: ScriptStep, text?: string, told?: Step}} Mark
+ *   conditional?: boolean, policy?: boolean, decides?: boolean, step?: ScriptStep, text?: string, about?: string[],
+ *   holdsBack?: boolean, told?: Step}} Mark
  */
-/** @typedef {{spans: Span[], marks: Mark[], deadlines: {plan: string, at: number}[]}} Course */
+/** @typedef {{plan: string, at: number, stage: string, opened: number, superseded?: boolean}} Deadline */
+/** @typedef {{spans: Span[], marks: Mark[], deadlines: Deadline[]}} Course */
 /**
  * @typedef {{item: number, t: number, at: number, kind: string, text: string, plain?: string, machine?: boolean, plan?: string, detail?: boolean,
  *   lines?: Line[], plans?: Plan[]}} Step
  */
 /** @typedef {{text: string, detail?: boolean, machine?: boolean}} Line */
-/** @typedef {{id: string, sign: string, name: string, word: string, detail?: string, why?: string, fault?: string}} Party */
+/**
+ * @typedef {{id: string, sign: string, name: string, word: string, detail?: string, why?: string, fault?: string,
+ *   points?: number, walkAway?: number}} Party
+ */
 /**
  * @typedef {{k: number, plan: string, title: string, version: number, outcome: string, decidedAt?: number, byFault?: string, named?: string[],
  *   badge: string, badgeSign: string, headline: string, reason: string, parties: Party[], text: unknown[], lines: Line[], steps: string[][] | null}} Plan

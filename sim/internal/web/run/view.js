@@ -100,6 +100,7 @@ export class RunView {
 
   /** hold keeps the timeline, its axis and its lanes where they are, whichever film comes. */
   hold() {
+    this.columns[0].pin();
     this.timeline.isHeld = true;
     this.columns[0].head.hold(true);
   }
@@ -107,10 +108,7 @@ export class RunView {
   /** fits says whether all of the present film has room in what is held. */
   get fits() {
     const { head, timeline: { frame } } = this.columns[0];
-    const { spans, marks } = this.run.course;
-    const times = [...spans.map((span) => span.from), ...marks.map((mark) => mark.at)];
-    const isOnAxis = !frame || times.every((at) => frame.reaches(at));
-    return isOnAxis && head.content.offsetHeight <= head.el.offsetHeight;
+    return (!frame || frame.hasRoomFor(this.run)) && head.content.offsetHeight <= head.el.offsetHeight;
   }
 
   /** release fits them to the present film again. */

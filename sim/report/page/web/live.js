@@ -3,7 +3,7 @@
 import { h, setText } from "../../../internal/web/dom.js";
 import { DOWN } from "../../../internal/web/model.js";
 
-/** Trouble says who is cut off, down or unable to write: above the plan, on each card, and on the button of the
+/** Trouble says who is cut off, down or unable to write: above the plan, in each row, and on the button of the
     machines. Otherwise a capital that cannot answer would look like one that does not want to. */
 export class Trouble {
   /** @param {import("../../../internal/web/model.js").Run} run
@@ -15,8 +15,8 @@ export class Trouble {
   }
 
   /** @param {number} t Raft time
-      @param {import("../../../internal/web/outcome.js").Outcome} outcome */
-  show(t, outcome) {
+      @param {import("../../../internal/web/run/answers.js").Answers} answers */
+  show(t, answers) {
     const { run } = this;
     const reach = run.reach.at(t);
     const cutOff = new Set(reach?.cut_off);
@@ -40,7 +40,7 @@ export class Trouble {
     setText(this.el, text && `${text} This is a technical matter, not an answer of a party.`);
     this.opener.dataset.trouble = [apart.length ? `${apart.length} cut off · ` : "", down.length ? `${down.length} not answering · ` : "", leaderless ? "no leader · " : "",
       unwritten.length ? "disk error · " : ""].join("");
-    outcome.showTrouble(new Map([...unwritten.map((c) => [c.id, "disk error"]), ...apart.map((c) => [c.id, "cut off"]), ...down.map((c) => [c.id, "node not answering"])]));
+    answers.troubles = new Map([...unwritten.map((c) => [c.id, "disk error"]), ...apart.map((c) => [c.id, "cut off"]), ...down.map((c) => [c.id, "node not answering"])]);
   }
 }
 

@@ -717,7 +717,7 @@
     }
     /** set replaces the places, each {time, look, text}: look is the style of the mark on the slider.
         Then the player goes to place. Without place, a player at the end stays at the end. */
-    set(places, place) {
+    set(places, place2) {
       const atEnd = this.place >= this.last;
       this.places = places;
       this.slider.max = this.last || 1;
@@ -728,11 +728,11 @@
         tick.style.setProperty("--x", this.last > 0 ? i / this.last : 1);
         return tick;
       }));
-      this.go(place ?? (atEnd ? this.last : this.place));
+      this.go(place2 ?? (atEnd ? this.last : this.place));
     }
-    go(place) {
+    go(place2) {
       if (!this.places.length) return;
-      this.place = Math.min(Math.max(place, 0), this.last);
+      this.place = Math.min(Math.max(place2, 0), this.last);
       this.slider.value = this.last ? this.place : 1;
       const { time, text } = this.places[this.place];
       const day2 = time ? time[0].toUpperCase() + time.slice(1) : "";
@@ -1471,6 +1471,7 @@
       const initial = (name) => {
         const words = name.split(" ").filter((word) => /^\p{Lu}/u.test(word));
         if (words.length > 1) return words.slice(0, this.isLow ? 2 : 4).map((word) => start(word, 1)).join("");
+        if (this.isLow) return start(name, 1);
         return start(name, this.run.capitals.some((c) => c.name !== name && start(c.name, 1) === start(name, 1)) ? 2 : 1);
       };
       const initials = names.map(initial).join(", ");
@@ -1643,14 +1644,12 @@
       this.when = h("span.sub");
       this.headline = h("h1", { "aria-live": "polite" });
       this.reason = h("p.lead");
-      this.parties = h("ul.parties", { "aria-label": "The parties" });
-      this.cards = /* @__PURE__ */ new Map();
-      this.el = h("section.outcome", {}, h("p.verdict", {}, this.badge, isPlayed && simulation(), this.when), this.headline, this.reason, this.parties);
+      this.el = h("section.outcome", {}, h("p.verdict", {}, this.badge, isPlayed && simulation(), this.when), this.headline, this.reason);
       this.setCaveat(caveat);
     }
     setCaveat(caveat) {
       this.caveat?.remove();
-      this.caveat = caveat ? this.el.insertBefore(h("p.caveat.sub", {}, caveat), this.parties) : null;
+      this.caveat = caveat ? this.el.appendChild(h("p.caveat.sub", {}, caveat)) : null;
     }
     /** show draws the state of a plan at one moment. */
     show(moment) {
@@ -1660,63 +1659,6 @@
       setText(this.when, [moment.time, moment.title].filter(Boolean).join(" · "));
       setText(this.headline, moment.headline);
       setText(this.reason, moment.reason ?? "");
-      this.showParties(moment.parties ?? []);
-    }
-    /** showTrouble marks the cards of capitals that cannot answer for a technical reason.
-        @param {Map<string, string>} words by the id of the capital, such as "cut off" */
-    showTrouble(words) {
-      for (const [id, card] of this.cards) {
-        const word = words.get(id);
-        card.trouble?.remove();
-        card.trouble = word ? card.el.appendChild(h("span.trouble", {}, word)) : null;
-      }
-    }
-    showParties(parties) {
-      const many = parties.length > 3;
-      this.parties.classList.toggle("many", many);
-      this.parties.classList.toggle("crowd", parties.length > 12);
-      this.parties.classList.toggle("long", !many && parties.some((p) => p.name.length > 8));
-      this.parties.style.setProperty("--n", Math.max(parties.length, 1));
-      const now = parties.map((p) => {
-        const card = this.cards.get(p.id) ?? new Party();
-        this.cards.set(p.id, card);
-        card.show(p);
-        return card.el;
-      });
-      if (now.length !== this.parties.children.length || now.some((el, i) => el !== this.parties.children[i])) put(this.parties, now);
-    }
-  };
-  var Party = class {
-    constructor() {
-      this.sign = h("span");
-      this.name = h("b");
-      this.word = h("span.says");
-      this.points = h("span.n");
-      this.bar = h("div.worth", { "aria-hidden": "true" });
-      this.note = h("span.sub");
-      this.fault = h("span.hindered");
-      this.el = h("li", {}, this.sign, this.name, this.word, this.points, this.bar, this.fault, this.note);
-    }
-    show(party) {
-      const state = JSON.stringify(party);
-      if (state === this.state) return;
-      this.state = state;
-      const { name, sign: kind, word, detail, points, walkAway, best, why, fault } = party;
-      const scored = points !== void 0 && points !== null;
-      this.el.className = `card party ${kind || "none"}`;
-      put(this.sign, sign(kind));
-      setText(this.name, name);
-      setText(this.word, word ?? "");
-      setText(this.fault, fault ?? "");
-      this.fault.hidden = !fault;
-      this.points.hidden = this.bar.hidden = !scored;
-      if (scored) {
-        put(this.points, String(points), h("span.sr", {}, points === 1 ? " point" : " points"));
-        this.bar.className = `worth ${points < walkAway ? "below" : ""}`;
-        for (const [k, v] of Object.entries({ "--v": points, "--w": walkAway ?? 0, "--of": best || 100 })) this.bar.style.setProperty(k, v);
-      }
-      setText(this.note, why || [detail, scored && walkAway !== void 0 && `walks away below ${walkAway}`].filter(Boolean).join(" · "));
-      this.note.classList.toggle("why", Boolean(why));
     }
   };
 
@@ -1745,10 +1687,10 @@
         then.length ? h("ul.then", {}, then.map((text) => h("li", {}, text))) : null
       );
     }
-    show(place) {
-      const now = this.lines.findLast((l) => l.place <= place);
+    show(place2) {
+      const now = this.lines.findLast((l) => l.place <= place2);
       for (const l of this.lines) {
-        l.el.classList.toggle("ahead", l.place > place);
+        l.el.classList.toggle("ahead", l.place > place2);
         if (l === now) l.el.setAttribute("aria-current", "step");
         else l.el.removeAttribute("aria-current");
       }
@@ -1933,13 +1875,8 @@
   var SIZES = [
     (plan) => plan.headline.length,
     (plan) => plan.reason.length,
-    (plan) => Math.max(0, ...plan.parties.map(lengthOf)),
-    (plan) => plan.parties.reduce((sum, party) => sum + 40 + lengthOf(party), 0),
-    (plan) => 2 * plan.headline.length + plan.reason.length + 3 * Math.max(0, ...plan.parties.map(lengthOf)) + 20 * plan.parties.length
+    (plan) => 2 * plan.headline.length + plan.reason.length
   ];
-  function lengthOf({ word, detail = "", why = "", fault = "" }) {
-    return word.length + (why || detail).length + (fault ? 20 + fault.length : 0);
-  }
   var Head = class {
     /**
      * @param {Run} run
@@ -4969,20 +4906,90 @@
     );
   }
 
+  // sim/internal/web/run/layout.js
+  var MARK = 8;
+  var TRACK = 18;
+  var GRIP = 6;
+  var PITCH = 2 * MARK + 2;
+  var FARTHEST = 5 * PITCH;
+  function marksOf(run, plan) {
+    const hasNoBar = (mark) => !run.plans.has(mark.plan);
+    return run.course.marks.filter((mark) => mark.plan === plan || hasNoBar(mark));
+  }
+  function deadlinesOf(run, plan) {
+    return run.course.deadlines.filter((deadline) => deadline.plan === plan && !deadline.superseded);
+  }
+  function faultsOf(run, capital) {
+    const isFault = (span) => span.kind !== "leader" && span.kind !== "stalled";
+    return run.course.spans.filter((span) => isFault(span) && span.lanes?.includes(capital)).sort((a, b) => a.from - b.from);
+  }
+  function extentOf(span, axis) {
+    return { left: axis.xOf(span.from), right: span.open ? axis.right : axis.xOf(span.to) };
+  }
+  function endsOf({ left, right }) {
+    const middle = (left + right) / 2;
+    return [Math.min(left, middle - 2 * GRIP), Math.max(right, middle + 2 * GRIP)];
+  }
+  function tracksOf(faults, axis) {
+    const takenUntil = [];
+    return faults.map((span) => {
+      const [start, end] = endsOf(extentOf(span, axis));
+      const free = takenUntil.findIndex((x) => x <= start - GRIP);
+      const track = free < 0 ? takenUntil.length : free;
+      takenUntil[track] = end + GRIP;
+      return track;
+    });
+  }
+  function spread(ranked, axis) {
+    const most = Math.max(Math.floor((axis.right - axis.left) / PITCH), 1);
+    const placed = [];
+    for (const { mark, rank: rank2 } of ranked.toSorted((a, b) => a.mark.at - b.mark.at)) {
+      const last = placed.at(-1);
+      const exact = axis.xOf(mark.at);
+      const x = Math.max(exact, (last?.x ?? -Infinity) + PITCH);
+      const hasRoom = x - exact <= FARTHEST && placed.length < most;
+      if (hasRoom || !last) {
+        placed.push({ mark, rank: rank2, x, more: 0 });
+        continue;
+      }
+      last.more++;
+      if (rank2 > last.rank) Object.assign(last, { mark, rank: rank2 });
+    }
+    let limit = axis.right;
+    for (const one of placed.toReversed()) {
+      one.x = Math.min(one.x, limit);
+      limit = one.x - PITCH;
+    }
+    return placed;
+  }
+  function place(el, { left, top, right, bottom }) {
+    Object.assign(el.style, { left: `${left}px`, top: `${top}px`, width: `${right - left}px`, height: `${bottom - top}px` });
+  }
+
   // sim/internal/web/run/scale.js
   var SHORTEST = 0.45;
   var LONGEST = 2.5;
   var TAIL = 0.1;
   var Scale = class {
-    /** @param {import("./types.js").Run} run */
-    constructor(run) {
-      const { spans, marks } = run.course;
-      const all = [run.start, run.end, ...run.steps.map((step) => step.at), ...spans.flatMap((span) => [span.from, span.to]), ...marks.map((mark) => mark.at)];
+    /**
+     * @param {import("./types.js").Run} run
+     * @param {string | undefined} plan
+     */
+    constructor(run, plan) {
+      const spans = run.course.spans.filter((span) => !span.plan || span.plan === plan);
+      const marks = marksOf(run, plan);
+      const points = [...marks, ...deadlinesOf(run, plan)].map(({ at: at3 }) => at3);
+      const all = [run.start, run.end, ...spans.flatMap((span) => [span.from, span.to]), ...points];
+      const crowds = crowdsOf(marks);
       const times = [...new Set(all)].sort((a, b) => a - b);
       const gaps = times.map((at3, i) => at3 - (times[i - 1] ?? at3));
       const usual = gaps.slice(1).sort((a, b) => a - b)[gaps.length - 1 >> 1] ?? DAY;
       let width = 0;
-      const places = gaps.map((gap) => width += gap && Math.min(Math.max(gap / usual, SHORTEST), LONGEST));
+      const places = gaps.map((gap, i) => {
+        const least = SHORTEST * (crowds.get(times[i - 1]) ?? 1);
+        width += gap && Math.min(Math.max(gap / usual, least), LONGEST);
+        return width;
+      });
       this.knots = times.map((at3, i) => ({ at: at3, x: places[i] * (1 - TAIL) / (width || 1), isShortened: gaps[i] > LONGEST * usual }));
       this.times = [...times, times[times.length - 1] + usual * (width || 1) * TAIL / (1 - TAIL)];
       this.places = [...this.knots.map((knot) => knot.x), 1];
@@ -4996,6 +5003,15 @@
       return convert(x, this.places, this.times);
     }
   };
+  function crowdsOf(marks) {
+    const [inRow, most] = [/* @__PURE__ */ new Map(), /* @__PURE__ */ new Map()];
+    for (const { lane, at: at3 } of marks) {
+      const n = (inRow.get(`${lane} ${at3}`) ?? 0) + 1;
+      inRow.set(`${lane} ${at3}`, n);
+      most.set(at3, Math.max(n, most.get(at3) ?? 0));
+    }
+    return most;
+  }
   function convert(value, from, to2) {
     const i = countUpTo(from, value) - 1;
     if (i < 0 || i === from.length - 1) return to2[Math.max(i, 0)];
@@ -5005,36 +5021,62 @@
   // sim/internal/web/run/frame.js
   var SIZE2 = 13;
   var RULER = 23;
-  var BAR2 = 20;
-  var MARK = 8;
-  var MOST_LANES = 6;
-  var LEAST_NAME = 70;
+  var BAR2 = 22;
+  var MOST_ROWS = 30;
+  var LEAST_NAME = 56;
+  var ANSWERS = 190;
+  var SIGN = 26;
+  var NARROW2 = 640;
+  var AROUND = 400;
+  var LOWEST_ROW = 23;
   var Frame = class {
     /**
      * @param {Run} run
      * @param {string | undefined} plan the id of the one that has the bar
      * @param {number} width
+     * @param {boolean} isUnfolded
      */
-    constructor(run, plan, width) {
+    constructor(run, plan, width, isUnfolded) {
       this.plan = plan;
       this.width = width;
-      this.scale = new Scale(run);
-      const noes = new Set(run.course.marks.filter((mark) => kindOf({ verb: mark.verb }) === "object" && mark.plan === plan).map((mark) => mark.lane));
-      const groups = groupsOf(run, plan, noes);
-      const longest = Math.max(LEAST_NAME, ...groups.map(({ name }) => widthOf(name, SIZE2)));
-      this.namesAbove = longest > width / 3;
-      this.left = (this.namesAbove ? 0 : longest + 4) + MARK + 2;
-      this.right = width - 1;
-      let bottom = RULER + (plan ? BAR2 + 2 : 0) + 2;
-      const areFew = groups.length <= 3;
-      this.lanes = groups.map((group, i) => {
-        const isHigh = areFew || i === 0 || group.capitals.length === 1 && noes.has(group.capitals[0]);
+      this.scale = new Scale(run, plan);
+      const capitals = rowsOf(run, plan, isUnfolded);
+      this.folded = run.capitals.length - capitals.length;
+      this.isNarrow = width < NARROW2;
+      this.namesAt = this.isNarrow && plan ? SIGN : 0;
+      const longest = this.namesAt + Math.max(LEAST_NAME, ...capitals.map((c) => widthOf(run.capitals[c].name, SIZE2)));
+      this.namesAbove = longest > width / 3.5;
+      this.left = (this.namesAbove ? 0 : longest) + MARK + 12;
+      this.right = width - (this.isNarrow || !plan ? MARK : answersWidth(run, plan));
+      const highest = Math.max(48, innerHeight / 16);
+      const row = Math.floor(Math.min(Math.max((innerHeight - AROUND) / capitals.length, LOWEST_ROW), highest));
+      const above = Math.max(row - MARK - TRACK - 2, Math.min(row - MARK - 1, 21));
+      let bottom = RULER + (plan ? BAR2 + 2 : 0) + Math.max(27 - above, 0);
+      this.lanes = capitals.map((capital) => {
         const top = bottom;
-        const y = top + (isHigh ? 25 : 18) + (this.namesAbove ? 17 : 0);
-        bottom = y + (troublesOf(run, group.capitals).length ? 26 : areFew ? 14 : MARK);
-        return { ...group, y, box: { left: this.left, right: this.right, top, bottom } };
+        const y = top + (this.namesAbove ? 34 : above);
+        bottom = y + Math.max(this.namesAbove ? 0 : row - above, this.roomBelow(run, capital));
+        return { name: run.capitals[capital].name, capital, y, box: { left: this.left, right: this.right, top, bottom } };
       });
-      this.height = bottom;
+      this.height = bottom + 2;
+    }
+    /**
+     * roomBelow returns what a capital needs below its line, where its faults are named.
+     * @param {Run} run
+     * @param {number} capital
+     */
+    roomBelow(run, capital) {
+      const tracks = Math.max(-1, ...tracksOf(faultsOf(run, capital), this)) + 1;
+      return MARK + 1 + tracks * TRACK;
+    }
+    /**
+     * hasRoomFor says whether all of a run can be drawn here.
+     * @param {Run} run
+     */
+    hasRoomFor(run) {
+      const isOnAxis = new Scale(run, this.plan).knots.every(({ at: at3 }) => this.reaches(at3));
+      const hasRows = this.lanes.length + this.folded === run.capitals.length;
+      return isOnAxis && hasRows && this.lanes.every(({ capital, y, box }) => y + this.roomBelow(run, capital) <= box.bottom);
     }
     /** @param {number} at a scenario time */
     xOf(at3) {
@@ -5053,43 +5095,130 @@
     }
     /** @param {number} capital */
     laneOf(capital) {
-      return this.lanes.find((lane) => lane.capitals.includes(capital));
+      return this.lanes.find((lane) => lane.capital === capital);
     }
   };
-  function troublesOf(run, capitals) {
-    const own = run.course.spans.filter((span) => span.kind !== "leader" && span.lanes?.some((c) => capitals.includes(c)));
-    if (capitals.length === 1) return own;
-    const stalls = own.filter((span) => span.kind === "stalled");
-    const isOfAll = (span) => stalls.filter(({ from, to: to2 }) => from === span.from && to2 === span.to).length === capitals.length;
-    return own.filter((span) => span.kind !== "stalled" || span.lanes?.[0] === capitals[0] && isOfAll(span));
-  }
-  function groupsOf(run, plan, noes) {
-    const all = run.capitals.map(({ name }, c) => ({ name, capitals: [c] }));
-    if (all.length <= MOST_LANES) return all;
+  function answersWidth(run, plan) {
     const states = run.plans.get(plan)?.values ?? [];
-    const { parties = [], named = [] } = states.at(-1) ?? {};
-    const namedEarlier = new Set(states.flatMap((state) => state.named ?? []));
-    const reasons = run.capitals.map(({ id }, c) => {
-      const sign2 = parties.find((party) => party.id === id)?.sign;
-      const has = (...kinds) => run.course.spans.some((span) => kinds.includes(span.kind) && span.lanes?.includes(c));
-      return [
-        named.includes(id),
-        namedEarlier.has(id),
-        sign2 === "fault",
-        sign2 === "no",
-        has("crash", "wipe"),
-        has("partition", "isolate"),
-        noes.has(c),
-        has("cut", "slow", "drop", "hold"),
-        sign2 !== void 0 && parties.length < MOST_LANES
-      ].indexOf(true);
-    });
-    const areNamed = reasons.filter((reason) => reason === 0 || reason === 1).length;
-    const room = areNamed >= MOST_LANES ? MOST_LANES : MOST_LANES - 1;
-    const chosen = [...reasons.keys()].filter((c) => reasons[c] >= 0).sort((a, b) => reasons[a] - reasons[b]).slice(0, room);
-    const others = [...reasons.keys()].filter((c) => !chosen.includes(c));
-    if (others.length === 1) return all;
-    return [...all.filter((_, c) => chosen.includes(c)), { name: `${others.length} ${chosen.length ? "others" : "capitals"}`, capitals: others }];
+    const words = new Set(states.flatMap(({ parties }) => parties.map(({ word }) => word)));
+    return Math.max(ANSWERS, ...[...words].map((word) => widthOf(word, SIZE2) + SIGN + 2 * MARK));
+  }
+  function rowsOf(run, plan, isUnfolded) {
+    const all = [...run.capitals.keys()];
+    if (all.length <= MOST_ROWS || isUnfolded) return all;
+    const last = run.plans.get(plan)?.at(Infinity);
+    return all.filter((c) => last?.named?.includes(run.capitals[c].id)).slice(0, MOST_ROWS);
+  }
+
+  // sim/internal/web/run/answers.js
+  var GAP = 16;
+  var HALF = 11;
+  var TWO_LINES = 38;
+  var THREE_LINES = 48;
+  var Answers = class {
+    constructor() {
+      this.heading = h("p.sub.answers-to");
+      this.list = h("ul.parties", { "aria-label": "The answers" });
+      this.detail = h("div.card.answer-detail", { role: "status", hidden: true });
+      this.el = h("div", { onkeydown: (e) => this.key(e) }, this.heading, this.list, this.detail);
+      this.rows = /* @__PURE__ */ new Map();
+      this.troubles = /* @__PURE__ */ new Map();
+      this.opened = "";
+      this.redraw = () => {
+      };
+    }
+    /**
+     * @param {Run} run
+     * @param {Frame} frame
+     * @param {Plan | undefined} plan as it is at the moment
+     */
+    show(run, frame, plan) {
+      this.redraw = () => this.show(run, frame, plan);
+      this.el.hidden = !plan?.version;
+      if (!plan?.version) return;
+      this.list.classList.toggle("signs", frame.isNarrow);
+      this.heading.hidden = frame.isNarrow;
+      setText(this.heading, plan.version > 1 ? `Answer to version ${plan.version}` : "Answer");
+      place(this.heading, { left: frame.right + GAP, right: frame.width, top: RULER + 1, bottom: RULER + BAR2 });
+      this.detail.hidden = true;
+      const parties = new Map(plan.parties.map((party) => [party.id, party]));
+      const items = frame.lanes.filter((lane) => run.capitals[lane.capital]).map((lane) => {
+        const { id, name } = run.capitals[lane.capital];
+        const party = parties.get(id) ?? { id, name, sign: "outside", word: "no vote" };
+        if (id === this.opened) this.showDetail(party, frame, lane);
+        return this.showRow(party, frame, lane);
+      });
+      const isSame = items.length === this.list.children.length && items.every((el, i) => el === this.list.children[i]);
+      if (!isSame) put(this.list, items);
+    }
+    /**
+     * @param {Party} party
+     * @param {Frame} frame
+     * @param {Lane} lane
+     */
+    showRow(party, frame, lane) {
+      const row = this.rows.get(party.id) ?? this.newRow(party.id);
+      const trouble = this.troubles.get(party.id);
+      const isOpen = party.id === this.opened;
+      const state = JSON.stringify([party, trouble, isOpen, lane, frame.width]);
+      if (state === row.state) return row.el;
+      row.state = state;
+      const y = lane.y - (frame.isNarrow && frame.namesAbove ? 24 : 0);
+      const [left, right] = frame.isNarrow ? [0, frame.namesAt - 2] : [frame.right + GAP, frame.width];
+      const height = lane.box.bottom - lane.box.top;
+      const isHigh = height >= TWO_LINES && !frame.isNarrow;
+      const room = (right - left - 20) * (height >= THREE_LINES ? 1.6 : 1);
+      const note = isHigh && notesOf(party).find((words) => widthOf(words, 11.5) < room);
+      place(row.el, { left, right, top: y - HALF, bottom: y + HALF });
+      row.el.className = `party ${party.sign || "none"}`;
+      row.button.setAttribute("aria-expanded", String(isOpen));
+      const word = h(frame.isNarrow || trouble && !isHigh ? "span.sr" : "span.says", {}, party.word);
+      const below = trouble ? h(frame.isNarrow ? "span.sr" : "span.hindered", {}, trouble) : note && h("span.sub", {}, note);
+      put(row.button, sign(party.sign), h("span.sr", {}, party.name), word, below);
+      return row.el;
+    }
+    /** @param {string} id */
+    newRow(id) {
+      const onclick = () => {
+        button.focus();
+        this.open(id === this.opened ? "" : id);
+      };
+      const button = h("button", { type: "button", onclick, onblur: () => queueMicrotask(() => this.close(id)) });
+      const row = { el: h("li", {}, button), button, state: "" };
+      this.rows.set(id, row);
+      return row;
+    }
+    /**
+     * @param {Party} party
+     * @param {Frame} frame
+     * @param {Lane} lane
+     */
+    showDetail(party, frame, lane) {
+      const limit = party.points !== void 0 && party.walkAway !== void 0 && `walks away below ${party.walkAway}`;
+      const lines = [this.troubles.get(party.id), ...notesOf(party), limit].filter(Boolean);
+      put(this.detail, h("b", {}, `${party.name}: ${party.word}`), lines.map((words) => h("p", {}, words)));
+      Object.assign(this.detail.style, { top: `${lane.y + HALF + 2}px`, right: frame.isNarrow ? "" : "0" });
+      this.detail.hidden = false;
+    }
+    /** @param {string} id */
+    open(id) {
+      this.opened = id;
+      this.redraw();
+    }
+    /** @param {string} id */
+    close(id) {
+      if (id === this.opened) this.open("");
+    }
+    /** @param {KeyboardEvent} e */
+    key(e) {
+      if (e.key !== "Escape" || !this.opened) return;
+      e.stopPropagation();
+      this.open("");
+    }
+  };
+  function notesOf({ fault = "", why = "", detail = "", points }) {
+    const worth = points === void 0 ? "" : `${points} ${points === 1 ? "point" : "points"}`;
+    return [fault, worth, why || detail].filter(Boolean);
   }
 
   // sim/internal/web/run/ruler.js
@@ -5149,7 +5278,7 @@
   }
 
   // sim/internal/web/run/drawing.js
-  var RANK = { otherPlan: 0, usual: 1, leader: 2, text: 3, no: 4, fault: 5, deciding: 6 };
+  var RANK = { usual: 1, leader: 2, text: 3, no: 4, fault: 5, deciding: 6 };
   var VERBS = {
     propose: "proposes",
     amend: "amends",
@@ -5183,9 +5312,9 @@
   };
   var PHASES = { open: "open", adopted: "adopted", "in-force": "in-force", expired: "over" };
   var TROUBLES = { crash: "down", wipe: "wiped", partition: "apart", isolate: "apart", stalled: "stalled" };
-  var STACKED = [0, -9, 9];
-  var MOST_ARROWS = 6;
-  var GRIP = 8;
+  var MOST_DIRECTIONS = 6;
+  var FEW_ROWS = 8;
+  var PLAIN = 12;
   var Drawing = class {
     /**
      * @param {import("./types.js").Run} run
@@ -5199,20 +5328,19 @@
       this.spans = [];
       this.marks = [];
       this.labels = [];
+      this.grips = [];
       const phases = run.course.spans.filter((span) => span.plan && span.plan === frame.plan && frame.reaches(span.from));
       const decisions = phases.filter((span, i) => span.kind !== "open" && phases[i - 1]?.kind === "open");
       for (const lane of frame.lanes) this.drawLane(lane);
-      for (const span of run.course.spans) this.drawArrows(span);
-      this.drawPlan(phases, decisions);
-      this.placeMarks();
-      const visible = this.marks.filter((placed) => !placed.isCovered);
-      for (const placed of visible) this.nameMark(placed);
-      this.elements = [
-        rulerOf(frame, run, decisions.map((span) => span.from)),
-        this.shapes,
-        visible.map((placed) => this.drawMark(placed)).reverse(),
-        this.writeLabels(visible)
-      ];
+      for (const span of run.course.spans) this.drawDirections(span);
+      this.drawPlan(phases);
+      const deadlines = deadlinesOf(run, frame.plan).filter(({ at: at3 }) => frame.reaches(at3)).map((one) => ({ ...one, x: frame.xOf(one.at) }));
+      for (const { at: at3, x } of deadlines) this.drawDeadline(x, phases.some((span) => span.kind === "open" && !span.open && span.to === at3));
+      const marks = marksOf(run, frame.plan).filter((mark) => frame.reaches(mark.at));
+      for (const lane of [void 0, ...frame.lanes]) this.placeMarks(lane, marks.filter((mark) => mark.lane === (lane?.capital ?? -1)));
+      this.drawTies();
+      const ruler2 = rulerOf(frame, run, [...decisions.map((span) => span.from), ...deadlines.map(({ at: at3 }) => at3)]);
+      this.elements = [ruler2, this.shapes, this.marks.map(({ el }) => el), this.writeLabels(this.marks)];
       const { width, height, left, right, plan, lanes } = frame;
       this.geometry = {
         width,
@@ -5221,11 +5349,11 @@
         right,
         plan,
         lanes,
+        deadlines,
         spans: this.spans,
         marks: this.marks,
         xOf: (at3) => frame.xOf(at3),
-        timeAt: (x) => frame.timeAt(x),
-        deadlines: run.course.deadlines.filter(({ at: at3 }) => frame.reaches(at3)).map((deadline) => ({ ...deadline, x: frame.xOf(deadline.at) }))
+        timeAt: (x) => frame.timeAt(x)
       };
     }
     /**
@@ -5233,33 +5361,39 @@
      * @param {number} rank
      * @param {string} look
      * @param {{text: string, x: number, y: number, anchor?: string}[]} forms
+     * @param {string} [once] of the labels with this key, only one is written
      */
-    label(rank2, look, forms) {
-      this.labels.push({ rank: rank2, look, forms: forms.map((form) => ({ size: SIZE2, anchor: "start", ...form })) });
+    label(rank2, look, forms, once) {
+      const size = look === "plain" || look === "of-phase" ? PLAIN : SIZE2;
+      this.labels.push({ rank: rank2, look, once, forms: forms.map((form) => ({ size, anchor: "start", ...form })) });
     }
     /** @param {PlacedMark[]} marks */
     writeLabels(marks) {
+      const { frame } = this;
       const taken = marks.map(({ x, y }) => ({ left: x - MARK + 2, right: x + MARK - 2, top: y - MARK, bottom: y + MARK }));
-      return this.labels.sort((a, b) => b.rank - a.rank).flatMap(({ look, forms }) => {
+      taken.push(...this.grips);
+      const told = /* @__PURE__ */ new Set();
+      return this.labels.sort((a, b) => b.rank - a.rank).flatMap(({ look, forms, once }) => {
+        if (once && told.has(once)) return [];
         const form = forms.find((words) => {
           const box = boxOf(words);
-          return box.left >= 0 && box.right <= this.frame.width && !taken.some((other) => crosses(box, other));
+          return box.left >= 0 && box.right <= frame.right + MARK && !taken.some((other) => crosses(box, other));
         });
         if (!form) return [];
         taken.push(boxOf(form));
+        told.add(once);
         return [s(`text.${look}`, { x: form.x, y: form.y, "text-anchor": form.anchor }, form.text)];
       });
     }
     /**
-     * place gives a span its box. One that still lasts goes on to the edge.
+     * place gives a span its box.
      * @param {Span} span
      * @param {Lane | undefined} lane
      * @param {number} top
      * @param {number} bottom
      */
     place(span, lane, top, bottom) {
-      const { frame } = this;
-      const box = { left: frame.xOf(span.from), right: span.open ? frame.right : frame.xOf(span.to), top, bottom };
+      const box = { ...extentOf(span, this.frame), top, bottom };
       this.spans.push({ span, lane, box });
       return box;
     }
@@ -5270,154 +5404,210 @@
     titleOf({ from, to: to2, open }, words) {
       return s("title", {}, `${when(from, this.run)}${open || to2 === from ? "" : ` to ${when(to2, this.run)}`} · ${words}`);
     }
-    /**
-     * @param {Span[]} phases
-     * @param {Span[]} decisions
-     */
-    drawPlan(phases, decisions) {
+    /** @param {Span[]} phases */
+    drawPlan(phases) {
       const { frame } = this;
       if (!this.plan) return;
-      const y = RULER + BAR2 - 5;
+      const y = RULER + BAR2 - 6;
       const { title } = this.plan;
       if (!frame.namesAbove) this.label(RANK.deciding, "bar-name", [{ text: widthOf(title, SIZE2) < frame.left - 6 ? title : "The plan", x: 0, y }]);
       for (const span of phases) {
         const box = this.place(span, void 0, RULER, RULER + BAR2);
         this.shapes.push(s(`rect.phase.${PHASES[span.kind] ?? "failed"}`, { ...rectOf(box), rx: 4 }, this.titleOf(span, `${title}: ${span.words[0]}`)));
-        const fitting = span.words.filter((text) => widthOf(text, SIZE2) < box.right - box.left);
-        this.label(RANK.deciding, "of-phase", fitting.flatMap((text) => [{ text, x: box.left + 5, y }, { text, x: box.right - 5, y, anchor: "end" }]));
+        const fitting = span.words.filter((text) => widthOf(text, PLAIN) < box.right - box.left - 8);
+        this.label(RANK.deciding, "of-phase", fitting.flatMap((text) => [{ text, x: box.left + 10, y }, { text, x: box.right - 10, y, anchor: "end" }]));
       }
-      for (const { from, atDeadline } of decisions) {
-        const x = frame.xOf(from);
-        this.shapes.push(s("path.decision", { d: `M${x} ${RULER + BAR2}V${frame.height}` }));
-        if (atDeadline) this.label(RANK.text, "faint", frame.lanes.map((lane) => ({ text: "the vote closes", x: x - 5, y: lane.y - 6, anchor: "end" })));
-      }
+    }
+    /**
+     * @param {number} x
+     * @param {boolean} hasClosed whether a vote lasted until then
+     */
+    drawDeadline(x, hasClosed) {
+      const { frame } = this;
+      const text = hasClosed ? "the vote closes" : "deadline";
+      this.shapes.push(s(hasClosed ? "path.decision" : "path.decision.unused", { d: `M${x} ${RULER + BAR2}V${frame.height}` }));
+      this.grips.push({ left: x - 2, right: x + 2, top: RULER, bottom: RULER + BAR2 });
+      const beside = frame.lanes.flatMap(({ y }) => [{ text, x: x - 5, y: y - 6, anchor: "end" }, { text, x: x + 5, y: y - 6 }]);
+      this.label(RANK.text, "faint", beside);
     }
     /** @param {Lane} lane */
     drawLane(lane) {
       const { frame, run } = this;
-      const { name, capitals, y } = lane;
-      this.label(Infinity, "name", [name, `${[...name].slice(0, 24).join("")}…`].map((text) => ({ text, x: 0, y: frame.namesAbove ? y - 22 : y + 4 })));
-      const longestFirst = troublesOf(run, capitals).sort((a, b) => b.to - b.from - (a.to - a.from));
-      for (const span of longestFirst) this.drawTrouble(span, lane);
+      const { name, capital, y } = lane;
+      const names = [name, `${[...name].slice(0, 24).join("")}…`];
+      this.label(Infinity, "name", names.map((text) => ({ text, x: frame.namesAt, y: frame.namesAbove ? y - 20 : y + 4 })));
+      const faults = faultsOf(run, capital);
+      tracksOf(faults, frame).forEach((track, i) => this.drawFault(faults[i], lane, track));
       this.shapes.push(s("path.lane", { d: `M${frame.left} ${y}H${frame.right}` }));
       for (const span of run.course.spans) {
-        const [leader] = span.lanes ?? [];
-        if (span.kind !== "leader" || !capitals.includes(leader)) continue;
-        const { left, right } = this.place(span, lane, y - 3, y + 3);
-        this.shapes.push(s("path.leads", { d: `M${left} ${y}H${Math.max(right, left + 2)}` }, this.titleOf(span, `${run.name(leader)}: ${span.words[0]}`)));
-        const texts = span.words.map((text) => capitals.length === 1 ? `★ ${text}` : `★ ${run.name(leader)}: ${text}`);
-        const fitting = texts.filter((text) => widthOf(text, SIZE2) < right - left);
-        const atEitherEnd = (text) => [{ text, x: right - 2, y: y - 6, anchor: "end" }, { text, x: left + MARK + 3, y: y - 6 }];
-        this.label(RANK.leader, "raft", fitting.flatMap(atEitherEnd));
+        if (span.lanes?.[0] !== capital) continue;
+        if (span.kind === "leader") this.drawLeader(span, lane);
+        if (span.kind === "stalled") this.drawStall(span, lane);
       }
     }
     /**
-     * drawTrouble draws a fault or a stall. In a shared lane, it says how many nodes have it.
      * @param {Span} span
      * @param {Lane} lane
      */
-    drawTrouble(span, lane) {
-      const box = this.place(span, lane, lane.y - 17, Math.min(lane.y + 25, lane.box.bottom));
-      const { left, right } = box;
-      const look = TROUBLES[span.kind] ?? `link.of-${span.kind}`;
-      const hit = lane.capitals.filter((c) => span.kind === "stalled" || span.lanes?.includes(c));
-      const who = hit.length === 1 ? this.run.name(hit[0]) : `${hit.length} of them`;
-      const words = span.words.map((text2) => hit.length < lane.capitals.length ? `${who}: ${text2}` : text2);
-      this.shapes.push(s(`rect.trouble.${look}`, rectOf(box), this.titleOf(span, words[0])));
-      const y = box.bottom - 4;
-      const fitting = words.filter((text2) => widthOf(text2, SIZE2) < right - left - 2 * GRIP);
-      const inside = fitting.flatMap((text2) => [{ text: text2, x: left + GRIP, y }, { text: text2, x: right - GRIP, y, anchor: "end" }]);
-      const text = words[words.length - 1];
-      const beside = [{ text: `← ${text}`, x: right + GRIP, y }, { text: `${text} →`, x: left - GRIP, y, anchor: "end" }];
-      const rank2 = span.kind in TROUBLES && span.kind !== "stalled" ? RANK.fault : RANK.no;
-      this.label(rank2, "raft.fault", fitting.length ? inside : [...beside, { text, x: left + GRIP, y }]);
+    drawLeader(span, lane) {
+      const box = this.place(span, lane, lane.y - 3, lane.y + 3);
+      const d = `M${box.left} ${lane.y}H${Math.max(box.right, box.left + 2)}`;
+      this.shapes.push(s("path.leads", { d }, this.titleOf(span, `${lane.name}: ${span.words[0]}`)));
+      this.label(RANK.leader, "raft", within(box, lane.y - 6, span.words.map((text) => `★ ${text}`), true));
     }
     /**
-     * drawArrows shows the direction of a fault, from the lane of the sender to that of the receiver.
+     * @param {Span} span
+     * @param {Lane} lane
+     */
+    drawStall(span, lane) {
+      const box = this.place(span, lane, lane.y - 4, lane.y + 4);
+      this.shapes.push(s("rect.trouble.stalled", rectOf(box), this.titleOf(span, span.words[0])));
+      this.label(RANK.text, "raft.fault", within(box, lane.y - 7, span.words, false));
+    }
+    /**
+     * drawFault draws a fault in its track. That of the first track also lies behind the line.
+     * @param {Span} span
+     * @param {Lane} lane
+     * @param {number} track
+     */
+    drawFault(span, lane, track) {
+      const top = lane.y + MARK + 1 + track * TRACK;
+      const box = this.place(span, lane, track ? top : lane.y - 4, top + TRACK);
+      const look = TROUBLES[span.kind] ?? `link.of-${span.kind}`;
+      this.shapes.push(s(`rect.trouble.${look}`, rectOf(box), this.titleOf(span, span.words[0])));
+      const [start, end] = endsOf(box);
+      this.grips.push(...[start, end].map((x) => ({ left: x - 2, right: x + 2, top, bottom: box.bottom })));
+      const y = box.bottom - 5;
+      const text = span.words[span.words.length - 1];
+      const beside = [{ text: `← ${text}`, x: end + GRIP + 2, y }, { text: `${text} →`, x: start - GRIP - 2, y, anchor: "end" }];
+      this.label(RANK.fault, "raft.fault", [...within(box, y, span.words, false), ...beside, { text, x: box.left, y: lane.y - 7 }]);
+    }
+    /**
+     * drawDirections draws each link that has a fault in one direction only: a dotted line that stops before its receiver.
      * @param {Span} span
      */
-    drawArrows({ arrows = [], from, to: to2, open }) {
-      const { frame } = this;
-      const [left, right] = [frame.xOf(from), open ? frame.right : frame.xOf(to2)];
-      arrows.slice(0, MOST_ARROWS).forEach((link, i) => {
-        const [start, end] = link.map((c) => frame.laneOf(c)?.y ?? 0);
-        if (start === end) return;
-        const x = Math.max(right - 12 * (i + 1), (left + right) / 2);
-        const back = 7 * Math.sign(start - end);
-        this.shapes.push(s("path.direction", { d: `M${x} ${start}V${end}m-4 ${back}l4 ${-back}l4 ${back}` }));
+    drawDirections(span) {
+      const { left, right } = extentOf(span, this.frame);
+      span.arrows?.slice(0, MOST_DIRECTIONS).forEach((link, i) => {
+        const [sender, receiver] = link.map((c) => this.frame.laneOf(c));
+        if (!sender || !receiver) return;
+        const x = Math.min(left + 12 * (i + 1), (left + right) / 2);
+        const end = receiver.y + 10 * Math.sign(sender.y - receiver.y);
+        this.shapes.push(s("path.direction", { d: `M${x} ${sender.y}V${end}` }), s("path.stop", { d: `M${x - 3} ${end - 3}l6 6m0 -6l-6 6` }));
       });
     }
-    /** placeMarks puts each mark at its time, the highest rank first. One that finds no room there is covered. */
-    placeMarks() {
-      const { frame, run } = this;
-      const shown = run.course.marks.filter((mark) => frame.reaches(mark.at) && (mark.lane >= 0 || mark.plan === frame.plan));
-      const ranked = shown.map((mark) => ({ mark, rank: this.rankOf(mark) }));
-      const visible = /* @__PURE__ */ new Map();
-      for (const { mark, rank: rank2 } of ranked.sort((a, b) => b.rank - a.rank)) {
-        const lane = frame.laneOf(mark.lane);
-        const [x, line] = [frame.xOf(mark.at), lane?.y ?? RULER + BAR2 / 2];
-        const beside = visible.get(lane) ?? [];
-        const near = beside.filter((other) => Math.abs(other.x - x) < MARK * 0.75);
-        const canStack = lane?.capitals.length === 1 && near.length < STACKED.length && near.every((other) => other.x === x);
-        const y = line + (canStack ? STACKED[near.length] : 0);
-        const look = [lookOf(mark), (mark.refused || mark.kind === "dropped") && "hollow", rank2 === RANK.otherPlan && "other-plan"].filter(Boolean).join(".");
-        const box = { left: x - MARK, right: x + MARK, top: y - MARK, bottom: y + MARK };
-        const placed = { mark, lane, x, y, box, rank: rank2, look, isCovered: near.length > 0 && !canStack };
-        this.marks.push(placed);
-        if (!placed.isCovered) beside.push(placed);
-        visible.set(lane, beside);
-        if (mark.kind === "waiting") this.drawWait(placed, line);
-      }
-    }
     /**
-     * @param {PlacedMark} placed
-     * @param {number} y
+     * @param {Lane | undefined} lane without one, the marks are on the bar
+     * @param {Mark[]} marks
      */
-    drawWait({ mark, x, look, rank: rank2 }, y) {
-      const end = mark.open ? this.frame.right : this.frame.xOf(mark.to ?? mark.at);
-      this.shapes.push(s(`path.waits.${look}`, { d: `M${x} ${y}H${end}` }));
-      if (mark.open && rank2 > RANK.otherPlan) this.label(RANK.no, "plain", [{ text: "not recorded", x: end, y: y - 5, anchor: "end" }]);
+    placeMarks(lane, marks) {
+      const y = lane?.y ?? RULER + BAR2 / 2;
+      const groups = [];
+      for (const { mark, rank: rank2, x, more } of spread(marks.map((one) => ({ mark: one, rank: this.rankOf(one) })), this.frame)) {
+        const box = { left: x - MARK, right: x + MARK, top: y - MARK, bottom: y + MARK };
+        const placed = { mark, lane, x, y, box, rank: rank2, more, el: this.drawMark(mark, x, y, more) };
+        if (!groups.length || !areAlike(this.marks[this.marks.length - 1], placed)) groups.push([]);
+        groups[groups.length - 1].push(placed);
+        this.marks.push(placed);
+        if (mark.kind === "waiting") this.drawWait(placed);
+      }
+      for (const group of groups) this.nameMark(group[0], group.length);
     }
     /** @param {PlacedMark} placed */
-    nameMark({ mark, lane, x, y, rank: rank2 }) {
-      if (!lane || rank2 === RANK.otherPlan) return;
-      const failure = mark.kind === "dropped" ? "dropped" : mark.refused ? "refused" : "";
-      const verb = mark.conditional ? "sets a condition" : VERBS[mark.verb ?? ""] ?? mark.verb ?? "";
-      const text = mark.kind === "arrival" ? failure || "recorded" : [verb, failure].filter(Boolean).join(": ");
-      const line = y > lane.y ? y + 5 : lane.y - 5;
-      const forms = [{ text, x: x + MARK + 3, y: line }, { text, x, y: y - 12, anchor: "middle" }, { text, x: x - MARK - 3, y: line, anchor: "end" }];
-      this.label(rank2, "plain", rank2 >= RANK.no ? forms : forms.slice(0, 1));
+    drawWait({ mark, x, y }) {
+      const end = mark.open ? this.frame.right : this.frame.xOf(mark.to ?? mark.at);
+      this.shapes.push(s(`path.waits.${lookOf(mark)}`, { d: `M${x} ${y}H${end}` }));
+      if (mark.open) this.label(RANK.no, "plain", [{ text: "not recorded", x: end, y: y - 6, anchor: "end" }]);
+    }
+    /**
+     * nameMark writes what a mark is, and what it is about if there is room: beside it or, in a high row, below or above it.
+     * @param {PlacedMark} placed
+     * @param {number} alike how many marks of its kind begin with it, side by side
+     */
+    nameMark({ mark, lane, x, y, rank: rank2, more }, alike) {
+      const own = wordsOf2(mark, more);
+      if (!lane) return this.label(RANK.usual, "of-phase", own.map((text) => ({ text, x: x + MARK + 3, y: y + 5 })));
+      const texts = alike > 1 ? [`${own.at(-1)} (${alike})`] : own;
+      const hasFault = faultsOf(this.run, lane.capital).some((span) => span.open || span.to >= mark.at);
+      const hasRoomBelow = lane.box.bottom - y >= 24 && !hasFault && !this.frame.namesAbove && (rank2 >= RANK.text || alike > 1);
+      const hasRoomAbove = y - lane.box.top >= 20 && !this.frame.namesAbove && !mark.refused && (rank2 >= RANK.text || alike > 1);
+      const forms = texts.flatMap((text) => [
+        { text, x: x + MARK + 3, y: y - 6 },
+        ...hasRoomBelow ? [{ text, x: x - MARK, y: y + 21 }] : [],
+        ...hasRoomAbove ? [{ text, x: x - MARK, y: y - 12 }] : []
+      ]);
+      const before = texts.map((text) => ({ text, x: x - MARK - 3, y: y - 6, anchor: "end" }));
+      const isPlain = rank2 === RANK.usual && this.frame.lanes.length > FEW_ROWS;
+      this.label(rank2, "plain", [...forms, ...before], isPlain ? own[0] : void 0);
+    }
+    /** drawTies joins the marks of one step, since they move together. */
+    drawTies() {
+      const above = /* @__PURE__ */ new Map();
+      for (const placed of this.marks) {
+        const { step, kind, at: at3 } = placed.mark;
+        if (!step || kind === "arrival") continue;
+        const other = above.get(step.index);
+        if (other?.mark.at === at3) this.shapes.push(s("path.tie", { d: `M${other.x} ${other.y}L${placed.x} ${placed.y}` }));
+        above.set(step.index, placed);
+      }
     }
     /** @param {Mark} mark */
     rankOf(mark) {
       const { plan } = this;
-      if (plan && mark.plan && mark.plan !== plan.plan) return RANK.otherPlan;
       const isHindered = mark.kind === "waiting" || mark.kind === "arrival";
       const id = this.run.capitals[mark.lane]?.id;
       const isKeptOut = isHindered && plan?.parties.some((party) => party.id === id && party.sign === "fault");
       if (isKeptOut || mark.decides) return RANK.deciding;
       const look = lookOf(mark);
       if (isHindered || look === "object") return RANK.no;
-      return look === "text" || look === "condition" ? RANK.text : RANK.usual;
+      return look === "text" || look === "condition" || mark.refused ? RANK.text : RANK.usual;
     }
     /**
      * drawMark draws a mark. As in the answers, a no is square.
-     * @param {PlacedMark} placed
+     * @param {Mark} mark
+     * @param {number} x
+     * @param {number} y
+     * @param {number} more for how many others it stands
      */
-    drawMark({ mark, x, y, look }) {
+    drawMark(mark, x, y, more) {
       const kind = lookOf(mark);
-      const r = GLYPHS2[kind] ? MARK : MARK / 2;
+      const r = GLYPHS2[kind] ? MARK : MARK - 3;
+      const follows = mark.policy || ["arrival", "violation"].includes(mark.kind);
+      const isStruck = mark.refused || mark.kind === "dropped";
+      const title = `${when(mark.at, this.run)} · ${mark.text ?? mark.told?.text}${more ? ` (and ${more} more)` : ""}`;
       return s(
-        `g.move.${look}`,
+        `g.move.${kind}${follows ? ".hollow" : ""}`,
         { transform: `translate(${x} ${y})` },
-        s("title", {}, `${when(mark.at, this.run)} · ${mark.text ?? mark.told?.text}`),
+        s("title", {}, title),
         s("rect", { x: -r, y: -r, width: 2 * r, height: 2 * r, rx: kind === "object" ? 3 : r }),
-        GLYPHS2[kind] && s("path", { d: GLYPHS2[kind] })
+        GLYPHS2[kind] && s("path", { d: GLYPHS2[kind] }),
+        isStruck && s("line", { x1: -11, y1: 7, x2: 11, y2: -7 })
       );
     }
   };
-  function lookOf({ kind, verb, conditional }) {
+  function wordsOf2(mark, more) {
+    if (more) return [`and ${more} more`, `+${more}`];
+    const failure = mark.kind === "dropped" ? "dropped" : mark.refused && "refused";
+    if (mark.kind === "arrival") return [failure || "recorded"];
+    const verb = mark.holdsBack ? "holds back" : VERBS[mark.verb ?? ""] ?? mark.verb ?? mark.kind;
+    if (failure) return [`${verb}: ${failure}`, failure];
+    const about2 = mark.about ?? [];
+    const shortest = mark.conditional ? [...about2.map((words) => words.trim()), "sets a condition"] : [verb];
+    return [...about2.map((words) => verb + words), ...shortest];
+  }
+  function areAlike(a, b) {
+    const arePlain = [a, b].every(({ rank: rank2, more }) => rank2 === RANK.usual && !more);
+    return arePlain && a.mark.verb === b.mark.verb && b.x - a.x < 5 * MARK;
+  }
+  function within({ left, right }, y, texts, prefersEnd) {
+    return texts.filter((text) => widthOf(text, SIZE2) < right - left - MARK - 3).flatMap((text) => {
+      const ends = [{ text, x: left + MARK + 3, y }, { text, x: right - MARK, y, anchor: "end" }];
+      return prefersEnd ? ends.reverse() : ends;
+    });
+  }
+  function lookOf({ kind, verb, conditional, holdsBack }) {
     if (kind === "violation") return "object";
+    if (holdsBack) return "abstain";
     if (kind === "fault") return "of-node";
     return conditional ? "condition" : kindOf({ verb });
   }
@@ -5460,13 +5650,17 @@
         this.now
       );
       this.overlay = h("div.overlay");
-      this.plot = h("div.plot", {}, this.svg, this.overlay);
+      this.answers = new Answers();
+      this.plot = h("div.plot", { tabindex: -1 }, this.svg, this.overlay, this.answers.el);
+      this.isUnfolded = false;
+      this.folded = h("button.btn", { type: "button", hidden: true, onclick: () => this.unfold() });
+      this.legend = h("span", {}, " · ● a step of the script  ○ what followed, such as a policy’s answer");
       this.hint = h("span", {}, run.still ? "Click a moment to go there. " : "Click a moment to see the nodes then. ");
       this.shortened = h("span", {}, " · At //, a long idle time is drawn short.");
       this.switch = h("button.link", { type: "button", onclick: () => this.toggle() });
       this.detailed = h("div", { hidden: true });
-      this.foot = h("p.sub", {}, this.hint, this.switch, this.shortened);
-      this.el = h("section.card.timeline", {}, h("h2.sr", {}, "Timeline"), this.plot, this.detailed, this.foot);
+      this.foot = h("p.sub", {}, this.hint, this.switch, this.legend, this.shortened);
+      this.el = h("section.card.timeline", {}, h("h2.sr", {}, "Timeline"), this.plot, this.folded, this.detailed, this.foot);
       this.labelSwitch();
       this.observer = new ResizeObserver(() => requestAnimationFrame(() => this.resized()));
       this.observer.observe(this.el);
@@ -5503,17 +5697,23 @@
       this.detailed.hidden = !this.detailed.hidden;
       this.plot.hidden = !this.detailed.hidden;
       this.fillDetailed();
-      this.shortened.hidden = true;
+      this.shortened.hidden = this.legend.hidden = this.folded.hidden = true;
       this.drawing = void 0;
       if (this.plot.hidden) this.hooks.ondraw?.(void 0);
-      if (this.moment) this.show(this.moment, this.plan);
+      if (this.moment) this.show(this.moment, this.plan, this.state);
+    }
+    unfold() {
+      this.isUnfolded = true;
+      this.frame = this.drawing = void 0;
+      this.plot.focus({ preventScroll: true });
+      if (this.moment) this.show(this.moment, this.plan, this.state);
     }
     resized() {
       const width = this.svg.clientWidth;
       if (!width || width === this.width) return;
       this.width = width;
       this.frame = this.drawing = void 0;
-      if (this.moment) this.show(this.moment, this.plan);
+      if (this.moment) this.show(this.moment, this.plan, this.state);
     }
     /** redraw makes the next call of show draw everything again, after the run has changed. */
     redraw() {
@@ -5523,23 +5723,29 @@
     }
     /**
      * @param {Moment} moment
-     * @param {string | undefined} plan the id of the one that the page shows
+     * @param {string | undefined} plan the id of the one whose moves are drawn
+     * @param {import("./types.js").Plan | undefined} state of that plan, if it is proposed by then
      */
-    show(moment, plan) {
+    show(moment, plan, state) {
+      this.state = state;
       this.moment = moment;
       this.plan = plan;
       if (!this.detailed.hidden) return this.lanes?.show(moment);
-      if (!this.isHeld && this.frame?.plan !== plan) this.frame = this.drawing = void 0;
+      if (this.frame?.plan !== plan) this.frame = this.drawing = void 0;
       const { frame } = this.drawing ?? this.draw();
+      this.answers.show(this.run, frame, state);
       const isEnd = moment.idle && moment.x >= 1;
       this.now.setAttribute("d", isEnd ? "M0 0" : `M${frame.xOf(moment.s)} 18V${frame.height}`);
     }
     draw() {
       this.width ||= this.svg.clientWidth;
-      this.frame ??= new Frame(this.run, this.plan, this.width);
+      this.frame ??= new Frame(this.run, this.plan, this.width, this.isUnfolded);
       const drawing = this.drawing = new Drawing(this.run, this.frame);
       this.svg.setAttribute("height", this.frame.height);
       this.shortened.hidden = !this.frame.scale.knots.some((knot) => knot.isShortened);
+      this.legend.hidden = !drawing.marks.some(({ mark }) => mark.policy || mark.kind === "arrival");
+      this.folded.hidden = !this.frame.folded;
+      setText(this.folded, `Show the rows of all ${this.run.capitals.length} capitals`);
       put(this.picture, drawing.elements);
       this.hooks.ondraw?.(drawing.geometry);
       return drawing;
@@ -5550,7 +5756,7 @@
       if (!geometry) return;
       const { left, top } = this.svg.getBoundingClientRect();
       const [x, y] = [e.clientX - left, e.clientY - top];
-      const distance2 = (place) => Math.hypot(place.x - x, place.y - y);
+      const distance2 = (place2) => Math.hypot(place2.x - x, place2.y - y);
       const [nearest] = geometry.marks.filter((one) => one.mark.told && distance2(one) < NEAR).sort((a, b) => distance2(a) - distance2(b));
       const at3 = geometry.timeAt(x);
       if (nearest) this.hooks.seek({ step: run.steps.indexOf(nearest.mark.told) });
@@ -5573,7 +5779,7 @@
       this.redraw = () => {
       };
       this.head = new Head(run, (plan) => {
-        this.chosen = this.chosen === plan ? "" : plan;
+        this.chosen = this.chosen === plan && !ondraw ? "" : plan;
         this.redraw();
       });
       this.timeline = new Timeline(run, { explain: speak, seek: (to2) => this.seekTo(to2), ondraw });
@@ -5619,6 +5825,15 @@
       this.timeline.setRun(run);
       this.fill();
     }
+    /** pin keeps the plan that is drawn, since a hand is on its picture. */
+    pin() {
+      this.chosen = this.timeline.plan ?? "";
+    }
+    /** @returns {string | undefined} */
+    get pinned() {
+      const isThere = this.run.plans.has(this.chosen) || this.timeline.isHeld;
+      return isThere && this.chosen || void 0;
+    }
     /** fill writes what is the same at all moments of the run. */
     fill() {
       const { run, hooks } = this;
@@ -5653,6 +5868,7 @@
      */
     seekTo({ step, x }) {
       const { run, machines } = this;
+      this.pin();
       if (!machines) return this.hooks.seek(step ?? run.steps.findLastIndex((one) => one.t <= run.axis.at(x).t));
       if (!machines.open && !run.still) machines.toggle(false);
       machines.seekTo({ step, x });
@@ -5669,18 +5885,19 @@
      * @param {number} i its index
      * @param {boolean} isLast
      */
-    show(place, i, isLast) {
+    show(place2, i, isLast) {
       const { run } = this;
-      const moment = run.moment(place.at[run.place]);
+      const moment = run.moment(place2.at[run.place]);
       const { plans, plan } = this.plansAt(moment, isLast);
-      this.redraw = () => this.show(place, i, isLast);
+      this.redraw = () => this.show(place2, i, isLast);
       this.head.show(plans, plan, moment.s);
-      this.notice?.show(moment.t, this.head.outcome);
+      this.notice?.show(moment.t, this.timeline.answers);
       this.terms.show(plan?.text ?? []);
       this.story.show(i);
-      this.machines?.show(place.at[run.place]);
+      this.machines?.show(place2.at[run.place]);
       const exact = this.machines?.open ? this.machines.moment : moment;
-      this.timeline.show(exact, (plan ?? run.plansAt(Infinity)[0])?.plan);
+      const drawn = this.pinned ?? (plan ?? run.plansAt(Infinity)[0])?.plan;
+      this.timeline.show(exact, drawn, plans.find((one) => one.plan === drawn));
       this.ofMachines.hidden = !this.machines?.open;
       if (this.machines?.open) this.record?.show(exact);
       this.did.hidden = this.verdicts.hidden = !isLast;
@@ -5699,8 +5916,7 @@
       const plans = run.plansAt(moves).map((plan) => hindered.findLast((other) => other.plan === plan.plan) ?? plan);
       const latest = past.findLast((step) => plans.some((plan) => plan.plan === step.plan))?.plan;
       const first = isLast && plans.find((plan) => plan.byFault)?.plan;
-      const held = this.timeline.isHeld && this.timeline.frame?.plan;
-      return { plans, plan: plans.find((plan) => plan.plan === (this.chosen || held || first || latest)) ?? plans.at(-1) };
+      return { plans, plan: plans.find((plan) => plan.plan === (this.pinned || first || latest)) ?? plans.at(-1) };
     }
     /**
      * @param {Plan | undefined} plan
@@ -5761,10 +5977,10 @@
       this.options = options;
       this.runs = this.runsOf(film2);
       const spoken = h("div.sr", { role: "status" });
-      this.player = new Player((place, i) => this.show(place, i));
+      this.player = new Player((place2, i) => this.show(place2, i));
       this.columns = this.runs.map((run, r) => new Column(run, {
         seek: (step) => this.seek(r, step),
-        goTo: (place) => this.player.go(place),
+        goTo: (place2) => this.player.go(place2),
         go: (by) => this.player.step(by),
         speak: (text) => put(spoken, text),
         onopen: () => this.updatePlaces(r),
@@ -5798,9 +6014,9 @@
      */
     runsOf(film2) {
       const shown = film2.runs.map((one) => this.options.noMachines ? political(one, one.start) : one);
-      return shown.map((one, place) => (
+      return shown.map((one, place2) => (
         /** @type {Run} */
-        new Run({ ...one, place }, Boolean(film2.live))
+        new Run({ ...one, place: place2 }, Boolean(film2.live))
       ));
     }
     /**
@@ -5812,7 +6028,7 @@
       this.runs = this.runsOf(film2);
       this.columns.forEach((column, r) => column.setRun(this.runs[r]));
       this.player.pause();
-      this.setPlaces(time === void 0 ? void 0 : (place) => this.run.steps[place.at[0]]?.at <= time);
+      this.setPlaces(time === void 0 ? void 0 : (place2) => this.run.steps[place2.at[0]]?.at <= time);
     }
     /**
      * append adds what has happened in a running conference.
@@ -5825,16 +6041,14 @@
     }
     /** hold keeps the timeline, its axis and its lanes where they are, whichever film comes. */
     hold() {
+      this.columns[0].pin();
       this.timeline.isHeld = true;
       this.columns[0].head.hold(true);
     }
     /** fits says whether all of the present film has room in what is held. */
     get fits() {
       const { head, timeline: { frame } } = this.columns[0];
-      const { spans, marks } = this.run.course;
-      const times = [...spans.map((span) => span.from), ...marks.map((mark) => mark.at)];
-      const isOnAxis = !frame || times.every((at3) => frame.reaches(at3));
-      return isOnAxis && head.content.offsetHeight <= head.el.offsetHeight;
+      return (!frame || frame.hasRoomFor(this.run)) && head.content.offsetHeight <= head.el.offsetHeight;
     }
     /** release fits them to the present film again. */
     release() {
@@ -5858,7 +6072,7 @@
       const open = this.columns[changed].machines?.open;
       for (const { machines } of this.columns) if (machines && machines.open !== open) machines.toggle(false);
       const now = this.player.places[this.player.place]?.at;
-      this.setPlaces(now && !now.includes(Infinity) ? (place) => place.at.every((step, r) => step <= now[r]) : void 0);
+      this.setPlaces(now && !now.includes(Infinity) ? (place2) => place2.at.every((step, r) => step <= now[r]) : void 0);
     }
     /** @param {(place: Place) => boolean} [isPast] the player goes to the last place of which it is true; without it, to the end */
     setPlaces(isPast) {
@@ -5870,10 +6084,10 @@
      * @param {Place} place
      * @param {number} i
      */
-    show(place, i) {
+    show(place2, i) {
       const isLast = i === this.player.last;
-      for (const column of this.columns) column.show(place, i, isLast);
-      this.options.onshow?.(isLast ? 0 : this.run.steps.findLast((step, j) => j <= place.at[0] && step.item)?.item ?? 0);
+      for (const column of this.columns) column.show(place2, i, isLast);
+      this.options.onshow?.(isLast ? 0 : this.run.steps.findLast((step, j) => j <= place2.at[0] && step.item)?.item ?? 0);
     }
     /**
      * @param {number} r the index of a run
@@ -5881,7 +6095,7 @@
      */
     seek(r, step) {
       this.player.pause();
-      this.player.go(step === Infinity ? step : lastPlace(this.player.places, (place) => place.at[r] <= step));
+      this.player.go(step === Infinity ? step : lastPlace(this.player.places, (place2) => place2.at[r] <= step));
     }
     /**
      * open goes to a moment of the first run.
@@ -5898,7 +6112,7 @@
     }
     /** @param {import("./types.js").Difference} difference */
     difference({ same: same2, text, moves }) {
-      const differs2 = (place) => this.runs.every((run, r) => place.at[r] >= run.stepOfMove(moves[r] - 1));
+      const differs2 = (place2) => this.runs.every((run, r) => place2.at[r] >= run.stepOfMove(moves[r] - 1));
       const go2 = h("button.btn", { type: "button", onclick: () => this.player.go(this.player.places.findIndex(differs2)) }, "Go there");
       return h("aside.notice.difference", { "aria-label": "The first difference" }, h("p", {}, text), !same2 && moves.some((move) => move > 0) && go2);
     }
@@ -5941,7 +6155,7 @@
     return [...places, { at: runs.map(() => Infinity), time: day(Math.max(...runs.map((run) => run.moment(Infinity).s)), runs[0]) }];
   }
   function lastPlace(places, is) {
-    return Math.max(places.findLastIndex((place) => !place.at.includes(Infinity) && is(place)), 0);
+    return Math.max(places.findLastIndex((place2) => !place2.at.includes(Infinity) && is(place2)), 0);
   }
 
   // sim/report/page/web/live.js
@@ -5954,8 +6168,8 @@
       this.el = h("p.notice.trouble", { role: "status", hidden: true });
     }
     /** @param {number} t Raft time
-        @param {import("../../../internal/web/outcome.js").Outcome} outcome */
-    show(t12, outcome) {
+        @param {import("../../../internal/web/run/answers.js").Answers} answers */
+    show(t12, answers) {
       const { run } = this;
       const reach = run.reach.at(t12);
       const cutOff = new Set(reach?.cut_off);
@@ -5982,7 +6196,7 @@
         leaderless ? "no leader · " : "",
         unwritten.length ? "disk error · " : ""
       ].join("");
-      outcome.showTrouble(new Map([...unwritten.map((c) => [c.id, "disk error"]), ...apart.map((c) => [c.id, "cut off"]), ...down.map((c) => [c.id, "node not answering"])]));
+      answers.troubles = new Map([...unwritten.map((c) => [c.id, "disk error"]), ...apart.map((c) => [c.id, "cut off"]), ...down.map((c) => [c.id, "node not answering"])]);
     }
   };
   function follow(address, onmore) {

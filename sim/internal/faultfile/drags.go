@@ -1,0 +1,145 @@
+package faultfile
+
+import (
+	"errors"
+	"fmt"
+	"reflect"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/replay"
+)
+
+// timing is the time and the length that a drag gives to a step.
+type timing struct {
+	step   int
+	at     terms.Duration
+	length *terms.Duration // nil: it has none
+}
+
+var errTooShort = errors.New("a fault must end after it begins")
+
+// timings returns what a drag does. Both the edit and the strip follow it, so they cannot disagree.
+func (s Steps) timings(g Gesture) ([]timing, error) {
+	if g.Do != Move && g.Do != Start && g.Do != End {
+		return nil, fmt.Errorf("there is no gesture %q", g.Do)
+	}
+	step, end := &s.Scenario.Script[g.Step], s.EndOf(g.Step)
+	from, to := g.At, end.At
+	switch g.Do {
+	case Move:
+		to += g.At - step.At.Min
+	case End:
+		from, to = step.At.Min, g.At
+	}
+	keepsLength := g.Do == Move && end.Step < 0 || g.Do == Start && step.For == nil
+	switch {
+	case g.Do != End && !end.Comes:
+		return []timing{{g.Step, from, nil}}, nil
+	case from == step.At.Min && to == end.At && end.Comes:
+		return nil, nil
+	case to <= from && g.Do != Move:
+		return nil, errTooShort
+	case end.IsOwn:
+		return []timing{{g.Step, from, nil}, {end.Step, to, nil}}, nil
+	case end.Latest > 0 && to > end.Latest && from < end.Latest:
+		return nil, errors.New("a step that also ends other faults would end this one sooner: change that step in the file")
+	case keepsLength:
+		return []timing{{g.Step, from, step.For}}, nil
+	}
+	return []timing{{g.Step, from, new(to - from)}}, nil
+}
+
+func (s Steps) drag(g Gesture) (*Changed, error) {
+	timings, err := s.timings(g)
+	if err != nil {
+		return nil, err
+	}
+	var edits []scenarios.Edit
+	for _, t := range timings {
+		edits = append(edits, s.setAt(t.step, t.at)...)
+		switch {
+		case reflect.DeepEqual(t.length, s.Scenario.Script[t.step].For):
+		case t.length == nil:
+			edits = append(edits, setKey(t.step, "for", ""))
+		default:
+			edits = append(edits, setKey(t.step, "for", Duration(*t.length)))
+		}
+	}
+	return s.changed(g.Step, edits...)
+}
+
+// Dragged returns the scenario that a drag gives, without writing and reading its text.
+func (s Steps) Dragged(g Gesture) (*scenarios.Scenario, error) {
+	if g.Do == Deadline {
+		return s.withDeadline(g)
+	}
+	if err := s.check(g); err != nil {
+		return nil, err
+	}
+	timings, err := s.timings(g)
+	variant := *s.Scenario
+	variant.Script = replay.Keyed(variant.Script)
+	for _, t := range timings {
+		if t.at > variant.Horizon {
+			return nil, errors.New("the run is over by then")
+		}
+		step := &variant.Script[t.step]
+		step.At, step.For = &scenarios.Span{Min: t.at, Max: t.at}, t.length
+	}
+	return &variant, err
+}
+
+// setAt gives a step another time. A date stays a date.
+func (s Steps) setAt(step int, at terms.Duration) []scenarios.Edit {
+	if at == s.Scenario.Script[step].At.Min {
+		return nil
+	}
+	if scenarios.IsDate(s.Word(step, "at")) {
+		return []scenarios.Edit{setKey(step, "at", s.date(at))}
+	}
+	return []scenarios.Edit{setKey(step, "at", Duration(at))}
+}
+
+func (s Steps) date(at terms.Duration) string {
+	t := s.Scenario.Charter.Zone.Time(s.Scenario.Start.Add(at))
+	switch hour, minute, second := t.Clock(); {
+	case second > 0:
+		return t.Format("2006-01-02 15:04:05")
+	case hour+minute > 0:
+		return t.Format("2006-01-02 15:04")
+	}
+	return t.Format("2006-01-02")
+}
+
+// typed gives a step a time or a length in the words of the gesture. If another step ends it, that is a drag.
+func (s Steps) typed(g Gesture) (*Changed, error) {
+	key, end := "at", s.EndOf(g.Step)
+	if g.Do == TypeFor {
+		key = "for"
+	}
+	if g.Do == TypeFor && g.Typed == "" && end.IsOwn {
+		return s.changed(g.Step, removal(end.Step))
+	}
+	if g.Typed == s.Word(g.Step, key) {
+		return s.changed(g.Step)
+	}
+	c, err := s.changed(g.Step, setKey(g.Step, key, textOrNone(g.Typed)))
+	if err != nil || end.Step < 0 {
+		return c, err
+	}
+	switch now := &c.Scenario.Script[g.Step]; {
+	case g.Do == TypeAt && !now.IsDrawn():
+		return s.Apply(Gesture{Do: Move, Step: g.Step, At: now.At.Min})
+	case g.Do == TypeFor && now.For != nil:
+		return s.Apply(Gesture{Do: End, Step: g.Step, At: s.endByLength(now)})
+	}
+	return c, nil
+}
+
+func textOrNone(typed string) string {
+	if typed == "" {
+		return ""
+	}
+	return scenarios.WriteText(typed)
+}

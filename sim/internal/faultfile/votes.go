@@ -1,0 +1,205 @@
+package faultfile
+
+import (
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+)
+
+// The actions on the vote in Gesture.Stage of Gesture.Plan. All but the first take Gesture.Typed.
+const (
+	Deadline Action = "deadline" // it closes at Gesture.At
+	Window   Action = "window"
+	Rule     Action = "rule" // who has a veto keeps it
+	Silence  Action = "silence"
+	Member   Action = "member" // a capital becomes a member, or ceases to be one
+	Join     Action = "join"   // a new capital with the id Gesture.Nodes[0]; without a plan, it joins no list of members
+)
+
+var actionsOnVotes = []Action{Deadline, Window, Rule, Silence, Member, Join}
+
+// Vote is a stage, and its place in the file.
+type Vote struct {
+	*terms.Stage
+	Procedure string
+	Index     int
+}
+
+// Path leads to the stage, or to one of its keys.
+func (v Vote) Path(keys ...string) []string {
+	return append([]string{"procedures", v.Procedure, "stages", strconv.Itoa(v.Index)}, keys...)
+}
+
+func (v Vote) set(key, value string) scenarios.Edit {
+	e := Set(value, v.Path(key)...)
+	e.KeepComments = true
+	return e
+}
+
+// VotesOn returns the stages of a plan, or none if there is no such plan.
+func (f *File) VotesOn(plan string) (all []Vote) {
+	p := f.Scenario.Plan(plan)
+	if p == nil {
+		return nil
+	}
+	procedure := f.Scenario.Charter.Procedure(p.Draft.Procedure)
+	for i := range procedure.Stages {
+		all = append(all, Vote{&procedure.Stages[i], procedure.Name, i})
+	}
+	return all
+}
+
+func (f *File) voteOf(g Gesture) (Vote, error) {
+	for _, v := range f.VotesOn(g.Plan) {
+		if v.Name == g.Stage {
+			return v, nil
+		}
+	}
+	return Vote{}, fmt.Errorf("the plan %q has no stage %q", g.Plan, g.Stage)
+}
+
+var errClosesFirst = errors.New("a vote must close after it opens")
+
+func (s Steps) changeVote(g Gesture) (*Changed, error) {
+	if g.Do == Join {
+		return s.join(g)
+	}
+	v, err := s.voteOf(g)
+	if err != nil {
+		return nil, err
+	}
+	key, value := string(g.Do), textOrNone(g.Typed)
+	switch g.Do {
+	case Deadline:
+		if g.At <= g.Opened {
+			return nil, errClosesFirst
+		}
+		key, value = "window", Duration(g.At-g.Opened)
+		if v.Closes != 0 { // a day alone would mean its end
+			value = s.Scenario.Charter.Zone.Time(s.Scenario.Start.Add(g.At)).Format("2006-01-02 15:04")
+		}
+	case Member:
+		key, value = "members", bracketed(toggled(v.Members, g.Typed))
+	case Rule:
+		if g.Typed == s.RuleOf(v) {
+			return s.changed(0)
+		}
+		value = s.ruleWithVetoes(v, g.Typed)
+	}
+	return s.changed(0, v.set(key, value))
+}
+
+func toggled(ids []string, id string) []string {
+	ids = slices.Clone(ids)
+	if i := slices.Index(ids, id); i >= 0 {
+		return slices.Delete(ids, i, i+1)
+	}
+	return append(ids, id)
+}
+
+// withDeadline returns the scenario in which a vote has another window.
+func (s Steps) withDeadline(g Gesture) (*scenarios.Scenario, error) {
+	v, err := s.voteOf(g)
+	if err != nil {
+		return nil, err
+	}
+	if g.At <= g.Opened {
+		return nil, errClosesFirst
+	}
+	variant := *s.Scenario
+	variant.Charter.Procedures = slices.Clone(variant.Charter.Procedures)
+	procedure := variant.Charter.Procedure(v.Procedure)
+	procedure.Stages = slices.Clone(procedure.Stages)
+	if v.Closes != 0 {
+		procedure.Stages[v.Index].Closes = variant.Start.Add(g.At)
+	} else {
+		procedure.Stages[v.Index].Window = g.At - g.Opened
+	}
+	return &variant, nil
+}
+
+// namedRules has the rules that a form offers, each also in a spelling that no rule of the file can take over.
+var namedRules = []struct {
+	name, long string
+	terms.Rule
+}{
+	{"unanimous", "{unanimous: true}", terms.Rule{Kind: terms.RuleUnanimous}},
+	{"majority", `{share: "> 50%"}`, terms.Rule{Kind: terms.RuleShare, Of: terms.Members, Number: terms.One / 2, Strict: true}},
+	{"2/3", "{share: 2/3}", terms.Rule{Kind: terms.RuleShare, Of: terms.Members, Number: 2 * terms.One, Over: 3 * terms.One}},
+}
+
+// withoutVetoes splits a rule of two clauses whose second gives vetoes.
+func withoutVetoes(r terms.Rule) (rest terms.Rule, holders []string) {
+	if r.Kind == terms.RuleAll && len(r.Rules) == 2 && r.Rules[1].Kind == terms.RuleNoObjectionFrom {
+		return r.Rules[0], r.Rules[1].Capitals
+	}
+	return r, nil
+}
+
+// RuleOf returns the name of a vote's rule, apart from its vetoes, or "" if it has none.
+func (s Steps) RuleOf(v Vote) string {
+	rule, _ := withoutVetoes(v.Rule)
+	written, _ := s.Places.Written(v.Path("rule")...)
+	name := written.Word
+	for _, named := range namedRules {
+		if reflect.DeepEqual(rule, named.Rule) {
+			return named.name
+		}
+		if name == named.name { // the file's own rule, which asks for something else
+			name = ""
+		}
+	}
+	return name
+}
+
+func (s Steps) ruleWithVetoes(v Vote, name string) string {
+	rule := scenarios.WriteText(name)
+	_, isOwn := s.Places.At("rules", name)
+	for _, named := range namedRules {
+		if isOwn && named.name == name {
+			rule = named.long
+		}
+	}
+	if _, holders := withoutVetoes(v.Rule); holders != nil {
+		return "{all: [" + rule + ", {no_objection_from: " + bracketed(holders) + "}]}"
+	}
+	return rule
+}
+
+// join adds a capital. Its node would connect the sides of a partition, so it is put on the largest.
+func (s Steps) join(g Gesture) (*Changed, error) {
+	id := g.Nodes[0]
+	edits := []scenarios.Edit{Set("{}", "capitals", id)}
+	joined, err := s.changed(0, edits...)
+	if err != nil {
+		return nil, err
+	}
+	if name := joined.Scenario.Charter.Capital(id).Name; name != g.Typed && strings.ToLower(name) != g.Typed {
+		edits[0].Values = []string{"{name: " + scenarios.WriteText(g.Typed) + "}"}
+	}
+	if v, err := joined.voteOf(g); err == nil && !slices.Contains(v.Members, id) {
+		edits = append(edits, v.set("members", bracketed(toggled(v.Members, id))))
+	}
+	for i, step := range joined.Scenario.Script {
+		if step.Fault == nil || step.Fault.Sides == nil || slices.Contains(slices.Concat(step.Fault.Sides...), id) {
+			continue
+		}
+		sides := step.Fault.Sides
+		largest := slices.MaxFunc(sides, func(a, b []string) int { return len(a) - len(b) })
+		var written []string
+		for _, side := range sides {
+			if slices.Equal(side, largest) {
+				side = toggled(side, id)
+			}
+			written = append(written, bracketed(side))
+		}
+		edits = append(edits, setKey(i, "partition", "["+strings.Join(written, ", ")+"]"))
+	}
+	return s.changed(0, edits...)
+}

@@ -1,0 +1,163 @@
+// The forms of a move and of a fault. A new step is written only once its kind is chosen, and all else that it needs.
+
+import { h } from "../../internal/web/dom.js";
+import { when } from "../../internal/web/time.js";
+import { buttons, field, row, select, toggles } from "./controls.js";
+import { nounOf } from "./parts.js";
+
+/** @import {Run} from "../../internal/web/run/types.js" */
+/** @import {StepForm} from "./stepform.js" */
+/** @import {Handle, Played} from "./types.js" */
+/** @typedef {Partial<Handle> & {term?: string, value?: string}} Choice */
+
+/** @type {Record<string, string>} */
+const MOVES = { consent: "consents", veto: "vetoes", object: "objects", abstain: "abstains", propose: "proposes", amend: "amends" };
+const FAULTS = ["crash", "isolate", "partition", "cut"];
+const MOST_VALUES = 6;
+
+/**
+ * lengthOf writes seconds as a script does: 1d12h.
+ * @param {number} seconds
+ */
+function lengthOf(seconds) {
+  const counts = [Math.floor(seconds / 86400), Math.floor(seconds / 3600) % 24, Math.floor(seconds / 60) % 60];
+  return counts.map((n, i) => (n ? n + ["d", "h", "min"][i] : "")).join("") || "0h";
+}
+
+/**
+ * blank returns the handle of a step that is not in the file yet. With a length, it is a fault.
+ * @param {import("./types.js").Draft} draft
+ * @returns {Handle}
+ */
+export function blank({ capital, plan, at, length }) {
+  const verbs = length ? FAULTS : Object.keys(MOVES);
+  const times = { atWord: lengthOf(at), forWord: length ? lengthOf(length) : "" };
+  return { line: 0, verb: "", isFault: Boolean(length), nodes: [capital], plan, verbs, locked: {}, ...times };
+}
+
+export class StepSubject {
+  /**
+   * @param {StepForm} form
+   * @param {Handle} handle
+   * @param {number} [step] its index in the script, if it has one
+   */
+  constructor(form, handle, step) {
+    this.form = form;
+    this.handle = handle;
+    this.step = step;
+    this.name = handle.isFault ? "The fault" : "The move";
+    /** @type {Choice} */
+    this.chosen = {};
+    this.isSent = false; // a new step is on its way into the file
+    this.isBehind = false; // more was chosen meanwhile
+  }
+
+  get now() {
+    return { ...this.handle, ...this.chosen };
+  }
+
+  /**
+   * choose writes a choice into the file, or says what is still missing.
+   * @param {Choice} choice
+   */
+  choose(choice) {
+    Object.assign(this.chosen, choice);
+    const missing = this.missing();
+    this.form.say(missing);
+    setTimeout(() => this.form.redraw()); // a field that is left has not passed on the focus yet
+    if (missing || !this.now.verb) return;
+    const { verb, nodes, plan, term, value, atWord, forWord } = this.now;
+    const what = { verb, nodes, plan, ...(value === undefined ? {} : { term, value }) };
+    this.isBehind = this.isSent && this.step === undefined;
+    if (this.isBehind) return;
+    this.isSent = true;
+    if (this.step === undefined) this.form.hooks.commit({ do: "add", ...what, typed: atWord, typedFor: forWord });
+    else this.form.hooks.commit({ do: "turn", step: this.step, ...what });
+  }
+
+  /** @param {number} step the index that the step has now */
+  written(step) {
+    this.step = step;
+    delete this.chosen.atWord;
+    delete this.chosen.forWord;
+    if (this.isBehind) this.choose({});
+  }
+
+  /** refused goes back to what the file has. A new step keeps all but its kind, and an amendment waits for another value. */
+  refused() {
+    const { verb, term } = this.chosen;
+    delete this.chosen.value;
+    const kept = this.step === undefined ? { ...this.chosen, verb: "" } : { term };
+    this.chosen = verb === "amend" ? { ...kept, verb } : kept;
+    this.isSent = false;
+  }
+
+  missing() {
+    const { verb, nodes, value, isFault, plan } = this.now;
+    if (!nodes.length) return "Choose a capital.";
+    if (verb === "cut" && nodes.length !== 2) return "Choose the two ends of the link.";
+    if (!isFault && verb in MOVES && !plan) return "The file has no plan yet. Add a text on Terms.";
+    return verb === "amend" && this.handle.verb !== "amend" && !value ? "Choose or type the new value." : "";
+  }
+
+  /**
+   * @param {Played} played
+   * @param {Run} run
+   */
+  rows(played, run) {
+    if (this.step !== undefined) this.handle = played.steps[this.step];
+    if (!this.handle) return undefined;
+    if (!this.handle.isFault && this.step === undefined) this.handle.plan ??= played.plans[0]?.id;
+    const { verb, nodes, isFault, locked, line } = this.now;
+    const verbs = locked.turn ? [] : this.handle.verbs;
+    const kinds = verbs.map((id) => ({ id, name: MOVES[id] ?? nounOf(id) }));
+    const isFree = !verb || verbs.includes(verb);
+    const noun = isFault ? "A fault" : "A move";
+    const chooseNodes = (/** @type {string[]} */ ids) => this.choose({ nodes: verb === "cut" ? ids.slice(-2) : ids });
+    const leader = nodes.filter((id) => !run.capitals.some((one) => one.id === id)).map((id) => ({ id, name: `the ${id}` }));
+    const remove = () => this.form.hooks.commit({ do: "remove", step: this.step });
+    return [
+      row(h("b", {}, isFree ? noun : `The ${nounOf(verb)}`), buttons("verb", kinds, [verb], (id) => this.choose({ verb: id }))),
+      isFree && row(isFault ? "of" : "by", toggles([...run.capitals, ...leader], nodes, chooseNodes), verb === "partition" && "against the rest"),
+      isFree && verb === "amend" && this.termRow(played),
+      row(isFree && !isFault && select("Plan", played.plans, this.now.plan, (plan) => this.choose({ plan })), this.times(run),
+        line > 0 && [!locked.remove && h("button.btn", { type: "button", name: "remove", onclick: remove }, "Remove"), this.form.lineLink(line)]),
+    ];
+  }
+
+  /** @param {Played} played */
+  termRow({ terms }) {
+    const { set = {} } = this.handle;
+    const term = this.chosen.term ?? Object.keys(set)[0] ?? terms[0]?.id ?? "";
+    const chooseTerm = (/** @type {string} */ id) => {
+      Object.assign(this.chosen, { term: id, value: undefined });
+      setTimeout(() => this.form.redraw());
+    };
+    const chooseValue = (/** @type {string} */ value) => this.choose({ term: this.chosen.term ?? term, value });
+    const values = terms.find(({ id }) => id === term)?.values ?? [];
+    const others = terms.filter(({ id }) => id !== term && id in set).map(({ name }) => name);
+    return row(terms.length ? ["sets", select("Term", terms, term, chooseTerm)] : field("sets", term, chooseTerm, "a term"),
+      field("to", set[term] ?? "", chooseValue), buttons("value", values.slice(0, MOST_VALUES), [set[term]], chooseValue),
+      others.length > 0 && h("span.sub", {}, `It also sets: ${others.join(", ")}`));
+  }
+
+  /** @param {Run} run */
+  times(run) {
+    const { atWord, forWord, locked, isFault } = this.now;
+    const enter = (/** @type {string} */ action, /** @type {string} */ key) => !locked[action] && ((/** @type {string} */ typed) => {
+      if (this.step === undefined) this.choose({ [key]: typed });
+      else this.form.hooks.commit({ do: action, step: this.step, typed });
+    });
+    const hasLength = isFault && (Boolean(forWord) || !locked["type-for"]);
+    return [field("at", atWord, enter("type-at", "atWord")), hasLength && field("for", forWord, enter("type-for", "forWord"), "ever"),
+      this.step !== undefined && h("span.sub", {}, this.days(run))];
+  }
+
+  /** @param {Run} run */
+  days(run) {
+    const span = run.course.spans.find((one) => !one.plan && one.step?.index === this.step);
+    const from = span?.from ?? run.course.marks.find((one) => one.step?.index === this.step)?.at;
+    const until = span && !span.open ? ` to ${when(span.to, run)}` : "";
+    return from === undefined ? "" : when(from, run) + until;
+  }
+}

@@ -1,0 +1,58 @@
+// The form of a vote: its members, its rule, its window, and what silence means. And that for a new capital.
+
+import { h } from "../../internal/web/dom.js";
+import { buttons, field, row } from "./controls.js";
+
+/** @import {Run} from "../../internal/web/run/types.js" */
+/** @import {StepForm} from "./stepform.js" */
+/** @import {Played} from "./types.js" */
+
+const RULES = [{ id: "unanimous", name: "all" }, { id: "2/3", name: "two thirds" }, { id: "majority", name: "a majority" }];
+const SILENCES = [{ id: "absent", name: "no answer" }, { id: "consent", name: "consent" }];
+
+/**
+ * voteOf returns a stage of a plan.
+ * @param {Played} played
+ * @param {{plan?: string, stage?: string}} which
+ */
+export function voteOf(played, { plan, stage }) {
+  return played.plans.find(({ id }) => id === plan)?.votes.find((vote) => vote.stage === stage);
+}
+
+export class VoteSubject {
+  /**
+   * @param {StepForm} form
+   * @param {{plan?: string, stage?: string}} which without a plan, the form only adds a capital
+   */
+  constructor(form, which) {
+    this.form = form;
+    this.which = which;
+    this.name = which.plan ? "The vote" : "A new capital";
+  }
+
+  /**
+   * @param {Played} played
+   * @param {Run} run
+   */
+  rows(played, run) {
+    const set = (/** @type {string} */ key) => (/** @type {string} */ typed) => this.form.hooks.commit({ do: key, ...this.which, typed });
+    const newCapital = !played.isTask && field("Add a capital", "", set("join"), "its name");
+    if (!this.which.plan) return [row(newCapital, h("span.sub", {}, "Enter adds it."))];
+    const vote = voteOf(played, this.which);
+    if (!vote) return undefined;
+    const stages = played.plans.find(({ id }) => id === this.which.plan)?.votes.map(({ stage }) => ({ id: stage, name: stage })) ?? [];
+    const chooseStage = (/** @type {string} */ stage) => {
+      this.which = { ...this.which, stage };
+      this.form.redraw();
+    };
+    const own = RULES.some(({ id }) => id === vote.rule) ? [] : [{ id: vote.rule, name: vote.rule }];
+    const rule = vote.rule && ["needs", buttons("rule", [...RULES, ...own], [vote.rule], set("rule"))];
+    return [
+      stages.length > 1 && row(h("b", {}, "Stage"), buttons("stage", stages, [vote.stage], chooseStage)),
+      row(h("b", {}, "The vote"), "of", buttons("capital", run.capitals, vote.members, set("member")), newCapital),
+      row(rule, field("within", vote.window, set("window"), "no limit")),
+      row("Silence counts as", buttons("silence", SILENCES, [vote.silence], set("silence")), this.form.lineLink(vote.line)),
+      h("p.sub", {}, vote.says),
+    ];
+  }
+}
