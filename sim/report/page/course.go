@@ -177,9 +177,8 @@ func (p *plotter) noteEvent(e *terms.Event, w report.Words) {
 			p.Deadlines = append(p.Deadlines, deadline{Plan: e.Plan, At: int64(e.Until), Stage: e.Stage, Opened: int64(e.Time)})
 		}
 	case terms.EventViolation:
-		about := []string{" by " + report.Clean(w.List(e.Capitals))}
-		text := report.Clean("A violation by " + w.List(e.Capitals))
-		p.Marks = append(p.Marks, mark{Kind: markViolation, At: int64(e.Time), Lane: -1, Plan: e.Plan, Text: text, About: about})
+		text := report.Clean("The rules count a violation against " + w.List(e.Capitals))
+		p.Marks = append(p.Marks, mark{Kind: markViolation, At: int64(e.Time), Lane: -1, Plan: e.Plan, Text: text})
 	}
 }
 

@@ -26,7 +26,7 @@ func wordsOfVote(e *terms.Event, isAgain bool) []string {
 	}
 	if version := fmt.Sprint(" · version ", e.Version); e.Version > 1 {
 		short := forms[len(forms)-1]
-		forms = []string{forms[0] + version, short + version, fmt.Sprint(short, " · v", e.Version), fmt.Sprint("v", e.Version)}
+		forms = []string{forms[0] + version, short + version, fmt.Sprint(short, " · v", e.Version), short, fmt.Sprint("v", e.Version)}
 	}
 	return slices.Compact(append(forms, "open"))
 }

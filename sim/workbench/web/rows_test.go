@@ -206,3 +206,38 @@ func TestNewOpensTheStarterOnRun(t *testing.T) {
 	awaitRun(p, "Adopted")
 	awaitText(p, scenarios.Starter)
 }
+
+const twoPlans = `capitals: [north, south, isle]
+procedure: {members: [north, south], rule: unanimous, window: 4d}
+plans: {first: {}, second: {}}
+script:
+  - {at: 0h, propose: first, by: north}
+  - {at: 5d, propose: second, by: north}
+  - {at: 6d, consent: second, by: south}
+  - {at: 8d, report: second, against: south, by: north}
+`
+
+func TestTheEarlierOutcomeIsThatOfTheShownPlan(t *testing.T) {
+	p, _ := openRun(t, twoPlans)
+	browser.Eval[int](p, `(({editor}) => (editor.replace(editor.text.replace("6d", "7d")), 0))(parley.workbench)`)
+	awaitPart(p, "7d")
+	for i, was := range []string{"lapsed", "adopted"} {
+		click(p, fmt.Sprintf(".run-tab .plans button:nth-child(%d)", i+1))
+		p.Await(fmt.Sprintf(`document.querySelector(".run-tab .before").textContent.endsWith(%q)`, was))
+	}
+}
+
+func TestAnAccusationIsNotDrawnAsAFact(t *testing.T) {
+	p, _ := openRun(t, twoPlans)
+	click(p, ".run-tab .plans button:nth-child(2)")
+	const drawn = `parley.workbench.whatIf.parts.view.timeline.svg.textContent`
+	p.Await(drawn + `.includes("The rules count a violation against South") && !` + drawn + `.includes("violation by")`)
+}
+
+func TestALongSentenceOfTheStripCoversNothing(t *testing.T) {
+	p, _ := openRun(t, twoPlans)
+	p.Await(`(({strip, status}) => {
+		strip.words.textContent = "lapsed up to Day 2; then ".repeat(40);
+		return strip.words.getBoundingClientRect().bottom <= status.getBoundingClientRect().top;
+	})(parley.workbench.whatIf)`)
+}

@@ -230,7 +230,6 @@ export class WhatIf {
     this.form.show(played, view.run);
     this.join.hidden = this.strip.el.hidden = Boolean(played.isTask); // the strip would give the answer away
     this.showChange(played.text, base);
-    this.showVerdict();
     this.release();
   }
 
@@ -259,6 +258,7 @@ export class WhatIf {
   drawGrips() {
     if (this.played) this.parts?.grips.draw(this.played, !this.jobs.length);
     if (!this.isWorking) this.showStrip();
+    this.showVerdict(); // the drawing can be that of another plan
   }
 
   /** showStrip gives the strip the grip that is pointed at. During a gesture it keeps what it has. */

@@ -154,7 +154,7 @@ export class Drawing {
     for (const span of phases) {
       const box = this.place(span, undefined, RULER, RULER + BAR);
       this.shapes.push(s(`rect.phase.${PHASES[span.kind] ?? "failed"}`, { ...rectOf(box), rx: 4 }, this.titleOf(span, `${title}: ${span.words[0]}`)));
-      const fitting = span.words.filter((text) => widthOf(text, PLAIN) < box.right - box.left - 8);
+      const fitting = span.words.filter((text) => widthOf(text, PLAIN) < box.right - box.left - 12);
       this.label(RANK.deciding, "of-phase", fitting.flatMap((text) => [{ text, x: box.left + 10, y }, { text, x: box.right - 10, y, anchor: "end" }]));
     }
   }
@@ -267,6 +267,7 @@ export class Drawing {
     const end = mark.open ? this.frame.right : this.frame.xOf(mark.to ?? mark.at);
     this.shapes.push(s(`path.waits.${lookOf(mark)}`, { d: `M${x} ${y}H${end}` }));
     if (mark.open) this.label(RANK.no, "plain", [{ text: "not recorded", x: end, y: y - 6, anchor: "end" }]);
+    else this.label(RANK.usual, "faint", within({ left: x, right: end, top: y, bottom: y }, y - 6, ["waits"], true), `waits ${y}`);
   }
 
   /**
@@ -344,6 +345,7 @@ function wordsOf(mark, more) {
   if (more) return [`and ${more} more`, `+${more}`];
   const failure = mark.kind === "dropped" ? "dropped" : mark.refused && "refused";
   if (mark.kind === "arrival") return [failure || "recorded"];
+  if (mark.kind === "violation") return ["counts as a violation", "counts"]; // perhaps nobody has verified it
   const verb = mark.holdsBack ? "holds back" : VERBS[mark.verb ?? ""] ?? mark.verb ?? mark.kind;
   if (failure) return [`${verb}: ${failure}`, failure];
   const about = mark.about ?? [];

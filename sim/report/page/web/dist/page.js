@@ -5414,7 +5414,7 @@
       for (const span of phases) {
         const box = this.place(span, void 0, RULER, RULER + BAR2);
         this.shapes.push(s(`rect.phase.${PHASES[span.kind] ?? "failed"}`, { ...rectOf(box), rx: 4 }, this.titleOf(span, `${title}: ${span.words[0]}`)));
-        const fitting = span.words.filter((text) => widthOf(text, PLAIN) < box.right - box.left - 8);
+        const fitting = span.words.filter((text) => widthOf(text, PLAIN) < box.right - box.left - 12);
         this.label(RANK.deciding, "of-phase", fitting.flatMap((text) => [{ text, x: box.left + 10, y }, { text, x: box.right - 10, y, anchor: "end" }]));
       }
     }
@@ -5518,6 +5518,7 @@
       const end = mark.open ? this.frame.right : this.frame.xOf(mark.to ?? mark.at);
       this.shapes.push(s(`path.waits.${lookOf(mark)}`, { d: `M${x} ${y}H${end}` }));
       if (mark.open) this.label(RANK.no, "plain", [{ text: "not recorded", x: end, y: y - 6, anchor: "end" }]);
+      else this.label(RANK.usual, "faint", within({ left: x, right: end, top: y, bottom: y }, y - 6, ["waits"], true), `waits ${y}`);
     }
     /**
      * nameMark writes what a mark is, and what it is about if there is room: beside it or, in a high row, below or above it.
@@ -5589,6 +5590,7 @@
     if (more) return [`and ${more} more`, `+${more}`];
     const failure = mark.kind === "dropped" ? "dropped" : mark.refused && "refused";
     if (mark.kind === "arrival") return [failure || "recorded"];
+    if (mark.kind === "violation") return ["counts as a violation", "counts"];
     const verb = mark.holdsBack ? "holds back" : VERBS[mark.verb ?? ""] ?? mark.verb ?? mark.kind;
     if (failure) return [`${verb}: ${failure}`, failure];
     const about2 = mark.about ?? [];
