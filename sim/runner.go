@@ -65,7 +65,7 @@ type waitingStep struct {
 func newRunner(ctx context.Context, s *scenarios.Scenario, seed int64, o Options) *runner {
 	r := &runner{
 		scenario: s, options: o, seed: seed, ctx: ctx, now: s.Start, began: time.Now(),
-		byID: map[string]*capital{}, shared: newShared(), state: terms.New(terms.Options{NoHashes: true}),
+		byID: map[string]*capital{}, shared: newShared(), state: terms.New(terms.Options{NoHashes: true, Verify: isTriedOrSigned}),
 	}
 	r.watch = &watcher{began: r.began, watch: o.Watch}
 	r.journal.watch = r.watch

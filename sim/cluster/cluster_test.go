@@ -210,6 +210,22 @@ func TestClusterOutcomes(t *testing.T) {
 	}
 }
 
+// A cluster wants signatures, which the moves that the runner only tries do not have.
+func TestADelayedVetoIsLateOnACluster(t *testing.T) {
+	s, err := scenarios.Parse("late.yaml", []byte(`capitals: [north, south, isle]
+procedure: {members: [north, south], rule: unanimous, silence: consent, window: 2d}
+plans: {truce: {title: Truce, lasts: 10d}}
+script:
+  - {at: 0h, propose: truce, by: north}
+  - {at: 1h, isolate: south, for: 3d}
+  - {at: 1d, veto: truce, by: south}
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	compareWithVirtual(t, s, clusterOptions(t))
+}
+
 func TestEveryFault(t *testing.T) {
 	s := readScenario(t, "../testdata/every-fault.yaml")
 	virtual, real := play(t, s, sim.Options{}), compareWithVirtual(t, s, clusterOptions(t))
