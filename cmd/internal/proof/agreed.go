@@ -14,13 +14,26 @@ import (
 // inner indents what is said about one agreement.
 const inner = "  "
 
+// spokenFor returns the capitals in whose names a given key has made a move about a plan.
+func (p *Proof) spokenFor(t *Text) map[string]bool {
+	given := map[string]bool{}
+	for _, a := range t.ByGivenKey {
+		given[a.Capital] = true
+	}
+	for i, e := range p.backup.Entries() { // a refused answer is told, too
+		if e.Result.Refused && e.Move.Plan == t.Plan && p.givenBy[i] != nil {
+			given[e.Move.Capital] = true
+		}
+	}
+	return given
+}
+
 // describeText tells an agreement in the words of parley plans, and then what is signed of it.
 func (p *Proof) describeText(g *page, t *Text) {
 	// The title is left out: its author could fill it with lines that look like those below.
 	g.add("", "Agreed: %s, version %d, by move %d. By the rules, at the end of this record:", Label(t.Plan), t.Version, t.AdoptedBy)
-	charter := p.markedCharter(func(c *Capital) bool {
-		return slices.ContainsFunc(t.ByGivenKey, func(a Act) bool { return a.Capital == c.ID })
-	})
+	given := p.spokenFor(t)
+	charter := p.markedCharter(func(c *Capital) bool { return given[c.ID] })
 	view := p.provedView(t)
 	view.ID, view.Terms = Label(view.ID), nil // a mark must not get into an article that names a capital
 	view.Agreement = withExcerpts(*view.Agreement)

@@ -244,7 +244,8 @@ var claims = []struct {
 	verbs    []terms.Verb
 }{
 	{regexp.MustCompile(`^(Adopted on|Version \d+ was adopted|Signed consent|NOT PROVED: that the consent)`), []terms.Verb{terms.VerbConsent, terms.VerbPropose, terms.VerbAmend}},
-	{regexp.MustCompile(`@ (consented only if|joined it)|@[^;]* answered after the vote|@[^;]* set a condition|@'s consent`), []terms.Verb{terms.VerbConsent}},
+	{regexp.MustCompile(`@ (consented only if|joined it)|@[^;]* set a condition|@'s consent`), []terms.Verb{terms.VerbConsent}},
+	{regexp.MustCompile(`@[^;]* answered after the vote`), []terms.Verb{terms.VerbConsent, terms.VerbObject, terms.VerbVeto, terms.VerbAbstain}},
 	{regexp.MustCompile(`@[^;]* objected|@'s (objection|veto)`), []terms.Verb{terms.VerbObject, terms.VerbVeto}},
 	{regexp.MustCompile(`@[^;]* abstained|@'s abstention`), []terms.Verb{terms.VerbAbstain}},
 	{regexp.MustCompile(`@ (was bound until|denounced)|@[^.]* quit`), []terms.Verb{terms.VerbDenounce}},
