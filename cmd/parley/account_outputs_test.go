@@ -82,7 +82,7 @@ func checkSentences(t *testing.T, output, text string, v *terms.PlanView, want, 
 
 var cardKinds = map[string]string{"consented": "consented", "consented on a condition": "on-condition", "objected": "objected", "vetoed": "vetoed", "abstained": "abstained",
 	"silent, counted as consent": "silent", "kept out by a fault": "kept-out", "no answer": "none", "no answer yet": "none", "held back": "none", "not asked": "none",
-	"answered after the vote": "none"}
+	"answered after the vote": "none", "answered too late": "none", "answer not counted": "none"}
 
 var hypothetical = regexp.MustCompile(`(?i)\bwould\b|no known|unknown`)
 

@@ -190,6 +190,15 @@ func (c *Conference) verdict(plan string) (pass bool, says string) {
 	return pass, text.OneLine(says + " " + c.scripted(&v, true))
 }
 
+// answersInScript says whether a step has a party answer a plan, even if that does not count.
+func (c *Conference) answersInScript(party, plan string) bool {
+	answers := []terms.Verb{terms.VerbConsent, terms.VerbObject, terms.VerbVeto, terms.VerbAbstain}
+	return slices.ContainsFunc(c.s.Script, func(x scenarios.Step) bool {
+		isAnswer := x.Move != nil && x.Move.Plan == plan && slices.Contains(answers, x.Move.Verb)
+		return isAnswer && slices.Contains(x.By, party)
+	})
+}
+
 // scripted says where the script decides on a plan, and not the text: who says no in it, who lacks
 // an answer in it, and who consents against its own limits. If all is true, it also says whose
 // consent is in the script.
@@ -206,7 +215,9 @@ func (c *Conference) scripted(v *terms.PlanView, all bool) string {
 		m, position := last[id], positions[id]
 		switch {
 		case position == terms.Absent && !adopted && feasible.PartyOf(c.s, id).Policy == nil && (m == nil || m.If == nil):
-			silent = append(silent, id)
+			if !c.answersInScript(id, v.ID) {
+				silent = append(silent, id)
+			}
 		case m == nil || m.Policy:
 		case position == terms.Object && (all || !adopted):
 			no = append(no, id)

@@ -36,6 +36,7 @@ func TestMarkFollowsTheFile(t *testing.T) {
 			"rule: unanimous, window: 5d", proposal + ", {at: 1h, object: truce, by: south}", "South objects. The script has a no from South, whatever the text."},
 		"a scripted yes": {"north: , south: {policy: {needs: [{monitor: un}]}}, isle: ",
 			"rule: unanimous, window: 5d", proposal + ", {at: 12h, consent: truce, by: isle}", "✓ All three would accept. The consent of Isle is in the script, whatever the text."},
+		"a late answer":        {"north: , south: ", "rule: unanimous, window: 5d", proposal + ", {at: 6d, consent: truce, by: south}", "South consented too late."},
 		"no answer":            {"north: , south: ", "rule: unanimous, window: 5d", proposal, "South would not answer. The script has no answer from South."},
 		"against the proposer": {"north: {policy: {red_lines: [{monitor: un}]}}, south: {policy: consent}", "rule: unanimous", proposal, "North would refuse."},
 	} {
