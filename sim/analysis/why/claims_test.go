@@ -244,3 +244,21 @@ script:
 		}
 	}
 }
+
+func TestAVetoWhoseLiftIsHeldUpIsNoLimit(t *testing.T) {
+	const text = `scenario: made-up
+capitals: [a, b, c]
+procedure: {rule: majority, veto: [b], window: 3d}
+plans: {deal: {title: Deal}}
+script:
+  - {at: 0h, propose: deal, by: a}
+  - {at: 1h, veto: deal, by: b}
+  - {at: 2h, consent: deal, by: c}
+  - {at: 1d, crash: b, for: 4d}
+  - {at: 2d, lift: deal, by: b}
+`
+	a := explain(t, testPlayer{t: t}, text, why.Options{Plan: "deal", Singles: true})
+	if got := printed(t, text, a); len(a.Flips) == 0 || strings.Contains(got, "crosses a limit") {
+		t.Errorf("want changes that cross no limit:\n%s", got)
+	}
+}

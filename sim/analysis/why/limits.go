@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/feasible"
 	"github.com/parley-sim/parley/sim/policy"
@@ -96,6 +97,9 @@ func (f *changeFinder) decisionsOn(plan string) (all []decision) {
 			if a.Policy || account.PositionOf(a.Verb) != terms.Object || r.positionOf(a.Capital) != terms.Object {
 				continue
 			}
+			if f.isLiftHeldUp(plan, a.Capital, a.First) {
+				continue
+			}
 			text, to := "objection", " to "
 			if a.Verb == terms.VerbVeto {
 				text, to = "veto", " of "
@@ -110,6 +114,18 @@ func (f *changeFinder) decisionsOn(plan string) (all []decision) {
 		}
 	}
 	return all
+}
+
+// isLiftHeldUp reports whether a capital's next answer after a no is a lift that a fault holds up.
+func (f *changeFinder) isLiftHeldUp(plan, capital string, no terms.Instant) bool {
+	for _, item := range f.base.Timeline {
+		m := item.Move
+		isLater := m != nil && m.Plan == plan && m.Capital == capital && m.First > no
+		if isLater && (m.Verb == terms.VerbLift || account.PositionOf(m.Verb) == terms.Object) {
+			return m.Verb == terms.VerbLift && item.Kind != sim.ItemMove
+		}
+	}
+	return false
 }
 
 // crossedBy is like allCrossedBy, without the limits that the plan also crosses in the run without changes.
