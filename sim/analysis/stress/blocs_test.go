@@ -181,3 +181,22 @@ script:
 		}
 	}
 }
+
+func TestTheReasonOfABlocNamesEachLateMove(t *testing.T) {
+	r := surviving(t, `answers_wait: true
+capitals: [isle, north, south, east, west]
+procedure: {members: [north, south], rule: unanimous, window: 20d}
+plans:
+  truce: {collapses_after: 2, steps: {flights: {by: north, within: 4d}, roads: {by: south, within: 5d}}}
+script:
+  - {at: 0h, propose: truce, by: isle}
+  - {at: 1d, consent: truce, by: [north, south]}
+  - {at: 4d, do: flights, by: north}
+  - {at: 5d, do: roads, by: south}
+`, 3*terms.Day)
+	i := slices.IndexFunc(r.Findings, func(f *stress.Finding) bool { return f.Kind == stress.Partition })
+	if i < 0 {
+		t.Fatalf("no bloc is found:\n%s", shortText(r))
+	}
+	wantText(t, r.Findings[i].Reason, "North's step and South's step are late")
+}

@@ -67,7 +67,9 @@ func (r *Result) causeOf(f *Finding) (c cause) {
 	}
 	// No shorter fault has the effect, so it begins with the move that matters.
 	// That is not known of the quorum, which holds up all capitals, if only some of its starts were tried.
-	if f.Kind != Quorum || !slices.Contains(r.NotTried.SomeMoments, Quorum) {
+	// A bloc is found only where one member's move is not enough.
+	isStartExact := f.Kind != Quorum || !slices.Contains(r.NotTried.SomeMoments, Quorum)
+	if isStartExact && f.Kind != Partition {
 		c.held = preferring(c.held, func(h account.Hindrance) bool {
 			_, length := r.delayOf(f, h)
 			return length != 0 || h.Is == account.Dropped && h.Move.Time == f.From
