@@ -90,6 +90,9 @@ func (d *difference) ofSigning(ours, theirs []*round) (all []loss) {
 func (d *difference) afterAdoption(theirs []*round) (all []loss) {
 	m, free := &d.book.machines, standingIn(theirs)
 	add := func(h Hindrance, made terms.Instant) {
+		if isOver(d.with) && made > d.with.Agreement.Until { // it was too late without any delay
+			return
+		}
 		if e := nearest(free, &h.Move, made); e != nil {
 			all = append(all, loss{h, e})
 			free = slices.DeleteFunc(free, func(x *terms.Entry) bool { return x == e })

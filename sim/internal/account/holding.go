@@ -28,6 +28,10 @@ func (r *Run) readChanges() []terms.Instant {
 
 // LaterFailures returns the failures that held back a move, besides those that made its wait begin.
 func (b *Book) LaterFailures(x *sim.Wait) []*Failure {
+	onlyAwaitsCue := func(h heldMove) bool { return h.onlyCued && h.Plan == x.Plan && h.from == x.Since }
+	if run := b.machines.run; run != nil && slices.ContainsFunc(run.heldBy[x.Capital], onlyAwaitsCue) {
+		return nil
+	}
 	first := b.machines.failuresBehind(x.Capital, x.Since)
 	all := b.machines.failuresDuring(x.Capital, x.Since, max(x.Since, x.Until-1))
 	return slices.DeleteFunc(slices.Clone(all), func(f *Failure) bool { return slices.Contains(first, f) })
