@@ -118,7 +118,8 @@ wasm: ## build the simulator for WebAssembly, play files with faults under Node,
 	$(IN_WASM) -run '^(TestStrait|TestMachines)$$' ./sim/workbench
 
 bench: ## run the benchmarks; those of the pages need Chromium
-	$(GO) test -run '^$$' -bench . -benchmem ./node/terms ./scenarios ./sim ./sim/analysis/... ./sim/internal/... ./sim/report ./sim/workbench
+	$(GO) test -run '^$$' -bench . -skip Commands/stress/capitals -benchmem \
+	  ./node/terms ./scenarios ./sim ./sim/analysis/... ./sim/internal/... ./sim/report ./sim/workbench
 	$(GO) test -run '^$$' -bench SlowDisk -benchtime 1x ./node
 	$(GO) test -run '^$$' -bench SubmitAtLeader -benchtime 5000x ./node
 	$(GO) test -run '^$$' -bench Log -benchtime 50x ./cmd/parley

@@ -56,6 +56,9 @@ func (e *env) stress(c *cli.Context) error {
 	play := e.playOnRaft
 	if len(s.Parties)*len(s.Script) >= largeScript {
 		play = oneAtATime(play)
+		if os.Getenv("GOMEMLIMIT") == "" {
+			_ = os.Setenv("GOMEMLIMIT", "192MiB") // for the worker; only a bad name could fail
+		}
 	} else {
 		debug.SetGCPercent(400) // the runs need little memory, so less frequent garbage collection is faster
 	}

@@ -63,7 +63,7 @@ type Options struct {
 
 	// MemoryLimit is a number of bytes. A deterministic bubble collects garbage only if the process
 	// uses more memory than this. If the memory in use then comes near it, the limit rises. Zero
-	// means 1 GiB.
+	// means 1 GiB, or GOMEMLIMIT if that is less.
 	MemoryLimit int64
 
 	// Watchdog is the real time without progress after which Run returns an error. If the computer
@@ -194,7 +194,7 @@ const garbageLimit = 16 << 20
 // returns a function that restores them.
 func setDeterministic(memoryLimit int64) (restore func()) {
 	if memoryLimit == 0 {
-		memoryLimit = 1 << 30
+		memoryLimit = min(1<<30, debug.SetMemoryLimit(-1)) // a negative number only asks
 	}
 	procs := runtime.GOMAXPROCS(1)    // first: otherwise the next calls wake a second thread, and the run keeps changing processors
 	percent := debug.SetGCPercent(-1) // before SetMemoryLimit, which would otherwise give memory back to the system

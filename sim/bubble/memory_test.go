@@ -23,3 +23,12 @@ func TestTheMemoryLimitRisesAboveWhatIsInUse(t *testing.T) {
 		t.Errorf("the limit is %d with %d bytes in use, and %d afterwards; want more, and then %d", raised, needed, after, before)
 	}
 }
+
+func TestALowerLimitOfTheProcessHolds(t *testing.T) {
+	const limit = 900 << 20
+	defer debug.SetMemoryLimit(debug.SetMemoryLimit(limit))
+	defer setDeterministic(0)()
+	if got := debug.SetMemoryLimit(-1); got != limit {
+		t.Errorf("the limit is %d, want %d", got, limit)
+	}
+}
