@@ -21,7 +21,7 @@ func TestPagesOfTheLibraryTellTheRecord(t *testing.T) {
 		ids = []string{"one-month-truce"}
 	}
 	words := map[string]string{"on-condition": "consented on a condition", "silent": "silent, counted as consent", "kept-out": "kept out by a fault",
-		"none": "(no answer|held back|not asked|left the talks|expelled)"}
+		"none": "(no answer|answered too late|held back|not asked|left the talks|expelled)"}
 	for _, id := range ids {
 		t.Run(id, func(t *testing.T) {
 			run := playLibrary(t, id)

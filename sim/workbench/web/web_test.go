@@ -220,7 +220,7 @@ func TestNoOverflow(t *testing.T) {
 		for _, tab := range []string{"file", "closed"} {
 			got := browser.Eval[string](p, `(() => {
 				parley.workbench.tab("`+tab+`");
-				const cut = [...document.querySelectorAll("h1, h2, p, b, button, li, section")].filter((e) => e.clientWidth > 1 && !e.closest(".sr, .cm-editor")
+				const cut = [...document.querySelectorAll("h1, h2, p, b, button, li, section")].filter((e) => e.clientWidth > 1 && !e.closest(".sr, .cm-editor, .bar .name[title]")
 					&& getComputedStyle(e).display !== "inline" && e.scrollWidth > e.clientWidth + 1);
 				return document.documentElement.scrollWidth > innerWidth ? "the page" : cut.map((e) => e.className + " " + e.textContent).join("; ");
 			})()`)
@@ -236,7 +236,7 @@ func TestNoOverflow(t *testing.T) {
 func TestForm(t *testing.T) {
 	p, file := openEditor(t, nil, 1440, 900, false)
 	browser.Eval[int](p, `(() => {
-		parley.workbench.begin();
+		parley.workbench.beginForm();
 		document.querySelector("dialog .main").click();
 		return 0;
 	})()`)
