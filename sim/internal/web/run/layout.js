@@ -28,7 +28,8 @@ export function marksOf(run, plan) {
  * @returns {Deadline[]}
  */
 export function deadlinesOf(run, plan) {
-  return run.course.deadlines.filter((deadline) => deadline.plan === plan && !deadline.superseded);
+  const last = run.live ? run.end : Infinity; // or the rows would show how a cluster's nodes are in the future
+  return run.course.deadlines.filter((deadline) => deadline.plan === plan && !deadline.superseded && deadline.at <= last);
 }
 
 /**

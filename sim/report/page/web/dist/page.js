@@ -4917,7 +4917,8 @@
     return run.course.marks.filter((mark) => mark.plan === plan || hasNoBar(mark));
   }
   function deadlinesOf(run, plan) {
-    return run.course.deadlines.filter((deadline) => deadline.plan === plan && !deadline.superseded);
+    const last = run.live ? run.end : Infinity;
+    return run.course.deadlines.filter((deadline) => deadline.plan === plan && !deadline.superseded && deadline.at <= last);
   }
   function faultsOf(run, capital) {
     const isFault = (span) => span.kind !== "leader" && span.kind !== "stalled";
