@@ -169,10 +169,12 @@ func TestADropHasTheOutcomeOfTheStrip(t *testing.T) {
 		by            float64
 		part, outcome string
 	}{{-4, "[south]], for: 4d}", "Adopted"}, {4, "[south]], for: 4d1m}", "Lapsed"}} {
-		browser.Eval[bool](p, `document.querySelector(".grip.of-end").dispatchEvent(new PointerEvent("pointerover", {bubbles: true}))`)
+		awaitRun(p, "Lapsed")
+		p.Await(isSettled)
+		from := centreOf(p, ".grip.of-end")
+		p.Mouse(input.DispatchMouseEventTypeMouseMoved, from)
 		p.Await(`document.querySelector(".strip [role=status]").textContent.endsWith("adopted up to Day 8 · 00:00; then lapsed.")`)
 		edge := browser.Eval[float64](p, `document.querySelector(".strip .no").getBoundingClientRect().left`)
-		from := centreOf(p, ".grip.of-end")
 		drag(p, from, [2]float64{edge + side.by, from[1]})
 		awaitPart(p, side.part)
 		awaitRun(p, side.outcome)
