@@ -195,6 +195,8 @@ type Step struct {
 
 	For *terms.Duration `json:",omitempty"` // the fault ends by itself after this time, which can be months; nil: it lasts
 
+	NoRetry bool `json:",omitempty"` // the move is tried once, and does not wait for a quorum (retry: false)
+
 	Key *DrawKey `json:",omitempty"` // in a changed script: where the step stood before; nil: where it stands
 }
 

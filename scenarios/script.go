@@ -44,6 +44,7 @@ func (p *parser) step(v value) Step {
 	p.checkMapping(v, "a step with "+verb, keysOfVerb(verb))
 	if isMove(verb) {
 		s.Move, s.By = p.move(terms.Verb(verb), v), p.capitalsOfMove(terms.Verb(verb), v)
+		s.NoRetry = readKey(v, "retry", func(v value) bool { return !p.bool(v) })
 	} else {
 		s.Fault = p.fault(FaultKind(verb), v)
 		if length, ends := v.get("for"); ends {

@@ -22,6 +22,7 @@ type capital struct {
 
 	downBecause string     // why the machine is down, such as "its machine crashed"; "" while it runs
 	queue       []*pending // moves that have no result yet, the earliest first
+	givenUp     []*pending // moves that have failed, and are not tried again
 	waits       []*Wait    // moves that did not get their result at once; some have it by now
 
 	policy         *policy.Policy         // nil if the capital has no policy, or if a program plays it

@@ -35,6 +35,9 @@ func (r *runner) finish() {
 		c := r.byID[p.played.Capital]
 		c.queue = append(c.queue, p)
 	}
+	for _, c := range r.capitals {
+		c.queue = append(c.queue, c.givenUp...)
+	}
 	r.countMoves()
 	rep.Plans = r.plans()
 	rep.Pledges = r.state.Pledges()

@@ -155,6 +155,10 @@ func (r *runner) addEntry(e *terms.Entry, result *terms.Result) {
 		}
 		return
 	}
+	if p := r.byID[e.Move.Capital].sentOnce(&e.Move); p != nil {
+		r.addToTimeline(p, e)
+		return
+	}
 	// The moves of a capital are recorded in order, so this entry is the first move in the
 	// capital's queue that the timeline does not have yet.
 	for _, p := range r.byID[e.Move.Capital].queue {

@@ -131,7 +131,7 @@ func (r *runner) refuseLate(c *capital, p *pending) bool {
 		arrives = r.tickClockAt(c)
 	}
 	if !arrives {
-		r.reportWait(c, p, r.whyNotRecorded(c), false)
+		r.holdBack(c, p, false)
 		return false
 	}
 	before, after := whyLate(p, now)

@@ -152,7 +152,7 @@ func (r *runner) finishMove(c *capital, p *pending, s tryResult) bool {
 		p.number = s.receipt.Number
 	}
 	if s.err != nil || s.receipt.Outcome == node.Unknown {
-		r.reportWait(c, p, r.whyNotRecorded(c), s.receipt.MayBeRecorded)
+		r.holdBack(c, p, s.receipt.MayBeRecorded)
 		r.giveUpOnMove(c)
 		return false
 	}

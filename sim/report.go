@@ -238,6 +238,8 @@ type Played struct {
 	// for a later stage or an extension, so it was refused without an entry in the record.
 	Late bool `json:",omitempty"`
 
+	GivenUp bool `json:",omitempty"` // its only try has failed: see [scenarios.Step.NoRetry]
+
 	Written string `json:",omitempty"` // the move as a program wrote it, in JSON; "" if no program made it
 	Unsent  bool   `json:",omitempty"` // a program gave a term a value that it cannot have, so the move was refused before it was sent
 }

@@ -262,6 +262,11 @@ func (r *runner) act(step *scenarios.Step) {
 // makeScripted submits a move of the script.
 func (r *runner) makeScripted(c *capital, p *pending, settles bool) {
 	r.noteMeaning(c, p)
+	if p.isTriedOnce() && r.wouldWait(c) {
+		p.played.Tries++
+		r.holdBack(c, p, false)
+		return
+	}
 	c.queue = append(c.queue, p)
 	r.submitQueued(c, settles)
 	if settles {

@@ -182,6 +182,8 @@ func (w Words) didTo(h *account.Hindrance) string {
 	switch {
 	case h.Is == account.Delayed:
 		return "delayed"
+	case h.GivenUp:
+		return "kept out"
 	case w.isPending(h):
 		return "has held up"
 	case h.IsOfAnswer():

@@ -98,6 +98,8 @@ var harmOrder = []account.Harm{
 // harmOf words a hindrance. Nothing is late before its deadline has passed.
 func (w Words) harmOf(h *account.Hindrance) harm {
 	switch goesOn := !w.book.HasEnded(); {
+	case h.GivenUp && h.Pending:
+		return harm{"was not recorded", "were not recorded"}
 	case !h.Pending:
 	case h.Is == account.Lost && goesOn:
 		return harm{"is not recorded yet", "are not recorded yet"}

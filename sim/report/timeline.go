@@ -226,7 +226,7 @@ func (t *Timeline) steps(items []sim.Item) []Step {
 		} else if m := it.Move; t.isInDoubt(it) {
 			s.Text = fmt.Sprintf("%s cannot know whether %s %s is recorded: %s", t.Name(m.Capital), t.its([]string{m.Capital}), t.noun(&m.Move, t.plan), it.Text)
 		} else {
-			s.Text = t.waits(&m.Move, it.Text)
+			s.Text = t.waits(m, it.Text)
 		}
 	case sim.ItemDropped:
 		if m := it.Move; m != nil {
@@ -266,7 +266,11 @@ func (t *Timeline) isInDoubt(it *sim.Item) bool {
 }
 
 // waits writes that a move is made, and why it cannot be recorded yet.
-func (t *Timeline) waits(m *terms.Move, why string) string {
+func (t *Timeline) waits(played *sim.Played, why string) string {
+	m, fate := &played.Move, " waits"
+	if played.GivenUp {
+		fate = " is not recorded"
+	}
 	p, noun := phraseFor(m, false), MoveNoun(m) // a node that is cut off may not know of an adoption
 	switch {
 	case m.Verb == terms.VerbSay:
@@ -275,7 +279,7 @@ func (t *Timeline) waits(m *terms.Move, why string) string {
 		noun = "move"
 	}
 	subject := t.subject(m, t.plan)
-	return t.do([]string{m.Capital}, fillIn(p.one, subject), fillIn(p.many, subject)) + ", but " + why + ", so the " + noun + " waits"
+	return t.do([]string{m.Capital}, fillIn(p.one, subject), fillIn(p.many, subject)) + ", but " + why + ", so the " + noun + fate
 }
 
 // refusedLate writes, for a short timeline, that a move which has waited is now refused.

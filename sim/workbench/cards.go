@@ -44,6 +44,9 @@ func (c *Conference) card(p *account.Plan, a account.Answer) Party {
 		card.Word = "answered after the vote"
 	case !p.Closed && a.Stage == p.View.Stage && a.Fault != nil && a.Fault.Pending && a.Fault.Is == account.Lost:
 		card.Word, card.Symbol = "answer waits", Fault
+		if a.Fault.GivenUp {
+			card.Word = "answer not recorded"
+		}
 	case !p.Closed && a.Stage == p.View.Stage:
 		card.Word = "no answer yet"
 	case a.Refused != nil && a.Late:
@@ -155,7 +158,7 @@ func (c *Conference) faultNote(a account.Answer) string {
 	}[a.Fault.Is]
 	switch goesOn := !c.words.Book().HasEnded(); {
 	case !a.Fault.Pending:
-	case a.Fault.Is == account.Lost && goesOn:
+	case a.Fault.Is == account.Lost && goesOn && !a.Fault.GivenUp:
 		note = move + " is not recorded yet"
 	case a.Fault.Is == account.Lost:
 		note = move + " was not recorded"

@@ -94,6 +94,9 @@ func (b *Book) Take(entry *terms.Entry) {
 	for i := range events {
 		b.takeEvent(&events[i])
 	}
+	if r := b.machines.run; r != nil && r.report == nil { // a run that was played knows its whole record already
+		r.noteRepeat(e)
+	}
 	b.Reach(e.Move.Time)
 }
 

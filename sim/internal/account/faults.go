@@ -15,6 +15,7 @@ type Hindrance struct {
 	By   []*Failure    // none if they are not known
 
 	Pending    bool // no deadline has passed yet, so it can still come to nothing
+	GivenUp    bool // the move does not wait: it comes only if it is made again
 	OldVersion int  // the version that the move answers, if a later one has replaced it
 }
 
@@ -33,7 +34,8 @@ func (m *machines) hindrance(is Harm, move *terms.Move, at terms.Instant) Hindra
 
 // lost returns the hindrance of a move that has missed a deadline.
 func (m *machines) lost(x *heldMove, deadline terms.Instant) Hindrance {
-	return Hindrance{Is: Lost, Move: x.Move, Made: x.from, By: m.failuresDuring(x.Capital, x.from, x.lastHeld(deadline))}
+	by := m.failuresDuring(x.Capital, x.from, x.lastHeld(deadline))
+	return Hindrance{Is: Lost, Move: x.Move, Made: x.from, By: by, GivenUp: x.givenUp}
 }
 
 // delayed returns the hindrance of a move that came late.
@@ -92,10 +94,19 @@ func (b *Book) Observe(capital string, canRecord bool, at terms.Instant) {
 
 // Lose tells the book of a real conference that a move was made at a time, and never recorded.
 func (b *Book) Lose(m *terms.Move, at terms.Instant) {
+	b.hold(heldMove{Move: *m, span: span{from: at}})
+}
+
+// GiveUp is like [Book.Lose] for a move that its capital can still make again.
+func (b *Book) GiveUp(m *terms.Move, at terms.Instant) {
+	b.hold(heldMove{Move: *m, span: span{from: at}, givenUp: true})
+}
+
+func (b *Book) hold(m heldMove) {
 	if b.machines.run == nil {
 		b.machines.run = &Run{heldBy: map[string][]heldMove{}}
 	}
-	b.machines.run.hold(heldMove{Move: *m, span: span{from: at}})
+	b.machines.run.hold(m)
 }
 
 // LostExtension reports whether a capital has asked for an extension, and the machines held that back until it was too late.
@@ -129,6 +140,9 @@ func (m *heldMove) missed(deadline terms.Instant) bool {
 
 // lastHeld returns the last instant before a deadline at which a move was held back.
 func (m *heldMove) lastHeld(deadline terms.Instant) terms.Instant {
+	if m.givenUp {
+		return m.from
+	}
 	if m.until != 0 {
 		deadline = min(deadline, m.until)
 	}
@@ -173,7 +187,8 @@ func IsOverdue(v *terms.PlanView, at terms.Instant) bool {
 // isOverdue is [IsOverdue] for the present of a run. Until that has ended, a move at the deadline is in time.
 func (b *Book) isOverdue(v *terms.PlanView) bool {
 	r := b.machines.run
-	return r != nil && r.report != nil && IsOverdue(v, b.now) && (v.Closes < b.now || b.isStalled())
+	knowsNodes := r != nil && r.report != nil || b.machines.outages != nil
+	return knowsNodes && IsOverdue(v, b.now) && (v.Closes < b.now || b.isStalled())
 }
 
 // lostAnswer returns the answer of a capital that missed the end of a vote on a version, or nil. An answer

@@ -28,8 +28,8 @@ func (r *Run) readChanges() []terms.Instant {
 
 // LaterFailures returns the failures that held back a move, besides those that made its wait begin.
 func (b *Book) LaterFailures(x *sim.Wait) []*Failure {
-	onlyAwaitsCue := func(h heldMove) bool { return h.onlyCued && h.Plan == x.Plan && h.from == x.Since }
-	if run := b.machines.run; run != nil && slices.ContainsFunc(run.heldBy[x.Capital], onlyAwaitsCue) {
+	awaitsNoRepair := func(h heldMove) bool { return (h.onlyCued || h.givenUp) && h.Plan == x.Plan && h.from == x.Since }
+	if run := b.machines.run; run != nil && slices.ContainsFunc(run.heldBy[x.Capital], awaitsNoRepair) {
 		return nil
 	}
 	first := b.machines.failuresBehind(x.Capital, x.Since)

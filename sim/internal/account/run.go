@@ -69,6 +69,7 @@ type heldMove struct {
 	terms.Move
 	span
 	refused  bool
+	givenUp  bool // it does not wait, but its capital can make it again
 	onlyCued bool // it only waited for what it answers: no fault has touched it
 }
 
@@ -100,9 +101,13 @@ func RunOf(s *scenarios.Scenario, r *sim.Report) *Run {
 			held := heldMove{Move: m, span: span{from: x.Since}}
 			if played := waiting[sim.Wait{Capital: x.Capital, Verb: x.Verb, Plan: x.Plan, Since: x.Since}]; played != nil {
 				held.Version, held.onlyCued = played.Version, played.Unreleased
+				held.givenUp = played.GivenUp
 			}
 			run.hold(held)
 		}
+	}
+	for i := range r.Record {
+		run.noteRepeat(&r.Record[i])
 	}
 	return run
 }
@@ -117,12 +122,28 @@ func (r *Run) takeMove(it *sim.Item) {
 		r.makers[moveID{m.Capital, m.Number}] = maker
 	}
 	if m.First != 0 && m.First < it.At {
-		r.hold(heldMove{m.Move, span{m.First, it.At}, m.Code != "", m.Released == it.At})
+		r.hold(heldMove{Move: m.Move, span: span{m.First, it.At}, refused: m.Code != "", onlyCued: m.Released == it.At})
 	}
 }
 
 func (r *Run) hold(m heldMove) {
 	r.held, r.heldBy[m.Capital] = append(r.held, m), append(r.heldBy[m.Capital], m)
+}
+
+// noteRepeat ends the moves that were given up, if an entry makes them again. They were then only delayed.
+func (r *Run) noteRepeat(e *terms.Entry) {
+	m := &e.Move
+	isRepeated := func(x heldMove) bool { return x.givenUp && x.until == 0 && x.from <= m.Time && isAlike(m, &x.Move) }
+	if e.Result.Refused || !slices.ContainsFunc(r.heldBy[m.Capital], isRepeated) {
+		return
+	}
+	for _, all := range [][]heldMove{r.held, r.heldBy[m.Capital]} {
+		for i := range all {
+			if isRepeated(all[i]) {
+				all[i].until = m.Time
+			}
+		}
+	}
 }
 
 func (r *Run) takeFault(it *sim.Item) {

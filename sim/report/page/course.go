@@ -55,6 +55,7 @@ type mark struct {
 	To   int64 `json:"to,omitempty"`   // until when the move waited
 	Open bool  `json:"open,omitempty"` // it still waits at To, which is the end of the run
 
+	GivenUp     bool `json:"givenUp,omitempty"` // the move does not wait
 	Refused     bool `json:"refused,omitempty"`
 	Conditional bool `json:"conditional,omitempty"`
 	Policy      bool `json:"policy,omitempty"` // a policy or a program made the move
@@ -256,6 +257,10 @@ func (p *plotter) addMarks(w report.Words) {
 				continue
 			}
 			next.Kind, next.At, next.To, next.Open = markWaiting, int64(cmp.Or(m.First, item.At)), p.run.EndsAt, true
+			if m.GivenUp && m.Index == 0 {
+				next.GivenUp, next.To, next.Open = true, 0, false
+				break
+			}
 			waiting[key] = append(waiting[key], len(p.Marks))
 		default:
 			next.Refused, next.Decides, arrived[key] = step.Refused, step.Decided != "", true

@@ -257,7 +257,7 @@ export class Drawing {
       if (!groups.length || !areAlike(this.marks[this.marks.length - 1], placed)) groups.push([]);
       groups[groups.length - 1].push(placed);
       this.marks.push(placed);
-      if (mark.kind === "waiting") this.drawWait(placed);
+      if (mark.kind === "waiting" && !mark.givenUp) this.drawWait(placed);
     }
     for (const group of groups) this.nameMark(group[0], group.length);
   }
@@ -328,7 +328,7 @@ export class Drawing {
     const kind = lookOf(mark);
     const r = GLYPHS[kind] ? MARK : MARK - 3;
     const follows = mark.policy || ["arrival", "violation"].includes(mark.kind);
-    const isStruck = mark.refused || mark.kind === "dropped";
+    const isStruck = mark.refused || mark.givenUp || mark.kind === "dropped";
     const title = `${when(mark.at, this.run)} · ${mark.text ?? mark.told?.text}${more ? ` (and ${more} more)` : ""}`;
     return s(`g.move.${kind}${follows ? ".hollow" : ""}`, { transform: `translate(${x} ${y})` }, s("title", {}, title),
       s("rect", { x: -r, y: -r, width: 2 * r, height: 2 * r, rx: kind === "object" ? 3 : r }),
@@ -347,6 +347,7 @@ function wordsOf(mark, more) {
   if (mark.kind === "arrival") return [failure || "recorded"];
   if (mark.kind === "violation") return ["counts as a violation", "counts"]; // perhaps nobody has verified it
   const verb = mark.holdsBack ? "holds back" : VERBS[mark.verb ?? ""] ?? mark.verb ?? mark.kind;
+  if (mark.givenUp) return [`${verb}: not recorded`, "not recorded"];
   if (failure) return [`${verb}: ${failure}`, failure];
   const about = mark.about ?? [];
   const shortest = mark.conditional ? [...about.map((words) => words.trim()), "sets a condition"] : [verb];

@@ -6,7 +6,7 @@
  *   endStep?: ScriptStep, arrows?: [number, number][], atDeadline?: boolean, stage?: string}} Span
  */
 /**
- * @typedef {{kind: string, verb?: string, at: number, lane: number, plan?: string, to?: number, open?: boolean, refused?: boolean,
+ * @typedef {{kind: string, verb?: string, at: number, lane: number, plan?: string, to?: number, open?: boolean, refused?: boolean, givenUp?: boolean,
  *   conditional?: boolean, policy?: boolean, decides?: boolean, step?: ScriptStep, text?: string, about?: string[],
  *   holdsBack?: boolean, told?: Step}} Mark
  */

@@ -5510,7 +5510,7 @@
         if (!groups.length || !areAlike(this.marks[this.marks.length - 1], placed)) groups.push([]);
         groups[groups.length - 1].push(placed);
         this.marks.push(placed);
-        if (mark.kind === "waiting") this.drawWait(placed);
+        if (mark.kind === "waiting" && !mark.givenUp) this.drawWait(placed);
       }
       for (const group of groups) this.nameMark(group[0], group.length);
     }
@@ -5575,7 +5575,7 @@
       const kind = lookOf(mark);
       const r = GLYPHS2[kind] ? MARK : MARK - 3;
       const follows = mark.policy || ["arrival", "violation"].includes(mark.kind);
-      const isStruck = mark.refused || mark.kind === "dropped";
+      const isStruck = mark.refused || mark.givenUp || mark.kind === "dropped";
       const title = `${when(mark.at, this.run)} · ${mark.text ?? mark.told?.text}${more ? ` (and ${more} more)` : ""}`;
       return s(
         `g.move.${kind}${follows ? ".hollow" : ""}`,
@@ -5593,6 +5593,7 @@
     if (mark.kind === "arrival") return [failure || "recorded"];
     if (mark.kind === "violation") return ["counts as a violation", "counts"];
     const verb = mark.holdsBack ? "holds back" : VERBS[mark.verb ?? ""] ?? mark.verb ?? mark.kind;
+    if (mark.givenUp) return [`${verb}: not recorded`, "not recorded"];
     if (failure) return [`${verb}: ${failure}`, failure];
     const about2 = mark.about ?? [];
     const shortest = mark.conditional ? [...about2.map((words) => words.trim()), "sets a condition"] : [verb];
