@@ -62,8 +62,13 @@ func Serve(ctx context.Context, c *host.Client, charter *terms.Charter) (*Server
 
 // ServeOn is like [Serve], on a port of this machine. Port 0 means any free one.
 func ServeOn(ctx context.Context, port int, c *host.Client, charter *terms.Charter) (*Server, error) {
+	return ServeTyped(ctx, port, c, charter, page.Typed{})
+}
+
+// ServeTyped is like [ServeOn] for a local cluster, whose page also shows what the commands have noted.
+func ServeTyped(ctx context.Context, port int, c *host.Client, charter *terms.Charter, typed page.Typed) (*Server, error) {
 	return startAt(ctx, loopback(port), secretPath(), func(ctx context.Context, work *sync.WaitGroup) (http.Handler, error) {
-		return show(ctx, c, charter, work)
+		return show(ctx, c, charter, typed, work)
 	})
 }
 
@@ -177,11 +182,14 @@ func guardPage(host, path string, inner http.Handler) http.Handler {
 
 // show returns the handler of a page with the moves that catchUp reads. It starts goroutines that
 // update the page until ctx ends.
-func show(ctx context.Context, c *host.Client, charter *terms.Charter, work *sync.WaitGroup) (http.Handler, error) {
+func show(ctx context.Context, c *host.Client, charter *terms.Charter, typed page.Typed, work *sync.WaitGroup) (http.Handler, error) {
 	live, capitals := page.NewLive(charter), c.Interfaces(c.Peers...)
 	last, err := catchUp(ctx, capitals, live)
 	if err != nil {
 		return nil, err
+	}
+	if typed.Notes != nil {
+		live.SetTyped(typed)
 	}
 	work.Go(func() { follow(ctx, capitals, live, last) })
 	work.Go(func() { watch(ctx, c, live) })
@@ -247,6 +255,7 @@ func watch(ctx context.Context, c *host.Client, live *page.Live) {
 		asked, cancel := context.WithTimeout(ctx, pollTimeout)
 		c.AddNewcomers(asked)
 		cancel()
+		noted := live.ReadNotes()
 		var network *host.Network // nil in a round that does not try the lines
 		if round%(1+len(c.Peers)/probedPerPoll) == 0 {
 			if network = c.Network(ctx); ctx.Err() != nil {
@@ -274,6 +283,9 @@ func watch(ctx context.Context, c *host.Client, live *page.Live) {
 			})
 		}
 		all.Wait()
+		if live.ReadNotes() != noted {
+			network = nil // it can be from before that fault
+		}
 		clock.Seconds = max(clock.Seconds, slices.Max(skipped))
 		live.SetSkipped(clock.Seconds, clock.Now())
 		if network != nil && ctx.Err() == nil {

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/sim/report/page"
 )
 
 // Page shows a running conference at a capital's own HTTP interface, for browsers that have a
@@ -64,7 +65,7 @@ func (p *Page) open() (http.Handler, error) {
 		c.Close()
 		return nil, err
 	}
-	inner, err := show(p.ctx, c, charter, &p.work)
+	inner, err := show(p.ctx, c, charter, page.Typed{}, &p.work)
 	if err != nil {
 		c.Close()
 		return nil, err

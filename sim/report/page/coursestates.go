@@ -112,7 +112,9 @@ func (l *Live) course() *course {
 	p.addPlans(l.entries, l.politics.words)
 	p.addMarks(l.politics.words)
 	p.addLeaders()
+	facts := len(p.Spans)
 	p.addObserved()
+	p.Spans = append(p.Spans[:facts], l.withNoted(p.Spans[facts:], run.EndsAt)...)
 	return &p.course
 }
 

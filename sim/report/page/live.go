@@ -39,6 +39,10 @@ type Live struct {
 	politics *politics        // describes the plans after each move
 	timeline *report.Timeline // describes each move in words
 
+	typed    Typed
+	notes    []Note          // those that the page shows
+	notedOut map[string]bool // by capital, from the first fault that has hit it: it cannot record
+
 	skipped int64 // how many seconds the clocks of the nodes are ahead
 
 	generation int           // it grows when browsers must load the page again
@@ -81,6 +85,11 @@ func (l *Live) begin() {
 	l.politics = newPolitics(&scenarios.Scenario{Charter: *l.charter, Start: l.charter.Start, Dating: report.WordsOf(l.charter).Dating()})
 	l.politics.conference.KnowOnlyRecord()
 	l.timeline = report.NewTimeline(report.WordsOf(l.charter))
+	notes := l.allNotes()
+	l.notes, l.notedOut = nil, map[string]bool{}
+	if len(notes) > 0 { // a book takes outages only in their order, and the notes know them better
+		l.outages = nil
+	}
 	for _, x := range l.outages {
 		l.observe(x)
 	}
@@ -88,6 +97,7 @@ func (l *Live) begin() {
 	l.parts, l.steps, l.raftEnd = nil, 0, 0
 	for i := range l.entries {
 		l.take(&l.entries[i])
+		l.takeNotes(notes, i+1)
 	}
 	l.skipped = 0 // so that the new page tells it, too
 }
@@ -97,6 +107,7 @@ func (l *Live) begin() {
 func (l *Live) Move(e *terms.Entry) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	l.readNotes()
 	l.entries = append(l.entries, *e)
 	if slices.ContainsFunc(e.Result.Events, func(event terms.Event) bool { return event.Kind == terms.EventAdmitted }) {
 		l.begin() // the page has one more capital
@@ -196,6 +207,8 @@ func (l *Live) itemOf(c int, before, m *Machine, t time.Duration) *sim.Item {
 	switch {
 	case *before == Machine{}: // the page has just begun, so this is no news
 		return nil
+	case before.Answers != m.Answers && l.isNoted(item.Capital, !m.Answers):
+		return nil
 	case before.Answers && !m.Answers:
 		item.Kind, item.Text = sim.ItemFault, l.politics.words.Whose(l.capitals[c].ID)+" node does not answer any more."
 	case before.RaftTerm > 0 && !before.Answers:
@@ -284,6 +297,9 @@ func (l *Live) page(w http.ResponseWriter, _ *http.Request) {
 	l.mu.Lock()
 	run := filmRun{ID: l.charter.Conference, Title: l.charter.Conference, On: "cluster", Dating: int(report.WordsOf(l.charter).Dating()), Zone: int(l.charter.Zone), About: []string{},
 		StartsAt: int64(l.charter.Start), Capitals: l.capitals, AtStart: workbench.NewConference(&scenarios.Scenario{Charter: *l.charter}).Moment("", false), happenings: happenings{EndsAt: int64(l.charter.Start)}}
+	if l.typed.FirstMove != "" {
+		run.AtStart.Reason = "A first move, in a terminal: " + l.typed.FirstMove
+	}
 	f := film{Live: fmt.Sprintf("events?film=%d", l.generation), Runs: []filmRun{run}}
 	l.mu.Unlock()
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")

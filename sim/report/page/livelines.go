@@ -46,6 +46,8 @@ func (l *Live) SetNetwork(n Network, at time.Time) {
 		item := &sim.Item{Kind: sim.ItemFault, At: l.charter.Start.Add(terms.Duration(t / time.Second)), RaftAt: t, Capital: capital.ID}
 		was, is := slices.Contains(before.cutOff, c), slices.Contains(now.cutOff, c)
 		switch {
+		case l.isNoted(capital.ID, is):
+			continue
 		case is && !was:
 			item.Text = l.politics.words.Whose(capital.ID) + " node is cut off: it runs, but cannot record a move."
 		case was && !is && n.ReachesQuorum(capital.ID):
@@ -80,9 +82,13 @@ func (l *Live) noteOutages(n Network, at time.Time) {
 			l.observe(x)
 		}
 	}
-	if len(l.outages) > known {
-		l.politics.book().Reach(now)
-		l.add(t, nil, &happenings{Plans: l.politics.changed()})
+	isStalled := !slices.ContainsFunc(l.capitals, func(c filmCapital) bool { return n.CanRecord(c.ID) })
+	if len(l.outages) == known && !isStalled { // without a quorum, only the clocks show that a vote is over
+		return
+	}
+	l.politics.book().Reach(now)
+	if plans := l.politics.changed(); plans != nil || len(l.outages) > known {
+		l.add(t, nil, &happenings{Plans: plans})
 	}
 }
 

@@ -1,0 +1,160 @@
+package page
+
+import (
+	"reflect"
+	"slices"
+	"time"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+)
+
+// Typed is what the commands of a local cluster know beyond its record. It serves the parley command.
+type Typed struct {
+	FirstMove string                            // a command, for the page before the first proposal
+	Notes     func(record []terms.Entry) []Note // returns those up to the end of a record, in order; can be nil
+}
+
+// Note is a fault that was typed, or a move that was not recorded.
+type Note struct {
+	After          int           // how many entries of the record come before it
+	At, Ended      terms.Instant // when its command began and ended
+	Fault          *scenarios.Fault
+	Move           *terms.Move
+	Down, NoQuorum []string // the nodes that could not record at its end
+}
+
+// SetTyped gives the page the notes. It takes the time of a fault from there, since a skip can come before it sees the fault.
+func (l *Live) SetTyped(t Typed) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.typed = t
+	l.begin()
+}
+
+// ReadNotes shows the notes that are new, and returns how many the page has.
+func (l *Live) ReadNotes() int {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.readNotes()
+	return len(l.notes)
+}
+
+func (l *Live) allNotes() []Note {
+	if l.typed.Notes == nil {
+		return nil
+	}
+	return l.typed.Notes(l.entries)
+}
+
+// readNotes begins the page anew if the past has changed, as when a move has got into the record after all.
+func (l *Live) readNotes() {
+	all := l.allNotes()
+	known := min(len(l.notes), len(all))
+	isSame := func(a, b Note) bool { return reflect.DeepEqual(a, b) }
+	if !slices.EqualFunc(l.notes, all[:known], isSame) || known < len(all) && all[known].After < len(l.entries) {
+		l.begin()
+		return
+	}
+	l.takeNotes(all, len(l.entries))
+}
+
+// takeNotes adds those of all notes that the page lacks, up to a length of the record.
+func (l *Live) takeNotes(all []Note, length int) {
+	for _, n := range all[len(l.notes):] {
+		if n.After > length {
+			return
+		}
+		l.notes = append(l.notes, n)
+		item := &sim.Item{Kind: sim.ItemFault, At: n.At, RaftAt: l.raftTime(n.At.Time()), Fault: n.Fault}
+		if n.Fault != nil {
+			l.takeFault(&n)
+		} else {
+			l.takeLost(&n, item)
+		}
+		l.politics.book().Reach(n.At)
+		l.add(item.RaftAt, item, &happenings{Plans: l.politics.changed()})
+	}
+}
+
+func (l *Live) takeFault(n *Note) {
+	for _, c := range l.capitals {
+		isOut := slices.Contains(n.Down, c.ID) || slices.Contains(n.NoQuorum, c.ID)
+		if isOut != l.notedOut[c.ID] {
+			l.notedOut[c.ID] = isOut
+			l.observe(outage{c.ID, !isOut, n.At})
+		}
+	}
+}
+
+func (l *Live) takeLost(n *Note, item *sim.Item) {
+	m := n.Move
+	item.Kind, item.Capital, item.Sent = sim.ItemWaiting, m.Capital, m.Number != 0
+	item.Move = &sim.Played{Move: *m, Outcome: "unknown", First: n.At, GivenUp: true}
+	switch {
+	case slices.Contains(n.Down, m.Capital):
+		item.Text = "its node is down"
+	case l.notedOut[m.Capital]:
+		item.Text = "its node has no quorum"
+	default:
+		item.Text = "its command fails"
+	}
+	l.politics.book().GiveUp(m, n.At)
+	l.timeline.Book().GiveUp(m, n.At)
+}
+
+// isNoted reports whether the notes have told already that a capital's node is out, or that it is back.
+func (l *Live) isNoted(capital string, isOut bool) bool {
+	noted, has := l.notedOut[capital]
+	return has && noted == isOut
+}
+
+// notedSpans draws the typed faults like those of a script. Its Raft time is the number of the note.
+func (l *Live) notedSpans(endsAt int64) []span {
+	run := &filmRun{StartsAt: int64(l.charter.Start), Capitals: l.capitals}
+	run.EndsAt = endsAt
+	var ids []string
+	for _, c := range l.capitals {
+		ids = append(ids, c.ID)
+	}
+	for i, n := range l.notes {
+		if n.Fault == nil {
+			continue
+		}
+		t := millis(time.Duration(i+1) * time.Second)
+		isOut := func(id string) bool { return slices.Contains(n.Down, id) || slices.Contains(n.NoQuorum, id) }
+		able := append([]int{}, l.placesOf(slices.DeleteFunc(slices.Clone(ids), isOut))...)
+		run.Clock = append(run.Clock, [2]float64{t, float64(n.At)})
+		run.Reach = append(run.Reach, filmReach{T: t, Record: able})
+		run.Steps = append(run.Steps, filmStep{T: t, At: int64(n.At), item: &sim.Item{Kind: sim.ItemFault, Fault: n.Fault}})
+		switch n.Fault.Kind {
+		case scenarios.FaultRestart:
+			for _, c := range l.placesOf(n.Fault.Capitals) {
+				run.Roles = append(run.Roles, [4]float64{t, float64(c), roleCode("Follower")})
+			}
+		case scenarios.FaultHeal:
+			for _, x := range n.Fault.AffectedLinks(ids) {
+				run.Lines = append(run.Lines, filmLine{T: t, From: slices.Index(ids, x.From), To: slices.Index(ids, x.To)})
+			}
+		}
+	}
+	p := newPlotter(run, nil)
+	p.addFaults(&scenarios.Scenario{Charter: *l.charter})
+	p.addStalls()
+	return p.Spans
+}
+
+// withNoted replaces what the page has seen of the typed faults, and of the elections after them, by what is noted.
+func (l *Live) withNoted(observed []span, endsAt int64) []span {
+	noted := l.notedSpans(endsAt)
+	isExplained := func(seen span) bool {
+		duringCommand := func(n Note) bool { return n.Fault != nil && int64(n.At) <= seen.From && seen.From <= int64(n.Ended) }
+		duringFault := func(s span) bool {
+			sharesLane := slices.ContainsFunc(s.Lanes, func(c int) bool { return slices.Contains(seen.Lanes, c) })
+			return sharesLane && s.From <= seen.From && seen.From <= s.To
+		}
+		return slices.ContainsFunc(l.notes, duringCommand) || slices.ContainsFunc(noted, duringFault)
+	}
+	return append(slices.DeleteFunc(observed, isExplained), noted...)
+}

@@ -1,0 +1,73 @@
+package page
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+)
+
+// alone is a network in which some capitals are cut off.
+type alone []string
+
+func (n alone) CutOff(id string) bool        { return slices.Contains(n, id) }
+func (n alone) Broken(a, b string) bool      { return a != b && (n.CutOff(a) || n.CutOff(b)) }
+func (n alone) CanLead(id string) bool       { return !n.CutOff(id) }
+func (n alone) ReachesQuorum(id string) bool { return !n.CutOff(id) }
+func (n alone) CanRecord(id string) bool     { return !n.CutOff(id) }
+
+// silentTalks returns a run whose record has the charter, a proposal, and its adoption by silence on day 6.
+func silentTalks(t *testing.T) *sim.Report {
+	s, _ := scenarios.Parse("dam.yaml", []byte(`capitals: [isle, lake, south]
+procedure: {members: [south], rule: unanimous, window: 5d, silence: consent}
+plans: {dam: {}}
+script: [{at: 0h, propose: dam, by: isle}]`))
+	r, err := sim.Play(t.Context(), s, sim.Options{On: sim.Direct})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+func TestTheLivePageDatesAFaultByItsNote(t *testing.T) {
+	r := silentTalks(t)
+	at := r.Scenario.Start + 30
+	notes := []Note{
+		{After: 2, At: at, Fault: &scenarios.Fault{Kind: scenarios.FaultIsolate, Capitals: []string{"south"}}, NoQuorum: []string{"south"}},
+		{After: 2, At: at, Move: &terms.Move{Capital: "south", Verb: terms.VerbVeto, Plan: "dam"}},
+	}
+	for _, readAt := range []int{2, 3} { // before the skip, or only after it
+		l := NewLive(&r.Scenario.Charter)
+		l.SetTyped(Typed{Notes: func(record []terms.Entry) []Note { return notes[:2*(len(record)/readAt)] }})
+		for i := range r.Record {
+			l.Move(&r.Record[i])
+		}
+		l.ReadNotes()
+		l.SetStatus("south", Machine{Answers: true, Role: "Follower"}, r.EndedAt.Time())
+		l.SetNetwork(alone{"south"}, r.EndedAt.Time())
+		c := l.course()
+		faults := slices.DeleteFunc(c.Spans, func(s span) bool { return s.Plan != "" })
+		if len(faults) != 1 || faults[0].From != int64(at) || !c.Marks[1].GivenUp {
+			t.Errorf("want one fault from %d, and a lost veto: %+v, %+v", at, faults, c.Marks)
+		}
+		if told, _, _ := l.news(l.generation, 0); !strings.Contains(told, "kept out") || strings.Contains(told, "is cut off: it runs") {
+			t.Errorf("the page tells: %s", told)
+		}
+	}
+}
+
+func TestTheLivePageClosesAVoteByTheClocks(t *testing.T) {
+	r := silentTalks(t)
+	l := NewLive(&r.Scenario.Charter)
+	l.Move(&r.Record[0])
+	l.Move(&r.Record[1])
+	for _, days := range []terms.Duration{1, 6} {
+		l.SetNetwork(alone{"isle", "lake", "south"}, r.Scenario.Start.Add(days*terms.Day).Time())
+		if got := l.politics.told["dam"].Overdue; got != (days == 6) {
+			t.Errorf("after %d days, overdue is %t", days, got)
+		}
+	}
+}
