@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -68,6 +69,35 @@ func WriteTest(t terms.Test) string {
 // WriteTests writes a red line or a need: {force: un, troops: ">= 5000"}.
 func WriteTests(all []terms.Test) string {
 	return "{" + strings.Join(namesOf(all, func(t *terms.Test) string { return WriteText(t.Term) + ": " + WriteTest(*t) }), ", ") + "}"
+}
+
+// WriteRule writes a rule in the form of a scenario file, such as "{yes: 5}".
+func WriteRule(r terms.Rule) string {
+	share := r.Share()
+	if r.Strict {
+		share = `"> ` + share + `"`
+	}
+	among := ""
+	if len(r.Among) > 0 {
+		among = ", among: " + writeList(r.Among, WriteText)
+	}
+	switch r.Kind {
+	case terms.RuleUnanimous, terms.RuleConsensus:
+		return fmt.Sprintf("{%s: true}", r.Kind)
+	case terms.RuleConsentOf, terms.RuleNoObjectionFrom:
+		return fmt.Sprintf("{%s: %s}", r.Kind, writeList(r.Capitals, WriteText))
+	case terms.RuleWeight:
+		return fmt.Sprintf("{weight: %s, of: %s}", WriteNumber(r.Number), r.Of)
+	case terms.RuleShare:
+		return fmt.Sprintf("{share: %s, of: %s%s}", share, r.Of, among)
+	case terms.RuleQuorum:
+		if r.N == 0 {
+			return "{quorum: " + share + among + "}"
+		}
+	case terms.RuleAll, terms.RuleAny:
+		return fmt.Sprintf("{%s: %s}", r.Kind, writeList(r.Rules, WriteRule))
+	}
+	return fmt.Sprintf("{%s: %d%s}", r.Kind, r.N, among)
 }
 
 // looksCompared reports whether a test would misread a value that stands alone: an option such as

@@ -1,5 +1,5 @@
-// Package keep writes a run in which programs played as an ordinary scenario file: the moves of the
-// programs become steps of the script, and everything else stays as the author wrote it.
+// Package keep writes what has happened as an ordinary scenario file: a run in which programs played,
+// or what was typed on a cluster.
 package keep
 
 import (
@@ -28,8 +28,8 @@ const (
 	Everybody                 // all moves; no capital keeps its policy
 )
 
-// Scenario returns the file of a run, rewritten so that it needs no program. The caller plays it to
-// learn whether it gives the same record.
+// Scenario returns the file of a run, rewritten so that it needs no program: the moves of the programs become
+// steps of the script, and everything else stays as the author wrote it. The caller plays it to learn whether it gives the same record.
 func Scenario(file []byte, r *sim.Report, scope Scope) (string, error) {
 	s, programs := r.Scenario, sim.Programs(r.Scenario)
 	edits := []scenarios.Edit{{Path: []string{"seed"}, Values: []string{strconv.FormatInt(r.Seed, 10)}, Last: true}}
@@ -86,15 +86,11 @@ func moves(r *sim.Report, scope Scope) []*sim.Played {
 
 // stepOf writes a move as a step of a script, on one line.
 func stepOf(m *sim.Played, start terms.Instant) (string, error) {
-	written := []byte(m.Written)
 	if m.Written == "" {
-		var err error
-		if written, err = json.Marshal(policyMove(&m.Move)); err != nil {
-			return "", err
-		}
+		return scripted(&m.Move, m.First.Sub(start), 0).String(), nil
 	}
 	var fields map[string]any
-	d := json.NewDecoder(strings.NewReader(string(written)))
+	d := json.NewDecoder(strings.NewReader(m.Written))
 	d.UseNumber()
 	if err := d.Decode(&fields); err != nil {
 		return "", fmt.Errorf("a move of %s cannot be read again: %w", m.Capital, err)
@@ -102,24 +98,4 @@ func stepOf(m *sim.Played, start terms.Instant) (string, error) {
 	parts := []string{"at: " + m.First.Sub(start).String(), string(m.Verb) + ": " + flow(fields[string(m.Verb)]), "by: " + flow(m.Capital)}
 	delete(fields, string(m.Verb))
 	return "{" + strings.Join(append(parts, pairs(fields)...), ", ") + "}", nil
-}
-
-// policyMove returns a move of a policy as a program would write it.
-func policyMove(m *terms.Move) map[string]any {
-	fields := map[string]any{string(m.Verb): cmp.Or(m.Plan, m.Term)}
-	add := func(key string, value any, given bool) {
-		if given {
-			fields[key] = value
-		}
-	}
-	add("say", m.Text, m.Verb == terms.VerbSay)
-	add("saying", m.Text, m.Verb != terms.VerbSay && m.Text != "")
-	add("citing", m.Citing, m.Verb != terms.VerbSay && len(m.Citing) > 0)
-	add("set", sim.FileText(m.Set), len(m.Set) > 0)
-	add("version", m.Version, m.Version > 0)
-	add("consents", false, m.NoConsent)
-	if m.Value != nil {
-		fields["value"] = sim.FileValue(*m.Value)
-	}
-	return fields
 }

@@ -88,39 +88,6 @@ func listYAML(words []string) string {
 	return scenarios.WriteValue(terms.Value{Kind: terms.KindSet, Set: words})
 }
 
-// ruleYAML writes a rule in the form of a scenario file, such as "{yes: 5}".
-func ruleYAML(r terms.Rule) string {
-	share := r.Share()
-	if r.Strict {
-		share = `"> ` + share + `"`
-	}
-	among := ""
-	if len(r.Among) > 0 {
-		among = ", among: " + listYAML(r.Among)
-	}
-	switch r.Kind {
-	case terms.RuleUnanimous, terms.RuleConsensus:
-		return fmt.Sprintf("{%s: true}", r.Kind)
-	case terms.RuleConsentOf, terms.RuleNoObjectionFrom:
-		return fmt.Sprintf("{%s: %s}", r.Kind, listYAML(r.Capitals))
-	case terms.RuleWeight:
-		return fmt.Sprintf("{weight: %s, of: %s}", r.Number, r.Of)
-	case terms.RuleShare:
-		return fmt.Sprintf("{share: %s, of: %s%s}", share, r.Of, among)
-	case terms.RuleQuorum:
-		if r.N == 0 {
-			return "{quorum: " + share + among + "}"
-		}
-	case terms.RuleAll, terms.RuleAny:
-		items := make([]string, len(r.Rules))
-		for i := range r.Rules {
-			items[i] = ruleYAML(r.Rules[i])
-		}
-		return fmt.Sprintf("{%s: [%s]}", r.Kind, strings.Join(items, ", "))
-	}
-	return fmt.Sprintf("{%s: %d%s}", r.Kind, r.N, among)
-}
-
 // writtenAt returns what the file has at a path, on one line and after a space. It returns "" if the
 // file has nothing there.
 func (f *changeFinder) writtenAt(path ...string) string {

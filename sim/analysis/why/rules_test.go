@@ -9,7 +9,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 )
 
-// TestRuleYAML checks that Parse reads the same rule again from the text that ruleYAML returns.
+// TestRuleYAML checks that Parse reads the same rule again from the text that WriteRule returns.
 func TestRuleYAML(t *testing.T) {
 	rules := []string{"{yes: 2}", "{unanimous: true}", "{consensus: true}", "{consensus_minus: 1}", "{all_but: 1}", "{share: 55.5%, of: members}",
 		`{share: "> 50%", of: votes}`, "{weight: 2, of: votes}", "{consent_of: [a, b]}", "{yes: 1, among: [a, b]}", "{share: 50%, of: present, quorum: 2, among: [a, c]}", "{any: [{all: [{yes: 1}, {no_objection_from: a}]}, {all_but: 2}]}"}
@@ -28,9 +28,9 @@ func TestRuleYAML(t *testing.T) {
 	first := parse(rules)
 	written := make([]string, len(rules))
 	for i, p := range first.Charter.Procedures {
-		written[i] = ruleYAML(p.Stages[0].Rule)
+		written[i] = scenarios.WriteRule(p.Stages[0].Rule)
 	}
 	if again := parse(written); !reflect.DeepEqual(first.Charter, again.Charter) {
-		t.Errorf("ruleYAML returned %q, want rules that mean the same as %q", written, rules)
+		t.Errorf("WriteRule returned %q, want rules that mean the same as %q", written, rules)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	prose "github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -64,7 +65,7 @@ func (b *stageFinder) addRules(clause terms.Rule, place []int) {
 	add := func(p phrase, variant string, newClause terms.Rule) *Change {
 		rule := replaced(b.stage.Rule, place, newClause)
 		p.before = "the rule" + b.inStage + " " + p.before
-		c := b.addVariant(KindRule, p, variant, b.edit("rule", ruleYAML(rule), func(s *terms.Stage) { s.Rule = rule }))
+		c := b.addVariant(KindRule, p, variant, b.edit("rule", scenarios.WriteRule(rule), func(s *terms.Stage) { s.Rule = rule }))
 		for _, n := range place {
 			c.target += strconv.Itoa(n) + "/"
 		}

@@ -1,0 +1,39 @@
+package keep
+
+import (
+	"cmp"
+	"fmt"
+
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// Difference names the first thing in which the plans of a run differ from those of the cluster, or returns "".
+func (t *Typed) Difference(played []terms.PlanView) string {
+	for i := range played {
+		id := played[i].ID
+		typed, _ := t.state.Plan(id)
+		there, here := fateOf(&typed), fateOf(&played[i])
+		for k := range there {
+			if there[k] != here[k] {
+				return fmt.Sprintf("on the cluster, %s %s; in the simulator, it %s", id, there[k], here[k])
+			}
+		}
+	}
+	return ""
+}
+
+// fateOf words the outcome, the text and the bound parties of a plan.
+func fateOf(v *terms.PlanView) [3]string {
+	if v.Version == 0 {
+		return [3]string{"was not proposed"}
+	}
+	var bound []string
+	if v.Agreement != nil {
+		bound = v.Agreement.Bound
+	}
+	return [3]string{
+		"has the outcome " + string(v.Outcome),
+		"has the text " + cmp.Or(settings(v.Terms), "{}"),
+		"binds " + cmp.Or(words(bound), "nobody"),
+	}
+}

@@ -1,0 +1,74 @@
+package keep
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+)
+
+// shelf collects the plans that a script needs: those that were proposed, and those that it names otherwise.
+type shelf struct {
+	scenarios.Scenario                     // with the charter, and the plans so far
+	written            *scenarios.Scenario // with the plans of the conference's file
+}
+
+func plansOf(acts []act, charter *terms.Charter, written []scenarios.Plan) *scenarios.Scenario {
+	s := &shelf{scenarios.Scenario{Charter: *charter}, &scenarios.Scenario{Plans: written}}
+	for _, counted := range []bool{true, false} { // the text that was voted on comes first
+		for _, a := range acts {
+			if a.move != nil && a.move.Draft != nil && a.counted() == counted {
+				s.add(a.move.Plan, *a.move.Draft)
+			}
+		}
+	}
+	for _, a := range acts {
+		if a.move != nil && s.written.Plan(a.move.Plan) != nil {
+			s.need(a.move.Plan)
+		}
+		if a.move != nil && a.move.If != nil {
+			s.needFor(*a.move.If)
+		}
+	}
+	for i := 0; i < len(s.Plans); i++ { // the list can grow
+		s.needFor(conditionsOf(&s.Plans[i].Draft)...)
+	}
+	return &s.Scenario
+}
+
+func (s *shelf) add(id string, d terms.Draft) {
+	if id != "" && s.Plan(id) == nil {
+		s.Plans = append(s.Plans, scenarios.Plan{ID: id, Draft: d})
+	}
+}
+
+// need adds a plan that may not have been proposed. If its text is not known, it has none.
+func (s *shelf) need(id string) {
+	if p := s.written.Plan(id); p != nil {
+		s.add(id, p.Draft)
+	} else if len(s.Charter.Procedures) > 0 {
+		s.add(id, terms.Draft{Procedure: s.Charter.Procedures[0].Name})
+	}
+}
+
+func (s *shelf) needFor(all ...terms.Condition) {
+	for _, c := range all {
+		for _, id := range []string{c.Plan, c.To, c.Violated, s.written.PlanOfStep(c.Step)} {
+			s.need(id)
+		}
+		s.needFor(slices.Concat(c.All, c.Any)...)
+	}
+}
+
+func conditionsOf(d *terms.Draft) []terms.Condition {
+	all := slices.Clone(d.Requires)
+	for _, l := range d.LongestOf {
+		if l.While != nil {
+			all = append(all, *l.While)
+		}
+	}
+	for _, step := range d.Steps {
+		all = append(all, step.Requires...)
+	}
+	return all
+}

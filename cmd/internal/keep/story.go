@@ -1,0 +1,102 @@
+package keep
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/cmd/internal/notes"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+)
+
+// act is a move or a fault, with its time in the script.
+type act struct {
+	at    terms.Instant
+	fault *scenarios.Fault
+	move  *terms.Move
+	entry *terms.Entry // nil if the move was not recorded
+}
+
+func (a *act) counted() bool { return a.entry != nil && !a.entry.Result.Refused }
+
+// story puts the record and the notes into one order. On a cluster, a move can follow a deadline within the
+// same second, but a script would put it first. So it gets the next second, and the deadlines that it sets lag as much.
+type story struct {
+	acts     []act
+	earliest terms.Instant             // for the next act
+	end      terms.Instant             // of the last act or deadline
+	lags     map[string]terms.Duration // by plan
+	lostAt   terms.Instant             // when the last move failed
+	crashed  []string
+}
+
+// storyOf takes notes that [notes.Place] has returned.
+func storyOf(record []terms.Entry, noted []notes.Note) *story {
+	s := &story{lags: map[string]terms.Duration{}}
+	for i := range record {
+		for ; len(noted) > 0 && noted[0].Length <= uint64(i); noted = noted[1:] {
+			s.takeNote(&noted[0], min(noted[0].Time, record[i].Move.Time))
+		}
+		s.takeEntry(&record[i])
+	}
+	for i := range noted {
+		s.takeNote(&noted[i], noted[i].Time)
+	}
+	return s
+}
+
+func (s *story) add(a act) {
+	a.at = max(a.at, s.earliest)
+	s.acts = append(s.acts, a)
+	s.earliest, s.end = a.at, max(s.end, a.at)
+}
+
+func (s *story) takeEntry(e *terms.Entry) {
+	m := &e.Move
+	s.end = max(s.end, m.Time)
+	var lag terms.Duration // what one plan does at a deadline can begin the time of another
+	for _, event := range e.Result.Events {
+		if m.Verb == terms.VerbClock || event.Time < m.Time {
+			lag = max(lag, s.lags[event.Plan])
+			s.lags[event.Plan] = lag
+			due := event.Time.Add(lag)
+			s.earliest, s.end = max(s.earliest, due+1), max(s.end, due)
+		}
+	}
+	if m.Verb.HasNoCapital() || m.Verb == terms.VerbClock || m.Verb == terms.VerbRekey {
+		return
+	}
+	s.add(act{at: m.Time, move: m, entry: e})
+	for _, event := range e.Result.Events {
+		s.lags[event.Plan] = max(s.lags[event.Plan], s.earliest.Sub(m.Time))
+	}
+}
+
+func (s *story) takeNote(n *notes.Note, at terms.Instant) {
+	if n.Fault != nil {
+		s.addFault(n.Fault, at)
+		return
+	}
+	// Of a node that was stopped otherwise than by parley crash, only this moment is known.
+	stopped := slices.DeleteFunc(slices.Clone(n.Down), func(id string) bool { return slices.Contains(s.crashed, id) })
+	if len(stopped) > 0 {
+		s.addFault(&scenarios.Fault{Kind: scenarios.FaultCrash, Capitals: stopped}, at)
+	}
+	s.add(act{at: at, move: n.Move})
+	s.lostAt = s.earliest
+	if len(stopped) > 0 {
+		s.addFault(&scenarios.Fault{Kind: scenarios.FaultRestart, Capitals: stopped}, at)
+	}
+}
+
+func (s *story) addFault(f *scenarios.Fault, at terms.Instant) {
+	if f.Kind.Repairs() {
+		at = max(at, s.lostAt+1) // a fault that is over in the second of a move would not be told as its cause
+	}
+	switch f.Kind {
+	case scenarios.FaultCrash:
+		s.crashed = append(s.crashed, f.Capitals...)
+	case scenarios.FaultRestart:
+		s.crashed = slices.DeleteFunc(s.crashed, func(id string) bool { return slices.Contains(f.Capitals, id) })
+	}
+	s.add(act{at: at, fault: f})
+}

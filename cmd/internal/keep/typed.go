@@ -1,0 +1,168 @@
+package keep
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/cmd/internal/notes"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/report"
+)
+
+// Typed is what was typed on a cluster, as far as a script can say it.
+type Typed struct {
+	Moves, Faults int           // repairs are no faults
+	Lost          int           // those of the moves that were not recorded
+	LeftOut       []*terms.Move // they changed nothing, and no script can say them
+
+	acts  []act
+	end   terms.Instant
+	file  *scenarios.Scenario // with the charter and the plans
+	state *terms.State        // of the cluster
+}
+
+// Cluster reads a record and its notes. The plans of the conference's file serve for those that nobody has proposed.
+func Cluster(record []terms.Entry, noted []notes.Note, written []scenarios.Plan) (*Typed, error) {
+	if len(record) == 0 || record[0].Move.Charter == nil {
+		return nil, errors.New("the record is empty")
+	}
+	s := storyOf(record, notes.Place(noted, record))
+	t := &Typed{end: s.end, file: plansOf(s.acts, record[0].Move.Charter, written)}
+	reader := scenarios.NewWords(&t.file.Charter, t.file.Plans, incidentsIn(s.acts)...)
+	for _, a := range s.acts {
+		if err := t.take(a, reader); err != nil {
+			return nil, err
+		}
+	}
+	t.state = terms.New(terms.Options{NoHashes: true, Verify: func(*terms.Submission, []byte) bool { return true }})
+	for i := range record {
+		t.state.Apply(&record[i].Move)
+	}
+	return t, nil
+}
+
+func incidentsIn(acts []act) (all []string) {
+	for _, a := range acts {
+		if a.counted() && a.move.Verb == terms.VerbReport {
+			all = append(all, a.move.Incident)
+		}
+	}
+	return all
+}
+
+func (t *Typed) take(a act, reader *scenarios.Words) error {
+	if a.fault != nil {
+		t.acts = append(t.acts, a)
+		if !a.fault.Kind.Repairs() {
+			t.Faults++
+		}
+		return nil
+	}
+	what := t.unsayable(a.move)
+	if what != "" && a.counted() {
+		return fmt.Errorf("a script cannot say %s (number %d of the record)", what, a.entry.Result.Sequence)
+	}
+	if !a.counted() {
+		_, err := reader.Move("", a.move.Capital, move(a.meant(false), t.file.Charter.Zone).String())
+		if err != nil || what != "" {
+			t.LeftOut = append(t.LeftOut, a.move)
+			return nil
+		}
+	}
+	t.acts = append(t.acts, a)
+	t.Moves++
+	if a.entry == nil {
+		t.Lost++
+	}
+	return nil
+}
+
+// unsayable names a move for which a script has no words, and otherwise returns "".
+func (t *Typed) unsayable(m *terms.Move) string {
+	switch {
+	case m.Admit != nil:
+		return "the admission of " + m.Admit.ID
+	case m.Verb == terms.VerbExpel:
+		return "the expulsion of " + m.Against
+	case m.Draft != nil && !t.hasText(m.Plan, m.Draft):
+		return "that " + m.Plan + " is proposed again with another text"
+	}
+	return ""
+}
+
+func (t *Typed) hasText(id string, d *terms.Draft) bool {
+	p := t.file.Plan(id)
+	return p != nil && slices.Equal(plan(d, 0), plan(&p.Draft, 0))
+}
+
+// meant returns the move for the script. That gives an answer the version which its node has, so it seldom needs one.
+func (a *act) meant(withVersion bool) *terms.Move {
+	m := *a.move
+	isOutdated := a.entry != nil && a.entry.Result.Code == terms.RefusedVersion
+	namesVersion := withVersion && slices.Contains(scenarios.StepKeys(string(m.Verb)), "version")
+	if !isOutdated && !namesVersion {
+		m.Version = 0
+	}
+	return &m
+}
+
+// Text writes the scenario. With versions, each answer names the text that it had on the cluster.
+func (t *Typed) Text(withVersions bool) string {
+	c := &t.file.Charter
+	var plans mapping
+	for _, p := range t.file.Plans {
+		plans.addBlock(word(p.ID), plan(&p.Draft, c.Zone))
+	}
+	lines := mapping{"# Kept by parley record --keep. A move with retry: false was typed, but not recorded."}
+	lines.add("title", word("What was typed in "+c.Conference))
+	lines.add("zone", only(c.Zone != 0, word(c.Zone.Offset())))
+	lines.add("start", moment(terms.MomentAt(c.Start), c.Zone))
+	lines.add("horizon", span(t.horizon()))
+	lines.addCharter(c)
+	lines.addBlock("plans", plans)
+	lines.addBlock("script", t.script(withVersions))
+	lines.addBlock("expect", t.outcomes())
+	return strings.Join(lines, "\n") + "\n"
+}
+
+// horizon ends the run before any deadline that the cluster has not reached.
+func (t *Typed) horizon() terms.Duration {
+	start := t.file.Charter.Start
+	exact := max(t.end.Sub(start), 1)
+	days := (exact/terms.Day + 1) * terms.Day
+	switch next, isDue := t.state.NextDeadline(); {
+	case !isDue:
+		return days + 30*terms.Day // room for a changed run that takes longer
+	case next > start.Add(days):
+		return days
+	}
+	return exact
+}
+
+func (t *Typed) script(withVersions bool) (lines []string) {
+	c := &t.file.Charter
+	for _, a := range t.acts {
+		var step mapping
+		if at := a.at.Sub(c.Start); a.fault != nil {
+			step = fault(a.fault, at)
+		} else {
+			step = scripted(a.meant(withVersions), at, c.Zone)
+			step.add("retry", only(a.entry == nil, "false"))
+		}
+		lines = append(lines, "- "+step.String())
+	}
+	return lines
+}
+
+func (t *Typed) outcomes() (lines []string) {
+	for _, v := range t.state.Plans() {
+		lines = append(lines, fmt.Sprintf("- {plan: %s, outcome: %s}", word(v.ID), v.Outcome))
+	}
+	return lines
+}
+
+// Noun names a move of the conference.
+func (t *Typed) Noun(m *terms.Move) string { return report.Noun(&t.file.Charter, m) }

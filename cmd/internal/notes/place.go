@@ -1,0 +1,126 @@
+package notes
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+)
+
+// Place returns the faults and the lost moves that belong to a record, in their order. The Length of each is
+// the number of entries before it. That can be more than the record has, if this is behind.
+func Place(all []Note, record []terms.Entry) []Note {
+	if len(all) == 0 || len(record) == 0 {
+		return nil
+	}
+	placed := slices.DeleteFunc(survivors(all, record), func(n Note) bool { return n.Mark != "" || n.isIn(record) })
+	if !slices.ContainsFunc(placed, func(n Note) bool { return n.Time == 0 }) { // commands can overlap, and write at their end
+		slices.SortStableFunc(placed, func(a, b Note) int { return cmp.Compare(a.Time, b.Time) })
+	}
+	length, whole := uint64(1), uint64(len(record))
+	for i := range placed {
+		n := &placed[i]
+		length = max(length, n.lengthWhenTyped(record))
+		for length < whole && record[length].Move.Time < n.Time { // the nodes that answered were behind
+			length++
+		}
+		n.Length = length
+		n.Time = max(n.Time, record[min(length, whole)-1].Move.Time)
+	}
+	return withoutIdleRepairs(placed)
+}
+
+// lengthWhenTyped takes back the entries that came while a move waited. The clocks can differ by a second.
+func (n *Note) lengthWhenTyped(record []terms.Entry) uint64 {
+	length := n.Length
+	if n.Move == nil || n.Time == 0 || length > uint64(len(record)) {
+		return length
+	}
+	for length > 1 && record[length-1].Move.Time > n.Time+1 {
+		length--
+	}
+	return length
+}
+
+// isIn reports whether the note has a move that got into the record after all.
+func (n *Note) isIn(record []terms.Entry) bool {
+	m := n.Move
+	return m != nil && m.Number != 0 && slices.ContainsFunc(record, func(e terms.Entry) bool {
+		hasNumber := e.Move.Capital == m.Capital && e.Move.Number == m.Number
+		return hasNumber && e.Move.Verb == m.Verb && e.Move.Plan == m.Plan
+	})
+}
+
+// survivors leaves out what a restore has undone: all that was noted after its backup.
+func survivors(all []Note, record []terms.Entry) (kept []Note) {
+	ends := endsOfHistories(record)
+	for _, n := range all {
+		if n.Mark == Restore && ends[n.History] == math.MaxUint64 && n.Length == uint64(len(record)) {
+			ends[n.History] = n.Length // the next history begins only when the nodes start
+		}
+	}
+	backups := map[string]int{} // by history: the note of the backup with which it ends
+	for i, n := range all {
+		if n.Mark == Backup && n.Length == ends[n.History] {
+			backups[n.History] = i
+		}
+	}
+	isUndone := false
+	for i, n := range all {
+		if n.History != "" { // otherwise it shares the fate of the note before it
+			backup, hasBackup := backups[n.History]
+			isUndone = n.Length > ends[n.History] || hasBackup && i >= backup
+		}
+		if !isUndone {
+			kept = append(kept, n)
+		}
+	}
+	return kept
+}
+
+// endsOfHistories returns the length of the record at the end of each of its histories. The present one has no end.
+func endsOfHistories(record []terms.Entry) map[string]uint64 {
+	ends, present := map[string]uint64{}, ""
+	for i := range record {
+		if e := &record[i]; e.Move.Verb.HasNoCapital() && !e.Result.Refused {
+			ends[present] = uint64(i)
+			present = e.Move.History
+		}
+	}
+	ends[present] = math.MaxUint64
+	return ends
+}
+
+// withoutIdleRepairs leaves out the repairs that end no fault, as most of those that parley up notes. Each
+// restart names the nodes that had crashed.
+func withoutIdleRepairs(all []Note) (kept []Note) {
+	var crashed []string
+	hasBadLinks := false
+	for _, n := range all {
+		switch f := n.Fault; {
+		case f == nil:
+		case f.Kind == scenarios.FaultCrash:
+			crashed = append(without(crashed, f.Capitals), f.Capitals...)
+		case f.Kind == scenarios.FaultRestart:
+			back := without(crashed, n.Down)
+			if len(back) == 0 {
+				continue
+			}
+			n.Fault, crashed = &scenarios.Fault{Kind: f.Kind, Capitals: back}, without(crashed, back)
+		case f.Kind != scenarios.FaultHeal:
+			hasBadLinks = true
+		case !hasBadLinks:
+			continue
+		case len(f.Capitals)+len(f.Links) == 0:
+			hasBadLinks = false
+		}
+		kept = append(kept, n)
+	}
+	return kept
+}
+
+func without(ids, others []string) []string {
+	return slices.DeleteFunc(slices.Clone(ids), func(id string) bool { return slices.Contains(others, id) })
+}
