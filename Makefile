@@ -58,7 +58,7 @@ endif
 race: export PARLEY_CHROMIUM = none
 race: export PARLEY_FIREFOX = none
 # These packages start no goroutines, so the race detector would only slow them down. The tests that it skips run other programs.
-SEQUENTIAL := /scenarios|/cmd/internal/proof|/sim/analysis/deals|/node/terms|/sim/policy|/sim/report$$|/sim/lesson|/sim/internal|/sim/analysis/power|/cmd/internal/manual
+SEQUENTIAL := /scenarios|/cmd/internal/proof|/cmd/internal/keep|/sim/analysis/deals|/node/terms|/sim/policy|/sim/report$$|/sim/lesson|/sim/internal|/sim/analysis/power|/cmd/internal/manual
 # These slow tests edit files, read sheets, and count votes or bytes. Other tests of their packages look for races.
 SEQUENTIAL_TESTS := Agree|FormKeepsOtherLines|PaperNeverChanges|PressIsAllowed|NoCellIsLost
 SEQUENTIAL_TESTS := $(SEQUENTIAL_TESTS)|SamePositionsInEveryLayout|ShuffledTables|ShuffledCells|SheetReturns|OwnSheetsReturn
@@ -122,7 +122,8 @@ bench: ## run the benchmarks; those of the pages need Chromium
 	  ./node/terms ./scenarios ./sim ./sim/analysis/... ./sim/internal/... ./sim/report ./sim/workbench
 	$(GO) test -run '^$$' -bench SlowDisk -benchtime 1x ./node
 	$(GO) test -run '^$$' -bench SubmitAtLeader -benchtime 5000x ./node
-	$(GO) test -run '^$$' -bench Log -benchtime 50x ./cmd/parley
+	$(GO) test -run '^$$' -bench 'Log|TypedMove' -benchtime 50x ./cmd/parley
+	$(GO) test -run '^$$' -bench Keep -benchtime 3x ./cmd/internal/keep
 	$(GO) test -run '^$$' -bench 'Press|Drag' -benchtime 15x ./cmd/site
 	$(GO) test -run '^$$' -bench 'Address|Watch' -benchtime 9x ./cmd/site
 	$(GO) test -run '^$$' -bench Strip -benchtime 3x ./cmd/site

@@ -13,6 +13,7 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"github.com/parley-sim/parley/cmd/internal/notes"
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -39,6 +40,7 @@ func (e *env) backupCommand() *cli.Command {
 			if err != nil {
 				return err
 			}
+			noteMark(s.config, notes.Backup, &info)
 			if file == "-" {
 				e.printErr("%s", backupText(&info))
 				return nil

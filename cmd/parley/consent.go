@@ -12,6 +12,7 @@ import (
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
@@ -154,4 +155,34 @@ func (s *session) latestPlan(ctx context.Context, id string) (plan terms.PlanVie
 		state, _ = s.reader.State(ctx, node.Local) // if no node answers, the move will say so
 	}
 	return planIn(&state, id)
+}
+
+// versionAdvice gives the commands that show the present text of a plan, and make a refused move for that text.
+func (s *session) versionAdvice(c *cli.Context, m *terms.Move) string {
+	ctx, cancel := context.WithTimeout(c.Context, defaultWait)
+	defer cancel()
+	plan, found := s.latestPlan(ctx, m.Plan)
+	if !found {
+		return ""
+	}
+	target := child.Quote(m.Plan) + " --as " + child.Quote(m.Capital) + flagsAsTyped(c, "data", "api", "identity", "context")
+	details := flagsAsTyped(c, "set", "drop", "citing", "if", "no-consent", "saying", "time")
+	const advice = "To read it: parley plan %s\nTo answer it: parley %s %[1]s%[3]s --version %d"
+	return text.Clean(fmt.Sprintf(advice, target, m.Verb, details, plan.Version)) + "\n"
+}
+
+// flagsAsTyped writes those of some flags that a command has, each after a space.
+func flagsAsTyped(c *cli.Context, names ...string) (line string) {
+	for _, name := range those(names, c.IsSet) {
+		values := c.StringSlice(name)
+		if on, isSwitch := c.Value(name).(bool); isSwitch {
+			line += fmt.Sprintf(" --%s=%t", name, on)
+		} else if values == nil {
+			values = []string{c.String(name)}
+		}
+		for _, value := range values {
+			line += " --" + name + " " + child.Quote(value)
+		}
+	}
+	return line
 }

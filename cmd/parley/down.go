@@ -19,10 +19,18 @@ func (e *env) downCommand() *cli.Command {
 			"have ended. The record stays: parley up --data DIR starts them again.",
 		Flags: []cli.Flag{folderFlag("the folder of the conference: `DIR`")},
 		Action: func(c *cli.Context) error {
-			if c.String("data") == "" {
+			folder := c.String("data")
+			if folder == "" {
+				who, err := targetOrDefault(c)
+				if err != nil {
+					return err
+				}
+				folder = who.Data
+			}
+			if folder == "" {
 				return usagef("down: name the conference's folder: --data DIR")
 			}
-			conference, err := host.OpenConference(c.String("data"))
+			conference, err := host.OpenConference(folder)
 			if err != nil {
 				return err
 			}

@@ -138,6 +138,7 @@ func (e *env) causeFault(ctx context.Context, c *cli.Context, s *session, kind s
 	if err != nil {
 		return err
 	}
+	note := beginNote(ctx, s.Client, clockOf(s.config))
 	var done string
 	if kind == scenarios.FaultCrash || kind == scenarios.FaultRestart {
 		done, err = e.crashOrRestart(ctx, c, s, conference, f)
@@ -152,6 +153,7 @@ func (e *env) causeFault(ctx context.Context, c *cli.Context, s *session, kind s
 	}
 	awaitNetwork(ctx, s, (*host.Network).Settled)
 	n := s.Status(c.Context, nil, node.Local).Network // also after the time of --wait
+	e.noteFault(s, note, f, n)
 	text := done + "\n" + expelledText(n, f) + quorumText(n) + linesText(n) + impairedText(n) + storageText(n.Machines())
 	if len(n.Running) == 0 { // then nobody has said who the members are
 		text += "To start the nodes, run parley restart.\n"

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -39,9 +40,12 @@ func (e *env) read(name string) (*source, error) {
 		e.stdin = nil
 	}
 	if err != nil {
-		return nil, err
+		return nil, cmp.Or(checkNoRecord(name), err)
 	}
 	s, err := scenarios.Parse(file, text)
+	if err != nil && isBackup(name) {
+		return nil, checkNoRecord(name)
+	}
 	if err != nil && isSheet(name) && !strings.EqualFold(filepath.Ext(name), ".txt") {
 		return nil, fmt.Errorf("%s is a spreadsheet, and no scenario. Make one of it with: parley import %[1]s -o NAME.yaml", name)
 	}

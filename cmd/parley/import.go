@@ -45,6 +45,9 @@ func (e *env) importCommand() *cli.Command {
 			boolFlag("json", "print a report as JSON; without --output, it contains the scenario"),
 		},
 		Action: func(c *cli.Context) error {
+			if err := checkNoRecord(c.Args().First()); err != nil {
+				return usagef("import: %v", err)
+			}
 			if isSheet(c.Args().First()) {
 				return e.importSheet(c)
 			}

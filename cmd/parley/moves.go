@@ -276,18 +276,22 @@ func (s *session) lookUp(ctx context.Context, consistency node.Consistency) (api
 	return s.reader.State(ctx, consistency)
 }
 
-// stateFor reads the state that has the names for a move. For a consent, it does not wait for a leader
-// for longer than lookUpTime.
-func (s *session) stateFor(ctx context.Context, verb terms.Verb) (api.State, error) {
-	if verb != terms.VerbConsent {
-		return s.reader.State(ctx, s.consistency)
+// stateFor reads the state that has the names for a move. A consent does not wait for a leader for longer than
+// lookUpTime. Without one, any record will do, so that the move is made, and is told as not recorded if it fails.
+func (s *session) stateFor(ctx context.Context, verb terms.Verb) (state api.State, err error) {
+	if verb == terms.VerbConsent {
+		limited, cancel := context.WithTimeout(ctx, lookUpTime)
+		defer cancel()
+		state, err = s.lookUp(limited, s.consistency)
+	} else {
+		state, err = s.reader.State(ctx, s.consistency)
 	}
-	limited, cancel := context.WithTimeout(ctx, lookUpTime)
+	if err == nil || errors.Is(ctx.Err(), context.Canceled) {
+		return state, err
+	}
+	extra, cancel := context.WithTimeout(context.WithoutCancel(ctx), lookUpTime)
 	defer cancel()
-	if state, err := s.lookUp(limited, s.consistency); err == nil {
-		return state, nil
-	}
-	return s.reader.State(ctx, node.Local)
+	return s.reader.State(extra, node.Local)
 }
 
 // wordsFor returns a reader for a move that is written as in a scenario file. The reader knows the

@@ -19,6 +19,7 @@ import (
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/identity"
 	"github.com/parley-sim/parley/sim/live"
+	"github.com/parley-sim/parley/sim/report/page"
 )
 
 func logLevelFlag() cli.Flag {
@@ -124,7 +125,7 @@ func (e *env) runNode(c *cli.Context) (err error) {
 	}
 	err = e.print("%shttps://%s, Raft on %s\n", config.Ready(), config.API.Address(), h.Wire().Address())
 	if err == nil && c.Bool("page") {
-		if p := e.servePage(running, config); p != nil {
+		if p := e.servePage(running, config, page.Typed{}); p != nil {
 			defer p.Close()
 			err = e.print("page: %s\n", p.Address)
 		}
@@ -194,7 +195,7 @@ func loadNode(c *cli.Context) (*host.Config, error) {
 
 // servePage serves the page of a capital's conference to browsers of this machine. If there can be
 // no page, it returns nil and, unless ctx has ended, prints the reason. The caller closes the page.
-func (e *env) servePage(ctx context.Context, config *host.Config, others ...*host.Config) (p *live.Server) {
+func (e *env) servePage(ctx context.Context, config *host.Config, typed page.Typed, others ...*host.Config) (p *live.Server) {
 	charter, err := config.LoadCharter()
 	var client *host.Client
 	if err == nil {
@@ -202,7 +203,7 @@ func (e *env) servePage(ctx context.Context, config *host.Config, others ...*hos
 	}
 	if err == nil {
 		client.UseKeysOf(others)
-		p, err = live.Serve(ctx, client, charter)
+		p, err = live.ServeTyped(ctx, 0, client, charter, typed)
 	}
 	if err != nil && ctx.Err() == nil {
 		e.printErr("parley: the conference cannot be shown in a browser: %v", err)

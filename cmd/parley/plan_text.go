@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/urfave/cli/v2"
 
@@ -100,13 +99,29 @@ func (s *session) voteNote(ctx context.Context, m *terms.Move) string {
 	if !report.IsOnVote(m) || ctx.Err() != nil {
 		return ""
 	}
-	ctx, cancel := context.WithTimeout(ctx, time.Second)
+	ctx, cancel := context.WithTimeout(ctx, 2*lookUpTime)
 	defer cancel()
-	var known *terms.PlanView
-	if state, err := s.reader.State(ctx, node.Local); err == nil { // unlike the plan alone, this does not count as having read the text
-		if plan, found := planIn(&state, m.Plan); found {
-			known = &plan
-		}
+	words := report.WordsForCommands(s.charter)
+	ahead, reader := s.furthestNode(ctx)
+	state, _ := reader.State(ctx, node.Local) // unlike the plan alone, this does not count as having read the text
+	plan, found := planIn(&state, m.Plan)
+	now := terms.Instant(host.Skip{Seconds: ahead.SkippedSeconds}.Now().Unix())
+	switch {
+	case !found:
+		return words.VoteGoesOn(nil, m.Capital)
+	case plan.Outcome != terms.Open:
+		return "The vote is over: " + report.Clean(plan.ID) + " has the outcome " + string(plan.Outcome) + "."
+	case plan.Closes != 0 && plan.Closes <= now:
+		return "By the clocks, the deadline of the vote has passed. That is recorded as soon as there is a quorum."
 	}
-	return report.WordsForCommands(s.charter).VoteGoesOn(known, m.Capital)
+	return words.VoteGoesOn(&plan, m.Capital)
+}
+
+// furthestNode returns the node with the longest record, and a client for it.
+func (s *session) furthestNode(ctx context.Context) (host.Machine, *api.Client) {
+	ctx, cancel := context.WithTimeout(ctx, lookUpTime)
+	defer cancel()
+	ahead := furthest(s.Machines(ctx, s.Peers))
+	i := slices.IndexFunc(s.Peers, func(p host.Peer) bool { return p.Capital == ahead.ID })
+	return ahead, s.Interfaces(s.Peers[i])
 }

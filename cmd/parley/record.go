@@ -20,12 +20,18 @@ func (e *env) recordCommand() *cli.Command {
 	return &cli.Command{
 		Name: "record", Usage: "print all moves in the record, refused ones included", ArgsUsage: "[BACKUP]",
 		Description: "With BACKUP, a file from parley backup, the command checks and lists that file, and needs no key and no node.\n\n" +
+			"With --keep, the command writes a scenario with the moves, the faults that were typed, and the moves that were\n" +
+			"not recorded. The cluster need not run. It plays that file, and exits with 1 if a plan ends otherwise.\n\n" +
 			"With --json, each move is one line of JSON. With --follow, the command continues until Ctrl-C. If the\n" +
 			"capital from which it reads stops or has no leader, it reads from another one. If it finds none with a leader, it says so.",
 		Flags: withText(readFlags(
 			boolFlag("follow", "print moves as they are made", "f"),
+			&cli.StringFlag{Name: "keep", Usage: "write what was typed as a scenario, to the new file `F`"},
 			&cli.Uint64Flag{Name: "from", Usage: "begin with the `N`th move", Value: 1})...),
 		Action: func(c *cli.Context) error {
+			if c.IsSet("keep") {
+				return e.keepRecord(c)
+			}
 			if c.NArg() > 0 {
 				return e.recordOfFile(c)
 			}
@@ -74,14 +80,9 @@ func (e *env) recordOfFile(c *cli.Context) error {
 	if c.NArg() > 1 || c.Bool("follow") {
 		return usagef("record: name one file that parley backup has written, without --follow; or name none, to read a running cluster")
 	}
-	name := c.Args().First()
-	b, err := e.readBackup(name)
-	if errors.As(err, new(*record.ChangedError)) {
-		e.printErr("parley: record: %s: %v", name, text.Clean(err.Error()))
-		return exit(sim.StatusFailed)
-	}
+	b, err := e.checkedBackup(c.Args().First())
 	if err != nil {
-		return usagef("record: %s: %v", name, err)
+		return err
 	}
 	p, from := proof.Of(b), max(c.Uint64("from"), 1)
 	if !c.Bool("json") {
@@ -94,6 +95,19 @@ func (e *env) recordOfFile(c *cli.Context) error {
 		}
 	}
 	return nil
+}
+
+// checkedBackup is readBackup with the errors of parley record.
+func (e *env) checkedBackup(name string) (*record.Backup, error) {
+	b, err := e.readBackup(name)
+	if errors.As(err, new(*record.ChangedError)) {
+		e.printErr("parley: record: %s: %v", name, text.Clean(err.Error()))
+		return nil, exit(sim.StatusFailed)
+	}
+	if err != nil {
+		return nil, usagef("record: %s: %v", name, err)
+	}
+	return b, nil
 }
 
 // leaderlessWarning is how long follow reads from capitals without a leader before it says so. That

@@ -8,6 +8,7 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"github.com/parley-sim/parley/cmd/internal/notes"
 	"github.com/parley-sim/parley/cmd/internal/proof"
 	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/host"
@@ -117,6 +118,9 @@ func (e *env) restore(c *cli.Context) error {
 	for _, text := range done.Warnings {
 		e.printErr("parley: %s", text)
 	}
+	if done.Record != nil {
+		e.warnOfOverdue(done.Record.State, configs)
+	}
 	out := restoreResult{File: done.From, BackupInfo: done.Info, NewHistory: done.History, Without: without, Expelled: done.Expelled,
 		Capitals: []map[string]string{}, DryRun: c.Bool("dry-run")}
 	for _, x := range done.Dropped {
@@ -137,6 +141,7 @@ func (e *env) restore(c *cli.Context) error {
 	case err != nil:
 		return fmt.Errorf("restore: %w. Some capitals were not restored: run the same command again. If it says that a folder already has a record, add --force", err)
 	}
+	noteMark(configs[0], notes.Restore, &done.Info)
 	text := fmt.Sprintf("Restored: %s\n", backupText(&done.Info))
 	if done.From != c.Args().First() {
 		text = fmt.Sprintf("The longest record was used: %s\n", done.From) + text
@@ -164,6 +169,20 @@ func (e *env) restore(c *cli.Context) error {
 			"After that, when all capitals that vote in Raft run, the restored record begins a new history.\n"
 	}
 	return e.output(c, out, text)
+}
+
+// warnOfOverdue names the votes that a record has as open, although the clocks are past their deadlines.
+func (e *env) warnOfOverdue(state *terms.State, configs []*host.Config) {
+	if len(configs) > 0 && !configs[0].KeepsTime {
+		return
+	}
+	now := terms.Instant(host.SkippedIn(configs).Now().Unix())
+	for _, v := range state.OpenPlans() {
+		if v.Closes != 0 && v.Closes <= now {
+			e.printErr("parley: warning: by the clocks, the deadline of the vote on %s has passed, and they never go back. "+
+				"So after a restore, that vote closes at once, with only the answers in this record", report.Clean(v.ID))
+		}
+	}
 }
 
 // maxDropped is how many dropped moves a dry run prints. --json has all.

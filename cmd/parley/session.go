@@ -31,6 +31,7 @@ type session struct {
 	folder      string           // folder of the conference; "" if it is not known
 	given       string           // the folder whose nodes alone the command may reach; "" if the user has named an address
 	heldSince   time.Time        // when a move began to wait for a look-up of names at the leader; zero if it did not
+	typedAt     terms.Instant    // what the clocks showed when a move was typed: see clockOf
 	named       bool             // the user has said whose keys to use
 	at          string           // id of the capital to read from; "" means any
 	reader      *api.Client      // client for reads
@@ -110,6 +111,7 @@ func withSession(makesMove bool, f clusterAction) cli.ActionFunc {
 		ctx, cancel := context.WithTimeout(c.Context, cmp.Or(c.Duration("wait"), defaultWait)) // parley view has no --wait
 		defer cancel()
 		if err == nil && makesMove {
+			s.typedAt = clockOf(s.config)
 			s.charter, err = s.readCharter(ctx)
 		}
 		if err == nil {
@@ -138,7 +140,7 @@ func withSession(makesMove bool, f clusterAction) cli.ActionFunc {
 // connected yet. If there are several capitals, and the user names none, findCapital takes the
 // first capital. But if mustName is true, it returns an error instead.
 func findCapital(c *cli.Context, mustName bool) (*session, error) {
-	who, err := targetOf(c)
+	who, err := targetOrDefault(c)
 	if err != nil {
 		return nil, err
 	}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -212,14 +213,7 @@ func (s *session) fellDue(ctx context.Context, before *api.State, out *skipResul
 	if err != nil || before == nil {
 		return "The new time is recorded. parley record shows what fell due.\n"
 	}
-	told := ""
-	for _, line := range report.Events(charter, out.Events) {
-		told += "→ " + text.Clean(line) + "\n"
-	}
-	if told == "" {
-		return "Nothing fell due.\n"
-	}
-	return told
+	return cmp.Or(eventsOnce(charter, out.Events), "Nothing fell due.\n")
 }
 
 // finishSkip finishes a skip in the folder of a conference, if one was interrupted. If it cannot, the

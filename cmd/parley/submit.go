@@ -87,6 +87,9 @@ func (e *env) submit(ctx context.Context, c *cli.Context, s *session, m *terms.M
 	case errors.Is(err, node.ErrUnavailable), errors.Is(err, context.DeadlineExceeded), errors.Is(err, node.ErrUnknown):
 		reason = s.whyNoAnswer(c.Context, err)
 	}
+	if elsewhere == nil && !c.IsSet("number") { // with a number, it was typed before
+		e.noteLost(ctx, s, request, &answer)
+	}
 	answer.Outcome, answer.Reason = node.Unknown, strings.TrimRight(reason, ".")
 	switch {
 	case errors.Is(err, node.ErrWrongNumber), (wrongKey || mustUpgrade) && !answer.MayBeRecorded: // the reason says what to do
@@ -156,6 +159,10 @@ func (e *env) printAnswer(c *cli.Context, s *session, m *terms.Move, a *api.Move
 		if note := s.voteNote(c.Context, m); note != "" {
 			told += e.wrap(c, note+"\n")
 		}
+	}
+	isAboutVersion := a.Code == terms.RefusedUnseen || a.Code == terms.RefusedVersion
+	if isAboutVersion && m.Version == 0 && !c.Bool("json") {
+		told += s.versionAdvice(c, m)
 	}
 	return errors.Join(e.output(c, moveAnswer{*a, a.Index, a.Reason, a.MayBeRecorded}, told), exit(outcomeStatus[a.Outcome]))
 }

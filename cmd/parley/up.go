@@ -14,6 +14,7 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"github.com/parley-sim/parley/cmd/internal/notes"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/host"
@@ -111,9 +112,15 @@ func (e *env) up(c *cli.Context) (err error) {
 		}
 		return err
 	}
+	client, err := conference.Client()
+	if err != nil {
+		return err
+	}
+	defer client.Close()
+	e.noteStart(ctx, conference, client)
 	address := ""
 	if !c.Bool("no-page") && !detach {
-		if p := e.servePage(ctx, conference.Configs[0], conference.Configs...); p != nil {
+		if p := e.servePage(ctx, conference.Configs[0], typedFor(conference.Configs[0]), conference.Configs...); p != nil {
 			defer p.Close()
 			address = p.Address
 		}
@@ -126,7 +133,7 @@ func (e *env) up(c *cli.Context) (err error) {
 	}
 	text, err := e.startText(conference, roles, dev, address)
 	if err == nil {
-		err = e.print("%s", text)
+		err = e.print("%s%s", text, e.startAdvice(ctx, c, conference, client))
 	}
 	if err != nil || detach {
 		return err
@@ -224,6 +231,7 @@ func (e *env) conference(ctx context.Context, c *cli.Context) (*host.Conference,
 			if err != nil {
 				return nil, err
 			}
+			_ = notes.Begin(folder) // if this fails, parley record --keep says so
 			return made, made.AllowFaults()
 		}
 	}
@@ -305,9 +313,16 @@ func (e *env) startText(c *host.Conference, roles map[string]string, inProcess b
 		rows = append(rows, []string{config.Capital, cmp.Or(role, "-"), fmt.Sprint(pid),
 			config.API.Address(), config.Raft.Address()})
 	}
-	return fmt.Sprintf("%s: %s, ready to record moves\n\n%s\nAdd --data %s to all commands for this conference, such as parley status.\nOr type once: %s\n"+
-		"To watch the conference in a browser of this machine: %s\nTo stop the capitals: parley down --data %s\n", c.Charter.Conference, text.Count(members, "capital"),
-		e.nodeTable(rows, maxWidth), c.Folder, exportCommand("PARLEY_DATA", c.Folder), cmp.Or(address, "parley view --data "+child.Quote(c.Folder)), child.Quote(c.Folder)), nil
+	told := fmt.Sprintf("%s: %s, ready to record moves\n\n%s\n", c.Charter.Conference, text.Count(members, "capital"), e.nodeTable(rows, maxWidth))
+	data := dataFlag(c.Folder)
+	if data == "" {
+		told += "Its folder is " + c.Folder + ". Commands that you type here find it.\n"
+	} else {
+		told += "Add --data " + c.Folder + " to all commands for this conference, such as parley status.\n"
+		told += "Or type once: " + exportCommand("PARLEY_DATA", c.Folder) + "\n"
+	}
+	told += "To watch the conference in a browser of this machine: " + cmp.Or(address, "parley view"+data) + "\n"
+	return told + "To stop the capitals: parley down" + data + "\n", nil
 }
 
 // folderFlag returns the flag --data, for the folder of a conference.

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -102,7 +101,7 @@ func lastCopyOfRecord(ctx context.Context, c *host.Conference) []byte {
 	client.StayIn(c.Configs...)
 	ctx, cancel := context.WithTimeout(ctx, defaultWait)
 	defer cancel()
-	newest := slices.MaxFunc(client.Machines(ctx, client.Peers), func(a, b host.Machine) int { return cmp.Compare(a.Sequence, b.Sequence) })
+	newest := furthest(client.Machines(ctx, client.Peers))
 	backup, _ := client.FetchBackup(ctx, newest.ID, node.Local) // perhaps none runs
 	return backup
 }

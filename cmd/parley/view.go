@@ -51,7 +51,7 @@ func (e *env) viewCommand() *cli.Command {
 		Action: func(c *cli.Context) error {
 			names := c.Args().Slice()
 			if len(names) == 0 {
-				who, err := targetOf(c)
+				who, err := targetOrDefault(c)
 				switch {
 				case err != nil:
 					return err
@@ -264,7 +264,7 @@ func (e *env) viewCluster(c *cli.Context) error {
 		if err != nil {
 			return err
 		}
-		p, err := live.ServeOn(c.Context, c.Int("port"), s.Client, charter) // unlike ctx, c.Context has no time limit
+		p, err := live.ServeTyped(c.Context, c.Int("port"), s.Client, charter, typedFor(s.config)) // unlike ctx, c.Context has no time limit
 		if err != nil {
 			return portError(err)
 		}

@@ -40,6 +40,9 @@ func rejoinedWith(c *cli.Context) string {
 
 // loadWith is like load, and adds the steps of --with to each scenario.
 func (e *env) loadWith(c *cli.Context, names ...string) ([]*source, error) {
+	for _, name := range names {
+		e.warnOfUnplayedScript(name)
+	}
 	sources, err := e.load(names...)
 	if err != nil || !c.IsSet("with") {
 		return sources, err

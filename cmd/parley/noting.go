@@ -1,0 +1,109 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"path/filepath"
+	"slices"
+
+	"github.com/parley-sim/parley/cmd/internal/notes"
+	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/record"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+)
+
+// notesFolder returns the folder with the notes of a capital's conference, or "" if that allows no faults.
+func notesFolder(config *host.Config) string {
+	folder := filepath.Dir(config.Folder())
+	if !config.Chaos || !host.IsConference(folder) {
+		return ""
+	}
+	return folder
+}
+
+// clockOf returns what the clock of a capital's node shows, or 0 if it does not go by the clock.
+func clockOf(config *host.Config) terms.Instant {
+	if !config.KeepsTime {
+		return 0
+	}
+	return terms.Instant(host.SkippedIn([]*host.Config{config}).Now().Unix())
+}
+
+// furthest returns the node with the longest record.
+func furthest(machines []host.Machine) host.Machine {
+	return slices.MaxFunc(machines, func(a, b host.Machine) int { return cmp.Compare(a.Sequence, b.Sequence) })
+}
+
+// beginNote returns a note with the present length of the record. An interrupted command needs one, too.
+func beginNote(ctx context.Context, client *host.Client, at terms.Instant) *notes.Note {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), lookUpTime)
+	defer cancel()
+	machines := client.Machines(ctx, client.Peers)
+	ahead := furthest(machines)
+	n := &notes.Note{Time: at, History: ahead.History, Length: ahead.Sequence}
+	for _, x := range machines {
+		if x.State == host.Down && !x.Hangs {
+			n.Down = append(n.Down, x.ID)
+		}
+	}
+	return n
+}
+
+// addNote only warns if it fails, since the command has done its work.
+func (e *env) addNote(config *host.Config, n *notes.Note) {
+	folder := notesFolder(config)
+	if folder == "" {
+		return
+	}
+	n.Ended = clockOf(config)
+	if err := notes.Add(folder, n); err != nil {
+		e.printErr("parley: warning: this command could not be noted, so parley record --keep will lack it: %v", err)
+	}
+}
+
+// noteFault ends the note of a fault with the network that it has left.
+func (e *env) noteFault(s *session, n *notes.Note, f *scenarios.Fault, after *host.Network) {
+	n.Fault, n.Down = f, after.Down
+	if len(after.Running) == 0 { // then nobody has said who the members are
+		n.Down = namesOf(s.Peers, func(p host.Peer) string { return p.Capital })
+	}
+	n.NoQuorum = those(after.Running, func(id string) bool { return !after.CanRecord(id) })
+	e.addNote(s.config, n)
+}
+
+// noteLost notes a move that is not known to be recorded.
+func (e *env) noteLost(ctx context.Context, s *session, m terms.Move, a *api.MoveAnswer) {
+	if notesFolder(s.config) == "" {
+		return
+	}
+	n := beginNote(ctx, s.Client, cmp.Or(m.Time, s.typedAt))
+	m.Time, m.Number = n.Time, 0
+	if a.MayBeRecorded {
+		m.Number = a.Number
+	}
+	n.Move = &m
+	e.addNote(s.config, n)
+}
+
+// noteMark marks a backup or its restore, which undoes the notes between the two.
+func noteMark(config *host.Config, mark notes.Mark, info *record.BackupInfo) {
+	if folder := notesFolder(config); folder != "" {
+		// Without the mark, the length of the record tells nearly the same.
+		_ = notes.Add(folder, &notes.Note{History: info.History, Length: info.Sequence, Mark: mark})
+	}
+}
+
+// noteStart notes that parley up has ended all faults. Even if it has found none, a restore may have undone their repair.
+func (e *env) noteStart(ctx context.Context, conference *host.Conference, client *host.Client) {
+	if earlier, _ := notes.Read(conference.Folder); len(earlier) == 0 {
+		return
+	}
+	config := conference.Configs[0]
+	n := beginNote(ctx, client, clockOf(config))
+	for _, kind := range []scenarios.FaultKind{scenarios.FaultHeal, scenarios.FaultRestart} {
+		n.Fault = &scenarios.Fault{Kind: kind}
+		e.addNote(config, n)
+	}
+}
