@@ -63,7 +63,7 @@ func (s *session) networkNote(ctx context.Context, words report.Words, plans []t
 		for _, stage := range words.Book().Plan(v).Stages {
 			isUnmet := !stage.Passed && (v.Outcome == terms.Open || v.Outcome == terms.Lapsed)
 			for _, a := range stage.Answers {
-				isMissed := isUnmet || a.BySilence()
+				isMissed := isUnmet || a.BySilence() || stage.Passed && !stage.Early
 				if !a.IsMove() && isMissed && !slices.Contains(lacking, a.Capital) {
 					lacking = append(lacking, a.Capital)
 				}
@@ -112,9 +112,34 @@ func (s *session) voteNote(ctx context.Context, m *terms.Move) string {
 	case plan.Outcome != terms.Open:
 		return "The vote is over: " + report.Clean(plan.ID) + " has the outcome " + string(plan.Outcome) + "."
 	case plan.Closes != 0 && plan.Closes <= now:
-		return "By the clocks, the deadline of the vote has passed. That is recorded as soon as there is a quorum."
+		return overdueText(s.charter, &plan)
 	}
 	return words.VoteGoesOn(&plan, m.Capital)
+}
+
+// overdueText says that the clocks are past the deadline of a plan's present stage.
+func overdueText(charter *terms.Charter, v *terms.PlanView) string {
+	stages := charter.Procedure(v.Procedure).Stages
+	if stages[len(stages)-1].Name == v.Stage {
+		return "By the clocks, the deadline of the vote has passed. That is recorded as soon as there is a quorum."
+	}
+	return "By the clocks, the deadline of the stage “" + report.Clean(v.Stage) + "” has passed. " +
+		"If the plan has passed that stage, the time of the next one runs from then."
+}
+
+// extensionNote says that a recorded no has come after the adoption, or returns "".
+func (s *session) extensionNote(ctx context.Context, m *terms.Move, a *api.MoveAnswer) string {
+	isNo := m.IsAnswer() && (m.Verb == terms.VerbVeto || m.Verb == terms.VerbObject)
+	if !isNo || len(a.Events) > 0 { // a no can be the last answer that an adoption has waited for
+		return ""
+	}
+	ctx, cancel := context.WithTimeout(ctx, lookUpTime)
+	defer cancel()
+	state, _ := s.OwnInterface().State(ctx, node.Local)
+	if plan, _ := planIn(&state, m.Plan); plan.Outcome != terms.Adopted || state.Sequence > a.Sequence {
+		return ""
+	}
+	return "The vote is over, so it counts only against an extension.\n"
 }
 
 // furthestNode returns the node with the longest record, and a client for it.

@@ -133,3 +133,19 @@ func BenchmarkTypedMove(b *testing.B) {
 		m.want(0, "say hello --as north")
 	}
 }
+
+func TestAFailedMoveIsToldWithItsStage(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	m := upOfText(t, damTalks)
+	for _, command := range []string{"propose deal --as hill", "plans --at north", "crash hill lake isle"} {
+		m.want(0, command)
+	}
+	m.want(3, "veto deal --as hill --wait 1s", "Hill's earlier answer still counts")
+	m.want(0, "skip 3d")
+	m.want(3, "veto deal --as south --wait 1s", "the deadline of the stage “experts” has passed")
+	m.want(0, "restart")
+	m.want(0, "skip 3d", "ADOPTED")
+	m.want(0, "plans --at south")
+	m.want(0, "veto deal --as south", "counts only against an extension")
+}

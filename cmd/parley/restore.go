@@ -179,7 +179,7 @@ func (e *env) warnOfOverdue(state *terms.State, configs []*host.Config) {
 	now := terms.Instant(host.SkippedIn(configs).Now().Unix())
 	for _, v := range state.OpenPlans() {
 		if v.Closes != 0 && v.Closes <= now {
-			e.printErr("parley: warning: by the clocks, the deadline of the vote on %s has passed, and they never go back. "+
+			e.printErr("parley: warning: by the clocks, the deadline of the open vote on %s has passed, and they never go back. "+
 				"So after a restore, that vote closes at once, with only the answers in this record", report.Clean(v.ID))
 		}
 	}

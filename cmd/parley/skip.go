@@ -93,17 +93,29 @@ func (e *env) skip(ctx context.Context, c *cli.Context, s *session, length terms
 		target = before.NextDeadline
 	}
 	// The clocks are set, so nothing that follows is an error: the user would skip a second time.
+	after := out
+	told, _ := untilInterrupted(c.Context, func() (*string, error) {
+		return new(e.afterSkip(c, s, before, target, &after)), nil
+	})
+	clocks := e.wrap(c, clocksText(conference.Charter, &out))
+	if c.Err() != nil {
+		return e.output(c, out, clocks+"parley record shows what fell due.\n")
+	}
+	return e.output(c, after, clocks+*told)
+}
+
+// afterSkip waits until the record has reached a time, completes out, and says what fell due.
+func (e *env) afterSkip(c *cli.Context, s *session, before *api.State, target terms.Instant, out *skipResult) (told string) {
 	waiting, cancel := context.WithTimeout(c.Context, c.Duration("wait"))
 	defer cancel()
 	var network *host.Network
 	out.Recorded, network = s.awaitTime(waiting, target)
-	told := clocksText(conference.Charter, &out)
 	if out.Recorded {
-		told += s.fellDue(c.Context, before, &out)
+		told = s.fellDue(c.Context, before, out)
 	} else {
-		told += "Nothing could be recorded yet. What fell due is recorded as soon as a leader has a quorum.\n" + quorumText(network) + linesText(network)
+		told = "Nothing could be recorded yet. What fell due is recorded as soon as a leader has a quorum.\n" + quorumText(network) + linesText(network)
 	}
-	return e.output(c, out, e.wrap(c, told)+e.closedText(c, s, out.Events))
+	return e.wrap(c, told) + e.closedText(c, s, out.Events)
 }
 
 // closedText tells the plans in which some events have closed a stage, as parley plans does.

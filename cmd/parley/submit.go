@@ -160,6 +160,9 @@ func (e *env) printAnswer(c *cli.Context, s *session, m *terms.Move, a *api.Move
 			told += e.wrap(c, note+"\n")
 		}
 	}
+	if a.Outcome == node.Recorded && !c.Bool("json") {
+		told += s.extensionNote(c.Context, m, a)
+	}
 	isAboutVersion := a.Code == terms.RefusedUnseen || a.Code == terms.RefusedVersion
 	if isAboutVersion && m.Version == 0 && !c.Bool("json") {
 		told += s.versionAdvice(c, m)

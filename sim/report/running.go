@@ -80,10 +80,14 @@ func (w Words) VoteGoesOn(v *terms.PlanView, capital string) string {
 		return "If the vote is open, it goes on without this move. " + silence
 	case v.Outcome != terms.Open:
 		return ""
+	case slices.Contains(slices.Concat(v.Tally.Consent, v.Tally.Object, v.Tally.Abstain), capital):
+		silence = w.Whose(capital) + " earlier answer still counts."
 	case v.Closes == 0:
-		return goesOn + ". " + silence
 	case slices.ContainsFunc(stages, func(s terms.Stage) bool { return s.Name == v.Stage && counts(s) }):
 		silence = "If the record has no answer of " + w.nameAmid(capital) + " by then, silence will count as consent."
+	}
+	if v.Closes == 0 {
+		return goesOn + ". " + silence
 	}
 	return goesOn + ". Its time ends" + w.stage(v.Procedure, v.Stage) + " on " + w.until(v.Closes) + ". " + silence
 }

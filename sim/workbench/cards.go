@@ -55,6 +55,9 @@ func (c *Conference) card(p *account.Plan, a account.Answer) Party {
 		card.Word = "answer not counted"
 	}
 	notes := slices.DeleteFunc(slices.Concat(c.aboutMove(p, a), c.aboutSilence(a), []string{c.exit(p.View.Agreement, a)}), func(s string) bool { return s == "" })
+	if a.Is == account.Silent && a.Stage != p.View.Stage {
+		notes = slices.Insert(notes, 0, "in an earlier stage")
+	}
 	card.Detail = text.OneLine(strings.Join(notes, " · "))
 	if a.Fault != nil {
 		card.Fault = c.faultNote(a)

@@ -55,7 +55,7 @@ func (f *changeFinder) anew(capital string, m terms.Move, at terms.Instant, in p
 	switch made := f.uncounted(capital, m, in); {
 	case made == nil:
 		return ""
-	case at < slices.Max(made):
+	case at < slices.Min(made):
 		return " earlier"
 	}
 	return " again"
