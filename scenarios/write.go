@@ -79,13 +79,13 @@ func WriteRule(r terms.Rule) string {
 	}
 	among := ""
 	if len(r.Among) > 0 {
-		among = ", among: " + writeList(r.Among, WriteText)
+		among = ", among: " + writeCapitals(r.Among)
 	}
 	switch r.Kind {
 	case terms.RuleUnanimous, terms.RuleConsensus:
 		return fmt.Sprintf("{%s: true}", r.Kind)
 	case terms.RuleConsentOf, terms.RuleNoObjectionFrom:
-		return fmt.Sprintf("{%s: %s}", r.Kind, writeList(r.Capitals, WriteText))
+		return fmt.Sprintf("{%s: %s}", r.Kind, writeCapitals(r.Capitals))
 	case terms.RuleWeight:
 		return fmt.Sprintf("{weight: %s, of: %s}", WriteNumber(r.Number), r.Of)
 	case terms.RuleShare:
@@ -98,6 +98,13 @@ func WriteRule(r terms.Rule) string {
 		return fmt.Sprintf("{%s: %s}", r.Kind, writeList(r.Rules, WriteRule))
 	}
 	return fmt.Sprintf("{%s: %d%s}", r.Kind, r.N, among)
+}
+
+func writeCapitals(ids []string) string {
+	if len(ids) == 1 {
+		return WriteText(ids[0])
+	}
+	return writeList(ids, WriteText)
 }
 
 // looksCompared reports whether a test would misread a value that stands alone: an option such as

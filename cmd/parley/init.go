@@ -20,7 +20,8 @@ func (e *env) initCommand() *cli.Command {
 		ArgsUsage: "SCENARIO",
 		Description: "SCENARIO is a scenario of the library or a file. In the DIR of -o, each capital gets a folder with its\n" +
 			"settings, its keys and its certificate. Each folder also has the conference's CA certificate and the\n" +
-			"conference's charter: the capitals, terms and rules.\n\n" +
+			"conference's charter: the capitals, terms and rules. It has the whole scenario, too, so first take out what\n" +
+			"the others must not read, such as red lines.\n\n" +
 			"The FILE of --hosts has a line for each capital:\n\n" + hostsHelp,
 		Flags: []cli.Flag{
 			&cli.StringFlag{Name: "hosts", Usage: "the file that says where the capitals run: `FILE`", DefaultText: "on this machine"},

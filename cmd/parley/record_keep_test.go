@@ -138,14 +138,17 @@ func TestAFailedMoveIsToldWithItsStage(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
 	m := upOfText(t, damTalks)
-	for _, command := range []string{"propose deal --as hill", "plans --at north", "crash hill lake isle"} {
-		m.want(0, command)
-	}
+	m.want(0, "propose deal --as hill")
+	m.want(1, "veto deal --as south")
+	m.want(0, "plans --at north")
+	m.want(0, "crash hill lake isle")
 	m.want(3, "veto deal --as hill --wait 1s", "Hill's earlier answer still counts")
 	m.want(0, "skip 3d")
 	m.want(3, "veto deal --as south --wait 1s", "the deadline of the stage “experts” has passed")
 	m.want(0, "restart")
-	m.want(0, "skip 3d", "ADOPTED")
+	if told := m.want(0, "skip 3d", "ADOPTED"); strings.Contains(told, "refused") {
+		t.Errorf("a refusal in the first stage explains a silence in the second: %s", told)
+	}
 	m.want(0, "plans --at south")
 	m.want(0, "veto deal --as south", "counts only against an extension")
 }

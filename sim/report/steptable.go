@@ -80,7 +80,7 @@ func (w Words) onceState(x *terms.StepView, a *terms.Agreement) string {
 		state += "; " + w.do(agree, "agrees", "agree")
 	}
 	if silent := without(x.Facts.Verifiers, slices.Concat(x.Confirmed, x.Objected)); x.Claimed != 0 && len(silent) > 0 {
-		state += "; no answer from " + w.Amid(silent)
+		state += "; no recorded answer from " + w.Amid(silent)
 	}
 	return state
 }

@@ -69,9 +69,9 @@ func TestNoAnswerNeedsTheCapitalsVouch(t *testing.T) {
 	moscow := &terms.Body{Members: []string{"moscow"}, Rule: terms.Rule{Kind: terms.RuleUnanimous}}
 	c := agreed(t, func(d *terms.Draft) { d.Steps = []terms.Step{{ID: "pay", By: "kyiv", VerifiedBy: moscow}} })
 	c.submit("kyiv", terms.Move{Verb: terms.VerbDo, Step: "pay"})
-	c.wantTold("A move of Moscow on a step or an extension of truce could be missing", "!no answer from")
+	c.wantTold("A move of Moscow on a step or an extension of truce could be missing", "!no recorded answer from")
 	c.submit("moscow", terms.Move{Verb: terms.VerbSay, Text: "seen"})
-	c.wantTold("no answer from Moscow", "!on a step or an extension")
+	c.wantTold("no recorded answer from Moscow", "!on a step or an extension")
 }
 
 func TestAnExtensionWithoutAnAnswerNeedsTheCapitalsVouch(t *testing.T) {
