@@ -44,7 +44,7 @@ type Scenario struct {
 
 	Withheld []string // the terms that may be the author's remarks, which a party's version leaves out
 
-	NotWithheld []string // the terms that a party's version has, even if their words look like remarks or mention a red line
+	NotWithheld []string // the terms that a party's version has, even if their words look like remarks or mention a limit
 
 	Requirements []Requirement // conditions that every deal must meet, for the analysis of deals, a class, the page of parley edit and capitals that bargain; the vote ignores them
 }

@@ -19,7 +19,8 @@ func (e *env) exportCommand() *cli.Command {
 		Description: "FILE is a scenario. The name of the output says what to write: .docx is the briefing for Word, .html the same\n" +
 			"for a browser, .md as Markdown; .xlsx and .csv are the spreadsheet that parley import reads.\n" +
 			"Without --for, each holds the limits of every party. With it, only what was said and tabled, and that party's\n" +
-			"own limits; the rows that go out are listed. Programs that the file names are not run.\n\n" +
+			"own limits; the rows and the others' words that go out are listed.\n" +
+			"Programs that the file names are not run.\n\n" +
 			"Exit status: 0 the file is written; 2 the scenario or the command line is wrong.",
 		Flags: []cli.Flag{
 			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write to the file `F`: NAME.docx, NAME.html, NAME.md, NAME.xlsx or NAME.csv"},
@@ -72,6 +73,12 @@ func (e *env) export(c *cli.Context) error {
 	}
 	for _, row := range x.Rows {
 		e.printErr("  %s", row)
+	}
+	if len(x.Words) > 0 {
+		e.printErr("These words of others go out. Read them before you send it.")
+	}
+	for _, cell := range x.Words {
+		e.printErr("  %s", cell)
 	}
 	for _, note := range x.Notes {
 		e.printErr("%s", note)

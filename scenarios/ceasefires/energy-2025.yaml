@@ -24,7 +24,7 @@ capitals:
   brussels: {role: observer}
 groups: {parties: [moscow, kyiv]}
 terms:
-  covered: {choice: {energy: Energy sites, civil: Energy sites and ports}, title: What may not be struck}
+  covered: {choice: {energy: Energy sites, civil: Energy sites and ports}, title: What may not be struck, withheld: false}
 procedures:
   shuttle: {stages: [{members: parties, rule: unanimous, window: 10d}]}
 plans:

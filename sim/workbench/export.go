@@ -21,6 +21,7 @@ type Exported struct {
 	Holds   string   `json:"holds"`           // whose limits it holds, as a sentence
 	Notes   []string `json:"notes,omitempty"` // the simulated answers that go out to a party, or what a spreadsheet cannot hold
 	Rows    []string `json:"rows,omitempty"`  // for a party: the titles of the articles that go out
+	Words   []string `json:"words,omitempty"` // for a party: what goes out of the others' papers, cells with brackets first
 }
 
 // ExportOptions say what [ExportScenario] writes.
@@ -90,7 +91,7 @@ func ExportWithout(ctx context.Context, s *scenarios.Scenario, o ExportOptions, 
 	if err != nil {
 		return nil, err
 	}
-	x.Notes, x.Rows = b.Notes, b.Rows
+	x.Notes, x.Rows, x.Words = b.Notes, b.Rows, b.Words
 	switch o.Format {
 	case "md":
 		x.Content = b.Markdown()
@@ -107,7 +108,7 @@ func (x *Exported) spreadsheet(ctx context.Context, s *scenarios.Scenario, forma
 	if err != nil {
 		return err
 	}
-	x.Notes, x.Rows = sh.Notes, sh.Rows
+	x.Notes, x.Rows, x.Words = sh.Notes, sh.Rows, sh.Words
 	if format == "xlsx" {
 		x.Bytes, err = sh.XLSX()
 		return err

@@ -8,6 +8,7 @@ import (
 
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/positions"
+	"github.com/parley-sim/parley/sim/internal/remarks"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -47,9 +48,27 @@ func (m *merger) words(p, old *positions.Party) {
 		}
 	}
 	for _, a := range m.now.Articles {
-		write("written", a, old.Written[m.was[a]], p.Written[a])
+		before, now := old.Written[m.was[a]], p.Written[a]
+		if m.now.HasPositions(p) {
+			now = slices.Concat(now, m.stillInDoubt(old, before, now))
+		}
+		write("written", a, before, now)
 		write("refers", a, old.Refers[m.was[a]], p.Refers[a])
 	}
+}
+
+// stillInDoubt returns the written cells that must stay because the sheet lacks a paper of their party.
+// Without them, a version would no longer keep back that paper's values.
+func (m *merger) stillInDoubt(old *positions.Party, before, now []string) []string {
+	isLacking := func(d *positions.Draft) bool {
+		isSame := func(other *positions.Draft) bool { return other.ID == d.ID }
+		return !d.Working && d.By == old && !slices.ContainsFunc(m.now.Drafts, isSame)
+	}
+	if !slices.ContainsFunc(m.old.Drafts, isLacking) {
+		return nil
+	}
+	canGo := func(cell string) bool { return slices.Contains(now, cell) || !remarks.InDoubt(cell) }
+	return slices.DeleteFunc(slices.Clone(before), canGo)
 }
 
 // setUnread changes the unread words of the file. Those that stay keep their lines and comments.

@@ -34,6 +34,7 @@ type Briefing struct {
 	*doc.Document
 	Notes []string
 	Rows  []string // of a party's version: the titles of the articles in it
+	Words []string // of a party's version: the cells of others in it
 }
 
 // Write plays a scenario without machines and without programs, and writes its briefing.

@@ -194,7 +194,7 @@ script:
 		{"a word that ends in red", "title: Zone, choice: {a: A shared line, b: Far}", "a", consent, "south", "A shared line", "!kept back"},
 		{"a unit", "title: Zone, quantity: 0..9000, unit: km firm red line", "735", consent, "south", "735 && !firm", "kept back"},
 		{"a wording", `title: Zone, choice: [near, far], wording: {near: "It is near (firm red line)."}`, "near", consent, "south", "!firm", "kept back"},
-		{"a row", row, "735", consent, "south", "Now && !Risk && !735 && !Withheld", "“Risk assessment” is left out"},
+		{"a row", row, "735", consent, "south", "Now && !Risk && !735 && Withheld article 1", "“Risk assessment” is left out"},
 		{"a row that is released", row + ", withheld: false", "735", consent, "south", "Risk assessment && 735", "!left out"},
 		{"a row that a move names", row, "735", "object: paper, citing: [x]", "south", "Withheld article 1 && !Risk", "is left out"},
 	} {

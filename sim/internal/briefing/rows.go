@@ -47,11 +47,11 @@ func leaveOut(whole *scenarios.Scenario, o Options) (*leftOut, error) {
 		}
 		unticked = append(unticked, named...)
 	}
-	x := &leftOut{Scenario: tabled.Without(whole, o.Reader, unticked), notes: tabled.Borrowed(whole, o.Reader)}
+	x := &leftOut{Scenario: tabled.Without(whole, unticked), notes: tabled.Borrowed(whole, o.Reader)}
 	withheld := whole.Withheld
 	if !isForClass(whole) { // a role sheet has all articles and values
 		withheld = tabled.Withheld(whole)
-		x.notes = append(x.notes, tabled.KeptBack(x.Scenario, o.Reader)...)
+		x.notes = append(x.notes, tabled.KeptBack(whole, o.Reader)...)
 	}
 	x.rows = filter(whole.Charter.Terms, func(t terms.Term) bool { return slices.Contains(unticked, t.ID) || slices.Contains(withheld, t.ID) })
 	for _, row := range x.rows {
@@ -62,13 +62,13 @@ func leaveOut(whole *scenarios.Scenario, o Options) (*leftOut, error) {
 				only(slices.Contains(withheld, row.ID), ". If it is an issue, write “withheld: false” at its term"))
 		}
 		if !slices.Contains(withheld, row.ID) {
-			x.notes = append(x.notes, name+" is left out"+only(papers != nil, ", also of the tabled papers")+".")
+			x.notes = append(x.notes, tabled.LeftOut(whole, row.ID))
 		}
 	}
 	return x, nil
 }
 
-// goOut returns the names of the rows of a version. It fails if one of them should have been left out.
+// goOut returns the names of the rows of a version, but no neutral ones. It fails if one of them should have been left out.
 func (x *leftOut) goOut(version []terms.Term) (names []string, err error) {
 	names = each(version, rowName)
 	for _, row := range x.rows {
@@ -76,5 +76,5 @@ func (x *leftOut) goOut(version []terms.Term) (names []string, err error) {
 			return nil, fmt.Errorf("%s cannot be left out, because a move, a condition or a role sheet names it: remove it there", text.Quoted(rowName(row)))
 		}
 	}
-	return names, nil
+	return filter(names, func(name string) bool { return len(rowsNamed(x.Scenario, name)) > 0 }), nil
 }

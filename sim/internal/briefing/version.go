@@ -48,7 +48,7 @@ func writeVersion(ctx context.Context, s *scenarios.Scenario, o Options) (*Brief
 		roleRule = Rule(t.w, &s.Charter, s.Plans[0].Draft.Procedure, s.Plans[0].Draft.Terms) + "."
 		b.Notes = []string{"This is a scenario for a class, so this is a role sheet: it shows nothing of the script."}
 	}
-	b.Notes, b.Rows = append(b.Notes, cut.notes...), rows
+	b.Notes, b.Rows, b.Words = append(b.Notes, cut.notes...), rows, t.wordsOfOthers()
 	b.Document = t.document(title, notice, [][]doc.Block{t.forParty(roleRule, caveats)})
 	return b, ctx.Err()
 }

@@ -63,7 +63,7 @@ func (r *reader) readInWords(open []*Column) {
 			if p.isPrivate {
 				x.keepPrivate(a, p)
 			}
-			x.keepWords(a, p)
+			x.keepWords(a, p, rows[i])
 		}
 	}
 	for _, a := range r.Articles {
@@ -200,6 +200,10 @@ func (x *wordReader) readWordRow(a *Article, row []*position) {
 				a.addValue(value, at)
 			}
 		}
+	}
+	unread := first(row, func(p *position) bool { return p.isPrivate })
+	if unread != nil && len(a.Rows) == 0 && x.known[key(a.Title)] == nil {
+		a.addValue(unread.reference, at) // without the article, a version would tell that the other cell is empty
 	}
 	for _, p := range row {
 		if p.party != nil && len(a.Rows) > 0 {

@@ -19,7 +19,8 @@ type position struct {
 	conditions []string // see cutTrades
 	like       *holder  // it has the value of that one
 	reference  string   // the words that say so
-	isPrivate  bool     // it is in a paper, and refers to a cell that is in none, or has words beside a red line
+	isPrivate  bool     // it is in a paper, and refers to a cell that is in none
+	inDoubt    bool     // it is in a paper, and some of its words may be private
 	isBound    bool     // its key begins like a limit on a number
 	hidesLimit bool     // it speaks of a red line, but not as a remark after the value
 
@@ -70,10 +71,7 @@ func (x *wordReader) position(h *holder, row int) *position {
 		return p
 	}
 	label, word := x.cell(row, h.column.at), x.word(row, h.column.at)
-	if x.isTabled(h) && remarks.BesideRedLine(label) && sideOf(word).kind == noSide {
-		p.isPrivate = true
-		return p
-	}
+	p.inDoubt = x.isTabled(h) && remarks.InDoubt(label)
 	if strings.Contains(word, "line") || strings.Contains(word, "only with") {
 		label = p.cutRemarks(label)
 		word = key(label)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/remarks"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -43,7 +44,7 @@ func (x *wordReader) refersToOther(words string) bool {
 
 // keepWords notes a party's cells that refer to another, and the words of a position that its value does not
 // have. That a cell refers does not depend on what it finds, since a version must not tell even that.
-func (x *wordReader) keepWords(a *Article, p *position) {
+func (x *wordReader) keepWords(a *Article, p *position, row []*position) {
 	party := x.readerOf(p.holder)
 	if party == nil {
 		return
@@ -62,8 +63,14 @@ func (x *wordReader) keepWords(a *Article, p *position) {
 		party.Refers[a] = append(party.Refers[a], p.reference)
 	}
 	_, asks := p.draft.Choices[a]
+	putsInDoubt := func(other *position) bool { return other.inDoubt && (other.word == p.word || a.isRange()) }
 	switch {
-	case !asks || a.isMarked || a.Kind == terms.KindFlag || isTabled && !p.isBound:
+	case !asks || a.isMarked || a.Kind == terms.KindFlag:
+	case p.inDoubt && p.like == nil: // its value has lost the mark, by which a version knows to keep it back
+		party.Written[a] = append(party.Written[a], x.cell(p.row, p.column.at))
+	case p.like == nil && slices.ContainsFunc(row, putsInDoubt): // its own words are no secret from it
+		party.Written[a] = append(party.Written[a], p.label)
+	case isTabled && !p.isBound:
 	case a.isRange() || a.spellsOtherwise(p.label) || p.hidesLimit:
 		party.Written[a] = append(party.Written[a], p.label)
 	}
@@ -112,7 +119,7 @@ func WordsFor(written []string, v *terms.Value) (words string, isBound bool) {
 	if v == nil || v.Kind != terms.KindQuantity {
 		return "", false
 	}
-	for _, cell := range written {
+	for _, cell := range each(written, remarks.Unmarked) {
 		for _, r := range []figures{{",", false}, {".", false}, {",", true}, {".", true}} { // the scenario does not keep how its sheet wrote numbers
 			if f, ok := r.read(cell); ok && f.n == v.Quantity {
 				return text.OneLine(cell), f.bounds != nil

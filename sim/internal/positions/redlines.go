@@ -112,7 +112,7 @@ func (x *wordReader) readNeed(a *Article, p *position) {
 	party := x.partyOf(p.holder)
 	switch {
 	case !hasOwn:
-	case p.hidesLimit:
+	case p.hidesLimit && p.need == 0:
 		x.quote(a, party, p.row, p.column, "all of it was read as a value. For a need, write (red line) after the value.")
 	case p.need == 0 && p.isLimit():
 		x.quote(a, party, p.row, p.column, cmp.Or(whyNoNeed(a, p.label), "all of it was read as a value."))

@@ -46,6 +46,7 @@ func (r *reader) findArticles() {
 		}
 	}
 	x.begin(nil, 0)
+	r.skipGaps()
 	r.allArticles, r.wordRows = slices.Clone(r.Articles), map[string]bool{}
 	for _, a := range r.Articles {
 		a.sheetRows = each(a.Rows, func(row Row) int { return row.at })

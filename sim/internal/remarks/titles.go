@@ -14,8 +14,6 @@ import (
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
-// Only the title of a row decides, since a party's version must not depend on the cells of others.
-
 const limitWords = `(?:` + FallbackWords + `|` + BottomLineWords + `)`
 
 var (

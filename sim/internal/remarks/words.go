@@ -24,14 +24,18 @@ var (
 		`sanction|refugee|securit|guarantee|election|status|` +
 		`tax|wage|tariff|trade|health|education|immigration|climate|energy|housing|pension|defen[cs]e|rights|aid\b|should\b|must\b|are\b|is\b)`)
 	// WalkRow matches the title of the row of walk-aways.
-	WalkRow = anyOf(`walks?[ -]?away(?: below)?`)
+	WalkRow = anyOf(walkWords)
 	// LikeWalkRow matches other names for it.
-	LikeWalkRow = anyOf(`batna|reservation (?:value|point|price)|walk[ -]?away (?:point|value|threshold)|minimum (?:points|score)|` +
-		`(?:acceptance |minimum )?threshold(?: points| score| value)?|no[ -](?:deal|agreement) (?:points|score|value)`)
+	LikeWalkRow = anyOf(likeWalkWords)
 )
 
 // The names of limits, as parts of patterns.
 const (
 	FallbackWords   = `fall[ -]?backs?`
 	BottomLineWords = `bottom lines?`
+
+	walkWords     = `walks?[ -]?away(?: below)?`
+	likeWalkWords = `batna|reservation (?:value|point|price)|walk[ -]?away (?:point|value|threshold)|` +
+		`minimum (?:points|score)|(?:acceptance |minimum )?threshold(?: points| score| value)?|` +
+		`no[ -](?:deal|agreement) (?:points|score|value)`
 )

@@ -1,45 +1,75 @@
 package tabled
 
 import (
+	"fmt"
 	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/report/text"
 )
 
-// This file takes what private.go has found out of a version.
+// This file puts neutral names in the place of what private.go has found.
 
-// splitDraft returns a paper without its private rows, and these.
-func (t *Table) splitDraft(plan string, d terms.Draft) (public terms.Draft, rest []terms.Setting) {
-	isPrivate := func(x terms.Setting) bool { return t.private.has(plan, x.Term) }
-	rest = slices.DeleteFunc(slices.Clone(d.Terms), func(x terms.Setting) bool { return !isPrivate(x) })
-	d.Terms = slices.DeleteFunc(slices.Clone(d.Terms), isPrivate)
-	return d, rest
-}
-
-// restoreRows puts a withheld row back, under a neutral name, if an outcome can depend on it: a move or a condition
-// names it, or it gives a capital a veto.
-func (t *Table) restoreRows(c *terms.Charter) {
-	for _, x := range t.taken {
-		isReserved := len(c.Reserved([]terms.Setting{x})) > 0
-		if slices.Contains(t.private.rows, x.Term) && (t.needed.has(name{term: x.Term}) || isReserved) {
-			names(t.need).setting(x)
-			t.restored.put(name{term: x.Term})
+// chooseLists finds the articles that must become choices. One with which the rules compute keeps its kind.
+func (t *Table) chooseLists() {
+	computed := set{}
+	for _, m := range t.moves {
+		computed.addComputed(m.Move)
+	}
+	for _, x := range t.whole.Charter.Terms {
+		if x.Kind != terms.KindChoice && t.private.touches(x.ID) && !computed.has(name{term: x.ID}) {
+			t.lists[x.ID] = &list{term: &x}
 		}
 	}
 }
 
-// draft returns a paper without the rows that the version lacks.
+// gapOf returns the option that stands for a gap in a paper. No file can have it.
+func gapOf(plan string) terms.Value { return terms.Choice("?" + plan) }
+
+// draft returns a paper with its gaps.
 func (t *Table) draft(plan string, d terms.Draft) terms.Draft {
-	d.Terms = slices.DeleteFunc(slices.Clone(d.Terms), func(x terms.Setting) bool {
-		return t.private.has(plan, x.Term) && !t.restored.has(name{term: x.Term})
-	})
-	return d
+	for _, x := range t.whole.Charter.Terms {
+		if !slices.Contains(t.private.gaps[x.ID], plan) {
+			continue
+		}
+		d.Terms = slices.DeleteFunc(slices.Clone(d.Terms), func(y terms.Setting) bool { return y.Term == x.ID })
+		if x.Kind == terms.KindChoice || t.lists[x.ID] != nil {
+			d.Terms = append(d.Terms, terms.Setting{Term: x.ID, Value: gapOf(plan)})
+		}
+	}
+	return names(t.lists.option).draft(d)
 }
 
-// unname takes their names from the private rows and values that the version still refers to.
+// withOptions returns a move in which all that is kept back is an option.
+func (t *Table) withOptions(m terms.Move) terms.Move {
+	if m.Draft != nil {
+		m.Draft = new(t.draft(m.Plan, *m.Draft))
+	}
+	return names(t.lists.option).move(m)
+}
+
+// addOptions returns an article with these options, and notes which of them are withheld.
+func (t *Table) addOptions(x terms.Term) terms.Term {
+	for _, v := range t.private.values[x.ID] {
+		if _, option := t.lists.option(x.ID, v); option.Kind == terms.KindChoice {
+			t.withheld.put(nameOf(x.ID, option))
+		}
+	}
+	if x = t.lists.term(x); x.Kind == terms.KindChoice {
+		for _, plan := range t.private.gaps[x.ID] {
+			x.Options = append(slices.Clip(x.Options), gapOf(plan).Choice)
+			t.withheld.put(nameOf(x.ID, gapOf(plan)))
+		}
+	}
+	return x
+}
+
+// unname takes their names from the private rows and values that the version refers to.
 func (t *Table) unname() {
 	for x := range t.shown {
-		if slices.Contains(t.private.rows, x.term) || t.private.values.has(x) {
+		if slices.Contains(t.private.rows, x.term) || t.withheld.has(x) {
 			t.unnamed.put(x)
 			delete(t.shown, x)
 		}
@@ -48,8 +78,19 @@ func (t *Table) unname() {
 
 // whyUnnamed returns the first word of a neutral name.
 func (t *Table) whyUnnamed(x name) string {
-	if t.unnamed.has(x) {
-		return "Withheld"
+	if t.unnamed.has(x) || t.unnamed.has(name{term: x.term}) {
+		return "withheld"
 	}
-	return "Untabled"
+	return "untabled"
+}
+
+// neutralTitle returns a title such as "Withheld value 1".
+func neutralTitle(why, what string, n int) string {
+	return fmt.Sprint(text.UpperFirst(why), " ", what, " ", n)
+}
+
+// IsGap reports whether a cell of a party's sheet stands for a withheld value.
+func IsGap(cell string) bool {
+	n, _ := strconv.Atoi(cell[strings.LastIndex(cell, " ")+1:])
+	return cell == neutralTitle("withheld", "value", n)
 }

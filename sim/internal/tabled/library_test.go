@@ -10,7 +10,8 @@ import (
 
 func TestNothingOfTheLibraryIsKeptBack(t *testing.T) {
 	files, _ := filepath.Glob("../../../scenarios/*.yaml")
-	if len(files) == 0 {
+	inFolders, _ := filepath.Glob("../../../scenarios/ceasefires/*.yaml")
+	if files = append(files, inFolders...); len(inFolders) == 0 {
 		t.Fatal("no files")
 	}
 	for _, file := range files {

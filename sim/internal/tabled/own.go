@@ -42,7 +42,8 @@ func (t *Table) showPosition(p *scenarios.Policy) {
 	if t.position == nil || p == nil {
 		return
 	}
-	show.tests(slices.Concat(slices.Concat(p.Needs, p.Accepts)...))
+	isKeptOut := func(x terms.Test) bool { return t.isKeptOut(x.Term) }
+	show.tests(slices.DeleteFunc(slices.Concat(slices.Concat(p.Needs, p.Accepts)...), isKeptOut))
 	for _, line := range p.RedLines {
 		if cut := each(line, t.cutTest); !slices.ContainsFunc(cut, isEmpty) {
 			show.tests(cut)

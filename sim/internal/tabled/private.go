@@ -3,7 +3,6 @@ package tabled
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
@@ -14,26 +13,30 @@ import (
 // This file finds the words of a scenario that may be private although a paper has them. It looks at the words
 // themselves, since a file does not say which release has imported it, or what that release has overlooked.
 
-// OfPosition is the heading under which an import keeps the cell of a party's own position.
-const OfPosition = "Position"
-
 // private is what a version keeps back.
 type private struct {
-	rows   []string // by id
-	values set
-	papers []string // those that seem to be a column of remarks or limits
-	notes  []string // for the sender, on all but the rows
+	rows   []string                 // by id
+	values map[string][]terms.Value // by article
+	gaps   map[string][]string      // by article: the papers of which not even a value without a name can go out
+	units  []string                 // the articles whose units are kept back
+	notes  []string                 // for the sender, on all but the rows
 }
 
-// has reports whether the row of a paper is kept back.
-func (p *private) has(plan, term string) bool {
-	return slices.Contains(p.rows, term) || slices.Contains(p.papers, plan)
+// touches reports whether some value of an article is kept back.
+func (p *private) touches(term string) bool {
+	return slices.Contains(p.rows, term) || p.values[term] != nil || p.gaps[term] != nil
 }
 
-// Withheld returns the ids of the articles that no party's version has.
+// Withheld returns the ids of the articles that no party's version names. A row in which a party has marked
+// a value is an issue, whatever its title.
 func Withheld(s *scenarios.Scenario) (ids []string) {
+	marked := set{}
+	for _, p := range s.Parties {
+		names(marked.add).party(p)
+	}
 	for _, x := range s.Charter.Terms {
-		if slices.Contains(s.Withheld, x.ID) || remarks.MayBe(x.Title) && !slices.Contains(s.NotWithheld, x.ID) {
+		isIssue := marked.has(name{term: x.ID}) || slices.Contains(s.NotWithheld, x.ID) || !remarks.MayBe(x.Title)
+		if !isIssue || slices.Contains(s.Withheld, x.ID) {
 			ids = append(ids, x.ID)
 		}
 	}
@@ -44,18 +47,18 @@ func Withheld(s *scenarios.Scenario) (ids []string) {
 func KeptBack(whole *scenarios.Scenario, reader string) (notes []string) {
 	p := privateIn(whole, reader)
 	for _, id := range p.rows {
-		notes = append(notes, rowNote(whole, id))
+		notes = append(notes, LeftOut(whole, id)+" It could be your remarks. If it is an issue, "+toSend)
 	}
 	return append(notes, p.notes...)
 }
 
-// rowNote tells the sender why a withheld article is missing.
-func rowNote(s *scenarios.Scenario, id string) string {
-	where := ""
+// LeftOut tells the sender that a version does not name an article.
+func LeftOut(s *scenarios.Scenario, id string) string {
+	note := quoted(s.Charter.Term(id).Name()) + " is left out"
 	if slices.ContainsFunc(s.Plans, func(p scenarios.Plan) bool { return !p.Working && settingOf(&p, id) != nil }) {
-		where = ", also of the tabled papers"
+		return note + ", and stands in the tabled papers as withheld."
 	}
-	return quoted(s.Charter.Term(id).Name()) + " is left out" + where + ", because it could be your remarks. If it is an issue, " + toSend
+	return note + "."
 }
 
 const toSend = "write “withheld: false” at its term."
@@ -63,9 +66,11 @@ const toSend = "write “withheld: false” at its term."
 func quoted(words string) string { return text.Quoted(text.OneLine(words)) }
 
 func privateIn(s *scenarios.Scenario, reader string) *private {
-	p := &private{rows: Withheld(s), values: set{}}
+	p := &private{rows: Withheld(s), values: map[string][]terms.Value{}, gaps: map[string][]string{}}
 	for i := range s.Plans {
-		p.addPaper(s, &s.Plans[i])
+		if !s.Plans[i].Working {
+			p.addPaper(s, &s.Plans[i])
+		}
 	}
 	for i := range s.Charter.Terms {
 		x := &s.Charter.Terms[i]
@@ -73,10 +78,10 @@ func privateIn(s *scenarios.Scenario, reader string) *private {
 			continue
 		}
 		for _, option := range x.Options {
-			p.addValue(s, x, option, reader)
+			p.addValue(s, x, terms.Choice(option), reader)
 		}
-		if remarks.MentionsRedLine(x.Unit) {
-			p.noteWords(x.Unit, x)
+		if x.Kind == terms.KindQuantity {
+			p.addRange(s, x, reader)
 		}
 	}
 	for _, w := range s.Wordings {
@@ -87,17 +92,18 @@ func privateIn(s *scenarios.Scenario, reader string) *private {
 	return p
 }
 
-// isPrivateOn reports whether the unit or a wording of an article must be kept back.
+// isPrivateOn reports whether a wording of an article must be kept back.
 func isPrivateOn(s *scenarios.Scenario, term, words string) bool {
-	return remarks.MentionsRedLine(words) && !slices.Contains(s.NotWithheld, term)
+	return remarks.MentionsLimit(words) && !slices.Contains(s.NotWithheld, term)
 }
 
 func (p *private) noteWords(words string, x *terms.Term) {
-	p.notes = append(p.notes, fmt.Sprintf("%s on %s is kept back, because its cell mentions a red line. Leave only the public words, or %s",
+	p.notes = append(p.notes, fmt.Sprintf("%s on %s is kept back, because its cell mentions a limit. Leave only the public words, or %s",
 		quoted(words), quoted(x.Name()), toSend))
 }
 
-// addPaper keeps back the values of a paper that an import has made of a column such as "North red line".
+// addPaper finds the gaps of a paper: the cells that were not read, and all its values if an import has made it
+// of a column such as "North red line".
 func (p *private) addPaper(s *scenarios.Scenario, plan *scenarios.Plan) {
 	culprit := ""
 	if remarks.MentionsRedLine(plan.Draft.Title) {
@@ -108,48 +114,56 @@ func (p *private) addPaper(s *scenarios.Scenario, plan *scenarios.Plan) {
 			culprit = c.Name
 		}
 	}
-	if culprit != "" && !plan.Working {
-		p.papers = append(p.papers, plan.ID)
+	for _, x := range s.Charter.Terms {
+		isPrivate := culprit != "" && settingOf(plan, x.ID) != nil
+		if isPrivate || isUnread(s, plan, x.ID) && len(x.ReservedTo) == 0 { // a gap must give nobody a veto
+			p.gaps[x.ID] = append(p.gaps[x.ID], plan.ID)
+		}
+	}
+	if culprit != "" {
 		p.notes = append(p.notes, fmt.Sprintf("The values of the paper %s are kept back, because %s could be a column of remarks or limits. "+
 			"Import the sheet again, or change that name.", plan.ID, quoted(culprit)))
 	}
 }
 
-// addValue keeps back a value whose cell mentions a red line, unless that cell is the reader's.
-func (p *private) addValue(s *scenarios.Scenario, x *terms.Term, option, reader string) {
-	title := x.Label(terms.Choice(option))
-	isPrivate := title != option && remarks.MentionsRedLine(title)
-	var ofReader, ofOthers, isTabled bool
+// addRange keeps back the number and the unit that a cell in doubt has given a range.
+func (p *private) addRange(s *scenarios.Scenario, x *terms.Term, reader string) {
+	isPrivate := remarks.MentionsLimit(x.Unit)
+	for i := range s.Plans {
+		if isInDoubt(s, &s.Plans[i], x) {
+			p.addValue(s, x, settingOf(&s.Plans[i], x.ID).Value, reader)
+			isPrivate = isPrivate || !hasUnit(partyOf(s, reader), x)
+		}
+	}
+	if isPrivate {
+		p.units = append(p.units, x.ID)
+		p.noteWords(x.Unit, x)
+	}
+}
+
+// addValue keeps back a value whose cell is in doubt, unless that cell is the reader's.
+func (p *private) addValue(s *scenarios.Scenario, x *terms.Term, v terms.Value, reader string) {
+	var ofReader, ofOthers, isTabled, inDoubt bool
 	for i := range s.Plans {
 		plan := &s.Plans[i]
-		if v := settingOf(plan, x.ID); v == nil || v.Value.Choice != option {
+		if its := settingOf(plan, x.ID); its == nil || !its.Value.Equal(v) {
 			continue
 		}
 		isOwn := proposes(s, reader, plan)
 		ofReader, ofOthers, isTabled = ofReader || isOwn, ofOthers || !isOwn, isTabled || !plan.Working
-		isPrivate = isPrivate || !plan.Working && lostItsMark(s, plan, x.ID, title)
+		inDoubt = inDoubt || isInDoubt(s, plan, x)
 	}
-	hasWritten := slices.ContainsFunc(partyOf(s, reader).Written[x.ID], func(own string) bool { return isSpelling(own, title) })
-	if !isPrivate || hasWritten || ofReader && !ofOthers {
+	title := x.Label(v)
+	namesLimit := remarks.MentionsRedLine(title) || isTabled && remarks.MentionsLimit(title)
+	isPrivate := inDoubt || namesLimit && title != v.Choice
+	givesIt := func(cell string) bool { return canGive(cell, x, v) && (ofReader || v.Kind == terms.KindChoice) }
+	if !isPrivate || slices.ContainsFunc(partyOf(s, reader).Written[x.ID], givesIt) || ofReader && !ofOthers {
 		return
 	}
-	p.values.put(name{x.ID, option})
+	p.values[x.ID] = append(p.values[x.ID], v)
 	if isTabled || ofReader {
-		p.noteWords(title, x)
+		p.noteWords(labelOf(x, v), x)
 	}
-}
-
-// lostItsMark reports whether an earlier import has made a value of all that stood around the mark of a red line.
-// Only a cell that it has also kept as unread words still shows this.
-func lostItsMark(s *scenarios.Scenario, paper *scenarios.Plan, term, title string) bool {
-	return slices.ContainsFunc(s.Unread, func(u scenarios.Unread) bool {
-		if u.Term != term || !remarks.BesideRedLine(u.Words) {
-			return false
-		}
-		isItsCell := u.Party == "" && u.Heading == paper.Draft.Title || u.Heading == OfPosition && proposes(s, u.Party, paper)
-		unmarked := remarks.Trade().ReplaceAllString(remarks.RedLineMark().ReplaceAllString(u.Words, ""), "")
-		return isItsCell && isSpelling(strings.TrimSpace(unmarked), title)
-	})
 }
 
 func settingOf(p *scenarios.Plan, term string) *terms.Setting {

@@ -1,7 +1,7 @@
 // Package tabled is the filter of a party's version. It keeps out the articles and values that nobody
 // has put on the table: they are the analyst's words, and can hold what another party has told her in
 // confidence. Only the reader's own assumed position stays. It also keeps back what looks like her remarks,
-// or mentions a red line, even if a paper has it.
+// or mentions a limit, even if a paper has it. The paper then has "Withheld article 1" or "Withheld value 1".
 //
 // What a move refers to without tabling it gets a neutral name: "Untabled value 1". The reader's own
 // limits are cut to what the version has, so they give the same results on its texts. No name, number
@@ -61,9 +61,10 @@ type Table struct {
 
 	whole    *scenarios.Scenario
 	private  *private
-	taken    []terms.Setting // out of the papers, since they are private
-	restored set             // the articles among these that the papers must keep
-	unnamed  set             // the moves have named it, but it is private
+	moves    []takenMove
+	lists    lists
+	withheld set // the options that stand for what is private
+	unnamed  set // the moves have named it, but it is private
 
 	ids   map[name]string // in the version
 	terms []terms.Term    // of the version's record
@@ -78,7 +79,8 @@ func New(whole *scenarios.Scenario, reader string) *Table {
 		}
 	}
 	t.own, t.written = partyOf(whole, reader), set{}
-	t.whole, t.private, t.restored, t.unnamed = whole, privateIn(whole, reader), set{}, set{}
+	t.whole, t.private = whole, privateIn(whole, reader)
+	t.lists, t.withheld, t.unnamed = lists{}, set{}, set{}
 	for _, p := range whole.Parties {
 		for term := range p.Written {
 			t.written.put(name{term: term})
@@ -104,13 +106,17 @@ func (t *Table) show(term string, v terms.Value) (string, terms.Value) {
 	return t.shown.add(t.need(term, v))
 }
 
-// Take notes what a move names. What a policy cites is not tabled. Its offer is, but for what it takes
+type takenMove struct {
+	terms.Move
+	byPolicy bool
+}
+
+// Take adds a move to the version.
+func (t *Table) Take(m terms.Move, byPolicy bool) { t.moves = append(t.moves, takenMove{m, byPolicy}) }
+
+// note notes what a move names. What a policy cites is not tabled. Its offer is, but for what it takes
 // from a working text.
-func (t *Table) Take(m terms.Move, byPolicy bool) {
-	if m.Draft != nil {
-		public, rest := t.splitDraft(m.Plan, *m.Draft)
-		m.Draft, t.taken = &public, append(t.taken, rest...)
-	}
+func (t *Table) note(m terms.Move, byPolicy bool) {
 	names(t.need).move(m)
 	if byPolicy {
 		m.Citing = nil
@@ -130,11 +136,16 @@ func (t *Table) Take(m terms.Move, byPolicy bool) {
 
 // Cut changes a copy that [scenarios.Scenario.For] has made, but none of the parts that it shares.
 func (t *Table) Cut(s *scenarios.Scenario) {
-	t.restoreRows(&s.Charter)
+	t.chooseLists()
+	for _, m := range t.moves {
+		t.note(t.withOptions(m.Move), m.byPolicy)
+	}
+	t.position = each(t.position, names(t.lists.option).setting)
 	t.dropUnits(s)
+	s.Charter.Terms = each(s.Charter.Terms, t.addOptions)
 	s.Parties = each(s.Parties, func(p scenarios.Party) scenarios.Party {
 		if p.Capital == t.reader {
-			p = withoutLimits(p, t.isKeptOut)
+			p = t.lists.party(withoutLimits(p, t.lacksLimits))
 			t.showPosition(p.Policy)
 			p = names(t.need).party(t.cutParty(p, len(s.Plans) > 0))
 		}
@@ -150,11 +161,13 @@ func (t *Table) Cut(s *scenarios.Scenario) {
 	wordings, links := s.Wordings, s.Requirements
 	s.Wordings, s.Requirements = nil, nil
 	for _, w := range wordings {
+		w.Test = t.lists.test(w.Test)
 		if t.showsAll(w.Test) && !isPrivateOn(t.whole, w.Test.Term, w.Text) {
 			s.Wordings = append(s.Wordings, scenarios.Wording{Test: names(t.rename).test(w.Test), Text: w.Text})
 		}
 	}
 	for _, r := range links {
+		r.If, r.Then = t.lists.tests(r.If), t.lists.tests(r.Then)
 		if t.showsAll(slices.Concat(r.If, r.Then)...) {
 			s.Requirements = append(s.Requirements, scenarios.Requirement{If: names(t.rename).tests(r.If), Then: names(t.rename).tests(r.Then)})
 		}
@@ -167,10 +180,7 @@ func (t *Table) Move(m terms.Move) terms.Move {
 		m.Charter = new(*m.Charter)
 		m.Charter.Terms = t.terms
 	}
-	if m.Draft != nil {
-		m.Draft = new(t.draft(m.Plan, *m.Draft))
-	}
-	return names(t.rename).move(m)
+	return names(t.rename).move(t.withOptions(m))
 }
 
 // Position returns the position that is assumed of the reader, as the version has it.
@@ -194,6 +204,6 @@ func (t *Table) rename(term string, v terms.Value) (string, terms.Value) {
 func (t *Table) showsAll(tests ...terms.Test) bool {
 	return !slices.ContainsFunc(tests, func(x terms.Test) bool {
 		isHidden := func(v terms.Value) bool { return v.Kind == terms.KindChoice && !t.shown.has(nameOf(x.Term, v)) }
-		return !t.shown.has(name{term: x.Term}) || slices.ContainsFunc(x.Values, isHidden)
+		return !t.shown.has(name{term: x.Term}) || isEmpty(x) || slices.ContainsFunc(x.Values, isHidden)
 	})
 }

@@ -38,8 +38,9 @@ func (t *Table) cutTerms(s *scenarios.Scenario) {
 			x.ID = taken.shown(x.ID, x.Title)
 		} else {
 			untabled++
-			x.Title, x.Unit = fmt.Sprint(t.whyUnnamed(article), " article ", untabled), ""
-			x.ID = taken.free(fmt.Sprint("untabled-", untabled))
+			why := t.whyUnnamed(article)
+			x.Title, x.Unit = neutralTitle(why, "article", untabled), ""
+			x.ID = taken.free(fmt.Sprint(why, "-", untabled))
 		}
 		t.ids[article] = x.ID
 		s.Charter.Terms, t.terms = append(s.Charter.Terms, x), append(t.terms, withTwoOptions(x))
@@ -72,7 +73,8 @@ func (t *Table) cutOptions(x *terms.Term) {
 		}
 		id := ""
 		if n := i + 1 - len(named); n > 0 {
-			id, title = taken.free(fmt.Sprint("untabled-", n)), fmt.Sprint(t.whyUnnamed(name{x.ID, option}), " value ", n)
+			why := t.whyUnnamed(name{x.ID, option})
+			id, title = taken.free(fmt.Sprint(why, "-", n)), neutralTitle(why, "value", n)
 		} else {
 			id = taken.shown(option, title)
 		}
@@ -95,12 +97,18 @@ func isSpelling(a, b string) bool {
 func (t *Table) dropUnits(s *scenarios.Scenario) {
 	s.Charter.Terms = each(s.Charter.Terms, func(x terms.Term) terms.Term {
 		article := name{term: x.ID}
-		isOwn := strings.Contains(strings.ToLower(strings.Join(t.own.Written[x.ID], " ")), strings.TrimSuffix(strings.ToLower(x.Unit), "s"))
-		if t.written.has(article) && !t.shown.has(article) && !isOwn || isPrivateOn(t.whole, x.ID, x.Unit) {
+		isOfOthers := t.written.has(article) && !t.shown.has(article) && !hasUnit(t.own, &x)
+		if isOfOthers || slices.Contains(t.private.units, x.ID) {
 			x.Unit = ""
 		}
 		return x
 	})
+}
+
+// hasUnit reports whether a party's own cells have the unit of a range.
+func hasUnit(p scenarios.Party, x *terms.Term) bool {
+	cells := strings.ToLower(strings.Join(p.Written[x.ID], " "))
+	return strings.Contains(cells, strings.TrimSuffix(strings.ToLower(x.Unit), "s"))
 }
 
 // cutWords leaves a party the words for the numbers of the reader's position.

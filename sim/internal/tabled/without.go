@@ -9,21 +9,29 @@ import (
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
-// Without returns a copy of a scenario in which no plan has some articles, and the reader has no limits on them.
-// So its version lacks them, unless a move or a condition names them.
-func Without(whole *scenarios.Scenario, reader string, articles []string) *scenarios.Scenario {
-	isOut := func(term string) bool { return slices.Contains(articles, term) }
-	s := new(*whole)
-	s.Plans = each(s.Plans, func(p scenarios.Plan) scenarios.Plan {
-		p.Draft.Terms = slices.DeleteFunc(slices.Clone(p.Draft.Terms), func(x terms.Setting) bool { return isOut(x.Term) })
-		return p
-	})
-	s.Parties = each(s.Parties, func(p scenarios.Party) scenarios.Party {
-		if p.Capital == reader {
-			return withoutLimits(p, isOut)
+// Without returns a copy of a scenario in which some more articles are withheld, but none that a move or
+// a condition names.
+func Without(whole *scenarios.Scenario, articles []string) *scenarios.Scenario {
+	named := set{}
+	for _, step := range whole.Script {
+		if step.Move == nil {
+			continue
 		}
-		return p
-	})
+		m := *step.Move
+		if p := whole.Plan(m.Plan); p != nil && p.Working {
+			continue
+		} else if p != nil {
+			named.addComputed(terms.Move{Draft: &p.Draft})
+		}
+		m.Draft = nil
+		names(named.add).move(m)
+	}
+	s := new(*whole)
+	for _, id := range articles {
+		if !named.has(name{term: id}) {
+			s.Withheld = append(slices.Clip(s.Withheld), id)
+		}
+	}
 	return s
 }
 
@@ -46,6 +54,12 @@ func withoutLimits(p scenarios.Party, isOut func(term string) bool) scenarios.Pa
 // isKeptOut reports whether the version must lack the reader's own cells on an article.
 func (t *Table) isKeptOut(term string) bool {
 	return t.own.Refers[term] != nil || slices.Contains(t.private.rows, term)
+}
+
+// lacksLimits is like isKeptOut, but a withheld article of a paper keeps the reader's limits. Without them,
+// a paper that it refuses would seem to suit it.
+func (t *Table) lacksLimits(term string) bool {
+	return t.own.Refers[term] != nil || t.isKeptOut(term) && !t.shown.has(name{term: term})
 }
 
 // Borrowed tells the sender of a version which of the reader's rows it lacks, because a cell refers to another party.

@@ -75,8 +75,11 @@ func TestSheetToBriefing(t *testing.T) {
 	}
 	row, _ := json.Marshal(browser.Eval[string](p, `document.querySelector(".outgoing label:last-child input").value.replace(/^\d+\. /, "")`))
 	p.Await(briefing + `.includes(` + string(row) + `)`)
+	const listed = `document.querySelector(".list.others").textContent`
+	p.Await(listed + `.includes(` + string(row) + `)`)
 	click(p, ".outgoing label:last-child input")
 	p.Await(briefing + `?.includes("Briefing for Cestra") && !` + briefing + `.includes(` + string(row) + `)`)
+	p.Await(briefing + `.includes("Withheld article 1") && !` + listed + `.includes(` + string(row) + `)`)
 }
 
 // TestManyTabs opens more tabs than a browser has connections to one server. None writes the file,

@@ -6,7 +6,7 @@ import { dialog } from "../../internal/web/dialog.js";
 import { choices } from "./dialogs.js";
 
 /** @import {Ask} from "./types.js" */
-/** @typedef {{name: string, content: string, bytes?: string, holds: string, notes?: string[], rows?: string[]}} Exported */
+/** @typedef {{name: string, content: string, bytes?: string, holds: string, notes?: string[], rows?: string[], words?: string[]}} Exported */
 
 export const HOLDS_ALL = "Holds every party’s limits.";
 
@@ -40,9 +40,16 @@ function button(words, onclick, spec = "") {
   return h(`button.btn${spec}`, { type: "button", onclick }, words);
 }
 
+/** @param {string[]} cells */
+function wordsOfOthers(cells) {
+  const list = h("ul.list.others", { tabindex: 0, "aria-label": "Words of others" }, cells.map((cell) => h("li", {}, cell)));
+  return h("div", {}, h("p", {}, h("b", {}, "These words of others go out. Read them before you send it.")), list);
+}
+
 /** @param {Exported} exported */
-function notesOf({ holds, notes = [] }) {
-  return [h("p", {}, h("b", {}, holds)), notes.length ? h("ul.list", {}, notes.map((note) => h("li", {}, note))) : null];
+function notesOf({ holds, notes = [], words }) {
+  const list = notes.length ? h("ul.list", {}, notes.map((note) => h("li", {}, note))) : null;
+  return [words ? wordsOfOthers(words) : null, h("p", {}, h("b", {}, holds)), list];
 }
 
 /**
