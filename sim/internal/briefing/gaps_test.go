@@ -110,6 +110,7 @@ func wantListed(t *testing.T, x *workbench.Exported, own []string) {
 			t.Errorf("%s is listed: %v, and in %s: %v", word, isListed, x.Name, isSent)
 		}
 	}
+	wantAll(t, strings.Join(x.Words, "\n"), "!Withheld")
 	for i := 1; i < len(x.Words); i++ {
 		if strings.Contains(x.Words[i], "(") && !strings.Contains(x.Words[i-1], "(") {
 			t.Errorf("the cells with brackets are not first: %q", x.Words)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/internal/feasible"
+	"github.com/parley-sim/parley/sim/internal/tabled"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -41,6 +42,9 @@ func (t *Talks) cellsOfOthers(term string) (all []outgoing) {
 			continue
 		}
 		label := t.w.Value(term, *v)
+		if tabled.IsGap(label) {
+			continue
+		}
 		wording := text.OneLine(t.s.WordingOf(terms.Setting{Term: term, Value: *v}, label))
 		for _, words := range filled(label, wording) {
 			at := slices.IndexFunc(all, func(x outgoing) bool { return x.words == words })

@@ -89,7 +89,7 @@ func neutralTitle(why, what string, n int) string {
 	return fmt.Sprint(text.UpperFirst(why), " ", what, " ", n)
 }
 
-// IsGap reports whether a cell of a party's sheet stands for a withheld value.
+// IsGap reports whether a cell of a party's version stands for a withheld value.
 func IsGap(cell string) bool {
 	n, _ := strconv.Atoi(cell[strings.LastIndex(cell, " ")+1:])
 	return cell == neutralTitle("withheld", "value", n)
