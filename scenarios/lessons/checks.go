@@ -39,7 +39,7 @@ type StepRule struct {
 	Plan Words `yaml:"plan"` // the move is about one of these plans
 	If   *bool `yaml:"if"`   // whether the move has a condition
 	When *bool `yaml:"when"` // whether the step waits for a condition
-	Most int   `yaml:"most"` // in Lesson.StepRules: the script has at most so many such moves or faults; 0: no limit
+	Most int   `yaml:"most"` // in Lesson.StepRules: the script has at most so many such moves, or times with such a fault; 0: no limit
 }
 
 // Words is a list of words. In a file, a single word needs no brackets.

@@ -9,7 +9,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/lessons"
 )
@@ -24,7 +23,11 @@ func Allows(l *lessons.Lesson, text string) bool {
 
 // checkUnchangedParts returns a mistake if the student changed more than the exercise allows.
 func checkUnchangedParts(s *submission) *mistake {
-	before, now := partsOf(s.givenWithFreeValues()), partsOf(s.mine)
+	given := s.givenWithFreeValues()
+	before, now := partsOf(given), partsOf(s.mine)
+	if !slices.Contains(s.lesson.Parts, "script") && compare(given, s.mine, nil).doTheSame() {
+		delete(before, "script")
+	}
 	for _, part := range slices.Sorted(maps.Keys(before)) {
 		if !slices.Contains(s.lesson.Parts, part) && !reflect.DeepEqual(before[part], now[part]) {
 			text := fmt.Sprintf("You changed the %s of %s. In this exercise you may change only this: %s. Undo your other changes.",
@@ -104,61 +107,4 @@ func asYAML(value any) string {
 	out.SetEscapeHTML(false)
 	_ = out.Encode(value) // what cannot be encoded stays empty, and the scenario's parser says so
 	return strings.TrimSpace(b.String())
-}
-
-// checkSteps returns a mistake if the student added or removed a step that no rule of the exercise
-// allows, or has more steps of a kind than it allows.
-func checkSteps(s *submission) *mistake {
-	rules := s.lesson.StepRules
-	forbidden := func(step scenarios.Step, other []scenarios.Step) bool {
-		// A fault with "for" also ends, at a time that no rule has allowed.
-		allowed := step.For == nil && slices.ContainsFunc(rules, func(r lessons.StepRule) bool { return fits(&r, &step) })
-		return len(rules) > 0 && !allowed &&
-			!slices.ContainsFunc(other, func(x scenarios.Step) bool { return reflect.DeepEqual(meaningOf(x), meaningOf(step)) })
-	}
-	only := " In this exercise you may change only this: " + s.lesson.Change + "."
-	counts := make([]int, len(rules))
-	for _, step := range s.mine.Script {
-		tooMany := false
-		for i := range rules {
-			if fits(&rules[i], &step) {
-				counts[i] += max(1, len(step.By))
-				tooMany = tooMany || rules[i].Most > 0 && counts[i] > rules[i].Most
-			}
-		}
-		switch _, hasOwnWords := s.lesson.Feedback["other-steps"]; {
-		case !tooMany && !forbidden(step, s.given.Script):
-		case hasOwnWords:
-			return s.mistake("other-steps", nil, "step", step.Text)
-		case tooMany:
-			return &mistake{"other-steps", `With "` + step.Text + `", your script has too many steps of this kind.` + only, nil}
-		default:
-			return &mistake{"other-steps", `Your script has "` + step.Text + `".` + only, nil}
-		}
-	}
-	for _, step := range s.given.Script {
-		if forbidden(step, s.mine.Script) {
-			return &mistake{"other-steps", `Your script no longer has "` + step.Text + `". Write this step again.` + only, nil}
-		}
-	}
-	return nil
-}
-
-// fits reports whether a rule describes a step.
-func fits(r *lessons.StepRule, step *scenarios.Step) bool {
-	verb, by, move := "", step.By, terms.Move{}
-	if step.Move != nil {
-		verb, move = string(step.Move.Verb), *step.Move
-	} else {
-		verb, by = string(step.Fault.Kind), step.Fault.Capitals
-	}
-	among := func(allowed lessons.Words, words ...string) bool {
-		return len(allowed) == 0 || len(words) > 0 && !slices.ContainsFunc(words, func(w string) bool { return !slices.Contains(allowed, w) })
-	}
-	atTime := func(word string) bool {
-		at, err := terms.ParseDuration(word)
-		return err == nil && step.When == nil && *step.At == scenarios.Span{Min: at, Max: at}
-	}
-	return among(r.Do, verb) && among(r.By, by...) && among(r.Plan, move.Plan) && (len(r.At) == 0 || slices.ContainsFunc(r.At, atTime)) &&
-		(r.If == nil || *r.If == (move.If != nil)) && (r.When == nil || *r.When == (step.When != nil))
 }

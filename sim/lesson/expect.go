@@ -29,8 +29,13 @@ type variant struct {
 func (s *submission) checkFor(c *lessons.Check) check {
 	test := cmp.Or(c.Test, &lessons.Test{})
 	how := checksOf(s.lesson.Number)[c.ID]
-	if len(test.Expect) > 0 {
-		how.judge = func(s *submission, r *run) *mistake { return s.judgeBy(test, r) }
+	if inCode := how.judge; len(test.Expect) > 0 {
+		how.judge = func(s *submission, r *run) *mistake {
+			if m := s.judgeBy(test, r); m != nil || inCode == nil {
+				return m
+			}
+			return inCode(s, r)
+		}
 	}
 	if how.judge == nil {
 		s.fail(inputf("the check %s of the exercise expects nothing", c.ID))
@@ -144,7 +149,7 @@ func (s *submission) judgeBy(test *lessons.Test, r *run) *mistake {
 	from := len(test.Expect)
 	for _, m := range test.Mistakes {
 		to := from + len(m.If)
-		if !slices.ContainsFunc(r.Findings[from:to], fails) && (m.Step == nil || slices.ContainsFunc(s.mine.Script, func(x scenarios.Step) bool { return fits(m.Step, &x) })) {
+		if !slices.ContainsFunc(r.Findings[from:to], fails) && (m.Step == nil || s.does(m.Step)) {
 			say, about = m.Say, slices.Concat(r.Scenario.Expect[from:to], about)
 			break
 		}

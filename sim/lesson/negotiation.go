@@ -21,11 +21,9 @@ import (
 // this plan, such as consent or veto.
 func positions(s *scenarios.Scenario, plan string) map[string]terms.Verb {
 	all := map[string]terms.Verb{}
-	for i := range s.Script {
-		if step := &s.Script[i]; step.Move != nil && step.Move.Plan == plan {
-			for _, id := range step.By {
-				all[id] = step.Move.Verb
-			}
+	for _, a := range actsOf(s.Script, s) {
+		if a.isMove() && a.step.Move.Plan == plan {
+			all[a.target.From] = a.step.Move.Verb
 		}
 	}
 	return all

@@ -266,6 +266,16 @@ func (r *run) findWait(capital string) int {
 	return slices.IndexFunc(r.Timeline, func(it sim.Item) bool { return it.Kind == sim.ItemWaiting && it.Capital == capital })
 }
 
+// electionFrom returns the index of the first election from a time on, or the length of the timeline.
+func (r *run) electionFrom(at terms.Duration) int {
+	for i, it := range r.Timeline {
+		if it.Kind == sim.ItemElection && it.At >= r.Scenario.Start.Add(at) {
+			return i
+		}
+	}
+	return len(r.Timeline)
+}
+
 // decisionOf returns the index of the item in which a plan was decided, or -1.
 func (r *run) decisionOf(plan string) int {
 	return slices.IndexFunc(r.Timeline, func(it sim.Item) bool {

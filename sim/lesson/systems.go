@@ -26,6 +26,7 @@ func checksOf(number int) map[string]check {
 		13: {"rest": {judge: machinesIdle("loops"), slow: true}, "longer": {judge: machinesIdle("longer-loops"), slow: true}},
 		14: {"recorded": {judge: moveRecorded}, "few": {judge: notAllGetEntries}},
 		16: {"adopted": {judge: truceWithNewMachines}, "fails": {judge: oneMoreFailure, variants: withOneMoreFailure}},
+		18: {"london": {judge: allStartTogether}},
 	}[number]
 }
 
@@ -40,20 +41,19 @@ type quorumStep struct {
 	words       string         // the statement of Kyiv that is checked
 	recorded    bool           // whether the words must be recorded at checkAt; if not, they must still wait
 	otherwise   string         // the id of the feedback which says that the opposite happened
-	voters      int            // how many voting machines the step must name
+	voters      int            // how many voting machines the step must stop or start
 	otherVoters string         // the id of the feedback which says that this number is wrong
 }
 
-// judge checks that the script has the step x. It also checks Kyiv's statement at the time
+// judge checks which nodes stop or start at x.at. It also checks Kyiv's statement at the time
 // x.checkAt: if x.recorded is true, the statement must be recorded, and otherwise it must still
 // wait.
 func (x quorumStep) judge(s *submission, r *run) *mistake {
-	var capitals []string
-	for i := range r.Timeline { // unlike the script, it says whom "leader" and "everything" meant
-		if it := &r.Timeline[i]; it.Fault != nil && it.Fault.Kind == x.kind && it.At == r.Scenario.Start.Add(x.at) && !it.Fault.NamesLeader(&s.mine.Charter) {
-			capitals = append(capitals, it.Fault.Capitals...)
-		}
+	before, after := r.brokenAt(x.at-1), r.brokenAt(x.at)
+	if x.kind == scenarios.FaultRestart {
+		before, after = after, before
 	}
+	capitals := s.capitalsThat(func(id string) bool { return after.isDown(id) && !before.isDown(id) })
 	voters := slices.DeleteFunc(slices.Clone(capitals), func(id string) bool { return !s.mine.Charter.Capital(id).VotesInRaft() })
 	observer, why, last, recorded := "", "", 0, false
 	if len(voters) < len(capitals) {
@@ -106,35 +106,39 @@ func consentWaits(s *submission, r *run) *mistake {
 // other side of the partition.
 
 // majoritySide checks that Washington is on the side of the majority, so that its consent need not
-// wait. For this, the student may move only one capital: London or Warsaw.
+// wait. For this, the student may move only one capital, and not Kyiv.
 func majoritySide(s *submission, r *run) *mistake {
-	var sides [][]string
-	for i := range r.Timeline {
-		if f := r.Timeline[i].Fault; f != nil && f.Kind == scenarios.FaultPartition {
-			sides = append(sides, f.Sides...)
-		}
+	links := r.brokenAt(2 * terms.Day)
+	sideOf := func(id string) []string {
+		return s.capitalsThat(func(other string) bool { return !links.isCut(id, other) })
 	}
-	i := slices.IndexFunc(sides, func(side []string) bool { return slices.Contains(side, "washington") })
-	if i < 0 {
-		return &mistake{"other-steps", "Washington is in no group of the partition of day 3. Put it into one of the groups.", nil}
+	bridges := s.capitalsThat(func(id string) bool {
+		reached := sideOf(id)
+		return slices.ContainsFunc(reached, func(a string) bool {
+			return slices.ContainsFunc(reached, func(b string) bool { return links.isCut(a, b) })
+		})
+	})
+	if len(bridges) > 0 {
+		return s.mistake("no-group", nil, "who", s.names(bridges...))
 	}
+	side := sideOf("washington")
 	if item := r.findWait("washington"); item >= 0 || !r.isAdopted("truce") {
 		if item < 0 {
 			item = r.decisionOf("truce")
 		}
-		return s.mistake("minority", r.moment(item), "why", r.Timeline[max(0, item)].Text, "side", s.names(sides[i]...), "n", len(sides[i]))
+		return s.mistake("minority", r.moment(item), "why", r.Timeline[max(0, item)].Text, "side", s.names(side...), "n", len(side))
 	}
-	moved := 0
-	for _, id := range []string{"paris", "london", "warsaw"} {
-		if slices.Contains(sides[i], id) != (id == "paris") { // in the original file, only Paris of these three is on Washington's side
-			moved++
-		}
+	// Sides have no names. So either these capitals have moved or all others have, with Washington: the fewer count.
+	differs := func(id string) bool { return slices.Contains(side, id) != (id == "washington" || id == "paris") }
+	moved := s.capitalsThat(differs)
+	if others := s.capitalsThat(func(id string) bool { return !differs(id) }); len(others) < len(moved) {
+		moved = others
 	}
 	switch {
-	case slices.Contains(sides[i], "kyiv"):
+	case len(moved) != 1:
+		return s.mistake("moved-more", nil, "n", len(moved))
+	case moved[0] == "kyiv":
 		return s.mistake("kyiv-moved", nil)
-	case moved != 1:
-		return s.mistake("moved-more", nil, "n", moved)
 	}
 	return nil
 }
@@ -179,11 +183,18 @@ func moveRecorded(s *submission, r *run) *mistake {
 	return s.mistake("not-recorded", r.moment(next), "leader", leader, "outcome", r.plan("truce").Outcome)
 }
 
-// notAllGetEntries checks that on day 4, at least one machine still does not get the entries of
+// notAllGetEntries checks that on day 4, at least one running node does not get the entries of
 // Paris. In the original file, London and Kyiv do not get them. In the right solution, one of the
 // two gets them, but not both.
-func notAllGetEntries(s *submission, _ *run) *mistake {
-	if slices.ContainsFunc(s.mine.Script, func(x scenarios.Step) bool { return x.Fault != nil && x.Fault.LosesEntries && x.At.Min == 3*terms.Day }) {
+func notAllGetEntries(s *submission, r *run) *mistake {
+	elected := r.electionFrom(3 * terms.Day)
+	first, last := r.brokenBy(r.Timeline[:elected]), r.brokenAt(3*terms.Day)
+	isKeptOut := func(b broken, id string) bool {
+		// Only London has Paris's old entries. Any other node gets the new one only after its refusal has arrived.
+		return b.losesEntries("paris", id) || id != "london" && b.isCut(id, "paris")
+	}
+	getsNone := func(id string) bool { return !last.isDown(id) && isKeptOut(first, id) && isKeptOut(last, id) }
+	if len(s.capitalsThat(getsNone)) > 0 {
 		return nil
 	}
 	return s.mistake("too-many", nil)
@@ -215,12 +226,13 @@ func truceWithNewMachines(s *submission, r *run) *mistake {
 	return adopted("no-leader", "truce")(s, r)
 }
 
-// withOneMoreFailure returns one scenario for each step in which the student replaces machines,
-// that is, wipes their disks. One minute after this step, the disk of Kyiv's machine is wiped too.
+// withOneMoreFailure returns one scenario for each time at which the student replaces machines,
+// that is, wipes their disks. One minute later, the disk of Kyiv's machine is wiped too.
 func withOneMoreFailure(s *submission) (all []variant) {
-	for i := range s.mine.Script {
-		if step := &s.mine.Script[i]; step.Fault != nil && step.Fault.Kind == scenarios.FaultWipe {
-			failure := []lessons.Line{{"at": (step.At.Min + terms.Minute).String(), "wipe": "kyiv"}, {"at": "5d12h", "restart": "kyiv"}}
+	acts := actsOf(s.mine.Script, s.mine)
+	for i, a := range acts {
+		if a.kind == scenarios.FaultWipe && !slices.ContainsFunc(acts[:i], a.isLike) {
+			failure := []lessons.Line{{"at": (a.time() + terms.Minute).String(), "wipe": "kyiv"}, {"at": "5d12h", "restart": "kyiv"}}
 			all = append(all, s.variant(&lessons.Test{}, lessons.Run{Add: failure}))
 		}
 	}
@@ -231,26 +243,39 @@ func withOneMoreFailure(s *submission) (all []variant) {
 // withOneMoreFailure. That failure can miss the moment at which two new machines wait for the
 // record, so such a moment is a mistake by itself.
 func oneMoreFailure(s *submission, r *run) *mistake {
-	var without []string // the capitals whose old machines are gone, and whose new ones have not started
+	added := r.Scenario.Script[len(s.mine.Script)].Pos
+	var own []sim.Item // the faults of the student
 	var two *mistake
-	for i := range r.Timeline {
-		f := r.Timeline[i].Fault
-		if f == nil {
+	for i, it := range r.Timeline {
+		if it.Fault == nil {
 			continue
 		}
-		without = slices.DeleteFunc(without, func(id string) bool { return slices.Contains(f.Capitals, id) })
+		if it.Pos != added {
+			own = append(own, it)
+		}
+		without := s.capitalsThat(r.brokenBy(own).isDown) // their old machines are gone, and the new ones have not started
 		switch {
-		case f.Kind != scenarios.FaultWipe:
-		case !slices.Equal(f.Capitals, []string{"kyiv"}):
-			if without = append(without, f.Capitals...); len(without) > 1 && two == nil {
-				two = s.mistake("two-at-once", r.moment(i), "who", s.names(without...))
-			}
-		case !r.isAdopted("truce") && len(without) > 1:
+		case it.Fault.Kind != scenarios.FaultWipe || len(without) < 2:
+		case it.Pos == added && !r.isAdopted("truce"):
 			return s.mistake("no-reserve", r.moment(i), "who", s.names(without...), "outcome", r.plan("truce").Outcome)
+		case two == nil || two.moment.At == it.At:
+			two = s.mistake("two-at-once", r.moment(i), "who", s.names(without...))
 		}
 	}
 	if two != nil {
 		return two
 	}
 	return adopted("no-leader", "truce")(s, r)
+}
+
+// Exercise 18: who can win? Between two lines of one time, the nodes can hold an election.
+
+// allStartTogether checks that no node starts only after the election of day 5.
+func allStartTogether(s *submission, r *run) *mistake {
+	elected := r.electionFrom(4 * terms.Day)
+	first, last := r.brokenBy(r.Timeline[:elected]), r.brokenBy(r.Timeline)
+	if late := s.capitalsThat(func(id string) bool { return first.isDown(id) && !last.isDown(id) }); len(late) > 0 {
+		return s.mistake("late-start", r.moment(elected), "who", s.names(late...))
+	}
+	return nil
 }

@@ -58,7 +58,7 @@ checks:
 
 feedback:
   other-steps: >-
-    Your script has the step "{step}". In this exercise nodes only crash and restart, at the three times in the file.
+    Your script does this: {step}. In this exercise nodes only crash and restart, at the three times in the file.
     Leave all other steps as they were.
   kyiv-down: >-
     Kyiv's own node is down when Kyiv speaks on {day}. A capital can only make moves through its own node. Take down

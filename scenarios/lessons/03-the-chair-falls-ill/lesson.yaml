@@ -92,7 +92,7 @@ feedback:
     On {day} Kyiv's consent was recorded, and Kyiv learned this. One link from Kyiv was still open, and one link back. So
     another capital passed the move on to the leader. Cut all four links from Kyiv.
   other-steps: >-
-    Your script has "{step}". Change only the four steps of day 3 at 09:00 that cut links. Leave all other steps as they were,
+    Your script does this: {step}. Change only the four steps of day 3 at 09:00 that cut links. Leave all other steps as they were,
     also the crash.
   never: >-
     At the end the truce is {outcome}. {because}

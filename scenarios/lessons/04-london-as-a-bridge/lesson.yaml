@@ -74,7 +74,7 @@ checks:
 
 feedback:
   other-steps: >-
-    Your script has "{step}". The link must stay cut, and the other capitals must do the same as before. Change only what Kyiv
+    Your script does this: {step}. The link must stay cut, and the other capitals must do the same as before. Change only what Kyiv
     does, or who is in the chair.
   stale: >-
     On {day} Kyiv's consent was refused: {reason}. Kyiv's node has only version 1, so Kyiv consented to that version.

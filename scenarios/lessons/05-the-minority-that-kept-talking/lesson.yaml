@@ -81,9 +81,11 @@ checks:
 
 feedback:
   other-steps: >-
-    Your script has "{step}". Change only the groups in the partition of day 3, and leave all other steps as they were.
+    Your script does this: {step}. Change only the groups in the partition of day 3, and leave all other steps as they were.
   kyiv-moved: >-
-    You moved Kyiv, or it is in no group. Kyiv and Washington must stay in different groups. Move another capital.
+    You moved Kyiv. Move another capital.
+  no-group: >-
+    On day 3 {who} can still reach capitals that are cut off from each other. Put each capital into one group.
   moved-more: >-
     {n} capitals are in another group than in the file as it was. Move only one.
   minority: >-
@@ -106,3 +108,4 @@ wrong:
   - {name: three-sides, feedback: minority}
   - {name: kyiv-comes-over, feedback: kyiv-moved}
   - {name: heal-early, feedback: other-steps}
+  - {name: london-in-no-group, feedback: no-group}

@@ -82,7 +82,7 @@ checks:
 
 feedback:
   other-steps: >-
-    Your script has "{step}". Change only how Kyiv consents to the two texts. Keep the proposals. Moscow's policy decides what Moscow
+    Your script does this: {step}. Change only how Kyiv consents to the two texts. Keep the proposals. Moscow's policy decides what Moscow
     does.
   deadlock: >-
     Moscow accepted both texts, but Kyiv consented to neither. Each of Kyiv's steps waits until the other text is adopted, so neither

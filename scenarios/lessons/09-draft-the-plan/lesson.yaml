@@ -68,7 +68,7 @@ checks:
 
 feedback:
   other-steps: >-
-    Your script has "{step}". Add only amendments by Dogwood. The score sheets decide what the other three say.
+    Your script does this: {step}. Add only amendments by Dogwood. The score sheets decide what the other three say.
   below: >-
     {objectors} objected to version {version}. {reasons}
   unfinished: >-

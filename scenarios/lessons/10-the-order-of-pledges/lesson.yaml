@@ -60,7 +60,7 @@ checks:
 
 feedback:
   other-steps: >-
-    Your script has "{step}". Beech, Maple and Willow are each visited once, on days 2, 7 and 12. Change only their order.
+    Your script does this: {step}. Beech, Maple and Willow are each visited once, on days 2, 7 and 12. Change only their order.
   after-beech: >-
     On {day} {by} left for good, because Beech had pledged first. At the end the number of pledges is {pledges}, not ten. Who must pledge
     before Beech?

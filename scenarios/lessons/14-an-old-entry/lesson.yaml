@@ -56,12 +56,12 @@ checks:
 
 feedback:
   other-steps: >-
-    Your script has "{step}". Change only the step of day 4 that says which nodes do not get the entries of Paris.
+    Your script does this: {step}. Change only the step of day 4 that says which nodes do not get the entries of Paris.
   not-recorded: >-
-    On day 4 Paris led in Raft term 4, but its consent was not recorded. Only two of five nodes had stored an entry of term 4. After that it
+    On day 4 Paris's consent was not recorded. For that, Paris must lead, and know of three nodes with an entry of its Raft term. After that it
     depends on the next leader whether the consent survives. Here the next leader is {leader}, and the truce is {outcome}.
   too-many: >-
-    Paris's consent is recorded, but now all nodes get the entries of Paris. Three of five are enough: Paris, Warsaw and one more.
+    Paris's consent is recorded, but now all running nodes get the entries of Paris. Three of five are enough: Paris, Warsaw and one more.
 
 hints:
   - "Look at the logs: parley view term.yaml. How many nodes have an entry of Raft term 4 on day 4?"

@@ -81,7 +81,7 @@ checks:
 
 feedback:
   other-steps: >-
-    Your script has "{step}". Change only what Dogwood does. The link stays cut, and the others do the same as before.
+    Your script does this: {step}. Change only what Dogwood does. The link stays cut, and the others do the same as before.
   stale: >-
     Dogwood pledged, and its pledge still counts at the end. But of the others only Alder has a pledge. What Dogwood has read can be
     old, or can change later. So let the record check the condition: a pledge can have an "if".

@@ -50,7 +50,7 @@ checks:
 
 feedback:
   other-steps: >-
-    Your script has "{step}". Change only when the nodes are replaced, with wipe and restart.
+    Your script does this: {step}. Change only when the nodes are replaced, with wipe and restart.
   not-new: >-
     By day 6 these nodes must be replaced and run: Paris, London and Warsaw. In your script this is not so for {who}.
   no-leader: >-

@@ -56,9 +56,11 @@ checks:
       - {if: [{leader: paris}], say: paris-wins}
 
 feedback:
-  other-steps: Your script has "{step}". Keep one step on day 5, and change only which nodes start in it.
+  other-steps: >-
+    Your script does this: {step}. Change only which nodes start on day 5 at 09:00.
   moscow-wins: Moscow was elected. Its last entry is of term 3, so it never votes for London, and every other node would vote for it.
   paris-wins: Paris was elected. Its log ends in the same term as London's and is longer, so it never votes for London. London must run, and Paris must not be able to beat it.
+  late-start: London was elected before {who} had started. Start all nodes in one step, so that any of them can ask first.
   no-leader: London was not elected. It must run, and it needs the votes of two more nodes that run.
 
 hints:
@@ -76,3 +78,4 @@ wrong:
   - {name: with-paris, feedback: paris-wins}
   - {name: only-two, feedback: no-leader}
   - {name: handed-over, feedback: other-steps}
+  - {name: moscow-comes-later, feedback: late-start}

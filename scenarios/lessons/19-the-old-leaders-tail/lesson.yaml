@@ -63,7 +63,8 @@ checks:
           - {leader: moscow, at: 2d12h, not: true}
 
 feedback:
-  other-steps: Your script has "{step}". Keep one step on day 3, and change only which nodes crash in it.
+  other-steps: >-
+    Your script does this: {step}. Change only which nodes crash on day 3 at 09:00.
   other-leader: >-
     A node without the tail was elected. Three nodes without the tail are a majority by themselves, so they do not
     need London's vote.

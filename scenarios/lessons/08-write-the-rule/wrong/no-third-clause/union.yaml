@@ -23,7 +23,13 @@ procedures:
   vote:
     stages: [{name: council, rule: council, decides: at-close, window: 12h}]
 
-plans: {first: , second: , third: , fourth: , fifth: , sixth: }
+plans:
+  first:  {title: The first act}
+  second: {title: The second act}
+  third:  {title: The third act}
+  fourth: {title: The fourth act}
+  fifth:  {title: The fifth act}
+  sixth:  {title: The sixth act}
 
 script:
   # First: six members with 39 % consent, three with 61 % object.

@@ -1,0 +1,33 @@
+scenario: sides
+title: Washington consents, but cannot reach a majority
+about: |
+  All links between two groups fail. Washington was the leader. It is in the smaller group, and consents to a truce.
+start: 2025-03-03T09:00:00Z
+horizon: 12d
+
+capitals:
+  washington: {role: guarantor} # the first, so its node is the leader
+  paris:      {role: mediator}
+  london:     {role: mediator}
+  kyiv:       {role: belligerent}
+  warsaw:     {role: mediator}
+
+terms:
+  truce.air: {flag: true, title: No attacks from the air}
+
+procedures:
+  plan:
+    stages:
+      - {name: parties, members: [kyiv, washington], rule: {unanimous: true}, window: 6d12h}
+
+plans:
+  truce:
+    title: A truce in the air
+    terms: {truce.air: true}
+
+script:
+  - {at: 12h, propose: truce, by: london}
+  - {at: 1d, consent: truce, by: kyiv}
+  - {at: 2d, partition: [[washington, paris, warsaw], [kyiv]]} # the two groups
+  - {at: 3d, consent: truce, by: washington}
+  - {at: 8d, heal: everything}
