@@ -209,6 +209,10 @@ func withoutMessages(frames []Frame) []Frame {
 	for i := range frames {
 		f := &frames[i]
 		f.Ended, f.Messages, f.Aside = nil, nil, ""
+		if strings.HasPrefix(f.Head, "Figure 8 (c)") { // the same step had other words
+			f.Rest = ". Unlike the paper's S3, Kyiv has got the leader's entry of term 4 with it. " +
+				"But only two logs have that entry, so Washington can still be elected."
+		}
 		for j := range f.Flying {
 			f.Flying[j].ID = 0
 		}

@@ -100,7 +100,8 @@ func figure8() []cue {
 		press("crash", washington), press("restart", london), arrive(washington, london), press("timeout", london), untilLeads(london),
 		arrive(moscow, london), lose(london, paris, moscow), arrive(london, kyiv), arrive(kyiv, london), arrive(london, kyiv), arrive(kyiv, london),
 		remark("Figure 8 (c): entry 4 of term 2 is in three logs, and is not committed",
-			"Unlike the paper's S3, Kyiv has got the leader's entry of term 4 with it. But only two logs have that entry, so Washington can still be elected."),
+			"hashicorp/raft sends its no-op, entry 5, with the old entry, so a node confirms both or neither. "+
+				"London knows of only two copies: here the paper's rule on old terms has no commit to stop."),
 
 		press("crash", london), press("restart", washington), arrive(london, washington), press("timeout", washington), untilLeads(washington),
 		until(func(s *Stage) bool { return s.shown[washington].commit > 0 }),

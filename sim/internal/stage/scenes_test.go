@@ -146,6 +146,12 @@ func TestFigure8(t *testing.T) {
 		if !f.Remark {
 			continue
 		}
+		if strings.Contains(f.Head, "(c)") {
+			match := f.Nodes[london].Match
+			if match[kyiv] != 5 || max(match[paris], match[moscow], match[washington]) >= 4 || !strings.Contains(f.Rest, "no-op") {
+				t.Errorf("London's matchIndex is %v, and the remark says: %s", match, f.Rest)
+			}
+		}
 		var logs []string
 		for _, n := range f.Nodes {
 			terms := ""
