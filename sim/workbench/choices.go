@@ -36,7 +36,8 @@ type voteHandle struct {
 	Says    string        `json:"says"` // the whole rule, as a sentence
 	Window  string        `json:"window"`
 	Silence terms.Silence `json:"silence"`
-	Locked  string        `json:"locked,omitempty"` // why its deadline cannot be dragged
+	Locked  string        `json:"locked,omitempty"`  // why its deadline cannot be dragged
+	IsFixed bool          `json:"isFixed,omitempty"` // an exercise lets nothing of it change
 }
 
 func (q *question) planChoices() []planChoice {
@@ -62,7 +63,7 @@ func (q *question) voteHandles(plan string, words report.Words) (all []voteHandl
 			Rule: steps.RuleOf(v), Says: "Its rule: " + words.Rule(v.Rule) + ".", Silence: cmp.Or(v.Silence, terms.SilenceAbsent),
 		}
 		if !q.allowsOneOf(faultfile.Gesture{Do: faultfile.Window, Plan: plan, Stage: v.Name, Typed: "1d1min"}) {
-			h.Locked = q.taskLock()
+			h.Locked, h.IsFixed = q.taskLock(), q.taskFixesVotes()
 		}
 		all = append(all, h)
 	}

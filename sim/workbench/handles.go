@@ -3,7 +3,7 @@ package workbench
 import (
 	"slices"
 
-	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/lessons"
 	"github.com/parley-sim/parley/sim/internal/faultfile"
 )
 
@@ -14,10 +14,12 @@ type handle struct {
 	IsFault bool   `json:"isFault,omitempty"`
 	AtWord  string `json:"atWord"`  // its times as the file writes them
 	ForWord string `json:"forWord"` //
+	At      int64  `json:"at"`      // its earliest time, in seconds since the start
 
-	Nodes []string          `json:"nodes"`          // see [faultfile.NodesOf]
-	Plan  string            `json:"plan,omitempty"` // of a move
-	Set   map[string]string `json:"set,omitempty"`  // by term: the values of an amendment
+	IsOneWay bool              `json:"isOneWay,omitempty"` // see [faultfile.IsOneWay]
+	Nodes    []string          `json:"nodes"`              // see [faultfile.NodesOf]
+	Plan     string            `json:"plan,omitempty"`     // of a move
+	Set      map[string]string `json:"set,omitempty"`      // by term: the values of an amendment
 
 	// Deprecated: Nodes has these: who makes a move, the one node of a fault, and the other end of its link.
 	By    []string `json:"by"`
@@ -36,6 +38,10 @@ type lane struct {
 	Fault  bool `json:"fault"`
 	Answer bool `json:"answer"`
 	Line   int  `json:"line,omitempty"` // of its policy
+
+	Faults  []string `json:"faults"`            // the verbs of a new step
+	Moves   []string `json:"moves"`             //
+	IsFixed bool     `json:"isFixed,omitempty"` // an exercise lets none of its steps change
 }
 
 var actionsOnSteps = []faultfile.Action{faultfile.Move, faultfile.Start, faultfile.End, faultfile.Remove, faultfile.Turn,
@@ -57,7 +63,7 @@ func (q *question) handles() []handle {
 		for _, verb := range steps.VerbsFor(i) {
 			turn := faultfile.Gesture{Do: faultfile.Turn, Step: i, Verb: verb}
 			turn.Nodes = withOther(h.Nodes, verb, q.otherThan(h.Nodes[0]))
-			if verb == h.Verb || !isFixed && q.allowsOneOf(turn) {
+			if verb == h.Verb || !isFixed && q.taskNames(verb) && q.allowsOneOf(turn) {
 				h.Verbs = append(h.Verbs, verb)
 			}
 		}
@@ -73,6 +79,10 @@ func handleOf(steps faultfile.Steps, i int) handle {
 		Line: step.Pos.Line, Verb: faultfile.VerbOf(step), IsFault: step.Fault != nil,
 		AtWord: steps.Word(i, "at"), ForWord: steps.Word(i, "for"), Ender: end.Step, LatestEnd: int64(end.Latest),
 		Nodes: append([]string{}, faultfile.NodesOf(step)...), Verbs: []string{}, Locked: map[faultfile.Action]string{},
+	}
+	h.IsOneWay = faultfile.IsOneWay(step)
+	if step.At != nil {
+		h.At = int64(step.At.Min)
 	}
 	if end.Step >= 0 {
 		h.ForWord = faultfile.Duration(end.At - step.At.Min)
@@ -98,72 +108,14 @@ func (q *question) lanes() []lane {
 	all := make([]lane, len(q.s.Charter.Capitals))
 	for i, c := range q.s.Charter.Capitals {
 		policy, _ := q.reading.places().At("capitals", c.ID, "policy")
-		all[i].Line = policy.Line
-		crash := faultfile.Gesture{Do: faultfile.Add, Verb: "crash", Nodes: []string{c.ID}, For: terms.Hour}
-		all[i].Fault = q.allowsOneOf(q.atTaskTimes(crash, 0)...)
-		for _, plan := range q.s.Plans {
-			for _, verb := range faultfile.Answers {
-				answer := faultfile.Gesture{Do: faultfile.Add, Verb: verb, Nodes: []string{c.ID}, Plan: plan.ID}
-				all[i].Answer = all[i].Answer || q.allowsOneOf(q.atTaskTimes(answer, 0)...)
-			}
+		faults, moves := q.addableFaults(c.ID), q.addableMoves(c.ID)
+		namesIt := func(r lessons.StepRule) bool { return len(r.By) == 0 || slices.Contains(r.By, c.ID) }
+		all[i] = lane{
+			Line: policy.Line, IsFixed: !q.taskHas(namesIt),
+			Fault: len(faults) > 0, Faults: faults, Answer: len(moves) > 0, Moves: moves,
 		}
 	}
 	return all
-}
-
-// taskFixes reports whether an exercise wants a step to stay. Each change takes the step away as it was, so this one
-// trial saves those of all other gestures.
-func (q *question) taskFixes(step int) bool {
-	if q.lesson == nil {
-		return false
-	}
-	without, err := q.steps().Apply(faultfile.Gesture{Do: faultfile.Remove, Step: step})
-	return err == nil && !q.allows(without.Text)
-}
-
-// taskAllows reports whether an exercise allows some gesture of a kind on a step. It tries them, so that the
-// exercise's own check decides.
-func (q *question) taskAllows(step int, action faultfile.Action) bool {
-	g := faultfile.Gesture{Do: action, Step: step}
-	at := q.s.Script[step].At
-	switch {
-	case q.lesson == nil || action == faultfile.Turn: // each verb is tried by itself
-		return true
-	case action == faultfile.Remove || at == nil:
-		g.Do = faultfile.Remove
-		return q.allowsOneOf(g)
-	case action == faultfile.TypeAt:
-		g.Do = faultfile.Move
-	case action == faultfile.TypeFor:
-		g.Do = faultfile.End
-	}
-	return q.allowsOneOf(q.atTaskTimes(g, at.Min)...)
-}
-
-// atTaskTimes returns a gesture for each time that the exercise names, and for one shortly after another time.
-func (q *question) atTaskTimes(g faultfile.Gesture, other terms.Duration) []faultfile.Gesture {
-	g.At = other + terms.Minute
-	all := []faultfile.Gesture{g}
-	if q.lesson == nil {
-		return all
-	}
-	for _, rule := range q.lesson.StepRules {
-		for _, word := range rule.At {
-			if at, err := terms.ParseDuration(word); err == nil {
-				g.At = at
-				all = append(all, g)
-			}
-		}
-	}
-	return all
-}
-
-// allowsOneOf reports whether one of some gestures changes the file as an exercise allows. Outside of one, all are allowed.
-func (q *question) allowsOneOf(gestures ...faultfile.Gesture) bool {
-	return q.lesson == nil || slices.ContainsFunc(gestures, func(g faultfile.Gesture) bool {
-		changed, err := q.apply(g)
-		return err == nil && changed.Text != q.Text
-	})
 }
 
 // otherThan returns the id of any other capital.

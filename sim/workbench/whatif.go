@@ -157,14 +157,23 @@ func (q *question) apply(g faultfile.Gesture) (*faultfile.Changed, error) {
 	return nil, q.notAllowed()
 }
 
-// formsOf returns a gesture, and what can stand for it in an exercise: a new fault without an end.
+// formsOf returns a gesture, and what can stand for it in an exercise: a new fault without an end, or a change
+// that leaves the step which ends the fault.
 func (q *question) formsOf(g faultfile.Gesture) []faultfile.Gesture {
-	forms := []faultfile.Gesture{g}
-	if q.lesson != nil && g.Do == faultfile.Add && slices.Contains(faultfile.NodeFaults, g.Verb) {
-		g.For, g.TypedFor = 0, ""
-		forms = append(forms, g)
+	other := g
+	switch {
+	case q.lesson == nil:
+	case g.Do == faultfile.Add && !slices.Contains(faultfile.Moves, g.Verb):
+		other.For, other.TypedFor = 0, ""
+		return []faultfile.Gesture{g, other}
+	case g.Do == faultfile.Turn, g.Do == faultfile.Remove:
+		other.Alone = true
+		if q.taskSetsTimes() { // then who stops and who starts are two answers
+			return []faultfile.Gesture{other, g}
+		}
+		return []faultfile.Gesture{g, other}
 	}
-	return forms
+	return []faultfile.Gesture{g}
 }
 
 // refusalOf says why a gesture is not made.

@@ -33,10 +33,11 @@ type Gesture struct {
 	For  terms.Duration `json:"-"`    // for Add: the length of a fault; 0: it lasts
 
 	Verb  string   `json:"verb"`  // one of [Moves] or [NodeFaults]
-	Nodes []string `json:"nodes"` // who moves, whose nodes fail, the ends of a link, or one side of a partition
+	Nodes []string `json:"nodes"` // who moves, whose nodes fail, and so on: see [NodesOf]
 	Plan  string   `json:"plan"`  // of the move, or of the vote
 	Term  string   `json:"term"`  // that an amendment sets
 	Value string   `json:"value"` // "" takes the term out of the amendment
+	Alone bool     `json:"-"`     // for Turn and Remove: the step that ends the fault stays as it is
 
 	Typed    string `json:"typed"`    // as the file would write it; "" takes a length away; for Add: in place of At
 	TypedFor string `json:"typedFor"` // for Add: in place of For
@@ -79,7 +80,7 @@ func (s Steps) Apply(g Gesture) (*Changed, error) {
 	}
 	switch g.Do {
 	case Remove:
-		return s.remove(g.Step)
+		return s.remove(g.Step, g.Alone)
 	case Turn:
 		return s.turn(g)
 	case TypeAt, TypeFor:
@@ -112,9 +113,9 @@ func setKey(step int, key, value string) scenarios.Edit {
 
 func removal(step int) scenarios.Edit { return scenarios.Edit{Path: pathOf(step), KeepComments: true} }
 
-func (s Steps) remove(step int) (*Changed, error) {
+func (s Steps) remove(step int, isAlone bool) (*Changed, error) {
 	gone := []int{step}
-	if end := s.EndOf(step); end.IsOwn {
+	if end := s.EndOf(step); end.IsOwn && !isAlone {
 		gone = append(gone, end.Step)
 	}
 	slices.Sort(gone)

@@ -42,7 +42,7 @@ func (s Steps) line(g Gesture) (string, error) {
 			keys = append(keys, "set: {"+scenarios.WriteText(g.Term)+": "+s.valueOf(g)+"}")
 		}
 		keys = append(keys, "by: "+list(g.Nodes))
-	case slices.Contains(NodeFaults, g.Verb):
+	case slices.Contains(NodeFaults, g.Verb), g.Verb == string(scenarios.FaultWipe):
 		target, err := s.target(g)
 		if err != nil {
 			return "", err
@@ -150,15 +150,14 @@ func (s Steps) turnFault(g Gesture, edits []scenarios.Edit) (*Changed, error) {
 		return s.changed(g.Step)
 	}
 	target, err := s.target(g)
-	if err != nil {
-		return nil, err
-	}
-	if g.Verb == VerbOf(step) && len(step.Fault.Links) == 1 {
+	if g.Verb == VerbOf(step) && IsOneWay(step) && len(g.Nodes) > 1 {
 		target = "{from: " + list(g.Nodes[:1]) + ", to: " + list(g.Nodes[1:]) + "}"
+	} else if err != nil {
+		return nil, err
 	}
 	edits = append(edits, s.setVerb(g.Step, g.Verb, target))
 	c, err := s.changed(g.Step, edits...)
-	if err != nil || end.Step < 0 || c.EndOf(g.Step) == end {
+	if err != nil || g.Alone || end.Step < 0 || c.EndOf(g.Step) == end {
 		return c, err
 	}
 	length := setKey(g.Step, "for", Duration(end.At-step.At.Min))

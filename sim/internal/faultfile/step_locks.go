@@ -93,8 +93,15 @@ func VerbOf(step *scenarios.Step) string {
 	return string(step.Fault.Kind)
 }
 
-// NodesOf returns the capitals that make a move, or that a fault is about: the ends of its one link, or the smaller
-// of two sides. It returns none if the fault has more links or sides.
+// IsOneWay reports whether a step cuts only links from one node.
+func IsOneWay(step *scenarios.Step) bool {
+	f := step.Fault
+	isFromOther := func(l scenarios.Link) bool { return l.From != f.Links[0].From }
+	return f != nil && f.Kind == scenarios.FaultCut && len(f.Links) > 0 && !slices.ContainsFunc(f.Links, isFromOther)
+}
+
+// NodesOf returns the capitals that make a move, or that a fault is about: the ends of its one link, the sender and
+// the receivers of a one-way cut, or the smaller of two sides. It returns none if the fault has more links or sides.
 func NodesOf(step *scenarios.Step) []string {
 	f := step.Fault
 	switch {
@@ -104,6 +111,12 @@ func NodesOf(step *scenarios.Step) []string {
 		return f.Sides[0]
 	case len(f.Sides) == 2:
 		return f.Sides[1]
+	case IsOneWay(step):
+		nodes := []string{f.Links[0].From}
+		for _, l := range f.Links {
+			nodes = append(nodes, l.To)
+		}
+		return nodes
 	case len(f.Links) == 1, len(f.Links) == 2 && f.Links[0] == scenarios.Link{From: f.Links[1].To, To: f.Links[1].From}:
 		return []string{f.Links[0].From, f.Links[0].To}
 	}
@@ -116,6 +129,8 @@ func (s Steps) VerbsFor(index int) []string {
 	switch m := step.Move; {
 	case m != nil && m.Step == "" && m.Incident == "" && slices.Contains(Moves, VerbOf(step)):
 		return Moves
+	case VerbOf(step) == string(scenarios.FaultRestart) && len(NodesOf(step)) > 0:
+		return []string{VerbOf(step)}
 	case !canLast(step) || NodesOf(step) == nil:
 		return nil
 	case step.Fault.Kind == scenarios.FaultWipe:

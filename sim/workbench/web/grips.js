@@ -4,7 +4,7 @@ import { h, setText } from "../../internal/web/dom.js";
 import { MARK, place } from "../../internal/web/run/layout.js";
 import { when } from "../../internal/web/time.js";
 import { Adders } from "./adders.js";
-import { partsOf } from "./parts.js";
+import { hasChoices, partsOf } from "./parts.js";
 import { MINUTE, onGrid, snap, unitAt } from "./snap.js";
 
 /** @import {Geometry} from "../../internal/web/run/drawing.js" */
@@ -144,6 +144,8 @@ export class Grips {
     const { start } = this.run;
     const isSlider = !part.isTwin && !part.locked;
     el.className = `grip of-${part.look}${part.locked ? " locked" : ""}`;
+    const step = this.played.steps[part.owner ?? -1];
+    el.classList.toggle("of-task", Boolean(this.played.isTask && step?.isFault && hasChoices(step)));
     /** @type {Record<string, unknown>} */
     const attributes = {
       role: !part.isTwin && (isSlider ? "slider" : "button"), tabindex: part.isTwin ? -1 : 0, "aria-label": !part.isTwin && part.name,
@@ -166,7 +168,8 @@ export class Grips {
     const { run, timeline: { geometry } } = this;
     if (!geometry || !this.hooks.begin()) return;
     const at = Math.min(from, to) - run.start;
-    this.hooks.draft({ capital: run.capitals[lane.capital].id, plan: geometry.plan, at, length: Math.abs(to - from) }, lane.y);
+    const verbs = this.played.lanes[lane.capital][from === to ? "moves" : "faults"];
+    this.hooks.draft({ capital: run.capitals[lane.capital].id, plan: geometry.plan, at, length: Math.abs(to - from), verbs }, lane.y);
     this.showDraft(geometry, lane, from, to);
     this.plus.hidden = true;
   }

@@ -2,18 +2,18 @@
 
 import { and } from "../../internal/web/dom.js";
 import { BAR, RULER } from "../../internal/web/run/frame.js";
-import { GRIP, TRACK, endsOf } from "../../internal/web/run/layout.js";
+import { GRIP, MARK, TRACK, endsOf } from "../../internal/web/run/layout.js";
 import { MINUTE, onGrid } from "./snap.js";
 import { voteOf } from "./votesubject.js";
 
 /** @import {Geometry} from "../../internal/web/run/drawing.js" */
 /** @import {Run} from "../../internal/web/run/types.js" */
 /** @import {Box} from "../../internal/web/labels.js" */
-/** @import {Gesture, Played} from "./types.js" */
+/** @import {Gesture, Handle, Played} from "./types.js" */
 /**
  * @typedef {object} Piece
  * @property {string} key stays the same while the part is dragged
- * @property {"body" | "start" | "end" | "mark" | "deadline" | "line" | "bar"} look
+ * @property {"body" | "start" | "end" | "mark" | "deadline" | "line" | "bar" | "restart"} look
  * @property {string} name
  * @property {Box} box where it can be taken
  * @property {number} at
@@ -37,6 +37,13 @@ const NOUNS = { wipe: "lost disk", isolate: "isolation", cut: "cut link", slow: 
 /** @param {string} verb */
 export const nounOf = (verb) => NOUNS[verb] ?? verb;
 
+/**
+ * hasChoices says whether the form of a step can change its capitals.
+ * @param {Handle} step
+ */
+export const hasChoices = ({ verb, verbs, locked }) => !locked.turn && verbs.includes(verb);
+
+const RESTART_WIDTH = 52; // px
 const ARRIVAL = "Here the move reached the log. Drag it where it was made.";
 const BY_POLICY = "A policy made this move, so the script has no step for it. An answer that you add before it takes its place.";
 const BY_RUN = "This follows from the run, so the script has no step for it.";
@@ -52,9 +59,10 @@ export function partsOf(geometry, run, played) {
   const deadlines = geometry.deadlines.flatMap((deadline) => partsOfDeadline(deadline, geometry, run, played));
   const faults = geometry.spans.flatMap((placed) => partsOfFault(placed, geometry, run, played));
   const marks = geometry.marks.map((placed) => partOfMark(placed, run, played));
+  const restarts = played.isTask ? played.steps.flatMap((step, i) => partsOfRestart(step, i, geometry, run)) : [];
   /** @type {Map<string, number>} */
   const seen = new Map();
-  return [...partsOfBar(geometry), ...deadlines, ...faults, ...marks].map((part) => {
+  return [...partsOfBar(geometry, played), ...deadlines, ...faults, ...restarts, ...marks].map((part) => {
     const n = seen.get(part.key) ?? 0;
     seen.set(part.key, n + 1);
     const isTwin = (n > 0 && part.look !== "mark") || (part.owner === undefined && !part.vote);
@@ -66,13 +74,15 @@ export function partsOf(geometry, run, played) {
 /**
  * partsOfBar returns a part for each state of the plan. It opens the vote that is or was last open.
  * @param {Geometry} geometry
+ * @param {Played} played
  * @returns {Piece[]}
  */
-function partsOfBar({ spans, plan }) {
+function partsOfBar({ spans, plan }, played) {
   let stage = "";
   return spans.filter(({ span }) => span.plan).map(({ span, box }) => {
     stage = span.stage ?? stage;
-    return { key: "bar", look: "bar", name: "The vote", box, at: span.from, vote: { plan, stage }, locked: OF_BAR };
+    const locked = voteOf(played, { plan, stage })?.locked ?? OF_BAR;
+    return { key: "bar", look: "bar", name: "The vote", box, at: span.from, vote: { plan, stage }, locked };
   });
 }
 
@@ -129,6 +139,25 @@ function partsOfFault({ span, box }, geometry, run, { steps }) {
   body.locked = goesOn ? "This is the rest of a fault that is partly healed. Drag its first part." : locked.move;
   const behindLine = box.top < track.top ? [{ ...body, box: { ...box, bottom: track.top } }] : [];
   return [body, ...behindLine, ...ends.slice(goesOn ? 1 : 0).filter((part) => !part.locked)];
+}
+
+/**
+ * partsOfRestart returns a button in each row of a restart whose time is set, and whose nodes are not.
+ * Any other restart is only the end of its fault.
+ * @param {Handle} step
+ * @param {number} owner its index
+ * @param {Geometry} geometry
+ * @param {Run} run
+ * @returns {Piece[]}
+ */
+function partsOfRestart(step, owner, geometry, run) {
+  if (step.verb !== "restart" || !hasChoices(step) || !step.locked.move) return [];
+  const at = run.start + (step.at ?? 0);
+  const left = Math.min(geometry.xOf(at), geometry.right - RESTART_WIDTH);
+  return geometry.lanes.filter((lane) => step.nodes.includes(run.capitals[lane.capital].id)).map(({ y }) => {
+    const box = { left, right: left + RESTART_WIDTH, top: y + MARK, bottom: y + MARK + TRACK };
+    return { key: `restart ${owner}`, look: "restart", name: "The restart", box, at, owner, line: step.line, locked: step.locked.move };
+  });
 }
 
 /**

@@ -157,7 +157,7 @@ func TestMessagesAndNodesOpen(t *testing.T) {
 	}
 	mustGive(t, p, []trial{
 		{`button("Consent"` + onCapital, "London stores its own consent"},
-		{click(`.flying [aria-label*="to Kyiv"]`), "term 2leaderId LondonprevLogIndex 3prevLogTerm 2entries 4leaderCommit 3"},
+		{click(`.flying [aria-label*="to Kyiv"]`), "term 2leaderId LondonprevLogIndex 3prevLogTerm 2entry 4leaderCommit 3"},
 		{`button("Hold it back")`, "is held back on its way to Kyiv"},
 		{`(button("Run on"), button("Run on"), button("Deliver it now"))`, "Kyiv stores nothing new"},
 		{click(".flying g"), "success trueOnly in hashicorp/raftLastLog 4"},

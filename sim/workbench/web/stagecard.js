@@ -156,20 +156,22 @@ export class StageCard {
    */
   group(caption, values, meanings, look = "") {
     return h(`div${look}`, { role: "group", "aria-label": caption }, h("small", {}, caption),
-      h("div", {}, Object.entries(values).map(([name, value]) => this.fieldButton(name, meanings, h("b", {}, wordsOf(value))))));
+      h("div", {}, Object.entries(values).map(([name, value]) => this.fieldButton(name, meanings, value))));
   }
 
   /**
    * @param {string} name
    * @param {Record<string, string>} meanings
-   * @param {HTMLElement} [value]
+   * @param {unknown} [value]
    */
   fieldButton(name, meanings, value) {
     const onclick = () => {
       this.field = name;
       if (this.moment) this.show(this.moment);
     };
-    return keyed("button.stage-field", name, { "aria-pressed": String(name === this.fieldIn(meanings)), onclick }, [h("span", {}, name), " ", value]);
+    const isOneEntry = Array.isArray(value) && value.length === 1 && value[0].first === value[0].last; // "entries 4" reads as a count
+    const words = [h("span", {}, isOneEntry ? "entry" : name), " ", value !== undefined && h("b", {}, wordsOf(value))];
+    return keyed("button.stage-field", name, { "aria-pressed": String(name === this.fieldIn(meanings)), onclick }, words);
   }
 
   /** @param {Record<string, string>} meanings */

@@ -12,7 +12,6 @@ import { nounOf } from "./parts.js";
 
 /** @type {Record<string, string>} */
 const MOVES = { consent: "consents", veto: "vetoes", object: "objects", abstain: "abstains", propose: "proposes", amend: "amends" };
-const FAULTS = ["crash", "isolate", "partition", "cut"];
 const MOST_VALUES = 6;
 
 /**
@@ -29,8 +28,7 @@ function lengthOf(seconds) {
  * @param {import("./types.js").Draft} draft
  * @returns {Handle}
  */
-export function blank({ capital, plan, at, length }) {
-  const verbs = length ? FAULTS : Object.keys(MOVES);
+export function blank({ capital, plan, at, length, verbs }) {
   const times = { atWord: lengthOf(at), forWord: length ? lengthOf(length) : "" };
   return { line: 0, verb: "", isFault: Boolean(length), nodes: [capital], plan, verbs, locked: {}, ...times };
 }
@@ -54,6 +52,10 @@ export class StepSubject {
 
   get now() {
     return { ...this.handle, ...this.chosen };
+  }
+
+  get isOneWay() {
+    return this.handle.isOneWay && this.now.verb === "cut";
   }
 
   /**
@@ -95,6 +97,7 @@ export class StepSubject {
   missing() {
     const { verb, nodes, value, isFault, plan } = this.now;
     if (!nodes.length) return "Choose a capital.";
+    if (this.isOneWay) return nodes.length < 2 ? "Choose to whom the link leads." : "";
     if (verb === "cut" && nodes.length !== 2) return "Choose the two ends of the link.";
     if (!isFault && verb in MOVES && !plan) return "The file has no plan yet. Add a text on Terms.";
     return verb === "amend" && this.handle.verb !== "amend" && !value ? "Choose or type the new value." : "";
@@ -108,21 +111,38 @@ export class StepSubject {
     if (this.step !== undefined) this.handle = played.steps[this.step];
     if (!this.handle) return undefined;
     if (!this.handle.isFault && this.step === undefined) this.handle.plan ??= played.plans[0]?.id;
-    const { verb, nodes, isFault, locked, line } = this.now;
+    const { verb, isFault, locked, line } = this.now;
     const verbs = locked.turn ? [] : this.handle.verbs;
-    const kinds = verbs.map((id) => ({ id, name: MOVES[id] ?? nounOf(id) }));
+    const hasKinds = verbs.some((id) => id !== this.handle.verb);
+    const kinds = (hasKinds ? verbs : []).map((id) => ({ id, name: MOVES[id] ?? nounOf(id) }));
     const isFree = !verb || verbs.includes(verb);
     const noun = isFault ? "A fault" : "A move";
-    const chooseNodes = (/** @type {string[]} */ ids) => this.choose({ nodes: verb === "cut" ? ids.slice(-2) : ids });
-    const leader = nodes.filter((id) => !run.capitals.some((one) => one.id === id)).map((id) => ({ id, name: `the ${id}` }));
     const remove = () => this.form.hooks.commit({ do: "remove", step: this.step });
     return [
-      row(h("b", {}, isFree ? noun : `The ${nounOf(verb)}`), buttons("verb", kinds, [verb], (id) => this.choose({ verb: id }))),
-      isFree && row(isFault ? "of" : "by", toggles([...run.capitals, ...leader], nodes, chooseNodes), verb === "partition" && "against the rest"),
+      row(h("b", {}, isFree && hasKinds ? noun : `The ${nounOf(verb)}`), buttons("verb", kinds, [verb], (id) => this.choose({ verb: id }))),
+      isFree && this.nodeRows(played, run),
       isFree && verb === "amend" && this.termRow(played),
       row(isFree && !isFault && select("Plan", played.plans, this.now.plan, (plan) => this.choose({ plan })), this.times(run),
         line > 0 && [!locked.remove && h("button.btn", { type: "button", name: "remove", onclick: remove }, "Remove"), this.form.lineLink(line)]),
     ];
+  }
+
+  /**
+   * @param {Played} played
+   * @param {Run} run
+   */
+  nodeRows({ lanes }, run) {
+    const { verb, nodes, isFault } = this.now;
+    const leader = nodes.filter((id) => !run.capitals.some((one) => one.id === id)).map((id) => ({ id, name: `the ${id}` }));
+    const all = [...run.capitals.filter((_, c) => !lanes[c]?.isFixed), ...leader];
+    if (!this.isOneWay) {
+      const choose = (/** @type {string[]} */ ids) => this.choose({ nodes: verb === "cut" ? ids.slice(-2) : ids });
+      return row(isFault ? "of" : "by", toggles(all, nodes, choose), verb === "partition" && "against the rest");
+    }
+    const [from, ...to] = nodes;
+    const chooseSender = (/** @type {string} */ id) => this.choose({ nodes: [id, ...to.map((one) => (one === id ? from : one))] });
+    return [row("from", buttons("from", all, [from], chooseSender)),
+      row("to", toggles(all.filter(({ id }) => id !== from), to, (ids) => this.choose({ nodes: [from, ...ids] })))];
   }
 
   /** @param {Played} played */

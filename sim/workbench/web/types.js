@@ -33,16 +33,19 @@
  * @typedef {{do: string, step?: number, at?: number, verb?: string, nodes?: string[], plan?: string, term?: string, value?: string,
  *   stage?: string, opened?: number, typed?: string, typedFor?: string}} Gesture
  * @typedef {{line: number, verb: string, isFault?: boolean, nodes: string[], plan?: string, set?: Record<string, string>, atWord: string,
- *   forWord: string, ender?: number, latestEnd?: number, verbs: string[], locked: Record<string, string | undefined>}} Handle
- * @typedef {{stage: string, line: number, members: string[], rule: string, window: string, silence: string, says: string, locked?: string}} Vote
+ *   forWord: string, at?: number, isOneWay?: boolean, ender?: number, latestEnd?: number, verbs: string[],
+ *   locked: Record<string, string | undefined>}} Handle
+ * @typedef {{stage: string, line: number, members: string[], rule: string, window: string, silence: string, says: string, locked?: string,
+ *   isFixed?: boolean}} Vote
  * @typedef {{id: string, name: string}} Named
  * @typedef {{text: string, step: number, film: import("../../internal/web/run/types.js").Film, horizon: number, note?: string, steps: Handle[],
- *   lanes: {fault: boolean, answer: boolean, line?: number}[], plans: (Named & {votes: Vote[]})[], terms: (Named & {values: Named[]})[],
+ *   lanes: {fault: boolean, answer: boolean, faults: string[], moves: string[], isFixed?: boolean, line?: number}[],
+ *   plans: (Named & {votes: Vote[]})[], terms: (Named & {values: Named[]})[],
  *   isTask?: boolean}} Played
  * @typedef {{from: number, to: number, words: string, sign: string}} Stretch
  * @typedef {{stretches: Stretch[], isWhole?: boolean, hasGaps?: boolean}} Outcomes
  */
-/** @typedef {{capital: string, plan?: string, at: number, length: number}} Draft a step that is not written yet; a move has no length */
+/** @typedef {{capital: string, plan?: string, at: number, length: number, verbs: string[]}} Draft a step that is not written yet; a move has no length */
 /** @typedef {(name: string, data?: object) => Promise<any>} Ask */
 
 export {};

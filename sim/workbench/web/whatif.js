@@ -7,10 +7,12 @@ import { RunView } from "../../internal/web/run/view.js";
 import { Stopped } from "./calls.js";
 import { changeOf } from "./changeline.js";
 import { Grips } from "./grips.js";
+import { hasChoices } from "./parts.js";
 import { StepForm } from "./stepform.js";
 import { StepSubject, blank } from "./stepsubject.js";
-import { HINT, Strip } from "./strip.js";
-import { VoteSubject } from "./votesubject.js";
+import { Strip } from "./strip.js";
+import { hintOf } from "./taskhint.js";
+import { VoteSubject, voteOf } from "./votesubject.js";
 
 /** @import {Part} from "./parts.js" */
 /** @import {Gesture, Played} from "./types.js" */
@@ -332,10 +334,12 @@ export class WhatIf {
     const { played, form } = this;
     const { owner, vote, at, box, locked = "" } = part;
     if (!played || (owner === undefined && !vote)) return this.refuse(locked, part.line);
+    const handle = vote && voteOf(played, vote);
+    if (handle?.isFixed) return this.refuse(handle.locked ?? "");
     this.showChange(played.text, played.text); // in the place of an earlier refusal
     if (owner === undefined) return this.openForm(new VoteSubject(form, vote ?? {}), at, box.top);
     this.openForm(new StepSubject(form, played.steps[owner], owner), at, box.top + 8);
-    form.say(locked);
+    form.say(played.isTask && hasChoices(played.steps[owner]) ? "" : locked);
   }
 
   openJoin() {
@@ -382,10 +386,16 @@ export class WhatIf {
     if (refusal) return this.refuse(refusal);
     const earlier = text === this.last.after ? this.last.before : this.hooks.from();
     const before = text === base ? earlier : base;
-    if (before === text) return void put(this.status, h("span.sub", {}, this.played?.isTask && HINT, " ", this.played?.note));
+    if (before === text) return void put(this.status, h("span.sub", {}, this.taskHint(), " ", this.played?.note));
     const { line, words } = changeOf(before, text);
     const undo = (text !== base || this.hooks.canUndo()) && h("button.btn", { type: "button", onclick: this.hooks.undo }, "Undo");
     put(this.status, this.lineLink(line), " ", words, " ", undo, " ", h("span.sub", {}, this.played?.note));
+  }
+
+  taskHint() {
+    if (!this.played?.isTask || !this.parts) return "";
+    const { grips, view } = this.parts;
+    return hintOf(this.played, [...grips.shown.values()].map(({ part }) => part), view.run);
   }
 
   /** showVerdict puts beside the outcome what the file expects, and what the outcome was. */

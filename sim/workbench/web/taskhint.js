@@ -1,0 +1,41 @@
+// The hint under the rows of an exercise. It names only gestures that the page offers there.
+
+import { when } from "../../internal/web/time.js";
+import { hasChoices, nounOf } from "./parts.js";
+
+/** @import {Run} from "../../internal/web/run/types.js" */
+/** @import {Part} from "./parts.js" */
+/** @import {Played} from "./types.js" */
+
+/**
+ * @param {Played} played
+ * @param {Part[]} parts those that are shown
+ * @param {Run} run
+ */
+export function hintOf({ steps, lanes, plans }, parts, run) {
+  const open = steps.filter((step, i) => hasChoices(step) && parts.some((part) => part.owner === i));
+  const faults = open.filter((step) => step.isFault);
+  const kinds = [...new Set(faults.map((step) => nounOf(step.verb)))].join(" or a ");
+  const which = faults.length === 1 ? `the ${kinds} of ${when(run.start + (faults[0].at ?? 0), run)}` : `a ${kinds}`;
+  const drags = (/** @type {string} */ look) => parts.some((part) => part.look === look && !part.locked);
+  const hints = [
+    faults.length > 0 && `Click ${which} to choose its nodes.`,
+    open.length > faults.length && "Click a move to change it.",
+    drags("mark") && "Drag a filled mark to another time.",
+    drags("end") && "Drag the end of a fault to another time.",
+    lanes.some((lane) => lane.answer) && `Click ${rowThat("answer", lanes, run)}, then +, to add a move.`,
+    lanes.some((lane) => lane.fault) && `Drag along ${rowThat("fault", lanes, run)} to add a fault.`,
+    plans.some(({ votes }) => votes.some((vote) => !vote.isFixed)) && "Click the plan’s bar to change its vote.",
+  ].filter(Boolean);
+  return [...hints, `Type ${hints.length ? "other changes" : "your change"} under “File”.`].join(" ");
+}
+
+/**
+ * @param {"answer" | "fault"} offer
+ * @param {Played["lanes"]} lanes
+ * @param {Run} run
+ */
+function rowThat(offer, lanes, run) {
+  const names = run.capitals.filter((_, c) => lanes[c]?.[offer]).map(({ name }) => name);
+  return names.length === lanes.length ? "a row" : `the row of ${names.join(" or ")}`;
+}
