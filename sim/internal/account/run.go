@@ -68,6 +68,7 @@ type span struct{ from, until terms.Instant }
 type heldMove struct {
 	terms.Move
 	span
+	after    uint64 // if it was given up: the log index of the last move before it
 	refused  bool
 	givenUp  bool // it does not wait, but its capital can make it again
 	onlyCued bool // it only waited for what it answers: no fault has touched it
@@ -82,13 +83,16 @@ func RunOf(s *scenarios.Scenario, r *sim.Report) *Run {
 	run.failures = sync.OnceValue(run.readFailures)
 	run.changes = sync.OnceValue(run.readChanges)
 	waiting := map[sim.Wait]*sim.Played{} // a wait lacks the version that its move answers
+	after, last := map[*sim.Played]uint64{}, uint64(0)
 	for i := range r.Timeline {
 		switch it := &r.Timeline[i]; {
 		case it.Kind == sim.ItemWaiting && it.Move != nil:
 			m := it.Move
 			waiting[sim.Wait{Capital: m.Capital, Verb: m.Verb, Plan: m.Plan, Since: m.First}] = m
+			after[m] = last
 		case it.Kind == sim.ItemMove && it.Move != nil:
 			run.takeMove(it)
+			last = max(last, it.Move.Index)
 		case it.Kind == sim.ItemDropped && it.Move != nil:
 			run.dropped = append(run.dropped, it.Move)
 		case it.Kind == sim.ItemFault && it.Fault != nil:
@@ -101,7 +105,7 @@ func RunOf(s *scenarios.Scenario, r *sim.Report) *Run {
 			held := heldMove{Move: m, span: span{from: x.Since}}
 			if played := waiting[sim.Wait{Capital: x.Capital, Verb: x.Verb, Plan: x.Plan, Since: x.Since}]; played != nil {
 				held.Version, held.onlyCued = played.Version, played.Unreleased
-				held.givenUp = played.GivenUp
+				held.givenUp, held.after = played.GivenUp, after[played]
 			}
 			run.hold(held)
 		}
@@ -133,7 +137,7 @@ func (r *Run) hold(m heldMove) {
 // noteRepeat ends the moves that were given up, if an entry makes them again. They were then only delayed.
 func (r *Run) noteRepeat(e *terms.Entry) {
 	m := &e.Move
-	isRepeated := func(x heldMove) bool { return x.givenUp && x.until == 0 && x.from <= m.Time && isAlike(m, &x.Move) }
+	isRepeated := func(x heldMove) bool { return x.givenUp && x.until == 0 && x.after < e.Index && isAlike(m, &x.Move) }
 	if e.Result.Refused || !slices.ContainsFunc(r.heldBy[m.Capital], isRepeated) {
 		return
 	}
