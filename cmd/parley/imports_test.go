@@ -28,7 +28,7 @@ var layers = []struct{ who, mustNotImport, why string }{
 		"node/disk node/wire node/identity node/api node/host", "they run in the browser, which has no disk and no TLS"},
 
 	{"scenarios/internal/... scenarios/lessons", "ours -node/terms -node/textfile -scenarios/internal/lazy", "they do not know what a scenario's keys mean"},
-	{"sim/bubble sim/network sim/report/text sim/report/htmlfile sim/internal/sheet sim/internal/document sim/internal/grown",
+	{"sim/bubble sim/network sim/report/text sim/report/htmlfile sim/internal/sheet sim/internal/analyst/document sim/internal/grown",
 		"ours -node/textfile", "these know no scenarios"},
 	{"sim/agent", "ours -node/child -node/textfile", "it does not know what a program says"},
 	{"sim/check", "ours -node/terms", "it checks a run independently"},
@@ -37,9 +37,9 @@ var layers = []struct{ who, mustNotImport, why string }{
 	{"sim/report", "sim/analysis/... sim/workbench/...", "a report says what happened"},
 	{"sim/internal/account", "ours -node/terms -scenarios -sim -sim/internal/replay", "every output words the account, so it words nothing"},
 	{"sim/internal/replay", "ours -node/terms -scenarios -sim -sim/policy", "it plays a change, and does not judge it"},
-	{"sim/internal/feasible", "ours -node/terms -scenarios -sim -sim/policy", "the search words nothing"},
+	{"sim/internal/analyst/feasible", "ours -node/terms -scenarios -sim -sim/policy", "the search words nothing"},
 	{"sim/internal/raftsteps", "ours -sim/report/text", "it words facts, wherever they were observed"},
-	{"sim/internal/grid sim/internal/workbook", "node/terms scenarios/... sim", "they read cells, and not what these mean"},
+	{"sim/internal/analyst/grid sim/internal/analyst/workbook", "node/terms scenarios/... sim", "they read cells, and not what these mean"},
 	{"sim/internal/...", "sim/analysis/... sim/workbench/... sim/class/... sim/live", "commands and pages build on these"},
 	{"sim/workbench/web sim/class/web", "ours -sim/report/htmlfile", "a page shows what the engine says"},
 

@@ -8,8 +8,8 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
-	"github.com/parley-sim/parley/sim/internal/feasible"
-	"github.com/parley-sim/parley/sim/internal/standing"
+	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
+	"github.com/parley-sim/parley/sim/internal/analyst/standing"
 	"github.com/parley-sim/parley/sim/report"
 )
 

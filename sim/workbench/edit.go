@@ -13,9 +13,9 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/feasible"
-	"github.com/parley-sim/parley/sim/internal/matrix"
-	"github.com/parley-sim/parley/sim/internal/positions"
+	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
+	"github.com/parley-sim/parley/sim/internal/analyst/matrix"
+	"github.com/parley-sim/parley/sim/internal/analyst/positions"
 )
 
 // Change is one change of the file: a capital proposes a plan, a term gets another value, a party

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/briefing"
-	"github.com/parley-sim/parley/sim/internal/feasible"
+	"github.com/parley-sim/parley/sim/internal/analyst/briefing"
+	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
 	"github.com/parley-sim/parley/sim/internal/sheet"
 	"github.com/parley-sim/parley/sim/report"
 )

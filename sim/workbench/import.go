@@ -11,9 +11,9 @@ import (
 
 	"github.com/parley-sim/parley/node/textfile"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/grid"
-	"github.com/parley-sim/parley/sim/internal/positions"
-	"github.com/parley-sim/parley/sim/internal/workbook"
+	"github.com/parley-sim/parley/sim/internal/analyst/grid"
+	"github.com/parley-sim/parley/sim/internal/analyst/positions"
+	"github.com/parley-sim/parley/sim/internal/analyst/workbook"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 

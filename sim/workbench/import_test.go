@@ -11,7 +11,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/positions"
+	"github.com/parley-sim/parley/sim/internal/analyst/positions"
 	"github.com/parley-sim/parley/sim/workbench"
 )
 

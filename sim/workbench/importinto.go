@@ -11,10 +11,10 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/briefing"
-	"github.com/parley-sim/parley/sim/internal/feasible"
-	"github.com/parley-sim/parley/sim/internal/grid"
-	"github.com/parley-sim/parley/sim/internal/positions"
+	"github.com/parley-sim/parley/sim/internal/analyst/briefing"
+	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
+	"github.com/parley-sim/parley/sim/internal/analyst/grid"
+	"github.com/parley-sim/parley/sim/internal/analyst/positions"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 

@@ -7,8 +7,8 @@ import (
 	"unicode"
 
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/positions"
-	"github.com/parley-sim/parley/sim/internal/remarks"
+	"github.com/parley-sim/parley/sim/internal/analyst/positions"
+	"github.com/parley-sim/parley/sim/internal/analyst/remarks"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 

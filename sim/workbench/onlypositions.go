@@ -5,7 +5,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/briefing"
+	"github.com/parley-sim/parley/sim/internal/analyst/briefing"
 )
 
 // hasOnlyPositions reports whether a file is only a table of positions, as a sheet gives it: papers

@@ -10,8 +10,8 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/feasible"
-	"github.com/parley-sim/parley/sim/internal/positions"
+	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
+	"github.com/parley-sim/parley/sim/internal/analyst/positions"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
 )

@@ -14,7 +14,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/feasible"
+	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
 )
 
 // A tabled paper never changes. What the page tries goes into a working text: a plan that is based

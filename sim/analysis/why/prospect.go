@@ -7,9 +7,9 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
-	"github.com/parley-sim/parley/sim/internal/briefing"
-	"github.com/parley-sim/parley/sim/internal/feasible"
-	"github.com/parley-sim/parley/sim/internal/positions"
+	"github.com/parley-sim/parley/sim/internal/analyst/briefing"
+	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
+	"github.com/parley-sim/parley/sim/internal/analyst/positions"
 )
 
 // text returns the text from which changes of values start: the last version of the plan or, if

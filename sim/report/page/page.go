@@ -31,7 +31,7 @@ import (
 	"unicode"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/briefing"
+	"github.com/parley-sim/parley/sim/internal/analyst/briefing"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/htmlfile"
 	"github.com/parley-sim/parley/sim/trace"

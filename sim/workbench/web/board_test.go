@@ -50,7 +50,7 @@ func TestLongTextByKeys(t *testing.T) {
 // TestSheetToBriefing pastes positions, finds a text that all accept, and opens the briefing for
 // one party.
 func TestSheetToBriefing(t *testing.T) {
-	sheet, err := os.ReadFile("../../internal/positions/testdata/positions.csv")
+	sheet, err := os.ReadFile("../../internal/analyst/positions/testdata/positions.csv")
 	if err != nil {
 		t.Fatal(err)
 	}

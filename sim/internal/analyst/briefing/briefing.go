@@ -1,0 +1,171 @@
+// Package briefing writes what is handed to somebody who was not at the screen: the briefing, a
+// party's version of it, the spreadsheet, and what moved since an earlier round. It also gives the
+// workbench the answer at the top of its page.
+//
+// A briefing has two parts, which share no sentence. "What happened" rests on the record (happened.go).
+// "What could pass" words what package feasible finds (couldpass.go); analyze and why print it too
+// (summary.go). docs/glossary.md says how what is said, assumed and computed is told apart.
+package briefing
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	doc "github.com/parley-sim/parley/sim/internal/analyst/document"
+	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
+	"github.com/parley-sim/parley/sim/internal/analyst/standing"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// Options say for whom a briefing is written.
+type Options struct {
+	Reader    string              // "": the mediator; else the id of a capital, or [scenarios.Everyone]
+	Simulated bool                // a party's version also has the computed answers of the others
+	Since     *scenarios.Scenario // the mediator's briefing begins with what moved since this scenario
+	Without   []string            // the rows that a party's version leaves out
+}
+
+// Briefing is a document, and what its sender should know first.
+type Briefing struct {
+	*doc.Document
+	Notes []string
+	Rows  []string // of a party's version: the titles of the articles in it
+	Words []string // of a party's version: the cells of others in it
+}
+
+// Write plays a scenario without machines and without programs, and writes its briefing.
+func Write(ctx context.Context, s *scenarios.Scenario, o Options) (*Briefing, error) {
+	if o.Reader != "" {
+		return writeVersion(ctx, s, o)
+	}
+	t, err := Play(ctx, s)
+	if err != nil {
+		return nil, err
+	}
+	d := t.document("Briefing for the mediator", "Confidential: holds every party’s limits", t.forMediator())
+	end := t.description()
+	if len(t.sources()) > shortSources {
+		end = append(end, heading("Sources", ""), doc.List(each(t.s.Sources, text.OneLine)))
+	}
+	if last := len(d.Parts) - 1; last > 0 {
+		d.Parts[last] = append(d.Parts[last], end...)
+	} else if end != nil {
+		d.Parts = append(d.Parts, end)
+	}
+	if o.Since != nil {
+		old, err := Play(ctx, o.Since)
+		if err != nil {
+			return nil, err
+		}
+		d.Parts = slices.Insert(d.Parts, 0, t.whatMoved(compare(old, t)))
+	}
+	return &Briefing{Document: d, Notes: t.staleWarnings()}, ctx.Err()
+}
+
+// Whose says whose limits a reader gets: "every party’s", "Kyiv's", "nobody’s".
+func Whose(s *scenarios.Scenario, reader string) string {
+	switch reader {
+	case "":
+		return "every party’s"
+	case scenarios.Everyone:
+		return "nobody’s"
+	}
+	return report.WordsIn(s).WhoseAmid(reader)
+}
+
+// Play plays a scenario without machines: with its policies, and without. A capital that a program
+// would play does only what the script says.
+func Play(ctx context.Context, s *scenarios.Scenario) (*Talks, error) {
+	withoutPrograms := withParties(s, func(p *scenarios.Party) {
+		if p.Policy != nil && len(p.Policy.Program) > 0 {
+			p.Policy = nil
+		}
+	})
+	book, err := bookOf(ctx, withoutPrograms, s)
+	if err != nil {
+		return nil, err
+	}
+	return Of(ctx, book)
+}
+
+// Of returns the talks of a book that has taken the record of a run. It plays the scenario again
+// without its policies, and tells the book which outcomes rest on them.
+func Of(ctx context.Context, book *standing.Book) (*Talks, error) {
+	s := book.Scenario
+	if !slices.ContainsFunc(s.Parties, func(p scenarios.Party) bool { return p.Policy != nil }) {
+		return newTalks(book, book), nil
+	}
+	bare := withParties(book.File, func(p *scenarios.Party) { p.Policy = nil })
+	alone, err := bookOf(ctx, bare, bare)
+	if err != nil {
+		return nil, err
+	}
+	return newTalks(book, alone), nil
+}
+
+// bookOf plays one scenario, and reads the record with what another assumes of the parties. The
+// book lists capitals by name, so that no sentence shows the order of the file.
+func bookOf(ctx context.Context, played, assumed *scenarios.Scenario) (*standing.Book, error) {
+	r, err := sim.Play(ctx, played, sim.Options{On: sim.Direct})
+	if err != nil {
+		return nil, err
+	}
+	charter := &r.Record[0].Move.Charter
+	*charter = new(feasible.CharterByName(*charter))
+	book := standing.After(feasible.ByName(assumed), r)
+	book.File = assumed
+	return book, nil
+}
+
+// withParties returns a copy of a scenario without expectations, in which each party and its policy
+// have been changed.
+func withParties(s *scenarios.Scenario, change func(*scenarios.Party)) *scenarios.Scenario {
+	s = new(*s)
+	s.Parties, s.Expect = slices.Clone(s.Parties), nil
+	for i := range s.Parties {
+		p := &s.Parties[i]
+		if p.Policy != nil {
+			p.Policy = new(*p.Policy)
+		}
+		change(p)
+	}
+	return s
+}
+
+// document adds the texts and the calendars to the first pages of a briefing.
+func (t *Talks) document(title, notice string, parts [][]doc.Block) *doc.Document {
+	d := &doc.Document{Title: title, Notice: notice, Foot: "Parley · " + t.s.ID + " · parties in alphabetical order", Parts: parts}
+	if zone := t.s.Charter.Zone; zone != 0 {
+		d.Foot += " · all times in " + zone.String()
+	}
+	var texts []doc.Block
+	for _, f := range t.families() {
+		texts = append(texts, t.texts(f)...)
+	}
+	if last := len(parts) - 1; last > 0 && doc.Lines(parts[last]...)+doc.Lines(texts...) <= doc.PageLines {
+		d.Parts[last] = append(parts[last], texts...) // a short text shares the page of the matrix
+	} else if texts != nil {
+		d.Parts = append(d.Parts, texts)
+	}
+	var calendars []doc.Block
+	for _, p := range t.papers {
+		if len(p.plan.Draft.Steps) > 0 && !p.superseded && !t.hasToldSteps(p) {
+			calendars = append(calendars, t.calendar(p)...)
+		}
+	}
+	if calendars != nil {
+		d.Parts = append(d.Parts, calendars)
+	}
+	return d
+}
+
+// Basis divides the line on what the limits rest on into its first sentence and the rest, both
+// without a full stop.
+func Basis(s *scenarios.Scenario) (first, rest string) {
+	first, rest, _ = strings.Cut(strings.TrimSuffix(text.OneLine(s.Basis), "."), ". ")
+	return first, rest
+}

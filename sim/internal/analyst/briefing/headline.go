@@ -1,0 +1,84 @@
+package briefing
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/analyst/standing"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// A headline names no party. Of several plans, it names only one that the record shows as adopted.
+
+// overall returns the answer of page 1. If that says what could pass, it also returns the family.
+func (t *Talks) overall() (Answer, *family) {
+	papers := filter(t.papers, func(p *paper) bool { return p.from == nil && (!p.plan.Working || p.holder != "") })
+	all, signed := t.families(), filter(t.papers, t.isSigned)
+	if signed == nil && len(all) == 1 && t.isOpen(all[0]) && !t.isVotedOn(all[0]) {
+		return t.couldPass(all[0]), all[0]
+	}
+	a := Answer{gist: gist{outcomes: map[string]string{}}}
+	for _, v := range t.book.State.Plans() {
+		a.gist.outcomes[v.ID] = string(v.Outcome)
+		if v.Agreement != nil {
+			a.gist.outcomes[v.ID] = string(v.Agreement.Status)
+		}
+	}
+	switch {
+	case signed != nil:
+		a.Headline = t.adopted(signed)
+	case !slices.ContainsFunc(papers, func(p *paper) bool { return t.current(p.plan.ID).view != nil }):
+		a.Headline = "Nobody has proposed anything."
+	case len(papers) == 1:
+		a.Headline = t.vote(t.current(papers[0].plan.ID))
+	case count(papers, t.wouldBeAdopted) == len(papers):
+		a.Headline = text.UpperFirst(standing.AllOf(len(papers))) + " papers would be adopted."
+	case count(papers, func(p *paper) bool { return p.agreement() != nil }) == len(papers) && t.hasHistory():
+		a.Headline = "If the parties answer as assumed, " + standing.AllOf(len(papers)) + " papers would be adopted."
+	default:
+		a.Headline = nonePassed(len(papers))
+		a.say(only(t.book != t.alone, "On the moves that were made."))
+	}
+	return a, nil
+}
+
+// isVotedOn reports whether the said answers to each draft of a family come before what could pass.
+func (t *Talks) isVotedOn(f *family) bool {
+	return !slices.ContainsFunc(f.drafts(), func(p *paper) bool {
+		return !t.leadsWithVote(p, t.prospectOf(f)) || t.book.IsSimulated(p.view)
+	})
+}
+
+// nonePassed says that none of n papers has passed.
+func nonePassed(n int) string {
+	return [...]string{"No draft is tabled yet.", "The draft has not passed.", "Neither paper has passed.", "No paper has passed."}[min(n, 3)]
+}
+
+// vote says how the vote on a proposed paper stands.
+func (t *Talks) vote(p *paper) string {
+	if t.book.IsSimulated(p.view) {
+		return text.UpperFirst(t.named(p)) + " " + fate(p.view, true) + "."
+	}
+	v := viewIn(t.alone, p.plan.ID)
+	return text.UpperFirst(t.named(p)) + " " + fate(&v, false) + "."
+}
+
+// adopted returns the headline for signed papers. It is about one only if the record sets that apart:
+// it alone is in force or, of those in force, has troubles.
+func (t *Talks) adopted(signed []*paper) string {
+	rank := func(p *paper) int {
+		x := viewIn(t.alone, p.plan.ID).Agreement
+		return map[terms.Status]int{terms.InForce: 4, terms.Awaiting: 2}[x.Status] + min(len(troubles(x)), 1)
+	}
+	highest := slices.Max(each(signed, rank))
+	if first := filter(signed, func(p *paper) bool { return rank(p) == highest }); len(first) == 1 {
+		return t.accountOf(first[0]).headline()
+	}
+	haveEnded := !slices.ContainsFunc(signed, t.isSignedAndNotOver)
+	which := standing.AllOf(len(signed))
+	if all := count(t.s.Plans, func(p scenarios.Plan) bool { return !p.Working }); all > len(signed) {
+		which = standing.Number(len(signed)) + " of " + standing.Number(all)
+	}
+	return text.UpperFirst(which) + " papers were adopted" + only(haveEnded, ", and have ended") + "."
+}

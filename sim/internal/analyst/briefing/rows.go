@@ -1,0 +1,80 @@
+package briefing
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
+	"github.com/parley-sim/parley/sim/internal/analyst/matrix"
+	"github.com/parley-sim/parley/sim/internal/analyst/tabled"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// No list of words can tell every remark from an issue. So the sender of a party's version sees the name of
+// each row in it, and can leave one out.
+
+func rowName(x terms.Term) string { return text.OneLine(x.Name()) }
+
+// rowsNamed returns the ids of the articles that have a title, with or without its number, or else this id or number.
+func rowsNamed(s *scenarios.Scenario, name string) []string {
+	name = text.OneLine(name)
+	rows := filter(s.Charter.Terms, func(x terms.Term) bool { return strings.EqualFold(rowName(x), name) })
+	if rows == nil {
+		rows = filter(s.Charter.Terms, func(x terms.Term) bool {
+			number, heading := matrix.Split(&x)
+			return name != "" && (name == x.ID || name == number || strings.EqualFold(name, heading))
+		})
+	}
+	return each(rows, func(x terms.Term) string { return x.ID })
+}
+
+// leftOut is a scenario without the rows that a version must lack.
+type leftOut struct {
+	*scenarios.Scenario
+	rows  []terms.Term
+	notes []string // for the sender
+}
+
+func leaveOut(whole *scenarios.Scenario, o Options) (*leftOut, error) {
+	var unticked []string
+	for _, name := range o.Without {
+		named := rowsNamed(whole, name)
+		if len(named) == 0 {
+			return nil, fmt.Errorf("no row is called %s: write its title, as the list of rows has it", text.Quoted(name))
+		}
+		unticked = append(unticked, named...)
+	}
+	x := &leftOut{Scenario: tabled.Without(whole, unticked), notes: tabled.Borrowed(whole, o.Reader)}
+	withheld := whole.Withheld
+	if !isForClass(whole) { // a role sheet has all articles and values
+		withheld = tabled.Withheld(whole)
+		x.notes = append(x.notes, tabled.KeptBack(whole, o.Reader)...)
+	}
+	x.rows = filter(whole.Charter.Terms, func(t terms.Term) bool { return slices.Contains(unticked, t.ID) || slices.Contains(withheld, t.ID) })
+	for _, row := range x.rows {
+		name := text.Quoted(rowName(row))
+		papers := filter(whole.Plans, func(p scenarios.Plan) bool { return !p.Working && feasible.ValueIn(p.Draft.Terms, row.ID) != nil })
+		if papers != nil && o.Simulated && len(feasible.TestsByTerm(whole)[row.ID]) > 0 {
+			return nil, fmt.Errorf("%s cannot be left out of a version with simulated answers, because these depend on it%s", name,
+				only(slices.Contains(withheld, row.ID), ". If it is an issue, write “withheld: false” at its term"))
+		}
+		if !slices.Contains(withheld, row.ID) {
+			x.notes = append(x.notes, tabled.LeftOut(whole, row.ID))
+		}
+	}
+	return x, nil
+}
+
+// goOut returns the names of the rows of a version, but no neutral ones. It fails if one of them should have been left out.
+func (x *leftOut) goOut(version []terms.Term) (names []string, err error) {
+	names = each(version, rowName)
+	for _, row := range x.rows {
+		if slices.Contains(names, rowName(row)) {
+			return nil, fmt.Errorf("%s cannot be left out, because a move, a condition or a role sheet names it: remove it there", text.Quoted(rowName(row)))
+		}
+	}
+	return filter(names, func(name string) bool { return len(rowsNamed(x.Scenario, name)) > 0 }), nil
+}

@@ -1,0 +1,109 @@
+package briefing
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
+	"github.com/parley-sim/parley/sim/internal/analyst/positions"
+	"github.com/parley-sim/parley/sim/internal/analyst/tabled"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// Spreadsheet is the positions of a scenario, and what their sender should know first.
+type Spreadsheet struct {
+	*positions.Sheet
+	Notes []string
+	Rows  []string // see [Briefing]
+	Words []string
+}
+
+// Sheet returns the positions of a scenario as a sheet. Of the options, only Reader and Without count.
+func Sheet(ctx context.Context, s *scenarios.Scenario, o Options) (*Spreadsheet, error) {
+	if o.Reader == "" {
+		return sheetOf(s, nil)
+	}
+	cut, err := leaveOut(s, Options{Reader: o.Reader, Without: o.Without})
+	if err != nil {
+		return nil, err
+	}
+	t, err := playFor(ctx, cut.Scenario, o.Reader, false)
+	if err != nil {
+		return nil, err
+	}
+	if isForClass(s) {
+		s = t.book.File
+	} else if s = t.forSheet(); len(s.Plans) == 0 {
+		return nil, errors.New("no draft is tabled, and a party's version holds only the values of tabled drafts")
+	}
+	parties := []string{o.Reader}
+	if o.Reader == scenarios.Everyone {
+		parties = []string{}
+	}
+	x, err := sheetOf(s, parties)
+	if err != nil {
+		return nil, err
+	}
+	x.Notes[0] = only(t.ownColumn != nil, tabled.OwnNotes+" ") + x.Notes[0]
+	x.Notes = append(x.Notes, cut.notes...)
+	x.Words = t.wordsOfOthers()
+	x.Rows, err = cut.goOut(s.Charter.Terms)
+	return x, err
+}
+
+// sheetOf returns a sheet with a note on what it cannot hold. For parties, see [positions.Of].
+func sheetOf(s *scenarios.Scenario, parties []string) (*Spreadsheet, error) {
+	sh := positions.Of(s, parties)
+	if len(sh.Articles) == 0 {
+		return nil, errors.New("the scenario has no term with values to choose from, so a spreadsheet would be empty")
+	}
+	note := "A sheet cannot hold " + text.Join(BeyondSheet(s, sh), "or") + ". These are kept if the sheet returns into its scenario."
+	return &Spreadsheet{Sheet: sh, Notes: []string{note}}, nil
+}
+
+// forSheet returns the scenario of a party's version, with the articles of its papers and their authors.
+func (t *Talks) forSheet() *scenarios.Scenario {
+	isInPaper := func(term string) bool {
+		return slices.ContainsFunc(t.said.Versions, func(v *feasible.Version) bool { return feasible.ValueIn(v.Text, term) != nil })
+	}
+	s := new(*t.book.File)
+	s.Charter.Terms = filter(s.Charter.Terms, func(x terms.Term) bool { return isInPaper(x.ID) })
+	for _, p := range t.papers { // the sheet names the author of a paper from its proposal
+		s.Script = append(s.Script, scenarios.Step{At: &scenarios.Span{}, By: []string{p.by}, Move: &terms.Move{Verb: terms.VerbPropose, Plan: p.plan.ID}})
+	}
+	return s
+}
+
+// BeyondSheet names the parts of a scenario that its sheet does not hold.
+func BeyondSheet(s *scenarios.Scenario, sh *positions.Sheet) (all []string) {
+	policyHas := func(is func(*scenarios.Policy) bool) bool {
+		return slices.ContainsFunc(s.Parties, func(p scenarios.Party) bool { return p.Policy != nil && is(p.Policy) })
+	}
+	add := func(what string, is bool) {
+		if is {
+			all = append(all, what)
+		}
+	}
+	add("limits across articles", policyHas(func(p *scenarios.Policy) bool {
+		isAcross := func(limit []terms.Test) bool { return !positions.IsAbout(limit, limit[0].Term) }
+		isNoTrade := func(line []terms.Test) bool { return isAcross(line) && sh.TradeIn(line) == "" }
+		return slices.ContainsFunc(p.Needs, isAcross) || slices.ContainsFunc(p.RedLines, isNoTrade)
+	}))
+	add("limits on leaving an article out", policyHas(func(p *scenarios.Policy) bool {
+		return slices.ContainsFunc(slices.Concat(slices.Concat(p.RedLines, p.Needs)...), func(t terms.Test) bool { return t.Op == terms.OpUnset })
+	}))
+	add("constraints between articles", len(s.Requirements) > 0)
+	add("articles without a list of values", len(sh.Articles) < len(s.Charter.Terms))
+	add("plans without articles", len(sh.Drafts) < len(s.Plans))
+	add("which points and walk-aways are unsure", policyHas(func(p *scenarios.Policy) bool { return p.Unsure.WalkAway || len(p.Unsure.Scores) > 0 }))
+	add("steps", slices.ContainsFunc(s.Plans, func(p scenarios.Plan) bool { return len(p.Draft.Steps) > 0 }))
+	add("concessions and other answers of policies", policyHas(func(p *scenarios.Policy) bool { return p.Concession != nil || p.Otherwise != scenarios.AnswerConsent }))
+	add("unread words", len(s.Unread) > 0)
+	refers := slices.ContainsFunc(s.Parties, func(p scenarios.Party) bool { return len(p.Refers) > 0 })
+	add("which rows a party’s version leaves out", len(s.Withheld)+len(s.NotWithheld) > 0 || refers)
+	add("briefs", slices.ContainsFunc(s.Parties, func(p scenarios.Party) bool { return p.Brief != "" }))
+	return append(all, "the rule of the vote", "dates", "the script")
+}

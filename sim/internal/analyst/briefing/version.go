@@ -1,0 +1,135 @@
+package briefing
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	doc "github.com/parley-sim/parley/sim/internal/analyst/document"
+	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
+	"github.com/parley-sim/parley/sim/internal/analyst/standing"
+	"github.com/parley-sim/parley/sim/internal/analyst/tabled"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// writeVersion writes a party's version. All that it reads is free of the others' secrets: see playFor.
+func writeVersion(ctx context.Context, s *scenarios.Scenario, o Options) (*Briefing, error) {
+	cut, err := leaveOut(s, o)
+	if err != nil {
+		return nil, err
+	}
+	t, err := playFor(ctx, cut.Scenario, o.Reader, o.Simulated)
+	if err != nil {
+		return nil, err
+	}
+	rows, err := cut.goOut(t.book.File.Charter.Terms)
+	if err != nil {
+		return nil, err
+	}
+	title, notice := "Briefing for all parties", "Holds nobody’s limits"
+	if o.Reader != scenarios.Everyone {
+		title, notice = "Briefing for "+t.amid(o.Reader), "Confidential: holds "+Whose(s, o.Reader)+" limits"
+	}
+	whole, err := Play(ctx, s)
+	if err != nil {
+		return nil, err
+	}
+	unread := whole.unreadNotes(o.Reader, t.book.File.Charter.Terms)
+	b, roleRule := &Briefing{Notes: slices.Concat(t.answersThatGoOut(), t.warnings(whole), t.staleWarnings(), unread)}, ""
+	if t.ownColumn != nil {
+		b.Notes = append(b.Notes, tabled.OwnNotes)
+	}
+	caveats := append(withoutFaults(s), t.caveat(s, "")...)
+	if isForClass(s) {
+		caveats = t.caveat(s, "") // a role sheet has nothing of the script
+		roleRule = Rule(t.w, &s.Charter, s.Plans[0].Draft.Procedure, s.Plans[0].Draft.Terms) + "."
+		b.Notes = []string{"This is a scenario for a class, so this is a role sheet: it shows nothing of the script."}
+	}
+	b.Notes, b.Rows, b.Words = append(b.Notes, cut.notes...), rows, t.wordsOfOthers()
+	b.Document = t.document(title, notice, [][]doc.Block{t.forParty(roleRule, caveats)})
+	return b, ctx.Err()
+}
+
+// forParty returns the first part of a party's version. With the rule of a class, it is a role sheet.
+func (t *Talks) forParty(roleRule string, caveat []doc.Block) []doc.Block {
+	own, answer := feasible.PartyOf(t.assumed, t.reader), t.passed()
+	if roleRule != "" {
+		answer.Headline = "Role sheet"
+	}
+	if own.WalkAway != nil {
+		answer.say(t.w.Do([]string{t.reader}, "walks", "walk") + " away below " + text.Points(*own.WalkAway) + ".")
+	}
+	page := append([]doc.Block{t.above(t.title())}, answer.blocks(true)...)
+	section := func(title string, table *doc.Table) {
+		if table != nil && len(table.Groups) > 0 {
+			page = append(page, heading(title, ""), table)
+		}
+	}
+	for i, brief := range []string{t.s.Brief, own.Brief} {
+		if paragraphs := each(report.Paragraphs(brief), func(p string) doc.Block { return doc.Say(doc.Prose, p) }); paragraphs != nil {
+			page = append(append(page, heading([]string{"What all know", t.w.Whose(t.reader) + " brief"}[i], "")), paragraphs...)
+		}
+	}
+	page = slices.Concat(page, caveat, t.happened(), t.otherMoves())
+	section("The papers"+only(!t.saidOnly, ", with simulated answers"), t.papersTable(t.openPapers()))
+	section("As we understand your position", t.ownLimits(own))
+	if len(own.Scores) > 0 || roleRule != "" {
+		section("The articles and their values", t.scoreSheet(own))
+	}
+	holds := "Of the others, this briefing holds only what they said. A party need not cite every article that it objects to."
+	if roleRule != "" {
+		holds = "This briefing holds no limits, points or brief of the others."
+	} else if !t.saidOnly {
+		holds += " An answer with “would” is simulated: nobody has said it."
+	}
+	notes := filled(only(t.s.Basis != "", t.s.Basis+"."), holds, roleRule, strings.Join(t.rules(), " "), strings.Join(t.links(), " "))
+	return append(page, heading("What this rests on", ""), doc.List(notes))
+}
+
+// passed is the answer in a party's version: what the table has seen.
+func (t *Talks) passed() Answer {
+	var a Answer
+	if signed := filter(t.papers, t.isSigned); signed != nil {
+		a.Headline = t.adopted(signed)
+		a.say("On the moves that were made.")
+		return a
+	}
+	if adopted := filter(t.papers, func(p *paper) bool { return p.agreement() != nil }); adopted != nil {
+		a.Headline = "With the simulated answers, " + t.allNamed(adopted, "and") + " would be adopted."
+		return a
+	}
+	a.Headline = nonePassed(len(t.papers))
+	a.say(only(t.saidOnly && len(t.papers) > 0, "On the moves that were made."))
+	return a
+}
+
+// warnings tells the sender of a party's version where the run with all policies ends otherwise.
+// The version itself must not depend on that.
+func (t *Talks) warnings(whole *Talks) (all []string) {
+	for _, p := range t.papers {
+		here, there := viewIn(t.book, p.plan.ID), viewIn(whole.book, p.plan.ID)
+		told := here.Outcome != terms.Open && here.Outcome != terms.Lapsed || there.Agreement != nil
+		if told && !sameEnding(&here, &there) {
+			all = append(all, "Mind the outcome: in this version, "+t.named(p)+" "+fate(&here, false)+". With all policies, it "+fate(&there, true)+".")
+		}
+	}
+	return all
+}
+
+// answersThatGoOut lists the simulated answers of the others in a party's version, since each is a
+// clue to a party's limits.
+func (t *Talks) answersThatGoOut() (all []string) {
+	for _, p := range t.papers {
+		answers := each(filter(t.standings(p), func(x standing.Standing) bool { return x.Computed && x.Party != t.reader }), func(x standing.Standing) string {
+			_, word, detail := t.words(p, x)
+			return strings.Join(filled(t.amid(x.Party)+":", word, detail), " ")
+		})
+		if answers != nil {
+			all = append(all, "It tells these simulated answers to "+t.named(p)+". "+text.UpperFirst(strings.Join(answers, "; "))+".")
+		}
+	}
+	return all
+}

@@ -1,0 +1,158 @@
+package positions
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/analyst/grid"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+func (r *reader) readDraft(c *Column) *Draft {
+	d, why := &Draft{Title: c.Heading, Choices: map[*Article]Choice{}}, " is a draft"
+	if r.hasAny(c, isTick) {
+		why = " has an x, so it is a draft"
+	}
+	for _, a := range r.Articles {
+		for i, row := range a.Rows {
+			word, choice := r.word(row.at, c.at), Choice{Row: i, Number: row.From}
+			twice := d.has(a)
+			switch repeats := word == r.word(row.at, r.value); {
+			case isUnticked(word) && !repeats, word == "0" && (a.isRange() && (row.From > 0 || row.To < 0) || !a.isRange() && !repeats):
+				continue
+			case unknown().MatchString(word) && !repeats:
+				r.unknown = append(r.unknown, r.place(row.at, c.at))
+				continue
+			case isUnticked(word) && a.Kind == terms.KindFlag: // FALSE beside FALSE is an empty box
+				continue
+			case !a.isRange() && !isTick(word) && word != "1" && !repeats:
+				r.mistake(row.at, c.at, "%s%s, but this cell has %s. A draft has only an x at each of its values; a party has no x.", d.Title, why, grid.Quoted(r.cell(row.at, c.at)))
+				continue
+			case twice && a.isRange():
+				r.mistake(row.at, c.at, "%s has two values for %s. Keep one number.", d.Title, a.name())
+			case twice:
+				r.mistake(row.at, c.at, "%s has two values for %s. Keep one x.", d.Title, a.name())
+			case !a.isRange():
+			case !isTick(word):
+				choice.Number = r.readNumber(a, row, c.at)
+			case row.From != row.To:
+				r.mistake(row.at, c.at, "%s is a range. In place of the x, write the number that %s has, from %s to %s.", a.name(), d.Title, row.From, row.To)
+			}
+			d.Choices[a] = choice
+		}
+	}
+	if r.walk != 0 && !isUnticked(r.word(r.walk, c.at)) && !r.spreads(r.walk, c.at) {
+		r.mistake(r.walk, c.at, "%s is a draft, and only a party can walk away. Empty this cell.", d.Title)
+	}
+	return d
+}
+
+// readNumber reads the number of a draft in a range.
+func (r *reader) readNumber(a *Article, row Row, column int) terms.Number {
+	n, inThousands, err := r.numberIn(a, row.at, column, r.cell(row.at, column))
+	switch {
+	case err != nil:
+		r.mistake(row.at, column, "%v.", err)
+	case n < row.From || n > row.To:
+		r.mistake(row.at, column, "%s is not in %s. Write the number in the row of its stretch.", n, grid.Quoted(row.Label))
+	case (n-row.From)%a.Step != 0:
+		r.mistake(row.at, column, "%s goes in steps of %s, and %s is between two. Change the number, or write a smaller step after the stretch, such as: by 0.5.", a.name(), a.Step, n)
+	case inThousands:
+		r.noteCell(row.at, column, "it was read as %s.", n)
+		fallthrough
+	default:
+		return n
+	}
+	return row.From
+}
+
+const working = " (working text)"
+
+// heading returns the title of a draft, with its author.
+func (d *Draft) heading() string {
+	switch {
+	case d.Working && d.By != nil:
+		return d.Title + " (assumed for " + d.By.Name + ")"
+	case d.Working:
+		return d.Title + working
+	case d.By != nil:
+		return d.Title + " (by " + d.By.Name + ")"
+	}
+	return d.Title
+}
+
+// findAuthor reads "(by North)", "(assumed for North)" or "(working text)" in the heading of a draft, and
+// says what the column holds. Among positions in words, a draft without an author is nobody's.
+func (r *reader) findAuthor(c *Column, d *Draft) {
+	into := cmp.Or(r.Into, &Sheet{})
+	oldDraft := func(title string) *Draft {
+		return first(into.Drafts, func(old *Draft) bool { return key(old.Title) == key(title) })
+	}
+	party := func(name string) *Party {
+		named := func(p *Party) bool { return bare(p.Name) == bare(name) }
+		return cmp.Or(first(r.Parties, named), first(into.Parties, named))
+	}
+	by, assumed := author().FindStringSubmatch(c.Heading), assumedFor().FindStringSubmatch(c.Heading)
+	switch {
+	case oldDraft(c.Heading) != nil:
+		d.isUnsaid, d.Working = true, oldDraft(c.Heading).Working
+		if d.Working {
+			c.Doubt = "It stays one until its heading says who has tabled it: (by …)."
+		}
+	case assumed != nil:
+		d.Title, d.By, d.Working = cmp.Or(assumed[1], c.Heading), party(assumed[2]), true
+	case strings.HasSuffix(key(c.Heading), working):
+		d.Title, d.Working = strings.TrimSpace(c.Heading[:strings.LastIndexByte(c.Heading, '(')]), true
+	case by == nil:
+		d.isUnsaid, d.Working = true, r.inWords
+	case party(by[2]) != nil:
+		d.By = party(by[2])
+		d.Title = by[1]
+		if d.Title == "" || bare(d.Title) == bare(d.By.Name) {
+			d.Title = paperOf(d.By)
+		}
+	case isMediator(by[2]):
+		d.Title = cmp.Or(by[1], c.Heading)
+	case oldDraft(by[1]) != nil:
+		d.Title, d.isUnsaid, d.Working = by[1], true, oldDraft(by[1]).Working
+		c.Doubt = fmt.Sprintf("No party is called %s, so its author stays as it is.", grid.Quoted(by[2]))
+	default:
+		c.Doubt = fmt.Sprintf("No party is called %s, so it is no party’s paper.", grid.Quoted(by[2]))
+	}
+	switch {
+	case d.Working && d.By != nil:
+		c.Says = "the assumed position of " + d.By.Name
+	case d.Working:
+		c.Says = "a working text"
+	case d.By != nil:
+		c.Says = "a paper of " + d.By.Name
+	default:
+		c.Says = "a draft"
+	}
+	c.Says += r.gaps(d, " that leaves out ")
+}
+
+// Changes says how a draft differs from the scenario's in who has tabled it. A heading that is silent changes nothing.
+func (d *Draft) Changes(old *Draft) (tabled, untabled bool) {
+	return !d.isUnsaid && old.Working && !d.Working, !d.isUnsaid && !old.Working && d.Working
+}
+
+// gaps names the articles that a draft leaves out, after some words.
+func (r *reader) gaps(d *Draft, words string) string {
+	const mostNamed = 40
+	var names []string
+	for _, a := range r.Articles {
+		if !d.has(a) && len(names) < mostNamed {
+			names = append(names, a.name())
+		}
+	}
+	if more := len(r.Articles) - len(d.Choices) - len(names); more > 0 {
+		names = append(names, fmt.Sprint(more, " more"))
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return words + text.Join(names, "and")
+}

@@ -1,0 +1,31 @@
+package positions
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/sim/internal/analyst/grid"
+	"github.com/parley-sim/parley/sim/internal/analyst/remarks"
+)
+
+// withhold keeps an issue such as "Risk assessment" or "Private property" from the parties. It could be
+// either, unless a party has marked one of its values. An issue that the scenario has stays as it is.
+func (x *wordReader) withhold(a *Article) {
+	if x.known[key(a.Title)] != nil || !remarks.MayBe(a.Title) {
+		return
+	}
+	isMark := func(c Cell) bool { return c.IsLimit() || c.Accepts }
+	hasMark := func(p *Party) bool { return slices.ContainsFunc(p.Cells[a], isMark) }
+	if slices.ContainsFunc(x.Parties, hasMark) && !x.isChosen[key(a.Title)] {
+		return
+	}
+	a.withheld = new(!x.isChosen[key(a.Title)])
+	if *a.withheld {
+		x.note("%s could be your remarks, so no party’s version has it. If it is an issue, write “withheld: false” at its term.", grid.Quoted(a.Title))
+	}
+}
+
+// keepPrivate quotes a cell of a paper that is not read, since all parties would see it.
+func (x *wordReader) keepPrivate(a *Article, p *position) {
+	why := "it is not read, because all parties see this paper, and nobody has tabled that other cell. Write the words of the paper."
+	x.quote(a, x.partyOf(p.holder), p.row, p.column, why)
+}

@@ -1,0 +1,180 @@
+package tabled
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/analyst/remarks"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// This file finds the words of a scenario that may be private although a paper has them. It looks at the words
+// themselves, since a file does not say which release has imported it, or what that release has overlooked.
+
+// private is what a version keeps back.
+type private struct {
+	rows   []string                 // by id
+	values map[string][]terms.Value // by article
+	gaps   map[string][]string      // by article: the papers of which not even a value without a name can go out
+	units  []string                 // the articles whose units are kept back
+	notes  []string                 // for the sender, on all but the rows
+}
+
+// touches reports whether some value of an article is kept back.
+func (p *private) touches(term string) bool {
+	return slices.Contains(p.rows, term) || p.values[term] != nil || p.gaps[term] != nil
+}
+
+// Withheld returns the ids of the articles that no party's version names. A row in which a party has marked
+// a value is an issue, whatever its title.
+func Withheld(s *scenarios.Scenario) (ids []string) {
+	marked := set{}
+	for _, p := range s.Parties {
+		names(marked.add).party(p)
+	}
+	for _, x := range s.Charter.Terms {
+		isIssue := marked.has(name{term: x.ID}) || slices.Contains(s.NotWithheld, x.ID) || !remarks.MayBe(x.Title)
+		if !isIssue || slices.Contains(s.Withheld, x.ID) {
+			ids = append(ids, x.ID)
+		}
+	}
+	return ids
+}
+
+// KeptBack tells the sender of a version what it lacks because it may be private.
+func KeptBack(whole *scenarios.Scenario, reader string) (notes []string) {
+	p := privateIn(whole, reader)
+	for _, id := range p.rows {
+		notes = append(notes, LeftOut(whole, id)+" It could be your remarks. If it is an issue, "+toSend)
+	}
+	return append(notes, p.notes...)
+}
+
+// LeftOut tells the sender that a version does not name an article.
+func LeftOut(s *scenarios.Scenario, id string) string {
+	note := quoted(s.Charter.Term(id).Name()) + " is left out"
+	if slices.ContainsFunc(s.Plans, func(p scenarios.Plan) bool { return !p.Working && settingOf(&p, id) != nil }) {
+		return note + ", and stands in the tabled papers as withheld."
+	}
+	return note + "."
+}
+
+const toSend = "write “withheld: false” at its term."
+
+func quoted(words string) string { return text.Quoted(text.OneLine(words)) }
+
+func privateIn(s *scenarios.Scenario, reader string) *private {
+	p := &private{rows: Withheld(s), values: map[string][]terms.Value{}, gaps: map[string][]string{}}
+	for i := range s.Plans {
+		if !s.Plans[i].Working {
+			p.addPaper(s, &s.Plans[i])
+		}
+	}
+	for i := range s.Charter.Terms {
+		x := &s.Charter.Terms[i]
+		if slices.Contains(p.rows, x.ID) || slices.Contains(s.NotWithheld, x.ID) {
+			continue
+		}
+		for _, option := range x.Options {
+			p.addValue(s, x, terms.Choice(option), reader)
+		}
+		if x.Kind == terms.KindQuantity {
+			p.addRange(s, x, reader)
+		}
+	}
+	for _, w := range s.Wordings {
+		if isPrivateOn(s, w.Test.Term, w.Text) {
+			p.noteWords(w.Text, s.Charter.Term(w.Test.Term))
+		}
+	}
+	return p
+}
+
+// isPrivateOn reports whether a wording of an article must be kept back.
+func isPrivateOn(s *scenarios.Scenario, term, words string) bool {
+	return remarks.MentionsLimit(words) && !slices.Contains(s.NotWithheld, term)
+}
+
+func (p *private) noteWords(words string, x *terms.Term) {
+	p.notes = append(p.notes, fmt.Sprintf("%s on %s is kept back, because its cell mentions a limit. Leave only the public words, or %s",
+		quoted(words), quoted(x.Name()), toSend))
+}
+
+// addPaper finds the gaps of a paper: the cells that were not read, and all its values if an import has made it
+// of a column such as "North red line".
+func (p *private) addPaper(s *scenarios.Scenario, plan *scenarios.Plan) {
+	culprit := ""
+	if remarks.MentionsRedLine(plan.Draft.Title) {
+		culprit = plan.Draft.Title
+	}
+	for _, c := range s.Charter.Capitals {
+		if (remarks.Are(c.Name) || remarks.NamesLimit(c.Name)) && proposes(s, c.ID, plan) {
+			culprit = c.Name
+		}
+	}
+	for _, x := range s.Charter.Terms {
+		isPrivate := culprit != "" && settingOf(plan, x.ID) != nil
+		if isPrivate || isUnread(s, plan, x.ID) && len(x.ReservedTo) == 0 { // a gap must give nobody a veto
+			p.gaps[x.ID] = append(p.gaps[x.ID], plan.ID)
+		}
+	}
+	if culprit != "" {
+		p.notes = append(p.notes, fmt.Sprintf("The values of the paper %s are kept back, because %s could be a column of remarks or limits. "+
+			"Import the sheet again, or change that name.", plan.ID, quoted(culprit)))
+	}
+}
+
+// addRange keeps back the number and the unit that a cell in doubt has given a range.
+func (p *private) addRange(s *scenarios.Scenario, x *terms.Term, reader string) {
+	isPrivate := remarks.MentionsLimit(x.Unit)
+	for i := range s.Plans {
+		if isInDoubt(s, &s.Plans[i], x) {
+			p.addValue(s, x, settingOf(&s.Plans[i], x.ID).Value, reader)
+			isPrivate = isPrivate || !hasUnit(partyOf(s, reader), x)
+		}
+	}
+	if isPrivate {
+		p.units = append(p.units, x.ID)
+		p.noteWords(x.Unit, x)
+	}
+}
+
+// addValue keeps back a value whose cell is in doubt, unless that cell is the reader's.
+func (p *private) addValue(s *scenarios.Scenario, x *terms.Term, v terms.Value, reader string) {
+	var ofReader, ofOthers, isTabled, inDoubt bool
+	for i := range s.Plans {
+		plan := &s.Plans[i]
+		if its := settingOf(plan, x.ID); its == nil || !its.Value.Equal(v) {
+			continue
+		}
+		isOwn := proposes(s, reader, plan)
+		ofReader, ofOthers, isTabled = ofReader || isOwn, ofOthers || !isOwn, isTabled || !plan.Working
+		inDoubt = inDoubt || isInDoubt(s, plan, x)
+	}
+	title := x.Label(v)
+	namesLimit := remarks.MentionsRedLine(title) || isTabled && remarks.MentionsLimit(title)
+	isPrivate := inDoubt || namesLimit && title != v.Choice
+	givesIt := func(cell string) bool { return canGive(cell, x, v) && (ofReader || v.Kind == terms.KindChoice) }
+	if !isPrivate || slices.ContainsFunc(partyOf(s, reader).Written[x.ID], givesIt) || ofReader && !ofOthers {
+		return
+	}
+	p.values[x.ID] = append(p.values[x.ID], v)
+	if isTabled || ofReader {
+		p.noteWords(labelOf(x, v), x)
+	}
+}
+
+func settingOf(p *scenarios.Plan, term string) *terms.Setting {
+	if i := slices.IndexFunc(p.Draft.Terms, func(x terms.Setting) bool { return x.Term == term }); i >= 0 {
+		return &p.Draft.Terms[i]
+	}
+	return nil
+}
+
+func proposes(s *scenarios.Scenario, capital string, p *scenarios.Plan) bool {
+	return slices.ContainsFunc(s.Script, func(x scenarios.Step) bool {
+		return x.Move != nil && x.Move.Verb == terms.VerbPropose && x.Move.Plan == p.ID && slices.Contains(x.By, capital)
+	})
+}
