@@ -13,7 +13,7 @@ export CGO_ENABLED = 0
 # The commit, which `parley version` prints after the number of the release. It is empty without git.
 VERSION  := $(shell git describe --always --dirty --abbrev=8 --exclude '*' 2>/dev/null)
 
-.PHONY: run build dist site ports test race long systems pages vet lint lint-js releases check fuzz schedules agree wasm bench web vendor-web picture clean
+.PHONY: run build dist site ports test race long systems pages vet lint lint-js releases check fuzz mutants schedules agree wasm bench web vendor-web picture clean
 
 run: ## play the main scenario and show its outcome
 	@$(GO) run ./cmd/parley run scenarios/one-month-truce.yaml $(RUN_ARGS)
@@ -57,7 +57,7 @@ endif
 # The race detector would slow down the tests in a browser and find nothing there.
 race: export PARLEY_CHROMIUM = none
 race: export PARLEY_FIREFOX = none
-# These packages start no goroutines, so the race detector would only slow them down. The tests that it skips run other programs.
+# These packages start no goroutines, except stage and turns, so the race detector would only slow them down. The tests that it skips run other programs.
 SEQUENTIAL := /scenarios|/cmd/internal/proof|/cmd/internal/keep|/sim/analysis/deals|/node/terms|/sim/policy|/sim/report$$|/sim/lesson|/sim/internal|/sim/analysis/power|/cmd/internal/manual
 # These slow tests edit files, read sheets, and count votes or bytes. Other tests of their packages look for races.
 SEQUENTIAL_TESTS := Agree|FormKeepsOtherLines|PaperNeverChanges|PressIsAllowed|NoCellIsLost
@@ -65,7 +65,7 @@ SEQUENTIAL_TESTS := $(SEQUENTIAL_TESTS)|SamePositionsInEveryLayout|ShuffledTable
 # -parallel keeps node/host from starting more clusters at a time than the slowed processors can serve.
 race: ## run the same tests with the race detector; needs a C compiler
 	CGO_ENABLED=1 $(GO) test -race -short -vet=off -p $(PACKAGES) -parallel $(PROCESSORS) -timeout 30m -skip '^Test(Pages|Scripts|$(SEQUENTIAL_TESTS))$$' \
-	  $$($(GO) list ./... | grep -Ev '$(SEQUENTIAL)')
+	  $$($(GO) list ./... | grep -Ev '$(SEQUENTIAL)') ./sim/internal/stage ./sim/internal/turns
 	CGO_ENABLED=1 $(GO) test -race -vet=off -run '^TestOneSeedGivesOneTrace$$' ./sim
 
 long: ## run the tests in full, except those of `make pages`
@@ -100,6 +100,16 @@ fuzz: ## run each fuzz test for FUZZTIME
 	@set -e; $(GO) list ./... | while read -r p; do \
 	  for t in $$($(GO) test -list '^Fuzz' $$p | grep '^Fuzz' || true); do \
 	    echo "$$p $$t"; $(GO) test -run '^$$' -fuzz "^$$t\$$" -fuzztime $(FUZZTIME) $$p; done; done
+
+# Gremlins tests each mutant in a copy of the module. Without -trimpath, it would compile all packages again there.
+FILES ?= *.go
+SPARED = $(notdir $(filter-out $(wildcard $(addprefix $(PKG)/,$(FILES))),$(wildcard $(PKG)/*.go)))
+mutants: export GOFLAGS = -buildvcs=false -trimpath -count=1 -short -vet=off $(addprefix -run=,$(TESTS))
+mutants: export GOGC = 400
+mutants: ## break a package in small ways, and count the breaks that its short tests find (PKG=./scenarios FILES='short*.go' TESTS=Short)
+	@test -n "$(PKG)" || { echo "name a package, as in: make mutants PKG=./sim/internal/replay"; exit 2; }
+	@$(GO) run github.com/go-gremlins/gremlins/cmd/gremlins@v0.6.0 unleash $(PKG) \
+	  --timeout-coefficient 60 --exclude-files / $(addprefix --exclude-files ^,$(SPARED))
 
 SCHEDULES ?= 1000
 schedules: ## test package node with random faults, in simulated time (more of them: SCHEDULES=5000)
