@@ -83,7 +83,7 @@ export class Logs {
 
   /** status says what a machine is. It names a snapshot that ends before the first index in view. */
   status({ role, does, term, commit, snapshot, noVote }, first) {
-    return [does, `term ${term}`, this.exact && role !== DOWN && `commit ${commit}`, noVote && role !== DOWN && "no vote yet",
+    return [does, (term > 0 || role !== DOWN) && `term ${term}`, this.exact && role !== DOWN && `commit ${commit}`, noVote && role !== DOWN && "no vote yet",
       snapshot > 0 && snapshot < first && `snapshot to ${snapshot}`].filter(Boolean).join(" · ");
   }
 
@@ -95,6 +95,7 @@ export class Logs {
   summary(machine) {
     const { log, commit } = machine;
     const replaced = [...log.values()].filter((e) => e.replaced).length;
+    if (machine.role === DOWN && !machine.term && !log.size) return "no entries known";
     return [`entries: ${log.size}`, this.exact && `committed: ${[...log].filter(([i, e]) => i <= commit && !this.isLeftOver(machine, i, e.term)).length}`,
       replaced && `stored in place of another entry: ${replaced}`].filter(Boolean).join(", ");
   }

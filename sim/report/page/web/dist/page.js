@@ -1430,7 +1430,7 @@
     status({ role, does, term, commit, snapshot, noVote }, first) {
       return [
         does,
-        `term ${term}`,
+        (term > 0 || role !== DOWN) && `term ${term}`,
         this.exact && role !== DOWN && `commit ${commit}`,
         noVote && role !== DOWN && "no vote yet",
         snapshot > 0 && snapshot < first && `snapshot to ${snapshot}`
@@ -1443,6 +1443,7 @@
     summary(machine) {
       const { log, commit } = machine;
       const replaced = [...log.values()].filter((e) => e.replaced).length;
+      if (machine.role === DOWN && !machine.term && !log.size) return "no entries known";
       return [
         `entries: ${log.size}`,
         this.exact && `committed: ${[...log].filter(([i, e]) => i <= commit && !this.isLeftOver(machine, i, e.term)).length}`,
