@@ -52,7 +52,7 @@ feedback:
   other-steps: >-
     Your script does this: {step}. Change only when the nodes are replaced, with wipe and restart.
   not-new: >-
-    By day 6 these nodes must be replaced and run: Paris, London and Warsaw. In your script this is not so for {who}.
+    By day 6, 09:00, these nodes must be replaced and run: Paris, London and Warsaw. In your script this is not so for {who}.
   no-leader: >-
     The truce is {outcome}. {because} Too many nodes were new at the same time. Those that had the record were not a majority, so they could
     not admit the new ones.

@@ -48,7 +48,7 @@ questions:
 
 checks:
   - id: survives
-    text: The truce is adopted by day 4, in every run
+    text: The consent that adopts the truce is committed by day 4, in every run
     points: 10
     seeds: 8
     expect: [{plan: truce, outcome: adopted, at: 3d12h}]
@@ -67,7 +67,7 @@ feedback:
     Your script does this: {step}. Change only which nodes crash on day 3 at 09:00.
   other-leader: >-
     A node without the tail was elected. Three nodes without the tail are a majority by themselves, so they do not
-    need London's vote.
+    need London's vote. They can also elect one between two crashes, unless these are one step.
   paris-leads: Paris still leads, and its entries still cannot reach a majority. So they stay uncommitted while its links lose them.
   no-majority: Fewer than three nodes run, so nobody leads after day 3. Without a leader, the tail cannot be committed.
 

@@ -166,6 +166,7 @@ export class Exercise {
 
   async do(what) {
     const { work } = this.now;
+    if (what === "check") await this.gestures(); // a click on Run may not be in the file yet
     const { text } = work;
     const before = help(work);
     if (what === "check") {

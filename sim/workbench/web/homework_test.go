@@ -89,6 +89,22 @@ func TestHomeworkNeedsNoKeys(t *testing.T) {
 	}
 }
 
+func TestACheckWaitsForTheLastClick(t *testing.T) {
+	tab, _ := openEditor(t, nil, 1366, 768, false)
+	p := mouse{tab}
+	p.open(5)
+	p.click(".grip.of-task")
+	isCurrent := browser.Eval[bool](tab, `(async ({exercise, editor}) => {
+		const before = editor.text;
+		document.querySelector('.step-form [name="capital warsaw"]').click();
+		await exercise.do("check");
+		return editor.text !== before && exercise.checked.text === editor.text;
+	})(parley.workbench)`)
+	if !isCurrent {
+		t.Error("the check has marked the file as it was before the click")
+	}
+}
+
 // TestTasksFit checks that no drawing in a task is wrapped on a laptop's screen.
 func TestTasksFit(t *testing.T) {
 	p, _ := openEditor(t, nil, 1366, 768, false)

@@ -132,10 +132,14 @@ export class WhatIf {
   /** work plays one job at a time, so no late answer can replace a newer one. */
   async work() {
     this.isWorking = true;
+    let done = () => {};
+    /** @type {Promise<void>} all gestures so far are in the file */
+    this.written = new Promise((resolve) => { done = resolve; });
     try {
       for (this.job = this.jobs.shift(); this.job; this.job = this.jobs.shift()) await this.play(this.job);
     } finally {
       this.isWorking = false;
+      done();
     }
     this.showStrip();
     await this.playFirst();
@@ -259,6 +263,7 @@ export class WhatIf {
 
   drawGrips() {
     if (this.played) this.parts?.grips.draw(this.played, !this.jobs.length);
+    if (this.parts && this.played?.isTask) this.parts.view.timeline.legend.hidden = true; // its fixed steps are hollow, too
     if (!this.isWorking) this.showStrip();
     this.showVerdict(); // the drawing can be that of another plan
   }
