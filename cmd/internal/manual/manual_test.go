@@ -183,3 +183,32 @@ func TestSearchesOfAnEngineer(t *testing.T) {
 		t.Error("the diagram of the architecture does not show")
 	}
 }
+
+func TestFirstHits(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "manual.html")
+	if err := os.WriteFile(file, build(t, project), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	tab := browser.Open(t, "file://"+file, 1280, 800, false)
+	for answer, queries := range map[string][]string{
+		"rafts-settings":                  {"raft settings", "election timeout", "can I change the heartbeat timeout", "MaxAppendEntries"},
+		"why-the-first-leader-has-term-2": {"term 2", "why does the first leader have term 2", "why not term 1"},
+		"log-format-and-log-level":        {"log format", "log level", "json logs", "debug logging"},
+		"why-a-plan-is-still-open":        {"why is my plan still open", "still open", "plan stays open"},
+		"all-keys-of-a-scenario-file":     {" Horizon: "},
+		"all-flags":                       {"--seed 3", "--log-level=debug"},
+	} {
+		for _, words := range queries {
+			hit := browser.Eval[string](tab, fmt.Sprintf(`query.value = %q; query.dispatchEvent(new Event("input"));
+				found.querySelector("a")?.hash ?? "nothing"`, words))
+			if !strings.HasSuffix(hit, "--"+answer) {
+				t.Errorf("%q finds %s first, want %s", words, hit, answer)
+			}
+		}
+	}
+	all := browser.Eval[string](tab, `query.value = "max-chan"; query.dispatchEvent(new Event("input"));
+		found.querySelector("ol").textContent`)
+	if !strings.Contains(all, "All flags--max-changes") {
+		t.Error("a part of a flag's name does not find the flag")
+	}
+}

@@ -6,16 +6,21 @@
  * @property {string} label The page's title, and the heading.
  * @property {Element[]} blocks The heading, and each paragraph, item, row and example.
  * @property {string[]} texts The stems of each block, between spaces.
+ * @property {Element[]} definitions Its rows that define keys or flags.
  * @property {string} terms The stems of its index terms, between bars.
  * @property {string} whole All its stems.
  * @property {boolean} isForContributors
  *
- * @typedef {{section: Section, block: Element, found: number, subject: number, score: number}} Match
+ * @typedef {{section: Section, block: Element}} Hit
+ * @typedef {Hit & {found: number, subject: number, score: number}} Match
  */
 
 const mostShown = 40;
 const filler = /^(?:an?|the|is|are|of|to|in|on|for|and|i|my|do|does|how|what|can|it)$/;
 const forContributors = /^(?:contributing|node-design)--/;
+const withDefinitions = /^docs-(?:scenarios-keys--|engineers-flags--|engineers-cluster-reference--configjson)/;
+// These tables have nearly every word, and would hide the sections that explain it. Only names find their rows.
+const generatedRows = ":is(#docs-scenarios-keys, #docs-engineers-flags) tr";
 const form = /** @type {HTMLFormElement} */ (document.querySelector("form"));
 const input = /** @type {HTMLInputElement} */ (form.querySelector("input"));
 const panel = /** @type {HTMLElement} */ (form.querySelector("#found"));
@@ -60,10 +65,13 @@ function readSections() {
       const label = isTitle ? title : `${title} › ${textOf(block)}`;
       const terms = `|${(block.getAttribute("data-terms") ?? "").split(",").map(spaced).join("|")}|`;
       const isForContributors = forContributors.test(block.id);
-      sections.push({ id: block.id, label, terms, isForContributors, whole: spaced(label) + terms, blocks: [], texts: [] });
+      const whole = spaced(label) + terms;
+      sections.push({ id: block.id, label, terms, isForContributors, whole, blocks: [], texts: [], definitions: [] });
     }
     const section = sections.at(-1);
     if (!section) continue;
+    if (block.matches("tr") && withDefinitions.test(section.id)) section.definitions.push(block);
+    if (block.matches(generatedRows)) continue;
     const stems = spaced(textOf(block));
     section.blocks.push(block);
     section.texts.push(stems);
@@ -120,6 +128,35 @@ function search(sections, words) {
 }
 
 /**
+ * Returns the key or flag that a query may be: "window:" is "window", and "--seed 3" is "--seed".
+ * @param {string} query
+ */
+function nameOf(query) {
+  const typed = query.trim().toLowerCase();
+  return typed.match(/^--?\w[\w-]*/)?.[0] ?? typed.replace(/:$/, "");
+}
+
+/**
+ * Puts the definition of a key or flag before the matches, and those of names that contain it after them.
+ * @param {Hit[]} matches
+ * @param {string} name
+ * @returns {Hit[]}
+ */
+function addDefinitions(matches, name) {
+  const exact = [];
+  const partial = [];
+  for (const section of sections) {
+    for (const block of section.definitions) {
+      const names = [...block.children[0].querySelectorAll("code")].map(textOf);
+      if (names.includes(name)) exact.push({ section, block });
+      else if (names.some((other) => other.includes(name))) partial.push({ section, block });
+    }
+  }
+  const hits = [...exact, ...matches, ...partial];
+  return hits.filter((hit, i) => hits.findIndex((other) => other.section === hit.section) === i);
+}
+
+/**
  * Returns the part of a text around the first of the words, with these marked.
  * @param {string} text
  * @param {string[]} words
@@ -138,7 +175,7 @@ function excerpt(text, words) {
 }
 
 /**
- * @param {Match} match
+ * @param {Hit} hit
  * @param {string[]} words
  */
 function itemOf({ section, block }, words) {
@@ -172,9 +209,11 @@ function showMatches() {
   panel.hidden = words.length === 0;
   if (panel.hidden) return;
   const matches = search(sections, words);
-  const isPartial = matches.length > 0 && matches.every((match) => match.found < words.length);
-  summary.textContent = summaryOf(matches.length) + (isPartial ? ", with some of these words" : "");
-  list.replaceChildren(...matches.slice(0, mostShown).map((match) => itemOf(match, words)));
+  const hits = addDefinitions(matches, nameOf(input.value));
+  const hasDefinition = hits.length > matches.length;
+  const isPartial = !hasDefinition && matches.length > 0 && matches.every((match) => match.found < words.length);
+  summary.textContent = summaryOf(hits.length) + (isPartial ? ", with some of these words" : "");
+  list.replaceChildren(...hits.slice(0, mostShown).map((hit) => itemOf(hit, words)));
   panel.scrollTop = 0;
 }
 
