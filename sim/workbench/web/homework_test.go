@@ -94,7 +94,8 @@ func TestACheckWaitsForTheLastClick(t *testing.T) {
 	p := mouse{tab}
 	p.open(5)
 	p.click(".grip.of-task")
-	isCurrent := browser.Eval[bool](tab, `(async ({exercise, editor}) => {
+	isCurrent := browser.Eval[bool](tab, `(async ({exercise, editor, opening}) => {
+		opening.file = ""; // as in parley.html, where the work follows the editor
 		const before = editor.text;
 		document.querySelector('.step-form [name="capital warsaw"]').click();
 		await exercise.do("check");
