@@ -102,3 +102,12 @@ func TestNamesAreValidAndDiffer(t *testing.T) {
 		}
 	}
 }
+
+func TestRepeatedNamesAreNumbered(t *testing.T) {
+	names := Names{}
+	for _, want := range []string{"x-cut", "x-cut-2", "x-cut-3"} {
+		if got := names.New("x", "cut"); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
