@@ -77,8 +77,8 @@ feedback:
     Your script does this: {step}. The link must stay cut, and the other capitals must do the same as before. Change only what Kyiv
     does, or who is in the chair.
   stale: >-
-    On {day} Kyiv's consent was refused: {reason}. Kyiv's node has only version 1, so Kyiv consented to that version.
-    London did pass the move on. But the offer had changed, and Kyiv had the old text.
+    On {day} Kyiv's consent was refused: {reason}. Kyiv's node has only version 1, so a consent that names no version goes to that one.
+    London did pass the move on. But a consent counts only for the present text.
   cleared: >-
     Kyiv consented to version 1 on {day}. On day 4 Paris amended the offer. An amendment deletes all consents and objections,
     because nobody can consent to a text that does not exist yet. At the end {missing} had not consented to version 2.

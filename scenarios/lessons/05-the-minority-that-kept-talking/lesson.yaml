@@ -54,7 +54,7 @@ questions:
       - {is: vanishes, says: it never gets into the record}
     answer: refused
     points: 2
-    why: What counts is the time at which a move is recorded. On day 9 the truce was already decided.
+    why: What counts is the time at which a move reaches the leader. On day 9 the truce was already decided.
     feedback:
       counts: >-
         All capitals share only one clock: the record. When the record received the consent, the time for the truce was over. If

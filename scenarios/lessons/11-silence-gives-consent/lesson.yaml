@@ -49,7 +49,7 @@ questions:
     points: 4
     why: The plan was adopted on day 4. After that, nobody can object to it.
     feedback:
-      counts: What counts is the time at which a move is recorded. If moves could count from an earlier time, no decision would be final.
+      counts: What counts is the time at which a move reaches the leader. If moves could count from an earlier time, no decision would be final.
       reopens: A decided plan stays decided. This procedure has no way to open it again.
 
 checks:
