@@ -297,3 +297,79 @@ func TestWordsSayHowToDeclareAValue(t *testing.T) {
 		t.Errorf("got %v, %v", m, err)
 	}
 }
+
+func TestAHintFitsWhatIsWritten(t *testing.T) {
+	withRule := func(rule string) string { return strings.Replace(shortFile, "majority", rule, 1) }
+	withNeeds := func(file, needs string) string {
+		return strings.Replace(file, "[north,", "[{north: {policy: {needs: "+needs+"}}},", 1)
+	}
+	const outsider = ", members: [north, south], veto: isle"
+	for _, x := range [][2]string{
+		{withRule("majorty"), "did you mean majority?"},
+		{withRule("4"), "write rule: majority for more than half"},
+		{withRule("0"), "write rule: majority for more than half"},
+		{withRule("unanimous" + outsider), "also rule: {consent_of: [north, south]}"},
+		{withRule("2/3" + outsider), "also rule: {share: 2/3, among: [north, south]}"},
+		{withTexts("{x: {}}"), "a value is missing here"},
+		{withTexts("{x: {a: 1, b: 2}}"), "write terms: {x_a: 1, x_b: 2}"},
+		{withNeeds(withTexts("[A b]"), "{aid: yes}"), "add to the scenario: terms: … and write under plans.p0: terms: {a-b: true}"},
+	} {
+		if _, err := Parse("-", []byte(x[0])); !containsInOrder(fmt.Sprint(err), x[1]) {
+			t.Errorf("%s: got %v, want %q", x[0], err, x[1])
+		}
+	}
+}
+
+func TestALongPathLeadsToTheShortForm(t *testing.T) {
+	places := Locate("", []byte(strings.Replace(shortFile, "set: {buffer", "reason: Why, terms: {Buffer", 1)+"name: A\ndescription: B\n"))
+	for long, want := range map[string]string{
+		"title": "name", "about": "description", "script 1": "script 1", "script 1 saying": "script 1 reason",
+		"script 1 set buffer": "script 1 terms Buffer", "capitals": "capitals", "procedures": "procedures",
+		"procedures talks stages": "procedure stages", "procedures talks stages 0 window": "procedure window",
+	} {
+		if got := strings.Join(places.writtenPath(strings.Fields(long)), " "); got != want {
+			t.Errorf("%s: got %s, want %s", long, got, want)
+		}
+	}
+}
+
+func TestWhatAPersonMustChange(t *testing.T) {
+	for _, x := range [][4]string{ // a file, a path, its new value, and the edits
+		{shortFile, "plans truce terms buffer", "15", "[plans truce terms buffer] [15 km]"},
+		{shortFile, "terms", "{}", "[terms] [{}]"},
+		{withTexts("{x: yes}"), "terms x title", "X", "[terms] [{x: {flag: true}}][terms x title] [X]"},
+		{withTexts("[A b, C d]"), "plans p0 terms a-b", "false", "[plans p0 terms] [{A b: false, C d: true}]"},
+	} {
+		got := ""
+		for _, e := range Locate("", []byte(x[0])).AsWritten(Edit{Path: strings.Fields(x[1]), Values: []string{x[2]}}) {
+			got += fmt.Sprint(e.Path, e.Values)
+		}
+		if got != x[3] {
+			t.Errorf("%s: got %s, want %s", x[1], got, x[3])
+		}
+	}
+}
+
+func TestWhichOutcomesAnExpectationAllows(t *testing.T) {
+	for expected, want := range map[terms.Outcome]bool{"": true, Failed: true, terms.Vetoed: true, terms.Lapsed: false} {
+		if got := (&Expectation{Outcome: expected}).Allows(terms.Vetoed); got != want {
+			t.Errorf("%q allows a veto: %v", expected, got)
+		}
+	}
+}
+
+func TestSentencesWithOneIDAreNumbered(t *testing.T) {
+	all := cured(t, withTexts("[A b, A b!, A b!!]")).Charter.Terms
+	if got := fmt.Sprint(namesOf(all, func(x *terms.Term) string { return x.ID })); got != "[a-b a-b-2 a-b-3]" {
+		t.Errorf("got %s", got)
+	}
+}
+
+func TestAVetoIsOneMoreKeyOfItsRule(t *testing.T) {
+	for rule, want := range map[string]int{"{yes: 1, quorum: 2}": 3, "{all: [{yes: 1}, {quorum: 2}]}": 2} {
+		s := cured(t, strings.Replace(shortFile, "majority", rule+", veto: north", 1))
+		if got := s.Charter.Procedures[0].Stages[0].Rule; len(got.Rules) != want {
+			t.Errorf("%s: got %s, want %d clauses", rule, got, want)
+		}
+	}
+}
