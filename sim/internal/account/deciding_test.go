@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
 )
 
@@ -106,5 +107,40 @@ script:
 `))[0]
 	if p.Cause != account.Fault || p.Share != account.NoneNeeded {
 		t.Errorf("got %s, %s", p.Cause, p.Share)
+	}
+}
+
+func TestOfOneCrashOnlyTheCapitalsThatMatterAreNamed(t *testing.T) {
+	const file = `horizon: 8d
+capitals: [lake, north, south, isle, coast]
+procedure: {window: 3d, rule: %s}
+plans: {truce: {terms: {troops: many}}}
+script:
+  - {at: 0h, propose: truce, by: lake}
+  - {at: 1h, crash: [south, isle]}
+  - {at: 3h, %s: truce, by: [south, isle]}
+`
+	for _, x := range [][3]string{
+		{"{consent_of: [isle]}", "consent", "[crash:isle@1h-] isle"},
+		// The plan fails anyway, but either veto would change how.
+		{"unanimous", "veto", "[crash:south@1h- crash:isle@1h-] south isle"},
+	} {
+		r := playText(t, fmt.Sprintf(file, x[0], x[1]))
+		p := account.Of(r)[0]
+		got := fmt.Sprint(describer{r.Scenario}.failures(p.Culprits))
+		for _, h := range p.Deciding {
+			got += " " + h.Move.Capital
+		}
+		if got != x[2] {
+			t.Errorf("got  %s\nwant %s", got, x[2])
+		}
+	}
+}
+
+func TestTheOnlyFaultOfAClusterIsNamed(t *testing.T) {
+	r := play(t, "{}", bothMust, "", "at: 1h, isolate: south", "at: 5h, consent: truce, by: [north, south]")
+	r.On = string(sim.Cluster) // one fault needs no replay on nodes
+	if got := fmt.Sprint(describer{r.Scenario}.failures(account.Of(r)[0].Culprits)); got != "[isolate:south@1h-]" {
+		t.Errorf("got %s", got)
 	}
 }

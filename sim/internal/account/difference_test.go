@@ -49,3 +49,49 @@ func TestARecordShowsWhoHasAnsweredWhichPlan(t *testing.T) {
 		}
 	}
 }
+
+func TestWhichMovesOutlastTheirRound(t *testing.T) {
+	for verb, want := range map[terms.Verb]int{terms.VerbVeto: 1, terms.VerbLift: 1, terms.VerbConsent: 0} {
+		first := &round{moves: []*terms.Entry{{Move: terms.Move{Verb: verb, Plan: "truce"}}}}
+		if got := len(standingIn([]*round{first, {}})); got != want {
+			t.Errorf("%s: %d moves stand, want %d", verb, got, want)
+		}
+	}
+}
+
+func TestARoundHasTheMovesOnItsPlanOrOnNone(t *testing.T) {
+	for plan, want := range map[string]int{"truce": 1, "": 1, "peace": 0} {
+		r := &sim.Report{Record: []terms.Entry{{Move: terms.Move{Plan: plan}}}}
+		if got := len(roundsOf(r, "truce")[0].moves); got != want {
+			t.Errorf("%q: got %d moves, want %d", plan, got, want)
+		}
+	}
+}
+
+func TestOneMoveMakesUpForOneOfItsLikes(t *testing.T) {
+	all := []*terms.Entry{{Move: consentAt(1)}, {Move: consentAt(2)}}
+	if got := lacking(all, []*terms.Entry{{Move: consentAt(3)}}); !slices.Equal(got, all[1:]) {
+		t.Errorf("got %v", got)
+	}
+}
+
+func TestALateAnswerCountsOnlyInAVote(t *testing.T) {
+	var opening terms.Entry
+	opening.Result.Events = []terms.Event{{Kind: terms.EventStageOpened, Plan: "truce", Stage: "second"}}
+	late := terms.Entry{Move: consentAt(5)}
+	for want, record := range map[bool][]terms.Entry{true: {opening, late}, false: {late}} {
+		d := difference{run: &Run{report: &sim.Report{Record: record}}, with: &terms.PlanView{ID: "truce"}}
+		if got := d.countsLater(&heldMove{Move: late.Move}); got != want {
+			t.Errorf("got %v, want %v", got, want)
+		}
+	}
+}
+
+func TestTheFirstPartyIsMarkedWithItsLastHindrance(t *testing.T) {
+	step := Hindrance{Move: terms.Move{Capital: "south", Verb: terms.VerbWithdraw}}
+	p := &Plan{Answers: []Answer{{Capital: "south"}, {Capital: "north"}}, Hindrances: []Hindrance{step, step}}
+	new(Book).markParties(p)
+	if p.Answers[0].Fault != &p.Hindrances[1] || p.Answers[1].Fault != nil {
+		t.Errorf("got %+v", p.Answers)
+	}
+}
