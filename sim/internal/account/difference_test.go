@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 )
 
@@ -76,7 +77,7 @@ func TestOneMoveMakesUpForOneOfItsLikes(t *testing.T) {
 }
 
 func TestALateAnswerCountsOnlyInAVote(t *testing.T) {
-	var opening terms.Entry
+	opening := terms.Entry{Move: terms.Move{Capital: "lake", Number: 7}}
 	opening.Result.Events = []terms.Event{{Kind: terms.EventStageOpened, Plan: "truce", Stage: "second"}}
 	late := terms.Entry{Move: consentAt(5)}
 	for want, record := range map[bool][]terms.Entry{true: {opening, late}, false: {late}} {
@@ -93,5 +94,35 @@ func TestTheFirstPartyIsMarkedWithItsLastHindrance(t *testing.T) {
 	new(Book).markParties(p)
 	if p.Answers[0].Fault != &p.Hindrances[1] || p.Answers[1].Fault != nil {
 		t.Errorf("got %+v", p.Answers)
+	}
+}
+
+func TestWhoTurnsAVote(t *testing.T) {
+	s, err := scenarios.Parse("s.yaml", []byte(`capitals: [north, south, isle]
+procedure: {window: 3d, rule: {consent_of: [north, south]}}
+plans: {truce: {terms: [Stop firing]}}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	ballot, err := s.Charter.StageBallot(s.Charter.Procedure("talks"), 0, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	open := &terms.PlanView{Tally: terms.Tally{Consent: []string{"north"}}}
+	was := positionsIn(ballot, &round{}, open)
+	if !slices.Equal(was, []terms.Position{terms.Consent, terms.Absent, terms.Absent}) {
+		t.Errorf("an open vote counts %v", was)
+	}
+	if got := turning(ballot, was, slices.Repeat([]terms.Position{terms.Consent}, 3), []int{1, 2}); !slices.Equal(got, []int{1}) {
+		t.Errorf("got the voters %v, want only South", got)
+	}
+}
+
+func TestAMoveThatWasTakenBeforeTheCloseIsNotHeldBack(t *testing.T) {
+	held := heldMove{Move: consentAt(9)}
+	held.from, held.until = 2, 9
+	d := difference{run: &Run{heldBy: map[string][]heldMove{"south": {held}}}}
+	if h := d.heldBack(new(consentAt(2)), &round{closed: 10}); h != nil {
+		t.Errorf("got %+v", h)
 	}
 }
