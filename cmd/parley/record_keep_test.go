@@ -146,9 +146,7 @@ func TestAFailedMoveIsToldWithItsStage(t *testing.T) {
 	m.want(0, "skip 3d")
 	m.want(3, "veto deal --as south --wait 1s", "the deadline of the stage “experts” has passed")
 	m.want(0, "restart")
-	if told := m.want(0, "skip 3d", "ADOPTED"); strings.Contains(told, "refused") {
-		t.Errorf("a refusal in the first stage explains a silence in the second: %s", told)
-	}
+	m.want(0, "skip 3d", "ADOPTED", "the rules refused its veto in an earlier stage")
 	m.want(0, "plans --at south")
 	m.want(0, "veto deal --as south", "counts only against an extension")
 }

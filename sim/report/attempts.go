@@ -63,6 +63,7 @@ func (w Words) attempt(a account.Answer, who []string) string {
 		return it + " had held back"
 	case account.AttemptRefused:
 		refused := owned(&a.Refused.Move) + toVersion(&a.Refused.Move, a.OldVersion(a.Refused))
+		refused += only(a.Early, " in an earlier stage")
 		return "the rules refused " + refused + only(a.Late, ", which came after the answers were counted")
 	case account.AttemptLifted:
 		return it + " had lifted " + owned(&terms.Move{Verb: a.PastNo.Verb})

@@ -44,6 +44,7 @@ type Answer struct {
 	// These say more of a party without an answer.
 	HeldBack *terms.Move  // the statement by which it held back
 	Refused  *terms.Entry // its last answer, which the rules refused
+	Early    bool         // Refused came during an earlier stage
 	Late     bool         // Refused came after the stage had closed
 	Away     Absence
 	Undone   int     // the earlier version to which it had consented; 0 if there is none

@@ -126,6 +126,8 @@ func (b *Book) addTried(a *Answer, plan string, s *stage) {
 		a.Late = t.refused == nil && a.Refused != nil
 		a.Refused = cmp.Or(t.refused, a.Refused)
 	}
+	isLaterStage := s != nil && s.previous != nil
+	a.Early = isLaterStage && a.Refused != nil && a.Refused.Move.Time < s.opened
 	a.Undone, a.PastNo = t.undone, t.no
 }
 

@@ -209,9 +209,6 @@ func (b *Book) takeEvent(e *terms.Event) {
 	case e.Kind == terms.EventJoined && len(e.Capitals) > 0:
 		v.joined[e.Capitals[0]] = true
 	case e.Kind == terms.EventStageOpened:
-		if v.present().end != nil && b.recordOnly { // whoever was refused before may try again, unseen
-			b.forgetRefused(e.Plan)
-		}
 		if v.present().end != nil {
 			v.open(e.Time)
 		}
