@@ -80,13 +80,7 @@ func TestTheFaultAndTheMoveThatAreNamed(t *testing.T) {
 	} {
 		r := play(t, "{}", x.stages, "", x.script...)
 		p := account.Of(r)[0]
-		got := fmt.Sprint(describer{r.Scenario}.failures(p.Culprits))
-		for _, h := range p.Deciding {
-			got += fmt.Sprint(" ", h.Move.Capital, " ", h.Move.Verb)
-			if h.Pending {
-				got += " pending"
-			}
-		}
+		got := fmt.Sprint(describer{r.Scenario}.failures(p.Culprits), " ", deciding(p))
 		if got != x.want {
 			t.Errorf("got  %s\nwant %s", got, x.want)
 		}
@@ -143,4 +137,38 @@ func TestTheOnlyFaultOfAClusterIsNamed(t *testing.T) {
 	if got := fmt.Sprint(describer{r.Scenario}.failures(account.Of(r)[0].Culprits)); got != "[isolate:south@1h-]" {
 		t.Errorf("got %s", got)
 	}
+}
+
+func TestTheMovesThatDecideWhoIsBound(t *testing.T) {
+	const (
+		either = "{members: [north, south], rule: {yes: 1}, window: 3d, decides: at-close}"
+		north  = "at: 2h, consent: truce, by: north"
+	)
+	for _, x := range []struct {
+		stages, want string
+		script       []string
+	}{
+		{either, "south consent", []string{"at: 1h, isolate: south", "at: 3h, consent: truce, by: south"}},
+		// South's silence binds it, and its objection would have kept it free.
+		{strings.Replace(either, "window", "silence: consent, window", 1), "south object",
+			[]string{"at: 1h, isolate: south", "at: 3h, object: truce, by: south"}},
+		{either, "south denounce pending",
+			[]string{"at: 3h, consent: truce, by: south", "at: 4d, isolate: south", "at: 5d, denounce: truce, by: south"}},
+	} {
+		p := account.Of(play(t, "{}", x.stages, "", append(x.script, north)...))[0]
+		if got := deciding(p); got != x.want {
+			t.Errorf("%q: got %q, want %q", x.script, got, x.want)
+		}
+	}
+}
+
+func deciding(p *account.Plan) string {
+	var words []string
+	for _, h := range p.Deciding {
+		words = append(words, h.Move.Capital, string(h.Move.Verb))
+		if h.Pending {
+			words = append(words, "pending")
+		}
+	}
+	return strings.Join(words, " ")
 }
