@@ -172,3 +172,22 @@ func deciding(p *account.Plan) string {
 	}
 	return strings.Join(words, " ")
 }
+
+func TestAnAnswerThatArrivesBeforeItsPlanIsNotLate(t *testing.T) {
+	p := account.Of(playText(t, `horizon: 15d
+capitals: [lake, north, south]
+procedure: {rule: unanimous, window: 3d}
+plans: {truce: {terms: {troops: many}}}
+script:
+  - {at: 0h, crash: lake, for: 8d}
+  - {at: 1h, propose: truce, by: lake}
+  - {at: 2h, isolate: south, for: 1d}
+  - {at: 3h, consent: truce, by: [north, south]}
+`))[0]
+	if got := deciding(p); p.Cause != account.Fault || strings.Contains(got, "consent") {
+		t.Errorf("decided by %s, through %q", p.Cause, got)
+	}
+	if got := p.Answer("south").Attempt(); got != account.AttemptRefused {
+		t.Errorf("South's attempt is told as %s", got)
+	}
+}

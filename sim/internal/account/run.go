@@ -125,7 +125,8 @@ func (r *Run) takeMove(it *sim.Item) {
 		}
 		r.makers[moveID{m.Capital, m.Number}] = maker
 	}
-	if m.First != 0 && m.First < it.At {
+	isStillEarly := m.Code == terms.RefusedUnknown // what it answers is not there yet, so its own delay did no harm
+	if m.First != 0 && m.First < it.At && !isStillEarly {
 		r.hold(heldMove{Move: m.Move, span: span{m.First, it.At}, refused: m.Code != "", onlyCued: m.Released == it.At})
 	}
 }
