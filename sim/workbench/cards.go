@@ -101,7 +101,7 @@ func (c *Conference) aboutSilence(a account.Answer) (notes []string) {
 		return nil
 	}
 	if h := a.Fault; a.Attempt() == account.AttemptLost && h.Made != 0 && h.By != nil {
-		times := "made on " + c.words.When(h.Made)
+		times := report.MoveNoun(&h.Move) + " made on " + c.words.When(h.Made)
 		if a.Refused != nil && a.Refused.Move.Verb == h.Move.Verb && a.Refused.Move.Time > h.Made {
 			times += ", reached the log on " + c.words.When(a.Refused.Move.Time)
 		}

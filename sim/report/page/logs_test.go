@@ -129,3 +129,18 @@ func TestWordsStayInTheirEntries(t *testing.T) {
 		}
 	}
 }
+
+func TestAnEntryShowsNoInitialThatTwoCapitalsShare(t *testing.T) {
+	const file = `capitals: [oslo, rome, riga, bern, lima]
+procedure: {rule: unanimous, window: 5d}
+plans: {truce: {terms: {buffer: 20 km}}}
+script:
+  - {at: 0h, propose: truce, by: oslo}
+  - {at: 1h, consent: truce, by: rome}
+  - {at: 2h, consent: truce, by: bern}
+`
+	p := browser.Open(t, savePage(t, "", play(t, "talks.yaml", []byte(file))), wide, 800, false)
+	if got := browser.Eval[string](p, textsOf(".logs li:last-child .mover")); got != "O | B" {
+		t.Errorf("the moves are by %q", got)
+	}
+}

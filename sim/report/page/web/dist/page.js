@@ -1476,7 +1476,8 @@
         return start(name, this.run.capitals.some((c) => c.name !== name && start(c.name, 1) === start(name, 1)) ? 2 : 1);
       };
       const initials = names.map(initial).join(", ");
-      if (this.isLow) return names.length > 1 ? null : h("span.mover", {}, initials);
+      const isAmbiguous = this.run.capitals.some((c) => c.name !== names[0] && initial(c.name) === initials);
+      if (this.isLow) return names.length > 1 || isAmbiguous ? null : h("span.mover", {}, initials);
       return h("span.mover", {}, [names.join(", "), initials].find((text) => widthOf(text, 11) < MOVE_BOX - 6) ?? "");
     }
     /** bar returns a snapshot that is as wide as some boxes. */
