@@ -50,7 +50,7 @@ func (e *env) readAnyPlan(ctx context.Context, c *cli.Context, s *session, id st
 	}
 	a, err := s.reader.Plan(ctx, id, s.consistency)
 	if err == nil && a.Capital != s.config.Capital {
-		e.printErr("parley: the node of %s has answered, not that of %s. To consent to this text and no other, add --version %d",
+		e.printErr("parley: the node of %s has answered, not that of %s. To consent to this text and no other, use consent --version %d",
 			a.Capital, s.config.Capital, a.Plan.Version)
 	}
 	return a, err
