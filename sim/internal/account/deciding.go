@@ -30,7 +30,9 @@ func (p *Plan) Behind(moves []Hindrance) []*Failure {
 	if through == nil || p.Culprits == nil {
 		return p.Culprits
 	}
-	direct := slices.DeleteFunc(slices.Clone(p.Culprits), func(f *Failure) bool { return !slices.Contains(through, f) })
+	direct := slices.DeleteFunc(slices.Clone(p.Culprits), func(f *Failure) bool {
+		return !slices.Contains(through, f) && !f.strikesOnTheWay(moves)
+	})
 	if len(direct) == 0 {
 		return through
 	}
@@ -71,7 +73,17 @@ func (b *Book) addDeciding(p *Plan, final *terms.PlanView) {
 	p.Share = c.share
 	p.Culprits = slices.DeleteFunc(failures, func(f *Failure) bool {
 		isOfSameStep := func(x *Failure) bool { return x.Pos == f.Pos }
-		return !slices.Contains(through, f) && slices.ContainsFunc(through, isOfSameStep)
+		isBeside := !slices.Contains(through, f) && slices.ContainsFunc(through, isOfSameStep)
+		return isBeside && !f.strikesOnTheWay(p.Deciding)
+	})
+}
+
+// strikesOnTheWay reports whether the step of a failure hindered a move that was made before it. Any node
+// that the step struck may have had the move by then, so none of them can be left out.
+func (f *Failure) strikesOnTheWay(moves []Hindrance) bool {
+	isOfSameStep := func(x *Failure) bool { return x.Pos == f.Pos && x.From == f.From }
+	return slices.ContainsFunc(moves, func(h Hindrance) bool {
+		return h.Made != 0 && h.Made < f.From && slices.ContainsFunc(h.By, isOfSameStep)
 	})
 }
 

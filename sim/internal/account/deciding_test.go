@@ -191,3 +191,27 @@ script:
 		t.Errorf("South's attempt is told as %s", got)
 	}
 }
+
+func TestACrashIsNamedWholeIfTheMoveWasOnItsWay(t *testing.T) {
+	const file = `horizon: 8d
+capitals: [lake, north, south, isle, coast]
+procedure: {members: [lake], rule: unanimous, window: 3d}
+plans: {truce: {terms: {troops: many}}}
+machines: {settle_within: 10s}
+script:
+  - {at: 0h, propose: truce, by: north}
+  - {at: 2h, crash: [lake, north]}
+`
+	for more, want := range map[string]string{
+		"  - {at: 2h, consent: truce, by: lake}": "[crash:lake@2h-]",
+		// Only North stores the consent, and could have committed it as the next leader.
+		"  - {at: 1h, cut: {from: lake, to: [south, isle, coast]}, only: entries, settle: false}\n" +
+			"  - {at: 1h, consent: truce, by: lake}": "[crash:lake@2h- crash:north@2h-]",
+	} {
+		r := playText(t, file+more)
+		p := account.Of(r)[0]
+		if got := fmt.Sprint(describer{r.Scenario}.failures(p.Behind(p.Deciding))); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
