@@ -212,3 +212,17 @@ func TestEachSpanSaysWhatItIs(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestNodesWithNewDisksStayStalledWithoutALeader(t *testing.T) {
+	for wiped, want := range map[string]int{"east": 0, "[east, west]": 3} {
+		script := "  - {at: 0h, propose: deal, by: host}\n  - {at: 1d, wipe: " + wiped + ", for: 1h}\n"
+		f := filmOf(play(t, "talks.yaml", []byte(threeCapitals+script)))
+		stalled := slices.DeleteFunc(f.Course.Spans, func(s span) bool { return s.Kind != spanStalled || !s.Open })
+		if len(stalled) != want {
+			t.Errorf("%s: %d nodes are stalled at the end, want %d", wiped, len(stalled), want)
+		}
+		if got := f.Ending.Trouble.Headline; !strings.HasPrefix(got, "Day 2. ") {
+			t.Errorf("%s: the headline lacks its day: %s", wiped, got)
+		}
+	}
+}

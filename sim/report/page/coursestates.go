@@ -88,14 +88,26 @@ func (p *plotter) addStalls() {
 			able = list
 		}
 		var now []span
+		staysLeaderless := at < p.run.EndsAt && p.staysLeaderless(at)
 		for c := range p.run.Capitals {
 			isTold := func(s span) bool { return s.From <= at && (at < s.To || s.Open) && slices.Contains(s.Lanes, c) }
-			if able != nil && !slices.Contains(able, c) && !slices.ContainsFunc(faults, isTold) {
+			switch {
+			case slices.ContainsFunc(faults, isTold):
+			case able != nil && !slices.Contains(able, c):
 				now = append(now, span{Kind: spanStalled, Lanes: []int{c}, Words: []string{"no quorum"}})
+			case staysLeaderless: // the nodes are connected, but too few may vote, as after lost disks
+				now = append(now, span{Kind: spanStalled, Lanes: []int{c}, Words: []string{"no leader"}})
 			}
 		}
 		all.set(at, now)
 	}
+}
+
+// staysLeaderless reports whether the last leader of a run has gone by a time.
+func (p *plotter) staysLeaderless(at int64) bool {
+	led := func(s span) bool { return s.Kind == spanLeader }
+	leadsLater := func(s span) bool { return led(s) && (s.Open || s.To > at) }
+	return slices.ContainsFunc(p.Spans, led) && !slices.ContainsFunc(p.Spans, leadsLater)
 }
 
 // course returns the course of the conference so far. The caller holds mu.

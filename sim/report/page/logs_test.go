@@ -138,6 +138,7 @@ script:
   - {at: 0h, propose: truce, by: oslo}
   - {at: 1h, consent: truce, by: rome}
   - {at: 2h, consent: truce, by: bern}
+  - {at: 3h, crash: riga, for: 1h}
 `
 	p := browser.Open(t, savePage(t, "", play(t, "talks.yaml", []byte(file))), wide, 800, false)
 	if got := browser.Eval[string](p, textsOf(".logs li:last-child .mover")); got != "O | B" {

@@ -7,6 +7,7 @@ import (
 	"sort"
 	"time"
 
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/network"
@@ -27,9 +28,9 @@ func troubleOf(run *Run, steps []filmStep, endings []report.PlanEnding) *trouble
 	}
 	w := report.WordsIn(run.Scenario)
 	loop, wait := snapshotLoop(run.Messages, run.Report.RaftTime, w), worstWait(run.Report, w)
-	t := &trouble{Headline: cmp.Or(loop, wait, lastUpset(steps)), Lead: []string{}}
+	t := &trouble{Headline: cmp.Or(loop, wait, lastUpset(steps, w)), Lead: []string{}}
 	if len(endings) == 0 { // without a plan, what the machines did matters more than a move
-		t.Headline = cmp.Or(loop, lastUpset(steps))
+		t.Headline = cmp.Or(loop, lastUpset(steps, w))
 	}
 	for _, words := range []string{crashes(run.Report.Timeline, w), wait, lastRefusal(steps)} {
 		if words != "" && words != t.Headline {
@@ -97,7 +98,7 @@ func crashes(timeline []sim.Item, w report.Words) string {
 	if ids == nil {
 		return ""
 	}
-	return report.Clean("Nodes that crashed in this run: " + w.List(ids) + ".")
+	return report.Clean("Nodes that went down in this run: " + w.List(ids) + ".")
 }
 
 // lastRefusal returns the words of the last move that was refused, or "".
@@ -112,12 +113,12 @@ func lastRefusal(steps []filmStep) (words string) {
 
 // lastUpset returns the words of the last fault, or of the last election if that has followed it.
 // Repairs do not count, unless there is nothing else.
-func lastUpset(steps []filmStep) (words string) {
+func lastUpset(steps []filmStep, w report.Words) (words string) {
 	repairs := []scenarios.FaultKind{scenarios.FaultHeal, scenarios.FaultRestart, scenarios.FaultRelease}
 	for _, s := range steps {
 		isFault := s.Kind == string(sim.ItemFault)
 		if isFault && (words == "" || !slices.Contains(repairs, scenarios.FaultKind(s.Verb))) || words != "" && s.Kind == string(sim.ItemElection) {
-			words = s.Text
+			words = fmt.Sprintf("Day %d. %s", w.Day(terms.Instant(s.At)), s.Text) // without its day, it would read as the whole run
 		}
 	}
 	return words
