@@ -109,7 +109,7 @@ func (w Words) noQuorum(r *sim.Report) string {
 	if len(r.Voteless) > 0 {
 		return "At the end too few nodes could vote in Raft, so nothing more could be recorded. Still without a vote: " + w.ListAll(r.Voteless) + "." + technical
 	}
-	return "At the end no majority of the nodes was connected, so nothing more could be recorded." + technical
+	return "At the end no majority of the voting nodes was connected, so nothing more could be recorded." + technical
 }
 
 // resultOf returns "refused" if the move x was refused in the end, and otherwise "recorded".

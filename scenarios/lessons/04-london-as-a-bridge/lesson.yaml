@@ -74,8 +74,8 @@ checks:
 
 feedback:
   other-steps: >-
-    Your script does this: {step}. The link must stay cut, and the other capitals must do the same as before. Change only what Kyiv
-    does, or who is in the chair.
+    Your script does this: {step}. The link must stay cut, and the other capitals must do the same as before. Kyiv may only speak and
+    answer the offer. You may also change who is in the chair.
   stale: >-
     On {day} Kyiv's consent was refused: {reason}. Kyiv's node has only version 1, so a consent that names no version goes to that one.
     London did pass the move on. But a consent counts only for the present text.

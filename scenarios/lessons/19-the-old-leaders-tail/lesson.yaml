@@ -69,7 +69,7 @@ feedback:
     A node without the tail was elected. Three nodes without the tail are a majority by themselves, so they do not
     need London's vote. They can also elect one between two crashes, unless these are one step.
   paris-leads: Paris still leads, and its entries still cannot reach a majority. So they stay uncommitted while its links lose them.
-  no-majority: Fewer than three nodes run, so nobody leads after day 3. Without a leader, the tail cannot be committed.
+  no-majority: Your crash leaves fewer than three nodes running. They can elect no leader, so they cannot commit the tail.
 
 hints:
   - Only a leader that has the tail can save it. Which node has it, apart from Paris?

@@ -9,8 +9,8 @@
 			<property name="The Paris text" value="OPEN in the stage “parties”"></property>
 		</properties>
 		<testcase name="truce is adopted within 10d" classname="one-month-truce.expect" time="0.000">
-			<error message="unknown, because at the end no majority of the nodes was connected and could vote; found: truce is open. At the end no majority of the nodes was connected, so nothing more could be recorded. This is a technical failure, not a decision of a party." type="expect"><![CDATA[unknown, because at the end no majority of the nodes was connected and could vote; found: truce is open
-At the end no majority of the nodes was connected, so nothing more could be recorded. This is a technical failure, not a decision of a party.
+			<error message="unknown, because at the end no majority of the nodes was connected and could vote; found: truce is open. At the end no majority of the voting nodes was connected, so nothing more could be recorded. This is a technical failure, not a decision of a party." type="expect"><![CDATA[unknown, because at the end no majority of the nodes was connected and could vote; found: truce is open
+At the end no majority of the voting nodes was connected, so nothing more could be recorded. This is a technical failure, not a decision of a party.
 
 Also in this run:
 Because of a partition, Kyiv's consent to “The Paris text” was still not recorded when the run ended. Because of a partition, Moscow could not record an answer at the end. Whether that changed the outcome is not known.
@@ -24,7 +24,7 @@ technical: 4 March 2025, 15:00: Raft has not finished its work: votes were still
 		<testcase name="state-machine-safety" classname="one-month-truce.check" time="0.000"></testcase>
 		<testcase name="exactly-once" classname="one-month-truce.check" time="0.000"></testcase>
 		<testcase name="outcome" classname="one-month-truce.check" time="0.000"></testcase>
-		<system-out><![CDATA[At the end no majority of the nodes was connected, so nothing more could be recorded. This is a technical failure, not a decision of a party.
+		<system-out><![CDATA[At the end no majority of the voting nodes was connected, so nothing more could be recorded. This is a technical failure, not a decision of a party.
 Because of a partition, Kyiv's consent to “The Paris text” was still not recorded when the run ended. Because of a partition, Moscow could not record an answer at the end. Whether that changed the outcome is not known.
 technical: Kyiv's consent to “The Paris text”, made on 4 March 2025, 15:00, was never recorded: no quorum.
 technical, for context: 3 March 2025, 15:00: Network partition: London, Paris | Kyiv | Moscow, Washington.
