@@ -85,7 +85,8 @@ class Workbench {
     });
     this.exercise = new Exercise({ kept: this.kept.exercises, write: (text) => this.editor.replace(text), say: (words) => this.say(words),
       ask: (data, onProgress) => this.engine.ask("exercise", data, onProgress), outcome: () => this.tab("outcome"), onshow: (x) => this.exerciseChanged(x), onresult: () => this.panes.show("Task"),
-      gestures: () => this.whatIf.written, onhelp: () => this.changed(), onpredict: () => {
+      gestures: () => this.whatIf.unwritten.length && this.whatIf.written,
+      onhelp: () => this.changed(), onpredict: () => {
         this.tab("file");
         this.panes.show("Task");
         if (NARROW.matches) this.exercise.showTask();

@@ -145,9 +145,14 @@ export class WhatIf {
     await this.playFirst();
   }
 
+  /** unwritten has the gestures that are not in the file yet. */
+  get unwritten() {
+    return [this.job, ...this.jobs].filter((job) => job?.isKept && job.age === this.age);
+  }
+
   /** flush writes a dropped grip into the file at once, if the drag has shown its text. It says whether no change still waits. */
   flush() {
-    const waiting = [this.job, ...this.jobs].filter((job) => job?.isKept && job.age === this.age);
+    const waiting = this.unwritten;
     const { gesture, before, after } = this.previewed;
     const isKnown = waiting.length === 1 && JSON.stringify(waiting[0]?.gesture) === gesture && before === this.hooks.text();
     if (isKnown) this.hooks.write(after);
