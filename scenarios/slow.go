@@ -24,7 +24,7 @@ func (p *parser) slow(out *Fault, f, v value) {
 	by := p.detail(f, v, "by", "the delay, such as 200ms")
 	out.By = p.raftTime(by, time.Microsecond, time.Hour)
 	if trip := out.RoundTrip(); trip >= RaftPatience {
-		p.warn(by, "a message and its answer take %v, and Raft waits only %v, so for Raft this link is as good as cut: write a delay below %v, or write cut",
+		p.warn(by, "a message and its answer take %v, and Raft waits only %v, so for elections and commits this link is as good as cut: write a delay below %v, or write cut to stop moves too",
 			trip, RaftPatience, RaftPatience/(trip/out.By))
 	}
 }

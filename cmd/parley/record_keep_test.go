@@ -12,6 +12,7 @@ import (
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/report"
 )
 
 // typistIn returns a function that types a command in a folder, and checks its status and some of its words.
@@ -149,4 +150,14 @@ func TestAFailedMoveIsToldWithItsStage(t *testing.T) {
 	m.want(0, "skip 3d", "ADOPTED", "the rules refused its veto in an earlier stage")
 	m.want(0, "plans --at south")
 	m.want(0, "veto deal --as south", "counts only against an extension")
+}
+
+func TestALostVetoGetsNoComfortAboutSilence(t *testing.T) {
+	s, err := scenarios.Parse("dam.yaml", []byte("capitals: [north, south, isle]\nprocedure: {rule: majority, veto: north, window: 3d}"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := report.WordsIn(s).VoteGoesOn(nil, "north"); got != "If the vote is open, it goes on without this move." {
+		t.Errorf("got %q", got)
+	}
 }

@@ -55,8 +55,8 @@ func IsOnVote(m *terms.Move) bool {
 	return m.IsAnswer() || m.Verb == terms.VerbLift || m.Verb == terms.VerbAmend
 }
 
-// VoteGoesOn tells a capital whose move is not recorded that the vote does not wait, and whether silence
-// will count. v is the plan in a record that can be behind, or nil if none has it. If the vote is over, it returns "".
+// VoteGoesOn tells a capital whose move is not recorded that the vote does not wait, and warns if silence
+// can count. v is the plan in a record that can be behind, or nil if none has it. If the vote is over, it returns "".
 func (w Words) VoteGoesOn(v *terms.PlanView, capital string) string {
 	const goesOn = "The vote goes on without this move"
 	counts := func(s terms.Stage) bool {
@@ -68,28 +68,28 @@ func (w Words) VoteGoesOn(v *terms.PlanView, capital string) string {
 			stages = append(stages, p.Stages...)
 		}
 	}
-	silence := "Silence will not count as consent."
+	silence := "" // that it will not count would be false comfort: a plan can pass without this capital
 	switch {
 	case len(stages) == 1 && counts(stages[0]):
-		silence = "Silence will count as consent."
+		silence = " Silence will count as consent."
 	case slices.ContainsFunc(stages, counts):
-		silence = "Silence can count as consent, depending on the stage."
+		silence = " Silence can count as consent, depending on the stage."
 	}
 	switch {
 	case v == nil:
-		return "If the vote is open, it goes on without this move. " + silence
+		return "If the vote is open, it goes on without this move." + silence
 	case v.Outcome != terms.Open:
 		return ""
 	case slices.Contains(slices.Concat(v.Tally.Consent, v.Tally.Object, v.Tally.Abstain), capital):
-		silence = w.Whose(capital) + " earlier answer still counts."
+		silence = " " + w.Whose(capital) + " earlier answer still counts."
 	case v.Closes == 0:
 	case slices.ContainsFunc(stages, func(s terms.Stage) bool { return s.Name == v.Stage && counts(s) }):
-		silence = "If the record has no answer of " + w.nameAmid(capital) + " by then, silence will count as consent."
+		silence = " If the record has no answer of " + w.nameAmid(capital) + " by then, silence will count as consent."
 	}
 	if v.Closes == 0 {
-		return goesOn + ". " + silence
+		return goesOn + "." + silence
 	}
-	return goesOn + ". Its time ends" + w.stage(v.Procedure, v.Stage) + " on " + w.until(v.Closes) + ". " + silence
+	return goesOn + ". Its time ends" + w.stage(v.Procedure, v.Stage) + " on " + w.until(v.Closes) + "." + silence
 }
 
 // Events describes each event in one line.
