@@ -170,11 +170,16 @@ func TestReadsDoNotWaitForAnOldLeader(t *testing.T) {
 		defer c.stop()
 		// Repeat this, because a round can pass by chance: the read also stops waiting when its
 		// attempt times out, and this can happen at the moment of the election.
-		for range 5 {
+		for round := range 30 {
 			c.makeLeader("kyiv")
 			c.foundConference()
 			c.waitSynced()
 			c.isolate("kyiv", true)
+			if round >= 5 { // kyiv is silent when the read begins, and then an earlier call gets its answer
+				silent := &c.nodes["london"].silent
+				silent.Store("kyiv", true)
+				time.AfterFunc(time.Millisecond, func() { silent.Delete("kyiv") })
+			}
 			read := make(chan time.Time, 1)
 			go func() {
 				if _, err := c.nodes["london"].Read(withTimeout(t, time.Minute), Linearizable, func(*terms.State) {}); err != nil {

@@ -33,6 +33,9 @@ func (n *Node) route(ctx context.Context, q *request) reply {
 		return best
 	}
 	tried := append([]string{n.cfg.ID}, q.Via...)
+	// A leader that is passed over stays silent for this request, even if it answers an earlier call.
+	passedOver := ""
+	isSilent := func(id string) bool { return id == passedOver || n.isSilent(id) }
 	// try sends the request to one capital, unless that capital was tried before. It reports
 	// whether there is an answer, or no use in trying others.
 	try := func(to string) bool {
@@ -40,7 +43,7 @@ func (n *Node) route(ctx context.Context, q *request) reply {
 			return false
 		}
 		tried = append(tried, to)
-		a := n.forward(ctx, q, to)
+		a := n.attempt(ctx, q, to, isSilent(to))
 		doubt := best.Fate == inDoubt
 		if a.Fate == answered {
 			best, best.doubt = a, doubt
@@ -54,6 +57,7 @@ func (n *Node) route(ctx context.Context, q *request) reply {
 	}
 	for range 2 { // the second time, the request goes to the leader that the first capital has named
 		if q.Hops == maxHops && n.isSilent(leader) { // it gets its turn after the relays
+			passedOver = leader
 			break
 		}
 		if try(leader) {
@@ -64,7 +68,7 @@ func (n *Node) route(ctx context.Context, q *request) reply {
 		return best
 	}
 	for _, peer := range n.relays() {
-		if now := n.Leader(); n.isSilent(peer) && now != "" && now != known { // a new leader is the better chance
+		if now := n.Leader(); isSilent(peer) && now != "" && now != known { // a new leader is the better chance
 			break
 		}
 		if try(peer) {
@@ -74,17 +78,22 @@ func (n *Node) route(ctx context.Context, q *request) reply {
 	return best
 }
 
-// forward sends the request to another capital and returns its answer.
-func (n *Node) forward(ctx context.Context, q *request, to string) reply {
-	ctx, cancel := context.WithTimeout(ctx, n.cfg.AttemptTimeout)
-	defer cancel()
+// attempt forwards a request to the leader or to a relay.
+func (n *Node) attempt(ctx context.Context, q *request, to string, isSilent bool) reply {
 	// If another capital becomes the leader, a read stops waiting. A move must keep waiting:
 	// otherwise nobody knows whether it is recorded.
-	if (q.Kind == kindRead || q.Kind == kindNumber) && (to == n.Leader() || n.isSilent(to)) {
+	if (q.Kind == kindRead || q.Kind == kindNumber) && (to == n.Leader() || isSilent) {
 		var end func()
 		ctx, end = n.watch.pending.withLeader(ctx, to)
 		defer end()
 	}
+	return n.forward(ctx, q, to)
+}
+
+// forward sends the request to another capital and returns its answer.
+func (n *Node) forward(ctx context.Context, q *request, to string) reply {
+	ctx, cancel := context.WithTimeout(ctx, n.cfg.AttemptTimeout)
+	defer cancel()
 	deadline, _ := ctx.Deadline()
 	passed := *q
 	passed.Hops, passed.Wait = q.Hops-1, min(time.Until(deadline), maxWait)
