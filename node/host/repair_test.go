@@ -171,8 +171,12 @@ func TestDeletedDataFolders(t *testing.T) {
 func TestTheSameForkIsRepairedOnce(t *testing.T) {
 	t.Parallel()
 	_, configs := newConference(t)
-	start(t, configs[0])
-	start(t, configs[1])
+	hosts := startAll(t, configs)
+	say(t, client(t, configs[2]), "before")
+	awaitRecorded(t, hosts[2], "before")
+	// The move is made while the capital is down, because as the leader it would refuse the move.
+	closeHost(t, hosts[2])
+	say(t, client(t, configs[0]), "misread")
 	options := host.Options{Tune: func(n *node.Config) {
 		n.CompareInterval = 100 * time.Millisecond
 		n.Decode = func(entry []byte) (*terms.Submission, error) {
@@ -197,9 +201,6 @@ func TestTheSameForkIsRepairedOnce(t *testing.T) {
 			}
 			ended <- err
 		}()
-		if round == 0 {
-			say(t, client(t, configs[0]), "misread")
-		}
 		for c := client(t, configs[2]); ; {
 			if s, _ := c.Status(ctx); strings.Contains(s.Forked, "same fork") {
 				break
