@@ -1,6 +1,7 @@
-package report
+package report_test
 
 import (
+	"encoding/json"
 	"slices"
 	"strings"
 	"testing"
@@ -8,16 +9,17 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report"
 )
 
 func TestRulesAreReadable(t *testing.T) {
 	rule := terms.Rule{Kind: terms.RuleAny, Rules: []terms.Rule{
 		{Kind: terms.RuleWeight, Number: terms.Int(8), Of: "votes"}, {Kind: terms.RuleAllBut, N: 2}}}
 	want := "those who consent have 8 or more of the votes, or at most 2 members do not consent"
-	if got := WordsOf(&terms.Charter{}).Rule(rule); got != want {
+	if got := report.WordsOf(&terms.Charter{}).Rule(rule); got != want {
 		t.Errorf("the rule in words: got %q, want %q", got, want)
 	}
-	if got := WordsOf(&terms.Charter{}).Rule(terms.Rule{Kind: terms.RuleConsensusMinus, N: 1}); got != "at most 1 member objects" {
+	if got := report.WordsOf(&terms.Charter{}).Rule(terms.Rule{Kind: terms.RuleConsensusMinus, N: 1}); got != "at most 1 member objects" {
 		t.Errorf("the rule in words: got %q, want “at most 1 member objects”", got)
 	}
 }
@@ -26,15 +28,17 @@ func TestIsPlural(t *testing.T) {
 	for name, want := range map[string]bool{"Rebels": true, "The rebels": true, "Voters of the North": true, "Republican parties": true, "Monitors": true,
 		"Athens": false, "Brussels": false, "Paris": false, "Damascus": false, "United Nations Command": false, "United Nations": false, "The United States": false,
 		"Government of Colombia": false, "High Negotiations Committee": false, "Congress": false, "The press": false, "": false, "Commission on Decommissioning": false} {
-		if got := isPlural(name); got != want {
-			t.Errorf("isPlural(%q) = %t, want %t", name, got, want)
+		w := report.WordsOf(&terms.Charter{Capitals: []terms.Capital{{ID: "party", Name: name}}})
+		got := w.Do([]string{"party"}, "is", "are")
+		if strings.HasSuffix(got, " are") != want {
+			t.Errorf("got %q for %q; want the plural: %t", got, name, want)
 		}
 	}
 }
 
 // TestPluralNames checks the words after a plural name, such as Rebels, and after several names.
 func TestPluralNames(t *testing.T) {
-	w := WordsOf(&terms.Charter{Capitals: []terms.Capital{{ID: "kyiv", Name: "Kyiv"}, {ID: "rebels", Name: "Rebels"}, {ID: "voters", Name: "Voters of the North"}}})
+	w := report.WordsOf(&terms.Charter{Capitals: []terms.Capital{{ID: "kyiv", Name: "Kyiv"}, {ID: "rebels", Name: "Rebels"}, {ID: "voters", Name: "Voters of the North"}}})
 	for id, want := range map[string]string{"kyiv": "Kyiv's", "rebels": "Rebels'", "voters": "Voters of the North's"} {
 		if got := w.Whose(id); got != want {
 			t.Errorf("Whose(%q) = %q, want %q", id, got, want)
@@ -49,12 +53,13 @@ func TestPluralNames(t *testing.T) {
 		"Rebels' node is elected leader (Raft term 2).":         {{Kind: sim.ItemElection, Capital: "rebels", RaftTerm: 2}},
 		"Rebels' program has failed, so the run ends here":      {{Kind: sim.ItemProgram, Capital: "rebels", Text: "no answer"}},
 	} {
-		if got := NewTimeline(w).steps(items)[0].Text; !strings.HasPrefix(got, want) {
+		if got := report.NewTimeline(w).Together(items)[0].Text; !strings.HasPrefix(got, want) {
 			t.Errorf("the step of the timeline is %q, want it to begin with %q", got, want)
 		}
 	}
-	lines := w.aboutAgreement(w.book.Plan(&terms.PlanView{Agreement: &terms.Agreement{Status: terms.InForce, Out: []terms.Exit{{Capital: "rebels", Reason: "denounced"}}}}))
-	if !slices.ContainsFunc(lines, func(l Line) bool {
+	quit := &terms.Agreement{Status: terms.InForce, Out: []terms.Exit{{Capital: "rebels", Reason: "denounced"}}}
+	lines := w.Ending(&terms.PlanView{Version: 1, Agreement: quit}).Lines
+	if !slices.ContainsFunc(lines, func(l report.Line) bool {
 		return strings.Contains(l.Text, "Rebels were bound until") && strings.Contains(l.Text, ": they quit")
 	}) {
 		t.Errorf("got the lines %v, want one with “Rebels were bound until” and “: they quit”", lines)
@@ -63,11 +68,11 @@ func TestPluralNames(t *testing.T) {
 
 // TestAmendmentOfPlanProposedAgain checks that the values of the first proposal are forgotten.
 func TestAmendmentOfPlanProposedAgain(t *testing.T) {
-	line := NewTimeline(WordsOf(&terms.Charter{}))
+	line := report.NewTimeline(report.WordsOf(&terms.Charter{}))
 	force := func(option string) []terms.Setting {
 		return []terms.Setting{{Term: "force", Value: terms.Choice(option)}}
 	}
-	var got []Line
+	var got []report.Line
 	for _, m := range []terms.Move{{Verb: terms.VerbPropose, Draft: &terms.Draft{Terms: force("coalition")}},
 		{Verb: terms.VerbPropose, Draft: &terms.Draft{}}, {Verb: terms.VerbAmend, Set: force("un")}} {
 		m.Plan = "truce"
@@ -82,15 +87,19 @@ func TestAmendmentOfPlanProposedAgain(t *testing.T) {
 func TestStageInPlanJSON(t *testing.T) {
 	charter := &terms.Charter{Procedures: []terms.Procedure{{Name: "signing", Stages: make([]terms.Stage, 2)}}}
 	plan := terms.PlanView{ID: "truce", Version: 1, Outcome: terms.Open, Procedure: "signing", Stage: "1"}
-	if got := fields(PlanJSON(charter, &plan))["state"]; got != "OPEN in stage 1" {
-		t.Errorf("got the state %q, want “OPEN in stage 1”", got)
+	got, err := json.Marshal(report.PlanJSON(charter, &plan))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if want := `"state":"OPEN in stage 1"`; !strings.Contains(string(got), want) {
+		t.Errorf("got %s, want %s in it", got, want)
 	}
 }
 
 // TestDifferentReplays checks that a report does not call different records an error in Parley:
 // in real time, a move can be recorded later in a replay.
 func TestDifferentReplays(t *testing.T) {
-	lines := Machines(&Run{Scenario: &scenarios.Scenario{}, Report: &sim.Report{}, Replays: &Replays{Count: 2, RecordHashes: 2, SameRecord: 1}})
+	lines := report.Machines(&report.Run{Scenario: &scenarios.Scenario{}, Report: &sim.Report{}, Replays: &report.Replays{Count: 2, RecordHashes: 2, SameRecord: 1}})
 	if got := lines[len(lines)-1]; !got.Machine || !strings.Contains(got.Text, "The seed does not decide") {
 		t.Errorf("the last line about the nodes is %+v, want one that says what the seed does not decide", got)
 	}
