@@ -5,6 +5,7 @@ package main
 import (
 	"errors"
 	"io/fs"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -153,11 +154,36 @@ func (w *workplace) awaitEnded(name string) {
 	w.awaitFree(locks)
 }
 
-// copy copies the content of a folder into another, over the files that are there.
+// copy copies the content of a folder into another, over the files that are there. A command waits only
+// for a quorum, so a node may still be writing: the copy is repeated until nothing has changed meanwhile.
 func (w *workplace) copy(from, to string) {
 	w.t.Helper()
 	w.check(os.MkdirAll(w.path(to), 0o700))
-	if out, err := exec.Command("cp", "-Rp", w.path(from)+"/.", w.path(to)).CombinedOutput(); err != nil {
-		w.t.Fatalf("cp: %v: %s", err, out)
-	}
+	w.await(from+" is copied whole", func() bool {
+		before := w.contents(from)
+		out, err := exec.Command("cp", "-Rp", w.path(from)+"/.", w.path(to)).CombinedOutput()
+		if err != nil {
+			w.t.Logf("cp: %v: %s", err, out)
+			return false
+		}
+		return maps.Equal(before, w.contents(from))
+	})
+}
+
+// contents returns what the files of a folder hold, except for the logs, which may never stop growing.
+func (w *workplace) contents(name string) map[string]string {
+	w.t.Helper()
+	all := map[string]string{}
+	w.check(filepath.WalkDir(w.path(name), func(path string, d fs.DirEntry, err error) error {
+		if err == nil && d.Type().IsRegular() && d.Name() != "node.log" {
+			var content []byte
+			content, err = os.ReadFile(path)
+			all[path] = string(content)
+		}
+		if errors.Is(err, fs.ErrNotExist) { // a node has just renamed it
+			return nil
+		}
+		return err
+	}))
+	return all
 }
