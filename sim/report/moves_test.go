@@ -25,11 +25,15 @@ func TestRulesAreReadable(t *testing.T) {
 }
 
 func TestIsPlural(t *testing.T) {
-	for name, want := range map[string]bool{"Rebels": true, "The rebels": true, "Voters of the North": true, "Republican parties": true, "Monitors": true,
-		"Athens": false, "Brussels": false, "Paris": false, "Damascus": false, "United Nations Command": false, "United Nations": false, "The United States": false,
-		"Government of Colombia": false, "High Negotiations Committee": false, "Congress": false, "The press": false, "": false, "Commission on Decommissioning": false} {
-		w := report.WordsOf(&terms.Charter{Capitals: []terms.Capital{{ID: "party", Name: name}}})
-		got := w.Do([]string{"party"}, "is", "are")
+	for name, want := range map[string]bool{
+		"Rebels": true, "The rebels": true, "Voters of the North": true, "Republican parties": true, "Monitors": true,
+		"Athens": false, "Brussels": false, "Paris": false, "Damascus": false,
+		"United Nations Command": false, "United Nations": false, "The United States": false,
+		"Government of Colombia": false, "High Negotiations Committee": false, "Commission on Decommissioning": false,
+		"Congress": false, "The press": false, "": false,
+	} {
+		w := report.WordsOf(&terms.Charter{}) // it knows no capital, so an id is its own name
+		got := w.Do([]string{name}, "is", "are")
 		if strings.HasSuffix(got, " are") != want {
 			t.Errorf("got %q for %q; want the plural: %t", got, name, want)
 		}
@@ -38,14 +42,17 @@ func TestIsPlural(t *testing.T) {
 
 // TestPluralNames checks the words after a plural name, such as Rebels, and after several names.
 func TestPluralNames(t *testing.T) {
-	w := report.WordsOf(&terms.Charter{Capitals: []terms.Capital{{ID: "kyiv", Name: "Kyiv"}, {ID: "rebels", Name: "Rebels"}, {ID: "voters", Name: "Voters of the North"}}})
+	w := report.WordsOf(&terms.Charter{Capitals: []terms.Capital{
+		{ID: "kyiv", Name: "Kyiv"}, {ID: "rebels", Name: "Rebels"}, {ID: "voters", Name: "Voters of the North"},
+	}})
 	for id, want := range map[string]string{"kyiv": "Kyiv's", "rebels": "Rebels'", "voters": "Voters of the North's"} {
 		if got := w.Whose(id); got != want {
 			t.Errorf("Whose(%q) = %q, want %q", id, got, want)
 		}
 	}
 	consent := func(id string) sim.Item {
-		return sim.Item{Kind: sim.ItemMove, Move: &sim.Played{Move: terms.Move{Verb: terms.VerbConsent, Plan: "truce", Capital: id}, Outcome: "recorded", Policy: true}}
+		move := terms.Move{Verb: terms.VerbConsent, Plan: "truce", Capital: id}
+		return sim.Item{Kind: sim.ItemMove, Move: &sim.Played{Move: move, Outcome: "recorded", Policy: true}}
 	}
 	for want, items := range map[string][]sim.Item{
 		"Kyiv consents to truce (by its policy).":               {consent("kyiv")},
@@ -99,7 +106,8 @@ func TestStageInPlanJSON(t *testing.T) {
 // TestDifferentReplays checks that a report does not call different records an error in Parley:
 // in real time, a move can be recorded later in a replay.
 func TestDifferentReplays(t *testing.T) {
-	lines := report.Machines(&report.Run{Scenario: &scenarios.Scenario{}, Report: &sim.Report{}, Replays: &report.Replays{Count: 2, RecordHashes: 2, SameRecord: 1}})
+	replays := &report.Replays{Count: 2, RecordHashes: 2, SameRecord: 1}
+	lines := report.Machines(&report.Run{Scenario: &scenarios.Scenario{}, Report: &sim.Report{}, Replays: replays})
 	if got := lines[len(lines)-1]; !got.Machine || !strings.Contains(got.Text, "The seed does not decide") {
 		t.Errorf("the last line about the nodes is %+v, want one that says what the seed does not decide", got)
 	}
