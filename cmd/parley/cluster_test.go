@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -381,6 +382,7 @@ func TestUnknownOutcome(t *testing.T) {
 	t.Parallel()
 	m := startCluster(t)
 	m.do(0, "propose", "truce", "--as", "kyiv")
+	m.awaitSequence("kyiv", 2) // a follower applies even its own move after the receipt
 	m.stop("london", "moscow")
 	var a struct {
 		Outcome, Reason string
@@ -833,8 +835,13 @@ func TestStatusNamesForkedCapitals(t *testing.T) {
 			t.Fatal("parley status does not report that kyiv and moscow are forked")
 		}
 	}
-	wantText(t, m.do(1, "status").out, "kyiv - forked", "moscow - forked", "Moscow is forked: its record differs from that of kyiv",
-		"parley restore")
+	status := m.do(1, "status").out
+	wantText(t, status, "Moscow is forked: its record differs from that of kyiv", "parley restore")
+	// The roles are shown only while a node still answers reads.
+	forkedRow := regexp.MustCompile(`(?m)^(kyiv|moscow) +(-|belligerent) +forked `)
+	if len(forkedRow.FindAllString(status, -1)) != 2 {
+		t.Errorf("want kyiv and moscow as forked in the table, got:\n%s", status)
+	}
 	m.start("london")
 	select {
 	case <-m.hosts["moscow"].Node().Forked():
