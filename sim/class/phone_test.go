@@ -250,9 +250,17 @@ func (c *client) post(path string, body any, id ...string) (status int, answer s
 
 // mustPost calls post, and returns its answer. If post returns an error, or another status than the
 // given one, the test fails.
+//
+// Like the page, it sends a request once more if no answer comes. The server closes the connection
+// if the machine stalls for longer than bodyTime.
 func (c *client) mustPost(status int, path string, body any) string {
 	c.t.Helper()
-	got, answer, err := c.post(path, body)
+	id := rand.Text()
+	got, answer, err := c.post(path, body, id)
+	if err != nil {
+		c.t.Logf("POST %s is sent again: %v", path, err)
+		got, answer, err = c.post(path, body, id)
+	}
 	if err != nil || got != status {
 		c.t.Fatalf("POST %s %v: got status %d, %q, error %v; want status %d", path, body, got, answer, err, status)
 	}
