@@ -45,12 +45,14 @@ func TestReleases(t *testing.T) {
 	release := func(t *testing.T, commit string) version {
 		return once("release "+commit, func() version { return cachedRelease(t, checkout, commit) })
 	}
+	all := lines(t, "testdata/releases.txt")
+	latest, _, _ := strings.Cut(all[len(all)-1], " ")
 	t.Run("mixed", func(t *testing.T) {
-		testMixed(t, release(t, "e3f340bc"), release(t, "bbdb4205"), release(t, "b59976a7"), release(t, "610a736b"), present)
+		testMixed(t, release(t, "e3f340bc"), release(t, "bbdb4205"), release(t, "b59976a7"), release(t, latest), present)
 	})
 	t.Run("skipped", func(t *testing.T) { testSkipped(t, release(t, "610a736b"), present) })
 	t.Run("agenda", func(t *testing.T) { testOpenAgenda(t, release(t, "b58faad0"), present) })
-	for _, line := range lines(t, "testdata/releases.txt") {
+	for _, line := range all {
 		commit, promise, _ := strings.Cut(line, " ")
 		t.Run(commit, func(t *testing.T) {
 			t.Parallel()
