@@ -205,6 +205,11 @@ type Item struct {
 	// It is zero in a trace of 0.7.0 or earlier.
 	Pos scenarios.Position `json:",omitzero"`
 
+	// A fault with "for" ends by itself. That end has an item only if something then works better than before.
+	Until       terms.Instant    `json:",omitempty"` // of the fault: when its time was over; 0 if the run ended first
+	Ends        *scenarios.Fault `json:",omitempty"` // of its end: that fault
+	StillFaulty bool             `json:",omitempty"` // of its end: another fault stays on some of the links in Fault
+
 	// CommittedAt is when the machines committed a move that had waited in a log since At; 0 if they
 	// did so at once. The move keeps its time, and what follows from it counts from then.
 	CommittedAt terms.Instant `json:",omitempty"`

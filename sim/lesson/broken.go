@@ -6,9 +6,11 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/outages"
 )
 
-// broken has the faults that each node and link has at some moment.
+// broken has the faults that each node and link has at some moment of a script that is not played.
 type broken map[scenarios.Link][]act
 
 // apply carries out an act, and reports whether it makes a difference.
@@ -26,7 +28,7 @@ func (b broken) apply(a act) bool {
 		b[a.target] = slices.Delete(faults, i, i+1)
 		return !b.has(a.target, ended)
 	case a.kind.Repairs():
-		isMended := func(f act) bool { return a.kind != scenarios.FaultRelease || f.kind == scenarios.FaultHold }
+		isMended := func(f act) bool { return outages.Mends(a.kind, f.kind) }
 		b[a.target] = slices.DeleteFunc(faults, isMended)
 		return len(b[a.target]) < len(faults)
 	}
@@ -39,34 +41,41 @@ func (b broken) has(target scenarios.Link, e effect) bool {
 	return slices.ContainsFunc(b[target], func(f act) bool { return f.effect == e })
 }
 
-func (b broken) isDown(id string) bool { return len(b[scenarios.Link{From: id}]) > 0 }
+// damage is what is broken at some moment of a run.
+type damage struct {
+	ledger outages.Ledger
+	at     terms.Instant
+}
+
+func (d damage) isDown(id string) bool { return d.ledger.IsDown(id, d.at) }
 
 // isCut reports whether nothing gets from one node to another.
-func (b broken) isCut(from, to string) bool {
-	return b.has(scenarios.Link{From: from, To: to}, effect{kind: scenarios.FaultCut})
+func (d damage) isCut(from, to string) bool {
+	return d.ledger.Links(d.at)[scenarios.Link{From: from, To: to}].Cut
 }
 
 // losesEntries reports whether no log entry gets from one node to another.
-func (b broken) losesEntries(from, to string) bool {
-	onlyEntries := effect{kind: scenarios.FaultCut, losesEntries: true}
-	return b.isCut(from, to) || b.has(scenarios.Link{From: from, To: to}, onlyEntries)
+func (d damage) losesEntries(from, to string) bool {
+	faults := d.ledger.Links(d.at)[scenarios.Link{From: from, To: to}]
+	return faults.Cut || faults.LosesEntries
 }
 
 // brokenBy returns what some items of the timeline leave broken.
-func (r *run) brokenBy(items []sim.Item) broken {
-	state := broken{}
+func (r *run) brokenBy(items []sim.Item) (d damage) {
 	for _, it := range items {
-		for _, a := range split(scenarios.Step{Fault: it.Fault}, idsOf(r.Scenario)) {
-			state.apply(a)
+		isItsEnd := func(end sim.Item) bool { return end.Ends != nil && end.Pos == it.Pos }
+		if it.Until != 0 && slices.ContainsFunc(r.Timeline, isItsEnd) && !slices.ContainsFunc(items, isItsEnd) {
+			it.Until = 0 // its end comes later, if only within the same instant
 		}
+		account.Follow(&d.ledger, &r.Scenario.Charter, &it)
+		d.at = it.At
 	}
-	return state
+	return d
 }
 
 // brokenAt returns what is broken after all steps of a time.
-func (r *run) brokenAt(at terms.Duration) broken {
-	isLater := func(it sim.Item) bool { return it.At > r.Scenario.Start.Add(at) }
-	return r.brokenBy(slices.DeleteFunc(slices.Clone(r.Timeline), isLater))
+func (r *run) brokenAt(at terms.Duration) damage {
+	return damage{r.brokenBy(r.Timeline).ledger, r.Scenario.Start.Add(at)}
 }
 
 // capitalsThat returns some capitals, in the order in which the file declares them.

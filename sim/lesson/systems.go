@@ -189,7 +189,7 @@ func moveRecorded(s *submission, r *run) *mistake {
 func notAllGetEntries(s *submission, r *run) *mistake {
 	elected := r.electionFrom(3 * terms.Day)
 	first, last := r.brokenBy(r.Timeline[:elected]), r.brokenAt(3*terms.Day)
-	isKeptOut := func(b broken, id string) bool {
+	isKeptOut := func(b damage, id string) bool {
 		// Only London has Paris's old entries. Any other node gets the new one only after its refusal has arrived.
 		return b.losesEntries("paris", id) || id != "london" && b.isCut(id, "paris")
 	}

@@ -2,10 +2,12 @@ package report
 
 import (
 	"cmp"
+	"path/filepath"
 	"slices"
 	"strconv"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -310,4 +312,19 @@ func pluralOf(all []account.Hindrance) string {
 		return "moves"
 	}
 	return cmp.Or(irregularPlurals[m.Verb], MoveNoun(m)+"s")
+}
+
+// ownEnd writes that the time of a fault is over, while another stays on its links.
+func (w Words) ownEnd(it *sim.Item) string {
+	name := w.nameFailures([]*account.Failure{{Fault: it.Ends}}, true)
+	return "end of " + name + w.inFile(it.Pos) + ", but another fault stays there"
+}
+
+// inFile writes where a step stands: " (talks.yaml:9)". It returns "" if the file does not have it.
+func (w Words) inFile(pos scenarios.Position) string {
+	if w.scenario == nil || pos.Line == 0 {
+		return ""
+	}
+	line := w.scenario.LineInFile(pos.Line)
+	return only(line > 0, " ("+text.OneLine(filepath.Base(w.scenario.File))+":"+strconv.Itoa(line)+")")
 }

@@ -86,7 +86,7 @@ func (t *retelling) retell(whole *sim.Report) {
 		case it.Kind == sim.ItemMove && it.Move != nil && it.Move.Index > 0:
 			played[key{it.Move.Capital, it.Move.Number}] = it.Move
 		case it.Kind == sim.ItemFault: // never shown, but no capital is blamed for the silence of a crashed machine
-			t.report.Timeline = append(t.report.Timeline, sim.Item{Kind: it.Kind, At: it.At, Fault: it.Fault})
+			t.report.Timeline = append(t.report.Timeline, sim.Item{Kind: it.Kind, At: it.At, Fault: it.Fault, Until: it.Until, Ends: it.Ends})
 		case it.Kind == sim.ItemDropped && it.Move != nil && it.Move.Plan != "" && !t.working[it.Move.Plan]: // likewise; what it would have answered is its secret
 			unsaid := &sim.Played{Move: terms.Move{Capital: it.Capital, Plan: it.Move.Plan}, Outcome: it.Move.Outcome, First: it.At}
 			if it.Capital == t.party {

@@ -230,6 +230,9 @@ func (t *Timeline) steps(items []sim.Item) []Step {
 		if t.healsPartition(it) {
 			s.Text = "The partition heals"
 		}
+		if it.StillFaulty {
+			s.Text = text.UpperFirst(t.ownEnd(it))
+		}
 		if t.changesNoLeader(it) {
 			s.Text = t.Whose(t.leader) + " node is the leader already"
 		}

@@ -200,6 +200,7 @@ func (in *reader) readDocument(line []byte) (*Run, error) {
 				if err := run.useItsRules(firstRelease); err != nil {
 					return nil, in.wrong("%w", err)
 				}
+				addEnds(report)
 			}
 			return run, nil
 		default:

@@ -261,7 +261,7 @@ func (m *machines) silenced(capital, plan string, s *stage, last terms.Instant) 
 			return new(m.hindrance(Dropped, &x.Move, x.First)), true
 		}
 	}
-	if slices.ContainsFunc(r.downs[capital], func(x span) bool { return x.lastsAt(last) }) {
+	if r.ledger().IsDown(capital, last) {
 		return harm(Down, last), r.wouldAnswer(capital, plan)
 	}
 	for _, x := range r.report.Unheard {

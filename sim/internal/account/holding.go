@@ -62,7 +62,7 @@ func (m *machines) holders(capital string, moments []terms.Instant) []*Failure {
 	r := m.run
 	var needed, fewest []*Failure
 	for _, at := range slices.Backward(moments) {
-		standing := slices.DeleteFunc(slices.Clone(r.Failures()), func(f *Failure) bool { return !f.lastsAt(at) || f.onlyImpairs() })
+		standing := r.standing(at)
 		if !r.stops(capital, standing, at) {
 			break
 		}
@@ -88,10 +88,4 @@ func (m *machines) holders(capital string, moments []terms.Instant) []*Failure {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(r.Failures()), func(f *Failure) bool { return !slices.Contains(needed, f) })
-}
-
-// stops reports whether some failures take down the node of a capital, or leave it without a quorum.
-func (r *Run) stops(capital string, failures []*Failure, at terms.Instant) bool {
-	isDown := slices.ContainsFunc(failures, func(f *Failure) bool { return f.stopsNode(capital) })
-	return isDown || len(failures) > 0 && !r.hasQuorum(capital, failures, at)
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/outages"
 )
 
 // Of returns the accounts at the end of a run, in the order of r.Plans. If the run had faults, Of
@@ -44,11 +45,12 @@ type Run struct {
 	held    []heldMove
 	heldBy  map[string][]heldMove // the same, by capital
 	dropped []*sim.Played
-	downs   map[string][]span
 
+	ledger     func() outages.Ledger
 	failures   func() []*Failure
 	faultTimes []terms.Instant // of the faults and repairs, in order
 	changes    func() []terms.Instant
+	able       *sync.Map // who can record, by [supposition]
 
 	faulted   bool // faults were played, or that is kept secret
 	replays   func() *replays
@@ -77,10 +79,12 @@ type heldMove struct {
 
 // RunOf reads what the machines of a run did to the moves of its capitals.
 func RunOf(s *scenarios.Scenario, r *sim.Report) *Run {
-	run := &Run{scenario: s, report: r, makers: map[moveID]Maker{}, heldBy: map[string][]heldMove{}, downs: map[string][]span{}}
+	run := &Run{scenario: s, report: r, makers: map[moveID]Maker{}, heldBy: map[string][]heldMove{}}
 	run.faulted = r.On == "" // the version for a party does not say where it ran
 	run.deciding = new(sync.Map)
 	run.replays = sync.OnceValue(func() *replays { return replaysOf(r) })
+	run.able = new(sync.Map)
+	run.ledger = sync.OnceValue(run.readLedger)
 	run.failures = sync.OnceValue(run.readFailures)
 	run.changes = sync.OnceValue(run.readChanges)
 	waiting := map[sim.Wait]*sim.Played{} // a wait lacks the version that its move answers
@@ -97,7 +101,7 @@ func RunOf(s *scenarios.Scenario, r *sim.Report) *Run {
 		case it.Kind == sim.ItemDropped && it.Move != nil:
 			run.dropped = append(run.dropped, it.Move)
 		case it.Kind == sim.ItemFault && it.Fault != nil:
-			run.takeFault(it)
+			run.faulted, run.faultTimes = true, append(run.faultTimes, it.At)
 		}
 	}
 	for _, x := range r.Waits {
@@ -151,20 +155,6 @@ func (r *Run) noteRepeat(e *terms.Entry) {
 			if isRepeated(all[i]) {
 				all[i].until = m.Time
 			}
-		}
-	}
-}
-
-func (r *Run) takeFault(it *sim.Item) {
-	r.faulted, r.faultTimes = true, append(r.faultTimes, it.At)
-	for _, id := range it.Fault.Capitals {
-		downs := r.downs[id]
-		isDown := len(downs) > 0 && downs[len(downs)-1].until == 0
-		switch kind := it.Fault.Kind; {
-		case !isDown && (kind == scenarios.FaultCrash || kind == scenarios.FaultWipe):
-			r.downs[id] = append(downs, span{from: it.At})
-		case isDown && kind == scenarios.FaultRestart:
-			downs[len(downs)-1].until = it.At
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/outages"
 )
 
 // Ending says how the script ends a fault.
@@ -100,11 +101,11 @@ const (
 )
 
 func (f *File) mends(repair, fault *scenarios.Fault) share {
-	stopsNodes := fault.Kind == scenarios.FaultCrash || fault.Kind == scenarios.FaultWipe
+	stopsNodes := outages.StopsNodes(fault)
 	switch {
 	case stopsNodes != (repair.Kind == scenarios.FaultRestart):
 		return nothing
-	case repair.Kind == scenarios.FaultRelease && fault.Kind != scenarios.FaultHold:
+	case !outages.Mends(repair.Kind, fault.Kind):
 		return nothing
 	case len(repair.Capitals)+len(repair.Links) == 0:
 		return whole
