@@ -45,6 +45,15 @@ func (p *parser) answersWait(f value) {
 	s.AnswersKeepText = s.AnswersWait && p.format2
 }
 
+// doesNotWait reads the key "waits" of a step.
+func (p *parser) doesNotWait(v value) bool {
+	waits := p.bool(v)
+	if waits && !p.scenario.AnswersWait {
+		p.reject(v, "no step of this file waits: to let them wait, write at the top of the file: answers_wait: true")
+	}
+	return !waits
+}
+
 // decidesWithVeto returns the default of "decides" in a stage with the key "veto".
 func (p *parser) decidesWithVeto() terms.DecisionTime {
 	if p.format2 {

@@ -88,7 +88,7 @@ func isMove(verb string) bool { return slices.Contains(terms.Verbs(), terms.Verb
 func keysOfVerb(verb string) []string {
 	keys := []string{verb, "at", "when", "after", "settle"}
 	if isMove(verb) {
-		keys = append(keys, "by", "saying", shortKeys["saying"], "retry")
+		keys = append(keys, "by", "saying", shortKeys["saying"], "retry", "waits")
 	}
 	if verb == string(terms.VerbAmend) {
 		keys = append(keys, shortKeys["set"])

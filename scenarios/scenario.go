@@ -204,6 +204,7 @@ type Step struct {
 	Others *terms.Move `json:",omitempty"` // in a joint proposal or amendment: the consent of all in By but the first
 
 	NoRetry bool `json:",omitempty"` // the move is tried once, and does not wait for a quorum (retry: false)
+	NoWait  bool `json:",omitempty"` // the move is made at its time, and does not wait for what it answers (waits: false)
 
 	Key *DrawKey `json:",omitempty"` // in a changed script: where the step stood before; nil: where it stands
 }

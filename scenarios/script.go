@@ -45,6 +45,7 @@ func (p *parser) step(v value) Step {
 	if isMove(verb) {
 		s.Move, s.By = p.move(terms.Verb(verb), v), p.capitalsOfMove(terms.Verb(verb), v)
 		p.joint(&s, v)
+		s.NoWait = readKey(v, "waits", p.doesNotWait)
 		s.NoRetry = readKey(v, "retry", func(v value) bool { return !p.bool(v) })
 	} else {
 		s.Fault = p.fault(FaultKind(verb), v)

@@ -17,6 +17,7 @@ import (
 type cues struct {
 	of     map[scripted]cue
 	stages map[policy.Matter]terms.Instant // when each stage opened
+	texts  map[string][]*Played            // the move that made each version of a plan
 
 	learning bool // the rehearsal is under way
 }
@@ -31,8 +32,10 @@ type scripted struct {
 type cue struct {
 	progress
 	text     []terms.Setting // of the plan
+	author   *Played         // the move that made that text; can be nil
 	accepted bool            // the rules took the move in the rehearsal
 	overdue  bool            // see isOverdue
+	idle     bool            // the rules refused it, and its plan had failed or was never proposed
 }
 
 // progress is how far a plan has come.
@@ -95,8 +98,13 @@ func (p *Program) rehearse(seed int64) *cues {
 	s := *p.scenario
 	s.Expect = nil
 	r := p.With(&s).runner(seed, Options{On: Direct})
-	r.cues = &cues{of: map[scripted]cue{}, learning: true}
+	r.cues = &cues{of: map[scripted]cue{}, texts: map[string][]*Played{}, learning: true}
 	_ = r.play() // as in Program.Play
+	for key, x := range r.cues.of {
+		if !x.accepted && key.move.Plan != "" && r.state.Version(key.move.Plan) == 0 {
+			r.cues.of[key] = cue{idle: true}
+		}
+	}
 	r.cues.learning, r.cues.stages = false, stagesOf(r.report.Timeline)
 	return r.cues
 }
@@ -116,10 +124,36 @@ func (r *runner) learnCue(c *capital, p *pending) {
 	}
 	r.makeScripted(c, p, true)
 	x.accepted = p.played.Code == ""
+	x.idle = !x.accepted && x.phase == over && !slices.Contains(r.adopted, m.Plan)
+	if m.Version != 0 && m.Version < x.version {
+		x.version, x.stage = m.Version, r.stageOf(&p.played.Move, x.stage)
+	}
+	if texts := r.cues.texts[m.Plan]; x.version > 0 && x.version <= len(texts) {
+		x.author = texts[x.version-1]
+	}
 	if !x.accepted || m.Verb == terms.VerbConsent { // it came after the vote, but can count if a fault makes the vote last
 		x.phase = min(x.phase, voting)
 	}
 	r.cues.of[scripted{m, c.id}] = x
+}
+
+// learnText notes a move that has counted, if it made a text of a rehearsal. x can be nil.
+func (x *cues) learnText(m *Played) {
+	if x != nil && x.learning && makesText(&m.Move) {
+		x.texts[m.Plan] = append(x.texts[m.Plan], m)
+	}
+}
+
+// stageOf returns the first stage from some index on that has a move's capital as a member. It returns 0 if there
+// is none, or if the move is no answer.
+func (r *runner) stageOf(m *terms.Move, from int) int {
+	stages := r.scenario.Charter.Procedure(r.state.Outline(m.Plan).Procedure).Stages
+	for i := from; i < len(stages) && m.IsAnswer(); i++ {
+		if slices.Contains(stages[i].Members, m.Capital) {
+			return i
+		}
+	}
+	return 0
 }
 
 // prepareCues is called before each fault. Until the first, a run is its own rehearsal.
@@ -140,132 +174,4 @@ func (r *runner) prepareCues() {
 			c.policy.OldStages = r.cues.stages
 		}
 	}
-}
-
-const waitsForItsCue = "what it answers is not committed yet"
-
-// waitsForCue is called with each move of the script. If it returns false, the caller makes the move.
-func (r *runner) waitsForCue(c *capital, p *pending) bool {
-	switch {
-	case r.cues != nil && r.cues.learning:
-		r.learnCue(c, p)
-		return true
-	case !r.scenario.AnswersWait || !r.hearing.faulted:
-		return false
-	}
-	if r.answerLatest(p); !r.comesTooEarly(p) {
-		return false
-	}
-	r.early, p.played.Unreleased = append(r.early, p), true
-	r.reportWait(c, p, waitsForItsCue, false)
-	return true
-}
-
-// answerLatest makes a move answer the latest text, even if its capital has not heard of that yet.
-// It will have, by the time that it can record the move.
-func (r *runner) answerLatest(p *pending) {
-	if lacksVersion(p.step.Move) {
-		m, c := p.played, r.byID[p.played.Capital]
-		m.Version = r.state.Version(m.Plan)
-		m.Unseen = max(c.versionOf(m.Plan), c.read[m.Plan]) < m.Version
-	}
-}
-
-// releaseEarly makes the waiting moves whose cues have come, the earliest first, up to but without
-// the move with some number. It reports whether there was one.
-func (r *runner) releaseEarly(before int) (released bool) {
-	for i := 0; i < len(r.early) && r.early[i].order < before; i++ {
-		p := r.early[i]
-		if r.answerLatest(p); r.comesTooEarly(p) {
-			continue
-		}
-		r.early = slices.Delete(r.early, i, i+1)
-		if p.played.Unreleased { // else it was made before, and put back
-			p.played.Unreleased, p.played.Released = false, r.now
-		}
-		r.makeScripted(r.byID[p.played.Capital], p, true)
-		i, released = -1, true // it may have been the cue of an earlier one
-	}
-	return released
-}
-
-// putsBack lets the next move in a capital's queue wait, if it is too early now that the capital's
-// earlier moves are recorded: a step that is done again must follow the objection to the first time.
-func (r *runner) putsBack(c *capital) bool {
-	p := c.queue[0]
-	mayBeRecorded := p.number != 0 || p.result != nil || p.inTimeline
-	if !r.scenario.AnswersWait || mayBeRecorded || !r.comesTooEarly(p) {
-		return false
-	}
-	c.queue = slices.Delete(c.queue, 0, 1)
-	i, _ := slices.BinarySearchFunc(r.early, p, func(a, b *pending) int { return a.order - b.order })
-	r.early = slices.Insert(r.early, i, p)
-	r.reportWait(c, p, waitsForItsCue, false)
-	return true
-}
-
-// comesTooEarly reports whether a fault has delayed what a move of the script answers.
-func (r *runner) comesTooEarly(p *pending) bool {
-	if p.step == nil || r.cues == nil || !r.hearing.faulted {
-		return false
-	}
-	m := &p.played.Move
-	x, known := r.cues.of[scripted{p.step.Move, m.Capital}]
-	if !known {
-		return false
-	}
-	now := r.progressOf(m.Plan)
-	unheardText := lacksVersion(p.step.Move) && m.Version != 0 && m.Version < x.version
-	switch {
-	case now.phase != over && r.meetsOtherText(p, &x):
-		return true
-	case now.version < x.version && now.phase > voting: // an earlier text was decided, so only a new proposal can bring its own
-		return r.holdsBack(p, func(earlier *terms.Move) bool { return earlier.Verb == terms.VerbPropose && earlier.Plan == m.Plan })
-	case now.isBehind(x.progress), unheardText:
-		return true
-	case r.scenario.AnswersWait && !x.overdue && r.isOverdue(m.Plan):
-		return true
-	case !x.accepted || now.phase == over:
-		return false
-	}
-	concernsAgreement := x.phase > voting || m.Incident != ""
-	return concernsAgreement && (r.holdsBack(p, func(earlier *terms.Move) bool { return answers(m, earlier) }) || r.wouldRefuse(*m))
-}
-
-// meetsOtherText reports whether an answer would count for another text than in the rehearsal, and must not.
-// A rehearsal has no programs, so it does not know their texts.
-func (r *runner) meetsOtherText(p *pending, x *cue) bool {
-	m := &p.played.Move
-	if !r.scenario.AnswersKeepText || !m.IsAnswer() || !lacksVersion(p.step.Move) || x.phase == unproposed {
-		return false
-	}
-	v := r.state.Outline(m.Plan)
-	if v == nil || m.Version != 0 && m.Version != v.Version { // the rules will refuse it
-		return false
-	}
-	same := func(a, b terms.Setting) bool { return a.Term == b.Term && a.Value.Equal(b.Value) }
-	return !slices.EqualFunc(v.Terms, x.text, same) && len(Programs(r.scenario)) == 0
-}
-
-// answers reports whether a move confirms or contests an earlier one: a step that is said to be
-// done, or a report.
-func answers(m, earlier *terms.Move) bool {
-	if m.Verb != terms.VerbConfirm && m.Verb != terms.VerbObject {
-		return false
-	}
-	if earlier.Verb == terms.VerbDo {
-		return earlier.Step == m.Step && (m.Against == "" || m.Against == earlier.Capital)
-	}
-	return earlier.Verb == terms.VerbReport && m.Incident != "" && earlier.Incident == m.Incident
-}
-
-// holdsBack reports whether a move that was made before p, and is not recorded yet, passes a test.
-func (r *runner) holdsBack(p *pending, test func(*terms.Move) bool) bool {
-	held := func(q *pending) bool { return q.order < p.order && !q.inTimeline && test(&q.played.Move) }
-	return slices.ContainsFunc(r.early, held) || slices.ContainsFunc(r.capitals, func(c *capital) bool { return slices.ContainsFunc(c.queue, held) })
-}
-
-// wouldRefuse reports whether the rules would refuse a move now.
-func (r *runner) wouldRefuse(m terms.Move) bool {
-	return applyAt(r.state.Clone(), m, r.now).Refused
 }

@@ -34,5 +34,6 @@ func (r *runner) dropTurn(c *capital) {
 func (r *runner) drop(c *capital, m terms.Move) {
 	m.Capital, m.Time = c.id, r.now
 	played := &Played{Move: m, Outcome: string(node.Unknown), First: r.now, Policy: true}
+	played.Fate = Fate{Is: FateLost, Due: r.now, Stalled: true}
 	r.report.Timeline = append(r.report.Timeline, Item{Kind: ItemDropped, At: r.now, RaftAt: r.raftTime(), Move: played, Capital: c.id})
 }

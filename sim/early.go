@@ -14,7 +14,7 @@ func (r *runner) judgeEarly(p *pending) {
 	if p.inTimeline {
 		return
 	}
-	p.mayBeEarly = !r.scenario.AnswersWait && r.comesTooEarly(p) && !r.namesEarlierText(p)
+	p.mayBeEarly = !r.scenario.AnswersWait && r.comesTooEarly(p)
 	m := &p.played.Move
 	canBeAwaited := func(earlier *terms.Move) bool {
 		if r.isBeforeCue(p) {
@@ -25,13 +25,6 @@ func (r *runner) judgeEarly(p *pending) {
 	}
 	isOfUnheardText := p.mayBeEarly && m.Version != 0 && m.Version < r.state.Version(m.Plan)
 	p.played.Early = isOfUnheardText || p.mayBeEarly && r.holdsBack(p, canBeAwaited)
-}
-
-// namesEarlierText reports whether a step names a version that is replaced by then in the run without faults.
-// The record has that version, so the step waits for nothing.
-func (r *runner) namesEarlierText(p *pending) bool {
-	m := p.step.Move
-	return m.Version != 0 && m.Version == r.state.Version(m.Plan) && m.Version < r.cues.of[scripted{m, p.played.Capital}].version
 }
 
 // followEarly is called when the record has a move that may be early.

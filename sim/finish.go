@@ -19,6 +19,7 @@ func (r *runner) finish() {
 	rep := r.report
 	rep.EndedAt = r.now
 	r.collect()
+	r.closeFates()
 	r.noteUnheard(r.now)
 	r.stopWaiting(func(*unaware) bool { return true })
 	// After a step with "settle: false", a move can be recorded late, when later events are already
@@ -93,7 +94,7 @@ func (r *runner) countMoves() {
 			switch {
 			case !p.inTimeline:
 				rep.Moves.Unknown++
-				if p.wait == nil && c.queue[0].wait != nil { // it was never tried, since an earlier move waits
+				if p.wait == nil { // an earlier move waits, or its only try is still under way
 					c.waits = append(c.waits, waitOf(p.played, r.whyNotRecorded(c)))
 				}
 			case p.wait != nil: // the record has the move, but its capital never received the answer

@@ -9,7 +9,7 @@ import (
 func (r *runner) actJointly(step *scenarios.Step, settles bool) {
 	first := r.actAs(step.By[0], step, true)
 	consent := *step
-	consent.Move = step.Others
+	consent.Move, consent.NoWait = step.Others, false // they consent to the joint text, and no other
 	for _, id := range step.By[1:] {
 		if r.seconds(id, step, first) {
 			r.actAs(id, &consent, settles)

@@ -146,6 +146,9 @@ func (r *runner) addEntry(e *terms.Entry, result *terms.Result) {
 	}
 	r.report.Record = append(r.report.Record, *e)
 	r.confirmEarly()
+	before, after := e.SplitEvents()
+	r.witness(before)
+	defer r.witness(after)
 	switch e.Move.Verb {
 	case terms.VerbCharter, terms.VerbHistory:
 		return
@@ -189,5 +192,6 @@ func (r *runner) addToTimeline(p *pending, e *terms.Entry) {
 			r.followEarly(p, e)
 		}
 	}
+	r.endMove(p, item.At)
 	r.report.Timeline = append(r.report.Timeline, item)
 }

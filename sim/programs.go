@@ -227,6 +227,7 @@ func (r *runner) wakeProgram(c *capital, after terms.Duration) {
 func (r *runner) refuseValue(c *capital, m *programMove) {
 	tellRefusal(c, &m.move, m.wrong)
 	played := &Played{Move: m.move, Outcome: "refused", Code: terms.RefusedMalformed, Reason: m.wrong, First: r.now, Policy: true, Written: m.written, Unsent: true}
+	played.Fate = Fate{Is: FateVoid, Code: played.Code, Due: r.now, Made: r.now, Ended: r.now}
 	r.report.Timeline = append(r.report.Timeline, Item{Kind: ItemMove, At: r.now, RaftAt: r.raftTime(), Capital: c.id, Move: played})
 }
 

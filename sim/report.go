@@ -169,6 +169,8 @@ type Wait struct {
 	Incident string `json:"incident,omitempty"` // the reported violation that the move is about
 
 	Answered terms.Instant `json:"answered,omitempty"` // when its capital got the result; 0 if it got no result
+
+	Fate *Fate `json:"fate,omitempty"` // of its move
 }
 
 // ItemKind is the kind of an Item.
@@ -181,7 +183,7 @@ const (
 	ItemEvents    ItemKind = "events"     // Events: a deadline passed
 	ItemFault     ItemKind = "fault"      // Fault, Text, Failed: a fault of the script was played, or Failed says why it could not be played
 	ItemElection  ItemKind = "election"   // Capital, RaftTerm: a capital was elected leader
-	ItemWaiting   ItemKind = "waiting"    // Move, Capital, Text, Sent: a move cannot be recorded yet, or has no answer
+	ItemWaiting   ItemKind = "waiting"    // Move, Capital, Text, Sent, Held: a move cannot be recorded yet, or has no answer
 	ItemProgram   ItemKind = "program"    // Capital, Text: a program that plays a capital failed
 	ItemUnsettled ItemKind = "unsettled"  // Text: Parley waited in vain for the machines to become idle, and then continued the run
 	ItemNotPlayed ItemKind = "not-played" // Fault, Text: a fault was not played, since there are no machines
@@ -204,6 +206,8 @@ type Item struct {
 	// Pos is where the file has the step of a fault, also if the item is the end that "for" gives it.
 	// It is zero in a trace of 0.7.0 or earlier.
 	Pos scenarios.Position `json:",omitzero"`
+
+	Held bool `json:",omitempty"` // the script holds the move that waits, and not its node
 
 	// A fault with "for" ends by itself. That end has an item only if something then works better than before.
 	Until       terms.Instant    `json:",omitempty"` // of the fault: when its time was over; 0 if the run ended first
@@ -228,6 +232,8 @@ type Played struct {
 	First   terms.Instant       // when the capital made the move
 	Tries   int                 // how often the capital submitted it
 	Policy  bool                // made by the capital's policy or program, not by the script
+
+	Fate Fate `json:",omitzero"`
 
 	Pos scenarios.Position // where the scenario file has the step that made it; zero if Policy is true
 

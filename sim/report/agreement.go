@@ -73,7 +73,7 @@ func (w Words) aboutAgreement(p *account.Plan) []Line {
 	for _, x := range p.Answers {
 		switch {
 		case x.Counts == terms.Consent:
-		case x.Is == account.None && (x.Joined || x.Late && x.Attempt() == account.AttemptRefused):
+		case x.Is == account.None && (x.Joined && x.Attempt() != account.AttemptLost || x.Late && x.Attempt() == account.AttemptRefused):
 			latecomers = append(latecomers, x.Capital)
 		default:
 			lacking = append(lacking, x)

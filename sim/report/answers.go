@@ -76,6 +76,9 @@ func attempted(a account.Answer) position {
 		}
 		did := "answered" + only(old > 0, fmt.Sprint(" version ", old)) + ", but a fault held up the " + MoveNoun(&a.Fault.Move)
 		return position{noun: MoveNounTo(&a.Fault.Move, old) + " held up by a fault", did: did}
+	case account.AttemptWithheld:
+		noun := MoveNoun(&a.Withheld.Move)
+		return position{noun: noun + " meant for another text or stage", did: "meant to " + string(a.Withheld.Verb) + ", but for another text or stage"}
 	case account.AttemptHeldBack:
 		return holdsBack
 	case account.AttemptRefused:

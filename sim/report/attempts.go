@@ -63,6 +63,8 @@ func (w Words) attempt(a account.Answer, who []string) string {
 			return fmt.Sprint(kept, ", so ", it, " answered version ", a.Fault.OldVersion)
 		}
 		return w.Failures(a.Fault.By) + " " + w.didTo(a.Fault) + " " + owned(&a.Fault.Move) + toVersion(&a.Fault.Move, a.Fault.OldVersion)
+	case account.AttemptWithheld:
+		return owned(&a.Withheld.Move) + " depended on " + w.awaitedMove(a.Withheld.Fate.Awaited)
 	case account.AttemptHeldBack:
 		return it + " had held back"
 	case account.AttemptRefused:

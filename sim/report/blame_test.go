@@ -61,7 +61,7 @@ func TestNobodyIsBlamedWrongly(t *testing.T) {
 			[]string{"confirmation of “meet”, made on day 1, 06:00, was never", "confirmation of “free”, made on day 1, 07:00, was never"},
 			[]string{"confirmation of truce", "would be the same"}},
 		{"a fault makes a violation", talks("", "", signs+"{at: 4h, isolate: south}, {at: 5h, do: meet, by: south}, {at: 4d, heal: everything}", "{violated: truce, not: true}"),
-			[]string{"“meet” is done was not recorded in time"}, []string{"truce is done", "would be the same"}},
+			[]string{"“meet” is done was delayed"}, []string{"truce is done", "would be the same"}},
 	} {
 		run := playOnMachines(t, c.src)
 		all, _ := outputs(t, run)

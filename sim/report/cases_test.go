@@ -182,6 +182,7 @@ func noQuorum() *report.Run {
 	cut := &scenarios.Fault{Kind: scenarios.FaultPartition, Sides: [][]string{{"london", "paris"}, {"kyiv"}, {"moscow", "washington"}}}
 	waiting := truceMove(2*day, "kyiv", terms.VerbConsent)
 	waiting.Kind, waiting.Text = sim.ItemWaiting, "no quorum"
+	waiting.Move.Outcome = "unknown"
 	r.Timeline = append(draftingItems(), sim.Item{Kind: sim.ItemFault, At: at(day), Fault: cut}, waiting,
 		sim.Item{Kind: sim.ItemUnsettled, At: at(2 * day), Text: "votes were still in flight after 30 s of Raft time"})
 	r.NoQuorum, r.Unsettled, r.Raft.Leader, r.Raft.Elections = true, 1, "", 3

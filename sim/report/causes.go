@@ -215,7 +215,7 @@ func (d *diagnosis) waits(wanted func(*sim.Wait) bool) (all []cause) {
 	}
 	for _, x := range d.run.Report.Waits {
 		if wanted(&x) {
-			all = append(all, cause{Kind: causeWait, Technical: true, Plan: x.Plan, Capital: x.Capital, Text: text.OneLine(d.words.waited(&x, d.run.Report.Timeline))})
+			all = append(all, cause{Kind: causeWait, Technical: true, Plan: x.Plan, Capital: x.Capital, Text: text.OneLine(d.words.waited(&x))})
 		}
 	}
 	return all

@@ -20,8 +20,22 @@ type PlanEnding struct {
 	Lines []Line     // since when and why it has this state, who is bound, and who has which position
 	Steps [][]string // the steps of its agreement as a table, whose first row is the head; empty if there are none
 
+	// DecidedBy says whether the plan ends otherwise without the faults of its run.
+	DecidedBy Decider
+
 	told *account.Plan
 }
+
+// Decider says what has decided how a plan ends. The values are those of the JSON key "decided_by".
+type Decider string
+
+// The deciders.
+const (
+	DecidedByParties    = Decider(account.Parties)    // no fault decided
+	DecidedByFault      = Decider(account.Fault)      // without its faults, the same run ends otherwise
+	DecidedMaybeByFault = Decider(account.MaybeFault) // a fault hindered a party, and no run can show its answer
+	DecidedByUnknown    = Decider(account.Unknown)    // nothing shows how the plan ends without faults
+)
 
 // Plans describes the plans of a run at its end.
 func Plans(run *Run) []PlanEnding {
@@ -187,6 +201,7 @@ func (w Words) ending(told *account.Plan, failed []string, shown []terms.PlanVie
 	v := told.View
 	state, rest, look := w.stateOf(told)
 	p := PlanEnding{ID: v.ID, Title: w.Title(v.ID), Look: look, State: state + rest, Lines: []Line{}, Steps: [][]string{}, told: told}
+	p.DecidedBy = Decider(told.Cause)
 	p.Text = p.Title + ": " + only(isOver(v.Agreement), "ADOPTED, then ") + p.State + "."
 	switch {
 	case v.Version == 0:

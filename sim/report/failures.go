@@ -188,8 +188,10 @@ func (w Words) hindering(h *account.Hindrance) string {
 // didTo says what a failure did to a move.
 func (w Words) didTo(h *account.Hindrance) string {
 	switch {
-	case h.Is == account.Delayed:
+	case h.IsOnlyDelay():
 		return "delayed"
+	case h.Is == account.Delayed:
+		return "held up"
 	case h.GivenUp:
 		return "kept out"
 	case w.isPending(h):

@@ -44,7 +44,7 @@ type jsonRun struct {
 	Relayed    int              `json:"relayed"`            // how many moves are known to have reached the leader through another capital
 	NotPlayed  int              `json:"not_played"`         // how many faults of the script were not played, since there were no machines
 	Pledges    []jsonPledge     `json:"pledges"`
-	Waits      []sim.Wait       `json:"waits"`             // moves that were not recorded at once, or whose capital did not learn the result at once
+	Waits      []jsonWait       `json:"waits"`             // moves that were not recorded at once, or whose capital did not learn the result at once
 	Replays    *Replays         `json:"replays,omitempty"` // whether the replays gave the same result; nil without --replays
 	Timeline   []map[string]any `json:"timeline"`          // what happened, in order; for the keys, see the function items
 
@@ -158,7 +158,7 @@ func object(run *Run) any {
 		Covered:  int64(r.EndedAt.Sub(run.Scenario.Start)),
 		RaftTime: seconds(r.RaftTime), WallTime: seconds(r.WallTime),
 		Title: run.Scenario.Title, Status: int(run.Status()), NoQuorum: r.NoQuorum, Unsettled: r.Unsettled, Unseeded: r.Unseeded, Relayed: r.RelayedMoves,
-		NotPlayed: r.NotPlayed, Pledges: []jsonPledge{}, Waits: list(r.Waits), Replays: run.Replays, Timeline: items(run, d.known),
+		NotPlayed: r.NotPlayed, Pledges: []jsonPledge{}, Waits: run.waitObjects(), Replays: run.Replays, Timeline: items(run, d.known),
 		Bargaining: bargainingObjects(run), Causes: d.technical, Logs: logsObject(run), With: addedTexts(run.Scenario),
 	}
 	w := run.words().atEnd(r, d.known)
@@ -284,9 +284,9 @@ func seconds(d time.Duration) float64 { return math.Round(d.Seconds()*1000) / 10
 //
 //	move        capital, move, events
 //	events      events
-//	fault       fault, text
+//	fault       fault, text, until, own_end, still_faulty
 //	election    capital, raft_term
-//	waiting     capital, move, text
+//	waiting     capital, move, text, held
 //	dropped     capital, move
 //	program     capital, text
 //	unsettled   text
@@ -303,7 +303,8 @@ func items(run *Run, known *account.Run) []map[string]any {
 			continue
 		}
 		w.follow(it)
-		o := map[string]any{"text": it.Text, "capital": it.Capital, "raft_term": it.RaftTerm}
+		o := map[string]any{"text": it.Text, "capital": it.Capital, "raft_term": it.RaftTerm,
+			"held": it.Held, "until": it.Until, "own_end": it.Ends != nil, "still_faulty": it.StillFaulty}
 		if it.Move != nil {
 			m := *it.Move
 			if it.Kind == sim.ItemWaiting { // another item has the result of the move, if there is one
@@ -313,6 +314,9 @@ func items(run *Run, known *account.Run) []map[string]any {
 				m.Tries, m.Index, m.Via, m.Leader, m.First = 0, 0, nil, "", 0
 			}
 			move := moveObject(&m)
+			if !run.NoMachines {
+				move["fate"] = run.fateObject(&it.Move.Fate)
+			}
 			if g := w.Grounds(&m.Move); g != nil {
 				move["grounds"] = g
 			}

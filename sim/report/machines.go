@@ -57,7 +57,7 @@ func machineLines(run *Run, short bool) []Line {
 	}
 	for _, x := range r.Waits {
 		delayed := x.Ended && x.Until > x.Since
-		if line := w.waited(&x, r.Timeline); line != "" && !(short && delayed) {
+		if line := w.waited(&x); line != "" && !(short && delayed) {
 			say("%s", line)
 		}
 	}
@@ -79,28 +79,6 @@ func machineLines(run *Run, short bool) []Line {
 	return lines
 }
 
-// waited says how long a move had to wait, and why. It returns "" if no scenario time passed.
-func (w Words) waited(x *sim.Wait, timeline []sim.Item) string {
-	result := resultOf(x, timeline)
-	move, why := w.ownedMove(moveOf(x)), text.OneLine(x.Why)
-	if later := w.book.LaterFailures(x); len(later) > 0 {
-		why = "at first " + why + ", and then " + w.Failures(later) + " held it up"
-	}
-	switch {
-	case !x.Ended:
-		return fmt.Sprintf("%s, made on %s, was never recorded: %s.", move, w.When(x.Since), why)
-	case x.Until > x.Since && result == "refused":
-		return fmt.Sprintf("%s waited for %s: %s. Then it was refused.", move, Span(x.Until.Sub(x.Since)), why)
-	case x.Until > x.Since:
-		return fmt.Sprintf("%s was %s only after %s: %s.", move, result, Span(x.Until.Sub(x.Since)), why)
-	case x.Answered == 0:
-		return fmt.Sprintf("%s was %s at once, but %s never learnt this: %s.", move, result, w.Name(x.Capital), why)
-	case x.Answered > x.Since:
-		return fmt.Sprintf("%s was %s at once, but %s learnt this only after %s: %s.", move, result, w.Name(x.Capital), Span(x.Answered.Sub(x.Since)), why)
-	}
-	return ""
-}
-
 // moveOf returns as much of a move that had to wait as names it.
 func moveOf(x *sim.Wait) *terms.Move {
 	return &terms.Move{Capital: x.Capital, Verb: x.Verb, Plan: x.Plan, Term: x.Term, Step: x.Step, Incident: x.Incident}
@@ -113,15 +91,4 @@ func (w Words) noQuorum(r *sim.Report) string {
 		return "At the end too few nodes could vote in Raft, so nothing more could be recorded. Still without a vote: " + w.ListAll(r.Voteless) + "." + technical
 	}
 	return "At the end no majority of the voting nodes was connected, so nothing more could be recorded." + technical
-}
-
-// resultOf returns "refused" if the move x was refused in the end, and otherwise "recorded".
-func resultOf(x *sim.Wait, timeline []sim.Item) string {
-	for i := range timeline {
-		m := timeline[i].Move
-		if m != nil && m.Outcome == "refused" && m.Capital == x.Capital && m.Verb == x.Verb && m.Plan == x.Plan && m.Term == x.Term && m.Step == x.Step && m.First == x.Since {
-			return m.Outcome
-		}
-	}
-	return "recorded"
 }

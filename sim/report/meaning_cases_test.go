@@ -119,7 +119,7 @@ func TestWhatAFaultDoesToAMove(t *testing.T) {
 		"no later fault holds up an answer to a plan that never comes": {top: "answers_wait: true", stages: silence,
 			script: []string{"at: 1h, isolate: south, for: 4d", veto, fallback, "at: 5d, consent: pause, by: north",
 				"at: 6d, crash: west, for: 1d"},
-			has: "was never recorded", lacks: "held it up"},
+			has: "was never made", lacks: "held it up"},
 		"a lost amendment": {stages: silence,
 			script: []string{"at: 1h, crash: north, for: 4d", amend},
 			has:    "with a different text, because the crash of North held up its amendment"},

@@ -220,7 +220,7 @@ func (t *Timeline) origin(who []string, it *sim.Item) string {
 	if t.noMachines {
 		return s
 	}
-	if made := max(m.First, m.Released); made != 0 && made < it.At {
+	if made := m.Fate.Made; m.Fate.Stalled && made < it.At {
 		if m.Unseen {
 			s += " (after waiting " + Span(it.At.Sub(made)) + " for the text)"
 		} else if t.short {

@@ -52,6 +52,7 @@ func (r *Run) For(capital string) (*Run, error) {
 	for _, p := range r.Scenario.Plans {
 		t.working[p.ID] = p.Working
 	}
+	account.AddFates(r.Report)
 	t.retell(r.Report)
 	if err := table.Check(); err != nil { // now with the moves of policies and programs
 		return nil, err
@@ -82,7 +83,7 @@ func (t *retelling) retell(whole *sim.Report) {
 	for _, it := range whole.Timeline {
 		switch {
 		case it.Kind == sim.ItemMove && it.Move != nil && it.Move.Late: // it has never reached the record
-			waits = append(waits, sim.Wait{Capital: it.Capital, Verb: it.Move.Verb, Plan: it.Move.Plan, Since: it.Move.First})
+			waits = append(waits, sim.Wait{Capital: it.Capital, Verb: it.Move.Verb, Plan: it.Move.Plan, Since: it.Move.First, Fate: &it.Move.Fate})
 		case it.Kind == sim.ItemMove && it.Move != nil && it.Move.Index > 0:
 			played[key{it.Move.Capital, it.Move.Number}] = it.Move
 		case it.Kind == sim.ItemFault: // never shown, but no capital is blamed for the silence of a crashed machine
@@ -112,10 +113,14 @@ func (t *retelling) retell(whole *sim.Report) {
 		if x.Ended || t.working[x.Plan] || x.Capital != t.party && t.state.Version(x.Plan) == 0 {
 			continue
 		}
+		if x.Capital != t.party && x.Fate.IsWithheld() {
+			continue
+		}
 		if x.Capital != t.party {
 			x.Verb, x.Step, x.Incident = "", "", "" // an answer that never went out
 		}
-		t.report.Waits = append(t.report.Waits, sim.Wait{Capital: x.Capital, Verb: x.Verb, Plan: x.Plan, Term: t.table.Term(x.Term), Step: x.Step, Incident: x.Incident, Since: x.Since})
+		t.report.Waits = append(t.report.Waits, sim.Wait{Capital: x.Capital, Verb: x.Verb, Plan: x.Plan, Term: t.table.Term(x.Term), Step: x.Step, Incident: x.Incident, Since: x.Since,
+			Fate: new(t.fate(*x.Fate))})
 	}
 	t.report.Unheard = slices.DeleteFunc(slices.Clone(whole.Unheard), func(x sim.Unheard) bool { return t.working[x.Plan] })
 	t.report.Plans, t.report.Pledges, t.report.EndedAt = t.state.Plans(), t.state.Pledges(), t.state.Now()
@@ -127,6 +132,16 @@ func (t *retelling) retell(whole *sim.Report) {
 	for _, p := range whole.Programs {
 		t.report.Programs = append(t.report.Programs, sim.ProgramRun{Capital: p.Capital, Fault: only(p.Fault != "", "it failed")})
 	}
+}
+
+// fate returns what the party may know of a fate: no index, no working text, and no move that never went out.
+func (t *retelling) fate(f sim.Fate) sim.Fate {
+	f.Index, f.LastTry = 0, 0
+	f.Missed = slices.DeleteFunc(slices.Clone(f.Missed), func(e terms.Event) bool { return t.working[e.Plan] })
+	if f.Awaited != nil {
+		f.Awaited = &sim.Awaited{InVain: f.Awaited.InVain}
+	}
+	return f
 }
 
 func (t *retelling) isOnWorkingText(m *terms.Move) bool {
@@ -176,7 +191,7 @@ func (t *retelling) take(e *terms.Entry, played *sim.Played) {
 	if played != nil {
 		item.Kind, item.Capital = sim.ItemMove, m.Capital
 		item.Move = &sim.Played{Move: m, Outcome: played.Outcome, Code: result.Code, Reason: result.Reason, Facts: result.Facts, Index: result.Sequence,
-			First: played.First, Policy: played.Policy, Stale: played.Stale}
+			First: played.First, Policy: played.Policy, Stale: played.Stale, Fate: t.fate(played.Fate)}
 		if result.Refused {
 			t.report.Moves.Refused++
 		} else {

@@ -110,6 +110,8 @@ func TestTechnicalReasonWithoutMachines(t *testing.T) {
 		r := newReport(truce())
 		r.Waits, r.Timeline = c.waits, c.timeline
 		r.Plans = []terms.PlanView{{ID: "truce", Version: 1, Outcome: terms.Lapsed, DecidedAt: at(20 * day), Tally: terms.Tally{Absent: []string{"moscow"}}}}
+		lapse := []terms.Event{{Time: at(20 * day), Kind: terms.EventDecided, Plan: "truce"}}
+		r.Record = []terms.Entry{{Index: 9, Move: terms.Move{Verb: terms.VerbClock, Time: at(20 * day)}, Result: terms.Result{Events: lapse}}}
 		run := newRun(r)
 		run.NoMachines = true
 		got := strings.ToLower(text(t, run, report.Options{Width: 1000}))
@@ -162,14 +164,14 @@ func TestReasons(t *testing.T) {
 		{name: "crash before the veto", script: "{at: 2d, crash: isle}",
 			want: "Because of the crash of Isle, Isle's veto of truce was dropped when it was due. Without the crash, the plan would have been vetoed"},
 		{name: "fault that changes nothing", old: "observers: lake, p", new: "observers: un, p", script: "{at: 2d, isolate: isle}, {at: 20d, heal: everything}",
-			want: "Because of a partition, Isle's consent to truce was not recorded in time. Without the partition, the outcome would be the same."},
+			want: "Because of a partition, Isle's consent to truce was delayed. Without the partition, the outcome would be the same."},
 		{name: "veto and unmet need", old: "prisoners: 300", new: "prisoners: 100", want: "North holds back: the text misses its need “Prisoners: at least 200”."},
 		{name: "veto and silence", old: `{policy: {needs: [{prisoners: ">= 200"}]}}`, want: "North has not consented, either."},
 		{name: "late confirmation", old: "observers: lake, p", new: "observers: un, p", script: "{at: 8d, do: release, by: north}, {at: 17d, confirm: release, by: lake}",
 			want: "done 10 March 2026, in time; confirmed by Lake on 19 March 2026"},
 		{name: "late statement", old: "observers: lake, p", new: "observers: un, p",
 			script: "{at: 4d, isolate: north}, {at: 5d, do: release, by: north}, {at: 20d, heal: everything}",
-			want:   "Because of a partition, North's statement that “release” is done was not recorded in time."},
+			want:   "Because of a partition, North's statement that “release” is done was delayed."},
 		{name: "late step", old: "observers: lake, p", new: "observers: un, p", script: "{at: 15d, do: release, by: north}, {at: 20d, confirm: release, by: lake}",
 			want: "done 17 March 2026, 3 days late; confirmed by Lake on 22 March 2026"},
 	} {

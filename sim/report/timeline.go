@@ -249,7 +249,9 @@ func (t *Timeline) steps(items []sim.Item) []Step {
 	case sim.ItemWaiting:
 		if t.reach(it.At); it.Move == nil || t.noMachines { // a step that is not shown must not count as naming the plan
 			s.Text = it.Text
-		} else if m := it.Move; t.isInDoubt(it) {
+		} else if m := it.Move; it.Held {
+			s.Text = t.Whose(m.Capital) + " " + t.noun(&m.Move, t.plan) + " is due, and waits for " + t.awaitedMove(m.Fate.Awaited)
+		} else if t.isInDoubt(it) {
 			s.Text = fmt.Sprintf("%s cannot know whether %s %s is recorded: %s", t.Name(m.Capital), t.its([]string{m.Capital}), t.noun(&m.Move, t.plan), it.Text)
 		} else {
 			s.Text = t.waits(m, it.Text)
@@ -346,7 +348,9 @@ func (t *Timeline) moveStep(items []sim.Item, last *sim.Item) Step {
 		t.Learn(&m.Move)
 		origin, why := t.origin([]string{m.Capital}, last), &terms.Result{Code: m.Code, Reason: m.Reason, Facts: m.Facts}
 		s.Text, s.Look = t.refused(&m.Move, origin, why), text.Bad
-		if hasWaited := m.First != 0 && m.First < last.At; hasWaited && t.short && !t.noMachines {
+		if m.Fate.IsWithheld() {
+			s.Text = sentence(t.ownedMove(&m.Move) + " is refused: " + t.inVain(m.Fate.Awaited))
+		} else if m.Fate.Stalled && t.short && !t.noMachines {
 			s.Text = t.refusedLate(m, origin, why)
 		}
 		t.named = m.Plan
@@ -420,5 +424,6 @@ func sameMove(a, b *sim.Item) bool {
 	}
 	x, y := *a.Move, *b.Move
 	y.Capital, y.Number, y.Signature, y.Index, y.Leader, y.Tries, y.Pos = x.Capital, x.Number, x.Signature, x.Index, x.Leader, x.Tries, x.Pos
+	y.Fate = x.Fate
 	return reflect.DeepEqual(x, y)
 }

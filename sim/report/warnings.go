@@ -49,6 +49,8 @@ type warner struct {
 	Words
 	horizon terms.Duration
 	places  func() *scenarios.Places
+
+	hasNamedKey bool // see cureOfWait
 }
 
 // inStage returns where the file has a key of the stage that a surprise is about.
@@ -105,7 +107,9 @@ func (w warner) happened(x *surprise.Surprise) string {
 	case surprise.NotReached:
 		return "this step never ran: " + w.awaited(&w.scenario.Script[x.Step])
 	case surprise.NoCue:
-		return move + " is never made: with the faults, what it answers does not come"
+		return move + " is never made: it waits for " + w.awaitedMove(x.Fate.Awaited)
+	case surprise.Orphaned:
+		return move + " is refused: " + w.inVain(x.Fate.Awaited)
 	case surprise.Unrecorded:
 		return move + " is never recorded: a fault holds it up until the run ends"
 	case surprise.NoWindow:
@@ -130,8 +134,8 @@ func (w warner) awaited(step *scenarios.Step) string {
 
 func testsAdoptedText(c terms.Condition) bool { return c.Test != nil && c.To == "" }
 
-func (w warner) cure(x *surprise.Surprise) string {
-	plan := scenarios.WriteText(x.Plan)
+func (w *warner) cure(x *surprise.Surprise) string {
+	plan, by := scenarios.WriteText(x.Plan), scenarios.WriteValue(terms.Set(x.Capitals...))
 	beside := fmt.Sprintf("beside the rule in line %d: ", w.inStage(x, "rule").Line)
 	switch x.Kind {
 	case surprise.NoPower:
@@ -147,8 +151,14 @@ func (w warner) cure(x *surprise.Surprise) string {
 		return "to let it wait for the proposal, write when: {plan: " + plan + ", is: open}"
 	case surprise.NotFirst:
 		return "name only one capital here, and give the others a step with consent: " + plan
-	case surprise.Delayed, surprise.Unheard, surprise.NoCue, surprise.Unrecorded:
-		return "let the fault end earlier"
+	case surprise.NoCue:
+		return w.cureOfWait()
+	case surprise.Orphaned:
+		if x.Fate.Made > x.Fate.Due {
+			return w.cureOfWait()
+		}
+	case surprise.Unrecorded:
+		return fmt.Sprintf("if this is meant, write below expect: - {recorded: %s, by: %s, not: true}", x.Move.Verb, by)
 	case surprise.Early:
 		return "to let it wait, write at the top of the file: answers_wait: true"
 	case surprise.AfterVote:
@@ -166,8 +176,16 @@ func (w warner) cure(x *surprise.Surprise) string {
 	case surprise.CutShort:
 		return "write at the top of the file: horizon: " + x.Needed.String()
 	}
-	by := scenarios.WriteValue(terms.Set(x.Capitals...))
 	return fmt.Sprintf("if this is meant, write below expect: - {refused: %s, by: %s}", x.Move.Verb, by)
+}
+
+// cureOfWait names the key that ends a step's wait, the first time.
+func (w *warner) cureOfWait() string {
+	if w.hasNamedKey {
+		return "it has the same cure as the first step that waits"
+	}
+	w.hasNamedKey = true
+	return howNotToWait
 }
 
 func howToReach(step *scenarios.Step) string {

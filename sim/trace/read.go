@@ -16,6 +16,7 @@ import (
 	"github.com/parley-sim/parley/node/textfile"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/network"
 )
 
@@ -201,6 +202,7 @@ func (in *reader) readDocument(line []byte) (*Run, error) {
 					return nil, in.wrong("%w", err)
 				}
 				addEnds(report)
+				account.AddFates(report)
 			}
 			return run, nil
 		default:

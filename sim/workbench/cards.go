@@ -40,6 +40,8 @@ func (c *Conference) card(p *account.Plan, a account.Answer) Party {
 		card.Word, card.Symbol = "held back", Unsure
 	case a.Stage == "":
 		card.Word = "not asked"
+	case a.Attempt() == account.AttemptLost && a.Fault.Is == account.Delayed:
+		card.Word, card.Symbol = "answer delayed by a fault", Fault
 	case a.Joined:
 		card.Word = "answered after the vote"
 	case !p.Closed && a.Stage == p.View.Stage && a.Fault != nil && a.Fault.Pending && a.Fault.Is == account.Lost:
@@ -51,7 +53,7 @@ func (c *Conference) card(p *account.Plan, a account.Answer) Party {
 		card.Word = "no answer yet"
 	case a.Refused != nil && a.Late:
 		card.Word = "answered too late"
-	case a.Refused != nil:
+	case a.Refused != nil, a.Withheld != nil:
 		card.Word = "answer not counted"
 	}
 	notes := slices.DeleteFunc(slices.Concat(c.aboutMove(p, a), c.aboutSilence(a), []string{c.exit(p.View.Agreement, a)}), func(s string) bool { return s == "" })
@@ -115,6 +117,9 @@ func (c *Conference) aboutSilence(a account.Answer) (notes []string) {
 	}
 	if a.Refused != nil && a.Attempt() != account.AttemptLost {
 		notes = append(notes, "the rules refused its "+report.MoveNounTo(&a.Refused.Move, a.OldVersion(a.Refused)))
+	}
+	if a.Attempt() == account.AttemptWithheld {
+		notes = append(notes, c.words.Attempt(a))
 	}
 	if a.PastNo != nil {
 		notes = append(notes, c.words.Attempt(account.Answer{Capital: a.Capital, Is: account.None, PastNo: a.PastNo}))

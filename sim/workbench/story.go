@@ -91,7 +91,7 @@ func (c *Conference) delayedMoves() map[moveKey]terms.Instant {
 		if it.Kind != sim.ItemMove || m.Unseen { // that one is made when its text arrives
 			continue
 		}
-		if at := max(m.First, m.Released); at != 0 && c.words.Day(at) < c.words.Day(it.At) {
+		if at := m.Fate.Made; at != 0 && c.words.Day(at) < c.words.Day(it.At) {
 			made[moveKey{m.Capital, m.Number}] = at
 		}
 	}

@@ -57,7 +57,7 @@ func (r *Result) causeOf(f *Finding) (c cause) {
 		deciding = account.KeptFrom(f.run.Report, r.base, plan)
 	}
 	c.held = slices.DeleteFunc(slices.Clone(deciding), func(h account.Hindrance) bool {
-		isInTime := h.Is == account.Delayed || h.OldVersion != 0 && !h.IsStale() // for its deadline
+		isInTime := h.IsOnlyDelay() || h.OldVersion != 0 && !h.IsStale() // for its deadline
 		waitsAsUsual := isInTime && waitOf(f.run.Waits, &h.Move) != nil && waitOf(waits, &h.Move) == nil
 		onlyFollows := isOfMove(h) && len(h.By) == 0 && !f.hits(h.Move.Capital)        // it waits for what it answers
 		decidesNoVote := h.Move.Incident != "" && f.worst().Vote != f.worst().Was.Vote // it is about a reported violation
@@ -81,12 +81,12 @@ func (r *Result) causeOf(f *Finding) (c cause) {
 	}
 	if was.Cause == account.Fault {
 		c.saved = slices.DeleteFunc(account.KeptFrom(r.base, f.run.Report, plan), func(h account.Hindrance) bool {
-			return h.Is == account.Delayed || hasHindrance(now.Hindrances, h)
+			return h.IsOnlyDelay() || hasHindrance(now.Hindrances, h)
 		})
 	}
 	for _, h := range c.held {
 		for _, by := range h.By {
-			if !f.isAdded(by) && !by.IsElection() && !slices.Contains(c.scripted, by) && h.Is != account.Delayed {
+			if !f.isAdded(by) && !by.IsElection() && !slices.Contains(c.scripted, by) && !h.IsOnlyDelay() {
 				c.scripted = append(c.scripted, by)
 			}
 		}

@@ -37,7 +37,7 @@ func (f *changeFinder) uncounted(capital string, m terms.Move, in period) (times
 		}
 	}
 	for _, it := range f.base.Timeline {
-		if x := it.Move; x != nil && (x.Code != "" || x.First < it.At) {
+		if x := it.Move; x != nil && (x.Code != "" || x.Fate.Stalled) {
 			add(x.Move, x.First)
 		}
 	}

@@ -18,10 +18,11 @@ func (x *changeSearch) withoutMisleading(found []*trial) []*trial {
 		if _, known := isEnough[key]; !known && len(t.lost) > 0 {
 			isEnough[key] = x.succeedsWithout(t.lost)
 		}
-		if isEnough[key] {
+		if isEnough[key] || t.evades {
 			x.tried.Void++
+			return true
 		}
-		return isEnough[key] || len(t.changes) == 2 && slices.ContainsFunc(t.changes, x.succeedsAlone)
+		return len(t.changes) == 2 && slices.ContainsFunc(t.changes, x.succeedsAlone)
 	})
 }
 

@@ -39,9 +39,18 @@ func (x *changeSearch) findProspect() error {
 	}
 	x.nearest = slices.DeleteFunc([]*feasible.Deal{x.prospect.Nearest, x.prospect.ForAll}, func(d *feasible.Deal) bool { return !talks.MayShow(d) })
 	if (x.prospect.Limits > 0 || unwritten) && !x.faultsChangedAText() {
-		x.lead = talks.Summary(x.view.ID).Lines
+		x.lead = talks.SummaryBeside(x.view.ID, x.adoptedPlans()).Lines
 	}
 	return nil
+}
+
+func (x *changeSearch) adoptedPlans() (ids []string) {
+	for _, v := range x.base.Plans {
+		if v.Outcome == terms.Adopted {
+			ids = append(ids, v.ID)
+		}
+	}
+	return ids
 }
 
 // faultsChangedAText reports whether a plan has another last text without faults. The briefing plays no

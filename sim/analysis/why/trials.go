@@ -26,6 +26,7 @@ type trial struct {
 	view     *terms.PlanView  // how the plan ended, if the result is missed or reached
 	plans    []terms.PlanView // how all plans ended, if the result is reached
 	lost     []scriptedMove   // see lostIn; if the result is reached
+	evades   bool             // see evadesNo; if the result is reached
 	raftRuns int              // how many times the trial was played on real Raft
 	plays    int              // how many times the changed scenario was played, with or without machines
 }
@@ -227,6 +228,7 @@ func (x *changeSearch) setOutcome(t *trial, r *sim.Report) {
 		t.view, t.result = nil, void
 	} else if t.unlinked = x.goal.reached(t.view) && x.breaksLink(t); x.goal.reached(t.view) && !t.unlinked {
 		t.plans, t.lost, t.result = r.Plans, x.lostIn(r), reached
+		t.evades = x.evadesNo(r)
 	}
 	if !t.succeeds() {
 		t.file = "" // there can be thousands

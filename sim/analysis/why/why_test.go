@@ -409,8 +409,8 @@ func TestEitherConsent(t *testing.T) {
 	}
 }
 
-// TestEarlierAnswer checks that B could have changed the outcome by its first answer. At the time
-// of B's second answer, A no longer consents.
+// TestEarlierAnswer checks that B is not called powerless, although its first answer could have changed
+// the outcome only by closing the vote before A's objection.
 func TestEarlierAnswer(t *testing.T) {
 	a := explain(t, testPlayer{t: t}, twoVoters+`script:
   - {at: 0h, propose: deal, by: a}
@@ -418,7 +418,9 @@ func TestEarlierAnswer(t *testing.T) {
   - {at: 2h, object: deal, by: a}
   - {at: 1d, abstain: deal, by: b}
 `, why.Options{Singles: true, Limit: 50})
-	wantFlips(t, a, "B had consented to it instead of objecting (day 1)")
+	if len(a.Flips) > 0 {
+		t.Errorf("got %+v, but B's consent works only because A's objection then misses the vote", a.Flips[0].Changes[0].Text)
+	}
 	if hasFact(a, "No capital alone could have changed the outcome") {
 		t.Errorf("facts = %+v, but B alone could have changed the outcome", a.Facts)
 	}

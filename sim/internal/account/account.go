@@ -12,6 +12,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim"
 )
 
 // Kind is what a party has answered. The values are those of the JSON key "answer".
@@ -44,6 +45,7 @@ type Answer struct {
 	// These say more of a party without an answer.
 	HeldBack *terms.Move  // the statement by which it held back
 	Refused  *terms.Entry // its last answer, which the rules refused
+	Withheld *sim.Played  // its step, which was meant for something that faults have kept from the record
 	Early    bool         // Refused came during an earlier stage
 	Late     bool         // Refused came after the stage had closed
 	Away     Absence
@@ -78,6 +80,7 @@ const (
 	NoAttempt         Attempt = ""
 	AttemptLost       Attempt = "lost"        // a fault kept its answer out of the vote, or holds it up: see Fault
 	AttemptRefused    Attempt = "refused"     // see Refused
+	AttemptWithheld   Attempt = "withheld"    // see Withheld
 	AttemptLifted     Attempt = "lifted"      // see PastNo
 	AttemptHeldBack   Attempt = "held-back"   // see HeldBack
 	AttemptOtherStage Attempt = "other-stage" // see Earlier
@@ -92,6 +95,8 @@ func (a Answer) Attempt() Attempt {
 		return AttemptLost
 	case a.Refused != nil:
 		return AttemptRefused
+	case a.Withheld != nil:
+		return AttemptWithheld
 	case a.PastNo != nil && a.PastNo.Lifted:
 		return AttemptLifted
 	case a.HeldBack != nil:

@@ -19,7 +19,6 @@ func (b *Book) Plan(v *terms.PlanView) *Plan {
 	switch {
 	case v.Version == 0:
 	case !vote.isAt(v):
-		vote = nil
 		p.Stages = []Stage{{Name: v.Stage, Answers: b.fromTally(v), Passed: v.Outcome == terms.Adopted}}
 		for i := range p.Stages[0].Answers {
 			b.hinder(&p.Stages[0].Answers[i], v.ID, &stage{version: v.Version, opened: v.Opened, closed: v.DecidedAt})
@@ -32,7 +31,7 @@ func (b *Book) Plan(v *terms.PlanView) *Plan {
 		}
 		p.Answers = b.lastAnswers(p, vote)
 	}
-	b.addHindrances(p, vote)
+	b.addHindrances(p)
 	b.addCause(p)
 	return p
 }
@@ -128,6 +127,7 @@ func (b *Book) addTried(a *Answer, plan string, s *stage) {
 	}
 	isLaterStage := s != nil && s.previous != nil
 	a.Early = isLaterStage && a.Refused != nil && a.Refused.Move.Time < s.opened
+	a.Withheld = b.withheldAnswer(a.Capital, plan)
 	a.Undone, a.PastNo = t.undone, t.no
 }
 

@@ -15,6 +15,7 @@ type Book struct {
 	refused map[seat]*terms.Entry // the last refused answer to the present text
 
 	periodic map[part]*periodic
+	events   []terms.Event // all so far
 
 	now        terms.Instant
 	ended      bool
@@ -29,9 +30,9 @@ type seat struct{ plan, capital string }
 type vote struct {
 	version   int
 	amendment *terms.Event
-	stages    []*stage        // of the present version
-	past      []*stage        // the closed stages of all versions
-	amended   []terms.Instant // when each text was outdated
+	stages    []*stage // of the present version
+	past      []*stage // the closed stages of all versions
+	proposed  terms.Instant
 	decided   bool
 
 	vetoes    map[string]*terms.Entry // those that stand, also against earlier versions
@@ -88,15 +89,16 @@ func (b *Book) Take(entry *terms.Entry) {
 	}
 	if !e.Result.Refused {
 		b.takeMove(e)
-	} else if e.Move.IsAnswer() {
+	} else if e.Move.IsAnswer() && !b.machines.isWithheld(&e.Move) {
 		b.refused[seat{e.Move.Plan, e.Move.Capital}] = e
 	}
 	for i := range events {
 		b.takeEvent(&events[i])
 	}
 	if r := b.machines.run; r != nil && r.report == nil { // a run that was played knows its whole record already
-		r.noteRepeat(e)
+		r.witness(e)
 	}
+	b.events = append(b.events, e.Result.Events...)
 	b.Reach(e.Move.Time)
 }
 
@@ -168,9 +170,10 @@ func (b *Book) takeMove(e *terms.Entry) {
 func (b *Book) propose(e *terms.Entry) {
 	v := &vote{version: 1, vetoes: map[string]*terms.Entry{}, consented: map[string]int{}, noes: map[string]PastNo{}, joined: map[string]bool{}}
 	if old := b.votes[e.Move.Plan]; old != nil {
-		v.version, v.past, v.amended, v.noes = old.version+1, old.past, old.amended, old.noes
+		v.version, v.past, v.noes = old.version+1, old.past, old.noes
 		b.forgetRefused(e.Move.Plan)
 	}
+	v.proposed = e.Move.Time
 	v.begin(e)
 	b.votes[e.Move.Plan] = v
 }
@@ -258,7 +261,7 @@ func (v *vote) amend(e *terms.Entry) {
 		}
 	}
 	old := v.present()
-	v.version, v.amended = v.version+1, append(v.amended, e.Move.Time)
+	v.version++
 	v.begin(e)
 	v.present().name, v.present().asked = old.name, old.asked
 }

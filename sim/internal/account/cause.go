@@ -32,7 +32,7 @@ func (b *Book) addCause(p *Plan) {
 	case Compare(final, ideal) == Unchanged:
 		p.Cause, p.Faultless = Parties, ideal
 		isUnshown := func(h Hindrance) bool {
-			return h.Is != Lost && r.isScripted(h.Move.Capital) && !hasAnswered(r.Faultless(), h.Move.Capital, final.ID)
+			return h.Is != Lost && h.Is != Delayed && r.isScripted(h.Move.Capital) && !hasAnswered(r.Faultless(), h.Move.Capital, final.ID)
 		}
 		if b.couldMatter(p, isUnshown) {
 			p.Cause = MaybeFault

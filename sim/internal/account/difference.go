@@ -92,7 +92,7 @@ func (d *difference) ofSigning(ours, theirs []*round) (all []loss) {
 
 // afterAdoption returns the moves that count for the agreement of the replay, and came too late or never in the run.
 func (d *difference) afterAdoption(theirs []*round) (all []loss) {
-	m, free := &d.book.machines, standingIn(theirs)
+	m, free, end := &d.book.machines, standingIn(theirs), d.run.report.EndedAt
 	add := func(h Hindrance, made terms.Instant) {
 		if isOver(d.with) && made > d.with.Agreement.Until { // it was too late without any delay
 			return
@@ -103,13 +103,11 @@ func (d *difference) afterAdoption(theirs []*round) (all []loss) {
 		}
 	}
 	for _, x := range d.run.held {
-		deadlines := d.book.deadlines(d.with, nil, &x)
-		switch i := slices.IndexFunc(deadlines, x.missed); {
-		case x.onlyCued:
-		case i >= 0:
-			add(m.lost(&x, deadlines[i]), x.from)
+		switch at := x.firstMissed(d.with.ID, isOfAgreement); {
+		case at != 0:
+			add(m.lost(x, at, end), x.from)
 		case x.refused || x.until == 0:
-			h := m.lost(&x, d.run.report.EndedAt)
+			h := m.lost(x, end, end)
 			h.Pending = x.until == 0 && canChange(d.with)
 			add(h, x.from)
 		}
@@ -154,16 +152,16 @@ func (d *difference) hindered(missing []*terms.Entry, in *round) (all []loss) {
 func (d *difference) heldBack(m *terms.Move, in *round) *Hindrance {
 	for _, x := range slices.Backward(d.run.heldBy[m.Capital]) {
 		isTaken := x.until != 0 && !x.refused
-		if !isAlike(&x.Move, m) || x.onlyCued || x.from > in.closed || isTaken && x.until < in.closed {
+		if !isAlike(&x.Move, m) || x.from > in.closed || isTaken && x.until < in.closed {
 			continue
 		}
 		if x.precedesText(m, in) {
 			continue
 		}
-		if isTaken && d.countsLater(&x) {
-			return new(d.book.machines.delayed(&x, in.closed))
+		if isTaken && d.countsLater(x) {
+			return new(d.book.machines.delayed(x, in.closed))
 		}
-		h := d.book.machines.lost(&x, in.closed)
+		h := d.book.machines.lost(x, in.closed, d.run.report.EndedAt)
 		h.OldVersion = oldVersion(&x.Move, d.with.Version)
 		return &h
 	}

@@ -121,7 +121,7 @@ plans: {truce: {terms: [Stop firing]}}`))
 func TestAMoveThatWasTakenBeforeTheCloseIsNotHeldBack(t *testing.T) {
 	held := heldMove{Move: consentAt(9)}
 	held.from, held.until = 2, 9
-	d := difference{run: &Run{heldBy: map[string][]heldMove{"south": {held}}}}
+	d := difference{run: &Run{heldBy: map[string][]*heldMove{"south": {&held}}}}
 	if h := d.heldBack(new(consentAt(2)), &round{closed: 10}); h != nil {
 		t.Errorf("got %+v", h)
 	}

@@ -5,13 +5,14 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/deadline"
 )
 
 // Hindrance is what a fault did to a capital.
 type Hindrance struct {
 	Is   Harm
 	Move terms.Move    // it has at least the capital; its verb is "" if no move is known, or if that is secret
-	Made terms.Instant // when the move was made; 0 unless it is Lost
+	Made terms.Instant // when the move was made; 0 unless it is Lost, or Delayed past a deadline
 	By   []*Failure    // none if they are not known
 
 	Pending    bool // no deadline has passed yet, so it can still come to nothing
@@ -32,14 +33,21 @@ func (m *machines) hindrance(is Harm, move *terms.Move, at terms.Instant) Hindra
 	return Hindrance{Is: is, Move: *move, By: m.failuresBehind(move.Capital, at)}
 }
 
-// lost returns the hindrance of a move that has missed a deadline.
-func (m *machines) lost(x *heldMove, deadline terms.Instant) Hindrance {
+// lost returns the hindrance of a move that has missed a deadline, as it is known at some later instant.
+func (m *machines) lost(x *heldMove, deadline, now terms.Instant) Hindrance {
 	if x.lacked != "" { // it would not have counted in time either
 		return m.hindrance(x.lacked, &x.Move, x.from)
 	}
 	by := m.failuresDuring(x.Capital, x.from, x.lastHeld(deadline))
-	return Hindrance{Is: Lost, Move: x.Move, Made: x.from, By: by, GivenUp: x.givenUp}
+	h := Hindrance{Is: Lost, Move: x.Move, Made: x.from, By: by, GivenUp: x.givenUp}
+	if x.hasCounted(now) {
+		h.Is = Delayed
+	}
+	return h
 }
+
+// IsOnlyDelay reports whether a move has counted, and is not known to have missed anything.
+func (h *Hindrance) IsOnlyDelay() bool { return h.Is == Delayed && h.Made == 0 }
 
 // delayed returns the hindrance of a move that came late.
 func (m *machines) delayed(x *heldMove, now terms.Instant) Hindrance {
@@ -51,14 +59,14 @@ type Harm string
 
 // The harms.
 const (
-	Lost      Harm = "not-recorded" // its move was made in time, but recorded too late or never; if Pending, not yet
+	Lost      Harm = "not-recorded" // its move was made in time, but refused as late or never recorded; if Pending, not yet
 	Dropped   Harm = "dropped"      // the move of its policy was due while its machine was down
 	Down      Harm = "down"         // its machine was down at the end of the vote
 	Unheard   Harm = "unheard"      // it did not hear of the vote
 	NoQuorum  Harm = "no-quorum"    // the run ended without a quorum while the vote was open
 	HeardLate Harm = "heard-late"
 	Outage    Harm = "outage"  // in a real conference, its node seemed to have no quorum for all or part of the vote
-	Delayed   Harm = "delayed" // its move missed no deadline, but was recorded later than it was made
+	Delayed   Harm = "delayed" // its move has counted, but later than it was made
 
 	// It answered an old text, because its node had not got the new one.
 	MissedAmendment Harm = "missed-amendment"
@@ -107,25 +115,26 @@ func (b *Book) Observe(capital string, canRecord bool, at terms.Instant) {
 
 // Lose tells the book of a real conference that a move was made at a time, and never recorded.
 func (b *Book) Lose(m *terms.Move, at terms.Instant) {
-	b.hold(heldMove{Move: *m, span: span{from: at}})
+	b.hold(&heldMove{Move: *m, span: span{from: at}})
 }
 
 // GiveUp is like [Book.Lose] for a move that its capital can still make again.
 func (b *Book) GiveUp(m *terms.Move, at terms.Instant) {
-	b.hold(heldMove{Move: *m, span: span{from: at}, givenUp: true})
+	b.hold(&heldMove{Move: *m, span: span{from: at}, givenUp: true})
 }
 
-func (b *Book) hold(m heldMove) {
+func (b *Book) hold(m *heldMove) {
 	if b.machines.run == nil {
-		b.machines.run = &Run{heldBy: map[string][]heldMove{}}
+		b.machines.run = &Run{heldBy: map[string][]*heldMove{}}
 	}
+	m.missed = deadline.Missed(&m.Move, m.from, b.events)
 	b.machines.run.hold(m)
 }
 
 // LostExtension reports whether a capital has asked for an extension, and the machines held that back until it was too late.
 func (b *Book) LostExtension(capital string) bool {
 	r := b.machines.run
-	return r != nil && slices.ContainsFunc(r.heldBy[capital], func(m heldMove) bool {
+	return r != nil && slices.ContainsFunc(r.heldBy[capital], func(m *heldMove) bool {
 		return m.Verb == terms.VerbExtend && m.Step == "" && m.from <= b.now && (m.until == 0 || m.refused)
 	})
 }
@@ -133,7 +142,7 @@ func (b *Book) LostExtension(capital string) bool {
 // WasHindered reports whether the machines have held back a move of a capital so far.
 func (b *Book) WasHindered(capital string) bool {
 	r := b.machines.run
-	return r != nil && slices.ContainsFunc(r.heldBy[capital], func(m heldMove) bool { return m.from <= b.now })
+	return r != nil && slices.ContainsFunc(r.heldBy[capital], func(m *heldMove) bool { return m.from <= b.now })
 }
 
 func (m *machines) makerOf(e *terms.Entry) Maker {
@@ -145,11 +154,6 @@ func (m *machines) makerOf(e *terms.Entry) Maker {
 
 // lastsAt reports whether a span has begun at an instant, and is not over.
 func (s span) lastsAt(at terms.Instant) bool { return s.from <= at && (s.until == 0 || at < s.until) }
-
-// missed reports whether a move was made in time for a deadline, and its result came too late for it.
-func (m *heldMove) missed(deadline terms.Instant) bool {
-	return m.lastsAt(deadline) || m.refused && m.from < deadline && m.until == deadline
-}
 
 // lastHeld returns the last instant before a deadline at which a move was held back.
 func (m *heldMove) lastHeld(deadline terms.Instant) terms.Instant {
@@ -168,12 +172,12 @@ func (b *Book) hinder(a *Answer, plan string, s *stage) {
 	if s.closed != 0 {
 		end, last = s.closed, s.closed-1 // who is back only at the close had no time to answer
 	}
-	a.Fault = b.machines.lostAnswer(a.Capital, plan, s.version, end)
+	a.Fault = b.machines.lostAnswer(a.Capital, plan, s, b.now)
 	hasSpoken := a.IsMove() || a.HeldBack != nil || a.Away != ""
 	if a.Fault == nil && !hasSpoken {
 		a.Fault = b.machines.staleAnswer(a.Capital, plan, s, end)
 	}
-	keptOut := a.Fault != nil
+	keptOut := a.Fault != nil && a.Fault.Is != Delayed
 	if a.Fault == nil && !hasSpoken {
 		a.Fault, keptOut = b.machines.silenced(a.Capital, plan, s, last)
 	}
@@ -209,19 +213,19 @@ func (b *Book) isOverdue(v *terms.PlanView) bool {
 	return knowsNodes && IsOverdue(v, b.now) && (v.Closes < b.now || b.isStalled())
 }
 
-// lostAnswer returns the answer of a capital that missed the end of a vote on a version, or nil. An answer
+// lostAnswer returns the answer of a capital that missed the end of a stage, or nil. An answer
 // to an earlier version counts only if there is no other. Of different answers, any could have decided, so it names none.
-func (m *machines) lostAnswer(capital, plan string, version int, end terms.Instant) (lost *Hindrance) {
+func (m *machines) lostAnswer(capital, plan string, s *stage, now terms.Instant) (lost *Hindrance) {
 	if m.run == nil {
 		return nil
 	}
 	var outdated *Hindrance
 	for _, x := range m.run.heldBy[capital] {
-		if x.Plan != plan || !mayBeAnswer(&x.Move) || !x.missed(end) {
+		if x.Plan != plan || !mayBeAnswer(&x.Move) || !x.isMissingIn(s, now) {
 			continue
 		}
-		h := m.lost(&x, end)
-		switch h.OldVersion = oldVersion(&x.Move, version); {
+		h := m.lost(x, cmp.Or(s.closed, now), now)
+		switch h.OldVersion = oldVersion(&x.Move, s.version); {
 		case h.OldVersion > 0:
 			outdated = &h
 		case lost != nil && lost.Move.Verb != x.Verb:
@@ -276,16 +280,15 @@ func (m *machines) silenced(capital, plan string, s *stage, last terms.Instant) 
 	return nil, false
 }
 
-// addHindrances lists what faults did to a plan. v is nil if the book has not followed its vote.
-func (b *Book) addHindrances(p *Plan, v *vote) {
+// addHindrances lists what faults did to a plan.
+func (b *Book) addHindrances(p *Plan) {
 	for _, m := range b.heldFor(p.View) {
-		deadlines := b.deadlines(p.View, v, &m)
 		var h Hindrance
-		switch i := slices.IndexFunc(deadlines, m.missed); {
-		case i >= 0:
-			h = b.machines.lost(&m, deadlines[i])
+		switch at := m.firstMissed(p.View.ID, b.hasPassed); {
+		case at != 0:
+			h = b.machines.lost(m, at, b.now)
 		case canChange(p.View) && m.lastsAt(b.now):
-			h = b.machines.lost(&m, b.now)
+			h = b.machines.lost(m, b.now, b.now)
 			h.Pending = true
 		default:
 			continue
@@ -300,7 +303,7 @@ func (b *Book) addHindrances(p *Plan, v *vote) {
 	}
 	for _, s := range slices.Backward(p.Stages) {
 		for _, a := range s.Answers {
-			if a.Fault != nil && a.Fault.Is != Lost && !listed[a.Capital] {
+			if a.Fault != nil && a.Fault.Is != Lost && a.Fault.Is != Delayed && !listed[a.Capital] {
 				p.Hindrances, listed[a.Capital] = append(p.Hindrances, *a.Fault), true
 			}
 		}
@@ -308,7 +311,7 @@ func (b *Book) addHindrances(p *Plan, v *vote) {
 }
 
 // heldFor returns the moves that were held back so far, and can concern a plan.
-func (b *Book) heldFor(v *terms.PlanView) (all []heldMove) {
+func (b *Book) heldFor(v *terms.PlanView) (all []*heldMove) {
 	if b.machines.run == nil {
 		return nil
 	}
@@ -328,41 +331,4 @@ func (b *Book) heldFor(v *terms.PlanView) (all []heldMove) {
 		}
 	}
 	return all
-}
-
-// deadlines returns the instants that have passed, and that a move had to meet to count for a plan.
-func (b *Book) deadlines(p *terms.PlanView, v *vote, m *heldMove) (all []terms.Instant) {
-	if v != nil {
-		for _, s := range v.past {
-			if !b.canWaitOut(p, s, m) {
-				all = append(all, s.closed)
-			}
-		}
-		for _, at := range v.amended {
-			if m.Move.IsAnswer() && m.from < at {
-				all = append(all, at)
-			}
-		}
-	}
-	a := p.Agreement
-	switch {
-	case a == nil && p.Outcome != terms.Open:
-		return append(all, p.DecidedAt)
-	case isOver(p):
-		all = append(all, a.Until)
-	}
-	if a != nil {
-		for _, x := range a.Violations {
-			if x.Step != "" && x.Step == m.Step {
-				all = append(all, x.At)
-			}
-		}
-	}
-	return all
-}
-
-// canWaitOut reports whether a move that waits can still count, although a stage has passed: that one did not ask its capital.
-func (b *Book) canWaitOut(p *terms.PlanView, passed *stage, m *heldMove) bool {
-	isOpen := p.Outcome == terms.Open && passed.version == p.Version && m.lastsAt(b.now)
-	return isOpen && !slices.Contains(passed.asked, m.Capital)
 }

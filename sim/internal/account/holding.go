@@ -28,12 +28,13 @@ func (r *Run) readChanges() []terms.Instant {
 
 // LaterFailures returns the failures that held back a move, besides those that made its wait begin.
 func (b *Book) LaterFailures(x *sim.Wait) []*Failure {
-	awaitsNoRepair := func(h heldMove) bool { return (h.onlyCued || h.givenUp) && h.Plan == x.Plan && h.from == x.Since }
-	if run := b.machines.run; run != nil && slices.ContainsFunc(run.heldBy[x.Capital], awaitsNoRepair) {
+	made := x.Fate.Made
+	awaitsRepair := func(h *heldMove) bool { return !h.givenUp && h.Plan == x.Plan && h.from == made }
+	if run := b.machines.run; run == nil || !slices.ContainsFunc(run.heldBy[x.Capital], awaitsRepair) {
 		return nil
 	}
-	first := b.machines.failuresBehind(x.Capital, x.Since)
-	all := b.machines.failuresDuring(x.Capital, x.Since, max(x.Since, x.Until-1))
+	first := b.machines.failuresBehind(x.Capital, made)
+	all := b.machines.failuresDuring(x.Capital, made, max(made, x.Until-1))
 	return slices.DeleteFunc(slices.Clone(all), func(f *Failure) bool { return slices.Contains(first, f) })
 }
 

@@ -41,10 +41,11 @@ type Run struct {
 	scenario *scenarios.Scenario
 	report   *sim.Report
 
-	makers  map[moveID]Maker
-	held    []heldMove
-	heldBy  map[string][]heldMove // the same, by capital
-	dropped []*sim.Played
+	makers   map[moveID]Maker
+	held     []*heldMove
+	heldBy   map[string][]*heldMove // the same, by capital
+	dropped  []*sim.Played
+	withheld []*sim.Played // answers: see [sim.Fate.IsWithheld]
 
 	ledger     func() outages.Ledger
 	failures   func() []*Failure
@@ -66,20 +67,10 @@ type moveID struct {
 // span is the time from one instant to another. Its end is 0 while it lasts.
 type span struct{ from, until terms.Instant }
 
-// heldMove is a move that the machines held back from its making until its result.
-type heldMove struct {
-	terms.Move
-	span
-	after    uint64 // if it was given up: the log index of the last move before it
-	lacked   Harm   // see [Run.missedBy]
-	refused  bool
-	givenUp  bool // it does not wait, but its capital can make it again
-	onlyCued bool // it only waited for what it answers: no fault has touched it
-}
-
 // RunOf reads what the machines of a run did to the moves of its capitals.
 func RunOf(s *scenarios.Scenario, r *sim.Report) *Run {
-	run := &Run{scenario: s, report: r, makers: map[moveID]Maker{}, heldBy: map[string][]heldMove{}}
+	AddFates(r)
+	run := &Run{scenario: s, report: r, makers: map[moveID]Maker{}, heldBy: map[string][]*heldMove{}}
 	run.faulted = r.On == "" // the version for a party does not say where it ran
 	run.deciding = new(sync.Map)
 	run.replays = sync.OnceValue(func() *replays { return replaysOf(r) })
@@ -87,16 +78,15 @@ func RunOf(s *scenarios.Scenario, r *sim.Report) *Run {
 	run.ledger = sync.OnceValue(run.readLedger)
 	run.failures = sync.OnceValue(run.readFailures)
 	run.changes = sync.OnceValue(run.readChanges)
-	waiting := map[sim.Wait]*sim.Played{} // a wait lacks the version that its move answers
-	after, last := map[*sim.Played]uint64{}, uint64(0)
+	var last uint64
+	var unended []placed
 	for i := range r.Timeline {
 		switch it := &r.Timeline[i]; {
-		case it.Kind == sim.ItemWaiting && it.Move != nil:
-			m := it.Move
-			waiting[sim.Wait{Capital: m.Capital, Verb: m.Verb, Plan: m.Plan, Since: m.First}] = m
-			after[m] = last
+		case it.Kind == sim.ItemWaiting && it.Move != nil && it.Move.Fate.Ended == 0:
+			unended = append(unended, placed{it.Move, last})
 		case it.Kind == sim.ItemMove && it.Move != nil:
-			run.takeMove(it)
+			run.takeMaker(it.Move)
+			run.takeFate(it.Move, last)
 			last = max(last, it.Move.Index)
 		case it.Kind == sim.ItemDropped && it.Move != nil:
 			run.dropped = append(run.dropped, it.Move)
@@ -104,58 +94,20 @@ func RunOf(s *scenarios.Scenario, r *sim.Report) *Run {
 			run.faulted, run.faultTimes = true, append(run.faultTimes, it.At)
 		}
 	}
-	for _, x := range r.Waits {
-		if !x.Ended {
-			m := terms.Move{Capital: x.Capital, Verb: x.Verb, Plan: x.Plan, Term: x.Term, Step: x.Step, Incident: x.Incident}
-			held := heldMove{Move: m, span: span{from: x.Since}}
-			if played := waiting[sim.Wait{Capital: x.Capital, Verb: x.Verb, Plan: x.Plan, Since: x.Since}]; played != nil {
-				held.Version, held.onlyCued = played.Version, played.Unreleased
-				held.lacked = run.missedBy(played)
-				held.givenUp, held.after = played.GivenUp, after[played]
-			}
-			run.hold(held)
-		}
-	}
+	run.takeUnended(unended)
 	for i := range r.Record {
 		run.noteRepeat(&r.Record[i])
 	}
 	return run
 }
 
-func (r *Run) takeMove(it *sim.Item) {
-	m := it.Move
+func (r *Run) takeMaker(m *sim.Played) {
 	if m.Policy && m.Index > 0 {
 		maker := Policy
 		if slices.ContainsFunc(r.report.Programs, func(p sim.ProgramRun) bool { return p.Capital == m.Capital }) {
 			maker = Program
 		}
 		r.makers[moveID{m.Capital, m.Number}] = maker
-	}
-	isStillEarly := m.Code == terms.RefusedUnknown // what it answers is not there yet, so its own delay did no harm
-	if m.Stale || m.First != 0 && m.First < it.At && !isStillEarly {
-		held := heldMove{Move: m.Move, span: span{m.First, it.At}, refused: m.Code != "", onlyCued: m.Released == it.At}
-		held.lacked = r.missedBy(m)
-		r.hold(held)
-	}
-}
-
-func (r *Run) hold(m heldMove) {
-	r.held, r.heldBy[m.Capital] = append(r.held, m), append(r.heldBy[m.Capital], m)
-}
-
-// noteRepeat ends the moves that were given up, if an entry makes them again. They were then only delayed.
-func (r *Run) noteRepeat(e *terms.Entry) {
-	m := &e.Move
-	isRepeated := func(x heldMove) bool { return x.givenUp && x.until == 0 && x.after < e.Index && isAlike(m, &x.Move) }
-	if e.Result.Refused || !slices.ContainsFunc(r.heldBy[m.Capital], isRepeated) {
-		return
-	}
-	for _, all := range [][]heldMove{r.held, r.heldBy[m.Capital]} {
-		for i := range all {
-			if isRepeated(all[i]) {
-				all[i].until = m.Time
-			}
-		}
 	}
 }
 

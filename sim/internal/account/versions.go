@@ -73,7 +73,7 @@ func (m *machines) staleAnswer(capital, plan string, s *stage, end terms.Instant
 	}
 	for _, x := range slices.Backward(m.run.heldBy[capital]) {
 		if x.lacked != "" && x.Plan == plan && s.opened <= x.from && x.from <= end {
-			h := m.lost(&x, end)
+			h := m.lost(x, end, end)
 			h.OldVersion = x.Version
 			return &h
 		}
@@ -93,7 +93,7 @@ func (d *difference) lateText(before, in *round) []loss {
 			return m != nil && !m.Policy && m.IsAnswer() && m.Plan == d.with.ID && x.lastsAt(m.First)
 		}
 		if x.Number == text.Move.Number && slices.ContainsFunc(d.run.report.Timeline, isEarly) {
-			return []loss{{d.book.machines.delayed(&x, in.opened), text}}
+			return []loss{{d.book.machines.delayed(x, in.opened), text}}
 		}
 	}
 	return nil

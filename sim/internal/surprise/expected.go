@@ -13,7 +13,7 @@ import (
 func (f *finder) isCause(m *sim.Played) bool {
 	isIt := func(h account.Hindrance) bool {
 		isAlike := h.Move.Capital == m.Capital && h.Move.Verb == m.Verb && h.Move.Plan == m.Plan && h.Move.Step == m.Step
-		return isAlike && (h.Made == 0 || h.Made == m.First)
+		return isAlike && (h.Made == 0 || h.Made == m.Fate.Made)
 	}
 	return slices.ContainsFunc(f.accounts(), func(p *account.Plan) bool { return slices.ContainsFunc(p.Deciding, isIt) })
 }

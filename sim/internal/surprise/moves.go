@@ -12,7 +12,7 @@ func (f *finder) checkMove(step int, item *sim.Item) {
 	m, p := item.Move, f.plan(item.Move.Plan)
 	v := p.voteFor(&m.Move)
 	x := f.about(m.Plan, v)
-	x.Step, x.Move = step, &m.Move
+	x.Step, x.Move, x.Fate = step, &m.Move, &m.Fate
 	if m.Code != "" {
 		x.Refusal = terms.Result{Refused: true, Code: m.Code, Reason: m.Reason, Facts: m.Facts}
 		x.Kind = f.kindOfRefusal(item, v)
@@ -21,7 +21,7 @@ func (f *finder) checkMove(step int, item *sim.Item) {
 	} else {
 		return
 	}
-	if m.IsAnswer() && x.Procedure != nil && v.hadTimeFor(m) {
+	if m.IsAnswer() && x.Kind != Orphaned && x.Procedure != nil && v.hadTimeFor(m) {
 		if m.Verb == terms.VerbVeto && !f.hasVeto(&x, m.Capital) {
 			x.Kind = NoPower
 		} else if v.outran(m) && x.Kind != NoExtension {
@@ -48,13 +48,15 @@ func (f *finder) kindOfRefusal(item *sim.Item, v *vote) Kind {
 		return Unheard
 	case m.Early:
 		return Early
-	case m.First < item.At && (m.Code == terms.RefusedVersion || isOver && m.First <= v.ended.Time):
+	case m.Fate.IsWithheld():
+		return Orphaned
+	case m.Fate.IsKeptOut():
 		return Delayed
 	case m.Code == terms.RefusedUnknown && m.Plan != "" && m.Verb != terms.VerbPropose && len(p.votes) == 0:
 		return Unproposed
 	case !isOver || m.Code == terms.RefusedVersion:
 		return Refused
-	case v.closing == terms.ClosedAllSpoken && v.ended.Kind == terms.EventDecided && m.First <= v.opened.Until:
+	case v.closing == terms.ClosedAllSpoken && v.ended.Kind == terms.EventDecided && v.opened.Until != 0 && v.hadTimeFor(m):
 		return ClosedEarly
 	}
 	return TooLate
@@ -63,22 +65,14 @@ func (f *finder) kindOfRefusal(item *sim.Item, v *vote) Kind {
 // kindInVain reports whether a recorded move is an answer that came after the adoption, and does not say what it seems to.
 func (f *finder) kindInVain(item *sim.Item, p *plan) (Kind, bool) {
 	m := item.Move
-	if !m.IsAnswer() || p.adoptedBy == nil || p.adoptedBy == item {
+	if !m.Fate.AfterVote {
 		return 0, false
 	}
 	if m.Verb == terms.VerbConsent {
 		return NoExtension, p.extending && !hasEvent(item, terms.EventJoined)
 	}
 	v := p.voteFor(&m.Move)
-	return AfterVote, !p.extending && v != nil && v.outran(m) || !f.canBeExtended(m.Plan)
-}
-
-// canBeExtended reports whether an agreement renews by silence, or somebody asks for an extension at any time.
-func (f *finder) canBeExtended(id string) bool {
-	if p := f.scenario.Plan(id); p != nil && p.Draft.ExtendedBy != nil && p.Draft.ExtendedBy.Silence == terms.SilenceConsent {
-		return true
-	}
-	return slices.ContainsFunc(f.report.Record, func(e terms.Entry) bool { return e.Move.Verb == terms.VerbExtend && e.Move.Plan == id })
+	return AfterVote, !p.extending && v != nil && v.outran(m) || m.Fate.Is == sim.FateVoid
 }
 
 // hasVeto reports whether a capital's no alone stops the vote of a surprise. In doubt it is true.

@@ -10,8 +10,7 @@ import (
 // plan is what the timeline has shown of a plan so far.
 type plan struct {
 	votes     []*vote
-	adoptedBy *sim.Item // nil unless it is adopted
-	extending bool      // somebody has asked for an extension that is not granted yet
+	extending bool // somebody has asked for an extension that is not granted yet
 	lastMove  terms.Instant
 }
 
@@ -28,15 +27,14 @@ func (f *finder) plan(id string) *plan {
 	return f.plans[id]
 }
 
-func (p *plan) follow(e *terms.Event, item *sim.Item) {
+func (p *plan) follow(e *terms.Event) {
 	switch v := p.latest(); {
 	case e.Kind == terms.EventStageOpened:
 		p.votes = append(p.votes, &vote{opened: e})
 	case v == nil:
 	case e.Kind == terms.EventStagePassed:
 		v.ended, v.closing = e, terms.Closing(e.Detail)
-	case e.Kind == terms.EventDecided && e.Detail == string(terms.Adopted):
-		p.adoptedBy = item
+	case e.Kind == terms.EventDecided && e.Detail == string(terms.Adopted): // its stage has just passed
 	case e.Kind == terms.EventDecided:
 		v.ended = e
 		for _, r := range e.Reasons {
@@ -80,7 +78,7 @@ func (p *plan) voteFor(m *terms.Move) *vote {
 
 // hadTimeFor reports whether a move was made before the deadline of a vote.
 func (v *vote) hadTimeFor(m *sim.Played) bool {
-	return v.opened.Until == 0 || m.First <= v.opened.Until
+	return v.opened.Until == 0 || m.Fate.Made <= v.opened.Until
 }
 
 // outran reports whether a vote passed without a capital's answer, before that was made.
@@ -88,5 +86,5 @@ func (v *vote) outran(m *sim.Played) bool {
 	if v.closing != terms.ClosedWon || v.ended.Tally == nil || !v.hadTimeFor(m) {
 		return false
 	}
-	return slices.Contains(v.ended.Tally.Absent, m.Capital) && m.First >= v.ended.Time
+	return slices.Contains(v.ended.Tally.Absent, m.Capital) && m.Fate.Made >= v.ended.Time
 }

@@ -27,6 +27,7 @@ const (
 	Delayed                 // refused after a fault had held it up
 	Unheard                 // refused, since a fault had kept the present text from its capital
 	Early                   // refused, since a fault had held up what it answers
+	Orphaned                // refused, since what it answers never came
 
 	AfterVote     // a no or an abstention to an agreement whose extension nobody asks for
 	NoExtension   // a consent of a bound capital, while an extension is asked for
@@ -49,6 +50,7 @@ type Surprise struct {
 
 	Capitals []string    // whose moves of the step it is about
 	Move     *terms.Move // the first of these
+	Fate     *sim.Fate   // of that move
 	Refusal  terms.Result
 	Failed   string // see [sim.Item]
 
@@ -62,6 +64,7 @@ type Surprise struct {
 
 // Find returns the surprises of a run in the order of the script, and then those of votes.
 func Find(s *scenarios.Scenario, r *sim.Report, accounts func() []*account.Plan) []Surprise {
+	account.AddFates(r)
 	f := &finder{scenario: s, report: r, accounts: accounts, plans: map[string]*plan{}, broken: map[scenarios.Link]bool{}}
 	f.items = map[scenarios.Position][]*sim.Item{}
 	f.steps = map[scenarios.Position]int{}
@@ -98,7 +101,7 @@ type finder struct {
 
 func (f *finder) take(item *sim.Item) {
 	for i := range item.Events {
-		f.plan(item.Events[i].Plan).follow(&item.Events[i], item)
+		f.plan(item.Events[i].Plan).follow(&item.Events[i])
 	}
 	pos := item.Pos
 	if item.Move != nil {
@@ -162,43 +165,24 @@ func (f *finder) checkRan(i int) {
 		isEmpty := step.For != nil && *step.For == 0
 		hasBegun = hasBegun || isEmpty || slices.ContainsFunc(f.items[scenarios.Position{}], lacksPlace)
 	}
-	for _, id := range step.By {
-		m := f.waitingMove(step, id)
-		if m == nil {
+	for _, item := range f.items[step.Pos] {
+		m := item.Move
+		if m == nil || m.Fate.Ended != 0 {
 			continue
 		}
-		hasBegun = true
-		x := Surprise{Kind: Unrecorded, Step: i, Move: &m.Move, Plan: m.Plan}
-		if m.Unreleased {
+		x := Surprise{Kind: Unrecorded, Step: i, Move: &m.Move, Plan: m.Plan, Fate: &m.Fate}
+		if m.Fate.Is == sim.FateNotMade {
 			x.Kind = NoCue
 		}
-		x.Expected = m.GivenUp || f.report.NoQuorum || f.expectsNoEffect(&m.Move) || f.isCause(m)
-		f.add(x, id)
+		x.Expected = m.GivenUp || f.report.NoQuorum && x.Kind != NoCue || f.expectsNoEffect(&m.Move) || f.isCause(m)
+		f.add(x, m.Capital)
 	}
-	if !hasBegun {
+	isQueued := func(w sim.Wait) bool { // up to 0.10.0, a move behind another of its capital has no item
+		return slices.Contains(step.By, w.Capital) && !w.Ended && w.Tries == 0 && w.Verb == step.Move.Verb && w.Plan == step.Move.Plan
+	}
+	if !hasBegun && !slices.ContainsFunc(f.report.Waits, isQueued) {
 		f.found = append(f.found, Surprise{Kind: NotReached, Step: i, Expected: f.expectsNoRun(step)})
 	}
-}
-
-// waitingMove returns a capital's move of a step if that has begun, and has no result. Otherwise it returns nil.
-func (f *finder) waitingMove(step *scenarios.Step, capital string) (waiting *sim.Played) {
-	for _, item := range f.items[step.Pos] {
-		switch {
-		case item.Move == nil || item.Move.Capital != capital:
-		case item.Kind == sim.ItemMove:
-			return nil
-		default:
-			waiting = item.Move
-		}
-	}
-	for _, w := range f.report.Waits { // one behind another move of its capital is only here
-		isOwn := !w.Ended && w.Capital == capital && w.Verb == step.Move.Verb && w.Plan == step.Move.Plan
-		if waiting == nil && isOwn && w.Tries == 0 {
-			waiting = &sim.Played{Move: *step.Move, First: w.Since}
-			waiting.Capital = capital
-		}
-	}
-	return waiting
 }
 
 // checkOpen looks at a plan at the end of the run. Without a quorum, nothing would end its vote.

@@ -56,7 +56,7 @@ func worstWait(r *sim.Report, w report.Words) string {
 		words string
 	}{
 		{func(x sim.Wait) bool { return !x.Ended }, "never got into the record."},
-		{func(x sim.Wait) bool { return x.Until > x.Since }, "had to wait for the nodes."},
+		{func(x sim.Wait) bool { return x.Until > x.Since && x.Fate != nil && x.Fate.Stalled }, "had to wait for the nodes."},
 		{func(x sim.Wait) bool { return x.Answered == 0 || x.Answered > x.Until }, "got through, but the answer did not."},
 	} {
 		waits := slices.DeleteFunc(slices.Clone(r.Waits), func(x sim.Wait) bool { return !kind.is(x) })

@@ -56,9 +56,15 @@ func (t *Talks) Summaries(ctx context.Context, procedure string) (all []Summary,
 }
 
 // Summary returns the answer for one plan and its rivals. If one of these is in force, that comes first.
-func (t *Talks) Summary(plan string) Summary {
+func (t *Talks) Summary(plan string) Summary { return t.SummaryBeside(plan, nil) }
+
+// SummaryBeside is like [Talks.Summary], but asks nobody about some other plans, which a run has adopted.
+func (t *Talks) SummaryBeside(plan string, adopted []string) Summary {
 	p := t.tabled(plan)
 	q, found := t.about(p)
+	if slices.ContainsFunc(q.drafts, func(x *paper) bool { return x != p && slices.Contains(adopted, x.plan.ID) }) {
+		q.drafts, found = []*paper{p}, t.prospectFrom(p)
+	}
 	if t.isSigned(p) {
 		q.Headline, q.look = t.accountOf(p).headline(), text.Good
 		return q.summary(found)

@@ -1,0 +1,92 @@
+package report
+
+import (
+	"fmt"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// This file words the fates of moves that had to wait.
+
+const howNotToWait = "to make a step at its time, to the text that its node has, add to it: waits: false"
+
+// awaitedMove names what a step waits for: "Hill's amendment (talks.yaml:10)".
+func (w Words) awaitedMove(a *sim.Awaited) string {
+	if a == nil || a.Verb == "" {
+		return "another text or phase of the plan"
+	}
+	return w.WhoseAmid(a.Capital) + " " + MoveNoun(&terms.Move{Verb: a.Verb}) + w.inFile(a.Pos)
+}
+
+// inVain writes as a clause why a withheld move does not count.
+func (w Words) inVain(a *sim.Awaited) string {
+	return "it depended on " + w.awaitedMove(a)
+}
+
+// waited says how long a move had to wait, and why. It returns "" if no scenario time passed.
+func (w Words) waited(x *sim.Wait) string {
+	f, move := x.Fate, w.ownedMove(moveOf(x))
+	switch {
+	case f.Is == sim.FateNotMade:
+		return fmt.Sprintf("%s, due on %s, was never made: it waited for %s.", move, w.When(f.Due), w.awaitedMove(f.Awaited))
+	case f.Due < f.Made && !f.Stalled:
+		return fmt.Sprintf("%s waited %s for %s.", move, Span(f.Made.Sub(f.Due)), w.awaitedMove(f.Awaited))
+	}
+	result, why := "recorded", text.OneLine(x.Why)
+	if f.Code != "" {
+		result = "refused"
+	}
+	if later := w.book.LaterFailures(x); len(later) > 0 {
+		why = "at first " + why + ", and then " + w.Failures(later) + " held it up"
+	}
+	switch delay := x.Until.Sub(f.Made); {
+	case !x.Ended:
+		return fmt.Sprintf("%s, made on %s, was never recorded: %s.", move, w.When(f.Made), why) +
+			only(f.Is == sim.FateUnknown, " Its last try could still be committed.")
+	case delay > 0 && f.Code != "":
+		return fmt.Sprintf("%s waited for %s: %s. Then it was refused.", move, Span(delay), why)
+	case delay > 0:
+		return fmt.Sprintf("%s was recorded only after %s: %s.", move, Span(delay), why)
+	case x.Answered == 0:
+		return fmt.Sprintf("%s was %s at once, but %s never learnt this: %s.", move, result, w.Name(x.Capital), why)
+	case x.Answered > x.Since:
+		after := Span(x.Answered.Sub(x.Since))
+		return fmt.Sprintf("%s was %s at once, but %s learnt this only after %s: %s.", move, result, w.Name(x.Capital), after, why)
+	}
+	return ""
+}
+
+// jsonFate is the JSON of a fate. It has the line of the file in place of a position.
+type jsonFate struct {
+	*sim.Fate
+	Awaited *jsonAwaited `json:"awaited,omitempty"`
+	KeptOut bool         `json:"kept_out,omitempty"`
+}
+
+type jsonAwaited struct {
+	sim.Awaited
+	Line int `json:"line,omitempty"`
+}
+
+type jsonWait struct {
+	sim.Wait
+	Fate *jsonFate `json:"fate,omitempty"`
+}
+
+func (r *Run) fateObject(f *sim.Fate) *jsonFate {
+	o := &jsonFate{Fate: f, KeptOut: f.IsKeptOut()}
+	if a := f.Awaited; a != nil {
+		o.Awaited = &jsonAwaited{sim.Awaited{Capital: a.Capital, Verb: a.Verb, InVain: a.InVain}, r.Scenario.LineInFile(a.Pos.Line)}
+	}
+	return o
+}
+
+func (r *Run) waitObjects() []jsonWait {
+	all := []jsonWait{}
+	for _, x := range r.Report.Waits {
+		all = append(all, jsonWait{x, r.fateObject(x.Fate)})
+	}
+	return all
+}

@@ -1,0 +1,50 @@
+package report_test
+
+import (
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report"
+)
+
+func TestAFateIsToldAsItIs(t *testing.T) {
+	const fallback = "when: {plan: truce, is: failed}, after: "
+	for _, c := range []struct {
+		file       string
+		edits      []string
+		has, lacks string // patterns
+	}{
+		{"a-named-version-waits-for-its-stage", nil, "truce rejected", "refused:"},
+		{"named-version-waits", nil, "truce in force", "is due"},
+		{"answer-to-lost-amendment-is-called-late", nil, `depended on Isle's amendment \(.*:10\)`, "too late|came after|put it before"},
+		{"confirmation-does-not-wait", nil, `(?s)waits for North's step \(.*:11\).*Isle confirms`, "confirmation.* is refused"},
+		{"counted-consent-is-called-not-recorded", nil, "truce in force", "not recorded"},
+		{"end-of-one-fault-shifts-blame", nil, "(?s)another fault stays.*because slow links kept out", "crash of Paris|01:00  Links healed"},
+		{"long-path-blames-harmless-loss", nil, "because cut links kept out", "lossy"},
+		{"fallback-consent-binds-to-vetoed-text", nil, "Version 2 was adopted", "Adopted on"},
+		{"fallback-consent-binds-to-vetoed-text", []string{fallback + "1d", "at: 5d", fallback + "2d", "at: 6d", fallback + "3d", "at: 7d"},
+			"Version 2 was adopted", "Adopted on"},
+		{"leaders-veto-is-withheld", nil, `(?s)never made: it waited for Hill's amendment \(.*:10\).*waits: false`, "kept out|because of a fault"},
+		{"leaders-veto-is-withheld", []string{"by: north}", "by: north, waits: false}"}, "truce rejected|truce vetoed", "is due"},
+		{"objector-is-said-to-have-consented", nil, "for South: its objection depended", "kept out its consent|(?s:waits: false.*waits: false)"},
+	} {
+		src, err := os.ReadFile("../testdata/fates/" + c.file + ".yaml")
+		if err != nil {
+			t.Fatal(err)
+		}
+		file := strings.NewReplacer(c.edits...).Replace(string(src))
+		run := runOfText(t, file, sim.Virtual)
+		run.Verbose = true
+		got := unwrapped(t, run)
+		warnings, _ := report.Warnings(run, []byte(file))
+		for _, w := range warnings {
+			got += w.Text + "\n" + w.Cure + "\n"
+		}
+		if !regexp.MustCompile(c.has).MatchString(got) || regexp.MustCompile(c.lacks).MatchString(got) {
+			t.Errorf("%s: want %q, and not %q:\n%s", c.file, c.has, c.lacks, got)
+		}
+	}
+}

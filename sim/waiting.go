@@ -1,0 +1,190 @@
+package sim
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// This file holds a step of the script until its cue has come.
+
+const waitsForItsCue = "what it answers is not committed yet"
+
+// waitsForCue is called with each move of the script. If it returns false, the caller makes the move.
+func (r *runner) waitsForCue(c *capital, p *pending) bool {
+	switch {
+	case r.cues != nil && r.cues.learning:
+		r.learnCue(c, p)
+		return true
+	case !r.scenario.AnswersWait || !r.hearing.faulted || p.step.NoWait:
+		return false
+	}
+	if r.answerLatest(p); !r.comesTooEarly(p) {
+		return false
+	}
+	r.early, p.played.Unreleased = append(r.early, p), true
+	r.hold(c, p)
+	return true
+}
+
+// hold notes that the script keeps a move.
+func (r *runner) hold(c *capital, p *pending) {
+	p.played.Fate.Is = FateNotMade
+	r.noteAwaited(p, false)
+	r.reportWait(c, p, waitsForItsCue, false)
+}
+
+// answerLatest makes a move answer the latest text, even if its capital has not heard of that yet.
+// It will have, by the time that it can record the move.
+func (r *runner) answerLatest(p *pending) {
+	if lacksVersion(p.step.Move) {
+		m, c := p.played, r.byID[p.played.Capital]
+		m.Version = r.state.Version(m.Plan)
+		m.Unseen = max(c.versionOf(m.Plan), c.read[m.Plan]) < m.Version
+	}
+}
+
+// releaseEarly makes the waiting moves whose cues have come, the earliest first, up to but without
+// the move with some number. It reports whether there was one.
+func (r *runner) releaseEarly(before int) (released bool) {
+	for i := 0; i < len(r.early) && r.early[i].order < before; i++ {
+		p := r.early[i]
+		if r.answerLatest(p); r.comesTooEarly(p) {
+			continue
+		}
+		r.early = slices.Delete(r.early, i, i+1)
+		if p.played.Unreleased { // else it was made before, and put back
+			p.played.Unreleased, p.played.Released = false, r.now
+		}
+		r.makeScripted(r.byID[p.played.Capital], p, true)
+		i, released = -1, true // it may have been the cue of an earlier one
+	}
+	return released
+}
+
+// putsBack lets the next move in a capital's queue wait, if it is too early now that the capital's
+// earlier moves are recorded: a step that is done again must follow the objection to the first time.
+func (r *runner) putsBack(c *capital) bool {
+	p := c.queue[0]
+	mayBeRecorded := p.number != 0 || p.result != nil || p.inTimeline
+	if !r.scenario.AnswersWait || mayBeRecorded || !r.comesTooEarly(p) {
+		return false
+	}
+	c.queue = slices.Delete(c.queue, 0, 1)
+	i, _ := slices.BinarySearchFunc(r.early, p, func(a, b *pending) int { return a.order - b.order })
+	r.early = slices.Insert(r.early, i, p)
+	p.leaveNode(r.now)
+	r.hold(c, p)
+	return true
+}
+
+// comesTooEarly reports whether a fault has delayed what a move of the script answers.
+func (r *runner) comesTooEarly(p *pending) bool {
+	if p.step == nil || p.step.NoWait || r.cues == nil || !r.hearing.faulted {
+		return false
+	}
+	m := &p.played.Move
+	x, known := r.cues.of[scripted{p.step.Move, m.Capital}]
+	isUnrehearsed := r.scenario.AnswersWait && (!known || x.idle)
+	if isUnrehearsed && (r.lacksLastText(p) || r.lacksLastDuty(p)) {
+		return true
+	}
+	if !known || isUnrehearsed && r.isUnrehearsedText(p.lastText) {
+		return false
+	}
+	now := r.progressOf(m.Plan)
+	unheardText := lacksVersion(p.step.Move) && m.Version != 0 && m.Version < x.version
+	switch {
+	case now.phase != over && r.meetsOtherText(p, &x):
+		return true
+	case now.version < x.version && now.phase > voting: // an earlier text was decided, so only a new proposal can bring its own
+		return r.holdsBack(p, func(earlier *terms.Move) bool { return earlier.Verb == terms.VerbPropose && earlier.Plan == m.Plan })
+	case now.isBehind(x.progress), unheardText:
+		return true
+	case r.scenario.AnswersWait && !x.overdue && r.isOverdue(m.Plan):
+		return true
+	case !x.accepted || now.phase == over:
+		return false
+	}
+	concernsAgreement := x.phase > voting || m.Incident != ""
+	return concernsAgreement && (r.holdsBack(p, func(earlier *terms.Move) bool { return answers(m, earlier) }) || r.wouldRefuse(*m))
+}
+
+// isUnrehearsedText reports whether a move, which can be nil, has made a text that the rehearsal does not have.
+func (r *runner) isUnrehearsedText(p *pending) bool {
+	if p == nil || p.step == nil || p.played.Fate.Is != FateCounted {
+		return false
+	}
+	return !r.cues.of[scripted{p.step.Move, p.played.Capital}].accepted
+}
+
+// lacksLastText reports whether a move must wait for the last proposal or amendment that came due before it.
+func (r *runner) lacksLastText(p *pending) bool {
+	m := p.step.Move
+	if !r.lostItsText(p) {
+		return false
+	}
+	text, now := p.lastText, r.progressOf(m.Plan)
+	canCome := !text.inTimeline && (text.played.Verb == terms.VerbPropose || now.phase <= voting)
+	wouldMeetOther := r.scenario.AnswersKeepText && m.IsAnswer() && m.Version == 0 && now.phase != over
+	return canCome || wouldMeetOther
+}
+
+// lostItsText reports whether faults have kept the last text before a move from the record, so far.
+func (r *runner) lostItsText(p *pending) bool {
+	m := p.step.Move
+	hasNamedVersion := m.Version != 0 && m.Version <= r.state.Version(m.Plan)
+	if p.lastText == nil || hasNamedVersion {
+		return false
+	}
+	f := &p.lastText.played.Fate
+	return !p.lastText.inTimeline || f.IsKeptOut() || f.IsWithheld()
+}
+
+// lacksLastDuty reports whether a move needs an earlier duty of its plan that is not recorded yet. One that does not
+// need it goes ahead, or the fault of one capital would make another miss its own deadline.
+func (r *runner) lacksLastDuty(p *pending) bool {
+	m := &p.played.Move
+	isNeeded := func(earlier *terms.Move) bool {
+		return earlier.Verb == terms.VerbDo && earlier.Plan == m.Plan && (answers(m, earlier) || r.wouldRefuse(*m))
+	}
+	return m.Step != "" && r.progressOf(m.Plan).phase != over && r.holdsBack(p, isNeeded)
+}
+
+// meetsOtherText reports whether an answer would count for another text than in the rehearsal, and must not.
+// A rehearsal has no programs, so it does not know their texts.
+func (r *runner) meetsOtherText(p *pending, x *cue) bool {
+	m := &p.played.Move
+	if !r.scenario.AnswersKeepText || !m.IsAnswer() || !lacksVersion(p.step.Move) || x.phase == unproposed {
+		return false
+	}
+	v := r.state.Outline(m.Plan)
+	if v == nil || m.Version != 0 && m.Version != v.Version { // the rules will refuse it
+		return false
+	}
+	same := func(a, b terms.Setting) bool { return a.Term == b.Term && a.Value.Equal(b.Value) }
+	return !slices.EqualFunc(v.Terms, x.text, same) && len(Programs(r.scenario)) == 0
+}
+
+// answers reports whether a move confirms or contests an earlier one: a step that is said to be
+// done, or a report.
+func answers(m, earlier *terms.Move) bool {
+	if m.Verb != terms.VerbConfirm && m.Verb != terms.VerbObject {
+		return false
+	}
+	if earlier.Verb == terms.VerbDo {
+		return earlier.Step == m.Step && (m.Against == "" || m.Against == earlier.Capital)
+	}
+	return earlier.Verb == terms.VerbReport && m.Incident != "" && earlier.Incident == m.Incident
+}
+
+// holdsBack reports whether a move that was made before p, and is not recorded yet, passes a test.
+func (r *runner) holdsBack(p *pending, test func(*terms.Move) bool) bool {
+	held := func(q *pending) bool { return q.order < p.order && !q.inTimeline && test(&q.played.Move) }
+	return slices.ContainsFunc(r.early, held) || slices.ContainsFunc(r.capitals, func(c *capital) bool { return slices.ContainsFunc(c.queue, held) })
+}
+
+// wouldRefuse reports whether the rules would refuse a move now.
+func (r *runner) wouldRefuse(m terms.Move) bool {
+	return applyAt(r.state.Clone(), m, r.now).Refused
+}
