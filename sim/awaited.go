@@ -19,6 +19,8 @@ func (r *runner) noteAwaited(p *pending, inVain bool) {
 	}
 	if m := r.awaitedBy(p); m != nil {
 		*f.Awaited = Awaited{Capital: m.Capital, Verb: m.Verb, Pos: m.Pos}
+		x := r.cueOf(p)
+		f.Awaited.OtherText = m == x.author && r.state.Version(m.Plan) >= x.version
 	}
 	f.Awaited.InVain = inVain
 }
@@ -27,19 +29,20 @@ func (r *runner) noteAwaited(p *pending, inVain bool) {
 func (r *runner) awaitedBy(p *pending) *Played {
 	m, x := &p.played.Move, r.cueOf(p)
 	lacksText := r.state.Version(m.Plan) < x.version || r.meetsOtherText(p, &x)
-	if !x.accepted && r.lostItsText(p) {
-		return p.lastText.played
+	if text := r.missingText(p); !x.accepted && text != nil {
+		return text.played
 	}
 	if lacksText {
 		isItsText := func(q *pending) bool {
 			return makesText(&q.played.Move) && q.played.Plan == m.Plan && r.cueOf(q).version < x.version
 		}
-		return cmp.Or(r.lastMissing(p, isItsText), r.authorOf(&x))
+		return cmp.Or(r.lastMissing(p, isItsText), x.author)
 	}
 	isAnswered := func(q *pending) bool { return answers(m, &q.played.Move) }
 	leadsThere := func(q *pending) bool {
 		isOnTheWay := r.cueOf(q).isBehind(x.progress) || q.played.Step != "" && m.Step != ""
-		return q.played.Plan == m.Plan && isOnTheWay
+		isNeedless := q.step != nil && x.accepted && !r.cueOf(q).accepted
+		return q.played.Plan == m.Plan && isOnTheWay && !isNeedless
 	}
 	return cmp.Or(r.lastMissing(p, isAnswered), r.lastMissing(p, leadsThere))
 }
@@ -54,14 +57,6 @@ func (r *runner) lastMissing(p *pending, test func(*pending) bool) *Played {
 	return nil
 }
 
-// authorOf returns the move of the rehearsal that made the text of a cue, unless this run has got that far.
-func (r *runner) authorOf(x *cue) *Played {
-	if x.author == nil || r.state.Version(x.author.Plan) >= x.version {
-		return nil
-	}
-	return x.author
-}
-
 // cueOf returns the cue of a move. It is zero unless the rehearsal has reached its step.
 func (r *runner) cueOf(p *pending) cue {
 	if p.step == nil {
@@ -72,9 +67,6 @@ func (r *runner) cueOf(p *pending) cue {
 
 // neverGotItsCue reports whether a refused move was meant for a text, a stage or an agreement that faults have prevented.
 func (r *runner) neverGotItsCue(p *pending) bool {
-	if p.step == nil || p.step.NoWait || r.cues == nil || !r.hearing.faulted {
-		return false
-	}
 	m, x := p.played, r.cueOf(p)
 	now := r.progressOf(m.Plan)
 	switch {
@@ -83,7 +75,7 @@ func (r *runner) neverGotItsCue(p *pending) bool {
 	case m.Fate.Awaited != nil && now.phase == over:
 		return true
 	case !x.accepted:
-		return (x.idle || x.phase == unproposed) && r.lostItsText(p)
+		return (x.idle || x.phase == unproposed) && r.missingText(p) != nil
 	}
 	hasFailed := !slices.Contains(r.adopted, m.Plan)
 	needsMore := now.stage < x.stage || x.phase > voting

@@ -31,11 +31,12 @@ type scripted struct {
 // cue is what a move of the script answers.
 type cue struct {
 	progress
-	text     []terms.Setting // of the plan
-	author   *Played         // the move that made that text; can be nil
-	accepted bool            // the rules took the move in the rehearsal
-	overdue  bool            // see isOverdue
-	idle     bool            // the rules refused it, and its plan had failed or was never proposed
+	text      []terms.Setting // of the plan
+	author    *Played         // the move that made that text; can be nil
+	accepted  bool            // the rules took the move in the rehearsal
+	overdue   bool            // see isOverdue
+	forbidden bool            // the rules refused it, since no stage lets its capital make it
+	idle      bool            // the rules refused it, and its plan had failed or was never proposed
 }
 
 // progress is how far a plan has come.
@@ -124,9 +125,10 @@ func (r *runner) learnCue(c *capital, p *pending) {
 	}
 	r.makeScripted(c, p, true)
 	x.accepted = p.played.Code == ""
+	x.forbidden = p.played.Code == terms.RefusedNotAllowed && x.phase == voting && r.stageOf(&p.played.Move) < 0
 	x.idle = !x.accepted && x.phase == over && !slices.Contains(r.adopted, m.Plan)
 	if m.Version != 0 && m.Version < x.version {
-		x.version, x.stage = m.Version, r.stageOf(&p.played.Move, x.stage)
+		x.version, x.stage = m.Version, max(0, r.stageOf(&p.played.Move))
 	}
 	if texts := r.cues.texts[m.Plan]; x.version > 0 && x.version <= len(texts) {
 		x.author = texts[x.version-1]
@@ -144,16 +146,16 @@ func (x *cues) learnText(m *Played) {
 	}
 }
 
-// stageOf returns the first stage from some index on that has a move's capital as a member. It returns 0 if there
-// is none, or if the move is no answer.
-func (r *runner) stageOf(m *terms.Move, from int) int {
-	stages := r.scenario.Charter.Procedure(r.state.Outline(m.Plan).Procedure).Stages
-	for i := from; i < len(stages) && m.IsAnswer(); i++ {
-		if slices.Contains(stages[i].Members, m.Capital) {
+// stageOf returns the first stage that asks the capital of an answer. It returns -1 if none does, or for another move.
+func (r *runner) stageOf(m *terms.Move) int {
+	charter, v := &r.scenario.Charter, r.state.Outline(m.Plan)
+	procedure := charter.Procedure(v.Procedure)
+	for i, s := range procedure.Stages {
+		if m.IsAnswer() && slices.Contains(slices.Concat(s.Members, charter.Holders(procedure, i, v.Terms)), m.Capital) {
 			return i
 		}
 	}
-	return 0
+	return -1
 }
 
 // prepareCues is called before each fault. Until the first, a run is its own rehearsal.

@@ -52,15 +52,17 @@ type Awaited struct {
 	Verb    terms.Verb         `json:"verb,omitempty"`
 	Pos     scenarios.Position `json:"pos,omitzero"` // zero for the move of a policy
 
-	InVain bool `json:"in_vain,omitempty"` // it never came
+	OtherText bool `json:"other_text,omitempty"` // the plan has another text than that move gives it without faults
+	InVain    bool `json:"in_vain,omitempty"`    // it never came
 }
 
 // IsKeptOut reports whether faults at its own node are why a move does not count.
 func (f *Fate) IsKeptOut() bool {
-	return f.Is == FateLost || f.Is == FateUnknown || f.Is == FateVoid && len(f.Missed) > 0
+	isUnrecorded := f.Is == FateLost || f.Is == FateUnknown
+	return isUnrecorded && !f.IsWithheld() || f.Is == FateVoid && len(f.Missed) > 0
 }
 
-// IsWithheld reports whether a move does not count, and the script's wait for another is all that happened to it.
+// IsWithheld reports whether a move does not count, and would not even with a healthy node: what it answers never came.
 func (f *Fate) IsWithheld() bool {
-	return f.Is != FateCounted && !f.IsKeptOut() && f.Awaited != nil && f.Awaited.InVain
+	return f.Is != FateCounted && len(f.Missed) == 0 && f.Awaited != nil && f.Awaited.InVain
 }

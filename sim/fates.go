@@ -58,7 +58,19 @@ func (r *runner) endMove(p *pending, at terms.Instant) {
 		return
 	}
 	f.Is = FateVoid
-	if !f.IsKeptOut() && r.neverGotItsCue(p) {
+	r.findCause(p)
+}
+
+// findCause asks the rehearsal why a move that was made does not count.
+func (r *runner) findCause(p *pending) {
+	if p.step == nil || r.cues == nil || !r.hearing.faulted {
+		return
+	}
+	f := &p.played.Fate
+	if r.cueOf(p).forbidden && f.Is == FateVoid {
+		f.Missed = nil
+	}
+	if len(f.Missed) == 0 && !p.step.NoWait && r.neverGotItsCue(p) {
 		r.noteAwaited(p, true)
 	}
 }
@@ -93,6 +105,9 @@ func (r *runner) abandon(p *pending) {
 	f.Is, f.Stalled, f.LastTry = FateLost, true, p.triedAt
 	if p.result != nil || r.canBeCommitted(p) {
 		f.Is = FateUnknown
+	}
+	if f.Awaited != nil && r.progressOf(p.played.Plan).phase == over {
+		r.findCause(p)
 	}
 	r.showWaiting(p, r.whyNotRecorded(r.byID[p.played.Capital]), f.Is == FateUnknown)
 }

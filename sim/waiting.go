@@ -120,25 +120,32 @@ func (r *runner) isUnrehearsedText(p *pending) bool {
 
 // lacksLastText reports whether a move must wait for the last proposal or amendment that came due before it.
 func (r *runner) lacksLastText(p *pending) bool {
-	m := p.step.Move
-	if !r.lostItsText(p) {
+	m, text := p.step.Move, r.missingText(p)
+	if text == nil {
 		return false
 	}
-	text, now := p.lastText, r.progressOf(m.Plan)
+	now := r.progressOf(m.Plan)
 	canCome := !text.inTimeline && (text.played.Verb == terms.VerbPropose || now.phase <= voting)
 	wouldMeetOther := r.scenario.AnswersKeepText && m.IsAnswer() && m.Version == 0 && now.phase != over
 	return canCome || wouldMeetOther
 }
 
-// lostItsText reports whether faults have kept the last text before a move from the record, so far.
-func (r *runner) lostItsText(p *pending) bool {
-	m := p.step.Move
-	hasNamedVersion := m.Version != 0 && m.Version <= r.state.Version(m.Plan)
-	if p.lastText == nil || hasNamedVersion {
-		return false
+// missingText returns the last text before a move, if faults have kept that from the record so far. For a move that
+// names a version, it returns the first such text. It passes over those that the rules refuse anyway.
+func (r *runner) missingText(p *pending) (missing *pending) {
+	m, now := p.step.Move, r.progressOf(p.played.Plan)
+	if m.Version != 0 && m.Version <= now.version {
+		return nil
 	}
-	f := &p.lastText.played.Fate
-	return !p.lastText.inTimeline || f.IsKeptOut() || f.IsWithheld()
+	for text := p.lastText; text != nil && text.played.Fate.Is != FateCounted; text = text.lastText {
+		f := &text.played.Fate
+		isNeedless := text.played.Verb == terms.VerbPropose && now.phase != unproposed && now.phase != over
+		isHindered := !text.inTimeline || f.IsKeptOut() || f.IsWithheld()
+		if isHindered && !isNeedless && (missing == nil || m.Version != 0) {
+			missing = text
+		}
+	}
+	return missing
 }
 
 // lacksLastDuty reports whether a move needs an earlier duty of its plan that is not recorded yet. One that does not

@@ -2,8 +2,10 @@ package report
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -17,12 +19,20 @@ func (w Words) awaitedMove(a *sim.Awaited) string {
 	if a == nil || a.Verb == "" {
 		return "another text or phase of the plan"
 	}
-	return w.WhoseAmid(a.Capital) + " " + MoveNoun(&terms.Move{Verb: a.Verb}) + w.inFile(a.Pos)
+	move := w.WhoseAmid(a.Capital) + " " + MoveNoun(&terms.Move{Verb: a.Verb})
+	return only(a.OtherText, "the text of ") + move + w.inFile(a.Pos)
 }
 
 // inVain writes as a clause why a withheld move does not count.
 func (w Words) inVain(a *sim.Awaited) string {
 	return "it depended on " + w.awaitedMove(a)
+}
+
+// missedStage says why a move is refused, if the stage that asked it has passed meanwhile. The rules only see
+// that the next one does not ask it.
+func missedStage(f *sim.Fate) string {
+	hasPassed := slices.ContainsFunc(f.Missed, func(e terms.Event) bool { return e.Kind == terms.EventStagePassed })
+	return only(hasPassed && f.Code == terms.RefusedNotAllowed, "the vote in its stage is over")
 }
 
 // waited says how long a move had to wait, and why. It returns "" if no scenario time passed.
@@ -78,7 +88,8 @@ type jsonWait struct {
 func (r *Run) fateObject(f *sim.Fate) *jsonFate {
 	o := &jsonFate{Fate: f, KeptOut: f.IsKeptOut()}
 	if a := f.Awaited; a != nil {
-		o.Awaited = &jsonAwaited{sim.Awaited{Capital: a.Capital, Verb: a.Verb, InVain: a.InVain}, r.Scenario.LineInFile(a.Pos.Line)}
+		o.Awaited = &jsonAwaited{*a, r.Scenario.LineInFile(a.Pos.Line)}
+		o.Awaited.Pos = scenarios.Position{}
 	}
 	return o
 }

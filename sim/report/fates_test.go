@@ -29,6 +29,13 @@ func TestAFateIsToldAsItIs(t *testing.T) {
 			"Version 2 was adopted", "Adopted on"},
 		{"leaders-veto-is-withheld", nil, `(?s)never made: it waited for Hill's amendment \(.*:10\).*waits: false`, "kept out|because of a fault"},
 		{"leaders-veto-is-withheld", []string{"by: north}", "by: north, waits: false}"}, "truce rejected|truce vetoed", "is due"},
+		{"refused-proposal-hides-no-amendment", nil, "Version 2 was adopted", "Adopted on"},
+		{"needless-proposal", nil, "q in force", "is due"},
+		{"named-version-in-two-stages", nil, "p rejected", "veto of p is due"},
+		{"named-version-in-a-fallback", nil, "B's consent to q is due, and waits for A's proposal", "waits for E"},
+		{"crashed-node-does-not-wait", nil, "p lapsed", "ADOPTED"},
+		{"veto-misses-its-stage", nil, "the vote in its stage is over", "has no vote"},
+		{"veto-misses-its-stage", []string{"- {at: 12h, isolate", "#", "- {at: 4d, crash", "#"}, "pause lapsed", "perhaps"},
 		{"objector-is-said-to-have-consented", nil, "for South: its objection depended", "kept out its consent|(?s:waits: false.*waits: false)"},
 	} {
 		src, err := os.ReadFile("../testdata/fates/" + c.file + ".yaml")

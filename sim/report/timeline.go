@@ -350,6 +350,8 @@ func (t *Timeline) moveStep(items []sim.Item, last *sim.Item) Step {
 		s.Text, s.Look = t.refused(&m.Move, origin, why), text.Bad
 		if m.Fate.IsWithheld() {
 			s.Text = sentence(t.ownedMove(&m.Move) + " is refused: " + t.inVain(m.Fate.Awaited))
+		} else if reason := missedStage(&m.Fate); reason != "" {
+			s.Text = sentence(t.ownedMove(&m.Move) + origin + " is refused: " + reason)
 		} else if m.Fate.Stalled && t.short && !t.noMachines {
 			s.Text = t.refusedLate(m, origin, why)
 		}

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -93,7 +94,7 @@ func (w warner) happened(x *surprise.Surprise) string {
 	case surprise.ClosedEarly:
 		return move + " is refused: all had answered, so the vote closed before its deadline"
 	case surprise.Delayed:
-		return move + " is delayed by a fault, and then refused: " + w.Refusal(&x.Refusal)
+		return move + " is delayed by a fault, and then refused: " + cmp.Or(missedStage(x.Fate), w.Refusal(&x.Refusal))
 	case surprise.Early:
 		return move + " is refused, because a fault has delayed what it answers"
 	case surprise.AfterVote:

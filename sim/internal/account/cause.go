@@ -25,7 +25,7 @@ func (b *Book) addCause(p *Plan) {
 	p.Cause = Unknown
 	switch {
 	case ideal == nil, ideal.Version == 0 && IsFailure(final.Outcome): // without a vote, nothing shows how one would end
-		if p.Closed && b.couldMatter(p, func(Hindrance) bool { return true }) {
+		if p.Closed && b.couldMatter(p, b.hidesAMove) {
 			p.Cause = MaybeFault
 		}
 	case p.View.Version != final.Version: // it was proposed again, and only the ends of the runs are compared
@@ -50,6 +50,13 @@ func (b *Book) addCause(p *Plan) {
 		p.Deciding = p.Hindrances
 	}
 	b.markParties(p)
+}
+
+// hidesAMove is false for a fault that only struck a scripted party, whose answer is in the record all the same.
+func (b *Book) hidesAMove(h Hindrance) bool {
+	r := b.machines.run
+	isOfParty := h.Is == Down || h.Is == Unheard
+	return !isOfParty || b.IsForParty() || !r.isScripted(h.Move.Capital) || !hasAnswered(r.report, h.Move.Capital, h.Move.Plan)
 }
 
 // hasAnswered reports whether a record has an answer of a capital to a plan. The script then says what that

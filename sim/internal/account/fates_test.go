@@ -141,7 +141,7 @@ func TestATryIsUnknownWhileItCanBeCommitted(t *testing.T) {
 	for later, want := range map[string]sim.FateKind{"1h": sim.FateUnknown, "2h": sim.FateLost} {
 		r := playText(t, `capitals: [north, south, isle]
 script:
-  - {at: 1h, isolate: north, settle: false}
+  - {at: 1h, cut: [north, everyone], only: entries}
   - {at: 1h, say: Hello, by: north}
   - {at: 1h, crash: north}
   - {at: `+later+`, say: Goodbye, by: south}
@@ -164,7 +164,8 @@ func TestAReportWithoutFatesGetsThem(t *testing.T) {
 		}
 		account.AddFates(r)
 		for m, f := range want {
-			if m.Fate.Made != f.Made || m.Fate.Ended != f.Ended || m.Fate.IsKeptOut() != f.IsKeptOut() {
+			losesBlame := f.IsKeptOut() && f.Awaited == nil && !m.Fate.IsKeptOut()
+			if m.Fate.Made != f.Made || m.Fate.Ended != f.Ended || m.Fate.Stalled != f.Stalled || losesBlame {
 				t.Errorf("seed %d, line %d: got %+v, want %+v", seed, m.Pos.Line, m.Fate, f)
 			}
 		}
