@@ -15,7 +15,7 @@ export GOFLAGS := $(filter-out -trimpath,$(shell command $(GO) env GOFLAGS 2>/de
 # The commit, which `parley version` prints after the number of the release. It is empty without git.
 VERSION  := $(shell git describe --always --dirty --abbrev=8 --exclude '*' 2>/dev/null)
 
-.PHONY: run build dist site test race long soak systems pages vet lint lint-js releases check fuzz mutants schedules agree wasm bench web vendor-web picture clean
+.PHONY: run build dist site test race long soak systems pages vet lint lint-js releases newer-go check fuzz mutants schedules agree wasm bench web vendor-web picture clean
 
 run: ## play the main scenario and show its outcome
 	@$(GO) run ./cmd/parley run scenarios/one-month-truce.yaml $(RUN_ARGS)
@@ -79,6 +79,10 @@ systems: ## vet for Windows and macOS, and run the Windows build under Wine
 
 releases: ## test that what each release stored and offered keeps working; needs git and the whole history
 	PARLEY_RELEASES=1 $(GO) test -vet=off ./cmd/internal/releases -count 1 -timeout 60m
+
+NEWER_GO ?= go1.27.3
+newer-go: ## test that a later Go gives the same states and opens the same backups; Go downloads that version
+	GOTOOLCHAIN=$(NEWER_GO) $(GO) test -short -vet=off ./node/terms ./node/record
 
 pages: ## test the packages with pages in full, in Chromium, Firefox and WebKit
 	@skipped=$$($(SKIPPED)) && $(GO) test -vet=off -timeout 30m -skip "$$skipped" $(PAGES)

@@ -128,6 +128,7 @@ type Machine struct {
 	programFormat int           // see node.Stats.ProgramFormat; 0 if the capital does not say it
 	notUpgraded   []string      // see node.Stats.NotUpgraded
 	vouching      vouching
+	hashGo127     string // see api.Status.StateHashGo127
 
 	clocksOff node.ClocksOff // as this capital sees them
 }
@@ -238,7 +239,7 @@ func (st *ConferenceStatus) compareStates() {
 		for _, y := range st.Capitals {
 			switch {
 			case y.lastMove == 0 || y.lastMove != x.lastMove || y.History != x.History:
-			case y.StateHash == x.StateHash:
+			case st.presentHash(&y) == st.presentHash(x):
 				same++
 			default:
 				others = append(others, y.ID)
@@ -250,6 +251,16 @@ func (st *ConferenceStatus) compareStates() {
 				strings.Join(others, " and "), x.Data)
 		}
 	}
+}
+
+// presentHash returns the hash of a node's state as this release computes it, if any node can tell.
+func (st *ConferenceStatus) presentHash(x *Machine) string {
+	for i := range st.Capitals {
+		if y := &st.Capitals[i]; y.hashGo127 != "" && y.hashGo127 == x.StateHash {
+			return y.StateHash
+		}
+	}
+	return x.StateHash
 }
 
 // findUpgrades sets st.Edition and st.NotUpgraded. A member counts as not upgraded if all capitals
@@ -336,6 +347,7 @@ func (c *Client) askMachine(ctx context.Context, p Peer) Machine {
 	}
 	x.Name, x.Role, x.PID, x.Data, x.History = a.Name, a.Role, a.PID, a.Data, a.History
 	x.State, x.AppliedIndex, x.Sequence, x.StateHash = strings.ToLower(a.State), a.AppliedIndex, a.Sequence, a.StateHash
+	x.hashGo127 = a.StateHashGo127
 	x.API, x.Raft, x.Leader, x.RaftTerm, x.voters, x.unsaved = a.API, a.Raft, a.Leader, a.RaftTerm, a.Voters, a.Unsaved
 	x.Version, x.CertificateUntil = a.Version, a.CertificateUntil
 	if a.CertificateUntil != 0 { // the first release does not say when its certificate ends

@@ -103,6 +103,9 @@ func ReadBackup(from io.Reader) (*Backup, error) {
 	if b.Info.Version == firstBackupVersion { // the state is hashed in another way now
 		b.Info.Version, b.Info.StateHash = read.Info.Version, read.Info.StateHash
 	}
+	if isHashOf(f.state, b.Info.StateHash) {
+		b.Info.StateHash = read.Info.StateHash
+	}
 	if read.Info != b.Info {
 		return b, errors.New("this backup is damaged: its first line does not match the record that follows. Use another backup")
 	}

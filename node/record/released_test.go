@@ -3,6 +3,7 @@ package record
 import (
 	"bytes"
 	"encoding/hex"
+	"errors"
 	"os"
 	"testing"
 )
@@ -36,5 +37,36 @@ func TestVouchesOfAReleaseHold(t *testing.T) {
 	made, signed := f.Vouch(), backup.snapshot.record[8].Move.Vouch
 	if made.Length != 8 || !bytes.Equal(made.Hash, signed.Hash) {
 		t.Errorf("the snapshot gives the vouch %d %s, want 8 %s", made.Length, hex.EncodeToString(made.Hash), hex.EncodeToString(signed.Hash))
+	}
+}
+
+// Release 8f4631b3 wrote these, built with two versions of Go. A veto has an emoji that only the later one knows.
+func TestBackupsOfEachGoOpen(t *testing.T) {
+	for _, name := range []string{"go126", "go127"} {
+		content, err := os.ReadFile("testdata/8f4631b3-" + name + ".backup")
+		if err != nil {
+			t.Fatal(err)
+		}
+		backup, err := ReadBackup(bytes.NewReader(content))
+		if err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+		if keepsHash := bytes.Contains(content, []byte(backup.Info.StateHash)); keepsHash != (name == "go126") {
+			t.Errorf("%s keeps its hash: %v", name, keepsHash)
+		}
+		for what, forge := range map[string]func(*snapshot){
+			"hash":      func(s *snapshot) { s.hash[0]++ },
+			"signature": func(s *snapshot) { s.record[3].Move.Signature[0]++ },
+		} {
+			forged, _ := ReadBackup(bytes.NewReader(content))
+			forge(&forged.snapshot)
+			var file bytes.Buffer
+			if err := forged.Write(&file); err != nil {
+				t.Fatal(err)
+			}
+			if _, err := ReadBackup(&file); !errors.As(err, new(*ChangedError)) {
+				t.Errorf("%s with another %s: got %v, want a forgery", name, what, err)
+			}
+		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"crypto/sha256"
+	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
@@ -112,11 +113,16 @@ func parseSnapshot(b []byte, o Options) (*FSM, error) {
 	if err != nil {
 		return nil, err
 	}
-	if hash := f.state.Hash(); !bytes.Equal(hash[:], s.hash) {
+	if !isHashOf(f.state, hex.EncodeToString(s.hash)) {
 		return nil, &ChangedError{Reason: "the moves of the record do not lead to the same state as when the record was written. " +
 			"Use the version of Parley that wrote the record. If that version refuses the record, too, somebody has changed it"}
 	}
 	return f, nil
+}
+
+// isHashOf reports whether any release has given a state this hash, in hexadecimal.
+func isHashOf(state *terms.State, hash string) bool {
+	return hash == fmt.Sprintf("%x", state.Hash()) || hash == fmt.Sprintf("%x", state.HashUnderGo127())
 }
 
 // decode reads what write has written, and checks its SHA-256.

@@ -3,7 +3,6 @@ package terms
 import (
 	"slices"
 	"strings"
-	"unicode"
 	"unicode/utf8"
 )
 
@@ -58,7 +57,7 @@ func (s *State) newIn(offers []Setting) (added []Term, values []Setting, why *re
 	for _, x := range offers {
 		t := s.charter.Term(x.Term)
 		if t == nil {
-			if !isWords(x.Term, maxAgendaName) || strings.ContainsFunc(x.Term, unicode.IsControl) {
+			if !isWords(x.Term, maxAgendaName) || strings.ContainsFunc(x.Term, isControl) {
 				return nil, nil, refuse(RefusedMalformed,
 					"the name of a term must be one line of 1 to %d bytes in UTF-8, and %.64q is not", maxAgendaName, x.Term)
 			}
@@ -79,7 +78,7 @@ func (s *State) newIn(offers []Setting) (added []Term, values []Setting, why *re
 }
 
 func isWords(text string, maxBytes int) bool {
-	return len(text) <= maxBytes && utf8.ValidString(text) && strings.TrimSpace(text) != ""
+	return len(text) <= maxBytes && utf8.ValidString(text) && strings.TrimLeft(text, spaces) != ""
 }
 
 // checkWords checks the value of a choice on an open agenda.

@@ -126,14 +126,9 @@ func (c *Codec) capital(x *Capital) {
 // for display. Hashes leave them out, so a hash stays the same if only titles change.
 func (c *Codec) charter(x *Charter) {
 	if c.hashes {
-		short := *x
-		short.Terms = slices.Clone(x.Terms)
-		for i := range short.Terms {
-			short.Terms[i].Titles = nil
-		}
-		x = &short
+		x = x.withoutTitles()
 	}
-	written, err := json.Marshal(x)
+	written, err := go126.marshal(x)
 	if err != nil { // no field of a charter can fail to encode
 		written = []byte(err.Error())
 	}
@@ -145,6 +140,15 @@ func (c *Codec) charter(x *Charter) {
 	} else if again, err := json.Marshal(x); err != nil || string(again) != string(written) {
 		c.Refuse(errors.New("the charter has unknown fields, or its fields are in an unexpected order: use the version of Parley that wrote the charter"))
 	}
+}
+
+func (x *Charter) withoutTitles() *Charter {
+	short := *x
+	short.Terms = slices.Clone(x.Terms)
+	for i := range short.Terms {
+		short.Terms[i].Titles = nil
+	}
+	return &short
 }
 
 // hash returns the hash of the charter, without the titles of values.

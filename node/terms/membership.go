@@ -139,7 +139,7 @@ func (s *State) expel(id string) {
 
 // changeCharter replaces the charter by one with other capitals or keys.
 func (s *State) changeCharter(next *Charter) {
-	s.charter = next
+	s.charter, s.rehashed = next, next
 	s.charterHash = next.hash()
 }
 

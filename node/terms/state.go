@@ -15,6 +15,7 @@ type State struct {
 	ballots     [][]*Ballot // by procedure and stage of founded: who decides on a text without reserved terms
 	foundedHash [32]byte    // hash of founded
 	charterHash [32]byte    // hash of charter, when its capitals or keys last changed
+	rehashed    *Charter    // charter at that time; nil if they never have
 
 	tabled    int                        // how many options the moves have added to an open agenda
 	optionsOf map[string]map[string]bool // by term: its options, once this state has added one; a clone begins without

@@ -29,14 +29,7 @@ func (s *State) storedReason(p *plan, r *Reason) string {
 	case r.Kind == ReasonVeto && !f.Vetoed:
 		return who + " objects" + cites + ", and the rule is not won over its objection."
 	case r.Kind == ReasonVeto:
-		text := who + " vetoes the text" + cites
-		if f.Comment != "" {
-			text += fmt.Sprintf(": %q", f.Comment)
-		}
-		if !strings.HasSuffix(f.Comment, ".") {
-			text += "."
-		}
-		return text
+		return who + " vetoes the text" + cites + go126.storedComment(f.Comment)
 	case r.Kind == ReasonObjection:
 		return against("objects to the text"+cites, "object to the text")
 	case r.Kind == ReasonMissing && f.Abstained:
@@ -60,6 +53,17 @@ func (s *State) storedReason(p *plan, r *Reason) string {
 		format = "Every member of stage %s had spoken by %s UTC."
 	}
 	return fmt.Sprintf(format, p.Stage, s.now.Time().Format("2 January 2006, 15:04"))
+}
+
+// storedComment ends the Text of a veto.
+func (g spelling) storedComment(comment string) (text string) {
+	if comment != "" {
+		text = ": " + g.quote(comment)
+	}
+	if !strings.HasSuffix(comment, ".") {
+		text += "."
+	}
+	return text
 }
 
 // storedEnding returns the Because of an agreement that is over.
