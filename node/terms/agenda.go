@@ -33,6 +33,7 @@ func (s *State) table(m *Move, carryOut func(*Move) *refusal) *refusal {
 	if !s.edition().HasOpenAgenda() {
 		return carryOut(m)
 	}
+	s.indexTerms()
 	added, values, why := s.newIn(offersOf(m))
 	if why != nil {
 		return why
@@ -41,30 +42,57 @@ func (s *State) table(m *Move, carryOut func(*Move) *refusal) *refusal {
 	if len(added)+len(values) > 0 { // readers may still hold the old charter
 		s.charter = new(*before)
 		s.charter.Terms = slices.Concat(before.Terms, added)
+		s.indexTerms()
 	}
 	if why := carryOut(m); why != nil {
 		s.charter = before
+		for i := range added {
+			delete(s.termAt, added[i].ID)
+		}
 		return why
 	}
 	for _, x := range values {
-		s.addOption(s.charter.Term(x.Term), x.Value.Choice)
+		s.addOption(s.term(x.Term), x.Value.Choice)
+	}
+	return nil
+}
+
+// indexTerms adds the charter's newest terms to s.termAt.
+func (s *State) indexTerms() {
+	all := s.charter.Terms
+	if len(all) > 2*len(s.termAt) { // one allocation is faster than growing
+		s.termAt = make(map[string]int, len(all))
+	}
+	for i := len(s.termAt); i < len(all); i++ {
+		s.termAt[all[i].ID] = i
+	}
+}
+
+// term is [Charter.Term], without a search on an open agenda.
+func (s *State) term(id string) *Term {
+	if s.termAt == nil {
+		return s.charter.Term(id)
+	}
+	if i, known := s.termAt[id]; known {
+		return &s.charter.Terms[i]
 	}
 	return nil
 }
 
 // newIn returns the terms and the values that the charter lacks, if there is room for them.
 func (s *State) newIn(offers []Setting) (added []Term, values []Setting, why *refusal) {
-	for _, x := range offers {
-		t := s.charter.Term(x.Term)
+	for i, x := range offers {
+		left := len(offers) - i
+		t := s.term(x.Term)
 		if t == nil {
 			if !isWords(x.Term, maxAgendaName) || strings.ContainsFunc(x.Term, isControl) {
 				return nil, nil, refuse(RefusedMalformed,
 					"the name of a term must be one line of 1 to %d bytes in UTF-8, and %.64q is not", maxAgendaName, x.Term)
 			}
-			added = append(added, Term{ID: x.Term, Kind: KindChoice})
+			added = append(slices.Grow(added, left), Term{ID: x.Term, Kind: KindChoice})
 		}
 		if x.Value.Kind == KindChoice && (t == nil || !s.hasOption(t, x.Value.Choice)) {
-			values = append(values, x)
+			values = append(slices.Grow(values, left), x)
 		}
 	}
 	const full = "an agenda can have %d %s, and this move would make it %d: use those that were tabled before, or begin a new conference"
@@ -101,6 +129,11 @@ func (s *State) hasOption(t *Term, option string) bool {
 
 // addOption adds to a term of a charter that nobody else has yet.
 func (s *State) addOption(t *Term, option string) {
+	s.tabled++
+	if len(t.Options) == 0 { // most terms never get a second option, and need no map
+		t.Options = []string{option}
+		return
+	}
 	if s.optionsOf == nil {
 		s.optionsOf = map[string]map[string]bool{}
 	}
@@ -113,5 +146,4 @@ func (s *State) addOption(t *Term, option string) {
 	}
 	t.Options = append(t.Options, option)
 	s.optionsOf[t.ID][option] = true
-	s.tabled++
 }

@@ -105,3 +105,33 @@ func BenchmarkOffers(b *testing.B) {
 	}
 	b.ReportMetric(float64(took[2000])/float64(took[200]), "times")
 }
+
+// BenchmarkNewTerms compares one offer of 2,000 new terms with one of 200.
+func BenchmarkNewTerms(b *testing.B) {
+	var set []Setting
+	for i := range maxAgendaTerms - 1 { // the charter has one
+		set = append(set, Setting{fmt.Sprint("point ", i), Choice("agreed")})
+	}
+	took := map[int]time.Duration{}
+	for b.Loop() {
+		for _, n := range []int{200, len(set)} {
+			s, began := openTalks(b), time.Now()
+			if r := offer(s, set[:n]...); r.Refused {
+				b.Fatal(r.Reason)
+			}
+			took[n] += time.Since(began)
+		}
+	}
+	b.ReportMetric(float64(took[len(set)])/float64(took[200]), "times")
+}
+
+func TestARefusedTermCanBeTabledLater(t *testing.T) {
+	s := openTalks(t)
+	offer(s, Setting{"x", Choice(" ")})
+	offer(s, Setting{"y", Choice("1")})
+	offer(s.Clone(), Setting{"x", Choice("3")})
+	offer(s, Setting{"x", Choice("2")})
+	if x := s.Charter().Term("x"); x == nil || !slices.Equal(x.Options, []string{"2"}) {
+		t.Errorf("the term is %+v", x)
+	}
+}

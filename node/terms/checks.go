@@ -237,7 +237,7 @@ func (s *State) checkText(settings []Setting) ([]Setting, *refusal) {
 
 // checkSetting checks that the term exists and can have the value.
 func (s *State) checkSetting(set Setting) *refusal {
-	t := s.charter.Term(set.Term)
+	t := s.term(set.Term)
 	if t == nil {
 		return refuse(RefusedUnknown, "there is no term %.64q", set.Term)
 	}

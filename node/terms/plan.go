@@ -143,13 +143,11 @@ func (s *State) amend(p *plan, m *Move) *refusal {
 		}
 	}
 	changed := append(slices.Clone(m.Drop), termsOf(m.Set)...)
-	rest := slices.DeleteFunc(slices.Clone(p.Terms), func(x Setting) bool { return slices.Contains(changed, x.Term) })
 	set, why := s.checkText(m.Set) // the rest was checked when it was set
 	if why != nil {
 		return why
 	}
-	text := append(rest, set...)
-	slices.SortStableFunc(text, func(a, b Setting) int { return cmp.Compare(a.Term, b.Term) })
+	text := amended(p.Terms, set, m.Drop)
 	if slices.EqualFunc(text, p.Terms, func(a, b Setting) bool { return a.Term == b.Term && a.Value.Equal(b.Value) }) {
 		return refuse(RefusedNoChange, "the amendment changes nothing in %s", planID(p.ID))
 	}
@@ -168,6 +166,20 @@ func (s *State) amend(p *plan, m *Move) *refusal {
 	}
 	s.authorConsents(p, m)
 	return nil
+}
+
+// amended merges new settings into a text. Both are sorted by term.
+func amended(old, set []Setting, drop []string) []Setting {
+	text := make([]Setting, 0, len(old)+len(set))
+	for _, x := range old {
+		for len(set) > 0 && set[0].Term < x.Term {
+			text, set = append(text, set[0]), set[1:]
+		}
+		if isReplaced := len(set) > 0 && set[0].Term == x.Term; !isReplaced && !slices.Contains(drop, x.Term) {
+			text = append(text, x)
+		}
+	}
+	return append(text, set...)
 }
 
 // clearVetoesAfterAmendment removes the vetoes on the old text. But a veto stays if it cites terms

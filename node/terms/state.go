@@ -18,7 +18,8 @@ type State struct {
 	rehashed    *Charter    // charter at that time; nil if they never have
 
 	tabled    int                        // how many options the moves have added to an open agenda
-	optionsOf map[string]map[string]bool // by term: its options, once this state has added one; a clone begins without
+	optionsOf map[string]map[string]bool // by term: its options, once this state has added to them; a clone begins without
+	termAt    map[string]int             // by id: the index in charter.Terms, once this state has tabled an offer; likewise
 
 	capitals  []capital        // in the charter's order
 	index     map[string]int   // by capital id: the index in capitals

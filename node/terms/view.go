@@ -13,7 +13,7 @@ import (
 // same time, if none applies moves to it.
 func (s *State) Clone() *State {
 	c := *s
-	c.index, c.optionsOf = maps.Clone(s.index), nil
+	c.index, c.optionsOf, c.termAt = maps.Clone(s.index), nil, nil
 	c.histories, c.pledges, c.motions = slices.Clone(s.histories), slices.Clone(s.pledges), slices.Clone(s.motions)
 	c.capitals = slices.Clone(s.capitals)
 	for i := range c.capitals {
