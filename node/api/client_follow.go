@@ -10,6 +10,8 @@ import (
 	"io"
 	"iter"
 	"net/http"
+	"slices"
+	"sync/atomic"
 	"time"
 
 	"github.com/parley-sim/parley/node"
@@ -50,8 +52,9 @@ const maxLeaderless = 2 * time.Second
 // conference is restored from a backup, a HistoryChange says which moves are no longer in the
 // record, and the new moves follow.
 //
-// When a connection ends, or its capital has no leader for two seconds, Follow connects to the next
-// URL of the client. If another capital answers there, its first Raft event says who leads: see StreamEvent.Standing. If the client has only one
+// When a connection ends, or its capital has no leader for two seconds, or does not answer while
+// another has new moves, Follow connects to the next URL of the client. If another capital answers
+// there, its first Raft event says who leads: see StreamEvent.Standing. If the client has only one
 // URL, the Raft events of the same capital continue, or a Gap says that some may be missing. Follow
 // ends when ctx ends, or with an error that a retry cannot change, such as CodeAhead: the caller
 // has more moves than the record.
@@ -98,6 +101,11 @@ func (c *Client) followOne(ctx context.Context, base string, last *place, yield 
 	if !last.leaderless || len(c.bases) == 1 {
 		leave.Stop()
 	}
+	var received atomic.Uint64
+	received.Store(last.moves)
+	if len(c.bases) > 1 {
+		go func() { cancel(c.awaitStall(ctx, base, &received)) }()
+	}
 	header := http.Header{"Accept": {"text/event-stream"}}
 	if last.position != (position{}) {
 		header.Set(headerLastID, last.String())
@@ -130,6 +138,7 @@ func (c *Client) followOne(ctx context.Context, base string, last *place, yield 
 			return false, fmt.Errorf("api: %s has sent a wrong event: after the event %s came the event %s", base, last.position, at)
 		}
 		last.position = at
+		received.Store(at.moves)
 		if e.Raft != nil && e.Raft.Kind == node.EventLeader {
 			if last.leaderless = e.Raft.Leader == ""; last.leaderless && len(c.bases) > 1 {
 				leave.Reset(maxLeaderless)
@@ -142,6 +151,34 @@ func (c *Client) followOne(ctx context.Context, base string, last *place, yield 
 			return true, nil
 		}
 		watchdog.Reset(maxSilence)
+	}
+}
+
+// stallCheck is how long a stream can be without a move before Follow checks its capital.
+const stallCheck = time.Second
+
+// awaitStall returns when ctx ends, or when a read passes over the followed capital, and finds moves that
+// have not been received. A paused process keeps its connections open.
+func (c *Client) awaitStall(ctx context.Context, base string, received *atomic.Uint64) error {
+	followed := int32(slices.Index(c.bases, base))
+	probe := NewClient(c.http, c.bases...)
+	for {
+		before := received.Load()
+		select {
+		case <-ctx.Done():
+			return context.Cause(ctx)
+		case <-time.After(stallCheck):
+		}
+		if received.Load() != before {
+			continue
+		}
+		probe.preferred.Store(followed)
+		limited, cancel := context.WithTimeout(ctx, DefaultLimits().Wait)
+		found, err := probe.Capitals(limited, node.Local)
+		cancel()
+		if err == nil && probe.preferred.Load() != followed && found.Sequence > received.Load() {
+			return errSilent
+		}
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"context"
 	"net"
 	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 	"time"
@@ -118,5 +119,30 @@ func TestSlowReaderIsDisconnected(t *testing.T) {
 	}
 	if s.streams.count() != 0 {
 		t.Error("the closed stream still counts as open")
+	}
+}
+
+// The paused capital accepts connections, and its stream has sent all that it had.
+func TestFollowLeavesAPausedCapital(t *testing.T) {
+	t.Parallel()
+	stream := handlerOf(newFake(t, "kyiv"), Options{}) // its heartbeats go on, so maxSilence never ends the test
+	paused := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/v1/events" {
+			stream.ServeHTTP(w, r)
+		}
+		<-r.Context().Done()
+	}))
+	defer paused.Close()
+	ahead := newFake(t, "london")
+	ahead.say("news")
+	running := httptest.NewServer(handlerOf(ahead, Options{}))
+	defer running.Close()
+	for e, err := range NewClient(running.Client(), paused.URL, running.URL).Follow(within(t, testTime), 0) {
+		if err != nil {
+			t.Fatal(err)
+		}
+		if e.Sequence == 2 {
+			return
+		}
 	}
 }
