@@ -9,9 +9,18 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/parley-sim/parley/node/internal/timely"
 	"github.com/parley-sim/parley/node/terms"
 )
+
+// maxEarly is how far the time of a move may be ahead of the clocks of a majority of the capitals.
+// The leader waits until these clocks have reached the time. If the move is further ahead than
+// maxEarly, the leader refuses it. Clocks that are synchronised over a network differ by less.
+const maxEarly = 2 * time.Second
+
+// maxLate is how far the time of a move may be behind these clocks when the leader gets it. A window
+// opens at the time of the proposal, so this is the most that a proposer can take from the others.
+// A time is cut to whole seconds, and the way through a relay can take an AttemptTimeout.
+const maxLate = 5 * time.Second
 
 // errEarly: the leader did not give a move to Raft, because it does not know yet that the clocks of
 // a majority have reached the time of the move. The caller can send the move again.
@@ -29,7 +38,7 @@ func (n *Node) timeLimits(m *terms.Move) (notEarly, notLate bool) {
 }
 
 // awaitDue waits until the clocks of a majority have reached the time of a move. If the move is
-// more than timely.MaxEarly ahead of these clocks, or was more than timely.MaxLate behind them when it arrived,
+// more than maxEarly ahead of these clocks, or was more than maxLate behind them when it arrived,
 // awaitDue compares the clocks again. If that changes nothing, it refuses the move. Every error
 // wraps errEarly: the caller can try again.
 func (n *Node) awaitDue(ctx context.Context, m *terms.Move) (refused *terms.Result, err error) {
@@ -41,7 +50,7 @@ func (n *Node) awaitDue(ctx context.Context, m *terms.Move) (refused *terms.Resu
 		notEarly, notLate := n.timeLimits(m)
 		now, known := n.clock.now()
 		ahead := m.Time.Time().Sub(now) // a difference that does not fit is cut to the longest Duration
-		early, late := notEarly && ahead > timely.MaxEarly, notLate && ahead+time.Since(arrived) < -timely.MaxLate
+		early, late := notEarly && ahead > maxEarly, notLate && ahead+time.Since(arrived) < -maxLate
 		switch {
 		case !notLate, known && !late && (!notEarly || ahead <= 0):
 			return nil, nil
@@ -54,7 +63,7 @@ func (n *Node) awaitDue(ctx context.Context, m *terms.Move) (refused *terms.Resu
 			return refuseTime(m, now, "submit the move later, or correct the clock of the machine that sent the move"), nil
 		case late:
 			return refuseTime(m, now, fmt.Sprintf("a move cannot be dated back by more than %v, since that would take time from the others. "+
-				"Submit it without a time", timely.MaxLate)), nil
+				"Submit it without a time", maxLate)), nil
 		default:
 			if n.pause(ctx, ahead) != nil { // the request has ended
 				return nil, errEarly

@@ -39,40 +39,36 @@ func (s *server) submitWithTime(ctx context.Context, asked *MoveRequest) (node.R
 		known = s.versionKnown(ctx, move.Plan, given)
 	}
 	for tries := 1; ; tries++ {
-		keepsTime := false
 		if lacksVersion {
-			refusal, repeatsCopy, err := s.prepareYes(ctx, &move, &given)
+			refusal, err := s.chooseVersion(ctx, &move, &given)
+			s.texts.noteSent(move, given)
 			if err != nil {
 				return notSent(move.Number, inDoubt, fmt.Errorf("%s could not find out which version the move is about", s.capital.ID()), err)
 			}
 			if refusal != "" {
-				return node.Receipt{Outcome: node.Refused, Number: move.Number, Result: unseen(refusal)}, nil
+				return s.refuse(ctx, asked.Move, move.Number, unseen(refusal))
 			}
-			keepsTime = repeatsCopy
 			given.waited = true
 			if !given.early { // a retry that names the version is not checked again
 				asked.Version = move.Version
 			}
 		}
-		if !keepsTime {
-			if err := s.setTime(ctx, &move, asked.Time, tries == 1); err != nil {
-				return notSent(move.Number, inDoubt, fmt.Errorf("%s could not read the time of the last move in the record", s.capital.ID()), err)
-			}
-		}
-		if lacksVersion {
-			s.texts.noteSent(move, given) // now with its time
+		if err := s.setTime(ctx, &move, asked.Time, tries == 1); err != nil {
+			return notSent(move.Number, inDoubt, fmt.Errorf("%s could not read the time of the last move in the record", s.capital.ID()), err)
 		}
 		receipt, err := s.capital.Submit(ctx, move)
 		inDoubt = inDoubt || receipt.InDoubt
 		receipt.InDoubt = inDoubt
 		s.texts.noteOutcome(move, &receipt, given, known)
 		wrongNumber := errors.Is(err, node.ErrWrongNumber) && !receipt.MayBeRecorded
-		wrongTime := receipt.Result.Code == terms.RefusedTime && (asked.Time == nil || keepsTime)
+		wrongTime := receipt.Result.Code == terms.RefusedTime
 		switch {
 		case wrongNumber && asked.Number == 0 && tries < maxTimings:
 			move.Number, inDoubt = 0, false // another move has taken the number, so no earlier copy can be recorded
 		case wrongNumber && lacksVersion && tries == 1: // the record may have this move, with the version of an earlier request
-		case !wrongTime:
+		case wrongTime && asked.Time != nil && s.lacksProof(&receipt, asked):
+			return s.refuse(ctx, asked.Move, receipt.Number, receipt.Result)
+		case !wrongTime || asked.Time != nil:
 			if lacksVersion && !given.early {
 				explainVersion(&receipt.Result)
 			}

@@ -176,22 +176,26 @@ func TestSubmitWithoutSigningKey(t *testing.T) {
 	}
 }
 
-// TestMoveRefusedForItsTime checks what SubmitUntilKnown does if a move is refused because its time
-// is too early. If the move may be in the record nevertheless, SubmitUntilKnown must submit the
-// move again. Otherwise it must return Refused.
+// TestMoveRefusedForItsTime lets the leader refuse a move as early. If a copy may still be on its way,
+// the refusal must keep that out.
 func TestMoveRefusedForItsTime(t *testing.T) {
-	for inDoubt, want := range map[bool]node.Outcome{false: node.Refused, true: node.Recorded} {
+	for _, c := range []struct{ inDoubt, restarted bool }{{}, {inDoubt: true}, {restarted: true}} {
 		f := newFake(t, "kyiv")
-		c, _ := serve(t, f, Options{})
-		calls := 0
-		f.submit = func(terms.Move) (node.Receipt, error, bool) {
-			calls++
-			return node.Receipt{Outcome: node.Unknown, MayBeRecorded: true, InDoubt: inDoubt, Number: 1,
-				Result: terms.Result{Code: terms.RefusedTime}}, node.ErrUnknown, calls == 1
+		client, _ := serve(t, f, Options{Clock: stoppedClock, Restarted: c.restarted})
+		f.submit = func(m terms.Move) (r node.Receipt, err error, done bool) {
+			r = node.Receipt{Outcome: node.Refused, Number: 1, Result: terms.Result{Code: terms.RefusedTime}}
+			if c.inDoubt {
+				r.Outcome, r.MayBeRecorded, r.InDoubt, err = node.Unknown, true, true, node.ErrUnknown
+			}
+			return r, err, m.Time > stoppedClock()
 		}
-		a, err := c.SubmitUntilKnown(within(t, testTime), terms.Move{Verb: terms.VerbSay, Time: 1_000_000_000})
-		if err != nil || a.Outcome != want {
-			t.Errorf("with InDoubt = %v, SubmitUntilKnown returned %+v, %v; want the outcome %s", inDoubt, a, err, want)
+		early := terms.Move{Verb: terms.VerbSay, Time: stoppedClock() + 60}
+		if a, err := client.SubmitUntilKnown(within(t, testTime), early); err != nil || a.Code != terms.RefusedTime {
+			t.Errorf("%+v: got %+v, %v; want it refused for its time", c, a, err)
+		}
+		early.Capital, early.Number = "kyiv", 1
+		if isKeptOut := f.apply(early).Refused; isKeptOut != (c.inDoubt || c.restarted) {
+			t.Errorf("%+v: a later copy is kept out: %v", c, isKeptOut)
 		}
 	}
 }

@@ -3,6 +3,7 @@ package api
 import (
 	"cmp"
 	"math/rand/v2"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -90,7 +91,7 @@ func (l *slowLink) submitUntilKnown(t *testing.T, move terms.Move) node.Receipt 
 // counted returns the text for which a move of the capital has counted.
 func (l *slowLink) counted() (text record.Text, found bool) {
 	for i, e := range l.record {
-		if e.Move.Capital == l.id && !e.Result.Refused {
+		if e.Move.Capital == l.id && e.Move.Plan != "" && !e.Result.Refused {
 			return record.TextOf(l.record[:i], "peace"), true
 		}
 	}
@@ -116,7 +117,8 @@ func TestTheAnswerToAYesIsFinal(t *testing.T) {
 			receipt := l.submitUntilKnown(t, move)
 			codes[receipt.Result.Code]++
 			l.deliver()
-			if hasEntry := l.state.LastNumber(l.id) > 0; hasEntry != (receipt.Result.Sequence > 0) {
+			isOwn := func(e terms.Entry) bool { return e.Move.Capital == l.id && e.Move.Verb == move.Verb }
+			if hasEntry := slices.ContainsFunc(l.record, isOwn); hasEntry != (receipt.Result.Sequence > 0) {
 				t.Errorf("seed %d: the answer is %+v, but the move has an entry: %v", seed, receipt.Result, hasEntry)
 			}
 			text, counts := l.counted()
@@ -151,23 +153,6 @@ func withoutAnswer(t *testing.T, s *server, f *fake, move terms.Move) (held term
 
 var firstConsent = terms.Move{Verb: terms.VerbConsent, Plan: "peace", Number: 1}
 
-func TestACopyOfAnEarlierProcessArrivesLate(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		f := newFake(t, "kyiv")
-		f.write()
-		f.write()
-		held := withoutAnswer(t, newServer(f, withDefaults(Options{Clock: stoppedClock})), f, firstConsent)
-		time.AfterFunc(5*time.Second, func() { f.apply(held) })
-		restarted := newServer(f, withDefaults(Options{Clock: stoppedClock, Restarted: true}))
-		if r, _ := restarted.submitWithTime(within(t, time.Second), &MoveRequest{Move: firstConsent}); !r.MayBeRecorded {
-			t.Errorf("a short retry: got %+v, want an unknown outcome", r)
-		}
-		if r, err := restarted.submitWithTime(t.Context(), &MoveRequest{Move: firstConsent}); r.Outcome != node.Recorded {
-			t.Errorf("a patient retry: got %+v, %v; want it recorded", r, err)
-		}
-	})
-}
-
 func TestOtherRequestsLeaveAYesItsVersion(t *testing.T) {
 	rival := firstConsent
 	rival.Verb = terms.VerbAbstain
@@ -187,52 +172,40 @@ func TestOtherRequestsLeaveAYesItsVersion(t *testing.T) {
 	}
 }
 
-// TestACopyIsRepeatedWithItsTime lets a read fail in between. A copy with an older time would be refused for certain,
-// though the first one is still in time.
-func TestACopyIsRepeatedWithItsTime(t *testing.T) {
-	f := newFake(t, "kyiv")
-	s := newServer(f, withDefaults(Options{Clock: stoppedClock}))
-	first := withoutAnswer(t, s, f, firstConsent)
-	f.write()
-	f.write()
-	f.readErr = node.ErrUnavailable
-	withoutAnswer(t, s, f, firstConsent)
-	f.readErr = nil
-	if again := withoutAnswer(t, s, f, firstConsent); again.Time != first.Time || again.Version != 1 {
-		t.Errorf("the copy has the time %v and version %d, want %v and 1", again.Time, again.Version, first.Time)
+// TestTheLogDecidesAboutACopy lets the copy of an earlier process come just before the stand-in, or at any time after it.
+func TestTheLogDecidesAboutACopy(t *testing.T) {
+	for comesFirst, want := range map[bool]node.Outcome{true: node.Recorded, false: node.Refused} {
+		f := newFake(t, "kyiv")
+		f.write()
+		f.write()
+		held := withoutAnswer(t, newServer(f, withDefaults(Options{Clock: stoppedClock})), f, firstConsent)
+		f.submit = func(terms.Move) (node.Receipt, error, bool) {
+			if comesFirst {
+				f.apply(held)
+			}
+			return node.Receipt{}, nil, false
+		}
+		for _, hasRead := range []bool{false, true} { // the first answer is lost
+			s := newServer(f, withDefaults(Options{Clock: stoppedClock, Restarted: true}))
+			if hasRead {
+				s.noteRead("peace", 2, nil)
+			}
+			r, err := s.submitWithTime(t.Context(), &MoveRequest{Move: firstConsent})
+			if counts := !f.apply(held).Refused; r.Outcome != want || counts != comesFirst {
+				t.Errorf("got %+v, %v; want %s. The copy counts: %v", r, err, want, counts)
+			}
+		}
 	}
 }
 
-// TestARestartedNodeAsksTheLeaderBeforeItRefuses loses the quorum during the wait, so its own record proves nothing.
-func TestARestartedNodeAsksTheLeaderBeforeItRefuses(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		f := newFake(t, "kyiv")
-		f.write()
-		f.write()
-		s := newServer(f, withDefaults(Options{Clock: stoppedClock, Restarted: true}))
-		time.AfterFunc(time.Second, func() {
-			f.mu.Lock()
-			defer f.mu.Unlock()
-			f.readErr = node.ErrUnavailable
-		})
-		if r, _ := s.submitWithTime(t.Context(), &MoveRequest{Move: firstConsent}); !r.MayBeRecorded {
-			t.Errorf("got %+v, want an unknown outcome", r)
-		}
-	})
-}
-
-// TestASlowTryRepeatsTheCopyOfAFasterOne lets the faster try name its version while the slow one waits after a restart.
-func TestASlowTryRepeatsTheCopyOfAFasterOne(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		f := newFake(t, "kyiv")
-		f.write()
-		f.write()
-		s := newServer(f, withDefaults(Options{Clock: stoppedClock, Restarted: true}))
-		faster := firstConsent
-		faster.Version, faster.Time = 2, stoppedClock()
-		time.AfterFunc(time.Second, func() { s.texts.noteSent(faster, s.answerGiven(0)) })
-		if got := withoutAnswer(t, s, f, firstConsent); got.Version != 2 || got.Time != faster.Time {
-			t.Errorf("the copy has version %d and the time %v, want 2 and %v", got.Version, got.Time, faster.Time)
-		}
-	})
+func TestARefusedYesWithTooHighANumberEnds(t *testing.T) {
+	f := newFake(t, "kyiv")
+	f.write()
+	f.write()
+	client, _ := serve(t, f, Options{Clock: stoppedClock, Restarted: true})
+	yes := firstConsent
+	yes.Number = 7
+	if a, err := client.Submit(t.Context(), yes); !isCode(err, CodeWrongNumber) {
+		t.Errorf("got %+v, %v; want a wrong number", a, err)
+	}
 }

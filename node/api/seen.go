@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/node"
-	"github.com/parley-sim/parley/node/internal/timely"
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/terms"
 )
@@ -156,30 +155,17 @@ func (s *server) isLater(move terms.Instant, given answerTime) bool {
 	return waited > catchUpTime && move > then
 }
 
-// prepareYes readies a yes without a version for its next try, or says why it is refused. While a copy is
-// under way, only the leader can refuse for certain. Then m becomes that copy, and must keep its time.
-func (s *server) prepareYes(ctx context.Context, m *terms.Move, given *answerTime) (refusal string, repeatsCopy bool, err error) {
-	refusal, err = s.chooseVersion(ctx, m, given)
-	if refusal == "" {
-		s.texts.noteSent(*m, *given)
-		return "", false, err
-	}
-	if last, found := s.texts.copyUnderWay(*m); found {
-		*m, *given = last.move, last.given
-		return "", true, nil
-	}
-	s.texts.forget(*m)
-	return refusal, false, nil
-}
-
 // chooseVersion gives a yes its version, or says why it is refused. A move that is sent again keeps
-// its version, since the record takes it for another move otherwise. It also gets the time of its last copy.
+// its version, since the record takes it for another move otherwise.
 //
 // A yes to a plan that nobody has proposed gets version 1, so that it cannot count for an amended text.
 // Each try checks it again, because with a new time it would count for a later proposal.
 func (s *server) chooseVersion(ctx context.Context, m *terms.Move, given *answerTime) (refusal string, err error) {
+	if s.wasRefused(ctx, *m) {
+		return "this move was refused before, and its number is used: " + readAgain + ", as a new move", nil
+	}
 	if earlier, found := s.texts.sentBefore(*m); found {
-		m.Version, m.Time, *given = earlier.move.Version, earlier.move.Time, earlier.given
+		m.Version, *given = earlier.version, earlier.given
 		given.waited = true
 	} else if s.opt.Restarted && s.texts.mayRepeat(m) {
 		given.waited = true
@@ -189,9 +175,6 @@ func (s *server) chooseVersion(ctx context.Context, m *terms.Move, given *answer
 		return "", nil
 	}
 	a, err := s.versionSeen(ctx, m.Plan, *given)
-	if a.Refusal != "" && m.Number != 0 {
-		err = s.awaitEarlierProcess(ctx)
-	}
 	if s.takeRecordedVersion(ctx, m) { // the capital has caught up meanwhile
 		return "", nil
 	}
@@ -205,41 +188,30 @@ func (s *server) chooseVersion(ctx context.Context, m *terms.Move, given *answer
 	return "", nil
 }
 
-// copyLifetime is how long after it was sent a leader can still accept a move.
-const copyLifetime = timely.MaxEarly + timely.MaxLate
-
-// awaitEarlierProcess waits until the moves that the capital sent before a restart have arrived or are too late.
-func (s *server) awaitEarlierProcess(ctx context.Context) error {
-	if !s.opt.Restarted {
-		return nil
-	}
-	select {
-	case <-time.After(copyLifetime - time.Since(s.started)):
-	case <-ctx.Done():
-		return context.Cause(ctx)
-	}
-	_, err := s.capital.Read(ctx, node.Linearizable, func(*terms.State) {})
-	return err
-}
-
 // takeRecordedVersion reports whether the record has a move, with any version, and gives it that one.
 func (s *server) takeRecordedVersion(ctx context.Context, m *terms.Move) bool {
+	recorded := s.ownMove(ctx, m.Number)
+	if recorded == nil || keyOf(*recorded) != keyOf(*m) {
+		return false
+	}
+	m.Version = recorded.Version
+	return true
+}
+
+// ownMove returns the capital's move with a number, or nil if its record has none.
+func (s *server) ownMove(ctx context.Context, number uint64) *terms.Move {
 	me, last := s.capital.ID(), uint64(0)
 	_, _ = s.capital.Read(ctx, node.Local, func(state *terms.State) { last = state.LastNumber(me) })
-	if m.Number == 0 || m.Number > last {
-		return false
+	if number == 0 || number > last {
+		return nil
 	}
 	entries := s.capital.Record()
 	for i := range slices.Backward(entries) {
-		if recorded := &entries[i].Move; recorded.Capital == me && recorded.Number == m.Number {
-			same := keyOf(*recorded) == keyOf(*m)
-			if same {
-				m.Version = recorded.Version
-			}
-			return same
+		if m := &entries[i].Move; m.Capital == me && m.Number == number {
+			return m
 		}
 	}
-	return false
+	return nil
 }
 
 func unseen(reason string) terms.Result {

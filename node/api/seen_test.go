@@ -188,7 +188,6 @@ func TestAMoveWithoutATimeIsNotRefusedForIt(t *testing.T) {
 
 // TestANumberedYesAfterARestart sends a consent that an earlier process may have got before an amendment.
 func TestANumberedYesAfterARestart(t *testing.T) {
-	t.Parallel() // the refusal takes copyLifetime
 	f := newFake(t, "kyiv")
 	client, _ := serve(t, f, Options{Clock: stoppedClock, Restarted: true})
 	f.write()
@@ -198,7 +197,7 @@ func TestANumberedYesAfterARestart(t *testing.T) {
 		t.Errorf("as the first move: got %+v, %v; want it refused", a, err)
 	}
 	_, _ = client.Submit(t.Context(), terms.Move{Verb: terms.VerbSay})
-	consent.Number = 2
+	consent.Number = 3 // the refusal has used one
 	if a, err := client.Submit(t.Context(), consent); err != nil || a.Outcome != node.Recorded {
 		t.Errorf("after another move: got %+v, %v; want it recorded", a, err)
 	}

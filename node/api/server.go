@@ -21,7 +21,6 @@ type server struct {
 	requests *requestCounter // the pending requests, without streams
 	streams  *requestCounter // the open streams
 	atStart  node.Stats      // with Options.Restarted: the log that the earlier process has left
-	started  time.Time       // with Options.Restarted: the earlier process has sent nothing since then
 	texts    textsSeen       // which versions of the plans the capital has seen
 }
 
@@ -92,7 +91,7 @@ func New(capital Capital, o Options) (all, probes http.Handler) {
 func newServer(capital Capital, o Options) *server {
 	s := &server{capital: capital, opt: o, requests: &requestCounter{byClient: map[string]int{}}, streams: &requestCounter{byClient: map[string]int{}}}
 	if o.Restarted {
-		s.atStart, s.started = capital.Stats(), time.Now()
+		s.atStart = capital.Stats()
 	}
 	s.meters = newMeters(capital, s.streams, &o)
 	return s

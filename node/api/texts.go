@@ -32,8 +32,8 @@ func keyOf(m terms.Move) answerKey {
 }
 
 type sentYes struct {
-	move  terms.Move
-	given answerTime
+	version int
+	given   answerTime
 }
 
 const (
@@ -81,7 +81,7 @@ func (t *textsSeen) noteOutcome(m terms.Move, r *node.Receipt, given answerTime,
 		return
 	}
 	t.forget(m)
-	if r.Result.Sequence > 0 && !r.Result.Repeat {
+	if r.Result.Sequence > 0 && !r.Result.Repeat && m.Verb != terms.VerbClock { // a stand-in ends only its own number
 		t.mu.Lock()
 		t.hasMoved = true
 		t.mu.Unlock()
@@ -118,10 +118,10 @@ func (t *textsSeen) noteSent(m terms.Move, given answerTime) {
 		t.sent = map[answerKey]sentYes{}
 	}
 	key := keyOf(m)
-	if m.Version == 0 && t.sent[key].move.Version != 0 { // a faster request has sent a copy
+	if m.Version == 0 && t.sent[key].version != 0 { // a faster request has sent a copy
 		return
 	}
-	t.sent[key] = sentYes{m, given}
+	t.sent[key] = sentYes{m.Version, given}
 	if len(t.sent) > maxSent {
 		oldest := key
 		for other, y := range t.sent {
@@ -133,7 +133,7 @@ func (t *textsSeen) noteSent(m terms.Move, given answerTime) {
 	}
 }
 
-// forget ends a yes that has its outcome. The same body is a new answer from now on.
+// forget ends a yes that has its outcome.
 func (t *textsSeen) forget(m terms.Move) {
 	if !isYes(&m) {
 		return
@@ -148,10 +148,4 @@ func (t *textsSeen) sentBefore(m terms.Move) (sentYes, bool) {
 	defer t.mu.Unlock()
 	earlier, found := t.sent[keyOf(m)]
 	return earlier, found
-}
-
-// copyUnderWay returns the last copy of a yes, if it may still be recorded. No yes goes out without a version.
-func (t *textsSeen) copyUnderWay(m terms.Move) (sentYes, bool) {
-	earlier, _ := t.sentBefore(m)
-	return earlier, earlier.move.Version != 0
 }

@@ -25,6 +25,9 @@ const ms = time.Millisecond
 
 // randomSchedule returns a random schedule. The same seed always gives the same schedule.
 func randomSchedule(seed int64) schedule {
+	if seed%5 == 0 {
+		return stalledSchedule(seed)
+	}
 	r := rand.New(rand.NewSource(seed))
 	s := schedule{seed: seed, capitals: pick(r, 3, 3, 3, 5), trailing: pick[uint64](r, 0, 10, 10240), batch: pick(r, 1, 4, 256),
 		every: pick(r, 50*ms, 200*ms, 1000*ms), talks: true}
@@ -50,6 +53,21 @@ func randomSchedule(seed int64) schedule {
 	}
 	s.steps = append(s.steps, randomLasting(r, s.capitals, s.batch)...)
 	slices.SortStableFunc(s.steps, func(a, b step) int { return cmp.Compare(a.at, b.at) })
+	return s
+}
+
+// stalledSchedule returns a random schedule in which followers restart while their moves are in the
+// leader's log, uncommitted. The stall can outlast any limit on the time of a move.
+func stalledSchedule(seed int64) schedule {
+	r := rand.New(rand.NewSource(seed))
+	s := defaults
+	s.seed, s.capitals, s.every, s.talks = seed, pick(r, 3, 5), time.Minute, true
+	at, lasts := 2000*ms+randomTime(r, 3000*ms), 4000*ms+randomTime(r, 20000*ms)
+	s.steps = []step{{fault: "stall-commits", capital: "leader", at: at, duration: lasts}}
+	for i := 1; i < s.capitals; i++ {
+		at += randomTime(r, 2000*ms)
+		s.steps = append(s.steps, step{fault: "crash", capital: fmt.Sprint("follower", i), at: at, duration: 50 * ms})
+	}
 	return s
 }
 

@@ -74,13 +74,13 @@ func (w *world) begin(s step) (end func()) {
 		return func() { c.restartOn(old) }
 	case "cut", "slow":
 		return w.breakLinks(s, [][2]string{{c.id, w.find(s.to).id}})
-	case "isolate", "mute", "deafen":
+	case "isolate", "mute", "deafen", "stall-commits":
 		var links [][2]string
 		for _, other := range w.others(c.id) {
 			if s.fault != "deafen" {
 				links = append(links, [2]string{c.id, other})
 			}
-			if s.fault != "mute" {
+			if s.fault == "isolate" || s.fault == "deafen" {
 				links = append(links, [2]string{other, c.id})
 			}
 		}
@@ -153,9 +153,12 @@ func (w *world) allowLoss(c *capital, wipe bool) bool {
 // breakLinks cuts or slows down links, and returns the function that repairs them.
 func (w *world) breakLinks(s step, links [][2]string) (repair func()) {
 	for _, l := range links {
-		if s.fault == "slow" {
+		switch s.fault {
+		case "slow":
 			w.net.Change(l[0], l[1], func(f *network.Faults) { f.Slow = s.delay })
-		} else {
+		case "stall-commits":
+			w.net.Change(l[0], l[1], func(f *network.Faults) { f.LosesEntries = true })
+		default:
 			w.net.Change(l[0], l[1], func(f *network.Faults) { f.Cut = true })
 		}
 	}

@@ -85,3 +85,18 @@ func (c *capital) retryAsDocumented(ctx context.Context, move terms.Move) (api.M
 		time.Sleep(200*ms + timerOffset)
 	}
 }
+
+// retryUnchanged numbers a move itself, and sends the same body until it has an outcome. It never names a version.
+func (c *capital) retryUnchanged(ctx context.Context, move terms.Move) (a api.MoveAnswer, err error) {
+	n, _ := c.current()
+	if n == nil {
+		return a, node.ErrNotRecorded
+	}
+	_, _ = n.Read(ctx, node.Local, func(s *terms.State) { move.Number = s.LastNumber(c.id) + 1 })
+	for {
+		if a, err = c.client().Submit(ctx, move); !a.MayBeRecorded || ctx.Err() != nil {
+			return a, err
+		}
+		time.Sleep(200*ms + timerOffset)
+	}
+}

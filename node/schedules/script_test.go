@@ -40,21 +40,22 @@ type step struct {
 
 // faultKinds has all kinds of faults, with a description.
 var faultKinds = map[string]string{
-	"crash":       "the capital stops at once, or before or after a write; at the end of the step it restarts",
-	"wipe":        "the capital stops, and restarts with an empty disk; skipped if a majority could lose its disks",
-	"roll-back":   "the disk is copied; at the end of the step, the capital restarts with this old copy",
-	"cut":         "a link loses all messages, in one direction",
-	"slow":        "a link delays all messages, in one direction",
-	"isolate":     "all links from and to the capital are cut",
-	"mute":        "all links from the capital are cut",
-	"deafen":      "all links to the capital are cut",
-	"confine":     "the capital keeps only its link to one other, until the last step has ended and each capital has answered once more",
-	"wrong-clock": "the capital's clock is off, for as long as confine lasts",
-	"slow-disk":   "every write takes longer",
-	"stall-disk":  "writes wait until the end of the step",
-	"transfer":    "the leader hands leadership over to the capital",
-	"snapshot":    "the capital takes a snapshot",
-	"remove":      "until the end of the step, the capital is not in Raft's configuration; can be skipped like wipe",
+	"crash":         "the capital stops at once, or before or after a write; at the end of the step it restarts",
+	"wipe":          "the capital stops, and restarts with an empty disk; skipped if a majority could lose its disks",
+	"roll-back":     "the disk is copied; at the end of the step, the capital restarts with this old copy",
+	"cut":           "a link loses all messages, in one direction",
+	"slow":          "a link delays all messages, in one direction",
+	"isolate":       "all links from and to the capital are cut",
+	"mute":          "all links from the capital are cut",
+	"deafen":        "all links to the capital are cut",
+	"confine":       "the capital keeps only its link to one other, until the last step has ended and each capital has answered once more",
+	"wrong-clock":   "the capital's clock is off, for as long as confine lasts",
+	"slow-disk":     "every write takes longer",
+	"stall-disk":    "writes wait until the end of the step",
+	"stall-commits": "the capital's log entries reach nobody, but its heartbeats do: it leads, and commits nothing",
+	"transfer":      "the leader hands leadership over to the capital",
+	"snapshot":      "the capital takes a snapshot",
+	"remove":        "until the end of the step, the capital is not in Raft's configuration; can be skipped like wipe",
 }
 
 // capitalIDs has the ids of the capitals. The first one leads when a schedule begins.

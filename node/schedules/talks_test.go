@@ -89,6 +89,9 @@ func (w *world) negotiate(c *capital, random *rand.Rand, lastRound chan struct{}
 		submit := c.client().SubmitUntilKnown
 		if !isLast && random.Intn(2) == 0 {
 			submit = c.retryAsDocumented
+			if w.count("stall-commits") > 0 {
+				submit = c.retryUnchanged
+			}
 		}
 		w.makeMove(c, move, last, submit)
 	}
