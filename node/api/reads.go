@@ -88,6 +88,7 @@ func (s *server) plan(w http.ResponseWriter, r *request) (err error) {
 	a.ReadInfo, err = s.readState(r, func(state *terms.State) {
 		if a.Plan, proposed = state.Plan(r.PathValue("id")); proposed {
 			mindSilence(state.Charter(), &a.Plan)
+			a.Draft = state.Draft(a.Plan.ID)
 		}
 	})
 	if r.client == s.capital.ID() && r.Method == http.MethodGet { // also without the plan: it may read it at another node

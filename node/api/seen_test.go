@@ -3,6 +3,7 @@ package api
 import (
 	"net/http"
 	"net/http/httptest"
+	"reflect"
 	"strconv"
 	"strings"
 	"testing"
@@ -262,5 +263,17 @@ func TestARestartForgetsWhatWasRead(t *testing.T) {
 			t.Errorf("got %+v, %v; want the code %q", a, err, want)
 		}
 		_, _ = client.Plan(t.Context(), "peace", node.Local)
+	}
+}
+
+func TestAPlanComesWithItsWholeDraft(t *testing.T) {
+	f := newFake(t, "kyiv")
+	want := terms.Draft{Procedure: "plain", Lasts: 77 * terms.Day, Steps: []terms.Step{{ID: "go", By: "kyiv"}}}
+	f.apply(terms.Move{Capital: "paris", Number: 1, Time: stoppedClock(), Verb: terms.VerbPropose, Plan: "peace", Draft: new(want)})
+	f.write()
+	want.Terms = []terms.Setting{{Term: "truce", Value: terms.Flag(false)}}
+	client, _ := serve(t, f, Options{})
+	if a, err := client.Plan(t.Context(), "peace", node.Local); err != nil || !reflect.DeepEqual(a.Draft, &want) {
+		t.Errorf("got %+v, %v; want %+v", a.Draft, err, want)
 	}
 }

@@ -85,7 +85,8 @@ type PlanList struct {
 // PlanAnswer is the answer to GET /v1/plans/{id}.
 type PlanAnswer struct {
 	ReadInfo
-	Plan terms.PlanView `json:"plan"`
+	Plan  terms.PlanView `json:"plan"`
+	Draft *terms.Draft   `json:"draft,omitempty"` // see [terms.State.Draft]; nil from releases before 0.11.0
 }
 
 // PledgeList is the answer to GET /v1/pledges: all pledges in the order in which they were made. If

@@ -124,20 +124,27 @@ func (e Edition) asRead(m *Move) *Move {
 	return &read
 }
 
-// completeDraft writes into the draft of an adopted plan what edition 1 takes for granted: a text
-// that sets exactly one duration lasts that long, and three violations end an agreement.
-func (e Edition) completeDraft(p *plan) {
-	if e != edition1 {
-		return
+// Whole returns a draft with another text, and with what the edition takes for granted. In edition 1,
+// a text that sets exactly one duration lasts that long, and three violations end an agreement.
+func (e Edition) Whole(d Draft, text []Setting) Draft {
+	if d.Terms = text; e != edition1 {
+		return d
 	}
-	d := &p.Draft
-	durations := slices.DeleteFunc(slices.Clone(p.Terms), func(x Setting) bool { return x.Value.Kind != KindDuration })
-	if v, set := setting(p.Terms, d.LastsTerm); set {
+	durations := slices.DeleteFunc(slices.Clone(text), func(x Setting) bool { return x.Value.Kind != KindDuration })
+	if v, set := setting(text, d.LastsTerm); set {
 		d.Lasts = cmp.Or(d.Lasts, v.Duration)
 	} else if len(durations) == 1 {
 		d.Lasts = cmp.Or(d.Lasts, durations[0].Value.Duration)
 	}
 	d.LastsTerm, d.CollapsesAfter = "", cmp.Or(d.CollapsesAfter, 3)
+	return d
+}
+
+// completeDraft writes that into the draft of an adopted plan, which keeps the terms that were proposed.
+func (e Edition) completeDraft(p *plan) {
+	whole := e.Whole(p.Draft, p.Terms)
+	whole.Terms = p.Draft.Terms
+	p.Draft = whole
 }
 
 // The moves of edition 1 on agreements.

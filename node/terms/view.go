@@ -70,6 +70,16 @@ func (s *State) Plan(id string) (PlanView, bool) {
 	return PlanView{}, false
 }
 
+// Draft returns all that the present version of a plan would bind to: its draft, with the amended terms.
+// It returns nil if nobody has proposed the plan. Do not change the lists in the result.
+func (s *State) Draft(id string) *Draft {
+	p := s.find(id)
+	if p == nil {
+		return nil
+	}
+	return new(s.edition().Whole(p.Draft, p.Terms))
+}
+
 // Outline returns a plan without copying it, or nil if it was not proposed. Only what a move or a
 // deadline sets is up to date, such as its text, version, stage and outcome; its tally, reasons and
 // agreement are not. Do not change it, and do not use it after the next move.
