@@ -71,6 +71,9 @@ func (e *env) takeOver(conference *host.Conference, given *source) error {
 	now := given.Under(conference.Charter, given.text)
 	if conference.Charter.Rules().HasOpenAgenda() {
 		now = agenda.Found(given.Scenario, given.text)
+		if conference.CheckCharter(&now.Charter) != nil {
+			now = agenda.FoundOnAllPlans(given.Scenario, given.text)
+		}
 	}
 	if err := conference.CheckCharter(&now.Charter); err != nil {
 		return err

@@ -4,12 +4,16 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/urfave/cli/v2"
 
+	"github.com/parley-sim/parley/cmd/internal/agenda"
 	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -21,7 +25,8 @@ func (e *env) initCommand() *cli.Command {
 		Description: "SCENARIO is a scenario of the library or a file. In the DIR of -o, each capital gets a folder with its\n" +
 			"settings, its keys and its certificate. Each folder also has the conference's CA certificate and the\n" +
 			"conference's charter: the capitals, terms and rules. It has the plans, too, but no brief, limit, points,\n" +
-			"script or comment. Only DIR/scenario.yaml is the whole file.\n\n" +
+			"script or comment. Only DIR/scenario.yaml is the whole file. The command lists those plans, and each\n" +
+			"term and value that the charter has beyond them.\n\n" +
 			"The FILE of --hosts has a line for each capital:\n\n" + hostsHelp,
 		Flags: []cli.Flag{
 			&cli.StringFlag{Name: "hosts", Usage: "the file that says where the capitals run: `FILE`", DefaultText: "on this machine"},
@@ -64,21 +69,48 @@ func (e *env) initCommand() *cli.Command {
 			}
 			return e.print("wrote %s: the folders of %s\n\n%s\n%s\n%s"+
 				"Let nobody else read the folders: they have secret keys.\nKeep %s: it is needed for new certificates.\n",
-				folder, text.Count(len(made.Configs), "capital"), table(rows), next, sharedText(made, plans), filepath.Join(folder, "ca"))
+				folder, text.Count(len(made.Configs), "capital"), table(rows), next, sharedText(made, s.Scenario, plans), filepath.Join(folder, "ca"))
 		},
 	}
 }
 
 // sharedText says what the folders of the capitals tell of the file.
-func sharedText(made *host.Conference, plans []string) (told string) {
+func sharedText(made *host.Conference, s *scenarios.Scenario, plans []string) (told string) {
 	if len(plans) > 0 {
 		told = "All capitals can read these plans, even if nobody proposes them: " + and(plans) + ".\n"
 	}
-	if !made.Charter.Rules().HasOpenAgenda() && len(made.Charter.Terms) > 0 {
-		told += "All can read which values each term allows, even those that only the script offers.\n"
+	if !made.Charter.Rules().HasOpenAgenda() {
+		told += unlistedText(s)
 	}
 	_, whole, _ := host.Scenario(made.Folder)
 	return told + "Give nobody " + whole + ": it is the whole file.\n"
+}
+
+// unlistedText names what the charter of a fixed agenda tells beyond the listed plans, in a line for each term.
+func unlistedText(s *scenarios.Scenario) (lines string) {
+	words := report.WordsIn(s)
+	for _, x := range agenda.Unlisted(s) {
+		t := x.Term
+		value := func(v terms.Value) string { return words.Value(t.ID, v) }
+		line := t.Name()
+		if x.IsWhole {
+			line += " (the term itself)"
+		}
+		if t.Kind == terms.KindQuantity {
+			line += ": from " + value(terms.Quantity(t.Min)) + " to " + value(terms.Quantity(t.Max))
+		} else if len(x.Values) > 0 {
+			line += ": " + strings.Join(namesOf(x.Values, value), "; ")
+		}
+		if t.Step > 0 {
+			line += ", in steps of " + t.Step.String()
+		}
+		lines += "  " + text.OneLine(line) + "\n"
+	}
+	if lines == "" {
+		return ""
+	}
+	return "All capitals can read these terms and values in the charter, though no listed plan has them:\n" + lines +
+		"If one is a secret, such as a fallback or a red line, take it out of the file, and run parley init again.\n"
 }
 
 // chaosFlag returns the flag that allows simulated faults.

@@ -15,8 +15,15 @@ import (
 const anyNumber = 4_000_000_000_000*terms.One - 1
 
 // Found returns the scenario with the text src as a new conference has it. With an open agenda, its charter
-// has only the terms that the plans name outside their texts, and no values.
-func Found(s *scenarios.Scenario, src []byte) *scenarios.Scenario {
+// has only the terms that the listed plans name outside their texts, and no values.
+func Found(s *scenarios.Scenario, src []byte) *scenarios.Scenario { return found(s, src, Listed) }
+
+// FoundOnAllPlans is Found as release 0.10.0 had it: working plans give the charter terms, too.
+func FoundOnAllPlans(s *scenarios.Scenario, src []byte) *scenarios.Scenario {
+	return found(s, src, func(read *scenarios.Scenario) []scenarios.Plan { return read.Plans })
+}
+
+func found(s *scenarios.Scenario, src []byte, plansOf func(*scenarios.Scenario) []scenarios.Plan) *scenarios.Scenario {
 	read := scenarios.ParseAgenda(s.File, src)
 	if read == nil {
 		return s
@@ -26,7 +33,7 @@ func Found(s *scenarios.Scenario, src []byte) *scenarios.Scenario {
 		named[id] = true
 		return id
 	}}
-	for _, p := range read.Plans {
+	for _, p := range plansOf(read) {
 		p.Draft.Terms = nil
 		note.Draft(p.Draft)
 	}

@@ -3,6 +3,7 @@ package keep
 import (
 	"strings"
 
+	"github.com/parley-sim/parley/cmd/internal/agenda"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 )
@@ -10,21 +11,15 @@ import (
 // Public writes what all capitals may read of a scenario: its charter and its plans. It copies no line of the file.
 // A working text is left out, unless another plan names it. Public also returns the ids of the plans.
 func Public(s *scenarios.Scenario) (text string, plans []string) {
-	all := &shelf{scenarios.Scenario{Charter: s.Charter}, s}
-	for _, p := range s.Plans {
-		if !p.Working {
-			all.add(p.ID, p.Draft)
-		}
-	}
-	all.complete()
-	declare(&all.Scenario, nil)
+	all := &scenarios.Scenario{Charter: s.Charter, Plans: agenda.Listed(s)}
+	declare(all, nil)
 	c := &all.Charter
 	lines := mapping{"# The capitals, rules and plans of the conference. Every capital has this file."}
 	lines.add("format", only(c.Rules().HasOwnWords(), "2"))
 	lines.add("scenario", word(c.Conference))
 	lines.addCalendar(c)
 	lines.addCharter(c)
-	lines.addPlans(&all.Scenario)
+	lines.addPlans(all)
 	for _, p := range all.Plans {
 		plans = append(plans, p.ID)
 	}
