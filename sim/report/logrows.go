@@ -46,7 +46,7 @@ func (l *LogView) rows() (all []logRow) {
 		for _, m := range e.Moves {
 			row, has := recorded[loggedMove{e.Index, e.RaftTerm, m}]
 			if !has {
-				row = l.unrecordedRow(m, firstAt[m])
+				row = l.unrecordedRow(e, m, firstAt[m])
 			}
 			rows = append(rows, row)
 		}
@@ -164,7 +164,7 @@ func (w Words) decisions(e *terms.Entry, after copies.Copy) (all []Line) {
 }
 
 // unrecordedRow words a move that the record lacks, or has from the entry at another index. A log names no terms.
-func (l *LogView) unrecordedRow(m node.LogMove, recordedAt uint64) logRow {
+func (l *LogView) unrecordedRow(e *node.LogEntry, m node.LogMove, recordedAt uint64) logRow {
 	if m.Verb == terms.VerbClock || m.Verb.HasNoCapital() {
 		return logRow{what: string(m.Verb), isRoutine: true}
 	}
@@ -172,6 +172,8 @@ func (l *LogView) unrecordedRow(m node.LogMove, recordedAt uint64) logRow {
 	switch {
 	case recordedAt > 0:
 		row.details = []Line{{Text: fmt.Sprint("sent again: the record has it once, from index ", recordedAt)}}
+	case len(l.Record) > 0 && l.mayBeRecorded(e):
+		row.details = []Line{{Text: "not known whether it is recorded", Look: text.Unsure}}
 	case len(l.Record) > 0:
 		row.details = []Line{{Text: "not in the record", Look: text.Unsure}}
 	}

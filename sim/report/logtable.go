@@ -89,7 +89,7 @@ func (t *logTable) writeEntries() {
 			t.Para(text.Plain, c.heading+": ", "    ", strings.Join(each(c.nodes, t.name), ", "))
 		}
 	}
-	t.Para(text.Faint, "", "", t.legend())
+	t.Para(text.Faint, "", "", t.legend()+t.leftOut())
 }
 
 func (t *logTable) name(n int) string { return t.Words.Name(t.Nodes[n].Capital) }

@@ -1,0 +1,36 @@
+package report
+
+import (
+	"fmt"
+
+	"github.com/parley-sim/parley/node"
+)
+
+// mayBeRecorded reports whether an entry that the view's record lacks can be committed all the same. A leader
+// can acknowledge a move and stop before any other node learns that. The record must not be empty.
+func (l *LogView) mayBeRecorded(e *node.LogEntry) bool {
+	if last := &l.Record[len(l.Record)-1]; e.Index <= last.Index || e.RaftTerm < last.RaftTerm {
+		return false
+	}
+	voters, lacking := 0, 0
+	for _, n := range l.Nodes {
+		for _, x := range n.Entries {
+			if x.Committed && x.Index == e.Index {
+				return sameEntry(&x, e)
+			}
+		}
+		if n.Votes {
+			voters++
+		}
+		if n.Votes && n.cell(e) == cellLacks {
+			lacking++
+		}
+	}
+	return lacking == 0 || voters-lacking > voters/2
+}
+
+// leftOut says so if the table does not begin where the log does.
+func (t *logTable) leftOut() string {
+	first := t.rows[0].first
+	return only(first > 1, fmt.Sprintf(" Earlier entries, before index %d, are left out: parley record has all moves.", first))
+}
