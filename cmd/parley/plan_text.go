@@ -27,7 +27,7 @@ func (e *env) planText(ctx context.Context, c *cli.Context, s *session, plans []
 	if err != nil {
 		return "", nil, err
 	}
-	note := s.lostNote(ctx, charter, plans) + s.networkNote(ctx, words, plans, n)
+	note := partialNote(words, plans) + s.lostNote(ctx, charter, plans) + s.networkNote(ctx, words, plans, n)
 	asJSON, told := []any{}, slices.Clone(plans)
 	for i := range plans {
 		asJSON, told[i] = append(asJSON, words.PlanJSON(&plans[i])), proof.WithDenials(plans[i], incidents)
@@ -43,15 +43,39 @@ func (s *session) tellRecord(ctx context.Context, words report.Words, plans []te
 	if len(plans) == 0 {
 		return nil, nil
 	}
-	// The reader has just sent the plans, so its own record is new enough. And status must work without a leader.
-	err = s.eachMove(ctx, 1, node.Local, func(x *terms.Entry) error {
+	next := uint64(1)
+	take := func(x *terms.Entry) error {
 		words.Take(x)
-		if x.Move.Incident != "" {
+		if next++; x.Move.Incident != "" {
 			incidents = append(incidents, *x)
 		}
 		return nil
-	})
+	}
+	err = s.eachMove(ctx, next, node.Local, take)        // status must work without a leader
+	if err == nil && withoutDraft(words, plans) != nil { // another node has sent the plans
+		limited, cancel := context.WithTimeout(ctx, lookUpTime)
+		defer cancel()
+		_ = s.eachMove(limited, next, node.Linearizable, take) // otherwise there is a partialNote
+	}
 	return incidents, err
+}
+
+// withoutDraft lists the plans whose present version is newer than the record that words have taken.
+func withoutDraft(words report.Words, plans []terms.PlanView) (ids []string) {
+	for _, v := range plans {
+		if words.DraftOf(v.ID, v.Version) == nil {
+			ids = append(ids, report.Clean(v.ID))
+		}
+	}
+	return ids
+}
+
+func partialNote(words report.Words, plans []terms.PlanView) string {
+	ids := withoutDraft(words, plans)
+	if ids == nil {
+		return ""
+	}
+	return "The provisions of " + and(ids) + " could not be read, such as length and steps: try again before you answer.\n"
 }
 
 // networkNote says who lacks an answer in the record, and may be unable to record one now. A cluster

@@ -27,18 +27,18 @@ func (w Words) Articles(settings []terms.Setting) []string {
 	})
 }
 
-// Tabled writes the terms of a proposal, or what an amendment does to the text before it. Of a refused
+// Tabled writes the draft of a proposal, or what an amendment does to the text before it. Of a refused
 // move, it writes what was asked for. Like [Words.Book], it is for Parley's own packages.
 func (w Words) Tabled(e *terms.Entry, before []terms.Setting) []string {
 	switch m := &e.Move; {
 	case m.Verb == terms.VerbPropose && m.Draft != nil:
-		return w.Articles(m.Draft.Terms)
+		return w.WholeDraft(m.Draft).Lines()
 	case m.Verb != terms.VerbAmend:
 		return nil
 	case e.Result.Refused:
 		return append(w.Articles(m.Set), each(m.Drop, func(id string) string { return "without " + w.term(id) })...)
 	}
-	return w.changes(before, amended(before, &e.Move))
+	return w.exact().changes(w.exactText(before), w.exactText(amended(before, &e.Move)))
 }
 
 func amended(before []terms.Setting, m *terms.Move) []terms.Setting {

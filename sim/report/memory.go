@@ -16,6 +16,8 @@ type memory struct {
 	texts   map[string][][]terms.Setting // by plan: the text of each version, the newest last
 	accused map[accusation]bool
 
+	proposals map[proposalKey]*terms.Draft
+
 	extended map[string]bool // by plan: its agreement was extended
 
 	deadlines map[duty]deadline
@@ -38,7 +40,7 @@ type accusation struct{ incident, against string }
 
 func newMemory(charter *terms.Charter) memory {
 	return memory{book: account.New(charter), texts: map[string][][]terms.Setting{}, accused: map[accusation]bool{}, extended: map[string]bool{},
-		deadlines: map[duty]deadline{}, delays: map[string]request{}}
+		deadlines: map[duty]deadline{}, delays: map[string]request{}, proposals: map[proposalKey]*terms.Draft{}}
 }
 
 // Take learns from the next entry of the record: the titles and texts of plans, and the answers of
@@ -74,6 +76,7 @@ func (w Words) takeMove(m *terms.Move) {
 	case terms.VerbPropose:
 		if m.Draft != nil {
 			w.texts[m.Plan] = append(w.texts[m.Plan], m.Draft.Terms)
+			w.proposals[proposalKey{m.Plan, len(w.texts[m.Plan])}] = m.Draft
 		}
 	case terms.VerbAmend:
 		w.texts[m.Plan] = append(w.texts[m.Plan], amended(w.textOf(m.Plan), m))

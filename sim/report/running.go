@@ -27,6 +27,7 @@ func (w Words) WritePlans(out io.Writer, plans []terms.PlanView, pledges []terms
 		if a := plans[i].Agreement; a != nil && !isOver(a) { // say also how the vote ended
 			plan.Text = fmt.Sprintf("%s: ADOPTED, %s.", plan.Title, plan.State)
 		}
+		plan.Lines = w.withWholeDraft(plan.Lines, &plans[i])
 		p.plan(&plan)
 	}
 	if len(plans) == 0 {
@@ -69,8 +70,13 @@ func PlanJSON(charter *terms.Charter, v *terms.PlanView) any {
 	return WordsForCommands(charter).PlanJSON(v)
 }
 
-// PlanJSON returns a plan of a running conference for encoding/json, as in a run's JSON.
-func (w Words) PlanJSON(v *terms.PlanView) any { return planObject(w, v) }
+// PlanJSON returns a plan of a running conference for encoding/json, as in a run's JSON, and with its draft.
+func (w Words) PlanJSON(v *terms.PlanView) any {
+	return struct {
+		jsonPlan
+		Draft *terms.Draft `json:"draft,omitempty"`
+	}{planObject(w, v), w.DraftOf(v.ID, v.Version)}
+}
 
 // Noun names a move for a sentence: "Kyiv's consent to truce".
 func Noun(charter *terms.Charter, m *terms.Move) string {
@@ -149,7 +155,7 @@ func (w Words) RecordWriter(out io.Writer, o Options) func(*terms.Entry) error {
 		} else {
 			before := t.textOf(e.Move.Plan)
 			t.takeMove(&e.Move)
-			lines = t.textChanges(&e.Move, before)
+			lines = t.versionLines(e, before)
 		}
 		for _, x := range lasting(e.Result.Events) {
 			look, line := t.event(&x)

@@ -20,6 +20,8 @@ type planText struct {
 	Changed  []string `json:"changed,omitempty"` // those that the version before lacks, and what it alone has
 	Gist     []string `json:"gist,omitempty"`    // for the bar, the longest form first
 
+	Provisions []string `json:"provisions,omitempty"`
+
 	settings []terms.Setting
 }
 
@@ -58,7 +60,12 @@ func (p *plotter) addTexts(history copies.History, w report.Words) {
 	}
 	for i := range p.Texts {
 		t := &p.Texts[i]
-		t.Articles = append([]string{}, w.Articles(t.settings)...)
+		t.Articles = []string{}
+		if d := w.DraftOf(t.Plan, t.Version); d != nil {
+			d.Terms = t.settings // in the order of the state, like the changes
+			whole := w.WholeDraft(d)
+			t.Articles, t.Provisions = append(t.Articles, whole.Articles...), whole.Provisions
+		}
 		if t.Version > 1 {
 			before := p.textOf(t.Plan, t.Version-1).settings
 			t.Changed, t.Gist = differences(t.settings, before, w), gistOf(t.settings, before, w)
@@ -86,7 +93,7 @@ func firstGist(own []terms.Setting, later []planText, plan string, w report.Word
 
 // differences writes what one text has and another lacks, and then the terms that only the other has.
 func differences(own, other []terms.Setting, w report.Words) []string {
-	all := w.Articles(copies.Differing(own, other))
+	all := w.WholeDraft(&terms.Draft{Terms: copies.Differing(own, other)}).Articles
 	for _, s := range other {
 		if !slices.ContainsFunc(own, func(x terms.Setting) bool { return x.Term == s.Term }) {
 			all = append(all, "without "+w.Terms([]string{s.Term}))

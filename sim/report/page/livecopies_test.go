@@ -1,8 +1,11 @@
 package page
 
 import (
+	"slices"
 	"testing"
 	"time"
+
+	"github.com/parley-sim/parley/node/terms"
 )
 
 func TestTheLivePageHasABandOnlyWhileANodeSaysThatItIsBehind(t *testing.T) {
@@ -19,5 +22,17 @@ func TestTheLivePageHasABandOnlyWhileANodeSaysThatItIsBehind(t *testing.T) {
 	l.SetStatus("south", Machine{}, at.Add(time.Minute))
 	if bands := l.course().Bands; len(bands) != 1 || bands[0].Open {
 		t.Errorf("got %+v, want that the band ends where South stops answering", bands)
+	}
+}
+
+func TestTheLivePageHasTheWholeDraft(t *testing.T) {
+	run := play(t, "silent.yaml", southIsSilent(""))
+	l, proposal := NewLive(&run.Scenario.Charter), run.Report.Record[1]
+	proposal.Move.Draft = new(*proposal.Move.Draft)
+	proposal.Move.Draft.Lasts = 77 * terms.Day
+	l.Move(&run.Report.Record[0])
+	l.Move(&proposal)
+	if texts := l.course().Texts; len(texts) != 1 || !slices.Contains(texts[0].Provisions, "It lasts for 77\u00a0days.") {
+		t.Errorf("got %+v, want the length", texts)
 	}
 }

@@ -17,15 +17,18 @@ export function textOf(run, { plan, version }) {
 }
 
 /**
- * articlesOf lists the terms of a version, and marks what it has changed.
+ * articlesOf lists the terms and provisions of a version, and marks what it has changed.
  * @param {Run} run
  * @param {Which} which
  */
 export function articlesOf(run, which) {
-  const { articles = [], changed = [], version } = textOf(run, which) ?? {};
+  const { articles = [], provisions = [], changed = [], version } = textOf(run, which) ?? {};
   const item = (/** @type {string} */ words) => h("li", {}, words, changed.includes(words) && h("span.sub", {}, ` (new in v${version})`));
   const all = [...articles, ...changed.filter((words) => !articles.includes(words))];
-  return all.length > 0 && h("ul.articles", {}, all.map(item));
+  const terms = all.length > 0 && h("ul.articles", {}, all.map(item));
+  if (provisions.length === 0) return terms;
+  const list = h("ul.provisions", {}, provisions.map((words) => h("li", {}, words)));
+  return h("div", {}, terms, h("div.sub", {}, "Provisions"), list);
 }
 
 export class Texts {

@@ -12,7 +12,7 @@
  */
 /** @typedef {{plan: string, at: number, stage: string, opened: number, superseded?: boolean}} Deadline */
 /** @typedef {Span & {lane: number}} Band */
-/** @typedef {{plan: string, version: number, articles: string[], changed?: string[], gist?: string[]}} PlanText */
+/** @typedef {{plan: string, version: number, articles: string[], provisions?: string[], changed?: string[], gist?: string[]}} PlanText */
 /** @typedef {{spans: Span[], marks: Mark[], deadlines: Deadline[], texts: PlanText[], bands: Band[]}} Course */
 /**
  * @typedef {{item: number, t: number, at: number, kind: string, text: string, plain?: string, machine?: boolean, plan?: string, detail?: boolean,

@@ -2018,10 +2018,13 @@
     return run.course.texts.find((text) => text.plan === plan && text.version === version);
   }
   function articlesOf(run, which) {
-    const { articles = [], changed = [], version } = textOf(run, which) ?? {};
+    const { articles = [], provisions = [], changed = [], version } = textOf(run, which) ?? {};
     const item = (words) => h("li", {}, words, changed.includes(words) && h("span.sub", {}, ` (new in v${version})`));
     const all = [...articles, ...changed.filter((words) => !articles.includes(words))];
-    return all.length > 0 && h("ul.articles", {}, all.map(item));
+    const terms = all.length > 0 && h("ul.articles", {}, all.map(item));
+    if (provisions.length === 0) return terms;
+    const list = h("ul.provisions", {}, provisions.map((words) => h("li", {}, words)));
+    return h("div", {}, terms, h("div.sub", {}, "Provisions"), list);
   }
   var Texts = class {
     /** @param {boolean} hasBar false if another page takes the clicks on the bar */

@@ -1,0 +1,118 @@
+package report
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// Provisions writes what a draft has beside its terms, in a sentence each. The last ones are its steps, in
+// their order. Like [Words.Book], it is for Parley's own packages.
+func (w Words) Provisions(d *terms.Draft) []string {
+	w = w.exact()
+	return each(append(w.clausesOf(d), each(d.Steps, w.stepClause)...), func(clause string) string { return clause + "." })
+}
+
+func (w Words) clausesOf(d *terms.Draft) (lines []string) {
+	add := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
+	if d.Starts.At != 0 {
+		add("It begins no earlier than %s", w.exactly(d.Starts.At))
+	} else if d.Starts.After != 0 {
+		add("It begins no earlier than %s after the adoption", Span(d.Starts.After))
+	}
+	if len(d.Requires) > 0 {
+		add("It enters into force only when %s", w.exactCondition(terms.Condition{All: d.Requires}))
+	}
+	var lifetimes []string
+	for _, l := range d.Lifetimes() {
+		lifetimes = append(lifetimes, w.lifetimeClause(l))
+	}
+	if len(lifetimes) > 1 {
+		add("It lasts %s, whichever is longest", strings.Join(lifetimes, ", or "))
+	} else if len(lifetimes) == 1 {
+		add("It lasts %s", lifetimes[0])
+	}
+	if d.Notice != 0 {
+		add("A capital that denounces it stays bound for %s", Span(d.Notice))
+	}
+	if d.ExtendedBy != nil {
+		silence := ""
+		if d.ExtendedBy.Silence == terms.SilenceConsent {
+			silence = "; silence counts as consent"
+		}
+		add("Extensions are decided by %s%s", w.bodyClause(d.ExtendedBy), silence)
+	}
+	if d.VerifiedBy != nil {
+		add("Reports and steps are verified by %s", w.bodyClause(d.VerifiedBy))
+	}
+	if d.ExcludesAfter > 0 {
+		add("A capital is excluded after %s", violationsWithin(d.ExcludesAfter, d.ExcludesWithin))
+	}
+	if d.CollapsesAfter > 0 {
+		add("It collapses after %s, by all capitals together", violationsWithin(d.CollapsesAfter, d.CollapsesWithin))
+	}
+	return lines
+}
+
+func (w Words) lifetimeClause(l terms.Lifetime) string {
+	switch {
+	case l.While != nil:
+		return "as long as " + bracketed(w.exactCondition(*l.While), len(l.While.All)+len(l.While.Any) > 1)
+	case l.Term != "":
+		return "for " + w.termLength(l.Term)
+	case l.For.At != 0:
+		return "until " + w.exactEnd(l.For.At)
+	}
+	return "for " + Span(l.For.After)
+}
+
+func (w Words) termLength(term string) string {
+	return "the time in the article " + w.Terms([]string{term})
+}
+
+func (w Words) bodyClause(b *terms.Body) string {
+	return fmt.Sprintf("%s (rule: %s)", w.Amid(b.Members), w.exactRule(b.Rule))
+}
+
+func violationsWithin(n int, within terms.Duration) string {
+	if within == 0 {
+		return text.Count(n, "violation")
+	}
+	return text.Count(n, "violation") + " within " + Span(within)
+}
+
+func (w Words) stepClause(x terms.Step) string {
+	name := exactID(x.ID)
+	if x.Title != "" {
+		name += " " + text.Quoted(strings.ReplaceAll(x.Title, "”", `"`))
+	}
+	parts := []string{fmt.Sprintf("Step %s is for %s", name, w.Amid([]string{x.By}))}
+	add := func(part string) { parts = append(parts, part) }
+	if len(x.Requires) > 0 {
+		add("only while " + w.exactCondition(terms.Condition{All: x.Requires}))
+	}
+	switch {
+	case x.AfterTerm != "":
+		add("after a wait of " + w.termLength(x.AfterTerm))
+	case x.After.At != 0:
+		add("not before " + w.exactly(x.After.At))
+	case x.After.After != 0:
+		add("after a wait of " + Span(x.After.After))
+	}
+	switch {
+	case x.Every != 0:
+		add("once in each period of " + Span(x.Every))
+	case x.WithinTerm != "":
+		add("within " + w.termLength(x.WithinTerm))
+	case x.Within.At != 0:
+		add("by " + w.exactEnd(x.Within.At))
+	case x.Within.After != 0:
+		add("within " + Span(x.Within.After))
+	}
+	if x.VerifiedBy != nil {
+		add("verified by " + w.bodyClause(x.VerifiedBy))
+	}
+	return strings.Join(parts, "; ")
+}
