@@ -121,16 +121,31 @@ func (s *session) lostNote(ctx context.Context, charter *terms.Charter, plans []
 }
 
 // replaces reports whether a later entry makes a lost move moot. A new text does not do that to a veto, which
-// can outlast it, nor to the offer of another capital.
+// can outlast it, nor to the offer of another capital, nor to an amendment that it does not repeat.
 func replaces(x *terms.Entry, lost *terms.Move) bool {
 	if x.Move.Plan != lost.Plan || x.Result.Refused {
 		return false
 	}
 	isOwn := x.Move.Capital == lost.Capital
 	if versionMadeBy(x) > 0 {
+		if lost.Verb == terms.VerbAmend {
+			return isOwn && makesChanges(&x.Move, lost)
+		}
 		return isOwn || lost.IsAnswer() && lost.Verb != terms.VerbVeto
 	}
 	return isOwn && lost.IsAnswer() && x.Move.IsAnswer()
+}
+
+// makesChanges reports whether a proposal or an amendment does all that a lost amendment would have done.
+func makesChanges(m, lost *terms.Move) bool {
+	offer := offerOf(m)
+	lacks := func(x terms.Setting) bool {
+		return !slices.ContainsFunc(offer, func(y terms.Setting) bool { return x.Term == y.Term && x.Value.Equal(y.Value) })
+	}
+	keeps := func(term string) bool {
+		return setsTerm(offer, term) || m.Draft == nil && !slices.Contains(m.Drop, term)
+	}
+	return !slices.ContainsFunc(lost.Set, lacks) && !slices.ContainsFunc(lost.Drop, keeps)
 }
 
 // noteMark marks a backup or its restore, which undoes the notes between the two.

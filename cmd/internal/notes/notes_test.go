@@ -87,3 +87,12 @@ func TestPlace(t *testing.T) {
 		}
 	}
 }
+
+func TestAnotherAmendmentCanGetTheNumberOfALostOne(t *testing.T) {
+	lost := terms.Move{Capital: "a", Number: 1, Verb: terms.VerbAmend, Plan: "truce", Drop: []string{"aid"}}
+	other := lost
+	other.Drop = []string{"buffer"}
+	if n := (Note{Move: &lost}); n.isIn([]terms.Entry{{Move: other}}) || !n.isIn([]terms.Entry{{Move: lost}}) {
+		t.Error("the two amendments are not told apart")
+	}
+}

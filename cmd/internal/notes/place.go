@@ -49,8 +49,14 @@ func (n *Note) isIn(record []terms.Entry) bool {
 	m := n.Move
 	return m != nil && m.Number != 0 && slices.ContainsFunc(record, func(e terms.Entry) bool {
 		hasNumber := e.Move.Capital == m.Capital && e.Move.Number == m.Number
-		return hasNumber && e.Move.Verb == m.Verb && e.Move.Plan == m.Plan
+		return hasNumber && e.Move.Verb == m.Verb && e.Move.Plan == m.Plan && sameChanges(&e.Move, m)
 	})
+}
+
+// sameChanges tells a lost amendment from a later one that has got its number.
+func sameChanges(a, b *terms.Move) bool {
+	same := func(x, y terms.Setting) bool { return x.Term == y.Term && x.Value.Equal(y.Value) }
+	return slices.EqualFunc(a.Set, b.Set, same) && slices.Equal(a.Drop, b.Drop)
 }
 
 // survivors leaves out what a restore has undone: all that was noted after its backup.
