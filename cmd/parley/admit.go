@@ -272,6 +272,9 @@ type membership struct {
 	// AgreeAgain has the other proposals that have enough support since this move has expelled a
 	// capital. Support is counted only when a capital agrees, so one of them must agree again.
 	AgreeAgain []terms.MotionView `json:"agree_again,omitempty"`
+
+	// RemovalWaitsFor has the voters for lack of which the expelled node still gets the log.
+	RemovalWaitsFor []string `json:"removal_waits_for,omitempty"`
 }
 
 // changeMembership submits the move m, by which a capital agrees to admit or to expel another
@@ -316,6 +319,10 @@ func (e *env) changeMembership(ctx context.Context, c *cli.Context, s *session, 
 	if len(state.Agreed) > 0 {
 		text += report.Clean(fmt.Sprintf("Agreed: %s. Not yet: %s. Rule: %s.", strings.Join(state.Agreed, ", "),
 			cmp.Or(strings.Join(state.NotYet, ", "), "nobody"), state.Needs)) + "\n"
+	}
+	if state.Carried && m.Verb == terms.VerbExpel {
+		state.RemovalWaitsFor = removalWaitsFor(s.Network(ctx), subject)
+		text += e.wrap(c, removalText(subject, state.RemovalWaitsFor))
 	}
 	if state.Carried && m.Verb == terms.VerbExpel && isInAStage(s.charter, subject) {
 		text += report.Clean(fmt.Sprintf("Stages and rules do not change: a rule that needs the consent of %s can no longer be met.", subject)) + "\n"
