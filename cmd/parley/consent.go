@@ -15,12 +15,14 @@ import (
 	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // askingHelp returns the part of a move's help that says when asksPerson and confirmText ask, or "" if they never do.
 func askingHelp(verb terms.Verb) string {
+	if verb == terms.VerbExtend {
+		return lengthHelp
+	}
 	if !api.LacksVersion(&terms.Move{Verb: verb, Plan: "any"}) {
 		return ""
 	}
@@ -37,7 +39,8 @@ The command shows the text and asks only if all of this holds:
     when a script or another program, such as go run, starts it as a child. On Windows, it never asks.
 Otherwise the move is sent at once. Without --version, it goes to the version that parley plan last showed
 to your capital, or else to the one that its node has. If the text has changed since, or the node cannot
-tell, the move is refused. To be sure, always give --version.
+tell, the move is refused. If it goes to a later version than the first, standard error shows what has
+changed. To be sure, always give --version.
 
 `
 }
@@ -53,6 +56,9 @@ func (e *env) asksPerson(c *cli.Context) bool {
 // confirmText gives a yes without a version the version that a person has seen. No node can know that.
 // So if the plan has had another version, confirmText shows the text and asks. It reports whether it has asked.
 func (e *env) confirmText(ctx context.Context, c *cli.Context, s *session, m *terms.Move) (asked bool, err error) {
+	if s.lacksLength(m) {
+		return e.confirmLength(ctx, c, s, m)
+	}
 	if !api.LacksVersion(m) {
 		return false, nil
 	}
@@ -65,14 +71,23 @@ func (e *env) confirmText(ctx context.Context, c *cli.Context, s *session, m *te
 	if err != nil {
 		return false, err
 	}
-	changes, err := s.changesOf(ctx, &plan)
+	record, err := s.newestRecord(ctx)
 	if err != nil {
 		return false, err
 	}
-	question := fmt.Sprintf("%sAbove is version %d, its present text. With --version %[2]d, you are not asked.\n%s [y/N]",
-		changes, plan.Version, questionFor(m))
-	if err := e.print("%s\n%s ", shown, e.wrap(c, text.Clean(question))); err != nil {
-		return false, err
+	question := fmt.Sprintf("%sAbove is version %d, its present text. With --version %[2]d, you are not asked.\n%s",
+		changesOf(s.charter, record, plan.ID, plan.Version), plan.Version, questionFor(m))
+	if err := e.askToSend(c, shown+"\n", question); err != nil {
+		return true, err
+	}
+	m.Version, s.heldSince = plan.Version, time.Time{}
+	return true, nil
+}
+
+// askToSend prints a text and a question, and returns an error unless the answer is yes.
+func (e *env) askToSend(c *cli.Context, shown, question string) error {
+	if err := e.print("%s%s ", shown, e.wrap(c, text.Clean(question+" [y/N]"))); err != nil {
+		return err
 	}
 	failReadsInBackground()
 	answer, err := untilInterrupted(c.Context, func() (*string, error) {
@@ -81,42 +96,12 @@ func (e *env) confirmText(ctx context.Context, c *cli.Context, s *session, m *te
 	})
 	if err != nil {
 		_ = e.print("\n") // the cursor is behind the question
-		return true, err
+		return err
 	}
 	if !slices.Contains([]string{"y", "yes"}, strings.ToLower(strings.TrimSpace(*answer))) {
-		return true, &failure{sim.StatusFailed, "nothing was sent"}
+		return &failure{sim.StatusFailed, "nothing was sent"}
 	}
-	m.Version, s.heldSince = plan.Version, time.Time{}
-	return true, nil
-}
-
-// changesOf says how a plan has come to its present version: whether it was proposed again, and who has
-// changed what since.
-func (s *session) changesOf(ctx context.Context, plan *terms.PlanView) (string, error) {
-	words := report.WordsForCommands(s.charter)
-	var proposal, amendments string
-	err := s.eachMove(ctx, 1, node.Local, func(x *terms.Entry) error {
-		m := &x.Move
-		version := versionMadeBy(x)
-		if m.Plan != plan.ID || version == 0 || version > plan.Version { // the record may have grown since
-			return nil
-		}
-		author := words.Amid([]string{m.Capital})
-		if m.Verb == terms.VerbAmend {
-			changes := words.Articles(m.Set)
-			if len(m.Drop) > 0 {
-				changes = append(changes, words.Terms(m.Drop)+" removed")
-			}
-			amendments += fmt.Sprintf("Version %d is by %s: %s.\n", version, author, strings.Join(changes, "; "))
-		} else if version > 1 {
-			proposal, amendments = fmt.Sprintf("%s was proposed again by %s, as version %d.\n", plan.ID, author, version), ""
-		}
-		return nil
-	})
-	if amendments != "" {
-		amendments = plan.ID + " was amended.\n" + amendments
-	}
-	return proposal + amendments, err
+	return nil
 }
 
 // versionMadeBy returns the version that a move has given its plan, or 0 if it has made none.

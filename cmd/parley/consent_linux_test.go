@@ -151,3 +151,21 @@ func TestAFullDiskIsNamed(t *testing.T) {
 		}
 	}
 }
+
+func TestAPersonSeesTheLength(t *testing.T) {
+	t.Parallel()
+	m := upOfText(t, pactTalks)
+	m.want(0, "propose truce --as north")
+	m.want(0, "amend truce --set buffer=none --version 1 --as north,isle")
+	_, screen := m.onTerminal("consent truce --as south", func() string { return "y" })
+	wantText(t, screen, "It lasts for 77 days.", "ADOPTED")
+	m.want(0, "extend truce --for 30d --as north")
+	m.want(0, "extend truce --for 2d --as north")
+	_, screen = m.onTerminal("extend truce --as south", func() string { return "n" })
+	wantText(t, screen, "by 30 days", "--for 2d", "nothing was sent")
+	m.onTerminal("extend truce --as south", func() string {
+		m.want(0, "extend truce --for 300d --as north")
+		return "y"
+	})
+	m.want(0, "record", "South wants to extend truce by 2 days")
+}

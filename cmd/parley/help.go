@@ -28,7 +28,7 @@ func (e *env) groups() []group {
 		{title: "Run a cluster", commands: slices.Concat(
 			[]*cli.Command{e.upCommand(), e.downCommand(), e.statusCommand()}, plans, []*cli.Command{e.recordCommand()})},
 		{title: "Make moves in it, for one capital", topic: "moves", commands: append(e.moveCommands(), e.memberCommands()...),
-			about: "A move is what a capital says for the record, as in: parley consent truce --as kyiv\nparley help MOVE shows its flags, with an example."},
+			about: "A move is what a capital says for the record, as in: parley consent truce --version 1 --as kyiv\nparley help MOVE shows its flags, with an example."},
 		{title: "Break and heal it", topic: "faults", commands: append(e.faultCommands(), e.skipCommand()), about: faultsHelp},
 		{title: "Teach", commands: []*cli.Command{e.stageCommand(), e.lessonCommand(), e.classCommand()}},
 		{title: "For analysts", topic: "analysts", about: "parley help COMMAND explains each.",

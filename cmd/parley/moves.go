@@ -31,12 +31,12 @@ var moveKinds = []struct {
 	flags    []string // names of the command's flags, without those that all moves have: see ownFlags
 }{
 	{terms.VerbPropose, "propose a plan", "PLAN", "truce", []string{"from", "set", "lasts", "procedure", "title", "no-consent"}},
-	{terms.VerbAmend, "change the text of a plan", "PLAN", "truce --set force=un --drop troops", []string{"set", "drop", "no-consent", "version"}},
+	{terms.VerbAmend, "change the text of a plan", "PLAN", "truce --set force=un --drop troops --version 1", []string{"set", "drop", "no-consent", "version"}},
 	{terms.VerbConsent, "consent to a plan, or join an agreement", "PLAN", "truce --version 2", []string{"if", "version"}},
 	{terms.VerbObject, "object to a plan, an extension, a step or a report", "PLAN|STEP|TEXT", "truce --citing force", []string{"citing", "of", "against", "version"}},
-	{terms.VerbAbstain, "abstain on a plan", "PLAN", "truce", []string{"version"}},
+	{terms.VerbAbstain, "abstain on a plan", "PLAN", "truce --version 2", []string{"version"}},
 	{terms.VerbVeto, "veto a plan, if its rule gives you a veto", "PLAN", "truce --citing force", []string{"citing", "version"}},
-	{terms.VerbLift, "take back a veto or an objection", "PLAN", "truce", []string{"version"}},
+	{terms.VerbLift, "take back a veto or an objection", "PLAN", "truce --version 2", []string{"version"}},
 	{terms.VerbCall, "end the vote on a plan now", "PLAN", "truce", []string{"version"}},
 	{terms.VerbWithdraw, "withdraw a plan that you proposed", "PLAN", "truce", []string{"version"}},
 	{terms.VerbPledge, "pledge a contribution, such as troops", "TERM", "troops --value 2000", []string{"value", "if"}},

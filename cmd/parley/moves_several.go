@@ -112,5 +112,6 @@ func (e *env) makeMove(ctx context.Context, c *cli.Context, s *session, j *joint
 	if version := versionMadeBy(&terms.Entry{Move: *move, Result: answer.Result}); version > 0 && answer.Outcome == node.Recorded {
 		j.consent = &terms.Move{Verb: terms.VerbConsent, Plan: move.Plan, Version: version}
 	}
+	defer e.tellGuess(c, s, move, answer) // below the answer
 	return e.printAnswer(c, s, move, answer)
 }

@@ -15,7 +15,6 @@ import (
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
-	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
@@ -102,6 +101,9 @@ func (e *env) submit(ctx context.Context, c *cli.Context, s *session, m *terms.M
 		if version := cmp.Or(answer.Version, m.Version); version != 0 && !c.IsSet("version") {
 			answer.Reason += fmt.Sprintf(" --version %d", version)
 		}
+		if length := lengthOf(m); length != (terms.Moment{}) && !c.IsSet("for") {
+			answer.Reason += fmt.Sprintf(" --for %s", length)
+		}
 	default:
 		answer.Reason += ". You can then run the same command again"
 	}
@@ -186,7 +188,7 @@ func (e *env) answerText(c *cli.Context, charter *terms.Charter, m *terms.Move, 
 		if a.Repeat {
 			answer += "; the record had it already"
 		}
-		answer += ".\n" + versionText(charter, m, a) + signedText(charter, m)
+		answer += ".\n" + versionText(charter, a) + signedText(charter, m)
 		for _, event := range report.Events(charter, a.Events) {
 			answer += "→ " + event + "\n"
 		}
@@ -206,16 +208,13 @@ func (e *env) answerText(c *cli.Context, charter *terms.Charter, m *terms.Move, 
 }
 
 // versionText says which version of a text a recorded move has answered, if it is an answer.
-func versionText(charter *terms.Charter, m *terms.Move, a *api.MoveAnswer) string {
+func versionText(charter *terms.Charter, a *api.MoveAnswer) string {
 	if a.Version == 0 {
 		return ""
 	}
 	line := fmt.Sprintf("It answers version %d of the text", a.Version)
 	if a.AmendedBy != "" {
 		line += ", as amended by " + report.WordsOf(charter).Name(a.AmendedBy)
-	}
-	if a.Version > 1 && m.Version == 0 {
-		line += fmt.Sprintf(": parley plan %s shows it. To answer only the version that you have read, add --version", child.Quote(m.Plan))
 	}
 	return text.OneLine(line) + ".\n"
 }

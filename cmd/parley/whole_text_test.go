@@ -1,0 +1,84 @@
+//go:build unix
+
+package main
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/node/host"
+)
+
+const pactTalks = `format: 2
+capitals: [north, south, isle]
+procedure: {rule: unanimous, window: 5d}
+plans:
+  truce: {terms: {buffer: 20 km}, lasts: 77d, steps: {pull: {by: south, within: 3d}}}
+`
+
+// warned makes a move for a script, and returns its standard error on one line.
+func (m localCluster) warned(command string) string {
+	m.t.Helper()
+	var out, warnings strings.Builder
+	line := append(strings.Fields("parley "+command), "--data", m.folder, "--wait", timeout.String(), "--json")
+	if status := run(m.t.Context(), line, nil, &out, &warnings); status != 0 || !json.Valid([]byte(out.String())) {
+		m.t.Fatalf("parley %s: exit status %d: %s%s", command, status, &out, &warnings)
+	}
+	return strings.Join(strings.Fields(warnings.String()), " ")
+}
+
+func TestAGuessIsTold(t *testing.T) {
+	t.Parallel()
+	m := upOfText(t, pactTalks)
+	quiet := func(command string) {
+		t.Helper()
+		if got := m.warned(command); got != "" {
+			t.Errorf("parley %s warns: %s", command, got)
+		}
+	}
+	quiet("propose truce --as north")
+	quiet("consent truce --as south")
+	for _, command := range []string{"plan truce", "record", "log"} {
+		m.want(0, command, "It lasts for 77 days.", "Step pull is for South; within 3 days.")
+	}
+	quiet("amend truce --set buffer=none --version 1 --as north")
+	m.want(0, "plan truce --as south", "version 2", "77 days")
+	wantText(t, m.warned("amend truce --set aid=free --as south"), "Version 2 is by North: buffer: none.", "--version")
+	quiet("withdraw truce --as north")
+	quiet("propose truce --lasts 9d --as north")
+	m.want(0, "plan truce --as south --json", `"lasts": "9d"`)
+	wantText(t, m.warned("consent truce --as south"), "proposed again", "9 days", "--version")
+	quiet("consent truce --version 4 --as isle")
+	for _, extend := range []string{"extend truce", "extend pull", "extend truce", "extend pull"} {
+		quiet(extend + " --for 30d --as north")
+		quiet(extend + " --as south")
+		quiet(extend + " --for 1d --as north")
+		wantText(t, m.warned(extend+" --as south"), "30 days", "1 day", "--for")
+		quiet(extend + " --for 1d --as isle")
+	}
+}
+
+func TestALostAmendmentOutlastsAnother(t *testing.T) {
+	t.Parallel()
+	m := upOfText(t, pactTalks)
+	m.want(0, "propose truce --as north")
+	m.want(0, "crash south")
+	m.want(3, "amend truce --set buffer=none --version 1 --as south --wait 1s")
+	m.want(0, "restart")
+	m.want(0, "amend truce --set aid=free --version 1 --as south")
+	m.want(0, "plan truce", "technical reason: South's amendment")
+	m.want(0, "skip", "technical reason: South's amendment")
+}
+
+func TestExpelSaysThatANodeReadsOn(t *testing.T) {
+	t.Parallel()
+	m := upOfText(t, pactTalks)
+	m.want(0, "expel isle --as north")
+	m.want(0, "crash north")
+	m.want(0, "expel isle --as south", "isle still gets the log", "cut off: north")
+	enough := &host.Network{Voters: []string{"a", "b", "c", "d"}, Down: []string{"c"}, Leader: "a"}
+	if got := removalWaitsFor(enough, "d"); got != nil {
+		t.Errorf("two of three are a quorum, but the removal waits for %v", got)
+	}
+}
