@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 )
 
 // offer runs a command with a --set for each setting, and checks its status.
@@ -156,4 +157,27 @@ func TestALostVetoIsNamedAfterANewVersion(t *testing.T) {
 	m.want(0, "withdraw truce --as north")
 	m.want(0, "propose truce --as north")
 	m.want(0, "plan truce --at north", "technical reason: South's veto")
+}
+
+// BenchmarkTypedTerms compares a proposal of 2,000 new terms with one of 200, each in a new cluster.
+func BenchmarkTypedTerms(b *testing.B) {
+	took := map[int]time.Duration{}
+	for b.Loop() {
+		for _, n := range []int{200, 2000} {
+			var offers []string
+			for i := range n {
+				offers = append(offers, fmt.Sprintf("point %d=agreed", i))
+			}
+			m := localCluster{b, filepath.Join(b.TempDir(), "talks")}
+			down := func() { _ = parleyCommand(b, ".", "down", "--data", m.folder).Run() }
+			b.Cleanup(down)
+			runParley(b, 0, "up", "north", "south", "isle", "--detach", "--data", m.folder)
+			m.want(0, "say hello --as north")
+			began := time.Now()
+			m.offer(0, "propose truce --as north", offers...)
+			took[n] += time.Since(began)
+			down()
+		}
+	}
+	b.ReportMetric(float64(took[2000])/float64(took[200]), "times")
 }

@@ -226,8 +226,9 @@ func (s *session) setTerms(c *cli.Context, words *scenarios.Words, plan string, 
 	var change terms.Move
 	isOpen := s.charter.Rules().HasOpenAgenda()
 	if isOpen {
+		known := agenda.NamesIn(s.charter)
 		for _, x := range draft.Terms {
-			s.meetTerm(x.Term)
+			s.meetTerm(known, x.Term)
 		}
 		change.Set, err = s.readOffers(c, words)
 	} else {

@@ -48,7 +48,7 @@ func (s *session) readOnAgenda(c *cli.Context, words *scenarios.Words, verb term
 		return m, err
 	}
 	if verb == terms.VerbPledge || verb == terms.VerbUnpledge {
-		argument = s.meetTerm(argument)
+		argument = s.meetTerm(agenda.NamesIn(s.charter), argument)
 	}
 	m, err = words.Move(string(verb), s.config.Capital, stepOf(c, verb, argument, "citing", "value"))
 	if err != nil {
@@ -66,9 +66,9 @@ func (s *session) readOnAgenda(c *cli.Context, words *scenarios.Words, verb term
 }
 
 // meetTerm returns the term that a name spells. A new one joins the session's copy of the charter.
-func (s *session) meetTerm(name string) string {
-	id := agenda.TermCalled(s.charter, strings.TrimSpace(name))
-	if s.charter.Term(id) == nil {
+func (s *session) meetTerm(known agenda.Names, name string) string {
+	id := known.Called(strings.TrimSpace(name))
+	if known.Add(id) {
 		s.charter.Terms = append(s.charter.Terms, terms.Term{ID: id, Kind: terms.KindChoice})
 	}
 	return id
@@ -76,13 +76,14 @@ func (s *session) meetTerm(name string) string {
 
 // termsIn reads a flag with a list of terms. A comma can also be a part of a name.
 func (s *session) termsIn(c *cli.Context, flag string) (ids []string) {
+	known := agenda.NamesIn(s.charter)
 	for _, list := range c.StringSlice(flag) {
 		names := strings.Split(list, ",")
-		if s.charter.Term(agenda.TermCalled(s.charter, list)) != nil {
+		if s.charter.Term(known.Called(list)) != nil {
 			names = []string{list}
 		}
 		for _, name := range names {
-			if id := agenda.TermCalled(s.charter, strings.TrimSpace(name)); id != "" && !slices.Contains(ids, id) {
+			if id := known.Called(strings.TrimSpace(name)); id != "" && !slices.Contains(ids, id) {
 				ids = append(ids, id)
 			}
 		}
@@ -92,19 +93,20 @@ func (s *session) termsIn(c *cli.Context, flag string) (ids []string) {
 
 // readOffers reads --set, in its order.
 func (s *session) readOffers(c *cli.Context, words *scenarios.Words) (offers []terms.Setting, err error) {
+	known, isSet := agenda.NamesIn(s.charter), map[string]bool{}
 	for _, set := range c.StringSlice("set") {
 		name, typed, hasValue := strings.Cut(set, "=")
 		if !hasValue || strings.TrimSpace(name) == "" {
 			return nil, usagef("--set takes TERM=VALUE, such as --set %s, not %q", child.Quote("buffer=10 km"), set)
 		}
-		x := terms.Setting{Term: s.meetTerm(name)}
-		if setsTerm(offers, x.Term) {
+		x := terms.Setting{Term: s.meetTerm(known, name)}
+		if isSet[x.Term] {
 			return nil, usagef("--set: %q is given twice; write it only once", x.Term)
 		}
 		if x.Value, err = s.readValue(words, "--set", x.Term, typed); err != nil {
 			return nil, err
 		}
-		offers = append(offers, x)
+		offers, isSet[x.Term] = append(offers, x), true
 	}
 	return offers, nil
 }

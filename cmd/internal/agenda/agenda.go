@@ -62,8 +62,9 @@ func Under(stored *terms.Charter, s *scenarios.Scenario, src []byte) *scenarios.
 
 func onto(open *terms.Charter, s *scenarios.Scenario) *scenarios.Scenario {
 	words, names, places := report.WordsOf(&s.Charter), map[string]string{}, map[string]int{}
+	known := NamesIn(open)
 	for i, t := range s.Charter.Terms {
-		names[t.ID], places[t.ID] = TermCalled(open, t.Name()), i
+		names[t.ID], places[t.ID] = known.Called(t.Name()), i
 	}
 	r := Rewriter{Term: func(id string) string { return names[id] }}
 	r.Value = func(id string, v terms.Value) terms.Value {
@@ -84,16 +85,31 @@ func onto(open *terms.Charter, s *scenarios.Scenario) *scenarios.Scenario {
 	return &scenarios.Scenario{ID: s.ID, File: s.File, Charter: *open, Plans: plans}
 }
 
-// TermCalled returns the term of a charter that a name spells, or else the name.
-func TermCalled(c *terms.Charter, name string) string {
-	if c.Term(name) != nil {
-		return name
+// Names has the ids of terms, by what their spellings share.
+type Names map[string][]string
+
+// NamesIn returns those of a charter.
+func NamesIn(c *terms.Charter) Names {
+	names := Names{}
+	for i := range c.Terms {
+		names.Add(c.Terms[i].ID)
 	}
-	var ids []string
-	for _, t := range c.Terms {
-		ids = append(ids, t.ID)
+	return names
+}
+
+// Add adds an id, and reports whether it is new.
+func (n Names) Add(id string) bool {
+	key := scenarios.MatchKey(id)
+	isNew := !slices.Contains(n[key], id)
+	if isNew {
+		n[key] = append(n[key], id)
 	}
-	return scenarios.MatchID(name, ids)
+	return isNew
+}
+
+// Called returns the term that a name spells, or else the name.
+func (n Names) Called(name string) string {
+	return scenarios.MatchID(name, n[scenarios.MatchKey(name)])
 }
 
 // TakesWords reports whether any words can be the value of a term, which need not exist yet.
