@@ -68,6 +68,9 @@ func (e *env) submit(ctx context.Context, c *cli.Context, s *session, m *terms.M
 		}
 		return &answer, nil
 	}
+	if answer.Code == terms.RefusedNotAllowed { // the capital is expelled, and the reason says what to do
+		return &answer, nil
+	}
 	known := userError(err)
 	var mistake *failure
 	if errors.As(known, &mistake) && mistake.status == sim.StatusInvalid {
@@ -130,7 +133,8 @@ func (s *session) submitAgain(ctx context.Context, move terms.Move) (api.MoveAns
 	for {
 		answer, err := s.OwnInterface().Submit(ctx, move)
 		var p *api.Problem
-		if err == nil || errors.As(err, &p) && p.Status < 500 && p.Code != api.CodeTooMany || !host.Pause(ctx, 200*time.Millisecond) {
+		isFinal := answer.Code == terms.RefusedNotAllowed || errors.As(err, &p) && p.Status < 500 && p.Code != api.CodeTooMany
+		if err == nil || isFinal || !host.Pause(ctx, 200*time.Millisecond) {
 			return answer, err
 		}
 	}

@@ -31,7 +31,7 @@ func answersText(m *terms.Move) bool {
 // refuses this time, submitWithTime tries again with a new one. It writes the version of a yes into
 // the request.
 func (s *server) submitWithTime(ctx context.Context, asked *MoveRequest) (node.Receipt, error) {
-	move, inDoubt := asked.Move, false
+	arrived, move, inDoubt := asked.Move, asked.Move, false
 	lacksVersion := LacksVersion(&move) && !s.opt.AnswerUnseen
 	given := s.answerGiven(0)
 	known := 0
@@ -46,7 +46,7 @@ func (s *server) submitWithTime(ctx context.Context, asked *MoveRequest) (node.R
 				return notSent(move.Number, inDoubt, fmt.Errorf("%s could not find out which version the move is about", s.capital.ID()), err)
 			}
 			if refusal != "" {
-				return s.refuse(ctx, asked.Move, move.Number, unseen(refusal))
+				return s.refuse(ctx, arrived, move.Number, unseen(refusal))
 			}
 			given.waited = true
 			if !given.early { // a retry that names the version is not checked again
@@ -67,7 +67,7 @@ func (s *server) submitWithTime(ctx context.Context, asked *MoveRequest) (node.R
 			move.Number, inDoubt = 0, false // another move has taken the number, so no earlier copy can be recorded
 		case wrongNumber && lacksVersion && tries == 1: // the record may have this move, with the version of an earlier request
 		case wrongTime && asked.Time != nil && s.lacksProof(&receipt, asked):
-			return s.refuse(ctx, asked.Move, receipt.Number, receipt.Result)
+			return s.refuse(ctx, arrived, receipt.Number, receipt.Result)
 		case !wrongTime || asked.Time != nil:
 			if lacksVersion && !given.early {
 				explainVersion(&receipt.Result)
@@ -75,7 +75,7 @@ func (s *server) submitWithTime(ctx context.Context, asked *MoveRequest) (node.R
 			return receipt, err
 		case tries == maxTimings:
 			why := fmt.Errorf("%s gave the move a time %d times, and none was accepted. parley status names clocks that are off", s.capital.ID(), tries)
-			if !receipt.MayBeRecorded {
+			if !receipt.MayBeRecorded && !s.lacksProof(&receipt, asked) {
 				return notSent(0, false, why, nil)
 			}
 			return notSent(receipt.Number, inDoubt, why, nil)

@@ -84,7 +84,7 @@ func (c *Client) SubmitGivenAt(ctx context.Context, move terms.Move, began time.
 			return answer, nil
 		case errors.Is(err, node.ErrWrongNumber): // the move cannot be recorded with this number, so it needs a new number
 			assign, tried, tries = true, false, 1 // the shortest pause: other clients of this capital compete for the numbers
-		case !canRetry(err):
+		case !canRetry(err), answer.Code == terms.RefusedNotAllowed: // an expelled capital never learns the outcome
 			return answer, err
 		}
 		if pauseErr := c.pause(ctx, tries); pauseErr != nil {

@@ -29,12 +29,12 @@ func (s *server) submit(w http.ResponseWriter, r *request) error {
 		return err
 	}
 	receipt, err := s.submitWithTime(r.Context(), &asked)
-	if errors.Is(err, node.ErrNotRecorded) && !receipt.MayBeRecorded {
-		if why := s.capital.Stats().Expelled; why != "" || errors.Is(err, node.ErrExpelled) { // the rules refuse all moves of an expelled capital, except clock moves
-			receipt.Outcome, err = node.Refused, nil
-			receipt.Result = terms.Result{Refused: true, Code: terms.RefusedNotAllowed,
-				Reason: cmp.Or(why, s.capital.ID()+" has been expelled from the conference")}
-		}
+	expulsion := s.expulsion(err)
+	isNotRecorded := errors.Is(err, node.ErrNotRecorded) && !receipt.MayBeRecorded
+	if expulsion != "" && (isNotRecorded || s.isExpelledBefore(r.Context(), receipt.Number)) {
+		// The rules refuse all moves of an expelled capital, except clock moves.
+		receipt.Outcome, receipt.MayBeRecorded, err = node.Refused, false, nil
+		receipt.Result = terms.Result{Refused: true, Code: terms.RefusedNotAllowed, Reason: expulsion}
 	}
 	s.meters.moves.WithLabelValues(string(receipt.Outcome)).Inc()
 	answer := MoveAnswer{Outcome: receipt.Outcome, MayBeRecorded: receipt.MayBeRecorded, Number: receipt.Number, Index: receipt.Index,
@@ -51,14 +51,13 @@ func (s *server) submit(w http.ResponseWriter, r *request) error {
 		return problem(http.StatusConflict, CodeMustUpgrade, "%s", answer.Reason)
 	case errors.Is(err, node.ErrOutdated) && !receipt.InDoubt && receipt.Attempts == 0:
 		return err
+	case receipt.MayBeRecorded && expulsion != "":
+		answer.Code = terms.RefusedNotAllowed
+		answer.Reason = expulsion + ". Its node cannot find out whether the move came before that: ask a member"
+		return sendJSON(w, http.StatusAccepted, answer)
 	case receipt.MayBeRecorded:
 		answer.Reason, answer.Version = cmp.Or(answer.Reason, fault.Why(err))+s.storageNote(), asked.Version
-		// The code RefusedTime tells the client that this request has certainly not recorded the
-		// move, so only an earlier request can have done so. If this is not certain, or if the code
-		// is another one, leave out the code.
-		if receipt.InDoubt || answer.Code != terms.RefusedTime {
-			answer.Code = ""
-		}
+		answer.Code = "" // clients take RefusedTime for the proof that this request has recorded nothing
 		w.Header().Set("Retry-After", "1")
 		return sendJSON(w, http.StatusAccepted, answer)
 	case errors.Is(err, node.ErrClosed), !errors.Is(err, node.ErrNotRecorded):
@@ -73,6 +72,17 @@ func (s *server) submit(w http.ResponseWriter, r *request) error {
 	}
 	return problem(http.StatusServiceUnavailable, CodeNotRecorded, "the move was not recorded: %s%s. Submit the move again in a moment. "+
 		"If this happens again, check with parley status whether a majority of the capitals is running", fault.Why(err), s.storageNote()).retryIn(time.Second)
+}
+
+// expulsion says that the capital is expelled, if a move has failed and that is so. Otherwise it returns "".
+func (s *server) expulsion(err error) string {
+	switch {
+	case err == nil:
+		return ""
+	case errors.Is(err, node.ErrExpelled):
+		return cmp.Or(s.capital.Stats().Expelled, s.capital.ID()+" has been expelled from the conference")
+	}
+	return s.capital.Stats().Expelled
 }
 
 // storageNote returns a sentence to add to a technical failure if this capital has a storage error,

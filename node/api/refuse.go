@@ -13,34 +13,34 @@ import (
 // uncommitted for any time, and no read shows it. But the record has one move for each number. So before
 // the API refuses such a move, it records a stand-in with that number: whichever comes first in the log holds.
 
-// standIn returns the move that takes the number of a refused one. A clock move says nothing for its
-// capital, and every release reads it. The text lets a later process recognise a retry.
-func standIn(refused terms.Move) terms.Move {
-	key := keyOf(refused)
-	return terms.Move{Verb: terms.VerbClock, Number: refused.Number, Text: fmt.Sprintf("refused:%x", key[:8])}
+// standIn returns the move that takes the number of a refused one. Every release reads a clock move. Its text
+// lets a later process recognise it, and is always the same, since all capitals can read it.
+func standIn(number uint64) terms.Move {
+	return terms.Move{Verb: terms.VerbClock, Number: number, Text: "unused number"}
 }
 
-// wasRefused reports whether the record has the stand-in of a move.
+// wasRefused reports whether the record has a stand-in with the number of a move.
 func (s *server) wasRefused(ctx context.Context, m terms.Move) bool {
 	recorded := s.ownMove(ctx, m.Number)
-	return recorded != nil && keyOf(*recorded) == keyOf(standIn(m))
+	return recorded != nil && keyOf(*recorded) == keyOf(standIn(m.Number))
 }
 
 // lacksProof reports whether the leader has refused the time of a move by the clocks alone, while another
 // copy may exist. That can arrive when its time has come.
 func (s *server) lacksProof(r *node.Receipt, asked *MoveRequest) bool {
-	return r.Index == 0 && (r.MayBeRecorded || asked.Number != 0 && s.opt.Restarted)
+	return r.Index == 0 && (r.MayBeRecorded || asked.Number != 0 && s.opt.Restarted && !s.texts.hasRecorded())
 }
 
 // refuse makes a refusal final. If a copy of the move comes first, it returns the result of that instead.
-// While the log has decided neither, the outcome is unknown.
+// While the log has decided neither, the outcome is unknown. What it submits has no time and needs no
+// version, so submitWithTime does not call it again.
 func (s *server) refuse(ctx context.Context, m terms.Move, number uint64, why terms.Result) (node.Receipt, error) {
 	m.Number, why.Refused = number, true
 	refusal := node.Receipt{Outcome: node.Refused, Number: number, Result: why}
 	if number == 0 { // no copy has left
 		return refusal, nil
 	}
-	receipt, submitErr := s.submitWithTime(ctx, &MoveRequest{Move: standIn(m)})
+	receipt, submitErr := s.submitWithTime(ctx, &MoveRequest{Move: standIn(m.Number)})
 	if receipt.Result.Sequence == 0 {
 		if !errors.Is(submitErr, node.ErrWrongNumber) {
 			return undecided(receipt, number, submitErr)
@@ -50,6 +50,7 @@ func (s *server) refuse(ctx context.Context, m terms.Move, number uint64, why te
 		}
 		switch first := s.ownMove(ctx, number); {
 		case first == nil: // the number is too high
+			s.texts.forget(m)
 			return receipt, submitErr
 		case keyOf(*first) == keyOf(m) && (m.Version == 0 || m.Version == first.Version):
 			m.Version = first.Version
@@ -57,13 +58,22 @@ func (s *server) refuse(ctx context.Context, m terms.Move, number uint64, why te
 		}
 	}
 	s.texts.forget(m)
+	refusal.Result.Reason += fmt.Sprintf(". The number %d is used now: give a new move the next one, or none", number)
 	return refusal, nil
 }
 
 // undecided is the result of a move whose stand-in is not known to be recorded. It keeps what only an operator can mend.
 func undecided(ofStandIn node.Receipt, number uint64, cause error) (node.Receipt, error) {
-	if ofStandIn.Result.Code == terms.RefusedSignature || errors.Is(cause, node.ErrMustUpgrade) {
+	needsUpgrade := errors.Is(cause, node.ErrMustUpgrade) || errors.Is(cause, node.ErrOutdated)
+	if needsUpgrade || ofStandIn.Result.Code == terms.RefusedSignature {
 		return ofStandIn, cause
 	}
 	return notSent(number, true, errors.New("the log has not decided yet whether an earlier copy of the move counts"), cause)
+}
+
+// isExpelledBefore reports whether the log has put the capital's expulsion before its move with a number.
+func (s *server) isExpelledBefore(ctx context.Context, number uint64) (is bool) {
+	me := s.capital.ID()
+	_, _ = s.capital.Read(ctx, node.Local, func(state *terms.State) { is = state.IsExpelled(me) && state.LastNumber(me) < number })
+	return is
 }

@@ -2,6 +2,7 @@ package api
 
 import (
 	"cmp"
+	"context"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -207,5 +208,43 @@ func TestARefusedYesWithTooHighANumberEnds(t *testing.T) {
 	yes.Number = 7
 	if a, err := client.Submit(t.Context(), yes); !isCode(err, CodeWrongNumber) {
 		t.Errorf("got %+v, %v; want a wrong number", a, err)
+	}
+}
+
+func TestAnExpelledCapitalStopsRetrying(t *testing.T) {
+	for hasExpulsion, want := range map[bool]node.Outcome{true: node.Refused, false: node.Unknown} {
+		f := newFake(t, "kyiv")
+		f.write()
+		for _, id := range []string{"london", "paris"} {
+			if hasExpulsion {
+				f.apply(terms.Move{Capital: id, Number: f.state.LastNumber(id) + 1, Time: stoppedClock(), Verb: terms.VerbExpel, Against: "kyiv"})
+			}
+		}
+		f.readErr = node.ErrExpelled
+		client, _ := serve(t, f, Options{Clock: stoppedClock, Restarted: true})
+		client.pause = func(context.Context, int) error {
+			t.Error("the client tries again")
+			return context.Canceled
+		}
+		if a, _ := client.SubmitUntilKnown(t.Context(), firstConsent); a.Outcome != want {
+			t.Errorf("got %+v, want %s", a, want)
+		}
+	}
+}
+
+// The leader refuses the time of a retry. The first copy, for which an earlier process has guessed another version, counts.
+func TestAnEarlyRetryFindsItsCopy(t *testing.T) {
+	f := newFake(t, "kyiv")
+	f.write()
+	s := newServer(f, withDefaults(Options{Clock: stoppedClock, Restarted: true}))
+	s.noteRead("peace", 1, nil)
+	f.write()
+	held := withoutAnswer(t, newServer(f, withDefaults(Options{Clock: stoppedClock})), f, firstConsent)
+	f.submit = func(m terms.Move) (node.Receipt, error, bool) {
+		f.apply(held)
+		return node.Receipt{Outcome: node.Refused, Number: 1, Result: terms.Result{Code: terms.RefusedTime}}, nil, m.Time > stoppedClock()
+	}
+	if r, err := s.submitWithTime(t.Context(), &MoveRequest{firstConsent, new(stoppedClock() + 60)}); r.Outcome != node.Recorded {
+		t.Errorf("got %+v, %v; want it recorded", r, err)
 	}
 }

@@ -72,6 +72,12 @@ func (t *textsSeen) mayRepeat(m *terms.Move) bool {
 	return m.Number != 0 && !t.hasMoved && !t.plans[m.Plan].asked
 }
 
+func (t *textsSeen) hasRecorded() bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.hasMoved
+}
+
 // noteOutcome notes what became of a move of the capital. known is the version of its plan that the
 // capital had seen.
 func (t *textsSeen) noteOutcome(m terms.Move, r *node.Receipt, given answerTime, known int) {

@@ -86,7 +86,7 @@ func lost(record []terms.Entry, acknowledged []string) (failures []string) {
 func doubled(record []terms.Entry) (failures []string) {
 	seen := map[string]bool{}
 	for _, e := range record {
-		if e.Move.Text != "" && seen[e.Move.Text] {
+		if isOwn := e.Move.Text != "" && e.Move.Verb != terms.VerbClock; isOwn && seen[e.Move.Text] {
 			failures = append(failures, fmt.Sprintf("doubled: the move %q is in the record twice", e.Move.Text))
 		}
 		seen[e.Move.Text] = true

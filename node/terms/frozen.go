@@ -111,9 +111,10 @@ func (s *State) HashUnderGo127() [32]byte {
 		written, _ := go127.marshal(s.rehashed.withoutTitles()) // no field can fail to encode
 		former.charterHash = hashOf("", func(c *Codec) { c.Fields(&written) })
 	}
+	differs := func(r Reason) bool { return strings.ContainsFunc(r.Facts.Comment, printableSinceGo127.has) }
 	former.plans = slices.Clone(s.plans)
 	for i, p := range s.plans {
-		if slices.ContainsFunc(p.Because, func(r Reason) bool { return r.Facts.Comment != "" }) {
+		if slices.ContainsFunc(p.Because, differs) {
 			former.plans[i] = p.underGo127()
 		}
 	}

@@ -75,7 +75,7 @@ func liveEntry(e *node.LogEntry, w report.Words) logEntry {
 		return logEntry{Index: e.Index, Term: e.RaftTerm, Word: "unknown", Text: "The node cannot decode this entry."}
 	}
 	if len(e.Moves) == 1 && e.Moves[0].Verb == terms.VerbClock && !e.Deadline {
-		return logEntry{Index: e.Index, Term: e.RaftTerm, Word: string(terms.VerbClock), Text: "The leader's note of the time."}
+		return logEntry{Index: e.Index, Term: e.RaftTerm, Word: string(terms.VerbClock), Text: "A node's note of the time."}
 	}
 	types := map[string]raft.LogType{node.EntryNoOp: raft.LogNoop, node.EntryBarrier: raft.LogBarrier, node.EntryConfig: raft.LogConfiguration}
 	content := &sim.Content{Type: cmp.Or(types[e.Kind], raft.LogCommand).String(), Voters: e.Voters}

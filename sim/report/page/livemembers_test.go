@@ -47,7 +47,7 @@ func TestLivePageCountsMembersAndShowsLogs(t *testing.T) {
 		t.Error("the page has grown, although the log is the same")
 	}
 
-	// The leader's note of the time is a deadline only once a node says that something fell due.
+	// A node's note of the time is a deadline only once a node says that something fell due.
 	clock := node.LogEntry{Index: 8, RaftTerm: 2, Kind: node.EntryMoves, Moves: []node.LogMove{{Capital: "north", Verb: terms.VerbClock}}}
 	l.SetLog(&node.Log{Capital: "north", CommitIndex: 7, Entries: []node.LogEntry{clock}}, at.Add(8e9))
 	p.Await(`document.querySelector(".logs button.box:not(.sure)")?.textContent.includes("clock")`)
