@@ -315,7 +315,7 @@ func (e *env) changeMembership(ctx context.Context, c *cli.Context, s *session, 
 			}
 		}
 	}
-	text := e.answerText(c, s.charter, m, a)
+	text := e.answerText(c, s, m, a)
 	if len(state.Agreed) > 0 {
 		text += report.Clean(fmt.Sprintf("Agreed: %s. Not yet: %s. Rule: %s.", strings.Join(state.Agreed, ", "),
 			cmp.Or(strings.Join(state.NotYet, ", "), "nobody"), state.Needs)) + "\n"

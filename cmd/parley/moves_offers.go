@@ -14,8 +14,6 @@ import (
 	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // On an open agenda, terms and values do not pass through YAML, so that they are recorded as they were typed.
@@ -140,18 +138,4 @@ func (e *env) warnOfLasts(charter *terms.Charter, m *terms.Move) {
 	if setsTerm(offerOf(m), "lasts") && agenda.TakesWords(charter, "lasts") {
 		e.printErr("parley: warning: the term lasts is only words, and does not end the agreement: for that, propose the plan with --lasts")
 	}
-}
-
-// signedText lists the terms that a proposal or an amendment sets.
-func signedText(charter *terms.Charter, m *terms.Move) (lines string) {
-	for _, article := range report.WordsOf(charter).Articles(offerOf(m)) {
-		lines += "  " + text.OneLine(article) + "\n"
-	}
-	if len(m.Drop) > 0 {
-		lines += "  " + text.OneLine(report.WordsOf(charter).Terms(m.Drop)) + " removed\n"
-	}
-	if m.Draft != nil && m.Draft.Lasts > 0 {
-		lines += "Once in force, it lasts " + report.Span(m.Draft.Lasts) + ".\n"
-	}
-	return lines
 }

@@ -151,21 +151,6 @@ func overdueText(charter *terms.Charter, v *terms.PlanView) string {
 		"If the plan has passed that stage, the time of the next one runs from then."
 }
 
-// extensionNote says that a recorded no has come after the adoption, or returns "".
-func (s *session) extensionNote(ctx context.Context, m *terms.Move, a *api.MoveAnswer) string {
-	isNo := m.IsAnswer() && (m.Verb == terms.VerbVeto || m.Verb == terms.VerbObject)
-	if !isNo || len(a.Events) > 0 { // a no can be the last answer that an adoption has waited for
-		return ""
-	}
-	ctx, cancel := context.WithTimeout(ctx, lookUpTime)
-	defer cancel()
-	state, _ := s.OwnInterface().State(ctx, node.Local)
-	if plan, _ := planIn(&state, m.Plan); plan.Outcome != terms.Adopted || state.Sequence > a.Sequence {
-		return ""
-	}
-	return "The vote is over, so it counts only against an extension.\n"
-}
-
 // furthestNode returns the node with the longest record, and a client for it.
 func (s *session) furthestNode(ctx context.Context) (host.Machine, *api.Client) {
 	ctx, cancel := context.WithTimeout(ctx, lookUpTime)

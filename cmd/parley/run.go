@@ -44,7 +44,7 @@ func (e *env) runCommand() *cli.Command {
 			&cli.StringFlag{Name: "keep", Usage: "write to file `F` the scenario with the programs' moves in its script"},
 			noMachinesFlag(),
 			forFlag(),
-			boolFlag("verbose", "print everything: each text, each vote, each name, the expectations that held, and the logs of programs"),
+			boolFlag("verbose", "tell the run in sentences, with each text, each vote, each name, the expectations that held, and the logs of programs"),
 			boolFlag("quiet", "print only one line for each scenario, what failed and why, and technical causes", "q"),
 		),
 		Action: e.run,
@@ -273,6 +273,10 @@ func (e *env) printRuns(c *cli.Context, sources []*source, runs []report.Run) er
 		}
 		if i > 0 {
 			err = errors.Join(err, e.print("\n\n"))
+		}
+		if !c.IsSet("for") {
+			runs[i].Source = string(sources[i].text)
+			whole[i].Source = runs[i].Source
 		}
 		err = errors.Join(err, report.Text(e.stdout, &runs[i], e.style(c)))
 		untold := e.printSurprises(c.Context, sources[i], &whole[i])

@@ -10,7 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/charmbracelet/x/ansi"
 	"github.com/urfave/cli/v2"
 
 	"github.com/parley-sim/parley/node"
@@ -19,8 +18,6 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // moveFlags returns the flags of a command that makes a move: the given flags, and those that all
@@ -163,14 +160,11 @@ type moveAnswer struct {
 
 // printAnswer prints the outcome of a move. It returns the exit status as an error.
 func (e *env) printAnswer(c *cli.Context, s *session, m *terms.Move, a *api.MoveAnswer) error {
-	told := e.answerText(c, s.charter, m, a)
+	told := e.answerText(c, s, m, a)
 	if a.Outcome == node.Unknown && !c.Bool("json") {
 		if note := s.voteNote(c.Context, m); note != "" {
 			told += e.wrap(c, note+"\n")
 		}
-	}
-	if a.Outcome == node.Recorded && !c.Bool("json") {
-		told += s.extensionNote(c.Context, m, a)
 	}
 	isAboutVersion := a.Code == terms.RefusedUnseen || a.Code == terms.RefusedVersion
 	if isAboutVersion && m.Version == 0 && !c.Bool("json") {
@@ -181,44 +175,3 @@ func (e *env) printAnswer(c *cli.Context, s *session, m *terms.Move, a *api.Move
 
 // outcomeStatus has the exit status for each outcome of a move.
 var outcomeStatus = map[node.Outcome]sim.Status{node.Recorded: sim.StatusHeld, node.Refused: sim.StatusFailed, node.Unknown: sim.StatusUnknown}
-
-// answerText returns a text that says whether a move was recorded, and what followed from the move.
-func (e *env) answerText(c *cli.Context, charter *terms.Charter, m *terms.Move, a *api.MoveAnswer) string {
-	noun, reason := report.Noun(charter, m), strings.TrimRight(text.UpperFirst(report.Clean(a.Reason)), ".")+"."
-	answer := ""
-	switch a.Outcome {
-	case node.Recorded:
-		answer = fmt.Sprintf("RECORDED: %s is number %d of the record (%s's move %d)", noun, a.Sequence, m.Capital, a.Number)
-		if a.Repeat {
-			answer += "; the record had it already"
-		}
-		answer += ".\n" + versionText(charter, a) + signedText(charter, m)
-		for _, event := range report.Events(charter, a.Events) {
-			answer += "→ " + event + "\n"
-		}
-	case node.Refused:
-		answer = fmt.Sprintf("REFUSED: %s. %s\n", noun, reason)
-	default:
-		answer = fmt.Sprintf("NOT RECORDED: %s. %s\n", noun, reason)
-		if a.MayBeRecorded {
-			answer = fmt.Sprintf("UNKNOWN: the outcome of %s. %s\n", noun, reason)
-		}
-	}
-	if a.Unsaved {
-		answer += fmt.Sprintf("WARNING: the data file of %s's node was deleted, moved or replaced. Make a backup now: parley backup -o FILE. Then see parley status.\n", m.Capital)
-	}
-	const noBreak = "\u2011\u2011" // no-break hyphens, so that no line ends inside a flag such as --number
-	return strings.ReplaceAll(ansi.Wordwrap(strings.ReplaceAll(answer, "--", noBreak), e.style(c).Width, " "), noBreak, "--")
-}
-
-// versionText says which version of a text a recorded move has answered, if it is an answer.
-func versionText(charter *terms.Charter, a *api.MoveAnswer) string {
-	if a.Version == 0 {
-		return ""
-	}
-	line := fmt.Sprintf("It answers version %d of the text", a.Version)
-	if a.AmendedBy != "" {
-		line += ", as amended by " + report.WordsOf(charter).Name(a.AmendedBy)
-	}
-	return text.OneLine(line) + ".\n"
-}

@@ -5,7 +5,6 @@ import (
 	"os"
 	"strings"
 	"sync"
-	"text/tabwriter"
 	"time"
 
 	"github.com/schollz/progressbar/v3"
@@ -35,7 +34,7 @@ func terminal(stream any) (fd int, ok bool) {
 func (e *env) style(c *cli.Context) text.Options {
 	o := text.Options{Width: cmp.Or(c.Int("width"), text.DefaultWidth), Colour: c.String("color") == "always"}
 	fd, ok := terminal(e.stdout)
-	if !ok {
+	if o.Piped = !ok; o.Piped {
 		return o
 	}
 	if w, _, err := term.GetSize(fd); err == nil && w > 0 && c.Int("width") == 0 {
@@ -47,14 +46,24 @@ func (e *env) style(c *cli.Context) text.Options {
 	return o
 }
 
-// table aligns the cells of rows in columns.
+// table aligns the cells of rows in columns, by their widths on a terminal.
 func table(rows [][]string) string {
-	var b strings.Builder
-	w := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
+	widths := map[int]int{}
 	for _, row := range rows {
-		_, _ = w.Write([]byte(strings.Join(row, "\t") + "\n"))
+		for i := 0; i < len(row)-1; i++ {
+			widths[i] = max(widths[i], text.Columns(row[i]))
+		}
 	}
-	_ = w.Flush()
+	var b strings.Builder
+	for _, row := range rows {
+		for i, cell := range row {
+			if i < len(row)-1 {
+				cell = text.Pad(cell, widths[i]+2, false)
+			}
+			b.WriteString(cell)
+		}
+		b.WriteString("\n")
+	}
 	return b.String()
 }
 

@@ -129,9 +129,9 @@ func (e *env) up(c *cli.Context) (err error) {
 			return err
 		}
 	}
-	text, err := e.startText(conference, roles, dev, address)
+	text, err := e.startText(conference, roles, dev)
 	if err == nil {
-		err = e.print("%s%s", text, e.startAdvice(ctx, c, conference, client))
+		err = e.print("%s%s", text, e.startAdvice(ctx, c, conference, client, address))
 	}
 	if err != nil || detach {
 		return err
@@ -283,11 +283,10 @@ func (e *env) checkMembers(ctx context.Context, c *host.Conference) (map[string]
 	return roles, nil
 }
 
-// startText returns the text that parley up prints: a table of the capitals, and what to do next.
+// startText returns the table of the capitals that parley up prints.
 // The parameter "roles" comes from checkMembers; the first line of the text does not count expelled
-// capitals. inProcess is true if the capitals run in this process. The parameter "address" is the
-// address of the page for browsers, or "" if there is no page.
-func (e *env) startText(c *host.Conference, roles map[string]string, inProcess bool, address string) (string, error) {
+// capitals. inProcess is true if the capitals run in this process.
+func (e *env) startText(c *host.Conference, roles map[string]string, inProcess bool) (string, error) {
 	rows, members := [][]string{{"CAPITAL", "ROLE", "PID", "API", "RAFT"}}, len(c.Configs)
 	for _, config := range c.Configs {
 		pid := os.Getpid()
@@ -308,15 +307,7 @@ func (e *env) startText(c *host.Conference, roles map[string]string, inProcess b
 			config.API.Address(), config.Raft.Address()})
 	}
 	told := fmt.Sprintf("%s: %s, ready to record moves\n\n%s\n", c.Charter.Conference, text.Count(members, "capital"), e.nodeTable(rows, maxWidth))
-	data := dataFlag(c.Folder)
-	if data == "" {
-		told += "Its folder is " + c.Folder + ". Commands that you type here find it.\n"
-	} else {
-		told += "Add --data " + c.Folder + " to all commands for this conference, such as parley status.\n"
-		told += "Or type once: " + exportCommand("PARLEY_DATA", c.Folder) + "\n"
-	}
-	told += "To watch the conference in a browser of this machine: " + cmp.Or(address, "parley view"+data) + "\n"
-	return told + "To stop the capitals: parley down" + data + "\n", nil
+	return told, nil
 }
 
 // folderFlag returns the flag --data, for the folder of a conference.

@@ -1,9 +1,11 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/urfave/cli/v2"
 
@@ -13,7 +15,9 @@ import (
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/page"
+	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // scenarioIn returns the scenario in the folder of a conference or of a capital, or nil if it cannot be read.
@@ -26,18 +30,53 @@ func scenarioIn(folder string) *scenarios.Scenario {
 	return s
 }
 
-// startAdvice says what of its scenario will not happen on a cluster, and how to begin.
-func (e *env) startAdvice(ctx context.Context, c *cli.Context, conference *host.Conference, client *host.Client) string {
+// startAdvice says what a plan needs, and what to type. address is that of the page, or "".
+func (e *env) startAdvice(ctx context.Context, c *cli.Context, conference *host.Conference, client *host.Client, address string) string {
+	p, data := text.NewPage(e.style(c)), dataFlag(conference.Folder)
+	whole := func(label, line string) { p.Line(fmt.Sprintf("%-8s%s", label, line)) } // a wrapped command cannot be pasted
+	wrapped := func(label string, lines []string) {
+		p.Para(text.Plain, fmt.Sprintf("%-8s", label), fmt.Sprintf("%8s", ""), strings.Join(lines, "\n"))
+	}
+	wrapped("Needs", needsOf(conference.Charter))
 	s := scenarioIn(conference.Folder)
-	if s == nil {
-		return ""
+	if s != nil {
+		wrapped("Note", notPlayed(s, conference))
 	}
-	advice := "\nYou make all moves: no script is played."
-	if c.NArg() > 1 {
-		advice = "\n" + ruleOfNames
+	if data == "" {
+		whole("Folder", conference.Folder+" (commands typed here find it)")
+	} else {
+		whole("Folder", "add"+data+" to each command, or type once: "+exportCommand("PARLEY_DATA", conference.Folder))
 	}
-	if conference.Charter.Rules().HasOpenAgenda() {
-		advice += " The agenda is open: an offer can have any terms, in your own words."
+	ctx, cancel := context.WithTimeout(ctx, defaultWait)
+	defer cancel()
+	if state, err := client.Interfaces(client.Peers...).State(ctx, node.Linearizable); s != nil && err == nil && len(state.Plans) == 0 {
+		whole("Next", firstMove(s, conference.Charter)+data)
+	}
+	whole("Watch", cmp.Or(address, "parley view"+data))
+	whole("Stop", "parley down"+data)
+	return p.String()
+}
+
+// needsOf writes each stage of a charter's procedures.
+func needsOf(charter *terms.Charter) (lines []string) {
+	for _, p := range charter.Procedures {
+		for _, stage := range report.WordsForCommands(charter).Needs(p.Name, nil) {
+			if len(charter.Procedures) > 1 {
+				stage = p.Name + ": " + stage
+			}
+			lines = append(lines, stage)
+		}
+	}
+	if charter.Rules().HasOpenAgenda() && lines != nil {
+		lines[len(lines)-1] += "; a plan can have any terms"
+	}
+	return lines
+}
+
+// notPlayed says what of its scenario will not happen on a cluster.
+func notPlayed(s *scenarios.Scenario, conference *host.Conference) (lines []string) {
+	if len(s.Script) > 0 {
+		lines = append(lines, "You make all moves: no script is played.")
 	}
 	var silent []string
 	for _, p := range s.Parties {
@@ -46,19 +85,13 @@ func (e *env) startAdvice(ctx context.Context, c *cli.Context, conference *host.
 		}
 	}
 	if len(silent) > 0 {
-		advice += " Policies do not answer here, so also type the answers of " + and(silent) + "."
+		lines = append(lines, "Policies do not answer here, so also type the answers of "+and(silent)+".")
 	}
 	if passed := datesBefore(s, max(clockOf(conference.Configs[0]), conference.Charter.Start)); len(passed) > 0 {
-		advice += "\nThese dates of the file have passed, so they take effect at once: " + and(passed) +
-			". To avoid that, write lengths such as 5d, and run parley up FILE --fresh."
+		lines = append(lines, "These dates of the file have passed, so they take effect at once: "+and(passed)+
+			". To avoid that, write lengths such as 5d, and run parley up FILE --fresh.")
 	}
-	advice = e.wrap(c, advice+"\n")
-	ctx, cancel := context.WithTimeout(ctx, defaultWait)
-	defer cancel()
-	if state, err := client.Interfaces(client.Peers...).State(ctx, node.Linearizable); err == nil && len(state.Plans) == 0 {
-		advice += "A first move: " + firstMove(s, conference.Charter) + dataFlag(conference.Folder) + "\n"
-	}
-	return advice
+	return lines
 }
 
 // firstMove returns the command for the first proposal of a script, or else for the first plan.

@@ -48,15 +48,6 @@ func amended(before []terms.Setting, m *terms.Move) []terms.Setting {
 	return append(kept, m.Set...)
 }
 
-// firstArticles writes the beginning of a long text, and all of a short one.
-func (w Words) firstArticles(settings []terms.Setting) []string {
-	all := w.Articles(settings)
-	if len(all) <= longText {
-		return all
-	}
-	return append(all[:longText], "and "+text.Count(len(all)-longText, "more term"))
-}
-
 // changes writes the articles in which two texts differ: "Who watches: Nobody → The UN".
 func (w Words) changes(before, after []terms.Setting) []string {
 	var ids, lines []string
@@ -86,16 +77,25 @@ func (w Words) textLines(v *terms.PlanView, shown []terms.PlanView) []Line {
 	if len(v.Terms) == 0 {
 		return nil
 	}
-	head, articles := "Text:", w.Articles(v.Terms)
-	for i := 0; i < len(shown) && len(v.Terms) > longText; i++ {
-		if changes := w.changes(shown[i].Terms, v.Terms); shown[i].Version > 0 && len(changes) < min(len(articles), len(v.Terms)/2) {
-			head, articles = "Text: as in "+w.Plan(shown[i].ID)+", except in "+text.Count(len(changes), "article")+":", changes
-			if len(changes) == 0 {
-				head = "Text: as in " + w.Plan(shown[i].ID) + "."
-			}
-		}
+	head := "Text:"
+	like, articles := w.likeText(v, shown)
+	if like != "" && len(articles) == 0 {
+		head = "Text: as in " + w.Plan(like) + "."
+	} else if like != "" {
+		head = "Text: as in " + w.Plan(like) + ", except in " + text.Count(len(articles), "article") + ":"
 	}
 	return append([]Line{{Text: head, Kind: AboutText}}, details(AboutText, articles)...)
+}
+
+// likeText returns the plan in shown that a long text is most like, and the differences. Otherwise it returns "" and all articles.
+func (w Words) likeText(v *terms.PlanView, shown []terms.PlanView) (like string, articles []string) {
+	articles = w.Articles(v.Terms)
+	for i := 0; i < len(shown) && len(v.Terms) > longText; i++ {
+		if changes := w.changes(shown[i].Terms, v.Terms); shown[i].Version > 0 && len(changes) < min(len(articles), len(v.Terms)/2) {
+			like, articles = shown[i].ID, changes
+		}
+	}
+	return like, articles
 }
 
 func details(kind LineKind, all []string) []Line {

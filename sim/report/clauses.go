@@ -47,7 +47,9 @@ func (w Words) Test(t terms.Test) string {
 func (w Words) Tests(all []terms.Test) string { return strings.Join(each(all, w.Test), " and ") }
 
 // Limit names a red line or a need: “Who watches: Harbour, together with Patrols: at least 4 boats”.
-func (w Words) Limit(tests []terms.Test) string {
+func (w Words) Limit(tests []terms.Test) string { return text.Quoted(w.bareLimit(tests)) }
+
+func (w Words) bareLimit(tests []terms.Test) string {
 	var parts []string
 	for i, t := range tests {
 		if i > 0 && t.Term == tests[i-1].Term { // two bounds of one number
@@ -56,7 +58,7 @@ func (w Words) Limit(tests []terms.Test) string {
 			parts = append(parts, w.term(t.Term)+": "+w.compared(t))
 		}
 	}
-	return text.Quoted(strings.Join(parts, ", together with "))
+	return strings.Join(parts, ", together with ")
 }
 
 // Limits writes as a clause all that a capital has against a text: "the text crosses its red line

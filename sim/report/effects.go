@@ -1,12 +1,10 @@
 package report
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/internal/account"
-	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // follows reports whether an event of the same instant belongs below the one before it. If two
@@ -32,7 +30,7 @@ func (t *Timeline) deadlines(events []terms.Event, recorded terms.Instant) []Ste
 		if due < t.reached && !t.noMachines {
 			at = recorded
 		}
-		t.reach(at)
+		t.topic = ""
 		n := 1
 		for n < len(events) && events[n].Time == events[0].Time && follows(&events[n], &events[n-1]) {
 			n++
@@ -66,41 +64,16 @@ func lasting(events []terms.Event) []terms.Event {
 func (t *Timeline) events(events []terms.Event) []Line {
 	var lines []Line
 	events = t.foldSteps(lasting(events))
-	amended := false // the next stage that opens names the new version
-	for i := 0; i < len(events); i++ {
+	for i := range events {
 		e := &events[i]
-		// next reports whether the next event is of this kind, and about the same plan.
-		next := func(kind terms.EventKind) bool {
-			return i+1 < len(events) && events[i+1].Kind == kind && events[i+1].Plan == e.Plan
-		}
-		var answers []account.Answer
-		if e.Tally != nil {
-			answers = t.book.Closed(e).Answers
-		}
-		undisputed := t.short && e.Tally != nil && len(account.Who(answers, hasConsented)) == len(answers)
-		var line Line
-		switch {
-		case e.Kind == terms.EventStagePassed && next(terms.EventDecided):
+		isDecidedNext := i+1 < len(events) && events[i+1].Kind == terms.EventDecided && events[i+1].Plan == e.Plan
+		if e.Kind == terms.EventStagePassed && isDecidedNext {
 			continue // the next line says that the plan is adopted, and has the same tally
-		case e.Kind == terms.EventStagePassed && undisputed && next(terms.EventStageOpened):
-			i++
-			e = &events[i]
-			line = Line{Text: sentence(t.planAsSubject(e.Plan) + " passes, and " + t.stageOpened(e)), Look: text.Good}
-		case e.Kind == terms.EventDecided && undisputed && next(terms.EventInForce):
-			i++
-			t.adopted[e.Plan] = true
-			line = Line{Text: sentence(t.planAsSubject(e.Plan) + " is ADOPTED, and " + t.entersIntoForce(&events[i])), Look: text.Good}
-		case e.Kind == terms.EventVersion && t.short && slices.ContainsFunc(events[i:], func(x terms.Event) bool { return x.Kind == terms.EventStageOpened && x.Plan == e.Plan }):
-			amended = true
-			continue
-		case e.Kind == terms.EventStageOpened && amended:
-			amended, t.topic = false, e.Plan
-			line = Line{Text: sentence(fmt.Sprintf("Version %d %s", e.Version, t.stageOpened(e)))}
-		default:
-			line.Look, line.Text = t.event(e)
 		}
-		if lines = append(lines, line); e.Tally != nil && !undisputed && !(t.short && t.explainedAtEnd(e)) {
-			lines = append(lines, details(AboutTally, t.Tally(answers))...)
+		var line Line
+		line.Look, line.Text = t.event(e)
+		if lines = append(lines, line); e.Tally != nil {
+			lines = append(lines, details(AboutTally, t.Tally(t.book.Closed(e).Answers))...)
 		}
 		for _, reason := range e.Reasons {
 			if reason.Kind != terms.ReasonWon && !t.explainedAtEnd(e) { // the tally shows that the rule is met

@@ -70,24 +70,32 @@ func endings(run *Run, known *account.Run) []PlanEnding {
 		if run.Verbose {
 			shown = nil
 		}
-		var failed []string // the capitals whose programs ended the run while the plan was open
-		for _, x := range run.Report.Programs {
-			if x.Fault != "" && v.Outcome == terms.Open {
-				failed = append(failed, x.Capital)
-			}
-		}
+		failed := run.failedPrograms(&v)
 		p := w.ending(w.book.Plan(&v), failed, shown)
 		if len(failed) > 0 {
 			line := "The run ended early, because the program of " + w.Amid(failed) + " failed. This is a technical fault, and nobody's decision."
 			p.Lines = slices.Insert(p.Lines, 0, Line{Text: line, Machine: true, Kind: aboutProgram})
 		}
 		if x := FailedRequirement(&v, run.Report.Plans); x != nil {
-			line := "This plan cannot enter into force, because " + w.Plan(x.ID) + " " + planIs(string(x.Outcome), false) + "."
-			p.Lines = slices.Insert(p.Lines, 0, Line{Text: line, Look: text.Bad})
+			p.Lines = slices.Insert(p.Lines, 0, Line{Text: w.cannotBegin(x), Look: text.Bad})
 		}
 		all = append(all, p)
 	}
 	return all
+}
+
+// failedPrograms returns the capitals whose programs ended the run while a plan was open.
+func (run *Run) failedPrograms(v *terms.PlanView) (ids []string) {
+	for _, x := range run.Report.Programs {
+		if x.Fault != "" && v.Outcome == terms.Open {
+			ids = append(ids, x.Capital)
+		}
+	}
+	return ids
+}
+
+func (w Words) cannotBegin(required *terms.PlanView) string {
+	return "This plan cannot enter into force, because " + w.Plan(required.ID) + " " + planIs(string(required.Outcome), false) + "."
 }
 
 // FailedRequirement returns a failed plan that must be adopted before the adopted plan v can enter
@@ -231,8 +239,10 @@ func isOver(a *terms.Agreement) bool {
 func (w Words) whyNotAdopted(p *account.Plan, failed []string) []Line {
 	v, prevented := p.View, slices.Concat(failed, each(p.Hindrances, func(h account.Hindrance) string { return h.Move.Capital }))
 	answers, named := w.answersAgainst(p)
-	named = append(named, w.book.Awaited(p)...)       // their consent is not missing: see silenceLines
-	named = append(named, p.With(account.KeptOut)...) // the sentence about the fault has them
+	named = append(named, w.book.Awaited(p)...) // their consent is not missing: see silenceLines
+	if !w.inRows || p.Cause != account.Parties {
+		named = append(named, p.With(account.KeptOut)...) // the sentence about the fault has them
+	}
 	conditional := v.Conditional
 	for _, r := range v.Because {
 		if r.Facts != nil && v.Outcome != terms.Open {
@@ -256,7 +266,9 @@ func (w Words) whyNotAdopted(p *account.Plan, failed []string) []Line {
 				closed = append(closed, Line{Text: w.Reason(v.ID, &r), Machine: true})
 			}
 		case r.Kind == terms.ReasonWindow:
-			closed = append(closed, Line{Text: w.Reason(v.ID, &r), Kind: AboutRefusal})
+			if !w.inRows { // a row says how the vote closed
+				closed = append(closed, Line{Text: w.Reason(v.ID, &r), Kind: AboutRefusal})
+			}
 			missing = append(missing, w.missing(p, without(f.Absent, named), failed, ", either.")...)
 		case r.Facts != nil && r.Kind == terms.ReasonMissing && !f.Abstained:
 			missing = append(missing, w.missing(p, without(r.Capitals, named), failed, ".")...)

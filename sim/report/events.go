@@ -75,11 +75,11 @@ func (t *Timeline) capitalEvent(e *terms.Event) (text.Look, string) {
 	case terms.EventConditionLost:
 		return text.Unsure, "The condition of " + who + " no longer holds: " + t.conditionalMove(e) + " does not count"
 	case terms.EventJoined:
-		return text.Good, are + " bound by " + t.plan(e.Plan) + " from now on"
+		return text.Good, are + " bound by " + t.Plan(e.Plan) + " from now on"
 	case terms.EventNotice:
-		return text.Bad, are + " still bound by " + t.plan(e.Plan) + " until " + t.until(e.Until)
+		return text.Bad, are + " still bound by " + t.Plan(e.Plan) + " until " + t.until(e.Until)
 	case terms.EventOut:
-		return text.Bad, are + " no longer bound by " + t.plan(e.Plan) + ": " + exits[t.are(e.Capitals)][e.Detail]
+		return text.Bad, are + " no longer bound by " + t.Plan(e.Plan) + ": " + exits[t.are(e.Capitals)][e.Detail]
 	case terms.EventAdmitted:
 		return text.Good, are + " admitted to the conference"
 	case terms.EventExpelled:
@@ -97,7 +97,7 @@ func (t *Timeline) capitalEvent(e *terms.Event) (text.Look, string) {
 }
 
 func (t *Timeline) vetoOf(e *terms.Event) string {
-	if len(e.Terms) == 0 || t.short {
+	if len(e.Terms) == 0 {
 		return "The veto of " + t.Amid(e.Capitals)
 	}
 	return "The veto of " + t.Amid(e.Capitals) + t.citing(e.Terms) + ","
@@ -108,10 +108,8 @@ func (t *Timeline) conditionalMove(e *terms.Event) string {
 	switch its := t.its(e.Capitals); {
 	case len(e.Terms) > 0:
 		return its + " pledge of " + t.Terms(e.Terms)
-	case t.short && t.named == e.Plan:
-		return its + " consent"
 	default:
-		return its + " consent to " + t.plan(e.Plan)
+		return its + " consent to " + t.Plan(e.Plan)
 	}
 }
 
@@ -129,7 +127,7 @@ func (t *Timeline) entersIntoForce(e *terms.Event) string {
 
 // violation writes that a violation counts, and how many the agreement bears.
 func (t *Timeline) violation(e *terms.Event) string {
-	line, accused := "A violation of "+t.plan(e.Plan), strings.Join(e.Capitals, "") // one or, in edition 1, none
+	line, accused := "A violation of "+t.Plan(e.Plan), strings.Join(e.Capitals, "") // one or, in edition 1, none
 	if f := factsOf(e); f.Every != 0 {
 		line = t.do(e.Capitals, "misses", "miss") + " a period of " + t.Step(f.Step) + ". This and each further one counts as a violation"
 	} else if accuser := f.Accuser; accuser != "" {
@@ -153,7 +151,7 @@ func (t *Timeline) violation(e *terms.Event) string {
 }
 
 // stageOpened writes who is asked in a stage, until when, and by which rule. It writes the rule
-// only the first time. A short timeline then leaves out who is asked, too.
+// only the first time.
 func (t *Timeline) stageOpened(e *terms.Event) string {
 	procedure, until := "", ""
 	if d := t.plans[e.Plan]; d != nil {
@@ -176,10 +174,6 @@ func (t *Timeline) stageOpened(e *terms.Event) string {
 	key := strings.Join(append([]string{e.Plan, e.Stage, t.Rule(r)}, e.Capitals...), "\x00")
 	needsAll := r.Kind == terms.RuleUnanimous || r.Kind == terms.RuleConsentOf && len(without(e.Capitals, r.Capitals)) == 0
 	switch known := t.explained[key]; {
-	case known && t.short && stage == "":
-		line = "is put to the vote again" + until
-	case known && t.short:
-		line = "is" + stage + until
 	case known:
 	case needsAll && silence == "":
 		line += ". " + [...]string{"Nobody", "This capital", "Both", "All"}[min(len(e.Capitals), 3)] + " must consent"
@@ -237,6 +231,11 @@ var faultWords = map[scenarios.FaultKind]string{
 // fault writes a fault of machines or lines: "Lines cut: Kyiv - Moscow". If only the messages from
 // Kyiv to Moscow are concerned, it writes "from Kyiv to Moscow".
 func (w Words) fault(f *scenarios.Fault) string {
+	return faultWords[f.Kind] + ": " + w.targets(f) + only(f.Leader != "", ". "+w.Name(f.Leader)+" was the leader") + "."
+}
+
+// targets writes what a fault strikes, and how hard.
+func (w Words) targets(f *scenarios.Fault) string {
 	var what, senders []string
 	receivers := map[string][]string{}
 	for i, l := range f.Links {
@@ -263,7 +262,7 @@ func (w Words) fault(f *scenarios.Fault) string {
 	if len(f.Capitals) > 0 {
 		what = append(what, w.List(f.Capitals))
 	}
-	s := faultWords[f.Kind] + ": " + cmp.Or(strings.Join(what, " | "), "everything")
+	s := cmp.Or(strings.Join(what, " | "), "everything")
 	switch {
 	case f.LosesEntries:
 		s += ", only for log entries"
@@ -272,8 +271,5 @@ func (w Words) fault(f *scenarios.Fault) string {
 	case f.Rate != 0:
 		s += fmt.Sprintf(" (%.3g%%)", f.Rate*100)
 	}
-	if f.Leader != "" {
-		s += ". " + w.Name(f.Leader) + " was the leader"
-	}
-	return s + "."
+	return s
 }

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
@@ -85,6 +86,9 @@ func (w Words) theCulprits(p *account.Plan) string {
 	name := w.nameFailures(p.Culprits, true)
 	if len(lines) == 0 || slices.Contains(lines, 0) {
 		return name + only(len(lines) == 1, " of the added step")
+	}
+	if w.inRows {
+		return name + " (" + strings.Join(each(lines, w.placeOfLine), ", ") + ")"
 	}
 	return name + " in line" + only(len(lines) > 1, "s") + " " + text.Join(each(lines, strconv.Itoa), "and")
 }
@@ -322,11 +326,18 @@ func (w Words) ownEnd(it *sim.Item) string {
 	return "end of " + name + w.inFile(it.Pos) + ", but another fault stays there"
 }
 
-// inFile writes where a step stands: " (talks.yaml:9)". It returns "" if the file does not have it.
-func (w Words) inFile(pos scenarios.Position) string {
+// place writes where a step stands: "talks.yaml:9". It returns "" if the file does not have it.
+func (w Words) place(pos scenarios.Position) string {
 	if w.scenario == nil || pos.Line == 0 {
 		return ""
 	}
-	line := w.scenario.LineInFile(pos.Line)
-	return only(line > 0, " ("+text.OneLine(filepath.Base(w.scenario.File))+":"+strconv.Itoa(line)+")")
+	return w.placeOfLine(w.scenario.LineInFile(pos.Line))
+}
+
+func (w Words) placeOfLine(line int) string {
+	return only(line > 0, text.OneLine(filepath.Base(w.scenario.File))+":"+strconv.Itoa(line))
+}
+
+func (w Words) inFile(pos scenarios.Position) string {
+	return only(w.place(pos) != "", " ("+w.place(pos)+")")
 }

@@ -12,7 +12,7 @@ import (
 
 // This file words the fates of moves that had to wait.
 
-const howNotToWait = "to make a step at its time, to the text that its node has, add to it: waits: false"
+const howNotToWait = "to make a step at its time, to the text that its node has, add to it: waits:\u00a0false"
 
 // awaitedMove names what a step waits for: "Hill's amendment (talks.yaml:10)".
 func (w Words) awaitedMove(a *sim.Awaited) string {

@@ -7,13 +7,11 @@ import (
 	"github.com/parley-sim/parley/sim"
 )
 
-// folding decides which items a short timeline leaves to the table of versions.
+// folding decides which items [StepsTogether] leaves out.
 type folding struct {
 	run   *Run
 	plans map[string]*terms.PlanView // those of which a policy has offered a text
 	begun map[string]bool            // the plans of which an item was left out
-
-	alone bool // no table follows, so the last version is written out
 }
 
 func newFolding(run *Run) *folding {
@@ -38,16 +36,13 @@ func (f *folding) fold(t *Timeline, items []sim.Item, steps []Step) []Step {
 		return e.Plan != v.ID || e.Time < last.At || e.Kind == terms.EventStagePassed && e.Version == v.Version || e.Kind == terms.EventDecided && e.Version == v.Version
 	}
 	opens := m.Verb == terms.VerbPropose && len(t.texts[v.ID]) == 1
-	if m.Verb == terms.VerbSay || opens || f.alone && len(t.texts[v.ID]) == v.Version || slices.ContainsFunc(last.Events, matters) {
+	if m.Verb == terms.VerbSay || opens || len(t.texts[v.ID]) == v.Version || slices.ContainsFunc(last.Events, matters) {
 		return steps
 	}
-	if t.named, t.topic = "", ""; f.begun[v.ID] {
+	if t.topic = ""; f.begun[v.ID] {
 		return nil
 	}
-	f.begun[v.ID], t.named = true, v.ID
-	where := "The table below has its offers and answers."
-	if f.alone {
-		where = "The report of parley run has all its offers and answers."
-	}
+	f.begun[v.ID] = true
+	const where = "The report of parley run --verbose has all its offers and answers."
 	return []Step{{At: last.At, Text: "The bargaining over " + t.Plan(v.ID) + " begins. " + where}}
 }

@@ -2,8 +2,10 @@ package report
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/sim/internal/rows"
 )
 
 // mayBeRecorded reports whether an entry that the view's record lacks can be committed all the same. A leader
@@ -31,6 +33,7 @@ func (l *LogView) mayBeRecorded(e *node.LogEntry) bool {
 
 // leftOut says so if the table does not begin where the log does.
 func (t *logTable) leftOut() string {
-	first := t.rows[0].first
+	i := slices.IndexFunc(t.rows, func(r rows.Row) bool { return r.First > 0 })
+	first := t.rows[max(0, i)].First
 	return only(first > 1, fmt.Sprintf(" Earlier entries, before index %d, are left out: parley record has all moves.", first))
 }

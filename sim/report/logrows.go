@@ -4,23 +4,15 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/copies"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/rows"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
-// logRow is an entry in words, or one of its moves, or several entries of Raft's own.
-type logRow struct {
-	first, last    uint64 // indexes
-	differs        bool   // another row has another entry at this index
-	isRoutine      bool   // no party has made it, and it has changed no plan
-	day, what, yes string
-	details        []Line
-	cells          []string // one for each node
-}
+// This file sets the rows of a record beside the entries of the nodes' logs.
 
 // The cells that have no Raft term.
 const (
@@ -35,43 +27,128 @@ type loggedMove struct {
 	node.LogMove
 }
 
-func (l *LogView) rows() (all []logRow) {
-	entries, differ := l.entries(), l.Differ()
-	if len(entries) == 0 {
-		return nil
+// differs marks an index at which the nodes have different entries.
+const differs = "! "
+
+// told has the rows of a record or a run.
+type told struct {
+	rows      []rows.Row
+	moves     map[loggedMove]int // the place of each one's row
+	elections map[uint64]int     // by Raft term
+	next      int                // the first row that is not in the log's table yet
+}
+
+func logMoveOf(m *terms.Move) node.LogMove {
+	return node.LogMove{Capital: m.Capital, Number: m.Number, Verb: m.Verb, Plan: m.Plan}
+}
+
+// add adds rows. If the last has an index, it is that of the last entry of a record.
+func (t *told) add(all []rows.Row, record []terms.Entry) {
+	t.rows = append(t.rows, all...)
+	if len(all) > 0 && all[len(all)-1].First > 0 {
+		e := &record[len(record)-1]
+		t.moves[loggedMove{e.Index, e.RaftTerm, logMoveOf(&e.Move)}] = len(t.rows) - 1
 	}
-	recorded, firstAt := l.recordedRows(entries[0].Index)
-	for _, e := range entries {
-		var rows []logRow
-		for _, m := range e.Moves {
-			row, has := recorded[loggedMove{e.Index, e.RaftTerm, m}]
-			if !has {
-				row = l.unrecordedRow(e, m, firstAt[m])
-			}
-			rows = append(rows, row)
+}
+
+// before returns the new rows before a place, as far back as they have no entry: the table lacks that one.
+func (t *told) before(place int) []rows.Row {
+	first := place
+	for first > t.next && t.rows[first-1].First == 0 {
+		first--
+	}
+	t.next = max(t.next, place)
+	return t.rows[first:place]
+}
+
+// rest returns the new rows up to the next one with an entry.
+func (t *told) rest() []rows.Row {
+	rest := t.rows[t.next:]
+	if i := slices.IndexFunc(rest, func(r rows.Row) bool { return r.First > 0 }); i >= 0 {
+		return rest[:i]
+	}
+	return rest
+}
+
+func (l *LogView) tell() *told {
+	all := &told{moves: map[loggedMove]int{}, elections: map[uint64]int{}}
+	if l.run == nil {
+		t := newTeller(l.Words)
+		for i := range l.Record {
+			all.add(t.entry(&l.Record[i], &sim.Fate{}), l.Record[:i+1])
 		}
-		if rows == nil {
-			rows = []logRow{{what: e.Kind, isRoutine: true}}
+		return all
+	}
+	t := newRunTeller(&Run{Scenario: l.run.Scenario, Report: l.run})
+	for i := range l.run.Timeline {
+		it := &l.run.Timeline[i]
+		if max(it.At, it.CommittedAt) > l.at {
+			continue
 		}
-		for _, row := range rows {
-			row.first, row.last, row.differs = e.Index, e.Index, slices.Contains(differ, e.Index)
-			row.cells = each(l.Nodes, func(n LogNode) string { return n.cell(e) })
-			all = appendRow(all, row)
+		if it.Kind == sim.ItemElection {
+			all.elections[it.RaftTerm] = len(all.rows)
 		}
+		told := t.item(it)
+		all.add(told, l.run.Record[:t.taken])
+	}
+	if l.at > l.run.Scenario.Start.Add(l.run.Horizon()) {
+		all.add(t.unended(), nil)
 	}
 	return all
 }
 
+// rows returns the table, with a cell for each node.
+func (l *LogView) rows() (all []rows.Row) {
+	entries, differ := l.entries(), l.Differ()
+	if len(entries) == 0 {
+		return nil
+	}
+	told, firstAt := l.tell(), map[node.LogMove]uint64{}
+	for i := range l.Record {
+		firstAt[logMoveOf(&l.Record[i].Move)] = l.Record[i].Index
+	}
+	for _, e := range entries {
+		add := func(row rows.Row) {
+			row.First, row.Last, row.Mark = e.Index, e.Index, only(slices.Contains(differ, e.Index), differs)
+			row.Cells = each(l.Nodes, func(n LogNode) string { return n.cell(e) })
+			all = appendRow(all, row)
+		}
+		if place, has := told.elections[e.RaftTerm]; has && e.Kind == node.EntryNoOp {
+			all = append(all, told.before(place+1)...)
+		}
+		if len(e.Moves) == 0 {
+			add(routineRow(e.Kind))
+		}
+		for _, m := range e.Moves {
+			place, isRecorded := told.moves[loggedMove{e.Index, e.RaftTerm, m}]
+			if !isRecorded {
+				add(l.unrecordedRow(e, m, firstAt[m]))
+				continue
+			}
+			all = append(all, told.before(place)...)
+			told.next = max(told.next, place+1)
+			add(told.rows[place])
+		}
+	}
+	return append(all, told.rest()...)
+}
+
+// routineRow stands for an entry that no party has made, and that has changed no plan.
+func routineRow(kind string) rows.Row {
+	return rows.Row{Kind: rows.Nodes, What: kind, Look: text.Faint}
+}
+
 // appendRow adds a row. Routine entries that follow each other share one, if their cells are equal.
-func appendRow(all []logRow, row logRow) []logRow {
-	if len(all) == 0 || !row.isRoutine || row.differs {
+func appendRow(all []rows.Row, row rows.Row) []rows.Row {
+	isRoutine := func(r *rows.Row) bool { return r.Kind == rows.Nodes && r.First > 0 && r.Mark == "" }
+	if len(all) == 0 || !isRoutine(&row) {
 		return append(all, row)
 	}
 	last := &all[len(all)-1]
-	if !last.isRoutine || last.differs || last.last+1 < row.first || !slices.Equal(last.cells, row.cells) {
+	if !isRoutine(last) || last.Last+1 < row.First || !slices.Equal(last.Cells, row.Cells) {
 		return append(all, row)
 	}
-	last.last, last.what, last.day = row.last, last.what+", "+row.what, ""
+	last.Last, last.What = row.Last, last.What+", "+row.What
 	return all
 }
 
@@ -88,94 +165,20 @@ func (n *LogNode) cell(e *node.LogEntry) string {
 	return cellUnknown
 }
 
-// recordedRows words the moves of the record from an index on. It also returns the index of each move.
-func (l *LogView) recordedRows(from uint64) (map[loggedMove]logRow, map[node.LogMove]uint64) {
-	rows, indexes := map[loggedMove]logRow{}, map[node.LogMove]uint64{}
-	history, counts := copies.Replay(l.Record)
-	w := NewTimeline(l.Words).Words
-	w.ids = true
-	for i := range l.Record {
-		e := &l.Record[i]
-		w.Take(e)
-		move := node.LogMove{Capital: e.Move.Capital, Number: e.Move.Number, Verb: e.Move.Verb, Plan: e.Move.Plan}
-		if indexes[move] = e.Index; e.Index < from {
-			continue
-		}
-		row := w.logRow(e, history.After(i).Plan(move.Plan), history.After(i+1).Plan(move.Plan))
-		row.day = fmt.Sprint(w.Day(e.Move.Time))
-		row.yes = only(counts[i].Asked > 0, fmt.Sprint(counts[i].Yes, "/", counts[i].Asked))
-		row.details = append(row.details, w.decisions(e, history.After(i+1))...)
-		rows[loggedMove{e.Index, e.RaftTerm, move}] = row
-	}
-	return rows, indexes
-}
-
-// logRow words a move of the record, with its plan before and after it.
-func (w Words) logRow(e *terms.Entry, before, after copies.Plan) logRow {
-	m, version := e.Move, after.Version
-	switch {
-	case m.Verb == terms.VerbClock && len(e.Result.Events) > 0:
-		return logRow{what: "deadline"}
-	case m.Verb == terms.VerbClock || m.Verb.HasNoCapital():
-		return logRow{what: string(m.Verb), isRoutine: true}
-	case e.Result.Refused:
-		version = m.Version
-	}
-	if m.Draft = nil; m.Verb != terms.VerbSay { // parley record has the titles and the reasons
-		m.Text = ""
-	}
-	isAmended := m.Verb == terms.VerbAmend && !e.Result.Refused
-	plan := func(id string) string {
-		return id + only(isAmended, " to") + only(version > 0, fmt.Sprint(" v", version))
-	}
-	isAfterVote := !e.Result.Refused && before.Version > 0 && before.State != string(terms.Open)
-	row := logRow{what: w.moveSentence([]string{m.Capital}, &m, isAfterVote, plan)}
-	row.details = details(AboutText, w.Tabled(e, before.Terms))
-	if e.Result.Refused {
-		row.details = append(row.details, Line{Text: "REFUSED: " + w.refusalOf(&e.Move, &e.Result), Look: text.Bad})
-	}
-	return row
-}
-
-// decisions says which stages an entry has closed, and which plans it has decided or ended.
-func (w Words) decisions(e *terms.Entry, after copies.Copy) (all []Line) {
-	for i := range e.Result.Events {
-		x := &e.Result.Events[i]
-		plan := after.Plan(x.Plan)
-		say := func(look text.Look, what string) {
-			all = append(all, Line{Text: fmt.Sprintf("%s%s v%d %s", arrow, x.Plan, cmp.Or(x.Version, plan.Version), what), Look: look})
-		}
-		switch x.Kind {
-		case terms.EventStagePassed:
-			if plan.State == string(terms.Open) {
-				say(text.Plain, "passes "+passedStage(x)+w.bySilence(x))
-			}
-		case terms.EventDecided:
-			say(outcomeLooks[terms.Outcome(x.Detail)], "is "+strings.ToUpper(x.Detail)+w.bySilence(x))
-		case terms.EventInForce:
-			say(text.Good, "enters into force")
-		case terms.EventExtended:
-			say(text.Good, "is extended")
-		case terms.EventExpired, terms.EventCollapsed:
-			say(text.Plain, "has "+strings.ToUpper(string(x.Kind)))
-		}
-	}
-	return all
-}
-
 // unrecordedRow words a move that the record lacks, or has from the entry at another index. A log names no terms.
-func (l *LogView) unrecordedRow(e *node.LogEntry, m node.LogMove, recordedAt uint64) logRow {
-	if m.Verb == terms.VerbClock || m.Verb.HasNoCapital() {
-		return logRow{what: string(m.Verb), isRoutine: true}
+func (l *LogView) unrecordedRow(e *node.LogEntry, m node.LogMove, recordedAt uint64) rows.Row {
+	move := &terms.Move{Verb: m.Verb}
+	if !isOfParty(move) {
+		return routineRow(string(m.Verb))
 	}
-	row := logRow{what: l.Words.Whose(m.Capital) + " " + MoveNoun(&terms.Move{Verb: m.Verb}) + only(m.Plan != "", " ("+m.Plan+")")}
+	row := rows.Row{Who: l.Words.Name(m.Capital), What: MoveNoun(move) + only(m.Plan != "", " ("+m.Plan+")")}
 	switch {
 	case recordedAt > 0:
-		row.details = []Line{{Text: fmt.Sprint("sent again: the record has it once, from index ", recordedAt)}}
+		row.Effects = []rows.Effect{{Text: fmt.Sprint("sent again: the record has it once, from index ", recordedAt)}}
 	case len(l.Record) > 0 && l.mayBeRecorded(e):
-		row.details = []Line{{Text: "not known whether it is recorded", Look: text.Unsure}}
+		row.Effects = []rows.Effect{{Text: "not known whether it is recorded", Look: text.Unsure}}
 	case len(l.Record) > 0:
-		row.details = []Line{{Text: "not in the record", Look: text.Unsure}}
+		row.Effects = []rows.Effect{{Text: "not in the record", Look: text.Unsure}}
 	}
 	return row
 }

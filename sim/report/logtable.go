@@ -6,29 +6,27 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/charmbracelet/x/ansi"
-
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/internal/copies"
+	"github.com/parley-sim/parley/sim/internal/rows"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
-// entryWidth is what the column ENTRY gets before each node gets a column.
-const entryWidth = 34
+// mostStacked is how many names stand above the largest column. More are counted.
+const mostStacked = 6
 
 // logColumn stands for nodes with equal cells.
 type logColumn struct {
-	heading string
-	nodes   []int
-	width   int
+	names []string
+	nodes []int
+	width int
 }
 
 // logTable lays out the rows of a LogView.
 type logTable struct {
 	*LogView
 	*text.Page
-	rows            []logRow
-	index, day, yes int // the widths of these columns
+	rows []rows.Row
 }
 
 // Table writes the entries, and below them what each node holds. If height is above 0, it leaves out
@@ -48,46 +46,23 @@ func (l *LogView) Table(o Options, height int) string {
 	}
 }
 
-func (r logRow) indexes() string {
-	return only(r.differs, "! ") + fmt.Sprint(r.first) + only(r.last > r.first, fmt.Sprint("-", r.last))
-}
-
-func (t *logTable) widest(heading string, cell func(logRow) string) int {
-	width := text.Columns(heading)
-	for _, r := range t.rows {
-		width = max(width, text.Columns(cell(r)))
-	}
-	return width
-}
-
 func (t *logTable) writeEntries() {
 	if len(t.rows) == 0 {
 		return
 	}
-	t.index = t.widest("INDEX", logRow.indexes)
-	t.day = t.widest("DAY", func(r logRow) string { return r.day })
-	t.yes = t.widest("YES", func(r logRow) string { return r.yes })
-	const gaps = 7
-	room := t.Width - t.index - t.day - t.yes - gaps
-	columns := t.columns(false)
-	areShared := widthOfAll(columns) > room-entryWidth
-	if areShared {
+	printer := rows.Measure(t.rows)
+	room, columns := printer.Spare(t.Width), t.columns(false)
+	if widthOfAll(columns) > room {
 		columns = t.columns(true)
 	}
-	longest := t.widest("ENTRY", func(r logRow) string { return r.what })
-	for rest := columns; len(rest) > 0; { // what still does not fit stands in further tables
-		n := len(rest)
-		for n > 1 && widthOfAll(rest[:n]) > room-entryWidth {
+	for len(columns) > 0 { // what still does not fit stands in further tables
+		n := len(columns)
+		for n > 1 && widthOfAll(columns[:n]) > max(room, t.Width/3) {
 			n--
 		}
-		t.writeRows(rest[:n], min(longest, max(room-widthOfAll(rest[:n]), len("ENTRY"))))
+		t.writeRows(printer, columns[:n])
 		t.Blank()
-		rest = rest[n:]
-	}
-	if areShared && len(columns) > 1 {
-		for _, c := range columns {
-			t.Para(text.Plain, c.heading+": ", "    ", strings.Join(each(c.nodes, t.name), ", "))
-		}
+		columns = columns[n:]
 	}
 	t.Para(text.Faint, "", "", t.legend()+t.leftOut())
 }
@@ -107,17 +82,20 @@ func (t *logTable) groups(areAlike func(a, b int) bool) (all [][]int) {
 }
 
 func (t *logTable) columns(areShared bool) (all []logColumn) {
+	logged := slices.DeleteFunc(slices.Clone(t.rows), func(r rows.Row) bool { return r.Cells == nil })
 	groups := t.groups(func(a, b int) bool {
-		return areShared && !slices.ContainsFunc(t.rows, func(r logRow) bool { return r.cells[a] != r.cells[b] })
+		return areShared && !slices.ContainsFunc(logged, func(r rows.Row) bool { return r.Cells[a] != r.Cells[b] })
 	})
-	for i, nodes := range groups {
-		heading := t.name(nodes[0])
-		if areShared && len(groups) == 1 {
-			heading = "ALL"
-		} else if areShared {
-			heading = strings.Repeat(string(rune('A'+i%26)), 1+i/26)
+	largest := slices.MaxFunc(groups, func(a, b []int) int { return len(a) - len(b) })
+	for _, nodes := range groups {
+		c := logColumn{names: each(nodes, t.name), nodes: nodes, width: 2}
+		if len(nodes) > mostStacked && nodes[0] == largest[0] {
+			c.names = []string{fmt.Sprint("all ", len(nodes), only(len(groups) > 1, " others"))}
 		}
-		all = append(all, logColumn{heading, nodes, max(2, t.widest(heading, func(r logRow) string { return r.cells[nodes[0]] }))})
+		for _, cell := range append(each(logged, func(r rows.Row) string { return r.Cells[nodes[0]] }), c.names...) {
+			c.width = min(max(c.width, text.Columns(cell)), t.Width/3)
+		}
+		all = append(all, c)
 	}
 	return all
 }
@@ -129,25 +107,23 @@ func widthOfAll(columns []logColumn) (width int) {
 	return width
 }
 
-func (t *logTable) writeRows(columns []logColumn, width int) {
-	line := func(index, day, what, yes string, cell func(logColumn) string) string {
-		cells := each(columns, func(c logColumn) string { return text.Pad(cell(c), c.width, true) })
-		return fmt.Sprintf("%*s  %*s  %s  %*s  %s", t.index, index, t.day, day, text.Pad(what, width, false), t.yes, yes, strings.Join(cells, " "))
+func (t *logTable) writeRows(printer *rows.Printer, columns []logColumn) {
+	var widths []int
+	var names [][]string
+	for _, c := range columns {
+		widths, names = append(widths, c.width), append(names, c.names)
 	}
-	t.Line(t.Styled(text.Bold, line("INDEX", "DAY", "ENTRY", "YES", func(c logColumn) string { return c.heading })))
-	indent := strings.Repeat(" ", t.index+t.day+4)
-	for i, r := range t.rows {
-		if i > 0 && r.first > t.rows[i-1].last+1 {
-			t.Line(text.Pad("...", t.index, true))
+	printer.SetCells(widths)
+	printer.Head(t.Page, names...)
+	var last uint64
+	for _, r := range t.rows {
+		if last > 0 && r.First > last+1 {
+			printer.Print(t.Page, &rows.Row{Mark: "..."})
 		}
-		what := text.OneLine(r.what)
-		first, _, _ := strings.Cut(ansi.Wrap(what, width, ""), "\n")
-		first = ansi.Truncate(first, width, "")
-		t.Line(line(r.indexes(), r.day, first, r.yes, func(c logColumn) string { return r.cells[c.nodes[0]] }))
-		t.Para(text.Plain, indent, indent, strings.TrimSpace(strings.TrimPrefix(what, first)))
-		for _, l := range r.details {
-			t.Para(l.Look, indent+level, indent+level+level, l.Text)
+		if r.Cells != nil {
+			last, r.Cells = r.Last, each(columns, func(c logColumn) string { return r.Cells[c.nodes[0]] })
 		}
+		printer.Print(t.Page, &r)
 	}
 }
 
@@ -155,7 +131,7 @@ func (t *logTable) writeRows(columns []logColumn, width int) {
 func (t *logTable) legend() string {
 	var cells strings.Builder
 	for _, r := range t.rows {
-		cells.WriteString(only(r.differs, "!") + strings.Join(r.cells, ""))
+		cells.WriteString(only(r.First > 0, r.Mark) + strings.Join(r.Cells, ""))
 	}
 	explain := func(sign, meaning string) string {
 		return only(strings.Contains(cells.String(), sign), " "+sign+"\u00a0"+meaning)

@@ -16,6 +16,9 @@ type LogView struct {
 	Words  Words // that have taken no move
 	Nodes  []LogNode
 	Record []terms.Entry // as far as any node has applied it; it may lack its beginning if no entry is about a plan
+
+	run *sim.Report // nil for a cluster
+	at  terms.Instant
 }
 
 // LogNode is a node of a [LogView].
@@ -43,7 +46,7 @@ func LogViewAt(r *sim.Report, events []sim.Event, at terms.Instant) *LogView {
 			break
 		}
 	}
-	view := &LogView{Words: WordsIn(r.Scenario), Record: r.Record[:m.Recorded]}
+	view := &LogView{Words: WordsIn(r.Scenario), Record: r.Record[:m.Recorded], run: r, at: at}
 	history, _ := copies.Replay(view.Record)
 	for _, c := range charter.Capitals {
 		n := m.Nodes[c.ID]

@@ -10,11 +10,7 @@ import (
 )
 
 // Machines returns what the machines of a run did. Nothing in it is a decision of the parties.
-func Machines(run *Run) []Line { return machineLines(run, false) }
-
-// machineLines returns the lines of [Machines]. If short, it leaves out the counts of Raft, and
-// what the timeline has: who leads, and which moves were only delayed.
-func machineLines(run *Run, short bool) []Line {
+func Machines(run *Run) []Line {
 	r, w := run.Report, WordsIn(run.Scenario)
 	w.book.Know(run.known())
 	var lines []Line
@@ -24,13 +20,9 @@ func machineLines(run *Run, short bool) []Line {
 	hasLate := slices.ContainsFunc(r.Timeline, func(it sim.Item) bool { return it.Move != nil && it.Move.Late })
 	logged := only(r.Moves.Refused > 0 && !hasLate, " logged as") // the log also keeps the moves that the rules refuse
 	moves := fmt.Sprintf("%s recorded, %d%s refused", text.Count(r.Moves.Recorded, "move"), r.Moves.Refused, logged)
-	checks := only(short && len(r.Checks) > 0 && r.ChecksHeld(), " "+text.Count(len(r.Checks), "safety check")+" held.")
 	if r.On == string(sim.Direct) {
-		say("There were no nodes: only the rules decided the outcome. %s.%s", moves, checks)
-		if r.NotPlayed > 0 {
-			say("Not played: %s of the script, because only nodes can have faults. To play them, leave out --on direct.", text.Count(r.NotPlayed, "fault"))
-		}
-		return lines
+		say("There were no nodes: only the rules decided the outcome. %s.", moves)
+		return append(lines, nodeNotes(run)...)
 	}
 	leader := "there is no Raft leader"
 	if r.Raft.Leader != "" {
@@ -48,18 +40,25 @@ func machineLines(run *Run, short bool) []Line {
 	}
 	all := len(run.Scenario.Charter.Capitals)
 	nodes := text.Count(all, "node") + only(r.Raft.Voters < all, fmt.Sprintf(" (%d voting)", r.Raft.Voters))
-	if elections := text.Count(r.Raft.Elections, "election"); short {
-		say("%s, %s, %s.%s", nodes, elections, moves, checks)
-	} else {
-		say("%s, %s, %s%s in %.1f s of Raft time. At the end %s.",
-			nodes, elections, text.Count(r.Raft.Commits, "commit"), messages, r.RaftTime.Seconds(), leader)
-		say("%s.", moves)
-	}
+	say("%s, %s, %s%s in %.1f s of Raft time. At the end %s.",
+		nodes, text.Count(r.Raft.Elections, "election"), text.Count(r.Raft.Commits, "commit"), messages, r.RaftTime.Seconds(), leader)
+	say("%s.", moves)
 	for _, x := range r.Waits {
-		delayed := x.Ended && x.Until > x.Since
-		if line := w.waited(&x); line != "" && !(short && delayed) {
+		if line := w.waited(&x); line != "" {
 			say("%s", line)
 		}
+	}
+	return append(lines, nodeNotes(run)...)
+}
+
+// nodeNotes returns what a reader must know about the nodes of a run, and no row says.
+func nodeNotes(run *Run) (lines []Line) {
+	r, w := run.Report, WordsIn(run.Scenario)
+	say := func(format string, args ...any) {
+		lines = append(lines, Line{Text: fmt.Sprintf(format, args...), Machine: true})
+	}
+	if r.NotPlayed > 0 {
+		say("Not played: %s of the script, because only nodes can have faults. To play them, leave out --on direct.", text.Count(r.NotPlayed, "fault"))
 	}
 	if r.Unseeded {
 		say("The seed did not reach Raft, so elections can differ in a replay. To change this, set GODEBUG=randseednop=0.")

@@ -20,7 +20,7 @@ type memory struct {
 
 	extended map[string]bool // by plan: its agreement was extended
 
-	deadlines map[duty]deadline
+	deadlines map[duty]firstDue
 	delays    map[string]request // by step: the last request for more time, and who has joined it
 }
 
@@ -29,8 +29,8 @@ type request struct {
 	granted bool
 }
 
-// deadline is the first deadline of a duty, and who consented when it was last moved.
-type deadline struct {
+// firstDue is the first deadline of a duty, and who consented when it was last moved.
+type firstDue struct {
 	first   terms.Instant
 	movedBy []string
 }
@@ -40,7 +40,7 @@ type accusation struct{ incident, against string }
 
 func newMemory(charter *terms.Charter) memory {
 	return memory{book: account.New(charter), texts: map[string][][]terms.Setting{}, accused: map[accusation]bool{}, extended: map[string]bool{},
-		deadlines: map[duty]deadline{}, delays: map[string]request{}, proposals: map[proposalKey]*terms.Draft{}}
+		deadlines: map[duty]firstDue{}, delays: map[string]request{}, proposals: map[proposalKey]*terms.Draft{}}
 }
 
 // Take learns from the next entry of the record: the titles and texts of plans, and the answers of
@@ -104,11 +104,11 @@ func (w Words) takeEvent(e *terms.Event) {
 		w.extended[e.Plan] = true
 	case e.Kind == terms.EventDeadlineMoved:
 		key := duty{e.Detail, e.Capitals[0]}
-		w.deadlines[key] = deadline{w.deadlines[key].first, w.delays[e.Detail].Consent}
+		w.deadlines[key] = firstDue{w.deadlines[key].first, w.delays[e.Detail].Consent}
 		w.delays[e.Detail] = request{w.delays[e.Detail].Delay, true}
 	case e.Kind == terms.EventStep && e.Facts != nil:
 		if key := (duty{e.Facts.Step, e.Capitals[0]}); e.Facts.Is == terms.StepDue && w.deadlines[key].movedBy == nil {
-			w.deadlines[key] = deadline{first: e.Until}
+			w.deadlines[key] = firstDue{first: e.Until}
 		}
 	}
 }

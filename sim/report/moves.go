@@ -128,7 +128,7 @@ func (w Words) moveSentence(capitals []string, m *terms.Move, adopted bool, plan
 	if w.are(capitals) == "are" {
 		form = phraseFor(m, adopted).many
 	}
-	if m.Verb == terms.VerbObject && len(capitals) == 1 && w.accused[accusation{m.Incident, capitals[0]}] && cmp.Or(m.Against, capitals[0]) == capitals[0] {
+	if len(capitals) == 1 && w.denies(capitals[0], m) {
 		return w.do(capitals, "denies", "deny") + " the accusation " + text.Quoted(m.Incident) + w.because(capitals, m, g)
 	}
 	if m.Verb == terms.VerbObject || m.Verb == terms.VerbVeto || m.Verb == terms.VerbDenounce {
@@ -138,6 +138,16 @@ func (w Words) moveSentence(capitals []string, m *terms.Move, adopted bool, plan
 	if m.Verb == terms.VerbPropose && m.Draft != nil && m.Draft.Title != "" && w.ids {
 		line += ", " + text.Quoted(m.Draft.Title)
 	}
+	return line + w.particulars(m) + w.because(capitals, m, g)
+}
+
+// denies reports whether a capital's move objects to an accusation against itself.
+func (w Words) denies(capital string, m *terms.Move) bool {
+	return m.Verb == terms.VerbObject && w.accused[accusation{m.Incident, capital}] && cmp.Or(m.Against, capital) == capital
+}
+
+// particulars continues the verb of a move and its subject with the rest, but for its reasons.
+func (w Words) particulars(m *terms.Move) (line string) {
 	if m.Verb == terms.VerbPledge && m.Value != nil && m.Value.Kind != terms.KindFlag {
 		line += ": " + w.Value(m.Term, *m.Value)
 	}
@@ -161,7 +171,7 @@ func (w Words) moveSentence(capitals []string, m *terms.Move, adopted bool, plan
 	if m.If != nil {
 		line += ", if " + w.Condition(*m.If)
 	}
-	return line + w.because(capitals, m, g)
+	return line
 }
 
 // refused writes that a move was refused, and why. The parameter "origin" is "" or the
@@ -223,8 +233,6 @@ func (t *Timeline) origin(who []string, it *sim.Item) string {
 	if made := m.Fate.Made; m.Fate.Stalled && made < it.At {
 		if m.Unseen {
 			s += " (after waiting " + Span(it.At.Sub(made)) + " for the text)"
-		} else if t.short {
-			s += " (a move made " + Span(it.At.Sub(made)) + " earlier)"
 		} else {
 			s += fmt.Sprintf(" (made on %s, %s %s later)", t.When(made), m.Outcome, Span(it.At.Sub(made)))
 		}

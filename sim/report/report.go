@@ -31,7 +31,11 @@ type Run struct {
 	Err     error       // why the run was not finished, such as a worker process that died
 
 	NoMachines bool // leave out everything about machines; the limits of all capitals stay in: see [Run.For]
-	Verbose    bool // the text leaves out nothing, also where it repeats itself
+	Verbose    bool // the text tells the whole story in sentences, and not in rows
+
+	// Source can have the text of the file. Then [Text] gives the cure below the row of a step that did nothing,
+	// and [Warnings] leaves that step out.
+	Source string
 
 	party    string           // for whom [Run.For] has made this version; "" if it holds everything
 	position *[]terms.Setting // see [OwnPosition]; a pointer keeps Run comparable

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/check"
 	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -38,8 +39,7 @@ func (p *page) result(s sim.Status, line string) {
 // if run.NoMachines is true. A summary leaves out those that held, and has the causes instead.
 func (p *page) results(d *diagnosis, summary bool) {
 	run := d.run
-	var held, checks []string
-	expectations := 0
+	var checks []string
 	for _, f := range run.findings() {
 		expected, found := p.words.Finding(run.Report, f.index)
 		switch status := run.statusOf(&f); {
@@ -47,15 +47,11 @@ func (p *page) results(d *diagnosis, summary bool) {
 			p.Line(p.Styled(marks[status].look, fmt.Sprintf("  %-8s%s", marks[status].word, run.placeOf(&f)))) // whole, for an editor
 			p.Para(text.Plain, belowResult+"want: ", belowLabel, expected)
 			p.Para(text.Plain, belowResult+"got:  ", belowLabel, found)
+			p.Para(text.Plain, belowResult+"seed: ", belowLabel, only(summary, fmt.Sprint(run.Seed))) // else the head has it
 			p.explain(run, d.of(&f))
-		case run.Verbose && !summary:
+		case !summary:
 			p.result(status, expected)
-		default:
-			expectations++
 		}
-	}
-	if expectations > 0 {
-		held = append(held, text.Count(expectations, "expectation"))
 	}
 	for _, c := range run.Report.Checks {
 		switch {
@@ -63,22 +59,20 @@ func (p *page) results(d *diagnosis, summary bool) {
 		case c.Held:
 			checks = append(checks, fmt.Sprintf("%s (%d)", strings.ReplaceAll(c.Name, "-", "\u2011"), c.Compared)) // no line ends within the name
 		default:
-			p.result(sim.StatusFailed, fmt.Sprintf("check %s (%s compared): %s", c.Name, text.Count(c.Compared, "thing"), text.OneLine(c.Detail)))
+			p.result(sim.StatusFailed, failedCheck(c)+only(summary, fmt.Sprintf(" (seed %d)", run.Seed)))
 		}
-	}
-	if len(checks) > 0 {
-		held = append(held, text.Count(len(checks), "check"))
 	}
 	switch {
 	case summary && d.isHarmless(): // no fault is a cause
 	case summary:
 		p.causes(run, "  ", besides(d.technical, p.named))
-	case len(held) == 0:
-	case run.Verbose:
-		p.result(sim.StatusHeld, held[0]+", with the number of things compared: "+strings.Join(checks, ", ")+".")
-	default:
-		p.result(sim.StatusHeld, text.Join(held, "and"))
+	case len(checks) > 0:
+		p.result(sim.StatusHeld, text.Count(len(checks), "check")+", with the number of things compared: "+strings.Join(checks, ", ")+".")
 	}
+}
+
+func failedCheck(c check.Result) string {
+	return fmt.Sprintf("check %s (%s compared): %s", c.Name, text.Count(c.Compared, "thing"), text.OneLine(c.Detail))
 }
 
 // explain writes the causes of an expectation, unless the page has them already.
@@ -153,7 +147,12 @@ func (p *page) verdict(run *Run, d *diagnosis) {
 	if run.apart != "" {
 		parts = append(parts, "from "+text.OneLine(run.apart))
 	}
-	p.Para(mark.look, mark.word+"  ", strings.Repeat(" ", len(mark.word)+2), run.Scenario.ID+": "+strings.Join(parts, "; "))
+	line := run.Scenario.ID + ": " + strings.Join(parts, "; ")
+	if p.isPiped {
+		p.Line(p.Styled(mark.look, mark.word+"  "+text.OneLine(line)))
+		return
+	}
+	p.Para(mark.look, mark.word+"  ", strings.Repeat(" ", len(mark.word)+2), line)
 }
 
 // inShort writes the outcome of a plan for the last line, and whether a fault decided it.

@@ -138,11 +138,15 @@ func talksOf(run *Run, plans []bargained, withMap bool) (all []Talks) {
 
 // impasse writes the statement of a drafter that has no more texts: see [bargain.Impasse].
 func (w Words) impasse(by string, clash []string) string {
+	return w.Name(by) + " " + w.seesNoDeal(clash)
+}
+
+func (w Words) seesNoDeal(clash []string) string {
 	if len(clash) == 0 {
-		return w.Name(by) + " sees no further text that could pass"
+		return "sees no further text that could pass"
 	}
 	names := each(inOrder(w.charter, clash, func(id string) string { return id }), func(id string) string { return text.Quoted(w.term(id)) })
-	return w.Name(by) + " says that no deal exists: no text can pass, whatever it says on " + text.Join(names, "and")
+	return "says that no deal exists: no text can pass, whatever it says on " + text.Join(names, "and")
 }
 
 // versionTable has a row for each version.
@@ -260,12 +264,14 @@ func (p *page) talks(run *Run) {
 	}
 	for _, t := range talksOf(run, plans, false) {
 		p.section(t.Heading)
-		p.Table(politics, []bool{true, true}, t.Versions)
-		if t.Points != nil {
+		if run.Verbose { // otherwise the rows have them
+			p.Table(politics, []bool{true, true}, t.Versions)
 			p.Blank()
-			p.Table(politics, []bool{false, true, true, true, true}, t.Points)
 		}
-		p.Blank()
+		if t.Points != nil {
+			p.Table(politics, []bool{false, true, true, true, true}, t.Points)
+			p.Blank()
+		}
 		for _, note := range t.Notes {
 			p.line(text.Plain, politics, note)
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/rows"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -29,9 +30,13 @@ type page struct {
 	words Words   // names capitals, plans and terms, and writes times
 	named []cause // the causes that are written already
 	day   int     // the number of the last day that got a heading, from 1; 0 if none has: see Words.Day
+
+	isPiped bool
 }
 
-func newPage(o Options, w Words) *page { return &page{Page: text.NewPage(o), words: w} }
+func newPage(o Options, w Words) *page {
+	return &page{Page: text.NewPage(o), words: w, isPiped: o.Piped}
+}
 
 // line writes a text with an indentation. If the text is wrapped, its second line and all further
 // lines are indented by one more level.
@@ -51,57 +56,91 @@ func (p *page) writeTo(w io.Writer) error {
 	return err
 }
 
-// Text writes a run for a person to read: what the scenario is about, what happened day by day, and
-// what was agreed. Lines that begin with "~" are about machines. Unless run.Verbose is set, it says
-// each thing once.
+// Text writes a run for a person to read: a head, a row for each move, and the result. With run.Verbose, it tells
+// the whole story in sentences, in which lines that begin with "~" are about machines.
 func Text(w io.Writer, run *Run, o Options) error {
 	p := newPage(o, run.words())
-	var d *diagnosis
-	if run.Report != nil {
-		d = diagnose(run)
-		p.head(run)
-		p.timeline(run)
-		p.talks(run)
-		p.section("What was agreed")
-		for _, plan := range run.shown(d.plans) {
-			p.plan(&plan)
-		}
-		if len(run.Report.Plans) == 0 {
-			p.line(text.Plain, politics, "There was no plan.")
-		}
-		p.pledges(run.Report.Pledges)
-		if own := OwnLimits(run); len(own) > 0 {
-			p.section("Only for " + p.words.Name(run.party))
-			for _, line := range own {
-				p.line(text.Plain, politics, line)
-			}
-		}
-		if !run.NoMachines {
-			p.section("What the nodes did")
-			for _, l := range machineLines(run, !run.Verbose) {
-				p.write(&l, "")
-			}
-			if d.changedNoOutcome() {
-				p.write(&Line{Text: "The outcome is the same without " + d.words.theFaults() + ".", Machine: true}, "")
-			}
-		}
-		p.logs(run)
-		held := run.Status() == sim.StatusHeld
-		switch {
-		case run.NoMachines && len(run.findings()) > 0:
-			p.section("What was expected")
-			p.results(d, false)
-		case !run.NoMachines && (run.Verbose || !held): // else the last line says it all
-			p.section("What was expected and checked")
-			p.results(d, false)
-		}
-		if run.NoMachines && held {
-			return p.writeTo(w)
-		}
-		p.Blank()
+	if run.Report == nil {
+		p.verdict(run, nil)
+		return p.writeTo(w)
 	}
-	p.verdict(run, d)
+	d := diagnose(run)
+	if run.Verbose {
+		p.story(d)
+	} else {
+		p.words = p.words.forRows()
+		p.rowsHead(run)
+		p.rows(d)
+		p.rowsResult(d)
+	}
+	if !run.NoMachines || run.Status() != sim.StatusHeld {
+		p.Gap()
+		p.verdict(run, d)
+	}
 	return p.writeTo(w)
+}
+
+// rows writes the table of a finished run.
+func (p *page) rows(d *diagnosis) {
+	run, bargained := d.run, map[string]int{}
+	t := newRunTeller(run)
+	t.hints = hintsOf(d)
+	if run.canBeNamed() {
+		t.restOfText = run.command("log")
+	}
+	for _, v := range run.Report.Plans {
+		if run.drafted(v.ID) {
+			bargained[v.ID] = v.Version
+		}
+	}
+	all := rows.Fold(t.all(), bargained)
+	printer := rows.Measure(all)
+	if len(all) > 0 {
+		printer.Head(p.Page)
+	}
+	for i := range all {
+		printer.Print(p.Page, &all[i])
+	}
+}
+
+// story writes a run in sentences.
+func (p *page) story(d *diagnosis) {
+	run := d.run
+	p.head(run)
+	p.timeline(run)
+	p.talks(run)
+	p.section("What was agreed")
+	for _, plan := range run.shown(d.plans) {
+		p.plan(&plan)
+	}
+	if len(run.Report.Plans) == 0 {
+		p.line(text.Plain, politics, "There was no plan.")
+	}
+	p.pledges(run.Report.Pledges)
+	p.ownLimits(run)
+	if !run.NoMachines {
+		p.section("What the nodes did")
+		for _, l := range Machines(run) {
+			p.write(&l, "")
+		}
+		if d.changedNoOutcome() {
+			p.write(&Line{Text: "The outcome is the same without " + d.words.theFaults() + ".", Machine: true}, "")
+		}
+	}
+	p.logs(run)
+	if !run.NoMachines || len(run.findings()) > 0 {
+		p.section("What was expected" + only(!run.NoMachines, " and checked"))
+		p.results(d, false)
+	}
+}
+
+func (p *page) ownLimits(run *Run) {
+	if own := OwnLimits(run); len(own) > 0 {
+		p.section("Only for " + p.words.Name(run.party))
+		for _, line := range own {
+			p.line(text.Plain, politics, line)
+		}
+	}
 }
 
 // Summary writes in one line how a run ended. Above this line, it writes the expectations and
@@ -120,7 +159,7 @@ func Summary(w io.Writer, run *Run, o Options) error {
 
 // section writes an empty line and a heading.
 func (p *page) section(title string) {
-	p.Blank()
+	p.Gap()
 	p.Para(text.Bold, "", "", title)
 }
 
@@ -129,7 +168,7 @@ func (p *page) head(run *Run) {
 	s := run.Scenario
 	p.Para(text.Bold, "", "", text.OneLine(cmp.Or(s.Title, s.ID)))
 	if !run.NoMachines {
-		p.Para(text.Faint, "", "", fmt.Sprintf("%s · seed %d · --on %s", s.ID, run.Seed, run.On)+only(!run.Verbose, " · --verbose shows everything"))
+		p.Para(text.Faint, "", "", fmt.Sprintf("%s · seed %d · --on %s", s.ID, run.Seed, run.On))
 	}
 	for _, line := range Preface(run) {
 		p.Blank()
@@ -141,30 +180,18 @@ func (p *page) head(run *Run) {
 // countAlike.
 func (p *page) timeline(run *Run) {
 	t := timelineOf(run)
-	t.ending, t.short = run.Report.Plans, !run.Verbose
+	t.ending = run.Report.Plans
 	t.countConsents(run.Report.Record)
 	items := run.Report.Timeline
-	if n := len(items) - 1; t.short && n > 0 && endsAsAgreed(&items[n]) {
-		items = items[:n] // the next section begins with this
-	}
-	for folding := newFolding(run); len(items) > 0; {
+	for len(items) > 0 {
 		n := t.countAlike(items)
-		for _, s := range folding.fold(t, items[:n], t.steps(items[:n])) {
+		for _, s := range t.steps(items[:n]) {
 			if !s.Machine || !run.NoMachines {
 				p.step(&s)
 			}
 		}
 		items = items[n:]
 	}
-}
-
-// endsAsAgreed reports whether all that an item says is that an agreement has run its time.
-func endsAsAgreed(it *sim.Item) bool {
-	if it.Kind != sim.ItemEvents || len(it.Events) != 1 {
-		return false
-	}
-	why := factsOf(&it.Events[0]).Ending
-	return why != nil && why.Cause == terms.EndedAsAgreed
 }
 
 // step writes a step. The first step of a day gets a heading.

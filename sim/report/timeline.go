@@ -74,9 +74,6 @@ func (s *Step) Paragraph() string {
 type Timeline struct {
 	Words
 	noMachines bool             // leave out how a move was recorded
-	short      bool             // the steps are read one after the other, so they do not repeat what is known
-	day        int              // the day of the last step
-	named      string           // the id of the plan that was named last on this day; "" if there is none
 	topic      string           // the id of the plan that the next event can call "It"; "" if there is none
 	adopted    map[string]bool  // by plan: whether it was adopted
 	programs   map[string]bool  // the capitals that programs play, by id
@@ -134,35 +131,13 @@ func timelineOf(run *Run) *Timeline {
 	return t
 }
 
-// reach notes the time of the next step. On a new day, plans are named again.
-func (t *Timeline) reach(at terms.Instant) {
-	if t.topic = ""; t.Day(at) != t.day {
-		t.day, t.named = t.Day(at), ""
-	}
-}
-
-// plan names a plan. A short timeline writes a title once a day, and again after another plan.
-func (t *Timeline) plan(id string) string {
-	switch {
-	case !t.short || t.named != id || t.Plan(id) == id:
-		t.named = id
-		return t.Plan(id)
-	case t.adopted[id]:
-		return "the agreement"
-	}
-	return "the plan"
-}
-
 // planAsSubject names a plan at the beginning of a sentence.
 func (t *Timeline) planAsSubject(id string) string {
-	before := t.topic
-	switch t.topic = id; {
-	case before == id:
+	if t.topic == id {
 		return "It"
-	case t.short && t.named == id && t.Plan(id) != id:
-		return text.UpperFirst(t.plan(id))
 	}
-	return t.plan(id)
+	t.topic = id
+	return t.Plan(id)
 }
 
 // Steps returns in words what happened in a run. The run must have a report.
@@ -247,12 +222,12 @@ func (t *Timeline) steps(items []sim.Item) []Step {
 		t.leader = it.Capital
 		s.Look, s.Text = text.Plain, fmt.Sprintf("%s node is elected leader (Raft term %d)", t.Whose(it.Capital), it.RaftTerm)
 	case sim.ItemWaiting:
-		if t.reach(it.At); it.Move == nil || t.noMachines { // a step that is not shown must not count as naming the plan
+		if t.topic = ""; it.Move == nil || t.noMachines {
 			s.Text = it.Text
 		} else if m := it.Move; it.Held {
-			s.Text = t.Whose(m.Capital) + " " + t.noun(&m.Move, t.plan) + " is due, and waits for " + t.awaitedMove(m.Fate.Awaited)
+			s.Text = t.Whose(m.Capital) + " " + t.noun(&m.Move, t.Plan) + " is due, and waits for " + t.awaitedMove(m.Fate.Awaited)
 		} else if t.isInDoubt(it) {
-			s.Text = fmt.Sprintf("%s cannot know whether %s %s is recorded: %s", t.Name(m.Capital), t.its([]string{m.Capital}), t.noun(&m.Move, t.plan), it.Text)
+			s.Text = fmt.Sprintf("%s cannot know whether %s %s is recorded: %s", t.Name(m.Capital), t.its([]string{m.Capital}), t.noun(&m.Move, t.Plan), it.Text)
 		} else {
 			s.Text = t.waits(m, it.Text)
 		}
@@ -307,22 +282,10 @@ func (t *Timeline) waits(played *sim.Played, why string) string {
 		noun = "move"
 	}
 	if played.Unseen && !played.GivenUp {
-		return t.Whose(m.Capital) + " " + t.noun(m, t.plan) + " is due, and waits for the text to arrive: " + why
+		return t.Whose(m.Capital) + " " + t.noun(m, t.Plan) + " is due, and waits for the text to arrive: " + why
 	}
-	subject := t.subject(m, t.plan)
+	subject := t.subject(m, t.Plan)
 	return t.do([]string{m.Capital}, fillIn(p.one, subject), fillIn(p.many, subject)) + ", but " + why + ", so the " + noun + fate
-}
-
-// refusedLate writes, for a short timeline, that a move which has waited is now refused.
-func (t *Timeline) refusedLate(m *sim.Played, origin string, why *terms.Result) string {
-	move, reason := t.ownedMove(&m.Move)+origin, t.refusalOf(&m.Move, why)
-	if m.Move.IsAnswer() && len(t.plans) == 1 {
-		move = t.Whose(m.Capital) + " " + MoveNoun(&m.Move)
-		if why.Code == terms.RefusedState && t.book.IsDecided(m.Plan) {
-			reason = "the vote is over"
-		}
-	}
-	return sentence(move + " arrives, and is refused: " + reason)
 }
 
 // tooEarly names the key answers_wait after the first move that came before what it answers.
@@ -342,7 +305,7 @@ func (t *Timeline) tooEarly(items []sim.Item) []Step {
 // each capital that made this move, and last points to the last of these items.
 func (t *Timeline) moveStep(items []sim.Item, last *sim.Item) Step {
 	m, s := last.Move, Step{At: last.At}
-	t.reach(last.At)
+	t.topic = ""
 	switch m.Outcome {
 	case "refused":
 		t.Learn(&m.Move)
@@ -352,10 +315,7 @@ func (t *Timeline) moveStep(items []sim.Item, last *sim.Item) Step {
 			s.Text = sentence(t.ownedMove(&m.Move) + " is refused: " + t.inVain(m.Fate.Awaited))
 		} else if reason := missedStage(&m.Fate); reason != "" {
 			s.Text = sentence(t.ownedMove(&m.Move) + origin + " is refused: " + reason)
-		} else if m.Fate.Stalled && t.short && !t.noMachines {
-			s.Text = t.refusedLate(m, origin, why)
 		}
-		t.named = m.Plan
 		return s
 	case "unknown":
 		s.Text, s.Machine = "It is not known whether "+t.ownedMove(&m.Move)+" was recorded.", true
@@ -366,10 +326,7 @@ func (t *Timeline) moveStep(items []sim.Item, last *sim.Item) Step {
 		who[i] = items[i].Move.Capital
 		t.takeMove(&items[i].Move.Move)
 	}
-	if m.Verb == terms.VerbPropose {
-		t.named = ""
-	}
-	s.Text = sentence(t.moveSentence(who, &m.Move, t.adopted[m.Plan], t.plan) + t.origin(who, last))
+	s.Text = sentence(t.moveSentence(who, &m.Move, t.adopted[m.Plan], t.Plan) + t.origin(who, last))
 	if c := t.counts[numbered{m.Capital, m.Number}]; c.Asked > 0 {
 		s.Text += " " + text.Unbroken(fmt.Sprintf("Consents: %d of %d.", c.Yes, c.Asked))
 	}
@@ -377,7 +334,7 @@ func (t *Timeline) moveStep(items []sim.Item, last *sim.Item) Step {
 		t.topic = m.Plan
 	}
 	if m.If != nil && len(t.plans) > 1 { // the condition may have named another plan
-		t.named, t.topic = "", ""
+		t.topic = ""
 	}
 	switch m.Verb {
 	case terms.VerbVeto, terms.VerbObject, terms.VerbDenounce, terms.VerbReport:
@@ -389,16 +346,13 @@ func (t *Timeline) moveStep(items []sim.Item, last *sim.Item) Step {
 	return s
 }
 
-// textChanges writes what a move that the timeline has taken did to the text of its plan. A short
-// timeline has only the changes and the beginning of a long text, since the end of the report has all.
+// textChanges writes what a move that the timeline has taken did to the text of its plan.
 func (t *Timeline) textChanges(m *terms.Move, before []terms.Setting) []Line {
-	switch {
-	case m.Verb == terms.VerbPropose && !t.short:
+	switch m.Verb {
+	case terms.VerbPropose:
 		return details(AboutText, t.Articles(t.textOf(m.Plan)))
-	case m.Verb == terms.VerbAmend || m.Verb == terms.VerbPropose && len(t.texts[m.Plan]) > 1:
+	case terms.VerbAmend:
 		return details(AboutText, t.changes(before, t.textOf(m.Plan)))
-	case m.Verb == terms.VerbPropose:
-		return details(AboutText, t.firstArticles(t.textOf(m.Plan)))
 	}
 	return nil
 }

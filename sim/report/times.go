@@ -28,12 +28,15 @@ func (w Words) Date(at terms.Instant) string {
 	if w.dating == scenarios.DayNumbers {
 		return text.Unbroken(fmt.Sprintf("day %d", w.Day(at)))
 	}
+	if w.inRows {
+		return w.local(at).Format(time.DateOnly)
+	}
 	return text.Unbroken(w.local(at).Format("2 January 2006"))
 }
 
 // When writes an instant: "9 March 2025, 10:00".
 func (w Words) When(at terms.Instant) string {
-	return w.Date(at) + text.Unbroken(w.local(at).Format(", 15:04"))
+	return w.Date(at) + only(!w.inRows, ",") + text.Unbroken(w.local(at).Format(" 15:04"))
 }
 
 // since writes when something happens or begins. At 00:00 it leaves out the time: "5 May 2025".

@@ -14,7 +14,6 @@ func StepsTogether(run *Run) iter.Seq2[[]sim.Item, Step] {
 	return func(yield func([]sim.Item, Step) bool) {
 		t, all := timelineOf(run), run.Report.Timeline
 		folding := newFolding(run)
-		folding.alone = true
 		for first, end := 0, 1; first < len(all); first, end = end, end+1 {
 			joins := func(next *sim.Item) bool {
 				return len(all[end-1].Events) == 0 && t.Day(next.At) == t.Day(all[first].At) && sameAtAnyTime(&all[first], *next) &&

@@ -32,13 +32,11 @@ func Warnings(run *Run, file []byte) (all []Warning, others []scenarios.Problem)
 		return nil, others
 	}
 	r := run.Report
-	w := warner{Words: run.words(), horizon: max(s.Horizon, r.EndedAt.Sub(s.Start))}
-	w.ids = true
-	w.places = sync.OnceValue(func() *scenarios.Places { return scenarios.Locate(s.File, file) })
+	w := newWarner(run, file)
 	accounts := sync.OnceValue(func() []*account.Plan { return account.Of(r) })
 	for _, x := range surprise.Find(s, r, accounts) {
 		others = slices.DeleteFunc(others, func(p scenarios.Problem) bool { return w.foretells(&p, &x) })
-		if !x.Expected {
+		if !x.Expected && !run.tellsInRows(&x) {
 			all = append(all, Warning{w.lineOf(&x), text.OneLine(w.happened(&x)), text.OneLine(w.cure(&x))})
 		}
 	}
@@ -51,7 +49,14 @@ type warner struct {
 	horizon terms.Duration
 	places  func() *scenarios.Places
 
-	hasNamedKey bool // see cureOfWait
+	hasNamedKey bool // see cure
+}
+
+func newWarner(run *Run, file []byte) *warner {
+	w := &warner{Words: run.words(), horizon: run.Report.Horizon()}
+	w.ids = true
+	w.places = sync.OnceValue(func() *scenarios.Places { return scenarios.Locate(run.Scenario.File, file) })
+	return w
 }
 
 // inStage returns where the file has a key of the stage that a surprise is about.
@@ -135,9 +140,35 @@ func (w warner) awaited(step *scenarios.Step) string {
 
 func testsAdoptedText(c terms.Condition) bool { return c.Test != nil && c.To == "" }
 
+// cure is the remedy of a surprise or, without one, how to expect it. It names the key that ends a wait only once.
 func (w *warner) cure(x *surprise.Surprise) string {
-	plan, by := scenarios.WriteText(x.Plan), scenarios.WriteValue(terms.Set(x.Capitals...))
-	beside := fmt.Sprintf("beside the rule in line %d: ", w.inStage(x, "rule").Line)
+	by, remedy := scenarios.WriteValue(terms.Set(x.Capitals...)), w.remedy(x)
+	switch {
+	case isHeldInVain(x) && w.hasNamedKey:
+		return "it has the same cure as the first step that waits"
+	case remedy != "":
+		w.hasNamedKey = w.hasNamedKey || isHeldInVain(x)
+		return remedy
+	case x.Kind == surprise.Unrecorded:
+		return fmt.Sprintf("if this is meant, write below expect: - {recorded: %s, by: %s, not: true}", x.Move.Verb, by)
+	}
+	return fmt.Sprintf("if this is meant, write below expect: - {refused: %s, by: %s}", x.Move.Verb, by)
+}
+
+func isHeldInVain(x *surprise.Surprise) bool {
+	return x.Fate != nil && x.Fate.IsWithheld() && (x.Kind == surprise.NoCue || x.Fate.Made > x.Fate.Due)
+}
+
+// remedy says what to write so that a step does what it says. It can return "".
+func (w warner) remedy(x *surprise.Surprise) string {
+	if isHeldInVain(x) {
+		return howNotToWait
+	}
+	plan, rule := scenarios.WriteText(x.Plan), w.inStage(x, "rule").Line
+	beside := fmt.Sprintf("beside the rule in line %d: ", rule)
+	if w.inRows {
+		beside = "beside the rule (" + w.placeOfLine(rule) + "): "
+	}
 	switch x.Kind {
 	case surprise.NoPower:
 		holders := terms.Set(slices.Concat(vetoHolders(&x.Procedure.Stages[x.Stage].Rule), x.Capitals)...)
@@ -147,19 +178,14 @@ func (w *warner) cure(x *surprise.Surprise) string {
 	case surprise.ClosedEarly:
 		return "to keep the vote open, write " + beside + "decides: " + string(terms.FailsAtDeadline)
 	case surprise.TooLate:
+		if w.inRows {
+			return "put it before the end of the vote, on " + w.since(x.Ended)
+		}
 		return fmt.Sprintf("put it before the end of the vote, which is at %s", x.Ended.Sub(w.scenario.Start))
 	case surprise.Unproposed:
 		return "to let it wait for the proposal, write when: {plan: " + plan + ", is: open}"
 	case surprise.NotFirst:
 		return "name only one capital here, and give the others a step with consent: " + plan
-	case surprise.NoCue:
-		return w.cureOfWait()
-	case surprise.Orphaned:
-		if x.Fate.Made > x.Fate.Due {
-			return w.cureOfWait()
-		}
-	case surprise.Unrecorded:
-		return fmt.Sprintf("if this is meant, write below expect: - {recorded: %s, by: %s, not: true}", x.Move.Verb, by)
 	case surprise.Early:
 		return "to let it wait, write at the top of the file: answers_wait: true"
 	case surprise.AfterVote:
@@ -177,16 +203,7 @@ func (w *warner) cure(x *surprise.Surprise) string {
 	case surprise.CutShort:
 		return "write at the top of the file: horizon: " + x.Needed.String()
 	}
-	return fmt.Sprintf("if this is meant, write below expect: - {refused: %s, by: %s}", x.Move.Verb, by)
-}
-
-// cureOfWait names the key that ends a step's wait, the first time.
-func (w *warner) cureOfWait() string {
-	if w.hasNamedKey {
-		return "it has the same cure as the first step that waits"
-	}
-	w.hasNamedKey = true
-	return howNotToWait
+	return ""
 }
 
 func howToReach(step *scenarios.Step) string {

@@ -22,6 +22,7 @@ type Words struct {
 	plans    map[string]*terms.Draft         // the title, terms and steps of each known plan, by the plan's id
 	dating   scenarios.Dating                // how times are written
 	ids      bool                            // name plans by their ids, for somebody who types commands
+	inRows   bool                            // write times as the column AT has them, and a line of the file as file:N
 	verbose  bool                            // leave out nothing: List names all capitals, however many they are
 	latest   int                             // if not 0: only this many violations and accusations are listed, the latest ones
 	omitted  func(plan, capital string) bool // see Omitting; can be nil

@@ -150,7 +150,8 @@ func (f *changeFinder) causeInShort(faults string) (all []string) {
 	for _, c := range f.causesFromOtherPlans() {
 		all = append(all, c.Text)
 	}
-	if !f.options.NoMachines && f.told.FailsEitherWay() { // the refusals leave out whom a fault has hindered
+	isUntold := f.told.FailsEitherWay() || f.told.Cause == account.MaybeFault && f.told.Faultless == nil
+	if !f.options.NoMachines && isUntold { // the refusals leave out whom a fault has hindered
 		all = append(all, f.atEnd.Hindrances(f.told)...)
 	}
 	if !f.options.NoMachines {

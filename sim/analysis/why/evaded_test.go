@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/sim/analysis/why"
+	"github.com/parley-sim/parley/sim/report"
 )
 
 func explainFate(t *testing.T, name string, o why.Options) *why.Answer {
@@ -32,5 +33,27 @@ func TestNobodyIsAskedAboutAnAdoptedPlan(t *testing.T) {
 	a := explainFate(t, "why-asks-those-who-have-signed", why.Options{Plan: "pause"})
 	if hasFact(a, "“truce”") || !hasFact(a, "Ask North and South") {
 		t.Errorf("facts: %+v", a.Facts)
+	}
+}
+
+func TestAFaultInAFallbackIsNamed(t *testing.T) {
+	const file = `format: 2
+capitals: [north, south, isle]
+procedure: {members: [north, south], rule: unanimous, window: 2d}
+plans: {truce: {}, pause: {}}
+script:
+  - {at: 0h, propose: truce, by: north}
+  - {at: 1h, isolate: south}
+  - {at: 1d, consent: truce, by: south}
+  - {when: {plan: truce, is: failed}, propose: pause, by: north}
+  - {when: {plan: pause, is: open}, consent: pause, by: south}
+`
+	a := explain(t, testPlayer{t: t}, file, why.Options{Plan: "pause"})
+	var out strings.Builder
+	if err := why.WriteText(&out, parse(t, file), []*why.Answer{a}, report.Options{Width: 1000}); err != nil {
+		t.Fatal(err)
+	}
+	if got := out.String(); !strings.Contains(got, "South's consent to pause was not recorded in time") {
+		t.Error(got)
 	}
 }

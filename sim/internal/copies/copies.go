@@ -84,15 +84,15 @@ func Replay(record []terms.Entry) (History, []Count) {
 	for i := range record {
 		state.Apply(&record[i].Move)
 		history.Note(state, &record[i])
-		if t := tallyAfter(state, &record[i]); t != nil {
-			counts[i] = Count{len(t.Consent), len(t.Consent) + len(t.Object) + len(t.Abstain) + len(t.Absent)}
+		if t := TallyAfter(state, &record[i]); t != nil {
+			counts[i] = Count{len(t.Consent), Asked(t)}
 		}
 	}
 	return history, counts
 }
 
-// tallyAfter returns the tally of the stage in which a move was made, or nil.
-func tallyAfter(state *terms.State, e *terms.Entry) *terms.Tally {
+// TallyAfter returns the tally of the stage in which a move was made, or nil.
+func TallyAfter(state *terms.State, e *terms.Entry) *terms.Tally {
 	m := &e.Move
 	isInVote := m.IsAnswer() || m.Verb == terms.VerbPropose || m.Verb == terms.VerbAmend || m.Verb == terms.VerbLift
 	if e.Result.Refused || !isInVote {
@@ -108,4 +108,9 @@ func tallyAfter(state *terms.State, e *terms.Entry) *terms.Tally {
 		return &v.Tally
 	}
 	return nil
+}
+
+// Asked counts the capitals of a tally.
+func Asked(t *terms.Tally) int {
+	return len(t.Consent) + len(t.Object) + len(t.Abstain) + len(t.Absent)
 }

@@ -25,6 +25,7 @@ const (
 type Options struct {
 	Width  int  // in columns; 0 means DefaultWidth, and 1 to 39 mean 40
 	Colour bool // with ANSI escape codes
+	Piped  bool // a program may read it, so the last line of a report is not wrapped
 }
 
 // Look is the style of a part of a text, such as bold. Some readers do not see the style, so the

@@ -1,0 +1,62 @@
+package rows
+
+import (
+	"strings"
+
+	"github.com/charmbracelet/x/ansi"
+
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// wrap breaks words into lines, of which the first has its own width. Unlike a paragraph, it does not break at
+// a hyphen, since ids, dates and the names of files have them. It cuts only a word that no line can hold.
+func wrap(words string, first, rest int) []string {
+	lines, room := []string{""}, first
+	for word := range strings.SplitSeq(text.Fold(words), " ") {
+		word = strings.ReplaceAll(word, "\u00a0", " ")
+		last := &lines[len(lines)-1]
+		if longer := strings.TrimPrefix(*last+" "+word, " "); text.Columns(longer) <= room {
+			*last = longer
+			continue
+		}
+		lines, room = append(lines, strings.Split(ansi.Wrap(word, max(rest, 2), ""), "\n")...), rest
+	}
+	return lines
+}
+
+// hang writes words after a prefix. Further lines are indented.
+func hang(p *text.Page, look text.Look, prefix string, indent int, words string) {
+	for _, line := range wrap(words, p.Width-text.Columns(prefix), p.Width-indent) {
+		if strings.TrimSpace(prefix+line) != "" {
+			p.Line(prefix + p.Styled(look, line))
+		}
+		prefix = spaces(indent)
+	}
+}
+
+func spaces(n int) string { return strings.Repeat(" ", max(0, n)) }
+
+// LabelWidth is the column in which the words of [Labelled] begin.
+const LabelWidth = 8
+
+// Labelled writes the lines above or below a table. The first has a label, such as "Needs". Empty lines are left out.
+func Labelled(p *text.Page, label string, look text.Look, lines ...string) {
+	for _, line := range lines {
+		if line != "" {
+			hang(p, look, p.Styled(text.Bold, label)+spaces(LabelWidth-len(label)), LabelWidth+2, line)
+			label = ""
+		}
+	}
+}
+
+// Packed joins as many items into each line as fit a width.
+func Packed(items []string, between string, width int) (lines []string) {
+	for _, item := range items {
+		if n := len(lines) - 1; n >= 0 && text.Columns(lines[n]+between+item) <= width {
+			lines[n] += between + item
+		} else {
+			lines = append(lines, item)
+		}
+	}
+	return lines
+}

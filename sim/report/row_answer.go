@@ -1,0 +1,65 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/rows"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// This file answers a typed move. Like [Words.Book], its exported methods are for Parley's own packages.
+
+// Answer writes the row of the last move of a record after a word such as "RECORDED:". Unless the record has its
+// beginning, the row has no count, and does not say whom the vote needs.
+func (w Words) Answer(word string, record []terms.Entry, o Options) string {
+	t := newTeller(w)
+	var all []rows.Row
+	for i := range record {
+		all = t.entry(&record[i], &sim.Fate{})
+	}
+	row, last := all[len(all)-1], &record[len(record)-1]
+	for _, passed := range slices.Backward(all[:len(all)-1]) {
+		row.Effects = slices.Concat([]rows.Effect{{Text: "before it, a deadline has passed"}}, passed.Effects, row.Effects)
+	}
+	if v, has := t.state.Plan(last.Move.Plan); has && v.Outcome == terms.Open && !last.Result.Refused {
+		row.Effects = append(row.Effects, rows.Effect{Text: t.stillNeeds(&v), Look: text.Bold})
+	}
+	p := text.NewPage(o)
+	rows.Answer(p, word, &row)
+	return p.String()
+}
+
+// NoAnswer is like [Words.Answer], for a move that is not known to be in the record.
+func (w Words) NoAnswer(word string, m *terms.Move, o Options) string {
+	p := text.NewPage(o)
+	rows.Answer(p, word, &rows.Row{What: w.ownedMove(m)})
+	return p.String()
+}
+
+// stillNeeds says whom an open vote waits for, and how long.
+func (t *teller) stillNeeds(v *terms.PlanView) string {
+	procedure := t.state.Charter().Procedure(v.Procedure)
+	until := only(v.Closes != 0, "; open until "+t.Closing(v.Closes))
+	if silent := t.book.Awaited(t.book.Plan(v)); silent != nil {
+		return "no answer yet of " + t.listAmid(silent) + until + "; then silence will count as consent"
+	}
+	needed := 0
+	if ballot := t.ballot(procedure, v.Stage, v.Terms); ballot != nil {
+		needed, _ = consentsNeeded(ballot)
+	}
+	others, more := slices.Concat(v.Tally.Absent, v.Tally.Abstain, v.Tally.Object), needed-len(v.Tally.Consent)
+	switch {
+	case len(v.Vetoes) > 0:
+		return "blocked by " + t.Amid(each(v.Vetoes, func(x terms.VetoView) string { return x.Capital })) + until
+	case more > 0 && more == len(others):
+		return "needs " + t.listAmid(others) + until
+	case more > 0:
+		return fmt.Sprintf("needs %d of %s", more, t.listAmid(others)) + until
+	case len(v.Tally.Absent) > 0:
+		return "waits for " + t.listAmid(v.Tally.Absent) + until
+	}
+	return "the rule is not met" + until
+}

@@ -1,0 +1,182 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/rows"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// This file words what the rules made of a row.
+
+// effects words the events of one instant, below the row of a move.
+func (t *teller) effects(events []terms.Event, m *terms.Move) (all []rows.Effect) {
+	events = t.foldSteps(lasting(events))
+	for i := range events {
+		e := &events[i]
+		beside := func(kind terms.EventKind) bool {
+			return slices.ContainsFunc(events, func(x terms.Event) bool { return x.Kind == kind && x.Plan == e.Plan })
+		}
+		look, words := t.effect(e, beside)
+		if f := factsOf(e); f.Step == m.Step && f.Is == terms.StepDone && f.Every == 0 && len(e.Capitals) == 1 {
+			words = only(m.Verb != terms.VerbDo, t.Whose(e.Capitals[0])+" step is ") + "done"
+		}
+		if words != "" {
+			all = append(all, rows.Effect{Text: words, Look: look})
+		}
+		t.takeEvent(e)
+	}
+	return all
+}
+
+// effect words one event, or returns "" if the row or another event says it. beside asks for those of its plan.
+func (t *teller) effect(e *terms.Event, beside func(terms.EventKind) bool) (text.Look, string) {
+	switch e.Kind {
+	case terms.EventVersion:
+		return text.Plain, ""
+	case terms.EventStageOpened:
+		return text.Plain, t.opening(e, beside)
+	case terms.EventStagePassed:
+		return text.Plain, t.passing(e)
+	case terms.EventDecided:
+		t.adopted[e.Plan] = e.Detail == string(terms.Adopted)
+		outcome := fmt.Sprintf("%s v%d %s", e.Plan, e.Version, outcomeIs(terms.Outcome(e.Detail)))
+		waits := t.adopted[e.Plan] && !beside(terms.EventInForce)
+		return outcomeLooks[terms.Outcome(e.Detail)], outcome + only(waits, ", not yet in force")
+	case terms.EventInForce:
+		return text.Good, only(!beside(terms.EventDecided), e.Plan+" "+t.entersIntoForce(e))
+	case terms.EventExtended:
+		return text.Good, e.Plan + " is EXTENDED until " + t.until(e.Until)
+	case terms.EventExpired:
+		return text.Plain, e.Plan + " has EXPIRED"
+	case terms.EventCollapsed:
+		return text.Bad, e.Plan + " has COLLAPSED"
+	case terms.EventVetoKept:
+		return text.Plain, t.Whose(e.Capitals[0]) + " veto stands"
+	case terms.EventVetoCleared:
+		return text.Plain, t.Whose(e.Capitals[0]) + " veto ends"
+	case terms.EventConditionMet:
+		return text.Plain, t.conditional(e) + " counts"
+	case terms.EventConditionLost:
+		return text.Unsure, t.conditional(e) + " no longer counts"
+	case terms.EventViolation:
+		if factsOf(e).Accuser != "" { // the row has the accusation
+			return text.Bad, "it counts as a violation, unverified"
+		}
+	}
+	return t.capitalEvent(e)
+}
+
+func outcomeIs(o terms.Outcome) string {
+	if o == terms.Lapsed {
+		return "has LAPSED"
+	}
+	return "is " + strings.ToUpper(string(o))
+}
+
+// conditional names the consent or the pledge whose condition an event is about.
+func (t *teller) conditional(e *terms.Event) string {
+	whose := text.Join(each(e.Capitals, t.Whose), "and")
+	if len(e.Terms) > 0 {
+		return whose + " pledge of " + text.Join(e.Terms, "and")
+	}
+	return whose + only(!t.isOnlyPlan(e.Plan), " consent to "+e.Plan) + only(t.isOnlyPlan(e.Plan), " consent")
+}
+
+// opening words a new vote. The head has the first one, and the length of each.
+func (t *teller) opening(e *terms.Event, beside func(terms.EventKind) bool) string {
+	stage, until := t.stageNumber(e), only(e.Until != 0, " until "+t.Closing(e.Until))
+	switch {
+	case e.Until == e.Time:
+		return "no time is left for answers"
+	case beside(terms.EventStagePassed):
+		return cmp.Or(stage, "the next stage") + only(!t.isOnlyPlan(e.Plan), " of "+e.Plan) + " opens"
+	case beside(terms.EventVersion) && stage != "":
+		return "new vote in " + stage
+	case beside(terms.EventVersion):
+		return "new vote" + until
+	}
+	return ""
+}
+
+// stageNumber names the stage of an event as the head does, or returns "" if it is the only one.
+func (t *teller) stageNumber(e *terms.Event) string {
+	v := t.state.Outline(e.Plan)
+	if v == nil {
+		return ""
+	}
+	stages := t.state.Charter().Procedure(v.Procedure).Stages
+	i := slices.IndexFunc(stages, func(s terms.Stage) bool { return s.Name == e.Stage })
+	return only(len(stages) > 1, fmt.Sprint("stage ", i+1))
+}
+
+// passing says why a stage passes now, unless the count shows that.
+func (t *teller) passing(e *terms.Event) string {
+	if e.Tally == nil {
+		return ""
+	}
+	answers := t.book.Closed(e).Answers
+	if silent := account.Who(answers, account.Answer.BySilence); silent != nil {
+		return "silence counts as consent for " + t.listAmid(silent)
+	}
+	isDisputed := len(e.Tally.Object)+len(e.Tally.Abstain) > 0
+	return only(isDisputed && len(e.Tally.Absent) == 0, "all have answered")
+}
+
+// withoutWeight says so if a move that the rules took adds nothing to a vote. tally is the count after it, or nil.
+func (t *teller) withoutWeight(m *terms.Move, tally *terms.Tally) []rows.Effect {
+	isIdlePledge := func(p terms.PledgeView) bool { return p.Capital == m.Capital && p.Term == m.Term && !p.Counts }
+	switch {
+	case m.IsAnswer() && m.Verb != terms.VerbConsent && t.adopted[m.Plan]:
+		return []rows.Effect{{Text: "the vote is over, so it counts only against an extension", Look: text.Unsure}}
+	case m.If == nil:
+	case tally != nil && !slices.Contains(tally.Consent, m.Capital), slices.ContainsFunc(t.state.Pledges(), isIdlePledge):
+		return []rows.Effect{{Text: "it does not count yet"}}
+	}
+	return nil
+}
+
+// staysOpen says once that a vote would pass now, and waits for more answers.
+func (t *teller) staysOpen(plan string, tally *terms.Tally) []rows.Effect {
+	v := t.state.Outline(plan)
+	if tally == nil || v.Outcome != terms.Open {
+		return nil
+	}
+	procedure := t.state.Charter().Procedure(v.Procedure)
+	waitsForAll := slices.ContainsFunc(procedure.Stages, func(s terms.Stage) bool {
+		return s.Name == v.Stage && (s.Decides == terms.AtClose || s.Decides == terms.FailsAtDeadline)
+	})
+	if !waitsForAll {
+		return nil
+	}
+	now, _ := t.state.Plan(plan)
+	was := t.enough[plan]
+	t.enough[plan] = wins(t.ballot(procedure, v.Stage, v.Terms), &now.Tally)
+	if was || !t.enough[plan] || len(now.Tally.Absent) == 0 {
+		return nil
+	}
+	return []rows.Effect{{Text: "enough so far, but the vote waits for " + t.listAmid(now.Tally.Absent), Passing: true}}
+}
+
+// wins reports whether a vote would pass if it closed with a tally. The ballot can be nil.
+func wins(ballot *terms.Ballot, t *terms.Tally) bool {
+	if ballot == nil {
+		return false
+	}
+	of := map[string]terms.Position{}
+	for position, ids := range [...][]string{terms.Consent: t.Consent, terms.Object: t.Object, terms.Abstain: t.Abstain} {
+		for _, id := range ids {
+			of[id] = terms.Position(position)
+		}
+	}
+	var all []terms.Position
+	for _, voter := range ballot.Voters() {
+		all = append(all, cmp.Or(of[voter.ID], terms.Absent))
+	}
+	return ballot.Wins(all)
+}

@@ -1,0 +1,79 @@
+package report
+
+import (
+	"fmt"
+
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// This file words the ruled lines of a run.
+
+func lookOfNodes(it *sim.Item) text.Look {
+	if it.Kind == sim.ItemElection || it.Fault != nil && it.Fault.Kind.Repairs() {
+		return text.Faint
+	}
+	return text.Unsure
+}
+
+func (w Words) ofNodes(it *sim.Item) string {
+	switch {
+	case it.Kind == sim.ItemElection:
+		return fmt.Sprintf("Raft: %s node leads, term %d", w.WhoseAmid(it.Capital), it.RaftTerm)
+	case it.Kind == sim.ItemProgram:
+		return w.Whose(it.Capital) + " program has failed, so the run ends here: " + it.Text
+	case it.Kind == sim.ItemUnsettled:
+		return "Raft has not finished its work: " + it.Text
+	case it.Fault == nil:
+		return it.Text
+	case it.Kind == sim.ItemNotPlayed:
+		return "not played: " + w.happening(it.Fault)
+	case it.Failed != "":
+		return "not done as written: " + string(it.Fault.Kind) + ", because " + it.Failed
+	case it.StillFaulty:
+		return "repair: " + w.ownEnd(it)
+	case it.Ends != nil && it.Ends.Kind == scenarios.FaultPartition && it.Fault.Links == nil:
+		return "repair: the partition heals"
+	case it.Fault.Kind.Repairs():
+		return "repair: " + w.happening(it.Fault)
+	}
+	return "fault: " + w.happening(it.Fault)
+}
+
+// What a fault or a repair does: to nodes, and to links.
+var (
+	nodesDo = map[scenarios.FaultKind]phrase{
+		scenarios.FaultCrash:   {one: "crashes", many: "crash"},
+		scenarios.FaultWipe:    {one: "crashes, and loses its disk", many: "crash, and lose their disks"},
+		scenarios.FaultRestart: {one: "restarts", many: "restart"},
+		scenarios.FaultIsolate: {one: "is cut off", many: "are each cut off"},
+		scenarios.FaultHeal:    {one: "has its links again", many: "have their links again"},
+		scenarios.FaultChair:   {one: "is made the leader"},
+		scenarios.FaultTimeout: {one: "times out", many: "time out"},
+	}
+	linksDo = map[scenarios.FaultKind]string{
+		scenarios.FaultPartition: "partition",
+		scenarios.FaultCut:       "cut links",
+		scenarios.FaultSlow:      "slow links",
+		scenarios.FaultDrop:      "lossy links",
+		scenarios.FaultHold:      "stalled links",
+		scenarios.FaultRelease:   "released links",
+		scenarios.FaultHeal:      "healed links",
+	}
+)
+
+// happening writes a fault or a repair: "Hill's node crashes".
+func (w Words) happening(f *scenarios.Fault) string {
+	switch {
+	case len(f.Capitals) == 1:
+		return w.WhoseAmid(f.Capitals[0]) + " node " + nodesDo[f.Kind].one
+	case len(f.Capitals) > 1:
+		return "the nodes of " + w.listAmid(f.Capitals) + " " + nodesDo[f.Kind].many
+	case len(f.Links)+len(f.Sides) > 0:
+		return linksDo[f.Kind] + " " + w.targets(f)
+	case f.Kind == scenarios.FaultRestart:
+		return "all nodes restart"
+	}
+	return "all links heal"
+}

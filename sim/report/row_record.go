@@ -1,0 +1,245 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/bargain"
+	"github.com/parley-sim/parley/sim/internal/copies"
+	"github.com/parley-sim/parley/sim/internal/rows"
+	"github.com/parley-sim/parley/sim/policy"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// teller words a record as rows, entry by entry. A row depends on nothing that comes after it, so the report,
+// the log and the answer to a typed move all get the same.
+type teller struct {
+	*Timeline
+	state   *terms.State    // it is empty if the record lacks its beginning; then rows have no counts
+	enough  map[string]bool // by plan: its open vote has what it needs
+	titled  map[string]bool // the pledged terms whose titles a row has given
+	waiting []*sim.Played   // the moves that have a row, and no result yet
+
+	restOfText string // the command that shows all of a long text; if it is "", the row does
+}
+
+// mostTextLines is how much of a proposal the report shows.
+const mostTextLines = 12
+
+func newTeller(w Words) *teller {
+	isChecked := func(*terms.Submission, []byte) bool { return true } // by the nodes
+	state := terms.New(terms.Options{NoHashes: true, NoReasonTexts: true, Verify: isChecked})
+	return &teller{Timeline: NewTimeline(w.forRows()), state: state, enough: map[string]bool{}, titled: map[string]bool{}}
+}
+
+// forRows returns Words that write plans, steps and times as they can be typed.
+func (w Words) forRows() Words {
+	w.ids, w.inRows = true, true
+	return w
+}
+
+func isOfParty(m *terms.Move) bool { return m.Verb != terms.VerbClock && !m.Verb.HasNoCapital() }
+
+// entry takes the next entry of the record. Its own row comes last, after those of the deadlines that
+// passed before it. It returns no rows if no party has made it, and it has changed nothing.
+func (t *teller) entry(e *terms.Entry, fate *sim.Fate) (all []rows.Row) {
+	t.state.Apply(&e.Move)
+	t.book.Take(e)
+	if isOfParty(&e.Move) {
+		before, _ := e.SplitEvents()
+		all = t.deadlineRows(before)
+		all = append(all, t.moveRow(e, fate))
+	} else {
+		all = t.deadlineRows(e.Result.Events)
+	}
+	if n := len(all) - 1; n >= 0 {
+		all[n].First, all[n].Last = e.Index, e.Index
+	}
+	return all
+}
+
+// at writes the time of the next row. It never runs backwards.
+func (t *teller) at(now terms.Instant) string {
+	t.reached = max(t.reached, now)
+	return text.OneLine(t.since(t.reached))
+}
+
+// deadlineRows returns a row for each instant of some events.
+func (t *teller) deadlineRows(events []terms.Event) (all []rows.Row) {
+	for len(events) > 0 {
+		due, n := events[0].Time, 1
+		for n < len(events) && events[n].Time == due {
+			n++
+		}
+		row := rows.Row{Kind: rows.Deadline, At: t.at(due), What: "deadline", Yes: t.countAtClose(events[:n])}
+		row.What += only(due < t.reached, " of "+t.since(due)+", committed only now") + t.stillWaiting(events[:n])
+		row.Effects = t.effects(events[:n], &terms.Move{})
+		all, events = append(all, row), events[n:]
+	}
+	return all
+}
+
+// countAtClose counts the consents of the one vote that some events close. Silence is not among them.
+func (t *teller) countAtClose(events []terms.Event) string {
+	closes := slices.DeleteFunc(slices.Clone(events), func(e terms.Event) bool { return e.Tally == nil })
+	isOther := func(e terms.Event) bool { return e.Plan != closes[0].Plan || e.Stage != closes[0].Stage }
+	if len(closes) == 0 || slices.ContainsFunc(closes, isOther) || t.state.Version(closes[0].Plan) == 0 {
+		return ""
+	}
+	answers := t.book.Closed(&closes[0]).Answers
+	return fmt.Sprint(len(account.Who(answers, hasConsented)), "/", len(answers))
+}
+
+// moveRow words a move with its result.
+func (t *teller) moveRow(e *terms.Entry, fate *sim.Fate) rows.Row {
+	m, before := &e.Move, t.textOf(e.Move.Plan)
+	if e.Result.Refused {
+		return t.refusedRow(e, fate)
+	}
+	t.takeMove(m)
+	_, events := e.SplitEvents()
+	version, tally := len(t.texts[m.Plan]), copies.TallyAfter(t.state, e)
+	row := t.said(m, cmp.Or(versionIn(events, m.Plan), version, m.Version), true)
+	row.At = t.at(m.Time)
+	if makesText(m) {
+		row.What += only(tally != nil && slices.Contains(tally.Consent, m.Capital), ", and consents")
+		row.Details, row.Many = append(row.Details, t.tabled(e, before)...), ""
+	}
+	if tally != nil {
+		row.Yes = fmt.Sprint(len(tally.Consent), "/", copies.Asked(tally))
+	}
+	if m.Verb == terms.VerbCall {
+		row.Yes = t.countAtClose(events)
+	}
+	isOwnCondition := func(e terms.Event) bool { // the count shows that it is met
+		return tally != nil && e.Kind == terms.EventConditionMet && e.Plan == m.Plan && slices.Equal(e.Capitals, []string{m.Capital})
+	}
+	events = slices.DeleteFunc(slices.Clone(events), isOwnCondition)
+	row.Effects = slices.Concat(t.withoutWeight(m, tally), t.effects(events, m), t.staysOpen(m.Plan, tally))
+	return row
+}
+
+func makesText(m *terms.Move) bool { return m.Verb == terms.VerbPropose || m.Verb == terms.VerbAmend }
+
+// versionIn returns the version of a plan that some events are about, or 0.
+func versionIn(events []terms.Event, plan string) (version int) {
+	for i := range events {
+		if events[i].Plan == plan {
+			version = max(version, events[i].Version)
+		}
+	}
+	return version
+}
+
+func (t *teller) refusedRow(e *terms.Entry, fate *sim.Fate) rows.Row {
+	m, version := &e.Move, e.Move.Version
+	why := cmp.Or(missedStage(fate), t.refusalOf(m, &e.Result))
+	switch {
+	case fate.IsWithheld(): // the version in its entry is not the one that it meant
+		version, why = 0, t.inVain(fate.Awaited)
+	case e.Result.Code == terms.RefusedState && IsOnVote(m) && t.book.IsDecided(m.Plan) && !t.extended[m.Plan]:
+		why = "the vote is over"
+	}
+	row := t.said(m, version, false)
+	row.At, row.Many = t.at(m.Time), ""
+	row.Details = append(row.Details, t.tabled(e, nil)...)
+	row.Effects = []rows.Effect{{Text: "REFUSED: " + why, Look: text.Bad}}
+	return row
+}
+
+// tabled writes the text of a proposal, or the changes of an amendment.
+func (t *teller) tabled(e *terms.Entry, before []terms.Setting) []string {
+	m := &e.Move
+	if m.Verb == terms.VerbAmend && t.state.Version(m.Plan) == 0 { // the text before it is not known
+		e = &terms.Entry{Move: *m, Result: terms.Result{Refused: true}}
+	}
+	lines := t.Tabled(e, before)
+	if m.Verb == terms.VerbPropose && t.restOfText != "" && len(lines) > mostTextLines {
+		lines = append(lines[:mostTextLines], "and "+text.Count(len(lines)-mostTextLines, "more line")+": "+t.restOfText)
+	}
+	return lines
+}
+
+// said words a move without its result. A veto is in capitals only if it counts in a vote.
+func (t *teller) said(m *terms.Move, version int, counts bool) rows.Row {
+	who, grounds := []string{m.Capital}, t.Grounds(m)
+	p, subject := phraseFor(m, false), t.subject(m, func(plan string) string { return t.draftIn(m, version, counts) })
+	row := rows.Row{Who: t.Name(m.Capital)}
+	switch isInVote := counts && !t.adopted[m.Plan]; {
+	case grounds != nil && m.Verb == terms.VerbSay:
+		p, subject = phrase{one: "holds back on %s", many: "hold back on %s"}, t.draft(grounds.Plan, grounds.Version)
+	case bargain.IsImpasse(m):
+		row.What = t.seesNoDeal(m.Citing)
+		return row
+	case m.Term != "":
+		subject = t.pledged(m.Term, counts)
+	case t.denies(m.Capital, m):
+		p = phrase{one: "denies the accusation %s", many: "deny the accusation %s"}
+	case m.Verb == terms.VerbVeto && isInVote:
+		p, row.Look = phrase{one: "VETOES %s", many: "VETO %s"}, text.Bad
+	case m.Verb == terms.VerbConsent && counts && !isInVote:
+		p = phraseFor(m, true)
+	}
+	rest := t.particulars(m)
+	if grounds == nil {
+		rest += t.because(who, m, nil)
+	} else if row.Details = t.limitLines(grounds); row.Details == nil {
+		rest += t.citing(m.Citing)
+	}
+	row.What, row.Many = fillIn(p.one, subject)+rest, fillIn(p.many, subject)+rest
+	if t.are(who) == "are" {
+		row.What = row.Many
+	}
+	return row
+}
+
+// pledged names the term of a pledge. It gives the title until one has counted.
+func (t *teller) pledged(term string, counts bool) string {
+	if t.titled[term] || t.Terms([]string{term}) == term {
+		return term
+	}
+	t.titled[term] = counts
+	if strings.EqualFold(t.term(term), term) {
+		return term
+	}
+	return term + ", " + t.Terms([]string{term})
+}
+
+// draftIn names the plan of a move.
+func (t *teller) draftIn(m *terms.Move, version int, counts bool) string {
+	switch {
+	case m.Verb == terms.VerbPropose && counts:
+		return fmt.Sprint(m.Plan, " v", version)
+	case m.Verb == terms.VerbAmend && counts:
+		return only(!t.isOnlyPlan(m.Plan), m.Plan+" ") + fmt.Sprint("to v", version)
+	case IsOnVote(m) && version > 0:
+		return t.draft(m.Plan, version)
+	}
+	return m.Plan
+}
+
+// draft names a version: "truce v2" or, while the record has no other plan, "v2".
+func (t *teller) draft(plan string, version int) string {
+	return only(!t.isOnlyPlan(plan), plan+" ") + fmt.Sprint("v", version)
+}
+
+func (t *teller) isOnlyPlan(id string) bool { return len(t.texts) == 1 && t.state.Version(id) > 0 }
+
+// limitLines writes what a policy has against a text.
+func (w Words) limitLines(g *policy.Grounds) (lines []string) {
+	for _, tests := range g.RedLines {
+		lines = append(lines, "red line: "+w.bareLimit(tests))
+	}
+	for _, tests := range g.Needs {
+		lines = append(lines, "it needs: "+w.bareLimit(tests))
+	}
+	if g.TooFewPoints() {
+		lines = append(lines, "worth "+points(g.Points)+", below its walk-away of "+number(g.WalkAway))
+	}
+	return lines
+}

@@ -1,0 +1,192 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/rows"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// This file writes what stands below the rows of a run: how each plan has ended.
+
+// rowsResult writes all that follows the rows, but the last line.
+func (p *page) rowsResult(d *diagnosis) {
+	run := d.run
+	p.words = run.words().forRows().atEnd(run.Report, d.known)
+	failures := d.failures()
+	for i := range d.plans {
+		told := d.plans[i].told
+		p.Gap()
+		p.planResult(run, told, run.Report.Plans[:i])
+		if !slices.ContainsFunc(failures, func(f failure) bool { return f.plan == told }) {
+			p.label(run.faultsLabel(), p.words.faultsIn(d, told)...)
+		}
+	}
+	if len(d.plans) != 1 {
+		p.Gap()
+	}
+	p.label("Pledges", p.words.pledgeLines(run.Report.Pledges)...)
+	if !run.NoMachines {
+		isHarmless := d.changedNoOutcome() && !slices.ContainsFunc(failures, func(f failure) bool { return f.isByFault })
+		p.label("Faults", only(isHarmless, d.words.theFaults()+" did not change the outcome"))
+		p.label("Nodes", each(nodeNotes(run), func(l Line) string { return l.Text })...)
+	}
+	p.talks(run)
+	p.ownLimits(run)
+	p.logs(run)
+	p.failures(d, failures)
+}
+
+func (r *Run) faultsLabel() string {
+	if r.NoMachines {
+		return "Note"
+	}
+	return "Faults"
+}
+
+func (p *page) planResult(run *Run, told *account.Plan, shown []terms.PlanView) {
+	w, v := p.words, told.View
+	state, rest, look := w.stateOf(told)
+	name := v.ID + only(v.Version > 0, fmt.Sprint(" v", v.Version)) + only(v.Title != "", " "+text.Quoted(v.Title))
+	rows.Labelled(p.Page, "Result", look, name+verbBefore(v)+state+rest)
+	if v.Version == 0 {
+		return
+	}
+	p.label("Why", w.whyLines(run, told)...)
+	if isInOneRow := v.Version == 1 && len(v.Terms) <= mostTextLines; !isInOneRow {
+		p.label("Text", rows.Packed(w.textItems(v, shown), " · ", p.Width-rows.LabelWidth)...)
+	}
+	if a := v.Agreement; a != nil {
+		label := "Binds"
+		if isOver(a) {
+			label = "Bound"
+		}
+		p.label(label, w.bindsLine(told))
+		p.label("Steps", w.stepLines(a)...)
+		if a.Status == terms.InForce {
+			p.label("Open", w.requests(a)...)
+		}
+	}
+}
+
+// verbBefore returns what stands between a plan and its state.
+func verbBefore(v *terms.PlanView) string {
+	switch {
+	case v.Version == 0:
+		return " was "
+	case isOver(v.Agreement):
+		return " was ADOPTED, and "
+	case v.Agreement != nil && v.Agreement.Status == terms.Awaiting:
+		return " is ADOPTED, and "
+	case v.Outcome == terms.Lapsed:
+		return " "
+	case account.IsFailure(v.Outcome):
+		return " was "
+	}
+	return " is "
+}
+
+// whyLines says who stood in the way of a plan, whose silence counted, and what ended its agreement.
+func (w Words) whyLines(run *Run, told *account.Plan) (lines []string) {
+	v, all := told.View, w.silenceLines(told)
+	if v.Agreement == nil {
+		all = append(w.whyNotAdopted(told, run.failedPrograms(v)), all...)
+	}
+	for _, l := range all {
+		if l.Kind != AboutRule {
+			lines = append(lines, l.Text)
+		}
+	}
+	if x := FailedRequirement(v, run.Report.Plans); x != nil {
+		lines = append(lines, w.cannotBegin(x))
+	}
+	if a := v.Agreement; isOver(a) && (a.Facts.Ending == nil || a.Facts.Ending.Cause != terms.EndedAsAgreed) {
+		lines = append(lines, w.endedOr(a.Facts.Ending, a.Because, a.Extensions > 0))
+	}
+	if a := v.Agreement; a != nil && a.Facts.FirstDay != 0 {
+		lines = append(lines, w.firstDay(v))
+	}
+	return lines
+}
+
+// textItems returns the articles of a plan, and its length. Of a long text that is like an earlier one, it
+// returns the differences.
+func (w Words) textItems(v *terms.PlanView, shown []terms.PlanView) []string {
+	like, items := w.likeText(v, shown)
+	if like != "" {
+		items = slices.Insert(items, 0, "as in "+like+only(len(items) > 0, ", except"))
+	}
+	if d := w.plans[v.ID]; d != nil && d.Lasts > 0 {
+		items = append(items, "lasts "+Span(d.Lasts))
+	}
+	return items
+}
+
+// bindsLine names whom an agreement binds, who has left it, and who was asked and is not bound.
+func (w Words) bindsLine(p *account.Plan) string {
+	a := p.View.Agreement
+	parts := []string{cmp.Or(w.fewNames(a.Bound), only(len(a.Out) == 0, "nobody"))}
+	others := without(each(p.Answers, func(x account.Answer) string { return x.Capital }), a.Bound)
+	for _, x := range a.Out {
+		who := []string{x.Capital}
+		parts = append(parts, w.Name(x.Capital)+" until "+w.since(x.At)+": "+exits[w.are(who)][x.Reason])
+		others = without(others, who)
+	}
+	for _, x := range a.Leaving {
+		parts = append(parts, only(!isOver(a), w.Name(x.Capital)+" only until "+w.until(x.At)))
+	}
+	if len(others) > 0 && !w.namesOthers(a.Bound) {
+		parts = append(parts, "not "+strings.Join(w.names(others), ", "))
+	}
+	return strings.Join(without(parts, []string{""}), "; ")
+}
+
+// stepLines counts the steps that were done in time, and gives the state of each other one.
+func (w Words) stepLines(a *terms.Agreement) (lines []string) {
+	for i := range a.Steps {
+		x := &a.Steps[i]
+		isMissed := func(v terms.Violation) bool { return v.Step == x.ID && v.By == x.By }
+		if x.Is != terms.StepDone || x.Every != 0 || slices.ContainsFunc(a.Violations, isMissed) {
+			lines = append(lines, x.ID+" ("+w.Name(x.By)+"): "+w.StepState(x, a))
+		}
+	}
+	if done := len(a.Steps) - len(lines); done > 0 {
+		lines = slices.Insert(lines, 0, fmt.Sprintf("%d of %d done", done, len(a.Steps))+only(lines != nil, "; the others:"))
+	}
+	return lines
+}
+
+// pledgeLines has a line for each term that is pledged.
+func (w Words) pledgeLines(all []terms.PledgeView) []string {
+	var order []string
+	by := map[string][]string{}
+	for _, v := range all {
+		who := w.Name(v.Capital)
+		if v.Value != nil && v.Value.Kind != terms.KindFlag {
+			who += " (" + w.Value(v.Term, *v.Value) + ")"
+		}
+		order = append(order, without([]string{v.Term}, order)...)
+		by[v.Term] = append(by[v.Term], who+only(!v.Counts, " (does not count now)"))
+	}
+	return each(order, func(term string) string { return w.term(term) + ": " + strings.Join(by[term], ", ") })
+}
+
+// faultsIn says what faults did to the outcome of a plan. It is empty if one line says that of all plans.
+func (w Words) faultsIn(d *diagnosis, p *account.Plan) []string {
+	switch {
+	case d.run.NoMachines:
+	case p.Cause == account.Fault:
+		cause := []string{"CHANGED THE OUTCOME: " + w.Cause(p) + "."}
+		return slices.Concat(cause, w.Shifts(p), []string{w.WithoutFaults(p)})
+	case d.changedNoOutcome():
+		return w.Shifts(p)
+	case p.FailsEitherWay():
+		return []string{w.WithoutFaults(p)}
+	}
+	return []string{w.technical(p)}
+}

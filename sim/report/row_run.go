@@ -1,0 +1,180 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/deadline"
+	"github.com/parley-sim/parley/sim/internal/rows"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// runTeller adds to the rows of a record what only a run knows: its faults, and the fates of its moves.
+type runTeller struct {
+	*teller
+	run   *Run
+	taken int   // entries of the record
+	hints hints // can be nil
+}
+
+func newRunTeller(run *Run) *runTeller {
+	account.AddFates(run.Report)
+	return &runTeller{teller: newTeller(run.words()), run: run}
+}
+
+// hasIndexes is false if there was no log, or the reader is not told of it.
+func (r *Run) hasIndexes() bool { return !r.NoMachines && r.Report.On != string(sim.Direct) }
+
+// all returns the rows of a finished run.
+func (t *runTeller) all() (all []rows.Row) {
+	for i := range t.run.Report.Timeline {
+		all = append(all, t.item(&t.run.Report.Timeline[i])...)
+	}
+	return append(all, t.unended()...)
+}
+
+// item returns the rows of the next item of the timeline.
+func (t *runTeller) item(it *sim.Item) (all []rows.Row) {
+	switch {
+	case it.Kind == sim.ItemEvents || it.Kind == sim.ItemMove && it.Move != nil:
+		all = t.landed(it)
+	case t.run.NoMachines:
+	case it.Move != nil:
+		all = []rows.Row{t.waitingRow(it)}
+	default:
+		all = []rows.Row{{Kind: rows.Nodes, At: t.at(it.At), What: t.ofNodes(it), Look: lookOfNodes(it)}}
+		all[0].Hint = t.hints.take(it.Pos, "")
+	}
+	if !t.run.hasIndexes() {
+		for i := range all {
+			all[i].First, all[i].Last = 0, 0
+		}
+	}
+	return all
+}
+
+// entryOf takes the record up to the entry of an item, and returns that. A move that has none gets a stand-in.
+func (t *runTeller) entryOf(it *sim.Item) (e *terms.Entry, isRecorded bool) {
+	m, rest := it.Move, t.run.Report.Record[t.taken:]
+	isIt := func(e terms.Entry) bool {
+		if m == nil {
+			return len(e.Result.Events) > 0
+		}
+		return e.Index == m.Index && e.Move.Capital == m.Capital && e.Move.Number == m.Number
+	}
+	if i := slices.IndexFunc(rest, isIt); i >= 0 {
+		for j := range rest[:i] {
+			t.entry(&rest[j], &sim.Fate{})
+		}
+		t.taken += i + 1
+		return &rest[i], true
+	}
+	e = &terms.Entry{Move: terms.Move{Verb: terms.VerbClock}, Result: terms.Result{Events: it.Events}}
+	if m != nil {
+		e.Move, e.Index = m.Move, m.Index
+		e.Result = terms.Result{Refused: m.Code != "", Code: m.Code, Reason: m.Reason, Facts: m.Facts, Events: it.Events}
+	}
+	e.Move.Time = it.At
+	return e, false
+}
+
+// landed returns the rows of a deadline, or of a move with its result.
+func (t *runTeller) landed(it *sim.Item) (all []rows.Row) {
+	e, isRecorded := t.entryOf(it)
+	m := it.Move
+	switch {
+	case m == nil:
+		return t.entry(e, &sim.Fate{})
+	case !isRecorded && e.Result.Refused:
+		all = []rows.Row{t.refusedRow(e, &m.Fate)}
+	default:
+		all = t.entry(e, &m.Fate)
+	}
+	row := &all[len(all)-1]
+	row.Hint = t.hints.take(m.Pos, m.Capital)
+	if t.run.byPolicy(it) && !m.Fate.Stalled {
+		row.Bargain = rows.Draft{Plan: m.Plan, Version: len(t.texts[m.Plan])}
+	}
+	if i := slices.IndexFunc(t.waiting, func(x *sim.Played) bool { return isSameMove(x, m) }); i >= 0 {
+		t.waiting, row.Many = slices.Delete(t.waiting, i, i+1), ""
+		row.What += only(m.Fate.Due < it.At, " "+text.Unbroken("(due "+t.since(m.Fate.Due)+")"))
+		row.What += only(it.CommittedAt != 0, " (committed only on "+t.since(it.CommittedAt)+")")
+	}
+	return all
+}
+
+// isSameMove compares the moves of two items. They share no memory if the report was stored or sent.
+func isSameMove(a, b *sim.Played) bool {
+	isAlike := a.Capital == b.Capital && a.Verb == b.Verb && a.Plan == b.Plan
+	return isAlike && a.First == b.First && a.Pos == b.Pos
+}
+
+// waitingRow words a move that is due, and has no result for now.
+func (t *runTeller) waitingRow(it *sim.Item) rows.Row {
+	m := it.Move
+	noun := t.noun(&m.Move, t.Plan)
+	row := rows.Row{At: t.at(it.At), Mark: "waits", Who: t.Name(m.Capital), Look: text.Unsure}
+	switch {
+	case it.Kind == sim.ItemDropped:
+		row.Mark, row.What = "lost", noun+" is due, but its node is down; after a restart, its policy answers anew"
+		return row
+	case m.Index > 0 && m.Number <= t.state.LastNumber(m.Capital): // it has its row already
+		return rows.Row{Kind: rows.Nodes, At: row.At, What: "Raft: " + row.Who + " gets no answer: " + it.Text}
+	case it.Held:
+		row.What = noun + " waits for " + t.awaitedMove(m.Fate.Awaited)
+	default:
+		row.What = t.attempted(m) + ", but " + it.Text
+	}
+	if m.GivenUp && m.Index == 0 {
+		row.Mark, row.What = fateMarks[m.Fate.Is], row.What+", and it is not tried again"
+		return row
+	}
+	t.waiting = append(t.waiting, m)
+	return row
+}
+
+// attempted words a move that is on its way. The row with its result has the rest.
+func (t *teller) attempted(m *sim.Played) string {
+	if m.Verb == terms.VerbSay || m.Unseen {
+		return t.noun(&m.Move, t.Plan) + " is due"
+	}
+	bare := terms.Move{Capital: m.Capital, Verb: m.Verb, Plan: m.Plan, Term: m.Term, Step: m.Step, Incident: m.Incident}
+	return t.said(&bare, min(m.Version, len(t.texts[m.Plan])), false).What
+}
+
+var fateMarks = map[sim.FateKind]string{sim.FateLost: "lost", sim.FateNotMade: "never", sim.FateUnknown: "?"}
+
+// unended returns a row for each move that still waits at the end of the run, with its fate.
+func (t *runTeller) unended() (all []rows.Row) {
+	ends := map[sim.FateKind]string{
+		sim.FateLost:    " is lost: its node never committed it",
+		sim.FateNotMade: " is not made: the script holds it to the end",
+		sim.FateUnknown: ": unknown, since a try can still be committed",
+	}
+	for _, m := range t.waiting {
+		row := rows.Row{At: "end", Mark: fateMarks[m.Fate.Is], Who: t.Name(m.Capital), Look: text.Unsure}
+		row.What = t.noun(&m.Move, t.Plan) + " " + text.Unbroken("(due "+t.since(m.Fate.Due)+")") + ends[m.Fate.Is]
+		row.Details = t.tabled(&terms.Entry{Move: m.Move, Result: terms.Result{Refused: true}}, nil)
+		row.Hint = t.hints.take(m.Pos, m.Capital)
+		all = append(all, row)
+	}
+	return all
+}
+
+// stillWaiting continues the row of a deadline with the moves that were due for it, and have no result.
+func (t *teller) stillWaiting(events []terms.Event) string {
+	var moves, capitals []string
+	for _, m := range t.waiting {
+		if deadline.Missed(&m.Move, m.Fate.Due, events) != nil {
+			moves = append(moves, t.WhoseAmid(m.Capital)+" "+MoveNoun(&m.Move))
+			capitals = append(capitals, without([]string{m.Capital}, capitals)...)
+		}
+	}
+	if len(moves) > mostNamed {
+		return fmt.Sprintf("; %d moves of %s still wait", len(moves), t.listAmid(capitals))
+	}
+	return only(moves != nil, "; "+text.Join(moves, "and")+" still wait"+only(len(moves) == 1, "s"))
+}
