@@ -125,7 +125,7 @@ func TestWhatAFaultDecided(t *testing.T) {
 
 func TestAConsentThatWaitsSignsNothing(t *testing.T) {
 	const script = "{at: 3h, crash: isle}, {at: 4h, consent: truce, by: south}, {at: 5h, consent: truce, by: isle}"
-	got := text(t, playOnMachines(t, talks("", "", script, "")), report.Options{})
+	got := story(t, playOnMachines(t, talks("", "", script, "")), report.Options{})
 	if !strings.Contains(got, "Isle consents to") || strings.Contains(got, "signs") {
 		t.Errorf("got\n%s\nwant that Isle consents, and not that it signs", got)
 	}
@@ -183,7 +183,7 @@ script:
   - {at: 2h, lift: truce, by: [north, south]}
 expect: [{plan: truce, outcome: adopted}]
 `
-	got := text(t, playOnMachines(t, src), report.Options{Width: 1000})
+	got := story(t, playOnMachines(t, src), report.Options{Width: 1000})
 	if !strings.Contains(got, "their withdrawals of a veto or objection") {
 		t.Errorf("got\n%s\nwant the two lifts in the plural", got)
 	}

@@ -9,5 +9,5 @@ import (
 // TestCalendar compares a report with a golden file. Its duty is missed for weeks, but the timeline
 // has one line for each capital's first miss, and the end counts them.
 func TestCalendar(t *testing.T) {
-	compareGolden(t, "calendar.txt", text(t, playDirect(t, "calendar"), report.Options{}))
+	compareGolden(t, "calendar.txt", story(t, playDirect(t, "calendar"), report.Options{}))
 }

@@ -61,8 +61,8 @@ func TestEachEntryAtAnIndexHasARow(t *testing.T) {
 	l.Nodes[1].Log = node.Log{Capital: "kyiv", SnapshotIndex: 10, LastIndex: 10}
 	l.Nodes[2].Entries[1] = node.LogEntry{Index: 11, RaftTerm: 2, Moves: []node.LogMove{{Capital: "rome", Verb: terms.VerbVeto}}}
 	l.Nodes[3] = report.LogNode{Log: node.Log{Capital: "bern"}, State: "down"}
-	const want = "oslo kyiv rome bern 10 oslo's consent 2 in snapshot 2 ? ! 11 rome's veto - - 2* ? ! 11 no-op 3 - - ?"
-	if got := report.Clean(l.Table(report.Options{Width: 80}, 0)); !strings.Contains(got, want) {
+	const want = "oslo kyiv rome bern 10 oslo consent 2 in snapshot 2 ? ! 11 rome veto - - 2* ? ! 11 no-op 3 - - ?"
+	if got := report.Clean(strings.ReplaceAll(l.Table(report.Options{Width: 80}, 0), "─", "")); !strings.Contains(got, want) {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
 	if got := l.Table(report.Options{Width: 80}, 4); strings.Contains(got, "consent") || !strings.Contains(got, "no-op") {

@@ -76,6 +76,7 @@ func runOfText(t *testing.T, file string, on sim.Backend) *report.Run {
 func printed(t *testing.T, run *report.Run) (whole, last string) {
 	t.Helper()
 	var b strings.Builder
+	run.Verbose = true
 	if err := report.Text(&b, run, report.Options{Width: 1000}); err != nil {
 		t.Fatal(err)
 	}

@@ -3,6 +3,8 @@ package report_test
 import (
 	"strings"
 	"testing"
+
+	"github.com/parley-sim/parley/sim/report"
 )
 
 const coast = `scenario: coast
@@ -34,10 +36,26 @@ func TestVersionHasNoWorkingText(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		return unwrapped(t, v)
+		return unwrapped(t, v) + text(t, v, report.Options{})
 	}
 	with := strings.Replace(coast, "script:\n", "  trial: {working: true, terms: {ships: 7}}\nscript:\n  - {at: 0h, propose: trial, by: un}\n", 1)
 	if difference := firstDifference(version(coast), version(with)); difference != "" {
 		t.Errorf("a working text changes a party's version:\n%s", difference)
+	}
+}
+
+func TestAVersionsRowsHoldNoSecret(t *testing.T) {
+	src := "about: South would settle for zinc.\n" + strings.Replace(coast, "needs: [{ships: 1}]", `red_lines: [{ships: "< 7"}]`, 1)
+	src += "  - {at: 3d, isolate: south}\n  - {at: 4d, say: quartz, by: south}\n"
+	run := playOnMachines(t, src)
+	version, err := run.For("north")
+	if err != nil {
+		t.Fatal(err)
+	}
+	whole, got := text(t, run, report.Options{Width: 200}), text(t, version, report.Options{Width: 200})
+	for _, secret := range []string{"zinc", "7 ships", "INDEX", "node", "statement"} {
+		if !strings.Contains(whole, secret) || strings.Contains(got, secret) {
+			t.Errorf("want %q only in the first:\n%s\n%s", secret, whole, got)
+		}
 	}
 }

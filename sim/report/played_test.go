@@ -38,7 +38,7 @@ func playDirect(t *testing.T, id string) *report.Run {
 // TestAgreements compares reports about agreements with golden files.
 func TestAgreements(t *testing.T) {
 	for _, id := range []string{"korea-1953", "gaza-phases-2025", "council-mandate", "agreements", "titles"} {
-		t.Run(id, func(t *testing.T) { compareGolden(t, id+".txt", text(t, playDirect(t, id), report.Options{})) })
+		t.Run(id, func(t *testing.T) { compareGolden(t, id+".txt", story(t, playDirect(t, id), report.Options{})) })
 	}
 }
 
@@ -81,7 +81,7 @@ func TestPlanThatRequiresLapsedPlan(t *testing.T) {
 		}
 	}
 	want := "This plan cannot enter into force, because “The courts” has lapsed."
-	if got := text(t, r, report.Options{}); !strings.Contains(got, want) {
+	if got := story(t, r, report.Options{}); !strings.Contains(got, want) {
 		t.Errorf("got the report\n%s\nwant this line in it: %s", got, want)
 	}
 }
@@ -114,7 +114,7 @@ func TestTechnicalReasonWithoutMachines(t *testing.T) {
 		r.Record = []terms.Entry{{Index: 9, Move: terms.Move{Verb: terms.VerbClock, Time: at(20 * day)}, Result: terms.Result{Events: lapse}}}
 		run := newRun(r)
 		run.NoMachines = true
-		got := strings.ToLower(text(t, run, report.Options{Width: 1000}))
+		got := strings.ToLower(story(t, run, report.Options{Width: 1000}))
 		if strings.Contains(got, "technical reason") != (c.want != "") || !strings.Contains(got, c.want) {
 			t.Errorf("%s: got the report\n%s\nwant this technical reason (none if \"\"): %q", c.name, got, c.want)
 		}
@@ -190,7 +190,7 @@ func TestReasons(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, noMachines := range []bool{false, true} {
-			got := text(t, &report.Run{Scenario: s, Seed: s.Seed, On: r.On, Report: r, NoMachines: noMachines}, report.Options{Width: 1000})
+			got := story(t, &report.Run{Scenario: s, Seed: s.Seed, On: r.On, Report: r, NoMachines: noMachines}, report.Options{Width: 1000})
 			want := c.want
 			if noMachines {
 				want = unnamed.Replace(want)

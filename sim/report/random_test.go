@@ -111,7 +111,7 @@ func play(t *testing.T, s *scenarios.Scenario) *report.Run {
 
 // unwrapped returns the text of a report with one sentence on each line.
 func unwrapped(t *testing.T, run *report.Run) string {
-	return text(t, run, report.Options{Width: 10_000})
+	return story(t, run, report.Options{Width: 10_000})
 }
 
 // firstDifference returns the first line in which two texts differ, or "".

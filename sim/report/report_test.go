@@ -31,6 +31,14 @@ func text(t testing.TB, run *report.Run, o report.Options) string {
 	return b.String()
 }
 
+// story returns the text of a run in sentences.
+func story(t testing.TB, run *report.Run, o report.Options) string {
+	t.Helper()
+	verbose := *run
+	verbose.Verbose = true
+	return text(t, &verbose, o)
+}
+
 func writeJSON(w io.Writer, runs []report.Run) error {
 	enc := json.NewEncoder(w)
 	enc.SetEscapeHTML(false)
@@ -62,7 +70,7 @@ func compareGolden(t *testing.T, name, got string) {
 func TestGolden(t *testing.T) {
 	for name, run := range cases() {
 		t.Run(name, func(t *testing.T) {
-			compareGolden(t, name+".txt", text(t, run, report.Options{}))
+			compareGolden(t, name+".txt", story(t, run, report.Options{}))
 			var q, j, x bytes.Buffer
 			if err := report.Summary(&q, run, report.Options{}); err != nil {
 				t.Fatal(err)
@@ -95,7 +103,7 @@ func TestLinesFitTheWidth(t *testing.T) {
 			}
 			r.Scenario.About = comment
 		}
-		for _, line := range strings.Split(text(t, run, report.Options{Width: width}), "\n") {
+		for _, line := range strings.Split(text(t, run, report.Options{Width: width})+story(t, run, report.Options{Width: width}), "\n") {
 			if n := ansi.StringWidth(line); n > width {
 				rt.Fatalf("a line has %d columns, want at most %d: %q", n, width, line)
 			}
@@ -129,7 +137,7 @@ func TestColourOnlyAddsCodes(t *testing.T) {
 
 func TestOnlyMachineLinesBeginWithTilde(t *testing.T) {
 	for name, run := range cases() {
-		body, _, _ := strings.Cut(text(t, run, report.Options{}), "\nWhat was expected and checked")
+		body, _, _ := strings.Cut(story(t, run, report.Options{}), "\nWhat was expected and checked")
 		body = body[:strings.LastIndex("\n\n"+body, "\n\n")] // without the last line, which can be wrapped
 		for _, line := range strings.Split(body, "\n") {
 			marked := strings.HasPrefix(line, "~ ")

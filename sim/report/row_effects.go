@@ -144,7 +144,7 @@ func (t *teller) withoutWeight(m *terms.Move, tally *terms.Tally) []rows.Effect 
 // staysOpen says once that a vote would pass now, and waits for more answers.
 func (t *teller) staysOpen(plan string, tally *terms.Tally) []rows.Effect {
 	v := t.state.Outline(plan)
-	if tally == nil || v.Outcome != terms.Open {
+	if tally == nil || v == nil || v.Outcome != terms.Open {
 		return nil
 	}
 	procedure := t.state.Charter().Procedure(v.Procedure)

@@ -98,13 +98,11 @@ func TestShortAndVerbose(t *testing.T) {
 		t.Fatal(err)
 	}
 	run.Report, run.On, run.NoMachines = r, r.On, false
-	if got := text(t, run, report.Options{}); strings.Count(got, "\n") >= 90 { // make run adds a line
-		t.Errorf("the report has %d lines, want fewer than 90:\n%s", strings.Count(got, "\n"), got)
+	if got := text(t, run, report.Options{}); strings.Count(got, "\n") >= 60 { // make run adds a line
+		t.Errorf("the report has %d lines, want fewer than 60:\n%s", strings.Count(got, "\n"), got)
 	}
-	for _, day := range strings.Split(unwrapped(t, run), "\n\n") {
-		if strings.Count(day, "The truce of London and Paris") > 1 {
-			t.Errorf("the plan is named more than once:\n%s", day)
-		}
+	if got := text(t, run, report.Options{Width: 1000}); strings.Count(got, "The truce of London and Paris") != 1 {
+		t.Errorf("want the title of the plan once:\n%s", got)
 	}
 	run.Verbose = true
 	checkText(t, unwrapped(t, run), "No attacks along the front line: yes\n", "consent (3): London, Paris and Kyiv", "has expired", "election-safety", "is the Raft leader")

@@ -14,11 +14,11 @@ func TestBargaining(t *testing.T) {
 	for _, id := range []string{"bargained", "impasse"} {
 		compareGolden(t, id+".txt", text(t, playDirect(t, id), report.Options{}))
 	}
-	run := playDirect(t, "bargained")
+	run := playDirect(t, "six-in-the-valley")
 	short := strings.Count(text(t, run, report.Options{}), " objects to ")
 	run.Verbose = true
-	if long := strings.Count(text(t, run, report.Options{}), " objects to "); short != 1 || long < 3 {
-		t.Errorf("%d objections are written out, and %d with Verbose; want only the scripted one, and all", short, long)
+	if long := strings.Count(text(t, run, report.Options{}), " objects to "); short < 5 || long < 10*short {
+		t.Errorf("%d objections are written out, and %d with Verbose; want those to three versions, and all", short, long)
 	}
 }
 

@@ -1,0 +1,116 @@
+package report_test
+
+import (
+	"fmt"
+	"os"
+	"path"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/grown"
+	"github.com/parley-sim/parley/sim/report"
+)
+
+// printedRow is a line of a table that is wide enough for all.
+type printedRow struct {
+	words  string // WHO and WHAT, without an effect
+	yes    string
+	isFold bool
+}
+
+var (
+	wideRows = report.Options{Width: 900}
+	rowLine  = regexp.MustCompile(`(?m)^(?:(?:day \d+|\d{4}-\d\d-\d\d)(?: \d\d:\d\d)?|end|\w+: index)? +` +
+		`(\d+|waits|lost|never|\?)(?:-(\d+))?  +([^─ ].*?)(?: → .*?)?(?: {40,}(?:yes )?(\d+/\d+)?.*)?$`)
+)
+
+// rowsIn returns the rows of a table by what stands in the column INDEX. A fold stands at each of its indexes.
+func rowsIn(table string) map[string][]printedRow {
+	all := map[string][]printedRow{}
+	for _, m := range rowLine.FindAllStringSubmatch(table, -1) {
+		row := printedRow{report.Clean(m[3]), m[4], m[2] != ""}
+		all[m[1]] = append(all[m[1]], row)
+		first, _ := strconv.Atoi(m[1])
+		for last, _ := strconv.Atoi(m[2]); last > first; last-- {
+			all[strconv.Itoa(last)] = append(all[strconv.Itoa(last)], row)
+		}
+	}
+	return all
+}
+
+func TestEachMoveHasOneRow(t *testing.T) {
+	for _, id := range scenarios.All() {
+		_, src, _ := scenarios.Open(id)
+		t.Run(id, func(t *testing.T) { checkRows(t, string(src)) })
+	}
+	for seed := range uint64(300) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { checkRows(t, grown.Overlapping(seed)) })
+	}
+}
+
+func checkRows(t *testing.T, src string) {
+	s := parse(t, src)
+	var events []sim.Event
+	r, err := sim.Play(t.Context(), s, sim.Options{Watch: func(e sim.Event) { events = append(events, e) }})
+	if err != nil {
+		t.Fatal(err)
+	}
+	run := &report.Run{Scenario: s, Report: r, Source: src}
+	mustFit(t, text(t, run, report.Options{}), 80)
+	table := text(t, run, wideRows)
+	told, logged := rowsIn(table), rowsIn(report.LogViewAt(r, events, s.Start.Add(r.Horizon())+1).Table(wideRows, 0))
+	isUndisturbed := true
+	for _, it := range r.Timeline {
+		isUndisturbed = isUndisturbed && it.Kind != sim.ItemWaiting
+		if it.Kind != sim.ItemMove || it.Move.Index == 0 {
+			continue
+		}
+		index := fmt.Sprint(it.Move.Index)
+		if len(told[index]) != 1 || len(logged[index]) != 1 {
+			t.Fatalf("index %s has the rows %v, and in the log %v:\n%s", index, told[index], logged[index], table)
+		}
+		row := logged[index][0]
+		if own := told[index][0]; !own.isFold && own != row || !strings.HasPrefix(row.words, s.Charter.Name(it.Capital)) {
+			t.Errorf("index %s is %v, and in the log %v", index, own, row)
+		}
+		if isUndisturbed && it.Move.Index < 30 { // a typed move never waits
+			checkAnswer(t, r, it.Move.Index, row)
+		}
+	}
+	if n := len(told["lost"]) + len(told["never"]) + len(told["?"]); n != r.Moves.Unknown {
+		t.Errorf("%d moves have no result, and %d rows say so:\n%s", r.Moves.Unknown, n, table)
+	}
+	if n := strings.Count(table, "REFUSED"); n != r.Moves.Refused || strings.Count(table, "waits: false") > 1 {
+		t.Errorf("%d moves are refused, and %d rows say so:\n%s", r.Moves.Refused, n, table)
+	}
+}
+
+func checkAnswer(t *testing.T, r *sim.Report, index uint64, want printedRow) {
+	end := slices.IndexFunc(r.Record, func(e terms.Entry) bool { return e.Index == index })
+	answer := report.WordsIn(r.Scenario).Answer("RECORDED:", r.Record[:end+1], wideRows)
+	if got := rowsIn(answer)[fmt.Sprint(index)]; len(got) != 1 || got[0] != want {
+		t.Errorf("index %d is %v in the log, and its answer is %s", index, want, answer)
+	}
+}
+
+func TestRowsOfHardRuns(t *testing.T) {
+	for _, name := range []string{"reopening", "fates/leaders-veto-is-withheld", "fates/veto-misses-its-stage", "agreement-monitors"} {
+		src, err := os.ReadFile("../testdata/" + name + ".yaml")
+		if err != nil {
+			t.Fatal(err)
+		}
+		run := playOnMachines(t, string(src))
+		run.Source = string(src)
+		got := text(t, run, report.Options{Piped: true})
+		compareGolden(t, path.Base(name)+".rows.txt", got)
+		if warnings, _ := report.Warnings(run, src); name == "reopening" && (len(warnings) > 0 || strings.Count(got, "\n") > 65) {
+			t.Errorf("want at most 65 lines, and no warning that a row has said: %v\n%s", warnings, got)
+		}
+	}
+}
