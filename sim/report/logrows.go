@@ -82,7 +82,7 @@ func (l *LogView) tell() *told {
 	t := newRunTeller(&Run{Scenario: l.run.Scenario, Report: l.run})
 	for i := range l.run.Timeline {
 		it := &l.run.Timeline[i]
-		if max(it.At, it.CommittedAt) > l.at {
+		if cmp.Or(it.CommittedAt, it.At) > l.at {
 			continue
 		}
 		if it.Kind == sim.ItemElection {

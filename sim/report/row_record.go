@@ -65,7 +65,7 @@ func (t *teller) entry(e *terms.Entry, fate *sim.Fate) (all []rows.Row) {
 
 // at writes the time of the next row. It never runs backwards.
 func (t *teller) at(now terms.Instant) string {
-	t.reached = max(t.reached, now)
+	t.reached = max(cmp.Or(t.reached, now), now) // an instant before 1970 is below 0
 	return text.OneLine(t.since(t.reached))
 }
 

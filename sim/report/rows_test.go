@@ -65,9 +65,15 @@ func checkRows(t *testing.T, src string) {
 	mustFit(t, text(t, run, report.Options{}), 80)
 	table := text(t, run, wideRows)
 	told, logged := rowsIn(table), rowsIn(report.LogViewAt(r, events, s.Start.Add(r.Horizon())+1).Table(wideRows, 0))
-	isUndisturbed := true
+	if s.Start < 0 && strings.Contains(table, "1970") {
+		t.Errorf("a row has the time 0:\n%s", table)
+	}
+	isUndisturbed, unended := true, r.Moves.Unknown
 	for _, it := range r.Timeline {
 		isUndisturbed = isUndisturbed && it.Kind != sim.ItemWaiting
+		if it.Kind == sim.ItemDropped {
+			unended++
+		}
 		if it.Kind != sim.ItemMove || it.Move.Index == 0 {
 			continue
 		}
@@ -83,8 +89,8 @@ func checkRows(t *testing.T, src string) {
 			checkAnswer(t, r, it.Move.Index, row)
 		}
 	}
-	if n := len(told["lost"]) + len(told["never"]) + len(told["?"]); n != r.Moves.Unknown {
-		t.Errorf("%d moves have no result, and %d rows say so:\n%s", r.Moves.Unknown, n, table)
+	if n := len(told["lost"]) + len(told["never"]) + len(told["?"]); n != unended {
+		t.Errorf("%d moves have no result, and %d rows say so:\n%s", unended, n, table)
 	}
 	if n := strings.Count(table, "REFUSED"); n != r.Moves.Refused || strings.Count(table, "waits: false") > 1 {
 		t.Errorf("%d moves are refused, and %d rows say so:\n%s", r.Moves.Refused, n, table)

@@ -117,8 +117,8 @@ func TestLongTextShowsWhatChanged(t *testing.T) {
 	run := play(t, parse(t, "scenario: long\ncapitals: {north: , south: }\nterms:\n"+articles+"procedures: {p: {stages: [{rule: unanimous}]}}\n"+
 		"plans: {first: {terms: {"+first+"}}, second: {terms: {"+second+"}}}\n"+
 		"script: [{at: 0h, propose: first, by: north}, {at: 1d, propose: second, by: south}]\n"))
-	got := unwrapped(t, run)
-	checkText(t, got, "Text: as in first, except in 2 articles:\nArticle 7: yes → no\nArticle 21: yes → no\n")
+	got := text(t, run, report.Options{})
+	checkText(t, got, "as in first, except · Article 7: yes → no · Article 21: yes → no\n", "and 16 more lines: parley log test.yaml")
 	if run.Verbose = true; strings.Count(got, "Article 28") != 1 || strings.Count(unwrapped(t, run), "Article 28") != 4 {
 		t.Errorf("want an unchanged article once, and with Verbose in each proposal and each outcome:\n%s", got)
 	}
@@ -131,5 +131,5 @@ func TestManyBoundCapitalsAreKnown(t *testing.T) {
 	}
 	run := play(t, parse(t, "scenario: many\ncapitals:\n"+capitals+"terms: {jets: {flag: true}}\n"+
 		"procedures: {p: {stages: [{rule: {yes: 9}, decides: at-close, window: 1d}]}}\nplans: {pact: {terms: {jets: true}}}\nscript: [{at: 0h, propose: pact, by: c0}]\n"))
-	checkText(t, unwrapped(t, run), "It binds 14 capitals: all except Last.", "Last objects: the text crosses its red line “jets: yes”.")
+	checkText(t, text(t, run, report.Options{}), "all but Last", "red line: jets: yes")
 }

@@ -1,6 +1,7 @@
 package account
 
 import (
+	"cmp"
 	"slices"
 	"sync"
 
@@ -25,7 +26,7 @@ func AddFates(r *sim.Report) {
 		if m := it.Move; m != nil && m.Fate.Is == "" {
 			m.Fate = storedFate(r, it)
 			m.Fate.AfterVote = it.Kind == sim.ItemMove && m.IsAnswer() && adopted[m.Plan]
-			if m.Fate.AfterVote && m.Fate.Missed != nil && m.Verb != terms.VerbConsent {
+			if m.Fate.AfterVote && len(m.Fate.Missed) > 0 && m.Verb != terms.VerbConsent {
 				m.Fate.Is = sim.FateVoid
 			}
 			it.Held = it.Kind == sim.ItemWaiting && m.Fate.Awaited != nil
@@ -66,7 +67,7 @@ func storedFate(r *sim.Report, it *sim.Item) sim.Fate {
 		f.Is = sim.FateNotMade
 		return f
 	}
-	f.Made, f.Ended = max(m.First, m.Released), max(m.Time, it.At)
+	f.Made, f.Ended = cmp.Or(m.Released, m.First), cmp.Or(m.Time, it.At)
 	switch {
 	case m.Outcome == "unknown":
 		f.Is, f.Ended = sim.FateLost, 0
@@ -74,7 +75,8 @@ func storedFate(r *sim.Report, it *sim.Item) sim.Fate {
 		f.Is = sim.FateVoid
 	}
 	if f.Stalled = f.Made != 0 && f.Ended != f.Made; f.Stalled {
-		f.Missed = deadline.Missed(&m.Move, max(m.First, m.Released+1), eventsBefore(r, &f)) // it has not missed what released it
+		f.Missed = deadline.Missed(&m.Move, f.Made, eventsBefore(r, &f))
+		f.Missed = slices.DeleteFunc(f.Missed, func(e terms.Event) bool { return e.Time == m.Released }) // that ended its wait
 	}
 	if f.Is == sim.FateCounted {
 		f.Missed = deadline.OfCounted(f.Missed)
