@@ -233,17 +233,20 @@ func checkAllOutputs(t *testing.T, seed uint64, seen map[string]int) {
 	checkJSON(t, told, r, playTalks(t, text, sim.Direct), recorded, faults != "")
 	want, byFault := told.answers(), told.DecidedBy == "fault"
 
-	var full, quiet, plans strings.Builder
+	var full, rows, quiet, plans strings.Builder
 	wide, cluster := report.Options{Width: 1000}, report.WordsForCommands(&r.Scenario.Charter)
 	for i := range r.Record {
 		cluster.Take(&r.Record[i])
 	}
-	for _, err := range []error{report.Text(&full, &run, wide), report.Summary(&quiet, &run, wide), cluster.WritePlans(&plans, r.Plans, nil, wide)} {
+	story := report.Options{Width: 1000, Verbose: true}
+	for _, err := range []error{report.Text(&full, &run, story), report.Text(&rows, &run, wide),
+		report.Summary(&quiet, &run, wide), cluster.WritePlans(&plans, r.Plans, nil, wide)} {
 		if err != nil {
 			t.Fatal(err)
 		}
 	}
 	_, ending, _ := strings.Cut(full.String(), "What was agreed\n")
+	ending, _, _ = strings.Cut(ending, "\nWhat was expected")
 	inRun := new(*v)
 	if v.Outcome == terms.Open && v.Closes != 0 && v.Closes <= r.EndedAt { // the record alone does not show that
 		inRun.Outcome = "undecided"
@@ -274,6 +277,7 @@ func checkAllOutputs(t *testing.T, seed uint64, seen map[string]int) {
 	checkMoments(t, "the live page", live, r, false)
 	for output, says := range map[string]bool{
 		"run":      saysFaultDecided(ending),
+		"the rows": strings.Contains(rows.String(), "CHANGED THE OUTCOME"),
 		"--quiet":  becauseOfFault.MatchString(quiet.String()),
 		"the page": namesFault.MatchString(top.Headline) && saysFaultDecided(top.Reason),
 	} {

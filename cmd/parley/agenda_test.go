@@ -39,13 +39,13 @@ func TestOffersSurviveFaults(t *testing.T) {
 			offers := []string{"line=Phase 1: road #4", "begins=0600 hours", "Art. 5=[a, b]", "aid=true", "troops=5,000", `zone="x" = y`}
 			m := localCluster{t, filepath.Join(dir, "talks")}
 			t.Cleanup(func() { _ = parleyCommand(t, dir, "down", "--data", m.folder).Run() })
-			typistIn(t, dir)(0, "up north south isle -d --data talks", "all capitals consent within five days")
+			typistIn(t, dir)(0, "up north south isle -d --data talks", "3 of 3 consents within 5 days")
 			random.Shuffle(len(ids), func(i, j int) { ids[i], ids[j] = ids[j], ids[i] })
 			random.Shuffle(len(offers), func(i, j int) { offers[i], offers[j] = offers[j], offers[i] })
 			words := namesOf(offers[:3], func(x string) string { return strings.Replace(x, "=", ": ", 1) })
 			pair := ids[0] + "," + ids[1]
 
-			wantText(t, m.offer(0, "propose truce --lasts 30d --as "+pair, offers[0]), words[0], "30 days", "consent to truce")
+			wantText(t, m.offer(0, "propose truce --lasts 30d --as "+pair, offers[0]), words[0], "30 days", "consents to v1")
 			m.want(0, "partition "+pair+" "+ids[2])
 			m.offer(3, "amend truce --wait 1s --version 1 --as "+ids[2], "unheard=of")
 			m.want(0, "plan truce --at "+ids[0], "not recorded then", "amendment to truce")

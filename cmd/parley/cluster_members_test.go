@@ -32,10 +32,10 @@ func TestACapitalIsAdmittedAndExpelled(t *testing.T) {
 	a := m.do(0, "admit", "oslo", "--as", "london", "--json")
 	wantText(t, a.stderr, "the proposed capital: oslo (Oslo), guarantor")
 	wantText(t, a.out, `"not_yet": [ "moscow" ]`, `"carried": false`)
-	wantText(t, m.do(0, "admit", "oslo", "--as", "moscow").out, "Oslo is admitted to the conference.")
+	wantText(t, m.do(0, "admit", "oslo", "--as", "moscow").out, "Oslo is admitted to the conference")
 	m.start("oslo")
 	awaitApplied(t, m.folder)
-	wantText(t, m.do(0, "say", "Here we are", "--as", "oslo").out, "RECORDED: Oslo's statement")
+	wantText(t, m.do(0, "say", "Here we are", "--as", "oslo").out, "RECORDED", "Oslo says")
 	wantText(t, m.do(0, "status", "--as", "kyiv").out, "oslo guarantor")
 	m.awaitStatus("oslo", "london")
 	config, err := host.LoadConfig(filepath.Join(m.folder, "kyiv", host.ConfigFile))
@@ -58,8 +58,8 @@ func TestACapitalIsAdmittedAndExpelled(t *testing.T) {
 
 	wantText(t, m.do(0, "expel", "oslo", "--as", "kyiv").out, "Not yet: london, moscow.")
 	m.do(0, "expel", "OSLO", "--as", "london")
-	wantText(t, m.do(0, "expel", "oslo", "--as", "moscow").out, "Oslo is expelled from the conference.")
-	wantText(t, m.do(1, "say", "Are we still here?", "--as", "oslo").out, "REFUSED: Oslo's statement. Oslo has been expelled from the conference.")
+	wantText(t, m.do(0, "expel", "oslo", "--as", "moscow").out, "Oslo is expelled from the conference")
+	wantText(t, m.do(1, "say", "Are we still here?", "--as", "oslo").out, "REFUSED", "has been expelled from the conference")
 	wantText(t, m.do(0, "status", "--as", "kyiv").out, "oslo guarantor expelled")
 	m.stop("oslo")
 	if text := m.do(0, "status", "--as", "kyiv").out; strings.Contains(text, "oslo") {
@@ -124,7 +124,7 @@ func TestKeysAndCertificatesAreReplaced(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	wantText(t, m.do(0, "rotate", "key", "--as", "kyiv").out, "RECORDED: Kyiv's change of its signing key")
+	wantText(t, m.do(0, "rotate", "key", "--as", "kyiv").out, "RECORDED", "Kyiv signs with another key")
 	after, err := os.ReadFile(filepath.Join(m.folder, "kyiv", "signing.key"))
 	if err != nil || bytes.Equal(before, after) {
 		t.Fatalf("parley rotate key has not changed signing.key (error: %v)", err)

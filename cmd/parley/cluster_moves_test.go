@@ -13,8 +13,8 @@ import (
 func TestAPlanIsNegotiatedFromTheCommandLine(t *testing.T) {
 	t.Parallel()
 	m := startCluster(t)
-	wantText(t, m.do(0, "propose", "truce", "--as", "london").out, "RECORDED: London's proposal of truce", `truce is put to Kyiv, London and Moscow in the stage “parties”`)
-	wantText(t, m.do(1, "veto", "truce", "--as", "london", "--citing", "force").out, "REFUSED: London's veto of truce.")
+	wantText(t, m.do(0, "propose", "truce", "--as", "london").out, "RECORDED", "London proposes truce v1", "waits for Kyiv and Moscow")
+	wantText(t, m.do(1, "veto", "truce", "--as", "london", "--citing", "force").out, "REFUSED: London has no veto")
 	m.do(0, "veto", "truce", "--as", "moscow", "--citing", "force,air", "--saying", "No troops of NATO")
 	m.do(0, "object", "truce", "--as", "kyiv", "--citing", "troops")
 	m.do(0, "amend", "truce", "--as", "london", "--set", "force=un", "--drop", "troops", "--drop=air")
@@ -70,7 +70,7 @@ func TestAnAgreementIsCarriedOutFromTheCommandLine(t *testing.T) {
 	for _, step := range [][2]string{
 		{"propose exchange --as london --no-consent", "RECORDED"},
 		{"consent exchange --as kyiv", "RECORDED"},
-		{"consent exchange --as moscow", "enters into force"},
+		{"consent exchange --as moscow", "is ADOPTED"},
 		{"do prisoners --as kyiv", "RECORDED"},
 		{"object prisoners --as london", "RECORDED"},
 		{"do prisoners --as kyiv", "RECORDED"},
@@ -81,7 +81,7 @@ func TestAnAgreementIsCarriedOutFromTheCommandLine(t *testing.T) {
 		{"object shelling --as london", "RECORDED"},
 		{"extend exchange --for 2400-01-01 --as kyiv", "RECORDED"},
 		{"extend exchange --as moscow", "RECORDED"},
-		{"abstain exchange --as london", "exchange is extended until"},
+		{"abstain exchange --as london", "exchange is EXTENDED until"},
 	} {
 		wantText(t, m.do(0, strings.Fields(step[0])...).out, step[1])
 	}
@@ -104,22 +104,22 @@ func TestAnAgreementIsCarriedOutFromTheCommandLine(t *testing.T) {
 	if got := fmt.Sprint(plan.Agreement); got != want || len(plan.Tally.Absent) != 1 {
 		t.Errorf("parley plan exchange\n got %s, absent: %v\nwant %s, absent: one capital", got, plan.Tally.Absent, want)
 	}
-	wantText(t, m.do(0, "denounce", "exchange", "--as", "moscow").out, "exchange collapses")
+	wantText(t, m.do(0, "denounce", "exchange", "--as", "moscow").out, "exchange has COLLAPSED")
 }
 
 func TestIDsInAnotherCase(t *testing.T) {
 	t.Parallel()
 	m := startCluster(t)
 	for _, step := range [][2]string{
-		{"propose Exchange --as London", "London's proposal of exchange"},
+		{"propose Exchange --as London", "London proposes exchange"},
 		{"consent EXCHANGE --as Kyiv", "RECORDED"},
-		{"consent Exchange --as moscow", "enters into force"},
+		{"consent Exchange --as moscow", "is ADOPTED"},
 		{"report shots --against Moscow --as kyiv", "RECORDED"},
 		{"extend Exchange --for 2d --as kyiv", "RECORDED"},
 		{"plan Exchange --at Moscow", "IN FORCE"},
-		{"propose Truce --set force=un --as london", "proposal of Truce"}, // a new plan, beside truce of the scenario
-		{"object Truce --as kyiv", "objection to Truce"},
-		{"consent Truce --as moscow", "consent to Truce"},
+		{"propose Truce --set force=un --as london", "proposes Truce"}, // a new plan, beside truce of the scenario
+		{"object Truce --as kyiv", "objects to Truce"},
+		{"consent Truce --as moscow", "consents to Truce"},
 	} {
 		wantText(t, m.do(0, strings.Fields(step[0])...).out, step[1])
 	}
@@ -141,7 +141,7 @@ func TestUnknownOutcome(t *testing.T) {
 		t.Errorf("parley consent without a majority: got %+v, want the outcome unknown, the field index, a reason, and MayBeRecorded false", a)
 	}
 	// With --number, the move may be in the record already, because of an earlier command.
-	wantText(t, m.do(3, "consent", "truce", "--as", "kyiv", "--number", "2", "--wait", "1s").out, "UNKNOWN: the outcome of Kyiv's consent to truce.",
+	wantText(t, m.do(3, "consent", "truce", "--as", "kyiv", "--number", "2", "--wait", "1s").out, "UNKNOWN: Kyiv's consent to truce",
 		"run the same command with --number 2")
 	wantText(t, runInProcess(t, "consent", "truce", "--as", "moscow", "--data", m.folder).out, "NOT RECORDED", "Moscow's node does not answer", "only moscow itself can sign")
 	wantText(t, m.do(0, "status", "--as", "kyiv", "--wait", "20s").out, "london mediator down", "No leader with a majority answered; this is what kyiv knows")
@@ -151,7 +151,7 @@ func TestUnknownOutcome(t *testing.T) {
 
 	m.start("london", "moscow")
 	wantText(t, m.do(0, "consent", "truce", "--as", "kyiv", "--number", "2").out, "RECORDED")
-	wantText(t, m.do(0, "consent", "truce", "--as", "kyiv", "--number", "2").out, "the record had it already")
+	wantText(t, m.do(0, "consent", "truce", "--as", "kyiv", "--number", "2").out, "The record had it already")
 	// If another move already has this number, that is not a refusal by the conference.
 	wantText(t, m.do(3, "object", "truce", "--as", "kyiv", "--number", "2").out, "NOT RECORDED", "certainly does not have this move", "already used the number 2")
 	m.stopAll()

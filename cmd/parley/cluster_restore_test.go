@@ -114,11 +114,11 @@ func TestRestoreWithoutSigningKeys(t *testing.T) {
 	}
 	wantText(t, m.do(0, "restore", file, "--force").stderr, "do not have the signing keys that belong to the record: kyiv. Copy the file signing.key")
 	m.start("kyiv", "london", "moscow")
-	wantText(t, m.do(3, "say", "with another key", "--as", "kyiv").out, "NOT RECORDED: Kyiv's statement. Kyiv has no signing key", "Copy the signing.key")
+	wantText(t, m.do(3, "say", "with another key", "--as", "kyiv").out, "NOT RECORDED: Kyiv's statement Kyiv has no signing key", "Copy the signing.key")
 	if err := os.Rename(old, key); err != nil {
 		t.Fatal(err)
 	}
-	wantText(t, m.do(0, "say", "with the old key", "--as", "kyiv").out, "RECORDED: Kyiv's statement is number 4")
+	wantText(t, m.do(0, "say", "with the old key", "--as", "kyiv").out, "RECORDED: index", "Kyiv says")
 }
 
 // TestRestoreWithoutTwoCapitals checks that London can continue alone if the two others are lost.

@@ -48,7 +48,7 @@ func TestClusterUsageErrors(t *testing.T) {
 func TestContextsAndEnvironment(t *testing.T) {
 	m := startCluster(t)
 	m.do(0, "context", "set", "ua", "--as", "kyiv")
-	if a := runInProcess(t, "say", "From a context"); a.status != 0 || !strings.Contains(a.out, "Kyiv's statement") {
+	if a := runInProcess(t, "say", "From a context"); a.status != 0 || !strings.Contains(a.out, "Kyiv  says") {
 		t.Errorf("parley say in the context ua: got %+v, want exit status 0 and a statement of Kyiv", a)
 	}
 	if a := runInProcess(t, "context", "set", "uk", "--as", "london", "--data", filepath.Join(m.folder, "london")); a.status != 0 {
@@ -57,15 +57,15 @@ func TestContextsAndEnvironment(t *testing.T) {
 	if a := runInProcess(t, "context", "use", "uk"); a.status != 0 || !strings.Contains(a.out, "* uk") {
 		t.Errorf("parley context use uk: got %+v, want exit status 0 and a line with \"* uk\"", a)
 	}
-	wantText(t, runInProcess(t, "say", "From another").out, "London's statement")
-	wantText(t, runInProcess(t, "say", "From a flag", "--context", "ua").out, "Kyiv's statement")
+	wantText(t, runInProcess(t, "say", "From another").out, "London says")
+	wantText(t, runInProcess(t, "say", "From a flag", "--context", "ua").out, "Kyiv says")
 	keys := filepath.Join(m.folder, "london")
-	wantText(t, runInProcess(t, "say", "With the same keys", "--identity", keys).out, "London's statement")
+	wantText(t, runInProcess(t, "say", "With the same keys", "--identity", keys).out, "London says")
 	wantText(t, runInProcess(t, "say", "To a wrong address", "--api", "127.0.0.1:1").out, "London's statement", "does not answer at 127.0.0.1:1")
 	t.Setenv("PARLEY_DATA", m.folder)
 	t.Setenv("PARLEY_AS", "moscow")
-	wantText(t, runInProcess(t, "say", "From the environment").out, "Moscow's statement")
-	wantText(t, runInProcess(t, "say", "From a flag", "--as", "kyiv").out, "Kyiv's statement")
+	wantText(t, runInProcess(t, "say", "From the environment").out, "Moscow says")
+	wantText(t, runInProcess(t, "say", "From a flag", "--as", "kyiv").out, "Kyiv says")
 	if a := runInProcess(t, "context", "remove", "uk", "--json"); a.status != 0 || strings.Contains(a.out, "uk") {
 		t.Errorf("parley context remove uk: got %+v, want exit status 0 and a list without uk", a)
 	}

@@ -101,7 +101,7 @@ func TestAPersonSeesWhatSheConsentsTo(t *testing.T) {
 	}
 	reply := func(word string) func() string { return func() string { return word } }
 	m.want(0, "propose truce --as south --no-consent")
-	want(0, "consent truce --as north", nil, "version 1")
+	want(0, "consent truce --as north", nil, "consents to v1")
 	m.want(0, "amend truce --set zone=narrow --as south --no-consent")
 	for _, yes := range []string{"consent truce", "abstain truce", "lift truce", "amend truce --set zone=wide"} {
 		want(1, yes+" --as north", reply(""), "Version 2 is by South: zone: narrow.", "--version 2", "nothing was sent")
@@ -111,7 +111,7 @@ func TestAPersonSeesWhatSheConsentsTo(t *testing.T) {
 		m.want(0, "amend truce --set zone=wide --as south --no-consent")
 		return "y"
 	}, "REFUSED", "present version is 3")
-	want(0, "consent truce --as north", reply("Yes"), "Version 2 is by", "Version 3 is by South: zone: wide.", "It answers version 3")
+	want(0, "consent truce --as north", reply("Yes"), "Version 2 is by", "Version 3 is by South: zone: wide.", "consents to v3")
 	want(0, "object truce --as south", nil, "RECORDED")
 
 	// The versions go on when a plan is proposed again, and that is no amendment.

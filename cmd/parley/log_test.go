@@ -40,7 +40,7 @@ func TestLogOfAPartitionedCluster(t *testing.T) {
 		t.Errorf("status names versions that do not differ: %s", out)
 	}
 	m.want(0, "log --last 1", "...") // the end of Isle's log is shown, too
-	m.want(0, "log --to 1", "1 config 1 1 1 A node")
+	m.want(0, "log --to 1", "1 ── config ─", "─ 1 1 1 A node")
 	m.want(0, "crash north")
 	var shown shownLogs
 	if err := json.Unmarshal([]byte(m.want(0, "log --json")), &shown); err != nil {
@@ -112,5 +112,30 @@ func BenchmarkLogOfAFile(b *testing.B) {
 			}
 			b.ReportMetric(float64(took[1])/float64(took[0]), "x")
 		})
+	}
+}
+
+func TestATypedMoveAnswersWithItsRowOfTheLog(t *testing.T) {
+	t.Parallel()
+	m := upDetached(t, "north", "south", "isle")
+	answered := regexp.MustCompile(`^(?:RECORDED|REFUSED): index (\d+ .*?)(?: →.*?)?(?: yes( \d/\d))?$`)
+	var want []string
+	for _, move := range []string{"propose truce --as north", "say hello --as isle", "object truce --as south",
+		"amend truce --set zone=narrow --version 1 --as south", "consent truce --version 1 --as north",
+		"consent truce --version 2 --as north", "denounce truce --as south"} {
+		out := runInProcess(t, append(strings.Fields(move), "--data", m.folder, "--wait", timeout.String())...).out
+		first, _, _ := strings.Cut(out, "\n")
+		row := answered.FindStringSubmatch(strings.Join(strings.Fields(first), " "))
+		if row == nil {
+			t.Fatalf("%s has no row: %s", move, out)
+		}
+		want = append(want, `(?m)^[\d: -]*\b`+regexp.QuoteMeta(row[1])+`( →[^/\n]*)?`+row[2]+`( [\d*-]+){3}$`)
+	}
+	log := runInProcess(t, "log", "--width", "200", "--data", m.folder, "--wait", timeout.String()).out
+	log = regexp.MustCompile(` +`).ReplaceAllString(log, " ")
+	for _, row := range want {
+		if found := regexp.MustCompile(row).FindAllString(log, -1); len(found) != 1 {
+			t.Errorf("the log has %d rows like %s:\n%s", len(found), row, log)
+		}
 	}
 }

@@ -37,7 +37,7 @@ func TestTheLostVetoIsKept(t *testing.T) {
 	dir, wait := t.TempDir(), " --wait "+timeout.String()
 	want := typistIn(t, dir)
 	t.Cleanup(func() { _ = parleyCommand(t, dir, "down", "--data", folder).Run() })
-	want(0, "up lost-veto --detach", "A first move: parley propose truce --as london")
+	want(0, "up lost-veto --detach", "Next parley propose truce --as london")
 	want(0, "propose truce --as london"+wait)
 	want(0, "backup -o before"+wait)
 	want(0, "partition london,kyiv moscow"+wait)

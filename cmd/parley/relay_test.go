@@ -62,7 +62,7 @@ func TestACapitalWithABadLinkAndASlowClock(t *testing.T) {
 	wantText(t, m.do(0, "plan", "truce", "--as", "moscow", "--at", "kyiv").stderr, "the node of kyiv has answered, not that of moscow", "--version 1")
 	m.do(0, "plan", "truce", "--as", "moscow", "--at", "moscow")
 	m.do(0, "amend", "truce", "--as", "london", "--set", "force=un")
-	wantText(t, m.do(1, "consent", "truce", "--as", "moscow").out, "answers version 1", "read the plan, and answer again")
+	wantText(t, m.do(1, "consent", "truce", "--as", "moscow").out, "answers version 1", "To read it: parley plan truce")
 	m.do(0, "plans", "--as", "moscow", "--at", "moscow")
-	wantText(t, m.do(0, "consent", "truce", "--as", "moscow").out, "It answers version 2 of the text, as amended by London")
+	wantText(t, m.do(0, "consent", "truce", "--as", "moscow").out, "Moscow consents to v2")
 }

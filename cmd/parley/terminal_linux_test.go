@@ -149,6 +149,7 @@ plans: {truce: {terms: {zone: wide}}, second: {terms: {zone: narrow}}}
 	for i, p := range watches {
 		rows, columns := sizes[i][0], sizes[i][1]
 		p.mustRead("cut-off")
+		p.mustRead("second v1: OPEN") // Ctrl-C discards what the terminal has not read
 		p.press("\x03")
 		p.end()
 		if screen := p.screen(columns); strings.Count(screen, "\n") >= rows || !wanted.MatchString(screen) {

@@ -88,8 +88,9 @@ func notPlayed(s *scenarios.Scenario, conference *host.Conference) (lines []stri
 		lines = append(lines, "Policies do not answer here, so also type the answers of "+and(silent)+".")
 	}
 	if passed := datesBefore(s, max(clockOf(conference.Configs[0]), conference.Charter.Start)); len(passed) > 0 {
-		lines = append(lines, "These dates of the file have passed, so they take effect at once: "+and(passed)+
-			". To avoid that, write lengths such as 5d, and run parley up FILE --fresh.")
+		lines = append(lines, "These dates of the file have passed, so they take effect at once:")
+		lines = append(lines, passed...)
+		lines = append(lines, "To avoid that, write lengths such as 5d, and run parley up FILE --fresh.")
 	}
 	return lines
 }

@@ -132,6 +132,8 @@ func (t *teller) passing(e *terms.Event) string {
 func (t *teller) withoutWeight(m *terms.Move, tally *terms.Tally) []rows.Effect {
 	isIdlePledge := func(p terms.PledgeView) bool { return p.Capital == m.Capital && p.Term == m.Term && !p.Counts }
 	switch {
+	case m.Verb == terms.VerbAbstain && t.adopted[m.Plan]:
+		return []rows.Effect{{Text: "the vote is over, so it counts only in that on an extension", Look: text.Unsure}}
 	case m.IsAnswer() && m.Verb != terms.VerbConsent && t.adopted[m.Plan]:
 		return []rows.Effect{{Text: "the vote is over, so it counts only against an extension", Look: text.Unsure}}
 	case m.If == nil:
