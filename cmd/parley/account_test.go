@@ -238,8 +238,9 @@ func checkAllOutputs(t *testing.T, seed uint64, seen map[string]int) {
 	for i := range r.Record {
 		cluster.Take(&r.Record[i])
 	}
-	story := report.Options{Width: 1000, Verbose: true}
-	for _, err := range []error{report.Text(&full, &run, story), report.Text(&rows, &run, wide),
+	story := run
+	story.Verbose = true
+	for _, err := range []error{report.Text(&full, &story, wide), report.Text(&rows, &run, wide),
 		report.Summary(&quiet, &run, wide), cluster.WritePlans(&plans, r.Plans, nil, wide)} {
 		if err != nil {
 			t.Fatal(err)

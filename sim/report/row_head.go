@@ -34,6 +34,9 @@ func (p *page) rowsHead(run *Run) {
 	facts = append(facts, only(shown < len(about), "--verbose says more"))
 	p.label("Run", strings.Join(without(facts, []string{""}), "; "))
 	p.label("Needs", p.words.needsOfPlans(s.Plans)...)
+	if slices.ContainsFunc(s.Charter.Terms, func(t terms.Term) bool { return len(t.ReservedTo) > 0 }) {
+		p.label("", "(for version 1: a reserved term adds its holders to a vote)")
+	}
 	byPolicy, byProgram := run.automatic()
 	p.label("Policy", only(byPolicy != nil, "answers for "+p.words.whoever(byPolicy)))
 	p.label("Program", only(byProgram != nil, "plays "+p.words.whoever(byProgram)))
