@@ -140,7 +140,7 @@ bench: ## run the benchmarks; those of the pages need Chromium
 	$(GO) test -run '^$$' -bench 'Start|Verify' -benchtime 1x ./node/record
 	$(GO) test -run '^$$' -bench SubmitAtLeader -benchtime 5000x ./node
 	$(GO) test -run '^$$' -bench 'Log|TypedMove' -benchtime 50x ./cmd/parley
-	$(GO) test -run '^$$' -bench TypedTerms -benchtime 5x ./cmd/parley
+	$(GO) test -run '^$$' -bench 'TypedTerms|Play' -benchtime 5x ./cmd/parley
 	$(GO) test -run '^$$' -bench Keep -benchtime 3x ./cmd/internal/keep
 	$(GO) test -run '^$$' -bench 'Press|Drag' -benchtime 15x ./cmd/site
 	$(GO) test -run '^$$' -bench 'Address|Watch' -benchtime 9x ./cmd/site

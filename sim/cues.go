@@ -161,9 +161,13 @@ func (r *runner) stageOf(m *terms.Move) int {
 // prepareCues is called before each fault. Until the first, a run is its own rehearsal.
 func (r *runner) prepareCues() {
 	onlyCounts := r.options.On == directWithFaults && !r.scenario.AnswersWait
-	if r.hearing.faulted || onlyCounts {
-		return
+	if !r.hearing.faulted && !onlyCounts {
+		r.takeCues()
 	}
+}
+
+// takeCues rehearses the script, unless that has been done.
+func (r *runner) takeCues() {
 	if r.cues == nil {
 		p, err := CompileBrief(r.scenario)
 		if err != nil { // never: this run has founded the same conference

@@ -52,6 +52,10 @@ type Options struct {
 	Programs bool                      // allows the scenario's programs to play capitals
 	World    func(*Run) World          // makes the machines of a Cluster: use cluster.World
 
+	// Pause is called between two instants of scenario time, and never with Direct. An error ends the run.
+	// It may wait only in real time.
+	Pause func(*Pause) error
+
 	// Patience is the real time that a program has for each answer, with no limit for all of them
 	// together. If it is 0, the limits are those of [agent.DefaultLimits].
 	Patience time.Duration

@@ -28,7 +28,7 @@ var sentenceKinds = map[string]*regexp.Regexp{
 	"abstained":    regexp.MustCompile(`abstain \(\d\): ` + someNames + `|` + someNames + ` abstained[^ ]`),
 	"on-condition": regexp.MustCompile(`unmet condition \(\d\): ` + someNames + `|` + someNames + ` set a condition`),
 	"none": regexp.MustCompile(`(?:no answer|no recorded answer|hold back|refused|too late|lifted|` +
-		`earlier stage|earlier version|held up by a fault) \(\d\): ` + someNames + `|` +
+		`earlier stage|earlier version|held up by a fault|another text or stage) \(\d\): ` + someNames + `|` +
 		someNames + ` (?:did not answer|had no recorded answer|held back|tried to|lifted an|answered, but|answered after|\w+ (?:\w+ )?an earlier)`),
 	"kept-out": regexp.MustCompile(`(?:kept out by|because of) a fault \(\d\): ` + someNames + `|` + someNames + ` had no answer on record`),
 	"silent":   regexp.MustCompile(`Silence counted as consent[^:]*: the record has no answer of ` + someNames + `|Silence counted as consent for ` + someNames + `[^:]*`),
@@ -83,7 +83,7 @@ func checkSentences(t *testing.T, output, text string, v *terms.PlanView, want, 
 
 var cardKinds = map[string]string{"consented": "consented", "consented on a condition": "on-condition", "objected": "objected", "vetoed": "vetoed", "abstained": "abstained",
 	"silent, counted as consent": "silent", "kept out by a fault": "kept-out", "no answer": "none", "no answer yet": "none", "held back": "none", "not asked": "none",
-	"answered after the vote": "none", "answered too late": "none", "answer not counted": "none"}
+	"answered after the vote": "none", "answered too late": "none", "answer not counted": "none", "answer delayed by a fault": "none"}
 
 var hypothetical = regexp.MustCompile(`(?i)\bwould\b|no known|unknown`)
 

@@ -94,8 +94,8 @@ var (
 	tallyLine     = regexp.MustCompile(` \(\d+\): `)
 	blames        = regexp.MustCompile(`(?i)silen(?:t|ce of)|\babsent|no (?:further )?(?:answer|consent)|(?:not|never) (?:yet )?(?:answer|consent)|without an answer|lack(?:s|ed) the consent|before .* answered`)
 	blamesNobody  = regexp.MustCompile(`had not consented to .*\(day \d+\)|instead of|which is no consent|would not answer`)
-	tellsAFate    = regexp.MustCompile(`kept out|answered version|because of a fault|its [\w ]+ (was|is) (not recorded|dropped)|` +
-		`(answer|consent) was not recorded|has held up its|the rules refused|had held back`)
+	tellsAFate    = regexp.MustCompile(`kept out|answered version|because of a fault|its [\w ]+ (was|is) (not recorded|dropped|delayed)|` +
+		`(answer|consent) was not recorded|has held up its|the rules refused|had held back|its \w+ depended on`)
 	onlyOfRecord = regexp.MustCompile(`(?i)the record has no consent of`)
 )
 

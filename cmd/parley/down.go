@@ -30,6 +30,9 @@ func (e *env) downCommand() *cli.Command {
 			if folder == "" {
 				return usagef("down: name the conference's folder: --data DIR")
 			}
+			if err := refuseIfPlayed(c, folder); err != nil {
+				return err
+			}
 			conference, err := host.OpenConference(folder)
 			if err != nil {
 				return err

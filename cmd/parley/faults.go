@@ -61,10 +61,7 @@ func (e *env) faultCommands() (all []*cli.Command) {
 			Name: string(x.kind), Usage: x.usage, ArgsUsage: x.arguments, Flags: withText(clusterFlags(own...)...),
 			Description: "Example: " + example + "\n\n" + faultsHelp,
 			Action: func(c *cli.Context) error {
-				step, err := faultStep(x.kind, c.Args().Slice())
-				if err == nil && hasDetail {
-					step, err = withDetail(step, detail.flag, c.String(detail.flag))
-				}
+				step, err := typedFault(c, x.kind)
 				if err != nil {
 					return usagef("%s: %v, such as: %s", x.kind, err, example)
 				}
@@ -75,6 +72,15 @@ func (e *env) faultCommands() (all []*cli.Command) {
 		})
 	}
 	return all
+}
+
+// typedFault returns the arguments and the flag of a fault as a step of a script.
+func typedFault(c *cli.Context, kind scenarios.FaultKind) (string, error) {
+	step, err := faultStep(kind, c.Args().Slice())
+	if flag := faultDetails[kind].flag; err == nil && flag != "" {
+		return withDetail(step, flag, c.String(flag))
+	}
+	return step, err
 }
 
 // faultStep returns the arguments as a step of a script, so that one parser gives both their meaning.
@@ -154,7 +160,7 @@ func (e *env) causeFault(ctx context.Context, c *cli.Context, s *session, kind s
 	awaitNetwork(ctx, s, (*host.Network).Settled)
 	n := s.Status(c.Context, nil, node.Local).Network // also after the time of --wait
 	e.noteFault(s, note, f, n)
-	text := done + "\n" + expelledText(n, f) + quorumText(n) + linesText(n) + impairedText(n) + storageText(n.Machines())
+	text := done + "\n" + expelledText(n, f) + quorumText(n) + s.linesText(n) + s.impairedText(n) + storageText(n.Machines())
 	if len(n.Running) == 0 { // then nobody has said who the members are
 		text += "To start the nodes, run parley restart.\n"
 	} else if len(n.Down) > 0 {

@@ -23,7 +23,7 @@ type group struct {
 func (e *env) groups() []group {
 	plans, raft := e.planCommands(), e.raftCommands()
 	return []group{
-		{title: "Play a scenario", commands: []*cli.Command{e.newCommand(), e.checkCommand(), e.runCommand(), e.logCommand(),
+		{title: "Play a scenario", commands: []*cli.Command{e.newCommand(), e.checkCommand(), e.runCommand(), e.logCommand(), e.playCommand(),
 			e.viewCommand(), e.editCommand(), e.whyCommand(), e.stressCommand(), e.sweepCommand(), e.scenariosCommand()}},
 		{title: "Run a cluster", commands: slices.Concat(
 			[]*cli.Command{e.upCommand(), e.downCommand(), e.statusCommand()}, plans, []*cli.Command{e.recordCommand()})},

@@ -19,7 +19,7 @@ import (
 // no leader. Otherwise it returns "".
 func (s *session) noLeader(st *host.ConferenceStatus) string {
 	n := st.Network
-	lines := linesText(n) + impairedText(n) + storageText(st.Capitals)
+	lines := s.linesText(n) + s.impairedText(n) + storageText(st.Capitals)
 	switch {
 	case !st.HasMajority():
 		return strings.TrimSpace("there is no leader. " + s.noMajority(st) + "\n" + lines)
@@ -55,7 +55,7 @@ func (e *env) raftCommands() []*cli.Command {
 				return usagef("%s is down, so it cannot lead. %s", to, s.downAdvice())
 			}
 			if len(n.Unreachable(to)) > 0 && (!n.CanLead(to) || n.Broken(to, n.Leader)) && slices.Contains(n.Voters, to) {
-				return fmt.Errorf("%s cannot take over, because it cannot reach %s. %s", to, and(n.Unreachable(to)), lineAdvice(n))
+				return fmt.Errorf("%s cannot take over, because it cannot reach %s. %s", to, and(n.Unreachable(to)), s.lineAdvice(n))
 			}
 			a, err := s.MakeLeader(ctx, to)
 			if errors.Is(err, node.ErrUnavailable) || errors.Is(err, context.DeadlineExceeded) {

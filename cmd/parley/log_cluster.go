@@ -70,7 +70,7 @@ func (s *session) readRecordFor(ctx context.Context, x *host.Machine, view *repo
 	if err != nil {
 		return err
 	}
-	view.Words = report.WordsForCommands(charter)
+	view.Words = s.words(charter)
 	var record []terms.Entry
 	err = one.eachMove(ctx, moveBefore(ctx, one.reader, x.Sequence, firstNeeded(view)), node.Local, func(e *terms.Entry) error {
 		record = append(record, *e)

@@ -28,8 +28,8 @@ func refuseFlags(c *cli.Context, why string, names ...string) error {
 	return nil
 }
 
-// playNamed plays the one scenario of a command line.
-func (e *env) playNamed(c *cli.Context, watch bool) (*worker.Result, error) {
+// loadWithoutPrograms reads the one scenario of a command that cannot run programs.
+func (e *env) loadWithoutPrograms(c *cli.Context) (*source, error) {
 	s, err := e.loadOneWith(c, c.Args().First())
 	if err != nil {
 		return nil, err
@@ -37,6 +37,15 @@ func (e *env) playNamed(c *cli.Context, watch bool) (*worker.Result, error) {
 	for id := range sim.Programs(s.Scenario) {
 		return nil, usagef("%s: in %s, a program plays %s. First write its moves to a file, with parley run --allow-programs --keep F",
 			c.Command.Name, s.File, id)
+	}
+	return s, nil
+}
+
+// playNamed plays the one scenario of a command line.
+func (e *env) playNamed(c *cli.Context, watch bool) (*worker.Result, error) {
+	s, err := e.loadWithoutPrograms(c)
+	if err != nil {
+		return nil, err
 	}
 	results, err := e.play(c.Context, []worker.Job{{Scenario: s.Scenario, Seed: new(seedOf(c, s.Scenario)), On: sim.Virtual, Watch: watch}})
 	if err != nil {

@@ -69,9 +69,7 @@ func run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.
 		}
 		return 0
 	}
-	// The second argument of NewPool is the command that runs a capital, for --on cluster.
-	e.pool = worker.NewPool(func() *exec.Cmd { return e.command(workerCommand) },
-		[]string{e.path, "node", "--log-level", "error", "--with-parent", "--config"})
+	e.pool = worker.NewPool(func() *exec.Cmd { return e.command(workerCommand) }, e.nodeArguments())
 	defer e.pool.Close()
 	app := e.app()
 	if args[len(args)-1] == completeFlag {
@@ -91,6 +89,11 @@ func run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.
 		err = errors.Join(err, replaceOldJUnit(args[1:], err))
 	}
 	return e.report(err)
+}
+
+// nodeArguments is the command that runs a capital while a scenario is played on a cluster.
+func (e *env) nodeArguments() []string {
+	return []string{e.path, "node", "--log-level", "error", "--with-parent", "--config"}
 }
 
 // app returns the commands and flags as package cli needs them.

@@ -63,29 +63,29 @@ func whyNoLeader(n *host.Network) string {
 }
 
 // linesText says who is cut off, which lines are broken, and what to do. It is "" if all lines work.
-func linesText(n *host.Network) string {
+func (s *session) linesText(n *host.Network) string {
 	if len(brokenLines(n)) == 0 {
 		return ""
 	}
-	s := ""
+	cutOff := ""
 	if off := those(n.Running, n.CutOff); len(off) > 0 {
-		s += "Cut off, so unable to record a move: " + and(off) + ".\n"
+		cutOff = "Cut off, so unable to record a move: " + and(off) + ".\n"
 	}
-	return s + brokenText(n)
+	return cutOff + s.brokenText(n)
 }
 
 // brokenText is the part of linesText that no table of nodes shows.
-func brokenText(n *host.Network) (s string) {
+func (s *session) brokenText(n *host.Network) (relays string) {
 	if relayed := those(n.Unreachable(n.Leader), n.CanRecord); len(relayed) > 0 {
-		s += "Reaching the leader only through another capital: " + and(relayed) + ".\n"
+		relays = "Reaching the leader only through another capital: " + and(relayed) + ".\n"
 	}
-	return s + "Broken links: " + strings.Join(brokenLines(n), "; ") + ". " + lineAdvice(n) + ".\n"
+	return relays + "Broken links: " + strings.Join(brokenLines(n), "; ") + ". " + s.lineAdvice(n) + ".\n"
 }
 
 // lineAdvice says how to mend broken lines.
-func lineAdvice(n *host.Network) string {
+func (s *session) lineAdvice(n *host.Network) string {
 	if n.Simulated() {
-		return "To heal the links, run parley heal"
+		return "To heal the links, " + s.howToHeal()
 	}
 	return "Check the network between these capitals; their logs may say more"
 }
@@ -120,6 +120,8 @@ func brokenLines(n *host.Network) (items []string) {
 func (s *session) downAdvice() string {
 	remote := slices.ContainsFunc(s.Peers, func(p host.Peer) bool { return !host.IsLoopback(p.API) })
 	switch {
+	case s.isPlayed():
+		return "To start the nodes that are down, type restart at the prompt of parley play"
 	case remote:
 		return "Start the capitals that are down, with parley up or parley node. If they run, this machine is cut off from them: check the network"
 	case s.config.Chaos && s.folder != "":
@@ -158,7 +160,7 @@ func (s *session) diagnose(ctx context.Context, capital string) string {
 	defer cancel()
 	n := s.Network(ctx)
 	cause := s.lackOfQuorum(n, capital)
-	hindrances := strings.TrimRight(storageText(n.Machines())+impairedText(n), ".\n")
+	hindrances := strings.TrimRight(storageText(n.Machines())+s.impairedText(n), ".\n")
 	if hindrances == "" {
 		return cause
 	}
@@ -169,7 +171,7 @@ func (s *session) diagnose(ctx context.Context, capital string) string {
 // what to do. It returns "" if they do not.
 func (s *session) lackOfQuorum(n *host.Network, capital string) string {
 	down := those(n.Voters, func(id string) bool { return slices.Contains(n.Down, id) })
-	broken, advice := len(brokenLines(n)) > 0, lineAdvice(n)
+	broken, advice := len(brokenLines(n)) > 0, s.lineAdvice(n)
 	wouldReach := slices.ContainsFunc(down, func(id string) bool { return !n.Broken(capital, id) })
 	if len(down) > 0 && (n.Leader == "" || n.CutOff(capital) && wouldReach) {
 		advice += ". No answer came from " + and(down) + ". " + s.downAdvice()
@@ -180,7 +182,7 @@ func (s *session) lackOfQuorum(n *host.Network, capital string) string {
 	case len(n.Voters)-len(down) < n.Quorum():
 		cause := fmt.Sprintf("there is no quorum: it takes %d of %s, and no answer came from %s. %s", n.Quorum(), text.Count(len(n.Voters), "voting node"), and(down), s.downAdvice())
 		if broken {
-			cause += ". " + lineAdvice(n)
+			cause += ". " + s.lineAdvice(n)
 		}
 		return cause
 	case n.CutOff(capital):

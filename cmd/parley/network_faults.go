@@ -24,7 +24,7 @@ func impairment(f api.Fault) string {
 }
 
 // impairedText names the slow and lossy lines, in a line for each impairment. It is "" if there are none.
-func impairedText(n *host.Network) (lines string) {
+func (s *session) impairedText(n *host.Network) (lines string) {
 	var kinds []string
 	links := map[string][][2]string{}
 	for _, from := range n.Running {
@@ -44,7 +44,7 @@ func impairedText(n *host.Network) (lines string) {
 	if lines == "" {
 		return ""
 	}
-	return lines + "To end that, run parley heal.\n"
+	return lines + "To end that, " + s.howToHeal() + ".\n"
 }
 
 // linksText lists directed links. Two that run both ways between the same capitals are one item.

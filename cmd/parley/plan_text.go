@@ -22,7 +22,7 @@ func (e *env) planText(ctx context.Context, c *cli.Context, s *session, plans []
 	if err != nil {
 		return "", nil, err
 	}
-	words := report.WordsForCommands(charter)
+	words := s.words(charter)
 	incidents, err := s.tellRecord(ctx, words, plans)
 	if err != nil {
 		return "", nil, err

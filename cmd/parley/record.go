@@ -62,7 +62,7 @@ func (e *env) recordOfCluster(ctx context.Context, c *cli.Context, s *session) e
 		if err != nil {
 			return err
 		}
-		show = proof.RecordWriter(e.stdout, charter, from, e.style(c))
+		show = proof.RecordWriter(e.stdout, s.words(charter), from, e.style(c))
 		from = 1
 	}
 	if c.Bool("follow") {

@@ -77,6 +77,9 @@ func capitalsToRestore(c *cli.Context) ([]*host.Config, error) {
 	if who.Data == "" {
 		return nil, usagef("restore: say where the capitals' folders are: --data DIR")
 	}
+	if err := refuseIfPlayed(c, who.Data); err != nil {
+		return nil, err
+	}
 	configs, err := host.Configs(who.Data)
 	if err != nil && !host.IsConference(who.Data) && host.CheckReadable(who.Data) == nil {
 		return nil, usagef("restore: %v. To restore a backup in a new cluster, first write the folders of the capitals, with parley init SCENARIO -o %s. "+
@@ -201,7 +204,7 @@ func (e *env) dryRunText(c *cli.Context, done *host.RestoreResult, p *proof.Proo
 	for _, x := range done.Dropped {
 		fmt.Fprintf(&b, "\nA restore would drop %s from the record of %s:\n", text.Count(len(x.Moves), "move"), text.Join(x.Capitals, "and"))
 		from := x.Moves[0].Result.Sequence
-		write := proof.RecordWriter(&b, state.Charter(), from, e.style(c))
+		write := proof.RecordWriter(&b, report.WordsForCommands(state.Charter()), from, e.style(c))
 		for _, earlier := range done.Record.Entries() {
 			if earlier.Result.Sequence < from {
 				err = errors.Join(err, write(&earlier))

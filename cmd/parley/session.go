@@ -132,6 +132,9 @@ func withSession(makesMove bool, f clusterAction) cli.ActionFunc {
 				return errors.New(cause)
 			}
 		}
+		if isUnreachable(err) && s.isPlayed() {
+			return errors.New("no node that was asked runs. " + s.downAdvice())
+		}
 		return userError(err)
 	}
 }
@@ -145,6 +148,9 @@ func findCapital(c *cli.Context, mustName bool) (*session, error) {
 		return nil, err
 	}
 	s := &session{consistency: node.Linearizable, named: who.As != "" || who.Identity != ""}
+	if err := refuseIfPlayed(c, who.Data); err != nil {
+		return nil, err
+	}
 	if who.Data != "" {
 		if s.configs, err = host.Configs(who.Data); err != nil {
 			return nil, err
@@ -195,7 +201,7 @@ func findCapital(c *cli.Context, mustName bool) (*session, error) {
 		}
 		s.config.API = host.Endpoint{Listen: address}
 	}
-	return s, nil
+	return s, refuseIfPlayed(c, s.config.IdentityFolder())
 }
 
 // connect reads the keys of the capital that findCapital has found. It also prepares the clients

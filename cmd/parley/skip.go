@@ -113,7 +113,7 @@ func (e *env) afterSkip(c *cli.Context, s *session, before *api.State, target te
 	if out.Recorded {
 		told = s.fellDue(c.Context, before, out)
 	} else {
-		told = "Nothing could be recorded yet. What fell due is recorded as soon as a leader has a quorum.\n" + quorumText(network) + linesText(network)
+		told = "Nothing could be recorded yet. What fell due is recorded as soon as a leader has a quorum.\n" + quorumText(network) + s.linesText(network)
 	}
 	return e.wrap(c, told) + e.closedText(c, s, out.Events)
 }

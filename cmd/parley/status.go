@@ -66,7 +66,7 @@ func (e *env) readStatus(ctx context.Context, c *cli.Context, s *session) (shown
 		head = e.wrap(c, head)
 	}
 	notes := "\n" + marginText(st) + s.stalenessText(st)
-	trouble := e.wrap(c, s.troubleText(st)+versionsText(st, c.Bool("verbose")))
+	trouble := e.wrap(c, s.troubleText(st)+s.versionsText(st, c.Bool("verbose")))
 	shown.text = head + "\n\n" + e.nodeTable(statusRows(s, st.Capitals), e.style(c).Width) + e.wrap(c, notes) + plans
 	shown.text = strings.TrimRight(strings.TrimRight(shown.text, "\n")+"\n\n"+trouble, "\n") + "\n"
 	for i := range st.Capitals {
@@ -133,7 +133,7 @@ func (s *session) planLines(ctx context.Context, plans []terms.PlanView, style r
 	if err != nil {
 		return "", err
 	}
-	words, page := report.WordsForCommands(charter), text.NewPage(style)
+	words, page := s.words(charter), text.NewPage(style)
 	if _, err := s.tellRecord(ctx, words, plans); err != nil {
 		return "", err
 	}
@@ -167,7 +167,7 @@ func (s *session) troubleText(st *host.ConferenceStatus) (notes string) {
 	for _, sentence := range st.ClocksOff.Describe() {
 		notes += text.UpperFirst(text.Clean(sentence)) + ".\n\n"
 	}
-	for _, lines := range []string{storageText(st.Capitals), impairedText(st.Network)} {
+	for _, lines := range []string{storageText(st.Capitals), s.impairedText(st.Network)} {
 		if lines != "" {
 			notes += lines + "\n"
 		}
@@ -188,7 +188,7 @@ func (s *session) repairText(st *host.ConferenceStatus) (notes string) {
 		if st.HasMajority() && n.Leader == "" {
 			notes += quorumText(n)
 		}
-		notes += brokenText(n)
+		notes += s.brokenText(n)
 	}
 	if len(n.Down) > 0 && st.HasMajority() {
 		notes += s.downAdvice() + ".\n"
@@ -216,7 +216,7 @@ func (s *session) stalenessText(st *host.ConferenceStatus) string {
 
 // versionsText says which version of Parley each capital runs, in a line for each version. It also
 // names the edition of the rules, and who is not upgraded yet. Unless verbose, it says only what differs.
-func versionsText(st *host.ConferenceStatus, verbose bool) string {
+func (s *session) versionsText(st *host.ConferenceStatus, verbose bool) string {
 	capitals, who := st.Capitals, map[string][]string{}
 	for i := range capitals {
 		if x := &capitals[i]; x.Version != "" {
@@ -240,7 +240,7 @@ func versionsText(st *host.ConferenceStatus, verbose bool) string {
 		lines += fmt.Sprintf("Not known to run the latest version: %s. What is new in that version is used only when all members run it.\n",
 			text.Clean(strings.Join(st.NotUpgraded, ", ")))
 	}
-	if st.NotVouching != "" {
+	if st.NotVouching != "" && !s.isPlayed() {
 		lines += fmt.Sprintf("Moves do not vouch for the record, so a backup cannot prove which text a consent went to. The cause: %s.\n", text.Clean(st.NotVouching))
 	}
 	if lines == "" {

@@ -109,7 +109,7 @@ func (e *env) briefStatus(ctx context.Context, c *cli.Context, s *session, width
 		}
 		frame += s.stalenessText(st) + plans + "\n"
 	}
-	return frame + e.wrap(c, marginText(st)+s.troubleText(st)+versionsText(st, c.Bool("verbose"))), nil
+	return frame + e.wrap(c, marginText(st)+s.troubleText(st)+s.versionsText(st, c.Bool("verbose"))), nil
 }
 
 func (e *env) statusFrame(ctx context.Context, c *cli.Context, s *session, view *screen) (string, error) {

@@ -194,6 +194,9 @@ func (e *env) conference(ctx context.Context, c *cli.Context) (*host.Conference,
 	if err := host.CheckReadable(folder); err != nil {
 		return nil, err
 	}
+	if err := refuseIfPlayed(c, folder); err != nil {
+		return nil, err
+	}
 	s, err := e.sourceForUp(c)
 	switch {
 	case err != nil:

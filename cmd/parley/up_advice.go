@@ -76,7 +76,7 @@ func needsOf(charter *terms.Charter) (lines []string) {
 // notPlayed says what of its scenario will not happen on a cluster.
 func notPlayed(s *scenarios.Scenario, conference *host.Conference) (lines []string) {
 	if len(s.Script) > 0 {
-		lines = append(lines, "You make all moves: no script is played.")
+		lines = append(lines, "You make all moves: no script is played.", "To step through the script, use parley play FILE.")
 	}
 	var silent []string
 	for _, p := range s.Parties {

@@ -261,6 +261,12 @@ func (e *env) viewCluster(c *cli.Context) error {
 		return usagef("view: --with does not work with a running cluster: name a scenario, or leave it out")
 	}
 	return e.inCluster(func(ctx context.Context, _ *cli.Context, s *session) error {
+		if address := markOfPlay(s.config.IdentityFolder()).Page; address != "" { // only that page has the scenario's clock
+			if err := refuseFlags(c, "cannot be used, since parley play serves the page: "+address, "port"); err != nil {
+				return err
+			}
+			return e.showLive(c, address)
+		}
 		charter, err := s.readCharter(ctx)
 		if err != nil {
 			return err
@@ -270,12 +276,15 @@ func (e *env) viewCluster(c *cli.Context) error {
 			return portError(err)
 		}
 		defer p.Close()
-		address := p.Address
-		if c.Bool("no-machines") {
-			address += "?no-machines"
-		}
-		return e.showUntilInterrupted(c, address+"\n", address)
+		return e.showLive(c, p.Address)
 	})(c)
+}
+
+func (e *env) showLive(c *cli.Context, address string) error {
+	if c.Bool("no-machines") {
+		address += "?no-machines"
+	}
+	return e.showUntilInterrupted(c, address+"\n", address)
 }
 
 func noOpenFlag() cli.Flag {

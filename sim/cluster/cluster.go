@@ -37,9 +37,14 @@ import (
 
 // World returns a function for sim.Options.World. The parameter "command" starts a capital's
 // process: for example, parley node --config. The path of the capital's config.json is added to it.
-func World(command []string) func(*sim.Run) sim.World {
+func World(command []string) func(*sim.Run) sim.World { return WorldIn("", command, nil) }
+
+// WorldIn is like [World] in a folder of [NewFolder], which one run after another can use. Each calls prepare, unless
+// that is nil, when the folder is written and no process runs yet.
+func WorldIn(folder string, command []string, prepare func() error) func(*sim.Run) sim.World {
 	return func(r *sim.Run) sim.World {
-		return &cluster{run: r, command: command, capitals: map[string]*capital{}, lines: map[line]network.Faults{}, reported: map[election]bool{}}
+		return &cluster{run: r, command: command, folder: folder, prepare: prepare,
+			capitals: map[string]*capital{}, lines: map[line]network.Faults{}, reported: map[election]bool{}}
 	}
 }
 
@@ -48,7 +53,8 @@ type cluster struct {
 	run      *sim.Run                // connects this world with the runner
 	command  []string                // starts a capital's process: see World
 	folder   string                  // the temporary folder of the conference
-	release  func()                  // unlocks the folder
+	remove   func()                  // removes the folder; nil if it is the caller's
+	prepare  func() error            // see WorldIn
 	capitals map[string]*capital     // by id
 	lines    map[line]network.Faults // the present faults of each line
 	longest  atomic.Uint64           // the largest number of moves that a mirror has had so far: see mirror
@@ -86,6 +92,9 @@ const (
 
 func (w *cluster) Open() error {
 	conference, err := w.makeFolder()
+	if err == nil && w.prepare != nil {
+		err = w.prepare()
+	}
 	if err != nil {
 		return err
 	}
@@ -151,7 +160,12 @@ func (w *cluster) makeFolder() (*host.Conference, error) {
 	if err != nil {
 		return nil, err
 	}
-	if w.folder, w.release, err = newFolder(os.TempDir()); err != nil {
+	if w.folder == "" {
+		w.folder, w.remove, err = NewFolder()
+	} else {
+		err = empty(w.folder)
+	}
+	if err != nil {
 		return nil, err
 	}
 	if err := host.Init(w.folder, &w.run.Scenario.Charter, places, true); err != nil {
@@ -271,8 +285,7 @@ func (w *cluster) AddStats(*sim.Report) map[string]string {
 
 func (w *cluster) Close() {
 	w.Stop()
-	if w.folder != "" {
-		_ = os.RemoveAll(w.folder) // the folder is temporary
-		w.release()
+	if w.remove != nil {
+		w.remove()
 	}
 }

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"errors"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -14,6 +15,27 @@ const (
 	folderPrefix = "parley-cluster-" // the names of the folders begin with this
 	minAge       = time.Minute       // a newer folder is not removed, since its run has perhaps not locked it yet
 )
+
+// NewFolder creates a temporary folder for a cluster.
+func NewFolder() (folder string, remove func(), err error) {
+	folder, release, err := newFolder(os.TempDir())
+	if err != nil {
+		return "", nil, err
+	}
+	return folder, func() {
+		_ = os.RemoveAll(folder) // otherwise a later run removes it
+		release()
+	}, nil
+}
+
+// empty removes all that is in a folder, which keeps its lock.
+func empty(folder string) error {
+	entries, err := os.ReadDir(folder)
+	for _, x := range entries {
+		err = errors.Join(err, os.RemoveAll(filepath.Join(folder, x.Name())))
+	}
+	return err
+}
 
 // newFolder first removes the old folders that killed runs have left in a directory. Then it
 // creates a folder there for a new run, and locks this folder. Call release to unlock it.

@@ -263,43 +263,14 @@ func watch(ctx context.Context, c *host.Client, live *page.Live) {
 			}
 			showMembers(live, network, clock.Now())
 		}
-		var all sync.WaitGroup
-		skipped := make([]int64, len(c.Peers))
-		for i, peer := range c.Peers {
-			all.Go(func() {
-				asked, cancel := context.WithTimeout(ctx, pollTimeout)
-				defer cancel()
-				s, err := c.Interfaces(peer).Status(asked)
-				if ctx.Err() != nil {
-					return
-				}
-				m := page.Machine{}
-				if err == nil {
-					m = page.Machine{Answers: true, Role: s.State, RaftTerm: s.RaftTerm, Leader: s.Leader,
-						LastIndex: s.LastIndex, Applied: s.Sequence, DiskError: s.StorageError != ""}
-				}
-				skipped[i] = s.SkippedSeconds
-				live.SetStatus(peer.Capital, m, clock.Now())
-			})
-		}
-		all.Wait()
+		skipped := showStatus(ctx, c, live, clock.Now)
 		if live.ReadNotes() != noted {
 			network = nil // it can be from before that fault
 		}
-		clock.Seconds = max(clock.Seconds, slices.Max(skipped))
+		clock.Seconds = max(clock.Seconds, skipped)
 		live.SetSkipped(clock.Seconds, clock.Now())
-		if network != nil && ctx.Err() == nil {
-			for _, id := range network.Down {
-				if !slices.ContainsFunc(c.Peers, func(p host.Peer) bool { return p.Capital == id }) { // its address is not known yet
-					live.SetStatus(id, page.Machine{}, clock.Now())
-				}
-			}
-			live.SetNetwork(withDisks{network}, clock.Now())
-			for _, log := range c.Logs(ctx, network.Machines(), 0, page.LiveEntries) {
-				if log.Read {
-					live.SetLog(&log.Log, clock.Now())
-				}
-			}
+		if network != nil {
+			showNetwork(ctx, c, live, network, clock.Now)
 		}
 		host.Pause(ctx, pollPause)
 	}
@@ -312,4 +283,50 @@ func showMembers(live *page.Live, n *host.Network, at time.Time) {
 	}
 	stillVotes := func(id string) bool { return slices.Contains(n.Voters, id) }
 	live.SetMembers(n.Voters, slices.DeleteFunc(slices.Clone(n.Expelled), stillVotes), at)
+}
+
+// showStatus shows the status of each node, and returns the most seconds that one has skipped.
+func showStatus(ctx context.Context, c *host.Client, live *page.Live, now func() time.Time) int64 {
+	var all sync.WaitGroup
+	skipped := make([]int64, len(c.Peers))
+	for i, peer := range c.Peers {
+		all.Go(func() {
+			asked, cancel := context.WithTimeout(ctx, pollTimeout)
+			defer cancel()
+			s, err := c.Interfaces(peer).Status(asked)
+			if ctx.Err() != nil {
+				return
+			}
+			m := page.Machine{}
+			if err == nil {
+				m = page.Machine{Answers: true, Role: s.State, RaftTerm: s.RaftTerm, Leader: s.Leader,
+					LastIndex: s.LastIndex, Applied: s.Sequence, DiskError: s.StorageError != ""}
+			}
+			skipped[i] = s.SkippedSeconds
+			live.SetStatus(peer.Capital, m, now())
+		})
+	}
+	all.Wait()
+	return slices.Max(skipped)
+}
+
+func showNetwork(ctx context.Context, c *host.Client, live *page.Live, network *host.Network, now func() time.Time) {
+	if ctx.Err() != nil { // then all would seem to be down
+		return
+	}
+	for _, id := range network.Down {
+		if !slices.ContainsFunc(c.Peers, func(p host.Peer) bool { return p.Capital == id }) { // its address is not known yet
+			live.SetStatus(id, page.Machine{}, now())
+		}
+	}
+	live.SetNetwork(withDisks{network}, now())
+	showLogs(ctx, c, live, network.Machines(), now)
+}
+
+func showLogs(ctx context.Context, c *host.Client, live *page.Live, machines []host.Machine, now func() time.Time) {
+	for _, log := range c.Logs(ctx, machines, 0, page.LiveEntries) {
+		if log.Read {
+			live.SetLog(&log.Log, now())
+		}
+	}
 }

@@ -19,7 +19,8 @@ func (p *page) label(label string, lines ...string) {
 	rows.Labelled(p.Page, label, text.Plain, lines...)
 }
 
-func (p *page) rowsHead(run *Run) {
+// rowsHead says where the rest of the description is, if it leaves some out.
+func (p *page) rowsHead(run *Run, whereRest string) {
 	s := run.Scenario
 	p.Para(text.Bold, "", "", text.OneLine(s.Title))
 	about := Preface(run)
@@ -31,7 +32,7 @@ func (p *page) rowsHead(run *Run) {
 		p.Gap()
 	}
 	facts := []string{run.setting(), only(s.Charter.Zone != 0, "times in "+s.Charter.Zone.String())}
-	facts = append(facts, only(shown < len(about), "--verbose says more"))
+	facts = append(facts, only(shown < len(about), whereRest))
 	p.label("Run", strings.Join(without(facts, []string{""}), "; "))
 	p.label("Needs", p.words.needsOfPlans(s.Plans)...)
 	if slices.ContainsFunc(s.Charter.Terms, func(t terms.Term) bool { return len(t.ReservedTo) > 0 }) {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/rows"
 	"github.com/parley-sim/parley/sim/report/text"
@@ -67,7 +68,7 @@ func (p *page) planResult(run *Run, told *account.Plan, shown []terms.PlanView) 
 			label = "Bound"
 		}
 		p.label(label, w.bindsLine(told))
-		p.label("Steps", w.stepLines(a)...)
+		p.label("Steps", w.stepLines(a, run.Report.Waits)...)
 		if a.Status == terms.InForce {
 			p.label("Open", w.requests(a)...)
 		}
@@ -147,12 +148,17 @@ func (w Words) bindsLine(p *account.Plan) string {
 }
 
 // stepLines counts the steps that were done in time, and gives the state of each other one.
-func (w Words) stepLines(a *terms.Agreement) (lines []string) {
+func (w Words) stepLines(a *terms.Agreement, waits []sim.Wait) (lines []string) {
 	for i := range a.Steps {
 		x := &a.Steps[i]
 		isMissed := func(v terms.Violation) bool { return v.Step == x.ID && v.By == x.By }
 		if x.Is != terms.StepDone || x.Every != 0 || slices.ContainsFunc(a.Violations, isMissed) {
-			lines = append(lines, x.ID+" ("+w.Name(x.By)+"): "+w.StepState(x, a))
+			isHeldUp := func(m sim.Wait) bool {
+				isOnIt := m.Step == x.ID && (m.Capital == x.By || m.Verb == terms.VerbConfirm)
+				return isOnIt && m.Fate != nil && m.Fate.Stalled && len(m.Fate.Missed) > 0
+			}
+			fault := only(slices.ContainsFunc(waits, isHeldUp), "; a fault held a move on it past its deadline")
+			lines = append(lines, x.ID+" ("+w.Name(x.By)+"): "+w.StepState(x, a)+fault)
 		}
 	}
 	if done := len(a.Steps) - len(lines); done > 0 {

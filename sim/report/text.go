@@ -69,7 +69,7 @@ func Text(w io.Writer, run *Run, o Options) error {
 		p.story(d)
 	} else {
 		p.words = p.words.forRows()
-		p.rowsHead(run)
+		p.rowsHead(run, "--verbose says more")
 		p.rows(d)
 		p.rowsResult(d)
 	}

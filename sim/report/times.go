@@ -23,6 +23,12 @@ func (w Words) Day(at terms.Instant) int {
 // Dating returns how times are written: for example, with dates or only with day numbers.
 func (w Words) Dating() scenarios.Dating { return w.dating }
 
+// InDays returns Words that write day numbers, for a cluster that plays a scenario without dates.
+func (w Words) InDays() Words {
+	w.dating = scenarios.DayNumbers
+	return w
+}
+
 // Date writes the day of an instant: "9 March 2025", or "day 8" if the scenario has no dates.
 func (w Words) Date(at terms.Instant) string {
 	if w.dating == scenarios.DayNumbers {

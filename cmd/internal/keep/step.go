@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
@@ -48,12 +49,17 @@ func move(m *terms.Move, zone terms.Zone) (keys mapping) {
 }
 
 // fault writes a fault as a step of a script.
-func fault(f *scenarios.Fault, at terms.Duration) (keys mapping) {
-	keys.add("at", span(at))
+func fault(f *scenarios.Fault, at terms.Duration) mapping {
+	return mapping{"at: " + span(at), Fault(f)}
+}
+
+// Fault writes the keys of a fault, without a time and without braces.
+func Fault(f *scenarios.Fault) string {
+	var keys mapping
 	keys.add(word(f.Kind), cmp.Or(listOf(f.Sides, words), links(f.Links), targets(f), "everything"))
 	keys.add("by", only(f.By > 0, f.By.String()))
 	keys.add("rate", only(f.Rate > 0, strconv.FormatFloat(100*f.Rate, 'g', 5, 64)+"%"))
-	return keys
+	return strings.Join(keys, ", ")
 }
 
 func targets(f *scenarios.Fault) string {

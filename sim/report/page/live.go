@@ -41,6 +41,7 @@ type Live struct {
 
 	typed    Typed
 	notes    []Note          // those that the page shows
+	waiting  []*sim.Played   // the moves of these notes that still wait
 	notedOut map[string]bool // by capital, from the first fault that has hit it: it cannot record
 
 	skipped int64 // how many seconds the clocks of the nodes are ahead
@@ -82,11 +83,11 @@ func (l *Live) begin() {
 	l.machines = make([]Machine, len(l.capitals))
 	l.heard = make([]bool, len(l.capitals))
 	l.lines, l.members, l.logs = liveLines{}, liveMembers{}, liveLogs{}
-	l.politics = newPolitics(&scenarios.Scenario{Charter: *l.charter, Start: l.charter.Start, Dating: report.WordsOf(l.charter).Dating()})
+	l.politics = newPolitics(&scenarios.Scenario{Charter: *l.charter, Start: l.charter.Start, Dating: l.words().Dating()})
 	l.politics.conference.KnowOnlyRecord()
-	l.timeline = report.NewTimeline(report.WordsOf(l.charter))
+	l.timeline = report.NewTimeline(l.words())
 	notes := l.allNotes()
-	l.notes, l.notedOut = nil, map[string]bool{}
+	l.notes, l.waiting, l.notedOut = nil, nil, map[string]bool{}
 	if len(notes) > 0 { // a book takes outages only in their order, and the notes know them better
 		l.outages = nil
 	}
@@ -125,6 +126,31 @@ func (l *Live) RemoveAfter(after uint64) {
 	l.begin()
 }
 
+func (l *Live) words() report.Words {
+	if l.typed.InDays {
+		return report.WordsOf(l.charter).InDays()
+	}
+	return report.WordsOf(l.charter)
+}
+
+// Reset empties the page, for a conference that is founded anew.
+func (l *Live) Reset(charter *terms.Charter) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.charter, l.entries, l.outages = charter, nil, nil
+	l.begin()
+}
+
+// SetTime lets the page reach a time at which nothing need have happened.
+func (l *Live) SetTime(at time.Time) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if t := l.raftTime(at); t > l.raftEnd {
+		l.politics.book().Reach(terms.Instant(at.Unix()))
+		l.add(t, nil, &happenings{Plans: l.politics.changed()})
+	}
+}
+
 // take adds a new part to the page: a move, and what it has changed. The caller holds mu.
 func (l *Live) take(e *terms.Entry) {
 	// A time.Duration cannot be longer than 292 years. So take counts at most 100 years between the
@@ -147,6 +173,7 @@ func (l *Live) take(e *terms.Entry) {
 		if e.Result.Refused {
 			item.Move.Outcome = "refused"
 		}
+		l.endWait(item.Move)
 	}
 	l.add(at, item, &now)
 }
@@ -295,7 +322,7 @@ func (l *Live) Handler() http.Handler {
 // page sends the page as it is before the first move. The page then gets all moves from the stream.
 func (l *Live) page(w http.ResponseWriter, _ *http.Request) {
 	l.mu.Lock()
-	run := filmRun{ID: l.charter.Conference, Title: l.charter.Conference, On: "cluster", Dating: int(report.WordsOf(l.charter).Dating()), Zone: int(l.charter.Zone), About: []string{},
+	run := filmRun{ID: l.charter.Conference, Title: l.charter.Conference, On: "cluster", Dating: int(l.words().Dating()), Zone: int(l.charter.Zone), About: []string{},
 		StartsAt: int64(l.charter.Start), Capitals: l.capitals, AtStart: workbench.NewConference(&scenarios.Scenario{Charter: *l.charter}).Moment("", false), happenings: happenings{EndsAt: int64(l.charter.Start)}}
 	if l.typed.FirstMove != "" {
 		run.AtStart.Reason = "A first move, in a terminal: " + l.typed.FirstMove

@@ -1,0 +1,200 @@
+// Package play lets a person step through a run, and add moves and faults. It is parley run --with, with the steps
+// given late, so the same runner plays both.
+package play
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report"
+)
+
+// Player is the person, with her screen and her disk.
+type Player interface {
+	// Begin is called at the first pause of each run. The result stands above the first rows.
+	Begin() (head string, err error)
+	Print(text string)
+	Watch(at *sim.Pause) // at each pause
+	Turn() error         // until it lets the game go on; an error ends the game
+	Save(s *Script) error
+}
+
+// Game is a run that waits for a player.
+type Game struct {
+	Script Script
+	Style  report.Options
+	Player Player
+
+	At   *sim.Pause
+	Now  terms.Instant // after At.Now if time was skipped; while the game goes to a time, that time
+	Rows *report.Stream
+
+	goal goal
+	past *sim.Pause // where the run stood that had to begin again; nil once the new one is there
+}
+
+// goal is where a game stands next.
+type goal int
+
+const (
+	nextEvent goal = iota
+	someTime
+	theEnd
+	thePresent // of a run that begins again
+	reached
+)
+
+// Play plays the game to its end.
+func (g *Game) Play(ctx context.Context, o sim.Options) (*sim.Report, error) {
+	o.Seed, o.Pause = new(g.Script.Seed), g.pause
+	g.Now = g.Script.Own.Start
+	for {
+		r, err := sim.Play(ctx, g.Script.Played, o)
+		if !errors.Is(err, sim.ErrOtherPast) {
+			return r, err
+		}
+		g.past, g.Rows, g.goal = g.At, nil, someTime
+	}
+}
+
+func (g *Game) pause(at *sim.Pause) error {
+	g.At, g.Now = at, max(g.Now, at.Now)
+	if err := g.begin(); err != nil {
+		return err
+	}
+	news := g.news()
+	g.Player.Print(news)
+	g.Player.Watch(at)
+	isOnItsWay := g.goal == nextEvent && news == "" || g.goal == someTime && at.Next <= g.Now
+	if g.goal == theEnd || isOnItsWay && !g.IsOver() {
+		return nil
+	}
+	g.stopAtEnd()
+	for g.goal = reached; g.goal == reached; {
+		if err := g.Player.Turn(); err != nil {
+			return err
+		}
+	}
+	if g.goal == thePresent {
+		return sim.ErrOtherPast
+	}
+	return nil
+}
+
+func (g *Game) begin() error {
+	if g.Rows != nil {
+		return nil
+	}
+	g.Rows = report.NewStream(g.At.Report, g.Style)
+	own, err := g.Player.Begin()
+	if err == nil && g.past == nil {
+		g.Player.Print(g.Rows.Head(own))
+	}
+	return err
+}
+
+// news returns the new rows. Those of a past that is played again are new only if it went otherwise.
+func (g *Game) news() string {
+	if g.past == nil {
+		return g.Rows.News()
+	}
+	if g.At.Next <= g.past.Now && !g.IsOver() {
+		return ""
+	}
+	rows, before := g.Rows.News(), g.past.Report
+	g.past = nil
+	if !slices.EqualFunc(before.Record, g.At.Report.Record, isAlike) {
+		return "The talks have gone otherwise this time:\n" + rows
+	}
+	if was, is := lastElection(before), lastElection(g.At.Report); was != is {
+		name := report.WordsIn(g.Script.Played).Whose(is)
+		return fmt.Sprintf("This time, %s node has won the last election.\n", name)
+	}
+	return ""
+}
+
+// isAlike compares two entries under different charters.
+func isAlike(a, b terms.Entry) bool {
+	gist := func(e *terms.Entry) []any {
+		return []any{e.Move.Time, e.Move.Capital, e.Move.Verb, e.Move.Plan, e.Move.Set, e.Result.Code}
+	}
+	return a.Move.Verb.HasNoCapital() && a.Move.Verb == b.Move.Verb || reflect.DeepEqual(gist(&a), gist(&b))
+}
+
+func lastElection(r *sim.Report) (winner string) {
+	for _, it := range r.Timeline {
+		if it.Kind == sim.ItemElection {
+			winner = it.Capital
+		}
+	}
+	return winner
+}
+
+// IsOver reports whether nothing more is due.
+func (g *Game) IsOver() bool { return g.At.Next > g.At.End }
+
+// stopAtEnd keeps the clock from passing deadlines that lie after the end of the run.
+func (g *Game) stopAtEnd() {
+	if !g.IsOver() {
+		return
+	}
+	if g.Now > g.At.End {
+		g.Now = g.At.End
+		g.Player.Print("The scenario's horizon is " + g.Rows.Time(g.Now) + ".\n")
+	}
+	g.Player.Print("Nothing more is due. Enter shows the result, and stops the nodes.\n")
+}
+
+// Next goes on to the next row.
+func (g *Game) Next() { g.goal = nextEvent }
+
+// Finish goes on to the end.
+func (g *Game) Finish() { g.goal = theEnd }
+
+// Skip goes on for a time or, if that is 0, to the next deadline.
+func (g *Game) Skip(length terms.Duration) error {
+	s, to := g.Script.Played, g.At.Deadline
+	if length != 0 {
+		to = s.Charter.Zone.Add(g.Now, length)
+	} else if to > g.At.End {
+		return errors.New("no deadline can be recorded before the scenario ends: name a time, such as skip 5d")
+	}
+	g.Now = to
+	if g.At.Next <= to && !g.IsOver() {
+		g.goal = someTime
+	}
+	g.stopAtEnd()
+	return nil
+}
+
+// Type adds a step at the next free second, and goes there. After an error, nothing has changed.
+func (g *Game) Type(step Step) error {
+	before, at := g.Script.Played, g.At.FreeAfter(g.Now)
+	if at > before.Start.Add(before.Longest()) {
+		return errors.New("the scenario has reached its horizon: for later steps, give the file a longer one")
+	}
+	script, err := g.Script.with(at, step)
+	if err == nil {
+		err = g.Player.Save(&script)
+	}
+	if err != nil {
+		return err
+	}
+	g.Script, g.Now, g.goal = script, at, someTime
+	if g.At.Add(script.Played) != nil {
+		g.goal = thePresent
+		what := "how the file is played"
+		if !reflect.DeepEqual(before.Charter, script.Played.Charter) {
+			what = "the terms of the charter"
+		} else if step.Plan != nil {
+			what = "the plans"
+		}
+		g.Player.Print("This changes " + what + ".\nSo the nodes start again, and replay up to now.\n")
+	}
+	return nil
+}

@@ -1,0 +1,125 @@
+package play
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/policy"
+)
+
+// Script is a file with the steps that were typed.
+type Script struct {
+	Own  *scenarios.Scenario // the file alone
+	Text []byte              // of the file, with the plans that were typed
+	Seed int64
+	Keep string // the name of the kept file, or ""
+
+	Steps []string // as for --with
+
+	// Played is what the user can run later: the kept file or, without one, the file with its added steps.
+	// The two can differ, since expectations lengthen a run, and name values.
+	Played *scenarios.Scenario
+	Kept   string   // the text of the kept file
+	Doubts []string // about how the last step is read
+}
+
+// Step is a move or a fault.
+type Step struct {
+	Keys string           // as in a script, without its time
+	Plan []scenarios.Edit // what its proposal changes in the file's plans; only a kept file can have that
+}
+
+// NewScript returns a script without typed steps.
+func NewScript(own *scenarios.Scenario, text []byte, seed int64, keep string) (s Script, err error) {
+	s = Script{Own: own, Text: text, Seed: seed, Keep: keep, Played: own}
+	if keep != "" {
+		_, err = s.rewrite(text)
+	}
+	return s, err
+}
+
+// with returns the script with one more step.
+func (s Script) with(at terms.Instant, step Step) (Script, error) {
+	for _, edit := range step.Plan { // one by one, since each can add the key below which the next stands
+		text, err := scenarios.Locate(s.Own.File, s.Text).Edited(edit)
+		if err != nil {
+			return s, err
+		}
+		s.Text = []byte(text)
+	}
+	s.Steps = append(slices.Clip(s.Steps), fmt.Sprintf("{at: %s, %s}", at.Sub(s.Own.Start), step.Keys))
+	with, text, err := scenarios.ParseWith(s.Own.File, s.Text, "", s.Steps...)
+	if err != nil {
+		return s, firstProblem(err)
+	}
+	s.Played, s.Doubts = with, newDoubts(s.Played, with)
+	if s.Keep != "" {
+		s.Played, err = s.rewrite(text)
+	}
+	return s, firstProblem(err)
+}
+
+// rewrite sets the text of the kept file, and reads it.
+func (s *Script) rewrite(text []byte) (*scenarios.Scenario, error) {
+	var edits []scenarios.Edit
+	if s.Seed != s.Own.Seed {
+		edits = append(edits, scenarios.Edit{Path: []string{"seed"}, Values: []string{fmt.Sprint(s.Seed)}, Last: true})
+	}
+	if len(s.Steps) > 0 && len(s.Own.Expect) > 0 {
+		edits = append(edits, scenarios.Edit{Path: []string{"expect"}})
+	}
+	s.Kept = string(scenarios.WithID(text, s.Own.ID))
+	kept, err := s.edit(edits)
+	if err != nil {
+		return nil, err
+	}
+	return s.edit(s.pinnedDelays(kept))
+}
+
+func (s *Script) edit(edits []scenarios.Edit) (_ *scenarios.Scenario, err error) {
+	if s.Kept, err = scenarios.Locate(s.Keep, []byte(s.Kept)).Edited(edits...); err != nil {
+		return nil, err
+	}
+	return scenarios.Parse(s.Keep, []byte(s.Kept))
+}
+
+// pinnedDelays keeps the delays of steps that have moved, since a delay is drawn by its line.
+func (s *Script) pinnedDelays(kept *scenarios.Scenario) (edits []scenarios.Edit) {
+	for i := range s.Own.Script {
+		_, drawn := policy.DrawStep(s.Seed, &s.Own.Script[i], i)
+		if _, now := policy.DrawStep(s.Seed, &kept.Script[i], i); now != drawn {
+			path := []string{"script", strconv.Itoa(i), "after"}
+			edits = append(edits, scenarios.Edit{Path: path, Values: []string{drawn.String()}, Alone: true})
+		}
+	}
+	return edits
+}
+
+func newDoubts(before, now *scenarios.Scenario) (all []string) {
+	for _, w := range now.Warnings {
+		isOld := slices.ContainsFunc(before.Warnings, func(x scenarios.Problem) bool { return x.Text == w.Text })
+		if w.Misread && !isOld {
+			all = append(all, wordsOf(&w))
+		}
+	}
+	return all
+}
+
+// firstProblem leaves out the line and the place of a mistake, since nobody has typed that line.
+func firstProblem(err error) error {
+	if wrong, is := errors.AsType[*scenarios.Errors](err); is {
+		return errors.New(wordsOf(&wrong.Problems[0]))
+	}
+	return err
+}
+
+func wordsOf(p *scenarios.Problem) string {
+	if p.Hint == "" {
+		return p.Text
+	}
+	return p.Text + "; " + p.Hint
+}
