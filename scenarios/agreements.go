@@ -78,13 +78,14 @@ func (p *parser) ownRequirements(v value) []terms.Condition { return p.requireme
 // moment reads a duration or a date. A date without a time means the beginning of that day. If the
 // parameter "ends" is true, the value says when something ends, so the end of that day is meant.
 func (p *parser) moment(v value, ends bool) terms.Moment {
-	if !IsDate(v.text) {
+	if NotationOf(v.text) == AsOffset {
 		return terms.Moment{After: p.length(v)}
 	}
-	at, isDay := p.date(v)
-	p.scenario.Dating = Dates
+	at, isDay := p.point(v)
 	if isDay && ends {
 		at = at.Add(terms.Day)
+	} else if isDay && NotationOf(v.text) == AsDay {
+		at = max(at, p.scenario.Start)
 	}
 	if at < p.scenario.Start {
 		p.warn(v, "%s is before the start of the scenario, %s: write a later date", v.text, p.local(p.scenario.Start))

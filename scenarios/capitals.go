@@ -32,10 +32,11 @@ func (p *parser) capitals(f value) {
 		p.reject(v.atKey(), "there are %d capitals; at most %d are allowed", len(v.entries), maxCapitals)
 		return
 	}
+	p.deriveIDs(v)
 	c := &p.scenario.Charter
 	for _, e := range p.named(v, "{kyiv: {role: belligerent}}", keysOf["capital"]) {
 		p.checkName(v.valueOf(e), e.key)
-		c.Capitals = append(c.Capitals, p.capital(e.key, v.valueOf(e)))
+		c.Capitals = append(c.Capitals, p.capital(e.key, e.name, v.valueOf(e)))
 	}
 	p.checkWeights(v)
 	if len(p.broken) == 0 && !slices.ContainsFunc(c.Capitals, func(c terms.Capital) bool { return c.VotesInRaft() }) {
@@ -76,9 +77,9 @@ func (p *parser) checkWeights(capitals value) {
 }
 
 // capital reads one entry of the key "capitals". A capital without a role is a mediator.
-func (p *parser) capital(id string, v value) terms.Capital {
+func (p *parser) capital(id, name string, v value) terms.Capital {
 	p.checkMapping(v, "a capital", keysOf["capital"])
-	c := terms.Capital{ID: id, Name: cmp.Or(readKey(v, "name", p.text), displayName(id))}
+	c := terms.Capital{ID: id, Name: cmp.Or(readKey(v, "name", p.text), name, displayName(id))}
 	c.Role = cmp.Or(readOneOf(p, v, "role", "role", terms.Belligerent, terms.Guarantor, terms.Mediator, terms.Observer), terms.Mediator)
 	weights := v.at("weights")
 	for _, e := range p.named(weights, "{votes: 10}", nil) {

@@ -128,6 +128,8 @@ func (p *parser) daysOfScript() int64 {
 		_, latest := spelling.LengthRange(at)
 		if day, err := ReadInstantIn(at, p.scenario.Charter.Zone); err == nil {
 			last = max(last, day.Sub(p.scenario.Start))
+		} else if d, _, err := spelling.Day(at); err == nil {
+			last = max(last, d)
 		} else if d, err := ReadLength(latest); err == nil {
 			last = max(last, p.sinceStart(d))
 		}

@@ -33,7 +33,7 @@ func (p *parser) expectation(v value) Expectation {
 	what := v.at(about)
 	e.Not = readKey(v, "not", p.bool)
 	if x, ok := v.get("within"); ok {
-		within := p.sinceStart(p.length(x))
+		within := p.timeLimit(x)
 		if e.Within = &within; within > p.scenario.Longest() {
 			p.warn(x, "this time is never reached, because the run ends at its horizon, %s: choose an earlier time, or a longer horizon", p.scenario.Longest())
 		}

@@ -163,7 +163,8 @@ func (p *parser) inferSet(t *terms.Term, values []value) bool {
 	known := slices.AppendSeq(append(p.capitalWords(), Everyone), p.groups.names())
 	isKnown := func(v value) bool {
 		p.addWork(v.pos, len(known))
-		return slices.Contains(known, v.text) || len(sameWords(v.text, known)) > 0
+		return slices.Contains(known, v.text) || len(sameWords(v.text, known)) > 0 ||
+			slices.Contains(known, p.derived[nameKey(v.text)])
 	}
 	isNear := func(v value) bool { return isKnown(v) || p.isMisspelled(v, known) }
 	if !slices.ContainsFunc(items, isKnown) || !every(items, isNear) {

@@ -13,11 +13,12 @@ func (l *Places) capitalPath(long []string) []string {
 	if capitals == nil || capitals.kind != list {
 		return long
 	}
+	isIt := func(name string) bool { return name == long[1] || derivedID(name) == long[1] }
 	for _, e := range capitals.entries {
-		if e.value.kind == mapping && e.value.hasKey(long[1]) {
+		if e.value.kind == mapping && slices.ContainsFunc(e.value.entries, func(x entry) bool { return isIt(x.key) }) {
 			return slices.Insert(long, 1, e.key)
 		}
-		if e.value.text == long[1] && len(long) == 2 {
+		if isIt(e.value.text) && len(long) == 2 {
 			return []string{"capitals", e.key}
 		}
 	}

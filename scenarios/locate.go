@@ -66,5 +66,8 @@ func (n *node) index(key string) int {
 		loose := spelling.Key(key)
 		i = slices.IndexFunc(n.entries, func(e entry) bool { return spelling.Key(e.key) == loose })
 	}
+	if i < 0 && n.kind == mapping && key != "" {
+		i = slices.IndexFunc(n.entries, func(e entry) bool { return derivedID(e.key) == key })
+	}
 	return i
 }

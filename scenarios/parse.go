@@ -58,6 +58,7 @@ type parser struct {
 	groups    definitions[[]string]   // the capitals of each group
 	rules     definitions[terms.Rule] // the rules that have a name
 	steps     map[string]string       // by the id of a step in a plan: the id of this plan
+	derived   map[string]string       // by the nameKey of a name that is no id: its id
 	incidents []string                // the texts of the reports of violations
 	nesting   int                     // the level of the condition that is being read; 1: no other condition contains it
 
@@ -69,7 +70,7 @@ type parser struct {
 
 func newParser(file string) *parser {
 	p := &parser{file: file, scenario: &Scenario{File: file}, steps: map[string]string{}, used: map[string]bool{},
-		meant: map[Position]respelling{}, broken: map[string]bool{}, reported: map[string]int{}}
+		meant: map[Position]respelling{}, broken: map[string]bool{}, reported: map[string]int{}, derived: map[string]string{}}
 	p.groups = definitions[[]string]{unread: map[string]value{}, done: map[string][]string{}, read: p.someCapitals}
 	p.rules = definitions[terms.Rule]{unread: map[string]value{}, done: map[string]terms.Rule{}, read: p.rule}
 	return p
@@ -97,6 +98,7 @@ func (p *parser) readUpToPlans(f value) bool {
 	p.namedGroups(f)
 	plans := p.byID(f.at("plans"))
 	p.limitEntries(plans, maxPlans, "plans")
+	p.deriveIDs(plans)
 	if f.hasKey("terms") {
 		p.terms(f)
 	} else {
@@ -159,6 +161,8 @@ func (p *parser) heading(f value) {
 		if start := p.instant(v); len(p.problems) == before {
 			s.Start, s.Dating = start, StartDate
 		}
+	} else {
+		p.startByFirstDate(f.at("script"))
 	}
 	p.readHorizon(f)
 	p.badTimes = len(p.problems) > before

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -15,7 +16,8 @@ func (p *parser) plans(v value) {
 		of := p.withBase(v, e.key)
 		p.wholePlans = append(p.wholePlans, of)
 		p.scenario.Plans = append(p.scenario.Plans, Plan{ID: e.key, Pos: e.pos, Working: readKey(of, "working", p.bool), Draft: terms.Draft{
-			Title: readKey(of, "title", p.text), Procedure: p.procedureOf(of), Terms: readKey(of, "terms", p.termValues)}})
+			Title:     cmp.Or(readKey(of, "title", p.text), e.name),
+			Procedure: p.procedureOf(of), Terms: readKey(of, "terms", p.termValues)}})
 	}
 	for _, e := range entries { // first the steps of all plans, because the conditions of a plan can name any step
 		p.nameSteps(e.key, v.valueOf(e))

@@ -102,14 +102,20 @@ func (p *parser) suggest(v value, known []string) string {
 		return ""
 	}
 	p.addWork(v.pos, len(known))
-	same := sameWords(v.text, known)
+	meanings := func(word string) []string {
+		if same := sameWords(word, known); len(same) > 0 {
+			return same
+		}
+		return p.idsNamed(v.withText(word, v.pos), known)
+	}
+	same := meanings(v.text)
 	if len(same) == 1 && same[0] != v.text {
 		p.respell(v, respelling{to: same[0]})
 	} else if len(same) > 1 {
 		return "did you mean " + joinWords(same, "or") + "?"
 	}
 	parts := separator().Split(v.text, -1)
-	if len(same) == 0 && len(parts) > 1 && !slices.ContainsFunc(parts, func(w string) bool { return len(sameWords(w, known)) == 0 }) {
+	if len(same) == 0 && len(parts) > 1 && !slices.ContainsFunc(parts, func(w string) bool { return len(meanings(w)) == 0 }) {
 		p.respell(v, respelling{list: parts})
 	}
 	return p.didYouMean(v, known)
@@ -121,8 +127,12 @@ var separator = lazy.Compile(`,? and |[,;،、，] *`)
 // MatchID returns the one id of which a word is a spelling, as in a scenario file: "North" finds
 // "north" if no id matches better. If there is no such id, or more than one, it returns the word.
 func MatchID(word string, ids []string) string {
-	if same := sameWords(word, ids); len(same) == 1 && !slices.Contains(ids, word) {
+	same := sameWords(word, ids)
+	if len(same) == 1 && !slices.Contains(ids, word) {
 		return same[0]
+	}
+	if id := derivedID(word); len(same) == 0 && id != "" && slices.Contains(ids, id) {
+		return id
 	}
 	return word
 }

@@ -32,6 +32,8 @@ type Scenario struct {
 	Expect   []Expectation // the results that the run should have
 	Warnings []Problem     // what is allowed, but probably a mistake
 
+	Notation Notation `json:",omitempty"` // of the times in the script; of several, the highest
+
 	Added []Added `json:",omitempty"` // the steps of the script that are not in the file
 
 	AnswersWait bool // if a fault delays what a move of the script answers, the move waits for it

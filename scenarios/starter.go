@@ -16,14 +16,14 @@ procedure: {members: [north, south], rule: unanimous, window: 5d}
 plans:
   truce: {title: The truce, terms: {buffer: 20 km, monitors: UN}, lasts: 60d}
 
-# Times count from the start. An amendment opens the vote again.
+# Day 1 is the start; day 3 12:00 is a noon. An amendment opens the vote again.
 script:
-  - {at: 0h, propose: truce, by: isle}
-  - {at: 1d, veto: truce, citing: buffer, by: south}
-  - {at: 2d, amend: truce, set: {buffer: 10 km}, by: isle}
+  - {at: day 1, propose: truce, by: isle}
+  - {at: day 2, veto: truce, citing: buffer, by: south}
+  - {at: day 3, amend: truce, set: {buffer: 10 km}, by: isle}
   # South is cut off, so its consent waits. With for: 5d, it comes too late.
-  - {at: 3d, partition: [[north, isle], [south]], for: 2d}
-  - {at: 4d, consent: truce, by: [north, south]}
+  - {at: day 4, partition: [[north, isle], [south]], for: 2d}
+  - {at: day 5, consent: truce, by: [north, south]}
 
 # The run fails if this does not hold. For the opposite, write outcome: failed.
 expect:

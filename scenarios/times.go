@@ -1,9 +1,7 @@
 package scenarios
 
 import (
-	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 
@@ -82,7 +80,7 @@ func (p *parser) sinceStart(d terms.Duration) terms.Duration {
 
 // horizon reads how long the run lasts at most: a length, or its last day.
 func (p *parser) horizon(v value) terms.Duration {
-	if !IsDate(v.text) {
+	if NotationOf(v.text) == AsOffset {
 		return p.sinceStart(p.someLength(v))
 	}
 	end := p.moment(v, true).At
@@ -154,22 +152,21 @@ func (s Span) String() string {
 }
 
 // offset reads when something happens: a time after the start (6h), a range of such times (1d..2d),
-// or a date. The result is counted from the start.
+// a day (day 3) or a date. The result is counted from the start.
 func (p *parser) offset(v value) *Span {
-	s, start, horizon := Span{}, p.scenario.Start, p.scenario.Longest()
-	if day, isDay := strings.CutPrefix(strings.ToLower(v.text), "day "); isDay {
-		if n, err := strconv.Atoi(day); err == nil && n > 0 {
-			p.problem(v.pos, v.path, fmt.Sprintf("times count from 0, so write at: %dd", n-1), "%s is not a duration", quote(v.text))
-		}
+	s, horizon := Span{}, p.scenario.Longest()
+	notation := NotationOf(v.text)
+	if strings.HasPrefix(v.path, "script") {
+		p.scenario.Notation = max(p.scenario.Notation, notation)
 	}
-	if IsDate(v.text) {
-		at := p.instant(v)
-		if at < start {
-			p.rejectOnce("start", v, "%s is before the start, %s; write a later time, or an earlier one for the key start", p.local(at), p.local(start))
-		}
-		s.Min, s.Max = at.Sub(start), at.Sub(start)
-		p.scenario.Dating = Dates
-	} else {
+	switch notation {
+	case AsDay:
+		from, to := dayRange(v.text)
+		s.Min, s.Max = readEnds(p, v, from, to, p.pointInRun)
+	case AsDate:
+		s.Min = p.pointInRun(v)
+		s.Max = s.Min
+	default:
 		s = p.calendarSpan(v)
 		s.Min, s.Max = p.sinceStart(s.Min), p.sinceStart(s.Max)
 	}

@@ -39,6 +39,8 @@ type node struct {
 
 // entry is a key of a mapping or an item of a list, with its value.
 type entry struct {
+	name string // what the file has in place of the key, if that was derived: see names.go
+
 	key   string   // in a list, the index
 	pos   Position // where the key or the item begins
 	value *node

@@ -9,6 +9,9 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
 
 	"github.com/parley-sim/parley/cmd/internal/agenda"
 	"github.com/parley-sim/parley/cmd/internal/keep"
@@ -31,19 +34,31 @@ func sourceOfNames(names []string) (*source, error) {
 		switch id := scenarios.IDFrom(name); {
 		case err == nil && file != name, slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(name)):
 			return nil, usagef("up takes one scenario, not %d arguments; or name only capitals, as in: parley up north south isle", len(names))
-		case id != name:
-			return nil, usagef("up: %q cannot be the id of a capital: write letters and digits, such as %s", name, cmp.Or(id, "north"))
+		case id == "":
+			return nil, usagef("up: %q cannot be the name of a capital: write letters and digits, such as north", name)
 		case slices.Contains(names[:i], scenarios.MatchID(name, names[:i])):
 			return nil, usagef("up: %s is named twice", name)
 		}
 	}
-	id := scenarios.IDFrom(strings.Join(names, " "))
+	id := conferenceOfNames(names)
 	file := fmt.Appendf(nil, fileOfNames, scenarios.WriteText(id), strings.Join(namesOf(names, scenarios.WriteText), ", "))
 	s, err := scenarios.Parse("", file)
 	if wrong, isWrong := errors.AsType[*scenarios.Errors](err); isWrong {
 		return nil, usagef("up: %s", wrong.Problems[0].Text)
 	}
 	return &source{s, file}, err
+}
+
+// conferenceOfNames returns an id that certificates can hold, where it is a host name: it has only ASCII.
+func conferenceOfNames(names []string) string {
+	ascii := strings.Map(func(r rune) rune {
+		if r > unicode.MaxASCII {
+			return -1
+		}
+		return r
+	}, norm.NFD.String(scenarios.IDFrom(strings.Join(names, " "))))
+	words := strings.FieldsFunc(ascii, func(r rune) bool { return r == '-' })
+	return cmp.Or(strings.Join(words, "-"), "talks")
 }
 
 // found writes the folder of a new conference, and returns the ids of the plans that all capitals can read.

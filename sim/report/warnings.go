@@ -181,7 +181,7 @@ func (w warner) remedy(x *surprise.Surprise) string {
 		if w.inRows {
 			return "put it before the end of the vote, on " + w.since(x.Ended)
 		}
-		return fmt.Sprintf("put it before the end of the vote, which is at %s", x.Ended.Sub(w.scenario.Start))
+		return fmt.Sprintf("put it before the end of the vote, which is at %s", w.scenario.WriteTime(x.Ended.Sub(w.scenario.Start)))
 	case surprise.Unproposed:
 		return "to let it wait for the proposal, write when: {plan: " + plan + ", is: open}"
 	case surprise.NotFirst:

@@ -284,5 +284,5 @@ func addFault(s *scenarios.Scenario, f *sourceFile, c *Change) {
 		who = "[" + who + "]"
 	}
 	more := map[string]string{"slow": ", by: 500ms", "drop": ", rate: 30%"}[c.Fault]
-	f.set(fmt.Sprintf("{at: %s, %s: %s%s}", terms.Duration(c.At), c.Fault, who, more), "script", strconv.Itoa(len(s.Script)))
+	f.set(fmt.Sprintf("{at: %s, %s: %s%s}", s.WriteTime(terms.Duration(c.At)), c.Fault, who, more), "script", strconv.Itoa(len(s.Script)))
 }

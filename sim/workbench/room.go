@@ -52,7 +52,7 @@ func (q *question) timeOf(g *faultfile.Gesture) terms.Duration {
 	}
 	_, notLength := scenarios.ReadLength(g.Typed)
 	if _, notDate := scenarios.ReadInstant(g.Typed); notLength != nil && notDate != nil {
-		g.Typed = faultfile.Duration(at.Sub(q.s.Start))
+		g.Typed = q.s.WriteTime(at.Sub(q.s.Start))
 	}
 	length, _ := scenarios.ReadDuration(g.TypedFor)
 	return at.Sub(q.s.Start) + length

@@ -129,7 +129,7 @@ func (c *Conference) addWorkingText(f *sourceFile, base string, values map[strin
 		plan += ", without: [" + strings.Join(without, ", ") + "]"
 	}
 	by, noConsent := c.neutralProposer(proposal)
-	step := fmt.Sprintf("{at: %s, propose: %s, by: %s%s}", scenarios.WriteValue(terms.Span(proposal.Time.Sub(c.s.Start))), id, scenarios.WriteText(by), map[bool]string{true: ", consents: false"}[noConsent])
+	step := fmt.Sprintf("{at: %s, propose: %s, by: %s%s}", c.s.WriteTime(proposal.Time.Sub(c.s.Start)), id, scenarios.WriteText(by), map[bool]string{true: ", consents: false"}[noConsent])
 	f.change(scenarios.Edit{Path: []string{"plans", id}, Values: []string{"{" + plan + "}"}, Last: true},
 		scenarios.Edit{Path: []string{"script", strconv.Itoa(len(c.s.Script))}, Values: []string{step}})
 	return id, nil

@@ -182,7 +182,7 @@ func (t *tester) tryLeaders(kind Kind, elections []faultfile.Fault, work *share)
 		f := newFinding(kind, run, t.changesIn(run.Report), choices[i].other)
 		f.Capital, f.Leader, f.For = choices[i].other.Capitals[0], choices[i].usual.Capitals[0], terms.Minute
 		if kind == Draw {
-			f.For, f.Cure = 0, choices[i].usual.String()
+			f.For, f.Cure = 0, choices[i].usual.In(f.run.file.Scenario)
 		}
 		if f.OnlyHorizon, err = t.onlyHorizon(f); err == nil {
 			results[i] = f

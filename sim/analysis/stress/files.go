@@ -36,7 +36,7 @@ func (r *Result) expectations(f *Finding, c Change) []string {
 	now, was := planIn(f.run.Report, c.ID), planIn(r.base, c.ID)
 	outcome := func(more ...string) string { return faultfile.Expectation(c.ID, account.OutcomeOf(now), more...) }
 	inForce := func(at terms.Instant, is bool) string {
-		return "{plan: " + scenarios.WriteText(c.ID) + ", agreement: in-force, at: " + r.offset(at) + only(!is, ", not: true") + "}"
+		return "{plan: " + scenarios.WriteText(c.ID) + ", agreement: in-force, at: " + r.scenario.WriteTime(r.offset(at)) + only(!is, ", not: true") + "}"
 	}
 	switch how := account.Change(c.How); {
 	case how == account.ChangedOutcome:
@@ -51,7 +51,7 @@ func (r *Result) expectations(f *Finding, c Change) []string {
 		return []string{outcome(), inForce(now.Agreement.Since, true)}
 	case !c.isFinal(): // the extensions differ only after the run
 	case c.shorter:
-		return []string{outcome("within: " + r.offset(now.Agreement.Until))}
+		return []string{outcome("within: " + faultfile.Duration(r.offset(now.Agreement.Until)))}
 	case hasHeld(now.Agreement):
 		return []string{outcome(), inForce(now.Agreement.Until-1, true)}
 	}
@@ -64,7 +64,7 @@ func (r *Result) expectTie(now, was *terms.PlanView) string {
 	tie := account.OtherTies(now, was)[0]
 	plan, capital := scenarios.WriteText(now.ID), scenarios.WriteText(tie.Capital)
 	bound := func(at terms.Instant, is bool) string {
-		return "{bound: " + capital + ", to: " + plan + ", at: " + r.offset(at) + only(!is, ", not: true") + "}"
+		return "{bound: " + capital + ", to: " + plan + ", at: " + r.scenario.WriteTime(r.offset(at)) + only(!is, ", not: true") + "}"
 	}
 	with, without := r.lastBound(now.Agreement, tie.Capital), r.lastBound(was.Agreement, tie.Capital)
 	switch {
@@ -112,9 +112,9 @@ func hasNotice(a *terms.Agreement, capital string) bool {
 	return slices.ContainsFunc(a.Leaving, func(e terms.Exit) bool { return e.Capital == capital })
 }
 
-// offset writes an instant of the run as a time of the file.
-func (r *Result) offset(at terms.Instant) string {
-	return faultfile.Duration(min(at.Sub(r.scenario.Start), r.scenario.Longest()))
+// offset returns how long after the start an instant is, within the run.
+func (r *Result) offset(at terms.Instant) terms.Duration {
+	return min(at.Sub(r.scenario.Start), r.scenario.Longest())
 }
 
 // differences returns a test for each article in which a text differs from another. The text passes them.

@@ -239,7 +239,7 @@ func newFinding(kind Kind, run trial, changes []Change, faults ...faultfile.Faul
 		f.Effect = effects[min(slices.Index(effects, f.Effect), slices.Index(effects, c.effect()))]
 	}
 	for _, x := range faults {
-		f.Steps = append(f.Steps, x.String())
+		f.Steps = append(f.Steps, x.In(run.file.Scenario))
 	}
 	return f
 }

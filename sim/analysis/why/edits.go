@@ -59,7 +59,7 @@ func removeFromStep(step int, capital string) edit {
 // newStep returns an edit that adds a move of a capital at the end of the script.
 func (f *changeFinder) newStep(capital string, at terms.Instant, m terms.Move) edit {
 	since := at.Sub(f.scenario.Start)
-	return f.stepEdit(capital, "at: "+since.String(), &scenarios.Step{At: &scenarios.Span{Min: since, Max: since}, Move: &m})
+	return f.stepEdit(capital, "at: "+f.scenario.WriteTime(since), &scenarios.Step{At: &scenarios.Span{Min: since, Max: since}, Move: &m})
 }
 
 // newStepWhen is like newStep, but the move is made as soon as its plan is in a state or a stage.

@@ -84,7 +84,7 @@ func (f *changeFinder) addOtherTimes(step int, s *scenarios.Step) {
 				way = "earlier"
 			}
 			text := fmt.Sprintf("had %s%s %s %s%s", participles[s.Move.Verb], f.subjectOf(s.Move), d.Words(), way, f.dayText(f.scenario.Start.Add(at)))
-			e := setKey(at.String(), "script", strconv.Itoa(step), "at").as(func(v *variant) { v.Script[step].At = &scenarios.Span{Min: at, Max: at} })
+			e := setKey(f.scenario.WriteTime(at), "script", strconv.Itoa(step), "at").as(func(v *variant) { v.Script[step].At = &scenarios.Span{Min: at, Max: at} })
 			c := f.addChangeBy(KindTime, []string{s.By[0]}, text, e)
 			c.target, c.extent, c.newTime, c.onlySingle = fmt.Sprintf("at/%d/", step), size, f.scenario.Start.Add(at), true
 		}

@@ -90,26 +90,13 @@ func (s Steps) Dragged(g Gesture) (*scenarios.Scenario, error) {
 	return &variant, err
 }
 
-// setAt gives a step another time. A date stays a date.
+// setAt gives a step another time. A date stays a date, and a day a day.
 func (s Steps) setAt(step int, at terms.Duration) []scenarios.Edit {
 	if at == s.Scenario.Script[step].At.Min {
 		return nil
 	}
-	if scenarios.IsDate(s.Word(step, "at")) {
-		return []scenarios.Edit{setKey(step, "at", s.date(at))}
-	}
-	return []scenarios.Edit{setKey(step, "at", Duration(at))}
-}
-
-func (s Steps) date(at terms.Duration) string {
-	t := s.Scenario.Charter.Zone.Time(s.Scenario.Start.Add(at))
-	switch hour, minute, second := t.Clock(); {
-	case second > 0:
-		return t.Format("2006-01-02 15:04:05")
-	case hour+minute > 0:
-		return t.Format("2006-01-02 15:04")
-	}
-	return t.Format("2006-01-02")
+	notation := scenarios.NotationOf(s.Word(step, "at"))
+	return []scenarios.Edit{setKey(step, "at", s.Scenario.WriteTimeAs(notation, at))}
 }
 
 // typed gives a step a time or a length in the words of the gesture. If another step ends it, that is a drag.

@@ -39,7 +39,7 @@ func (f *File) pinned(seed int64, script []scenarios.Step, wanted func(index int
 		at, after := policy.DrawStep(seed, step, i)
 		if step.At != nil && step.At.Min != step.At.Max {
 			step.At = &scenarios.Span{Min: at, Max: at}
-			edits = append(edits, Set(Duration(at), pathOf(i, "at")...))
+			edits = append(edits, Set(f.Scenario.WriteTime(at), pathOf(i, "at")...))
 		}
 		if step.After.Min != step.After.Max {
 			step.After = scenarios.Span{Min: after, Max: after}

@@ -34,15 +34,20 @@ func (f Fault) Lasting(length terms.Duration) Fault {
 }
 
 // String writes the fault as a step: {at: 1d, crash: kyiv, for: 6h}.
-func (f Fault) String() string {
+func (f Fault) String() string { return f.line(Duration(f.At)) }
+
+// In is like String, but writes the time as a scenario does.
+func (f Fault) In(s *scenarios.Scenario) string { return f.line(s.WriteTime(f.At)) }
+
+func (f Fault) line(at string) string {
 	whom := list(f.Capitals)
 	if f.Kind == scenarios.FaultPartition {
 		whom = "[" + list(f.Sides[0]) + ", " + list(f.Sides[1]) + "]"
 	}
 	if !f.lasts() {
-		return fmt.Sprintf("{at: %s, %s: %s}", Duration(f.At), f.Kind, whom)
+		return fmt.Sprintf("{at: %s, %s: %s}", at, f.Kind, whom)
 	}
-	return fmt.Sprintf("{at: %s, %s: %s, for: %s}", Duration(f.At), f.Kind, whom, Duration(f.For))
+	return fmt.Sprintf("{at: %s, %s: %s, for: %s}", at, f.Kind, whom, Duration(f.For))
 }
 
 func list(ids []string) string {

@@ -125,7 +125,7 @@ func (f *File) With(faults ...Fault) (*File, error) {
 	script, lines := slices.Clone(old), make([]string, len(old)) // "" stands for a step of the file
 	for _, x := range faults {
 		i := x.placeIn(script)
-		script, lines = slices.Insert(script, i, x.Step()), slices.Insert(lines, i, x.String())
+		script, lines = slices.Insert(script, i, x.Step()), slices.Insert(lines, i, x.In(f.Scenario))
 	}
 	var edits []scenarios.Edit
 	for next := 0; len(lines) > 0; next++ {

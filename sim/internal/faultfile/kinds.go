@@ -34,7 +34,7 @@ func (s Steps) add(g Gesture) (*Changed, error) {
 
 // line writes the step that a gesture adds.
 func (s Steps) line(g Gesture) (string, error) {
-	keys := []string{"at: " + cmp.Or(textOrNone(g.Typed), Duration(g.At))}
+	keys := []string{"at: " + cmp.Or(textOrNone(g.Typed), s.Scenario.WriteTime(g.At))}
 	switch {
 	case slices.Contains(Moves, g.Verb):
 		keys = append(keys, g.Verb+": "+scenarios.WriteText(g.Plan))

@@ -1,0 +1,36 @@
+package spelling
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/internal/lazy"
+)
+
+var numberedDay = lazy.Compile(`^day ?(\d{1,5})(?: ·)?($|[ ,].*)`)
+
+// IsDay reports whether a text is meant as a day of a run, such as "day 3". It may still be wrong.
+func IsDay(s string) bool {
+	if len(s) < len("day3") || !strings.EqualFold(s[:3], "day") {
+		return false
+	}
+	rest := strings.TrimSpace(s[3:])
+	return rest != "" && '0' <= rest[0] && rest[0] <= '9'
+}
+
+// Day reads "day 3" or "day 3 12:00" as the time since the midnight with which day 1 begins.
+func Day(s string) (since terms.Duration, isWholeDay bool, err error) {
+	if m := numberedDay().FindStringSubmatch(tidy(s[:min(len(s), maxBytes)])); m != nil {
+		n, _ := strconv.Atoi(m[1]) // only digits
+		if n == 0 {
+			return 0, false, fmt.Errorf("there is no %s: a run starts on day 1", quote(s))
+		}
+		if after, offset, ok := timeOfDay(m[2]); ok && offset == "" {
+			return terms.Duration(n-1)*terms.Day + terms.Duration(after/time.Second), m[2] == "", nil
+		}
+	}
+	return 0, false, fmt.Errorf("%s is not a day such as day 3, or day 3 12:00", quote(s))
+}

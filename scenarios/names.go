@@ -1,0 +1,78 @@
+package scenarios
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
+)
+
+// Capitals and plans can be named as people write them: New Delhi, Sana'a, Minsk II.
+
+// derivedID returns the id of such a name. It returns "" for an id, and for what looks like a slip in YAML or a path.
+func derivedID(name string) string {
+	if isID(name) || utf8.RuneCountInString(name) > maxID || printable(name) != name {
+		return ""
+	}
+	name = spelling.Word(name)
+	first, _ := utf8.DecodeRuneInString(name)
+	beginsWell := unicode.IsLetter(first) || unicode.IsDigit(first)
+	isForeign := func(r rune) bool { return !idRune(r) && !strings.ContainsRune(" '’‘,()&+/–·", r) }
+	if isID(name) || !beginsWell || strings.ContainsFunc(name, isForeign) || strings.Contains(name, "..") {
+		return ""
+	}
+	return idFrom(name)
+}
+
+// deriveIDs replaces the names among the keys of a mapping by their ids, also for later passes.
+func (p *parser) deriveIDs(v value) {
+	if v.kind != mapping {
+		return
+	}
+	for i := range v.entries {
+		e := &v.entries[i]
+		if id := derivedID(e.key); id != "" {
+			p.addWork(e.pos, len(v.entries))
+			for _, other := range v.entries {
+				if isID(other.key) && spelling.Key(other.key) == spelling.Key(id) {
+					p.stop(e.pos, "", "%s and %s would both have the id %s; give one of them another name",
+						quote(cmp.Or(other.name, other.key)), quote(e.key), id)
+				}
+			}
+			e.key, e.name = id, spelling.Word(e.key)
+		}
+		if e.name != "" {
+			p.derived[nameKey(e.name)] = e.key
+		}
+	}
+}
+
+// nameKey is the same for all spellings of a name. Keyboards differ in their apostrophes.
+func nameKey(name string) string { return apostrophes.Replace(spelling.Key(name)) }
+
+var apostrophes = strings.NewReplacer("’", "'", "‘", "'")
+
+// idsNamed returns those of some known ids whose capital or plan a report shows under a name.
+func (p *parser) idsNamed(name value, known []string) (ids []string) {
+	key, s := nameKey(name.text), p.scenario
+	if id, has := p.derived[key]; has && slices.Contains(known, id) {
+		return []string{id}
+	}
+	p.addWork(name.pos, len(s.Charter.Capitals)+len(s.Plans))
+	add := func(id, shown string) {
+		isMeant := shown != "" && nameKey(shown) == key || id == derivedID(name.text)
+		if isMeant && slices.Contains(known, id) {
+			ids = union(ids, id)
+		}
+	}
+	for _, c := range s.Charter.Capitals {
+		add(c.ID, c.Name)
+	}
+	for i := range s.Plans {
+		add(s.Plans[i].ID, s.Plans[i].Draft.Title)
+	}
+	return ids
+}
