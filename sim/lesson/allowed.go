@@ -15,6 +15,7 @@ import (
 
 // Allows reports whether a text of the student's file changes only what the exercise lets her change.
 func Allows(l *lessons.Lesson, text string) bool {
+	text = string(inFormat([]byte(text), formatOf(l.Files[l.Edit])))
 	given, err := scenarios.Parse(l.Edit, l.Files[l.Edit])
 	mine, mistake := scenarios.Parse(l.Edit, []byte(text))
 	return err == nil && mistake == nil &&

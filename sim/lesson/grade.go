@@ -84,12 +84,21 @@ type Grade struct {
 	Points, Of int      // the points that the student gets, and the most that are possible
 	Unanswered []string // the ids of the questions without an answer; if there are any, nothing was played
 
-	submission *submission       // has the runs, for Tries
-	texts      map[string]string // the answers in free text, by the question's id
+	otherFormat string            // the format under which the file was graded, if it has another
+	submission  *submission       // has the runs, for Tries
+	texts       map[string]string // the answers in free text, by the question's id
 }
 
-// Verdict says in a sentence whether the exercise is passed.
+// Verdict says whether the exercise is passed, and under which defaults if the file has others.
 func (g *Grade) Verdict() string {
+	if g.otherFormat == "" {
+		return g.score()
+	}
+	const note = " Your file was graded under the defaults of this exercise: to play it so, write format: "
+	return g.score() + note + g.otherFormat
+}
+
+func (g *Grade) score() string {
 	if g.Passed {
 		return fmt.Sprintf("Passed, with %d of %d points.", g.Points, g.Of)
 	}
@@ -126,9 +135,8 @@ func (e *InputError) Unwrap() error { return e.Err }
 // inputf returns an [InputError] with this message.
 func inputf(format string, args ...any) error { return &InputError{fmt.Errorf(format, args...)} }
 
-// GradeFiles grades a student's files. The error is an [*InputError] if the student can correct it,
-// such as a mistake in a file. Any other error is technical.
-func GradeFiles(ctx context.Context, l *lessons.Lesson, files map[string][]byte, player Player, o Options) (*Grade, error) {
+// gradeAsWritten is like [GradeFiles], but reads each file under its own format.
+func gradeAsWritten(ctx context.Context, l *lessons.Lesson, files map[string][]byte, player Player, o Options) (*Grade, error) {
 	name := filepath.Join(o.Folder, lessons.AnswersFile)
 	answers, err := readAnswers(l, name, files[lessons.AnswersFile])
 	if err != nil {

@@ -1,3 +1,4 @@
+format: 2
 scenario: union
 title: Nine members and a treaty
 about: |

@@ -1,3 +1,4 @@
+format: 2
 scenario: silence
 title: Nobody objected, as far as the record shows
 about: |

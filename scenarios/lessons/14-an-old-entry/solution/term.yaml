@@ -1,3 +1,4 @@
+format: 2
 scenario: term
 title: Three of five nodes have stored it
 about: |

@@ -1,3 +1,4 @@
+format: 2
 scenario: copy
 title: Dogwood reads its own copy of the record
 about: |

@@ -1,3 +1,4 @@
+format: 2
 scenario: logs
 title: Five nodes, five different logs
 about: |

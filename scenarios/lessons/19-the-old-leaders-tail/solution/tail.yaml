@@ -1,3 +1,4 @@
+format: 2
 scenario: tail
 title: The old leader's tail
 about: |

@@ -1,3 +1,4 @@
+format: 2
 scenario: talks
 title: A truce between North and South
 start: 2025-03-03T09:00:00Z

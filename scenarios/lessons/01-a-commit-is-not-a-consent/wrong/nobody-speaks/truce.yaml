@@ -1,3 +1,4 @@
+format: 2
 scenario: truce
 title: All nodes have stored the plan
 about: |

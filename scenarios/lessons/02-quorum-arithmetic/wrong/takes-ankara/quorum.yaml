@@ -1,3 +1,4 @@
+format: 2
 scenario: quorum
 title: Six nodes vote, one does not
 about: |

@@ -1,3 +1,4 @@
+format: 2
 scenario: chair
 title: The leader crashes after Kyiv consents
 about: |

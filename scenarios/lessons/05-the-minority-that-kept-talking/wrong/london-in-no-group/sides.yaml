@@ -1,3 +1,4 @@
+format: 2
 scenario: sides
 title: Washington consents, but cannot reach a majority
 about: |

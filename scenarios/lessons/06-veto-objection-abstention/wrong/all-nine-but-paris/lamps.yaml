@@ -1,3 +1,4 @@
+format: 2
 scenario: lamps
 title: Nine members vote about a lighthouse
 about: |

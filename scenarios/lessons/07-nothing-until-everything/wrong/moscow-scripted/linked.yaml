@@ -1,3 +1,4 @@
+format: 2
 scenario: linked
 title: An exchange and a truce
 about: |

@@ -1,3 +1,4 @@
+format: 2
 scenario: draft
 title: Three score sheets and one text
 about: |

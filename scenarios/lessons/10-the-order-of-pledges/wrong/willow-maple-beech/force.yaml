@@ -1,3 +1,4 @@
+format: 2
 scenario: force
 title: Each capital waits for others
 about: |

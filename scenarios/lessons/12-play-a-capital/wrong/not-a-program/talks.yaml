@@ -1,3 +1,4 @@
+format: 2
 scenario: talks
 title: Dogwood writes a plan, and does not know what the others want
 about: |

@@ -1,3 +1,4 @@
+format: 2
 scenario: loop
 title: A leader sends the same snapshot again and again
 about: |

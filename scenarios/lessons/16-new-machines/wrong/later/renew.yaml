@@ -1,3 +1,4 @@
+format: 2
 scenario: renew
 title: Three capitals get new nodes
 about: |

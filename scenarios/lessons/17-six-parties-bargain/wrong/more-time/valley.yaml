@@ -1,3 +1,4 @@
+format: 2
 scenario: valley
 title: Six parties look for a ceasefire
 about: |
