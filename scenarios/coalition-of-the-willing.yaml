@@ -1,14 +1,18 @@
+format: 2
 scenario: coalition-of-the-willing
 title: "Ukraine 2025: who joins a force, who considers it, who declines"
 about: |
+  Does a force come about if most capitals wait for others, and for a US backstop? That London and Paris would lead it
+  is reported. All other pledges, the vote, the fault and their days are invented.
+
   In the first week of March 2025 some twenty countries were said to be able to join a force that London and Paris
   would lead after a truce. Four said publicly that they considered it; Ottawa, Copenhagen and Stockholm were among
   those that did not rule it out, Berlin, Madrid and Warsaw among those that had not offered to join. London held that
   the force needs a US backstop; Washington had not promised one.
 
-  Until day 14 the scenario plays what the reports describe: two lead, few follow, and the force waits. What comes
-  later is a hypothesis: suppose that Washington pledges the backstop. How many others each capital waits for is also
-  invented. The reports give no number of troops, so a pledge is only a yes.
+  At first two lead, few follow, and the force waits. No report says that those who follow here had pledged. On day 15
+  Washington pledges the backstop, which is a hypothesis. How many others each capital waits for is also invented. The
+  reports give no number of troops, so a pledge is only a yes.
 
   Watch two reasons to wait. Dublin's pledge waits for the backstop: this is politics. Canberra's pledge waits until a
   link works again: this is a technical failure.
@@ -19,7 +23,6 @@ sources:
   - News agency report on the invitations to the summit, 2 March 2025 (Rome and The Hague among those invited)
 start: 2025-03-05T12:00:00Z # the day of the meeting of officials from the countries that could join
 horizon: 30d
-answers_wait: true
 capitals: # eighteen: those that the reports name
   london:     {role: mediator}
   paris:      {role: mediator}
@@ -89,11 +92,10 @@ script:
   # Dublin pledges under a condition, as its policy would. The pledge is in the record, but does not count yet.
   - {at: 4d, pledge: force, by: dublin, if: {pledged: backstop, by: washington}}
   # Canberra is cut off before it answers. Its yes has no condition, but it cannot be recorded.
-  - {at: 10d, isolate: canberra}
+  - {at: 10d, isolate: canberra, for: 6d}
   - {at: 11d, pledge: force, by: canberra}
-  # From here on, it is a hypothesis: the backstop. Now Dublin's condition holds, and the others follow.
+  # Suppose that the backstop comes. Now Dublin's condition holds, and the others follow.
   - {at: 14d, pledge: backstop, by: washington}
-  - {at: 16d, heal: canberra}
 
 expect:
   - {pledged: force, by: [london, paris], at: 6h}

@@ -1,6 +1,10 @@
+format: 2
 scenario: eu-council-vote
 title: "EU Council, invented votes: twenty-seven members and two majorities"
 about: |
+  When does an act have a qualified majority in the Council of the European Union? The rule is real. The matters and
+  the votes are invented.
+
   The rule of the Council of the European Union for a qualified majority, on made-up matters: bicycle bells. 55 % of
   the members, fifteen of twenty-seven, must consent, and they must stand for 65 % of the population. A blocking
   minority has at least four members: if all but three consent, the act is adopted whatever the population. The votes
@@ -15,7 +19,6 @@ sources:
     (a Union of 451,028,881 people, of whom 65 % are 293,168,773; shares in per cent, rounded)
 start: 2025-10-06T09:00:00Z
 horizon: 6d
-answers_wait: true
 capitals: # population: the member's share in per cent. Rounded as published, they add up to 100.01
   berlin:     {weights: {population: 18.49}}
   paris:      {weights: {population: 15.17}}
@@ -58,18 +61,18 @@ terms:
   bell.lever:  {quantity: 1..10, unit: centimetres, title: The length of the lever}
   bell.colour: {choice: [silver, any], title: The colour of bicycle bells}
 
-rules:
-  qualified:
-    any:
-      - all: [{share: 55%, of: members}, {share: 65%, of: population}]
-      - all_but: 3 # a blocking minority needs four members
-  unanimity: {consensus: true} # in the Council an abstention does not prevent unanimity
-
 procedures:
   qualified:
-    stages: [{name: council, rule: qualified, decides: at-close, window: 2d}]
+    stages:
+      - name: council
+        rule:
+          any:
+            - all: [{share: 55%, of: members}, {share: 65%, of: population}]
+            - all_but: 3 # a blocking minority needs four members
+        decides: at-close
+        window: 2d
   unanimous:
-    stages: [{name: council, rule: unanimity, decides: at-close, window: 2d}]
+    stages: [{name: council, rule: consensus, decides: at-close, window: 2d}] # an abstention does not prevent unanimity
 
 plans:
   tone:   {title: One tone for all bells, procedure: qualified, terms: {bell.tone: high}}

@@ -1,6 +1,10 @@
+format: 2
 scenario: lancaster-house
 title: "Ukraine 2025: three parts that only stand together"
 about: |
+  Does a plan in three parts get from its drafters to Moscow, if Washington gives no backstop? The parts and the order
+  of the talks are reported. The answers, the amendments and their days are invented.
+
   Before the summit at Lancaster House on 2 March 2025, London, Paris and Kyiv agreed to draft a ceasefire plan
   together; one or two others could join them. The plan would go to Washington next, and to Moscow only after that.
   London named three parts, all of which had to be in place: a strong Ukraine, a European element and a US backstop.
@@ -17,7 +21,6 @@ sources:
     guarantee so far)
 start: 2025-03-02T14:00:00Z
 horizon: 30d
-answers_wait: true
 capitals: # eighteen countries sat at the summit; here are those that the plan asks, and two that watch
   london:
     role: mediator
@@ -41,17 +44,13 @@ terms:
   loan:              {quantity: 0..2260, unit: million pounds, title: A loan to Ukraine}
   defence-spending:  {quantity: 0..5, step: 0.1, unit: "% of GDP by 2027", title: Defence spending}
 
-rules:
-  drafters:   {consent_of: [london, paris, kyiv]} # Rome can answer, but its consent is not needed
-  washington: {consent_of: washington}
-  parties:    {consent_of: [kyiv, moscow]}
-
 procedures:
   blueprint:
     stages: # in this order: each stage is asked after the one before it has agreed
-      - {name: drafting, members: [london, paris, kyiv, rome], rule: drafters, window: 7d}
-      - {name: washington, members: washington, rule: washington, window: 14d}
-      - {name: parties, members: [kyiv, moscow], rule: parties, window: 30d}
+      # Rome can answer, but its consent is not needed.
+      - {name: drafting, members: [london, paris, kyiv, rome], rule: {consent_of: [london, paris, kyiv]}, window: 7d}
+      - {name: washington, members: washington, rule: {consent_of: washington}, window: 14d}
+      - {name: parties, members: [kyiv, moscow], rule: {consent_of: [kyiv, moscow]}, window: 30d}
 
 plans:
   blueprint:

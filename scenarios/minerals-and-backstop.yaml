@@ -1,13 +1,17 @@
+format: 2
 scenario: minerals-and-backstop
 title: "Ukraine 2025: an economic stake, and whether it is a guarantee"
 about: |
+  Can two deals pass if each waits for the other? The offer of the minerals deal and London's doubt are reported. The
+  vetoes, the conditions, the adoption and their days are invented.
+
   A deal of late February 2025 would have given Washington a share of the revenues from some of Ukraine's minerals. On
   the day on which it was to be signed, it was stopped. Washington said that US companies and workers in the country
   would deter another attack. London welcomed the deal, but did not see it as a replacement for a military backstop.
 
   The reports describe that the deal is offered as the guarantee, and that London does not accept it as one. Nothing
   is signed or pledged. Hypotheses: the vetoes of Kyiv and Paris, of which the reports say nothing; that Kyiv signs only
-  if there is a guarantee; and, from day 12, that Washington gives the guarantee only if the deal is signed.
+  if there is a guarantee; and, from day 13, that Washington gives the guarantee only if the deal is signed.
 
   Watch two consents, each of which waits for the other plan. In the end both plans are adopted at the same moment.
 sources:
@@ -15,7 +19,6 @@ sources:
   - Newspaper report before the summit, 2 March 2025 (the deal put on ice after the meeting in Washington)
 start: 2025-02-28T16:00:00Z # the Friday on which it was to be signed
 horizon: 30d
-answers_wait: true
 capitals:
   washington: {role: guarantor}
   kyiv:

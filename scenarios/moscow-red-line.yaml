@@ -1,6 +1,10 @@
+format: 2
 scenario: moscow-red-line
 title: "Ukraine 2025: a red line, and what lies on either side of it"
 about: |
+  Is there a text between Moscow's red line and Kyiv's need for a deal that is defended? Both positions are reported.
+  The amendments, the answers to them, the crash and their days are invented.
+
   On 6 March 2025 Moscow rejected European peacekeepers after a truce: it would take them for NATO countries at war
   with it, and saw no room for compromise. Kyiv's concern, as London put it, is that a deal must hold and be defended.
 
@@ -14,7 +18,6 @@ sources:
   - News agency and newspaper reports before the London summit, 2 March 2025 (a deal has to be defended)
 start: 2025-03-06T09:00:00Z
 horizon: 20d
-answers_wait: true
 capitals:
   london: {role: mediator}
   paris:  {role: mediator}
@@ -50,16 +53,15 @@ script:
   # Version 1: Kyiv consents. Moscow vetoes, and cites the force.
   - {at: 0h, propose: settlement, by: london}
   # Moscow's node fails. Its veto stays, because it is in the record that all nodes have.
-  - {at: 2d, crash: moscow}
+  - {at: 2d, crash: moscow, for: 2d}
   # Version 2 adds fighter jets. This was an idea of experts, and London did not reject it. The force stays as it was.
   # The veto cites the force, so the veto stays too.
   - {at: 3d, amend: settlement, by: london, set: {air-shield.jets: 120}}
-  - {at: 4d, restart: moscow} # it receives version 2, and its own veto
   # Version 3 has no force. The veto cited the force, so it ends. For Kyiv, this is a pause that nobody defends.
   - {at: 5d, amend: settlement, by: paris, set: {force: none}, drop: air-shield.jets}
   # Version 4 offers monitors instead of troops: Moscow still accepts this, and Kyiv still does not.
   - {at: 9d, amend: settlement, by: london, set: {force: monitors}}
-  # The window ends on day 14. One of two has consented, and nobody objects any more. The plan lapses.
+  # The window ends on day 15. One of two has consented, and nobody objects any more. The plan lapses.
 
 expect:
   - {plan: settlement, version: 1, blocked_by: moscow, at: 1d12h}

@@ -1,11 +1,14 @@
+format: 2
 scenario: one-month-truce
 title: "Ukraine 2025: a one-month truce in the air, at sea and on energy sites"
 about: |
+  Could the one-month truce that London and Paris proposed in March 2025 have passed? This is a hypothesis: the moves
+  and their dates are invented, and the parties never accepted the plan.
+
   After the London summit of 2 March 2025, London and Paris proposed a truce of one month in the air, at sea and on
   energy sites, but not on the front line, where nobody could verify it. Moscow refused European troops.
 
-  The rest is a hypothesis: the moves and their dates are invented, and the parties never accepted the plan. The
-  scenario energy-2025 has what really followed: 30 days without strikes on energy, and nothing more.
+  The scenario energy-2025 has what really followed: 30 days without strikes on energy, and nothing more.
 
   London, Paris and Kyiv draft. Then Kyiv, Moscow and Washington must all consent. Ankara is an observer: it gets the
   log, but has no vote. Watch two vetoes that end when the text changes, a consent that waits for another, and a crash
@@ -15,7 +18,6 @@ sources:
   - Newspaper report on the plans for peacekeepers, 6 March 2025 (Moscow accepts no European force)
 start: 2025-03-02T15:00:00Z
 horizon: 40d # the drafting, the answers, and the month itself
-answers_wait: true
 capitals:
   london: {role: mediator}
   paris:
@@ -42,16 +44,12 @@ terms:
   truce.duration: {duration: [14d, 30d, 60d], title: Length of the truce}
   force:          {choice: {none: None, european: European}, title: Troops that watch over the truce}
 
-rules:
-  all-drafters: {unanimous: true}
-  accepted:     {consent_of: [kyiv, moscow, washington]} # each of the three holds a veto
-
 procedures:
   plan:
     on_amendment: restart # after a change, the first stage is asked again
     stages:
-      - {name: drafting, members: [london, paris, kyiv], rule: all-drafters, window: 5d}
-      - {name: parties, members: [kyiv, moscow, washington], rule: accepted, window: 20d}
+      - {name: drafting, members: [london, paris, kyiv], rule: unanimous, window: 5d}
+      - {name: parties, members: [kyiv, moscow, washington], rule: {consent_of: [kyiv, moscow, washington]}, window: 20d}
 
 plans:
   truce:
@@ -76,9 +74,8 @@ script:
   - {at: 1d, consent: truce, by: kyiv, if: {consented: washington}}
   # Meanwhile Moscow's policy vetoes the European force. London wants to remove it, but its node fails. This machine
   # is also the Raft leader. The others elect a new leader, and nobody's position changes.
-  - {at: 3d18h, crash: london}
-  - {at: 4d, amend: truce, by: london, set: {force: none}} # it waits, because London has no node
-  - {at: 4d12h, restart: london}                           # the amendment is recorded: late, but not refused
+  - {at: 3d18h, crash: london, for: 18h}
+  - {at: 4d, amend: truce, by: london, set: {force: none}} # it waits for the node: late, but not refused
   # Version 3 takes the same way again: first the drafters (Paris by its policy), then the parties.
   - {at: 5d, consent: truce, by: kyiv}
   - {at: 5d1h, consent: truce, by: kyiv, if: {consented: washington}}

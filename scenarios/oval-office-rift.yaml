@@ -1,6 +1,10 @@
+format: 2
 scenario: oval-office-rift
 title: "Ukraine 2025: a link is cut, and London passes the moves on"
 about: |
+  How does a political rift differ from a broken link? The quarrel and the suspended aid are reported. The cut link,
+  the offer, the answers and their days are invented.
+
   On 28 February 2025 a meeting of Kyiv and Washington broke up in public. In the days that followed Washington
   suspended military aid to Kyiv and the sharing of intelligence, while London spoke to both and worked with Paris and
   Kyiv on a plan to bring to Washington.
@@ -19,7 +23,6 @@ sources:
   - News report on the talks in Washington, 19 August 2025 (Kyiv and Washington speak of guarantees again)
 start: 2025-02-28T16:00:00Z
 horizon: 14d
-answers_wait: true
 capitals: # London is first: the others try it first if they cannot reach the leader
   london:     {role: mediator}
   paris:      {role: mediator}
@@ -50,7 +53,7 @@ script:
   - {at: 0h, pledge: aid, by: washington}
   - {at: 0h, pledge: intelligence, by: washington}
   # The meeting ends. The link between the two is cut. All other links work.
-  - {at: 2h, cut: [kyiv, washington]}
+  - {at: 2h, cut: [kyiv, washington], for: 9d22h}
   # The political part of the rift: Washington takes its pledges back, one after the other.
   - {at: 3d, unpledge: aid, by: washington}
   - {at: 5d, unpledge: intelligence, by: washington}
@@ -66,7 +69,6 @@ script:
   - {at: 2d2h, consent: offer, version: 2, by: kyiv}
   - {at: 2d3h, consent: offer, by: london}
   # Now Washington must answer. It does this when the link works again, and it also pledges again.
-  - {at: 10d, heal: [kyiv, washington]}
   - {at: 10d1h, pledge: aid, by: washington}
   - {at: 10d1h, pledge: intelligence, by: washington}
   - {at: 10d2h, consent: offer, by: washington}

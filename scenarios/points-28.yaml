@@ -1,3 +1,4 @@
+format: 2
 scenario: points-28
 title: "Ukraine 2025: twenty-eight points, and a European version"
 about: |
@@ -20,7 +21,6 @@ sources:
   - Pravda.ru, December 2025, after NBC News (what Moscow insists on)
 start: 2025-11-20
 horizon: 30d
-answers_wait: true
 capitals:
   washington: {role: mediator, policy: consent}
   kyiv:

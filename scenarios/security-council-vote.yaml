@@ -1,6 +1,10 @@
+format: 2
 scenario: security-council-vote
 title: "Security Council, invented votes: fifteen members, five with a veto"
 about: |
+  When does a resolution pass in the United Nations Security Council? The rule is real. The matters and the votes are
+  invented.
+
   The rule of the United Nations Security Council, on made-up matters: a survey of an uninhabited reef that no chart
   knows. Nine of fifteen must consent, and none of the five permanent members may object; on matters of procedure nine
   are enough. The votes are invented and say nothing of how these capitals vote. Only the count is shown: here a
@@ -15,7 +19,6 @@ sources:
   - Membership of the Council in 2025, as published by the United Nations
 start: 2025-06-02T10:00:00Z
 horizon: 5d
-answers_wait: true
 capitals:
   beijing:
   london:
@@ -43,15 +46,11 @@ terms:
   fee:    {quantity: 0..100, unit: dollars a day, title: A fee for passing the reef}
   agenda: {choice: [tuesday, thursday], title: The day on which the reef is discussed}
 
-rules:
-  substance: {yes: 9, no_objection_from: permanent}
-  procedure: {yes: 9}
-
 procedures: # at-close: the vote is counted only when all fifteen have answered
   substance:
-    stages: [{name: vote, rule: substance, decides: at-close, window: 2d}]
+    stages: [{name: vote, rule: {yes: 9, no_objection_from: permanent}, decides: at-close, window: 2d}]
   procedure:
-    stages: [{name: vote, rule: procedure, decides: at-close, window: 2d}]
+    stages: [{name: vote, rule: {yes: 9}, decides: at-close, window: 2d}]
 
 plans:
   surface: {title: A survey of the surface, procedure: substance, terms: {survey: surface, fleet: 1}}

@@ -1,3 +1,4 @@
+format: 2
 scenario: six-in-the-valley
 title: Six parties bargain, with a mediator or without one
 about: |
@@ -12,7 +13,6 @@ sources:
   - Nobody's figures. That a mediator revises one text, which the parties only criticise, is known as the one-text procedure.
 start: 2025-06-02T09:00:00Z
 horizon: 60d
-answers_wait: true
 capitals:
   government:
     role: belligerent

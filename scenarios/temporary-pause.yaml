@@ -1,6 +1,10 @@
+format: 2
 scenario: temporary-pause
 title: "Ukraine 2025: the same truce, without guarantees and with them"
 about: |
+  Does a truce last longer with a guarantee? The file assumes so, as London argued. Both truces, the pledges, the
+  incidents and their days are invented.
+
   London said that the worst of all outcomes would be a temporary pause, after which the fighting starts again. This
   had happened before. So London concluded that a deal must be defended, and that a European force does not deter
   without a US backstop.
@@ -10,7 +14,7 @@ about: |
   is London's argument. The file assumes that it is right, and shows what it would mean. The file also assumes that
   Moscow agrees to the second text. In March 2025 Moscow rejected a European force.
 
-  Watch that the first truce is in force at once, and ends on day 10. The second one starts later: it waits until
+  Watch that the first truce is in force at once, and ends on day 11. The second one starts later: it waits until
   London, Paris and Washington have pledged what it promises.
 sources:
   - News agency and newspaper reports before the London summit, 2 March 2025 (a temporary pause; the deal has to be
@@ -18,7 +22,6 @@ sources:
   - Newspaper report on the London summit, 3 March 2025 (Europe does the heavy lifting, with US backing; one month)
 start: 2025-04-01T08:00:00Z # an invented date: the reports know no such truce
 horizon: 45d
-answers_wait: true
 capitals:
   london: {role: mediator}
   paris:  {role: mediator}
@@ -69,10 +72,10 @@ script:
   - {at: 12h, consent: guarded, by: [kyiv, moscow]}
   # Europe pledges the force. Washington's policy adds the backstop. Then the guarded truce begins.
   - {at: 1d, pledge: force, by: [london, paris]}
-  # Day 6: an incident is reported under both texts. Neither truce ends: one violation is not enough.
+  # Day 7: an incident is reported under both texts. Neither truce ends: one violation is not enough.
   - {at: 6d, report: pause, of: truce, against: moscow, by: kyiv}
   - {at: 6d, report: guarded, of: truce, against: moscow, by: kyiv}
-  # Day 10: a second incident, where there is no guarantee. Each side has now accused the other.
+  # Day 11: a second incident, where there is no guarantee. Each side has now accused the other.
   - {at: 10d, report: pause, of: truce, against: kyiv, by: moscow}
   # A later incident is not a violation: this truce is over.
   - {at: 12d, report: pause, of: truce, against: moscow, by: kyiv}

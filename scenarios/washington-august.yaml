@@ -1,6 +1,10 @@
+format: 2
 scenario: washington-august
 title: "Ukraine 2025: a meeting of two, one of three, and two weeks to answer"
 about: |
+  What becomes of guarantees that wait for two meetings, if Moscow does not answer? The plans for them are reported.
+  Moscow's silence, the votes and the conditions between the plans are invented.
+
   On 18 August 2025 European leaders and Kyiv met in Washington. Guarantees in the style of NATO's article
   five were to be worked out at once. Washington began to arrange a meeting of Kyiv and Moscow, and one of all three
   after it. Kyiv said that it was ready for both. According to Berlin, Moscow had agreed to meet within two weeks. If it
@@ -17,7 +21,6 @@ sources:
     (two meetings, and Kyiv ready for both; two weeks; guarantees; an arms deal of 90 billion dollars proposed by Kyiv; pressure)
 start: 2025-08-18T20:00:00Z
 horizon: 30d
-answers_wait: true
 capitals:
   washington: {role: guarantor}
   kyiv:

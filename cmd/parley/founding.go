@@ -90,7 +90,12 @@ func (e *env) takeOver(conference *host.Conference, given *source) error {
 			now = agenda.FoundOnAllPlans(given.Scenario, given.text)
 		}
 	}
-	if err := conference.CheckCharter(&now.Charter); err != nil {
+	charter := now.Charter
+	// A charter of edition 3 means the same under edition 4, which the line "format: 2" chooses.
+	if conference.Charter.Rules() == 3 && charter.Rules() == 4 && !now.InfersTerms {
+		charter.Edition = 3
+	}
+	if err := conference.CheckCharter(&charter); err != nil {
 		return err
 	}
 	stored, file, _ := host.Scenario(conference.Folder) // without it, all plans are new

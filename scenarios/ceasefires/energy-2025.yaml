@@ -1,6 +1,10 @@
+format: 2
 scenario: energy-2025
 title: "Ukraine 2025: no strikes on energy for 30 days, counted from two days"
 about: |
+  What is a truce worth if each side counts its own days, and nobody verifies? Public statements are assumed to be the
+  parties' moves.
+
   This is what became of the plan in one-month-truce. Washington agrees separately with Moscow and with Kyiv. Moscow counts
   30 days without strikes on energy from 18 March 2025, Kyiv counts from 25 March. Each accuses the other, each says that it
   keeps its word, and nobody verifies. On 18 April Moscow calls the time over. It accepts calm in the Black Sea only once
@@ -16,7 +20,6 @@ sources:
 zone: "+03:00"
 start: 2025-03-18
 horizon: 2mo
-answers_wait: true
 capitals:
   washington: {role: mediator}
   moscow: {role: belligerent}

@@ -1,3 +1,4 @@
+format: 2
 scenario: lebanon-2024
 title: "Lebanon 2024: sixty days to withdraw, and the date is moved"
 about: |
@@ -15,7 +16,6 @@ sources:
 zone: "+02:00"
 start: 2024-11-26
 horizon: 2025-03-31
-answers_wait: true
 capitals:
   israel: {role: belligerent}
   beirut: {role: belligerent}

@@ -1,3 +1,4 @@
+format: 2
 scenario: yemen-2022
 title: "Yemen 2022: two months with weekly flights, renewed twice"
 about: |
@@ -17,7 +18,6 @@ sources:
 zone: "+03:00"
 start: 2022-04-01
 horizon: 2022-10-15
-answers_wait: true
 capitals:
   government: {name: Government of Yemen, role: belligerent}
   ansar-allah: {name: Ansar Allah, role: belligerent, policy: {needs: [{salaries: all}]}}

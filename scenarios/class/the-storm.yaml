@@ -46,12 +46,10 @@ plans:
 
 script:
   # Two of five nodes fail. The other three go on.
-  - {at: 1h, crash: [dune, reef]}
+  - {at: 1h, crash: [dune, reef], for: 8h}
   - {at: 2h, propose: storm, by: cape}
   # A third one fails. Cove says yes, and its yes cannot be recorded.
-  - {at: 2h, crash: fjord}
-  - {at: 6h, restart: fjord}
-  - {at: 9h, restart: [dune, reef]}
+  - {at: 2h, crash: fjord, for: 4h}
   # Only three like midnight. With sunset, all do.
   - {at: 15h, amend: storm, set: {begins: sunset}, by: fjord}
 
