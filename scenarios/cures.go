@@ -43,6 +43,7 @@ func (p *parser) misplaced(v value, e entry, known []string) string {
 	isKeyOf := func(what string) bool { return slices.Contains(keysOf[what], e.key) }
 	isSlip := func(of []string) bool { return meantWord(e.key, of) != "" || len(sameWords(e.key, of)) > 0 }
 	knows := func(key string) bool { return slices.Contains(known, key) }
+	amended := p.scenario.Plan(v.at("amend").text)
 	switch {
 	case knows("policy") && isKeyOf("policy"):
 		return "write it as a part of the policy: policy: {" + e.key + ": …}"
@@ -62,6 +63,8 @@ func (p *parser) misplaced(v value, e entry, known []string) string {
 		return lengthHint(v.at("at").text, e.value.text)
 	case knows("propose") && e.key == "terms":
 		return "write it in the plan, below plans: " + e.pair()
+	case knows("amend") && e.key == "lasts" && p.whole.node != nil && amended != nil:
+		return p.howToChange(amended, e.key, e.value)
 	case knows("amend") && p.inference.find(e.key) != nil:
 		return "write set: {" + e.pair() + "}"
 	}

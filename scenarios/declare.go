@@ -19,11 +19,13 @@ type undeclaredError struct{ error }
 func (undeclaredError) Is(target error) bool { return target == ErrUndeclared }
 
 // declaration writes inferred terms as the value of the key "terms".
-func declaration(all []terms.Term) string {
+func declaration(all []terms.Term) string { return declarationWith(all, allowedValues) }
+
+func declarationWith(all []terms.Term, values func(*terms.Term) string) string {
 	var entries []string
 	for i := range all {
 		t := &all[i]
-		keys := string(cmp.Or(t.Kind, terms.KindFlag)) + ": " + allowedValues(t)
+		keys := string(cmp.Or(t.Kind, terms.KindFlag)) + ": " + values(t)
 		if t.Unit != "" {
 			keys += ", unit: " + WriteText(t.Unit)
 		}
@@ -67,6 +69,10 @@ func (x *inference) declaring(all []terms.Term) []Edit {
 // widen notes that the last problem is a value, or a whole term, that the file could declare.
 func (p *parser) widen(term *terms.Term, v terms.Value) {
 	x := p.inference
+	if x == nil {
+		p.hintAtDeclaredTerm(*term, v)
+		return
+	}
 	if x.wider == nil {
 		x.wider = slices.Clone(p.scenario.Charter.Terms)
 	}
@@ -76,17 +82,8 @@ func (p *parser) widen(term *terms.Term, v terms.Value) {
 		x.wider = append(x.wider, *term)
 		return
 	}
-	switch t := &x.wider[i]; v.Kind {
-	case terms.KindChoice:
-		if !x.widenToRange(t, v.Choice) {
-			t.Options = union(t.Options, v.Choice)
-		}
-	case terms.KindQuantity:
-		t.Min, t.Max = min(t.Min, v.Quantity), max(t.Max, v.Quantity)
-	case terms.KindDuration:
-		t.Durations = union(t.Durations, v.Duration)
-	case terms.KindSet:
-		t.Members = union(t.Members, v.Set...)
+	if t := &x.wider[i]; v.Kind != terms.KindChoice || !x.widenToRange(t, v.Choice) {
+		allow(t, v)
 	}
 }
 
@@ -107,7 +104,7 @@ func (x *inference) widenToRange(t *terms.Term, written string) bool {
 
 // widenBy is like widen, if the last problem is a term that no text sets, and v is its value.
 func (p *parser) widenBy(name, v value) {
-	if p.inference == nil || len(p.problems) == 0 || !isID(name.text) || v.kind != scalar {
+	if len(p.problems) == 0 || !isID(name.text) || v.kind != scalar {
 		return
 	}
 	if last := p.problems[len(p.problems)-1]; last.Pos != name.pos || last.Meant != "" {

@@ -188,7 +188,8 @@ func (p *parser) partition(out *Fault, v value) {
 	case out.NamesLeader(&p.scenario.Charter):
 		p.warn(v, "these capitals are on no side, so each stays connected with all others unless it leads: %s", joinWords(rest, "and"))
 	default:
-		p.warn(v, "these capitals are on no side, so they stay connected with all others: %s", joinWords(rest, "and"))
+		p.doubt(v, "these capitals are on no side, so they stay connected with all others: %s; "+
+			"to split the network, list each side: [[a, b], [c]]", joinWords(rest, "and"))
 	}
 }
 

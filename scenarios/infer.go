@@ -53,7 +53,7 @@ func (x *inference) find(name string) *inferred {
 // inferTerms adds the terms that the plans and the script set to the charter.
 func (p *parser) inferTerms(plans, script value) {
 	x := &inference{format2: p.format2, byName: map[string]*inferred{}}
-	p.inference = x
+	p.inference, p.scenario.InfersTerms = x, true
 	for _, e := range plans.entries {
 		x.texts = append(x.texts, text{plans.valueOf(e).at("terms"), []string{"plans", e.key, "terms"}})
 	}

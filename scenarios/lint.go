@@ -44,6 +44,8 @@ func (p *parser) lint(f value) {
 		p.lintAgreement(&p.scenario.Plans[i], f.at("plans", p.scenario.Plans[i].ID), p.wholePlans[i].has("lasts"))
 	}
 	p.lintCycles(f.at("plans"))
+	p.lintWeights(f.at("capitals"))
+	p.lintConditionalConsents(f.at("script").asList())
 	p.lintNeeds(f)
 	p.lintAccepts(f)
 	p.lintScript(f.at("script").asList())

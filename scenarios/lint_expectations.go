@@ -27,7 +27,8 @@ func (p *parser) lintOutcome(e *Expectation, proc *terms.Procedure, v value) {
 	case terms.Vetoed:
 		if !p.canEndVetoed(proc, e.Pos) {
 			p.warn(v, "%s can never end as vetoed: under its rule, a no that stops it makes it rejected, also if the move is a veto. "+
-				"Write outcome: rejected, and blocked_by to say who stopped it. A plan is vetoed only if its rule is met except for no_objection_from", e.Plan)
+				"Write outcome: rejected, and blocked_by to say who stopped it, or outcome: failed for any lost vote. "+
+				"A plan is vetoed only if its rule is met except for no_objection_from", e.Plan)
 		}
 	case terms.Rejected, terms.Lapsed:
 		if p.hasOnlyVetoes(proc) {

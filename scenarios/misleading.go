@@ -35,6 +35,9 @@ func (p *parser) checkPlanKeysInSet(id string, set value) {
 	}
 	for _, e := range set.entries {
 		key, t := strings.ReplaceAll(spelling.Key(e.key), "-", "_"), p.inference.find(e.key)
+		if key == "lasts" && p.inference == nil && len(sameWords(e.key, p.termWords())) == 0 {
+			p.problem(e.pos, set.valueOf(e).path, p.howToChange(plan, key, e.value), "an amendment changes only terms, and lasts is none")
+		}
 		if t == nil || !slices.Contains(keysOf["plan"], key) || sets(plan.Draft.Terms, t.ID) || plan.Draft.LastsTerm == t.ID {
 			continue
 		}
@@ -49,11 +52,14 @@ func (p *parser) howToChange(plan *Plan, key string, to *node) string {
 	isNewLength := key == "lasts" && isLength(to.text)
 	switch {
 	case isNewLength && d.LastsTerm != "":
-		return fmt.Sprintf("write %s: %s", d.LastsTerm, to.yaml())
-	case isNewLength && d.LongestOf == nil && p.inference.find("length") == nil:
-		hint := fmt.Sprintf("write length: %s here, and lasts: length in the plan", to.yaml())
+		return fmt.Sprintf("write set: {%s: %s}", d.LastsTerm, to.yaml())
+	case isNewLength && d.LongestOf == nil && p.inference.find("length") == nil && p.scenario.Charter.Term("length") == nil:
+		hint := fmt.Sprintf("write set: {length: %s} here, and lasts: length in the plan", to.yaml())
 		if d.Lasts > 0 {
 			hint += ", with length: " + WriteValue(terms.Span(d.Lasts)) + " among its terms"
+		}
+		if p.inference == nil {
+			hint += "; below terms, add length: {duration: any}"
 		}
 		return hint
 	}

@@ -80,8 +80,8 @@ func namesCapitals(v value) bool { return v.kind != null && !v.is("true") && !v.
 // amend reads the changes to a plan: set: {force: un}, drop: [troops].
 func (p *parser) amend(m *terms.Move, f value) {
 	before := len(p.problems)
-	m.Set = readKey(f, p.oneKey(f, "set"), p.amendedTerms)
 	p.checkPlanKeysInSet(m.Plan, f.at(f.writtenKey("set")))
+	m.Set = readKey(f, p.oneKey(f, "set"), p.amendedTerms)
 	m.Drop = readKey(f, "drop", p.termIDs)
 	if len(m.Set)+len(m.Drop) == 0 && len(p.problems) == before {
 		p.reject(f, "an amendment must change something: set: {term: value}, or drop: [term]")

@@ -43,6 +43,7 @@ type parser struct {
 	reported    map[string]int            // by kind: the problem that stands for all of its kind: see rejectOnce
 	badGuesses  map[Position]bool         // the words for which nothing is suggested: see guesses.go
 	format2     bool                      // see format.go
+	hasFile     bool                      // whoever reads the messages can edit the scenario
 	isEarlier   bool                      // see ParseEarlier
 	hasHorizon  bool                      // the file says how long the run lasts
 	badTimes    bool                      // the start or the horizon has a mistake, so no time can be compared with them
@@ -85,7 +86,7 @@ const (
 
 // readUpToPlans reads the charter and the plans, and reports whether the rest can be read.
 func (p *parser) readUpToPlans(f value) bool {
-	p.whole = f
+	p.whole, p.hasFile = f, true
 	p.format(f)
 	if p.checkMapping(f, "a scenario", keysOf["scenario"]); f.kind != mapping {
 		return false

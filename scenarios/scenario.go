@@ -34,6 +34,8 @@ type Scenario struct {
 
 	Notation Notation `json:",omitempty"` // of the times in the script; of several, the highest
 
+	InfersTerms bool `json:",omitempty"` // the file declares no terms, so they have only the values of its texts
+
 	Added []Added `json:",omitempty"` // the steps of the script that are not in the file
 
 	AnswersWait bool // if a fault delays what a move of the script answers, the move waits for it

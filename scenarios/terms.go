@@ -221,7 +221,7 @@ func (p *parser) termValue(t *terms.Term, v value) terms.Value {
 	if why := t.Fault(x); why != "" && t.Kind != "" && !p.takesAnyWords(t) {
 		isOfKind := len(p.problems) == before
 		p.problem(v.pos, v.path, p.suggest(v, t.Options), "%s", why)
-		if p.inference != nil && isOfKind && len(p.problems) > before && !isComparison(v.text) {
+		if isOfKind && len(p.problems) > before && !isComparison(v.text) {
 			p.widen(t, x)
 		}
 	}

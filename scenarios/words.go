@@ -42,6 +42,7 @@ func (w *Words) read(source, text string, f func(p *parser, v value)) error {
 	var inferred *inference
 	read := func(p *parser, v value) {
 		w.prepare(p)
+		p.hasFile = w.File != nil
 		if inferred != nil {
 			p.inference = new(*inferred)
 		}

@@ -22,7 +22,8 @@ type Warning struct {
 	Cure string `json:"cure"`
 }
 
-// Warnings lists the steps of a run that were refused, had no effect or never ran, and then the votes that stay open.
+// Warnings lists the steps of a run that were refused, had no effect or never ran, then the votes that stay open,
+// and then the expectations that mislead.
 // It leaves out what the file expects, and what the report names as a cause. It also returns those warnings
 // of the scenario that are about other things. A party's version has neither.
 func Warnings(run *Run, file []byte) (all []Warning, others []scenarios.Problem) {
@@ -40,7 +41,7 @@ func Warnings(run *Run, file []byte) (all []Warning, others []scenarios.Problem)
 			all = append(all, Warning{w.lineOf(&x), text.OneLine(w.happened(&x)), text.OneLine(w.cure(&x))})
 		}
 	}
-	return all, others
+	return append(all, w.ofExpectations(r)...), others
 }
 
 // warner words the surprises of a run.

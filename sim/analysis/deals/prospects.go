@@ -118,7 +118,7 @@ func Overview(ctx context.Context, s *scenarios.Scenario, o Options, z *Zone, r 
 	if blocks != nil {
 		all = append(all, chart.Section{Heading: "Is there a deal?", Blocks: blocks})
 	}
-	if z != nil && (z.Possible || !givesWay) {
+	if z != nil && (z.Possible || !givesWay && feasible.TooNarrow(s) == nil) {
 		all = append(all, chart.Section{Heading: "Within all red lines and needs", Blocks: z.withSheets(r)})
 	}
 	return all, nil

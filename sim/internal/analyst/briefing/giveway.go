@@ -13,6 +13,11 @@ import (
 
 // noDeal answers if no text can pass. Package feasible has chosen the count, the rows and the package.
 func (q *question) noDeal(p *feasible.Prospect) {
+	if q.isTooNarrow() {
+		q.headline(notKnown, text.Unsure, "No deal was found among the values that the texts name.")
+		q.say("A limit lies outside them.", q.triedValues())
+		return
+	}
 	q.headline(noDeal, text.Bad, "No deal exists within these limits.")
 	if !p.Exact {
 		q.Headline, q.look = "No deal was found within these limits.", text.Unsure

@@ -15,7 +15,12 @@ import (
 
 // outlook returns what the limits allow, as if nobody's answer were fixed by the script.
 func (t *Talks) outlook(f *family) *feasible.Prospect {
-	return t.prospectOf(f).Supposed()
+	p := t.prospectOf(f).Supposed()
+	if !p.CanPass && t.isTooNarrow() { // another value may settle a clash
+		p = new(*p)
+		p.Clashes = nil
+	}
+	return p
 }
 
 // mustChange returns, by article, the changes that would let a draft pass or, if there is no deal,

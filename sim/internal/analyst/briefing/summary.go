@@ -137,6 +137,9 @@ func (q *question) summary(found *feasible.Prospect) Summary {
 		add(Line{Text: q.forAll(p)})
 		add(q.margin(p))
 	}
+	if isInLead := !p.CanPass && q.isTooNarrow(); p.Limits > 0 && !isInLead {
+		add(Line{Text: q.triedValues(), Look: text.Faint})
+	}
 	return s
 }
 
@@ -153,7 +156,7 @@ func (q *question) forAll(p *feasible.Prospect) string {
 	case p.AllAccept:
 		changes := each(p.ForAll.Changes, func(c feasible.Change) string { return text.Quoted(q.article(c.Term).Name() + ": " + q.to(c)) })
 		return "There is a text that no party with a vote refuses: " + q.named(q.drafts[0]) + only(changes != nil, " with "+some(changes, "and")) + "."
-	case !p.Exact:
+	case !p.Exact, q.isTooNarrow():
 		return "No text was found that nobody refuses."
 	case p.AllAcceptLess():
 		return "Each text is refused by some party, unless it leaves out an article."

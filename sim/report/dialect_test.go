@@ -1,0 +1,56 @@
+package report_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/report"
+)
+
+const realCapitals = "New Delhi|Sana'a|Türkiye|Київ|Addis Ababa|Abu Dhabi|Buenos Aires|Kuala Lumpur|Phnom Penh|" +
+	"N'Djamena|Nukuʻalofa|Port-au-Prince|Port of Spain|St. John's|St. George’s|São Tomé|San José|Bogotá|Brasília|" +
+	"Asunción|Reykjavík|Chișinău|Lomé|Yaoundé|Malé|Hà Nội|Washington, D.C.|Mexico City|La Paz|The Hague|Cape Town|" +
+	"Andorra la Vella|Bandar Seri Begawan|Santo Domingo|San Salvador|Port Moresby|Porto-Novo|Nay Pyi Taw|Москва|Αθήνα|" +
+	"北京|東京|서울|नई दिल्ली|القاهرة|أبو ظبي|تهران|თბილისი|Երևան|አዲስ አበባ|กรุงเทพมหานคร|Bakı|Tórshavn|Port Vila|" +
+	"Panama City|Kuwait City|Vatican City|Oslo|Juba|Dili"
+
+func TestPrintedNamesAndDaysCanBeTyped(t *testing.T) {
+	names := strings.Split(realCapitals, "|")
+	for seed := range 200 {
+		random := rand.New(rand.NewPCG(uint64(seed), 0))
+		pick := func(all ...string) string { return all[random.IntN(len(all))] }
+		name := names[seed%len(names)]
+		head := pick("", "format: 2\n") + pick("", "start: 2015-02-12\n", "start: 2025-03-02 15:00\n") +
+			pick("", "zone: '+05:30'\n", "zone: '-08:00'\n") +
+			fmt.Sprintf("capitals: [%q, isle]\nprocedure: {rule: unanimous}\n", name) +
+			fmt.Sprintf("plans: {%s: {terms: {buffer: 1 km}}}\n", pick("Minsk II", "Sana'a deal", "truce"))
+		parse := func(script string) *scenarios.Scenario {
+			s, err := scenarios.Parse("", []byte(head+script))
+			if err != nil {
+				t.Fatalf("seed %d: %v", seed, err)
+			}
+			return s
+		}
+		s := parse("")
+		w, capital, plan := report.WordsIn(s), s.Charter.Capitals[0].ID, s.Plans[0].ID
+		if capital != name && w.Name(capital) != name || strings.ContainsAny(capital, " '/,") {
+			t.Errorf("seed %d: %s has the id %s, and is shown as %s", seed, name, capital, w.Name(capital))
+		}
+		since := terms.Duration(random.IntN(200)) * 3 * terms.Hour
+		at := s.Start.Add(since)
+		day := fmt.Sprint("day ", w.Day(at), s.Charter.Zone.Time(at).Format(" 15:04"))
+		for _, typed := range []string{day, s.WriteTimeAs(scenarios.AsDay, since), s.WriteTimeAs(scenarios.AsDate, since)} {
+			got := parse(fmt.Sprintf("script: [{at: %s, propose: %q, by: %q}]", typed, w.Title(plan), w.Name(capital)))
+			if step := got.Script[0]; step.At.Min != since || step.By[0] != capital || step.Move.Plan != plan {
+				t.Errorf("seed %d: %s by %s is read as %s", seed, typed, name, step.Text)
+			}
+			if when, err := w.ReadTime(typed); when != at || got.Notation != scenarios.NotationOf(typed) {
+				t.Errorf("seed %d: --when %s is %v, %v, in notation %d", seed, typed, when, err, got.Notation)
+			}
+		}
+	}
+}
