@@ -5,6 +5,7 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -92,7 +93,7 @@ func TestWarnings(t *testing.T) {
 				t.Errorf("%s: got an error, want only warnings:\n%v\n%s", file, err, src)
 				continue
 			}
-			checkProblems(t, file, src, "# warning: ", s.Warnings)
+			checkProblems(t, file, src, "# warning: ", besidesWeights(s.Warnings))
 		}
 	}
 }
@@ -198,4 +199,9 @@ func TestErrorPositions(t *testing.T) {
 			t.Errorf("%q: got the position %d:%d, which is before %q, not before WRONG", src, p.Pos.Line, p.Pos.Column, rest)
 		}
 	}
+}
+
+// besidesWeights is for cases that share their capitals, whose weights only a few of them read.
+func besidesWeights(all []Problem) []Problem {
+	return slices.DeleteFunc(all, func(p Problem) bool { return strings.HasPrefix(p.Text, "no rule reads the weight") })
 }

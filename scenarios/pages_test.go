@@ -57,7 +57,7 @@ func TestExamplesOfThePages(t *testing.T) {
 			t.Errorf("%s: the scenario with the examples is not valid: %v", line, err)
 			continue
 		}
-		for _, w := range s.Warnings {
+		for _, w := range besidesWeights(s.Warnings) {
 			t.Errorf("%s: unexpected warning for the examples: %s: %s", line, w.Path, w.Text)
 		}
 	}

@@ -212,7 +212,7 @@ expect:
 // invalidFiles have mistakes that both the parser and the schema must find.
 var invalidFiles = []string{
 	"scenario: 'a b'", "titel: x", "title: [x]", "start: today", "horizon: 5", "seed: x", "capitals: []",
-	"capitals: {kyiv: {role: king}}", "capitals: {kyiv: {rol: mediator}}", "capitals: {kyiv: mediator}", "capitals: {'a b': {}}", "capitals: {kyiv: {voter: maybe}}",
+	"capitals: {kyiv: {role: king}}", "capitals: {kyiv: {rol: mediator}}", "capitals: {kyiv: mediator}", "capitals: {'a *b': {}}", "capitals: {kyiv: {voter: maybe}}",
 	"capitals: {kyiv: {weights: {votes: x}}}", "capitals: {kyiv: {policy: angry}}", "capitals: {kyiv: {policy: {replies_in: soon}}}",
 	"capitals: {kyiv: {policy: {otherwise: maybe}}}", "capitals: {kyiv: {policy: {x: 1}}}", "capitals: {kyiv: {scores: {force: {un: x}}}}",
 	"capitals: {kyiv: {scores: {force: {un: 1}}, policy: {concession: {boulware: 2}}}}", "capitals: {kyiv: {policy: {joins: {troops: {wen: 1}}}}}",

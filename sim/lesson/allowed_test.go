@@ -16,7 +16,8 @@ import (
 
 // freeKeys has a new value for each top-level key that has only words, or that each check replaces.
 var freeKeys = map[string]string{
-	"about": "Other words.", "as_of": "13 May 2020", "basis": "Other words.", "brief": "Other words.", "expect": "[]",
+	"format": "2",
+	"about":  "Other words.", "as_of": "13 May 2020", "basis": "Other words.", "brief": "Other words.", "expect": "[]",
 	"news": "[{text: Other words.}]", "questions": "[Other words]", "scenario": "other", "seed": "77",
 	"sources": "[Other words]", "talk": "10m", "title": "Other words", "unread": "[{words: Other words}]",
 }
@@ -52,8 +53,7 @@ func changesOf(l *lessons.Lesson) map[string][]scenarios.Edit {
 		return []scenarios.Edit{set(key, "{"+name+": "+value+"}")}
 	}
 	all := map[string][]scenarios.Edit{
-		"format":       {set("format", "2")},
-		"answers_wait": {set("answers_wait", "true")},
+		"answers_wait": {set("answers_wait", fmt.Sprint(!s.AnswersWait))},
 		"capitals":     add("capitals", "extra", "{role: observer}"),
 		"deals":        nil,
 		"groups":       add("groups", "extra", "["+capital+"]"),

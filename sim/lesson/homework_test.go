@@ -105,6 +105,9 @@ func TestOldEntryIsMarkedByTheLogs(t *testing.T) {
 func TestRunsAdviseNothingForbidden(t *testing.T) {
 	for _, l := range allLessons(t) {
 		s := must(scenarios.Parse(l.Edit, l.Files[l.Edit]))
+		if l.Number == 8 { // its task is the rule that reads the weights
+			s.Warnings = slices.DeleteFunc(s.Warnings, func(w scenarios.Problem) bool { return strings.Contains(w.Path, ".weights.") })
+		}
 		if len(s.Warnings) > 0 {
 			t.Errorf("%s has warnings, which ask for changes outside its task: %v", l.ID, s.Warnings)
 		}

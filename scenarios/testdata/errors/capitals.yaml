@@ -7,7 +7,7 @@ capitals:
   rome: mediator # error: capitals.rome: a capital must be a mapping, not "mediator"; possible keys: name
   tokyo: {voter: maybe} # error: capitals.tokyo.voter: this must be true or false, not "maybe"
   everyone: # error: capitals.everyone: the name everyone is taken by a capital, or has a meaning of its own in scenarios; choose another name
-  "a b": # error: capitals."a b": a name must consist of letters
+  "a *b": # error: capitals."a *b": a name must consist of letters
   -x: # error: capitals.-x: a name must consist of letters
   a..b: # error: capitals.a..b: a name must consist of letters
 ---
