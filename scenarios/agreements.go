@@ -115,7 +115,7 @@ func (p *parser) lasts(d *terms.Draft, v value) {
 	var all []terms.Lifetime
 	for _, x := range items {
 		if x.text != forever {
-			all = append(all, p.lifetime(d, x))
+			all = append(all, p.lifetime(d, p.withPlanID(x)))
 		}
 	}
 	switch {

@@ -43,7 +43,7 @@ func (p *parser) misplaced(v value, e entry, known []string) string {
 	isKeyOf := func(what string) bool { return slices.Contains(keysOf[what], e.key) }
 	isSlip := func(of []string) bool { return meantWord(e.key, of) != "" || len(sameWords(e.key, of)) > 0 }
 	knows := func(key string) bool { return slices.Contains(known, key) }
-	amended := p.scenario.Plan(v.at("amend").text)
+	amended := p.scenario.Plan(p.withPlanID(v.at("amend")).text)
 	switch {
 	case knows("policy") && isKeyOf("policy"):
 		return "write it as a part of the policy: policy: {" + e.key + ": …}"

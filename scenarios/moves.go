@@ -21,7 +21,7 @@ func (p *parser) move(verb terms.Verb, f value) *terms.Move {
 		}
 		m.Text = p.text(p.need(f, "say", "what the capital says"))
 	case terms.VerbReport:
-		p.report(m, what, f)
+		p.report(m, p.withPlanID(what), f)
 	case terms.VerbPledge:
 		p.pledge(m, what, f)
 	case terms.VerbUnpledge:
@@ -33,7 +33,7 @@ func (p *parser) move(verb terms.Verb, f value) *terms.Move {
 			p.rejectUnknown(what, "step", p.stepWords())
 		}
 	case terms.VerbConfirm, terms.VerbObject:
-		p.confirmOrObject(m, what, f)
+		p.confirmOrObject(m, p.withPlanID(what), f)
 	case terms.VerbExtend:
 		p.extend(m, what)
 	default:

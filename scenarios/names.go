@@ -76,3 +76,14 @@ func (p *parser) idsNamed(name value, known []string) (ids []string) {
 	}
 	return ids
 }
+
+// withPlanID turns the name of a plan into its id, where free words can stand too and so none is unknown.
+func (p *parser) withPlanID(v value) value {
+	if len(p.derived) == 0 || v.kind != scalar {
+		return v
+	}
+	if plan := p.scenario.Plan(p.derived[nameKey(v.text)]); plan != nil {
+		return v.withText(plan.ID, v.pos)
+	}
+	return v
+}

@@ -22,7 +22,7 @@ func (p *parser) script(f value) {
 		return
 	}
 	for _, x := range v.asList() { // first the texts of all reports, because other steps name a report by its text
-		report := x.at(string(terms.VerbReport))
+		report := p.withPlanID(x.at(string(terms.VerbReport)))
 		if t := report.text; t != "" && p.scenario.Plan(t) == nil && p.scenario.Charter.Term(t) == nil {
 			p.incidents = append(p.incidents, t)
 		}

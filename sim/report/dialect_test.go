@@ -44,7 +44,8 @@ func TestPrintedNamesAndDaysCanBeTyped(t *testing.T) {
 		at := s.Start.Add(since)
 		day := fmt.Sprint("day ", w.Day(at), s.Charter.Zone.Time(at).Format(" 15:04"))
 		for _, typed := range []string{day, s.WriteTimeAs(scenarios.AsDay, since), s.WriteTimeAs(scenarios.AsDate, since)} {
-			got := parse(fmt.Sprintf("script: [{at: %s, propose: %q, by: %q}]", typed, w.Title(plan), w.Name(capital)))
+			verb := pick("propose", "object", "veto", "consent", "withdraw", "denounce", "extend", "against: isle, report")
+			got := parse(fmt.Sprintf("script: [{at: %s, %s: %q, by: %q}]", typed, verb, w.Title(plan), w.Name(capital)))
 			if step := got.Script[0]; step.At.Min != since || step.By[0] != capital || step.Move.Plan != plan {
 				t.Errorf("seed %d: %s by %s is read as %s", seed, typed, name, step.Text)
 			}

@@ -166,7 +166,15 @@ func (w Words) Plan(id string) string {
 	if d := w.plans[id]; d != nil && !w.ids && d.Title != "" {
 		return text.Quoted(d.Title)
 	}
+	if d := w.plans[id]; d != nil && w.inRows && isNameOf(id, d.Title) {
+		return text.OneLine(d.Title)
+	}
 	return id
+}
+
+// isNameOf reports whether an id is derived from a title, as minsk-ii is from Minsk II.
+func isNameOf(id, title string) bool {
+	return scenarios.IDFrom(title) == id && scenarios.MatchID(title, []string{id}) == id
 }
 
 // term returns the title of a term. Without a title, it is the id with spaces instead of dots:

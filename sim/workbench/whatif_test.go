@@ -431,7 +431,7 @@ func TestBoardHasDaysOfRun(t *testing.T) {
 
 func TestAnAnswerThatDidNotCountIsToldAsThat(t *testing.T) {
 	for now, want := range map[string]string{"- {at: 9d, consent": "answered too late", "#": "left version 2 unanswered"} {
-		text := strings.NewReplacer("- {at: 4d, consent", now, "  - {at: 3d, partition", "#").Replace(scenarios.Starter)
+		text := strings.NewReplacer("- {at: day 5, consent", now, "  - {at: day 4, partition", "#").Replace(scenarios.Starter)
 		if all := string(encoded(t, ask(t, newEngine(), "play", object{"text": text}))); !strings.Contains(all, want) {
 			t.Errorf("the run lacks %q", want)
 		}
@@ -461,7 +461,7 @@ func TestAFaultDoesNotExplainAConsent(t *testing.T) {
 
 func TestBoardPromisesNothingDespiteFaults(t *testing.T) {
 	_, file, _ := scenarios.Open("one-month-truce")
-	longer := strings.NewReplacer("{at: 4d12h, restart", "{at: 6d, restart", "answers_wait: true", "")
+	longer := strings.NewReplacer("for: 18h", "for: 2d6h", "format: 2", "")
 	question := object{"text": longer.Replace(string(file))}
 	e := newEngine()
 	if marks := string(encoded(t, ask(t, e, "tries", object{"text": string(file)}))); !strings.Contains(marks, `"pass":true`) {
