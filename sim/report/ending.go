@@ -240,7 +240,9 @@ func (w Words) whyNotAdopted(p *account.Plan, failed []string) []Line {
 	v, prevented := p.View, slices.Concat(failed, each(p.Hindrances, func(h account.Hindrance) string { return h.Move.Capital }))
 	answers, named := w.answersAgainst(p)
 	named = append(named, w.book.Awaited(p)...) // their consent is not missing: see silenceLines
-	if !w.inRows || p.Cause != account.Parties {
+	// A list of missing consents is whole, or it would blame only those that it names.
+	listsOthers := len(without(v.Tally.Absent, slices.Concat(named, p.With(account.KeptOut)))) > 0
+	if !w.inRows || p.Cause != account.Parties && !listsOthers {
 		named = append(named, p.With(account.KeptOut)...) // the sentence about the fault has them
 	}
 	conditional := v.Conditional

@@ -170,6 +170,9 @@ func (w warner) remedy(x *surprise.Surprise) string {
 	if w.inRows {
 		beside = "beside the rule (" + w.placeOfLine(rule) + "): "
 	}
+	if isOfRules := x.Kind == surprise.TooLate || x.Kind == surprise.Refused; isOfRules && x.Move.Verb == terms.VerbWithdraw {
+		return "withdraw is for the proposer of an open plan; a capital quits an agreement with denounce: " + plan
+	}
 	switch x.Kind {
 	case surprise.NoPower:
 		holders := terms.Set(slices.Concat(vetoHolders(&x.Procedure.Stages[x.Stage].Rule), x.Capitals)...)
