@@ -45,17 +45,17 @@ func (t *teller) effect(e *terms.Event, beside func(terms.EventKind) bool) (text
 		return text.Plain, t.passing(e)
 	case terms.EventDecided:
 		t.adopted[e.Plan] = e.Detail == string(terms.Adopted)
-		outcome := fmt.Sprintf("%s v%d %s", e.Plan, e.Version, outcomeIs(terms.Outcome(e.Detail)))
+		outcome := fmt.Sprintf("%s v%d %s", t.Plan(e.Plan), e.Version, outcomeIs(terms.Outcome(e.Detail)))
 		waits := t.adopted[e.Plan] && !beside(terms.EventInForce)
 		return outcomeLooks[terms.Outcome(e.Detail)], outcome + only(waits, ", not yet in force")
 	case terms.EventInForce:
-		return text.Good, only(!beside(terms.EventDecided), e.Plan+" "+t.entersIntoForce(e))
+		return text.Good, only(!beside(terms.EventDecided), t.Plan(e.Plan)+" "+t.entersIntoForce(e))
 	case terms.EventExtended:
-		return text.Good, e.Plan + " is EXTENDED until " + t.until(e.Until)
+		return text.Good, t.Plan(e.Plan) + " is EXTENDED until " + t.until(e.Until)
 	case terms.EventExpired:
-		return text.Plain, e.Plan + " has EXPIRED"
+		return text.Plain, t.Plan(e.Plan) + " has EXPIRED"
 	case terms.EventCollapsed:
-		return text.Bad, e.Plan + " has COLLAPSED"
+		return text.Bad, t.Plan(e.Plan) + " has COLLAPSED"
 	case terms.EventVetoKept:
 		return text.Plain, t.Whose(e.Capitals[0]) + " veto stands"
 	case terms.EventVetoCleared:
@@ -85,7 +85,7 @@ func (t *teller) conditional(e *terms.Event) string {
 	if len(e.Terms) > 0 {
 		return whose + " pledge of " + text.Join(e.Terms, "and")
 	}
-	return whose + only(!t.isOnlyPlan(e.Plan), " consent to "+e.Plan) + only(t.isOnlyPlan(e.Plan), " consent")
+	return whose + only(!t.isOnlyPlan(e.Plan), " consent to "+t.Plan(e.Plan)) + only(t.isOnlyPlan(e.Plan), " consent")
 }
 
 // opening words a new vote. The head has the first one, and the length of each.
@@ -95,7 +95,7 @@ func (t *teller) opening(e *terms.Event, beside func(terms.EventKind) bool) stri
 	case e.Until == e.Time:
 		return "no time is left for answers"
 	case beside(terms.EventStagePassed):
-		return cmp.Or(stage, "the next stage") + only(!t.isOnlyPlan(e.Plan), " of "+e.Plan) + " opens"
+		return cmp.Or(stage, "the next stage") + only(!t.isOnlyPlan(e.Plan), " of "+t.Plan(e.Plan)) + " opens"
 	case beside(terms.EventVersion) && stage != "":
 		return "new vote in " + stage
 	case beside(terms.EventVersion):

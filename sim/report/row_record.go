@@ -214,18 +214,18 @@ func (t *teller) pledged(term string, counts bool) string {
 func (t *teller) draftIn(m *terms.Move, version int, counts bool) string {
 	switch {
 	case m.Verb == terms.VerbPropose && counts:
-		return fmt.Sprint(m.Plan, " v", version)
+		return fmt.Sprint(t.Plan(m.Plan), " v", version)
 	case m.Verb == terms.VerbAmend && counts:
-		return only(!t.isOnlyPlan(m.Plan), m.Plan+" ") + fmt.Sprint("to v", version)
+		return only(!t.isOnlyPlan(m.Plan), t.Plan(m.Plan)+" ") + fmt.Sprint("to v", version)
 	case IsOnVote(m) && version > 0:
 		return t.draft(m.Plan, version)
 	}
-	return m.Plan
+	return t.Plan(m.Plan)
 }
 
 // draft names a version: "truce v2" or, while the record has no other plan, "v2".
 func (t *teller) draft(plan string, version int) string {
-	return only(!t.isOnlyPlan(plan), plan+" ") + fmt.Sprint("v", version)
+	return only(!t.isOnlyPlan(plan), t.Plan(plan)+" ") + fmt.Sprint("v", version)
 }
 
 func (t *teller) isOnlyPlan(id string) bool { return len(t.texts) == 1 && t.state.Version(id) > 0 }
