@@ -13,29 +13,28 @@ import (
 // Options.Pause returns. It serves the parley command.
 type Pause struct {
 	Now      terms.Instant
-	Next     terms.Instant // when something is due; after End if nothing is
-	Deadline terms.Instant // the next one of the record; after End if there is none
+	Next     terms.Instant  // when something is due; after End if nothing is
+	Deadline *terms.Instant // the next one that can be recorded, or nil
 	End      terms.Instant
 	Report   *Report // only its Timeline and its Record are up to date
 
 	r *runner
 }
 
-// pause calls Options.Pause if the present instant is over.
+// pause calls Options.Pause if the present instant is over. After "settle: false", the next event must meet the nodes at work.
 func (r *runner) pause() error {
-	if r.options.Pause == nil || r.options.On == Direct {
+	if r.options.Pause == nil || r.options.On == Direct || r.unsettled {
 		return nil
 	}
 	end := r.end()
-	p := &Pause{Now: r.now, Next: end + 1, Deadline: end + 1, End: end, Report: r.report, r: r}
+	p := &Pause{Now: r.now, Next: end + 1, End: end, Report: r.report, r: r}
 	if deadline, isDue := r.state.NextDeadline(); isDue && !r.stalled {
-		p.Next, p.Deadline = deadline, deadline
+		p.Next, p.Deadline = deadline, &deadline
 	}
 	if len(r.agenda) > 0 {
 		p.Next = min(p.Next, r.agenda[0].at)
 	}
-	mustMeetNodesAtWork := r.unsettled && p.Next <= end
-	if p.Next <= r.now || mustMeetNodesAtWork {
+	if p.Next <= r.now {
 		return nil
 	}
 	if err := r.ctx.Err(); err != nil { // all nodes would seem to be down

@@ -71,7 +71,7 @@ func (p *player) obey(line string) error {
 }
 
 func (p *player) help(about []string) error {
-	if len(about) == 0 {
+	if len(about) == 0 || slices.Contains(helpWords, about[0]) || about[0] == "parley" {
 		return p.print("%s", playHelp)
 	}
 	commands := map[string][]*cli.Command{"moves": p.moveCommands(), "faults": p.faultCommands()}[about[0]]

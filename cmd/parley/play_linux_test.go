@@ -20,10 +20,17 @@ import (
 
 const sameReplay = "Replay the simulator gives the same record"
 
+// namedParley is like parleyCommand. But a play starts its nodes by its own path, so that must end in parley.
+func namedParley(t testing.TB, dir string, args ...string) *exec.Cmd {
+	cmd := exec.CommandContext(t.Context(), "parley", args...)
+	cmd.Dir = dir
+	return cmd
+}
+
 // playPiped returns the output of parley play for some lines.
 func playPiped(t *testing.T, dir string, status int, arguments string, lines ...string) string {
 	t.Helper()
-	cmd := parleyCommand(t, dir, strings.Fields("play "+arguments)...)
+	cmd := namedParley(t, dir, strings.Fields("play "+arguments)...)
 	cmd.Stdin = strings.NewReader(strings.Join(lines, "\r\n"))
 	out, _ := cmd.CombinedOutput()
 	if got := cmd.ProcessState.ExitCode(); got != status {
@@ -50,7 +57,7 @@ func TestADisturbedPlayIsKept(t *testing.T) {
 	typistIn(t, dir)(0, "run kept.yaml", "London's node crashes", "played lost-veto: truce rejected")
 	wantText(t, playPiped(t, dir, 2, "lost-veto --keep kept.yaml"), "already exists")
 
-	out = playPiped(t, dir, 2, "lost-veto --seed 3", "say We don't, #1 --as kyiv", "veto truse --as kyiv")
+	out = playPiped(t, dir, 2, "lost-veto --seed 3", "help help", "say We don't, #1 --as kyiv", "veto truse --as kyiv")
 	wantText(t, out, "did you mean truce?", "--seed 3")
 	_, command, _ := strings.Cut(out, "Again ")
 	shell := exec.Command("sh", "-c", command)
@@ -75,7 +82,7 @@ func TestAPlayTakesNewOffers(t *testing.T) {
 
 // playOnTerminal returns a play at its first prompt, and its cluster.
 func playOnTerminal(t *testing.T) (*pseudoTerminal, localCluster) {
-	p := startOnTerminal(t, 24, 80, parleyCommand(t, t.TempDir(), "play", "lost-veto"))
+	p := startOnTerminal(t, 24, 80, namedParley(t, t.TempDir(), "play", "lost-veto"))
 	p.mustRead("day 1> ")
 	return p, localCluster{t, regexp.MustCompile(`--data (\S+)`).FindStringSubmatch(p.output)[1]}
 }
@@ -166,7 +173,7 @@ func BenchmarkPlay(b *testing.B) {
 	for b.Loop() {
 		for i, command := range []string{"play aceh-2005", "run aceh-2005 --on cluster"} {
 			began := time.Now()
-			if out, err := parleyCommand(b, ".", strings.Fields(command)...).CombinedOutput(); err != nil {
+			if out, err := namedParley(b, ".", strings.Fields(command)...).CombinedOutput(); err != nil {
 				b.Fatalf("%v: %s", err, out)
 			}
 			took[i] += time.Since(began)

@@ -53,7 +53,8 @@ func (r *Run) faultsLabel() string {
 func (p *page) planResult(run *Run, told *account.Plan, shown []terms.PlanView) {
 	w, v := p.words, told.View
 	state, rest, look := w.stateOf(told)
-	name := v.ID + only(v.Version > 0, fmt.Sprint(" v", v.Version)) + only(v.Title != "", " "+text.Quoted(v.Title))
+	name := w.Plan(v.ID) + only(v.Version > 0, fmt.Sprint(" v", v.Version))
+	name += only(v.Title != "" && !isNameOf(v.ID, v.Title), " "+text.Quoted(v.Title))
 	rows.Labelled(p.Page, "Result", look, name+verbBefore(v)+state+rest)
 	if v.Version == 0 {
 		return

@@ -55,6 +55,10 @@ func (g *Game) Play(ctx context.Context, o sim.Options) (*sim.Report, error) {
 	g.Now = g.Script.Own.Start
 	for {
 		r, err := sim.Play(ctx, g.Script.Played, o)
+		if err == nil && g.Rows == nil { // no step has let the nodes settle
+			g.Rows = report.NewStream(r, g.Style)
+			g.Player.Print(g.Rows.Head(""))
+		}
 		if !errors.Is(err, sim.ErrOtherPast) {
 			return r, err
 		}
@@ -63,6 +67,7 @@ func (g *Game) Play(ctx context.Context, o sim.Options) (*sim.Report, error) {
 }
 
 func (g *Game) pause(at *sim.Pause) error {
+	isPastGoal := g.goal == someTime && at.Now > g.Now
 	g.At, g.Now = at, max(g.Now, at.Now)
 	if err := g.begin(); err != nil {
 		return err
@@ -73,6 +78,9 @@ func (g *Game) pause(at *sim.Pause) error {
 	isOnItsWay := g.goal == nextEvent && news == "" || g.goal == someTime && at.Next <= g.Now
 	if g.goal == theEnd || isOnItsWay && !g.IsOver() {
 		return nil
+	}
+	if isPastGoal {
+		g.Player.Print("The play cannot stop right after a step with settle: false, so it has gone on.\n")
 	}
 	g.stopAtEnd()
 	for g.goal = reached; g.goal == reached; {
@@ -158,14 +166,15 @@ func (g *Game) Finish() { g.goal = theEnd }
 
 // Skip goes on for a time or, if that is 0, to the next deadline.
 func (g *Game) Skip(length terms.Duration) error {
-	s, to := g.Script.Played, g.At.Deadline
-	if length != 0 {
-		to = s.Charter.Zone.Add(g.Now, length)
-	} else if to > g.At.End {
-		return errors.New("no deadline can be recorded before the scenario ends: name a time, such as skip 5d")
+	switch {
+	case length != 0:
+		g.Now = g.Script.Played.Charter.Zone.Add(g.Now, length)
+	case g.At.Deadline != nil:
+		g.Now = *g.At.Deadline
+	default:
+		return errors.New("no deadline can be recorded now: name a time, such as skip 5d")
 	}
-	g.Now = to
-	if g.At.Next <= to && !g.IsOver() {
+	if g.At.Next <= g.Now && !g.IsOver() {
 		g.goal = someTime
 	}
 	g.stopAtEnd()

@@ -24,7 +24,7 @@ plans:
   pause: {terms: {buffer: 5 km}}
 script:
   - {at: 0h, propose: truce, by: isle}
-  - {at: 1s, say: hello, by: north}
+  - {at: 1s, say: hello, by: north, settle: false}
   - {at: 1h..3d, crash: isle, for: %dd}
   - {at: 2d, amend: truce, set: {buffer: 10 km}, by: isle}
   - {at: 3d..6d, consent: truce, by: north}

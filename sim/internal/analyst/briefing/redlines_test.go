@@ -70,7 +70,7 @@ func everyOutput(t *testing.T, s *scenarios.Scenario, reader string) (all map[st
 		t.Errorf("the version refuses %d moves, and the run %d", got, want)
 	}
 	for name, write := range map[string]func(*bytes.Buffer) error{
-		"run":  func(b *bytes.Buffer) error { return report.Text(b, version, report.Options{}) },
+		"run":  func(b *bytes.Buffer) error { return rowsAndStory(b, *version) },
 		"json": func(b *bytes.Buffer) error { return json.NewEncoder(b).Encode(report.JSON([]report.Run{*version})) },
 		"view": func(b *bytes.Buffer) error {
 			return page.Write(b, "", &page.Run{Run: &trace.Run{Scenario: s, Report: r}, For: reader})

@@ -3,6 +3,7 @@ package briefing_test
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -73,7 +74,7 @@ func versions(t *testing.T, s *scenarios.Scenario) (exported, played, answers st
 		t.Fatal(err)
 	}
 	var b bytes.Buffer
-	for _, err := range []error{report.Text(&b, version, report.Options{}), json.NewEncoder(&b).Encode(report.JSON([]report.Run{*version})), page.Write(&b, "", &page.Run{Run: &trace.Run{Scenario: s, Report: r}, For: "north"})} {
+	for _, err := range []error{rowsAndStory(&b, *version), json.NewEncoder(&b).Encode(report.JSON([]report.Run{*version})), page.Write(&b, "", &page.Run{Run: &trace.Run{Scenario: s, Report: r}, For: "north"})} {
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -137,4 +138,11 @@ func TestAPartySeesItsOwnColumn(t *testing.T) {
 			t.Errorf("%s: got the notes %q (%v), want a warning: %t", reader, x.Notes, err, warned)
 		}
 	}
+}
+
+// rowsAndStory writes both forms of a run's text.
+func rowsAndStory(b *bytes.Buffer, run report.Run) error {
+	err := report.Text(b, &run, report.Options{})
+	run.Verbose = true
+	return errors.Join(err, report.Text(b, &run, report.Options{}))
 }
