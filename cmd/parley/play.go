@@ -164,12 +164,15 @@ func (p *player) howToReplay() string {
 // conclude prints the result, and whether the simulator gets the same record.
 func (p *player) conclude(r *sim.Report) error {
 	run := &report.Run{Scenario: r.Scenario, Seed: r.Seed, On: r.On, Report: r}
-	again := p.pool.Play(p.c.Context, &worker.Job{Scenario: r.Scenario, Seed: &r.Seed, On: sim.Virtual, Brief: true})
+	again := p.pool.Play(p.c.Context, &worker.Job{Scenario: r.Scenario, Seed: &r.Seed, On: sim.Virtual})
 	verdict := "the simulator gives the same record"
-	if again.Err != nil {
+	switch {
+	case again.Err != nil:
 		verdict = "it has failed: " + text.OneLine(again.Err.Error())
-	} else if again.Report.RecordHash != r.RecordHash {
+	case again.Report.RecordHash != r.RecordHash:
 		verdict = "the simulator gives ANOTHER record;\n        on real processes, elections and lossy links can differ"
+	case r.ChecksHeld() && again.Report.Status() == r.Status(): // only the simulator can single out the fault that decided
+		run.On, run.Report = again.Report.On, again.Report
 	}
 	err := p.findCauses(p.c, run)
 	p.Print(p.game.Rows.End(run, "Replay  "+verdict+"\n"+p.howToReplay()+"\n"))

@@ -57,6 +57,9 @@ func TestADisturbedPlayIsKept(t *testing.T) {
 	typistIn(t, dir)(0, "run kept.yaml", "London's node crashes", "played lost-veto: truce rejected")
 	wantText(t, playPiped(t, dir, 2, "lost-veto --keep kept.yaml"), "already exists")
 
+	out = playPiped(t, dir, 0, "lost-veto", "crash leader", "restart")
+	wantText(t, out, "crash: london", "in force, because a partition kept out Moscow's veto")
+
 	out = playPiped(t, dir, 2, "lost-veto --seed 3", "help help", "say We don't, #1 --as kyiv", "veto truse --as kyiv")
 	wantText(t, out, "did you mean truce?", "--seed 3")
 	_, command, _ := strings.Cut(out, "Again ")

@@ -46,11 +46,11 @@ func markOfPlay(folder string) (mark playMark) {
 	return mark
 }
 
-func (s *session) isPlayed() bool { return markOfPlay(s.config.IdentityFolder()).Page != "" }
+func (s *session) isPlayed() bool { return s.play.Page != "" }
 
 // words returns the words for a read, with the clock of the scenario that is played.
 func (s *session) words(charter *terms.Charter) report.Words {
-	if markOfPlay(s.config.IdentityFolder()).InDays {
+	if s.play.InDays {
 		return report.WordsForCommands(charter).InDays()
 	}
 	return report.WordsForCommands(charter)

@@ -32,6 +32,7 @@ type session struct {
 	given       string           // the folder whose nodes alone the command may reach; "" if the user has named an address
 	heldSince   time.Time        // when a move began to wait for a look-up of names at the leader; zero if it did not
 	typedAt     terms.Instant    // what the clocks showed when a move was typed: see clockOf
+	play        playMark         // empty unless parley play runs the conference
 	named       bool             // the user has said whose keys to use
 	at          string           // id of the capital to read from; "" means any
 	reader      *api.Client      // client for reads
@@ -201,6 +202,7 @@ func findCapital(c *cli.Context, mustName bool) (*session, error) {
 		}
 		s.config.API = host.Endpoint{Listen: address}
 	}
+	s.play = markOfPlay(s.config.IdentityFolder())
 	return s, refuseIfPlayed(c, s.config.IdentityFolder())
 }
 

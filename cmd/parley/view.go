@@ -261,7 +261,7 @@ func (e *env) viewCluster(c *cli.Context) error {
 		return usagef("view: --with does not work with a running cluster: name a scenario, or leave it out")
 	}
 	return e.inCluster(func(ctx context.Context, _ *cli.Context, s *session) error {
-		if address := markOfPlay(s.config.IdentityFolder()).Page; address != "" { // only that page has the scenario's clock
+		if address := s.play.Page; address != "" { // only that page has the scenario's clock
 			if err := refuseFlags(c, "cannot be used, since parley play serves the page: "+address, "port"); err != nil {
 				return err
 			}

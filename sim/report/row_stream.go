@@ -75,13 +75,14 @@ func (s *Stream) print(p *page, all []rows.Row) {
 	}
 }
 
-// End returns the last rows and the result of the finished run. The caller's own lines precede the last line.
+// End returns the last rows, and the result of a run: the finished one, or a replay with its record.
+// The caller's own lines precede the last line.
 func (s *Stream) End(run *Run, own string) string {
 	last, result, verdict, told := s.page(), s.page(), s.page(), map[itemKey]int{}
 	for _, key := range s.told {
 		told[key]++
 	}
-	for _, it := range run.Report.Timeline {
+	for _, it := range s.run.Report.Timeline {
 		if key := keyOfItem(&it); told[key] > 0 {
 			told[key]--
 		} else {
