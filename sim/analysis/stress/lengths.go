@@ -15,51 +15,82 @@ type sample struct {
 	length  terms.Duration
 	changes []Change
 	course  uint64 // see courseOf
+	faults  []int  // see placesOfFaults
 }
 
-// tryLengths tries a fault, which is as long as it can be, with all lengths that can matter.
-func (s *search) tryLengths(f faultfile.Fault, starts int, work *share) error {
+// sampling has the samples from one start, in order.
+type sampling struct {
+	samples []sample
+	thinned bool // see [search]
+}
+
+// tryLengths tries the fault of a probe with all lengths that can matter.
+func (s *search) tryLengths(p probe, starts int, work *share) error {
 	defer work.finish()
-	longest, onRaft, err := s.play(f)
-	if err != nil {
-		return err
-	}
 	// A policy can be silent because of the file's own faults. A short delay may then let it speak, unlike a long one.
 	shortCanMatter := s.kind == Quorum && replay.HasFaults(s.file.Scenario) ||
 		s.hasPolicy(anyPolicy) && s.meetsScriptedFault()
-	addsMove := len(longest.Waits) > len(s.base.Waits) // a shorter fault lets it through
-	if !shortCanMatter && !addsMove && sameRecord(longest.Record, s.base.Record) {
+	addsMove := len(p.run.Waits) > len(s.base.Waits) // a shorter fault lets it through
+	if !shortCanMatter && !addsMove && sameRecord(p.run.Record, s.base.Record) {
 		return nil
 	}
-	s.longestTried = sample{f.For, s.changesIn(longest), courseOf(longest)}
-	runs := s.limit.without
-	if onRaft {
-		runs = s.limit.onRaft
+	wasThinned := s.thinned
+	s.thinned = false
+	found, err := s.onceForTwins(p, starts, func() (sampling, error) { return s.sampleLengths(p, starts, work) })
+	s.thinned = wasThinned || found.thinned
+	s.note(p.fault, found.samples)
+	return err
+}
+
+func (s *search) sampleLengths(p probe, starts int, work *share) (sampling, error) {
+	f, runs := p.fault, s.limit.without
+	s.sampled = map[terms.Duration]sample{f.For: s.sampleOf(f, p.run)}
+	s.spare = min(maxSpare, runs/starts)
+	if p.onRaft {
+		runs, s.spare = s.limit.onRaft, 0
 	}
 	_, n := s.shape(runs, starts)
-	samples := []sample{{course: courseOf(s.base)}}
-	if s.spare = min(maxSpare, runs/starts); onRaft {
-		s.spare = 0
-	}
-	lengths := s.spread(s.lengths(f, longest), n)
-	if !onRaft && s.redraws(longest) {
+	lengths := s.spread(s.lengths(f, p.run), n)
+	if !p.onRaft && s.redraws(p.run) {
 		lengths = append(lengths, s.spread(everyMinute(f.For), max(2, runs/starts))...)
 		slices.Sort(lengths)
 		lengths = slices.Compact(lengths)
 	}
+	samples, err := s.cover(p, []sample{s.sampleOf(f.Lasting(0), s.base)}, s.inPairs(lengths), work)
+	return sampling{samples, s.thinned}, err
+}
+
+// inPairs groups lengths for extend.
+func (s *search) inPairs(lengths []terms.Duration) (groups [][]terms.Duration) {
 	for len(lengths) > 0 {
 		n := 1
 		if s.Survives == 0 && len(lengths) > 1 && lengths[0] > terms.Minute && lengths[1]-lengths[0] == terms.Minute {
 			n = 2
 		}
-		if samples, err = s.extend(f, samples, lengths[:n]); err != nil {
-			return err
-		}
-		work.first(len(lengths)).finish()
-		lengths = lengths[n:]
+		groups, lengths = append(groups, lengths[:n]), lengths[n:]
 	}
-	s.note(f, samples)
-	return nil
+	return groups
+}
+
+// cover adds the samples for some groups of lengths, half by half.
+func (s *search) cover(p probe, samples []sample, groups [][]terms.Duration, work *share) ([]sample, error) {
+	defer work.finish()
+	switch {
+	case len(groups) == 0:
+		return samples, nil
+	case len(groups) == 1:
+		return s.extend(p.fault, samples, groups[0])
+	case p.moves != 0:
+		long, err := s.sample(p.fault.Lasting(slices.Max(groups[len(groups)-1])))
+		if err != nil || hasNothingBetween(samples[len(samples)-1], long) {
+			return append(samples, long), err
+		}
+	}
+	samples, err := s.cover(p, samples, groups[:len(groups)/2], work.first(2))
+	if err != nil {
+		return nil, err
+	}
+	return s.cover(p, samples, groups[len(groups)/2:], work)
 }
 
 // extend adds the samples for one length, or for two that end just in time for a moment and just too
@@ -195,13 +226,32 @@ func courseOf(r *sim.Report) (course uint64) {
 	return course
 }
 
-func (s *search) sample(f faultfile.Fault) (sample, error) {
-	if f.For == s.longestTried.length {
-		return s.longestTried, nil
+// sample plays each length from a start only once.
+func (s *search) sample(f faultfile.Fault) (found sample, err error) {
+	found, isKnown := s.sampled[f.For]
+	if !isKnown {
+		found, err = s.playSample(f)
+		s.sampled[f.For] = found
 	}
-	r, _, err := s.play(f)
+	return found, err
+}
+
+func (s *search) playSample(f faultfile.Fault) (sample, error) {
+	if !s.onlyRaft {
+		if r := s.modelled(f); r != nil {
+			return s.sampleOf(f, r), nil
+		}
+		if found, isKnown := s.underAnyLeader(f); isKnown {
+			return found, nil
+		}
+	}
+	r, err := s.playOnRaft(f)
 	if err != nil {
 		return sample{}, err
 	}
-	return sample{f.For, s.changesIn(r), courseOf(r)}, nil
+	return s.sampleOf(f, r), nil
+}
+
+func (s *search) sampleOf(f faultfile.Fault, r *sim.Report) sample {
+	return sample{f.For, s.changesIn(r), courseOf(r), placesOfFaults(r)}
 }

@@ -17,10 +17,10 @@ type search struct {
 	side    []string   // for Partition: who is cut off
 	alone   []*Finding // for Partition: see needsNoBloc
 
-	onlyRaft     bool // the runs without messages have been wrong about this target
-	shortest     []candidate
-	longestTried sample // from this start
-	spare        int    // how many more runs may look between two lengths with the same outcomes, for this start
+	onlyRaft bool // the runs without messages have been wrong about this target
+	shortest []candidate
+	sampled  map[terms.Duration]sample // from this start, by length
+	spare    int                       // how many more runs may look between two lengths with the same outcomes, for this start
 
 	findings           []*Finding
 	harmlessThroughout bool
@@ -110,31 +110,41 @@ func (s *search) tryStarts(work *share) error {
 	likely = s.spread(likely, n)
 	starts = slices.Concat(likely, s.spread(others, n-len(likely)))
 	slices.Sort(starts)
-	for i, start := range starts {
-		f, _ := s.fault(start)
-		if err := s.tryLengths(f, len(starts), work.first(len(starts)-i)); err != nil {
-			return err
+	p, err := s.probe(starts[0])
+	for i := 0; i < len(starts) && err == nil; i++ {
+		var next probe
+		if i+1 < len(starts) {
+			next, err = s.probe(starts[i+1])
 		}
+		if err == nil && !s.isOutdoneBy(p, next) {
+			err = s.tryLengths(p, len(starts), work.first(len(starts)-i))
+		}
+		p = next
 	}
 	s.sortCandidates()
-	return nil
+	return err
 }
 
 // play plays the file with a fault, as quickly as possible.
 func (s *search) play(f faultfile.Fault) (r *sim.Report, onRaft bool, err error) {
-	if err := s.ctx.Err(); err != nil {
-		return nil, false, err
-	}
 	if !s.onlyRaft {
 		if r := s.modelled(f); r != nil {
 			return r, false, nil
 		}
 	}
+	r, err = s.playOnRaft(f)
+	return r, true, err
+}
+
+func (s *search) playOnRaft(f faultfile.Fault) (*sim.Report, error) {
+	if err := s.ctx.Err(); err != nil {
+		return nil, err
+	}
 	run, err := s.tryUnwritten(f)
 	if err == nil && len(s.drawsIn(run.Report, run.file.Scenario.Script)) > len(s.drawsIn(s.base, s.file.Scenario.Script)) {
 		s.drawn.Store(true)
 	}
-	return run.Report, true, err
+	return run.Report, err
 }
 
 // hits reports whether the target's fault is aimed at a capital.

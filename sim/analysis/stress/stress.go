@@ -6,7 +6,7 @@
 // so the moments of that run are the first ends to try. Between two ends with different outcomes, or
 // with another order of events, the search bisects. It plays these runs without messages where package replay can, which is
 // fifty times as fast. Real Raft plays the others, each harmless crash for the whole run, and each finding
-// from its file.
+// from its file. savings.go says which runs cannot differ, and are left out.
 package stress
 
 import (
@@ -68,6 +68,8 @@ type tester struct {
 
 	longest    terms.Duration              // no longer fault is tried; 0: any
 	longerBase func() (*sim.Report, error) // see playLonger
+
+	ofTwins sync.Map // see onceForTwins
 
 	// What the result must own up to: see [NotTried].
 	drawn, unrepeatable atomic.Bool

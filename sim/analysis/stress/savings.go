@@ -1,0 +1,137 @@
+package stress
+
+import (
+	"fmt"
+	"hash/fnv"
+	"slices"
+	"sync"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/faultfile"
+)
+
+// This file has the runs that the search leaves out, each with its reason. Where a reason does not hold, it plays them.
+
+// isSteady reports whether a longer fault can only make moves later. A policy that it hits answers or not by when it
+// hears, one that concedes or bargains answers by the time, and drawn delays can make a move earlier. Under faults of
+// single links or of "leader", it matters who leads.
+func (s *search) isSteady() bool {
+	file := s.file.Scenario
+	goesByTime := func(p scenarios.Party) bool {
+		isHit := s.kind == Quorum || s.hits(p.Capital)
+		return p.Policy != nil && (isHit || p.Policy.Bargains || p.Policy.Concession != nil)
+	}
+	ofWholeNodes := []scenarios.FaultKind{scenarios.FaultCrash, scenarios.FaultIsolate, scenarios.FaultPartition}
+	isOtherFault := func(x scenarios.Step) bool {
+		isFault := x.Fault != nil && !isRepair(x.Fault)
+		return isFault && (!slices.Contains(ofWholeNodes, x.Fault.Kind) || x.Fault.NamesLeader(&file.Charter))
+	}
+	return !drawsDelays(file) && !slices.ContainsFunc(file.Parties, goesByTime) && !slices.ContainsFunc(file.Script, isOtherFault)
+}
+
+// probe is the run of the longest fault from one start.
+type probe struct {
+	fault  faultfile.Fault
+	run    *sim.Report
+	onRaft bool
+	moves  uint64 // see movesOf; 0 if the runs from this start are not steady
+}
+
+func (s *search) probe(start terms.Duration) (p probe, err error) {
+	p.fault, _ = s.fault(start)
+	p.run, p.onRaft, err = s.play(p.fault)
+	if err == nil && !p.onRaft && s.isSteady() {
+		p.moves = movesOf(p.run)
+	}
+	return p, err
+}
+
+// movesOf is a hash of when each move and each deadline of a run begins to wait, and when it ends.
+func movesOf(r *sim.Report) uint64 {
+	h := fnv.New64a()
+	for i := range r.Timeline {
+		it := &r.Timeline[i]
+		if m := it.Move; m != nil {
+			_, _ = fmt.Fprintln(h, it.Kind, int64(it.At), m.Capital, m.Verb, m.Plan, m.Version, m.Code) // a hash returns no error
+		} else if it.Kind == sim.ItemEvents {
+			_, _ = fmt.Fprintln(h, int64(it.At))
+		}
+	}
+	return h.Sum64()
+}
+
+// isOutdoneBy reports whether a start can be left out for the next. If both faults hinder the same moves while they
+// never end, the time between them does nothing. So each end gives one run from both, and the later fault is shorter.
+func (s *search) isOutdoneBy(p, next probe) bool {
+	endsAlike := s.longest == 0 && p.fault.At+p.fault.For == next.fault.At+next.fault.For
+	return p.moves != 0 && p.moves == next.moves && endsAlike
+}
+
+// hasNothingBetween reports whether the lengths between two samples can be left out. Each move gets later as a fault
+// grows, or stays. So if moves, deadlines and the file's faults have one order at both ends, they have it between them.
+func hasNothingBetween(short, long sample) bool {
+	return short.course == long.course && slices.Equal(short.faults, long.faults) && slices.Equal(short.changes, long.changes)
+}
+
+// placesOfFaults returns how many moves and deadlines come before each start and end of the file's own faults.
+func placesOfFaults(r *sim.Report) (places []int) {
+	before := 0
+	for i := range r.Timeline {
+		switch it := &r.Timeline[i]; {
+		case it.Kind == sim.ItemMove, it.Kind == sim.ItemEvents:
+			before++
+		case it.Kind == sim.ItemFault && it.Pos.Line != 0:
+			places = append(places, before)
+		}
+	}
+	return places
+}
+
+// twins names the crash and the isolation of a capital from one start.
+type twins struct {
+	capital string
+	start   terms.Duration
+	moves   uint64
+	starts  int // they decide how many lengths are tried
+}
+
+// onceForTwins samples only one of a crash and an isolation, if they cannot differ. They differ in what a node knows and
+// in what repairs them. A script whose answers wait does not ask the node, and the probes show a repair.
+func (s *search) onceForTwins(p probe, starts int, sampled func() (sampling, error)) (sampling, error) {
+	hasTwin := s.kind == Crash || s.kind == Isolate
+	if !hasTwin || p.moves == 0 || !s.file.Scenario.AnswersWait {
+		return sampled()
+	}
+	once, _ := s.ofTwins.LoadOrStore(twins{s.capital, p.fault.At, p.moves, starts}, sync.OnceValues(sampled))
+	return once.(func() (sampling, error))()
+}
+
+// mostLeaders is about how many runs of the model cost less than one on Raft.
+const mostLeaders = 16
+
+// underAnyLeader returns the sample of a fault that causes an election before the file's one fault of "leader". The
+// model cannot know who wins. But if the changes are the same whomever that step hits, they are those of Raft, too.
+func (s *search) underAnyLeader(f faultfile.Fault) (found sample, isKnown bool) {
+	file, voters := s.file.Scenario, s.voters()
+	hitsLeader := func(x scenarios.Step) bool { return x.Fault != nil && x.Fault.NamesLeader(&file.Charter) }
+	if s.kind == Cut || len(voters) > mostLeaders || !slices.ContainsFunc(file.Script, hitsLeader) {
+		return found, false
+	}
+	script := faultfile.Script(file.Script, f)
+	step := &script[slices.IndexFunc(script, hitsLeader)]
+	written := step.Fault
+	for i, id := range voters {
+		var isPossible bool
+		if step.Fault, isPossible = written.WithLeader(id); !isPossible {
+			return found, false
+		}
+		r := s.modelledScript(script)
+		if r == nil || i > 0 && !slices.Equal(found.changes, s.changesIn(r)) {
+			return found, false
+		}
+		found = sample{length: f.For, changes: s.changesIn(r), course: found.course + courseOf(r)}
+	}
+	return found, true
+}
