@@ -373,7 +373,9 @@ func TestFaults(t *testing.T) {
 	no := object{"answer": "no", "version": 1, "terms": []string{"patrols"}}
 	c.desk.mustPost(200, "/desk/fault", object{"room": 1, "do": "crash", "capitals": []string{"south"}})
 	south.await("The node of South is down. Until it runs again, you cannot answer or propose a text.", "machine")
-	south.mustPost(503, "/seat/answer", no)
+	if notice := south.mustPost(503, "/seat/answer", no); !strings.Contains(notice, "did not run at that moment") {
+		t.Errorf("this notice would be false after the restart: %s", notice)
+	}
 	c.desk.await(false, "rooms", 0, "machines", 1, "up")
 	c.desk.mustPost(200, "/desk/fault", object{"room": 1, "do": "restart", "capitals": []string{"south"}})
 	for _, peer := range []string{"north", "harbour"} {

@@ -196,8 +196,8 @@ func (r *room) record() []terms.Entry {
 // The caller holds r.moving, except in openRoom, where nobody else can make a move yet.
 func (r *room) submit(ctx context.Context, capital string, m terms.Move, elapsed int) error {
 	n, name := r.node(capital), r.public.Charter.Name(capital)
-	if n == nil {
-		return refusef(503, "The node of %s is down. Until the node runs again, no move of %s can be recorded.", name, name)
+	if n == nil { // the phone still shows this after a restart, so it speaks of the past
+		return refusef(503, "The move was not recorded, because the node of %s did not run at that moment. Try again.", name)
 	}
 	if state := r.table("").State; m.Time == 0 {
 		m.Time = max(state.Now(), r.public.Start.Add(terms.Duration(elapsed)))
@@ -209,7 +209,7 @@ func (r *room) submit(ctx context.Context, capital string, m terms.Move, elapsed
 	defer cancel()
 	receipt, err := n.Submit(ctx, m)
 	if err != nil {
-		return refusef(503, "The node of %s could not record the move. Perhaps the node is connected to too few other nodes. Try again.", name)
+		return refusef(503, "The node of %s could not record the move. Perhaps the node was connected to too few other nodes. Try again.", name)
 	}
 	if receipt.Outcome == node.Refused {
 		return refusef(409, "The rules do not allow this move: %s.", report.WordsIn(r.public).Refusal(&receipt.Result))

@@ -55,7 +55,7 @@ func (g *Grade) commandsToBeginAgain() string {
 	if g.Lesson.Number == 0 { // the progress has a copy of the exercise
 		exercise = ShellWord(filepath.Join(name, StateFile))
 	}
-	return text.Clean(fmt.Sprintf("  cd %s\n  parley lesson start %s %s --again\n", ShellWord(filepath.Dir(dir)), exercise, ShellWord(name)))
+	return text.Clean(fmt.Sprintf("  cd %s\n  parley lesson start %s %s --again", ShellWord(filepath.Dir(dir)), exercise, ShellWord(name))) + "\n"
 }
 
 // write writes a line with the points, and the feedback below it.

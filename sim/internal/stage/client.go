@@ -55,17 +55,20 @@ func (s *Stage) request(c int, verb terms.Verb) {
 	s.send(r)
 }
 
+// isSettled reports whether the log has answered a request. No retry can change that answer.
+func (r *Request) isSettled() bool { return r.Fate == recorded || r.Fate == refused }
+
 // send makes an attempt. One that cannot leave its node says nothing about earlier ones, so the fate stays.
 func (s *Stage) send(r *Request) {
-	if s.shown[r.move.By].leader != raftsteps.Nobody {
+	if s.shown[r.move.By].leader != raftsteps.Nobody && !r.isSettled() {
 		r.Fate, r.Why = waiting, ""
 	}
 	s.submit(r.move)
 }
 
-// hear gives a waiting request its reply. Without one, a reason to doubt that any will come ends the wait.
+// hear gives a request its reply, or that to a repeat. Without one, a reason to doubt that any will come ends the wait.
 func (r *Request) hear(replies []reply, doubt string) {
-	if r.Fate != waiting {
+	if r.Fate != waiting && !r.isSettled() {
 		return
 	}
 	for _, reply := range replies {
@@ -80,7 +83,7 @@ func (r *Request) hear(replies []reply, doubt string) {
 		}
 		return
 	}
-	if doubt != "" {
+	if doubt != "" && !r.isSettled() {
 		r.Fate, r.Why = unknown, doubt
 	}
 }

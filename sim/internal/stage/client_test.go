@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
+	"strings"
 	"testing"
 
 	"github.com/anishathalye/porcupine"
@@ -67,6 +68,31 @@ func historyOf(frames []Frame, readsLocally bool) (history []porcupine.Operation
 	return history
 }
 
+// unsettledIn names a request whose fate changes after the log has answered it, or returns "".
+func unsettledIn(frames []Frame) string {
+	settled := map[move]string{}
+	for _, f := range frames {
+		for _, n := range f.Nodes {
+			for _, r := range []Request{n.Move, n.Read} {
+				if was := settled[r.move]; was != "" && was != r.Fate {
+					return fmt.Sprintf("%s's %s was %s, and is %s", n.Name, r.What, was, r.Fate)
+				}
+				if r.Fate == recorded || r.Fate == refused {
+					settled[r.move] = r.Fate
+				}
+			}
+		}
+	}
+	return ""
+}
+
+func TestADeletedCopySaysNothingOfItsRetry(t *testing.T) {
+	_, frames := stepsOf(t, "free5.35.v2ni0n18g2n9r0n2")
+	if said := textOf(frames); !strings.Contains(said, "London deletes") || strings.Contains(said, "not counted") {
+		t.Errorf("the veto has counted, but the steps are:\n%s", said)
+	}
+}
+
 // lectureWithClients clicks at random, with many requests.
 func lectureWithClients(t *testing.T, seed, size int) (lecture, []Frame) {
 	r := rand.New(rand.NewPCG(uint64(seed), 3))
@@ -95,6 +121,9 @@ func TestAnswersAreLinearizable(t *testing.T) {
 		lectures = append(lectures, l)
 		if !porcupine.CheckOperations(oneCopy(size), historyOf(frames, false)) {
 			t.Fatalf("the answers of %s are not linearizable", l.Address)
+		}
+		if wrong := unsettledIn(frames); wrong != "" {
+			t.Fatalf("in %s, %s", l.Address, wrong)
 		}
 		if stale < 3 && !porcupine.CheckOperations(oneCopy(size), historyOf(frames, true)) {
 			stale++

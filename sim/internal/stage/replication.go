@@ -118,9 +118,11 @@ func (s *Stage) tellDeletion(m *message, before state, first uint64) {
 	gone := before.log[first-1:]
 	moves := slices.DeleteFunc(slices.Clone(gone), func(e entry) bool { return e.kind != raft.LogCommand || e.move.Verb == verbRead })
 	effect, where := "", raftsteps.Agree(len(gone), "it", "them")
-	if len(moves) == 1 { // the same move can count from another entry
+	switch isRetried := func(e entry) bool { return slices.Contains(s.retried, e.move) }; {
+	case slices.ContainsFunc(moves, isRetried): // it can have counted from another entry
+	case len(moves) == 1:
 		effect = fmt.Sprintf(", so the %s in %s has not counted", nouns[moves[0].move.Verb], where)
-	} else if len(moves) > 1 {
+	case len(moves) > 1:
 		effect = ", so the moves in them have not counted"
 	}
 	between := now

@@ -114,7 +114,7 @@ func TestClicksOnTheStage(t *testing.T) {
 		{`button("Back")`, "stops the plan"},
 		{`(button("Next"), button("Run on"))`, "and the plan is open."},
 		{`button("Time out"` + onCapital, "Paris begins term 3"},
-		{`textOf(".node-vote")`, "voted for itself|1 of 3 votes|voted for London|"},
+		{`textOf(".node-vote")`, "voted for itself|1 vote, needs 3|voted for London|"},
 		{`button("Cut off"` + onCapital, "Paris is cut off"},
 		{`button("Reconnect"` + onCapital, "All links of Paris work again."},
 		{`button("Crash"` + onCapital, "Paris crashes."},
@@ -250,6 +250,23 @@ func mustGive(t *testing.T, p *browser.Tab, clicks []trial) {
 	for _, step := range clicks {
 		if got := browser.Eval[string](p, step.do); !strings.Contains(got, step.want) {
 			t.Fatalf("%s gives %q, want %q in it", step.do, got, step.want)
+		}
+	}
+}
+
+func TestTheCrossOfACutLiesOnlyOnItsLink(t *testing.T) {
+	p := openStage(t, 1280, 720)
+	const linksAtCross = `(async () => {
+		await visit(() => location.hash = "stage=free%d.1.x0%d");
+		const box = document.querySelector('.stage [aria-label="The network"] .fault-sign.cut').getBoundingClientRect();
+		return document.elementsFromPoint(box.x + box.width / 2, box.y + box.height / 2)
+			.filter((el) => el.matches("line.press")).map((el) => el.ariaLabel.split(", ")[1]).join();
+	})()`
+	for nodes := 3; nodes <= 7; nodes++ {
+		for other := 1; other <= nodes/2; other++ {
+			if got := browser.Eval[string](p, fmt.Sprintf(linksAtCross, nodes, other)); got != "cut" {
+				t.Errorf("of %d nodes, the cross between 0 and %d lies on links that are %q", nodes, other, got)
+			}
 		}
 	}
 }

@@ -1,7 +1,7 @@
 // The network of the machine view, as the stage shows it: larger, with each node's term, role and vote,
 // and with the messages that are on their way.
 
-import { put, s, setText } from "../../../internal/web/dom.js";
+import { count, put, s, setText } from "../../../internal/web/dom.js";
 import { LEAST, boxOf } from "../../../internal/web/labels.js";
 import { termClass } from "../../../internal/web/logrows.js";
 import { Wires } from "../../../internal/web/machines.js";
@@ -164,7 +164,7 @@ function isAlong({ from, to }) {
  * @param {number} majority
  */
 function voteOf({ name, votedFor, votes }, majority) {
-  if (votes) return `${votes} of ${majority} votes`;
+  if (votes) return `${count(votes, "vote")}, needs ${majority}`;
   if (!votedFor) return "has not voted";
   return `voted for ${votedFor === name ? "itself" : votedFor}`;
 }

@@ -2,7 +2,7 @@
 // click with its steps. The page keeps the steps to go back in, and has the clicks in its address. Each click
 // names that address, so the engine can go on from any step.
 
-import { h, put, setText } from "../../../internal/web/dom.js";
+import { count, h, put, setText } from "../../../internal/web/dom.js";
 import { AddressBar, addressInPage } from "./address.js";
 import { StageNetwork } from "./network.js";
 import { StageCard, flightsOf } from "./card.js";
@@ -367,7 +367,7 @@ export class Stage {
     const others = more.length ? `, and ${more.length} more` : "";
     if (next && !midway) hints.push(`On its way: ${nodes[next.from].name} to ${nodes[next.to].name} (${next.label})${others}.`);
     if (held && !midway) hints.push(`${held} held back.`);
-    else if (flying.length && !next && !midway) hints.push(`${flying.length} cannot arrive.`);
+    else if (flying.length && !next && !midway) hints.push(`${count(flying.length, "message")} cannot be delivered.`);
     return opening + hints.join(" ");
   }
 

@@ -1272,8 +1272,21 @@
       }
       const parts = [s(`line.bad.${kind}`, { x1: p.x, y1: p.y, x2: q2.x, y2: q2.y })];
       if (!both) parts.push(s(`path.arrow.${kind}`, { d: arrow(p, q2, l.cut ? 0.48 : 0.8, 14) }));
-      if (!many) parts.push(faultSign(kind, along(p, q2, both ? 0.5 : 0.6)));
+      if (!many) parts.push(faultSign(kind, along(p, q2, both ? this.freeSpot(p, q2) : 0.6)));
       return s("g", {}, parts);
+    }
+    /**
+     * freeSpot returns how far along a link its sign lies clearest of the others, which can cross it in the middle.
+     * @param {{x: number, y: number}} p
+     * @param {{x: number, y: number}} q
+     */
+    freeSpot(p, q2) {
+      const ENOUGH = 20;
+      if (this.places.length > FEW) return 0.5;
+      const others = this.places.filter((place2) => place2 !== p && place2 !== q2);
+      const links = others.flatMap((a, i) => others.slice(0, i).map((b) => [a, b]));
+      const room = (share) => Math.min(ENOUGH, ...links.map(([a, b]) => distanceToLine(along(p, q2, share), a, b)));
+      return [0.5, 0.42, 0.38, 0.33].reduce((best, share) => room(share) > room(best) ? share : best);
     }
     sentence(leader, roles, reach, lines, voteless) {
       const { run } = this;
@@ -1333,6 +1346,7 @@
     }
     return `${d}Z`;
   }
+  var distanceToLine = (point, a, b) => Math.abs((b.x - a.x) * (a.y - point.y) - (b.y - a.y) * (a.x - point.x)) / Math.hypot(b.x - a.x, b.y - a.y);
 
   // sim/internal/web/logs.js
   var BOX = 36;
