@@ -32,7 +32,7 @@ func and(ids []string) string { return text.Join(ids, "and") }
 
 // quorumText says who has a quorum, and who leads.
 func quorumText(n *host.Network) string {
-	quorum := fmt.Sprintf("a quorum (it takes %d of %s)", n.Quorum(), text.Count(len(n.Voters), "voting node"))
+	needed := fmt.Sprintf("it takes %d of %s", n.Quorum(), text.Count(len(n.Voters), "voting node"))
 	ids := those(n.Running, n.CanRecord)
 	for i, id := range ids {
 		if !slices.Contains(n.Voters, id) { // else there would be more names than voting nodes
@@ -44,13 +44,13 @@ func quorumText(n *host.Network) string {
 	case len(n.Running) == 0:
 		return "No capital runs, so no move can be recorded.\n"
 	case !n.HasQuorum():
-		return "No capital reaches " + quorum + ", so no move can be recorded.\n"
+		return "No capital reaches a quorum (" + needed + "), so no move can be recorded.\n"
 	case !n.CanElect():
 		return text.UpperFirst(whyNoLeader(n)) + ".\nSo no move can be recorded.\n"
 	case n.Leader == "":
-		return "With " + quorum + ": " + able + ".\nNo leader is elected yet; until then, no move can be recorded.\n"
+		return "Quorum: " + able + "; " + needed + ".\nNo leader is elected yet; until then, no move can be recorded.\n"
 	}
-	return "With " + quorum + ": " + able + ".\nThe leader is " + n.Leader + ".\n"
+	return "Quorum: " + able + "; " + needed + ".\nThe leader is " + n.Leader + ".\n"
 }
 
 // whyNoLeader explains a network that has a quorum, but no leader.

@@ -101,7 +101,7 @@ func statusHead(st *host.ConferenceStatus) string {
 		head += fmt.Sprintf(" (Raft term %d)", st.RaftTerm)
 	}
 	if st.History != "" {
-		head += ", history " + st.History
+		head += ", history id " + st.History
 	}
 	return head
 }

@@ -33,7 +33,7 @@ func (e *env) upCommand() *cli.Command {
 		Description: "SCENARIO is a scenario of the library or a file. Only its capitals, terms and rules are used: its script is\n" +
 			"not played. Each capital is a process with a folder in DIR. Only this machine can reach the capitals.\n\n" +
 			"Two or more names need no file: parley up north south isle. " + ruleOfNames + "\n" +
-			"Then the agenda is open: a capital can offer any terms. So it is with a file of format 2 that declares none.\n\n" +
+			"Then the agenda is open: a capital can offer any terms. A file of format 2 without terms: also takes any.\n\n" +
 			"Ctrl-C stops the capitals. parley up --data DIR starts them again, also after a crash. The log of a capital\n" +
 			"is DIR/CAPITAL/node.log.\n\n" +
 			"With --fresh, a new conference takes the place of the one in DIR, which is stopped and kept under another name.\n" +

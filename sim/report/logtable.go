@@ -140,6 +140,17 @@ func (t *logTable) legend() string {
 		explain(cellLacks, "means that the node lacks the entry.") + explain("!", "marks an index with different entries.")
 }
 
+// unread names what some nodes have not sent.
+func (t *logTable) unread(nodes []int) string {
+	switch {
+	case slices.ContainsFunc(nodes, func(n int) bool { return t.Nodes[n].Read }):
+		return "the plans"
+	case len(nodes) > 1:
+		return "their logs"
+	}
+	return "its log"
+}
+
 // writeCopies writes each copy once, below the nodes that hold it.
 func (t *logTable) writeCopies() {
 	for _, nodes := range t.groups(func(a, b int) bool { return reflect.DeepEqual(t.Nodes[a].Holds, t.Nodes[b].Holds) }) {
@@ -149,7 +160,7 @@ func (t *logTable) writeCopies() {
 		t.Gap()
 		switch {
 		case held == nil:
-			t.Para(text.Plain, "", level, who+": the copy is not known")
+			t.Para(text.Plain, "", level, who+": "+t.unread(nodes)+" cannot be read")
 		case len(held) == 0:
 			t.Para(text.Plain, "", level, hold+" no plan")
 		default:

@@ -120,7 +120,7 @@ func (d *drafts) cell(party string, scores []scenarios.Score, settings []terms.S
 	case now != nil:
 		switch d.end.book.Said.Suits(feasible.PartyOf(d.s, party), term, *now) {
 		case feasible.InItsPaper:
-			c.Kind, c.Text = "suits", "in its paper"
+			c.Kind, c.Text = "suits", "it proposed this"
 		case feasible.InItsPosition:
 			c.Kind, c.Text = "suits", "assumed position"
 		}

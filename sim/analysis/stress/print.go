@@ -114,7 +114,7 @@ func (r *Result) sentence(equal []*Finding) string {
 	if len(f.Changes) > 1 {
 		why = ". For " + r.words().Plan(f.origin().ID) + ", that is because " + reason
 	}
-	return text.UpperFirst(r.faultOf(equal)) + ": " + r.changes(f.Changes) + why + "."
+	return text.UpperFirst(r.faultOf(equal)) + ": " + r.changes(equal...) + why + "."
 }
 
 // faultOf says what fails in equal findings, from when and how long.
@@ -144,11 +144,11 @@ func (r *Result) ifElected(f *Finding) (clause string) {
 	return clause
 }
 
-// changes says what a fault makes of some plans.
-func (r *Result) changes(all []Change) string {
+// changes says what the fault of equal findings makes of the plans.
+func (r *Result) changes(equal ...*Finding) string {
 	var parts []string
-	for _, c := range all {
-		parts = append(parts, r.words().Plan(c.ID)+" "+r.became(c))
+	for _, c := range equal[0].Changes {
+		parts = append(parts, r.words().Plan(c.ID)+" "+r.became(equal, c))
 	}
 	return strings.Join(parts, "; ")
 }
@@ -231,14 +231,14 @@ func (o Outcome) phrase() string {
 }
 
 // became says what a fault makes of a plan.
-func (r *Result) became(c Change) string {
+func (r *Result) became(equal []*Finding, c Change) string {
 	switch how := account.Change(c.How); {
 	case c.Sooner:
 		return "expires sooner than on " + r.words().Until(planIn(r.base, c.ID).Agreement.Until)
 	case c.OtherText:
 		return "is adopted with another text"
 	case how == account.ChangedBound:
-		return "binds other capitals"
+		return "is " + r.otherTies(equal, c.ID)
 	case how == account.ChangedStart, how == account.ChangedExtensions:
 		return "is " + c.state()
 	case how != account.ChangedOutcome && c.shorter:

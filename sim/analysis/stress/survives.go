@@ -19,7 +19,7 @@ func (r *Result) Failure() string {
 	if f == nil {
 		return ""
 	}
-	sentence := text.UpperFirst(r.oneFault(f)) + ": " + r.changes(f.Changes)
+	sentence := text.UpperFirst(r.oneFault(f)) + ": " + r.changes(f)
 	switch lost := r.LostAnswer; {
 	case lost != nil && lost.finding == f && lost.move != nil:
 		sentence += ", because " + r.lostMove()
@@ -96,7 +96,7 @@ func (t *tester) firstHarmful(all []*Finding) (*Finding, error) {
 			return f, nil
 		}
 		other := *f
-		other.Changes = changes
+		other.Changes, other.run = changes, run
 		return &other, nil
 	}
 	return nil, nil

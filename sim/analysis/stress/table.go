@@ -220,27 +220,32 @@ func (f *Finding) delaysOneOf(others []*Finding) bool {
 func (r *Result) ownReason(f *Finding) string { return r.reason(f.cause, f.Capital) }
 
 // states says in a cell what becomes of the plans. Of several plans, it names the id of the worst.
-func (r *Result) states(f *Finding, b brevity) string {
+func (r *Result) states(equal []*Finding, b brevity) string {
+	state := func(c Change) string {
+		if account.Change(c.How) == account.ChangedBound {
+			return r.otherTies(equal, c.ID)
+		}
+		return c.state()
+	}
+	f := equal[0]
 	worst, others := f.worst(), len(f.Changes)-1
-	isOtherwise := func(c Change) bool { return c.state() != worst.state() }
+	isOtherwise := func(c Change) bool { return state(c) != state(worst) }
 	switch {
 	case len(r.Plans) == 1:
-		return worst.state()
+		return state(worst)
 	case len(f.Changes) == len(r.Plans) && !slices.ContainsFunc(f.Changes, isOtherwise):
-		return "all " + worst.state()
+		return "all " + state(worst)
 	case others > 0 && b < fewWords:
-		return fmt.Sprintf("%s %s, and %d more", worst.ID, worst.state(), others)
+		return fmt.Sprintf("%s %s, and %d more", worst.ID, state(worst), others)
 	case others > 0:
-		return fmt.Sprintf("%s %s +%d", worst.ID, worst.state(), others)
+		return fmt.Sprintf("%s %s +%d", worst.ID, state(worst), others)
 	}
-	return worst.ID + " " + worst.state()
+	return worst.ID + " " + state(worst)
 }
 
 // state says in a word or a few what a fault makes of a plan.
 func (c Change) state() string {
 	switch how := account.Change(c.How); {
-	case how == account.ChangedBound:
-		return "binds other capitals"
 	case how == account.ChangedText:
 		return "with another text"
 	case how == account.ChangedStart && c.shorter:

@@ -119,7 +119,7 @@ func TestTheLibraryDoesNotMislead(t *testing.T) {
 
 func TestWhatIsOnlyAssumed(t *testing.T) {
 	positions := strings.ReplaceAll(twoPapers, "{terms:", "{working: true, terms:")
-	check(t, "a position", markdown(t, parse(t, talksOf(apart, "unanimous", positions)), Options{}), "| assumed position |", "!in its paper", "!own paper")
+	check(t, "a position", markdown(t, parse(t, talksOf(apart, "unanimous", positions)), Options{}), "| assumed position |", "!it proposed this", "!own paper")
 	unsure := talksOf("north: {policy: consent}, south: {policy: {unsure: {red_lines: [{watch: un}]}}}", "unanimous", oneDraft)
 	check(t, "an unsure limit", markdown(t, parse(t, unsure), Options{}), "? may refuse article 2", "!would refuse")
 }

@@ -135,7 +135,7 @@ func (t *Talks) wasInDraft(papers []*paper, a *matrix.Article, c feasible.Choice
 }
 
 // reasons words why a value is known to suit a party.
-var reasons = map[feasible.Reason]string{feasible.Needed: "suits", feasible.InItsPaper: "in its paper", feasible.Consented: "consented", feasible.InItsPosition: "assumed position",
+var reasons = map[feasible.Reason]string{feasible.Needed: "suits", feasible.InItsPaper: "it proposed this", feasible.Consented: "consented", feasible.InItsPosition: "assumed position",
 	feasible.Listed: "suits", feasible.HasPoints: "has points"}
 
 // whySuits writes why a choice is known to suit a party, or "", and reports whether all of it does. If
