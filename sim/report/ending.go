@@ -241,7 +241,7 @@ func (w Words) whyNotAdopted(p *account.Plan, failed []string) []Line {
 	answers, named := w.answersAgainst(p)
 	named = append(named, w.book.Awaited(p)...) // their consent is not missing: see silenceLines
 	// A list of missing consents is whole, or it would blame only those that it names.
-	listsOthers := len(without(v.Tally.Absent, slices.Concat(named, p.With(account.KeptOut)))) > 0
+	listsOthers := len(answers) > 0 || len(without(v.Tally.Absent, slices.Concat(named, p.With(account.KeptOut)))) > 0
 	if !w.inRows || p.Cause != account.Parties && !listsOthers {
 		named = append(named, p.With(account.KeptOut)...) // the sentence about the fault has them
 	}
