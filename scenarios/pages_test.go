@@ -16,7 +16,7 @@ import (
 // table's head says where: "write in the stage".
 func TestExamplesOfThePages(t *testing.T) {
 	page := ""
-	for _, name := range []string{"how-do-i-say.md", "reference.md", "library.md"} {
+	for _, name := range []string{"how-do-i-say.md", "reference.md", "faults.md", "library.md"} {
 		b, err := os.ReadFile("../docs/scenarios/" + name)
 		if err != nil {
 			t.Fatal(err)

@@ -146,7 +146,7 @@ func TestSearchesOfAnEngineer(t *testing.T) {
 		t.Fatal(err)
 	}
 	tab := browser.Open(t, "file://"+file, 1280, 800, false)
-	const inAScript = "docs-scenarios-reference--network-partition-in-a-script"
+	const inAScript = "docs-scenarios-faults--network-partition-in-a-script"
 	for words, answer := range map[string]string{
 		"network partition":               inAScript,
 		"split the network":               inAScript,
@@ -195,8 +195,21 @@ func TestFirstHits(t *testing.T) {
 		"why-the-first-leader-has-term-2": {"term 2", "why does the first leader have term 2", "why not term 1"},
 		"log-format-and-log-level":        {"log format", "log level", "json logs", "debug logging"},
 		"why-a-plan-is-still-open":        {"why is my plan still open", "still open", "plan stays open"},
-		"all-keys-of-a-scenario-file":     {" Horizon: "},
+		"all-keys-of-a-scenario-file":     {" Horizon: ", "unknown key"},
 		"all-flags":                       {"--seed 3", "--log-level=debug"},
+		"getting-started-a-tutorial":      {"quickstart"},
+		"how-they-decide":                 {"two stages"},
+		"a-local-cluster":                 {"history id"},
+
+		// The messages that first drafts get most often.
+		"rules":                               {"there is no rule", `there is no rule "weighted"`},
+		"moves":                               {"the step has no verb"},
+		"give-a-capital-a-veto":               {"want: rejected got: VETOED"},
+		"what-the-outcomes-mean":              {"expired is a value of agreement, not of outcome"},
+		"steps-that-did-not-do-what-they-say": {"is no longer open", "the plan is adopted already", "has no effect"},
+		"how-a-step-is-played":                {"not recorded in time"},
+		"values":                              {"a comma ends the value"},
+		"network-partition-in-a-script-cut-off-a-node-split-the-network-heal-it": {"a partition needs two sides"},
 	} {
 		for _, words := range queries {
 			hit := browser.Eval[string](tab, fmt.Sprintf(`query.value = %q; query.dispatchEvent(new Event("input"));
@@ -226,7 +239,8 @@ func TestSearchesInEverydayWords(t *testing.T) {
 			"how often does it pass", "two thirds majority", "someone breaks the truce", "set a deadline"},
 		"scenarios-log":         {"who has the old text", "show the log", "stale copy"},
 		"engineers-offers":      {"counter offer on a cluster", "start without a file", "add a new term"},
-		"scenarios-reference":   {"kill the leader", "slow connection", "old defaults", "packet loss"},
+		"scenarios-reference":   {"old defaults"},
+		"scenarios-faults":      {"kill the leader", "slow connection", "packet loss"},
 		"scenarios-why":         {"why did it fail"},
 		"scenarios-trust":       {"same result every time"},
 		"analysts-briefings":    {"hide secrets from the other side", "word document"},

@@ -28,7 +28,7 @@ func TestEveryKindOfFault(t *testing.T) {
 	if len(kinds) == 0 {
 		t.Fatal("scenarios/scenario.go has no kind of fault")
 	}
-	reference := read("docs/scenarios/reference.md")
+	reference := read("docs/scenarios/faults.md")
 	for _, match := range kinds {
 		kind := scenarios.FaultKind(match[1])
 		t.Run(string(kind), func(t *testing.T) {
@@ -38,7 +38,7 @@ func TestEveryKindOfFault(t *testing.T) {
 			}
 			example := regexp.MustCompile("\\| `(- \\{at: \\w+, " + string(kind) + ": .*\\})` \\|").FindStringSubmatch(reference)
 			if example == nil {
-				t.Fatal("no table of the reference has an example of it")
+				t.Fatal("no table of faults.md has an example of it")
 			}
 			script := "  " + example[1] + "\n"
 			if kind.Repairs() { // it needs something to end
