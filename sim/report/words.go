@@ -299,3 +299,6 @@ func Paragraphs(s string) []string {
 
 // Do names capitals, followed by the form of a verb that fits them: "Kyiv objects", "The rebels object".
 func (w Words) Do(capitals []string, one, many string) string { return w.do(capitals, one, many) }
+
+// TermName returns the name of a term, without quotes.
+func (w Words) TermName(id string) string { return w.term(id) }

@@ -99,28 +99,17 @@ func (b *Book) IsForParty() bool {
 	return r != nil && r.report != nil && r.report.On == ""
 }
 
-// Observe tells the book of a real conference whether a capital can record a move from now on.
-func (b *Book) Observe(capital string, canRecord bool, at terms.Instant) {
+// Stall tells a book without a run that no node can record at an instant. So a vote can be overdue.
+func (b *Book) Stall(at terms.Instant) {
 	if b.machines.outages == nil {
 		b.machines.outages = map[string][]span{}
 	}
-	all := b.machines.outages[capital]
-	switch lasts := len(all) > 0 && all[len(all)-1].until == 0; {
-	case !lasts && !canRecord:
-		b.machines.outages[capital] = append(all, span{from: at})
-	case lasts && canRecord:
-		all[len(all)-1].until = at
-	}
+	b.Reach(at)
 }
 
 // Lose tells the book of a real conference that a move was made at a time, and never recorded.
 func (b *Book) Lose(m *terms.Move, at terms.Instant) {
 	b.hold(&heldMove{Move: *m, span: span{from: at}})
-}
-
-// GiveUp is like [Book.Lose] for a move that its capital can still make again.
-func (b *Book) GiveUp(m *terms.Move, at terms.Instant) {
-	b.hold(&heldMove{Move: *m, span: span{from: at}, givenUp: true})
 }
 
 func (b *Book) hold(m *heldMove) {

@@ -1,5 +1,7 @@
 // Functions that create elements. They add texts of a scenario as text, never as markup.
 
+import { isolated } from "./direction.js";
+
 const SVG = "http://www.w3.org/2000/svg";
 
 /** h("div.card", {id: "x", onclick: f}, "text", child) makes an element. */
@@ -29,8 +31,18 @@ function add(el, children) {
   for (const child of children) {
     if (child === undefined || child === null || child === false) continue;
     if (Array.isArray(child)) add(el, child);
-    else el.append(child);
+    else el.append(typeof child === "string" ? shown(el, child) : child);
   }
+}
+
+/**
+ * shown returns a text for an element. What can be edited or copied into a file stays as it is.
+ * @param {Element} el
+ * @param {string} text
+ */
+function shown(el, text) {
+  const marked = isolated(text);
+  return marked === text || el.matches("textarea, option, pre, code, ins, del, [dir]") ? text : marked;
 }
 
 /** put replaces the children of an element. */
@@ -57,7 +69,8 @@ export function patch(el, children) {
 
 /** setText sets a text only if it is different, so that a screen reader does not read it twice. */
 export function setText(el, text) {
-  if (el.textContent !== text) el.textContent = text;
+  const words = shown(el, text);
+  if (el.textContent !== words) el.textContent = words;
 }
 
 /** count returns a number with a noun: "1 vote", "2 votes". */

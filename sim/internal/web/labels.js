@@ -8,6 +8,9 @@ export const LEAST = 12.5; // px: no label is smaller on the screen
 
 /** @type {CanvasRenderingContext2D | undefined} */
 let ruler;
+/** @type {Map<string, number>} a drag measures the same words again and again */
+const widths = new Map();
+const MOST_WIDTHS = 5000;
 
 /**
  * widthOf measures a text in bold letters, which any name can get when its machine leads.
@@ -19,7 +22,28 @@ export function widthOf(text, size) {
     ruler = /** @type {CanvasRenderingContext2D} */ (document.createElement("canvas").getContext("2d"));
     ruler.font = `700 100px ${getComputedStyle(document.body).fontFamily}`;
   }
-  return (ruler.measureText(text).width * size) / 100;
+  if (widths.size > MOST_WIDTHS) widths.clear();
+  const width = widths.get(text) ?? ruler.measureText(text).width;
+  widths.set(text, width);
+  return (width * size) / 100;
+}
+
+/**
+ * wrap breaks a text into lines. It breaks a word only if no line can hold it.
+ * @param {string} text
+ * @param {number} width
+ * @param {number} size
+ */
+export function wrap(text, width, size) {
+  const fits = (/** @type {string} */ line) => widthOf(line.trimEnd(), size) <= width;
+  const words = [...text.match(/[^ -]*[ -]?/g) ?? []].filter(Boolean);
+  /** @type {string[]} */
+  const lines = [];
+  for (const part of words.flatMap((word) => (fits(word) ? [word] : [...word]))) {
+    if (lines.length && fits(lines.at(-1) + part)) lines[lines.length - 1] += part;
+    else lines.push(part);
+  }
+  return lines.map((line) => line.trimEnd());
 }
 
 /**

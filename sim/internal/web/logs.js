@@ -4,16 +4,15 @@
 import { and, h, patch, put, setText } from "./dom.js";
 import { widthOf } from "./labels.js";
 import { at, indexRow, logRow, termClass } from "./logrows.js";
+import { VERBS } from "./marks.js";
 import { DOWN } from "./model.js";
 import { FEW } from "./network.js";
 
 const BOX = 36; // px, with the space between boxes
-const MOVE_BOX = 82; // px, for a box that names its move
-const LOW_BOX = 92; // px, for one that has its initials on the same line
-const DIGIT = 8; // px, for each further digit of a Raft term
+const MOVE_BOX = 82; // px, at least, for a box that names its move
+const WIDEST_BOX = 170; // px; a longer name is left out
 const NAMES = 264; // px, for the names of the capitals
 const NAMES_IN_LINE = 288; // px, for a name with its role beside it
-const MOST_HIGH_ROWS = 4; // whose boxes have a second line, for a name
 const NARROW = 560; // px; below this width, each name stands above its log
 
 export class Logs {
@@ -21,7 +20,6 @@ export class Logs {
   constructor(run) {
     this.run = run;
     this.exact = run.entries.size > 0 || Boolean(run.live);
-    this.isLow = run.capitals.length > MOST_HIGH_ROWS;
     this.back = 0; // how many of the last entries a reader has moved out of view
     this.chosen = ""; // the key of what a reader has pressed
     this.indexes = h("div.indexes");
@@ -37,8 +35,8 @@ export class Logs {
     const { run } = this;
     const width = (this.width ||= this.el.clientWidth) || 700;
     const forBoxes = width < NARROW ? width : width - (this.exact ? NAMES_IN_LINE : NAMES);
-    const digits = String(Math.max(...run.role.map((role) => role.at(t)[1]))).length;
-    this.boxWidth = this.exact ? (this.isLow ? LOW_BOX : MOVE_BOX) + DIGIT * (digits - 1) : BOX;
+    const widths = [...run.entries.values()].map((entry) => widthOf(wordsOf(entry), 11) + 14);
+    this.boxWidth = this.exact ? Math.ceil(Math.max(MOVE_BOX, ...widths)) : BOX;
     const room = Math.max(Math.floor(forBoxes / this.boxWidth), this.exact ? 2 : 5);
     const logs = run.logsAt(t);
     const all = run.members(t).map((c) => ({ c, log: logs[c], name: run.name(c), role: run.role[c].at(t)[0],
@@ -55,7 +53,6 @@ export class Logs {
     const focused = this.el.contains(document.activeElement) && document.activeElement.dataset.key;
     const turn = (key, by, can) => h("button.btn", { type: "button", "data-key": key, disabled: !can, onclick: () => this.change({ back: this.back + by }) }, key);
     this.el.classList.toggle("stacked", width < NARROW);
-    this.el.classList.toggle("low", this.isLow);
     this.el.style.setProperty("--box", `${this.boxWidth}px`);
     this.recorded = run.record.slice(0, run.moves(t)).filter(({ index }) => index >= first && index <= last);
     this.stops = new Set();
@@ -111,7 +108,8 @@ export class Logs {
     const who = (!standIn && entry?.who) || [];
     const moves = standIn ? [] : this.recorded.filter((move) => move.index === index && move.term === term);
     const isRefused = moves.length > 0 && moves.every((move) => move.refused);
-    const content = [h(isRefused ? "span.refused" : "span", {}, standIn ? "stand-in" : entry?.word), h("small", {}, number), this.movers(who)];
+    const content = [h(isRefused ? "span.refused" : "span", {}, standIn ? "stand-in" : entry && wordsOf(entry)),
+      h("small", {}, "term ", number)];
     const what = standIn ? "A stand-in for the last entry of the snapshot. It has only that entry's index and Raft term."
       : (this.run.live && moves.map((move) => move.text).join(" ")) || (entry?.text ?? "");
     const terms = moves.flatMap((move) => move.terms ?? []).map((words) => `\n• ${words}`).join("");
@@ -120,22 +118,6 @@ export class Logs {
     const known = leftOver ? `It is not committed: ${name}'s snapshot stands for another entry at this index.`
       : index <= commit ? `${name} knows that it is committed.` : `${name} does not know whether it is committed.`;
     return this.button(look, `${c} ${index} ${term}`, isRefused ? `${title}, refused` : title, `${label}. ${what} ${known}${terms}`, content);
-  }
-
-  /** movers says whose moves an entry has. Without room for a name, it gives the first letters. */
-  movers(names) {
-    if (!names.length) return null;
-    const start = (name, n) => [...name].slice(0, n).join("");
-    const initial = (name) => {
-      const words = name.split(" ").filter((word) => /^\p{Lu}/u.test(word));
-      if (words.length > 1) return words.slice(0, this.isLow ? 2 : 4).map((word) => start(word, 1)).join("");
-      if (this.isLow) return start(name, 1); // before a verb, two letters can read as a word: "No consent"
-      return start(name, this.run.capitals.some((c) => c.name !== name && start(c.name, 1) === start(name, 1)) ? 2 : 1);
-    };
-    const initials = names.map(initial).join(", ");
-    const isAmbiguous = this.run.capitals.some((c) => c.name !== names[0] && initial(c.name) === initials);
-    if (this.isLow) return names.length > 1 || isAmbiguous ? null : h("span.mover", {}, initials);
-    return h("span.mover", {}, [names.join(", "), initials].find((text) => widthOf(text, 11) < MOVE_BOX - 6) ?? "");
   }
 
   /** bar returns a snapshot that is as wide as some boxes. */
@@ -155,6 +137,15 @@ export class Logs {
     return h(`button.${look}`, { type: "button", "data-key": key, title: label, "aria-pressed": String(key === this.chosen), tabindex: again ? -1 : null,
       onclick: () => this.change({ chosen: key === this.chosen ? "" : key }) }, content);
   }
+}
+
+/**
+ * wordsOf says who does what in an entry, such as "Kyiv consents".
+ * @param {{word: string, who?: string[]}} entry
+ */
+function wordsOf({ word, who = [] }) {
+  const whole = who.length === 1 && VERBS[word] && `${who[0]} ${VERBS[word]}`;
+  return whole && widthOf(whole, 11) + 14 <= WIDEST_BOX ? whole : word;
 }
 
 /**

@@ -53,7 +53,7 @@ function indexWords({ kind, answer, ok, index }) {
 
 export class Run {
   constructor(film, live) {
-    Object.assign(this, { label: film.label ?? "", id: film.id, title: film.title, about: film.about, caveat: film.caveat, seed: film.seed, on: film.on,
+    Object.assign(this, { label: film.label ?? "", id: film.id, title: film.title, about: film.about, summary: film.summary, caveat: film.caveat, seed: film.seed, on: film.on,
       start: film.start, end: film.end, capitals: film.capitals, before: film.before, ending: film.ending,
       failed: film.failed, place: film.place, live, still: Boolean(film.still), political: Boolean(film.political), dating: film.dating, zone: film.zone ?? 0, agreements: [] });
     this.raftEnd = 0;
@@ -80,7 +80,7 @@ export class Run {
     this.leftOut = {};
     this.details = film.details?.list ?? []; // see details.go
     this.detailsLeftOut = film.details?.left_out ?? 0;
-    this.course = { spans: [], marks: [], deadlines: [], texts: [], bands: [] }; // see course.go
+    this.course = { spans: [], marks: [], deadlines: [], texts: [], bands: [], stakes: [] }; // see course.go
     this.append(film);
   }
 
@@ -124,12 +124,12 @@ export class Run {
   }
 
   /** readCourse gives each mark the step that tells it. Without machines, a move stands at the time that the record gives it. */
-  readCourse({ spans, marks, deadlines, texts = [], bands = [] }) {
+  readCourse({ spans, marks, deadlines, texts = [], bands = [], stakes = [] }) {
     const steps = new Map(this.steps.map((step) => [step.id, step]));
     const all = marks.map((mark) => ({ ...mark, told: steps.get(mark.told) }));
     const plain = (mark) => (mark.kind === "arrival" ? { ...mark, kind: "move", at: mark.told.at } : mark);
-    this.course = !this.political ? { spans, marks: all, deadlines, texts, bands }
-      : { spans: spans.filter((span) => span.plan), marks: all.filter((mark) => mark.told || mark.text).map(plain), deadlines, texts, bands: [] };
+    this.course = !this.political ? { spans, marks: all, deadlines, texts, stakes, bands }
+      : { spans: spans.filter((span) => span.plan), marks: all.filter((mark) => mark.told || mark.text).map(plain), deadlines, texts, stakes, bands: [] };
   }
 
   /** showDetails makes the small steps of Raft, such as votes and commits, steps of the run, or takes them out again. */

@@ -27,7 +27,7 @@ export class Outcome {
 
   setCaveat(caveat) {
     this.caveat?.remove();
-    this.caveat = caveat ? this.el.appendChild(h("p.caveat.sub", {}, caveat)) : null;
+    this.caveat = caveat ? this.el.appendChild(h("p.caveat.sub", { dir: "auto" }, caveat)) : null;
   }
 
   /** show draws the state of a plan at one moment. */

@@ -32,6 +32,12 @@ func filmOf(run *Run) filmRun {
 		f.About = append(f.About, "All times are in UTC.")
 	}
 	f.Caveat = cmp.Or(run.caveat, tabled.Caveat(s))
+	if about := report.Paragraphs(s.About); len(about) > 0 && run.For == "" {
+		f.Summary = about[0]
+		if tabled.Caveat(&scenarios.Scenario{About: f.Summary}) != "" { // it says so itself
+			f.Caveat = ""
+		}
+	}
 	if run.For != "" {
 		f.Title += " · for " + report.WordsIn(s).Name(run.For)
 	}
@@ -201,6 +207,9 @@ func endingOf(run *Run) *filmEnding {
 	e := &filmEnding{Machines: []report.Line{}, Findings: []filmFinding{}, Checks: []filmFinding{}, Talks: report.Bargaining(forReport)}
 	for i, x := range r.Findings {
 		if machine := forReport.AboutMachines(i); !machine || !run.NoMachines {
+			if !x.Held && !x.Unjudged && i < len(run.Scenario.Expect) {
+				e.Unexpected = cmp.Or(e.Unexpected, run.Scenario.Expect[i].Plan)
+			}
 			expected, found := w.Finding(r, i)
 			e.Findings = append(e.Findings, filmFinding{machine, expected, x.Held, found})
 		}

@@ -18,6 +18,7 @@ type course struct {
 	Deadlines []deadline `json:"deadlines"` // of all votes, also of those that ended sooner
 	Texts     []planText `json:"texts,omitempty"`
 	Bands     []band     `json:"bands,omitempty"`
+	Stakes    []stake    `json:"stakes,omitempty"`
 }
 
 // span is a time in which a plan or some nodes were in one state.
@@ -124,8 +125,9 @@ func courseOf(run *filmRun, played *Run, told *politics) *course {
 	p.addPlans(record, w)
 	p.addMarks(w)
 	p.addTexts(told.history, w)
+	p.addStakes(told.stakes)
 	if !run.Still {
-		p.addBands(holdingsOf(&s.Charter, record, played.Events), told.history, w)
+		p.addBands(holdingsOf(&s.Charter, record, played.Events), told.history)
 		p.addFaults(s)
 		p.addLeaders()
 		p.addStalls()

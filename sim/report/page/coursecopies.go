@@ -9,7 +9,6 @@ import (
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/copies"
 	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // planText is one version of a plan.
@@ -18,7 +17,6 @@ type planText struct {
 	Version  int      `json:"version"`
 	Articles []string `json:"articles"`
 	Changed  []string `json:"changed,omitempty"` // those that the version before lacks, and what it alone has
-	Gist     []string `json:"gist,omitempty"`    // for the bar, the longest form first
 
 	Provisions []string `json:"provisions,omitempty"`
 
@@ -68,27 +66,9 @@ func (p *plotter) addTexts(history copies.History, w report.Words) {
 		}
 		if t.Version > 1 {
 			before := p.textOf(t.Plan, t.Version-1).settings
-			t.Changed, t.Gist = differences(t.settings, before, w), gistOf(t.settings, before, w)
-			continue
-		}
-		t.Gist = firstGist(t.settings, p.Texts[i+1:], t.Plan, w)
-	}
-}
-
-// firstGist tells a first version in ever shorter forms. What later versions change stays longest.
-func firstGist(own []terms.Setting, later []planText, plan string, w report.Words) []string {
-	if len(own) == 0 {
-		return nil
-	}
-	var others [][]terms.Setting
-	for _, t := range later {
-		if t.Plan == plan {
-			others = append(others, t.settings)
+			t.Changed = differences(t.settings, before, w)
 		}
 	}
-	disputed := copies.Differing(own, others...)
-	all := append(w.Articles(disputed), w.Articles(copies.Differing(own, disputed))...)
-	return append(shortened(all, disputed, w), text.Count(len(own), "term"))
 }
 
 // differences writes what one text has and another lacks, and then the terms that only the other has.
@@ -100,30 +80,6 @@ func differences(own, other []terms.Setting, w report.Words) []string {
 		}
 	}
 	return all
-}
-
-// gistOf says how one text differs from another, in ever shorter forms.
-func gistOf(own, other []terms.Setting, w report.Words) []string {
-	return shortened(differences(own, other, w), copies.Differing(own, other), w)
-}
-
-// shortened joins ever fewer of some articles. The last form is only a value of those that matter most.
-func shortened(articles []string, foremost []terms.Setting, w report.Words) (forms []string) {
-	const most = 4
-	for n := min(len(articles), most); n > 0; n-- {
-		forms = append(forms, cutShort(articles[:n], len(articles)))
-	}
-	if len(foremost) > 0 && foremost[0].Value.Kind != terms.KindFlag {
-		forms = append(forms, cutShort([]string{w.Value(foremost[0].Term, foremost[0].Value)}, len(articles)))
-	}
-	return forms
-}
-
-func cutShort(shown []string, of int) string {
-	if len(shown) < of {
-		return strings.Join(shown, "; ") + "; …"
-	}
-	return strings.Join(shown, "; ")
 }
 
 // holdingsOf follows the nodes of a run.
@@ -160,11 +116,11 @@ func (l *Live) holdings() (all []holding) {
 }
 
 // addBands compares each node's copy with each part of a bar.
-func (p *plotter) addBands(holdings []holding, history copies.History, w report.Words) {
+func (p *plotter) addBands(holdings []holding, history copies.History) {
 	for c := range p.run.Capitals {
 		for i := range p.Spans {
 			if part := &p.Spans[i]; part.Plan != "" {
-				p.addBandsBelow(part, c, holdings, history, w)
+				p.addBandsBelow(part, c, holdings, history)
 			}
 		}
 	}
@@ -174,7 +130,7 @@ func (p *plotter) addBands(holdings []holding, history copies.History, w report.
 	})
 }
 
-func (p *plotter) addBandsBelow(part *span, c int, holdings []holding, history copies.History, w report.Words) {
+func (p *plotter) addBandsBelow(part *span, c int, holdings []holding, history copies.History) {
 	for i, h := range holdings {
 		b := band{span{Plan: part.Plan, From: max(part.From, h.at), To: part.To, Open: part.Open}, c}
 		if i+1 < len(holdings) && holdings[i+1].at <= part.To {
@@ -191,7 +147,7 @@ func (p *plotter) addBandsBelow(part *span, c int, holdings []holding, history c
 		if n := len(p.Bands) - 1; n >= 0 && p.Bands[n].Lane == c && p.Bands[n].To == b.From && p.Bands[n].isLike(&b.span) {
 			b.From, p.Bands = p.Bands[n].From, p.Bands[:n]
 		}
-		b.Words = p.wordsOfBand(held, part, w)
+		b.Words = wordsOfBand(held, part)
 		p.Bands = append(p.Bands, b)
 	}
 }
@@ -201,22 +157,15 @@ func (s *span) isLike(other *span) bool {
 }
 
 // wordsOfBand says what a node holds, in so far as a part of the bar has something else.
-func (p *plotter) wordsOfBand(held copies.Plan, part *span, w report.Words) (forms []string) {
+func wordsOfBand(held copies.Plan, part *span) []string {
 	version, state := fmt.Sprint("v", held.Version), strings.ReplaceAll(held.State, "-", " ")
 	switch {
 	case held.Version == 0:
-		return []string{"holds no text of it", "no text"}
+		return []string{"node has no text", "no text"}
 	case held.Version == part.Version && held.State == part.Kind:
 		return []string{version + " still in stage " + report.Clean(held.Stage), "earlier stage"}
 	case held.Version == part.Version:
 		return []string{version + " still " + state, "still " + state}
 	}
-	still := "still " + version
-	if held.State != part.Kind {
-		still += ", " + state
-	}
-	for _, gist := range gistOf(held.Terms, p.textOf(part.Plan, part.Version).settings, w) {
-		forms = append(forms, still+" · "+gist)
-	}
-	return append(forms, still, version)
+	return []string{"node has only " + version, "only " + version}
 }

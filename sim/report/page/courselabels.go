@@ -26,29 +26,12 @@ func wordsOfVote(e *terms.Event, isAgain bool) []string {
 	return slices.Compact(append(forms, "open"))
 }
 
-// aboutMove says what a move is about, so that the picture tells what the talks were about.
+// aboutMove says what a move is about, unless the rows of the terms do.
 func aboutMove(m *sim.Played, w report.Words) (forms []string) {
-	var changes, named []string
-	for _, x := range m.Set {
-		changes = append(changes, w.Terms([]string{x.Term})+" → "+w.Value(x.Term, x.Value))
-		named = append(named, x.Term)
-	}
-	if len(m.Drop) > 0 {
-		changes = append(changes, "drops "+w.Terms(m.Drop))
-	}
 	switch {
-	case len(m.Set) == 1 && len(m.Drop) == 0 && m.Set[0].Value.Kind != terms.KindFlag:
-		forms = []string{": " + changes[0], " → " + w.Value(m.Set[0].Term, m.Set[0].Value)}
-	case len(m.Set) == 0 && len(m.Drop) > 0:
-		forms = []string{": " + changes[0], ": drops " + text.Count(len(m.Drop), "term")}
-	case len(changes) > 0:
-		forms = []string{": " + strings.Join(changes, "; "), " " + w.Terms(append(named, m.Drop...))}
-		if len(changes) > 1 {
-			forms = append(forms, ": "+changes[0]+"; …", " "+text.Count(len(m.Set)+len(m.Drop), "term"))
-		}
 	case m.If != nil:
 		forms = []string{" if " + w.Condition(*m.If)}
-	case len(m.Citing) > 0:
+	case len(m.Citing) > 0 && m.Verb != terms.VerbVeto: // a veto has its flag
 		forms = []string{": " + w.Terms(m.Citing)}
 	case m.Term != "":
 		forms = []string{": " + w.Terms([]string{m.Term})}

@@ -28,8 +28,9 @@ type filmRun struct {
 	Label     string           `json:"label,omitempty"` // how the run differs from the other run of the page, such as "seed 7"
 	ID        string           `json:"id"`              // the id of the scenario
 	Title     string           `json:"title"`
-	About     []string         `json:"about"`            // the description of the scenario, in paragraphs
-	Caveat    string           `json:"caveat,omitempty"` // says that its author has assumed or invented some of it
+	About     []string         `json:"about"`             // the description of the scenario, in paragraphs
+	Summary   string           `json:"summary,omitempty"` // its first paragraph
+	Caveat    string           `json:"caveat,omitempty"`  // says that its author has assumed or invented some of it
 	Seed      int64            `json:"seed"`
 	On        string           `json:"on"`    // where the machines ran: see sim.Backend; "" if Political is true
 	StartsAt  int64            `json:"start"` // scenario time of the start, in seconds since 1970
@@ -92,6 +93,8 @@ type filmCapital struct {
 
 // filmEnding says what the machines did in a run that has ended, and what was checked.
 type filmEnding struct {
+	Unexpected string `json:"unexpected,omitempty"` // the first plan whose expectation failed
+
 	Machines []report.Line `json:"machines"` // what the machines did, in sentences
 	Findings []filmFinding `json:"findings"` // the results of the expectations
 	Checks   []filmFinding `json:"checks"`   // the results of the checks
@@ -150,6 +153,8 @@ type filmEntry struct {
 
 // filmPlan is the state of a plan after the first K moves of the record.
 type filmPlan struct {
+	Yielded string `json:"yielded,omitempty"` // what became of vetoed values
+
 	K       int           `json:"k"`                 // how many moves were in the record when the plan got this state; for its final state, one more: see politics.end
 	Version int           `json:"version"`           // the version of the plan's text, from 1
 	Lines   []report.Line `json:"lines"`             // sentences about the plan, such as what it needs to pass, or whom it binds

@@ -35,7 +35,6 @@ type Live struct {
 	members  liveMembers      // the last known members
 	logs     liveLogs         // the last known ends of the Raft logs
 	lines    liveLines        // the last known state of the lines
-	outages  []outage         // when capitals became unable or able to record a move, as far as the page has seen it
 	politics *politics        // describes the plans after each move
 	timeline *report.Timeline // describes each move in words
 
@@ -88,12 +87,6 @@ func (l *Live) begin() {
 	l.timeline = report.NewTimeline(l.words())
 	notes := l.allNotes()
 	l.notes, l.waiting, l.notedOut = nil, nil, map[string]bool{}
-	if len(notes) > 0 { // a book takes outages only in their order, and the notes know them better
-		l.outages = nil
-	}
-	for _, x := range l.outages {
-		l.observe(x)
-	}
 	l.generation++ // so the streams tell the browsers to load the page again
 	l.parts, l.steps, l.raftEnd = nil, 0, 0
 	for i := range l.entries {
@@ -137,7 +130,7 @@ func (l *Live) words() report.Words {
 func (l *Live) Reset(charter *terms.Charter) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.charter, l.entries, l.outages = charter, nil, nil
+	l.charter, l.entries = charter, nil
 	l.begin()
 }
 

@@ -28,7 +28,7 @@ type liveLines struct {
 func (l *Live) SetNetwork(n Network, at time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.noteOutages(n, at)
+	l.noteOverdue(n, at)
 	before, now := l.lines, l.linesOf(n)
 	if reflect.DeepEqual(before, now) {
 		return
@@ -59,42 +59,16 @@ func (l *Live) SetNetwork(n Network, at time.Time) {
 	}
 }
 
-// outage says that a capital can no longer record a move from an instant on, or that it can again.
-type outage struct {
-	capital string
-	over    bool
-	at      terms.Instant
-}
-
-// noteOutages begins and ends outages, and tells the plans whose account that changes. The caller holds mu.
-func (l *Live) noteOutages(n Network, at time.Time) {
-	t, known := l.raftTime(at), len(l.outages)
-	now := l.charter.Start.Add(terms.Duration(t / time.Second))
-	for _, c := range l.capitals {
-		wasAble := true
-		for _, x := range l.outages {
-			if x.capital == c.ID {
-				wasAble = x.over
-			}
-		}
-		if x := (outage{c.ID, n.CanRecord(c.ID), now}); x.over != wasAble {
-			l.outages = append(l.outages, x)
-			l.observe(x)
-		}
-	}
-	isStalled := !slices.ContainsFunc(l.capitals, func(c filmCapital) bool { return n.CanRecord(c.ID) })
-	if len(l.outages) == known && !isStalled { // without a quorum, only the clocks show that a vote is over
+// noteOverdue tells the votes whose time is over while no quorum can record that. The caller holds mu.
+func (l *Live) noteOverdue(n Network, at time.Time) {
+	if slices.ContainsFunc(l.capitals, func(c filmCapital) bool { return n.CanRecord(c.ID) }) {
 		return
 	}
-	l.politics.book().Reach(now)
-	if plans := l.politics.changed(); plans != nil || len(l.outages) > known {
+	t := l.raftTime(at)
+	l.politics.book().Stall(l.charter.Start.Add(terms.Duration(t / time.Second)))
+	if plans := l.politics.changed(); plans != nil {
 		l.add(t, nil, &happenings{Plans: plans})
 	}
-}
-
-func (l *Live) observe(x outage) {
-	l.politics.book().Observe(x.capital, x.over, x.at)
-	l.timeline.Book().Observe(x.capital, x.over, x.at)
 }
 
 func (l *Live) linesOf(n Network) liveLines {

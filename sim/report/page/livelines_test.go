@@ -64,19 +64,18 @@ script:
 `)
 }
 
-func TestLivePageDoesNotBlameWhoWasCutOff(t *testing.T) {
+func TestLivePageGuessesNoCause(t *testing.T) {
 	const hedge = "changed the outcome is not known."
 	for _, test := range []struct {
 		name, stage, cutOff string
 		from, until         terms.Duration
-		want                bool
 	}{
-		{"at the deadline", "", "south", 4, 9, true},
-		{"for a while", "", "south", 1, 3, true},
-		{"before the vote", "", "south", 0, 1, false},
-		{"after the vote", "", "south", 8, 9, false},
-		{"one who has answered", "", "north", 4, 9, false},
-		{"silence as consent", ", silence: consent", "south", 4, 9, true},
+		{"at the deadline", "", "south", 4, 9},
+		{"for a while", "", "south", 1, 3},
+		{"before the vote", "", "south", 0, 1},
+		{"after the vote", "", "south", 8, 9},
+		{"one who has answered", "", "north", 4, 9},
+		{"silence as consent", ", silence: consent", "south", 4, 9},
 	} {
 		run := play(t, "silent.yaml", southIsSilent(test.stage))
 		l := NewLive(&run.Scenario.Charter)
@@ -88,15 +87,12 @@ func TestLivePageDoesNotBlameWhoWasCutOff(t *testing.T) {
 			plans = append(plans, part.Plans...)
 		}
 		last := plans[len(plans)-1]
-		want := map[bool]string{false: "Lapsed. The record has no answer of South.", true: "Lapsed. A technical fault may have hindered South."}[test.want]
+		want := "Lapsed. The record has no answer of South."
 		if test.stage != "" {
-			want = "Adopted. A technical fault may have hindered South."
+			want = "Adopted. Silence counted as consent."
 		}
-		if last.Headline != want || strings.Contains(last.Reason, hedge) != test.want {
+		if last.Headline != want || strings.Contains(last.Reason, hedge) || last.ByFault != "" {
 			t.Errorf("%s: the page begins with %q and %q", test.name, last.Headline, last.Reason)
-		}
-		if mark := map[bool]string{true: "a fault may have decided"}[test.want]; last.ByFault != mark {
-			t.Errorf("%s: the plan's tab has the mark %q, want %q", test.name, last.ByFault, mark)
 		}
 		for _, l := range last.Lines {
 			if strings.Contains(last.Reason, l.Text) {

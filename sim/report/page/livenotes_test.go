@@ -36,8 +36,8 @@ func TestTheLivePageDatesAFaultByItsNote(t *testing.T) {
 	r := silentTalks(t)
 	at := r.Scenario.Start + 30
 	notes := []Note{
-		{After: 2, At: at, Fault: &scenarios.Fault{Kind: scenarios.FaultIsolate, Capitals: []string{"south"}}, NoQuorum: []string{"south"}},
-		{After: 2, At: at, Move: &terms.Move{Capital: "south", Verb: terms.VerbVeto, Plan: "dam"}},
+		{After: 2, At: at, Ended: at, Fault: &scenarios.Fault{Kind: scenarios.FaultIsolate, Capitals: []string{"south"}}, NoQuorum: []string{"south"}},
+		{After: 2, At: at, Ended: at, Move: &terms.Move{Capital: "south", Verb: terms.VerbVeto, Plan: "dam"}},
 	}
 	for _, readAt := range []int{2, 3} { // before the skip, or only after it
 		l := NewLive(&r.Scenario.Charter)
@@ -53,7 +53,7 @@ func TestTheLivePageDatesAFaultByItsNote(t *testing.T) {
 		if len(faults) != 1 || faults[0].From != int64(at) || !c.Marks[1].GivenUp {
 			t.Errorf("want one fault from %d, and a lost veto: %+v, %+v", at, faults, c.Marks)
 		}
-		if told, _, _ := l.news(l.generation, 0); !strings.Contains(told, "kept out") || strings.Contains(told, "is cut off: it runs") {
+		if told, _, _ := l.news(l.generation, 0); strings.Contains(told, "kept out") || strings.Contains(told, "is cut off: it runs") {
 			t.Errorf("the page tells: %s", told)
 		}
 	}
@@ -69,5 +69,20 @@ func TestTheLivePageClosesAVoteByTheClocks(t *testing.T) {
 		if got := l.politics.told["dam"].Overdue; got != (days == 6) {
 			t.Errorf("after %d days, overdue is %t", days, got)
 		}
+	}
+}
+
+func TestAFaultWithoutADateHasTheClockOfTheCopies(t *testing.T) {
+	r := silentTalks(t)
+	start, l := r.Scenario.Start, NewLive(&r.Scenario.Charter)
+	l.Move(&r.Record[0])
+	l.SetTyped(Typed{Notes: func([]terms.Entry) []Note {
+		return []Note{{After: 1, At: start, Fault: &scenarios.Fault{Kind: scenarios.FaultIsolate, Capitals: []string{"south"}}}}
+	}})
+	l.SetStatus("south", Machine{Answers: true, Role: "Follower", Leader: "isle"}, start.Time())
+	l.SetNetwork(alone{"south"}, (start + 5).Time())
+	l.SetNetwork(alone{}, (start + 20).Time())
+	if all := l.course().Spans; len(all) != 1 || all[0].From != int64(start+5) || all[0].To != int64(start+20) {
+		t.Errorf("want one fault from 5 s to 20 s: %+v", all)
 	}
 }

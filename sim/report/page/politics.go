@@ -22,6 +22,7 @@ type politics struct {
 	told       map[string]*account.Plan // the last account of each plan that the page has, by id
 	pledged    []string                 // one sentence for each pledge, after the moves so far
 	history    copies.History
+	stakes     stakes
 	political  bool // no line is marked as one about machines
 }
 
@@ -48,6 +49,7 @@ func (p *politics) isAdopted(plan string) bool {
 func (p *politics) take(e *terms.Entry, out *happenings) {
 	p.conference.Take(e)
 	p.history.Note(p.conference.State, e)
+	p.stakes.take(p.conference.State, e, p.words)
 	p.k++
 	out.Plans = append(out.Plans, p.changed()...)
 	if list := p.words.Pledges(p.conference.State.Pledges()); !slices.Equal(list, p.pledged) {
@@ -106,6 +108,7 @@ func (p *politics) plan(v *terms.PlanView, ending report.PlanEnding) filmPlan {
 	f.Text = nil // the course has each version once
 	told := p.book().Plan(v)
 	f.ByFault = map[account.Cause]string{account.Fault: "a fault decided", account.MaybeFault: "a fault may have decided"}[told.Cause]
+	f.Yielded = p.stakes.yielded(v.ID, p.words)
 	f.Named = namedIn(told)
 	if len(f.Steps) > mostSteps {
 		f.Steps = nil

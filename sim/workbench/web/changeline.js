@@ -40,7 +40,7 @@ export function changeOf(before, after) {
   const lines = middles(before.split("\n"), after.split("\n"));
   const line = lines.head + 1;
   const isLong = Math.max(lines.old.length, lines.now.length) > MOST_LINES;
-  if (isLong) return { line, words: "is the first that differs from the file as it was opened." };
+  if (isLong) return { line, words: "is the first that has changed." };
   const [a, b] = [wordsOf(lines.old), wordsOf(lines.now)];
   if (a.length === b.length) return { line, words: h("code", {}, b.map((word, i) => (word === a[i] ? word : replaced(a[i], word)))) };
   const { head, tail, old, now } = middles(a, b);

@@ -104,6 +104,13 @@ export class Editor {
     undo(this.view);
   }
 
+  /** undone is the text that Undo would restore, or "". */
+  get undone() {
+    let text = "";
+    undo({ state: this.view.state, dispatch: (change) => { text = change.newDoc.toString(); } });
+    return text;
+  }
+
   get canUndo() {
     return undo({ state: this.view.state, dispatch() {} });
   }

@@ -144,6 +144,7 @@ export class Grips {
     const { start } = this.run;
     const isSlider = !part.isTwin && !part.locked;
     el.className = `grip of-${part.look}${part.locked ? " locked" : ""}`;
+    el.classList.toggle("unused", Boolean(part.isUnused));
     const step = this.played.steps[part.owner ?? -1];
     el.classList.toggle("of-task", Boolean(this.played.isTask && step?.isFault && hasChoices(step)));
     /** @type {Record<string, unknown>} */
@@ -195,12 +196,14 @@ export class Grips {
   under(e) {
     const { geometry, svg } = this.timeline;
     const target = /** @type {HTMLElement} */ (e.target);
-    if (!geometry || target.closest("button, .step-form, .answer-detail")) return undefined;
+    if (!geometry || target.closest("button:not(.opens-text), .step-form, .answer-detail")) return undefined;
     const corner = svg.getBoundingClientRect();
     const [x, y] = [e.clientX - corner.left, e.clientY - corner.top];
-    const part = this.shown.get(target.dataset.key ?? "")?.part;
+    const isBelow = (/** @type {Part} */ { look, box }) => look === "body" && box.left <= x && x <= box.right && box.top <= y && y <= box.bottom;
+    const parts = [...this.shown.values()].map((one) => one.part);
+    const part = this.shown.get(target.dataset.key ?? "")?.part ?? parts.find(isBelow); // a band can lie on its fault
     const lane = geometry.lanes.find(({ box }) => box.top <= y && y <= box.bottom);
-    const isOnLane = lane && geometry.left - SLACK <= x && x <= geometry.right + SLACK;
+    const isOnLane = lane?.capitals.length === 1 && geometry.left - SLACK <= x && x <= geometry.right + SLACK;
     if (!part && !isOnLane) return undefined;
     return { geometry, part, lane, x, origin: part?.at ?? this.within(snap(geometry, x, { start: this.run.start })) };
   }
@@ -340,8 +343,9 @@ export class Grips {
     if (isEndOfDrag) return e.stopPropagation();
     if (e.target === this.plus) return;
     this.plus.hidden = true;
-    if (here?.part) this.hooks.open(here.part);
-    const isBehindLine = here?.part?.isTwin && ["body", "line"].includes(here.part.look);
+    const isOnBand = /** @type {HTMLElement} */ (e.target).matches(".opens-text");
+    if (here?.part && !isOnBand) this.hooks.open(here.part);
+    const isBehindLine = ["body", "line"].includes(here?.part?.look ?? "");
     if (!here?.lane || (here.part && !isBehindLine) || !this.played.lanes[here.lane.capital]?.answer) return;
     const at = this.within(snap(here.geometry, here.x, { start: this.run.start }));
     this.adders.offer(here.lane, here.geometry.xOf(at), at, this.run);

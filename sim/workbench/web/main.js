@@ -73,7 +73,7 @@ class Workbench {
     });
     this.player = new Player((place, i) => this.show(place, i));
     this.whatIf = new WhatIf({ play: (data) => this.waitFor(this.ask("play", data)), text: () => this.editor.text, from: () => this.from,
-      ask: (name, data, onProgress) => this.ask(name, data, onProgress), canUndo: () => this.editor.canUndo,
+      ask: (name, data, onProgress) => this.ask(name, data, onProgress), canUndo: () => this.editor.canUndo, undone: () => this.editor.undone,
       write: (now) => this.editor.replace(now), undo: () => this.editor.undo(), showLine: (line) => this.toFile({ line }) });
     this.form = new Form({
       ask: () => this.ask("form", { text: this.editor.text, plan: this.plan }),
@@ -577,7 +577,7 @@ class Workbench {
   }
 
   get file() {
-    return { title: this.title.textContent, text: this.editor.text, from: this.from, original: this.original };
+    return { title: this.title.title, text: this.editor.text, from: this.from, original: this.original };
   }
 
   /** forget offers to remove files from the browser. The first example replaces the open one. */

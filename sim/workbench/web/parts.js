@@ -1,7 +1,7 @@
 // Which parts of a timeline a hand can take, and why it cannot take others.
 
 import { and } from "../../internal/web/dom.js";
-import { BAR, RULER } from "../../internal/web/run/frame.js";
+import { BAR } from "../../internal/web/run/blocks.js";
 import { GRIP, MARK, TRACK, endsOf } from "../../internal/web/run/layout.js";
 import { MINUTE, onGrid } from "./snap.js";
 import { voteOf } from "./votesubject.js";
@@ -26,6 +26,7 @@ import { voteOf } from "./votesubject.js";
  * @property {number} [min]
  * @property {number} [max]
  * @property {boolean} [isEndless]
+ * @property {boolean} [isUnused] the deadline of a vote that closed earlier
  * @property {boolean} [isTwin] the keys have another part for it
  */
 /** @typedef {Piece & {min: number, max: number}} Part */
@@ -90,7 +91,7 @@ export function latestOf(geometry, { start }, { horizon, isTask }) {
  * @returns {Piece[]}
  */
 function partsOfNames({ names }, run) {
-  return names.filter(({ lane }) => run.capitals[lane.capital]).map(({ lane, box }) => {
+  return names.filter(({ lane }) => lane.capitals.length === 1 && run.capitals[lane.capital]).map(({ lane, box }) => {
     const { id, name } = run.capitals[lane.capital];
     return { key: `name ${id}`, look: "name", name: `Rename or remove ${name}`, box, at: run.start, capital: id, locked: OF_NAME };
   });
@@ -119,17 +120,17 @@ function partsOfBar({ spans, plan }, played) {
  * @param {Played} played
  * @returns {Piece[]}
  */
-function partsOfDeadline({ plan, stage, opened, at, x }, geometry, run, played) {
+function partsOfDeadline({ plan, stage, opened, at, x, isUnused }, geometry, run, played) {
   const vote = { plan, stage };
   const { locked, line } = voteOf(played, vote) ?? {};
   const name = geometry.deadlines.length > 1 ? `The deadline of stage ${stage}` : "The deadline";
   const gesture = { do: "deadline", ...vote, opened: opened - run.start };
   const common = { key: `deadline ${stage} ${opened}`, name, at, min: opened + MINUTE, vote, gesture, locked, line };
   const [left, right] = [x - GRIP, x + GRIP];
-  return [
-    { ...common, look: "deadline", box: { left, right, top: RULER - 2, bottom: RULER + BAR + 2 } },
-    { ...common, look: "line", box: { left, right, top: RULER + BAR, bottom: geometry.height } },
-  ];
+  const { barTop, lanes, height } = geometry;
+  /** @type {Piece} */
+  const grip = { ...common, look: "deadline", isUnused, box: { left, right, top: barTop - 2, bottom: barTop + BAR + 2 } };
+  return isUnused ? [grip] : [grip, { ...common, look: "line", box: { left, right, top: lanes[0]?.box.top ?? height, bottom: height } }];
 }
 
 /**
@@ -163,8 +164,7 @@ function partsOfFault({ span, box }, geometry, run, { steps }) {
   /** @type {Piece} */
   const body = { ...common, key: `body ${owner}`, look: "body", name: `The ${noun}`, box: track, ...by("move") };
   body.locked = goesOn ? "This is the rest of a fault that is partly healed. Drag its first part." : locked.move;
-  const behindLine = box.top < track.top ? [{ ...body, box: { ...box, bottom: track.top } }] : [];
-  return [body, ...behindLine, ...ends.slice(goesOn ? 1 : 0).filter((part) => !part.locked)];
+  return [body, ...ends.slice(goesOn ? 1 : 0).filter((part) => !part.locked)];
 }
 
 /**
@@ -181,7 +181,7 @@ function partsOfRestart(step, owner, geometry, run) {
   const at = run.start + (step.at ?? 0);
   const left = Math.min(geometry.xOf(at), geometry.right - RESTART_WIDTH);
   return geometry.lanes.filter((lane) => step.nodes.includes(run.capitals[lane.capital].id)).map(({ y }) => {
-    const box = { left, right: left + RESTART_WIDTH, top: y + MARK, bottom: y + MARK + TRACK };
+    const box = { left, right: left + RESTART_WIDTH, top: y - MARK - 1, bottom: y + MARK + 1 };
     return { key: `restart ${owner}`, look: "restart", name: "The restart", box, at, owner, line: step.line, locked: step.locked.move };
   });
 }

@@ -148,10 +148,11 @@ export class StepForm {
     }
     const focused = this.body.contains(document.activeElement) && document.activeElement?.getAttribute("name");
     const typed = this.takeTyped();
+    const hadSheet = Boolean(this.body.querySelector(".term-sheet label"));
     const scrolled = this.body.querySelector(".term-sheet")?.scrollTop ?? 0;
     put(this.body, rows);
     this.body.querySelector(".term-sheet")?.scrollTo(0, scrolled);
-    this.place();
+    if (!hadSheet) this.place(); // or its rows would move under the pointer
     if (!focused) return;
     const successor = this.body.querySelector(`[name="${CSS.escape(focused)}"]:enabled`);
     (successor ?? this.el).focus({ preventScroll: true });

@@ -6,12 +6,14 @@ import { buttons, field, row } from "./controls.js";
 /** @import {Handle, Played} from "./types.js" */
 /** @typedef {{term: string, value: string, drop?: boolean}} Setting */
 
-const MOST_VALUES = 4;
+const MOST_VALUES = 5;
 
 export class TermSheet {
   /** @param {(setting: Setting) => void} choose */
   constructor(choose) {
     this.choose = choose;
+    /** @type {Map<string, Played["terms"][number]>} the rows as they first were, so that none moves under the pointer */
+    this.shown = new Map();
     this.added = { term: "", value: "" }; // a new term, until the file has it
   }
 
@@ -20,7 +22,11 @@ export class TermSheet {
    * @param {Partial<Handle>} handle
    */
   rows({ terms, isTask }, handle) {
-    return [h("div.term-sheet", {}, terms.map((term) => this.termRow(term, handle))), !isTask && this.newRow(terms)];
+    const isSet = (/** @type {{id: string}} */ { id }) => Object.hasOwn(handle.set ?? {}, id) || handle.dropped?.includes(id);
+    for (const term of [...terms.filter(isSet), ...terms]) {
+      if (!this.shown.has(term.id)) this.shown.set(term.id, term);
+    }
+    return [h("div.term-sheet", {}, [...this.shown.values()].map((term) => this.termRow(term, handle))), !isTask && this.newRow(terms)];
   }
 
   /**
@@ -38,8 +44,8 @@ export class TermSheet {
     const onclick = () => this.choose({ term: id, value: "", drop: isAmendment && !isDropped });
     const words = isDropped ? "Keep" : "Drop";
     const drop = h("button.btn", { type: "button", name: `drop ${id}`, "aria-label": `${words} ${name}`, onclick }, words);
-    const others = values.filter((value) => value.id !== now).slice(0, MOST_VALUES);
-    return row(label, Boolean(isAmendment || now) && drop, buttons(`value ${id}`, others, [], setTo));
+    drop.classList.toggle("unused", !isAmendment && !now);
+    return row(label, drop, buttons(`value ${id}`, values.slice(0, MOST_VALUES), [now], setTo));
   }
 
   /** @param {Played["terms"]} terms */

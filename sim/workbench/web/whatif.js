@@ -25,6 +25,7 @@ import { VoteSubject, voteOf } from "./votesubject.js";
  * @property {(text: string) => void} write
  * @property {import("./strip.js").Ask} ask
  * @property {() => boolean} canUndo
+ * @property {() => string} undone the text that Undo would restore, or ""
  * @property {() => void} undo
  * @property {(line: number) => void} showLine
  */
@@ -36,10 +37,10 @@ import { VoteSubject, voteOf } from "./votesubject.js";
 
 const HOVERS = matchMedia("(hover: hover)");
 
-/** @param {import("../../internal/web/run/types.js").Film} film */
-function badgesOf(film) {
+/** @param {Model} run */
+function badgesOf(run) {
   /** @type {{plan: string, badge: string}[]} */
-  const plans = new Model({ ...film.runs[0], place: 0 }, false).plansAt(Infinity);
+  const plans = run.plansAt(Infinity);
   return new Map(plans.map(({ plan, badge }) => [plan, badge.toLowerCase()]));
 }
 
@@ -67,9 +68,8 @@ export class WhatIf {
     this.played = undefined;
     /** @type {{view: RunView, grips: Grips} | undefined} */
     this.parts = undefined;
-    /** @type {{text: string, badges: Map<string, string>} | undefined} the outcomes before the first change */
-    this.first = undefined;
-    this.last = { before: "", after: "" }; // the last gesture
+    /** @type {Map<string, Map<string, string>>} by text: the outcomes now, and before the last change */
+    this.badges = new Map();
     /** @type {number | undefined} seconds since the start: the moment at which the next run opens */
     this.moment = undefined;
     this.isAboutNodes = false; // the headline says how the nodes end, as an exercise on Raft needs it
@@ -96,7 +96,7 @@ export class WhatIf {
     this.age++;
     this.form.close();
     this.parts?.view.dispose();
-    this.parts = this.played = this.first = this.moment = undefined;
+    this.parts = this.played = this.moment = undefined;
     this.isHeld = false;
     this.text = "";
     put(this.body, h("p.playing", { role: "status" }, "Playing …"));
@@ -143,7 +143,7 @@ export class WhatIf {
       done();
     }
     this.showStrip();
-    await this.playFirst();
+    await this.playEarlier();
   }
 
   /** unwritten has the gestures that are not in the file yet. */
@@ -191,7 +191,6 @@ export class WhatIf {
    * @param {Gesture} gesture
    */
   keep(before, played, gesture) {
-    if (played.text !== before) this.last = { before, after: played.text };
     const keepsIndex = gesture.do === "turn" && played.step === gesture.step;
     if (played.steps.length !== this.played?.steps.length && !keepsIndex) this.age++;
     if (this.parts && gesture.do === "add") this.parts.grips.draft.hidden = true;
@@ -229,11 +228,11 @@ export class WhatIf {
       return;
     }
     const from = this.hooks.from();
-    if (played.text === from && this.first?.text !== from) this.first = { text: from, badges: badgesOf(played.film) };
     this.played = played;
     if (this.parts) this.parts.view.setFilm(played.film);
     else this.mount(played);
     const { view } = /** @type {{view: RunView}} */ (this.parts);
+    if (played.text === this.text) this.badges.set(played.text, badgesOf(view.run));
     if (this.moment !== undefined && played.text === from) openAt(view, view.run.start + this.moment);
     else if (!this.isAtEnd) view.seek(0, Infinity); // after a change, she wants the outcome
     this.moment = undefined;
@@ -293,16 +292,17 @@ export class WhatIf {
     if (opener) (timeline.el.contains(opener) && !opener.hidden ? opener : timeline.plot).focus({ preventScroll: true });
   }
 
-  /** playFirst finds the outcomes before the first change, if the page opened after it. */
-  async playFirst() {
-    const text = this.hooks.from();
-    if (!this.played || !text || this.first?.text === text) return;
-    const first = { text, badges: new Map() };
-    this.first = first;
+  /** playEarlier finds the outcomes of what Undo would restore, unless the page has shown them. */
+  async playEarlier() {
+    const text = this.hooks.undone();
+    this.badges = new Map([...this.badges].filter(([known]) => known === text || known === this.text));
+    if (!this.played || !text || this.badges.has(text)) return;
+    this.badges.set(text, new Map());
     try {
-      first.badges = badgesOf((await this.hooks.play({ text })).film);
+      const { film } = await this.hooks.play({ text });
+      this.badges.set(text, badgesOf(new Model({ ...film.runs[0], place: 0 }, false)));
     } catch (err) {
-      if (err instanceof Stopped) this.first = undefined; // else that text has a mistake, and no outcome
+      if (err instanceof Stopped) this.badges.delete(text); // else that text has a mistake, and no outcome
     }
     this.showVerdict();
   }
@@ -397,7 +397,7 @@ export class WhatIf {
     const { refusal } = this;
     this.refusal = "";
     if (refusal) return this.refuse(refusal);
-    const earlier = text === this.last.after ? this.last.before : this.hooks.from();
+    const earlier = this.hooks.undone() || this.hooks.from();
     const before = text === base ? earlier : base;
     if (before === text) return void put(this.status, h("span.sub", {}, this.taskHint(), " ", this.played?.note));
     const { line, words } = changeOf(before, text);
@@ -424,8 +424,8 @@ export class WhatIf {
     this.expected.hidden = !findings.length || !this.isAtEnd;
     this.expected.className = holds ? "badge expected" : "badge expected failed";
     setText(this.expected, `${holds ? "✓" : "✕"} ${held} of ${findings.length} expectations`);
-    const isChanged = this.first && this.first.text !== this.played?.text;
-    const was = isChanged && this.isAtEnd && this.first?.badges.get(view.geometry?.plan ?? "");
+    const earlier = this.played?.text === this.text ? this.hooks.undone() : this.text; // a drag is not in the file yet
+    const was = this.isAtEnd && this.badges.get(earlier)?.get(view.geometry?.plan ?? "");
     setText(this.before, was ? `before your change: ${was}` : "");
   }
 

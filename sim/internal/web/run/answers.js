@@ -3,7 +3,6 @@
 import { h, put, setText } from "../dom.js";
 import { widthOf } from "../labels.js";
 import { sign } from "../outcome.js";
-import { BAR, RULER } from "./frame.js";
 import { place } from "./layout.js";
 
 /** @import {Frame, Lane} from "./frame.js" */
@@ -39,13 +38,15 @@ export class Answers {
     if (!plan?.version) return;
     this.list.classList.toggle("signs", frame.isNarrow);
     this.heading.hidden = frame.isNarrow;
-    setText(this.heading, plan.version > 1 ? `Answer to version ${plan.version}` : "Answer");
-    place(this.heading, { left: frame.right + GAP, right: frame.width, top: RULER + 1, bottom: RULER + BAR });
+    const heading = plan.version > 1 ? `Answer to version ${plan.version}` : "Answer";
+    setText(this.heading, frame.blocks.length > 1 ? "Answer to the marked plan" : heading);
+    place(this.heading, { left: frame.right + GAP, right: frame.width, top: frame.lanesTop - 1, bottom: frame.lanesTop + 16 });
     this.detail.hidden = true;
     const parties = new Map(plan.parties.map((party) => [party.id, party]));
     const items = frame.lanes.filter((lane) => run.capitals[lane.capital]).map((lane) => {
-      const { id, name } = run.capitals[lane.capital];
-      const party = parties.get(id) ?? { id, name, sign: "outside", word: "no vote" };
+      const members = lane.capitals.flatMap((c) => run.capitals[c] ?? []);
+      const party = sharedAnswer(members.map(({ id, name }) => parties.get(id) ?? { id, name, sign: "outside", word: "no vote" }));
+      const { id } = party;
       if (id === this.opened) this.showDetail(party, frame, lane);
       return this.showRow(party, frame, lane);
     });
@@ -65,7 +66,7 @@ export class Answers {
     const state = JSON.stringify([party, trouble, isOpen, lane, frame.width]);
     if (state === row.state) return row.el; // most steps change one answer at most
     row.state = state;
-    const y = lane.y - (frame.isNarrow && frame.namesAbove ? 24 : 0);
+    const y = lane.y - (frame.isNarrow && frame.namesAbove ? 32 : 0);
     const [left, right] = frame.isNarrow ? [0, frame.namesAt - 2] : [frame.right + GAP, frame.width];
     const height = lane.box.bottom - lane.box.top;
     const isHigh = height >= TWO_LINES && !frame.isNarrow;
@@ -122,6 +123,17 @@ export class Answers {
     e.stopPropagation();
     this.open("");
   }
+}
+
+/**
+ * sharedAnswer returns the answer of a row. Those who share one can differ until the end.
+ * @param {Party[]} all
+ * @returns {Party}
+ */
+function sharedAnswer(all) {
+  if (all.length === 1) return all[0];
+  const shared = { id: all[0].id, name: all.map(({ name }) => name).join(", "), sign: all[0].sign, word: all[0].word };
+  return all.every(({ word }) => word === shared.word) ? shared : { ...shared, sign: "", word: "answers differ" };
 }
 
 /**

@@ -5,7 +5,7 @@ import { h, put } from "../dom.js";
 import { Machines } from "../machines.js";
 import { sign } from "../outcome.js";
 import { Story } from "../story.js";
-import { Head } from "./head.js";
+import { Head, leadsWithReason } from "./head.js";
 import { Record } from "./record.js";
 import { articlesOf } from "./texts.js";
 import { Timeline } from "./timeline.js";
@@ -37,11 +37,12 @@ export class Column {
     this.hooks = hooks;
     this.chosen = "";
     this.redraw = () => {};
-    this.head = new Head(run, (plan) => {
+    this.head = new Head(run);
+    const choose = (/** @type {string} */ plan) => {
       this.chosen = this.chosen === plan && !ondraw ? "" : plan; // under a hand, one plan always stays
       this.redraw();
-    });
-    this.timeline = new Timeline(run, { explain: speak, seek: (to) => this.seekTo(to), ondraw });
+    };
+    this.timeline = new Timeline(run, { explain: speak, seek: (to) => this.seekTo(to), choose, ondraw });
     /** @type {any} */
     this.machines = run.political ? undefined : new Machines({ seek, onopen, go, id: `machines-${run.place}` });
     this.notice = this.machines && hooks.noticeOf?.(run, this.machines.opener);
@@ -92,7 +93,7 @@ export class Column {
     this.failure.hidden = !run.failed;
     put(this.failure, run.failed && `The run was not finished, for a technical reason: ${run.failed}`);
     this.talks = (run.ending?.talks ?? []).map((talks) => new Bargaining(talks));
-    const about = run.about.length > 0 && h("details", {}, h("summary", {}, "What the scenario is about"), run.about.map((text) => h("p", {}, text)));
+    const about = run.about.length > 0 && h("details", {}, h("summary", {}, "What the scenario is about"), run.about.map((text) => h("p", { dir: "auto" }, text)));
     put(this.background, this.talks.map((talks) => talks.el), about);
     const warnings = run.ending?.warnings ?? [];
     this.warnings.hidden = !warnings.length;
@@ -149,13 +150,13 @@ export class Column {
     const moment = run.moment(place.at[run.place]);
     const { plans, plan } = this.plansAt(moment, isLast);
     this.redraw = () => this.show(place, i, isLast);
-    this.head.show(plans, plan, moment.s);
+    this.head.show(plan, moment.s);
     this.notice?.show(moment.t, this.timeline.answers);
     this.story.show(i);
     this.machines?.show(place.at[run.place]);
     const exact = this.machines?.open ? this.machines.moment : moment;
     const drawn = this.pinned ?? (plan ?? run.plansAt(Infinity)[0])?.plan;
-    this.timeline.show(exact, drawn, plans.find((one) => one.plan === drawn));
+    this.timeline.show(exact, drawn, plans);
     this.ofMachines.hidden = !this.machines?.open;
     if (this.machines?.open) this.record?.show(exact);
     this.did.hidden = this.verdicts.hidden = !isLast; // they tell of the whole run
@@ -176,7 +177,8 @@ export class Column {
     /** @type {Plan[]} */
     const plans = run.plansAt(moves).map((plan) => hindered.findLast((other) => other.plan === plan.plan) ?? plan);
     const latest = past.findLast((step) => plans.some((plan) => plan.plan === step.plan))?.plan;
-    const first = isLast && plans.find((plan) => plan.byFault)?.plan; // at the end, no outcome of a fault hides behind another plan
+    const unexpected = plans.find((plan) => plan.plan === run.ending?.unexpected);
+    const first = isLast && (unexpected ?? plans.find((plan) => plan.byFault))?.plan; // at the end, no outcome of a fault hides behind another plan
     return { plans, plan: plans.find((plan) => plan.plan === (this.pinned || first || latest)) ?? plans.at(-1) };
   }
 
@@ -195,6 +197,7 @@ export class Column {
     }
     /** @type {import("./types.js").Line[]} */
     const lines = [...(plan?.lines ?? []), ...pledged.map((text) => ({ text }))];
+    if (plan?.reason && !leadsWithReason(plan, this.run)) lines.unshift({ text: plan.reason });
     const articles = plan && articlesOf(this.run, plan); // so that a printed page has them
     put(this.why, articles && [h("h2", {}, `Version ${plan.version}`), articles], lines.length > 0 && h("h2", {}, "In detail"),
       h("ul", {}, lines.map((line) => h(line.machine ? "li.technical" : "li", {}, line.text))),

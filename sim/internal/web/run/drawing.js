@@ -2,18 +2,20 @@
 
 import { s } from "../dom.js";
 import { boxOf, crosses, widthOf } from "../labels.js";
-import { kindOf } from "../marks.js";
+import { VERBS, kindOf } from "../marks.js";
 import { when } from "../time.js";
-import { BAR, RULER, SIZE } from "./frame.js";
-import { GRIP, MARK, TRACK, bandsOf, deadlinesOf, endsOf, extentOf, faultsOf, marksOf, spread, tracksOf } from "./layout.js";
+import { BAR, LINE, PLAIN } from "./blocks.js";
+import { FEW_ROWS } from "./folding.js";
+import { SIZE } from "./frame.js";
+import { GRIP, MARK, TRACK, TROUBLES, bandsOf, deadlinesOf, endsOf, extentOf, faultsOf, marksOf, placesIn, rectOf, spread, tracksOf } from "./layout.js";
 import { rulerOf } from "./ruler.js";
-import { textOf } from "./texts.js";
+import { Stakes } from "./stakes.js";
 
 /** @typedef {import("./types.js").Span} Span */
 /** @typedef {import("./types.js").Mark} Mark */
 /** @typedef {import("./frame.js").Lane} Lane */
 /** @typedef {import("../labels.js").Box} Box */
-/** @typedef {import("../labels.js").Words} Words */
+/** @typedef {import("../labels.js").Words & {isInside?: boolean}} Words */
 /** @typedef {{mark: Mark, lane?: Lane, x: number, y: number, box: Box, rank: number, more: number, el: Element}} PlacedMark */
 /**
  * @typedef {object} Geometry says where everything is, in px of the picture. What has no lane is on the bar of the plan.
@@ -24,36 +26,24 @@ import { textOf } from "./texts.js";
  * @property {string | undefined} plan
  * @property {(at: number) => number} xOf
  * @property {(x: number) => number} timeAt
+ * @property {number} barTop
+ * @property {Stakes["values"]} values
  * @property {Lane[]} lanes
  * @property {{span: Span, lane?: Lane, box: Box}[]} spans the box of a fault ends with its track
  * @property {{span: Span, lane: Lane, box: Box}[]} bands
  * @property {{lane: Lane, box: Box}[]} names
  * @property {PlacedMark[]} marks
- * @property {(import("./types.js").Deadline & {x: number})[]} deadlines
+ * @property {(import("./types.js").Deadline & {x: number, isUnused: boolean})[]} deadlines
  */
 
 // Of two labels or marks that would touch, that of the lower rank gives way.
 const RANK = { usual: 1, leader: 2, text: 3, no: 4, fault: 5, deciding: 6 };
 
 /** @type {Record<string, string>} */
-const VERBS = { propose: "proposes", amend: "amends", consent: "consents", object: "objects", veto: "vetoes", abstain: "abstains", lift: "lifts its no",
-  call: "calls the vote", withdraw: "withdraws", pledge: "pledges", unpledge: "ends a pledge", leave: "leaves", return: "returns", report: "accuses",
-  denounce: "gives notice", extend: "would extend", do: "says done", confirm: "confirms", say: "speaks",
-  chair: "is made leader", timeout: "times out" };
-
-/** @type {Record<string, string>} */
 const GLYPHS = { consent: "M-4 0l3 3l5 -6", object: "M-3 -3l6 6m0 -6l-6 6", text: "M-4 -3h8M-4 0h8M-4 3h8", pledge: "M0 -4v8M-4 0h8", abstain: "M-4 0h8",
   condition: "M-4.5 0h2m1.5 0h2m1.5 0h2" };
 
-/** @type {Record<string, string>} the look of a plan's state; any other is a failure */
-const PHASES = { open: "open", adopted: "adopted", "in-force": "in-force", expired: "over" };
-
-/** @type {Record<string, string>} the look of a fault; any other is one of links */
-const TROUBLES = { crash: "down", wipe: "wiped", partition: "apart", isolate: "apart", stalled: "stalled" };
-
 const MOST_DIRECTIONS = 6;
-const FEW_ROWS = 8;
-const PLAIN = 12; // the size of bold letters that are as wide as plain ones of SIZE
 
 export class Drawing {
   /**
@@ -77,23 +67,31 @@ export class Drawing {
     this.labels = [];
     /** @type {Box[]} where another page puts a grip, so that no label may stand there */
     this.grips = [];
+    /** @type {Box[]} faults and bands, which carry only their own words */
+    this.solids = [];
 
     const phases = run.course.spans.filter((span) => span.plan && span.plan === frame.plan && frame.reaches(span.from));
     const decisions = phases.filter((span, i) => span.kind !== "open" && phases[i - 1]?.kind === "open");
     for (const lane of frame.lanes) this.drawLane(lane);
     for (const span of run.course.spans) this.drawDirections(span);
-    this.drawPlan(phases);
-    const deadlines = deadlinesOf(run, frame.plan).filter(({ at }) => frame.reaches(at)).map((one) => ({ ...one, x: frame.xOf(one.at) }));
-    for (const { at, x } of deadlines) this.drawDeadline(x, phases.some((span) => span.kind === "open" && !span.open && span.to === at));
+    const isOpenAt = (/** @type {number} */ at) => phases.some((span) => span.kind === "open" && (span.open || span.to === at));
+    const deadlines = deadlinesOf(run, frame.plan).filter(({ at }) => frame.reaches(at))
+      .map((one) => ({ ...one, x: frame.xOf(one.at), isUnused: !isOpenAt(one.at) }));
+    for (const { at, x, isUnused } of deadlines) {
+      if (!isUnused) this.drawDeadline(x, phases.some((span) => !span.open && span.to === at));
+    }
     const marks = marksOf(run, frame.plan).filter((mark) => frame.reaches(mark.at));
-    for (const lane of [undefined, ...frame.lanes]) this.placeMarks(lane, marks.filter((mark) => mark.lane === (lane?.capital ?? -1)));
+    for (const { plan, bar } of frame.blocks) this.placeMarks(undefined, bar.top + BAR / 2, marks.filter((mark) => mark.lane < 0 && mark.plan === plan));
+    for (const lane of frame.lanes) this.placeMarks(lane, lane.y, marks.filter((mark) => lane.capitals.includes(mark.lane)));
+    const stakes = new Stakes(this);
     this.drawTies();
-    const ruler = rulerOf(frame, run, [...decisions.map((span) => span.from), ...deadlines.map(({ at }) => at)]);
-    this.elements = [ruler, this.shapes, this.marks.map(({ el }) => el), this.writeLabels(this.marks)];
+    const ruler = rulerOf(frame, run, [...decisions.map((span) => span.from), ...deadlines.filter((one) => !one.isUnused).map(({ at }) => at)]);
+    this.elements = [ruler, stakes.poles, this.shapes, stakes.shapes, this.marks.map(({ el }) => el), this.writeLabels(this.marks)];
 
     const { width, height, left, right, plan, lanes } = frame;
     /** @type {Geometry} */
     this.geometry = { width, height, left, right, plan, lanes, deadlines, spans: this.spans, bands: this.bands, marks: this.marks,
+      barTop: frame.barTop, values: stakes.values,
       names: lanes.map((lane) => ({ lane, box: frame.boxOfName(lane) })), xOf: (at) => frame.xOf(at), timeAt: (x) => frame.timeAt(x) };
   }
 
@@ -119,7 +117,9 @@ export class Drawing {
       if (once && told.has(once)) return [];
       const form = forms.find((words) => {
         const box = boxOf(words);
-        return box.left >= 0 && box.right <= frame.right + MARK && !taken.some((other) => crosses(box, other));
+        const isInPicture = box.left >= frame.left - 2 * MARK && box.right <= frame.right + MARK && box.bottom <= frame.height;
+        const isOnOther = !words.isInside && this.solids.some((other) => crosses(box, other));
+        return isInPicture && !isOnOther && !taken.some((other) => crosses(box, other));
       });
       if (!form) return [];
       taken.push(boxOf(form));
@@ -149,32 +149,6 @@ export class Drawing {
     return s("title", {}, `${when(from, this.run)}${open || to === from ? "" : ` to ${when(to, this.run)}`} · ${words}`);
   }
 
-  /** @param {Span[]} phases */
-  drawPlan(phases) {
-    const { frame } = this;
-    if (!this.plan) return;
-    const y = RULER + BAR - 6;
-    const { title } = this.plan;
-    if (!frame.namesAbove) this.label(RANK.deciding, "bar-name", [{ text: widthOf(title, SIZE) < frame.left - 6 ? title : "The plan", x: 0, y }]);
-    const due = deadlinesOf(this.run, frame.plan).at(-1)?.at ?? 0;
-    const told = new Set(); // the versions whose gist a part has
-    for (const span of phases) {
-      const box = this.place(span, undefined, RULER, RULER + BAR);
-      const outlastsRun = span.open && span.kind === "open" && due > span.to;
-      if (outlastsRun) box.right = frame.xOf(due);
-      this.shapes.push(s(`rect.phase.${PHASES[span.kind] ?? "failed"}`, { ...rectOf(box), rx: 4 }, this.titleOf(span, `${title}: ${span.words[0]}`)));
-      const fits = (/** @type {string} */ text) => widthOf(text, PLAIN) < box.right - box.left - 12;
-      const states = span.words.map((words) => `v${span.version} ${words}`);
-      const gists = told.has(span.version) ? [] : textOf(this.run, span)?.gist ?? [];
-      const starts = span.kind === "open" ? [states[0], `v${span.version}`] : states;
-      const withGist = gists.flatMap((gist) => starts.map((start) => `${start} · ${gist}`)).filter(fits);
-      const shortest = span.kind === "open" ? [`v${span.version}`] : span.words;
-      const fitting = [...withGist, ...states, ...shortest].filter(fits);
-      if (withGist.length) told.add(span.version);
-      this.label(RANK.deciding, "of-phase", fitting.flatMap((text) => [{ text, x: box.left + 10, y }, { text, x: box.right - 10, y, anchor: "end" }]));
-    }
-  }
-
   /**
    * @param {number} x
    * @param {boolean} hasClosed whether a vote lasted until then
@@ -182,8 +156,8 @@ export class Drawing {
   drawDeadline(x, hasClosed) {
     const { frame } = this;
     const text = hasClosed ? "the vote closes" : "deadline";
-    this.shapes.push(s(hasClosed ? "path.decision" : "path.decision.unused", { d: `M${x} ${RULER + BAR}V${frame.height}` }));
-    this.grips.push({ left: x - 2, right: x + 2, top: RULER, bottom: RULER + BAR });
+    this.shapes.push(s(hasClosed ? "path.decision" : "path.decision.unused", { d: `M${x} ${frame.barTop + BAR}V${frame.height}` }));
+    this.grips.push({ left: x - 2, right: x + 2, top: frame.barTop, bottom: frame.barTop + BAR });
     const beside = frame.lanes.flatMap(({ y }) => [{ text, x: x - 5, y: y - 6, anchor: "end" }, { text, x: x + 5, y: y - 6 }]);
     this.label(RANK.text, "faint", beside);
   }
@@ -191,18 +165,19 @@ export class Drawing {
   /** @param {Lane} lane */
   drawLane(lane) {
     const { frame, run } = this;
-    const { name, capital, y } = lane;
-    const names = [name, `${[...name].slice(0, 24).join("")}…`];
-    this.label(Infinity, "name", names.map((text) => ({ text, x: frame.namesAt, y: frame.namesAbove ? y - 20 : y + 4 })));
-    const faults = faultsOf(run, capital);
-    tracksOf(faults, frame).forEach((track, i) => this.drawFault(faults[i], lane, track));
-    for (const band of bandsOf(run, frame.plan, capital)) this.drawBand(band, lane);
+    const { lines, capital, y } = lane;
+    const first = frame.namesAbove ? y - 28 - (lines.length - 1) * LINE : y + 4 - ((lines.length - 1) * LINE) / 2;
+    this.shapes.push(...lines.map((text, i) => s("text.name", { x: frame.namesAt, y: first + i * LINE }, text)));
     this.shapes.push(s("path.lane", { d: `M${frame.left} ${y}H${frame.right}` }));
     for (const span of run.course.spans) {
       if (span.lanes?.[0] !== capital) continue;
       if (span.kind === "leader") this.drawLeader(span, lane);
       if (span.kind === "stalled") this.drawStall(span, lane);
     }
+    const faults = faultsOf(run, capital);
+    const lowest = Math.floor((lane.box.bottom - y - MARK) / TRACK); // a drag can bring more faults together than the row has tracks
+    tracksOf(faults, frame).forEach((track, i) => this.drawFault(faults[i], lane, Math.min(track, lowest)));
+    for (const band of bandsOf(run, frame.plan, capital)) this.drawBand(band, lane);
   }
 
   /**
@@ -223,43 +198,45 @@ export class Drawing {
   drawStall(span, lane) {
     const box = this.place(span, lane, lane.y - 4, lane.y + 4);
     this.shapes.push(s("rect.trouble.stalled", rectOf(box), this.titleOf(span, span.words[0])));
-    this.label(RANK.text, "raft.fault", within(box, lane.y - 7, span.words, false));
+    this.label(RANK.text, "raft.fault", within(box, lane.y - 12, span.words, false));
   }
 
   /**
-   * drawBand says what a node holds, below its faults.
+   * drawBand says what a node holds, on its line.
    * @param {Span} span
    * @param {Lane} lane
    */
   drawBand(span, lane) {
-    const bottom = lane.y + this.frame.roomBelow(this.run, lane.capital);
-    const box = { ...extentOf(span, this.frame), top: bottom - TRACK + 1, bottom };
+    const box = { ...extentOf(span, this.frame), top: lane.y - MARK, bottom: lane.y + MARK };
+    this.solids.push(box);
     this.bands.push({ span, lane, box });
     this.shapes.push(s("rect.copy", { ...rectOf(box), rx: 4 }));
-    const y = bottom - 4;
-    const inside = span.words.filter((text) => widthOf(text, PLAIN) < box.right - box.left - 8).map((text) => ({ text, x: box.left + 5, y }));
-    const text = span.words.at(-1);
-    const beside = [{ text: `← ${text}`, x: box.right + 4, y }, { text: `${text} →`, x: box.left - 4, y, anchor: "end" }];
-    this.label(RANK.fault, "of-phase", [...inside, ...beside]);
+    const above = span.words.map((text) => ({ text, x: box.left, y: lane.y - 12 }));
+    this.label(RANK.no, "of-phase", [...placesIn(box, lane.y + 5, span.words, PLAIN), ...above]);
   }
 
   /**
-   * drawFault draws a fault in its track. That of the first track also lies behind the line.
+   * drawFault draws a fault in its track.
    * @param {Span} span
    * @param {Lane} lane
    * @param {number} track
    */
   drawFault(span, lane, track) {
-    const top = lane.y + MARK + 1 + track * TRACK;
-    const box = this.place(span, lane, track ? top : lane.y - 4, top + TRACK);
+    const top = lane.y + (track - 0.5) * TRACK;
+    const box = this.place(span, lane, top, top + TRACK);
+    this.solids.push({ ...box, top: top + 1 });
     const look = TROUBLES[span.kind] ?? `link.of-${span.kind}`;
     this.shapes.push(s(`rect.trouble.${look}`, rectOf(box), this.titleOf(span, span.words[0])));
     const [start, end] = endsOf(box);
     this.grips.push(...[start, end].map((x) => ({ left: x - 2, right: x + 2, top, bottom: box.bottom })));
-    const y = box.bottom - 5;
+    const y = box.bottom - 4;
     const text = span.words[span.words.length - 1];
     const beside = [{ text: `← ${text}`, x: end + GRIP + 2, y }, { text: `${text} →`, x: start - GRIP - 2, y, anchor: "end" }];
-    this.label(RANK.fault, "raft.fault", [...within(box, y, span.words, false), ...beside, { text, x: box.left, y: lane.y - 7 }]);
+    const bands = track ? [] : bandsOf(this.run, this.frame.plan, lane.capital).map((band) => extentOf(band, this.frame));
+    const right = Math.min(box.right, ...bands.filter((band) => band.right > box.left).map((band) => band.left));
+    const above = [{ text, x: box.left, y: lane.y - 12 }, { text, x: box.right, y: lane.y - 12, anchor: "end" }];
+    const inside = placesIn({ ...box, right }, y, span.words, SIZE);
+    this.label(RANK.fault, "raft.fault", [...inside, ...(track ? [...beside, ...above] : [...above, ...beside])]);
   }
 
   /**
@@ -279,13 +256,14 @@ export class Drawing {
 
   /**
    * @param {Lane | undefined} lane without one, the marks are on the bar
+   * @param {number} y
    * @param {Mark[]} marks
    */
-  placeMarks(lane, marks) {
-    const y = lane?.y ?? RULER + BAR / 2;
+  placeMarks(lane, y, marks) {
+    const ends = this.spans.filter(({ span, box }) => span.kind in TROUBLES && box.top < y && y < box.bottom).flatMap(({ box }) => endsOf(box));
     /** @type {PlacedMark[][]} */
     const groups = [];
-    for (const { mark, rank, x, more } of spread(marks.map((one) => ({ mark: one, rank: this.rankOf(one) })), this.frame)) {
+    for (const { mark, rank, x, more } of spread(marks.map((one) => ({ mark: one, rank: this.rankOf(one) })), this.frame, ends)) {
       const box = { left: x - MARK, right: x + MARK, top: y - MARK, bottom: y + MARK };
       const placed = { mark, lane, x, y, box, rank, more, el: this.drawMark(mark, x, y, more) };
       if (!groups.length || !areAlike(this.marks[this.marks.length - 1], placed)) groups.push([]);
@@ -299,9 +277,9 @@ export class Drawing {
   /** @param {PlacedMark} placed */
   drawWait({ mark, x, y }) {
     const end = mark.open ? this.frame.right : this.frame.xOf(mark.to ?? mark.at);
-    this.shapes.push(s(`path.waits.${lookOf(mark)}`, { d: `M${x} ${y}H${end}` }));
-    if (mark.open) this.label(RANK.no, "plain", [{ text: "not recorded", x: end, y: y - 6, anchor: "end" }]);
-    else if (!mark.unseen) this.label(RANK.usual, "faint", within({ left: x, right: end, top: y, bottom: y }, y - 6, ["waits"], true), `waits ${y}`);
+    this.shapes.push(s(`path.waits.${lookOf(mark)}`, { d: `M${x} ${y + MARK + 1}H${end}` }));
+    if (mark.open) this.label(RANK.no, "plain", [{ text: "not recorded", x: end, y: y - 12, anchor: "end" }]);
+    else if (!mark.unseen) this.label(RANK.usual, "faint", within({ left: x, right: end, top: y, bottom: y }, y - 12, ["waits"], true), `waits ${y}`);
   }
 
   /**
@@ -312,18 +290,30 @@ export class Drawing {
   nameMark({ mark, lane, x, y, rank, more }, alike) {
     const own = wordsOf(mark, more);
     if (!lane) return this.label(RANK.usual, "of-phase", own.map((text) => ({ text, x: x + MARK + 3, y: y + 5 })));
-    const texts = alike > 1 ? [`${own.at(-1)} (${alike})`] : own;
-    const hasFault = faultsOf(this.run, lane.capital).some((span) => span.open || span.to >= mark.at);
-    const hasRoomBelow = lane.box.bottom - y >= 24 && !hasFault && !this.frame.namesAbove && (rank >= RANK.text || alike > 1);
-    const hasRoomAbove = y - lane.box.top >= 20 && !this.frame.namesAbove && !mark.refused && (rank >= RANK.text || alike > 1);
+    const plain = alike > 1 ? [`${own.at(-1)} (${alike})`] : own;
+    const title = this.run.plans.get(mark.plan)?.at(Infinity).title ?? mark.plan;
+    const isAside = this.isAside(mark);
+    const named = plain.map((text) => `${text} · ${title}`);
+    const texts = isAside ? [...named, `${plain.at(-1)} (other plan)`] : plain;
+    const hasRoomBelow = lane.box.bottom - y >= 17 && !this.frame.namesAbove && rank >= RANK.text;
+    const hasRoomAbove = y - lane.box.top >= 20;
     const forms = texts.flatMap((text) => [
       { text, x: x + MARK + 3, y: y - 6 },
-      ...(hasRoomBelow ? [{ text, x: x - MARK, y: y + 21 }] : []),
-      ...(hasRoomAbove ? [{ text, x: x - MARK, y: y - 12 }] : []),
+      ...(hasRoomAbove ? [{ text, x: x - MARK, y: y - 12 }, { text, x: x + MARK, y: y - 12, anchor: "end" }] : []),
+      ...(hasRoomBelow ? [{ text, x: x - MARK, y: y + 23 }] : []),
     ]);
     const before = texts.map((text) => ({ text, x: x - MARK - 3, y: y - 6, anchor: "end" }));
     const isPlain = rank === RANK.usual && this.frame.lanes.length > FEW_ROWS;
-    this.label(rank, "plain", [...forms, ...before], isPlain ? own[0] : undefined);
+    const once = lane.capitals.length > 1 ? `${y} ${own[0]}` : own[0];
+    this.label(isAside ? rank - 0.5 : rank, "plain", [...forms, ...before], isPlain || lane.capitals.length > 1 ? once : undefined);
+  }
+
+  /**
+   * isAside says whether a move is on another plan than the chosen one.
+   * @param {Mark} mark
+   */
+  isAside({ plan, lane }) {
+    return Boolean(plan) && plan !== this.frame.plan && lane >= 0;
   }
 
   /** drawTies joins the marks of one step, since they move together. */
@@ -364,7 +354,7 @@ export class Drawing {
     const follows = mark.policy || ["arrival", "violation"].includes(mark.kind);
     const isStruck = mark.refused || mark.givenUp || mark.kind === "dropped";
     const title = `${when(mark.at, this.run)} · ${mark.text ?? mark.told?.text}${more ? ` (and ${more} more)` : ""}`;
-    return s(`g.move.${kind}${follows ? ".hollow" : ""}`, { transform: `translate(${x} ${y})` }, s("title", {}, title),
+    return s(`g.move.${kind}${follows ? ".hollow" : ""}${this.isAside(mark) ? ".aside" : ""}`, { transform: `translate(${x} ${y})` }, s("title", {}, title),
       s("rect", { x: -r, y: -r, width: 2 * r, height: 2 * r, rx: kind === "object" ? 3 : r }),
       GLYPHS[kind] && s("path", { d: GLYPHS[kind] }), isStruck && s("line", { x1: -11, y1: 7, x2: 11, y2: -7 }));
   }
@@ -396,7 +386,7 @@ function wordsOf(mark, more) {
  */
 function areAlike(a, b) {
   const arePlain = [a, b].every(({ rank, more }) => rank === RANK.usual && !more);
-  return arePlain && a.mark.verb === b.mark.verb && b.x - a.x < 5 * MARK;
+  return arePlain && a.mark.verb === b.mark.verb && a.mark.plan === b.mark.plan && b.x - a.x < 5 * MARK;
 }
 
 /**
@@ -419,12 +409,4 @@ function lookOf({ kind, verb, conditional, holdsBack }) {
   if (holdsBack) return "abstain";
   if (kind === "fault") return "of-node";
   return conditional ? "condition" : kindOf({ verb });
-}
-
-/**
- * rectOf returns the attributes of a box. A span without a length can still be seen.
- * @param {Box} box
- */
-function rectOf({ left, right, top, bottom }) {
-  return { x: left, y: top, width: Math.max(right - left, 2), height: bottom - top };
 }

@@ -1,78 +1,92 @@
 // The frame of the timeline: its axis and a row for each capital, in px. Another run can be drawn into the same frame.
 
-import { widthOf } from "../labels.js";
-import { MARK, TRACK, bandsOf, faultsOf, tracksOf } from "./layout.js";
+import { widthOf, wrap } from "../labels.js";
+import { INDENT, LINE, PLAIN, blocksOf } from "./blocks.js";
+import { rowsOf } from "./folding.js";
+import { MARK, TRACK, faultsOf, tracksOf } from "./layout.js";
 import { Scale } from "./scale.js";
 
 /** @import {Plan, Run} from "./types.js" */
 /** @import {Box} from "../labels.js" */
-/** @typedef {{name: string, capital: number, y: number, box: Box}} Lane y is that of its line */
+/** @typedef {{name: string, capital: number, capitals: number[], lines: string[], y: number, box: Box}} Lane y is that of its line */
 
 export const SIZE = 13; // px, of the letters
 export const RULER = 23; // px
-export const BAR = 22; // px
-const MOST_ROWS = 30;
+const WIDEST_NAME = 230; // px; a longer one takes more lines
 const LEAST_NAME = 56; // px, for the names at the left
 const ANSWERS = 190; // px, at least, for the answers at the right
 const SIGN = 26; // px, for an answer beside a name
 const NARROW = 640; // px: below this, there is no room for the answers' words
-const AROUND = 400; // px of the first screen that are no rows
+const BELOW = 110; // px of the first screen under the rows
+const HEADING = 14; // px, for that of the answers
+const HIGH_ROW = 34; // px: it has room for labels above its marks
 const LOWEST_ROW = 23; // px
 
 export class Frame {
   /**
    * @param {Run} run
-   * @param {string | undefined} plan the id of the one that has the bar
+   * @param {string | undefined} plan the id of the chosen one
    * @param {number} width
    * @param {boolean} isUnfolded
+   * @param {number} top px of the page above the picture
    */
-  constructor(run, plan, width, isUnfolded) {
+  constructor(run, plan, width, isUnfolded, top) {
     this.plan = plan;
     this.width = width;
-    this.scale = new Scale(run, plan);
-    const capitals = rowsOf(run, plan, isUnfolded);
-    this.folded = run.capitals.length - capitals.length;
+    this.isUnfolded = isUnfolded;
+    const rows = rowsOf(run, plan, isUnfolded);
+    this.folded = run.capitals.length - rows.length;
     this.isNarrow = width < NARROW;
     this.namesAt = this.isNarrow && plan ? SIGN : 0;
-    const longest = this.namesAt + Math.max(LEAST_NAME, ...capitals.map((c) => widthOf(run.capitals[c].name, SIZE)));
-    this.namesAbove = longest > width / 3.5;
-    this.left = (this.namesAbove ? 0 : longest) + MARK + 12;
+    const longest = this.namesAt + Math.max(LEAST_NAME, ...rows.map((row) => widthOf(labelsOf(run, row)[1], SIZE)));
+    this.namesAbove = this.isNarrow && longest > width / 3.5;
+    const names = this.isNarrow ? longest : Math.min(Math.max(longest, titlesWidth(run)), WIDEST_NAME, width / 4);
+    this.left = (this.namesAbove ? 0 : names) + MARK + 12;
     this.right = width - (this.isNarrow || !plan ? MARK : answersWidth(run, plan));
+    this.scale = new Scale(run, plan, this.right - this.left);
+    /** @type {import("./blocks.js").Block[]} */
+    this.blocks = blocksOf(run, this, RULER);
+    this.barTop = this.blocks.find((block) => block.plan === plan)?.bar.top ?? RULER;
+    this.lanesTop = this.blocks.at(-1)?.bottom ?? RULER;
 
-    const highest = Math.max(48, innerHeight / 16);
-    const row = Math.floor(Math.min(Math.max((innerHeight - AROUND) / capitals.length, LOWEST_ROW), highest));
-    const above = Math.max(row - MARK - TRACK - 2, Math.min(row - MARK - 1, 21));
-    let bottom = RULER + (plan ? BAR + 2 : 0) + Math.max(27 - above, 0); // the first row's labels stay clear of the bar
+    const tracks = rows.reduce((px, [c]) => px + this.roomBelow(run, c) - MARK - 1, 0);
+    const free = innerHeight - top - BELOW - this.lanesTop - HEADING - tracks;
+    const row = Math.floor(Math.min(Math.max(free / rows.length, this.isNarrow ? HIGH_ROW : LOWEST_ROW), Math.max(46, innerHeight / 18)));
+    const above = this.namesAbove ? 42 : Math.min(row - MARK - 1, 27);
+    let bottom = this.lanesTop + Math.max(27 - above, 0);
     /** @type {Lane[]} */
-    this.lanes = capitals.map((capital) => {
-      const top = bottom;
-      const y = top + (this.namesAbove ? 34 : above);
-      bottom = y + Math.max(this.namesAbove ? 0 : row - above, this.roomBelow(run, capital));
-      return { name: run.capitals[capital].name, capital, y, box: { left: this.left, right: this.right, top, bottom } };
+    this.lanes = rows.map((capitals) => {
+      const [capital] = capitals;
+      const forms = labelsOf(run, capitals).map((text) => wrap(text, this.namesAbove ? width - SIGN : names - this.namesAt, PLAIN));
+      const lines = forms[0].length * LINE <= row && !this.isNarrow ? forms[0] : forms[1];
+      const ofName = this.namesAbove ? above + (lines.length - 1) * LINE : (lines.length * LINE) / 2;
+      const start = bottom;
+      const y = start + Math.max(above, ofName, faultsOf(run, capital).length ? 23 : 0);
+      bottom = y + Math.max(row - above, this.roomBelow(run, capital), this.namesAbove ? 0 : ofName);
+      return { name: run.capitals[capital].name, capital, capitals, lines, y, box: { left: this.left, right: this.right, top: start, bottom } };
     });
-    this.height = bottom + 2;
+    this.height = bottom + 4;
   }
 
   /**
-   * roomBelow returns what a capital needs below its line, where its faults and its copy are named.
+   * roomBelow returns what a capital needs below its line, for the faults that are not on it.
    * @param {Run} run
    * @param {number} capital
    */
   roomBelow(run, capital) {
-    const tracks = Math.max(-1, ...tracksOf(faultsOf(run, capital), this)) + 1;
-    const hasBand = bandsOf(run, this.plan, capital).length > 0;
-    return MARK + 1 + (tracks + Number(hasBand)) * TRACK;
+    return MARK + 1 + Math.max(0, ...tracksOf(faultsOf(run, capital), this)) * TRACK;
   }
 
   /**
    * hasRoomFor says whether all of a run can be drawn here.
    * @param {Run} run
+   * @returns {boolean}
    */
   hasRoomFor(run) {
-    const isOnAxis = new Scale(run, this.plan).knots.every(({ at }) => this.reaches(at));
-    const hasRows = this.lanes.length + this.folded === run.capitals.length;
-    const hasNames = this.lanes.every(({ capital, name }) => run.capitals[capital]?.name === name);
-    return isOnAxis && hasRows && hasNames && this.lanes.every(({ capital, y, box }) => y + this.roomBelow(run, capital) <= box.bottom);
+    const own = new Frame(run, this.plan, this.width, this.isUnfolded, 0);
+    const rowsIn = (/** @type {Frame} */ { blocks, lanes }) => JSON.stringify([blocks, lanes.map(({ name, capitals }) => [name, capitals])]);
+    if (rowsIn(own) !== rowsIn(this) || !own.scale.knots.every(({ at }) => this.reaches(at))) return false;
+    return this.lanes.every(({ capital, y, box }) => y + this.roomBelow(run, capital) <= box.bottom);
   }
 
   /** @param {number} at a scenario time */
@@ -94,14 +108,14 @@ export class Frame {
   }
 
   /** @param {Lane} lane */
-  boxOfName({ name, y }) {
-    const top = y - (this.namesAbove ? 36 : 12);
+  boxOfName({ lines: [name], y }) {
+    const top = y - (this.namesAbove ? 44 : 12);
     return { left: this.namesAt - 3, right: Math.min(this.namesAt + widthOf(name, SIZE), this.right), top, bottom: top + LOWEST_ROW };
   }
 
   /** @param {number} capital */
   laneOf(capital) {
-    return this.lanes.find((lane) => lane.capital === capital);
+    return this.lanes.find((lane) => lane.capitals.includes(capital));
   }
 }
 
@@ -118,16 +132,21 @@ function answersWidth(run, plan) {
 }
 
 /**
- * rowsOf returns the capitals that have a row, in the order of the file. Of very many, these are the ones that the last
- * headline names.
+ * titlesWidth returns the room for the names of the plans and of their rows.
  * @param {Run} run
- * @param {string | undefined} plan
- * @param {boolean} isUnfolded
  */
-function rowsOf(run, plan, isUnfolded) {
-  const all = [...run.capitals.keys()];
-  if (all.length <= MOST_ROWS || isUnfolded) return all;
-  /** @type {Plan | undefined} */
-  const last = run.plans.get(plan)?.at(Infinity);
-  return all.filter((c) => last?.named?.includes(run.capitals[c].id)).slice(0, MOST_ROWS);
+function titlesWidth(run) {
+  const titles = run.plansAt(Infinity).map((/** @type {Plan} */ plan) => plan.title);
+  const names = run.course.stakes.flatMap(({ rows }) => rows.map(({ name }) => name));
+  return INDENT + Math.max(...["Not to scale", ...titles, ...names].map((text) => widthOf(text, SIZE)));
+}
+
+/**
+ * labelsOf returns the long and the short name of a row.
+ * @param {Run} run
+ * @param {number[]} capitals
+ */
+function labelsOf(run, capitals) {
+  const names = capitals.map((c) => run.capitals[c].name);
+  return names.length > 1 ? [`${names.join(", ")}\u00a0▸`, `${names[0]} and ${names.length - 1} more\u00a0▸`] : [names[0], names[0]];
 }

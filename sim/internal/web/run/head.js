@@ -1,8 +1,8 @@
-// What stands above the timeline: the plans to choose from, and the result. It keeps one
+// What stands above the timeline: the result, and what the scenario is about. It keeps one
 // height at all moments of a run, so that the timeline stays where it is.
 
-import { h, put } from "../dom.js";
-import { Outcome, sign } from "../outcome.js";
+import { h } from "../dom.js";
+import { Outcome } from "../outcome.js";
 import { when, zoneName } from "../time.js";
 
 /** @typedef {import("./types.js").Plan} Plan */
@@ -18,18 +18,13 @@ const SIZES = [
 const SQUEEZES = ["smaller", "smallest", "bare"]; // see view.css
 
 export class Head {
-  /**
-   * @param {Run} run
-   * @param {(plan: string) => void} choose
-   */
-  constructor(run, choose) {
+  /** @param {Run} run */
+  constructor(run) {
     this.run = run;
-    this.choose = choose;
     this.height = 0;
     this.width = 0;
-    this.plans = h("div.plans", { role: "group", "aria-label": "Plans" });
-    this.outcome = new Outcome(!run.live, run.caveat);
-    this.content = h("div", {}, this.plans, this.outcome.el);
+    this.outcome = new Outcome(!run.live, aboutOf(run));
+    this.content = h("div", {}, this.outcome.el);
     this.el = h("div.run-head", {}, this.content);
     this.observer = new ResizeObserver(() => requestAnimationFrame(() => this.resized()));
     this.observer.observe(this.content);
@@ -38,33 +33,17 @@ export class Head {
   /** @param {Run} run */
   setRun(run) {
     this.run = run;
-    this.outcome.setCaveat(run.caveat);
+    this.outcome.setCaveat(aboutOf(run));
   }
 
   /**
-   * @param {Plan[]} plans as they are at the moment
    * @param {Plan | undefined} plan the one to show
    * @param {number} at the time of the moment
    */
-  show(plans, plan, at) {
+  show(plan, at) {
     if (!this.width) this.reserve();
     this.outcome.show(stateOf(plan, at, this.run));
     if (this.el.classList.contains(SQUEEZES[0])) this.squeeze();
-    if (plan === this.plan && plans.length === this.shown?.length && plans.every((one, i) => one === this.shown?.[i])) return;
-    /** @type {Plan | undefined} */
-    this.plan = plan;
-    this.shown = plans;
-    this.plans.hidden = plans.length < 2;
-    put(this.plans, this.buttons(plans, plan));
-  }
-
-  /**
-   * @param {Plan[]} plans
-   * @param {Plan} [chosen]
-   */
-  buttons(plans, chosen) {
-    return plans.map((plan) => h("button.btn", { type: "button", "aria-pressed": String(plan === chosen), onclick: () => this.choose(plan.plan) },
-      sign(plan.byFault ? "fault" : plan.badgeSign), plan.title, h("span.sub", {}, ` ${plan.badge.toLowerCase()}${plan.byFault ? ` · ${plan.byFault}` : ""}`)));
   }
 
   /** reserve makes room for the highest state of the run. */
@@ -72,12 +51,11 @@ export class Head {
     const { run } = this;
     /** @type {Plan[]} */
     const states = [...[...run.plans.values()].flatMap((track) => track.values), ...run.steps.flatMap((step) => step.plans ?? [])];
-    const largest = SIZES.map((size) => states.map(size)).map((sizes) => states[sizes.indexOf(Math.max(...sizes))]);
-    const plans = run.plansAt(Infinity);
+    const largest = SIZES.map((size) => states.map((plan) => size({ ...plan, reason: leadOf(plan, run) }))).map((sizes) => states[sizes.indexOf(Math.max(...sizes))]);
     const probes = [...new Set(largest)].map((plan) => {
-      const outcome = new Outcome(!run.live, run.caveat);
+      const outcome = new Outcome(!run.live, aboutOf(run));
       outcome.show(stateOf(plan, run.end, run));
-      return h("div", {}, plans.length > 1 && h("div.plans", {}, this.buttons(plans, plans[0])), outcome.el);
+      return h("div", {}, outcome.el);
     });
     const box = h("div.probes", {}, probes);
     this.el.append(box);
@@ -121,6 +99,28 @@ export class Head {
   }
 }
 
+/** @param {Run} run */
+function aboutOf({ summary, caveat }) {
+  return [summary, caveat].filter(Boolean).join(" ");
+}
+
+/**
+ * leadsWithReason says whether the reason stands under the headline. That of a fault always does, so that nobody takes it for politics.
+ * @param {Plan} plan
+ * @param {Run} run
+ */
+export function leadsWithReason(plan, run) {
+  return Boolean(plan.byFault) || run.live || !(run.summary || plan.yielded);
+}
+
+/**
+ * @param {Plan} plan
+ * @param {Run} run
+ */
+function leadOf(plan, run) {
+  return (leadsWithReason(plan, run) ? plan.reason : plan.yielded) ?? "";
+}
+
 /**
  * stateOf returns what Outcome shows. Beside a result stands the time of the decision or, before it, that of the
  * moment. The sentence about an adopted plan has its dates.
@@ -130,5 +130,6 @@ export class Head {
  */
 function stateOf(plan, at, run) {
   const time = plan?.outcome === "adopted" ? "" : when(plan?.decidedAt ?? at, run) + zoneName(run);
-  return { ...(plan ?? run.before), time, title: plan && plan.version > 1 ? `${plan.title}, version ${plan.version}` : plan?.title };
+  return { ...(plan ?? run.before), reason: leadOf(plan ?? run.before, run), time,
+    title: plan && plan.version > 1 ? `${plan.title}, version ${plan.version}` : plan?.title };
 }

@@ -1,24 +1,37 @@
 // Where the marks and faults of a row stand, so that none lies on another. The picture and the grips both use this.
 
+import { widthOf } from "../labels.js";
+
 /** @import {Deadline, Mark, Run, Span} from "./types.js" */
 /** @import {Box} from "../labels.js" */
 /** @typedef {{left: number, right: number, xOf: (at: number) => number}} Axis */
 
 export const MARK = 8; // px, the radius
-export const TRACK = 18; // px: the band below a line in which one fault is named and taken
+export const TRACK = 18; // px: the height of a fault, on a line or below it
 export const GRIP = 6; // px: half the width of the grip at a fault's end
 const PITCH = 2 * MARK + 2; // px from one mark to the next
 const FARTHEST = 5 * PITCH; // px that a mark may stand behind its time
 
+/** @type {Record<string, string>} the look of a node's fault; any other is one of links */
+export const TROUBLES = { crash: "down", wipe: "wiped", partition: "apart", isolate: "apart" };
+
 /**
- * marksOf returns the moves on a plan, and what belongs to no plan. Without a plan, it returns all.
+ * isUnfolded says whether a plan has its rows and its moves in the picture.
+ * @param {Run} run
+ * @param {string | undefined} chosen
+ * @param {string | undefined} plan
+ */
+export const isUnfolded = (run, chosen, plan) => plan === chosen || run.plans.size <= 2;
+
+/**
+ * marksOf returns the moves on the unfolded plans, and what belongs to no plan. Without a plan, it returns all.
  * @param {Run} run
  * @param {string | undefined} plan
  * @returns {Mark[]}
  */
 export function marksOf(run, plan) {
   const hasNoBar = (/** @type {Mark} */ mark) => !run.plans.has(mark.plan); // nobody could choose its plan
-  return run.course.marks.filter((mark) => mark.plan === plan || hasNoBar(mark));
+  return run.course.marks.filter((mark) => isUnfolded(run, plan, mark.plan) || hasNoBar(mark));
 }
 
 /**
@@ -73,16 +86,16 @@ export function endsOf({ left, right }) {
 }
 
 /**
- * tracksOf gives each fault the first track in which it touches no other.
+ * tracksOf gives each fault the first track in which it touches no other. Track 0 is the line, which is for faults of the node.
  * @param {Span[]} faults the earliest first
  * @param {Axis} axis
  */
 export function tracksOf(faults, axis) {
   /** @type {number[]} */
-  const takenUntil = [];
+  const takenUntil = [-Infinity];
   return faults.map((span) => {
     const [start, end] = endsOf(extentOf(span, axis));
-    const free = takenUntil.findIndex((x) => x <= start - GRIP);
+    const free = takenUntil.findIndex((x, i) => x <= start - GRIP && (i > 0 || span.kind in TROUBLES));
     const track = free < 0 ? takenUntil.length : free;
     takenUntil[track] = end + GRIP;
     return track;
@@ -94,15 +107,21 @@ export function tracksOf(faults, axis) {
  * stands for its neighbours, and counts them.
  * @param {{mark: Mark, rank: number}[]} ranked
  * @param {Axis} axis
+ * @param {number[]} ends of the faults on the line, from the left; their grips stay free
  */
-export function spread(ranked, axis) {
+export function spread(ranked, axis, ends) {
   const most = Math.max(Math.floor((axis.right - axis.left) / PITCH), 1);
   /** @type {{mark: Mark, rank: number, x: number, more: number}[]} */
   const placed = [];
   for (const { mark, rank } of ranked.toSorted((a, b) => a.mark.at - b.mark.at)) {
     const last = placed.at(-1);
     const exact = axis.xOf(mark.at);
-    const x = Math.max(exact, (last?.x ?? -Infinity) + PITCH);
+    const least = (last?.x ?? -Infinity) + PITCH;
+    let x = Math.max(exact, least);
+    for (const end of ends) {
+      const before = end - MARK - GRIP;
+      if (Math.abs(x - end) < MARK + GRIP) x = x < end && before >= Math.max(least, axis.left) ? before : end + MARK + GRIP;
+    }
     const hasRoom = x - exact <= FARTHEST && placed.length < most;
     if (hasRoom || !last) {
       placed.push({ mark, rank, x, more: 0 });
@@ -126,4 +145,26 @@ export function spread(ranked, axis) {
  */
 export function place(el, { left, top, right, bottom }) {
   Object.assign(el.style, { left: `${left}px`, top: `${top}px`, width: `${right - left}px`, height: `${bottom - top}px` });
+}
+
+/**
+ * placesIn returns the places for a label inside a box, from the left.
+ * @param {{left: number, right: number}} box
+ * @param {number} y
+ * @param {string[]} texts
+ * @param {number} size
+ */
+export function placesIn({ left, right }, y, texts, size) {
+  return texts.flatMap((text) => {
+    const length = Math.ceil((right - left - widthOf(text, size) - MARK) / GRIP);
+    return Array.from({ length }, (_, i) => ({ text, x: left + (i + 1) * GRIP, y, isInside: true }));
+  });
+}
+
+/**
+ * rectOf returns the attributes of a box. A span without a length can still be seen.
+ * @param {Box} box
+ */
+export function rectOf({ left, right, top, bottom }) {
+  return { x: left, y: top, width: Math.max(right - left, 2), height: bottom - top };
 }

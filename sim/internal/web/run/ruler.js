@@ -34,6 +34,8 @@ export function rulerOf(frame, run, decisions) {
   const written = new Map(yearOf(first, run) === yearOf(last, run) ? [[yearOf(first, run), first]] : []);
   /** @type {import("../labels.js").Box[]} */
   const taken = [];
+  const note = { text: "Not to scale", x: 0, y: SIZE, size: SIZE, anchor: "start" };
+  if (!frame.isNarrow) taken.push(boxOf(note));
   const labels = ticks.sort((a, b) => a.rank - b.rank).flatMap(({ at, beginsDay }) => {
     const year = yearOf(at, run);
     const needsYear = !((written.get(year) ?? Infinity) <= at);
@@ -51,7 +53,8 @@ export function rulerOf(frame, run, decisions) {
 
   const breaks = knots.flatMap(({ at, isShortened }, i) => (isShortened ? [(frame.xOf(knots[i - 1].at) + frame.xOf(at)) / 2] : []));
   return [breaks.map((x) => s("path.break", { d: `M${x - 4} ${RULER}l3 -5m2 5l3 -5` })),
-    s("path.tick", { d: ticks.map(({ at }) => `M${frame.xOf(at)} ${RULER - 4}V${frame.height}`).join("") }), labels];
+    s("path.tick", { d: ticks.map(({ at }) => `M${frame.xOf(at)} ${RULER - 4}V${frame.height}`).join("") }), labels,
+    !frame.isNarrow && s("text.faint", { y: SIZE }, note.text)];
 }
 
 /**

@@ -1,7 +1,8 @@
-// The axis of the timeline, before it has a size. Each scenario time has one place, from 0 to 1.
+// The axis of the timeline, which yields to the words. Each scenario time has one place, from 0 to 1.
 
 import { DAY } from "../time.js";
 import { countUpTo } from "../track.js";
+import { wantsOf } from "./blocks.js";
 import { deadlinesOf, marksOf } from "./layout.js";
 
 /** @typedef {{at: number, x: number, isShortened: boolean}} Knot a time at which something happens; isShortened is said of the time before it */
@@ -15,9 +16,11 @@ export class Scale {
   /**
    * @param {import("./types.js").Run} run
    * @param {string | undefined} plan
+   * @param {number} room in px
    */
-  constructor(run, plan) {
-    const spans = run.course.spans.filter((span) => !span.plan || span.plan === plan);
+  constructor(run, plan, room) {
+    const wants = wantsOf(run, plan);
+    const spans = [...run.course.spans, ...wants.map(({ span }) => span).filter((span) => !("lane" in span))];
     const marks = marksOf(run, plan);
     const points = [...marks, ...deadlinesOf(run, plan)].map(({ at }) => at);
     const all = [run.start, run.end, ...spans.flatMap((span) => [span.from, span.to]), ...points];
@@ -26,14 +29,14 @@ export class Scale {
     const times = [...new Set(all)].sort((a, b) => a - b);
     const gaps = times.map((at, i) => at - (times[i - 1] ?? at));
     const usual = gaps.slice(1).sort((a, b) => a - b)[(gaps.length - 1) >> 1] ?? DAY;
-    let width = 0;
-    const places = gaps.map((gap, i) => {
-      const least = SHORTEST * (crowds.get(times[i - 1]) ?? 1);
-      width += gap && Math.min(Math.max(gap / usual, least), LONGEST);
-      return width;
-    });
+    const weights = gaps.slice(1).map((gap, i) => Math.min(Math.max(gap / usual, SHORTEST * (crowds.get(times[i]) ?? 1)), LONGEST));
+    const width = sum(weights);
+    weights.push(((width || 1) * TAIL) / (1 - TAIL));
+    const widths = shareOut(room, weights, leastWidths(times, weights, wants, room));
+    const whole = sum(widths);
+    let x = 0;
     /** @type {Knot[]} */
-    this.knots = times.map((at, i) => ({ at, x: (places[i] * (1 - TAIL)) / (width || 1), isShortened: gaps[i] > LONGEST * usual }));
+    this.knots = times.map((at, i) => ({ at, x: (x += widths[i - 1] ?? 0) / whole, isShortened: gaps[i] > LONGEST * usual }));
     this.times = [...times, times[times.length - 1] + (usual * (width || 1) * TAIL) / (1 - TAIL)];
     this.places = [...this.knots.map((knot) => knot.x), 1];
   }
@@ -47,6 +50,45 @@ export class Scale {
   timeAt(x) {
     return convert(x, this.places, this.times);
   }
+}
+
+/** @param {number[]} all */
+function sum(all) {
+  return all.reduce((a, b) => a + b, 0);
+}
+
+/**
+ * leastWidths returns the px that the words need after each time.
+ * @param {number[]} times
+ * @param {number[]} weights
+ * @param {ReturnType<typeof wantsOf>} wants
+ * @param {number} room
+ */
+function leastWidths(times, weights, wants, room) {
+  const least = times.map(() => Math.max(Math.min(20, room / 3 / times.length), 0.01));
+  const indexOf = (/** @type {number} */ at) => countUpTo(times, at) - 1;
+  const ranges = wants.map(({ span, px }) => ({ px, from: indexOf(span.from), to: span.open ? times.length : indexOf(span.to) }));
+  for (const { from, to, px } of ranges.sort((a, b) => a.to - a.from - (b.to - b.from))) {
+    const lack = Math.max(px - sum(least.slice(from, to)), 0) / sum(weights.slice(from, to));
+    for (let i = from; i < to; i++) least[i] += lack * weights[i];
+  }
+  return least;
+}
+
+/**
+ * shareOut divides some room by weights, but gives each part its least width.
+ * @param {number} room
+ * @param {number[]} weights
+ * @param {number[]} least
+ */
+function shareOut(room, weights, least) {
+  const widthsAt = (/** @type {number} */ unit) => weights.map((weight, i) => Math.max(weight * unit, least[i]));
+  let [low, high] = [0, room / sum(weights)];
+  for (let i = 0; i < 20; i++) {
+    const unit = (low + high) / 2;
+    [low, high] = sum(widthsAt(unit)) > room ? [low, unit] : [unit, high];
+  }
+  return widthsAt(low);
 }
 
 /**

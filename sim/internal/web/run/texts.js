@@ -1,4 +1,4 @@
-// The text of a version, and the card in which a click on the bar or on a band opens it.
+// The text of a version, and the card in which a click on the bar, a value or a band opens it.
 
 import { h, put } from "../dom.js";
 import { place } from "./layout.js";
@@ -47,14 +47,16 @@ export class Texts {
    * @param {Run} run
    * @param {Geometry} geometry
    */
-  draw(run, { spans, bands, width }) {
+  draw(run, { spans, bands, values, width }) {
     const parts = spans.filter(({ span, box }) => this.hasBar && span.plan && box.right > box.left);
-    const all = [...parts, ...bands];
-    all.forEach(({ span, lane, box }, i) => {
+    /** @type {(Geometry["spans"][number] & {name?: string})[]} */
+    const all = [...parts, ...bands, ...values.filter(({ box }) => box.right > box.left)];
+    all.forEach(({ span, lane, box, name }, i) => {
       const button = this.buttons.children[i] ?? this.buttons.appendChild(h("button.opens-text", { type: "button" }));
       const held = span.version ? `version ${span.version}, ${span.kind.replace("-", " ")}` : "no text of this plan";
-      const title = lane ? `${lane.name} holds ${held}` : `The text of ${held}`;
-      button.setAttribute("aria-label", title);
+      const title = lane ? `${lane.name} holds ${held}` : `The text of ${name ? `version ${span.version}` : held}`;
+      button.setAttribute("aria-label", name ? `${name}. ${title}` : title);
+      button.title = name ?? "";
       place(button, box);
       button.onclick = () => {
         button.focus(); // WebKit gives a button no focus at a click

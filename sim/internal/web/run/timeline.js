@@ -5,6 +5,7 @@ import { Lanes } from "../lanes.js";
 import { Answers } from "./answers.js";
 import { Drawing } from "./drawing.js";
 import { Frame } from "./frame.js";
+import { PlanList } from "./planlist.js";
 import { Texts } from "./texts.js";
 
 /** @typedef {import("./types.js").Moment} Moment */
@@ -25,7 +26,8 @@ function pattern(id, d) {
 export class Timeline {
   /**
    * @param {Run} run
-   * @param {{seek: (to: {step?: number, x?: number}) => void, explain: (words: string) => void, ondraw?: (geometry?: Geometry) => void}} hooks see Lanes
+   * @param {{seek: (to: {step?: number, x?: number}) => void, explain: (words: string) => void,
+   *   choose: (plan: string) => void, ondraw?: (geometry?: Geometry) => void}} hooks see Lanes
    */
   constructor(run, hooks) {
     this.run = run;
@@ -46,17 +48,20 @@ export class Timeline {
     this.overlay = h("div.overlay"); // for what another page puts over the picture
     this.answers = new Answers();
     this.texts = new Texts(!hooks.ondraw);
-    this.plot = h("div.plot", { tabindex: -1 }, this.svg, this.texts.el, this.overlay, this.answers.el);
+    this.planList = new PlanList(hooks.choose);
+    /** @type {import("./types.js").Plan[]} */
+    this.states = [];
+    this.plot = h("div.plot", { tabindex: -1 }, this.svg, this.planList.el, this.texts.el, this.overlay, this.answers.el);
     this.isUnfolded = false;
-    this.folded = h("button.btn", { type: "button", hidden: true, onclick: () => this.unfold() });
+    this.folded = h("button.link.unfold", { type: "button", hidden: true, onclick: () => this.unfold() });
     this.legend = h("span", {}, " · ● a step of the script  ○\u00a0a delayed or automatic move");
     this.hint = h("span", {}, run.still ? "Click a moment to go there. " : "Click a moment to see the nodes then. ");
-    this.shortened = h("span", {}, " · At //, a long idle time is drawn short.");
-    this.copies = h("span", {}, " · A yellow band on a row: that node is behind.");
+    this.shortened = h("span", {}, " · Not to scale.");
+    this.copies = h("span", {}, " · Yellow: that node is behind");
     this.switch = h("button.link", { type: "button", onclick: () => this.toggle() });
     this.detailed = h("div", { hidden: true });
-    this.foot = h("p.sub", {}, this.hint, this.switch, this.copies, this.legend, this.shortened);
-    this.el = h("section.card.timeline", {}, h("h2.sr", {}, "Timeline"), this.plot, this.folded, this.detailed, this.foot);
+    this.foot = h("p.sub", {}, this.folded, this.hint, this.switch, this.copies, this.legend, this.shortened);
+    this.el = h("section.card.timeline", {}, h("h2.sr", {}, "Timeline"), this.plot, this.detailed, this.foot);
     this.labelSwitch();
     this.observer = new ResizeObserver(() => requestAnimationFrame(() => this.resized()));
     this.observer.observe(this.el);
@@ -102,14 +107,14 @@ export class Timeline {
     this.copies.hidden = this.shortened.hidden = this.legend.hidden = this.folded.hidden = true;
     this.drawing = undefined;
     if (this.plot.hidden) this.hooks.ondraw?.(undefined);
-    if (this.moment) this.show(this.moment, this.plan, this.state);
+    if (this.moment) this.show(this.moment, this.plan, this.states);
   }
 
   unfold() {
     this.isUnfolded = true;
     this.frame = this.drawing = undefined;
     this.plot.focus({ preventScroll: true });
-    if (this.moment) this.show(this.moment, this.plan, this.state);
+    if (this.moment) this.show(this.moment, this.plan, this.states);
   }
 
   resized() {
@@ -117,7 +122,7 @@ export class Timeline {
     if (!width || width === this.width) return;
     this.width = width;
     this.frame = this.drawing = undefined;
-    if (this.moment) this.show(this.moment, this.plan, this.state);
+    if (this.moment) this.show(this.moment, this.plan, this.states);
   }
 
   /** redraw makes the next call of show draw everything again, after the run has changed. */
@@ -130,29 +135,35 @@ export class Timeline {
   /**
    * @param {Moment} moment
    * @param {string | undefined} plan the id of the one whose moves are drawn
-   * @param {import("./types.js").Plan | undefined} state of that plan, if it is proposed by then
+   * @param {import("./types.js").Plan[]} states of the plans that are proposed by then
    */
-  show(moment, plan, state) {
-    this.state = state;
+  show(moment, plan, states) {
+    this.states = states;
     this.moment = moment;
     this.plan = plan;
     if (!this.detailed.hidden) return this.lanes?.show(moment);
     if (this.frame?.plan !== plan) this.frame = this.drawing = undefined;
     const { frame } = this.drawing ?? this.draw();
-    this.answers.show(this.run, frame, state);
+    this.answers.show(this.run, frame, states.find((one) => one.plan === plan));
+    this.planList.show(frame, states);
     const isEnd = moment.idle && moment.x >= 1;
     this.now.setAttribute("d", isEnd ? "M0 0" : `M${frame.xOf(moment.s)} 18V${frame.height}`);
   }
 
+  /** top is how far down the page the picture begins. */
+  get top() {
+    return this.svg.getBoundingClientRect().top + (this.el.closest(".scroll")?.scrollTop ?? 0);
+  }
+
   draw() {
     this.width ||= this.svg.clientWidth;
-    this.frame ??= new Frame(this.run, this.plan, this.width, this.isUnfolded);
+    this.frame ??= new Frame(this.run, this.plan, this.width, this.isUnfolded, this.top);
     const drawing = (this.drawing = new Drawing(this.run, this.frame));
     this.svg.setAttribute("height", this.frame.height);
-    this.shortened.hidden = !this.frame.scale.knots.some((knot) => knot.isShortened);
+    this.shortened.hidden = !this.frame.isNarrow;
     this.legend.hidden = !drawing.marks.some(({ mark }) => mark.policy || mark.kind === "arrival");
     this.folded.hidden = !this.frame.folded;
-    setText(this.folded, `Show the rows of all ${this.run.capitals.length} capitals`);
+    setText(this.folded, `Show all ${this.run.capitals.length} capitals`);
     put(this.picture, drawing.elements);
     this.texts.draw(this.run, drawing.geometry);
     this.copies.hidden = !drawing.bands.length;
@@ -169,7 +180,9 @@ export class Timeline {
     const distance = (/** @type {{x: number, y: number}} */ place) => Math.hypot(place.x - x, place.y - y);
     const [nearest] = geometry.marks.filter((one) => one.mark.told && distance(one) < NEAR).sort((a, b) => distance(a) - distance(b));
     const at = geometry.timeAt(x);
-    if (nearest) this.hooks.seek({ step: run.steps.indexOf(nearest.mark.told) });
+    const isOnGroup = geometry.lanes.some((lane) => lane.capitals.length > 1 && lane.box.top <= y && y <= lane.box.bottom);
+    if (isOnGroup && !nearest) this.unfold();
+    else if (nearest) this.hooks.seek({ step: run.steps.indexOf(nearest.mark.told) });
     else if (x < geometry.left) this.hooks.seek({ step: -1 });
     else this.hooks.seek(at >= run.moment(Infinity).s ? { step: Infinity } : { x: run.axis.xOfScenario(at) });
   }

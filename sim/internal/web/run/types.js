@@ -3,7 +3,7 @@
 /** @typedef {{index: number, line: number}} ScriptStep */
 /**
  * @typedef {{kind: string, from: number, to: number, open?: boolean, lanes?: number[], plan?: string, words: string[], step?: ScriptStep,
- *   endStep?: ScriptStep, arrows?: [number, number][], atDeadline?: boolean, stage?: string, version?: number}} Span
+ *   endStep?: ScriptStep, arrows?: [number, number][], atDeadline?: boolean, stage?: string, version?: number, count?: number}} Span
  */
 /**
  * @typedef {{kind: string, verb?: string, at: number, lane: number, plan?: string, to?: number, open?: boolean, refused?: boolean, givenUp?: boolean,
@@ -12,8 +12,10 @@
  */
 /** @typedef {{plan: string, at: number, stage: string, opened: number, superseded?: boolean}} Deadline */
 /** @typedef {Span & {lane: number}} Band */
-/** @typedef {{plan: string, version: number, articles: string[], provisions?: string[], changed?: string[], gist?: string[]}} PlanText */
-/** @typedef {{spans: Span[], marks: Mark[], deadlines: Deadline[], texts: PlanText[], bands: Band[]}} Course */
+/** @typedef {{plan: string, version: number, articles: string[], provisions?: string[], changed?: string[]}} PlanText */
+/** @typedef {{spans: Span[], marks: Mark[], deadlines: Deadline[], texts: PlanText[], bands: Band[], stakes: Stake[]}} Course */
+/** @typedef {{key: string, name: string, pieces?: Span[], flags?: Span[], needed?: number, source?: string}} StakeRow */
+/** @typedef {{plan: string, rows: StakeRow[], others?: string[], more?: number}} Stake */
 /**
  * @typedef {{item: number, t: number, at: number, kind: string, text: string, plain?: string, machine?: boolean, plan?: string, detail?: boolean,
  *   lines?: Line[], plans?: Plan[]}} Step
@@ -25,16 +27,16 @@
  */
 /**
  * @typedef {{k: number, plan: string, title: string, version: number, outcome: string, decidedAt?: number, byFault?: string, named?: string[],
- *   badge: string, badgeSign: string, headline: string, reason: string, parties: Party[], lines: Line[], steps: string[][] | null}} Plan
+ *   yielded?: string, badge: string, badgeSign: string, headline: string, reason: string, parties: Party[], lines: Line[], steps: string[][] | null}} Plan
  */
 /** @typedef {{text: string, held: boolean, found?: string}} Finding */
 /** @typedef {{line: number, text: string, cure: string}} Warning */
 /** @typedef {{headline: string, lead: string[]}} Trouble */
-/** @typedef {{machines: Line[], findings: Finding[], checks: Finding[], warnings?: Warning[], talks?: any[], trouble?: Trouble}} Ending */
+/** @typedef {{machines: Line[], findings: Finding[], checks: Finding[], warnings?: Warning[], talks?: any[], trouble?: Trouble, unexpected?: string}} Ending */
 /**
  * @typedef {import("../model.js").Run & {start: number, still: boolean, live: boolean, political: boolean, dating: number, zone: number, place: number,
  *   id: string, title: string, label: string, about: string[], caveat?: string, failed?: string, seed: number, on: string, before: Plan, ending?: Ending,
- *   capitals: {id: string, name: string}[], course: Course}} Run
+ *   capitals: {id: string, name: string}[], course: Course, summary?: string}} Run
  */
 /** @typedef {{same: boolean, text: string, moves: number[]}} Difference */
 /** @typedef {{runs: any[], live?: string, edit?: string, difference?: Difference}} Film */

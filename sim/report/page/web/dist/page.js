@@ -1,4 +1,19 @@
 (() => {
+  // sim/internal/web/direction.js
+  var LETTER = "[\\u0590-\\u08ff\\ufb1d-\\ufdff\\ufe70-\\ufefc\\u{10800}-\\u{10fff}\\u{1e800}-\\u{1efff}]";
+  var HAS_LETTER = new RegExp(LETTER, "u");
+  var WORDS = new RegExp(`${LETTER}(?:[^A-Za-z]*${LETTER})?`, "gu");
+  var PHRASE = /(?:[^:;→←↔›·•“”|\n]|:(?=\S))+/g;
+  var isolate = (text) => `⁨${text}⁩`;
+  function isolated(text) {
+    if (!HAS_LETTER.test(text) || text.includes("⁨")) return text;
+    return text.replace(PHRASE, (phrase, at3) => {
+      if (!HAS_LETTER.test(phrase)) return phrase;
+      const isWhole = text[at3 - 1] === "“" || !/[A-Za-z]/.test(phrase);
+      return phrase.replace(isWhole ? /\S(?:.*\S)?/ : WORDS, isolate);
+    });
+  }
+
   // sim/internal/web/dom.js
   var SVG = "http://www.w3.org/2000/svg";
   function h(spec, props, ...children) {
@@ -23,8 +38,12 @@
     for (const child of children) {
       if (child === void 0 || child === null || child === false) continue;
       if (Array.isArray(child)) add(el, child);
-      else el.append(child);
+      else el.append(typeof child === "string" ? shown(el, child) : child);
     }
+  }
+  function shown(el, text) {
+    const marked = isolated(text);
+    return marked === text || el.matches("textarea, option, pre, code, ins, del, [dir]") ? text : marked;
   }
   function put(el, ...children) {
     el.replaceChildren();
@@ -40,7 +59,8 @@
     for (const child of before.slice(children.length)) child.remove();
   }
   function setText(el, text) {
-    if (el.textContent !== text) el.textContent = text;
+    const words = shown(el, text);
+    if (el.textContent !== words) el.textContent = words;
   }
   function count(n, noun) {
     return `${n} ${noun}${n === 1 ? "" : "s"}`;
@@ -224,6 +244,29 @@
     }
     g.restore();
   }
+  var VERBS = {
+    propose: "proposes",
+    amend: "amends",
+    consent: "consents",
+    object: "objects",
+    veto: "vetoes",
+    abstain: "abstains",
+    lift: "lifts its no",
+    call: "calls the vote",
+    withdraw: "withdraws",
+    pledge: "pledges",
+    unpledge: "ends a pledge",
+    leave: "leaves",
+    return: "returns",
+    report: "accuses",
+    denounce: "gives notice",
+    extend: "would extend",
+    do: "says done",
+    confirm: "confirms",
+    say: "speaks",
+    chair: "is made leader",
+    timeout: "times out"
+  };
 
   // sim/internal/web/track.js
   var Track = class {
@@ -436,6 +479,7 @@
         id: film2.id,
         title: film2.title,
         about: film2.about,
+        summary: film2.summary,
         caveat: film2.caveat,
         seed: film2.seed,
         on: film2.on,
@@ -477,7 +521,7 @@
       this.leftOut = {};
       this.details = film2.details?.list ?? [];
       this.detailsLeftOut = film2.details?.left_out ?? 0;
-      this.course = { spans: [], marks: [], deadlines: [], texts: [], bands: [] };
+      this.course = { spans: [], marks: [], deadlines: [], texts: [], bands: [], stakes: [] };
       this.append(film2);
     }
     /** append adds a film or, if the conference is running, the next part of its film. */
@@ -519,11 +563,11 @@
       this.cachedAxis = null;
     }
     /** readCourse gives each mark the step that tells it. Without machines, a move stands at the time that the record gives it. */
-    readCourse({ spans, marks, deadlines, texts = [], bands = [] }) {
+    readCourse({ spans, marks, deadlines, texts = [], bands = [], stakes = [] }) {
       const steps = new Map(this.steps.map((step) => [step.id, step]));
       const all = marks.map((mark) => ({ ...mark, told: steps.get(mark.told) }));
       const plain = (mark) => mark.kind === "arrival" ? { ...mark, kind: "move", at: mark.told.at } : mark;
-      this.course = !this.political ? { spans, marks: all, deadlines, texts, bands } : { spans: spans.filter((span) => span.plan), marks: all.filter((mark) => mark.told || mark.text).map(plain), deadlines, texts, bands: [] };
+      this.course = !this.political ? { spans, marks: all, deadlines, texts, stakes, bands } : { spans: spans.filter((span) => span.plan), marks: all.filter((mark) => mark.told || mark.text).map(plain), deadlines, texts, stakes, bands: [] };
     }
     /** showDetails makes the small steps of Raft, such as votes and commits, steps of the run, or takes them out again. */
     showDetails(on2) {
@@ -821,9 +865,9 @@
     return `${day(s2, run)} · ${clock(s2, run)}`;
   }
   function raftTime(t12) {
-    const shown = Math.max(t12, 0);
-    if (shown >= 6e4) return `${(shown / 6e4).toFixed(1)} min`;
-    return shown >= 1e3 ? `${(shown / 1e3).toFixed(3)} s` : `${shown.toFixed(1)} ms`;
+    const shown2 = Math.max(t12, 0);
+    if (shown2 >= 6e4) return `${(shown2 / 6e4).toFixed(1)} min`;
+    return shown2 >= 1e3 ? `${(shown2 / 1e3).toFixed(3)} s` : `${shown2.toFixed(1)} ms`;
   }
 
   // sim/internal/web/bargaining.js
@@ -962,13 +1006,28 @@
   // sim/internal/web/labels.js
   var LEAST = 12.5;
   var ruler;
+  var widths = /* @__PURE__ */ new Map();
+  var MOST_WIDTHS = 5e3;
   function widthOf(text, size) {
     if (!ruler) {
       ruler = /** @type {CanvasRenderingContext2D} */
       document.createElement("canvas").getContext("2d");
       ruler.font = `700 100px ${getComputedStyle(document.body).fontFamily}`;
     }
-    return ruler.measureText(text).width * size / 100;
+    if (widths.size > MOST_WIDTHS) widths.clear();
+    const width = widths.get(text) ?? ruler.measureText(text).width;
+    widths.set(text, width);
+    return width * size / 100;
+  }
+  function wrap(text, width, size) {
+    const fits = (line) => widthOf(line.trimEnd(), size) <= width;
+    const words = [...text.match(/[^ -]*[ -]?/g) ?? []].filter(Boolean);
+    const lines = [];
+    for (const part of words.flatMap((word) => fits(word) ? [word] : [...word])) {
+      if (lines.length && fits(lines.at(-1) + part)) lines[lines.length - 1] += part;
+      else lines.push(part);
+    }
+    return lines.map((line) => line.trimEnd());
   }
   function boxOf({ text, x, y, size, anchor }) {
     const width = widthOf(text, size);
@@ -1351,18 +1410,15 @@
   // sim/internal/web/logs.js
   var BOX = 36;
   var MOVE_BOX = 82;
-  var LOW_BOX = 92;
-  var DIGIT = 8;
+  var WIDEST_BOX = 170;
   var NAMES = 264;
   var NAMES_IN_LINE = 288;
-  var MOST_HIGH_ROWS = 4;
   var NARROW = 560;
   var Logs = class {
     /** If the run says what its entries are, each box names its move, and most of many nodes share a row. */
     constructor(run) {
       this.run = run;
       this.exact = run.entries.size > 0 || Boolean(run.live);
-      this.isLow = run.capitals.length > MOST_HIGH_ROWS;
       this.back = 0;
       this.chosen = "";
       this.indexes = h("div.indexes");
@@ -1384,8 +1440,8 @@
       const { run } = this;
       const width = (this.width ||= this.el.clientWidth) || 700;
       const forBoxes = width < NARROW ? width : width - (this.exact ? NAMES_IN_LINE : NAMES);
-      const digits = String(Math.max(...run.role.map((role) => role.at(t12)[1]))).length;
-      this.boxWidth = this.exact ? (this.isLow ? LOW_BOX : MOVE_BOX) + DIGIT * (digits - 1) : BOX;
+      const widths2 = [...run.entries.values()].map((entry) => widthOf(wordsOf2(entry), 11) + 14);
+      this.boxWidth = this.exact ? Math.ceil(Math.max(MOVE_BOX, ...widths2)) : BOX;
       const room = Math.max(Math.floor(forBoxes / this.boxWidth), this.exact ? 2 : 5);
       const logs = run.logsAt(t12);
       const all = run.members(t12).map((c) => ({
@@ -1409,7 +1465,6 @@
       const focused = this.el.contains(document.activeElement) && document.activeElement.dataset.key;
       const turn = (key, by, can) => h("button.btn", { type: "button", "data-key": key, disabled: !can, onclick: () => this.change({ back: this.back + by }) }, key);
       this.el.classList.toggle("stacked", width < NARROW);
-      this.el.classList.toggle("low", this.isLow);
       this.el.style.setProperty("--box", `${this.boxWidth}px`);
       this.recorded = run.record.slice(0, run.moves(t12)).filter(({ index }) => index >= first && index <= last);
       this.stops = /* @__PURE__ */ new Set();
@@ -1475,7 +1530,10 @@
       const who = !standIn && entry?.who || [];
       const moves = standIn ? [] : this.recorded.filter((move) => move.index === index && move.term === term);
       const isRefused = moves.length > 0 && moves.every((move) => move.refused);
-      const content = [h(isRefused ? "span.refused" : "span", {}, standIn ? "stand-in" : entry?.word), h("small", {}, number), this.movers(who)];
+      const content = [
+        h(isRefused ? "span.refused" : "span", {}, standIn ? "stand-in" : entry && wordsOf2(entry)),
+        h("small", {}, "term ", number)
+      ];
       const what = standIn ? "A stand-in for the last entry of the snapshot. It has only that entry's index and Raft term." : this.run.live && moves.map((move) => move.text).join(" ") || (entry?.text ?? "");
       const terms = moves.flatMap((move) => move.terms ?? []).map((words) => `
 • ${words}`).join("");
@@ -1483,21 +1541,6 @@
       const title = who.length ? `${label}, by ${and(who)}` : label;
       const known = leftOver ? `It is not committed: ${name}'s snapshot stands for another entry at this index.` : index <= commit ? `${name} knows that it is committed.` : `${name} does not know whether it is committed.`;
       return this.button(look, `${c} ${index} ${term}`, isRefused ? `${title}, refused` : title, `${label}. ${what} ${known}${terms}`, content);
-    }
-    /** movers says whose moves an entry has. Without room for a name, it gives the first letters. */
-    movers(names) {
-      if (!names.length) return null;
-      const start = (name, n) => [...name].slice(0, n).join("");
-      const initial = (name) => {
-        const words = name.split(" ").filter((word) => /^\p{Lu}/u.test(word));
-        if (words.length > 1) return words.slice(0, this.isLow ? 2 : 4).map((word) => start(word, 1)).join("");
-        if (this.isLow) return start(name, 1);
-        return start(name, this.run.capitals.some((c) => c.name !== name && start(c.name, 1) === start(name, 1)) ? 2 : 1);
-      };
-      const initials = names.map(initial).join(", ");
-      const isAmbiguous = this.run.capitals.some((c) => c.name !== names[0] && initial(c.name) === initials);
-      if (this.isLow) return names.length > 1 || isAmbiguous ? null : h("span.mover", {}, initials);
-      return h("span.mover", {}, [names.join(", "), initials].find((text) => widthOf(text, 11) < MOVE_BOX - 6) ?? "");
     }
     /** bar returns a snapshot that is as wide as some boxes. */
     bar({ c, name, snapshot }, boxes) {
@@ -1522,6 +1565,10 @@
       }, content);
     }
   };
+  function wordsOf2({ word, who = [] }) {
+    const whole = who.length === 1 && VERBS[word] && `${who[0]} ${VERBS[word]}`;
+    return whole && widthOf(whole, 11) + 14 <= WIDEST_BOX ? whole : word;
+  }
   function withSharedRow(nodes) {
     const groups = /* @__PURE__ */ new Map();
     for (const node of nodes) {
@@ -1670,7 +1717,7 @@
     }
     setCaveat(caveat) {
       this.caveat?.remove();
-      this.caveat = caveat ? this.el.appendChild(h("p.caveat.sub", {}, caveat)) : null;
+      this.caveat = caveat ? this.el.appendChild(h("p.caveat.sub", { dir: "auto" }, caveat)) : null;
     }
     /** show draws the state of a plan at one moment. */
     show(moment) {
@@ -1734,18 +1781,13 @@
   ];
   var SQUEEZES = ["smaller", "smallest", "bare"];
   var Head = class {
-    /**
-     * @param {Run} run
-     * @param {(plan: string) => void} choose
-     */
-    constructor(run, choose) {
+    /** @param {Run} run */
+    constructor(run) {
       this.run = run;
-      this.choose = choose;
       this.height = 0;
       this.width = 0;
-      this.plans = h("div.plans", { role: "group", "aria-label": "Plans" });
-      this.outcome = new Outcome(!run.live, run.caveat);
-      this.content = h("div", {}, this.plans, this.outcome.el);
+      this.outcome = new Outcome(!run.live, aboutOf(run));
+      this.content = h("div", {}, this.outcome.el);
       this.el = h("div.run-head", {}, this.content);
       this.observer = new ResizeObserver(() => requestAnimationFrame(() => this.resized()));
       this.observer.observe(this.content);
@@ -1753,46 +1795,26 @@
     /** @param {Run} run */
     setRun(run) {
       this.run = run;
-      this.outcome.setCaveat(run.caveat);
+      this.outcome.setCaveat(aboutOf(run));
     }
     /**
-     * @param {Plan[]} plans as they are at the moment
      * @param {Plan | undefined} plan the one to show
      * @param {number} at the time of the moment
      */
-    show(plans, plan, at3) {
+    show(plan, at3) {
       if (!this.width) this.reserve();
       this.outcome.show(stateOf(plan, at3, this.run));
       if (this.el.classList.contains(SQUEEZES[0])) this.squeeze();
-      if (plan === this.plan && plans.length === this.shown?.length && plans.every((one, i) => one === this.shown?.[i])) return;
-      this.plan = plan;
-      this.shown = plans;
-      this.plans.hidden = plans.length < 2;
-      put(this.plans, this.buttons(plans, plan));
-    }
-    /**
-     * @param {Plan[]} plans
-     * @param {Plan} [chosen]
-     */
-    buttons(plans, chosen) {
-      return plans.map((plan) => h(
-        "button.btn",
-        { type: "button", "aria-pressed": String(plan === chosen), onclick: () => this.choose(plan.plan) },
-        sign(plan.byFault ? "fault" : plan.badgeSign),
-        plan.title,
-        h("span.sub", {}, ` ${plan.badge.toLowerCase()}${plan.byFault ? ` · ${plan.byFault}` : ""}`)
-      ));
     }
     /** reserve makes room for the highest state of the run. */
     reserve() {
       const { run } = this;
       const states = [...[...run.plans.values()].flatMap((track) => track.values), ...run.steps.flatMap((step) => step.plans ?? [])];
-      const largest = SIZES.map((size) => states.map(size)).map((sizes) => states[sizes.indexOf(Math.max(...sizes))]);
-      const plans = run.plansAt(Infinity);
+      const largest = SIZES.map((size) => states.map((plan) => size({ ...plan, reason: leadOf(plan, run) }))).map((sizes) => states[sizes.indexOf(Math.max(...sizes))]);
       const probes = [...new Set(largest)].map((plan) => {
-        const outcome = new Outcome(!run.live, run.caveat);
+        const outcome = new Outcome(!run.live, aboutOf(run));
         outcome.show(stateOf(plan, run.end, run));
-        return h("div", {}, plans.length > 1 && h("div.plans", {}, this.buttons(plans, plans[0])), outcome.el);
+        return h("div", {}, outcome.el);
       });
       const box = h("div.probes", {}, probes);
       this.el.append(box);
@@ -1831,9 +1853,23 @@
       if (!isHeld) this.resized();
     }
   };
+  function aboutOf({ summary, caveat }) {
+    return [summary, caveat].filter(Boolean).join(" ");
+  }
+  function leadsWithReason(plan, run) {
+    return Boolean(plan.byFault) || run.live || !(run.summary || plan.yielded);
+  }
+  function leadOf(plan, run) {
+    return (leadsWithReason(plan, run) ? plan.reason : plan.yielded) ?? "";
+  }
   function stateOf(plan, at3, run) {
     const time = plan?.outcome === "adopted" ? "" : when(plan?.decidedAt ?? at3, run) + zoneName(run);
-    return { ...plan ?? run.before, time, title: plan && plan.version > 1 ? `${plan.title}, version ${plan.version}` : plan?.title };
+    return {
+      ...plan ?? run.before,
+      reason: leadOf(plan ?? run.before, run),
+      time,
+      title: plan && plan.version > 1 ? `${plan.title}, version ${plan.version}` : plan?.title
+    };
   }
 
   // sim/internal/web/run/record.js
@@ -1869,7 +1905,7 @@
           h("span.dots", {}, h("i.s")),
           " stored, ",
           h("span.dots", {}, h("i")),
-          " not stored."
+          run.live ? " not known." : " not stored."
         ),
         this.box
       );
@@ -1969,9 +2005,11 @@
   var GRIP = 6;
   var PITCH = 2 * MARK + 2;
   var FARTHEST = 5 * PITCH;
+  var TROUBLES = { crash: "down", wipe: "wiped", partition: "apart", isolate: "apart" };
+  var isUnfolded = (run, chosen, plan) => plan === chosen || run.plans.size <= 2;
   function marksOf(run, plan) {
     const hasNoBar = (mark) => !run.plans.has(mark.plan);
-    return run.course.marks.filter((mark) => mark.plan === plan || hasNoBar(mark));
+    return run.course.marks.filter((mark) => isUnfolded(run, plan, mark.plan) || hasNoBar(mark));
   }
   function deadlinesOf(run, plan) {
     const last = run.live ? run.end : Infinity;
@@ -1992,22 +2030,27 @@
     return [Math.min(left, middle - 2 * GRIP), Math.max(right, middle + 2 * GRIP)];
   }
   function tracksOf(faults, axis) {
-    const takenUntil = [];
+    const takenUntil = [-Infinity];
     return faults.map((span) => {
       const [start, end] = endsOf(extentOf(span, axis));
-      const free = takenUntil.findIndex((x) => x <= start - GRIP);
+      const free = takenUntil.findIndex((x, i) => x <= start - GRIP && (i > 0 || span.kind in TROUBLES));
       const track = free < 0 ? takenUntil.length : free;
       takenUntil[track] = end + GRIP;
       return track;
     });
   }
-  function spread(ranked, axis) {
+  function spread(ranked, axis, ends) {
     const most = Math.max(Math.floor((axis.right - axis.left) / PITCH), 1);
     const placed = [];
     for (const { mark, rank: rank2 } of ranked.toSorted((a, b) => a.mark.at - b.mark.at)) {
       const last = placed.at(-1);
       const exact = axis.xOf(mark.at);
-      const x = Math.max(exact, (last?.x ?? -Infinity) + PITCH);
+      const least = (last?.x ?? -Infinity) + PITCH;
+      let x = Math.max(exact, least);
+      for (const end of ends) {
+        const before = end - MARK - GRIP;
+        if (Math.abs(x - end) < MARK + GRIP) x = x < end && before >= Math.max(least, axis.left) ? before : end + MARK + GRIP;
+      }
       const hasRoom = x - exact <= FARTHEST && placed.length < most;
       if (hasRoom || !last) {
         placed.push({ mark, rank: rank2, x, more: 0 });
@@ -2025,6 +2068,15 @@
   }
   function place(el, { left, top, right, bottom }) {
     Object.assign(el.style, { left: `${left}px`, top: `${top}px`, width: `${right - left}px`, height: `${bottom - top}px` });
+  }
+  function placesIn({ left, right }, y, texts, size) {
+    return texts.flatMap((text) => {
+      const length = Math.ceil((right - left - widthOf(text, size) - MARK) / GRIP);
+      return Array.from({ length }, (_, i) => ({ text, x: left + (i + 1) * GRIP, y, isInside: true }));
+    });
+  }
+  function rectOf({ left, right, top, bottom }) {
+    return { x: left, y: top, width: Math.max(right - left, 2), height: bottom - top };
   }
 
   // sim/internal/web/run/texts.js
@@ -2057,14 +2109,15 @@
      * @param {Run} run
      * @param {Geometry} geometry
      */
-    draw(run, { spans, bands, width }) {
+    draw(run, { spans, bands, values, width }) {
       const parts = spans.filter(({ span, box }) => this.hasBar && span.plan && box.right > box.left);
-      const all = [...parts, ...bands];
-      all.forEach(({ span, lane, box }, i) => {
+      const all = [...parts, ...bands, ...values.filter(({ box }) => box.right > box.left)];
+      all.forEach(({ span, lane, box, name }, i) => {
         const button = this.buttons.children[i] ?? this.buttons.appendChild(h("button.opens-text", { type: "button" }));
         const held = span.version ? `version ${span.version}, ${span.kind.replace("-", " ")}` : "no text of this plan";
-        const title = lane ? `${lane.name} holds ${held}` : `The text of ${held}`;
-        button.setAttribute("aria-label", title);
+        const title = lane ? `${lane.name} holds ${held}` : `The text of ${name ? `version ${span.version}` : held}`;
+        button.setAttribute("aria-label", name ? `${name}. ${title}` : title);
+        button.title = name ?? "";
         place(button, box);
         button.onclick = () => {
           button.focus();
@@ -4893,157 +4946,6 @@
     );
   }
 
-  // sim/internal/web/run/scale.js
-  var SHORTEST = 0.45;
-  var LONGEST = 2.5;
-  var TAIL = 0.1;
-  var Scale = class {
-    /**
-     * @param {import("./types.js").Run} run
-     * @param {string | undefined} plan
-     */
-    constructor(run, plan) {
-      const spans = run.course.spans.filter((span) => !span.plan || span.plan === plan);
-      const marks = marksOf(run, plan);
-      const points = [...marks, ...deadlinesOf(run, plan)].map(({ at: at3 }) => at3);
-      const all = [run.start, run.end, ...spans.flatMap((span) => [span.from, span.to]), ...points];
-      const crowds = crowdsOf(marks);
-      const times = [...new Set(all)].sort((a, b) => a - b);
-      const gaps = times.map((at3, i) => at3 - (times[i - 1] ?? at3));
-      const usual = gaps.slice(1).sort((a, b) => a - b)[gaps.length - 1 >> 1] ?? DAY;
-      let width = 0;
-      const places = gaps.map((gap, i) => {
-        const least = SHORTEST * (crowds.get(times[i - 1]) ?? 1);
-        width += gap && Math.min(Math.max(gap / usual, least), LONGEST);
-        return width;
-      });
-      this.knots = times.map((at3, i) => ({ at: at3, x: places[i] * (1 - TAIL) / (width || 1), isShortened: gaps[i] > LONGEST * usual }));
-      this.times = [...times, times[times.length - 1] + usual * (width || 1) * TAIL / (1 - TAIL)];
-      this.places = [...this.knots.map((knot) => knot.x), 1];
-    }
-    /** @param {number} at */
-    xOf(at3) {
-      return convert(at3, this.times, this.places);
-    }
-    /** @param {number} x */
-    timeAt(x) {
-      return convert(x, this.places, this.times);
-    }
-  };
-  function crowdsOf(marks) {
-    const [inRow, most] = [/* @__PURE__ */ new Map(), /* @__PURE__ */ new Map()];
-    for (const { lane, at: at3 } of marks) {
-      const n = (inRow.get(`${lane} ${at3}`) ?? 0) + 1;
-      inRow.set(`${lane} ${at3}`, n);
-      most.set(at3, Math.max(n, most.get(at3) ?? 0));
-    }
-    return most;
-  }
-  function convert(value, from, to2) {
-    const i = countUpTo(from, value) - 1;
-    if (i < 0 || i === from.length - 1) return to2[Math.max(i, 0)];
-    return to2[i] + (to2[i + 1] - to2[i]) * (value - from[i]) / (from[i + 1] - from[i]);
-  }
-
-  // sim/internal/web/run/frame.js
-  var SIZE2 = 13;
-  var RULER = 23;
-  var BAR2 = 22;
-  var MOST_ROWS = 30;
-  var LEAST_NAME = 56;
-  var ANSWERS = 190;
-  var SIGN = 26;
-  var NARROW2 = 640;
-  var AROUND = 400;
-  var LOWEST_ROW = 23;
-  var Frame = class {
-    /**
-     * @param {Run} run
-     * @param {string | undefined} plan the id of the one that has the bar
-     * @param {number} width
-     * @param {boolean} isUnfolded
-     */
-    constructor(run, plan, width, isUnfolded) {
-      this.plan = plan;
-      this.width = width;
-      this.scale = new Scale(run, plan);
-      const capitals = rowsOf(run, plan, isUnfolded);
-      this.folded = run.capitals.length - capitals.length;
-      this.isNarrow = width < NARROW2;
-      this.namesAt = this.isNarrow && plan ? SIGN : 0;
-      const longest = this.namesAt + Math.max(LEAST_NAME, ...capitals.map((c) => widthOf(run.capitals[c].name, SIZE2)));
-      this.namesAbove = longest > width / 3.5;
-      this.left = (this.namesAbove ? 0 : longest) + MARK + 12;
-      this.right = width - (this.isNarrow || !plan ? MARK : answersWidth(run, plan));
-      const highest = Math.max(48, innerHeight / 16);
-      const row = Math.floor(Math.min(Math.max((innerHeight - AROUND) / capitals.length, LOWEST_ROW), highest));
-      const above = Math.max(row - MARK - TRACK - 2, Math.min(row - MARK - 1, 21));
-      let bottom = RULER + (plan ? BAR2 + 2 : 0) + Math.max(27 - above, 0);
-      this.lanes = capitals.map((capital) => {
-        const top = bottom;
-        const y = top + (this.namesAbove ? 34 : above);
-        bottom = y + Math.max(this.namesAbove ? 0 : row - above, this.roomBelow(run, capital));
-        return { name: run.capitals[capital].name, capital, y, box: { left: this.left, right: this.right, top, bottom } };
-      });
-      this.height = bottom + 2;
-    }
-    /**
-     * roomBelow returns what a capital needs below its line, where its faults and its copy are named.
-     * @param {Run} run
-     * @param {number} capital
-     */
-    roomBelow(run, capital) {
-      const tracks = Math.max(-1, ...tracksOf(faultsOf(run, capital), this)) + 1;
-      const hasBand = bandsOf(run, this.plan, capital).length > 0;
-      return MARK + 1 + (tracks + Number(hasBand)) * TRACK;
-    }
-    /**
-     * hasRoomFor says whether all of a run can be drawn here.
-     * @param {Run} run
-     */
-    hasRoomFor(run) {
-      const isOnAxis = new Scale(run, this.plan).knots.every(({ at: at3 }) => this.reaches(at3));
-      const hasRows = this.lanes.length + this.folded === run.capitals.length;
-      const hasNames = this.lanes.every(({ capital, name }) => run.capitals[capital]?.name === name);
-      return isOnAxis && hasRows && hasNames && this.lanes.every(({ capital, y, box }) => y + this.roomBelow(run, capital) <= box.bottom);
-    }
-    /** @param {number} at a scenario time */
-    xOf(at3) {
-      return this.left + this.scale.xOf(at3) * (this.right - this.left);
-    }
-    /**
-     * reaches says whether the axis goes as far as a time. That of another run need not.
-     * @param {number} at
-     */
-    reaches(at3) {
-      return at3 <= this.timeAt(this.right);
-    }
-    /** @param {number} x */
-    timeAt(x) {
-      return this.scale.timeAt((x - this.left) / (this.right - this.left));
-    }
-    /** @param {Lane} lane */
-    boxOfName({ name, y }) {
-      const top = y - (this.namesAbove ? 36 : 12);
-      return { left: this.namesAt - 3, right: Math.min(this.namesAt + widthOf(name, SIZE2), this.right), top, bottom: top + LOWEST_ROW };
-    }
-    /** @param {number} capital */
-    laneOf(capital) {
-      return this.lanes.find((lane) => lane.capital === capital);
-    }
-  };
-  function answersWidth(run, plan) {
-    const states = run.plans.get(plan)?.values ?? [];
-    const words = new Set(states.flatMap(({ parties }) => parties.map(({ word }) => word)));
-    return Math.max(ANSWERS, ...[...words].map((word) => widthOf(word, SIZE2) + SIGN + 2 * MARK));
-  }
-  function rowsOf(run, plan, isUnfolded) {
-    const all = [...run.capitals.keys()];
-    if (all.length <= MOST_ROWS || isUnfolded) return all;
-    const last = run.plans.get(plan)?.at(Infinity);
-    return all.filter((c) => last?.named?.includes(run.capitals[c].id)).slice(0, MOST_ROWS);
-  }
-
   // sim/internal/web/run/answers.js
   var GAP = 16;
   var HALF = 11;
@@ -5072,13 +4974,15 @@
       if (!plan?.version) return;
       this.list.classList.toggle("signs", frame.isNarrow);
       this.heading.hidden = frame.isNarrow;
-      setText(this.heading, plan.version > 1 ? `Answer to version ${plan.version}` : "Answer");
-      place(this.heading, { left: frame.right + GAP, right: frame.width, top: RULER + 1, bottom: RULER + BAR2 });
+      const heading = plan.version > 1 ? `Answer to version ${plan.version}` : "Answer";
+      setText(this.heading, frame.blocks.length > 1 ? "Answer to the marked plan" : heading);
+      place(this.heading, { left: frame.right + GAP, right: frame.width, top: frame.lanesTop - 1, bottom: frame.lanesTop + 16 });
       this.detail.hidden = true;
       const parties = new Map(plan.parties.map((party) => [party.id, party]));
       const items = frame.lanes.filter((lane) => run.capitals[lane.capital]).map((lane) => {
-        const { id, name } = run.capitals[lane.capital];
-        const party = parties.get(id) ?? { id, name, sign: "outside", word: "no vote" };
+        const members = lane.capitals.flatMap((c) => run.capitals[c] ?? []);
+        const party = sharedAnswer(members.map(({ id: id2, name }) => parties.get(id2) ?? { id: id2, name, sign: "outside", word: "no vote" }));
+        const { id } = party;
         if (id === this.opened) this.showDetail(party, frame, lane);
         return this.showRow(party, frame, lane);
       });
@@ -5097,7 +5001,7 @@
       const state = JSON.stringify([party, trouble, isOpen, lane, frame.width]);
       if (state === row.state) return row.el;
       row.state = state;
-      const y = lane.y - (frame.isNarrow && frame.namesAbove ? 24 : 0);
+      const y = lane.y - (frame.isNarrow && frame.namesAbove ? 32 : 0);
       const [left, right] = frame.isNarrow ? [0, frame.namesAt - 2] : [frame.right + GAP, frame.width];
       const height = lane.box.bottom - lane.box.top;
       const isHigh = height >= TWO_LINES && !frame.isNarrow;
@@ -5150,9 +5054,300 @@
       this.open("");
     }
   };
+  function sharedAnswer(all) {
+    if (all.length === 1) return all[0];
+    const shared = { id: all[0].id, name: all.map(({ name }) => name).join(", "), sign: all[0].sign, word: all[0].word };
+    return all.every(({ word }) => word === shared.word) ? shared : { ...shared, sign: "", word: "answers differ" };
+  }
   function notesOf({ fault = "", why = "", detail = "", points }) {
     const worth = points === void 0 ? "" : `${points} ${points === 1 ? "point" : "points"}`;
     return [fault, worth, why || detail].filter(Boolean);
+  }
+
+  // sim/internal/web/run/blocks.js
+  var BAR2 = 22;
+  var LINE = 15;
+  var PLAIN = 12;
+  var BOLD = 13;
+  var INDENT = 12;
+  var PAD2 = 6;
+  var STAIRS = 36;
+  var MOST_LINES = 3;
+  var WIDEST = 300;
+  var stakeOf = (run, plan) => run.course.stakes.find((stake) => stake.plan === plan);
+  function versionsOf(run, plan) {
+    const groups = [];
+    for (const span of run.course.spans.filter((one) => one.plan === plan)) {
+      const last = groups.at(-1);
+      if (last && last[0].kind === span.kind && last[0].version === span.version) last.push(span);
+      else groups.push([span]);
+    }
+    return groups.map((stages) => {
+      const [{ kind, version, from, words }] = stages;
+      const states = stages.length > 1 ? [stages.map((one) => one.words[1] ?? one.words[0]).join(" › "), "open"] : words;
+      const labels = kind === "open" ? [...states.map((state) => `v${version} ${state}`), `v${version}`] : states;
+      return { stages, span: { ...stages[stages.length - 1], from, words: labels } };
+    });
+  }
+  function wantsOf(run, chosen) {
+    const want = (span, text = "") => ({ span, px: Math.min(widthOf(text, BOLD), WIDEST) + 2 * PAD2 + 2 });
+    const rows = run.course.stakes.filter(({ plan }) => isUnfolded(run, chosen, plan)).flatMap((stake) => stake.rows);
+    const parts = [...run.plans.keys()].flatMap((plan) => versionsOf(run, plan).map(({ span }) => span));
+    const bands = run.course.bands.filter((band) => band.plan === chosen);
+    const spans = [...parts, ...bands, ...rows.flatMap((row) => row.pieces ?? [])];
+    const flags = rows.flatMap((row) => row.flags ?? []);
+    return [...spans.map((span) => want(span, span.words.at(-1))), ...flags.map((flag) => want(flag, flag.words[0]))];
+  }
+  function othersOf({ others = [], more }, width, most) {
+    const linesWith = (n2) => {
+      const rest = n2 < others.length && count(others.length - n2, more ? "unchanged term" : "further term");
+      return wrap([more && `${more} more in dispute`, ...others.slice(0, n2), rest].filter(Boolean).join(" · "), width, PLAIN);
+    };
+    let n = Math.min(others.length, 12);
+    while (n > 0 && linesWith(n).length > most) n--;
+    return linesWith(n);
+  }
+  function heightOf({ pieces = [], flags, needed }, frame) {
+    if (needed) return STAIRS;
+    const lines = pieces.map((piece) => {
+      const { left, right } = extentOf(piece, frame);
+      return wrap(piece.words.at(-1) ?? "", right - left - 2 * PAD2, BOLD).length;
+    });
+    const ofValues = Math.max(Math.min(pieces.length, 1), ...lines.filter((n) => n <= MOST_LINES));
+    return (ofValues + (flags ? 1 : 0)) * LINE + 4;
+  }
+  function blocksOf(run, frame, y) {
+    const room = frame.isNarrow ? frame.width - INDENT : frame.left - 2 * INDENT;
+    const slot = (key, name, height) => {
+      const head = y;
+      const top = head + (frame.isNarrow ? name.length * LINE + 3 : 0);
+      y = Math.max(top + height, head + name.length * LINE) + 2;
+      return { key, name, head, top, bottom: y - 2 };
+    };
+    return run.plansAt(Infinity).map(({ plan, title }) => {
+      const stake = isUnfolded(run, frame.plan, plan) ? stakeOf(run, plan) : void 0;
+      const bar = slot(plan, wrap(title, room, BOLD), BAR2);
+      const rows = (stake?.rows ?? []).map((row) => slot(row.key, wrap(row.name, room, PLAIN), heightOf(row, frame)));
+      const lines = stake ? othersOf(stake, frame.width - frame.left, frame.isNarrow ? MOST_LINES : 2).length : 0;
+      const name = rows.some(({ key }) => key.startsWith("term ")) ? "Other terms" : "Terms";
+      const others = lines ? slot("others", [name], lines * LINE) : void 0;
+      y += 3;
+      return { plan, bar, rows, others, bottom: y };
+    });
+  }
+
+  // sim/internal/web/run/folding.js
+  var FEW_ROWS = 8;
+  var CROWD = 30;
+  var USUAL = ["consent", "abstain", "object", "pledge"];
+  function rowsOf(run, plan, showsAll) {
+    const all = [...run.capitals.keys()];
+    const last = run.plans.get(plan)?.at(Infinity);
+    const isNamed = (c) => last?.named?.includes(run.capitals[c].id);
+    if (all.length > CROWD && !showsAll) return all.filter(isNamed).slice(0, CROWD).map((c) => [c]);
+    if (all.length <= FEW_ROWS || showsAll || !last) return all.map((c) => [c]);
+    const marks = marksOf(run, plan);
+    const rows = /* @__PURE__ */ new Map();
+    for (const c of all) {
+      const answer = last.parties.find(({ id }) => id === run.capitals[c].id)?.word;
+      const own = marks.filter((mark) => mark.lane === c);
+      const spans = run.course.spans.filter((span) => span.lanes?.includes(c));
+      const ofNode = [...spans, ...run.course.bands.filter((band) => band.lane === c)].map(({ from, to: to2, words }) => [from, to2, words]);
+      if (!answer && !own.length && !ofNode.length) continue;
+      const isUsual = own.every((mark) => mark.kind === "move" && USUAL.includes(mark.verb ?? "") && !mark.conditional && !mark.refused);
+      const key = isUsual ? JSON.stringify([answer, ofNode, own.map((mark) => `${mark.verb} ${mark.plan} ${mark.about}`).sort()]) : c;
+      rows.set(key, [...rows.get(key) ?? [], c]);
+    }
+    return [...rows.values()];
+  }
+
+  // sim/internal/web/run/scale.js
+  var SHORTEST = 0.45;
+  var LONGEST = 2.5;
+  var TAIL = 0.1;
+  var Scale = class {
+    /**
+     * @param {import("./types.js").Run} run
+     * @param {string | undefined} plan
+     * @param {number} room in px
+     */
+    constructor(run, plan, room) {
+      const wants = wantsOf(run, plan);
+      const spans = [...run.course.spans, ...wants.map(({ span }) => span).filter((span) => !("lane" in span))];
+      const marks = marksOf(run, plan);
+      const points = [...marks, ...deadlinesOf(run, plan)].map(({ at: at3 }) => at3);
+      const all = [run.start, run.end, ...spans.flatMap((span) => [span.from, span.to]), ...points];
+      const crowds = crowdsOf(marks);
+      const times = [...new Set(all)].sort((a, b) => a - b);
+      const gaps = times.map((at3, i) => at3 - (times[i - 1] ?? at3));
+      const usual = gaps.slice(1).sort((a, b) => a - b)[gaps.length - 1 >> 1] ?? DAY;
+      const weights = gaps.slice(1).map((gap, i) => Math.min(Math.max(gap / usual, SHORTEST * (crowds.get(times[i]) ?? 1)), LONGEST));
+      const width = sum(weights);
+      weights.push((width || 1) * TAIL / (1 - TAIL));
+      const widths2 = shareOut(room, weights, leastWidths(times, weights, wants, room));
+      const whole = sum(widths2);
+      let x = 0;
+      this.knots = times.map((at3, i) => ({ at: at3, x: (x += widths2[i - 1] ?? 0) / whole, isShortened: gaps[i] > LONGEST * usual }));
+      this.times = [...times, times[times.length - 1] + usual * (width || 1) * TAIL / (1 - TAIL)];
+      this.places = [...this.knots.map((knot) => knot.x), 1];
+    }
+    /** @param {number} at */
+    xOf(at3) {
+      return convert(at3, this.times, this.places);
+    }
+    /** @param {number} x */
+    timeAt(x) {
+      return convert(x, this.places, this.times);
+    }
+  };
+  function sum(all) {
+    return all.reduce((a, b) => a + b, 0);
+  }
+  function leastWidths(times, weights, wants, room) {
+    const least = times.map(() => Math.max(Math.min(20, room / 3 / times.length), 0.01));
+    const indexOf = (at3) => countUpTo(times, at3) - 1;
+    const ranges = wants.map(({ span, px }) => ({ px, from: indexOf(span.from), to: span.open ? times.length : indexOf(span.to) }));
+    for (const { from, to: to2, px } of ranges.sort((a, b) => a.to - a.from - (b.to - b.from))) {
+      const lack = Math.max(px - sum(least.slice(from, to2)), 0) / sum(weights.slice(from, to2));
+      for (let i = from; i < to2; i++) least[i] += lack * weights[i];
+    }
+    return least;
+  }
+  function shareOut(room, weights, least) {
+    const widthsAt = (unit) => weights.map((weight, i) => Math.max(weight * unit, least[i]));
+    let [low, high] = [0, room / sum(weights)];
+    for (let i = 0; i < 20; i++) {
+      const unit = (low + high) / 2;
+      [low, high] = sum(widthsAt(unit)) > room ? [low, unit] : [unit, high];
+    }
+    return widthsAt(low);
+  }
+  function crowdsOf(marks) {
+    const [inRow, most] = [/* @__PURE__ */ new Map(), /* @__PURE__ */ new Map()];
+    for (const { lane, at: at3 } of marks) {
+      const n = (inRow.get(`${lane} ${at3}`) ?? 0) + 1;
+      inRow.set(`${lane} ${at3}`, n);
+      most.set(at3, Math.max(n, most.get(at3) ?? 0));
+    }
+    return most;
+  }
+  function convert(value, from, to2) {
+    const i = countUpTo(from, value) - 1;
+    if (i < 0 || i === from.length - 1) return to2[Math.max(i, 0)];
+    return to2[i] + (to2[i + 1] - to2[i]) * (value - from[i]) / (from[i + 1] - from[i]);
+  }
+
+  // sim/internal/web/run/frame.js
+  var SIZE2 = 13;
+  var RULER = 23;
+  var WIDEST_NAME = 230;
+  var LEAST_NAME = 56;
+  var ANSWERS = 190;
+  var SIGN = 26;
+  var NARROW2 = 640;
+  var BELOW = 110;
+  var HEADING = 14;
+  var HIGH_ROW = 34;
+  var LOWEST_ROW = 23;
+  var Frame = class _Frame {
+    /**
+     * @param {Run} run
+     * @param {string | undefined} plan the id of the chosen one
+     * @param {number} width
+     * @param {boolean} isUnfolded
+     * @param {number} top px of the page above the picture
+     */
+    constructor(run, plan, width, isUnfolded2, top) {
+      this.plan = plan;
+      this.width = width;
+      this.isUnfolded = isUnfolded2;
+      const rows = rowsOf(run, plan, isUnfolded2);
+      this.folded = run.capitals.length - rows.length;
+      this.isNarrow = width < NARROW2;
+      this.namesAt = this.isNarrow && plan ? SIGN : 0;
+      const longest = this.namesAt + Math.max(LEAST_NAME, ...rows.map((row2) => widthOf(labelsOf(run, row2)[1], SIZE2)));
+      this.namesAbove = this.isNarrow && longest > width / 3.5;
+      const names = this.isNarrow ? longest : Math.min(Math.max(longest, titlesWidth(run)), WIDEST_NAME, width / 4);
+      this.left = (this.namesAbove ? 0 : names) + MARK + 12;
+      this.right = width - (this.isNarrow || !plan ? MARK : answersWidth(run, plan));
+      this.scale = new Scale(run, plan, this.right - this.left);
+      this.blocks = blocksOf(run, this, RULER);
+      this.barTop = this.blocks.find((block) => block.plan === plan)?.bar.top ?? RULER;
+      this.lanesTop = this.blocks.at(-1)?.bottom ?? RULER;
+      const tracks = rows.reduce((px, [c]) => px + this.roomBelow(run, c) - MARK - 1, 0);
+      const free = innerHeight - top - BELOW - this.lanesTop - HEADING - tracks;
+      const row = Math.floor(Math.min(Math.max(free / rows.length, this.isNarrow ? HIGH_ROW : LOWEST_ROW), Math.max(46, innerHeight / 18)));
+      const above = this.namesAbove ? 42 : Math.min(row - MARK - 1, 27);
+      let bottom = this.lanesTop + Math.max(27 - above, 0);
+      this.lanes = rows.map((capitals) => {
+        const [capital] = capitals;
+        const forms = labelsOf(run, capitals).map((text) => wrap(text, this.namesAbove ? width - SIGN : names - this.namesAt, PLAIN));
+        const lines = forms[0].length * LINE <= row && !this.isNarrow ? forms[0] : forms[1];
+        const ofName = this.namesAbove ? above + (lines.length - 1) * LINE : lines.length * LINE / 2;
+        const start = bottom;
+        const y = start + Math.max(above, ofName, faultsOf(run, capital).length ? 23 : 0);
+        bottom = y + Math.max(row - above, this.roomBelow(run, capital), this.namesAbove ? 0 : ofName);
+        return { name: run.capitals[capital].name, capital, capitals, lines, y, box: { left: this.left, right: this.right, top: start, bottom } };
+      });
+      this.height = bottom + 4;
+    }
+    /**
+     * roomBelow returns what a capital needs below its line, for the faults that are not on it.
+     * @param {Run} run
+     * @param {number} capital
+     */
+    roomBelow(run, capital) {
+      return MARK + 1 + Math.max(0, ...tracksOf(faultsOf(run, capital), this)) * TRACK;
+    }
+    /**
+     * hasRoomFor says whether all of a run can be drawn here.
+     * @param {Run} run
+     * @returns {boolean}
+     */
+    hasRoomFor(run) {
+      const own = new _Frame(run, this.plan, this.width, this.isUnfolded, 0);
+      const rowsIn = ({ blocks, lanes }) => JSON.stringify([blocks, lanes.map(({ name, capitals }) => [name, capitals])]);
+      if (rowsIn(own) !== rowsIn(this) || !own.scale.knots.every(({ at: at3 }) => this.reaches(at3))) return false;
+      return this.lanes.every(({ capital, y, box }) => y + this.roomBelow(run, capital) <= box.bottom);
+    }
+    /** @param {number} at a scenario time */
+    xOf(at3) {
+      return this.left + this.scale.xOf(at3) * (this.right - this.left);
+    }
+    /**
+     * reaches says whether the axis goes as far as a time. That of another run need not.
+     * @param {number} at
+     */
+    reaches(at3) {
+      return at3 <= this.timeAt(this.right);
+    }
+    /** @param {number} x */
+    timeAt(x) {
+      return this.scale.timeAt((x - this.left) / (this.right - this.left));
+    }
+    /** @param {Lane} lane */
+    boxOfName({ lines: [name], y }) {
+      const top = y - (this.namesAbove ? 44 : 12);
+      return { left: this.namesAt - 3, right: Math.min(this.namesAt + widthOf(name, SIZE2), this.right), top, bottom: top + LOWEST_ROW };
+    }
+    /** @param {number} capital */
+    laneOf(capital) {
+      return this.lanes.find((lane) => lane.capitals.includes(capital));
+    }
+  };
+  function answersWidth(run, plan) {
+    const states = run.plans.get(plan)?.values ?? [];
+    const words = new Set(states.flatMap(({ parties }) => parties.map(({ word }) => word)));
+    return Math.max(ANSWERS, ...[...words].map((word) => widthOf(word, SIZE2) + SIGN + 2 * MARK));
+  }
+  function titlesWidth(run) {
+    const titles = run.plansAt(Infinity).map((plan) => plan.title);
+    const names = run.course.stakes.flatMap(({ rows }) => rows.map(({ name }) => name));
+    return INDENT + Math.max(...["Not to scale", ...titles, ...names].map((text) => widthOf(text, SIZE2)));
+  }
+  function labelsOf(run, capitals) {
+    const names = capitals.map((c) => run.capitals[c].name);
+    return names.length > 1 ? [`${names.join(", ")} ▸`, `${names[0]} and ${names.length - 1} more ▸`] : [names[0], names[0]];
   }
 
   // sim/internal/web/run/ruler.js
@@ -5172,6 +5367,8 @@
     if (!isShort) ticks.push(...idleDays(frame, times, run).map((at3) => ({ at: at3, beginsDay: true, rank: 5 })));
     const written = new Map(yearOf(first, run) === yearOf(last, run) ? [[yearOf(first, run), first]] : []);
     const taken = [];
+    const note = { text: "Not to scale", x: 0, y: SIZE2, size: SIZE2, anchor: "start" };
+    if (!frame.isNarrow) taken.push(boxOf(note));
     const labels = ticks.sort((a, b) => a.rank - b.rank).flatMap(({ at: at3, beginsDay }) => {
       const year = yearOf(at3, run);
       const needsYear = !((written.get(year) ?? Infinity) <= at3);
@@ -5190,7 +5387,8 @@
     return [
       breaks.map((x) => s("path.break", { d: `M${x - 4} ${RULER}l3 -5m2 5l3 -5` })),
       s("path.tick", { d: ticks.map(({ at: at3 }) => `M${frame.xOf(at3)} ${RULER - 4}V${frame.height}`).join("") }),
-      labels
+      labels,
+      !frame.isNarrow && s("text.faint", { y: SIZE2 }, note.text)
     ];
   }
   function idleDays(frame, times, run) {
@@ -5211,31 +5409,144 @@
     return without(`${day(at3, run)} · ${date}`, day(at3, run));
   }
 
+  // sim/internal/web/run/stakes.js
+  var PHASES = { open: "open", adopted: "adopted", "in-force": "in-force", expired: "over" };
+  var Stakes = class {
+    /** @param {Drawing} drawing has its marks */
+    constructor(drawing) {
+      this.drawing = drawing;
+      this.frame = drawing.frame;
+      this.poles = [];
+      this.shapes = [];
+      this.values = [];
+      for (const block of this.frame.blocks) this.drawBlock(block);
+    }
+    /** @param {Block} block */
+    drawBlock({ plan, bar, rows, others, bottom }) {
+      const { frame, drawing: { run } } = this;
+      const stake = stakeOf(run, plan);
+      const parts = versionsOf(run, plan).filter(({ span }) => frame.reaches(span.from));
+      for (const { span, stages } of parts) this.drawPart(span, stages, bar);
+      this.poles.push(s("path.rule", { d: `M0 ${bottom - 2}H${frame.width}` }));
+      for (const slot of rows) {
+        const row = stake?.rows.find(({ key }) => key === slot.key);
+        if (row) this.drawRow(row, slot);
+      }
+      if (!others || !stake || !parts.length) return;
+      const box = { left: frame.left, right: frame.width, top: others.top, bottom: others.bottom };
+      const unplaced = stake.rows.filter(({ key }) => key.startsWith("term ") && !rows.some((slot) => slot.key === key)).length;
+      const most = (box.bottom - box.top) / LINE;
+      const lines = othersOf({ ...stake, more: (stake.more ?? 0) + unplaced }, box.right - box.left, most);
+      this.write("faint", others.name, INDENT, others.head);
+      this.write("others", lines.slice(0, most), box.left, box.top);
+      this.values.push({ span: parts[parts.length - 1].span, box, name: "All terms" });
+    }
+    /**
+     * @param {string} look
+     * @param {string[]} lines
+     * @param {number} x
+     * @param {number} top
+     */
+    write(look, lines, x, top) {
+      this.shapes.push(...lines.map((text, i) => s(`text.${look}`, { x, y: top + 12 + i * LINE }, text)));
+    }
+    /**
+     * fill writes the first of some labels that a box has room for. No label is cut.
+     * @param {string} look
+     * @param {string[]} labels
+     * @param {Box} box
+     */
+    fill(look, labels, { left, right, top, bottom }) {
+      const room = right - left - PAD2 - 2;
+      const isUnbroken = (text) => room > 10 * BOLD || text.split(" ").every((word) => widthOf(word, BOLD) <= room);
+      const lines = labels.filter(isUnbroken).map((text) => wrap(text, room, BOLD)).find((all) => all.length * LINE <= bottom - top);
+      if (lines) this.write(`of-phase.${look}`, lines, left + PAD2, (top + bottom - lines.length * LINE) / 2);
+    }
+    /**
+     * @param {Span} span
+     * @param {Span[]} stages
+     * @param {Slot} bar
+     */
+    drawPart(span, stages, { top }) {
+      const { frame, drawing } = this;
+      const due = deadlinesOf(drawing.run, span.plan).at(-1)?.at ?? 0;
+      const boxOf2 = (one) => {
+        const outlastsRun = one.open && one.kind === "open" && due > one.to;
+        return { ...extentOf(outlastsRun ? { ...one, open: false, to: due } : one, frame), top, bottom: top + BAR2 };
+      };
+      const box = boxOf2(span);
+      if (span.plan === frame.plan) drawing.spans.push(...stages.map((stage) => ({ span: stage, box: boxOf2(stage) })));
+      this.shapes.push(s(`rect.phase.${PHASES[span.kind] ?? "failed"}`, { ...rectOf(box), rx: 4 }, drawing.titleOf(span, span.words[0])));
+      drawing.label(Infinity, "of-phase", placesIn(box, box.bottom - 6, span.words, PLAIN));
+    }
+    /**
+     * @param {StakeRow} row
+     * @param {Slot} slot
+     */
+    drawRow(row, { name, head, top, bottom }) {
+      const { frame, drawing } = this;
+      const isDrawn = (span) => frame.reaches(span.from);
+      const pieces = (row.pieces ?? []).filter(isDrawn);
+      this.write("term-name", name, INDENT, frame.isNarrow ? head : (top + bottom - name.length * LINE) / 2);
+      if (row.needed) return this.drawStairs(pieces, row.needed, top, bottom);
+      const hasFlagLine = bottom - top >= 2 * LINE || !pieces.length;
+      const flagTop = bottom - (hasFlagLine ? LINE + 1 : 4);
+      for (const span of pieces) {
+        const box = { ...extentOf(span, frame), top, bottom };
+        const words = `${row.name}: ${span.words[0]}`;
+        this.shapes.push(s(`rect.piece.is-${span.kind}`, { ...rectOf(box), rx: 4 }, drawing.titleOf(span, words)));
+        this.fill(`is-${span.kind}`, [...span.words, "…"], row.flags ? { ...box, bottom: flagTop } : box);
+        if (span.version) this.values.push({ span, box, name: words });
+        if (span.kind === "met" || pieces.length === 1) this.drawArrow(row.source, box);
+      }
+      row.flags?.filter(isDrawn).forEach((flag, i, all) => this.drawFlag(flag, all[i - 1], { ...extentOf(flag, frame), top: flagTop, bottom }));
+    }
+    /**
+     * @param {Span} flag
+     * @param {Span | undefined} before
+     * @param {Box} box
+     */
+    drawFlag(flag, before, box) {
+      this.shapes.push(s("rect.veto-flag", { ...rectOf(box), rx: 2 }, this.drawing.titleOf(flag, flag.words[0])));
+      this.fill("on-flag", flag.words, box);
+      const standing = before?.to === flag.from ? before.lanes : [];
+      for (const c of flag.lanes ?? []) {
+        const lane = this.frame.laneOf(c);
+        if (lane && !standing?.includes(c)) this.poles.push(s("path.pole", { d: `M${box.left} ${box.top}V${lane.y}` }));
+      }
+    }
+    /**
+     * @param {string | undefined} source the plan that is required
+     * @param {Box} box
+     */
+    drawArrow(source, box) {
+      const bar = this.frame.blocks.find(({ plan }) => plan === source)?.bar;
+      if (!bar) return;
+      const [from, to2, back] = bar.top < box.top ? [bar.top + BAR2, box.top + 5, -6] : [bar.top, box.bottom - 5, 6];
+      this.shapes.push(s("path.requires", { d: `M${box.left} ${from}V${to2}m-4 ${back}l4 ${-back}l4 ${back}` }));
+    }
+    /**
+     * @param {Span[]} steps
+     * @param {number} needed
+     * @param {number} top
+     * @param {number} bottom
+     */
+    drawStairs(steps, needed, top, bottom) {
+      const { frame, drawing } = this;
+      const most = Math.max(needed, ...steps.map(({ count: count2 = 0 }) => count2));
+      const yOf = (count2 = 0) => bottom - 1 - (bottom - top - 1) * count2 / most;
+      for (const span of steps) {
+        const box = { ...extentOf(span, frame), top: yOf(span.count), bottom };
+        this.shapes.push(s(`rect.stair.is-${span.kind}`, rectOf(box), drawing.titleOf(span, span.words[0])));
+        this.fill("pledged", span.words, { ...box, top: bottom - LINE });
+      }
+      this.shapes.push(s("path.decision", { d: `M${frame.left} ${yOf(needed)}H${frame.right}` }));
+      this.write("faint", [`${needed} needed`], frame.isNarrow ? frame.left : frame.right + 16, top + 2);
+    }
+  };
+
   // sim/internal/web/run/drawing.js
   var RANK = { usual: 1, leader: 2, text: 3, no: 4, fault: 5, deciding: 6 };
-  var VERBS = {
-    propose: "proposes",
-    amend: "amends",
-    consent: "consents",
-    object: "objects",
-    veto: "vetoes",
-    abstain: "abstains",
-    lift: "lifts its no",
-    call: "calls the vote",
-    withdraw: "withdraws",
-    pledge: "pledges",
-    unpledge: "ends a pledge",
-    leave: "leaves",
-    return: "returns",
-    report: "accuses",
-    denounce: "gives notice",
-    extend: "would extend",
-    do: "says done",
-    confirm: "confirms",
-    say: "speaks",
-    chair: "is made leader",
-    timeout: "times out"
-  };
   var GLYPHS2 = {
     consent: "M-4 0l3 3l5 -6",
     object: "M-3 -3l6 6m0 -6l-6 6",
@@ -5244,11 +5555,7 @@
     abstain: "M-4 0h8",
     condition: "M-4.5 0h2m1.5 0h2m1.5 0h2"
   };
-  var PHASES = { open: "open", adopted: "adopted", "in-force": "in-force", expired: "over" };
-  var TROUBLES = { crash: "down", wipe: "wiped", partition: "apart", isolate: "apart", stalled: "stalled" };
   var MOST_DIRECTIONS = 6;
-  var FEW_ROWS = 8;
-  var PLAIN = 12;
   var Drawing = class {
     /**
      * @param {import("./types.js").Run} run
@@ -5264,18 +5571,23 @@
       this.marks = [];
       this.labels = [];
       this.grips = [];
+      this.solids = [];
       const phases = run.course.spans.filter((span) => span.plan && span.plan === frame.plan && frame.reaches(span.from));
       const decisions = phases.filter((span, i) => span.kind !== "open" && phases[i - 1]?.kind === "open");
       for (const lane of frame.lanes) this.drawLane(lane);
       for (const span of run.course.spans) this.drawDirections(span);
-      this.drawPlan(phases);
-      const deadlines = deadlinesOf(run, frame.plan).filter(({ at: at3 }) => frame.reaches(at3)).map((one) => ({ ...one, x: frame.xOf(one.at) }));
-      for (const { at: at3, x } of deadlines) this.drawDeadline(x, phases.some((span) => span.kind === "open" && !span.open && span.to === at3));
+      const isOpenAt = (at3) => phases.some((span) => span.kind === "open" && (span.open || span.to === at3));
+      const deadlines = deadlinesOf(run, frame.plan).filter(({ at: at3 }) => frame.reaches(at3)).map((one) => ({ ...one, x: frame.xOf(one.at), isUnused: !isOpenAt(one.at) }));
+      for (const { at: at3, x, isUnused } of deadlines) {
+        if (!isUnused) this.drawDeadline(x, phases.some((span) => !span.open && span.to === at3));
+      }
       const marks = marksOf(run, frame.plan).filter((mark) => frame.reaches(mark.at));
-      for (const lane of [void 0, ...frame.lanes]) this.placeMarks(lane, marks.filter((mark) => mark.lane === (lane?.capital ?? -1)));
+      for (const { plan: plan2, bar } of frame.blocks) this.placeMarks(void 0, bar.top + BAR2 / 2, marks.filter((mark) => mark.lane < 0 && mark.plan === plan2));
+      for (const lane of frame.lanes) this.placeMarks(lane, lane.y, marks.filter((mark) => lane.capitals.includes(mark.lane)));
+      const stakes = new Stakes(this);
       this.drawTies();
-      const ruler2 = rulerOf(frame, run, [...decisions.map((span) => span.from), ...deadlines.map(({ at: at3 }) => at3)]);
-      this.elements = [ruler2, this.shapes, this.marks.map(({ el }) => el), this.writeLabels(this.marks)];
+      const ruler2 = rulerOf(frame, run, [...decisions.map((span) => span.from), ...deadlines.filter((one) => !one.isUnused).map(({ at: at3 }) => at3)]);
+      this.elements = [ruler2, stakes.poles, this.shapes, stakes.shapes, this.marks.map(({ el }) => el), this.writeLabels(this.marks)];
       const { width, height, left, right, plan, lanes } = frame;
       this.geometry = {
         width,
@@ -5288,6 +5600,8 @@
         spans: this.spans,
         bands: this.bands,
         marks: this.marks,
+        barTop: frame.barTop,
+        values: stakes.values,
         names: lanes.map((lane) => ({ lane, box: frame.boxOfName(lane) })),
         xOf: (at3) => frame.xOf(at3),
         timeAt: (x) => frame.timeAt(x)
@@ -5314,7 +5628,9 @@
         if (once && told.has(once)) return [];
         const form = forms.find((words) => {
           const box = boxOf(words);
-          return box.left >= 0 && box.right <= frame.right + MARK && !taken.some((other) => crosses(box, other));
+          const isInPicture = box.left >= frame.left - 2 * MARK && box.right <= frame.right + MARK && box.bottom <= frame.height;
+          const isOnOther = !words.isInside && this.solids.some((other) => crosses(box, other));
+          return isInPicture && !isOnOther && !taken.some((other) => crosses(box, other));
         });
         if (!form) return [];
         taken.push(boxOf(form));
@@ -5341,31 +5657,6 @@
     titleOf({ from, to: to2, open }, words) {
       return s("title", {}, `${when(from, this.run)}${open || to2 === from ? "" : ` to ${when(to2, this.run)}`} · ${words}`);
     }
-    /** @param {Span[]} phases */
-    drawPlan(phases) {
-      const { frame } = this;
-      if (!this.plan) return;
-      const y = RULER + BAR2 - 6;
-      const { title } = this.plan;
-      if (!frame.namesAbove) this.label(RANK.deciding, "bar-name", [{ text: widthOf(title, SIZE2) < frame.left - 6 ? title : "The plan", x: 0, y }]);
-      const due = deadlinesOf(this.run, frame.plan).at(-1)?.at ?? 0;
-      const told = /* @__PURE__ */ new Set();
-      for (const span of phases) {
-        const box = this.place(span, void 0, RULER, RULER + BAR2);
-        const outlastsRun = span.open && span.kind === "open" && due > span.to;
-        if (outlastsRun) box.right = frame.xOf(due);
-        this.shapes.push(s(`rect.phase.${PHASES[span.kind] ?? "failed"}`, { ...rectOf(box), rx: 4 }, this.titleOf(span, `${title}: ${span.words[0]}`)));
-        const fits = (text) => widthOf(text, PLAIN) < box.right - box.left - 12;
-        const states = span.words.map((words) => `v${span.version} ${words}`);
-        const gists = told.has(span.version) ? [] : textOf(this.run, span)?.gist ?? [];
-        const starts = span.kind === "open" ? [states[0], `v${span.version}`] : states;
-        const withGist = gists.flatMap((gist) => starts.map((start) => `${start} · ${gist}`)).filter(fits);
-        const shortest = span.kind === "open" ? [`v${span.version}`] : span.words;
-        const fitting = [...withGist, ...states, ...shortest].filter(fits);
-        if (withGist.length) told.add(span.version);
-        this.label(RANK.deciding, "of-phase", fitting.flatMap((text) => [{ text, x: box.left + 10, y }, { text, x: box.right - 10, y, anchor: "end" }]));
-      }
-    }
     /**
      * @param {number} x
      * @param {boolean} hasClosed whether a vote lasted until then
@@ -5373,26 +5664,27 @@
     drawDeadline(x, hasClosed) {
       const { frame } = this;
       const text = hasClosed ? "the vote closes" : "deadline";
-      this.shapes.push(s(hasClosed ? "path.decision" : "path.decision.unused", { d: `M${x} ${RULER + BAR2}V${frame.height}` }));
-      this.grips.push({ left: x - 2, right: x + 2, top: RULER, bottom: RULER + BAR2 });
+      this.shapes.push(s(hasClosed ? "path.decision" : "path.decision.unused", { d: `M${x} ${frame.barTop + BAR2}V${frame.height}` }));
+      this.grips.push({ left: x - 2, right: x + 2, top: frame.barTop, bottom: frame.barTop + BAR2 });
       const beside = frame.lanes.flatMap(({ y }) => [{ text, x: x - 5, y: y - 6, anchor: "end" }, { text, x: x + 5, y: y - 6 }]);
       this.label(RANK.text, "faint", beside);
     }
     /** @param {Lane} lane */
     drawLane(lane) {
       const { frame, run } = this;
-      const { name, capital, y } = lane;
-      const names = [name, `${[...name].slice(0, 24).join("")}…`];
-      this.label(Infinity, "name", names.map((text) => ({ text, x: frame.namesAt, y: frame.namesAbove ? y - 20 : y + 4 })));
-      const faults = faultsOf(run, capital);
-      tracksOf(faults, frame).forEach((track, i) => this.drawFault(faults[i], lane, track));
-      for (const band of bandsOf(run, frame.plan, capital)) this.drawBand(band, lane);
+      const { lines, capital, y } = lane;
+      const first = frame.namesAbove ? y - 28 - (lines.length - 1) * LINE : y + 4 - (lines.length - 1) * LINE / 2;
+      this.shapes.push(...lines.map((text, i) => s("text.name", { x: frame.namesAt, y: first + i * LINE }, text)));
       this.shapes.push(s("path.lane", { d: `M${frame.left} ${y}H${frame.right}` }));
       for (const span of run.course.spans) {
         if (span.lanes?.[0] !== capital) continue;
         if (span.kind === "leader") this.drawLeader(span, lane);
         if (span.kind === "stalled") this.drawStall(span, lane);
       }
+      const faults = faultsOf(run, capital);
+      const lowest = Math.floor((lane.box.bottom - y - MARK) / TRACK);
+      tracksOf(faults, frame).forEach((track, i) => this.drawFault(faults[i], lane, Math.min(track, lowest)));
+      for (const band of bandsOf(run, frame.plan, capital)) this.drawBand(band, lane);
     }
     /**
      * @param {Span} span
@@ -5411,41 +5703,43 @@
     drawStall(span, lane) {
       const box = this.place(span, lane, lane.y - 4, lane.y + 4);
       this.shapes.push(s("rect.trouble.stalled", rectOf(box), this.titleOf(span, span.words[0])));
-      this.label(RANK.text, "raft.fault", within(box, lane.y - 7, span.words, false));
+      this.label(RANK.text, "raft.fault", within(box, lane.y - 12, span.words, false));
     }
     /**
-     * drawBand says what a node holds, below its faults.
+     * drawBand says what a node holds, on its line.
      * @param {Span} span
      * @param {Lane} lane
      */
     drawBand(span, lane) {
-      const bottom = lane.y + this.frame.roomBelow(this.run, lane.capital);
-      const box = { ...extentOf(span, this.frame), top: bottom - TRACK + 1, bottom };
+      const box = { ...extentOf(span, this.frame), top: lane.y - MARK, bottom: lane.y + MARK };
+      this.solids.push(box);
       this.bands.push({ span, lane, box });
       this.shapes.push(s("rect.copy", { ...rectOf(box), rx: 4 }));
-      const y = bottom - 4;
-      const inside = span.words.filter((text2) => widthOf(text2, PLAIN) < box.right - box.left - 8).map((text2) => ({ text: text2, x: box.left + 5, y }));
-      const text = span.words.at(-1);
-      const beside = [{ text: `← ${text}`, x: box.right + 4, y }, { text: `${text} →`, x: box.left - 4, y, anchor: "end" }];
-      this.label(RANK.fault, "of-phase", [...inside, ...beside]);
+      const above = span.words.map((text) => ({ text, x: box.left, y: lane.y - 12 }));
+      this.label(RANK.no, "of-phase", [...placesIn(box, lane.y + 5, span.words, PLAIN), ...above]);
     }
     /**
-     * drawFault draws a fault in its track. That of the first track also lies behind the line.
+     * drawFault draws a fault in its track.
      * @param {Span} span
      * @param {Lane} lane
      * @param {number} track
      */
     drawFault(span, lane, track) {
-      const top = lane.y + MARK + 1 + track * TRACK;
-      const box = this.place(span, lane, track ? top : lane.y - 4, top + TRACK);
+      const top = lane.y + (track - 0.5) * TRACK;
+      const box = this.place(span, lane, top, top + TRACK);
+      this.solids.push({ ...box, top: top + 1 });
       const look = TROUBLES[span.kind] ?? `link.of-${span.kind}`;
       this.shapes.push(s(`rect.trouble.${look}`, rectOf(box), this.titleOf(span, span.words[0])));
       const [start, end] = endsOf(box);
       this.grips.push(...[start, end].map((x) => ({ left: x - 2, right: x + 2, top, bottom: box.bottom })));
-      const y = box.bottom - 5;
+      const y = box.bottom - 4;
       const text = span.words[span.words.length - 1];
       const beside = [{ text: `← ${text}`, x: end + GRIP + 2, y }, { text: `${text} →`, x: start - GRIP - 2, y, anchor: "end" }];
-      this.label(RANK.fault, "raft.fault", [...within(box, y, span.words, false), ...beside, { text, x: box.left, y: lane.y - 7 }]);
+      const bands = track ? [] : bandsOf(this.run, this.frame.plan, lane.capital).map((band) => extentOf(band, this.frame));
+      const right = Math.min(box.right, ...bands.filter((band) => band.right > box.left).map((band) => band.left));
+      const above = [{ text, x: box.left, y: lane.y - 12 }, { text, x: box.right, y: lane.y - 12, anchor: "end" }];
+      const inside = placesIn({ ...box, right }, y, span.words, SIZE2);
+      this.label(RANK.fault, "raft.fault", [...inside, ...track ? [...beside, ...above] : [...above, ...beside]]);
     }
     /**
      * drawDirections draws each link that has a fault in one direction only: a dotted line that stops before its receiver.
@@ -5463,12 +5757,13 @@
     }
     /**
      * @param {Lane | undefined} lane without one, the marks are on the bar
+     * @param {number} y
      * @param {Mark[]} marks
      */
-    placeMarks(lane, marks) {
-      const y = lane?.y ?? RULER + BAR2 / 2;
+    placeMarks(lane, y, marks) {
+      const ends = this.spans.filter(({ span, box }) => span.kind in TROUBLES && box.top < y && y < box.bottom).flatMap(({ box }) => endsOf(box));
       const groups = [];
-      for (const { mark, rank: rank2, x, more } of spread(marks.map((one) => ({ mark: one, rank: this.rankOf(one) })), this.frame)) {
+      for (const { mark, rank: rank2, x, more } of spread(marks.map((one) => ({ mark: one, rank: this.rankOf(one) })), this.frame, ends)) {
         const box = { left: x - MARK, right: x + MARK, top: y - MARK, bottom: y + MARK };
         const placed = { mark, lane, x, y, box, rank: rank2, more, el: this.drawMark(mark, x, y, more) };
         if (!groups.length || !areAlike(this.marks[this.marks.length - 1], placed)) groups.push([]);
@@ -5481,9 +5776,9 @@
     /** @param {PlacedMark} placed */
     drawWait({ mark, x, y }) {
       const end = mark.open ? this.frame.right : this.frame.xOf(mark.to ?? mark.at);
-      this.shapes.push(s(`path.waits.${lookOf(mark)}`, { d: `M${x} ${y}H${end}` }));
-      if (mark.open) this.label(RANK.no, "plain", [{ text: "not recorded", x: end, y: y - 6, anchor: "end" }]);
-      else if (!mark.unseen) this.label(RANK.usual, "faint", within({ left: x, right: end, top: y, bottom: y }, y - 6, ["waits"], true), `waits ${y}`);
+      this.shapes.push(s(`path.waits.${lookOf(mark)}`, { d: `M${x} ${y + MARK + 1}H${end}` }));
+      if (mark.open) this.label(RANK.no, "plain", [{ text: "not recorded", x: end, y: y - 12, anchor: "end" }]);
+      else if (!mark.unseen) this.label(RANK.usual, "faint", within({ left: x, right: end, top: y, bottom: y }, y - 12, ["waits"], true), `waits ${y}`);
     }
     /**
      * nameMark writes what a mark is, and what it is about if there is room: beside it or, in a high row, below or above it.
@@ -5491,20 +5786,31 @@
      * @param {number} alike how many marks of its kind begin with it, side by side
      */
     nameMark({ mark, lane, x, y, rank: rank2, more }, alike) {
-      const own = wordsOf2(mark, more);
+      const own = wordsOf3(mark, more);
       if (!lane) return this.label(RANK.usual, "of-phase", own.map((text) => ({ text, x: x + MARK + 3, y: y + 5 })));
-      const texts = alike > 1 ? [`${own.at(-1)} (${alike})`] : own;
-      const hasFault = faultsOf(this.run, lane.capital).some((span) => span.open || span.to >= mark.at);
-      const hasRoomBelow = lane.box.bottom - y >= 24 && !hasFault && !this.frame.namesAbove && (rank2 >= RANK.text || alike > 1);
-      const hasRoomAbove = y - lane.box.top >= 20 && !this.frame.namesAbove && !mark.refused && (rank2 >= RANK.text || alike > 1);
+      const plain = alike > 1 ? [`${own.at(-1)} (${alike})`] : own;
+      const title = this.run.plans.get(mark.plan)?.at(Infinity).title ?? mark.plan;
+      const isAside = this.isAside(mark);
+      const named = plain.map((text) => `${text} · ${title}`);
+      const texts = isAside ? [...named, `${plain.at(-1)} (other plan)`] : plain;
+      const hasRoomBelow = lane.box.bottom - y >= 17 && !this.frame.namesAbove && rank2 >= RANK.text;
+      const hasRoomAbove = y - lane.box.top >= 20;
       const forms = texts.flatMap((text) => [
         { text, x: x + MARK + 3, y: y - 6 },
-        ...hasRoomBelow ? [{ text, x: x - MARK, y: y + 21 }] : [],
-        ...hasRoomAbove ? [{ text, x: x - MARK, y: y - 12 }] : []
+        ...hasRoomAbove ? [{ text, x: x - MARK, y: y - 12 }, { text, x: x + MARK, y: y - 12, anchor: "end" }] : [],
+        ...hasRoomBelow ? [{ text, x: x - MARK, y: y + 23 }] : []
       ]);
       const before = texts.map((text) => ({ text, x: x - MARK - 3, y: y - 6, anchor: "end" }));
       const isPlain = rank2 === RANK.usual && this.frame.lanes.length > FEW_ROWS;
-      this.label(rank2, "plain", [...forms, ...before], isPlain ? own[0] : void 0);
+      const once = lane.capitals.length > 1 ? `${y} ${own[0]}` : own[0];
+      this.label(isAside ? rank2 - 0.5 : rank2, "plain", [...forms, ...before], isPlain || lane.capitals.length > 1 ? once : void 0);
+    }
+    /**
+     * isAside says whether a move is on another plan than the chosen one.
+     * @param {Mark} mark
+     */
+    isAside({ plan, lane }) {
+      return Boolean(plan) && plan !== this.frame.plan && lane >= 0;
     }
     /** drawTies joins the marks of one step, since they move together. */
     drawTies() {
@@ -5542,7 +5848,7 @@
       const isStruck = mark.refused || mark.givenUp || mark.kind === "dropped";
       const title = `${when(mark.at, this.run)} · ${mark.text ?? mark.told?.text}${more ? ` (and ${more} more)` : ""}`;
       return s(
-        `g.move.${kind}${follows ? ".hollow" : ""}`,
+        `g.move.${kind}${follows ? ".hollow" : ""}${this.isAside(mark) ? ".aside" : ""}`,
         { transform: `translate(${x} ${y})` },
         s("title", {}, title),
         s("rect", { x: -r, y: -r, width: 2 * r, height: 2 * r, rx: kind === "object" ? 3 : r }),
@@ -5551,7 +5857,7 @@
       );
     }
   };
-  function wordsOf2(mark, more) {
+  function wordsOf3(mark, more) {
     if (more) return [`and ${more} more`, `+${more}`];
     const failure = mark.kind === "dropped" ? "dropped" : mark.refused && "refused";
     if (mark.kind === "arrival" && (failure || !mark.unseen)) return [failure || "recorded"];
@@ -5566,7 +5872,7 @@
   }
   function areAlike(a, b) {
     const arePlain = [a, b].every(({ rank: rank2, more }) => rank2 === RANK.usual && !more);
-    return arePlain && a.mark.verb === b.mark.verb && b.x - a.x < 5 * MARK;
+    return arePlain && a.mark.verb === b.mark.verb && a.mark.plan === b.mark.plan && b.x - a.x < 5 * MARK;
   }
   function within({ left, right }, y, texts, prefersEnd) {
     return texts.filter((text) => widthOf(text, SIZE2) < right - left - MARK - 3).flatMap((text) => {
@@ -5580,9 +5886,36 @@
     if (kind === "fault") return "of-node";
     return conditional ? "condition" : kindOf({ verb });
   }
-  function rectOf({ left, right, top, bottom }) {
-    return { x: left, y: top, width: Math.max(right - left, 2), height: bottom - top };
-  }
+
+  // sim/internal/web/run/planlist.js
+  var PlanList = class {
+    /** @param {(plan: string) => void} choose */
+    constructor(choose) {
+      this.choose = choose;
+      this.el = h("div.plans", { role: "group", "aria-label": "Plans" });
+    }
+    /**
+     * @param {Frame} frame
+     * @param {Plan[]} plans as they are at the moment
+     */
+    show(frame, plans) {
+      const focused = [...this.el.children].findIndex((el) => el === document.activeElement);
+      const isOne = frame.blocks.length === 1;
+      patch(this.el, frame.blocks.flatMap(({ plan, bar }) => {
+        const isChosen = plan === frame.plan;
+        const choice = { type: "button", "data-plan": plan, "aria-pressed": String(isChosen), onclick: () => this.choose(plan) };
+        const name = h(isOne ? "p.plan-name" : "button.plan-name", isOne ? {} : choice, bar.name.join("\n"));
+        const right = isChosen && !frame.isNarrow ? frame.left - 10 : frame.width;
+        place(name, { left: 0, right, top: bar.head, bottom: frame.isNarrow ? bar.top : bar.bottom });
+        const now = !isOne && plans.find((one) => one.plan === plan);
+        const words = now && [sign(now.byFault ? "fault" : now.badgeSign), [now.badge.toLowerCase(), now.byFault].filter(Boolean).join(" · ")];
+        const state = h(frame.isNarrow ? "p.sr" : "p.plan-state", {}, words);
+        if (!frame.isNarrow) place(state, { left: frame.right + 16, right: frame.width, top: bar.top, bottom: bar.top + BAR2 });
+        return [name, state];
+      }));
+      this.el.children[focused]?.focus({ preventScroll: true });
+    }
+  };
 
   // sim/internal/web/run/timeline.js
   var NEAR = 12;
@@ -5597,7 +5930,8 @@
   var Timeline = class {
     /**
      * @param {Run} run
-     * @param {{seek: (to: {step?: number, x?: number}) => void, explain: (words: string) => void, ondraw?: (geometry?: Geometry) => void}} hooks see Lanes
+     * @param {{seek: (to: {step?: number, x?: number}) => void, explain: (words: string) => void,
+     *   choose: (plan: string) => void, ondraw?: (geometry?: Geometry) => void}} hooks see Lanes
      */
     constructor(run, hooks) {
       this.run = run;
@@ -5621,17 +5955,19 @@
       this.overlay = h("div.overlay");
       this.answers = new Answers();
       this.texts = new Texts(!hooks.ondraw);
-      this.plot = h("div.plot", { tabindex: -1 }, this.svg, this.texts.el, this.overlay, this.answers.el);
+      this.planList = new PlanList(hooks.choose);
+      this.states = [];
+      this.plot = h("div.plot", { tabindex: -1 }, this.svg, this.planList.el, this.texts.el, this.overlay, this.answers.el);
       this.isUnfolded = false;
-      this.folded = h("button.btn", { type: "button", hidden: true, onclick: () => this.unfold() });
+      this.folded = h("button.link.unfold", { type: "button", hidden: true, onclick: () => this.unfold() });
       this.legend = h("span", {}, " · ● a step of the script  ○ a delayed or automatic move");
       this.hint = h("span", {}, run.still ? "Click a moment to go there. " : "Click a moment to see the nodes then. ");
-      this.shortened = h("span", {}, " · At //, a long idle time is drawn short.");
-      this.copies = h("span", {}, " · A yellow band on a row: that node is behind.");
+      this.shortened = h("span", {}, " · Not to scale.");
+      this.copies = h("span", {}, " · Yellow: that node is behind");
       this.switch = h("button.link", { type: "button", onclick: () => this.toggle() });
       this.detailed = h("div", { hidden: true });
-      this.foot = h("p.sub", {}, this.hint, this.switch, this.copies, this.legend, this.shortened);
-      this.el = h("section.card.timeline", {}, h("h2.sr", {}, "Timeline"), this.plot, this.folded, this.detailed, this.foot);
+      this.foot = h("p.sub", {}, this.folded, this.hint, this.switch, this.copies, this.legend, this.shortened);
+      this.el = h("section.card.timeline", {}, h("h2.sr", {}, "Timeline"), this.plot, this.detailed, this.foot);
       this.labelSwitch();
       this.observer = new ResizeObserver(() => requestAnimationFrame(() => this.resized()));
       this.observer.observe(this.el);
@@ -5671,20 +6007,20 @@
       this.copies.hidden = this.shortened.hidden = this.legend.hidden = this.folded.hidden = true;
       this.drawing = void 0;
       if (this.plot.hidden) this.hooks.ondraw?.(void 0);
-      if (this.moment) this.show(this.moment, this.plan, this.state);
+      if (this.moment) this.show(this.moment, this.plan, this.states);
     }
     unfold() {
       this.isUnfolded = true;
       this.frame = this.drawing = void 0;
       this.plot.focus({ preventScroll: true });
-      if (this.moment) this.show(this.moment, this.plan, this.state);
+      if (this.moment) this.show(this.moment, this.plan, this.states);
     }
     resized() {
       const width = this.svg.clientWidth;
       if (!width || width === this.width) return;
       this.width = width;
       this.frame = this.drawing = void 0;
-      if (this.moment) this.show(this.moment, this.plan, this.state);
+      if (this.moment) this.show(this.moment, this.plan, this.states);
     }
     /** redraw makes the next call of show draw everything again, after the run has changed. */
     redraw() {
@@ -5695,28 +6031,33 @@
     /**
      * @param {Moment} moment
      * @param {string | undefined} plan the id of the one whose moves are drawn
-     * @param {import("./types.js").Plan | undefined} state of that plan, if it is proposed by then
+     * @param {import("./types.js").Plan[]} states of the plans that are proposed by then
      */
-    show(moment, plan, state) {
-      this.state = state;
+    show(moment, plan, states) {
+      this.states = states;
       this.moment = moment;
       this.plan = plan;
       if (!this.detailed.hidden) return this.lanes?.show(moment);
       if (this.frame?.plan !== plan) this.frame = this.drawing = void 0;
       const { frame } = this.drawing ?? this.draw();
-      this.answers.show(this.run, frame, state);
+      this.answers.show(this.run, frame, states.find((one) => one.plan === plan));
+      this.planList.show(frame, states);
       const isEnd = moment.idle && moment.x >= 1;
       this.now.setAttribute("d", isEnd ? "M0 0" : `M${frame.xOf(moment.s)} 18V${frame.height}`);
     }
+    /** top is how far down the page the picture begins. */
+    get top() {
+      return this.svg.getBoundingClientRect().top + (this.el.closest(".scroll")?.scrollTop ?? 0);
+    }
     draw() {
       this.width ||= this.svg.clientWidth;
-      this.frame ??= new Frame(this.run, this.plan, this.width, this.isUnfolded);
+      this.frame ??= new Frame(this.run, this.plan, this.width, this.isUnfolded, this.top);
       const drawing = this.drawing = new Drawing(this.run, this.frame);
       this.svg.setAttribute("height", this.frame.height);
-      this.shortened.hidden = !this.frame.scale.knots.some((knot) => knot.isShortened);
+      this.shortened.hidden = !this.frame.isNarrow;
       this.legend.hidden = !drawing.marks.some(({ mark }) => mark.policy || mark.kind === "arrival");
       this.folded.hidden = !this.frame.folded;
-      setText(this.folded, `Show the rows of all ${this.run.capitals.length} capitals`);
+      setText(this.folded, `Show all ${this.run.capitals.length} capitals`);
       put(this.picture, drawing.elements);
       this.texts.draw(this.run, drawing.geometry);
       this.copies.hidden = !drawing.bands.length;
@@ -5732,7 +6073,9 @@
       const distance2 = (place2) => Math.hypot(place2.x - x, place2.y - y);
       const [nearest] = geometry.marks.filter((one) => one.mark.told && distance2(one) < NEAR).sort((a, b) => distance2(a) - distance2(b));
       const at3 = geometry.timeAt(x);
-      if (nearest) this.hooks.seek({ step: run.steps.indexOf(nearest.mark.told) });
+      const isOnGroup = geometry.lanes.some((lane) => lane.capitals.length > 1 && lane.box.top <= y && y <= lane.box.bottom);
+      if (isOnGroup && !nearest) this.unfold();
+      else if (nearest) this.hooks.seek({ step: run.steps.indexOf(nearest.mark.told) });
       else if (x < geometry.left) this.hooks.seek({ step: -1 });
       else this.hooks.seek(at3 >= run.moment(Infinity).s ? { step: Infinity } : { x: run.axis.xOfScenario(at3) });
     }
@@ -5751,11 +6094,12 @@
       this.chosen = "";
       this.redraw = () => {
       };
-      this.head = new Head(run, (plan) => {
+      this.head = new Head(run);
+      const choose = (plan) => {
         this.chosen = this.chosen === plan && !ondraw ? "" : plan;
         this.redraw();
-      });
-      this.timeline = new Timeline(run, { explain: speak, seek: (to2) => this.seekTo(to2), ondraw });
+      };
+      this.timeline = new Timeline(run, { explain: speak, seek: (to2) => this.seekTo(to2), choose, ondraw });
       this.machines = run.political ? void 0 : new Machines({ seek, onopen, go: go2, id: `machines-${run.place}` });
       this.notice = this.machines && hooks.noticeOf?.(run, this.machines.opener);
       this.story = new Story(hooks.goTo);
@@ -5813,7 +6157,7 @@
       this.failure.hidden = !run.failed;
       put(this.failure, run.failed && `The run was not finished, for a technical reason: ${run.failed}`);
       this.talks = (run.ending?.talks ?? []).map((talks) => new Bargaining(talks));
-      const about2 = run.about.length > 0 && h("details", {}, h("summary", {}, "What the scenario is about"), run.about.map((text) => h("p", {}, text)));
+      const about2 = run.about.length > 0 && h("details", {}, h("summary", {}, "What the scenario is about"), run.about.map((text) => h("p", { dir: "auto" }, text)));
       put(this.background, this.talks.map((talks) => talks.el), about2);
       const warnings = run.ending?.warnings ?? [];
       this.warnings.hidden = !warnings.length;
@@ -5865,13 +6209,13 @@
       const moment = run.moment(place2.at[run.place]);
       const { plans, plan } = this.plansAt(moment, isLast);
       this.redraw = () => this.show(place2, i, isLast);
-      this.head.show(plans, plan, moment.s);
+      this.head.show(plan, moment.s);
       this.notice?.show(moment.t, this.timeline.answers);
       this.story.show(i);
       this.machines?.show(place2.at[run.place]);
       const exact = this.machines?.open ? this.machines.moment : moment;
       const drawn = this.pinned ?? (plan ?? run.plansAt(Infinity)[0])?.plan;
-      this.timeline.show(exact, drawn, plans.find((one) => one.plan === drawn));
+      this.timeline.show(exact, drawn, plans);
       this.ofMachines.hidden = !this.machines?.open;
       if (this.machines?.open) this.record?.show(exact);
       this.did.hidden = this.verdicts.hidden = !isLast;
@@ -5889,7 +6233,8 @@
       const hindered = past.flatMap((step) => step.plans ?? []).filter((plan) => plan.k === moves);
       const plans = run.plansAt(moves).map((plan) => hindered.findLast((other) => other.plan === plan.plan) ?? plan);
       const latest = past.findLast((step) => plans.some((plan) => plan.plan === step.plan))?.plan;
-      const first = isLast && plans.find((plan) => plan.byFault)?.plan;
+      const unexpected = plans.find((plan) => plan.plan === run.ending?.unexpected);
+      const first = isLast && (unexpected ?? plans.find((plan) => plan.byFault))?.plan;
       return { plans, plan: plans.find((plan) => plan.plan === (this.pinned || first || latest)) ?? plans.at(-1) };
     }
     /**
@@ -5906,6 +6251,7 @@
         one.show(plan && !one.el.hidden ? plan.version : 0);
       }
       const lines = [...plan?.lines ?? [], ...pledged.map((text) => ({ text }))];
+      if (plan?.reason && !leadsWithReason(plan, this.run)) lines.unshift({ text: plan.reason });
       const articles = plan && articlesOf(this.run, plan);
       put(
         this.why,
@@ -5992,8 +6338,8 @@
      * @returns {Run[]}
      */
     runsOf(film2) {
-      const shown = film2.runs.map((one) => this.options.noMachines ? political(one, one.start) : one);
-      return shown.map((one, place2) => (
+      const shown2 = film2.runs.map((one) => this.options.noMachines ? political(one, one.start) : one);
+      return shown2.map((one, place2) => (
         /** @type {Run} */
         new Run({ ...one, place: place2 }, Boolean(film2.live))
       ));

@@ -1,0 +1,174 @@
+package page
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// piece is a time in which a row under a plan's bar says one thing.
+type piece struct {
+	span
+	Count int `json:"count,omitempty"` // of the pledges that count
+}
+
+// The kinds of piece.
+const (
+	pieceValue  = "value"
+	pieceAbsent = "absent" // the text lacks the term
+	pieceVeto   = "veto"   // of the capitals in Lanes
+	pieceMet    = "met"
+	pieceUnmet  = "unmet"
+)
+
+// pieces follow each other in time.
+type pieces []piece
+
+// set says what is true from a time on. A piece without a kind only ends the last one.
+func (all *pieces) set(at terms.Instant, next piece) {
+	next.From, next.Open = int64(at), true
+	if n := len(*all); n > 0 && (*all)[n-1].Open {
+		last := &(*all)[n-1]
+		saysTheSame := last.Kind == next.Kind && last.Count == next.Count && slices.Equal(last.Words, next.Words)
+		if saysTheSame && slices.Equal(last.Lanes, next.Lanes) {
+			return
+		}
+		last.To, last.Open = next.From, false
+	}
+	if next.Kind != "" {
+		*all = append(*all, next)
+	}
+}
+
+// stakeRow is a term of a plan, its text as a whole, or something that it requires.
+type stakeRow struct {
+	Key    string `json:"key"` // the same in another run of the file
+	Name   string `json:"name"`
+	Pieces pieces `json:"pieces,omitempty"`
+	Flags  pieces `json:"flags,omitempty"`
+	Needed int    `json:"needed,omitempty"` // how many pledges
+	Source string `json:"source,omitempty"` // the plan that is required
+
+	term    string
+	vetoers []string // of the last vetoed value
+	vetoed  string
+}
+
+// planStakes has all rows that a plan could get.
+type planStakes struct {
+	id           string
+	version      int
+	terms, needs []*stakeRow
+	whole        stakeRow
+	requires     []terms.Condition
+}
+
+// stakes follows the values, vetoes and requirements of each plan, in the order of the proposals.
+type stakes []*planStakes
+
+func (s stakes) of(plan string) *planStakes {
+	if i := slices.IndexFunc(s, func(p *planStakes) bool { return p.id == plan }); i >= 0 {
+		return s[i]
+	}
+	return nil
+}
+
+// take notes the state after an entry.
+func (s *stakes) take(state *terms.State, e *terms.Entry, w report.Words) {
+	at := e.Move.Time
+	if events := e.Result.Events; e.Move.Verb == terms.VerbClock && len(events) > 0 { // a deadline can be recorded late
+		at = events[len(events)-1].Time
+	}
+	for _, v := range state.Plans() {
+		if s.of(v.ID) == nil {
+			*s = append(*s, &planStakes{id: v.ID, whole: stakeRow{Key: "whole", Name: "The whole text"}})
+		}
+		p := s.of(v.ID)
+		if p.version != v.Version {
+			p.takeText(&v, at, w)
+			p.version, p.requires = v.Version, ownConditions(state.Draft(v.ID).Requires, v.ID)
+		}
+		p.takeVetoes(&v, state.Charter(), at, w)
+		p.takeNeeds(state, e, at, w)
+	}
+}
+
+func (p *planStakes) rowOf(term string, w report.Words) *stakeRow {
+	if i := slices.IndexFunc(p.terms, func(r *stakeRow) bool { return r.term == term }); i >= 0 {
+		return p.terms[i]
+	}
+	row := &stakeRow{Key: "term " + term, Name: w.TermName(term), term: term}
+	p.terms = append(p.terms, row)
+	return row
+}
+
+func (p *planStakes) takeText(v *terms.PlanView, at terms.Instant, w report.Words) {
+	values := map[*stakeRow]string{}
+	for _, x := range v.Terms {
+		values[p.rowOf(x.Term, w)] = w.Value(x.Term, x.Value)
+	}
+	for _, row := range p.terms {
+		next := span{Kind: pieceAbsent, Plan: v.ID, Version: v.Version, Words: []string{"not in the text"}}
+		if value, has := values[row]; has {
+			next.Kind, next.Words = pieceValue, []string{value}
+		}
+		row.Pieces.set(at, piece{span: next})
+	}
+}
+
+func (p *planStakes) takeVetoes(v *terms.PlanView, charter *terms.Charter, at terms.Instant, w report.Words) {
+	against := map[*stakeRow][]string{}
+	for _, veto := range v.Vetoes {
+		if len(veto.Citing) == 0 {
+			against[&p.whole] = append(against[&p.whole], veto.Capital)
+		}
+		for _, term := range veto.Citing {
+			row := p.rowOf(term, w)
+			against[row] = append(against[row], veto.Capital)
+		}
+	}
+	for _, row := range append([]*stakeRow{&p.whole}, p.terms...) {
+		var flag span
+		if who := against[row]; who != nil {
+			words := []string{w.Do(who, "vetoes", "veto"), "veto"}
+			flag = span{Kind: pieceVeto, Plan: v.ID, Lanes: placesIn(capitalsOf(charter), who), Words: words}
+			row.vetoers, row.vetoed = who, row.value()
+		}
+		row.Flags.set(at, piece{span: flag})
+	}
+}
+
+// value returns the present value of a term, or "" if the text lacks it.
+func (r *stakeRow) value() string {
+	if n := len(r.Pieces); n > 0 && r.Pieces[n-1].Kind == pieceValue {
+		return r.Pieces[n-1].Words[0]
+	}
+	return ""
+}
+
+// mostYielded is how many vetoed values a sentence can tell. Of more, none is chosen.
+const mostYielded = 3
+
+// yielded says what has become of the vetoed values that a plan no longer has.
+func (s stakes) yielded(plan string, w report.Words) string {
+	var all []string
+	for _, row := range cmp.Or(s.of(plan), &planStakes{}).terms {
+		if row.vetoed == "" || row.vetoed == row.value() {
+			continue
+		}
+		became := "was dropped"
+		if row.value() != "" {
+			became = "became " + text.Quoted(row.value())
+		}
+		all = append(all, fmt.Sprintf("%s vetoed %s; it %s.", w.List(row.vetoers), text.Quoted(row.Name+": "+row.vetoed), became))
+	}
+	if len(all) > mostYielded {
+		return ""
+	}
+	return strings.Join(all, " ")
+}
