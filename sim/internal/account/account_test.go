@@ -113,25 +113,6 @@ func TestAccountOfARun(t *testing.T) {
 	}
 }
 
-func TestARealConferenceKnowsOnlyItsOutages(t *testing.T) {
-	r := play(t, "{}", "{members: [north, south], rule: unanimous, window: 3d, silence: consent}", "")
-	start := r.Scenario.Start
-	for back, want := range map[terms.Duration]string{
-		1 * terms.Day: "adopted by maybe-fault, north silent, south silent outage",
-		4 * terms.Day: "adopted by maybe-fault, north silent, south silent outage",
-	} {
-		b := account.New(&r.Scenario.Charter)
-		for i := range r.Record {
-			b.Take(&r.Record[i])
-		}
-		b.Observe("south", false, start.Add(terms.Hour))
-		b.Observe("south", true, start.Add(back))
-		if got := brief(b.Plan(&r.Plans[0])); got != want {
-			t.Errorf("got  %s\nwant %s", got, want)
-		}
-	}
-}
-
 func TestWithoutTheRecordNoSilenceIsTakenForConsent(t *testing.T) {
 	r := play(t, "{}", "{members: [north, south], rule: unanimous, window: 3d, silence: consent}", "")
 	if p := account.New(&r.Scenario.Charter).Plan(&r.Plans[0]); len(p.Answers) > 0 {

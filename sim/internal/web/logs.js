@@ -10,7 +10,7 @@ import { FEW } from "./network.js";
 
 const BOX = 36; // px, with the space between boxes
 const MOVE_BOX = 82; // px, at least, for a box that names its move
-const WIDEST_BOX = 170; // px; a longer name is left out
+const WIDEST_BOX = 130; // px; a longer name is left out
 const NAMES = 264; // px, for the names of the capitals
 const NAMES_IN_LINE = 288; // px, for a name with its role beside it
 const NARROW = 560; // px; below this width, each name stands above its log
@@ -35,7 +35,7 @@ export class Logs {
     const { run } = this;
     const width = (this.width ||= this.el.clientWidth) || 700;
     const forBoxes = width < NARROW ? width : width - (this.exact ? NAMES_IN_LINE : NAMES);
-    const widths = [...run.entries.values()].map((entry) => widthOf(wordsOf(entry), 11) + 14);
+    const widths = [...run.entries.values()].flatMap(linesOf).map((line) => widthOf(line, 11) + 12);
     this.boxWidth = this.exact ? Math.ceil(Math.max(MOVE_BOX, ...widths)) : BOX;
     const room = Math.max(Math.floor(forBoxes / this.boxWidth), this.exact ? 2 : 5);
     const logs = run.logsAt(t);
@@ -108,7 +108,7 @@ export class Logs {
     const who = (!standIn && entry?.who) || [];
     const moves = standIn ? [] : this.recorded.filter((move) => move.index === index && move.term === term);
     const isRefused = moves.length > 0 && moves.every((move) => move.refused);
-    const content = [h(isRefused ? "span.refused" : "span", {}, standIn ? "stand-in" : entry && wordsOf(entry)),
+    const content = [h(isRefused ? "span.refused" : "span", {}, standIn ? "stand-in" : entry && linesOf(entry).join("\n")),
       h("small", {}, "term ", number)];
     const what = standIn ? "A stand-in for the last entry of the snapshot. It has only that entry's index and Raft term."
       : (this.run.live && moves.map((move) => move.text).join(" ")) || (entry?.text ?? "");
@@ -140,12 +140,12 @@ export class Logs {
 }
 
 /**
- * wordsOf says who does what in an entry, such as "Kyiv consents".
+ * linesOf says who does what in an entry, such as "Kyiv consents".
  * @param {{word: string, who?: string[]}} entry
  */
-function wordsOf({ word, who = [] }) {
-  const whole = who.length === 1 && VERBS[word] && `${who[0]} ${VERBS[word]}`;
-  return whole && widthOf(whole, 11) + 14 <= WIDEST_BOX ? whole : word;
+function linesOf({ word, who = [] }) {
+  const isNamed = who.length === 1 && VERBS[word] && widthOf(who[0], 11) + 12 <= WIDEST_BOX;
+  return isNamed ? [who[0], VERBS[word]] : [word];
 }
 
 /**

@@ -164,6 +164,8 @@ func wordsOfBand(held copies.Plan, part *span) []string {
 		return []string{"node has no text", "no text"}
 	case held.Version == part.Version && held.State == part.Kind:
 		return []string{version + " still in stage " + report.Clean(held.Stage), "earlier stage"}
+	case held.Version == part.Version && held.State == string(terms.Adopted):
+		return []string{version + " still not in force", "not in force"}
 	case held.Version == part.Version:
 		return []string{version + " still " + state, "still " + state}
 	}

@@ -28,10 +28,13 @@ func wordsOfVote(e *terms.Event, isAgain bool) []string {
 
 // aboutMove says what a move is about, unless the rows of the terms do.
 func aboutMove(m *sim.Played, w report.Words) (forms []string) {
+	isRecorded := m.Outcome == "recorded"
 	switch {
+	case len(m.Set) > 0 && !isRecorded:
+		forms = []string{": " + strings.Join(w.Articles(m.Set), "; ")}
 	case m.If != nil:
 		forms = []string{" if " + w.Condition(*m.If)}
-	case len(m.Citing) > 0 && m.Verb != terms.VerbVeto: // a veto has its flag
+	case len(m.Citing) > 0 && (m.Verb != terms.VerbVeto || !isRecorded): // a veto has its flag
 		forms = []string{": " + w.Terms(m.Citing)}
 	case m.Term != "":
 		forms = []string{": " + w.Terms([]string{m.Term})}

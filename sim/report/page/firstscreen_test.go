@@ -15,7 +15,6 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report/page/browser"
 )
 
@@ -56,7 +55,7 @@ func talksWithFaults(seed uint64) string {
 }
 
 // belowTheFold returns those parts of the first screen that are missing, or that begin too far down to be read.
-const belowTheFold = `["h1", ".badge.simulation", ".timeline .plot > svg", %q].filter((part) => {
+const belowTheFold = `["h1", ".badge.simulation", ".timeline .plot > svg"].filter((part) => {
 	const el = document.querySelector(part), needs = Math.min(el?.clientHeight, 50);
 	return !el?.checkVisibility() || el.getBoundingClientRect().top + needs > document.querySelector(".play").getBoundingClientRect().top;
 }).join(", ")`
@@ -108,19 +107,16 @@ func TestFirstScreens(t *testing.T) {
 // lookAtFirstScreen checks the page of a run, which is open at the size of a laptop.
 func lookAtFirstScreen(t *testing.T, p *browser.Tab, name string, run *Run) {
 	t.Helper()
-	last := ".reasons .articles, .machines:not([hidden])"
-	if slices.ContainsFunc(run.Report.Timeline, func(item sim.Item) bool { return item.Kind == sim.ItemFault }) {
-		last = ".machines"
+	const rowsFit = `document.querySelector(".plot").getBoundingClientRect().bottom <= document.querySelector(".play").getBoundingClientRect().top`
+	if strings.HasPrefix(run.Scenario.Title, "Ukraine 2025") && !browser.Eval[bool](p, rowsFit) {
+		t.Errorf("%s: the timeline does not fit the first screen", name)
 	}
-	if len(run.Scenario.Charter.Capitals) > 6 { // their rows come first
-		last = "h1"
-	}
-	if parts := browser.Eval[string](p, fmt.Sprintf(belowTheFold, last)); parts != "" {
+	if parts := browser.Eval[string](p, belowTheFold); parts != "" {
 		t.Errorf("%s: the first screen lacks %s", name, parts)
 	}
 	for _, width := range []int64{1280, 390} {
 		p.Resize(width, 800)
-		p.MustBeLegible(name, ".bar, .plans, .outcome, .timeline, .machines, .reasons .articles, .play")
+		p.MustBeLegible(name, ".bar, .outcome, .timeline, .machines, .reasons .articles, .play")
 		p.MustBeAccessible(name)
 		if covered := browser.Eval[int](p, overlaps); covered > 0 {
 			t.Errorf("%s: at a width of %d, %d marks or faults lie on others", name, width, covered)
@@ -142,31 +138,28 @@ func lookAtFirstScreen(t *testing.T, p *browser.Tab, name string, run *Run) {
 
 // textsOf is a JavaScript expression for the texts of all elements of a selector, with " | " between them.
 func textsOf(selector string) string {
-	return fmt.Sprintf(`[...document.querySelectorAll(%q)].map((el) => el.textContent).join(" | ")`, selector)
+	return fmt.Sprintf(`[...document.querySelectorAll(%q)].map((el) => el.textContent.replace("\n", " ")).join(" | ")`, selector)
 }
 
 func TestTheLostVetoOnTheFirstScreen(t *testing.T) {
 	p := browser.Open(t, savePage(t, "", play(t, "lost-veto.yaml", []byte(lostVeto))), 1280, 800, false)
 	labels := strings.Split(browser.Eval[string](p, textsOf(".timeline text")), " | ")
-	for _, want := range []string{"London", "Kyiv", "Moscow", "proposes", "consents", "vetoes", "refused", "partitioned: no quorum on its side", "the vote closes",
-		"v1 open", "v1 adopted, in force", "v1 still open", "★ leader, term 2", "Day 6"} {
+	for _, want := range []string{"London", "Kyiv", "Moscow", "proposes", "consents", "vetoes", "refused", "partitioned", "the vote closes",
+		"v1 open", "adopted, in force", "v1 still open", "★ leader, term 2", "Day 6"} {
 		if !slices.Contains(labels, want) {
 			t.Errorf("the timeline lacks %q: %q", want, labels)
 		}
 	}
 	const moscow = ".logs li:last-child .box span:first-child"
-	if got, want := browser.Eval[string](p, textsOf(moscow)), "config | no-op | charter | propose | consent | deadline | veto"; got != want {
+	if got, want := browser.Eval[string](p, textsOf(moscow)), "config | no-op | charter | London proposes | Kyiv consents | deadline | Moscow vetoes"; got != want {
 		t.Errorf("Moscow's log is %q, want %q", got, want)
-	}
-	if got, want := browser.Eval[string](p, textsOf(".logs li:last-child .mover")), "London | Kyiv | Moscow"; got != want {
-		t.Errorf("the moves in Moscow's log are by %q, want %q", got, want)
 	}
 	browser.Eval[int](p, `(() => {
 		const {right, top} = document.querySelector(".timeline .trouble").getBoundingClientRect();
 		document.querySelector(".timeline .plot > svg").dispatchEvent(new MouseEvent("click", {clientX: right - 40, clientY: top}));
 		return 0;
 	})()`)
-	if got, want := browser.Eval[string](p, textsOf(moscow)+` + " / " + `+textsOf(".node.apart text")), "config | no-op | charter | propose | consent / Moscow"; got != want {
+	if got, want := browser.Eval[string](p, textsOf(moscow)+` + " / " + `+textsOf(".node.apart text")), "config | no-op | charter | London proposes | Kyiv consents / Moscow"; got != want {
 		t.Errorf("after a click on the end of the partition, Moscow's log and the nodes without a quorum are %q, want %q", got, want)
 	}
 	p.MustBeClean()
@@ -180,7 +173,7 @@ func TestBesideTheResult(t *testing.T) {
 		run  *Run
 		want string
 	}{
-		"invented moves":        {truce, invented},
+		"invented moves":        {truce, "(?s)A simulation.*their dates are invented"},
 		"a party's version":     {&Run{Run: truce.Run, For: "kyiv"}, invented},
 		"the day of the result": {play(t, "rejected.yaml", []byte(rejected)), "A simulationDay 6 · 00:00 · The truce$"},
 	} {

@@ -120,28 +120,12 @@ func TestWordsStayInTheirEntries(t *testing.T) {
 				}
 			}
 			p := browser.Open(t, savePage(t, "", run), wide, 800, false)
-			if browser.Eval[string](p, textsOf(".logs .mover")) == "" {
+			if !strings.Contains(browser.Eval[string](p, textsOf(".logs .box")), " consents") {
 				t.Errorf("%s: no entry says whose move it is", id)
 			}
 			if got := browser.Eval[string](p, outside); got != "" {
 				t.Errorf("%s: these entries are wider than their boxes: %s", id, got)
 			}
 		}
-	}
-}
-
-func TestAnEntryShowsNoInitialThatTwoCapitalsShare(t *testing.T) {
-	const file = `capitals: [oslo, rome, riga, bern, lima]
-procedure: {rule: unanimous, window: 5d}
-plans: {truce: {terms: {buffer: 20 km}}}
-script:
-  - {at: 0h, propose: truce, by: oslo}
-  - {at: 1h, consent: truce, by: rome}
-  - {at: 2h, consent: truce, by: bern}
-  - {at: 3h, crash: riga, for: 1h}
-`
-	p := browser.Open(t, savePage(t, "", play(t, "talks.yaml", []byte(file))), wide, 800, false)
-	if got := browser.Eval[string](p, textsOf(".logs li:last-child .mover")); got != "O | B" {
-		t.Errorf("the moves are by %q", got)
 	}
 }

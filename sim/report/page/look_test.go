@@ -29,10 +29,10 @@ const twoFrames = `new Promise(r => requestAnimationFrame(() => requestAnimation
 func TestPlansAndMachines(t *testing.T) {
 	run := playLibrary(t, "security-council-vote")
 	p := browser.Open(t, savePage(t, "", run), wide, 900, false)
-	if got, want := browser.Eval[string](p, `document.querySelector(".plans").textContent`), "✓A survey of the surface adopted✕A survey of the seabed vetoed✕"; !strings.HasPrefix(got, want) {
+	if got, want := browser.Eval[string](p, `document.querySelector(".plan-list").textContent`), "A survey of the surface✓adoptedA survey of the seabed✕vetoed"; !strings.HasPrefix(got, want) {
 		t.Errorf("the list of the plans is %q, want it to begin with %q", got, want)
 	}
-	browser.Eval[int](p, `(document.querySelectorAll(".plans button")[1].click(), 0)`)
+	browser.Eval[int](p, `(document.querySelectorAll(".plan-list button")[1].click(), 0)`)
 	if got := browser.Eval[string](p, textOf(".outcome")) + browser.Eval[string](p, textOf(".reasons")); !strings.Contains(got, "VETOED") || !strings.Contains(got, "Paris vetoes the plan, citing") {
 		t.Errorf("the outcome of the second plan is %q, want VETOED and the reason", got)
 	}

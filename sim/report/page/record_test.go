@@ -2,7 +2,6 @@ package page
 
 import (
 	"regexp"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -30,7 +29,8 @@ func TestPagesOfTheLibraryTellTheRecord(t *testing.T) {
 				if v.Version == 0 {
 					continue
 				}
-				browser.Eval[int](p, `[...document.querySelectorAll(".plans button")].find((b) => b.childNodes[1].textContent === `+strconv.Quote(w.Title(v.ID))+`).click(); 0`)
+				browser.Eval[int](p, `document.querySelector('.plan-name[data-plan="`+v.ID+`"]')?.click(); 0`)
+				browser.Eval[int](p, `document.querySelector(".timeline .unfold").click(); 0`)
 				top := browser.Eval[string](p, topOf)
 				if regexp.MustCompile(`(?i)would (be|expire|refuse|object|accept|lapse|collapse|hold|not)|no known|articles? unknown`).MatchString(top) {
 					t.Errorf("%s is worded as a hypothesis: %s", v.ID, top)
@@ -64,7 +64,7 @@ script:
 `
 	for _, c := range []struct{ script, want, not string }{
 		{"{at: 1h, isolate: moscow}; {at: 2h, veto: a, by: moscow}; {at: 3d, heal: everything}; {at: 4d, propose: b, by: london}",
-			"a adopted · a fault decided .* Adopted. A partition cut off Moscow and kept out its veto", "b adopted ·"},
+			"a ! adopted · a fault decided .* Adopted. A partition cut off Moscow and kept out its veto", "b ! adopted ·"},
 		{"{at: 1h, veto: a, by: moscow}; {at: 2h, amend: a, set: {days: 5}, by: london}; {at: 3h, amend: a, set: {days: 2}, by: london}",
 			"Moscow silent, counted as consent it had vetoed version 1 .* for Moscow: it had vetoed version 1, which has the same articles", "fault"},
 		{"{at: 1h, isolate: moscow}; {at: 2h, consent: a, by: moscow}; {at: 3h, veto: a, by: moscow}",
@@ -75,7 +75,7 @@ script:
 	} {
 		run := play(t, "s.yaml", []byte(talks+"  - "+strings.ReplaceAll(c.script, "; ", "\n  - ")+"\n"))
 		p := browser.Open(t, savePage(t, "", run), wide, 900, false)
-		got := browser.Eval[string](p, `[".plans", ".outcome", ".parties", ".reasons"].map((x) => document.querySelector(x).innerText).join(" | ").replace(/\s+/g, " ")`)
+		got := browser.Eval[string](p, `[".plan-list", ".outcome", ".parties", ".reasons"].map((x) => document.querySelector(x).innerText).join(" | ").replace(/\s+/g, " ")`)
 		if !regexp.MustCompile(c.want).MatchString(got) || strings.Contains(got, c.not) {
 			t.Errorf("%s: the page has %q, want %q and not %q", c.script, got, c.want, c.not)
 		}

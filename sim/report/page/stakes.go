@@ -91,6 +91,7 @@ func (s *stakes) take(state *terms.State, e *terms.Entry, w report.Words) {
 		p := s.of(v.ID)
 		if p.version != v.Version {
 			p.takeText(&v, at, w)
+			p.sortTerms(state.Charter())
 			p.version, p.requires = v.Version, ownConditions(state.Draft(v.ID).Requires, v.ID)
 		}
 		p.takeVetoes(&v, state.Charter(), at, w)
@@ -119,6 +120,15 @@ func (p *planStakes) takeText(v *terms.PlanView, at terms.Instant, w report.Word
 		}
 		row.Pieces.set(at, piece{span: next})
 	}
+}
+
+// sortTerms gives the rows the order of the file.
+func (p *planStakes) sortTerms(charter *terms.Charter) {
+	place := map[string]int{}
+	for i := range charter.Terms {
+		place[charter.Terms[i].ID] = i
+	}
+	slices.SortStableFunc(p.terms, func(a, b *stakeRow) int { return place[a.term] - place[b.term] })
 }
 
 func (p *planStakes) takeVetoes(v *terms.PlanView, charter *terms.Charter, at terms.Instant, w report.Words) {

@@ -107,8 +107,7 @@ func stakesHeld(state *terms.State, w report.Words) (all []string) {
 }
 
 func TestAPartysPictureHoldsNoSecret(t *testing.T) {
-	run := play(t, "secret-name.yaml", []byte(`scenario: talks
-about: A secret note.
+	run := play(t, "secret-name.yaml", []byte(`about: A secret note.
 capitals: [east, west, host]
 procedure: {members: [east, west], rule: unanimous, window: 3d}
 plans:

@@ -14,8 +14,8 @@ import (
 	"github.com/parley-sim/parley/sim/report/page/browser"
 )
 
-func TestOnlyVeryManyCapitalsAreFolded(t *testing.T) {
-	for capitals, want := range map[int]int{30: 30, 31: 1} {
+func TestManyCapitalsAreFolded(t *testing.T) {
+	for capitals, want := range map[int]int{8: 8, 9: 3, 30: 3, 31: 1} {
 		var ids []string
 		for i := range capitals - 1 {
 			ids = append(ids, fmt.Sprint("c", i))
@@ -25,13 +25,13 @@ procedure: {rule: unanimous, window: 2d, silence: consent}
 plans: {deal: {terms: {buffer: 5 km}}}
 script: [{at: 0h, propose: deal, by: c0}, {at: 1d, veto: deal, citing: buffer, by: last}]`, strings.Join(ids, ", "))
 		p := browser.Open(t, savePage(t, "", play(t, "many.yaml", []byte(text))), 1280, 800, false)
-		names := strings.Split(browser.Eval[string](p, textsOf(".timeline .name")), " | ")
+		names := strings.Split(browser.Eval[string](p, textsOf(".party .sr")), " | ")
 		if len(names) != want || names[want-1] != "Last" {
 			t.Errorf("%d capitals have the rows %q", capitals, names)
 		}
-		browser.Eval[int](p, `(document.querySelector(".timeline > .btn").click(), 0)`)
+		browser.Eval[int](p, `(document.querySelector(".timeline .unfold").click(), 0)`)
 		p.Await(fmt.Sprint(`document.querySelectorAll(".party").length === `, capitals))
-		p.Await(textsOf(".timeline text") + `.includes("vetoes: buffer")`)
+		p.Await(textsOf(".timeline text") + `.includes("Last vetoes")`)
 		browser.Eval[int](p, `(document.querySelector(".party.no button").click(), 0)`)
 		p.Await(`/Last: vetoed\s+citing buffer/.test(document.querySelector(".answer-detail:not(.text-card)").innerText)`)
 	}
@@ -113,5 +113,27 @@ func TestTrackIsVisibleWith500Steps(t *testing.T) {
 		if length := track[1] - track[0]; blank > 0 || length < 200 {
 			t.Errorf("at a width of %d, %d of the track's %d pixels are blank", width, blank, length)
 		}
+	}
+}
+
+func TestAnArrowPointsAtTheNewValueInAnyScript(t *testing.T) {
+	const text = `format: 2
+capitals: [north, south]
+procedure: {rule: unanimous, window: 5d}
+plans: {truce: {terms: {"عدد المراقبين": 500}}}
+script: [{at: 0h, propose: truce, by: north}, {at: 1d, amend: truce, set: {"عدد المراقبين": 300}, by: north}]`
+	p := browser.Open(t, savePage(t, "", play(t, "arabic.yaml", []byte(text))), 1280, 800, false)
+	showNodes(p)
+	x := browser.Eval[[3]float64](p, `(() => {
+		[...document.querySelectorAll(".logs button")].find((el) => el.textContent.includes("amends")).click();
+		const node = document.querySelector(".log-told").firstChild, range = new Range();
+		return ["500", "→", "300"].map((word) => {
+			range.setStart(node, node.data.lastIndexOf(word));
+			range.setEnd(node, range.startOffset + word.length);
+			return range.getBoundingClientRect().left;
+		});
+	})()`)
+	if x[0] >= x[1] || x[1] >= x[2] {
+		t.Errorf("500, the arrow and 300 stand at %v", x)
 	}
 }

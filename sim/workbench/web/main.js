@@ -637,7 +637,8 @@ class Workbench {
     put(this.notice, words, pairs.map(([label, press]) => [" ", h("button.link", { type: "button", onclick: press }, label)]));
   }
 
-  setTitle(title) {
+  setTitle(given) {
+    const title = given === "untitled" && this.opening.file ? this.opening.file.replace(/^.*[/\\]|\.ya?ml$/g, "") : given; // the engine gets no name
     setText(this.title, title);
     this.title.title = title;
     document.title = `${title} · Parley`;

@@ -51,15 +51,16 @@ export function versionsOf(run, plan) {
  * wantsOf says how wide the words need their spans to be.
  * @param {Run} run
  * @param {string | undefined} chosen
+ * @param {number} room of the axis
  */
-export function wantsOf(run, chosen) {
-  const want = (/** @type {Span} */ span, text = "") => ({ span, px: Math.min(widthOf(text, BOLD), WIDEST) + 2 * PAD + 2 });
+export function wantsOf(run, chosen, room) {
+  const want = (/** @type {Span} */ span, text = "") => ({ span, px: Math.min(widthOf(text, BOLD), WIDEST, room / 3) + 2 * PAD + 2 });
   const rows = run.course.stakes.filter(({ plan }) => isUnfolded(run, chosen, plan)).flatMap((stake) => stake.rows);
   const parts = [...run.plans.keys()].flatMap((plan) => versionsOf(run, plan).map(({ span }) => span));
   const bands = run.course.bands.filter((band) => band.plan === chosen);
   const spans = [...parts, ...bands, ...rows.flatMap((row) => row.pieces ?? [])];
   const flags = rows.flatMap((row) => row.flags ?? []);
-  return [...spans.map((span) => want(span, span.words.at(-1))), ...flags.map((flag) => want(flag, flag.words[0]))];
+  return [...spans.map((span) => want(span, span.words.at(-1))), ...flags.map((flag) => want(flag, flag.words.at(room < 2 * WIDEST ? -1 : 0)))];
 }
 
 /**
@@ -71,7 +72,7 @@ export function wantsOf(run, chosen) {
 export function othersOf({ others = [], more }, width, most) {
   const linesWith = (/** @type {number} */ n) => {
     const rest = n < others.length && count(others.length - n, more ? "unchanged term" : "further term");
-    return wrap([more && `${more} more in dispute`, ...others.slice(0, n), rest].filter(Boolean).join(" · "), width, PLAIN);
+    return wrap([...others.slice(0, n), rest, more && `${more} more that differ or are vetoed`].filter(Boolean).join(" · "), width, PLAIN);
   };
   let n = Math.min(others.length, 12);
   while (n > 0 && linesWith(n).length > most) n--;
@@ -109,10 +110,10 @@ export function blocksOf(run, frame, y) {
   return run.plansAt(Infinity).map((/** @type {Plan} */ { plan, title }) => {
     const stake = isUnfolded(run, frame.plan, plan) ? stakeOf(run, plan) : undefined;
     const bar = slot(plan, wrap(title, room, BOLD), BAR);
-    const rows = (stake?.rows ?? []).map((row) => slot(row.key, wrap(row.name, room, PLAIN), heightOf(row, frame)));
-    const lines = stake ? othersOf(stake, frame.width - frame.left, frame.isNarrow ? MOST_LINES : 2).length : 0;
-    const name = rows.some(({ key }) => key.startsWith("term ")) ? "Other terms" : "Terms";
+    const lines = stake ? othersOf(stake, frame.width - frame.left, frame.isNarrow ? MOST_LINES : 2 - Number(Boolean(stake.more))).length : 0;
+    const name = stake?.rows.some(({ key }) => key.startsWith("term ")) && !stake.more ? "Unchanged" : "Terms";
     const others = lines ? slot("others", [name], lines * LINE) : undefined;
+    const rows = (stake?.rows ?? []).map((row) => slot(row.key, wrap(row.name, room, PLAIN), heightOf(row, frame)));
     y += 3;
     return { plan, bar, rows, others, bottom: y };
   });

@@ -117,7 +117,7 @@ export class Drawing {
       if (once && told.has(once)) return [];
       const form = forms.find((words) => {
         const box = boxOf(words);
-        const isInPicture = box.left >= frame.left - 2 * MARK && box.right <= frame.right + MARK && box.bottom <= frame.height;
+        const isInPicture = box.left >= frame.left - 2 * MARK - 4 && box.right <= frame.right + MARK && box.bottom <= frame.height;
         const isOnOther = !words.isInside && this.solids.some((other) => crosses(box, other));
         return isInPicture && !isOnOther && !taken.some((other) => crosses(box, other));
       });
@@ -228,7 +228,7 @@ export class Drawing {
     const look = TROUBLES[span.kind] ?? `link.of-${span.kind}`;
     this.shapes.push(s(`rect.trouble.${look}`, rectOf(box), this.titleOf(span, span.words[0])));
     const [start, end] = endsOf(box);
-    this.grips.push(...[start, end].map((x) => ({ left: x - 2, right: x + 2, top, bottom: box.bottom })));
+    this.grips.push(...[start, end].map((x) => ({ left: x - 4, right: x + 4, top: top + 1, bottom: box.bottom })));
     const y = box.bottom - 4;
     const text = span.words[span.words.length - 1];
     const beside = [{ text: `← ${text}`, x: end + GRIP + 2, y }, { text: `${text} →`, x: start - GRIP - 2, y, anchor: "end" }];
@@ -290,7 +290,7 @@ export class Drawing {
   nameMark({ mark, lane, x, y, rank, more }, alike) {
     const own = wordsOf(mark, more);
     if (!lane) return this.label(RANK.usual, "of-phase", own.map((text) => ({ text, x: x + MARK + 3, y: y + 5 })));
-    const plain = alike > 1 ? [`${own.at(-1)} (${alike})`] : own;
+    const plain = alike > 1 && lane.capitals.length === 1 ? [`${own.at(-1)} (${alike})`] : own;
     const title = this.run.plans.get(mark.plan)?.at(Infinity).title ?? mark.plan;
     const isAside = this.isAside(mark);
     const named = plain.map((text) => `${text} · ${title}`);
@@ -337,8 +337,8 @@ export class Drawing {
     const isKeptOut = isHindered && plan?.parties.some((party) => party.id === id && party.sign === "fault");
     if (isKeptOut || mark.decides) return RANK.deciding;
     const look = lookOf(mark);
-    if (isHindered || look === "object") return RANK.no;
-    return look === "text" || look === "condition" || mark.refused ? RANK.text : RANK.usual;
+    if (isHindered || look === "object" || look === "condition") return RANK.no;
+    return look === "text" || mark.refused ? RANK.text : RANK.usual;
   }
 
   /**
@@ -369,7 +369,7 @@ function wordsOf(mark, more) {
   if (more) return [`and ${more} more`, `+${more}`];
   const failure = mark.kind === "dropped" ? "dropped" : mark.refused && "refused";
   if (mark.kind === "arrival" && (failure || !mark.unseen)) return [failure || "recorded"];
-  if (mark.kind === "violation") return ["counts as a violation", "counts"]; // perhaps nobody has verified it
+  if (mark.kind === "violation") return ["counts as a violation", "counted"]; // perhaps nobody has verified it
   const verb = mark.holdsBack ? "holds back" : VERBS[mark.verb ?? ""] ?? mark.verb ?? mark.kind;
   if (mark.givenUp) return [`${verb}: not recorded`, "not recorded"];
   if (failure) return [`${verb}: ${failure}`, failure];

@@ -12,7 +12,7 @@ export class PlanList {
   /** @param {(plan: string) => void} choose */
   constructor(choose) {
     this.choose = choose;
-    this.el = h("div.plans", { role: "group", "aria-label": "Plans" });
+    this.el = h("div.plan-list", { role: "group", "aria-label": "Plans" });
   }
 
   /**

@@ -51,9 +51,7 @@ export function rulerOf(frame, run, decisions) {
     return [s("text.faint", { x: form.x, y: form.y, "text-anchor": form.anchor }, form.text)];
   });
 
-  const breaks = knots.flatMap(({ at, isShortened }, i) => (isShortened ? [(frame.xOf(knots[i - 1].at) + frame.xOf(at)) / 2] : []));
-  return [breaks.map((x) => s("path.break", { d: `M${x - 4} ${RULER}l3 -5m2 5l3 -5` })),
-    s("path.tick", { d: ticks.map(({ at }) => `M${frame.xOf(at)} ${RULER - 4}V${frame.height}`).join("") }), labels,
+  return [s("path.tick", { d: ticks.map(({ at }) => `M${frame.xOf(at)} ${RULER - 4}V${frame.height}`).join("") }), labels,
     !frame.isNarrow && s("text.faint", { y: SIZE }, note.text)];
 }
 

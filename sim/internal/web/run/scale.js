@@ -5,7 +5,7 @@ import { countUpTo } from "../track.js";
 import { wantsOf } from "./blocks.js";
 import { deadlinesOf, marksOf } from "./layout.js";
 
-/** @typedef {{at: number, x: number, isShortened: boolean}} Knot a time at which something happens; isShortened is said of the time before it */
+/** @typedef {{at: number, x: number}} Knot a time at which something happens */
 
 // The width of the time between two knots, if the usual time between them has the width 1.
 const SHORTEST = 0.45;
@@ -19,7 +19,7 @@ export class Scale {
    * @param {number} room in px
    */
   constructor(run, plan, room) {
-    const wants = wantsOf(run, plan);
+    const wants = wantsOf(run, plan, room);
     const spans = [...run.course.spans, ...wants.map(({ span }) => span).filter((span) => !("lane" in span))];
     const marks = marksOf(run, plan);
     const points = [...marks, ...deadlinesOf(run, plan)].map(({ at }) => at);
@@ -36,7 +36,7 @@ export class Scale {
     const whole = sum(widths);
     let x = 0;
     /** @type {Knot[]} */
-    this.knots = times.map((at, i) => ({ at, x: (x += widths[i - 1] ?? 0) / whole, isShortened: gaps[i] > LONGEST * usual }));
+    this.knots = times.map((at, i) => ({ at, x: (x += widths[i - 1] ?? 0) / whole }));
     this.times = [...times, times[times.length - 1] + (usual * (width || 1) * TAIL) / (1 - TAIL)];
     this.places = [...this.knots.map((knot) => knot.x), 1];
   }

@@ -1410,7 +1410,7 @@
   // sim/internal/web/logs.js
   var BOX = 36;
   var MOVE_BOX = 82;
-  var WIDEST_BOX = 170;
+  var WIDEST_BOX = 130;
   var NAMES = 264;
   var NAMES_IN_LINE = 288;
   var NARROW = 560;
@@ -1440,7 +1440,7 @@
       const { run } = this;
       const width = (this.width ||= this.el.clientWidth) || 700;
       const forBoxes = width < NARROW ? width : width - (this.exact ? NAMES_IN_LINE : NAMES);
-      const widths2 = [...run.entries.values()].map((entry) => widthOf(wordsOf2(entry), 11) + 14);
+      const widths2 = [...run.entries.values()].flatMap(linesOf).map((line) => widthOf(line, 11) + 12);
       this.boxWidth = this.exact ? Math.ceil(Math.max(MOVE_BOX, ...widths2)) : BOX;
       const room = Math.max(Math.floor(forBoxes / this.boxWidth), this.exact ? 2 : 5);
       const logs = run.logsAt(t12);
@@ -1531,7 +1531,7 @@
       const moves = standIn ? [] : this.recorded.filter((move) => move.index === index && move.term === term);
       const isRefused = moves.length > 0 && moves.every((move) => move.refused);
       const content = [
-        h(isRefused ? "span.refused" : "span", {}, standIn ? "stand-in" : entry && wordsOf2(entry)),
+        h(isRefused ? "span.refused" : "span", {}, standIn ? "stand-in" : entry && linesOf(entry).join("\n")),
         h("small", {}, "term ", number)
       ];
       const what = standIn ? "A stand-in for the last entry of the snapshot. It has only that entry's index and Raft term." : this.run.live && moves.map((move) => move.text).join(" ") || (entry?.text ?? "");
@@ -1565,9 +1565,9 @@
       }, content);
     }
   };
-  function wordsOf2({ word, who = [] }) {
-    const whole = who.length === 1 && VERBS[word] && `${who[0]} ${VERBS[word]}`;
-    return whole && widthOf(whole, 11) + 14 <= WIDEST_BOX ? whole : word;
+  function linesOf({ word, who = [] }) {
+    const isNamed = who.length === 1 && VERBS[word] && widthOf(who[0], 11) + 12 <= WIDEST_BOX;
+    return isNamed ? [who[0], VERBS[word]] : [word];
   }
   function withSharedRow(nodes) {
     const groups = /* @__PURE__ */ new Map();
@@ -4975,7 +4975,7 @@
       this.list.classList.toggle("signs", frame.isNarrow);
       this.heading.hidden = frame.isNarrow;
       const heading = plan.version > 1 ? `Answer to version ${plan.version}` : "Answer";
-      setText(this.heading, frame.blocks.length > 1 ? "Answer to the marked plan" : heading);
+      setText(this.heading, frame.blocks.length > 1 ? "Answer (marked plan)" : heading);
       place(this.heading, { left: frame.right + GAP, right: frame.width, top: frame.lanesTop - 1, bottom: frame.lanesTop + 16 });
       this.detail.hidden = true;
       const parties = new Map(plan.parties.map((party) => [party.id, party]));
@@ -5089,19 +5089,19 @@
       return { stages, span: { ...stages[stages.length - 1], from, words: labels } };
     });
   }
-  function wantsOf(run, chosen) {
-    const want = (span, text = "") => ({ span, px: Math.min(widthOf(text, BOLD), WIDEST) + 2 * PAD2 + 2 });
+  function wantsOf(run, chosen, room) {
+    const want = (span, text = "") => ({ span, px: Math.min(widthOf(text, BOLD), WIDEST, room / 3) + 2 * PAD2 + 2 });
     const rows = run.course.stakes.filter(({ plan }) => isUnfolded(run, chosen, plan)).flatMap((stake) => stake.rows);
     const parts = [...run.plans.keys()].flatMap((plan) => versionsOf(run, plan).map(({ span }) => span));
     const bands = run.course.bands.filter((band) => band.plan === chosen);
     const spans = [...parts, ...bands, ...rows.flatMap((row) => row.pieces ?? [])];
     const flags = rows.flatMap((row) => row.flags ?? []);
-    return [...spans.map((span) => want(span, span.words.at(-1))), ...flags.map((flag) => want(flag, flag.words[0]))];
+    return [...spans.map((span) => want(span, span.words.at(-1))), ...flags.map((flag) => want(flag, flag.words.at(room < 2 * WIDEST ? -1 : 0)))];
   }
   function othersOf({ others = [], more }, width, most) {
     const linesWith = (n2) => {
       const rest = n2 < others.length && count(others.length - n2, more ? "unchanged term" : "further term");
-      return wrap([more && `${more} more in dispute`, ...others.slice(0, n2), rest].filter(Boolean).join(" · "), width, PLAIN);
+      return wrap([...others.slice(0, n2), rest, more && `${more} more that differ or are vetoed`].filter(Boolean).join(" · "), width, PLAIN);
     };
     let n = Math.min(others.length, 12);
     while (n > 0 && linesWith(n).length > most) n--;
@@ -5127,10 +5127,10 @@
     return run.plansAt(Infinity).map(({ plan, title }) => {
       const stake = isUnfolded(run, frame.plan, plan) ? stakeOf(run, plan) : void 0;
       const bar = slot(plan, wrap(title, room, BOLD), BAR2);
-      const rows = (stake?.rows ?? []).map((row) => slot(row.key, wrap(row.name, room, PLAIN), heightOf(row, frame)));
-      const lines = stake ? othersOf(stake, frame.width - frame.left, frame.isNarrow ? MOST_LINES : 2).length : 0;
-      const name = rows.some(({ key }) => key.startsWith("term ")) ? "Other terms" : "Terms";
+      const lines = stake ? othersOf(stake, frame.width - frame.left, frame.isNarrow ? MOST_LINES : 2 - Number(Boolean(stake.more))).length : 0;
+      const name = stake?.rows.some(({ key }) => key.startsWith("term ")) && !stake.more ? "Unchanged" : "Terms";
       const others = lines ? slot("others", [name], lines * LINE) : void 0;
+      const rows = (stake?.rows ?? []).map((row) => slot(row.key, wrap(row.name, room, PLAIN), heightOf(row, frame)));
       y += 3;
       return { plan, bar, rows, others, bottom: y };
     });
@@ -5172,7 +5172,7 @@
      * @param {number} room in px
      */
     constructor(run, plan, room) {
-      const wants = wantsOf(run, plan);
+      const wants = wantsOf(run, plan, room);
       const spans = [...run.course.spans, ...wants.map(({ span }) => span).filter((span) => !("lane" in span))];
       const marks = marksOf(run, plan);
       const points = [...marks, ...deadlinesOf(run, plan)].map(({ at: at3 }) => at3);
@@ -5187,7 +5187,7 @@
       const widths2 = shareOut(room, weights, leastWidths(times, weights, wants, room));
       const whole = sum(widths2);
       let x = 0;
-      this.knots = times.map((at3, i) => ({ at: at3, x: (x += widths2[i - 1] ?? 0) / whole, isShortened: gaps[i] > LONGEST * usual }));
+      this.knots = times.map((at3, i) => ({ at: at3, x: (x += widths2[i - 1] ?? 0) / whole }));
       this.times = [...times, times[times.length - 1] + usual * (width || 1) * TAIL / (1 - TAIL)];
       this.places = [...this.knots.map((knot) => knot.x), 1];
     }
@@ -5245,7 +5245,7 @@
   var ANSWERS = 190;
   var SIGN = 26;
   var NARROW2 = 640;
-  var BELOW = 110;
+  var BELOW = 160;
   var HEADING = 14;
   var HIGH_ROW = 34;
   var LOWEST_ROW = 23;
@@ -5383,9 +5383,7 @@
       if (form.hasYear && needsYear) written.set(year, at3);
       return [s("text.faint", { x: form.x, y: form.y, "text-anchor": form.anchor }, form.text)];
     });
-    const breaks = knots.flatMap(({ at: at3, isShortened }, i) => isShortened ? [(frame.xOf(knots[i - 1].at) + frame.xOf(at3)) / 2] : []);
     return [
-      breaks.map((x) => s("path.break", { d: `M${x - 4} ${RULER}l3 -5m2 5l3 -5` })),
       s("path.tick", { d: ticks.map(({ at: at3 }) => `M${frame.xOf(at3)} ${RULER - 4}V${frame.height}`).join("") }),
       labels,
       !frame.isNarrow && s("text.faint", { y: SIZE2 }, note.text)
@@ -5628,7 +5626,7 @@
         if (once && told.has(once)) return [];
         const form = forms.find((words) => {
           const box = boxOf(words);
-          const isInPicture = box.left >= frame.left - 2 * MARK && box.right <= frame.right + MARK && box.bottom <= frame.height;
+          const isInPicture = box.left >= frame.left - 2 * MARK - 4 && box.right <= frame.right + MARK && box.bottom <= frame.height;
           const isOnOther = !words.isInside && this.solids.some((other) => crosses(box, other));
           return isInPicture && !isOnOther && !taken.some((other) => crosses(box, other));
         });
@@ -5731,7 +5729,7 @@
       const look = TROUBLES[span.kind] ?? `link.of-${span.kind}`;
       this.shapes.push(s(`rect.trouble.${look}`, rectOf(box), this.titleOf(span, span.words[0])));
       const [start, end] = endsOf(box);
-      this.grips.push(...[start, end].map((x) => ({ left: x - 2, right: x + 2, top, bottom: box.bottom })));
+      this.grips.push(...[start, end].map((x) => ({ left: x - 4, right: x + 4, top: top + 1, bottom: box.bottom })));
       const y = box.bottom - 4;
       const text = span.words[span.words.length - 1];
       const beside = [{ text: `← ${text}`, x: end + GRIP + 2, y }, { text: `${text} →`, x: start - GRIP - 2, y, anchor: "end" }];
@@ -5786,9 +5784,9 @@
      * @param {number} alike how many marks of its kind begin with it, side by side
      */
     nameMark({ mark, lane, x, y, rank: rank2, more }, alike) {
-      const own = wordsOf3(mark, more);
+      const own = wordsOf2(mark, more);
       if (!lane) return this.label(RANK.usual, "of-phase", own.map((text) => ({ text, x: x + MARK + 3, y: y + 5 })));
-      const plain = alike > 1 ? [`${own.at(-1)} (${alike})`] : own;
+      const plain = alike > 1 && lane.capitals.length === 1 ? [`${own.at(-1)} (${alike})`] : own;
       const title = this.run.plans.get(mark.plan)?.at(Infinity).title ?? mark.plan;
       const isAside = this.isAside(mark);
       const named = plain.map((text) => `${text} · ${title}`);
@@ -5831,8 +5829,8 @@
       const isKeptOut = isHindered && plan?.parties.some((party) => party.id === id && party.sign === "fault");
       if (isKeptOut || mark.decides) return RANK.deciding;
       const look = lookOf(mark);
-      if (isHindered || look === "object") return RANK.no;
-      return look === "text" || look === "condition" || mark.refused ? RANK.text : RANK.usual;
+      if (isHindered || look === "object" || look === "condition") return RANK.no;
+      return look === "text" || mark.refused ? RANK.text : RANK.usual;
     }
     /**
      * drawMark draws a mark. As in the answers, a no is square.
@@ -5857,11 +5855,11 @@
       );
     }
   };
-  function wordsOf3(mark, more) {
+  function wordsOf2(mark, more) {
     if (more) return [`and ${more} more`, `+${more}`];
     const failure = mark.kind === "dropped" ? "dropped" : mark.refused && "refused";
     if (mark.kind === "arrival" && (failure || !mark.unseen)) return [failure || "recorded"];
-    if (mark.kind === "violation") return ["counts as a violation", "counts"];
+    if (mark.kind === "violation") return ["counts as a violation", "counted"];
     const verb = mark.holdsBack ? "holds back" : VERBS[mark.verb ?? ""] ?? mark.verb ?? mark.kind;
     if (mark.givenUp) return [`${verb}: not recorded`, "not recorded"];
     if (failure) return [`${verb}: ${failure}`, failure];
@@ -5892,7 +5890,7 @@
     /** @param {(plan: string) => void} choose */
     constructor(choose) {
       this.choose = choose;
-      this.el = h("div.plans", { role: "group", "aria-label": "Plans" });
+      this.el = h("div.plan-list", { role: "group", "aria-label": "Plans" });
     }
     /**
      * @param {Frame} frame
