@@ -205,7 +205,7 @@ func TestMarkupIsText(t *testing.T) {
 
 // unfoldLanes shows the lanes with their messages in the place of the timeline.
 func unfoldLanes(p *browser.Tab) {
-	browser.Eval[int](p, `(document.querySelector(".timeline > .sub button").click(), 0)`)
+	browser.Eval[int](p, `(document.querySelector(".timeline > .sub button:not(.unfold)").click(), 0)`)
 	browser.Eval[int](p, twoFrames)
 }
 

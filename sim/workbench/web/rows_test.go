@@ -91,8 +91,8 @@ func TestEachGripChangesItsOwnStep(t *testing.T) {
 				t.Errorf("the rows end %v pixels below the first screen", -room)
 			}
 			p.MustBeAccessible(id)
-			for plan := range browser.Eval[int](p, `document.querySelectorAll(".run-tab .plans button").length`) {
-				click(p, fmt.Sprintf(".run-tab .plans button:nth-child(%d)", plan+1))
+			for plan := range browser.Eval[int](p, `document.querySelectorAll(".run-tab .plan-name").length`) {
+				click(p, fmt.Sprintf(".run-tab .plan-name:nth-child(%d)", 2*plan+1))
 				takeEachGrip(t, p, string(text))
 			}
 		})
@@ -226,14 +226,14 @@ func TestTheEarlierOutcomeIsThatOfTheShownPlan(t *testing.T) {
 	browser.Eval[int](p, `(({editor}) => (editor.replace(editor.text.replace("6d", "7d")), 0))(parley.workbench)`)
 	awaitPart(p, "7d")
 	for i, was := range []string{"lapsed", "adopted"} {
-		click(p, fmt.Sprintf(".run-tab .plans button:nth-child(%d)", i+1))
+		click(p, fmt.Sprintf(".run-tab .plan-name:nth-child(%d)", 2*i+1))
 		p.Await(fmt.Sprintf(`document.querySelector(".run-tab .before").textContent.endsWith(%q)`, was))
 	}
 }
 
 func TestAnAccusationIsNotDrawnAsAFact(t *testing.T) {
 	p, _ := openRun(t, twoPlans)
-	click(p, ".run-tab .plans button:nth-child(2)")
+	click(p, ".run-tab .plan-name[data-plan=second]")
 	const drawn = `parley.workbench.whatIf.parts.view.timeline.svg.textContent`
 	p.Await(drawn + `.includes("The rules count a violation against South") && !` + drawn + `.includes("violation by")`)
 }

@@ -98,6 +98,7 @@ export class WhatIf {
     this.parts?.view.dispose();
     this.parts = this.played = this.moment = undefined;
     this.isHeld = false;
+    this.lastKept = ""; // the text after the last gesture
     this.text = "";
     put(this.body, h("p.playing", { role: "status" }, "Playing …"));
   }
@@ -110,6 +111,12 @@ export class WhatIf {
     this.parts?.grips.cancel();
     this.form.close();
     this.send({});
+  }
+
+  /** undone is what Undo would restore, or "" if that is another file. */
+  get undone() {
+    const text = this.hooks.text();
+    return text === this.lastKept || text !== this.hooks.from() ? this.hooks.undone() : "";
   }
 
   /** isShown says that the run of the present text is there, or on its way from a gesture. */
@@ -191,6 +198,7 @@ export class WhatIf {
    * @param {Gesture} gesture
    */
   keep(before, played, gesture) {
+    this.lastKept = played.text;
     const keepsIndex = gesture.do === "turn" && played.step === gesture.step;
     if (played.steps.length !== this.played?.steps.length && !keepsIndex) this.age++;
     if (this.parts && gesture.do === "add") this.parts.grips.draft.hidden = true;
@@ -294,7 +302,7 @@ export class WhatIf {
 
   /** playEarlier finds the outcomes of what Undo would restore, unless the page has shown them. */
   async playEarlier() {
-    const text = this.hooks.undone();
+    const text = this.undone;
     this.badges = new Map([...this.badges].filter(([known]) => known === text || known === this.text));
     if (!this.played || !text || this.badges.has(text)) return;
     this.badges.set(text, new Map());
@@ -397,7 +405,7 @@ export class WhatIf {
     const { refusal } = this;
     this.refusal = "";
     if (refusal) return this.refuse(refusal);
-    const earlier = this.hooks.undone() || this.hooks.from();
+    const earlier = this.undone || this.hooks.from();
     const before = text === base ? earlier : base;
     if (before === text) return void put(this.status, h("span.sub", {}, this.taskHint(), " ", this.played?.note));
     const { line, words } = changeOf(before, text);
@@ -424,7 +432,7 @@ export class WhatIf {
     this.expected.hidden = !findings.length || !this.isAtEnd;
     this.expected.className = holds ? "badge expected" : "badge expected failed";
     setText(this.expected, `${holds ? "✓" : "✕"} ${held} of ${findings.length} expectations`);
-    const earlier = this.played?.text === this.text ? this.hooks.undone() : this.text; // a drag is not in the file yet
+    const earlier = this.played?.text === this.text ? this.undone : this.text; // a drag is not in the file yet
     const was = this.isAtEnd && this.badges.get(earlier)?.get(view.geometry?.plan ?? "");
     setText(this.before, was ? `before your change: ${was}` : "");
   }
