@@ -44,7 +44,7 @@ export class Answers {
     this.detail.hidden = true;
     const parties = new Map(plan.parties.map((party) => [party.id, party]));
     const items = frame.lanes.filter((lane) => run.capitals[lane.capital]).map((lane) => {
-      const members = lane.capitals.flatMap((c) => run.capitals[c] ?? []);
+      const members = lane.capitals.map((c) => run.capitals[c]).filter(Boolean);
       const party = sharedAnswer(members.map(({ id, name }) => parties.get(id) ?? { id, name, sign: "outside", word: "no vote" }));
       const { id } = party;
       if (id === this.opened) this.showDetail(party, frame, lane);

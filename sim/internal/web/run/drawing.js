@@ -235,6 +235,7 @@ export class Drawing {
     const bands = track ? [] : bandsOf(this.run, this.frame.plan, lane.capital).map((band) => extentOf(band, this.frame));
     const right = Math.min(box.right, ...bands.filter((band) => band.right > box.left).map((band) => band.left));
     const above = [{ text, x: box.left, y: lane.y - 12 }, { text, x: box.right, y: lane.y - 12, anchor: "end" }];
+    if (this.frame.isNarrow) above.push(...above.map((form) => ({ ...form, y: lane.y + 23 })));
     const inside = placesIn({ ...box, right }, y, span.words, SIZE);
     this.label(RANK.fault, "raft.fault", [...inside, ...(track ? [...beside, ...above] : [...above, ...beside])]);
   }

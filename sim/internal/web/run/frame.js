@@ -6,7 +6,7 @@ import { rowsOf } from "./folding.js";
 import { MARK, TRACK, faultsOf, tracksOf } from "./layout.js";
 import { Scale } from "./scale.js";
 
-/** @import {Plan, Run} from "./types.js" */
+/** @import {Plan, Run, Stake} from "./types.js" */
 /** @import {Box} from "../labels.js" */
 /** @typedef {{name: string, capital: number, capitals: number[], lines: string[], y: number, box: Box}} Lane y is that of its line */
 
@@ -61,8 +61,9 @@ export class Frame {
       const lines = forms[0].length * LINE <= row && !this.isNarrow ? forms[0] : forms[1];
       const ofName = this.namesAbove ? above + (lines.length - 1) * LINE : (lines.length * LINE) / 2;
       const start = bottom;
-      const y = start + Math.max(above, ofName, faultsOf(run, capital).length ? 23 : 0);
-      bottom = y + Math.max(row - above, this.roomBelow(run, capital), this.namesAbove ? 0 : ofName);
+      const ofFault = faultsOf(run, capital).length ? MARK + LINE : 0; // for its name, if that has no room inside
+      const y = start + Math.max(above, ofName, ofFault);
+      bottom = y + Math.max(row - above, this.roomBelow(run, capital), this.namesAbove ? 0 : ofName, this.isNarrow ? ofFault + 2 : 0);
       return { name: run.capitals[capital].name, capital, capitals, lines, y, box: { left: this.left, right: this.right, top: start, bottom } };
     });
     this.height = bottom + 4;
@@ -137,7 +138,7 @@ function answersWidth(run, plan) {
  */
 function titlesWidth(run) {
   const titles = run.plansAt(Infinity).map((/** @type {Plan} */ plan) => plan.title);
-  const names = run.course.stakes.flatMap(({ rows }) => rows.map(({ name }) => name));
+  const names = run.course.stakes.flatMap((/** @type {Stake} */ { rows }) => rows.map(({ name }) => name));
   return INDENT + Math.max(...["Not to scale", ...titles, ...names].map((text) => widthOf(text, SIZE)));
 }
 

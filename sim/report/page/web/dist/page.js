@@ -4980,7 +4980,7 @@
       this.detail.hidden = true;
       const parties = new Map(plan.parties.map((party) => [party.id, party]));
       const items = frame.lanes.filter((lane) => run.capitals[lane.capital]).map((lane) => {
-        const members = lane.capitals.flatMap((c) => run.capitals[c] ?? []);
+        const members = lane.capitals.map((c) => run.capitals[c]).filter(Boolean);
         const party = sharedAnswer(members.map(({ id: id2, name }) => parties.get(id2) ?? { id: id2, name, sign: "outside", word: "no vote" }));
         const { id } = party;
         if (id === this.opened) this.showDetail(party, frame, lane);
@@ -5285,8 +5285,9 @@
         const lines = forms[0].length * LINE <= row && !this.isNarrow ? forms[0] : forms[1];
         const ofName = this.namesAbove ? above + (lines.length - 1) * LINE : lines.length * LINE / 2;
         const start = bottom;
-        const y = start + Math.max(above, ofName, faultsOf(run, capital).length ? 23 : 0);
-        bottom = y + Math.max(row - above, this.roomBelow(run, capital), this.namesAbove ? 0 : ofName);
+        const ofFault = faultsOf(run, capital).length ? MARK + LINE : 0;
+        const y = start + Math.max(above, ofName, ofFault);
+        bottom = y + Math.max(row - above, this.roomBelow(run, capital), this.namesAbove ? 0 : ofName, this.isNarrow ? ofFault + 2 : 0);
         return { name: run.capitals[capital].name, capital, capitals, lines, y, box: { left: this.left, right: this.right, top: start, bottom } };
       });
       this.height = bottom + 4;
@@ -5736,6 +5737,7 @@
       const bands = track ? [] : bandsOf(this.run, this.frame.plan, lane.capital).map((band) => extentOf(band, this.frame));
       const right = Math.min(box.right, ...bands.filter((band) => band.right > box.left).map((band) => band.left));
       const above = [{ text, x: box.left, y: lane.y - 12 }, { text, x: box.right, y: lane.y - 12, anchor: "end" }];
+      if (this.frame.isNarrow) above.push(...above.map((form) => ({ ...form, y: lane.y + 23 })));
       const inside = placesIn({ ...box, right }, y, span.words, SIZE2);
       this.label(RANK.fault, "raft.fault", [...inside, ...track ? [...beside, ...above] : [...above, ...beside]]);
     }
