@@ -24,7 +24,8 @@ script:
 `
 
 func TestWordsStayApartDuringADrag(t *testing.T) {
-	const rows = `[...document.querySelectorAll(".timeline :is(.lane, .tick)")].map((el) => el.getBoundingClientRect().top + el.getAttribute("d")).join()`
+	const rows = `[...document.querySelectorAll(".timeline :is(.lane, .tick)")]
+		.map((el) => el.getBoundingClientRect().top + el.getAttribute("d").split("M").sort()).join()`
 	p, _ := openRun(t, disputedZone)
 	for _, name := range []string{"Start of the partition", "veto", "amendment"} {
 		from, before := centreOf(p, ".grip[aria-label*='"+name+"']"), browser.Eval[string](p, rows)
