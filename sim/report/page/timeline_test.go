@@ -137,3 +137,8 @@ script: [{at: 0h, propose: truce, by: north}, {at: 1d, amend: truce, set: {"عد
 		t.Errorf("500, the arrow and 300 stand at %v", x)
 	}
 }
+
+func TestALateAnswerToAFoldedPlanIsDrawn(t *testing.T) {
+	p := browser.Open(t, savePage(t, "", playLibrary(t, "washington-august")), 1280, 800, false)
+	p.Await(textsOf(".timeline text") + `.includes("consents: refused")`)
+}

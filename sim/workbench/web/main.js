@@ -543,7 +543,7 @@ class Workbench {
   }
 
   confirmNew(run) {
-    if (this.opening.file) dialogs.confirm("New", this.overwriting(), "Begin a new scenario", run);
+    if (this.overwriting()) dialogs.confirm("New", this.overwriting(), "Begin a new scenario", run);
     else run();
   }
 
@@ -611,7 +611,8 @@ class Workbench {
 
   /** overwriting returns a warning for the dialogs of `parley edit`, which saves each text at once. */
   overwriting() {
-    return this.opening.file ? dialogs.replaces(this.editor.text, this.fileName) : null;
+    const isOnDisk = this.opening.file && (!this.opening.unsaved || this.hasSaved);
+    return isOnDisk ? dialogs.replaces(this.editor.text, this.fileName) : null;
   }
 
   async share() {

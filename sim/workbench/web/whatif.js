@@ -353,7 +353,10 @@ export class WhatIf {
   open(part) {
     const { played, form } = this;
     const { owner, vote, at, box, locked = "" } = part;
-    if (part.capital) return this.openForm(new CapitalSubject(form, part.capital), at, box.top);
+    if (part.capital) {
+      this.openForm(new CapitalSubject(form, part.capital), at, box.top);
+      return form.el.querySelector("input")?.focus(); // or the letters of a name would be taken for commands
+    }
     if (!played || (owner === undefined && !vote)) return this.refuse(locked, part.line);
     const handle = vote && voteOf(played, vote);
     if (handle?.isFixed) return this.refuse(handle.locked ?? "");

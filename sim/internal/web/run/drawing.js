@@ -304,9 +304,11 @@ export class Drawing {
       ...(hasRoomBelow ? [{ text, x: x - MARK, y: y + 23 }] : []),
     ]);
     const before = texts.map((text) => ({ text, x: x - MARK - 3, y: y - 6, anchor: "end" }));
+    const previous = this.marks.findLast((other) => other.y === y && other.x < x - 5 * MARK)?.x ?? -Infinity;
+    const places = [...forms, ...before].filter((form) => !("anchor" in form) || form.x - widthOf(form.text, PLAIN) > previous); // or it seems to name that
     const isPlain = rank === RANK.usual && this.frame.lanes.length > FEW_ROWS;
     const once = lane.capitals.length > 1 ? `${y} ${own[0]}` : own[0];
-    this.label(isAside ? rank - 0.5 : rank, "plain", [...forms, ...before], isPlain || lane.capitals.length > 1 ? once : undefined);
+    this.label(isAside ? rank - 0.5 : rank, "plain", places, isPlain || lane.capitals.length > 1 ? once : undefined);
   }
 
   /**

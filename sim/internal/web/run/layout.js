@@ -24,14 +24,15 @@ export const TROUBLES = { crash: "down", wipe: "wiped", partition: "apart", isol
 export const isUnfolded = (run, chosen, plan) => plan === chosen || run.plans.size <= 2;
 
 /**
- * marksOf returns the moves on the unfolded plans, and what belongs to no plan. Without a plan, it returns all.
+ * marksOf returns the moves on the unfolded plans, the hindered ones on any, and what belongs to no plan. Without a plan, it returns all.
  * @param {Run} run
  * @param {string | undefined} plan
  * @returns {Mark[]}
  */
 export function marksOf(run, plan) {
   const hasNoBar = (/** @type {Mark} */ mark) => !run.plans.has(mark.plan); // nobody could choose its plan
-  return run.course.marks.filter((mark) => isUnfolded(run, plan, mark.plan) || hasNoBar(mark));
+  const isHindered = (/** @type {Mark} */ mark) => mark.refused || mark.kind !== "move"; // or its maker would seem silent
+  return run.course.marks.filter((mark) => isHindered(mark) || isUnfolded(run, plan, mark.plan) || hasNoBar(mark));
 }
 
 /**

@@ -58,9 +58,10 @@ export class Timeline {
     this.hint = h("span", {}, run.still ? "Click a moment to go there. " : "Click a moment to see the nodes then. ");
     this.shortened = h("span", {}, " · Not to scale.");
     this.copies = h("span", {}, " · Yellow: that node is behind");
+    this.elsewhere = h("span", {}, " · Click a plan for all its moves");
     this.switch = h("button.link", { type: "button", onclick: () => this.toggle() });
     this.detailed = h("div", { hidden: true });
-    this.foot = h("p.sub", {}, this.folded, this.hint, this.switch, this.copies, this.legend, this.shortened);
+    this.foot = h("p.sub", {}, this.folded, this.hint, this.switch, this.elsewhere, this.copies, this.legend, this.shortened);
     this.el = h("section.card.timeline", {}, h("h2.sr", {}, "Timeline"), this.plot, this.detailed, this.foot);
     this.labelSwitch();
     this.observer = new ResizeObserver(() => requestAnimationFrame(() => this.resized()));
@@ -104,7 +105,7 @@ export class Timeline {
     this.detailed.hidden = !this.detailed.hidden;
     this.plot.hidden = !this.detailed.hidden;
     this.fillDetailed();
-    this.copies.hidden = this.shortened.hidden = this.legend.hidden = this.folded.hidden = true;
+    this.elsewhere.hidden = this.copies.hidden = this.shortened.hidden = this.legend.hidden = this.folded.hidden = true;
     this.drawing = undefined;
     if (this.plot.hidden) this.hooks.ondraw?.(undefined);
     if (this.moment) this.show(this.moment, this.plan, this.states);
@@ -166,6 +167,7 @@ export class Timeline {
     setText(this.folded, `Show all ${this.run.capitals.length} capitals`);
     put(this.picture, drawing.elements);
     this.texts.draw(this.run, drawing.geometry);
+    this.elsewhere.hidden = this.frame.blocks.length <= 2;
     this.copies.hidden = !drawing.bands.length;
     this.hooks.ondraw?.(drawing.geometry);
     return drawing;

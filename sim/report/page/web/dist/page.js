@@ -2009,7 +2009,8 @@
   var isUnfolded = (run, chosen, plan) => plan === chosen || run.plans.size <= 2;
   function marksOf(run, plan) {
     const hasNoBar = (mark) => !run.plans.has(mark.plan);
-    return run.course.marks.filter((mark) => isUnfolded(run, plan, mark.plan) || hasNoBar(mark));
+    const isHindered = (mark) => mark.refused || mark.kind !== "move";
+    return run.course.marks.filter((mark) => isHindered(mark) || isUnfolded(run, plan, mark.plan) || hasNoBar(mark));
   }
   function deadlinesOf(run, plan) {
     const last = run.live ? run.end : Infinity;
@@ -5801,9 +5802,11 @@
         ...hasRoomBelow ? [{ text, x: x - MARK, y: y + 23 }] : []
       ]);
       const before = texts.map((text) => ({ text, x: x - MARK - 3, y: y - 6, anchor: "end" }));
+      const previous = this.marks.findLast((other) => other.y === y && other.x < x - 5 * MARK)?.x ?? -Infinity;
+      const places = [...forms, ...before].filter((form) => !("anchor" in form) || form.x - widthOf(form.text, PLAIN) > previous);
       const isPlain = rank2 === RANK.usual && this.frame.lanes.length > FEW_ROWS;
       const once = lane.capitals.length > 1 ? `${y} ${own[0]}` : own[0];
-      this.label(isAside ? rank2 - 0.5 : rank2, "plain", [...forms, ...before], isPlain || lane.capitals.length > 1 ? once : void 0);
+      this.label(isAside ? rank2 - 0.5 : rank2, "plain", places, isPlain || lane.capitals.length > 1 ? once : void 0);
     }
     /**
      * isAside says whether a move is on another plan than the chosen one.
@@ -5964,9 +5967,10 @@
       this.hint = h("span", {}, run.still ? "Click a moment to go there. " : "Click a moment to see the nodes then. ");
       this.shortened = h("span", {}, " · Not to scale.");
       this.copies = h("span", {}, " · Yellow: that node is behind");
+      this.elsewhere = h("span", {}, " · Click a plan for all its moves");
       this.switch = h("button.link", { type: "button", onclick: () => this.toggle() });
       this.detailed = h("div", { hidden: true });
-      this.foot = h("p.sub", {}, this.folded, this.hint, this.switch, this.copies, this.legend, this.shortened);
+      this.foot = h("p.sub", {}, this.folded, this.hint, this.switch, this.elsewhere, this.copies, this.legend, this.shortened);
       this.el = h("section.card.timeline", {}, h("h2.sr", {}, "Timeline"), this.plot, this.detailed, this.foot);
       this.labelSwitch();
       this.observer = new ResizeObserver(() => requestAnimationFrame(() => this.resized()));
@@ -6004,7 +6008,7 @@
       this.detailed.hidden = !this.detailed.hidden;
       this.plot.hidden = !this.detailed.hidden;
       this.fillDetailed();
-      this.copies.hidden = this.shortened.hidden = this.legend.hidden = this.folded.hidden = true;
+      this.elsewhere.hidden = this.copies.hidden = this.shortened.hidden = this.legend.hidden = this.folded.hidden = true;
       this.drawing = void 0;
       if (this.plot.hidden) this.hooks.ondraw?.(void 0);
       if (this.moment) this.show(this.moment, this.plan, this.states);
@@ -6060,6 +6064,7 @@
       setText(this.folded, `Show all ${this.run.capitals.length} capitals`);
       put(this.picture, drawing.elements);
       this.texts.draw(this.run, drawing.geometry);
+      this.elsewhere.hidden = this.frame.blocks.length <= 2;
       this.copies.hidden = !drawing.bands.length;
       this.hooks.ondraw?.(drawing.geometry);
       return drawing;
