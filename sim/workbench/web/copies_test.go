@@ -28,7 +28,7 @@ func TestTermsAreEditedAndCopiesDrawn(t *testing.T) {
 	openGrip(p, "veto")
 	choose(p, "citing buffer", "veto: truce, by: south")
 	openGrip(p, "amendment")
-	enter(p, "at", "day 4 06:00"+kb.Enter, "at: day 4 06:00")
+	enter(p, "at", "day 4 06:00"+kb.Enter, "day 4 06:00")
 	openGrip(p, "remove South")
 	enter(p, "Name", "Lima"+kb.Enter, "name: Lima")
 	browser.Do(p, chromedp.KeyEvent(kb.Escape))
