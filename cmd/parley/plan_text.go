@@ -28,6 +28,9 @@ func (e *env) planText(ctx context.Context, c *cli.Context, s *session, plans []
 		return "", nil, err
 	}
 	note := partialNote(words, plans) + s.lostNote(ctx, charter, plans) + s.networkNote(ctx, words, plans, n)
+	if s.isPlayed() {
+		note += "The record shows no faults: the rows of parley play say which moves they have delayed.\n"
+	}
 	asJSON, told := []any{}, slices.Clone(plans)
 	for i := range plans {
 		asJSON, told[i] = append(asJSON, words.PlanJSON(&plans[i])), proof.WithDenials(plans[i], incidents)

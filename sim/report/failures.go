@@ -85,7 +85,7 @@ func (w Words) theCulprits(p *account.Plan) string {
 	lines := w.linesOf(p.Culprits)
 	name := w.nameFailures(p.Culprits, true)
 	if len(lines) == 0 || slices.Contains(lines, 0) {
-		return name + only(len(lines) == 1, " of the added step")
+		return name + only(len(lines) == 1, " that was added")
 	}
 	if w.inRows {
 		return name + " (" + strings.Join(each(lines, w.placeOfLine), ", ") + ")"

@@ -163,7 +163,7 @@ func (w Words) stepLines(a *terms.Agreement, waits []sim.Wait) (lines []string) 
 		}
 	}
 	if done := len(a.Steps) - len(lines); done > 0 {
-		lines = slices.Insert(lines, 0, fmt.Sprintf("%d of %d done", done, len(a.Steps))+only(lines != nil, "; the others:"))
+		lines = slices.Insert(lines, 0, fmt.Sprintf("%d of %d done in time", done, len(a.Steps))+only(lines != nil, "; the others:"))
 	}
 	return lines
 }

@@ -38,7 +38,10 @@ func (d *difference) counted(answers []loss, ours, theirs *round) []loss {
 		changed = turning(ballot, was, otherwise, changed)
 	}
 	return where(answers, func(x loss) bool {
-		return slices.ContainsFunc(changed, func(i int) bool { return voters[i].ID == x.Move.Capital })
+		return slices.ContainsFunc(changed, func(i int) bool {
+			isTakenBack := x.Move.Verb == terms.VerbVeto && otherwise[i] == terms.Consent
+			return voters[i].ID == x.Move.Capital && !isTakenBack
+		})
 	})
 }
 

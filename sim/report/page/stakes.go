@@ -164,12 +164,17 @@ func (r *stakeRow) value() string {
 // mostYielded is how many vetoed values a sentence can tell. Of more, none is chosen.
 const mostYielded = 3
 
-// yielded says what has become of the vetoed values that a plan no longer has.
+// yielded says what has become of the vetoed values that a plan no longer has. It is "" if that would
+// name only some of those who have vetoed.
 func (s stakes) yielded(plan string, w report.Words) string {
 	var all []string
-	for _, row := range cmp.Or(s.of(plan), &planStakes{}).terms {
+	p, named := cmp.Or(s.of(plan), &planStakes{}), map[string]bool{}
+	for _, row := range p.terms {
 		if row.vetoed == "" || row.vetoed == row.value() {
 			continue
+		}
+		for _, id := range row.vetoers {
+			named[id] = true
 		}
 		became := "was dropped"
 		if row.value() != "" {
@@ -177,8 +182,19 @@ func (s stakes) yielded(plan string, w report.Words) string {
 		}
 		all = append(all, fmt.Sprintf("%s vetoed %s; it %s.", w.List(row.vetoers), text.Quoted(row.Name+": "+row.vetoed), became))
 	}
-	if len(all) > mostYielded {
+	if len(all) > mostYielded || len(named) < p.countVetoers() {
 		return ""
 	}
 	return strings.Join(all, " ")
+}
+
+func (p *planStakes) countVetoers() int {
+	var lanes []int
+	for _, row := range append([]*stakeRow{&p.whole}, p.terms...) {
+		for _, flag := range row.Flags {
+			lanes = append(lanes, flag.Lanes...)
+		}
+	}
+	slices.Sort(lanes)
+	return len(slices.Compact(lanes))
 }
