@@ -108,8 +108,8 @@ func TestACutOffCapitalIsToldSo(t *testing.T) {
 		m.want(3, "say Hello --as isle --json --wait "+wait, `"may_be_recorded": false`, "parley restart")
 	}
 	m.want(3, "crash leader", "there is no leader")
-	m.want(0, "restart", "Restarted: north, south and isle.", "voting nodes): north and isle.", "Cut off, so unable to record a move: south.")
-	m.want(0, "heal", "voting nodes): north, south and isle.")
+	m.want(0, "restart", "Restarted: north, south and isle.", "Quorum: north and isle;", "Cut off, so unable to record a move: south.")
+	m.want(0, "heal", "Quorum: north, south and isle;")
 	m.want(0, "record --at south", "South says: “before”")
 }
 

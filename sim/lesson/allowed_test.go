@@ -159,7 +159,7 @@ func TestChangesOutsideTheTaskEarnNothing(t *testing.T) {
 				files[lessons.AnswersFile], files[l.Edit] = must(l.Solution())[lessons.AnswersFile], []byte(edited(t, l, edits...))
 				return grade(t, l, files, 1)
 			}
-			if g := gradeWith(set("answers_wait", "true")); g.Passed || firstWrong(g).FeedbackID != "frozen" {
+			if g := gradeWith(changesOf(l)["answers_wait"]...); g.Passed || firstWrong(g).FeedbackID != "frozen" {
 				t.Errorf("with answers_wait: got %+v, want that the change is refused", g.Results)
 			}
 			if got, want := gradeWith(free...), gradeWith(); got.Passed || got.Points != want.Points {

@@ -127,6 +127,6 @@ script:
 	if i < 0 {
 		t.Fatalf("the isolation of South is no finding:\n%s", shortText(r))
 	}
-	wantText(t, r.Sentence(r.Findings[i]), "is joined by South")
+	wantText(t, r.Sentence(r.Findings[i]), "is also binding on South")
 	checkFinding(t, r.Findings[i], quickly)
 }

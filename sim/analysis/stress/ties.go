@@ -41,7 +41,7 @@ func tieWords(tie account.TieChange) string {
 	case tie.With == account.NeverBound:
 		return "adopted without "
 	case tie.Without == account.NeverBound:
-		return "joined by "
+		return "also binding on "
 	case tie.With == account.Bound:
 		return "still binding on "
 	}
