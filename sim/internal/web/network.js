@@ -227,7 +227,7 @@ export class Network {
     const others = this.places.filter((place) => place !== p && place !== q);
     const links = others.flatMap((a, i) => others.slice(0, i).map((b) => [a, b]));
     const room = (share) => Math.min(ENOUGH, ...links.map(([a, b]) => distanceToLine(along(p, q, share), a, b)));
-    return [0.5, 0.42, 0.38, 0.33].reduce((best, share) => (room(share) > room(best) ? share : best));
+    return [0.5, 0.42, 0.38, 0.33, 0.28].reduce((best, share) => (room(share) > room(best) ? share : best));
   }
 
   sentence(leader, roles, reach, lines, voteless) {

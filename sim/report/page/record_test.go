@@ -32,6 +32,9 @@ func TestPagesOfTheLibraryTellTheRecord(t *testing.T) {
 				browser.Eval[int](p, `document.querySelector('.plan-name[data-plan="`+v.ID+`"]')?.click(); 0`)
 				browser.Eval[int](p, `document.querySelector(".timeline .unfold").click(); 0`)
 				top := browser.Eval[string](p, topOf)
+				for _, ofAuthor := range report.Paragraphs(run.Scenario.About) {
+					top = strings.Replace(top, strings.Join(strings.Fields(ofAuthor), " "), "", 1)
+				}
 				if regexp.MustCompile(`(?i)would (be|expire|refuse|object|accept|lapse|collapse|hold|not)|no known|articles? unknown`).MatchString(top) {
 					t.Errorf("%s is worded as a hypothesis: %s", v.ID, top)
 				}

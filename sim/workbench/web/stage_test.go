@@ -131,7 +131,7 @@ func TestClientsAmongSevenNodes(t *testing.T) {
 		{`button("Amend").then(() => button("Retry"))`, "It is a repeat"},
 		{requests, "amendment to 10 km: waiting"},
 		{`(button("Read"), button("Run on"), button("Run on"))`, "A repeat changes nothing."},
-		{requests, "recorded\nLondon's request 2, read: 10 km · open"},
+		{requests, "recorded (the repeat changed nothing)\nLondon's request 2, read: 10 km · open"},
 		{`"[" + ` + misfits + ` + "]"`, "[]"},
 		{`(button("State"), "[" + ` + misfits + ` + "]")`, "[]"},
 	})

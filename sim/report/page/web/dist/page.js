@@ -1345,7 +1345,7 @@
       const others = this.places.filter((place2) => place2 !== p && place2 !== q2);
       const links = others.flatMap((a, i) => others.slice(0, i).map((b) => [a, b]));
       const room = (share) => Math.min(ENOUGH, ...links.map(([a, b]) => distanceToLine(along(p, q2, share), a, b)));
-      return [0.5, 0.42, 0.38, 0.33].reduce((best, share) => room(share) > room(best) ? share : best);
+      return [0.5, 0.42, 0.38, 0.33, 0.28].reduce((best, share) => room(share) > room(best) ? share : best);
     }
     sentence(leader, roles, reach, lines, voteless) {
       const { run } = this;
