@@ -10,17 +10,18 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/faultfile"
+	"github.com/parley-sim/parley/sim/internal/replay"
 )
 
 // This file has the runs that the search leaves out, each with its reason. Where a reason does not hold, it plays them.
 
-// isSteady reports whether a longer fault can only make moves later. A policy that it hits answers or not by when it
-// hears, one that concedes or bargains answers by the time, and drawn delays can make a move earlier. Under faults of
-// single links or of "leader", it matters who leads.
+// isSteady reports whether a longer fault can only make moves later. A policy that any fault can hit
+// answers or not by when it hears, one that concedes or bargains answers by the time, and drawn delays can make a
+// move earlier. Under faults of single links or of "leader", it matters who leads.
 func (s *search) isSteady() bool {
 	file := s.file.Scenario
 	goesByTime := func(p scenarios.Party) bool {
-		isHit := s.kind == Quorum || s.hits(p.Capital)
+		isHit := s.kind == Quorum || s.hits(p.Capital) || replay.HasFaults(file)
 		return p.Policy != nil && (isHit || p.Policy.Bargains || p.Policy.Concession != nil)
 	}
 	ofWholeNodes := []scenarios.FaultKind{scenarios.FaultCrash, scenarios.FaultIsolate, scenarios.FaultPartition}
