@@ -53,7 +53,7 @@ endif
 race: export PARLEY_CHROMIUM = none
 race: export PARLEY_FIREFOX = none
 # The race detector would mostly slow these packages down: they compute in one goroutine, or play runs as the tests of sim do.
-SEQUENTIAL := /scenarios|/cmd/internal/proof|/cmd/internal/keep|/sim/analysis/deals|/node/terms|/sim/policy|/sim/report$$|/sim/lesson|/sim/internal|/sim/analysis/power|/cmd/internal/manual
+SEQUENTIAL := /scenarios|/cmd/internal/proof|/cmd/internal/keep|/cmd/internal/play|/sim/analysis/deals|/node/terms|/sim/policy|/sim/report$$|/sim/lesson|/sim/internal|/sim/analysis/power|/cmd/internal/manual
 RACED = $(shell $(GO) list ./... | grep -Ev '$(SEQUENTIAL)' | sed 's,^github.com/parley-sim/parley,.,')
 RACED += ./sim/internal/peek ./sim/internal/stage ./sim/internal/turns
 # These slow tests run other programs, edit files, read sheets, and count votes or bytes. Other tests of their packages look for races.

@@ -141,7 +141,7 @@ func TestMistakesInOffers(t *testing.T) {
 		"amend truce --lasts 3d":                    "propose it again",
 		"up north North":                            "named twice",
 		"up north,south":                            "Put spaces",
-		"up north a/b":                              "cannot be the id",
+		"up north ///":                              "cannot be the name",
 		"up talks.yaml north":                       "one scenario",
 	} {
 		want(2, command, text)

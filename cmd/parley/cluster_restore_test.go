@@ -41,7 +41,7 @@ func TestABackupIsRestoredWithTheSameState(t *testing.T) {
 	m.start("kyiv", "london", "moscow")
 	awaitApplied(t, m.folder)
 	wantText(t, m.do(0, "record").out, "continues as a new history, "+r.NewHistory, "restored from a backup that")
-	wantText(t, m.do(0, "status").out, "history "+r.NewHistory)
+	wantText(t, m.do(0, "status").out, "history id "+r.NewHistory)
 	var st host.ConferenceStatus
 	m.read(&st, 0, "status")
 	for _, x := range st.Capitals {

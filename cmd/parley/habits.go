@@ -23,7 +23,7 @@ var commandHabits = []struct{ words, hint string }{
 	{"reject refuse decline oppose no", "parley object says no, and parley veto uses a veto"},
 	{"logs history tail", "parley record prints the moves, and parley log the Raft logs; a node's own messages are in DIR/CAPITAL/node.log"},
 	{"ls list ps nodes members", "parley status lists the capitals of a cluster, parley plans its plans, and parley scenarios the library"},
-	{"play simulate test", "did you mean run?"},
+	{"simulate test", "did you mean run?"},
 	{"show open watch", "parley view shows a run or a cluster in the browser"},
 	{"validate lint", "did you mean check?"},
 	{"elect transfer", "parley chair CAPITAL makes a capital the leader"},

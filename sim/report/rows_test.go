@@ -106,7 +106,7 @@ func checkAnswer(t *testing.T, r *sim.Report, index uint64, want printedRow) {
 }
 
 func TestRowsOfHardRuns(t *testing.T) {
-	for _, name := range []string{"reopening", "fates/leaders-veto-is-withheld", "fates/veto-misses-its-stage", "agreement-monitors"} {
+	for _, name := range []string{"failing/reopening", "fates/leaders-veto-is-withheld", "fates/veto-misses-its-stage", "agreement-monitors"} {
 		src, err := os.ReadFile("../testdata/" + name + ".yaml")
 		if err != nil {
 			t.Fatal(err)
@@ -115,7 +115,7 @@ func TestRowsOfHardRuns(t *testing.T) {
 		run.Source = string(src)
 		got := text(t, run, report.Options{Piped: true})
 		compareGolden(t, path.Base(name)+".rows.txt", got)
-		if warnings, _ := report.Warnings(run, src); name == "reopening" && (len(warnings) > 0 || strings.Count(got, "\n") > 65) {
+		if warnings, _ := report.Warnings(run, src); name == "failing/reopening" && (len(warnings) > 0 || strings.Count(got, "\n") > 65) {
 			t.Errorf("want at most 65 lines, and no warning that a row has said: %v\n%s", warnings, got)
 		}
 	}
