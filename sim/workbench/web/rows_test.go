@@ -211,6 +211,13 @@ func TestNewOpensTheStarterOnRun(t *testing.T) {
 	awaitText(p, scenarios.Starter)
 }
 
+func TestNewDoesNotWarnOfAFileThatIsNotThere(t *testing.T) {
+	p, _ := openEditor(t, nil, 1280, 800, false)
+	browser.Eval[bool](p, `parley.workbench.opening.unsaved = true`) // as parley edit opens a new name
+	click(p, ".menu.wide button")
+	awaitText(p, scenarios.Starter)
+}
+
 const twoPlans = `capitals: [north, south, isle]
 procedure: {members: [north, south], rule: unanimous, window: 4d}
 plans: {first: {}, second: {}}
