@@ -213,7 +213,7 @@ func (c *Conference) unanswered(p *account.Plan, ids []string) (clauses []string
 	}
 	if idle != nil && c.words.Book().KnowsOnlyRecord() {
 		clauses = append(clauses, "The record has no answer of "+c.few(idle)+".")
-	} else if idle != nil {
+	} else if idle != nil && !p.NeededNoMoreAnswers() {
 		clauses = append(clauses, "No answer from "+c.few(idle)+".")
 	}
 	for _, did := range attempts {
@@ -262,7 +262,8 @@ func (c *Conference) lead(p *account.Plan) (all []report.Line) {
 		return all
 	}
 	isRefused := func(a account.Answer) bool { return a.SaysNo() || a.HeldBack != nil || a.Is == account.OnCondition }
-	if v.Outcome != terms.Open || slices.ContainsFunc(p.Answers, isRefused) {
+	silenceMatters := v.Outcome != terms.Open && !p.NeededNoMoreAnswers()
+	if silenceMatters || slices.ContainsFunc(p.Answers, isRefused) {
 		all = w.Refusals(p)
 	}
 	if v.Closes == 0 || p.Stalled || p.Overdue {

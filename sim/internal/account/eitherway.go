@@ -25,6 +25,13 @@ func (p *Plan) HasOtherBlockers() bool {
 	return !slices.Equal(p.View.Tally.Object, p.Faultless.Tally.Object) || p.View.Stage != p.Faultless.Stage
 }
 
+// NeededNoMoreAnswers reports whether a plan that fails either way misses answers only because faults kept them out.
+// Then those who gave none have not stopped it.
+func (p *Plan) NeededNoMoreAnswers() bool {
+	isKeptOut := func(a Answer) bool { return a.Is == KeptOut }
+	return p.FailsEitherWay() && slices.ContainsFunc(p.Answers, isKeptOut) && len(MissingConsents(p.Faultless)) == 0
+}
+
 // MissingConsents returns those whose consent a plan has needed and not got.
 func MissingConsents(v *terms.PlanView) []string {
 	return slices.DeleteFunc(slices.Concat(v.Tally.Abstain, v.Tally.Absent), func(id string) bool {

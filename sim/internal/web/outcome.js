@@ -35,7 +35,10 @@ export class Outcome {
     this.badge.className = `badge ${moment.badgeSign ?? ""}`;
     put(this.badge, GLYPHS[moment.badgeSign] ? h("span", { "aria-hidden": "true" }, GLYPHS[moment.badgeSign]) : null, moment.badge);
     this.badge.hidden = !moment.badge;
-    setText(this.when, [moment.time, moment.title].filter(Boolean).join(" · "));
+    const isOneOfSeveral = moment.among > 1; // its headline must not be taken for that of the whole talks
+    const title = isOneOfSeveral ? `One of ${moment.among} plans: ${moment.title}` : moment.title;
+    this.when.classList.toggle("one-of-several", isOneOfSeveral);
+    setText(this.when, [moment.time, title].filter(Boolean).join(" · "));
     setText(this.headline, moment.headline);
     setText(this.reason, moment.reason ?? "");
   }

@@ -165,13 +165,16 @@ func (r *stakeRow) value() string {
 const mostYielded = 3
 
 // yielded says what has become of the vetoed values that a plan no longer has. It is "" if that would
-// name only some of those who have vetoed.
+// name only some of those who have vetoed, or only some of what they have vetoed.
 func (s stakes) yielded(plan string, w report.Words) string {
 	var all []string
 	p, named := cmp.Or(s.of(plan), &planStakes{}), map[string]bool{}
 	for _, row := range p.terms {
-		if row.vetoed == "" || row.vetoed == row.value() {
+		if len(row.Flags) == 0 {
 			continue
+		}
+		if row.vetoed == "" || row.vetoed == row.value() {
+			return ""
 		}
 		for _, id := range row.vetoers {
 			named[id] = true

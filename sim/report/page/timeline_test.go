@@ -142,3 +142,14 @@ func TestALateAnswerToAFoldedPlanIsDrawn(t *testing.T) {
 	p := browser.Open(t, savePage(t, "", playLibrary(t, "washington-august")), 1280, 800, false)
 	p.Await(textsOf(".timeline text") + `.includes("consents: refused")`)
 }
+
+// The axis stands still under a change, so a day's tick must be true of whatever comes to lie beside it.
+func TestADaysTickIsAtItsMidnight(t *testing.T) {
+	text := talksOfFive + "  - {at: day 2 12:00, amend: truce, set: {toll: 9}, by: host}\n"
+	p := browser.Open(t, savePage(t, "", play(t, "noon.yaml", []byte(text))), 1280, 800, false)
+	x := browser.Eval[[3]float64](p, `["Day 1", "Day 2", "v2"].map((start) =>
+		Number([...document.querySelectorAll(".timeline text")].find((el) => el.textContent.startsWith(start)).getAttribute("x")))`)
+	if share := (x[1] - x[0]) / (x[2] - x[0]); share < 0.6 || share > 0.7 {
+		t.Errorf("day 2 begins at %.2f of the way to its noon, want two thirds", share)
+	}
+}

@@ -130,6 +130,7 @@ function leadOf(plan, run) {
  */
 function stateOf(plan, at, run) {
   const time = plan?.outcome === "adopted" ? "" : when(plan?.decidedAt ?? at, run) + zoneName(run);
-  return { ...(plan ?? run.before), reason: leadOf(plan ?? run.before, run), time,
-    title: plan && plan.version > 1 ? `${plan.title}, version ${plan.version}` : plan?.title };
+  const title = plan && plan.version > 1 ? `${plan.title}, version ${plan.version}` : plan?.title;
+  const among = plan ? run.plans.size : 0;
+  return { ...(plan ?? run.before), reason: leadOf(plan ?? run.before, run), time, title, among };
 }

@@ -21,7 +21,9 @@ export function rulerOf(frame, run, decisions) {
   const [first, last] = [knots[0].at, knots[knots.length - 1].at];
   const isShort = last - first < DAY;
   const unitOf = (/** @type {number} */ at) => (isShort ? Math.floor(at / 60) : midnight(at, run));
-  const times = knots.map((knot) => knot.at).filter((at, i, all) => i === 0 || unitOf(at) !== unitOf(all[i - 1]));
+  const events = knots.map((knot) => knot.at).filter((at, i, all) => i === 0 || unitOf(at) !== unitOf(all[i - 1]));
+  // A day's tick is at its midnight, because the axis stands still while a change moves the events.
+  const times = isShort ? events : events.map((at) => Math.max(first, midnight(at, run)));
   const decided = new Set(decisions.map(unitOf));
   const ticks = times.map((at, i) => {
     const beginsYear = run.dating > 0 && i > 0 && yearOf(at, run) !== yearOf(times[i - 1], run);

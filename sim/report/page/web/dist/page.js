@@ -1724,7 +1724,10 @@
       this.badge.className = `badge ${moment.badgeSign ?? ""}`;
       put(this.badge, GLYPHS[moment.badgeSign] ? h("span", { "aria-hidden": "true" }, GLYPHS[moment.badgeSign]) : null, moment.badge);
       this.badge.hidden = !moment.badge;
-      setText(this.when, [moment.time, moment.title].filter(Boolean).join(" · "));
+      const isOneOfSeveral = moment.among > 1;
+      const title = isOneOfSeveral ? `One of ${moment.among} plans: ${moment.title}` : moment.title;
+      this.when.classList.toggle("one-of-several", isOneOfSeveral);
+      setText(this.when, [moment.time, title].filter(Boolean).join(" · "));
       setText(this.headline, moment.headline);
       setText(this.reason, moment.reason ?? "");
     }
@@ -1864,12 +1867,9 @@
   }
   function stateOf(plan, at3, run) {
     const time = plan?.outcome === "adopted" ? "" : when(plan?.decidedAt ?? at3, run) + zoneName(run);
-    return {
-      ...plan ?? run.before,
-      reason: leadOf(plan ?? run.before, run),
-      time,
-      title: plan && plan.version > 1 ? `${plan.title}, version ${plan.version}` : plan?.title
-    };
+    const title = plan && plan.version > 1 ? `${plan.title}, version ${plan.version}` : plan?.title;
+    const among = plan ? run.plans.size : 0;
+    return { ...plan ?? run.before, reason: leadOf(plan ?? run.before, run), time, title, among };
   }
 
   // sim/internal/web/run/record.js
@@ -5359,7 +5359,8 @@
     const [first, last] = [knots[0].at, knots[knots.length - 1].at];
     const isShort = last - first < DAY;
     const unitOf = (at3) => isShort ? Math.floor(at3 / 60) : midnight(at3, run);
-    const times = knots.map((knot) => knot.at).filter((at3, i, all) => i === 0 || unitOf(at3) !== unitOf(all[i - 1]));
+    const events = knots.map((knot) => knot.at).filter((at3, i, all) => i === 0 || unitOf(at3) !== unitOf(all[i - 1]));
+    const times = isShort ? events : events.map((at3) => Math.max(first, midnight(at3, run)));
     const decided = new Set(decisions.map(unitOf));
     const ticks = times.map((at3, i) => {
       const beginsYear = run.dating > 0 && i > 0 && yearOf(at3, run) !== yearOf(times[i - 1], run);
