@@ -86,7 +86,8 @@ func TestRealText(t *testing.T) {
 		"groups: The limits clash [nato land] | Disputed [enlargement army nato-troops us-guarantee assets amnesty] | Different in the two drafts [non-aggression ",
 		"6 Ceiling of the Ukrainian forces: 600,000 soldiers Kyiv [Kyiv below 800,000]",
 		"7 Membership of NATO: Barred by the constitution Kyiv | Depends on a consensus of the members Moscow [kyiv:[kind:refuses position:refuses text:refuses] moscow:[kind:suits position:needs text:needs this]]")
-	mustHave(t, "the European version", shown(t, text, "european"), "Europe its own paper", "Moscow would refuse 4 articles", "[europe:[kind:suits text:it proposed this]]", "story: Europe proposes the text.")
+	mustHave(t, "the European version", shown(t, text, "european"), "Europe its own paper", "Moscow would refuse 4 articles",
+		"[europe:[kind:suits text:it proposed this]]", "story: Europe proposes the text.")
 	c := ask(t, newEngine(), "compare", object{"text": text, "plans": []string{"american", "european"}})
 	mustHave(t, "compare", fmt.Sprint(c["differ"], each(c["drafts"], "verdict"), each(c["lines"], "number", "free")), "15 of 28 articles differ",
 		"Europe would refuse on 2 articles, Kyiv on 5. | Moscow would refuse on 4 articles.", "1 | 2 either | 3 no |", "6 800,000 or more | 7 no such value | 8 None", "14 Returned")

@@ -7,6 +7,9 @@ import (
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
+// mixedTies is what remains to be said if the changes have nothing more in common.
+const mixedTies = "adopted with other parties"
+
 // otherTies says whom a plan binds otherwise, as far as that is true of all of some equal findings.
 // It follows "is": "adopted without Kyiv".
 func (r *Result) otherTies(equal []*Finding, plan string) string {
@@ -16,14 +19,14 @@ func (r *Result) otherTies(equal []*Finding, plan string) string {
 			return first
 		}
 	}
-	return "adopted with other parties"
+	return mixedTies
 }
 
 func (r *Result) tiesOf(f *Finding, plan string, namesTarget bool) string {
 	how, ids := "", []string(nil)
 	for _, tie := range account.OtherTies(planIn(f.run.Report, plan), planIn(r.base, plan)) {
 		if how != "" && how != tieWords(tie) {
-			return "adopted with other parties"
+			return mixedTies
 		}
 		how, ids = tieWords(tie), append(ids, tie.Capital)
 	}

@@ -53,7 +53,8 @@ function indexWords({ kind, answer, ok, index }) {
 
 export class Run {
   constructor(film, live) {
-    Object.assign(this, { label: film.label ?? "", id: film.id, title: film.title, about: film.about, summary: film.summary, caveat: film.caveat, seed: film.seed, on: film.on,
+    Object.assign(this, { label: film.label ?? "", id: film.id, title: film.title, about: film.about,
+      summary: film.summary, caveat: film.caveat, seed: film.seed, on: film.on,
       start: film.start, end: film.end, capitals: film.capitals, before: film.before, ending: film.ending,
       failed: film.failed, place: film.place, live, still: Boolean(film.still), political: Boolean(film.political), dating: film.dating, zone: film.zone ?? 0, agreements: [] });
     this.raftEnd = 0;

@@ -151,7 +151,8 @@ func TestTheLostVetoOnTheFirstScreen(t *testing.T) {
 		}
 	}
 	const moscow = ".logs li:last-child .box span:first-child"
-	if got, want := browser.Eval[string](p, textsOf(moscow)), "config | no-op | charter | London proposes | Kyiv consents | deadline | Moscow vetoes"; got != want {
+	const early = "config | no-op | charter | London proposes | Kyiv consents"
+	if got, want := browser.Eval[string](p, textsOf(moscow)), early+" | deadline | Moscow vetoes"; got != want {
 		t.Errorf("Moscow's log is %q, want %q", got, want)
 	}
 	browser.Eval[int](p, `(() => {
@@ -159,7 +160,7 @@ func TestTheLostVetoOnTheFirstScreen(t *testing.T) {
 		document.querySelector(".timeline .plot > svg").dispatchEvent(new MouseEvent("click", {clientX: right - 40, clientY: top}));
 		return 0;
 	})()`)
-	if got, want := browser.Eval[string](p, textsOf(moscow)+` + " / " + `+textsOf(".node.apart text")), "config | no-op | charter | London proposes | Kyiv consents / Moscow"; got != want {
+	if got, want := browser.Eval[string](p, textsOf(moscow)+` + " / " + `+textsOf(".node.apart text")), early+" / Moscow"; got != want {
 		t.Errorf("after a click on the end of the partition, Moscow's log and the nodes without a quorum are %q, want %q", got, want)
 	}
 	p.MustBeClean()

@@ -29,7 +29,8 @@ const twoFrames = `new Promise(r => requestAnimationFrame(() => requestAnimation
 func TestPlansAndMachines(t *testing.T) {
 	run := playLibrary(t, "security-council-vote")
 	p := browser.Open(t, savePage(t, "", run), wide, 900, false)
-	if got, want := browser.Eval[string](p, `document.querySelector(".plan-list").textContent`), "A survey of the surface✓adoptedA survey of the seabed✕vetoed"; !strings.HasPrefix(got, want) {
+	listed := browser.Eval[string](p, `document.querySelector(".plan-list").textContent`)
+	if got, want := listed, "A survey of the surface✓adoptedA survey of the seabed✕vetoed"; !strings.HasPrefix(got, want) {
 		t.Errorf("the list of the plans is %q, want it to begin with %q", got, want)
 	}
 	browser.Eval[int](p, `(document.querySelectorAll(".plan-list button")[1].click(), 0)`)

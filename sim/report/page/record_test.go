@@ -78,7 +78,8 @@ script:
 	} {
 		run := play(t, "s.yaml", []byte(talks+"  - "+strings.ReplaceAll(c.script, "; ", "\n  - ")+"\n"))
 		p := browser.Open(t, savePage(t, "", run), wide, 900, false)
-		got := browser.Eval[string](p, `[".plan-list", ".outcome", ".parties", ".reasons"].map((x) => document.querySelector(x).innerText).join(" | ").replace(/\s+/g, " ")`)
+		got := browser.Eval[string](p, `[".plan-list", ".outcome", ".parties", ".reasons"]
+			.map((x) => document.querySelector(x).innerText).join(" | ").replace(/\s+/g, " ")`)
 		if !regexp.MustCompile(c.want).MatchString(got) || strings.Contains(got, c.not) {
 			t.Errorf("%s: the page has %q, want %q and not %q", c.script, got, c.want, c.not)
 		}

@@ -543,7 +543,8 @@ class Workbench {
   }
 
   confirmNew(run) {
-    if (this.overwriting()) dialogs.confirm("New", this.overwriting(), "Begin a new scenario", run);
+    const warning = this.overwriting();
+    if (warning) dialogs.confirm("New", warning, "Begin a new scenario", run);
     else run();
   }
 

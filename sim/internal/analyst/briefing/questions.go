@@ -135,8 +135,14 @@ func (t *Talks) wasInDraft(papers []*paper, a *matrix.Article, c feasible.Choice
 }
 
 // reasons words why a value is known to suit a party.
-var reasons = map[feasible.Reason]string{feasible.Needed: "suits", feasible.InItsPaper: "it proposed this", feasible.Consented: "consented", feasible.InItsPosition: "assumed position",
-	feasible.Listed: "suits", feasible.HasPoints: "has points"}
+var reasons = map[feasible.Reason]string{
+	feasible.Needed:        "suits",
+	feasible.InItsPaper:    "it proposed this",
+	feasible.Consented:     "consented",
+	feasible.InItsPosition: "assumed position",
+	feasible.Listed:        "suits",
+	feasible.HasPoints:     "has points",
+}
 
 // whySuits writes why a choice is known to suit a party, or "", and reports whether all of it does. If
 // only some numbers of a stretch do, it gives these.

@@ -110,7 +110,8 @@ export function blocksOf(run, frame, y) {
   return run.plansAt(Infinity).map((/** @type {Plan} */ { plan, title }) => {
     const stake = isUnfolded(run, frame.plan, plan) ? stakeOf(run, plan) : undefined;
     const bar = slot(plan, wrap(title, room, BOLD), BAR);
-    const lines = stake ? othersOf(stake, frame.width - frame.left, frame.isNarrow ? MOST_LINES : 2 - Number(Boolean(stake.more))).length : 0;
+    const mostIfWide = stake?.more ? 1 : 2;
+    const lines = stake ? othersOf(stake, frame.width - frame.left, frame.isNarrow ? MOST_LINES : mostIfWide).length : 0;
     const name = stake?.rows.some(({ key }) => key.startsWith("term ")) && !stake.more ? "Unchanged" : "Terms";
     const others = lines ? slot("others", [name], lines * LINE) : undefined;
     const rows = (stake?.rows ?? []).map((row) => slot(row.key, wrap(row.name, room, PLAIN), heightOf(row, frame)));

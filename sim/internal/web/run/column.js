@@ -93,7 +93,8 @@ export class Column {
     this.failure.hidden = !run.failed;
     put(this.failure, run.failed && `The run was not finished, for a technical reason: ${run.failed}`);
     this.talks = (run.ending?.talks ?? []).map((talks) => new Bargaining(talks));
-    const about = run.about.length > 0 && h("details", {}, h("summary", {}, "What the scenario is about"), run.about.map((text) => h("p", { dir: "auto" }, text)));
+    const paragraphs = run.about.map((text) => h("p", { dir: "auto" }, text));
+    const about = run.about.length > 0 && h("details", {}, h("summary", {}, "What the scenario is about"), paragraphs);
     put(this.background, this.talks.map((talks) => talks.el), about);
     const warnings = run.ending?.warnings ?? [];
     this.warnings.hidden = !warnings.length;

@@ -305,7 +305,9 @@ export class Drawing {
     ]);
     const before = texts.map((text) => ({ text, x: x - MARK - 3, y: y - 6, anchor: "end" }));
     const previous = this.marks.findLast((other) => other.y === y && other.x < x - 5 * MARK)?.x ?? -Infinity;
-    const places = [...forms, ...before].filter((form) => !("anchor" in form) || form.x - widthOf(form.text, PLAIN) > previous); // or it seems to name that
+    // A label that reaches back to the previous mark would seem to name that one.
+    const staysClear = (/** @type {Words} */ form) => !form.anchor || form.x - widthOf(form.text, PLAIN) > previous;
+    const places = [...forms, ...before].filter(staysClear);
     const isPlain = rank === RANK.usual && this.frame.lanes.length > FEW_ROWS;
     const once = lane.capitals.length > 1 ? `${y} ${own[0]}` : own[0];
     this.label(isAside ? rank - 0.5 : rank, "plain", places, isPlain || lane.capitals.length > 1 ? once : undefined);

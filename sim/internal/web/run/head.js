@@ -51,7 +51,8 @@ export class Head {
     const { run } = this;
     /** @type {Plan[]} */
     const states = [...[...run.plans.values()].flatMap((track) => track.values), ...run.steps.flatMap((step) => step.plans ?? [])];
-    const largest = SIZES.map((size) => states.map((plan) => size({ ...plan, reason: leadOf(plan, run) }))).map((sizes) => states[sizes.indexOf(Math.max(...sizes))]);
+    const shown = states.map((plan) => ({ ...plan, reason: leadOf(plan, run) }));
+    const largest = SIZES.map((size) => shown.map(size)).map((sizes) => states[sizes.indexOf(Math.max(...sizes))]);
     const probes = [...new Set(largest)].map((plan) => {
       const outcome = new Outcome(!run.live, aboutOf(run));
       outcome.show(stateOf(plan, run.end, run));

@@ -1813,7 +1813,8 @@
     reserve() {
       const { run } = this;
       const states = [...[...run.plans.values()].flatMap((track) => track.values), ...run.steps.flatMap((step) => step.plans ?? [])];
-      const largest = SIZES.map((size) => states.map((plan) => size({ ...plan, reason: leadOf(plan, run) }))).map((sizes) => states[sizes.indexOf(Math.max(...sizes))]);
+      const shown2 = states.map((plan) => ({ ...plan, reason: leadOf(plan, run) }));
+      const largest = SIZES.map((size) => shown2.map(size)).map((sizes) => states[sizes.indexOf(Math.max(...sizes))]);
       const probes = [...new Set(largest)].map((plan) => {
         const outcome = new Outcome(!run.live, aboutOf(run));
         outcome.show(stateOf(plan, run.end, run));
@@ -5128,7 +5129,8 @@
     return run.plansAt(Infinity).map(({ plan, title }) => {
       const stake = isUnfolded(run, frame.plan, plan) ? stakeOf(run, plan) : void 0;
       const bar = slot(plan, wrap(title, room, BOLD), BAR2);
-      const lines = stake ? othersOf(stake, frame.width - frame.left, frame.isNarrow ? MOST_LINES : 2 - Number(Boolean(stake.more))).length : 0;
+      const mostIfWide = stake?.more ? 1 : 2;
+      const lines = stake ? othersOf(stake, frame.width - frame.left, frame.isNarrow ? MOST_LINES : mostIfWide).length : 0;
       const name = stake?.rows.some(({ key }) => key.startsWith("term ")) && !stake.more ? "Unchanged" : "Terms";
       const others = lines ? slot("others", [name], lines * LINE) : void 0;
       const rows = (stake?.rows ?? []).map((row) => slot(row.key, wrap(row.name, room, PLAIN), heightOf(row, frame)));
@@ -5804,7 +5806,8 @@
       ]);
       const before = texts.map((text) => ({ text, x: x - MARK - 3, y: y - 6, anchor: "end" }));
       const previous = this.marks.findLast((other) => other.y === y && other.x < x - 5 * MARK)?.x ?? -Infinity;
-      const places = [...forms, ...before].filter((form) => !("anchor" in form) || form.x - widthOf(form.text, PLAIN) > previous);
+      const staysClear = (form) => !form.anchor || form.x - widthOf(form.text, PLAIN) > previous;
+      const places = [...forms, ...before].filter(staysClear);
       const isPlain = rank2 === RANK.usual && this.frame.lanes.length > FEW_ROWS;
       const once = lane.capitals.length > 1 ? `${y} ${own[0]}` : own[0];
       this.label(isAside ? rank2 - 0.5 : rank2, "plain", places, isPlain || lane.capitals.length > 1 ? once : void 0);
@@ -6163,7 +6166,8 @@
       this.failure.hidden = !run.failed;
       put(this.failure, run.failed && `The run was not finished, for a technical reason: ${run.failed}`);
       this.talks = (run.ending?.talks ?? []).map((talks) => new Bargaining(talks));
-      const about2 = run.about.length > 0 && h("details", {}, h("summary", {}, "What the scenario is about"), run.about.map((text) => h("p", { dir: "auto" }, text)));
+      const paragraphs = run.about.map((text) => h("p", { dir: "auto" }, text));
+      const about2 = run.about.length > 0 && h("details", {}, h("summary", {}, "What the scenario is about"), paragraphs);
       put(this.background, this.talks.map((talks) => talks.el), about2);
       const warnings = run.ending?.warnings ?? [];
       this.warnings.hidden = !warnings.length;
