@@ -22,7 +22,7 @@ run: ## play the main scenario and show its outcome
 	@echo "To change a text in your browser: make site. Then open dist/parley.html." >&2
 
 build: ## build bin/parley
-	$(GO) build -ldflags "-X main.gitVersion=$(VERSION)" -o bin/parley ./cmd/parley
+	$(GO) build -ldflags "-X github.com/parley-sim/parley/cmd/internal/build.gitVersion=$(VERSION)" -o bin/parley ./cmd/parley
 
 dist: ## build archives for Linux, macOS and Windows in dist/, with their checksums (TARGETS=linux/amd64 builds one)
 	$(GO) run ./cmd/dist -version "$(VERSION)" $(TARGETS)

@@ -12,6 +12,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
 )
 
 // offer runs a command with a --set for each setting, and checks its status.
@@ -42,7 +44,7 @@ func TestOffersSurviveFaults(t *testing.T) {
 			typistIn(t, dir)(0, "up north south isle -d --data talks", "3 of 3 consents within 5 days")
 			random.Shuffle(len(ids), func(i, j int) { ids[i], ids[j] = ids[j], ids[i] })
 			random.Shuffle(len(offers), func(i, j int) { offers[i], offers[j] = offers[j], offers[i] })
-			words := namesOf(offers[:3], func(x string) string { return strings.Replace(x, "=", ": ", 1) })
+			words := console.NamesOf(offers[:3], func(x string) string { return strings.Replace(x, "=", ": ", 1) })
 			pair := ids[0] + "," + ids[1]
 
 			wantText(t, m.offer(0, "propose truce --lasts 30d --as "+pair, offers[0]), words[0], "30 days", "consents to v1")
@@ -89,7 +91,7 @@ func TestTalksFromAFile(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			dir := t.TempDir()
-			want, m := typistIn(t, dir), localCluster{t, filepath.Join(dir, dataHome, "t")}
+			want, m := typistIn(t, dir), localCluster{t, filepath.Join(dir, console.DataHome, "t")}
 			t.Cleanup(func() { _ = parleyCommand(t, dir, "down", "--data", m.folder).Run() })
 			_ = os.WriteFile(filepath.Join(dir, "t.yaml"), []byte(secretTalks+more), 0o600)
 			want(0, "init t.yaml -o parley-data/other", "even if nobody proposes them: truce.")

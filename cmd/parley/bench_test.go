@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/cmd/internal/commands"
+	"github.com/parley-sim/parley/cmd/internal/commands/admincmd"
 	"github.com/parley-sim/parley/node/bench"
 )
 
@@ -17,7 +19,7 @@ func TestBenchMeasuresParleyAndRaft(t *testing.T) {
 	t.Parallel()
 	var out, errs bytes.Buffer
 	args := []string{"parley", "bench", "--capitals", "3", "--clients", "4", "--rounds", "2", "--time", "50ms", "--through", "followers", "--data", t.TempDir(), "--json"}
-	if status := run(t.Context(), args, strings.NewReader(""), &out, &errs); status != 0 {
+	if status := commands.Run(t.Context(), args, strings.NewReader(""), &out, &errs); status != 0 {
 		t.Fatalf("parley bench: exit status %d, want 0: %s", status, &errs)
 	}
 	var r bench.Result
@@ -32,7 +34,7 @@ func TestBenchMeasuresParleyAndRaft(t *testing.T) {
 	if r.Capitals != 3 || r.Clients != 4 || len(r.Ratios) != 2 || math.Abs(r.Ratio-(r.Ratios[0]+r.Ratios[1])/2) > 1e-9 {
 		t.Errorf("parley bench --json: got %+v, want 3 capitals, 4 clients and 2 ratios, and the median of Ratios as Ratio", r)
 	}
-	if text := benchText(&r); !strings.Contains(text, "3 capitals, 4 clients at followers") || !strings.Contains(text, "\nratio_to_bare_raft ") {
+	if text := admincmd.BenchText(&r); !strings.Contains(text, "3 capitals, 4 clients at followers") || !strings.Contains(text, "\nratio_to_bare_raft ") {
 		t.Errorf("benchText: want \"3 capitals, 4 clients at followers\" and a line that begins with ratio_to_bare_raft, got:\n%s", text)
 	}
 }
@@ -42,7 +44,7 @@ func TestBenchRefusesInvalidArguments(t *testing.T) {
 		{"--through", "anybody"}, {"--capitals", "1", "--through", "followers"},
 		{"--data", "/nowhere/at/all"}} {
 		var out, errs bytes.Buffer
-		if status := run(t.Context(), append([]string{"parley", "bench"}, args...), strings.NewReader(""), &out, &errs); status != 2 {
+		if status := commands.Run(t.Context(), append([]string{"parley", "bench"}, args...), strings.NewReader(""), &out, &errs); status != 2 {
 			t.Errorf("parley bench %q: exit status %d, want 2: %s", args, status, &errs)
 		}
 	}

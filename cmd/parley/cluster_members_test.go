@@ -10,6 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/parley-sim/parley/cmd/internal/commands/clustercmd"
+	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 )
@@ -79,7 +81,7 @@ func (m *cluster) checkConference(admitted string) {
 	if !slices.ContainsFunc(c.Configs, func(x *host.Config) bool { return x.Capital == admitted }) || len(c.Configs) != 4 {
 		m.t.Errorf("the folder of the conference has %d capitals, want 4, one of them %s", len(c.Configs), admitted)
 	}
-	text, err := new(env).startText(c, map[string]string{admitted: "guarantor"}, false)
+	text, err := clustercmd.StartText(new(console.Env), c, map[string]string{admitted: "guarantor"}, false)
 	if err != nil {
 		m.t.Fatal(err)
 	}

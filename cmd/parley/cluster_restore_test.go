@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/parley-sim/parley/cmd/internal/commands/admincmd"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/host"
 )
@@ -16,7 +17,7 @@ func TestABackupIsRestoredWithTheSameState(t *testing.T) {
 	m.do(0, "propose", "truce", "--as", "kyiv")
 	m.do(0, "consent", "truce", "--as", "kyiv")
 	file := filepath.Join(t.TempDir(), "talks.backup")
-	var b backupResult
+	var b admincmd.BackupResult
 	m.read(&b, 0, "backup", "-o", file)
 	if b.StateHash == "" || b.Sequence != 3 || b.Conference != "talks" {
 		t.Errorf("got the backup %+v, want 3 moves of the conference talks, and a state hash", b)
@@ -25,7 +26,7 @@ func TestABackupIsRestoredWithTheSameState(t *testing.T) {
 	wantText(t, m.do(2, "restore", file).stderr, "stop the capital first")
 	m.stopAll()
 	wantText(t, m.do(2, "restore", file).stderr, "already has a record", "--force replaces it")
-	var r restoreResult
+	var r admincmd.RestoreResult
 	m.read(&r, 0, "restore", file, "--force")
 	if r.StateHash != b.StateHash || len(r.Capitals) != 3 {
 		t.Errorf("parley restore: got %+v, want 3 capitals and the state hash %s", r, b.StateHash)

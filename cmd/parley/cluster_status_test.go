@@ -112,15 +112,6 @@ func TestStatusNamesForkedCapitals(t *testing.T) {
 	}
 }
 
-// TestNoMajority checks that a number of capitals is named only if the record says who votes.
-func TestNoMajority(t *testing.T) {
-	for known, want := range map[bool]string{true: "1 of the 4 capitals that vote in Raft answered, and 3 are needed", false: "too few capitals answered"} {
-		if got := (&session{Client: &host.Client{}, config: &host.Config{}}).noMajority(&host.ConferenceStatus{Answered: 1, Voters: 4, VotersKnown: known}); !strings.Contains(got, want) {
-			t.Errorf("VotersKnown = %t: got %q, want %q in it", known, got, want)
-		}
-	}
-}
-
 // Raft starts with the commit index 0, and without a quorum no leader corrects it.
 func TestWhatWasAppliedCountsAsCommittedAfterARestart(t *testing.T) {
 	t.Parallel()

@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/parley-sim/parley/cmd/internal/commands"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/scenarios"
 )
@@ -112,7 +113,7 @@ func runInProcess(t *testing.T, args ...string) commandResult {
 	ctx, cancel := context.WithTimeout(t.Context(), 2*timeout)
 	defer cancel()
 	var out, errs bytes.Buffer
-	status := run(ctx, append([]string{"parley"}, args...), strings.NewReader(""), &out, &errs)
+	status := commands.Run(ctx, append([]string{"parley"}, args...), strings.NewReader(""), &out, &errs)
 	return commandResult{status, out.String(), errs.String()}
 }
 

@@ -13,6 +13,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
 )
 
 var fiveCapitals = []string{"north", "south", "isle", "lake", "hill"}
@@ -44,9 +46,9 @@ func (o outage) setLines(side, other []string, cut bool) {
 func (o outage) leavesNothingToChance() bool {
 	var results []string
 	for _, leader := range fiveCapitals {
-		near := those(fiveCapitals, func(id string) bool { return o.connected(leader, id) })
+		near := console.Those(fiveCapitals, func(id string) bool { return o.connected(leader, id) })
 		if len(near) >= 3 {
-			able := those(fiveCapitals, func(id string) bool {
+			able := console.Those(fiveCapitals, func(id string) bool {
 				return slices.ContainsFunc(near, func(relay string) bool { return o.connected(id, relay) })
 			})
 			results = append(results, strings.Join(able, " "))

@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/parley-sim/parley/cmd/internal/commands"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
 )
@@ -46,7 +47,7 @@ func upDetached(t testing.TB, ids ...string) localCluster {
 func (m localCluster) try(args ...string) (status int, output string) {
 	var out strings.Builder
 	line := append([]string{"parley", args[0], "--data", m.folder, "--wait", timeout.String()}, args[1:]...)
-	status = run(m.t.Context(), line, nil, &out, &out)
+	status = commands.Run(m.t.Context(), line, nil, &out, &out)
 	return status, strings.Join(strings.Fields(out.String()), " ")
 }
 

@@ -9,6 +9,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/cmd/internal/commands"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/cmd/internal/launch"
 	"github.com/parley-sim/parley/node/host"
 )
 
@@ -17,7 +21,7 @@ func handedOut(t *testing.T, file string) (told, folder string) {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "out")
 	var out strings.Builder
-	if run(t.Context(), []string{"parley", "init", file, "-o", dir}, nil, &out, &out) != 0 {
+	if commands.Run(t.Context(), []string{"parley", "init", file, "-o", dir}, nil, &out, &out) != 0 {
 		t.Fatal(out.String())
 	}
 	names, _ := filepath.Glob(filepath.Join(dir, "north", "*.[jy]*"))
@@ -94,9 +98,9 @@ func TestAWorkingPlanGivesTheCharterNoTerm(t *testing.T) {
 
 func TestACharterWithTheTermOfAWorkingPlanGoesOn(t *testing.T) {
 	t.Parallel()
-	e := &env{stdout: io.Discard, stderr: io.Discard}
-	sourceOf := func(text string) *source {
-		s, err := e.loadOne(fileWith(t, "t.yaml", text))
+	e := &console.Env{Stdout: io.Discard, Stderr: io.Discard}
+	sourceOf := func(text string) *inputs.Source {
+		s, err := inputs.LoadOne(e, fileWith(t, "t.yaml", text))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -104,9 +108,9 @@ func TestACharterWithTheTermOfAWorkingPlanGoesOn(t *testing.T) {
 	}
 	places, _ := host.Loopback([]string{"north", "south", "isle"})
 	asReleased := sourceOf(strings.ReplaceAll(talksWithALastResort, "working: true, ", ""))
-	made, _, err := asReleased.found(filepath.Join(t.TempDir(), "t"), places, false)
+	made, _, err := launch.Found(asReleased, filepath.Join(t.TempDir(), "t"), places, false)
 	if err == nil {
-		err = e.takeOver(made, sourceOf(talksWithALastResort))
+		err = launch.TakeOver(e, made, sourceOf(talksWithALastResort))
 	}
 	if err != nil {
 		t.Error(err)

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/parley-sim/parley/cmd/internal/commands/scenariocmd"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
@@ -42,7 +43,7 @@ func TestLogOfAPartitionedCluster(t *testing.T) {
 	m.want(0, "log --last 1", "...") // the end of Isle's log is shown, too
 	m.want(0, "log --to 1", "1 ── config ─", "─ 1 1 1 A node")
 	m.want(0, "crash north")
-	var shown shownLogs
+	var shown scenariocmd.ShownLogs
 	if err := json.Unmarshal([]byte(m.want(0, "log --json")), &shown); err != nil {
 		t.Fatal(err)
 	}

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"encoding/json"
 	"errors"
 	"flag"
@@ -9,19 +8,14 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"reflect"
 	"strconv"
 	"strings"
 	"sync"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
-	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/page/browser"
-	"github.com/parley-sim/parley/sim/worker"
 )
 
 // testRunner runs the tests, independent of the user's settings, and then ends the browser.
@@ -196,79 +190,4 @@ func jsonAt(ts *testscript.TestScript, file, path string) string {
 		}
 	}
 	return fmt.Sprint(v)
-}
-
-func TestOrderArgs(t *testing.T) {
-	app := (&env{}).app()
-	for in, want := range map[string]string{
-		"":                          "",
-		"--version":                 "version --",
-		"run f":                     "run -- f",
-		"run f --seed 3 g --json":   "run --seed 3 --json -- f g",
-		"run f --seed=3":            "run --seed=3 -- f",
-		"run f -seed -3":            "run -seed -3 -- f",
-		"run -- --seed":             "run -- --seed",
-		"run - --quiet":             "run --quiet -- -",
-		"run --json -- -h --quiet":  "run --json -- -h --quiet",
-		"run f -h":                  "run --help",
-		"help run":                  "run --help",
-		"check f --json g":          "check --json -- f g",
-		"run f --seed":              "error: flag needs an argument: -seed",
-		"run f --sede 3":            `error: there is no flag --sede; did you mean --seed?`,
-		"--versoin":                 `error: there is no command "--versoin"; did you mean version?`,
-		"schem":                     `error: there is no command "schem"; did you mean schema?`,
-		"qqqqq":                     `error: there is no command "qqqqq"; parley help lists the commands`,
-		"run --zzz f":               `error: there is no flag --zzz; parley help run lists the flags`,
-		"run --color always --on x": "run --color always --on x --",
-	} {
-		got, err := orderArgs(app, strings.Fields(in))
-		line := strings.Join(got, " ")
-		if err != nil {
-			line = "error: " + err.Error()
-		}
-		if line != want {
-			t.Errorf("orderArgs(%q)\n got %s\nwant %s", in, line, want)
-		}
-	}
-}
-
-func TestCompareReplays(t *testing.T) {
-	newResult := func(record byte, trace uint64) worker.Result {
-		return worker.Result{Report: &sim.Report{RecordHash: [32]byte{record}, TraceHash: trace}}
-	}
-	results := []worker.Result{newResult('a', 1), newResult('a', 2), newResult('b', 2), {Err: errors.New("died")}}
-	got := *compareReplays(results)
-	want := got
-	want.Count, want.Failed, want.RecordHashes, want.TraceHashes, want.SameRecord, want.SameTrace = 3, 1, 2, 2, 2, 2
-	if !reflect.DeepEqual(got, want) {
-		t.Errorf("compareReplays returned %+v, want %+v", got, want)
-	}
-	if r := (&report.Run{Report: results[0].Report, Replays: &got}); r.Status() != 1 {
-		t.Errorf("a run whose replays have different records: got status %d, want 1", r.Status())
-	}
-}
-
-func TestOutputWithoutTerminal(t *testing.T) {
-	for _, c := range []struct {
-		flags  string
-		colour bool
-		width  int
-	}{{"", false, 80}, {"--color auto", false, 80}, {"--color always --width 60", true, 60}, {"--color never", false, 80}} {
-		e := &env{stdout: &bytes.Buffer{}, stderr: &bytes.Buffer{}}
-		set := flag.NewFlagSet("", flag.ContinueOnError)
-		for _, f := range withText() {
-			if err := f.Apply(set); err != nil {
-				t.Fatal(err)
-			}
-		}
-		if err := set.Parse(strings.Fields(c.flags)); err != nil {
-			t.Fatal(err)
-		}
-		if o := e.style(cli.NewContext(nil, set, nil)); o.Colour != c.colour || o.Width != c.width {
-			t.Errorf("flags %q: got %+v, want colour %v and width %d", c.flags, o, c.colour, c.width)
-		}
-		if e.newProgress("playing", 1) != nil {
-			t.Error("newProgress returned a progress bar, although there is no terminal")
-		}
-	}
 }

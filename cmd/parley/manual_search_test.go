@@ -12,6 +12,8 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"github.com/parley-sim/parley/cmd/internal/commands"
+	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/manual"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/sim/report/page/browser"
@@ -128,7 +130,7 @@ func (d descriptions) addFields(of reflect.Type) {
 
 func flagDescriptions() descriptions {
 	d := descriptions{}
-	for _, command := range (&env{}).app().Commands {
+	for _, command := range commands.App((&console.Env{})).Commands {
 		for _, f := range command.Flags {
 			usage := strings.ReplaceAll(usageLine(f), "`", "")
 			for _, name := range f.Names() {

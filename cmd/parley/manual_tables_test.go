@@ -11,6 +11,9 @@ import (
 	"testing"
 
 	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/commands"
+	"github.com/parley-sim/parley/cmd/internal/console"
 )
 
 var update = flag.Bool("update", false, "rewrite the manual's tables of keys and flags")
@@ -77,7 +80,7 @@ func (l lookupTable) compare(t *testing.T, file string) {
 
 func TestTableOfFlags(t *testing.T) {
 	table := lookupTable{}
-	for _, command := range (&env{}).app().Commands {
+	for _, command := range commands.App((&console.Env{})).Commands {
 		for _, f := range command.Flags {
 			text := usageLine(f)
 			if value := defaultOf(f); value != "" {

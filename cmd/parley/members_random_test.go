@@ -16,6 +16,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/parley-sim/parley/cmd/internal/commands/scenariocmd"
+	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/sim/live"
 )
@@ -23,7 +25,7 @@ import (
 // headcount words who votes in Raft, and which of these do not answer.
 func headcount(answers map[string]bool) string {
 	voters := slices.Sorted(maps.Keys(answers))
-	return fmt.Sprint("voters ", voters, ", down ", those(voters, func(id string) bool { return !answers[id] }))
+	return fmt.Sprint("voters ", voters, ", down ", console.Those(voters, func(id string) bool { return !answers[id] }))
 }
 
 func (m localCluster) jsonOf(command string, into any) {
@@ -36,7 +38,7 @@ func (m localCluster) jsonOf(command string, into any) {
 // headcountsOfCommands returns the headcount of each command that has one.
 func (m localCluster) headcountsOfCommands() map[string]string {
 	var status host.ConferenceStatus
-	var logs shownLogs
+	var logs scenariocmd.ShownLogs
 	var fault struct {
 		CanRecord []string `json:"can_record"`
 		Down      []string
@@ -119,7 +121,7 @@ type roster struct {
 
 // agree lets all members but one make a move about that one.
 func (m *roster) agree(about string, command func(first bool) string) {
-	others := those(m.ids, func(id string) bool { _, isMember := m.runs[id]; return isMember && id != about })
+	others := console.Those(m.ids, func(id string) bool { _, isMember := m.runs[id]; return isMember && id != about })
 	for i, id := range others {
 		if !m.runs[id] {
 			m.want(0, "restart "+id)

@@ -15,6 +15,10 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/parley-sim/parley/cmd/internal/cmdline"
+	"github.com/parley-sim/parley/cmd/internal/commands"
+	"github.com/parley-sim/parley/cmd/internal/console"
 )
 
 // A page is a Markdown file of this project. TestPages follows its steps in an empty folder:
@@ -153,9 +157,9 @@ func testPage(t *testing.T, repo, path, searchPath string) {
 	}
 	page := string(b)
 	checkLinks(t, path, page)
-	app := (&env{}).app()
+	app := commands.App((&console.Env{}))
 	for _, m := range codeSpan.FindAllStringSubmatch(page, -1) {
-		if _, err := orderArgs(app, strings.Fields(m[1])[1:]); err != nil {
+		if _, err := cmdline.OrderArgs(app, strings.Fields(m[1])[1:]); err != nil {
 			t.Errorf("the page names an invalid command, `%s`: %v", m[1], err)
 		}
 	}

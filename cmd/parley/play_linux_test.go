@@ -15,6 +15,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/parley-sim/parley/cmd/internal/commands/scenariocmd"
+	"github.com/parley-sim/parley/cmd/internal/connect"
 	"github.com/parley-sim/parley/node/host"
 )
 
@@ -120,7 +122,7 @@ func TestAPlayOnATerminalIsWatched(t *testing.T) {
 // bandsOfPlay returns the lanes and the words of the bands on the live page.
 func bandsOfPlay(t *testing.T, folder string) string {
 	find := func(path, pattern string) string {
-		answer, err := (&http.Client{Timeout: timeout}).Get(markOfPlay(folder).Page + path)
+		answer, err := (&http.Client{Timeout: timeout}).Get(connect.MarkOfPlay(folder).Page + path)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -157,14 +159,14 @@ func TestAPlayLeavesNothingBehind(t *testing.T) {
 		p, m := playOnTerminal(t)
 		configs, err := host.Configs(m.folder)
 		p.check(err)
-		nodes := []int{pidOf(configs, "kyiv"), pidOf(configs, "london"), pidOf(configs, "moscow")}
+		nodes := []int{connect.PIDOf(configs, "kyiv"), connect.PIDOf(configs, "london"), connect.PIDOf(configs, "moscow")}
 		if slices.Contains(nodes, 0) {
 			t.Fatalf("not all nodes run: %v", nodes)
 		}
 		end(p, nodes[0])
 		status := p.end()
 		runs := func(pid int) bool { return syscall.Kill(pid, 0) == nil }
-		if status != 3 || isFolder(m.folder) || slices.ContainsFunc(nodes, runs) {
+		if status != 3 || scenariocmd.IsFolder(m.folder) || slices.ContainsFunc(nodes, runs) {
 			t.Errorf("%s gives the exit status %d, or leaves %s or one of %v: %s", name, status, m.folder, nodes, p.output)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/cmd/internal/inputs"
 	"github.com/parley-sim/parley/cmd/internal/notes"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
@@ -51,8 +52,8 @@ func TestTheLostVetoIsKept(t *testing.T) {
 	want(0, "record --keep stopped.yaml", "3 moves and 1 fault")
 	want(0, "record before --keep backup.yaml", "1 move and 0 faults", "a backup has none")
 	for _, command := range []string{"why", "view --no-open", "import"} {
-		want(2, command+" before", "is a backup", keepCommand+" before")
-		want(2, command+" "+folder, keepCommand+" --data "+folder)
+		want(2, command+" before", "is a backup", inputs.KeepCommand+" before")
+		want(2, command+" "+folder, inputs.KeepCommand+" --data "+folder)
 	}
 	want(0, "why "+folder+"/scenario.yaml", "has not played the script")
 

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/parley-sim/parley/cmd/internal/commands/admincmd"
 	"github.com/parley-sim/parley/node/host"
 )
 
@@ -185,7 +186,7 @@ func TestNothingGoodIsReplacedSilently(t *testing.T) {
 	before := m.files()
 	wantText(t, m.do(0, "restore", early, "--dry-run").out, drops, "a later move", "Nothing was changed")
 	wantText(t, m.do(0, "restore", late, "--dry-run").out, "would drop no move")
-	var checked restoreResult
+	var checked admincmd.RestoreResult
 	if m.read(&checked, 0, "restore", early, "--dry-run"); !checked.DryRun || len(checked.Dropped) != 1 || checked.Dropped[0].Moves[0].Move.Text != "a later move" {
 		t.Errorf("the JSON of a dry run is %+v, want the dropped move", checked)
 	}

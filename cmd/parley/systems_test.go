@@ -8,44 +8,12 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
-	"slices"
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/parley-sim/parley/cmd/internal/webpage"
 )
-
-func TestExpandPatterns(t *testing.T) {
-	folder := filepath.Join(t.TempDir(), "class [2026]")
-	at := func(name string) string { return filepath.Join(folder, name) }
-	if err := errors.Join(os.Mkdir(folder, 0o700), os.WriteFile(at("a.yaml"), nil, 0o600), os.WriteFile(at("b.yaml"), nil, 0o600)); err != nil {
-		t.Fatal(err)
-	}
-	for _, c := range []struct{ args, want []string }{
-		{[]string{"run", "--html", at("*"), "--", at("*.yaml"), "one-month-truce"}, []string{"run", "--html", at("*"), "--", at("a.yaml"), at("b.yaml"), "one-month-truce"}},
-		{[]string{"check", "--", at("?.yml")}, []string{"check", "--", at("?.yml")}},
-		{[]string{"say", "--", at("*")}, []string{"say", "--", at("*")}},
-		{nil, nil},
-	} {
-		if got := expandPatterns(c.args); !slices.Equal(got, c.want) {
-			t.Errorf("expandPatterns(%q) = %q, want %q", c.args, got, c.want)
-		}
-	}
-}
-
-func TestFileURL(t *testing.T) {
-	for path, want := range map[string]string{"/home/a b/#1.html": "file:///home/a%20b/%231.html", "C:/Users/x.html": "file:///C:/Users/x.html"} {
-		if got := fileURL(path); got != want {
-			t.Errorf("fileURL(%q) = %q, want %q", path, got, want)
-		}
-	}
-}
-
-func TestExportCommand(t *testing.T) {
-	const folder = "it's class [2026]/$x"
-	if out, err := exec.Command("sh", "-c", exportCommand("X", folder)+`; printf %s "$X"`).Output(); err != nil || string(out) != folder {
-		t.Errorf("the shell has read %q (error: %v), want %q", out, err, folder)
-	}
-}
 
 // A snap sees only the folders in the user's home that are not hidden.
 func TestPageForASnapBrowser(t *testing.T) {
@@ -54,7 +22,7 @@ func TestPageForASnapBrowser(t *testing.T) {
 	}
 	t.Parallel()
 	home := t.TempDir()
-	pages := filepath.Join(home, pagesFolder)
+	pages := filepath.Join(home, webpage.PagesFolder)
 	old, own, lastMonth := filepath.Join(pages, "parley-truce-1.html"), filepath.Join(pages, "mine.html"), time.Now().AddDate(0, -1, 0)
 	if err := errors.Join(os.WriteFile(filepath.Join(home, "xdg-open"), []byte("#!/bin/sh\necho \"$1\" >\"$HOME/opened\"\n"), 0o700), os.Mkdir(pages, 0o700),
 		os.WriteFile(old, nil, 0o600), os.Chtimes(old, lastMonth, lastMonth), os.WriteFile(own, nil, 0o600), os.Chtimes(own, lastMonth, lastMonth)); err != nil {
@@ -63,7 +31,7 @@ func TestPageForASnapBrowser(t *testing.T) {
 	cmd := parleyCommand(t, ".", "view", "testdata/truce.yaml")
 	cmd.Env = append(os.Environ(), "HOME="+home, "DISPLAY=:none", "PATH="+home)
 	startCommand(t, cmd).waitForExit(0)
-	if opened, err := os.ReadFile(filepath.Join(home, "opened")); err != nil || !strings.HasPrefix(string(opened), fileURL(pages)+"/parley-truce-") {
+	if opened, err := os.ReadFile(filepath.Join(home, "opened")); err != nil || !strings.HasPrefix(string(opened), webpage.FileURL(pages)+"/parley-truce-") {
 		t.Errorf("the browser got %q (error: %v), want a page in %s", opened, err, pages)
 	}
 	if isFile(old) || !isFile(own) {

@@ -330,15 +330,6 @@ func TestUp(t *testing.T) {
 	waitForAllExits(t, c)
 }
 
-// TestRunningInAnotherContainer checks the error if a conference already runs in another container,
-// where parley down cannot stop the conference.
-func TestRunningInAnotherContainer(t *testing.T) {
-	err := withHint(&host.RunningError{NoPID: errors.New("stop it there")}, &host.Conference{Charter: &terms.Charter{Conference: "talks"}})
-	if got, want := err.Error(), "talks is already running: stop it there"; got != want {
-		t.Errorf("the error for a process in another container: got %q, want %q", got, want)
-	}
-}
-
 // TestUpEndsAtTheSecondInterrupt checks that a second Ctrl-C ends parley up at once, even if the
 // process of a capital is paused. The capitals must end, too, and the record must not be lost.
 func TestUpEndsAtTheSecondInterrupt(t *testing.T) {

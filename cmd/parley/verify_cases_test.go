@@ -13,6 +13,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"github.com/parley-sim/parley/cmd/internal/commands"
+	"github.com/parley-sim/parley/cmd/internal/commands/admincmd"
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/terms"
 )
@@ -29,7 +31,7 @@ func TestVerifySaysWhatKeysProve(t *testing.T) {
 	expect := func(status int, args []string, wants ...string) string {
 		t.Helper()
 		var out bytes.Buffer
-		got := run(t.Context(), append([]string{"parley"}, args...), strings.NewReader(""), &out, &out)
+		got := commands.Run(t.Context(), append([]string{"parley"}, args...), strings.NewReader(""), &out, &out)
 		words := strings.Join(strings.Fields(out.String()), " ")
 		if got != status || slices.ContainsFunc(wants, func(want string) bool { return !strings.Contains(words, want) }) {
 			t.Errorf("parley %q: got the status %d and\n%s\nwant %d and %q", args, got, &out, status, wants)
@@ -38,7 +40,7 @@ func TestVerifySaysWhatKeysProve(t *testing.T) {
 	}
 	forged, jump := file("readmitted.backup"), file("time-jump.backup")
 
-	var result verifyResult
+	var result admincmd.VerifyResult
 	if err := json.Unmarshal([]byte(expect(0, []string{"verify", forged, "--json"})), &result); err != nil {
 		t.Fatal(err)
 	}
@@ -82,8 +84,8 @@ func TestWarningOfARecordThatEndsInTheFuture(t *testing.T) {
 		if err := errors.Join(err, fsm.Backup("north").Write(&backup), os.WriteFile(file, backup.Bytes(), 0o600)); err != nil {
 			t.Fatal(err)
 		}
-		status := run(t.Context(), []string{"parley", "verify", file}, strings.NewReader(""), &out, &out)
-		status += run(t.Context(), []string{"parley", "restore", file, "--dry-run"}, strings.NewReader(""), &out, &out)
+		status := commands.Run(t.Context(), []string{"parley", "verify", file}, strings.NewReader(""), &out, &out)
+		status += commands.Run(t.Context(), []string{"parley", "restore", file, "--dry-run"}, strings.NewReader(""), &out, &out)
 		if status != 0 || strings.Count(out.String(), "ends in the future") != want {
 			t.Errorf("%v ahead: got the status %d and\n%s\nwant %d warnings", ahead, status, &out, want)
 		}

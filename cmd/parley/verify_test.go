@@ -8,6 +8,9 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/parley-sim/parley/cmd/internal/commands"
+	"github.com/parley-sim/parley/cmd/internal/commands/admincmd"
 )
 
 // TestVerify runs parley verify on the backups that releases wrote, and on bad copies. docs/engineers/verify.md has today's.
@@ -15,7 +18,7 @@ func TestVerify(t *testing.T) {
 	t.Parallel()
 	verify := func(content []byte, flags ...string) (int, string) {
 		var out bytes.Buffer
-		status := run(t.Context(), append([]string{"parley", "verify", "-"}, flags...), bytes.NewReader(content), &out, &out)
+		status := commands.Run(t.Context(), append([]string{"parley", "verify", "-"}, flags...), bytes.NewReader(content), &out, &out)
 		return status, strings.Join(strings.Fields(out.String()), " ")
 	}
 	var whole []byte
@@ -34,7 +37,7 @@ func TestVerify(t *testing.T) {
 	_, snapshot, _ := bytes.Cut(forged, []byte("\n"))
 	sum := sha256.Sum256(snapshot)
 	status, out := verify(append(forged, sum[:]...), "--json")
-	var result verifyResult
+	var result admincmd.VerifyResult
 	if err := json.Unmarshal([]byte(out), &result); err != nil || status != 1 || result.Valid || result.Move < 2 || !strings.Contains(result.Reason, "not signed") {
 		t.Errorf("a forgery: got the status %d and %s", status, out)
 	}

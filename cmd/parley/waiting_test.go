@@ -2,10 +2,10 @@ package main
 
 import (
 	"context"
-	"errors"
-	"io"
 	"strings"
 	"testing"
+
+	"github.com/parley-sim/parley/cmd/internal/commands"
 )
 
 // impatient is a reader who presses Ctrl-C at the first output.
@@ -33,29 +33,17 @@ script: [{at: 0h, propose: text, by: a}]
 `
 	args := []string{"parley", "analyze", "-"}
 	var whole, errs strings.Builder
-	if status := run(t.Context(), args, strings.NewReader(file), &whole, &errs); status != 0 {
+	if status := commands.Run(t.Context(), args, strings.NewReader(file), &whole, &errs); status != 0 {
 		t.Fatalf("status %d: %s", status, &errs)
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	first := &impatient{cancel: cancel}
-	status := run(ctx, args, strings.NewReader(file), first, &errs)
+	status := commands.Run(ctx, args, strings.NewReader(file), first, &errs)
 	const answer, counts = "Is there a deal?", "Who accepts what"
 	if got := first.String(); status == 0 || !strings.Contains(got, answer) || strings.Contains(got, counts) {
 		t.Errorf("after Ctrl-C: status %d, and the output\n%s\nwant the answer alone", status, got)
 	}
 	if got := whole.String(); !strings.HasPrefix(got, first.String()) || strings.Count(got, answer) != 1 || !strings.Contains(got, counts) {
 		t.Errorf("the whole output is\n%s\nwant the answer once, and then the counts", got)
-	}
-}
-
-func TestAwaitDoesNotWaitAfterCtrlC(t *testing.T) {
-	ctx, cancel := context.WithCancel(t.Context())
-	_, err := await(ctx, &env{stderr: io.Discard}, "working", func() (int, error) {
-		cancel()
-		<-t.Context().Done()
-		return 0, nil
-	})
-	if !errors.Is(err, context.Canceled) {
-		t.Errorf("got the error %v, want that of the context", err)
 	}
 }

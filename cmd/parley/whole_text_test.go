@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/cmd/internal/commands"
+	"github.com/parley-sim/parley/cmd/internal/commands/movecmd"
 	"github.com/parley-sim/parley/node/host"
 )
 
@@ -22,7 +24,7 @@ func (m localCluster) warned(command string) string {
 	m.t.Helper()
 	var out, warnings strings.Builder
 	line := append(strings.Fields("parley "+command), "--data", m.folder, "--wait", timeout.String(), "--json")
-	if status := run(m.t.Context(), line, nil, &out, &warnings); status != 0 || !json.Valid([]byte(out.String())) {
+	if status := commands.Run(m.t.Context(), line, nil, &out, &warnings); status != 0 || !json.Valid([]byte(out.String())) {
 		m.t.Fatalf("parley %s: exit status %d: %s%s", command, status, &out, &warnings)
 	}
 	return strings.Join(strings.Fields(warnings.String()), " ")
@@ -78,7 +80,7 @@ func TestExpelSaysThatANodeReadsOn(t *testing.T) {
 	m.want(0, "crash north")
 	m.want(0, "expel isle --as south", "isle still gets the log", "cut off: north")
 	enough := &host.Network{Voters: []string{"a", "b", "c", "d"}, Down: []string{"c"}, Leader: "a"}
-	if got := removalWaitsFor(enough, "d"); got != nil {
+	if got := movecmd.RemovalWaitsFor(enough, "d"); got != nil {
 		t.Errorf("two of three are a quorum, but the removal waits for %v", got)
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/parley-sim/parley/cmd/internal/commands"
 	"github.com/parley-sim/parley/node/host"
 )
 
@@ -84,7 +85,7 @@ func (w *workplace) up(name string, args ...string) string {
 func (w *workplace) down(name string) {
 	w.t.Helper()
 	var out strings.Builder
-	if status := run(w.t.Context(), []string{"parley", "down", "--data", w.path(name)}, nil, &out, &out); status != 0 {
+	if status := commands.Run(w.t.Context(), []string{"parley", "down", "--data", w.path(name)}, nil, &out, &out); status != 0 {
 		w.t.Fatalf("parley down for %s: exit status %d: %s", name, status, &out)
 	}
 }

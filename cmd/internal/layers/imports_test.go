@@ -55,7 +55,13 @@ var layers = []struct{ who, mustNotImport, why string }{
 
 	{"ours -sim/bubble", "testing/synctest", "one package has virtual time"},
 	{"ours", "github.com/xuri/excelize/...", "it is too large for the page and slows every start; only tests use it"},
-	{"ours -cmd/parley", "github.com/urfave/cli/...", "one package reads flags"},
+	{"ours -cmd/internal/commands/... -cmd/internal/console -cmd/internal/inputs -cmd/internal/cmdline -cmd/internal/webpage " +
+		"-cmd/internal/connect -cmd/internal/launch", "github.com/urfave/cli/...", "only the command line reads flags"},
+	{"ours -cmd/parley -cmd/internal/commands -cmd/internal/commands/playcmd -cmd/internal/commands/admincmd",
+		"cmd/internal/commands/...", "what two groups of commands share lies below both"},
+	{"cmd/internal/commands/playcmd", "cmd/internal/commands/... -cmd/internal/commands/movecmd -cmd/internal/commands/faultcmd",
+		"the prompt adds only moves and faults"},
+	{"cmd/internal/commands/admincmd", "cmd/internal/commands/... -cmd/internal/commands/movecmd", "only rotate needs another group, to make a move"},
 	{"ours -sim/report/page/browser", "github.com/chromedp/chromedp/...", "only tests need a browser"},
 	{"ours -scenarios/internal/yamltree -scenarios/lessons", "go.yaml.in/yaml/...", "mistakes in YAML are worded in one place"},
 	{"ours -node/disk", "github.com/hashicorp/raft-boltdb/... go.etcd.io/bbolt/...", "one package opens and checks the stores"},

@@ -68,7 +68,11 @@ func testPrograms(t *testing.T, commit string, release, present version) {
 
 // addCommands adds all commands with their flags.
 func (o offer) addCommands(u user) {
-	test, err := filepath.Abs("testdata/commands_test.go.txt")
+	name := "testdata/commands_test.go.txt"
+	if _, err := os.Stat(filepath.Join(u.source, "cmd/internal/commands")); err == nil { // after 0.11.0
+		name = "testdata/packages_test.go.txt"
+	}
+	test, err := filepath.Abs(name)
 	check(u.t, err)
 	others, err := filepath.Glob(filepath.Join(u.source, "cmd/parley/*_test.go"))
 	check(u.t, err)

@@ -1,0 +1,167 @@
+package cmdline
+
+import (
+	"cmp"
+	"flag"
+	"io"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+)
+
+// OrderArgs puts a command line into the order that urfave/cli v2 needs: command, flags, "--",
+// other arguments. If a command or flag is unknown, the error suggests a similar name, if
+// there is one.
+func OrderArgs(app *cli.App, args []string) ([]string, error) {
+	if len(args) == 0 {
+		return nil, nil
+	}
+	switch {
+	case args[0] == "--version":
+		args = []string{"version"}
+	case slices.Contains(HelpWords, args[0]) && len(args) == 1:
+		return []string{"--help"}, nil
+	case slices.Contains(HelpWords, args[0]) && slices.Contains(Topics, args[1]):
+		return []string{"--help"}, nil // run prints the topic itself
+	case slices.Contains(HelpWords, args[0]):
+		args = []string{args[1], "--help"}
+	}
+	cmd := app.Command(args[0])
+	if cmd == nil {
+		return nil, console.Usagef("there is no command %q%s", args[0], commandHint(app, args[0]))
+	}
+	set := flag.NewFlagSet(cmd.Name, flag.ContinueOnError)
+	set.SetOutput(io.Discard)
+	for _, f := range cmd.Flags {
+		_ = f.Apply(set) // cli applies the flags again, and reports the errors
+	}
+	flags, files, rest, onlyFiles := []string{cmd.Name}, []string{"--"}, args[1:], []string(nil)
+	if i := slices.Index(rest, "--"); i >= 0 {
+		rest, onlyFiles = rest[:i], rest[i+1:]
+	}
+	rest, err := respelled(set, rest)
+	if err != nil {
+		return nil, err
+	}
+	var runs []wordRun
+	for len(rest) > 0 {
+		if err := set.Parse(rest); err != nil {
+			name, unknown := strings.CutPrefix(err.Error(), "flag provided but not defined: -")
+			if !unknown {
+				return nil, console.Usagef("%v", err)
+			}
+			return nil, console.Usagef("there is no flag --%s%s", name, flagHint(cmd, name))
+		}
+		parsed := rest[:len(rest)-set.NArg()]
+		flags = append(flags, parsed...)
+		if rest = set.Args(); len(rest) > 0 {
+			if len(parsed) > 0 || runs == nil {
+				runs = append(runs, wordRun{after: parsed})
+			}
+			runs[len(runs)-1].words = append(runs[len(runs)-1].words, rest[0])
+			files, rest = append(files, rest[0]), rest[1:]
+		}
+	}
+	if set.Lookup("help").Value.String() == "true" {
+		return []string{cmd.Name, "--help"}, nil // with files, cli would not print the help
+	}
+	return slices.Concat(flags, files, onlyFiles), checkSpareWords(cmd, runs)
+}
+
+// CheckArguments checks how many arguments a command has besides its flags. ArgsUsage says how many
+// it needs: a word such as FILE means one, FILE... and TEXT mean one or more, and "" means none.
+// The commands themselves check other usages, such as [ID].
+func CheckArguments(c *cli.Context) error {
+	usage, name := c.Command.ArgsUsage, c.Command.Name
+	word, several := strings.CutSuffix(usage, "...")
+	several = several || strings.HasSuffix(usage, "TEXT")
+	what := cmp.Or(map[string]string{
+		"BACKUP":         "file that parley backup has written",
+		"DOMAIN":         "domain: its folder or its file",
+		"FILE":           "scenario file; parley scenarios lists the library",
+		"NAME":           "file to write, such as talks.yaml",
+		"PLAN|STEP|TEXT": `plan, one step, or a report by its text, such as "shots at the bridge"`,
+		"PLAN|TEXT":      `plan, or text such as "shots at the bridge"`,
+		"PLAN":           "plan; parley plans lists them",
+		"SCENARIO":       "scenario; parley scenarios lists the library",
+		"SOURCE":         "backup, or the data folder of a capital that is not lost",
+		"STEP|TEXT":      `step, or a report by its text, such as "shots at the bridge"`,
+		"TEXT":           `text, such as "We go on"`,
+	}[word], strings.ToLower(strings.ReplaceAll(word, "|", " or ")))
+	switch isWord := strings.Trim(word, "ABCDEFGHIJKLMNOPQRSTUVWXYZ|") == ""; {
+	case isWithSplit(c):
+		return console.Usagef("%s: the shell has split the step of --with at its spaces. Put it into double quotes: --with %s", name, rejoinedWith(c))
+	case name == "down" && c.NArg() > 0:
+		return console.Usagef("down stops all capitals, and takes only flags, not %q; parley crash CAPITAL stops one", c.Args().First())
+	case usage == "" && c.NArg() > 0:
+		return console.Usagef("%s takes only flags, not %q", name, c.Args().First())
+	case c.NArg() > 1 && !several && slices.Contains(terms.Verbs(), terms.Verb(name)):
+		return console.Usagef("%s: %q is left over: name one %s", name, strings.Join(c.Args().Tail(), " "), what)
+	case usage != "" && isWord && (c.NArg() == 0 || c.NArg() > 1 && !several):
+		return console.Usagef("%s: name one %s", name, what)
+	}
+	return nil
+}
+
+func CommandNames(commands []*cli.Command) []string {
+	return console.NamesOf(commands, func(c *cli.Command) string { return c.Name })
+}
+
+// Topics lists the topics of the groups, and the one for all commands.
+var Topics = []string{"moves", "faults", "analysts", "other", "all"}
+
+// HelpWords are the ways to ask for help.
+var HelpWords = []string{"help", "h", "--help", "-help", "-h"}
+
+// takesFiles lists the commands that take several files.
+var takesFiles = []string{"run", "check", "view", "sweep"}
+
+// ExpandPatterns replaces patterns such as *.yaml with the files that match, because the shells of
+// Windows leave that to the program. args is a result of orderArgs. A pattern without a match
+// stays, so that the error names it.
+func ExpandPatterns(args []string) []string {
+	first := slices.Index(args, "--") + 1
+	if first == 0 || !slices.Contains(takesFiles, args[0]) {
+		return args
+	}
+	expanded := slices.Clone(args[:first])
+	for _, arg := range args[first:] {
+		found, _ := filepath.Glob(strings.ReplaceAll(arg, "[", "[[]")) // on Windows, only * and ? are special
+		if len(found) == 0 || !strings.ContainsAny(arg, "*?") {
+			found = []string{arg}
+		}
+		expanded = append(expanded, found...)
+	}
+	return expanded
+}
+
+// isWithSplit reports whether a step of --with was cut at a space, so that its rest seems to name files.
+func isWithSplit(c *cli.Context) bool {
+	return c.NArg() > 1 && slices.ContainsFunc(c.StringSlice("with"), isStartOfStep)
+}
+
+func isStartOfStep(word string) bool {
+	isOpen := strings.Count(word, "{") > strings.Count(word, "}") || strings.HasSuffix(word, ":")
+	return isOpen && !strings.Contains(word, " ")
+}
+
+// rejoinedWith returns such a step in quotes. If there are several, it returns an example.
+func rejoinedWith(c *cli.Context) string {
+	words := slices.Clone(c.StringSlice("with"))
+	if len(words) > 1 {
+		return `"{at: 4d, heal: everything}"`
+	}
+	for _, word := range c.Args().Slice() {
+		if !inputs.IsYAML(word) && !slices.Contains(scenarios.All(), word) {
+			words = append(words, word)
+		}
+	}
+	return `"` + strings.Trim(strings.Join(words, " "), "'") + `"`
+}

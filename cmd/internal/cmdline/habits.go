@@ -1,0 +1,113 @@
+package cmdline
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/scenarios"
+)
+
+// CommandHabits has, for words that people know from other programs, what does that here. They are
+// hints and no aliases: several could mean two things, and a move cannot be taken back.
+var CommandHabits = []struct{ Words, hint string }{
+	{"kill fail", "parley crash CAPITAL kills one node, and parley down stops all"},
+	{"stop shutdown quit halt", "parley down stops all nodes, and parley crash CAPITAL one"},
+	{"start launch boot serve", "parley up starts a cluster, and parley restart a node that is down"},
+	{"revive recover reboot resume", "parley restart starts a node that is down"},
+	{"disconnect block netsplit split", "parley isolate, parley cut and parley partition break links"},
+	{"reconnect connect unblock uncut mend repair fix", "parley heal repairs links, and parley restart starts a node that is down"},
+	{"vote", "a capital votes with parley consent, parley object, parley abstain or parley veto"},
+	{"accept agree approve yes sign ratify", "did you mean consent?"},
+	{"reject refuse decline oppose no", "parley object says no, and parley veto uses a veto"},
+	{"logs history tail", "parley record prints the moves, and parley log the Raft logs; a node's own messages are in DIR/CAPITAL/node.log"},
+	{"ls list ps nodes members", "parley status lists the capitals of a cluster, parley plans its plans, and parley scenarios the library"},
+	{"simulate test", "did you mean run?"},
+	{"show open watch", "parley view shows a run or a cluster in the browser"},
+	{"validate lint", "did you mean check?"},
+	{"elect transfer", "parley chair CAPITAL makes a capital the leader"},
+	{"exercise exercises tutorial", "did you mean lesson?"},
+	{"move moves", "parley help moves lists the moves"},
+	{"fault faults chaos", "parley help faults lists the faults"},
+	{"hold release wipe", "only a script has this fault; parley help faults lists those of a cluster"},
+}
+
+// flagHabits has, for flags that people know from other programs, the flags that can be meant. The
+// first that the command has is offered.
+var flagHabits = []struct{ words, meant string }{
+	{"because comment message m why", "saying"},
+	{"by capital node party who", "as"},
+	{"dir folder cluster", "data"},
+	{"timeout", "wait"},
+	{"background daemon", "detach"},
+	{"output out o", "o out html"},
+}
+
+// commandHint returns the end of the error about an unknown command.
+func commandHint(app *cli.App, written string) string {
+	for _, habit := range CommandHabits {
+		if slices.Contains(strings.Fields(habit.Words), strings.ToLower(written)) {
+			return "; " + habit.hint
+		}
+	}
+	if word, isFlag := strings.CutPrefix(written, "-"); isFlag {
+		if near := misspelt(strings.TrimPrefix(word, "-"), []string{"version", "help"}); near != "" {
+			return "; did you mean " + near + "?"
+		}
+		return "; write the command first, and then its flags"
+	}
+	if near := misspelt(written, CommandNames(app.Commands)); near != "" {
+		return "; did you mean " + near + "?"
+	}
+	return "; parley help lists the commands"
+}
+
+// flagHint returns the end of the error about an unknown flag of a command.
+func flagHint(cmd *cli.Command, written string) string {
+	var known []string
+	for _, f := range cmd.Flags {
+		known = append(known, f.Names()...)
+	}
+	for _, habit := range flagHabits {
+		meant := console.Those(strings.Fields(habit.meant), func(name string) bool { return slices.Contains(known, name) })
+		if len(meant) > 0 && slices.Contains(strings.Fields(habit.words), written) {
+			return "; did you mean --" + meant[0] + "?"
+		}
+	}
+	if cmd.Name == "amend" && written == "lasts" {
+		return "; an amendment changes only terms, so withdraw the plan, and propose it again with --lasts"
+	}
+	if near := misspelt(written, known); near != "" {
+		return "; did you mean --" + near + "?"
+	}
+	return "; parley help " + cmd.Name + " lists the flags"
+}
+
+// misspelt returns the known word of which another is a slip, or "". Two wrong letters make another
+// word of a short one, as kill and call. So a word of up to five letters may have only one slip.
+func misspelt(written string, known []string) string {
+	lower := strings.ToLower(written)
+	if slices.Contains(known, lower) {
+		return lower
+	}
+	if len(lower) <= 5 {
+		known = console.Those(known, func(word string) bool { return oneSlip(lower, word) })
+	} else {
+		known = console.Those(known, func(word string) bool { return oneSlip(lower, word) || word[0] == lower[0] })
+	}
+	return scenarios.Nearest(written, known)
+}
+
+// oneSlip reports whether two words differ in one letter at most, or in the order of two neighbours.
+func oneSlip(a, b string) bool {
+	for a != "" && b != "" && a[0] == b[0] {
+		a, b = a[1:], b[1:]
+	}
+	for a != "" && b != "" && a[len(a)-1] == b[len(b)-1] {
+		a, b = a[:len(a)-1], b[:len(b)-1]
+	}
+	swapped := len(a) == 2 && len(b) == 2 && a[0] == b[1] && a[1] == b[0]
+	return len(a) <= 1 && len(b) <= 1 || swapped
+}

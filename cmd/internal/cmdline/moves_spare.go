@@ -1,0 +1,58 @@
+package cmdline
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// wordRun is a row of arguments with no flag between them.
+type wordRun struct {
+	after []string // the flags before it, with their values
+	words []string
+}
+
+// flagsWithSpaces are the flags of moves whose values can have several words.
+var flagsWithSpaces = []string{"set", "value", "saying", "reason", "title", "lasts", "for", "if", "citing", "drop", "time"}
+
+// lastFlag returns the flag just before the words, if it is one of those.
+func (r wordRun) lastFlag() (name, value string, found bool) {
+	n := len(r.after)
+	if n > 1 && strings.HasPrefix(r.after[n-2], "-") && slices.Contains(flagsWithSpaces, strings.TrimLeft(r.after[n-2], "-")) {
+		return strings.TrimLeft(r.after[n-2], "-"), r.after[n-1], true
+	}
+	if n > 0 {
+		name, value, found = strings.Cut(strings.TrimLeft(r.after[n-1], "-"), "=")
+	}
+	return name, value, found && slices.Contains(flagsWithSpaces, name)
+}
+
+// checkSpareWords refuses a move in which the shell has split the value of a flag at its spaces.
+func checkSpareWords(cmd *cli.Command, runs []wordRun) error {
+	if !slices.Contains(terms.Verbs(), terms.Verb(cmd.Name)) {
+		return nil
+	}
+	for _, r := range slices.Backward(runs) {
+		name, value, found := r.lastFlag()
+		spare := r.words
+		if len(runs) == 1 && cmd.ArgsUsage != "" { // the move's own argument is among them
+			spare = spare[:len(spare)-1]
+			found = found && !strings.HasSuffix(cmd.ArgsUsage, "TEXT")
+		}
+		if !found || len(spare) == 0 {
+			continue
+		}
+		words := strings.Join(spare, " ")
+		cure := "If it belongs to --" + name + ", write: --" + name + " " + child.Quote(value+" "+words)
+		if name == "set" && strings.Contains(value, "=") && strings.Contains(words, "=") {
+			cure = "Each term needs a --set of its own, and quotes if it has spaces"
+		}
+		return console.Usagef("%s: %q is left over. %s", cmd.Name, words, cure)
+	}
+	return nil
+}

@@ -1,0 +1,130 @@
+package admincmd
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/notes"
+	"github.com/parley-sim/parley/node/record"
+	"github.com/parley-sim/parley/node/textfile"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// BackupResult is the JSON of parley backup.
+type BackupResult struct {
+	File string `json:"file"` // the file with the backup
+	record.BackupInfo
+}
+
+func BackupCommand(e *console.Env) *cli.Command {
+	return &cli.Command{
+		Name: "backup", Usage: "save the record to a file",
+		Description: "This command also checks that the backup is complete. parley restore puts the record back.\n" +
+			"A backup in FILE is not replaced by one with fewer moves, or by one of another conference.",
+		Flags: connect.ReadFlags(&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write to `FILE`; - is standard output"},
+			console.BoolFlag("force", "write FILE even if its backup has more moves, or is of another conference; the old file is kept under another name")),
+		Action: connect.InCluster(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error {
+			file := c.String("output")
+			if file == "" {
+				return console.Usagef("backup: name the file to write: -o FILE")
+			}
+			info, err := backUp(ctx, e, s, file, c.Bool("force"))
+			if err != nil {
+				return err
+			}
+			connect.NoteMark(s.Config, notes.Backup, &info)
+			if file == "-" {
+				e.PrintErr("%s", backupText(&info))
+				return nil
+			}
+			return e.Output(c, BackupResult{file, info}, file+": "+backupText(&info)+"\n")
+		}),
+	}
+}
+
+// backupText describes a backup in one line. The field History is an id of the record: each restore
+// gives the record a new id.
+func backupText(i *record.BackupInfo) string {
+	history := ""
+	if i.History != "" {
+		history = ", history id " + i.History
+	}
+	return fmt.Sprintf("conference %s, %s%s, as stored by %s at Raft index %d; state hash %s", i.Conference, text.Count(i.Sequence, "move"), history,
+		i.Capital, i.Index, i.StateHash)
+}
+
+// backUp gets a backup and checks it. Then it writes it to a temporary file, which it renames to the
+// name that the user has given. If this name is "-", it writes to standard output, and needs no folder.
+func backUp(ctx context.Context, e *console.Env, s *connect.Session, file string, force bool) (info record.BackupInfo, err error) {
+	if file != "-" {
+		if target, err := filepath.EvalSymlinks(file); err == nil { // a link stays a link
+			file = target
+		}
+		probe, err := os.CreateTemp(filepath.Dir(file), ".backup-*") // before the wait for the cluster
+		if err != nil {
+			return info, console.Usagef("backup: no file can be created in %s: %v", filepath.Dir(file), err)
+		}
+		_ = probe.Close()
+		_ = os.Remove(probe.Name())
+	}
+	content, err := s.FetchBackup(ctx, s.At, s.Consistency)
+	if err != nil {
+		return info, err
+	}
+	b, err := record.ReadBackup(bytes.NewReader(content))
+	if err != nil {
+		return info, fmt.Errorf("backup: nothing was saved, because the received backup cannot be used. Run the command again, or choose another capital with --at ID (%w)", err)
+	}
+	if b.Info.Sequence == 0 {
+		return info, fmt.Errorf("backup: nothing was saved, because the record of %s is empty. Choose another capital with --at ID; parley status shows which have the record", b.Info.Capital)
+	}
+	if file == "-" {
+		_, err = e.Stdout.Write(content)
+		return b.Info, err
+	}
+	err = textfile.Replace(file, content, 0o600, func(*os.File) error { return protectBackup(e, file, &b.Info, force) })
+	if errors.As(err, new(*os.LinkError)) {
+		return info, console.Usagef("backup: %s cannot be written: %v", file, err)
+	}
+	return b.Info, err
+}
+
+// protectBackup returns an error if a file has a backup that the next one cannot stand for. With
+// force, it renames the file instead.
+func protectBackup(e *console.Env, file string, next *record.BackupInfo, force bool) error {
+	if info, err := os.Stat(file); err != nil || info.IsDir() {
+		return nil
+	} else if !info.Mode().IsRegular() {
+		return console.Usagef("backup: %s is a device or a pipe: write -o - for standard output", file)
+	}
+	var old record.BackupInfo
+	if f, err := os.Open(file); err == nil {
+		_ = json.NewDecoder(io.LimitReader(f, 4<<10)).Decode(&old) // if this is no backup, old stays empty
+		_ = f.Close()
+	}
+	if old.Format != next.Format || old.Conference == next.Conference && old.Sequence <= next.Sequence {
+		return nil
+	}
+	what := fmt.Sprintf("%s has a backup of the conference %.80q with %s, and the new backup of %q has %s",
+		file, old.Conference, text.Count(old.Sequence, "move"), next.Conference, text.Count(next.Sequence, "move"))
+	if !force {
+		return console.Usagef("backup: nothing was saved, because %s. Name another file, or add --force, which keeps the old file under another name", what)
+	}
+	kept := file + ".replaced-" + time.Now().UTC().Format("20060102T150405.000000000")
+	if err := os.Rename(file, kept); err != nil {
+		return console.Usagef("backup: %s cannot be kept under another name: %v", file, err)
+	}
+	e.PrintErr("parley: %s. The old file is now %s", what, kept)
+	return nil
+}

@@ -1,0 +1,228 @@
+package admincmd
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/notes"
+	"github.com/parley-sim/parley/cmd/internal/proof"
+	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/record"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// RestoreResult is the JSON of parley restore.
+type RestoreResult struct {
+	File string `json:"file"` // the backup or the data folder from which the record was read
+	record.BackupInfo
+	NewHistory string   `json:"new_history"`        // id of the history that the restore begins; "" if the capitals choose the id when they start
+	Without    []string `json:"without,omitempty"`  // ids of the capitals in --without, whose machines were not restored
+	Expelled   []string `json:"expelled,omitempty"` // ids of the capitals that get no record, because it has expelled them
+
+	// Capitals has the id and the data folder of each restored capital, as "id" and "data". If the
+	// capital already had a record, "replaced" is the folder with this old record. Capitals in
+	// --without, and expelled ones, are also in the list if their folders are here. These capitals now have no data.
+	Capitals []map[string]string `json:"capitals"`
+
+	DryRun  bool           `json:"dry_run,omitempty"` // nothing was changed
+	Dropped []droppedMoves `json:"dropped,omitempty"`
+	Proof   *proof.Proof   `json:"proof,omitempty"` // in a dry run: as in parley verify
+}
+
+// droppedMoves is a host.Dropped in JSON.
+type droppedMoves struct {
+	Capitals []string      `json:"capitals"`
+	Moves    []terms.Entry `json:"moves"`
+}
+
+func RestoreCommand(e *console.Env) *cli.Command {
+	return &cli.Command{
+		Name: "restore", Usage: "put a backup into the folders of stopped capitals", ArgsUsage: "SOURCE",
+		Description: "SOURCE is a file from parley backup. This command puts the record into the folders of all capitals in --data,\n" +
+			"or only of the capital in --as. If a folder already has a record, add --force: this replaces the record, and\n" +
+			"keeps the old one under another name.\n\n" +
+			"Restore all capitals from the same backup, on every machine. The restored record gets a new id, which is\n" +
+			"called its history.\n\n" +
+			"If a majority of the capitals is lost for good, name the lost ones with --without. The others go on without\n" +
+			"the votes of the lost capitals. SOURCE can also be the data folder of a capital, or a folder with the folders\n" +
+			"of several capitals: the longest record is used.\n\n" +
+			"A capital that was lost, or that was not restored, has to start with an empty data folder. It gets the record\n" +
+			"from the others. If --data has old data of a capital in --without, this command keeps it under another name.\n\n" +
+			"--dry-run checks SOURCE and changes nothing. It says what SOURCE holds and, with --data, whether the signing\n" +
+			"keys fit, and which moves would be dropped. The capitals need not be stopped, and need not run.\n\n" +
+			"Exit status: 0 restored, or checked; 2 nothing was changed; 3 only some capitals were restored: run the command again.",
+		Flags: append(connect.TargetFlags(false),
+			&cli.StringSliceFlag{Name: "without", Usage: "go on without the nodes of these capitals: `ID,ID`"},
+			console.BoolFlag("force", "replace the record in a folder; the old record is kept under another name"),
+			console.BoolFlag("dry-run", "only check SOURCE, and say what a restore would do"),
+			console.JSONFlag()),
+		Action: func(c *cli.Context) error { return restore(e, c) },
+	}
+}
+
+// capitalsToRestore returns the settings of the capitals in the folder that the command line names.
+func capitalsToRestore(c *cli.Context) ([]*host.Config, error) {
+	who, err := connect.TargetOf(c)
+	if err != nil || who.Data == "" && c.Bool("dry-run") {
+		return nil, err
+	}
+	if who.Data == "" {
+		return nil, console.Usagef("restore: say where the capitals' folders are: --data DIR")
+	}
+	if err := connect.RefuseIfPlayed(c, who.Data); err != nil {
+		return nil, err
+	}
+	configs, err := host.Configs(who.Data)
+	if err != nil && !host.IsConference(who.Data) && host.CheckReadable(who.Data) == nil {
+		return nil, console.Usagef("restore: %v. To restore a backup in a new cluster, first write the folders of the capitals, with parley init SCENARIO -o %s. "+
+			"Then copy the old signing.key of each capital to its new folder, and run parley restore again", err, child.Quote(who.Data))
+	}
+	return configs, err
+}
+
+// leftOut returns the ids of the capitals that --without names. The settings know most capitals;
+// for the others, it reads the backup.
+func leftOut(c *cli.Context, configs []*host.Config) []string {
+	var ids []string
+	for _, x := range configs {
+		ids = append(append(ids, x.Capital), console.NamesOf(x.Peers, func(p host.Peer) string { return p.Capital })...)
+	}
+	without := strings.FieldsFunc(strings.Join(c.StringSlice("without"), ","), func(r rune) bool { return r == ',' })
+	if slices.ContainsFunc(without, func(word string) bool { return !slices.Contains(ids, word) }) {
+		if read, _ := host.Restore(nil, c.Args().First(), host.RestoreOptions{DryRun: true}); read.Record != nil { // the restore reports the error
+			ids = append(ids, console.NamesOf(read.Record.State.Charter().Capitals, func(x terms.Capital) string { return x.ID })...)
+		}
+	}
+	return console.NamesOf(without, func(word string) string { return scenarios.MatchID(word, ids) })
+}
+
+func restore(e *console.Env, c *cli.Context) error {
+	configs, err := capitalsToRestore(c)
+	if err != nil {
+		return err
+	}
+	without := leftOut(c, configs)
+	if as := c.String("as"); as != "" && configs != nil { // PARLEY_AS and contexts do not count here: without --as, all capitals are restored
+		ids := console.NamesOf(configs, func(x *host.Config) string { return x.Capital })
+		if as = scenarios.MatchID(as, ids); !slices.Contains(ids, as) {
+			return console.Usagef("--as: the folder has no capital %q%s", as, console.OneOf(as, ids))
+		}
+		configs = slices.DeleteFunc(configs, func(x *host.Config) bool { return x.Capital != as && !slices.Contains(without, x.Capital) })
+	}
+	done, err := host.Restore(configs, c.Args().First(), host.RestoreOptions{Replace: c.Bool("force"), DryRun: c.Bool("dry-run"), Without: without})
+	for _, text := range done.Warnings {
+		e.PrintErr("parley: %s", text)
+	}
+	if done.Record != nil {
+		warnOfOverdue(e, done.Record.State, configs)
+	}
+	out := RestoreResult{File: done.From, BackupInfo: done.Info, NewHistory: done.History, Without: without, Expelled: done.Expelled,
+		Capitals: []map[string]string{}, DryRun: c.Bool("dry-run")}
+	for _, x := range done.Dropped {
+		out.Dropped = append(out.Dropped, droppedMoves(x))
+	}
+	if out.DryRun && done.Record != nil {
+		out.Proof = proof.Of(done.Record)
+		text, textErr := dryRunText(e, c, done, out.Proof, len(configs) > 0, err == nil)
+		if textErr = errors.Join(textErr, e.Output(c, out, text)); err == nil {
+			return textErr
+		}
+	}
+	switch {
+	case errors.Is(err, host.ErrHasRecord) && !done.Changed:
+		return console.Usagef("restore: %v; --force replaces it, and keeps the old record under another name", err)
+	case err != nil && !done.Changed:
+		return console.Usagef("restore: %v", err)
+	case err != nil:
+		return fmt.Errorf("restore: %w. Some capitals were not restored: run the same command again. If it says that a folder already has a record, add --force", err)
+	}
+	connect.NoteMark(configs[0], notes.Restore, &done.Info)
+	text := fmt.Sprintf("Restored: %s\n", backupText(&done.Info))
+	if done.From != c.Args().First() {
+		text = fmt.Sprintf("The longest record was used: %s\n", done.From) + text
+	}
+	for _, x := range configs {
+		old := done.Replaced[x.Capital]
+		one := map[string]string{"id": x.Capital, "data": x.DataFolder()}
+		text += fmt.Sprintf("  %s: %s", x.Capital, x.DataFolder())
+		if slices.Contains(done.Expelled, x.Capital) {
+			text += " is empty, because the record has expelled this capital"
+		} else if slices.Contains(without, x.Capital) {
+			text += " is empty, and gets the record from the others"
+		}
+		if old != "" {
+			one["replaced"] = old
+			text += fmt.Sprintf(" (the old data is in %s)", old)
+		}
+		out.Capitals = append(out.Capitals, one)
+		text += "\n"
+	}
+	if done.History != "" {
+		text += fmt.Sprintf("The restored record begins a new history, with the id %s.\n", done.History)
+	} else {
+		text += "Some capitals whose nodes vote in Raft were not restored here. Restore them from the same source, too.\n" +
+			"After that, when all capitals that vote in Raft run, the restored record begins a new history.\n"
+	}
+	return e.Output(c, out, text)
+}
+
+// warnOfOverdue names the votes that a record has as open, although the clocks are past their deadlines.
+func warnOfOverdue(e *console.Env, state *terms.State, configs []*host.Config) {
+	if len(configs) > 0 && !configs[0].KeepsTime {
+		return
+	}
+	now := terms.Instant(host.SkippedIn(configs).Now().Unix())
+	for _, v := range state.OpenPlans() {
+		if v.Closes != 0 && v.Closes <= now {
+			e.PrintErr("parley: warning: by the clocks, the deadline of the open vote on %s has passed, and they never go back. "+
+				"So after a restore, that vote closes at once, with only the answers in this record", report.Clean(v.ID))
+		}
+	}
+}
+
+// maxDropped is how many dropped moves a dry run prints. --json has all.
+const maxDropped = 50
+
+// dryRunText says what a source holds. If there are folders and they have passed the checks, it also
+// lists the moves that a restore would drop.
+func dryRunText(e *console.Env, c *cli.Context, done *host.RestoreResult, p *proof.Proof, hasFolders, passed bool) (string, error) {
+	var b strings.Builder
+	state := done.Record.State
+	members := console.NamesOf(state.Members(), func(x terms.Capital) string { return x.ID })
+	fmt.Fprintf(&b, "%s is whole, and all its signatures are valid: %s\nCapitals: %s. The record ends at %s.\n\n",
+		done.From, report.Clean(backupText(&done.Info)), report.Clean(strings.Join(members, ", ")), done.Info.Now)
+	b.WriteString(p.Brief(e.Style(c)))
+	var err error
+	for _, x := range done.Dropped {
+		fmt.Fprintf(&b, "\nA restore would drop %s from the record of %s:\n", text.Count(len(x.Moves), "move"), text.Join(x.Capitals, "and"))
+		from := x.Moves[0].Result.Sequence
+		write := proof.RecordWriter(&b, report.WordsForCommands(state.Charter()), from, e.Style(c))
+		for _, earlier := range done.Record.Entries() {
+			if earlier.Result.Sequence < from {
+				err = errors.Join(err, write(&earlier))
+			}
+		}
+		for i := range x.Moves[:min(len(x.Moves), maxDropped)] {
+			err = errors.Join(err, write(&x.Moves[i]))
+		}
+		if len(x.Moves) > maxDropped {
+			fmt.Fprintf(&b, "and %d more, which --json lists\n", len(x.Moves)-maxDropped)
+		}
+	}
+	if !hasFolders {
+		b.WriteString("\nTo check the signing keys, and to see which moves a restore would drop, add --data DIR.\n")
+	} else if passed && len(done.Dropped) == 0 {
+		b.WriteString("\nA restore would drop no move of a capital from the records that could be read.\n")
+	}
+	return b.String() + "Nothing was changed.\n", err
+}

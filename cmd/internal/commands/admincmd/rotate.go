@@ -1,0 +1,121 @@
+package admincmd
+
+import (
+	"context"
+	"fmt"
+	"net"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/commands/movecmd"
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/node/identity"
+	"github.com/parley-sim/parley/node/terms"
+)
+
+func RotateCommand(e *console.Env) *cli.Command {
+	return &cli.Command{
+		Name: "rotate", Usage: "make a new certificate, signing key or certificate authority", ArgsUsage: "certificate|key|authority",
+		Description: "certificate: the conference's certificate authority issues a new one. The capital uses it within a second.\n" +
+			"key: the capital records a new signing key, in a move that is signed with the old one. signing.key keeps\n" +
+			"the earlier keys, so that older backups can still be restored.\n" +
+			"authority: writes a new certificate authority into the folder in --ca, and says how to put it in use.\n\n" +
+			"If the command is interrupted, run it again.",
+		Flags: movecmd.MoveFlags(
+			movecmd.CAFlag(),
+			console.TimeFlag("valid", "how long the certificate is valid: `TIME`, such as 8760h; at most until the certificate authority expires", 5*365*24*time.Hour)),
+		Action: func(c *cli.Context) error {
+			switch strings.Join(c.Args().Slice(), " ") {
+			case "certificate":
+				return rotateCertificate(e, c)
+			case "key":
+				return connect.AsCapital(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error { return rotateKey(ctx, e, c, s) })(c)
+			case "authority":
+				return rotateAuthority(e, c)
+			}
+			return console.Usagef("rotate: say what to replace: parley rotate certificate, parley rotate key, or parley rotate authority")
+		},
+	}
+}
+
+// rotateCertificate writes a new certificate for a capital. The capital need not run, and its old
+// certificate can have expired.
+func rotateCertificate(e *console.Env, c *cli.Context) error {
+	s, err := connect.FindCapital(c, true)
+	if err != nil {
+		return err
+	}
+	authority, err := movecmd.LoadAuthority(c, s.Folder)
+	if err != nil {
+		return err
+	}
+	var hosts []string // the capital can have other addresses than in its old certificate
+	for _, address := range []string{s.Config.Raft.Address(), s.Config.API.Address()} {
+		if name, _, err := net.SplitHostPort(address); err == nil && name != "" {
+			hosts = append(hosts, name)
+		}
+	}
+	capital, err := identity.RenewFolder(authority, s.Config.IdentityFolder(), identity.ValidFor(c.Duration("valid")), hosts...)
+	if err != nil {
+		return console.Usagef("%v", err)
+	}
+	until := capital.Certificate.NotAfter.UTC()
+	return e.Output(c, map[string]any{"capital": capital.ID, "serial": capital.Certificate.SerialNumber.Text(16), "until": until.Format(time.RFC3339)},
+		fmt.Sprintf("%s has a new certificate, valid until %s.\n", capital.ID, until.Format("2 January 2006")))
+}
+
+// rotateAuthority makes a new certificate authority. It changes no capital's folder: each step of the
+// change must be finished on all machines before the next one begins.
+func rotateAuthority(e *console.Env, c *cli.Context) error {
+	s, err := connect.FindCapital(c, false)
+	if err != nil {
+		return err
+	}
+	folder := c.String("ca")
+	if entries, _ := os.ReadDir(folder); folder == "" || len(entries) > 0 {
+		return console.Usagef("rotate: name a new or empty folder for the new certificate authority: --ca DIR")
+	}
+	authority, err := identity.NewAuthority(s.Config.Conference)
+	if err == nil {
+		err = authority.Save(folder)
+	}
+	if err != nil {
+		return console.Usagef("%v", err)
+	}
+	certificate := filepath.Join(folder, "ca.crt")
+	return e.Output(c, map[string]any{"folder": folder, "until": authority.Certificate().NotAfter.UTC().Format(time.RFC3339)},
+		fmt.Sprintf("%s has a new certificate authority. Finish each step at all members before you begin the next:\n"+
+			"  1. Append %s to the capital's ca.crt.\n  2. parley rotate certificate --ca %s --as ID\n  3. Replace the capital's ca.crt by %[2]s.\n",
+			folder, certificate, child.Quote(folder)))
+}
+
+// rotateKey writes a new signing key to a separate file, unless one is there already, and submits a
+// move with the new public key. When the record has the new key, this key replaces the old one in
+// the capital's folder.
+func rotateKey(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session) error {
+	folder := s.Config.IdentityFolder()
+	next, err := identity.NextSigningKey(folder)
+	if err != nil {
+		return console.Usagef("%v", err)
+	}
+	move := &terms.Move{Capital: s.Config.Capital, Verb: terms.VerbRekey, Key: next.PublicKey()}
+	answer, err := movecmd.Submit(ctx, e, c, s, move)
+	if err != nil {
+		return err
+	}
+	if answer.Outcome == node.Recorded || answer.Code == terms.RefusedNoChange { // the record has the new key
+		if _, err := identity.SigningKeyFor(folder, next.PublicKey()); err != nil {
+			return err
+		}
+		defer e.PrintErr("parley: copy %s to your safe place, because the copy there lacks the new key. Then make a backup now: parley backup -o FILE. "+
+			"An older backup would make the old key valid again", filepath.Join(folder, "signing.key"))
+	}
+	return movecmd.PrintAnswer(e, c, s, move, answer)
+}

@@ -1,0 +1,32 @@
+package admincmd
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/scenarios"
+)
+
+func SchemaCommand(e *console.Env) *cli.Command {
+	return &cli.Command{
+		Name:  "schema",
+		Usage: "print every key that a scenario file can have, as JSON Schema",
+		Description: "With the schema, an editor completes and checks scenario files. Type: parley schema -o parley.json\n" +
+			"Then let the scenario file begin with: # yaml-language-server: $schema=parley.json",
+		Flags: []cli.Flag{console.OutFlag("write the schema to `FILE`")},
+		Action: func(c *cli.Context) error {
+			write := func(w io.Writer) error {
+				_, err := fmt.Fprintln(w, strings.TrimSpace(string(scenarios.Schema())))
+				return err
+			}
+			if c.String("out") == "" {
+				return write(e.Stdout)
+			}
+			return console.WriteFile(c.String("out"), write)
+		},
+	}
+}

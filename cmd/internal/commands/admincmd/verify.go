@@ -1,0 +1,164 @@
+package admincmd
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/cmd/internal/proof"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/identity"
+	"github.com/parley-sim/parley/node/record"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// VerifyResult is the JSON of parley verify.
+type VerifyResult struct {
+	File           string `json:"file"`
+	Valid          bool   `json:"valid"`
+	Move           uint64 `json:"move,omitempty"`   // the first move that does not hold; 0 if none can be named
+	Reason         string `json:"reason,omitempty"` // why the file is not valid
+	Conference     string `json:"conference,omitempty"`
+	Moves          uint64 `json:"moves,omitempty"`
+	Future         bool   `json:"ends_in_future,omitempty"`  // by this machine's clock
+	SkippedSeconds int64  `json:"skipped_seconds,omitempty"` // with --data: how far parley skip has set the clocks of that folder ahead
+	*proof.Proof
+	Own *ownRecord `json:"own,omitempty"` // with --data
+}
+
+// ownRecord is the record with which parley verify has compared a file.
+type ownRecord struct {
+	Capital string `json:"capital"`
+	Moves   uint64 `json:"moves"`
+}
+
+func VerifyCommand(e *console.Env) *cli.Command {
+	return &cli.Command{
+		Name: "verify", Usage: "check a backup, and say what its signatures prove", ArgsUsage: "BACKUP",
+		Description: "BACKUP is a file from parley backup, or - for standard input. The command needs no key and no node.\n" +
+			"It prints each agreement and who has signed it, each restore, expulsion and admission, the fingerprints of the keys,\n" +
+			"and how far each capital vouches for the record. parley record BACKUP lists the moves.\n\n" +
+			"Exit status: 0 the record holds; 1 it was changed, or contradicts your own; 2 the file cannot be read as a backup.",
+		Flags: []cli.Flag{
+			&cli.StringFlag{Name: "data", Usage: "also compare the file with your own record, in the folder of the conference or of the capital: `DIR`"},
+			&cli.StringFlag{Name: "as", Usage: "with --data: compare with the record of capital `ID`", DefaultText: "the first one that has a record"},
+			console.JSONFlag()},
+		Action: func(c *cli.Context) error { return verify(e, c) },
+	}
+}
+
+func verify(e *console.Env, c *cli.Context) error {
+	out := VerifyResult{File: c.Args().First()}
+	wrap := func(s string) string {
+		page := text.NewPage(e.Style(c))
+		page.Para(text.Plain, "", "", text.Clean(s))
+		return page.String()
+	}
+	refuse := func(move uint64, reason string) error {
+		out.Move, out.Reason = move, reason
+		return errors.Join(e.Output(c, out, wrap(fmt.Sprintf("NOT VALID: %s: %s.\n", out.File, reason))), console.Exit(sim.StatusFailed))
+	}
+	b, err := console.Await(c.Context, e, "checking signatures", func() (*record.Backup, error) { return inputs.ReadBackup(e, out.File) })
+	var changed *record.ChangedError
+	switch {
+	case c.Err() != nil:
+		return c.Err()
+	case errors.As(err, &changed):
+		return refuse(changed.Move, changed.Reason)
+	case err != nil:
+		return console.Usagef("verify: %s: %v", out.File, err)
+	}
+	out.Conference, out.Moves = b.Info.Conference, b.Info.Sequence
+	head := fmt.Sprintf("VALID: %s has %s of the conference %s.\nThe record ends at %s. All its signatures hold.\n", out.File, text.Count(out.Moves, "move"), proof.Label(out.Conference), b.Info.Now)
+	out.Future = b.EndsAfter(time.Now())
+	if out.Future {
+		head += "WARNING: it ends in the future, by this machine's clock. A move that is dated ahead ends the time for answers early.\n"
+		head += fmt.Sprintf("Its time is %s ahead. On a local cluster, parley skip has this effect.\n", report.Ahead(int64(b.Info.Now)-time.Now().Unix()))
+	}
+	p := proof.Of(b)
+	if c.IsSet("data") {
+		s, err := connect.FindCapital(c, false)
+		if err != nil {
+			return console.Usagef("verify: %v", err)
+		}
+		own, err := recordToCompare(s)
+		if err != nil {
+			return console.Usagef("verify: the record of %s cannot be read: %v", s.Config.Capital, err)
+		}
+		out.Own = &ownRecord{s.Config.Capital, own.Info.Sequence}
+		if move := proof.FirstDifference(b.Entries(), own.Entries()); move > 0 {
+			return refuse(move, differenceText(move, b, own))
+		}
+		if move, reason := givenKeyDifference(p, own, s.Config); move > 0 {
+			return refuse(move, reason)
+		}
+		head += out.Own.text(out.Moves)
+		out.SkippedSeconds = host.SkippedIn(s.Configs).Seconds
+		if out.SkippedSeconds > 0 {
+			head += fmt.Sprintf("The clocks of your conference are %s ahead, by parley skip.\n", report.Ahead(out.SkippedSeconds))
+		}
+	}
+	out.Valid, out.Proof = true, p
+	return e.Output(c, out, wrap(head)+"\n"+p.Describe(e.Style(c)))
+}
+
+// recordToCompare returns the record of the session's capital. If none was named, it takes the first that
+// has a record, and sets s.config to it: after a restore, the folder of an expelled capital is empty.
+func recordToCompare(s *connect.Session) (*record.Backup, error) {
+	if s.Named || len(s.Configs) == 0 {
+		return s.Config.Record()
+	}
+	for _, config := range s.Configs {
+		if own, err := config.Record(); !errors.Is(err, record.ErrNoRecord) {
+			s.Config = config
+			return own, err
+		}
+	}
+	return nil, record.ErrNoRecord
+}
+
+// givenKeyDifference returns the move of a file that gives a former member a key which one's own record or
+// folder does not confirm, and the reason in words. The move is 0 if there is none.
+func givenKeyDifference(file *proof.Proof, own *record.Backup, config *host.Config) (move uint64, reason string) {
+	if given := file.GivenAfter(own.Info.Sequence); given != nil {
+		return given.Move, fmt.Sprintf("its %s. The record of %s ends at move %d, and does not have this key", file.Words(given), config.Capital, own.Info.Sequence)
+	}
+	given := file.LastGiven(config.Capital)
+	if given == nil {
+		return 0, ""
+	}
+	if _, err := identity.CheckSigningKey(config.IdentityFolder(), own.State.Charter().Capital(config.Capital).Key); err != nil {
+		return given.Move, fmt.Sprintf("its %s. The folder of %s does not hold this key", file.Words(given), config.Capital)
+	}
+	return 0, ""
+}
+
+// text says how a file with that many moves and this record continue each other.
+func (o *ownRecord) text(moves uint64) string {
+	switch {
+	case moves > o.Moves:
+		return fmt.Sprintf("It continues the record of %s, with the same keys up to move %d, and has %s more.\n", o.Capital, o.Moves, text.Count(moves-o.Moves, "move"))
+	case moves < o.Moves:
+		return fmt.Sprintf("The record of %s continues it, with the same keys, and has %s more.\n", o.Capital, text.Count(o.Moves-moves, "move"))
+	}
+	return fmt.Sprintf("The record of %s is the same, with the same keys.\n", o.Capital)
+}
+
+// differenceText says that a file and one's own record differ from a move on.
+func differenceText(move uint64, file, own *record.Backup) string {
+	reason := fmt.Sprintf("its move %d is not move %[1]d of the record of %s", move, own.Info.Capital)
+	switch {
+	case move == 1:
+		reason += ": it has another charter or other keys, or is of another conference"
+	case file.Info.History != own.Info.History:
+		reason += ". The two have different histories: a restore from an older backup drops later moves"
+	}
+	return reason
+}

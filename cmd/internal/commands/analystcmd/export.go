@@ -1,0 +1,91 @@
+package analystcmd
+
+import (
+	"io"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/sim/workbench"
+)
+
+func ExportCommand(e *console.Env) *cli.Command {
+	return &cli.Command{
+		Name:      "export",
+		Usage:     "write a briefing, or the positions as a spreadsheet",
+		ArgsUsage: "FILE",
+		Description: "FILE is a scenario. The name of the output says what to write: .docx is the briefing for Word, .html the same\n" +
+			"for a browser, .md as Markdown; .xlsx and .csv are the spreadsheet that parley import reads.\n" +
+			"Without --for, each holds the limits of every party. With it, only what was said and tabled, and that party's\n" +
+			"own limits; the free text, the rows and the others' words that go out are listed.\n" +
+			"Programs that the file names are not run.\n\n" +
+			"Exit status: 0 the file is written; 2 the scenario or the command line is wrong.",
+		Flags: []cli.Flag{
+			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write to the file `F`: NAME.docx, NAME.html, NAME.md, NAME.xlsx or NAME.csv"},
+			console.ForFlag(),
+			console.BoolFlag("simulated", "with --for: add the answers that follow from the others' limits; each is a clue to them"),
+			&cli.StringSliceFlag{Name: "without", Usage: "with --for: leave out the row with the title `ROW`, such as one with your remarks; can be repeated"},
+			&cli.StringFlag{Name: "since", Usage: "begin the briefing with what moved since the scenario `OLD`"},
+		},
+		Action: func(c *cli.Context) error { return export(e, c) },
+	}
+}
+
+func export(e *console.Env, c *cli.Context) error {
+	out := c.String("output")
+	o := workbench.ExportOptions{Format: strings.TrimPrefix(strings.ToLower(filepath.Ext(out)), "."), Simulated: c.Bool("simulated")}
+	switch {
+	case !slices.Contains([]string{"docx", "html", "md", "xlsx", "csv"}, o.Format):
+		return console.Usagef("export: name the output: -o briefing.docx, -o briefing.html, -o briefing.md, -o positions.xlsx or -o positions.csv")
+	case o.Simulated && !c.IsSet("for"):
+		return console.Usagef("export: --simulated needs --for: the mediator's briefing always has the simulated answers")
+	case c.IsSet("without") && !c.IsSet("for"):
+		return console.Usagef("export: --without needs --for: the mediator's briefing has all rows")
+	}
+	src, err := inputs.LoadOne(e, c.Args().First())
+	if err != nil {
+		return err
+	}
+	if err := console.CheckFor(c, src.Scenario); err != nil {
+		return err
+	}
+	o.Reader = console.PartyOf(c.String("for"), src.Scenario)
+	if c.IsSet("since") {
+		old, err := inputs.LoadOne(e, c.String("since"))
+		if err != nil {
+			return err
+		}
+		o.Since = old.Scenario
+	}
+	x, err := console.Await(c.Context, e, "preparing "+o.Format, func() (*workbench.Exported, error) {
+		return workbench.ExportWithout(c.Context, src.Scenario, o, c.StringSlice("without")...)
+	})
+	if c.Err() != nil {
+		return c.Err()
+	}
+	if err != nil {
+		return console.Usagef("export: %v", err)
+	}
+	printOutgoing(e, "This free text can go out. Read it before you send it.", x.Texts)
+	printOutgoing(e, "These rows go out. To leave one out, add --without and its title.", x.Rows)
+	printOutgoing(e, "These words of others go out. Read them before you send it.", x.Words)
+	for _, note := range x.Notes {
+		e.PrintErr("%s", note)
+	}
+	if err := console.WriteFile(out, func(w io.Writer) error { _, err := w.Write(append(x.Bytes, x.Content...)); return err }); err != nil {
+		return err
+	}
+	e.PrintErr("%s is written. %s", out, x.Holds)
+	return nil
+}
+
+// printOutgoing prints one part of the sender's list, unless it is empty.
+func printOutgoing(e *console.Env, heading string, lines []string) {
+	if len(lines) > 0 {
+		e.PrintErr("%s\n  %s", heading, strings.Join(lines, "\n  "))
+	}
+}

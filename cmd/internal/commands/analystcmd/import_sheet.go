@@ -1,0 +1,131 @@
+package analystcmd
+
+import (
+	"context"
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/node/textfile"
+	"github.com/parley-sim/parley/sim/workbench"
+)
+
+// importSheet makes a scenario from a spreadsheet of positions.
+func importSheet(e *console.Env, c *cli.Context) error {
+	name, out := c.Args().First(), c.String("output")
+	o, err := sheetOptions(e, c)
+	if err != nil {
+		return err
+	}
+	x, err := console.UntilInterrupted(c.Context, func() (*workbench.Imported, error) { return readSheet(c.Context, name, o) })
+	if err != nil {
+		return err
+	}
+	report := map[string]any{"format": "spreadsheet", "read": []string{name}, "layout": x.Layout, "columns": x.Columns, "notes": x.Notes}
+	lines := slices.Concat([]string{x.Says}, x.Columns, x.Notes)
+	if o.Into != "" {
+		if report["changes"] = append([]string{}, x.Changes...); x.Text == o.Into {
+			lines = append(lines, "The sheet changes nothing.")
+		} else if x.Changes == nil {
+			lines = append(lines, "The sheet changes only how the file is written.")
+		} else {
+			lines = append(lines, strings.Join(append([]string{"The sheet changes this:"}, x.Changes...), "\n  "))
+		}
+	}
+	if out == "" {
+		report["yaml"] = x.Text
+	} else {
+		f, err := console.CreateNew(out)
+		if err != nil {
+			return err
+		}
+		_, err = f.WriteString(x.Text)
+		if err := errors.Join(err, f.Close()); err != nil {
+			return err
+		}
+		report["file"] = out
+	}
+	if c.Bool("json") {
+		return e.PrintJSON(report)
+	}
+	e.PrintErr("%s", strings.Join(lines, "\n"))
+	if out == "" {
+		return e.Print("%s", x.Text)
+	}
+	e.PrintErr("%s is written.", out)
+	return nil
+}
+
+func sheetOptions(e *console.Env, c *cli.Context) (o workbench.ImportOptions, err error) {
+	for _, flag := range []string{"format", "profile", "steps", "bargain"} {
+		if c.IsSet(flag) {
+			return o, console.Usagef("import: --%s is for domains, and %s is a spreadsheet: leave it out", flag, c.Args().First())
+		}
+	}
+	id := filepath.Base(c.Args().First())
+	if c.String("output") != "" {
+		id = filepath.Base(c.String("output"))
+	}
+	o = workbench.ImportOptions{Name: strings.TrimSuffix(id, filepath.Ext(id)), Sheet: c.String("sheet"), Layout: c.String("layout"), Roles: c.StringSlice("column"), Same: c.StringSlice("same")}
+	o.Command = importLine(c)
+	for _, name := range c.StringSlice("new") {
+		o.Same = append(o.Same, "="+name)
+	}
+	if !c.IsSet("into") {
+		if len(o.Same) > 0 {
+			err = console.Usagef("import: --same and --new compare a sheet with a scenario: name that with --into")
+		}
+		return o, err
+	}
+	src, err := inputs.LoadOne(e, c.String("into"))
+	if err == nil {
+		o.Into = decoded(src.Text)
+	}
+	return o, err
+}
+
+// importLine returns the command that imports the sheet again, without a layout.
+func importLine(c *cli.Context) []string {
+	words := []string{"parley", "import", c.Args().First()}
+	for _, flag := range []string{"sheet", "into", "output"} {
+		if c.IsSet(flag) {
+			words = append(words, "--"+flag, c.String(flag))
+		}
+	}
+	for _, flag := range []string{"column", "same", "new"} {
+		for _, value := range c.StringSlice(flag) {
+			words = append(words, "--"+flag, value)
+		}
+	}
+	return words
+}
+
+// decoded returns the text of a scenario that has been read without a mistake.
+func decoded(src []byte) string {
+	f, _ := textfile.Decode(src)
+	return f.Text
+}
+
+func readSheet(ctx context.Context, name string, o workbench.ImportOptions) (*workbench.Imported, error) {
+	f, err := os.Open(name)
+	if err != nil {
+		return nil, console.Usagef("import: %v", err)
+	}
+	defer func() { _ = f.Close() }()
+	src, err := io.ReadAll(io.LimitReader(f, workbench.MaxSheet+1))
+	if err != nil {
+		return nil, console.Usagef("import: %v", err)
+	}
+	x, err := workbench.ImportFile(ctx, name, src, o)
+	if err != nil && ctx.Err() == nil {
+		err = console.Usagef("import: %s:\n%v", name, err)
+	}
+	return x, err
+}

@@ -1,0 +1,88 @@
+package commands
+
+import (
+	"context"
+	"errors"
+	"io"
+	"os"
+	"os/exec"
+	"os/signal"
+	"runtime"
+	"slices"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/cmdline"
+	"github.com/parley-sim/parley/cmd/internal/commands/scenariocmd"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/sim/worker"
+)
+
+// Run executes one command line and returns the exit status: see [sim.Status].
+func Run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
+	e := &console.Env{Name: args[0], Stdin: stdin, Stdout: stdout, Stderr: stderr}
+	var err error
+	if e.Path, err = os.Executable(); err != nil {
+		e.Path = e.Name
+	}
+	if slices.Equal(args[1:], []string{console.WorkerCommand}) {
+		signal.Reset() // a worker has nothing to clean up, so a signal can end it at once
+		if err := worker.Serve(ctx, stdin, stdout); err != nil {
+			return e.Report(console.Usagef("worker: this command is only for parley itself: %v", err))
+		}
+		return 0
+	}
+	e.Pool = worker.NewPool(func() *exec.Cmd { return e.Command(console.WorkerCommand) }, e.NodeArguments())
+	defer e.Pool.Close()
+	app := App(e)
+	if args[len(args)-1] == completeFlag {
+		return e.Report(complete(e, app, args[1:len(args)-1]))
+	}
+	if text := topic(e, args[1:]); text != "" {
+		return e.Report(e.Print("%s", text))
+	}
+	arranged, err := cmdline.OrderArgs(app, args[1:])
+	if err == nil && runtime.GOOS == "windows" {
+		arranged = cmdline.ExpandPatterns(arranged)
+	}
+	if err == nil {
+		err = app.RunContext(ctx, append([]string{"parley"}, arranged...))
+	}
+	if err != nil && !e.Began {
+		err = errors.Join(err, scenariocmd.ReplaceOldJUnit(args[1:], err))
+	}
+	return e.Report(err)
+}
+
+// App returns the commands and flags as package cli needs them.
+func App(e *console.Env) *cli.App {
+	groups := groups(e)
+	app := &cli.App{
+		Name:                  "parley",
+		CustomAppHelpTemplate: helpText(groups), // cli reads this text as a template, so it must have no braces
+		Flags:                 []cli.Flag{console.HelpFlag()},
+		Action: func(*cli.Context) error {
+			e.PrintErr("%s", helpText(groups))
+			return console.Usagef("name a command, such as: parley run one-month-truce")
+		},
+		Reader: e.Stdin, Writer: e.Stdout, ErrWriter: e.Stderr,
+		HideVersion:               true,
+		HideHelp:                  true, // all apps share cli's own help flag, and each app would change this flag
+		DisableSliceFlagSeparator: true, // a value can have a comma: --set observers=[london, paris]
+		// By default, cli prints its own text for errors and ends the process.
+		OnUsageError:   func(_ *cli.Context, err error, _ bool) error { return console.Usagef("%v", err) },
+		ExitErrHandler: func(*cli.Context, error) {},
+	}
+	for _, g := range groups {
+		app.Commands = append(app.Commands, g.commands...)
+	}
+	for _, c := range app.Commands {
+		c.OnUsageError, c.Before, c.HideHelp, c.Flags = app.OnUsageError, cmdline.CheckArguments, true, append(c.Flags, console.HelpFlag())
+		action := c.Action
+		c.Action = func(ctx *cli.Context) error {
+			e.Began = true
+			return action(ctx)
+		}
+	}
+	return app
+}

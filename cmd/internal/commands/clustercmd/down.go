@@ -1,0 +1,93 @@
+package clustercmd
+
+import (
+	"context"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node/host"
+)
+
+func DownCommand(e *console.Env) *cli.Command {
+	return &cli.Command{
+		Name:  "down",
+		Usage: "stop the capitals that parley up started",
+		Description: "The command stops all capitals of the conference in DIR that run on this machine, and waits until they\n" +
+			"have ended. The record stays: parley up --data DIR starts them again.",
+		Flags: []cli.Flag{console.FolderFlag("the folder of the conference: `DIR`")},
+		Action: func(c *cli.Context) error {
+			folder := c.String("data")
+			if folder == "" {
+				who, err := connect.TargetOrDefault(c)
+				if err != nil {
+					return err
+				}
+				folder = who.Data
+			}
+			if folder == "" {
+				return console.Usagef("down: name the conference's folder: --data DIR")
+			}
+			if err := connect.RefuseIfPlayed(c, folder); err != nil {
+				return err
+			}
+			conference, err := host.OpenConference(folder)
+			if err != nil {
+				return err
+			}
+			for _, config := range conference.Configs { // if a process was just killed, RunningPID waits until it has ended
+				if _, err := config.RunningPID(c.Context); err != nil {
+					return err
+				}
+			}
+			lastCopy := lastCopyOfRecord(c.Context, conference)
+			stopped, err := conference.Stop(c.Context, e.Stderr)
+			if err != nil {
+				return err
+			}
+			if err := reportStrays(c.Context, e, conference); err != nil {
+				return err
+			}
+			if len(stopped) > 0 {
+				reportLostData(e, conference, lastCopy)
+			}
+			if elsewhere := connect.RunningElsewhere(c.Context, conference); elsewhere != nil {
+				e.PrintErr("parley: %v, so it was not stopped. %s", elsewhere, connect.StopAdvice(elsewhere))
+			}
+			if len(stopped) == 0 {
+				return e.Print("no capital of %s was running\n", conference.Charter.Conference)
+			}
+			return e.Print("stopped %s\n", strings.Join(stopped, ", "))
+		},
+	}
+}
+
+// reportStrays looks for founders that still run on this machine, although their folders are gone,
+// and prints how to stop them. parley down could not stop them, because it finds the process of a
+// capital by a lock file in the capital's folder.
+func reportStrays(ctx context.Context, e *console.Env, c *host.Conference) error {
+	client, err := c.Client()
+	if err != nil {
+		return err
+	}
+	defer client.Close()
+	missing := c.Missing()
+	for _, id := range missing {
+		if err := host.CheckReadable(filepath.Join(c.Folder, id)); err != nil {
+			e.PrintErr("parley: if %s runs, it was not stopped, because %v", id, err)
+		}
+	}
+	strays := slices.DeleteFunc(slices.Clone(client.Peers), func(p host.Peer) bool {
+		return !slices.Contains(missing, p.Capital) || !host.IsLoopback(p.API)
+	})
+	for _, x := range client.Machines(ctx, strays) {
+		if x.Answered() && !host.IsConference(filepath.Dir(x.Data)) { // otherwise it has a folder, elsewhere
+			e.PrintErr("parley: %s still runs, although its folder is gone. To stop it, run %s", x.ID, console.StopCommand(x.PID))
+		}
+	}
+	return nil
+}

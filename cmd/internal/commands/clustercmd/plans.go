@@ -1,0 +1,43 @@
+package clustercmd
+
+import (
+	"context"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// PlanCommands returns two commands: parley plans shows all plans, and parley plan shows one.
+func PlanCommands(e *console.Env) []*cli.Command {
+	return []*cli.Command{{
+		Name: "plans", Usage: "show the state of all plans", Flags: console.WithText(connect.ReadFlags()...),
+		Action: connect.InCluster(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error {
+			state, err := s.Reader.State(ctx, s.Consistency)
+			if err != nil {
+				return err
+			}
+			s.ReadOpenPlans(ctx, &state)
+			text, plans, err := connect.PlanText(ctx, e, c, s, state.Plans, state.Pledges, nil)
+			if err != nil {
+				return err
+			}
+			return e.Output(c, plans, text)
+		}),
+	}, {
+		Name: "plan", Usage: "show the state of one plan, and why it is so", ArgsUsage: "PLAN", Flags: console.WithText(connect.ReadFlags()...),
+		Action: connect.InCluster(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error {
+			a, err := connect.ReadPlan(ctx, e, c, s, connect.PlanCalled(ctx, e, c, s, c.Args().First()))
+			if err != nil {
+				return err
+			}
+			text, plans, err := connect.PlanText(ctx, e, c, s, []terms.PlanView{a.Plan}, nil, nil)
+			if err != nil {
+				return err
+			}
+			return e.Output(c, plans[0], text)
+		}),
+	}}
+}

@@ -1,0 +1,190 @@
+package clustercmd
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"io"
+	"os"
+	"time"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/cmd/internal/proof"
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/record"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+func RecordCommand(e *console.Env) *cli.Command {
+	return &cli.Command{
+		Name: "record", Usage: "print all moves in the record, refused ones included", ArgsUsage: "[FILE|BACKUP]",
+		Description: "With FILE, a scenario is played, and its record is printed.\n" +
+			"With BACKUP, a file from parley backup, the command checks and lists that file, and needs no key and no node.\n\n" +
+			"With --keep, the command writes a scenario with the moves, the faults that were typed, and the moves that were\n" +
+			"not recorded. The cluster need not run. It plays that file, and exits with 1 if a plan ends otherwise.\n\n" +
+			"With --json, each move is one line of JSON. With --follow, the command continues until Ctrl-C. If the\n" +
+			"capital from which it reads stops or has no leader, it reads from another one. If it finds none with a leader, it says so.",
+		Flags: console.WithText(connect.ReadFlags(
+			console.BoolFlag("follow", "print moves as they are made", "f"),
+			&cli.StringFlag{Name: "keep", Usage: "write what was typed as a scenario, to the new file `F`"},
+			console.SeedFlag(),
+			inputs.WithFlag(),
+			&cli.Uint64Flag{Name: "from", Usage: "begin with the `N`th move", Value: 1})...),
+		Action: func(c *cli.Context) error {
+			if isScenario(c.Args().First()) {
+				return recordOfScenario(e, c)
+			}
+			if err := console.RefuseFlags(c, inputs.NeedsScenario, "seed", "with"); err != nil {
+				return err
+			}
+			if c.IsSet("keep") {
+				return keepRecord(e, c)
+			}
+			if c.NArg() > 0 {
+				return recordOfFile(e, c)
+			}
+			return connect.InCluster(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error {
+				return recordOfCluster(ctx, e, c, s)
+			})(c)
+		},
+	}
+}
+
+func recordOfCluster(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session) error {
+	lines := json.NewEncoder(e.Stdout)
+	show := func(x *terms.Entry) error { return lines.Encode(x) }
+	from := max(c.Uint64("from"), 1)
+	if !c.Bool("json") {
+		charter, err := s.ReadCharter(ctx)
+		if err != nil {
+			return err
+		}
+		show = proof.RecordWriter(e.Stdout, s.Words(charter), from, e.Style(c))
+		from = 1
+	}
+	if c.Bool("follow") {
+		return follow(c.Context, e, s, from, show) // c.Context has no time limit
+	}
+	return s.EachMove(ctx, from, s.Consistency, show)
+}
+
+// isScenario tells a scenario from a backup. What is neither counts as a damaged backup, unless it is named like a scenario.
+func isScenario(name string) bool {
+	info, err := os.Stat(name)
+	if isPipe := err == nil && !info.Mode().IsRegular(); isPipe || name == "" || name == "-" || inputs.IsBackup(name) {
+		return false
+	}
+	if inputs.IsYAML(name) {
+		return true
+	}
+	file, source, err := scenarios.Open(name)
+	if err == nil {
+		_, err = scenarios.Parse(file, source)
+	}
+	return err == nil
+}
+
+func recordOfScenario(e *console.Env, c *cli.Context) error {
+	if err := console.RefuseFlags(c, inputs.NeedsCluster, "follow", "keep", "at", "local"); err != nil {
+		return err
+	}
+	played, err := inputs.PlayNamed(e, c, false)
+	if err != nil {
+		return err
+	}
+	out := &struct{ io.Writer }{io.Discard} // the earlier moves say what an amendment replaces
+	show := report.WordsIn(played.Report.Scenario).RecordWriter(out, e.Style(c))
+	if c.Bool("json") {
+		show = func(x *terms.Entry) error { return json.NewEncoder(out).Encode(x) }
+	}
+	for _, x := range played.Report.Record {
+		if x.Result.Sequence >= c.Uint64("from") {
+			out.Writer = e.Stdout
+		}
+		if err := show(&x); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// recordOfFile lists the moves of a backup, if it holds.
+func recordOfFile(e *console.Env, c *cli.Context) error {
+	if c.NArg() > 1 || c.Bool("follow") {
+		return console.Usagef("record: name one file that parley backup has written, without --follow; or name none, to read a running cluster")
+	}
+	b, err := checkedBackup(e, c.Args().First())
+	if err != nil {
+		return err
+	}
+	p, from := proof.Of(b), max(c.Uint64("from"), 1)
+	if !c.Bool("json") {
+		return p.WriteMoves(e.Stdout, from, e.Style(c))
+	}
+	lines := json.NewEncoder(e.Stdout)
+	for _, move := range p.Moves(from) {
+		if err := lines.Encode(move); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// checkedBackup is readBackup with the errors of parley record.
+func checkedBackup(e *console.Env, name string) (*record.Backup, error) {
+	b, err := inputs.ReadBackup(e, name)
+	if errors.As(err, new(*record.ChangedError)) {
+		e.PrintErr("parley: record: %s: %v", name, text.Clean(err.Error()))
+		return nil, console.Exit(sim.StatusFailed)
+	}
+	if err != nil {
+		return nil, console.Usagef("record: %s: %v", name, err)
+	}
+	return b, nil
+}
+
+// leaderlessWarning is how long follow reads from capitals without a leader before it says so. That
+// is long enough for an election, and to go on at another capital.
+const leaderlessWarning = 5 * time.Second
+
+// follow calls show with each move of the record, until ctx ends. The parameter "first" is the
+// number of the move with which it begins.
+func follow(ctx context.Context, e *console.Env, s *connect.Session, first uint64, show func(*terms.Entry) error) error {
+	var warning *time.Timer // nil while there is a leader
+	defer func() {
+		if warning != nil {
+			warning.Stop()
+		}
+	}()
+	for event, err := range s.Reader.Follow(ctx, first-1) {
+		switch raft := event.Raft; {
+		case ctx.Err() != nil:
+			return nil
+		case err != nil:
+			return err
+		case event.Move != nil:
+			if err := show(event.Move); err != nil {
+				return err
+			}
+		case raft == nil || raft.Kind != node.EventLeader:
+		case raft.Leader == "" && warning == nil:
+			warning = time.AfterFunc(leaderlessWarning, func() {
+				e.PrintErr("parley: warning: %s has no leader, so newer moves may be missing here. This command goes on waiting; parley status shows who can be reached", raft.Capital)
+			})
+		case raft.Leader != "" && warning != nil:
+			if !warning.Stop() {
+				e.PrintErr("parley: %s has a leader now, and the record goes on", raft.Capital)
+			}
+			warning = nil
+		}
+	}
+	return nil
+}

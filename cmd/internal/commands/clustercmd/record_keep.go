@@ -1,0 +1,188 @@
+package clustercmd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/keep"
+	"github.com/parley-sim/parley/cmd/internal/notes"
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/worker"
+)
+
+// typedSource is what parley record --keep reads.
+type typedSource struct {
+	record []terms.Entry
+	notes  []notes.Note
+	plans  []scenarios.Plan // of the conference's file
+	gap    error            // why notes may be missing
+}
+
+// keepResult is the JSON of parley record --keep.
+type keepResult struct {
+	File       string   `json:"file"`
+	Moves      int      `json:"moves"`
+	Faults     int      `json:"faults"`
+	Same       bool     `json:"same"` // played in the simulator, it ends as the cluster did
+	Difference string   `json:"difference,omitempty"`
+	Lacks      []string `json:"lacks,omitempty"`
+}
+
+func keepRecord(e *console.Env, c *cli.Context) error {
+	name := c.String("keep")
+	_, missing := os.Lstat(name)
+	switch {
+	case name == "" || name == "-":
+		return console.Usagef("record: --keep needs the name of a file")
+	case missing == nil:
+		return console.Usagef("%s already exists: remove it, or name another file", name)
+	case c.NArg() > 1 || slices.ContainsFunc([]string{"follow", "from", "at"}, c.IsSet):
+		return console.Usagef("record: --keep takes one whole record: name at most one backup, and leave out --follow, --from and --at")
+	case c.NArg() == 0:
+		return connect.InCluster(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error { return keepCluster(ctx, e, c, s) })(c)
+	case host.IsConference(c.Args().First()):
+		return console.Usagef("record: name the folder of a conference with --data %s", child.Quote(c.Args().First()))
+	}
+	b, err := checkedBackup(e, c.Args().First())
+	if err != nil {
+		return err
+	}
+	return keepTyped(e, c, &typedSource{record: b.Entries(), gap: errors.New("a backup has none")})
+}
+
+func keepCluster(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session) error {
+	record, err := longestRecord(ctx, s)
+	if err != nil {
+		return err
+	}
+	from := &typedSource{record: record, gap: errors.New("only the folder of a conference that allows faults has them")}
+	if folder := connect.NotesFolder(s.Config); folder != "" {
+		from.notes, from.gap = notes.Read(folder)
+	}
+	if written, err := connect.ScenarioOf(e, c, s); err == nil { // the record has all plans that were proposed
+		from.plans = written.Plans
+	}
+	return keepTyped(e, c, from)
+}
+
+// longestRecord needs no quorum. Without a leader, a node that is down can have more than those that run.
+func longestRecord(ctx context.Context, s *connect.Session) (record []terms.Entry, err error) {
+	ahead, reader := s.FurthestNode(ctx)
+	if ahead.Sequence > 0 {
+		s.Reader = reader
+		err = s.EachMove(ctx, 1, node.Local, func(x *terms.Entry) error {
+			record = append(record, *x)
+			return nil
+		})
+	}
+	if err != nil || ahead.Leader != "" {
+		return record, err
+	}
+	folders := console.NamesOf(s.Configs, (*host.Config).Folder)
+	runs := func(x *host.Config) bool { return connect.PIDOf(s.Configs, x.Capital) != 0 }
+	if s.Given != "" && !slices.ContainsFunc(s.Configs, runs) { // then Raft's terms decide between their logs
+		folders = []string{s.Given}
+	}
+	unread := errors.New("no node answers")
+	for _, folder := range folders {
+		stored, err := host.Restore(nil, folder, host.RestoreOptions{DryRun: true})
+		if stored.Record == nil {
+			unread = err
+		} else if stored.Info.Sequence > uint64(len(record)) {
+			record = stored.Record.Entries()
+		}
+	}
+	if len(record) == 0 {
+		return nil, fmt.Errorf("record: nothing was kept: %v", unread)
+	}
+	return record, nil
+}
+
+func keepTyped(e *console.Env, c *cli.Context, from *typedSource) error {
+	name := c.String("keep")
+	typed, err := keep.Cluster(from.record, from.notes, from.plans)
+	if err != nil {
+		return console.Usagef("record: nothing was kept, because %v. To save the record as it is, run parley backup -o FILE", err)
+	}
+	file, played, err := playTyped(c.Context, e, name, typed)
+	if err != nil {
+		return err
+	}
+	f, err := console.CreateNew(name)
+	if err != nil {
+		return err
+	}
+	_, err = f.WriteString(file)
+	if err := errors.Join(err, f.Close()); err != nil {
+		return errors.Join(err, os.Remove(name))
+	}
+	out := keepResult{File: name, Moves: typed.Moves, Faults: typed.Faults, Lacks: lacksOf(from, typed, played)}
+	out.Difference = typed.Difference(played.Plans)
+	out.Same = out.Difference == ""
+	verdict, status := "it ends as the cluster did", sim.StatusHeld
+	if !out.Same {
+		verdict, status = "it ends otherwise: "+out.Difference, sim.StatusFailed
+	}
+	counts := text.Count(out.Moves, "move") + " and " + text.Count(out.Faults, "fault")
+	told := fmt.Sprintf("%s has %s. Played in the simulator, %s.\n", name, counts, verdict)
+	for _, x := range typed.Renamed {
+		told += x.String() + "\n"
+	}
+	for _, lack := range out.Lacks {
+		told += lack + "\n"
+	}
+	return errors.Join(e.Output(c, out, e.Wrap(c, text.Clean(told)+"\n")), console.Exit(status))
+}
+
+// playTyped returns the file and its run. Its answers name their versions only if it needs that to end as the cluster did.
+func playTyped(ctx context.Context, e *console.Env, name string, typed *keep.Typed) (file string, played *sim.Report, err error) {
+	defer e.CountSeconds("playing " + name)()
+	for _, withVersions := range []bool{false, true} {
+		file = typed.Text(withVersions)
+		if len(file) > scenarios.MaxSize {
+			return "", nil, console.Usagef("record: nothing was kept, because %s are too large for a scenario file: they need %d bytes, "+
+				"and it can have %d. To save the record, run parley backup -o FILE", text.Count(typed.Moves, "move"), len(file), scenarios.MaxSize)
+		}
+		s, err := scenarios.Parse(name, []byte(file))
+		if err != nil {
+			return "", nil, console.Usagef("record: nothing was kept, because a scenario file cannot say this:\n%v", err)
+		}
+		result := e.Pool.Play(ctx, &worker.Job{Scenario: s, On: sim.Virtual, Brief: true})
+		if result.Err != nil {
+			return "", nil, fmt.Errorf("record: nothing was kept, because the file could not be played: %w", result.Err)
+		}
+		played = result.Report
+		if typed.Difference(played.Plans) == "" {
+			break
+		}
+	}
+	return file, played, nil
+}
+
+// lacksOf says what a kept file does not tell.
+func lacksOf(from *typedSource, typed *keep.Typed, played *sim.Report) (all []string) {
+	if from.gap != nil {
+		all = append(all, fmt.Sprintf("It may lack faults, and moves that were not recorded: %v.", from.gap))
+	}
+	if n := typed.Lost - played.Moves.Unknown; n > 0 {
+		all = append(all, fmt.Sprintf("The simulator records %s that the cluster did not.", text.Count(n, "move")))
+	}
+	if len(typed.LeftOut) > 0 {
+		nouns := slices.Compact(slices.Sorted(slices.Values(console.NamesOf(typed.LeftOut, typed.Noun))))
+		all = append(all, "It leaves out refused or failed moves that a script cannot say: "+console.And(nouns)+".")
+	}
+	return all
+}

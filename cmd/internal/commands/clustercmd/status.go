@@ -1,0 +1,254 @@
+package clustercmd
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+func StatusCommand(e *console.Env) *cli.Command {
+	return &cli.Command{
+		Name: "status", Usage: "show whether each capital runs, and the state of the plans",
+		Description: "The command asks every capital for its state. These states need an explanation:\n\n" +
+			"  down      it does not answer\n" +
+			"  cut-off   it runs, but broken links keep it from a quorum, so it cannot record a move\n" +
+			"  unknown   the address of its interface is not known yet, or it refuses your certificate\n" +
+			"  waiting   it cannot vote in Raft until it has received the record, or until the conference is founded\n" +
+			"  forked    its record differs from the others'; the text below the table says what to do\n" +
+			"  unsaved   its data file was deleted while it ran; the text below the table says what to do\n" +
+			"  outdated  its version of Parley cannot read the latest moves, so it must be upgraded\n" +
+			"  expelled  it runs, but no longer takes part\n\n" +
+			"TERM is a node's Raft term. LAST, COMMIT and APPLIED are indexes of its log: of the last entry that it has\n" +
+			"stored, that it knows to be committed, and that it has applied. A narrow terminal lacks columns, first API\n" +
+			"and PID. If all capitals have the same role, it is not shown. A script gets all columns.\n\n" +
+			"The first line of the output ends with the id of the record's history. Each restore begins a new history.\n\n" +
+			"Exit status: 0 a capital answered; 1 a capital is forked; 3 no capital answered.",
+		Flags: console.WithText(connect.ReadFlags(connect.WatchFlag("show the status again whenever it changes"),
+			console.BoolFlag("verbose", "also print each node's version, the edition of the rules, and the plans in full"))...),
+		Action: connect.OnceOrWatched(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error { return printStatus(ctx, e, c, s) }, func(ctx context.Context, c *cli.Context, s *connect.Session, view *connect.Screen) (string, error) {
+			return statusFrame(ctx, e, c, s, view)
+		}),
+	}
+}
+
+// shownStatus is what parley status prints: the fields with --json, and otherwise the text.
+type shownStatus struct {
+	*host.ConferenceStatus
+	Plans []any `json:"plans"`
+
+	text string
+}
+
+func readStatus(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session) (shown shownStatus, err error) {
+	st := s.Status(ctx, s.Reader, s.Consistency)
+	shown.ConferenceStatus, shown.Plans = st, []any{}
+	plans := ""
+	switch {
+	case st.ReadAt == "":
+	case c.Bool("json") || c.Bool("verbose"):
+		plans, shown.Plans, err = connect.PlanText(ctx, e, c, s, st.Plans, st.Pledges, st.Network)
+	default:
+		plans, err = planLines(ctx, s, st.Plans, e.Style(c))
+	}
+	head := statusHead(st)
+	if _, onTerminal := console.Terminal(e.Stdout); onTerminal { // a script finds the history at the end of the first line
+		head = e.Wrap(c, head)
+	}
+	notes := "\n" + marginText(st) + stalenessText(s, st)
+	trouble := e.Wrap(c, troubleText(s, st)+versionsText(s, st, c.Bool("verbose")))
+	shown.text = head + "\n\n" + nodeTable(e, statusRows(s, st.Capitals), e.Style(c).Width) + e.Wrap(c, notes) + plans
+	shown.text = strings.TrimRight(strings.TrimRight(shown.text, "\n")+"\n\n"+trouble, "\n") + "\n"
+	for i := range st.Capitals {
+		x := &st.Capitals[i]
+		x.Why = cmp.Or(whyEnded(s, x), x.Why)
+	}
+	return shown, err
+}
+
+func printStatus(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session) error {
+	shown, err := readStatus(ctx, e, c, s)
+	if err != nil {
+		return err
+	}
+	status := sim.StatusHeld
+	if !slices.ContainsFunc(shown.Capitals, func(x host.Machine) bool { return x.Answered() }) {
+		status = sim.StatusUnknown
+	} else if slices.ContainsFunc(shown.Capitals, func(x host.Machine) bool { return x.State == host.Forked }) {
+		status = sim.StatusFailed
+	}
+	return errors.Join(console.Exit(status), e.Output(c, shown, shown.text))
+}
+
+// statusHead returns the first line of the status.
+func statusHead(st *host.ConferenceStatus) string {
+	leads := "no leader is known"
+	if st.Leader != "" {
+		leads = st.Leader + " leads"
+	}
+	head := st.Conference + ": " + leads
+	if st.RaftTerm > 0 {
+		head += fmt.Sprintf(" (Raft term %d)", st.RaftTerm)
+	}
+	if st.History != "" {
+		head += ", history id " + st.History
+	}
+	return head
+}
+
+// marginText says how many more nodes may fail. Without a leader, troubleText says more.
+func marginText(st *host.ConferenceStatus) string {
+	n := st.Network
+	counts := func(id string) bool {
+		takesPart := func(x host.Machine) bool { return x.ID == id && (x.State == "leader" || x.State == "follower") }
+		return !n.Broken(id, n.Leader) && !n.CutOff(id) && slices.ContainsFunc(st.Capitals, takesPart)
+	}
+	spare := len(console.Those(n.Voters, counts)) - n.Quorum()
+	if n.Leader == "" || spare < 0 {
+		return ""
+	}
+	more := "No more voting nodes"
+	if spare > 0 {
+		more = text.Count(spare, "more voting node")
+	}
+	return fmt.Sprintf("%s may fail: a quorum takes %d of %d.\n", more, n.Quorum(), len(n.Voters))
+}
+
+// planLines writes a line for each plan.
+func planLines(ctx context.Context, s *connect.Session, plans []terms.PlanView, style report.Options) (string, error) {
+	if len(plans) == 0 {
+		return "No plan has been proposed.\n", nil
+	}
+	charter, err := s.ReadCharter(ctx)
+	if err != nil {
+		return "", err
+	}
+	words, page := s.Words(charter), text.NewPage(style)
+	if _, err := s.TellRecord(ctx, words, plans); err != nil {
+		return "", err
+	}
+	for i := range plans {
+		page.Para(text.Plain, "", "  ", words.PlanLine(&plans[i]))
+	}
+	return page.String(), nil
+}
+
+// troubleText says in paragraphs what is wrong with nodes and links, and what to do.
+func troubleText(s *connect.Session, st *host.ConferenceStatus) (notes string) {
+	for i := range st.Capitals {
+		x := &st.Capitals[i]
+		name := cmp.Or(x.Name, x.ID)
+		if pid := hangingPID(s, x); pid > 0 {
+			notes += fmt.Sprintf(connect.NoAnswer+"\n\n", name, console.KillCommand(pid))
+		}
+		if why := whyEnded(s, x); why != "" {
+			notes += fmt.Sprintf("The node of %s has ended by itself. Its last message: %s\n\n", x.ID, text.Clean(why))
+		}
+		if x.Answered() && x.Why != "" {
+			notes += fmt.Sprintf("%s is %s: %s\n\n", name, x.State, x.Why)
+		}
+		if x.Certificate != "" {
+			notes += text.UpperFirst(x.Certificate) + "\n\n"
+		}
+	}
+	if ahead := max(st.SkippedSeconds, host.SkippedIn(s.Configs).Seconds); ahead > 0 {
+		notes += report.Skipped(ahead) + "\n\n"
+	}
+	for _, sentence := range st.ClocksOff.Describe() {
+		notes += text.UpperFirst(text.Clean(sentence)) + ".\n\n"
+	}
+	for _, lines := range []string{connect.StorageText(st.Capitals), s.ImpairedText(st.Network)} {
+		if lines != "" {
+			notes += lines + "\n"
+		}
+	}
+	if !st.HasMajority() {
+		notes += s.NoMajority(st) + "\n\n"
+	}
+	if len(st.Network.Running) == 0 && !st.VotersKnown {
+		notes += "No node has said who the members are now. The table is from config.json, which notes no expulsion.\n\n"
+	}
+	return notes + repairText(s, st)
+}
+
+// repairText names the broken links, and the commands that repair. The table says who is down or cut off.
+func repairText(s *connect.Session, st *host.ConferenceStatus) (notes string) {
+	n := st.Network
+	if links := connect.BrokenLines(n); len(links) > 0 {
+		if st.HasMajority() && n.Leader == "" {
+			notes += connect.QuorumText(n)
+		}
+		notes += s.BrokenText(n)
+	}
+	if len(n.Down) > 0 && st.HasMajority() {
+		notes += s.DownAdvice() + ".\n"
+	}
+	return notes
+}
+
+// whyEnded returns the error with which a node of this machine has ended by itself, or "".
+func whyEnded(s *connect.Session, x *host.Machine) string {
+	for _, config := range s.Configs {
+		if config.Capital == x.ID && x.State == host.Down {
+			return config.WhyEnded()
+		}
+	}
+	return ""
+}
+
+// stalenessText stands before plans that may lack the latest moves.
+func stalenessText(s *connect.Session, st *host.ConferenceStatus) string {
+	if st.ReadAt == "" || st.Consistency == "linearizable" || s.Consistency == node.Local {
+		return ""
+	}
+	return fmt.Sprintf("No leader with a majority answered; this is what %s knows:\n", st.ReadAt)
+}
+
+// versionsText says which version of Parley each capital runs, in a line for each version. It also
+// names the edition of the rules, and who is not upgraded yet. Unless verbose, it says only what differs.
+func versionsText(s *connect.Session, st *host.ConferenceStatus, verbose bool) string {
+	capitals, who := st.Capitals, map[string][]string{}
+	for i := range capitals {
+		if x := &capitals[i]; x.Version != "" {
+			who[x.Version] = append(who[x.Version], x.ID)
+		}
+	}
+	if len(who) == 1 && !verbose {
+		clear(who)
+	}
+	lines := ""
+	for _, version := range slices.Sorted(maps.Keys(who)) {
+		lines += fmt.Sprintf("Version %s: %s\n", text.Clean(version), strings.Join(who[version], ", "))
+	}
+	isCurrent := st.Edition.HasCalendar() // later editions have corrected no rule
+	if isCurrent && (verbose || len(st.NotUpgraded) > 0) {
+		lines += fmt.Sprintf("Rules: edition %d\n", st.Edition)
+	} else if !isCurrent && st.Edition != 0 {
+		lines += fmt.Sprintf("Rules: edition %d, under which the conference was founded. The newest is edition %d.\n", st.Edition, terms.NewestEdition())
+	}
+	if len(st.NotUpgraded) > 0 {
+		lines += fmt.Sprintf("Not known to run the latest version: %s. What is new in that version is used only when all members run it.\n",
+			text.Clean(strings.Join(st.NotUpgraded, ", ")))
+	}
+	if st.NotVouching != "" && !s.IsPlayed() {
+		lines += fmt.Sprintf("Moves do not vouch for the record, so a backup cannot prove which text a consent went to. The cause: %s.\n", text.Clean(st.NotVouching))
+	}
+	if lines == "" {
+		return ""
+	}
+	return lines + "\n"
+}

@@ -1,0 +1,37 @@
+package clustercmd
+
+import (
+	"context"
+	"math"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// briefStatus returns the status for a screen, with the most important first. The screen cuts the line of each plan.
+func briefStatus(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, width int) (string, error) {
+	st := s.Status(ctx, s.Reader, s.Consistency)
+	frame := statusHead(st) + "\n\n" + nodeTable(e, statusRows(s, st.Capitals), min(width, e.Style(c).Width)) + "\n"
+	if len(st.Plans) > 0 {
+		plans, err := planLines(ctx, s, st.Plans, text.Options{Width: math.MaxInt32})
+		if err != nil {
+			return "", err
+		}
+		frame += stalenessText(s, st) + plans + "\n"
+	}
+	return frame + e.Wrap(c, marginText(st)+troubleText(s, st)+versionsText(s, st, c.Bool("verbose"))), nil
+}
+
+func statusFrame(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, view *connect.Screen) (string, error) {
+	if view != nil {
+		return briefStatus(ctx, e, c, s, view.Width)
+	}
+	shown, err := readStatus(ctx, e, c, s)
+	if c.Bool("json") {
+		return console.JSONLine(shown), err
+	}
+	return shown.text, err
+}

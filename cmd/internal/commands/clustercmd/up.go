@@ -1,0 +1,303 @@
+package clustercmd
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/launch"
+	"github.com/parley-sim/parley/cmd/internal/notes"
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+func UpCommand(e *console.Env) *cli.Command {
+	return &cli.Command{
+		Name:      "up",
+		Usage:     "start a cluster on this machine, from a scenario or from names",
+		ArgsUsage: "[SCENARIO | CAPITAL CAPITAL...]",
+		Description: "SCENARIO is a scenario of the library or a file. Only its capitals, terms and rules are used: its script is\n" +
+			"not played. Each capital is a process with a folder in DIR. Only this machine can reach the capitals.\n\n" +
+			"Two or more names need no file: parley up north south isle. " + launch.RuleOfNames + "\n" +
+			"Then the agenda is open: a capital can offer any terms. A file of format 2 without terms: also takes any.\n\n" +
+			"Ctrl-C stops the capitals. parley up --data DIR starts them again, also after a crash. The log of a capital\n" +
+			"is DIR/CAPITAL/node.log.\n\n" +
+			"With --fresh, a new conference takes the place of the one in DIR, which is stopped and kept under another name.\n" +
+			"If DIR is deleted, moved or replaced, its capitals end. Run parley down before you move it to another disk:\n" +
+			"moves that are recorded while the files are being copied would be lost.\n\n" +
+			"To try faults, such as parley crash leader, see parley help faults. parley up ends all of them.\n\n" +
+			"Exit status: 0 the capitals were stopped; 2 the command line or a file is wrong; 3 a capital could not run, or\n" +
+			"the record could not be written.",
+		Flags: []cli.Flag{
+			console.FolderFlag("the conference's folder `DIR`; by default " + console.DataHome + "/ID"),
+			console.BoolFlag("dev", "run all capitals in this process, and keep their records only in memory"),
+			console.BoolFlag("detach", "end the command when the capitals are ready, but let them run until parley down", "d"),
+			console.BoolFlag("fresh", "start over: stop the conference in DIR, rename its folder, and found a new one"),
+			launch.ChaosFlag(),
+			console.BoolFlag("no-page", "serve no page of the conference to browsers of this machine"),
+			launch.LogLevelFlag(),
+		},
+		Action: func(c *cli.Context) error { return up(e, c) },
+	}
+}
+
+// up starts the capitals. Without --detach, it stops them again after Ctrl-C or parley down.
+func up(e *console.Env, c *cli.Context) (err error) {
+	detach, dev := c.Bool("detach"), c.Bool("dev")
+	if dev && detach {
+		return console.Usagef("up: take --dev or --detach, not both: --dev runs the capitals in this process, which --detach would end")
+	}
+	ctx, stop := host.NotifyAllEnd(c.Context) // for parley down
+	defer stop()
+	e.OutliveReaders()
+	conference, err := conference(ctx, e, c)
+	if err != nil {
+		return err
+	}
+	if dev && c.String("data") == "" {
+		defer func() { err = errors.Join(err, os.RemoveAll(conference.Folder)) }()
+	}
+	lock, err := conference.Lock()
+	if err != nil {
+		return withHint(err, conference)
+	}
+	defer func() { _ = lock.Close() }()
+	if unused := conference.Unused(); len(unused) > 0 {
+		e.PrintErr("parley: not used, because a capital runs from only one folder: %s in %s", console.And(unused), conference.Folder)
+	}
+	if err := checkCopy(ctx, conference); err != nil {
+		return err
+	}
+	healed, err := conference.EndFaults(ctx)
+	if err != nil {
+		return err
+	}
+	if healed {
+		e.PrintErr("parley: the links that had faults are healed")
+	}
+	connect.FinishSkip(c, conference.Folder)
+	running, err := start(ctx, e, c, conference)
+	if err != nil {
+		return withHint(err, conference)
+	}
+	watched := false
+	defer func() {
+		if !detach || err != nil {
+			err = errors.Join(err, running.Stop())
+		}
+		if watched && !dev && !conference.Gone() { // those that parley restart has started are no children of this process
+			_, failed := conference.StopCapitals(context.WithoutCancel(ctx), e.Stderr)
+			err = errors.Join(err, failed)
+		}
+	}()
+	if err := conference.AwaitWritable(ctx); err != nil {
+		if started := running.Started(); len(started) > 0 {
+			err = fmt.Errorf("%w\nparley up has stopped the capitals that it had started: %s", err, strings.Join(started, ", "))
+		}
+		return err
+	}
+	client, err := conference.Client()
+	if err != nil {
+		return err
+	}
+	defer client.Close()
+	connect.NoteStart(ctx, e, conference, client)
+	address := ""
+	if !c.Bool("no-page") && !detach {
+		if p := launch.ServePage(ctx, e, conference.Configs[0], connect.TypedFor(conference.Configs[0]), conference.Configs...); p != nil {
+			defer p.Close()
+			address = p.Address
+		}
+	}
+	var roles map[string]string
+	if !dev { // with --dev, the record is new, so the charter has all roles
+		if roles, err = checkMembers(ctx, e, conference); err != nil {
+			return err
+		}
+	}
+	text, err := StartText(e, conference, roles, dev)
+	if err == nil {
+		err = e.Print("%s%s", text, startAdvice(ctx, e, c, conference, client, address))
+	}
+	if err != nil || detach {
+		return err
+	}
+	watched = true
+	if err := watch(ctx, e, conference, running); err != nil {
+		return err
+	}
+	if dev {
+		return e.Print("stopping; the record was only in memory, and is lost\n")
+	}
+	return e.Print("stopping; to start the capitals again, type: parley up --data %s\n", child.Quote(conference.Folder))
+}
+
+// start starts the capitals. With --dev, they run in this process. Otherwise, each capital is a
+// process of its own.
+func start(ctx context.Context, e *console.Env, c *cli.Context, conference *host.Conference) (capitals, error) {
+	if c.Bool("dev") {
+		return startInProcess(ctx, e, conference)
+	}
+	return conference.Start(ctx, launch.StartOptions(e, c.Bool("detach"), c.String("log-level")))
+}
+
+// withHint adds help to the error that a conference already runs in a known process: how to stop
+// the conference, and how to start a capital that is down. It adds no help to other errors.
+func withHint(err error, c *host.Conference) error {
+	held := (*host.RunningError)(nil)
+	if !errors.As(err, &held) {
+		return err
+	}
+	held.Capital = cmp.Or(held.Capital, c.Charter.Conference)
+	if held.NoPID != nil { // without the id of the process, parley down cannot stop it
+		return held
+	}
+	text := fmt.Sprintf("%v. To stop all capitals, run parley down --data %s", held, child.Quote(c.Folder))
+	down := slices.DeleteFunc(slices.Clone(c.Configs), func(x *host.Config) bool {
+		pid, err := x.PID()
+		return pid != 0 || err != nil
+	})
+	if len(down) > 0 && len(down) < len(c.Configs) { // with --dev, no capital has a process of its own, so all seem to be down
+		text += fmt.Sprintf(". To start %s, which is down, run parley node --config %s", down[0].Capital, child.Quote(filepath.Join(down[0].Folder(), host.ConfigFile)))
+		if down[0].Chaos {
+			text += ", or parley restart"
+		}
+	}
+	return errors.New(text)
+}
+
+// conference opens the conference's folder, or creates it.
+func conference(ctx context.Context, e *console.Env, c *cli.Context) (*host.Conference, error) {
+	folder := c.String("data")
+	if err := host.CheckReadable(folder); err != nil {
+		return nil, err
+	}
+	if err := connect.RefuseIfPlayed(c, folder); err != nil {
+		return nil, err
+	}
+	s, err := sourceForUp(e, c)
+	switch {
+	case err != nil:
+		return nil, err
+	case s == nil && folder == "":
+		return nil, console.Usagef("up: name a scenario (parley scenarios lists the library), or an existing conference with --data DIR.\n" +
+			"Or name the capitals: parley up north south isle")
+	case s == nil && !host.IsConference(folder):
+		return nil, console.Usagef("up: name a scenario (parley scenarios lists the library), because there is no conference in %s yet", folder)
+	}
+	if s != nil {
+		if folder == "" && c.Bool("dev") {
+			if folder, err = os.MkdirTemp("", "parley-"+s.ID+"-*"); err != nil {
+				return nil, err
+			}
+		}
+		folder = cmp.Or(folder, filepath.Join(console.DataHome, s.ID))
+		if c.Bool("fresh") {
+			if err := retire(ctx, e, folder); err != nil {
+				return nil, err
+			}
+		}
+		if !host.IsConference(folder) {
+			places, err := host.Loopback(console.CapitalIDs(&s.Charter))
+			if err != nil {
+				return nil, err
+			}
+			made, _, err := launch.Found(s, folder, places, c.Bool("chaos"))
+			if err != nil {
+				return nil, err
+			}
+			_ = notes.Begin(folder) // if this fails, parley record --keep says so
+			return made, made.AllowFaults()
+		}
+	}
+	conference, err := host.OpenConference(folder)
+	if err == nil && s != nil {
+		err = launch.TakeOver(e, conference, s)
+	}
+	if err == nil {
+		err = conference.CheckFounding()
+	}
+	if err != nil {
+		return nil, err
+	}
+	for _, config := range conference.Configs {
+		if _, err := os.Stat(config.DataFolder()); c.Bool("dev") && err == nil {
+			return nil, console.Usagef("up: %s already has a record, but --dev would begin another record in memory; leave out --dev, add --fresh, or name a new folder with --data", folder)
+		}
+		if c.Bool("chaos") && (!config.Chaos || config.KeepsTime) {
+			return nil, console.Usagef("up: --chaos works only for a new conference, but %s has a conference already; add --fresh, or name a new folder with --data", folder)
+		}
+	}
+	return conference, nil
+}
+
+// checkMembers returns the role of each capital in the record, or [host.Expelled]. It prints what to do
+// about processes that do not answer, and about founders that are down because they have no folder.
+func checkMembers(ctx context.Context, e *console.Env, c *host.Conference) (map[string]string, error) {
+	client, err := c.Client()
+	if err != nil {
+		return nil, err
+	}
+	defer client.Close()
+	missing, roles := c.Missing(), map[string]string{}
+	var members, gone []string
+	for _, x := range client.Status(ctx, nil, node.Local).Capitals {
+		if x.State != host.Expelled {
+			members, roles[x.ID] = append(members, x.ID), string(x.Role)
+		}
+		if x.State == host.Expelled {
+			roles[x.ID] = host.Expelled
+		} else if err := host.CheckReadable(filepath.Join(c.Folder, x.ID)); x.State == host.Down && err != nil {
+			e.PrintErr("parley: %s is down, because %v", x.ID, err)
+		} else if x.State == host.Down && slices.Contains(missing, x.ID) {
+			gone = append(gone, x.ID)
+			e.PrintErr("parley: %s is down, because its folder is missing in %s. Copy the folder back, and run parley up again", x.ID, c.Folder)
+		} else if pid := connect.PIDOf(c.Configs, x.ID); x.Hangs && pid > 0 {
+			e.PrintErr("parley: "+connect.NoAnswer, x.ID, console.KillCommand(pid))
+		}
+	}
+	if len(gone) > 0 {
+		if charter, err := client.Interfaces(client.Peers...).Charter(ctx, node.Local); err == nil && charter != nil {
+			e.PrintErr("parley: %s", host.WithoutKeys(charter, members, gone))
+		}
+	}
+	return roles, nil
+}
+
+// StartText returns the table of the capitals that parley up prints.
+// The parameter "roles" comes from checkMembers; the first line of the text does not count expelled
+// capitals. inProcess is true if the capitals run in this process.
+func StartText(e *console.Env, c *host.Conference, roles map[string]string, inProcess bool) (string, error) {
+	rows, members := [][]string{{"CAPITAL", "ROLE", "PID", "API", "RAFT"}}, len(c.Configs)
+	for _, config := range c.Configs {
+		pid := os.Getpid()
+		if !inProcess {
+			var err error
+			if pid, err = config.PID(); err != nil {
+				return "", err
+			}
+		}
+		role := roles[config.Capital]
+		if x := c.Charter.Capital(config.Capital); x != nil {
+			role = cmp.Or(role, string(x.Role))
+		}
+		if role == host.Expelled {
+			members--
+		}
+		rows = append(rows, []string{config.Capital, cmp.Or(role, "-"), fmt.Sprint(pid),
+			config.API.Address(), config.Raft.Address()})
+	}
+	told := fmt.Sprintf("%s: %s, ready to record moves\n\n%s\n", c.Charter.Conference, text.Count(members, "capital"), nodeTable(e, rows, console.MaxWidth))
+	return told, nil
+}

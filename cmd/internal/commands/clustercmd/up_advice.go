@@ -1,0 +1,115 @@
+package clustercmd
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// startAdvice says what a plan needs, and what to type. address is that of the page, or "".
+func startAdvice(ctx context.Context, e *console.Env, c *cli.Context, conference *host.Conference, client *host.Client, address string) string {
+	p, data := text.NewPage(e.Style(c)), connect.DataFlag(conference.Folder)
+	whole := func(label, line string) { p.Line(fmt.Sprintf("%-8s%s", label, line)) } // a wrapped command cannot be pasted
+	wrapped := func(label string, lines []string) {
+		p.Para(text.Plain, fmt.Sprintf("%-8s", label), fmt.Sprintf("%8s", ""), strings.Join(lines, "\n"))
+	}
+	wrapped("Needs", needsOf(conference.Charter))
+	s := connect.ScenarioIn(conference.Folder)
+	if s != nil {
+		wrapped("Note", notPlayed(s, conference))
+	}
+	if data == "" {
+		whole("Folder", conference.Folder+" (commands typed here find it)")
+	} else {
+		whole("Folder", "add"+data+" to each command, or type once: "+console.ExportCommand("PARLEY_DATA", conference.Folder))
+	}
+	ctx, cancel := context.WithTimeout(ctx, connect.DefaultWait)
+	defer cancel()
+	if state, err := client.Interfaces(client.Peers...).State(ctx, node.Linearizable); s != nil && err == nil && len(state.Plans) == 0 {
+		whole("Next", connect.FirstMove(s, conference.Charter)+data)
+	}
+	whole("Watch", cmp.Or(address, "parley view"+data))
+	whole("Stop", "parley down"+data)
+	return p.String()
+}
+
+// needsOf writes each stage of a charter's procedures.
+func needsOf(charter *terms.Charter) (lines []string) {
+	for _, p := range charter.Procedures {
+		for _, stage := range report.WordsForCommands(charter).Needs(p.Name, nil) {
+			if len(charter.Procedures) > 1 {
+				stage = p.Name + ": " + stage
+			}
+			lines = append(lines, stage)
+		}
+	}
+	if charter.Rules().HasOpenAgenda() && lines != nil {
+		lines[len(lines)-1] += "; a plan can have any terms"
+	}
+	return lines
+}
+
+// notPlayed says what of its scenario will not happen on a cluster.
+func notPlayed(s *scenarios.Scenario, conference *host.Conference) (lines []string) {
+	if len(s.Script) > 0 {
+		lines = append(lines, "You make all moves: no script is played.", "To step through the script, use parley play FILE.")
+	}
+	var silent []string
+	for _, p := range s.Parties {
+		if p.Policy != nil {
+			silent = append(silent, p.Capital)
+		}
+	}
+	if len(silent) > 0 {
+		lines = append(lines, "Policies do not answer here, so also type the answers of "+console.And(silent)+".")
+	}
+	if passed := datesBefore(s, max(connect.ClockOf(conference.Configs[0]), conference.Charter.Start)); len(passed) > 0 {
+		lines = append(lines, "These dates of the file have passed, so they take effect at once:")
+		lines = append(lines, passed...)
+		lines = append(lines, "To avoid that, write lengths such as 5d, and run parley up FILE --fresh.")
+	}
+	return lines
+}
+
+// datesBefore names the dates of a scenario's procedures and plans that lie before an instant.
+func datesBefore(s *scenarios.Scenario, now terms.Instant) (passed []string) {
+	add := func(at terms.Instant, key, owner string) {
+		day := at
+		if key != "starts" && key != "after" { // what ends on a day ends at 24:00
+			day--
+		}
+		date := fmt.Sprintf("%s (%s of %s)", s.Charter.Zone.Time(day).Format("2006-01-02"), key, owner)
+		if at != 0 && at < now && !slices.Contains(passed, date) {
+			passed = append(passed, date)
+		}
+	}
+	for _, p := range s.Charter.Procedures {
+		for _, stage := range p.Stages {
+			add(stage.Closes, "window", p.Name)
+		}
+	}
+	for _, p := range s.Plans {
+		add(p.Draft.Starts.At, "starts", p.ID)
+		for _, l := range p.Draft.LongestOf {
+			add(l.For.At, "lasts", p.ID)
+		}
+		for _, step := range p.Draft.Steps {
+			add(step.After.At, "after", step.ID)
+			add(step.Within.At, "within", step.ID)
+		}
+	}
+	return passed
+}

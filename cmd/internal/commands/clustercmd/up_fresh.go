@@ -1,0 +1,126 @@
+package clustercmd
+
+import (
+	"context"
+	"errors"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/cmd/internal/launch"
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/scenarios"
+)
+
+// sourceForUp returns the scenario that parley up was given, or nil. To start over, the conference's own will do.
+func sourceForUp(e *console.Env, c *cli.Context) (*inputs.Source, error) {
+	folder, name := c.String("data"), c.Args().First()
+	switch {
+	case c.NArg() > 1:
+		return launch.SourceOfNames(c.Args().Slice())
+	case name != "":
+		if _, _, err := scenarios.Open(name); err != nil && strings.Contains(name, ",") {
+			return nil, console.Usagef("up: %v.\nPut spaces between the names of capitals: parley up north south isle", err)
+		}
+		return inputs.LoadOne(e, name)
+	case !c.Bool("fresh") || !host.IsConference(folder):
+		return nil, nil
+	}
+	_, file, err := host.Scenario(folder)
+	if err != nil {
+		return nil, console.Usagef("up: name a scenario, because that of the conference cannot be read: %v", err)
+	}
+	return inputs.LoadOne(e, file)
+}
+
+// retire makes room for a new conference in a folder, for --fresh.
+func retire(ctx context.Context, e *console.Env, folder string) error {
+	kept, err := host.Retire(ctx, folder, e.Stderr)
+	if kept == "" {
+		return err
+	}
+	return errors.Join(err, e.Print("The old conference is stopped, and kept in %s.\nTo go on with it: parley up --data %s\n\n", kept, child.Quote(kept)))
+}
+
+// checkCopy returns an error if a copy cannot run beside its original. New ports keep the two apart
+// only if the copy has the folders of all members: otherwise both would send to the same node.
+func checkCopy(ctx context.Context, c *host.Conference) error {
+	elsewhere := connect.RunningElsewhere(ctx, c)
+	if elsewhere == nil {
+		return nil
+	}
+	client, err := c.Client()
+	if err != nil {
+		return err
+	}
+	defer client.Close()
+	for _, x := range client.Status(ctx, nil, node.Local).Capitals {
+		if !slices.ContainsFunc(c.Configs, func(config *host.Config) bool { return config.Capital == x.ID }) {
+			return console.Usagef("nothing was started: %v, and %s has no folder of %s, so the two would share its node. %s",
+				elsewhere, c.Folder, x.ID, connect.StopAdvice(elsewhere))
+		}
+	}
+	return nil
+}
+
+// lastCopyOfRecord returns a backup if no capital has a data file, and nil otherwise. The nodes rescue
+// their records when they stop, but on a full disk they cannot.
+func lastCopyOfRecord(ctx context.Context, c *host.Conference) []byte {
+	if slices.ContainsFunc(c.Configs, func(x *host.Config) bool { return !x.LacksData() }) {
+		return nil
+	}
+	client, err := c.Client()
+	if err != nil {
+		return nil
+	}
+	defer client.Close()
+	client.StayIn(c.Configs...)
+	ctx, cancel := context.WithTimeout(ctx, connect.DefaultWait)
+	defer cancel()
+	newest := connect.Furthest(client.Machines(ctx, client.Peers))
+	backup, _ := client.FetchBackup(ctx, newest.ID, node.Local) // perhaps none runs
+	return backup
+}
+
+// saveLastCopy writes a backup into the folder for temporary files, which is often on another disk.
+func saveLastCopy(e *console.Env, backup []byte) {
+	f, err := os.CreateTemp("", "parley-*.backup")
+	if err == nil {
+		_, err = f.Write(backup)
+		err = errors.Join(err, f.Sync(), f.Close())
+	}
+	if err != nil {
+		e.PrintErr("No node could write a snapshot, and no backup could be written either, so the record is lost: %v", err)
+		return
+	}
+	e.PrintErr("No node could write a snapshot. The only copy of the record is now %s: keep it, and see parley restore --help", f.Name())
+}
+
+// reportLostData names the stopped capitals that have no data file, and those that have rescued their record.
+func reportLostData(e *console.Env, c *host.Conference, lastCopy []byte) {
+	var lost, rescued []string
+	for _, config := range c.Configs {
+		if config.LacksData() {
+			lost = append(lost, config.Capital)
+		}
+		if config.Rescued() {
+			rescued = append(rescued, config.Capital)
+		}
+	}
+	if len(lost) > 0 {
+		e.PrintErr("parley: the data file is gone at %s.", console.And(lost))
+	}
+	if len(rescued) > 0 {
+		e.PrintErr("A snapshot at %s has the record. If parley up cannot go on with the others, run parley restore %s --data %[2]s",
+			console.And(rescued), child.Quote(c.Folder))
+	} else if lastCopy != nil {
+		saveLastCopy(e, lastCopy)
+	}
+}

@@ -1,0 +1,58 @@
+package clustercmd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node/host"
+)
+
+// watch prints changes of the capitals' states. It returns nil when ctx ends, and an error when all
+// capitals have ended by themselves, or the folder is gone.
+func watch(ctx context.Context, e *console.Env, c *host.Conference, running capitals) error {
+	client, err := c.Client()
+	if err != nil {
+		return err
+	}
+	defer client.Close()
+	known, ended := map[string]string{}, running.Ended()
+	goesOn := func(config *host.Config) bool {
+		return config.Crashed() || connect.PIDOf(c.Configs, config.Capital) != 0
+	}
+	for !c.Gone() {
+		for _, x := range client.Machines(ctx, client.Peers) {
+			state := x.State
+			if why, _, _ := strings.Cut(running.ExitReason(x.ID), "\n"); why != "" && !x.Answered() {
+				state += "; its process ended: " + why
+			}
+			if ctx.Err() != nil { // then a capital can seem to be down, although it runs
+				return nil
+			}
+			if known[x.ID] != state {
+				err = errors.Join(err, e.Print("%s: %s\n", x.ID, state))
+			}
+			known[x.ID] = state
+		}
+		if err != nil {
+			return err
+		}
+		select {
+		case <-time.After(connect.WatchPause):
+		case <-ctx.Done():
+		case <-ended:
+			if c.Gone() || slices.ContainsFunc(c.Configs, goesOn) { // parley restart can start them again, or has done so
+				host.Pause(ctx, connect.WatchPause)
+				continue
+			}
+			return fmt.Errorf("all processes of parley up have ended; their logs may say why: %s", filepath.Join(c.Folder, "*", host.LogFile))
+		}
+	}
+	return fmt.Errorf("%s was deleted, moved or replaced, so the capitals have ended", c.WhatIsGone())
+}

@@ -1,0 +1,233 @@
+package faultcmd
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+)
+
+// faultKinds has an item for each fault of a script that is also a command.
+var faultKinds = []struct {
+	kind      scenarios.FaultKind
+	usage     string
+	arguments string
+	example   string
+}{
+	{scenarios.FaultCrash, "kill the nodes of capitals; their records stay", "CAPITAL [CAPITAL...]", "leader"},
+	{scenarios.FaultRestart, "start crashed nodes again; without a name, all", "[CAPITAL... | everything]", "kyiv"},
+	{scenarios.FaultIsolate, "cut all links of capitals", "CAPITAL [CAPITAL...]", "kyiv"},
+	{scenarios.FaultCut, "cut the link between two capitals, both ways", "CAPITAL CAPITAL", "kyiv moscow"},
+	{scenarios.FaultPartition, "cut all links between two or more sides", "SIDE SIDE [SIDE...]", "kyiv,paris london,moscow,ankara"},
+	{scenarios.FaultSlow, "delay the messages on a link, or on all links of a capital", "CAPITAL [CAPITAL]", "kyiv moscow --by 200ms"},
+	{scenarios.FaultDrop, "lose some messages on a link, or on all links of a capital", "CAPITAL [CAPITAL]", "kyiv moscow --rate 30%"},
+	{scenarios.FaultHeal, "heal all links, those of a capital, or the one between two", "[everything | CAPITAL | CAPITAL CAPITAL]", "kyiv moscow"},
+}
+
+// faultDetails has the flag that says how bad a fault is. It has the name of that key in a script.
+var faultDetails = map[scenarios.FaultKind]struct{ flag, usage string }{
+	scenarios.FaultSlow: {"by", "delay each message by `TIME`, such as 200ms"},
+	scenarios.FaultDrop: {"rate", "lose `SHARE` of the messages, such as 30%"},
+}
+
+// FaultsHelp is what all commands for faults have in common.
+const FaultsHelp = "The words are those of a script: a CAPITAL can also be a group, or leader: whoever leads now.\n" +
+	"The command waits for an election, and says who still has a quorum. Links stay so until parley heal\n" +
+	"or parley up, also over a restart.\n\n" +
+	"Faults work on a conference that parley up founded. Any other needs \"chaos\": true in each config.json.\n\n" +
+	"Exit status: 0 done, also if no quorum is left; 2 the command line is wrong, or faults are not allowed;\n" +
+	"3 it could not be done."
+
+func FaultCommands(e *console.Env) (all []*cli.Command) {
+	for _, x := range faultKinds {
+		example := fmt.Sprintf("parley %s %s", x.kind, x.example)
+		var own []cli.Flag
+		detail, hasDetail := faultDetails[x.kind]
+		if hasDetail {
+			own = append(own, &cli.StringFlag{Name: detail.flag, Usage: detail.usage})
+		}
+		all = append(all, &cli.Command{
+			Name: string(x.kind), Usage: x.usage, ArgsUsage: x.arguments, Flags: console.WithText(connect.ClusterFlags(own...)...),
+			Description: "Example: " + example + "\n\n" + FaultsHelp,
+			Action: func(c *cli.Context) error {
+				step, err := TypedFault(c, x.kind)
+				if err != nil {
+					return console.Usagef("%s: %v, such as: %s", x.kind, err, example)
+				}
+				return connect.InCluster(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error {
+					return causeFault(ctx, e, c, s, x.kind, step)
+				})(c)
+			},
+		})
+	}
+	return all
+}
+
+// TypedFault returns the arguments and the flag of a fault as a step of a script.
+func TypedFault(c *cli.Context, kind scenarios.FaultKind) (string, error) {
+	step, err := faultStep(kind, c.Args().Slice())
+	if flag := faultDetails[kind].flag; err == nil && flag != "" {
+		return withDetail(step, flag, c.String(flag))
+	}
+	return step, err
+}
+
+// faultStep returns the arguments as a step of a script, so that one parser gives both their meaning.
+func faultStep(kind scenarios.FaultKind, args []string) (string, error) {
+	line := strings.Join(strings.Fields(strings.Join(args, " ")), " ")
+	if strings.HasPrefix(line, "[") || strings.HasPrefix(line, "{") { // written as in a script
+		return fmt.Sprintf("%s: %s", kind, line), nil
+	}
+	names := func(s string) []string { return strings.Fields(strings.ReplaceAll(s, ",", " ")) }
+	words := names(line)
+	var value any = words
+	switch {
+	case kind == scenarios.FaultPartition:
+		if strings.ContainsAny(line, "/|") { // a b / c d
+			args = strings.FieldsFunc(line, func(r rune) bool { return r == '/' || r == '|' })
+		} else {
+			args = strings.Fields(strings.ReplaceAll(line, ", ", ","))
+		}
+		var sides [][]string
+		for _, side := range args {
+			sides = append(sides, names(side))
+		}
+		if len(sides) < 2 {
+			return "", errors.New("name two sides or more, with commas within a side")
+		}
+		value = sides
+	case kind == scenarios.FaultCut && len(words) != 2:
+		return "", errors.New("parley isolate cuts all links of a capital. For one link, name its two ends")
+	case faultDetails[kind].flag != "" && (len(words) == 0 || len(words) > 2):
+		return "", errors.New("name the two ends of a link, or one capital for all its links")
+	case len(words) == 1:
+		value = words[0]
+	case len(words) == 0 && (kind == scenarios.FaultCrash || kind == scenarios.FaultIsolate):
+		return "", errors.New("name a capital, or write leader")
+	case len(words) == 0:
+		value = nil // everything
+	}
+	b, err := json.Marshal(value)
+	return fmt.Sprintf("%s: %s", kind, b), err
+}
+
+// withDetail adds a key to a step, unless it is written as in a script and may have the key inside.
+func withDetail(step, key, value string) (string, error) {
+	switch {
+	case value != "":
+		return fmt.Sprintf("%s\n%s: %s", step, key, value), nil
+	case strings.Contains(step, "{"):
+		return step, nil
+	}
+	return "", fmt.Errorf("add --%s", key)
+}
+
+// causeFault carries out a fault, and says what is now so.
+func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, kind scenarios.FaultKind, step string) error {
+	conference, err := conferenceForFaults(s)
+	if err != nil {
+		return err
+	}
+	s.UseKeysOf(s.Configs)
+	f, err := readFault(ctx, e, s, conference, kind, step)
+	if err != nil {
+		return err
+	}
+	note := connect.BeginNote(ctx, s.Client, connect.ClockOf(s.Config))
+	var done string
+	if kind == scenarios.FaultCrash || kind == scenarios.FaultRestart {
+		done, err = crashOrRestart(ctx, e, c, s, conference, f)
+	} else {
+		done, err = changeLines(ctx, conference, f)
+	}
+	if err != nil {
+		return err
+	}
+	if f.Leader != "" {
+		done += " The leader was " + f.Leader + "."
+	}
+	awaitNetwork(ctx, s, (*host.Network).Settled)
+	n := s.Status(c.Context, nil, node.Local).Network // also after the time of --wait
+	connect.NoteFault(e, s, note, f, n)
+	text := done + "\n" + expelledText(n, f) + connect.QuorumText(n) + s.LinesText(n) + s.ImpairedText(n) + connect.StorageText(n.Machines())
+	if len(n.Running) == 0 { // then nobody has said who the members are
+		text += "To start the nodes, run parley restart.\n"
+	} else if len(n.Down) > 0 {
+		text += "Down: " + console.And(n.Down) + ". To start what is down, run parley restart.\n"
+	}
+	return e.Output(c, map[string]any{"fault": kind, "leader_before": f.Leader, "leader": n.Leader, "quorum": n.HasQuorum(),
+		"can_record": console.Those(n.Running, n.CanRecord), "cut_off": console.Those(n.Running, n.CutOff), "down": append([]string{}, n.Down...)}, e.Wrap(c, text))
+}
+
+// conferenceForFaults returns the conference, if all its capitals allow faults.
+func conferenceForFaults(s *connect.Session) (*host.Conference, error) {
+	if s.Folder == "" {
+		return nil, console.Usagef("faults need the folder of the whole conference, with the folders of its capitals: name it with --data DIR")
+	}
+	conference, err := host.OpenConference(s.Folder)
+	if err != nil {
+		return nil, err
+	}
+	for _, config := range conference.Configs {
+		if !config.Chaos {
+			return nil, console.Usagef("this conference does not allow faults, so nothing was done. To allow them, write \"chaos\": true in %s, and start the capitals again",
+				filepath.Join(s.Folder, "*", host.ConfigFile))
+		}
+	}
+	return conference, nil
+}
+
+// readFault reads a step, and puts the capital that leads in the place of the word leader.
+func readFault(ctx context.Context, e *console.Env, s *connect.Session, conference *host.Conference, kind scenarios.FaultKind, step string) (*scenarios.Fault, error) {
+	known, err := s.ReadCharter(ctx)
+	if err != nil {
+		return nil, err
+	}
+	charter := *known
+	for _, config := range conference.Configs { // while all are down, the charter lacks those who were admitted
+		if charter.Capital(config.Capital) == nil {
+			charter.Capitals = append(slices.Clip(charter.Capitals), terms.Capital{ID: config.Capital})
+		}
+	}
+	words := scenarios.NewWords(&charter, nil)
+	words.Doubt = func(warning string) { e.PrintErr("parley: warning: %s", warning) }
+	f, err := words.Fault(kind, step)
+	if err != nil {
+		return nil, console.Usagef("%v", err)
+	}
+	if !f.NamesLeader(&charter) {
+		return f, nil
+	}
+	n := awaitNetwork(ctx, s, func(n *host.Network) bool { return n.Leader != "" || !n.CanElect() })
+	if n.Leader == "" {
+		return nil, fmt.Errorf("there is no leader now, so nothing was done. %s", connect.QuorumText(n))
+	}
+	f, ok := f.WithLeader(n.Leader)
+	if !ok {
+		return nil, console.Usagef("%s leads, and has no link to itself, so nothing was done: name another capital", n.Leader)
+	}
+	return f, nil
+}
+
+// awaitNetwork returns the network when a test is true of it, or when ctx ends.
+func awaitNetwork(ctx context.Context, s *connect.Session, test func(*host.Network) bool) *host.Network {
+	for {
+		n := s.Network(context.WithoutCancel(ctx)) // it has limits of its own; if cancelled, all would seem down
+		if test(n) || !host.Pause(ctx, 50*time.Millisecond) {
+			return n
+		}
+	}
+}

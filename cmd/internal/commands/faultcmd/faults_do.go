@@ -1,0 +1,166 @@
+package faultcmd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/launch"
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/scenarios"
+)
+
+// folderOf returns the settings of a capital that a fault hits.
+func folderOf(conference *host.Conference, id string) (*host.Config, error) {
+	i := slices.IndexFunc(conference.Configs, func(x *host.Config) bool { return x.Capital == id })
+	if i < 0 {
+		if err := host.CheckReadable(filepath.Join(conference.Folder, id)); err != nil {
+			return nil, err
+		}
+		return nil, console.Usagef("%s has no folder of %s, so nothing was done", conference.Folder, id)
+	}
+	return conference.Configs[i], nil
+}
+
+// crashOrRestart carries out a fault of machines, and returns what it did.
+func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, conference *host.Conference, f *scenarios.Fault) (string, error) {
+	st := s.Status(ctx, nil, node.Local)
+	ids := f.Capitals
+	if len(ids) == 0 {
+		ids = st.Network.Down
+	}
+	var configs []*host.Config
+	for _, id := range ids {
+		config, err := folderOf(conference, id)
+		if err != nil {
+			return "", err
+		}
+		if !host.IsLoopback(config.API.Address()) {
+			return "", console.Usagef("%s has the address %s, and %s works only on a loopback address such as 127.0.0.1, so nothing was done: stop or start its node yourself",
+				id, config.API.Address(), f.Kind)
+		}
+		configs = append(configs, config)
+	}
+	var changed, unchanged []string
+	for _, config := range configs {
+		isDown := !slices.ContainsFunc(st.Capitals, func(x host.Machine) bool { return x.ID == config.Capital && x.Answered() })
+		var err error
+		switch {
+		case f.Kind == scenarios.FaultCrash && (!isDown || connect.PIDOf(configs, config.Capital) != 0): // a process can hang
+			err = conference.Crash(ctx, config)
+		case f.Kind == scenarios.FaultRestart && isDown:
+			err = conference.Restart(c.Context, config, launch.StartOptions(e, true, "info")) // a long record takes longer than --wait
+		default:
+			unchanged = append(unchanged, config.Capital)
+			continue
+		}
+		if err != nil {
+			return "", err
+		}
+		changed = append(changed, config.Capital)
+	}
+	did, already := "Crashed: ", "Down already: "
+	if f.Kind == scenarios.FaultRestart {
+		did, already = "Restarted: ", "Running already: "
+	}
+	var sentences []string
+	if len(changed) > 0 {
+		sentences = append(sentences, did+console.And(changed)+".")
+	}
+	if len(unchanged) > 0 {
+		sentences = append(sentences, already+console.And(unchanged)+".")
+	}
+	if len(sentences) == 0 {
+		return "No capital was down.", nil
+	}
+	return strings.Join(sentences, " "), nil
+}
+
+// expelledText names the capitals that a fault hits by name, although they are no members any more.
+func expelledText(n *host.Network, f *scenarios.Fault) string {
+	named := slices.Concat(f.Capitals, slices.Concat(f.Sides...))
+	for _, l := range f.Links {
+		named = append(named, l.From, l.To)
+	}
+	gone := console.Those(n.Expelled, func(id string) bool { return slices.Contains(named, id) && !slices.Contains(n.Voters, id) })
+	if len(gone) == 0 {
+		return ""
+	}
+	return "Expelled, and so not counted for a quorum: " + console.And(gone) + ".\n"
+}
+
+// changeLines carries out a fault of lines, and returns what it did. A node loses only what it
+// sends, so both ends of a line are told.
+func changeLines(ctx context.Context, conference *host.Conference, f *scenarios.Fault) (string, error) {
+	ids := append(console.NamesOf(conference.Configs, func(x *host.Config) string { return x.Capital }), conference.Missing()...)
+	receivers := map[string][]string{}
+	for _, l := range f.AffectedLinks(ids) {
+		if !slices.Contains(receivers[l.From], l.To) {
+			receivers[l.From] = append(receivers[l.From], l.To)
+		}
+	}
+	errs := make(chan error, len(conference.Configs))
+	for _, config := range conference.Configs { // all at once, as in a run
+		go func() {
+			var err error
+			if to := receivers[config.Capital]; len(to) > 0 {
+				err = config.ChangeLines(ctx, lineFault(f, to))
+			}
+			errs <- err
+		}()
+	}
+	var failed []error
+	for range conference.Configs {
+		failed = append(failed, <-errs)
+	}
+	if err := errors.Join(failed...); err != nil {
+		return "", fmt.Errorf("%s is only partly done; parley status shows the links. %v", f.Kind, err) // not wrapped: a time-out would lose this text
+	}
+	return linesDone(f), nil
+}
+
+// lineFault returns what a fault of lines does to the messages from one capital to some others.
+func lineFault(f *scenarios.Fault, to []string) api.Fault {
+	switch f.Kind {
+	case scenarios.FaultHeal:
+		return api.Fault{Do: api.FaultHeal, To: to}
+	case scenarios.FaultSlow:
+		return api.Fault{Do: api.FaultSlow, To: to, By: f.By.String()}
+	case scenarios.FaultDrop:
+		return api.Fault{Do: api.FaultDrop, To: to, Rate: f.Rate}
+	}
+	return api.Fault{Do: api.FaultCut, To: to}
+}
+
+// linesDone says what a fault of lines did.
+func linesDone(f *scenarios.Fault) string {
+	var links [][2]string
+	for _, l := range f.Links {
+		links = append(links, [2]string{l.From, l.To})
+	}
+	lines := connect.LinksText(links)
+	switch {
+	case f.Kind == scenarios.FaultIsolate:
+		return "Isolated: " + console.And(f.Capitals) + "."
+	case f.Kind == scenarios.FaultPartition:
+		return "Partitioned: " + strings.Join(console.NamesOf(f.Sides, func(side []string) string { return strings.Join(side, ", ") }), " | ") + "."
+	case f.Kind == scenarios.FaultCut:
+		return "Cut: " + lines + "."
+	case f.Kind == scenarios.FaultSlow, f.Kind == scenarios.FaultDrop:
+		return "Now " + connect.Impairment(lineFault(f, nil)) + ": " + lines + "."
+	case lines != "":
+		return "Links that work now: " + lines + "."
+	case len(f.Capitals) > 0:
+		return "Healed: the links of " + console.And(f.Capitals) + "."
+	}
+	return "Healed: all links."
+}

@@ -1,0 +1,343 @@
+package movecmd
+
+import (
+	"cmp"
+	"context"
+	"crypto/ed25519"
+	"crypto/x509"
+	"encoding/base64"
+	"encoding/pem"
+	"errors"
+	"fmt"
+	"io/fs"
+	"net"
+	"os"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/identity"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/node/textfile"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+func CAFlag() cli.Flag {
+	return &cli.StringFlag{Name: "ca", Usage: "the folder of the conference's certificate authority: `DIR`", DefaultText: "the folder ca in --data"}
+}
+
+// MemberCommands returns the commands admit and expel.
+func MemberCommands(e *console.Env) []*cli.Command {
+	return []*cli.Command{{
+		Name: "admit", Usage: "agree to admit a new capital", ArgsUsage: "CAPITAL",
+		Description: "Each capital that agrees runs this command. The new capital is admitted when enough capitals have agreed.\n" +
+			"The charter says how many are enough; by default, all capitals except observers must agree.\n\n" +
+			"The first capital that agrees also describes the new capital, with --role, and with --new-folder or --key.\n" +
+			"For the others, the id of the new capital is enough: they agree to the latest description.\n" +
+			"--new-folder DIR creates the folder of the new capital.\n" +
+			"Run the new capital with:\n" +
+			"parley node --config DIR/config.json",
+		Flags: MoveFlags(
+			&cli.StringFlag{Name: "name", Usage: "the capital's name: `TEXT`", DefaultText: "Oslo, if its id is oslo"},
+			console.ChoiceFlag("role", "`ROLE`: belligerent, guarantor, mediator or observer", "",
+				string(terms.Belligerent), string(terms.Guarantor), string(terms.Mediator), string(terms.Observer)),
+			&cli.StringFlag{Name: "raft", Usage: "where the other capitals reach its machine: `HOST:PORT`; needed with --key", DefaultText: "a free port of this machine"},
+			&cli.StringFlag{Name: "interface", Usage: "where commands and the other capitals reach its interface: `HOST:PORT`", DefaultText: "a free port of this machine"},
+			&cli.StringSliceFlag{Name: "weight", Usage: "its weight, for rules that add up weights: `NAME=NUMBER`, such as population=12; can be repeated"},
+			console.BoolFlag("non-voter", "its node does not count towards Raft's majority"),
+			&cli.StringFlag{Name: "key", Usage: "the file with its public signing key, in PEM: `FILE`"},
+			&cli.StringFlag{Name: "new-folder", Usage: "create the folder with the capital's settings and keys: `DIR`"},
+			CAFlag()),
+		Action: connect.AsCapital(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error {
+			x, err := newCapital(ctx, e, c, s, c.Args().First())
+			if err == nil {
+				err = checkAddresses(ctx, e, s, x.ID, x.Address, "")
+			}
+			if err == nil {
+				err = reportOtherProposal(ctx, e, s, x)
+			}
+			if err != nil {
+				return err
+			}
+			return changeMembership(ctx, e, c, s, &terms.Move{Verb: terms.VerbAdmit, Admit: x}, x.ID)
+		}),
+	}, {
+		Name: "expel", Usage: "agree to expel a capital", ArgsUsage: "CAPITAL",
+		Description: "Each capital that agrees runs this command. The capital is expelled when enough of the others have agreed.\n" +
+			"The charter says how many are enough; by default, all others except observers must agree.",
+		Flags: MoveFlags(),
+		Action: connect.AsCapital(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error {
+			id := s.CapitalCalled(ctx, c.Args().First())
+			return changeMembership(ctx, e, c, s, &terms.Move{Verb: terms.VerbExpel, Against: id}, id)
+		}),
+	}}
+}
+
+// newCapital returns the capital to admit. Flags such as --role describe this capital. If no such
+// flag is set, the description comes from the latest proposal to admit the capital. With
+// --new-folder, newCapital also creates the capital's folder, if there is none yet.
+func newCapital(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, id string) (*terms.Capital, error) {
+	described := slices.ContainsFunc([]string{"name", "role", "raft", "interface", "weight", "non-voter", "key", "new-folder", "ca"}, c.IsSet)
+	list, err := s.Reader.Capitals(ctx, map[bool]node.Consistency{true: node.Local, false: node.Linearizable}[described])
+	if err != nil && !described { // a description is checked first, and a later read reports the error
+		return nil, err
+	}
+	word := id
+	id = scenarios.MatchID(word, append(console.NamesOf(list.Capitals, func(x api.CapitalView) string { return x.ID }), console.NamesOf(list.Motions, func(m terms.MotionView) string { return m.Capital })...))
+	if (!described || id != word) && slices.ContainsFunc(list.Capitals, func(x api.CapitalView) bool { return x.ID == id && !x.Expelled }) {
+		return nil, console.Usagef("admit: %s is already a capital of this conference", id)
+	}
+	if !described {
+		proposed := proposalsOf(list, id)
+		if len(proposed) == 0 {
+			return nil, console.Usagef("admit: there is no open proposal to admit %s. To make one, describe the new capital with --role and --new-folder DIR, or with --role, --key FILE and --raft HOST:PORT", id)
+		}
+		x := proposed[len(proposed)-1]
+		e.PrintErr("parley: the proposed capital: %s", describe(x))
+		return x, nil
+	}
+	x := &terms.Capital{ID: id, Name: cmp.Or(c.String("name"), text.UpperFirst(id)), Role: terms.Role(c.String("role")),
+		NonVoter: c.Bool("non-voter"), Address: c.String("raft")}
+	if x.Role == "" || c.IsSet("key") == c.IsSet("new-folder") {
+		return nil, console.Usagef("to describe a new capital, admit needs --role, and either --new-folder DIR or --key FILE. To agree to an earlier proposal, leave out all flags that describe the capital")
+	}
+	for _, w := range c.StringSlice("weight") {
+		name, number, _ := strings.Cut(w, "=")
+		n, err := terms.ParseNumber(number)
+		if spelled, doubt := scenarios.ReadNumber(number); err != nil {
+			n, err = spelled, doubt
+		} else if doubt != nil {
+			e.PrintErr("parley: warning: --weight: %v. It is read as %s", doubt, n)
+		}
+		if name == "" || err != nil {
+			return nil, console.Usagef("--weight takes NAME=NUMBER, not %q: %v", w, cmp.Or(err, errors.New("the name is missing")))
+		}
+		x.Weights = append(x.Weights, terms.Weight{Name: name, Value: n})
+	}
+	slices.SortFunc(x.Weights, func(a, b terms.Weight) int { return strings.Compare(a.Name, b.Name) })
+	if c.IsSet("new-folder") {
+		return x, newFolder(ctx, e, c, s, x)
+	}
+	if _, _, err := net.SplitHostPort(x.Address); err != nil {
+		return nil, console.Usagef("with --key, --raft must be the HOST:PORT at which the other capitals reach %s, not %q", id, x.Address)
+	}
+	b, err := os.ReadFile(c.String("key"))
+	if err != nil {
+		return nil, console.Usagef("--key: %v", err)
+	}
+	if saved, err := textfile.Decode(b); err == nil {
+		b = []byte(saved.Text)
+	}
+	if block, _ := pem.Decode(b); block != nil {
+		parsed, _ := x509.ParsePKIXPublicKey(block.Bytes)
+		if key, ok := parsed.(ed25519.PublicKey); ok {
+			x.Key = key
+			return x, nil
+		}
+	}
+	return nil, console.Usagef("--key: %s has no public ed25519 key in PEM. To write one, run openssl pkey -in signing.key -pubout -out FILE in the folder of %s", c.String("key"), id)
+}
+
+// proposalsOf returns the descriptions in the open proposals to admit a capital, the oldest first.
+func proposalsOf(list api.CapitalList, id string) (proposed []*terms.Capital) {
+	for _, m := range list.Motions {
+		if m.Verb == terms.VerbAdmit && m.Capital == id {
+			proposed = append(proposed, m.Admit)
+		}
+	}
+	return proposed
+}
+
+// describe returns the description of a proposed capital in one line.
+func describe(x *terms.Capital) string {
+	weights := console.NamesOf(x.Weights, func(w terms.Weight) string { return w.Name + "=" + w.Value.String() })
+	vote := map[bool]string{true: "yes", false: "no"}[x.VotesInRaft()]
+	return report.Clean(fmt.Sprintf("%s (%s), %s; address: %s; public key: %s; weights: %s; vote in Raft: %s",
+		x.ID, x.Name, x.Role, x.Address, base64.StdEncoding.EncodeToString(x.Key), cmp.Or(strings.Join(weights, ", "), "none"), vote))
+}
+
+// reportOtherProposal prints a notice if the latest proposal to admit the capital x has another
+// description. The rules count the support for each description separately.
+func reportOtherProposal(ctx context.Context, e *console.Env, s *connect.Session, x *terms.Capital) error {
+	list, err := s.Reader.Capitals(ctx, node.Linearizable)
+	if err != nil {
+		return err
+	}
+	isSame := func(p *terms.Capital) bool { return reflect.DeepEqual(p, x) }
+	proposed := proposalsOf(list, x.ID)
+	if len(proposed) == 0 || isSame(proposed[len(proposed)-1]) {
+		return nil
+	}
+	next := "your new description. Those that have agreed to the other one must agree again"
+	if slices.ContainsFunc(proposed, isSame) {
+		next = "that one, not to yours, because yours is older"
+	}
+	e.PrintErr("parley: there is already another proposal: %s. Capitals that name only the id now agree to %s. "+
+		"To correct a mistake, run this command again with the right description, and with another new folder or key", describe(proposed[len(proposed)-1]), next)
+	return nil
+}
+
+// newFolder creates the folder of the new capital x if there is no such folder yet. In any case, it
+// copies the capital's public key and Raft address from the folder to x.
+func newFolder(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, x *terms.Capital) error {
+	folder := c.String("new-folder")
+	file := filepath.Join(folder, host.ConfigFile)
+	if _, err := os.Stat(file); errors.Is(err, fs.ErrNotExist) {
+		authority, err := LoadAuthority(c, s.Folder)
+		if err != nil {
+			return err
+		}
+		place, err := newPlace(c, s, x.ID)
+		if err == nil {
+			err = checkAddresses(ctx, e, s, x.ID, place.Raft.Address(), place.API.Address())
+		}
+		if err != nil {
+			return err
+		}
+		if err := s.Config.InitCapital(folder, x.ID, place, authority); err != nil {
+			return console.Usagef("admit: %v", err)
+		}
+		e.PrintErr("parley: wrote the folder %s. When %s is admitted, start it with: parley node --config %s", folder, x.ID, child.Quote(file))
+	}
+	config, err := host.LoadConfig(file)
+	var keys *identity.Capital
+	if err == nil {
+		keys, err = identity.Load(config.IdentityFolder())
+	}
+	if err == nil && keys.ID != x.ID {
+		err = fmt.Errorf("%s is the folder of %s; name another folder with --new-folder", folder, keys.ID)
+	}
+	if err != nil {
+		return console.Usagef("%v", err)
+	}
+	x.Key, x.Address = keys.PublicSigningKey(), config.Raft.Address()
+	return nil
+}
+
+// newPlace returns the addresses of a new capital, from --raft and --interface. The user can leave
+// out both flags if the conference has addresses such as 127.0.0.1, which only this machine can
+// reach. Then newPlace chooses free ports of this machine. But if the new capital was expelled
+// earlier, and s.config still has its old addresses, the capital gets them again.
+func newPlace(c *cli.Context, s *connect.Session, id string) (host.Location, error) {
+	own, _, _ := net.SplitHostPort(s.Config.Raft.Address())
+	if !c.IsSet("raft") && !c.IsSet("interface") && (own == "localhost" || net.ParseIP(own).IsLoopback()) {
+		places, err := host.Loopback([]string{id})
+		place := places[id]
+		if i := slices.IndexFunc(s.Config.Peers, func(p host.Peer) bool { return p.Capital == id }); i >= 0 {
+			place.Raft.Listen, place.API.Listen = s.Config.Peers[i].Raft, s.Config.Peers[i].API
+		}
+		return place, err
+	}
+	place := host.Location{Raft: host.Endpoint{Listen: c.String("raft")}, API: host.Endpoint{Listen: c.String("interface")}}
+	for _, flag := range []string{"raft", "interface"} {
+		name, _, err := net.SplitHostPort(c.String(flag))
+		if err != nil {
+			return place, console.Usagef("--%s must say where %s will run: HOST:PORT, not %q", flag, id, c.String(flag))
+		}
+		place.Hosts = append(place.Hosts, name)
+	}
+	return place, nil
+}
+
+// LoadAuthority reads the certificate authority: from --ca, or from the conference's folder.
+func LoadAuthority(c *cli.Context, folder string) (*identity.Authority, error) {
+	if folder == "" && !c.IsSet("ca") {
+		return nil, console.Usagef("say where the conference's certificate authority is: --ca DIR")
+	}
+	authority, err := identity.LoadAuthority(cmp.Or(c.String("ca"), filepath.Join(folder, "ca")))
+	if err != nil {
+		return nil, console.Usagef("the conference's certificate authority cannot be read: %v. Name its folder with --ca DIR", err)
+	}
+	return authority, nil
+}
+
+// membership is what admit and expel print with --json. Agreed and NotYet are empty, unless the
+// move was recorded and more capitals must agree.
+type membership struct {
+	moveAnswer
+	Carried bool     `json:"carried"` // true: the capital is now admitted, or expelled
+	Agreed  []string `json:"agreed"`  // ids of the capitals that have agreed
+	NotYet  []string `json:"not_yet"` // ids of the capitals that can still agree
+	Needs   string   `json:"needs"`   // the rule of the charter: how many must agree
+
+	// AgreeAgain has the other proposals that have enough support since this move has expelled a
+	// capital. Support is counted only when a capital agrees, so one of them must agree again.
+	AgreeAgain []terms.MotionView `json:"agree_again,omitempty"`
+
+	// RemovalWaitsFor has the voters for lack of which the expelled node still gets the log.
+	RemovalWaitsFor []string `json:"removal_waits_for,omitempty"`
+}
+
+// changeMembership submits the move m, by which a capital agrees to admit or to expel another
+// capital. If the move was recorded and more capitals must agree, changeMembership prints who has
+// agreed, and who has not. The parameter "subject" is the id of the capital to admit or to expel.
+func changeMembership(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, m *terms.Move, subject string) error {
+	m.Capital = s.Config.Capital
+	a, err := Submit(ctx, e, c, s, m)
+	if err != nil {
+		return err
+	}
+	state := membership{moveAnswer: moveAnswer{*a, a.Index, a.Reason, a.MayBeRecorded}, Agreed: []string{}, NotYet: []string{}, Needs: "all other capitals except observers agree"}
+	if s.Charter.Membership != nil {
+		state.Needs = s.Charter.Membership.String()
+	}
+	if a.Outcome == node.Recorded {
+		list, err := s.Reader.Capitals(ctx, node.Linearizable)
+		if err != nil {
+			return err
+		}
+		open := slices.IndexFunc(list.Motions, func(o terms.MotionView) bool {
+			return o.Verb == m.Verb && o.Capital == subject && reflect.DeepEqual(o.Admit, m.Admit)
+		})
+		if state.Carried = open < 0; !state.Carried {
+			state.Agreed = list.Motions[open].By
+		}
+		for _, x := range list.Capitals {
+			if !state.Carried && x.ID != subject && !x.Expelled && x.Role != terms.Observer && !slices.Contains(state.Agreed, x.ID) {
+				state.NotYet = append(state.NotYet, x.ID)
+			}
+		}
+		if s.Charter, err = s.Reader.Charter(ctx, node.Linearizable); err != nil { // if the capital was admitted, the charter has it now
+			return err
+		}
+		for _, o := range list.Motions {
+			if len(o.By) > 0 && s.Charter.ChangesMembers(membersOf(list), o.Capital, o.By) {
+				state.AgreeAgain = append(state.AgreeAgain, o)
+			}
+		}
+	}
+	text := answerText(e, c, s, m, a)
+	if len(state.Agreed) > 0 {
+		text += report.Clean(fmt.Sprintf("Agreed: %s. Not yet: %s. Rule: %s.", strings.Join(state.Agreed, ", "),
+			cmp.Or(strings.Join(state.NotYet, ", "), "nobody"), state.Needs)) + "\n"
+	}
+	if state.Carried && m.Verb == terms.VerbExpel {
+		state.RemovalWaitsFor = RemovalWaitsFor(s.Network(ctx), subject)
+		text += e.Wrap(c, removalText(subject, state.RemovalWaitsFor))
+	}
+	if state.Carried && m.Verb == terms.VerbExpel && isInAStage(s.Charter, subject) {
+		text += report.Clean(fmt.Sprintf("Stages and rules do not change: a rule that needs the consent of %s can no longer be met.", subject)) + "\n"
+	}
+	for _, o := range state.AgreeAgain {
+		text += report.Clean(fmt.Sprintf("Enough capitals have now agreed to %s %s, but support is counted only when a capital agrees. One of %s must agree again: parley %[1]s %[2]s",
+			o.Verb, o.Capital, strings.Join(o.By, ", "))) + "\n"
+	}
+	return errors.Join(e.Output(c, state, text), console.Exit(outcomeStatus[a.Outcome]))
+}
+
+// isInAStage reports whether a stage of any procedure has a capital as a member.
+func isInAStage(charter *terms.Charter, id string) bool {
+	has := func(s terms.Stage) bool { return slices.Contains(s.Members, id) }
+	return slices.ContainsFunc(charter.Procedures, func(p terms.Procedure) bool { return slices.ContainsFunc(p.Stages, has) })
+}

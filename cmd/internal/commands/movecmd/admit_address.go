@@ -1,0 +1,83 @@
+package movecmd
+
+import (
+	"context"
+	"net"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/sim/report"
+)
+
+// membersOf returns the ids of the capitals that are not expelled.
+func membersOf(list api.CapitalList) (ids []string) {
+	for _, x := range list.Capitals {
+		if !x.Expelled {
+			ids = append(ids, x.ID)
+		}
+	}
+	return ids
+}
+
+// checkAddresses returns an error if a member has one of the addresses of a new capital. If the
+// parameter apiAddress is not "", it also prints what to do about the addresses of expelled
+// capitals, which the settings can still have.
+func checkAddresses(ctx context.Context, e *console.Env, s *connect.Session, id, raftAddress, apiAddress string) error {
+	list, err := s.Reader.Capitals(ctx, node.Linearizable)
+	if err != nil {
+		return err
+	}
+	charter := s.Charter
+	if len(list.Capitals) == 0 { // the conference is being founded
+		for _, id := range console.CapitalIDs(charter) {
+			list.Capitals = append(list.Capitals, api.CapitalView{ID: id})
+		}
+	} else if charter, err = s.Reader.Charter(ctx, node.Linearizable); err != nil {
+		return err
+	}
+	for _, x := range list.Capitals {
+		known := host.Peer{API: strings.TrimPrefix(x.API, "https://")}
+		if c := charter.Capital(x.ID); c != nil {
+			known.Raft = c.Address
+		}
+		i := slices.IndexFunc(s.Config.Peers, func(p host.Peer) bool { return p.Capital == x.ID })
+		if i >= 0 { // the settings are newer than the record
+			known = s.Config.Peers[i]
+		}
+		if x.ID == id && x.Expelled && i >= 0 && apiAddress != "" && known.Raft != raftAddress {
+			e.PrintErr("parley: the settings still have the old address of %s, %s. Write the new one into \"peers\" in the config.json of every capital, and restart them one by one", id, known.Raft)
+		}
+		for _, address := range []string{raftAddress, apiAddress} {
+			switch {
+			case x.ID == id || !sameAddress(address, known.Raft) && !sameAddress(address, known.API):
+			case !x.Expelled:
+				return console.Usagef("%s", report.Clean("admit: "+address+" is already an address of "+x.ID+". Describe "+id+" with another address, in --raft or --interface"))
+			case apiAddress != "":
+				e.PrintErr("parley: %s was an address of %s, which is expelled. Stop it, and move its folder away, before you start %s", address, x.ID, id)
+			}
+		}
+	}
+	return nil
+}
+
+// sameAddress reports whether two texts are the same host:port. It asks no name server.
+func sameAddress(a, b string) bool {
+	plain := func(address string) string {
+		name, port, err := net.SplitHostPort(strings.ToLower(address))
+		if ip := net.ParseIP(name); ip != nil {
+			name = ip.String()
+		} else if name == "localhost" {
+			name = "127.0.0.1"
+		}
+		if err != nil {
+			return ""
+		}
+		return net.JoinHostPort(name, strings.TrimLeft(port, "0"))
+	}
+	return plain(a) != "" && plain(a) == plain(b)
+}

@@ -1,0 +1,162 @@
+package movecmd
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// askingHelp returns the part of a move's help that says when asksPerson and confirmText ask, or "" if they never do.
+func askingHelp(verb terms.Verb) string {
+	if verb == terms.VerbExtend {
+		return lengthHelp
+	}
+	if !api.LacksVersion(&terms.Move{Verb: verb, Plan: "any"}) {
+		return ""
+	}
+	subject := "This move helps"
+	if verb == terms.VerbAmend {
+		subject = "Without --no-consent, this move helps"
+	}
+	return subject + ` a text to pass, so it should not go to a version that nobody has read.
+The command shows the text and asks only if all of this holds:
+  - the plan is past version 1, because it was amended or proposed again;
+  - there is no --version, --number or --json;
+  - standard input and standard output are a terminal;
+  - parley leads that terminal's foreground process group, as when you type it into a shell. It does not
+    when a script or another program, such as go run, starts it as a child. On Windows, it never asks.
+Otherwise the move is sent at once. Without --version, it goes to the version that parley plan last showed
+to your capital, or else to the one that its node has. If the text has changed since, or the node cannot
+tell, the move is refused. If it goes to a later version than the first, standard error shows what has
+changed. To be sure, always give --version.
+
+`
+}
+
+// asksPerson reports whether a person has typed the command, and can be asked about its move. With
+// --number, the move was made before, and must stay as it was.
+func asksPerson(e *console.Env, c *cli.Context) bool {
+	keyboard, types := console.Terminal(e.Stdin)
+	_, reads := console.Terminal(e.Stdout)
+	return types && reads && console.WasTyped(keyboard) && !c.Bool("json") && !c.IsSet("number")
+}
+
+// confirmText gives a yes without a version the version that a person has seen. No node can know that.
+// So if the plan has had another version, confirmText shows the text and asks. It reports whether it has asked.
+func confirmText(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, m *terms.Move) (asked bool, err error) {
+	if lacksLength(s, m) {
+		return confirmLength(ctx, e, c, s, m)
+	}
+	if !api.LacksVersion(m) {
+		return false, nil
+	}
+	plan, found := latestPlan(ctx, s, m.Plan)
+	if !found || plan.Version <= 1 {
+		m.Version = 1 // so the yes cannot go to an amendment that nobody was shown
+		return false, nil
+	}
+	shown, _, err := connect.PlanText(ctx, e, c, s, []terms.PlanView{plan}, nil, nil)
+	if err != nil {
+		return false, err
+	}
+	record, err := newestRecord(ctx, s)
+	if err != nil {
+		return false, err
+	}
+	question := fmt.Sprintf("%sAbove is version %d, its present text. With --version %[2]d, you are not asked.\n%s",
+		changesOf(s.Charter, record, plan.ID, plan.Version), plan.Version, questionFor(m))
+	if err := askToSend(e, c, shown+"\n", question); err != nil {
+		return true, err
+	}
+	m.Version, s.HeldSince = plan.Version, time.Time{}
+	return true, nil
+}
+
+// askToSend prints a text and a question, and returns an error unless the answer is yes.
+func askToSend(e *console.Env, c *cli.Context, shown, question string) error {
+	if err := e.Print("%s%s ", shown, e.Wrap(c, text.Clean(question+" [y/N]"))); err != nil {
+		return err
+	}
+	console.FailReadsInBackground()
+	answer, err := console.UntilInterrupted(c.Context, func() (*string, error) {
+		line, _ := bufio.NewReader(e.Stdin).ReadString('\n') // the end of the input is a no
+		return &line, nil
+	})
+	if err != nil {
+		_ = e.Print("\n") // the cursor is behind the question
+		return err
+	}
+	if !slices.Contains([]string{"y", "yes"}, strings.ToLower(strings.TrimSpace(*answer))) {
+		return &console.Failure{Status: sim.StatusFailed, Text: "nothing was sent"}
+	}
+	return nil
+}
+
+// questionFor asks whether a move should go to the text that was just shown.
+func questionFor(m *terms.Move) string {
+	switch m.Verb {
+	case terms.VerbAmend:
+		return fmt.Sprintf("Does %s make its change to this text, and consent to the result?", m.Capital)
+	case terms.VerbAbstain:
+		return fmt.Sprintf("Does %s abstain on this text?", m.Capital)
+	case terms.VerbLift:
+		return fmt.Sprintf("Does %s take back its no to this text?", m.Capital)
+	}
+	return fmt.Sprintf("Does %s consent to this text?", m.Capital)
+}
+
+// latestPlan returns a plan as the leader has it or, if none answers soon, as any node has it. No node
+// counts this as a read.
+func latestPlan(ctx context.Context, s *connect.Session, id string) (plan terms.PlanView, found bool) {
+	limited, cancel := context.WithTimeout(ctx, connect.LookUpTime)
+	defer cancel()
+	state, err := s.Reader.State(limited, node.Linearizable)
+	if err != nil {
+		state, _ = s.Reader.State(ctx, node.Local) // if no node answers, the move will say so
+	}
+	return connect.PlanIn(&state, id)
+}
+
+// versionAdvice gives the commands that show the present text of a plan, and make a refused move for that text.
+func versionAdvice(s *connect.Session, c *cli.Context, m *terms.Move) string {
+	ctx, cancel := context.WithTimeout(c.Context, connect.DefaultWait)
+	defer cancel()
+	plan, found := latestPlan(ctx, s, m.Plan)
+	if !found {
+		return ""
+	}
+	target := child.Quote(m.Plan) + " --as " + child.Quote(m.Capital) + flagsAsTyped(c, "data", "api", "identity", "context")
+	details := flagsAsTyped(c, "set", "drop", "citing", "if", "no-consent", "saying", "time")
+	const advice = "To read it: parley plan %s\nTo answer it: parley %s %[1]s%[3]s --version %d"
+	return text.Clean(fmt.Sprintf(advice, target, m.Verb, details, plan.Version)) + "\n"
+}
+
+// flagsAsTyped writes those of some flags that a command has, each after a space.
+func flagsAsTyped(c *cli.Context, names ...string) (line string) {
+	for _, name := range console.Those(names, c.IsSet) {
+		values := c.StringSlice(name)
+		if on, isSwitch := c.Value(name).(bool); isSwitch {
+			line += fmt.Sprintf(" --%s=%t", name, on)
+		} else if values == nil {
+			values = []string{c.String(name)}
+		}
+		for _, value := range values {
+			line += " --" + name + " " + child.Quote(value)
+		}
+	}
+	return line
+}

@@ -1,0 +1,93 @@
+package movecmd
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+const lengthHelp = `Without --for, the move agrees to the length that was asked for last. If there was another one before,
+the command shows them on standard error. In a terminal it asks first, as parley help consent describes.
+
+`
+
+// lacksLength reports whether a move agrees to whatever extension was asked for last. In edition 1, none does.
+func lacksLength(s *connect.Session, m *terms.Move) bool {
+	return m.Verb == terms.VerbExtend && lengthOf(m) == terms.Moment{} && s.Charter.Rules() > 1
+}
+
+func lengthOf(m *terms.Move) terms.Moment { return terms.Moment{After: m.For, At: m.Until} }
+
+// lengthsAsked returns the moves that have opened or changed the request which m answers at the end of a record.
+func lengthsAsked(record []terms.Entry, m *terms.Move) (requests []*terms.Move) {
+	forgetAfter := func(events []terms.Event) {
+		if slices.ContainsFunc(events, func(e terms.Event) bool { return endsRequest(&e, m) }) {
+			requests = nil
+		}
+	}
+	for i := range record {
+		x := &record[i].Move
+		before, after := record[i].SplitEvents()
+		forgetAfter(before)
+		isOnSame := x.Verb == terms.VerbExtend && x.Step == m.Step && (m.Step != "" || x.Plan == m.Plan)
+		isNew := requests == nil || lengthOf(x) != terms.Moment{} && lengthOf(x) != lengthOf(requests[len(requests)-1])
+		if isOnSame && isNew && !record[i].Result.Refused {
+			requests = append(requests, x)
+		}
+		forgetAfter(after)
+	}
+	return requests
+}
+
+func endsRequest(e *terms.Event, m *terms.Move) bool {
+	if m.Step == "" {
+		return e.Kind == terms.EventExtended && e.Plan == m.Plan
+	}
+	return e.Facts != nil && e.Facts.Step == m.Step && (e.Kind == terms.EventDeadlineMoved || e.Facts.Is == terms.StepWaiting)
+}
+
+func requestsText(s *connect.Session, requests []*terms.Move) (lines string) {
+	words := report.WordsForCommands(s.Charter)
+	for _, m := range requests {
+		lines += "  " + text.OneLine(words.Moves([]string{m.Capital}, m, true)) + "\n"
+	}
+	return lines
+}
+
+// confirmLength is confirmText for an extension. It writes the length that was shown into the move.
+func confirmLength(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, m *terms.Move) (asked bool, err error) {
+	record, _ := newestRecord(ctx, s) // if no node answers, the move will say so
+	requests := lengthsAsked(record, m)
+	if len(requests) < 2 {
+		return false, nil
+	}
+	last := requests[len(requests)-1]
+	question := fmt.Sprintf("With --for %s, you are not asked.\nDoes %s agree to the last of these?", lengthOf(last), m.Capital)
+	if err := askToSend(e, c, "These were asked for:\n"+requestsText(s, requests), question); err != nil {
+		return true, err
+	}
+	m.For, m.Until = last.For, last.Until
+	return true, nil
+}
+
+// guessedLength tells what the move with a number in the record has agreed to, or returns "" if there was no choice.
+func guessedLength(ctx context.Context, s *connect.Session, m *terms.Move, sequence uint64) string {
+	const advice = "To agree only to the length that you have read, name it with --for."
+	record, _ := newestRecord(ctx, s)
+	if uint64(len(record)) < sequence-1 {
+		return "the move names no length, and the one that it agrees to could not be read.\n" + advice
+	}
+	requests := lengthsAsked(record[:sequence-1], m)
+	if len(requests) < 2 {
+		return ""
+	}
+	return "the move names no length, so it agrees to the last of these:\n" + requestsText(s, requests) + advice
+}

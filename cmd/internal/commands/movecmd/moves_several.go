@@ -1,0 +1,119 @@
+package movecmd
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim"
+)
+
+// joint is a move that one capital makes, or several in a row. Of a proposal or an amendment, the first is the author.
+type joint struct {
+	verb    terms.Verb
+	consent *terms.Move // to the text that the first has made; nil before that
+}
+
+func (j *joint) makesText() bool { return j.verb == terms.VerbPropose || j.verb == terms.VerbAmend }
+
+// moveAction makes a move for each capital of --as. The exit status is the highest of theirs.
+func moveAction(e *console.Env, verb terms.Verb) cli.ActionFunc {
+	return func(c *cli.Context) error {
+		j := &joint{verb: verb}
+		makeMove := connect.AsCapital(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error { return makeMove(ctx, e, c, s, j) })
+		if !strings.Contains(console.ValueOf(c, "as"), ",") {
+			return makeMove(c)
+		}
+		makers, err := makersOf(c)
+		if err != nil {
+			return err
+		}
+		worst := sim.StatusHeld
+		for i, id := range makers {
+			if err := c.Set("as", id); err != nil {
+				return err
+			}
+			err := makeMove(c)
+			status := sim.Status(e.Report(err))
+			worst = max(worst, status)
+			hasOutcome := err == nil || strings.TrimSpace(err.Error()) == "" // it is printed, and the error is only a status
+			if status == sim.StatusUnknown {
+				adviseAlone(e, id, j)
+			}
+			if rest := makers[i+1:]; len(rest) > 0 && (!hasOutcome || c.Err() != nil || j.makesText() && j.consent == nil) {
+				e.PrintErr("parley: nothing was sent for %s", console.And(rest))
+				break
+			}
+		}
+		return console.Exit(worst)
+	}
+}
+
+// adviseAlone says how to repeat the move of one capital, and not those of the others.
+func adviseAlone(e *console.Env, id string, j *joint) {
+	if m := j.consent; m != nil {
+		e.PrintErr("parley: for that move, \"the same command\" is: parley consent %s --version %d --as %s", child.Quote(m.Plan), m.Version, id)
+	} else {
+		e.PrintErr("parley: to repeat only that move, write --as %s", id)
+	}
+}
+
+// makersOf reads --as north,south. It finds a wrong name before any move is made.
+func makersOf(c *cli.Context) (ids []string, err error) {
+	if flags := console.Those([]string{"number", "no-consent", "identity", "api"}, c.IsSet); len(flags) > 0 {
+		return nil, console.Usagef("--%s is for the move of one capital: name only that one with --as", flags[0])
+	}
+	for name := range strings.SplitSeq(console.ValueOf(c, "as"), ",") {
+		if err := c.Set("as", strings.TrimSpace(name)); err != nil || strings.TrimSpace(name) == "" {
+			return nil, console.Usagef("--as: a name is missing beside a comma: write the capitals as north,south")
+		}
+		s, err := connect.FindCapital(c, true)
+		if err != nil {
+			return nil, err
+		}
+		if slices.Contains(ids, s.Config.Capital) {
+			return nil, console.Usagef("--as names %s twice", s.Config.Capital)
+		}
+		ids = append(ids, s.Config.Capital)
+	}
+	return ids, nil
+}
+
+// makeMove reads, submits and reports the move of the session's capital.
+func makeMove(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, j *joint) (err error) {
+	move := j.consent
+	if move == nil {
+		if move, err = readMove(ctx, e, c, s, j.verb, strings.Join(c.Args().Slice(), " ")); err != nil {
+			return err
+		}
+		warnOfLasts(e, s.Charter, move)
+	}
+	move.Capital = s.Config.Capital
+	if asksPerson(e, c) {
+		asked, err := confirmText(ctx, e, c, s, move)
+		if err != nil {
+			return err
+		}
+		if asked { // the time in which she has read does not count for --wait
+			var cancel context.CancelFunc
+			ctx, cancel = context.WithTimeout(c.Context, c.Duration("wait"))
+			defer cancel()
+		}
+	}
+	answer, err := Submit(ctx, e, c, s, move)
+	if err != nil {
+		return err
+	}
+	if version := connect.VersionMadeBy(&terms.Entry{Move: *move, Result: answer.Result}); version > 0 && answer.Outcome == node.Recorded {
+		j.consent = &terms.Move{Verb: terms.VerbConsent, Plan: move.Plan, Version: version}
+	}
+	defer tellGuess(e, c, s, move, answer) // below the answer
+	return PrintAnswer(e, c, s, move, answer)
+}

@@ -1,0 +1,168 @@
+package movecmd
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+)
+
+// MoveFlags returns the flags of a command that makes a move: the given flags, and those that all
+// such commands have.
+func MoveFlags(more ...cli.Flag) []cli.Flag {
+	return connect.ClusterFlags(append(more,
+		&cli.Uint64Flag{Name: "number", Usage: "after the answer UNKNOWN, send move `N` of the capital again; it is recorded only once", DefaultText: "a new move",
+			Action: console.CheckValue("number", "the number of a move, from 1", func(n uint64) bool { return n > 0 })},
+		&cli.StringFlag{Name: "time", Usage: "the time of the move: `TIME`, such as 2025-03-08T21:05:00Z", DefaultText: "now"},
+		&cli.StringFlag{Name: "saying", Aliases: []string{"reason"}, Usage: "record a comment with the move: `TEXT`"})...)
+}
+
+// Submit makes a move, in several attempts if necessary. An error means that the user must correct
+// something, such as a flag. If the attempts fail for a technical reason, submit returns no error,
+// but an answer with the outcome node.Unknown.
+func Submit(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, m *terms.Move) (*api.MoveAnswer, error) {
+	if c.IsSet("saying") {
+		m.Text = c.String("saying")
+	}
+	request := *m
+	request.Number = c.Uint64("number")
+	if c.IsSet("time") {
+		at, err := scenarios.ReadInstantIn(c.String("time"), s.Charter.Zone)
+		if err != nil {
+			return nil, console.Usagef("--time: %v", err)
+		}
+		request.Time = at
+	}
+	answer := api.MoveAnswer{Number: request.Number, MayBeRecorded: request.Number != 0}
+	var err error
+	if !c.IsSet("wait") { // report at once if the capital is down
+		err = s.CheckReachable(ctx)
+	}
+	switch {
+	case err != nil:
+	case request.Number == 0:
+		answer, err = s.OwnInterface().SubmitGivenAt(ctx, request, cmp.Or(s.HeldSince, time.Now()))
+	default:
+		answer, err = submitAgain(ctx, s, request)
+	}
+	if err == nil {
+		addFacts(ctx, s, &answer)
+		if answer.Code == terms.RefusedUnseen && !c.IsSet("number") {
+			connect.NoteLost(ctx, e, s, request, &answer)
+		}
+		return &answer, nil
+	}
+	if answer.Code == terms.RefusedNotAllowed { // the capital is expelled, and the reason says what to do
+		return &answer, nil
+	}
+	known := connect.UserError(err)
+	var mistake *console.Failure
+	if errors.As(known, &mistake) && mistake.Status == sim.StatusInvalid {
+		return nil, mistake
+	}
+	reason, _, _ := strings.Cut(known.Error(), "\n")
+	var problem *api.Problem
+	var elsewhere *host.ElsewhereError
+	wrongKey := errors.As(err, &problem) && problem.Code == api.CodeWrongKey
+	mustUpgrade := errors.Is(err, node.ErrMustUpgrade) || errors.Is(err, node.ErrOutdated)
+	switch {
+	case wrongKey, mustUpgrade: // the reason says what to do
+	case errors.As(err, &elsewhere):
+		reason = fmt.Sprintf("%v, not from %s. %s", elsewhere, s.Given, s.DownAdvice())
+	case c.Context.Err() != nil:
+		reason = "the command was interrupted"
+	case connect.IsUnreachable(err):
+		reason = s.OwnNodeIsDown()
+	case errors.Is(err, node.ErrUnavailable), errors.Is(err, context.DeadlineExceeded), errors.Is(err, node.ErrUnknown):
+		reason = s.WhyNoAnswer(c.Context, err)
+	}
+	if elsewhere == nil && !c.IsSet("number") { // with a number, it was typed before
+		connect.NoteLost(ctx, e, s, request, &answer)
+	}
+	answer.Outcome, answer.Reason = node.Unknown, strings.TrimRight(reason, ".")
+	switch {
+	case errors.Is(err, node.ErrWrongNumber), (wrongKey || mustUpgrade) && !answer.MayBeRecorded: // the reason says what to do
+	case answer.MayBeRecorded:
+		answer.Reason += fmt.Sprintf(". The move may be in the record already, or get there later. To make sure that it is recorded, but only once, "+
+			"run the same command with --number %d", answer.Number)
+		if version := cmp.Or(answer.Version, m.Version); version != 0 && !c.IsSet("version") {
+			answer.Reason += fmt.Sprintf(" --version %d", version)
+		}
+		if length := lengthOf(m); length != (terms.Moment{}) && !c.IsSet("for") {
+			answer.Reason += fmt.Sprintf(" --for %s", length)
+		}
+	default:
+		answer.Reason += ". You can then run the same command again"
+	}
+	return &answer, nil
+}
+
+// addFacts replaces the events of an answer by those in the record, if they lack the facts from
+// which sentences are written. An answer that came through another node has none.
+func addFacts(ctx context.Context, s *connect.Session, a *api.MoveAnswer) {
+	kinds := []terms.EventKind{terms.EventStep, terms.EventDeadlineMoved, terms.EventViolation, terms.EventExpired, terms.EventCollapsed}
+	if !slices.ContainsFunc(a.Events, func(e terms.Event) bool { return e.Facts == nil && slices.Contains(kinds, e.Kind) }) {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, 3*time.Second) // the move is recorded, whatever comes of this
+	defer cancel()
+	if page, err := s.OwnInterface().Record(ctx, a.Sequence, 1, node.Linearizable); err == nil && len(page.Entries) == 1 {
+		a.Events = page.Entries[0].Result.Events
+	}
+}
+
+// submitAgain submits a move that already has a number. After a technical failure, such as a lost
+// connection, it tries again until ctx ends.
+func submitAgain(ctx context.Context, s *connect.Session, move terms.Move) (api.MoveAnswer, error) {
+	for {
+		answer, err := s.OwnInterface().Submit(ctx, move)
+		var p *api.Problem
+		isFinal := answer.Code == terms.RefusedNotAllowed || errors.As(err, &p) && p.Status < 500 && p.Code != api.CodeTooMany
+		if err == nil || isFinal || !host.Pause(ctx, 200*time.Millisecond) {
+			return answer, err
+		}
+	}
+}
+
+// moveAnswer is what a command for a move prints with --json. It always has the fields index and
+// reason, even if they are empty.
+type moveAnswer struct {
+	api.MoveAnswer
+	Index  uint64 `json:"index"`  // index of the move's entry in Raft's log; 0 if it is not known
+	Reason string `json:"reason"` // why the move was refused, or why its outcome is unknown; "" if it was recorded
+
+	// MayBeRecorded tells the two kinds of the outcome "unknown" apart: false is NOT RECORDED in the text.
+	MayBeRecorded bool `json:"may_be_recorded"`
+}
+
+// PrintAnswer prints the outcome of a move. It returns the exit status as an error.
+func PrintAnswer(e *console.Env, c *cli.Context, s *connect.Session, m *terms.Move, a *api.MoveAnswer) error {
+	told := answerText(e, c, s, m, a)
+	if a.Outcome == node.Unknown && !c.Bool("json") {
+		if note := s.VoteNote(c.Context, m); note != "" {
+			told += e.Wrap(c, note+"\n")
+		}
+	}
+	isAboutVersion := a.Code == terms.RefusedUnseen || a.Code == terms.RefusedVersion
+	if isAboutVersion && m.Version == 0 && !c.Bool("json") {
+		told += versionAdvice(s, c, m)
+	}
+	return errors.Join(e.Output(c, moveAnswer{*a, a.Index, a.Reason, a.MayBeRecorded}, told), console.Exit(outcomeStatus[a.Outcome]))
+}
+
+// outcomeStatus has the exit status for each outcome of a move.
+var outcomeStatus = map[node.Outcome]sim.Status{node.Recorded: sim.StatusHeld, node.Refused: sim.StatusFailed, node.Unknown: sim.StatusUnknown}

@@ -1,0 +1,73 @@
+package movecmd
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// mostRetold is the longest record that is read for the row of one move.
+const mostRetold = 10_000
+
+// answerText returns the row of a move, after the word that scripts read.
+func answerText(e *console.Env, c *cli.Context, s *connect.Session, m *terms.Move, a *api.MoveAnswer) string {
+	if c.Bool("json") {
+		return ""
+	}
+	words, style := report.WordsForCommands(s.Charter), e.Style(c)
+	notes := text.NewPage(style)
+	note := func(line string) { notes.Para(text.Plain, "", "", line) }
+	word := map[node.Outcome]string{node.Recorded: "RECORDED:", node.Refused: "REFUSED:"}[a.Outcome]
+	var row string
+	if word != "" && a.Sequence > 0 {
+		row = words.Answer(word, recordUpTo(c.Context, s, m, a), style)
+	} else {
+		if a.MayBeRecorded {
+			word = cmp.Or(word, "UNKNOWN:")
+		}
+		row = words.NoAnswer(cmp.Or(word, "NOT RECORDED:"), m, style)
+		note(strings.TrimRight(text.UpperFirst(report.Clean(a.Reason)), ".") + ".")
+	}
+	if a.Repeat {
+		note("The record had it already.")
+	}
+	if a.Unsaved {
+		note(fmt.Sprintf("WARNING: the data file of %s's node was deleted, moved or replaced. "+
+			"Make a backup now: parley backup -o FILE. Then see parley status.", m.Capital))
+	}
+	return row + notes.String()
+}
+
+// recordUpTo returns the record that ends with a move. If the row needs no more, or the rest cannot be read at once,
+// it returns only that move.
+func recordUpTo(ctx context.Context, s *connect.Session, m *terms.Move, a *api.MoveAnswer) []terms.Entry {
+	own := terms.Entry{Index: a.Index, Move: *m, Result: a.Result}
+	own.Move.Version = cmp.Or(a.Version, m.Version)
+	if m.Verb == terms.VerbSay && len(a.Events) == 0 || a.Sequence > mostRetold {
+		return []terms.Entry{own}
+	}
+	ctx, cancel := context.WithTimeout(ctx, 2*connect.LookUpTime)
+	defer cancel()
+	var record []terms.Entry
+	for from, consistency := s.OwnInterface(), node.Local; uint64(len(record)) < a.Sequence; {
+		page, err := from.Record(ctx, uint64(len(record))+1, 0, consistency)
+		if err != nil || len(page.Entries) == 0 && consistency != node.Local {
+			return []terms.Entry{own}
+		}
+		if record = append(record, page.Entries...); page.Next == 0 { // its node may not have applied the move yet
+			from, consistency = s.Reader, node.Linearizable
+		}
+	}
+	return record[:a.Sequence]
+}

@@ -1,0 +1,183 @@
+package playcmd
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/cmd/internal/play"
+	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/textfile"
+	"github.com/parley-sim/parley/sim"
+	processes "github.com/parley-sim/parley/sim/cluster"
+	"github.com/parley-sim/parley/sim/live"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/worker"
+)
+
+const playHelp = `  Enter                   go on to the next event
+  skip 3d                 go on for a time; without one, to the next deadline
+  end, quit               play the rest; stop here
+  veto PLAN --as ID       make a move: help moves
+  crash leader            cause a fault: help faults
+  log, status, plan ID, plans, record
+`
+
+func PlayCommand(e *console.Env, app func() *cli.App) *cli.Command {
+	return &cli.Command{
+		Name: "play", Usage: "step through a scenario on a cluster; add moves and faults", ArgsUsage: "FILE",
+		Description: "Each capital is a process. While the prompt waits, the scenario's clock stands still. You can type:\n\n" +
+			playHelp + "\nFrom a pipe, a wrong line ends the command, and the end of the input plays the rest.\n\n" +
+			"Exit status: as for parley run; 0 after quit. After a typed move or fault, no expectation is checked.",
+		Flags: console.WithText(console.SeedFlag(),
+			&cli.StringFlag{Name: "keep", Usage: "write the scenario with the typed steps to the new file `F`"}),
+		Action: func(c *cli.Context) error { return playByHand(e, c, app) },
+	}
+}
+
+// player is the person at the prompt of parley play.
+type player struct {
+	*console.Env
+	app      func() *cli.App // makes a fresh copy of all commands
+	c        *cli.Context
+	game     *play.Game
+	prompt   play.Prompt
+	isPerson bool   // she can correct a mistake, which a pipe cannot
+	saved    string // the text that the kept file was last given
+
+	folder string
+	client *host.Client  // nil before the first pause
+	page   *live.Stepped // nil once nobody can need it
+}
+
+var errQuit = errors.New("quit")
+
+func playByHand(e *console.Env, c *cli.Context, app func() *cli.App) error {
+	ctx, stop := host.NotifyAllEnd(c.Context)
+	defer stop()
+	c.Context = ctx
+	p, err := newPlayer(e, c, app)
+	if err != nil {
+		return err
+	}
+	r, err := p.playOnCluster()
+	if err == nil {
+		return p.conclude(r)
+	}
+	p.Print(p.howToReplay())
+	if errors.Is(err, errQuit) {
+		return nil
+	}
+	return err
+}
+
+func newPlayer(e *console.Env, c *cli.Context, app func() *cli.App) (*player, error) {
+	if c.Args().First() == "-" {
+		return nil, console.Usagef("play: standard input is for what you type, so name a file")
+	}
+	if c.IsSet("keep") && slices.Contains([]string{"", "-"}, c.String("keep")) {
+		return nil, console.Usagef("play: --keep needs the name of a file")
+	}
+	s, err := inputs.LoadWithoutPrograms(e, c)
+	if err != nil {
+		return nil, err
+	}
+	script, err := play.NewScript(s.Scenario, s.Text, console.SeedOf(c, s.Scenario), c.String("keep"))
+	if err != nil {
+		return nil, console.Usagef("play: %s cannot be kept: %v", s.File, err)
+	}
+	p := &player{Env: e, app: app, c: c, prompt: play.Plain(e.Stdin, e.Stdout)}
+	p.game = &play.Game{Script: script, Style: e.Style(c), Player: p}
+	keys, isPerson := console.Terminal(e.Stdin)
+	if p.isPerson = isPerson; isPerson && !p.game.Style.Piped {
+		p.prompt = play.Edited(keys, e.Stdin, e.Stdout)
+	}
+	if p.game.Style.Piped { // otherwise a reader that leaves would end this process before it has cleaned up
+		e.OutliveReaders()
+	}
+	return p, p.Save(&script)
+}
+
+func (p *player) playOnCluster() (*sim.Report, error) {
+	folder, remove, err := processes.NewFolder()
+	if err != nil {
+		return nil, err
+	}
+	defer remove()
+	p.folder = folder
+	if p.page, err = live.ServeStepped(p.c.Context, p.game.Script.Own); err != nil {
+		return nil, err
+	}
+	defer p.page.Close()
+	defer p.closeClient()
+	return p.game.Play(p.c.Context, sim.Options{On: sim.Cluster, World: processes.WorldIn(folder, p.NodeArguments(), p.mark)})
+}
+
+func (p *player) Print(s string) { _ = p.Env.Print("%s", s) } // the game goes on without a reader
+
+// Save writes the kept file, unless somebody else has written to it.
+func (p *player) Save(s *play.Script) error {
+	if s.Keep == "" {
+		return nil
+	}
+	old, err := os.ReadFile(s.Keep)
+	if p.saved == "" || errors.Is(err, os.ErrNotExist) {
+		f, err := console.CreateNew(s.Keep)
+		if err != nil {
+			return err
+		}
+		_, p.saved = f.Close(), "" // it is empty
+	}
+	if string(old) != p.saved {
+		return console.Usagef("%s was changed meanwhile, and would be overwritten: rename it, and type the step again", s.Keep)
+	}
+	if err := textfile.Replace(s.Keep, []byte(s.Kept), 0o666, nil); err != nil {
+		return console.Usagef("%s cannot be written: %v", s.Keep, err)
+	}
+	p.saved = s.Kept
+	return nil
+}
+
+// howToReplay returns a line with the command that plays the typed steps again, or "".
+func (p *player) howToReplay() string {
+	s := &p.game.Script
+	if s.Keep != "" {
+		return "Kept    parley run " + text.Clean(child.Quote(s.Keep)) + "\n"
+	}
+	if s.Steps == nil {
+		return ""
+	}
+	command := "parley run " + child.Quote(p.c.Args().First())
+	if s.Seed != s.Own.Seed {
+		command += fmt.Sprint(" --seed ", s.Seed)
+	}
+	for _, step := range s.Steps {
+		command += " --with " + child.Quote(step)
+	}
+	return "Again   " + text.Clean(command) + "\n"
+}
+
+// conclude prints the result, and whether the simulator gets the same record.
+func (p *player) conclude(r *sim.Report) error {
+	run := &report.Run{Scenario: r.Scenario, Seed: r.Seed, On: r.On, Report: r}
+	again := p.Pool.Play(p.c.Context, &worker.Job{Scenario: r.Scenario, Seed: &r.Seed, On: sim.Virtual})
+	verdict := "the simulator gives the same record"
+	switch {
+	case again.Err != nil:
+		verdict = "it has failed: " + text.OneLine(again.Err.Error())
+	case again.Report.RecordHash != r.RecordHash:
+		verdict = "the simulator gives ANOTHER record;\n        on real processes, elections and lossy links can differ"
+	case r.ChecksHeld() && again.Report.Status() == r.Status(): // only the simulator can single out the fault that decided
+		run.On, run.Report = again.Report.On, again.Report
+	}
+	err := inputs.FindCauses(p.Env, p.c, run)
+	p.Print(p.game.Rows.End(run, "Replay  "+verdict+"\n"+p.howToReplay()+"\n"))
+	return errors.Join(err, console.Exit(run.Status()))
+}

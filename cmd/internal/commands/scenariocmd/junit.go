@@ -1,0 +1,47 @@
+package scenariocmd
+
+import (
+	"bytes"
+	"io"
+	"os"
+	"strings"
+)
+
+// ReplaceOldJUnit writes why a command line was refused over the JUnit report that it names, so that
+// a build server does not show an earlier run as this one. It changes no other kind of file, since the
+// name may be part of the mistake.
+func ReplaceOldJUnit(args []string, why error) error {
+	name := junitIn(args)
+	if !isJUnitReport(name) {
+		return nil
+	}
+	return junitOfError(name, why)
+}
+
+// junitIn returns the value of --junit in a command line that package flag cannot read, or "".
+func junitIn(args []string) (name string) {
+	for i, arg := range args {
+		written, value, joined := strings.Cut(arg, "=")
+		switch {
+		case written == "junit" || strings.TrimLeft(written, "-–—") != "junit":
+		case joined:
+			name = value
+		case i+1 < len(args):
+			name = args[i+1]
+		}
+	}
+	return name
+}
+
+func isJUnitReport(name string) bool {
+	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() {
+		return false
+	}
+	f, err := os.Open(name)
+	if err != nil {
+		return false
+	}
+	defer f.Close()
+	start, _ := io.ReadAll(io.LimitReader(f, 200)) // what cannot be read is no report
+	return bytes.Contains(start, []byte("<testsuites"))
+}

@@ -1,0 +1,149 @@
+package scenariocmd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+func LogCommand(e *console.Env) *cli.Command {
+	return &cli.Command{
+		Name: "log", Usage: "show the log of agreed terms, and which text each node holds", ArgsUsage: "[FILE]",
+		Description: "With FILE, a scenario is played. Without, each node of a cluster is asked by itself, so no quorum is needed.\n" +
+			"A row is an entry with its terms, and a node's cell has the entry's Raft term. YES counts the consents among\n" +
+			"those whom the stage asks. Below the table stands what a local read of each node gives.\n\n" +
+			"  *            stored, and the node does not know it to be committed\n" +
+			"  !            the nodes have different entries at this index\n" +
+			"  -            the node lacks this entry\n" +
+			"  ?            not known, because the node has not sent its log\n" +
+			"  in snapshot  only the node's snapshot has it\n" +
+			"  charter      the first move, which lists the capitals and their rules\n\n" +
+			"Exit status: 0 a log is shown; 2 the file or the command line is wrong; 3 no node sent its log.",
+		Flags: console.WithText(connect.ClusterFlags(
+			&cli.StringFlag{Name: "when", Usage: "show the logs of FILE at `TIME`, such as 2d12h or \"day 3 12:00\"", DefaultText: "the end"},
+			console.SeedFlag(),
+			inputs.WithFlag(),
+			console.CountFlag("last", "show the last `N` entries", 10, api.DefaultLimits().PageEntries, "10; of FILE, all"),
+			&cli.Uint64Flag{Name: "to", Usage: "end at `INDEX`", DefaultText: "the end of the longest log",
+				Action: console.CheckValue("to", "an index from 1 on", func(n uint64) bool { return n >= 1 && n < 1<<63 })},
+			connect.WatchFlag("show the logs again whenever they change"))...),
+		Action: func(c *cli.Context) error {
+			if c.NArg() > 0 {
+				return logOfFile(e, c)
+			}
+			if err := console.RefuseFlags(c, inputs.NeedsScenario, "when", "seed", "with"); err != nil {
+				return err
+			}
+			return connect.OnceOrWatched(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error { return printLogs(ctx, e, c, s) }, func(ctx context.Context, c *cli.Context, s *connect.Session, view *connect.Screen) (string, error) {
+				return logFrame(ctx, e, c, s, view)
+			})(c)
+		},
+	}
+}
+
+// ShownLogs is what parley log prints.
+type ShownLogs struct {
+	Conference string        `json:"conference"`
+	Leader     string        `json:"leader"` // "" if none is known
+	Nodes      []shownLog    `json:"nodes"`
+	Differ     []uint64      `json:"differ"` // the indexes at which nodes have different entries
+	Record     []terms.Entry `json:"record"` // the recorded moves at the indexes of the entries
+
+	view      *report.LogView
+	recordErr error
+}
+
+// shownLog is a column of parley log.
+type shownLog struct {
+	State  string `json:"state"` // as in parley status
+	Votes  bool   `json:"votes"`
+	CutOff bool   `json:"cut_off,omitempty"`
+	Holds  any    `json:"holds"` // its plans; null if they are not known
+	host.NodeLog
+}
+
+func showLogs(conference, leader string, view *report.LogView) *ShownLogs {
+	shown := &ShownLogs{Conference: conference, Leader: leader, Differ: view.Differ(), Record: []terms.Entry{}, view: view}
+	indexes := map[uint64]bool{}
+	for _, n := range view.Nodes {
+		shown.Nodes = append(shown.Nodes, shownLog{n.State, n.Votes, n.CutOff, n.Holds, host.NodeLog{Log: n.Log, Read: n.Read}})
+		for _, entry := range n.Entries {
+			indexes[entry.Index] = true
+		}
+	}
+	for i := range view.Record {
+		if indexes[view.Record[i].Index] {
+			shown.Record = append(shown.Record, view.Record[i])
+		}
+	}
+	return shown
+}
+
+func (l *ShownLogs) anyRead() bool {
+	return slices.ContainsFunc(l.Nodes, func(log shownLog) bool { return log.Read })
+}
+
+func printLogs(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session) error {
+	shown, status := readLogs(ctx, c, s), sim.StatusHeld
+	if !shown.anyRead() {
+		status = sim.StatusUnknown
+	}
+	return errors.Join(console.Exit(status), e.Output(c, shown, shown.view.Table(e.Style(c), 0)+e.Wrap(c, shown.notes(s))))
+}
+
+func logFrame(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, view *connect.Screen) (string, error) {
+	shown := readLogs(ctx, c, s)
+	if c.Bool("json") {
+		return console.JSONLine(shown), nil
+	}
+	style, height, notes := e.Style(c), 0, e.Wrap(c, shown.notes(s))
+	if view != nil {
+		style.Width, height = min(style.Width, view.Width), max(1, view.Room()-strings.Count(notes, "\n"))
+	}
+	return shown.view.Table(style, height) + notes, nil
+}
+
+// notes says what the table of a cluster lacks, in a line for each thing.
+func (l *ShownLogs) notes(s *connect.Session) (notes string) {
+	hasEntries := slices.ContainsFunc(l.Nodes, func(log shownLog) bool { return len(log.Entries) > 0 })
+	if !hasEntries && l.anyRead() {
+		notes = "No log has such entries.\n"
+	}
+	if hasEntries && l.recordErr != nil {
+		notes += "The table lacks terms and results, because the record was not read: " + text.OneLine(l.recordErr.Error()) + ".\n"
+	}
+	var snapshots, down []string
+	for _, log := range l.Nodes {
+		switch {
+		case log.State == host.Down:
+			down = append(down, log.Capital)
+		case !log.Read:
+			notes += text.OneLine(fmt.Sprintf("The log of %s is not known: %s.", log.Capital, log.Why)) + "\n"
+		case log.SnapshotIndex > 0:
+			snapshots = append(snapshots, fmt.Sprintf("%s up to index %d", log.Capital, log.SnapshotIndex))
+		}
+	}
+	if len(snapshots) > 0 {
+		notes += "Snapshots: " + console.And(snapshots) + ".\n"
+	}
+	if len(down) == len(l.Nodes) { // then nobody has said who the members are
+		notes += "No node answers. " + s.DownAdvice() + ".\n"
+	} else if len(down) > 0 {
+		notes += "Not answering: " + console.And(down) + ". " + s.DownAdvice() + ".\n"
+	}
+	return notes
+}

@@ -1,0 +1,109 @@
+package scenariocmd
+
+import (
+	"context"
+	"math"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/report"
+)
+
+// readLogs asks each node for its log and its plans, and the furthest for the record.
+func readLogs(ctx context.Context, c *cli.Context, s *connect.Session) *ShownLogs {
+	st := s.Status(ctx, nil, node.Local)
+	view := &report.LogView{Words: report.WordsForCommands(&terms.Charter{}), Nodes: make([]report.LogNode, len(st.Capitals))}
+	var reads sync.WaitGroup
+	for i := range st.Capitals {
+		x := &st.Capitals[i]
+		view.Nodes[i] = report.LogNode{State: x.State, Votes: x.Votes, CutOff: x.CutOff}
+		if x.Answered() {
+			reads.Go(func() { readCopy(ctx, clientOf(s, x), &view.Nodes[i]) })
+		}
+	}
+	reads.Wait() // first, so that no copy is ahead of its log
+	logs := s.Logs(ctx, st.Capitals, c.Uint64("to"), c.Int("last"))
+	for i, log := range logs {
+		view.Nodes[i].Log, view.Nodes[i].Read = log.Log, log.Read
+	}
+	var err error
+	if running := slices.DeleteFunc(slices.Clone(st.Capitals), func(x host.Machine) bool { return !x.Answered() }); len(running) > 0 {
+		ahead := connect.Furthest(running)
+		err = readRecordFor(ctx, s, &ahead, view)
+	}
+	shown := showLogs(st.Conference, st.Leader, view)
+	shown.recordErr = err
+	for i := range logs {
+		shown.Nodes[i].NodeLog = logs[i]
+	}
+	return shown
+}
+
+// clientOf returns a client for one node. The address in the settings comes first, since a node may not know how it is reached.
+func clientOf(s *connect.Session, x *host.Machine) *api.Client {
+	if i := slices.IndexFunc(s.Peers, func(p host.Peer) bool { return p.Capital == x.ID }); i >= 0 {
+		return s.Interfaces(s.Peers[i])
+	}
+	return s.Interfaces(host.Peer{Capital: x.ID, API: strings.TrimPrefix(x.API, "https://")})
+}
+
+func readCopy(ctx context.Context, from *api.Client, n *report.LogNode) {
+	ctx, cancel := context.WithTimeout(ctx, 2*connect.LookUpTime)
+	defer cancel()
+	if state, err := from.State(ctx, node.Local); err == nil { // otherwise the table calls the copy unknown
+		n.SetPlans(state.Plans)
+	}
+}
+
+// readRecordFor gives a view the charter and the record of one node.
+func readRecordFor(ctx context.Context, s *connect.Session, x *host.Machine, view *report.LogView) error {
+	one := *s
+	one.Reader, one.Consistency = clientOf(s, x), node.Local
+	charter, err := one.ReadCharter(ctx)
+	if err != nil {
+		return err
+	}
+	view.Words = s.Words(charter)
+	var record []terms.Entry
+	err = one.EachMove(ctx, moveBefore(ctx, one.Reader, x.Sequence, firstNeeded(view)), node.Local, func(e *terms.Entry) error {
+		record = append(record, *e)
+		return nil
+	})
+	if err == nil {
+		view.Record = record
+	}
+	return err
+}
+
+// firstNeeded returns the index from which a view needs the record. Only statements depend on nothing before them.
+func firstNeeded(view *report.LogView) uint64 {
+	first := uint64(math.MaxUint64)
+	for _, n := range view.Nodes {
+		for _, e := range n.Entries {
+			if slices.ContainsFunc(e.Moves, func(m node.LogMove) bool { return m.Verb != terms.VerbSay }) {
+				return 0
+			}
+			first = min(first, e.Index)
+		}
+	}
+	return first
+}
+
+// moveBefore returns the number of a move shortly before an index of the log, or 1.
+func moveBefore(ctx context.Context, from *api.Client, moves, index uint64) uint64 {
+	for back := uint64(16); back < moves && index > 0; back *= 2 {
+		page, err := from.Record(ctx, moves-back, 1, node.Local)
+		if err == nil && len(page.Entries) > 0 && page.Entries[0].Index < index {
+			return moves - back
+		}
+	}
+	return 1
+}

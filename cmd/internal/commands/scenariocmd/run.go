@@ -1,0 +1,296 @@
+package scenariocmd
+
+import (
+	"errors"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/cmd/internal/webpage"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/worker"
+)
+
+func RunCommand(e *console.Env) *cli.Command {
+	return &cli.Command{
+		Name:      "run",
+		Usage:     "play a scenario, and report what was agreed and why",
+		ArgsUsage: "FILE...",
+		Description: "FILE is a scenario file, the id of a scenario of the library, or - for standard input.\n" +
+			"A folder stands for the .yaml and .yml files directly in it.\n\n" +
+			"--on says where the nodes of the capitals run. With virtual, they are simulated, and time is simulated\n" +
+			"too. With wall, they are simulated in real time. With cluster, each capital is a real process. With direct,\n" +
+			"there are no nodes: only the rules are played.\n\n" +
+			"Exit status: 0 all expectations and checks held; 1 an expectation or a check failed; 2 a file or the\n" +
+			"command line is wrong, and nothing was played; 3 the outcome is unknown for a technical reason, such as\n" +
+			"no quorum, or a program that failed.\n" +
+			"With several files, the exit status is the worst of all: 2 is the worst, then 1, then 3.",
+		Flags: console.WithText(
+			console.SeedFlag(),
+			inputs.WithFlag(),
+			console.ChoiceFlag("on", "the `KIND` of nodes: virtual, wall, cluster or direct", string(sim.Virtual), string(sim.Virtual), string(sim.Wall), string(sim.Cluster), string(sim.Direct)),
+			console.DirectFlag(),
+			console.BoolFlag("json", "print JSON: an object, or an array for several files or a folder"),
+			&cli.StringFlag{Name: "junit", Usage: "write the results as JUnit XML to file `F`, for CI systems"},
+			&cli.StringFlag{Name: "trace", Usage: "write the run with all messages between nodes to file `F`, for parley view"},
+			&cli.StringFlag{Name: "html", Usage: "write to file `F` a page that shows the run, or two runs side by side"},
+			console.CountFlag("replays", "play `N` times with the same seed, and compare the runs", 0, 1_000_000, "once"),
+			console.BoolFlag("allow-programs", "run the programs that the scenario names for capitals (policy: {program: ...})"),
+			&cli.DurationFlag{Name: "patience", Usage: "give a program `T` of real time for each answer, such as 2m, and no limit for all together", DefaultText: "3s, and 30s in all",
+				Action: console.CheckValue("patience", "a time above 0 and up to 24h, such as 2m", func(d time.Duration) bool { return d > 0 && d <= sim.MaxPatience })},
+			&cli.StringFlag{Name: "keep", Usage: "write to file `F` the scenario with the programs' moves in its script"},
+			console.NoMachinesFlag(),
+			console.ForFlag(),
+			console.BoolFlag("verbose", "tell the run in sentences, with each text, each vote, each name, the expectations that held, and the logs of programs"),
+			console.BoolFlag("quiet", "print only one line for each scenario, what failed and why, and technical causes", "q"),
+		),
+		Action: func(c *cli.Context) error { return run(e, c) },
+	}
+}
+
+// run plays the scenarios that the command line names, and reports.
+func run(e *console.Env, c *cli.Context) error {
+	if err := checkJUnit(c); err != nil {
+		return err
+	}
+	if err := console.CheckWritable(c.String("junit")); err != nil { // this empties an earlier report
+		return err
+	}
+	sources, err := loadForRun(e, c)
+	var runs []report.Run
+	if err == nil {
+		runs, err = playRuns(e, c, sources)
+	}
+	if runs == nil {
+		return errors.Join(err, junitOfError(c.String("junit"), err))
+	}
+	kept := keepRun(c.Context, e, c.String("keep"), sources[0], runs[0].Report)
+	return errors.Join(err, kept, printRuns(e, c, sources, runs), console.Exit(report.Status(runs)))
+}
+
+// loadForRun reads the scenarios, and returns an error if they cannot be played as the flags say.
+func loadForRun(e *console.Env, c *cli.Context) ([]*inputs.Source, error) {
+	files, err := expandFolders(e, c.Args().Slice())
+	on := sim.Backend(c.String("on"))
+	switch {
+	case err != nil:
+		return nil, err
+	case c.IsSet("trace") && on == sim.Cluster:
+		return nil, console.Usagef("run: --trace cannot be used with --on cluster, because the messages between real processes cannot be seen")
+	case c.IsSet("trace") && on == sim.Direct:
+		return nil, console.Usagef("run: --trace cannot be used with --on direct, because there are no nodes and no messages")
+	case c.IsSet("for") && (c.IsSet("trace") || c.IsSet("junit")):
+		return nil, console.Usagef("run: --for cannot be used with --trace or --junit, because these files hold what a party must not see: write them in another run")
+	case c.Bool("verbose") && c.Bool("quiet"):
+		return nil, console.Usagef("run: --verbose and --quiet contradict each other: leave out one of them")
+	case c.IsSet("html") && len(files) > 2:
+		return nil, console.Usagef("run: --html shows one run, or two side by side: name one or two files, not %d", len(files))
+	}
+	sources, err := inputs.LoadWith(e, c, files...)
+	if err != nil {
+		return nil, err
+	}
+	for _, s := range sources {
+		if err := console.CheckFor(c, s.Scenario); err != nil {
+			return nil, err
+		}
+	}
+	if err := checkPrograms(c, sources); err != nil {
+		return nil, err
+	}
+	if err := checkKeep(c, sources); err != nil {
+		return nil, err
+	}
+	if err := console.CheckWritable(c.String("trace"), c.String("html")); err != nil {
+		return nil, err
+	}
+	return sources, nil
+}
+
+// checkPrograms returns an error if a program plays a capital, but --allow-programs is missing or
+// --on cluster is given.
+func checkPrograms(c *cli.Context, sources []*inputs.Source) error {
+	for _, s := range sources {
+		for id, command := range sim.Programs(s.Scenario) {
+			if !c.Bool("allow-programs") {
+				return console.Usagef("run: in %s, a program plays %s: %s. Nothing was played. If you trust this program, add --allow-programs",
+					s.File, id, strings.Join(command, " "))
+			}
+			if c.String("on") == string(sim.Cluster) {
+				return console.Usagef("run: --on cluster cannot be used with %s, because a program plays one of its capitals", s.File)
+			}
+		}
+	}
+	return nil
+}
+
+// playRuns plays each scenario as often as --replays says. It also writes the files of --trace and
+// --html. If it cannot write one of these files, it returns the runs and an error.
+func playRuns(e *console.Env, c *cli.Context, sources []*inputs.Source) ([]report.Run, error) {
+	each := max(c.Int("replays"), 1)
+	var jobs []worker.Job
+	for _, s := range sources {
+		for n := range each {
+			j := worker.Job{Scenario: s.Scenario, Seed: new(console.SeedOf(c, s.Scenario)), On: sim.Backend(c.String("on")), Programs: c.Bool("allow-programs"), Brief: n > 0,
+				Patience: c.Duration("patience")}
+			if n == 0 && (c.IsSet("trace") || c.IsSet("html")) {
+				j.Text, j.MessagesApart = s.Text, !c.IsSet("trace")
+			}
+			jobs = append(jobs, j)
+		}
+	}
+	results, err := e.Play(c.Context, jobs)
+	if err != nil {
+		return nil, errors.Join(err, printFinished(e, c, sources, results))
+	}
+	var traces []byte
+	runs := make([]report.Run, len(sources))
+	for i, s := range sources {
+		runs[i] = runOf(c, s, results[i*each:(i+1)*each])
+		if err := inputs.FindCauses(e, c, &runs[i]); err != nil {
+			return nil, errors.Join(err, printFinished(e, c, sources, results))
+		}
+		traces = append(traces, results[i*each].Trace...)
+	}
+	err = console.WriteFile(c.String("trace"), func(w io.Writer) error {
+		_, err := w.Write(traces)
+		return err
+	})
+	if err != nil || !c.IsSet("html") {
+		return runs, err
+	}
+	shown, err := worker.ReadRuns("the trace", results)
+	if err != nil {
+		return runs, err
+	}
+	return runs, webpage.WritePage(c.Context, e, c.String("html"), "", webpage.AudienceOf(c), shown)
+}
+
+// runOf returns the run of a scenario, from the results of all its plays.
+func runOf(c *cli.Context, s *inputs.Source, plays []worker.Result) report.Run {
+	run := report.Run{Scenario: s.Scenario, Seed: console.SeedOf(c, s.Scenario), On: c.String("on"), Report: plays[0].Report, Err: plays[0].Err,
+		NoMachines: c.Bool("no-machines"), Verbose: c.Bool("verbose")}
+	if c.IsSet("replays") {
+		run.Replays = compareReplays(plays)
+	}
+	return run
+}
+
+// printFinished prints those of several scenarios that were played to their ends before an interrupt.
+func printFinished(e *console.Env, c *cli.Context, sources []*inputs.Source, results []worker.Result) error {
+	var finished []*inputs.Source
+	var runs []report.Run
+	each := len(results) / len(sources)
+	for i, s := range sources {
+		plays := results[i*each : (i+1)*each]
+		if len(sources) == 1 || slices.ContainsFunc(plays, func(r worker.Result) bool { return r.Err != nil }) {
+			continue
+		}
+		finished, runs = append(finished, s), append(runs, runOf(c, s, plays))
+	}
+	if len(runs) == 0 {
+		return nil
+	}
+	err := printRuns(e, c, finished, runs)
+	e.PrintErr("parley: %d of %d scenarios were played to the end", len(runs), len(sources))
+	return err
+}
+
+// compareReplays compares the records of several plays, and the messages between their machines.
+// All plays must have the same scenario and the same seed.
+func compareReplays(results []worker.Result) *report.Replays {
+	out := &report.Replays{}
+	records, traces := map[[32]byte]int{}, map[uint64]int{}
+	for _, r := range results {
+		if r.Err != nil {
+			if out.Failed++; out.Why == "" {
+				out.Why = r.Err.Error()
+			}
+			out.Worst = report.Worse(out.Worst, sim.StatusUnknown)
+			continue
+		}
+		out.Count++
+		out.Worst = report.Worse(out.Worst, r.Report.Status())
+		records[r.Report.RecordHash]++
+		if r.Report.TraceHash != 0 { // 0: the messages between the machines cannot be seen
+			traces[r.Report.TraceHash]++
+			out.SameTrace = max(out.SameTrace, traces[r.Report.TraceHash])
+		}
+	}
+	if first := results[0].Report; first != nil {
+		out.SameRecord = records[first.RecordHash]
+	}
+	out.RecordHashes, out.TraceHashes = len(records), len(traces)
+	return out
+}
+
+// printRuns prints the report of each run. With --junit, it also writes a JUnit file.
+func printRuns(e *console.Env, c *cli.Context, sources []*inputs.Source, runs []report.Run) error {
+	for i := range runs {
+		e.WarnFor(c, &runs[i])
+		if why := report.WhyUnfinished(&runs[i]); why != "" {
+			e.PrintErr("parley: %s", why)
+		}
+	}
+	whole := runs
+	if c.IsSet("for") {
+		var err error
+		if runs, err = versionsFor(e, c.String("for"), runs); err != nil {
+			return err
+		}
+	}
+	err := console.WriteFile(c.String("junit"), func(w io.Writer) error { return report.JUnit(w, runs) })
+	if c.Bool("json") {
+		v := report.JSON(runs)
+		if len(runs) == 1 && (c.NArg() > 1 || IsFolder(c.Args().First())) { // the shape must not depend on how many files a folder has
+			v = []any{v}
+		}
+		for i, s := range sources {
+			printSurprises(c.Context, e, s, &whole[i])
+		}
+		return errors.Join(err, e.PrintJSON(v))
+	}
+	runs = report.TellApart(runs)
+	for i := range runs {
+		if c.Bool("quiet") {
+			err = errors.Join(err, report.Summary(e.Stdout, &runs[i], e.Style(c)))
+			printSurprises(c.Context, e, sources[i], &whole[i])
+			continue
+		}
+		if i > 0 {
+			err = errors.Join(err, e.Print("\n\n"))
+		}
+		if !c.IsSet("for") {
+			runs[i].Source = string(sources[i].Text)
+			whole[i].Source = runs[i].Source
+		}
+		err = errors.Join(err, report.Text(e.Stdout, &runs[i], e.Style(c)))
+		untold := printSurprises(c.Context, e, sources[i], &whole[i])
+		if !c.IsSet("for") { // a warning can quote a limit
+			printWarnings(e, sources[i].File, untold)
+		}
+	}
+	return err
+}
+
+// versionsFor returns the runs as one party may see them. These versions have no expectations and
+// no checks, so versionsFor says on standard error if one did not hold.
+func versionsFor(e *console.Env, party string, runs []report.Run) ([]report.Run, error) {
+	versions := make([]report.Run, len(runs))
+	for i := range runs {
+		v, err := runs[i].For(console.PartyOf(party, runs[i].Scenario))
+		if err != nil {
+			return nil, err
+		}
+		if versions[i] = *v; runs[i].Status() != v.Status() {
+			e.PrintErr("parley: %s: not all expectations and checks held. To see which, leave out --for", runs[i].Scenario.ID)
+		}
+	}
+	return versions, nil
+}

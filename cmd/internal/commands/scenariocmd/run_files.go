@@ -1,0 +1,90 @@
+package scenariocmd
+
+import (
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/report"
+)
+
+// IsFolder reports whether an argument of parley run names a folder. The id of a scenario of the
+// library never does, since the data folder of a cluster often has the same name.
+func IsFolder(name string) bool {
+	info, err := os.Stat(name)
+	return err == nil && info.IsDir() && name != "-" && !slices.Contains(scenarios.All(), name)
+}
+
+// scenariosIn returns the scenario files directly in a folder, by name, and its folders. It leaves
+// out hidden ones, which belong to editors and other tools.
+func scenariosIn(folder string) (files, folders []string, err error) {
+	entries, err := os.ReadDir(folder)
+	for _, entry := range entries {
+		path := filepath.Join(folder, entry.Name())
+		switch {
+		case strings.HasPrefix(entry.Name(), "."):
+		case entry.IsDir():
+			folders = append(folders, path)
+		case inputs.IsYAML(path):
+			files = append(files, path)
+		}
+	}
+	return files, folders, err
+}
+
+// expandFolders replaces each folder among the names by its scenario files.
+func expandFolders(e *console.Env, names []string) (all []string, err error) {
+	for _, name := range names {
+		if !IsFolder(name) {
+			all = append(all, name)
+			continue
+		}
+		files, folders, err := scenariosIn(name)
+		if err != nil {
+			return nil, console.Usagef("run: the folder cannot be read: %v", err)
+		}
+		for _, inner := range folders {
+			skipped, _, _ := scenariosIn(inner) // only for this hint
+			if len(skipped) > 0 && !slices.ContainsFunc(names, func(n string) bool { return filepath.Clean(n) == inner }) {
+				e.PrintErr("parley: the files in %s are not played: to play them, name this folder, too", inner)
+			}
+		}
+		if len(files) == 0 {
+			return nil, console.Usagef("run: the folder %s has no file that ends with .yaml or .yml", name)
+		}
+		all = append(all, files...)
+	}
+	return all, nil
+}
+
+// checkJUnit returns an error if the report would overwrite a scenario, as after --junit *.yaml.
+func checkJUnit(c *cli.Context) error {
+	name := c.String("junit")
+	target, err := os.Stat(name)
+	isPlayed := func(file string) bool {
+		played, other := os.Stat(file)
+		return other == nil && os.SameFile(target, played)
+	}
+	if err == nil && (inputs.IsYAML(name) || slices.ContainsFunc(c.Args().Slice(), isPlayed)) {
+		return console.Usagef("run: --junit would overwrite %s: name a file for the report, such as report.xml", name)
+	}
+	return nil
+}
+
+// junitOfError writes the file of --junit when nothing was played, so that a build server shows why,
+// and not the report of an earlier run.
+func junitOfError(name string, why error) error {
+	unplayed := []report.Unplayed{{Name: "parley run", Err: why}}
+	if wrong := (*inputs.Unusable)(nil); errors.As(why, &wrong) {
+		unplayed = wrong.Files
+	}
+	return console.WriteFile(name, func(w io.Writer) error { return report.JUnitOfUnplayed(w, unplayed) })
+}

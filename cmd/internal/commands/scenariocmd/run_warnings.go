@@ -1,0 +1,44 @@
+package scenariocmd
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// mostWarnings is how many warnings of a file follow its report.
+const mostWarnings = 3
+
+// printWarnings prints the first of a file's warnings, since one of them can explain a failed expectation.
+func printWarnings(e *console.Env, file string, all []scenarios.Problem) {
+	for _, w := range all[:min(len(all), mostWarnings)] {
+		e.PrintErr("warning: %s", w)
+	}
+	if len(all) > mostWarnings {
+		e.PrintErr("%s has %s: see parley check %s", file, text.Count(len(all)-mostWarnings, "more warning"), child.Quote(file))
+	}
+}
+
+// printSurprises tells where a run did not go as its file says. It returns those warnings of the file
+// that have not been told: by it, or when the file was loaded.
+func printSurprises(ctx context.Context, e *console.Env, s *inputs.Source, run *report.Run) []scenarios.Problem {
+	all, untold := report.Warnings(run, s.Text)
+	if w := report.OldDefault(ctx, run, s.Text); w != nil {
+		all = append(all, *w)
+	}
+	for _, w := range all {
+		where := fmt.Sprintf("%s:%d", s.File, w.Line)
+		if w.Line == 0 {
+			where = "--with"
+		}
+		e.PrintErr("warning: %s: %s\n    %s", where, w.Text, w.Cure)
+	}
+	return slices.DeleteFunc(untold, func(w scenarios.Problem) bool { return w.Misread })
+}

@@ -1,0 +1,186 @@
+package scenariocmd
+
+import (
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"runtime"
+	"runtime/debug"
+	"sync"
+	"time"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/analysis/stress"
+	"github.com/parley-sim/parley/sim/worker"
+)
+
+func StressCommand(e *console.Env) *cli.Command {
+	return &cli.Command{
+		Name:      "stress",
+		Usage:     "add one fault at a time: does the plan survive it?",
+		ArgsUsage: "FILE",
+		Description: "FILE is a scenario file, the id of a scenario of the library, or - for standard input.\n\n" +
+			"The command plays the file with each capital down, with each isolated, with each link to the leader cut,\n" +
+			"with each bloc of like answers cut off, and with the quorum lost. It says which move has the least time to spare,\n" +
+			"and lists the shortest faults that change an outcome, the worst first. --survives judges the file as it is written, and\n" +
+			"warns of what was not tried.\n\n" +
+			"Exit status: 0 done; 1 a fault no longer than --survives changes an outcome; 2 a file or the command\n" +
+			"line is wrong; 3 interrupted, or a run could not be finished.",
+		Flags: console.WithText(
+			&cli.StringFlag{Name: "out", Usage: "write each finding as a scenario file into folder `DIR`"},
+			&cli.StringFlag{Name: "survives", Usage: "exit with 1 if a fault of `TIME` or less changes an outcome, such as 6h; without --json and --out, try no longer fault"},
+			console.BoolFlag("verbose", "print every finding, and what was not tried"),
+			console.SeedFlag(),
+			inputs.WithFlag(),
+			console.JSONFlag(),
+		),
+		Action: func(c *cli.Context) error { return Stress(e, c) },
+	}
+}
+
+func Stress(e *console.Env, c *cli.Context) error {
+	survives, err := survivesOf(c)
+	if err != nil {
+		return err
+	}
+	s, err := inputs.LoadOneWith(e, c, c.Args().First())
+	if err != nil {
+		return err
+	}
+	if err := checkFolder(c, "out"); err != nil {
+		return err
+	}
+	play, cores := func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) { return playOnRaft(ctx, e, s) }, runtime.NumCPU()
+	if len(s.Parties)*len(s.Script) >= largeScript {
+		play, cores = oneAtATime(play), 1
+		if os.Getenv("GOMEMLIMIT") == "" {
+			_ = os.Setenv("GOMEMLIMIT", "192MiB") // for the worker; only a bad name could fail
+		}
+	} else {
+		debug.SetGCPercent(400) // the runs need little memory, so less frequent garbage collection is faster
+	}
+	progress, finish := stressProgress(e)
+	r, err := stress.Test(c.Context, s.Named(), stress.Options{Seed: console.SeedOf(c, s.Scenario), Play: play, Added: s.Added,
+		Survives: survives, NoLonger: !c.Bool("json") && !c.IsSet("out"),
+		Progress: progress, Estimate: func(work time.Duration) { announceStress(e, work/time.Duration(cores)) }})
+	finish()
+	switch {
+	case errors.Is(err, stress.ErrPrograms), errors.Is(err, stress.ErrNoPlan):
+		return console.Usagef("stress: %v", err)
+	case r == nil:
+		return err
+	}
+	if err := errors.Join(err, printStress(e, c, r)); err != nil { // an interrupted search has a result, too
+		return err
+	}
+	if survives == 0 {
+		return nil
+	}
+	if why := r.Failure(); why != "" {
+		return &console.Failure{Status: sim.StatusFailed, Text: s.ID + " does not survive every fault of " + survives.Words() + ". " + why}
+	}
+	for _, warning := range r.Warnings() {
+		e.PrintErr("warning: %s", warning)
+	}
+	return nil
+}
+
+// From this many capitals times steps, each worker fills 200 MB or more, so there is only one.
+const largeScript = 5000
+
+func oneAtATime(play stress.Player) stress.Player {
+	var mu sync.Mutex
+	return func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
+		mu.Lock()
+		defer mu.Unlock()
+		return play(ctx, s)
+	}
+}
+
+// printStress prints a result, and writes the files of --out.
+func printStress(e *console.Env, c *cli.Context, r *stress.Result) (err error) {
+	files := map[string]string{}
+	for _, f := range r.Findings {
+		files[f.Name] = f.Text
+	}
+	folder := c.String("out")
+	unwritten := writeScenarios(folder, files)
+	if unwritten != nil {
+		folder = ""
+	}
+	switch {
+	case c.Bool("json"):
+		err = e.PrintJSON(r)
+	case c.Bool("verbose"):
+		err = r.WriteVerbose(e.Stdout, e.Style(c), folder)
+	default:
+		err = r.WriteText(e.Stdout, e.Style(c), folder)
+	}
+	return errors.Join(err, unwritten)
+}
+
+// survivesOf returns the time of --survives, or 0 without that flag.
+func survivesOf(c *cli.Context) (terms.Duration, error) {
+	if !c.IsSet("survives") {
+		return 0, nil
+	}
+	d, err := scenarios.ReadDuration(c.String("survives"))
+	if err != nil {
+		return 0, console.Usagef("stress: --survives: %v", err)
+	}
+	if d < terms.Minute {
+		return 0, console.Usagef("stress: --survives: the shortest fault is a minute long; write a time such as 6h")
+	}
+	return d, nil
+}
+
+// playOnRaft plays a scenario in a worker process.
+func playOnRaft(ctx context.Context, e *console.Env, s *scenarios.Scenario) (*sim.Report, error) {
+	r := e.Pool.Play(ctx, &worker.Job{Scenario: s})
+	return r.Report, r.Err
+}
+
+// checkFolder makes the folder that a flag names, and tries to write in it, so that a long search does not
+// end in such an error.
+func checkFolder(c *cli.Context, flag string) error {
+	if !c.IsSet(flag) {
+		return nil
+	}
+	if c.String(flag) == "" {
+		return console.Usagef("--%s needs the name of a folder", flag)
+	}
+	if err := os.MkdirAll(c.String(flag), 0o777); err != nil {
+		return console.Usagef("--%s: the folder cannot be made: %v", flag, err)
+	}
+	probe, err := os.CreateTemp(c.String(flag), ".parley-*")
+	if err != nil {
+		return console.Usagef("--%s: nothing can be written into the folder %s (%v): name another one", flag, c.String(flag), errors.Unwrap(err))
+	}
+	return errors.Join(probe.Close(), os.Remove(probe.Name()))
+}
+
+// writeScenarios writes texts, by their names, into a folder, unless that is "". If one would replace
+// a file with another text, which its owner may have edited, it writes none.
+func writeScenarios(folder string, files map[string]string) error {
+	if folder == "" {
+		return nil
+	}
+	for name, text := range files {
+		if old, err := os.ReadFile(filepath.Join(folder, name)); err == nil && string(old) != text {
+			return console.Usagef("no file was written, because %s already exists with another text: empty the folder, or name another one", filepath.Join(folder, name))
+		}
+	}
+	for name, text := range files {
+		if err := os.WriteFile(filepath.Join(folder, name), []byte(text), 0o666); err != nil {
+			return console.Usagef("a result cannot be written: %v", err)
+		}
+	}
+	return nil
+}

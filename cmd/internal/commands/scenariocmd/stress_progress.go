@@ -1,0 +1,43 @@
+package scenariocmd
+
+import (
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// announceStress says how long a search takes, if that is more than a minute.
+func announceStress(e *console.Env, estimate time.Duration) {
+	if estimate > time.Minute {
+		minutes := text.Count(int(estimate.Round(time.Minute).Minutes()), "minute")
+		e.PrintErr("stress: this will take roughly %s. Ctrl-C prints what was found so far.", minutes)
+	}
+}
+
+// stressProgress shows a bar or, in a pipe, a line every 30 s: build servers end a job that stays silent.
+func stressProgress(e *console.Env) (set func(done, all int), finish func()) {
+	if bar := e.NewProgress("trying faults", 1); bar != nil {
+		return func(done, all int) { bar.Set(0, float64(done)/float64(all)) }, bar.Done
+	}
+	var percent atomic.Int64
+	var teller sync.WaitGroup
+	finished := make(chan struct{})
+	teller.Go(func() {
+		for {
+			select {
+			case <-finished:
+				return
+			case <-time.After(30 * time.Second):
+				e.PrintErr("stress: %d %% done", percent.Load())
+			}
+		}
+	})
+	set = func(done, all int) { percent.Store(100 * int64(done) / int64(all)) }
+	return set, func() {
+		close(finished)
+		teller.Wait()
+	}
+}

@@ -1,0 +1,29 @@
+package scenariocmd
+
+import (
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+)
+
+func TestStressIsNotSilentInAPipe(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var told strings.Builder
+		e := &console.Env{Stderr: &told}
+		announceStress(e, time.Minute)
+		announceStress(e, 170*time.Second)
+		set, finish := stressProgress(e)
+		for quarters := range 2 {
+			set(quarters+1, 4)
+			time.Sleep(31 * time.Second) // of virtual time
+		}
+		finish()
+		want := "stress: this will take roughly 3 minutes. Ctrl-C prints what was found so far.\nstress: 25 % done\nstress: 50 % done\n"
+		if told.String() != want {
+			t.Errorf("got %q", &told)
+		}
+	})
+}

@@ -1,0 +1,49 @@
+package scenariocmd
+
+import (
+	"context"
+	"path/filepath"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/analysis/sweep"
+)
+
+// writeExamples writes the files of --examples, if that is set, and names them in the summary.
+func writeExamples(e *console.Env, c *cli.Context, sum *sweep.Sum, s *sweep.Summary) error {
+	folder := c.String("examples")
+	if folder == "" {
+		return nil
+	}
+	stop := e.CountSeconds("cutting down examples")
+	examples, err := sum.Examples(c.Context, s, func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) { return playOnRaft(ctx, e, s) })
+	if stop(); err != nil {
+		return err
+	}
+	if len(examples) == 0 {
+		e.PrintErr("parley: no fault changed how a plan ended, so there is no example")
+	}
+	files := map[string]string{}
+	for _, x := range examples {
+		if x.Text != "" {
+			files[x.Name] = x.Text
+		}
+	}
+	if err := writeScenarios(folder, files); err != nil {
+		return err
+	}
+	for _, x := range examples {
+		path := filepath.Join(folder, x.Name)
+		if x.Text == "" {
+			e.PrintErr("parley: there is no example of %s as %s: these runs ended otherwise when they were played from a file", x.Plan, x.Of.Outcome)
+			continue
+		}
+		if x.Of.Example = path; x.Impatient {
+			e.PrintErr("parley: %s needs more than its faults: with “answers_wait: true”, it ends otherwise. Add that key to your scenario, and sweep again", path)
+		}
+	}
+	return nil
+}

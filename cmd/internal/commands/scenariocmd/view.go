@@ -1,0 +1,232 @@
+package scenariocmd
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/cmd/internal/webpage"
+	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/live"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/trace"
+)
+
+func ViewCommand(e *console.Env) *cli.Command {
+	return &cli.Command{
+		Name:      "view",
+		Usage:     "show a run as a page in the browser, or two side by side",
+		ArgsUsage: "FILE|TRACE [FILE|TRACE]  |  --data DIR",
+		Description: "FILE is a scenario file or the id of a scenario of the library: it is played. TRACE is a file that\n" +
+			"parley run --trace wrote: it is only shown. The page is one file, and needs no network. If there are two runs,\n" +
+			"the page names the first difference. It changes nothing: to drag faults and moves, use parley edit FILE.\n\n" +
+			"With --data and without a file, the command shows a running cluster to browsers of this machine until Ctrl-C.\n\n" +
+			"Exit status: 0 the page is written; 2 a file or the command line is wrong; 3 a run could not be\n" +
+			"finished.",
+		Flags: append([]cli.Flag{
+			console.SeedFlag(),
+			inputs.WithFlag(),
+			&cli.Int64Flag{Name: "against", Usage: "play the scenario again with seed `N`, and show both", DefaultText: "no second run"},
+			&cli.StringFlag{Name: "at", Usage: "open the page at `M`: the number of an event, from 1, or a time such as 2025-03-08T21:05:00Z", DefaultText: "the end"},
+			&cli.StringFlag{Name: "html", Usage: "write the page to file `F`", DefaultText: "a temporary file; for a browser on Linux in ~/" + webpage.PagesFolder + ", for a week"},
+			console.CountFlag("port", "serve the page on port `N` of this machine until Ctrl-C, as for a tunnel", 0, 65535, "a file; for a cluster, any free port"),
+			console.NoMachinesFlag(),
+			console.ForFlag(),
+			webpage.NoOpenFlag(),
+		}, connect.TargetFlags(false)...),
+		Action: func(c *cli.Context) error {
+			names := c.Args().Slice()
+			if len(names) == 0 {
+				who, err := connect.TargetOrDefault(c)
+				switch {
+				case err != nil:
+					return err
+				case who.Data == "" && who.API == "":
+					return console.Usagef("view: name a scenario or a trace, or a running cluster with --data DIR; parley scenarios lists the library")
+				}
+				return viewCluster(e, c)
+			}
+			if len(names) == 2 && c.IsSet("against") {
+				return console.Usagef("view: --against plays one scenario twice, but you named two files: leave out --against, or name one scenario")
+			}
+			if c.IsSet("port") && c.IsSet("html") {
+				return console.Usagef("view: take --port or --html, not both: --port serves the page, and --html writes it to a file")
+			}
+			if _, err := momentOf(c.String("at"), 0); err != nil {
+				return err
+			}
+			var runs []*trace.Run
+			for _, name := range names {
+				more, err := runsOf(e, c, name)
+				if err != nil {
+					return err
+				}
+				runs = append(runs, more...)
+			}
+			if len(runs) > 2 {
+				return console.Usagef("view: the page can show at most two runs, but there are %d in the files that you named: name fewer files, or files with fewer runs", len(runs))
+			}
+			for _, run := range runs {
+				if err := console.CheckFor(c, run.Scenario); err != nil {
+					return err
+				}
+				e.WarnFor(c, &report.Run{Scenario: run.Scenario, Report: run.Report})
+			}
+			at, _ := momentOf(c.String("at"), runs[0].Scenario.Charter.Zone) // it has been checked above
+			pointToEdit(e, c, names)
+			if c.IsSet("port") {
+				return serveRuns(e, c, at, runs)
+			}
+			path, err := filepath.Abs(c.String("html"))
+			if err != nil {
+				return err
+			}
+			if !c.IsSet("html") {
+				f, err := os.CreateTemp(webpage.FolderForPage(!c.Bool("no-open")), "parley-"+runs[0].Scenario.ID+"-*.html")
+				if err != nil {
+					return err
+				}
+				path = f.Name()
+				_ = f.Close() // the file is empty, so an error does not matter
+			}
+			if err := webpage.WritePage(c.Context, e, path, at, webpage.AudienceOf(c), runs); err != nil {
+				return err
+			}
+			if !c.Bool("no-open") {
+				webpage.OpenInBrowser(c.Context, webpage.FileURL(filepath.ToSlash(path))+"#"+at)
+			}
+			return e.Print("%s\n", path)
+		},
+	}
+}
+
+// pointToEdit says how to get to the page in which the run can be changed, if one scenario is shown.
+func pointToEdit(e *console.Env, c *cli.Context, names []string) {
+	if len(names) > 1 || names[0] == "-" || c.IsSet("for") {
+		return
+	}
+	if f, err := os.Open(names[0]); err == nil {
+		defer func() { _ = f.Close() }()
+		if isTrace(f) {
+			return
+		}
+	}
+	e.PrintErr("To drag a fault or a move, and see what changes: parley edit %s", child.Quote(names[0]))
+}
+
+// momentOf returns the value of --at as page.Write needs it, such as "at=7".
+func momentOf(text string, zone terms.Zone) (string, error) {
+	if text == "" {
+		return "", nil
+	}
+	if n, err := strconv.Atoi(text); err == nil && n > 0 {
+		return fmt.Sprintf("at=%d", n), nil
+	}
+	at, err := scenarios.ReadInstantIn(text, zone)
+	if err != nil {
+		return "", console.Usagef("view: --at takes the number of an event, from 1, or a time such as 2025-03-08T21:05:00Z: %v", err)
+	}
+	return "at=" + at.String(), nil
+}
+
+// runsOf reads the runs of a trace, or plays a scenario. With --against, it plays the scenario
+// twice.
+func runsOf(e *console.Env, c *cli.Context, name string) ([]*trace.Run, error) {
+	f, err := os.Open(name)
+	if err == nil {
+		defer func() { _ = f.Close() }()
+	}
+	if err == nil && isTrace(f) {
+		if c.IsSet("seed") || c.IsSet("against") {
+			return nil, console.Usagef("view: %s is a trace, which was played already: leave out --seed and --against", name)
+		}
+		if c.IsSet("with") {
+			return nil, console.Usagef("view: %s is a trace, which was played already: leave out --with, or name the scenario", name)
+		}
+		runs, err := trace.Read(name, f)
+		if err != nil {
+			return nil, console.Usagef("view: %v", err)
+		}
+		return runs, nil
+	}
+	s, err := inputs.LoadOneWith(e, c, name)
+	if err != nil {
+		return nil, err
+	}
+	seeds := []int64{console.SeedOf(c, s.Scenario)}
+	if c.IsSet("against") {
+		seeds = append(seeds, c.Int64("against"))
+	}
+	return inputs.PlayTraced(c.Context, e, s, false, seeds...)
+}
+
+// isTrace reports whether a file is a trace, by its name or its beginning.
+func isTrace(f *os.File) bool {
+	beginning := make([]byte, 64)
+	n, _ := f.ReadAt(beginning, 0) // a file can be shorter
+	return trace.IsTrace(beginning[:n]) || slices.Contains([]string{".jsonl", ".trace"}, filepath.Ext(f.Name()))
+}
+
+// serveRuns serves the page of runs until the command is interrupted.
+func serveRuns(e *console.Env, c *cli.Context, moment string, runs []*trace.Run) error {
+	b, err := webpage.PageOf(c.Context, e, moment, webpage.AudienceOf(c), runs)
+	if err != nil {
+		return err
+	}
+	p, err := live.LocalOn(c.Context, c.Int("port"), http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		http.ServeContent(w, r, "page.html", time.Time{}, bytes.NewReader(b.Bytes()))
+	}))
+	if err != nil {
+		return webpage.PortError(err)
+	}
+	defer p.Close()
+	return webpage.ShowUntilInterrupted(e, c, p.Address+"\n", p.Address)
+}
+
+// viewCluster serves the page of a running cluster until the command is interrupted.
+func viewCluster(e *console.Env, c *cli.Context) error {
+	if c.IsSet("at") || c.IsSet("seed") || c.IsSet("against") || c.IsSet("html") || c.IsSet("for") {
+		return console.Usagef("view: --at, --seed, --against, --for and --html do not work with a running cluster: name a scenario or a trace, or leave these flags out")
+	}
+	if c.IsSet("with") {
+		return console.Usagef("view: --with does not work with a running cluster: name a scenario, or leave it out")
+	}
+	return connect.InCluster(e, func(ctx context.Context, _ *cli.Context, s *connect.Session) error {
+		if address := s.Play.Page; address != "" { // only that page has the scenario's clock
+			if err := console.RefuseFlags(c, "cannot be used, since parley play serves the page: "+address, "port"); err != nil {
+				return err
+			}
+			return showLive(e, c, address)
+		}
+		charter, err := s.ReadCharter(ctx)
+		if err != nil {
+			return err
+		}
+		p, err := live.ServeTyped(c.Context, c.Int("port"), s.Client, charter, connect.TypedFor(s.Config)) // unlike ctx, c.Context has no time limit
+		if err != nil {
+			return webpage.PortError(err)
+		}
+		defer p.Close()
+		return showLive(e, c, p.Address)
+	})(c)
+}
+
+func showLive(e *console.Env, c *cli.Context, address string) error {
+	if c.Bool("no-machines") {
+		address += "?no-machines"
+	}
+	return webpage.ShowUntilInterrupted(e, c, address+"\n", address)
+}

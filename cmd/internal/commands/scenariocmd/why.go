@@ -1,0 +1,160 @@
+package scenariocmd
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"runtime/debug"
+	"slices"
+	"time"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/analysis/why"
+	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/worker"
+)
+
+func WhyCommand(e *console.Env) *cli.Command {
+	return &cli.Command{
+		Name:      "why",
+		Usage:     "explain an outcome, and find the smallest changes that alter it",
+		ArgsUsage: "FILE",
+		Description: "FILE is a scenario file, the id of a scenario of the library, or - for standard input.\n\n" +
+			"The command says how a plan ended, and why. Then it lists changes to the file that would lead to a better\n" +
+			"outcome, such as a longer agreement. If the plan is in force, it lists changes that would make the plan fail.\n" +
+			"It tries single changes, and pairs of changes that are not enough alone. It plays the file with each change.\n\n" +
+			"Without --plan it explains all plans that are not in force at the end. If all are in force, it explains all.\n\n" +
+			"The OUTCOME of --to is " + text.Join(why.Goals(), "or") + ".\n\n" +
+			"Exit status: 0 explained; 2 a file or the command line is wrong; 3 the outcome is unknown for a\n" +
+			"technical reason, and no change was found that makes it known.",
+		Flags: console.WithText(
+			&cli.StringFlag{Name: "plan", Usage: "explain only plan `P`", DefaultText: "those that are not in force at the end"},
+			console.ChoiceFlag("to", "look for changes that lead to `OUTCOME`", "", why.Goals()...),
+			console.CountFlag("max-changes", "with `N` = 1, try only single changes; with more, all pairs and some larger groups", 2, 50, ""),
+			console.CountFlag("limit", "list at most `N` changes; similar ones count as one", 0, 10_000,
+				fmt.Sprintf("3, or %d with --verbose or --json", why.DefaultLimit)),
+			console.CountFlag("plays", "play at most `N` runs on real Raft, for changes whose outcome only real Raft can show", 0, 1_000_000,
+				fmt.Sprintf("%d, or a few if a link is too slow for Raft", why.DefaultRaftRuns)),
+			console.CountFlag("negotiations", "if capitals bargain, play at most `N` single changes and pairs", 0, 1_000_000, "fewer for longer talks"),
+			console.BoolFlag("verbose", "also retell the run, and print more changes and what was tried"),
+			console.SeedFlag(),
+			inputs.WithFlag(),
+			console.NoMachinesFlag(),
+			console.BoolFlag("json", "print JSON: an array of plans, or an object if you use --plan"),
+		),
+		Action: func(c *cli.Context) error {
+			s, err := inputs.LoadOneWith(e, c, c.Args().First())
+			if err != nil {
+				return err
+			}
+			plan := scenarios.MatchID(c.String("plan"), console.PlanIDs(s.Scenario))
+			switch {
+			case len(s.Plans) == 0:
+				return console.Usagef("why: %s has no plan, so there is nothing to explain", s.ID)
+			case plan != "" && s.Plan(plan) == nil:
+				return console.Usagef("why: %s has no plan %q%s", s.ID, plan, console.OneOf(plan, console.PlanIDs(s.Scenario)))
+			}
+			o := why.Options{To: c.String("to"), Singles: c.Int("max-changes") == 1, Limit: c.Int("limit"), RaftRuns: c.Int("plays"), Negotiations: c.Int("negotiations"),
+				Seed: console.SeedOf(c, s.Scenario), NoMachines: c.Bool("no-machines"), Places: scenarios.Locate(s.File, s.Text)}
+			answers, err := explain(c.Context, e, s.Scenario, plan, o)
+			if err != nil {
+				return err
+			}
+			switch {
+			case !c.Bool("json") && c.Bool("verbose"):
+				err = why.WriteVerbose(e.Stdout, s.Scenario, answers, e.Style(c))
+			case !c.Bool("json"):
+				err = why.WriteText(e.Stdout, s.Scenario, answers, e.Style(c))
+			case plan != "":
+				err = e.PrintJSON(answers[0])
+			default:
+				err = e.PrintJSON(answers)
+			}
+			if err == nil && slices.ContainsFunc(answers, func(a *why.Answer) bool { return a.Unknown && len(a.Flips) == 0 }) {
+				return console.Exit(sim.StatusUnknown)
+			}
+			return err
+		},
+	}
+}
+
+// explain explains one plan. If plan is "", it explains the plans that are not in force at the end
+// or, if all are in force, all plans.
+func explain(ctx context.Context, e *console.Env, s *scenarios.Scenario, plan string, o why.Options) (answers []*why.Answer, err error) {
+	player := func(ctx context.Context, s *scenarios.Scenario, whole bool) (*sim.Report, error) {
+		r := e.Pool.Play(ctx, &worker.Job{Scenario: s, Brief: !whole})
+		return r.Report, r.Err
+	}
+	base, err := why.PlayUnchanged(ctx, s, o.Seed, func(ctx context.Context, s *scenarios.Scenario, _ bool) (*sim.Report, error) {
+		results, err := e.Play(ctx, []worker.Job{{Scenario: s, On: backendOfWhy(s)}}) // with a progress bar, since many capitals take seconds
+		return results[0].Report, cmp.Or(err, results[0].Err)
+	})
+	if err != nil {
+		return nil, err
+	}
+	plans := []string{plan}
+	if plan == "" {
+		plans = why.PlansToExplain(base)
+	}
+	estimate, err := console.Await(ctx, e, "counting changes", func() (time.Duration, error) { return estimateWhy(s, base, plans, o), nil })
+	if err != nil {
+		return nil, err
+	}
+	if hint := slowHint(estimate, len(plans), o.Singles); hint != "" {
+		e.PrintErr("%s", hint)
+	}
+	if len(base.Record) < 1000 { // such runs need little memory, so less frequent garbage collection is faster
+		debug.SetGCPercent(400)
+	}
+	bar := e.NewProgress("trying changes", len(plans))
+	defer bar.Done()
+	for i, id := range plans {
+		o.Plan = id
+		o.Progress = func(begun, planned int) { bar.Set(i, float64(begun)/float64(max(planned, 1))) }
+		a, err := console.UntilInterrupted(ctx, func() (*why.Answer, error) { return why.Explain(ctx, s, base, player, o) })
+		if err != nil {
+			return nil, err
+		}
+		answers = append(answers, a)
+	}
+	return answers, nil
+}
+
+// backendOfWhy returns where the run without changes is played. Talks among many capitals take half a
+// minute on real Raft, and without faults their record is the same without it.
+func backendOfWhy(s *scenarios.Scenario) sim.Backend {
+	const many = 20
+	hasFaults := slices.ContainsFunc(s.Script, func(step scenarios.Step) bool { return step.Fault != nil || step.NoSettle })
+	if s.Bargains() && len(s.Charter.Capitals) > many && !hasFaults {
+		return sim.Direct
+	}
+	return ""
+}
+
+// estimateWhy returns about how long the explanations of some plans take, judging by three of them.
+func estimateWhy(s *scenarios.Scenario, base *sim.Report, plans []string, o why.Options) (total time.Duration) {
+	n := min(len(plans), 3)
+	for i := range n {
+		o.Plan = plans[i*len(plans)/n]
+		total += why.Estimate(s, base, o)
+	}
+	return total / time.Duration(n) * time.Duration(len(plans))
+}
+
+// slowHint says that a search takes more than half a minute, and how to shorten it. For a shorter
+// search it returns "".
+func slowHint(estimate time.Duration, plans int, singles bool) string {
+	if estimate <= 30*time.Second {
+		return ""
+	}
+	hint := fmt.Sprintf("why: this will take about %s, for %s. Ctrl-C stops it.", text.Count(int((estimate+30*time.Second)/time.Minute), "minute"), text.Count(plans, "plan"))
+	if plans > 1 || !singles {
+		hint += " It is quicker for one plan (--plan) and with single changes (--max-changes 1)."
+	}
+	return hint
+}

@@ -1,0 +1,373 @@
+package teachcmd
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/cmd/internal/webpage"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/lessons"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/lesson"
+	"github.com/parley-sim/parley/sim/report/page"
+	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/worker"
+)
+
+func LessonCommand(e *console.Env) *cli.Command {
+	return &cli.Command{
+		Name:      "lesson",
+		Usage:     "list the exercises, start one, get a hint, check your answer",
+		ArgsUsage: "[start N [DIR] | check [DIR] | hint [DIR] | solution [DIR] | brief [DIR] | notes N | report DIR... | new DIR | pack DIR]",
+		Description: "parley lesson                    list the exercises\n" +
+			"parley lesson start 1            write the files of exercise 1 into a new folder\n" +
+			"parley lesson brief              print the task again\n" +
+			"parley lesson check              play your files, and grade them\n" +
+			"parley lesson hint               print one more hint\n" +
+			"parley lesson solution           write the solution; the report for the class says that you used it\n" +
+			"parley lesson notes 1            for the instructor: purpose, time, debriefing\n" +
+			"parley lesson report class       for the instructor: grade the work of all students in the folder class\n" +
+			"parley lesson report all.zip     the same for a download of Moodle or Canvas, as it is\n" +
+			"parley lesson new mine           for the instructor: write a folder from which to begin an exercise of your own\n" +
+			"parley lesson check mine         check that its start fails, and that its solution passes\n" +
+			"parley lesson pack mine          write it as one file, which the page in the browser opens\n" +
+			"parley lesson start mine         start it, from its folder or from that file\n\n" +
+			"Without DIR, the command uses the folder that you are in, or the only exercise in this folder.\n\n" +
+			"Exit status: 0 passed, or done; 1 not passed; 2 a folder, a file or the command line is wrong; 3 your\n" +
+			"files could not be played for a technical reason.",
+		Flags: console.WithText(
+			console.BoolFlag("missing", "start: write only the files that are missing"),
+			console.BoolFlag("again", "start: keep the old folder under another name, and begin again"),
+			console.BoolFlag("instructor", "start: write the instructor's notes too"),
+			console.JSONFlag(),
+			console.BoolFlag("allow-programs", "report: run the programs of the students; check: run those of an exercise that does not come with Parley"),
+			&cli.StringSliceFlag{Name: "exercise", Usage: "report: only exercise `N`, with one line for each student. Or the folder of your own exercise, which then counts instead of the copies that students hand in; repeat it for earlier versions"},
+			&cli.StringFlag{Name: "junit", Usage: "report: write JUnit XML to file `F`"},
+			&cli.StringFlag{Name: "csv", Usage: "report: write a table for a spreadsheet to file `F`"},
+		),
+		Action: func(c *cli.Context) error {
+			return (&lessonCall{e, c, e.Style(c)}).run(c.Args().First(), c.Args().Tail())
+		},
+	}
+}
+
+// lessonCall is one call of parley lesson.
+type lessonCall struct {
+	*console.Env
+	c     *cli.Context // the flags and arguments
+	style text.Options // the width and colour of the output
+}
+
+// run carries out a command such as parley lesson start 1. Here, the parameter "word" is "start",
+// and args has the "1".
+func (l *lessonCall) run(word string, args []string) error {
+	words := map[string]func([]string) error{"": l.list, "list": l.list, "start": l.start, "check": l.check, "hint": l.hint,
+		"solution": l.solution, "report": l.reportClass, "new": l.newOwn, "pack": l.pack,
+		"brief": func(args []string) error { return l.show(args, func(x *lessons.Lesson) string { return x.Brief }) },
+		"notes": func(args []string) error { return l.show(args, func(x *lessons.Lesson) string { return x.Notes }) },
+	}
+	f, known := words[word]
+	if !known {
+		return console.Usagef("lesson: there is no command %q%s", word, console.OneOf(word, []string{"list", "start", "check", "hint", "solution", "brief", "notes", "report", "new", "pack"}))
+	}
+	if len(args) > 1 && word != "start" && word != "report" {
+		return console.Usagef("lesson %s: name at most one exercise, by its folder or its number", word)
+	}
+	return f(args)
+}
+
+func (l *lessonCall) list([]string) error {
+	all, err := lessons.All()
+	if err != nil {
+		return err
+	}
+	var list []map[string]any
+	text := ""
+	for _, x := range all {
+		list = append(list, map[string]any{"number": x.Number, "id": x.ID, "title": x.Title, "teaches": x.Teaches, "minutes": x.Minutes,
+			"points": x.Points(), "folder": x.Folder(), "courses": x.Courses})
+		text += fmt.Sprintf("%2d  %-45s %3d min  %s\n    %s\n", x.Number, x.Title, x.Minutes, strings.Join(x.Courses, ", "), x.Teaches)
+	}
+	return l.Output(l.c, list, text+"\nTo begin with the first exercise: parley lesson start 1\n")
+}
+
+// start writes the files of an exercise into a folder, and prints the task.
+func (l *lessonCall) start(args []string) error {
+	if len(args) == 0 || len(args) > 2 {
+		return console.Usagef("lesson start: write the number of one exercise, or the folder or file of a teacher's own, and, if you like, a folder for your work: parley lesson start N [DIR]")
+	}
+	x, err := findExercise(args[0])
+	if err != nil {
+		return err
+	}
+	dir, existing := x.Folder(), lesson.Refuse
+	if len(args) == 2 {
+		dir = args[1]
+	}
+	if l.c.Bool("missing") {
+		existing = lesson.AddMissing
+	} else if l.c.Bool("again") {
+		existing = lesson.RenameOld
+	}
+	wrote, aside, err := lesson.Start(x, dir, existing, time.Now())
+	if err != nil {
+		return err
+	}
+	if l.c.Bool("instructor") {
+		if err := os.WriteFile(filepath.Join(dir, "notes.md"), []byte(x.Notes), 0o644); err != nil {
+			return console.Usagef("lesson: %v", err)
+		}
+		wrote = append(wrote, "notes.md")
+	}
+	text := headed(x, x.Brief) + "\n"
+	if aside != "" {
+		text += fmt.Sprintf("The old folder was renamed to %s.\n", aside)
+	}
+	text += fmt.Sprintf("Wrote to %s: %s\n", dir, cmp.Or(strings.Join(wrote, ", "), "nothing, because no file was missing"))
+	return l.Print("%s%s", text, goThere(dir))
+}
+
+// folder opens the folder of an exercise. The argument is the folder or the number of the exercise.
+// Without an argument, folder opens the exercise in the current folder. If there is none, it opens
+// the only exercise in the direct subfolders.
+func (l *lessonCall) folder(args []string) (*lesson.Folder, error) {
+	if len(args) > 0 {
+		dir := args[0]
+		if _, missing := os.Stat(dir); missing != nil {
+			if x, err := lesson.Find(dir); err == nil {
+				dir = x.Folder()
+			}
+		}
+		return lesson.Open(dir)
+	}
+	found, _ := filepath.Glob(lesson.StateFile) // the pattern is right, so there is no error
+	if len(found) == 0 {
+		found, _ = filepath.Glob(filepath.Join("*", lesson.StateFile))
+	}
+	switch len(found) {
+	case 0:
+		return nil, console.Usagef("there is no exercise in this folder; begin one with parley lesson start 1, or name the folder of your exercise")
+	case 1:
+		return lesson.Open(filepath.Dir(found[0]))
+	}
+	return nil, console.Usagef("there is more than one exercise here; name the folder of one: %s", strings.Join(console.NamesOf(found, filepath.Dir), ", "))
+}
+
+// check grades the student's files, saves the progress in the folder, and prints the grade.
+func (l *lessonCall) check(args []string) error {
+	if dir := cmp.Or(strings.Join(args, ""), "."); lesson.IsOwn(dir) {
+		return l.verify(dir)
+	}
+	f, err := l.folder(args)
+	if err != nil {
+		return err
+	}
+	g, err := l.grade(f, l.trusts(f.Lesson))
+	if err != nil {
+		return err
+	}
+	f.State.Record(g, time.Now())
+	if err := f.Save(); err != nil {
+		return console.Usagef("lesson: %v", err)
+	}
+	out, text := lesson.Summarize(f, g, nil), lesson.Text(g, l.style)
+	if out.Page, err = l.writeMoment(f, g); err != nil {
+		return err
+	}
+	if out.Page != "" {
+		text += "To see the moment at which the run went wrong, open " + out.Page + "\n"
+	}
+	if !g.Passed && len(g.Unanswered) == 0 {
+		text += "For help: " + withArgs("parley lesson hint", args) + "\n"
+	}
+	if g.Passed {
+		return l.Output(l.c, out, text)
+	}
+	return errors.Join(l.Output(l.c, out, text), console.Exit(sim.StatusFailed))
+}
+
+// grade returns the grade for the files of a folder. If programs is true, the student's program may
+// run.
+func (l *lessonCall) grade(f *lesson.Folder, programs bool) (*lesson.Grade, error) {
+	files, err := f.Files()
+	if err != nil {
+		return nil, err
+	}
+	return lesson.GradeFiles(l.c.Context, f.Lesson, files, &lessonPlayer{l.Pool, programs, f.Lesson.Number == 0}, lesson.Options{First: f.State.FirstAnswers, Folder: f.Dir})
+}
+
+// lessonPlayer is a [lesson.Player] that plays the scenarios of an exercise in worker processes.
+type lessonPlayer struct {
+	pool     *worker.Pool
+	programs bool // programs of the student may run
+	own      bool // the exercise does not come with Parley
+}
+
+// Play plays games, and returns the results in the same order. A game is a scenario with a seed. If
+// a scenario has mistakes, Play plays nothing, and returns only this error.
+func (p *lessonPlayer) Play(ctx context.Context, games []lesson.Game) []lesson.Played {
+	var jobs []worker.Job
+	for i, g := range games {
+		s, err := scenarios.Parse(g.File, g.Text)
+		if err != nil {
+			return []lesson.Played{{Err: err}}
+		}
+		if p.own && !p.programs && len(sim.Programs(s)) > 0 {
+			return []lesson.Played{{Err: &lesson.InputError{Err: errStrangersProgram}}}
+		}
+		jobs = append(jobs, worker.Job{Scenario: s, Seed: &games[i].Seed, Programs: p.programs})
+	}
+	var all []lesson.Played
+	for _, r := range p.pool.PlayAll(ctx, jobs, nil) {
+		all = append(all, lesson.Played{Report: r.Report, Err: r.Err})
+	}
+	return all
+}
+
+// writeMoment writes a page that opens where a run went wrong (see [lesson.Moment]), and returns
+// the page's path. If the grade has no such moment, writeMoment writes no page and returns "".
+func (l *lessonCall) writeMoment(f *lesson.Folder, g *lesson.Grade) (string, error) {
+	m := g.Moment()
+	if m == nil {
+		return "", nil
+	}
+	s, err := scenarios.Parse(m.Game.File, m.Game.Text)
+	if err != nil {
+		return "", err
+	}
+	runs, err := inputs.PlayTraced(l.c.Context, l.Env, &inputs.Source{Scenario: s, Text: m.Game.Text}, l.trusts(f.Lesson), m.Game.Seed)
+	if err != nil {
+		return "", err
+	}
+	path := filepath.Join(f.Dir, lesson.PageFile)
+	return path, webpage.WritePage(l.c.Context, l.Env, path, "at="+m.At.String(), page.Run{}, runs)
+}
+
+// hint prints the next hint. If there are no more hints, it prints the last one again.
+func (l *lessonCall) hint(args []string) error {
+	f, err := l.folder(args)
+	if err != nil {
+		return err
+	}
+	hints := f.Lesson.Hints
+	if len(hints) == 0 {
+		return l.Print("This exercise has no hints. To get the solution, run: %s\n", withArgs("parley lesson solution", args))
+	}
+	n := min(max(f.State.Hints, 0)+1, len(hints)) // the number in the state file can be wrong, such as -1
+	if n > f.State.Hints {                        // the workbench can count one more
+		f.State.Hints = n
+		if err := f.Save(); err != nil {
+			return console.Usagef("lesson: %v", err)
+		}
+	}
+	text := fmt.Sprintf("Hint %d of %d: %s", n, len(hints), hints[n-1])
+	if n == len(hints) {
+		text += "\nThat was the last hint. To get the solution, run: " + withArgs("parley lesson solution", args)
+	}
+	return l.Print("%s\n", lesson.Wrap(text, l.style))
+}
+
+// solution writes the solution into a folder of its own, and prints the answers to the questions.
+func (l *lessonCall) solution(args []string) error {
+	f, err := l.folder(args)
+	if err != nil {
+		return err
+	}
+	dir, err := f.WriteSolution()
+	if err != nil {
+		return err
+	}
+	var b strings.Builder
+	for _, q := range f.Lesson.Questions {
+		if !q.IsText() {
+			fmt.Fprintf(&b, "\n%s\n", lesson.Wrap(fmt.Sprintf("%s: %s. %s", q.ID, q.Answer, q.Why), l.style))
+		}
+	}
+	return l.Print("The solution of %s is in %s. Your own files are unchanged.\n"+
+		"%s and the report for the class now say that you have used the solution.\n%s",
+		nameOfExercise(f.Lesson), dir, filepath.Join(f.Dir, lesson.StateFile), &b)
+}
+
+// show prints one text of an exercise, such as the task. The parameter "text" is the function that
+// returns this text. The argument on the command line is the exercise's number or folder.
+func (l *lessonCall) show(args []string, text func(*lessons.Lesson) string) error {
+	var x *lessons.Lesson
+	if len(args) > 0 {
+		x, _ = lesson.Find(args[0]) // nil: there is no such exercise, so the argument must be a folder
+		if x == nil && lesson.IsOwn(args[0]) {
+			var err error
+			if x, err = lesson.Load(args[0]); err != nil {
+				return err
+			}
+		}
+	}
+	if x == nil {
+		f, err := l.folder(args)
+		if err != nil {
+			return err
+		}
+		return l.Print("%s%s", headed(f.Lesson, text(f.Lesson)), goThere(f.Dir))
+	}
+	return l.Print("%s", headed(x, text(x)))
+}
+
+// reportClass grades the work of a class: folders of exercises, files that students have saved
+// in the browser, and zips. The report also lists the work that cannot be graded.
+func (l *lessonCall) reportClass(dirs []string) error {
+	if len(dirs) == 0 {
+		return console.Usagef("lesson report: name the folder or the zip with the work of the class")
+	}
+	junit, table := l.c.String("junit"), l.c.String("csv")
+	if err := console.CheckWritable(junit, table); err != nil {
+		return err
+	}
+	programs := l.c.Bool("allow-programs")
+	only, originals, err := exercisesToMark(l.c.StringSlice("exercise"))
+	if err != nil {
+		return err
+	}
+	marking := lesson.Marking{Programs: programs, Originals: originals,
+		Player: func(x *lessons.Lesson) lesson.Player { return &lessonPlayer{l.Pool, programs, x.Number == 0} }}
+	stop := l.CountSeconds("marking")
+	all, err := marking.GradeAll(l.c.Context, dirs)
+	stop()
+	if err != nil {
+		return err
+	}
+	if only != nil {
+		all = lesson.OnlyExercise(all, only)
+	}
+	err = errors.Join(console.WriteFile(junit, func(w io.Writer) error { return lesson.JUnit(w, all) }),
+		console.WriteFile(table, func(w io.Writer) error { return lesson.CSV(w, all) }))
+	if err != nil {
+		return err
+	}
+	return errors.Join(l.OutputCharts(l.c, all, "", lesson.Class(all)), console.Exit(lesson.Status(all)))
+}
+
+// goThere returns the line that leads to the folder in which the commands of a task work, or "".
+func goThere(dir string) string {
+	if filepath.Clean(dir) == "." {
+		return ""
+	}
+	return "Before the commands above, go to the folder: " + withArgs("cd", []string{dir}) + "\n"
+}
+
+// withArgs returns a command with its arguments, so that people can type it.
+func withArgs(command string, args []string) string {
+	for _, a := range args {
+		command += " " + lesson.ShellWord(a)
+	}
+	return command
+}

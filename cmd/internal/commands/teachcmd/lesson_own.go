@@ -1,0 +1,133 @@
+package teachcmd
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strconv"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/scenarios/lessons"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/lesson"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// This file has the parts of parley lesson that are about a teacher's own exercises.
+
+var errStrangersProgram = errors.New("it runs a program, and does not come with Parley. A program can do whatever you can do on this computer. If you trust it, add --allow-programs")
+
+// trusts reports whether parley lesson check may run the programs of an exercise.
+func (l *lessonCall) trusts(x *lessons.Lesson) bool {
+	return x.Number > 0 || l.c.Bool("allow-programs")
+}
+
+// findExercise returns an exercise of Parley by its number or id, or a teacher's own by its path.
+func findExercise(word string) (*lessons.Lesson, error) {
+	x, err := lesson.Find(word)
+	if _, missing := os.Stat(word); err != nil && missing == nil {
+		return lesson.Load(word)
+	}
+	return x, err
+}
+
+// exercisesToMark reads the values of --exercise: the one exercise to report, or nil for all, and the
+// teacher's own exercises.
+func exercisesToMark(values []string) (only *lessons.Lesson, originals []*lessons.Lesson, err error) {
+	for _, value := range values {
+		x, err := lesson.Load(value)
+		if err == nil {
+			originals = append(originals, x)
+			continue
+		}
+		x, unknown := lesson.Find(value)
+		if _, notNumber := strconv.Atoi(value); unknown != nil && notNumber != nil {
+			return nil, nil, err
+		}
+		if unknown != nil {
+			return nil, nil, unknown
+		}
+		if len(values) > 1 {
+			return nil, nil, console.Usagef("lesson report: --exercise %s reports only that exercise: leave out the other --exercise", value)
+		}
+		only = x
+	}
+	return only, originals, nil
+}
+
+// headed returns a text of an exercise below its title, without characters that control a terminal.
+func headed(x *lessons.Lesson, body string) string { return text.Clean(x.Heading() + "\n\n" + body) }
+
+// nameOfExercise returns "exercise 3" or, for a teacher's own, "the exercise".
+func nameOfExercise(x *lessons.Lesson) string {
+	if x.Number == 0 {
+		return "the exercise"
+	}
+	return fmt.Sprint("exercise ", x.Number)
+}
+
+// newOwn writes a folder from which a teacher can begin.
+func (l *lessonCall) newOwn(args []string) error {
+	if len(args) == 0 {
+		return console.Usagef("lesson new: name a new folder for your exercise, such as: parley lesson new my-truce")
+	}
+	if err := lesson.New(args[0]); err != nil {
+		return err
+	}
+	return l.Print("Wrote a small exercise to %s. Change brief.md, lesson.yaml and the scenarios in start and solution.\nThen check it: %s\n",
+		args[0], withArgs("parley lesson check", args))
+}
+
+// verify checks that the start of a teacher's exercise fails, and that its solution passes.
+func (l *lessonCall) verify(dir string) error {
+	x, err := lesson.Load(dir)
+	if err != nil {
+		return err
+	}
+	trials, err := lesson.Verify(l.c.Context, x, dir, &lessonPlayer{l.Pool, l.trusts(x), true})
+	if err != nil {
+		return err
+	}
+	p := text.NewPage(l.style)
+	p.Para(text.Bold, "", "", fmt.Sprintf("%s (%s)", x.Heading(), text.Count(x.Points(), "point")))
+	for _, t := range trials {
+		look, mark := text.Good, "  ✓ "
+		if !t.OK {
+			look, mark = text.Bad, "  ✗ "
+		}
+		p.Para(look, mark, "    ", text.OneLine(t.Name+" "+t.Says))
+	}
+	for _, q := range x.Questions {
+		if q.IsText() {
+			p.Para(text.Plain, "  – ", "    ", fmt.Sprintf(`The question %s has no "answer", so it is free text. Parley gives no points for it: you mark it, from the CSV.`, q.ID))
+		}
+	}
+	if slices.ContainsFunc(trials, func(t lesson.Trial) bool { return !t.OK }) {
+		p.Para(text.Bad, "", "", "The exercise is not ready.")
+		return errors.Join(l.Output(l.c, trials, p.String()), console.Exit(sim.StatusFailed))
+	}
+	p.Para(text.Good, "", "", "The exercise is ready. To hand it out as one file: "+withArgs("parley lesson pack", []string{dir}))
+	return l.Output(l.c, trials, p.String())
+}
+
+// pack writes a teacher's exercise as one file.
+func (l *lessonCall) pack(args []string) error {
+	if len(args) == 0 {
+		return console.Usagef("lesson pack: name the folder of your exercise")
+	}
+	x, err := lesson.Load(args[0])
+	if err != nil {
+		return err
+	}
+	packed, err := lesson.Pack(x)
+	if err != nil {
+		return err
+	}
+	file := x.ID + ".exercise.json"
+	if err := console.WriteFile(file, func(w io.Writer) error { _, err := w.Write(packed); return err }); err != nil {
+		return err
+	}
+	return l.Print("Wrote %s. Students open it in the page, under Exercises, or run: parley lesson start %[1]s\n", file)
+}

@@ -1,0 +1,30 @@
+package teachcmd
+
+import (
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/webpage"
+	"github.com/parley-sim/parley/sim/live"
+	"github.com/parley-sim/parley/sim/workbench/web"
+)
+
+func StageCommand(e *console.Env) *cli.Command {
+	return &cli.Command{
+		Name:  "stage",
+		Usage: "show Raft in a lecture, one click at a time",
+		Description: "Opens a page with real Raft nodes. You choose whose timer runs out, which link is cut and\n" +
+			"which message is lost, or you play one of the scenes. Only this machine can open the page. Ctrl-C ends the\n" +
+			"command.\n\n" +
+			"Exit status: 0 the command was stopped; 2 the command line is wrong.",
+		Flags: []cli.Flag{webpage.NoOpenFlag()},
+		Action: func(c *cli.Context) error {
+			p, err := live.Stage(c.Context, web.WriteStage)
+			if err != nil {
+				return console.Usagef("%v", err)
+			}
+			defer p.Close()
+			return webpage.ShowUntilInterrupted(e, c, p.Address+"\n", p.Address)
+		},
+	}
+}

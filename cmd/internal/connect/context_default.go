@@ -1,0 +1,74 @@
+package connect
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// TargetOrDefault is like targetOf. If nothing says where the conference is, it takes the only one in dataHome,
+// or the only one there that runs.
+func TargetOrDefault(c *cli.Context) (Target, error) {
+	who, err := TargetOf(c)
+	if err != nil || who.Data != "" || who.API != "" || who.Identity != "" {
+		return who, err
+	}
+	switch all := conferencesAtHome(); {
+	case len(all) == 1:
+		who.Data = all[0]
+	case len(all) > 1:
+		if running := console.Those(all, isRunning); len(running) == 1 {
+			who.Data = running[0]
+			break
+		}
+		return who, console.Usagef("there are %d conferences here, so name one with --data: %s", len(all), text.Join(all, "or"))
+	}
+	return who, nil
+}
+
+// isRunning reports whether a node of a conference has a process. In doubt it has, so that no move goes to another.
+func isRunning(folder string) bool {
+	configs, err := host.Configs(folder)
+	return err != nil || slices.ContainsFunc(configs, func(config *host.Config) bool {
+		pid, err := config.PID()
+		return pid != 0 || err != nil
+	})
+}
+
+// conferencesAtHome lists the conferences in dataHome, except unfinished ones and those that --fresh has replaced.
+func conferencesAtHome() (folders []string) {
+	entries, _ := os.ReadDir(console.DataHome)
+	for _, x := range entries {
+		folder := filepath.Join(console.DataHome, x.Name())
+		isSetAside := strings.HasPrefix(x.Name(), ".") || strings.Contains(x.Name(), ".old-")
+		if !isSetAside && host.IsConference(folder) {
+			folders = append(folders, folder)
+		}
+	}
+	return folders
+}
+
+// DataFlag returns what a command needs at its end to reach a conference. That is nothing for the only one in dataHome.
+func DataFlag(folder string) string {
+	flag := " --data " + child.Quote(folder)
+	all := conferencesAtHome()
+	saved, err := LoadContexts()
+	isNamed := err != nil || saved.Current != "" || os.Getenv("PARLEY_CONTEXT")+os.Getenv("PARLEY_DATA") != ""
+	if len(all) != 1 || isNamed {
+		return flag
+	}
+	one, _ := os.Stat(all[0])
+	other, _ := os.Stat(folder)
+	if os.SameFile(one, other) {
+		return ""
+	}
+	return flag
+}

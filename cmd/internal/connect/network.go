@@ -1,0 +1,209 @@
+package connect
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// QuorumText says who has a quorum, and who leads.
+func QuorumText(n *host.Network) string {
+	needed := fmt.Sprintf("it takes %d of %s", n.Quorum(), text.Count(len(n.Voters), "voting node"))
+	ids := console.Those(n.Running, n.CanRecord)
+	for i, id := range ids {
+		if !slices.Contains(n.Voters, id) { // else there would be more names than voting nodes
+			ids[i] += " (not voting)"
+		}
+	}
+	able := console.And(ids)
+	switch {
+	case len(n.Running) == 0:
+		return "No capital runs, so no move can be recorded.\n"
+	case !n.HasQuorum():
+		return "No capital reaches a quorum (" + needed + "), so no move can be recorded.\n"
+	case !n.CanElect():
+		return text.UpperFirst(whyNoLeader(n)) + ".\nSo no move can be recorded.\n"
+	case n.Leader == "":
+		return "Quorum: " + able + "; " + needed + ".\nNo leader is elected yet; until then, no move can be recorded.\n"
+	}
+	return "Quorum: " + able + "; " + needed + ".\nThe leader is " + n.Leader + ".\n"
+}
+
+// whyNoLeader explains a network that has a quorum, but no leader.
+func whyNoLeader(n *host.Network) string {
+	candidates := console.And(console.Those(n.Running, n.CanLead))
+	if n.CanElect() {
+		return "no leader is elected yet, and broken links can prevent that: Raft needs a node with an up-to-date log and direct links to a quorum (such links: " + candidates + ")"
+	}
+	return "no leader can be elected now: each node with direct links to a quorum (" + candidates + ") lacks entries of the log"
+}
+
+// LinesText says who is cut off, which lines are broken, and what to do. It is "" if all lines work.
+func (s *Session) LinesText(n *host.Network) string {
+	if len(BrokenLines(n)) == 0 {
+		return ""
+	}
+	cutOff := ""
+	if off := console.Those(n.Running, n.CutOff); len(off) > 0 {
+		cutOff = "Cut off, so unable to record a move: " + console.And(off) + ".\n"
+	}
+	return cutOff + s.BrokenText(n)
+}
+
+// BrokenText is the part of linesText that no table of nodes shows.
+func (s *Session) BrokenText(n *host.Network) (relays string) {
+	if relayed := console.Those(n.Unreachable(n.Leader), n.CanRecord); len(relayed) > 0 {
+		relays = "Reaching the leader only through another capital: " + console.And(relayed) + ".\n"
+	}
+	return relays + "Broken links: " + strings.Join(BrokenLines(n), "; ") + ". " + s.LineAdvice(n) + ".\n"
+}
+
+// LineAdvice says how to mend broken lines.
+func (s *Session) LineAdvice(n *host.Network) string {
+	if n.Simulated() {
+		return "To heal the links, " + s.howToHeal()
+	}
+	return "Check the network between these capitals; their logs may say more"
+}
+
+// BrokenLines describes the broken lines in few words. A partition becomes one item, such as
+// "kyiv, paris | london, moscow": each capital before the bar is parted from each after it.
+func BrokenLines(n *host.Network) (items []string) {
+	all := slices.Concat(n.Running, n.Down)
+	told := map[string]bool{} // the capitals whose broken lines are all in items
+	partedFrom := func(id string) []string {
+		return console.Those(all, func(other string) bool { return !told[other] && n.Broken(id, other) })
+	}
+	for {
+		var most []string
+		for _, id := range all {
+			if others := partedFrom(id); !told[id] && len(others) > len(most) {
+				most = others
+			}
+		}
+		if len(most) == 0 {
+			return items
+		}
+		side := console.Those(all, func(id string) bool { return !told[id] && slices.Equal(partedFrom(id), most) })
+		items = append(items, strings.Join(side, ", ")+" | "+strings.Join(most, ", "))
+		for _, id := range side {
+			told[id] = true
+		}
+	}
+}
+
+// DownAdvice says what to do about capitals that do not answer.
+func (s *Session) DownAdvice() string {
+	remote := slices.ContainsFunc(s.Peers, func(p host.Peer) bool { return !host.IsLoopback(p.API) })
+	switch {
+	case s.IsPlayed():
+		return "To start the nodes that are down, type restart at the prompt of parley play"
+	case remote:
+		return "Start the capitals that are down, with parley up or parley node. If they run, this machine is cut off from them: check the network"
+	case s.Config.Chaos && s.Folder != "":
+		return "Start the capitals that are down, with parley restart"
+	}
+	return "Start the capitals that are down, with parley up or parley node"
+}
+
+// OwnNodeIsDown says that the node of the session's capital accepts no connections, and what to do.
+func (s *Session) OwnNodeIsDown() string {
+	return fmt.Sprintf("%s's node does not answer at %s, and only %[1]s itself can sign its moves. %[3]s", s.Config.Capital, s.Peers[0].API, s.DownAdvice())
+}
+
+// diagnosisTime limits how long a command that has failed looks for the cause.
+const diagnosisTime = 5 * time.Second
+
+// WhyNoAnswer says why the move of the session's capital got no answer, and what to do.
+func (s *Session) WhyNoAnswer(ctx context.Context, err error) string {
+	if IsUnreachable(s.CheckReachable(ctx)) { // the time can be over before an attempt has found that out
+		return s.OwnNodeIsDown()
+	}
+	if cause := s.diagnose(ctx, s.Config.Capital); cause != "" {
+		return cause
+	}
+	const advice = ". See what parley status says, or allow more time with --wait"
+	if errors.Is(err, node.ErrUnavailable) {
+		return "no leader with a majority of the capitals answered in time" + advice
+	}
+	return "no answer came in time" + advice
+}
+
+// diagnose finds out why a capital got no answer from a leader, and what to do. It returns "" if all
+// disks and lines work, and enough capitals run.
+func (s *Session) diagnose(ctx context.Context, capital string) string {
+	ctx, cancel := context.WithTimeout(ctx, diagnosisTime)
+	defer cancel()
+	n := s.Network(ctx)
+	cause := s.lackOfQuorum(n, capital)
+	hindrances := strings.TrimRight(StorageText(n.Machines())+s.ImpairedText(n), ".\n")
+	if hindrances == "" {
+		return cause
+	}
+	return cmp.Or(cause, "no quorum has confirmed this in time") + ".\n" + hindrances
+}
+
+// lackOfQuorum says how broken lines or a lack of running capitals keep a capital from a leader, and
+// what to do. It returns "" if they do not.
+func (s *Session) lackOfQuorum(n *host.Network, capital string) string {
+	down := console.Those(n.Voters, func(id string) bool { return slices.Contains(n.Down, id) })
+	broken, advice := len(BrokenLines(n)) > 0, s.LineAdvice(n)
+	wouldReach := slices.ContainsFunc(down, func(id string) bool { return !n.Broken(capital, id) })
+	if len(down) > 0 && (n.Leader == "" || n.CutOff(capital) && wouldReach) {
+		advice += ". No answer came from " + console.And(down) + ". " + s.DownAdvice()
+	}
+	switch {
+	case len(n.Voters) == 0:
+		return ""
+	case len(n.Voters)-len(down) < n.Quorum():
+		cause := fmt.Sprintf("there is no quorum: it takes %d of %s, and no answer came from %s. %s", n.Quorum(), text.Count(len(n.Voters), "voting node"), console.And(down), s.DownAdvice())
+		if broken {
+			cause += ". " + s.LineAdvice(n)
+		}
+		return cause
+	case n.CutOff(capital):
+		return fmt.Sprintf("%s is cut off from a quorum: its node runs, but cannot reach %s. %s", capital, console.And(n.Unreachable(capital)), advice)
+	case broken && !n.HasQuorum():
+		return "broken links leave no capital with a quorum. " + advice
+	case broken && n.Leader == "":
+		return whyNoLeader(n) + ". " + advice
+	case n.Broken(capital, n.Leader):
+		return fmt.Sprintf("%s reaches the leader, %s, only through another capital, and no answer came that way in time. Allow more time with --wait. %s", capital, n.Leader, advice)
+	}
+	return ""
+}
+
+// NoAnswer says what to do about a process that hangs. Format it with the capital and a killCommand.
+const NoAnswer = "%s does not answer, although its process runs. If this does not change, stop the process with %s, and start the capital again with parley up."
+
+// NoMajority says that too few capitals answered, and how many are needed if this is known.
+func (s *Session) NoMajority(st *host.ConferenceStatus) string {
+	if i := slices.IndexFunc(st.Capitals, func(x host.Machine) bool { return x.Refuses }); i >= 0 {
+		return "The other capitals do not answer this certificate: " + st.Capitals[i].Why + "."
+	}
+	if !st.VotersKnown {
+		return "No move can be recorded now, because too few capitals answered. " + s.DownAdvice() + "."
+	}
+	return fmt.Sprintf("No move can be recorded now: %d of the %d capitals that vote in Raft answered, and %d are needed. %s.",
+		st.Answered, st.Voters, st.Voters/2+1, s.DownAdvice())
+}
+
+// CheckReachable returns an error if the capital's own interface accepts no connections.
+func (s *Session) CheckReachable(ctx context.Context) error {
+	dialer := net.Dialer{Timeout: 3 * time.Second}
+	conn, err := dialer.DialContext(ctx, "tcp", s.Peers[0].API)
+	if err != nil {
+		return err
+	}
+	return conn.Close()
+}

@@ -1,0 +1,171 @@
+package connect
+
+import (
+	"cmp"
+	"context"
+	"path/filepath"
+	"slices"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/notes"
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/record"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/report"
+)
+
+// NotesFolder returns the folder with the notes of a capital's conference, or "" if that allows no faults.
+func NotesFolder(config *host.Config) string {
+	folder := filepath.Dir(config.Folder())
+	if !config.Chaos || !host.IsConference(folder) {
+		return ""
+	}
+	return folder
+}
+
+// ClockOf returns what the clock of a capital's node shows, or 0 if it does not go by the clock.
+func ClockOf(config *host.Config) terms.Instant {
+	if !config.KeepsTime {
+		return 0
+	}
+	return terms.Instant(host.SkippedIn([]*host.Config{config}).Now().Unix())
+}
+
+// Furthest returns the node with the longest record.
+func Furthest(machines []host.Machine) host.Machine {
+	return slices.MaxFunc(machines, func(a, b host.Machine) int { return cmp.Compare(a.Sequence, b.Sequence) })
+}
+
+// BeginNote returns a note with the present length of the record. An interrupted command needs one, too.
+func BeginNote(ctx context.Context, client *host.Client, at terms.Instant) *notes.Note {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), LookUpTime)
+	defer cancel()
+	machines := client.Machines(ctx, client.Peers)
+	ahead := Furthest(machines)
+	n := &notes.Note{Time: at, History: ahead.History, Length: ahead.Sequence}
+	for _, x := range machines {
+		if x.State == host.Down && !x.Hangs {
+			n.Down = append(n.Down, x.ID)
+		}
+	}
+	return n
+}
+
+// addNote only warns if it fails, since the command has done its work.
+func addNote(e *console.Env, config *host.Config, n *notes.Note) {
+	folder := NotesFolder(config)
+	if folder == "" {
+		return
+	}
+	n.Ended = ClockOf(config)
+	if err := notes.Add(folder, n); err != nil {
+		e.PrintErr("parley: warning: this command could not be noted, so parley record --keep will lack it: %v", err)
+	}
+}
+
+// NoteFault ends the note of a fault with the network that it has left.
+func NoteFault(e *console.Env, s *Session, n *notes.Note, f *scenarios.Fault, after *host.Network) {
+	n.Fault, n.Down = f, after.Down
+	if len(after.Running) == 0 { // then nobody has said who the members are
+		n.Down = console.NamesOf(s.Peers, func(p host.Peer) string { return p.Capital })
+	}
+	n.NoQuorum = console.Those(after.Running, func(id string) bool { return !after.CanRecord(id) })
+	addNote(e, s.Config, n)
+}
+
+// NoteLost notes a move that is not known to be recorded.
+func NoteLost(ctx context.Context, e *console.Env, s *Session, m terms.Move, a *api.MoveAnswer) {
+	if NotesFolder(s.Config) == "" {
+		return
+	}
+	n := BeginNote(ctx, s.Client, cmp.Or(m.Time, s.typedAt))
+	m.Time, m.Number = n.Time, 0
+	if a.MayBeRecorded {
+		m.Number = a.Number
+	}
+	n.Move, n.Unseen = &m, a.Code == terms.RefusedUnseen
+	addNote(e, s.Config, n)
+}
+
+// lostNote names the answers and offers on some plans that the record lacks, unless a later answer or text has replaced them.
+func (s *Session) lostNote(ctx context.Context, charter *terms.Charter, plans []terms.PlanView) string {
+	var all []notes.Note
+	if folder := NotesFolder(s.Config); folder != "" {
+		all, _ = notes.Read(folder) // those that can be read are still true
+	}
+	isOnPlans := func(n notes.Note) bool {
+		isOnText := n.Move != nil && (n.Move.IsAnswer() || n.Move.Verb == terms.VerbAmend || n.Move.Verb == terms.VerbPropose)
+		return isOnText && slices.ContainsFunc(plans, func(v terms.PlanView) bool { return v.ID == n.Move.Plan })
+	}
+	var entries []terms.Entry
+	take := func(x *terms.Entry) error {
+		entries = append(entries, *x)
+		return nil
+	}
+	if !slices.ContainsFunc(all, isOnPlans) || s.EachMove(ctx, 1, node.Local, take) != nil {
+		return ""
+	}
+	var lost []string
+	for _, n := range notes.Place(all, entries) {
+		outdates := func(x terms.Entry) bool { return replaces(&x, n.Move) }
+		if isOnPlans(n) && n.Length <= uint64(len(entries)) && !slices.ContainsFunc(entries[n.Length:], outdates) {
+			lost = append(lost, report.Clean(report.Noun(charter, n.Move)))
+		}
+	}
+	if lost == nil {
+		return ""
+	}
+	return "Typed here, but not recorded then, for a technical reason: " + console.And(slices.Compact(slices.Sorted(slices.Values(lost)))) + ".\n"
+}
+
+// replaces reports whether a later entry makes a lost move moot. A new text does not do that to a veto, which
+// can outlast it, nor to the offer of another capital, nor to an amendment that it does not repeat.
+func replaces(x *terms.Entry, lost *terms.Move) bool {
+	if x.Move.Plan != lost.Plan || x.Result.Refused {
+		return false
+	}
+	isOwn := x.Move.Capital == lost.Capital
+	if VersionMadeBy(x) > 0 {
+		if lost.Verb == terms.VerbAmend {
+			return isOwn && makesChanges(&x.Move, lost)
+		}
+		return isOwn || lost.IsAnswer() && lost.Verb != terms.VerbVeto
+	}
+	return isOwn && lost.IsAnswer() && x.Move.IsAnswer()
+}
+
+// makesChanges reports whether a proposal or an amendment does all that a lost amendment would have done.
+func makesChanges(m, lost *terms.Move) bool {
+	offer := OfferOf(m)
+	lacks := func(x terms.Setting) bool {
+		return !slices.ContainsFunc(offer, func(y terms.Setting) bool { return x.Term == y.Term && x.Value.Equal(y.Value) })
+	}
+	keeps := func(term string) bool {
+		return SetsTerm(offer, term) || m.Draft == nil && !slices.Contains(m.Drop, term)
+	}
+	return !slices.ContainsFunc(lost.Set, lacks) && !slices.ContainsFunc(lost.Drop, keeps)
+}
+
+// NoteMark marks a backup or its restore, which undoes the notes between the two.
+func NoteMark(config *host.Config, mark notes.Mark, info *record.BackupInfo) {
+	if folder := NotesFolder(config); folder != "" {
+		// Without the mark, the length of the record tells nearly the same.
+		_ = notes.Add(folder, &notes.Note{History: info.History, Length: info.Sequence, Mark: mark})
+	}
+}
+
+// NoteStart notes that parley up has ended all faults. Even if it has found none, a restore may have undone their repair.
+func NoteStart(ctx context.Context, e *console.Env, conference *host.Conference, client *host.Client) {
+	if earlier, _ := notes.Read(conference.Folder); len(earlier) == 0 {
+		return
+	}
+	config := conference.Configs[0]
+	n := BeginNote(ctx, client, ClockOf(config))
+	for _, kind := range []scenarios.FaultKind{scenarios.FaultHeal, scenarios.FaultRestart} {
+		n.Fault = &scenarios.Fault{Kind: kind}
+		addNote(e, config, n)
+	}
+}

@@ -1,0 +1,330 @@
+package connect
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/identity"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// Session is the connection of one command to the capitals of a conference. The command uses the
+// keys of one of these capitals.
+type Session struct {
+	*host.Client
+	Config      *host.Config     // settings of the capital whose keys the command uses
+	Configs     []*host.Config   // settings of all capitals in the folder that the user has named; nil without a folder
+	Folder      string           // folder of the conference; "" if it is not known
+	Given       string           // the folder whose nodes alone the command may reach; "" if the user has named an address
+	HeldSince   time.Time        // when a move began to wait for a look-up of names at the leader; zero if it did not
+	typedAt     terms.Instant    // what the clocks showed when a move was typed: see clockOf
+	Play        PlayMark         // empty unless parley play runs the conference
+	Named       bool             // the user has said whose keys to use
+	At          string           // id of the capital to read from; "" means any
+	Reader      *api.Client      // client for reads
+	Consistency node.Consistency // how recent the result of a read must be
+	Charter     *terms.Charter   // the conference's charter; nil unless the command makes a move for a capital
+}
+
+// PIDOf returns the id of a capital's process on this machine. It returns 0 if there is none, or if
+// the capital's settings are not in the list.
+func PIDOf(configs []*host.Config, capital string) int {
+	for _, config := range configs {
+		if config.Capital == capital {
+			pid, _ := config.PID() // after an error, the pid is 0
+			return pid
+		}
+	}
+	return 0
+}
+
+// CapitalCalled returns the id of the capital that a word spells, in the record as one capital has
+// it. If it finds none, it returns the word.
+func (s *Session) CapitalCalled(ctx context.Context, word string) string {
+	ids := console.NamesOf(s.Peers, func(p host.Peer) string { return p.Capital })
+	if slices.Contains(ids, word) {
+		return word
+	}
+	if list, err := s.Reader.Capitals(ctx, node.Local); err == nil { // it knows who was admitted since
+		ids = append(ids, console.NamesOf(list.Capitals, func(x api.CapitalView) string { return x.ID })...)
+	}
+	return scenarios.MatchID(word, ids)
+}
+
+// DefaultWait is the default value of --wait.
+const DefaultWait = 10 * time.Second
+
+// ClusterFlags returns the flags in the parameter "more", and adds the flags of targetFlags, --wait
+// and --json.
+func ClusterFlags(more ...cli.Flag) []cli.Flag {
+	return slices.Concat(more, TargetFlags(false), []cli.Flag{console.TimeFlag("wait", "give up after `TIME`", DefaultWait), console.JSONFlag()})
+}
+
+// ReadFlags returns the flags in the parameter "more", and adds the flags of clusterFlags, --at and
+// --local.
+func ReadFlags(more ...cli.Flag) []cli.Flag {
+	return ClusterFlags(append(more,
+		&cli.StringFlag{Name: "at", Usage: "read from capital `ID`", DefaultText: "any that answers"},
+		console.BoolFlag("local", "read what one capital knows, without asking the leader; the newest moves can be missing"))...)
+}
+
+// clusterAction is what a command for a cluster does. ctx ends after the time of --wait.
+type clusterAction func(ctx context.Context, c *cli.Context, s *Session) error
+
+// InCluster returns the action of a command that makes no move for a capital: it only reads, or
+// tells a machine to do something, such as to write a snapshot.
+func InCluster(e *console.Env, f clusterAction) cli.ActionFunc { return withSession(false, f) }
+
+// AsCapital returns the action of a command that makes a move for one capital, as parley consent
+// does.
+func AsCapital(e *console.Env, f clusterAction) cli.ActionFunc { return withSession(true, f) }
+
+// withSession returns an action that opens a session, calls f, and closes the session. If the
+// command makes a move for one capital, makesMove must be true.
+func withSession(makesMove bool, f clusterAction) cli.ActionFunc {
+	return func(c *cli.Context) error {
+		s, err := FindCapital(c, makesMove)
+		if err == nil {
+			err = s.connect(c)
+		}
+		if err != nil {
+			return err
+		}
+		defer s.Close()
+		if s.Given != "" {
+			FinishSkip(c, filepath.Dir(s.Config.Folder()))
+		}
+		err = s.CheckFolders(c.Context)                                                        // before the time of --wait begins
+		ctx, cancel := context.WithTimeout(c.Context, cmp.Or(c.Duration("wait"), DefaultWait)) // parley view has no --wait
+		defer cancel()
+		if err == nil && makesMove {
+			s.typedAt = ClockOf(s.Config)
+			s.Charter, err = s.ReadCharter(ctx)
+		}
+		if err == nil {
+			err = f(ctx, c, s)
+		}
+		if withStatus := (*console.Failure)(nil); err != nil && c.Context.Err() != nil && !errors.As(err, &withStatus) {
+			return context.Canceled // the user has interrupted the command, so the error only follows from that
+		}
+		if elsewhere := (*host.ElsewhereError)(nil); errors.As(err, &elsewhere) {
+			return refusalOfCopy(s.Given, elsewhere)
+		}
+		if errors.Is(err, node.ErrUnavailable) || errors.Is(err, context.DeadlineExceeded) {
+			asked := s.At // other reads ask all capitals, so no single one is the cause
+			if makesMove {
+				asked = s.Config.Capital
+			}
+			if cause := s.diagnose(c.Context, asked); cause != "" {
+				return errors.New(cause)
+			}
+		}
+		if IsUnreachable(err) && s.IsPlayed() {
+			return errors.New("no node that was asked runs. " + s.DownAdvice())
+		}
+		return UserError(err)
+	}
+}
+
+// FindCapital finds the capital whose keys a command uses, and returns a session that is not
+// connected yet. If there are several capitals, and the user names none, findCapital takes the
+// first capital. But if mustName is true, it returns an error instead.
+func FindCapital(c *cli.Context, mustName bool) (*Session, error) {
+	who, err := TargetOrDefault(c)
+	if err != nil {
+		return nil, err
+	}
+	s := &Session{Consistency: node.Linearizable, Named: who.As != "" || who.Identity != ""}
+	if err := RefuseIfPlayed(c, who.Data); err != nil {
+		return nil, err
+	}
+	if who.Data != "" {
+		if s.Configs, err = host.Configs(who.Data); err != nil {
+			return nil, err
+		}
+		ids := console.NamesOf(s.Configs, func(x *host.Config) string { return x.Capital })
+		who.As = scenarios.MatchID(who.As, ids)
+		i := max(slices.Index(ids, who.As), 0)
+		_, isPeer := s.Configs[0].RaftAddress(who.As)
+		unreadable := host.CheckReadable(filepath.Join(who.Data, who.As))
+		switch {
+		case who.As != "" && ids[i] != who.As && unreadable != nil:
+			return nil, unreadable
+		case who.As != "" && ids[i] != who.As && isPeer:
+			return nil, console.Usagef("%s has no folder of %s, and so not its keys. If that folder was moved, copy it back, or name it with --data", who.Data, who.As)
+		case who.As != "" && ids[i] != who.As:
+			return nil, console.Usagef("%s has no capital %q%s", who.Data, who.As, console.OneOf(who.As, ids))
+		case mustName && who.As == "" && len(ids) > 1:
+			return nil, console.Usagef("name your capital with --as, PARLEY_AS or a context; it can be %s", text.Join(ids, "or"))
+		}
+		folder, err := filepath.Abs(who.Data)
+		if err != nil {
+			return nil, err
+		}
+		if s.Config = s.Configs[i]; host.IsConference(folder) && s.Config.Folder() != folder {
+			s.Folder = who.Data
+		}
+		if who.API == "" {
+			s.Given = who.Data
+		}
+	} else if who.API == "" || who.Identity == "" {
+		return nil, console.Usagef("say where the conference is: --data DIR, PARLEY_DATA or parley context (or --api with --identity)")
+	} else {
+		keys, err := identity.Load(who.Identity)
+		if err != nil {
+			return nil, console.Usagef("%v", err)
+		}
+		s.Config = &host.Config{Conference: keys.Conference, Capital: keys.ID}
+	}
+	if who.Identity != "" {
+		if s.Config.Identity, err = filepath.Abs(who.Identity); err != nil {
+			return nil, err
+		}
+	}
+	if who.API != "" {
+		address := strings.TrimSuffix(strings.TrimPrefix(who.API, "https://"), "/")
+		if _, _, err := net.SplitHostPort(address); err != nil {
+			return nil, console.Usagef("--api takes HOST:PORT, not %q", who.API)
+		}
+		s.Config.API = host.Endpoint{Listen: address}
+	}
+	s.Play = MarkOfPlay(s.Config.IdentityFolder())
+	return s, RefuseIfPlayed(c, s.Config.IdentityFolder())
+}
+
+// connect reads the keys of the capital that findCapital has found. It also prepares the clients
+// that send requests to the capitals.
+func (s *Session) connect(c *cli.Context) error {
+	if err := s.checkFounding(); err != nil {
+		return err
+	}
+	id, err := identity.Open(s.Config.IdentityFolder(), nil)
+	if err == nil {
+		err = id.Check()
+	}
+	if err != nil {
+		return console.Usagef("%v", err)
+	}
+	if id.Capital() != s.Config.Capital {
+		return console.Usagef("%s has the keys of %s, but you act for %s: change --as or --identity", s.Config.IdentityFolder(), id.Capital(), s.Config.Capital)
+	}
+	if s.Client, err = s.Config.Client(); err != nil {
+		return err
+	}
+	if !s.Named {
+		s.UseKeysOf(s.Configs)
+	}
+	if s.Given != "" && s.Folder != "" {
+		s.StayIn(s.Configs...)
+	} else if s.Given != "" {
+		s.StayIn(slices.Concat(s.Config.Neighbours(), s.Configs)...)
+	}
+	for _, x := range s.Configs { // s.Peers can lack capitals that were admitted after the settings were written
+		if !slices.ContainsFunc(s.Peers, func(p host.Peer) bool { return p.Capital == x.Capital }) {
+			_, _ = s.AddPeer(x.Capital, "https://"+x.API.Address()) // an expelled capital may have had the address; parley status reports a true conflict
+		}
+	}
+	if c.Bool("local") {
+		s.Consistency = node.Local
+	}
+	s.Reader, s.At = s.Interfaces(s.Peers...), c.String("at")
+	if s.At != "" {
+		ids := console.NamesOf(s.Peers, func(p host.Peer) string { return p.Capital })
+		s.At = scenarios.MatchID(s.At, ids)
+		i := slices.Index(ids, s.At)
+		if i < 0 {
+			return console.Usagef("--at: there is no capital %q%s", s.At, console.OneOf(s.At, ids))
+		}
+		s.Reader = s.Interfaces(s.Peers[i])
+	}
+	return nil
+}
+
+// checkFounding returns an error if the folder of the conference mixes two foundings.
+func (s *Session) checkFounding() error {
+	if s.Folder == "" {
+		return nil
+	}
+	conference, err := host.OpenConference(s.Folder)
+	if err != nil {
+		return nil // a command can do without the conference's own charter.json
+	}
+	return conference.CheckFounding()
+}
+
+// ReadCharter asks the capitals for the charter. If this fails, it reads the copy in the folder of
+// the session's capital.
+func (s *Session) ReadCharter(ctx context.Context) (*terms.Charter, error) {
+	charter, err := s.Reader.Charter(ctx, node.Local)
+	if charter != nil && charter.Capital(s.Config.Capital) == nil { // this charter can be from before the capital was admitted
+		charter, err = s.Reader.Charter(ctx, node.Linearizable)
+	}
+	if err == nil && charter != nil {
+		return charter, nil
+	}
+	charter, missing := s.Config.LoadCharter()
+	if missing != nil {
+		return nil, errors.Join(err, missing)
+	}
+	return charter, nil
+}
+
+// UserError returns an error of a capital's interface in plain words.
+func UserError(err error) error {
+	p := &api.Problem{}
+	errors.As(err, &p)
+	switch p.Code {
+	case api.CodeNotFound:
+		return &console.Failure{Status: sim.StatusFailed, Text: p.Detail}
+	case api.CodeUnknownClient, api.CodeClientExpelled, api.CodeNotYours, api.CodeMalformed, api.CodeInvalid, api.CodeTooLarge:
+		return console.Usagef("%s", p.Detail)
+	}
+	switch {
+	case errors.Is(err, node.ErrUnavailable), p.Code == api.CodeNotRecorded:
+		return errors.New("no leader answered in time, and a leader needs a majority of the capitals: parley status shows which capitals are down; if a majority runs, allow more time with --wait")
+	case errors.Is(err, context.DeadlineExceeded):
+		return errors.New("no answer came in time: try again, or allow more time with --wait; parley status shows which capitals answer")
+	case p.Code == api.CodeExpelled && p.Cause != "":
+		return errors.New(p.Cause + ". Use the folder of a member, or read what this one itself knows (--local)")
+	case p.Detail != "":
+		return errors.New(p.Detail)
+	case IsUnreachable(err):
+		return errors.New("none of the capitals that this command asked can be reached: parley status --json says why; to start capitals, use parley up or parley node")
+	}
+	return err
+}
+
+// IsUnreachable reports whether an error means that no connection could be made.
+func IsUnreachable(err error) bool {
+	var op *net.OpError
+	return errors.As(err, &op) && op.Op == "dial"
+}
+
+// FinishSkip finishes a skip in the folder of a conference, if one was interrupted. If it cannot, the
+// command goes on: the nodes keep the time that a majority of their clocks has reached.
+func FinishSkip(c *cli.Context, folder string) {
+	ctx, cancel := context.WithTimeout(c.Context, DefaultWait)
+	defer cancel()
+	finished, err := host.FinishSkip(ctx, folder)
+	if err != nil {
+		fmt.Fprintf(c.App.ErrWriter, "parley: warning: the clocks of the nodes may differ: %s\n", text.Clean(err.Error()))
+	} else if finished {
+		fmt.Fprintln(c.App.ErrWriter, "parley: an earlier skip had not reached all nodes, and is finished now")
+	}
+}

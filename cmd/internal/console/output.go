@@ -1,0 +1,138 @@
+package console
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/signal"
+	"strings"
+	"syscall"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/sim/report/chart"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// CheckWritable returns an error if a file cannot be written. To find this out before a run, it
+// empties the files that exist, and creates the others.
+func CheckWritable(names ...string) error {
+	for _, name := range names {
+		if name == "" {
+			continue
+		}
+		if err := os.WriteFile(name, nil, 0o666); err != nil {
+			return Usagef("a result cannot be written: %v", err)
+		}
+	}
+	return nil
+}
+
+// WriteFile calls the function write, and saves the output in a file. If the function returns an
+// error, writeFile creates no file. If the name is empty, it does nothing.
+func WriteFile(name string, write func(io.Writer) error) error {
+	if name == "" {
+		return nil
+	}
+	var b bytes.Buffer
+	err := write(&b)
+	if err == nil {
+		err = os.WriteFile(name, b.Bytes(), 0o666)
+	}
+	if err != nil {
+		return Usagef("%s cannot be written: %v", name, err)
+	}
+	return nil
+}
+
+// CreateNew creates a file that must not exist yet.
+func CreateNew(name string) (*os.File, error) {
+	f, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
+	if errors.Is(err, os.ErrExist) {
+		return nil, Usagef("%s already exists: remove it, or name another file", name)
+	}
+	if err != nil {
+		return nil, Usagef("a result cannot be written: %v", err)
+	}
+	return f, nil
+}
+
+// PrintErr writes a text to standard error, with one newline at the end.
+func (e *Env) PrintErr(format string, args ...any) {
+	_, _ = fmt.Fprintln(e.Stderr, text.Clean(fmt.Sprintf(format, args...)))
+}
+
+// Print writes to standard output.
+func (e *Env) Print(format string, args ...any) error {
+	if _, err := fmt.Fprintf(e.Stdout, format, args...); err != nil {
+		return fmt.Errorf("the result cannot be written to standard output: %w", err)
+	}
+	return nil
+}
+
+// PrintJSON writes a value to standard output as indented JSON.
+func (e *Env) PrintJSON(v any) error {
+	enc := json.NewEncoder(e.Stdout)
+	enc.SetEscapeHTML(false)
+	enc.SetIndent("", "  ")
+	if err := enc.Encode(v); err != nil {
+		return fmt.Errorf("the result cannot be written to standard output as JSON: %w", err)
+	}
+	return nil
+}
+
+// Output prints a result: as JSON with --json, and otherwise as text.
+func (e *Env) Output(c *cli.Context, v any, text string) error {
+	if c.Bool("json") {
+		return e.PrintJSON(v)
+	}
+	return e.Print("%s", text)
+}
+
+// OutputCharts prints the sections as text or, with --json, v as JSON. With --html, it also writes
+// the sections to a page.
+func (e *Env) OutputCharts(c *cli.Context, v any, title string, sections []chart.Section) error {
+	var text strings.Builder
+	return errors.Join(chart.Text(&text, e.Style(c), title, sections...),
+		WriteFile(c.String("html"), func(w io.Writer) error { return chart.Page(w, title, sections...) }),
+		e.Output(c, v, text.String()))
+}
+
+// OutliveReaders lets this process go on if the reader of its output or its log ends, as in
+// parley node | tee. By default, the next line would end the process with SIGPIPE.
+func (e *Env) OutliveReaders() {
+	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE) // unlike signal.Ignore, this is not inherited
+	e.Stdout = lossyWriter{e.Stdout}
+}
+
+// lossyWriter drops what cannot be written.
+type lossyWriter struct{ to io.Writer }
+
+func (w lossyWriter) Write(b []byte) (int, error) {
+	_, _ = w.to.Write(b)
+	return len(b), nil
+}
+
+// PrintOrCreate prints a text or, with -o, writes it to a new file.
+func (e *Env) PrintOrCreate(c *cli.Context, text string) error {
+	if c.String("out") == "" {
+		return e.Print("%s", text)
+	}
+	f, err := CreateNew(c.String("out"))
+	if err != nil {
+		return err
+	}
+	_, err = f.WriteString(text)
+	return errors.Join(err, f.Close())
+}
+
+func JSONLine(v any) string {
+	var b bytes.Buffer
+	enc := json.NewEncoder(&b)
+	enc.SetEscapeHTML(false)
+	_ = enc.Encode(v) // a status can always be encoded
+	return b.String()
+}

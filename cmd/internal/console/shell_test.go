@@ -1,0 +1,15 @@
+//go:build unix
+
+package console
+
+import (
+	"os/exec"
+	"testing"
+)
+
+func TestExportCommand(t *testing.T) {
+	const folder = "it's class [2026]/$x"
+	if out, err := exec.Command("sh", "-c", ExportCommand("X", folder)+`; printf %s "$X"`).Output(); err != nil || string(out) != folder {
+		t.Errorf("the shell has read %q (error: %v), want %q", out, err, folder)
+	}
+}

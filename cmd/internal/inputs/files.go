@@ -1,0 +1,140 @@
+package inputs
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node/record"
+	"github.com/parley-sim/parley/node/textfile"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report"
+)
+
+// Source is a valid scenario and its text.
+type Source struct {
+	*scenarios.Scenario
+	Text []byte // the scenario in YAML, as it was read, but in UTF-8
+}
+
+// Named returns the text for a reader that does not get the name of the file, from which the id can come.
+func (s *Source) Named() []byte { return scenarios.WithID(s.Text, s.ID) }
+
+// Read reads a scenario: a file, a scenario of the library, or "-" for standard input.
+func Read(e *console.Env, name string) (*Source, error) {
+	file, text, err := name, []byte(nil), error(nil)
+	switch {
+	case name != "-":
+		file, text, err = scenarios.Open(name)
+	case e.Stdin == nil:
+		err = errors.New("standard input can be read only once: write - for only one file")
+	default:
+		text, err = io.ReadAll(io.LimitReader(e.Stdin, scenarios.MaxSize+1))
+		e.Stdin = nil
+	}
+	if err != nil {
+		return nil, cmp.Or(CheckNoRecord(name), err)
+	}
+	s, err := scenarios.Parse(file, text)
+	if err != nil && IsBackup(name) {
+		return nil, CheckNoRecord(name)
+	}
+	if err != nil && IsSheet(name) && !strings.EqualFold(filepath.Ext(name), ".txt") {
+		return nil, fmt.Errorf("%s is a spreadsheet, and no scenario. Make one of it with: parley import %[1]s -o NAME.yaml", name)
+	}
+	if err == nil && (!utf8.Valid(text) || bytes.IndexByte(text, 0) >= 0) { // traces and sweeps store the text in JSON
+		saved, _ := textfile.Decode(text) // Parse has decoded it, too
+		text = []byte(saved.Text)
+	}
+	return &Source{s, text}, err
+}
+
+// Load reads scenarios. If some cannot be read or have mistakes, it prints why and returns an
+// error. It also prints the warnings that can change an outcome.
+func Load(e *console.Env, names ...string) ([]*Source, error) {
+	var all []*Source
+	wrong := &Unusable{Failure: console.Failure{Status: sim.StatusInvalid}}
+	for _, name := range names {
+		s, err := Read(e, name)
+		if err != nil {
+			e.PrintErr("%v", err)
+			wrong.Files = append(wrong.Files, report.Unplayed{Name: name, Err: err})
+			continue
+		}
+		for _, w := range s.Warnings {
+			if w.Misread {
+				e.PrintErr("warning: %s", w)
+			}
+		}
+		all = append(all, s)
+	}
+	if len(wrong.Files) == 0 {
+		return all, nil
+	}
+	if len(all) > 0 {
+		wrong.Text = "nothing was played, because not all files can be used: see the errors above"
+	}
+	return nil, wrong
+}
+
+// Unusable is the error of load. It has the errors of the files, which are printed already.
+type Unusable struct {
+	console.Failure
+	Files []report.Unplayed
+}
+
+func (u *Unusable) Unwrap() error { return &u.Failure }
+
+// LoadOne reads one scenario. If the file cannot be read or has mistakes, it prints why and returns
+// an error.
+func LoadOne(e *console.Env, name string) (*Source, error) {
+	all, err := Load(e, name)
+	if err != nil {
+		return nil, err
+	}
+	return all[0], nil
+}
+
+// IsSheet reports whether the argument of import names a spreadsheet, and not a domain.
+func IsSheet(name string) bool {
+	return slices.Contains([]string{".csv", ".tsv", ".txt", ".md", ".xlsx", ".xlsm", ".xls", ".ods"}, strings.ToLower(filepath.Ext(name)))
+}
+
+// IsYAML reports whether a file has the name of a scenario.
+func IsYAML(name string) bool {
+	ext := strings.ToLower(filepath.Ext(name))
+	return ext == ".yaml" || ext == ".yml"
+}
+
+// ReadBackup reads and checks the backup in a file or, if the name is "-", on standard input.
+func ReadBackup(e *console.Env, name string) (*record.Backup, error) {
+	var from io.Reader = e.Stdin
+	if name != "-" {
+		f, err := os.Open(name)
+		if err != nil {
+			return nil, fmt.Errorf("it cannot be opened (%w): name a file that parley backup has written", errors.Unwrap(err))
+		}
+		defer func() { _ = f.Close() }() // the file was only read
+		if info, err := f.Stat(); err == nil && info.IsDir() {
+			return nil, errors.New("this is a folder: save its record with parley backup -o FILE, and name that file")
+		}
+		from = f
+	}
+	b, err := record.ReadBackup(from)
+	if err != nil {
+		return nil, err
+	}
+	if b.Info.Sequence == 0 {
+		return nil, errors.New("it has no moves: ask for a backup of a capital that has the record")
+	}
+	return b, b.CheckUnsigned()
+}

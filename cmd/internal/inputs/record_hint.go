@@ -1,0 +1,52 @@
+package inputs
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/node/host"
+)
+
+const KeepCommand = "parley record --keep typed.yaml"
+
+// CheckNoRecord returns an error that leads to a scenario, if a path is the folder of a conference or a backup.
+func CheckNoRecord(path string) error {
+	const message = "%s is %s, and no scenario. Make one of it with: " + KeepCommand + " %s"
+	switch {
+	case path != "" && host.IsConference(path):
+		return fmt.Errorf(message, path, "the folder of a conference", "--data "+child.Quote(path))
+	case IsBackup(path):
+		return fmt.Errorf(message, path, "a backup", child.Quote(path))
+	}
+	return nil
+}
+
+func IsBackup(path string) bool {
+	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() { // a pipe can be read only once
+		return false
+	}
+	f, err := os.Open(path)
+	if err != nil {
+		return false
+	}
+	defer func() { _ = f.Close() }() // the file was only read
+	beginning := make([]byte, 64)
+	n, _ := f.Read(beginning)
+	return bytes.HasPrefix(beginning[:n], []byte(`{"format":"parley-backup"`))
+}
+
+// warnOfUnplayedScript warns if a file is the copy that a conference has of its scenario.
+func warnOfUnplayedScript(e *console.Env, path string) {
+	folder := filepath.Dir(path)
+	if !host.IsConference(folder) {
+		return
+	}
+	if _, own, _ := host.Scenario(folder); own == filepath.Clean(path) {
+		e.PrintErr("warning: the cluster has not played the script of %s. For what was typed there, run: %s --data %s",
+			path, KeepCommand, child.Quote(folder))
+	}
+}

@@ -1,0 +1,129 @@
+package launch
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
+
+	"github.com/parley-sim/parley/cmd/internal/agenda"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/cmd/internal/keep"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/identity"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// The file of a conference that is founded from names, and its rule in words.
+const (
+	fileOfNames = "format: 2\nscenario: %s\ncapitals: [%s]\nprocedure: {members: [%[2]s], rule: unanimous, window: 5d}\n"
+	RuleOfNames = "A plan is adopted if all capitals consent within five days."
+)
+
+// SourceOfNames returns the scenario for parley up north south isle.
+func SourceOfNames(names []string) (*inputs.Source, error) {
+	for i, name := range names {
+		file, _, err := scenarios.Open(name)
+		switch id := scenarios.IDFrom(name); {
+		case err == nil && file != name, slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(name)):
+			return nil, console.Usagef("up takes one scenario, not %d arguments; or name only capitals, as in: parley up north south isle", len(names))
+		case id == "":
+			return nil, console.Usagef("up: %q cannot be the name of a capital: write letters and digits, such as north", name)
+		case slices.Contains(names[:i], scenarios.MatchID(name, names[:i])):
+			return nil, console.Usagef("up: %s is named twice", name)
+		}
+	}
+	id := conferenceOfNames(names)
+	file := fmt.Appendf(nil, fileOfNames, scenarios.WriteText(id), strings.Join(console.NamesOf(names, scenarios.WriteText), ", "))
+	s, err := scenarios.Parse("", file)
+	if wrong, isWrong := errors.AsType[*scenarios.Errors](err); isWrong {
+		return nil, console.Usagef("up: %s", wrong.Problems[0].Text)
+	}
+	return &inputs.Source{Scenario: s, Text: file}, err
+}
+
+// conferenceOfNames returns an id that certificates can hold, where it is a host name: it has only ASCII.
+func conferenceOfNames(names []string) string {
+	ascii := strings.Map(func(r rune) rune {
+		if r > unicode.MaxASCII {
+			return -1
+		}
+		return r
+	}, norm.NFD.String(scenarios.IDFrom(strings.Join(names, " "))))
+	words := strings.FieldsFunc(ascii, func(r rune) bool { return r == '-' })
+	return cmp.Or(strings.Join(words, "-"), "talks")
+}
+
+// Found writes the folder of a new conference, and returns the ids of the plans that all capitals can read.
+func Found(s *inputs.Source, folder string, places map[string]host.Location, chaos bool) (*host.Conference, []string, error) {
+	founded := agenda.Found(s.Scenario, s.Text)
+	if err := founded.Charter.Validate(); err != nil {
+		return nil, nil, console.Usagef("%s: %v", s.File, err)
+	}
+	public, plans := keep.Public(founded)
+	made, err := host.CreateConference(folder, &founded.Charter, []byte(public), places, chaos)
+	if err != nil {
+		return nil, nil, err
+	}
+	return made, plans, saveWhole(s, folder)
+}
+
+// saveWhole puts the file as it is beside the folders of the capitals, for its author.
+func saveWhole(s *inputs.Source, folder string) error {
+	_, file, _ := host.Scenario(folder)
+	return identity.WriteFile(file, s.Named(), 0o600)
+}
+
+// TakeOver gives a conference the plans of an edited file, if that has the same charter.
+func TakeOver(e *console.Env, conference *host.Conference, given *inputs.Source) error {
+	now := given.Under(conference.Charter, given.Text)
+	if conference.Charter.Rules().HasOpenAgenda() {
+		now = agenda.Found(given.Scenario, given.Text)
+		if conference.CheckCharter(&now.Charter) != nil {
+			now = agenda.FoundOnAllPlans(given.Scenario, given.Text)
+		}
+	}
+	charter := now.Charter
+	// A charter of edition 3 means the same under edition 4, which the line "format: 2" chooses.
+	if conference.Charter.Rules() == 3 && charter.Rules() == 4 && !now.InfersTerms {
+		charter.Edition = 3
+	}
+	if err := conference.CheckCharter(&charter); err != nil {
+		return err
+	}
+	stored, file, _ := host.Scenario(conference.Folder) // without it, all plans are new
+	if bytes.Equal(stored, given.Named()) {
+		return nil
+	}
+	before := &scenarios.Scenario{}
+	if old, err := scenarios.Parse(file, stored); err == nil {
+		before = agenda.Under(conference.Charter, old, stored)
+	}
+	public, _ := keep.Public(now)
+	if err := errors.Join(host.SaveScenario(conference.Folder, []byte(public)), saveWhole(given, conference.Folder)); err != nil {
+		return fmt.Errorf("up: the plans of %s could not be taken over: %w", given.File, err)
+	}
+	if changed := changedPlans(before, now); len(changed) > 0 {
+		const told = "The file has changed in %s: %s. Proposals now use its plans.\nWhat was proposed before keeps its text.\n\n"
+		return e.Print(told, text.Count(len(changed), "plan"), console.And(changed))
+	}
+	return nil
+}
+
+// changedPlans lists the plans that were edited, added or removed.
+func changedPlans(before, now *scenarios.Scenario) []string {
+	all := slices.Compact(slices.Sorted(slices.Values(append(console.PlanIDs(before), console.PlanIDs(now)...))))
+	return console.Those(all, func(id string) bool {
+		a, b := before.Plan(id), now.Plan(id)
+		return a == nil || b == nil || !reflect.DeepEqual(a.Draft, b.Draft)
+	})
+}
