@@ -126,7 +126,8 @@ func compile(system, processor, version string) (binary []byte, err error) {
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(folder)) }()
 	out := filepath.Join(folder, "parley")
-	cmd := exec.Command("go", "build", "-trimpath", "-buildvcs=false", "-ldflags", "-s -w -X github.com/parley-sim/parley/cmd/internal/build.gitVersion="+version, "-o", out, "./cmd/parley")
+	linker := "-s -w -X github.com/parley-sim/parley/cmd/internal/build.gitVersion=" + version
+	cmd := exec.Command("go", "build", "-trimpath", "-buildvcs=false", "-ldflags", linker, "-o", out, "./cmd/parley")
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS="+system, "GOARCH="+processor)
 	cmd.Stderr = os.Stderr
 	if err := cmd.Run(); err != nil {

@@ -34,7 +34,8 @@ func TestBenchMeasuresParleyAndRaft(t *testing.T) {
 	if r.Capitals != 3 || r.Clients != 4 || len(r.Ratios) != 2 || math.Abs(r.Ratio-(r.Ratios[0]+r.Ratios[1])/2) > 1e-9 {
 		t.Errorf("parley bench --json: got %+v, want 3 capitals, 4 clients and 2 ratios, and the median of Ratios as Ratio", r)
 	}
-	if text := admincmd.BenchText(&r); !strings.Contains(text, "3 capitals, 4 clients at followers") || !strings.Contains(text, "\nratio_to_bare_raft ") {
+	text := admincmd.BenchText(&r)
+	if !strings.Contains(text, "3 capitals, 4 clients at followers") || !strings.Contains(text, "\nratio_to_bare_raft ") {
 		t.Errorf("benchText: want \"3 capitals, 4 clients at followers\" and a line that begins with ratio_to_bare_raft, got:\n%s", text)
 	}
 }
@@ -44,7 +45,9 @@ func TestBenchRefusesInvalidArguments(t *testing.T) {
 		{"--through", "anybody"}, {"--capitals", "1", "--through", "followers"},
 		{"--data", "/nowhere/at/all"}} {
 		var out, errs bytes.Buffer
-		if status := commands.Run(t.Context(), append([]string{"parley", "bench"}, args...), strings.NewReader(""), &out, &errs); status != 2 {
+		status := commands.Run(t.Context(), append([]string{"parley", "bench"}, args...), strings.NewReader(""),
+			&out, &errs)
+		if status != 2 {
 			t.Errorf("parley bench %q: exit status %d, want 2: %s", args, status, &errs)
 		}
 	}

@@ -42,7 +42,8 @@ func TestFollowRecordAfterCapitalStops(t *testing.T) {
 	out := &lineWriter{lines: make(chan string, 1000)}
 	ended := make(chan int, 1)
 	go func() {
-		ended <- commands.Run(ctx, []string{"parley", "record", "--follow", "--json", "--as", "london", "--data", m.folder}, strings.NewReader(""), out, os.Stderr)
+		ended <- commands.Run(ctx, []string{"parley", "record", "--follow", "--json", "--as", "london", "--data",
+			m.folder}, strings.NewReader(""), out, os.Stderr)
 	}()
 	expect := func(sequence uint64, verb terms.Verb) {
 		t.Helper()

@@ -1,6 +1,5 @@
-// Parley plays ceasefire negotiations between capitals that keep one common record over Raft. This
-// package is its command line: it reads flags and files, calls the other packages, and prints what
-// they return. Most commands have a file of their own, or share one with similar commands.
+// Parley plays ceasefire negotiations between capitals that keep one common record over Raft.
+// Its commands are in cmd/internal/commands.
 package main
 
 import (

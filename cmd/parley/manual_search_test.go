@@ -130,7 +130,7 @@ func (d descriptions) addFields(of reflect.Type) {
 
 func flagDescriptions() descriptions {
 	d := descriptions{}
-	for _, command := range commands.App((&console.Env{})).Commands {
+	for _, command := range commands.App(&console.Env{}).Commands {
 		for _, f := range command.Flags {
 			usage := strings.ReplaceAll(usageLine(f), "`", "")
 			for _, name := range f.Names() {

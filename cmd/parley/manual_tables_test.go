@@ -80,7 +80,7 @@ func (l lookupTable) compare(t *testing.T, file string) {
 
 func TestTableOfFlags(t *testing.T) {
 	table := lookupTable{}
-	for _, command := range commands.App((&console.Env{})).Commands {
+	for _, command := range commands.App(&console.Env{}).Commands {
 		for _, f := range command.Flags {
 			text := usageLine(f)
 			if value := defaultOf(f); value != "" {

@@ -157,7 +157,7 @@ func testPage(t *testing.T, repo, path, searchPath string) {
 	}
 	page := string(b)
 	checkLinks(t, path, page)
-	app := commands.App((&console.Env{}))
+	app := commands.App(&console.Env{})
 	for _, m := range codeSpan.FindAllStringSubmatch(page, -1) {
 		if _, err := cmdline.OrderArgs(app, strings.Fields(m[1])[1:]); err != nil {
 			t.Errorf("the page names an invalid command, `%s`: %v", m[1], err)

@@ -59,7 +59,8 @@ func TestFilesOfTheReleasesOpen(t *testing.T) {
 				`"hints": 1`:  {"lesson", "check", filepath.Join(dir, "lesson"), "--json"},
 			} {
 				var out bytes.Buffer
-				if status := commands.Run(t.Context(), append([]string{"parley"}, args...), nil, &out, &out); status != 0 || !strings.Contains(out.String(), want) {
+				status := commands.Run(t.Context(), append([]string{"parley"}, args...), nil, &out, &out)
+				if status != 0 || !strings.Contains(out.String(), want) {
 					t.Errorf("parley %s: exit status %d, want 0 and %s in:\n%s", args[0], status, want, &out)
 				}
 			}
@@ -70,7 +71,8 @@ func TestFilesOfTheReleasesOpen(t *testing.T) {
 func TestVouchingBackupOfAReleaseProvesItsConsents(t *testing.T) {
 	t.Parallel()
 	var out bytes.Buffer
-	status := commands.Run(t.Context(), []string{"parley", "verify", "testdata/releases/b59976a7/talks.backup", "--json"}, nil, &out, &out)
+	status := commands.Run(t.Context(), []string{"parley", "verify", "testdata/releases/b59976a7/talks.backup",
+		"--json"}, nil, &out, &out)
 	var result struct {
 		Agreed []struct {
 			SignedBy []string `json:"signed_by"`

@@ -31,7 +31,8 @@ func TestPageForASnapBrowser(t *testing.T) {
 	cmd := parleyCommand(t, ".", "view", "testdata/truce.yaml")
 	cmd.Env = append(os.Environ(), "HOME="+home, "DISPLAY=:none", "PATH="+home)
 	startCommand(t, cmd).waitForExit(0)
-	if opened, err := os.ReadFile(filepath.Join(home, "opened")); err != nil || !strings.HasPrefix(string(opened), webpage.FileURL(pages)+"/parley-truce-") {
+	opened, err := os.ReadFile(filepath.Join(home, "opened"))
+	if err != nil || !strings.HasPrefix(string(opened), webpage.FileURL(pages)+"/parley-truce-") {
 		t.Errorf("the browser got %q (error: %v), want a page in %s", opened, err, pages)
 	}
 	if isFile(old) || !isFile(own) {

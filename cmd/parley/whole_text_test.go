@@ -8,8 +8,6 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/cmd/internal/commands"
-	"github.com/parley-sim/parley/cmd/internal/commands/movecmd"
-	"github.com/parley-sim/parley/node/host"
 )
 
 const pactTalks = `format: 2
@@ -79,8 +77,4 @@ func TestExpelSaysThatANodeReadsOn(t *testing.T) {
 	m.want(0, "expel isle --as north")
 	m.want(0, "crash north")
 	m.want(0, "expel isle --as south", "isle still gets the log", "cut off: north")
-	enough := &host.Network{Voters: []string{"a", "b", "c", "d"}, Down: []string{"c"}, Leader: "a"}
-	if got := movecmd.RemovalWaitsFor(enough, "d"); got != nil {
-		t.Errorf("two of three are a quorum, but the removal waits for %v", got)
-	}
 }

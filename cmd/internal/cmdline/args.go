@@ -97,9 +97,11 @@ func CheckArguments(c *cli.Context) error {
 	}[word], strings.ToLower(strings.ReplaceAll(word, "|", " or ")))
 	switch isWord := strings.Trim(word, "ABCDEFGHIJKLMNOPQRSTUVWXYZ|") == ""; {
 	case isWithSplit(c):
-		return console.Usagef("%s: the shell has split the step of --with at its spaces. Put it into double quotes: --with %s", name, rejoinedWith(c))
+		return console.Usagef("%s: the shell has split the step of --with at its spaces. Put it into double quotes: "+
+			"--with %s", name, rejoinedWith(c))
 	case name == "down" && c.NArg() > 0:
-		return console.Usagef("down stops all capitals, and takes only flags, not %q; parley crash CAPITAL stops one", c.Args().First())
+		return console.Usagef("down stops all capitals, and takes only flags, not %q; parley crash CAPITAL stops one",
+			c.Args().First())
 	case usage == "" && c.NArg() > 0:
 		return console.Usagef("%s takes only flags, not %q", name, c.Args().First())
 	case c.NArg() > 1 && !several && slices.Contains(terms.Verbs(), terms.Verb(name)):

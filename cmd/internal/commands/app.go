@@ -77,7 +77,10 @@ func App(e *console.Env) *cli.App {
 		app.Commands = append(app.Commands, g.commands...)
 	}
 	for _, c := range app.Commands {
-		c.OnUsageError, c.Before, c.HideHelp, c.Flags = app.OnUsageError, cmdline.CheckArguments, true, append(c.Flags, console.HelpFlag())
+		c.OnUsageError = app.OnUsageError
+		c.Before = cmdline.CheckArguments
+		c.HideHelp = true
+		c.Flags = append(c.Flags, console.HelpFlag())
 		action := c.Action
 		c.Action = func(ctx *cli.Context) error {
 			e.Began = true

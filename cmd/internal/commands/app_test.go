@@ -9,7 +9,7 @@ import (
 )
 
 func TestOrderArgs(t *testing.T) {
-	app := App((&console.Env{}))
+	app := App(&console.Env{})
 	for in, want := range map[string]string{
 		"":                          "",
 		"--version":                 "version --",

@@ -32,21 +32,52 @@ type group struct {
 
 // groups returns the commands that `parley help` lists, in the same order.
 func groups(e *console.Env) []group {
-	plans, raft := clustercmd.PlanCommands(e), admincmd.RaftCommands(e)
+	app := func() *cli.App { return App(e) }
+	scenario := []*cli.Command{
+		scenariocmd.NewCommand(e),
+		scenariocmd.CheckCommand(e),
+		scenariocmd.RunCommand(e),
+		scenariocmd.LogCommand(e),
+		playcmd.PlayCommand(e, app),
+		scenariocmd.ViewCommand(e),
+		scenariocmd.EditCommand(e),
+		scenariocmd.WhyCommand(e),
+		scenariocmd.StressCommand(e),
+		scenariocmd.SweepCommand(e),
+		scenariocmd.ScenariosCommand(e),
+	}
+	cluster := slices.Concat(
+		[]*cli.Command{clustercmd.UpCommand(e), clustercmd.DownCommand(e), clustercmd.StatusCommand(e)},
+		clustercmd.PlanCommands(e),
+		[]*cli.Command{clustercmd.RecordCommand(e)},
+	)
+	moves := append(movecmd.MoveCommands(e), movecmd.MemberCommands(e)...)
+	faults := append(faultcmd.FaultCommands(e), faultcmd.SkipCommand(e))
+	teach := []*cli.Command{teachcmd.StageCommand(e), teachcmd.LessonCommand(e), teachcmd.ClassCommand(e)}
+	analysts := []*cli.Command{analystcmd.ImportCommand(e), analystcmd.AnalyzeCommand(e), analystcmd.ExportCommand(e)}
+	other := append(admincmd.RaftCommands(e),
+		admincmd.InitCommand(e),
+		admincmd.NodeCommand(e),
+		admincmd.BackupCommand(e),
+		admincmd.VerifyCommand(e),
+		admincmd.RestoreCommand(e),
+		admincmd.RotateCommand(e),
+		admincmd.ContextCommand(e),
+		admincmd.BenchCommand(e),
+		admincmd.SchemaCommand(e),
+		completionCommand(e),
+		versionCommand(e),
+	)
 	return []group{
-		{title: "Play a scenario", commands: []*cli.Command{scenariocmd.NewCommand(e), scenariocmd.CheckCommand(e), scenariocmd.RunCommand(e), scenariocmd.LogCommand(e), playcmd.PlayCommand(e, func() *cli.App { return App(e) }),
-			scenariocmd.ViewCommand(e), scenariocmd.EditCommand(e), scenariocmd.WhyCommand(e), scenariocmd.StressCommand(e), scenariocmd.SweepCommand(e), scenariocmd.ScenariosCommand(e)}},
-		{title: "Run a cluster", commands: slices.Concat(
-			[]*cli.Command{clustercmd.UpCommand(e), clustercmd.DownCommand(e), clustercmd.StatusCommand(e)}, plans, []*cli.Command{clustercmd.RecordCommand(e)})},
-		{title: "Make moves in it, for one capital", topic: "moves", commands: append(movecmd.MoveCommands(e), movecmd.MemberCommands(e)...),
-			about: "A move is what a capital says for the record, as in: parley consent truce --version 1 --as kyiv\nparley help MOVE shows its flags, with an example."},
-		{title: "Break and heal it", topic: "faults", commands: append(faultcmd.FaultCommands(e), faultcmd.SkipCommand(e)), about: faultcmd.FaultsHelp},
-		{title: "Teach", commands: []*cli.Command{teachcmd.StageCommand(e), teachcmd.LessonCommand(e), teachcmd.ClassCommand(e)}},
-		{title: "For analysts", topic: "analysts", about: "parley help COMMAND explains each.",
-			commands: []*cli.Command{analystcmd.ImportCommand(e), analystcmd.AnalyzeCommand(e), analystcmd.ExportCommand(e)}},
-		{title: "Other", topic: "other", about: "parley help COMMAND explains each.", commands: slices.Concat(raft, []*cli.Command{
-			admincmd.InitCommand(e), admincmd.NodeCommand(e), admincmd.BackupCommand(e), admincmd.VerifyCommand(e), admincmd.RestoreCommand(e), admincmd.RotateCommand(e), admincmd.ContextCommand(e),
-			admincmd.BenchCommand(e), admincmd.SchemaCommand(e), completionCommand(e), versionCommand(e)})},
+		{title: "Play a scenario", commands: scenario},
+		{title: "Run a cluster", commands: cluster},
+		{title: "Make moves in it, for one capital", commands: moves, topic: "moves",
+			about: "A move is what a capital says for the record, as in: parley consent truce --version 1 --as kyiv\n" +
+				"parley help MOVE shows its flags, with an example."},
+		{title: "Break and heal it", commands: faults, topic: "faults", about: faultcmd.FaultsHelp},
+		{title: "Teach", commands: teach},
+		{title: "For analysts", commands: analysts, topic: "analysts", about: "parley help COMMAND explains each."},
+		{title: "Other", commands: other, topic: "other", about: "parley help COMMAND explains each."},
 	}
 }
 

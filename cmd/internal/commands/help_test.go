@@ -38,7 +38,7 @@ func TestHelpAllExplainsEachCommand(t *testing.T) {
 
 func TestNoHabitIsACommand(t *testing.T) {
 	t.Parallel()
-	app := App((&console.Env{}))
+	app := App(&console.Env{})
 	for _, habit := range cmdline.CommandHabits {
 		for _, word := range strings.Fields(habit.Words) {
 			if app.Command(word) != nil {

@@ -29,7 +29,7 @@ func OnceOrWatched(e *console.Env, once func(context.Context, *cli.Context, *Ses
 		if c.Bool("watch") {
 			return watchFrames(e, c, frame)
 		}
-		return InCluster(e, once)(c)
+		return InCluster(once)(c)
 	}
 }
 
@@ -38,7 +38,7 @@ func OnceOrWatched(e *console.Env, once func(context.Context, *cli.Context, *Ses
 func watchFrames(e *console.Env, c *cli.Context, read frameReader) error {
 	for shown := ""; ; {
 		view, now := screen(e, c), ""
-		err := InCluster(e, func(ctx context.Context, c *cli.Context, s *Session) (err error) {
+		err := InCluster(func(ctx context.Context, c *cli.Context, s *Session) (err error) {
 			now, err = read(ctx, c, s, view)
 			return err
 		})(c)

@@ -118,7 +118,8 @@ func (s *Session) DownAdvice() string {
 
 // OwnNodeIsDown says that the node of the session's capital accepts no connections, and what to do.
 func (s *Session) OwnNodeIsDown() string {
-	return fmt.Sprintf("%s's node does not answer at %s, and only %[1]s itself can sign its moves. %[3]s", s.Config.Capital, s.Peers[0].API, s.DownAdvice())
+	return fmt.Sprintf("%s's node does not answer at %s, and only %[1]s itself can sign its moves. %[3]s",
+		s.Config.Capital, s.Peers[0].API, s.DownAdvice())
 }
 
 // diagnosisTime limits how long a command that has failed looks for the cause.
@@ -166,13 +167,15 @@ func (s *Session) lackOfQuorum(n *host.Network, capital string) string {
 	case len(n.Voters) == 0:
 		return ""
 	case len(n.Voters)-len(down) < n.Quorum():
-		cause := fmt.Sprintf("there is no quorum: it takes %d of %s, and no answer came from %s. %s", n.Quorum(), text.Count(len(n.Voters), "voting node"), console.And(down), s.DownAdvice())
+		cause := fmt.Sprintf("there is no quorum: it takes %d of %s, and no answer came from %s. %s",
+			n.Quorum(), text.Count(len(n.Voters), "voting node"), console.And(down), s.DownAdvice())
 		if broken {
 			cause += ". " + s.LineAdvice(n)
 		}
 		return cause
 	case n.CutOff(capital):
-		return fmt.Sprintf("%s is cut off from a quorum: its node runs, but cannot reach %s. %s", capital, console.And(n.Unreachable(capital)), advice)
+		return fmt.Sprintf("%s is cut off from a quorum: its node runs, but cannot reach %s. %s",
+			capital, console.And(n.Unreachable(capital)), advice)
 	case broken && !n.HasQuorum():
 		return "broken links leave no capital with a quorum. " + advice
 	case broken && n.Leader == "":
@@ -184,7 +187,8 @@ func (s *Session) lackOfQuorum(n *host.Network, capital string) string {
 }
 
 // NoAnswer says what to do about a process that hangs. Format it with the capital and a killCommand.
-const NoAnswer = "%s does not answer, although its process runs. If this does not change, stop the process with %s, and start the capital again with parley up."
+const NoAnswer = "%s does not answer, although its process runs. If this does not change, stop the process with %s, " +
+	"and start the capital again with parley up."
 
 // NoMajority says that too few capitals answered, and how many are needed if this is known.
 func (s *Session) NoMajority(st *host.ConferenceStatus) string {

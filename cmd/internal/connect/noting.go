@@ -118,7 +118,8 @@ func (s *Session) lostNote(ctx context.Context, charter *terms.Charter, plans []
 	if lost == nil {
 		return ""
 	}
-	return "Typed here, but not recorded then, for a technical reason: " + console.And(slices.Compact(slices.Sorted(slices.Values(lost)))) + ".\n"
+	return "Typed here, but not recorded then, for a technical reason: " +
+		console.And(slices.Compact(slices.Sorted(slices.Values(lost)))) + ".\n"
 }
 
 // replaces reports whether a later entry makes a lost move moot. A new text does not do that to a veto, which

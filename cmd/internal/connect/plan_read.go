@@ -51,7 +51,8 @@ func readAnyPlan(ctx context.Context, e *console.Env, c *cli.Context, s *Session
 	}
 	a, err := s.Reader.Plan(ctx, id, s.Consistency)
 	if err == nil && a.Capital != s.Config.Capital {
-		e.PrintErr("parley: the node of %s has answered, not that of %s. To consent to this text and no other, use consent --version %d",
+		e.PrintErr("parley: the node of %s has answered, not that of %s. To consent to this text and no other, "+
+			"use consent --version %d",
 			a.Capital, s.Config.Capital, a.Plan.Version)
 	}
 	return a, err
@@ -66,7 +67,9 @@ func (s *Session) readPlanForNobody(ctx context.Context, id string) (api.PlanAns
 	}
 	plan, found := PlanIn(&state, id)
 	if !found {
-		return api.PlanAnswer{}, &console.Failure{Status: sim.StatusFailed, Text: fmt.Sprintf("the record of %s has no plan with the id %.64q. Check the id in the list of all plans", state.Capital, id)}
+		return api.PlanAnswer{}, &console.Failure{Status: sim.StatusFailed,
+			Text: fmt.Sprintf("the record of %s has no plan with the id %.64q. Check the id in the list of all plans",
+				state.Capital, id)}
 	}
 	return api.PlanAnswer{ReadInfo: state.ReadInfo, Plan: plan}, nil
 }

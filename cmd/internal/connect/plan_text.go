@@ -18,7 +18,8 @@ import (
 
 // PlanText words the accounts of plans and the pledges for people, and returns the plans as --json
 // prints them. If n is nil and an answer is missing, it finds out who reaches whom.
-func PlanText(ctx context.Context, e *console.Env, c *cli.Context, s *Session, plans []terms.PlanView, pledges []terms.PledgeView, n *host.Network) (string, []any, error) {
+func PlanText(ctx context.Context, e *console.Env, c *cli.Context, s *Session, plans []terms.PlanView,
+	pledges []terms.PledgeView, n *host.Network) (string, []any, error) {
 	charter, err := s.ReadCharter(ctx)
 	if err != nil {
 		return "", nil, err

@@ -53,7 +53,8 @@ func RefuseIfPlayed(c *cli.Context, folder string) error {
 	case MarkOfPlay(folder).Page == "":
 		return nil
 	case c.IsSet("keep"):
-		return console.Usagef("%s: parley play runs this conference, and keeps what you type itself: its end says how to run that", name)
+		return console.Usagef("%s: parley play runs this conference, and keeps what you type itself: "+
+			"its end says how to run that", name)
 	case slices.Contains(ReadCommands, name), name == "view", name == "backup", name == "verify":
 		return nil
 	}

@@ -73,7 +73,8 @@ const DefaultWait = 10 * time.Second
 // ClusterFlags returns the flags in the parameter "more", and adds the flags of targetFlags, --wait
 // and --json.
 func ClusterFlags(more ...cli.Flag) []cli.Flag {
-	return slices.Concat(more, TargetFlags(false), []cli.Flag{console.TimeFlag("wait", "give up after `TIME`", DefaultWait), console.JSONFlag()})
+	return slices.Concat(more, TargetFlags(false), []cli.Flag{console.TimeFlag("wait", "give up after `TIME`",
+		DefaultWait), console.JSONFlag()})
 }
 
 // ReadFlags returns the flags in the parameter "more", and adds the flags of clusterFlags, --at and
@@ -89,11 +90,11 @@ type clusterAction func(ctx context.Context, c *cli.Context, s *Session) error
 
 // InCluster returns the action of a command that makes no move for a capital: it only reads, or
 // tells a machine to do something, such as to write a snapshot.
-func InCluster(e *console.Env, f clusterAction) cli.ActionFunc { return withSession(false, f) }
+func InCluster(f clusterAction) cli.ActionFunc { return withSession(false, f) }
 
 // AsCapital returns the action of a command that makes a move for one capital, as parley consent
 // does.
-func AsCapital(e *console.Env, f clusterAction) cli.ActionFunc { return withSession(true, f) }
+func AsCapital(f clusterAction) cli.ActionFunc { return withSession(true, f) }
 
 // withSession returns an action that opens a session, calls f, and closes the session. If the
 // command makes a move for one capital, makesMove must be true.
@@ -167,7 +168,8 @@ func FindCapital(c *cli.Context, mustName bool) (*Session, error) {
 		case who.As != "" && ids[i] != who.As && unreadable != nil:
 			return nil, unreadable
 		case who.As != "" && ids[i] != who.As && isPeer:
-			return nil, console.Usagef("%s has no folder of %s, and so not its keys. If that folder was moved, copy it back, or name it with --data", who.Data, who.As)
+			return nil, console.Usagef("%s has no folder of %s, and so not its keys. "+
+				"If that folder was moved, copy it back, or name it with --data", who.Data, who.As)
 		case who.As != "" && ids[i] != who.As:
 			return nil, console.Usagef("%s has no capital %q%s", who.Data, who.As, console.OneOf(who.As, ids))
 		case mustName && who.As == "" && len(ids) > 1:
@@ -222,7 +224,8 @@ func (s *Session) connect(c *cli.Context) error {
 		return console.Usagef("%v", err)
 	}
 	if id.Capital() != s.Config.Capital {
-		return console.Usagef("%s has the keys of %s, but you act for %s: change --as or --identity", s.Config.IdentityFolder(), id.Capital(), s.Config.Capital)
+		return console.Usagef("%s has the keys of %s, but you act for %s: change --as or --identity",
+			s.Config.IdentityFolder(), id.Capital(), s.Config.Capital)
 	}
 	if s.Client, err = s.Config.Client(); err != nil {
 		return err

@@ -101,7 +101,8 @@ func LoadContexts() (*Contexts, error) {
 		err = json.Unmarshal(b, all)
 	}
 	if all.Format > contextsFormat {
-		return nil, console.Usagef("%s has format %d, but this version of parley reads only format %d. Nothing was changed: use a newer version", all.file, all.Format, contextsFormat)
+		return nil, console.Usagef("%s has format %d, but this version of parley reads only format %d. "+
+			"Nothing was changed: use a newer version", all.file, all.Format, contextsFormat)
 	}
 	all.Format = contextsFormat
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -116,7 +117,8 @@ func LoadContexts() (*Contexts, error) {
 // Save writes the context file.
 func (all *Contexts) Save() error {
 	if all.file == "" {
-		return console.Usagef("contexts cannot be saved, because you have no folder for settings: use the environment variables PARLEY_AS and PARLEY_DATA instead")
+		return console.Usagef("contexts cannot be saved, because you have no folder for settings: " +
+			"use the environment variables PARLEY_AS and PARLEY_DATA instead")
 	}
 	b, err := json.MarshalIndent(all, "", "  ")
 	if err != nil {

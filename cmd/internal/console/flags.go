@@ -9,7 +9,6 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
@@ -57,7 +56,7 @@ func (e *Env) WarnFor(c *cli.Context, run *report.Run) {
 
 // PartyOf returns the id that a value of --for means in a scenario.
 func PartyOf(word string, s *scenarios.Scenario) string {
-	return scenarios.MatchID(word, append(NamesOf(s.Charter.Capitals, func(x terms.Capital) string { return x.ID }), scenarios.Everyone))
+	return scenarios.MatchID(word, append(CapitalIDs(&s.Charter), scenarios.Everyone))
 }
 
 func SeedFlag() cli.Flag {

@@ -9,7 +9,8 @@ import (
 
 func TestExportCommand(t *testing.T) {
 	const folder = "it's class [2026]/$x"
-	if out, err := exec.Command("sh", "-c", ExportCommand("X", folder)+`; printf %s "$X"`).Output(); err != nil || string(out) != folder {
+	out, err := exec.Command("sh", "-c", ExportCommand("X", folder)+`; printf %s "$X"`).Output()
+	if err != nil || string(out) != folder {
 		t.Errorf("the shell has read %q (error: %v), want %q", out, err, folder)
 	}
 }

@@ -27,7 +27,8 @@ func LoadWithoutPrograms(e *console.Env, c *cli.Context) (*Source, error) {
 		return nil, err
 	}
 	for id := range sim.Programs(s.Scenario) {
-		return nil, console.Usagef("%s: in %s, a program plays %s. First write its moves to a file, with parley run --allow-programs --keep F",
+		return nil, console.Usagef("%s: in %s, a program plays %s. First write its moves to a file, "+
+			"with parley run --allow-programs --keep F",
 			c.Command.Name, s.File, id)
 	}
 	return s, nil
@@ -39,7 +40,8 @@ func PlayNamed(e *console.Env, c *cli.Context, watch bool) (*worker.Result, erro
 	if err != nil {
 		return nil, err
 	}
-	results, err := e.Play(c.Context, []worker.Job{{Scenario: s.Scenario, Seed: new(console.SeedOf(c, s.Scenario)), On: sim.Virtual, Watch: watch}})
+	results, err := e.Play(c.Context,
+		[]worker.Job{{Scenario: s.Scenario, Seed: new(console.SeedOf(c, s.Scenario)), On: sim.Virtual, Watch: watch}})
 	if err != nil {
 		return nil, err
 	}
@@ -65,7 +67,8 @@ func FindCauses(e *console.Env, c *cli.Context, run *report.Run) error {
 func PlayTraced(ctx context.Context, e *console.Env, s *Source, allowPrograms bool, seeds ...int64) ([]*trace.Run, error) {
 	var jobs []worker.Job
 	for _, seed := range seeds {
-		jobs = append(jobs, worker.Job{Scenario: s.Scenario, Text: s.Text, MessagesApart: true, Seed: &seed, On: sim.Virtual, Programs: allowPrograms, Brief: true})
+		jobs = append(jobs, worker.Job{Scenario: s.Scenario, Text: s.Text, MessagesApart: true, Seed: &seed,
+			On: sim.Virtual, Programs: allowPrograms, Brief: true})
 	}
 	results, err := e.Play(ctx, jobs)
 	for _, r := range results {

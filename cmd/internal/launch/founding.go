@@ -35,7 +35,8 @@ func SourceOfNames(names []string) (*inputs.Source, error) {
 		file, _, err := scenarios.Open(name)
 		switch id := scenarios.IDFrom(name); {
 		case err == nil && file != name, slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(name)):
-			return nil, console.Usagef("up takes one scenario, not %d arguments; or name only capitals, as in: parley up north south isle", len(names))
+			return nil, console.Usagef("up takes one scenario, not %d arguments; or name only capitals, as in: "+
+				"parley up north south isle", len(names))
 		case id == "":
 			return nil, console.Usagef("up: %q cannot be the name of a capital: write letters and digits, such as north", name)
 		case slices.Contains(names[:i], scenarios.MatchID(name, names[:i])):

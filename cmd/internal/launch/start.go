@@ -20,7 +20,8 @@ func ChaosFlag() cli.Flag {
 }
 
 func LogLevelFlag() cli.Flag {
-	return console.ChoiceFlag("log-level", "log only messages of level `L` or higher: debug, info, warn or error", "info", "debug", "info", "warn", "error")
+	return console.ChoiceFlag("log-level", "log only messages of level `L` or higher: debug, info, warn or error",
+		"info", "debug", "info", "warn", "error")
 }
 
 // ServePage serves the page of a capital's conference to browsers of this machine. If there can be

@@ -61,13 +61,21 @@ var layers = []struct{ who, mustNotImport, why string }{
 		"cmd/internal/commands/...", "what two groups of commands share lies below both"},
 	{"cmd/internal/commands/playcmd", "cmd/internal/commands/... -cmd/internal/commands/movecmd -cmd/internal/commands/faultcmd",
 		"the prompt adds only moves and faults"},
-	{"cmd/internal/commands/admincmd", "cmd/internal/commands/... -cmd/internal/commands/movecmd", "only rotate needs another group, to make a move"},
+	{"cmd/internal/commands/admincmd", "cmd/internal/commands/... -cmd/internal/commands/movecmd",
+		"only rotate needs another group, to make a move"},
+	{"cmd/parley", "cmd/... -cmd/internal/commands", "main only calls the commands"},
 	{"ours -sim/report/page/browser", "github.com/chromedp/chromedp/...", "only tests need a browser"},
 	{"ours -scenarios/internal/yamltree -scenarios/lessons", "go.yaml.in/yaml/...", "mistakes in YAML are worded in one place"},
 	{"ours -node/disk", "github.com/hashicorp/raft-boltdb/... go.etcd.io/bbolt/...", "one package opens and checks the stores"},
 	{"ours -cmd/internal/manual", "github.com/yuin/goldmark/...", "the program does not link the converter of the manual"},
 	{"ours -cmd/site -cmd/dist", "cmd/internal/manual", "the program does not link the converter of the manual"},
 	{"ours -sim/class", "github.com/piglig/go-qr/...", "only a class shows a QR code"},
+}
+
+// belowCommands are the packages that groups of commands share. Each imports only later ones.
+var belowCommands = []string{
+	"cmd/internal/launch", "cmd/internal/connect", "cmd/internal/webpage", "cmd/internal/cmdline",
+	"cmd/internal/inputs", "cmd/internal/console", "cmd/internal/build",
 }
 
 const module = "github.com/parley-sim/parley/"
@@ -117,6 +125,12 @@ func TestImports(t *testing.T) {
 		if err := packages.Decode(&p); err != nil {
 			t.Fatal(err)
 		}
+		above := belowCommands[:slices.Index(belowCommands, strings.TrimPrefix(p.ImportPath, module))+1]
+		for _, name := range above {
+			if slices.Contains(p.Imports, module+name) {
+				t.Errorf("%s must not import %s, which builds on it", p.ImportPath, name)
+			}
+		}
 		for i, rule := range layers {
 			if !inCell(rule.who, p.ImportPath) {
 				continue
@@ -131,5 +145,13 @@ func TestImports(t *testing.T) {
 	}
 	if i := slices.Index(used, false); i >= 0 {
 		t.Errorf("there is no package %s", layers[i].who)
+	}
+}
+
+func TestMainIsAlone(t *testing.T) {
+	t.Parallel()
+	out := goList(t, "-f", "{{.ImportPath}} {{.GoFiles}}")
+	if !strings.Contains(string(out), module+"cmd/parley [main.go]\n") {
+		t.Error("cmd/parley has source beside main.go: put a command into its group, below cmd/internal/commands")
 	}
 }

@@ -32,9 +32,11 @@ func BackupCommand(e *console.Env) *cli.Command {
 		Name: "backup", Usage: "save the record to a file",
 		Description: "This command also checks that the backup is complete. parley restore puts the record back.\n" +
 			"A backup in FILE is not replaced by one with fewer moves, or by one of another conference.",
-		Flags: connect.ReadFlags(&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write to `FILE`; - is standard output"},
-			console.BoolFlag("force", "write FILE even if its backup has more moves, or is of another conference; the old file is kept under another name")),
-		Action: connect.InCluster(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error {
+		Flags: connect.ReadFlags(&cli.StringFlag{Name: "output",
+			Aliases: []string{"o"}, Usage: "write to `FILE`; - is standard output"},
+			console.BoolFlag("force", "write FILE even if its backup has more moves, or is of another conference; "+
+				"the old file is kept under another name")),
+		Action: connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 			file := c.String("output")
 			if file == "" {
 				return console.Usagef("backup: name the file to write: -o FILE")
@@ -119,7 +121,8 @@ func protectBackup(e *console.Env, file string, next *record.BackupInfo, force b
 	what := fmt.Sprintf("%s has a backup of the conference %.80q with %s, and the new backup of %q has %s",
 		file, old.Conference, text.Count(old.Sequence, "move"), next.Conference, text.Count(next.Sequence, "move"))
 	if !force {
-		return console.Usagef("backup: nothing was saved, because %s. Name another file, or add --force, which keeps the old file under another name", what)
+		return console.Usagef("backup: nothing was saved, because %s. Name another file, or add --force, "+
+			"which keeps the old file under another name", what)
 	}
 	kept := file + ".replaced-" + time.Now().UTC().Format("20060102T150405.000000000")
 	if err := os.Rename(file, kept); err != nil {

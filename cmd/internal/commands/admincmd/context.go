@@ -36,7 +36,8 @@ func ContextCommand(e *console.Env) *cli.Command {
 				return printContexts(e, c, all)
 			}
 			if !slices.Contains([]string{"use", "set", "remove"}, do) || name == "" || c.NArg() > 2 {
-				return console.Usagef("context: write list, use NAME, set NAME or remove NAME, not %q", strings.Join(c.Args().Slice(), " "))
+				return console.Usagef("context: write list, use NAME, set NAME or remove NAME, not %q",
+					strings.Join(c.Args().Slice(), " "))
 			}
 			if _, known := all.Contexts[name]; !known && do != "set" {
 				return all.Unknown(name)

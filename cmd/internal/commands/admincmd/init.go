@@ -57,7 +57,8 @@ func InitCommand(e *console.Env) *cli.Command {
 				return err
 			}
 			if voters := slices.DeleteFunc(slices.Clone(s.Charter.Capitals), func(x terms.Capital) bool { return !x.VotesInRaft() }); len(voters) == 2 {
-				e.PrintErr("parley: warning: only %s and %s vote in Raft, and two voters survive no failure: while one is down, nothing can be recorded. "+
+				e.PrintErr("parley: warning: only %s and %s vote in Raft, and two voters survive no failure: "+
+					"while one is down, nothing can be recorded. "+
 					"A third, such as a mediator, lets the others go on", voters[0].ID, voters[1].ID)
 			}
 			rows := [][]string{{"CAPITAL", "RAFT", "API", "FOLDER"}}
@@ -72,7 +73,8 @@ func InitCommand(e *console.Env) *cli.Command {
 			}
 			return e.Print("wrote %s: the folders of %s\n\n%s\n%s\n%s"+
 				"Let nobody else read the folders: they have secret keys.\nKeep %s: it is needed for new certificates.\n",
-				folder, text.Count(len(made.Configs), "capital"), console.Table(rows), next, sharedText(made, s.Scenario, plans), filepath.Join(folder, "ca"))
+				folder, text.Count(len(made.Configs), "capital"), console.Table(rows), next,
+				sharedText(made, s.Scenario, plans), filepath.Join(folder, "ca"))
 		},
 	}
 }

@@ -38,10 +38,11 @@ func RaftCommands(e *console.Env) []*cli.Command {
 	return []*cli.Command{{
 		Name: "leader", Usage: "print which capital is the Raft leader", Flags: connect.ReadFlags(),
 		Description: "Exit status: 0 there is a leader; 3 none is known.",
-		Action: connect.InCluster(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error {
+		Action: connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 			st := s.Status(ctx, s.Reader, s.Consistency)
 			if st.Leader == "" {
-				return &console.Failure{Status: sim.StatusUnknown, Text: cmp.Or(noLeader(s, st), "no leader is known: try again in a moment; parley status shows which capitals run")}
+				return &console.Failure{Status: sim.StatusUnknown, Text: cmp.Or(noLeader(s, st),
+					"no leader is known: try again in a moment; parley status shows which capitals run")}
 			}
 			return e.Output(c, map[string]any{"leader": st.Leader, "raft_term": st.RaftTerm}, st.Leader+"\n")
 		}),
@@ -50,14 +51,15 @@ func RaftCommands(e *console.Env) []*cli.Command {
 		Description: "The leader has no political power.\n\n" +
 			"Exit status: 0 it leads; 2 the capital cannot lead; 3 it is not known whether it leads.",
 		Flags: connect.ClusterFlags(),
-		Action: connect.InCluster(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error {
+		Action: connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 			to := s.CapitalCalled(ctx, c.Args().First())
 			n := s.Network(ctx)
 			if slices.Contains(n.Down, to) && slices.Contains(n.Voters, to) {
 				return console.Usagef("%s is down, so it cannot lead. %s", to, s.DownAdvice())
 			}
 			if len(n.Unreachable(to)) > 0 && (!n.CanLead(to) || n.Broken(to, n.Leader)) && slices.Contains(n.Voters, to) {
-				return fmt.Errorf("%s cannot take over, because it cannot reach %s. %s", to, console.And(n.Unreachable(to)), s.LineAdvice(n))
+				return fmt.Errorf("%s cannot take over, because it cannot reach %s. %s",
+					to, console.And(n.Unreachable(to)), s.LineAdvice(n))
 			}
 			a, err := s.MakeLeader(ctx, to)
 			if errors.Is(err, node.ErrUnavailable) || errors.Is(err, context.DeadlineExceeded) {
@@ -74,7 +76,7 @@ func RaftCommands(e *console.Env) []*cli.Command {
 	}, {
 		Name: "snapshot", Usage: "make a capital write a snapshot of its record",
 		Description: "--as says which capital; by default, it is the first one in --data.", Flags: connect.ClusterFlags(),
-		Action: connect.InCluster(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error {
+		Action: connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 			a, err := s.OwnInterface().Snapshot(ctx)
 			if err != nil {
 				return err

@@ -37,7 +37,8 @@ func NodeCommand(e *console.Env) *cli.Command {
 			console.ChoiceFlag("log-format", "log as `F`: console or json", "console", "console", "json"),
 			console.BoolFlag("page", "show the conference to browsers of this machine, and print the page's address"),
 			&cli.StringFlag{Name: "probes", Usage: "serve /v1/health, /v1/ready and /metrics without TLS on `HOST:PORT`, for services that watch the capital", DefaultText: "as in its settings"},
-			console.BoolFlag("founded", "never found the conference again, even if all data folders are empty; only needed if the capital's folder is read-only"),
+			console.BoolFlag("founded", "never found the conference again, even if all data folders are empty; "+
+				"only needed if the capital's folder is read-only"),
 			&cli.BoolFlag{Name: "with-parent", Usage: "end when standard input ends", Hidden: true},
 			&cli.BoolFlag{Name: "with-folder", Usage: "end when the capital's folder is deleted, moved or replaced", Hidden: true},
 			&cli.StringFlag{Name: "log-file", Usage: "log to `FILE`, and print errors on standard output", Hidden: true},
@@ -112,7 +113,8 @@ func runNode(e *console.Env, c *cli.Context) (err error) {
 	}
 	shown := live.NewPage(config)
 	defer shown.Close()
-	h, err := host.Start(running, config, host.Options{Logger: log, Version: build.Version(), Gather: []prometheus.Gatherer{raftMetrics}, Page: shown,
+	h, err := host.Start(running, config, host.Options{Logger: log, Version: build.Version(),
+		Gather: []prometheus.Gatherer{raftMetrics}, Page: shown,
 		Founded: c.Bool("founded"), EndWithFolder: c.Bool("with-folder")})
 	if running.Err() != nil && err != nil { // the capital was asked to end, so this is no error
 		return nil

@@ -84,7 +84,8 @@ func capitalsToRestore(c *cli.Context) ([]*host.Config, error) {
 	}
 	configs, err := host.Configs(who.Data)
 	if err != nil && !host.IsConference(who.Data) && host.CheckReadable(who.Data) == nil {
-		return nil, console.Usagef("restore: %v. To restore a backup in a new cluster, first write the folders of the capitals, with parley init SCENARIO -o %s. "+
+		return nil, console.Usagef("restore: %v. To restore a backup in a new cluster, "+
+			"first write the folders of the capitals, with parley init SCENARIO -o %s. "+
 			"Then copy the old signing.key of each capital to its new folder, and run parley restore again", err, child.Quote(who.Data))
 	}
 	return configs, err

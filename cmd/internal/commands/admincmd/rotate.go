@@ -30,17 +30,21 @@ func RotateCommand(e *console.Env) *cli.Command {
 			"If the command is interrupted, run it again.",
 		Flags: movecmd.MoveFlags(
 			movecmd.CAFlag(),
-			console.TimeFlag("valid", "how long the certificate is valid: `TIME`, such as 8760h; at most until the certificate authority expires", 5*365*24*time.Hour)),
+			console.TimeFlag("valid", "how long the certificate is valid: `TIME`, such as 8760h; "+
+				"at most until the certificate authority expires", 5*365*24*time.Hour)),
 		Action: func(c *cli.Context) error {
 			switch strings.Join(c.Args().Slice(), " ") {
 			case "certificate":
 				return rotateCertificate(e, c)
 			case "key":
-				return connect.AsCapital(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error { return rotateKey(ctx, e, c, s) })(c)
+				return connect.AsCapital(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
+					return rotateKey(ctx, e, c, s)
+				})(c)
 			case "authority":
 				return rotateAuthority(e, c)
 			}
-			return console.Usagef("rotate: say what to replace: parley rotate certificate, parley rotate key, or parley rotate authority")
+			return console.Usagef("rotate: say what to replace: parley rotate certificate, parley rotate key, " +
+				"or parley rotate authority")
 		},
 	}
 }
@@ -67,7 +71,8 @@ func rotateCertificate(e *console.Env, c *cli.Context) error {
 		return console.Usagef("%v", err)
 	}
 	until := capital.Certificate.NotAfter.UTC()
-	return e.Output(c, map[string]any{"capital": capital.ID, "serial": capital.Certificate.SerialNumber.Text(16), "until": until.Format(time.RFC3339)},
+	return e.Output(c, map[string]any{"capital": capital.ID, "serial": capital.Certificate.SerialNumber.Text(16),
+		"until": until.Format(time.RFC3339)},
 		fmt.Sprintf("%s has a new certificate, valid until %s.\n", capital.ID, until.Format("2 January 2006")))
 }
 
@@ -114,7 +119,8 @@ func rotateKey(ctx context.Context, e *console.Env, c *cli.Context, s *connect.S
 		if _, err := identity.SigningKeyFor(folder, next.PublicKey()); err != nil {
 			return err
 		}
-		defer e.PrintErr("parley: copy %s to your safe place, because the copy there lacks the new key. Then make a backup now: parley backup -o FILE. "+
+		defer e.PrintErr("parley: copy %s to your safe place, because the copy there lacks the new key. "+
+			"Then make a backup now: parley backup -o FILE. "+
 			"An older backup would make the old key valid again", filepath.Join(folder, "signing.key"))
 	}
 	return movecmd.PrintAnswer(e, c, s, move, answer)

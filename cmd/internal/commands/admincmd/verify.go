@@ -63,9 +63,12 @@ func verify(e *console.Env, c *cli.Context) error {
 	}
 	refuse := func(move uint64, reason string) error {
 		out.Move, out.Reason = move, reason
-		return errors.Join(e.Output(c, out, wrap(fmt.Sprintf("NOT VALID: %s: %s.\n", out.File, reason))), console.Exit(sim.StatusFailed))
+		return errors.Join(e.Output(c, out, wrap(fmt.Sprintf("NOT VALID: %s: %s.\n", out.File, reason))),
+			console.Exit(sim.StatusFailed))
 	}
-	b, err := console.Await(c.Context, e, "checking signatures", func() (*record.Backup, error) { return inputs.ReadBackup(e, out.File) })
+	b, err := console.Await(c.Context, e, "checking signatures", func() (*record.Backup, error) {
+		return inputs.ReadBackup(e, out.File)
+	})
 	var changed *record.ChangedError
 	switch {
 	case c.Err() != nil:

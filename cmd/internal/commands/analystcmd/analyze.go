@@ -38,7 +38,8 @@ func AnalyzeCommand(e *console.Env) *cli.Command {
 			console.JSONFlag(),
 			&cli.StringFlag{Name: "html", Usage: "write a page with charts to file `F`"},
 			&cli.Int64Flag{Name: "seed", Usage: "draw random coalitions with seed `N`", DefaultText: "the scenario's"},
-			console.CountFlag("samples", "if there are too many coalitions to count, draw `N` at random", power.DefaultSamples, 100_000_000, ""),
+			console.CountFlag("samples", "if there are too many coalitions to count, draw `N` at random",
+				power.DefaultSamples, 100_000_000, ""),
 		),
 		Action: func(c *cli.Context) error {
 			file, err := inputs.LoadOne(e, c.Args().First())
@@ -46,14 +47,17 @@ func AnalyzeCommand(e *console.Env) *cli.Command {
 				return err
 			}
 			s := file.Scenario
-			choice := power.Choice{Plan: scenarios.MatchID(c.String("plan"), console.PlanIDs(s)), Procedure: scenarios.MatchID(c.String("procedure"), console.ProcedureNames(&s.Charter))}
+			choice := power.Choice{Plan: scenarios.MatchID(c.String("plan"), console.PlanIDs(s)),
+				Procedure: scenarios.MatchID(c.String("procedure"), console.ProcedureNames(&s.Charter))}
 			switch {
 			case choice.Plan != "" && choice.Procedure != "":
 				return console.Usagef("analyze: take --plan or --procedure, not both")
 			case choice.Plan != "" && s.Plan(choice.Plan) == nil:
-				return console.Usagef("analyze: %s has no plan %q%s", s.ID, choice.Plan, console.OneOf(choice.Plan, console.PlanIDs(s)))
+				return console.Usagef("analyze: %s has no plan %q%s",
+					s.ID, choice.Plan, console.OneOf(choice.Plan, console.PlanIDs(s)))
 			case choice.Procedure != "" && s.Charter.Procedure(choice.Procedure) == nil:
-				return console.Usagef("analyze: %s has no procedure %q%s", s.ID, choice.Procedure, console.OneOf(choice.Procedure, console.ProcedureNames(&s.Charter)))
+				return console.Usagef("analyze: %s has no procedure %q%s",
+					s.ID, choice.Procedure, console.OneOf(choice.Procedure, console.ProcedureNames(&s.Charter)))
 			}
 			return analyze(e, c, s, choice)
 		},
@@ -139,7 +143,8 @@ func countCoalitions(e *console.Env, c *cli.Context, s *scenarios.Scenario, choi
 func compareDeals(ctx context.Context, e *console.Env, s *scenarios.Scenario, c power.Choice) (*deals.Result, error) {
 	bar := e.NewProgress("comparing deals", 1)
 	defer bar.Done()
-	r, err := deals.Analyze(ctx, s, deals.Options{Plan: c.Plan, Procedure: c.Procedure, Progress: func(part float64) { bar.Set(0, part) }})
+	r, err := deals.Analyze(ctx, s, deals.Options{Plan: c.Plan, Procedure: c.Procedure,
+		Progress: func(part float64) { bar.Set(0, part) }})
 	switch {
 	case errors.Is(err, deals.ErrNoSheets):
 		return nil, nil
@@ -157,7 +162,8 @@ func findZone(ctx context.Context, e *console.Env, s *scenarios.Scenario, c powe
 	bar := e.NewProgress("comparing red lines and needs", 1)
 	defer bar.Done()
 	zone, err := console.UntilInterrupted(ctx, func() (*deals.Zone, error) {
-		return deals.FindZone(s, deals.Options{Plan: c.Plan, Procedure: c.Procedure, Progress: func(part float64) { bar.Set(0, part) }})
+		return deals.FindZone(s, deals.Options{Plan: c.Plan, Procedure: c.Procedure,
+			Progress: func(part float64) { bar.Set(0, part) }})
 	})
 	if err != nil && ctx.Err() == nil {
 		return nil, console.Usagef("%s: the zone of possible agreement cannot be found: %v", s.File, err)

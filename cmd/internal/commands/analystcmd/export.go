@@ -40,7 +40,8 @@ func export(e *console.Env, c *cli.Context) error {
 	o := workbench.ExportOptions{Format: strings.TrimPrefix(strings.ToLower(filepath.Ext(out)), "."), Simulated: c.Bool("simulated")}
 	switch {
 	case !slices.Contains([]string{"docx", "html", "md", "xlsx", "csv"}, o.Format):
-		return console.Usagef("export: name the output: -o briefing.docx, -o briefing.html, -o briefing.md, -o positions.xlsx or -o positions.csv")
+		return console.Usagef("export: name the output: -o briefing.docx, -o briefing.html, -o briefing.md, " +
+			"-o positions.xlsx or -o positions.csv")
 	case o.Simulated && !c.IsSet("for"):
 		return console.Usagef("export: --simulated needs --for: the mediator's briefing always has the simulated answers")
 	case c.IsSet("without") && !c.IsSet("for"):
@@ -76,7 +77,11 @@ func export(e *console.Env, c *cli.Context) error {
 	for _, note := range x.Notes {
 		e.PrintErr("%s", note)
 	}
-	if err := console.WriteFile(out, func(w io.Writer) error { _, err := w.Write(append(x.Bytes, x.Content...)); return err }); err != nil {
+	write := func(w io.Writer) error {
+		_, err := w.Write(append(x.Bytes, x.Content...))
+		return err
+	}
+	if err := console.WriteFile(out, write); err != nil {
 		return err
 	}
 	e.PrintErr("%s is written. %s", out, x.Holds)

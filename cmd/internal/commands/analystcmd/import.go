@@ -37,12 +37,15 @@ func ImportCommand(e *console.Env) *cli.Command {
 			&cli.StringSliceFlag{Name: "same", Usage: "with --into: the sheet has renamed something, as `OLD=NEW`; can be repeated"},
 			&cli.StringSliceFlag{Name: "new", Usage: "with --into: `NAME` is new, and nothing renamed; can be repeated"},
 			&cli.StringFlag{Name: "sheet", Usage: "read the sheet `NAME` of a workbook", DefaultText: "the open one"},
-			console.ChoiceFlag("layout", "read the sheet as `L`, with a row for each of its values, issues or parties, or long:\nfor each party and issue", "", "values", "issues", "parties", "long"),
+			console.ChoiceFlag("layout", "read the sheet as `L`, with a row for each of its values, issues or parties, "+
+				"or long:\nfor each party and issue", "", "values", "issues", "parties", "long"),
 			&cli.StringSliceFlag{Name: "column", Usage: "set the role of a column by its letter or heading, as `C=ROLE`: article, value, draft,\nparty, position, bridge, wording or notes; can be repeated"},
-			console.ChoiceFlag("format", "read the domain as `F`: "+strings.Join(formats, ", ")+"; genius and negmas can give\ndifferent points for the same file",
+			console.ChoiceFlag("format", "read the domain as `F`: "+strings.Join(formats, ", ")+
+				"; genius and negmas can give\ndifferent points for the same file",
 				"", formats...),
 			&cli.StringSliceFlag{Name: "profile", Usage: "read profile `P`, by its name or file; can be repeated; the capital of the first profile makes the first proposal", DefaultText: "all"},
-			console.CountFlag("steps", "divide a range of real numbers into `N` equal steps", domains.DefaultSteps, domains.MaxSteps, ""),
+			console.CountFlag("steps", "divide a range of real numbers into `N` equal steps",
+				domains.DefaultSteps, domains.MaxSteps, ""),
 			console.BoolFlag("bargain", "write capitals that bargain; without it, they only answer the first offer"),
 			console.BoolFlag("json", "print a report as JSON; without --output, it contains the scenario"),
 		},
@@ -59,7 +62,9 @@ func ImportCommand(e *console.Env) *cli.Command {
 				}
 			}
 			options := domains.Options{Format: domains.Format(c.String("format")), Steps: c.Int("steps"), Profiles: c.StringSlice("profile")}
-			d, err := console.UntilInterrupted(c.Context, func() (*domains.Domain, error) { return domains.Read(c.Args().First(), options) })
+			d, err := console.UntilInterrupted(c.Context, func() (*domains.Domain, error) {
+				return domains.Read(c.Args().First(), options)
+			})
 			if c.Err() != nil {
 				return c.Err()
 			} else if err != nil {
@@ -101,7 +106,8 @@ func ImportCommand(e *console.Env) *cli.Command {
 			if out == "" {
 				return e.Print("%s", s.Text)
 			}
-			e.PrintErr("%s: %s, %s: written to %s as the scenario %s", d.Format.Title(), text.Count(len(d.Profiles), "profile"), text.Count(len(d.Issues), "issue"), out, s.ID)
+			e.PrintErr("%s: %s, %s: written to %s as the scenario %s", d.Format.Title(),
+				text.Count(len(d.Profiles), "profile"), text.Count(len(d.Issues), "issue"), out, s.ID)
 			for _, line := range s.Notes {
 				e.PrintErr("%s", line)
 			}

@@ -14,7 +14,7 @@ import (
 func PlanCommands(e *console.Env) []*cli.Command {
 	return []*cli.Command{{
 		Name: "plans", Usage: "show the state of all plans", Flags: console.WithText(connect.ReadFlags()...),
-		Action: connect.InCluster(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error {
+		Action: connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 			state, err := s.Reader.State(ctx, s.Consistency)
 			if err != nil {
 				return err
@@ -27,8 +27,9 @@ func PlanCommands(e *console.Env) []*cli.Command {
 			return e.Output(c, plans, text)
 		}),
 	}, {
-		Name: "plan", Usage: "show the state of one plan, and why it is so", ArgsUsage: "PLAN", Flags: console.WithText(connect.ReadFlags()...),
-		Action: connect.InCluster(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error {
+		Name: "plan", Usage: "show the state of one plan, and why it is so", ArgsUsage: "PLAN",
+		Flags: console.WithText(connect.ReadFlags()...),
+		Action: connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 			a, err := connect.ReadPlan(ctx, e, c, s, connect.PlanCalled(ctx, e, c, s, c.Args().First()))
 			if err != nil {
 				return err

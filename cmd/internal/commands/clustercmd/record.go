@@ -51,7 +51,7 @@ func RecordCommand(e *console.Env) *cli.Command {
 			if c.NArg() > 0 {
 				return recordOfFile(e, c)
 			}
-			return connect.InCluster(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error {
+			return connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 				return recordOfCluster(ctx, e, c, s)
 			})(c)
 		},
@@ -119,7 +119,8 @@ func recordOfScenario(e *console.Env, c *cli.Context) error {
 // recordOfFile lists the moves of a backup, if it holds.
 func recordOfFile(e *console.Env, c *cli.Context) error {
 	if c.NArg() > 1 || c.Bool("follow") {
-		return console.Usagef("record: name one file that parley backup has written, without --follow; or name none, to read a running cluster")
+		return console.Usagef("record: name one file that parley backup has written, without --follow; " +
+			"or name none, to read a running cluster")
 	}
 	b, err := checkedBackup(e, c.Args().First())
 	if err != nil {
@@ -177,7 +178,8 @@ func follow(ctx context.Context, e *console.Env, s *connect.Session, first uint6
 		case raft == nil || raft.Kind != node.EventLeader:
 		case raft.Leader == "" && warning == nil:
 			warning = time.AfterFunc(leaderlessWarning, func() {
-				e.PrintErr("parley: warning: %s has no leader, so newer moves may be missing here. This command goes on waiting; parley status shows who can be reached", raft.Capital)
+				e.PrintErr("parley: warning: %s has no leader, so newer moves may be missing here. "+
+					"This command goes on waiting; parley status shows who can be reached", raft.Capital)
 			})
 		case raft.Leader != "" && warning != nil:
 			if !warning.Stop() {

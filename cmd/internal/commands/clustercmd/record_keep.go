@@ -50,9 +50,12 @@ func keepRecord(e *console.Env, c *cli.Context) error {
 	case missing == nil:
 		return console.Usagef("%s already exists: remove it, or name another file", name)
 	case c.NArg() > 1 || slices.ContainsFunc([]string{"follow", "from", "at"}, c.IsSet):
-		return console.Usagef("record: --keep takes one whole record: name at most one backup, and leave out --follow, --from and --at")
+		return console.Usagef("record: --keep takes one whole record: name at most one backup, and leave out --follow, " +
+			"--from and --at")
 	case c.NArg() == 0:
-		return connect.InCluster(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error { return keepCluster(ctx, e, c, s) })(c)
+		return connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
+			return keepCluster(ctx, e, c, s)
+		})(c)
 	case host.IsConference(c.Args().First()):
 		return console.Usagef("record: name the folder of a conference with --data %s", child.Quote(c.Args().First()))
 	}
@@ -153,7 +156,8 @@ func playTyped(ctx context.Context, e *console.Env, name string, typed *keep.Typ
 	for _, withVersions := range []bool{false, true} {
 		file = typed.Text(withVersions)
 		if len(file) > scenarios.MaxSize {
-			return "", nil, console.Usagef("record: nothing was kept, because %s are too large for a scenario file: they need %d bytes, "+
+			return "", nil, console.Usagef("record: nothing was kept, because %s are too large for a scenario file: "+
+				"they need %d bytes, "+
 				"and it can have %d. To save the record, run parley backup -o FILE", text.Count(typed.Moves, "move"), len(file), scenarios.MaxSize)
 		}
 		s, err := scenarios.Parse(name, []byte(file))

@@ -40,9 +40,11 @@ func StatusCommand(e *console.Env) *cli.Command {
 			"Exit status: 0 a capital answered; 1 a capital is forked; 3 no capital answered.",
 		Flags: console.WithText(connect.ReadFlags(connect.WatchFlag("show the status again whenever it changes"),
 			console.BoolFlag("verbose", "also print each node's version, the edition of the rules, and the plans in full"))...),
-		Action: connect.OnceOrWatched(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error { return printStatus(ctx, e, c, s) }, func(ctx context.Context, c *cli.Context, s *connect.Session, view *connect.Screen) (string, error) {
-			return statusFrame(ctx, e, c, s, view)
-		}),
+		Action: connect.OnceOrWatched(e,
+			func(ctx context.Context, c *cli.Context, s *connect.Session) error { return printStatus(ctx, e, c, s) },
+			func(ctx context.Context, c *cli.Context, s *connect.Session, view *connect.Screen) (string, error) {
+				return statusFrame(ctx, e, c, s, view)
+			}),
 	}
 }
 

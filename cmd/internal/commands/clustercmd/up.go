@@ -56,7 +56,8 @@ func UpCommand(e *console.Env) *cli.Command {
 func up(e *console.Env, c *cli.Context) (err error) {
 	detach, dev := c.Bool("detach"), c.Bool("dev")
 	if dev && detach {
-		return console.Usagef("up: take --dev or --detach, not both: --dev runs the capitals in this process, which --detach would end")
+		return console.Usagef("up: take --dev or --detach, not both: --dev runs the capitals in this process, " +
+			"which --detach would end")
 	}
 	ctx, stop := host.NotifyAllEnd(c.Context) // for parley down
 	defer stop()
@@ -115,7 +116,9 @@ func up(e *console.Env, c *cli.Context) (err error) {
 	connect.NoteStart(ctx, e, conference, client)
 	address := ""
 	if !c.Bool("no-page") && !detach {
-		if p := launch.ServePage(ctx, e, conference.Configs[0], connect.TypedFor(conference.Configs[0]), conference.Configs...); p != nil {
+		p := launch.ServePage(ctx, e, conference.Configs[0], connect.TypedFor(conference.Configs[0]),
+			conference.Configs...)
+		if p != nil {
 			defer p.Close()
 			address = p.Address
 		}
@@ -191,10 +194,12 @@ func conference(ctx context.Context, e *console.Env, c *cli.Context) (*host.Conf
 	case err != nil:
 		return nil, err
 	case s == nil && folder == "":
-		return nil, console.Usagef("up: name a scenario (parley scenarios lists the library), or an existing conference with --data DIR.\n" +
+		return nil, console.Usagef("up: name a scenario (parley scenarios lists the library), " +
+			"or an existing conference with --data DIR.\n" +
 			"Or name the capitals: parley up north south isle")
 	case s == nil && !host.IsConference(folder):
-		return nil, console.Usagef("up: name a scenario (parley scenarios lists the library), because there is no conference in %s yet", folder)
+		return nil, console.Usagef("up: name a scenario (parley scenarios lists the library), "+
+			"because there is no conference in %s yet", folder)
 	}
 	if s != nil {
 		if folder == "" && c.Bool("dev") {
@@ -233,10 +238,12 @@ func conference(ctx context.Context, e *console.Env, c *cli.Context) (*host.Conf
 	}
 	for _, config := range conference.Configs {
 		if _, err := os.Stat(config.DataFolder()); c.Bool("dev") && err == nil {
-			return nil, console.Usagef("up: %s already has a record, but --dev would begin another record in memory; leave out --dev, add --fresh, or name a new folder with --data", folder)
+			return nil, console.Usagef("up: %s already has a record, but --dev would begin another record in memory; "+
+				"leave out --dev, add --fresh, or name a new folder with --data", folder)
 		}
 		if c.Bool("chaos") && (!config.Chaos || config.KeepsTime) {
-			return nil, console.Usagef("up: --chaos works only for a new conference, but %s has a conference already; add --fresh, or name a new folder with --data", folder)
+			return nil, console.Usagef("up: --chaos works only for a new conference, but %s has a conference already; "+
+				"add --fresh, or name a new folder with --data", folder)
 		}
 	}
 	return conference, nil
@@ -262,7 +269,8 @@ func checkMembers(ctx context.Context, e *console.Env, c *host.Conference) (map[
 			e.PrintErr("parley: %s is down, because %v", x.ID, err)
 		} else if x.State == host.Down && slices.Contains(missing, x.ID) {
 			gone = append(gone, x.ID)
-			e.PrintErr("parley: %s is down, because its folder is missing in %s. Copy the folder back, and run parley up again", x.ID, c.Folder)
+			e.PrintErr("parley: %s is down, because its folder is missing in %s. "+
+				"Copy the folder back, and run parley up again", x.ID, c.Folder)
 		} else if pid := connect.PIDOf(c.Configs, x.ID); x.Hangs && pid > 0 {
 			e.PrintErr("parley: "+connect.NoAnswer, x.ID, console.KillCommand(pid))
 		}
@@ -298,6 +306,7 @@ func StartText(e *console.Env, c *host.Conference, roles map[string]string, inPr
 		rows = append(rows, []string{config.Capital, cmp.Or(role, "-"), fmt.Sprint(pid),
 			config.API.Address(), config.Raft.Address()})
 	}
-	told := fmt.Sprintf("%s: %s, ready to record moves\n\n%s\n", c.Charter.Conference, text.Count(members, "capital"), nodeTable(e, rows, console.MaxWidth))
+	told := fmt.Sprintf("%s: %s, ready to record moves\n\n%s\n", c.Charter.Conference, text.Count(members, "capital"),
+		nodeTable(e, rows, console.MaxWidth))
 	return told, nil
 }

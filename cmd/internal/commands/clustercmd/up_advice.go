@@ -20,7 +20,8 @@ import (
 )
 
 // startAdvice says what a plan needs, and what to type. address is that of the page, or "".
-func startAdvice(ctx context.Context, e *console.Env, c *cli.Context, conference *host.Conference, client *host.Client, address string) string {
+func startAdvice(ctx context.Context, e *console.Env, c *cli.Context, conference *host.Conference, client *host.Client,
+	address string) string {
 	p, data := text.NewPage(e.Style(c)), connect.DataFlag(conference.Folder)
 	whole := func(label, line string) { p.Line(fmt.Sprintf("%-8s%s", label, line)) } // a wrapped command cannot be pasted
 	wrapped := func(label string, lines []string) {

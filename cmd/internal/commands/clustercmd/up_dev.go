@@ -88,7 +88,8 @@ type inProcess struct {
 
 func (c *inProcess) start(ctx context.Context) (err error) {
 	c.page = live.NewPage(c.config)
-	c.host, err = host.Start(ctx, c.config, host.Options{Memory: true, EndWithFolder: true, After: c.host, Version: build.Version(), Gather: []prometheus.Gatherer{c.metrics}, Page: c.page})
+	c.host, err = host.Start(ctx, c.config, host.Options{Memory: true, EndWithFolder: true, After: c.host,
+		Version: build.Version(), Gather: []prometheus.Gatherer{c.metrics}, Page: c.page})
 	return err
 }
 

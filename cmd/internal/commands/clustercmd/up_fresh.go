@@ -46,7 +46,8 @@ func retire(ctx context.Context, e *console.Env, folder string) error {
 	if kept == "" {
 		return err
 	}
-	return errors.Join(err, e.Print("The old conference is stopped, and kept in %s.\nTo go on with it: parley up --data %s\n\n", kept, child.Quote(kept)))
+	return errors.Join(err, e.Print("The old conference is stopped, and kept in %s.\n"+
+		"To go on with it: parley up --data %s\n\n", kept, child.Quote(kept)))
 }
 
 // checkCopy returns an error if a copy cannot run beside its original. New ports keep the two apart
@@ -100,7 +101,8 @@ func saveLastCopy(e *console.Env, backup []byte) {
 		e.PrintErr("No node could write a snapshot, and no backup could be written either, so the record is lost: %v", err)
 		return
 	}
-	e.PrintErr("No node could write a snapshot. The only copy of the record is now %s: keep it, and see parley restore --help", f.Name())
+	e.PrintErr("No node could write a snapshot. The only copy of the record is now %s: "+
+		"keep it, and see parley restore --help", f.Name())
 }
 
 // reportLostData names the stopped capitals that have no data file, and those that have rescued their record.

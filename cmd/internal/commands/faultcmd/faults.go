@@ -67,7 +67,7 @@ func FaultCommands(e *console.Env) (all []*cli.Command) {
 				if err != nil {
 					return console.Usagef("%s: %v, such as: %s", x.kind, err, example)
 				}
-				return connect.InCluster(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error {
+				return connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 					return causeFault(ctx, e, c, s, x.kind, step)
 				})(c)
 			},
@@ -162,20 +162,23 @@ func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 	awaitNetwork(ctx, s, (*host.Network).Settled)
 	n := s.Status(c.Context, nil, node.Local).Network // also after the time of --wait
 	connect.NoteFault(e, s, note, f, n)
-	text := done + "\n" + expelledText(n, f) + connect.QuorumText(n) + s.LinesText(n) + s.ImpairedText(n) + connect.StorageText(n.Machines())
+	text := done + "\n" + expelledText(n, f) + connect.QuorumText(n) + s.LinesText(n) + s.ImpairedText(n) +
+		connect.StorageText(n.Machines())
 	if len(n.Running) == 0 { // then nobody has said who the members are
 		text += "To start the nodes, run parley restart.\n"
 	} else if len(n.Down) > 0 {
 		text += "Down: " + console.And(n.Down) + ". To start what is down, run parley restart.\n"
 	}
 	return e.Output(c, map[string]any{"fault": kind, "leader_before": f.Leader, "leader": n.Leader, "quorum": n.HasQuorum(),
-		"can_record": console.Those(n.Running, n.CanRecord), "cut_off": console.Those(n.Running, n.CutOff), "down": append([]string{}, n.Down...)}, e.Wrap(c, text))
+		"can_record": console.Those(n.Running, n.CanRecord), "cut_off": console.Those(n.Running, n.CutOff),
+		"down": append([]string{}, n.Down...)}, e.Wrap(c, text))
 }
 
 // conferenceForFaults returns the conference, if all its capitals allow faults.
 func conferenceForFaults(s *connect.Session) (*host.Conference, error) {
 	if s.Folder == "" {
-		return nil, console.Usagef("faults need the folder of the whole conference, with the folders of its capitals: name it with --data DIR")
+		return nil, console.Usagef("faults need the folder of the whole conference, with the folders of its capitals: " +
+			"name it with --data DIR")
 	}
 	conference, err := host.OpenConference(s.Folder)
 	if err != nil {
@@ -183,7 +186,8 @@ func conferenceForFaults(s *connect.Session) (*host.Conference, error) {
 	}
 	for _, config := range conference.Configs {
 		if !config.Chaos {
-			return nil, console.Usagef("this conference does not allow faults, so nothing was done. To allow them, write \"chaos\": true in %s, and start the capitals again",
+			return nil, console.Usagef("this conference does not allow faults, so nothing was done. "+
+				"To allow them, write \"chaos\": true in %s, and start the capitals again",
 				filepath.Join(s.Folder, "*", host.ConfigFile))
 		}
 	}
@@ -191,7 +195,8 @@ func conferenceForFaults(s *connect.Session) (*host.Conference, error) {
 }
 
 // readFault reads a step, and puts the capital that leads in the place of the word leader.
-func readFault(ctx context.Context, e *console.Env, s *connect.Session, conference *host.Conference, kind scenarios.FaultKind, step string) (*scenarios.Fault, error) {
+func readFault(ctx context.Context, e *console.Env, s *connect.Session, conference *host.Conference,
+	kind scenarios.FaultKind, step string) (*scenarios.Fault, error) {
 	known, err := s.ReadCharter(ctx)
 	if err != nil {
 		return nil, err

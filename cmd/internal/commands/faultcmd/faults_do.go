@@ -32,7 +32,8 @@ func folderOf(conference *host.Conference, id string) (*host.Config, error) {
 }
 
 // crashOrRestart carries out a fault of machines, and returns what it did.
-func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, conference *host.Conference, f *scenarios.Fault) (string, error) {
+func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session,
+	conference *host.Conference, f *scenarios.Fault) (string, error) {
 	st := s.Status(ctx, nil, node.Local)
 	ids := f.Capitals
 	if len(ids) == 0 {
@@ -45,7 +46,9 @@ func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *conn
 			return "", err
 		}
 		if !host.IsLoopback(config.API.Address()) {
-			return "", console.Usagef("%s has the address %s, and %s works only on a loopback address such as 127.0.0.1, so nothing was done: stop or start its node yourself",
+			return "", console.Usagef("%s has the address %s, "+
+				"and %s works only on a loopback address such as 127.0.0.1, so nothing was done: "+
+				"stop or start its node yourself",
 				id, config.API.Address(), f.Kind)
 		}
 		configs = append(configs, config)
@@ -152,7 +155,8 @@ func linesDone(f *scenarios.Fault) string {
 	case f.Kind == scenarios.FaultIsolate:
 		return "Isolated: " + console.And(f.Capitals) + "."
 	case f.Kind == scenarios.FaultPartition:
-		return "Partitioned: " + strings.Join(console.NamesOf(f.Sides, func(side []string) string { return strings.Join(side, ", ") }), " | ") + "."
+		sides := console.NamesOf(f.Sides, func(side []string) string { return strings.Join(side, ", ") })
+		return "Partitioned: " + strings.Join(sides, " | ") + "."
 	case f.Kind == scenarios.FaultCut:
 		return "Cut: " + lines + "."
 	case f.Kind == scenarios.FaultSlow, f.Kind == scenarios.FaultDrop:

@@ -43,7 +43,9 @@ func SkipCommand(e *console.Env) *cli.Command {
 			if err != nil {
 				return err
 			}
-			return connect.InCluster(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error { return skip(ctx, e, c, s, length) })(c)
+			return connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
+				return skip(ctx, e, c, s, length)
+			})(c)
 		},
 	}
 }
@@ -71,13 +73,16 @@ func skip(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Sessio
 	s.UseKeysOf(s.Configs)
 	before := newestState(ctx, s)
 	if lacking := withoutFolder(conference, before); len(lacking) > 0 {
-		return console.Usagef("%s has no folder of %s, so nothing was done: skip sets the clocks of all nodes alike", conference.Folder, console.And(lacking))
+		return console.Usagef("%s has no folder of %s, so nothing was done: skip sets the clocks of all nodes alike",
+			conference.Folder, console.And(lacking))
 	}
 	switch {
 	case length == 0 && before == nil:
-		return console.Usagef("skip: no node answers, so the next deadline is not known: start the nodes, or name a time, such as parley skip 5d")
+		return console.Usagef("skip: no node answers, so the next deadline is not known: " +
+			"start the nodes, or name a time, such as parley skip 5d")
 	case length == 0 && before.NextDeadline == 0:
-		return console.Usagef("skip: no plan or agreement has a deadline now, so nothing was done: name a time, such as parley skip 5d")
+		return console.Usagef("skip: no plan or agreement has a deadline now, so nothing was done: " +
+			"name a time, such as parley skip 5d")
 	}
 	skipped, err := conference.Skip(ctx, func(now terms.Instant) terms.Instant {
 		if length == 0 {
@@ -106,7 +111,8 @@ func skip(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Sessio
 }
 
 // afterSkip waits until the record has reached a time, completes out, and says what fell due.
-func afterSkip(e *console.Env, c *cli.Context, s *connect.Session, before *api.State, target terms.Instant, out *skipResult) (told string) {
+func afterSkip(e *console.Env, c *cli.Context, s *connect.Session, before *api.State, target terms.Instant,
+	out *skipResult) (told string) {
 	waiting, cancel := context.WithTimeout(c.Context, c.Duration("wait"))
 	defer cancel()
 	var network *host.Network
@@ -114,7 +120,8 @@ func afterSkip(e *console.Env, c *cli.Context, s *connect.Session, before *api.S
 	if out.Recorded {
 		told = fellDue(c.Context, s, before, out)
 	} else {
-		told = "Nothing could be recorded yet. What fell due is recorded as soon as a leader has a quorum.\n" + connect.QuorumText(network) + s.LinesText(network)
+		told = "Nothing could be recorded yet. What fell due is recorded as soon as a leader has a quorum.\n" +
+			connect.QuorumText(network) + s.LinesText(network)
 	}
 	return e.Wrap(c, told) + closedText(e, c, s, out.Events)
 }

@@ -59,7 +59,7 @@ func MemberCommands(e *console.Env) []*cli.Command {
 			&cli.StringFlag{Name: "key", Usage: "the file with its public signing key, in PEM: `FILE`"},
 			&cli.StringFlag{Name: "new-folder", Usage: "create the folder with the capital's settings and keys: `DIR`"},
 			CAFlag()),
-		Action: connect.AsCapital(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error {
+		Action: connect.AsCapital(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 			x, err := newCapital(ctx, e, c, s, c.Args().First())
 			if err == nil {
 				err = checkAddresses(ctx, e, s, x.ID, x.Address, "")
@@ -77,7 +77,7 @@ func MemberCommands(e *console.Env) []*cli.Command {
 		Description: "Each capital that agrees runs this command. The capital is expelled when enough of the others have agreed.\n" +
 			"The charter says how many are enough; by default, all others except observers must agree.",
 		Flags: MoveFlags(),
-		Action: connect.AsCapital(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error {
+		Action: connect.AsCapital(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 			id := s.CapitalCalled(ctx, c.Args().First())
 			return changeMembership(ctx, e, c, s, &terms.Move{Verb: terms.VerbExpel, Against: id}, id)
 		}),
@@ -94,14 +94,18 @@ func newCapital(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 		return nil, err
 	}
 	word := id
-	id = scenarios.MatchID(word, append(console.NamesOf(list.Capitals, func(x api.CapitalView) string { return x.ID }), console.NamesOf(list.Motions, func(m terms.MotionView) string { return m.Capital })...))
+	capitals := console.NamesOf(list.Capitals, func(x api.CapitalView) string { return x.ID })
+	candidates := console.NamesOf(list.Motions, func(m terms.MotionView) string { return m.Capital })
+	id = scenarios.MatchID(word, append(capitals, candidates...))
 	if (!described || id != word) && slices.ContainsFunc(list.Capitals, func(x api.CapitalView) bool { return x.ID == id && !x.Expelled }) {
 		return nil, console.Usagef("admit: %s is already a capital of this conference", id)
 	}
 	if !described {
 		proposed := proposalsOf(list, id)
 		if len(proposed) == 0 {
-			return nil, console.Usagef("admit: there is no open proposal to admit %s. To make one, describe the new capital with --role and --new-folder DIR, or with --role, --key FILE and --raft HOST:PORT", id)
+			return nil, console.Usagef("admit: there is no open proposal to admit %s. "+
+				"To make one, describe the new capital with --role and --new-folder DIR, or with --role, "+
+				"--key FILE and --raft HOST:PORT", id)
 		}
 		x := proposed[len(proposed)-1]
 		e.PrintErr("parley: the proposed capital: %s", describe(x))
@@ -110,7 +114,9 @@ func newCapital(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 	x := &terms.Capital{ID: id, Name: cmp.Or(c.String("name"), text.UpperFirst(id)), Role: terms.Role(c.String("role")),
 		NonVoter: c.Bool("non-voter"), Address: c.String("raft")}
 	if x.Role == "" || c.IsSet("key") == c.IsSet("new-folder") {
-		return nil, console.Usagef("to describe a new capital, admit needs --role, and either --new-folder DIR or --key FILE. To agree to an earlier proposal, leave out all flags that describe the capital")
+		return nil, console.Usagef("to describe a new capital, admit needs --role, " +
+			"and either --new-folder DIR or --key FILE. To agree to an earlier proposal, " +
+			"leave out all flags that describe the capital")
 	}
 	for _, w := range c.StringSlice("weight") {
 		name, number, _ := strings.Cut(w, "=")
@@ -130,7 +136,8 @@ func newCapital(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 		return x, newFolder(ctx, e, c, s, x)
 	}
 	if _, _, err := net.SplitHostPort(x.Address); err != nil {
-		return nil, console.Usagef("with --key, --raft must be the HOST:PORT at which the other capitals reach %s, not %q", id, x.Address)
+		return nil, console.Usagef("with --key, --raft must be the HOST:PORT at which the other capitals reach %s, "+
+			"not %q", id, x.Address)
 	}
 	b, err := os.ReadFile(c.String("key"))
 	if err != nil {
@@ -146,7 +153,8 @@ func newCapital(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 			return x, nil
 		}
 	}
-	return nil, console.Usagef("--key: %s has no public ed25519 key in PEM. To write one, run openssl pkey -in signing.key -pubout -out FILE in the folder of %s", c.String("key"), id)
+	return nil, console.Usagef("--key: %s has no public ed25519 key in PEM. "+
+		"To write one, run openssl pkey -in signing.key -pubout -out FILE in the folder of %s", c.String("key"), id)
 }
 
 // proposalsOf returns the descriptions in the open proposals to admit a capital, the oldest first.
@@ -208,7 +216,8 @@ func newFolder(ctx context.Context, e *console.Env, c *cli.Context, s *connect.S
 		if err := s.Config.InitCapital(folder, x.ID, place, authority); err != nil {
 			return console.Usagef("admit: %v", err)
 		}
-		e.PrintErr("parley: wrote the folder %s. When %s is admitted, start it with: parley node --config %s", folder, x.ID, child.Quote(file))
+		e.PrintErr("parley: wrote the folder %s. When %s is admitted, start it with: parley node --config %s",
+			folder, x.ID, child.Quote(file))
 	}
 	config, err := host.LoadConfig(file)
 	var keys *identity.Capital
@@ -308,7 +317,8 @@ func changeMembership(ctx context.Context, e *console.Env, c *cli.Context, s *co
 				state.NotYet = append(state.NotYet, x.ID)
 			}
 		}
-		if s.Charter, err = s.Reader.Charter(ctx, node.Linearizable); err != nil { // if the capital was admitted, the charter has it now
+		// If the capital was admitted, the charter has it now.
+		if s.Charter, err = s.Reader.Charter(ctx, node.Linearizable); err != nil {
 			return err
 		}
 		for _, o := range list.Motions {
@@ -323,7 +333,7 @@ func changeMembership(ctx context.Context, e *console.Env, c *cli.Context, s *co
 			cmp.Or(strings.Join(state.NotYet, ", "), "nobody"), state.Needs)) + "\n"
 	}
 	if state.Carried && m.Verb == terms.VerbExpel {
-		state.RemovalWaitsFor = RemovalWaitsFor(s.Network(ctx), subject)
+		state.RemovalWaitsFor = removalWaitsFor(s.Network(ctx), subject)
 		text += e.Wrap(c, removalText(subject, state.RemovalWaitsFor))
 	}
 	if state.Carried && m.Verb == terms.VerbExpel && isInAStage(s.Charter, subject) {

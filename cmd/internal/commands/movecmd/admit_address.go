@@ -50,15 +50,20 @@ func checkAddresses(ctx context.Context, e *console.Env, s *connect.Session, id,
 			known = s.Config.Peers[i]
 		}
 		if x.ID == id && x.Expelled && i >= 0 && apiAddress != "" && known.Raft != raftAddress {
-			e.PrintErr("parley: the settings still have the old address of %s, %s. Write the new one into \"peers\" in the config.json of every capital, and restart them one by one", id, known.Raft)
+			e.PrintErr("parley: the settings still have the old address of %s, %s. "+
+				"Write the new one into \"peers\" in the config.json of every capital, and restart them one by one",
+				id, known.Raft)
 		}
 		for _, address := range []string{raftAddress, apiAddress} {
 			switch {
 			case x.ID == id || !sameAddress(address, known.Raft) && !sameAddress(address, known.API):
 			case !x.Expelled:
-				return console.Usagef("%s", report.Clean("admit: "+address+" is already an address of "+x.ID+". Describe "+id+" with another address, in --raft or --interface"))
+				return console.Usagef("%s",
+					report.Clean("admit: "+address+" is already an address of "+x.ID+". "+
+						"Describe "+id+" with another address, in --raft or --interface"))
 			case apiAddress != "":
-				e.PrintErr("parley: %s was an address of %s, which is expelled. Stop it, and move its folder away, before you start %s", address, x.ID, id)
+				e.PrintErr("parley: %s was an address of %s, which is expelled. Stop it, and move its folder away, "+
+					"before you start %s", address, x.ID, id)
 			}
 		}
 	}

@@ -9,9 +9,9 @@ import (
 	"github.com/parley-sim/parley/sim/report"
 )
 
-// RemovalWaitsFor returns the voters that the leader does not reach, if the others are no quorum without
+// removalWaitsFor returns the voters that the leader does not reach, if the others are no quorum without
 // an expelled one. The leader then keeps that node in Raft.
-func RemovalWaitsFor(n *host.Network, expelled string) []string {
+func removalWaitsFor(n *host.Network, expelled string) []string {
 	remaining := console.Those(n.Voters, func(id string) bool { return id != expelled })
 	missing := console.Those(remaining, func(id string) bool { return slices.Contains(n.Down, id) || n.Broken(n.Leader, id) })
 	if isRemoved := len(remaining) == len(n.Voters); isRemoved || len(remaining)-len(missing) > len(remaining)/2 {

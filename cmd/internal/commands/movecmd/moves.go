@@ -61,7 +61,8 @@ func ownFlags() map[string]cli.Flag {
 		"lasts": &cli.StringFlag{Name: "lasts", Usage: "how long the agreement lasts, such as 30d, or until which date: `TIME`",
 			DefaultText: "as in the file, or forever"},
 		"title": &cli.StringFlag{Name: "title", Usage: "the plan's title: `TEXT`"},
-		"version": console.CountFlag("version", "answer only version `N` of the text; if the text has changed, the move is refused", 0, 1<<30,
+		"version": console.CountFlag("version",
+			"answer only version `N` of the text; if the text has changed, the move is refused", 0, 1<<30,
 			"the present one, except for a yes: see parley help consent"),
 		"if":         &cli.StringFlag{Name: "if", Usage: "the move counts only while `CONDITION` holds, such as '{consented: paris, to: truce}'; write it as in a scenario file"},
 		"citing":     &cli.StringSliceFlag{Name: "citing", Usage: "say that `TERMS` are the reason: a,b"},
@@ -94,7 +95,8 @@ func MoveCommands(e *console.Env) (all []*cli.Command) {
 }
 
 // readMove reads a move from the command line. It does not check whether the rules allow the move.
-func readMove(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, verb terms.Verb, argument string) (*terms.Move, error) {
+func readMove(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, verb terms.Verb,
+	argument string) (*terms.Move, error) {
 	if verb == terms.VerbAmend && !c.IsSet("set") && !c.IsSet("drop") {
 		return nil, console.Usagef("amend: say what changes, with --set TERM=VALUE or --drop TERM")
 	}
@@ -203,7 +205,9 @@ func setTerms(s *connect.Session, c *cli.Context, words *scenarios.Words, plan s
 	} else {
 		change, err = words.Move("propose", s.Config.Capital, stepOf(c, terms.VerbAmend, plan))
 	}
-	kept := slices.DeleteFunc(slices.Clone(draft.Terms), func(old terms.Setting) bool { return connect.SetsTerm(change.Set, old.Term) })
+	kept := slices.DeleteFunc(slices.Clone(draft.Terms), func(old terms.Setting) bool {
+		return connect.SetsTerm(change.Set, old.Term)
+	})
 	draft.Terms = append(kept, change.Set...)
 	if !isOpen { // an open agenda lists its terms as they were tabled
 		slices.SortFunc(draft.Terms, func(a, b terms.Setting) int { return strings.Compare(a.Term, b.Term) })
@@ -224,7 +228,10 @@ func readProposal(e *console.Env, c *cli.Context, s *connect.Session, words *sce
 	} else if len(known.Plans) == 0 && s.Charter.Rules().HasOpenAgenda() && !c.IsSet("set") && !c.IsSet("from") {
 		return nil, console.Usagef("propose: write the whole text of %q with --set TERM=VALUE, once for each term", id)
 	} else if !c.IsSet("set") || c.IsSet("from") {
-		return nil, console.Usagef("the scenario has no plan %q%s\nIf the plan is new, write its text with --set TERM=VALUE, and leave out --from. If the plan is in another scenario, name that scenario with --from FILE", id, console.OneOf(id, console.PlanIDs(known)))
+		return nil, console.Usagef("the scenario has no plan %q%s\n"+
+			"If the plan is new, write its text with --set TERM=VALUE, and leave out --from. "+
+			"If the plan is in another scenario, name that scenario with --from FILE",
+			id, console.OneOf(id, console.PlanIDs(known)))
 	}
 	if c.IsSet("set") {
 		if err := setTerms(s, c, words, id, &draft); err != nil {
@@ -237,7 +244,8 @@ func readProposal(e *console.Env, c *cli.Context, s *connect.Session, words *sce
 		}
 	}
 	if term := agenda.Uncomputable(s.Charter, draft); term != "" {
-		return nil, console.Usagef("%s computes with %q, which is words in this conference: take that condition out, or found a conference on its file", id, term)
+		return nil, console.Usagef("%s computes with %q, which is words in this conference: "+
+			"take that condition out, or found a conference on its file", id, term)
 	}
 	draft.Title = cmp.Or(c.String("title"), draft.Title)
 	draft.Procedure = cmp.Or(c.String("procedure"), draft.Procedure)
@@ -248,9 +256,11 @@ func readProposal(e *console.Env, c *cli.Context, s *connect.Session, words *sce
 	if draft.Procedure == "" {
 		return nil, console.Usagef("say with --procedure which procedure decides on the plan%s", console.OneOf("", procedures))
 	} else if !slices.Contains(procedures, draft.Procedure) {
-		return nil, console.Usagef("the conference has no procedure %q: choose one with --procedure%s", draft.Procedure, console.OneOf(draft.Procedure, procedures))
+		return nil, console.Usagef("the conference has no procedure %q: choose one with --procedure%s",
+			draft.Procedure, console.OneOf(draft.Procedure, procedures))
 	}
-	return &terms.Move{Capital: s.Config.Capital, Verb: terms.VerbPropose, Plan: id, Draft: &draft, NoConsent: c.Bool("no-consent")}, nil
+	return &terms.Move{Capital: s.Config.Capital, Verb: terms.VerbPropose, Plan: id, Draft: &draft,
+		NoConsent: c.Bool("no-consent")}, nil
 }
 
 // stateFor reads the state that has the names for a move. A consent or a proposal does not wait for a leader for longer than
@@ -274,7 +284,8 @@ func stateFor(ctx context.Context, s *connect.Session, verb terms.Verb) (state a
 // wordsFor returns a reader for a move that is written as in a scenario file. The reader knows the
 // names that this move can use, such as those of capitals, terms and plans. These can include plans
 // that nobody has proposed yet.
-func wordsFor(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, verb terms.Verb, argument string) (*scenarios.Words, error) {
+func wordsFor(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, verb terms.Verb,
+	argument string) (*scenarios.Words, error) {
 	aboutAgreement := slices.Contains([]terms.Verb{terms.VerbDo, terms.VerbConfirm, terms.VerbReport}, verb)
 	if !aboutAgreement && verb != terms.VerbObject && verb != terms.VerbExtend && !c.IsSet("if") && !c.IsSet("lasts") {
 		// The move names no step and no report, so the record need not be read.

@@ -41,7 +41,8 @@ func refreshAgenda(ctx context.Context, s *connect.Session, c *cli.Context, verb
 }
 
 // readOnAgenda reads any move but a proposal.
-func readOnAgenda(s *connect.Session, c *cli.Context, words *scenarios.Words, verb terms.Verb, argument string) (m terms.Move, err error) {
+func readOnAgenda(s *connect.Session, c *cli.Context, words *scenarios.Words, verb terms.Verb,
+	argument string) (m terms.Move, err error) {
 	if verb == terms.VerbAmend {
 		m = terms.Move{Capital: s.Config.Capital, Verb: verb, Plan: argument, Drop: termsIn(s, c, "drop")}
 		m.Set, err = readOffers(s, c, words)
@@ -126,6 +127,7 @@ func readValue(s *connect.Session, words *scenarios.Words, flag, term, typed str
 // warnOfLasts warns of words that look as if they ended the agreement.
 func warnOfLasts(e *console.Env, charter *terms.Charter, m *terms.Move) {
 	if connect.SetsTerm(connect.OfferOf(m), "lasts") && agenda.TakesWords(charter, "lasts") {
-		e.PrintErr("parley: warning: the term lasts is only words, and does not end the agreement: for that, propose the plan with --lasts")
+		e.PrintErr("parley: warning: the term lasts is only words, and does not end the agreement: " +
+			"for that, propose the plan with --lasts")
 	}
 }

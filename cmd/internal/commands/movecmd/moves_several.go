@@ -27,7 +27,9 @@ func (j *joint) makesText() bool { return j.verb == terms.VerbPropose || j.verb 
 func moveAction(e *console.Env, verb terms.Verb) cli.ActionFunc {
 	return func(c *cli.Context) error {
 		j := &joint{verb: verb}
-		makeMove := connect.AsCapital(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error { return makeMove(ctx, e, c, s, j) })
+		makeMove := connect.AsCapital(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
+			return makeMove(ctx, e, c, s, j)
+		})
 		if !strings.Contains(console.ValueOf(c, "as"), ",") {
 			return makeMove(c)
 		}
@@ -59,7 +61,8 @@ func moveAction(e *console.Env, verb terms.Verb) cli.ActionFunc {
 // adviseAlone says how to repeat the move of one capital, and not those of the others.
 func adviseAlone(e *console.Env, id string, j *joint) {
 	if m := j.consent; m != nil {
-		e.PrintErr("parley: for that move, \"the same command\" is: parley consent %s --version %d --as %s", child.Quote(m.Plan), m.Version, id)
+		e.PrintErr("parley: for that move, \"the same command\" is: parley consent %s --version %d --as %s",
+			child.Quote(m.Plan), m.Version, id)
 	} else {
 		e.PrintErr("parley: to repeat only that move, write --as %s", id)
 	}
@@ -111,7 +114,8 @@ func makeMove(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Se
 	if err != nil {
 		return err
 	}
-	if version := connect.VersionMadeBy(&terms.Entry{Move: *move, Result: answer.Result}); version > 0 && answer.Outcome == node.Recorded {
+	version := connect.VersionMadeBy(&terms.Entry{Move: *move, Result: answer.Result})
+	if version > 0 && answer.Outcome == node.Recorded {
 		j.consent = &terms.Move{Verb: terms.VerbConsent, Plan: move.Plan, Version: version}
 	}
 	defer tellGuess(e, c, s, move, answer) // below the answer

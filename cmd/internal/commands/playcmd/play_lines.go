@@ -153,7 +153,9 @@ func (p *player) finish(*cli.Context) error {
 // reading returns the action of a command that reads this cluster.
 func (p *player) reading(read cli.ActionFunc) cli.ActionFunc {
 	return func(c *cli.Context) error {
-		if err := console.RefuseFlags(c, "is for another terminal; there, add --data "+child.Quote(p.folder), "watch", "follow"); err != nil {
+		err := console.RefuseFlags(c, "is for another terminal; there, add --data "+child.Quote(p.folder), "watch",
+			"follow")
+		if err != nil {
 			return err
 		}
 		for _, flag := range []string{"width", "color"} {

@@ -167,7 +167,8 @@ func (p *player) editsOfPlan(c *cli.Context, id string, offers []typedOffer) (ed
 	case s.Plan(id) == nil && offers == nil:
 		return nil, fmt.Errorf("there is no plan %q%s\nA new one needs --set TERM=VALUE", id, console.OneOf(id, console.PlanIDs(s)))
 	case s.Plan(id) == nil && len(s.Charter.Procedures) > 1 && !c.IsSet("procedure"):
-		return nil, errors.New("say with --procedure which one decides on the plan" + console.OneOf("", console.ProcedureNames(&s.Charter)))
+		return nil, errors.New("say with --procedure which one decides on the plan" + console.OneOf("",
+			console.ProcedureNames(&s.Charter)))
 	case edits != nil && slices.ContainsFunc(p.game.At.Report.Timeline, proposes):
 		return nil, fmt.Errorf("%s has been proposed with its text: amend that, or give the new plan another name", id)
 	}

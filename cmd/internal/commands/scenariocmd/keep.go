@@ -27,7 +27,8 @@ func checkKeep(c *cli.Context, sources []*inputs.Source) error {
 	case len(sources) > 1:
 		return console.Usagef("run: --keep writes one scenario: name one file, not %d", len(sources))
 	case len(sim.Programs(sources[0].Scenario)) == 0:
-		return console.Usagef("run: no program plays in %s, so there is nothing to keep: the same file and seed give the same run again", sources[0].File)
+		return console.Usagef("run: no program plays in %s, so there is nothing to keep: "+
+			"the same file and seed give the same run again", sources[0].File)
 	}
 	kept, err := os.Stat(name)
 	if played, other := os.Stat(sources[0].File); err == nil && other == nil && os.SameFile(kept, played) {
@@ -80,10 +81,12 @@ func keepRun(ctx context.Context, e *console.Env, name string, s *inputs.Source,
 			continue
 		}
 		if scope == keep.Everybody {
-			e.PrintErr("%s has the moves of all capitals in its script, and no policies, since they would have answered in another order.", name)
+			e.PrintErr("%s has the moves of all capitals in its script, and no policies, "+
+				"since they would have answered in another order.", name)
 		}
 		return save(text)
 	}
-	e.PrintErr("%s has the program's moves, but does not give the same record. This happens if several capitals move at the same instant: give them a replies_in such as 1h..2h.", name)
+	e.PrintErr("%s has the program's moves, but does not give the same record. "+
+		"This happens if several capitals move at the same instant: give them a replies_in such as 1h..2h.", name)
 	return console.Exit(sim.StatusUnknown)
 }

@@ -48,9 +48,11 @@ func LogCommand(e *console.Env) *cli.Command {
 			if err := console.RefuseFlags(c, inputs.NeedsScenario, "when", "seed", "with"); err != nil {
 				return err
 			}
-			return connect.OnceOrWatched(e, func(ctx context.Context, c *cli.Context, s *connect.Session) error { return printLogs(ctx, e, c, s) }, func(ctx context.Context, c *cli.Context, s *connect.Session, view *connect.Screen) (string, error) {
-				return logFrame(ctx, e, c, s, view)
-			})(c)
+			return connect.OnceOrWatched(e,
+				func(ctx context.Context, c *cli.Context, s *connect.Session) error { return printLogs(ctx, e, c, s) },
+				func(ctx context.Context, c *cli.Context, s *connect.Session, view *connect.Screen) (string, error) {
+					return logFrame(ctx, e, c, s, view)
+				})(c)
 		},
 	}
 }

@@ -34,7 +34,8 @@ func RunCommand(e *console.Env) *cli.Command {
 		Flags: console.WithText(
 			console.SeedFlag(),
 			inputs.WithFlag(),
-			console.ChoiceFlag("on", "the `KIND` of nodes: virtual, wall, cluster or direct", string(sim.Virtual), string(sim.Virtual), string(sim.Wall), string(sim.Cluster), string(sim.Direct)),
+			console.ChoiceFlag("on", "the `KIND` of nodes: virtual, wall, cluster or direct",
+				string(sim.Virtual), string(sim.Virtual), string(sim.Wall), string(sim.Cluster), string(sim.Direct)),
 			console.DirectFlag(),
 			console.BoolFlag("json", "print JSON: an object, or an array for several files or a folder"),
 			&cli.StringFlag{Name: "junit", Usage: "write the results as JUnit XML to file `F`, for CI systems"},
@@ -43,11 +44,14 @@ func RunCommand(e *console.Env) *cli.Command {
 			console.CountFlag("replays", "play `N` times with the same seed, and compare the runs", 0, 1_000_000, "once"),
 			console.BoolFlag("allow-programs", "run the programs that the scenario names for capitals (policy: {program: ...})"),
 			&cli.DurationFlag{Name: "patience", Usage: "give a program `T` of real time for each answer, such as 2m, and no limit for all together", DefaultText: "3s, and 30s in all",
-				Action: console.CheckValue("patience", "a time above 0 and up to 24h, such as 2m", func(d time.Duration) bool { return d > 0 && d <= sim.MaxPatience })},
+				Action: console.CheckValue("patience", "a time above 0 and up to 24h, such as 2m",
+					func(d time.Duration) bool { return d > 0 && d <= sim.MaxPatience })},
 			&cli.StringFlag{Name: "keep", Usage: "write to file `F` the scenario with the programs' moves in its script"},
 			console.NoMachinesFlag(),
 			console.ForFlag(),
-			console.BoolFlag("verbose", "tell the run in sentences, with each text, each vote, each name, the expectations that held, and the logs of programs"),
+			console.BoolFlag("verbose",
+				"tell the run in sentences, with each text, each vote, each name, the expectations that held, "+
+					"and the logs of programs"),
 			console.BoolFlag("quiet", "print only one line for each scenario, what failed and why, and technical causes", "q"),
 		),
 		Action: func(c *cli.Context) error { return run(e, c) },
@@ -82,11 +86,13 @@ func loadForRun(e *console.Env, c *cli.Context) ([]*inputs.Source, error) {
 	case err != nil:
 		return nil, err
 	case c.IsSet("trace") && on == sim.Cluster:
-		return nil, console.Usagef("run: --trace cannot be used with --on cluster, because the messages between real processes cannot be seen")
+		return nil, console.Usagef("run: --trace cannot be used with --on cluster, " +
+			"because the messages between real processes cannot be seen")
 	case c.IsSet("trace") && on == sim.Direct:
 		return nil, console.Usagef("run: --trace cannot be used with --on direct, because there are no nodes and no messages")
 	case c.IsSet("for") && (c.IsSet("trace") || c.IsSet("junit")):
-		return nil, console.Usagef("run: --for cannot be used with --trace or --junit, because these files hold what a party must not see: write them in another run")
+		return nil, console.Usagef("run: --for cannot be used with --trace or --junit, " +
+			"because these files hold what a party must not see: write them in another run")
 	case c.Bool("verbose") && c.Bool("quiet"):
 		return nil, console.Usagef("run: --verbose and --quiet contradict each other: leave out one of them")
 	case c.IsSet("html") && len(files) > 2:
@@ -119,7 +125,8 @@ func checkPrograms(c *cli.Context, sources []*inputs.Source) error {
 	for _, s := range sources {
 		for id, command := range sim.Programs(s.Scenario) {
 			if !c.Bool("allow-programs") {
-				return console.Usagef("run: in %s, a program plays %s: %s. Nothing was played. If you trust this program, add --allow-programs",
+				return console.Usagef("run: in %s, a program plays %s: %s. Nothing was played. "+
+					"If you trust this program, add --allow-programs",
 					s.File, id, strings.Join(command, " "))
 			}
 			if c.String("on") == string(sim.Cluster) {
@@ -137,7 +144,8 @@ func playRuns(e *console.Env, c *cli.Context, sources []*inputs.Source) ([]repor
 	var jobs []worker.Job
 	for _, s := range sources {
 		for n := range each {
-			j := worker.Job{Scenario: s.Scenario, Seed: new(console.SeedOf(c, s.Scenario)), On: sim.Backend(c.String("on")), Programs: c.Bool("allow-programs"), Brief: n > 0,
+			j := worker.Job{Scenario: s.Scenario, Seed: new(console.SeedOf(c, s.Scenario)),
+				On: sim.Backend(c.String("on")), Programs: c.Bool("allow-programs"), Brief: n > 0,
 				Patience: c.Duration("patience")}
 			if n == 0 && (c.IsSet("trace") || c.IsSet("html")) {
 				j.Text, j.MessagesApart = s.Text, !c.IsSet("trace")
@@ -174,7 +182,8 @@ func playRuns(e *console.Env, c *cli.Context, sources []*inputs.Source) ([]repor
 
 // runOf returns the run of a scenario, from the results of all its plays.
 func runOf(c *cli.Context, s *inputs.Source, plays []worker.Result) report.Run {
-	run := report.Run{Scenario: s.Scenario, Seed: console.SeedOf(c, s.Scenario), On: c.String("on"), Report: plays[0].Report, Err: plays[0].Err,
+	run := report.Run{Scenario: s.Scenario, Seed: console.SeedOf(c, s.Scenario), On: c.String("on"),
+		Report: plays[0].Report, Err: plays[0].Err,
 		NoMachines: c.Bool("no-machines"), Verbose: c.Bool("verbose")}
 	if c.IsSet("replays") {
 		run.Replays = compareReplays(plays)

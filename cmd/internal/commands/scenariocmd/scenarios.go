@@ -32,12 +32,14 @@ func ScenariosCommand(e *console.Env) *cli.Command {
 			case id == "" && c.IsSet("out"):
 				return console.Usagef("-o needs the ID of a scenario; parley scenarios lists the library")
 			case id != "" && !slices.Contains(library, id):
-				return console.Usagef("there is no scenario %q in the library%s", id, console.DidYouMean(id, library, "; parley scenarios lists the library"))
+				return console.Usagef("there is no scenario %q in the library%s",
+					id, console.DidYouMean(id, library, "; parley scenarios lists the library"))
 			case c.Bool("notes"):
 				if notes := scenarios.Notes(id); notes != "" {
 					return e.PrintOrCreate(c, notes)
 				}
-				return console.Usagef("there are no notes on %s; only the exercises for a class have notes: %s", id, strings.Join(scenarios.ForClass(), ", "))
+				return console.Usagef("there are no notes on %s; only the exercises for a class have notes: %s",
+					id, strings.Join(scenarios.ForClass(), ", "))
 			case id != "":
 				_, text, err := scenarios.Open(id)
 				if err != nil {
@@ -64,7 +66,8 @@ func listLibrary(e *console.Env, c *cli.Context) error {
 		for _, id := range shelf.IDs {
 			i, class := slices.Index(library, id), slices.Index(scenarios.ForClass(), id)
 			s := all[i]
-			list[i] = map[string]any{"id": id, "title": s.Title, "about": s.About, "capitals": console.CapitalIDs(&s.Charter), "for_class": class >= 0, "group": shelf.Name}
+			list[i] = map[string]any{"id": id, "title": s.Title, "about": s.About,
+				"capitals": console.CapitalIDs(&s.Charter), "for_class": class >= 0, "group": shelf.Name}
 			if class == 0 {
 				text += "\nFor a class (to play one: parley class ID; for the teacher's notes: parley scenarios ID --notes):\n"
 			}

@@ -41,11 +41,11 @@ func StressCommand(e *console.Env) *cli.Command {
 			inputs.WithFlag(),
 			console.JSONFlag(),
 		),
-		Action: func(c *cli.Context) error { return Stress(e, c) },
+		Action: func(c *cli.Context) error { return runStress(e, c) },
 	}
 }
 
-func Stress(e *console.Env, c *cli.Context) error {
+func runStress(e *console.Env, c *cli.Context) error {
 	survives, err := survivesOf(c)
 	if err != nil {
 		return err
@@ -57,7 +57,8 @@ func Stress(e *console.Env, c *cli.Context) error {
 	if err := checkFolder(c, "out"); err != nil {
 		return err
 	}
-	play, cores := func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) { return playOnRaft(ctx, e, s) }, runtime.NumCPU()
+	play := func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) { return playOnRaft(ctx, e, s) }
+	cores := runtime.NumCPU()
 	if len(s.Parties)*len(s.Script) >= largeScript {
 		play, cores = oneAtATime(play), 1
 		if os.Getenv("GOMEMLIMIT") == "" {
@@ -84,7 +85,8 @@ func Stress(e *console.Env, c *cli.Context) error {
 		return nil
 	}
 	if why := r.Failure(); why != "" {
-		return &console.Failure{Status: sim.StatusFailed, Text: s.ID + " does not survive every fault of " + survives.Words() + ". " + why}
+		return &console.Failure{Status: sim.StatusFailed, Text: s.ID + " does not survive every fault of " +
+			survives.Words() + ". " + why}
 	}
 	for _, warning := range r.Warnings() {
 		e.PrintErr("warning: %s", warning)
@@ -161,7 +163,8 @@ func checkFolder(c *cli.Context, flag string) error {
 	}
 	probe, err := os.CreateTemp(c.String(flag), ".parley-*")
 	if err != nil {
-		return console.Usagef("--%s: nothing can be written into the folder %s (%v): name another one", flag, c.String(flag), errors.Unwrap(err))
+		return console.Usagef("--%s: nothing can be written into the folder %s (%v): name another one",
+			flag, c.String(flag), errors.Unwrap(err))
 	}
 	return errors.Join(probe.Close(), os.Remove(probe.Name()))
 }
@@ -174,7 +177,8 @@ func writeScenarios(folder string, files map[string]string) error {
 	}
 	for name, text := range files {
 		if old, err := os.ReadFile(filepath.Join(folder, name)); err == nil && string(old) != text {
-			return console.Usagef("no file was written, because %s already exists with another text: empty the folder, or name another one", filepath.Join(folder, name))
+			return console.Usagef("no file was written, because %s already exists with another text: "+
+				"empty the folder, or name another one", filepath.Join(folder, name))
 		}
 	}
 	for name, text := range files {

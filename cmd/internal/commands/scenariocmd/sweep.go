@@ -67,29 +67,32 @@ func SweepCommand(e *console.Env) *cli.Command {
 			ext := filepath.Ext(c.String("out"))
 			switch {
 			case c.NArg() == 0:
-				return console.Usagef("sweep: name a scenario file; parley scenarios lists the library, and parley sweep merge RESULTS... merges shards")
+				return console.Usagef("sweep: name a scenario file; parley scenarios lists the library, " +
+					"and parley sweep merge RESULTS... merges shards")
 			case c.IsSet("out") && ext != ".jsonl" && ext != ".csv":
 				return console.Usagef("sweep: --out takes a file that ends with .jsonl or .csv, not %s", c.String("out"))
 			case c.Args().First() == "merge":
 				return mergeSweep(e, c, c.Args().Tail())
 			case c.Bool("resume") && ext != ".jsonl":
-				return console.Usagef("sweep: --resume goes on with a results file that ends with .jsonl: name it with --out. For a table, use parley sweep merge FILE.jsonl --out FILE.csv afterwards")
+				return console.Usagef("sweep: --resume goes on with a results file that ends with .jsonl: " +
+					"name it with --out. For a table, use parley sweep merge FILE.jsonl --out FILE.csv afterwards")
 			case c.NArg() > 1:
 				return console.Usagef("sweep: name one scenario, not %d", c.NArg())
 			}
-			return Sweep(e, c)
+			return runSweep(e, c)
 		},
 	}
 }
 
-// Sweep plays a scenario many times, and prints a summary. With --direct, it plays only the rules,
+// runSweep plays a scenario many times, and prints a summary. With --direct, it plays only the rules,
 // in this process. Otherwise, it plays on real Raft, in worker processes.
-func Sweep(e *console.Env, c *cli.Context) error {
+func runSweep(e *console.Env, c *cli.Context) error {
 	s, err := inputs.LoadOne(e, c.Args().First())
 	if err != nil {
 		return err
 	}
-	w, err := sweep.New(sweep.Config{Version: build.Version() + " " + runtime.Version(), Text: string(s.Text), Vary: c.StringSlice("vary"),
+	w, err := sweep.New(sweep.Config{Version: build.Version() + " " + runtime.Version(), Text: string(s.Text),
+		Vary: c.StringSlice("vary"),
 		Seed: c.Int64("seed"), Runs: c.Int("runs"), Direct: c.Bool("direct")}, s.Scenario)
 	if err != nil {
 		return console.Usagef("sweep: %v", err)
@@ -102,7 +105,8 @@ func Sweep(e *console.Env, c *cli.Context) error {
 		return err
 	}
 	if shard.Count(w.Runs) == 0 {
-		return console.Usagef("sweep: --shard: with %d runs, there is no run for shard %s; use fewer shards, or more --runs", w.Runs, shard)
+		return console.Usagef("sweep: --shard: with %d runs, there is no run for shard %s; "+
+			"use fewer shards, or more --runs", w.Runs, shard)
 	}
 	player := w.OnStateMachine
 	if w.Direct {
@@ -132,7 +136,8 @@ func shardOf(c *cli.Context) (sweep.Shard, error) {
 		index, notNumber := strconv.Atoi(first)
 		shard, err := sweep.ParseShard(strconv.Itoa(index+1) + "/" + parts)
 		if notNumber != nil || err != nil {
-			return shard, console.Usagef("sweep: --shard-from-zero: %.80q is not a shard: of 8 shards, the first is 0/8 and the last is 7/8; there can be %d", written, sweep.MaxShards)
+			return shard, console.Usagef("sweep: --shard-from-zero: %.80q is not a shard: "+
+				"of 8 shards, the first is 0/8 and the last is 7/8; there can be %d", written, sweep.MaxShards)
 		}
 		return shard, nil
 	}
@@ -195,7 +200,8 @@ func mergeSweep(e *console.Env, c *cli.Context, files []string) error {
 // summarize writes the results of a sweep to the file of --out, and prints a summary. It gets the
 // results from the function play, which must call emit with each result after those that are played
 // already. If an error stops play, the file is kept only if --resume can go on with it.
-func summarize(e *console.Env, c *cli.Context, w *sweep.Sweep, shard sweep.Shard, play func(played int, emit func(*sweep.Result) error) error) error {
+func summarize(e *console.Env, c *cli.Context, w *sweep.Sweep, shard sweep.Shard,
+	play func(played int, emit func(*sweep.Result) error) error) error {
 	if err := console.CheckWritable(c.String("html")); err != nil {
 		return err
 	}
@@ -230,9 +236,11 @@ func summarize(e *console.Env, c *cli.Context, w *sweep.Sweep, shard sweep.Shard
 	for _, t := range s.Technical {
 		switch t.Outcome {
 		case sweep.CheckFailed:
-			return &console.Failure{Status: sim.StatusFailed, Text: "a check failed in some runs: this is an error in Parley; please report it: see “Report a fault” in Parley's CONTRIBUTING.md"}
+			return &console.Failure{Status: sim.StatusFailed, Text: "a check failed in some runs: " +
+				"this is an error in Parley; please report it: see “Report a fault” in Parley's CONTRIBUTING.md"}
 		case sweep.Unfinished:
-			return &console.Failure{Status: sim.StatusUnknown, Text: "some runs could not be played to their end; the summary says how many"}
+			return &console.Failure{Status: sim.StatusUnknown, Text: "some runs could not be played to their end; " +
+				"the summary says how many"}
 		}
 	}
 	return nil

@@ -19,7 +19,9 @@ func writeExamples(e *console.Env, c *cli.Context, sum *sweep.Sum, s *sweep.Summ
 		return nil
 	}
 	stop := e.CountSeconds("cutting down examples")
-	examples, err := sum.Examples(c.Context, s, func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) { return playOnRaft(ctx, e, s) })
+	examples, err := sum.Examples(c.Context, s, func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
+		return playOnRaft(ctx, e, s)
+	})
 	if stop(); err != nil {
 		return err
 	}
@@ -38,11 +40,13 @@ func writeExamples(e *console.Env, c *cli.Context, sum *sweep.Sum, s *sweep.Summ
 	for _, x := range examples {
 		path := filepath.Join(folder, x.Name)
 		if x.Text == "" {
-			e.PrintErr("parley: there is no example of %s as %s: these runs ended otherwise when they were played from a file", x.Plan, x.Of.Outcome)
+			e.PrintErr("parley: there is no example of %s as %s: "+
+				"these runs ended otherwise when they were played from a file", x.Plan, x.Of.Outcome)
 			continue
 		}
 		if x.Of.Example = path; x.Impatient {
-			e.PrintErr("parley: %s needs more than its faults: with “answers_wait: true”, it ends otherwise. Add that key to your scenario, and sweep again", path)
+			e.PrintErr("parley: %s needs more than its faults: with “answers_wait: true”, it ends otherwise. "+
+				"Add that key to your scenario, and sweep again", path)
 		}
 	}
 	return nil

@@ -41,8 +41,10 @@ func ViewCommand(e *console.Env) *cli.Command {
 			inputs.WithFlag(),
 			&cli.Int64Flag{Name: "against", Usage: "play the scenario again with seed `N`, and show both", DefaultText: "no second run"},
 			&cli.StringFlag{Name: "at", Usage: "open the page at `M`: the number of an event, from 1, or a time such as 2025-03-08T21:05:00Z", DefaultText: "the end"},
-			&cli.StringFlag{Name: "html", Usage: "write the page to file `F`", DefaultText: "a temporary file; for a browser on Linux in ~/" + webpage.PagesFolder + ", for a week"},
-			console.CountFlag("port", "serve the page on port `N` of this machine until Ctrl-C, as for a tunnel", 0, 65535, "a file; for a cluster, any free port"),
+			&cli.StringFlag{Name: "html", Usage: "write the page to file `F`",
+				DefaultText: "a temporary file; for a browser on Linux in ~/" + webpage.PagesFolder + ", for a week"},
+			console.CountFlag("port", "serve the page on port `N` of this machine until Ctrl-C, as for a tunnel",
+				0, 65535, "a file; for a cluster, any free port"),
 			console.NoMachinesFlag(),
 			console.ForFlag(),
 			webpage.NoOpenFlag(),
@@ -55,12 +57,14 @@ func ViewCommand(e *console.Env) *cli.Command {
 				case err != nil:
 					return err
 				case who.Data == "" && who.API == "":
-					return console.Usagef("view: name a scenario or a trace, or a running cluster with --data DIR; parley scenarios lists the library")
+					return console.Usagef("view: name a scenario or a trace, or a running cluster with --data DIR; " +
+						"parley scenarios lists the library")
 				}
 				return viewCluster(e, c)
 			}
 			if len(names) == 2 && c.IsSet("against") {
-				return console.Usagef("view: --against plays one scenario twice, but you named two files: leave out --against, or name one scenario")
+				return console.Usagef("view: --against plays one scenario twice, but you named two files: " +
+					"leave out --against, or name one scenario")
 			}
 			if c.IsSet("port") && c.IsSet("html") {
 				return console.Usagef("view: take --port or --html, not both: --port serves the page, and --html writes it to a file")
@@ -77,7 +81,9 @@ func ViewCommand(e *console.Env) *cli.Command {
 				runs = append(runs, more...)
 			}
 			if len(runs) > 2 {
-				return console.Usagef("view: the page can show at most two runs, but there are %d in the files that you named: name fewer files, or files with fewer runs", len(runs))
+				return console.Usagef("view: the page can show at most two runs, "+
+					"but there are %d in the files that you named: name fewer files, or files with fewer runs",
+					len(runs))
 			}
 			for _, run := range runs {
 				if err := console.CheckFor(c, run.Scenario); err != nil {
@@ -199,12 +205,13 @@ func serveRuns(e *console.Env, c *cli.Context, moment string, runs []*trace.Run)
 // viewCluster serves the page of a running cluster until the command is interrupted.
 func viewCluster(e *console.Env, c *cli.Context) error {
 	if c.IsSet("at") || c.IsSet("seed") || c.IsSet("against") || c.IsSet("html") || c.IsSet("for") {
-		return console.Usagef("view: --at, --seed, --against, --for and --html do not work with a running cluster: name a scenario or a trace, or leave these flags out")
+		return console.Usagef("view: --at, --seed, --against, --for and --html do not work with a running cluster: " +
+			"name a scenario or a trace, or leave these flags out")
 	}
 	if c.IsSet("with") {
 		return console.Usagef("view: --with does not work with a running cluster: name a scenario, or leave it out")
 	}
-	return connect.InCluster(e, func(ctx context.Context, _ *cli.Context, s *connect.Session) error {
+	return connect.InCluster(func(ctx context.Context, _ *cli.Context, s *connect.Session) error {
 		if address := s.Play.Page; address != "" { // only that page has the scenario's clock
 			if err := console.RefuseFlags(c, "cannot be used, since parley play serves the page: "+address, "port"); err != nil {
 				return err
@@ -215,7 +222,8 @@ func viewCluster(e *console.Env, c *cli.Context) error {
 		if err != nil {
 			return err
 		}
-		p, err := live.ServeTyped(c.Context, c.Int("port"), s.Client, charter, connect.TypedFor(s.Config)) // unlike ctx, c.Context has no time limit
+		// Unlike ctx, c.Context has no time limit.
+		p, err := live.ServeTyped(c.Context, c.Int("port"), s.Client, charter, connect.TypedFor(s.Config))
 		if err != nil {
 			return webpage.PortError(err)
 		}

@@ -35,12 +35,15 @@ func WhyCommand(e *console.Env) *cli.Command {
 		Flags: console.WithText(
 			&cli.StringFlag{Name: "plan", Usage: "explain only plan `P`", DefaultText: "those that are not in force at the end"},
 			console.ChoiceFlag("to", "look for changes that lead to `OUTCOME`", "", why.Goals()...),
-			console.CountFlag("max-changes", "with `N` = 1, try only single changes; with more, all pairs and some larger groups", 2, 50, ""),
+			console.CountFlag("max-changes",
+				"with `N` = 1, try only single changes; with more, all pairs and some larger groups", 2, 50, ""),
 			console.CountFlag("limit", "list at most `N` changes; similar ones count as one", 0, 10_000,
 				fmt.Sprintf("3, or %d with --verbose or --json", why.DefaultLimit)),
-			console.CountFlag("plays", "play at most `N` runs on real Raft, for changes whose outcome only real Raft can show", 0, 1_000_000,
+			console.CountFlag("plays",
+				"play at most `N` runs on real Raft, for changes whose outcome only real Raft can show", 0, 1_000_000,
 				fmt.Sprintf("%d, or a few if a link is too slow for Raft", why.DefaultRaftRuns)),
-			console.CountFlag("negotiations", "if capitals bargain, play at most `N` single changes and pairs", 0, 1_000_000, "fewer for longer talks"),
+			console.CountFlag("negotiations", "if capitals bargain, play at most `N` single changes and pairs",
+				0, 1_000_000, "fewer for longer talks"),
 			console.BoolFlag("verbose", "also retell the run, and print more changes and what was tried"),
 			console.SeedFlag(),
 			inputs.WithFlag(),
@@ -85,13 +88,15 @@ func WhyCommand(e *console.Env) *cli.Command {
 
 // explain explains one plan. If plan is "", it explains the plans that are not in force at the end
 // or, if all are in force, all plans.
-func explain(ctx context.Context, e *console.Env, s *scenarios.Scenario, plan string, o why.Options) (answers []*why.Answer, err error) {
+func explain(ctx context.Context, e *console.Env, s *scenarios.Scenario, plan string,
+	o why.Options) (answers []*why.Answer, err error) {
 	player := func(ctx context.Context, s *scenarios.Scenario, whole bool) (*sim.Report, error) {
 		r := e.Pool.Play(ctx, &worker.Job{Scenario: s, Brief: !whole})
 		return r.Report, r.Err
 	}
 	base, err := why.PlayUnchanged(ctx, s, o.Seed, func(ctx context.Context, s *scenarios.Scenario, _ bool) (*sim.Report, error) {
-		results, err := e.Play(ctx, []worker.Job{{Scenario: s, On: backendOfWhy(s)}}) // with a progress bar, since many capitals take seconds
+		// With a progress bar, since many capitals take seconds.
+		results, err := e.Play(ctx, []worker.Job{{Scenario: s, On: backendOfWhy(s)}})
 		return results[0].Report, cmp.Or(err, results[0].Err)
 	})
 	if err != nil {
@@ -101,7 +106,9 @@ func explain(ctx context.Context, e *console.Env, s *scenarios.Scenario, plan st
 	if plan == "" {
 		plans = why.PlansToExplain(base)
 	}
-	estimate, err := console.Await(ctx, e, "counting changes", func() (time.Duration, error) { return estimateWhy(s, base, plans, o), nil })
+	estimate, err := console.Await(ctx, e, "counting changes", func() (time.Duration, error) {
+		return estimateWhy(s, base, plans, o), nil
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -31,7 +31,8 @@ func ClassCommand(e *console.Env) *cli.Command {
 			&cli.StringFlag{Name: "url", Usage: "students reach the class through a proxy or tunnel at `URL`, such as https://class.example.org"},
 			&cli.IntFlag{Name: "port", Usage: "serve the students' pages at port `N`", DefaultText: "7300, or another if it is taken"},
 			console.BoolFlag("new", "start a new class; the last class stays in its folder"),
-			console.FolderFlag("keep classes in the folder `DIR`; by default " + console.DataHome + "/ID-class, where ID is the scenario's id"),
+			console.FolderFlag("keep classes in the folder `DIR`; by default " + console.DataHome +
+				"/ID-class, where ID is the scenario's id"),
 			webpage.NoOpenFlag(),
 		},
 		Action: func(c *cli.Context) error {
@@ -45,11 +46,13 @@ func ClassCommand(e *console.Env) *cli.Command {
 			if err != nil {
 				return err
 			}
-			folder, continues, err := class.Folder(cmp.Or(c.String("data"), filepath.Join(console.DataHome, s.ID+"-class")), c.Bool("new"))
+			folder, continues, err := class.Folder(cmp.Or(c.String("data"),
+				filepath.Join(console.DataHome, s.ID+"-class")), c.Bool("new"))
 			if err != nil {
 				return console.Usagef("class: %v", err)
 			}
-			running, err := class.Open(c.Context, class.Options{Scenario: string(s.Named()), Folder: folder, Rooms: c.Int("rooms"), Network: c.Bool("network"),
+			running, err := class.Open(c.Context, class.Options{Scenario: string(s.Named()), Folder: folder,
+				Rooms: c.Int("rooms"), Network: c.Bool("network"),
 				URL: c.String("url"), Port: c.Int("port")})
 			if err != nil {
 				return err

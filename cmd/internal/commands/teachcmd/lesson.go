@@ -51,7 +51,8 @@ func LessonCommand(e *console.Env) *cli.Command {
 			console.BoolFlag("again", "start: keep the old folder under another name, and begin again"),
 			console.BoolFlag("instructor", "start: write the instructor's notes too"),
 			console.JSONFlag(),
-			console.BoolFlag("allow-programs", "report: run the programs of the students; check: run those of an exercise that does not come with Parley"),
+			console.BoolFlag("allow-programs", "report: run the programs of the students; check: "+
+				"run those of an exercise that does not come with Parley"),
 			&cli.StringSliceFlag{Name: "exercise", Usage: "report: only exercise `N`, with one line for each student. Or the folder of your own exercise, which then counts instead of the copies that students hand in; repeat it for earlier versions"},
 			&cli.StringFlag{Name: "junit", Usage: "report: write JUnit XML to file `F`"},
 			&cli.StringFlag{Name: "csv", Usage: "report: write a table for a spreadsheet to file `F`"},
@@ -79,7 +80,9 @@ func (l *lessonCall) run(word string, args []string) error {
 	}
 	f, known := words[word]
 	if !known {
-		return console.Usagef("lesson: there is no command %q%s", word, console.OneOf(word, []string{"list", "start", "check", "hint", "solution", "brief", "notes", "report", "new", "pack"}))
+		return console.Usagef("lesson: there is no command %q%s",
+			word, console.OneOf(word, []string{"list", "start", "check", "hint", "solution", "brief", "notes", "report",
+				"new", "pack"}))
 	}
 	if len(args) > 1 && word != "start" && word != "report" {
 		return console.Usagef("lesson %s: name at most one exercise, by its folder or its number", word)
@@ -105,7 +108,9 @@ func (l *lessonCall) list([]string) error {
 // start writes the files of an exercise into a folder, and prints the task.
 func (l *lessonCall) start(args []string) error {
 	if len(args) == 0 || len(args) > 2 {
-		return console.Usagef("lesson start: write the number of one exercise, or the folder or file of a teacher's own, and, if you like, a folder for your work: parley lesson start N [DIR]")
+		return console.Usagef("lesson start: write the number of one exercise, " +
+			"or the folder or file of a teacher's own, and, if you like, a folder for your work: " +
+			"parley lesson start N [DIR]")
 	}
 	x, err := findExercise(args[0])
 	if err != nil {
@@ -157,11 +162,13 @@ func (l *lessonCall) folder(args []string) (*lesson.Folder, error) {
 	}
 	switch len(found) {
 	case 0:
-		return nil, console.Usagef("there is no exercise in this folder; begin one with parley lesson start 1, or name the folder of your exercise")
+		return nil, console.Usagef("there is no exercise in this folder; begin one with parley lesson start 1, " +
+			"or name the folder of your exercise")
 	case 1:
 		return lesson.Open(filepath.Dir(found[0]))
 	}
-	return nil, console.Usagef("there is more than one exercise here; name the folder of one: %s", strings.Join(console.NamesOf(found, filepath.Dir), ", "))
+	return nil, console.Usagef("there is more than one exercise here; name the folder of one: %s",
+		strings.Join(console.NamesOf(found, filepath.Dir), ", "))
 }
 
 // check grades the student's files, saves the progress in the folder, and prints the grade.
@@ -204,7 +211,8 @@ func (l *lessonCall) grade(f *lesson.Folder, programs bool) (*lesson.Grade, erro
 	if err != nil {
 		return nil, err
 	}
-	return lesson.GradeFiles(l.c.Context, f.Lesson, files, &lessonPlayer{l.Pool, programs, f.Lesson.Number == 0}, lesson.Options{First: f.State.FirstAnswers, Folder: f.Dir})
+	return lesson.GradeFiles(l.c.Context, f.Lesson, files, &lessonPlayer{l.Pool, programs, f.Lesson.Number == 0},
+		lesson.Options{First: f.State.FirstAnswers, Folder: f.Dir})
 }
 
 // lessonPlayer is a [lesson.Player] that plays the scenarios of an exercise in worker processes.

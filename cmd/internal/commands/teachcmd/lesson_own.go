@@ -50,7 +50,8 @@ func exercisesToMark(values []string) (only *lessons.Lesson, originals []*lesson
 			return nil, nil, unknown
 		}
 		if len(values) > 1 {
-			return nil, nil, console.Usagef("lesson report: --exercise %s reports only that exercise: leave out the other --exercise", value)
+			return nil, nil, console.Usagef("lesson report: --exercise %s reports only that exercise: "+
+				"leave out the other --exercise", value)
 		}
 		only = x
 	}
@@ -76,7 +77,8 @@ func (l *lessonCall) newOwn(args []string) error {
 	if err := lesson.New(args[0]); err != nil {
 		return err
 	}
-	return l.Print("Wrote a small exercise to %s. Change brief.md, lesson.yaml and the scenarios in start and solution.\nThen check it: %s\n",
+	return l.Print("Wrote a small exercise to %s. "+
+		"Change brief.md, lesson.yaml and the scenarios in start and solution.\nThen check it: %s\n",
 		args[0], withArgs("parley lesson check", args))
 }
 

@@ -1,0 +1,2 @@
+// Package build knows the number of the release, and the commit from which the program was built.
+package build

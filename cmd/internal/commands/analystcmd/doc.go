@@ -1,0 +1,2 @@
+// Package analystcmd has the commands for analysts: import, analyze and export.
+package analystcmd

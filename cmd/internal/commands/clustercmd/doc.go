@@ -1,0 +1,3 @@
+// Package clustercmd has the commands that start, stop and read a cluster, such as up, status and
+// record.
+package clustercmd

@@ -1,0 +1,3 @@
+// Package console has what every command needs of its process: streams, the terminal, workers, exit
+// statuses and common flags.
+package console

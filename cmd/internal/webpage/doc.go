@@ -1,0 +1,2 @@
+// Package webpage writes or serves a page, and opens it in a browser.
+package webpage
