@@ -55,6 +55,9 @@ func TestTheSavingsLoseNoFinding(t *testing.T) {
 			continue
 		}
 		o := stress.Options{Seed: 1, Play: quickly, Survives: terms.Duration(1+seed%30) * terms.Hour}
+		if *update { // or the savings would be compared with themselves
+			o = stress.WithoutSavings(o)
+		}
 		r := must(stress.Test(t.Context(), []byte(text), o))
 		for _, f := range r.Findings {
 			found += fmt.Sprintln(f.Kind, f.Capital, f.CutOff, f.From, f.For, f.UpTo, f.AlsoFor, f.Changes)

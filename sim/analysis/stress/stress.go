@@ -45,6 +45,8 @@ type Options struct {
 
 	// NoLonger says that no fault longer than Survives is tried, which is much quicker.
 	NoLonger bool
+
+	noSavings bool // play the runs that savings.go leaves out, as a reference for tests
 }
 
 // The errors for scenarios that cannot be put under stress.
