@@ -42,6 +42,10 @@ type Receipt struct {
 	// call of Submit may have recorded the move, and false if only an earlier call may have.
 	InDoubt bool `json:"-"`
 
+	// NumberSpent is true if the move is refused outside the record, and another move there has its Number.
+	// Only package api sets it.
+	NumberSpent bool `json:"-"`
+
 	Number   uint64       `json:"number"`          // the capital's own number for the move; 0 if the move has none
 	Index    uint64       `json:"index,omitempty"` // index of the move's entry in Raft's log; 0 if it is not known
 	Result   terms.Result `json:"result,omitzero"` // the result of the move; if the Outcome is Unknown, it has at most a Code and a Reason

@@ -28,7 +28,7 @@ func (s *server) submit(w http.ResponseWriter, r *request) error {
 	if err := checkMove(&asked); err != nil {
 		return err
 	}
-	receipt, err := s.submitWithTime(r.Context(), &asked)
+	receipt, err := s.submitPastStandIns(r.Context(), &asked)
 	expulsion := s.expulsion(err)
 	isNotRecorded := errors.Is(err, node.ErrNotRecorded) && !receipt.MayBeRecorded
 	if expulsion != "" && (isNotRecorded || s.isExpelledBefore(r.Context(), receipt.Number)) {
@@ -39,6 +39,7 @@ func (s *server) submit(w http.ResponseWriter, r *request) error {
 	s.meters.moves.WithLabelValues(string(receipt.Outcome)).Inc()
 	answer := MoveAnswer{Outcome: receipt.Outcome, MayBeRecorded: receipt.MayBeRecorded, Number: receipt.Number, Index: receipt.Index,
 		Result: receipt.Result, Via: receipt.Via, Unsaved: s.opt.Unsaved != nil && s.opt.Unsaved() != ""}
+	answer.NumberSpent = receipt.NumberSpent
 	switch {
 	case err == nil:
 		s.addVersion(r.Context(), &asked.Move, &answer)

@@ -25,6 +25,27 @@ func (s *server) wasRefused(ctx context.Context, m terms.Move) bool {
 	return recorded != nil && keyOf(*recorded) == keyOf(standIn(m.Number))
 }
 
+// submitPastStandIns gives a new move the next number if a stand-in has its own: up to release 0.10.0, a refusal
+// left its number free. The record alone decides on that number, so a retry finds the move there.
+// A request of a kind that refuse answers is never passed on, since it can be the refused one.
+func (s *server) submitPastStandIns(ctx context.Context, asked *MoveRequest) (node.Receipt, error) {
+	canPass := asked.Number != 0 && asked.Time == nil && !LacksVersion(&asked.Move)
+	for ; ; asked.Number++ {
+		receipt, err := s.submitWithTime(ctx, asked)
+		if !canPass || !errors.Is(err, node.ErrWrongNumber) || receipt.MayBeRecorded {
+			return receipt, err
+		}
+		if s.ownMove(ctx, asked.Number) == nil { // this node can be behind
+			if _, readErr := s.capital.Read(ctx, node.Linearizable, func(*terms.State) {}); readErr != nil {
+				return undecided(receipt, asked.Number, readErr)
+			}
+		}
+		if !s.wasRefused(ctx, asked.Move) {
+			return receipt, err
+		}
+	}
+}
+
 // lacksProof reports whether the leader has refused the time of a move by the clocks alone, while another
 // copy may exist. That can arrive when its time has come.
 func (s *server) lacksProof(r *node.Receipt, asked *MoveRequest) bool {
@@ -58,6 +79,7 @@ func (s *server) refuse(ctx context.Context, m terms.Move, number uint64, why te
 		}
 	}
 	s.texts.forget(m)
+	refusal.NumberSpent = true
 	refusal.Result.Reason += fmt.Sprintf(". The number %d is used now: give a new move the next one, or none", number)
 	return refusal, nil
 }

@@ -248,3 +248,29 @@ func TestAnEarlyRetryFindsItsCopy(t *testing.T) {
 		t.Errorf("got %+v, %v; want it recorded", r, err)
 	}
 }
+
+func TestASpentNumberIsPassedOn(t *testing.T) {
+	f := newFake(t, "kyiv")
+	f.write()
+	f.write()
+	afterRestart := func(m terms.Move) (MoveAnswer, error) {
+		client, _ := serve(t, f, Options{Clock: stoppedClock, Restarted: true})
+		return client.Submit(t.Context(), m)
+	}
+	named := firstConsent
+	named.Version = 2
+	timed := named
+	timed.Time = stoppedClock()
+	for _, isRetry := range []bool{false, true} {
+		if a, err := afterRestart(firstConsent); a.Code != terms.RefusedUnseen || !a.NumberSpent {
+			t.Errorf("without a version: got %+v, %v; want it refused, and the number spent", a, err)
+		}
+		if a, err := afterRestart(timed); !isCode(err, CodeWrongNumber) {
+			t.Errorf("with a time: got %+v, %v; want a wrong number", a, err)
+		}
+		a, err := afterRestart(named)
+		if a.Outcome != node.Recorded || a.Number != 2 || a.Repeat != isRetry || a.NumberSpent {
+			t.Errorf("with a version: got %+v, %v; want it recorded once, with number 2", a, err)
+		}
+	}
+}

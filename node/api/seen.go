@@ -162,7 +162,7 @@ func (s *server) isLater(move terms.Instant, given answerTime) bool {
 // Each try checks it again, because with a new time it would count for a later proposal.
 func (s *server) chooseVersion(ctx context.Context, m *terms.Move, given *answerTime) (refusal string, err error) {
 	if s.wasRefused(ctx, *m) {
-		return "a move with this number was refused before: " + readAgain, nil
+		return "a move with this number was refused before: " + readAgain + " with its version", nil
 	}
 	if earlier, found := s.texts.sentBefore(*m); found {
 		m.Version, *given = earlier.version, earlier.given

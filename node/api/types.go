@@ -30,6 +30,9 @@ type MoveAnswer struct {
 	Version   int    `json:"version,omitempty"`    // for a recorded answer to a plan: the version of the text that it answered, or 0 if that is not known; if the outcome is unknown: the Version with which to send the move again
 	AmendedBy string `json:"amended_by,omitempty"` // id of the capital whose amendment made that version; "" if the text is as proposed
 
+	// NumberSpent says that a refusal has used up Number, although it has no Sequence.
+	NumberSpent bool `json:"number_spent,omitempty"`
+
 	Unsaved bool `json:"unsaved,omitempty"` // the data file of the capital that answers is gone: see Status.Unsaved
 }
 

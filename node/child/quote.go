@@ -28,5 +28,14 @@ func quoteFor(system, argument string) string {
 	case strings.HasSuffix(argument, `\`): // a backslash would cancel the closing quote
 		argument = filepath.Clean(argument)
 	}
-	return `"` + argument + `"`
+	return `"` + escapeQuotes(argument) + `"`
+}
+
+// escapeQuotes writes each double quote as \", and doubles the backslashes before it, as Windows programs read them.
+func escapeQuotes(argument string) string {
+	parts := strings.Split(argument, `"`)
+	for i, part := range parts[:len(parts)-1] {
+		parts[i] += part[len(strings.TrimRight(part, `\`)):]
+	}
+	return strings.Join(parts, `\"`)
 }

@@ -93,6 +93,10 @@ func (c *capital) retryUnchanged(ctx context.Context, move terms.Move) (a api.Mo
 		return a, node.ErrNotRecorded
 	}
 	_, _ = n.Read(ctx, node.Local, func(s *terms.State) { move.Number = s.LastNumber(c.id) + 1 })
+	return c.sendUntilKnown(ctx, move)
+}
+
+func (c *capital) sendUntilKnown(ctx context.Context, move terms.Move) (a api.MoveAnswer, err error) {
 	for {
 		if a, err = c.client().Submit(ctx, move); !a.MayBeRecorded || ctx.Err() != nil {
 			return a, err

@@ -93,7 +93,11 @@ func (w *world) negotiate(c *capital, random *rand.Rand, lastRound chan struct{}
 				submit = c.retryUnchanged
 			}
 		}
-		w.makeMove(c, move, last, submit)
+		if a := w.makeMove(c, move, last, submit); a.NumberSpent {
+			last = c.read(move.Plan, last)
+			move.Number, move.Version, move.Text = a.Number, last.version, move.Text+", again"
+			w.reuseNumber(c, move, last)
+		}
 	}
 	w.talks.mu.Lock()
 	defer w.talks.mu.Unlock()
@@ -112,7 +116,7 @@ func (c *capital) read(plan string, last reading) reading {
 	return reading{n, plan, a.Plan.Version}
 }
 
-func (w *world) makeMove(c *capital, move terms.Move, last reading, submit func(context.Context, terms.Move) (api.MoveAnswer, error)) {
+func (w *world) makeMove(c *capital, move terms.Move, last reading, submit submitter) api.MoveAnswer {
 	made := &madeMove{given: time.Now()}
 	if n, _ := c.current(); n == last.node && move.Plan == last.plan {
 		made.read = last.version
@@ -140,6 +144,39 @@ func (w *world) makeMove(c *capital, move terms.Move, last reading, submit func(
 	if move.Verb == terms.VerbPropose && made.answer.Outcome == node.Recorded {
 		w.talks.plan = move.Plan
 	}
+	return made.answer
+}
+
+type submitter func(context.Context, terms.Move) (api.MoveAnswer, error)
+
+// reuseNumber answers with the number of a refused move, and repeats that as if the answer was lost.
+func (w *world) reuseNumber(c *capital, move terms.Move, last reading) {
+	if move.Version == 0 { // the plan could not be read
+		return
+	}
+	w.makeMove(c, move, last, func(ctx context.Context, move terms.Move) (api.MoveAnswer, error) {
+		first, _ := c.sendUntilKnown(ctx, move)
+		second, err := c.sendUntilKnown(ctx, move)
+		if first.Sequence != second.Sequence {
+			w.ledger.fail("reused: %q is move %d, and its retry move %d", move.Text, first.Sequence, second.Sequence)
+		}
+		if first.Sequence == 0 && c.endsWithStandIn(move.Number) {
+			w.ledger.fail("reused: %q did not get the next number: %s", move.Text, first.Reason)
+		}
+		return second, err
+	})
+}
+
+// endsWithStandIn reports whether the capital's last move only holds a number.
+func (c *capital) endsWithStandIn(number uint64) bool {
+	if n, _ := c.current(); n != nil {
+		for _, e := range slices.Backward(n.Record()) {
+			if e.Move.Capital == c.id {
+				return e.Move.Number == number && e.Move.Verb == terms.VerbClock && e.Move.Text != ""
+			}
+		}
+	}
+	return false
 }
 
 // awaitLastRound checks that each capital can object while only confine and wrong-clock last. A
