@@ -42,7 +42,7 @@ type Receipt struct {
 	// call of Submit may have recorded the move, and false if only an earlier call may have.
 	InDoubt bool `json:"-"`
 
-	// NumberSpent is true if the move is refused outside the record, and another move there has its Number.
+	// NumberSpent is true if the move is refused outside the record, and a stand-in there has its Number.
 	// Only package api sets it.
 	NumberSpent bool `json:"-"`
 

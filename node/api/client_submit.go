@@ -75,6 +75,7 @@ func (c *Client) SubmitGivenAt(ctx context.Context, move terms.Move, began time.
 		}
 		if answer.MayBeRecorded {
 			answer.Version = move.Version
+			move.Number = max(move.Number, answer.Number) // it is higher if the move's own was spent
 		}
 		switch {
 		case err == nil:

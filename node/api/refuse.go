@@ -21,9 +21,10 @@ func standIn(number uint64) terms.Move {
 
 // wasRefused reports whether the record has a stand-in with the number of a move.
 func (s *server) wasRefused(ctx context.Context, m terms.Move) bool {
-	recorded := s.ownMove(ctx, m.Number)
-	return recorded != nil && keyOf(*recorded) == keyOf(standIn(m.Number))
+	return isStandIn(s.ownMove(ctx, m.Number))
 }
+
+func isStandIn(m *terms.Move) bool { return m != nil && keyOf(*m) == keyOf(standIn(m.Number)) }
 
 // submitPastStandIns gives a new move the next number if a stand-in has its own: up to release 0.10.0, a refusal
 // left its number free. The record alone decides on that number, so a retry finds the move there.
@@ -35,12 +36,14 @@ func (s *server) submitPastStandIns(ctx context.Context, asked *MoveRequest) (no
 		if !canPass || !errors.Is(err, node.ErrWrongNumber) || receipt.MayBeRecorded {
 			return receipt, err
 		}
-		if s.ownMove(ctx, asked.Number) == nil { // this node can be behind
+		holder := s.ownMove(ctx, asked.Number)
+		if holder == nil { // this node can be behind
 			if _, readErr := s.capital.Read(ctx, node.Linearizable, func(*terms.State) {}); readErr != nil {
 				return undecided(receipt, asked.Number, readErr)
 			}
+			holder = s.findOwnMove(asked.Number)
 		}
-		if !s.wasRefused(ctx, asked.Move) {
+		if !isStandIn(holder) {
 			return receipt, err
 		}
 	}
@@ -79,7 +82,7 @@ func (s *server) refuse(ctx context.Context, m terms.Move, number uint64, why te
 		}
 	}
 	s.texts.forget(m)
-	refusal.NumberSpent = true
+	refusal.NumberSpent = receipt.Result.Sequence > 0 // otherwise another move had the number
 	refusal.Result.Reason += fmt.Sprintf(". The number %d is used now: give a new move the next one, or none", number)
 	return refusal, nil
 }

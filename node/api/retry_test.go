@@ -274,3 +274,22 @@ func TestASpentNumberIsPassedOn(t *testing.T) {
 		}
 	}
 }
+
+func TestAClientRetriesWithTheNumberThatItsMoveGot(t *testing.T) {
+	f := newFake(t, "kyiv")
+	for number := range uint64(2) {
+		m := standIn(number + 1)
+		m.Capital, m.Time = f.id, stoppedClock()
+		f.apply(m)
+	}
+	var sent []uint64
+	f.submit = func(m terms.Move) (node.Receipt, error, bool) {
+		sent = append(sent, m.Number)
+		return node.Receipt{Outcome: node.Unknown, MayBeRecorded: true, Number: m.Number}, node.ErrUnknown, len(sent) == 3
+	}
+	client, _ := serve(t, f, Options{Clock: stoppedClock})
+	a, err := client.SubmitUntilKnown(t.Context(), terms.Move{Verb: terms.VerbSay, Text: "hello", Number: 1})
+	if a.Outcome != node.Recorded || !slices.Equal(sent, []uint64{1, 2, 3, 3}) {
+		t.Errorf("got %+v, %v, after the numbers %v", a, err, sent)
+	}
+}

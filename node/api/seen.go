@@ -205,7 +205,12 @@ func (s *server) ownMove(ctx context.Context, number uint64) *terms.Move {
 	if number == 0 || number > last {
 		return nil
 	}
-	entries := s.capital.Record()
+	return s.findOwnMove(number)
+}
+
+// findOwnMove is ownMove without a read that can fail. It can search the whole record.
+func (s *server) findOwnMove(number uint64) *terms.Move {
+	me, entries := s.capital.ID(), s.capital.Record()
 	for i := range slices.Backward(entries) {
 		if m := &entries[i].Move; m.Capital == me && m.Number == number {
 			return m

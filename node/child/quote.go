@@ -28,14 +28,7 @@ func quoteFor(system, argument string) string {
 	case strings.HasSuffix(argument, `\`): // a backslash would cancel the closing quote
 		argument = filepath.Clean(argument)
 	}
-	return `"` + escapeQuotes(argument) + `"`
-}
-
-// escapeQuotes writes each double quote as \", and doubles the backslashes before it, as Windows programs read them.
-func escapeQuotes(argument string) string {
-	parts := strings.Split(argument, `"`)
-	for i, part := range parts[:len(parts)-1] {
-		parts[i] += part[len(strings.TrimRight(part, `\`)):]
-	}
-	return strings.Join(parts, `\"`)
+	// Doubled, a quote ends the string in neither shell; after \", both would run the rest. But only PowerShell 7
+	// then passes the argument on whole.
+	return `"` + strings.ReplaceAll(argument, `"`, `""`) + `"`
 }

@@ -8,7 +8,7 @@ func TestQuote(t *testing.T) {
 		{"My talks.yaml", "'My talks.yaml'", `"My talks.yaml"`},
 		{`C:\Ana's`, `'C:\Ana'\''s'`, `"C:\Ana's"`},
 		{"$(x)", "'$(x)'", "'$(x)'"},
-		{`say: "a, \"b"`, `'say: "a, \"b"'`, `"say: \"a, \\\"b\""`},
+		{`say: "a & b"`, `'say: "a & b"'`, `"say: ""a & b"""`},
 		{"", "''", `""`},
 	} {
 		if sh, windows := quoteFor("linux", c[0]), quoteFor("windows", c[0]); sh != c[1] || windows != c[2] {

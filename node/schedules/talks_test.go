@@ -95,7 +95,7 @@ func (w *world) negotiate(c *capital, random *rand.Rand, lastRound chan struct{}
 		}
 		if a := w.makeMove(c, move, last, submit); a.NumberSpent {
 			last = c.read(move.Plan, last)
-			move.Number, move.Version, move.Text = a.Number, last.version, move.Text+", again"
+			move.Number = a.Number
 			w.reuseNumber(c, move, last)
 		}
 	}
@@ -150,12 +150,15 @@ func (w *world) makeMove(c *capital, move terms.Move, last reading, submit submi
 type submitter func(context.Context, terms.Move) (api.MoveAnswer, error)
 
 // reuseNumber answers with the number of a refused move, and repeats that as if the answer was lost.
-func (w *world) reuseNumber(c *capital, move terms.Move, last reading) {
+func (w *world) reuseNumber(c *capital, refused terms.Move, last reading) {
+	move := refused
+	move.Version, move.Text = last.version, move.Text+", again"
 	if move.Version == 0 { // the plan could not be read
 		return
 	}
 	w.makeMove(c, move, last, func(ctx context.Context, move terms.Move) (api.MoveAnswer, error) {
 		first, _ := c.sendUntilKnown(ctx, move)
+		_, _ = c.sendUntilKnown(ctx, refused) // a late copy: checkTalks finds it if it counts
 		second, err := c.sendUntilKnown(ctx, move)
 		if first.Sequence != second.Sequence {
 			w.ledger.fail("reused: %q is move %d, and its retry move %d", move.Text, first.Sequence, second.Sequence)
