@@ -164,6 +164,7 @@ func (p *parser) someVoters(v value) []string {
 
 // findCapitals returns the capital that a word names, or all members if the word names a group.
 func (p *parser) findCapitals(v value) []string {
+	p.putCapitalID(v)
 	t := p.word(v)
 	members, known := p.groups.find(p, v)
 	switch {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
 )
 
 // auto is the value of the key "horizon" for a run that lasts as long as its script and its votes need.
@@ -14,10 +15,24 @@ func (p *parser) readHorizon(f value) {
 	s := p.scenario
 	v, given := f.get("horizon")
 	s.Horizon = defaultHorizon
-	s.RunsOn = v.is(auto) || p.format2 && !given
+	_, isLeast := leastHorizon(v)
+	s.RunsOn = v.is(auto) || isLeast || p.format2 && !given
 	p.hasHorizon = given && !s.RunsOn
 	if p.hasHorizon {
 		s.Horizon = cmp.Or(p.horizon(v), defaultHorizon)
+	}
+}
+
+// leastHorizon returns the time in "at least 60d".
+func leastHorizon(v value) (least value, found bool) {
+	op, length := spelling.Comparison(v.text)
+	return v.withText(length, v.pos), op == terms.OpAtLeast
+}
+
+// readLeastHorizon lengthens the run as a step at that time would. It follows the policies, which keep their pace.
+func (p *parser) readLeastHorizon(f value) {
+	if least, found := leastHorizon(f.at("horizon")); found {
+		p.lastUntil(p.horizon(least))
 	}
 }
 

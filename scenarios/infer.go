@@ -11,8 +11,8 @@ import (
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 )
 
-// A file without the key "terms" has the terms that its plans and amendments set. Limits and
-// conditions add nothing, because they are private, and all parties read the charter.
+// A file without the key "terms" has the terms that its plans and amendments set and, in format 2, those
+// that are pledged. Limits and conditions add nothing, because they are private, and all parties read the charter.
 
 // inference has the terms of such a file.
 type inference struct {
@@ -28,9 +28,10 @@ type inference struct {
 // inferred is a term with all the values that the file gives it.
 type inferred struct {
 	terms.Term
-	name   value // where it is first set
-	values []value
-	texts  []int // the indexes of the texts that set it, in rising order
+	name    value // where it is first set
+	values  []value
+	pledges []value // the values that are pledged
+	texts   []int   // the indexes of the texts that set it, in rising order
 }
 
 // text is a plan's terms, or what an amendment sets.
@@ -74,8 +75,16 @@ func (p *parser) inferTerms(plans, script value) {
 		}
 		p.collect(asSettings(t.value), i)
 	}
+	if p.format2 {
+		p.collectPledges(script)
+	}
 	for _, t := range x.terms {
-		p.inferKind(&t.Term, t.values, p.uses[t.ID])
+		if t.texts == nil {
+			p.inferPledged(t)
+		} else {
+			p.inferKind(&t.Term, t.values, p.uses[t.ID])
+			p.allowPledges(t)
+		}
 		p.warnOfLostZeros(t)
 		p.scenario.Charter.Terms = append(p.scenario.Charter.Terms, t.Term)
 	}

@@ -71,3 +71,11 @@ func (n *node) index(key string) int {
 	}
 	return i
 }
+
+// Keys returns the keys of the mapping at a path, or the indexes of a list.
+func (l *Places) Keys(path ...string) []string {
+	if _, found := l.Written(path...); !found {
+		return nil
+	}
+	return namesOf(l.node(l.writtenPath(path)...).entries, func(e *entry) string { return e.key })
+}

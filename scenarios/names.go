@@ -32,16 +32,20 @@ func (p *parser) deriveIDs(v value) {
 	if v.kind != mapping {
 		return
 	}
+	taken := map[string]string{} // by the key of an id: its name
+	for _, e := range slices.Backward(v.entries) {
+		if isID(e.key) {
+			taken[spelling.Key(e.key)] = cmp.Or(e.name, e.key)
+		}
+	}
 	for i := range v.entries {
 		e := &v.entries[i]
 		if id := derivedID(e.key); id != "" {
-			p.addWork(e.pos, len(v.entries))
-			for _, other := range v.entries {
-				if isID(other.key) && spelling.Key(other.key) == spelling.Key(id) {
-					p.stop(e.pos, "", "%s and %s would both have the id %s; give one of them another name",
-						quote(cmp.Or(other.name, other.key)), quote(e.key), id)
-				}
+			if other := taken[spelling.Key(id)]; other != "" {
+				p.stop(e.pos, "", "%s and %s would both have the id %s; give one of them another name",
+					quote(other), quote(e.key), id)
 			}
+			taken[spelling.Key(id)] = spelling.Word(e.key)
 			e.key, e.name = id, spelling.Word(e.key)
 		}
 		if e.name != "" {
@@ -75,6 +79,17 @@ func (p *parser) idsNamed(name value, known []string) (ids []string) {
 		add(s.Plans[i].ID, s.Plans[i].Draft.Title)
 	}
 	return ids
+}
+
+// putCapitalID replaces a capital's name in the tree by the id that was derived from it. A respelling would do the
+// same, but compares the name with all capitals, and needs another pass.
+func (p *parser) putCapitalID(v value) {
+	if len(p.derived) == 0 || v.kind != scalar || isID(v.text) {
+		return
+	}
+	if id := p.derived[nameKey(v.text)]; p.scenario.Charter.Capital(id) != nil {
+		v.text = id
+	}
 }
 
 // withPlanID turns the name of a plan into its id, where free words can stand too and so none is unknown.

@@ -110,6 +110,18 @@ func (w *Words) Lasts(source, text string, d *terms.Draft) error {
 	})
 }
 
+// Time reads a point in time, as the key "at" of a step says it: "2d12h", "day 3 12:00" or a date.
+func (w *Words) Time(text string) (at terms.Instant, err error) {
+	err = w.read("", WriteText(strings.TrimSpace(text)), func(p *parser, v value) {
+		if NotationOf(v.text) == AsOffset {
+			at = w.charter.Zone.Add(w.charter.Start, p.length(v))
+		} else {
+			at = w.charter.Start.Add(p.pointInRun(v))
+		}
+	})
+	return at, err
+}
+
 // Move reads a move of a capital. The text is like a step of a script, but does not say when or by
 // whom: "{consent: truce, if: {...}}". JSON is accepted too. If m is a proposal, m.Plan is the id
 // of the plan, and m.Draft is nil.
