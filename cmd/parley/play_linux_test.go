@@ -87,7 +87,9 @@ func TestAPlayTakesNewOffers(t *testing.T) {
 
 // playOnTerminal returns a play at its first prompt, and its cluster.
 func playOnTerminal(t *testing.T) (*pseudoTerminal, localCluster) {
-	p := startOnTerminal(t, 24, 80, namedParley(t, t.TempDir(), "play", "lost-veto"))
+	cmd := namedParley(t, t.TempDir(), "play", "lost-veto")
+	cmd.Env = append(cmd.Environ(), "TERM=xterm")
+	p := startOnTerminal(t, 24, 80, cmd)
 	p.mustRead("day 1> ")
 	return p, localCluster{t, regexp.MustCompile(`--data (\S+)`).FindStringSubmatch(p.output)[1]}
 }
@@ -152,7 +154,7 @@ func TestAPlayLeavesNothingBehind(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
 	for name, end := range map[string]func(p *pseudoTerminal, node int){
-		"Ctrl-C":      func(p *pseudoTerminal, _ int) { p.press("\x03") },
+		"a signal":    func(p *pseudoTerminal, _ int) { _ = p.cmd.Process.Signal(syscall.SIGINT) },
 		"a hang-up":   func(p *pseudoTerminal, _ int) { _ = p.cmd.Process.Signal(syscall.SIGHUP) },
 		"a dead node": func(_ *pseudoTerminal, node int) { _ = syscall.Kill(node, syscall.SIGKILL) },
 	} {

@@ -13,10 +13,10 @@ import (
 // ReadTime reads a time as a script has it, such as 2d12h, or as a report or the page shows it: "Day 3 · 12:00", "9 Mar".
 // A date without a year is the first from the start on.
 func (w Words) ReadTime(typed string) (terms.Instant, error) {
-	if since, err := scenarios.ReadLength(typed); err == nil {
-		return w.zone().Add(w.charter.Start, since), nil
+	if at, err := scenarios.NewWords(w.charter, nil).Time(typed); err == nil {
+		return at, nil
 	}
-	if at, err := scenarios.ReadInstantIn(typed, w.zone()); err == nil {
+	if at, err := scenarios.ReadInstantIn(typed, w.zone()); err == nil { // a file takes no date before its start
 		return at, nil
 	}
 	words := strings.FieldsFunc(typed, func(r rune) bool { return strings.ContainsRune(" \u00a0,·", r) })

@@ -131,3 +131,13 @@ func Uncomputable(c *terms.Charter, d terms.Draft) (term string) {
 	}}.Draft(d)
 	return term
 }
+
+// Meet adds the new terms of a text to a copy of an open agenda, so that the rest of a move can name them.
+func Meet(c *terms.Charter, text []terms.Setting) {
+	known := NamesIn(c)
+	for _, x := range text {
+		if known.Add(x.Term) {
+			c.Terms = append(c.Terms, terms.Term{ID: x.Term, Kind: terms.KindChoice})
+		}
+	}
+}

@@ -77,7 +77,7 @@ func flagHint(cmd *cli.Command, written string) string {
 		}
 	}
 	if cmd.Name == "amend" && written == "lasts" {
-		return "; an amendment changes only terms, so withdraw the plan, and propose it again with --lasts"
+		return "; an amendment changes only terms, so propose a plan under another name, with --set and --lasts"
 	}
 	if near := misspelt(written, known); near != "" {
 		return "; did you mean --" + near + "?"

@@ -41,33 +41,6 @@ func VersionMadeBy(x *terms.Entry) (version int) {
 // the better that can tell which version it is about.
 const LookUpTime = 2 * time.Second
 
-// PlanCalled returns the id of the plan that a word spells, in the scenario or in the record. If it
-// finds none, it returns the word.
-func PlanCalled(ctx context.Context, e *console.Env, c *cli.Context, s *Session, word string) string {
-	var written []string
-	if known, err := ScenarioOf(e, c, s); err == nil {
-		written = console.PlanIDs(known)
-	}
-	if slices.Contains(written, word) {
-		return word
-	}
-	// The first read needs no leader. The second also has the newest plans.
-	ctx, cancel := context.WithTimeout(ctx, LookUpTime)
-	defer cancel()
-	id := word
-	for _, consistency := range []node.Consistency{node.Local, s.Consistency} {
-		list, err := s.LookUp(ctx, consistency)
-		if err != nil {
-			return id
-		}
-		ids := append(console.NamesOf(list.Plans, func(p terms.PlanView) string { return p.ID }), written...)
-		if id = scenarios.MatchID(word, ids); slices.Contains(ids, word) {
-			break
-		}
-	}
-	return id
-}
-
 // ScenarioOf returns the scenario that --from names or, without --from, that of the conference. If
 // the conference has no scenario, the result is an empty one.
 func ScenarioOf(e *console.Env, c *cli.Context, s *Session) (*scenarios.Scenario, error) {

@@ -64,7 +64,10 @@ func (s *Session) CapitalCalled(ctx context.Context, word string) string {
 	if list, err := s.Reader.Capitals(ctx, node.Local); err == nil { // it knows who was admitted since
 		ids = append(ids, console.NamesOf(list.Capitals, func(x api.CapitalView) string { return x.ID })...)
 	}
-	return scenarios.MatchID(word, ids)
+	if id := scenarios.MatchID(word, ids); slices.Contains(ids, id) {
+		return id
+	}
+	return s.capitalNamed(word)
 }
 
 // DefaultWait is the default value of --wait.
@@ -160,7 +163,7 @@ func FindCapital(c *cli.Context, mustName bool) (*Session, error) {
 			return nil, err
 		}
 		ids := console.NamesOf(s.Configs, func(x *host.Config) string { return x.Capital })
-		who.As = scenarios.MatchID(who.As, ids)
+		who.As = s.capitalNamed(who.As)
 		i := max(slices.Index(ids, who.As), 0)
 		_, isPeer := s.Configs[0].RaftAddress(who.As)
 		unreadable := host.CheckReadable(filepath.Join(who.Data, who.As))
@@ -249,7 +252,7 @@ func (s *Session) connect(c *cli.Context) error {
 	s.Reader, s.At = s.Interfaces(s.Peers...), c.String("at")
 	if s.At != "" {
 		ids := console.NamesOf(s.Peers, func(p host.Peer) string { return p.Capital })
-		s.At = scenarios.MatchID(s.At, ids)
+		s.At = scenarios.MatchID(s.capitalNamed(s.At), ids)
 		i := slices.Index(ids, s.At)
 		if i < 0 {
 			return console.Usagef("--at: there is no capital %q%s", s.At, console.OneOf(s.At, ids))

@@ -30,7 +30,10 @@ const (
 )
 
 // SourceOfNames returns the scenario for parley up north south isle.
-func SourceOfNames(names []string) (*inputs.Source, error) {
+// Commas can stand between the names.
+func SourceOfNames(arguments []string) (*inputs.Source, error) {
+	names := console.Those(arguments, func(argument string) bool { return argument != "," })
+	names = console.NamesOf(names, func(name string) string { return strings.Trim(name, ", ") })
 	for i, name := range names {
 		file, _, err := scenarios.Open(name)
 		switch id := scenarios.IDFrom(name); {

@@ -56,7 +56,7 @@ var layers = []struct{ who, mustNotImport, why string }{
 	{"ours -sim/bubble", "testing/synctest", "one package has virtual time"},
 	{"ours", "github.com/xuri/excelize/...", "it is too large for the page and slows every start; only tests use it"},
 	{"ours -cmd/internal/commands/... -cmd/internal/console -cmd/internal/inputs -cmd/internal/cmdline -cmd/internal/webpage " +
-		"-cmd/internal/connect -cmd/internal/launch", "github.com/urfave/cli/...", "only the command line reads flags"},
+		"-cmd/internal/connect -cmd/internal/launch -cmd/internal/typed", "github.com/urfave/cli/...", "only the command line reads flags"},
 	{"ours -cmd/parley -cmd/internal/commands -cmd/internal/commands/playcmd -cmd/internal/commands/admincmd",
 		"cmd/internal/commands/...", "what two groups of commands share lies below both"},
 	{"cmd/internal/commands/playcmd", "cmd/internal/commands/... -cmd/internal/commands/movecmd -cmd/internal/commands/faultcmd",
@@ -75,7 +75,7 @@ var layers = []struct{ who, mustNotImport, why string }{
 // belowCommands are the packages that groups of commands share. Each imports only later ones.
 var belowCommands = []string{
 	"cmd/internal/launch", "cmd/internal/connect", "cmd/internal/webpage", "cmd/internal/cmdline",
-	"cmd/internal/inputs", "cmd/internal/console", "cmd/internal/build",
+	"cmd/internal/inputs", "cmd/internal/typed", "cmd/internal/console", "cmd/internal/build",
 }
 
 const module = "github.com/parley-sim/parley/"

@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
 )
@@ -35,6 +36,7 @@ type Game struct {
 	Rows *report.Stream
 
 	goal goal
+	then string     // see Step.Then
 	past *sim.Pause // where the run stood that had to begin again; nil once the new one is there
 }
 
@@ -54,7 +56,7 @@ func (g *Game) Play(ctx context.Context, o sim.Options) (*sim.Report, error) {
 	o.Seed, o.Pause = new(g.Script.Seed), g.pause
 	g.Now = g.Script.Own.Start
 	for {
-		r, err := sim.Play(ctx, g.Script.Played, o)
+		r, err := sim.Play(ctx, opened(g.Script.Played), o)
 		if err == nil && g.Rows == nil { // no step has let the nodes settle
 			g.Rows = report.NewStream(r, g.Style)
 			g.Player.Print(g.Rows.Head(""))
@@ -66,6 +68,18 @@ func (g *Game) Play(ctx context.Context, o sim.Options) (*sim.Report, error) {
 	}
 }
 
+// opened lets the nodes take new words. The terms keep their ids and kinds, so the moves are those of a run.
+// A policy can choose among all values of the charter, so with one, a new value can change the past.
+func opened(s *scenarios.Scenario) *scenarios.Scenario {
+	hasPolicy := func(p scenarios.Party) bool { return p.Policy != nil }
+	if !s.InfersTerms || !s.Charter.Rules().HasOwnWords() || slices.ContainsFunc(s.Parties, hasPolicy) {
+		return s
+	}
+	open := *s
+	open.Charter.Edition = terms.EditionOpenAgenda
+	return &open
+}
+
 func (g *Game) pause(at *sim.Pause) error {
 	isPastGoal := g.goal == someTime && at.Now > g.Now
 	g.At, g.Now = at, max(g.Now, at.Now)
@@ -75,6 +89,14 @@ func (g *Game) pause(at *sim.Pause) error {
 	news := g.news()
 	g.Player.Print(news)
 	g.Player.Watch(at)
+	if g.goal == someTime && g.past == nil {
+		if err := g.passHorizon(); err != nil {
+			g.Player.Print("The run cannot be made longer: " + err.Error() + ".\n")
+		}
+		if g.goal == thePresent {
+			return sim.ErrOtherPast
+		}
+	}
 	isOnItsWay := g.goal == nextEvent && news == "" || g.goal == someTime && at.Next <= g.Now
 	if g.goal == theEnd || isOnItsWay && !g.IsOver() {
 		return nil
@@ -84,7 +106,7 @@ func (g *Game) pause(at *sim.Pause) error {
 	}
 	g.stopAtEnd()
 	for g.goal = reached; g.goal == reached; {
-		if err := g.Player.Turn(); err != nil {
+		if err := g.turn(); err != nil {
 			return err
 		}
 	}
@@ -92,6 +114,30 @@ func (g *Game) pause(at *sim.Pause) error {
 		return sim.ErrOtherPast
 	}
 	return nil
+}
+
+// turn makes the second half of the last step, or asks the player.
+func (g *Game) turn() error {
+	keys := g.then
+	g.then = ""
+	madeText := func(e terms.Entry) bool {
+		isOffer := e.Move.Verb == terms.VerbPropose || e.Move.Verb == terms.VerbAmend
+		return isOffer && e.Move.Time == g.Now && !e.Result.Refused
+	}
+	switch {
+	case keys == "":
+		return g.Player.Turn()
+	case slices.ContainsFunc(g.At.Report.Record, madeText):
+		return g.Type(Step{Keys: keys})
+	}
+	g.Player.Print("Nothing was sent for the other capitals.\n")
+	return nil
+}
+
+// CatchUp prints what the nodes have done while the prompt waited, such as an election.
+func (g *Game) CatchUp() {
+	g.At.CatchUp()
+	g.Player.Print(g.Rows.News())
 }
 
 func (g *Game) begin() error {
@@ -146,18 +192,6 @@ func lastElection(r *sim.Report) (winner string) {
 // IsOver reports whether nothing more is due.
 func (g *Game) IsOver() bool { return g.At.Next > g.At.End }
 
-// stopAtEnd keeps the clock from passing deadlines that lie after the end of the run.
-func (g *Game) stopAtEnd() {
-	if !g.IsOver() {
-		return
-	}
-	if g.Now > g.At.End {
-		g.Now = g.At.End
-		g.Player.Print("The scenario's horizon is " + g.Rows.Time(g.Now) + ".\n")
-	}
-	g.Player.Print("Nothing more is due. Enter shows the result, and stops the nodes.\n")
-}
-
 // Next goes on to the next row.
 func (g *Game) Next() { g.goal = nextEvent }
 
@@ -174,17 +208,21 @@ func (g *Game) Skip(length terms.Duration) error {
 	default:
 		return errors.New("no deadline can be recorded now: name a time, such as skip 5d")
 	}
+	err := g.passHorizon()
+	if g.goal == thePresent {
+		return nil
+	}
 	if g.At.Next <= g.Now && !g.IsOver() {
 		g.goal = someTime
 	}
 	g.stopAtEnd()
-	return nil
+	return err
 }
 
 // Type adds a step at the next free second, and goes there. After an error, nothing has changed.
 func (g *Game) Type(step Step) error {
 	before, at := g.Script.Played, g.At.FreeAfter(g.Now)
-	if at > before.Start.Add(before.Longest()) {
+	if at > g.Script.lastInstant() {
 		return errors.New("the scenario has reached its horizon: for later steps, give the file a longer one")
 	}
 	script, err := g.Script.with(at, step)
@@ -195,6 +233,7 @@ func (g *Game) Type(step Step) error {
 		return err
 	}
 	g.Script, g.Now, g.goal = script, at, someTime
+	g.then = step.Then
 	if g.At.Add(script.Played) != nil {
 		g.goal = thePresent
 		what := "how the file is played"

@@ -59,7 +59,7 @@ func (p *typist) Save(*Script) error     { return nil }
 func (p *typist) Turn() error {
 	switch n := p.IntN(5); {
 	case n == 0:
-		_ = p.game.Skip(terms.Duration(p.IntN(4)) * terms.Day)
+		_ = p.game.Skip([]terms.Duration{0, 1, 2, 3, 0, 1, 2, 3, 45}[p.IntN(9)] * terms.Day)
 	case n < 3 && p.left > 0:
 		p.left--
 		_ = p.game.Type(p.step()) // a mistake must change nothing
@@ -81,7 +81,7 @@ func (p *typist) step() Step {
 		return Step{Keys: "amend: " + plan + ", set: {" + one("buffer: 5 km", "buffer: 10 km", "aid: food") + "}" + by}
 	case n == 5 && p.game.Script.Keep != "":
 		id := fmt.Sprint("offer", p.left)
-		return Step{"propose: " + id + by, []scenarios.Edit{{Path: []string{"plans", id, "title"}, Values: []string{"New"}, Last: true}}}
+		return Step{Keys: "propose: " + id + by, Plan: []scenarios.Edit{{Path: []string{"plans", id, "title"}, Values: []string{"New"}, Last: true}}}
 	}
 	return Step{Keys: one("consent", "veto", "object", "propose", "withdraw", "lift") + ": " + plan + by}
 }
@@ -103,7 +103,7 @@ func TestAPlayHasTheRecordOfItsReplay(t *testing.T) {
 		p.game = &Game{Script: must(NewScript(must(scenarios.Parse("s.yaml", text)), text, seed, keep)), Player: p}
 		played, script := must(p.game.Play(t.Context(), sim.Options{})), &p.game.Script
 
-		again, _, err := scenarios.ParseWith("s.yaml", text, "--with", script.Steps...)
+		again, _, err := scenarios.ParseWith("s.yaml", script.Text, "--with", script.Steps...)
 		options := sim.Options{Seed: &seed}
 		if keep != "" {
 			again, err = scenarios.Parse(keep, []byte(script.Kept))

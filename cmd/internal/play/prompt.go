@@ -2,13 +2,15 @@ package play
 
 import (
 	"bufio"
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"io"
+	"os"
 	"strings"
 
+	"github.com/peterh/liner"
 	"golang.org/x/term"
 
 	"github.com/parley-sim/parley/sim/report/text"
@@ -34,41 +36,51 @@ func Plain(in io.Reader, out io.Writer) Prompt {
 	}
 }
 
-// Edited reads from the terminal fd, with line editing and a history.
-func Edited(fd int, in io.Reader, out io.Writer) Prompt {
-	t := term.NewTerminal(keyboard{in, out}, "")
+// ErrCut says that a line was not taken.
+var ErrCut = errors.New("the terminal may have cut this line, so nothing was done: type a shorter one")
+
+// Uncut is for a terminal that collects the line itself. It drops in silence what its buffer has no room for.
+func Uncut(read Prompt) Prompt {
+	const buffer = 4095
 	return func(ctx context.Context, prompt string) (string, error) {
-		cooked, err := term.MakeRaw(fd)
+		line, err := read(ctx, prompt)
+		if len(line) >= buffer {
+			return "", ErrCut
+		}
+		return line, err
+	}
+}
+
+// Edited reads from the terminal of the process, with line editing and a history. Tab completes a word, and
+// Ctrl-C drops the line. Call restore before the process ends.
+func Edited(words func() Vocabulary) (read Prompt, restore func()) {
+	editor := liner.NewLiner()
+	editor.SetMultiLineMode(true)
+	editor.SetCtrlCAborts(true)
+	editor.SetTabCompletionStyle(liner.TabPrints)
+	editor.SetWordCompleter(func(line string, cursor int) (string, []string, string) {
+		letters := []rune(line)
+		head, found := words().complete(string(letters[:cursor]))
+		return head, found, string(letters[cursor:])
+	})
+	read = func(ctx context.Context, prompt string) (string, error) {
+		edit := func() (string, error) { return editor.Prompt(prompt) }
+		line, err := await(ctx, edit)
+		for errors.Is(err, liner.ErrPromptAborted) {
+			fmt.Println("To stop, type quit.")
+			line, err = await(ctx, edit)
+		}
 		if err != nil {
-			return "", err
+			fmt.Println()
+		} else if line != "" {
+			editor.AppendHistory(line)
 		}
-		defer func() { _ = term.Restore(fd, cooked) }() // it fails after a hang-up
-		if width, height, _ := term.GetSize(fd); width > 0 {
-			_ = t.SetSize(width, height)
-		}
-		t.SetPrompt(prompt)
-		line, err := await(ctx, t.ReadLine)
-		if err == nil || errors.Is(err, term.ErrPasteIndicator) {
-			return line, nil
-		}
-		_, _ = io.WriteString(out, "\r\n")
-		return "", err
+		return line, err
 	}
-}
-
-// keyboard tells Ctrl-C from Ctrl-D. A raw terminal sends no signal, and package term gives io.EOF for both.
-type keyboard struct {
-	keys io.Reader
-	io.Writer
-}
-
-func (k keyboard) Read(b []byte) (int, error) {
-	const ctrlC = 3
-	n, err := k.keys.Read(b)
-	if bytes.IndexByte(b[:n], ctrlC) >= 0 {
-		return 0, context.Canceled
+	if width, _, _ := term.GetSize(int(os.Stdout.Fd())); width == 0 || !liner.TerminalSupported() {
+		read = Uncut(read) // the editor leaves the line to such a terminal
 	}
-	return n, err
+	return read, func() { _ = editor.Close() } // it fails after a hang-up
 }
 
 // await gives up a read when ctx ends. The read itself cannot be stopped.

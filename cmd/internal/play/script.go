@@ -14,28 +14,33 @@ import (
 // Script is a file with the steps that were typed.
 type Script struct {
 	Own  *scenarios.Scenario // the file alone
-	Text []byte              // of the file, with the plans that were typed
+	Text []byte              // of the file, with the plans that were typed and the Horizon
 	Seed int64
 	Keep string // the name of the kept file, or ""
 
-	Steps []string // as for --with
+	Steps   []string // as for --with
+	Horizon string   // the value of this key, if the play has gone beyond the end of the file's run
 
-	// Played is what the user can run later: the kept file or, without one, the file with its added steps.
-	// The two can differ, since expectations lengthen a run, and name values.
+	// Played is the file with its added steps, whether it is kept or not. With a typed plan, it is the kept file.
 	Played *scenarios.Scenario
 	Kept   string   // the text of the kept file
 	Doubts []string // about how the last step is read
+
+	hasHorizon bool // the file has that key
+	hasPlans   bool // a plan was typed
 }
 
 // Step is a move or a fault.
 type Step struct {
 	Keys string           // as in a script, without its time
 	Plan []scenarios.Edit // what its proposal changes in the file's plans; only a kept file can have that
+	Then string           // the keys of a step that follows, if this one has made a text
 }
 
 // NewScript returns a script without typed steps.
 func NewScript(own *scenarios.Scenario, text []byte, seed int64, keep string) (s Script, err error) {
 	s = Script{Own: own, Text: text, Seed: seed, Keep: keep, Played: own}
+	_, s.hasHorizon = scenarios.Locate(own.File, text).Written("horizon")
 	if keep != "" {
 		_, err = s.rewrite(text)
 	}
@@ -45,22 +50,43 @@ func NewScript(own *scenarios.Scenario, text []byte, seed int64, keep string) (s
 // with returns the script with one more step.
 func (s Script) with(at terms.Instant, step Step) (Script, error) {
 	for _, edit := range step.Plan { // one by one, since each can add the key below which the next stands
-		text, err := scenarios.Locate(s.Own.File, s.Text).Edited(edit)
-		if err != nil {
+		if err := s.editText(edit); err != nil {
 			return s, err
 		}
-		s.Text = []byte(text)
+		s.hasPlans = true
+	}
+	if at > s.Own.Start.Add(s.Played.Longest()) {
+		if err := s.lengthen(at); err != nil {
+			return s, err
+		}
 	}
 	s.Steps = append(slices.Clip(s.Steps), fmt.Sprintf("{at: %s, %s}", at.Sub(s.Own.Start), step.Keys))
+	err := s.read()
+	return s, err
+}
+
+func (s *Script) editText(edit scenarios.Edit) error {
+	text, err := scenarios.Locate(s.Own.File, s.Text).Edited(edit)
+	s.Text = []byte(text)
+	return err
+}
+
+// read sets what is played and kept, after a change. The expectations are for the file as it was, so they go.
+func (s *Script) read() error {
 	with, text, err := scenarios.ParseWith(s.Own.File, s.Text, "", s.Steps...)
 	if err != nil {
-		return s, firstProblem(err)
+		return firstProblem(err)
 	}
+	with.Expect = nil
 	s.Played, s.Doubts = with, newDoubts(s.Played, with)
-	if s.Keep != "" {
-		s.Played, err = s.rewrite(text)
+	if s.Keep == "" {
+		return nil
 	}
-	return s, firstProblem(err)
+	kept, err := s.rewrite(text)
+	if s.hasPlans { // they move the script, and only the kept file pins its delays
+		s.Played = kept
+	}
+	return firstProblem(err)
 }
 
 // rewrite sets the text of the kept file, and reads it.
@@ -69,13 +95,18 @@ func (s *Script) rewrite(text []byte) (*scenarios.Scenario, error) {
 	if s.Seed != s.Own.Seed {
 		edits = append(edits, scenarios.Edit{Path: []string{"seed"}, Values: []string{fmt.Sprint(s.Seed)}, Last: true})
 	}
-	if len(s.Steps) > 0 && len(s.Own.Expect) > 0 {
+	if len(s.Played.Expect) < len(s.Own.Expect) {
 		edits = append(edits, scenarios.Edit{Path: []string{"expect"}})
 	}
 	s.Kept = string(scenarios.WithID(text, s.Own.ID))
 	kept, err := s.edit(edits)
 	if err != nil {
 		return nil, err
+	}
+	if kept.Horizon < s.Played.Horizon { // an expectation has lengthened the run
+		if kept, err = s.edit([]scenarios.Edit{horizonEdit(s.Played.Horizon)}); err != nil {
+			return nil, err
+		}
 	}
 	return s.edit(s.pinnedDelays(kept))
 }

@@ -16,7 +16,8 @@ func TestAStepThatMovesKeepsItsDelay(t *testing.T) {
 	s := must(NewScript(own, text, seed, "kept.yaml"))
 	s = must(s.with(own.Start+5, Step{Keys: "say: hi, by: north"}))
 
-	before, after := &own.Script[fallback], &s.Played.Script[fallback]
+	kept := must(scenarios.Parse(s.Keep, []byte(s.Kept)))
+	before, after := &own.Script[fallback], &kept.Script[fallback]
 	if before.Pos.Line == after.Pos.Line {
 		t.Fatalf("the fallback has not moved:\n%s", s.Kept)
 	}

@@ -83,7 +83,7 @@ func (p *Proof) absenceText(w report.Words, t *Text) (sentences []string) {
 	for i := len(proved.Violations); i < len(all); i++ {
 		x := &all[i]
 		d := duty{x.Step, x.By, p.unprovedMiss(t, i)}
-		counted := fmt.Sprintf("violation %d of %s, by move %d", i+1, Label(t.Plan), t.countedBy(i))
+		counted := fmt.Sprintf("violation %d of %s, by move %d", i+1, planLabel(t.Plan), t.countedBy(i))
 		if x.Step != "" {
 			n := untold[d]
 			delete(untold, d)
@@ -91,7 +91,7 @@ func (p *Proof) absenceText(w report.Words, t *Text) (sentences []string) {
 				continue
 			}
 			if n > 1 {
-				counted = fmt.Sprintf("%d violations of %s, the first by move %d", n, Label(t.Plan), t.countedBy(i))
+				counted = fmt.Sprintf("%d violations of %s, the first by move %d", n, planLabel(t.Plan), t.countedBy(i))
 			}
 		}
 		if d.unproved {
@@ -103,7 +103,7 @@ func (p *Proof) absenceText(w report.Words, t *Text) (sentences []string) {
 	}
 	if len(unheard) > 0 {
 		sentences = append(sentences, fmt.Sprintf("A move of %s on a step or an extension of %s could be missing: only a capital's own vouch shows that it made none.",
-			w.Amid(unheard), Label(t.Plan)))
+			w.Amid(unheard), planLabel(t.Plan)))
 	}
 	return sentences
 }

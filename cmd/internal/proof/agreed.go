@@ -31,14 +31,14 @@ func (p *Proof) spokenFor(t *Text) map[string]bool {
 // describeText tells an agreement in the words of parley plans, and then what is signed of it.
 func (p *Proof) describeText(g *page, t *Text) {
 	// The title is left out: its author could fill it with lines that look like those below.
-	g.add("", "Agreed: %s, version %d, by move %d. By the rules, at the end of this record:", Label(t.Plan), t.Version, t.AdoptedBy)
+	g.add("", "Agreed: %s, version %d, by move %d. By the rules, at the end of this record:", exactPlanLabel(t.Plan), t.Version, t.AdoptedBy)
 	given := p.spokenFor(t)
 	charter := p.markedCharter(func(c *Capital) bool { return given[c.ID] })
 	view := p.provedView(t)
-	view.ID, view.Terms = Label(view.ID), nil // a mark must not get into an article that names a capital
+	view.ID, view.Terms = planLabel(view.ID), nil // a mark must not get into an article that names a capital
 	view.Agreement = withExcerpts(*view.Agreement)
 	var b strings.Builder
-	_ = p.wordsAtEnd(charter, Label).WritePlans(&b, []terms.PlanView{view}, nil, g.style) // a Builder does not fail
+	_ = p.wordsAtEnd(charter, planLabel).WritePlans(&b, []terms.PlanView{view}, nil, g.style) // a Builder does not fail
 	g.Line(strings.TrimSuffix(b.String(), "\n"))
 	for _, s := range p.conductText(report.WordsOf(charter), t) {
 		g.add(inner+inner, "%s", s)
@@ -69,7 +69,7 @@ func findingText(w report.Words, t *Text) (sentences []string) {
 			continue
 		}
 		sentences = append(sentences, fmt.Sprintf("The report %s against %s, under %s, was made by %s. Verifiers that confirmed it: %s.",
-			quoted(r.Text), w.Amid([]string{r.Against}), Label(t.Plan), w.Amid(r.By), cmp.Or(w.Amid(r.Confirmed), "none")))
+			quoted(r.Text), w.Amid([]string{r.Against}), planLabel(t.Plan), w.Amid(r.By), cmp.Or(w.Amid(r.Confirmed), "none")))
 	}
 	return sentences
 }
@@ -151,7 +151,7 @@ func (p *Proof) describeConsents(g *page, t *Text) {
 
 func (t *Text) describeUnproven(g *page, indent string, ids []string) {
 	if len(ids) > 0 {
-		g.add(indent, "NOT PROVED: that the consent of %s to %s went to this text and this rule.", g.words.Amid(ids), Label(t.Plan))
+		g.add(indent, "NOT PROVED: that the consent of %s to %s went to this text and this rule.", g.words.Amid(ids), planLabel(t.Plan))
 	}
 }
 

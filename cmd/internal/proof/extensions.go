@@ -59,7 +59,7 @@ func (p *Proof) extensionText(w report.Words, t *Text) (sentences []string) {
 		})
 		if first >= 0 {
 			sentences = append(sentences, fmt.Sprintf("NOT PROVED: that %s let %s be extended. Extension %d, by move %d, counts no answer that this capital has signed. "+
-				"It does not vouch for the record up to there, so its answer could be missing.", w.Amid([]string{c.ID}), Label(t.Plan), first+1, t.vote.extensions[first].move))
+				"It does not vouch for the record up to there, so its answer could be missing.", w.Amid([]string{c.ID}), planLabel(t.Plan), first+1, t.vote.extensions[first].move))
 		}
 	}
 	return sentences

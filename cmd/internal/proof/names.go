@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/charmbracelet/x/ansi"
 
@@ -22,6 +23,26 @@ func Label(id string) string {
 		return id
 	}
 	return strings.ReplaceAll(strconv.QuoteToASCII(id), " ", `\x20`) // so it cannot be wrapped into lines of its own
+}
+
+// readable matches words in any alphabet, without a mark that ends a quotation or a sentence.
+var readable = regexp.MustCompile(`^[\pL\pN]([\pL\pM\pN_'’,()&/-]|[ .][\pL\pN(&])*$`)
+
+// planLabel writes the id of a plan. Quotation marks tell a name from a plain id that looks the same.
+func planLabel(id string) string {
+	if plain.MatchString(id) || !readable.MatchString(id) || utf8.RuneCountInString(id) > maxName {
+		return Label(id)
+	}
+	return text.Quoted(id)
+}
+
+// exactPlanLabel adds the code points of a name, since letters of different alphabets can look the same.
+func exactPlanLabel(id string) string {
+	label, isASCII := planLabel(id), len(id) == utf8.RuneCountInString(id)
+	if isASCII || label == Label(id) {
+		return label
+	}
+	return label + " (" + Label(id) + ")"
 }
 
 // maxExcerpt is how many columns of a party's own words a sentence has. They then cannot fill a line of
@@ -63,7 +84,7 @@ func labelled(conditions []terms.Condition) (all []terms.Condition) {
 	for _, c := range conditions {
 		for _, id := range []*string{&c.Plan, &c.To, &c.Violated} {
 			if *id != "" {
-				*id = Label(*id)
+				*id = planLabel(*id)
 			}
 		}
 		c.Is, c.All, c.Any = excerpt(c.Is), labelled(c.All), labelled(c.Any)

@@ -94,7 +94,7 @@ func (p *Proof) refusedNoes(t *Text, refused []*terms.Entry) []Act {
 }
 
 func (p *Proof) refusedWords(w report.Words, t *Text, a Act) string {
-	did, what, when := "objected to", Label(t.Plan), "before"
+	did, what, when := "objected to", planLabel(t.Plan), "before"
 	if a.Verb == terms.VerbVeto {
 		did = "vetoed"
 	}
@@ -122,5 +122,5 @@ func (x *EarlierNo) words(w report.Words) string {
 	if x.Same {
 		articles = "THE SAME ARTICLES as"
 	}
-	return fmt.Sprintf("%s %s version %d of %s (move %d), which has %s the adopted text.", w.Name(x.Capital), did, x.Version, Label(x.Plan), x.Move, articles)
+	return fmt.Sprintf("%s %s version %d of %s (move %d), which has %s the adopted text.", w.Name(x.Capital), did, x.Version, planLabel(x.Plan), x.Move, articles)
 }

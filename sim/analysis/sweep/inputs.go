@@ -89,6 +89,7 @@ func (w *Sweep) parseVary(spec string) ([]*input, error) {
 	key, values, _ := strings.Cut(spec, "=")
 	key, values = strings.TrimSpace(key), strings.TrimSpace(values)
 	all := w.possibleInputs()
+	key = w.keyCalled(all, key)
 	found := slices.DeleteFunc(slices.Clone(all), func(in *input) bool { return !slices.Contains(in.keys, key) })
 	switch {
 	case len(found) == 0:

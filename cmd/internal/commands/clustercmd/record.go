@@ -6,7 +6,6 @@ import (
 	"errors"
 	"io"
 	"os"
-	"time"
 
 	"github.com/urfave/cli/v2"
 
@@ -14,7 +13,6 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/inputs"
 	"github.com/parley-sim/parley/cmd/internal/proof"
-	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
@@ -51,6 +49,9 @@ func RecordCommand(e *console.Env) *cli.Command {
 			if c.NArg() > 0 {
 				return recordOfFile(e, c)
 			}
+			if c.Bool("follow") {
+				return followFolder(e, c)
+			}
 			return connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 				return recordOfCluster(ctx, e, c, s)
 			})(c)
@@ -59,21 +60,25 @@ func RecordCommand(e *console.Env) *cli.Command {
 }
 
 func recordOfCluster(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session) error {
-	lines := json.NewEncoder(e.Stdout)
-	show := func(x *terms.Entry) error { return lines.Encode(x) }
-	from := max(c.Uint64("from"), 1)
-	if !c.Bool("json") {
-		charter, err := s.ReadCharter(ctx)
-		if err != nil {
-			return err
-		}
-		show = proof.RecordWriter(e.Stdout, s.Words(charter), from, e.Style(c))
-		from = 1
-	}
-	if c.Bool("follow") {
-		return follow(c.Context, e, s, from, show) // c.Context has no time limit
+	show, from, err := movePrinter(ctx, e, c, s, max(c.Uint64("from"), 1))
+	if err != nil {
+		return err
 	}
 	return s.EachMove(ctx, from, s.Consistency, show)
+}
+
+// movePrinter returns a function that prints the moves from some number on, and the first move that it must get.
+func movePrinter(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session,
+	from uint64) (show func(*terms.Entry) error, first uint64, err error) {
+	if c.Bool("json") {
+		lines := json.NewEncoder(e.Stdout)
+		return func(x *terms.Entry) error { return lines.Encode(x) }, from, nil
+	}
+	charter, err := s.ReadCharter(ctx)
+	if err != nil {
+		return nil, 0, err
+	}
+	return proof.RecordWriter(e.Stdout, s.Words(charter), from, e.Style(c)), 1, nil
 }
 
 // isScenario tells a scenario from a backup. What is neither counts as a damaged backup, unless it is named like a scenario.
@@ -150,43 +155,4 @@ func checkedBackup(e *console.Env, name string) (*record.Backup, error) {
 		return nil, console.Usagef("record: %s: %v", name, err)
 	}
 	return b, nil
-}
-
-// leaderlessWarning is how long follow reads from capitals without a leader before it says so. That
-// is long enough for an election, and to go on at another capital.
-const leaderlessWarning = 5 * time.Second
-
-// follow calls show with each move of the record, until ctx ends. The parameter "first" is the
-// number of the move with which it begins.
-func follow(ctx context.Context, e *console.Env, s *connect.Session, first uint64, show func(*terms.Entry) error) error {
-	var warning *time.Timer // nil while there is a leader
-	defer func() {
-		if warning != nil {
-			warning.Stop()
-		}
-	}()
-	for event, err := range s.Reader.Follow(ctx, first-1) {
-		switch raft := event.Raft; {
-		case ctx.Err() != nil:
-			return nil
-		case err != nil:
-			return err
-		case event.Move != nil:
-			if err := show(event.Move); err != nil {
-				return err
-			}
-		case raft == nil || raft.Kind != node.EventLeader:
-		case raft.Leader == "" && warning == nil:
-			warning = time.AfterFunc(leaderlessWarning, func() {
-				e.PrintErr("parley: warning: %s has no leader, so newer moves may be missing here. "+
-					"This command goes on waiting; parley status shows who can be reached", raft.Capital)
-			})
-		case raft.Leader != "" && warning != nil:
-			if !warning.Stop() {
-				e.PrintErr("parley: %s has a leader now, and the record goes on", raft.Capital)
-			}
-			warning = nil
-		}
-	}
-	return nil
 }

@@ -2,18 +2,15 @@ package faultcmd
 
 import (
 	"context"
-	"encoding/json"
-	"errors"
 	"fmt"
 	"path/filepath"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/urfave/cli/v2"
 
 	"github.com/parley-sim/parley/cmd/internal/connect"
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/typed"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
@@ -37,10 +34,10 @@ var faultKinds = []struct {
 	{scenarios.FaultHeal, "heal all links, those of a capital, or the one between two", "[everything | CAPITAL | CAPITAL CAPITAL]", "kyiv moscow"},
 }
 
-// faultDetails has the flag that says how bad a fault is. It has the name of that key in a script.
-var faultDetails = map[scenarios.FaultKind]struct{ flag, usage string }{
-	scenarios.FaultSlow: {"by", "delay each message by `TIME`, such as 200ms"},
-	scenarios.FaultDrop: {"rate", "lose `SHARE` of the messages, such as 30%"},
+// faultDetails has the help of the flag that says how bad a fault is.
+var faultDetails = map[scenarios.FaultKind]string{
+	scenarios.FaultSlow: "delay each message by `TIME`, such as 200ms",
+	scenarios.FaultDrop: "lose `SHARE` of the messages, such as 30%",
 }
 
 // FaultsHelp is what all commands for faults have in common.
@@ -53,96 +50,53 @@ const FaultsHelp = "The words are those of a script: a CAPITAL can also be a gro
 
 func FaultCommands(e *console.Env) (all []*cli.Command) {
 	for _, x := range faultKinds {
-		example := fmt.Sprintf("parley %s %s", x.kind, x.example)
+		example := exampleOf(string(x.kind))
 		var own []cli.Flag
 		detail, hasDetail := faultDetails[x.kind]
 		if hasDetail {
-			own = append(own, &cli.StringFlag{Name: detail.flag, Usage: detail.usage})
+			own = append(own, &cli.StringFlag{Name: typed.DetailFlag(x.kind), Usage: detail})
 		}
 		all = append(all, &cli.Command{
 			Name: string(x.kind), Usage: x.usage, ArgsUsage: x.arguments, Flags: console.WithText(connect.ClusterFlags(own...)...),
 			Description: "Example: " + example + "\n\n" + FaultsHelp,
-			Action: func(c *cli.Context) error {
-				step, err := TypedFault(c, x.kind)
-				if err != nil {
-					return console.Usagef("%s: %v, such as: %s", x.kind, err, example)
-				}
-				return connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
-					return causeFault(ctx, e, c, s, x.kind, step)
-				})(c)
-			},
+			Action: connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
+				return causeFault(ctx, e, c, s, x.kind)
+			}),
 		})
 	}
 	return all
 }
 
-// TypedFault returns the arguments and the flag of a fault as a step of a script.
-func TypedFault(c *cli.Context, kind scenarios.FaultKind) (string, error) {
-	step, err := faultStep(kind, c.Args().Slice())
-	if flag := faultDetails[kind].flag; err == nil && flag != "" {
-		return withDetail(step, flag, c.String(flag))
+// TypedFault reads the fault of a command. It can still name the leader.
+func TypedFault(e *console.Env, c *cli.Context, charter *terms.Charter) (*scenarios.Fault, error) {
+	line, err := typed.Read(c, typed.Names{Charter: charter})
+	if err != nil {
+		return nil, console.Usagef("%s: %v, such as: %s", c.Command.Name, err, exampleOf(c.Command.Name))
 	}
-	return step, err
+	f, err := line.Fault(func(warning string) { e.PrintErr("parley: warning: %s", warning) })
+	if err != nil {
+		return nil, console.Usagef("%v", err)
+	}
+	return f, nil
 }
 
-// faultStep returns the arguments as a step of a script, so that one parser gives both their meaning.
-func faultStep(kind scenarios.FaultKind, args []string) (string, error) {
-	line := strings.Join(strings.Fields(strings.Join(args, " ")), " ")
-	if strings.HasPrefix(line, "[") || strings.HasPrefix(line, "{") { // written as in a script
-		return fmt.Sprintf("%s: %s", kind, line), nil
-	}
-	names := func(s string) []string { return strings.Fields(strings.ReplaceAll(s, ",", " ")) }
-	words := names(line)
-	var value any = words
-	switch {
-	case kind == scenarios.FaultPartition:
-		if strings.ContainsAny(line, "/|") { // a b / c d
-			args = strings.FieldsFunc(line, func(r rune) bool { return r == '/' || r == '|' })
-		} else {
-			args = strings.Fields(strings.ReplaceAll(line, ", ", ","))
+func exampleOf(command string) string {
+	for _, x := range faultKinds {
+		if string(x.kind) == command {
+			return "parley " + command + " " + x.example
 		}
-		var sides [][]string
-		for _, side := range args {
-			sides = append(sides, names(side))
-		}
-		if len(sides) < 2 {
-			return "", errors.New("name two sides or more, with commas within a side")
-		}
-		value = sides
-	case kind == scenarios.FaultCut && len(words) != 2:
-		return "", errors.New("parley isolate cuts all links of a capital. For one link, name its two ends")
-	case faultDetails[kind].flag != "" && (len(words) == 0 || len(words) > 2):
-		return "", errors.New("name the two ends of a link, or one capital for all its links")
-	case len(words) == 1:
-		value = words[0]
-	case len(words) == 0 && (kind == scenarios.FaultCrash || kind == scenarios.FaultIsolate):
-		return "", errors.New("name a capital, or write leader")
-	case len(words) == 0:
-		value = nil // everything
 	}
-	b, err := json.Marshal(value)
-	return fmt.Sprintf("%s: %s", kind, b), err
-}
-
-// withDetail adds a key to a step, unless it is written as in a script and may have the key inside.
-func withDetail(step, key, value string) (string, error) {
-	switch {
-	case value != "":
-		return fmt.Sprintf("%s\n%s: %s", step, key, value), nil
-	case strings.Contains(step, "{"):
-		return step, nil
-	}
-	return "", fmt.Errorf("add --%s", key)
+	return ""
 }
 
 // causeFault carries out a fault, and says what is now so.
-func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, kind scenarios.FaultKind, step string) error {
+func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, kind scenarios.FaultKind) error {
 	conference, err := conferenceForFaults(s)
 	if err != nil {
 		return err
 	}
 	s.UseKeysOf(s.Configs)
-	f, err := readFault(ctx, e, s, conference, kind, step)
+	f, err := readFault(ctx, e, c, s)
 	if err != nil {
 		return err
 	}
@@ -194,26 +148,18 @@ func conferenceForFaults(s *connect.Session) (*host.Conference, error) {
 	return conference, nil
 }
 
-// readFault reads a step, and puts the capital that leads in the place of the word leader.
-func readFault(ctx context.Context, e *console.Env, s *connect.Session, conference *host.Conference,
-	kind scenarios.FaultKind, step string) (*scenarios.Fault, error) {
+// readFault reads a fault, and puts the capital that leads in the place of the word leader.
+func readFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session) (*scenarios.Fault, error) {
 	known, err := s.ReadCharter(ctx)
 	if err != nil {
 		return nil, err
 	}
-	charter := *known
-	for _, config := range conference.Configs { // while all are down, the charter lacks those who were admitted
-		if charter.Capital(config.Capital) == nil {
-			charter.Capitals = append(slices.Clip(charter.Capitals), terms.Capital{ID: config.Capital})
-		}
-	}
-	words := scenarios.NewWords(&charter, nil)
-	words.Doubt = func(warning string) { e.PrintErr("parley: warning: %s", warning) }
-	f, err := words.Fault(kind, step)
+	charter := connect.WithCapitalsOf(*known, s.Configs) // while all are down, it is the founders'
+	f, err := TypedFault(e, c, charter)
 	if err != nil {
-		return nil, console.Usagef("%v", err)
+		return nil, err
 	}
-	if !f.NamesLeader(&charter) {
+	if !f.NamesLeader(charter) {
 		return f, nil
 	}
 	n := awaitNetwork(ctx, s, func(n *host.Network) bool { return n.Leader != "" || !n.CanElect() })

@@ -1,12 +1,9 @@
 package movecmd
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/urfave/cli/v2"
@@ -14,9 +11,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/agenda"
 	"github.com/parley-sim/parley/cmd/internal/connect"
 	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/node"
-	"github.com/parley-sim/parley/node/api"
-	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/cmd/internal/typed"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 )
@@ -95,46 +90,26 @@ func MoveCommands(e *console.Env) (all []*cli.Command) {
 }
 
 // readMove reads a move from the command line. It does not check whether the rules allow the move.
-func readMove(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, verb terms.Verb,
-	argument string) (*terms.Move, error) {
-	if verb == terms.VerbAmend && !c.IsSet("set") && !c.IsSet("drop") {
-		return nil, console.Usagef("amend: say what changes, with --set TERM=VALUE or --drop TERM")
-	}
-	switch {
-	case verb == terms.VerbPropose && c.IsSet("set") && !c.IsSet("from"): // the plan can be new
-	case slices.Contains([]terms.Verb{terms.VerbPropose, terms.VerbAmend, terms.VerbConsent, terms.VerbAbstain, terms.VerbVeto, terms.VerbLift,
-		terms.VerbCall, terms.VerbWithdraw, terms.VerbDenounce}, verb): // for the other verbs, the reader of the move matches the ids
-		argument = connect.PlanCalled(ctx, e, c, s, argument)
-	}
-	isOpen := s.Charter.Rules().HasOpenAgenda()
+func readMove(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session) (*terms.Move, error) {
+	verb, isOpen := terms.Verb(c.Command.Name), s.Charter.Rules().HasOpenAgenda()
 	if isOpen {
 		refreshAgenda(ctx, s, c, verb)
 	}
-	words, err := wordsFor(ctx, e, c, s, verb, argument)
+	known, err := namesFor(ctx, e, c, s, verb)
 	if err != nil {
 		return nil, err
 	}
-	words.Doubt = func(warning string) { e.PrintErr("parley: warning: %s", warning) }
-	words.File = func() []byte {
-		if isOpen { // there is nothing to declare
-			return nil
-		}
-		text, _, _ := host.Scenario(cmp.Or(s.Folder, s.Config.IdentityFolder())) // without it, a hint is missing
-		return text
-	}
 	if verb == terms.VerbPropose {
-		return readProposal(e, c, s, words, argument)
+		return readProposal(e, c, s, known)
 	}
-	var move terms.Move
-	if isOpen {
-		move, err = readOnAgenda(s, c, words, verb, argument)
-	} else {
-		move, err = words.Move(string(verb), s.Config.Capital, stepOf(c, verb, argument))
-	}
+	line, err := typed.Read(c, known)
 	if err != nil {
 		return nil, wrongMove(err)
 	}
-	move.Version, move.NoConsent = c.Int("version"), c.Bool("no-consent")
+	move, err := line.Move(wordsFor(e, s, known, line), s.Config.Capital)
+	if err != nil {
+		return nil, wrongMove(err)
+	}
 	return &move, nil
 }
 
@@ -147,77 +122,10 @@ func wrongMove(err error) error {
 	return console.Usagef("%v", err)
 }
 
-// stepOf returns the verb, the argument and most flags as a step of a scenario's script, in YAML.
-// The callers read the other flags, such as --version, and those that they except.
-func stepOf(c *cli.Context, verb terms.Verb, argument string, except ...string) string {
-	given := func(flags ...string) []string {
-		return console.Those(flags, func(flag string) bool { return c.IsSet(flag) && !slices.Contains(except, flag) })
-	}
-	var b strings.Builder
-	fmt.Fprintf(&b, "%s: %s\n", verb, strconv.Quote(cmp.Or(argument, "true")))
-	for _, flag := range given("if", "against", "for") {
-		fmt.Fprintf(&b, "%s: %s\n", flag, c.String(flag))
-	}
-	for _, flag := range given("value") {
-		fmt.Fprintf(&b, "%s: %s\n", flag, uncut(c.String(flag)))
-	}
-	for _, flag := range given("drop", "citing", "of") {
-		if list := strings.Join(c.StringSlice(flag), ", "); strings.Contains(list, ",") {
-			fmt.Fprintf(&b, "%s: [%s]\n", flag, list)
-		} else if list != "" {
-			fmt.Fprintf(&b, "%s: %s\n", flag, list)
-		}
-	}
-	if c.IsSet("set") {
-		b.WriteString("set:\n")
-	}
-	for _, set := range c.StringSlice("set") {
-		if term, value, found := strings.Cut(set, "="); found {
-			set = uncut(term) + ": " + uncut(value)
-		}
-		fmt.Fprintf(&b, "  %s\n", set)
-	}
-	return b.String()
-}
-
-// uncut puts quotes around a value that YAML would cut, unless it has its own.
-func uncut(value string) string {
-	value = strings.TrimSpace(value)
-	if !strings.ContainsAny(value, "#:") {
-		return value
-	}
-	if ends := value[:1] + value[len(value)-1:]; ends == `""` || ends == "''" || ends == "[]" {
-		return value
-	}
-	return strconv.Quote(value)
-}
-
-// setTerms gives a draft the values of --set.
-func setTerms(s *connect.Session, c *cli.Context, words *scenarios.Words, plan string, draft *terms.Draft) (err error) {
-	var change terms.Move
-	isOpen := s.Charter.Rules().HasOpenAgenda()
-	if isOpen {
-		known := agenda.NamesIn(s.Charter)
-		for _, x := range draft.Terms {
-			meetTerm(s, known, x.Term)
-		}
-		change.Set, err = readOffers(s, c, words)
-	} else {
-		change, err = words.Move("propose", s.Config.Capital, stepOf(c, terms.VerbAmend, plan))
-	}
-	kept := slices.DeleteFunc(slices.Clone(draft.Terms), func(old terms.Setting) bool {
-		return connect.SetsTerm(change.Set, old.Term)
-	})
-	draft.Terms = append(kept, change.Set...)
-	if !isOpen { // an open agenda lists its terms as they were tabled
-		slices.SortFunc(draft.Terms, func(a, b terms.Setting) int { return strings.Compare(a.Term, b.Term) })
-	}
-	return err
-}
-
 // readProposal returns the move that proposes a plan. The plan comes from the scenario, from the
 // flags, or from both.
-func readProposal(e *console.Env, c *cli.Context, s *connect.Session, words *scenarios.Words, id string) (*terms.Move, error) {
+func readProposal(e *console.Env, c *cli.Context, s *connect.Session, names typed.Names) (*terms.Move, error) {
+	id := names.Plan(typed.Subject(c))
 	known, err := connect.ScenarioOf(e, c, s)
 	if err != nil {
 		return nil, err
@@ -233,22 +141,20 @@ func readProposal(e *console.Env, c *cli.Context, s *connect.Session, words *sce
 			"If the plan is in another scenario, name that scenario with --from FILE",
 			id, console.OneOf(id, console.PlanIDs(known)))
 	}
-	if c.IsSet("set") {
-		if err := setTerms(s, c, words, id, &draft); err != nil {
-			return nil, wrongMove(err)
-		}
+	if s.Charter.Rules().HasOpenAgenda() && c.IsSet("set") {
+		agenda.Meet(s.Charter, draft.Terms)
 	}
-	if c.IsSet("lasts") {
-		if err := words.Lasts("--lasts", c.String("lasts"), &draft); err != nil {
-			return nil, wrongMove(err)
-		}
+	line, err := typed.Read(c, names)
+	if err == nil {
+		draft, err = line.Draft(wordsFor(e, s, names, line), draft)
+	}
+	if err != nil {
+		return nil, wrongMove(err)
 	}
 	if term := agenda.Uncomputable(s.Charter, draft); term != "" {
 		return nil, console.Usagef("%s computes with %q, which is words in this conference: "+
 			"take that condition out, or found a conference on its file", id, term)
 	}
-	draft.Title = cmp.Or(c.String("title"), draft.Title)
-	draft.Procedure = cmp.Or(c.String("procedure"), draft.Procedure)
 	procedures := console.ProcedureNames(s.Charter)
 	if draft.Procedure == "" && len(procedures) == 1 {
 		draft.Procedure = procedures[0]
@@ -260,69 +166,5 @@ func readProposal(e *console.Env, c *cli.Context, s *connect.Session, words *sce
 			draft.Procedure, console.OneOf(draft.Procedure, procedures))
 	}
 	return &terms.Move{Capital: s.Config.Capital, Verb: terms.VerbPropose, Plan: id, Draft: &draft,
-		NoConsent: c.Bool("no-consent")}, nil
-}
-
-// stateFor reads the state that has the names for a move. A consent or a proposal does not wait for a leader for longer than
-// lookUpTime. Without one, any record will do, so that the move is made, and is told as not recorded if it fails.
-func stateFor(ctx context.Context, s *connect.Session, verb terms.Verb) (state api.State, err error) {
-	if verb == terms.VerbConsent || verb == terms.VerbPropose {
-		limited, cancel := context.WithTimeout(ctx, connect.LookUpTime)
-		defer cancel()
-		state, err = s.LookUp(limited, s.Consistency)
-	} else {
-		state, err = s.Reader.State(ctx, s.Consistency)
-	}
-	if err == nil || errors.Is(ctx.Err(), context.Canceled) {
-		return state, err
-	}
-	extra, cancel := context.WithTimeout(context.WithoutCancel(ctx), connect.LookUpTime)
-	defer cancel()
-	return s.Reader.State(extra, node.Local)
-}
-
-// wordsFor returns a reader for a move that is written as in a scenario file. The reader knows the
-// names that this move can use, such as those of capitals, terms and plans. These can include plans
-// that nobody has proposed yet.
-func wordsFor(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, verb terms.Verb,
-	argument string) (*scenarios.Words, error) {
-	aboutAgreement := slices.Contains([]terms.Verb{terms.VerbDo, terms.VerbConfirm, terms.VerbReport}, verb)
-	if !aboutAgreement && verb != terms.VerbObject && verb != terms.VerbExtend && !c.IsSet("if") && !c.IsSet("lasts") {
-		// The move names no step and no report, so the record need not be read.
-		return scenarios.NewWords(s.Charter, []scenarios.Plan{{ID: argument}}), nil
-	}
-	list, err := stateFor(ctx, s, verb)
-	if err != nil {
-		return nil, err
-	}
-	var plans []scenarios.Plan
-	var names, reports []string // names has the ids of plans and steps
-	for _, p := range list.Plans {
-		draft := terms.Draft{Procedure: p.Procedure, Terms: p.Terms}
-		if p.Agreement != nil {
-			for _, step := range p.Agreement.Steps {
-				draft.Steps, names = append(draft.Steps, terms.Step{ID: step.ID, By: step.By}), append(names, step.ID)
-			}
-			for _, r := range p.Agreement.Reports {
-				reports = append(reports, r.Text)
-			}
-			for _, v := range p.Agreement.Violations { // if nobody verifies reports, they are only here
-				if v.Step == "" && v.Text != "" {
-					reports = append(reports, v.Text)
-				}
-			}
-		}
-		plans, names = append(plans, scenarios.Plan{ID: p.ID, Draft: draft}), append(names, p.ID)
-	}
-	if scenario, err := connect.ScenarioOf(e, c, s); err == nil { // the scenario can have plans that nobody has proposed yet
-		for _, p := range scenario.Plans {
-			if !slices.Contains(names, p.ID) && (verb != terms.VerbReport || p.ID == argument) {
-				plans, names = append(plans, p), append(names, p.ID)
-			}
-		}
-	}
-	if !aboutAgreement && !slices.Contains(append(names, reports...), scenarios.MatchID(argument, names)) {
-		plans = append(plans, scenarios.Plan{ID: argument})
-	}
-	return scenarios.NewWords(s.Charter, plans, reports...), nil
+		NoConsent: line.NoConsent}, nil
 }

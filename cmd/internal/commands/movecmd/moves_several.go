@@ -2,7 +2,6 @@ package movecmd
 
 import (
 	"context"
-	"slices"
 	"strings"
 
 	"github.com/urfave/cli/v2"
@@ -30,11 +29,14 @@ func moveAction(e *console.Env, verb terms.Verb) cli.ActionFunc {
 		makeMove := connect.AsCapital(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 			return makeMove(ctx, e, c, s, j)
 		})
-		if !strings.Contains(console.ValueOf(c, "as"), ",") {
+		makers, err := connect.Makers(c)
+		if err != nil {
+			return err
+		}
+		if len(makers) < 2 {
 			return makeMove(c)
 		}
-		makers, err := makersOf(c)
-		if err != nil {
+		if err := checkMakers(c, makers); err != nil {
 			return err
 		}
 		worst := sim.StatusHeld
@@ -68,32 +70,27 @@ func adviseAlone(e *console.Env, id string, j *joint) {
 	}
 }
 
-// makersOf reads --as north,south. It finds a wrong name before any move is made.
-func makersOf(c *cli.Context) (ids []string, err error) {
+// checkMakers finds a wrong name in --as north,south before any move is made.
+func checkMakers(c *cli.Context, makers []string) error {
 	if flags := console.Those([]string{"number", "no-consent", "identity", "api"}, c.IsSet); len(flags) > 0 {
-		return nil, console.Usagef("--%s is for the move of one capital: name only that one with --as", flags[0])
+		return console.Usagef("--%s is for the move of one capital: name only that one with --as", flags[0])
 	}
-	for name := range strings.SplitSeq(console.ValueOf(c, "as"), ",") {
-		if err := c.Set("as", strings.TrimSpace(name)); err != nil || strings.TrimSpace(name) == "" {
-			return nil, console.Usagef("--as: a name is missing beside a comma: write the capitals as north,south")
+	for _, id := range makers {
+		if err := c.Set("as", id); err != nil {
+			return err
 		}
-		s, err := connect.FindCapital(c, true)
-		if err != nil {
-			return nil, err
+		if _, err := connect.FindCapital(c, true); err != nil {
+			return err
 		}
-		if slices.Contains(ids, s.Config.Capital) {
-			return nil, console.Usagef("--as names %s twice", s.Config.Capital)
-		}
-		ids = append(ids, s.Config.Capital)
 	}
-	return ids, nil
+	return nil
 }
 
 // makeMove reads, submits and reports the move of the session's capital.
 func makeMove(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, j *joint) (err error) {
 	move := j.consent
 	if move == nil {
-		if move, err = readMove(ctx, e, c, s, j.verb, strings.Join(c.Args().Slice(), " ")); err != nil {
+		if move, err = readMove(ctx, e, c, s); err != nil {
 			return err
 		}
 		warnOfLasts(e, s.Charter, move)

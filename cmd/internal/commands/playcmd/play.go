@@ -28,6 +28,7 @@ const playHelp = `  Enter                   go on to the next event
   veto PLAN --as ID       make a move: help moves
   crash leader            cause a fault: help faults
   log, status, plan ID, plans, record
+  Tab                     complete a command or a name
 `
 
 func PlayCommand(e *console.Env, app func() *cli.App) *cli.Command {
@@ -67,6 +68,11 @@ func playByHand(e *console.Env, c *cli.Context, app func() *cli.App) error {
 	if err != nil {
 		return err
 	}
+	if p.isPerson && !p.game.Style.Piped {
+		var restore func()
+		p.prompt, restore = play.Edited(p.vocabulary)
+		defer restore()
+	}
 	r, err := p.playOnCluster()
 	if err == nil {
 		return p.conclude(r)
@@ -95,9 +101,9 @@ func newPlayer(e *console.Env, c *cli.Context, app func() *cli.App) (*player, er
 	}
 	p := &player{Env: e, app: app, c: c, prompt: play.Plain(e.Stdin, e.Stdout)}
 	p.game = &play.Game{Script: script, Style: e.Style(c), Player: p}
-	keys, isPerson := console.Terminal(e.Stdin)
-	if p.isPerson = isPerson; isPerson && !p.game.Style.Piped {
-		p.prompt = play.Edited(keys, e.Stdin, e.Stdout)
+	_, p.isPerson = console.Terminal(e.Stdin)
+	if p.isPerson {
+		p.prompt = play.Uncut(p.prompt)
 	}
 	if p.game.Style.Piped { // otherwise a reader that leaves would end this process before it has cleaned up
 		e.OutliveReaders()
@@ -151,7 +157,7 @@ func (p *player) howToReplay() string {
 	if s.Keep != "" {
 		return "Kept    parley run " + text.Clean(child.Quote(s.Keep)) + "\n"
 	}
-	if s.Steps == nil {
+	if s.Steps == nil && s.Horizon == "" {
 		return ""
 	}
 	command := "parley run " + child.Quote(p.c.Args().First())
@@ -161,13 +167,17 @@ func (p *player) howToReplay() string {
 	for _, step := range s.Steps {
 		command += " --with " + child.Quote(step)
 	}
-	return "Again   " + text.Clean(command) + "\n"
+	again := "Again   " + text.Clean(command) + "\n"
+	if s.Horizon != "" {
+		again += "        To get as far, the file needs the line horizon: " + s.Horizon + "\n"
+	}
+	return again
 }
 
 // conclude prints the result, and whether the simulator gets the same record.
 func (p *player) conclude(r *sim.Report) error {
 	run := &report.Run{Scenario: r.Scenario, Seed: r.Seed, On: r.On, Report: r}
-	again := p.Pool.Play(p.c.Context, &worker.Job{Scenario: r.Scenario, Seed: &r.Seed, On: sim.Virtual})
+	again := p.Pool.Play(p.c.Context, &worker.Job{Scenario: p.game.Script.Played, Seed: &r.Seed, On: sim.Virtual})
 	verdict := "the simulator gives the same record"
 	switch {
 	case again.Err != nil:

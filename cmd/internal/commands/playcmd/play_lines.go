@@ -20,6 +20,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/play"
 	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 )
 
@@ -32,9 +33,13 @@ func (p *player) Turn() error {
 		line = "end"
 	case errors.Is(err, bufio.ErrTooLong):
 		return console.Usagef("play: a line of the input has more than %d bytes", bufio.MaxScanTokenSize)
+	case errors.Is(err, play.ErrCut):
+		p.PrintErr("parley: %v", err)
+		return nil
 	case err != nil:
 		return err
 	}
+	p.game.CatchUp()
 	if err = p.obey(line); err == nil || errors.Is(err, errQuit) {
 		return err
 	}
@@ -109,6 +114,15 @@ func (p *player) promptApp() *cli.App {
 	}
 	app.Commands = all
 	return app
+}
+
+func (p *player) vocabulary() play.Vocabulary {
+	ids, names := p.names().Words()
+	return play.Vocabulary{
+		Commands: append(cmdline.CommandNames(p.promptApp().Commands), "help"),
+		IDs:      append(ids, scenarios.Leader, scenarios.Everyone),
+		Names:    names,
+	}
 }
 
 func isForPrompt(command, flag string) bool {

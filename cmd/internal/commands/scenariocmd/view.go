@@ -18,7 +18,6 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/inputs"
 	"github.com/parley-sim/parley/cmd/internal/webpage"
 	"github.com/parley-sim/parley/node/child"
-	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/live"
 	"github.com/parley-sim/parley/sim/report"
@@ -69,9 +68,6 @@ func ViewCommand(e *console.Env) *cli.Command {
 			if c.IsSet("port") && c.IsSet("html") {
 				return console.Usagef("view: take --port or --html, not both: --port serves the page, and --html writes it to a file")
 			}
-			if _, err := momentOf(c.String("at"), 0); err != nil {
-				return err
-			}
 			var runs []*trace.Run
 			for _, name := range names {
 				more, err := runsOf(e, c, name)
@@ -91,7 +87,10 @@ func ViewCommand(e *console.Env) *cli.Command {
 				}
 				e.WarnFor(c, &report.Run{Scenario: run.Scenario, Report: run.Report})
 			}
-			at, _ := momentOf(c.String("at"), runs[0].Scenario.Charter.Zone) // it has been checked above
+			at, err := momentOf(c.String("at"), runs[0].Scenario)
+			if err != nil {
+				return err
+			}
 			pointToEdit(e, c, names)
 			if c.IsSet("port") {
 				return serveRuns(e, c, at, runs)
@@ -134,16 +133,16 @@ func pointToEdit(e *console.Env, c *cli.Context, names []string) {
 }
 
 // momentOf returns the value of --at as page.Write needs it, such as "at=7".
-func momentOf(text string, zone terms.Zone) (string, error) {
+func momentOf(text string, s *scenarios.Scenario) (string, error) {
 	if text == "" {
 		return "", nil
 	}
 	if n, err := strconv.Atoi(text); err == nil && n > 0 {
 		return fmt.Sprintf("at=%d", n), nil
 	}
-	at, err := scenarios.ReadInstantIn(text, zone)
+	at, err := report.WordsIn(s).ReadTime(text)
 	if err != nil {
-		return "", console.Usagef("view: --at takes the number of an event, from 1, or a time such as 2025-03-08T21:05:00Z: %v", err)
+		return "", console.Usagef("view: --at takes the number of an event, from 1, or a time: %v", err)
 	}
 	return "at=" + at.String(), nil
 }

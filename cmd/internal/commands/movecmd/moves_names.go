@@ -1,0 +1,115 @@
+package movecmd
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/typed"
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+)
+
+// stateFor reads the state that has the names for a move. A consent or a proposal does not wait for a leader for longer than
+// lookUpTime. Without one, any record will do, so that the move is made, and is told as not recorded if it fails.
+func stateFor(ctx context.Context, s *connect.Session, verb terms.Verb) (state api.State, err error) {
+	if verb == terms.VerbConsent || verb == terms.VerbPropose {
+		limited, cancel := context.WithTimeout(ctx, connect.LookUpTime)
+		defer cancel()
+		state, err = s.LookUp(limited, s.Consistency)
+	} else {
+		state, err = s.Reader.State(ctx, s.Consistency)
+	}
+	if err == nil || errors.Is(ctx.Err(), context.Canceled) {
+		return state, err
+	}
+	extra, cancel := context.WithTimeout(context.WithoutCancel(ctx), connect.LookUpTime)
+	defer cancel()
+	return s.Reader.State(extra, node.Local)
+}
+
+func isAboutAgreement(verb terms.Verb) bool {
+	return verb == terms.VerbDo || verb == terms.VerbConfirm || verb == terms.VerbReport
+}
+
+// namesFor returns the names that a move can use, and reads no more of the record than that needs.
+func namesFor(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session,
+	verb terms.Verb) (typed.Names, error) {
+	known, subject := typed.Names{Charter: s.Charter}, typed.Subject(c)
+	canNameStep := isAboutAgreement(verb) || verb == terms.VerbObject || verb == terms.VerbExtend
+	switch {
+	case canNameStep, c.IsSet("if"), c.IsSet("lasts"):
+		return allNames(ctx, e, c, s, verb)
+	case verb == terms.VerbPropose && c.IsSet("set") && !c.IsSet("from"): // a new plan waits for no leader
+		known.Plans = connect.PlansFor(ctx, e, c, s, subject, node.Local)
+	case c.Command.ArgsUsage == "PLAN":
+		known.Plans = connect.PlansFor(ctx, e, c, s, subject, node.Local, s.Consistency)
+	}
+	return known, nil
+}
+
+// allNames has the plans, steps and reports of the record, and the plans that nobody has proposed yet.
+func allNames(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session,
+	verb terms.Verb) (typed.Names, error) {
+	known := typed.Names{Charter: s.Charter}
+	state, err := stateFor(ctx, s, verb)
+	if err != nil {
+		return known, err
+	}
+	for _, p := range state.Plans {
+		draft := terms.Draft{Title: p.Title, Procedure: p.Procedure, Terms: p.Terms}
+		if p.Agreement != nil {
+			for _, step := range p.Agreement.Steps {
+				draft.Steps = append(draft.Steps, terms.Step{ID: step.ID, By: step.By})
+			}
+			known.Reports = append(known.Reports, reportsOf(p.Agreement)...)
+		}
+		known.Plans = append(known.Plans, scenarios.Plan{ID: p.ID, Draft: draft})
+	}
+	if scenario, err := connect.ScenarioOf(e, c, s); err == nil {
+		named := typed.NamesIn(scenario).Plan(typed.Subject(c))
+		for _, p := range scenario.Plans {
+			if !known.Has(p.ID) && (verb != terms.VerbReport || p.ID == named) {
+				known.Plans = append(known.Plans, p)
+			}
+		}
+	}
+	return known, nil
+}
+
+func reportsOf(a *terms.Agreement) (texts []string) {
+	for _, r := range a.Reports {
+		texts = append(texts, r.Text)
+	}
+	for _, v := range a.Violations { // if nobody verifies reports, they are only here
+		if v.Step == "" && v.Text != "" {
+			texts = append(texts, v.Text)
+		}
+	}
+	return texts
+}
+
+// wordsFor returns the parser for a line. It leaves an unknown plan to the rules, since this node can be behind.
+func wordsFor(e *console.Env, s *connect.Session, known typed.Names, line *typed.Line) *scenarios.Words {
+	if !isAboutAgreement(terms.Verb(line.Verb)) && !known.Has(line.Subject) {
+		known.Plans = append(slices.Clip(known.Plans), scenarios.Plan{ID: line.Subject})
+	}
+	words := scenarios.NewWords(s.Charter, known.Plans, known.Reports...)
+	words.Doubt = func(warning string) { e.PrintErr("parley: warning: %s", warning) }
+	words.File = func() []byte {
+		if s.Charter.Rules().HasOpenAgenda() { // there is nothing to declare
+			return nil
+		}
+		text, _, _ := host.Scenario(cmp.Or(s.Folder, s.Config.IdentityFolder())) // without it, a hint is missing
+		return text
+	}
+	return words
+}

@@ -1,0 +1,96 @@
+package connect
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/typed"
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+)
+
+// Makers returns the capitals of --as, before a session opens.
+func Makers(c *cli.Context) ([]string, error) {
+	as := console.ValueOf(c, "as")
+	who, err := TargetOrDefault(c)
+	if err != nil || as == "" {
+		return nil, err
+	}
+	var configs []*host.Config
+	if who.Data != "" {
+		configs, _ = host.Configs(who.Data) // FindCapital reports the error
+	}
+	ids, err := namesAt(as, configs).Makers(as)
+	if err != nil {
+		return nil, console.Usagef("%v", err)
+	}
+	return ids, nil
+}
+
+// namesAt returns the capitals and groups that some folders know. If a word is an id, the charter is not read.
+func namesAt(word string, configs []*host.Config) typed.Names {
+	charter := &terms.Charter{}
+	ids := console.NamesOf(configs, func(x *host.Config) string { return x.Capital })
+	if len(configs) > 0 && word != "" && !slices.Contains(ids, word) {
+		founded, _ := configs[0].LoadCharter() // without it, only ids are known
+		charter = cmp.Or(founded, charter)
+	}
+	return typed.Names{Charter: WithCapitalsOf(*charter, configs)}
+}
+
+// WithCapitalsOf adds to a charter the capitals that were admitted since, as far as they have folders.
+func WithCapitalsOf(charter terms.Charter, configs []*host.Config) *terms.Charter {
+	for _, config := range configs {
+		if charter.Capital(config.Capital) == nil {
+			charter.Capitals = append(slices.Clip(charter.Capitals), terms.Capital{ID: config.Capital})
+		}
+	}
+	return &charter
+}
+
+// capitalNamed returns the id of the one capital that a word names in the session's folder, or else the word.
+func (s *Session) capitalNamed(word string) string {
+	if ids, _ := namesAt(word, s.Configs).Makers(word); len(ids) == 1 {
+		return ids[0]
+	}
+	return word
+}
+
+// PlanCalled returns the id of the plan that a word spells, in the scenario or in the record, or else the word.
+func PlanCalled(ctx context.Context, e *console.Env, c *cli.Context, s *Session, word string) string {
+	return typed.Names{Plans: PlansFor(ctx, e, c, s, word, node.Local, s.Consistency)}.Plan(word)
+}
+
+// PlansFor returns the ids and titles of the scenario's plans. Until a word is one of the ids, it adds those of the
+// record, read by read: a local one needs no leader, and a linearizable one also has the newest plans.
+func PlansFor(ctx context.Context, e *console.Env, c *cli.Context, s *Session, word string,
+	reads ...node.Consistency) (plans []scenarios.Plan) {
+	isFound := false
+	add := func(id, title string) {
+		plans = append(plans, scenarios.Plan{ID: id, Draft: terms.Draft{Title: title}})
+		isFound = isFound || id == word
+	}
+	if written, err := ScenarioOf(e, c, s); err == nil {
+		for _, p := range written.Plans {
+			add(p.ID, p.Draft.Title)
+		}
+	}
+	ctx, cancel := context.WithTimeout(ctx, LookUpTime)
+	defer cancel()
+	for i := 0; i < len(reads) && !isFound; i++ {
+		state, err := s.LookUp(ctx, reads[i])
+		if err != nil {
+			break
+		}
+		for _, p := range state.Plans {
+			add(p.ID, p.Title)
+		}
+	}
+	return plans
+}

@@ -1,0 +1,22 @@
+package play
+
+import (
+	"fmt"
+	"testing"
+)
+
+func TestTabCompletes(t *testing.T) {
+	v := Vocabulary{[]string{"crash", "cut"}, []string{"new-delhi", "北京"}, []string{"New Delhi", "Sana'a"}}
+	for line, want := range map[string]string{
+		"c":               "[crash cut]",
+		"crash N":         "crash [new-delhi]",
+		"say --as kyiv,北": "say --as kyiv,[北京]",
+		"crash 'New D":    "crash '[New Delhi']",
+		"crash sa":        `crash ["Sana'a"]`,
+		"crash c":         "crash []",
+	} {
+		if got := fmt.Sprint(v.complete(line)); got != want {
+			t.Errorf("%s: got %s, want %s", line, got, want)
+		}
+	}
+}

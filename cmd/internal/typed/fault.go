@@ -1,0 +1,110 @@
+package typed
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/scenarios"
+)
+
+// sideMarks can stand between the sides of a partition: a b / c d.
+const sideMarks = "/|"
+
+// DetailFlag returns the flag that says how bad a fault is, or "". It has the name of that key in a script.
+func DetailFlag(kind scenarios.FaultKind) string {
+	return map[scenarios.FaultKind]string{scenarios.FaultSlow: "by", scenarios.FaultDrop: "rate"}[kind]
+}
+
+func (l *Line) readFault(c *cli.Context) error {
+	kind := scenarios.FaultKind(l.Verb)
+	if isFlow(Subject(c)) && !indexOf(l.known.capitals()).has(c.Args().First()) {
+		l.Subject = strings.Join(strings.Fields(Subject(c)), " ")
+	} else {
+		l.Sides = sidesOf(kind, l.known.targets(c.Args().Slice()))
+		if err := checkSides(kind, l.Sides); err != nil {
+			return err
+		}
+	}
+	if flag := DetailFlag(kind); flag != "" {
+		l.Detail = unquoted(c.String(flag))
+		if l.Detail == "" && !strings.Contains(l.Subject, "{") { // a mapping can have the key inside
+			return fmt.Errorf("add --%s", flag)
+		}
+	}
+	return nil
+}
+
+// targets cuts the arguments of a fault into names.
+func (n Names) targets(arguments []string) (all []piece) {
+	known := indexOf(n.capitals())
+	for _, word := range []string{scenarios.Leader, scenarios.Everyone, "everything", "all"} {
+		if !known.has(word) {
+			known.add(name{id: word})
+		}
+	}
+	gap := ""
+	for _, argument := range arguments {
+		pieces, rest := known.cut(argument, ", \t\n"+sideMarks)
+		for _, p := range joinUnknown(known, pieces) {
+			all = append(all, piece{known.called(p.text), gap + p.gap})
+			gap = ""
+		}
+		gap += rest
+	}
+	return all
+}
+
+// joinUnknown keeps unknown words together, so that the error is about "New Dehli", and not about "New".
+func joinUnknown(known *index, pieces []piece) (joined []piece) {
+	wasUnknown := false
+	for _, p := range pieces {
+		isUnknown := !known.has(known.called(p.text))
+		if isUnknown && wasUnknown && isBlank(p.gap) {
+			joined[len(joined)-1].text += p.gap + p.text
+		} else {
+			joined = append(joined, p)
+		}
+		wasUnknown = isUnknown
+	}
+	return joined
+}
+
+// sidesOf parts the names of a partition at its marks or, without any, wherever no comma stands.
+func sidesOf(kind scenarios.FaultKind, pieces []piece) (sides [][]string) {
+	beginsSide := func(p piece) bool { return strings.ContainsAny(p.gap, sideMarks) }
+	if !slices.ContainsFunc(pieces, beginsSide) {
+		beginsSide = func(p piece) bool { return !strings.Contains(p.gap, ",") }
+	}
+	for i, p := range pieces {
+		if i == 0 || kind == scenarios.FaultPartition && beginsSide(p) {
+			sides = append(sides, nil)
+		}
+		sides[len(sides)-1] = append(sides[len(sides)-1], p.text)
+	}
+	return sides
+}
+
+func checkSides(kind scenarios.FaultKind, sides [][]string) error {
+	switch names := len(slices.Concat(sides...)); {
+	case kind == scenarios.FaultPartition && len(sides) < 2:
+		return errors.New("name two sides or more, with commas within a side")
+	case kind == scenarios.FaultCut && names != 2:
+		return errors.New("parley isolate cuts all links of a capital. For one link, name its two ends")
+	case DetailFlag(kind) != "" && (names == 0 || names > 2):
+		return errors.New("name the two ends of a link, or one capital for all its links")
+	case names == 0 && (kind == scenarios.FaultCrash || kind == scenarios.FaultIsolate):
+		return errors.New("name a capital, or write leader")
+	}
+	return nil
+}
+
+// Fault returns the fault of the line. The function warn gets what may not be meant.
+func (l *Line) Fault(warn func(string)) (*scenarios.Fault, error) {
+	words := scenarios.NewWords(l.known.Charter, nil)
+	words.Doubt = warn
+	return words.Fault(scenarios.FaultKind(l.Verb), strings.Join(l.keysOfFault(), "\n"))
+}

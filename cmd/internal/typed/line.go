@@ -1,0 +1,157 @@
+// Package typed reads a typed move or fault, for a cluster and for the prompt of parley play.
+// An argument that spells a known name is that name, and only others are split. The package uses no network and no file.
+package typed
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+)
+
+// Line is a move or a fault, cut into names once. A known name is an id. An unknown one stays as it was typed.
+type Line struct {
+	Verb    string
+	Subject string // of a fault, only if it is written as in a script
+
+	By, Drop, Citing, Of            []string
+	Set                             []Offer // in the typed order
+	Value, If, Against, For, Saying string
+	Title, Lasts, Procedure         string
+	Version                         int
+	NoConsent                       bool
+
+	Sides  [][]string // whom a fault hits; only a partition has more than one
+	Detail string     // the value of the fault's DetailFlag
+
+	known Names
+}
+
+// Offer is one --set.
+type Offer struct{ Term, Value string }
+
+// Subject returns the argument of a move as it was typed.
+func Subject(c *cli.Context) string { return strings.Join(c.Args().Slice(), " ") }
+
+// Read reads the arguments and the flags of a move or a fault.
+func Read(c *cli.Context, known Names) (*Line, error) {
+	l := &Line{Verb: c.Command.Name, known: known}
+	if l.isFault() {
+		return l, l.readFault(c)
+	}
+	if err := checkFlags(c); err != nil {
+		return nil, fmt.Errorf("%s: %w", l.Verb, err)
+	}
+	return l, l.readMove(c)
+}
+
+func (l *Line) isFault() bool { return !slices.Contains(terms.Verbs(), terms.Verb(l.Verb)) }
+
+func (l *Line) is(verbs ...terms.Verb) bool { return slices.Contains(verbs, terms.Verb(l.Verb)) }
+
+func checkFlags(c *cli.Context) error {
+	for _, flag := range []string{"value", "if", "against", "for", "lasts"} {
+		if c.IsSet(flag) && isBlank(c.String(flag)) {
+			return fmt.Errorf("--%s: the value is missing", flag)
+		}
+	}
+	switch verb := terms.Verb(c.Command.Name); {
+	case verb == terms.VerbAmend && !c.IsSet("set") && !c.IsSet("drop"):
+		return errors.New("say what changes, with --set TERM=VALUE or --drop TERM")
+	case verb == terms.VerbSay && c.IsSet("saying"):
+		return errors.New("a statement has one text: leave out --saying")
+	}
+	return nil
+}
+
+func (l *Line) readMove(c *cli.Context) (err error) {
+	n := l.known
+	flag := func(name string) string { return strings.TrimSpace(c.String(name)) }
+	l.Subject = l.subject(Subject(c))
+	l.Value, l.If = flag("value"), flag("if")
+	l.For, l.Lasts = unquoted(flag("for")), unquoted(flag("lasts"))
+	l.Title, l.Saying = c.String("title"), c.String("saying")
+	l.Version, l.NoConsent = c.Int("version"), c.Bool("no-consent")
+	l.Procedure = scenarios.MatchID(flag("procedure"), console.ProcedureNames(n.Charter))
+	l.Against = n.Capital(unquoted(flag("against")))
+	if l.By, err = n.Makers(console.ValueOf(c, "as")); err != nil {
+		return err
+	}
+	if len(l.By) > 1 && l.NoConsent {
+		return errors.New("--no-consent is for the move of one capital: name only that one with --as")
+	}
+	if c.IsSet("of") {
+		l.Of = indexOf(n.plans(), n.terms()).list(c.StringSlice("of")...)
+	}
+	if !slices.ContainsFunc([]string{"set", "drop", "citing"}, c.IsSet) {
+		return nil
+	}
+	known := indexOf(n.terms())
+	l.Drop = unique(known.list(c.StringSlice("drop")...))
+	l.Citing = unique(known.list(c.StringSlice("citing")...))
+	return l.readOffers(known, c.StringSlice("set"))
+}
+
+func (l *Line) subject(argument string) string {
+	n := l.known
+	switch terms.Verb(l.Verb) {
+	case terms.VerbSay, terms.VerbLeave, terms.VerbReturn:
+		return argument
+	case terms.VerbPledge, terms.VerbUnpledge:
+		id, _ := indexOf(n.terms()).find(strings.TrimSpace(argument))
+		return id
+	case terms.VerbDo, terms.VerbConfirm:
+		return indexOf(n.steps()).called(argument)
+	case terms.VerbObject, terms.VerbExtend:
+		return indexOf(n.plans(), n.steps()).called(argument)
+	case terms.VerbReport:
+		return indexOf(n.plans(), n.terms()).called(argument)
+	}
+	return n.Plan(argument)
+}
+
+func (l *Line) readOffers(known *index, sets []string) error {
+	isSet := map[string]bool{}
+	for _, set := range sets {
+		offers := cutOffers(known, set)
+		if offers == nil {
+			return fmt.Errorf("--set takes TERM=VALUE, such as --set %s, not %q", child.Quote("buffer=10 km"), set)
+		}
+		for _, x := range offers {
+			id, _ := known.find(strings.TrimSpace(x.Term))
+			switch {
+			case isSet[id]:
+				return fmt.Errorf("--set: %q is given twice; write it only once", id)
+			case isBlank(x.Value):
+				return fmt.Errorf("--set: the value of %q is missing", id)
+			}
+			known.add(name{id: id})
+			isSet[id] = true
+			l.Set = append(l.Set, Offer{id, strings.TrimSpace(x.Value)})
+		}
+	}
+	return nil
+}
+
+// cutOffers reads one --set. It returns nil if that names no term.
+func cutOffers(known *index, set string) []Offer {
+	if !strings.Contains(set, "=") {
+		return offersInYAML(set)
+	}
+	end := known.endOfName(set, "=")
+	term, value := set[:end], strings.TrimPrefix(set[end:], "=")
+	if isBlank(term) {
+		return nil
+	}
+	if bare := unquoted(term); bare != term && !known.has(term) && known.has(bare) {
+		term = bare
+	}
+	return []Offer{{term, value}}
+}

@@ -1,0 +1,128 @@
+package typed
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+)
+
+// Names has what a line can name.
+type Names struct {
+	Charter *terms.Charter
+	Plans   []scenarios.Plan
+	Reports []string // the texts of earlier reports
+
+	InfersTerms bool // the line goes into a file that declares no terms
+}
+
+// NamesIn returns the names for a step that is added to a file.
+func NamesIn(s *scenarios.Scenario) Names {
+	return Names{Charter: &s.Charter, Plans: s.Plans, InfersTerms: s.InfersTerms}
+}
+
+// Capital returns the id of the capital or the group that a word spells, or else the word.
+func (n Names) Capital(word string) string { return indexOf(n.capitals()).called(word) }
+
+// Plan returns the id of the plan that a word spells, or else the word.
+func (n Names) Plan(word string) string { return indexOf(n.plans()).called(word) }
+
+// Has reports whether a plan, a step or a report has an id.
+func (n Names) Has(id string) bool {
+	isPlan := slices.ContainsFunc(n.Plans, func(p scenarios.Plan) bool { return p.ID == id })
+	return isPlan || slices.Contains(n.steps(), name{id: id})
+}
+
+// Makers reads the value of --as. A group stands for its members. An unknown name stays, for the caller to refuse.
+func (n Names) Makers(as string) (ids []string, err error) {
+	if as == "" {
+		return nil, nil
+	}
+	if slices.ContainsFunc(strings.Split(as, ","), isBlank) {
+		return nil, errors.New("--as: a name is missing beside a comma: write the capitals as north,south")
+	}
+	named := indexOf(n.capitals()).list(as)
+	for i, name := range named {
+		if slices.Contains(named[:i], name) {
+			return nil, fmt.Errorf("--as names %s twice", name)
+		}
+		ids = append(ids, n.members(name)...)
+	}
+	return unique(ids), nil
+}
+
+func (n Names) members(name string) []string {
+	for _, g := range n.Charter.Groups {
+		if g.Name == name {
+			return g.Capitals
+		}
+	}
+	isEveryone := strings.EqualFold(name, scenarios.Everyone) || strings.EqualFold(name, "all")
+	if !isEveryone || n.Charter.Capital(name) != nil {
+		return []string{name}
+	}
+	takesPart := func(id string) bool { return n.Charter.Capital(id).Role != terms.Observer }
+	return console.Those(console.CapitalIDs(n.Charter), takesPart)
+}
+
+// Words lists the ids and the names of capitals, groups, plans, steps and terms.
+func (n Names) Words() (ids, names []string) {
+	for _, x := range slices.Concat(n.capitals(), n.plans(), n.steps(), n.terms()) {
+		ids, names = append(ids, x.id), append(names, cmp.Or(x.other, x.id))
+	}
+	return unique(ids), unique(names)
+}
+
+func (n Names) capitals() (all []name) {
+	for _, c := range n.Charter.Capitals {
+		all = append(all, name{c.ID, c.Name})
+	}
+	for _, g := range n.Charter.Groups {
+		all = append(all, name{id: g.Name})
+	}
+	return all
+}
+
+func (n Names) plans() (all []name) {
+	for _, p := range n.Plans {
+		all = append(all, name{p.ID, cmp.Or(p.Draft.Title, scenarios.IDFrom(p.ID))})
+	}
+	return all
+}
+
+// steps has what can be done or confirmed: steps and reports.
+func (n Names) steps() (all []name) {
+	for _, p := range n.Plans {
+		for _, step := range p.Draft.Steps {
+			all = append(all, name{id: step.ID})
+		}
+	}
+	for _, report := range n.Reports {
+		all = append(all, name{id: report})
+	}
+	return all
+}
+
+// terms gives a term of an open agenda, whose id is its name, also the id that it has in a file.
+func (n Names) terms() (all []name) {
+	for _, t := range n.Charter.Terms {
+		all = append(all, name{t.ID, cmp.Or(t.Title, scenarios.IDFrom(t.ID))})
+	}
+	return all
+}
+
+func isBlank(s string) bool { return strings.TrimSpace(s) == "" }
+
+func unique(words []string) []string {
+	seen := map[string]bool{}
+	return slices.DeleteFunc(words, func(word string) bool {
+		isRepeat := seen[word]
+		seen[word] = true
+		return isRepeat
+	})
+}
