@@ -140,7 +140,7 @@ func TestMistakesInOffers(t *testing.T) {
 		"object truce --reason far too wide":        "--reason 'far too wide'",
 		"consent truce --as north south":            `"south" is left over`,
 		"consent truce --as north,south --number 3": "for the move of one capital",
-		"amend truce --lasts 3d":                    "propose it again",
+		"amend truce --lasts 3d":                    "under another name",
 		"up north North":                            "named twice",
 		"up north,south":                            "Put spaces",
 		"up north ///":                              "cannot be the name",

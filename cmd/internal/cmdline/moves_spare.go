@@ -20,16 +20,19 @@ type wordRun struct {
 // flagsWithSpaces are the flags of moves whose values can have several words.
 var flagsWithSpaces = []string{"set", "value", "saying", "reason", "title", "lasts", "for", "if", "citing", "drop", "time"}
 
-// lastFlag returns the flag just before the words, if it is one of those.
-func (r wordRun) lastFlag() (name, value string, found bool) {
+// flagsWithNames can have several words, too. But a move's own text can go on after them.
+var flagsWithNames = []string{"as", "against", "of", "procedure"}
+
+// lastFlag returns the flag just before the words, if it is one of some flags.
+func (r wordRun) lastFlag(flags []string) (name, value string, found bool) {
 	n := len(r.after)
-	if n > 1 && strings.HasPrefix(r.after[n-2], "-") && slices.Contains(flagsWithSpaces, strings.TrimLeft(r.after[n-2], "-")) {
+	if n > 1 && strings.HasPrefix(r.after[n-2], "-") && slices.Contains(flags, strings.TrimLeft(r.after[n-2], "-")) {
 		return strings.TrimLeft(r.after[n-2], "-"), r.after[n-1], true
 	}
 	if n > 0 {
 		name, value, found = strings.Cut(strings.TrimLeft(r.after[n-1], "-"), "=")
 	}
-	return name, value, found && slices.Contains(flagsWithSpaces, name)
+	return name, value, found && slices.Contains(flags, name)
 }
 
 // checkSpareWords refuses a move in which the shell has split the value of a flag at its spaces.
@@ -37,8 +40,12 @@ func checkSpareWords(cmd *cli.Command, runs []wordRun) error {
 	if !slices.Contains(terms.Verbs(), terms.Verb(cmd.Name)) {
 		return nil
 	}
+	flags := flagsWithSpaces
+	if !strings.HasSuffix(cmd.ArgsUsage, "TEXT") {
+		flags = slices.Concat(flags, flagsWithNames)
+	}
 	for _, r := range slices.Backward(runs) {
-		name, value, found := r.lastFlag()
+		name, value, found := r.lastFlag(flags)
 		spare := r.words
 		if len(runs) == 1 && cmd.ArgsUsage != "" { // the move's own argument is among them
 			spare = spare[:len(spare)-1]

@@ -5,7 +5,6 @@ package play
 import (
 	"context"
 	"errors"
-	"fmt"
 	"reflect"
 	"slices"
 
@@ -165,9 +164,8 @@ func (g *Game) news() string {
 	if !slices.EqualFunc(before.Record, g.At.Report.Record, isAlike) {
 		return "The talks have gone otherwise this time:\n" + rows
 	}
-	if was, is := lastElection(before), lastElection(g.At.Report); was != is {
-		name := report.WordsIn(g.Script.Played).Whose(is)
-		return fmt.Sprintf("This time, %s node has won the last election.\n", name)
+	if !slices.Equal(raftFacts(before), raftFacts(g.At.Report)) {
+		return "The new nodes have other leaders, terms or indexes. These rows replace those above:\n" + rows
 	}
 	return ""
 }
@@ -180,13 +178,23 @@ func isAlike(a, b terms.Entry) bool {
 	return a.Move.Verb.HasNoCapital() && a.Move.Verb == b.Move.Verb || reflect.DeepEqual(gist(&a), gist(&b))
 }
 
-func lastElection(r *sim.Report) (winner string) {
+// raftFact is the winner and the term of an election, or the index of a move.
+type raftFact struct {
+	leader string
+	number uint64
+}
+
+// raftFacts returns what the rows have said of Raft.
+func raftFacts(r *sim.Report) (all []raftFact) {
 	for _, it := range r.Timeline {
 		if it.Kind == sim.ItemElection {
-			winner = it.Capital
+			all = append(all, raftFact{it.Capital, it.RaftTerm})
 		}
 	}
-	return winner
+	for _, e := range r.Record {
+		all = append(all, raftFact{number: e.Index})
+	}
+	return all
 }
 
 // IsOver reports whether nothing more is due.
@@ -242,7 +250,7 @@ func (g *Game) Type(step Step) error {
 		} else if step.Plan != nil {
 			what = "the plans"
 		}
-		g.Player.Print("This changes " + what + ".\nSo the nodes start again, and replay up to now.\n")
+		g.Player.Print("This changes " + what + ".\nSo the nodes start again with empty logs, and replay up to now.\n")
 	}
 	return nil
 }

@@ -152,3 +152,17 @@ func TestSplit(t *testing.T) {
 		}
 	}
 }
+
+func TestAReplayWithAnotherLogIsPrintedAgain(t *testing.T) {
+	r := must(sim.Play(t.Context(), must(scenarios.Parse("-", []byte(scenarios.Starter))), sim.Options{}))
+	for shift := range uint64(2) {
+		before := *r
+		before.Record = slices.Clone(r.Record)
+		before.Record[1].Index += shift
+		g := &Game{At: &sim.Pause{Next: 1, Report: r}, past: &sim.Pause{Report: &before}}
+		g.Rows = report.NewStream(r, g.Style)
+		if news := g.news(); strings.Contains(news, "proposes") != (shift > 0) {
+			t.Errorf("an index differs by %d, and the news are %q", shift, news)
+		}
+	}
+}

@@ -45,7 +45,7 @@ func (g *Game) passHorizon() error {
 	g.Script = script
 	if g.At.Lengthen(script.Played) != nil {
 		g.goal = thePresent
-		g.Player.Print("This changes how the file is played.\nSo the nodes start again, and replay up to now.\n")
+		g.Player.Print("This changes how the file is played.\nSo the nodes start again with empty logs, and replay up to now.\n")
 	}
 	return nil
 }

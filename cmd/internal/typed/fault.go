@@ -19,36 +19,49 @@ func DetailFlag(kind scenarios.FaultKind) string {
 	return map[scenarios.FaultKind]string{scenarios.FaultSlow: "by", scenarios.FaultDrop: "rate"}[kind]
 }
 
+// FormError says that a fault has too few or too many parts, so that an example helps.
+type FormError struct{ error }
+
 func (l *Line) readFault(c *cli.Context) error {
 	kind := scenarios.FaultKind(l.Verb)
 	if isFlow(Subject(c)) && !indexOf(l.known.capitals()).has(c.Args().First()) {
 		l.Subject = strings.Join(strings.Fields(Subject(c)), " ")
 	} else {
 		l.Sides = sidesOf(kind, l.known.targets(c.Args().Slice()))
+		for _, word := range slices.Concat(l.Sides...) {
+			if err := l.known.checkWhole(word); err != nil {
+				return err
+			}
+		}
 		if err := checkSides(kind, l.Sides); err != nil {
-			return err
+			return FormError{err}
 		}
 	}
 	if flag := DetailFlag(kind); flag != "" {
 		l.Detail = unquoted(c.String(flag))
 		if l.Detail == "" && !strings.Contains(l.Subject, "{") { // a mapping can have the key inside
-			return fmt.Errorf("add --%s", flag)
+			return FormError{fmt.Errorf("add --%s", flag)}
 		}
 	}
 	return nil
 }
 
-// targets cuts the arguments of a fault into names.
-func (n Names) targets(arguments []string) (all []piece) {
+// targetIndex has capitals, groups, and the words that stand for some of them.
+func (n Names) targetIndex() *index {
 	known := indexOf(n.capitals())
 	for _, word := range []string{scenarios.Leader, scenarios.Everyone, "everything", "all"} {
 		if !known.has(word) {
 			known.add(name{id: word})
 		}
 	}
-	gap := ""
+	return known
+}
+
+// targets cuts the arguments of a fault into names.
+func (n Names) targets(arguments []string) (all []piece) {
+	known, gap := n.targetIndex(), ""
 	for _, argument := range arguments {
-		pieces, rest := known.cut(argument, ", \t\n"+sideMarks)
+		pieces, rest := known.cut(argument, commas+sideMarks+" \t\n")
 		for _, p := range joinUnknown(known, pieces) {
 			all = append(all, piece{known.called(p.text), gap + p.gap})
 			gap = ""
@@ -77,7 +90,7 @@ func joinUnknown(known *index, pieces []piece) (joined []piece) {
 func sidesOf(kind scenarios.FaultKind, pieces []piece) (sides [][]string) {
 	beginsSide := func(p piece) bool { return strings.ContainsAny(p.gap, sideMarks) }
 	if !slices.ContainsFunc(pieces, beginsSide) {
-		beginsSide = func(p piece) bool { return !strings.Contains(p.gap, ",") }
+		beginsSide = func(p piece) bool { return !strings.ContainsAny(p.gap, commas) }
 	}
 	for i, p := range pieces {
 		if i == 0 || kind == scenarios.FaultPartition && beginsSide(p) {

@@ -72,6 +72,9 @@ func (x *index) called(word string) string {
 	return scenarios.MatchID(word, x.ids)
 }
 
+// commas can stand between names, as in a file.
+const commas = ",;،、，"
+
 // piece is a name in an argument.
 type piece struct {
 	text string
@@ -95,7 +98,8 @@ func (x *index) cut(argument, separators string) (pieces []piece, rest string) {
 func (x *index) endOfName(text, separators string) int {
 	reach := utf8.UTFMax * x.longest // another spelling can have more bytes
 	for end := min(len(text), reach); end > 0; end-- {
-		isBoundary := end == len(text) || strings.IndexByte(separators, text[end]) >= 0
+		next, _ := utf8.DecodeRuneInString(text[end:])
+		isBoundary := end == len(text) || strings.ContainsRune(separators, next)
 		if isBoundary && x.has(text[:end]) {
 			return end
 		}
@@ -114,7 +118,7 @@ func (x *index) list(arguments ...string) (ids []string) {
 }
 
 func (x *index) items(argument string) []string {
-	pieces, _ := x.cut(argument, ",")
+	pieces, _ := x.cut(argument, commas)
 	items := console.NamesOf(pieces, func(p piece) string { return p.text })
 	if len(console.Those(items, x.has)) == len(items) {
 		return items

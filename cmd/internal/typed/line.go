@@ -80,7 +80,12 @@ func (l *Line) readMove(c *cli.Context) (err error) {
 	l.Title, l.Saying = c.String("title"), c.String("saying")
 	l.Version, l.NoConsent = c.Int("version"), c.Bool("no-consent")
 	l.Procedure = scenarios.MatchID(flag("procedure"), console.ProcedureNames(n.Charter))
-	l.Against = n.Capital(unquoted(flag("against")))
+	if c.IsSet("against") {
+		l.Against = n.Capital(unquoted(flag("against")))
+		if err := n.checkWhole(l.Against); err != nil {
+			return fmt.Errorf("--against: %w", err)
+		}
+	}
 	if l.By, err = n.Makers(console.ValueOf(c, "as")); err != nil {
 		return err
 	}

@@ -63,7 +63,7 @@ func randomLine(r *rand.Rand) (args []string, want meaning) {
 	}
 	one := func(all ...string) string { return some(all, 1)[0] }
 	spelt := func(names ...string) string {
-		all := strings.Join(names, one(",", ", "))
+		all := strings.Join(names, one(",", ", ", "，"))
 		return one(all, strings.ToUpper(all), strings.ReplaceAll(all, "'", "’"))
 	}
 	who, plan := some(capitals, 4), spelt(one("Minsk II", "minsk-ii"))
@@ -194,6 +194,9 @@ func TestSpellings(t *testing.T) {
 		"veto;minsk-ii;--as;dc,Washington":               "names dc twice",
 		"consent;minsk-ii;--as;dc;--if;Minsk II":         "[Washington]",
 		"consent;minsk-ii;--as;dc;--if;consented: Delhi": "[Washington]",
+		"veto;minsk-ii;--as;New;Delhi":                   "If it belongs to --as",
+		"object;minsk-ii;--as;New;Delhi":                 "put it in quotes",
+		"crash;Bosnia/Herzegovina;New;Delhi":             "put it in quotes",
 		"crash;dc South":                                 "[[Washington South]]",
 		"crash;Nwe Dehli":                                `"Nwe Dehli"`,
 		"partition;dc,;South;Delhi":                      "[[Washington South] [Delhi]]",

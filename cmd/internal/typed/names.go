@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 )
@@ -51,9 +52,24 @@ func (n Names) Makers(as string) (ids []string, err error) {
 		if slices.Contains(named[:i], name) {
 			return nil, fmt.Errorf("--as names %s twice", name)
 		}
+		if err := n.checkWhole(name); err != nil {
+			return nil, fmt.Errorf("--as: %w", err)
+		}
 		ids = append(ids, n.members(name)...)
 	}
 	return unique(ids), nil
+}
+
+// checkWhole refuses an unknown word with which a capital's name begins, since a shell splits at spaces.
+func (n Names) checkWhole(word string) error {
+	begun := keyOf(word) + "-" // a key has that for a space
+	for _, c := range n.Charter.Capitals {
+		isBegun := strings.Contains(c.Name, " ") && strings.HasPrefix(keyOf(strings.ReplaceAll(c.Name, ",", "")), begun)
+		if isBegun && !n.targetIndex().has(word) {
+			return fmt.Errorf("there is no capital %q; if you mean %s, put it in quotes", word, child.Quote(c.Name))
+		}
+	}
+	return nil
 }
 
 func (n Names) members(name string) []string {

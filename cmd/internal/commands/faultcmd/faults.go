@@ -1,7 +1,9 @@
 package faultcmd
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"path/filepath"
 	"time"
@@ -70,8 +72,11 @@ func FaultCommands(e *console.Env) (all []*cli.Command) {
 // TypedFault reads the fault of a command. It can still name the leader.
 func TypedFault(e *console.Env, c *cli.Context, charter *terms.Charter) (*scenarios.Fault, error) {
 	line, err := typed.Read(c, typed.Names{Charter: charter})
-	if err != nil {
+	if errors.As(err, &typed.FormError{}) {
 		return nil, console.Usagef("%s: %v, such as: %s", c.Command.Name, err, exampleOf(c.Command.Name))
+	}
+	if err != nil {
+		return nil, console.Usagef("%s: %v", c.Command.Name, err)
 	}
 	f, err := line.Fault(func(warning string) { e.PrintErr("parley: warning: %s", warning) })
 	if err != nil {
@@ -91,13 +96,18 @@ func exampleOf(command string) string {
 
 // causeFault carries out a fault, and says what is now so.
 func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, kind scenarios.FaultKind) error {
-	conference, err := conferenceForFaults(s)
-	if err != nil {
-		return err
-	}
 	s.UseKeysOf(s.Configs)
-	f, err := readFault(ctx, e, c, s)
+	conference, notAllowed := conferenceForFaults(s)
+	known, err := s.ReadCharter(ctx)
 	if err != nil {
+		return cmp.Or(notAllowed, err)
+	}
+	charter := connect.WithCapitalsOf(*known, s.Configs) // while all are down, it has only the founders
+	f, err := TypedFault(e, c, charter)
+	if err != nil || notAllowed != nil {
+		return cmp.Or(err, notAllowed)
+	}
+	if f, err = withLeader(ctx, s, f, charter); err != nil {
 		return err
 	}
 	note := connect.BeginNote(ctx, s.Client, connect.ClockOf(s.Config))
@@ -148,17 +158,9 @@ func conferenceForFaults(s *connect.Session) (*host.Conference, error) {
 	return conference, nil
 }
 
-// readFault reads a fault, and puts the capital that leads in the place of the word leader.
-func readFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session) (*scenarios.Fault, error) {
-	known, err := s.ReadCharter(ctx)
-	if err != nil {
-		return nil, err
-	}
-	charter := connect.WithCapitalsOf(*known, s.Configs) // while all are down, it is the founders'
-	f, err := TypedFault(e, c, charter)
-	if err != nil {
-		return nil, err
-	}
+// withLeader puts the capital that leads in the place of the word leader.
+func withLeader(ctx context.Context, s *connect.Session, f *scenarios.Fault,
+	charter *terms.Charter) (*scenarios.Fault, error) {
 	if !f.NamesLeader(charter) {
 		return f, nil
 	}

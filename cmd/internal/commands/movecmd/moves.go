@@ -122,10 +122,25 @@ func wrongMove(err error) error {
 	return console.Usagef("%v", err)
 }
 
+// idOfProposal returns the plan that is proposed. With --set, an id is taken letter for letter, since scripts
+// make new plans so, and their author must not consent to the terms of another.
+func idOfProposal(e *console.Env, c *cli.Context, names typed.Names) string {
+	word := typed.Subject(c)
+	id, canBeNew := names.Plan(word), c.IsSet("set") && !c.IsSet("from")
+	if id == word || !canBeNew || scenarios.IDFrom(word) != word {
+		return id
+	}
+	e.PrintErr("parley: warning: %s is a new plan, and not %q", word, id)
+	return word
+}
+
 // readProposal returns the move that proposes a plan. The plan comes from the scenario, from the
 // flags, or from both.
 func readProposal(e *console.Env, c *cli.Context, s *connect.Session, names typed.Names) (*terms.Move, error) {
-	id := names.Plan(typed.Subject(c))
+	id := idOfProposal(e, c, names)
+	if !names.Has(id) {
+		names.Plans = append(names.Plans, scenarios.Plan{ID: id})
+	}
 	known, err := connect.ScenarioOf(e, c, s)
 	if err != nil {
 		return nil, err
