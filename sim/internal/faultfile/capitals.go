@@ -48,10 +48,10 @@ func (s Steps) join(g Gesture) (*Changed, error) {
 		edits[0].Values = []string{"{name: " + scenarios.WriteText(g.Typed) + "}"}
 	}
 	if v, err := joined.voteOf(g); err == nil && !slices.Contains(v.Members, id) {
-		edits = append(edits, v.set("members", bracketed(toggled(v.Members, id))))
+		edits = append(edits, v.set("members", bracketed(s.names(toggled(v.Members, id)))))
 	}
 	if v, err := joined.voteOf(g); err == nil && v.Rule.Kind == terms.RuleConsentOf && !slices.Contains(v.Rule.Capitals, id) {
-		edits = append(edits, v.set("rule", "{consent_of: "+bracketed(toggled(v.Rule.Capitals, id))+"}"))
+		edits = append(edits, v.set("rule", "{consent_of: "+bracketed(s.names(toggled(v.Rule.Capitals, id)))+"}"))
 	}
 	for i, step := range joined.Scenario.Script {
 		if step.Fault == nil || step.Fault.Sides == nil || slices.Contains(slices.Concat(step.Fault.Sides...), id) {
@@ -64,7 +64,7 @@ func (s Steps) join(g Gesture) (*Changed, error) {
 			if slices.Equal(side, largest) {
 				side = toggled(side, id)
 			}
-			written = append(written, bracketed(side))
+			written = append(written, bracketed(s.names(side)))
 		}
 		edits = append(edits, setKey(i, "partition", "["+strings.Join(written, ", ")+"]"))
 	}

@@ -37,13 +37,13 @@ func (s Steps) line(g Gesture) (string, error) {
 	keys := []string{"at: " + cmp.Or(textOrNone(g.Typed), s.Scenario.WriteTime(g.At))}
 	switch {
 	case slices.Contains(Moves, g.Verb):
-		keys = append(keys, g.Verb+": "+scenarios.WriteText(g.Plan))
+		keys = append(keys, g.Verb+": "+s.planName(g.Plan))
 		if g.Verb == string(terms.VerbAmend) && g.Drop {
 			keys = append(keys, "drop: "+s.termList([]string{g.Term}))
 		} else if g.Verb == string(terms.VerbAmend) {
-			keys = append(keys, "set: {"+scenarios.WriteText(g.Term)+": "+s.valueOf(g)+"}")
+			keys = append(keys, "set: {"+s.termList([]string{g.Term})+": "+s.valueOf(g)+"}")
 		}
-		keys = append(keys, "by: "+list(g.Nodes))
+		keys = append(keys, "by: "+list(s.names(g.Nodes)))
 	case slices.Contains(NodeFaults, g.Verb), g.Verb == string(scenarios.FaultWipe):
 		target, err := s.target(g)
 		if err != nil {
@@ -86,11 +86,11 @@ func (s Steps) target(g Gesture) (string, error) {
 	case kind == scenarios.FaultCut && len(g.Nodes) != 2:
 		return "", errors.New("a link has two ends: choose two capitals")
 	case kind != scenarios.FaultPartition:
-		return list(g.Nodes), nil
+		return list(s.names(g.Nodes)), nil
 	case len(rest) == 0:
 		return "", errors.New("a partition has two sides: leave one capital or more on the other")
 	}
-	return "[" + bracketed(rest) + ", " + bracketed(g.Nodes) + "]", nil
+	return "[" + bracketed(s.names(rest)) + ", " + bracketed(s.names(g.Nodes)) + "]", nil
 }
 
 // turn gives a step another verb, other capitals, another plan or another value.
@@ -126,10 +126,10 @@ func (s Steps) setVerb(step int, verb, value string) scenarios.Edit {
 func (s Steps) turnMove(g Gesture) (edits []scenarios.Edit) {
 	step := &s.Scenario.Script[g.Step]
 	if plan := cmp.Or(g.Plan, step.Move.Plan); g.Verb != VerbOf(step) || plan != step.Move.Plan {
-		edits = append(edits, s.setVerb(g.Step, g.Verb, scenarios.WriteText(plan)))
+		edits = append(edits, s.setVerb(g.Step, g.Verb, s.planName(plan)))
 	}
 	if !slices.Equal(g.Nodes, step.By) {
-		edits = append(edits, setKey(g.Step, "by", list(g.Nodes)))
+		edits = append(edits, setKey(g.Step, "by", list(s.names(g.Nodes))))
 	}
 	return append(edits, s.termEdits(g)...)
 }
@@ -143,7 +143,7 @@ func (s Steps) turnFault(g Gesture, edits []scenarios.Edit) (*Changed, error) {
 	}
 	target, err := s.target(g)
 	if g.Verb == VerbOf(step) && IsOneWay(step) && len(g.Nodes) > 1 {
-		target = "{from: " + list(g.Nodes[:1]) + ", to: " + list(g.Nodes[1:]) + "}"
+		target = "{from: " + list(s.names(g.Nodes[:1])) + ", to: " + list(s.names(g.Nodes[1:])) + "}"
 	} else if err != nil {
 		return nil, err
 	}

@@ -77,11 +77,11 @@ func (s Steps) changeVote(g Gesture) (*Changed, error) {
 			return nil, errClosesFirst
 		}
 		key, value = "window", Duration(g.At-g.Opened)
-		if v.Closes != 0 { // a day alone would mean its end
-			value = s.Scenario.Charter.Zone.Time(s.Scenario.Start.Add(g.At)).Format("2006-01-02 15:04")
+		if v.Closes != 0 {
+			value = s.closing(v, g.At)
 		}
 	case Member:
-		key, value = "members", bracketed(toggled(v.Members, g.Typed))
+		key, value = "members", bracketed(s.names(toggled(v.Members, g.Typed)))
 	case Veto:
 		return s.changed(0, s.withHolders(v, toggled(v.Holders(), g.Typed)))
 	case Rule:
@@ -165,7 +165,7 @@ func (s Steps) ruleWithVetoes(v Vote, name string) string {
 		}
 	}
 	if _, holders := withoutVetoes(v.Rule); holders != nil {
-		return withVetoes(rule, holders)
+		return withVetoes(rule, s.names(holders))
 	}
 	return rule
 }
@@ -178,6 +178,7 @@ func (v Vote) Holders() []string {
 
 // withHolders returns the edit that gives the veto to other capitals.
 func (s Steps) withHolders(v Vote, holders []string) scenarios.Edit {
+	holders = s.names(holders)
 	rest, before := withoutVetoes(v.Rule)
 	isInRule := before != nil && !s.has(v.Path("veto")...)
 	switch {

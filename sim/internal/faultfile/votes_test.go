@@ -34,7 +34,7 @@ func TestGesturesOnAVote(t *testing.T) {
 		before, after string
 	}{
 		{Gesture{Do: Deadline, Stage: "plain", Opened: day, At: 4 * day}, "window: 5d", "window: 3d"},
-		{Gesture{Do: Deadline, Stage: "dated", Opened: day, At: 9 * day}, "2025-03-20", "2025-03-10 00:00"},
+		{Gesture{Do: Deadline, Stage: "dated", Opened: day, At: 9 * day}, "2025-03-20", "2025-03-09"},
 		{Gesture{Do: Window, Stage: "plain", Typed: "36h"}, "window: 5d", "window: 36h"},
 		{Gesture{Do: Window, Stage: "plain"}, ", window: 5d", ""},
 		{Gesture{Do: Silence, Stage: "plain", Typed: "consent"}, "window: 5d", "window: 5d, silence: consent"},
