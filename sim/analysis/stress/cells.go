@@ -16,7 +16,7 @@ type brevity int
 const (
 	inFull   brevity = iota
 	oneName          // a row names one capital, or counts many
-	fewWords         // it names one kind of fault, and one plan
+	fewWords         // it names one kind of fault
 )
 
 const (
@@ -35,7 +35,7 @@ func (r *Result) table(rows [][]*Finding, width int) (table [][]string) {
 		for _, equal := range lines {
 			f := equal[0]
 			table = append(table,
-				[]string{r.faultCell(equal, b), r.dateCell(f.From), f.spanCell(), r.states(equal, b), r.reasonCell(f)})
+				[]string{r.faultCell(equal, b), r.dateCell(f.From), f.spanCell(), r.states(equal), r.reasonCell(f)})
 		}
 		if widthOf(table, len(table[0])) <= width {
 			return table

@@ -41,7 +41,8 @@ func (r *Result) writeAnswer(page *text.Page) (shown int) {
 	rows := r.rows()
 	page.Para(text.Plain, "", "", r.opening()+" "+r.verdict())
 	if equal := r.weakest(); equal != nil {
-		page.Para(text.Bold, "", "", "Weakest point: "+r.weakness(equal)+".")
+		plan := only(len(r.Plans) > 1, ", for "+equal[0].origin().ID)
+		page.Para(text.Bold, "", "", "Weakest point"+plan+": "+r.weakness(equal)+".")
 	}
 	if len(rows) > 0 {
 		page.Gap()
@@ -219,8 +220,8 @@ func (f *Finding) delaysOneOf(others []*Finding) bool {
 // ownReason is the reason of a finding beside its fault, which has named the capital already.
 func (r *Result) ownReason(f *Finding) string { return r.reason(f.cause, f.Capital) }
 
-// states says in a cell what becomes of the plans. Of several plans, it names the id of the worst.
-func (r *Result) states(equal []*Finding, b brevity) string {
+// states says in a cell what becomes of the plans. Of several plans, it names the worst first.
+func (r *Result) states(equal []*Finding) string {
 	state := func(c Change) string {
 		if account.Change(c.How) == account.ChangedBound {
 			return r.otherTies(equal, c.ID)
@@ -228,19 +229,21 @@ func (r *Result) states(equal []*Finding, b brevity) string {
 		return c.state()
 	}
 	f := equal[0]
-	worst, others := f.worst(), len(f.Changes)-1
-	isOtherwise := func(c Change) bool { return state(c) != state(worst) }
-	switch {
-	case len(r.Plans) == 1:
+	worst := f.worst()
+	if len(r.Plans) == 1 {
 		return state(worst)
-	case len(f.Changes) == len(r.Plans) && !slices.ContainsFunc(f.Changes, isOtherwise):
-		return "all " + state(worst)
-	case others > 0 && b < fewWords:
-		return fmt.Sprintf("%s %s, and %d more", worst.ID, state(worst), others)
-	case others > 0:
-		return fmt.Sprintf("%s %s +%d", worst.ID, state(worst), others)
 	}
-	return worst.ID + " " + state(worst)
+	const mostNamed = 3
+	all := []string{worst.ID + " " + state(worst)}
+	for _, c := range f.Changes {
+		if c.ID != worst.ID {
+			all = append(all, c.ID+" "+state(c))
+		}
+	}
+	if len(all) > mostNamed {
+		return fmt.Sprintf("%s, and %d more plans", all[0], len(all)-1)
+	}
+	return strings.Join(all, ", ")
 }
 
 // state says in a word or a few what a fault makes of a plan.
