@@ -3,6 +3,7 @@ package report
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report/text"
@@ -22,9 +23,24 @@ func inOrder[T any](charter *terms.Charter, items []T, term func(T) string) []T 
 
 // Articles writes a text, one line for each article, in the order of the file: "Who watches: The UN".
 func (w Words) Articles(settings []terms.Setting) []string {
-	return each(inOrder(w.charter, settings, func(s terms.Setting) string { return s.Term }), func(s terms.Setting) string {
-		return w.term(s.Term) + ": " + w.Value(s.Term, s.Value)
-	})
+	return each(inOrder(w.charter, settings, func(s terms.Setting) string { return s.Term }), w.Article)
+}
+
+// Article writes one line of [Words.Articles]. Like [Words.Book], it is for Parley's own packages.
+func (w Words) Article(s terms.Setting) string {
+	if w.goesByTitle(s.Term, s.Value) {
+		return w.term(s.Term)
+	}
+	return w.term(s.Term) + ": " + w.Value(s.Term, s.Value)
+}
+
+// goesByTitle reports whether a value sets a flag, whose title cannot be taken for another article or a provision.
+func (w Words) goesByTitle(term string, v terms.Value) bool {
+	if v.Kind != terms.KindFlag || !v.Flag || w.saysYes {
+		return false
+	}
+	t := w.charter.Term(term)
+	return t != nil && t.Title != "" && !strings.ContainsAny(t.Title, ":"+provisionMark)
 }
 
 // Tabled writes the draft of a proposal, or what an amendment does to the text before it. Of a refused
@@ -64,7 +80,12 @@ func (w Words) changes(before, after []terms.Setting) []string {
 		if now != nil {
 			to = w.Value(id, now.Value)
 		}
-		if old == nil || now == nil || !old.Value.Equal(now.Value) {
+		switch {
+		case old == nil && w.goesByTitle(id, now.Value):
+			lines = append(lines, w.term(id)+" → added")
+		case now == nil && w.goesByTitle(id, old.Value):
+			lines = append(lines, w.term(id)+" → removed")
+		case old == nil || now == nil || !old.Value.Equal(now.Value):
 			lines = append(lines, w.term(id)+": "+from+" → "+to)
 		}
 	}

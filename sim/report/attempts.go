@@ -15,12 +15,16 @@ import (
 var moveNouns = map[terms.Verb]string{"": "answer", terms.VerbConsent: "consent", terms.VerbObject: "objection", terms.VerbVeto: "veto", terms.VerbAbstain: "abstention",
 	terms.VerbPropose: "proposal", terms.VerbAmend: "amendment", terms.VerbDo: "step", terms.VerbConfirm: "confirmation", terms.VerbExtend: "request for more time", terms.VerbPledge: "pledge",
 	terms.VerbReport: "report", terms.VerbLift: "withdrawal of a veto or objection",
-	terms.VerbDenounce: "denunciation", terms.VerbWithdraw: "withdrawal", terms.VerbSay: "statement"}
+	terms.VerbDenounce: "denunciation", terms.VerbWithdraw: "withdrawal", terms.VerbSay: "statement",
+	terms.VerbCall: "request to end the vote", terms.VerbUnpledge: "withdrawal of a pledge",
+	terms.VerbLeave: "departure", terms.VerbReturn: "return"}
 
 var irregularPlurals = map[terms.Verb]string{
-	terms.VerbVeto:   "vetoes",
-	terms.VerbExtend: "requests for more time",
-	terms.VerbLift:   "withdrawals of a veto or objection",
+	terms.VerbVeto:     "vetoes",
+	terms.VerbCall:     "requests to end the vote",
+	terms.VerbUnpledge: "withdrawals of a pledge",
+	terms.VerbExtend:   "requests for more time",
+	terms.VerbLift:     "withdrawals of a veto or objection",
 }
 
 // MoveNoun names a move briefly: "veto".

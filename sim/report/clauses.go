@@ -54,11 +54,17 @@ func (w Words) bareLimit(tests []terms.Test) string {
 	for i, t := range tests {
 		if i > 0 && t.Term == tests[i-1].Term { // two bounds of one number
 			parts[len(parts)-1] += " and " + w.compared(t)
+		} else if w.asksForFlag(t) {
+			parts = append(parts, w.term(t.Term))
 		} else {
 			parts = append(parts, w.term(t.Term)+": "+w.compared(t))
 		}
 	}
 	return strings.Join(parts, ", together with ")
+}
+
+func (w Words) asksForFlag(t terms.Test) bool {
+	return w.inRows && t.Op == terms.OpIn && len(t.Values) == 1 && w.goesByTitle(t.Term, t.Values[0])
 }
 
 // Limits writes as a clause all that a capital has against a text: "the text crosses its red line

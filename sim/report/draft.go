@@ -21,7 +21,7 @@ func (w Words) WholeDraft(d *terms.Draft) WholeDraft {
 	if len(w.charter.Procedures) > 1 {
 		whole.Provisions = []string{"It is decided by the procedure " + text.Quoted(d.Procedure) + "."}
 	}
-	whole.Provisions = append(whole.Provisions, w.Provisions(d)...)
+	whole.Provisions = append(whole.Provisions, w.provisions(d, d.Terms)...)
 	return whole
 }
 

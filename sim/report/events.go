@@ -126,18 +126,18 @@ func (t *Timeline) entersIntoForce(e *terms.Event) string {
 }
 
 // violation writes that a violation counts, and how many the agreement bears.
-func (t *Timeline) violation(e *terms.Event) string {
-	line, accused := "A violation of "+t.Plan(e.Plan), strings.Join(e.Capitals, "") // one or, in edition 1, none
+func (w Words) violation(e *terms.Event) string {
+	line, accused := "A violation of "+w.Plan(e.Plan), strings.Join(e.Capitals, "") // one or, in edition 1, none
 	if f := factsOf(e); f.Every != 0 {
-		line = t.do(e.Capitals, "misses", "miss") + " a period of " + t.Step(f.Step) + ". This and each further one counts as a violation"
+		line = w.do(e.Capitals, "misses", "miss") + " a period of " + w.Step(f.Step) + ". This and each further one counts as a violation"
 	} else if accuser := f.Accuser; accuser != "" {
-		line = t.accuses(accuser, accused) + "; nobody verifies. The accusation counts as a violation"
+		line = w.accuses(accuser, accused) + "; nobody verifies. The accusation counts as a violation"
 	} else if accused != "" {
-		line += " by " + t.nameAmid(accused) + " is on record"
+		line += " by " + w.nameAmid(accused) + " is on record"
 	} else {
 		line += " is on record"
 	}
-	if d := t.plans[e.Plan]; d != nil && d.CollapsesAfter > 0 {
+	if d := w.plans[e.Plan]; d != nil && d.CollapsesAfter > 0 {
 		limit := text.Count(d.CollapsesAfter, "violation")
 		if d.CollapsesWithin > 0 {
 			limit += " within " + d.CollapsesWithin.Words()

@@ -22,6 +22,9 @@ func (w Words) exact() Words {
 	if !c.Rules().HasOpenAgenda() { // that has no titles
 		for i, name := range usedTwice(each(c.Terms, func(t terms.Term) string { return w.term(t.ID) })) {
 			c.Terms[i].Title = name + " (" + c.Terms[i].ID + ")"
+			if w.hidesIDs() {
+				c.Terms[i].Title = name + " (article " + strconv.Itoa(i+1) + ")"
+			}
 		}
 		for i := range c.Terms {
 			c.Terms[i].Titles = exactTitles(&c.Terms[i])
@@ -101,7 +104,9 @@ func (w Words) exactCondition(c terms.Condition) string {
 		parts, join = c.Any, " or "
 	}
 	if len(parts) == 0 {
-		c.Plan, c.To, c.Violated = exactID(c.Plan), exactID(c.To), exactID(c.Violated)
+		if w.usesIDs() {
+			c.Plan, c.To, c.Violated = exactID(c.Plan), exactID(c.To), exactID(c.Violated)
+		}
 		return w.Condition(c)
 	}
 	clauses := each(parts, func(x terms.Condition) string {

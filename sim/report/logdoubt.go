@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/internal/rows"
 )
 
@@ -36,4 +37,25 @@ func (t *logTable) leftOut() string {
 	i := slices.IndexFunc(t.rows, func(r rows.Row) bool { return r.First > 0 })
 	first := t.rows[max(0, i)].First
 	return only(first > 1, fmt.Sprintf(" Earlier entries, before index %d, are left out: parley record has all moves.", first))
+}
+
+// isCommitted reports whether the record or some node knows that an entry is committed.
+func (l *LogView) isCommitted(e *node.LogEntry) bool {
+	isIt := func(x node.LogEntry) bool { return x.Committed && x.Index == e.Index && sameEntry(&x, e) }
+	if e.Committed || slices.ContainsFunc(l.Nodes, func(n LogNode) bool { return slices.ContainsFunc(n.Entries, isIt) }) {
+		return true
+	}
+	// A leader's entries are committed in their order.
+	return slices.ContainsFunc(l.Record, func(x terms.Entry) bool { return x.Index >= e.Index && x.RaftTerm == e.RaftTerm })
+}
+
+// cell minds that a snapshot has only the committed entry of an index.
+func (l *LogView) cell(n *LogNode, e *node.LogEntry) string {
+	switch cell := n.cell(e); {
+	case cell != cellSnapshot || l.isCommitted(e):
+		return cell
+	case len(e.Moves) > 0 && len(l.Record) > 0 && !l.mayBeRecorded(e):
+		return cellLacks
+	}
+	return cellUnknown
 }

@@ -27,6 +27,9 @@ type loggedMove struct {
 	node.LogMove
 }
 
+// noTime stands in the column AT for an entry that is not in the record, since only that has times.
+const noTime = "undated"
+
 // differs marks an index at which the nodes have different entries.
 const differs = "! "
 
@@ -110,7 +113,10 @@ func (l *LogView) rows() (all []rows.Row) {
 	for _, e := range entries {
 		add := func(row rows.Row) {
 			row.First, row.Last, row.Mark = e.Index, e.Index, only(slices.Contains(differ, e.Index), differs)
-			row.Cells = each(l.Nodes, func(n LogNode) string { return n.cell(e) })
+			row.Cells = each(l.Nodes, func(n LogNode) string { return l.cell(&n, e) })
+			if row.At.Time == "" && len(told.rows) > 0 && (row.Kind == rows.Move || !l.isCommitted(e)) {
+				row.At.Time = noTime
+			}
 			all = appendRow(all, row)
 		}
 		if place, has := told.elections[e.RaftTerm]; has && e.Kind == node.EntryNoOp {

@@ -199,6 +199,7 @@ func (n *LogNode) states() string {
 func (t *logTable) planHeld(p copies.Plan) []string {
 	line := fmt.Sprintf("%s v%d, %s", p.ID, p.Version, strings.ReplaceAll(p.State, "-", " "))
 	line += only(p.Stage != "" && p.Stage != "1", " (stage "+p.Stage+")")
+	line += only(p.Vetoes != nil, ", with a veto of "+t.Words.Amid(p.Vetoes))
 	shown := p.Terms
 	if len(shown) > longText {
 		var others [][]terms.Setting

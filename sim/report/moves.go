@@ -135,7 +135,7 @@ func (w Words) moveSentence(capitals []string, m *terms.Move, adopted bool, plan
 		who = w.ListAll(capitals)
 	}
 	line := who + " " + fillIn(form, w.subject(m, plan))
-	if m.Verb == terms.VerbPropose && m.Draft != nil && m.Draft.Title != "" && w.ids {
+	if m.Verb == terms.VerbPropose && m.Draft != nil && m.Draft.Title != "" && w.usesIDs() {
 		line += ", " + text.Quoted(m.Draft.Title)
 	}
 	return line + w.particulars(m) + w.because(capitals, m, g)
@@ -216,17 +216,7 @@ func (w Words) Move(e *terms.Entry, adopted bool) string {
 // first parameter lists the capitals that made the move. If t.noMachines is true, origin writes
 // only whether a policy or a program made the move.
 func (t *Timeline) origin(who []string, it *sim.Item) string {
-	m, s := it.Move, ""
-	one, many := "its policy", "their policies"
-	if t.programs[m.Capital] {
-		one, many = "its program", "their programs"
-	}
-	if t.are(who) == "are" {
-		one = many
-	}
-	if m.Policy {
-		s = " (by " + one + ")"
-	}
+	m, s := it.Move, t.automatic(who, it.Move)
 	if t.noMachines {
 		return s
 	}
@@ -240,10 +230,23 @@ func (t *Timeline) origin(who []string, it *sim.Item) string {
 	if it.CommittedAt != 0 {
 		s += " (committed only on " + t.When(it.CommittedAt) + "; its entry keeps the time at which it was sent)"
 	}
-	if len(m.Via) > 0 {
-		s += " (forwarded by " + text.Join(t.names(m.Via), "and") + ")"
+	return s + t.forwarded(m)
+}
+
+func (w Words) forwarded(m *sim.Played) string {
+	return only(len(m.Via) > 0, " (forwarded by "+text.Join(w.names(m.Via), "and")+")")
+}
+
+// automatic says so if a policy or a program has made the move of some capitals.
+func (t *Timeline) automatic(who []string, m *sim.Played) string {
+	one, many := "its policy", "their policies"
+	if t.programs[m.Capital] {
+		one, many = "its program", "their programs"
 	}
-	return s
+	if t.are(who) == "are" {
+		one = many
+	}
+	return only(m.Policy, " (by "+one+")")
 }
 
 // plural matches the last word of a plural name, such as "The rebels". If the word begins with an

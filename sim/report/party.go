@@ -27,7 +27,7 @@ func (r *Run) For(capital string) (*Run, error) {
 		ids := each(r.Scenario.Charter.Capitals, func(c terms.Capital) string { return c.ID })
 		return nil, fmt.Errorf("%s has no capital %q: name one of %s, or %s", r.Scenario.ID, capital, strings.Join(ids, ", "), scenarios.Everyone)
 	}
-	version := &Run{Seed: r.Seed, NoMachines: true, Verbose: r.Verbose, party: capital}
+	version := &Run{Seed: r.Seed, NoMachines: true, Verbose: r.Verbose, party: capital, whole: r.Scenario}
 	table := tabled.New(r.Scenario, capital)
 	if err := table.Check(); err != nil {
 		return nil, err

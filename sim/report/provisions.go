@@ -10,12 +10,16 @@ import (
 
 // Provisions writes what a draft has beside its terms, in a sentence each. The last ones are its steps, in
 // their order. Like [Words.Book], it is for Parley's own packages.
-func (w Words) Provisions(d *terms.Draft) []string {
+func (w Words) Provisions(d *terms.Draft) []string { return w.provisions(d, nil) }
+
+// provisions also gives the lengths that are set in the articles which the reader has beside them.
+func (w Words) provisions(d *terms.Draft, articles []terms.Setting) []string {
 	w = w.exact()
-	return each(append(w.clausesOf(d), each(d.Steps, w.stepClause)...), func(clause string) string { return clause + "." })
+	steps := each(d.Steps, func(x terms.Step) string { return w.stepClause(x, articles) })
+	return each(append(w.clausesOf(d, articles), steps...), func(clause string) string { return clause + "." })
 }
 
-func (w Words) clausesOf(d *terms.Draft) (lines []string) {
+func (w Words) clausesOf(d *terms.Draft, articles []terms.Setting) (lines []string) {
 	add := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
 	if d.Starts.At != 0 {
 		add("It begins no earlier than %s", w.exactly(d.Starts.At))
@@ -27,7 +31,7 @@ func (w Words) clausesOf(d *terms.Draft) (lines []string) {
 	}
 	var lifetimes []string
 	for _, l := range d.Lifetimes() {
-		lifetimes = append(lifetimes, w.lifetimeClause(l))
+		lifetimes = append(lifetimes, w.lifetimeClause(l, articles))
 	}
 	if len(lifetimes) > 1 {
 		add("It lasts %s, whichever is longest", strings.Join(lifetimes, ", or "))
@@ -56,19 +60,22 @@ func (w Words) clausesOf(d *terms.Draft) (lines []string) {
 	return lines
 }
 
-func (w Words) lifetimeClause(l terms.Lifetime) string {
+func (w Words) lifetimeClause(l terms.Lifetime, articles []terms.Setting) string {
 	switch {
 	case l.While != nil:
 		return "as long as " + bracketed(w.exactCondition(*l.While), len(l.While.All)+len(l.While.Any) > 1)
 	case l.Term != "":
-		return "for " + w.termLength(l.Term)
+		return "for " + w.termLength(l.Term, articles)
 	case l.For.At != 0:
 		return "until " + w.exactEnd(l.For.At)
 	}
 	return "for " + Span(l.For.After)
 }
 
-func (w Words) termLength(term string) string {
+func (w Words) termLength(term string, articles []terms.Setting) string {
+	if x := settingOf(articles, term); x != nil {
+		return w.Value(term, x.Value) + " (" + w.Terms([]string{term}) + ")"
+	}
 	return "the time in the article " + w.Terms([]string{term})
 }
 
@@ -83,10 +90,10 @@ func violationsWithin(n int, within terms.Duration) string {
 	return text.Count(n, "violation") + " within " + Span(within)
 }
 
-func (w Words) stepClause(x terms.Step) string {
+func (w Words) stepClause(x terms.Step, articles []terms.Setting) string {
 	name := exactID(x.ID)
 	if x.Title != "" {
-		name += " " + text.Quoted(strings.ReplaceAll(x.Title, "”", `"`))
+		name = only(w.usesIDs(), name+" ") + text.Quoted(strings.ReplaceAll(x.Title, "”", `"`))
 	}
 	parts := []string{fmt.Sprintf("Step %s is for %s", name, w.Amid([]string{x.By}))}
 	add := func(part string) { parts = append(parts, part) }
@@ -95,7 +102,7 @@ func (w Words) stepClause(x terms.Step) string {
 	}
 	switch {
 	case x.AfterTerm != "":
-		add("after a wait of " + w.termLength(x.AfterTerm))
+		add("after a wait of " + w.termLength(x.AfterTerm, articles))
 	case x.After.At != 0:
 		add("not before " + w.exactly(x.After.At))
 	case x.After.After != 0:
@@ -105,7 +112,7 @@ func (w Words) stepClause(x terms.Step) string {
 	case x.Every != 0:
 		add("once in each period of " + Span(x.Every))
 	case x.WithinTerm != "":
-		add("within " + w.termLength(x.WithinTerm))
+		add("within " + w.termLength(x.WithinTerm, articles))
 	case x.Within.At != 0:
 		add("by " + w.exactEnd(x.Within.At))
 	case x.Within.After != 0:

@@ -120,7 +120,7 @@ func (p *page) verdict(run *Run, d *diagnosis) {
 			parts = append(parts, fmt.Sprintf("%d of %d expectations%s", len(held), len(all), verb))
 		}
 		for _, plan := range d.plans {
-			parts = append(parts, plan.ID+" "+d.words.inShort(plan.told))
+			parts = append(parts, p.words.handle(plan.ID)+" "+d.words.inShort(plan.told))
 		}
 		if !r.ChecksHeld() {
 			parts = append(parts, "a check failed")

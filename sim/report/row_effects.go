@@ -51,7 +51,7 @@ func (t *teller) effect(e *terms.Event, beside func(terms.EventKind) bool) (text
 	case terms.EventInForce:
 		return text.Good, only(!beside(terms.EventDecided), t.Plan(e.Plan)+" "+t.entersIntoForce(e))
 	case terms.EventExtended:
-		return text.Good, t.Plan(e.Plan) + " is EXTENDED until " + t.until(e.Until)
+		return text.Good, t.extension(e)
 	case terms.EventExpired:
 		return text.Plain, t.Plan(e.Plan) + " has EXPIRED"
 	case terms.EventCollapsed:
@@ -65,11 +65,15 @@ func (t *teller) effect(e *terms.Event, beside func(terms.EventKind) bool) (text
 	case terms.EventConditionLost:
 		return text.Unsure, t.conditional(e) + " no longer counts"
 	case terms.EventViolation:
-		if factsOf(e).Accuser != "" { // the row has the accusation
+		if isUnverified(*e) { // the row has the accusation
 			return text.Bad, "it counts as a violation, unverified"
 		}
 	}
 	return t.capitalEvent(e)
+}
+
+func (w Words) extension(e *terms.Event) string {
+	return w.Plan(e.Plan) + " is EXTENDED until " + w.until(e.Until)
 }
 
 func outcomeIs(o terms.Outcome) string {
@@ -82,6 +86,9 @@ func outcomeIs(o terms.Outcome) string {
 // conditional names the consent or the pledge whose condition an event is about.
 func (t *teller) conditional(e *terms.Event) string {
 	whose := text.Join(each(e.Capitals, t.Whose), "and")
+	if len(e.Terms) > 0 && !t.usesIDs() {
+		return whose + " pledge of " + t.Terms(e.Terms)
+	}
 	if len(e.Terms) > 0 {
 		return whose + " pledge of " + text.Join(e.Terms, "and")
 	}

@@ -32,6 +32,7 @@ func (p *page) rowsHead(run *Run, whereRest string) {
 		p.Gap()
 	}
 	facts := []string{run.setting(), only(s.Charter.Zone != 0, "times in "+s.Charter.Zone.String())}
+	facts = append(facts, only(p.words.countsDays(), text.Unbroken("day 1 is "+p.words.Date(s.Start))))
 	facts = append(facts, only(shown < len(about), whereRest))
 	p.label("Run", strings.Join(without(facts, []string{""}), "; "))
 	p.label("Needs", p.words.needsOfPlans(s.Plans)...)
@@ -39,7 +40,8 @@ func (p *page) rowsHead(run *Run, whereRest string) {
 		p.label("", "(for version 1: a reserved term adds its holders to a vote)")
 	}
 	byPolicy, byProgram := run.automatic()
-	p.label("Policy", only(byPolicy != nil, "answers for "+p.words.whoever(byPolicy)))
+	answer := " answer" + only(p.words.are(byPolicy) == "is", "s") + " by rules that the scenario sets"
+	p.label("Policy", only(byPolicy != nil, p.words.whoever(byPolicy)+answer))
 	p.label("Program", only(byProgram != nil, "plays "+p.words.whoever(byProgram)))
 	p.Gap()
 }
@@ -47,7 +49,12 @@ func (p *page) rowsHead(run *Run, whereRest string) {
 // setting says where a run is played.
 func (r *Run) setting() string {
 	capitals := r.Scenario.Charter.Capitals
-	voters := len(slices.DeleteFunc(slices.Clone(capitals), func(c terms.Capital) bool { return !c.VotesInRaft() }))
+	var nonVoters []string
+	for _, c := range capitals {
+		if !c.VotesInRaft() {
+			nonVoters = append(nonVoters, c.ID)
+		}
+	}
 	nodes := text.Count(len(capitals), "simulated node")
 	switch sim.Backend(cmp.Or(r.On, r.Report.On)) {
 	case sim.Direct:
@@ -57,7 +64,7 @@ func (r *Run) setting() string {
 	case sim.Wall:
 		nodes += " in real time"
 	}
-	nodes += only(voters < len(capitals), fmt.Sprintf(" (%d voting)", voters))
+	nodes += only(nonVoters != nil, " ("+r.words().listAmid(nonVoters)+" without a vote in Raft)")
 	return only(!r.NoMachines, fmt.Sprintf("real Raft, %s, seed %d", nodes, r.Seed))
 }
 
@@ -91,7 +98,7 @@ func (w Words) needsOfPlans(plans []scenarios.Plan) (lines []string) {
 		if i < 0 {
 			i, needs, ids = len(needs), append(needs, own), append(ids, nil)
 		}
-		ids[i] = append(ids[i], p.ID)
+		ids[i] = append(ids[i], w.handle(p.ID))
 	}
 	for i, stages := range needs {
 		for _, stage := range stages {

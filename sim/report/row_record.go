@@ -64,9 +64,9 @@ func (t *teller) entry(e *terms.Entry, fate *sim.Fate) (all []rows.Row) {
 }
 
 // at writes the time of the next row. It never runs backwards.
-func (t *teller) at(now terms.Instant) string {
+func (t *teller) at(now terms.Instant) rows.When {
 	t.reached = max(cmp.Or(t.reached, now), now) // an instant before 1970 is below 0
-	return text.OneLine(t.since(t.reached))
+	return t.timeCell(t.reached)
 }
 
 // deadlineRows returns a row for each instant of some events.
@@ -77,7 +77,9 @@ func (t *teller) deadlineRows(events []terms.Event) (all []rows.Row) {
 			n++
 		}
 		row := rows.Row{Kind: rows.Deadline, At: t.at(due), What: "deadline", Yes: t.countAtClose(events[:n])}
-		row.What += only(due < t.reached, " of "+t.since(due)+", committed only now") + t.stillWaiting(events[:n])
+		row.What += only(due < t.reached, " of "+t.since(due))
+		row.Plain, row.Due, row.Reached = row.What, int64(due), int64(t.reached)
+		row.What += only(due < t.reached, ", committed only now") + t.stillWaiting(events[:n])
 		row.Effects = t.effects(events[:n], &terms.Move{})
 		all, events = append(all, row), events[n:]
 	}
@@ -120,6 +122,7 @@ func (t *teller) moveRow(e *terms.Entry, fate *sim.Fate) rows.Row {
 		return tally != nil && e.Kind == terms.EventConditionMet && e.Plan == m.Plan && slices.Equal(e.Capitals, []string{m.Capital})
 	}
 	events = slices.DeleteFunc(slices.Clone(events), isOwnCondition)
+	row.Fate = t.fateOfCounted(m, events)
 	row.Effects = slices.Concat(t.withoutWeight(m, tally), t.effects(events, m), t.staysOpen(m.Plan, tally))
 	return row
 }
@@ -139,14 +142,15 @@ func versionIn(events []terms.Event, plan string) (version int) {
 func (t *teller) refusedRow(e *terms.Entry, fate *sim.Fate) rows.Row {
 	m, version := &e.Move, e.Move.Version
 	why := cmp.Or(missedStage(fate), t.refusalOf(m, &e.Result))
+	isLate := missedStage(fate) != "" || t.book.EndedPeriod(m, e.Result.Code) != 0
 	switch {
 	case fate.IsWithheld(): // the version in its entry is not the one that it meant
-		version, why = 0, t.inVain(fate.Awaited)
+		version, why, isLate = 0, t.inVain(fate.Awaited), false
 	case e.Result.Code == terms.RefusedState && IsOnVote(m) && t.book.IsDecided(m.Plan) && !t.extended[m.Plan]:
-		why = "the vote is over"
+		why, isLate = "the vote is over", true
 	}
 	row := t.said(m, version, false)
-	row.At, row.Many = t.at(m.Time), ""
+	row.At, row.Many, row.Fate = t.at(m.Time), "", cmp.Or(only(isLate, "too late"), "not counted")
 	row.Details = append(row.Details, t.tabled(e, nil)...)
 	row.Effects = []rows.Effect{{Text: "REFUSED: " + why, Look: text.Bad}}
 	return row
@@ -169,21 +173,23 @@ func (t *teller) tabled(e *terms.Entry, before []terms.Setting) []string {
 func (t *teller) said(m *terms.Move, version int, counts bool) rows.Row {
 	who, grounds := []string{m.Capital}, t.Grounds(m)
 	p, subject := phraseFor(m, false), t.subject(m, func(plan string) string { return t.draftIn(m, version, counts) })
-	row := rows.Row{Who: t.Name(m.Capital)}
+	row := rows.Row{Who: t.Name(m.Capital), Short: ShortVerb(m)}
 	switch isInVote := counts && !t.adopted[m.Plan]; {
 	case grounds != nil && m.Verb == terms.VerbSay:
 		p, subject = phrase{one: "holds back on %s", many: "hold back on %s"}, t.draft(grounds.Plan, grounds.Version)
+		row.Short = "holds back"
 	case bargain.IsImpasse(m):
 		row.What = t.seesNoDeal(m.Citing)
+		row.Short = cmp.Or(only(len(m.Citing) > 0, "says no deal exists"), "sees no further text")
 		return row
 	case m.Term != "":
 		subject = t.pledged(m.Term, counts)
 	case t.denies(m.Capital, m):
-		p = phrase{one: "denies the accusation %s", many: "deny the accusation %s"}
+		p, row.Short = phrase{one: "denies the accusation %s", many: "deny the accusation %s"}, "denies"
 	case m.Verb == terms.VerbVeto && isInVote:
 		p, row.Look = phrase{one: "VETOES %s", many: "VETO %s"}, text.Bad
 	case m.Verb == terms.VerbConsent && counts && !isInVote:
-		p = phraseFor(m, true)
+		p, row.Short = phraseFor(m, true), "also signs"
 	}
 	rest := t.particulars(m)
 	if grounds == nil {
@@ -200,6 +206,9 @@ func (t *teller) said(m *terms.Move, version int, counts bool) rows.Row {
 
 // pledged names the term of a pledge. It gives the title until one has counted.
 func (t *teller) pledged(term string, counts bool) string {
+	if !t.usesIDs() {
+		return t.Terms([]string{term})
+	}
 	if t.titled[term] || t.Terms([]string{term}) == term {
 		return term
 	}
@@ -233,7 +242,11 @@ func (t *teller) isOnlyPlan(id string) bool { return len(t.texts) == 1 && t.stat
 // limitLines writes what a policy has against a text.
 func (w Words) limitLines(g *policy.Grounds) (lines []string) {
 	for _, tests := range g.RedLines {
-		lines = append(lines, "red line: "+w.bareLimit(tests))
+		if w.asksForFlag(tests[0]) { // after a colon, its title would read as a demand
+			lines = append(lines, "red line against "+w.Limit(tests))
+		} else {
+			lines = append(lines, "red line: "+w.bareLimit(tests))
+		}
 	}
 	for _, tests := range g.Needs {
 		lines = append(lines, "it needs: "+w.bareLimit(tests))

@@ -34,13 +34,29 @@ func (p *page) rowsResult(d *diagnosis) {
 	p.label("Pledges", p.words.pledgeLines(run.Report.Pledges)...)
 	if !run.NoMachines {
 		isHarmless := d.changedNoOutcome() && !slices.ContainsFunc(failures, func(f failure) bool { return f.isByFault })
-		p.label("Faults", only(isHarmless, d.words.theFaults()+" did not change the outcome"))
+		ofAny := only(len(d.plans) > 1, " of any plan")
+		p.label("Faults", only(isHarmless, d.words.theFaults()+" did not change the outcome"+ofAny))
 		p.label("Nodes", each(nodeNotes(run), func(l Line) string { return l.Text })...)
 	}
+	p.expectations(run)
 	p.talks(run)
 	p.ownLimits(run)
 	p.logs(run)
 	p.failures(d, failures)
+}
+
+// expectations says PASS or FAIL, since the "held" of the last line can be read as said of a truce.
+func (p *page) expectations(run *Run) {
+	all, met, status := run.findings(), 0, sim.StatusHeld
+	for i := range all {
+		status = Worse(status, run.statusOf(&all[i]))
+		if all[i].Held {
+			met++
+		}
+	}
+	word := map[sim.Status]string{sim.StatusHeld: "PASS", sim.StatusFailed: "FAIL", sim.StatusUnknown: "UNKNOWN"}[status]
+	line := fmt.Sprintf("%s: the run meets %d of %d expectations in the file", word, met, len(all))
+	rows.Labelled(p.Page, "Expect", marks[status].look, only(all != nil, line))
 }
 
 func (r *Run) faultsLabel() string {
@@ -54,7 +70,7 @@ func (p *page) planResult(run *Run, told *account.Plan, shown []terms.PlanView) 
 	w, v := p.words, told.View
 	state, rest, look := w.stateOf(told)
 	name := w.Plan(v.ID) + only(v.Version > 0, fmt.Sprint(" v", v.Version))
-	name += only(v.Title != "" && !isNameOf(v.ID, v.Title), " "+text.Quoted(v.Title))
+	name += only(w.usesIDs() && v.Title != "" && !isNameOf(v.ID, v.Title), " "+text.Quoted(v.Title))
 	rows.Labelled(p.Page, "Result", look, name+verbBefore(v)+state+rest)
 	if v.Version == 0 {
 		return
@@ -99,6 +115,9 @@ func (w Words) whyLines(run *Run, told *account.Plan) (lines []string) {
 	if v.Agreement == nil {
 		all = append(w.whyNotAdopted(told, run.failedPrograms(v)), all...)
 	}
+	if count, _ := w.TooFew(told); count != "" {
+		lines = []string{count}
+	}
 	for _, l := range all {
 		if l.Kind != AboutRule {
 			lines = append(lines, l.Text)
@@ -121,7 +140,7 @@ func (w Words) whyLines(run *Run, told *account.Plan) (lines []string) {
 func (w Words) textItems(v *terms.PlanView, shown []terms.PlanView) []string {
 	like, items := w.likeText(v, shown)
 	if like != "" {
-		items = slices.Insert(items, 0, "as in "+like+only(len(items) > 0, ", except"))
+		items = slices.Insert(items, 0, "as in "+w.handle(like)+only(len(items) > 0, ", except"))
 	}
 	if d := w.plans[v.ID]; d != nil && d.Lasts > 0 {
 		items = append(items, "lasts "+Span(d.Lasts))
@@ -159,7 +178,7 @@ func (w Words) stepLines(a *terms.Agreement, waits []sim.Wait) (lines []string) 
 				return isOnIt && m.Fate != nil && m.Fate.Stalled && len(m.Fate.Missed) > 0
 			}
 			fault := only(slices.ContainsFunc(waits, isHeldUp), "; a fault held a move on it past its deadline")
-			lines = append(lines, x.ID+" ("+w.Name(x.By)+"): "+w.StepState(x, a)+fault)
+			lines = append(lines, w.stepTitle(x.ID)+" ("+w.Name(x.By)+"): "+w.StepState(x, a)+fault)
 		}
 	}
 	if done := len(a.Steps) - len(lines); done > 0 {
@@ -185,6 +204,11 @@ func (w Words) pledgeLines(all []terms.PledgeView) []string {
 
 // faultsIn says what faults did to the outcome of a plan. It is empty if one line says that of all plans.
 func (w Words) faultsIn(d *diagnosis, p *account.Plan) []string {
+	name := only(len(d.plans) > 1, w.Plan(p.View.ID)+": ")
+	return each(w.faultSentences(d, p), func(line string) string { return only(line != "", name+line) })
+}
+
+func (w Words) faultSentences(d *diagnosis, p *account.Plan) []string {
 	switch {
 	case d.run.NoMachines:
 	case p.Cause == account.Fault:

@@ -93,15 +93,22 @@ func (t *runTeller) landed(it *sim.Item) (all []rows.Row) {
 	default:
 		all = t.entry(e, &m.Fate)
 	}
+	if len(all) == 0 { // an edited trace can have anything
+		return nil
+	}
 	row := &all[len(all)-1]
+	row.Plain = row.What
 	row.Hint = t.hints.take(m.Pos, m.Capital)
 	if t.run.byPolicy(it) && !m.Fate.Stalled {
-		row.Bargain = rows.Draft{Plan: m.Plan, Version: len(t.texts[m.Plan])}
+		row.Bargain = rows.Draft{Plan: t.handle(m.Plan), Version: len(t.texts[m.Plan])}
 	}
 	if i := slices.IndexFunc(t.waiting, func(x *sim.Played) bool { return isSameMove(x, m) }); i >= 0 {
 		t.waiting, row.Many = slices.Delete(t.waiting, i, i+1), ""
 		row.What += only(m.Fate.Due < it.At, " "+text.Unbroken("(due "+t.since(m.Fate.Due)+")"))
 		row.What += only(it.CommittedAt != 0, " (committed only on "+t.since(it.CommittedAt)+")")
+	}
+	if len(m.Via) > 0 && !t.run.NoMachines {
+		row.What, row.Many = row.What+t.forwarded(m), ""
 	}
 	return all
 }
@@ -117,28 +124,38 @@ func (t *runTeller) waitingRow(it *sim.Item) rows.Row {
 	m := it.Move
 	noun := t.noun(&m.Move, t.Plan)
 	row := rows.Row{At: t.at(it.At), Mark: "waits", Who: t.Name(m.Capital), Look: text.Unsure}
+	row.Short, row.Fate = ShortVerb(&m.Move), fateWaits
+	row.IsNoun = it.Kind == sim.ItemDropped || it.Held || isOnlyDue(m)
 	switch {
 	case it.Kind == sim.ItemDropped:
 		row.Mark, row.What = "lost", noun+" is due, but its node is down; after a restart, its policy answers anew"
+		row.Fate = "lost"
 		return row
 	case m.Index > 0 && m.Number <= t.state.LastNumber(m.Capital): // it has its row already
-		return rows.Row{Kind: rows.Nodes, At: row.At, What: "Raft: " + row.Who + " gets no answer: " + it.Text}
+		doubt := " gets no answer, and cannot know whether the move counts: "
+		return rows.Row{Kind: rows.Nodes, At: row.At, What: "Raft: " + row.Who + doubt + it.Text}
 	case it.Held:
-		row.What = noun + " waits for " + t.awaitedMove(m.Fate.Awaited)
+		row.What, row.IsHeld = noun+" waits for "+t.awaitedMove(m.Fate.Awaited), true
 	default:
 		row.What = t.attempted(m) + ", but " + it.Text
+		if isInDoubt(it, t.run.Report.Timeline) {
+			row.Effects = []rows.Effect{{Text: row.Who + " cannot know whether the move counts", Look: text.Unsure}}
+		}
 	}
 	if m.GivenUp && m.Index == 0 {
 		row.Mark, row.What = fateMarks[m.Fate.Is], row.What+", and it is not tried again"
+		row.Fate = shortFates[m.Fate.Is]
 		return row
 	}
 	t.waiting = append(t.waiting, m)
 	return row
 }
 
+func isOnlyDue(m *sim.Played) bool { return m.Verb == terms.VerbSay || m.Unseen }
+
 // attempted words a move that is on its way. The row with its result has the rest.
 func (t *teller) attempted(m *sim.Played) string {
-	if m.Verb == terms.VerbSay || m.Unseen {
+	if isOnlyDue(m) {
 		return t.noun(&m.Move, t.Plan) + " is due"
 	}
 	bare := terms.Move{Capital: m.Capital, Verb: m.Verb, Plan: m.Plan, Term: m.Term, Step: m.Step, Incident: m.Incident}
@@ -155,7 +172,8 @@ func (t *runTeller) unended() (all []rows.Row) {
 		sim.FateUnknown: ": unknown, since a try can still be committed",
 	}
 	for _, m := range t.waiting {
-		row := rows.Row{At: "end", Mark: fateMarks[m.Fate.Is], Who: t.Name(m.Capital), Look: text.Unsure}
+		row := rows.Row{At: rows.When{Time: "end"}, Mark: fateMarks[m.Fate.Is], Who: t.Name(m.Capital), Look: text.Unsure}
+		row.IsNoun = true
 		row.What = t.noun(&m.Move, t.Plan) + " " + text.Unbroken("(due "+t.since(m.Fate.Due)+")") + ends[m.Fate.Is]
 		row.Details = t.tabled(&terms.Entry{Move: m.Move, Result: terms.Result{Refused: true}}, nil)
 		row.Hint = t.hints.take(m.Pos, m.Capital)

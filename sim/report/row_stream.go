@@ -34,7 +34,8 @@ func NewStream(r *sim.Report, o Options) *Stream {
 	run := &Run{Scenario: r.Scenario, Seed: r.Seed, On: r.On, Report: r}
 	s := &Stream{options: o, run: run, teller: newRunTeller(run)}
 	capitals := r.Scenario.Charter.Capitals
-	widest := rows.Row{At: s.Time(r.Scenario.End() + 1), Mark: "waits", Yes: fmt.Sprintf("%d/%[1]d", len(capitals))}
+	end := s.teller.timeCell(r.Scenario.End() + 1)
+	widest := rows.Row{At: end, Mark: "waits", Yes: fmt.Sprintf("%d/%[1]d", len(capitals))}
 	samples := []rows.Row{widest}
 	for _, c := range capitals {
 		samples = append(samples, rows.Row{Who: s.teller.Name(c.ID)})
@@ -43,7 +44,7 @@ func NewStream(r *sim.Report, o Options) *Stream {
 	return s
 }
 
-// Time writes a time as the rows have it.
+// Time writes a time as the words of a row have it.
 func (s *Stream) Time(at terms.Instant) string { return text.OneLine(s.teller.since(at)) }
 
 func (s *Stream) page() *page {

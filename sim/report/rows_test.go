@@ -26,8 +26,8 @@ type printedRow struct {
 
 var (
 	wideRows = report.Options{Width: 900}
-	rowLine  = regexp.MustCompile(`(?m)^(?:(?:day \d+|\d{4}-\d\d-\d\d)(?: \d\d:\d\d)?|end|\w+: index)? +` +
-		`(\d+|waits|lost|never|\?)(?:-(\d+))?  +([^─ ].*?)(?: → .*?)?(?: {40,}(?:yes )?(\d+/\d+)?.*)?$`)
+	rowLine  = regexp.MustCompile(`(?m)^(?:(?:day \d+|(?: *\d+  )?(?:\d{4}-)?\d\d-\d\d)(?: \d\d:\d\d)?| *end| *undated|\w+: index)? +` +
+		`(\d+|waits|lost|never|\?)(?:-(\d+))?  +((?:[^─ \d]|\d+ ).*?)(?: → .*?)?(?: {40,}(?:yes )?(\d+/\d+)?.*)?$`)
 )
 
 // rowsIn returns the rows of a table by what stands in the column INDEX. A fold stands at each of its indexes.
@@ -85,7 +85,7 @@ func checkRows(t *testing.T, src string) {
 		if own := told[index][0]; !own.isFold && own != row || !strings.HasPrefix(row.words, s.Charter.Name(it.Capital)) {
 			t.Errorf("index %s is %v, and in the log %v", index, own, row)
 		}
-		if isUndisturbed && it.Move.Index < 30 { // a typed move never waits
+		if isUndisturbed && it.Move.Index < 30 && it.Move.Via == nil { // a typed move never waits
 			checkAnswer(t, r, it.Move.Index, row)
 		}
 	}
@@ -115,8 +115,8 @@ func TestRowsOfHardRuns(t *testing.T) {
 		run.Source = string(src)
 		got := text(t, run, report.Options{Piped: true})
 		compareGolden(t, path.Base(name)+".rows.txt", got)
-		if warnings, _ := report.Warnings(run, src); name == "failing/reopening" && (len(warnings) > 0 || strings.Count(got, "\n") > 65) {
-			t.Errorf("want at most 65 lines, and no warning that a row has said: %v\n%s", warnings, got)
+		if warnings, _ := report.Warnings(run, src); name == "failing/reopening" && (len(warnings) > 0 || strings.Count(got, "\n") > 68) {
+			t.Errorf("want at most 68 lines, and no warning that a row has said: %v\n%s", warnings, got)
 		}
 	}
 }

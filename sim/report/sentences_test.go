@@ -27,7 +27,7 @@ func checkText(t *testing.T, got string, parts ...string) {
 
 func TestSentencesAreTrueAndWhole(t *testing.T) {
 	for name, parts := range map[string][]string{
-		"articles-scrambled": {"\n1. Ceasefire: yes\n2. Withdrawal: yes\n3. Amnesty: yes\n"},
+		"articles-scrambled": {"\n1. Ceasefire\n2. Withdrawal\n3. Amnesty\n"},
 		"half-confirmed": {"said done day 3; no recorded answer from South and Un", "not due at the end; said done day 3",
 			"day 4 late since day 5; said done day 3, disputed by Un; North agrees", "!confirmed by"},
 		"ids-in-sentences": {"at least 75% of the members consent, and there is no objection from Germany",

@@ -18,7 +18,7 @@ func (w Words) stepTable(a *terms.Agreement) [][]string {
 	for i := range a.Steps {
 		x := &a.Steps[i]
 		title := cmp.Or(text.OneLine(x.Title), x.ID)
-		if w.ids && x.Title != "" {
+		if w.usesIDs() && x.Title != "" {
 			title = x.ID + ": " + title
 		}
 		rows = append(rows, []string{title, w.Name(x.By), w.StepDue(x), w.StepState(x, a)})

@@ -90,7 +90,7 @@ func (p *page) rows(d *diagnosis) {
 	}
 	for _, v := range run.Report.Plans {
 		if run.drafted(v.ID) {
-			bargained[v.ID] = v.Version
+			bargained[t.handle(v.ID)] = v.Version
 		}
 	}
 	all := rows.Fold(t.all(), bargained)
@@ -148,6 +148,7 @@ func (p *page) ownLimits(run *Run) {
 // every technical cause that may have decided an outcome, also if all held.
 func Summary(w io.Writer, run *Run, o Options) error {
 	p := newPage(o, run.words())
+	*p.words.naming = idsInRows // scripts read the last line
 	var d *diagnosis
 	if run.Report != nil {
 		d = diagnose(run)

@@ -81,7 +81,7 @@ type Timeline struct {
 	streaks    map[duty]streak  // for steps with periods: what has happened since the last line about them
 	ending     []terms.PlanView // the end of the report explains the outcomes of these plans, so the steps do not explain them
 	reached    terms.Instant    // the time of the last item that has been told; 0 before the first
-	unsent     map[string]bool  // the reasons for which moves of the run wait without having been sent
+	items      []sim.Item       // of the whole run, if that is known
 	toldEarly  bool             // a move that came too early has been explained
 	leader     string           // the capital that has won the last election
 
@@ -122,12 +122,7 @@ func timelineOf(run *Run) *Timeline {
 	for _, p := range run.Report.Programs {
 		t.programs[p.Capital] = true
 	}
-	t.unsent = map[string]bool{}
-	for i := range run.Report.Timeline {
-		if it := &run.Report.Timeline[i]; it.Kind == sim.ItemWaiting && !it.Sent {
-			t.unsent[it.Text] = true
-		}
-	}
+	t.items = run.Report.Timeline
 	return t
 }
 
@@ -226,7 +221,7 @@ func (t *Timeline) steps(items []sim.Item) []Step {
 			s.Text = it.Text
 		} else if m := it.Move; it.Held {
 			s.Text = t.Whose(m.Capital) + " " + t.noun(&m.Move, t.Plan) + " is due, and waits for " + t.awaitedMove(m.Fate.Awaited)
-		} else if t.isInDoubt(it) {
+		} else if isInDoubt(it, t.items) {
 			s.Text = fmt.Sprintf("%s cannot know whether %s %s is recorded: %s", t.Name(m.Capital), t.its([]string{m.Capital}), t.noun(&m.Move, t.Plan), it.Text)
 		} else {
 			s.Text = t.waits(m, it.Text)
@@ -263,9 +258,10 @@ func (t *Timeline) changesNoLeader(it *sim.Item) bool {
 
 // isInDoubt reports whether to tell that a capital cannot know the result of a move. Of the moves that wait for
 // one reason, Raft's timers decide which were still sent. So they are told alike, unless that try got into the log.
-func (t *Timeline) isInDoubt(it *sim.Item) bool {
+func isInDoubt(it *sim.Item, all []sim.Item) bool {
 	isRecorded := it.Move.Index > 0 && it.Move.Time == it.At
-	return it.Sent && (isRecorded || !t.unsent[it.Text])
+	isUnsent := func(x sim.Item) bool { return x.Kind == sim.ItemWaiting && !x.Sent && x.Text == it.Text }
+	return it.Sent && (isRecorded || !slices.ContainsFunc(all, isUnsent))
 }
 
 // waits writes that a move is made, and why it cannot be recorded yet.
@@ -348,11 +344,13 @@ func (t *Timeline) moveStep(items []sim.Item, last *sim.Item) Step {
 
 // textChanges writes what a move that the timeline has taken did to the text of its plan.
 func (t *Timeline) textChanges(m *terms.Move, before []terms.Setting) []Line {
+	w := t.Words
+	w.saysYes = true // the facts of teachers' exercises quote these lines
 	switch m.Verb {
 	case terms.VerbPropose:
-		return details(AboutText, t.Articles(t.textOf(m.Plan)))
+		return details(AboutText, w.Articles(t.textOf(m.Plan)))
 	case terms.VerbAmend:
-		return details(AboutText, t.changes(before, t.textOf(m.Plan)))
+		return details(AboutText, w.changes(before, t.textOf(m.Plan)))
 	}
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/rows"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -104,4 +105,19 @@ func (w Words) Until(at terms.Instant) string { return w.until(at) }
 func (w Words) Closing(at terms.Instant) string {
 	endsADay := w.dating == scenarios.DayNumbers && at == w.zone().Midnight(at)
 	return only(endsADay, "the end of ") + w.until(at)
+}
+
+// countsDays reports whether rows have the day's number beside a date, because the script is not written in dates.
+func (w Words) countsDays() bool {
+	return w.dating != scenarios.DayNumbers && w.scenario != nil && w.scenario.Notation != scenarios.AsDate
+}
+
+// timeCell writes the time of a row. The day's number takes the room of the year in which the run starts.
+func (w Words) timeCell(at terms.Instant) rows.When {
+	if !w.countsDays() {
+		return rows.When{Time: text.OneLine(w.since(at))}
+	}
+	year := only(w.local(at).Year() != w.local(w.charter.Start).Year(), "2006-")
+	clock := only(at != w.zone().Midnight(at), " 15:04")
+	return rows.When{Day: fmt.Sprint(w.Day(at)), Time: w.local(at).Format(year + "01-02" + clock)}
 }

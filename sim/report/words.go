@@ -23,9 +23,11 @@ type Words struct {
 	dating   scenarios.Dating                // how times are written
 	ids      bool                            // name plans by their ids, for somebody who types commands
 	inRows   bool                            // write times as the column AT has them, and a line of the file as file:N
+	saysYes  bool                            // write the value of a flag that is set, too
 	verbose  bool                            // leave out nothing: List names all capitals, however many they are
 	latest   int                             // if not 0: only this many violations and accusations are listed, the latest ones
 	omitted  func(plan, capital string) bool // see Omitting; can be nil
+	naming   *naming
 	memory
 }
 
@@ -38,7 +40,10 @@ func WordsOf(charter *terms.Charter) Words {
 }
 
 func newWords(charter *terms.Charter) Words {
-	return Words{charter: charter, plans: map[string]*terms.Draft{}, dating: scenarios.Dates, memory: newMemory(charter)}
+	return Words{
+		charter: charter, plans: map[string]*terms.Draft{}, dating: scenarios.Dates,
+		naming: new(naming), memory: newMemory(charter),
+	}
 }
 
 // WordsForCommands returns the Words for somebody who types commands, and so needs ids of plans.
@@ -155,16 +160,19 @@ func (w Words) nameAmid(id string) string {
 // Title returns the title of a plan. It returns the id if the plan has no title, or if w is for
 // somebody who types commands.
 func (w Words) Title(plan string) string {
-	if d := w.plans[plan]; d != nil && !w.ids {
-		return cmp.Or(text.OneLine(d.Title), plan)
+	if d := w.plans[plan]; d != nil && !w.usesIDs() {
+		return cmp.Or(text.OneLine(d.Title), plan) + w.namesake(plan)
 	}
 	return plan
 }
 
 // Plan names a plan in a sentence: its title in quotation marks, or its id if Title returns the id.
 func (w Words) Plan(id string) string {
-	if d := w.plans[id]; d != nil && !w.ids && d.Title != "" {
-		return text.Quoted(d.Title)
+	if d := w.plans[id]; d != nil && !w.usesIDs() && d.Title != "" {
+		return text.Quoted(d.Title) + w.namesake(id)
+	}
+	if w.plans[id] == nil && w.hidesIDs() {
+		return "an untabled plan"
 	}
 	if d := w.plans[id]; d != nil && w.inRows && isNameOf(id, d.Title) {
 		return text.OneLine(d.Title)
@@ -266,9 +274,12 @@ func (w Words) Step(id string) string { return text.Quoted(w.stepTitle(id)) }
 func (w Words) stepTitle(id string) string {
 	for _, plan := range slices.Sorted(maps.Keys(w.plans)) { // sorted, since a refused proposal can have used the id
 		steps := w.plans[plan].Steps
-		if i := slices.IndexFunc(steps, func(x terms.Step) bool { return x.ID == id }); i >= 0 && !w.ids {
+		if i := slices.IndexFunc(steps, func(x terms.Step) bool { return x.ID == id }); i >= 0 && !w.usesIDs() {
 			return cmp.Or(text.OneLine(steps[i].Title), id)
 		}
+	}
+	if w.hidesIDs() {
+		return "a step of an untabled plan"
 	}
 	return id
 }

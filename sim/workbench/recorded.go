@@ -26,15 +26,13 @@ func (c *Conference) Recorded(v *terms.PlanView) Moment {
 	for _, a := range p.Answers {
 		m.Parties = append(m.Parties, c.card(p, a))
 	}
-	m.Badge, m.BadgeSymbol = badgeOf(v)
-	if p.Overdue {
-		m.Badge = "UNDECIDED"
-	}
+	result := c.words.ShortResult(p)
+	m.Badge, m.BadgeSymbol = strings.ToUpper(result), signOf(v)
 	clause := c.faultClause(p)
 	if clause == "" {
 		clause = c.answersClause(p)
 	}
-	m.Headline = text.OneLine(outcomeClause(p) + " " + clause)
+	m.Headline = text.OneLine(outcomeClause(p, result) + " " + clause)
 	var reason []string
 	for _, l := range append(c.lead(p), c.faultLead(p)...) {
 		reason = append(reason, l.Text)
@@ -46,37 +44,31 @@ func (c *Conference) Recorded(v *terms.PlanView) Moment {
 	return m
 }
 
-func badgeOf(v *terms.PlanView) (string, Symbol) {
+// signOf gives a tick only to a plan that has come into force.
+func signOf(v *terms.PlanView) Symbol {
 	switch a := v.Agreement; {
-	case v.Version == 0:
-		return "NEVER PROPOSED", Open
-	case v.Outcome == terms.Open:
-		return "OPEN", Open
-	case a == nil:
-		return strings.ToUpper(string(v.Outcome)), No
-	case a.Status == terms.Collapsed:
-		return "ADOPTED, THEN COLLAPSED", No
-	case a.Status == terms.Expired:
-		return "ADOPTED, THEN EXPIRED", Yes
+	case v.Version == 0, v.Outcome == terms.Open, a != nil && a.Status == terms.Awaiting:
+		return Open
+	case a == nil, a.Status == terms.Collapsed, a.Since == 0:
+		return No
 	}
-	return "ADOPTED", Yes
+	return Yes
 }
 
 // outcomeClause returns the beginning of a headline. It is "" while the vote goes on.
-func outcomeClause(p *account.Plan) string {
+func outcomeClause(p *account.Plan, result string) string {
 	switch v, a := p.View, p.View.Agreement; {
 	case v.Version == 0:
-		return "Never proposed."
 	case v.Outcome == terms.Open && p.Stalled, p.Overdue:
 		return "Undecided."
 	case v.Outcome == terms.Open && p.Closed:
 		return "Still open."
 	case v.Outcome == terms.Open:
 		return ""
-	case a != nil && (a.Status == terms.Collapsed || a.Status == terms.Expired && p.FaultCameLater()):
-		return "Adopted, then " + string(a.Status) + "."
+	case a != nil && a.Status == terms.Expired && !p.FaultCameLater(): // what follows explains the vote
+		return "Adopted."
 	}
-	return text.UpperFirst(string(p.View.Outcome)) + "."
+	return text.UpperFirst(result) + "."
 }
 
 // answersClause says whose answers have made the outcome, or stand in its way.
@@ -88,6 +80,9 @@ func (c *Conference) answersClause(p *account.Plan) string {
 	case v.Outcome == terms.Withdrawn:
 		return c.who([]string{v.Proposer}, "took it back", "took it back")
 	case v.Outcome != terms.Adopted:
+		if count, needsAll := c.words.TooFew(p); count != "" && !needsAll { // no single party has stopped it
+			return count + " " + c.blockers(p) + c.otherSide(p)
+		}
 		return c.blockers(p) + c.otherSide(p)
 	case lateSteps(v.Agreement) != "" && !isOver(v.Agreement):
 		return lateSteps(v.Agreement)

@@ -58,6 +58,8 @@ type whatIf struct {
 	Horizon int64  `json:"horizon"`        // the latest time that a step can have
 	Note    string `json:"note,omitempty"` // what the run leaves out, or what else the gesture has changed
 
+	Notation scenarios.Notation `json:"notation"` // in which the script writes its times
+
 	Steps []handle `json:"steps,omitzero"` // one for each step of the script
 	Lanes []lane   `json:"lanes,omitzero"` // one for each capital
 
@@ -87,6 +89,7 @@ func (e *Engine) whatIf(ctx context.Context, q *question) (*whatIf, error) {
 		return nil, err
 	}
 	answer.Text, answer.Film, answer.Horizon = q.Text, e.film(run), int64(run.Report.Horizon())
+	answer.Notation = q.s.Notation
 	if !q.Preview {
 		answer.Steps, answer.Lanes = q.handles(), q.lanes()
 		answer.Plans, answer.Terms = q.planChoices(), q.termChoices()

@@ -96,7 +96,7 @@ feedback:
     What does it cost to keep some thousands of them?
 
 hints:
-  - "Look at the logs at the end of the run. Which entry does Paris still have beside its snapshot, and which does the leader have at that index?"
+  - "Look at the logs at the end of the run: parley log loop.yaml. Which entry does Paris still have beside its snapshot, and which does the leader have at that index?"
   - The new leader can repair the log of Paris if it still has all entries from the place where the two logs differ.
   - "The library's own default is trailing_logs: 10240. What does such a number cost? What does a small number save?"
 

@@ -8,13 +8,14 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 )
 
-// Plan is a plan as a local read gives it, without the answers.
+// Plan is a plan as a local read gives it, without the answers other than vetoes.
 type Plan struct {
 	ID      string          `json:"plan"`
 	Version int             `json:"version"`         // 0: the copy lacks the plan
 	State   string          `json:"state"`           // the outcome or, once an agreement has begun or ended, its status
 	Stage   string          `json:"stage,omitempty"` // while it is open
 	Terms   []terms.Setting `json:"terms,omitempty"`
+	Vetoes  []string        `json:"vetoes,omitempty"` // while it is open: the capitals whose vetoes stand
 }
 
 // Copy has the plans of one node, in the order of their proposals.
@@ -28,6 +29,9 @@ func Of(plans []terms.PlanView) Copy {
 		p := Plan{ID: v.ID, Version: v.Version, State: string(v.Outcome), Terms: v.Terms}
 		if v.Outcome == terms.Open {
 			p.Stage = v.Stage
+			for _, veto := range v.Vetoes {
+				p.Vetoes = append(p.Vetoes, veto.Capital)
+			}
 		}
 		if a := v.Agreement; a != nil && a.Status != terms.Awaiting {
 			p.State = string(a.Status)
@@ -59,7 +63,8 @@ type History []Copy
 // Note adds the next move, which the state has just applied.
 func (h *History) Note(state *terms.State, e *terms.Entry) {
 	now := h.After(len(*h))
-	if len(e.Result.Events) > 0 {
+	hasVeto := slices.ContainsFunc(now, func(p Plan) bool { return p.Vetoes != nil })
+	if len(e.Result.Events) > 0 || e.Move.Verb == terms.VerbVeto || hasVeto { // a veto comes and goes without an event
 		now = Of(state.Plans())
 	}
 	*h = append(*h, now)

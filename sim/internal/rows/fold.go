@@ -75,7 +75,7 @@ func foldEqual(all []Row) Row {
 	}
 	row, who := all[len(all)-1], strings.Join(names, ", ")
 	if row.At != all[0].At {
-		who += "; the last on " + text.Unbroken(row.At)
+		who += "; the last on " + text.Unbroken(row.At.String())
 	}
 	row.At, row.First, row.Who, row.What = all[0].At, all[0].First, text.Count(len(all), "capital"), row.Many
 	row.Details = append([]string{who}, row.Details...)

@@ -16,9 +16,9 @@ const (
 
 // Printer writes rows one by one. Its columns are fixed beforehand, so a row can be printed as soon as it happens.
 type Printer struct {
-	at, index, who, yes int // the widths of these columns; 0 leaves one out
-	cells               []int
-	last                string // the time of the last row
+	day, at, index, who, yes int // the widths of these columns; 0 leaves one out
+	cells                    []int
+	last                     When // the time of the last row
 }
 
 // Measure returns a printer whose columns can hold some rows, or samples of those that will come.
@@ -31,7 +31,8 @@ func Measure(all []Row) *Printer {
 	}
 	for i := range all {
 		r := &all[i]
-		widen(&t.at, "AT", r.At)
+		widen(&t.day, "DAY", r.At.Day)
+		widen(&t.at, "AT", r.At.Time)
 		widen(&t.index, "INDEX", r.Index())
 		widen(&t.yes, "YES", r.Yes)
 		t.who = max(t.who, min(widestWho, text.Columns(r.Who)))
@@ -45,7 +46,7 @@ func (t *Printer) Spare(width int) int {
 }
 
 // SetCells adds columns for nodes, with their widths. Each takes one more for its gap.
-func (t *Printer) SetCells(widths []int) { t.cells, t.last = widths, "" }
+func (t *Printer) SetCells(widths []int) { t.cells, t.last = widths, When{} }
 
 // column returns the width of a column with its gap.
 func column(width int) int {
@@ -64,15 +65,15 @@ func cell(s string, width int, right bool) string {
 
 // isStacked reports whether a page is too narrow for the column AT.
 func (t *Printer) isStacked(p *text.Page) bool {
-	return t.Spare(p.Width)+1-len(t.cellsOf(nil))-column(t.at) < 0
+	return t.Spare(p.Width)+1-len(t.cellsOf(nil))-column(t.day)-column(t.at) < 0
 }
 
 // lead returns what stands before WHO.
-func (t *Printer) lead(p *text.Page, at, index string) string {
+func (t *Printer) lead(p *text.Page, at When, index string) string {
 	if t.isStacked(p) {
 		return cell(index, max(t.index, 1), true)
 	}
-	return cell(at, t.at, false) + cell(index, t.index, true)
+	return cell(at.Day, t.day, true) + cell(at.Time, t.at, false) + cell(index, t.index, true)
 }
 
 func (t *Printer) cellsOf(cells []string) (line string) {
@@ -106,7 +107,8 @@ func (t *Printer) Head(p *text.Page, names ...[]string) {
 		}
 		left, yes := "", ""
 		if above == 0 {
-			left, yes = t.lead(p, "AT", "INDEX"[:min(5, t.index)])+cell("WHO", t.who, false)+"WHAT", "YES"[:min(3, t.yes)]
+			left = t.lead(p, When{"DAY", "AT"}, "INDEX"[:min(5, t.index)]) + cell("WHO", t.who, false) + "WHAT"
+			yes = "YES"[:min(3, t.yes)]
 		}
 		p.Line(p.Styled(text.Bold, between(p, left, t.tail(yes, cells))))
 	}
@@ -121,12 +123,12 @@ func between(p *text.Page, left, right string) string {
 func (t *Printer) Print(p *text.Page, r *Row) {
 	at := r.At
 	if at == t.last {
-		at = ""
+		at = When{}
 	}
-	if at != "" {
+	if at.Time != "" {
 		t.last = at
 		if t.isStacked(p) {
-			p.Line(at)
+			p.Line(at.String())
 		}
 	}
 	lead := t.lead(p, at, r.Index())

@@ -21,7 +21,7 @@ const (
 // Row is one move, deadline or event of the nodes, or a fold of several moves.
 type Row struct {
 	Kind        Kind
-	At          string
+	At          When
 	First, Last uint64 // its indexes in the log; 0 if it has no entry
 	Mark        string // before the index, or in its place: "waits"
 	Who, What   string
@@ -33,9 +33,30 @@ type Row struct {
 	Hint    string   // what the author of its step can do
 	Cells   []string // in a log: one for each column of nodes
 
+	// These are for a page, which has no columns.
+	Short        string // the verb alone: "consents"
+	Fate         string // what the verb must not go without: "too late"
+	Plain        string // What, without what the nodes did to it
+	Due, Reached int64  // of a deadline: its own instant, and that of At
+	IsHeld       bool   // the script holds the move
+	IsNoun       bool   // What begins with a noun: "consent to truce is due"
+
 	// These allow a fold. They are empty for a move that was delayed or refused.
 	Many    string // What, for several capitals
 	Bargain Draft  // the version that a policy offers or answers
+}
+
+// When is the time of a row.
+type When struct {
+	Day  string // its number, if Time has a date beside which the reader counts days
+	Time string
+}
+
+func (w When) String() string {
+	if w.Day == "" {
+		return w.Time
+	}
+	return "day " + w.Day + ", " + w.Time
 }
 
 // Effect is one consequence of a row.

@@ -4,7 +4,6 @@
 import { and, h, patch, put, setText } from "./dom.js";
 import { widthOf } from "./labels.js";
 import { at, indexRow, logRow, termClass } from "./logrows.js";
-import { VERBS } from "./marks.js";
 import { DOWN } from "./model.js";
 import { FEW } from "./network.js";
 
@@ -141,11 +140,11 @@ export class Logs {
 
 /**
  * linesOf says who does what in an entry, such as "Kyiv consents".
- * @param {{word: string, who?: string[]}} entry
+ * @param {{word: string, who?: string[], does?: string}} entry
  */
-function linesOf({ word, who = [] }) {
-  const isNamed = who.length === 1 && VERBS[word] && widthOf(who[0], 11) + 12 <= WIDEST_BOX;
-  return isNamed ? [who[0], VERBS[word]] : [word];
+function linesOf({ word, who = [], does = "" }) {
+  const isNamed = who.length === 1 && does && widthOf(who[0], 11) + 12 <= WIDEST_BOX;
+  return isNamed ? [who[0], does] : [word];
 }
 
 /**

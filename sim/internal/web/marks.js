@@ -142,9 +142,3 @@ export function drawMark(g, kind, x, y, r, paint) {
   }
   g.restore();
 }
-
-/** @type {Record<string, string>} what a capital does by a move */
-export const VERBS = { propose: "proposes", amend: "amends", consent: "consents", object: "objects", veto: "vetoes", abstain: "abstains",
-  lift: "lifts its no", call: "calls the vote", withdraw: "withdraws", pledge: "pledges", unpledge: "ends a pledge", leave: "leaves",
-  return: "returns", report: "accuses", denounce: "gives notice", extend: "would extend", do: "says done", confirm: "confirms", say: "speaks",
-  chair: "is made leader", timeout: "times out" };

@@ -71,6 +71,9 @@ func filmOf(run *Run) filmRun {
 	if run.NoMachines {
 		known = known.Unnamed()
 	}
+	if run.For != "" {
+		politics.words.HideIDs()
+	}
 	politics.book().Know(known)
 	politics.political = run.NoMachines
 	applied, waiting := time.Duration(0), f.waitingSteps()
@@ -88,6 +91,7 @@ func filmOf(run *Run) filmRun {
 	for _, step := range waiting {
 		politics.wait(step)
 	}
+	retell(f.Record, r.Record, f.Steps, politics.words)
 	f.Entries = logEntries(events, r.Record, f.Record, politics.words)
 	endings := report.Plans(run.forReport())
 	politics.end(r, endings, &f.happenings)
@@ -95,6 +99,9 @@ func filmOf(run *Run) filmRun {
 	f.Course = courseOf(&f, run, politics)
 	f.Ending = endingOf(run)
 	f.Ending.Trouble = troubleOf(run, f.Steps, endings)
+	if run.For != "" {
+		f.hideIDs()
+	}
 	return f
 }
 
@@ -128,21 +135,12 @@ func placesIn(capitals []filmCapital, ids []string) []int {
 // addSteps adds the steps of the timeline, in the order of their stops. The report sorts them by scenario
 // time. The two orders can differ, for example if the machines record a deadline late.
 func (f *filmRun) addSteps(run *Run, stops []stop) {
-	political := run.forReport()
-	political.NoMachines = true
-	plain := report.Steps(political) // the steps in the words for a page without machines
-	for _, step := range report.Steps(run.forReport()) {
+	for _, step := range report.Captions(run.forReport()) {
 		item := &run.Report.Timeline[step.Item]
 		s := stepOf(item, &step, f.Capitals)
 		s.ID, s.T = len(f.Steps)+1, millis(stops[step.Item].at)
 		if item.Kind == sim.ItemUnsettled {
 			s.Text = strings.TrimSpace(s.Text + " " + snapshotLoop(run.Messages, item.RaftAt, report.WordsIn(run.Scenario)))
-		}
-		if !step.Machine {
-			if plain[0].Text != step.Text {
-				s.Plain = plain[0].Text
-			}
-			plain = plain[1:]
 		}
 		f.Steps = append(f.Steps, s)
 	}
@@ -161,11 +159,11 @@ func (f *filmRun) waitingSteps() (all []*filmStep) {
 }
 
 // stepOf converts a step of the report into a step of the page.
-func stepOf(item *sim.Item, step *report.Step, capitals []filmCapital) filmStep {
+func stepOf(item *sim.Item, step *report.Caption, capitals []filmCapital) filmStep {
 	s := filmStep{ID: step.Item + 1, Item: step.Item + 1, T: millis(max(item.RaftAt, 0)), At: int64(step.At), Kind: string(item.Kind), Machine: step.Machine,
-		Text: step.Text, Lines: step.Lines, item: item}
-	if last := len(s.Lines) - 1; step.Due != 0 && step.Due < step.At { // a list shows only the text, under the later day
-		s.Text, s.Lines = s.Text+" "+s.Lines[last].Text, s.Lines[:last]
+		Text: step.Text, Lines: step.Lines, item: item, labels: step.Labels}
+	if step.Plain != step.Text {
+		s.Plain = step.Plain
 	}
 	who := []string{item.Capital}
 	if step.Due != 0 {
@@ -196,9 +194,27 @@ func stepOf(item *sim.Item, step *report.Step, capitals []filmCapital) filmStep 
 // entryOf returns the move e, as the page's JavaScript needs it. Call entryOf directly after
 // p.take(e). The parameter "applied" is the Raft time for filmEntry.T.
 func entryOf(p *politics, e *terms.Entry, applied time.Duration, capitals []filmCapital) filmEntry {
+	words := ""
+	if e.Move.Verb.HasNoCapital() || e.Move.Verb == terms.VerbClock { // the others have rows: see retell
+		words = report.Clean(p.words.Move(e, false))
+	}
 	return filmEntry{T: millis(applied), At: int64(e.Move.Time), Index: e.Index, Term: e.RaftTerm, Who: placeIn(capitals, e.Move.Capital),
-		Text: report.Clean(p.words.Move(e, p.isAdopted(e.Move.Plan))), Refused: e.Result.Refused,
+		Text: words, Refused: e.Result.Refused,
 		Terms: p.words.Tabled(e, p.history.After(len(p.history)-1).Plan(e.Move.Plan).Terms)}
+}
+
+// retell gives the parties' moves in a record the words of their steps.
+func retell(told []filmEntry, record []terms.Entry, steps []filmStep, w report.Words) {
+	words := map[moveID]string{}
+	for i := range steps {
+		if s := &steps[i]; s.item.Kind == sim.ItemMove && s.Index > 0 {
+			words[moveID{s.item.Move.Capital, s.item.Move.Number}] = cmp.Or(s.Plain, s.Text)
+		}
+	}
+	for i := range told {
+		m := &record[i].Move
+		told[i].Text = cmp.Or(told[i].Text, words[moveID{m.Capital, m.Number}], w.Whose(m.Capital)+" "+nounOf(m.Verb))
+	}
 }
 
 // endingOf returns what the machines did, and the results of the expectations and checks.

@@ -70,7 +70,7 @@ type mark struct {
 	Told int         `json:"told,omitempty"` // the ID of the filmStep that tells it; 0 if Text does
 	Text string      `json:"text,omitempty"` // what happened
 
-	About     []string `json:"about,omitempty"`     // what can follow its verb in a label, the longest first
+	Words     []string `json:"words"`               // its labels, the longest first
 	HoldsBack bool     `json:"holdsBack,omitempty"` // by this statement, a policy gives no answer
 }
 
@@ -82,6 +82,7 @@ const (
 	markDropped   = "dropped"
 	markFault     = "fault" // one that takes no time
 	markViolation = "violation"
+	markExtension = "extension"
 )
 
 type deadline struct {
@@ -104,6 +105,7 @@ type plotter struct {
 	course
 	run    *filmRun
 	live   bool
+	times  []int64 // on a live page: of each move of the record
 	script map[scenarios.Position]*scriptStep
 }
 
@@ -174,7 +176,7 @@ func (p *plotter) addPlans(record []terms.Entry, w report.Words) {
 	}
 }
 
-// noteEvent adds the deadline or the violation that an event tells of.
+// noteEvent adds the deadline, the violation or the extension that an event tells of.
 func (p *plotter) noteEvent(e *terms.Event, w report.Words) {
 	switch e.Kind {
 	case terms.EventStageOpened:
@@ -186,9 +188,13 @@ func (p *plotter) noteEvent(e *terms.Event, w report.Words) {
 		if e.Until != 0 {
 			p.Deadlines = append(p.Deadlines, deadline{Plan: e.Plan, At: int64(e.Until), Stage: e.Stage, Opened: int64(e.Time)})
 		}
-	case terms.EventViolation:
-		text := report.Clean("The rules count a violation against " + w.List(e.Capitals))
-		p.Marks = append(p.Marks, mark{Kind: markViolation, At: int64(e.Time), Lane: -1, Plan: e.Plan, Text: text})
+	case terms.EventViolation, terms.EventExtended:
+		next := mark{Kind: markViolation, At: int64(e.Time), Lane: -1, Plan: e.Plan}
+		if e.Kind == terms.EventExtended {
+			next.Kind = markExtension
+		}
+		next.Text, next.Words = w.OnBar(e)
+		p.Marks = append(p.Marks, next)
 	}
 }
 
@@ -258,13 +264,12 @@ type attempt struct {
 // addMarks adds the moves. One that had to wait has two marks.
 func (p *plotter) addMarks(w report.Words) {
 	waiting := map[attempt][]int{} // indexes in p.Marks
-	arrived := map[attempt]bool{}
 	for _, i := range p.stepsOfMoves() {
 		step := &p.run.Steps[i]
 		item, m := step.item, step.item.Move
 		key := attempt{m.Capital, m.Plan, m.Verb, m.First, m.Index, m.Pos}
 		next := mark{Kind: markMove, Verb: step.Verb, At: step.At, Lane: step.Who[0], Plan: m.Plan, Conditional: step.Conditional,
-			Policy: m.Policy, Unseen: m.Unseen, Step: p.script[m.Pos], Told: step.ID, About: aboutMove(m, w)}
+			Policy: m.Policy, Unseen: m.Unseen, Step: p.script[m.Pos], Told: step.ID, Words: step.labels}
 		if m.Verb == terms.VerbSay && m.Policy {
 			if grounds := w.Grounds(&m.Move); grounds != nil {
 				next.Plan, next.HoldsBack = grounds.Plan, true
@@ -274,7 +279,7 @@ func (p *plotter) addMarks(w report.Words) {
 		case sim.ItemDropped:
 			next.Kind = markDropped
 		case sim.ItemWaiting:
-			if arrived[key] && m.Index != 0 { // only the answer is missing
+			if step.labels == nil { // only the answer is missing
 				continue
 			}
 			next.Kind, next.At, next.To, next.Open = markWaiting, int64(cmp.Or(m.First, item.At)), p.run.EndsAt, true
@@ -284,7 +289,7 @@ func (p *plotter) addMarks(w report.Words) {
 			}
 			waiting[key] = append(waiting[key], len(p.Marks))
 		default:
-			next.Refused, next.Decides, arrived[key] = step.Refused, step.Decided != "", true
+			next.Refused, next.Decides = step.Refused, step.Decided != ""
 			if waits := waiting[key]; len(waits) > 0 {
 				wait := &p.Marks[waits[0]]
 				waiting[key] = waits[1:]

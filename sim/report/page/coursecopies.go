@@ -126,8 +126,23 @@ func (p *plotter) addBands(holdings []holding, history copies.History) {
 	}
 	p.Bands = slices.DeleteFunc(p.Bands, func(b band) bool {
 		staysBehind := b.Open && (!p.live || !p.canRecord(b.Lane, p.run.RaftEnd))
-		return b.To-b.From < shortestBand && !staysBehind
+		return b.To-p.behindSince(&b) < shortestBand && !staysBehind
 	})
+}
+
+// behindSince returns from when a band shows a delay. A skip jumps over days between two polls of a live page,
+// so a healthy node is late only from the newest move that it could have had.
+func (p *plotter) behindSince(b *band) int64 {
+	isOut := func(r filmReach) bool {
+		return b.From <= p.timeAt(r.T) && p.timeAt(r.T) <= b.To && !slices.Contains(r.Record, b.Lane)
+	}
+	if !p.live || !p.canRecord(b.Lane, float64(b.From-p.run.StartsAt)*1000) || slices.ContainsFunc(p.run.Reach, isOut) {
+		return b.From
+	}
+	if n, _ := slices.BinarySearch(p.times, b.To+1); n > 0 {
+		return max(b.From, p.times[n-1])
+	}
+	return b.From
 }
 
 func (p *plotter) addBandsBelow(part *span, c int, holdings []holding, history copies.History) {
@@ -135,6 +150,9 @@ func (p *plotter) addBandsBelow(part *span, c int, holdings []holding, history c
 		b := band{span{Plan: part.Plan, From: max(part.From, h.at), To: part.To, Open: part.Open}, c}
 		if i+1 < len(holdings) && holdings[i+1].at <= part.To {
 			b.To, b.Open = holdings[i+1].at, false
+		}
+		if n := min(h.moves[c], len(p.times)); n > 0 { // a node can tell of a move before the page knows of the skip to it
+			b.From = max(b.From, p.times[n-1])
 		}
 		if h.moves[c] < 0 || b.To < b.From || b.To == b.From && !b.Open {
 			continue

@@ -41,7 +41,7 @@ func (p *plotter) addStakes(all stakes) {
 		weights := map[*stakeRow]int{}
 		for _, row := range plan.terms {
 			if weights[row] = all.weightOf(row); weights[row] == undisputed {
-				s.Others = append(s.Others, row.Name+": "+row.value())
+				s.Others = append(s.Others, row.article)
 			} else {
 				rows = append(rows, row)
 			}

@@ -39,7 +39,7 @@ func (p *plotter) addLeaders() {
 		}
 		if r[2] == roleCode("Leader") {
 			leads[c] = len(p.Spans)
-			words := []string{fmt.Sprintf("leader, term %d", int(r[3])), "leader"}
+			words := []string{fmt.Sprintf("Raft leader, term %d", int(r[3])), "Raft leader"}
 			p.Spans = append(p.Spans, span{Kind: spanLeader, From: at, To: max(at, p.run.EndsAt), Open: true, Lanes: []int{c}, Words: words})
 		}
 	}
@@ -121,6 +121,9 @@ func (l *Live) course() *course {
 	}
 	p := newPlotter(run, nil)
 	p.live = true
+	for i := range l.entries {
+		p.times = append(p.times, int64(l.entries[i].Move.Time))
+	}
 	p.addPlans(l.entries, l.politics.words)
 	p.addMarks(l.politics.words)
 	p.addTexts(l.politics.history, l.politics.words)

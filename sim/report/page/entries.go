@@ -18,19 +18,26 @@ import (
 type logEntry struct {
 	Index uint64   `json:"index"`
 	Term  uint64   `json:"term"`
-	Word  string   `json:"word"`          // for its box, such as "veto"
-	Text  string   `json:"text"`          // in sentences
-	Who   []string `json:"who,omitempty"` // the names of the capitals whose moves it has
+	Word  string   `json:"word"`           // for its box, such as "veto"
+	Text  string   `json:"text"`           // in sentences
+	Who   []string `json:"who,omitempty"`  // the names of the capitals whose moves it has
+	Does  string   `json:"does,omitempty"` // of its only move, such as "vetoes"
 }
 
-// nouns has the name of a move, by its verb.
-var nouns = map[terms.Verb]string{
-	terms.VerbPropose: "proposal", terms.VerbAmend: "amendment", terms.VerbConsent: "consent", terms.VerbObject: "objection", terms.VerbAbstain: "abstention",
-	terms.VerbVeto: "veto", terms.VerbLift: "withdrawal of a veto or objection",
-	terms.VerbCall: "call to close the vote", terms.VerbWithdraw: "withdrawal of a plan",
-	terms.VerbPledge: "pledge", terms.VerbUnpledge: "withdrawal of a pledge", terms.VerbLeave: "departure", terms.VerbReturn: "return",
-	terms.VerbReport: "report of a violation", terms.VerbDenounce: "notice to leave an agreement", terms.VerbExtend: "support for an extension",
-	terms.VerbDo: "report of a step", terms.VerbConfirm: "confirmation", terms.VerbSay: "statement", terms.VerbClock: "note that a deadline has passed",
+// nounOf names a move of which a log has only the verb.
+func nounOf(verb terms.Verb) string {
+	if verb == terms.VerbClock {
+		return "note that a deadline has passed"
+	}
+	return report.MoveNoun(&terms.Move{Verb: verb})
+}
+
+func newLogEntry(index, raftTerm uint64, c *sim.Content, text string, w report.Words) logEntry {
+	e := logEntry{Index: index, Term: raftTerm, Word: wordOf(c), Text: text, Who: moversOf(c, w)}
+	if len(c.Moves) == 1 {
+		e.Does = report.ShortVerb(&terms.Move{Verb: c.Moves[0].Verb})
+	}
+	return e
 }
 
 // logEntries says in words what each entry is that a machine has stored. The parameter "told" has
@@ -51,7 +58,7 @@ func logEntries(events []sim.Event, record []terms.Entry, told []filmEntry, w re
 			id := moveID{m.Capital, m.Number}
 			words := "The charter, which lists the capitals and their rules"
 			if !m.Verb.HasNoCapital() {
-				words = w.Whose(m.Capital) + " " + cmp.Or(nouns[m.Verb], "move")
+				words = w.Whose(m.Capital) + " " + nounOf(m.Verb)
 			}
 			if sent[id] {
 				words += ", sent again"
@@ -70,7 +77,7 @@ func logEntries(events []sim.Event, record []terms.Entry, told []filmEntry, w re
 			said = append(said, words)
 		}
 		text := report.Clean(cmp.Or(strings.Join(said, " "), withoutMoves(e.Content, w)))
-		all = append(all, logEntry{e.Index, e.RaftTerm, wordOf(e.Content), text, moversOf(e.Content, w)})
+		all = append(all, newLogEntry(e.Index, e.RaftTerm, e.Content, text, w))
 	}
 	return all
 }

@@ -113,7 +113,7 @@ type filmFinding struct {
 	Found   string `json:"found,omitempty"`   // what was found, such as "truce is open"
 }
 
-// filmStep is a report.Step, with what the page's JavaScript needs to draw it.
+// filmStep is a report.Caption, with what the page's JavaScript needs to draw it.
 type filmStep struct {
 	ID      int           `json:"id"`                // its number among the steps, from 1
 	Item    int           `json:"item"`              // the number of its item in the timeline, from 1; on a live page, the number of the step
@@ -135,7 +135,8 @@ type filmStep struct {
 
 	Plans []filmPlan `json:"plans,omitempty"` // for a fault, or a move that it holds back: the plans whose account that changes, until the next move
 
-	item *sim.Item // what it tells
+	item   *sim.Item // what it tells
+	labels []string  // of its move
 }
 
 // filmEntry is a move of the record.
@@ -153,6 +154,7 @@ type filmEntry struct {
 
 // filmPlan is the state of a plan after the first K moves of the record.
 type filmPlan struct {
+	Result  string `json:"result"`            // in short, such as "rejected"
 	Yielded string `json:"yielded,omitempty"` // what became of vetoed values
 
 	K       int           `json:"k"`                 // how many moves were in the record when the plan got this state; for its final state, one more: see politics.end

@@ -144,8 +144,9 @@ func textsOf(selector string) string {
 func TestTheLostVetoOnTheFirstScreen(t *testing.T) {
 	p := browser.Open(t, savePage(t, "", play(t, "lost-veto.yaml", []byte(lostVeto))), 1280, 800, false)
 	labels := strings.Split(browser.Eval[string](p, textsOf(".timeline text")), " | ")
-	for _, want := range []string{"London", "Kyiv", "Moscow", "proposes", "consents", "vetoes", "refused", "partitioned", "the vote closes",
-		"v1 open", "adopted, in force", "v1 still open", "★ leader, term 2", "Day 6"} {
+	for _, want := range []string{"London", "Kyiv", "Moscow", "proposes", "consents", "vetoes, waits", "vetoes, too late",
+		"partitioned", "the vote closes",
+		"v1 open", "adopted, in force", "v1 still open", "★ Raft leader, term 2", "Day 6"} {
 		if !slices.Contains(labels, want) {
 			t.Errorf("the timeline lacks %q: %q", want, labels)
 		}
@@ -205,4 +206,29 @@ func TestEqualNodesShareALog(t *testing.T) {
 		}
 	}
 	p.MustBeClean()
+}
+
+func TestThePictureTellsWhatTheRowsDo(t *testing.T) {
+	const earlyDays = `String([...document.querySelectorAll('.timeline text:not([text-anchor="start"])')]
+		.filter((el) => /^Day /.test(el.textContent)).length)`
+	failing := play(t, "lost-veto.yaml", []byte(lostVeto+"expect: [{plan: truce, outcome: rejected}]\n"))
+	p := browser.Open(t, savePage(t, "", failing), 1280, 800, false)
+	for _, c := range []struct{ id, script, want string }{
+		{"", textsOf(".verdict .expected"), "✕ 0 of 1 expectations"},
+		{"", `getComputedStyle(document.querySelector("rect.copy")).fillOpacity`, `^0\.[12]`},
+		{"", textsOf(".move title"), `Day 7 · 00:00 · Moscow vetoes v1 \(due day 4\) → REFUSED: the vote is over`},
+		{"korea-1953", textsOf("h1"), "^The armistice: adopted. A peaceful settlement: rejected.$"},
+		{"washington-august", textsOf(".timeline text"), "consents, too late"},
+		{"", textsOf(".plan-state"), "…adopted, not in force"},
+		{"temporary-pause", textsOf(".timeline text"), "violation, unverified.*extended|extended.*violation, unverified"},
+		{"minerals-and-backstop", earlyDays, "^0$"},
+	} {
+		if c.id != "" {
+			browser.Do(p, chromedp.Navigate(savePage(t, "", playLibrary(t, c.id))))
+			p.Await(`document.documentElement.dataset.ready === "yes"`)
+		}
+		if got := browser.Eval[string](p, c.script); !regexp.MustCompile(c.want).MatchString(got) {
+			t.Errorf("got %q, want %q", got, c.want)
+		}
+	}
 }

@@ -30,13 +30,13 @@ type Live struct {
 	charter  *terms.Charter // also has the capitals that were admitted later
 	entries  []terms.Entry  // the record so far
 	capitals []filmCapital
-	machines []Machine        // the last known status of each machine, in the order of capitals
-	heard    []bool           // whether the page has a role of each machine
-	members  liveMembers      // the last known members
-	logs     liveLogs         // the last known ends of the Raft logs
-	lines    liveLines        // the last known state of the lines
-	politics *politics        // describes the plans after each move
-	timeline *report.Timeline // describes each move in words
+	machines []Machine         // the last known status of each machine, in the order of capitals
+	heard    []bool            // whether the page has a role of each machine
+	members  liveMembers       // the last known members
+	logs     liveLogs          // the last known ends of the Raft logs
+	lines    liveLines         // the last known state of the lines
+	politics *politics         // describes the plans after each move
+	captions *report.Captioner // describes each move in words
 
 	typed    Typed
 	notes    []Note          // those that the page shows
@@ -84,7 +84,7 @@ func (l *Live) begin() {
 	l.lines, l.members, l.logs = liveLines{}, liveMembers{}, liveLogs{}
 	l.politics = newPolitics(&scenarios.Scenario{Charter: *l.charter, Start: l.charter.Start, Dating: l.words().Dating()})
 	l.politics.conference.KnowOnlyRecord()
-	l.timeline = report.NewTimeline(l.words())
+	l.captions = report.NewCaptioner(l.words())
 	notes := l.allNotes()
 	l.notes, l.waiting, l.notedOut = nil, nil, map[string]bool{}
 	l.generation++ // so the streams tell the browsers to load the page again
@@ -168,7 +168,9 @@ func (l *Live) take(e *terms.Entry) {
 		}
 		l.endWait(item.Move)
 	}
+	l.captions.Record(e)
 	l.add(at, item, &now)
+	retell(now.Record, []terms.Entry{*e}, now.Steps, l.politics.words)
 }
 
 // SetSkipped tells the page how many seconds parley skip has set the clocks ahead. The parameter "at" is
@@ -288,7 +290,7 @@ func (l *Live) quorumAnswers() bool {
 // page also describes the item in words, such as "Kyiv consents to truce". The caller holds mu.
 func (l *Live) add(t time.Duration, item *sim.Item, part *happenings) {
 	if item != nil {
-		for _, step := range l.timeline.Steps(item) {
+		for _, step := range l.captions.Item(item) {
 			step.Item = l.steps
 			l.steps++
 			part.Steps = append(part.Steps, stepOf(item, &step, l.capitals))

@@ -36,3 +36,28 @@ func TestTheLivePageHasTheWholeDraft(t *testing.T) {
 		t.Errorf("got %+v, want the length", texts)
 	}
 }
+
+func TestASkipLeavesNoHealthyNodeBehind(t *testing.T) {
+	run := play(t, "silent.yaml", southIsSilent(""))
+	l, record := NewLive(&run.Scenario.Charter), run.Report.Record
+	last := len(record) - 1
+	tell := func(capital string, applied int, at terms.Instant) {
+		l.SetStatus(capital, Machine{Answers: true, Role: "Follower", Leader: "north", Applied: uint64(applied)}, at.Time())
+	}
+	tell("south", 0, run.Scenario.Start)
+	tell("north", 0, run.Scenario.Start)
+	l.SetTime(run.Scenario.Start.Time().Add(time.Second))
+	for i := range record[:last] {
+		record[i].Move.Time = max(record[i].Move.Time, run.Scenario.Start+1)
+		l.Move(&record[i])
+		tell("south", i+1, record[i].Move.Time)
+		tell("north", i+1, record[i].Move.Time)
+	}
+	tell("north", last+1, record[last-1].Move.Time) // before the page knows of the skip
+	record[last].Move.Time = record[last].Move.Time.Add(terms.Day)
+	l.Move(&record[last])
+	tell("south", last+1, record[last].Move.Time+1)
+	if bands := l.course().Bands; len(bands) > 0 {
+		t.Errorf("got %+v, want no band", bands)
+	}
+}

@@ -88,9 +88,9 @@ func liveEntry(e *node.LogEntry, w report.Words) logEntry {
 		case terms.VerbHistory:
 			said = append(said, "A note that a history of the record begins.")
 		default:
-			said = append(said, w.Whose(m.Capital)+" "+cmp.Or(nouns[m.Verb], "move")+".")
+			said = append(said, w.Whose(m.Capital)+" "+nounOf(m.Verb)+".")
 		}
 	}
 	text := report.Clean(cmp.Or(strings.Join(said, " "), withoutMoves(content, w)))
-	return logEntry{Index: e.Index, Term: e.RaftTerm, Word: wordOf(content), Text: text, Who: moversOf(content, w)}
+	return newLogEntry(e.Index, e.RaftTerm, content, text, w)
 }

@@ -330,7 +330,7 @@ func TestSideBySide(t *testing.T) {
 		t.Errorf("%d rows are marked as the first difference, want 2", n)
 	}
 	browser.Do(p, chromedp.Click(".difference button"))
-	if got := browser.Eval[string](p, `[...document.querySelectorAll(".story [aria-current]")].map(e => e.innerText).join("|")`); !strings.Contains(got, " vetoes “<script>") {
+	if got := browser.Eval[string](p, `[...document.querySelectorAll(".story [aria-current]")].map(e => e.innerText).join("|")`); !strings.Contains(got, " VETOES v1, citing “<i>") {
 		t.Errorf("after a click on the button, the current steps are %q, want the veto in them", got)
 	}
 	p.MustBeClean()

@@ -41,10 +41,6 @@ func newPolitics(s *scenarios.Scenario) *politics {
 
 func (p *politics) book() *account.Book { return p.words.Book() }
 
-func (p *politics) isAdopted(plan string) bool {
-	return p.told[plan] != nil && p.told[plan].View.Outcome == terms.Adopted
-}
-
 // take applies the next move of the record, and adds to out the plans and pledges that have changed.
 func (p *politics) take(e *terms.Entry, out *happenings) {
 	p.conference.Take(e)
@@ -109,6 +105,7 @@ func (p *politics) plan(v *terms.PlanView, ending report.PlanEnding) filmPlan {
 	told := p.book().Plan(v)
 	f.ByFault = map[account.Cause]string{account.Fault: "a fault decided", account.MaybeFault: "a fault may have decided"}[told.Cause]
 	f.Yielded = p.stakes.yielded(v.ID, p.words)
+	f.Result = p.words.ShortResult(told)
 	f.Named = namedIn(told)
 	if len(f.Steps) > mostSteps {
 		f.Steps = nil

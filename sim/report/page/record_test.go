@@ -38,7 +38,14 @@ func TestPagesOfTheLibraryTellTheRecord(t *testing.T) {
 				if regexp.MustCompile(`(?i)would (be|expire|refuse|object|accept|lapse|collapse|hold|not)|no known|articles? unknown`).MatchString(top) {
 					t.Errorf("%s is worded as a hypothesis: %s", v.ID, top)
 				}
-				if headline := browser.Eval[string](p, textOf("h1")); !strings.HasPrefix(strings.ToLower(strings.NewReplacer("Still ", "", "Undecided", "open").Replace(headline)), string(v.Outcome)) {
+				headline := browser.Eval[string](p, textOf("h1"))
+				if own, isOneOfSeveral := strings.CutPrefix(browser.Eval[string](p, textOf(".lead")), w.Title(v.ID)+": "); isOneOfSeveral {
+					if !strings.Contains(headline, w.Title(v.ID)+": ") && !strings.Contains(headline, " plans: ") {
+						t.Errorf("the headline %q lacks %s", headline, v.ID)
+					}
+					headline = own
+				}
+				if !strings.HasPrefix(strings.ToLower(strings.NewReplacer("Still ", "", "Undecided", "open").Replace(headline)), string(v.Outcome)) {
 					t.Errorf("%s is %s, but its headline is %q", v.ID, v.Outcome, headline)
 				}
 				for _, a := range w.Book().Plan(&v).Answers {
@@ -121,5 +128,5 @@ script:
   - {at: 1d, veto: a, by: moscow}
 `))
 	p := browser.Open(t, savePage(t, "", run), wide, 900, false)
-	p.Await(`/Moscow vetoes.*waits.*was due on day.3/s.test([...document.querySelectorAll(".story .line")].map(e => e.textContent))`)
+	p.Await(`/Moscow vetoes.*waits.*Deadline of day.3, committed only now/s.test([...document.querySelectorAll(".story .line")].map(e => e.textContent))`)
 }

@@ -56,7 +56,8 @@ type stakeRow struct {
 
 	term    string
 	vetoers []string // of the last vetoed value
-	vetoed  string
+	vetoed  string   // that article
+	article string   // the present one; "" if the text lacks the term
 }
 
 // planStakes has all rows that a plan could get.
@@ -109,14 +110,15 @@ func (p *planStakes) rowOf(term string, w report.Words) *stakeRow {
 }
 
 func (p *planStakes) takeText(v *terms.PlanView, at terms.Instant, w report.Words) {
-	values := map[*stakeRow]string{}
+	values := map[*stakeRow]terms.Setting{}
 	for _, x := range v.Terms {
-		values[p.rowOf(x.Term, w)] = w.Value(x.Term, x.Value)
+		values[p.rowOf(x.Term, w)] = x
 	}
 	for _, row := range p.terms {
 		next := span{Kind: pieceAbsent, Plan: v.ID, Version: v.Version, Words: []string{"not in the text"}}
-		if value, has := values[row]; has {
-			next.Kind, next.Words = pieceValue, []string{value}
+		row.article = ""
+		if x, has := values[row]; has {
+			next.Kind, next.Words, row.article = pieceValue, []string{w.Value(x.Term, x.Value)}, w.Article(x)
 		}
 		row.Pieces.set(at, piece{span: next})
 	}
@@ -147,7 +149,7 @@ func (p *planStakes) takeVetoes(v *terms.PlanView, charter *terms.Charter, at te
 		if who := against[row]; who != nil {
 			words := []string{w.Do(who, "vetoes", "veto"), "veto"}
 			flag = span{Kind: pieceVeto, Plan: v.ID, Lanes: placesIn(capitalsOf(charter), who), Words: words}
-			row.vetoers, row.vetoed = who, row.value()
+			row.vetoers, row.vetoed = who, row.article
 		}
 		row.Flags.set(at, piece{span: flag})
 	}
@@ -173,7 +175,7 @@ func (s stakes) yielded(plan string, w report.Words) string {
 		if len(row.Flags) == 0 {
 			continue
 		}
-		if row.vetoed == "" || row.vetoed == row.value() {
+		if row.vetoed == "" || row.vetoed == row.article {
 			return ""
 		}
 		for _, id := range row.vetoers {
@@ -183,7 +185,7 @@ func (s stakes) yielded(plan string, w report.Words) string {
 		if row.value() != "" {
 			became = "became " + text.Quoted(row.value())
 		}
-		all = append(all, fmt.Sprintf("%s vetoed %s; it %s.", w.List(row.vetoers), text.Quoted(row.Name+": "+row.vetoed), became))
+		all = append(all, fmt.Sprintf("%s vetoed %s; it %s.", w.List(row.vetoers), text.Quoted(row.vetoed), became))
 	}
 	if len(all) > mostYielded || len(named) < p.countVetoers() {
 		return ""

@@ -183,7 +183,7 @@ func TestLateCommitIsTold(t *testing.T) {
 			late = append(late, s.Text)
 		}
 	}
-	if len(late) != 1 || !strings.HasPrefix(late[0], "Paris consents") || !strings.Contains(late[0], "5 March 2025") {
+	if len(late) != 1 || !strings.HasPrefix(late[0], "Paris consents") || !strings.Contains(late[0], "2025-03-05") {
 		t.Errorf("these moves were committed late: %q, want the consent of Paris, on day 3", late)
 	}
 }

@@ -140,7 +140,7 @@ script: [{at: 0h, propose: truce, by: north}, {at: 1d, amend: truce, set: {"عد
 
 func TestALateAnswerToAFoldedPlanIsDrawn(t *testing.T) {
 	p := browser.Open(t, savePage(t, "", playLibrary(t, "washington-august")), 1280, 800, false)
-	p.Await(textsOf(".timeline text") + `.includes("consents: refused")`)
+	p.Await(textsOf(".timeline text") + `.includes("consents, too late")`)
 }
 
 // The axis stands still under a change, so a day's tick must be true of whatever comes to lie beside it.

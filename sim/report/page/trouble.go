@@ -70,7 +70,7 @@ func worstWait(r *sim.Report, w report.Words) string {
 // movesOf names one move, "Paris's consent", or whose they are: "Moves of Kyiv and Paris".
 func movesOf(waits []sim.Wait, w report.Words) string {
 	if len(waits) == 1 {
-		return report.Clean(w.Whose(waits[0].Capital) + " " + cmp.Or(nouns[waits[0].Verb], "move"))
+		return report.Clean(w.Whose(waits[0].Capital) + " " + nounOf(waits[0].Verb))
 	}
 	var ids []string
 	for _, x := range waits {

@@ -149,7 +149,7 @@ func TestDrawANegotiation(t *testing.T) {
 
 	drag(p, pointOf(p, 3, 1), pointOf(p, 3, 2))
 	choose(p, "capital hill", "")
-	choose(p, "verb partition", "{at: 1d, partition: [[north, south, isle], [lake, hill]], for: 1d}")
+	choose(p, "verb partition", "{at: day 2, partition: [[north, south, isle], [lake, hill]], for: 1d}")
 	browser.Do(p, chromedp.KeyEvent(kb.Escape))
 
 	point := pointOf(p, 4, 5)
@@ -158,8 +158,8 @@ func TestDrawANegotiation(t *testing.T) {
 	choose(p, "verb amend", "")
 	p.Await(`document.querySelector(".step-form [name='term buffer']") !== null`)
 	p.MustBeAccessible("the form of an amendment")
-	enter(p, "term buffer", "5 km"+kb.Enter, "{at: 5d, amend: truce, set: {buffer: 5 km}, by: hill}")
-	choose(p, "verb veto", "{at: 5d, veto: truce, by: hill}")
+	enter(p, "term buffer", "5 km"+kb.Enter, "{at: day 6, amend: truce, set: {buffer: 5 km}, by: hill}")
+	choose(p, "verb veto", "{at: day 6, veto: truce, by: hill}")
 	awaitRun(p, "Rejected")
 	p.Await(`document.activeElement.name === "verb veto" && parley.workbench.editor.text.includes("window: 5d")`)
 }
@@ -242,7 +242,7 @@ func TestAnAccusationIsNotDrawnAsAFact(t *testing.T) {
 	p, _ := openRun(t, twoPlans)
 	click(p, ".run-tab .plan-name[data-plan=second]")
 	const drawn = `parley.workbench.whatIf.parts.view.timeline.svg.textContent`
-	p.Await(drawn + `.includes("The rules count a violation against South") && !` + drawn + `.includes("violation by")`)
+	p.Await(drawn + `.includes("North accuses South; nobody verifies") && !` + drawn + `.includes("violation by")`)
 }
 
 func TestALongSentenceOfTheStripCoversNothing(t *testing.T) {

@@ -1,7 +1,7 @@
 // The forms of a move and of a fault. A new step is written only once its kind is chosen, and all else that it needs.
 
 import { h } from "../../internal/web/dom.js";
-import { when } from "../../internal/web/time.js";
+import { clock, day, midnight, when } from "../../internal/web/time.js";
 import { buttons, field, row, select, toggles } from "./controls.js";
 import { nounOf } from "./parts.js";
 import { TermSheet } from "./termsheet.js";
@@ -23,13 +23,31 @@ function lengthOf(seconds) {
   return counts.map((n, i) => (n ? n + ["d", "h", "min"][i] : "")).join("") || "0h";
 }
 
+const AS_DAY = 1; // see scenarios.Notation
+
+/**
+ * timeOf writes a time as a script with some notation does: 1d12h, day 2 12:00 or 2025-03-02 12:00.
+ * @param {number} since seconds
+ * @param {Run} run
+ * @param {number} [notation]
+ */
+function timeOf(since, run, notation) {
+  if (!notation) return lengthOf(since);
+  const at = run.start + since;
+  const [date] = new Date((at + run.zone) * 1000).toISOString().split("T");
+  const word = notation === AS_DAY ? day(at, { ...run, dating: 0 }).toLowerCase() : date;
+  return at === midnight(at, run) ? word : `${word} ${clock(at, run)}`;
+}
+
 /**
  * blank returns the handle of a step that is not in the file yet. With a length, it is a fault.
  * @param {import("./types.js").Draft} draft
+ * @param {Run} run
+ * @param {number} [notation]
  * @returns {Handle}
  */
-export function blank({ capital, plan, at, length, verbs }) {
-  const times = { atWord: lengthOf(at), forWord: length ? lengthOf(length) : "" };
+export function blank({ capital, plan, at, length, verbs }, run, notation) {
+  const times = { atWord: timeOf(at, run, notation), forWord: length ? lengthOf(length) : "" };
   return { line: 0, verb: "", isFault: Boolean(length), nodes: [capital], plan, verbs, locked: {}, ...times };
 }
 

@@ -41,7 +41,7 @@
  * @typedef {{text: string, step: number, film: import("../../internal/web/run/types.js").Film, horizon: number, note?: string, steps: Handle[],
  *   lanes: {fault: boolean, answer: boolean, faults: string[], moves: string[], isFixed?: boolean, line?: number}[],
  *   plans: (Named & {votes: Vote[]})[], terms: (Named & {values: Named[]})[],
- *   isTask?: boolean}} Played
+ *   isTask?: boolean, notation: number}} Played
  * @typedef {{from: number, to: number, words: string, sign: string}} Stretch
  * @typedef {{stretches: Stretch[], isWhole?: boolean, hasGaps?: boolean}} Outcomes
  */

@@ -83,7 +83,6 @@ export class WhatIf {
     this.job = undefined;
     this.previewed = { gesture: "", before: "", after: "" };
     this.status = h("p.change", { role: "status" });
-    this.expected = h("button", { type: "button", hidden: true, onclick: () => this.showExpectations() });
     this.before = h("span.sub.before");
     this.body = h("div");
     this.el = h("div.run-tab", {}, this.body);
@@ -262,7 +261,10 @@ export class WhatIf {
     const grips = new Grips(timeline, {
       begin: () => this.begin(false), preview: (gesture) => this.send({ gesture }), commit: (gesture) => this.commit(gesture), cancel: () => this.send({}),
       open: (part) => this.open(part), refuse: (why, line) => this.refuse(why, line),
-      draft: (draft, y) => this.openForm(new StepSubject(this.form, blank(draft)), view.run.start + draft.at, y),
+      draft: (draft, y) => {
+        const handle = blank(draft, view.run, this.played?.notation);
+        this.openForm(new StepSubject(this.form, handle), view.run.start + draft.at, y);
+      },
       point: () => this.showStrip(), edgesOf: (part) => this.strip.edgesOf(part),
     });
     this.parts = { view, grips };
@@ -271,7 +273,7 @@ export class WhatIf {
     timeline.foot.prepend(this.join);
     timeline.overlay.append(this.form.el);
     for (const type of ["pointerleave", "focusout"]) timeline.el.addEventListener(type, () => setTimeout(() => this.release()));
-    view.outcome.el.querySelector(".verdict").append(this.expected, this.before);
+    view.outcome.el.querySelector(".verdict").append(this.before);
   }
 
   drawGrips() {
@@ -422,29 +424,16 @@ export class WhatIf {
     return hintOf(this.played, [...grips.shown.values()].map(({ part }) => part), view.run);
   }
 
-  /** showVerdict puts beside the outcome what the file expects, and what the outcome was. */
+  /** showVerdict puts beside the outcome what it was before the last change. */
   showVerdict() {
     const view = this.parts?.view;
     if (!view) return;
     const trouble = this.isAboutNodes && this.isAtEnd && view.run.ending?.trouble;
     if (trouble) setText(view.outcome.headline, trouble.headline);
     if (trouble) setText(view.outcome.reason, trouble.lead.join(" "));
-    const findings = view.run.ending?.findings ?? [];
-    const held = findings.filter((finding) => finding.held).length;
-    const holds = held === findings.length;
-    this.expected.hidden = !findings.length || !this.isAtEnd;
-    this.expected.className = holds ? "badge expected" : "badge expected failed";
-    setText(this.expected, `${holds ? "✓" : "✕"} ${held} of ${findings.length} expectations`);
     const earlier = this.played?.text === this.text ? this.undone : this.text; // a drag is not in the file yet
     const was = this.isAtEnd && this.badges.get(earlier)?.get(view.geometry?.plan ?? "");
     setText(this.before, was ? `before your change: ${was}` : "");
-  }
-
-  showExpectations() {
-    const list = /** @type {HTMLDetailsElement} */ (this.body.querySelector("details.verdicts"));
-    list.open = true;
-    list.querySelector("summary")?.focus();
-    list.scrollIntoView({ block: "nearest" });
   }
 
   /** escape ends a drag or closes the form, and says whether there was one. */

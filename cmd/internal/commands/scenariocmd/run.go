@@ -254,6 +254,11 @@ func printRuns(e *console.Env, c *cli.Context, sources []*inputs.Source, runs []
 			return err
 		}
 	}
+	for i := range runs {
+		if ids := report.SenderIDs(&runs[i]); ids != "" && (c.Bool("json") || c.Bool("quiet")) {
+			e.PrintErr("%s", ids)
+		}
+	}
 	err := console.WriteFile(c.String("junit"), func(w io.Writer) error { return report.JUnit(w, runs) })
 	if c.Bool("json") {
 		v := report.JSON(runs)

@@ -120,3 +120,26 @@ func TestRowsThatGoOut(t *testing.T) {
 		}
 	}
 }
+
+func TestAPartysBriefingHasNoIDOfWhatHasATitle(t *testing.T) {
+	s, err := scenarios.Parse("-", []byte(`format: 2
+capitals: [north, south]
+terms: {aid: {flag: true}, zzq-term: {flag: true, title: Corridor}}
+procedure: {rule: unanimous, window: 5d}
+plans:
+  draft: {terms: {aid: true}, requires: [{plan: zzq-plan, is: adopted}]}
+  zzq-plan: {title: Reserve}
+script:
+  - {at: 0h, propose: draft, by: north}
+  - {at: 1h, amend: draft, drop: zzq-term, by: north}
+  - {at: 2h, consent: draft, by: south}
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	x, err := workbench.ExportScenario(t.Context(), s, workbench.ExportOptions{Format: "md", Reader: "south"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	wantAll(t, x.Content, "an untabled plan && Corridor && !zzq")
+}

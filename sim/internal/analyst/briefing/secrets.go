@@ -69,6 +69,7 @@ func bookFor(ctx context.Context, whole *scenarios.Scenario, reader string, simu
 	}
 	book := standing.New(feasible.ByName(known))
 	book.File = known
+	book.Words.HideIDs()
 	if simulated {
 		book.Learn(version.Report.Timeline)
 	}

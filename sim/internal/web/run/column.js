@@ -1,7 +1,7 @@
 // One run at one moment. The first screen has the result, its cause, a row for each capital, and the nodes.
 
 import { Bargaining } from "../bargaining.js";
-import { h, put } from "../dom.js";
+import { h, put, setText } from "../dom.js";
 import { Machines } from "../machines.js";
 import { sign } from "../outcome.js";
 import { Story } from "../story.js";
@@ -38,6 +38,8 @@ export class Column {
     this.chosen = "";
     this.redraw = () => {};
     this.head = new Head(run);
+    this.expected = h("button", { type: "button", hidden: true, onclick: () => this.openVerdicts() });
+    this.head.outcome.el.querySelector(".verdict").append(this.expected);
     const choose = (/** @type {string} */ plan) => {
       this.chosen = this.chosen === plan && !ondraw ? "" : plan; // under a hand, one plan always stays
       this.redraw();
@@ -151,7 +153,8 @@ export class Column {
     const moment = run.moment(place.at[run.place]);
     const { plans, plan } = this.plansAt(moment, isLast);
     this.redraw = () => this.show(place, i, isLast);
-    this.head.show(plan, moment.s);
+    this.showExpected(isLast);
+    this.head.show(plan, moment.s, plans);
     this.notice?.show(moment.t, this.timeline.answers);
     this.story.show(i);
     this.machines?.show(place.at[run.place]);
@@ -162,6 +165,26 @@ export class Column {
     if (this.machines?.open) this.record?.show(exact);
     this.did.hidden = this.verdicts.hidden = !isLast; // they tell of the whole run
     this.showReasons(plan, run.pledges.at(run.moves(moment.t)));
+  }
+
+  /**
+   * showExpected counts the expectations beside the outcome: for an editor always, and for a reader if one has failed.
+   * @param {boolean} isLast
+   */
+  showExpected(isLast) {
+    const findings = this.run.ending?.findings ?? [];
+    const held = findings.filter((/** @type {{held: boolean}} */ finding) => finding.held).length;
+    const holds = held === findings.length;
+    this.expected.hidden = !findings.length || !isLast || (holds && !this.hooks.ondraw);
+    this.expected.className = holds ? "badge expected" : "badge expected failed";
+    setText(this.expected, this.expected.hidden ? "" : `${holds ? "✓" : "✕"} ${held} of ${findings.length} expectations`);
+  }
+
+  openVerdicts() {
+    const list = this.verdicts.querySelector("details");
+    list.open = true;
+    list.querySelector("summary").focus();
+    list.scrollIntoView({ block: "nearest" });
   }
 
   /**

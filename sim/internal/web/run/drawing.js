@@ -2,7 +2,7 @@
 
 import { s } from "../dom.js";
 import { boxOf, crosses, widthOf } from "../labels.js";
-import { VERBS, kindOf } from "../marks.js";
+import { kindOf } from "../marks.js";
 import { when } from "../time.js";
 import { BAR, LINE, PLAIN } from "./blocks.js";
 import { FEW_ROWS } from "./folding.js";
@@ -174,10 +174,13 @@ export class Drawing {
       if (span.kind === "leader") this.drawLeader(span, lane);
       if (span.kind === "stalled") this.drawStall(span, lane);
     }
+    const bands = bandsOf(run, frame.plan, capital);
+    const beneath = bands.map((band) => rectOf({ ...extentOf(band, frame), top: y - MARK, bottom: y + MARK }));
+    this.shapes.push(...beneath.map((rect) => s("rect.beneath", rect))); // a band hides the line, but not a fault
     const faults = faultsOf(run, capital);
     const lowest = Math.floor((lane.box.bottom - y - MARK) / TRACK); // a drag can bring more faults together than the row has tracks
     tracksOf(faults, frame).forEach((track, i) => this.drawFault(faults[i], lane, Math.min(track, lowest)));
-    for (const band of bandsOf(run, frame.plan, capital)) this.drawBand(band, lane);
+    for (const band of bands) this.drawBand(band, lane);
   }
 
   /**
@@ -188,7 +191,10 @@ export class Drawing {
     const box = this.place(span, lane, lane.y - 3, lane.y + 3);
     const d = `M${box.left} ${lane.y}H${Math.max(box.right, box.left + 2)}`;
     this.shapes.push(s("path.leads", { d }, this.titleOf(span, `${lane.name}: ${span.words[0]}`)));
-    this.label(RANK.leader, "raft", within(box, lane.y - 6, span.words.map((text) => `★ ${text}`), true));
+    const texts = span.words.map((text) => `★ ${text}`);
+    const heights = [lane.y - 6, lane.y + 16].filter((y) => y <= lane.box.bottom);
+    const between = heights.flatMap((y) => placesIn(box, y, texts.slice(-1), SIZE)).map((form) => ({ ...form, isInside: false }));
+    this.label(RANK.leader, "raft", [...within(box, lane.y - 6, texts, true), ...between]);
   }
 
   /**
@@ -279,8 +285,6 @@ export class Drawing {
   drawWait({ mark, x, y }) {
     const end = mark.open ? this.frame.right : this.frame.xOf(mark.to ?? mark.at);
     this.shapes.push(s(`path.waits.${lookOf(mark)}`, { d: `M${x} ${y + MARK + 1}H${end}` }));
-    if (mark.open) this.label(RANK.no, "plain", [{ text: "not recorded", x: end, y: y - 12, anchor: "end" }]);
-    else if (!mark.unseen) this.label(RANK.usual, "faint", within({ left: x, right: end, top: y, bottom: y }, y - 12, ["waits"], true), `waits ${y}`);
   }
 
   /**
@@ -289,7 +293,7 @@ export class Drawing {
    * @param {number} alike how many marks of its kind begin with it, side by side
    */
   nameMark({ mark, lane, x, y, rank, more }, alike) {
-    const own = wordsOf(mark, more);
+    const own = more ? [`and ${more} more`, `+${more}`] : mark.words;
     if (!lane) return this.label(RANK.usual, "of-phase", own.map((text) => ({ text, x: x + MARK + 3, y: y + 5 })));
     const plain = alike > 1 && lane.capitals.length === 1 ? [`${own.at(-1)} (${alike})`] : own;
     const title = this.run.plans.get(mark.plan)?.at(Infinity).title ?? mark.plan;
@@ -307,7 +311,10 @@ export class Drawing {
     const previous = this.marks.findLast((other) => other.y === y && other.x < x - 5 * MARK)?.x ?? -Infinity;
     // A label that reaches back to the previous mark would seem to name that one.
     const staysClear = (/** @type {Words} */ form) => !form.anchor || form.x - widthOf(form.text, PLAIN) > previous;
-    const places = [...forms, ...before].filter(staysClear);
+    // A refusal written over two marks would seem that of both.
+    const hasNeighbour = mark.refused && this.marks.some((other) => other.y === y && other.x > x && other.x < x + 5 * MARK);
+    const leftward = hasNeighbour && hasRoomAbove ? texts.map((text) => ({ text, x: x + 4, y: y - 12, anchor: "end" })) : [];
+    const places = [...leftward, ...[...forms, ...before].filter(staysClear)];
     const isPlain = rank === RANK.usual && this.frame.lanes.length > FEW_ROWS;
     const once = lane.capitals.length > 1 ? `${y} ${own[0]}` : own[0];
     this.label(isAside ? rank - 0.5 : rank, "plain", places, isPlain || lane.capitals.length > 1 ? once : undefined);
@@ -356,32 +363,14 @@ export class Drawing {
   drawMark(mark, x, y, more) {
     const kind = lookOf(mark);
     const r = GLYPHS[kind] ? MARK : MARK - 3;
-    const follows = mark.policy || ["arrival", "violation"].includes(mark.kind);
+    const follows = mark.policy || ["arrival", "violation", "extension"].includes(mark.kind);
     const isStruck = mark.refused || mark.givenUp || mark.kind === "dropped";
-    const title = `${when(mark.at, this.run)} · ${mark.text ?? mark.told?.text}${more ? ` (and ${more} more)` : ""}`;
+    const row = `${when(mark.at, this.run)} · ${mark.text ?? mark.told?.text}${more ? ` (and ${more} more)` : ""}`;
+    const title = [row, ...(mark.told?.lines ?? []).map((line) => line.text)].join("\n");
     return s(`g.move.${kind}${follows ? ".hollow" : ""}${this.isAside(mark) ? ".aside" : ""}`, { transform: `translate(${x} ${y})` }, s("title", {}, title),
       s("rect", { x: -r, y: -r, width: 2 * r, height: 2 * r, rx: kind === "object" ? 3 : r }),
       GLYPHS[kind] && s("path", { d: GLYPHS[kind] }), isStruck && s("line", { x1: -11, y1: 7, x2: 11, y2: -7 }));
   }
-}
-
-/**
- * wordsOf returns the labels of a mark, the longest first.
- * @param {Mark} mark
- * @param {number} more
- */
-function wordsOf(mark, more) {
-  if (more) return [`and ${more} more`, `+${more}`];
-  const failure = mark.kind === "dropped" ? "dropped" : mark.refused && "refused";
-  if (mark.kind === "arrival" && (failure || !mark.unseen)) return [failure || "recorded"];
-  if (mark.kind === "violation") return ["counts as a violation", "counted"]; // perhaps nobody has verified it
-  const verb = mark.holdsBack ? "holds back" : VERBS[mark.verb ?? ""] ?? mark.verb ?? mark.kind;
-  if (mark.givenUp) return [`${verb}: not recorded`, "not recorded"];
-  if (failure) return [`${verb}: ${failure}`, failure];
-  if (mark.kind === "waiting" && mark.unseen) return ["waits for the text", "waits"];
-  const about = mark.about ?? [];
-  const shortest = mark.conditional ? [...about.map((words) => words.trim()), "sets a condition"] : [verb];
-  return [...about.map((words) => verb + words), ...shortest];
 }
 
 /**
@@ -391,7 +380,7 @@ function wordsOf(mark, more) {
  */
 function areAlike(a, b) {
   const arePlain = [a, b].every(({ rank, more }) => rank === RANK.usual && !more);
-  return arePlain && a.mark.verb === b.mark.verb && a.mark.plan === b.mark.plan && b.x - a.x < 5 * MARK;
+  return arePlain && a.mark.words.at(-1) === b.mark.words.at(-1) && a.mark.plan === b.mark.plan && b.x - a.x < 5 * MARK;
 }
 
 /**
@@ -411,6 +400,7 @@ function within({ left, right }, y, texts, prefersEnd) {
 /** @param {Mark} mark */
 function lookOf({ kind, verb, conditional, holdsBack }) {
   if (kind === "violation") return "object";
+  if (kind === "extension") return "pledge";
   if (holdsBack) return "abstain";
   if (kind === "fault") return "of-node";
   return conditional ? "condition" : kindOf({ verb });

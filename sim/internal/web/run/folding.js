@@ -31,7 +31,7 @@ export function rowsOf(run, plan, showsAll) {
     const ofNode = [...spans, ...run.course.bands.filter((band) => band.lane === c)].map(({ from, to, words }) => [from, to, words]);
     if (!answer && !own.length && !ofNode.length) continue;
     const isUsual = own.every((mark) => mark.kind === "move" && USUAL.includes(mark.verb ?? "") && !mark.conditional && !mark.refused);
-    const key = isUsual ? JSON.stringify([answer, ofNode, own.map((mark) => `${mark.verb} ${mark.plan} ${mark.about}`).sort()]) : c;
+    const key = isUsual ? JSON.stringify([answer, ofNode, own.map((mark) => `${mark.verb} ${mark.plan} ${mark.words}`).sort()]) : c;
     rows.set(key, [...rows.get(key) ?? [], c]);
   }
   return [...rows.values()];

@@ -15,6 +15,7 @@ const SIZES = [
   (plan) => 2 * plan.headline.length + plan.reason.length,
 ];
 
+const MOST_PLANS = 3;
 const SQUEEZES = ["smaller", "smallest", "bare"]; // see view.css
 
 export class Head {
@@ -39,10 +40,11 @@ export class Head {
   /**
    * @param {Plan | undefined} plan the one to show
    * @param {number} at the time of the moment
+   * @param {Plan[]} plans all, at that moment
    */
-  show(plan, at) {
+  show(plan, at, plans) {
     if (!this.width) this.reserve();
-    this.outcome.show(stateOf(plan, at, this.run));
+    this.outcome.show(stateOf(plan, at, this.run, plans));
     if (this.el.classList.contains(SQUEEZES[0])) this.squeeze();
   }
 
@@ -55,7 +57,7 @@ export class Head {
     const largest = SIZES.map((size) => shown.map(size)).map((sizes) => states[sizes.indexOf(Math.max(...sizes))]);
     const probes = [...new Set(largest)].map((plan) => {
       const outcome = new Outcome(!run.live, aboutOf(run));
-      outcome.show(stateOf(plan, run.end, run));
+      outcome.show(stateOf(plan, run.end, run, run.plansAt(Infinity)));
       return h("div", {}, outcome.el);
     });
     const box = h("div.probes", {}, probes);
@@ -128,10 +130,24 @@ function leadOf(plan, run) {
  * @param {Plan | undefined} plan
  * @param {number} at
  * @param {Run} run
+ * @param {Plan[]} plans
  */
-function stateOf(plan, at, run) {
+function stateOf(plan, at, run, plans) {
   const time = plan?.outcome === "adopted" ? "" : when(plan?.decidedAt ?? at, run) + zoneName(run);
   const title = plan && plan.version > 1 ? `${plan.title}, version ${plan.version}` : plan?.title;
   const among = plan ? run.plans.size : 0;
-  return { ...(plan ?? run.before), reason: leadOf(plan ?? run.before, run), time, title, among };
+  const state = { ...(plan ?? run.before), reason: leadOf(plan ?? run.before, run), time, title, among };
+  if (!plan || among < 2) return state;
+  return { ...state, headline: resultsOf(plans), reason: `${plan.title}: ${plan.headline} ${state.reason}`.trim() };
+}
+
+/**
+ * resultsOf lists the results of a few plans, and counts those of more.
+ * @param {Plan[]} plans
+ */
+function resultsOf(plans) {
+  const results = plans.map(({ result, byFault }) => (byFault ? `${result} (${byFault})` : result));
+  if (plans.length <= MOST_PLANS) return plans.map(({ title }, i) => `${title}: ${results[i]}.`).join(" ");
+  const counts = [...new Set(results)].map((result) => `${results.filter((other) => other === result).length} ${result}`);
+  return `${plans.length} plans: ${counts.join("; ")}.`;
 }

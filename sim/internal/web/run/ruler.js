@@ -2,12 +2,13 @@
 // Where there is room, it also names the days between them.
 
 import { s } from "../dom.js";
-import { boxOf, crosses } from "../labels.js";
+import { boxOf, crosses, widthOf } from "../labels.js";
 import { DATES, DAY, clock, day, midnight, shortDate, yearOf } from "../time.js";
 import { RULER, SIZE } from "./frame.js";
 
 /** @typedef {import("./types.js").Run} Run */
 
+const GAP = 4; // px between a label and the next tick
 const IDLE_DAY = 100; // px that a day needs to be named although nothing happens on it
 
 /**
@@ -42,8 +43,13 @@ export function rulerOf(frame, run, decisions) {
     const year = yearOf(at, run);
     const needsYear = !((written.get(year) ?? Infinity) <= at);
     const forms = beginsDay ? formsOf(at, run, needsYear) : [{ text: clock(at, run), hasYear: false }];
-    const anchors = ["middle", at === first ? "start" : "end"];
-    const form = forms.flatMap((one) => anchors.map((anchor) => ({ ...one, anchor, x: frame.xOf(at), y: SIZE, size: SIZE }))).find((one) => {
+    const x = frame.xOf(at);
+    const room = Math.min(frame.width, ...times.filter((other) => other > at).map((other) => frame.xOf(other))) - x - GAP;
+    const days = forms.filter(({ text }) => text !== String(year));
+    const fitting = days.filter(({ text }, i) => i === days.length - 1 || widthOf(text, SIZE) <= room);
+    // A day lies to the right of its tick. Only the edge of the picture can push its label back.
+    const anchor = x + widthOf(fitting[0].text, SIZE) > frame.width ? "middle" : "start";
+    const form = [...fitting, ...forms].map((one) => ({ ...one, anchor, x, y: SIZE, size: SIZE })).find((one) => {
       const box = boxOf(one);
       return box.left >= 0 && box.right <= frame.width && !taken.some((other) => crosses(box, other));
     });

@@ -7,7 +7,7 @@
  */
 /**
  * @typedef {{kind: string, verb?: string, at: number, lane: number, plan?: string, to?: number, open?: boolean, refused?: boolean, givenUp?: boolean,
- *   conditional?: boolean, policy?: boolean, decides?: boolean, step?: ScriptStep, text?: string, about?: string[],
+ *   conditional?: boolean, policy?: boolean, decides?: boolean, step?: ScriptStep, text?: string, words: string[],
  *   holdsBack?: boolean, unseen?: boolean, told?: Step}} Mark
  */
 /** @typedef {{plan: string, at: number, stage: string, opened: number, superseded?: boolean}} Deadline */
@@ -27,7 +27,7 @@
  */
 /**
  * @typedef {{k: number, plan: string, title: string, version: number, outcome: string, decidedAt?: number, byFault?: string, named?: string[],
- *   yielded?: string, badge: string, badgeSign: string, headline: string, reason: string, parties: Party[], lines: Line[], steps: string[][] | null}} Plan
+ *   result: string, yielded?: string, badge: string, badgeSign: string, headline: string, reason: string, parties: Party[], lines: Line[], steps: string[][] | null}} Plan
  */
 /** @typedef {{text: string, held: boolean, found?: string}} Finding */
 /** @typedef {{line: number, text: string, cure: string}} Warning */

@@ -227,7 +227,7 @@ function placesOf(runs, withMachines) {
     at[run.place] = i;
     const look = step.detail ? "detail" : SIGN_BY_COLOUR[colourOf(kindOf(step))];
     const isOfNodes = step.machine && step.kind !== "waiting"; // without its wait, a timely move would seem late
-    return { at: [...at], run, look, sign: look, time: day(step.at, run), text: step.text, story: isOfNodes ? "" : step.plain ?? step.text,
+    return { at: [...at], run, look, sign: look, time: day(step.at, run), text: step.text, story: isOfNodes ? "" : step.text,
       then: step.lines?.filter((line) => !line.detail && !line.machine).map((line) => line.text) };
   });
   return [...places, { at: runs.map(() => Infinity), time: day(Math.max(...runs.map((run) => run.moment(Infinity).s)), runs[0]) }];

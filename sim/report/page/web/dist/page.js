@@ -244,29 +244,6 @@
     }
     g.restore();
   }
-  var VERBS = {
-    propose: "proposes",
-    amend: "amends",
-    consent: "consents",
-    object: "objects",
-    veto: "vetoes",
-    abstain: "abstains",
-    lift: "lifts its no",
-    call: "calls the vote",
-    withdraw: "withdraws",
-    pledge: "pledges",
-    unpledge: "ends a pledge",
-    leave: "leaves",
-    return: "returns",
-    report: "accuses",
-    denounce: "gives notice",
-    extend: "would extend",
-    do: "says done",
-    confirm: "confirms",
-    say: "speaks",
-    chair: "is made leader",
-    timeout: "times out"
-  };
 
   // sim/internal/web/track.js
   var Track = class {
@@ -1565,9 +1542,9 @@
       }, content);
     }
   };
-  function linesOf({ word, who = [] }) {
-    const isNamed = who.length === 1 && VERBS[word] && widthOf(who[0], 11) + 12 <= WIDEST_BOX;
-    return isNamed ? [who[0], VERBS[word]] : [word];
+  function linesOf({ word, who = [], does = "" }) {
+    const isNamed = who.length === 1 && does && widthOf(who[0], 11) + 12 <= WIDEST_BOX;
+    return isNamed ? [who[0], does] : [word];
   }
   function withSharedRow(nodes) {
     const groups = /* @__PURE__ */ new Map();
@@ -1782,6 +1759,7 @@
     (plan) => plan.reason.length,
     (plan) => 2 * plan.headline.length + plan.reason.length
   ];
+  var MOST_PLANS = 3;
   var SQUEEZES = ["smaller", "smallest", "bare"];
   var Head = class {
     /** @param {Run} run */
@@ -1803,10 +1781,11 @@
     /**
      * @param {Plan | undefined} plan the one to show
      * @param {number} at the time of the moment
+     * @param {Plan[]} plans all, at that moment
      */
-    show(plan, at3) {
+    show(plan, at3, plans) {
       if (!this.width) this.reserve();
-      this.outcome.show(stateOf(plan, at3, this.run));
+      this.outcome.show(stateOf(plan, at3, this.run, plans));
       if (this.el.classList.contains(SQUEEZES[0])) this.squeeze();
     }
     /** reserve makes room for the highest state of the run. */
@@ -1817,7 +1796,7 @@
       const largest = SIZES.map((size) => shown2.map(size)).map((sizes) => states[sizes.indexOf(Math.max(...sizes))]);
       const probes = [...new Set(largest)].map((plan) => {
         const outcome = new Outcome(!run.live, aboutOf(run));
-        outcome.show(stateOf(plan, run.end, run));
+        outcome.show(stateOf(plan, run.end, run, run.plansAt(Infinity)));
         return h("div", {}, outcome.el);
       });
       const box = h("div.probes", {}, probes);
@@ -1866,11 +1845,19 @@
   function leadOf(plan, run) {
     return (leadsWithReason(plan, run) ? plan.reason : plan.yielded) ?? "";
   }
-  function stateOf(plan, at3, run) {
+  function stateOf(plan, at3, run, plans) {
     const time = plan?.outcome === "adopted" ? "" : when(plan?.decidedAt ?? at3, run) + zoneName(run);
     const title = plan && plan.version > 1 ? `${plan.title}, version ${plan.version}` : plan?.title;
     const among = plan ? run.plans.size : 0;
-    return { ...plan ?? run.before, reason: leadOf(plan ?? run.before, run), time, title, among };
+    const state = { ...plan ?? run.before, reason: leadOf(plan ?? run.before, run), time, title, among };
+    if (!plan || among < 2) return state;
+    return { ...state, headline: resultsOf(plans), reason: `${plan.title}: ${plan.headline} ${state.reason}`.trim() };
+  }
+  function resultsOf(plans) {
+    const results = plans.map(({ result, byFault }) => byFault ? `${result} (${byFault})` : result);
+    if (plans.length <= MOST_PLANS) return plans.map(({ title }, i) => `${title}: ${results[i]}.`).join(" ");
+    const counts = [...new Set(results)].map((result) => `${results.filter((other) => other === result).length} ${result}`);
+    return `${plans.length} plans: ${counts.join("; ")}.`;
   }
 
   // sim/internal/web/run/record.js
@@ -5158,7 +5145,7 @@
       const ofNode = [...spans, ...run.course.bands.filter((band) => band.lane === c)].map(({ from, to: to2, words }) => [from, to2, words]);
       if (!answer && !own.length && !ofNode.length) continue;
       const isUsual = own.every((mark) => mark.kind === "move" && USUAL.includes(mark.verb ?? "") && !mark.conditional && !mark.refused);
-      const key = isUsual ? JSON.stringify([answer, ofNode, own.map((mark) => `${mark.verb} ${mark.plan} ${mark.about}`).sort()]) : c;
+      const key = isUsual ? JSON.stringify([answer, ofNode, own.map((mark) => `${mark.verb} ${mark.plan} ${mark.words}`).sort()]) : c;
       rows.set(key, [...rows.get(key) ?? [], c]);
     }
     return [...rows.values()];
@@ -5355,6 +5342,7 @@
   }
 
   // sim/internal/web/run/ruler.js
+  var GAP2 = 4;
   var IDLE_DAY = 100;
   function rulerOf(frame, run, decisions) {
     const { knots } = frame.scale;
@@ -5378,8 +5366,12 @@
       const year = yearOf(at3, run);
       const needsYear = !((written.get(year) ?? Infinity) <= at3);
       const forms = beginsDay ? formsOf(at3, run, needsYear) : [{ text: clock(at3, run), hasYear: false }];
-      const anchors = ["middle", at3 === first ? "start" : "end"];
-      const form = forms.flatMap((one) => anchors.map((anchor) => ({ ...one, anchor, x: frame.xOf(at3), y: SIZE2, size: SIZE2 }))).find((one) => {
+      const x = frame.xOf(at3);
+      const room = Math.min(frame.width, ...times.filter((other) => other > at3).map((other) => frame.xOf(other))) - x - GAP2;
+      const days = forms.filter(({ text }) => text !== String(year));
+      const fitting = days.filter(({ text }, i) => i === days.length - 1 || widthOf(text, SIZE2) <= room);
+      const anchor = x + widthOf(fitting[0].text, SIZE2) > frame.width ? "middle" : "start";
+      const form = [...fitting, ...forms].map((one) => ({ ...one, anchor, x, y: SIZE2, size: SIZE2 })).find((one) => {
         const box = boxOf(one);
         return box.left >= 0 && box.right <= frame.width && !taken.some((other) => crosses(box, other));
       });
@@ -5684,10 +5676,13 @@
         if (span.kind === "leader") this.drawLeader(span, lane);
         if (span.kind === "stalled") this.drawStall(span, lane);
       }
+      const bands = bandsOf(run, frame.plan, capital);
+      const beneath = bands.map((band) => rectOf({ ...extentOf(band, frame), top: y - MARK, bottom: y + MARK }));
+      this.shapes.push(...beneath.map((rect) => s("rect.beneath", rect)));
       const faults = faultsOf(run, capital);
       const lowest = Math.floor((lane.box.bottom - y - MARK) / TRACK);
       tracksOf(faults, frame).forEach((track, i) => this.drawFault(faults[i], lane, Math.min(track, lowest)));
-      for (const band of bandsOf(run, frame.plan, capital)) this.drawBand(band, lane);
+      for (const band of bands) this.drawBand(band, lane);
     }
     /**
      * @param {Span} span
@@ -5697,7 +5692,10 @@
       const box = this.place(span, lane, lane.y - 3, lane.y + 3);
       const d = `M${box.left} ${lane.y}H${Math.max(box.right, box.left + 2)}`;
       this.shapes.push(s("path.leads", { d }, this.titleOf(span, `${lane.name}: ${span.words[0]}`)));
-      this.label(RANK.leader, "raft", within(box, lane.y - 6, span.words.map((text) => `★ ${text}`), true));
+      const texts = span.words.map((text) => `★ ${text}`);
+      const heights = [lane.y - 6, lane.y + 16].filter((y) => y <= lane.box.bottom);
+      const between = heights.flatMap((y) => placesIn(box, y, texts.slice(-1), SIZE2)).map((form) => ({ ...form, isInside: false }));
+      this.label(RANK.leader, "raft", [...within(box, lane.y - 6, texts, true), ...between]);
     }
     /**
      * @param {Span} span
@@ -5781,8 +5779,6 @@
     drawWait({ mark, x, y }) {
       const end = mark.open ? this.frame.right : this.frame.xOf(mark.to ?? mark.at);
       this.shapes.push(s(`path.waits.${lookOf(mark)}`, { d: `M${x} ${y + MARK + 1}H${end}` }));
-      if (mark.open) this.label(RANK.no, "plain", [{ text: "not recorded", x: end, y: y - 12, anchor: "end" }]);
-      else if (!mark.unseen) this.label(RANK.usual, "faint", within({ left: x, right: end, top: y, bottom: y }, y - 12, ["waits"], true), `waits ${y}`);
     }
     /**
      * nameMark writes what a mark is, and what it is about if there is room: beside it or, in a high row, below or above it.
@@ -5790,7 +5786,7 @@
      * @param {number} alike how many marks of its kind begin with it, side by side
      */
     nameMark({ mark, lane, x, y, rank: rank2, more }, alike) {
-      const own = wordsOf2(mark, more);
+      const own = more ? [`and ${more} more`, `+${more}`] : mark.words;
       if (!lane) return this.label(RANK.usual, "of-phase", own.map((text) => ({ text, x: x + MARK + 3, y: y + 5 })));
       const plain = alike > 1 && lane.capitals.length === 1 ? [`${own.at(-1)} (${alike})`] : own;
       const title = this.run.plans.get(mark.plan)?.at(Infinity).title ?? mark.plan;
@@ -5807,7 +5803,9 @@
       const before = texts.map((text) => ({ text, x: x - MARK - 3, y: y - 6, anchor: "end" }));
       const previous = this.marks.findLast((other) => other.y === y && other.x < x - 5 * MARK)?.x ?? -Infinity;
       const staysClear = (form) => !form.anchor || form.x - widthOf(form.text, PLAIN) > previous;
-      const places = [...forms, ...before].filter(staysClear);
+      const hasNeighbour = mark.refused && this.marks.some((other) => other.y === y && other.x > x && other.x < x + 5 * MARK);
+      const leftward = hasNeighbour && hasRoomAbove ? texts.map((text) => ({ text, x: x + 4, y: y - 12, anchor: "end" })) : [];
+      const places = [...leftward, ...[...forms, ...before].filter(staysClear)];
       const isPlain = rank2 === RANK.usual && this.frame.lanes.length > FEW_ROWS;
       const once = lane.capitals.length > 1 ? `${y} ${own[0]}` : own[0];
       this.label(isAside ? rank2 - 0.5 : rank2, "plain", places, isPlain || lane.capitals.length > 1 ? once : void 0);
@@ -5851,9 +5849,10 @@
     drawMark(mark, x, y, more) {
       const kind = lookOf(mark);
       const r = GLYPHS2[kind] ? MARK : MARK - 3;
-      const follows = mark.policy || ["arrival", "violation"].includes(mark.kind);
+      const follows = mark.policy || ["arrival", "violation", "extension"].includes(mark.kind);
       const isStruck = mark.refused || mark.givenUp || mark.kind === "dropped";
-      const title = `${when(mark.at, this.run)} · ${mark.text ?? mark.told?.text}${more ? ` (and ${more} more)` : ""}`;
+      const row = `${when(mark.at, this.run)} · ${mark.text ?? mark.told?.text}${more ? ` (and ${more} more)` : ""}`;
+      const title = [row, ...(mark.told?.lines ?? []).map((line) => line.text)].join("\n");
       return s(
         `g.move.${kind}${follows ? ".hollow" : ""}${this.isAside(mark) ? ".aside" : ""}`,
         { transform: `translate(${x} ${y})` },
@@ -5864,22 +5863,9 @@
       );
     }
   };
-  function wordsOf2(mark, more) {
-    if (more) return [`and ${more} more`, `+${more}`];
-    const failure = mark.kind === "dropped" ? "dropped" : mark.refused && "refused";
-    if (mark.kind === "arrival" && (failure || !mark.unseen)) return [failure || "recorded"];
-    if (mark.kind === "violation") return ["counts as a violation", "counted"];
-    const verb = mark.holdsBack ? "holds back" : VERBS[mark.verb ?? ""] ?? mark.verb ?? mark.kind;
-    if (mark.givenUp) return [`${verb}: not recorded`, "not recorded"];
-    if (failure) return [`${verb}: ${failure}`, failure];
-    if (mark.kind === "waiting" && mark.unseen) return ["waits for the text", "waits"];
-    const about2 = mark.about ?? [];
-    const shortest = mark.conditional ? [...about2.map((words) => words.trim()), "sets a condition"] : [verb];
-    return [...about2.map((words) => verb + words), ...shortest];
-  }
   function areAlike(a, b) {
     const arePlain = [a, b].every(({ rank: rank2, more }) => rank2 === RANK.usual && !more);
-    return arePlain && a.mark.verb === b.mark.verb && a.mark.plan === b.mark.plan && b.x - a.x < 5 * MARK;
+    return arePlain && a.mark.words.at(-1) === b.mark.words.at(-1) && a.mark.plan === b.mark.plan && b.x - a.x < 5 * MARK;
   }
   function within({ left, right }, y, texts, prefersEnd) {
     return texts.filter((text) => widthOf(text, SIZE2) < right - left - MARK - 3).flatMap((text) => {
@@ -5889,6 +5875,7 @@
   }
   function lookOf({ kind, verb, conditional, holdsBack }) {
     if (kind === "violation") return "object";
+    if (kind === "extension") return "pledge";
     if (holdsBack) return "abstain";
     if (kind === "fault") return "of-node";
     return conditional ? "condition" : kindOf({ verb });
@@ -6104,6 +6091,8 @@
       this.redraw = () => {
       };
       this.head = new Head(run);
+      this.expected = h("button", { type: "button", hidden: true, onclick: () => this.openVerdicts() });
+      this.head.outcome.el.querySelector(".verdict").append(this.expected);
       const choose = (plan) => {
         this.chosen = this.chosen === plan && !ondraw ? "" : plan;
         this.redraw();
@@ -6219,7 +6208,8 @@
       const moment = run.moment(place2.at[run.place]);
       const { plans, plan } = this.plansAt(moment, isLast);
       this.redraw = () => this.show(place2, i, isLast);
-      this.head.show(plan, moment.s);
+      this.showExpected(isLast);
+      this.head.show(plan, moment.s, plans);
       this.notice?.show(moment.t, this.timeline.answers);
       this.story.show(i);
       this.machines?.show(place2.at[run.place]);
@@ -6230,6 +6220,24 @@
       if (this.machines?.open) this.record?.show(exact);
       this.did.hidden = this.verdicts.hidden = !isLast;
       this.showReasons(plan, run.pledges.at(run.moves(moment.t)));
+    }
+    /**
+     * showExpected counts the expectations beside the outcome: for an editor always, and for a reader if one has failed.
+     * @param {boolean} isLast
+     */
+    showExpected(isLast) {
+      const findings = this.run.ending?.findings ?? [];
+      const held = findings.filter((finding) => finding.held).length;
+      const holds = held === findings.length;
+      this.expected.hidden = !findings.length || !isLast || holds && !this.hooks.ondraw;
+      this.expected.className = holds ? "badge expected" : "badge expected failed";
+      setText(this.expected, this.expected.hidden ? "" : `${holds ? "✓" : "✕"} ${held} of ${findings.length} expectations`);
+    }
+    openVerdicts() {
+      const list = this.verdicts.querySelector("details");
+      list.open = true;
+      list.querySelector("summary").focus();
+      list.scrollIntoView({ block: "nearest" });
     }
     /**
      * plansAt returns the plans as they are at a moment, and the one to show.
@@ -6487,7 +6495,7 @@
         sign: look,
         time: day(step.at, run),
         text: step.text,
-        story: isOfNodes ? "" : step.plain ?? step.text,
+        story: isOfNodes ? "" : step.text,
         then: step.lines?.filter((line) => !line.detail && !line.machine).map((line) => line.text)
       };
     });
