@@ -39,12 +39,16 @@ export function rulerOf(frame, run, decisions) {
   const taken = [];
   const note = { text: "Not to scale", x: 0, y: SIZE, size: SIZE, anchor: "start" };
   if (!frame.isNarrow) taken.push(boxOf(note));
-  const labels = ticks.sort((a, b) => a.rank - b.rank).flatMap(({ at, beginsDay }) => {
+  const spaced = ticks.map((tick) => {
+    const next = times.find((other) => other > tick.at);
+    return { ...tick, room: (next === undefined ? frame.width : frame.xOf(next)) - frame.xOf(tick.at) - GAP };
+  });
+  // A wide day comes first, or the label of a narrow one before it would stand over its moves.
+  const labels = spaced.sort((a, b) => a.rank - b.rank || b.room - a.room).flatMap(({ at, beginsDay, room }) => {
     const year = yearOf(at, run);
     const needsYear = !((written.get(year) ?? Infinity) <= at);
     const forms = beginsDay ? formsOf(at, run, needsYear) : [{ text: clock(at, run), hasYear: false }];
     const x = frame.xOf(at);
-    const room = Math.min(frame.width, ...times.filter((other) => other > at).map((other) => frame.xOf(other))) - x - GAP;
     const days = forms.filter(({ text }) => text !== String(year));
     const fitting = days.filter(({ text }, i) => i === days.length - 1 || widthOf(text, SIZE) <= room);
     // A day lies to the right of its tick. Only the edge of the picture can push its label back.

@@ -5362,12 +5362,15 @@
     const taken = [];
     const note = { text: "Not to scale", x: 0, y: SIZE2, size: SIZE2, anchor: "start" };
     if (!frame.isNarrow) taken.push(boxOf(note));
-    const labels = ticks.sort((a, b) => a.rank - b.rank).flatMap(({ at: at3, beginsDay }) => {
+    const spaced = ticks.map((tick) => {
+      const next = times.find((other) => other > tick.at);
+      return { ...tick, room: (next === void 0 ? frame.width : frame.xOf(next)) - frame.xOf(tick.at) - GAP2 };
+    });
+    const labels = spaced.sort((a, b) => a.rank - b.rank || b.room - a.room).flatMap(({ at: at3, beginsDay, room }) => {
       const year = yearOf(at3, run);
       const needsYear = !((written.get(year) ?? Infinity) <= at3);
       const forms = beginsDay ? formsOf(at3, run, needsYear) : [{ text: clock(at3, run), hasYear: false }];
       const x = frame.xOf(at3);
-      const room = Math.min(frame.width, ...times.filter((other) => other > at3).map((other) => frame.xOf(other))) - x - GAP2;
       const days = forms.filter(({ text }) => text !== String(year));
       const fitting = days.filter(({ text }, i) => i === days.length - 1 || widthOf(text, SIZE2) <= room);
       const anchor = x + widthOf(fitting[0].text, SIZE2) > frame.width ? "middle" : "start";
