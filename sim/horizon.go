@@ -22,7 +22,7 @@ func (r *runner) end() terms.Instant {
 		}
 	}
 	for i := range s.Plans {
-		if v := r.state.Outline(s.Plans[i].ID); v != nil && v.Outcome == terms.Open {
+		if v := r.state.Outline(s.Plans[i].ID); v != nil && v.Outcome == terms.Open && v.Closes != 0 {
 			end = max(end, v.Closes)
 		}
 	}

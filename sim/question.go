@@ -113,4 +113,4 @@ func (r *runner) questionAhead(m *terms.Move) func() question {
 }
 
 // made returns when a move was made. If it has waited for its cue, that is when the wait ended.
-func (p *pending) made() terms.Instant { return max(p.played.First, p.played.Released) }
+func (p *pending) made() terms.Instant { return p.played.Fate.Made }
