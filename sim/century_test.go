@@ -99,3 +99,26 @@ script:
 		t.Errorf("the truce is %s", got)
 	}
 }
+
+// Each event of a story in turn falls on the instant 0.
+func TestAStoryFaresTheSameOnTheFirstOfJanuary1970(t *testing.T) {
+	for seed := range uint64(25) {
+		story := grown.Overlapping(seed)
+		r := playFrom(t, story, terms.Instant(century))
+		if r == nil {
+			continue
+		}
+		starts := map[terms.Instant]bool{}
+		for _, it := range r.Timeline {
+			starts[r.Scenario.Start-it.At] = true
+		}
+		for _, it := range r.Timeline {
+			if it.Move != nil && it.Move.Verb == terms.VerbDo { // the rules take a claim at that instant for none
+				delete(starts, r.Scenario.Start-it.At)
+			}
+		}
+		for start := range starts {
+			wantSameACenturyLater(t, story, start)
+		}
+	}
+}

@@ -56,6 +56,9 @@ type Awaited struct {
 	InVain    bool `json:"in_vain,omitempty"`    // it never came
 }
 
+// HasEnded reports whether the rules have taken or refused the move. Ended cannot tell, since 0 is also 1 January 1970.
+func (f *Fate) HasEnded() bool { return f.Is == FateCounted || f.Is == FateVoid }
+
 // IsKeptOut reports whether faults at its own node are why a move does not count.
 func (f *Fate) IsKeptOut() bool {
 	isUnrecorded := f.Is == FateLost || f.Is == FateUnknown

@@ -13,8 +13,8 @@ import (
 func (r *runner) handOver(p *pending) {
 	f := &p.played.Fate
 	f.Is, p.handedOver = FateUnknown, r.now
-	if f.Made == 0 {
-		f.Made = r.now
+	if !p.isMade {
+		f.Made, p.isMade = r.now, true
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/parley-sim/parley/node/storage"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/check"
+	"github.com/parley-sim/parley/sim/internal/instant"
 )
 
 // journal collects what the machines report from their own goroutines.
@@ -186,7 +187,7 @@ func (r *runner) addToTimeline(p *pending, e *terms.Entry) {
 		}
 		item.At, item.Events = e.Move.Time, e.Result.Events
 		if p.wait != nil && r.now > item.At {
-			item.CommittedAt = r.now
+			item.CommittedAt = instant.Set(r.now)
 		}
 		if p.mayBeEarly {
 			r.followEarly(p, e)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/instant"
 )
 
 // isLate reports whether the rules would now count an answer for a later question than its own.
@@ -84,7 +85,7 @@ func (r *runner) refuseLate(c *capital, p *pending) bool {
 	r.addToTimeline(p, nil)
 	if p.wait != nil {
 		p.wait.end(p)
-		p.wait.Answered = r.now
+		p.wait.Answered = instant.Set(r.now)
 	}
 	if c.program != nil && m.Policy {
 		tellRefusal(c, &m.Move, m.Reason)

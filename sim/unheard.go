@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/instant"
 )
 
 // Unheard says that scenario time passed in which a capital's machine did not know of a vote.
@@ -55,7 +56,7 @@ func (r *runner) noteUnheard(until terms.Instant) {
 		return x.Heard
 	})
 	for i := range h.waiting {
-		h.waiting[i].Until = until
+		h.waiting[i].Until = instant.Set(until)
 	}
 }
 

@@ -47,7 +47,7 @@ func (w *world) createAgreement(p *plan) {
 	a.Bound = w.capitalsThat(func(capital string) bool {
 		return p.consented[capital] && len(p.procedure.Binds) == 0 || slices.Contains(p.procedure.Binds, capital)
 	})
-	if at := w.until(p.draft.Starts); at > w.now {
+	if at := w.endOf(p.draft.Starts, w.now); at > w.now {
 		a.Starts = at
 	}
 	p.agreement = a
@@ -248,7 +248,7 @@ func (w *world) denounce(p *plan, capital string) (accepted bool) {
 	if p.draft.Notice == 0 {
 		w.removeParty(p, capital, denounced)
 	} else if !slices.ContainsFunc(a.Leaving, func(e terms.Exit) bool { return e.Capital == capital }) {
-		a.Leaving = append(a.Leaving, terms.Exit{Capital: capital, Reason: denounced, At: w.after(w.now, p.draft.Notice)})
+		a.Leaving = append(a.Leaving, terms.Exit{Capital: capital, Reason: denounced, At: w.deadline(w.now, p.draft.Notice)})
 	}
 	return true
 }

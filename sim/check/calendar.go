@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -30,19 +31,24 @@ func (w *world) afterTimes(from terms.Instant, length terms.Duration, n int) ter
 	return terms.Instant(end.Unix()).Add(0) // Add stops at the year 9999
 }
 
+// deadline is like after. But 0 means no deadline, so the rules move one at the first instant of 1970 by a second.
+func (w *world) deadline(from terms.Instant, length terms.Duration) terms.Instant {
+	return cmp.Or(w.after(from, length), 1)
+}
+
 // endOf returns the date that a moment names or, for a length, the end of this length.
 func (w *world) endOf(m terms.Moment, from terms.Instant) terms.Instant {
 	if m.At != 0 {
 		return m.At
 	}
-	return w.after(from, m.After)
+	return w.deadline(from, m.After)
 }
 
 // deadlineOf returns when a step's "after" or "within" ends if it begins now. Either can name a
 // term instead. The result is 0 if the step has neither, or if the text does not set the term.
 func (w *world) deadlineOf(s *step, m terms.Moment, term string) terms.Instant {
 	if v := valueOf(s.plan.Terms, term); v != nil {
-		return w.after(w.now, v.Duration)
+		return w.deadline(w.now, v.Duration)
 	}
 	return w.until(m)
 }

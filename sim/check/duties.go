@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -70,7 +71,8 @@ func (w *world) endPeriod(s *step) {
 	}
 	s.Claimed, s.Confirmed, s.Objected = 0, nil, nil
 	s.period++
-	if s.Due = w.afterTimes(s.began, s.Every, s.period); s.Due <= w.now { // time has reached its end
+	s.Due = cmp.Or(w.afterTimes(s.began, s.Every, s.period), 1) // as in deadline
+	if s.Due <= w.now { // time has reached its end
 		s.Due = 0
 	}
 	if missed {

@@ -56,7 +56,7 @@ func (w *world) changeStep(p *plan, counts counting) bool {
 		case s.Is == terms.StepWaiting && owed && (s.From == 0 || s.waited):
 			s.Is, s.From, s.waited, s.began, s.period = terms.StepDue, 0, false, w.now, 1
 			if s.Due = w.deadlineOf(s, s.draft.Within, s.draft.WithinTerm); s.Every != 0 {
-				s.Due = w.after(w.now, s.Every)
+				s.Due = w.deadline(w.now, s.Every)
 			} else if s.Moved != 0 {
 				s.Due = max(s.Due, s.Moved)
 			}

@@ -69,7 +69,7 @@ func (w *world) until(m terms.Moment) terms.Instant {
 	case m.At != 0:
 		return max(w.now, m.At)
 	case m.After != 0:
-		return w.after(w.now, m.After)
+		return w.deadline(w.now, m.After)
 	}
 	return 0
 }

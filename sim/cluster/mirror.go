@@ -16,6 +16,7 @@ import (
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/instant"
 )
 
 // mirror is a copy of a capital's state. It replays the moves of the capital's event stream, some
@@ -131,6 +132,8 @@ func (p *process) Submit(ctx context.Context, m terms.Move, timeout time.Duratio
 	defer cancel()
 	number := &p.capital.number
 	next := number.Load() + 1 // read now, because a mirror can have the move before Submit has the answer
+
+	m.Time = instant.Set(m.Time) // the client would leave 0 out, and the node would choose a time
 	answer, err := p.client.Submit(ctx, m)
 	receipt := node.Receipt{Outcome: answer.Outcome, MayBeRecorded: answer.MayBeRecorded, Number: answer.Number,
 		Index: answer.Index, Via: answer.Via, Result: answer.Result}

@@ -120,7 +120,7 @@ func (f *changeFinder) detailsText() string {
 		version = fmt.Sprintf(" at version %d", v.Version)
 	}
 	if a == nil {
-		if v.DecidedAt == 0 || v.Version == 1 && len(f.procedureOf(v.ID).Stages) == 1 {
+		if v.Outcome == terms.Open || v.Version == 1 && len(f.procedureOf(v.ID).Stages) == 1 {
 			return ""
 		}
 		return "It ended" + version + inStage(v.Stage) + "."

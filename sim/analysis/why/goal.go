@@ -116,7 +116,7 @@ func Goals() []string {
 // endingOf returns how a plan ended, in the form that an [Answer] needs.
 func endingOf(v *terms.PlanView) Ending {
 	e := Ending{Outcome: v.Outcome, Version: v.Version}
-	if v.DecidedAt != 0 {
+	if v.Outcome != terms.Open {
 		e.DecidedAt = new(v.DecidedAt)
 	}
 	if a := v.Agreement; a != nil {

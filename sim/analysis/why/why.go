@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
@@ -115,7 +116,7 @@ func explain(ctx context.Context, f *changeFinder, player Player) (*Answer, erro
 	a := &Answer{Scenario: f.scenario.ID, Seed: o.Seed, Plan: f.view.ID, Title: f.view.Title, Ending: endingOf(f.view), Proposed: f.view.Version > 0,
 		Stage: f.view.Stage, Goal: f.goal, Causes: f.findCauses(), Facts: []Fact{}, Found: len(found)}
 	a.Status, a.Details = report.Clean(f.words.statusText(f.view)), report.Clean(cmp.Or(f.detailsText(), x.unansweredText()))
-	if a.Unknown = f.base.NoQuorum && f.view.DecidedAt == 0; a.Unknown {
+	if a.Unknown = f.base.NoQuorum && f.view.Outcome == terms.Open; a.Unknown {
 		a.Status = "UNKNOWN, for a technical reason"
 	}
 	a.Technical = technical || a.Unknown

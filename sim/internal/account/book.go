@@ -4,6 +4,7 @@ import (
 	"maps"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/instant"
 )
 
 // Book follows a record, move by move. It applies no rule: it notes which move stands behind each
@@ -219,7 +220,7 @@ func (b *Book) takeEvent(e *terms.Event) {
 	case e.Kind == terms.EventStagePassed || e.Kind == terms.EventDecided:
 		v.decided = e.Kind == terms.EventDecided
 		if s := v.present(); s.end == nil && e.Tally != nil { // an adoption has both events
-			s.end, s.closed, s.vetoes, s.away = e, e.Time, maps.Clone(v.vetoes), maps.Clone(b.away)
+			s.end, s.closed, s.vetoes, s.away = e, instant.Set(e.Time), maps.Clone(v.vetoes), maps.Clone(b.away)
 			s.tried = map[string]tried{}
 			for _, id := range s.asked {
 				s.tried[id] = b.triedBy(e.Plan, id)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/internal/deadline"
+	"github.com/parley-sim/parley/sim/internal/instant"
 )
 
 // Hindrance is what a fault did to a capital.
@@ -39,7 +40,7 @@ func (m *machines) lost(x *heldMove, deadline, now terms.Instant) Hindrance {
 		return m.hindrance(x.lacked, &x.Move, x.from)
 	}
 	by := m.failuresDuring(x.Capital, x.from, x.lastHeld(deadline))
-	h := Hindrance{Is: Lost, Move: x.Move, Made: x.from, By: by, GivenUp: x.givenUp}
+	h := Hindrance{Is: Lost, Move: x.Move, Made: instant.Set(x.from), By: by, GivenUp: x.givenUp}
 	if x.hasCounted(now) {
 		h.Is = Delayed
 	}
@@ -142,7 +143,9 @@ func (m *machines) makerOf(e *terms.Entry) Maker {
 }
 
 // lastsAt reports whether a span has begun at an instant, and is not over.
-func (s span) lastsAt(at terms.Instant) bool { return s.from <= at && (s.until == 0 || at < s.until) }
+func (s span) lastsAt(at terms.Instant) bool {
+	return s.from <= at && (s.until == 0 || instant.Set(at) < s.until)
+}
 
 // lastHeld returns the last instant before a deadline at which a move was held back.
 func (m *heldMove) lastHeld(deadline terms.Instant) terms.Instant {

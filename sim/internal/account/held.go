@@ -6,6 +6,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/deadline"
+	"github.com/parley-sim/parley/sim/internal/instant"
 )
 
 // This file reads the fates of moves.
@@ -31,8 +32,12 @@ func (r *Run) takeFate(m *sim.Played, after uint64) {
 			r.withheld = append(r.withheld, m)
 		}
 	case m.Stale || f.Stalled && !isStillEarly:
-		r.hold(&heldMove{Move: m.Move, span: span{f.Made, f.Ended}, missed: f.Missed, after: after,
-			lacked: r.missedBy(m), refused: f.Is == sim.FateVoid, givenUp: m.GivenUp && f.Ended == 0})
+		held := span{from: f.Made}
+		if f.HasEnded() {
+			held.until = instant.Set(f.Ended)
+		}
+		r.hold(&heldMove{Move: m.Move, span: held, missed: f.Missed, after: after,
+			lacked: r.missedBy(m), refused: f.Is == sim.FateVoid, givenUp: m.GivenUp && !f.HasEnded()})
 	}
 }
 
@@ -68,7 +73,7 @@ func (r *Run) noteRepeat(e *terms.Entry) {
 	m := &e.Move
 	for _, x := range r.heldBy[m.Capital] {
 		if !e.Result.Refused && x.givenUp && x.until == 0 && x.after < e.Index && isAlike(m, &x.Move) {
-			x.until = m.Time
+			x.until = instant.Set(m.Time)
 			x.missed = slices.DeleteFunc(slices.Clone(x.missed), func(d terms.Event) bool { return d.Time >= m.Time })
 		}
 	}
@@ -86,14 +91,14 @@ func (r *Run) witness(e *terms.Entry) {
 
 // hasCounted reports whether the rules have taken the move itself by an instant.
 func (x *heldMove) hasCounted(by terms.Instant) bool {
-	return x.until != 0 && x.until <= by && !x.refused && !x.givenUp
+	return x.until != 0 && x.until <= instant.Set(by) && !x.refused && !x.givenUp
 }
 
 // firstMissed returns when a move missed its first deadline in a plan that passes a test, or 0.
 func (x *heldMove) firstMissed(plan string, test func(terms.Event) bool) terms.Instant {
 	for _, e := range x.missed {
 		if e.Plan == plan && test(e) {
-			return e.Time
+			return instant.Set(e.Time)
 		}
 	}
 	return 0
@@ -102,9 +107,10 @@ func (x *heldMove) firstMissed(plan string, test func(terms.Event) bool) terms.I
 // isMissingIn reports whether a stage has closed without a move or, if it is open, still waits for it.
 func (x *heldMove) isMissingIn(s *stage, now terms.Instant) bool {
 	if s.closed == 0 {
-		return x.lastsAt(now) || x.refused && x.from < now && x.until == now
+		return x.lastsAt(now) || x.refused && x.from < now && x.until == instant.Set(now)
 	}
-	return x.firstMissed(x.Plan, func(e terms.Event) bool { return closesVote(e) && e.Time == s.closed }) != 0
+	closesIt := func(e terms.Event) bool { return closesVote(e) && instant.Set(e.Time) == s.closed }
+	return x.firstMissed(x.Plan, closesIt) != 0
 }
 
 func closesVote(e terms.Event) bool {
@@ -125,7 +131,7 @@ func (b *Book) withheldAnswer(capital, plan string) *sim.Played {
 		return nil
 	}
 	for _, m := range b.machines.run.withheld {
-		isOfEarlierProposal := m.Fate.Ended != 0 && m.Fate.Ended < b.votes[plan].proposed
+		isOfEarlierProposal := m.Fate.HasEnded() && m.Fate.Ended < b.votes[plan].proposed
 		if m.Capital == capital && m.Plan == plan && m.Fate.Due <= b.now && !isOfEarlierProposal {
 			return m
 		}

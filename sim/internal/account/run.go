@@ -82,7 +82,7 @@ func RunOf(s *scenarios.Scenario, r *sim.Report) *Run {
 	var unended []placed
 	for i := range r.Timeline {
 		switch it := &r.Timeline[i]; {
-		case it.Kind == sim.ItemWaiting && it.Move != nil && it.Move.Fate.Ended == 0:
+		case it.Kind == sim.ItemWaiting && it.Move != nil && !it.Move.Fate.HasEnded():
 			unended = append(unended, placed{it.Move, last})
 		case it.Kind == sim.ItemMove && it.Move != nil:
 			run.takeMaker(it.Move)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/instant"
 )
 
 // Part is a link in one direction, or a [Node].
@@ -72,7 +73,7 @@ func (o *Outage) Until() terms.Instant {
 		}
 		last = max(last, end.At)
 	}
-	return last
+	return instant.Set(last)
 }
 
 // Expire ends this fault, and no other.

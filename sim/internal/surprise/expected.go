@@ -7,13 +7,14 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/instant"
 )
 
 // isCause reports whether the account names a move as one through which a fault has decided.
 func (f *finder) isCause(m *sim.Played) bool {
 	isIt := func(h account.Hindrance) bool {
 		isAlike := h.Move.Capital == m.Capital && h.Move.Verb == m.Verb && h.Move.Plan == m.Plan && h.Move.Step == m.Step
-		return isAlike && (h.Made == 0 || h.Made == m.Fate.Made)
+		return isAlike && (h.Made == 0 || h.Made == instant.Set(m.Fate.Made))
 	}
 	return slices.ContainsFunc(f.accounts(), func(p *account.Plan) bool { return slices.ContainsFunc(p.Deciding, isIt) })
 }

@@ -167,7 +167,7 @@ func (f *finder) checkRan(i int) {
 	}
 	for _, item := range f.items[step.Pos] {
 		m := item.Move
-		if m == nil || m.Fate.Ended != 0 {
+		if m == nil || m.Fate.HasEnded() {
 			continue
 		}
 		x := Surprise{Kind: Unrecorded, Step: i, Move: &m.Move, Plan: m.Plan, Fate: &m.Fate}
