@@ -35,6 +35,7 @@ func (p *parser) lintBargains(f value) {
 		return
 	}
 	key := f.at("capitals", s.Parties[first].Capital, "policy", "bargains").atKey()
+	p.lintSingleValues(key)
 	someone := func(lists ...[]string) bool {
 		return slices.ContainsFunc(s.Parties, func(x Party) bool {
 			return x.bargains() && !slices.ContainsFunc(lists, func(l []string) bool { return len(l) > 0 && !slices.Contains(l, x.Capital) })

@@ -42,7 +42,7 @@ func (p *parser) condition(v value, about planContext) terms.Condition {
 	case p.steps[p.word(v)] != "":
 		return terms.Condition{Step: v.text, Is: string(terms.StepDone)}
 	case p.scenario.Plan(v.text) == nil:
-		p.rejectUnknown(v, "plan or step", append(p.planWords(), p.stepWords()...))
+		p.rejectCondition(v)
 	}
 	return terms.Condition{Plan: v.text, Is: string(terms.Adopted)}
 }
@@ -106,10 +106,11 @@ func (p *parser) conditionsIn(v value, about planContext) (all []terms.Condition
 		case "violated":
 			c = terms.Condition{Violated: p.planID(x), By: readKey(v, "by", p.someCapitals), Times: readKey(v, "times", p.positive)}
 		case "plan":
-			if plan := p.findPlan(x); plan != nil {
+			if v.has("consented") && !v.has("is") && !v.has("to") {
+				p.reject(x.atKey(), consentedTakesTo)
+			} else if plan := p.findPlan(x); plan != nil {
 				c.Plan = plan.ID
-				outcomes := append(terms.Outcomes(), Failed)
-				c = p.stateCondition(v, x, c, slices.Concat(words(outcomes), words(terms.Statuses()), p.stageNames(plan)))
+				c = p.stateCondition(v, x, c, slices.Concat(planStates(), p.stageNames(plan)))
 			}
 		case "step":
 			if c.Step = p.word(x); p.steps[c.Step] == "" {
@@ -130,8 +131,7 @@ func (p *parser) conditionsIn(v value, about planContext) (all []terms.Condition
 			} else if t := p.scenario.Charter.Term(e.key); t != nil {
 				test(p.test(t, x))
 			} else if !p.endsAtComma(v, i) {
-				p.problem(e.pos, child(v.path, e.key), p.suggest(v.keyOf(e), append(p.termWords(), keysOf["condition"]...)),
-					"%s is neither a key of a condition (%s) nor a term", quote(e.key), joinWords(keysOf["condition"], "and"))
+				p.rejectConditionKey(v, e)
 			}
 			continue
 		}
@@ -141,7 +141,7 @@ func (p *parser) conditionsIn(v value, about planContext) (all []terms.Condition
 		p.reject(of.atKey(), "\"in\" says which plan sets a term, but no term stands next to \"in\": add a term, or leave \"in\" out")
 	}
 	if len(all) == 0 && len(p.problems) == before {
-		p.reject(v, "the condition does not say what must hold: add consented, pledged, plan, step, bound, violated, all, any or the name of a term")
+		p.rejectEmpty(v)
 	}
 	return all
 }

@@ -110,7 +110,12 @@ func (p *parser) hintAtProcedures() string {
 	for _, e := range plans.entries {
 		switch own := plans.valueOf(e).at("procedure"); {
 		case own.kind == mapping:
-			all = append(all, "for-"+e.key+": "+p.suggestProcedure(own))
+			whole, isKnown := p.completeProcedure(own)
+			if !isKnown {
+				return "give each procedure a name and all its keys at the top, in the form procedures: {NAME: {rule: …}}, " +
+					"and each plan one of these names"
+			}
+			all = append(all, "for-"+e.key+": "+p.suggestProcedure(whole))
 			uses = append(uses, "procedure: for-"+e.key+" in "+e.key)
 		case own.kind == null && len(named) == 1:
 			uses = append(uses, "procedure: "+named[0].Name+" in "+e.key)
@@ -118,6 +123,21 @@ func (p *parser) hintAtProcedures() string {
 	}
 	return "write " + joinWords(uses, "and") + ", and at the top, in place of any procedure there, " +
 		"procedures: {" + strings.Join(all, ", ") + "}"
+}
+
+// completeProcedure returns what the procedure in a plan means. Without a rule, it changes some keys of the file's.
+func (p *parser) completeProcedure(own value) (whole value, isKnown bool) {
+	named := p.scenario.Charter.Procedures
+	if len(named) != 1 || own.has("stages") {
+		return own, own.has("rule") || own.has("stages")
+	}
+	base := procedureIn(p.whole, named[0].Name)
+	rest := base.lacking(namesOf(own.entries, func(e *entry) string { return e.key })...)
+	if own.has("rule") && base.has("stages") {
+		return own, true
+	}
+	isInDoubt := own.has("rule") && len(rest.lacking("window").entries) > 0 // whether a veto goes with the old rule, say
+	return own.withEntries(slices.Concat(rest.entries, own.entries)), base.has("rule") && !isInDoubt
 }
 
 // daysOfScript returns a number of days within which all steps with a time are made.

@@ -26,7 +26,8 @@
 //   - plans.go, drafts.go, agreements.go, steps.go: a plan, its base, its life once adopted, and its duties
 //   - script.go, moves.go: the steps of the script, and the moves among them
 //   - faults.go, slow.go, targets.go: the faults, and whom they hit; machines.go: Raft's settings
-//   - expectations.go, tally.go: what a run should give
+//   - claims.go, claim_parts.go: the language of "when" and "expect"
+//   - expectations.go, claim_states.go, tally.go: a claim about one thing
 //
 // Short forms, each of which stands for a long one:
 //   - short.go, short_rules.go: those of keys, ids, procedures and rules
@@ -35,8 +36,8 @@
 //
 // Mistakes:
 //   - problems.go collects them, and errors.go prints them
-//   - syntax.go, hints.go, commas.go, suggest.go: what the author probably meant; cures.go: a line to paste
-//   - lint.go, lint_agreements.go, lint_expectations.go, lint_scores.go, swallowed.go: warnings about valid files
+//   - syntax.go, hints.go, commas.go, suggest.go: what the author probably meant; cures.go, claim_cures.go: what to write
+//   - lint.go, lint_agreements.go, lint_expectations.go, lint_meanings.go, lint_scores.go, swallowed.go: warnings about valid files
 //
 // Changing a text:
 //   - locate.go: where each part stands; edit.go: changes it there, and keeps all other bytes

@@ -46,7 +46,7 @@ var allKeys = sync.OnceValue(func() map[string]bool {
 	for _, key := range slices.Concat(lists...) {
 		all[key] = true
 	}
-	for _, prose := range []string{"description", "reason"} { // in a text, these are no sign of a swallowed key
+	for _, prose := range []string{"description", "reason", "node"} { // in a text, these are no sign of a swallowed key
 		delete(all, prose)
 	}
 	return all

@@ -33,6 +33,11 @@ func (p *parser) lint(f value) {
 	if plan := p.scenario.OpenedByBargainer(); plan != nil {
 		p.used[child("plans", plan.ID)] = true
 	}
+	for _, e := range p.expectedLeaves() {
+		if e.Not && e.Recorded+e.Refused == "" { // perhaps nobody should propose the plan
+			p.used[child("plans", e.Plan)] = true
+		}
+	}
 	p.lintUnused(f)
 	for i := range p.scenario.Charter.Procedures {
 		proc := &p.scenario.Charter.Procedures[i]
@@ -50,6 +55,11 @@ func (p *parser) lint(f value) {
 	p.lintAccepts(f)
 	p.lintScript(f.at("script").asList())
 	p.lintExpectations(f.at("expect").asList())
+	p.lintPlusTimes(f.at("script").asList())
+	p.lintNegations(f.at("expect"))
+	for _, step := range f.at("script").asList() {
+		p.lintNegations(step.at("when"))
+	}
 	p.lintScores(f)
 	p.lintBargains(f)
 }
@@ -175,8 +185,8 @@ func (p *parser) lintNeeds(f value) {
 // writes it.
 func (p *parser) lintScript(values []value) {
 	expected := map[terms.Verb]bool{}
-	for i := range p.scenario.Expect {
-		if e := &p.scenario.Expect[i]; !e.Not {
+	for _, e := range p.expectedLeaves() {
+		if !e.Not {
 			expected[e.Refused] = true
 		}
 	}

@@ -10,15 +10,35 @@ import (
 // warning has the position of its expectation, so that a report can show it below the failure.
 func (p *parser) lintExpectations(values []value) {
 	for i := range p.scenario.Expect {
-		e := &p.scenario.Expect[i]
-		plan := p.scenario.Plan(e.Plan)
-		if plan == nil || e.Not {
-			continue
-		}
-		proc := p.scenario.Charter.Procedure(plan.Draft.Procedure)
-		p.lintOutcome(e, proc, values[i])
-		p.lintBlockers(e, plan, values[i])
+		p.lintClaim(&p.scenario.Expect[i], values[i])
 	}
+}
+
+// lintClaim warns about a part of the expectation v. Of alternatives, it warns only if none can be met.
+func (p *parser) lintClaim(e *Expectation, v value) {
+	if e.Not {
+		return
+	}
+	for i := range e.All {
+		p.lintClaim(&e.All[i], v)
+	}
+	before := len(p.warnings)
+	for i := range e.Any {
+		soFar := len(p.warnings)
+		p.lintClaim(&e.Any[i], v)
+		if len(p.warnings) == soFar {
+			p.warnings = p.warnings[:before]
+			break
+		}
+	}
+	if plan := p.scenario.Plan(e.Plan); plan != nil {
+		p.lintOutcome(e, p.scenario.Charter.Procedure(plan.Draft.Procedure), v)
+		p.lintBlockers(e, plan, v)
+	}
+}
+
+func (p *parser) expectedLeaves() []Expectation {
+	return (&Expectation{All: p.scenario.Expect}).Leaves()
 }
 
 // lintOutcome warns if no vote under a procedure ends with the expected outcome.

@@ -116,6 +116,10 @@ func validFiles(t *testing.T) map[string]string {
 
 // moreValidFiles have keys and forms that the library and the files in testdata do not have.
 var moreValidFiles = []string{
+	`script: [{when: [peace, {recorded: veto, times: 2, node: [kyiv, paris]}, {leader: [none, kyiv]}], say: x, by: kyiv}]
+expect:
+  - {any: [{plan: peace, is: [vetoed, expired]}, {all: [{consented: kyiv}, {force: un, in: peace}]}], node: everyone, at: 1d}
+  - {plan: peace, agreement: adopted, not: true}`,
 	"script:\n" + strings.Join([]string{
 		"  - {at: 0, propose: peace, by: kyiv}",
 		"  - {at: 2025-01-02T00:00:00Z, pledge: {troops: 2000}, by: [kyiv, parties]}",
@@ -227,7 +231,7 @@ var invalidFiles = []string{
 	"script: [{at: 0h, consent: peace, by: []}]", "script: [{at: 0h, report: peace, by: kyiv}]", "script: [{at: 0h, cut: [kyiv]}]", "script: [{at: 0h, cut: [kyiv, moscow], by: kyiv}]", "script: [{at: 0h, cut: kyiv}]",
 	"script: [{at: 0h, slow: {link: [kyiv, moscow], by: 2d}}]", "script: [{at: 0h, drop: {link: [kyiv, moscow], rat: 1}}]", "script: [{at: 0h, partition: [[kyiv]]}]", "script: [{when: {is: open}, say: x, by: kyiv}]",
 	"script: [{at: 0h, consent: peace, by: kyiv, version: 0}]", "script: [{at: 0h, say: x, by: kyiv, settle: never}]", "script: [{at: 0h, clock: x}]",
-	"expect: [x]", "expect: [{}]", "expect: [{plan: peace}]", "expect: [{plan: peace, outcome: good}]", "expect: [{plan: peace, agreement: adopted}]", "expect: [{refused: vote}]", "expect: [{leader: kyiv, elections: 1}]",
+	"expect: [x]", "expect: [{}]", "expect: [{plan: peace}]", "expect: [{plan: peace, outcome: []}]", "expect: [{leader: kyiv, node: kyiv}]", "expect: [{refused: vote}]", "expect: [{leader: kyiv, elections: 1}]",
 	"plans: {peace: {lasts: []}}", "plans: {peace: {starts: soon}}", "plans: {peace: {collapses_after: {within: 7d}}}", "plans: {peace: {excludes_after: 0}}",
 	"plans: {peace: {extended_by: {rule: consensus}}}", "plans: {peace: {verified_by: {members: kyiv, silence: consent}}}", "plans: {peace: {steps: {a: {within: 3d}}}}",
 	"plans: {peace: {steps: {a: {by: kyiv, until: 3d}}}}", "plans: {peace: {steps: [a]}}", "plans: {peace: {requires: {step: a}}}", "plans: {peace: {requires: {times: 2}}}",

@@ -103,6 +103,12 @@ func (v value) only(keys []string) value {
 	return v.withEntries(slices.DeleteFunc(slices.Clone(v.entries), isOther))
 }
 
+// lacking returns a mapping without some keys.
+func (v value) lacking(keys ...string) value {
+	isListed := func(e entry) bool { return slices.Contains(keys, e.key) }
+	return v.withEntries(slices.DeleteFunc(slices.Clone(v.entries), isListed))
+}
+
 // withEntries returns a mapping at the place of v. The tree does not change, since it can be read again.
 func (v value) withEntries(entries []entry) value {
 	v.node = &node{kind: mapping, pos: v.pos, flow: v.flow, entries: entries}

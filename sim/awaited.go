@@ -22,7 +22,23 @@ func (r *runner) noteAwaited(p *pending, inVain bool) {
 		x := r.cueOf(p)
 		f.Awaited.OtherText = m == x.author && r.state.Version(m.Plan) >= x.version
 	}
-	f.Awaited.InVain = inVain
+	f.Awaited.InVain, f.Awaited.Stage = inVain, cmp.Or(r.awaitedStage(p), f.Awaited.Stage)
+}
+
+// awaitedStage returns the name of the later stage that an answer to the present text is for, or "".
+func (r *runner) awaitedStage(p *pending) string {
+	m, x, now := &p.played.Move, r.cueOf(p), r.progressOf(p.played.Plan)
+	if !m.IsAnswer() || now.phase != voting || now.version < x.version {
+		return ""
+	}
+	stage := r.stageOf(m)
+	if x.accepted {
+		stage = x.stage
+	}
+	if stage <= now.stage || r.meetsOtherText(p, &x) {
+		return ""
+	}
+	return r.scenario.Charter.Procedure(r.state.Outline(m.Plan).Procedure).Stages[stage].Name
 }
 
 // awaitedBy returns the move that is to bring the cue of another, or nil.

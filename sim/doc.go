@@ -1,23 +1,32 @@
-// # Files
+// # One move through the runner
 //
-// A run:
-//   - play.go begins it, runner.go plays it with agenda.go, and finish.go ends it. report.go has its result.
-//     horizon.go says how long it lasts.
-//   - capital.go is one party, and moves.go submits its moves. cues.go lets an answer wait for what it answers.
-//     joint.go makes a proposal of several capitals.
+// Take {when: {recorded: amend}, veto: truce, by: south}, while a partition cuts South off.
+//
+//  1. play.go begins the run. runner.go takes one event after another from agenda.go, until horizon.go ends it.
+//  2. After each event, triggers.go asks whether the amendment is recorded: judge.go, judge_moves.go and
+//     expectations.go answer. Then the step goes on the agenda, and runner.go gives South its move.
+//  3. waiting.go holds the move while a fault delays what it answers. cues.go knows that from a rehearsal
+//     without faults, and awaited.go names it. Where answers do not wait, early.go only marks the move.
+//  4. meaning.go notes which vote the move is for, as question.go defines it.
+//  5. moves.go queues it at its capital (capital.go), and submits it. Without a quorum, held.go says why it waits, and
+//     it is tried again after each event. once.go would give up, and lossy.go would insist.
+//  6. repair.go ends the partition. If the move would now count for a later vote, late.go refuses it.
+//  7. Otherwise the nodes commit it. settle.go waits until they are idle, and journal.go adds it to the record.
+//  8. fates.go gives it its fate (fate.go). finish.go has the judge check the expectations, and fills in report.go.
+//
+// # The other files
+//
+// Other sources of moves:
+//   - joint.go makes a proposal of several capitals, and pause.go adds a typed step.
 //   - policies.go, bargainers.go and programs.go choose moves. protocol.go is what a program is told.
 //     hello.go is its first message, public.go keeps the limits of others from it, and answers.go reads its replies.
-//   - expectations.go compares the run with what the file expects.
 //
 // The machines:
 //   - world.go says what a run needs of them. nodes.go runs them on Raft, with stores.go and shared.go.
 //     direct.go computes what they would record, with contenders.go for who may lead. counting.go makes that cheaper.
-//   - settle.go waits until they are idle, and journal.go collects what they did.
 //   - watch.go and votes.go pass their events on, for traces and pages.
 //
 // Faults:
-//   - faults.go begins them, and repair.go ends those that have "for". slow.go and timeout.go are for single kinds.
-//   - meaning.go notes what a delayed answer is about, late.go refuses it, and lossy.go repeats a try.
-//   - question.go says for which vote a move counts, early.go finds one that came too soon, and once.go lets one give up.
-//   - held.go, dropped.go and unheard.go note what they did to moves and votes.
+//   - faults.go begins them, and topology.go says who reaches whom. slow.go and timeout.go are for single kinds.
+//   - dropped.go and unheard.go note what they did to policies and votes.
 package sim

@@ -52,6 +52,8 @@ type Awaited struct {
 	Verb    terms.Verb         `json:"verb,omitempty"`
 	Pos     scenarios.Position `json:"pos,omitzero"` // zero for the move of a policy
 
+	Stage string `json:"stage,omitempty"` // the stage that an answer is for, if its text is there and that stage is not
+
 	OtherText bool `json:"other_text,omitempty"` // the plan has another text than that move gives it without faults
 	InVain    bool `json:"in_vain,omitempty"`    // it never came
 }

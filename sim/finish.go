@@ -69,6 +69,10 @@ func (r *runner) examineAtEnd(e *scenarios.Expectation) Finding {
 // isFinal reports whether no further move could have changed a finding: it is about a vote that was
 // decided, or about an agreement that was over.
 func isFinal(e *scenarios.Expectation, f *Finding) bool {
+	if f.Facts != nil && len(f.Facts.Parts) > 0 {
+		canChange := func(p FoundPart) bool { return !isFinal(&e.Parts()[p.Index], &Finding{Facts: &p.FindingFacts}) }
+		return !slices.ContainsFunc(f.Facts.Parts, canChange)
+	}
 	if f.Facts == nil || f.Facts.Plan == nil || f.Facts.Plan.Version == 0 || f.Facts.Plan.Outcome == terms.Open {
 		return false
 	}

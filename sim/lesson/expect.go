@@ -186,7 +186,7 @@ func (s *submission) judgeBy(test *lessons.Test, r *run) *mistake {
 // moveOf returns the index in the timeline of the first move that one of the expectations is about,
 // or -1.
 func (r *run) moveOf(about []scenarios.Expectation) int {
-	for _, e := range about {
+	for _, e := range (&scenarios.Expectation{All: about}).Leaves() {
 		by := e.By
 		if len(by) == 0 {
 			by = []string{""}

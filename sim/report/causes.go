@@ -8,6 +8,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/surprise"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -100,14 +101,12 @@ func (d *diagnosis) of(f *finding) []cause {
 	if f.Unjudged || f.index >= len(s.Expect) {
 		return d.ended()
 	}
-	e, until := &s.Expect[f.index], d.run.Report.EndedAt
+	part := surprise.Deciding(&s.Expect[f.index], f.Facts)[0]
+	e, until := part.Expectation, d.run.Report.EndedAt
 	if e.At != nil {
 		until = s.Start.Add(e.At.Min)
 	}
-	id := e.Plan
-	if f.Facts != nil && f.Facts.Plan != nil {
-		id = f.Facts.Plan.ID
-	}
+	id := part.PlanID()
 	var ending *PlanEnding
 	i := slices.IndexFunc(d.plans, func(p PlanEnding) bool { return p.ID == id })
 	if i >= 0 {
@@ -119,10 +118,11 @@ func (d *diagnosis) of(f *finding) []cause {
 	hindered := false
 	switch {
 	case ending == nil || e.Refused+e.Recorded != "": // an ending says nothing of single moves
+	case len(e.Nodes) > 0: // nor of a copy
 	case e.At == nil:
 		view, then = &d.run.Report.Plans[i], ending
-	case f.Facts != nil && f.Facts.Plan != nil:
-		view = f.Facts.Plan
+	case part.Facts != nil && part.Facts.Plan != nil:
+		view = part.Facts.Plan
 		then, hindered = d.endingAt(view, until)
 	}
 	if ending != nil {
@@ -150,7 +150,7 @@ func (d *diagnosis) of(f *finding) []cause {
 		technical = slices.Concat(technical, firstOf(d.waits(concerns)), d.faults(until, isOfFate))
 	}
 	all := append(d.warnings(e), technical...)
-	if holds || d.run.AboutMachines(f.index) {
+	if holds || e.AboutNodes() {
 		return all
 	}
 	if view == nil {

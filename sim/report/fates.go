@@ -16,6 +16,9 @@ const howNotToWait = "to make a step at its time, to the text that its node has,
 
 // awaitedMove names what a step waits for: "Hill's amendment (talks.yaml:10)".
 func (w Words) awaitedMove(a *sim.Awaited) string {
+	if a != nil && a.Verb == "" && a.Stage != "" {
+		return "the stage " + text.Quoted(a.Stage)
+	}
 	if a == nil || a.Verb == "" {
 		return "another text or phase of the plan"
 	}

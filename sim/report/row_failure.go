@@ -5,9 +5,11 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/rows"
+	"github.com/parley-sim/parley/sim/internal/surprise"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -16,6 +18,8 @@ type failure struct {
 	finding
 	plan      *account.Plan // that it is about; can be nil
 	isByFault bool          // it holds without faults
+
+	onNodes *scenarios.Expectation // the part that has failed, if it reads nodes
 }
 
 func (d *diagnosis) failures() (all []failure) {
@@ -25,8 +29,16 @@ func (d *diagnosis) failures() (all []failure) {
 		}
 		x := failure{finding: f}
 		x.isByFault, _ = d.holdsWithoutFaults(&f)
+		facts := f.Facts
+		if all := d.run.Scenario.Expect; f.index < len(all) {
+			part := surprise.Deciding(&all[f.index], facts)[0]
+			facts = part.Facts
+			if len(part.Nodes) > 0 { // the fate of the plan does not explain a copy
+				facts, x.onNodes = nil, part.Expectation
+			}
+		}
 		for i := range d.plans {
-			if f.Facts != nil && f.Facts.Plan != nil && f.Facts.Plan.ID == d.plans[i].ID {
+			if facts != nil && facts.Plan != nil && facts.Plan.ID == d.plans[i].ID {
 				x.plan = d.plans[i].told
 			}
 		}
@@ -52,7 +64,7 @@ func (p *page) failures(d *diagnosis, all []failure) {
 		p.label(run.faultsLabel(), p.faultsBehind(d, &f, isTold)...)
 	}
 	if all != nil && !run.Report.ProgramFailed() {
-		p.label("Next", run.nextCommand(all[0].plan))
+		p.label("Next", run.nextCommand(&all[0]))
 	}
 	for _, c := range run.Report.Checks {
 		if !c.Held && !run.NoMachines {
@@ -80,9 +92,14 @@ func (p *page) faultsBehind(d *diagnosis, f *failure, isPlanTold bool) (lines []
 	return lines
 }
 
-// nextCommand returns the command that says more about a failure. plan can be nil.
-func (r *Run) nextCommand(plan *account.Plan) string {
+// nextCommand returns the command that says more about a failure.
+func (r *Run) nextCommand(f *failure) string {
+	plan, hasLogs := f.plan, f.onNodes != nil && r.canBeNamed() && r.hasIndexes()
 	switch {
+	case hasLogs && f.onNodes.At != nil:
+		return r.command("log") + " --when " + child.Quote(r.Scenario.WriteTime(f.onNodes.At.Min))
+	case hasLogs:
+		return r.command("log")
 	case !r.canBeNamed() || plan == nil || !r.hasIndexes():
 		return "add --verbose for the whole story"
 	case len(r.Scenario.Plans) > 1:

@@ -22,21 +22,31 @@ var pendingEvents = map[surprise.Event]string{
 func (w warner) ofExpectations(r *sim.Report) (all []Warning) {
 	s := w.scenario
 	for i := range min(len(s.Expect), len(r.Findings)) {
-		e, found := &s.Expect[i], &r.Findings[i]
+		found := &r.Findings[i]
 		if found.Unjudged {
 			continue
 		}
-		line := s.LineInFile(e.Pos.Line)
-		if p := surprise.AfterTheEnd(r, e, found.Held); p != nil {
-			event := fmt.Sprintf(pendingEvents[p.Event], p.Of)
-			told := fmt.Sprintf("this is checked when the run ends, after %s, which is before %s", w.horizon, event)
-			all = append(all, Warning{line, text.OneLine(told), "write at the top of the file: horizon: " + p.Horizon(s).String()})
+		for _, part := range surprise.Deciding(&s.Expect[i], found.Facts) {
+			if !part.ReadsOldCopy(r) {
+				all = append(all, w.ofExpectation(r, part.Expectation, found.Held)...)
+			}
 		}
-		isForetold := slices.ContainsFunc(s.Warnings, func(p scenarios.Problem) bool { return p.Pos == e.Pos })
-		if !found.Held && !isForetold && surprise.IsRejectedInstead(r, e) {
-			told := e.Plan + " is rejected: a plan is vetoed only if nothing but a veto stops it"
-			all = append(all, Warning{line, told, "for any way of losing the vote, write outcome: failed"})
-		}
+	}
+	return slices.Compact(all)
+}
+
+func (w warner) ofExpectation(r *sim.Report, e *scenarios.Expectation, held bool) (all []Warning) {
+	s := w.scenario
+	line := s.LineInFile(e.Pos.Line)
+	if p := surprise.AfterTheEnd(r, e, held); p != nil {
+		event := fmt.Sprintf(pendingEvents[p.Event], p.Of)
+		told := fmt.Sprintf("this is checked when the run ends, after %s, which is before %s", w.horizon, event)
+		all = append(all, Warning{line, text.OneLine(told), "write at the top of the file: horizon: " + p.Horizon(s).String()})
+	}
+	isForetold := slices.ContainsFunc(s.Warnings, func(p scenarios.Problem) bool { return p.Pos == e.Pos })
+	if !held && !isForetold && surprise.IsRejectedInstead(r, e) {
+		told := e.Plan + " is rejected: a plan is vetoed only if nothing but a veto stops it"
+		all = append(all, Warning{line, told, "for any way of losing the vote, write outcome: failed"})
 	}
 	return all
 }

@@ -20,21 +20,22 @@ func (f *finder) isCause(m *sim.Played) bool {
 }
 
 func (f *finder) expectsOutcome(plan string, outcome terms.Outcome) bool {
-	return slices.ContainsFunc(f.scenario.Expect, func(e scenarios.Expectation) bool {
+	return slices.ContainsFunc(f.expected, func(e scenarios.Expectation) bool {
 		return e.Plan == plan && e.Outcome == outcome && !e.Not && (e.At == nil || outcome != terms.Open)
 	})
 }
 
 // expectsNoEffect reports whether the file expects that a move is refused, or never recorded.
 func (f *finder) expectsNoEffect(m *terms.Move) bool {
-	return slices.ContainsFunc(f.scenario.Expect, func(e scenarios.Expectation) bool {
+	return slices.ContainsFunc(f.expected, func(e scenarios.Expectation) bool {
 		isNever := e.Recorded == m.Verb && e.Not && e.At == nil && e.Within == nil
+		isNever = isNever && e.Times <= 1 && len(e.Nodes) == 0
 		return (isNever || e.Refused == m.Verb && !e.Not) && isAbout(&e, m)
 	})
 }
 
 func (f *finder) expectsRecord(m *terms.Move) bool {
-	return slices.ContainsFunc(f.scenario.Expect, func(e scenarios.Expectation) bool {
+	return slices.ContainsFunc(f.expected, func(e scenarios.Expectation) bool {
 		return e.Recorded == m.Verb && !e.Not && isAbout(&e, m)
 	})
 }
@@ -43,8 +44,9 @@ func isAbout(e *scenarios.Expectation, m *terms.Move) bool {
 	return (len(e.By) == 0 || slices.Contains(e.By, m.Capital)) && (e.Plan == "" || e.Plan == m.Plan)
 }
 
-// expectsNoRun reports whether the file expects that a step has no move, or an outcome other than the one that it waits for.
-func (f *finder) expectsNoRun(step *scenarios.Step) bool {
+// expectsNoRun reports whether the file expects that a step has no move, or does not need the step.
+func (f *finder) expectsNoRun(i int) bool {
+	step := &f.scenario.Script[i]
 	isAwaited := func(capital string) bool {
 		m := *step.Move
 		m.Capital = capital
@@ -53,24 +55,14 @@ func (f *finder) expectsNoRun(step *scenarios.Step) bool {
 	if step.Move != nil && !slices.ContainsFunc(step.By, isAwaited) {
 		return true
 	}
-	return step.When != nil && f.rulesOut(*step.When)
+	return f.isBranchNotTaken(i)
 }
 
-// rulesOut reports whether a condition waits for an end of a vote, and the file rightly expects another.
-func (f *finder) rulesOut(c terms.Condition) bool {
-	switch {
-	case c.Not:
-		return c.Plan != "" && f.expectsOutcome(c.Plan, terms.Outcome(c.Is))
-	case len(c.Any) > 0:
-		return !slices.ContainsFunc(c.Any, func(part terms.Condition) bool { return !f.rulesOut(part) })
-	case !slices.Contains(terms.Outcomes(), terms.Outcome(c.Is)):
-		return slices.ContainsFunc(c.All, f.rulesOut)
-	}
-	for i, e := range f.scenario.Expect {
-		hasHeld := i < len(f.report.Findings) && f.report.Findings[i].Held
-		if hasHeld && e.Plan == c.Plan && e.At == nil && e.Outcome != "" && e.Allows(terms.Outcome(c.Is)) == e.Not {
-			return true
-		}
-	}
-	return false
+// isBranchNotTaken reports whether the condition of a step never came true, in a run that went as its file expects.
+func (f *finder) isBranchNotTaken(i int) bool {
+	step := &f.scenario.Script[i]
+	fails := func(x sim.Finding) bool { return !x.Held && !x.Unjudged }
+	isAsExpected := len(f.report.Findings) > 0 && !slices.ContainsFunc(f.report.Findings, fails)
+	cameTrue := slices.ContainsFunc(f.report.Postponed, func(p sim.Postponed) bool { return p.Step == i })
+	return step.When != nil && !cameTrue && isAsExpected
 }

@@ -37,6 +37,7 @@ const (
 	NotReached // the run ended before its time or its condition
 	NoCue      // it still waits for what it answers
 	Unrecorded // it still waits for the nodes
+	Overtaken  // it waits for a state, and a move below it ran first
 
 	NoWindow // the plan stays open, since nothing ends its vote
 	CutShort // the plan stays open, since the run ends before its vote
@@ -53,6 +54,7 @@ type Surprise struct {
 	Fate     *sim.Fate   // of that move
 	Refusal  terms.Result
 	Failed   string // see [sim.Item]
+	Behind   int    // see [sim.Postponed]
 
 	Plan      string
 	Procedure *terms.Procedure // nil unless there was a vote on the plan
@@ -67,6 +69,7 @@ func Find(s *scenarios.Scenario, r *sim.Report, accounts func() []*account.Plan)
 	account.AddFates(r)
 	f := &finder{scenario: s, report: r, accounts: accounts, plans: map[string]*plan{}, broken: map[scenarios.Link]bool{}}
 	f.items = map[scenarios.Position][]*sim.Item{}
+	f.expected = (&scenarios.Expectation{All: s.Expect}).Leaves()
 	f.steps = map[scenarios.Position]int{}
 	for i := range s.Script {
 		f.steps[s.Script[i].Pos] = i
@@ -80,6 +83,11 @@ func Find(s *scenarios.Scenario, r *sim.Report, accounts func() []*account.Plan)
 	for i := range s.Script {
 		f.checkRan(i)
 	}
+	for _, p := range r.Postponed {
+		if p.Behind > 0 {
+			f.found = append(f.found, Surprise{Kind: Overtaken, Step: p.Step, Behind: p.Behind})
+		}
+	}
 	slices.SortStableFunc(f.found, func(a, b Surprise) int { return cmp.Compare(a.Step, b.Step) })
 	for i := range r.Plans {
 		f.checkOpen(&r.Plans[i])
@@ -91,6 +99,7 @@ type finder struct {
 	scenario *scenarios.Scenario
 	report   *sim.Report
 	accounts func() []*account.Plan
+	expected []scenarios.Expectation // the simple parts of all expectations
 
 	steps  map[scenarios.Position]int         // the index of each step
 	items  map[scenarios.Position][]*sim.Item // what each step has done so far
@@ -181,7 +190,7 @@ func (f *finder) checkRan(i int) {
 		return slices.Contains(step.By, w.Capital) && !w.Ended && w.Tries == 0 && w.Verb == step.Move.Verb && w.Plan == step.Move.Plan
 	}
 	if !hasBegun && !slices.ContainsFunc(f.report.Waits, isQueued) {
-		f.found = append(f.found, Surprise{Kind: NotReached, Step: i, Expected: f.expectsNoRun(step)})
+		f.found = append(f.found, Surprise{Kind: NotReached, Step: i, Expected: f.expectsNoRun(i)})
 	}
 }
 

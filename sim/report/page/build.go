@@ -12,6 +12,7 @@ import (
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/analyst/tabled"
+	"github.com/parley-sim/parley/sim/internal/surprise"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
 	"github.com/parley-sim/parley/sim/workbench"
@@ -224,7 +225,7 @@ func endingOf(run *Run) *filmEnding {
 	for i, x := range r.Findings {
 		if machine := forReport.AboutMachines(i); !machine || !run.NoMachines {
 			if !x.Held && !x.Unjudged && i < len(run.Scenario.Expect) {
-				e.Unexpected = cmp.Or(e.Unexpected, run.Scenario.Expect[i].Plan)
+				e.Unexpected = cmp.Or(e.Unexpected, surprise.Deciding(&run.Scenario.Expect[i], x.Facts)[0].Plan)
 			}
 			expected, found := w.Finding(r, i)
 			e.Findings = append(e.Findings, filmFinding{machine, expected, x.Held, found})

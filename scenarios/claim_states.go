@@ -1,0 +1,58 @@
+package scenarios
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// stateKeys are three names of one key.
+var stateKeys = []string{"outcome", "agreement", "is"}
+
+// planStates lists the states of any plan. The names of its stages are states, too.
+func planStates() []string {
+	return slices.Concat(words(terms.Outcomes()), []string{string(Failed)}, words(terms.Statuses()))
+}
+
+// readStates puts each state of a mapping into the field for its kind. Call it when e has all else.
+func (p *parser) readStates(e *Expectation, plan *Plan, v value) {
+	stages := p.stageNames(plan)
+	for _, key := range stateKeys {
+		known := planStates()
+		for _, name := range stages {
+			if key == "is" || len(stages) > 1 && len(sameWords(name, known)) == 0 {
+				known = union(known, name)
+			}
+		}
+		state := readOneOf(p, v, key, "state of a plan", known...)
+		isStage := slices.Contains(stages, state) && (key == "is" || !slices.Contains(planStates(), state))
+		switch {
+		case state == "":
+		case isStage && slices.Contains(planStates(), state) && state != string(Failed): // a condition takes either meaning
+			either := []Expectation{*e, *e}
+			p.setState(&either[0], v.at(key), false)
+			p.setState(&either[1], v.at(key), true)
+			either[0].Text, either[1].Text = either[0].line(), either[1].line()
+			*e = Expectation{Any: either}
+		default:
+			p.setState(e, v.at(key), isStage)
+		}
+	}
+}
+
+func (p *parser) setState(e *Expectation, state value, isStage bool) {
+	isTaken := e.Outcome != ""
+	switch {
+	case isStage:
+		isTaken = isTaken || e.Stage != ""
+		e.Outcome, e.Stage = terms.Open, state.text
+	case slices.Contains(terms.Statuses(), terms.Status(state.text)):
+		isTaken = e.Agreement != ""
+		e.Agreement = terms.Status(state.text)
+	default:
+		e.Outcome = terms.Outcome(state.text)
+	}
+	if isTaken {
+		p.reject(state, "another key gives the plan such a state already: leave out one, or list both if either will do")
+	}
+}

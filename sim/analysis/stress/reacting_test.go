@@ -1,0 +1,54 @@
+package stress_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"testing"
+
+	"github.com/parley-sim/parley/sim/analysis/stress"
+)
+
+func reactingScenario(seed uint64) string {
+	r := rand.New(rand.NewPCG(seed, 3))
+	pick := func(all ...string) string { return all[r.IntN(len(all))] }
+	after := func() string { return pick("", ", after: 5h", ", after: 1d") }
+	text := "format: " + pick("1", "2", "2") + `
+horizon: 8d
+capitals: [a, b, c]
+plans: {deal: {terms: {zone: wide}}}
+procedure: {members: [a, b], rule: unanimous, window: 2d` + pick("", ", silence: consent") + `}
+script:
+  - {at: 0h, propose: deal, by: a}
+  - {at: 9h, veto: deal, by: b}
+`
+	text += "  - {when: {recorded: veto" + pick("", "", "", ", node: a") + "}" + after() + ", amend: deal, set: {zone: narrow}, by: a}\n"
+	text += "  - {when: {" + pick("recorded: amend", "plan: deal, version: 2") + pick("", "", "", ", node: b") + "}" + after() +
+		", " + pick("consent", "consent", "veto") + ": deal, by: b}\n"
+	return text + pick("",
+		"  - {when: {recorded: amend}, crash: b, for: 20h}\n",
+		"  - {when: {refused: veto}, denounce: deal, by: b}\n",
+		"  - {at: 30h, when: {recorded: veto, not: true}, withdraw: deal, by: a}\n",
+		"  - {when: {leader: none}, after: 1d, restart: everything}\n")
+}
+
+func TestTheSavingsLoseNothingInFilesThatReact(t *testing.T) {
+	t.Parallel()
+	total := 0
+	for seed := range uint64(20) {
+		text := reactingScenario(seed)
+		find := func(o stress.Options) (found string) {
+			for _, f := range must(stress.Test(t.Context(), []byte(text), o)).Findings {
+				found += fmt.Sprintln(f.Kind, f.Capital, f.CutOff, f.From, f.For, f.UpTo, f.AlsoFor, f.Changes)
+				total++
+			}
+			return found
+		}
+		o := stress.Options{Seed: 1, Play: quickly}
+		if got, want := find(o), find(stress.WithoutSavings(o)); got != want {
+			t.Errorf("with the savings:\n%swithout:\n%s%s", got, want, text)
+		}
+	}
+	if total == 0 {
+		t.Error("nothing was found")
+	}
+}

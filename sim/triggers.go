@@ -1,0 +1,76 @@
+package sim
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+)
+
+// This file puts a step with "when" on the agenda. Conditions are checked between events, and a step is one event.
+
+// waitingStep is a step with a condition.
+type waitingStep struct {
+	*scenarios.Step
+	place int            // its index in the script
+	delay terms.Duration // drawn for its After
+}
+
+// Postponed is a step whose condition came true, and that did not run next.
+type Postponed struct {
+	Step int // its index in the script
+
+	// Behind is the index of a move below it that ran first, in the same instant. It is 0 if the step waited for its After.
+	Behind int `json:",omitempty"`
+}
+
+// scheduleWaitingSteps schedules the steps whose conditions are true now.
+func (r *runner) scheduleWaitingSteps() {
+	waiting := r.waitingSteps[:0]
+	for _, step := range r.waitingSteps {
+		if r.isTriggered(step.Step) {
+			r.trigger(step)
+		} else {
+			waiting = append(waiting, step)
+		}
+	}
+	r.waitingSteps = waiting
+}
+
+func (r *runner) isTriggered(step *scenarios.Step) bool {
+	if step.Trigger == nil {
+		return r.state.Holds(*step.When)
+	}
+	held, _ := judge{runner: r, state: r.state, brief: true, waits: true}.compare(step.Trigger, &FindingFacts{})
+	return held != step.Trigger.Not
+}
+
+// trigger schedules a step. One that waits for a move follows it at once. One that waits for a state runs after the
+// timed steps of its instant, since the records of existing files depend on that.
+func (r *runner) trigger(step waitingStep) {
+	next := r.actionOf(r.scenario.Charter.Zone.Add(r.now, step.delay), step.place)
+	isOfMove := func(e scenarios.Expectation) bool { return e.Recorded+e.Refused != "" }
+	switch {
+	case step.After.Max == 0 && slices.ContainsFunc(step.Trigger.Leaves(), isOfMove):
+		next.priority = priorityReaction
+	case r.brief:
+	case step.After.Max > 0:
+		r.report.Postponed = append(r.report.Postponed, Postponed{Step: step.place})
+	default:
+		r.noteOvertaken(step.place)
+	}
+	r.agenda.insert(next)
+}
+
+// noteOvertaken notes the first timed move that is due now, and stands below a step in the script.
+func (r *runner) noteOvertaken(place int) {
+	for _, a := range r.agenda {
+		if a.at > r.now {
+			return
+		}
+		if other := &r.scenario.Script[a.place]; a.place > place && other.Move != nil && other.When == nil {
+			r.report.Postponed = append(r.report.Postponed, Postponed{place, a.place})
+			return
+		}
+	}
+}
