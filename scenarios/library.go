@@ -45,7 +45,9 @@ type Shelf struct {
 
 // Shelves groups the scenarios of [All] for lists, so that nobody takes a hypothesis for history.
 func Shelves() []Shelf {
-	votes := []string{"eu-council-vote", "lost-veto", "security-council-vote", "six-in-the-valley"} // invented matters
+	votes := []string{ // invented matters
+		"eu-council-vote", "lost-veto", "security-council-vote", "six-in-the-valley", "stale-minority", "three-rounds",
+	}
 	talks := slices.DeleteFunc(Library(), func(id string) bool { return slices.Contains(votes, id) })
 	return []Shelf{
 		{"signed", "Signed: texts that were signed or agreed, and what followed", Ceasefires()},
