@@ -1,6 +1,7 @@
 package why
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -9,14 +10,18 @@ import (
 )
 
 // evadesNo reports whether a changed run passes a stage only because a no, which counts without changes, misses it.
-func (x *changeSearch) evadesNo(r *sim.Report) bool {
+func (x *changeSearch) evadesNo(t *trial, r *sim.Report) bool {
 	for i := range r.Timeline {
 		for _, e := range r.Timeline[i].Events {
 			isRelevant := e.Kind == terms.EventStagePassed && slices.Contains(x.plans, e.Plan)
 			if !isRelevant || e.Version != planOf(r, e.Plan).Version {
 				continue
 			}
-			if noes := x.missedNoes(r, &e); noes != nil && !passesAgainst(r, &e, noes) {
+			noes := x.outtimedNoes(t, r, &e)
+			for _, id := range x.missedNoes(r, &e) {
+				noes[id] = terms.Object
+			}
+			if len(noes) > 0 && !passesAgainst(r, &e, noes) {
 				return true
 			}
 		}
@@ -40,6 +45,78 @@ func (x *changeSearch) missedNoes(r *sim.Report, passed *terms.Event) (capitals 
 	return capitals
 }
 
+// outtimedNoes returns the vetoes, objections and abstentions with which a stage ends without changes, if a trial
+// changes a time or a window, and their capitals have not come round in it.
+func (x *changeSearch) outtimedNoes(t *trial, r *sim.Report, passed *terms.Event) map[string]terms.Position {
+	noes := map[string]terms.Position{}
+	isOfTime := func(c *Change) bool { return c.Kind == KindTime || c.Kind == KindWindow }
+	if !slices.ContainsFunc(t.changes, isOfTime) {
+		return noes
+	}
+	add := func(m *sim.Played) {
+		isOverruled := func(c *Change) bool {
+			isOfParty := !isOfTime(c) && ranks[c.Kind] == 0 || c.Kind == KindPolicy
+			return isOfParty && slices.Contains(c.Capitals, m.Capital)
+		}
+		if m.Verb != terms.VerbConsent && !slices.ContainsFunc(t.changes, isOverruled) && !comesRound(r, m, x.base) {
+			noes[m.Capital] = account.PositionOf(m.Verb)
+		}
+	}
+	votes := slices.DeleteFunc(x.roundsOf(passed.Plan), func(v *round) bool { return v.stage != passed.Stage })
+	for i, vote := range votes {
+		if vote.version != passed.Version && i < len(votes)-1 {
+			continue
+		}
+		for _, id := range slices.Concat(vote.with(terms.Object), vote.with(terms.Abstain)) {
+			if m := lastAnswerIn(votes[:i+1], id); m != nil {
+				add(m)
+			}
+		}
+	}
+	for _, it := range r.Timeline { // the change can also open a vote while a fault keeps a no out of it
+		m := it.Move
+		wasKeptOut := func(old sim.Item) bool { return isSameStep(old.Move, m) && old.Move.Fate.IsKeptOut() }
+		isAnswer := m != nil && m.Plan == passed.Plan && m.IsAnswer()
+		if isAnswer && m.Fate.IsKeptOut() && !slices.ContainsFunc(x.base.Timeline, wasKeptOut) {
+			add(m)
+		}
+	}
+	return noes
+}
+
+// lastAnswerIn returns the last answer of a capital in some rounds, or nil. A veto can outlast its own round.
+func lastAnswerIn(votes []*round, capital string) *sim.Played {
+	for _, vote := range slices.Backward(votes) {
+		if m := vote.lastAnswerOf(capital); m != nil {
+			return m
+		}
+	}
+	return nil
+}
+
+// comesRound reports whether the last word of a capital in a changed run replaces its no. A word that the no
+// itself has replaced without changes does not.
+func comesRound(r *sim.Report, no *sim.Played, base *sim.Report) bool {
+	takesSide := []terms.Verb{terms.VerbLift, terms.VerbAmend, terms.VerbPropose}
+	for _, it := range slices.Backward(r.Timeline) {
+		m := it.Move
+		isOwn := it.Kind == sim.ItemMove && m.Capital == no.Capital && m.Plan == no.Plan
+		if !isOwn || m.Code != "" || m.Fate.AfterVote {
+			continue
+		}
+		cameBefore := func(old sim.Item) bool {
+			if !isSameStep(old.Move, m) || m.Policy { // a policy answers each text anew
+				return false
+			}
+			return cmp.Or(cmp.Compare(old.Move.First, no.First), cmp.Compare(old.Move.Pos.Line, no.Pos.Line)) < 0
+		}
+		if m.IsAnswer() || slices.Contains(takesSide, m.Verb) {
+			return m.Verb != no.Verb && !slices.ContainsFunc(base.Timeline, cameBefore)
+		}
+	}
+	return false
+}
+
 // isSameStep reports whether moves of two runs come from one step. A change can give it another time or another line.
 func isSameStep(a, b *sim.Played) bool {
 	isAlike := a != nil && a.Capital == b.Capital && a.Verb == b.Verb && a.Plan == b.Plan
@@ -61,16 +138,19 @@ func (x *changeSearch) answersAnew(r *sim.Report, no *sim.Played) bool {
 	})
 }
 
-// passesAgainst reports whether a stage that has passed would also pass if some capitals objected.
-func passesAgainst(r *sim.Report, passed *terms.Event, objectors []string) bool {
+// passesAgainst reports whether a stage that has passed would also pass with other positions of some capitals.
+func passesAgainst(r *sim.Report, passed *terms.Event, noes map[string]terms.Position) bool {
 	charter, v := &r.Scenario.Charter, planOf(r, passed.Plan)
 	procedure := charter.Procedure(v.Procedure)
 	stage := slices.IndexFunc(procedure.Stages, func(s terms.Stage) bool { return s.Name == passed.Stage })
 	ballot, _ := charter.StageBallot(procedure, stage, v.Terms) // the run has compiled this rule
 	var all []terms.Position
 	for _, voter := range ballot.Voters() {
+		no, saysNo := noes[voter.ID]
 		switch t := passed.Tally; {
-		case slices.Contains(objectors, voter.ID) || slices.Contains(t.Object, voter.ID):
+		case saysNo:
+			all = append(all, no)
+		case slices.Contains(t.Object, voter.ID):
 			all = append(all, terms.Object)
 		case slices.Contains(t.Consent, voter.ID):
 			all = append(all, terms.Consent)

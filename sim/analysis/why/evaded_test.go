@@ -2,6 +2,7 @@ package why_test
 
 import (
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -55,5 +56,29 @@ script:
 	}
 	if got := out.String(); !strings.Contains(got, "South's consent to pause was not recorded in time") {
 		t.Error(got)
+	}
+}
+
+func TestNoTimeOrWindowOnlyRemovesANo(t *testing.T) {
+	const file = `format: 2
+capitals: [north, south, isle]
+procedure: {rule: unanimous, window: 4d, silence: consent}
+plans: {truce: {terms: {monitors: UN}}}
+script:
+  - {at: 0h, propose: truce, by: isle}
+  - {at: 2d, amend: truce, set: {monitors: EU}, by: isle}
+  - {at: 2d12h, NO, by: south}
+`
+	isOfTime := func(f why.Flip) bool { return f.Changes[0].Kind == why.KindTime || f.Changes[0].Kind == why.KindWindow }
+	for _, no := range []string{"veto: truce, citing: monitors", "object: truce", "abstain: truce"} {
+		text := strings.Replace(file, "NO", no, 1)
+		a := explain(t, testPlayer{t: t}, text, why.Options{Limit: 50})
+		if len(a.Flips) == 0 || slices.ContainsFunc(a.Flips, isOfTime) {
+			t.Errorf("%s: %+v", no, a.Flips)
+		}
+		a = explain(t, testPlayer{t: t}, text+"  - {at: 6d2h, consent: truce, by: south}\n", why.Options{Limit: 50})
+		if !slices.ContainsFunc(a.Flips, isOfTime) {
+			t.Errorf("%s: South comes round too late, but more time is not listed", no)
+		}
 	}
 }

@@ -228,7 +228,7 @@ func (x *changeSearch) setOutcome(t *trial, r *sim.Report) {
 		t.view, t.result = nil, void
 	} else if t.unlinked = x.goal.reached(t.view) && x.breaksLink(t); x.goal.reached(t.view) && !t.unlinked {
 		t.plans, t.lost, t.result = r.Plans, x.lostIn(r), reached
-		t.evades = x.evadesNo(r)
+		t.evades = x.evadesNo(t, r)
 	}
 	if !t.succeeds() {
 		t.file = "" // there can be thousands

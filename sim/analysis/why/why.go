@@ -13,6 +13,7 @@ import (
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/analyst/briefing"
+	"github.com/parley-sim/parley/sim/internal/surprise"
 	"github.com/parley-sim/parley/sim/report"
 )
 
@@ -58,6 +59,29 @@ func PlansToExplain(r *sim.Report) []string {
 		return failed
 	}
 	return all
+}
+
+// PlansToTell returns the plans that a reader asks about: those of the failed expectations of a run or, without
+// any, [PlansToExplain] among those that were proposed.
+func PlansToTell(s *scenarios.Scenario, r *sim.Report) (ids []string) {
+	for i, f := range r.Findings {
+		if f.Held || f.Unjudged {
+			continue
+		}
+		for _, part := range surprise.Deciding(&s.Expect[i], f.Facts) {
+			if id := part.PlanID(); id != "" {
+				ids = union(ids, id)
+			}
+		}
+	}
+	proposed := slices.DeleteFunc(slices.Clone(r.Plans), func(v terms.PlanView) bool { return v.Version == 0 })
+	switch {
+	case len(ids) > 0:
+		return ids
+	case len(proposed) > 0:
+		return PlansToExplain(&sim.Report{Plans: proposed})
+	}
+	return PlansToExplain(r)
 }
 
 // PlayUnchanged plays the scenario without changes. Its report is the input of [PlansToExplain] and

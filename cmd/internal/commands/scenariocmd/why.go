@@ -28,12 +28,13 @@ func WhyCommand(e *console.Env) *cli.Command {
 			"The command says how a plan ended, and why. Then it lists changes to the file that would lead to a better\n" +
 			"outcome, such as a longer agreement. If the plan is in force, it lists changes that would make the plan fail.\n" +
 			"It tries single changes, and pairs of changes that are not enough alone. It plays the file with each change.\n\n" +
-			"Without --plan it explains all plans that are not in force at the end. If all are in force, it explains all.\n\n" +
+			"Without --plan it explains the plans of failed expectations, or else the proposed plans that are not in force\n" +
+			"at the end. --json has all that are not in force. If there are none, both take those in force.\n\n" +
 			"The OUTCOME of --to is " + text.Join(why.Goals(), "or") + ".\n\n" +
 			"Exit status: 0 explained; 2 a file or the command line is wrong; 3 the outcome is unknown for a\n" +
 			"technical reason, and no change was found that makes it known.",
 		Flags: console.WithText(
-			&cli.StringFlag{Name: "plan", Usage: "explain only plan `P`", DefaultText: "those that are not in force at the end"},
+			&cli.StringFlag{Name: "plan", Usage: "explain only plan `P`", DefaultText: "those that did not end as expected, or in force"},
 			console.ChoiceFlag("to", "look for changes that lead to `OUTCOME`", "", why.Goals()...),
 			console.CountFlag("max-changes",
 				"with `N` = 1, try only single changes; with more, all pairs and some larger groups", 2, 50, ""),
@@ -64,7 +65,7 @@ func WhyCommand(e *console.Env) *cli.Command {
 			}
 			o := why.Options{To: c.String("to"), Singles: c.Int("max-changes") == 1, Limit: c.Int("limit"), RaftRuns: c.Int("plays"), Negotiations: c.Int("negotiations"),
 				Seed: console.SeedOf(c, s.Scenario), NoMachines: c.Bool("no-machines"), Places: scenarios.Locate(s.File, s.Text)}
-			answers, err := explain(c.Context, e, s.Scenario, plan, o)
+			answers, isUnknown, err := explain(c, e, s.Scenario, plan, o)
 			if err != nil {
 				return err
 			}
@@ -78,7 +79,7 @@ func WhyCommand(e *console.Env) *cli.Command {
 			default:
 				err = e.PrintJSON(answers)
 			}
-			if err == nil && slices.ContainsFunc(answers, func(a *why.Answer) bool { return a.Unknown && len(a.Flips) == 0 }) {
+			if err == nil && isUnknown {
 				return console.Exit(sim.StatusUnknown)
 			}
 			return err
@@ -86,25 +87,53 @@ func WhyCommand(e *console.Env) *cli.Command {
 	}
 }
 
-// explain explains one plan. If plan is "", it explains the plans that are not in force at the end
-// or, if all are in force, all plans.
-func explain(ctx context.Context, e *console.Env, s *scenarios.Scenario, plan string,
+// explain returns the answers to print. isUnknown gives the exit status, which is the same for text and JSON.
+func explain(c *cli.Context, e *console.Env, s *scenarios.Scenario, plan string,
+	o why.Options) (answers []*why.Answer, isUnknown bool, err error) {
+	play := func(ctx context.Context, s *scenarios.Scenario, _ bool) (*sim.Report, error) {
+		// With a progress bar, since many capitals take seconds.
+		results, err := e.Play(ctx, []worker.Job{{Scenario: s, On: backendOfWhy(s)}})
+		return results[0].Report, cmp.Or(err, results[0].Err)
+	}
+	base, err := why.PlayUnchanged(c.Context, s, o.Seed, play)
+	if err != nil {
+		return nil, false, err
+	}
+	counted := []string{plan}
+	if plan == "" {
+		counted = why.PlansToExplain(base)
+	}
+	told := counted
+	if plan == "" && !c.Bool("json") && len(s.Plans) > 1 {
+		judged, seeded := base, *s
+		seeded.Seed = o.Seed
+		if len(s.Expect) > 0 { // base has none
+			judged, err = play(c.Context, &seeded, true)
+		}
+		if err != nil {
+			return nil, false, err
+		}
+		told = why.PlansToTell(s, judged)
+	}
+	plans := slices.Clone(told)
+	for _, id := range counted {
+		if base.NoQuorum && !slices.Contains(plans, id) {
+			plans = append(plans, id)
+		}
+	}
+	answers, err = explainEach(c.Context, e, s, base, plans, o)
+	if err != nil {
+		return nil, false, err
+	}
+	staysUnknown := func(a *why.Answer) bool { return a.Unknown && len(a.Flips) == 0 }
+	return answers[:len(told)], slices.ContainsFunc(answers, staysUnknown), nil
+}
+
+func explainEach(ctx context.Context, e *console.Env, s *scenarios.Scenario, base *sim.Report, plans []string,
 	o why.Options) (answers []*why.Answer, err error) {
 	player := func(ctx context.Context, s *scenarios.Scenario, whole bool) (*sim.Report, error) {
 		r := e.Pool.Play(ctx, &worker.Job{Scenario: s, Brief: !whole})
 		return r.Report, r.Err
-	}
-	base, err := why.PlayUnchanged(ctx, s, o.Seed, func(ctx context.Context, s *scenarios.Scenario, _ bool) (*sim.Report, error) {
-		// With a progress bar, since many capitals take seconds.
-		results, err := e.Play(ctx, []worker.Job{{Scenario: s, On: backendOfWhy(s)}})
-		return results[0].Report, cmp.Or(err, results[0].Err)
-	})
-	if err != nil {
-		return nil, err
-	}
-	plans := []string{plan}
-	if plan == "" {
-		plans = why.PlansToExplain(base)
 	}
 	estimate, err := console.Await(ctx, e, "counting changes", func() (time.Duration, error) {
 		return estimateWhy(s, base, plans, o), nil
