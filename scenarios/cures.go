@@ -137,7 +137,7 @@ func (p *parser) completeProcedure(own value) (whole value, isKnown bool) {
 		return own, true
 	}
 	isInDoubt := own.has("rule") && len(rest.lacking("window").entries) > 0 // whether a veto goes with the old rule, say
-	return own.withEntries(slices.Concat(rest.entries, own.entries)), base.has("rule") && !isInDoubt
+	return own.withEntries(slices.Concat(own.entries, rest.entries)), base.has("rule") && !isInDoubt
 }
 
 // daysOfScript returns a number of days within which all steps with a time are made.

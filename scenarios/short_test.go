@@ -177,7 +177,7 @@ func TestShortFormsRefuse(t *testing.T) {
 
 func TestAProcedureInAPlanMovesUpInOneRound(t *testing.T) {
 	_, err := Parse("-", []byte(withTexts("[A]", "[B], procedure: {rule: 2/3}")))
-	const top = "procedures: {talks: {rule: majority, window: 5d}, for-p1: {rule: 2/3, window: 7d}}"
+	const top = "procedures: {talks: {rule: majority, window: 5d}, for-p1: {rule: 2/3, window: 5d}}"
 	if !containsInOrder(fmt.Sprint(err), "procedure: talks in p0 and procedure: for-p1 in p1 … "+top) {
 		t.Errorf("got %v", err)
 	}

@@ -4,6 +4,7 @@ about: Two nodes miss an amendment behind a partition. Their capitals answer onc
 sources: ["None: the talks are invented."]
 format: 2
 capitals: [north, south, isle, lake, hill]
+terms: {buffer: {title: Buffer zone, quantity: 10..20, step: 5, unit: km}}
 procedure: {rule: unanimous, window: 10d}
 plans:
   truce: {title: The truce, terms: {buffer: 20 km}}

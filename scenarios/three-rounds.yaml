@@ -4,6 +4,7 @@ about: Each veto of South brings a narrower buffer, and the third text passes. A
 sources: ["None: the talks are invented."]
 format: 2
 capitals: [north, south, isle]
+terms: {buffer: {title: Buffer zone, quantity: 10..20, step: 5, unit: km}}
 procedure: {members: [north, south], rule: unanimous, window: 5d}
 plans:
   truce: {title: The truce, terms: {buffer: 20 km}}

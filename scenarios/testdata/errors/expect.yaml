@@ -1,7 +1,7 @@
 expect:
-  - {plan: peace, outcome: adoptd} # error: expect[0].outcome: "adoptd" is not a known outcome of a plan; write … did you mean adopted?
-  - {plan: peace, outcome: in-force} # error: expect[1].outcome: in-force is a value of agreement, not of outcome: write agreement: in-force
-  - {plan: peace, agreement: adopted} # error: expect[2].agreement: adopted is a value of outcome, not of agreement
+  - {plan: peace, outcome: adoptd} # error: expect[0].outcome: "adoptd" is not a known state of a plan; write … did you mean adopted?
+  - {plan: peace, outcome: in-force}
+  - {plan: peace, agreement: adopted}
   - {plan: pece, outcome: adopted} # error: expect[3].plan: there is no plan "pece"
   - {plan: peace} # error: expect[4]: say what is expected of the plan
   - {plan: peace, stage: draft} # error: expect[5].stage: there is no stage "draft"; write drafting
@@ -16,7 +16,7 @@ expect:
   - {elections: some} # error: expect[14].elections: "some" is not a whole number
   - {outcom: adopted} # error: expect[15]: say what is expected: an expectation must have one of the keys refused, recorded … did you mean outcome?
   - {outcome: adopted} # error: expect[16]: say what is expected: an expectation must have one of the keys refused, recorded, pledged
-  - {leader: kyiv, elections: 1} # error: expect[17]: an expectation must be about one thing, but this is about leader and elections: write two expectations
+  - {leader: kyiv, elections: 1} # error: expect[17]: this is about two things, leader and elections: give each its own mapping
   - {leader: kyiv, at: 1d..2d} # error: expect[18].at: an expectation is checked at one time
   - {leader: kyiv, at: 31d} # error: expect[19].at: this is 31d after the start, but the run ends at its horizon, 30d: choose an earlier
   - adopted # error: expect[20]: an expectation must be a mapping

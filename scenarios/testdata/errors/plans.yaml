@@ -28,7 +28,7 @@ script:
   - {when: {forse: un}, say: x, by: kyiv} # error: script[10].when.forse: "forse" is neither a key of a condition (consented, to, pledged … did you mean force?
   - {when: {force: nato}, say: x, by: kyiv} # error: script[11].when.force: force takes one of none, un, coalition
   - {when: {all: []}, say: x, by: kyiv} # error: script[12].when.all: write at least one condition
-  - {when: {}, say: x, by: kyiv} # error: script[13].when: the condition does not say what must hold: add consented, pledged, plan, step, bound, violated
+  - {when: {}, say: x, by: kyiv} # error: script[13].when: the condition does not say what must hold: add recorded, refused, leader, consented, pledged, plan, step, bound, violated
   - {when: , say: x, by: kyiv} # error: script[14].when: a value is missing here
   - {when: {in: peace}, say: x, by: kyiv} # error: script[15].when.in: "in" says which plan sets a term, but no term stands next to "in"
   - {when: {pledged: {force: {by_at_least: 1}}, by: kyiv}, say: x, by: kyiv} # error: script[16].when.by: write "by" inside pledged

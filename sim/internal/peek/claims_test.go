@@ -1,4 +1,4 @@
-package sim_test
+package peek_test
 
 import (
 	"fmt"
@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/copies"
 )
@@ -84,7 +85,10 @@ func TestWhenAndExpectAgree(t *testing.T) {
 				expect += fmt.Sprintf("  - {at: %dd12h30min, plan: truce, version: 1, node: %s}\n", day, id)
 			}
 		}
-		s := parseText(t, text+expect)
+		s, err := scenarios.Parse("talks.yaml", []byte(text+expect))
+		if err != nil {
+			t.Fatal(err)
+		}
 		var events []sim.Event
 		r, err := sim.Play(t.Context(), s, sim.Options{Watch: func(e sim.Event) { events = append(events, e) }})
 		if err != nil {

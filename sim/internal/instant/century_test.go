@@ -1,4 +1,4 @@
-package sim_test
+package instant_test
 
 import (
 	"errors"
@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/check"
 	"github.com/parley-sim/parley/sim/internal/account"
@@ -18,7 +19,11 @@ const century = 36525 * terms.Day
 
 // playFrom plays a story from a start. It returns nil if only Raft can.
 func playFrom(t *testing.T, story string, start terms.Instant) *sim.Report {
-	p, err := sim.Compile(parseText(t, fmt.Sprintf("start: %s\n%s", start, story)))
+	s, err := scenarios.Parse("talks.yaml", fmt.Appendf(nil, "start: %s\n%s", start, story))
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := sim.Compile(s)
 	if err != nil {
 		t.Fatal(err)
 	}
