@@ -65,6 +65,8 @@ func (p *parser) misplaced(v value, e entry, known []string) string {
 		return "write it in the plan, below plans: " + e.pair()
 	case knows("amend") && e.key == "lasts" && p.whole.node != nil && amended != nil:
 		return p.howToChange(amended, e.key, e.value)
+	case knows("outcome") && p.scenario.Charter.Term(e.key) != nil && !isSlip(known):
+		return "to test the text of this plan, write terms: {" + e.pair() + "}"
 	case knows("amend") && p.inference.find(e.key) != nil:
 		return "write set: {" + e.pair() + "}"
 	}

@@ -77,7 +77,8 @@ func isFinal(e *scenarios.Expectation, f *Finding) bool {
 		return false
 	}
 	a := f.Facts.Plan.Agreement
-	return e.Condition == nil && e.Agreement == "" || a == nil || a.Status == terms.Expired || a.Status == terms.Collapsed
+	isOfVote := e.Agreement == "" && (e.Condition == nil || e.Condition.Test != nil)
+	return isOfVote || a == nil || a.Status == terms.Expired || a.Status == terms.Collapsed
 }
 
 // countMoves adds to the report how many moves were recorded, were refused, or had no result at the

@@ -20,23 +20,25 @@ type judge struct {
 // compareParts evaluates "any", "all" and "node". The facts and the line have only the parts that decide the result.
 func (r judge) compareParts(e *scenarios.Expectation, facts *FindingFacts) (bool, string) {
 	type side struct {
-		count int
-		parts []FoundPart
-		lines []string
+		count    int
+		hasMoves bool
+		parts    []FoundPart
+		lines    []string
 	}
 	var yes, no side
-	doubts := 0
+	var doubt *FindingFacts
 	try := func(j judge, i int, node string) {
 		part, found, to := &e.Parts()[i], FoundPart{Index: i, Node: node}, &no
 		held, line := j.compare(part, &found.FindingFacts)
 		if found.isInDoubt(held) {
-			doubts++
+			doubt = &FindingFacts{tooMany: found.tooMany, needsNodes: found.needsNodes}
 			return
 		}
 		if held != part.Not {
 			to = &yes
 		}
 		to.count++
+		to.hasMoves = to.hasMoves || found.hasMoves
 		if r.brief {
 			return
 		}
@@ -59,20 +61,20 @@ func (r judge) compareParts(e *scenarios.Expectation, facts *FindingFacts) (bool
 	if len(e.Any) > 0 {
 		held, isDecided = yes.count > 0, yes.count > 0
 	}
-	if doubts > 0 && !isDecided {
-		facts.tooMany = true
+	if doubt != nil && !isDecided {
+		*facts = *doubt
 		return true, ""
 	}
 	deciding := no
 	if held {
 		deciding = yes
 	}
-	facts.Parts = deciding.parts
+	facts.Parts, facts.hasMoves = deciding.parts, deciding.hasMoves
 	return held, strings.Join(slices.Compact(deciding.lines), "; ")
 }
 
-// isInDoubt reports whether a comparison has held only because the search for a better text gave up.
-func (f *FindingFacts) isInDoubt(held bool) bool { return held && f.tooMany }
+// isInDoubt reports whether a comparison says nothing: the search for a better text gave up, or there are no nodes.
+func (f *FindingFacts) isInDoubt(held bool) bool { return held && f.tooMany || f.needsNodes }
 
 // copyOf returns what a node has applied. As in parley log, one that is down keeps what it had, unless its disk is lost.
 func (r *runner) copyOf(c *capital) *terms.State {

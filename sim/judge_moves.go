@@ -65,6 +65,7 @@ func (r judge) compareMoves(e *scenarios.Expectation, facts *FindingFacts) (bool
 		}
 	}
 	held := slices.Min(c.counts) >= max(1, e.Times)
+	facts.hasMoves = held
 	if r.brief {
 		return held, ""
 	}

@@ -1,8 +1,6 @@
 package sim
 
 import (
-	"slices"
-
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 )
@@ -28,8 +26,8 @@ type Postponed struct {
 func (r *runner) scheduleWaitingSteps() {
 	waiting := r.waitingSteps[:0]
 	for _, step := range r.waitingSteps {
-		if r.isTriggered(step.Step) {
-			r.trigger(step)
+		if holds, byMove := r.isTriggered(step.Step); holds {
+			r.trigger(step, byMove)
 		} else {
 			waiting = append(waiting, step)
 		}
@@ -37,21 +35,22 @@ func (r *runner) scheduleWaitingSteps() {
 	r.waitingSteps = waiting
 }
 
-func (r *runner) isTriggered(step *scenarios.Step) bool {
+// isTriggered reports whether the condition of a step holds, and whether a move under "recorded" or "refused" is why.
+func (r *runner) isTriggered(step *scenarios.Step) (holds, byMove bool) {
 	if step.Trigger == nil {
-		return r.state.Holds(*step.When)
+		return r.state.Holds(*step.When), false
 	}
-	held, _ := judge{runner: r, state: r.state, brief: true, waits: true}.compare(step.Trigger, &FindingFacts{})
-	return held != step.Trigger.Not
+	var facts FindingFacts
+	held, _ := judge{runner: r, state: r.state, brief: true, waits: true}.compare(step.Trigger, &facts)
+	return held != step.Trigger.Not, facts.hasMoves
 }
 
 // trigger schedules a step. One that waits for a move follows it at once. One that waits for a state runs after the
 // timed steps of its instant, since the records of existing files depend on that.
-func (r *runner) trigger(step waitingStep) {
+func (r *runner) trigger(step waitingStep, byMove bool) {
 	next := r.actionOf(r.scenario.Charter.Zone.Add(r.now, step.delay), step.place)
-	isOfMove := func(e scenarios.Expectation) bool { return e.Recorded+e.Refused != "" }
 	switch {
-	case step.After.Max == 0 && slices.ContainsFunc(step.Trigger.Leaves(), isOfMove):
+	case step.After.Max == 0 && byMove:
 		next.priority = priorityReaction
 	case r.brief:
 	case step.After.Max > 0:

@@ -38,14 +38,17 @@ script:
   - {at: 0h, veto: truce, by: c}
 `
 	for when, want := range map[string]string{
-		"{recorded: propose}":            "propose say consent consent veto",
-		"{recorded: consent, by: b}":     "propose consent consent say veto",
-		"{recorded: consent, times: 3}":  "propose consent consent veto",
-		"{recorded: propose}, after: 1h": "propose consent consent veto say",
-		"{plan: truce, is: open}":        "propose consent consent veto say",
-		"{plan: truce, version: 1}":      "propose consent consent veto say",
-		"{Elections: soon, in: truce}":   "propose consent consent veto say",
-		"{leader: a}":                    "propose consent consent veto say",
+		"{recorded: propose}":                     "propose say consent consent veto",
+		"{recorded: consent, by: b}":              "propose consent consent say veto",
+		"{recorded: consent, times: 3}":           "propose consent consent veto",
+		"{recorded: propose}, after: 1h":          "propose consent consent veto say",
+		"{plan: truce, is: open}":                 "propose consent consent veto say",
+		"{plan: truce, version: 1}":               "propose consent consent veto say",
+		"{Elections: soon, in: truce}":            "propose consent consent veto say",
+		"{recorded: veto, not: true}":             "propose consent consent veto say",
+		"{any: [{consented: b}, {refused: say}]}": "propose consent consent veto say",
+		"{recorded: propose, node: c}":            "propose say consent consent veto",
+		"{leader: a}":                             "propose consent consent veto say",
 	} {
 		var got []string
 		for _, it := range play(t, parseText(t, fmt.Sprintf(file, when)), sim.Options{On: sim.Direct}).Timeline {

@@ -11,7 +11,11 @@ import (
 )
 
 // Who leads matters only together with a fault: a leader is not heard by those to whom its link is
-// cut, and "crash: leader" hits another capital. So a file without faults needs nothing of this.
+// cut, and "crash: leader" hits another capital. So a file without faults needs nothing of this, unless a step waits for a leader.
+
+func waitsForLeader(x scenarios.Step) bool {
+	return slices.ContainsFunc(x.Trigger.Leaves(), func(e scenarios.Expectation) bool { return e.Leader != "" })
+}
 
 // leaderAt returns who was elected last, up to and including a time.
 func (t *tester) leaderAt(r *sim.Report, at terms.Duration) (id string) {
@@ -113,7 +117,7 @@ func (t *tester) winnerMatters(run trial, f faultfile.Fault, test func(*sim.Repo
 func (t *tester) otherLeaders(work *share) ([]*Finding, error) {
 	defer work.finish()
 	script := t.file.Scenario.Script
-	if !replay.HasFaults(t.file.Scenario) {
+	if !replay.HasFaults(t.file.Scenario) && !slices.ContainsFunc(script, waitsForLeader) {
 		return []*Finding{}, nil
 	}
 	draws := t.drawsIn(t.base, script)

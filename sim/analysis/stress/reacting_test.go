@@ -3,6 +3,7 @@ package stress_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"testing"
 
 	"github.com/parley-sim/parley/sim/analysis/stress"
@@ -25,6 +26,7 @@ script:
 	text += "  - {when: {" + pick("recorded: amend", "plan: deal, version: 2") + pick("", "", "", ", node: b") + "}" + after() +
 		", " + pick("consent", "consent", "veto") + ": deal, by: b}\n"
 	return text + pick("",
+		"  - {when: {recorded: veto}, crash: leader, for: 20h}\n",
 		"  - {when: {recorded: amend}, crash: b, for: 20h}\n",
 		"  - {when: {refused: veto}, denounce: deal, by: b}\n",
 		"  - {at: 30h, when: {recorded: veto, not: true}, withdraw: deal, by: a}\n",
@@ -50,5 +52,21 @@ func TestTheSavingsLoseNothingInFilesThatReact(t *testing.T) {
 	}
 	if total == 0 {
 		t.Error("nothing was found")
+	}
+}
+
+func TestTheWinnerThatAStepWaitsForIsTried(t *testing.T) {
+	const file = `horizon: 3d
+capitals: [a, b, c]
+procedure: {rule: unanimous, window: 2d}
+plans: {deal: {}}
+script:
+  - {at: 0h, propose: deal, by: a}
+  - {at: 1d, consent: deal, by: [b, c]}
+  - {when: {leader: b}, withdraw: deal, by: a}
+`
+	electsB := func(f *stress.Finding) bool { return f.Kind == stress.Election && f.Capital == "b" }
+	if r := must(stress.Test(t.Context(), []byte(file), stress.Options{Seed: 1})); !slices.ContainsFunc(r.Findings, electsB) {
+		t.Error("no finding lets b lead")
 	}
 }

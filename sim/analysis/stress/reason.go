@@ -92,6 +92,11 @@ func (r *Result) causeOf(f *Finding) (c cause) {
 		}
 	}
 	c.hit = r.hitOf(f, c.scripted)
+	needsWinner := f.isElection() || f.needsOnlyElection || len(f.Elected) > 0
+	if needsWinner && slices.ContainsFunc(r.scenario.Script, waitsForLeader) { // that step can be why, and no delay
+		c.held = slices.DeleteFunc(c.held, func(h account.Hindrance) bool { return h.IsOnlyDelay() })
+		return c
+	}
 	isOneOfMany := f.Kind == Quorum && len(waits) > 1 // the first of those moves need not be the one that matters
 	isExplained := len(c.held)+len(c.saved) > 0 || c.hit != nil || f.isElection()
 	if !isExplained && !isOneOfMany {

@@ -119,13 +119,14 @@ func TestWhenAndExpectAgree(t *testing.T) {
 
 // differFromLog compares the findings about single nodes, from some index on, with the copies that parley log prints.
 func differFromLog(r *sim.Report, events []sim.Event, from int) (wrong []string) {
-	s := r.Scenario
+	s, compared := r.Scenario, 0
 	history, _ := copies.Replay(r.Record)
 	for m := range copies.Moments(&s.Charter, r.Record, events) {
 		for i := from; i < len(s.Expect); i++ {
 			if m.At != s.Start.Add(s.Expect[i].At.Min) {
 				continue
 			}
+			compared++
 			f := &r.Findings[i]
 			part := &f.Facts.Parts[0]
 			got, want := copies.Of([]terms.PlanView{*part.Plan})[0], history.After(m.Nodes[part.Node].Moves()).Plan("truce")
@@ -133,6 +134,9 @@ func differFromLog(r *sim.Report, events []sim.Event, from int) (wrong []string)
 				wrong = append(wrong, fmt.Sprintf("%s: %t, with %v, but the log has %v", f.Text, f.Held, got, want))
 			}
 		}
+	}
+	if compared != len(s.Expect)-from {
+		wrong = append(wrong, fmt.Sprint("copies compared: only ", compared))
 	}
 	return wrong
 }

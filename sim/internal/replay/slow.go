@@ -18,6 +18,9 @@ const mildDelay = scenarios.RaftPatience - 20*time.Millisecond
 func slowsMildly(s *scenarios.Scenario) bool {
 	longest := map[scenarios.Link]time.Duration{}
 	for _, step := range s.Script {
+		if step.Trigger.AboutNodes() {
+			return false
+		}
 		f := step.Fault
 		if f == nil {
 			continue

@@ -29,7 +29,7 @@ func (f *finder) expectsOutcome(plan string, outcome terms.Outcome) bool {
 func (f *finder) expectsNoEffect(m *terms.Move) bool {
 	return slices.ContainsFunc(f.expected, func(e scenarios.Expectation) bool {
 		isNever := e.Recorded == m.Verb && e.Not && e.At == nil && e.Within == nil
-		isNever = isNever && e.Times <= 1 && len(e.Nodes) == 0
+		isNever = isNever && e.Times <= 1 && (len(e.Nodes) == 0 || len(e.Nodes) == len(f.scenario.Parties))
 		return (isNever || e.Refused == m.Verb && !e.Not) && isAbout(&e, m)
 	})
 }
@@ -55,7 +55,8 @@ func (f *finder) expectsNoRun(i int) bool {
 	if step.Move != nil && !slices.ContainsFunc(step.By, isAwaited) {
 		return true
 	}
-	return f.isBranchNotTaken(i)
+	lacksItsFault := f.report.NotPlayed > 0 && step.Trigger.AboutNodes()
+	return lacksItsFault || f.isBranchNotTaken(i)
 }
 
 // isBranchNotTaken reports whether the condition of a step never came true, in a run that went as its file expects.
