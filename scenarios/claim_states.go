@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"slices"
+	"strconv"
 
 	"github.com/parley-sim/parley/node/terms"
 )
@@ -55,4 +56,18 @@ func (p *parser) setState(e *Expectation, state value, isStage bool) {
 	if isTaken {
 		p.reject(state, "another key gives the plan such a state already: leave out one, or list both if either will do")
 	}
+}
+
+// stageOf reads the name of a stage, or else its number, and returns the name.
+func (p *parser) stageOf(plan *Plan, v value) string {
+	names, word := p.stageNames(plan), p.word(v)
+	n, _ := strconv.Atoi(word)
+	switch {
+	case slices.Contains(names, word):
+	case 1 <= n && n <= len(names):
+		return names[n-1]
+	default:
+		p.rejectUnknown(v, "stage", names)
+	}
+	return word
 }

@@ -56,6 +56,7 @@ func (p *parser) lint(f value) {
 	p.lintScript(f.at("script").asList())
 	p.lintExpectations(f.at("expect").asList())
 	p.lintPlusTimes(f.at("script").asList())
+	p.lintUnsettled(f.at("script").asList())
 	p.lintNegations(f.at("expect"))
 	for _, step := range f.at("script").asList() {
 		p.lintNegations(step.at("when"))

@@ -54,3 +54,20 @@ func (p *parser) lintSingleValues(key value) {
 			"declare a range or options at the top of the file, below terms, as {quantity: FROM..TO} or {choice: […]}")
 	}
 }
+
+// lintUnsettled warns of a move with "settle: false" that no timed step meets on its way.
+func (p *parser) lintUnsettled(steps []value) {
+	last := map[Span]int{} // the last step of each time
+	for i, s := range p.scenario.Script {
+		if s.When == nil {
+			last[*s.At] = i
+		}
+	}
+	for i, s := range p.scenario.Script {
+		isLast := s.When == nil && last[*s.At] == i
+		if s.Move != nil && s.NoSettle && isLast {
+			p.warn(steps[i].at("settle"), "no step with the same time follows, so the clock goes on before this move is committed, "+
+				"and it can be lost without any fault: leave out settle: false")
+		}
+	}
+}

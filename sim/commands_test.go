@@ -89,6 +89,7 @@ func BenchmarkCommands(b *testing.B) {
 		{"why/talks-parties=50:5", bargainers("why", 28, 50), bargainers("why", 28, 5)},
 		{name: "analyze/points=15", large: command{"analyze", grown.Assembly{Articles: 10, Values: 4, Parties: 15, Yes: 15, WalkAway: 100}.Scenario()}},
 		{name: "analyze/majority=27", large: command{"analyze --samples 100", grown.Assembly{Articles: 12, Parties: 27, Yes: 14}.Scenario()}},
+		{name: "run/one-month-truce", large: command{"run", month}},
 		{name: "start", large: command{args: "version"}},
 		{name: "analyze/weighted=27", large: command{"analyze", grown.Scenario(grown.Weighted, 27)}},
 		{name: "stress/eu-council-vote", large: command{"stress", council}},

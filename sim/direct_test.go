@@ -79,7 +79,9 @@ func compareWithoutFaults(t testingT, s *scenarios.Scenario, seed int64) *sim.Re
 		t.Fatalf("%s: without nodes, Play returned the error %v", s.ID, err)
 	}
 	compareReports(t, "Play without nodes", virtual, direct)
-	if direct.RecordHash != virtual.RecordHash || direct.NotPlayed > 0 || !direct.ChecksHeld() || len(direct.Checks) != 1 || direct.Status() != virtual.Status() {
+	needsNodes := slices.ContainsFunc(direct.Findings, func(f sim.Finding) bool { return f.Unjudged })
+	hasOtherStatus := direct.Status() != virtual.Status() && !needsNodes
+	if direct.RecordHash != virtual.RecordHash || direct.NotPlayed > 0 || !direct.ChecksHeld() || len(direct.Checks) != 1 || hasOtherStatus {
 		t.Errorf("%s, seed %d, without nodes: got the record hash %x, %d faults that were not played, the exit status %d and the checks %+v; want %x, 0, %d and one check that held",
 			s.ID, seed, direct.RecordHash, direct.NotPlayed, direct.Status(), direct.Checks, virtual.RecordHash, virtual.Status())
 	}

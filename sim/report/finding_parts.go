@@ -79,7 +79,8 @@ func (w Words) foundConsents(wanted []string, f *sim.FindingFacts) string {
 		return version + "no consent that counts"
 	}
 	missing := without(wanted, f.Consents)
-	return version + "the consent of " + w.ListAll(f.Consents) +
+	hasStages := len(w.charter.Procedure(f.Plan.Procedure).Stages) > 1
+	return only(hasStages, "over all stages, ") + version + "the consent of " + w.ListAll(f.Consents) +
 		only(len(missing) > 0, ", but not of "+text.Join(w.names(missing), "or"))
 }
 
