@@ -90,11 +90,12 @@ func (f *faulted) isPolitical() bool {
 func (f *faulted) verdict(plan string) Moment {
 	v, m := f.view(plan), f.standing(plan, true)
 	told := f.words.Book().Plan(v)
+	isUndecided := v.Outcome == terms.Open
 	switch {
-	case len(f.report.Voteless) > 0 && v.DecidedAt == 0:
+	case len(f.report.Voteless) > 0 && isUndecided:
 		m.Headline, m.Badge, m.BadgeSymbol = "Too few nodes to decide.", "UNKNOWN", Open
 		m.Reason = text.OneLine("The nodes that can vote are no majority, so they have no leader. " + strings.Join(f.words.Hindrances(told), " "))
-	case f.report.NoQuorum && v.DecidedAt == 0:
+	case f.report.NoQuorum && isUndecided:
 		m.Headline, m.Badge, m.BadgeSymbol, m.Reason = "Too few nodes are connected.", "UNKNOWN", Open, f.repairs(f.events)
 	case told.Cause != account.Parties, told.FailsOtherwise():
 		m = f.Recorded(v)
