@@ -59,11 +59,12 @@ func (f *finder) expectsNoRun(i int) bool {
 	return lacksItsFault || f.isBranchNotTaken(i)
 }
 
-// isBranchNotTaken reports whether the condition of a step never came true, in a run that went as its file expects.
+// isBranchNotTaken reports whether the condition of a step never came true, and need not: the run went as its file
+// expects, or the step is a fallback.
 func (f *finder) isBranchNotTaken(i int) bool {
 	step := &f.scenario.Script[i]
 	fails := func(x sim.Finding) bool { return !x.Held && !x.Unjudged }
 	isAsExpected := len(f.report.Findings) > 0 && !slices.ContainsFunc(f.report.Findings, fails)
 	cameTrue := slices.ContainsFunc(f.report.Postponed, func(p sim.Postponed) bool { return p.Step == i })
-	return step.When != nil && !cameTrue && isAsExpected
+	return step.When != nil && !cameTrue && (isAsExpected || f.isUnneededFallback(step))
 }
