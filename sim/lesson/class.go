@@ -21,9 +21,20 @@ func Class(all []Summary) []chart.Section {
 	best := map[string]map[string]Summary{} // the work with the most points, by student and exercise
 	exercises := map[string]Summary{}       // any work in each exercise
 	files := map[string]map[string]bool{}   // by student: the files from the workbench, and the folders that have the same exercise as other work
+	type savedFile struct {
+		student    string
+		hasPuzzles bool
+	}
+	first := map[savedFile]string{}
 	for _, g := range all {
 		if g.Error != "" && !g.inDownload {
-			if failed.Blocks = append(failed.Blocks, chart.Para{Text: g.Folder + ": " + text.OneLine(g.Error), Look: chart.Bad, Mark: "-"}); g.Student == "" {
+			where := g.Folder
+			if isPuzzle(g.Lesson) {
+				where += ", " + g.column()
+			}
+			line := chart.Para{Text: where + ": " + text.OneLine(g.Error), Look: chart.Bad, Mark: "-"}
+			failed.Blocks = append(failed.Blocks, line)
+			if g.Student == "" {
 				continue
 			}
 		}
@@ -34,7 +45,11 @@ func Class(all []Summary) []chart.Section {
 			best[g.Student], files[g.Student] = map[string]Summary{}, map[string]bool{}
 		}
 		if filepath.Ext(g.Folder) == ".json" && !g.inDownload {
-			files[g.Student][g.Folder] = true
+			kind := savedFile{g.Student, isPuzzle(g.Lesson)}
+			first[kind] = cmp.Or(first[kind], g.Folder)
+			if !kind.hasPuzzles || first[kind] != g.Folder { // one file of puzzles beside other work is no namesake's
+				files[g.Student][g.Folder], files[g.Student][first[kind]] = true, true
+			}
 		}
 		b, known := best[g.Student][g.column()]
 		if known {
@@ -80,6 +95,7 @@ func Class(all []Summary) []chart.Section {
 		l := exercises[n].exercise
 		if l == nil { // a summary that was read from JSON
 			l, _ = Find(n)
+			l = cmp.Or(l, FindPuzzle(n))
 		}
 		if l != nil {
 			sections = append(sections, firstPredictions(l, best))
@@ -161,6 +177,9 @@ func (g *Summary) cell() string {
 // student and exercise.
 func firstPredictions(l *lessons.Lesson, best map[string]map[string]Summary) chart.Section {
 	section := chart.Section{Heading: fmt.Sprintf("First predictions in exercise %s: %s", shortName(l), l.Title)}
+	if isPuzzle(l.Number) {
+		section.Heading = fmt.Sprintf("First answers in puzzle %s: %s", shortName(l), l.Title)
+	}
 	for _, q := range l.Questions {
 		given := map[string]int{}
 		for _, of := range best {
@@ -186,6 +205,11 @@ func firstPredictions(l *lessons.Lesson, best map[string]map[string]Summary) cha
 			bars.Rows = append(bars.Rows, bar)
 		}
 		section.Blocks = append(section.Blocks, bars)
+		if isPuzzle(l.Number) { // a teacher has no file in which to look the words up
+			for _, o := range q.Options {
+				section.Blocks = append(section.Blocks, chart.Para{Text: o.Is + ": " + o.Says, Look: chart.Faint, Mark: "-"})
+			}
+		}
 	}
 	return section
 }

@@ -59,6 +59,9 @@ func Find(word string) (*lessons.Lesson, error) {
 			return l, nil
 		}
 	}
+	if FindPuzzle(word) != nil {
+		return nil, inputf("%s is a puzzle, which has no folder: run parley stage, and click Puzzles", word)
+	}
 	return nil, inputf("there is no exercise %.40q; choose a number from 1 to %d (to list the exercises, run parley lesson)", word, len(all))
 }
 
@@ -247,7 +250,7 @@ func shortName(l *lessons.Lesson) string {
 	if l.Number == 0 {
 		return l.ID
 	}
-	return fmt.Sprint(l.Number)
+	return labelOf(l.Number)
 }
 
 // origin returns the argument with which parley lesson start finds the exercise of a folder.

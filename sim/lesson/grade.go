@@ -84,6 +84,7 @@ type Grade struct {
 	Points, Of int      // the points that the student gets, and the most that are possible
 	Unanswered []string // the ids of the questions without an answer; if there are any, nothing was played
 
+	address     string            // of a puzzle
 	otherFormat string            // the format under which the file was graded, if it has another
 	submission  *submission       // has the runs, for Tries
 	texts       map[string]string // the answers in free text, by the question's id

@@ -77,6 +77,7 @@ func (m Marking) GradeAll(ctx context.Context, paths []string) ([]Summary, error
 		}
 	}
 	NameStudents(k.all, tops)
+	joinPuzzles(k.all)
 	k.gradeSenders()
 	return k.all, ctx.Err()
 }
@@ -200,12 +201,16 @@ func (k *marker) gradeSenders() {
 			rows = append(rows, g)
 		}
 	}
+	authors := map[[sha256.Size]byte][]string{}
+	for _, g := range rows {
+		authors[g.content] = append(authors[g.content], g.Student)
+	}
 	for i := range rows {
 		g := &rows[i]
 		var others []string
-		for _, x := range rows {
-			if x.Student != g.Student && g.Checks > 0 && g.Error == "" && x.content == g.content {
-				others = append(others, x.Student)
+		for _, student := range authors[g.content] {
+			if student != g.Student && g.Checks > 0 && g.Error == "" {
+				others = append(others, student)
 			}
 		}
 		if n := len(others); n > 3 {

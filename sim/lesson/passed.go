@@ -27,6 +27,10 @@ func (k *marker) orPassed(present Summary, p *piece, b *budget) Summary {
 	if present.Passed || present.technical || p.folder == nil || p.folder.State.PassedAt == nil {
 		return present
 	}
+	if isPuzzle(present.Lesson) { // its address is already the one that has solved it, if any has
+		present.PassedAt = nil
+		return present
+	}
 	f := p.folder
 	day := f.State.PassedAt.Format(time.DateOnly)
 	if len(f.State.PassedFiles) > 0 {

@@ -37,7 +37,10 @@ func workBelow(path string, levels int, whole func(string) bool) (found []string
 		return []string{path}
 	}
 	list, err := os.ReadDir(path)
-	if _, missing := os.Stat(filepath.Join(path, StateFile)); missing == nil || err != nil && slices.Contains(handedIn, strings.ToLower(filepath.Ext(path))) {
+	if _, missing := os.Stat(filepath.Join(path, StateFile)); missing == nil {
+		return append([]string{path}, puzzleFilesIn(path, list)...)
+	}
+	if err != nil && slices.Contains(handedIn, strings.ToLower(filepath.Ext(path))) {
 		return []string{path}
 	}
 	for _, e := range list {

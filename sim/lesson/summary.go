@@ -22,7 +22,7 @@ import (
 type Summary struct {
 	Folder       string     `json:"folder"`  // the folder of the exercise, or the path of a file that the workbench has saved
 	Student      string     `json:"student"` // the name of the student: see [OpenAll]; "" if it is not known, as in parley lesson check
-	Lesson       int        `json:"lesson"`  // the number of the exercise; 0 if it is not known, or a teacher's own
+	Lesson       int        `json:"lesson"`  // the number of the exercise, from 101 for puzzles; 0 if it is not known, or a teacher's own
 	ID           string     `json:"id"`      // the id of the exercise; "" if it is not known
 	Title        string     `json:"title"`
 	Passed       bool       `json:"passed"`
@@ -45,6 +45,7 @@ type Summary struct {
 	StudentID string            `json:"student_id,omitempty"` // the student's number in a download of Moodle or Canvas
 	Version   string            `json:"version,omitempty"`    // OtherWords or OtherTask; "" if the student had the teacher's present version, or it is not known
 	Notes     []string          `json:"notes,omitempty"`      // what the teacher should look at, such as a classmate's name in the file
+	Address   string            `json:"address,omitempty"`    // of a puzzle: what follows #stage=
 
 	exercise   *lessons.Lesson
 	technical  bool     // the error is not the student's or the teacher's
@@ -73,7 +74,10 @@ func Summarize(f *Folder, g *Grade, err error) Summary {
 	if g != nil {
 		out.Passed, out.Points = g.Passed, g.Points
 		out.Unanswered, out.Results = append(out.Unanswered, g.Unanswered...), append(out.Results, g.Results...)
-		out.Texts = g.texts
+		out.Texts, out.Address = g.texts, g.address
+	}
+	if isPuzzle(out.Lesson) && out.Passed && out.SolutionUsed && f.State.PassedAlone {
+		out.note("solved before the solution was shown")
 	}
 	if err != nil {
 		out.Error, out.technical = strings.TrimRight(err.Error(), "\n"), !errors.As(err, new(*InputError))
@@ -89,6 +93,9 @@ func (g *Summary) whyNot(feedback bool) string {
 	}
 	if g.absent {
 		return g.noWork()
+	}
+	if isPuzzle(g.Lesson) {
+		return g.whyUnsolved()
 	}
 	if len(g.Unanswered) > 0 {
 		return "no prediction for " + text.Join(g.Unanswered, "and")
@@ -120,10 +127,11 @@ func (g *Summary) column() string {
 	if g.Lesson == 0 && g.ID != "" {
 		return g.ID
 	}
-	return fmt.Sprint(g.Lesson)
+	return labelOf(g.Lesson)
 }
 
-// CSV writes a header, and a line for each summary. Each question with free text has a column at the end.
+// CSV writes a header, and a line for each summary. Each question with free text has a column at the end,
+// and so have the addresses of puzzles.
 func CSV(w io.Writer, all []Summary) error {
 	rows := [][]string{{"student", "exercise", "title", "passed", "points", "of", "checks", "hints", "solution_used", "passed_at", "first_predictions",
 		"error", "folder", "reason", "student_id", "version", "notes"}}
@@ -137,6 +145,10 @@ func CSV(w io.Writer, all []Summary) error {
 				texts, rows[0] = append(texts, q.ID), append(rows[0], "text_"+q.ID)
 			}
 		}
+	}
+	hasPuzzles := slices.ContainsFunc(all, func(g Summary) bool { return isPuzzle(g.Lesson) })
+	if hasPuzzles {
+		rows[0] = append(rows[0], "address")
 	}
 	for _, g := range all {
 		var first []string
@@ -154,6 +166,9 @@ func CSV(w io.Writer, all []Summary) error {
 		row = append(row, g.Reason, g.StudentID, g.Version, strings.Join(g.Notes, "; "))
 		for _, id := range texts {
 			row = append(row, g.Texts[id])
+		}
+		if hasPuzzles {
+			row = append(row, g.Address)
 		}
 		rows = append(rows, row)
 	}
@@ -188,6 +203,8 @@ func JUnit(w io.Writer, grades []Summary) error {
 			switch {
 			case r.Skipped:
 				c.Skipped = &junit.Result{Message: "not checked, because an earlier check failed"}
+			case !r.Held && g.Passed:
+				c.Skipped = &junit.Result{Message: "the first answer was wrong, which does not fail a puzzle"}
 			case !r.Held:
 				c.Failure = &junit.Result{Message: map[string]string{Question: "the answer is wrong", Check: "the condition is not met"}[r.Kind], Type: r.Kind, Data: text.Clean(r.Feedback)}
 			}

@@ -25,6 +25,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/lessons"
+	"github.com/parley-sim/parley/sim/internal/progress"
 	"github.com/parley-sim/parley/sim/internal/stage"
 	"github.com/parley-sim/parley/sim/lesson"
 	"github.com/parley-sim/parley/sim/report"
@@ -43,6 +44,7 @@ type Engine struct {
 
 	readings *readings
 	stages   stage.House
+	puzzles  progress.Keeper
 	gestures atomic.Int32 // how many are being played; a strip waits for them
 	strips   atomic.Int64 // how many were asked for; only the last is finished
 
@@ -153,6 +155,9 @@ func (e *Engine) Ask(ctx context.Context, name string, data json.RawMessage, pro
 	}
 	if name == "stage" { // a press on the stage, which has no file
 		return e.stages.Ask(data)
+	}
+	if name == "progress" {
+		return e.mergeProgress(data)
 	}
 	if err := json.Unmarshal(data, q); len(data) > 0 && err != nil {
 		return nil, fmt.Errorf("the data of the question cannot be read: %w", err)
@@ -341,4 +346,13 @@ func (e *Engine) Opening(ctx context.Context, text, file string) (*Opening, erro
 		o.Tries, err = e.tries(ctx, q, func(any) {})
 	}
 	return o, err
+}
+
+// mergeProgress adds to the progress in the puzzles, which the page stores.
+func (e *Engine) mergeProgress(data []byte) (*progress.Answer, error) {
+	var q progress.Question
+	if err := json.Unmarshal(data, &q); err != nil {
+		return nil, fmt.Errorf("the data of the question cannot be read: %w", err)
+	}
+	return e.puzzles.Merge(&e.stages, q)
 }

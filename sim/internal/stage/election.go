@@ -108,7 +108,7 @@ func (s *Stage) countVote(m *message, answer *raft.RequestVoteResponse) {
 		step = step.And("That is of term %d, so %s is a follower again, in that term.", now.term, name)
 	default:
 		step = step.And("It has %s, and needs %d.", text.Count(n.votes, "vote"), s.majority())
-		if rivals := s.splitBetween(term); rivals != nil {
+		if rivals := s.splitBetween(term); rivals != nil && !s.forgets() {
 			step = step.And("The vote is split between %s: only a new term can bring a leader.", s.names.List(rivals))
 		}
 	}

@@ -1,17 +1,18 @@
-// What parley.html shows at a first visit, in place of the workbench: what Parley is, and four ways in.
+// What parley.html shows at a first visit, in place of the workbench: what Parley is, and five ways in.
 
 import { h } from "../../internal/web/dom.js";
 
 const SENTENCE = "Parley simulates ceasefire talks in which each capital is a Raft node, so that you can see when a party says no, and when only the network fails.";
 
 export class Greeting {
-  /** @param {{watch: () => void, stage: () => void, exercises: () => void, onclose: () => void}} hooks */
-  constructor({ watch, stage, exercises, onclose }) {
+  /** @param {Record<"watch" | "stage" | "puzzles" | "exercises" | "onclose", () => void>} hooks */
+  constructor({ watch, stage, puzzles, exercises, onclose }) {
     this.onclose = onclose;
     this.isOpen = false;
     const ways = [
       { title: "Watch a negotiation", words: "A partition keeps out a veto. Drag its end, and see the outcome change.", run: watch },
       { title: "Break Raft on the stage", words: "Crash a node or cut a link, and follow each vote and commit.", run: stage },
+      { title: "Solve a Raft puzzle", words: "Be the network and the clocks. Can you get three leaders?", run: puzzles },
       { title: "Do an exercise", words: "Predict what happens, change the scenario, and check your answer.", run: exercises },
       { title: "Try a text", words: "Change the articles of a draft, and see who would accept it.", run: () => this.close() },
     ];

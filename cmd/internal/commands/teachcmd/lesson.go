@@ -53,7 +53,7 @@ func LessonCommand(e *console.Env) *cli.Command {
 			console.JSONFlag(),
 			console.BoolFlag("allow-programs", "report: run the programs of the students; check: "+
 				"run those of an exercise that does not come with Parley"),
-			&cli.StringSliceFlag{Name: "exercise", Usage: "report: only exercise `N`, with one line for each student. Or the folder of your own exercise, which then counts instead of the copies that students hand in; repeat it for earlier versions"},
+			&cli.StringSliceFlag{Name: "exercise", Usage: "report: only exercise `N`, or a puzzle such as P3, with one line for each student. Or the folder of your own exercise, which then counts instead of the copies that students hand in; repeat it for earlier versions"},
 			&cli.StringFlag{Name: "junit", Usage: "report: write JUnit XML to file `F`"},
 			&cli.StringFlag{Name: "csv", Usage: "report: write a table for a spreadsheet to file `F`"},
 		),
@@ -102,7 +102,8 @@ func (l *lessonCall) list([]string) error {
 			"points": x.Points(), "folder": x.Folder(), "courses": x.Courses})
 		text += fmt.Sprintf("%2d  %-45s %3d min  %s\n    %s\n", x.Number, x.Title, x.Minutes, strings.Join(x.Courses, ", "), x.Teaches)
 	}
-	return l.Output(l.c, list, text+"\nTo begin with the first exercise: parley lesson start 1\n")
+	text += "\nFor eleven puzzles on Raft, run parley stage, and click Puzzles.\n"
+	return l.Output(l.c, list, text+"To begin with the first exercise: parley lesson start 1\n")
 }
 
 // start writes the files of an exercise into a folder, and prints the task.

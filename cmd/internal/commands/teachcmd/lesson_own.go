@@ -7,6 +7,7 @@ import (
 	"os"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/scenarios/lessons"
@@ -43,6 +44,11 @@ func exercisesToMark(values []string) (only *lessons.Lesson, originals []*lesson
 			continue
 		}
 		x, unknown := lesson.Find(value)
+		if puzzle := lesson.FindPuzzle(value); puzzle != nil {
+			x, unknown = puzzle, nil
+		} else if isPuzzleLabel(value) {
+			return nil, nil, console.Usagef("lesson report: there is no puzzle %s; choose one from P1 to P11", value)
+		}
 		if _, notNumber := strconv.Atoi(value); unknown != nil && notNumber != nil {
 			return nil, nil, err
 		}
@@ -56,6 +62,12 @@ func exercisesToMark(values []string) (only *lessons.Lesson, originals []*lesson
 		only = x
 	}
 	return only, originals, nil
+}
+
+func isPuzzleLabel(word string) bool {
+	digits, found := strings.CutPrefix(strings.ToUpper(word), "P")
+	_, notNumber := strconv.Atoi(digits)
+	return found && notNumber == nil
 }
 
 // headed returns a text of an exercise below its title, without characters that control a terminal.

@@ -23,14 +23,19 @@ export function heldBy({ holds }) {
  * @param {number} chosen
  */
 export function clientOf({ nodes }, chosen) {
-  const { name, holds, move, read } = nodes[chosen];
-  const requests = [move, read].filter(Boolean).sort((a, b) => a.serial - b.serial);
+  const { name, holds } = nodes[chosen];
+  const requests = requestsOf(nodes[chosen]);
   const state = holds ? `${name} holds a buffer of ${holds.buffer}` : `${name}'s state machine is empty`;
   return [
     h("p", {}, h("b", {}, state), holds && [h(`span.badge.${SIGNS[holds.standing]}`, {}, holds.standing), h("small", {}, "All must consent.")]),
     h("ul", {}, nodes.map((node, c) => answerOf(node.name, holds?.answers[c] ?? ""))),
-    h("div.stage-requests", {}, requests.length ? requests.map((r) => lineOf(name, r)) : `${name}'s client has no request yet.`),
+    h("div.stage-requests", {}, requests.length ? requests : `${name}'s client has no request yet.`),
   ];
+}
+
+/** @param {import("./stage.js").StageNode} node */
+export function requestsOf({ name, move, read }) {
+  return [move, read].filter(Boolean).sort((a, b) => a.serial - b.serial).map((r) => lineOf(name, r));
 }
 
 /**

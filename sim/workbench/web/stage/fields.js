@@ -134,3 +134,9 @@ export const LEADER_MEANINGS = {
   nextIndex: "The entry to send next. It is a guess: it starts after the log with which the leader was elected, " +
     "goes back with a refusal, and rises with a success. So it can be too high, and cannot decide a commit.",
 };
+
+/** @type {Record<string, string>} */
+export const FAULTY_MEANINGS = {
+  votedFor: "Who has its vote in currentTerm, as far as it remembers. Raft needs this to survive a crash. " +
+    "This disk loses it, so the node can vote twice in a term.",
+};

@@ -22,9 +22,10 @@ export function leaderIn({ nodes }, chosen) {
 /**
  * @param {Frame} frame
  * @param {StageNode} [leader] whose nextIndex and matchIndex are drawn
+ * @param {{columns?: number, midway?: Frame[]}} [more] midway has skipped steps, whose deleted entries are drawn too
  */
-export function logsOf({ nodes, first }, leader) {
-  const last = first + COLUMNS - 1;
+export function logsOf({ nodes, first }, leader, { columns = COLUMNS, midway = [] } = {}) {
+  const last = first + columns - 1;
   return [
     h("div.indexes", {}, indexRow("Index", first, last), h("span.stage-holds", {}, "Holds")),
     h("ul", {}, nodes.map((node, c) => {
@@ -34,11 +35,28 @@ export function logsOf({ nodes, first }, leader) {
       const progress = leader?.match && leader.next && leader !== node ? { match: leader.match[c], next: leader.next[c] } : null;
       const status = progress ? `match ${progress.match} · next ${progress.next}` : own;
       const row = logRow({ name: node.role === "leader" ? `${node.name} ★` : node.name, status, summary: `${node.role} in term ${node.term}`, down },
-        [node.entries.map((entry, i) => at(boxFor(node, first + i, entry), i)), progress && marksFor(progress, first)]);
+        [node.entries.map((entry, i) => at(boxFor(node, first + i, entry), i)), progress && marksFor(progress, first),
+          midway.map((step) => deletedIn(step, c, first, last))]);
       row.append(heldBy(node));
       return row;
     })),
   ];
+}
+
+/**
+ * deletedIn returns the entries between two indexes that a step deletes from a log.
+ * @param {Frame} step
+ * @param {number} c
+ * @param {number} first
+ * @param {number} last
+ */
+function deletedIn(step, c, first, last) {
+  const node = step.nodes[c];
+  const from = Math.max(node.goneFrom ?? Infinity, first);
+  return node.entries.map((entry, i) => {
+    const index = step.first + i;
+    return index >= from && index <= last && at(boxFor(node, index, entry), index - first);
+  });
 }
 
 /** @param {StageNode} [leader] see logsOf */

@@ -1,0 +1,191 @@
+package stage
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/hashicorp/raft"
+
+	"github.com/parley-sim/parley/sim/internal/raftsteps"
+)
+
+// The goals and dead ends of the puzzles. They read the nodes, since a frame has only a part of each log.
+
+const (
+	firstTerm = 2 // in which London leads at the start
+	contested = 4 // the first index after the proposal; London's veto goes there
+
+	proposed, amended = "20 km", "10 km"
+)
+
+func atLeast(text string, n, of int) Tick {
+	return Tick{Text: text, Held: n >= of, Now: fmt.Sprintf("%d of %d", n, of)}
+}
+
+func (t Tick) once() Tick {
+	t.stays = true
+	return t
+}
+
+func (s *Stage) count(is func(state) bool) (n int) {
+	for _, node := range s.shown {
+		if is(node) {
+			n++
+		}
+	}
+	return n
+}
+
+func hasVeto(n state) bool { return n.termAt(contested) == firstTerm }
+
+func holdsAmendment(n state) bool { return n.Holds != nil && n.Holds.Buffer == amended }
+
+// committedTerm returns the term of the contested entry once a node has known it to be committed, and else 0.
+func (s *Stage) committedTerm() uint64 {
+	if len(s.plan.termOf) < contested {
+		return 0
+	}
+	return s.plan.termOf[contested-1]
+}
+
+func (s *Stage) latestTerm() (term uint64) {
+	for _, n := range s.shown {
+		term = max(term, n.term)
+	}
+	return term
+}
+
+func (s *Stage) leads(c int) Tick {
+	return Tick{Text: s.names[c] + " is a leader", Held: s.shown[c].role == raft.Leader}
+}
+
+func kyivCommits(s *Stage) []Tick {
+	commit := s.shown[kyiv].commit
+	return []Tick{
+		s.leads(kyiv),
+		{Text: "Its commit index reaches 4", Held: commit >= contested, Now: fmt.Sprint("now ", commit)},
+	}
+}
+
+func deposedWithoutVotes(s *Stage) []Tick {
+	unspent := s.those(func(c int) bool { return c != kyiv && s.shown[c].vote == raftsteps.Nobody })
+	return []Tick{
+		{Text: "Nobody leads", Held: len(s.leaders()) == 0},
+		atLeast("All are past term 2", s.count(func(n state) bool { return n.term > firstTerm }), 3),
+		atLeast("London and Paris have not voted", len(unspent), 2),
+	}
+}
+
+func splitInThree(s *Stage) []Tick {
+	term := max(s.latestTerm(), firstTerm+1)
+	votes, all, most := map[int]int{}, 0, 0
+	for _, n := range s.shown {
+		if n.term == term && n.vote != raftsteps.Nobody {
+			votes[n.vote]++
+			all++
+			most = max(most, votes[n.vote])
+		}
+	}
+	return []Tick{
+		{Text: "Exactly three stand in a new term", Held: len(votes) == 3, Now: fmt.Sprint("now ", len(votes))},
+		atLeast("All have voted in that term", all, 5),
+		{Text: "Nobody is given three votes", Held: most < 3, Now: fmt.Sprint("most: ", most)},
+	}
+}
+
+func threeLeaders(s *Stage) []Tick {
+	return []Tick{atLeast("Three nodes are leaders", len(s.leaders()), 3)}
+}
+
+func committedUnknown(s *Stage) []Tick {
+	left := len(s.queue) + len(s.held)
+	return []Tick{
+		atLeast("The veto is in all logs", s.count(hasVeto), 5),
+		{Text: "London leads, with commit index 3", Held: s.leads(london).Held && s.committedTerm() == 0},
+		{Text: "No message is on its way", Held: left == 0, Now: fmt.Sprint(left, " left")},
+	}
+}
+
+func commitIsKnown(s *Stage) string {
+	if s.committedTerm() == 0 {
+		return ""
+	}
+	return "A leader has learned that a majority has the veto, and has raised its commit index."
+}
+
+func vetoSaved(s *Stage) []Tick {
+	copies := fmt.Sprintf("in %d of 5 logs", s.count(hasVeto))
+	return []Tick{{Text: "A leader commits the veto", Held: s.committedTerm() == firstTerm, Now: copies}, s.leads(paris)}
+}
+
+func vetoIsReplaced(s *Stage) string {
+	if s.committedTerm() <= firstTerm {
+		return ""
+	}
+	return "Another entry 4 is committed, so the veto can never count."
+}
+
+func shorterLogWins(s *Stage) []Tick {
+	voted := Tick{Text: "London votes for another node"}
+	leads := Tick{Text: "That node leads in London's term"}
+	shorter := Tick{Text: "Its log is shorter than London's"}
+	if l := s.shown[london]; l.vote != london && l.vote != raftsteps.Nobody {
+		n := s.shown[l.vote]
+		voted.Held, voted.Now = true, s.names[l.vote]
+		leads.Held = n.is(raft.Leader, l.term)
+		shorter.Held, shorter.Now = n.last() < l.last(), fmt.Sprint(n.last(), " to ", l.last())
+	}
+	return []Tick{voted, leads, shorter}
+}
+
+func newestLeaderIsStale(s *Stage) []Tick {
+	term := s.latestTerm()
+	hasHeard := func(n state) bool { return n.Move.Fate == recorded }
+	isStale := func(n state) bool { return n.is(raft.Leader, term) && n.Holds != nil && n.Holds.Buffer == proposed }
+	return []Tick{
+		{Text: "A client hears that 10 km is recorded", Held: s.count(hasHeard) > 0},
+		{Text: "The latest term's leader holds 20 km", Held: s.count(isStale) > 0},
+	}
+}
+
+func noneIsStale(s *Stage) string {
+	if s.count(holdsAmendment) < len(s.nodes) {
+		return ""
+	}
+	return "All nodes hold 10 km now, so none can be stale."
+}
+
+func settledByRetry(s *Stage) []Tick {
+	l := s.shown[london]
+	countsUnknown := l.Move.Fate == unknown && s.count(holdsAmendment) > 0
+	hasRepeat := slices.ContainsFunc(l.log[:min(l.commit, l.last())], func(e entry) bool { return e.isRepeat })
+	return []Tick{
+		Tick{Text: "First: 10 km counts, fate “unknown”", Held: countsUnknown}.once(),
+		{Text: "London's commit index covers a repeat", Held: hasRepeat},
+		{Text: "Its client hears “recorded”", Held: l.Move.Fate == recorded},
+	}
+}
+
+func answeredTooEarly(s *Stage) string {
+	if s.shown[london].Move.Fate != recorded || s.verdict.Ticks[0].Held {
+		return ""
+	}
+	return "The client has its answer, so the fate can no longer be unknown."
+}
+
+func vetoErased(s *Stage) []Tick {
+	return []Tick{
+		atLeast("First: the veto is in three logs", s.count(hasVeto), 3).once(),
+		{Text: "Then: another entry 4 is committed", Held: s.committedTerm() > firstTerm},
+	}
+}
+
+func decidedTooEarly(s *Stage) string {
+	switch s.committedTerm() {
+	case 0:
+		return ""
+	case firstTerm:
+		return "The veto is committed, so every later leader has it."
+	}
+	return "Another entry 4 was committed before the veto was in three logs."
+}

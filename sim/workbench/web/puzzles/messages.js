@@ -1,0 +1,72 @@
+// The list of the messages on their way.
+
+import { count, h, put } from "../../../internal/web/dom.js";
+import { termClass } from "../../../internal/web/logrows.js";
+import { contentIn } from "../stage/card.js";
+import { button } from "../stage/parts.js";
+
+/** @typedef {import("../stage/stage.js").Flight} Flight */
+/** @typedef {import("./game.js").Game} Game */
+
+const BUTTONS = {
+  Next: "makes one step: the oldest message arrives.",
+  "Run on": "steps to an election or a commit.",
+  Back: "takes back one step.",
+  "Undo move": "returns to before your last move, such as “Time out”.",
+};
+
+export class Messages {
+  /** @param {{press: (press: object) => void, open: (id: number) => void, point: (flight?: Flight) => void}} hooks */
+  constructor(hooks) {
+    this.hooks = hooks;
+    this.head = h("header");
+    this.rows = h("ol");
+    this.guide = h("div.puzzle-guide", {},
+      Object.entries(BUTTONS).map(([name, does]) => h("p", {}, h("b", {}, name), ` ${does}`)));
+    this.el = h("section.card.puzzle-messages", { "aria-label": "The messages" }, this.head, this.rows, this.guide);
+  }
+
+  /** @param {Game} game */
+  show(game) {
+    const { flying = [] } = game.frame;
+    const blocked = flying.filter((m) => m.lost).length;
+    const top = this.rows.scrollTop;
+    const about = blocked ? `${blocked} cannot arrive now` : "Oldest first. Number: the term.";
+    put(this.head, h("h2", {}, flying.length ? count(flying.length, "message") : "No message is on its way"),
+      flying.length > 0 && h("small", {}, about));
+    put(this.rows, flying.map((flight, place) => this.row(game, flight, place)));
+    this.rows.scrollTop = top;
+    this.guide.hidden = game.puzzle.number > 1;
+    this.hooks.point();
+  }
+
+  /**
+   * @param {Game} game
+   * @param {Flight} flight
+   * @param {number} place
+   */
+  row(game, flight, place) {
+    const { id, from, to, label, lost, held } = flight;
+    const route = `${game.frame.nodes[from].name} → ${game.frame.nodes[to].name}`;
+    const term = contentIn(game.frames, game.at, id)?.fields.term;
+    const act = (/** @type {string} */ press, /** @type {string} */ words) => game.allows(press) &&
+      button("", words, () => this.hooks.press({ do: press, message: id }),
+        { "data-key": `${press}-${place}`, "aria-label": `${words}: ${route}, ${label}` });
+    const [point, leave] = [() => this.hooks.point(flight), () => this.hooks.point()];
+    const open = { type: "button", title: "Show its fields", "data-key": `open-${place}` };
+    return h(`li${lost ? ".blocked" : ""}${held ? ".held" : ""}`,
+      { "data-id": id, onpointermove: point, onpointerleave: leave, onfocusin: point, onfocusout: leave },
+      h("button.puzzle-open", { ...open, onclick: () => this.hooks.open(id) }, h("span", {}, route),
+        term ? h(`i.${termClass(term)}`, {}, String(term)) : h("span"), h("span", {}, held && "held: ", label)),
+      lost ? h("small", {}, obstacleOf(flight, game.frame)) : act("deliver", "Deliver"), act("drop", "Lose"));
+  }
+}
+
+/**
+ * @param {Flight} flight one that cannot arrive
+ * @param {import("../stage/stage.js").Frame} frame
+ */
+function obstacleOf({ from, to }, { nodes, cut = [] }) {
+  if (cut.some((link) => link.includes(from) && link.includes(to))) return "link cut";
+  return nodes[to].role === "down" ? "is down" : "too late";
+}

@@ -1,0 +1,79 @@
+// The network of a puzzle, the clicks that it allows on a node, and the logs.
+
+import { h, put, setText } from "../../../internal/web/dom.js";
+import { requestsOf } from "../stage/client.js";
+import { logsOf } from "../stage/logs.js";
+import { StageNetwork } from "../stage/network.js";
+import { button } from "../stage/parts.js";
+
+/** @typedef {import("./game.js").Game} Game */
+
+/** Cut off and Reconnect are two buttons, since a partly connected node offers both. */
+const PRESSES = [{ amend: "Amend" }, { retry: "Retry" }, { timeout: "Time out" }, { isolate: "Cut off" },
+  { reconnect: "Reconnect" }, { crash: "Crash", restart: "Restart" }];
+
+const HOLDS = " is what a node holds after applying its log: a proposed truce with a buffer of 20 km, " +
+  "on which the parties have not decided yet.";
+
+export class Nodes {
+  /** @param {{press: (press: object) => void, choose: (chosen: number[]) => void, open: () => void}} hooks */
+  constructor(hooks) {
+    this.hooks = hooks;
+    this.picture = h("div.network");
+    this.owner = h("b");
+    this.help = h("span");
+    this.buttons = h("div");
+    const state = h("button.link", { type: "button", onclick: hooks.open }, "State");
+    this.el = h("section.card.stage-net", { "aria-label": "The nodes" }, this.picture,
+      h("div.stage-presses", {}, h("p", {}, this.owner, state, this.help), this.buttons));
+    this.logs = h("section.card.logs", { "aria-label": "The logs" });
+  }
+
+  /**
+   * @param {Game} game
+   * @param {number} chosen
+   */
+  show(game, chosen) {
+    const { frame } = game;
+    if (this.network?.places.length !== frame.nodes.length) {
+      this.network = new StageNetwork(frame, this.hooks.choose); // arrows take no clicks, since they cover the links
+      put(this.picture, this.network.svg);
+      this.network.resized();
+    }
+    this.network.showFrame(frame);
+    this.network.choose([chosen]);
+    this.el.classList.toggle("no-links", !game.allows("cut"));
+    setText(this.owner, frame.nodes[chosen].name);
+    setText(this.help, game.allows("cut") ? "Click a node or link." : "Click a node.");
+    put(this.buttons, this.pressesOn(game, chosen));
+    this.showLogs(game);
+  }
+
+  /**
+   * @param {Game} game
+   * @param {number} capital
+   */
+  pressesOn(game, capital) {
+    const { presses, role } = game.frame.nodes[capital];
+    const groups = PRESSES.map(Object.entries).filter(([[press]]) => game.puzzle.allowed.includes(press));
+    if (!groups.length) return h("small", {}, "Here you only deliver and lose messages.");
+    const isPossible = (/** @type {string} */ press) => game.allows(press) && presses?.includes(press);
+    const buttons = groups.map((group) => {
+      const [press, words] = group.find(([p]) => isPossible(p)) ?? group[0];
+      return button("", words, () => this.hooks.press({ do: press, capital }),
+        { "data-key": group[0][0], disabled: !isPossible(press) });
+    });
+    return [buttons, groups.length === 1 && role === "leader" && h("small", {}, "A leader has no election timer.")];
+  }
+
+  /** @param {Game} game */
+  showLogs({ frame, frames, midway, puzzle }) {
+    const columns = Math.max(5, ...frames[0].nodes.map((node) => node.entries.length));
+    const requests = puzzle.allowed.includes("amend") ? frame.nodes.flatMap(requestsOf) : [];
+    this.logs.style.setProperty("--columns", String(columns));
+    put(this.logs, h("div", {}, logsOf(frame, undefined, { columns, midway })),
+      requests.length > 0 && h("div.puzzle-guide", {}, requests),
+      puzzle.number === 1 && h("p.puzzle-guide", {}, h("b", {}, "20 km · open"), HOLDS),
+      h("p.key", {}, "Number: term. Filled: known as committed."));
+  }
+}

@@ -1,0 +1,48 @@
+// The foot of a puzzle: what has just happened, and the four buttons.
+
+import { h, put, setText } from "../../../internal/web/dom.js";
+import { button, fitSentence } from "../stage/parts.js";
+
+/** @typedef {import("./game.js").Game} Game */
+
+export class Steps {
+  /** @param {(action: (game: Game) => unknown) => void} play */
+  constructor(play) {
+    this.sentence = h("p");
+    this.note = h("p.stage-hint.urgent", { role: "status" });
+    this.hint = h("span");
+    this.redo = h("button.link", { type: "button", onclick: () => play((game) => game.redo()) }, "Redo");
+    this.undo = button("", "Undo move", () => play((game) => game.undo()));
+    this.back = button("", "Back", () => play((game) => game.back()));
+    this.run = button("", "Run on", () => play((game) => game.runOn()));
+    this.next = button(".main", "Next", () => play((game) => game.next()));
+    this.el = h("footer", {}, h("div.stage-says", { "aria-live": "polite", "aria-atomic": "true" }, this.sentence),
+      h("div.stage-steps", {}, h("div", {}, this.note, h("p.stage-hint", {}, this.hint, " ", this.redo)),
+        h("div.stage-keys", {}, this.undo, this.back, this.run, this.next)));
+  }
+
+  /** @param {Game} game */
+  show(game) {
+    const { head, rest, aside, goal } = game.frame;
+    const hasLater = game.at < game.frames.length - 1;
+    if (this.frame !== game.frame) {
+      put(this.sentence, game.midway.map((f) => `${f.head}. `), h("b", {}, head, rest[0]), rest.slice(1), " ", aside);
+    }
+    this.frame = game.frame;
+    fitSentence(this.sentence);
+    setText(this.note, goal.end ?? game.note);
+    setText(this.hint, game.isSolution && hasLater ? "Next makes the solution's next click." : whatNext(game.frame));
+    this.redo.hidden = !hasLater || game.isSolution;
+    this.undo.disabled = this.back.disabled = game.at === 0;
+    this.run.disabled = this.next.disabled = Boolean(goal.end);
+  }
+}
+
+/** @param {import("../stage/stage.js").Frame} frame */
+function whatNext({ flying = [], nodes, timer }) {
+  const queue = flying.filter((m) => !m.held);
+  if (timer) return `Next: ${timer}'s election timer runs out.`;
+  if (queue.some((m) => m.lost)) return "Next first loses what cannot arrive.";
+  if (queue.length) return `Next delivers ${nodes[queue[0].from].name} → ${nodes[queue[0].to].name}.`;
+  return "Next lets time pass.";
+}
