@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -23,20 +24,49 @@ func Allows(l *lessons.Lesson, text string) bool {
 }
 
 // checkUnchangedParts returns a mistake if the student changed more than the exercise allows.
+//
+// A parsed scenario has the members of a group wherever the file names it. So where the capitals are free, the
+// file may also equal the original with the student's groups, or with her capitals too.
 func checkUnchangedParts(s *submission) *mistake {
-	given := withProcedureNameOf(s.mine, s.givenWithFreeValues())
+	given := s.givenWithFreeValues()
+	m := cmp.Or(s.changedFrom(given), checkSteps(s, s.given))
+	if m == nil || !s.frees("capitals") {
+		return m
+	}
+	for _, keys := range [][]string{{"groups"}, {"groups", "capitals"}} {
+		regrouped := *s.givenWithFreeValues(keys...)
+		if len(keys) > 1 { // the policies stand under the capitals, but are a part of their own
+			regrouped.Parties = given.Parties
+		}
+		m = cmp.Or(s.changedFrom(&regrouped), checkSteps(s, &regrouped))
+		if m == nil {
+			break
+		}
+	}
+	return m
+}
+
+// frees reports whether the exercise lets students change a part.
+func (s *submission) frees(part string) bool {
+	parts := s.lesson.Parts
+	return slices.Contains(parts, part) || part == "procedures" && slices.Contains(parts, oneProcedure)
+}
+
+// changedFrom returns a mistake if a part that is not free differs from that of an original.
+func (s *submission) changedFrom(given *scenarios.Scenario) *mistake {
+	given = withProcedureNameOf(s.mine, given)
 	before, now := partsOf(given), partsOf(s.mine)
-	if !slices.Contains(s.lesson.Parts, "script") && compare(given, s.mine, nil).doTheSame() {
+	if !s.frees("script") && compare(given, s.mine, nil).doTheSame() {
 		delete(before, "script")
 	}
 	for _, part := range slices.Sorted(maps.Keys(before)) {
-		if !slices.Contains(s.lesson.Parts, part) && !reflect.DeepEqual(before[part], now[part]) {
+		if !s.frees(part) && !reflect.DeepEqual(before[part], now[part]) {
 			text := fmt.Sprintf("You changed the %s of %s. In this exercise you may change only this: %s. Undo your other changes.",
 				part, s.lesson.Edit, s.lesson.Change)
 			return &mistake{"frozen", text, nil}
 		}
 	}
-	return checkSteps(s)
+	return nil
 }
 
 // withProcedureNameOf gives the only procedure of the original the name that the student's plans use.
@@ -56,16 +86,17 @@ func withProcedureNameOf(mine, given *scenarios.Scenario) *scenarios.Scenario {
 }
 
 // givenWithFreeValues returns the original scenario with the student's values at the paths that the
-// exercise leaves free. If these values do not fit into the original, the student has changed
+// exercise leaves free, and at some more keys.
+// If these values do not fit into the original, the student has changed
 // something else, too; then it returns the original as it is.
-func (s *submission) givenWithFreeValues() *scenarios.Scenario {
+func (s *submission) givenWithFreeValues(keys ...string) *scenarios.Scenario {
 	name := s.lesson.Edit
 	given, _ := scenarios.ReadDocument(name, s.lesson.Files[name]) // both files were parsed before
 	mine, _ := scenarios.ReadDocument(name, s.files[name])
 	var edits []scenarios.Edit
-	for _, part := range s.lesson.Parts {
+	for _, part := range slices.Concat(s.lesson.Parts, keys) {
 		switch path := strings.Split(part, "/"); {
-		case len(path) == 1 && part != namedRules:
+		case len(path) == 1 && part != namedRules && !slices.Contains(keys, part):
 		case valueAt(mine, path) != nil:
 			edits = append(edits, scenarios.Edit{Path: path, Values: []string{oneLine(valueAt(mine, path))}})
 		case valueAt(given, path) != nil:

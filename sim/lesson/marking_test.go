@@ -62,7 +62,7 @@ func (f files) zipped() string {
 }
 
 // write writes the files into a new folder.
-func (f files) write(t *testing.T) string {
+func (f files) write(t testing.TB) string {
 	dir := t.TempDir()
 	for name, content := range f {
 		file := filepath.Join(dir, name)
@@ -114,7 +114,7 @@ func (quickPlayer) Play(_ context.Context, games []lesson.Game) (all []lesson.Pl
 	return all
 }
 
-func mark(t *testing.T, path string, originals ...*lessons.Lesson) []lesson.Summary {
+func mark(t testing.TB, path string, originals ...*lessons.Lesson) []lesson.Summary {
 	return must(lesson.Marking{Originals: originals, Player: func(*lessons.Lesson) lesson.Player { return quickPlayer{} }}.GradeAll(t.Context(), []string{path}))
 }
 
@@ -275,7 +275,8 @@ func TestEarlierVersions(t *testing.T) {
 		row, version string
 	}{
 		{[]*lessons.Lesson{first}, "ana | 10 ✓", ""},
-		{[]*lessons.Lesson{exercise(lessons.Template(), "No attacks at sea", "No attacks on ships", "title: ", "title: New ", "north: {", "north: {name: Norland, ")}, "ana | 10 ✓", lesson.OtherWords},
+		{[]*lessons.Lesson{exercise(lessons.Template(), "title: ", "title: New ",
+			"[harbour, north, south]", "{harbour: {}, north: {name: Norland}, south: {}}")}, "ana | 10 ✓", lesson.OtherWords},
 		{[]*lessons.Lesson{longer}, "ana | 4 ✗ | changed what must stay as it is; work on an earlier version", lesson.OtherTask},
 		{[]*lessons.Lesson{longer, first}, "ana | 10 ✓ | work on an earlier version", lesson.OtherTask},
 	} {

@@ -48,6 +48,9 @@ func partsOf(s *scenarios.Scenario) map[string]any {
 // inside its procedures, so this part is freed like a path.
 const namedRules = "rules"
 
+// oneProcedure is the key of the short form. As a part, it means "procedures".
+const oneProcedure = "procedure"
+
 // without returns a copy of a list, from whose items a function has taken something away.
 func without[T any](list []T, strip func(*T)) []T {
 	list = slices.Clone(list)

@@ -87,8 +87,13 @@ func checkNames(l *lessons.Lesson) error {
 	slices.Sort(known)
 	for _, part := range l.Parts {
 		path := strings.Split(part, "/")
-		if len(path) == 1 && !slices.Contains(known, part) || len(path) > 2 && valueAt(start, path[:len(path)-1]) == nil {
-			return fmt.Errorf("%s: \"parts\" has %q, which %s does not have. Write one of %s, or a path such as plans/truce/terms", lessons.File, part, l.Edit, strings.Join(known, ", "))
+		switch {
+		case len(path) == 1 && !slices.Contains(known, part) && part != oneProcedure:
+			return fmt.Errorf(`%s: "parts" has %q, which is not the name of a part. Write one of %s, or a path such as `+
+				`plans/truce/terms. The part capitals includes the groups`, lessons.File, part, strings.Join(known, ", "))
+		case len(path) > 2 && valueAt(start, path[:len(path)-1]) == nil:
+			return fmt.Errorf(`%s: "parts" has %q, which %s does not have. Write the keys of that file, `+
+				`as in plans/truce/terms`, lessons.File, part, l.Edit)
 		}
 	}
 	if len(l.StepRules) > 0 && !slices.Contains(l.Parts, "script") {

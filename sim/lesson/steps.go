@@ -13,11 +13,11 @@ import (
 
 // checkSteps returns a mistake if the student's script does something that no rule of the exercise allows,
 // does it too often, or no longer does something that must stay.
-func checkSteps(s *submission) *mistake {
+func checkSteps(s *submission, given *scenarios.Scenario) *mistake {
 	if len(s.lesson.StepRules) == 0 {
 		return nil
 	}
-	c := compare(s.given, s.mine, s.lesson.StepRules)
+	c := compare(given, s.mine, s.lesson.StepRules)
 	only := " In this exercise you may change only this: " + s.lesson.Change + "."
 	wrong, words := c.forbidden(), "Your script does this: {step}."
 	if wrong == nil {

@@ -30,13 +30,13 @@ checks: # each is scored by itself; with "after: adopted", a check counts only i
   - id: in-time
     text: It is also adopted if the node of South fails on day 4
     points: 2
-    runs: [{add: [{at: 3d, crash: south}]}]
+    runs: [{add: [{at: day 4, crash: south}]}]
     expect: [{plan: truce, outcome: adopted}]
     say: If the node of South fails on day 4, the truce is {outcome}. Let South answer earlier.
 
 hints:
   - Whose consent does the rule need?
-  - "Add a step such as {at: 1d, consent: truce, by: north}."
+  - "Add a step such as {at: day 2, consent: truce, by: north}."
 
 wrong: # optional: folders in wrong/ with answers that must fail
   - {name: one-party}

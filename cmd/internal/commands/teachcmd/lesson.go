@@ -200,9 +200,22 @@ func (l *lessonCall) check(args []string) error {
 		text += "For help: " + withArgs("parley lesson hint", args) + "\n"
 	}
 	if g.Passed {
-		return l.Output(l.c, out, text)
+		return l.Output(l.c, out, text+nextAfter(f))
 	}
 	return errors.Join(l.Output(l.c, out, text), console.Exit(sim.StatusFailed))
+}
+
+// nextAfter returns the lines that lead from a passed exercise to the next one, or "" if there is none.
+func nextAfter(f *lesson.Folder) string {
+	next, err := lesson.Find(fmt.Sprint(f.Lesson.Number + 1))
+	if err != nil || f.Lesson.Number == 0 {
+		return ""
+	}
+	args := []string{fmt.Sprint(next.Number)}
+	if beside := filepath.Join(f.Dir, "..", next.Folder()); beside != next.Folder() {
+		args = append(args, beside)
+	}
+	return fmt.Sprintf("Next is exercise %d: %s\n  %s\n", next.Number, next.Title, withArgs("parley lesson start", args))
 }
 
 // grade returns the grade for the files of a folder. If programs is true, the student's program may

@@ -1,27 +1,16 @@
 format: 2
-scenario: talks
 title: A truce between North and South
-start: 2025-03-03T09:00:00Z
-horizon: 12d
 
-capitals:
-  harbour: {role: mediator}
-  north:   {role: belligerent}
-  south:   {role: belligerent}
+# Each capital is a party to the talks, and runs one Raft node.
+capitals: [harbour, north, south]
 
-terms:
-  truce.sea: {flag: true, title: No attacks at sea}
-
-procedures:
-  talks:
-    stages:
-      - {name: parties, members: [north, south], rule: {unanimous: true}, window: 10d}
+# Who votes, and for how long.
+procedure: {members: [north, south], rule: unanimous, window: 10d}
 
 plans:
-  truce:
-    title: A truce at sea
-    terms: {truce.sea: true}
+  truce: {title: A truce at sea, terms: {zone: 12 nm}}
 
+# Day 1 is the start.
 script:
-  - {at: 6h, propose: truce, by: harbour}
-  - {at: 1d, consent: truce, by: north}
+  - {at: day 1, propose: truce, by: harbour}
+  - {at: day 2, consent: truce, by: north}
