@@ -135,7 +135,7 @@ wasm: ## build the simulator for WebAssembly, play files with faults under Node,
 
 bench: ## run the benchmarks; those of the pages need Chromium
 	$(GO) test -run '^$$' -bench . -skip Commands/stress/capitals -benchmem \
-	  ./node/terms ./scenarios ./sim ./sim/analysis/... ./sim/internal/... ./sim/report ./sim/workbench
+	  ./node/terms ./scenarios ./sim ./sim/analysis/... ./sim/internal/... ./sim/lesson ./sim/report ./sim/workbench
 	$(GO) test -run '^$$' -bench SlowDisk -benchtime 1x ./node
 	$(GO) test -run '^$$' -bench 'Start|Verify' -benchtime 1x ./node/record
 	$(GO) test -run '^$$' -bench SubmitAtLeader -benchtime 5000x ./node

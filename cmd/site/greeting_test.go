@@ -10,7 +10,7 @@ import (
 
 const greets = `document.querySelector(".greeting")?.checkVisibility() === true`
 
-// chooseWay clicks on one of the greeting's four ways in.
+// chooseWay clicks on one of the greeting's ways in.
 func chooseWay(p *browser.Tab, title string) {
 	browser.Eval[int](p, `([...document.querySelectorAll(".greeting b")].find((b) => b.textContent === "`+title+`").click(), 0)`)
 }

@@ -46,6 +46,27 @@ func testStage(t *testing.T, address string) {
 	p.Await(`document.querySelector(".board").checkVisibility()`)
 }
 
+// testPuzzles solves a puzzle in each of two tabs. Both must outlast a reload, and a damaged store must stay.
+func testPuzzles(t *testing.T, address string) {
+	says := func(words string) string {
+		return `document.querySelector(".puzzles")?.innerText.includes("` + words + `")`
+	}
+	p := browser.Open(t, address, 1366, 768, false)
+	chooseWay(p, "Solve a Raft puzzle")
+	p.Await(says("0 of 11 solved"))
+	other := p.Beside(address + "#stage=p-split.6.t1t2t3d1d8")
+	browser.Eval[string](p, `location.hash = "stage=p-forget.9.t1t2d1d5c0s0d3d8"`)
+	other.Await(says("Solved"))
+	p.Await(says("London has voted twice"))
+	browser.Eval[int](other, `(window.isOld = true, location.hash = "stage=puzzles", location.reload(), 0)`)
+	other.Await("!window.isOld && " + says("2 of 11 solved"))
+	browser.Eval[string](other, `(localStorage["parley.puzzles"] = "{", location.hash = "stage=p-elect.9.t2n7")`)
+	other.Await(says("it stays solved") + " && " + says("cannot be read, and stays as it is"))
+	if got := browser.Eval[string](other, `localStorage["parley.puzzles"]`); got != "{" {
+		t.Errorf("the damaged progress was replaced by %s", got)
+	}
+}
+
 // longLecture has 300 clicks: the scene "Figure 8" to its end, and then twelve crashes, each with a restart and an election.
 var longLecture = "n60" + strings.Repeat("c1n2s1t1n15c2n2s2t2n15", 6)
 

@@ -1,6 +1,6 @@
 // The list of the puzzles, from which a student saves and opens her file.
 
-import { h, put, setText } from "../../../internal/web/dom.js";
+import { h, patch, setText } from "../../../internal/web/dom.js";
 import { download } from "../exports.js";
 import { button, keepingFocus } from "../stage/parts.js";
 
@@ -36,7 +36,7 @@ export class PuzzleList {
     const unsolved = puzzles.filter((p) => !this.progress.of(p).solved);
     const sections = [...new Set(puzzles.map((p) => p.group))].map((group) => h("section", {}, h("h3", {}, group),
       puzzles.filter((p) => p.group === group).map((p) => this.tile(p, p === unsolved[0]))));
-    keepingFocus(this.groups, () => put(this.groups, sections), () => this.el);
+    keepingFocus(this.groups, () => patch(this.groups, sections), () => this.el);
     setText(this.sum, `${puzzles.length - unsolved.length} of ${puzzles.length} solved`);
     this.name.value ||= this.progress.now.student;
     this.saver.disabled = !Object.keys(this.progress.now.puzzles).length;

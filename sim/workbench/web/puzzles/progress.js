@@ -47,7 +47,7 @@ function write({ file, notStored }) {
 export class Progress {
   /**
    * @param {Merge} merge
-   * @param {() => void} onchange
+   * @param {(isNews: boolean) => void} onchange after each merge; news is more than another attempt
    */
   constructor(merge, onchange) {
     this.merge = merge;
@@ -116,7 +116,7 @@ export class Progress {
       } catch (err) {
         this.problem = err.message;
       } finally {
-        if (this.shown !== before) this.onchange();
+        this.onchange(this.shown !== before);
       }
     });
     return this.turns;

@@ -46,7 +46,7 @@ export class Puzzles {
 
     const press = (/** @type {object} */ click) => this.play((game) => game.send(click));
     const open = (/** @type {number} */ id) => this.openCard("message", id);
-    this.progress = new Progress(merge, () => this.show());
+    this.progress = new Progress(merge, (isNews) => (isNews || !this.game && !this.visits) && this.show());
     this.list = new PuzzleList(this.progress);
     this.goal = new Goal({ hint: (n) => this.showHint(n), ask: (is) => this.showQuestion(is),
       leaveDeadEnd: () => this.play((game) => game.leaveDeadEnd()) });
@@ -86,10 +86,10 @@ export class Puzzles {
     this.visits++;
     this.inTurn(async () => {
       const before = this.game;
-      this.visits--;
       this.stage = before?.stage ?? this.stage;
-      if (!this.all.length) this.all = (await this.ask({ do: "puzzles" })).puzzles;
       await this.progress.sync();
+      this.visits--;
+      if (!this.all.length) this.all = (await this.ask({ do: "puzzles" })).puzzles;
       this.game = undefined;
       if (isList(address)) return;
       const [scene] = address.split(".");

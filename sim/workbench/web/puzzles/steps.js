@@ -8,6 +8,8 @@ import { button, fitSentence } from "../stage/parts.js";
 export class Steps {
   /** @param {(action: (game: Game) => unknown) => void} play */
   constructor(play) {
+    /** @type {import("../stage/stage.js").Frame | undefined} */
+    this.frame = undefined; // its sentence is not written again, since a screen reader would repeat it
     this.sentence = h("p");
     this.note = h("p.stage-hint.urgent", { role: "status" });
     this.hint = h("span");

@@ -44,6 +44,6 @@ export function keepingFocus(part, draw, otherwise) {
   draw();
   const isUsable = before.isConnected && !before.matches(":disabled") && !before.closest("[hidden]");
   if (!wasInside || isUsable) return;
-  const same = part.querySelector(`[data-key="${before.getAttribute("data-key")}"]:not(:disabled)`);
+  const same = part.querySelector(`[data-key="${before.getAttribute("data-key")}"]:not(:disabled, [hidden] *)`);
   /** @type {HTMLElement} */ (same ?? otherwise()).focus({ preventScroll: true });
 }
