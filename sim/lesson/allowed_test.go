@@ -83,6 +83,9 @@ func changesOf(l *lessons.Lesson) map[string][]scenarios.Edit {
 	}
 	if len(s.Charter.Terms) > 0 {
 		term := s.Charter.Terms[0]
+		if !slices.Contains(file.Keys, "terms") { // the edit declares those that the plans name
+			all["terms"] = []scenarios.Edit{set("terms/extra", "{choice: [this, that]}")}
+		}
 		value := map[terms.Kind]string{terms.KindFlag: "true", terms.KindQuantity: term.Min.String()}[term.Kind]
 		switch term.Kind {
 		case terms.KindChoice:

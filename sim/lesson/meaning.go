@@ -35,13 +35,25 @@ func partsOf(s *scenarios.Scenario) map[string]any {
 		"horizon":      s.Longest(),
 		"machines":     s.Machines,
 		"plans":        plans,
-		"policies":     without(s.Parties, func(p *scenarios.Party) { p.Brief = "" }),
+		"policies":     policiesOf(s),
 		"procedures":   s.Charter.Procedures,
 		"script":       script,
 		"start":        s.Start,
 		"terms":        without(s.Charter.Terms, func(t *terms.Term) { t.Title, t.Titles, t.Unit = "", nil, "" }),
 		"zone":         s.Charter.Zone,
 	}
+}
+
+// policiesOf leaves out the capitals without any, so that a new capital is no change of the policies.
+func policiesOf(s *scenarios.Scenario) map[string]scenarios.Party {
+	all := map[string]scenarios.Party{}
+	for _, p := range s.Parties {
+		p.Brief = ""
+		if !reflect.DeepEqual(p, scenarios.Party{Capital: p.Capital}) {
+			all[p.Capital] = p
+		}
+	}
+	return all
 }
 
 // namedRules is the part that frees the key "rules" alone. A parsed scenario has these rules only

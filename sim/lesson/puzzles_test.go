@@ -41,7 +41,8 @@ func TestSavedPuzzlesPass(t *testing.T) {
 
 func TestOnlyTheReplayPassesAPuzzle(t *testing.T) {
 	for address, want := range map[string]string{
-		"p-elect.1.t2":            "0 ✗ fails “Kyiv is a leader” and “Its commit index reaches 4” at #stage=p-elect.1.t2",
+		"p-elect.1.t2":            "0 ✗ fails “Kyiv is a leader” and",
+		"p-elect.16.t1n9t2n3":     "0 ✗ fails “It commits an entry of its own term” at #stage=p-elect.16.t1n9t2n3",
 		"p-elect.1.c0t2n7":        "ada.json, P1: click 1 (c0) of this address is not allowed",
 		"free3.9.t2n7":            "not an address of this puzzle",
 		"p-split.6.t1t2t3d1d8":    "not an address of this puzzle",

@@ -135,7 +135,7 @@ func (l Logs) OldEntry(leader int, term, last uint64) (entry End, found bool) {
 func (n Names) MayNotCount(leader int, term uint64, entry End) Step {
 	s := Step{Head: fmt.Sprintf("A majority has entry %d, but %s may not count it as committed", entry.Index, n[leader]),
 		Why: fmt.Sprintf("it is of term %d, and %s leads in term %d", entry.Term, n[leader], term)}
-	return s.And("It is committed only with a later entry of the leader's own term.")
+	return s.And("The commit index passes it only with a later entry of the leader's own term.")
 }
 
 // Deposed is the step of a leader that gets a message of a later term.

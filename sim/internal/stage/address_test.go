@@ -218,6 +218,7 @@ func withoutMessages(frames []Frame) []Frame {
 			f.Rest = ". Unlike the paper's S3, Kyiv has got the leader's entry of term 4 with it. " +
 				"But only two logs have that entry, so Washington can still be elected."
 		}
+		f.Rest = strings.Replace(f.Rest, "The commit index passes it only", "It is committed only", 1)
 		for j := range f.Flying {
 			f.Flying[j].ID = 0
 		}

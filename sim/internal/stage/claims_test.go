@@ -118,7 +118,7 @@ var claims = []struct {
 			m.has("never") != wasCommitted
 	}},
 	{`, so the (\w+ in (it|them) has|moves in them have) not counted.`, func(m *moment) bool { return m.frame.Nodes[m.subject].GoneFrom > 0 }},
-	{`A majority has entry #, but @ may not count it as committed: it is of term #, and @ leads in term #. It is committed only with a later entry of the leader's own term.`, func(m *moment) bool {
+	{`A majority has entry #, but @ may not count it as committed: it is of term #, and @ leads in term #. The commit index passes it only with a later entry of the leader's own term.`, func(m *moment) bool {
 		return m.is().role == "leader" && m.is().term == m.n[2] && m.n[1] < m.n[2] && m.copies(m.n[0], m.n[1]) >= 3 && len(m.history.committed) < m.n[0]
 	}},
 	{`@ learns that @ has entry #.`, func(m *moment) bool { return m.is().role == "leader" && m.is().commit == m.was().commit }},

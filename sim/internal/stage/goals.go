@@ -60,10 +60,10 @@ func (s *Stage) leads(c int) Tick {
 }
 
 func kyivCommits(s *Stage) []Tick {
-	commit := s.shown[kyiv].commit
+	n, leads := s.shown[kyiv], s.leads(kyiv)
 	return []Tick{
-		s.leads(kyiv),
-		{Text: "Its commit index reaches 4", Held: commit >= contested, Now: fmt.Sprint("now ", commit)},
+		leads,
+		{Text: "It commits an entry of its own term", Held: leads.Held && n.termAt(n.commit) == n.term},
 	}
 }
 

@@ -37,21 +37,21 @@ func TestEachPuzzleNeedsItsMoves(t *testing.T) {
 func TestVerdicts(t *testing.T) {
 	const crashedLeaderIsHeard = "p-erase.0.d1i0t4d8d9d7d10d11i4t1n10x13d24d27d28c1c2c4s4r0r4t4t4n43"
 	for address, want := range map[string]string{
-		"p-save.0.t1n17":                  "the veto can never count",
-		crashedLeaderIsHeard:              "The veto is committed",
-		"p-erase.0.i0t1n30":               "before the veto was in three logs",
-		"p-stored.0.n6":                   "has raised its commit index",
-		"p-stale.0.e0n9":                  "none can be stale",
-		"p-twice.0.e0n9":                  "The client has its answer",
-		"p-forget.0.t1t2d1d5c0s0d3d8":     "London has voted twice in term 3: for Paris and for Kyiv",
-		"p-forget.0.t1t2d1d5c1c0s0d3d8n9": "London has voted twice",
-		"p-forget.0.t1t2d1d5c1s1d4n9":     "Paris has voted twice",
-		"p-elect.0.c0":                    "click 1 (c0) of this address is not allowed",
-		"p-stored.0.l":                    "not allowed",
-		"p-stale.0.e0e0":                  "click 2 (e0) of this address is not allowed",
-		"p-twice.0.e1":                    "not allowed",
-		"p-elect.0.t3":                    "is not a click",
-		"p-elect.0.t2n5000":               "at most 5000 clicks",
+		"p-save.0.t1n17":                   "the veto can never count",
+		crashedLeaderIsHeard:               "The veto is committed",
+		"p-erase.0.i0t1n30":                "before the veto was in three logs",
+		"p-stored.0.n6":                    "has raised its commit index",
+		"p-stale.0.e0n9":                   "none can be stale",
+		"p-twice.0.e0n9":                   "The client has its answer",
+		"p-forget.0.t1t2d1d5c0s0d3d8":      "London has voted twice in term 3: for Paris and for Kyiv",
+		"p-forget.0.t1t2d1d5c1c0s0d3d8n9":  "London has voted twice",
+		"p-forget.0.t1d1t0t1d5d8c2s2d7d11": "Kyiv has voted twice in term 4",
+		"p-elect.0.c0":                     "click 1 (c0) of this address is not allowed",
+		"p-stored.0.l":                     "not allowed",
+		"p-stale.0.e0e0":                   "click 2 (e0) of this address is not allowed",
+		"p-twice.0.e1":                     "not allowed",
+		"p-elect.0.t3":                     "is not a click",
+		"p-elect.0.t2n5000":                "at most 5000 clicks",
 	} {
 		id, _, _ := strings.Cut(address, ".")
 		if got := fmt.Sprint(PuzzleNamed(id).Judge(address)); !strings.Contains(got, want) {
@@ -64,6 +64,14 @@ func TestRunOnStopsAtTheGoal(t *testing.T) {
 	s, _ := stepsOf(t, "p-depose.0.r2t2")
 	frames := do(t, s, Press{Do: "run"})
 	if n := len(frames); !frames[n-1].Goal.Solved || frames[n-2].Goal.Solved {
+		t.Errorf("Run on has made these steps:\n%s", textOf(frames))
+	}
+}
+
+func TestRunOnShowsAFailedElection(t *testing.T) {
+	s, _ := stepsOf(t, "p-elect.0.t1n3t2")
+	frames := do(t, s, Press{Do: "run"})
+	if frames[len(frames)-1].Timer == "" || s.latestTerm() != 4 {
 		t.Errorf("Run on has made these steps:\n%s", textOf(frames))
 	}
 }

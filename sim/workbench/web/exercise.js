@@ -273,7 +273,7 @@ export function exercises(list, kept, open) {
     await choose({ fresh: { work } });
   } });
   const el = dialog("Exercises", h("p.row", {}, h("button.btn", { type: "button", onclick: () => pick.click() }, "Open your teacher's exercise"), pick,
-    h("a", { href: "#stage=puzzles", onclick: () => el.close() }, "Raft puzzles")), wrong, choices(rows, choose), list.filter((x) => x.command).map((x) => h("p.sub", {}, x.command)),
+    h("button.btn", { type: "button", onclick: () => (el.close(), location.hash = "stage=puzzles") }, "Raft puzzles")), wrong, choices(rows, choose), list.filter((x) => x.command).map((x) => h("p.sub", {}, x.command)),
   forTeacher(kept) ?? h("p.sub", {}, "What you do stays in this browser. Later you can save it here as a file for your teacher."));
 }
 

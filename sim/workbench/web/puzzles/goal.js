@@ -59,7 +59,7 @@ export class Goal {
 
   /** @param {View} view */
   success({ puzzle, verdict, isAsking, isAnswered, onward }) {
-    const invitation = verdict.end ?? "Answer the question. You can also play on, to see what follows: it stays solved.";
+    const invitation = `${verdict.end ?? "You can play on, to see what follows: it stays solved."} Answer the question.`;
     const turn = button("", isAsking ? "Play on" : "Question", () => this.hooks.ask(!isAsking), { "data-key": "ask" });
     return side("Solved", isAnswered ? puzzle.remark : invitation,
       !verdict.end && turn, h(isAnswered ? "a.btn.main" : "a.btn", { href: onward.href }, onward.words));

@@ -69,7 +69,9 @@ export class PuzzleList {
     if (!file) return;
     const problem = await this.add(file).catch((err) => err.message);
     this.picker.value = "";
-    const outcome = problem ? `cannot be read in full: ${problem}` : "is added to your progress";
+    const outcome = problem
+      ? `cannot be read in full: ${problem}. All that could be read is added`
+      : "is added to your progress";
     setText(this.status, `${file.name} ${outcome}.`);
     this.show(this.puzzles);
   }
