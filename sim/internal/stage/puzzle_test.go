@@ -100,9 +100,14 @@ func BenchmarkPuzzleClick(b *testing.B) {
 				for _, click := range solution.clicks {
 					a, err = house.Ask(asJSON(Question{Press: click, Stage: a.Stage}))
 					must(err)
-					jsonOf(a.Frames[0])
+					for _, f := range a.Frames {
+						jsonOf(f)
+					}
 				}
 				spent[i] += time.Since(began)
+				if !strings.HasSuffix(a.Clicks, writeClicks(solution.clicks)) {
+					b.Fatalf("%s has taken only the clicks %s", start, a.Clicks)
+				}
 			}
 		}
 	}
