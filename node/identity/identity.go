@@ -23,6 +23,8 @@ type Identity struct {
 	changed func(error)             // called after the files have changed: see Open
 	loaded  atomic.Pointer[Capital] // the keys and certificates in use
 
+	accepted acceptances // see verify
+
 	mu      sync.Mutex  // protects the fields below
 	isOwn   func() bool // see ReloadOnlyIf; nil: always
 	checked time.Time   // when the files were last checked
@@ -195,10 +197,10 @@ func (i *Identity) Client(id string, protocols ...string) *tls.Config {
 // returns the capital that the certificate names. Do not trust this name if there is an error. Call
 // VerifyClient again to check whether an open connection would still be accepted.
 func (i *Identity) VerifyClient(state tls.ConnectionState) (capital string, err error) {
-	return i.current().verify(state, x509.ExtKeyUsageClientAuth, time.Now())
+	return i.verify(state, x509.ExtKeyUsageClientAuth, time.Now())
 }
 
 // VerifyServer is like VerifyClient, but verifies the certificate of a server.
 func (i *Identity) VerifyServer(state tls.ConnectionState) (capital string, err error) {
-	return i.current().verify(state, x509.ExtKeyUsageServerAuth, time.Now())
+	return i.verify(state, x509.ExtKeyUsageServerAuth, time.Now())
 }
