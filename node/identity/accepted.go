@@ -60,6 +60,13 @@ type acceptances struct {
 	known map[presented]acceptance
 }
 
+// forget lets go of the files that were replaced, and so of their keys.
+func (a *acceptances) forget() {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.known = nil
+}
+
 func (a *acceptances) get(key presented) acceptance {
 	a.mu.Lock()
 	defer a.mu.Unlock()

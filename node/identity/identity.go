@@ -131,6 +131,7 @@ func (i *Identity) reload() error {
 	}
 	if err == nil {
 		i.loaded.Store(c)
+		i.accepted.forget()
 	}
 	i.changed(err)
 	return err
