@@ -174,7 +174,7 @@ func (t *tester) tryLeaders(kind Kind, elections []faultfile.Fault, work *share)
 		t.someElections = true
 	}
 	results, parts := make([]*Finding, len(choices)), work.split(len(choices))
-	err := inParallel(len(choices), func(i int) error {
+	err := t.cores.each(len(choices), func(i int) error {
 		defer parts[i].finish()
 		if t.cannotMatter(choices[i].other) {
 			return nil

@@ -1,6 +1,7 @@
 package stress
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -19,8 +20,6 @@ type search struct {
 
 	onlyRaft bool // the runs without messages have been wrong about this target
 	shortest []candidate
-	sampled  map[terms.Duration]sample // from this start, by length
-	spare    int                       // how many more runs may look between two lengths with the same outcomes, for this start
 
 	findings           []*Finding
 	harmlessThroughout bool
@@ -110,19 +109,45 @@ func (s *search) tryStarts(work *share) error {
 	likely = s.spread(likely, n)
 	starts = slices.Concat(likely, s.spread(others, n-len(likely)))
 	slices.Sort(starts)
+	begun, err := s.beginStarts(starts, work)
+	for _, start := range begun { // in order, whichever ends first: of two faults of one length, note keeps the first
+		found, failure := start.wait()
+		start.work.finish()
+		s.thinned = s.thinned || found.thinned
+		s.note(start.fault, found.samples)
+		err = cmp.Or(err, failure)
+	}
+	s.sortCandidates()
+	return err
+}
+
+// begunStart is a start whose lengths are tried in the background.
+type begunStart struct {
+	fault faultfile.Fault
+	wait  pending
+	work  *share // belongs to the sampler until wait returns
+}
+
+// beginStarts hands each start that can matter to a core. The caller must wait for them, also after an error.
+func (s *search) beginStarts(starts []terms.Duration, work *share) (begun []begunStart, err error) {
 	p, err := s.probe(starts[0])
 	for i := 0; i < len(starts) && err == nil; i++ {
+		if failure := s.failed.Load(); failure != nil {
+			return begun, *failure
+		}
 		var next probe
 		if i+1 < len(starts) {
 			next, err = s.probe(starts[i+1])
 		}
-		if err == nil && !s.isOutdoneBy(p, next) {
-			err = s.tryLengths(p, len(starts), work.first(len(starts)-i))
+		part := work.first(len(starts) - i)
+		if err == nil && !s.isOutdoneBy(p, next) && s.lengthCanMatter(p) {
+			begun = append(begun, begunStart{p.fault, s.tryLengths(p, len(starts), part), part})
+		} else {
+			part.finish()
 		}
 		p = next
 	}
-	s.sortCandidates()
-	return err
+	return begun, err
 }
 
 // play plays the file with a fault, as quickly as possible.

@@ -10,6 +10,7 @@
 package stress
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"runtime"
@@ -47,6 +48,7 @@ type Options struct {
 	NoLonger bool
 
 	noSavings bool // play the runs that savings.go leaves out, as a reference for tests
+	numCores  int  // for tests; 0: as many as the machine has
 }
 
 // The errors for scenarios that cannot be put under stress.
@@ -64,6 +66,7 @@ type tester struct {
 	base    *sim.Report     // its run on real Raft
 	replays *replay.Player
 	limit   limits
+	cores   cores
 
 	fixed        *faultfile.File // the file before its winners are fixed
 	fixesWinners bool            // see otherLeaders
@@ -71,7 +74,8 @@ type tester struct {
 	longest    terms.Duration              // no longer fault is tried; 0: any
 	longerBase func() (*sim.Report, error) // see playLonger
 
-	ofTwins sync.Map // see onceForTwins
+	ofTwins sync.Map              // see onceForTwins
+	failed  atomic.Pointer[error] // the first error of a sampler, after which no start is begun
 
 	// What the result must own up to: see [NotTried].
 	drawn, unrepeatable atomic.Bool
@@ -91,7 +95,8 @@ func Test(ctx context.Context, text []byte, o Options) (*Result, error) {
 		return nil, ErrNoPlan
 	}
 	given.Scenario.SetAdded(o.Added)
-	t := &tester{Options: o, ctx: ctx}
+	t := &tester{Options: o, ctx: ctx, cores: make(cores, cmp.Or(o.numCores, runtime.NumCPU()))}
+	t.Play = t.cores.limit(o.Play)
 	if o.NoLonger {
 		t.longest = o.Survives
 	}
@@ -181,9 +186,9 @@ func (t *tester) find(r *Result, work *share) error {
 func (t *tester) searchAll(targets []*search, r *Result, work *share) error {
 	parts := work.split(len(targets))
 	urgent := slices.DeleteFunc(t.byUrgency(targets), func(s *search) bool { return s.kind == Partition })
-	err := inParallel(len(urgent), func(i int) error { return urgent[i].run(parts[i]) })
+	err := t.cores.each(len(urgent), func(i int) error { return urgent[i].run(parts[i]) })
 	if blocs, alone := targets[len(urgent):], findingsOf(urgent); err == nil {
-		err = inParallel(len(blocs), func(i int) error {
+		err = t.cores.each(len(blocs), func(i int) error {
 			blocs[i].alone = alone
 			return blocs[i].run(parts[len(urgent)+i])
 		})
@@ -209,27 +214,6 @@ func findingsOf(targets []*search) (all []*Finding) {
 		all = append(all, s.findings...)
 	}
 	return all
-}
-
-// inParallel does n jobs, one on each processor, until one fails.
-func inParallel(n int, do func(i int) error) error {
-	var next atomic.Int64
-	var failed atomic.Pointer[error]
-	var all sync.WaitGroup
-	for range runtime.NumCPU() {
-		all.Go(func() {
-			for i := int(next.Add(1)) - 1; i < n && failed.Load() == nil; i = int(next.Add(1)) - 1 {
-				if err := do(i); err != nil {
-					failed.CompareAndSwap(nil, &err)
-				}
-			}
-		})
-	}
-	all.Wait()
-	if err := failed.Load(); err != nil {
-		return *err
-	}
-	return nil
 }
 
 // onRaft plays a scenario on real Raft.

@@ -67,7 +67,8 @@ func (t *tester) judge(r *Result, work *share) error {
 		r.fatal = shortestOf(suspects)
 		return nil
 	}
-	written := &tester{Options: t.Options, ctx: t.ctx, file: t.fixed, base: r.base, limit: t.limit, longest: t.Survives}
+	written := &tester{Options: t.Options, ctx: t.ctx, file: t.fixed, base: r.base, limit: t.limit, cores: t.cores,
+		longest: t.Survives}
 	err := written.prepareReplays()
 	if err != nil {
 		return err
@@ -106,7 +107,7 @@ func (t *tester) firstHarmful(all []*Finding) (*Finding, error) {
 func (t *tester) shortestOfAll(r *Result, work *share) (*Finding, error) {
 	targets, _ := t.targets()
 	found, parts := make([]*Finding, len(targets)), work.split(len(targets))
-	err := inParallel(len(targets), func(i int) (err error) {
+	err := t.cores.each(len(targets), func(i int) (err error) {
 		if err = targets[i].tryStarts(parts[i]); err == nil {
 			found[i], err = targets[i].shortestConfirmed()
 		}

@@ -1,0 +1,57 @@
+package stress
+
+import (
+	"context"
+	"sync"
+	"sync/atomic"
+
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+)
+
+// cores shares out work. Its capacity is the number of processors, and it holds a token for each job of [cores.start].
+type cores chan struct{}
+
+// start waits until there are fewer such jobs than processors, and then does one in the background.
+// The jobs of [cores.each] do not count, so they can call it.
+func (c cores) start(job func()) {
+	c <- struct{}{}
+	go func() {
+		defer func() { <-c }()
+		job()
+	}()
+}
+
+// limit lets a player play only one run for each processor at a time, since each can take a process and its memory.
+func (c cores) limit(play Player) Player {
+	if play == nil {
+		return nil // runs in this process wait for each other
+	}
+	playing := make(chan struct{}, cap(c))
+	return func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
+		playing <- struct{}{}
+		defer func() { <-playing }()
+		return play(ctx, s)
+	}
+}
+
+// each does n jobs, one on each processor, until one fails.
+func (c cores) each(n int, do func(i int) error) error {
+	var next atomic.Int64
+	var failed atomic.Pointer[error]
+	var all sync.WaitGroup
+	for range cap(c) {
+		all.Go(func() {
+			for i := int(next.Add(1)) - 1; i < n && failed.Load() == nil; i = int(next.Add(1)) - 1 {
+				if err := do(i); err != nil {
+					failed.CompareAndSwap(nil, &err)
+				}
+			}
+		})
+	}
+	all.Wait()
+	if err := failed.Load(); err != nil {
+		return *err
+	}
+	return nil
+}
