@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/grown"
@@ -24,6 +25,7 @@ type command struct {
 // cost is what a command has used, together with the processes that it started.
 type cost struct {
 	seconds float64 // of processor time
+	wall    float64 // seconds on the clock
 	memory  float64 // MB, in the largest process; 0 except on Linux
 	page    float64 // MB; 0 if it writes no page
 }
@@ -39,11 +41,13 @@ func (c command) run(b *testing.B, program string) cost {
 		cmd.Args = append(cmd.Args, "grown.yaml")
 	}
 	cmd.Dir = dir
+	began := time.Now()
 	out, err := cmd.CombinedOutput()
 	if doesNotSurvive := strings.Contains(c.args, "--survives") && cmd.ProcessState.ExitCode() == 1; err != nil && !doesNotSurvive {
 		b.Fatalf("%s: %v\n%.2000s", cmd, err, out)
 	}
 	used := cost{seconds: (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Seconds()}
+	used.wall = time.Since(began).Seconds()
 	if runtime.GOOS == "linux" { // other systems have no such field, or count in another unit
 		used.memory = float64(reflect.ValueOf(cmd.ProcessState.SysUsage()).Elem().FieldByName("Maxrss").Int()) / 1024
 	}
@@ -75,6 +79,7 @@ func BenchmarkCommands(b *testing.B) {
 	}
 	b.Run("stress:run/library", func(b *testing.B) { benchmarkStress(b, program) })
 	b.Run("stress/eight", func(b *testing.B) { benchmarkEight(b, program) })
+	b.Run("stress/lopsided", func(b *testing.B) { benchmarkLopsided(b, program) })
 	b.Run("stress-survives/library", func(b *testing.B) { benchmarkSurvives(b, program) })
 	for _, c := range []struct {
 		name         string
@@ -128,6 +133,26 @@ func BenchmarkCommands(b *testing.B) {
 	}
 }
 
+// benchmarkLopsided reports how many cores stress keeps busy if one target has nearly all runs, and its
+// share of the baseline's time on the clock. It needs an idle machine.
+func benchmarkLopsided(b *testing.B, program string) {
+	var now, old cost
+	c := command{"stress", grown.Lopsided()}
+	for b.Loop() {
+		now.add(c.run(b, program))
+		if baseline := os.Getenv("PARLEY_BASELINE"); baseline != "" {
+			old.add(c.run(b, baseline))
+		}
+	}
+	b.ReportMetric(0, "ns/op")
+	b.ReportMetric(now.seconds/float64(b.N), "cpu-s")
+	b.ReportMetric(now.wall/float64(b.N), "wall-s")
+	b.ReportMetric(now.seconds/now.wall, "cores")
+	if old.wall > 0 {
+		b.ReportMetric(now.wall/old.wall, "x-wall")
+	}
+}
+
 // benchmarkEight reports the processor time of stress for the eight scenarios on the talks of 2025.
 func benchmarkEight(b *testing.B, program string) {
 	var now, old float64
@@ -178,4 +203,5 @@ func benchmarkSurvives(b *testing.B, program string) {
 
 func (c *cost) add(more cost) {
 	c.seconds, c.memory, c.page = c.seconds+more.seconds, c.memory+more.memory, c.page+more.page
+	c.wall += more.wall
 }

@@ -1,0 +1,153 @@
+package bench_test
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/identity"
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// load is a cluster whose clients send moves to the leader's API, each on its own connection.
+type load struct {
+	nodes, clients, certificates int
+	moves                        int // of each client, in a round
+}
+
+// BenchmarkAPI measures the processor time that a move costs all nodes together, without that of the clients.
+// If PARLEY_BASELINE is the full path of another parley, x-cpu and x-rate compare with that one, in alternate rounds.
+func BenchmarkAPI(b *testing.B) {
+	program := filepath.Join(b.TempDir(), "parley.exe") // Windows needs the ending
+	if out, err := exec.Command("go", "build", "-o", program, "../../cmd/parley").CombinedOutput(); err != nil {
+		b.Fatalf("%v\n%s", err, out)
+	}
+	for _, nodes := range []int{3, 5} {
+		for _, l := range []load{{nodes, 64, 1, 20}, {nodes, 64, 2, 20}, {nodes, 1, 1, 150}} {
+			name := fmt.Sprintf("nodes=%d/clients=%d/certificates=%d", l.nodes, l.clients, l.certificates)
+			b.Run(name, func(b *testing.B) { l.measure(b, program) })
+		}
+	}
+}
+
+func (l load) measure(b *testing.B, program string) {
+	clusters := []*cluster{l.start(b, program)}
+	if baseline := os.Getenv("PARLEY_BASELINE"); baseline != "" {
+		clusters = append(clusters, l.start(b, baseline))
+	}
+	for b.Loop() {
+		for _, c := range clusters {
+			used, began := processorTime(b, c.pids), time.Now()
+			c.send(b, l.moves)
+			c.wall += time.Since(began)
+			c.cpu += processorTime(b, c.pids) - used
+		}
+	}
+	now, moves := clusters[0], float64(b.N*l.clients*l.moves)
+	b.ReportMetric(0, "ns/op")
+	b.ReportMetric(float64(now.cpu.Microseconds())/moves, "cpu-µs/move")
+	b.ReportMetric(moves/now.wall.Seconds(), "moves/s")
+	for _, old := range clusters[1:] {
+		b.ReportMetric(now.cpu.Seconds()/old.cpu.Seconds(), "x-cpu")
+		b.ReportMetric(old.wall.Seconds()/now.wall.Seconds(), "x-rate")
+	}
+}
+
+// cluster has the processes of one program, their clients, and the time of all rounds so far.
+type cluster struct {
+	pids      []int
+	clients   []*api.Client
+	cpu, wall time.Duration
+}
+
+func (l load) start(b *testing.B, program string) *cluster {
+	c, configs := &cluster{}, liveConference(b, l.nodes)
+	for _, config := range configs {
+		file := filepath.Join(config.IdentityFolder(), host.ConfigFile)
+		cmd := exec.CommandContext(b.Context(), program, "node", "--config", file)
+		must(b, cmd.Start())
+		b.Cleanup(func() { _ = cmd.Wait() }) // the end of the context has killed it
+		c.pids = append(c.pids, cmd.Process.Pid)
+	}
+	leader := configs[0]
+	makeLeader(b, leader)
+	for range l.certificates {
+		id := anotherCertificate(b, leader)
+		for range l.clients / l.certificates {
+			transport := &http.Transport{TLSClientConfig: id.Client(leader.Capital)}
+			b.Cleanup(transport.CloseIdleConnections)
+			client := api.NewClient(&http.Client{Transport: transport}, "https://"+leader.API.Address())
+			c.clients = append(c.clients, client)
+		}
+	}
+	c.send(b, 2) // the handshakes are not measured
+	return c
+}
+
+var statement = terms.Move{Verb: terms.VerbSay, Text: "We are still here."}
+
+// makeLeader waits until a node records moves, and leads.
+func makeLeader(b *testing.B, config *host.Config) {
+	client, err := config.Client()
+	must(b, err)
+	defer client.Close()
+	ctx, cancel := context.WithTimeout(b.Context(), time.Minute)
+	defer cancel()
+	for {
+		_, err := client.OwnInterface().SubmitUntilKnown(ctx, statement)
+		if err == nil {
+			_, err = client.MakeLeader(ctx, config.Capital)
+		}
+		if err == nil || ctx.Err() != nil {
+			must(b, err)
+			return
+		}
+		time.Sleep(50 * time.Millisecond)
+	}
+}
+
+// anotherCertificate returns an identity of a capital with a certificate of its own.
+func anotherCertificate(b *testing.B, config *host.Config) *identity.Identity {
+	authority, err := identity.LoadAuthority(filepath.Join(config.IdentityFolder(), "..", "ca"))
+	must(b, err)
+	capital, err := identity.NewCapital(authority, config.Capital, nil, identity.ValidFor(time.Hour))
+	must(b, err)
+	folder := b.TempDir()
+	must(b, capital.Save(folder))
+	id, err := identity.Open(folder, nil)
+	must(b, err)
+	return id
+}
+
+// send lets all clients at once send some moves each.
+func (c *cluster) send(b *testing.B, moves int) {
+	var all sync.WaitGroup
+	for _, client := range c.clients {
+		all.Go(func() {
+			for range moves {
+				answer, err := client.Submit(b.Context(), statement)
+				if err != nil || answer.Outcome != node.Recorded {
+					b.Errorf("got %+v, %v, want the move recorded", answer, err)
+					return
+				}
+			}
+		})
+	}
+	all.Wait()
+}
+
+func must(b *testing.B, err error) {
+	b.Helper()
+	if err != nil {
+		b.Fatal(err)
+	}
+}
