@@ -139,6 +139,7 @@ bench: ## run the benchmarks; those of the pages need Chromium
 	$(GO) test -run '^$$' -bench SlowDisk -benchtime 1x ./node
 	$(GO) test -run '^$$' -bench 'Start|Verify' -benchtime 1x ./node/record
 	$(GO) test -run '^$$' -bench SubmitAtLeader -benchtime 5000x ./node
+	$(GO) test -run '^$$' -bench API -benchtime 10x ./node/bench
 	$(GO) test -run '^$$' -bench 'Log|TypedMove' -benchtime 50x ./cmd/parley
 	$(GO) test -run '^$$' -bench 'TypedTerms|Play' -benchtime 5x ./cmd/parley
 	$(GO) test -run '^$$' -bench Keep -benchtime 3x ./cmd/internal/keep
