@@ -57,7 +57,7 @@ func (c ClocksOff) Describe() (sentences []string) {
 		if c.Unsure {
 			cure = "no majority of the clocks agrees, so that time may be wrong. Check the clocks of all machines"
 		}
-		sentences = append(sentences, fmt.Sprintf("the clock of %s is %v %s the time of the conference: %s", id, by.Abs(), side, cure))
+		sentences = append(sentences, fmt.Sprintf("the clock of %s is %v %s the time of the cluster: %s", id, by.Abs(), side, cure))
 	}
 	return sentences
 }

@@ -28,11 +28,11 @@ func (n *Node) expulsion(capital string) string {
 	for _, entry := range slices.Backward(n.fsm.Entries()) {
 		for _, e := range entry.Result.Events {
 			if e.Kind == terms.EventExpelled && slices.Contains(e.Capitals, capital) {
-				return fmt.Sprintf("%s has been expelled from the conference (decided by move %d of the record)", capital, entry.Result.Sequence)
+				return fmt.Sprintf("%s has been expelled from the talks (decided by move %d of the record)", capital, entry.Result.Sequence)
 			}
 		}
 	}
-	return capital + " has been expelled from the conference"
+	return capital + " has been expelled from the talks"
 }
 
 // expelledTimeout replaces Raft's timeouts in an expelled capital. It is so long that the capital

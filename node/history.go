@@ -39,7 +39,7 @@ func (n *Node) History() string {
 
 // ErrHistoryBegins: the conference was just founded or restored. The leader accepts no moves until
 // it has recorded the id of the new history.
-var ErrHistoryBegins = errors.New("the conference was just founded or restored, and accepts no moves yet")
+var ErrHistoryBegins = errors.New("the cluster was just founded or restored, and accepts no moves yet")
 
 // checkHistory returns ErrHistoryBegins if the record has the founding move, but does not name this
 // capital's history yet. Then the leader must record the history's id before any other move.

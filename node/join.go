@@ -323,7 +323,7 @@ func (n *Node) foundOrJoin() error {
 		case differs != "":
 			return fmt.Errorf("%s and %s were not both restored from the same backup. Restore all capitals from one backup: see parley restore --help", n.cfg.ID, differs)
 		case len(missing) == 0 && voters[0] != n.cfg.ID:
-			return fmt.Errorf("the capital waits until %s founds the conference", voters[0])
+			return fmt.Errorf("the capital waits until %s founds the cluster", voters[0])
 		case len(missing) == 0:
 			return n.beginConference(history, others)
 		case own.used: // the missing capitals may have another record
@@ -358,7 +358,7 @@ func (n *Node) stopIfRestoredAlone(members []string) error {
 
 // errLost is why a capital waits if the conference has begun, and no leader answers.
 var errLost = errors.New("the capital has lost its record or a part of it, and no leader has answered its request for it yet. " +
-	"Check that its data folder is mounted, that the other capitals run, and that it reaches them. If they cannot elect a leader, restore the conference from the data folder of another capital, " +
+	"Check that its data folder is mounted, that the other capitals run, and that it reaches them. If they cannot elect a leader, restore the cluster from the data folder of another capital, " +
 	"or from a backup: see parley restore --help")
 
 // requestRecord asks the leader to send this capital the record. The parameters are only for the
@@ -385,7 +385,7 @@ func (n *Node) requestRecord(begun bool, missing []string) error {
 	case begun:
 		return errLost
 	case len(missing) > 0:
-		return fmt.Errorf("the capital waits for %s: the conference is founded when all capitals that vote in Raft are running", strings.Join(missing, ", "))
+		return fmt.Errorf("the capital waits for %s: the cluster is founded when all capitals that vote in Raft are running", strings.Join(missing, ", "))
 	}
 	return errors.New("the capital waits for a leader that sends it the record: check that the other capitals run, and that they have admitted this one")
 }
@@ -408,7 +408,7 @@ func (n *Node) beginConference(history string, others []string) error {
 	}
 	for i, a := range n.askAll(n.ctx, others, request{Kind: kindFound, History: history}, n.cfg.AttemptTimeout) {
 		if a.Fate != answered || a.Result.Refused {
-			return fmt.Errorf("the conference cannot begin without %s: %s", others[i], a.Reason+a.Result.Reason)
+			return fmt.Errorf("the cluster cannot begin without %s: %s", others[i], a.Reason+a.Result.Reason)
 		}
 	}
 	if err := n.enterHistory(history); err != nil {
@@ -428,7 +428,7 @@ func (n *Node) enterHistory(history string) error {
 		return err
 	}
 	if !own.isFresh() && own.history != history {
-		return fmt.Errorf("%s has the data of another conference, or data from before the conference was last restored: start %[1]s with an empty data folder", n.cfg.ID)
+		return fmt.Errorf("%s has the data of another cluster, or data from before the cluster was last restored: start %[1]s with an empty data folder", n.cfg.ID)
 	}
 	if err := n.stores.SetHistory(history); err != nil {
 		return err
@@ -443,6 +443,6 @@ func (n *Node) enterHistory(history string) error {
 		}
 	}
 	n.joining.role.Store(uint32(roleFull))
-	n.log.Info("the conference was founded or restored", zap.String("history", history))
+	n.log.Info("the cluster was founded or restored", zap.String("history", history))
 	return nil
 }

@@ -148,7 +148,7 @@ func decodeRequest(body []byte) (*request, error) {
 		return nil, fmt.Errorf("the request names a capital, but its kind is %s: only a request of the kind \"number\" can name a capital", q.Kind)
 	}
 	if q.Kind == kindFound && !storage.IsHistory(q.History) {
-		return nil, fmt.Errorf("the request to found or restore the conference has an invalid id for the new history of the record: %.32q", q.History)
+		return nil, fmt.Errorf("the request to found or restore the cluster has an invalid id for the new history of the record: %.32q", q.History)
 	}
 	if len(q.Capital) > maxIDBytes {
 		return nil, fmt.Errorf("the capital in the request has a name of %d bytes; at most %d are allowed", len(q.Capital), maxIDBytes)

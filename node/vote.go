@@ -15,7 +15,7 @@ import (
 // ifItsVoteIsNeeded is the way out for a learner whose vote an election needs. Release 0.7.0 could leave
 // such folders, if it was stopped while one voter became two.
 const ifItsVoteIsNeeded = "If all capitals run and reach each other, and still no leader is elected, go on with the record that they have: " +
-	"run parley down, then parley restore FOLDER --data FOLDER with the folder of the conference, and then parley up"
+	"run parley down, then parley restore FOLDER --data FOLDER with the folder of the cluster, and then parley up"
 
 // regainVote waits until this capital has the record, and then asks the leader for a vote in Raft.
 // A newly admitted capital gets its first vote in the same way. done is true if the capital has the
@@ -121,7 +121,7 @@ func (n *Node) takeVote(capital string) (terms.Result, error) {
 func (n *Node) giveVote(capital string) (terms.Result, error) {
 	votes, founded := n.votesByRecord(capital)
 	if !founded {
-		return terms.Result{}, errors.New("the conference is not founded yet")
+		return terms.Result{}, errors.New("the cluster is not founded yet")
 	}
 	if !votes {
 		return terms.Result{Refused: true, Code: terms.RefusedNotAllowed, Reason: "the node of " + capital + " has no vote in Raft"}, nil

@@ -48,7 +48,7 @@ func (p *parser) lintOutcome(e *Expectation, proc *terms.Procedure, v value) {
 		if !p.canEndVetoed(proc, e.Pos) {
 			p.warn(v, "%s can never end as vetoed: under its rule, a no that stops it makes it rejected, also if the move is a veto. "+
 				"Write outcome: rejected, and blocked_by to say who stopped it, or outcome: failed for any lost vote. "+
-				"A plan is vetoed only if its rule is met except for no_objection_from", e.Plan)
+				"Vetoed means that a plan had enough consents, and only the holder of a veto stopped it", e.Plan)
 		}
 	case terms.Rejected, terms.Lapsed:
 		if p.hasOnlyVetoes(proc) {

@@ -95,7 +95,7 @@ func (p *parser) extend(m *terms.Move, what value) {
 	case p.steps[t] != "" && p.scenario.Charter.Rules().HasCalendar():
 		m.Plan, m.Step = p.steps[t], t
 	case p.steps[t] != "":
-		p.reject(what, "this conference is held under edition %d of the rules, in which the deadline of a step cannot be moved: that needs a new conference", p.scenario.Charter.Rules())
+		p.reject(what, "this cluster runs under edition %d of the rules, in which the deadline of a step cannot be moved: that needs a new cluster", p.scenario.Charter.Rules())
 	case p.scenario.Plan(t) == nil && len(p.steps) > 0:
 		p.rejectUnknown(what, "plan or step", append(p.planWords(), p.stepWords()...))
 	default:

@@ -50,7 +50,7 @@ func TestOffersSurviveFaults(t *testing.T) {
 			wantText(t, m.offer(0, "propose truce --lasts 30d --as "+pair, offers[0]), words[0], "30 days", "consents to v1")
 			m.want(0, "partition "+pair+" "+ids[2])
 			m.offer(3, "amend truce --wait 1s --version 1 --as "+ids[2], "unheard=of")
-			m.want(0, "plan truce --at "+ids[0], "not recorded then", "amendment to truce")
+			m.want(0, "plan truce --at "+ids[0], "not committed at the time", "amendment to truce")
 			m.offer(0, "amend truce --version 1 --as "+ids[0], offers[1])
 			m.want(0, "snapshot --as "+ids[0])
 			m.want(0, "heal")

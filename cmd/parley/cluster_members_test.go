@@ -34,7 +34,7 @@ func TestACapitalIsAdmittedAndExpelled(t *testing.T) {
 	a := m.do(0, "admit", "oslo", "--as", "london", "--json")
 	wantText(t, a.stderr, "the proposed capital: oslo (Oslo), guarantor")
 	wantText(t, a.out, `"not_yet": [ "moscow" ]`, `"carried": false`)
-	wantText(t, m.do(0, "admit", "oslo", "--as", "moscow").out, "Oslo is admitted to the conference")
+	wantText(t, m.do(0, "admit", "oslo", "--as", "moscow").out, "Oslo is admitted to the talks")
 	m.start("oslo")
 	awaitApplied(t, m.folder)
 	wantText(t, m.do(0, "say", "Here we are", "--as", "oslo").out, "RECORDED", "Oslo says")
@@ -60,8 +60,8 @@ func TestACapitalIsAdmittedAndExpelled(t *testing.T) {
 
 	wantText(t, m.do(0, "expel", "oslo", "--as", "kyiv").out, "Not yet: london, moscow.")
 	m.do(0, "expel", "OSLO", "--as", "london")
-	wantText(t, m.do(0, "expel", "oslo", "--as", "moscow").out, "Oslo is expelled from the conference")
-	wantText(t, m.do(1, "say", "Are we still here?", "--as", "oslo").out, "REFUSED", "has been expelled from the conference")
+	wantText(t, m.do(0, "expel", "oslo", "--as", "moscow").out, "Oslo is expelled from the talks")
+	wantText(t, m.do(1, "say", "Are we still here?", "--as", "oslo").out, "REFUSED", "has been expelled from the talks")
 	wantText(t, m.do(0, "status", "--as", "kyiv").out, "oslo guarantor expelled")
 	m.stop("oslo")
 	if text := m.do(0, "status", "--as", "kyiv").out; strings.Contains(text, "oslo") {
@@ -79,7 +79,7 @@ func (m *cluster) checkConference(admitted string) {
 		m.t.Fatal(err)
 	}
 	if !slices.ContainsFunc(c.Configs, func(x *host.Config) bool { return x.Capital == admitted }) || len(c.Configs) != 4 {
-		m.t.Errorf("the folder of the conference has %d capitals, want 4, one of them %s", len(c.Configs), admitted)
+		m.t.Errorf("the folder of the cluster has %d capitals, want 4, one of them %s", len(c.Configs), admitted)
 	}
 	text, err := clustercmd.StartText(new(console.Env), c, map[string]string{admitted: "guarantor"}, false)
 	if err != nil {

@@ -43,7 +43,7 @@ func TestAPlanIsNegotiatedFromTheCommandLine(t *testing.T) {
 	m.do(0, "return", "--as", "london")
 	m.do(0, "say", "It", "holds", "--as", "london")
 	record := m.do(0, "record").out
-	wantText(t, record, "1 2025-03-02 15:00 The conference talks is founded by 3 capitals.", "Moscow vetoes truce, citing force and air: “No troops of NATO”.",
+	wantText(t, record, "1 2025-03-02 15:00 The cluster talks is founded by 3 capitals.", "Moscow vetoes truce, citing force and air: “No troops of NATO”.",
 		"Kyiv objects to truce, citing troops.",
 		"force: coalition → un", "Refused: London's veto of truce.", "London says: “It holds”.")
 	for _, line := range strings.Split(record, "\n") {

@@ -211,8 +211,8 @@ func TestACopyRunsBesideItsOriginal(t *testing.T) {
 func TestUpFresh(t *testing.T) {
 	t.Parallel()
 	w := newWorkplace(t, "north")
-	if out := w.up("talks", w.scenario, "--fresh"); strings.Contains(out, "old conference") {
-		t.Errorf("there was no old conference, but: %s", out)
+	if out := w.up("talks", w.scenario, "--fresh"); strings.Contains(out, "old cluster") {
+		t.Errorf("there was no old cluster, but: %s", out)
 	}
 	w.at("talks").want(0, "say old")
 	runParley(t, 2, "up", w.path("no.yaml"), "--fresh", "--data", w.path("talks"))
@@ -236,12 +236,12 @@ func TestUpFresh(t *testing.T) {
 	w.copy(filepath.Base(kept[0])+"/north", "talks/north")
 	w.at("talks").want(2, "status", "north belongs to another founding")
 	if _, refusal := runParley(t, 2, "up", "--data", w.path("talks")); !strings.Contains(refusal, "another founding") {
-		t.Errorf("parley up with a folder of the old conference: %q", refusal)
+		t.Errorf("parley up with a folder of the old cluster: %q", refusal)
 	}
 
 	// A folder with other things is never renamed.
-	if _, refusal := runParley(t, 2, "up", w.scenario, "--fresh", "--data", w.dir); !strings.Contains(refusal, "not the folder of a conference") {
-		t.Errorf("--fresh for a folder that has no conference: %q", refusal)
+	if _, refusal := runParley(t, 2, "up", w.scenario, "--fresh", "--data", w.dir); !strings.Contains(refusal, "not the folder of a cluster") {
+		t.Errorf("--fresh for a folder that has no cluster: %q", refusal)
 	}
 }
 

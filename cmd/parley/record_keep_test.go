@@ -76,7 +76,7 @@ func TestTheLostVetoIsKept(t *testing.T) {
 	want(0, "record --keep unnoted.yaml"+wait, "It may lack faults")
 	want(0, "init lost-veto -o parley-data/second")
 	want(0, "down", "stopped")
-	want(2, "down", "2 conferences")
+	want(2, "down", "2 clusters")
 }
 
 func TestAdviceOnACluster(t *testing.T) {

@@ -73,7 +73,7 @@ func TestSkipRefuses(t *testing.T) {
 	for _, length := range []string{"0d", "soon", "-- -1d", "101y"} {
 		m.want(2, "skip "+length)
 	}
-	localCluster{t, filepath.Join(m.folder, "north")}.want(2, "skip 1d", "the folder of the whole conference")
+	localCluster{t, filepath.Join(m.folder, "north")}.want(2, "skip 1d", "the folder of the whole cluster")
 	m.want(0, "skip 60y")
 	m.want(2, "skip 60y", "at most 100 years")
 

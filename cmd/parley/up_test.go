@@ -311,7 +311,7 @@ func TestUp(t *testing.T) {
 	up.waitForExit(0)
 	waitForAllExits(t, c)
 	if _, stderr := runParley(t, 2, "up", "--data", folder, "--dev"); !strings.Contains(stderr, "already has a record") {
-		t.Errorf("parley up --dev for a conference that has a record: got %s, want an error that says so", stderr)
+		t.Errorf("parley up --dev for a cluster that has a record: got %s, want an error that says so", stderr)
 	}
 
 	// parley up continues the conference.
@@ -670,8 +670,8 @@ func TestUpAndNodeErrors(t *testing.T) {
 	t.Parallel()
 	folder := filepath.Join(t.TempDir(), "talks")
 	runParley(t, 0, "init", talks, "-o", folder)
-	if _, stderr := runParley(t, 2, "up", "one-month-truce", "--data", folder); !strings.Contains(stderr, "has the conference talks") {
-		t.Errorf("parley up one-month-truce in the folder of the conference talks: got %s, want an error that names talks", stderr)
+	if _, stderr := runParley(t, 2, "up", "one-month-truce", "--data", folder); !strings.Contains(stderr, "has the cluster talks") {
+		t.Errorf("parley up one-month-truce in the folder of the cluster talks: got %s, want an error that names talks", stderr)
 	}
 	text, err := os.ReadFile(talks)
 	if err != nil {

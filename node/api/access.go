@@ -23,7 +23,7 @@ func (s *server) checkMember(rt route, r *request) error {
 		_, _ = s.capital.ReadExclusive(context.Background(), node.Local, look) // this works after a fork, too
 	}
 	if expelled {
-		return problem(http.StatusForbidden, CodeClientExpelled, "%s has been expelled from the conference, so its certificate is no longer accepted. "+
+		return problem(http.StatusForbidden, CodeClientExpelled, "%s has been expelled from the talks, so its certificate is no longer accepted. "+
 			"It can still read what its own node had received", r.client)
 	}
 	return nil

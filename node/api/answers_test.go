@@ -150,7 +150,7 @@ func TestRefusedRequests(t *testing.T) {
 		{"GET", "/v1/record?limit=1001", "kyiv", "", "", 400, "1 to 1000"},
 		{"GET", "/v1/events?after=-1", "kyiv", "", "", 400, "after"},
 		{"POST", "/v1/moves", "london", "application/json", `{"verb":"leave"}`, 403, "Use the interface of london"},
-		{"GET", "/v1/state", "stranger", "", "", 403, "another conference"},
+		{"GET", "/v1/state", "stranger", "", "", 403, "another cluster"},
 		{"GET", "/v1/health", "stranger", "", "", 200, "ok"}, // needs no certificate
 		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"say","txet":"x"}`, 400, "txet"},
 		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"say","capital":"london"}`, 400, "capital"},

@@ -25,7 +25,7 @@ func (c *Client) NextNumber(ctx context.Context) (uint64, error) {
 			return x.LastNumber + 1, nil
 		}
 	}
-	return 0, fmt.Errorf("api: the conference has no capital %s. If the conference is not founded yet, start all its capitals, and try again", list.Capital)
+	return 0, fmt.Errorf("api: the cluster has no capital %s. If the cluster is not founded yet, start all its capitals, and try again", list.Capital)
 }
 
 // SubmitUntilKnown submits a move again and again until it is recorded or refused. It stops earlier

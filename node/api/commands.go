@@ -69,7 +69,7 @@ func (s *server) submit(w http.ResponseWriter, r *request) error {
 		return problem(http.StatusConflict, CodeWrongNumber, "the record certainly does not have this move with this number: %s. "+
 			"If you have sent the move only with this number, send it again without a number. If you have also sent it with another number, first check whether the record has the move", answer.Reason)
 	case terms.RefusedNotFounded:
-		return problem(http.StatusConflict, CodeNotFounded, "%s. To found the conference, start all capitals", answer.Reason).retryIn(time.Second)
+		return problem(http.StatusConflict, CodeNotFounded, "%s. To found the cluster, start all capitals", answer.Reason).retryIn(time.Second)
 	}
 	return problem(http.StatusServiceUnavailable, CodeNotRecorded, "the move was not recorded: %s%s. Submit the move again in a moment. "+
 		"If this happens again, check with parley status whether a majority of the capitals is running", fault.Why(err), s.storageNote()).retryIn(time.Second)
@@ -81,7 +81,7 @@ func (s *server) expulsion(err error) string {
 	case err == nil:
 		return ""
 	case errors.Is(err, node.ErrExpelled):
-		return cmp.Or(s.capital.Stats().Expelled, s.capital.ID()+" has been expelled from the conference")
+		return cmp.Or(s.capital.Stats().Expelled, s.capital.ID()+" has been expelled from the talks")
 	}
 	return s.capital.Stats().Expelled
 }
@@ -102,7 +102,7 @@ func checkMove(asked *MoveRequest) error {
 	m := &asked.Move
 	switch {
 	case m.Conference+m.History+m.Capital != "" || m.Charter != nil || m.Signature != nil || m.Vouch != nil:
-		return problem(http.StatusBadRequest, CodeMalformed, "a request must not have the field conference, history, capital, charter, vouch or signature: only the capital itself may set these fields")
+		return problem(http.StatusBadRequest, CodeMalformed, "a request must not have the field \"conference\", \"history\", \"capital\", \"charter\", \"vouch\" or \"signature\": only the capital itself may set these fields")
 	case m.Verb == "":
 		return problem(http.StatusUnprocessableEntity, CodeInvalid, "the field \"verb\" is missing; write one of %q", terms.Verbs())
 	case m.Verb == terms.VerbCharter || m.Verb == terms.VerbHistory:
@@ -163,9 +163,9 @@ func (s *server) checkCanLead(ctx context.Context, id string) error {
 			case id == "":
 				why = `the field "to" must name a capital`
 			case x == nil:
-				why = "it is not a capital of this conference"
+				why = "it is not a capital of this cluster"
 			case state.IsExpelled(id):
-				why = "it was expelled from the conference"
+				why = "it was expelled from the talks"
 			case !x.VotesInRaft():
 				why = "its node has no vote in Raft"
 			}

@@ -178,7 +178,7 @@ const headerClient = "Test-Client"
 func identifyByHeader(r *http.Request) (string, error) {
 	client := r.Header.Get(headerClient)
 	if client == "stranger" {
-		return "", errors.New("it belongs to another conference")
+		return "", errors.New("it belongs to another cluster")
 	}
 	return client, nil
 }

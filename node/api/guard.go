@@ -77,7 +77,7 @@ func (s *server) handle(rt route, w *response, r *request) (err error) {
 	if rt.access != anyone {
 		if certificateErr != nil {
 			return problem(http.StatusForbidden, CodeUnknownClient, "the request was refused because of its certificate: %s. "+
-				"%s is only for clients with a valid certificate of a capital of this conference", fault.Why(certificateErr), rt.path)
+				"%s is only for clients with a valid certificate of a capital of this cluster", fault.Why(certificateErr), rt.path)
 		}
 		if err := s.checkMember(rt, r); err != nil {
 			return err

@@ -113,7 +113,7 @@ func (s *server) charter(w http.ResponseWriter, r *request) (err error) {
 	var a CharterAnswer
 	a.ReadInfo, err = s.readState(r, func(state *terms.State) { a.Charter = state.Charter() })
 	if err == nil && a.Charter == nil {
-		return problem(http.StatusConflict, CodeNotFounded, "the record of %s has no charter yet. If the conference is not founded, start all capitals that vote in Raft. Then try again", s.capital.ID())
+		return problem(http.StatusConflict, CodeNotFounded, "the record of %s has no charter yet. If the cluster is not founded, start all capitals that vote in Raft. Then try again", s.capital.ID())
 	}
 	return sendRead(w, &a.ReadInfo, &a, err)
 }

@@ -184,7 +184,7 @@ class Record:
                 raise ValueError(f"move {len(self.links)} can have a signature of release 0.1.0, which this example does not check")
             self.require(False, f"is not signed by a key of {capital!a}")
         if signer:
-            self.require(submission["conference"] == self.conference, "is for another conference")
+            self.require(submission["conference"] == self.conference, "is for another cluster")
             self.require(submission["history"] == self.history, "is for another history")
         self.require(submission["number"] == self.numbers.get(capital, 0) + 1, f"is not the next move of {capital!a}")
         self.require(submission["time"] >= self.now, "is earlier than the move before it")

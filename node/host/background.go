@@ -119,7 +119,7 @@ func (h *Host) recordHistory() error {
 	defer cancel()
 	err := h.node.RecordHistory(ctx)
 	if err != nil && !errors.Is(err, node.ErrHistoryBegins) && ctx.Err() == nil {
-		h.log.Warn("no moves are accepted yet, because the leader could not record that the conference was founded or restored; the leader tries again", zap.Error(err))
+		h.log.Warn("no moves are accepted yet, because the leader could not record that the cluster was founded or restored; the leader tries again", zap.Error(err))
 	}
 	return err
 }
@@ -139,7 +139,7 @@ func (h *Host) updateMembers() time.Duration {
 	servers := node.Servers(members)
 	h.config.addAddresses(servers)
 	if err := h.node.SetServers(h.ctx, servers); err != nil && h.node.IsLeader() && h.ctx.Err() == nil {
-		h.sparseLog.Warn("the members of the conference could not be written to Raft's configuration; this capital tries again: " + err.Error())
+		h.sparseLog.Warn("the members of the cluster could not be written to Raft's configuration; this capital tries again: " + err.Error())
 		return retryPause
 	}
 	return checkInterval

@@ -58,10 +58,10 @@ func OpenConference(folder string) (*Conference, error) {
 	if err := readJSON(filepath.Join(folder, charterFile), charter); errors.Is(err, fs.ErrPermission) {
 		return nil, cmp.Or(CheckReadable(folder), denied(filepath.Join(folder, charterFile)))
 	} else if err != nil {
-		return nil, inputf("%s is not the folder of a conference: %v", folder, err)
+		return nil, inputf("%s is not the folder of a cluster: %v", folder, err)
 	}
 	if _, err := os.Stat(filepath.Join(folder, ConfigFile)); err == nil {
-		return nil, inputf("%s is the folder of one capital, not of a conference. To start this capital, run parley node --config %s",
+		return nil, inputf("%s is the folder of one capital, not of a cluster. To start this capital, run parley node --config %s",
 			folder, child.Quote(filepath.Join(folder, ConfigFile)))
 	}
 	all, err := Configs(folder)
@@ -73,7 +73,7 @@ func OpenConference(folder string) (*Conference, error) {
 
 func checkExists(folder string) error {
 	if _, err := os.Stat(folder); errors.Is(err, fs.ErrNotExist) {
-		return inputf("%s is not the folder of a conference or of a capital: it does not exist", folder)
+		return inputf("%s is not the folder of a cluster or of a capital: it does not exist", folder)
 	}
 	return nil
 }
@@ -101,7 +101,7 @@ func whyNoConfigs(folder string) error {
 			return err
 		}
 	}
-	return inputf("%s is not the folder of a conference or of a capital: there is no config.json", folder)
+	return inputf("%s is not the folder of a cluster or of a capital: there is no config.json", folder)
 }
 
 // Missing returns the ids of the capitals in the charter whose folders are missing.
@@ -198,8 +198,8 @@ func (c *Conference) CheckCharter(charter *terms.Charter) error {
 	if bytes.Equal(compared(*c.Charter), compared(*charter)) {
 		return nil
 	}
-	return inputf("%s already has the conference %s. That conference was founded on another scenario, or on another version of the scenario %s. "+
-		"To continue that conference, run parley up --data %s. To begin a new conference, add --fresh, or name another folder with --data", c.Folder, c.Charter.Conference, charter.Conference, child.Quote(c.Folder))
+	return inputf("%s already has the cluster %s. That cluster was founded on another scenario, or on another version of the scenario %s. "+
+		"To continue that cluster, run parley up --data %s. To begin a new cluster, add --fresh, or name another folder with --data", c.Folder, c.Charter.Conference, charter.Conference, child.Quote(c.Folder))
 }
 
 // Lock prevents other processes from starting the conference, until the result is closed. The error

@@ -193,7 +193,7 @@ func (c *Config) LoadCharter() (*terms.Charter, error) {
 		return nil, fmt.Errorf("%s: %w", file, err)
 	}
 	if charter.Conference != c.Conference {
-		return nil, fmt.Errorf(`%s is the charter of the conference %q, but the settings are for %q: correct "charter" or "conference" in config.json`, file, charter.Conference, c.Conference)
+		return nil, fmt.Errorf(`%s is the charter of the cluster %q, but the settings are for %q: correct "charter" or "conference" in config.json`, file, charter.Conference, c.Conference)
 	}
 	return charter, nil
 }

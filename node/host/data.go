@@ -60,7 +60,7 @@ func ensureOwner(folder, conference, capital string) error {
 		return fmt.Errorf("%s: %w: its format is %d, and this version reads formats 1, 2, %d and %d. Nothing was changed: use the version that wrote the folder",
 			folder, ErrOtherFormat, o.Format, DataFormat, guardedDataFormat)
 	case o.Conference != conference || o.Capital != capital:
-		return fmt.Errorf(`%s: %w: it belongs to %s in conference %s, not to %s in conference %s. Correct "data" in config.json`, folder, ErrOtherData, o.Capital, o.Conference, capital, conference)
+		return fmt.Errorf(`%s: %w: it belongs to %s in cluster %s, not to %s in cluster %s. Correct "data" in config.json`, folder, ErrOtherData, o.Capital, o.Conference, capital, conference)
 	}
 	return nil
 }

@@ -222,8 +222,8 @@ func TestDataFormats(t *testing.T) {
 		`{"format": 6, "conference": "truce", "capital": "kyiv"}`:     "another version of parley wrote the data folder: its format is 6, and this version reads formats 1, 2, 4 and 5",
 		`{"format": 3, "conference": "truce", "capital": "kyiv"}`:     "its format is 3, and this version reads formats 1, 2, 4 and 5. Nothing was changed: use the version that wrote the folder",
 		`{"conference": "truce", "capital": "kyiv"}`:                  `"format" is missing or wrong in`,
-		`{"format": 4, "conference": "truce", "capital": "moscow"}`:   "it belongs to moscow in conference truce, not to kyiv in conference truce",
-		`{"format": 4, "conference": "another", "capital": "kyiv"}`:   "it belongs to kyiv in conference another",
+		`{"format": 4, "conference": "truce", "capital": "moscow"}`:   "it belongs to moscow in cluster truce, not to kyiv in cluster truce",
+		`{"format": 4, "conference": "another", "capital": "kyiv"}`:   "it belongs to kyiv in cluster another",
 		`{"format": 1, "confer`:                                       "receives the record from the others",
 		`{"format": 1, "conference": "truce", "capital": "kyiv"} and`: "receives the record from the others",
 	} {

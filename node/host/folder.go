@@ -49,7 +49,7 @@ func CreateConference(folder string, charter *terms.Charter, scenario []byte, lo
 		return nil, denied(folder)
 	}
 	if slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return e.Name() != lostAndFound }) {
-		return nil, inputf("%s is not empty, and it is not the folder of a conference; name a new folder", folder)
+		return nil, inputf("%s is not empty, and it is not the folder of a cluster; name a new folder", folder)
 	}
 	if err := os.MkdirAll(filepath.Dir(folder), 0o700); err != nil {
 		return nil, inputf("%v", err)
@@ -74,7 +74,7 @@ func CreateConference(folder string, charter *terms.Charter, scenario []byte, lo
 		err = os.Rename(unfinished, folder)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("cannot create the conference in %s: %w", folder, err)
+		return nil, fmt.Errorf("cannot create the cluster in %s: %w", folder, err)
 	}
 	return OpenConference(folder)
 }

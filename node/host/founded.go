@@ -38,7 +38,7 @@ func (h *Host) markFounded() {
 		return
 	}
 	if err := h.config.writeFounded(); err != nil {
-		h.log.Warn("this capital cannot note in its folder that the conference is founded. If the data folders of all capitals were missing, "+
-			"they would found an empty conference. To prevent this, start them with --founded from now on", zap.Error(err))
+		h.log.Warn("this capital cannot note in its folder that the cluster is founded. If the data folders of all capitals were missing, "+
+			"they would found an empty cluster. To prevent this, start them with --founded from now on", zap.Error(err))
 	}
 }

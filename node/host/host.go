@@ -122,14 +122,14 @@ func Start(ctx context.Context, c *Config, o Options) (h *Host, err error) {
 	}
 	id.ReloadOnlyIf(func() bool { return h.mayLoadKeys(id) })
 	if id.Conference() != c.Conference || id.Capital() != c.Capital {
-		return h, fmt.Errorf(`%s has the keys of %s in conference %s, not those of %s in conference %s: put the right keys there, or correct "identity" in config.json`,
+		return h, fmt.Errorf(`%s has the keys of %s in cluster %s, not those of %s in cluster %s: put the right keys there, or correct "identity" in config.json`,
 			c.IdentityFolder(), id.Capital(), id.Conference(), c.Capital, c.Conference)
 	}
 	if err := id.Check(); err != nil {
 		return h, err
 	}
 	if identity.HoldsAuthorityKey(c.IdentityFolder()) {
-		h.log.Warn("this capital's folder has the private key of the conference's certificate authority: everybody who can read the key can act for every capital. "+
+		h.log.Warn("this capital's folder has the private key of the cluster's certificate authority: everybody who can read the key can act for every capital. "+
 			"Move ca.key to another folder, with a copy of ca.crt", zap.String("folder", c.IdentityFolder()))
 	}
 	if err := h.serveProbes(); err != nil {

@@ -6,7 +6,7 @@ import (
 )
 
 func TestALostRecordIsNoCauseForARestoreWhileOneLeads(t *testing.T) {
-	const own = "restore the conference"
+	const own = "restore the cluster"
 	all := []string{"alba", "brava", "cora"}
 	cut := map[[2]string]bool{{"alba", "brava"}: true, {"brava", "alba"}: true}
 	for want, n := range map[string]*Network{

@@ -228,7 +228,7 @@ func (p *Processes) Stop() error {
 // conference is founded.
 func (c *Conference) AwaitWritable(ctx context.Context) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, startTime,
-		fmt.Errorf("the record cannot be written: no leader was elected, or the conference was not founded, within %v", startTime))
+		fmt.Errorf("the record cannot be written: no leader was elected, or the cluster was not founded, within %v", startTime))
 	defer cancel()
 	client, err := c.Client()
 	if err != nil {
@@ -255,7 +255,7 @@ func (c *Conference) AwaitWritable(ctx context.Context) error {
 				"To see what they hold, run parley restore %s --data %[1]s --dry-run. To go on with that, leave out --dry-run, and run parley up again", child.Quote(c.Folder))
 		}
 		if allLost {
-			return fmt.Errorf("no capital has its record, but the conference was founded before. If the disks with the data folders are not mounted, mount them. "+
+			return fmt.Errorf("no capital has its record, but the cluster was founded before. If the disks with the data folders are not mounted, mount them. "+
 				"Otherwise restore a backup: parley restore FILE --data %s. To begin again with an empty record, add --fresh, or delete the file %q in the folder of each capital", child.Quote(c.Folder), FoundedFile)
 		}
 		if lost := lostMajority(machines); len(lost) > 0 {

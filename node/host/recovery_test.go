@@ -204,7 +204,7 @@ func TestConferenceInALinkedFolder(t *testing.T) {
 	places, err := host.Loopback([]string{"kyiv"})
 	must(t, err)
 	if _, err = host.CreateConference(link, charter, nil, places, false); err != nil || !host.IsConference(disk) {
-		t.Errorf("the conference is not where the link leads (error: %v)", err)
+		t.Errorf("the cluster is not where the link leads (error: %v)", err)
 	}
 }
 
@@ -225,7 +225,7 @@ func TestNoSecondFounding(t *testing.T) {
 		must(t, err)
 		hosts = append(startAll(t, configs[:2]), last)
 		if err := (&host.Conference{Folder: folder, Configs: configs}).AwaitWritable(t.Context()); err == nil || !strings.Contains(err.Error(), "was founded before") {
-			t.Errorf("with Options.Founded %t: AwaitWritable = %v, want an error that says that the conference was founded before", byOption, err)
+			t.Errorf("with Options.Founded %t: AwaitWritable = %v, want an error that says that the cluster was founded before", byOption, err)
 		}
 		closeAll(t, hosts)
 		must(t, os.RemoveAll(filepath.Join(configs[0].Folder(), host.FoundedFile)))

@@ -146,11 +146,11 @@ func (d *RestoreResult) prepare(all []*Config, o RestoreOptions) ([]node.RaftSer
 	}
 	for _, c := range configs {
 		if c.Conference != b.Info.Conference {
-			return nil, fmt.Errorf("%s has the record of the conference %q, but %s belongs to the conference %q. Name another source, or another folder with --data", d.From, b.Info.Conference, c.Capital, c.Conference)
+			return nil, fmt.Errorf("%s has the record of the cluster %q, but %s belongs to the cluster %q. Name another source, or another folder with --data", d.From, b.Info.Conference, c.Capital, c.Conference)
 		}
 		if b.State.Charter().Capital(c.Capital) == nil {
-			return nil, fmt.Errorf("in this record, %s is not yet a capital of the conference, so it cannot be restored. "+
-				"Move its folder %s out of the conference's folder, and restore the others. When they run, admit %s again, with a new folder",
+			return nil, fmt.Errorf("in this record, %s is not yet a capital of the cluster, so it cannot be restored. "+
+				"Move its folder %s out of the cluster's folder, and restore the others. When they run, admit %s again, with a new folder",
 				c.Capital, c.Folder(), c.Capital)
 		}
 		err := d.checkReplaceable(c, o.Replace || o.DryRun || slices.Contains(d.read, c.DataFolder()))

@@ -172,7 +172,7 @@ func (d *RestoreResult) checkKeys(configs []*Config, o RestoreOptions) error {
 	}
 	if len(elsewhere) > 0 {
 		d.Warnings = append(d.Warnings, fmt.Sprintf("the folders of these capitals are not here: %s. If they still have a data folder, rename it before you start them. "+
-			"Otherwise they could continue the old record, and the conference would have two records. Each needs its signing.key to make moves. %s",
+			"Otherwise they could continue the old record, and the cluster would have two records. Each needs its signing.key to make moves. %s",
 			strings.Join(elsewhere, ", "), WithoutKeys(d.Record.State.Charter(), d.memberIDs(), elsewhere)))
 	}
 	if len(earlier) > 0 {
@@ -217,6 +217,6 @@ func WithoutKeys(charter *terms.Charter, members, lost []string) string {
 	if len(stay) == 0 {
 		return fmt.Sprintf("If there is no copy of signing.key, expel %s with parley expel, and admit it again with a new folder", strings.Join(order, ", then "))
 	}
-	return fmt.Sprintf("If no copy of signing.key is left for any of %s, there is no way on for them: they cannot be expelled or admitted again, because by the conference's rule "+
-		"too few capitals could agree. The record can still be read. Keep a backup of it, and found a new conference", strings.Join(stay, ", "))
+	return fmt.Sprintf("If no copy of signing.key is left for any of %s, there is no way on for them: they cannot be expelled or admitted again, because by the rule of the talks "+
+		"too few capitals could agree. The record can still be read. Keep a backup of it, and found a new cluster", strings.Join(stay, ", "))
 }

@@ -100,7 +100,7 @@ func (a *Authority) issue(capital string, hosts []string, key crypto.PublicKey, 
 		return nil, err
 	}
 	if v.From.After(a.cert.NotAfter) || time.Now().After(a.cert.NotAfter) {
-		return nil, fmt.Errorf("identity: %s cannot get a certificate, because the conference's certificate authority was valid only until %s. The conference needs a new authority and new certificates",
+		return nil, fmt.Errorf("identity: %s cannot get a certificate, because the cluster's certificate authority was valid only until %s. The cluster needs a new authority and new certificates",
 			capital, formatTime(a.cert.NotAfter))
 	}
 	if v.Until.After(a.cert.NotAfter) {
@@ -152,7 +152,7 @@ func LoadAuthority(folder string) (*Authority, error) {
 		return nil, err
 	}
 	if !key.belongsTo(certs[0].PublicKey) {
-		return nil, fmt.Errorf("identity: the certificate in %s does not belong to the key in %s. One of them is from another certificate authority: copy both from a backup of this conference's folder", filepath.Join(folder, authorityCertFile), authorityKeyFile)
+		return nil, fmt.Errorf("identity: the certificate in %s does not belong to the key in %s. One of them is from another certificate authority: copy both from a backup of this cluster's folder", filepath.Join(folder, authorityCertFile), authorityKeyFile)
 	}
 	return &Authority{name: certs[0].Subject.CommonName, cert: certs[0], key: key}, nil
 }

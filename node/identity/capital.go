@@ -49,11 +49,11 @@ func NewCapital(a *Authority, id string, hosts []string, v Validity) (*Capital, 
 // trust the authority.
 func (c *Capital) Renew(a *Authority, hosts []string, v Validity) error {
 	if a.name != c.Conference {
-		return fmt.Errorf("identity: this certificate authority belongs to conference %s, but %s belongs to conference %s: name the folder of the right authority with --ca", a.name, c.ID, c.Conference)
+		return fmt.Errorf("identity: this certificate authority belongs to cluster %s, but %s belongs to cluster %s: name the folder of the right authority with --ca", a.name, c.ID, c.Conference)
 	}
 	if !slices.ContainsFunc(c.Authorities, a.cert.Equal) {
 		return fmt.Errorf("identity: %s does not trust this certificate authority: name the folder of the right authority with --ca. "+
-			"If the conference has a new authority, first add the new authority's certificate to the ca.crt of %s", c.ID, c.ID)
+			"If the cluster has a new authority, first add the new authority's certificate to the ca.crt of %s", c.ID, c.ID)
 	}
 	key, err := newTLSKey()
 	if err != nil {
@@ -101,7 +101,7 @@ func (c *Capital) saveCertificate(folder string) error {
 func (c *Capital) checkSame(files *Capital, folder string) error {
 	switch {
 	case files.Conference != c.Conference:
-		return fmt.Errorf("%w: the files in %s belong to conference %s, not to %s", ErrOtherConference, folder, files.Conference, c.Conference)
+		return fmt.Errorf("%w: the files in %s belong to cluster %s, not to %s", ErrOtherConference, folder, files.Conference, c.Conference)
 	case files.ID != c.ID:
 		return fmt.Errorf("%w: the files in %s belong to %s, not to %s", ErrOtherCapital, folder, files.ID, c.ID)
 	}

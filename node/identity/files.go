@@ -141,7 +141,7 @@ func readAuthorities(folder string) ([]*x509.Certificate, error) {
 	list, err := readCertificates(folder, authorityCertFile, maxAuthorities)
 	for i, cert := range list {
 		if !cert.IsCA || !cert.BasicConstraintsValid {
-			return nil, fmt.Errorf("identity: certificate %d (%.80q) in %s is not that of a certificate authority: replace this file with the conference's ca.crt",
+			return nil, fmt.Errorf("identity: certificate %d (%.80q) in %s is not that of a certificate authority: replace this file with the cluster's ca.crt",
 				i+1, cert.Subject.CommonName, filepath.Join(folder, authorityCertFile))
 		}
 	}

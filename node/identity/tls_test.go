@@ -79,8 +79,8 @@ func TestHandshakes(t *testing.T) {
 		{"valid", client(truce, "moscow", hour), nil, ""},
 		{"expired", client(truce, "moscow", past), ErrExpired, "the certificate of moscow was valid until " + formatTime(past.Until)},
 		{"not valid yet", client(truce, "moscow", future), ErrNotYetValid, "the certificate of moscow is valid from " + formatTime(future.From)},
-		{"of another conference", client(other, "moscow", hour), ErrOtherConference, "moscow of conference other; this is conference truce"},
-		{"of another authority with the same name", client(sameName, "moscow", hour), ErrOtherAuthority, "names capital moscow of conference truce"},
+		{"of another cluster", client(other, "moscow", hour), ErrOtherConference, "moscow of cluster other; this is cluster truce"},
+		{"of another authority with the same name", client(sameName, "moscow", hour), ErrOtherAuthority, "names capital moscow of cluster truce"},
 		{"expired and of another authority", client(sameName, "moscow", past), ErrOtherAuthority, "moscow"},
 		{"without a certificate", noCertificate, ErrNoCertificate, ""},
 		{"with the authority's certificate", authorityCertificate, ErrNotACapital, "it must have one URI"},
@@ -110,7 +110,7 @@ func TestHandshakes(t *testing.T) {
 		{"the client accepts any capital", testCapital(t, truce, "moscow", hour), "", nil},
 		{"the server is another capital", testCapital(t, truce, "moscow", hour), "london", ErrOtherCapital},
 		{"the server's certificate has expired", testCapital(t, truce, "moscow", past), "moscow", ErrExpired},
-		{"the server is of another conference", testCapital(t, other, "moscow", hour), "moscow", ErrOtherConference},
+		{"the server is of another cluster", testCapital(t, other, "moscow", hour), "moscow", ErrOtherConference},
 		{"the server's certificate is of another authority", testCapital(t, sameName, "moscow", hour), "moscow", ErrOtherAuthority},
 	} {
 		server := testIdentity(t, c.server).Server()

@@ -15,7 +15,7 @@ import (
 var (
 	ErrNoCertificate   = errors.New("no certificate was sent")
 	ErrNotACapital     = errors.New("the certificate is not valid for a capital") // for all faults that no other error here describes
-	ErrOtherConference = errors.New("the certificate belongs to another conference")
+	ErrOtherConference = errors.New("the certificate belongs to another cluster")
 	ErrOtherCapital    = errors.New("the certificate belongs to another capital")
 	ErrOtherAuthority  = errors.New("the certificate was not issued by a trusted authority")
 	ErrExpired         = errors.New("the certificate has expired")
@@ -54,7 +54,7 @@ func (c *Capital) verify(state tls.ConnectionState, usage x509.ExtKeyUsage, now 
 	}
 	leaf := state.PeerCertificates[0]
 	if conference != c.Conference {
-		return capital, fmt.Errorf("%w: it names capital %s of conference %s; this is conference %s. Check the addresses in the config.json of both capitals", ErrOtherConference, capital, conference,
+		return capital, fmt.Errorf("%w: it names capital %s of cluster %s; this is cluster %s. Check the addresses in the config.json of both capitals", ErrOtherConference, capital, conference,
 			c.Conference)
 	}
 	roots := x509.NewCertPool()
@@ -74,12 +74,12 @@ func (c *Capital) verify(state tls.ConnectionState, usage x509.ExtKeyUsage, now 
 	if _, err := leaf.Verify(opts); err != nil {
 		var invalid x509.CertificateInvalidError
 		if errors.As(err, &invalid) && invalid.Reason == x509.Expired {
-			return capital, &ExpiredError{fmt.Errorf("the certificate of %s was issued by an authority whose own certificate is not valid (%w). The conference needs a new authority and new certificates", capital, err)}
+			return capital, &ExpiredError{fmt.Errorf("the certificate of %s was issued by an authority whose own certificate is not valid (%w). The cluster needs a new authority and new certificates", capital, err)}
 		}
 		var unknown x509.UnknownAuthorityError
 		if errors.As(err, &unknown) {
-			return capital, fmt.Errorf("%w: it names capital %s of conference %s, but comes from another conference with the same name, or from an authority "+
-				"of this conference that is not in the ca.crt of %s. If the authority is new, add its certificate to this ca.crt. If the certificate is old, %s",
+			return capital, fmt.Errorf("%w: it names capital %s of cluster %s, but comes from another cluster with the same name, or from an authority "+
+				"of this cluster that is not in the ca.crt of %s. If the authority is new, add its certificate to this ca.crt. If the certificate is old, %s",
 				ErrOtherAuthority, capital, conference, c.ID, howToRenew(capital))
 		}
 		return capital, fmt.Errorf("%w: it names %s, but cannot be used (%w); %s", ErrNotACapital, capital, err, howToRenew(capital))
@@ -108,7 +108,7 @@ func checkConference(name string) error {
 	}
 	if name == "" || len(name) > maxConferenceBytes || strings.ContainsFunc(name, isForbidden) ||
 		name[0] == '-' || name[len(name)-1] == '-' {
-		return fmt.Errorf("identity: %.80q cannot be the name of a conference in certificates. Rename the scenario: use 1 to %d characters, only "+
+		return fmt.Errorf("identity: %.80q cannot be the name of a cluster in certificates. Rename the scenario: use 1 to %d characters, only "+
 			"letters from a to z or A to Z, digits, and hyphens between them", name, maxConferenceBytes)
 	}
 	return nil
@@ -138,7 +138,7 @@ func namesOf(cert *x509.Certificate) (conference, capital string, err error) {
 			return u.Host, capital, nil
 		}
 	}
-	return "", "", fmt.Errorf("%w: it must have one URI, parley://CONFERENCE/CAPITAL, but its URIs are %.200q. Use the certificate that Parley has made for the capital", ErrNotACapital, cert.URIs)
+	return "", "", fmt.Errorf("%w: it must have one URI, parley://CLUSTER/CAPITAL, but its URIs are %.200q. Use the certificate that Parley has made for the capital", ErrNotACapital, cert.URIs)
 }
 
 // noticeTime is how much time a certificate has left when ExpiryNotice begins to warn.
@@ -159,5 +159,5 @@ func ExpiryNotice(capital string, until, now time.Time) string {
 
 // howToRenew says with which command a person renews the certificate of a capital.
 func howToRenew(capital string) string {
-	return "renew it on the machine that has the conference's ca.key: parley rotate certificate --as " + capital
+	return "renew it on the machine that has the cluster's ca.key: parley rotate certificate --as " + capital
 }

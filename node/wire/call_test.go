@@ -76,7 +76,7 @@ func TestCallsThatAreNotDelivered(t *testing.T) {
 		"moscow":  "moscow cannot be reached at 127.0.0.1:",
 		"nowhere": `the address of "nowhere" is not known`,
 		"berlin":  "berlin was expected at this address, but washington answered",
-		"paris":   "it names capital paris of conference other; this is conference truce",
+		"paris":   "it names capital paris of cluster other; this is cluster truce",
 		"oslo":    "request body too large",
 		"london":  "the request has 2097153 bytes; at most 2097152 are allowed",
 	} {
@@ -89,7 +89,7 @@ func TestCallsThatAreNotDelivered(t *testing.T) {
 		}
 	}
 	if _, err := c.wires["paris"].Call(t.Context(), "kyiv", nil); !errors.Is(err, node.ErrNotDelivered) {
-		t.Errorf("a call from another conference: error %v, want %v", err, node.ErrNotDelivered)
+		t.Errorf("a call from another cluster: error %v, want %v", err, node.ErrNotDelivered)
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()

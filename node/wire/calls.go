@@ -55,7 +55,7 @@ func (w *Wire) dialForCalls(ctx context.Context, _, address string) (net.Conn, e
 	id, _ := hex.DecodeString(name) // cannot fail, because Wire.call has encoded the id
 	at := w.addressOf(string(id))
 	if at == "" {
-		return nil, fmt.Errorf("the address of %q is not known: if the conference has a capital with this id, add the capital to \"peers\" in config.json", id)
+		return nil, fmt.Errorf("the address of %q is not known: if the cluster has a capital with this id, add the capital to \"peers\" in config.json", id)
 	}
 	return w.dial(ctx, string(id), at, callProtocol)
 }

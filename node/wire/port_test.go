@@ -78,11 +78,11 @@ func TestRefusedConnectionsAreLoggedOnce(t *testing.T) {
 	}
 	past := identity.Validity{From: time.Now().Add(-2 * time.Hour), Until: time.Now().Add(-time.Hour)}
 	for reason, config := range map[string]*tls.Config{
-		"belongs to another conference": newIdentity(t, other, "moscow", identity.ValidFor(time.Hour)).Client("", raftProtocol),
-		"was not issued by":             newIdentity(t, second, "moscow", identity.ValidFor(time.Hour)).Client("", raftProtocol),
-		"has expired":                   newIdentity(t, c.authority, "moscow", past).Client("", raftProtocol),
-		"no certificate":                {InsecureSkipVerify: true, NextProtos: []string{callProtocol}},
-		"does not come from a running":  c.newIdentity("moscow").Client("kyiv"),
+		"belongs to another cluster":   newIdentity(t, other, "moscow", identity.ValidFor(time.Hour)).Client("", raftProtocol),
+		"was not issued by":            newIdentity(t, second, "moscow", identity.ValidFor(time.Hour)).Client("", raftProtocol),
+		"has expired":                  newIdentity(t, c.authority, "moscow", past).Client("", raftProtocol),
+		"no certificate":               {InsecureSkipVerify: true, NextProtos: []string{callProtocol}},
+		"does not come from a running": c.newIdentity("moscow").Client("kyiv"),
 	} {
 		config.VerifyConnection = nil
 		for range 5 {

@@ -123,7 +123,7 @@ func (w *cluster) Open() error {
 		case w.Err() != nil:
 			return w.Err()
 		case time.Now().After(deadline):
-			return fmt.Errorf("the capitals did not start their conference within %v: perhaps this computer is too busy. Try again", foundingTimeout)
+			return fmt.Errorf("the capitals did not start their cluster within %v: perhaps this computer is too busy. Try again", foundingTimeout)
 		case !host.Pause(w.run.Context, foundingPause):
 			return context.Cause(w.run.Context)
 		}

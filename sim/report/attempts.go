@@ -68,7 +68,7 @@ func (w Words) attempt(a account.Answer, who []string) string {
 		}
 		return w.Failures(a.Fault.By) + " " + w.didTo(a.Fault) + " " + owned(&a.Fault.Move) + toVersion(&a.Fault.Move, a.Fault.OldVersion)
 	case account.AttemptWithheld:
-		return owned(&a.Withheld.Move) + " depended on " + w.awaitedMove(a.Withheld.Fate.Awaited)
+		return owned(&a.Withheld.Move) + " " + w.dependence(a.Withheld.Fate.Awaited)
 	case account.AttemptHeldBack:
 		return it + " had held back"
 	case account.AttemptRefused:
@@ -150,7 +150,7 @@ func (w Words) noConsent(answers []account.Answer, failed []string, end string) 
 			continue
 		}
 		if g.why != "" {
-			lines = append(lines, "The vote has no consent of "+w.Amid(g.who)+": "+g.why+".")
+			lines = append(lines, "No consent was counted for "+w.Amid(g.who)+": "+g.why+".")
 			continue
 		}
 		var idle []string

@@ -81,9 +81,9 @@ func (t *Timeline) capitalEvent(e *terms.Event) (text.Look, string) {
 	case terms.EventOut:
 		return text.Bad, are + " no longer bound by " + t.Plan(e.Plan) + ": " + exits[t.are(e.Capitals)][e.Detail]
 	case terms.EventAdmitted:
-		return text.Good, are + " admitted to the conference"
+		return text.Good, are + " admitted to the talks"
 	case terms.EventExpelled:
-		return text.Bad, are + " expelled from the conference"
+		return text.Bad, are + " expelled from the talks"
 	case terms.EventRekeyed:
 		return text.Plain, "From now on the moves of " + who + " are signed with another key"
 	case terms.EventStep:

@@ -260,7 +260,7 @@ func (w Words) shortCause(p *account.Plan) string {
 }
 
 // changedCourse is all that is known of a fault that has decided, and hindered none of the named moves.
-const changedCourse = " changed the course of the talks"
+const changedCourse = " changed earlier events"
 
 func eachEnough(p *account.Plan) string {
 	return only(p.Share == account.EachEnough && len(p.Timely()) == len(p.Culprits), " (each fault alone is enough)")

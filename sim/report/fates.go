@@ -20,7 +20,7 @@ func (w Words) awaitedMove(a *sim.Awaited) string {
 		return "the stage " + text.Quoted(a.Stage)
 	}
 	if a == nil || a.Verb == "" {
-		return "another text or phase of the plan"
+		return "the plan to get as far as it does without faults"
 	}
 	move := w.WhoseAmid(a.Capital) + " " + MoveNoun(&terms.Move{Verb: a.Verb})
 	return only(a.OtherText, "the text of ") + move + w.inFile(a.Pos)
@@ -28,7 +28,15 @@ func (w Words) awaitedMove(a *sim.Awaited) string {
 
 // inVain writes as a clause why a withheld move does not count.
 func (w Words) inVain(a *sim.Awaited) string {
-	return "it depended on " + w.awaitedMove(a)
+	return "it " + w.dependence(a)
+}
+
+// dependence says, without a subject, what a withheld move lacked.
+func (w Words) dependence(a *sim.Awaited) string {
+	if a == nil || a.Verb == "" && a.Stage == "" {
+		return "depended on the plan being as it is without faults"
+	}
+	return "depended on " + w.awaitedMove(a)
 }
 
 // missedStage says why a move is refused, if the stage that asked it has passed meanwhile. The rules only see

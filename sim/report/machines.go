@@ -39,7 +39,7 @@ func Machines(run *Run) []Line {
 		moves += fmt.Sprintf(". %s reached the leader through another capital", text.Count(r.RelayedMoves, "move"))
 	}
 	all := len(run.Scenario.Charter.Capitals)
-	nodes := text.Count(all, "node") + only(r.Raft.Voters < all, fmt.Sprintf(" (%d voting)", r.Raft.Voters))
+	nodes := text.Count(all, "node") + only(r.Raft.Voters < all, fmt.Sprintf(" (%d with a vote in Raft)", r.Raft.Voters))
 	say("%s, %s, %s%s in %.1f s of Raft time. At the end %s.",
 		nodes, text.Count(r.Raft.Elections, "election"), text.Count(r.Raft.Commits, "commit"), messages, r.RaftTime.Seconds(), leader)
 	say("%s.", moves)
@@ -64,7 +64,7 @@ func nodeNotes(run *Run) (lines []Line) {
 		say("The seed did not reach Raft, so elections can differ in a replay. To change this, set GODEBUG=randseednop=0.")
 	}
 	if r.Unsettled > 0 {
-		say("The run went on %s before Raft had settled.", text.Count(r.Unsettled, "time"))
+		say("Parley stopped waiting for Raft %s, and went on with the script.", text.Count(r.Unsettled, "time"))
 	}
 	if r.NoQuorum || len(r.Voteless) > 0 {
 		say("%s", w.noQuorum(r))

@@ -66,7 +66,7 @@ func TestWhatAFaultDoesToAMove(t *testing.T) {
 			has:    "(?s)the vote is over, so it counts only against an extension.*then expired"},
 		"a fallback is not blamed on an answer that waits": {top: "answers_wait: true", stages: silence,
 			script: []string{"at: 1d, isolate: south, for: 3d", veto, fallback, "at: 5d, consent: pause, by: north"},
-			has:    "pause never proposed, because a partition changed the course of the talks$"},
+			has:    "pause never proposed, because a partition changed earlier events$"},
 		"an answer to what never comes is not early": {stages: silence,
 			script: []string{"at: 1d, isolate: south, for: 3d", veto, fallback, "at: 5d, consent: pause, by: north"},
 			has:    "Refused: North's consent", lacks: "too early"},
@@ -151,7 +151,7 @@ func TestWhatAFaultDoesToAMove(t *testing.T) {
 				"when: {plan: truce, is: adopted}, after: 2d, propose: pause, by: isle",
 				"at: 6d, crash: south, for: 4d", "at: 7d, veto: pause, by: south"},
 			has: "(?s)Because of the crash of South, South's veto.*" +
-				"a partition changed the course of the talks, and the crash of South kept out its veto"},
+				"a partition changed earlier events, and the crash of South kept out its veto"},
 		"a lost veto is told beside the move that decided": {stages: "{rule: {yes: 2, no_objection_from: [south]}, window: 3d}",
 			script: []string{"at: 1h, isolate: [north, south], for: 4d", amend, veto, "at: 60h, consent: truce, by: lake"},
 			has:    "kept out its veto"},

@@ -32,8 +32,8 @@ var phrases = map[terms.Verb]phrase{
 	terms.VerbWithdraw: {"withdraws %s", "withdraw %s", "withdrawal of %s"},
 	terms.VerbPledge:   {"pledges %s", "pledge %s", "pledge of %s"},
 	terms.VerbUnpledge: {"takes back its pledge of %s", "take back their pledges of %s", "withdrawal of a pledge of %s"},
-	terms.VerbLeave:    {"leaves the conference", "leave the conference", "departure from the conference"},
-	terms.VerbReturn:   {"returns to the conference", "return to the conference", "return to the conference"},
+	terms.VerbLeave:    {"leaves the talks", "leave the talks", "departure from the talks"},
+	terms.VerbReturn:   {"returns to the talks", "return to the talks", "return to the talks"},
 	terms.VerbReport:   {"reports a violation of %s", "report a violation of %s", "report of a violation of %s"},
 	terms.VerbDenounce: {"denounces %s", "denounce %s", "denunciation of %s"},
 	terms.VerbExtend:   {"wants to extend %s", "want to extend %s", "request to extend %s"},
@@ -193,9 +193,9 @@ func (w Words) Move(e *terms.Entry, adopted bool) string {
 	m := &e.Move
 	switch {
 	case m.Verb == terms.VerbCharter && m.Charter != nil:
-		return fmt.Sprintf("The conference %s is founded by %s.", text.OneLine(m.Charter.Conference), text.Count(len(m.Charter.Capitals), "capital"))
+		return fmt.Sprintf("The cluster %s is founded by %s.", text.OneLine(m.Charter.Conference), text.Count(len(m.Charter.Capitals), "capital"))
 	case m.Verb == terms.VerbCharter:
-		return "The conference is founded."
+		return "The cluster is founded."
 	case m.Verb == terms.VerbHistory && m.Text == "": // after an upgrade; nothing was restored
 		return fmt.Sprintf("The record continues as a new history, %s.", text.OneLine(m.History))
 	case m.Verb == terms.VerbHistory:

@@ -76,7 +76,7 @@ func (w Words) termLength(term string, articles []terms.Setting) string {
 	if x := settingOf(articles, term); x != nil {
 		return w.Value(term, x.Value) + " (" + w.Terms([]string{term}) + ")"
 	}
-	return "the time in the article " + w.Terms([]string{term})
+	return "the duration agreed under " + w.Terms([]string{term})
 }
 
 func (w Words) bodyClause(b *terms.Body) string {

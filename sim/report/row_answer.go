@@ -16,6 +16,7 @@ import (
 // beginning, the row has no count, and does not say whom the vote needs.
 func (w Words) Answer(word string, record []terms.Entry, o Options) string {
 	t := newTeller(w)
+	t.tellsNeeds = true
 	var all []rows.Row
 	for i := range record {
 		all = t.entry(&record[i], &sim.Fate{})

@@ -169,6 +169,9 @@ func (t *teller) staysOpen(plan string, tally *terms.Tally) []rows.Effect {
 	if was || !t.enough[plan] || len(now.Tally.Absent) == 0 {
 		return nil
 	}
+	if t.tellsNeeds {
+		return []rows.Effect{{Text: "enough so far", Passing: true}}
+	}
 	return []rows.Effect{{Text: "enough so far, but the vote waits for " + t.listAmid(now.Tally.Absent), Passing: true}}
 }
 

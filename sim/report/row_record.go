@@ -26,6 +26,8 @@ type teller struct {
 	waiting []*sim.Played   // the moves that have a row, and no result yet
 
 	restOfText string // the command that shows all of a long text; if it is "", the row does
+
+	tellsNeeds bool // the caller adds whom an open vote waits for
 }
 
 // mostTextLines is how much of a proposal the report shows.

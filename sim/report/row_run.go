@@ -18,6 +18,8 @@ type runTeller struct {
 	run   *Run
 	taken int   // entries of the record
 	hints hints // can be nil
+
+	toldUnsettled bool // a row has said that Raft has not finished its work
 }
 
 func newRunTeller(run *Run) *runTeller {
@@ -47,6 +49,12 @@ func (t *runTeller) item(it *sim.Item) (all []rows.Row) {
 	default:
 		all = []rows.Row{{Kind: rows.Nodes, At: t.at(it.At), What: t.ofNodes(it), Look: lookOfNodes(it)}}
 		all[0].Hint = t.hints.take(it.Pos, "")
+		if it.Kind == sim.ItemUnsettled {
+			if t.toldUnsettled {
+				all[0].What = "Raft: " + it.Text
+			}
+			t.toldUnsettled = true
+		}
 	}
 	if !t.run.hasIndexes() {
 		for i := range all {

@@ -41,6 +41,7 @@ var flagHabits = []struct{ words, meant string }{
 	{"by capital node party who", "as"},
 	{"dir folder cluster", "data"},
 	{"timeout", "wait"},
+	{"at time", "when"},
 	{"background daemon", "detach"},
 	{"output out o", "o out html"},
 }
@@ -62,6 +63,25 @@ func commandHint(app *cli.App, written string) string {
 		return "; did you mean " + near + "?"
 	}
 	return "; parley help lists the commands"
+}
+
+// promptHabits is like [CommandHabits], for the prompt of parley play.
+var promptHabits = map[string]string{
+	"kill":   "crash CAPITAL kills one node",
+	"fail":   "crash CAPITAL kills one node",
+	"leader": "status shows which node leads",
+	"vote":   "a capital votes with consent, object, abstain or veto",
+}
+
+// PromptHint returns the end of the error about an unknown command at the prompt of parley play.
+func PromptHint(app *cli.App, written string) string {
+	if hint, has := promptHabits[strings.ToLower(written)]; has {
+		return "; " + hint
+	}
+	if near := misspelt(written, CommandNames(app.Commands)); near != "" {
+		return "; did you mean " + near + "?"
+	}
+	return "; help lists them"
 }
 
 // flagHint returns the end of the error about an unknown flag of a command.

@@ -29,7 +29,7 @@ func TargetOrDefault(c *cli.Context) (Target, error) {
 			who.Data = running[0]
 			break
 		}
-		return who, console.Usagef("there are %d conferences here, so name one with --data: %s", len(all), text.Join(all, "or"))
+		return who, console.Usagef("there are %d clusters here, so name one with --data: %s", len(all), text.Join(all, "or"))
 	}
 	return who, nil
 }
@@ -56,12 +56,16 @@ func conferencesAtHome() (folders []string) {
 	return folders
 }
 
-// DataFlag returns what a command needs at its end to reach a conference. That is nothing for the only one in dataHome.
+// DataFlag returns what a command needs at its end to reach a conference. That is nothing for the one in
+// PARLEY_DATA, and for the only one in dataHome.
 func DataFlag(folder string) string {
 	flag := " --data " + child.Quote(folder)
 	all := conferencesAtHome()
 	saved, err := LoadContexts()
-	isNamed := err != nil || saved.Current != "" || os.Getenv("PARLEY_CONTEXT")+os.Getenv("PARLEY_DATA") != ""
+	isNamed := err != nil || saved.Current != "" || os.Getenv("PARLEY_CONTEXT") != ""
+	if exported := os.Getenv("PARLEY_DATA"); exported != "" { // it overrides a context
+		all, isNamed = []string{exported}, false
+	}
 	if len(all) != 1 || isNamed {
 		return flag
 	}

@@ -118,7 +118,7 @@ func (s *Session) lostNote(ctx context.Context, charter *terms.Charter, plans []
 	if lost == nil {
 		return ""
 	}
-	return "Typed here, but not recorded then, for a technical reason: " +
+	return "Submitted from here, but not committed at the time (a technical failure): " +
 		console.And(slices.Compact(slices.Sorted(slices.Values(lost)))) + ".\n"
 }
 

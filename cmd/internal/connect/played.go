@@ -53,12 +53,12 @@ func RefuseIfPlayed(c *cli.Context, folder string) error {
 	case MarkOfPlay(folder).Page == "":
 		return nil
 	case c.IsSet("keep"):
-		return console.Usagef("%s: parley play runs this conference, and keeps what you type itself: "+
+		return console.Usagef("%s: parley play runs this cluster, and keeps what you type itself: "+
 			"its end says how to run that", name)
 	case slices.Contains(ReadCommands, name), name == "view", name == "backup", name == "verify":
 		return nil
 	}
-	return console.Usagef("%s: parley play runs this conference, so you can only read it from here. "+
+	return console.Usagef("%s: parley play runs this cluster, so you can only read it from here. "+
 		"Type moves, faults, skip and quit at its prompt", name)
 }
 

@@ -189,7 +189,7 @@ func FindCapital(c *cli.Context, mustName bool) (*Session, error) {
 			s.Given = who.Data
 		}
 	} else if who.API == "" || who.Identity == "" {
-		return nil, console.Usagef("say where the conference is: --data DIR, PARLEY_DATA or parley context (or --api with --identity)")
+		return nil, console.Usagef("say where the cluster is: --data DIR, PARLEY_DATA or parley context (or --api with --identity)")
 	} else {
 		keys, err := identity.Load(who.Identity)
 		if err != nil {

@@ -34,7 +34,7 @@ type Target struct {
 func TargetFlags(all bool) []cli.Flag {
 	return []cli.Flag{
 		&cli.StringFlag{Name: "as", Usage: "act for capital `ID` (PARLEY_AS); parley context can save the ID"},
-		&cli.StringFlag{Name: "data", Usage: "the folder of the conference or of the capital: `DIR` (PARLEY_DATA)"},
+		&cli.StringFlag{Name: "data", Usage: "the folder of the cluster or of the capital: `DIR` (PARLEY_DATA)"},
 		&cli.StringFlag{Name: "api", Usage: "the address of the capital's interface: `HOST:PORT` (PARLEY_API)", DefaultText: "as in its settings", Hidden: !all},
 		&cli.StringFlag{Name: "identity", Usage: "the folder with the capital's keys: `DIR` (PARLEY_IDENTITY)", DefaultText: "as in its settings", Hidden: !all},
 		&cli.StringFlag{Name: "context", Usage: "use context `NAME` (PARLEY_CONTEXT)", DefaultText: "the context in use", Hidden: !all},

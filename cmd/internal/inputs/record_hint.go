@@ -18,7 +18,7 @@ func CheckNoRecord(path string) error {
 	const message = "%s is %s, and no scenario. Make one of it with: " + KeepCommand + " %s"
 	switch {
 	case path != "" && host.IsConference(path):
-		return fmt.Errorf(message, path, "the folder of a conference", "--data "+child.Quote(path))
+		return fmt.Errorf(message, path, "the folder of a cluster", "--data "+child.Quote(path))
 	case IsBackup(path):
 		return fmt.Errorf(message, path, "a backup", child.Quote(path))
 	}

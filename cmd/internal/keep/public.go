@@ -14,7 +14,7 @@ func Public(s *scenarios.Scenario) (text string, plans []string) {
 	all := &scenarios.Scenario{Charter: s.Charter, Plans: agenda.Listed(s)}
 	declare(all, nil)
 	c := &all.Charter
-	lines := mapping{"# The capitals, rules and plans of the conference. Every capital has this file."}
+	lines := mapping{"# The capitals, rules and plans of the cluster. Every capital has this file."}
 	lines.add("format", only(c.Rules().HasOwnWords(), "2"))
 	lines.add("scenario", word(c.Conference))
 	lines.addCalendar(c)

@@ -16,7 +16,8 @@ import (
 
 // ChaosFlag returns the flag that allows simulated faults.
 func ChaosFlag() cli.Flag {
-	return console.BoolFlag("chaos", "only for simulations: allow faults, and let no deadline pass by the clock")
+	return console.BoolFlag("chaos", "for simulations: let no deadline pass by the clock; "+
+		"with init, also allow faults, as up does anyway")
 }
 
 func LogLevelFlag() cli.Flag {
@@ -37,7 +38,7 @@ func ServePage(ctx context.Context, e *console.Env, config *host.Config, typed p
 		p, err = live.ServeTyped(ctx, 0, client, charter, typed)
 	}
 	if err != nil && ctx.Err() == nil {
-		e.PrintErr("parley: the conference cannot be shown in a browser: %v", err)
+		e.PrintErr("parley: the cluster cannot be shown in a browser: %v", err)
 	}
 	return p
 }

@@ -55,7 +55,7 @@ func Read(folder string) (all []Note, gap error) {
 	case gap != nil:
 		return all, gap
 	case !isFromStart:
-		return all, fmt.Errorf("%s does not go back to the start of the conference", name)
+		return all, fmt.Errorf("%s does not go back to the start of the cluster", name)
 	}
 	return all, checkWritable(name)
 }

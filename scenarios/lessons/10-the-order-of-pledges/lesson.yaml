@@ -11,9 +11,9 @@ steps:
   - {do: pledge, at: 11d, by: [beech, maple, willow], if: false, most: 1}
 
 facts:
-  - "day 2: Juniper leaves the conference"
+  - "day 2: Juniper leaves the talks"
   - "day 7: Maple pledges"
-  - "day 12: Rowan leaves the conference"
+  - "day 12: Rowan leaves the talks"
 
 questions:
   - id: beech-first
@@ -37,7 +37,7 @@ questions:
       "*": "Alder and Maple are two. Who pledges at two? Who pledges at three, if Maple has pledged? Who at four, and at five?"
   - id: leaves
     ask: >-
-      Linden has pledged. Then Willow pledges, and Linden leaves the conference. What happens to Linden's pledge?
+      Linden has pledged. Then Willow pledges, and Linden leaves the talks. What happens to Linden's pledge?
     options:
       - {is: stands, says: it still counts}
       - {is: gone, says: it ends when Linden leaves}

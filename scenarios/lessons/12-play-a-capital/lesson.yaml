@@ -8,7 +8,7 @@ parts: [capitals/dogwood/policy/program, plans/truce/lasts] # the file of releas
 
 questions:
   - id: sees
-    ask: What does the program know about the conference?
+    ask: What does the program know about the talks?
     options:
       - {is: own, says: the moves that its own capital's node has received}
       - {is: leader, says: the moves that the leader has}

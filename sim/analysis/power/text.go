@@ -116,7 +116,7 @@ func (w *gameWriter) alone() (blocks []chart.Block) {
 	}
 	away := "staying away"
 	if w.leave {
-		away = "leaving the conference"
+		away = "leaving the talks"
 	}
 	if len(w.vetoes) > 0 {
 		blocks = append(blocks, item("Who can block alone: "+w.names(w.vetoes)+"."))

@@ -98,7 +98,7 @@ func (w *Sweep) readFaults(kind, values string) (*faults, error) {
 	case mean > maxFaults:
 		return nil, fmt.Errorf("this rate gives %.0f %s in a run of %s; at most %d are allowed, so write a lower rate", math.Ceil(mean), kind, d.horizon, maxFaults)
 	case len(capitals) < 2:
-		return nil, errors.New("random faults need two or more capitals, but the conference has only one: leave this --vary out")
+		return nil, errors.New("random faults need two or more capitals, but the scenario has only one: leave this --vary out")
 	}
 	for i, a := range capitals {
 		switch kind {

@@ -234,6 +234,10 @@ func (w *Sweep) Resume(file string, in io.Reader, s Shard, add func(*Result)) (e
 	if err != nil {
 		return 0, err
 	}
+	if r.Sweep.Version != w.Version || r.Sweep.first != w.first {
+		return 0, fmt.Errorf("%s was written by another version of parley or Go, whose runs can differ from this one's. "+
+			"Resume it with the program that began it, or name another file", file)
+	}
 	if differ := differences(r, &Reader{Sweep: w, Shard: s}); differ != "" || r.Shard.First() != s.First() {
 		return 0, fmt.Errorf("%s has the results of another sweep: it differs in %s. Give the same flags as then, or name another file", file, cmp.Or(differ, "--shard"))
 	}

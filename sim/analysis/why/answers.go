@@ -14,7 +14,7 @@ import (
 var participles = map[terms.Verb]string{terms.VerbPropose: "proposed", terms.VerbAmend: "amended", terms.VerbConsent: "consented to",
 	terms.VerbObject: "objected to", terms.VerbAbstain: "abstained on", terms.VerbVeto: "vetoed", terms.VerbLift: "lifted a veto or objection to",
 	terms.VerbCall: "ended the vote on", terms.VerbWithdraw: "withdrawn", terms.VerbPledge: "pledged", terms.VerbUnpledge: "taken back the pledge of",
-	terms.VerbLeave: "left the conference", terms.VerbReturn: "returned to the conference", terms.VerbDenounce: "denounced",
+	terms.VerbLeave: "left the talks", terms.VerbReturn: "returned to the talks", terms.VerbDenounce: "denounced",
 	terms.VerbExtend: "agreed to extend", terms.VerbDo: "done", terms.VerbConfirm: "confirmed", terms.VerbSay: "spoken"}
 
 // insteadOf has the words for each kind of answer that a change can replace. Silence is none, also if

@@ -295,7 +295,7 @@ func TestLeaveTogether(t *testing.T) {
 	for _, step := range []string{"leave: [b, c]", "leave: , by: [b, c]"} {
 		text := text + "script:\n  - {at: 0h, propose: deal, by: a}\n  - {at: 1h, " + step + "}\n"
 		a := explain(t, testPlayer{t: t}, text, why.Options{Singles: true})
-		wantFlips(t, a, "B had not left the conference (day 1)")
+		wantFlips(t, a, "B had not left the talks (day 1)")
 		checkFlips(t, testPlayer{t: t}, text, a)
 	}
 }

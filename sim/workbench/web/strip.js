@@ -12,7 +12,7 @@ import { Stopped } from "./calls.js";
 /** @typedef {(name: string, data: object, onProgress?: (part: Outcomes) => void) => Promise<Outcomes>} Ask */
 
 const HINT = "Click a row, then +, to add a move. Drag along a row to add a fault. Click a proposal for its terms, and the bar for its vote.";
-const IDLE = `Drag a filled mark, a deadline or the end of a fault: this strip shows where the outcome flips.\n${HINT}`;
+const IDLE = `While you drag a filled mark, a deadline or a fault's end, a bar here shows where the outcome flips.\n${HINT}`;
 const NARROWEST = 4; // px
 
 export class Strip {

@@ -31,10 +31,10 @@ func BackupCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
 		Name: "backup", Usage: "save the record to a file",
 		Description: "This command also checks that the backup is complete. parley restore puts the record back.\n" +
-			"A backup in FILE is not replaced by one with fewer moves, or by one of another conference.",
+			"A backup in FILE is not replaced by one with fewer moves, or by one of another cluster.",
 		Flags: connect.ReadFlags(&cli.StringFlag{Name: "output",
 			Aliases: []string{"o"}, Usage: "write to `FILE`; - is standard output"},
-			console.BoolFlag("force", "write FILE even if its backup has more moves, or is of another conference; "+
+			console.BoolFlag("force", "write FILE even if its backup has more moves, or is of another cluster; "+
 				"the old file is kept under another name")),
 		Action: connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 			file := c.String("output")
@@ -62,7 +62,7 @@ func backupText(i *record.BackupInfo) string {
 	if i.History != "" {
 		history = ", history id " + i.History
 	}
-	return fmt.Sprintf("conference %s, %s%s, as stored by %s at Raft index %d; state hash %s", i.Conference, text.Count(i.Sequence, "move"), history,
+	return fmt.Sprintf("cluster %s, %s%s, as stored by %s at Raft index %d; state hash %s", i.Conference, text.Count(i.Sequence, "move"), history,
 		i.Capital, i.Index, i.StateHash)
 }
 
@@ -118,7 +118,7 @@ func protectBackup(e *console.Env, file string, next *record.BackupInfo, force b
 	if old.Format != next.Format || old.Conference == next.Conference && old.Sequence <= next.Sequence {
 		return nil
 	}
-	what := fmt.Sprintf("%s has a backup of the conference %.80q with %s, and the new backup of %q has %s",
+	what := fmt.Sprintf("%s has a backup of the cluster %.80q with %s, and the new backup of %q has %s",
 		file, old.Conference, text.Count(old.Sequence, "move"), next.Conference, text.Count(next.Sequence, "move"))
 	if !force {
 		return console.Usagef("backup: nothing was saved, because %s. Name another file, or add --force, "+

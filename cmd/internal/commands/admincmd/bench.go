@@ -18,17 +18,17 @@ func BenchCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
 		Name:  "bench",
 		Usage: "measure how many moves a second are recorded, compared with Raft alone",
-		Description: "The command measures two conferences, one after the other, on disk and with TLS. In one, Parley's capitals\n" +
+		Description: "The command measures two clusters, one after the other, on disk and with TLS. In one, Parley's capitals\n" +
 			"record signed moves. In the other, bare hashicorp/raft records the same bytes. The result is the speed of\n" +
 			"Parley, divided by that of bare Raft: the median of all rounds.\n\n" +
 			"The clients of Parley are spread over the capitals, those of bare Raft are at the leader. With --through\n" +
 			"followers, the clients of Parley are at followers, which pass all moves on to the leader.\n\n" +
 			"Other programs disturb the result: close them first, or measure more rounds.",
 		Flags: []cli.Flag{
-			&cli.IntFlag{Name: "capitals", Usage: "run `N` capitals in each conference", Value: 5},
+			&cli.IntFlag{Name: "capitals", Usage: "run `N` capitals in each cluster", Value: 5},
 			&cli.IntFlag{Name: "clients", Usage: "run `N` clients, each with one move at a time", Value: 64},
-			&cli.IntFlag{Name: "rounds", Usage: "measure both conferences `N` times", Value: 5},
-			&cli.DurationFlag{Name: "time", Usage: "measure each conference for `D` in each round", Value: 2 * time.Second},
+			&cli.IntFlag{Name: "rounds", Usage: "measure both clusters `N` times", Value: 5},
+			&cli.DurationFlag{Name: "time", Usage: "measure each cluster for `D` in each round", Value: 2 * time.Second},
 			&cli.StringFlag{Name: "through", Usage: "put Parley's clients at `WHICH` capitals: all, leader or followers", Value: bench.All},
 			&cli.StringFlag{Name: "data", Usage: "write the capitals' folders to `DIR`, to measure its disk", DefaultText: "a temporary folder"},
 			console.JSONFlag(),

@@ -26,8 +26,8 @@ func InitCommand(e *console.Env) *cli.Command {
 		Usage:     "write a folder for each capital, to copy to the capital's machine",
 		ArgsUsage: "SCENARIO",
 		Description: "SCENARIO is a scenario of the library or a file. In the DIR of -o, each capital gets a folder with its\n" +
-			"settings, its keys and its certificate. Each folder also has the conference's CA certificate and the\n" +
-			"conference's charter: the capitals, terms and rules. It has the plans, too, but no brief, limit, points,\n" +
+			"settings, its keys and its certificate. Each folder also has the cluster's CA certificate and the\n" +
+			"cluster's charter: the capitals, terms and rules. It has the plans, too, but no brief, limit, points,\n" +
 			"script or comment. Only DIR/scenario.yaml is the whole file. The command lists those plans, and each\n" +
 			"term and value that the charter has beyond them.\n\n" +
 			"The FILE of --hosts has a line for each capital:\n\n" + hostsHelp,

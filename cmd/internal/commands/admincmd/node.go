@@ -35,9 +35,9 @@ func NodeCommand(e *console.Env) *cli.Command {
 			&cli.StringFlag{Name: "config", Usage: "the capital's settings: `FILE`"},
 			launch.LogLevelFlag(),
 			console.ChoiceFlag("log-format", "log as `F`: console or json", "console", "console", "json"),
-			console.BoolFlag("page", "show the conference to browsers of this machine, and print the page's address"),
+			console.BoolFlag("page", "show the cluster to browsers of this machine, and print the page's address"),
 			&cli.StringFlag{Name: "probes", Usage: "serve /v1/health, /v1/ready and /metrics without TLS on `HOST:PORT`, for services that watch the capital", DefaultText: "as in its settings"},
-			console.BoolFlag("founded", "never found the conference again, even if all data folders are empty; "+
+			console.BoolFlag("founded", "never found the cluster again, even if all data folders are empty; "+
 				"only needed if the capital's folder is read-only"),
 			&cli.BoolFlag{Name: "with-parent", Usage: "end when standard input ends", Hidden: true},
 			&cli.BoolFlag{Name: "with-folder", Usage: "end when the capital's folder is deleted, moved or replaced", Hidden: true},

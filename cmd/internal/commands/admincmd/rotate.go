@@ -23,7 +23,7 @@ import (
 func RotateCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
 		Name: "rotate", Usage: "make a new certificate, signing key or certificate authority", ArgsUsage: "certificate|key|authority",
-		Description: "certificate: the conference's certificate authority issues a new one. The capital uses it within a second.\n" +
+		Description: "certificate: the cluster's certificate authority issues a new one. The capital uses it within a second.\n" +
 			"key: the capital records a new signing key, in a move that is signed with the old one. signing.key keeps\n" +
 			"the earlier keys, so that older backups can still be restored.\n" +
 			"authority: writes a new certificate authority into the folder in --ca, and says how to put it in use.\n\n" +

@@ -47,7 +47,7 @@ func VerifyCommand(e *console.Env) *cli.Command {
 			"and how far each capital vouches for the record. parley record BACKUP lists the moves.\n\n" +
 			"Exit status: 0 the record holds; 1 it was changed, or contradicts your own; 2 the file cannot be read as a backup.",
 		Flags: []cli.Flag{
-			&cli.StringFlag{Name: "data", Usage: "also compare the file with your own record, in the folder of the conference or of the capital: `DIR`"},
+			&cli.StringFlag{Name: "data", Usage: "also compare the file with your own record, in the folder of the cluster or of the capital: `DIR`"},
 			&cli.StringFlag{Name: "as", Usage: "with --data: compare with the record of capital `ID`", DefaultText: "the first one that has a record"},
 			console.JSONFlag()},
 		Action: func(c *cli.Context) error { return verify(e, c) },
@@ -79,7 +79,7 @@ func verify(e *console.Env, c *cli.Context) error {
 		return console.Usagef("verify: %s: %v", out.File, err)
 	}
 	out.Conference, out.Moves = b.Info.Conference, b.Info.Sequence
-	head := fmt.Sprintf("VALID: %s has %s of the conference %s.\nThe record ends at %s. All its signatures hold.\n", out.File, text.Count(out.Moves, "move"), proof.Label(out.Conference), b.Info.Now)
+	head := fmt.Sprintf("VALID: %s has %s of the cluster %s.\nThe record ends at %s. All its signatures hold.\n", out.File, text.Count(out.Moves, "move"), proof.Label(out.Conference), b.Info.Now)
 	out.Future = b.EndsAfter(time.Now())
 	if out.Future {
 		head += "WARNING: it ends in the future, by this machine's clock. A move that is dated ahead ends the time for answers early.\n"
@@ -105,7 +105,7 @@ func verify(e *console.Env, c *cli.Context) error {
 		head += out.Own.text(out.Moves)
 		out.SkippedSeconds = host.SkippedIn(s.Configs).Seconds
 		if out.SkippedSeconds > 0 {
-			head += fmt.Sprintf("The clocks of your conference are %s ahead, by parley skip.\n", report.Ahead(out.SkippedSeconds))
+			head += fmt.Sprintf("The clocks of your cluster are %s ahead, by parley skip.\n", report.Ahead(out.SkippedSeconds))
 		}
 	}
 	out.Valid, out.Proof = true, p
@@ -159,7 +159,7 @@ func differenceText(move uint64, file, own *record.Backup) string {
 	reason := fmt.Sprintf("its move %d is not move %[1]d of the record of %s", move, own.Info.Capital)
 	switch {
 	case move == 1:
-		reason += ": it has another charter or other keys, or is of another conference"
+		reason += ": it has another charter or other keys, or is of another cluster"
 	case file.Info.History != own.Info.History:
 		reason += ". The two have different histories: a restore from an older backup drops later moves"
 	}

@@ -17,9 +17,9 @@ func DownCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
 		Name:  "down",
 		Usage: "stop the capitals that parley up started",
-		Description: "The command stops all capitals of the conference in DIR that run on this machine, and waits until they\n" +
+		Description: "The command stops all capitals of the cluster in DIR that run on this machine, and waits until they\n" +
 			"have ended. The record stays: parley up --data DIR starts them again.",
-		Flags: []cli.Flag{console.FolderFlag("the folder of the conference: `DIR`")},
+		Flags: []cli.Flag{console.FolderFlag("the folder of the cluster: `DIR`")},
 		Action: func(c *cli.Context) error {
 			folder := c.String("data")
 			if folder == "" {
@@ -30,7 +30,7 @@ func DownCommand(e *console.Env) *cli.Command {
 				folder = who.Data
 			}
 			if folder == "" {
-				return console.Usagef("down: name the conference's folder: --data DIR")
+				return console.Usagef("down: name the cluster's folder: --data DIR")
 			}
 			if err := connect.RefuseIfPlayed(c, folder); err != nil {
 				return err

@@ -57,7 +57,7 @@ func keepRecord(e *console.Env, c *cli.Context) error {
 			return keepCluster(ctx, e, c, s)
 		})(c)
 	case host.IsConference(c.Args().First()):
-		return console.Usagef("record: name the folder of a conference with --data %s", child.Quote(c.Args().First()))
+		return console.Usagef("record: name the folder of a cluster with --data %s", child.Quote(c.Args().First()))
 	}
 	b, err := checkedBackup(e, c.Args().First())
 	if err != nil {
@@ -71,7 +71,7 @@ func keepCluster(ctx context.Context, e *console.Env, c *cli.Context, s *connect
 	if err != nil {
 		return err
 	}
-	from := &typedSource{record: record, gap: errors.New("only the folder of a conference that allows faults has them")}
+	from := &typedSource{record: record, gap: errors.New("only the folder of a cluster that allows faults has them")}
 	if folder := connect.NotesFolder(s.Config); folder != "" {
 		from.notes, from.gap = notes.Read(folder)
 	}

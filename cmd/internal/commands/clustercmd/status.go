@@ -28,7 +28,7 @@ func StatusCommand(e *console.Env) *cli.Command {
 			"  down      it does not answer\n" +
 			"  cut-off   it runs, but broken links keep it from a quorum, so it cannot record a move\n" +
 			"  unknown   the address of its interface is not known yet, or it refuses your certificate\n" +
-			"  waiting   it cannot vote in Raft until it has received the record, or until the conference is founded\n" +
+			"  waiting   it cannot vote in Raft until it has received the record, or until the cluster is founded\n" +
 			"  forked    its record differs from the others'; the text below the table says what to do\n" +
 			"  unsaved   its data file was deleted while it ran; the text below the table says what to do\n" +
 			"  outdated  its version of Parley cannot read the latest moves, so it must be upgraded\n" +
@@ -240,7 +240,7 @@ func versionsText(s *connect.Session, st *host.ConferenceStatus, verbose bool) s
 	if isCurrent && (verbose || len(st.NotUpgraded) > 0) {
 		lines += fmt.Sprintf("Rules: edition %d\n", st.Edition)
 	} else if !isCurrent && st.Edition != 0 {
-		lines += fmt.Sprintf("Rules: edition %d, under which the conference was founded. The newest is edition %d.\n", st.Edition, terms.NewestEdition())
+		lines += fmt.Sprintf("Rules: edition %d, under which the cluster was founded. The newest is edition %d.\n", st.Edition, terms.NewestEdition())
 	}
 	if len(st.NotUpgraded) > 0 {
 		lines += fmt.Sprintf("Not known to run the latest version: %s. What is new in that version is used only when all members run it.\n",

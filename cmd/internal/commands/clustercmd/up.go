@@ -30,22 +30,23 @@ func UpCommand(e *console.Env) *cli.Command {
 		Description: "SCENARIO is a scenario of the library or a file. Only its capitals, terms and rules are used: its script is\n" +
 			"not played. Each capital is a process with a folder in DIR. Only this machine can reach the capitals.\n\n" +
 			"Two or more names need no file: parley up north south isle. " + launch.RuleOfNames + "\n" +
-			"Then the agenda is open: a capital can offer any terms. A file of format 2 without terms: also takes any.\n\n" +
+			"Then the agenda is open: a capital can offer any terms. So it is with a file of format 2 that has no\n" +
+			"top-level key \"terms\".\n\n" +
 			"Ctrl-C stops the capitals. parley up --data DIR starts them again, also after a crash. The log of a capital\n" +
 			"is DIR/CAPITAL/node.log.\n\n" +
-			"With --fresh, a new conference takes the place of the one in DIR, which is stopped and kept under another name.\n" +
+			"With --fresh, a new cluster takes the place of the one in DIR, which is stopped and kept under another name.\n" +
 			"If DIR is deleted, moved or replaced, its capitals end. Run parley down before you move it to another disk:\n" +
 			"moves that are recorded while the files are being copied would be lost.\n\n" +
 			"To try faults, such as parley crash leader, see parley help faults. parley up ends all of them.\n\n" +
 			"Exit status: 0 the capitals were stopped; 2 the command line or a file is wrong; 3 a capital could not run, or\n" +
 			"the record could not be written.",
 		Flags: []cli.Flag{
-			console.FolderFlag("the conference's folder `DIR`; by default " + console.DataHome + "/ID"),
+			console.FolderFlag("the cluster's folder `DIR`; by default " + console.DataHome + "/ID"),
 			console.BoolFlag("dev", "run all capitals in this process, and keep their records only in memory"),
 			console.BoolFlag("detach", "end the command when the capitals are ready, but let them run until parley down", "d"),
-			console.BoolFlag("fresh", "start over: stop the conference in DIR, rename its folder, and found a new one"),
+			console.BoolFlag("fresh", "start over: stop the cluster in DIR, rename its folder, and found a new one"),
 			launch.ChaosFlag(),
-			console.BoolFlag("no-page", "serve no page of the conference to browsers of this machine"),
+			console.BoolFlag("no-page", "serve no page of the cluster to browsers of this machine"),
 			launch.LogLevelFlag(),
 		},
 		Action: func(c *cli.Context) error { return up(e, c) },
@@ -195,11 +196,11 @@ func conference(ctx context.Context, e *console.Env, c *cli.Context) (*host.Conf
 		return nil, err
 	case s == nil && folder == "":
 		return nil, console.Usagef("up: name a scenario (parley scenarios lists the library), " +
-			"or an existing conference with --data DIR.\n" +
+			"or an existing cluster with --data DIR.\n" +
 			"Or name the capitals: parley up north south isle")
 	case s == nil && !host.IsConference(folder):
 		return nil, console.Usagef("up: name a scenario (parley scenarios lists the library), "+
-			"because there is no conference in %s yet", folder)
+			"because there is no cluster in %s yet", folder)
 	}
 	if s != nil {
 		if folder == "" && c.Bool("dev") {
@@ -242,7 +243,7 @@ func conference(ctx context.Context, e *console.Env, c *cli.Context) (*host.Conf
 				"leave out --dev, add --fresh, or name a new folder with --data", folder)
 		}
 		if c.Bool("chaos") && (!config.Chaos || config.KeepsTime) {
-			return nil, console.Usagef("up: --chaos works only for a new conference, but %s has a conference already; "+
+			return nil, console.Usagef("up: --chaos works only for a new cluster, but %s has one already; "+
 				"add --fresh, or name a new folder with --data", folder)
 		}
 	}

@@ -35,7 +35,7 @@ func sourceForUp(e *console.Env, c *cli.Context) (*inputs.Source, error) {
 	}
 	_, file, err := host.Scenario(folder)
 	if err != nil {
-		return nil, console.Usagef("up: name a scenario, because that of the conference cannot be read: %v", err)
+		return nil, console.Usagef("up: name a scenario, because that of the cluster cannot be read: %v", err)
 	}
 	return inputs.LoadOne(e, file)
 }
@@ -46,7 +46,7 @@ func retire(ctx context.Context, e *console.Env, folder string) error {
 	if kept == "" {
 		return err
 	}
-	return errors.Join(err, e.Print("The old conference is stopped, and kept in %s.\n"+
+	return errors.Join(err, e.Print("The old cluster is stopped, and kept in %s.\n"+
 		"To go on with it: parley up --data %s\n\n", kept, child.Quote(kept)))
 }
 

@@ -46,7 +46,7 @@ var faultDetails = map[scenarios.FaultKind]string{
 const FaultsHelp = "The words are those of a script: a CAPITAL can also be a group, or leader: whoever leads now.\n" +
 	"The command waits for an election, and says who still has a quorum. Links stay so until parley heal\n" +
 	"or parley up, also over a restart.\n\n" +
-	"Faults work on a conference that parley up founded. Any other needs \"chaos\": true in each config.json.\n\n" +
+	"Faults work on a cluster that parley up founded. Any other needs \"chaos\": true in each config.json.\n\n" +
 	"Exit status: 0 done, also if no quorum is left; 2 the command line is wrong, or faults are not allowed;\n" +
 	"3 it could not be done."
 
@@ -141,7 +141,7 @@ func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 // conferenceForFaults returns the conference, if all its capitals allow faults.
 func conferenceForFaults(s *connect.Session) (*host.Conference, error) {
 	if s.Folder == "" {
-		return nil, console.Usagef("faults need the folder of the whole conference, with the folders of its capitals: " +
+		return nil, console.Usagef("faults need the folder of the whole cluster, with the folders of its capitals: " +
 			"name it with --data DIR")
 	}
 	conference, err := host.OpenConference(s.Folder)
@@ -150,7 +150,7 @@ func conferenceForFaults(s *connect.Session) (*host.Conference, error) {
 	}
 	for _, config := range conference.Configs {
 		if !config.Chaos {
-			return nil, console.Usagef("this conference does not allow faults, so nothing was done. "+
+			return nil, console.Usagef("this cluster does not allow faults, so nothing was done. "+
 				"To allow them, write \"chaos\": true in %s, and start the capitals again",
 				filepath.Join(s.Folder, "*", host.ConfigFile))
 		}

@@ -34,7 +34,7 @@ import (
 )
 
 func CAFlag() cli.Flag {
-	return &cli.StringFlag{Name: "ca", Usage: "the folder of the conference's certificate authority: `DIR`", DefaultText: "the folder ca in --data"}
+	return &cli.StringFlag{Name: "ca", Usage: "the folder of the cluster's certificate authority: `DIR`", DefaultText: "the folder ca in --data"}
 }
 
 // MemberCommands returns the commands admit and expel.
@@ -98,7 +98,7 @@ func newCapital(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 	candidates := console.NamesOf(list.Motions, func(m terms.MotionView) string { return m.Capital })
 	id = scenarios.MatchID(word, append(capitals, candidates...))
 	if (!described || id != word) && slices.ContainsFunc(list.Capitals, func(x api.CapitalView) bool { return x.ID == id && !x.Expelled }) {
-		return nil, console.Usagef("admit: %s is already a capital of this conference", id)
+		return nil, console.Usagef("admit: %s is already a capital of this cluster", id)
 	}
 	if !described {
 		proposed := proposalsOf(list, id)
@@ -262,11 +262,11 @@ func newPlace(c *cli.Context, s *connect.Session, id string) (host.Location, err
 // LoadAuthority reads the certificate authority: from --ca, or from the conference's folder.
 func LoadAuthority(c *cli.Context, folder string) (*identity.Authority, error) {
 	if folder == "" && !c.IsSet("ca") {
-		return nil, console.Usagef("say where the conference's certificate authority is: --ca DIR")
+		return nil, console.Usagef("say where the cluster's certificate authority is: --ca DIR")
 	}
 	authority, err := identity.LoadAuthority(cmp.Or(c.String("ca"), filepath.Join(folder, "ca")))
 	if err != nil {
-		return nil, console.Usagef("the conference's certificate authority cannot be read: %v. Name its folder with --ca DIR", err)
+		return nil, console.Usagef("the cluster's certificate authority cannot be read: %v. Name its folder with --ca DIR", err)
 	}
 	return authority, nil
 }

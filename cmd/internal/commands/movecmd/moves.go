@@ -49,7 +49,7 @@ var moveKinds = []struct {
 // ownFlags returns the flags that only some moves have, by name.
 func ownFlags() map[string]cli.Flag {
 	return map[string]cli.Flag{
-		"from":      &cli.StringFlag{Name: "from", Usage: "take the plan from scenario `FILE`, or from a scenario of the library", DefaultText: "the conference's own"},
+		"from":      &cli.StringFlag{Name: "from", Usage: "take the plan from scenario `FILE`, or from a scenario of the library", DefaultText: "the cluster's own"},
 		"set":       &cli.StringSliceFlag{Name: "set", Usage: "give a term a value: `TERM=VALUE`; can be repeated"},
 		"drop":      &cli.StringSliceFlag{Name: "drop", Usage: "remove `TERMS` from the text: a,b"},
 		"procedure": &cli.StringFlag{Name: "procedure", Usage: "decide on the plan by procedure `NAME`", DefaultText: "the only procedure"},
@@ -116,7 +116,7 @@ func readMove(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Se
 // wrongMove returns the error for a move that cannot be read.
 func wrongMove(err error) error {
 	if errors.Is(err, scenarios.ErrUndeclared) {
-		return console.Usagef("%v\nA conference keeps its terms, so then start a new one: parley down, and parley up FILE --fresh\n"+
+		return console.Usagef("%v\nA cluster keeps its terms, so then start a new one: parley down, and parley up FILE --fresh\n"+
 			"One from a file with format: 2 and without the key terms takes any offer", err)
 	}
 	return console.Usagef("%v", err)
@@ -167,8 +167,8 @@ func readProposal(e *console.Env, c *cli.Context, s *connect.Session, names type
 		return nil, wrongMove(err)
 	}
 	if term := agenda.Uncomputable(s.Charter, draft); term != "" {
-		return nil, console.Usagef("%s computes with %q, which is words in this conference: "+
-			"take that condition out, or found a conference on its file", id, term)
+		return nil, console.Usagef("%s computes with %q, which is words in this cluster: "+
+			"take that condition out, or found a cluster on its file", id, term)
 	}
 	procedures := console.ProcedureNames(s.Charter)
 	if draft.Procedure == "" && len(procedures) == 1 {
@@ -177,7 +177,7 @@ func readProposal(e *console.Env, c *cli.Context, s *connect.Session, names type
 	if draft.Procedure == "" {
 		return nil, console.Usagef("say with --procedure which procedure decides on the plan%s", console.OneOf("", procedures))
 	} else if !slices.Contains(procedures, draft.Procedure) {
-		return nil, console.Usagef("the conference has no procedure %q: choose one with --procedure%s",
+		return nil, console.Usagef("the cluster has no procedure %q: choose one with --procedure%s",
 			draft.Procedure, console.OneOf(draft.Procedure, procedures))
 	}
 	return &terms.Move{Capital: s.Config.Capital, Verb: terms.VerbPropose, Plan: id, Draft: &draft,

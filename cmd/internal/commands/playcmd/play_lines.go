@@ -69,8 +69,7 @@ func (p *player) obey(line string) error {
 	}
 	app := p.promptApp()
 	if app.Command(words[0]) == nil {
-		return console.Usagef("there is no command %q at this prompt%s", words[0],
-			console.DidYouMean(words[0], cmdline.CommandNames(app.Commands), "; help lists them"))
+		return console.Usagef("there is no command %q at this prompt%s", words[0], cmdline.PromptHint(app, words[0]))
 	}
 	if words, err = cmdline.OrderArgs(app, words); err != nil {
 		return err

@@ -24,8 +24,8 @@ func LogCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
 		Name: "log", Usage: "show the log of agreed terms, and which text each node holds", ArgsUsage: "[FILE]",
 		Description: "With FILE, a scenario is played. Without, each node of a cluster is asked by itself, so no quorum is needed.\n" +
-			"A row is an entry with its terms, and a node's cell has the entry's Raft term. YES counts the consents among\n" +
-			"those whom the stage asks. Below the table stands what a local read of each node gives.\n\n" +
+			"A row is an entry with its terms, and a node's cell has the entry's Raft term. YES is the number of consents,\n" +
+			"out of the parties that may vote. Below the table stands what a local read of each node gives.\n\n" +
 			"  *            stored, and the node does not know it to be committed\n" +
 			"  !            the nodes have different entries at this index\n" +
 			"  -            the node lacks this entry\n" +

@@ -39,7 +39,7 @@ func SweepCommand(e *console.Env) *cli.Command {
 			"  truce.procedure=a,b       the procedure that decides on the plan truce\n" +
 			"  truce.window=10d..60d     the window of each of its stages; the horizon grows with it\n" +
 			"  crashes=0.1/d for 1h..1d  random crashes: how many a day in the whole\n" +
-			"                            conference, and for how long\n" +
+			"                            cluster, and for how long\n" +
 			"  cuts=0.2/d for 1h..1d     random cuts of links between two capitals\n" +
 			"  partitions=0.1/d for 1d   the capitals fall into two random sides\n\n" +
 			"Instead of a capital, you can name a group, or write only the setting. Then each capital that has the setting\n" +

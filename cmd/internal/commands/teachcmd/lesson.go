@@ -31,7 +31,7 @@ func LessonCommand(e *console.Env) *cli.Command {
 		Usage:     "list the exercises, start one, get a hint, check your answer",
 		ArgsUsage: "[start N [DIR] | check [DIR] | hint [DIR] | solution [DIR] | brief [DIR] | notes N | report DIR... | new DIR | pack DIR]",
 		Description: "parley lesson                    list the exercises\n" +
-			"parley lesson start 1            write the files of exercise 1 into a new folder\n" +
+			"parley lesson start 1            write the files of exercise 1 into a new folder; in short: parley lesson 1\n" +
 			"parley lesson brief              print the task again\n" +
 			"parley lesson check              play your files, and grade them\n" +
 			"parley lesson hint               print one more hint\n" +
@@ -77,6 +77,9 @@ func (l *lessonCall) run(word string, args []string) error {
 		"solution": l.solution, "report": l.reportClass, "new": l.newOwn, "pack": l.pack,
 		"brief": func(args []string) error { return l.show(args, func(x *lessons.Lesson) string { return x.Brief }) },
 		"notes": func(args []string) error { return l.show(args, func(x *lessons.Lesson) string { return x.Notes }) },
+	}
+	if isNumber := word != "" && strings.Trim(word, "0123456789") == ""; isNumber {
+		return l.start(append([]string{word}, args...))
 	}
 	f, known := words[word]
 	if !known {

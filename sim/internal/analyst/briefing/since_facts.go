@@ -88,7 +88,7 @@ func (t *Talks) facts(other *Talks) []fact {
 		}
 	}
 	t.unreadFacts(l, other)
-	l.of(Change{Kind: OfTable}, "", "The conference")
+	l.of(Change{Kind: OfTable}, "", "The talks")
 	l.add("title", s.Title, only(s.Title != "", text.Quoted(s.Title)))
 	l.add("date", s.AsOf, s.AsOf)
 	l.add("start", s.Start, t.w.When(s.Start))

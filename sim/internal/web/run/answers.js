@@ -39,7 +39,7 @@ export class Answers {
     this.list.classList.toggle("signs", frame.isNarrow);
     this.heading.hidden = frame.isNarrow;
     const heading = plan.version > 1 ? `Answer to version ${plan.version}` : "Answer";
-    setText(this.heading, frame.blocks.length > 1 ? "Answer (marked plan)" : heading);
+    setText(this.heading, frame.blocks.length > 1 ? "Vote on selected plan" : heading);
     place(this.heading, { left: frame.right + GAP, right: frame.width, top: frame.lanesTop - 1, bottom: frame.lanesTop + 16 });
     this.detail.hidden = true;
     const parties = new Map(plan.parties.map((party) => [party.id, party]));

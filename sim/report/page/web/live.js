@@ -54,7 +54,7 @@ export function follow(address, onmore) {
   source.addEventListener("reload", () => location.reload());
   source.addEventListener("error", () => {
     const over = source.readyState === EventSource.CLOSED;
-    setText(state, over ? "The conference has ended, or this address is no longer valid." : "The connection is lost. The page tries to connect again.");
+    setText(state, over ? "The cluster has stopped, or this address is no longer valid." : "The connection is lost. The page tries to connect again.");
   });
   window.addEventListener("pagehide", () => source.close());
   return state;

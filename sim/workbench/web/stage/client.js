@@ -25,7 +25,7 @@ export function heldBy({ holds }) {
 export function clientOf({ nodes }, chosen) {
   const { name, holds } = nodes[chosen];
   const requests = requestsOf(nodes[chosen]);
-  const state = holds ? `${name} holds a buffer of ${holds.buffer}` : `${name}'s state machine is empty`;
+  const state = holds ? `${name}'s state: buffer = ${holds.buffer}` : `${name}'s state machine is empty`;
   return [
     h("p", {}, h("b", {}, state), holds && [h(`span.badge.${SIGNS[holds.standing]}`, {}, holds.standing), h("small", {}, "All must consent.")]),
     h("ul", {}, nodes.map((node, c) => answerOf(node.name, holds?.answers[c] ?? ""))),
