@@ -15,6 +15,33 @@ func planStates() []string {
 	return slices.Concat(words(terms.Outcomes()), []string{string(Failed)}, words(terms.Statuses()))
 }
 
+// stateChoices lists states for a message. The stages of a plan stand apart, because one can be called just 1.
+func stateChoices(known, stages []string) string {
+	var states, named []string
+	for _, word := range known {
+		if slices.Contains(stages, word) && !slices.Contains(planStates(), word) {
+			named = append(named, word)
+		} else {
+			states = append(states, word)
+		}
+	}
+	if named == nil {
+		return joinWords(states, "or")
+	}
+	return joinWords(states, "or") + ", or the name of a stage (" + joinWords(named, "or") + ")"
+}
+
+// planState reads one of the known states of a plan, or returns "".
+func (p *parser) planState(v value, known, stages []string) string {
+	state := p.word(v)
+	if !slices.Contains(known, state) {
+		p.problem(v.pos, v.path, p.suggest(v, known), "%s is not a known state of a plan; write %s",
+			quote(state), stateChoices(known, stages))
+		return ""
+	}
+	return state
+}
+
 // readStates puts each state of a mapping into the field for its kind. Call it when e has all else.
 func (p *parser) readStates(e *Expectation, plan *Plan, v value) {
 	stages := p.stageNames(plan)
@@ -25,7 +52,7 @@ func (p *parser) readStates(e *Expectation, plan *Plan, v value) {
 				known = union(known, name)
 			}
 		}
-		state := readOneOf(p, v, key, "state of a plan", known...)
+		state := readKey(v, key, func(x value) string { return p.planState(x, known, stages) })
 		isStage := slices.Contains(stages, state) && (key == "is" || !slices.Contains(planStates(), state))
 		switch {
 		case state == "":

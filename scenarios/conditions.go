@@ -190,7 +190,11 @@ func (p *parser) stateCondition(v, x value, c terms.Condition, known []string) t
 	for _, state := range v.at("is").asList() {
 		states := []string{p.word(state)}
 		if !slices.Contains(known, state.text) {
-			p.problem(state.pos, state.path, p.suggest(state, known), "%s cannot be %s; write %s", x.text, quote(state.text), joinWords(known, "or"))
+			choices := joinWords(known, "or")
+			if plan := p.scenario.Plan(c.Plan); plan != nil {
+				choices = stateChoices(known, p.stageNames(plan))
+			}
+			p.problem(state.pos, state.path, p.suggest(state, known), "%s cannot be %s; write %s", x.text, quote(state.text), choices)
 		} else if state.text == string(Failed) && !slices.Contains(p.stageNames(p.scenario.Plan(c.Plan)), state.text) {
 			states = words(failures)
 		}

@@ -53,7 +53,12 @@ func (p *parser) id(v value) string {
 	} else if hint == "" && idFrom(t) != "" && printable(t) == t {
 		hint = "write " + idFrom(t) + ", here and wherever the file names it"
 	}
-	p.problem(v.pos, v.path, hint, "a name must consist of letters and digits, with - _ . only between them, and have at most %d characters; %s is not such a name", maxID, quote(t))
+	rule := "letters and digits, with - _ . only between them"
+	if v.path == child("capitals", t) || v.path == child("plans", t) {
+		rule = "letters, digits, spaces and -_." + nameSigns + ", begin with a letter or digit"
+	}
+	p.problem(v.pos, v.path, hint, "a name must consist of %s, and have at most %d characters; %s is not such a name",
+		rule, maxID, quote(t))
 	if hasSpaces {
 		p.assume(v, joined)
 	}

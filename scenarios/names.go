@@ -12,6 +12,9 @@ import (
 
 // Capitals and plans can be named as people write them: New Delhi, Sana'a, Minsk II.
 
+// nameSigns may stand in such a name, beside spaces and what an id can have.
+const nameSigns = "',()&+/–·"
+
 // derivedID returns the id of such a name. It returns "" for an id, and for what looks like a slip in YAML or a path.
 func derivedID(name string) string {
 	if isID(name) || utf8.RuneCountInString(name) > maxID || printable(name) != name {
@@ -20,7 +23,7 @@ func derivedID(name string) string {
 	name = spelling.Word(name)
 	first, _ := utf8.DecodeRuneInString(name)
 	beginsWell := unicode.IsLetter(first) || unicode.IsDigit(first)
-	isForeign := func(r rune) bool { return !idRune(r) && !strings.ContainsRune(" '’‘,()&+/–·", r) }
+	isForeign := func(r rune) bool { return !idRune(r) && !strings.ContainsRune(" ’‘"+nameSigns, r) }
 	if isID(name) || !beginsWell || strings.ContainsFunc(name, isForeign) || strings.Contains(name, "..") {
 		return ""
 	}

@@ -48,6 +48,7 @@ func TestOffersSurviveFaults(t *testing.T) {
 			pair := ids[0] + "," + ids[1]
 
 			wantText(t, m.offer(0, "propose truce --lasts 30d --as "+pair, offers[0]), words[0], "30 days", "consents to v1")
+			m.want(1, "object truce --citing nothing-tabled --as "+ids[2], `truce has no term "nothing-tabled" to cite`)
 			m.want(0, "partition "+pair+" "+ids[2])
 			m.offer(3, "amend truce --wait 1s --version 1 --as "+ids[2], "unheard=of")
 			m.want(0, "plan truce --at "+ids[0], "not committed at the time", "amendment to truce")
@@ -107,7 +108,7 @@ func TestTalksFromAFile(t *testing.T) {
 			m.want(1, "consent truce --as south")
 			m.want(1, "propose truce --as north,south", "nothing was sent for south")
 			m.want(0, "skip 6d")
-			m.want(0, "plan truce", "for a technical reason: South's consent")
+			m.want(0, "plan truce", "technical failure): South's consent")
 			m.offer(0, "propose truce --lasts 2w --as south,north", "buffer=12 km")
 			want(0, "record --keep k.yaml --wait "+timeout.String(), "ends as the cluster did", `Version 3 of "truce"`) // of two, this runs
 			want(0, "run k.yaml", "12 km")
@@ -158,7 +159,7 @@ func TestALostVetoIsNamedAfterANewVersion(t *testing.T) {
 	m.want(3, "veto truce --as south --wait 1s")
 	m.want(0, "withdraw truce --as north")
 	m.want(0, "propose truce --as north")
-	m.want(0, "plan truce --at north", "technical reason: South's veto")
+	m.want(0, "plan truce --at north", "technical failure): South's veto")
 }
 
 // BenchmarkTypedTerms compares a proposal of 2,000 new terms with one of 200, each in a new cluster.

@@ -67,8 +67,8 @@ func TestALostAmendmentOutlastsAnother(t *testing.T) {
 	m.want(3, "amend truce --set buffer=none --version 1 --as south --wait 1s")
 	m.want(0, "restart")
 	m.want(0, "amend truce --set aid=free --version 1 --as south")
-	m.want(0, "plan truce", "technical reason: South's amendment")
-	m.want(0, "skip", "technical reason: South's amendment")
+	m.want(0, "plan truce", "technical failure): South's amendment")
+	m.want(0, "skip", "technical failure): South's amendment")
 }
 
 func TestExpelSaysThatANodeReadsOn(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/bargain"
@@ -141,9 +142,28 @@ func versionIn(events []terms.Event, plan string) (version int) {
 	return version
 }
 
+// unknownCitation says why an answer is refused that cites what nobody has tabled. It returns "" for other refusals.
+func (t *teller) unknownCitation(e *terms.Entry) string {
+	if e.Result.Code != terms.RefusedUnknown || t.hidesIDs() {
+		return ""
+	}
+	plan, has := t.state.Plan(e.Move.Plan)
+	if !has {
+		return ""
+	}
+	for _, cited := range e.Move.Citing {
+		if t.state.Charter().Term(cited) == nil {
+			near := scenarios.Nearest(cited, each(plan.Terms, func(x terms.Setting) string { return x.Term }))
+			hint := only(near != "", "; did you mean "+text.OneLine(near)+"?")
+			return fmt.Sprintf("%s has no term %.64q to cite%s", t.Plan(plan.ID), cited, hint)
+		}
+	}
+	return ""
+}
+
 func (t *teller) refusedRow(e *terms.Entry, fate *sim.Fate) rows.Row {
 	m, version := &e.Move, e.Move.Version
-	why := cmp.Or(missedStage(fate), t.refusalOf(m, &e.Result))
+	why := cmp.Or(missedStage(fate), t.unknownCitation(e), t.refusalOf(m, &e.Result))
 	isLate := missedStage(fate) != "" || t.book.EndedPeriod(m, e.Result.Code) != 0
 	switch {
 	case fate.IsWithheld(): // the version in its entry is not the one that it meant

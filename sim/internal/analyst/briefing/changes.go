@@ -160,7 +160,14 @@ func (q *question) whomToAsk(p *paper) []string {
 		return q.alphabetical(who)
 	}
 	g := d.Grounds()
-	return q.alphabetical(slices.Concat(g.Ask, g.IfOnly, blocked(found)))
+	ask := slices.Concat(g.Ask, g.IfOnly, blocked(found))
+	if last := q.said.Last(p.plan.ID); last != nil && !p.isTried() && len(d.Changes) == 0 {
+		ask = slices.DeleteFunc(ask, func(id string) bool { return slices.Contains(last.Consented, id) })
+	}
+	if len(ask) == 0 {
+		return nil
+	}
+	return q.alphabetical(ask)
 }
 
 // listed writes some changes, each with its article.

@@ -4964,7 +4964,7 @@
       this.list.classList.toggle("signs", frame.isNarrow);
       this.heading.hidden = frame.isNarrow;
       const heading = plan.version > 1 ? `Answer to version ${plan.version}` : "Answer";
-      setText(this.heading, frame.blocks.length > 1 ? "Answer (marked plan)" : heading);
+      setText(this.heading, frame.blocks.length > 1 ? "Vote on selected plan" : heading);
       place(this.heading, { left: frame.right + GAP, right: frame.width, top: frame.lanesTop - 1, bottom: frame.lanesTop + 16 });
       this.detail.hidden = true;
       const parties = new Map(plan.parties.map((party) => [party.id, party]));
@@ -6557,7 +6557,7 @@
     source.addEventListener("reload", () => location.reload());
     source.addEventListener("error", () => {
       const over = source.readyState === EventSource.CLOSED;
-      setText(state, over ? "The conference has ended, or this address is no longer valid." : "The connection is lost. The page tries to connect again.");
+      setText(state, over ? "The cluster has stopped, or this address is no longer valid." : "The connection is lost. The page tries to connect again.");
     });
     window.addEventListener("pagehide", () => source.close());
     return state;
