@@ -13,8 +13,8 @@ import (
 	"github.com/parley-sim/parley/sim/report/page/browser"
 )
 
-// stageMoment is the end of the address that opens the moment in the picture of the stage.
-const stageMoment = "#stage=figure8.34.n33"
+// stageMoment is the end of the address that opens the puzzle "Three leaders", with the clicks that solve it.
+const stageMoment = "#stage=p-three.17.i0t1n6i1t2n7"
 
 // TestPicture writes the pictures of the README: unaltered screenshots of what two commands open.
 // The command `make picture` runs it.
@@ -50,6 +50,7 @@ func fileOfReadme(t *testing.T) string {
 func startPage(t *testing.T, parley string, args ...string) string {
 	stage := exec.CommandContext(t.Context(), parley, args...)
 	stage.Dir = t.TempDir()
+	stage.Env = append(os.Environ(), "HOME="+stage.Dir, "XDG_CONFIG_HOME="+stage.Dir) // the stage stores solved puzzles
 	out, err := stage.StdoutPipe()
 	if err != nil {
 		t.Fatal(err)
