@@ -92,7 +92,7 @@ func addExample(t *testing.T, src, place, example string) string {
 		if err := yaml.Unmarshal([]byte(example), &lines); err != nil {
 			t.Fatalf("%s: %v", example, err)
 		}
-		procedure := file["procedures"].(mapping)["signing"].(mapping)
+		procedure := file["procedure"].(mapping)
 		into := map[string]any{
 			"top": file, "capitals": file["capitals"], "terms": file["terms"], "plans": file["plans"], "procedure": procedure, "stage": procedure["stages"].([]any)[0],
 			"capital": file["capitals"].(mapping)["south"], "plan": file["plans"].(mapping)["truce"],
