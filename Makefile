@@ -59,6 +59,9 @@ RACED += ./sim/internal/peek ./sim/internal/stage ./sim/internal/turns
 # These slow tests run other programs, edit files, read sheets, and count votes or bytes. Other tests of their packages look for races.
 SEQUENTIAL_TESTS := Pages|CommandScripts|Agree|FormKeepsOtherLines|PaperNeverChanges|PressIsAllowed|NoCellIsLost
 SEQUENTIAL_TESTS := $(SEQUENTIAL_TESTS)|SamePositionsInEveryLayout|ShuffledTables|ShuffledCells|SheetReturns|OwnSheetsReturn
+# These compare two readings of hundreds of seeded inputs.
+SEQUENTIAL_TESTS := $(SEQUENTIAL_TESTS)|WhenAndExpectAgree|AMoveHasOneWording|ALineMeansTheSameEverywhere
+SEQUENTIAL_TESTS := $(SEQUENTIAL_TESTS)|TheSavingsLoseNothingInFilesThatReact
 NOT_RACED := '^Test($(SEQUENTIAL_TESTS))$$'
 # -parallel keeps node/host from starting more clusters at a time than the slowed processors can serve.
 race: ## run the short tests with the race detector, except SEQUENTIAL and SEQUENTIAL_TESTS; needs a C compiler
