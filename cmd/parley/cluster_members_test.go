@@ -61,7 +61,7 @@ func TestACapitalIsAdmittedAndExpelled(t *testing.T) {
 	wantText(t, m.do(0, "expel", "oslo", "--as", "kyiv").out, "Not yet: london, moscow.")
 	m.do(0, "expel", "OSLO", "--as", "london")
 	wantText(t, m.do(0, "expel", "oslo", "--as", "moscow").out, "Oslo is expelled from the talks")
-	wantText(t, m.do(1, "say", "Are we still here?", "--as", "oslo").out, "REFUSED", "has been expelled from the talks")
+	wantText(t, m.do(1, "say", "Are we still here?", "--as", "oslo").out, "REFUSED", "has been expelled from the conference")
 	wantText(t, m.do(0, "status", "--as", "kyiv").out, "oslo guarantor expelled")
 	m.stop("oslo")
 	if text := m.do(0, "status", "--as", "kyiv").out; strings.Contains(text, "oslo") {

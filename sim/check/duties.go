@@ -72,7 +72,7 @@ func (w *world) endPeriod(s *step) {
 	s.Claimed, s.Confirmed, s.Objected = 0, nil, nil
 	s.period++
 	s.Due = cmp.Or(w.afterTimes(s.began, s.Every, s.period), 1) // as in deadline
-	if s.Due <= w.now { // time has reached its end
+	if s.Due <= w.now {                                         // time has reached its end
 		s.Due = 0
 	}
 	if missed {

@@ -300,3 +300,16 @@ func TestRandomFaults(t *testing.T) {
 		}
 	}
 }
+
+func TestResumeNamesAnotherVersionAsTheCause(t *testing.T) {
+	w, err := newSweep(t, 2, 1, true, "seed")
+	if err != nil {
+		t.Fatal(err)
+	}
+	file, sum := playShard(t, w, "r.jsonl", sweep.Shard{})
+	w.Version = "later"
+	_, err = w.Resume("r.jsonl", bytes.NewReader(file), sweep.Shard{}, sum.Add)
+	if err == nil || !strings.Contains(err.Error(), "Resume it with the program that began it") {
+		t.Errorf("got %v, want the advice to take the earlier program", err)
+	}
+}
