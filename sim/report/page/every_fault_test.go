@@ -36,7 +36,7 @@ func TestEveryKindOfFault(t *testing.T) {
 			if !bytes.Contains(scenarios.Schema(), []byte(`"`+name+`": {`)) || !bytes.Contains(scenarios.Schema(), []byte(`"#/$defs/`+name+`"`)) {
 				t.Errorf("schema.json does not define %s, or does not list it among the steps", name)
 			}
-			example := regexp.MustCompile("\\| `(- \\{at: \\w+, " + string(kind) + ": .*\\})` \\|").FindStringSubmatch(reference)
+			example := regexp.MustCompile("\\| `(- \\{at: day \\d+, " + string(kind) + ": .*\\})` \\|").FindStringSubmatch(reference)
 			if example == nil {
 				t.Fatal("no table of faults.md has an example of it")
 			}
