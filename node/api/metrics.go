@@ -64,7 +64,7 @@ func newMeters(capital Capital, streams *requestCounter, o *Options) *meters {
 		{"record_forked", "1 if this capital answers no reads, because its record differs from the others'.",
 			func(s *node.Stats) uint64 { return oneIf(s.Forked != "") }},
 		{"record_outdated", "1 if this capital answers no reads, because it must be upgraded.", func(s *node.Stats) uint64 { return oneIf(s.Outdated != "") }},
-		{"record_edition", "Edition of the rules under which the talks are held; 0 before it is founded.", func(s *node.Stats) uint64 { return uint64(s.Edition) }},
+		{"record_edition", "Edition of the rules under which the cluster runs; 0 before it is founded.", func(s *node.Stats) uint64 { return uint64(s.Edition) }},
 		{"record_format", "Highest format of the entries in this capital's record.", func(s *node.Stats) uint64 { return uint64(s.RecordFormat) }},
 		{"program_format", "Highest format of log entries that this capital's program reads.", func(s *node.Stats) uint64 { return uint64(s.ProgramFormat) }},
 		{"common_format", "Highest format that new log entries may have, because all members read it.", func(s *node.Stats) uint64 { return uint64(s.CommonFormat) }},
