@@ -272,9 +272,16 @@ export function exercises(list, kept, open) {
     if (before && before.pack !== work.pack && predicted(before) && !confirm("You have begun another version of this exercise. Replace your work?")) return;
     await choose({ fresh: { work } });
   } });
-  const el = dialog("Exercises", h("p.row", {}, h("button.btn", { type: "button", onclick: () => pick.click() }, "Open your teacher's exercise"), pick,
-    h("button.btn", { type: "button", onclick: () => (el.close(), location.hash = "stage=puzzles") }, "Raft puzzles")), wrong, choices(rows, choose), list.filter((x) => x.command).map((x) => h("p.sub", {}, x.command)),
-  forTeacher(kept) ?? h("p.sub", {}, "What you do stays in this browser. Later you can save it here as a file for your teacher."));
+  const openPuzzles = () => {
+    el.close();
+    location.hash = "stage=puzzles";
+  };
+  const buttons = h("p.row", {},
+    h("button.btn", { type: "button", onclick: () => pick.click() }, "Open your teacher's exercise"), pick,
+    h("button.btn", { type: "button", onclick: openPuzzles }, "Raft puzzles"));
+  const commands = list.filter((x) => x.command).map((x) => h("p.sub", {}, x.command));
+  const el = dialog("Exercises", buttons, wrong, choices(rows, choose), commands,
+    forTeacher(kept) ?? h("p.sub", {}, "What you do stays in this browser. Later you can save it here as a file for your teacher."));
 }
 
 /**

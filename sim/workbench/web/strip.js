@@ -11,7 +11,8 @@ import { Stopped } from "./calls.js";
 /** @import {Outcomes, Stretch} from "./types.js" */
 /** @typedef {(name: string, data: object, onProgress?: (part: Outcomes) => void) => Promise<Outcomes>} Ask */
 
-const HINT = "Click a row, then +, to add a move. Drag along a row to add a fault. Click a proposal for its terms, and the bar for its vote.";
+const HINT = "Click a row, then +, to add a move. Drag along a row to add a fault. " +
+  "Click a proposal for its terms, and the plan's bar for its vote.";
 const IDLE = `While you drag a filled mark, a deadline or a fault's end, a bar here shows where the outcome flips.\n${HINT}`;
 const NARROWEST = 4; // px
 

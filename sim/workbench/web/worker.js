@@ -5,7 +5,8 @@ import { Calls, Stopped } from "./calls.js";
 
 const STOP_TIMEOUT = 2000; // ms that an engine may take to stop
 const LONG = new Set(["run", "page", "why", "analyze", "counts", "strip-on-raft"]); // questions for the second worker
-const KEPT = new Set(["exercise", "edit", "stage", "progress"]); // what a reader has pressed; a change of the file does not make it needless
+// What a reader has pressed; a change of the file does not make it needless.
+const KEPT = new Set(["exercise", "edit", "stage", "progress"]);
 
 /** WorkerEngine uses a second worker for questions that take long, so that the first worker can
     answer the others at once. */

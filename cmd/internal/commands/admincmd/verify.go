@@ -47,7 +47,8 @@ func VerifyCommand(e *console.Env) *cli.Command {
 			"and how far each capital vouches for the record. parley record BACKUP lists the moves.\n\n" +
 			"Exit status: 0 the record holds; 1 it was changed, or contradicts your own; 2 the file cannot be read as a backup.",
 		Flags: []cli.Flag{
-			&cli.StringFlag{Name: "data", Usage: "also compare the file with your own record, in the folder of the cluster or of the capital: `DIR`"},
+			&cli.StringFlag{Name: "data", Usage: "also compare the file with your own record, " +
+				"in the folder of the cluster or of the capital: `DIR`"},
 			&cli.StringFlag{Name: "as", Usage: "with --data: compare with the record of capital `ID`", DefaultText: "the first one that has a record"},
 			console.JSONFlag()},
 		Action: func(c *cli.Context) error { return verify(e, c) },
@@ -79,7 +80,8 @@ func verify(e *console.Env, c *cli.Context) error {
 		return console.Usagef("verify: %s: %v", out.File, err)
 	}
 	out.Conference, out.Moves = b.Info.Conference, b.Info.Sequence
-	head := fmt.Sprintf("VALID: %s has %s of the cluster %s.\nThe record ends at %s. All its signatures hold.\n", out.File, text.Count(out.Moves, "move"), proof.Label(out.Conference), b.Info.Now)
+	head := fmt.Sprintf("VALID: %s has %s of the cluster %s.\nThe record ends at %s. All its signatures hold.\n",
+		out.File, text.Count(out.Moves, "move"), proof.Label(out.Conference), b.Info.Now)
 	out.Future = b.EndsAfter(time.Now())
 	if out.Future {
 		head += "WARNING: it ends in the future, by this machine's clock. A move that is dated ahead ends the time for answers early.\n"

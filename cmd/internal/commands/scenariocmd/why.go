@@ -34,7 +34,8 @@ func WhyCommand(e *console.Env) *cli.Command {
 			"Exit status: 0 explained; 2 a file or the command line is wrong; 3 the outcome is unknown for a\n" +
 			"technical reason, and no change was found that makes it known.",
 		Flags: console.WithText(
-			&cli.StringFlag{Name: "plan", Usage: "explain only plan `P`", DefaultText: "those that did not end as expected, or in force"},
+			&cli.StringFlag{Name: "plan", Usage: "explain only plan `P`",
+				DefaultText: "those that did not end as expected, or in force"},
 			console.ChoiceFlag("to", "look for changes that lead to `OUTCOME`", "", why.Goals()...),
 			console.CountFlag("max-changes",
 				"with `N` = 1, try only single changes; with more, all pairs and some larger groups", 2, 50, ""),

@@ -53,7 +53,9 @@ func LessonCommand(e *console.Env) *cli.Command {
 			console.JSONFlag(),
 			console.BoolFlag("allow-programs", "report: run the programs of the students; check: "+
 				"run those of an exercise that does not come with Parley"),
-			&cli.StringSliceFlag{Name: "exercise", Usage: "report: only exercise `N`, or a puzzle such as P3, with one line for each student. Or the folder of your own exercise, which then counts instead of the copies that students hand in; repeat it for earlier versions"},
+			&cli.StringSliceFlag{Name: "exercise", Usage: "report: only exercise `N`, or a puzzle such as P3, " +
+				"with one line for each student. Or the folder of your own exercise, which then counts " +
+				"instead of the copies that students hand in; repeat it for earlier versions"},
 			&cli.StringFlag{Name: "junit", Usage: "report: write JUnit XML to file `F`"},
 			&cli.StringFlag{Name: "csv", Usage: "report: write a table for a spreadsheet to file `F`"},
 		),

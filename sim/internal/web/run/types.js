@@ -27,7 +27,8 @@
  */
 /**
  * @typedef {{k: number, plan: string, title: string, version: number, outcome: string, decidedAt?: number, byFault?: string, named?: string[],
- *   result: string, yielded?: string, badge: string, badgeSign: string, headline: string, reason: string, parties: Party[], lines: Line[], steps: string[][] | null}} Plan
+ *   result: string, yielded?: string, badge: string, badgeSign: string, headline: string, reason: string,
+ *   parties: Party[], lines: Line[], steps: string[][] | null}} Plan
  */
 /** @typedef {{text: string, held: boolean, found?: string}} Finding */
 /** @typedef {{line: number, text: string, cure: string}} Warning */
