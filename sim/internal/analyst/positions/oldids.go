@@ -16,7 +16,9 @@ func (b *binder) noteOldIDs() {
 	note := func(id, old, now string) {
 		isLost := func(word string) bool { return strings.Contains(key(old), word) && !strings.Contains(key(now), word) }
 		if words := strings.Split(id, "-"); len(words) > 1 && slices.ContainsFunc(words, isLost) {
-			b.Notes = append(b.Notes, fmt.Sprintf("%s keeps the id %s, which run --for and view --for pass on. If its words are private, replace it throughout the file.", grid.Quoted(now), id))
+			const advice = "%s keeps the id %s, which can go out with a party’s version, as in its JSON. " +
+				"If its words are private, replace it throughout the file."
+			b.Notes = append(b.Notes, fmt.Sprintf(advice, grid.Quoted(now), id))
 		}
 	}
 	for _, a := range b.Articles {
