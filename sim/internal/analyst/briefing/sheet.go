@@ -51,6 +51,9 @@ func Sheet(ctx context.Context, s *scenarios.Scenario, o Options) (*Spreadsheet,
 	x.Notes[0] = only(t.ownColumn != nil, tabled.OwnNotes+" ") + x.Notes[0]
 	x.Notes = append(x.Notes, cut.notes...)
 	x.Texts = append(tabled.Titles(cut.Scenario), t.allowedValues(cut.Scenario)...)
+	for _, title := range x.TitlesWithIDs() {
+		x.Texts = append(x.Texts, "With an id, because the title is used twice: "+title)
+	}
 	x.Words = t.wordsOfOthers()
 	x.Rows, err = cut.goOut(s.Charter.Terms)
 	return x, err

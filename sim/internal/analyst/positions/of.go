@@ -66,9 +66,11 @@ func sheetOf(s *scenarios.Scenario, isVersion bool) *Sheet {
 		p.takeWords(sh.Articles, feasible.PartyOf(s, p.ID))
 	}
 	seen := map[string]bool{}
+	sh.withID = map[string]bool{}
 	distinct := func(title *string, id string) { // a sheet knows its columns and articles only by their titles
 		if seen[key(*title)] {
 			*title += " (" + id + ")"
+			sh.withID[*title] = true
 		}
 		seen[key(*title)] = true
 	}
@@ -87,6 +89,13 @@ func sheetOf(s *scenarios.Scenario, isVersion bool) *Sheet {
 		sh.addTrades(p, cmp.Or(feasible.PartyOf(s, p.ID).Policy, &scenarios.Policy{}))
 	}
 	return sh
+}
+
+// TitlesWithIDs returns the titles of drafts and articles that carry an id, by which they return into their scenario.
+func (sh *Sheet) TitlesWithIDs() []string {
+	drafts := each(sh.Drafts, func(d *Draft) string { return d.Title })
+	articles := each(sh.Articles, func(a *Article) string { return a.Title })
+	return slices.DeleteFunc(append(drafts, articles...), func(title string) bool { return !sh.withID[title] })
 }
 
 // addParties adds the capitals that have a vote, and after them the others.

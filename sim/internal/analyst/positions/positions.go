@@ -37,6 +37,7 @@ type Sheet struct {
 
 	wordRows map[string]bool       // in words: the keys of the titles of all rows, also of those without values
 	parts    map[part]bool         // the columns that can have unread cells
+	withID   map[string]bool       // the titles that got an id, because another is the same
 	byName   map[string][]*Article // see articleNamed
 }
 
