@@ -14,7 +14,7 @@ func (t *tester) estimate(targets []*search) (total time.Duration) {
 	moments := len(t.moments(t.base, func(*sim.Item) bool { return true }))
 	for _, s := range targets {
 		starts := slices.Concat(s.starts())
-		if len(starts) == 0 {
+		if len(starts) == 0 || s.isTooCostly() {
 			continue
 		}
 		f, _ := s.fault(starts[0])

@@ -156,6 +156,8 @@ type NotTried struct {
 	OtherWinners bool     `json:"other_winners"`       // an added fault caused an election whose winner can matter
 	Unrepeatable bool     `json:"unrepeatable"`        // a change is left out, since its file did not show it on real Raft
 
+	Skipped []Kind `json:"skipped,omitempty"` // these faults were left out: see [Options.SkipCostly]
+
 	LongerThan  terms.Duration `json:"longer_than,omitzero"`  // no longer fault was tried: see [Options]
 	Interrupted bool           `json:"interrupted,omitempty"` // the search was stopped before its end
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/faultfile"
+	"github.com/parley-sim/parley/sim/internal/replay"
 )
 
 // search finds, for one target, the shortest fault that makes each change.
@@ -25,6 +26,7 @@ type search struct {
 	harmlessThroughout bool
 	restarted          bool // a step of the file ends its crash, so it cannot be down throughout
 	thinned            bool // only some of its moments were tried
+	skipped            bool // see isTooCostly
 }
 
 // candidate is the shortest fault so far that makes a change.
@@ -41,6 +43,10 @@ type candidate struct {
 // run fills in the findings.
 func (s *search) run(work *share) error {
 	defer work.finish()
+	if s.isTooCostly() {
+		s.skipped = true
+		return nil
+	}
 	if err := s.playThroughout(); err != nil {
 		return err
 	}
@@ -58,6 +64,17 @@ func (s *search) run(work *share) error {
 		}
 		s.onlyRaft, s.shortest, s.findings = true, nil, nil
 	}
+}
+
+// isTooCostly reports whether [Options.SkipCostly] leaves out the target. Under heavy loss no leader lasts,
+// so cuts to the leader and most blocs need many slow runs on Raft, whose results depend on the seed.
+func (s *search) isTooCostly() bool {
+	maySkip := s.SkipCostly && s.Survives == 0
+	if !maySkip || !s.replays.IgnoresDelays() || !replay.LosesHeavily(s.file.Scenario.Script) {
+		return false
+	}
+	f, _ := s.fault(0)
+	return s.kind == Cut || s.kind == Partition && s.modelled(f) == nil
 }
 
 // playThroughout finds out whether a capital can be down from the start to the end. Only real Raft can say yes.

@@ -3,6 +3,7 @@ package stress_test
 import (
 	"context"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"testing"
 
@@ -35,6 +36,61 @@ func TestASlowLinkThatRaftWaitsForCostsFewRuns(t *testing.T) {
 	}
 	if _, runs := search("  - {at: 1h, slow: [london, moscow], by: 250ms, for: 1h}\n"); runs < 5*few {
 		t.Errorf("a link that is too slow for Raft got only %d runs on it", runs)
+	}
+}
+
+// countingRaft returns a player that counts its runs.
+func countingRaft(runs *atomic.Int64) stress.Player {
+	return func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
+		runs.Add(1)
+		return onRaft(ctx, s)
+	}
+}
+
+func TestALostDiskCostsFewRuns(t *testing.T) {
+	const file = `format: 2
+capitals: [north, south, isle]
+procedure: {rule: unanimous, window: 10d}
+plans: {truce: {terms: {buffer: 20 km}}}
+script:
+  - {at: day 1, propose: truce, by: isle}
+  - {at: day 2, consent: truce, by: north}
+  - {at: day 3, wipe: north}
+  - {at: day 4, restart: north}
+  - {at: day 6, consent: truce, by: south}
+`
+	var runs atomic.Int64
+	r := must(stress.Test(t.Context(), []byte(file), stress.Options{Seed: 1, Play: countingRaft(&runs)}))
+	if len(r.Findings) == 0 || runs.Load() > 150 { // without the model, it takes over 1,000
+		t.Errorf("%d findings took %d runs on Raft", len(r.Findings), runs.Load())
+	}
+}
+
+func TestOnlyThePlainSearchSkipsCutsUnderHeavyLoss(t *testing.T) {
+	const file = `format: 2
+horizon: 2d
+capitals: [north, south, isle]
+procedure: {members: [south], rule: unanimous, window: 1d}
+plans: {truce: {}}
+script:
+  - {at: 0h, drop: [north, isle], rate: 20%}
+  - {at: 0h, propose: truce, by: north}
+  - {at: 1h, consent: truce, by: south}
+`
+	for _, c := range []struct {
+		options stress.Options
+		skips   bool
+	}{
+		{stress.Options{SkipCostly: true}, true},
+		{stress.Options{SkipCostly: true, Survives: terms.Hour, NoLonger: true}, false},
+		{stress.Options{}, false},
+	} {
+		c.options.Seed, c.options.Play = 1, onRaft
+		r := must(stress.Test(t.Context(), []byte(file), c.options))
+		saysSo := strings.Contains(shortText(r), "Cut links were not tried")
+		if slices.Contains(r.NotTried.Skipped, stress.Cut) != c.skips || saysSo != c.skips {
+			t.Errorf("with %+v, it skipped %v:\n%s", c.options, r.NotTried.Skipped, shortText(r))
+		}
 	}
 }
 

@@ -19,11 +19,13 @@
 // Starts and lengths that must give the same run are skipped. Nothing is skipped in this way if delays are
 // chosen at random, if a capital bargains or concedes, or if a fault can hit a capital with a policy.
 //
-// # Slow links
+// # Slow links, lossy links and lost disks
 //
 // A slow link in the script needs real Raft only if a message and its reply together take more than
 // 480 ms, or if the script also has a cut, a fault of "leader", a step that waits for a state of the nodes,
 // or settle_within. Otherwise the runs without messages ignore the delay: see package replay.
+// They also ignore a loss of up to 30% among at most five voters, if answers wait and the loss cannot cost
+// a leader its quorum. They play one lost disk at a time, unless its node comes back to only some of the others.
 //
 // # Blocs
 //
@@ -70,6 +72,10 @@ type Options struct {
 
 	// NoLonger says that no fault longer than Survives is tried, which is much quicker.
 	NoLonger bool
+
+	// SkipCostly lets the search leave out cut links and blocs if the script loses more than 10% of the
+	// messages on a link. [NotTried.Skipped] lists them. It has no effect together with Survives.
+	SkipCostly bool
 
 	noSavings bool // play the runs that savings.go leaves out, as a reference for tests
 	numCores  int  // for tests; 0: as many as the machine has
@@ -224,6 +230,9 @@ func (t *tester) searchAll(targets []*search, r *Result, work *share) error {
 	for _, x := range targets {
 		if x.restarted {
 			r.NotTried.Restarted = append(r.NotTried.Restarted, x.capital)
+		}
+		if x.skipped && !slices.Contains(r.NotTried.Skipped, x.kind) {
+			r.NotTried.Skipped = append(r.NotTried.Skipped, x.kind)
 		}
 		r.Findings = append(r.Findings, x.findings...)
 		if x.kind == Crash && x.harmlessThroughout {

@@ -51,6 +51,10 @@ func (r *Result) writeAnswer(page *text.Page) (shown int) {
 		page.Gap()
 		page.Table("", nil, r.table(rows, page.Width))
 	}
+	if skipped := r.skipped(); skipped != "" {
+		page.Gap()
+		page.Para(text.Plain, "", "", skipped)
+	}
 	var cures []string
 	for _, equal := range r.rows() {
 		if f := equal[0]; f.Kind == Draw && !slices.Contains(cures, f.Cure) {

@@ -35,13 +35,14 @@ type Player struct {
 	program       *sim.Program
 	withScript    scriptPlayer
 	oldStages     map[policy.Matter]terms.Instant
-	ignoresDelays bool // see slowsMildly
+	ignoresDelays bool // see onlyDelays
+	voters        int
 	onlyRaft      bool
 }
 
 // New returns the player for a scenario, whose run without a change is base.
 func New(ctx context.Context, s *scenarios.Scenario, base *sim.Report, o Options) (*Player, error) {
-	blank := Player{options: o, seed: base.Seed, ignoresDelays: slowsMildly(s)}
+	blank := Player{options: o, seed: base.Seed, ignoresDelays: onlyDelays(s), voters: votersOf(s)}
 	p, err := blank.Under(s)
 	if err != nil {
 		return nil, err
@@ -129,6 +130,8 @@ func (p *Player) model(ctx context.Context, script []scenarios.Step, play script
 	case ctx.Err() != nil:
 		return nil, ctx.Err()
 	case p.onlyRaft:
+		return nil, sim.ErrNeedsRaft
+	case p.ignoresDelays && !survivesLoss(script, p.voters):
 		return nil, sim.ErrNeedsRaft
 	case p.ignoresDelays:
 		script = withoutDelays(script)

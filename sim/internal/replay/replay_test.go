@@ -130,7 +130,7 @@ func TestRaftPlaysOnlyWhatTheModelCannot(t *testing.T) {
 		{"isolate: lake", false, false},
 		{"isolate: lake", true, true},
 		{"slow: [lake, hill], by: 10ms", false, false},
-		{"drop: [lake, hill], rate: 10%", false, true},
+		{"drop: [lake, hill], rate: 40%", false, true},
 	} {
 		s := parse(talks(1) + "  - {at: 2d, " + c.fault + "}\n")
 		base := must(onRaft(t.Context(), s))

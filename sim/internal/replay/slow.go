@@ -14,22 +14,32 @@ import (
 // Raft's patience is for the delays that every link has.
 const mildDelay = scenarios.RaftPatience - 20*time.Millisecond
 
-// slowsMildly reports whether a scenario has slow links, and none of them can hinder a move.
-func slowsMildly(s *scenarios.Scenario) bool {
-	longest := map[scenarios.Link]time.Duration{}
-	for _, step := range s.Script {
-		if step.Trigger.AboutNodes() {
-			return false
+// onlyDelays reports whether a scenario has slow or lossy links, and none of them can hinder a move.
+func onlyDelays(s *scenarios.Scenario) bool {
+	dependsOnLeader := func(x scenarios.Step) bool {
+		if x.Trigger.AboutNodes() {
+			return true
 		}
-		f := step.Fault
-		if f == nil {
+		return x.Fault != nil && (x.Fault.Kind == scenarios.FaultCut || x.Fault.NamesLeader(&s.Charter))
+	}
+	switch {
+	case s.Machines.SettleWithin != 0, slices.ContainsFunc(s.Script, dependsOnLeader):
+		return false
+	case slices.ContainsFunc(s.Script, isLossy):
+		return losesMildly(s)
+	}
+	return slowsMildly(s.Script)
+}
+
+// slowsMildly reports whether a script has slow links, and Raft waits for all of them.
+func slowsMildly(script []scenarios.Step) bool {
+	longest := map[scenarios.Link]time.Duration{}
+	for _, step := range script {
+		if !isSlow(step) {
 			continue
 		}
-		if f.Kind == scenarios.FaultCut || f.NamesLeader(&s.Charter) {
-			return false
-		}
-		for _, l := range f.Links {
-			longest[l] = max(longest[l], f.By)
+		for _, l := range step.Fault.Links {
+			longest[l] = max(longest[l], step.Fault.By)
 		}
 	}
 	for l, there := range longest {
@@ -37,19 +47,20 @@ func slowsMildly(s *scenarios.Scenario) bool {
 			return false
 		}
 	}
-	return slices.ContainsFunc(s.Script, isSlow) && s.Machines.SettleWithin == 0
+	return slices.ContainsFunc(script, isSlow)
 }
 
-// IgnoresDelays reports whether the slow links of the scenario can hinder no move, so that the model leaves them out.
+// IgnoresDelays reports whether the slow or lossy links of the scenario can hinder no move, so that the model leaves them out.
 func (p *Player) IgnoresDelays() bool { return p.ignoresDelays }
 
-// withoutDelays returns a script whose slow links have no delay. Its steps keep their places.
+// withoutDelays returns a script whose slow links have no delay, and whose lossy links lose nothing. Its steps keep their places.
 func withoutDelays(script []scenarios.Step) []scenarios.Step {
 	script = slices.Clone(script)
 	for i, step := range script {
-		if isSlow(step) {
+		if isSlow(step) || isLossy(step) {
 			prompt := *step.Fault
-			prompt.By, script[i].Fault = 0, &prompt
+			prompt.By, prompt.Rate = 0, 0
+			script[i].Fault = &prompt
 		}
 	}
 	return script

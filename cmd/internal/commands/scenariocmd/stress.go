@@ -88,9 +88,10 @@ func runStress(e *console.Env, c *cli.Context) error {
 	} else {
 		debug.SetGCPercent(400) // the runs need little memory, so less frequent garbage collection is faster
 	}
+	wantsAll := c.Bool("json") || c.IsSet("out")
 	progress, finish := stressProgress(e)
 	r, err := stress.Test(c.Context, s.Named(), stress.Options{Seed: console.SeedOf(c, s.Scenario), Play: play, Added: s.Added,
-		Survives: survives, NoLonger: !c.Bool("json") && !c.IsSet("out"),
+		Survives: survives, NoLonger: !wantsAll, SkipCostly: !wantsAll,
 		Progress: progress, Estimate: func(work time.Duration) { announceStress(e, work/time.Duration(cores)) }})
 	finish()
 	switch {
