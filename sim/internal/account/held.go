@@ -41,6 +41,17 @@ func (r *Run) takeFate(m *sim.Played, after uint64) {
 	}
 }
 
+// Delaying returns the failures that held up a move of the run at its own node.
+func (r *Run) Delaying(m *sim.Played) []*Failure {
+	x := &heldMove{Move: m.Move, span: span{from: m.Fate.Made}}
+	if m.Fate.HasEnded() {
+		x.until = instant.Set(m.Fate.Ended)
+	}
+	b := New(&r.scenario.Charter)
+	b.Know(r)
+	return b.machines.delayed(x, r.report.EndedAt).By
+}
+
 // placed is a move, and the log index of the last one before it.
 type placed struct {
 	*sim.Played

@@ -21,6 +21,19 @@ func WithoutReplays(r *sim.Report) []*Plan {
 	return atEnd(run)
 }
 
+// OfRecord returns the account of a plan as the record alone has it, and whether its vote is overdue. It plays no run.
+func OfRecord(r *sim.Report, plan string) *Plan {
+	b := New(&r.Scenario.Charter)
+	b.KnowOnlyRecord()
+	for i := range r.Record {
+		b.Take(&r.Record[i])
+	}
+	b.End(r.EndedAt)
+	p := b.Plan(planIn(r, plan))
+	p.Overdue = r.NoQuorum && IsOverdue(p.View, r.EndedAt)
+	return p
+}
+
 func atEnd(run *Run) []*Plan {
 	r := run.report
 	b := New(&r.Scenario.Charter)

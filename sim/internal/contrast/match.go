@@ -1,0 +1,122 @@
+package contrast
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+)
+
+// This file finds which moves of two runs belong together.
+
+type comparison struct {
+	plan  string
+	runs  [2]*run
+	pairs []*pair // in the order in which they were due
+}
+
+// pair is a move in both runs. One of the two can be nil.
+type pair struct {
+	moves    [2]*move
+	isEdited bool
+	isChosen bool
+	overtook [2][]*terms.Move // the moves that come before it only in that run
+}
+
+// either returns the move of the base run, or else that of the changed run.
+func (p *pair) either() *move { return cmp.Or(p.moves[Base], p.moves[Changed]) }
+
+// identity is the same for the two moves of a pair.
+type identity struct {
+	capital, plan, subject string
+	verb                   terms.Verb
+	steps                  [2]int // of a scripted move in the two scripts, or -1
+	version                int    // that a policy answers
+	repeat                 int    // how many such moves came before it
+}
+
+func compare(base, changed *sim.Report, plan string) *comparison {
+	x := &comparison{plan: plan, runs: [2]*run{read(base, plan), read(changed, plan)}}
+	known := map[identity]*pair{}
+	for side, r := range x.runs {
+		repeats := map[identity]int{}
+		for _, m := range r.moves {
+			first := x.identify(side, m)
+			id := first
+			id.repeat = repeats[first]
+			repeats[first]++
+			if known[id] == nil {
+				known[id] = &pair{isEdited: m.step >= 0 && x.isEdited(id.steps)}
+				x.pairs = append(x.pairs, known[id])
+			}
+			m.pair = known[id]
+			m.pair.moves[side] = m
+		}
+	}
+	slices.SortStableFunc(x.pairs, func(a, b *pair) int { return cmp.Compare(a.either().Fate.Due, b.either().Fate.Due) })
+	return x
+}
+
+func (x *comparison) identify(side int, m *move) identity {
+	id := identity{capital: m.Capital, verb: m.Verb, steps: [2]int{-1, -1}}
+	if m.step >= 0 {
+		id.steps[side], id.steps[1-side] = m.step, x.otherStep(side, m)
+		return id
+	}
+	id.plan, id.subject = m.Plan, m.Term+m.Step
+	if m.IsAnswer() {
+		id.version = cmp.Or(m.Version, m.version)
+	}
+	return id
+}
+
+// otherStep returns the index of a move's step in the other script, or -1. Lines cannot tell, since an added step
+// shifts them. So it pairs the steps in which the capital makes such a move: first those at the same time, then the rest in order.
+func (x *comparison) otherStep(side int, m *move) int {
+	own, other := x.runs[side].Scenario.Script, x.runs[1-side].Scenario.Script
+	like := own[m.step].Move
+	free := stepsLike(other, like, m.Capital)
+	var unpaired []int
+	for _, i := range stepsLike(own, like, m.Capital) {
+		k := slices.IndexFunc(free, func(k int) bool { return hasSameTime(&own[i], &other[k]) })
+		switch {
+		case k < 0:
+			unpaired = append(unpaired, i)
+		case i == m.step:
+			return free[k]
+		default:
+			free = slices.Delete(free, k, k+1)
+		}
+	}
+	if k := slices.Index(unpaired, m.step); k < len(free) {
+		return free[k]
+	}
+	return -1
+}
+
+func stepsLike(script []scenarios.Step, like *terms.Move, capital string) (all []int) {
+	for i := range script {
+		m := script[i].Move
+		isAlike := m != nil && m.Verb == like.Verb && m.Plan == like.Plan && m.Term == like.Term && m.Step == like.Step
+		if isAlike && slices.Contains(script[i].By, capital) {
+			all = append(all, i)
+		}
+	}
+	return all
+}
+
+func hasSameTime(a, b *scenarios.Step) bool {
+	isSameStart := a.At == b.At || a.At != nil && b.At != nil && *a.At == *b.At
+	return isSameStart && a.After == b.After && (a.When == nil) == (b.When == nil)
+}
+
+func (x *comparison) isEdited(steps [2]int) bool {
+	if steps[Base] < 0 || steps[Changed] < 0 {
+		return true
+	}
+	a, b := &x.runs[Base].Scenario.Script[steps[Base]], &x.runs[Changed].Scenario.Script[steps[Changed]]
+	return !hasSameTime(a, b) || !reflect.DeepEqual(a.Move, b.Move)
+}
