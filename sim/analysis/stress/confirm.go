@@ -82,7 +82,7 @@ func (s *search) addFinding(x candidate, changes []Change, sequels map[Change]se
 	if x.upTo != 0 && x.longest > x.upTo {
 		found.AlsoFor = x.longest
 	}
-	if found.OnlyHorizon, err = s.onlyHorizon(found); err != nil {
+	if found.OnlyHorizon, err = s.onlyHorizon(run.file.Scenario, changes); err != nil {
 		return false, err
 	}
 	s.findings = append(s.findings, found)
@@ -151,32 +151,4 @@ func (s *search) shorten(run trial, faults []faultfile.Fault, test func(*sim.Rep
 	})
 	faults[0].For = length
 	return faults, run, err
-}
-
-// onlyHorizon reports whether a finding owes all its changes to the end of the run: in a longer one,
-// the plans would catch up, or would end in a way that the finding does not show.
-func (t *tester) onlyHorizon(f *Finding) (bool, error) {
-	if slices.ContainsFunc(f.Changes, func(c Change) bool { return c.isFinal() && c.Was.isFinal() }) {
-		return false, nil
-	}
-	with, err := t.playLonger(f.run.file.Scenario)
-	if err != nil {
-		return false, err
-	}
-	without, err := t.longerBase()
-	if err != nil {
-		return false, err
-	}
-	later := changesBetween(with, without)
-	return !slices.ContainsFunc(f.Changes, func(c Change) bool {
-		i := slices.IndexFunc(later, func(x Change) bool { return x.ID == c.ID })
-		return i >= 0 && (!c.isCutShort() || later[i].Outcome == c.Outcome)
-	}), nil
-}
-
-// playLonger plays a scenario with a horizon that leaves time for all that the longest fault delays.
-func (t *tester) playLonger(s *scenarios.Scenario) (*sim.Report, error) {
-	longer := *s
-	longer.Horizon *= 3
-	return t.replays.Play(t.ctx, &longer)
 }

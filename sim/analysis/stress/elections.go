@@ -188,7 +188,7 @@ func (t *tester) tryLeaders(kind Kind, elections []faultfile.Fault, work *share)
 		if kind == Draw {
 			f.For, f.Cure = 0, choices[i].usual.In(f.run.file.Scenario)
 		}
-		if f.OnlyHorizon, err = t.onlyHorizon(f); err == nil {
+		if f.OnlyHorizon, err = t.onlyHorizon(run.file.Scenario, f.Changes); err == nil {
 			results[i] = f
 		}
 		return err

@@ -50,8 +50,10 @@ func (r *Result) expectations(f *Finding, c Change) []string {
 	case how == account.ChangedStart:
 		return []string{outcome(), inForce(now.Agreement.Since, true)}
 	case !c.isFinal(): // the extensions differ only after the run
-	case c.shorter:
+	case c.shorter && now.Agreement.Until < was.Agreement.Until:
 		return []string{outcome("within: " + faultfile.Duration(r.offset(now.Agreement.Until)))}
+	case c.shorter && hasHeld(now.Agreement) && now.Agreement.Since > was.Agreement.Since: // it began later, and ends no sooner
+		return []string{outcome(), inForce(was.Agreement.Since, false), inForce(now.Agreement.Until-1, true)}
 	case hasHeld(now.Agreement):
 		return []string{outcome(), inForce(now.Agreement.Until-1, true)}
 	}

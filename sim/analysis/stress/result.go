@@ -165,10 +165,14 @@ type NotTried struct {
 // Shortest returns the shortest fault that changes an outcome, or nil if there is none.
 func (r *Result) Shortest() *Finding { return shortestOf(r.Findings) }
 
-// shortestOf returns the shortest of some findings, and of those the worst.
+// shortestOf returns the shortest of some findings. Of those, it prefers one that also matters in a longer run, and then the worst.
 func shortestOf(all []*Finding) (found *Finding) {
 	for _, f := range slices.SortedStableFunc(slices.Values(all), worstFirst) {
-		if f.Kind != Draw && (found == nil || f.For < found.For) {
+		switch {
+		case f.Kind == Draw:
+		case found == nil, f.For < found.For:
+			found = f
+		case f.For == found.For && found.OnlyHorizon && !f.OnlyHorizon:
 			found = f
 		}
 	}
@@ -196,7 +200,7 @@ func changesBetween(with, without *sim.Report) (all []Change) {
 			c.shorter = !hasHeld(a)
 		case account.ChangedExtensions:
 			c.shorter = a.Extensions < b.Extensions
-			c.Sooner = c.shorter && a.Status == terms.Expired
+			c.Sooner = c.shorter && a.Status == terms.Expired && a.Until < b.Until // one that began later can end later
 		case account.ChangedEnd, account.ChangedSooner:
 			c.shorter = a.Until < b.Until
 		}

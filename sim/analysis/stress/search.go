@@ -20,7 +20,8 @@ type search struct {
 	alone   []*Finding // for Partition: see needsNoBloc
 
 	onlyRaft bool // the runs without messages have been wrong about this target
-	shortest []candidate
+	shortest []candidate // for each change
+	ofStarts []candidate // for each change and each start
 
 	findings           []*Finding
 	harmlessThroughout bool
@@ -55,14 +56,18 @@ func (s *search) run(work *share) error {
 			return err
 		}
 		confirmed, err := s.confirm(s.shortest, work)
-		if err != nil || confirmed {
+		if err != nil {
 			return err
+		}
+		if confirmed {
+			return s.addLasting()
 		}
 		if s.onlyRaft {
 			s.unrepeatable.Store(true)
 			return nil
 		}
-		s.onlyRaft, s.shortest, s.findings = true, nil, nil
+		s.onlyRaft = true
+		s.shortest, s.ofStarts, s.findings = nil, nil, nil
 	}
 }
 

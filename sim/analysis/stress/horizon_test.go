@@ -1,0 +1,62 @@
+package stress_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/analysis/stress"
+)
+
+// renewing is a truce that renews itself until somebody objects.
+const renewing = `format: 2
+capitals: [north, south, isle]
+procedure: {rule: unanimous, window: 9d}
+plans: {truce: {title: Truce, lasts: 10d, extended_by: {members: [north, south], rule: consensus, silence: consent}}}
+script:
+  - {at: day 1, propose: truce, by: north}
+  - {at: day 2, consent: truce, by: [south, isle]}
+`
+
+// In lostObjection, a late request leaves the truce in force only until the run ends. A late objection does so for good.
+const lostObjection = renewing + `  - {at: day 11, extend: truce, for: 5d, by: south}
+  - {at: day 16, object: truce, by: south}
+horizon: 20d
+`
+
+func TestTheEndOfTheRunHidesNoLastingFault(t *testing.T) {
+	r, _ := stressed(t, lostObjection, quickly)
+	if f := r.Shortest(); f.OnlyHorizon || f.Steps[0] != "{at: day 16, crash: south, for: 1d1m}" {
+		t.Errorf("the shortest fault is %v, and matters only at the horizon: %t", f.Steps, f.OnlyHorizon)
+	}
+	wantText(t, shortText(r), "day 16")
+}
+
+func TestOnlyAnEarlierEndIsCalledSooner(t *testing.T) {
+	file := renewing + "  - {at: day 21, object: truce, by: south}\n"
+	usual := must(quickly(t.Context(), parse(t, file))).Plans[0].Agreement.Until
+	r, _ := stressed(t, file, quickly)
+	sooner := 0
+	for _, f := range r.Findings {
+		if !f.Changes[0].Sooner {
+			continue
+		}
+		sooner++
+		s := parse(t, f.Text)
+		for i := range s.Script {
+			if s.Script[i].For != nil {
+				s.Script[i].For = new(max(f.For, f.UpTo))
+			}
+		}
+		if end := must(quickly(t.Context(), s)).Plans[0].Agreement.Until; end >= usual {
+			t.Errorf("the longest such fault ends the truce at %s, and not before %s: %s", end, usual, r.Sentence(f))
+		}
+	}
+	endsLater := func(f *stress.Finding) bool {
+		return f.For == 11*terms.Day && strings.Contains(r.Sentence(f), "is extended less often")
+	}
+	if sooner == 0 || !slices.ContainsFunc(r.Findings, endsLater) {
+		t.Errorf("want faults that end the truce sooner, and a longer one that does not:\n%s", shortText(r))
+	}
+}
