@@ -9,7 +9,8 @@ import (
 	"github.com/parley-sim/parley/sim/internal/account"
 )
 
-// evadesNo reports whether a changed run passes a stage only because a no, which counts without changes, misses it.
+// evadesNo reports whether a changed run passes a stage only because a no misses it. That no counts without changes,
+// or a fault keeps it out.
 func (x *changeSearch) evadesNo(t *trial, r *sim.Report) bool {
 	for i := range r.Timeline {
 		for _, e := range r.Timeline[i].Events {
@@ -18,7 +19,7 @@ func (x *changeSearch) evadesNo(t *trial, r *sim.Report) bool {
 				continue
 			}
 			noes := x.outtimedNoes(t, r, &e)
-			for _, id := range x.missedNoes(r, &e) {
+			for _, id := range slices.Concat(x.missedNoes(t, r, &e), x.lostNoes(t, r, &e)) {
 				noes[id] = terms.Object
 			}
 			if len(noes) > 0 && !passesAgainst(r, &e, noes) {
@@ -30,7 +31,10 @@ func (x *changeSearch) evadesNo(t *trial, r *sim.Report) bool {
 }
 
 // missedNoes returns the capitals whose no a changed run still has, but not in the stage that an event closes.
-func (x *changeSearch) missedNoes(r *sim.Report, passed *terms.Event) (capitals []string) {
+func (x *changeSearch) missedNoes(t *trial, r *sim.Report, passed *terms.Event) (capitals []string) {
+	if t.hasOnly(KindFault) { // the vote then ends when it should, and a later no is rightly too late
+		return nil
+	}
 	for _, vote := range x.rounds {
 		if vote.plan != passed.Plan || vote.stage != passed.Stage || vote.version < passed.Version {
 			continue
@@ -43,6 +47,53 @@ func (x *changeSearch) missedNoes(r *sim.Report, passed *terms.Event) (capitals 
 		}
 	}
 	return capitals
+}
+
+// lostNoes returns the capitals whose no to the text that an event passes is kept out by a fault, in a changed run or
+// without changes.
+func (x *changeSearch) lostNoes(t *trial, r *sim.Report, passed *terms.Event) (capitals []string) {
+	if planOf(x.base, passed.Plan).Agreement != nil { // then the fault has evaded the no, and not the change
+		return nil
+	}
+	for _, it := range r.Timeline {
+		m := it.Move
+		isNo := m != nil && m.Plan == passed.Plan && m.IsAnswer() && account.PositionOf(m.Verb) == terms.Object
+		if !isNo || m.Fate.Is == sim.FateCounted && !m.Fate.AfterVote || !x.appliesTo(m, passed.Version) {
+			continue
+		}
+		isLost := m.Fate.IsKeptOut() || len(m.Fate.Missed) > 0 || x.wasKeptOut(m) && !t.hasOnly(KindFault)
+		if isLost && !x.answersAnew(r, m) && !isTakenBack(r, m) {
+			capitals = append(capitals, m.Capital)
+		}
+	}
+	return capitals
+}
+
+// appliesTo reports whether a no is meant for a version. A veto of an earlier one is, if it still stands without faults.
+func (x *changeSearch) appliesTo(no *sim.Played, version int) bool {
+	if no.Version == 0 || no.Version >= version {
+		return true
+	}
+	faultless := x.faultless()
+	isOwn := func(v terms.VetoView) bool { return v.Capital == no.Capital }
+	return no.Verb == terms.VerbVeto && faultless != nil && slices.ContainsFunc(planOf(faultless, no.Plan).Vetoes, isOwn)
+}
+
+// wasKeptOut reports whether a fault keeps a move of a changed run from counting in the run without changes.
+func (x *changeSearch) wasKeptOut(m *sim.Played) bool {
+	return slices.ContainsFunc(x.base.Timeline, func(old sim.Item) bool { return isSameStep(old.Move, m) && old.Move.Fate.IsKeptOut() })
+}
+
+// isTakenBack reports whether the capital of a no has consented, abstained or lifted it since, even if that was lost too.
+func isTakenBack(r *sim.Report, no *sim.Played) bool {
+	return slices.ContainsFunc(r.Timeline, func(it sim.Item) bool {
+		m := it.Move
+		if m == nil || m.Capital != no.Capital || m.Plan != no.Plan || m.Fate.Due <= no.Fate.Due {
+			return false
+		}
+		isInTime := m.Fate.IsKeptOut() || m.Fate.Is == sim.FateCounted && (!m.Fate.AfterVote || len(m.Fate.Missed) > 0)
+		return isInTime && slices.Contains([]terms.Verb{terms.VerbConsent, terms.VerbAbstain, terms.VerbLift}, m.Verb)
+	})
 }
 
 // outtimedNoes returns the vetoes, objections and abstentions with which a stage ends without changes, if a trial
@@ -75,9 +126,8 @@ func (x *changeSearch) outtimedNoes(t *trial, r *sim.Report, passed *terms.Event
 	}
 	for _, it := range r.Timeline { // the change can also open a vote while a fault keeps a no out of it
 		m := it.Move
-		wasKeptOut := func(old sim.Item) bool { return isSameStep(old.Move, m) && old.Move.Fate.IsKeptOut() }
 		isAnswer := m != nil && m.Plan == passed.Plan && m.IsAnswer()
-		if isAnswer && m.Fate.IsKeptOut() && !slices.ContainsFunc(x.base.Timeline, wasKeptOut) {
+		if isAnswer && m.Fate.IsKeptOut() && !x.wasKeptOut(m) {
 			add(m)
 		}
 	}

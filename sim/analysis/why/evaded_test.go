@@ -82,3 +82,33 @@ script:
 		}
 	}
 }
+
+func TestANoThatAFaultKeepsOutIsProtected(t *testing.T) {
+	const file = `format: 2
+capitals: [north, south, isle]
+procedure: {rule: unanimous, window: 5d}
+plans: {truce: {terms: {buffer: 20 km, monitors: UN}}}
+script:
+  - {at: day 1, propose: truce, by: isle}
+  - {at: day 5, consent: truce, by: north}
+`
+	const isolate, object = "{at: day 2, isolate: south, for: 12d}", "{at: day 3, object: truce, by: south}"
+	const veto, amend = "{at: day 3, veto: truce, citing: buffer, by: south}", "{at: day 4, amend: truce, by: isle, set: "
+	for name, x := range map[string]struct {
+		steps        []string
+		listsSilence bool
+	}{
+		"late objection":        {[]string{isolate, object}, false},
+		"veto that never came":  {[]string{"{at: day 2, crash: south}", veto}, false},
+		"veto that outlasts":    {[]string{isolate, veto, amend + "{monitors: EU}}"}, false},
+		"veto that is met":      {[]string{isolate, veto, amend + "{buffer: 5 km}}"}, true},
+		"no that is taken back": {[]string{isolate, object, "{at: day 4, consent: truce, by: south}"}, true},
+		"no vote":               {[]string{isolate}, true},
+	} {
+		a := explain(t, testPlayer{t: t}, file+"  - "+strings.Join(x.steps, "\n  - ")+"\n", why.Options{Limit: 50})
+		isSilence := func(f why.Flip) bool { return f.Size == 1 && f.Changes[0].Kind == why.KindProcedure }
+		if got := slices.ContainsFunc(a.Flips, isSilence); got != x.listsSilence {
+			t.Errorf("%s: lists silence as consent: %v", name, got)
+		}
+	}
+}

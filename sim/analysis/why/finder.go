@@ -36,6 +36,8 @@ type changeFinder struct {
 	windows [][]*Change            // by index in shifts, and then without a deadline: the changes that give each vote more time
 	limits  map[string]*planLimits // by plan: see limitsFor
 
+	faultless func() *sim.Report // the run without changes and without its faults; it returns nil if that is not known
+
 	document func() *scenarios.Document // the tree of the file, which is read when it is needed; nil if there is no file
 
 	tests   map[string][]terms.Test // by term: what limits, score sheets and links ask about it
@@ -52,6 +54,7 @@ func newFinder(s *scenarios.Scenario, base *sim.Report, o Options) *changeFinder
 	if o.To != "" {
 		f.goal = goalNamed(o.To)
 	}
+	f.faultless = sync.OnceValue(func() *sim.Report { return account.RunOf(s, base).Faultless() })
 	f.tests = feasible.TestsByTerm(s)
 	f.readRounds()
 	f.addDependencies()

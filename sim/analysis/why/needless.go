@@ -19,7 +19,7 @@ func (x *changeSearch) withoutMisleading(found []*trial) []*trial {
 			isEnough[key] = x.succeedsWithout(t.lost)
 		}
 		removesFault := t.hasOnly(KindFault) // the vote then ends when it should, and a later no is rightly too late
-		if !removesFault && (isEnough[key] || t.evades) {
+		if t.evades || isEnough[key] && !removesFault {
 			x.tried.Void++
 			return true
 		}
