@@ -12,11 +12,6 @@ func testPuzzles(t *testing.T, old, now user) {
 	if !exists(filepath.Join(old.source, "sim/internal/progress")) {
 		t.Skip("this release has no puzzles")
 	}
-	progress := func(u user, question string) string {
-		address, stop := serve(u, `http://\S*/`, "stage", "--no-open")
-		defer stop()
-		return post(t, http.DefaultClient, address+"progress", question)
-	}
 	was := progress(old, `{"student": "Ada", "changes": [{"puzzle": "p-elect", "address": "p-elect.9.t2n7", "hints": 1}]}`)
 	if !strings.Contains(was, `"solved":true`) {
 		t.Fatalf("the release has not stored a solution: %s", was)
@@ -25,4 +20,26 @@ func testPuzzles(t *testing.T, old, now user) {
 
 	const report = "lesson report config/parley/puzzles.json --json"
 	same(t, old.do(report), now.do(report))
+}
+
+// testSharedPuzzles lets two students work at one computer. Today's program must keep the work of each apart.
+func testSharedPuzzles(t *testing.T, old, now user) {
+	if !exists(filepath.Join(old.source, "sim/internal/progress/roster.go")) {
+		t.Skip("this release stores the puzzles of only one student")
+	}
+	ada := progress(old, `{"student": "Ada", "changes": [{"puzzle": "p-elect", "address": "p-elect.9.t2n7", "hints": 1}]}`)
+	progress(old, `{"switchTo": "Ben"}`)
+	ben := progress(old, `{"changes": [{"puzzle": "p-elect", "hints": 2}]}`)
+	if !strings.Contains(ben, `"others":["Ada"]`) || !strings.Contains(ben, `"solved":false`) {
+		t.Fatalf("the release has not stored two students: %s", ben)
+	}
+	same(t, ben, progress(now, "{}"), "file", "store")
+	same(t, ada, progress(now, `{"switchTo": "Ada"}`), "file", "store")
+}
+
+// progress sends a request of the puzzles' page to a new server, and returns the reply.
+func progress(u user, question string) string {
+	address, stop := serve(u, `http://\S*/`, "stage", "--no-open")
+	defer stop()
+	return post(u.t, http.DefaultClient, address+"progress", question)
 }

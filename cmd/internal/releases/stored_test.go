@@ -49,6 +49,7 @@ func testStoredData(t *testing.T, release, present version) {
 	kind("data folders and backup", testConference)
 	kind("class", testClass)
 	kind("puzzle progress", testPuzzles)
+	kind("puzzle progress of several students", testSharedPuzzles)
 	kind("trace", func(_ *testing.T, old, now user) {
 		old.do("run talks.yaml --trace run.trace")
 		now.do("view run.trace --html page.html --no-open")
