@@ -26,11 +26,7 @@ func (r *runner) finish() {
 	// in the timeline. So the items are sorted by time. For a recorded move, this is the time at
 	// which its capital sent it.
 	slices.SortStableFunc(rep.Timeline, func(a, b Item) int { return cmp.Compare(a.At, b.At) })
-	rep.NoQuorum = !r.majorityConnected()
-	if rep.Raft.Leader = r.leader(); rep.Raft.Leader == "" && !rep.NoQuorum {
-		rep.Voteless = r.missingVotes()
-		rep.NoQuorum = rep.Voteless != nil
-	}
+	r.judgeQuorum()
 	rep.RaftTime = r.raftTime()
 	for _, p := range r.early { // they count like other moves that were never recorded
 		c := r.byID[p.played.Capital]
@@ -52,7 +48,7 @@ func (r *runner) finish() {
 		if f.Text == "" { // the expectation has no time, or the run ended before this time
 			*f = r.examineAtEnd(e)
 		}
-		f.Settled = rep.NoQuorum && (f.Settled || isFinal(e, f))
+		f.Settled = rep.NoQuorum && (f.Settled || needsNoQuorum(e, f))
 	}
 }
 

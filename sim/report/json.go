@@ -38,7 +38,7 @@ type jsonRun struct {
 	WallTime   float64          `json:"wall_seconds"`     // how many seconds the run took, in real time
 	Title      string           `json:"title"`
 	Status     int              `json:"status"`             // the exit status of this run alone: 0 (all held), 1 (something failed) or 3 (unknown)
-	NoQuorum   bool             `json:"no_quorum"`          // at the end no majority of the machines was connected and could vote
+	NoQuorum   bool             `json:"no_quorum"`          // at the end no majority of the nodes could commit
 	Unsettled  int              `json:"unsettled"`          // how often Parley waited in vain for the machines to become idle, and then continued the run
 	Unseeded   bool             `json:"unseeded,omitempty"` // the seed did not reach Raft
 	Relayed    int              `json:"relayed"`            // how many moves are known to have reached the leader through another capital

@@ -96,7 +96,7 @@ func suiteOf(run *Run) junit.Testsuite {
 	for _, p := range d.plans {
 		suite.AddProperty(p.Title, text.OneLine(p.State))
 	}
-	unknown := "unknown, because at the end no majority of the nodes was connected and could vote"
+	unknown := "unknown, because at the end the nodes had no quorum"
 	if run.NoMachines {
 		unknown = "unknown for a technical reason"
 	}

@@ -89,5 +89,8 @@ func (w Words) noQuorum(r *sim.Report) string {
 	if len(r.Voteless) > 0 {
 		return "At the end too few nodes could vote in Raft, so nothing more could be recorded. Still without a vote: " + w.ListAll(r.Voteless) + "." + technical
 	}
+	if r.CannotCommit {
+		return "At the end a majority of the voting nodes was connected, but could not commit, so nothing more could be recorded." + technical
+	}
 	return "At the end no majority of the voting nodes was connected, so nothing more could be recorded." + technical
 }

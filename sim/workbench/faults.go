@@ -95,6 +95,9 @@ func (f *faulted) verdict(plan string) Moment {
 	case len(f.report.Voteless) > 0 && isUndecided:
 		m.Headline, m.Badge, m.BadgeSymbol = "Too few nodes to decide.", "UNKNOWN", Open
 		m.Reason = text.OneLine("The nodes that can vote are no majority, so they have no leader. " + strings.Join(f.words.Hindrances(told), " "))
+	case f.report.CannotCommit && isUndecided:
+		m.Headline, m.Badge, m.BadgeSymbol = "The nodes cannot commit.", "UNKNOWN", Open
+		m.Reason = text.OneLine("A majority is connected, but Raft makes no progress. " + strings.Join(f.words.Hindrances(told), " "))
 	case f.report.NoQuorum && isUndecided:
 		m.Headline, m.Badge, m.BadgeSymbol, m.Reason = "Too few nodes are connected.", "UNKNOWN", Open, f.repairs(f.events)
 	case told.Cause != account.Parties, told.FailsOtherwise():

@@ -21,7 +21,7 @@ var looks = map[string]chart.Look{
 
 // technicalMeanings explains the technical outcomes.
 const technicalMeanings = "Recorded: every move was recorded at once. Delayed: some moves were recorded later. Unrecorded: some were never recorded. " +
-	"No-quorum: at the end no majority of the nodes was connected and could vote. Unfinished: the run could not be played to its end. " +
+	"No-quorum: at the end no majority of the nodes could commit. Unfinished: the run could not be played to its end. " +
 	"Check-failed: there is an error in Parley."
 
 // interval names the kind of interval that each [Share] has.

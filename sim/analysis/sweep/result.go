@@ -16,7 +16,7 @@ const (
 	Recorded    = "recorded"     // every move was recorded at once
 	Delayed     = "delayed"      // some moves had to wait, but all were recorded
 	Unrecorded  = "unrecorded"   // some moves were never recorded
-	NoQuorum    = "no-quorum"    // at the end no majority of the machines was connected and could vote
+	NoQuorum    = "no-quorum"    // at the end no majority of the nodes could commit
 	CheckFailed = "check-failed" // a check did not hold, which is an error in Parley
 	Unfinished  = "unfinished"   // the run could not be played to its end
 )

@@ -5,8 +5,8 @@
 // The inputs of a run follow from the sweep's seed and the run's number alone. So the parts of a
 // sweep can be played on different computers. Together, they give the result of the whole sweep.
 //
-// Technical and political outcomes are counted separately. If no majority of the machines was
-// connected at the end, the outcome of an undecided plan is "unknown", not "open".
+// Technical and political outcomes are counted separately. If the nodes had no quorum
+// at the end, the outcome of an undecided plan is "unknown", not "open".
 package sweep
 
 import (
