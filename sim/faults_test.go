@@ -178,3 +178,20 @@ procedures: {p: {stages: [{members: b, rule: unanimous}]}}, plans: {deal: {}}, s
 		t.Errorf("the answer came %d seconds later, want 60", got)
 	}
 }
+
+func TestNodeRestartsWithoutTrailingLogs(t *testing.T) {
+	r := playText(t, `format: 2
+capitals: [north, south, isle]
+machines: {snapshot_threshold: 1, snapshot_interval: 10ms, trailing_logs: 0}
+procedure: {rule: unanimous, window: 5d}
+plans: {truce: {terms: {buffer: 20 km}}}
+script:
+  - {at: day 1, propose: truce, by: isle}
+  - {at: day 2, crash: south, for: 1d}
+  - {at: day 4, consent: truce, by: [north, south]}
+expect: [{plan: truce, outcome: adopted}]
+`)
+	if !r.Held() {
+		t.Errorf("got the findings %+v and the checks %+v", r.Findings, r.Checks)
+	}
+}

@@ -13,7 +13,16 @@ import (
 // to another node.
 func Memory() Stores {
 	store := raft.NewInmemStore()
-	return Stores{Log: store, Stable: store, Snapshots: &memorySnapshots{}}
+	return Stores{Log: memoryLog{store}, Stable: store, Snapshots: &memorySnapshots{}}
+}
+
+// memoryLog is a log in memory that Raft can clear while it is empty.
+type memoryLog struct{ *raft.InmemStore }
+
+// DeleteRange leaves out index 0, which no entry has. Raft passes it as the first index of an empty
+// log, and InmemStore would then set its last index to 0 - 1, which wraps around.
+func (l memoryLog) DeleteRange(low, high uint64) error {
+	return l.InmemStore.DeleteRange(max(low, 1), high)
 }
 
 // memorySnapshots keeps the latest snapshot in memory. It replaces raft.InmemSnapshotStore, which
