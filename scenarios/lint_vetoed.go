@@ -6,7 +6,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 )
 
-// Conditions and negated expectations read the stored outcome, which is often "rejected" after a veto.
+// Conditions that steer a run read the stored outcome, which is often "rejected" after a veto.
 
 // vetoTest is a place in the file that asks whether a plan is stored as vetoed.
 type vetoTest struct {
@@ -32,15 +32,9 @@ func (p *parser) lintVetoed(f value) {
 	for _, x := range p.vetoTests {
 		p.lintVetoTest(x.plan, x.at)
 	}
-	steps, expectations := f.at("script").asList(), f.at("expect").asList()
+	steps := f.at("script").asList()
 	for i := range p.scenario.Script {
 		p.lintWaitForVetoed(&p.scenario.Script[i], steps[i])
-	}
-	for i := range p.scenario.Expect {
-		negated := slices.DeleteFunc(p.scenario.Expect[i].Leaves(), func(e Expectation) bool { return !e.Not })
-		for _, plan := range testedOnlyForVetoed(outcomeTests(negated)...) {
-			p.lintVetoTest(plan, expectations[i])
-		}
 	}
 }
 

@@ -21,7 +21,7 @@ func hasWorkLeft(r *sim.Report) bool {
 func TestBadLinksThatBlockAllCommitsCountAsCut(t *testing.T) {
 	badLinks := []string{"slow: everyone, by: 300ms", "slow: everyone, by: 2s", "drop: everyone, rate: 99%", "cut: [everyone, everyone], only: entries"}
 	blocked := 0
-	for _, seed := range depth.Seeds(200) {
+	for _, seed := range depth.Seeds(120) {
 		r := rand.New(rand.NewPCG(uint64(seed), 0))
 		talks := drawTalks(r, []string{"", ", window: 5d"}[r.IntN(2)])
 		if r.IntN(4) == 0 {

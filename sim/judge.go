@@ -15,8 +15,6 @@ type judge struct {
 	node  *capital // whose copy the state is; nil for the record
 	brief bool     // nobody reads the facts and the line
 	waits bool     // it judges a "when": again after each event, and the answer decides what happens
-
-	negated bool // the claim stands under an odd number of negations
 }
 
 // compareParts evaluates "any", "all" and "node". The facts and the line have only the parts that decide the result.
@@ -31,7 +29,6 @@ func (r judge) compareParts(e *scenarios.Expectation, facts *FindingFacts) (bool
 	var doubt *FindingFacts
 	try := func(j judge, i int, node string) {
 		part, found, to := &e.Parts()[i], FoundPart{Index: i, Node: node}, &no
-		j.negated = r.negated != part.Not
 		held, line := j.compare(part, &found.FindingFacts)
 		if found.isInDoubt(held) {
 			doubt = &FindingFacts{tooMany: found.tooMany, needsNodes: found.needsNodes}

@@ -66,6 +66,12 @@ func whyNotVetoed(line int, v *terms.PlanView) []Warning {
 	return nil
 }
 
+// ofMissedVeto warns of a [surprise.MissedVeto].
+func (w warner) ofMissedVeto(plan string, at scenarios.Position) Warning {
+	told := "a veto stopped " + plan + ", but this condition does not see it as vetoed: it reads the stored outcome, which is rejected"
+	return Warning{w.scenario.LineInFile(at.Line), text.OneLine(told), "for any way of losing the vote, write failed in place of vetoed"}
+}
+
 // ofAuthors warns of the claims that look for a consent move of a capital that has consented by writing the text.
 func (w warner) ofAuthors(r *sim.Report) (all []Warning) {
 	s := w.scenario
