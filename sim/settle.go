@@ -23,7 +23,7 @@ const (
 //   - one machine leads, and is connected to a majority
 //   - all machines that are connected to the leader follow it, have applied its whole log, and
 //     are ready for their role in Raft: see MachineStatus.NoVote
-//   - every request between machines has its answer
+//   - every request between machines has its answer, unless a link is known to be too slow for that
 //
 // If no majority is connected, they are idle when no machine leads. If the machines take too long,
 // settle adds this to the report and returns.
@@ -109,7 +109,8 @@ func (r *runner) whyNotSettled() string {
 			return name(c.id) + " cannot vote in Raft yet: " + why
 		}
 	}
-	if n := r.world.InFlight(); n > 0 {
+	hasHopelessLink := len(r.inVain.log) > 0 // the leader keeps sending on it, so some request is always under way
+	if n := r.world.InFlight(); n > 0 && !hasHopelessLink {
 		return fmt.Sprintf("some requests between nodes have no answer yet (%d)", n)
 	}
 	return ""
