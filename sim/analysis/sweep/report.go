@@ -153,17 +153,29 @@ func (s *Summary) planSection(p *PlanSummary) chart.Section {
 	return sec
 }
 
+// about writes a time to agreement, rounded to minutes.
+func about(d terms.Duration) string {
+	switch {
+	case d == 0:
+		return "no time"
+	case d < terms.Minute:
+		return d.String()
+	}
+	return ((d + terms.Minute/2) / terms.Minute * terms.Minute).String()
+}
+
 // barChart shows how long agreement took.
 func (t *TimeSummary) barChart() chart.Block {
-	about := func(d terms.Duration) string { // rounded to minutes, but at least 1m
-		return max((d+terms.Minute/2)/terms.Minute*terms.Minute, terms.Minute).String()
-	}
 	b := chart.Bars{Title: "Time to agreement, from the start", About: "The only agreement took " + about(t.Median) + "."}
 	if t.Runs > 1 && about(t.Least) == about(t.Most) {
 		b.About = fmt.Sprintf("Each of the %s agreements took %s.", withCommas(t.Runs), about(t.Most))
 	} else if t.Runs > 1 {
-		b.About = fmt.Sprintf("Half of the %s agreements took %s or less. Four fifths took between %s and %s. The fastest took %s, the slowest %s.",
-			withCommas(t.Runs), about(t.Median), about(t.P10), about(t.P90), about(t.Least), about(t.Most))
+		half := about(t.Median)
+		if t.Median > 0 {
+			half += " or less"
+		}
+		b.About = fmt.Sprintf("Half of the %s agreements took %s. Four fifths took between %s and %s. The fastest took %s, the slowest %s.",
+			withCommas(t.Runs), half, about(t.P10), about(t.P90), about(t.Least), about(t.Most))
 	}
 	for _, x := range t.Histogram {
 		b.Rows = append(b.Rows, chart.Bar{Label: x.From.String() + " to " + x.To.String(), Value: float64(x.Runs), Text: withCommas(x.Runs)})
