@@ -79,7 +79,7 @@ func (w Words) departures(p *account.Plan) (lines []string) {
 	var others []string
 	for _, a := range p.Answers {
 		if isEndedBy(a, terms.VerbLeave) {
-			lines = append(lines, w.Name(a.Capital)+" left the talks, which ended "+w.endedAnswer(a.Ended, p.View)+".")
+			lines = append(lines, w.departure(a, p.View))
 		} else if a.Away == account.Left && slices.Contains(p.View.Tally.Absent, a.Capital) {
 			others = append(others, a.Capital)
 		}
@@ -88,6 +88,10 @@ func (w Words) departures(p *account.Plan) (lines []string) {
 		lines = append(lines, w.ListAll(others)+" left the talks.")
 	}
 	return lines
+}
+
+func (w Words) departure(a account.Answer, v *terms.PlanView) string {
+	return w.Name(a.Capital) + " left the talks, which ended " + w.endedAnswer(a.Ended, v) + "."
 }
 
 // endedAnswer writes "its consent", with the version if that is not the last one.
@@ -101,7 +105,19 @@ func (w Words) uncounted(p *account.Plan) []string {
 	if w.omitted != nil { // the caller tells the attempts that a signature proves
 		return nil
 	}
-	lines := w.departures(p)
+	return append(w.departures(p), w.overriddenNoes(p)...)
+}
+
+// whyAdopted is like uncounted, but names only the departures that the adoption needed.
+func (w Words) whyAdopted(p *account.Plan) (lines []string) {
+	for _, capital := range w.book.NeededDepartures(p) {
+		lines = append(lines, w.departure(*p.Answer(capital), p.View))
+	}
+	return append(lines, w.overriddenNoes(p)...)
+}
+
+// overriddenNoes names the objections that an amendment has ended, and the vetoes of capitals that have none.
+func (w Words) overriddenNoes(p *account.Plan) (lines []string) {
 	for _, a := range p.Answers {
 		if isEndedBy(a, terms.VerbAmend) && !a.BySilence() { // the line about its silence has the objection
 			whose := w.WhoseAmid(a.Capital)
