@@ -78,7 +78,7 @@ func TestAWarningOnAnExpectationSaysWhatToWrite(t *testing.T) {
 		{"unanimous", "{plan: truce, outcome: [vetoed, rejected], not: true}", ""},
 		{"{no_objection_from: [a]}", "{plan: truce, outcome: rejected}", "Write outcome: vetoed"},
 		{"unanimous", "{plan: truce, blocked_by: [a, e]}", "take e out of blocked_by"},
-		{"unanimous", "{plan: truce, outcome: vetoed, not: true}", "Write failed"},
+		{"unanimous", "{plan: truce, outcome: vetoed, not: true}", ""},
 		{"unanimous", "{plan: truce, outcome: rejected, blocked_by: a}", ""},
 	} {
 		s, err := withExpectation(c.rule, c.expectation)

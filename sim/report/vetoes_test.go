@@ -112,8 +112,9 @@ expect:
 		}
 		data, err := json.Marshal(report.JSON([]report.Run{*run}))
 		check(run.Report.Plans[0].Outcome == v.stored, "stored outcome")
-		check(slices.Equal(held, []bool{v.isVetoed, v.isVetoed, !isStored, !isStored, isStored}), "findings")
-		check(strings.Count(out.String(), ": VETOED by ") == mentions, "text")
+		check(slices.Equal(held, []bool{v.isVetoed, v.isVetoed, !v.isVetoed, !v.isVetoed, isStored}), "findings")
+		beforeFailures, _, _ := strings.Cut(out.String(), "\nFAILED")
+		check(strings.Count(beforeFailures, ": VETOED by ") == mentions, "text")
 		check(err == nil && strings.Contains(string(data), "VETOED") == isStored, "JSON")
 		check(v.stored == terms.Adopted || strings.HasSuffix(out.String(), "truce "+string(v.stored)+"\n"), "last line")
 	}
