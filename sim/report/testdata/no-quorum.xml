@@ -9,7 +9,7 @@
 			<property name="The Paris text" value="OPEN in the stage “parties”"></property>
 		</properties>
 		<testcase name="truce is adopted within 10d" classname="one-month-truce.expect" time="0.000">
-			<error message="unknown, because at the end no majority of the nodes was connected and could vote; found: truce is open. At the end no majority of the voting nodes was connected, so nothing more could be recorded. This is a technical failure, not a decision of a party." type="expect"><![CDATA[unknown, because at the end no majority of the nodes was connected and could vote; found: truce is open
+			<error message="unknown, because at the end the nodes had no quorum; found: truce is open. At the end no majority of the voting nodes was connected, so nothing more could be recorded. This is a technical failure, not a decision of a party." type="expect"><![CDATA[unknown, because at the end the nodes had no quorum; found: truce is open
 At the end no majority of the voting nodes was connected, so nothing more could be recorded. This is a technical failure, not a decision of a party.
 
 Also in this run:
