@@ -3,6 +3,7 @@ package sim
 import (
 	"slices"
 
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 )
 
@@ -17,7 +18,7 @@ func (r *runner) judgeQuorum() {
 		rep.NoQuorum = true
 		return
 	}
-	isStuck := r.hasMissedDeadline() || r.hasWaitingMove() && r.failsToCommit()
+	isStuck := r.hasMissedDeadline(r.end()) || r.hasWaitingMove() && r.failsToCommit()
 	if isStuck || rep.Raft.Leader == "" {
 		rep.Voteless = r.missingVotes()
 	}
@@ -25,55 +26,101 @@ func (r *runner) judgeQuorum() {
 	rep.NoQuorum = isStuck || rep.Voteless != nil
 }
 
-// hasMissedDeadline reports whether a deadline of the run has not taken effect, because no node could record it.
-func (r *runner) hasMissedDeadline() bool {
+// hasWorkingQuorum reports whether the nodes have a leader, and can commit all that is due now.
+func (r *runner) hasWorkingQuorum() bool {
+	return r.leader() != "" && !r.hasMissedDeadline(r.now) && !r.failsToCommit()
+}
+
+// hasMissedDeadline reports whether a deadline up to some time has not taken effect, because no node could record it.
+func (r *runner) hasMissedDeadline(until terms.Instant) bool {
 	if !r.stalled {
 		return false
 	}
 	deadline, isDue := r.state.NextDeadline() // stalled is also set if only the reply was lost
-	return isDue && deadline <= r.end()
+	return isDue && deadline <= until
 }
 
-// hasWaitingMove reports whether a move is left to commit. One that was given up counts if it is no older than the record.
 func (r *runner) hasWaitingMove() bool {
-	isUnrecorded := func(p *pending) bool { return !p.inTimeline }
-	isLatest := func(p *pending) bool { return !p.inTimeline && p.made() >= r.state.Now() }
-	return slices.ContainsFunc(r.capitals, func(c *capital) bool {
-		return slices.ContainsFunc(c.queue, isUnrecorded) || slices.ContainsFunc(c.givenUp, isLatest)
-	})
+	return slices.ContainsFunc(r.capitals, func(c *capital) bool { return r.waitingMove(c) != nil })
+}
+
+// waitingMove returns the first move of a capital that is left to commit, or nil. A move that was given up
+// counts if its node was connected then, and the record has not moved on since.
+func (r *runner) waitingMove(c *capital) *pending {
+	for _, p := range c.givenUp {
+		if p.wasConnected && !p.inTimeline && p.made() >= r.state.Now() {
+			return p
+		}
+	}
+	for _, p := range c.queue {
+		if !p.inTimeline {
+			return p
+		}
+	}
+	return nil
 }
 
 // failsToCommit reports whether the nodes of a connected majority cannot commit a move now.
 func (r *runner) failsToCommit() bool {
-	// Otherwise, unfinished work only means that a step with "settle: false" did not wait for the nodes.
-	hasStruggled := r.report.Unsettled > 0 || r.hasLossyLink()
+	mostLoss := r.hopelessLoss()
+	carriesVotes := func(a, b *capital) bool { return r.isPrompt(a, b) && r.lossBetween(a, b) < mostLoss }
+	carriesEntries := func(a, b *capital) bool {
+		return carriesVotes(a, b) && !r.lines[scenarios.Link{From: a.id, To: b.id}].LosesEntries
+	}
+	hasRaftStalled := r.gaveUpSettling && !r.hasLossyLink() // with loss, leaders come and go, and still commit
 	leader := r.byID[r.leader()]
-	if leader == nil {
-		return hasStruggled
+	if leader != nil && r.hasMajority(leader, carriesVotes) { // it stays in office, even if its entries are lost
+		s := leader.machine.Status()
+		return !r.hasMajority(leader, carriesEntries) || hasRaftStalled && s.Applied < s.Last
 	}
-	if !r.replicatesToMajority(leader) {
-		return true
-	}
-	s := leader.machine.Status()
-	return hasStruggled && s.Applied < s.Last
+	couldCommit := func(c *capital) bool { return r.hasMajority(c, carriesEntries) }
+	return hasRaftStalled || !slices.ContainsFunc(r.capitals, couldCommit)
 }
 
-// hasWorkingQuorum reports whether a leader can commit a move now.
-func (r *runner) hasWorkingQuorum() bool { return r.leader() != "" && !r.failsToCommit() }
+// ruinousLoss is a rate of loss at which no election succeeds in practice: a leader and its first commit
+// need six messages in a row, and one such series in a million arrives.
+const ruinousLoss = 0.9
 
-// replicatesToMajority reports whether a majority of the voters can acknowledge a leader's entries in time.
-func (t *topology) replicatesToMajority(leader *capital) bool {
-	holders := 1
-	for _, c := range t.capitals {
-		if c == leader || !c.votes || c.machine == nil || !t.connected(leader, c) {
+// hopelessLoss returns the rate of loss from which a link counts as cut. If a move has failed over links
+// with less than ruinousLoss, this is the rate of the best of them.
+func (r *runner) hopelessLoss() float64 {
+	rate := ruinousLoss
+	for _, c := range r.capitals {
+		if p := r.waitingMove(c); p == nil || p.wait == nil || !r.canRecord(c) {
 			continue
 		}
-		losesEntries := t.lines[scenarios.Link{From: leader.id, To: c.id}].LosesEntries
-		if !losesEntries && !t.isTooSlow(leader, c) && c.machine.Status().NoVote == "" {
-			holders++
+		for _, other := range r.capitals {
+			if loss := r.lossBetween(c, other); loss > 0 && r.isPrompt(c, other) {
+				rate = min(rate, loss)
+			}
 		}
 	}
-	return holders > t.voters/2
+	return rate
+}
+
+// isPrompt reports whether two running nodes are connected, and get each other's replies in time.
+func (t *topology) isPrompt(a, b *capital) bool {
+	return a.machine != nil && b.machine != nil && t.connected(a, b) && !t.isTooSlow(a, b)
+}
+
+// lossBetween returns the rate of loss between two nodes, in the worse direction.
+func (t *topology) lossBetween(a, b *capital) float64 {
+	return max(t.lines[scenarios.Link{From: a.id, To: b.id}].Drop, t.lines[scenarios.Link{From: b.id, To: a.id}].Drop)
+}
+
+// hasMajority reports whether a voter and the voters to which it has working links are a majority.
+func (t *topology) hasMajority(leader *capital, works func(from, to *capital) bool) bool {
+	hasVote := func(c *capital) bool { return c.votes && c.machine != nil && c.machine.Status().NoVote == "" }
+	if !hasVote(leader) {
+		return false
+	}
+	votes := 1
+	for _, c := range t.capitals {
+		if c != leader && hasVote(c) && works(leader, c) {
+			votes++
+		}
+	}
+	return votes > t.voters/2
 }
 
 // needsNoQuorum reports whether a finding has the same result, whatever the nodes have failed to commit.
@@ -84,9 +131,15 @@ func needsNoQuorum(e *scenarios.Expectation, f *Finding) bool {
 		return false
 	case len(e.Nodes) > 0:
 		return true
-	case len(f.Facts.Parts) > 0:
-		needsOne := func(p FoundPart) bool { return !needsNoQuorum(&e.Parts()[p.Index], &Finding{Facts: &p.FindingFacts}) }
-		return !slices.ContainsFunc(f.Facts.Parts, needsOne)
+	case len(f.Facts.Parts) == 0:
+		return e.AboutNodes() || f.Facts.hasMoves || isFinal(e, f)
 	}
-	return e.AboutNodes() || f.Facts.hasMoves || isFinal(e, f)
+	partsHeld, certain := f.Held != e.Not, 0
+	for _, p := range f.Facts.Parts {
+		if needsNoQuorum(&e.Parts()[p.Index], &Finding{Held: partsHeld, Facts: &p.FindingFacts}) {
+			certain++
+		}
+	}
+	isOneEnough := partsHeld == (len(e.Any) > 0)
+	return certain == len(f.Facts.Parts) || isOneEnough && certain > 0
 }

@@ -82,6 +82,17 @@ script:
 		{"nothing is left, and an expectation fails", pause + "," + entries, "{plan: pause, is: adopted}", sim.StatusFailed},
 		{"a move was given up earlier", "{at: day 1, crash: south, for: 1h}, {at: day 1, say: Hello, by: south, retry: false}, " +
 			"{at: day 1 12:00, propose: pause, by: north}," + slow, "", sim.StatusHeld},
+		{"a move was given up because of a crash", pause + ", {at: day 1 06:00, crash: south, for: 1h}, " +
+			"{at: day 1 06:00, consent: pause, by: south, retry: false}," + slow, "", sim.StatusHeld},
+		{"no step waits for the nodes", pause + ", {at: day 2, slow: everyone, by: 1s, settle: false}, " +
+			"{at: day 2, consent: pause, by: south, settle: false}", "", sim.StatusUnknown},
+		{"heavy loss, and a move of a node that is down", pause + ", {at: day 2, crash: south}, {at: day 2, drop: everyone, rate: 99%}, " +
+			"{at: day 3, consent: pause, by: south}", "", sim.StatusUnknown},
+		{"loss that defeats a move", pause + ", {at: day 2, drop: everyone, rate: 85%}," + consents, "", sim.StatusUnknown},
+		{"mild loss, and one hopeless node", pause + ", {at: day 2, drop: everyone, rate: 20%}, {at: day 2, drop: isle, rate: 99%}," + consents,
+			"", sim.StatusHeld},
+		{"one part has failed for good", truce + "," + slow, "{all: [{recorded: propose, not: true}, {plan: truce, is: adopted}]}", sim.StatusFailed},
+		{"one part may still pass", truce + "," + slow, "{any: [{recorded: propose, not: true}, {plan: truce, is: adopted}]}", sim.StatusUnknown},
 		{"only one node is slow", pause + ", {at: day 2, slow: [south, everyone], by: 1h}," + consents, "", sim.StatusHeld},
 		{"a wiped node and a deadline", truce + "," + wiped, "", sim.StatusUnknown},
 		{"a wiped node and a move", pause + "," + wiped + "," + consents, "", sim.StatusUnknown},

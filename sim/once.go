@@ -20,7 +20,7 @@ func (r *runner) wouldWait(c *capital) bool {
 func (r *runner) holdBack(c *capital, p *pending, sent bool) {
 	r.reportWait(c, p, r.whyNotRecorded(c), sent)
 	if p.isTriedOnce() {
-		p.played.GivenUp = true
+		p.played.GivenUp, p.wasConnected = true, r.canRecord(c)
 		c.queue = slices.DeleteFunc(c.queue, func(other *pending) bool { return other == p })
 		c.givenUp = append(c.givenUp, p)
 	}

@@ -36,6 +36,7 @@ func (r *runner) settle() {
 		timeout = d
 	}
 	end := time.Now().Add(timeout)
+	r.gaveUpSettling = false
 	for !r.world.WaitIdle() {
 		r.progressed()
 		why := r.whyNotSettled()
@@ -44,6 +45,7 @@ func (r *runner) settle() {
 		}
 		if time.Now().After(end) {
 			r.giveUpOnLogs()
+			r.gaveUpSettling = true
 			r.report.Unsettled++
 			r.report.Timeline = append(r.report.Timeline, Item{Kind: ItemUnsettled, At: r.now, RaftAt: r.raftTime(),
 				Text: fmt.Sprintf("%s, although Parley waited %v", why, timeout)})
@@ -109,8 +111,7 @@ func (r *runner) whyNotSettled() string {
 			return name(c.id) + " cannot vote in Raft yet: " + why
 		}
 	}
-	hasHopelessLink := len(r.inVain.log) > 0 // the leader keeps sending on it, so some request is always under way
-	if n := r.world.InFlight(); n > 0 && !hasHopelessLink {
+	if n := r.world.InFlight(); n > 0 && r.awaitsReplies() {
 		return fmt.Sprintf("some requests between nodes have no answer yet (%d)", n)
 	}
 	return ""
