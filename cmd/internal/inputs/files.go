@@ -24,6 +24,8 @@ import (
 type Source struct {
 	*scenarios.Scenario
 	Text []byte // the scenario in YAML, as it was read, but in UTF-8
+
+	Original *Source // without the steps of --with; nil if there are none
 }
 
 // Named returns the text for a reader that does not get the name of the file, from which the id can come.
@@ -55,7 +57,7 @@ func Read(e *console.Env, name string) (*Source, error) {
 		saved, _ := textfile.Decode(text) // Parse has decoded it, too
 		text = []byte(saved.Text)
 	}
-	return &Source{s, text}, err
+	return &Source{Scenario: s, Text: text}, err
 }
 
 // Load reads scenarios. If some cannot be read or have mistakes, it prints why and returns an

@@ -34,7 +34,7 @@ func LoadWith(e *console.Env, c *cli.Context, names ...string) ([]*Source, error
 				e.PrintErr("warning: %s", w)
 			}
 		}
-		sources[i] = &Source{s, text}
+		sources[i] = &Source{Scenario: s, Text: text, Original: own}
 	}
 	return sources, nil
 }

@@ -18,16 +18,14 @@ func (s *search) confirm(sorted []candidate, work *share) (confirmed bool, err e
 		first := rest[0]
 		part := work.first(len(rest) + 1)
 		var changes []Change
-		sequels := map[Change]sequel{}
 		for ; len(rest) > 0 && rest[0].fault.At == first.fault.At && rest[0].fault.For == first.fault.For; rest = rest[1:] {
 			changes = append(changes, rest[0].change)
-			sequels[rest[0].change] = rest[0].sequel
 			first.longest = max(first.longest, rest[0].longest)
 			if x := rest[0]; x.upTo != 0 && (first.upTo == 0 || x.upTo < first.upTo) {
 				first.upTo, first.outlastsRun = x.upTo, x.outlastsRun
 			}
 		}
-		ok, err := s.addFinding(first, changes, sequels)
+		ok, err := s.addFinding(first, changes)
 		if err != nil {
 			return false, err
 		}
@@ -48,7 +46,7 @@ func (s *search) sortCandidates() {
 }
 
 // addFinding adds the fault of a candidate as a finding, if its file makes the changes.
-func (s *search) addFinding(x candidate, changes []Change, sequels map[Change]sequel) (confirmed bool, err error) {
+func (s *search) addFinding(x candidate, changes []Change) (confirmed bool, err error) {
 	f := x.fault
 	shows := func(r *sim.Report) bool { return hasAll(s.changesIn(r), changes) }
 	run, err := s.try(f)
@@ -78,7 +76,6 @@ func (s *search) addFinding(x candidate, changes []Change, sequels map[Change]se
 		}
 	}
 	found.UpTo, found.outlastsRun, found.needsOnlyElection = x.upTo, x.outlastsRun, onlyElects
-	found.sequel = sequels[found.worst()]
 	if x.upTo != 0 && x.longest > x.upTo {
 		found.AlsoFor = x.longest
 	}

@@ -131,7 +131,7 @@ func (t *tester) otherLeaders(work *share) ([]*Finding, error) {
 			return found, err
 		}
 		if len(t.changesIn(run.Report)) == 0 {
-			t.file, t.base, t.replays, t.fixesWinners = run.file, run.Report, t.replays.OnlyRaft(), true
+			t.file, t.base, t.replays, t.fixedWinners = run.file, run.Report, t.replays.OnlyRaft(), draws
 		}
 	}
 	// An election can matter from the start, and after each fault of the file.

@@ -41,7 +41,7 @@ func (s *search) addFirstLasting(c Change, hiding *Finding) error {
 		if isPassing {
 			continue
 		}
-		if confirmed, err := s.addFinding(x, []Change{c}, nil); err != nil || confirmed {
+		if confirmed, err := s.addFinding(x, []Change{c}); err != nil || confirmed {
 			return err
 		}
 	}

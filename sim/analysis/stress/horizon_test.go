@@ -60,3 +60,30 @@ func TestOnlyAnEarlierEndIsCalledSooner(t *testing.T) {
 		t.Errorf("want faults that end the truce sooner, and a longer one that does not:\n%s", shortText(r))
 	}
 }
+
+func TestTheTextAgreesWithSurvives(t *testing.T) {
+	const passes, fails = "that was tried changes that", "Shortest fault found"
+	// Moscow's consent can miss the end of the run, long before it misses the deadline.
+	passing := strings.Replace(talks, "window: 2d", "window: 5d", 1) + waiting + "horizon: 3d\n"
+	for _, c := range []struct {
+		file   string
+		length terms.Duration
+		want   string
+	}{
+		{lostObjection, terms.Day, passes},
+		{lostObjection, 3 * terms.Day, "starting on day 16"},
+		{passing, terms.Day, passes},
+		{passing, 40 * terms.Hour, "only because the run ends"},
+	} {
+		for _, noLonger := range []bool{true, false} {
+			o := stress.Options{Seed: 1, Play: quickly, Survives: c.length, NoLonger: noLonger}
+			r := must(stress.Test(t.Context(), []byte(c.file), o))
+			got := shortText(r)
+			wantText(t, got, c.want)
+			survives := r.Failure() == ""
+			if strings.Contains(got, passes) != survives || !survives && !strings.Contains(got, fails) {
+				t.Errorf("with %s, the failure is %q, but the text is:\n%s", c.length, r.Failure(), got)
+			}
+		}
+	}
+}

@@ -20,14 +20,15 @@ var headings = map[Effect]string{
 	Delays: "What leaves a plan undecided",
 }
 
-// WriteVerbose is like [Result.WriteText], and goes on with every finding, and with what was not tried.
+// WriteVerbose begins like [Result.WriteText], and goes on with every finding, and with what was not tried.
 func (r *Result) WriteVerbose(to io.Writer, o text.Options, folder string) error {
 	page := text.NewPage(o)
-	r.writeAnswer(page)
+	r.writeAnswer(page, folder)
 	for _, effect := range effects {
 		r.writeFindings(page, headings[effect], folder, func(f *Finding) bool { return f.Effect == effect && !f.OnlyHorizon })
 	}
 	r.writeFindings(page, "What matters only because the run ends", folder, func(f *Finding) bool { return f.OnlyHorizon })
+	r.writeGaps(page)
 	page.Gap()
 	if len(r.CanBeDown) > 0 {
 		how := "from the start" + only(len(r.CanBeDown) > 1, ", one at a time")
@@ -72,10 +73,7 @@ func (r *Result) together(chosen func(*Finding) bool) (groups [][]*Finding) {
 		if !chosen(f) {
 			continue
 		}
-		i := slices.IndexFunc(groups, func(g []*Finding) bool {
-			sameReason := g[0].Reason == f.Reason || r.ownReason(g[0]) == r.ownReason(f)
-			return g[0].isLike(f) && sameReason
-		})
+		i := slices.IndexFunc(groups, func(g []*Finding) bool { return g[0].isLike(f) && g[0].Reason == f.Reason })
 		if i < 0 {
 			i, groups = len(groups), append(groups, nil)
 		}
@@ -100,21 +98,19 @@ func (f *Finding) isLike(g *Finding) bool {
 	return sameSort && sameTimes && slices.Equal(f.Changes, g.Changes) && slices.Equal(f.Elected, g.Elected)
 }
 
-// Sentence says what a finding's fault is, what it changes, and why.
+// Sentence says what a finding's fault is, what it changes, and how its run differs.
 func (r *Result) Sentence(f *Finding) string { return text.OneLine(r.sentence([]*Finding{f})) }
 
 // sentence says what equal findings have in common.
 func (r *Result) sentence(equal []*Finding) string {
-	f := equal[0]
-	reason := f.Reason
-	if slices.ContainsFunc(equal, func(g *Finding) bool { return g.Reason != reason }) {
-		reason = r.ownReason(f)
-	}
-	why := ", because " + reason
-	if len(f.Changes) > 1 {
-		why = ". For " + r.words().Plan(f.origin().ID) + ", that is because " + reason
-	}
-	return text.UpperFirst(r.faultOf(equal)) + ": " + r.changes(equal...) + why + "."
+	return text.UpperFirst(r.faultOf(equal)) + ": " + r.changes(equal...) + r.aside(equal[0]) + "."
+}
+
+// aside continues the changes of a finding with how its run differs. That need not be their cause, so it has no "because".
+func (r *Result) aside(f *Finding) string {
+	reason := r.reasonOf(f)
+	plan := only(len(f.Changes) > 1, "for "+r.words().Plan(f.origin().ID)+", ")
+	return only(reason != "", " ("+plan+reason+")")
 }
 
 // faultOf says what fails in equal findings, from when and how long.
@@ -234,7 +230,7 @@ func (o Outcome) phrase() string {
 func (r *Result) became(equal []*Finding, c Change) string {
 	switch how := account.Change(c.How); {
 	case c.Sooner:
-		return "expires sooner than on " + r.words().Until(planIn(r.base, c.ID).Agreement.Until)
+		return "expires sooner than on " + r.since(planIn(r.base, c.ID).Agreement.Until)
 	case c.OtherText:
 		return "is adopted with another text"
 	case how == account.ChangedBound:

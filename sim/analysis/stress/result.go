@@ -30,9 +30,10 @@ type Result struct {
 
 	scenario *scenarios.Scenario
 	base     *sim.Report
-	accounts []*account.Plan // of the base
-	fatal    *Finding        // see Failure
-	survived []Kind          // the faults that were tried, if the file survives them
+	first    *shown         // nil if the text explains no finding
+	survives terms.Duration // see Options
+	fatal    *Finding       // see Failure
+	survived []Kind         // the faults that were tried, if the file survives them
 }
 
 // Plan is a plan with its outcome.
@@ -126,23 +127,19 @@ type Finding struct {
 	// minute more does not, and one of the changes is back with a fault of nine days.
 	AlsoFor terms.Duration `json:"also_for,omitzero"`
 
-	Reason      string `json:"reason"`                 // why the fault makes its worst change, such as "Moscow's objection is late"
+	Reason      string `json:"reason"`                 // how the fault comes to make its worst change, such as "Moscow's objection misses the deadline"
 	OnlyHorizon bool   `json:"only_horizon,omitempty"` // in a longer run, the same fault would not make these changes
 
 	Name string `json:"name"` // of its file
 	Text string `json:"-"`    // of its file
 
-	faults []faultfile.Fault // the fault, and the timeouts that it needs
-	run    trial
-	cause  cause
+	faults      []faultfile.Fault // the fault, and the timeouts that it needs
+	run         trial
+	explanation explanation
 
-	needsOnlyElection bool   // the fault matters only because it changes who is elected
-	outlastsRun       bool   // see [candidate]
-	sequel            sequel // of its worst change
+	needsOnlyElection bool // the fault matters only because it changes who is elected
+	outlastsRun       bool // see [candidate]
 }
-
-// hits reports whether the fault is aimed at a capital.
-func (f *Finding) hits(id string) bool { return id == f.Capital || slices.Contains(f.CutOff, id) }
 
 func (f *Finding) hasTargetOf(g *Finding) bool {
 	return f.Capital == g.Capital && slices.Equal(f.CutOff, g.CutOff)
@@ -243,12 +240,18 @@ func (f *Finding) worst() Change {
 	return f.Changes[slices.IndexFunc(f.Changes, func(c Change) bool { return c.effect() == f.Effect })]
 }
 
+func worstEffect(changes []Change) Effect {
+	worst := len(effects) - 1
+	for _, c := range changes {
+		worst = min(worst, slices.Index(effects, c.effect()))
+	}
+	return effects[worst]
+}
+
 // newFinding returns the finding of a trial in which some changes are seen.
 func newFinding(kind Kind, run trial, changes []Change, faults ...faultfile.Fault) *Finding {
-	f := &Finding{Kind: kind, From: run.file.Scenario.Start.Add(faults[0].At), For: faults[0].For, Effect: Delays, Changes: changes, faults: faults, run: run}
-	for _, c := range changes {
-		f.Effect = effects[min(slices.Index(effects, f.Effect), slices.Index(effects, c.effect()))]
-	}
+	f := &Finding{Kind: kind, From: run.file.Scenario.Start.Add(faults[0].At), For: faults[0].For, Changes: changes, faults: faults, run: run}
+	f.Effect = worstEffect(changes)
 	for _, x := range faults {
 		f.Steps = append(f.Steps, x.In(run.file.Scenario))
 	}

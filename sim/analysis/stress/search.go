@@ -19,7 +19,7 @@ type search struct {
 	side    []string   // for Partition: who is cut off
 	alone   []*Finding // for Partition: see needsNoBloc
 
-	onlyRaft bool // the runs without messages have been wrong about this target
+	onlyRaft bool        // the runs without messages have been wrong about this target
 	shortest []candidate // for each change
 	ofStarts []candidate // for each change and each start
 
@@ -38,7 +38,6 @@ type candidate struct {
 
 	longest     terms.Duration // of all that were tried from that start, and make the change
 	outlastsRun bool           // the fault after upTo only leaves the plan unfinished when the run ends
-	sequel      sequel
 }
 
 // run fills in the findings.
@@ -197,10 +196,6 @@ func (s *search) playOnRaft(f faultfile.Fault) (*sim.Report, error) {
 
 // hits reports whether the target's fault is aimed at a capital.
 func (s *search) hits(id string) bool { return id == s.capital || slices.Contains(s.side, id) }
-
-func sameWait(a, b sim.Wait) bool {
-	return a.Capital == b.Capital && a.Verb == b.Verb && a.Since == b.Since && a.Until == b.Until
-}
 
 // sameRecord reports whether the capitals made the same moves at the same times.
 func sameRecord(a, b []terms.Entry) bool {

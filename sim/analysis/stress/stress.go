@@ -66,6 +66,11 @@ type Options struct {
 
 	Added []scenarios.Added // the steps of the text that are not in the user's file
 
+	// File and Original are for the command that reproduces a finding. File is the scenario's name on the command
+	// line; by default its id with ".yaml". Original is the text without the Added steps, and is needed only with them.
+	File     string
+	Original []byte
+
 	// Survives is the length of the faults that the scenario should survive, or 0. With it, every capital
 	// that a rule names is tried, however long that takes. [Result.Failure] has the answer.
 	Survives terms.Duration
@@ -98,8 +103,8 @@ type tester struct {
 	limit   limits
 	cores   cores
 
-	fixed        *faultfile.File // the file before its winners are fixed
-	fixesWinners bool            // see otherLeaders
+	fixed        *faultfile.File   // the file before its winners are fixed
+	fixedWinners []faultfile.Fault // the timeouts that otherLeaders has added to it
 
 	longest    terms.Duration              // no longer fault is tried; 0: any
 	longerBase func() (*sim.Report, error) // see playLonger
@@ -131,6 +136,7 @@ func Test(ctx context.Context, text []byte, o Options) (*Result, error) {
 		t.longest = o.Survives
 	}
 	r := &Result{Scenario: given.Scenario.ID, Seed: o.Seed, Findings: []*Finding{}, CanBeDown: []string{}, scenario: given.Scenario}
+	r.survives = o.Survives
 	r.NotTried = NotTried{Capitals: []string{}, SomeMoments: []Kind{}, LongerThan: t.longest}
 	if err := t.prepare(given, r); err != nil {
 		return nil, err
@@ -147,6 +153,12 @@ func Test(ctx context.Context, text []byte, o Options) (*Result, error) {
 	}
 	slices.SortStableFunc(r.Findings, worstFirst)
 	r.addReasons(last.first(2))
+	if err := t.showFirst(r, text); err != nil {
+		if ctx.Err() == nil {
+			return nil, err
+		}
+		r.NotTried.Interrupted = true
+	}
 	if err := r.writeFiles(last); err != nil {
 		return nil, err
 	}

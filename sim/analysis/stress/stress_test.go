@@ -10,6 +10,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/analysis/stress"
+	"github.com/parley-sim/parley/sim/internal/golden"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -50,27 +51,7 @@ func wantText(t *testing.T, got string, parts ...string) {
 
 func TestAProposerThatIsDownOnlyDelays(t *testing.T) {
 	_, got := stressed(t, talks+waiting, onRaft)
-	want := `As written, “Truce” is adopted. One fault can change that.
-Weakest point: Moscow's consent on day 2, 12:00 has 12 hours to spare.
-
-FAULT                    FROM   FOR            OUTCOME  BECAUSE
-Moscow down or isolated  day 2  more than 12h  lapsed   its consent is late
-quorum lost              day 2  more than 12h  lapsed   Moscow's consent is late
-Kyiv down or isolated    day 2  more than 1d   lapsed   its consent is late
-
-What loses a plan, or ends an agreement
-- Moscow down or isolated, or quorum lost, for more than 12 hours from day 2, 12:00: “Truce” lapses, because Moscow's consent is late.
-- Kyiv down or isolated for more than 1 day from day 2, 00:00: “Truce” lapses, because Kyiv's consent is late.
-
-What matters only because the run ends
-- London down or isolated from day 1, 00:00 until the run ends: “Truce” is never proposed, because London's proposal is late, and the run ends too soon.
-
-Can be down throughout (from the start, one at a time) with the same outcomes: Paris and Washington.
-Not tried: two added faults at once; other partitions and cut links; slow, lossy and one-way links; lost disks; other seeds. Not compared: a later end, steps, violations that end nothing, and the file's expectations.
-`
-	if got != want {
-		t.Errorf("got\n%s\nwant\n%s", got, want)
-	}
+	golden.Check(t, "testdata/verbose.txt", got)
 }
 
 func TestALostVetoComesFirst(t *testing.T) {
@@ -79,7 +60,7 @@ func TestALostVetoComesFirst(t *testing.T) {
 	}
 	_, file, _ := scenarios.Open("security-council-vote")
 	r, got := stressed(t, string(file), quickly)
-	wantText(t, got, "otherwise is not\n- Paris down or isolated for more than 1 day and 23 hours from 3 June 2025, 11:00: “A survey of the seabed” is adopted, because Paris's veto is late.\n\n")
+	wantText(t, got, "otherwise is not\n- Paris down or isolated for more than 1 day and 23 hours from 3 June 2025, 11:00: “A survey of the seabed” is adopted (Paris's veto misses the deadline).\n\n")
 	if f := r.Findings[0]; f.Effect != stress.Adopts || f.Capital != "paris" {
 		t.Errorf("the first finding is %+v", f)
 	}
@@ -92,17 +73,17 @@ procedures: {talks: {stages: [{members: [kyiv, moscow], rule: unanimous, window:
 plans: {truce: {}}
 script: [{at: 0h, propose: truce, by: london}]
 `, quickly)
-	wantText(t, got, "- Moscow down for a minute or more from day 3, 12:00: truce is adopted, because Moscow's objection is late.", // its time to answer begins again
-		"Moscow isolated, or the link from Moscow to the leader (London) cut, for more than 12 hours from day 1, 00:00: truce is adopted, because Moscow cannot hear")
+	wantText(t, got, "- Moscow down for a minute or more from day 3, 12:00: truce is adopted (Moscow's objection is not made).", // its time to answer begins again
+		"Moscow isolated, or the link from Moscow to the leader (London) cut, for more than 12 hours from day 1, 00:00: truce is adopted")
 }
 
 func TestALostExtensionAndALostAmendment(t *testing.T) {
 	_, got := stressed(t, strings.Replace(talks, "Truce}", "Truce, lasts: 5d, extended_by: {members: [kyiv, moscow], rule: unanimous}}", 1)+
 		"  - {at: 6d, extend: truce, for: 5d, by: [kyiv, moscow]}\n", quickly)
-	wantText(t, got, "Kyiv or Moscow down or isolated for more than 12 hours from day 7, 00:00: “Truce” expires sooner than on day 12, 12:00, because its request")
+	wantText(t, got, "Kyiv down or isolated for more than 12 hours from day 7, 00:00: “Truce” expires sooner than on day 12, 12:00 (Kyiv's request")
 	_, got = stressed(t, "scenario: amended\ncapitals: {london: , kyiv: {policy: {replies_in: 1d}}, moscow: {policy: {replies_in: 1d}}}\nterms: {x: {choice: [a, b]}}\n"+procedure+
 		"plans: {truce: {terms: {x: a}}}\nscript: [{at: 0h, propose: truce, by: london}, {at: 20h, amend: truce, set: {x: b}, by: london}]\n", quickly)
-	wantText(t, got, "London down or isolated for more than 4 hours from day 1, 20:00: truce is adopted with another text, because London's amendment is late.")
+	wantText(t, got, "London down or isolated for more than 4 hours from day 1, 20:00: truce is adopted with another text (London's amendment comes after")
 }
 
 func TestALongerFaultCanBeHarmless(t *testing.T) {
@@ -188,7 +169,7 @@ func TestItSaysIfWaitingChangesTheFile(t *testing.T) {
 		t.Skip("NOT RUN with -short: a search on real Raft")
 	}
 	r, got := stressed(t, strings.Replace(talks, "script:\n", "script:\n  - {at: 0h, isolate: london, for: 2d}\n", 1), quickly)
-	wantText(t, got, "As written, “Truce” lapses")
+	wantText(t, got, "“Truce” is adopted")
 	if c := r.WithoutWaiting; len(c) != 1 || c[0].Vote != terms.Lapsed || c[0].Was.Vote != terms.Adopted {
 		t.Errorf("got %+v, want a lapse in the place of an adoption", c)
 	}
@@ -259,8 +240,8 @@ script:
   - {at: 2d, amend: truce, set: {buffer: 10 km}, by: isle}
   - {at: 3d, consent: truce, by: [south, lake, hill]}
 `, onRaft)
-	wantText(t, got, "because North's veto is in time")
-	if strings.Contains(got, "consent is late, so") {
+	wantText(t, got, "truce is vetoed (North's veto counts)")
+	if strings.Contains(got, "vetoed (South's consent") {
 		t.Errorf("a consent is named as the cause in:\n%s", got)
 	}
 }

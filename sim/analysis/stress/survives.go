@@ -25,8 +25,15 @@ func (r *Result) Failure() string {
 		sentence += ", because " + r.lostMove()
 	case slices.Contains(r.Findings, f):
 		return r.Sentence(f)
+	default:
+		sentence += r.aside(f)
 	}
 	return text.OneLine(sentence + ".")
+}
+
+// hasSurvived reports whether [Options.Survives] is set, and the finished search has found no such fault.
+func (r *Result) hasSurvived() bool {
+	return r.survives != 0 && r.fatal == nil && !r.NotTried.Interrupted
 }
 
 // writeTried says which kinds of fault a file has survived, if it has.
@@ -51,7 +58,7 @@ func (r *Result) oneFault(f *Finding) string {
 // searchesAgain reports whether the findings leave open if the file survives: they are those of another
 // file, or most runs went to faults that are too long.
 func (t *tester) searchesAgain() bool {
-	return t.Survives != 0 && (t.fixesWinners || !t.NoLonger)
+	return t.Survives != 0 && (t.fixedWinners != nil || !t.NoLonger)
 }
 
 // judge looks for a fault that the file does not survive.
@@ -97,7 +104,8 @@ func (t *tester) firstHarmful(all []*Finding) (*Finding, error) {
 			return f, nil
 		}
 		other := *f
-		other.Changes, other.run = changes, run
+		other.Changes, other.Effect, other.run = changes, worstEffect(changes), run
+		other.OnlyHorizon = false // that is known only of the other changes
 		return &other, nil
 	}
 	return nil, nil

@@ -37,9 +37,9 @@ func TestWhenAnAgreementHoldsIsAnOutcome(t *testing.T) {
 		effect     stress.Effect
 	}{
 		{"plans: {truce: {collapses_after: 1, steps: {hostages: {by: moscow, within: 2d}}}}\n" + adopted +
-			"  - {at: 1d23h, do: hostages, by: moscow}\n  - {at: 28d, denounce: truce, by: kyiv}\n", "more than 1h  collapsed sooner", stress.Loses},
+			"  - {at: 1d23h, do: hostages, by: moscow}\n  - {at: 28d, denounce: truce, by: kyiv}\n", "then COLLAPSED on day 3\n", stress.Loses},
 		{"plans: {truce: {lasts: 10d, extended_by: {members: [kyiv, moscow], rule: consensus, silence: consent}}}\n" + adopted +
-			"  - {at: 9d23h, object: truce, by: moscow}\n", "more than 1h  in force", stress.Alters},
+			"  - {at: 9d23h, object: truce, by: moscow}\n", "then IN FORCE", stress.Alters},
 		{"start: 2025-04-19\nplans: {truce: {starts: 2025-04-19T18:00, lasts: 2025-04-20}}\n" + adopted, "never in force", stress.Loses},
 	} {
 		r := surviving(t, head+c.file, 3*terms.Day)
@@ -81,7 +81,7 @@ script:
 `
 	for _, hours := range []terms.Duration{11, 72} {
 		r := surviving(t, file, hours*terms.Hour)
-		wantText(t, shortText(r), "Paris's amendment on day 1, 10:00 has 2 hours to spare.", "more than 2h")
+		wantText(t, shortText(r), "for 2 hours and 1 minute, starting on day 1, 10:00.", "Paris's amendment comes after the vote has ended")
 		if lost := r.LostAnswer; lost == nil || lost.For.String() != "2h1m" {
 			t.Errorf("the lost answer is %+v", lost)
 		}
@@ -93,16 +93,17 @@ func TestAFaultCanProlongOneOfTheFile(t *testing.T) {
 	for _, own := range []string{"{at: 1d, isolate: moscow, for: 22h}", "{at: 1d, crash: moscow}\n  - {at: 1d22h, restart: moscow}",
 		"{at: 1d, hold: moscow}\n  - {at: 1d22h, release: moscow}"} {
 		r := surviving(t, talks+"  - "+own+"\n"+waiting, 3*terms.Hour)
-		wantText(t, shortText(r), "Weakest point: Moscow's consent on day 2, 12:00 has 2 hours to spare.", "day 2  about 2h")
+		wantText(t, shortText(r), "for 2 hours and 2 minutes, starting on day 2, 21:59.", "day 2 22:00, delayed by")
 	}
 }
 
-func TestTheWeakestPointNamesAllItsMoves(t *testing.T) {
+func TestEquallyShortFaultsAreAllListed(t *testing.T) {
 	r := surviving(t, strings.Replace(talks, "at: 1d,", "at: 1d12h,", 1)+waiting, terms.Day)
-	wantText(t, shortText(r), "Kyiv's consent and Moscow's consent on day 2, 12:00 have 12 hours to spare.")
+	wantText(t, shortText(r), "Kyiv's node is down for 12 hours and 1 minute", "Moscow down  day 2 12:00  12h1m",
+		"the consents of Kyiv and Moscow miss the deadline")
 }
 
-func TestAnAnswerThatOnlyWaitsIsNoReason(t *testing.T) {
+func TestTheReasonBeginsWithTheDelayedMove(t *testing.T) {
 	// A later adoption shifts the periods, and the last has no delivery. Hill only waits for one.
 	r := surviving(t, `scenario: weekly
 answers_wait: true
@@ -119,9 +120,7 @@ script:
   - {at: 4d3h, do: aid, by: south}
   - {at: 4d4h, confirm: aid, by: hill}
 `, 2*terms.Hour)
-	if got := shortText(r); !strings.Contains(got, "North's consent and South's consent on day 1, 01:00 have less than 2 hours") || strings.Contains(got, "Hill") {
-		t.Errorf("want the consents as the reason, and not Hill:\n%s", got)
-	}
+	wantText(t, r.Shortest().Reason, "North's consent is delayed")
 }
 
 func TestSurvivingTriesWhomARuleNames(t *testing.T) {
@@ -177,7 +176,7 @@ func TestAnInterruptedSearchKeepsItsFindings(t *testing.T) {
 	if !errors.Is(err, context.Canceled) || r == nil || !r.NotTried.Interrupted {
 		t.Fatalf("got the result %v and the error %v", r, err)
 	}
-	wantText(t, shortText(r), "The search was interrupted", "London down or isolated")
+	wantText(t, shortText(r), "The search was interrupted", "London's node is down")
 }
 
 func TestAFindingNamesTheFaultOfTheScriptThatItNeeds(t *testing.T) {
@@ -193,11 +192,11 @@ script:
   - {at: 1d, crash: leader}
   - {at: 2d, veto: truce, by: moscow}
 `), stress.Options{Seed: 1, Play: onRaft, Survives: 4 * terms.Day, NoLonger: true}))
-	wantText(t, shortText(r), "the script's “crash: leader” then hits Moscow, so its veto is late")
+	wantText(t, shortText(r), "the script's “crash: leader” hits Moscow.")
 	if !slices.ContainsFunc(r.Findings, func(f *stress.Finding) bool {
-		return f.Reason == "Moscow's veto is late, given the crash of London in the script"
+		return f.Reason == "the script's “crash: leader” hits Moscow; Moscow's veto is never committed"
 	}) {
-		t.Error("no reason names the crash of London")
+		t.Error("no reason says whom the crash hits")
 	}
 	for _, f := range r.Findings {
 		checkFinding(t, f, onRaft)
@@ -220,13 +219,13 @@ script:
 `
 	plain := shortText(surviving(t, fmt.Sprintf(file, "", "{at: 4d, object: truce, by: moscow}"), 2*terms.Day))
 	anchored := shortText(surviving(t, fmt.Sprintf(file, "&no ", "{<<: *no, at: 4d}"), 2*terms.Day))
-	if wantText(t, plain, "Weakest point"); plain != anchored {
+	if wantText(t, plain, "Shortest fault"); plain != anchored {
 		t.Errorf("with an anchor:\n%s\nwithout:\n%s", anchored, plain)
 	}
 }
 
 // The plan needs no single one of the three consents. But one more crash leaves their side without a quorum.
-func TestAFaultThatCostsASideItsQuorumNamesThePartition(t *testing.T) {
+func TestAFaultCanCostASideItsQuorum(t *testing.T) {
 	r := surviving(t, `scenario: sides
 capitals: [oslo, rome, bern, riga, baku]
 procedures: {talks: {stages: [{members: [rome, bern, riga, baku], rule: {yes: 3}, window: 4d}]}}
@@ -240,7 +239,7 @@ script:
 	if i < 0 {
 		t.Fatalf("no crash of Baku is found:\n%s", shortText(r))
 	}
-	wantText(t, r.Findings[i].Reason, "3 moves are late, given a partition in the script")
+	wantText(t, r.Findings[i].Reason, "the consents of Bern and Riga miss the deadline")
 }
 
 // The script's fault keeps out an objection. One more can delay the vote until that arrives, or prevent the vote.
@@ -264,7 +263,7 @@ script:
   - {at: %dh, object: truce, by: bern}
 `, 1+random.IntN(20), 50+random.IntN(60), 25+random.IntN(20)), terms.Day)
 		for _, f := range r.Findings {
-			if !strings.Contains(f.Reason, "objection is in time") {
+			if !strings.Contains(f.Reason, "objection meets the deadline") {
 				continue
 			}
 			inTime++

@@ -21,8 +21,9 @@ import (
 	"github.com/parley-sim/parley/sim/worker"
 )
 
-const stressHelp = `Finds the shortest crash or network fault that changes the outcome of a plan. The report names
-the move with the least time to spare, and lists the faults that matter, worst first.
+const stressHelp = `Finds the shortest crash or network fault that changes the outcome of a plan. The report shows
+the runs with and without that fault side by side, prints the command that reproduces it, and
+lists other faults that matter, worst first.
 
 Examples:
   parley stress one-month-truce
@@ -90,9 +91,15 @@ func runStress(e *console.Env, c *cli.Context) error {
 	}
 	wantsAll := c.Bool("json") || c.IsSet("out")
 	progress, finish := stressProgress(e)
-	r, err := stress.Test(c.Context, s.Named(), stress.Options{Seed: console.SeedOf(c, s.Scenario), Play: play, Added: s.Added,
+	o := stress.Options{
+		Seed: console.SeedOf(c, s.Scenario), Play: play, File: c.Args().First(),
 		Survives: survives, NoLonger: !wantsAll, SkipCostly: !wantsAll,
-		Progress: progress, Estimate: func(work time.Duration) { announceStress(e, work/time.Duration(cores)) }})
+		Progress: progress, Estimate: func(work time.Duration) { announceStress(e, work/time.Duration(cores)) },
+	}
+	if s.Original != nil {
+		o.Added, o.Original = s.Added, s.Original.Named()
+	}
+	r, err := stress.Test(c.Context, s.Named(), o)
 	finish()
 	switch {
 	case errors.Is(err, stress.ErrPrograms), errors.Is(err, stress.ErrNoPlan):

@@ -1,0 +1,216 @@
+package stress
+
+import (
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/replay"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// WriteText writes the result for a terminal: the shortest fault, the runs with and without it side by side, and a
+// table of other faults. folder is the directory that has the files of the findings, or "".
+func (r *Result) WriteText(to io.Writer, o text.Options, folder string) error {
+	page := text.NewPage(o)
+	r.writeAnswer(page, folder)
+	r.writeOthers(page)
+	r.writeCures(page)
+	r.writeGaps(page)
+	page.Gap()
+	r.writeTried(page)
+	all := only(len(r.Findings) > 1, "all "+text.Count(len(r.Findings), "finding")+" and ")
+	page.Para(text.Plain, "", "", "Use --verbose to see "+all+"the faults that were not tried.")
+	if folder != "" && len(r.Findings) > 0 {
+		page.Para(text.Plain, "", "", "Each finding is saved as a scenario file, such as:")
+		page.Line("  " + text.Clean(r.fileOfFirst(folder)))
+	}
+	_, err := io.WriteString(to, page.String())
+	return err
+}
+
+// listed returns the findings that the short text may show.
+func (r *Result) listed() []*Finding {
+	return slices.DeleteFunc(slices.Clone(r.Findings), func(f *Finding) bool {
+		// Such a fault does harm only in the file with fixed winners, and not in the file as written.
+		isSurvived := r.hasSurvived() && f.Kind != Draw && f.For <= r.survives
+		return isSurvived || r.repeatsElection(f)
+	})
+}
+
+// chooseFirst returns the finding that the text explains, or nil. It is the one that fails --survives, if there is one.
+func (r *Result) chooseFirst() *Finding {
+	if r.fatal != nil {
+		return r.fatal
+	}
+	all := r.listed()
+	for _, f := range all {
+		if f.Kind == Draw && !f.OnlyHorizon { // it needs no fault at all
+			return f
+		}
+	}
+	if f := shortestOf(all); f != nil || len(all) == 0 {
+		return f
+	}
+	return all[0]
+}
+
+// writeAnswer writes what every text of the result begins with.
+func (r *Result) writeAnswer(page *text.Page, folder string) {
+	page.Para(text.Plain, "", "", r.verdict())
+	if r.first == nil {
+		return
+	}
+	f := r.first.finding
+	plan := r.planName(f.origin().ID)
+	heading := "Shortest fault found that changes the outcome of " + plan + ":"
+	if f.Kind == Draw {
+		heading = "The outcome of " + plan + " depends on who wins an election:"
+	}
+	page.Gap()
+	page.Para(text.Plain, "", "", heading)
+	page.Para(text.Bold, "", "", r.describe(f))
+	page.Gap()
+	if f.isElection() {
+		r.first.Write(page, "  ", "AS WRITTEN", "WITH THIS LEADER")
+	} else {
+		r.first.Write(page, "  ", "AS WRITTEN", "WITH THE FAULT")
+	}
+	page.Gap()
+	page.Para(text.Plain, "", "", strings.Join(r.remarks(), " "))
+	page.Gap()
+	r.writeCommand(page, folder)
+}
+
+// verdict says that the search has found nothing, or that it was interrupted. Otherwise it returns "".
+func (r *Result) verdict() string {
+	isLasting := func(f *Finding) bool { return !f.OnlyHorizon }
+	none := r.opening() + " No " + only(replay.HasFaults(r.scenario), "further ") + "fault"
+	switch {
+	case r.NotTried.Interrupted:
+		return "The search was interrupted, and had " + text.Count(len(r.Findings), "finding") + " so far."
+	case r.hasSurvived():
+		return none + " of at most " + r.survives.Words() + " that was tried changes " + r.that() + "."
+	case r.fatal != nil, slices.ContainsFunc(r.Findings, isLasting):
+		return ""
+	case len(r.Findings) > 0:
+		return none + " that was tried changes that, unless the run ends before the talks have caught up."
+	}
+	return none + " that was tried changes " + r.that() + "."
+}
+
+// opening says how the plans end without an added fault.
+func (r *Result) opening() string {
+	var outcomes []string
+	for _, p := range r.Plans {
+		outcomes = append(outcomes, r.planName(p.ID)+" "+p.phrase())
+	}
+	return "As written, " + strings.Join(outcomes, "; ") + "."
+}
+
+// that refers to the opening. If all plans fail, a fault can still change how they fail.
+func (r *Result) that() string {
+	canPass := func(p *account.Plan) bool { return !account.IsFailure(p.View.Outcome) || p.Cause == account.Fault }
+	switch {
+	case slices.ContainsFunc(account.WithoutReplays(r.base), canPass):
+		return "that"
+	case len(r.Plans) == 1:
+		return "that: it fails either way"
+	}
+	return "that: they fail either way"
+}
+
+// planName adds the id to the title if there are several plans, since the table has only ids.
+func (r *Result) planName(id string) string {
+	name := r.words().Plan(id)
+	return name + only(len(r.Plans) > 1 && name != id, " ("+id+")")
+}
+
+// describe says in a sentence what the fault of a finding is.
+func (r *Result) describe(f *Finding) string {
+	w := r.words()
+	span := " for " + f.For.Words() + ", starting on " + r.since(f.From)
+	var fault string
+	switch f.Kind {
+	case Draw:
+		fault = w.Whose(f.Capital) + " node wins the election on " + r.since(f.From) + ", instead of " + w.WhoseAmid(f.Leader)
+	case Election:
+		fault = w.Whose(f.Leader) + " node loses the leadership on " + r.since(f.From) +
+			", as it would after a fault of a minute, and " + w.WhoseAmid(f.Capital) + " node wins the election"
+	case Crash:
+		fault = w.Whose(f.Capital) + " node is down" + span
+	case Isolate:
+		fault = w.Whose(f.Capital) + " node is cut off from all other nodes" + span
+	case Cut:
+		fault = "the link between " + w.WhoseAmid(f.Capital) + " node and the leader (" + w.Name(f.Leader) + ") is cut" + span
+	case Partition:
+		fault = "the nodes of " + w.Amid(f.CutOff) + " are cut off from the rest" + span
+	case Quorum:
+		fault = "all links are cut" + span + ", so there is no quorum"
+	}
+	sentence := text.UpperFirst(fault) + "."
+	if len(f.Elected) > 0 {
+		sentence += " This changes the outcome" + strings.TrimPrefix(r.ifElected(f), ",") + "."
+	}
+	return sentence
+}
+
+// remarks returns the sentences for what the comparison of the first finding does not show.
+func (r *Result) remarks() (all []string) {
+	f := r.first.finding
+	if r.first.hit != "" {
+		all = append(all, "In the second run, "+r.first.hit+".")
+	}
+	var others []string
+	for _, c := range f.Changes {
+		if c != f.origin() {
+			others = append(others, r.planName(c.ID)+" "+r.became([]*Finding{f}, c))
+		}
+	}
+	if others != nil {
+		all = append(all, "Other plans change too: "+strings.Join(others, "; ")+".")
+	}
+	if f.OnlyHorizon {
+		all = append(all, "The outcome changes only because the run ends. With a later horizon, this fault would not have this effect.")
+	}
+	return all
+}
+
+// writeCures says how to fix the winner of each election that decides an outcome.
+func (r *Result) writeCures(page *text.Page) {
+	var cures []string
+	for _, f := range ofKind(r.Findings, Draw) {
+		if !f.OnlyHorizon && !slices.Contains(cures, f.Cure) {
+			cures = append(cures, f.Cure)
+			page.Gap()
+			r.writeCure(page, "", f)
+		}
+	}
+}
+
+func (r *Result) writeCure(page *text.Page, indent string, f *Finding) {
+	page.Para(text.Plain, indent, indent, "The seed decides that election. To let "+r.words().Name(f.Leader)+" win with any seed, add this directly after the fault:")
+	page.Line("  - " + f.Cure)
+}
+
+// writeGaps names the faults that were not tried, if a reader would assume that they were.
+func (r *Result) writeGaps(page *text.Page) {
+	page.Gap()
+	page.Para(text.Plain, "", "", r.skipped())
+	if r.first != nil && r.reactsAtOnce() {
+		page.Para(text.Plain, "", "", untriedGap)
+	}
+}
+
+// since writes an instant, without the time if that is 00:00.
+func (r *Result) since(at terms.Instant) string { return r.sinceIn(r.words(), at) }
+
+func (r *Result) sinceIn(w report.Words, at terms.Instant) string {
+	if at == r.scenario.Charter.Zone.Midnight(at) {
+		return w.Date(at)
+	}
+	return w.When(at)
+}
