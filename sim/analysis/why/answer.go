@@ -2,7 +2,6 @@ package why
 
 import (
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/analyst/briefing"
 	"github.com/parley-sim/parley/sim/report"
 )
@@ -38,7 +37,11 @@ type Answer struct {
 	cause        []string        // what [WriteText] says in the place of Causes and Facts
 	vetoedBy     string          // continues Status in the text
 	shown        int             // how many changes it lists
+	misleading   int             // how many changes reach the goal only by keeping a move from counting
 	hiddenTrials int             // with Options.NoMachines: how many runs failed or were left out
+
+	faultless changeList // the removal of the faults that decided an adoption, if Flips lacks it
+	leftOpen  changeList // the changes that leave the vote open, if none makes the plan fail
 
 	reachedInFacts bool // a fact names a run that has reached the goal, and that is not among the flips
 }
@@ -94,7 +97,7 @@ type Flip struct {
 	trial     *trial   // the run with these changes, until it is proved on the text
 	crossed   []limit  // the limits in Crosses, one by one
 	refusers  []string // see refusersOf
-	shifts    []account.Shift
+	tables    []table  // see addTables
 	lines     []changedLine
 	hasLimits bool // see [changeFinder.hasLimits]
 }

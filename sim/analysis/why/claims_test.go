@@ -200,7 +200,7 @@ func TestProbeOfBargainers(t *testing.T) {
 	if err := why.WriteVerbose(&b, parse(t, text), []*why.Answer{a}, report.Options{Width: 200}); err != nil {
 		t.Fatal(err)
 	}
-	if strings.Contains(b.String(), "None of the changes") || !strings.Contains(b.String(), "that was played, and has this effect") {
+	if strings.Contains(b.String(), "changes tried") || !strings.Contains(b.String(), "names a larger one") {
 		t.Errorf("the answer contradicts its facts:\n%s", &b)
 	}
 }
@@ -239,7 +239,11 @@ script:
 `
 	for plan, claim := range map[string]string{"deal": "nobody's red line", "aid": "“deal”: nothing"} {
 		a := explain(t, testPlayer{t: t}, text, why.Options{Plan: plan, Singles: true})
-		if got := printed(t, text, a); len(a.Flips) == 0 || strings.Contains(got, claim) {
+		got := printed(t, text, a)
+		if plan == "deal" { // the removal of the fault comes before this list, and does meet B's red line
+			got = got[max(0, strings.Index(got, a.Goal.Text)):]
+		}
+		if len(a.Flips) == 0 || strings.Contains(got, claim) {
 			t.Errorf("%s: want changes, and not %q:\n%s", plan, claim, got)
 		}
 	}

@@ -42,8 +42,8 @@
 // A change is not listed if it works only because a later answer or amendment is then refused, or because a veto,
 // an objection or an abstention is then cleared, late or kept out by a fault. The removal of a fault is listed even
 // so. If the goal is that a plan fails, a change that only leaves its vote open at the end does not reach the goal.
-// A no that a fault already keeps out of the unchanged run is not protected in this way. So "silence had counted
-// as consent" can be listed although it turns that no into a consent.
+// The text lists such changes separately if nothing makes the plan fail. In the same way, it lists the removal of
+// the faults that decided an adoption, even if the goal is a longer agreement.
 //
 // The lines on whether a deal exists are computed without faults. So they are left out if a plan ends with
 // other terms than it would without faults, for example because a fault has kept out an amendment.

@@ -78,7 +78,7 @@ func (x *changeSearch) addAbstentions(a *Answer, last *round) {
 // addAlone adds who alone could have changed the outcome with several answers, or that nobody could.
 func (x *changeSearch) addAlone(a *Answer, alone claim) {
 	if alone.holds && x.goal.leftOpen != nil && x.goal.leftOpen.Load() {
-		a.addFact(nil, "Some changes leave it undecided at the end. That is no failure, so they are not listed.")
+		a.addFact(nil, "Some changes leave it undecided at the end, which does not count as a failure.")
 	} else if alone.holds {
 		a.addFact(nil, "No capital alone could have changed the outcome by another answer.")
 	}

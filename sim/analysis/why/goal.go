@@ -22,6 +22,7 @@ type Goal struct {
 	Name string `json:"name"` // adopted, in-force, kept (no collapse), longer (in force for longer) or undone (it fails); or the outcome that --to names
 	Text string `json:"text"` // begins a sentence that the changes complete, such as "It would have been adopted if"
 
+	effect         string                     // what a change that reaches it does, such as "makes it fail"
 	reached        func(*terms.PlanView) bool // reports whether a plan that ended like this has reached the goal
 	moreConsent    bool                       // more consent can lead to the goal
 	moreObjections bool                       // more objections can lead to the goal
@@ -54,10 +55,15 @@ func phaseOf(v *terms.PlanView) phase {
 // ends.
 func goalOf(v *terms.PlanView, end terms.Instant) Goal {
 	now := phaseOf(v)
-	name := [...][2]string{notAdopted: {"adopted", "It would have been adopted if"}, neverInForce: {"in-force", "It would have entered into force if"},
-		collapsed: {"kept", "It would not have collapsed if"}, expired: {"longer", "It would have lasted longer if"}, inForce: {"undone", "It would have failed if"}}[now]
+	name := [...][3]string{
+		notAdopted:   {"adopted", "It would have been adopted if", "gets it adopted"},
+		neverInForce: {"in-force", "It would have entered into force if", "brings it into force"},
+		collapsed:    {"kept", "It would not have collapsed if", "makes it last longer without collapsing"},
+		expired:      {"longer", "It would have lasted longer if", "makes it last longer"},
+		inForce:      {"undone", "It would have failed if", "makes it fail"},
+	}[now]
 	leftOpen := &atomic.Bool{}
-	return Goal{Name: name[0], Text: name[1], leftOpen: leftOpen, moreConsent: now < inForce, moreObjections: now == inForce,
+	return Goal{Name: name[0], Text: name[1], effect: name[2], leftOpen: leftOpen, moreConsent: now < inForce, moreObjections: now == inForce,
 		afterAdoption: now > notAdopted && now < inForce, reached: func(other *terms.PlanView) bool {
 			switch now {
 			case notAdopted, neverInForce:
@@ -97,7 +103,8 @@ func goalNamed(word string) Goal {
 	reached := func(v *terms.PlanView) bool {
 		return v.Version > 0 && wanted.Allows(v.Outcome) || v.Agreement != nil && string(v.Agreement.Status) == word
 	}
-	return Goal{Name: word, Text: "It would have ended as “" + word + "” if", reached: reached, moreConsent: true, moreObjections: word != string(terms.Adopted)}
+	return Goal{Name: word, Text: "It would have ended as “" + word + "” if", effect: "makes it end as “" + word + "”",
+		reached: reached, moreConsent: true, moreObjections: word != string(terms.Adopted)}
 }
 
 // Goals lists the outcomes that a search can look for, such as "adopted" and "expired". One of them

@@ -21,6 +21,7 @@ func (x *changeSearch) withoutMisleading(found []*trial) []*trial {
 		removesFault := t.hasOnly(KindFault) // the vote then ends when it should, and a later no is rightly too late
 		if t.evades || isEnough[key] && !removesFault {
 			x.tried.Void++
+			x.misleading++
 			return true
 		}
 		return len(t.changes) == 2 && slices.ContainsFunc(t.changes, x.succeedsAlone)

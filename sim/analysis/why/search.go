@@ -34,6 +34,8 @@ type changeSearch struct {
 	talks   int // see talksAllowed
 
 	singles        []*trial           // the trials that playSingles plays
+	misleading     int                // see Answer.misleading
+	others         []*trial           // see isForOtherList
 	begun, planned int                // how many runs have begun, and how many single changes and pairs there can be
 	tried          Tried              // how many changes were tried, and with how many runs
 	prospect       *feasible.Prospect // nil if the plan was adopted

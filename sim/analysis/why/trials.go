@@ -9,7 +9,6 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/faultfile"
 	"github.com/parley-sim/parley/sim/internal/replay"
 )
@@ -20,15 +19,17 @@ type trial struct {
 	probe   func(*variant) // instead of changes: a question that no edit of the file asks, so the trial is never listed
 	does    string         // for a probe of answers: what the capital does, such as "objecting to every text"
 	onText  bool           // the changes are made in the text of the file, and not in a [variant]
+	isProof bool           // see prove
 
-	file     string // the text that was played, if the result is reached
+	file     string // the text that was played; kept only with run
 	result   result
 	unlinked bool             // it reached the goal, but its text breaks a link; so it counts as missed
 	view     *terms.PlanView  // how the plan ended, if the result is missed or reached
 	plans    []terms.PlanView // how all plans ended, if the result is reached
 	lost     []scriptedMove   // see lostIn; if the result is reached
-	evades   bool             // see evadesNo; if the result is reached
-	shifts   []account.Shift  // see shiftsIn; if the result is reached
+	evades   bool             // it reaches the goal, but a move no longer counts: see evadesNo and losesMove
+	isOther  bool             // see isForOtherList
+	run      *sim.Report      // the run of file; kept only from a proof or from real Raft, since there can be thousands
 	raftRuns int              // how many times the trial was played on real Raft
 	plays    int              // how many times the changed scenario was played, with or without machines
 }
@@ -75,6 +76,9 @@ func (x *changeSearch) play(all ...*trial) {
 func (x *changeSearch) count(t *trial) {
 	x.tried.Plays += t.plays
 	x.tried.RealRuns += t.raftRuns
+	if t.isOther {
+		x.others = append(x.others, t)
+	}
 	if len(t.changes) > 2 {
 		x.tried.Larger++
 	}
@@ -87,6 +91,9 @@ func (x *changeSearch) count(t *trial) {
 		x.tried.Unwritten++
 	case t.result == void:
 		x.tried.Void++
+		if t.evades {
+			x.misleading++
+		}
 	case t.unlinked:
 		x.tried.BreakLinks++
 		x.textSucceeds = true
@@ -227,13 +234,16 @@ func (x *changeSearch) playOnRaft(t *trial) {
 func (x *changeSearch) setOutcome(t *trial, r *sim.Report) {
 	t.view, t.plans, t.result = planOf(r, x.view.ID), nil, missed
 	if t.hasOnly(KindTime) && x.losesMove(r, t.changes[0].newTime) {
+		t.evades = x.goal.reached(t.view)
 		t.view, t.result = nil, void
 	} else if t.unlinked = x.goal.reached(t.view) && x.breaksLink(t); x.goal.reached(t.view) && !t.unlinked {
 		t.plans, t.lost, t.result = r.Plans, x.lostIn(r), reached
 		t.evades = x.evadesNo(t, r)
-		t.shifts = x.shiftsIn(r)
 	}
-	if !t.succeeds() {
+	t.isOther = x.isForOtherList(t, r)
+	if (t.succeeds() || t.isOther) && (t.isProof || t.raftRuns > 0) {
+		t.run = r
+	} else {
 		t.file = "" // there can be thousands
 	}
 }
@@ -268,10 +278,10 @@ func (x *changeSearch) losesMove(r *sim.Report, until terms.Instant) bool {
 // prove makes the changes of trials that reached the goal in the text of the file, and plays this
 // text. It reports whether each of them ends as it did in its [variant].
 func (x *changeSearch) prove(flips []*trial) bool {
-	flips = slices.DeleteFunc(slices.Clone(flips), func(t *trial) bool { return t.onText })
+	flips = slices.DeleteFunc(slices.Clone(flips), func(t *trial) bool { return t.run != nil })
 	proofs := make([]*trial, len(flips))
 	for i, t := range flips {
-		proofs[i] = &trial{changes: t.changes, onText: true}
+		proofs[i] = &trial{changes: t.changes, onText: true, isProof: true}
 	}
 	x.forEach(proofs, func(t *trial) {
 		if v := x.scenarioOf(t); v != nil {
@@ -284,7 +294,7 @@ func (x *changeSearch) prove(flips []*trial) bool {
 		if x.tried.Plays += t.plays; !t.succeeds() || !sameEnding(t.view, flips[i].view) {
 			return false
 		}
-		flips[i].file = t.file
+		flips[i].file, flips[i].run = t.file, t.run
 	}
 	return true
 }

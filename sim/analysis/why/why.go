@@ -143,7 +143,7 @@ func explain(ctx context.Context, f *changeFinder, player Player) (*Answer, erro
 	if a.Unknown = f.base.NoQuorum && f.view.Outcome == terms.Open; a.Unknown {
 		a.Status = "UNKNOWN, for a technical reason"
 	}
-	a.vetoedBy = f.words.VetoedBy(told)
+	a.vetoedBy, a.misleading = f.words.VetoedBy(told), x.misleading
 	a.Technical = technical || a.Unknown
 	a.Flips, err = x.listFlips(found, cmp.Or(o.Limit, DefaultLimit), a.Technical)
 	if technical { // whom to ask is of no use until the reader knows that nobody decided this
@@ -158,6 +158,10 @@ func explain(ctx context.Context, f *changeFinder, player Player) (*Answer, erro
 	x.addFacts(a, alone, time)
 	if faults != "" {
 		a.addFact(nil, "%s", faults)
+	}
+	err = x.addOtherLists(a)
+	if err = cmp.Or(ctx.Err(), err); err != nil {
+		return nil, err
 	}
 	if !a.Technical { // technical causes come last, since they did not decide the outcome
 		slices.SortStableFunc(a.Causes, func(a, b Cause) int { return strings.Compare(string(a.Kind), string(b.Kind)) })
@@ -188,7 +192,6 @@ func (x *changeSearch) listFlips(found []*trial, limit int, technical bool) ([]F
 	for i, t := range found {
 		f := &flips[i]
 		f.trial, f.Size, f.After, f.Plays = t, len(t.changes), endingOf(t.view), t.raftRuns
-		f.shifts = t.shifts
 		f.crossed, f.Respects = x.crossingsOf(t)
 		f.refusers, f.hasLimits = x.refusersOf(t), x.hasLimits()
 		f.Respects = slices.DeleteFunc(f.Respects, func(id string) bool { return slices.Contains(f.refusers, id) })
@@ -200,14 +203,18 @@ func (x *changeSearch) listFlips(found []*trial, limit int, technical bool) ([]F
 	slices.SortStableFunc(flips, func(a, b Flip) int { return slices.Compare(a.sortKey(technical), b.sortKey(technical)) })
 	listed, trials := []Flip{}, []*trial{}
 	groups := x.words.groupFlips(flips)
-	for _, g := range groups[:min(limit, len(groups))] {
-		listed = append(listed, g.flips...)
-	}
-	for _, f := range listed {
-		trials = append(trials, f.trial)
+	groups = groups[:min(limit, len(groups))]
+	for _, g := range groups {
+		for _, f := range g.flips {
+			trials = append(trials, f.trial)
+		}
 	}
 	if !x.prove(trials) {
 		return nil, errNotProved
+	}
+	for _, g := range groups {
+		x.addTables(g.flips)
+		listed = append(listed, g.flips...)
 	}
 	for i := range listed {
 		x.addPlaces(&listed[i])

@@ -49,27 +49,6 @@ func (r *Run) shiftsOf(plan string) (all []Shift) {
 	return all
 }
 
-// ShiftsByChange lists the answers of a script that count for another version after a change of the file.
-// A change can move a step, so isSameStep tells which moves of the two runs belong together.
-func ShiftsByChange(changed, base *sim.Report, plan string, isSameStep func(a, b *sim.Played) bool) (all []Shift) {
-	before := countedAnswers(base, plan)
-	var moved []countedAnswer
-	for _, a := range countedAnswers(changed, plan) {
-		isKept := func(x countedAnswer) bool { return x.version == a.version && isSameStep(x.Played, a.Played) }
-		if i := slices.IndexFunc(before, isKept); i >= 0 {
-			before = slices.Delete(before, i, i+1)
-		} else if !a.Fate.AfterVote || a.Verb == terms.VerbConsent { // a late consent still binds
-			moved = append(moved, a)
-		}
-	}
-	for _, a := range moved {
-		if i := slices.IndexFunc(before, func(x countedAnswer) bool { return isSameStep(x.Played, a.Played) }); i >= 0 {
-			all = append(all, Shift{a.Move, a.version, before[i].version})
-		}
-	}
-	return all
-}
-
 // IsStale reports whether a capital answered an old text, because a fault had kept the new one from it.
 func (h *Hindrance) IsStale() bool { return h.Is == MissedAmendment || h.Is == MissedProposal }
 
