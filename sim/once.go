@@ -19,6 +19,9 @@ func (r *runner) wouldWait(c *capital) bool {
 // holdBack reports a try that has failed, and gives the move up if that was its only one.
 func (r *runner) holdBack(c *capital, p *pending, sent bool) {
 	r.reportWait(c, p, r.whyNotRecorded(c), sent)
+	if !p.isTriedOnce() && slices.Contains(r.inVain.move, c) && r.dependsOnChance(c) {
+		p.played.OutOfTries = true
+	}
 	if p.isTriedOnce() {
 		p.played.GivenUp, p.wasConnected = true, r.canRecord(c)
 		c.queue = slices.DeleteFunc(c.queue, func(other *pending) bool { return other == p })

@@ -212,19 +212,32 @@ func (w Words) Cause(p *account.Plan) string {
 	if p.Cause == account.MaybeFault && len(p.Deciding) > 0 {
 		return w.Hindered(p.Deciding)
 	}
+	clause := w.directCause(p)
+	if others := p.Indirect(); len(others) > 0 {
+		clause = w.Failures(others) + changedCourse + ", and " + clause
+	}
+	return clause + eachEnough(p)
+}
+
+// directCause is [Words.Cause] without the faults that hindered none of the deciding moves.
+func (w Words) directCause(p *account.Plan) string {
 	direct := p.Behind(p.Deciding)
 	subject := w.Failures(direct) + only(p.Share == account.AllNeeded, w.Jointly(direct))
 	if p.Culprits == nil && len(w.book.Failures()) > 1 {
 		subject = "technical faults"
 	}
 	if len(p.Deciding) == 0 {
-		return subject + changedCourse + eachEnough(p)
+		return subject + effectWithoutMoves(p)
 	}
-	clause := w.hindered(subject, direct, p.Deciding)
-	if others := p.Indirect(); len(others) > 0 {
-		clause = w.Failures(others) + changedCourse + ", and " + clause
+	return w.hindered(subject, direct, p.Deciding)
+}
+
+// effectWithoutMoves says what faults did to a plan that has no deciding moves.
+func effectWithoutMoves(p *account.Plan) string {
+	if p.Overdue {
+		return " kept the vote from closing"
 	}
-	return clause + eachEnough(p)
+	return changedCourse
 }
 
 // mostInLastLine is how many faults the last line of a report names. It counts more.
@@ -251,7 +264,7 @@ func (w Words) shortCause(p *account.Plan) string {
 	}
 	subject := text.Count(n, "fault") + only(p.Share == account.AllNeeded, " together")
 	if len(p.Deciding) == 0 {
-		return subject + changedCourse + eachEnough(p)
+		return subject + effectWithoutMoves(p) + eachEnough(p)
 	}
 	if direct := countSteps(p.Behind(p.Deciding)); p.Cause == account.Fault && direct < n {
 		subject += changedCourse + ", and " + strconv.Itoa(direct) + " of them"

@@ -66,6 +66,9 @@ func nodeNotes(run *Run) (lines []Line) {
 	if r.Unsettled > 0 {
 		say("Parley stopped waiting for Raft %s, and went on with the script.", text.Count(r.Unsettled, "time"))
 	}
+	if moves := w.outOfTries(r); moves != "" {
+		say("Parley gave up on %s after repeated message losses. Another seed can give a different result.", moves)
+	}
 	if r.NoQuorum || len(r.Voteless) > 0 {
 		say("%s", w.noQuorum(r))
 	}
@@ -93,4 +96,18 @@ func (w Words) noQuorum(r *sim.Report) string {
 		return "At the end a majority of the voting nodes was connected, but could not commit, so nothing more could be recorded." + technical
 	}
 	return "At the end no majority of the voting nodes was connected, so nothing more could be recorded." + technical
+}
+
+// outOfTries names the moves that were late or lost because their retries on lossy links ran out.
+func (w Words) outOfTries(r *sim.Report) string {
+	var moves []string
+	for _, it := range r.Timeline {
+		if m := it.Move; it.Kind == sim.ItemWaiting && m.OutOfTries && (!m.Fate.HasEnded() || m.Fate.Ended > m.Fate.Made) {
+			moves = append(moves, w.WhoseAmid(m.Capital)+" "+MoveNoun(&m.Move))
+		}
+	}
+	if len(moves) > mostNamed {
+		return text.Count(len(moves), "move")
+	}
+	return text.Join(moves, "and")
 }

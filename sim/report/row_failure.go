@@ -1,10 +1,12 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
-	"slices"
+	"reflect"
 
 	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
@@ -18,6 +20,7 @@ type failure struct {
 	finding
 	plan      *account.Plan // that it is about; can be nil
 	isByFault bool          // it holds without faults
+	state     string        // what it expects of the plan, if the line "Result" shows all that it tests: "to be adopted"
 
 	onNodes *scenarios.Expectation // the part that has failed, if it reads nodes
 }
@@ -32,7 +35,7 @@ func (d *diagnosis) failures() (all []failure) {
 		facts := f.Facts
 		if all := d.run.Scenario.Expect; f.index < len(all) {
 			part := surprise.Deciding(&all[f.index], facts)[0]
-			facts = part.Facts
+			facts, x.state = part.Facts, expectedState(&all[f.index])
 			if len(part.Nodes) > 0 { // the fate of the plan does not explain a copy
 				facts, x.onNodes = nil, part.Expectation
 			}
@@ -47,24 +50,45 @@ func (d *diagnosis) failures() (all []failure) {
 	return all
 }
 
+// expectedState words an expectation that tests only how a plan ends. For any other, it returns "".
+func expectedState(e *scenarios.Expectation) string {
+	bare := scenarios.Expectation{Pos: e.Pos, Text: e.Text, Plan: e.Plan, Outcome: e.Outcome, Agreement: e.Agreement}
+	if !reflect.DeepEqual(*e, bare) || e.Outcome != "" && e.Agreement != "" {
+		return ""
+	}
+	return expectedStates[cmp.Or(string(e.Outcome), string(e.Agreement))]
+}
+
+var expectedStates = map[string]string{
+	string(terms.Open):       "to be open",
+	string(terms.Adopted):    "to be adopted",
+	string(terms.Rejected):   "to be rejected",
+	string(terms.Vetoed):     "to be vetoed",
+	string(terms.Lapsed):     "to lapse",
+	string(terms.Withdrawn):  "to be withdrawn",
+	string(scenarios.Failed): "to fail",
+	string(terms.InForce):    "to be in force",
+	string(terms.Expired):    "to expire",
+	string(terms.Collapsed):  "to collapse",
+}
+
 // failures writes each failed expectation and check. It repeats nothing that the rows or the result have.
 func (p *page) failures(d *diagnosis, all []failure) {
 	run := d.run
-	for i, f := range all {
-		mark := marks[run.statusOf(&f.finding)]
-		want, got := p.words.Finding(run.Report, f.index)
+	for i := range all {
 		p.Gap()
-		p.Line(p.Styled(mark.look, text.Pad(mark.word, rows.LabelWidth, false)+run.placeOf(&f.finding))) // whole, for an editor
-		p.label("Want", want)
-		p.label("Got", got)
-		if f.index < len(run.Scenario.Expect) {
-			p.label("Note", each(d.warnings(&run.Scenario.Expect[f.index]), func(c cause) string { return c.Text })...)
-		}
-		isTold := slices.ContainsFunc(all[:i], func(other failure) bool { return other.plan == f.plan })
-		p.label(run.faultsLabel(), p.faultsBehind(d, &f, isTold)...)
+		p.failure(d, &all[i])
 	}
 	if all != nil && !run.Report.ProgramFailed() {
-		p.label("Next", run.nextCommand(&all[0]))
+		purpose, command := run.nextCommand(&all[0])
+		if line := purpose + `, run "` + command + `".`; command == "" {
+			p.label("", purpose+", add --verbose.")
+		} else if p.fitsAfterLabel(line) {
+			p.label("", line)
+		} else {
+			p.label("", purpose+", run:")
+			p.Line(text.Pad("", rows.LabelWidth, false) + level + text.Clean(command)) // whole, to be copied
+		}
 	}
 	for _, c := range run.Report.Checks {
 		if !c.Held && !run.NoMachines {
@@ -74,38 +98,58 @@ func (p *page) failures(d *diagnosis, all []failure) {
 	}
 }
 
-// faultsBehind says what faults have to do with a failure.
-func (p *page) faultsBehind(d *diagnosis, f *failure, isPlanTold bool) (lines []string) {
-	if f.plan != nil && !isPlanTold {
-		lines = without(p.words.faultsIn(d, f.plan), []string{""})
+func (p *page) fitsAfterLabel(line string) bool { return rows.LabelWidth+text.Columns(line) <= p.Width }
+
+func (p *page) failure(d *diagnosis, f *failure) {
+	run := d.run
+	want, got := p.words.Finding(run.Report, f.index)
+	want = "expected: " + want
+	if f.state != "" && f.plan != nil {
+		want, got = text.OneLine("expected "+p.words.Plan(f.plan.View.ID)+" "+f.state), ""
 	}
-	_, isKnown := d.holdsWithoutFaults(&f.finding)
-	switch {
-	case f.isByFault:
-		return append(lines, "Without faults, this expectation would hold.")
-	case len(lines) > 0 && f.plan.Cause != account.Fault:
-	case isKnown && (f.plan == nil || f.plan.Cause != account.MaybeFault):
-		return append(lines, "Without faults, this expectation would fail, too.")
-	case len(d.words.book.Failures()) == 0 && !d.run.NoMachines:
-		return []string{"none was played"}
+	mark, head := marks[run.statusOf(&f.finding)], run.placeOf(&f.finding)+":" // never wrapped, for an editor
+	if p.fitsAfterLabel(head + " " + want) {
+		head, want = head+" "+want, ""
 	}
-	return lines
+	p.Line(p.Styled(mark.look, text.Pad(mark.word, rows.LabelWidth, false)+head))
+	p.label("", want)
+	p.label("Got", got)
+	if f.index < len(run.Scenario.Expect) {
+		p.label("Note", each(d.warnings(&run.Scenario.Expect[f.index]), func(c cause) string { return c.Text })...)
+	}
+	p.label("", d.faultsBehind(f))
 }
 
-// nextCommand returns the command that says more about a failure.
-func (r *Run) nextCommand(f *failure) string {
+// faultsBehind says what faults have to do with a failure, unless the line "Faults" of its plan has said that.
+func (d *diagnosis) faultsBehind(f *failure) string {
+	_, isKnown := d.holdsWithoutFaults(&f.finding)
+	showsFaultless := f.plan != nil && f.plan.Cause == account.Fault && d.known.Counterpart(f.plan) == d.ideal
+	switch {
+	case f.isByFault:
+		return only(f.state == "" || !showsFaultless, "Without faults, this expectation would hold.")
+	case isKnown && (f.plan == nil || f.plan.Cause != account.MaybeFault):
+		return "Without faults, this expectation would fail, too."
+	case len(d.words.book.Failures()) == 0 && !d.run.NoMachines && !d.run.Report.ProgramFailed():
+		return "The run had no faults."
+	}
+	return ""
+}
+
+// nextCommand returns the command that says more about a failure, and what for. The command is "" if there is none.
+func (r *Run) nextCommand(f *failure) (purpose, command string) {
+	const forLogs, forChanges = "To see each node's log", "To see what would change the outcome"
 	plan, hasLogs := f.plan, f.onNodes != nil && r.canBeNamed() && r.hasIndexes()
 	switch {
 	case hasLogs && f.onNodes.At != nil:
-		return r.command("log") + " --when " + child.Quote(r.Scenario.WriteTime(f.onNodes.At.Min))
+		return forLogs, r.command("log") + " --when " + child.Quote(r.Scenario.WriteTime(f.onNodes.At.Min))
 	case hasLogs:
-		return r.command("log")
+		return forLogs, r.command("log")
 	case !r.canBeNamed() || plan == nil || !r.hasIndexes():
-		return "add --verbose for the whole story"
+		return "To see the run in full", ""
 	case len(r.Scenario.Plans) > 1:
-		return r.command("why") + " --plan " + child.Quote(plan.View.ID)
+		return forChanges, r.command("why") + " --plan " + child.Quote(plan.View.ID)
 	}
-	return r.command("why")
+	return forChanges, r.command("why")
 }
 
 // canBeNamed reports whether another command can play the same run from the name of its file.

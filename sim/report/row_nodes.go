@@ -20,7 +20,7 @@ func lookOfNodes(it *sim.Item) text.Look {
 func (w Words) ofNodes(it *sim.Item) string {
 	switch {
 	case it.Kind == sim.ItemElection:
-		return fmt.Sprintf("Raft: %s node leads, term %d", w.WhoseAmid(it.Capital), it.RaftTerm)
+		return "Raft: " + w.elected(it)
 	case it.Kind == sim.ItemProgram:
 		return w.Whose(it.Capital) + " program has failed, so the run ends here: " + it.Text
 	case it.Kind == sim.ItemUnsettled:
@@ -39,6 +39,10 @@ func (w Words) ofNodes(it *sim.Item) string {
 		return "repair: " + w.happening(it.Fault)
 	}
 	return "fault: " + w.happening(it.Fault)
+}
+
+func (w Words) elected(it *sim.Item) string {
+	return fmt.Sprintf("%s node leads, term %d", w.WhoseAmid(it.Capital), it.RaftTerm)
 }
 
 // What a fault or a repair does: to nodes, and to links.

@@ -49,6 +49,9 @@ func (t *runTeller) item(it *sim.Item) (all []rows.Row) {
 	default:
 		all = []rows.Row{{Kind: rows.Nodes, At: t.at(it.At), What: t.ofNodes(it), Look: lookOfNodes(it)}}
 		all[0].Hint = t.hints.take(it.Pos, "")
+		if it.Kind == sim.ItemElection {
+			all[0].Elected = t.elected(it)
+		}
 		if it.Kind == sim.ItemUnsettled {
 			if t.toldUnsettled {
 				all[0].What = "Raft: " + it.Text

@@ -10,7 +10,7 @@ import (
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
-// Stream words a run like [Text], but while it is under way, and so without folds. It serves the parley command.
+// Stream words a run like [Text], but while it is under way, and so folds no moves. It serves the parley command.
 type Stream struct {
 	options Options
 	run     *Run
@@ -63,14 +63,17 @@ func (s *Stream) Head(own string) string {
 // News returns the rows that it has not returned before.
 func (s *Stream) News() string {
 	p := s.page()
+	var news []rows.Row
 	for _, it := range s.run.Report.Timeline[len(s.told):] {
 		s.told = append(s.told, keyOfItem(&it))
-		s.print(p, s.teller.item(&it))
+		news = append(news, s.teller.item(&it)...)
 	}
+	s.print(p, news)
 	return p.String()
 }
 
 func (s *Stream) print(p *page, all []rows.Row) {
+	all = rows.FoldElections(all)
 	for i := range all {
 		s.printer.Print(p.Page, &all[i])
 	}
@@ -83,14 +86,15 @@ func (s *Stream) End(run *Run, own string) string {
 	for _, key := range s.told {
 		told[key]++
 	}
+	var news []rows.Row
 	for _, it := range s.run.Report.Timeline {
 		if key := keyOfItem(&it); told[key] > 0 {
 			told[key]--
 		} else {
-			s.print(last, s.teller.item(&it))
+			news = append(news, s.teller.item(&it)...)
 		}
 	}
-	s.print(last, s.teller.unended())
+	s.print(last, append(news, s.teller.unended()...))
 	d := diagnose(run)
 	result.rowsResult(d)
 	result.Gap()

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
@@ -76,11 +77,20 @@ func Text(w io.Writer, run *Run, o Options) error {
 		p.rows(d)
 		p.rowsResult(d)
 	}
-	if !run.NoMachines || run.Status() != sim.StatusHeld {
+	if run.needsLastLine() {
 		p.Gap()
 		p.verdict(run, d)
 	}
 	return p.writeTo(w)
+}
+
+func (r *Run) needsLastLine() bool {
+	status := r.Status()
+	if status == sim.StatusHeld {
+		return !r.NoLastLine && !r.NoMachines
+	}
+	isStated := slices.ContainsFunc(r.findings(), func(f finding) bool { return r.statusOf(&f) == status })
+	return !r.NoLastLine || !isStated
 }
 
 // rows writes the table of a finished run.

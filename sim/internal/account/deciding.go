@@ -99,11 +99,14 @@ func (f *Failure) strikesOnTheWay(moves []Hindrance) bool {
 	})
 }
 
-// KeptFrom returns the moves that give a plan its fate in another run, and that faults kept from that in this one.
-func KeptFrom(r, other *sim.Report, plan string) []Hindrance {
-	b := New(&r.Scenario.Charter)
-	b.Know(RunOf(r.Scenario, r))
-	return b.deciding(planIn(r, plan), []*sim.Report{other})
+// Counterpart returns the run to compare with, for a plan whose fate a fault has changed: the run without the
+// culprits if one replay singles them out, and otherwise the run without any fault.
+func (r *Run) Counterpart(p *Plan) *sim.Report {
+	if p.WithoutCulprits == nil {
+		return r.Faultless()
+	}
+	c, _ := r.culpritsOf(context.Background(), nil, planIn(r.report, p.View.ID)) // addDeciding has played it
+	return c.without[0]
 }
 
 // deciding returns the moves that count for a plan in some replays, and that a fault kept from that in the run.

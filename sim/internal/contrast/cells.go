@@ -21,6 +21,9 @@ func (x *comparison) rowOf(p *pair) Row {
 			r.Due = m.Fate.Due
 		}
 	}
+	if m := p.moves[Changed]; m.isStalled() && !m.Fate.IsWithheld() {
+		r.Delay = &Delay{From: max(m.Fate.Due, m.Fate.Made), By: x.runs[Changed].known.Delaying(m.Played)}
+	}
 	return r
 }
 

@@ -61,6 +61,14 @@ type Row struct {
 	Trigger *Trigger           // nil unless a move triggers its step, and that happens at another time or in only one run
 	Shared  []*account.Failure // the faults of both runs that delay it in the base run
 	Due     terms.Instant      // in the base run; set only with Shared
+
+	Delay *Delay // nil unless faults delay each of the moves in the changed run, from the same time on
+}
+
+// Delay is how faults hold up the moves of a row.
+type Delay struct {
+	From terms.Instant // when the moves were made
+	By   []*account.Failure
 }
 
 // Trigger is the move that a step of the script waits for.

@@ -19,11 +19,19 @@ func foldInto(rows []Row, r Row) []Row {
 		hasCapital := slices.ContainsFunc(old.Moves, func(x *terms.Move) bool { return x.Capital == m.Capital })
 		hasSameNotes := old.Due == r.Due && reflect.DeepEqual(old.Trigger, r.Trigger) && slices.Equal(old.Shared, r.Shared)
 		if isSameMove && !hasCapital && hasSameNotes && old.IsEdited == r.IsEdited && reflect.DeepEqual(old.Cells, r.Cells) {
+			old.Delay = commonDelay(old.Delay, r.Delay)
 			old.Moves, old.IsDirect = append(old.Moves, m), old.IsDirect || r.IsDirect
 			return rows
 		}
 	}
 	return append(rows, r)
+}
+
+func commonDelay(a, b *Delay) *Delay {
+	if a == nil || b == nil || a.From != b.From {
+		return nil
+	}
+	return &Delay{From: a.From, By: slices.Concat(a.By, b.By)}
 }
 
 // foldUnmade folds the rows that count in one run, and were never made or waited in vain in the other.

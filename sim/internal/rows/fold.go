@@ -9,8 +9,9 @@ import (
 )
 
 const (
-	leastEqual   = 4 // moves in a row that become one
-	mostVersions = 7 // of a bargained plan that are all shown
+	leastEqual     = 4 // moves in a row that become one
+	leastElections = 3 // in a row that become one
+	mostVersions   = 7 // of a bargained plan that are all shown
 )
 
 // Fold shortens a table. bargained has the last version of each plan whose texts policies have offered.
@@ -21,6 +22,27 @@ func Fold(all []Row, bargained map[string]int) (folded []Row) {
 			row, n = foldVersions(all[:middle]), middle
 		} else if equal := countEqual(all); equal >= leastEqual {
 			row, n = foldEqual(all[:equal]), equal
+		}
+		folded, all = append(folded, row), all[n:]
+	}
+	return FoldElections(folded)
+}
+
+// FoldElections makes one row of each series of elections. Lossy links can cause hundreds.
+func FoldElections(all []Row) (folded []Row) {
+	for len(all) > 0 {
+		row, n := all[0], 0
+		for n < len(all) && all[n].Elected != "" {
+			n++
+		}
+		if n < leastElections {
+			n = 1
+		} else {
+			last, until := &all[n-1], ""
+			if last.At != row.At {
+				until = " up to " + text.Unbroken(last.At.String())
+			}
+			row.What = fmt.Sprintf("Raft: %d elections%s; then %s", n, until, last.Elected)
 		}
 		folded, all = append(folded, row), all[n:]
 	}

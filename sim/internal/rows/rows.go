@@ -45,6 +45,7 @@ type Row struct {
 	// These allow a fold. They are empty for a move that was delayed or refused.
 	Many    string // What, for several capitals
 	Bargain Draft  // the version that a policy offers or answers
+	Elected string // of an election, its result: "North's node leads, term 2"
 }
 
 // When is the time of a row.

@@ -273,9 +273,10 @@ func printRuns(e *console.Env, c *cli.Context, sources []*inputs.Source, runs []
 		}
 	}
 	err := console.WriteFile(c.String("junit"), func(w io.Writer) error { return report.JUnit(w, runs) })
+	isOneFile := c.NArg() <= 1 && !IsFolder(c.Args().First())
 	if c.Bool("json") {
 		v := report.JSON(runs)
-		if len(runs) == 1 && (c.NArg() > 1 || IsFolder(c.Args().First())) { // the shape must not depend on how many files a folder has
+		if len(runs) == 1 && !isOneFile { // the shape must not depend on how many files a folder has
 			v = []any{v}
 		}
 		for i, s := range sources {
@@ -297,6 +298,7 @@ func printRuns(e *console.Env, c *cli.Context, sources []*inputs.Source, runs []
 			runs[i].Source = string(sources[i].Text)
 			whole[i].Source = runs[i].Source
 		}
+		runs[i].NoLastLine = isOneFile && !e.Style(c).Piped
 		err = errors.Join(err, report.Text(e.Stdout, &runs[i], e.Style(c)))
 		untold := printSurprises(c.Context, e, sources[i], &whole[i])
 		if !c.IsSet("for") { // a warning can quote a limit

@@ -1,0 +1,83 @@
+package report_test
+
+import (
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report"
+)
+
+const proposedTruce = `format: 2
+capitals: [north, south, isle]
+procedure: {rule: unanimous, window: 5d}
+plans: {truce: {terms: {buffer: 20 km}}}
+script:
+  - {at: day 1, propose: truce, by: isle}
+`
+
+const southIsLate = proposedTruce + `  - {at: day 2, isolate: south, for: 5d}
+  - {at: day 3, consent: truce, by: [north, south]}
+`
+
+func TestTheLinesBelowTheRows(t *testing.T) {
+	silent := strings.Replace(proposedTruce, "5d}", "5d, silence: consent}", 1)
+	for name, x := range map[string]struct{ file, has, lacks string }{
+		"one move": {southIsLate,
+			`LAPSED on day 6, with 2 of the 3 consents needed\nFaults .*partition \(test.yaml:7\) delayed South's consent ` +
+				`from day 3 to day 7, 1 day past the deadline\.\n +Without the partition, v1 would have been adopted on day 3`, `THIS RUN|Why`},
+		"a reaction": {proposedTruce + `  - {at: day 2, crash: south, for: 7d}
+  - {at: day 2, veto: truce, by: south}
+  - {when: {recorded: veto}, amend: truce, set: {buffer: 10 km}, by: isle}
+  - {at: day 4, consent: truce, by: [north, south]}
+`, `Faults .*delayed South's veto from day 2 to day 9.*\n\n +WITHOUT THE FAULT +THIS RUN\n(?s:.*)Isle's amendment +day 2 +not made`,
+			`earlier events`},
+		"no quorum": {silent + "  - {at: day 2, crash: [north, south]}\n", `Faults .*no quorum`, `earlier events`},
+		"a failed expectation": {southIsLate + "expect: [{plan: truce, outcome: adopted}]",
+			`FAILED  test.yaml:9: expected truce to be adopted\n.*"parley why test.yaml"\.\n$`, `(?s)FAIL.*FAIL|Got|Expect`},
+		"one of two": {southIsLate + "expect: [{plan: truce, outcome: lapsed}, {at: day 4, plan: truce, outcome: adopted}]",
+			`(?s)Expect  the run meets 1 of 2.*Got +truce: OPEN`, `(?s)FAIL.*FAIL`},
+		"a pass": {southIsLate + "expect: [{plan: truce, outcome: lapsed}]", `PASS.*\n$`, `held  `},
+		"no more tries": {strings.Replace(southIsLate, "isolate: south", "drop: south, rate: 97%", 1),
+			`gave up on South's consent after repeated message losses\. Another seed`, `North's consent after`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			run := playOnMachines(t, x.file)
+			run.NoLastLine = true
+			got := text(t, run, report.Options{Width: 200})
+			if !regexp.MustCompile(x.has).MatchString(got) || regexp.MustCompile(x.lacks).MatchString(got) {
+				t.Errorf("want %s, and not %s:\n%s", x.has, x.lacks, got)
+			}
+		})
+	}
+}
+
+func TestTheLastLineStaysIfOnlyItHasTheStatus(t *testing.T) {
+	run := playOnMachines(t, southIsLate)
+	run.NoLastLine, run.NoMachines, run.Report.Checks[0].Held = true, true, false
+	if got := text(t, run, wideRows); !strings.Contains(got, "a check failed") {
+		t.Errorf("nothing says that the run failed:\n%s", got)
+	}
+}
+
+func TestFoldedElectionsAreAllCounted(t *testing.T) {
+	run := playOnMachines(t, strings.Replace(southIsLate, "isolate: south", "drop: everyone, rate: 50%", 1)+"seed: 4\n")
+	elections, last := 0, ""
+	for _, it := range run.Report.Timeline {
+		if it.Kind == sim.ItemElection {
+			elections++
+			last = fmt.Sprintf("%s's node leads, term %d ", run.Scenario.Charter.Name(it.Capital), it.RaftTerm)
+		}
+	}
+	got, shown := text(t, run, report.Options{Width: 200}), 0
+	for _, row := range regexp.MustCompile(`Raft: (\d*).* node leads`).FindAllStringSubmatch(got, -1) {
+		n, _ := strconv.Atoi(row[1])
+		shown += max(n, 1)
+	}
+	if elections < 60 || shown != elections || strings.Count(got, "\n") > 60 || !strings.Contains(got, last) {
+		t.Errorf("want a short report of %d elections, after which %s:\n%s", elections, last, got)
+	}
+}
