@@ -92,7 +92,7 @@ func (t contraster) changedBy(p *account.Plan) (clause string, named []*account.
 	switch {
 	case r != nil && len(p.Deciding) == 0:
 		named = slices.DeleteFunc(slices.Clone(r.Delay.By), func(f *account.Failure) bool { return !isOfSteps(p.Culprits)(f) })
-	case r != nil:
+	case r != nil && r.Cells[contrast.Changed].State != contrast.Uncommitted: // otherwise the row has no time to add
 		named = p.Behind(p.Deciding)
 	case len(p.Deciding) > 0:
 		return t.directCause(p), p.Behind(p.Deciding)
