@@ -37,11 +37,14 @@ type Step struct {
 	Then string           // the keys of a step that follows, if this one has made a text
 }
 
-// NewScript returns a script without typed steps.
-func NewScript(own *scenarios.Scenario, text []byte, seed int64, keep string) (s Script, err error) {
+// NewScript returns a script with the steps of --with, and no typed ones.
+func NewScript(own *scenarios.Scenario, text []byte, seed int64, keep string, with ...string) (s Script, err error) {
 	s = Script{Own: own, Text: text, Seed: seed, Keep: keep, Played: own}
 	_, s.hasHorizon = scenarios.Locate(own.File, text).Written("horizon")
-	if keep != "" {
+	if len(with) > 0 {
+		s.Steps = with
+		err = s.read()
+	} else if keep != "" {
 		_, err = s.rewrite(text)
 	}
 	return s, err
@@ -108,7 +111,7 @@ func (s *Script) rewrite(text []byte) (*scenarios.Scenario, error) {
 			return nil, err
 		}
 	}
-	return s.edit(s.pinnedDelays(kept))
+	return s.edit(s.pinnedTimes(kept))
 }
 
 func (s *Script) edit(edits []scenarios.Edit) (_ *scenarios.Scenario, err error) {
@@ -118,13 +121,24 @@ func (s *Script) edit(edits []scenarios.Edit) (_ *scenarios.Scenario, err error)
 	return scenarios.Parse(s.Keep, []byte(s.Kept))
 }
 
-// pinnedDelays keeps the delays of steps that have moved, since a delay is drawn by its line.
-func (s *Script) pinnedDelays(kept *scenarios.Scenario) (edits []scenarios.Edit) {
-	for i := range s.Own.Script {
-		_, drawn := policy.DrawStep(s.Seed, &s.Own.Script[i], i)
-		if _, now := policy.DrawStep(s.Seed, &kept.Script[i], i); now != drawn {
-			path := []string{"script", strconv.Itoa(i), "after"}
-			edits = append(edits, scenarios.Edit{Path: path, Values: []string{drawn.String()}, Alone: true})
+// pinnedTimes keeps the random times of steps that have moved, since those are drawn by a step's index and line.
+func (s *Script) pinnedTimes(kept *scenarios.Scenario) (edits []scenarios.Edit) {
+	pin := func(step int, key, value string) {
+		edits = append(edits, scenarios.Edit{Path: []string{"script", strconv.Itoa(step), key}, Values: []string{value}, Alone: true})
+	}
+	own := 0
+	for i := range kept.Script {
+		at, after := policy.DrawStep(s.Seed, &s.Played.Script[i], i)
+		if !slices.ContainsFunc(s.Played.Added, func(a scenarios.Added) bool { return a.Index == i }) {
+			at, after = policy.DrawStep(s.Seed, &s.Own.Script[own], own) // a typed plan has moved its line in Played, too
+			own++
+		}
+		keptAt, keptAfter := policy.DrawStep(s.Seed, &kept.Script[i], i)
+		if keptAt != at {
+			pin(i, "at", kept.WriteTime(at))
+		}
+		if keptAfter != after {
+			pin(i, "after", after.String())
 		}
 	}
 	return edits

@@ -163,6 +163,7 @@ func newReader(file string, in io.Reader) (*Reader, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: the scenario in this file has an error (if another version of parley wrote the file, use that version): %w", file, err)
 	}
+	s.SetAdded(h.Added)
 	if h.Shard != "" {
 		r.Shard, err = ParseShard(h.Shard)
 	}
@@ -286,11 +287,14 @@ func Merge(readers []*Reader, emit func(*Result) error) error {
 // differences says why two files are not from the same sweep, for example "--vary and --seed".
 func differences(a, b *Reader) string {
 	x, y := &a.Sweep.Config, &b.Sweep.Config
+	sameSteps := slices.Equal(x.addedSteps(), y.addedSteps()) // other steps also give another text
 	var all []string
 	for _, part := range []struct {
 		name string
 		same bool
-	}{{"the version of parley or Go", x.Version == y.Version && a.Sweep.first == b.Sweep.first}, {"the scenario", x.Text == y.Text}, {"--vary", slices.Equal(x.Vary, y.Vary)}, {"--seed", x.Seed == y.Seed},
+	}{{"the version of parley or Go", x.Version == y.Version && a.Sweep.first == b.Sweep.first},
+		{"the scenario", x.Text == y.Text || !sameSteps}, {"--with", sameSteps},
+		{"--vary", slices.Equal(x.Vary, y.Vary)}, {"--seed", x.Seed == y.Seed},
 		{"--runs", x.Runs == y.Runs}, {"--direct", x.Direct == y.Direct}, {"the number of shards", a.Shard.parts() == b.Shard.parts()}} {
 		if !part.same {
 			all = append(all, part.name)

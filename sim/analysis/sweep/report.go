@@ -55,6 +55,9 @@ func (s *Summary) Report() []chart.Section {
 		para(chart.Plain, "%s%s runs %s. Their inputs are drawn from seed %d. Number of different combinations of inputs: %s.", part, withCommas(s.Runs), on, s.Seed, distinct),
 		para(chart.Plain, "Varied: %s.", strings.Join(s.Vary, "; ")),
 	}
+	if len(s.added) > 0 {
+		blocks = append(blocks, para(chart.Plain, "Added to the script: %s.", strings.Join(s.added, "; ")))
+	}
 	if len(s.Amended) > 0 {
 		blocks = append(blocks, para(chart.Unsure, "These varied terms keep their value only until an amendment in the script changes them: %s.", strings.Join(s.Amended, "; ")))
 	}

@@ -36,6 +36,8 @@ type Summary struct {
 	Measure      string       `json:"measure"`              // what the Value of a [Dependence] is, in words
 	Permutations int          `json:"permutations"`         // how many permutations each p-value comes from; 0: it comes from a chi-squared test
 	Machines     []Dependence `json:"technical_depends_on"` // how much the technical outcome depends on each input; the strongest first
+
+	added []string // the steps of --with
 }
 
 // OutcomeShare is how often an outcome was seen.
@@ -259,6 +261,7 @@ func (m *Sum) Summary() *Summary {
 		Expectations: sharesOf(m.expected, []string{Held, NotHeld, Unjudged}, m.Played), Plans: []PlanSummary{}, Inputs: []InputSummary{}, Amended: w.amended(),
 		AtLeast: len(m.seen) == maxDistinct, Interval: "95 % Wilson interval", Measure: "uncertainty coefficient (Theil), less what chance gives",
 		Machines: m.dependences(m.machines, "machines", true)}
+	s.added = w.addedSteps()
 	if w.first {
 		s.Permutations = firstPermutations
 	}

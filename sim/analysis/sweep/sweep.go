@@ -33,6 +33,15 @@ type Config struct {
 	Seed     int64    `json:"seed"`     // seed of the sweep, from which the values of all inputs are drawn
 	Runs     int      `json:"runs"`     // number of runs of the whole sweep, even if the sweep is played in parts
 	Direct   bool     `json:"direct"`   // true: play on the state machine alone, without Raft
+
+	Added []scenarios.Added `json:"added,omitempty"` // the steps of Text that come from --with
+}
+
+func (c *Config) addedSteps() (all []string) {
+	for _, a := range c.Added {
+		all = append(all, a.Text)
+	}
+	return all
 }
 
 // Sweep is a checked configuration and its scenario. Several goroutines may use it, since it never

@@ -17,6 +17,7 @@ func (w *Sweep) fileOf(run int) (*faultfile.File, error) {
 	want := w.Variant(run)
 	file, err := faultfile.Read(w.Text)
 	if err == nil {
+		file.Scenario.SetAdded(w.Added)
 		file, err = file.Fixed(want.Seed)
 	}
 	if err != nil {

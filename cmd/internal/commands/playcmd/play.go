@@ -1,6 +1,7 @@
 package playcmd
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -62,7 +63,7 @@ func PlayCommand(e *console.Env, app func() *cli.App) *cli.Command {
 	return &cli.Command{
 		Name: "play", Usage: "step through a scenario, adding your own moves and faults", ArgsUsage: "FILE",
 		Description: playDescription,
-		Flags: console.WithText(console.SeedFlag(),
+		Flags: console.WithText(console.SeedFlag(), inputs.WithFlag(),
 			&cli.StringFlag{Name: "keep", Usage: "save the scenario, with the steps that you type, to the new file `F`"}),
 		Action: func(c *cli.Context) error { return playByHand(e, c, app) },
 	}
@@ -120,7 +121,8 @@ func newPlayer(e *console.Env, c *cli.Context, app func() *cli.App) (*player, er
 	if err != nil {
 		return nil, err
 	}
-	script, err := play.NewScript(s.Scenario, s.Text, console.SeedOf(c, s.Scenario), c.String("keep"))
+	own := cmp.Or(s.Original, s)
+	script, err := play.NewScript(own.Scenario, own.Text, console.SeedOf(c, s.Scenario), c.String("keep"), c.StringSlice("with")...)
 	if err != nil {
 		return nil, console.Usagef("play: %s cannot be kept: %v", s.File, err)
 	}

@@ -59,6 +59,9 @@ func LogCommand(e *console.Env) *cli.Command {
 				Action: console.CheckValue("to", "an index from 1 on", func(n uint64) bool { return n >= 1 && n < 1<<63 })},
 			connect.WatchFlag("show a cluster's logs again whenever they change"))...),
 		Action: func(c *cli.Context) error {
+			if c.NArg() > 1 {
+				e.PrintErr("parley: warning: log reads one file, so it ignores %q", strings.Join(c.Args().Tail(), " "))
+			}
 			if c.NArg() > 0 {
 				return logOfFile(e, c)
 			}

@@ -53,6 +53,7 @@ func SweepCommand(e *console.Env) *cli.Command {
 			&cli.StringSliceFlag{Name: "vary", Usage: "vary `SPEC`; can be repeated", DefaultText: "seed"},
 			console.BoolFlag("direct", "apply only the rules, without nodes: much faster"),
 			console.OnFlag(),
+			inputs.WithFlag(),
 			&cli.Int64Flag{Name: "seed", Usage: "choose the random inputs with seed `N`", Value: 1},
 			console.CountFlag("workers", "do `N` runs at a time", runtime.NumCPU(), 1024, "one for each processor"),
 			&cli.StringFlag{Name: "out", Usage: "write the inputs and the outcome of each run to file `F`, which ends with .jsonl or .csv"},
@@ -87,12 +88,12 @@ func SweepCommand(e *console.Env) *cli.Command {
 // runSweep plays a scenario many times, and prints a summary. With --direct, it plays only the rules,
 // in this process. Otherwise, it plays on real Raft, in worker processes.
 func runSweep(e *console.Env, c *cli.Context) error {
-	s, err := inputs.LoadOne(e, c.Args().First())
+	s, err := inputs.LoadOneWith(e, c, c.Args().First())
 	if err != nil {
 		return err
 	}
 	w, err := sweep.New(sweep.Config{Version: build.Version() + " " + runtime.Version(), Text: string(s.Text),
-		Vary: c.StringSlice("vary"),
+		Vary: c.StringSlice("vary"), Added: s.Added,
 		Seed: c.Int64("seed"), Runs: c.Int("runs"), Direct: c.Bool("direct")}, s.Scenario)
 	if err != nil {
 		return console.Usagef("sweep: %v", err)
@@ -167,7 +168,7 @@ func onRaft(e *console.Env, w *sweep.Sweep) sweep.Player {
 // mergeSweep prints one summary of several files that parley sweep --out has written. Each file has
 // a part of the runs of the same sweep: see --shard.
 func mergeSweep(e *console.Env, c *cli.Context, files []string) error {
-	for _, flag := range []string{"runs", "vary", "direct", "seed", "workers", "shard", "shard-from-zero", "resume"} {
+	for _, flag := range []string{"runs", "vary", "with", "direct", "seed", "workers", "shard", "shard-from-zero", "resume"} {
 		if c.IsSet(flag) {
 			return console.Usagef("sweep: merge takes no --%s, because the results files say what was played", flag)
 		}
