@@ -131,9 +131,12 @@ func (p *parser) namedGroups(f value) {
 
 // capitalList reads a capital, a group or a list of them. It returns each capital once, in the
 // order of the file.
-func (p *parser) capitalList(v value) []string {
+func (p *parser) capitalList(v value) []string { return p.listOf(v, p.findCapitals) }
+
+// listOf reads a word or a list of words, and returns each capital that find gives for them once.
+func (p *parser) listOf(v value, find func(value) []string) []string {
 	if v.kind == scalar {
-		return p.findCapitals(v)
+		return find(v)
 	}
 	if v.kind != list {
 		p.reject(v, "this must be a capital, a group or a list of them, not %s", v.describe())
@@ -141,7 +144,7 @@ func (p *parser) capitalList(v value) []string {
 	var all []string
 	seen := map[string]bool{}
 	for _, x := range v.asList() {
-		for _, id := range p.findCapitals(x) {
+		for _, id := range find(x) {
 			if !seen[id] {
 				seen[id] = true
 				all = append(all, id)
@@ -153,12 +156,15 @@ func (p *parser) capitalList(v value) []string {
 
 // someCapitals reads one capital or more, as [parser.capitalList] does. It reports an empty list as
 // a problem.
-func (p *parser) someCapitals(v value) []string {
+func (p *parser) someCapitals(v value) []string { return p.someOf(v, p.findCapitals) }
+
+// someOf is like [parser.listOf], but the list must not be empty.
+func (p *parser) someOf(v value, find func(value) []string) []string {
 	if len(v.asList()) == 0 {
 		p.reject(v, "name one capital or more")
 		return nil
 	}
-	return p.capitalList(v)
+	return p.listOf(v, find)
 }
 
 // someVoters reads capitals that can vote on plans. It reports an observer as a problem.

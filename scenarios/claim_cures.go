@@ -86,6 +86,10 @@ func (p *parser) rejectConditionKey(v value, e entry) {
 	if p.inWhen {
 		keys = union(keys, slices.DeleteFunc(slices.Clone(runKeys), p.namesTerm)...)
 	}
+	if hint := p.runKeyCure(v, e); hint != "" {
+		p.problem(e.pos, v.path, hint, "%s does not go with this condition", quote(e.key))
+		return
+	}
 	path, hint := child(v.path, e.key), p.suggest(v.keyOf(e), append(p.termWords(), keys...))
 	if cure := p.claimCure(e, p.inWhen); cure != "" {
 		path, hint = v.path, cure // its other keys, such as by, are no further mistakes
@@ -94,6 +98,34 @@ func (p *parser) rejectConditionKey(v value, e entry) {
 	last := len(keys) - 1
 	listed := strings.Join(keys[:last], ", ") + " and " + keys[last] // joinWords would leave some out
 	p.problem(e.pos, path, hint, "%s is neither a key of a condition (%s) nor a term", quote(e.key), listed)
+}
+
+// runKeyCure returns the form that works for one of [runKeys] in a condition that cannot have it. Otherwise it returns "".
+func (p *parser) runKeyCure(v value, e entry) string {
+	isClaim := p.inWhen || isInside(v.path, "expect")
+	switch {
+	case !slices.Contains(runKeys, e.key) || p.namesTerm(e.key):
+		return ""
+	case isClaim && e.key == "within" && v.has("consented"):
+		return p.withinCure(e) + "; to set a deadline for a consent, use {recorded: consent, by: CAPITAL, " + e.pair() + "}"
+	case isClaim && e.key == "within":
+		return p.withinCure(e)
+	case isClaim:
+		return "give it its own mapping, in the form {all: [{…}, {…}]}"
+	case slices.Contains(stateKeys, e.key):
+		return ""
+	case e.key == "within" && !v.has("recorded") && !slices.ContainsFunc(stateKeys, v.has):
+		return "this condition has no time limit; to check it at that time, write it under expect, with at: " + e.value.yaml()
+	}
+	return "this condition is stored in the record, so it cannot see the run; to let a step wait, write when: " + v.yaml()
+}
+
+// withinCure is for "within" in a claim that has no time limit.
+func (p *parser) withinCure(e entry) string {
+	if p.inWhen {
+		return "to test the condition from that time on, write at: " + e.value.yaml() + " beside when"
+	}
+	return "to check the condition at that time, write at: " + e.value.yaml()
 }
 
 // claimCure rewrites an entry such as veto: truce, vetoed: truce or truce: vetoed. For others, it returns "".

@@ -89,6 +89,12 @@ var conditionDetails = map[string][]string{
 // conditionsIn returns the conditions in a mapping. Each key of the mapping is a condition, or says
 // more about a condition. The key "not" is left to the caller.
 func (p *parser) conditionsIn(v value, about planContext) (all []terms.Condition) {
+	if listedPlans(v) != "" {
+		for _, x := range p.perPlan(v) {
+			all = append(all, p.condition(x, about))
+		}
+		return all
+	}
 	before, in := len(p.problems), readKey(v, "in", p.planID)
 	test := func(tests ...terms.Test) {
 		for i := range tests {
@@ -113,14 +119,13 @@ func (p *parser) conditionsIn(v value, about planContext) (all []terms.Condition
 				continue
 			}
 			if plan := p.findPlan(x); plan != nil {
-				c.Plan = plan.ID
-				c = p.stateCondition(v, x, c, slices.Concat(planStates(), p.stageNames(plan)))
+				c = p.planCondition(v, plan)
 			}
 		case "step":
 			if c.Step = p.word(x); p.steps[c.Step] == "" {
 				p.rejectUnknown(x, "step", p.stepWords())
 			}
-			c = p.stateCondition(v, x, c, words(terms.StepStatuses()))
+			c = p.stateCondition(v.at("is"), x, c, words(terms.StepStatuses()))
 		case "pledged":
 			all = append(all, p.pledgeConditions(v, x)...)
 			continue
@@ -134,7 +139,7 @@ func (p *parser) conditionsIn(v value, about planContext) (all []terms.Condition
 				p.checkDetail(v, e, owners)
 			} else if t := p.scenario.Charter.Term(e.key); t != nil {
 				test(p.test(t, x))
-			} else if !p.endsAtComma(v, i) {
+			} else if !p.isStateKey(v, e.key) && !p.endsAtComma(v, i) {
 				p.rejectConditionKey(v, e)
 			}
 			continue
@@ -196,12 +201,35 @@ func (p *parser) planOfCondition(v, x value, about planContext) string {
 	return ""
 }
 
+// isStateKey reports whether a key of a condition gives the state of its plan. A term wins over a synonym of "is".
+func (p *parser) isStateKey(v value, key string) bool {
+	return v.has("plan") && slices.Contains(stateKeys, key) && (key == "is" || !p.namesTerm(key))
+}
+
+// planCondition reads the states that a condition asks of its plan.
+func (p *parser) planCondition(v value, plan *Plan) terms.Condition {
+	read := func(key string) terms.Condition {
+		known := slices.Concat(planStates(), p.stageNames(plan))
+		return p.stateCondition(v.at(key), v.at("plan"), terms.Condition{Plan: plan.ID}, known)
+	}
+	var all []terms.Condition
+	for _, e := range v.entries {
+		if p.isStateKey(v, e.key) {
+			all = append(all, read(e.key))
+		}
+	}
+	if all == nil {
+		return read("is") // which reports that it is missing
+	}
+	return allOf(all)
+}
+
 // stateCondition reads the state that a plan or a step must have: {plan: truce, is: adopted}. If
 // the file lists several states, one of them is enough. The parameter x has the name of the plan or
 // step, c has the condition without the state, and the list "known" has all possible states.
-func (p *parser) stateCondition(v, x value, c terms.Condition, known []string) terms.Condition {
+func (p *parser) stateCondition(is, x value, c terms.Condition, known []string) terms.Condition {
 	var any []terms.Condition
-	for _, state := range v.at("is").asList() {
+	for _, state := range is.asList() {
 		states := []string{p.word(state)}
 		if !slices.Contains(known, state.text) {
 			choices := joinWords(known, "or")

@@ -43,6 +43,7 @@ func (p *parser) misplaced(v value, e entry, known []string) string {
 	isKeyOf := func(what string) bool { return slices.Contains(keysOf[what], e.key) }
 	isSlip := func(of []string) bool { return meantWord(e.key, of) != "" || len(sameWords(e.key, of)) > 0 }
 	knows := func(key string) bool { return slices.Contains(known, key) }
+	isOfLink := knows("link") || knows("cut") || knows("hold") || knows("slow") || knows("rate")
 	amended := p.scenario.Plan(p.withPlanID(v.at("amend")).text)
 	switch {
 	case knows("policy") && isKeyOf("policy"):
@@ -60,7 +61,15 @@ func (p *parser) misplaced(v value, e entry, known []string) string {
 	case knows("procedure") && isKeyOf("stage") && e.key != "name" && e.value.kind != mapping:
 		return "write it as a part of the procedure: " + e.pair()
 	case knows("for") && knows("at") && isLength(e.value.text) && !isSlip(known):
-		return lengthHint(v.at("at").text, e.value.text)
+		return fmt.Sprintf("if this is how long it lasts, write for: %s; if it is when it ends, write until: %[1]s", e.value.text)
+	case knows("until") && knows("at") && NotationOf(e.value.text) != AsOffset && v.has("at") && !isSlip(known):
+		return "if this is when it ends, write until: " + e.value.text
+	case knows("when") && knows("at") && e.key == "if":
+		return "to let the step wait for this condition, write when: " + e.value.yaml()
+	case knows("not") && e.key == "within":
+		return p.withinCure(e)
+	case isOfLink && !isSlip(known):
+		return "a link is [a, b] or, for only one direction, {from: a, to: b}"
 	case knows("propose") && e.key == "terms":
 		return "write it in the plan, below plans: " + e.pair()
 	case knows("amend") && e.key == "lasts" && p.whole.node != nil && amended != nil:
@@ -71,16 +80,6 @@ func (p *parser) misplaced(v value, e entry, known []string) string {
 		return "write set: {" + e.pair() + "}"
 	}
 	return ""
-}
-
-// lengthHint is for a step with a second time under an unknown key, which can be its length or its end.
-func lengthHint(at, other string) string {
-	hint := "if this is how long it lasts, write for: " + other
-	from, err := ReadDuration(at)
-	if to, _ := ReadDuration(other); err == nil && 0 < from && from < to {
-		hint += "; if it is when it ends, write for: " + WriteValue(terms.Span(to-from))
-	}
-	return hint
 }
 
 // suggestProcedure writes a procedure with some keys of a stage. Without a window, a vote that fails

@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 	"time"
 
@@ -79,16 +80,23 @@ func (p *parser) pointInRun(v value) terms.Duration {
 	return at.Sub(start)
 }
 
-// dayRange returns the ends of "day 2..day 4" or "day 2..4". One day is both ends.
+// dayRange returns the ends of "day 2..day 4", "day 2..4" or a range of dates. One day is both ends.
 func dayRange(written string) (from, to string) {
 	from, to, isRange := strings.Cut(written, "..")
 	if !isRange {
 		return from, from
 	}
-	if to = strings.TrimSpace(to); !spelling.IsDay(to) {
+	if to = strings.TrimSpace(to); spelling.IsDay(from) && NotationOf(to) == AsOffset {
 		to = "day " + to
 	}
 	return strings.TrimSpace(from), to
+}
+
+// checkBareNumber refuses a time such as 4, because day 4 and 4d are a day apart.
+func (p *parser) checkBareNumber(v value) {
+	if n, err := strconv.ParseUint(v.text, 10, 12); err == nil && n > 0 {
+		p.reject(v, "%d has no unit: write day %[1]d, or a time after the start, such as %[1]dh or %[1]dd (%[1]dd falls on day %d)", n, n+1)
+	}
 }
 
 // timeLimit reads how long after the start something ends: a length, or its last day.
@@ -107,7 +115,8 @@ func (p *parser) startByFirstDate(script value) {
 			if !strings.EqualFold(e.key, "at") || len(e.value.text) < len("1.3.2015") || spelling.IsDay(e.value.text) {
 				continue
 			}
-			if at, err := ReadInstantIn(e.value.text, s.Charter.Zone); err == nil && at < s.Start {
+			first, _ := dayRange(e.value.text)
+			if at, err := ReadInstantIn(first, s.Charter.Zone); err == nil && at < s.Start {
 				s.Start = s.Charter.Zone.Midnight(at)
 			}
 		}

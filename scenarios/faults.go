@@ -42,7 +42,7 @@ func (p *parser) fault(k FaultKind, f value) *Fault {
 	case FaultRestart:
 		p.restart(out, v)
 	default: // isolate, crash, wipe, chair, timeout
-		out.Capitals = p.someCapitals(v)
+		out.Capitals = p.nodes(v)
 		if k == FaultChair && len(out.Capitals) > 1 {
 			p.reject(v, "only one node can lead: name one capital")
 		} else if k == FaultChair || k == FaultTimeout {
@@ -59,10 +59,10 @@ func (p *parser) isTaken(word string) bool {
 
 // restart reads which machines start again: those of some capitals, or all that are down.
 func (p *parser) restart(out *Fault, v value) {
-	if v.kind == null || v.is("everything") && !p.isTaken(v.text) {
+	if v.kind == null || p.isEverything(v) {
 		return
 	}
-	out.Capitals = p.someCapitals(v)
+	out.Capitals = p.nodes(v)
 	if out.NamesLeader(&p.scenario.Charter) {
 		p.reject(v, "the leader is whoever leads now, so it is not down; to bring back a leader that has crashed, restart everything")
 	}
@@ -93,8 +93,9 @@ func (p *parser) linksOf(v value, keys string) (all []Link) {
 	ends := v.asList()
 	switch {
 	case v.kind == scalar:
-		return p.linksBetween(v, p.findCapitals(v), p.capitalWords(), true)
+		return p.linksBetween(v, p.findNodes(v), p.capitalWords(), true)
 	case v.kind == mapping:
+		before := len(p.problems)
 		p.checkMapping(v, "a link", slices.Compact(append([]string{"link"}, keysOf[keys]...)))
 		link, named := v.get("link")
 		from, sends := v.get("from")
@@ -102,10 +103,12 @@ func (p *parser) linksOf(v value, keys string) (all []Link) {
 		if named && !sends && !receives {
 			return p.linksOf(link, "oneWay")
 		} else if named || !sends || !receives {
-			p.reject(v, "write the link as link: [a, b] or, for only one direction, as from: a and to: b")
+			if len(p.problems) == before { // the error for an unknown key shows the forms
+				p.reject(v, "write the link as link: [a, b] or, for only one direction, as from: a and to: b")
+			}
 			return nil
 		}
-		return p.linksBetween(v, p.someCapitals(from), p.someCapitals(to), false)
+		return p.linksBetween(v, p.nodes(from), p.nodes(to), false)
 	case v.isNested():
 		for _, x := range ends {
 			if x.kind == scalar {
@@ -118,7 +121,7 @@ func (p *parser) linksOf(v value, keys string) (all []Link) {
 		p.reject(v, "a link has two ends, [a, b]; for several links, write [[a, b], [c, d]]")
 		return nil
 	}
-	return p.linksBetween(v, p.findCapitals(ends[0]), p.findCapitals(ends[1]), true)
+	return p.linksBetween(v, p.findNodes(ends[0]), p.findNodes(ends[1]), true)
 }
 
 // isNested reports whether a list has items that are not single words, as in [[a, b], [c, d]].
@@ -158,7 +161,7 @@ func (p *parser) heal(out *Fault, v value) {
 	switch {
 	case v.kind == null, slices.Contains([]string{"everything", "all", "true"}, v.text), p.isKeyword(v, "everything", "all", "true", "yes"):
 	case v.kind == scalar, v.kind == list && len(v.entries) != 2 && !v.isNested():
-		out.Capitals = p.someCapitals(v)
+		out.Capitals = p.nodes(v)
 	default:
 		out.Links = p.linksOf(v, "oneWay")
 	}
@@ -172,7 +175,7 @@ func (p *parser) partition(out *Fault, v value) {
 	}
 	placed := map[string]bool{}
 	for _, x := range v.asList() {
-		ids := p.someCapitals(x)
+		ids := p.nodes(x)
 		for _, id := range ids {
 			if placed[id] {
 				p.reject(x, "%s is on two sides; name each capital only once", id)

@@ -58,9 +58,10 @@ func (p *parser) lint(f value) {
 	p.lintVetoed(f)
 	p.lintPlusTimes(f.at("script").asList())
 	p.lintUnsettled(f.at("script").asList())
-	p.lintNegations(f.at("expect"))
-	for _, step := range f.at("script").asList() {
-		p.lintNegations(step.at("when"))
+	p.lintRandomDelays(f.at("script").asList())
+	p.lintOpenWithin(f)
+	for _, v := range negatable(f) {
+		p.lintNegations(v)
 	}
 	p.lintScores(f)
 	p.lintBargains(f)

@@ -27,7 +27,7 @@ func (p *parser) checkRedLineWords(t *terms.Term, v value, op terms.Op, limit st
 	p.mislead(v.pos, v.path, hint, "a red line says what a capital refuses, so this refuses %s, and accepts all else", v.text)
 }
 
-// checkPlanKeysInSet checks what an amendment sets for a key of its plan, such as lasts. That would become a new term.
+// checkPlanKeysInSet checks what an amendment sets for a key of its plan or procedure. That would become a new term.
 func (p *parser) checkPlanKeysInSet(id string, set value) {
 	plan := p.scenario.Plan(id)
 	if plan == nil || p.whole.node == nil || set.kind != mapping {
@@ -38,11 +38,15 @@ func (p *parser) checkPlanKeysInSet(id string, set value) {
 		if key == "lasts" && p.inference == nil && len(sameWords(e.key, p.termWords())) == 0 {
 			p.problem(e.pos, set.valueOf(e).path, p.howToChange(plan, key, e.value), "an amendment changes only terms, and lasts is none")
 		}
-		if t == nil || !slices.Contains(keysOf["plan"], key) || sets(plan.Draft.Terms, t.ID) || plan.Draft.LastsTerm == t.ID {
-			continue
+		switch {
+		case t == nil || sets(plan.Draft.Terms, t.ID) || plan.Draft.LastsTerm == t.ID:
+		case slices.Contains(keysOf["procedure"], key):
+			p.doubt(set.keyOf(e), "an amendment does not change the procedure, so this sets a term called %s: "+
+				"if it is a term, give it another name; if not, change %s in the procedure", e.key, key)
+		case slices.Contains(keysOf["plan"], key):
+			p.mislead(e.pos, set.valueOf(e).path, p.howToChange(plan, key, e.value),
+				"an amendment changes only terms, so this adds a term called %s, and leaves the key %s of %s as it is", e.key, key, id)
 		}
-		p.mislead(e.pos, set.valueOf(e).path, p.howToChange(plan, key, e.value),
-			"an amendment changes only terms, so this adds a term called %s, and leaves the key %s of %s as it is", e.key, key, id)
 	}
 }
 

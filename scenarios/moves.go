@@ -13,6 +13,9 @@ import (
 func (p *parser) move(verb terms.Verb, f value) *terms.Move {
 	m := &terms.Move{Verb: verb, Text: readKey(f, p.oneKey(f, "saying"), p.text)}
 	what := f.at(string(verb))
+	if verb != terms.VerbLeave && verb != terms.VerbReturn {
+		p.checkOnePlan(string(verb), what)
+	}
 	switch verb {
 	case terms.VerbLeave, terms.VerbReturn:
 	case terms.VerbSay:
@@ -42,7 +45,7 @@ func (p *parser) move(verb terms.Verb, f value) *terms.Move {
 	if verb == terms.VerbAmend {
 		p.amend(m, f)
 	}
-	longer := readKey(f, "for", p.endMoment)
+	longer := p.extension(f)
 	m.For, m.Until = longer.After, longer.At
 	m.NoConsent = readKey(f, "consents", func(v value) bool { return !p.bool(v) })
 	m.Citing = readKey(f, "citing", p.termIDs)

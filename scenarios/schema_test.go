@@ -101,6 +101,7 @@ func validFiles(t *testing.T) map[string]string {
 	for i, c := range readCases(t, "testdata/warnings/all.yaml") {
 		all[fmt.Sprintf("testdata/warnings/all.yaml, case %d", i+1)] = c
 	}
+	eachForm(func(short, _ string) { all[short] = formFile(short) })
 	all["Starter"] = Starter
 	for name := range 20 {
 		if name := fmt.Sprintf("d%02d", name+1); cures[name] == nil {

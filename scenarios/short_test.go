@@ -99,7 +99,7 @@ func TestEachHintLeadsOut(t *testing.T) {
 		{text, text + ", duration: 5d", "duration: 5d", "lasts: 5d"},
 		{"set: {buffer: 10 km}", "set: [No drones]", "set: [No drones]", "set: {No drones: true}"},
 		{"propose: truce", "action: propose, plan: truce", "action: propose, plan: truce", "propose: truce"},
-		{"script:", "script:\n  - {at: 1d, crash: isle, until: 4d}", "until: 4d", "for: 3d"},
+		{"script:", "script:\n  - {at: 1d, crash: isle, through: 4d}", "through: 4d", "until: 4d"},
 		{"at: 9d", "at: 40d", "", "horizon: 71d\n"},
 		{"script:\n  - {at: 0h, propose: truce, by: isle}", "events:\n  - {at: 0h, propse: truce, by: ilse}",
 			"events:", "script:", "propse: truce, by: ilse", "propose: truce, by: isle", "", ""},

@@ -3,6 +3,8 @@ package scenarios
 import (
 	"slices"
 	"time"
+
+	"github.com/parley-sim/parley/node/terms"
 )
 
 // RaftPatience is how long a simulated machine waits for the answer to a request of Raft.
@@ -22,6 +24,10 @@ func (f *Fault) RoundTrip() time.Duration {
 func (p *parser) slow(out *Fault, f, v value) {
 	out.Links = p.linksOf(v, "slow")
 	by := p.detail(f, v, "by", "the delay, such as 200ms")
+	if d, err := ReadDuration(by.text); err == nil && d > terms.Hour {
+		p.reject(by, "slow adds at most 1h, on Raft's clock. To delay messages on the scenario's calendar, "+
+			"write hold in place of slow, and for: %s in place of by", by.text)
+	}
 	out.By = p.raftTime(by, time.Microsecond, time.Hour)
 	if trip := out.RoundTrip(); trip >= RaftPatience {
 		p.warn(by, "a message and its answer take %v, and Raft waits only %v, so for elections and commits this link is as good as cut: write a delay below %v, or write cut to stop moves too",

@@ -160,13 +160,11 @@ func (p *parser) offset(v value) *Span {
 		p.scenario.Notation = max(p.scenario.Notation, notation)
 	}
 	switch notation {
-	case AsDay:
+	case AsDay, AsDate:
 		from, to := dayRange(v.text)
 		s.Min, s.Max = readEnds(p, v, from, to, p.pointInRun)
-	case AsDate:
-		s.Min = p.pointInRun(v)
-		s.Max = s.Min
 	default:
+		p.checkBareNumber(v)
 		s = p.calendarSpan(v)
 		s.Min, s.Max = p.sinceStart(s.Min), p.sinceStart(s.Max)
 	}

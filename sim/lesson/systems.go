@@ -211,6 +211,9 @@ func truceWithNewMachines(s *submission, r *run) *mistake {
 	for _, id := range []string{"paris", "london", "warsaw"} {
 		replaced, runs := false, true // whether the machine was replaced, and whether it runs on day 6
 		for i := range r.Timeline {
+			if isSkipped(&r.Timeline[i]) {
+				continue
+			}
 			if f := r.Timeline[i].Fault; f != nil && slices.Contains(f.Capitals, id) && r.Timeline[i].At <= r.Scenario.Start.Add(5*terms.Day) {
 				runs = f.Kind == scenarios.FaultRestart
 				replaced = replaced || !runs
@@ -239,6 +242,11 @@ func withOneMoreFailure(s *submission) (all []variant) {
 	return all
 }
 
+// isSkipped reports whether an item is a fault that has broken nothing, such as one whose end had passed.
+func isSkipped(it *sim.Item) bool {
+	return it.Fault != nil && it.Failed != "" && !it.Fault.Kind.Repairs()
+}
+
 // oneMoreFailure checks that the truce is adopted even if one more machine fails: see
 // withOneMoreFailure. That failure can miss the moment at which two new machines wait for the
 // record, so such a moment is a mistake by itself.
@@ -247,7 +255,7 @@ func oneMoreFailure(s *submission, r *run) *mistake {
 	var own []sim.Item // the faults of the student
 	var two *mistake
 	for i, it := range r.Timeline {
-		if it.Fault == nil {
+		if it.Fault == nil || isSkipped(&it) {
 			continue
 		}
 		if it.Pos != added {

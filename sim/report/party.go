@@ -92,6 +92,7 @@ func (t *retelling) retell(whole *sim.Report) {
 			waits = append(waits, sim.Wait{Capital: it.Capital, Verb: it.Move.Verb, Plan: it.Move.Plan, Since: it.Move.First, Fate: &it.Move.Fate})
 		case it.Kind == sim.ItemMove && it.Move != nil && it.Move.Index > 0:
 			played[key{it.Move.Capital, it.Move.Number}] = it.Move
+		case it.Failed != "" && it.Fault != nil && !it.Fault.Kind.Repairs(): // it has broken nothing
 		case it.Kind == sim.ItemFault: // never shown, but no capital is blamed for the silence of a crashed machine
 			t.report.Timeline = append(t.report.Timeline, sim.Item{Kind: it.Kind, At: it.At, Fault: it.Fault, Until: it.Until, Ends: it.Ends})
 		case it.Kind == sim.ItemDropped && it.Move != nil && it.Move.Plan != "" && !t.working[it.Move.Plan]: // likewise; what it would have answered is its secret

@@ -104,7 +104,7 @@ func handleOf(steps faultfile.Steps, i int) handle {
 	step, end := &steps.Scenario.Script[i], steps.EndOf(i)
 	h := handle{
 		Line: step.Pos.Line, Verb: faultfile.VerbOf(step), IsFault: step.Fault != nil,
-		AtWord: steps.Word(i, "at"), ForWord: steps.Word(i, "for"), Ender: end.Step, LatestEnd: int64(end.Latest),
+		AtWord: steps.Word(i, "at"), ForWord: steps.LengthWord(i), Ender: end.Step, LatestEnd: int64(end.Latest),
 		Nodes: append([]string{}, faultfile.NodesOf(step)...), Verbs: []string{}, Locked: map[faultfile.Action]string{},
 	}
 	h.IsOneWay = faultfile.IsOneWay(step)

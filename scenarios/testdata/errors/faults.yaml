@@ -11,7 +11,7 @@ script:
   - {at: 0h, partition: [[kyiv, paris]]} # error: script[9].partition: a partition needs two sides or more: [[a, b], [c]]
   - {at: 0h, partition: [[kyiv, paris], [paris, moscow]]} # error: script[10].partition[1]: paris is on two sides
   - {at: 0h, slow: [kyiv, moscow]} # error: script[11].by: "by" is missing or empty: write the delay, such as 200ms
-  - {at: 0h, slow: {link: [kyiv, moscow], by: 2d}} # error: script[12].slow.by: "2d" is not a duration such as 200ms or 1.5s: the nodes count seconds, not the
+  - {at: 0h, slow: {link: [kyiv, moscow], by: soon}} # error: script[12].slow.by: "soon" is not a duration such as 200ms or 1.5s: the nodes count seconds, not the
   - {at: 0h, slow: {link: [kyiv, moscow], by: 0ms}} # error: script[13].slow.by: this must be from 1µs to 1h0m0s, not 0s
   - {at: 0h, slow: {by: 200ms}} # error: script[14].slow: write the link as link: [a, b]
   - {at: 0h, slow: {link: [kyiv, moscow], from: kyiv, to: moscow, by: 1s}} # error: script[15].slow: write the link as link: [a, b]

@@ -17,6 +17,17 @@ type timing struct {
 	length *terms.Duration // nil: it has none
 }
 
+// applyTo returns a step with this timing. An end that is a time stays a time.
+func (t timing) applyTo(step scenarios.Step) scenarios.Step {
+	step.At = &scenarios.Span{Min: t.at, Max: t.at}
+	if step.Until != nil && t.length != nil {
+		step.Until = new(t.at + *t.length)
+	} else {
+		step.For, step.Until = t.length, nil
+	}
+	return step
+}
+
 var errTooShort = errors.New("a fault must end after it begins")
 
 // timings returns what a drag does. Both the edit and the strip follow it, so they cannot disagree.
@@ -32,7 +43,7 @@ func (s Steps) timings(g Gesture) ([]timing, error) {
 	case End:
 		from, to = step.At.Min, g.At
 	}
-	keepsLength := g.Do == Move && end.Step < 0 || g.Do == Start && step.For == nil
+	keepsLength := g.Do == Move && end.Step < 0 && step.Until == nil || g.Do == Start && !step.HasEnd()
 	switch {
 	case g.Do != End && !end.Comes:
 		return []timing{{g.Step, from, nil}}, nil
@@ -58,12 +69,9 @@ func (s Steps) drag(g Gesture) (*Changed, error) {
 	var edits []scenarios.Edit
 	for _, t := range timings {
 		edits = append(edits, s.setAt(t.step, t.at)...)
-		switch {
-		case reflect.DeepEqual(t.length, s.Scenario.Script[t.step].For):
-		case t.length == nil:
-			edits = append(edits, setKey(t.step, "for", ""))
-		default:
-			edits = append(edits, setKey(t.step, "for", Duration(*t.length)))
+		old := s.Scenario.Script[t.step]
+		if now := t.applyTo(old); !reflect.DeepEqual(now.For, old.For) || !reflect.DeepEqual(now.Until, old.Until) {
+			edits = append(edits, s.setEnd(t))
 		}
 	}
 	return s.changed(g.Step, edits...)
@@ -84,8 +92,7 @@ func (s Steps) Dragged(g Gesture) (*scenarios.Scenario, error) {
 		if t.at > variant.Longest() {
 			return nil, errors.New("the run is over by then")
 		}
-		step := &variant.Script[t.step]
-		step.At, step.For = &scenarios.Span{Min: t.at, Max: t.at}, t.length
+		variant.Script[t.step] = t.applyTo(variant.Script[t.step])
 	}
 	return &variant, err
 }
@@ -97,6 +104,41 @@ func (s Steps) setAt(step int, at terms.Duration) []scenarios.Edit {
 	}
 	notation := scenarios.NotationOf(s.Word(step, "at"))
 	return []scenarios.Edit{setKey(step, "at", s.Scenario.WriteTimeAs(notation, at))}
+}
+
+// endKey returns the key under which a step has its end, or would get one.
+func (s Steps) endKey(step int) string {
+	if _, has := s.Places.Written(pathOf(step, "until")...); has {
+		return "until"
+	}
+	return "for"
+}
+
+// setEnd gives a fault the end of a timing, with the key and the notation that its step has.
+func (s Steps) setEnd(t timing) scenarios.Edit {
+	key, value := s.endKey(t.step), ""
+	if now := t.applyTo(s.Scenario.Script[t.step]); now.Until != nil {
+		value = s.ending(scenarios.NotationOf(s.Word(t.step, key)), *now.Until)
+	} else if now.For != nil {
+		value = Duration(*now.For)
+	}
+	return setKey(t.step, key, value)
+}
+
+// typedForUntil gives a typed length to a fault with "until". That key stays if the length gives a fixed end.
+func (s Steps) typedForUntil(g Gesture) (*Changed, error) {
+	edit := setKey(g.Step, "until", textOrNone(g.Typed))
+	if g.Typed != "" && scenarios.NotationOf(g.Typed) == scenarios.AsOffset {
+		edit.Key = "for"
+	}
+	c, err := s.changed(g.Step, edit)
+	if err != nil {
+		return nil, err
+	}
+	if now := &c.Scenario.Script[g.Step]; isFixed(now) && now.HasEnd() {
+		return s.Apply(Gesture{Do: End, Step: g.Step, At: s.ownEnd(now)})
+	}
+	return c, nil
 }
 
 // typed gives a step a time or a length in the words of the gesture. If another step ends it, that is a drag.
@@ -111,6 +153,9 @@ func (s Steps) typed(g Gesture) (*Changed, error) {
 	if g.Do == TypeFor && g.Typed == "" && end.IsOwn {
 		return s.changed(g.Step, removal(end.Step))
 	}
+	if g.Do == TypeFor && s.endKey(g.Step) == "until" {
+		return s.typedForUntil(g)
+	}
 	if g.Typed == s.Word(g.Step, key) {
 		return s.changed(g.Step)
 	}
@@ -121,8 +166,8 @@ func (s Steps) typed(g Gesture) (*Changed, error) {
 	switch now := &c.Scenario.Script[g.Step]; {
 	case g.Do == TypeAt && !now.IsDrawn():
 		return s.Apply(Gesture{Do: Move, Step: g.Step, At: now.At.Min})
-	case g.Do == TypeFor && now.For != nil:
-		return s.Apply(Gesture{Do: End, Step: g.Step, At: s.endByLength(now)})
+	case g.Do == TypeFor && now.HasEnd():
+		return s.Apply(Gesture{Do: End, Step: g.Step, At: s.ownEnd(now)})
 	}
 	return c, nil
 }

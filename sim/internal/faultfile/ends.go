@@ -26,8 +26,8 @@ func (f *File) EndOf(index int) Ending {
 	if !canLast(step) || !isFixed(step) {
 		return end
 	}
-	if step.For != nil {
-		end.Comes, end.At = true, f.endByLength(step)
+	if step.HasEnd() {
+		end.Comes, end.At = true, f.ownEnd(step)
 	}
 	repairs := f.repairsOf(index)
 	if len(repairs) != 1 || f.mends(script[repairs[0]].Fault, step.Fault) != whole {
@@ -54,10 +54,9 @@ func canLast(step *scenarios.Step) bool {
 
 func isFixed(step *scenarios.Step) bool { return step.When == nil && !step.IsDrawn() }
 
-// endByLength returns when a fault with a length ends. Months count on the calendar.
-func (f *File) endByLength(step *scenarios.Step) terms.Duration {
-	start := f.Scenario.Start
-	return f.Scenario.Charter.Zone.Add(start.Add(step.At.Min), *step.For).Sub(start)
+// ownEnd returns when a fault with a fixed time ends by itself.
+func (f *File) ownEnd(step *scenarios.Step) terms.Duration {
+	return f.Scenario.FaultEnd(step, step.At.Min)
 }
 
 // isEndedBy reports whether a step can end a fault, or a part of it.
@@ -68,7 +67,7 @@ func (f *File) isEndedBy(fault, repair int) bool {
 		return false
 	case !isFixed(step):
 		return true
-	case step.For != nil && f.endByLength(step) <= ender.At.Min:
+	case step.HasEnd() && f.ownEnd(step) <= ender.At.Min:
 		return false
 	}
 	return slices.Contains(f.repairsOf(fault), repair)

@@ -152,7 +152,7 @@ func (s Steps) turnFault(g Gesture, edits []scenarios.Edit) (*Changed, error) {
 	if err != nil || g.Alone || end.Step < 0 || c.EndOf(g.Step) == end {
 		return c, err
 	}
-	length := setKey(g.Step, "for", Duration(end.At-step.At.Min))
+	length := s.setEnd(timing{g.Step, step.At.Min, new(end.At - step.At.Min)})
 	if !end.IsOwn {
 		return s.changed(g.Step, append(edits, length)...)
 	}

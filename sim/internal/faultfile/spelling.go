@@ -61,12 +61,28 @@ func (s Steps) planName(id string) string {
 	return scenarios.WriteText(id)
 }
 
-// closing writes when a vote with a fixed end closes. A day alone means its end.
+// closing writes when a vote with a fixed end closes.
 func (s Steps) closing(v Vote, since terms.Duration) string {
 	written, _ := s.Places.Written(v.Path("window")...)
-	notation := cmp.Or(scenarios.NotationOf(written.Word), scenarios.AsDate)
-	if at := s.Scenario.Start.Add(since); at == s.Scenario.Charter.Zone.Midnight(at) {
+	return s.ending(cmp.Or(scenarios.NotationOf(written.Word), scenarios.AsDate), since)
+}
+
+// ending writes when something ends. A day alone means its end.
+func (s Steps) ending(notation scenarios.Notation, since terms.Duration) string {
+	if at := s.Scenario.Start.Add(since); notation != scenarios.AsOffset && at == s.Scenario.Charter.Zone.Midnight(at) {
 		since -= terms.Day
 	}
 	return s.Scenario.WriteTimeAs(notation, since)
+}
+
+// LengthWord returns how long a fault lasts by itself, as a value of "for", or "" if its step does not say.
+func (s Steps) LengthWord(index int) string {
+	switch step := &s.Scenario.Script[index]; {
+	case step.Until == nil || s.endKey(index) == "for":
+		return s.Word(index, "for")
+	case isFixed(step):
+		return Duration(*step.Until - step.At.Min)
+	default:
+		return s.ending(max(scenarios.AsDay, scenarios.NotationOf(s.Word(index, "until"))), *step.Until)
+	}
 }

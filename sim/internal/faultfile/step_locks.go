@@ -67,7 +67,7 @@ func (s Steps) lockOfStep(index int, action Action) Lock {
 		return Repeated
 	case action == Remove && written().HasAnchor, action == Turn && (verb.HasAnchor || verb.Shared || written("by").HasAnchor):
 		return Anchored
-	case changesAt && written("at").Shared, changesFor && written("for").Shared, action == TypeAfter && written("after").Shared:
+	case changesAt && written("at").Shared, changesFor && written(s.endKey(index)).Shared, action == TypeAfter && written("after").Shared:
 		return SharedTime
 	case needsLength && !canLast(step):
 		return Instant

@@ -66,7 +66,7 @@ func mostNodesOut(script []scenarios.Step, voters int) (n int) {
 		case scenarios.FaultPartition, scenarios.FaultWipe:
 			return voters
 		case scenarios.FaultCrash, scenarios.FaultIsolate:
-			isBlackout := len(f.Capitals) == voters && step.For != nil // nobody leads until all are back
+			isBlackout := len(f.Capitals) == voters && step.HasEnd() // nobody leads until all are back
 			if !isBlackout {
 				n += len(f.Capitals)
 			}

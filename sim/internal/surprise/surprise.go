@@ -33,6 +33,8 @@ const (
 	NoExtension   // a consent of a bound capital, while an extension is asked for
 	FaultFailed   // a fault could not be carried out
 	NothingToHeal // no fault has hit the links of a repair
+	StillIsolated // a heal has the value of an isolate, but does not end it
+	SameIncident  // a capital repeats its report
 
 	NotReached   // the run ended before its time or its condition
 	AwaitsVetoed // it waits for "vetoed", but the veto got its plan stored as rejected
@@ -57,6 +59,8 @@ type Surprise struct {
 	Failed   string // see [sim.Item]
 	Behind   int    // see [sim.Postponed]
 
+	Isolation scenarios.Position // for StillIsolated: the step of that fault
+
 	Plan      string
 	Procedure *terms.Procedure // nil unless there was a vote on the plan
 	Stage     int
@@ -70,6 +74,7 @@ func Find(s *scenarios.Scenario, r *sim.Report, accounts func() []*account.Plan)
 	account.AddFates(r)
 	f := &finder{scenario: s, report: r, accounts: accounts, plans: map[string]*plan{}, broken: map[scenarios.Link]bool{}}
 	f.items = map[scenarios.Position][]*sim.Item{}
+	f.reported = map[incident]bool{}
 	f.expected = (&scenarios.Expectation{All: s.Expect}).Leaves()
 	f.steps = map[scenarios.Position]int{}
 	for i := range s.Script {
@@ -84,6 +89,7 @@ func Find(s *scenarios.Scenario, r *sim.Report, accounts func() []*account.Plan)
 	for i := range s.Script {
 		f.checkRan(i)
 	}
+	f.checkHeals()
 	for _, p := range r.Postponed {
 		if p.Behind > 0 {
 			f.found = append(f.found, Surprise{Kind: Overtaken, Step: p.Step, Behind: p.Behind})
@@ -107,6 +113,8 @@ type finder struct {
 	plans  map[string]*plan
 	broken map[scenarios.Link]bool // a fault has hit it, at any time so far
 	found  []Surprise
+
+	reported map[incident]bool
 }
 
 func (f *finder) take(item *sim.Item) {
@@ -122,6 +130,7 @@ func (f *finder) take(item *sim.Item) {
 	case item.Kind == sim.ItemMove && item.Move != nil:
 		if isScripted {
 			f.checkMove(step, item)
+			f.checkReport(step, item.Move)
 		}
 		f.plan(item.Move.Plan).noteMove(item)
 	case item.Kind == sim.ItemFault && item.Fault != nil && isScripted && len(f.items[pos]) == 0: // and not its end

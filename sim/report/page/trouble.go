@@ -86,7 +86,8 @@ func crashes(timeline []sim.Item, w report.Words) string {
 	var ids []string
 	for i := range timeline {
 		f := timeline[i].Fault
-		if timeline[i].Kind != sim.ItemFault || f == nil || f.Kind != scenarios.FaultCrash && f.Kind != scenarios.FaultWipe {
+		isPlayed := timeline[i].Kind == sim.ItemFault && f != nil && timeline[i].Failed == ""
+		if !isPlayed || f.Kind != scenarios.FaultCrash && f.Kind != scenarios.FaultWipe {
 			continue
 		}
 		for _, id := range f.Capitals {
