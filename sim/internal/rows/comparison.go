@@ -4,8 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/charmbracelet/x/ansi"
-
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -41,14 +39,16 @@ func (c *Comparison) Write(p *text.Page, indent, base, changed string) {
 		}
 		var columns [3][]string
 		for i, cell := range row.columns() {
-			columns[i] = strings.Split(ansi.Wrap(cell, widths[i], ""), "\n")
+			for line := range strings.SplitSeq(cell, "\n") {
+				columns[i] = append(columns[i], wrap(line, widths[i], widths[i])...)
+			}
 		}
 		for k := range max(len(columns[0]), len(columns[1]), len(columns[2])) {
 			line := indent
 			for i, lines := range columns {
 				part := ""
 				if k < len(lines) {
-					part = strings.ReplaceAll(strings.Trim(lines[k], " "), "\u00a0", " ")
+					part = lines[k]
 				}
 				line += text.Pad(part, widths[i], false) + spaces(gap)
 			}
