@@ -216,7 +216,12 @@ func (w Words) Cause(p *account.Plan) string {
 	if others := p.Indirect(); len(others) > 0 {
 		clause = w.Failures(others) + changedCourse + ", and " + clause
 	}
-	return clause + eachEnough(p)
+	return clause + eachEnough(p) + unclosed(p)
+}
+
+// unclosed completes the cause of an overdue vote. Missing moves alone would not have left it undecided.
+func unclosed(p *account.Plan) string {
+	return only(p.Overdue && len(p.Deciding) > 0, ", and the nodes could not close the vote")
 }
 
 // directCause is [Words.Cause] without the faults that hindered none of the deciding moves.
@@ -269,7 +274,7 @@ func (w Words) shortCause(p *account.Plan) string {
 	if direct := countSteps(p.Behind(p.Deciding)); p.Cause == account.Fault && direct < n {
 		subject += changedCourse + ", and " + strconv.Itoa(direct) + " of them"
 	}
-	return w.hindered(subject, named, p.Deciding) + eachEnough(p)
+	return w.hindered(subject, named, p.Deciding) + eachEnough(p) + unclosed(p)
 }
 
 // changedCourse is all that is known of a fault that has decided, and hindered none of the named moves.

@@ -41,7 +41,7 @@ func (p *page) changedOutcome(d *diagnosis, plan *account.Plan) {
 	this.Scenario = d.run.Scenario // a report that was stored or sent has none
 	t := contraster{p.words, contrast.Of(other, &this, plan.View.ID)}
 	clause, named := t.changedBy(plan)
-	lines := []string{"CHANGED THE OUTCOME: " + clause + eachEnough(plan) + "."}
+	lines := []string{"CHANGED THE OUTCOME: " + clause + eachEnough(plan) + unclosed(plan) + "."}
 	if rest := slices.DeleteFunc(plan.Timely(), isOfSteps(named)); len(rest) > 0 {
 		lines = append(lines, "Also responsible: "+t.located(rest)+".")
 	}

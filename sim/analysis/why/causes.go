@@ -95,7 +95,7 @@ func (f *changeFinder) isAbout(m *sim.Played) bool {
 // says how the other plan ended.
 func (f *changeFinder) causesFromOtherPlans() []Cause {
 	var all []Cause
-	for _, id := range f.plans[1:] { // the first one is the plan that is explained
+	for _, id := range f.named {
 		v := planOf(f.base, id)
 		at := cmp.Or(v.DecidedAt, f.base.EndedAt)
 		if a := v.Agreement; a != nil && a.Status != terms.InForce && a.Until != 0 {

@@ -190,6 +190,9 @@ func (x *changeSearch) withoutFaults(told *account.Plan) string {
 		return report.Clean(strings.Join(x.atEnd.Hindrances(told), " "))
 	}
 	text := "No technical fault decided the outcome: without the faults, it is the same."
+	if x.atEnd.Book().HasSeveralFaults() {
+		text = "Taken together, the faults did not change the outcome: it is the same in a run without any fault."
+	}
 	if told.FailsEitherWay() {
 		text = report.Clean("No technical fault decided the outcome. " + x.atEnd.WithoutFaults(told))
 	}

@@ -29,6 +29,7 @@ type changeFinder struct {
 	goal      Goal
 	plans     []string  // ids: the plan that is explained, then the plans on which it depends
 	votePlans []string  // ids of the plans whose votes matter for the goal
+	named     []string  // those of the other plans that a condition names
 	pledges   []string  // ids of the terms on whose pledges the plan depends
 	steps     []string  // ids of the steps of agreements on which the plan depends
 	changes   []*Change // the changes that were collected so far
@@ -57,7 +58,9 @@ func newFinder(s *scenarios.Scenario, base *sim.Report, o Options) *changeFinder
 	f.faultless = sync.OnceValue(func() *sim.Report { return account.RunOf(s, base).Faultless() })
 	f.tests = feasible.TestsByTerm(s)
 	f.readRounds()
-	f.addDependencies()
+	f.addDependencies(f.addNamedByStep)
+	f.named = slices.Clone(f.plans[1:])
+	f.addDependencies(func(s *scenarios.Step) { f.addCondition(s.When) })
 	if f.votePlans = f.plans; f.goal.afterAdoption {
 		f.votePlans = f.plans[1:]
 	}
@@ -91,8 +94,8 @@ func (f *changeFinder) findChanges() []*Change {
 
 // addDependencies adds to f.plans, f.pledges and f.steps what the plan depends on. For example, if
 // a capital consents to the truce only if the exchange is adopted, the truce depends on the
-// exchange, and on all that the exchange depends on.
-func (f *changeFinder) addDependencies() {
+// exchange, and on all that the exchange depends on. addAwaited adds what a step waits for.
+func (f *changeFinder) addDependencies(addAwaited func(*scenarios.Step)) {
 	for n := 0; n < len(f.plans)+len(f.pledges)+len(f.steps); {
 		n = len(f.plans) + len(f.pledges) + len(f.steps)
 		for i := range f.scenario.Plans {
@@ -111,7 +114,7 @@ func (f *changeFinder) addDependencies() {
 		}
 		for i := range f.scenario.Script {
 			if s := &f.scenario.Script[i]; s.Move != nil && f.isRelevant(s.Move) {
-				f.addCondition(s.When)
+				addAwaited(s)
 				f.addCondition(s.Move.If)
 			}
 		}
@@ -124,6 +127,19 @@ func (f *changeFinder) addDependencies() {
 				}
 			}
 		}
+	}
+}
+
+// addNamedByStep adds what the condition of a step names. Step.When can have more: a step that waits for
+// "any veto" watches all plans, although it depends on the outcome of none.
+func (f *changeFinder) addNamedByStep(s *scenarios.Step) {
+	if s.Trigger == nil {
+		f.addCondition(s.When)
+		return
+	}
+	for _, x := range s.Trigger.Leaves() {
+		f.addCondition(x.Condition)
+		f.plans = union(f.plans, x.Plan)
 	}
 }
 

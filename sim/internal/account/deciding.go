@@ -132,3 +132,10 @@ func including(all []Hindrance, h Hindrance) []Hindrance {
 	}
 	return append(all, h)
 }
+
+// HasSeveralFaults reports whether faults of several steps have struck. One can then undo the effect of another,
+// so the run without any fault says nothing about each of them.
+func (b *Book) HasSeveralFaults() bool {
+	all := b.Struck()
+	return slices.ContainsFunc(all, func(f *Failure) bool { return f.Pos != all[0].Pos })
+}
