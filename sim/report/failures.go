@@ -214,7 +214,7 @@ func (w Words) Cause(p *account.Plan) string {
 	}
 	clause := w.directCause(p)
 	if others := p.Indirect(); len(others) > 0 {
-		clause = w.Failures(others) + changedCourse + ", and " + clause
+		clause += ", and " + w.Failures(others) + " also contributed"
 	}
 	return clause + eachEnough(p) + unclosed(p)
 }
@@ -272,7 +272,7 @@ func (w Words) shortCause(p *account.Plan) string {
 		return subject + effectWithoutMoves(p) + eachEnough(p)
 	}
 	if direct := countSteps(p.Behind(p.Deciding)); p.Cause == account.Fault && direct < n {
-		subject += changedCourse + ", and " + strconv.Itoa(direct) + " of them"
+		subject += " contributed, and " + strconv.Itoa(direct) + " of them"
 	}
 	return w.hindered(subject, named, p.Deciding) + eachEnough(p) + unclosed(p)
 }

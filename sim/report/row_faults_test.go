@@ -37,7 +37,7 @@ func TestTheLinesBelowTheRows(t *testing.T) {
 			`earlier events`},
 		"no quorum": {silent + "  - {at: day 2, crash: [north, south]}\n", `Faults .*no quorum`, `earlier events`},
 		"no quorum, and a lost veto": {silent + "  - {at: day 2, isolate: everyone}\n  - {at: day 3, veto: truce, by: south}\n",
-			`Faults .*South's veto, and the nodes could not close the vote`, `earlier events`},
+			`Faults .*kept out its veto, and the nodes could not close the vote`, `earlier events`},
 		"two faults": {proposedTruce + "  - {at: day 2, crash: south, for: 1h}\n  - {at: day 3, crash: isle, for: 1h}\n",
 			`Faults +taken together, .* did not change the outcome`, `CHANGED`},
 		"a failed expectation": {southIsLate + "expect: [{plan: truce, outcome: adopted}]",

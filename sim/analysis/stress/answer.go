@@ -22,7 +22,7 @@ func (r *Result) WriteText(to io.Writer, o text.Options, folder string) error {
 	r.writeGaps(page)
 	page.Gap()
 	r.writeTried(page)
-	all := only(len(r.Findings) > 1, "all "+text.Count(len(r.Findings), "finding")+" and ")
+	all := only(len(r.Findings) > 1, "the "+text.Count(len(r.Findings), "finding")+" and ")
 	page.Para(text.Plain, "", "", "Use --verbose to see "+all+"the faults that were not tried.")
 	if folder != "" && len(r.Findings) > 0 {
 		page.Para(text.Plain, "", "", "Each finding is saved as a scenario file, such as:")

@@ -38,5 +38,5 @@ func TestSilenceIsNoConsentToReplace(t *testing.T) {
 	if !hasCause(a, "Silence counts as consent") {
 		t.Errorf("causes = %+v, want that silence adopted the plan", a.Causes)
 	}
-	wantFlips(t, a, "B had abstained on it (day 1)", "A had abstained on it instead of consenting (day 1)")
+	wantFlips(t, a, "B had abstained on it (day 1)", "A had abstained on it, changing its position (day 1)")
 }

@@ -76,9 +76,11 @@ func (f *changeFinder) addOtherAnswers(r *round, id string, answer *sim.Played, 
 		}
 	}
 	next := f.stepAfter(r, answer, at)
-	instead := insteadOf[r.answerOf(id).Is]
+	instead := ""
 	if answer != nil {
 		instead = insteadOf[kindsByVerb[answer.Verb]]
+	} else if insteadOf[r.answerOf(id).Is] != "" { // the edit keeps the move that has given the capital its position
+		instead = ", changing its position"
 	}
 	// A consent counts for a plan, and an objection counts against it. All other positions are
 	// not in this map, so they count 0.

@@ -342,7 +342,7 @@ func TestUndone(t *testing.T) {
 // consent to it.
 func TestProposerAbstains(t *testing.T) {
 	a := explain(t, testPlayer{t: t}, twoVoters+`script: [{at: 0h, propose: deal, by: a}, {at: 1d, consent: deal, by: b}]`, why.Options{Limit: 50, Singles: true})
-	if !hasFlip(a, "A had abstained on it instead of consenting (day 1)") || hasFact(a, "No capital alone could have changed the outcome") {
+	if !hasFlip(a, "A had abstained on it, changing its position (day 1)") || hasFact(a, "No capital alone could have changed the outcome") {
 		t.Errorf("got the changes %q and the facts %+v, want a change in which A abstains, and no fact that contradicts it", flipsOf(a), a.Facts)
 	}
 }
