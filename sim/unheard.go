@@ -72,3 +72,15 @@ func (r *runner) stopWaiting(done func(*unaware) bool) {
 		return true
 	})
 }
+
+// noteApplied tells the journal which nodes of the direct world have the whole record, as real nodes do themselves.
+func (w *direct) noteApplied() {
+	if w.r.brief {
+		return
+	}
+	for _, c := range w.r.capitals {
+		if m, isUp := c.machine.(*directMachine); isUp && m.behind == nil {
+			w.r.journal.applied[c.index] = w.r.state.Sequence()
+		}
+	}
+}
