@@ -1,6 +1,7 @@
 package connect
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/child"
@@ -25,7 +27,7 @@ func (s *Session) DownAdvice(down ...string) string {
 		}
 	}
 	if len(advice) == 0 || len(advice) < len(down) {
-		advice = append(advice, s.startAdvice())
+		advice = append(advice, s.nextStep(slices.DeleteFunc(slices.Clone(down), s.HasExpired)))
 	}
 	return strings.Join(advice, ". ")
 }
@@ -40,17 +42,57 @@ func (s *Session) HasExpired(id string) bool {
 	return err == nil && time.Now().After(keys.Certificate.NotAfter)
 }
 
-func (s *Session) startAdvice() string {
-	remote := slices.ContainsFunc(s.Peers, func(p host.Peer) bool { return !host.IsLoopback(p.API) })
-	switch {
-	case s.IsPlayed():
-		return "To start the nodes that are down, type restart at the prompt of parley play"
-	case remote:
-		return "Start the capitals that are down, with parley up or parley node. If they run, this machine is cut off from them: check the network"
-	case s.Config.Chaos && s.Folder != "":
-		return "Start the capitals that are down, with parley restart"
+// NoCluster returns the error for a directory that does not exist or, if folder is "", for finding no cluster.
+func NoCluster(folder string) error {
+	if folder == "" {
+		return console.Usagef("no cluster found. To start one, run \"parley up north south isle\".\n" +
+			"If you have one, say where the cluster is: --data DIR, PARLEY_DATA or parley context (or --api with --identity)")
 	}
-	return "Start the capitals that are down, with parley up or parley node"
+	return console.Usagef("%s is not the folder of a cluster or of a capital: it does not exist.\n"+
+		`To start a cluster there, run "parley up north south isle --data %s"`, folder, child.Quote(folder))
+}
+
+// nextStep words the diagnosis of nodes that are not responding.
+func (s *Session) nextStep(down []string) string {
+	if s.IsPlayed() {
+		return "To start the nodes that are down, type restart at the prompt of parley play"
+	}
+	d := s.diagnoseNodes(down)
+	names := cmp.Or(console.And(d.capitals), "the nodes that are down")
+	switch d.condition {
+	case stopped:
+		return "The cluster is stopped. To start it, run " + s.startCommand("up")
+	case nodesFrozen:
+		return strings.Join(console.NamesOf(d.capitals, s.frozenAdvice), ". ")
+	case minorityMissing:
+		return fmt.Sprintf("Directories missing from %s: %s. Copy them back, and run %s", s.Folder, names, s.startCommand("restart"))
+	case quorumMissing:
+		return fmt.Sprintf("Directories missing from %s: %s. The other nodes cannot form a quorum. "+
+			"Copy the directories back, and run %s.\n"+
+			`If you have no copy, first run "parley down --data %s" and "parley restore %[4]s --data %[4]s --without %s"`,
+			s.Folder, names, s.startCommand("up"), child.Quote(s.Folder), strings.Join(d.capitals, ","))
+	}
+	step := "To start " + names + ", run " + s.startCommand("restart")
+	if s.hasRemoteNodes() {
+		step += ". If they run, this machine is cut off from them: check the network"
+	}
+	return step
+}
+
+func (s *Session) frozenAdvice(id string) string {
+	return fmt.Sprintf(`Node %s does not answer, although its process runs. If this does not change, run "%s", and then %s`,
+		id, console.KillCommand(PIDOf(s.Configs, id)), s.startCommand("restart"))
+}
+
+// startCommand quotes the command "up" or "restart" for this cluster, or the command that works in its place.
+func (s *Session) startCommand(name string) string {
+	if s.Folder == "" || s.hasRemoteNodes() {
+		return `"parley up" or "parley node"`
+	}
+	if !s.Config.Chaos {
+		name = "up"
+	}
+	return `"parley ` + name + DataFlag(s.Folder) + `"`
 }
 
 // OwnNodeIsDown says why the node of the session's capital accepts no connections, and what to do.
@@ -74,4 +116,8 @@ func (s *Session) isOutsider(ctx context.Context) bool {
 	}
 	isOwn := func(x api.CapitalView) bool { return x.ID == s.Config.Capital && !x.Expelled }
 	return len(list.Capitals) > 0 && !slices.ContainsFunc(list.Capitals, isOwn)
+}
+
+func (s *Session) hasRemoteNodes() bool {
+	return slices.ContainsFunc(s.Peers, func(p host.Peer) bool { return !host.IsLoopback(p.API) })
 }

@@ -21,7 +21,7 @@ func TargetOrDefault(c *cli.Context) (Target, error) {
 	if err != nil || who.Data != "" || who.API != "" || who.Identity != "" {
 		return who, err
 	}
-	switch all := conferencesAtHome(); {
+	switch all := ConferencesAtHome(); {
 	case len(all) == 1:
 		who.Data = all[0]
 	case len(all) > 1:
@@ -43,8 +43,8 @@ func isRunning(folder string) bool {
 	})
 }
 
-// conferencesAtHome lists the conferences in DataHome, except unfinished ones and those that --fresh has replaced.
-func conferencesAtHome() (folders []string) {
+// ConferencesAtHome lists the conferences in DataHome, except unfinished ones and those that --fresh has replaced.
+func ConferencesAtHome() (folders []string) {
 	entries, _ := os.ReadDir(console.DataHome)
 	for _, x := range entries {
 		folder := filepath.Join(console.DataHome, x.Name())
@@ -60,7 +60,7 @@ func conferencesAtHome() (folders []string) {
 // PARLEY_DATA, and for the only one in DataHome.
 func DataFlag(folder string) string {
 	flag := " --data " + child.Quote(folder)
-	all := conferencesAtHome()
+	all := ConferencesAtHome()
 	saved, err := LoadContexts()
 	isNamed := err != nil || saved.Current != "" || os.Getenv("PARLEY_CONTEXT") != ""
 	if exported := os.Getenv("PARLEY_DATA"); exported != "" { // it overrides a context

@@ -144,6 +144,8 @@ func (s *Session) lackOfQuorum(n *host.Network, capital string) string {
 		advice += ". No answer came from " + console.And(down) + ". " + s.DownAdvice(down...)
 	}
 	switch {
+	case len(n.Running) == 0 && len(n.Down) > 0:
+		return "no node is responding. " + s.DownAdvice(n.Down...)
 	case len(n.Voters) == 0:
 		return ""
 	case len(n.Voters)-len(down) < n.Quorum():
@@ -153,6 +155,8 @@ func (s *Session) lackOfQuorum(n *host.Network, capital string) string {
 			cause += ". " + s.LineAdvice(n)
 		}
 		return cause
+	case slices.Contains(n.Down, capital):
+		return "no answer came from " + capital + ". " + s.DownAdvice(n.Down...)
 	case n.CutOff(capital):
 		return fmt.Sprintf("%s is cut off from a quorum: its node runs, but cannot reach %s. %s",
 			s.nameOf(capital), console.And(n.Unreachable(capital)), advice)
@@ -166,10 +170,6 @@ func (s *Session) lackOfQuorum(n *host.Network, capital string) string {
 	}
 	return ""
 }
-
-// NoAnswer says what to do about a process that hangs. Format it with the capital and a KillCommand.
-const NoAnswer = "%s does not answer, although its process runs. If this does not change, stop the process with %s, " +
-	"and start the capital again with parley up."
 
 // NoMajority says that too few capitals answered, and how many are needed if this is known.
 func (s *Session) NoMajority(st *host.ConferenceStatus) string {

@@ -114,7 +114,8 @@ func ScenarioIn(folder string) *scenarios.Scenario {
 }
 
 // FirstMove returns the command for the first proposal of a script, or else for the first plan.
-func FirstMove(s *scenarios.Scenario, founded *terms.Charter) string {
+// It skips expelled capitals.
+func FirstMove(s *scenarios.Scenario, founded *terms.Charter, expelled ...string) string {
 	flags := ""
 	if len(s.Plans) == 0 && len(s.Charter.Procedures) == 1 && founded.Rules().HasOpenAgenda() {
 		example := scenarios.Plan{ID: "truce", Draft: terms.Draft{Procedure: s.Charter.Procedures[0].Name}}
@@ -133,24 +134,32 @@ func FirstMove(s *scenarios.Scenario, founded *terms.Charter) string {
 		}
 	}
 	for _, x := range candidates {
+		if slices.Contains(expelled, x[1]) {
+			continue
+		}
 		plan, by := s.Plan(x[0]), s.Charter.Capital(x[1])
 		proposers := s.Charter.Procedure(plan.Draft.Procedure).Proposers
 		if slices.Contains(proposers, by.ID) || len(proposers) == 0 && by.Role != terms.Observer {
 			return fmt.Sprintf("parley propose %s%s --as %s", child.Quote(plan.ID), flags, child.Quote(by.ID))
 		}
 	}
-	return "parley say hello --as " + child.Quote(s.Charter.Capitals[0].ID)
+	for _, id := range console.CapitalIDs(&s.Charter) {
+		if !slices.Contains(expelled, id) {
+			return "parley say hello --as " + child.Quote(id)
+		}
+	}
+	return "parley status"
 }
 
 // TypedFor returns what the folder of a local conference adds to its page.
-func TypedFor(config *host.Config) (typed page.Typed) {
+func TypedFor(config *host.Config, expelled ...string) (typed page.Typed) {
 	folder := NotesFolder(config)
 	if folder == "" {
 		return typed
 	}
 	founded, err := config.LoadCharter()
 	if s := ScenarioIn(folder); s != nil && err == nil {
-		typed.FirstMove = FirstMove(s, founded) + DataFlag(folder)
+		typed.FirstMove = FirstMove(s, founded, expelled...) + DataFlag(folder)
 	}
 	typed.Notes = notes.ForPage(folder)
 	return typed

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -35,6 +36,7 @@ type Session struct {
 	HeldSince   time.Time        // when a move began to wait for a look-up of names at the leader; zero if it did not
 	typedAt     terms.Instant    // what the clocks showed when a move was typed: see ClockOf
 	Play        PlayMark         // empty unless parley play runs the conference
+	fromDisk    bool             // Reader reads the directory of a stopped cluster
 	Named       bool             // the user has said whose keys to use
 	At          string           // id of the capital to read from; "" means any
 	Reader      *api.Client      // client for reads
@@ -108,11 +110,14 @@ func withSession(makesMove bool, f clusterAction) cli.ActionFunc {
 			return err
 		}
 		defer s.Close()
+		if readsRecord(c) && s.isStopped() {
+			return s.readStopped(c, f)
+		}
 		if s.Given != "" {
 			FinishSkip(c, filepath.Dir(s.Config.Folder()))
 		}
-		err = s.CheckFolders(c.Context)                                                        // before the time of --wait begins
-		ctx, cancel := context.WithTimeout(c.Context, cmp.Or(c.Duration("wait"), DefaultWait)) // parley view has no --wait
+		err = s.CheckFolders(c.Context) // before the time of --wait begins
+		ctx, cancel := context.WithTimeout(c.Context, s.waitTime(c, makesMove))
 		defer cancel()
 		if err == nil && makesMove {
 			s.typedAt = ClockOf(s.Config)
@@ -136,11 +141,35 @@ func withSession(makesMove bool, f clusterAction) cli.ActionFunc {
 				return errors.New(cause)
 			}
 		}
-		if IsUnreachable(err) && s.IsPlayed() {
-			return errors.New("no node that was asked runs. " + s.DownAdvice())
+		if IsUnreachable(err) && s.Given != "" {
+			return errors.New("no node that was asked can be reached. " + s.DownAdvice(s.Network(c.Context).Down...))
 		}
 		return UserError(err)
 	}
+}
+
+// readStopped runs a command that reads the record of a stopped cluster.
+func (s *Session) readStopped(c *cli.Context, f clusterAction) error {
+	if s.Consistency != node.Local {
+		return errors.New("no node is running. " + s.DownAdvice() + ".\nTo read the record from disk, add --local")
+	}
+	notice, err := s.readFromDisk()
+	if err != nil {
+		return err
+	}
+	fmt.Fprintln(c.App.ErrWriter, "parley: "+notice)
+	return UserError(f(c.Context, c, s))
+}
+
+// waitTime returns how long a command may take. By default, it does not wait for a quorum whose processes are not
+// running. The exception is a cluster from "parley init", where a service manager may be starting them.
+func (s *Session) waitTime(c *cli.Context, makesMove bool) time.Duration {
+	needsQuorum := makesMove || readsRecord(c) && s.Consistency != node.Local
+	mayGiveUp := needsQuorum && !c.IsSet("wait") && s.Config.Chaos && s.Folder != ""
+	if mayGiveUp && !s.isStopped() && s.lacksQuorumWithout(s.idleNodes()) {
+		return time.Second // enough for the node to confirm that a move was not recorded
+	}
+	return cmp.Or(c.Duration("wait"), DefaultWait) // parley view has no --wait
 }
 
 // FindCapital finds the capital whose keys a command uses, and returns a session that is not
@@ -156,6 +185,9 @@ func FindCapital(c *cli.Context, mustName bool) (*Session, error) {
 		return nil, err
 	}
 	if who.Data != "" {
+		if _, err := os.Stat(who.Data); errors.Is(err, os.ErrNotExist) {
+			return nil, NoCluster(who.Data)
+		}
 		if s.Configs, err = host.Configs(who.Data); err != nil {
 			return nil, err
 		}
@@ -186,7 +218,7 @@ func FindCapital(c *cli.Context, mustName bool) (*Session, error) {
 			s.Given = who.Data
 		}
 	} else if who.API == "" || who.Identity == "" {
-		return nil, console.Usagef("say where the cluster is: --data DIR, PARLEY_DATA or parley context (or --api with --identity)")
+		return nil, NoCluster("")
 	} else {
 		keys, err := identity.Load(who.Identity)
 		if err != nil {

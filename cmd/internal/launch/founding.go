@@ -69,10 +69,10 @@ func conferenceOfNames(names []string) string {
 
 // Found writes the folder of a new conference, and returns the ids of the plans that all capitals can read.
 func Found(s *inputs.Source, folder string, places map[string]host.Location, chaos bool) (*host.Conference, []string, error) {
-	founded := agenda.Found(s.Scenario, s.Text)
-	if err := founded.Charter.Validate(); err != nil {
-		return nil, nil, console.Usagef("%s: %v", s.File, err)
+	if err := CheckSource(s); err != nil {
+		return nil, nil, err
 	}
+	founded := agenda.Found(s.Scenario, s.Text)
 	public, plans := keep.Public(founded)
 	made, err := host.CreateConference(folder, &founded.Charter, []byte(public), places, chaos)
 	if err != nil {
@@ -87,8 +87,16 @@ func saveWhole(s *inputs.Source, folder string) error {
 	return identity.WriteFile(file, s.Named(), 0o600)
 }
 
-// TakeOver gives a conference the plans of an edited file, if that has the same charter.
-func TakeOver(e *console.Env, conference *host.Conference, given *inputs.Source) error {
+// CheckSource returns an error if no cluster can be created from a scenario.
+func CheckSource(s *inputs.Source) error {
+	if err := agenda.Found(s.Scenario, s.Text).Charter.Validate(); err != nil {
+		return console.Usagef("%s: %v", s.File, err)
+	}
+	return nil
+}
+
+// UnderCharter returns an edited file as a cluster reads it, or an error if the file has another charter.
+func UnderCharter(conference *host.Conference, given *inputs.Source) (*scenarios.Scenario, error) {
 	now := given.Under(conference.Charter, given.Text)
 	if conference.Charter.Rules().HasOpenAgenda() {
 		now = agenda.Found(given.Scenario, given.Text)
@@ -101,7 +109,13 @@ func TakeOver(e *console.Env, conference *host.Conference, given *inputs.Source)
 	if conference.Charter.Rules() == 3 && charter.Rules() == 4 && !now.InfersTerms {
 		charter.Edition = 3
 	}
-	if err := conference.CheckCharter(&charter); err != nil {
+	return now, conference.CheckCharter(&charter)
+}
+
+// TakeOver gives a conference the plans of an edited file, if that has the same charter.
+func TakeOver(e *console.Env, conference *host.Conference, given *inputs.Source) error {
+	now, err := UnderCharter(conference, given)
+	if err != nil {
 		return err
 	}
 	stored, file, _ := host.Scenario(conference.Folder) // without it, all plans are new

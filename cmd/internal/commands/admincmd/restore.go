@@ -77,7 +77,7 @@ func capitalsToRestore(c *cli.Context) ([]*host.Config, error) {
 		return nil, err
 	}
 	if who.Data == "" {
-		return nil, console.Usagef("restore: say where the capitals' folders are: --data DIR")
+		return nil, missingTarget(c)
 	}
 	if err := connect.RefuseIfPlayed(c, who.Data); err != nil {
 		return nil, err
@@ -89,6 +89,30 @@ func capitalsToRestore(c *cli.Context) ([]*host.Config, error) {
 			"Then copy the old signing.key of each capital to its new folder, and run parley restore again", err, child.Quote(who.Data))
 	}
 	return configs, err
+}
+
+// missingTarget returns the error for a restore without --data. A restore replaces records, so it only suggests a target.
+func missingTarget(c *cli.Context) error {
+	const problem = "restore: say where the capitals' folders are: --data DIR"
+	clusters := connect.ConferencesAtHome()
+	if len(clusters) == 0 {
+		return console.Usagef(problem)
+	}
+	if len(clusters) > 1 {
+		return console.Usagef("%s\nThe clusters here are %s", problem, console.And(clusters))
+	}
+	command := "parley restore " + child.Quote(c.Args().First())
+	if as := c.String("as"); as != "" {
+		command += " --as " + child.Quote(as)
+	}
+	if without := c.StringSlice("without"); len(without) > 0 {
+		command += " --without " + strings.Join(console.NamesOf(without, child.Quote), ",")
+	}
+	for _, flag := range console.Those([]string{"force", "json"}, c.Bool) {
+		command += " --" + flag
+	}
+	return console.Usagef("%s\nThe only cluster here is %s. To restore it, run:\n  %s --data %s",
+		problem, clusters[0], command, child.Quote(clusters[0]))
 }
 
 // leftOut returns the ids of the capitals that --without names. The settings know most capitals;

@@ -2,6 +2,8 @@ package clustercmd
 
 import (
 	"context"
+	"errors"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -29,8 +31,8 @@ func DownCommand(e *console.Env) *cli.Command {
 				}
 				folder = who.Data
 			}
-			if folder == "" {
-				return console.Usagef("down: name the cluster's folder: --data DIR")
+			if _, err := os.Stat(folder); errors.Is(err, os.ErrNotExist) {
+				return connect.NoCluster(folder)
 			}
 			if err := connect.RefuseIfPlayed(c, folder); err != nil {
 				return err

@@ -51,21 +51,22 @@ func StatusCommand(e *console.Env) *cli.Command {
 // shownStatus is what parley status prints: the fields with --json, and otherwise the text.
 type shownStatus struct {
 	*host.ConferenceStatus
-	Plans []any `json:"plans"`
+	Plans        []any `json:"plans"`
+	RecordUnread bool  `json:"record_unread,omitempty"` // the plans lack what only the record tells
 
 	text string
 }
 
-func readStatus(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session) (shown shownStatus, err error) {
+func readStatus(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session) (shown shownStatus) {
 	st := s.Status(ctx, s.Reader, s.Consistency)
 	shown.ConferenceStatus, shown.Plans = st, []any{}
 	plans := ""
 	switch {
 	case st.ReadAt == "":
 	case c.Bool("json") || c.Bool("verbose"):
-		plans, shown.Plans, err = connect.PlanText(ctx, e, c, s, st.Plans, st.Pledges, st.Network)
+		plans = shown.readPlans(ctx, e, c, s)
 	default:
-		plans, err = planLines(ctx, s, st.Plans, e.Style(c))
+		plans = planLines(ctx, s, st, e.Style(c))
 	}
 	head := statusHead(st)
 	if _, onTerminal := console.Terminal(e.Stdout); onTerminal { // a script finds the history at the end of the first line
@@ -79,14 +80,11 @@ func readStatus(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 		x := &st.Capitals[i]
 		x.Why = cmp.Or(whyEnded(s, x), x.Why)
 	}
-	return shown, err
+	return shown
 }
 
 func printStatus(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session) error {
-	shown, err := readStatus(ctx, e, c, s)
-	if err != nil {
-		return err
-	}
+	shown := readStatus(ctx, e, c, s)
 	status := sim.StatusHeld
 	if !slices.ContainsFunc(shown.Capitals, func(x host.Machine) bool { return x.Answered() }) {
 		status = sim.StatusUnknown
@@ -130,33 +128,11 @@ func marginText(st *host.ConferenceStatus) string {
 	return fmt.Sprintf("%s may fail: a quorum takes %d of %d.\n", more, n.Quorum(), len(n.Voters))
 }
 
-// planLines writes a line for each plan.
-func planLines(ctx context.Context, s *connect.Session, plans []terms.PlanView, style report.Options) (string, error) {
-	if len(plans) == 0 {
-		return "No plan has been proposed.\n", nil
-	}
-	charter, err := s.ReadCharter(ctx)
-	if err != nil {
-		return "", err
-	}
-	words, page := s.Words(charter), text.NewPage(style)
-	if _, err := s.TellRecord(ctx, words, plans); err != nil {
-		return "", err
-	}
-	for i := range plans {
-		page.Para(text.Plain, "", "  ", words.PlanLine(&plans[i]))
-	}
-	return page.String(), nil
-}
-
 // troubleText says in paragraphs what is wrong with nodes and links, and what to do.
 func troubleText(s *connect.Session, st *host.ConferenceStatus) (notes string) {
 	for i := range st.Capitals {
 		x := &st.Capitals[i]
 		name := cmp.Or(x.Name, x.ID)
-		if pid := hangingPID(s, x); pid > 0 {
-			notes += fmt.Sprintf(connect.NoAnswer+"\n\n", name, console.KillCommand(pid))
-		}
 		if why := whyEnded(s, x); why != "" {
 			notes += fmt.Sprintf("The node of %s has ended by itself. Its last message: %s\n\n", x.ID, text.Clean(why))
 		}

@@ -12,26 +12,23 @@ import (
 )
 
 // briefStatus returns the status for a screen, with the most important first. The screen cuts the line of each plan.
-func briefStatus(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, width int) (string, error) {
+func briefStatus(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, width int) string {
 	st := s.Status(ctx, s.Reader, s.Consistency)
 	frame := statusHead(st) + "\n\n" + nodeTable(e, statusRows(s, st.Capitals), min(width, e.Style(c).Width)) + "\n"
 	if len(st.Plans) > 0 {
-		plans, err := planLines(ctx, s, st.Plans, text.Options{Width: math.MaxInt32})
-		if err != nil {
-			return "", err
-		}
+		plans := planLines(ctx, s, st, text.Options{Width: math.MaxInt32})
 		frame += stalenessText(s, st) + plans + "\n"
 	}
-	return frame + e.Wrap(c, marginText(st)+troubleText(s, st)+versionsText(s, st, c.Bool("verbose"))), nil
+	return frame + e.Wrap(c, marginText(st)+troubleText(s, st)+versionsText(s, st, c.Bool("verbose")))
 }
 
 func statusFrame(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, view *connect.Screen) (string, error) {
 	if view != nil {
-		return briefStatus(ctx, e, c, s, view.Width)
+		return briefStatus(ctx, e, c, s, view.Width), nil
 	}
-	shown, err := readStatus(ctx, e, c, s)
+	shown := readStatus(ctx, e, c, s)
 	if c.Bool("json") {
-		return console.JSONLine(shown), err
+		return console.JSONLine(shown), nil
 	}
-	return shown.text, err
+	return shown.text, nil
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/connect"
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/inputs"
 	"github.com/parley-sim/parley/cmd/internal/launch"
 	"github.com/parley-sim/parley/cmd/internal/notes"
 	"github.com/parley-sim/parley/node"
@@ -44,6 +45,7 @@ not run: you enter every move yourself. Proposals can contain any terms if the f
 On an existing cluster, parley up restarts any stopped or crashed nodes and heals all injected
 network faults (see parley help faults). It refuses if another parley up is still running that
 cluster in the foreground. If ` + console.DataHome + ` contains only one cluster, you can leave out --data.
+If nodes are already running in the background, Ctrl-C leaves all nodes running.
 
 The nodes exit if DIR is deleted, moved or replaced. Run parley down before moving DIR to
 another disk, or you will lose anything committed during the copy.
@@ -75,7 +77,8 @@ func UpCommand(e *console.Env) *cli.Command {
 	}
 }
 
-// up starts the capitals. Without --detach, it stops them again after Ctrl-C or parley down.
+// up starts the capitals. Without --detach, it stops them again after Ctrl-C or parley down,
+// unless the cluster was already running.
 func up(e *console.Env, c *cli.Context) (err error) {
 	detach, dev := c.Bool("detach"), c.Bool("dev")
 	if dev && detach {
@@ -85,7 +88,7 @@ func up(e *console.Env, c *cli.Context) (err error) {
 	ctx, stop := host.NotifyAllEnd(c.Context) // for parley down
 	defer stop()
 	e.OutliveReaders()
-	conference, err := conference(ctx, e, c)
+	conference, edited, err := conference(ctx, e, c)
 	if err != nil {
 		return err
 	}
@@ -100,31 +103,34 @@ func up(e *console.Env, c *cli.Context) (err error) {
 	if unused := conference.Unused(); len(unused) > 0 {
 		e.PrintErr("parley: not used, because a capital runs from only one folder: %s in %s", console.And(unused), conference.Folder)
 	}
-	if err := checkCopy(ctx, conference); err != nil {
-		return err
-	}
-	healed, err := conference.EndFaults(ctx)
+	wasRunning, err := checkStart(ctx, conference)
 	if err != nil {
 		return err
 	}
-	if healed {
-		e.PrintErr("parley: the links that had faults are healed")
-	}
+	background := detach || wasRunning && !dev
 	connect.FinishSkip(c, conference.Folder)
-	running, err := start(ctx, e, c, conference)
+	running, err := start(ctx, e, c, conference, background)
 	if err != nil {
 		return withHint(err, conference)
 	}
 	watched := false
 	defer func() {
-		if !detach || err != nil {
+		if !background || err != nil && !watched {
 			err = errors.Join(err, running.Stop())
 		}
-		if watched && !dev && !conference.Gone() { // those that parley restart has started are no children of this process
+		if watched && !background && !dev && !conference.Gone() { // those that parley restart has started are no children of this process
 			_, failed := conference.StopCapitals(context.WithoutCancel(ctx), e.Stderr)
 			err = errors.Join(err, failed)
 		}
 	}()
+	if edited != nil { // plans and faults change only now, because a node can refuse to start
+		if err := launch.TakeOver(e, conference, edited); err != nil {
+			return err
+		}
+	}
+	if err := endFaults(ctx, e, conference); err != nil {
+		return err
+	}
 	if err := conference.AwaitWritable(ctx); err != nil {
 		if started := running.Started(); len(started) > 0 {
 			err = fmt.Errorf("%w\nparley up has stopped the capitals that it had started: %s", err, strings.Join(started, ", "))
@@ -137,25 +143,34 @@ func up(e *console.Env, c *cli.Context) (err error) {
 	}
 	defer client.Close()
 	connect.NoteStart(ctx, e, conference, client)
-	address := ""
-	if !c.Bool("no-page") && !detach {
-		p := launch.ServePage(ctx, e, conference.Configs[0], connect.TypedFor(conference.Configs[0]),
-			conference.Configs...)
-		if p != nil {
-			defer p.Close()
-			address = p.Address
-		}
-	}
 	var roles map[string]string
 	if !dev { // with --dev, the record is new, so the charter has all roles
 		if roles, err = checkMembers(ctx, e, conference); err != nil {
 			return err
 		}
 	}
-	text, err := StartText(e, conference, roles, dev)
-	if err == nil {
-		err = e.Print("%s%s", text, startAdvice(ctx, e, c, conference, client, address))
+	state := currentState(ctx, client)
+	address := ""
+	if !c.Bool("no-page") && !detach {
+		p := launch.ServePage(ctx, e, conference.Configs[0], connect.TypedFor(conference.Configs[0], expelledIn(state)...),
+			conference.Configs...)
+		if p != nil {
+			defer p.Close()
+			address = p.Address
+		}
 	}
+	text, err := StartText(e, conference, roles, dev)
+	if err != nil {
+		return err
+	}
+	if restarted := running.Started(); wasRunning && len(restarted) > 0 {
+		text += "Restarted: " + console.And(restarted) + ".\n\n"
+	}
+	text += startAdvice(e, c, conference, state, address)
+	if !detach {
+		text += foregroundAdvice(background, dev)
+	}
+	err = e.Print("%s", text)
 	if err != nil || detach {
 		return err
 	}
@@ -163,19 +178,13 @@ func up(e *console.Env, c *cli.Context) (err error) {
 	if err := watch(ctx, e, conference, running); err != nil {
 		return err
 	}
+	if background {
+		return e.Print("no longer watching the cluster\n")
+	}
 	if dev {
 		return e.Print("stopping; the record was only in memory, and is lost\n")
 	}
 	return e.Print("stopping; to start the capitals again, type: parley up --data %s\n", child.Quote(conference.Folder))
-}
-
-// start starts the capitals. With --dev, they run in this process. Otherwise, each capital is a
-// process of its own.
-func start(ctx context.Context, e *console.Env, c *cli.Context, conference *host.Conference) (capitals, error) {
-	if c.Bool("dev") {
-		return startInProcess(ctx, e, conference)
-	}
-	return conference.Start(ctx, launch.StartOptions(e, c.Bool("detach"), c.String("log-level")))
 }
 
 // withHint adds help to the error that a conference already runs in a known process: how to stop
@@ -212,82 +221,86 @@ func folderForUp(c *cli.Context) (string, error) {
 	return who.Data, err
 }
 
-// conference opens the conference's folder, or creates it.
-func conference(ctx context.Context, e *console.Env, c *cli.Context) (*host.Conference, error) {
+// conference opens the conference's folder, or creates it. If a scenario was given for an existing cluster,
+// it returns that too.
+func conference(ctx context.Context, e *console.Env, c *cli.Context) (*host.Conference, *inputs.Source, error) {
 	folder, err := folderForUp(c)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	if err := host.CheckReadable(folder); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	if err := connect.RefuseIfPlayed(c, folder); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	s, err := sourceForUp(e, c)
 	switch {
 	case err != nil:
-		return nil, err
+		return nil, nil, err
 	case s == nil && folder == "":
-		return nil, console.Usagef("up: name a scenario (parley scenarios lists the library), " +
+		return nil, nil, console.Usagef("up: name a scenario (parley scenarios lists the library), " +
 			"or an existing cluster with --data DIR.\n" +
 			"Or name the capitals: parley up north south isle")
 	case s == nil && !host.IsConference(folder):
-		return nil, console.Usagef("up: name a scenario (parley scenarios lists the library), "+
+		return nil, nil, console.Usagef("up: name a scenario (parley scenarios lists the library), "+
 			"because there is no cluster in %s yet", folder)
 	}
 	if s != nil {
 		if folder == "" && c.Bool("dev") {
 			if folder, err = os.MkdirTemp("", "parley-"+s.ID+"-*"); err != nil {
-				return nil, err
+				return nil, nil, err
 			}
 		}
 		folder = cmp.Or(folder, filepath.Join(console.DataHome, s.ID))
 		if c.Bool("fresh") {
+			if err := launch.CheckSource(s); err != nil {
+				return nil, nil, err
+			}
 			if err := retire(ctx, e, folder); err != nil {
-				return nil, err
+				return nil, nil, err
 			}
 		}
 		if !host.IsConference(folder) {
 			places, err := host.Loopback(console.CapitalIDs(&s.Charter))
 			if err != nil {
-				return nil, err
+				return nil, nil, err
 			}
 			made, _, err := launch.Found(s, folder, places, c.Bool("chaos"))
 			if err != nil {
-				return nil, err
+				return nil, nil, err
 			}
 			_ = notes.Begin(folder) // if this fails, parley record --keep says so
-			return made, made.AllowFaults()
+			return made, nil, made.AllowFaults()
 		}
 	}
 	conference, err := host.OpenConference(folder)
 	if err == nil && s != nil {
-		err = launch.TakeOver(e, conference, s)
+		_, err = launch.UnderCharter(conference, s)
 	}
 	if err == nil {
 		err = conference.CheckFounding()
 	}
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	for _, config := range conference.Configs {
 		if _, err := os.Stat(config.DataFolder()); c.Bool("dev") && err == nil {
-			return nil, console.Usagef("up: %s already has a record, but --dev would begin another record in memory; "+
+			return nil, nil, console.Usagef("up: %s already has a record, but --dev would begin another record in memory; "+
 				"leave out --dev, add --fresh, or name a new folder with --data", folder)
 		}
 		if c.Bool("chaos") && (!config.Chaos || config.KeepsTime) {
-			return nil, console.Usagef("up: --chaos works only for a new cluster, but %s has one already; "+
+			return nil, nil, console.Usagef("up: --chaos works only for a new cluster, but %s has one already; "+
 				"add --fresh, or name a new folder with --data", folder)
 		}
 	}
-	return conference, nil
+	return conference, s, nil
 }
 
 // checkMembers returns the role of each capital in the record, or [host.Expelled]. It prints what to do
 // about processes that do not answer, and about founders that are down because they have no folder.
 func checkMembers(ctx context.Context, e *console.Env, c *host.Conference) (map[string]string, error) {
-	client, err := c.Client()
+	client, err := connect.SessionOf(c)
 	if err != nil {
 		return nil, err
 	}
@@ -307,7 +320,7 @@ func checkMembers(ctx context.Context, e *console.Env, c *host.Conference) (map[
 			e.PrintErr("parley: %s is down, because its folder is missing in %s. "+
 				"Copy the folder back, and run parley up again", x.ID, c.Folder)
 		} else if pid := connect.PIDOf(c.Configs, x.ID); x.Hangs && pid > 0 {
-			e.PrintErr("parley: "+connect.NoAnswer, x.ID, console.KillCommand(pid))
+			e.PrintErr("parley: %s", client.DownAdvice(x.ID))
 		}
 	}
 	if len(gone) > 0 {

@@ -12,6 +12,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/connect"
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
@@ -20,8 +21,7 @@ import (
 )
 
 // startAdvice says what a plan needs, and what to type. address is that of the page, or "".
-func startAdvice(ctx context.Context, e *console.Env, c *cli.Context, conference *host.Conference, client *host.Client,
-	address string) string {
+func startAdvice(e *console.Env, c *cli.Context, conference *host.Conference, state *api.State, address string) string {
 	p, data := text.NewPage(e.Style(c)), connect.DataFlag(conference.Folder)
 	whole := func(label, line string) { p.Line(fmt.Sprintf("%-8s%s", label, line)) } // a wrapped command cannot be pasted
 	wrapped := func(label string, lines []string) {
@@ -38,14 +38,46 @@ func startAdvice(ctx context.Context, e *console.Env, c *cli.Context, conference
 		export := console.ExportCommand("PARLEY_DATA", conference.Folder)
 		whole("Data", conference.Folder+"; to make it the default in this shell: "+export)
 	}
-	ctx, cancel := context.WithTimeout(ctx, connect.DefaultWait)
-	defer cancel()
-	if state, err := client.Interfaces(client.Peers...).State(ctx, node.Linearizable); s != nil && err == nil && len(state.Plans) == 0 {
-		whole("Next", connect.FirstMove(s, conference.Charter)+data)
+	if s != nil && state != nil && len(state.Plans) == 0 {
+		whole("Next", connect.FirstMove(s, conference.Charter, expelledIn(state)...)+data)
 	}
 	whole("Watch", cmp.Or(address, "parley view"+data))
 	whole("Stop", "parley down"+data)
 	return p.String()
+}
+
+// foregroundAdvice says where to enter moves, and what Ctrl-C does.
+func foregroundAdvice(background, dev bool) string {
+	effect := "stops the nodes, and keeps the record"
+	if background {
+		effect = "ends only this command: the nodes keep running"
+	} else if dev {
+		effect = "stops the nodes, and discards the record"
+	}
+	return "\nEnter moves in another terminal.\nCtrl-C " + effect + ".\n\n"
+}
+
+// currentState returns the leader's state, or nil if it cannot be read.
+func currentState(ctx context.Context, client *host.Client) *api.State {
+	ctx, cancel := context.WithTimeout(ctx, connect.DefaultWait)
+	defer cancel()
+	state, err := client.Interfaces(client.Peers...).State(ctx, node.Linearizable)
+	if err != nil {
+		return nil
+	}
+	return &state
+}
+
+func expelledIn(state *api.State) (ids []string) {
+	if state == nil {
+		return nil
+	}
+	for _, x := range state.Capitals {
+		if x.Expelled {
+			ids = append(ids, x.ID)
+		}
+	}
+	return ids
 }
 
 // needsOf writes each stage of a charter's procedures.

@@ -160,7 +160,7 @@ func TestUnknownOutcome(t *testing.T) {
 	m.StopAll()
 	m.Do(3, "status", "--wait", "5s")
 	m.Do(3, "leader", "--wait", "5s")
-	if text := m.Do(3, "record").Stderr; !strings.Contains(text, "to start capitals, use parley up or parley node") || strings.Contains(text, "dial") {
+	if text := m.Do(3, "record").Stderr; !strings.Contains(text, "The cluster is stopped") || strings.Contains(text, "dial") {
 		t.Errorf("the error of parley record must say how to start capitals, without technical words such as dial, got: %s", text)
 	}
 }

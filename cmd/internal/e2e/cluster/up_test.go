@@ -22,6 +22,7 @@ func TestUp(t *testing.T) {
 	t.Parallel()
 	folder := filepath.Join(t.TempDir(), "talks")
 	up := harness.StartParley(t, "up", harness.Talks, "--data", folder)
+	up.WaitFor("Enter moves in another terminal.\nCtrl-C stops the nodes")
 	up.WaitFor(": leader")
 	c, all := openCluster(t, folder)
 	makeStatement(t, all[0], "first")
@@ -139,9 +140,6 @@ func TestUpDetached(t *testing.T) {
 	}
 	c, all := openCluster(t, folder)
 	makeStatement(t, all[0], "before")
-	if _, stderr := harness.RunParley(t, 3, "up", "--data", folder); !strings.Contains(stderr, "is already running, in process") {
-		t.Errorf("parley up while the capitals run: got %s, want an error that names a running process", stderr)
-	}
 
 	// If only the leader is stopped, it makes another capital the leader before it ends.
 	leader := configOf(c, leaderOf(t, all[0]))
@@ -363,7 +361,7 @@ func TestOneCapitalHangs(t *testing.T) {
 		}
 	}
 	sendSignal(t, configOf(c, "kyiv"), sigStop) // without --as, commands ask kyiv first
-	if out := strings.Join(strings.Fields(runOnCluster(0, "status")), " "); !strings.Contains(out, "truce") || !strings.Contains(out, "Kyiv does not answer, although its process runs") {
+	if out := strings.Join(strings.Fields(runOnCluster(0, "status")), " "); !strings.Contains(out, "truce") || !strings.Contains(out, "kyiv does not answer, although its process runs") {
 		t.Errorf("parley status while kyiv hangs: got %s, want the plan truce and a note about kyiv's process", out)
 	}
 	wantTruce("record")

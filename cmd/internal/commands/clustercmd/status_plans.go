@@ -1,0 +1,72 @@
+package clustercmd
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// maxMovesRead is the longest record that a plain status reads to count the votes.
+const maxMovesRead = 2_000
+
+const recordUnread = "the record could not be read"
+
+// planLines writes a line for each plan. It cannot fail, because the table of nodes must always be printed.
+func planLines(ctx context.Context, s *connect.Session, st *host.ConferenceStatus, style report.Options) string {
+	if len(st.Plans) == 0 {
+		return "No plan has been proposed.\n"
+	}
+	if connect.Furthest(st.Capitals).Sequence > maxMovesRead {
+		return outcomeLines(st.Plans, "the record is long")
+	}
+	charter, err := s.ReadCharter(ctx)
+	if err != nil {
+		return outcomeLines(st.Plans, recordUnread)
+	}
+	words, page := s.Words(charter), text.NewPage(style)
+	if _, err := s.TellRecord(ctx, words, st.Plans); err != nil {
+		return outcomeLines(st.Plans, recordUnread)
+	}
+	for i := range st.Plans {
+		page.Para(text.Plain, "", "  ", words.PlanLine(&st.Plans[i]))
+	}
+	return page.String()
+}
+
+// outcomeLines says about each plan only what needs no record.
+func outcomeLines(plans []terms.PlanView, reason string) (lines string) {
+	for _, v := range plans {
+		state := strings.ToUpper(string(v.Outcome))
+		if v.Agreement != nil {
+			state += "; agreement: " + string(v.Agreement.Status)
+		}
+		lines += fmt.Sprintf("%s v%d: %s\n", text.OneLine(v.ID), v.Version, state)
+	}
+	return lines + "Votes are not shown, because " + reason + ". Run \"parley plans\".\n"
+}
+
+// readPlans sets the plans for --json, and returns their text for --verbose.
+func (shown *shownStatus) readPlans(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session) string {
+	st := shown.ConferenceStatus
+	told, plans, err := connect.PlanText(ctx, e, c, s, st.Plans, st.Pledges, st.Network)
+	if err == nil {
+		shown.Plans = plans
+		return told
+	}
+	shown.RecordUnread = true
+	if charter, err := s.ReadCharter(ctx); err == nil {
+		for i := range st.Plans {
+			shown.Plans = append(shown.Plans, report.PlanJSON(charter, &st.Plans[i]))
+		}
+	}
+	return outcomeLines(st.Plans, recordUnread)
+}

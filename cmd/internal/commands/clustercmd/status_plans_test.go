@@ -1,0 +1,35 @@
+package clustercmd
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/report"
+)
+
+func TestPlanLinesWithoutTheRecord(t *testing.T) {
+	for moves, want := range map[uint64]string{maxMovesRead: "could not be read", maxMovesRead + 1: "is long"} {
+		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, q *http.Request) {
+			if moves > maxMovesRead {
+				t.Errorf("status requested %s for a long record", q.URL)
+			}
+			w.WriteHeader(http.StatusServiceUnavailable)
+		}))
+		t.Cleanup(server.Close)
+		s := &connect.Session{Config: &host.Config{}, Reader: api.NewClient(server.Client(), server.URL)}
+		st := &host.ConferenceStatus{
+			Capitals: []host.Machine{{Sequence: moves}},
+			Plans:    []terms.PlanView{{ID: "truce", Version: 2, Outcome: terms.Open}},
+		}
+		got := planLines(t.Context(), s, st, report.Options{})
+		if !strings.HasPrefix(got, "truce v2: OPEN\n") || !strings.Contains(got, want) {
+			t.Errorf("%d moves: got %q, want the outcome and %q", moves, got, want)
+		}
+	}
+}

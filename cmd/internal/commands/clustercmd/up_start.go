@@ -1,0 +1,55 @@
+package clustercmd
+
+import (
+	"context"
+	"errors"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/launch"
+	"github.com/parley-sim/parley/node/host"
+)
+
+// checkStart returns an error if the cluster is known to be unable to start. It changes nothing.
+func checkStart(ctx context.Context, c *host.Conference) (wasRunning bool, err error) {
+	if err := checkCopy(ctx, c); err != nil {
+		return false, err
+	}
+	for _, config := range c.Configs {
+		pid, err := config.RunningPID(ctx)
+		if err != nil {
+			return false, err
+		}
+		wasRunning = wasRunning || pid != 0
+	}
+	s, err := connect.SessionOf(c)
+	if err != nil {
+		return false, err
+	}
+	defer s.Close()
+	if why := s.WhyCannotStart(ctx); why != "" {
+		return false, errors.New("up: nothing was started. " + why)
+	}
+	return wasRunning, nil
+}
+
+// start starts the nodes that are not running. With --dev, they run in this process.
+func start(ctx context.Context, e *console.Env, c *cli.Context, conference *host.Conference, background bool) (capitals, error) {
+	if !c.Bool("dev") {
+		return conference.Start(ctx, launch.StartOptions(e, background, c.String("log-level")))
+	}
+	if err := endFaults(ctx, e, conference); err != nil { // a node in this process stops if it is marked as crashed
+		return nil, err
+	}
+	return startInProcess(ctx, e, conference)
+}
+
+func endFaults(ctx context.Context, e *console.Env, c *host.Conference) error {
+	healed, err := c.EndFaults(ctx)
+	if healed && err == nil {
+		e.PrintErr("parley: the links that had faults are healed")
+	}
+	return err
+}

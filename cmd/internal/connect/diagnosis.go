@@ -1,0 +1,143 @@
+package connect
+
+import (
+	"context"
+	"net"
+	"path/filepath"
+	"slices"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node/host"
+)
+
+// condition is why some of a cluster's nodes are not responding.
+type condition int
+
+const (
+	nodesDown       condition = iota // they have no process on this machine
+	nodesFrozen                      // they have a process
+	stopped                          // no node is running, and not because of injected crashes
+	minorityMissing                  // their directories are missing, but the other nodes can form a quorum
+	quorumMissing                    // too many directories are missing for a quorum
+)
+
+// diagnosis is the condition to repair first, and the capitals that are in it.
+type diagnosis struct {
+	condition condition
+	capitals  []string
+}
+
+// diagnoseNodes finds out why some nodes are not responding. All commands take their next step from it.
+func (s *Session) diagnoseNodes(down []string) diagnosis {
+	missing := s.missingDirectories()
+	frozen := console.Those(down, s.hasProcess)
+	lost := console.Those(missing, func(id string) bool { return slices.Contains(down, id) })
+	allCrashed := !slices.ContainsFunc(s.Configs, func(x *host.Config) bool { return !x.Crashed() })
+	switch {
+	case s.lacksQuorumWithout(missing):
+		return diagnosis{quorumMissing, missing}
+	case !allCrashed && s.isStopped():
+		return diagnosis{condition: stopped}
+	case s.isStopped(): // no node can say who the members are now
+		return diagnosis{condition: nodesDown}
+	case len(frozen) > 0:
+		return diagnosis{nodesFrozen, frozen}
+	case len(lost) > 0:
+		return diagnosis{minorityMissing, lost}
+	}
+	return diagnosis{nodesDown, down}
+}
+
+func (s *Session) hasProcess(id string) bool { return PIDOf(s.Configs, id) != 0 }
+
+// isIdle reports whether a node belongs on this machine and is not running. Its lock is not enough to tell,
+// because it can run from another directory, or inside "parley up --dev".
+func (s *Session) isIdle(p host.Peer) bool {
+	if !host.IsLoopback(p.API) || s.hasProcess(p.Capital) {
+		return false
+	}
+	conn, err := net.DialTimeout("tcp", p.API, LookUpTime)
+	if err == nil {
+		_ = conn.Close() // nothing was sent
+	}
+	return err != nil
+}
+
+func (s *Session) idleNodes() (ids []string) {
+	for _, p := range s.Peers {
+		if s.isIdle(p) {
+			ids = append(ids, p.Capital)
+		}
+	}
+	return ids
+}
+
+// isStopped reports whether the cluster is local, and none of its nodes is running.
+func (s *Session) isStopped() bool {
+	return s.Given != "" && !slices.ContainsFunc(s.Peers, func(p host.Peer) bool { return !s.isIdle(p) })
+}
+
+// missingDirectories lists the idle founders that have no directory in the cluster's directory.
+func (s *Session) missingDirectories() []string {
+	conference, err := host.OpenConference(s.Folder)
+	if err != nil {
+		return nil
+	}
+	return console.Those(conference.Missing(), func(id string) bool {
+		return host.CheckReadable(filepath.Join(s.Folder, id)) == nil && slices.Contains(s.idleNodes(), id)
+	})
+}
+
+// lacksQuorumWithout reports whether the other nodes are known to be too few for a quorum.
+func (s *Session) lacksQuorumWithout(absent []string) bool {
+	if len(absent) == 0 {
+		return false
+	}
+	voters := s.voters()
+	left := console.Those(voters, func(id string) bool { return !slices.Contains(absent, id) })
+	return len(voters) > 0 && 2*len(left) <= len(voters)
+}
+
+// voters returns the voting nodes, or nil if they are not known.
+func (s *Session) voters() []string {
+	if s.isStopped() {
+		return storedVoters(s.Configs)
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), diagnosisTime)
+	defer cancel()
+	if n := s.Network(ctx); len(n.Running) > 0 {
+		return n.Voters
+	}
+	return nil
+}
+
+// SessionOf returns a session with the nodes in a cluster's directory. The caller closes it.
+func SessionOf(c *host.Conference) (*Session, error) {
+	client, err := c.Client()
+	if err != nil {
+		return nil, err
+	}
+	return &Session{Client: client, Config: c.Configs[0], Configs: c.Configs, Folder: c.Folder, Given: c.Folder}, nil
+}
+
+// WhyCannotStart says why "parley up" could not give the cluster a quorum or heal its links, and what to do.
+// It returns "" if no such reason is known.
+func (s *Session) WhyCannotStart(ctx context.Context) string {
+	var frozen []string
+	started := slices.DeleteFunc(slices.Clone(s.Peers), func(p host.Peer) bool { return !s.hasProcess(p.Capital) })
+	for _, x := range s.Machines(ctx, started) {
+		if x.Hangs {
+			frozen = append(frozen, x.ID)
+		}
+	}
+	if len(frozen) > 0 {
+		if n := s.Network(ctx); n.Simulated() || s.ImpairedText(n) != "" {
+			return "The links cannot be healed yet. " + s.DownAdvice(frozen...)
+		}
+	}
+	absent := append(s.missingDirectories(), frozen...)
+	if !s.lacksQuorumWithout(absent) {
+		return ""
+	}
+	return s.DownAdvice(absent...)
+}

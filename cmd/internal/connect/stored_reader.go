@@ -1,0 +1,74 @@
+package connect
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"io"
+	"net/http"
+	"strconv"
+	"strings"
+
+	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/record"
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// storedReader returns a client that reads a stored record, so that the same code prints running and stopped clusters.
+func storedReader(b *record.Backup, capital string) *api.Client {
+	info := api.ReadInfo{Capital: capital, Consistency: "local", AppliedIndex: b.Info.Index, Sequence: b.Info.Sequence, Now: b.Info.Now}
+	return api.NewClient(&http.Client{Transport: &storedTransport{info, b.State, b.Entries()}}, "file://")
+}
+
+// storedTransport answers the requests of record, plan and plans from memory.
+type storedTransport struct {
+	info    api.ReadInfo
+	state   *terms.State
+	entries []terms.Entry
+}
+
+func (t *storedTransport) RoundTrip(q *http.Request) (*http.Response, error) {
+	status, answer := http.StatusOK, t.answer(q)
+	if answer == nil {
+		status, answer = http.StatusNotFound, api.Problem{Code: api.CodeNotFound, Detail: "not found in the stored record"}
+	}
+	body, err := json.Marshal(answer)
+	if err != nil {
+		return nil, err
+	}
+	return &http.Response{StatusCode: status, Body: io.NopCloser(bytes.NewReader(body))}, nil
+}
+
+func (t *storedTransport) answer(q *http.Request) any {
+	switch q.URL.Path {
+	case "/v1/charter":
+		return api.CharterAnswer{ReadInfo: t.info, Charter: t.state.Charter()}
+	case "/v1/state":
+		return api.State{ReadInfo: t.info, Plans: t.state.Plans(), Pledges: t.state.Pledges()}
+	case "/v1/record":
+		from, _ := strconv.ParseUint(q.URL.Query().Get("from"), 10, 64) // the client sends a number from 1
+		return t.page(from)
+	}
+	if plan, found := t.state.Plan(strings.TrimPrefix(q.URL.Path, "/v1/plans/")); found {
+		return api.PlanAnswer{ReadInfo: t.info, Plan: plan, Draft: t.state.Draft(plan.ID)}
+	}
+	return nil
+}
+
+func (t *storedTransport) page(from uint64) api.Page {
+	const size = 100 // the client limits the size of an answer
+	rest := t.entries[min(from-1, uint64(len(t.entries))):]
+	if len(rest) > size {
+		return api.Page{ReadInfo: t.info, Entries: rest[:size], Next: from + size}
+	}
+	return api.Page{ReadInfo: t.info, Entries: rest}
+}
+
+// Network finds out who reaches whom. It is empty when reading from disk, because a stopped cluster is not a fault.
+func (s *Session) Network(ctx context.Context) *host.Network {
+	if s.fromDisk {
+		return &host.Network{}
+	}
+	return s.Client.Network(ctx)
+}
