@@ -9,13 +9,30 @@ import (
 )
 
 // Vocabulary is what Tab completes.
-type Vocabulary struct{ Commands, IDs, Names []string }
+type Vocabulary struct{ Commands, IDs, Names, PlanIDs, PlanNames []string }
 
 // complete returns a line without its last word, and the words that begin as this does.
 func (v Vocabulary) complete(line string) (head string, found []string) {
-	if endsInFreeText(line) { // the editor cannot tell a pasted tab from a typed one
-		return line, []string{" "}
+	if !endsInFreeText(line) {
+		return v.completeWord(line)
 	}
+	if endsInSubjectOfReport(line) {
+		plans := Vocabulary{IDs: v.PlanIDs, Names: v.PlanNames}
+		if head, found = plans.completeWord(line); found != nil {
+			return head, found
+		}
+	}
+	return line, []string{" "} // the editor cannot tell a pasted tab from a typed one
+}
+
+// endsInSubjectOfReport reports whether a line ends in the first argument of report, which is a plan or begins a text.
+func endsInSubjectOfReport(line string) bool {
+	words, _, _ := cutWords(line + "x")
+	verb, places := placesOfText(words)
+	return verb == "report" && slices.Equal(places, []int{len(words) - 1})
+}
+
+func (v Vocabulary) completeWord(line string) (head string, found []string) {
 	if _, _, err := Split(line); err != nil {
 		return v.completeInQuotes(line)
 	}

@@ -6,7 +6,8 @@ import (
 )
 
 func TestTabCompletes(t *testing.T) {
-	v := Vocabulary{[]string{"crash", "cut"}, []string{"new-delhi", "北京"}, []string{"New Delhi", "Sana'a"}}
+	v := Vocabulary{[]string{"crash", "cut"}, []string{"new-delhi", "北京"}, []string{"New Delhi", "Sana'a"},
+		[]string{"truce"}, []string{"The truce"}}
 	for line, want := range map[string]string{
 		"c":                    "[crash cut]",
 		"crash N":              "crash [new-delhi]",
@@ -18,6 +19,10 @@ func TestTabCompletes(t *testing.T) {
 		"veto p --saying 'a n": "veto p --saying 'a n[ ]",
 		"amend p --set a=n":    "amend p --set a=n[ ]",
 		"amend p --set n":      "amend p --set [new-delhi]",
+		"report t":             "report [truce]",
+		"report 'The t":        "report '[The truce']",
+		"report shots t":       "report shots t[ ]",
+		"say t":                "say t[ ]",
 		"object n":             "object [new-delhi]",
 		"say no --as n":        "say no --as [new-delhi]",
 		"crash c":              "crash []",

@@ -89,7 +89,14 @@ func (n Names) members(name string) []string {
 
 // Words lists the ids and the names of capitals, groups, plans, steps and terms.
 func (n Names) Words() (ids, names []string) {
-	for _, x := range slices.Concat(n.capitals(), n.plans(), n.steps(), n.terms()) {
+	return wordsOf(slices.Concat(n.capitals(), n.plans(), n.steps(), n.terms()))
+}
+
+// PlanWords is like Words, for the plans alone.
+func (n Names) PlanWords() (ids, names []string) { return wordsOf(n.plans()) }
+
+func wordsOf(all []name) (ids, names []string) {
+	for _, x := range all {
 		ids, names = append(ids, x.id), append(names, cmp.Or(x.other, x.id))
 	}
 	return unique(ids), unique(names)

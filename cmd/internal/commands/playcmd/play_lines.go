@@ -120,10 +120,13 @@ func (p *player) promptApp() *cli.App {
 
 func (p *player) vocabulary() play.Vocabulary {
 	ids, names := p.names().Words()
+	planIDs, planNames := p.names().PlanWords()
 	return play.Vocabulary{
-		Commands: append(cmdline.CommandNames(p.promptApp().Commands), "help"),
-		IDs:      append(ids, scenarios.Leader, scenarios.Everyone),
-		Names:    names,
+		Commands:  append(cmdline.CommandNames(p.promptApp().Commands), "help"),
+		IDs:       append(ids, scenarios.Leader, scenarios.Everyone),
+		Names:     names,
+		PlanIDs:   planIDs,
+		PlanNames: planNames,
 	}
 }
 
