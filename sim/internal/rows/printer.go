@@ -168,7 +168,11 @@ func (t *Printer) printRuled(p *text.Page, lead string, r *Row) {
 
 func (t *Printer) printMove(p *text.Page, lead string, r *Row, tail string) {
 	left, below := lead+cell(r.Who, t.who, false), text.Columns(lead)+column(t.who)
-	if p.Width-below < roomyWhat {
+	needed := roomyWhat
+	if t.number > 0 { // the record's columns leave less than that of a standard terminal
+		needed = leastWhat
+	}
+	if p.Width-below < needed {
 		below = text.Columns(lead) + gap
 	}
 	room, what, effects := p.Width-text.Columns(left+tail), r.What, r.Effects
