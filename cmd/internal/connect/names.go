@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/urfave/cli/v2"
 
@@ -16,7 +17,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 )
 
-// Makers returns the capitals of --as, before a session opens.
+// Makers returns the capitals of --as, before a session opens. A group, such as all, leaves out its expelled capitals.
 func Makers(c *cli.Context) ([]string, error) {
 	as := console.ValueOf(c, "as")
 	who, err := TargetOrDefault(c)
@@ -27,11 +28,44 @@ func Makers(c *cli.Context) ([]string, error) {
 	if who.Data != "" {
 		configs, _ = host.Configs(who.Data) // FindCapital reports the error
 	}
-	ids, err := namesAt(as, configs).Makers(as)
+	names := namesAt(as, configs)
+	ids, err := names.Makers(as)
 	if err != nil {
 		return nil, console.Usagef("%v", err)
 	}
-	return ids, nil
+	named := console.NamesOf(strings.Split(as, ","), names.Capital)
+	isFromGroup := func(id string) bool { return !slices.Contains(named, id) }
+	if len(ids) < 2 || !slices.ContainsFunc(ids, isFromGroup) {
+		return ids, nil
+	}
+	if err := c.Set("as", ""); err != nil { // the read is for no capital
+		return nil, err
+	}
+	expelled := readExpelled(c)
+	ids = slices.DeleteFunc(ids, func(id string) bool { return isFromGroup(id) && slices.Contains(expelled, id) })
+	if len(ids) == 0 {
+		return nil, console.Usagef("--as: all capitals of %q have been expelled", as)
+	}
+	return ids, c.Set("as", strings.Join(ids, ","))
+}
+
+// readExpelled returns the expelled capitals in the longest record. It ignores errors, since the move will report them.
+func readExpelled(c *cli.Context) (ids []string) {
+	s, err := FindCapital(c, false)
+	if err != nil || s.connect(c) != nil {
+		return nil
+	}
+	defer s.Close()
+	_, reader := s.FurthestNode(c.Context)
+	ctx, cancel := context.WithTimeout(c.Context, LookUpTime)
+	defer cancel()
+	list, _ := reader.Capitals(ctx, node.Local)
+	for _, x := range list.Capitals {
+		if x.Expelled {
+			ids = append(ids, x.ID)
+		}
+	}
+	return ids
 }
 
 // namesAt returns the capitals and groups that some folders know. If a word is an id, the charter is not read.

@@ -14,7 +14,6 @@ import (
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/report"
 )
 
 // NotesFolder returns the folder with the notes of a capital's conference, or "" if that allows no faults.
@@ -86,19 +85,30 @@ func NoteLost(ctx context.Context, e *console.Env, s *Session, m terms.Move, a *
 	if a.MayBeRecorded {
 		m.Number = a.Number
 	}
-	n.Move, n.Unseen = &m, a.Code == terms.RefusedUnseen
+	n.Move = &m
 	addNote(e, s.Config, n)
 }
 
-// lostNote names the answers and offers on some plans that the record lacks, unless a later answer or text has replaced them.
-func (s *Session) lostNote(ctx context.Context, charter *terms.Charter, plans []terms.PlanView) string {
+// NoteRefused notes a move that was refused without an entry in the record.
+func NoteRefused(ctx context.Context, e *console.Env, s *Session, m terms.Move, code terms.Refusal) {
+	if NotesFolder(s.Config) == "" {
+		return
+	}
+	n := BeginNote(ctx, s.Client, s.typedAt)
+	n.Move, n.Refused = &m, code
+	addNote(e, s.Config, n)
+}
+
+// lostMoves returns, by plan, the answers and offers that a failure has kept from the record, unless a later
+// answer or text has replaced them.
+func (s *Session) lostMoves(ctx context.Context, plans []terms.PlanView) map[string][]*terms.Move {
 	var all []notes.Note
 	if folder := NotesFolder(s.Config); folder != "" {
 		all, _ = notes.Read(folder) // those that can be read are still true
 	}
 	isOnPlans := func(n notes.Note) bool {
 		isOnText := n.Move != nil && (n.Move.IsAnswer() || n.Move.Verb == terms.VerbAmend || n.Move.Verb == terms.VerbPropose)
-		return isOnText && slices.ContainsFunc(plans, func(v terms.PlanView) bool { return v.ID == n.Move.Plan })
+		return isOnText && !n.IsRefused() && slices.ContainsFunc(plans, func(v terms.PlanView) bool { return v.ID == n.Move.Plan })
 	}
 	var entries []terms.Entry
 	take := func(x *terms.Entry) error {
@@ -106,20 +116,16 @@ func (s *Session) lostNote(ctx context.Context, charter *terms.Charter, plans []
 		return nil
 	}
 	if !slices.ContainsFunc(all, isOnPlans) || s.EachMove(ctx, 1, node.Local, take) != nil {
-		return ""
+		return nil
 	}
-	var lost []string
+	lost := map[string][]*terms.Move{}
 	for _, n := range notes.Place(all, entries) {
 		outdates := func(x terms.Entry) bool { return replaces(&x, n.Move) }
 		if isOnPlans(n) && n.Length <= uint64(len(entries)) && !slices.ContainsFunc(entries[n.Length:], outdates) {
-			lost = append(lost, report.Clean(report.Noun(charter, n.Move)))
+			lost[n.Move.Plan] = append(lost[n.Move.Plan], n.Move)
 		}
 	}
-	if lost == nil {
-		return ""
-	}
-	return "Submitted from here, but not committed at the time (a technical failure): " +
-		console.And(slices.Compact(slices.Sorted(slices.Values(lost)))) + ".\n"
+	return lost
 }
 
 // replaces reports whether a later entry makes a lost move moot. A new text does not do that to a veto, which

@@ -14,6 +14,7 @@ import (
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // ownNodeTime is how long parley plan waits for the capital's own node before it asks the others.
@@ -25,10 +26,34 @@ func ReadPlan(ctx context.Context, e *console.Env, c *cli.Context, s *Session, i
 	a, err := readAnyPlan(ctx, e, c, s, id)
 	p, isProblem := errors.AsType[*api.Problem](err)
 	_, isFailure := errors.AsType[*console.Failure](err)
-	if isMissing := isFailure || isProblem && p.Code == api.CodeNotFound; isMissing && s.Consistency == node.Local {
-		return a, &console.Failure{Status: sim.StatusFailed, Text: fmt.Sprintf(notReadLocally, id)}
+	if isMissing := isFailure || isProblem && p.Code == api.CodeNotFound; !isMissing {
+		return a, err
+	}
+	hint := s.PlanHint(ctx, id)
+	switch {
+	case s.Consistency == node.Local:
+		return a, &console.Failure{Status: sim.StatusFailed, Text: fmt.Sprintf(notReadLocally, id) + hint}
+	case hint != "":
+		return a, &console.Failure{Status: sim.StatusFailed, Text: fmt.Sprintf("unknown plan %.64q%s", id, hint)}
 	}
 	return a, err
+}
+
+// PlanHint returns "; did you mean truce?" if the record has no plan with an id, but has a similar one. Otherwise it returns "".
+func (s *Session) PlanHint(ctx context.Context, id string) string {
+	ctx, cancel := context.WithTimeout(ctx, LookUpTime)
+	defer cancel()
+	state, err := s.Reader.State(ctx, s.Consistency)
+	if _, found := PlanIn(&state, id); found || err != nil {
+		return ""
+	}
+	var names []string
+	for _, v := range state.Plans {
+		if names = append(names, v.ID); v.Title != "" {
+			names = append(names, v.Title)
+		}
+	}
+	return text.OneLine(console.DidYouMean(id, names, ""))
 }
 
 const notReadLocally = "this node has no plan with the id %.64q. With --local it can lack the newest moves, " +

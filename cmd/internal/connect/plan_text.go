@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/urfave/cli/v2"
 
@@ -14,6 +15,7 @@ import (
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // PlanText words the accounts of plans and the pledges for people, and returns the plans as --json
@@ -29,17 +31,38 @@ func PlanText(ctx context.Context, e *console.Env, c *cli.Context, s *Session, p
 	if err != nil {
 		return "", nil, err
 	}
-	note := partialNote(words, plans) + s.lostNote(ctx, charter, plans) + s.networkNote(ctx, words, plans, n)
+	network := sync.OnceValue(func() *host.Network {
+		if n != nil {
+			return n
+		}
+		limited, cancel := context.WithTimeout(c.Context, DefaultWait) // ctx may be nearly over, and then all nodes seem down
+		defer cancel()
+		return s.Network(limited)
+	})
+	lost, asJSON := s.lostMoves(ctx, plans), []any{}
+	var blocks []string
+	for i := range plans {
+		asJSON = append(asJSON, words.PlanJSON(&plans[i]))
+		v := proof.WithDenials(plans[i], incidents)
+		var b strings.Builder
+		_ = words.WriteVotes(&b, &v, faultNotes(words, &v, lost[v.ID], network), e.Style(c)) // a Builder does not fail
+		blocks = append(blocks, b.String()+retryText(c, words, &v, lost[v.ID], network))
+	}
+	if len(plans) == 0 {
+		blocks = append(blocks, "No plan has been proposed.\n")
+	}
+	note := ""
+	for _, line := range words.Pledges(pledges) {
+		note += text.OneLine(line) + "\n"
+	}
+	note += partialNote(words, plans)
 	if s.IsPlayed() {
 		note += "The record shows no faults: the rows of parley play say which moves they have delayed.\n"
 	}
-	asJSON, told := []any{}, slices.Clone(plans)
-	for i := range plans {
-		asJSON, told[i] = append(asJSON, words.PlanJSON(&plans[i])), proof.WithDenials(plans[i], incidents)
+	if note != "" {
+		blocks = append(blocks, e.Wrap(c, note))
 	}
-	var b strings.Builder
-	err = words.WritePlans(&b, told, pledges, e.Style(c))
-	return b.String() + e.Wrap(c, note), asJSON, err
+	return strings.Join(blocks, "\n"), asJSON, nil
 }
 
 // TellRecord gives words the record, since a tally does not tell a consent from a silence. It returns
@@ -81,46 +104,6 @@ func partialNote(words report.Words, plans []terms.PlanView) string {
 		return ""
 	}
 	return "The provisions of " + console.And(ids) + " could not be read, such as length and steps: try again before you answer.\n"
-}
-
-// networkNote says who lacks an answer in the record, and may be unable to record one now. A cluster
-// cannot know whether such a capital has tried, nor how things were during a vote that has closed.
-func (s *Session) networkNote(ctx context.Context, words report.Words, plans []terms.PlanView, n *host.Network) string {
-	var lacking []string
-	for i := range plans {
-		v := &plans[i]
-		for _, stage := range words.Book().Plan(v).Stages {
-			isUnmet := !stage.Passed && (v.Outcome == terms.Open || v.Outcome == terms.Lapsed)
-			for _, a := range stage.Answers {
-				isMissed := isUnmet || a.BySilence() || stage.Passed && !stage.Early
-				if !a.IsMove() && isMissed && !slices.Contains(lacking, a.Capital) {
-					lacking = append(lacking, a.Capital)
-				}
-			}
-		}
-	}
-	if lacking == nil {
-		return ""
-	}
-	if n == nil {
-		n = s.Network(ctx)
-	}
-	isSlow := func(id string) bool {
-		return slices.ContainsFunc(n.Impaired(id), func(f api.Fault) bool { return f.Do == api.FaultSlow })
-	}
-	var states []string
-	add := func(state string, is func(id string) bool) {
-		if ids := console.Those(lacking, is); len(ids) > 0 {
-			states = append(states, state+": "+console.And(ids))
-		}
-	}
-	add("partitioned", func(id string) bool { return n.CutOff(id) && !isSlow(id) })
-	add("too slow for Raft", func(id string) bool { return n.CutOff(id) && isSlow(id) })
-	add("not answering this command", func(id string) bool { return slices.Contains(n.Down, id) })
-	if states == nil || ctx.Err() != nil {
-		return ""
-	}
-	return "Now " + strings.Join(states, "; ") + " (see parley status). So a fault may have kept an answer out of the record.\n"
 }
 
 // VoteNote tells the maker of a move that is not known to be recorded that the vote does not wait for it.

@@ -23,13 +23,13 @@ func (a *act) counted() bool { return a.entry != nil && !a.entry.Result.Refused 
 // story puts the record and the notes into one order. On a cluster, a move can follow a deadline within the
 // same second, but a script would put it first. So it gets the next second, and the deadlines that it sets lag as much.
 type story struct {
-	acts      []act
-	earliest  terms.Instant             // for the next act
-	end       terms.Instant             // of the last act or deadline
-	lags      map[string]terms.Duration // by plan
-	lostAt    terms.Instant             // when the last move failed
-	crashed   []string
-	restarted []string
+	acts     []act
+	earliest terms.Instant             // for the next act
+	end      terms.Instant             // of the last act or deadline
+	lags     map[string]terms.Duration // by plan
+	lostAt   terms.Instant             // when the last move failed
+	crashed  []string
+	refused  []*terms.Move // without an entry; the simulator would accept them
 }
 
 // storyOf takes notes that [notes.Place] has returned.
@@ -79,15 +79,12 @@ func (s *story) takeNote(n *notes.Note, at terms.Instant) {
 		s.addFault(n.Fault, at)
 		return
 	}
-	down := slices.Clone(n.Down)
-	if n.Unseen && !slices.Contains(s.restarted, n.Move.Capital) {
-		s.add(act{at: at, move: n.Move, isLeftOut: true})
+	if n.IsRefused() {
+		s.refused = append(s.refused, n.Move)
 		return
-	} else if n.Unseen { // a simulated node does not forget what was read, so only a crash keeps the answer out
-		down = append(down, n.Move.Capital)
 	}
 	// Of a node that was stopped otherwise than by parley crash, only this moment is known.
-	stopped := slices.DeleteFunc(down, func(id string) bool { return slices.Contains(s.crashed, id) })
+	stopped := slices.DeleteFunc(slices.Clone(n.Down), func(id string) bool { return slices.Contains(s.crashed, id) })
 	if len(stopped) > 0 {
 		s.addFault(&scenarios.Fault{Kind: scenarios.FaultCrash, Capitals: stopped}, at)
 	}
@@ -106,7 +103,6 @@ func (s *story) addFault(f *scenarios.Fault, at terms.Instant) {
 	case scenarios.FaultCrash:
 		s.crashed = append(s.crashed, f.Capitals...)
 	case scenarios.FaultRestart:
-		s.restarted = append(s.restarted, f.Capitals...)
 		s.crashed = slices.DeleteFunc(s.crashed, func(id string) bool { return slices.Contains(f.Capitals, id) })
 	}
 	s.add(act{at: at, fault: f})

@@ -15,9 +15,10 @@ import (
 
 // Typed is what was typed on a cluster, as far as a script can say it.
 type Typed struct {
-	Moves, Faults int           // repairs are no faults
-	Lost          int           // those of the moves that were not recorded
-	LeftOut       []*terms.Move // they changed nothing, and no script can say them
+	Moves, Faults int                // repairs are no faults
+	Lost          int                // those of the moves that were not recorded
+	LeftOut       []*terms.Move      // no script can express them
+	LeftOutFaults []*scenarios.Fault // wholly or in part, since they name a capital that was admitted later
 	Renamed       []Renamed
 
 	acts  []act
@@ -49,14 +50,16 @@ func Cluster(record []terms.Entry, noted []notes.Note, written []scenarios.Plan)
 	tries.name(written)
 	tries.address(s.acts)
 	for i, a := range s.acts {
-		s.acts[i].isLeftOut = a.isLeftOut || charter.Rules().HasOpenAgenda() && a.isRefusedByAgenda()
+		s.acts[i].isLeftOut = charter.Rules().HasOpenAgenda() && a.isRefusedByAgenda()
 	}
-	t := &Typed{end: s.end, state: state, file: plansOf(s.acts, charter, written)}
+	t := &Typed{LeftOut: s.refused, end: s.end, state: state, file: plansOf(s.acts, charter, written)}
 	t.noteEnds(tries, declare(t.file, s.acts))
 	reader := scenarios.NewWords(&t.file.Charter, t.file.Plans, incidentsIn(s.acts)...)
 	for _, a := range s.acts {
-		if err := t.take(a, reader); err != nil {
-			return nil, err
+		if a.fault != nil {
+			t.takeFault(a)
+		} else {
+			t.takeMove(a, reader)
 		}
 	}
 	return t, nil
@@ -85,44 +88,43 @@ func incidentsIn(acts []act) (all []string) {
 	return all
 }
 
-func (t *Typed) take(a act, reader *scenarios.Words) error {
-	if a.fault != nil {
-		t.acts = append(t.acts, a)
-		if !a.fault.Kind.Repairs() {
-			t.Faults++
-		}
-		return nil
+func (t *Typed) takeFault(a act) {
+	whole := a.fault
+	a.fault = amongFounders(*whole, &t.file.Charter)
+	if a.fault == nil || Fault(a.fault) != Fault(whole) {
+		t.LeftOutFaults = append(t.LeftOutFaults, whole)
 	}
-	what := t.unsayable(a.move)
-	if what != "" && a.counted() {
-		return fmt.Errorf("a script cannot say %s (number %d of the record)", what, a.entry.Result.Sequence)
+	if a.fault == nil {
+		return
 	}
-	if !a.counted() {
-		_, err := reader.Move("", a.move.Capital, move(a.meant(false), t.file.Charter.Zone).String())
-		if err != nil || what != "" || a.isLeftOut {
-			t.LeftOut = append(t.LeftOut, a.move)
-			return nil
-		}
+	t.acts = append(t.acts, a)
+	if !a.fault.Kind.Repairs() {
+		t.Faults++
+	}
+}
+
+func (t *Typed) takeMove(a act, reader *scenarios.Words) {
+	if a.isLeftOut || !t.canExpress(a.meant(false), reader) {
+		t.LeftOut = append(t.LeftOut, a.move)
+		return
 	}
 	t.acts = append(t.acts, a)
 	t.Moves++
 	if a.entry == nil {
 		t.Lost++
 	}
-	return nil
 }
 
-// unsayable names a move for which a script has no words, and otherwise returns "".
-func (t *Typed) unsayable(m *terms.Move) string {
+// canExpress reports whether a move can be a step of the file's script.
+func (t *Typed) canExpress(m *terms.Move, reader *scenarios.Words) bool {
 	switch {
-	case m.Admit != nil:
-		return "the admission of " + m.Admit.ID
-	case m.Verb == terms.VerbExpel:
-		return "the expulsion of " + m.Against
+	case m.Verb == terms.VerbAdmit, m.Verb == terms.VerbExpel, t.file.Charter.Capital(m.Capital) == nil:
+		return false
 	case m.Draft != nil && !t.hasText(m.Plan, m.Draft):
-		return "that " + m.Plan + " is proposed again with another text"
+		return false
 	}
-	return ""
+	_, err := reader.Move("", m.Capital, move(m, t.file.Charter.Zone).String())
+	return err == nil
 }
 
 func (t *Typed) hasText(id string, d *terms.Draft) bool {
@@ -203,4 +205,4 @@ func (t *Typed) outcomes() (lines []string) {
 }
 
 // Noun names a move of the conference.
-func (t *Typed) Noun(m *terms.Move) string { return report.Noun(&t.file.Charter, m) }
+func (t *Typed) Noun(m *terms.Move) string { return report.Noun(t.state.Charter(), m) }

@@ -171,22 +171,20 @@ func TestEveryFaultIsWrittenBack(t *testing.T) {
 	}
 }
 
-func TestWhatAScriptCannotSay(t *testing.T) {
-	for want, m := range map[string]terms.Move{
-		"the admission of oslo": {Verb: terms.VerbAdmit, Admit: &terms.Capital{ID: "oslo", Role: terms.Mediator}},
-		"the expulsion of c":    {Verb: terms.VerbExpel, Against: "c"},
+func TestWhatAScriptCannotExpressIsLeftOut(t *testing.T) {
+	for _, m := range []terms.Move{
+		{Verb: terms.VerbAdmit, Admit: &terms.Capital{ID: "oslo", Role: terms.Mediator}},
+		{Verb: terms.VerbExpel, Against: "c"},
+		{Verb: terms.VerbVeto, Plan: "dma"},
+		{Verb: terms.VerbSay},
 	} {
 		y := newTypist(t)
 		y.do(terms.Move{Capital: "a", Verb: terms.VerbPropose, Plan: "dam"})
-		y.do(terms.Move{Capital: "a", Verb: terms.VerbVeto, Plan: "dma"})
-		y.do(terms.Move{Capital: "a", Verb: terms.VerbWithdraw, Plan: "dam"})
-		if typed := kept(t, y.record); typed.Moves != 2 || len(typed.LeftOut) != 1 {
-			t.Errorf("%d moves are kept, and %d left out, want all but the mistyped one", typed.Moves, len(typed.LeftOut))
-		}
 		m.Capital = "a"
 		y.do(m)
-		if _, err := Cluster(y.record, nil, nil); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("the error is %v, want %q; %+v", err, want, y.record[4].Result)
+		typed := kept(t, y.record)
+		if steps := parsed(t, typed.Text(false)).Script; len(steps) != 1 || len(typed.LeftOut) != 1 {
+			t.Errorf("%s: %d moves are kept and %d left out, want one each", m.Verb, len(steps), len(typed.LeftOut))
 		}
 	}
 }

@@ -34,13 +34,17 @@ type Note struct {
 	Move  *terms.Move      `json:"move,omitempty"` // it has a number if it may have been recorded all the same
 	Mark  Mark             `json:"mark,omitempty"`
 
-	Unseen bool `json:"unseen,omitempty"` // the move was refused without an entry, since its node could not tell which text was read
+	Refused terms.Refusal `json:"refused,omitempty"` // why the move was refused without an entry in the record
+	Unseen  bool          `json:"unseen,omitempty"`  // how releases up to 0.13.0 wrote the refusal "unseen"
 
 	// What the command saw at its end.
 	Ended    terms.Instant `json:"ended,omitzero"`
 	Down     []string      `json:"down,omitempty"`
 	NoQuorum []string      `json:"no_quorum,omitempty"` // the nodes that ran, but could not record
 }
+
+// IsRefused reports whether the note's move was refused, as opposed to lost through a failure.
+func (n *Note) IsRefused() bool { return n.Refused != "" || n.Unseen }
 
 // Mark says what was done with the record that a note describes.
 type Mark string

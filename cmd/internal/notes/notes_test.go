@@ -96,3 +96,16 @@ func TestAnotherAmendmentCanGetTheNumberOfALostOne(t *testing.T) {
 		t.Error("the two amendments are not told apart")
 	}
 }
+
+func TestThePageGetsNoRefusalAsALostMove(t *testing.T) {
+	folder := t.TempDir()
+	for id, n := range map[string]Note{"a": {Unseen: true}, "b": {Refused: terms.RefusedTime}, "c": {}} {
+		n.Move = &terms.Move{Capital: id, Verb: terms.VerbVeto, Plan: "dam"}
+		if err := Add(folder, &n); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if shown := ForPage(folder)(make([]terms.Entry, 1)); len(shown) != 1 || shown[0].Move.Capital != "c" {
+		t.Errorf("the page gets %+v, want only the move of c", shown)
+	}
+}

@@ -9,7 +9,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 )
 
-// Place returns the faults and the lost moves that belong to a record, in their order. The Length of each is
+// Place returns the faults and the unrecorded moves that belong to a record, in their order. The Length of each is
 // the number of entries before it. That can be more than the record has, if this is behind.
 func Place(all []Note, record []terms.Entry) []Note {
 	if len(all) == 0 || len(record) == 0 {

@@ -181,7 +181,11 @@ func lacksOf(from *typedSource, typed *keep.Typed, played *sim.Report) (all []st
 	}
 	if len(typed.LeftOut) > 0 {
 		nouns := slices.Compact(slices.Sorted(slices.Values(console.NamesOf(typed.LeftOut, typed.Noun))))
-		all = append(all, "It leaves out refused or failed moves that a script cannot say: "+console.And(nouns)+".")
+		all = append(all, "It leaves out moves that a script cannot express: "+console.And(nouns)+".")
+	}
+	if len(typed.LeftOutFaults) > 0 {
+		faults := console.NamesOf(typed.LeftOutFaults, func(f *scenarios.Fault) string { return "{" + keep.Fault(f) + "}" })
+		all = append(all, "It leaves out what these faults did to admitted capitals: "+console.And(faults)+".")
 	}
 	return all
 }

@@ -357,8 +357,8 @@ func changeMembership(ctx context.Context, e *console.Env, c *cli.Context, s *co
 		state.RemovalWaitsFor = removalWaitsFor(s.Network(ctx), subject)
 		text += e.Wrap(c, removalText(subject, state.RemovalWaitsFor))
 	}
-	if state.Carried && m.Verb == terms.VerbExpel && isInAStage(s.Charter, subject) {
-		text += report.Clean(fmt.Sprintf("Stages and rules do not change: a rule that needs the consent of %s can no longer be met.", subject)) + "\n"
+	if effect := effectOnVotes(s.Charter, m.Verb, subject); effect != "" && a.Outcome == node.Recorded {
+		text += e.Wrap(c, report.Clean(effect)+"\n")
 	}
 	for _, o := range state.AgreeAgain {
 		text += report.Clean(fmt.Sprintf("Enough capitals have now agreed to %s %s, but support is counted only when a capital agrees. One of %s must agree again: parley %[1]s %[2]s",
@@ -367,8 +367,21 @@ func changeMembership(ctx context.Context, e *console.Env, c *cli.Context, s *co
 	return errors.Join(e.Output(c, state, text), console.Exit(outcomeStatus[a.Outcome]))
 }
 
-// isInAStage reports whether a stage of any procedure has a capital as a member.
-func isInAStage(charter *terms.Charter, id string) bool {
+// effectOnVotes warns that the voting rules leave out an admitted capital, or still count an expelled one.
+func effectOnVotes(charter *terms.Charter, verb terms.Verb, id string) string {
+	const unchanged = "The voting rules do not change: "
+	switch isAsked := hasVote(charter, id); {
+	case verb == terms.VerbAdmit && !isAsked:
+		return unchanged + id + " will have no vote on plans, including new ones."
+	case verb == terms.VerbExpel && isAsked:
+		return unchanged + "after the expulsion, a rule that needs the consent of " + id + " can no longer be met."
+	}
+	return ""
+}
+
+// hasVote reports whether a capital is a member of any stage, or must consent to any term.
+func hasVote(charter *terms.Charter, id string) bool {
 	has := func(s terms.Stage) bool { return slices.Contains(s.Members, id) }
-	return slices.ContainsFunc(charter.Procedures, func(p terms.Procedure) bool { return slices.ContainsFunc(p.Stages, has) })
+	isMember := slices.ContainsFunc(charter.Procedures, func(p terms.Procedure) bool { return slices.ContainsFunc(p.Stages, has) })
+	return isMember || slices.ContainsFunc(charter.Terms, func(t terms.Term) bool { return slices.Contains(t.ReservedTo, id) })
 }

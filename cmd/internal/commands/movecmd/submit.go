@@ -61,12 +61,11 @@ func Submit(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Sess
 	}
 	if err == nil {
 		addFacts(ctx, s, &answer)
-		if answer.Code == terms.RefusedUnseen && !c.IsSet("number") {
-			connect.NoteLost(ctx, e, s, request, &answer)
-		}
-		return &answer, nil
 	}
-	if answer.Code == terms.RefusedNotAllowed { // the capital is expelled, and the reason says what to do
+	if isExpelled := answer.Code == terms.RefusedNotAllowed; err == nil || isExpelled { // the reason says what to do
+		if answer.Refused && answer.Sequence == 0 && !c.IsSet("number") {
+			connect.NoteRefused(ctx, e, s, request, answer.Code)
+		}
 		return &answer, nil
 	}
 	known := connect.UserError(err)
@@ -155,6 +154,11 @@ func PrintAnswer(e *console.Env, c *cli.Context, s *connect.Session, m *terms.Mo
 	if a.Outcome == node.Unknown && !c.Bool("json") {
 		if note := s.VoteNote(c.Context, m); note != "" {
 			told += e.Wrap(c, note+"\n")
+		}
+	}
+	if a.Code == terms.RefusedUnknown && m.Plan != "" && m.Verb != terms.VerbPropose && !c.Bool("json") {
+		if hint := s.PlanHint(c.Context, m.Plan); hint != "" {
+			told += e.Wrap(c, "Check the plan's name"+hint+"\n")
 		}
 	}
 	isAboutVersion := a.Code == terms.RefusedUnseen || a.Code == terms.RefusedVersion

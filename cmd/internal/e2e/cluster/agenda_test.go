@@ -53,7 +53,7 @@ func TestOffersSurviveFaults(t *testing.T) {
 			m.Want(1, "object truce --citing nothing-tabled --as "+ids[2], `truce has no term "nothing-tabled" to cite`)
 			m.Want(0, "partition "+pair+" "+ids[2])
 			makeOffer(m, 3, "amend truce --wait 1s --version 1 --as "+ids[2], "unheard=of")
-			m.Want(0, "plan truce --at "+ids[0], "not committed at the time", "amendment to truce")
+			m.Want(0, "plan truce --at "+ids[0], "amendment not recorded")
 			makeOffer(m, 0, "amend truce --version 1 --as "+ids[0], offers[1])
 			m.Want(0, "snapshot --as "+ids[0])
 			m.Want(0, "heal")
@@ -110,7 +110,7 @@ func TestTalksFromAFile(t *testing.T) {
 			m.Want(1, "consent truce --as south")
 			m.Want(1, "propose truce --as north,south", "nothing was sent for south")
 			m.Want(0, "skip 6d")
-			m.Want(0, "plan truce", "technical failure): South's consent")
+			m.Want(0, "plan truce", "To retry South's consent")
 			makeOffer(m, 0, "propose truce --lasts 2w --as south,north", "buffer=12 km")
 			want(0, "record --keep k.yaml --wait "+harness.Timeout.String(), "ends as the cluster did", `Version 3 of "truce"`) // of two, this runs
 			want(0, "run k.yaml", "12 km")
@@ -162,7 +162,7 @@ func TestALostVetoIsNamedAfterANewVersion(t *testing.T) {
 	m.Want(3, "veto truce --as south --wait 1s")
 	m.Want(0, "withdraw truce --as north")
 	m.Want(0, "propose truce --as north")
-	m.Want(0, "plan truce --at north", "technical failure): South's veto")
+	m.Want(0, "plan truce --at north", "veto not recorded")
 }
 
 // BenchmarkTypedTerms compares a proposal of 2,000 new terms with one of 200, each in a new cluster.

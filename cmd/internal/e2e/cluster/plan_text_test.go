@@ -26,7 +26,7 @@ plans: {truce: {procedure: long}, pause: {procedure: brief}}
 	m := w.At("talks")
 	wantNoNote := func(command string, texts ...string) {
 		t.Helper()
-		harness.WaitUntil(w.T, "no note follows "+command, func() bool { return !strings.Contains(m.Want(0, command, texts...), "fault") })
+		harness.WaitUntil(w.T, "no note follows "+command, func() bool { return !strings.Contains(m.Want(0, command, texts...), "its node") })
 	}
 	wantNote := func(command, note string) {
 		t.Helper()
@@ -37,19 +37,19 @@ plans: {truce: {procedure: long}, pause: {procedure: brief}}
 	}
 	m.Want(0, "chair london")
 	m.Want(0, "propose truce --as london")
-	wantNoNote("plan truce", "the record has no answer of Kyiv and Moscow yet")
+	wantNoNote("plan truce", "Kyiv none silence will count as consent", "Moscow none silence will count as consent")
 
 	m.Want(0, "isolate moscow")
 	m.Want(3, "veto truce --as moscow --wait 300ms", "goes on without this move", "count as consent")
 	m.Want(0, "propose pause --as london")
 	harness.WaitUntil(w.T, "the vote has lapsed", func() bool { return strings.Contains(m.Want(0, "plan pause"), "LAPSED") })
-	wantNote("plan pause", "Now partitioned: moscow")
+	wantNote("plan pause", "Moscow none its node is now partitioned")
 	m.Want(0, "heal")
-	wantNoNote("plan pause", "The record has no consent of Moscow.")
+	wantNoNote("plan pause", "Moscow none")
 
 	m.Want(0, "slow moscow --by 5s")
-	wantNote("plan pause", "Now too slow for Raft: moscow")
+	wantNote("plan pause", "Moscow none its node is now too slow for Raft")
 	m.Want(0, "heal")
 	m.Want(0, "crash moscow")
-	wantNote("plan pause", "Now not answering this command: moscow")
+	wantNote("plan pause", "Moscow none its node is not responding")
 }

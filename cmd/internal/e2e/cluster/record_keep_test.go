@@ -109,7 +109,7 @@ plans: {deal: {starts: 2021-03-10, steps: {aid: {by: [north, south], every: 1d}}
 	m.Want(0, "crash isle south")
 	m.Want(0, "skip 6d", "Nothing could be recorded")
 	m.Want(3, "object road --as north --wait 2s", "NOT RECORDED", "the deadline of the vote has passed")
-	m.Want(0, "record --keep "+filepath.Join(dir, "typed.yaml"), "7 moves and 3 faults")
+	m.Want(0, "record --keep "+filepath.Join(dir, "typed.yaml"), "6 moves and 2 faults")
 }
 
 func TestASecondSkipAddsToTheFirst(t *testing.T) {

@@ -51,9 +51,9 @@ func TestABackupIsRestoredWithTheSameState(t *testing.T) {
 			t.Errorf("parley status after the restore: got %+v, want the history %s and the state hash %s", x, r.NewHistory, st.Capitals[0].StateHash)
 		}
 	}
-	harness.WantText(t, m.Do(0, "plan", "truce").Out, "truce: OPEN")
+	harness.WantText(t, m.Do(0, "plan", "truce").Out, "truce v1: OPEN")
 	m.Do(0, "consent", "truce", "--as", "moscow")
-	harness.WantText(t, m.Do(0, "plan", "truce").Out, "truce: ADOPTED, IN FORCE")
+	harness.WantText(t, m.Do(0, "plan", "truce").Out, "truce v1: ADOPTED, IN FORCE")
 
 	// If only london is restored, its record differs from that of the others. Repair replaces the
 	// record of london.

@@ -33,11 +33,11 @@ func TestASilenceInAnEarlierStageIsTold(t *testing.T) {
 	m := upOf(t, file)
 	m.Want(0, "propose truce --as north")
 	m.Want(0, "isolate south")
-	m.Want(0, "skip", "the record has no answer of South", "Now partitioned: south")
+	m.Want(0, "skip", "South none silence counted as consent", "its node is now partitioned")
 	m.Want(0, "heal")
 	m.Want(1, "veto truce --as south")
 	m.Want(0, "consent truce --as isle")
-	const late = "for South in the stage “parties”: the rules refused its veto, which came after the answers were counted"
+	const late = "South none silence counted as consent in the stage “parties”; the rules refused its veto, which came after the answers were counted"
 	m.Want(0, "plans", late)
 	m.Want(0, "backup -o "+backup)
 	for _, command := range [][]string{{"verify", backup}, {"restore", backup, "--dry-run"}} {

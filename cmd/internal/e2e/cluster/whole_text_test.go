@@ -45,7 +45,7 @@ func TestAGuessIsTold(t *testing.T) {
 		m.Want(0, command, "It lasts for 77 days.", "Step pull is for South; within 3 days.")
 	}
 	quiet("amend truce --set buffer=none --version 1 --as north")
-	m.Want(0, "plan truce --as south", "version 2", "77 days")
+	m.Want(0, "plan truce --as south", "v2:", "77 days")
 	harness.WantText(t, warned(m, "amend truce --set aid=free --as south"), "Version 2 is by North: buffer: none.", "--version")
 	quiet("withdraw truce --as north")
 	quiet("propose truce --lasts 9d --as north")
@@ -70,8 +70,8 @@ func TestALostAmendmentOutlastsAnother(t *testing.T) {
 	m.Want(3, "amend truce --set buffer=none --version 1 --as south --wait 1s")
 	m.Want(0, "restart")
 	m.Want(0, "amend truce --set aid=free --version 1 --as south")
-	m.Want(0, "plan truce", "technical failure): South's amendment")
-	m.Want(0, "skip", "technical failure): South's amendment")
+	m.Want(0, "plan truce", "amendment not recorded")
+	m.Want(0, "skip", "amendment not recorded")
 }
 
 func TestExpelSaysThatANodeReadsOn(t *testing.T) {

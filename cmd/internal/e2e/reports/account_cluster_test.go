@@ -108,7 +108,11 @@ func TestAClusterTellsTheSameAccount(t *testing.T) {
 				}
 			}
 			for command, text := range texts {
-				checkSentences(t, command, text[max(0, strings.Index(text, "  truce: ")):], v, want, want)
+				if command == "verify" {
+					checkSentences(t, command, text[max(0, strings.Index(text, "  truce: ")):], v, want, want)
+				} else {
+					checkVoteTable(t, command, text, v, want)
+				}
 			}
 		})
 	}

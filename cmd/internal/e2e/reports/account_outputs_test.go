@@ -147,3 +147,28 @@ func liveMoments(t *testing.T, r *sim.Report) (all []workbench.Moment) {
 }
 
 var eitherWay = regexp.MustCompile(`It fails either way: [^.]*`)
+
+var voteRow = regexp.MustCompile(`(?m)^(Kyiv|Moscow|Paris) +(consent|veto|object|abstain|conditional|none)\b(.*)`)
+
+// checkVoteTable checks the outcome and the table of votes that a cluster prints for a plan.
+func checkVoteTable(t *testing.T, output, text string, v *terms.PlanView, want answers) {
+	t.Helper()
+	cells := map[string]string{"consented": "consent", "vetoed": "veto", "objected": "object", "abstained": "abstain",
+		"on-condition": "conditional", "none": "none", "silent": "none"}
+	rows := map[string]int{}
+	for _, m := range voteRow.FindAllStringSubmatch(text, -1) {
+		id := strings.ToLower(m[1])
+		rows[id]++
+		if m[2] != cells[want[id]] || want[id] == "silent" && !strings.Contains(m[3], "silence counted as consent") {
+			t.Errorf("%s has the row %q, want %s:\n%s", output, m[0], want[id], text)
+		}
+	}
+	for _, id := range slices.Concat(v.Tally.Consent, v.Tally.Object, v.Tally.Abstain, v.Tally.Absent) {
+		if rows[id] != 1 {
+			t.Errorf("%s has %d rows for %s, want 1:\n%s", output, rows[id], id, text)
+		}
+	}
+	if !strings.Contains(text, ": "+strings.ToUpper(string(v.Outcome))) {
+		t.Errorf("%s lacks the outcome %s:\n%s", output, v.Outcome, text)
+	}
+}

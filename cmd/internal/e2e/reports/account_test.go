@@ -255,6 +255,9 @@ func checkAllOutputs(t *testing.T, seed uint64, seen map[string]int) {
 	}
 	checkSentences(t, "run", ending, inRun, want, recorded)
 	checkSentences(t, "plans", plans.String(), v, recorded, recorded)
+	var votes strings.Builder
+	_ = cluster.WriteVotes(&votes, v, nil, wide) // a Builder does not fail
+	checkVoteTable(t, "plan", votes.String(), v, recorded)
 	shown, live := pageMoments(t, r, ""), liveMoments(t, r)
 	top := checkTop(t, "the page", shown, inRun, want)
 	checkTop(t, "the live page", live, v, recorded)

@@ -1,0 +1,65 @@
+//go:build unix
+
+package cluster
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
+)
+
+func TestARefusedMoveIsNotLost(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	m := harness.UpDetached(t, "north", "south", "isle")
+	m.Want(0, "propose truce --set buffer=wide --as isle")
+	m.Want(1, "consent truc --as south", "did you mean truce?")
+	m.Want(1, "plan truc", "did you mean truce?")
+	m.Want(1, "plan truc --as isle", "did you mean truce?")
+	m.Want(0, "amend truce --set buffer=narrow --version 1 --as south")
+	m.Want(0, "plans --at north")
+	m.Want(0, "crash north")
+	m.Want(0, "restart north")
+	m.Want(1, "consent truce --as north --json", "unseen")
+	m.Want(1, "veto truce --as north --time 2020-01-01T00:00:00Z")
+	if out := m.Want(0, "plan truce", "1 of the 3 consents needed"); strings.Contains(out, "not recorded") {
+		t.Errorf("a refused move is called lost: %s", out)
+	}
+	m.Want(0, "record --keep "+filepath.Join(t.TempDir(), "s.yaml"), "2 moves and 1 fault.", "North's consent", "North's veto")
+
+	m.Want(0, "crash north")
+	m.Want(3, "consent truce --as north")
+	m.Want(0, "plan truce", "North none consent not recorded; its node is not responding",
+		"To retry North's consent", "parley restart", "parley consent truce --as north --version 2")
+
+	record, _ := harness.RunParley(t, 0, "record", "--data", m.Folder, "--width", "80")
+	columnOf := func(word string) int {
+		before, _, _ := strings.Cut(record, word)
+		return len(before) - strings.LastIndex(before, "\n")
+	}
+	if columnOf("buffer: wide") < columnOf("WHAT") {
+		t.Errorf("a detail begins left of WHAT:\n%s", record)
+	}
+}
+
+func TestAdmitAndExpelSayWhatTheyDoToTheVote(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	m := harness.UpDetached(t, "north", "south", "isle")
+	m.Want(0, "admit dune --role belligerent --as north --new-folder "+filepath.Join(m.Folder, "dune"), "dune will have no vote")
+	m.Want(0, "admit dune --as south,isle")
+	harness.RunParley(t, 0, "up", "--detach", "--data", m.Folder)
+	for _, id := range []string{"dune", "north"} { // the first directory, and the first capital of the charter
+		m.Want(0, "say hello --as "+id)
+		m.Want(0, "slow "+id+" --by 1ms")
+		out := m.Want(0, "expel "+id+" --as south")
+		if warns := strings.Contains(out, "can no longer be met"); warns != (id == "north") {
+			t.Errorf("only north has a vote, but expel %s prints: %s", id, out)
+		}
+		m.Want(0, "expel "+id+" --as "+map[string]string{"dune": "north,isle", "north": "isle"}[id])
+		m.Want(0, "say goodbye --as all", "South", "Isle")
+	}
+	m.Want(0, "record --keep "+filepath.Join(t.TempDir(), "s.yaml"), "6 moves and 1 fault.", "Dune's statement", "slow: dune")
+}
