@@ -2,13 +2,8 @@ package connect
 
 import (
 	"fmt"
-	"os"
 	"slices"
-	"strings"
 
-	"github.com/urfave/cli/v2"
-
-	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/host"
@@ -54,39 +49,41 @@ func nodeNote(n *host.Network, id string) string {
 }
 
 // retryText says how to retry each capital's last lost vote on an open plan.
-func retryText(c *cli.Context, words report.Words, v *terms.PlanView, lost []*terms.Move, network func() *host.Network) (told string) {
+func (s *Session) retryText(words report.Words, v *terms.PlanView, lost []*terms.Move, network func() *host.Network,
+	o text.Options) string {
+	page, lastRepair := text.NewPage(o), ""
 	for i, m := range lost {
 		isLaterVote := func(x *terms.Move) bool { return x.Capital == m.Capital && x.IsAnswer() }
 		if v.Outcome != terms.Open || !m.IsAnswer() || slices.ContainsFunc(lost[i+1:], isLaterVote) {
 			continue
 		}
-		told += text.OneLine("To retry " + words.Whose(m.Capital) + " " + report.MoveNoun(m))
-		then := ","
-		if repair := repairFor(network(), m.Capital); repair != "" {
-			then = `, run "parley ` + repair + text.Clean(dataAsTyped(c)) + `", then`
+		retry := "To retry " + words.Whose(m.Capital) + " " + report.MoveNoun(m)
+		if repair := s.repairFor(network(), m.Capital); repair != "" {
+			if repair != lastRepair {
+				page.Para(text.Plain, "", "", repair+".")
+			}
+			retry, lastRepair = retry+" after that", repair
 		}
 		if m.If != nil { // a command without the condition would promise more
-			told += then + " repeat its command, with --if.\n"
-		} else {
-			told += strings.TrimSuffix(then, ",") + ":\n  " + text.Clean(voteCommand(m, v.Version)+dataAsTyped(c)) + "\n"
+			page.Para(text.Plain, "", "", retry+", repeat its command with --if.")
+			continue
 		}
+		page.Para(text.Plain, "", "", retry+":")
+		page.Line("  " + text.Clean(voteCommand(m, v.Version)+DataFlag(NotesFolder(s.Config))))
 	}
-	return told
+	return page.String()
 }
 
-// repairFor returns the command after which a capital's node can record moves again, or "" if it can now.
-func repairFor(n *host.Network, id string) string {
+// repairFor returns the next step for a capital whose node cannot record moves, and otherwise "".
+func (s *Session) repairFor(n *host.Network, id string) string {
+	isDown := slices.Contains(n.Down, id)
 	switch {
-	case len(n.Running) == 0:
-		return "up"
-	case slices.Contains(n.Down, id):
-		return "restart"
-	case n.CanRecord(id):
+	case !isDown && n.CanRecord(id):
 		return ""
-	case len(n.Impaired(id)) == 0 && len(n.Down) > 0:
-		return "restart"
-	case n.CutOff(id):
-		return "heal"
+	case !isDown && len(BrokenLines(n)) > 0:
+		return s.LineAdvice(n)
+	case len(n.Down) > 0:
+		return s.DownAdvice(n.Down...)
 	}
 	return ""
 }
@@ -104,12 +101,4 @@ func voteCommand(m *terms.Move, version int) string {
 		command += " --saying " + child.Quote(m.Text)
 	}
 	return command
-}
-
-// dataAsTyped returns the flag --data after a space, unless the next command finds the cluster without it.
-func dataAsTyped(c *cli.Context) string {
-	if data := console.ValueOf(c, "data"); data != "" && data != os.Getenv("PARLEY_DATA") {
-		return " --data " + child.Quote(data)
-	}
-	return ""
 }

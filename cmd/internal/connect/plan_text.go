@@ -46,7 +46,7 @@ func PlanText(ctx context.Context, e *console.Env, c *cli.Context, s *Session, p
 		v := proof.WithDenials(plans[i], incidents)
 		var b strings.Builder
 		_ = words.WriteVotes(&b, &v, faultNotes(words, &v, lost[v.ID], network), e.Style(c)) // a Builder does not fail
-		blocks = append(blocks, b.String()+retryText(c, words, &v, lost[v.ID], network))
+		blocks = append(blocks, b.String()+s.retryText(words, &v, lost[v.ID], network, e.Style(c)))
 	}
 	if len(plans) == 0 {
 		blocks = append(blocks, "No plan has been proposed.\n")
