@@ -71,7 +71,7 @@ func TestLinesThatPreventAnElection(t *testing.T) {
 	m.Want(0, "chair north")
 	m.Want(0, "isolate hill")
 	m.Want(0, "propose truce --as north")
-	m.Want(0, "plan truce", "Hill none veto not recorded; its node is now partitioned")
+	m.Want(0, "plan truce", "Hill none its node is now partitioned")
 	m.Want(0, "say more --as north") // with it, followers learn that the proposal is committed
 	m.Want(0, "partition north south isle lake")
 	m.Want(0, "crash north") // otherwise its last message as the leader could still reach hill

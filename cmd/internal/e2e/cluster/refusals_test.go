@@ -14,11 +14,11 @@ func TestARefusedMoveIsNotLost(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
 	m := harness.UpDetached(t, "north", "south", "isle")
-	m.Want(0, "propose truce --set buffer=wide --as isle")
+	m.Want(0, "propose truce --set zone=wide --as isle")
 	m.Want(1, "consent truc --as south", "did you mean truce?")
 	m.Want(1, "plan truc", "did you mean truce?")
 	m.Want(1, "plan truc --as isle", "did you mean truce?")
-	m.Want(0, "amend truce --set buffer=narrow --version 1 --as south")
+	m.Want(0, "amend truce --set zone=narrow --version 1 --as south")
 	m.Want(0, "plans --at north")
 	m.Want(0, "crash north")
 	m.Want(0, "restart north")
@@ -39,7 +39,7 @@ func TestARefusedMoveIsNotLost(t *testing.T) {
 		before, _, _ := strings.Cut(record, word)
 		return len(before) - strings.LastIndex(before, "\n")
 	}
-	if columnOf("buffer: wide") < columnOf("WHAT") {
+	if columnOf("zone: wide") < columnOf("WHAT") {
 		t.Errorf("a detail begins left of WHAT:\n%s", record)
 	}
 }
@@ -61,5 +61,5 @@ func TestAdmitAndExpelSayWhatTheyDoToTheVote(t *testing.T) {
 		m.Want(0, "expel "+id+" --as "+map[string]string{"dune": "north,isle", "north": "isle"}[id])
 		m.Want(0, "say goodbye --as all", "South", "Isle")
 	}
-	m.Want(0, "record --keep "+filepath.Join(t.TempDir(), "s.yaml"), "6 moves and 1 fault.", "Dune's statement", "slow: dune")
+	m.Want(0, "record --keep "+filepath.Join(t.TempDir(), "s.yaml"), "6 moves and 1 fault.", "Dune's statement", "admitted capitals: {slow:")
 }

@@ -59,7 +59,7 @@ func TestSkipTellsTheLostVeto(t *testing.T) {
 	m.Want(0, "consent truce --as kyiv")
 	m.Want(0, "partition london,kyiv moscow")
 	m.Want(3, "veto truce --as moscow --wait 1s")
-	m.Want(0, "skip", "5 days ahead", "ADOPTED", "Silence counted as consent")
+	m.Want(0, "skip", "5 days ahead", "ADOPTED", "silence counted as consent; veto not recorded")
 	m.Want(0, "log", "deadline")
 	m.Want(0, "heal")
 	m.Try("veto", "truce", "--as", "moscow")
