@@ -21,8 +21,8 @@ func TestAPlanIsNegotiatedFromTheCommandLine(t *testing.T) {
 	m.Do(0, "amend", "truce", "--as", "london", "--set", "force=un", "--drop", "troops", "--drop=air")
 	m.Do(0, "consent", "truce", "--as", "kyiv", "--if", "{pledged: {force: {by_at_least: 1}}}", "--version", "2")
 	m.Do(0, "consent", "truce", "--as", "moscow")
-	harness.WantText(t, m.Do(0, "plan", "truce").Out, `truce: OPEN in the stage “parties”`, "Kyiv consents only if force is pledged by at least 1 capital.",
-		"unmet condition (1): Kyiv")
+	harness.WantText(t, m.Do(0, "plan", "truce").Out, `truce v2: OPEN in the stage “parties”`,
+		"Kyiv conditional consents only if force is pledged by at least 1 capital")
 	m.Do(0, "pledge", "force", "--value", "un", "--as", "london")
 	var plan struct {
 		Outcome string
@@ -148,7 +148,7 @@ func TestUnknownOutcome(t *testing.T) {
 		"run the same command with --number 2")
 	harness.WantText(t, harness.RunInProcess(t, "consent", "truce", "--as", "moscow", "--data", m.Folder).Out, "NOT RECORDED", "Moscow's node does not answer", "only Moscow itself can sign")
 	harness.WantText(t, m.Do(0, "status", "--as", "kyiv", "--wait", "20s").Out, "london mediator down", "No leader with a majority answered; this is what kyiv knows")
-	harness.WantText(t, m.Do(0, "plan", "truce", "--as", "kyiv", "--local").Out, "truce: OPEN")
+	harness.WantText(t, m.Do(0, "plan", "truce", "--as", "kyiv", "--local").Out, "truce v1: OPEN")
 	harness.WantText(t, m.Do(1, "plan", "later", "--as", "kyiv", "--local").Stderr, "it can lack the newest moves")
 	m.Do(3, "plan", "truce", "--as", "kyiv", "--wait", "1s")
 
@@ -174,8 +174,8 @@ func TestFutureMove(t *testing.T) {
 	for _, year := range []string{"2400", "9000"} {
 		harness.WantText(t, m.Do(1, "say", "hello", "--as", "london", "--time", year+"-01-01T00:00:00Z").Out, "REFUSED", year+"-01-01", time.Now().UTC().Format("2006-01"))
 	}
-	harness.WantText(t, m.Do(0, "plan", "truce").Out, "truce: OPEN")
+	harness.WantText(t, m.Do(0, "plan", "truce").Out, "truce v1: OPEN")
 	m.Do(0, "consent", "truce", "--as", "kyiv")
 	m.Do(0, "consent", "truce", "--as", "moscow")
-	harness.WantText(t, m.Do(0, "plan", "truce").Out, "truce: ADOPTED, IN FORCE")
+	harness.WantText(t, m.Do(0, "plan", "truce").Out, "truce v1: ADOPTED, IN FORCE")
 }
