@@ -30,7 +30,7 @@ func TestARefusedMoveIsNotLost(t *testing.T) {
 	m.Want(0, "record --keep "+filepath.Join(t.TempDir(), "s.yaml"), "2 moves and 1 fault.", "North's consent", "North's veto")
 
 	m.Want(0, "crash north")
-	m.Want(3, "consent truce --as north")
+	m.Want(3, "consent truce --as north --wait 1s")
 	m.Want(0, "plan truce", "North none consent not recorded; its node is not responding",
 		"To retry North's consent", "parley restart", "parley consent truce --as north --version 2")
 
