@@ -45,6 +45,7 @@ var scenarioFile = template.Must(template.New("").Funcs(template.FuncMap{"word":
 {{- range .Notes}}
 #{{if .}} {{.}}{{end}}{{end}}
 
+format: 2
 scenario: {{word .ID}}
 title: {{quote .Title}}
 about: >-
@@ -54,7 +55,6 @@ about: >-
   Then they accept less and less, but never less than their walk_away.
 sources:
   - {{quote .Files}}
-horizon: 30d
 
 capitals:{{range .Capitals}}
   {{word .ID}}:

@@ -129,6 +129,7 @@ type importing struct {
 	text      string
 	assumed   []string // or, for a scenario that it returned into, what is kept
 	changes   []string
+	warnings  []string // for the command line, whose flags they name
 	questions []positions.Question
 	err       error
 }
@@ -161,7 +162,7 @@ func checkSize(scenario string) error {
 
 // result words an import for the command line.
 func (x *importing) result() (*Imported, error) {
-	r := &Imported{Text: x.text, Notes: slices.Concat(x.sheet.Notes, x.assumed), Changes: x.changes}
+	r := &Imported{Text: x.text, Notes: slices.Concat(x.sheet.Notes, x.assumed, x.warnings), Changes: x.changes}
 	r.Layout, r.Says = string(x.sheet.Layout), "The sheet was read as "+x.sheet.Layout.Words()+"."
 	var doubts []string
 	for _, c := range x.sheet.Columns {

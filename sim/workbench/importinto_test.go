@@ -166,3 +166,25 @@ func TestANewDraftIsNoPartysPaper(t *testing.T) {
 		}
 	}
 }
+
+func TestAPartialSheetThatAddsAVoterWarns(t *testing.T) {
+	read := func(sheet string, o workbench.ImportOptions) *workbench.Imported {
+		x, err := workbench.ImportFile(t.Context(), "s.csv", []byte(sheet), o)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return x
+	}
+	const whole = "Article,Value,First draft,North,South\nStart,At once,x,refuses,accepts\n,Later,,accepts,refuses\n"
+	file := read(whole, workbench.ImportOptions{}).Text
+	wantParts(t, "a new import", file, "format: 2\n", "!horizon")
+	for _, c := range []struct{ party, same, want string }{
+		{"Aldria", "", `North or South, import into the original scenario again with --same "OLD=Aldria"`},
+		{"Aldria", "=Aldria", "!--same"},
+		{"Aldria", "North=Aldria", "!--same"},
+		{"North", "", "!--same"},
+	} {
+		x := read("Article,Value,"+c.party+"\nStart,At once,accepts\n", workbench.ImportOptions{Into: file, Same: strings.Fields(c.same)})
+		wantParts(t, c.party+" "+c.same, strings.Join(x.Notes, "\n"), c.want)
+	}
+}

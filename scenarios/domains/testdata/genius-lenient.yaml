@@ -14,6 +14,7 @@
 #
 # The capitals only answer the first offer, and make none of their own. To let them bargain, import with --bargain.
 
+format: 2
 scenario: harbour
 title: "harbour"
 about: >-
@@ -22,7 +23,6 @@ about: >-
   Then they accept less and less, but never less than their walk_away.
 sources:
   - "Genius XML: harbour.xml, harbour_city.xml, harbour_port.xml"
-horizon: 30d
 
 capitals:
   harbour_city:

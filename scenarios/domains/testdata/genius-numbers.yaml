@@ -6,6 +6,7 @@
 #
 # The capitals only answer the first offer, and make none of their own. To let them bargain, import with --bargain.
 
+format: 2
 scenario: house
 title: "house"
 about: >-
@@ -14,7 +15,6 @@ about: >-
   Then they accept less and less, but never less than their walk_away.
 sources:
   - "Genius XML: house.xml, house_buyer.xml, house_seller.xml"
-horizon: 30d
 
 capitals:
   house_buyer:

@@ -10,6 +10,7 @@
 #
 # The capitals only answer the first offer, and make none of their own. To let them bargain, import with --bargain.
 
+format: 2
 scenario: picnic
 title: "picnic"
 about: >-
@@ -18,7 +19,6 @@ about: >-
   Then they accept less and less, but never less than their walk_away.
 sources:
   - "Genius XML: picnic.xml, picnic_a.xml, picnic_b.xml"
-horizon: 30d
 
 capitals:
   picnic_a:

@@ -8,6 +8,7 @@
 #
 # The capitals only answer the first offer, and make none of their own. To let them bargain, import with --bargain.
 
+format: 2
 scenario: ferry
 title: "ferry"
 about: >-
@@ -16,7 +17,6 @@ about: >-
   Then they accept less and less, but never less than their walk_away.
 sources:
   - "GeniusWeb JSON: ferry.json, ferry_coast.json, ferry_isle.json"
-horizon: 30d
 
 capitals:
   coast:

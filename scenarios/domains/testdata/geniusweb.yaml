@@ -8,6 +8,7 @@
 #
 # The capitals only answer the first offer, and make none of their own. To let them bargain, import with --bargain.
 
+format: 2
 scenario: trip
 title: "trip"
 about: >-
@@ -16,7 +17,6 @@ about: >-
   Then they accept less and less, but never less than their walk_away.
 sources:
   - "GeniusWeb JSON: trip.json, trip1.json, trip2.json"
-horizon: 30d
 
 capitals:
   trip1:

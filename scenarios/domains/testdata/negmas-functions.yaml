@@ -9,6 +9,7 @@
 #
 # The capitals only answer the first offer, and make none of their own. To let them bargain, import with --bargain.
 
+format: 2
 scenario: grain
 title: "grain"
 about: >-
@@ -17,7 +18,6 @@ about: >-
   Then they accept less and less, but never less than their walk_away.
 sources:
   - "NegMAS: grain.yml, buyer.yml, seller.yml"
-horizon: 30d
 
 capitals:
   buyer:

@@ -6,6 +6,7 @@
 #
 # The capitals only answer the first offer, and make none of their own. To let them bargain, import with --bargain.
 
+format: 2
 scenario: market
 title: "market"
 about: >-
@@ -14,7 +15,6 @@ about: >-
   Then they accept less and less, but never less than their walk_away.
 sources:
   - "NegMAS: market.yml, buyer.yml, seller.yml"
-horizon: 30d
 
 capitals:
   buyer:

@@ -214,6 +214,16 @@ func hasMadeTitle(d *Draft) bool {
 // Renamed reports whether two titles differ by more than their spelling.
 func Renamed(old, now string) bool { return key(old) != key(now) }
 
+// MissingVoters returns the names of the scenario's parties with a vote that a bound sheet lacks.
+func (s *Sheet) MissingVoters(old *Sheet) (names []string) {
+	for _, p := range old.Parties {
+		if s.Party(p.ID) == nil && !p.noVote {
+			names = append(names, p.Name)
+		}
+	}
+	return names
+}
+
 // noteKept names what the sheet lacks.
 func (b *binder) noteKept() {
 	var all []string
@@ -228,7 +238,7 @@ func (b *binder) noteKept() {
 			all = append(all, several+" "+text.Join(names, "and"))
 		}
 	}
-	var articles, drafts, parties []string
+	var articles, drafts []string
 	for _, a := range b.old.Articles {
 		if b.Article(a.ID) == nil && !a.isFixed() {
 			articles = append(articles, grid.Quoted(a.Title))
@@ -239,14 +249,9 @@ func (b *binder) noteKept() {
 			drafts = append(drafts, grid.Quoted(d.Title))
 		}
 	}
-	for _, p := range b.old.Parties {
-		if b.Party(p.ID) == nil && !p.noVote {
-			parties = append(parties, p.Name)
-		}
-	}
 	add("the article", "the articles", articles)
 	add("the draft", "the drafts", drafts)
-	add("the party", "the parties", parties)
+	add("the party", "the parties", b.MissingVoters(b.old))
 	for _, a := range b.Articles {
 		if a.Kind != terms.KindFlag {
 			labels := each(b.kept[a], func(row Row) string { return grid.Quoted(row.Label) })

@@ -169,7 +169,7 @@ func TestNameOfAScenario(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, _ := sheet.Scenario(name); !strings.HasPrefix(got, want) {
+		if got, _ := sheet.Scenario(name); !strings.HasPrefix(got, "format: 2\n"+want) {
 			t.Errorf("got %s, want %s", got, want)
 		}
 	}

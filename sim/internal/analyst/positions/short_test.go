@@ -21,7 +21,7 @@ var (
 )
 
 var usualLines = strings.NewReplacer(
-	"scenario: positions\n", "", "\ntitle: Positions\n", "\n", "horizon: 30d\n", "", "\ncapitals:\n", "", "\nterms:\n", "", "\nplans:\n", "",
+	"scenario: positions\n", "", "\ntitle: Positions\n", "\n", "format: 2\n", "", "\ncapitals:\n", "", "\nterms:\n", "", "\nplans:\n", "",
 	"mediator: {name: Mediator, role: mediator} # proposes each draft, and is not asked\n", "",
 	"mediator: {name: Mediator, role: mediator} # proposes each working text that is no party’s position, and is not asked\n", "",
 	"\nprocedures:\nsigning: stages: [{", "", ", rule: unanimous, window: 15d}]", "",

@@ -38,11 +38,11 @@ func (s *Sheet) Scenario(name string) (file string, defaults []string) {
 	mediator, members := ids.New("mediator", ""), []string{}
 	id := IDs{}.New(name, "positions")
 	title := cmp.Or(s.Title, text.UpperFirst(id)) // a party's version leaves out a title that is the id
-	line("scenario: %s\ntitle: %s", id, scenarios.WriteText(title))
+	line("format: 2\nscenario: %s\ntitle: %s", id, scenarios.WriteText(title))
 	if s.AsOf != "" {
 		line("as_of: %s", scenarios.WriteText(s.AsOf))
 	}
-	line("horizon: 30d\n\ncapitals:")
+	line("\ncapitals:")
 	line("  %s: {name: Mediator, role: mediator} # proposes %s, and is not asked", mediator, proposes)
 	for _, p := range s.Parties {
 		members = append(members, p.ID)
