@@ -28,6 +28,9 @@ func (h hints) take(pos scenarios.Position, capital string) string {
 
 // tellsInRows reports whether the text of a run has a row that says what a surprise is about.
 func (r *Run) tellsInRows(x *surprise.Surprise) bool {
+	if x.Kind == surprise.Preempted { // the row does not name the policy as the cause
+		return false
+	}
 	hasRow := x.Kind == surprise.FaultFailed || x.Fate != nil && x.Fate.Is != sim.FateCounted
 	return hasRow && r.Source != "" && !r.Verbose && !r.NoMachines
 }

@@ -149,3 +149,22 @@ func BenchmarkFormat2(b *testing.B) {
 		})
 	}
 }
+
+func TestAPolicyThatVotesFirstGetsAWarning(t *testing.T) {
+	for _, c := range []struct {
+		policy, verb, rest string
+		warns              bool
+	}{
+		{"consent", "consent", "", true},
+		{"consent", "veto", "", true},
+		{"object", "consent", "", true},
+		{"{replies_in: 4d}", "veto", "", false},
+		{"consent", "consent", "expect: [{recorded: consent, by: south}]", false},
+	} {
+		file := scriptedFile("rule: unanimous, window: 5d", "at: 3d, "+c.verb+": truce, by: south", c.rest)
+		file = strings.Replace(file, "[north, south, isle]", "{north: {policy: consent}, south: {policy: "+c.policy+"}, isle: {}}", 1)
+		if _, got := toldOf(t, file); strings.Contains(got, "by South comes after its policy has already voted") != c.warns {
+			t.Errorf("%+v: got %q", c, got)
+		}
+	}
+}

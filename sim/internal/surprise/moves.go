@@ -13,13 +13,19 @@ func (f *finder) checkMove(step int, item *sim.Item) {
 	v := p.voteFor(&m.Move)
 	x := f.about(m.Plan, v)
 	x.Step, x.Move, x.Fate = step, &m.Move, &m.Fate
+	_, isPreempted := f.preempted[m]
 	if m.Code != "" {
 		x.Refusal = terms.Result{Refused: true, Code: m.Code, Reason: m.Reason, Facts: m.Facts}
 		x.Kind = f.kindOfRefusal(item, v)
 	} else if kind, isInVain := f.kindInVain(item, p); isInVain {
 		x.Kind = kind
+	} else if isPreempted {
+		x.Kind = Preempted
 	} else {
 		return
+	}
+	if isPreempted && slices.Contains([]Kind{ClosedEarly, TooLate, AfterVote}, x.Kind) {
+		x.Kind = Preempted
 	}
 	if m.IsAnswer() && x.Kind != Orphaned && x.Procedure != nil && v.hadTimeFor(m) {
 		if m.Verb == terms.VerbVeto && !f.hasVeto(&x, m.Capital) {

@@ -35,6 +35,7 @@ const (
 	NothingToHeal // no fault has hit the links of a repair
 	StillIsolated // a heal has the value of an isolate, but does not end it
 	SameIncident  // a capital repeats its report
+	Preempted     // the capital's policy had voted already
 
 	NotReached   // the run ended before its time or its condition
 	AwaitsVetoed // it waits for "vetoed", but the veto got its plan stored as rejected
@@ -74,6 +75,7 @@ func Find(s *scenarios.Scenario, r *sim.Report, accounts func() []*account.Plan)
 	account.AddFates(r)
 	f := &finder{scenario: s, report: r, accounts: accounts, plans: map[string]*plan{}, broken: map[scenarios.Link]bool{}}
 	f.items = map[scenarios.Position][]*sim.Item{}
+	f.preempted = Preemptions(r)
 	f.reported = map[incident]bool{}
 	f.expected = (&scenarios.Expectation{All: s.Expect}).Leaves()
 	f.steps = map[scenarios.Position]int{}
@@ -114,7 +116,8 @@ type finder struct {
 	broken map[scenarios.Link]bool // a fault has hit it, at any time so far
 	found  []Surprise
 
-	reported map[incident]bool
+	reported  map[incident]bool
+	preempted map[*sim.Played]Ballot
 }
 
 func (f *finder) take(item *sim.Item) {
@@ -142,7 +145,7 @@ func (f *finder) take(item *sim.Item) {
 // add gives the capitals of one step one surprise, if the same happened to them.
 func (f *finder) add(x Surprise, capital string) {
 	i := slices.IndexFunc(f.found, func(y Surprise) bool {
-		isSameReason := x.Kind == NoPower || x.Kind == Outrun || y.Refusal.Reason == x.Refusal.Reason
+		isSameReason := x.Kind == NoPower || x.Kind == Outrun || x.Kind == Preempted || y.Refusal.Reason == x.Refusal.Reason
 		return y.Step == x.Step && y.Kind == x.Kind && y.Expected == x.Expected && isSameReason && y.Move.Verb == x.Move.Verb
 	})
 	if i < 0 {
