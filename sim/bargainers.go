@@ -80,6 +80,9 @@ func (r *runner) bargain(c *capital) {
 	c.view(func(s *terms.State) {
 		b.Hear(s, r.report.Record)
 		m = b.Move(s, r.now)
+		if m != nil && r.isLeftToScript(c, m) {
+			m, b.heard = nil, s.Sequence()+1 // it waits for the next move
+		}
 	})
 	if m != nil {
 		r.enqueue(c, *m, true)

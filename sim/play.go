@@ -59,6 +59,10 @@ type Options struct {
 	// Patience is the real time that a program has for each answer, with no limit for all of them
 	// together. If it is 0, the limits are those of [agent.DefaultLimits].
 	Patience time.Duration
+
+	// Silent reports whether a capital's policy must leave a vote to the script. It can be nil.
+	// It does not apply to programs.
+	Silent func(capital, plan string, version int, stage string) bool
 }
 
 // stuckAfter is the real time without progress after which a run in virtual time is given up. A test shortens it.

@@ -107,7 +107,7 @@ func (r *runner) reply(c *capital, t policy.Task) {
 	if reply.Again > r.now {
 		r.agenda.add(reply.Again, priorityReply, func() { r.reply(c, t) })
 	}
-	if reply.Move == nil || r.hasQueued(c, reply.Move) {
+	if reply.Move == nil || r.hasQueued(c, reply.Move) || r.isLeftToScript(c, reply.Move) {
 		return
 	}
 	r.enqueue(c, *reply.Move, true)
@@ -124,4 +124,13 @@ func (r *runner) hasQueued(c *capital, m *terms.Move) bool {
 		}
 	}
 	return false
+}
+
+// isLeftToScript reports whether a policy's move is a vote that Options.Silent forbids.
+func (r *runner) isLeftToScript(c *capital, m *terms.Move) bool {
+	if r.options.Silent == nil || !m.IsAnswer() {
+		return false
+	}
+	plan, _ := r.state.Plan(m.Plan)
+	return r.options.Silent(c.id, plan.ID, plan.Version, plan.Stage)
 }

@@ -151,3 +151,10 @@ func factsOfBar(played object) (facts map[string]bool, last string) {
 	}
 	return facts, last
 }
+
+func TestADraftBesideOnePolicyHasOneVerdict(t *testing.T) {
+	const draft = "plans:\n  trial: {working: true, terms: {zone: 15 km, watchers: neutral}}\n"
+	text := pact(t, "cedar: {}", "cedar: {policy: {}}", "plans:\n", draft, "script:\n", "script:\n  - {at: 0h, propose: trial, by: cedar}\n")
+	board := ask(t, newEngine(), "board", object{"text": text, "plan": "trial"})
+	wantParts(t, "the board", fmt.Sprint(board), "WOULD LAPSE", "!could pass", "!outside the limits")
+}

@@ -17,6 +17,8 @@ func Answer(z *Zone, r *Result) []chart.Section {
 	switch {
 	case z == nil && r == nil:
 		return nil
+	case z.isDeadlocked(r):
+		blocks = append(blocks, chart.Para{Look: chart.Unsure, Text: z.deadlock})
 	case r != nil && r.Unanimous.Sign() > 0:
 		blocks = append(blocks, chart.Para{Look: chart.Good, Text: fmt.Sprintf("Yes. Accepted by %s: %s of %s.", r.judges(), prose.Number(&r.Unanimous.Int), dealsText(r.Space))})
 	case r != nil && r.m.partial:
@@ -32,6 +34,17 @@ func Answer(z *Zone, r *Result) []chart.Section {
 		blocks = append(blocks, z.withSheets(r)...)
 	}
 	return []chart.Section{{Heading: "Is there a deal?", Blocks: blocks}}
+}
+
+// isDeadlocked reports whether all accept some deal, but only one that leaves out a term. Both z and r can be nil.
+func (z *Zone) isDeadlocked(r *Result) bool {
+	switch {
+	case z == nil || z.deadlock == "":
+		return false
+	case r != nil:
+		return r.Unanimous.Sign() > 0
+	}
+	return z.Exact
 }
 
 // withSheets is like blocks, and adds whether score sheets refuse more. The result can be nil.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/analyst/briefing"
 	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
 	"github.com/parley-sim/parley/sim/report"
 )
@@ -20,7 +21,8 @@ type Zone struct {
 	Linked    []Limit    `json:"linked"`    // the limits on several terms; none if they allow every combination of the values in Terms
 	Exact     bool       `json:"exact"`     // all limits were checked; false if there are too many combinations of values to check those in Linked
 
-	words report.Words // writes names, terms and values for people
+	words    report.Words // writes names, terms and values for people
+	deadlock string       // the headline if every deal must leave out a term; else ""
 }
 
 // Range says which values of a term everybody can accept.
@@ -104,6 +106,7 @@ func FindZone(s *scenarios.Scenario, o Options) (*Zone, error) {
 		return z, nil
 	}
 	has, combine := clauses.Zone(all)
+	var leftOut []string
 	for i := range s.Charter.Terms {
 		t := &s.Charter.Terms[i]
 		a, _, err := newAxis(t, &s.Charter, named[t.ID], true)
@@ -112,6 +115,13 @@ func FindZone(s *scenarios.Scenario, o Options) (*Zone, error) {
 		}
 		spans := slices.DeleteFunc(a.spans(), func(x span) bool { return !has(t.ID, feasible.ValueIn(a.text(x), t.ID)) })
 		z.Terms = append(z.Terms, Range{t.ID, t.Title, a.inWords(z.words, spans), limiting[t.ID]})
+		hasValue := slices.ContainsFunc(spans, func(x span) bool { return a.text(x) != nil })
+		if !hasValue && len(limiting[t.ID]) > 0 {
+			leftOut = append(leftOut, t.ID)
+		}
+	}
+	if leftOut != nil {
+		z.deadlock = report.Clean(briefing.Deadlock(&s.Charter, leftOut))
 	}
 	if z.Exact = clauses.Exact(); !combine || !z.Exact {
 		z.Linked = slices.DeleteFunc(limits, func(l Limit) bool { return len(l.terms()) < 2 })

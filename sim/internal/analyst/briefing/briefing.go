@@ -29,7 +29,6 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim"
 	doc "github.com/parley-sim/parley/sim/internal/analyst/document"
 	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
 	"github.com/parley-sim/parley/sim/internal/analyst/standing"
@@ -136,7 +135,7 @@ func Of(ctx context.Context, book *standing.Book) (*Talks, error) {
 // bookOf plays one scenario, and reads the record with what another assumes of the parties. The
 // book lists capitals by name, so that no sentence shows the order of the file.
 func bookOf(ctx context.Context, played, assumed *scenarios.Scenario) (*standing.Book, error) {
-	r, err := sim.Play(ctx, played, sim.Options{On: sim.Direct})
+	r, err := playScriptFirst(ctx, played)
 	if err != nil {
 		return nil, err
 	}

@@ -58,7 +58,7 @@ func TestWhatCouldPass(t *testing.T) {
 		"a late yes": {talksOf("north: {}, south: {}", "unanimous", oneDraft+"  - {at: 1d, consent: a, by: north}\n  - {at: 7d, consent: a, by: south}\n"),
 			"# “a” has lapsed.", "South consented on day 8, three days late (answers were due by day 5).", "!No answer", "!did not answer"},
 		"a policy was first": {talksOf("north: {policy: consent}, south: {policy: consent}", "unanimous", oneDraft+"  - {at: 1d, object: a, citing: watch, by: south}\n"),
-			"South objected on day 2", "On the moves that were made, it is rejected.", "!They have a deal", "!# “a” would be adopted"},
+			"South objected on day 2", "Rejected on day 6.", "!They have a deal", "!# “a” would be adopted"},
 		"a lifted objection": {talksOf("north: {policy: {needs: [{watch: un}]}}, south: {}", "unanimous", oneDraft+"  - {at: 1d, object: a, citing: watch, by: south}\n  - {at: 2d, lift: a, by: south}\n"),
 			"!No deal exists"},
 		"an unsure limit beside a firm one": {talksOf("north: {policy: {needs: [{watch: un}]}}, south: {policy: {needs: [{watch: none}]}}, isle: {policy: {unsure: {needs: [{watch: none}]}}}", "unanimous", oneDraft),

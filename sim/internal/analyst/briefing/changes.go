@@ -137,7 +137,7 @@ func (q *question) changesIn(p *paper) Cell {
 	case d == nil:
 		return Cell{Text: "not known"}
 	}
-	outside := only(d.Refusing != nil, "outside the limits of "+q.outvoted(d))
+	outside := only(d.Refusing != nil, q.opposition(d))
 	if len(d.Changes) == 0 {
 		return Cell{Text: "nothing", Note: strings.Join(filled(only(q.wouldBeAdopted(p), "it would be adopted"), outside), "; ")}
 	}

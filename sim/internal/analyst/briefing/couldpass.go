@@ -70,6 +70,7 @@ func (q *question) answer(found *feasible.Prospect) {
 	default:
 		q.nearest(p.Nearest)
 	}
+	q.noteDeadlock(p)
 	q.say(q.unreadWarning())
 	for _, d := range q.drafts {
 		if links := feasible.BrokenLinks(q.s, d.text); d.agreement() != nil && links != nil {
@@ -135,7 +136,7 @@ func (q *question) passes(d *feasible.Deal) {
 
 // restsOnParties says who would refuse a deal, whom to ask, and what it leaves out.
 func (q *question) restsOnParties(d *feasible.Deal, supposed []string) {
-	q.say(only(d.Refusing != nil, "It is outside the limits of "+q.outvoted(d)+", whose consent it does not need."))
+	q.say(only(d.Refusing != nil, "It is "+q.opposition(d)+", whose consent it does not need."))
 	g, notKnown := d.Grounds(), ": this text is not known to suit "
 	if q.drafts[0].unwritten {
 		notKnown = ": no such text is known to suit "
@@ -156,6 +157,18 @@ func (q *question) restsOnParties(d *feasible.Deal, supposed []string) {
 // countedOn returns those of some parties that a deal does not pass against.
 func countedOn(d *feasible.Deal, parties []string) []string {
 	return filter(parties, func(id string) bool { return d.Tied != nil || !slices.Contains(d.Refusing, id) })
+}
+
+// opposition says who refuses a deal. A party without a policy has no limits, so its objection is not called one.
+func (q *question) opposition(d *feasible.Deal) string {
+	hasNoPolicy := func(id string) bool { return feasible.PartyOf(q.s, id).Policy == nil }
+	switch count(d.Refusing, hasNoPolicy) {
+	case 0:
+		return "outside the limits of " + q.outvoted(d)
+	case len(d.Refusing):
+		return "against an objection by " + q.outvoted(d)
+	}
+	return "against the limits or objections of " + q.outvoted(d)
 }
 
 // outvoted names the parties that refuse a deal. If that depends on the text, it counts them.

@@ -20,7 +20,7 @@ import (
 func TestFactsAreThoseOfTheRun(t *testing.T) {
 	seen := map[string]bool{}
 	eachScenario(t, func(t *testing.T, s *scenarios.Scenario) {
-		run, err := sim.Play(t.Context(), s, sim.Options{On: sim.Direct})
+		run, err := playScriptFirst(t.Context(), s)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -125,7 +125,7 @@ func parseFile(t *testing.T, f file) *scenarios.Scenario {
 // accusation with its denial, and each exit of a run.
 func TestNothingSaidIsMissing(t *testing.T) {
 	eachFile(t, func(t *testing.T, _ file, s *scenarios.Scenario, _ *rand.Rand) {
-		run, err := sim.Play(t.Context(), s, sim.Options{On: sim.Direct})
+		run, err := briefing.PlayScriptFirst(t.Context(), s)
 		if err != nil {
 			t.Fatal(err)
 		}

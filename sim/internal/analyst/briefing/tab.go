@@ -32,7 +32,10 @@ func (t *Talks) answerFor(p *paper) Answer {
 	q, found := t.about(p)
 	q.shown = p
 	q.answer(found)
+	failsInRun := p.view != nil && p.agreement() == nil
 	switch {
+	case failsInRun && q.gist.kind == outvotes: // "could pass" would contradict the outcome on the tab
+		return Answer{}
 	case t.inWords(f), !t.leadsWithVote(p, found) && q.unwilling == nil:
 		return q.Answer
 	case found.Limits == 0 || len(q.drafts) == 1 && found.Supposed().AsIs != nil: // the search adds nothing to the vote

@@ -25,15 +25,39 @@ func (p *Prospect) Open(term string) []Choice {
 	x, searched := &m.vars[v], slices.ContainsFunc(p.spaces, func(sp *space) bool { return sp.passing != nil })
 	var open []int
 	for o := range x.absent() {
-		refused := slices.ContainsFunc(p.Parties, func(id string) bool {
-			refused, _ := judge(PartyOf(p.s, id).Policy, term, x.value(o))
-			return refused
-		})
-		if !refused && (!searched || slices.ContainsFunc(p.spaces, func(sp *space) bool { return sp.canHave(v, o) })) {
+		if !p.isRefused(x, o) && (!searched || p.canPassWith(v, o)) {
 			open = append(open, o)
 		}
 	}
 	return p.choices(x, open)
+}
+
+// isRefused reports whether a party with a vote refuses an option, whatever else a text has.
+func (p *Prospect) isRefused(x *variable, option int) bool {
+	return slices.ContainsFunc(p.Parties, func(id string) bool {
+		refused, _ := judge(PartyOf(p.s, id).Policy, x.ID, x.value(option))
+		return refused
+	})
+}
+
+func (p *Prospect) canPassWith(v, option int) bool {
+	return slices.ContainsFunc(p.spaces, func(sp *space) bool { return sp.canHave(v, option) })
+}
+
+// IsDeadlocked reports whether a text can pass only by leaving out a term, because each of its values is
+// refused by parties that cannot be outvoted.
+func (p *Prospect) IsDeadlocked(term string) bool {
+	m := p.spaces[0].model
+	v, matters := m.index[term]
+	if !matters || !p.CanPass || ValueIn(p.Nearest.Text, term) != nil {
+		return false
+	}
+	for o := range m.vars[v].absent() {
+		if !p.isRefused(&m.vars[v], o) || p.canPassWith(v, o) {
+			return false
+		}
+	}
+	return true
 }
 
 // AnyDeal returns the deals for one draft that nobody wrote, as if all were as near: each article with

@@ -1,0 +1,3 @@
+package briefing
+
+var PlayScriptFirst = playScriptFirst
