@@ -64,6 +64,8 @@ func (w Words) wouldHave(p *account.Plan) string {
 	x := p.Faultless
 	state, rest, _ := w.State(x)
 	switch {
+	case w.scenario != nil && account.IsOverdue(x, w.scenario.End()):
+		return "the nodes could not have closed the vote"
 	case account.OtherText(p.View, x):
 		return "another text would have been adopted"
 	case p.Change == account.ChangedStart && (x.Agreement.Since == 0 || x.Agreement.Since == x.Agreement.Until):

@@ -138,3 +138,19 @@ func TestTheNameOfAFileStaysOneArgument(t *testing.T) {
 	r := must(stress.Test(t.Context(), []byte(talks), stress.Options{Seed: 1, Play: quickly, File: "-my $talks;.yaml"}))
 	wantText(t, shortText(r), "  parley run './-my $talks;.yaml' --with ")
 }
+
+func TestASkippedFaultOfTheScriptIsNamed(t *testing.T) {
+	const file = `format: 2
+horizon: 5d
+capitals: [north, south, isle]
+procedure: {rule: majority, window: 3d}
+plans: {truce: {}}
+script:
+  - {at: day 1, propose: truce, by: north}
+  - {at: day 2, crash: leader}
+  - {at: day 2 01:00, crash: leader}
+  - {at: day 3, consent: truce, by: south}
+`
+	r := must(stress.Test(t.Context(), []byte(file), stress.Options{Seed: 1, Play: quickly}))
+	wantText(t, shortText(r), "“crash: leader” cannot be carried out")
+}

@@ -58,8 +58,8 @@ func (f *Finding) origin() Change {
 	return f.worst()
 }
 
-// hitOf says that a fault of the script hits another leader in a run. It returns "" unless the finding
-// depends on an election, or the comparison shows a move of one of the two leaders.
+// hitOf says that a fault of the script hits another leader in a run, or none. It names another leader only if
+// the finding depends on an election, or the comparison shows no moves, or a move of one of the two leaders.
 func (r *Result) hitOf(f *Finding, run *sim.Report, c *contrast.Contrast) string {
 	needsWinner := f.isElection() || f.needsOnlyElection || len(f.Elected) > 0
 	for i := range r.scenario.Script {
@@ -67,15 +67,24 @@ func (r *Result) hitOf(f *Finding, run *sim.Report, c *contrast.Contrast) string
 		if step.Fault == nil || !step.Fault.NamesLeader(&r.scenario.Charter) {
 			continue
 		}
+		if isSkipped(run, step) && !isSkipped(r.base, step) {
+			return "the script's " + faultOfLeader(step.Fault) + " cannot be carried out"
+		}
 		now, was := leaderBefore(run, step), leaderBefore(r.base, step)
 		if now == was || now == "" {
 			continue
 		}
-		if needsWinner || showsMoveOf(c, now) || showsMoveOf(c, was) {
+		if needsWinner || len(c.Rows) == 0 || showsMoveOf(c, now) || showsMoveOf(c, was) {
 			return "the script's " + faultOfLeader(step.Fault) + " hits " + r.words().Amid([]string{now})
 		}
 	}
 	return ""
+}
+
+func isSkipped(r *sim.Report, step *scenarios.Step) bool {
+	return slices.ContainsFunc(r.Timeline, func(it sim.Item) bool {
+		return it.Kind == sim.ItemFault && it.Text == step.Text && it.Failed != ""
+	})
 }
 
 func faultOfLeader(f *scenarios.Fault) string {

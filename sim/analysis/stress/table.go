@@ -34,7 +34,7 @@ func (r *Result) writeOthers(page *text.Page) {
 		effect := cmp.Or(f.explanation.Effect, f.explanation.hit)
 		isAsAbove = isAsAbove && f.hasEffectOf(first) && f.explanation.Effect != ""
 		if isAsAbove {
-			effect = "the same delays as above"
+			effect = "the same effect as above"
 		}
 		from := r.sinceIn(r.words().WithISODates(), f.From)
 		length := only(!f.isElection(), faultfile.Duration(f.For))
