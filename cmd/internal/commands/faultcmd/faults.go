@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
-	"slices"
 	"time"
 
 	"github.com/urfave/cli/v2"
@@ -129,12 +128,10 @@ func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 	connect.NoteFault(e, s, note, f, n)
 	text := done + "\n" + expelledText(n, f) + connect.QuorumText(n) + s.LinesText(n) + s.ImpairedText(n) +
 		connect.StorageText(n.Machines())
-	if slices.ContainsFunc(n.Down, s.HasExpired) {
-		text += "Down: " + console.And(n.Down) + ". " + s.DownAdvice(n.Down...) + ".\n"
-	} else if len(n.Running) == 0 { // then nobody has said who the members are
-		text += "To start the nodes, run parley restart.\n"
+	if len(n.Running) == 0 { // then nobody has said who the members are
+		text += s.DownAdvice() + ".\n"
 	} else if len(n.Down) > 0 {
-		text += "Down: " + console.And(n.Down) + ". To start what is down, run parley restart.\n"
+		text += "Down: " + console.And(n.Down) + ". " + s.DownAdvice(n.Down...) + ".\n"
 	}
 	return e.Output(c, map[string]any{"fault": kind, "leader_before": f.Leader, "leader": n.Leader, "quorum": n.HasQuorum(),
 		"can_record": console.Those(n.Running, n.CanRecord), "cut_off": console.Those(n.Running, n.CutOff),
