@@ -11,6 +11,7 @@ import (
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/analyst/tabled"
+	"github.com/parley-sim/parley/sim/internal/bargain"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -37,7 +38,7 @@ func (r *Run) For(capital string) (*Run, error) {
 		version.Scenario, version.Err = r.Scenario.For(capital), errors.New("there is no result")
 		table.Cut(version.Scenario)
 		version.position = new(table.Position())
-		version.note = table.SenderNote(&version.Scenario.Charter, nil)
+		version.sender = &senderFacts{notices: table.Notices()}
 		return version, nil
 	}
 	var proposed []string
@@ -59,7 +60,7 @@ func (r *Run) For(capital string) (*Run, error) {
 		return nil, err
 	}
 	version.Report, version.position = t.report, new(table.Position())
-	version.note = table.SenderNote(&version.Scenario.Charter, t.report.Record)
+	version.sender = &senderFacts{notices: table.Notices(), simulated: withPolicy(r.Report.Scenario)}
 	return version, nil
 }
 
@@ -186,23 +187,42 @@ func (t *retelling) take(e *terms.Entry, played *sim.Played) {
 	if m.Verb == terms.VerbClock && len(events) == 0 {
 		return
 	}
-	if m.Capital != t.party && (played == nil || played.Policy) {
-		if m.Text = ""; m.Verb == terms.VerbSay && g != nil {
-			m.Text = policy.Grounds{Plan: g.Plan, Version: g.Version}.Comment()
-		} else if m.Verb == terms.VerbSay && len(events) == 0 {
-			return
-		} else if m.Verb == terms.VerbSay {
-			m, played = clockAt(&m, events), nil
-		}
-	}
-	if m.Signature = nil; !m.Verb.HasNoCapital() {
-		m.Number = t.state.LastNumber(m.Capital) + 1
+	isOfOthers := m.Capital != t.party && (played == nil || played.Policy)
+	switch {
+	case isOfOthers && m.Verb == terms.VerbSay && g != nil:
+		m.Text = policy.Grounds{Plan: g.Plan, Version: g.Version}.Comment()
+	case isOfOthers, g == nil && t.mustDecode(played):
+		t.applyWithoutComment(m, played, events)
+		return
 	}
 	t.apply(m, played)
 }
 
+// mustDecode reports whether a move has a policy's comment, which can quote ids. A program writes its own words.
+func (t *retelling) mustDecode(played *sim.Played) bool {
+	if played == nil || !played.Policy || played.Text == "" || bargain.IsReason(played.Text) {
+		return false
+	}
+	return !slices.ContainsFunc(t.words.scenario.Parties, func(p scenarios.Party) bool {
+		return p.Capital == played.Capital && p.Policy != nil && len(p.Policy.Program) > 0
+	})
+}
+
+// applyWithoutComment drops the comment of a move. Of a statement, only the deadlines that passed before it remain.
+func (t *retelling) applyWithoutComment(m terms.Move, played *sim.Played, events []terms.Event) {
+	m.Text = ""
+	if m.Verb != terms.VerbSay {
+		t.apply(m, played)
+	} else if len(events) > 0 {
+		t.apply(clockAt(&m, events), nil)
+	}
+}
+
 // apply adds a move to the record and the timeline.
 func (t *retelling) apply(m terms.Move, played *sim.Played) {
+	if m.Signature = nil; !m.Verb.HasNoCapital() {
+		m.Number = t.state.LastNumber(m.Capital) + 1
+	}
 	result := t.state.Apply(&m)
 	t.report.Record = append(t.report.Record, terms.Entry{Index: result.Sequence, Move: m, Result: result})
 	item := sim.Item{Kind: sim.ItemEvents, At: m.Time, Events: result.Events}
@@ -285,7 +305,7 @@ func OwnPosition(run *Run) []terms.Setting {
 }
 
 // SenderNote returns what the sender of a party's version should know before it goes out, or "".
-func SenderNote(run *Run) string { return run.note }
+func SenderNote(run *Run) string { return OutgoingOf(run).String() }
 
 // OwnLimits writes, for the version of one party, its brief, its position, its limits and its points, and how
 // each proposed text compares with them. For other runs it returns nothing.

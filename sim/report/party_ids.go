@@ -78,7 +78,7 @@ func replayRenamed(old *sim.Report, table rename.Table) *sim.Report {
 	played := map[uint64]*sim.Played{}
 	for _, it := range old.Timeline {
 		if it.Kind == sim.ItemMove {
-			played[it.Move.Index] = rename.Apply(table, it.Move)
+			played[it.Move.Index] = it.Move
 		} else if it.Kind != sim.ItemEvents {
 			r.Timeline = append(r.Timeline, rename.Apply(table, it))
 		}
@@ -87,10 +87,16 @@ func replayRenamed(old *sim.Report, table rename.Table) *sim.Report {
 	for i := range old.Record {
 		e := &old.Record[i]
 		m := rename.Apply(table, e.Move)
-		if grounds := t.words.Grounds(&e.Move); grounds != nil {
+		grounds := t.words.Grounds(&e.Move)
+		if grounds != nil {
 			m.Text = rename.Apply(table, grounds).Comment()
 		}
-		t.apply(m, played[e.Index])
+		renamed := rename.Apply(table, played[e.Index])
+		if grounds == nil && t.mustDecode(played[e.Index]) {
+			t.applyWithoutComment(m, renamed, e.Result.Events)
+		} else {
+			t.apply(m, renamed)
+		}
 		t.words.Take(e)
 	}
 	t.finish()

@@ -1,6 +1,7 @@
 package report_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -57,5 +58,44 @@ func TestAVersionsRowsHoldNoSecret(t *testing.T) {
 		if !strings.Contains(whole, secret) || strings.Contains(got, secret) {
 			t.Errorf("want %q only in the first:\n%s\n%s", secret, whole, got)
 		}
+	}
+}
+
+const lateStatement = `format: 2
+capitals: {north: {}, isle: {}, south: {policy: {needs: [{zzq-term: ">= 900"}], replies_in: 1d}}}
+terms: {zzq-term: {title: Buffer, quantity: 0..1000}}
+procedure: {members: [north, south], rule: unanimous, window: 10d}
+plans: {zzq-plan: {title: The truce, terms: {zzq-term: 1}}}
+script:
+  - {at: day 1, propose: zzq-plan, by: isle}
+  - {at: day 1 06:00, isolate: south, for: 4d}
+`
+
+func TestAPolicysCommentIsDecodedOrDropped(t *testing.T) {
+	src := lateStatement
+	for n := 2; n < 20; n++ {
+		src += fmt.Sprintf("  - {at: day 3, amend: zzq-plan, set: {zzq-term: %d}, by: isle}\n", n)
+	}
+	run := playOnMachines(t, src)
+	comments := func() (all string) {
+		version, err := run.For("south")
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, e := range report.WithoutIDs(version)[0].Report.Record {
+			all += e.Move.Text
+		}
+		return all
+	}
+	if got := comments(); !strings.Contains(got, "version 1 of") || strings.Contains(got, "zzq") {
+		t.Errorf("want the late statement without the file's ids, got %q", got)
+	}
+	for i := range run.Report.Record {
+		if m := &run.Report.Record[i].Move; m.Text != "" {
+			m.Text += " in another format"
+		}
+	}
+	if got := comments(); got != "" {
+		t.Errorf("the copy keeps comments that cannot be decoded: %q", got)
 	}
 }

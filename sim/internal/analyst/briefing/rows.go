@@ -34,8 +34,7 @@ func rowsNamed(s *scenarios.Scenario, name string) []string {
 // leftOut is a scenario without the rows that a version must lack.
 type leftOut struct {
 	*scenarios.Scenario
-	rows  []terms.Term
-	notes []string // for the sender
+	rows []terms.Term
 }
 
 func leaveOut(whole *scenarios.Scenario, o Options) (*leftOut, error) {
@@ -47,11 +46,10 @@ func leaveOut(whole *scenarios.Scenario, o Options) (*leftOut, error) {
 		}
 		unticked = append(unticked, named...)
 	}
-	x := &leftOut{Scenario: tabled.Without(whole, unticked), notes: tabled.Borrowed(whole, o.Reader)}
+	x := &leftOut{Scenario: tabled.Without(whole, unticked)}
 	withheld := whole.Withheld
 	if !isForClass(whole) { // a role sheet has all articles and values
 		withheld = tabled.Withheld(whole)
-		x.notes = append(x.notes, tabled.KeptBack(whole, o.Reader)...)
 	}
 	x.rows = filter(whole.Charter.Terms, func(t terms.Term) bool { return slices.Contains(unticked, t.ID) || slices.Contains(withheld, t.ID) })
 	for _, row := range x.rows {
@@ -61,20 +59,17 @@ func leaveOut(whole *scenarios.Scenario, o Options) (*leftOut, error) {
 			return nil, fmt.Errorf("%s cannot be left out of a version with simulated answers, because these depend on it%s", name,
 				only(slices.Contains(withheld, row.ID), ". If it is an issue, write “withheld: false” at its term"))
 		}
-		if !slices.Contains(withheld, row.ID) {
-			x.notes = append(x.notes, tabled.LeftOut(whole, row.ID))
-		}
 	}
 	return x, nil
 }
 
-// goOut returns the names of the rows of a version, but no neutral ones. It fails if one of them should have been left out.
-func (x *leftOut) goOut(version []terms.Term) (names []string, err error) {
-	names = each(version, rowName)
+// check fails if a version has a row that should have been left out.
+func (x *leftOut) check(version []terms.Term) error {
+	names := each(version, rowName)
 	for _, row := range x.rows {
 		if slices.Contains(names, rowName(row)) {
-			return nil, fmt.Errorf("%s cannot be left out, because a move, a condition or a role sheet names it: remove it there", text.Quoted(rowName(row)))
+			return fmt.Errorf("%s cannot be left out, because a move, a condition or a role sheet names it: remove it there", text.Quoted(rowName(row)))
 		}
 	}
-	return filter(names, func(name string) bool { return len(rowsNamed(x.Scenario, name)) > 0 }), nil
+	return nil
 }

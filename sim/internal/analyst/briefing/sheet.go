@@ -9,7 +9,6 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
 	"github.com/parley-sim/parley/sim/internal/analyst/positions"
-	"github.com/parley-sim/parley/sim/internal/analyst/tabled"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -49,15 +48,14 @@ func Sheet(ctx context.Context, s *scenarios.Scenario, o Options) (*Spreadsheet,
 	if err != nil {
 		return nil, err
 	}
-	x.Notes[0] = only(t.ownColumn != nil, tabled.OwnNotes+" ") + x.Notes[0]
-	x.Notes = append(x.Notes, cut.notes...)
-	x.Texts = append(tabled.Titles(cut.Scenario), t.allowedValues(cut.Scenario)...)
+	sent := *versions[0]
+	sent.Scenario = s
+	list := outgoing(cut.Scenario, &sent)
+	x.Texts, x.Rows, x.Words, x.Notes = list.Texts, list.Rows, list.Words, append(list.Notes, x.Notes...)
 	for _, title := range x.TitlesWithIDs() {
 		x.Texts = append(x.Texts, "With an id, because the title is used twice: "+title)
 	}
-	x.Words = t.wordsOfOthers()
-	x.Rows, err = cut.goOut(s.Charter.Terms)
-	return x, err
+	return x, cut.check(s.Charter.Terms)
 }
 
 // sheetOf returns a sheet with a note on what it cannot hold. For parties, see [positions.Of].

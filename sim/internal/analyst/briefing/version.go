@@ -9,8 +9,6 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	doc "github.com/parley-sim/parley/sim/internal/analyst/document"
 	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
-	"github.com/parley-sim/parley/sim/internal/analyst/standing"
-	"github.com/parley-sim/parley/sim/internal/analyst/tabled"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -26,8 +24,7 @@ func writeVersion(ctx context.Context, s *scenarios.Scenario, o Options) (*Brief
 		return nil, err
 	}
 	t := talksFor(cut.Scenario, o.Reader, versions) // for the notes to the sender, which compare it with the file
-	rows, err := cut.goOut(t.book.File.Charter.Terms)
-	if err != nil {
+	if err := cut.check(t.book.File.Charter.Terms); err != nil {
 		return nil, err
 	}
 	title, notice := "Briefing for all parties", "Holds nobody’s limits"
@@ -39,18 +36,18 @@ func writeVersion(ctx context.Context, s *scenarios.Scenario, o Options) (*Brief
 		return nil, err
 	}
 	unread := whole.unreadNotes(o.Reader, t.book.File.Charter.Terms)
-	b, roleRule := &Briefing{Notes: slices.Concat(t.answersThatGoOut(), t.warnings(whole), t.staleWarnings(), unread)}, ""
-	if t.ownColumn != nil {
-		b.Notes = append(b.Notes, tabled.OwnNotes)
-	}
+	list := outgoing(s, versions[len(versions)-1])
+	b, roleRule := &Briefing{Texts: list.Texts, Rows: list.Rows, Words: list.Words}, ""
+	b.Notes = slices.Concat(list.Notes, t.warnings(whole), t.staleWarnings(), unread)
 	caveats := append(withoutFaults(s), t.caveat(s, "")...)
 	if isForClass(s) {
 		caveats = t.caveat(s, "") // a role sheet has nothing of the script
 		roleRule = Rule(t.w, &s.Charter, s.Plans[0].Draft.Procedure, s.Plans[0].Draft.Terms) + "."
 		b.Notes = []string{"This is a scenario for a class, so this is a role sheet: it shows nothing of the script."}
 	}
-	b.Notes, b.Rows, b.Words = append(b.Notes, cut.notes...), rows, t.wordsOfOthers()
-	b.Texts = t.freeText(s)
+	if caveat := faultsCaveat(s); caveat != "" {
+		b.Texts = append(b.Texts, "Caveat: "+caveat)
+	}
 	sent := talksFor(cut.Scenario, o.Reader, report.WithoutIDs(versions...))
 	b.Document = sent.document(title, notice, [][]doc.Block{sent.forParty(roleRule, caveats)})
 	return b, ctx.Err()
@@ -120,21 +117,6 @@ func (t *Talks) warnings(whole *Talks) (all []string) {
 		told := here.Outcome != terms.Open && here.Outcome != terms.Lapsed || there.Agreement != nil
 		if told && !sameEnding(&here, &there) {
 			all = append(all, "Mind the outcome: in this version, "+t.named(p)+" "+fate(&here, false)+". With all policies, it "+fate(&there, true)+".")
-		}
-	}
-	return all
-}
-
-// answersThatGoOut lists the simulated answers of the others in a party's version, since each is a
-// clue to a party's limits.
-func (t *Talks) answersThatGoOut() (all []string) {
-	for _, p := range t.papers {
-		answers := each(filter(t.standings(p), func(x standing.Standing) bool { return x.Computed && x.Party != t.reader }), func(x standing.Standing) string {
-			_, word, detail := t.words(p, x)
-			return strings.Join(filled(t.amid(x.Party)+":", word, detail), " ")
-		})
-		if answers != nil {
-			all = append(all, "It tells these simulated answers to "+t.named(p)+". "+text.UpperFirst(strings.Join(answers, "; "))+".")
 		}
 	}
 	return all

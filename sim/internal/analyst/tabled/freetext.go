@@ -41,44 +41,41 @@ func (all *Texts) Add(what, words string) {
 	}
 }
 
-// Titles lists the free text that even a spreadsheet can have.
-func Titles(whole *scenarios.Scenario) (all Texts) {
-	all.Add("Title", titleOf(whole))
-	all.Add("As of", whole.AsOf)
-	for _, c := range whole.Charter.Capitals {
+// FreeText lists the free text of a finished version and of its moves, besides the articles and values.
+func FreeText(version *scenarios.Scenario, reader string, moves []terms.Move) (all Texts) {
+	all.Add("Title", version.Title)
+	all.Add("As of", version.AsOf)
+	for _, c := range version.Charter.Capitals {
 		if !strings.EqualFold(c.Name, c.ID) {
 			all.Add("Party", c.Name)
 		}
 	}
-	for _, m := range scripted(whole) {
+	for _, m := range moves {
+		if m.Admit != nil {
+			all.Add("Party", m.Admit.Name)
+		}
 		if m.Draft != nil {
 			all.Add("Paper", m.Draft.Title)
 		}
 	}
-	return all
-}
-
-// FreeText lists the free text that a reader's version can have, besides its articles and values.
-func FreeText(whole *scenarios.Scenario, reader string) Texts {
-	all := Titles(whole)
-	all.Add("Brief", whole.For(reader).Brief)
-	all.Add("Brief", partyOf(whole, reader).Brief)
-	for _, c := range whole.Charter.Capitals {
+	all.Add("Brief", version.Brief)
+	all.Add("Brief", partyOf(version, reader).Brief)
+	for _, c := range version.Charter.Capitals {
 		for _, w := range c.Weights {
 			all.Add("Weight", w.Name)
 		}
 	}
-	for _, g := range whole.Charter.Groups {
+	for _, g := range version.Charter.Groups {
 		all.Add("Group", g.Name)
 	}
-	for _, p := range whole.Charter.Procedures {
+	for _, p := range version.Charter.Procedures {
 		for i, stage := range p.Stages {
 			if stage.Name != strconv.Itoa(i+1) {
 				all.Add("Stage", stage.Name)
 			}
 		}
 	}
-	for _, m := range scripted(whole) {
+	for _, m := range moves {
 		if m.Draft != nil {
 			for _, step := range m.Draft.Steps {
 				all.Add("Step", step.Title)
@@ -87,7 +84,7 @@ func FreeText(whole *scenarios.Scenario, reader string) Texts {
 		all.Add("Report", m.Incident)
 		all.Add("Comment on a move", m.Text)
 	}
-	all.Add("Caveat", Caveat(whole))
+	all.Add("Basis", version.Basis)
 	return all
 }
 

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 )
 
@@ -23,7 +24,8 @@ func TestNothingOfTheLibraryIsKeptBack(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, note := range KeptBack(s, scenarios.Everyone) {
+		moves := each(scripted(s), func(m terms.Move) takenMove { return takenMove{Move: m} })
+		for _, note := range privateIn(s, scenarios.Everyone, moves).keptBack(s) {
 			t.Errorf("%s: %s", file, note)
 		}
 	}

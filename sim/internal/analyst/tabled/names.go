@@ -102,3 +102,14 @@ func (n names) party(p scenarios.Party) scenarios.Party {
 	}
 	return p
 }
+
+// ValuesIn returns each value that a move names, whether in a text, a pledge or a condition.
+func ValuesIn(m terms.Move) (all []terms.Setting) {
+	names(func(term string, v terms.Value) (string, terms.Value) {
+		if v.Kind != (terms.Value{}).Kind {
+			all = append(all, terms.Setting{Term: term, Value: v})
+		}
+		return term, v
+	}).move(m)
+	return all
+}

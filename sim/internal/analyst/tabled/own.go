@@ -2,7 +2,6 @@ package tabled
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
@@ -20,14 +19,15 @@ func positionOf(s *scenarios.Scenario, capital string) (all []terms.Setting) {
 		if m == nil || m.Verb != terms.VerbPropose || m.NoConsent || !slices.Contains(step.By, capital) {
 			continue
 		}
-		if p := s.Plan(m.Plan); p != nil && p.Working && hasVote(&s.Charter, &p.Draft, capital) {
+		if p := s.Plan(m.Plan); p != nil && p.Working && HasVote(&s.Charter, &p.Draft, capital) {
 			all = append(all, p.Draft.Terms...)
 		}
 	}
 	return all
 }
 
-func hasVote(c *terms.Charter, d *terms.Draft, capital string) bool {
+// HasVote reports whether a capital votes on a draft.
+func HasVote(c *terms.Charter, d *terms.Draft, capital string) bool {
 	isMember := func(x terms.Stage) bool { return slices.Contains(x.Members, capital) }
 	return slices.ContainsFunc(c.Procedure(d.Procedure).Stages, isMember) || slices.Contains(c.Reserved(d.Terms), capital)
 }
@@ -115,9 +115,8 @@ func (t *Table) firstArticle() string {
 	return ""
 }
 
-// SenderNote returns what the sender of a run's version must be told of its free text and the reader's own column, or "".
-// The charter and the record are those of the version.
-func (t *Table) SenderNote(charter *terms.Charter, record []terms.Entry) string {
+// Notices tells the sender what [Table.Cut] has withheld, and whether the version has the reader's assumed position.
+func (t *Table) Notices() []string {
 	whole := t.whole
 	var rows []string
 	for _, x := range whole.Charter.Terms {
@@ -125,15 +124,9 @@ func (t *Table) SenderNote(charter *terms.Charter, record []terms.Entry) string 
 			rows = append(rows, text.Quoted(text.OneLine(x.Name())))
 		}
 	}
-	var notes []string
-	texts := FreeText(whole, t.reader)
-	texts.AddDomains(charter, record)
-	if texts != nil {
-		notes = []string{"This free text can go out. Read it before you send it.\n  " + strings.Join(texts, "\n  ")}
-	}
-	notes = slices.Concat(notes, Borrowed(whole, t.reader), KeptBack(whole, t.reader))
+	notes := slices.Concat(borrowed(whole, t.reader), t.private.keptBack(whole))
 	if rows != nil {
 		notes = append(notes, OwnNotes+" They are on "+text.Join(rows, "and")+".")
 	}
-	return strings.Join(notes, "\n")
+	return notes
 }

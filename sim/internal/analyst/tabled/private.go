@@ -20,6 +20,8 @@ type private struct {
 	gaps   map[string][]string      // by article: the papers of which not even a value without a name can go out
 	units  []string                 // the articles whose units are kept back
 	notes  []string                 // for the sender, on all but the rows
+
+	named, namedByOthers set // by the moves of the version
 }
 
 // touches reports whether some value of an article is kept back.
@@ -43,17 +45,20 @@ func Withheld(s *scenarios.Scenario) (ids []string) {
 	return ids
 }
 
-// KeptBack tells the sender of a version what it lacks because it may be private.
-func KeptBack(whole *scenarios.Scenario, reader string) (notes []string) {
-	p := privateIn(whole, reader)
+// keptBack tells the sender of a version what it lacks because it may be private.
+func (p *private) keptBack(whole *scenarios.Scenario) (notes []string) {
 	for _, id := range p.rows {
-		notes = append(notes, LeftOut(whole, id)+" It could be your remarks. If it is an issue, "+toSend)
+		note := leftOut(whole, id)
+		if remarks.MayBe(whole.Charter.Term(id).Title) {
+			note += " It could be your remarks. If it is an issue, " + toSend
+		}
+		notes = append(notes, note)
 	}
 	return append(notes, p.notes...)
 }
 
-// LeftOut tells the sender that a version does not name an article.
-func LeftOut(s *scenarios.Scenario, id string) string {
+// leftOut tells the sender that a version does not name an article.
+func leftOut(s *scenarios.Scenario, id string) string {
 	note := quoted(s.Charter.Term(id).Name()) + " is left out"
 	if slices.ContainsFunc(s.Plans, func(p scenarios.Plan) bool { return !p.Working && settingOf(&p, id) != nil }) {
 		return note + ", and stands in the tabled papers as withheld."
@@ -65,8 +70,15 @@ const toSend = "write “withheld: false” at its term."
 
 func quoted(words string) string { return text.Quoted(text.OneLine(words)) }
 
-func privateIn(s *scenarios.Scenario, reader string) *private {
+func privateIn(s *scenarios.Scenario, reader string, moves []takenMove) *private {
 	p := &private{rows: Withheld(s), values: map[string][]terms.Value{}, gaps: map[string][]string{}}
+	p.named, p.namedByOthers = set{}, set{}
+	for _, m := range moves {
+		names(p.named.add).move(m.Move)
+		if m.Capital != reader && m.Verb != terms.VerbPropose { // a plan can have several proposers: see addValue
+			names(p.namedByOthers.add).move(m.Move)
+		}
+	}
 	for i := range s.Plans {
 		if !s.Plans[i].Working {
 			p.addPaper(s, &s.Plans[i])
@@ -144,6 +156,9 @@ func (p *private) addRange(s *scenarios.Scenario, x *terms.Term, reader string) 
 // addValue keeps back a value whose cell is in doubt, unless that cell is the reader's.
 func (p *private) addValue(s *scenarios.Scenario, x *terms.Term, v terms.Value, reader string) {
 	var ofReader, ofOthers, isTabled, inDoubt bool
+	if v.Kind == terms.KindChoice {
+		isTabled, ofOthers = p.named.has(nameOf(x.ID, v)), p.namedByOthers.has(nameOf(x.ID, v))
+	}
 	for i := range s.Plans {
 		plan := &s.Plans[i]
 		if its := settingOf(plan, x.ID); its == nil || !its.Value.Equal(v) {

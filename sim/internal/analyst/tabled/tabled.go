@@ -96,7 +96,7 @@ func New(whole *scenarios.Scenario, reader string) *Table {
 		}
 	}
 	t.own, t.written = partyOf(whole, reader), set{}
-	t.whole, t.private = whole, privateIn(whole, reader)
+	t.whole, t.private = whole, privateIn(whole, reader, nil)
 	t.lists, t.withheld, t.unnamed = lists{}, set{}, set{}
 	for _, p := range whole.Parties {
 		for term := range p.Written {
@@ -154,6 +154,7 @@ func (t *Table) note(m terms.Move, byPolicy bool) {
 // Cut changes a copy that [scenarios.Scenario.For] has made, but none of the parts that it shares.
 func (t *Table) Cut(s *scenarios.Scenario) {
 	HideFile(s)
+	t.private = privateIn(t.whole, t.reader, t.moves)
 	t.chooseLists()
 	for _, m := range t.moves {
 		t.note(t.withOptions(m.Move), m.byPolicy)

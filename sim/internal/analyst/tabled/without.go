@@ -62,8 +62,8 @@ func (t *Table) lacksLimits(term string) bool {
 	return t.own.Refers[term] != nil || t.isKeptOut(term) && !t.shown.has(name{term: term})
 }
 
-// Borrowed tells the sender of a version which of the reader's rows it lacks, because a cell refers to another party.
-func Borrowed(whole *scenarios.Scenario, reader string) (notes []string) {
+// borrowed tells the sender of a version which of the reader's rows it lacks, because a cell refers to another party.
+func borrowed(whole *scenarios.Scenario, reader string) (notes []string) {
 	own := partyOf(whole, reader)
 	for _, x := range whole.Charter.Terms {
 		if words := own.Refers[x.ID]; words != nil {

@@ -1,0 +1,78 @@
+package briefing_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/sim/internal/depth"
+	"github.com/parley-sim/parley/sim/workbench"
+)
+
+// remarkedFile has a variable in each place that can hold a remark. North is the reader.
+const remarkedFile = `format: 2
+title: Lake talks$title
+capitals: {north: {}, south: {}, chair: {}, isle: {policy: {red_lines: [{zone: a}]}}}
+terms:
+  zone:
+    title: Zone$term
+    choice: {a: 1 km$proposal, b: 2 km$amendment, c: 3 km$condition, d: 4 km$requirement, e: 5 km$unused}
+  aid: {title: Aid, choice: {f: Food$pledge, g: Fuel}}
+  force: {title: Force, quantity: 0..900, unit: troops$unit}
+procedure: {rule: unanimous, members: [north, south, isle], window: 9d}
+plans: {truce: {title: Truce$plan, terms: {zone: a}, requires: [{term: {zone: [a, b, d]}}]}}
+script:
+  - {at: day 1, propose: truce, by: chair}
+  - {at: day 4, amend: truce, set: {zone: b}, by: $party}
+  - {at: day 5, consent: truce, if: {zone: [b, c]}, by: $party}
+  - {at: day 6, pledge: {aid: f}, by: $party}
+  - {at: day 7, pledge: {force: 50}, by: $party}
+`
+
+func TestEveryRemarkIsWithheldOrListed(t *testing.T) {
+	t.Parallel()
+	for seed := range max(6, depth.Cases(uint64(40))) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 3))
+			isPrivate := map[string]bool{}
+			s := scenarioOf(t, os.Expand(remarkedFile, func(place string) string {
+				if place == "party" {
+					return oneOf(r, "north", "south")
+				}
+				remark := oneOf(r, "fallback", "bottom line", "perhaps", "perhaps")
+				isPrivate["zzq"+place] = remark != "perhaps" && !slices.Contains([]string{"title", "term", "plan"}, place)
+				return " (" + remark + " zzq" + place + ")"
+			}))
+			outputs, _ := everyOutput(t, s, "north")
+			note := noteOfRun(t, s)
+			for remark, private := range isPrivate {
+				for way, output := range outputs {
+					if private && strings.Contains(output, remark) {
+						t.Errorf("%s discloses %s", way, remark)
+					}
+				}
+				if remark != "zzqunused" && !strings.Contains(note, remark) {
+					t.Errorf("the sender is not told of %s", remark)
+				}
+			}
+			wantAll(t, fmt.Sprint(outputs), "!zzqunused")
+			wantAll(t, note, "Isle: would refuse && !zzqunused")
+			for _, o := range []workbench.ExportOptions{{Format: "md"}, {Format: "md", Simulated: true}} {
+				o.Reader = "north"
+				x, err := workbench.ExportScenario(t.Context(), s, o)
+				if err != nil {
+					t.Fatal(err)
+				}
+				wantAll(t, note, strings.Join(slices.Concat(x.Texts, x.Rows, x.Words), " && "))
+				list := fmt.Sprint(x.Texts, x.Rows, x.Words, x.Notes)
+				wantAll(t, list, only(!o.Simulated, "!")+"Isle: would refuse")
+				for remark := range isPrivate {
+					wantAll(t, list, only(remark == "zzqunused", "!")+remark)
+				}
+			}
+		})
+	}
+}
