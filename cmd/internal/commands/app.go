@@ -49,7 +49,7 @@ func Run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.
 		err = app.RunContext(ctx, append([]string{"parley"}, arranged...))
 	}
 	if err != nil && !e.Began {
-		err = errors.Join(err, scenariocmd.ReplaceOldJUnit(args[1:], err))
+		err = errors.Join(err, scenariocmd.ReplaceOldJUnit(e, args[1:], err))
 	}
 	return e.Report(err)
 }

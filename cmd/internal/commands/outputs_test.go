@@ -101,6 +101,9 @@ func TestNoOutputFlagLosesAFile(t *testing.T) {
 	newUser(t)
 	writeInputs(t)
 	startCluster(t)
+	check(t, os.Symlink("first.backup", "latest"))
+	parley(t, 0, "backup -o latest --data cl")
+	wantText(t, "first.backup", read(t, "latest"))
 	for _, o := range outputs {
 		t.Run(o.flag, func(t *testing.T) {
 			t.Setenv("XDG_CONFIG_HOME", t.TempDir())
@@ -133,8 +136,13 @@ func TestNoOutputFlagLosesAFile(t *testing.T) {
 				t.Fatalf("the output was not written: %q", first)
 			}
 			parley(t, 0, to(o.target))
-			if copied := copyOf(t, first) != ""; copied != (o.does == copiesAll) {
-				t.Errorf("the rerun has copied the earlier output: %v, want the opposite", copied)
+			if copyOf(t, first) != "" {
+				t.Error("an unchanged rerun has copied the earlier output")
+			}
+			write(t, o.target, first+"\n")
+			parley(t, 0, to(o.target))
+			if copied := copyOf(t, first+"\n") != ""; copied != (o.does == copiesAll) {
+				t.Errorf("the rerun has copied the edited output: %v, want the opposite", copied)
 			}
 		})
 	}
@@ -192,4 +200,43 @@ func copyOf(t *testing.T, text string) string {
 		}
 	}
 	return ""
+}
+
+func TestTwoOutputsCannotShareAFile(t *testing.T) {
+	newUser(t)
+	check(t, os.Symlink("r.jsonl", "link"))
+	for _, line := range []string{"sweep a.yaml --runs 2 --out r.jsonl --html ./r.jsonl", "run a.yaml --trace r.jsonl --html link"} {
+		if printed := parley(t, 2, line); !strings.Contains(printed, "two outputs") {
+			t.Errorf("parley %s printed:\n%s", line, printed)
+		}
+	}
+}
+
+func TestOutputsContinueAStandardStream(t *testing.T) {
+	newUser(t)
+	printed := parley(t, 0, "run a.yaml -q --junit /dev/stderr --trace /dev/stderr")
+	if !strings.Contains(printed, "<testsuites") || !strings.Contains(printed, `{"parley":"trace"`) {
+		t.Errorf("the command's own stream lacks an output: %.200q", printed)
+	}
+}
+
+func TestNoOldFileIsLeftBesideAPartysCopy(t *testing.T) {
+	newUser(t)
+	t.Setenv("XDG_CONFIG_HOME", os.DevNull)
+	check(t, os.Mkdir("send", 0o700))
+	for _, command := range []string{"export a.yaml -o", "run a.yaml --html", "view a.yaml --no-open --html"} {
+		temporary := t.TempDir()
+		t.Setenv("TMPDIR", temporary)
+		write(t, "send/copy.html", "confidential")
+		printed := parley(t, 0, command+" send/copy.html --for everyone")
+		beside, _ := filepath.Glob("send/*")
+		kept, _ := filepath.Glob(temporary + "/parley-replaced-*/*")
+		if len(beside) != 1 || len(kept) != 1 || !strings.Contains(printed, kept[0]) {
+			t.Fatalf("%s left %q, kept %q and printed:\n%s", command, beside, kept, printed)
+		}
+		wantText(t, kept[0], "confidential")
+		if !strings.Contains(printed, "These rows go out") {
+			t.Errorf("%s does not list the copy:\n%s", command, printed)
+		}
+	}
 }

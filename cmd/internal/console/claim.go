@@ -1,9 +1,8 @@
 package console
 
 import (
-	"errors"
+	"bytes"
 	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -34,37 +33,106 @@ var beginnings = map[Kind]string{
 	Backup: `^\{"format":"parley-backup"`,
 }
 
-// Claim makes it safe to overwrite a file, or returns why it is not. It never changes the file.
-// It refuses a file that looks like one of the inputs, and keeps a copy of one that a person may have written.
-// Call it once for each output, before any slow work. An empty name stands for no output.
-func (e *Env) Claim(name string, kind Kind, inputs ...string) error {
+// output is a file that the command is going to write.
+type output struct {
+	name       string
+	kind       Kind
+	isReplaced bool // the command has written it already
+}
+
+// Reserve returns why a file cannot be an output: it is not writable, it looks like one of the inputs, or it is
+// another output. Call it once for each output, before any slow work. An empty name stands for no output.
+// It changes nothing: [Env.WriteBytes] keeps a copy of the old file when that is needed.
+func (e *Env) Reserve(name string, kind Kind, inputs ...string) error {
+	if err := e.addOutput(name, kind); err != nil {
+		return err
+	}
+	return checkOutput(name, kind, inputs)
+}
+
+// ReserveName keeps other outputs away from a file that the command creates or appends to by itself.
+func (e *Env) ReserveName(name string) error { return e.addOutput(name, Document) }
+
+// ReserveJUnit reserves a file for a JUnit report and empties it, so that even a killed run leaves no stale report.
+func (e *Env) ReserveJUnit(name string, inputs ...string) error {
+	if err := e.Reserve(name, JUnit, inputs...); err != nil || IsStream(name) {
+		return err
+	}
+	return e.WriteBytes(name, nil)
+}
+
+// Claim is for a file that the caller is about to replace with different bytes, without [Env.WriteBytes].
+// It checks the file, and keeps a copy at once if a person may have written it.
+func (e *Env) Claim(name string, kind Kind) error {
+	if err := checkOutput(name, kind, nil); err != nil || !needsCopy(name, kind) {
+		return err
+	}
+	return e.keepCopy(name)
+}
+
+func (e *Env) addOutput(name string, kind Kind) error {
+	if name == "" || IsStream(name) {
+		return nil
+	}
+	if e.outputAt(name) != nil {
+		return Usagef("two outputs would be written to %s: name a different file for each", name)
+	}
+	e.outputs = append(e.outputs, &output{name: name, kind: kind})
+	return nil
+}
+
+func (e *Env) outputAt(name string) *output {
+	for _, o := range e.outputs {
+		if sameTarget(name, o.name) {
+			return o
+		}
+	}
+	return nil
+}
+
+func checkOutput(name string, kind Kind, inputs []string) error {
 	if name == "" || IsStream(name) {
 		return nil
 	}
 	if err := probeFile(name); err != nil {
 		return Usagef("%s cannot be written: %v", name, err)
 	}
-	info, err := os.Stat(name)
 	switch {
-	case errors.Is(err, fs.ErrNotExist), err == nil && info.Size() == 0:
+	case !hasContent(name):
 		return nil
 	case slices.ContainsFunc(inputs, func(input string) bool { return SameFile(name, input) }):
 		return Usagef("the output would overwrite %s, which this command reads: name another output file", name)
-	case IsEarlierOutput(name, kind):
-		return nil
-	case kind != Scenario && looksLikeInput(name, inputs):
+	case kind != Scenario && looksLikeInput(name, inputs) && !IsEarlierOutput(name, kind):
 		return Usagef("the output would overwrite %s, which looks like an input: name another output file", name)
 	}
-	return e.keepCopy(name)
+	return nil
 }
 
-// ClaimJUnit claims a file for a JUnit report and empties it, so that even a killed run leaves no stale report.
-func (e *Env) ClaimJUnit(name string, inputs ...string) error {
-	if err := e.Claim(name, JUnit, inputs...); err != nil || IsStream(name) {
-		return err
+// keepIfChanged keeps a copy of a reserved file before different bytes replace it for the first time.
+func (e *Env) keepIfChanged(name string, content []byte) error {
+	o := e.outputAt(name)
+	if o == nil || o.isReplaced || IsStream(name) {
+		return nil
 	}
-	return WriteBytes(name, nil)
+	if needsCopy(name, o.kind) {
+		if old, err := os.ReadFile(name); err == nil && bytes.Equal(old, content) {
+			return nil
+		}
+		if err := e.keepCopy(name); err != nil {
+			return err
+		}
+	}
+	o.isReplaced = true
+	return nil
 }
+
+func hasContent(name string) bool {
+	info, err := os.Stat(name)
+	return err == nil && info.Size() > 0 && !IsStream(name)
+}
+
+// needsCopy reports whether a person may have written a file.
+func needsCopy(name string, kind Kind) bool { return hasContent(name) && !IsEarlierOutput(name, kind) }
 
 // IsEarlierOutput reports whether the first kilobyte of a file shows that it is generated output of this kind.
 func IsEarlierOutput(name string, kind Kind) bool {

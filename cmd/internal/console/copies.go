@@ -32,7 +32,13 @@ func (e *Env) keepCopy(name string) error {
 
 	folder, noFolder := copiesFolder()
 	kept := filepath.Join(folder, hash+"-"+base)
-	if noFolder != nil {
+	if noFolder != nil && e.Redacts {
+		private, err := os.MkdirTemp("", "parley-replaced-")
+		if err != nil {
+			return e.withoutCopy(name, errors.Join(noFolder, err))
+		}
+		kept = filepath.Join(private, hash+"-"+base)
+	} else if noFolder != nil {
 		kept = beside + base + ".replaced-" + hash
 		if err := probeFolder(beside); err != nil {
 			return e.withoutCopy(name, errors.Join(noFolder, err))
@@ -51,11 +57,15 @@ func (e *Env) keepCopy(name string) error {
 // withoutCopy decides about a file for which no copy could be created. A full disk is an accident. Any other
 // cause is the user's set-up, such as a container with one writable file, in which reruns must work.
 func (e *Env) withoutCopy(name string, why error) error {
-	if errors.Is(why, syscall.ENOSPC) || errors.Is(why, syscall.EDQUOT) {
+	if isDiskFull(why) {
 		return noCopy(name, syscall.ENOSPC)
 	}
+	fallback := "its folder"
+	if e.Redacts {
+		fallback = "the temporary directory"
+	}
 	e.PrintErr("parley: warning: no copy of the old %s is kept, "+
-		"because neither its folder nor your configuration folder is writable", name)
+		"because neither %s nor your configuration folder is writable", name, fallback)
 	return nil
 }
 

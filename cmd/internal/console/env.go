@@ -18,6 +18,9 @@ type Env struct {
 	Stderr io.Writer
 	Pool   *worker.Pool // processes that play scenarios
 	Began  bool         // the command line was accepted, and its command has begun
+
+	Redacts bool      // the command writes a party's copy, so no old file may be left beside an output
+	outputs []*output // see [Env.Reserve]
 }
 
 // NodeArguments is the command that runs a capital while a scenario is played on a cluster.

@@ -12,9 +12,9 @@ import (
 	"github.com/parley-sim/parley/node/identity"
 )
 
-// WriteFile calls the function write, and saves the output as [WriteBytes] does. If the function returns an
+// WriteFile calls the function write, and saves the output as [Env.WriteBytes] does. If the function returns an
 // error, WriteFile changes no file.
-func WriteFile(name string, write func(io.Writer) error) error {
+func (e *Env) WriteFile(name string, write func(io.Writer) error) error {
 	if name == "" {
 		return nil
 	}
@@ -22,16 +22,25 @@ func WriteFile(name string, write func(io.Writer) error) error {
 	if err := write(&b); err != nil {
 		return Usagef("%s cannot be written: %v", name, err)
 	}
-	return WriteBytes(name, b.Bytes())
+	return e.WriteBytes(name, b.Bytes())
 }
 
-// WriteBytes writes a file that [Env.Claim] has accepted. It writes in place, since renaming would break hard
+// WriteBytes writes a file that [Env.Reserve] has accepted. It writes in place, since renaming would break hard
 // links, bind mounts and open descriptors. If the name is empty, it does nothing.
-func WriteBytes(name string, content []byte) error {
+func (e *Env) WriteBytes(name string, content []byte) error {
 	if name == "" {
 		return nil
 	}
-	if err := os.WriteFile(name, content, 0o666); err != nil {
+	err := e.keepIfChanged(name, content)
+	if err != nil {
+		return err
+	}
+	if stream := e.OwnStream(name); stream != nil {
+		_, err = stream.Write(content)
+	} else {
+		err = os.WriteFile(name, content, 0o666)
+	}
+	if err != nil {
 		return Usagef("%s cannot be written: %v", name, err)
 	}
 	return nil
@@ -68,14 +77,14 @@ func WriteSettings(name string, content []byte) error {
 	if err := probeFile(name); err != nil {
 		return &fs.PathError{Op: "write", Path: name, Err: err}
 	}
-	return identity.WriteFile(followLinks(name), content, 0o600)
+	return identity.WriteFile(FollowLinks(name), content, 0o600)
 }
 
-// IsStream reports whether a name stands for a pipe or a device. Open it only once: a pipe's reader stops at
-// the first close.
+// IsStream reports whether a name stands for a standard stream, a pipe or a device. Open it only once:
+// a pipe's reader stops at the first close.
 func IsStream(name string) bool {
 	info, err := os.Stat(name)
-	return err == nil && !info.Mode().IsRegular() && !info.IsDir()
+	return descriptorOf(name) != 0 || err == nil && !info.Mode().IsRegular() && !info.IsDir()
 }
 
 // SameFile reports whether two names lead to one existing file.
@@ -89,7 +98,7 @@ func SameFile(a, b string) bool {
 func probeFile(name string) error {
 	info, err := os.Stat(name)
 	if errors.Is(err, fs.ErrNotExist) {
-		folder, _ := filepath.Split(followLinks(name))
+		folder, _ := filepath.Split(FollowLinks(name))
 		return probeFolder(folder)
 	}
 	if err == nil && info.Mode().Perm()&0o222 == 0 { // root could open it all the same
@@ -111,13 +120,13 @@ func probeFolder(folder string) error {
 	return errors.Join(probe.Close(), os.Remove(probe.Name()))
 }
 
-// followLinks returns the file that a write to name would reach. Unlike with [filepath.EvalSymlinks], that
-// file need not exist.
-func followLinks(name string) string {
+// FollowLinks returns the file that a write to name would reach. Unlike with [filepath.EvalSymlinks], that
+// file need not exist. It stops at the name of a standard stream.
+func FollowLinks(name string) string {
 	const maxLinks = 40
 	for range maxLinks {
 		target, err := os.Readlink(name)
-		if err != nil {
+		if err != nil || descriptors[name] != 0 {
 			break
 		}
 		if !filepath.IsAbs(target) {
@@ -127,4 +136,27 @@ func followLinks(name string) string {
 		name = target
 	}
 	return name
+}
+
+// descriptors has the names of standard output and standard error.
+var descriptors = map[string]int{
+	"/dev/stdout": 1, "/dev/fd/1": 1, "/proc/self/fd/1": 1,
+	"/dev/stderr": 2, "/dev/fd/2": 2, "/proc/self/fd/2": 2,
+}
+
+func descriptorOf(name string) int {
+	return descriptors[filepath.ToSlash(FollowLinks(filepath.Clean(name)))]
+}
+
+// OwnStream returns the stream that a name such as /dev/stdout stands for, or nil.
+// Opening that name would truncate a file to which the stream is redirected.
+func (e *Env) OwnStream(name string) io.Writer {
+	return []io.Writer{nil, e.Stdout, e.Stderr}[descriptorOf(name)]
+}
+
+// sameTarget reports whether writes to two names would reach one file, which need not exist yet.
+func sameTarget(a, b string) bool {
+	dirA, baseA := filepath.Split(FollowLinks(a))
+	dirB, baseB := filepath.Split(FollowLinks(b))
+	return SameFile(a, b) || baseA == baseB && SameFile(dirA+".", dirB+".")
 }

@@ -50,8 +50,15 @@ func (e *Env) WarnFor(c *cli.Context, run *report.Run) {
 		return
 	}
 	version, err := run.For(PartyOf(c.String("for"), run.Scenario))
-	if err == nil && report.SenderNote(version) != "" {
-		e.PrintErr("%s", report.SenderNote(version))
+	if err == nil {
+		e.PrintOutgoing(report.OutgoingOf(version))
+	}
+}
+
+// PrintOutgoing prints the sender's list on standard error, so that it never becomes part of the copy.
+func (e *Env) PrintOutgoing(list report.Outgoing) {
+	if lines := list.String(); lines != "" {
+		e.PrintErr("%s", lines)
 	}
 }
 

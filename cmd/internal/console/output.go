@@ -54,7 +54,7 @@ func (e *Env) Output(c *cli.Context, v any, text string) error {
 func (e *Env) OutputCharts(c *cli.Context, v any, title string, sections []chart.Section) error {
 	var text strings.Builder
 	return errors.Join(chart.Text(&text, e.Style(c), title, sections...),
-		WriteFile(c.String("html"), func(w io.Writer) error { return chart.Page(w, title, sections...) }),
+		e.WriteFile(c.String("html"), func(w io.Writer) error { return chart.Page(w, title, sections...) }),
 		e.Output(c, v, text.String()))
 }
 

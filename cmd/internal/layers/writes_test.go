@@ -38,7 +38,7 @@ func TestCommandsDoNotWriteFilesDirectly(t *testing.T) {
 		source, err := fs.ReadFile(sources, name)
 		for _, call := range writingCall.FindAllString(string(source), -1) {
 			if unused[name+" "+call] == "" {
-				t.Errorf("%s calls %s: use console.WriteNew, or Env.Claim and then console.WriteFile", name, call)
+				t.Errorf("%s calls %s: use console.WriteNew, or Env.Reserve and then Env.WriteFile", name, call)
 			}
 			delete(unused, name+" "+call) // an exception covers one call
 		}

@@ -26,7 +26,7 @@ func WritePage(ctx context.Context, e *console.Env, path, moment string, audienc
 	if err != nil {
 		return err
 	}
-	return console.WriteFile(path, func(w io.Writer) error {
+	return e.WriteFile(path, func(w io.Writer) error {
 		_, err := b.WriteTo(w)
 		return err
 	})

@@ -46,7 +46,7 @@ func BackupCommand(e *console.Env) *cli.Command {
 				return err
 			}
 			connect.NoteMark(s.Config, notes.Backup, &info)
-			if file == "-" {
+			if file == "-" || e.OwnStream(file) != nil {
 				e.PrintErr("%s", backupText(&info))
 				return nil
 			}
@@ -69,17 +69,19 @@ func backupText(i *record.BackupInfo) string {
 // backUp gets a backup and checks it. Then it writes it to a temporary file, which it renames to the
 // name that the user has given. If this name is "-", it writes to standard output, and needs no folder.
 func backUp(ctx context.Context, e *console.Env, s *connect.Session, file string, force bool) (info record.BackupInfo, err error) {
-	if file != "-" {
-		if target, err := filepath.EvalSymlinks(file); err == nil { // a link stays a link
-			file = target
-		}
+	stream := e.OwnStream(file)
+	if file == "-" {
+		stream = e.Stdout
+	}
+	if stream == nil {
+		file = console.FollowLinks(file)                             // a link stays a link
 		probe, err := os.CreateTemp(filepath.Dir(file), ".backup-*") // before the wait for the cluster
 		if err != nil {
 			return info, console.Usagef("backup: no file can be created in %s: %v", filepath.Dir(file), err)
 		}
 		_ = probe.Close()
 		_ = os.Remove(probe.Name())
-		if err := e.Claim(file, console.Backup); err != nil {
+		if err := e.Reserve(file, console.Backup); err != nil {
 			return info, err
 		}
 	}
@@ -94,9 +96,12 @@ func backUp(ctx context.Context, e *console.Env, s *connect.Session, file string
 	if b.Info.Sequence == 0 {
 		return info, fmt.Errorf("backup: nothing was saved, because the record of %s is empty. Choose another capital with --at ID; parley status shows which have the record", b.Info.Capital)
 	}
-	if file == "-" {
-		_, err = e.Stdout.Write(content)
+	if stream != nil {
+		_, err = stream.Write(content)
 		return b.Info, err
+	}
+	if err := e.Claim(file, console.Backup); err != nil {
+		return info, err
 	}
 	err = textfile.Replace(file, content, 0o600, func(*os.File) error { return protectBackup(e, file, &b.Info, force) })
 	if errors.As(err, new(*os.LinkError)) {

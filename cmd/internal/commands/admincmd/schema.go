@@ -26,10 +26,10 @@ func SchemaCommand(e *console.Env) *cli.Command {
 			if c.String("out") == "" {
 				return write(e.Stdout)
 			}
-			if err := e.Claim(c.String("out"), console.Schema); err != nil {
+			if err := e.Reserve(c.String("out"), console.Schema); err != nil {
 				return err
 			}
-			return console.WriteFile(c.String("out"), write)
+			return e.WriteFile(c.String("out"), write)
 		},
 	}
 }

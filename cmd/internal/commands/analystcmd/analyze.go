@@ -59,7 +59,7 @@ func AnalyzeCommand(e *console.Env) *cli.Command {
 				return console.Usagef("analyze: %s has no procedure %q%s",
 					s.ID, choice.Procedure, console.OneOf(choice.Procedure, console.ProcedureNames(&s.Charter)))
 			}
-			if err := e.Claim(c.String("html"), console.Page, c.Args().First()); err != nil {
+			if err := e.Reserve(c.String("html"), console.Page, c.Args().First()); err != nil {
 				return err
 			}
 			return analyze(e, c, s, choice)
@@ -116,7 +116,7 @@ func analyze(e *console.Env, c *cli.Context, s *scenarios.Scenario, choice power
 		all["deals"], sections = bargain, append(sections, bargain.SectionsAfterOverview()...)
 	}
 	sections = append(sections, figures...)
-	return errors.Join(console.WriteFile(c.String("html"), func(w io.Writer) error { return chart.Page(w, title, sections...) }),
+	return errors.Join(e.WriteFile(c.String("html"), func(w io.Writer) error { return chart.Page(w, title, sections...) }),
 		e.Output(c, all, chartText(e, c, title, sections)[len(printed):]))
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/workbench"
 )
 
@@ -61,7 +62,8 @@ func export(e *console.Env, c *cli.Context) error {
 		}
 		o.Since = old.Scenario
 	}
-	if err := e.Claim(out, console.Document, c.Args().First(), c.String("since")); err != nil {
+	e.Redacts = c.IsSet("for")
+	if err := e.Reserve(out, console.Document, c.Args().First(), c.String("since")); err != nil {
 		return err
 	}
 	x, err := console.Await(c.Context, e, "preparing "+o.Format, func() (*workbench.Exported, error) {
@@ -73,22 +75,10 @@ func export(e *console.Env, c *cli.Context) error {
 	if err != nil {
 		return console.Usagef("export: %v", err)
 	}
-	printOutgoing(e, "This free text can go out. Read it before you send it.", x.Texts)
-	printOutgoing(e, "These rows go out. To leave one out, add --without and its title.", x.Rows)
-	printOutgoing(e, "These words of others go out. Read them before you send it.", x.Words)
-	for _, note := range x.Notes {
-		e.PrintErr("%s", note)
-	}
-	if err := console.WriteBytes(out, append(x.Bytes, x.Content...)); err != nil {
+	e.PrintOutgoing(report.Outgoing{Texts: x.Texts, Rows: x.Rows, Words: x.Words, Notes: x.Notes})
+	if err := e.WriteBytes(out, append(x.Bytes, x.Content...)); err != nil {
 		return err
 	}
 	e.PrintErr("%s is written. %s", out, x.Holds)
 	return nil
-}
-
-// printOutgoing prints one part of the sender's list, unless it is empty.
-func printOutgoing(e *console.Env, heading string, lines []string) {
-	if len(lines) > 0 {
-		e.PrintErr("%s\n  %s", heading, strings.Join(lines, "\n  "))
-	}
 }

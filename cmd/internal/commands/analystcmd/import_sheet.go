@@ -71,10 +71,10 @@ func writeImported(e *console.Env, c *cli.Context, text string) error {
 	if err != nil {
 		return console.Usagef("import: %s: %v", out, err)
 	}
-	if err := e.Claim(out, console.Scenario, c.Args().First()); err != nil {
+	if err := e.Reserve(out, console.Scenario, c.Args().First()); err != nil {
 		return err
 	}
-	return console.WriteBytes(out, old.Encode(text))
+	return e.WriteBytes(out, old.Encode(text))
 }
 
 func sheetOptions(e *console.Env, c *cli.Context) (o workbench.ImportOptions, err error) {

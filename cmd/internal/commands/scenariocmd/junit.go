@@ -9,12 +9,12 @@ import (
 // ReplaceOldJUnit writes why a command line was refused over the JUnit report that it names, so that
 // a build server does not show an earlier run as this one. It changes no other kind of file, since the
 // name may be part of the mistake.
-func ReplaceOldJUnit(args []string, why error) error {
+func ReplaceOldJUnit(e *console.Env, args []string, why error) error {
 	name := junitIn(args)
 	if !console.IsEarlierOutput(name, console.JUnit) {
 		return nil
 	}
-	return junitOfError(name, why)
+	return junitOfError(e, name, why)
 }
 
 // junitIn returns the value of --junit in a command line that package flag cannot read, or "".

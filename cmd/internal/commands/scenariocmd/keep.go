@@ -43,12 +43,12 @@ func keepRun(ctx context.Context, e *console.Env, name string, s *inputs.Source,
 		return console.Usagef("run: the run cannot be kept in %s: %v", name, err)
 	}
 	if !console.IsStream(name) { // the moves are safe even if the replays are killed
-		if err := console.WriteBytes(name, []byte(first)); err != nil {
+		if err := e.WriteBytes(name, []byte(first)); err != nil {
 			return err
 		}
 	}
 	text, differs := scriptToKeep(ctx, e, name, s, r)
-	return errors.Join(console.WriteBytes(name, []byte(cmp.Or(text, first))), differs)
+	return errors.Join(e.WriteBytes(name, []byte(cmp.Or(text, first))), differs)
 }
 
 // scriptToKeep returns the scenario that scripts no more moves than the same record needs, or "" if there is none.

@@ -79,7 +79,8 @@ func RunCommand(e *console.Env) *cli.Command {
 
 // run plays the scenarios that the command line names, and reports.
 func run(e *console.Env, c *cli.Context) error {
-	if err := e.ClaimJUnit(c.String("junit"), c.Args().Slice()...); err != nil {
+	e.Redacts = c.IsSet("for")
+	if err := e.ReserveJUnit(c.String("junit"), c.Args().Slice()...); err != nil {
 		return err
 	}
 	sources, err := loadForRun(e, c)
@@ -88,7 +89,7 @@ func run(e *console.Env, c *cli.Context) error {
 		runs, err = playRuns(e, c, sources)
 	}
 	if runs == nil {
-		return errors.Join(err, junitOfError(c.String("junit"), err))
+		return errors.Join(err, junitOfError(e, c.String("junit"), err))
 	}
 	kept := keepRun(c.Context, e, c.String("keep"), sources[0], runs[0].Report)
 	return errors.Join(err, kept, printRuns(e, c, sources, runs), console.Exit(report.Status(runs)))
@@ -130,9 +131,9 @@ func loadForRun(e *console.Env, c *cli.Context) ([]*inputs.Source, error) {
 		return nil, err
 	}
 	return sources, errors.Join(
-		e.Claim(c.String("trace"), console.Trace, files...),
-		e.Claim(c.String("html"), console.Page, files...),
-		e.Claim(c.String("keep"), console.Scenario, sources[0].File))
+		e.Reserve(c.String("trace"), console.Trace, files...),
+		e.Reserve(c.String("html"), console.Page, files...),
+		e.Reserve(c.String("keep"), console.Scenario, sources[0].File))
 }
 
 // checkPrograms returns an error if a program plays a capital, but --allow-programs is missing or
@@ -182,7 +183,7 @@ func playRuns(e *console.Env, c *cli.Context, sources []*inputs.Source) ([]repor
 		}
 		traces = append(traces, results[i*each].Trace...)
 	}
-	err = console.WriteBytes(c.String("trace"), traces)
+	err = e.WriteBytes(c.String("trace"), traces)
 	if err != nil || !c.IsSet("html") {
 		return runs, err
 	}
@@ -272,7 +273,7 @@ func printRuns(e *console.Env, c *cli.Context, sources []*inputs.Source, runs []
 			e.PrintErr("%s", ids)
 		}
 	}
-	err := console.WriteFile(c.String("junit"), func(w io.Writer) error { return report.JUnit(w, runs) })
+	err := e.WriteFile(c.String("junit"), func(w io.Writer) error { return report.JUnit(w, runs) })
 	isOneFile := c.NArg() <= 1 && !IsFolder(c.Args().First())
 	if c.Bool("json") {
 		v := report.JSON(runs)

@@ -65,10 +65,10 @@ func expandFolders(e *console.Env, names []string) (all []string, err error) {
 
 // junitOfError writes the file of --junit when nothing was played, so that a build server shows why,
 // and not the report of an earlier run.
-func junitOfError(name string, why error) error {
+func junitOfError(e *console.Env, name string, why error) error {
 	unplayed := []report.Unplayed{{Name: "parley run", Err: why}}
 	if wrong := (*inputs.Unusable)(nil); errors.As(why, &wrong) {
 		unplayed = wrong.Files
 	}
-	return console.WriteFile(name, func(w io.Writer) error { return report.JUnitOfUnplayed(w, unplayed) })
+	return e.WriteFile(name, func(w io.Writer) error { return report.JUnitOfUnplayed(w, unplayed) })
 }

@@ -203,8 +203,11 @@ func mergeSweep(e *console.Env, c *cli.Context, files []string) error {
 // already. If an error stops play, the file is kept only if --resume can go on with it.
 func summarize(e *console.Env, c *cli.Context, w *sweep.Sweep, shard sweep.Shard,
 	play func(played int, emit func(*sweep.Result) error) error) error {
+	if err := e.ReserveName(c.String("out")); err != nil {
+		return err
+	}
 	read := append(c.Args().Slice(), c.String("out")) // --resume reads its results file
-	if err := e.Claim(c.String("html"), console.Page, read...); err != nil {
+	if err := e.Reserve(c.String("html"), console.Page, read...); err != nil {
 		return err
 	}
 	if err := checkFolder(c, "examples"); err != nil {

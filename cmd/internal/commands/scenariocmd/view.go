@@ -68,7 +68,8 @@ func ViewCommand(e *console.Env) *cli.Command {
 			if c.IsSet("port") && c.IsSet("html") {
 				return console.Usagef("view: take --port or --html, not both: --port serves the page, and --html writes it to a file")
 			}
-			if err := e.Claim(c.String("html"), console.Page, names...); err != nil {
+			e.Redacts = c.IsSet("for")
+			if err := e.Reserve(c.String("html"), console.Page, names...); err != nil {
 				return err
 			}
 			var runs []*trace.Run

@@ -374,7 +374,7 @@ func (l *lessonCall) reportClass(dirs []string) error {
 	}
 	junit, table := l.c.String("junit"), l.c.String("csv")
 	read := slices.Concat(dirs, l.c.StringSlice("exercise"))
-	if err := l.ClaimJUnit(junit, read...); err != nil {
+	if err := l.ReserveJUnit(junit, read...); err != nil {
 		return err
 	}
 	programs := l.c.Bool("allow-programs")
@@ -382,7 +382,7 @@ func (l *lessonCall) reportClass(dirs []string) error {
 	if err != nil {
 		return err
 	}
-	if err := l.Claim(table, console.Document, read...); err != nil {
+	if err := l.Reserve(table, console.Document, read...); err != nil {
 		return err
 	}
 	marking := lesson.Marking{Programs: programs, Originals: originals,
@@ -396,8 +396,8 @@ func (l *lessonCall) reportClass(dirs []string) error {
 	if only != nil {
 		all = lesson.OnlyExercises(all, only)
 	}
-	err = errors.Join(console.WriteFile(junit, func(w io.Writer) error { return lesson.JUnit(w, all) }),
-		console.WriteFile(table, func(w io.Writer) error { return lesson.CSV(w, all) }))
+	err = errors.Join(l.WriteFile(junit, func(w io.Writer) error { return lesson.JUnit(w, all) }),
+		l.WriteFile(table, func(w io.Writer) error { return lesson.CSV(w, all) }))
 	if err != nil {
 		return err
 	}

@@ -101,10 +101,10 @@ func (l *lessonCall) pack(args []string) error {
 		return err
 	}
 	file := x.ID + ".exercise.json"
-	if err := l.Claim(file, console.Document); err != nil {
+	if err := l.Reserve(file, console.Document); err != nil {
 		return err
 	}
-	if err := console.WriteBytes(file, packed); err != nil {
+	if err := l.WriteBytes(file, packed); err != nil {
 		return err
 	}
 	return l.Print("Wrote %s. Students open it in the page, under Exercises, or run: parley lesson start %[1]s\n", file)
