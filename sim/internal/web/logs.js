@@ -1,7 +1,7 @@
 // The log of each machine as a row of boxes, with its role, its Raft term and its own commit index.
 // A box has the Raft term of its entry. The entry is named once, above its column.
 
-import { and, h, patch, put, setText } from "./dom.js";
+import { and, h, patch, put } from "./dom.js";
 import { widthOf } from "./labels.js";
 import { at, indexRow, logRow, termClass } from "./logrows.js";
 import { DOWN } from "./model.js";
@@ -32,16 +32,16 @@ export function heightOfLogs(run) {
 
 export class Logs {
   /** If the run says what its entries are, each column names its move, and most of many nodes share a row. */
-  constructor(run) {
+  constructor(run, details) {
+    this.details = details;
     this.run = run;
     this.exact = run.entries.size > 0 || Boolean(run.live);
     this.back = 0; // how many of the last entries a reader has moved out of view
     this.chosen = ""; // the key of what a reader has pressed
     this.indexes = h("div.indexes");
     this.rows = h("ul");
-    this.told = h("p.log-told", { role: "status" });
     this.note = h("p.sub");
-    this.el = h(this.exact ? "div.logs.with-moves" : "div.logs", {}, this.indexes, this.rows, this.told, this.note);
+    this.el = h(this.exact ? "div.logs.with-moves" : "div.logs", {}, this.indexes, this.rows, this.note);
     new ResizeObserver(() => requestAnimationFrame(() => this.t !== undefined && this.el.clientWidth && this.change({ width: this.el.clientWidth }))).observe(this.el);
   }
 
@@ -69,8 +69,9 @@ export class Logs {
     this.el.classList.toggle("stacked", width < NARROW);
     this.el.style.setProperty("--box", `${this.boxWidth}px`);
     this.recorded = run.record.slice(0, run.moves(t)).filter(({ index }) => index >= first && index <= last);
+    this.steps = run.steps.filter(({ kind, index }) => kind === "move" && index >= first && index <= last);
     this.stops = new Set();
-    this.words = "";
+    this.told = new Map(); // by key: the rows and the note for the details pane
     this.named = this.namedTerms(machines, first, last);
     const turns = end > room && [turn("Earlier", room - 1, first > 1), turn("Later", 1 - room, last < end)];
     const head = [h("h2", {}, "The Raft logs"), turns || (width >= NARROW && "Index")];
@@ -79,7 +80,7 @@ export class Logs {
     patch(this.rows, machines.map((m) => logRow({ name: nameOf(m), status: this.status(m, first), summary: this.summary(m), down: m.role === DOWN },
       [[...m.log].filter(([i]) => i >= first && i <= last).sort(([a], [b]) => a - b).map(([i, entry]) => at(this.box(m, i, entry), i - first)),
         m.snapshot >= first && this.bar(m, Math.min(m.snapshot, last) - first + 1)])));
-    setText(this.told, this.words);
+    if (this.told.has(this.chosen)) this.details.write(...this.told.get(this.chosen));
     const note = h("span", {}, "Each box is an entry with its Raft term. ",
       this.exact ? [h("i.box.sure"), " known to be committed. ", h("i.box"), " not yet. "]
         : "This trace is from an earlier version of Parley: it has no commit indexes and no snapshots. ",
@@ -158,12 +159,13 @@ export class Logs {
     const what = standIn ? "A stand-in for the last entry of the snapshot. It has only that entry's index and Raft term."
       : (this.run.live && moves.map((move) => move.text).join(" ")) || (entry?.text ?? "");
     const terms = moves.flatMap((move) => move.terms ?? []).map((words) => `\n• ${words}`).join("");
+    const rows = moves.length ? this.steps.filter((step) => step.index === index) : [];
     const label = `Entry ${index}, Raft term ${term}`;
     const title = who.length ? `${label}, by ${and(who)}` : label;
     const known = leftOver ? `It is not committed: ${name}'s snapshot stands for another entry at this index.`
       : index <= commit ? `${name} knows that it is committed.` : `${name} does not know whether it is committed.`;
     return this.button(conflicts ? `${look}.conflicts` : look, `${c} ${index} ${term}`,
-      isRefused ? `${title}, refused` : title, `${label}. ${what} ${known}${terms}`, content);
+      isRefused ? `${title}, refused` : title, rows.length ? `${label}. ${known}${terms}` : `${label}. ${what} ${known}${terms}`, content, rows);
   }
 
   /** bar returns a snapshot that is as wide as some boxes. */
@@ -176,17 +178,21 @@ export class Logs {
 
   /** button returns something to press, which then says the words. Of equal entries, the key Tab
       reaches only the first. */
-  button(look, key, label, words, content) {
+  button(look, key, label, words, content, rows = []) {
     const again = this.stops.has(label);
     this.stops.add(label);
-    if (key === this.chosen) this.words = words;
+    this.told.set(key, [rows, words]);
     return h(`button.${look}`, { type: "button", "data-key": key, title: label, "aria-pressed": String(key === this.chosen), tabindex: again ? -1 : null,
       onclick: () => this.choose(key) }, content);
   }
 
   choose(key) {
-    this.change({ chosen: key === this.chosen ? "" : key });
-    if (this.chosen) this.told.scrollIntoView({ block: "nearest" });
+    if (key === this.chosen) return this.details.close();
+    this.details.show(...this.told.get(key), () => {
+      this.change({ chosen: "" });
+      if (document.activeElement.closest(".details-pane")) this.el.querySelector(`[data-key="${key}"]`)?.focus({ preventScroll: true });
+    });
+    this.change({ chosen: key });
   }
 }
 

@@ -9,14 +9,15 @@ import { FEW, Network } from "./network.js";
 const UNOBSERVED = "The nodes were not observed at this time, so their leader and their logs are not known.";
 
 export class Machines {
-  /** seek is called with a step of the run. */
-  constructor(seek) {
+  /** seek is called with a step of the run. details is the pane that can replace the network. */
+  constructor(seek, details) {
+    this.details = details;
     this.seek = seek;
     this.event = h("p.machine-event");
     this.state = h("p.machine-state");
     this.picture = h("div.network");
     this.rest = h("div");
-    this.wires = h("div.wires", {}, h("div", {}, this.rest, this.event, this.state), this.picture);
+    this.wires = h("div.wires", {}, h("div", {}, this.rest, this.event, this.state), this.picture, details.el);
     this.el = h("section.card.machines", {}, this.wires);
   }
 
@@ -34,7 +35,7 @@ export class Machines {
     put(this.picture, this.network.svg, this.network.legend);
     this.wires.classList.toggle("wide", run.capitals.length > FEW);
     this.wires.classList.toggle("middle", run.capitals.length > 4 && run.capitals.length <= FEW);
-    this.logs = run.logs.length || run.live ? new Logs(run) : null;
+    this.logs = run.logs.length || run.live ? new Logs(run, this.details) : null;
     if (this.logs) this.logs.width = width;
     const keepers = run.capitals.length === 1 ? "1 node keeps" : `${run.capitals.length} nodes keep`;
     put(this.rest, this.logs?.el ?? h("h2", {}, `${keepers} the record`));

@@ -5,6 +5,7 @@ import { h, put, setText } from "../dom.js";
 import { Machines } from "../machines.js";
 import { sign } from "../outcome.js";
 import { Story } from "../story.js";
+import { Details } from "./details.js";
 import { Head, leadsWithReason } from "./head.js";
 import { Record } from "./record.js";
 import { articlesOf } from "./texts.js";
@@ -22,6 +23,8 @@ import { Timeline } from "./timeline.js";
  * @property {number} first the number of the first move that differs from the other run, or 0
  * @property {import("./view.js").Options["ondraw"]} ondraw
  * @property {import("./view.js").Options["noticeOf"]} noticeOf
+ * @property {string} [hint]
+ * @property {string[]} [help]
  */
 
 export class Column {
@@ -30,7 +33,7 @@ export class Column {
    * @param {Hooks} hooks
    */
   constructor(run, hooks) {
-    const { seek, speak, ondraw } = hooks;
+    const { seek, speak, ondraw, hint, help } = hooks;
     this.run = run;
     this.hooks = hooks;
     this.chosen = "";
@@ -42,9 +45,10 @@ export class Column {
       this.chosen = this.chosen === plan && !ondraw ? "" : plan; // under a hand, one plan always stays
       this.redraw();
     };
-    this.timeline = new Timeline(run, { explain: speak, seek: (to) => this.seekTo(to), choose, ondraw });
+    const details = (this.details = new Details(run));
+    this.timeline = new Timeline(run, { explain: speak, seek: (to) => this.seekTo(to), choose, ondraw, details, hint, help });
     /** @type {any} */
-    this.machines = run.political ? undefined : new Machines(seek);
+    this.machines = run.political ? undefined : new Machines(seek, details);
     this.notice = this.machines && hooks.noticeOf?.(run);
     this.story = new Story(hooks.goTo);
     this.why = h("section.reasons");
@@ -58,7 +62,7 @@ export class Column {
     this.talks = [];
     const hasLogs = run.logs.length > 0; // of real nodes, only the record says what each has stored
     this.el = h("section.run", { "aria-label": run.label || run.title }, run.label ? h("p", {}, h("em.run-label", {}, run.label)) : null,
-      this.failure, this.notice?.el, this.head.el, this.timeline.el, this.machines?.el, this.warnings, !hasLogs && this.ofMachines,
+      this.failure, this.notice?.el, this.head.el, this.timeline.el, this.machines?.el ?? details.el, this.warnings, !hasLogs && this.ofMachines,
       this.background, h("div.after", {}, this.story.el, this.why), hasLogs && this.ofMachines, this.verdicts);
     this.fill();
   }
@@ -72,6 +76,7 @@ export class Column {
     this.el.setAttribute("aria-label", run.label || run.title);
     this.head.setRun(run);
     this.timeline.setRun(run);
+    this.details.setRun(run);
     this.fill();
   }
 
@@ -98,7 +103,7 @@ export class Column {
     put(this.background, this.talks.map((talks) => talks.el), about);
     const warnings = run.ending?.warnings ?? [];
     this.warnings.hidden = !warnings.length;
-    put(this.warnings, h("strong", {}, "Not as the file says"), h("ul", {}, warnings.map(warningItem)));
+    put(this.warnings, h("strong", {}, "Warnings"), h("ul", {}, warnings.map(warningItem)));
     put(this.verdicts, run.ending && verdicts(run.ending));
     if (!this.machines) return;
     this.record?.dispose();

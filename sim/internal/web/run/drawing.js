@@ -17,7 +17,7 @@ import { Stakes } from "./stakes.js";
 /** @typedef {import("./frame.js").Lane} Lane */
 /** @typedef {import("../labels.js").Box} Box */
 /** @typedef {import("../labels.js").Words & {isInside?: boolean}} Words */
-/** @typedef {{mark: Mark, lane?: Lane, x: number, y: number, box: Box, rank: number, more: number, el: Element}} PlacedMark */
+/** @typedef {{mark: Mark, lane?: Lane, x: number, y: number, box: Box, rank: number, others: Mark[], el: Element}} PlacedMark */
 /**
  * @typedef {object} Geometry says where everything is, in px of the picture. What has no lane is on the bar of the plan.
  * @property {number} width
@@ -289,9 +289,9 @@ export class Drawing {
     });
     /** @type {PlacedMark[][]} */
     const groups = [];
-    for (const { mark, rank, x, more } of spread(ranked, this.frame, ends)) {
+    for (const { mark, rank, x, others } of spread(ranked, this.frame, ends)) {
       const box = { left: x - MARK, right: x + MARK, top: y - MARK, bottom: y + MARK };
-      const placed = { mark, lane, x, y, box, rank, more, el: this.drawMark(mark, x, y, more) };
+      const placed = { mark, lane, x, y, box, rank, others, el: this.drawMark(mark, x, y, others.length) };
       if (!groups.length || !areAlike(this.marks[this.marks.length - 1], placed)) groups.push([]);
       groups[groups.length - 1].push(placed);
       this.marks.push(placed);
@@ -311,7 +311,8 @@ export class Drawing {
    * @param {PlacedMark} placed
    * @param {number} alike how many marks of its kind begin with it, side by side
    */
-  nameMark({ mark, lane, x, y, rank, more }, alike) {
+  nameMark({ mark, lane, x, y, rank, others }, alike) {
+    const more = others.length;
     const own = more ? [`and ${more} more`, `+${more}`] : mark.words;
     if (!lane) return this.label(RANK.usual, "of-phase", own.map((text) => ({ text, x: x + MARK + 3, y: y + 5 })));
     const plain = alike > 1 && lane.capitals.length === 1 ? [`${own.at(-1)} (${alike})`] : own;
@@ -381,15 +382,24 @@ export class Drawing {
    */
   drawMark(mark, x, y, more) {
     const kind = lookOf(mark);
-    const r = GLYPHS[kind] ? MARK : MARK - 3;
     const follows = mark.policy || ["arrival", "violation", "extension"].includes(mark.kind);
     const isStruck = mark.refused || mark.givenUp || mark.kind === "dropped";
     const row = `${when(mark.at, this.run)} · ${mark.text ?? mark.told?.text}${more ? ` (and ${more} more)` : ""}`;
     const title = [row, ...(mark.told?.lines ?? []).map((line) => line.text)].join("\n");
     return s(`g.move.${kind}${follows ? ".hollow" : ""}${this.isAside(mark) ? ".aside" : ""}`, { transform: `translate(${x} ${y})` }, s("title", {}, title),
-      s("rect", { x: -r, y: -r, width: 2 * r, height: 2 * r, rx: kind === "object" ? 3 : r }),
-      GLYPHS[kind] && s("path", { d: GLYPHS[kind] }), isStruck && s("line", { x1: -11, y1: 7, x2: 11, y2: -7 }));
+      shapeOf(kind, isStruck));
   }
+}
+
+/**
+ * shapeOf returns the parts of a mark, around the origin.
+ * @param {string} kind
+ * @param {boolean} isStruck
+ */
+export function shapeOf(kind, isStruck) {
+  const r = GLYPHS[kind] ? MARK : MARK - 3;
+  return [s("rect", { x: -r, y: -r, width: 2 * r, height: 2 * r, rx: kind === "object" ? 3 : r }),
+    GLYPHS[kind] && s("path", { d: GLYPHS[kind] }), isStruck && s("line", { x1: -11, y1: 7, x2: 11, y2: -7 })];
 }
 
 /**
@@ -398,7 +408,7 @@ export class Drawing {
  * @param {PlacedMark} b
  */
 function areAlike(a, b) {
-  const arePlain = [a, b].every(({ rank, more }) => rank === RANK.usual && !more);
+  const arePlain = [a, b].every(({ rank, others }) => rank === RANK.usual && !others.length);
   return arePlain && a.mark.words.at(-1) === b.mark.words.at(-1) && a.mark.plan === b.mark.plan && b.x - a.x < 5 * MARK;
 }
 

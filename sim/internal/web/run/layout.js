@@ -105,14 +105,14 @@ export function tracksOf(faults, axis) {
 
 /**
  * spread puts the marks of a row side by side, in order of time. Where there are too many, the one with the highest rank
- * stands for its neighbours, and counts them.
+ * stands for its neighbours, and lists them.
  * @param {{mark: Mark, rank: number, before: number}[]} ranked a mark stays left of the grip at before
  * @param {Axis} axis
  * @param {number[]} ends of the faults on the line, from the left; their grips stay free
  */
 export function spread(ranked, axis, ends) {
   const most = Math.max(Math.floor((axis.right - axis.left) / PITCH), 1);
-  /** @type {{mark: Mark, rank: number, x: number, more: number, before: number}[]} */
+  /** @type {{mark: Mark, rank: number, x: number, others: Mark[], before: number}[]} */
   const placed = [];
   for (const { mark, rank, before } of ranked.toSorted((a, b) => a.mark.at - b.mark.at)) {
     const last = placed.at(-1);
@@ -125,10 +125,10 @@ export function spread(ranked, axis, ends) {
     }
     const hasRoom = x - exact <= FARTHEST && placed.length < most;
     if (hasRoom || !last) {
-      placed.push({ mark, rank, x, more: 0, before });
+      placed.push({ mark, rank, x, others: [], before });
       continue;
     }
-    last.more++;
+    last.others.push(rank > last.rank ? last.mark : mark);
     if (rank > last.rank) Object.assign(last, { mark, rank, before });
   }
   let limit = axis.right;

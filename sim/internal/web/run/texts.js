@@ -1,6 +1,7 @@
 // The text of a version, and the card in which a click on the bar, a value or a band opens it.
 
 import { h, put } from "../dom.js";
+import { crosses } from "../labels.js";
 import { place } from "./layout.js";
 
 /** @import {Geometry} from "./drawing.js" */
@@ -31,6 +32,18 @@ export function articlesOf(run, which) {
   return h("div", {}, terms, h("div.sub", {}, "Provisions"), list);
 }
 
+/**
+ * around returns a clip path with a hole for each mark in a box, so that the pointer reaches the marks.
+ * @param {import("../labels.js").Box} box
+ * @param {Geometry["marks"]} marks
+ */
+function around(box, marks) {
+  const holes = marks.map((mark) => mark.box).filter((other) => crosses(box, other))
+    .map(({ left, top, right, bottom }) => `M${left - box.left} ${top - box.top}h${right - left}v${bottom - top}h${left - right}z`);
+  const withOutline = `M-6 -6H${box.right - box.left + 6}V${box.bottom - box.top + 6}H-6z`;
+  return holes.length ? `path(evenodd, "${withOutline}${holes.join("")}")` : "";
+}
+
 export class Texts {
   /** @param {boolean} hasBar false if another page takes the clicks on the bar */
   constructor(hasBar) {
@@ -47,7 +60,7 @@ export class Texts {
    * @param {Run} run
    * @param {Geometry} geometry
    */
-  draw(run, { spans, bands, values, width }) {
+  draw(run, { spans, bands, values, marks, width }) {
     const parts = spans.filter(({ span, box }) => this.hasBar && span.plan && box.right > box.left);
     /** @type {(Geometry["spans"][number] & {name?: string})[]} */
     const all = [...parts, ...bands, ...values.filter(({ box }) => box.right > box.left)];
@@ -58,6 +71,7 @@ export class Texts {
       button.setAttribute("aria-label", name ? `${name}. ${title}` : title);
       button.title = name ?? "";
       place(button, box);
+      button.style.clipPath = around(box, marks);
       button.onclick = () => {
         button.focus(); // WebKit gives a button no focus at a click
         put(this.card, h("b", {}, title), articlesOf(run, span));

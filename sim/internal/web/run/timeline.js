@@ -5,14 +5,15 @@ import { Lanes } from "../lanes.js";
 import { Answers } from "./answers.js";
 import { Drawing } from "./drawing.js";
 import { Frame } from "./frame.js";
+import { showHelp } from "./help.js";
 import { PlanList } from "./planlist.js";
+import { drawButtons, targetAt, targetsOf } from "./targets.js";
 import { Texts } from "./texts.js";
 
 /** @typedef {import("./types.js").Moment} Moment */
 /** @typedef {import("./types.js").Run} Run */
 /** @typedef {import("./drawing.js").Geometry} Geometry */
 
-const NEAR = 12; // px: a click so near to a mark chooses its step
 const STRIP = 46; // px that an editor puts under the picture
 
 /**
@@ -28,7 +29,8 @@ export class Timeline {
   /**
    * @param {Run} run
    * @param {{seek: (to: {step?: number, x?: number}) => void, explain: (words: string) => void,
-   *   choose: (plan: string) => void, ondraw?: (geometry?: Geometry) => void}} hooks see Lanes
+   *   choose: (plan: string) => void, ondraw?: (geometry?: Geometry) => void,
+   *   details: import("./details.js").Details, hint?: string, help?: string[]}} hooks see Lanes
    */
   constructor(run, hooks) {
     this.run = run;
@@ -47,24 +49,23 @@ export class Timeline {
     this.svg = s("svg", { role: "img", "aria-label": label, onclick: (/** @type {MouseEvent} */ e) => this.click(e) },
       pattern("hatch", "M1 0v7"), pattern("cross-hatch", "M1 0v7M0 1h7"), this.picture, this.now);
     this.overlay = h("div.overlay"); // for what another page puts over the picture
+    this.buttons = h("div"); // an editor has its grips instead
     this.answers = new Answers();
     this.texts = new Texts(!hooks.ondraw);
     this.planList = new PlanList(hooks.choose);
     /** @type {import("./types.js").Plan[]} */
     this.states = [];
-    this.plot = h("div.plot", { tabindex: -1 }, this.svg, this.planList.el, this.texts.el, this.overlay, this.answers.el);
+    this.plot = h("div.plot", { tabindex: -1 }, this.svg, this.planList.el, this.texts.el, this.buttons, this.overlay, this.answers.el);
     this.isUnfolded = false;
     this.folded = h("button.link.unfold", { type: "button", hidden: true, onclick: () => this.unfold() });
-    this.legend = h("span", {}, " · ● a step of the script  ○\u00a0a delayed or automatic move");
-    this.hint = h("span", {}, run.still ? "Click a moment to go there. " : "Click a moment to see the nodes then. ");
-    this.shortened = h("span", {}, " · Not to scale.");
-    this.copies = h("span", {}, " · Yellow: that node is behind");
-    this.unobserved = h("span", {}, " · Grey area: the nodes were not observed");
-    this.elsewhere = h("span", {}, " · Click a plan for all its moves");
+    const hint = run.still ? "Click the timeline to go to that time." : "Click the timeline to see the logs at that time.";
+    this.hint = h("span", {}, hooks.hint ?? hint);
+    const onclick = () => showHelp(this.run, hooks.help);
+    const help = h("button.link.opens-help", { type: "button", "aria-haspopup": "dialog", onclick }, "Help");
+    this.shortened = h("span", {}, "Not to scale.");
     this.switch = h("button.link", { type: "button", onclick: () => this.toggle() });
     this.detailed = h("div", { hidden: true });
-    this.foot = h("p.sub", {}, this.folded, this.hint, this.switch, this.elsewhere, this.copies,
-      this.unobserved, this.legend, this.shortened);
+    this.foot = h("p.sub", {}, this.hint, this.shortened, this.folded, this.switch, help);
     this.el = h("section.card.timeline", {}, h("h2.sr", {}, "Timeline"), this.plot, this.detailed, this.foot);
     this.labelSwitch();
     this.observer = new ResizeObserver(() => requestAnimationFrame(() => this.resized()));
@@ -108,8 +109,7 @@ export class Timeline {
     this.detailed.hidden = !this.detailed.hidden;
     this.plot.hidden = !this.detailed.hidden;
     this.fillDetailed();
-    this.elsewhere.hidden = this.copies.hidden = this.shortened.hidden = this.legend.hidden = this.folded.hidden = true;
-    this.unobserved.hidden = true;
+    this.shortened.hidden = this.folded.hidden = true;
     this.drawing = undefined;
     if (this.plot.hidden) this.hooks.ondraw?.(undefined);
     if (this.moment) this.show(this.moment, this.plan, this.states);
@@ -166,16 +166,24 @@ export class Timeline {
     const drawing = (this.drawing = new Drawing(this.run, this.frame));
     this.svg.setAttribute("height", this.frame.height);
     this.shortened.hidden = !this.frame.isNarrow;
-    this.legend.hidden = !drawing.marks.some(({ mark }) => mark.policy || mark.kind === "arrival");
     this.folded.hidden = !this.frame.folded;
     setText(this.folded, `Show all ${this.run.capitals.length} capitals`);
     put(this.picture, drawing.elements);
     this.texts.draw(this.run, drawing.geometry);
-    this.elsewhere.hidden = this.frame.blocks.length <= 2;
-    this.unobserved.hidden = !drawing.hasUnobserved;
-    this.copies.hidden = !drawing.bands.length;
+    if (!this.hooks.ondraw) drawButtons(this.buttons, this.run, targetsOf(this.run, drawing.geometry), (one) => this.select(one));
     this.hooks.ondraw?.(drawing.geometry);
     return drawing;
+  }
+
+  /**
+   * select goes to a move or a fault, and shows its details.
+   * @param {import("./targets.js").Target} target
+   * @param {number} at
+   */
+  select(target, at = target.at) {
+    const { run, hooks } = this;
+    hooks.seek(target.told ? { step: run.steps.indexOf(target.told) } : { x: run.axis.xOfScenario(at) });
+    hooks.details.show(target.rows);
   }
 
   /** @param {MouseEvent} e */
@@ -184,12 +192,12 @@ export class Timeline {
     if (!geometry) return;
     const { left, top } = this.svg.getBoundingClientRect();
     const [x, y] = [e.clientX - left, e.clientY - top];
-    const distance = (/** @type {{x: number, y: number}} */ place) => Math.hypot(place.x - x, place.y - y);
-    const [nearest] = geometry.marks.filter((one) => one.mark.told && distance(one) < NEAR).sort((a, b) => distance(a) - distance(b));
+    const target = targetAt(targetsOf(run, geometry), x, y);
     const at = geometry.timeAt(x);
     const isOnGroup = geometry.lanes.some((lane) => lane.capitals.length > 1 && lane.box.top <= y && y <= lane.box.bottom);
-    if (isOnGroup && !nearest) this.unfold();
-    else if (nearest) this.hooks.seek({ step: run.steps.indexOf(nearest.mark.told) });
+    if (target) return this.select(target, target.isMark ? target.at : at);
+    this.hooks.details.close();
+    if (isOnGroup) this.unfold();
     else if (x < geometry.left) this.hooks.seek({ step: -1 });
     else this.hooks.seek(at >= run.moment(Infinity).s ? { step: Infinity } : { x: run.axis.xOfScenario(at) });
   }

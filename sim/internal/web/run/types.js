@@ -3,12 +3,13 @@
 /** @typedef {{index: number, line: number}} ScriptStep */
 /**
  * @typedef {{kind: string, from: number, to: number, open?: boolean, lanes?: number[], plan?: string, words: string[], step?: ScriptStep,
- *   endStep?: ScriptStep, arrows?: [number, number][], atDeadline?: boolean, stage?: string, version?: number, count?: number}} Span
+ *   endStep?: ScriptStep, arrows?: [number, number][], atDeadline?: boolean, stage?: string, version?: number, count?: number,
+ *   told?: number[]}} Span
  */
 /**
  * @typedef {{kind: string, verb?: string, at: number, lane: number, plan?: string, to?: number, open?: boolean, refused?: boolean, givenUp?: boolean,
  *   conditional?: boolean, policy?: boolean, decides?: boolean, step?: ScriptStep, text?: string, words: string[],
- *   holdsBack?: boolean, unseen?: boolean, setsOff?: number[], told?: Step}} Mark
+ *   holdsBack?: boolean, unseen?: boolean, setsOff?: number[], told?: Step, wait?: number}} Mark
  */
 /** @typedef {{plan: string, at: number, stage: string, opened: number, superseded?: boolean}} Deadline */
 /** @typedef {Span & {lane: number}} Band */
@@ -18,7 +19,7 @@
 /** @typedef {{plan: string, rows: StakeRow[], others?: string[], more?: number}} Stake */
 /**
  * @typedef {{item: number, t: number, at: number, kind: string, text: string, plain?: string, machine?: boolean, plan?: string, detail?: boolean,
- *   lines?: Line[], plans?: Plan[]}} Step
+ *   id: number, index?: number, yes?: string, lines?: Line[], plans?: Plan[]}} Step
  */
 /** @typedef {{text: string, detail?: boolean, machine?: boolean}} Line */
 /**
@@ -27,7 +28,7 @@
  */
 /**
  * @typedef {{k: number, plan: string, title: string, version: number, outcome: string, decidedAt?: number, byFault?: string, named?: string[],
- *   result: string, yielded?: string, badge: string, badgeSign: string, headline: string, reason: string,
+ *   result: string, yielded?: string, needs?: string[], stage?: string, badge: string, badgeSign: string, headline: string, reason: string,
  *   opening?: string, why?: string, harmless?: string, parties: Party[], lines: Line[], steps: string[][] | null}} Plan
  */
 /** @typedef {{text: string, held: boolean, found?: string}} Finding */

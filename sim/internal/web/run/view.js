@@ -21,6 +21,8 @@ import { Column } from "./column.js";
  * @property {(geometry?: import("./drawing.js").Geometry) => void} [ondraw] the timeline was drawn, or gave way to the messages
  * @property {(item: number) => void} [onshow] another moment is shown: an item of the first run's timeline, or 0 for the end
  * @property {(run: Run) => import("./column.js").Notice} [noticeOf] returns what stands above the result
+ * @property {string} [hint] replaces the hint under the timeline
+ * @property {string[]} [help] more instructions for the Help dialog
  * @property {boolean} [noMachines] leaves out everything about nodes
  */
 
@@ -42,7 +44,7 @@ export class RunView {
     this.player = new Player((/** @type {Place} */ place, /** @type {number} */ i) => this.show(place, i));
     this.columns = this.runs.map((run, r) => new Column(run, {
       seek: (step) => this.seek(r, step), goTo: (place) => this.player.go(place), speak: (text) => put(spoken, text),
-      first: film.difference?.moves[r] ?? 0, ondraw: options.ondraw, noticeOf: options.noticeOf,
+      first: film.difference?.moves[r] ?? 0, ondraw: options.ondraw, noticeOf: options.noticeOf, hint: options.hint, help: options.help,
     }));
     const columns = h(this.runs.length > 1 ? "div.two" : "div", {}, this.columns.map((column) => column.el));
     el.classList.add("run-view");
@@ -62,6 +64,10 @@ export class RunView {
 
   get timeline() {
     return this.columns[0].timeline;
+  }
+
+  get details() {
+    return this.columns[0].details;
   }
 
   get geometry() {
@@ -204,7 +210,8 @@ export class RunView {
    * @param {KeyboardEvent} e
    */
   key(e) {
-    if (e.ctrlKey || e.metaKey || e.altKey || /** @type {Element} */ (e.target).closest("select, .table, .talks-table")) return false;
+    if (e.ctrlKey || e.metaKey || e.altKey || /** @type {Element} */ (e.target).closest("dialog, select, .table, .talks-table")) return false;
+    if (e.key === "Escape") return this.columns.some((column) => column.details.close());
     if (!this.player.press(e.key, e.target)) return false;
     e.preventDefault();
     return true;

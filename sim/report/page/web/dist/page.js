@@ -513,9 +513,9 @@
       for (const e of all(film2.entries)) this.entries.set(`${e.index} ${e.term}`, e);
       for (const [t12, c, commit, snapshot, noVote] of all(film2.held)) this.held[c].push(t12, { commit, snapshot, noVote: noVote === 1 });
       for (const [t12, c, n] of all(film2.applied)) this.applied[c].push(t12, n);
-      for (const line of all(film2.lines)) {
-        this.lines.push(line);
-        this.lineTimes.push(line.t);
+      for (const line2 of all(film2.lines)) {
+        this.lines.push(line2);
+        this.lineTimes.push(line2.t);
       }
       for (const r of all(film2.reach)) this.reach.push(r.t, r);
       for (const step of all(film2.steps)) {
@@ -542,9 +542,9 @@
     /** readCourse gives each mark the step that tells it. Without machines, a move stands at the time that the record gives it. */
     readCourse({ spans, marks, deadlines, texts = [], bands = [], stakes = [] }) {
       const steps = new Map(this.steps.map((step) => [step.id, step]));
-      const all = marks.map((mark) => ({ ...mark, told: steps.get(mark.told) }));
-      const plain = (mark) => mark.kind === "arrival" ? { ...mark, kind: "move", at: mark.told.at } : mark;
-      this.course = !this.political ? { spans, marks: all, deadlines, texts, stakes, bands } : { spans: spans.filter((span) => span.plan), marks: all.filter((mark) => mark.told || mark.text).map(plain), deadlines, texts, stakes, bands: [] };
+      const all = marks.map((mark2) => ({ ...mark2, told: steps.get(mark2.told) }));
+      const plain = (mark2) => mark2.kind === "arrival" ? { ...mark2, kind: "move", at: mark2.told.at } : mark2;
+      this.course = !this.political ? { spans, marks: all, deadlines, texts, stakes, bands } : { spans: spans.filter((span) => span.plan), marks: all.filter((mark2) => mark2.told || mark2.text).map(plain), deadlines, texts, stakes, bands: [] };
     }
     /** showDetails makes the small steps of Raft, such as votes and commits, steps of the run, or takes them out again. */
     showDetails(on2) {
@@ -955,7 +955,7 @@
         h(
           "figcaption",
           {},
-          key.map(([look, mark, text]) => h("span", {}, h(`b.${look}`, { "aria-hidden": "true" }, mark), ` ${text}`)),
+          key.map(([look, mark2, text]) => h("span", {}, h(`b.${look}`, { "aria-hidden": "true" }, mark2), ` ${text}`)),
           map.sampled && h("span", {}, "Only some of the deals are drawn.")
         )
       );
@@ -1031,14 +1031,14 @@
     return width * size / 100;
   }
   function wrap(text, width, size) {
-    const fits = (line) => widthOf(line.trimEnd(), size) <= width;
+    const fits = (line2) => widthOf(line2.trimEnd(), size) <= width;
     const words = [...text.match(/[^ -]*[ -]?/g) ?? []].filter(Boolean);
     const lines = [];
     for (const part of words.flatMap((word) => fits(word) ? [word] : [...word])) {
       if (lines.length && fits(lines.at(-1) + part)) lines[lines.length - 1] += part;
       else lines.push(part);
     }
-    return lines.map((line) => line.trimEnd());
+    return lines.map((line2) => line2.trimEnd());
   }
   function boxOf({ text, x, y, size, anchor }) {
     const width = widthOf(text, size);
@@ -1114,10 +1114,10 @@
     drop: "M0 -6v11M-4.5 1L0 5.5 4.5 1",
     slow: "M0 -6V0.5H5"
   };
-  function kindOf2(line) {
+  function kindOf2(line2) {
     return (
       /** @type {const} */
-      ["cut", "held", "entries", "drop"].find((kind) => line[kind]) ?? "slow"
+      ["cut", "held", "entries", "drop"].find((kind) => line2[kind]) ?? "slow"
     );
   }
   function faultSign(kind, { x, y }) {
@@ -1128,13 +1128,13 @@
       "li",
       {},
       s("svg", { viewBox: "-12 -12 24 24", "aria-hidden": "true" }, faultSign(kind, { x: 0, y: 0 })),
-      wordsOf(kind, lines.filter((line) => kindOf2(line) === kind))
+      wordsOf(kind, lines.filter((line2) => kindOf2(line2) === kind))
     ));
   }
   function wordsOf(kind, lines) {
     const range = (all) => [.../* @__PURE__ */ new Set([Math.min(...all), Math.max(...all)])].join(" to ");
-    if (kind === "drop") return `loses ${range(lines.map((line) => Math.round((line.drop ?? 0) * 100)))} % of the messages`;
-    if (kind === "slow") return `${range(lines.map((line) => line.slow ?? 0))} ms slower`;
+    if (kind === "drop") return `loses ${range(lines.map((line2) => Math.round((line2.drop ?? 0) * 100)))} % of the messages`;
+    if (kind === "slow") return `${range(lines.map((line2) => line2.slow ?? 0))} ms slower`;
     return { cut: "cut", held: "holds messages back", entries: "loses log entries" }[kind];
   }
 
@@ -1289,9 +1289,9 @@
       const [a, b] = [this.places[from], this.places[to2]];
       const size = Math.max(17, this.least);
       const start = arrows.length > 1 ? a : along(a, b, lost ? 0.7 : 0.5);
-      const around = ({ x, y }, r) => ({ left: x - r, right: x + r, top: y - r, bottom: y + r });
+      const around2 = ({ x, y }, r) => ({ left: x - r, right: x + r, top: y - r, bottom: y + r });
       const ends = lost ? arrows.map((m) => along(a, this.places[m.to], 0.5)) : [];
-      const taken = [...this.names, ...this.marks, ...this.places.map((p) => around(p, this.node + 4)), ...ends.map((p) => around(p, 10))];
+      const taken = [...this.names, ...this.marks, ...this.places.map((p) => around2(p, this.node + 4)), ...ends.map((p) => around2(p, 10))];
       const isShort = Math.hypot(b.x - a.x, b.y - a.y) < 1.5 * this.radius;
       for (const inwards of [0, 0.2, 0.35, 0.5, 0.65, 0.8, 1].slice(isShort ? 2 : 0)) {
         const { x, y } = along(start, { x: CENTRE, y: CENTRE }, inwards);
@@ -1438,23 +1438,23 @@
   }
   var Logs = class {
     /** If the run says what its entries are, each column names its move, and most of many nodes share a row. */
-    constructor(run) {
+    constructor(run, details) {
+      this.details = details;
       this.run = run;
       this.exact = run.entries.size > 0 || Boolean(run.live);
       this.back = 0;
       this.chosen = "";
       this.indexes = h("div.indexes");
       this.rows = h("ul");
-      this.told = h("p.log-told", { role: "status" });
       this.note = h("p.sub");
-      this.el = h(this.exact ? "div.logs.with-moves" : "div.logs", {}, this.indexes, this.rows, this.told, this.note);
+      this.el = h(this.exact ? "div.logs.with-moves" : "div.logs", {}, this.indexes, this.rows, this.note);
       new ResizeObserver(() => requestAnimationFrame(() => this.t !== void 0 && this.el.clientWidth && this.change({ width: this.el.clientWidth }))).observe(this.el);
     }
     show({ t: t12 }) {
       const { run } = this;
       const width = (this.width ||= this.el.clientWidth) || 700;
       const forBoxes = width < NARROW ? width : width - (this.exact ? NAMES_IN_LINE : NAMES);
-      const widths2 = [...run.entries.values()].flatMap(linesOf).map((line) => widthOf(line, 11) + 12);
+      const widths2 = [...run.entries.values()].flatMap(linesOf).map((line2) => widthOf(line2, 11) + 12);
       this.boxWidth = this.exact ? Math.ceil(Math.max(MOVE_BOX, ...widths2)) : BOX;
       const room = Math.max(Math.floor(forBoxes / this.boxWidth), this.exact ? 2 : 5);
       const logs = run.logsAt(t12);
@@ -1481,8 +1481,9 @@
       this.el.classList.toggle("stacked", width < NARROW);
       this.el.style.setProperty("--box", `${this.boxWidth}px`);
       this.recorded = run.record.slice(0, run.moves(t12)).filter(({ index }) => index >= first && index <= last);
+      this.steps = run.steps.filter(({ kind, index }) => kind === "move" && index >= first && index <= last);
       this.stops = /* @__PURE__ */ new Set();
-      this.words = "";
+      this.told = /* @__PURE__ */ new Map();
       this.named = this.namedTerms(machines, first, last);
       const turns = end > room && [turn("Earlier", room - 1, first > 1), turn("Later", 1 - room, last < end)];
       const head = [h("h2", {}, "The Raft logs"), turns || width >= NARROW && "Index"];
@@ -1495,7 +1496,7 @@
           m.snapshot >= first && this.bar(m, Math.min(m.snapshot, last) - first + 1)
         ]
       )));
-      setText(this.told, this.words);
+      if (this.told.has(this.chosen)) this.details.write(...this.told.get(this.chosen));
       const note = h(
         "span",
         {},
@@ -1577,6 +1578,7 @@
       const what = standIn ? "A stand-in for the last entry of the snapshot. It has only that entry's index and Raft term." : this.run.live && moves.map((move) => move.text).join(" ") || (entry?.text ?? "");
       const terms = moves.flatMap((move) => move.terms ?? []).map((words2) => `
 • ${words2}`).join("");
+      const rows = moves.length ? this.steps.filter((step) => step.index === index) : [];
       const label = `Entry ${index}, Raft term ${term}`;
       const title = who.length ? `${label}, by ${and(who)}` : label;
       const known = leftOver ? `It is not committed: ${name}'s snapshot stands for another entry at this index.` : index <= commit ? `${name} knows that it is committed.` : `${name} does not know whether it is committed.`;
@@ -1584,8 +1586,9 @@
         conflicts ? `${look}.conflicts` : look,
         `${c} ${index} ${term}`,
         isRefused ? `${title}, refused` : title,
-        `${label}. ${what} ${known}${terms}`,
-        content
+        rows.length ? `${label}. ${known}${terms}` : `${label}. ${what} ${known}${terms}`,
+        content,
+        rows
       );
     }
     /** bar returns a snapshot that is as wide as some boxes. */
@@ -1597,10 +1600,10 @@
     }
     /** button returns something to press, which then says the words. Of equal entries, the key Tab
         reaches only the first. */
-    button(look, key, label, words, content) {
+    button(look, key, label, words, content, rows = []) {
       const again = this.stops.has(label);
       this.stops.add(label);
-      if (key === this.chosen) this.words = words;
+      this.told.set(key, [rows, words]);
       return h(`button.${look}`, {
         type: "button",
         "data-key": key,
@@ -1611,8 +1614,12 @@
       }, content);
     }
     choose(key) {
-      this.change({ chosen: key === this.chosen ? "" : key });
-      if (this.chosen) this.told.scrollIntoView({ block: "nearest" });
+      if (key === this.chosen) return this.details.close();
+      this.details.show(...this.told.get(key), () => {
+        this.change({ chosen: "" });
+        if (document.activeElement.closest(".details-pane")) this.el.querySelector(`[data-key="${key}"]`)?.focus({ preventScroll: true });
+      });
+      this.change({ chosen: key });
     }
   };
   function areRefused(moves) {
@@ -1636,14 +1643,15 @@
   // sim/internal/web/machines.js
   var UNOBSERVED = "The nodes were not observed at this time, so their leader and their logs are not known.";
   var Machines = class {
-    /** seek is called with a step of the run. */
-    constructor(seek) {
+    /** seek is called with a step of the run. details is the pane that can replace the network. */
+    constructor(seek, details) {
+      this.details = details;
       this.seek = seek;
       this.event = h("p.machine-event");
       this.state = h("p.machine-state");
       this.picture = h("div.network");
       this.rest = h("div");
-      this.wires = h("div.wires", {}, h("div", {}, this.rest, this.event, this.state), this.picture);
+      this.wires = h("div.wires", {}, h("div", {}, this.rest, this.event, this.state), this.picture, details.el);
       this.el = h("section.card.machines", {}, this.wires);
     }
     /** setRun replaces the run. The next call of show draws it. */
@@ -1659,7 +1667,7 @@
       put(this.picture, this.network.svg, this.network.legend);
       this.wires.classList.toggle("wide", run.capitals.length > FEW);
       this.wires.classList.toggle("middle", run.capitals.length > 4 && run.capitals.length <= FEW);
-      this.logs = run.logs.length || run.live ? new Logs(run) : null;
+      this.logs = run.logs.length || run.live ? new Logs(run, this.details) : null;
       if (this.logs) this.logs.width = width;
       const keepers = run.capitals.length === 1 ? "1 node keeps" : `${run.capitals.length} nodes keep`;
       put(this.rest, this.logs?.el ?? h("h2", {}, `${keepers} the record`));
@@ -1767,12 +1775,132 @@
       if (now) this.frame = requestAnimationFrame(() => this.scrollTo(now.el));
     }
     /** @param {HTMLElement} line */
-    scrollTo(line) {
+    scrollTo(line2) {
       const { list } = this;
-      const hidden = line.offsetTop - list.scrollTop;
+      const hidden = line2.offsetTop - list.scrollTop;
       if (hidden < 0 || hidden > list.clientHeight - 40) list.scrollTop += hidden - list.clientHeight / 2;
     }
   };
+
+  // sim/internal/web/run/details.js
+  var Details = class {
+    /** @param {Run} run */
+    constructor(run) {
+      this.run = run;
+      this.step = void 0;
+      this.onleave = void 0;
+      this.opener = null;
+      this.slot = h("div.slot");
+      this.rows = h("div.told-rows", { role: "status" });
+      const close = h("button.btn.plain.close", { type: "button", "aria-label": "Close", onclick: () => this.close() }, "✕");
+      const onkeydown = (e) => e.key === "Escape" && this.close() && e.stopPropagation();
+      const props = { role: "group", "aria-label": "Details", tabindex: 0, hidden: true, onkeydown };
+      this.el = h("div.details-pane", props, close, this.slot, this.rows);
+    }
+    /**
+     * setRun replaces the run. Only a form stays open, since anything else was selected in the old run.
+     * @param {Run} run
+     */
+    setRun(run) {
+      this.run = run;
+      if (this.slot.firstChild) this.showStep(this.step);
+      else this.close();
+    }
+    /**
+     * mount opens the pane with a form. The form manages the focus.
+     * @param {HTMLElement} form
+     * @param {() => void} onleave is called after Escape or Close, or if something else is selected
+     */
+    mount(form, onleave) {
+      if (form.parentElement !== this.slot) {
+        this.clear();
+        put(this.slot, form);
+      }
+      this.onleave = onleave;
+      this.setOpen(true);
+    }
+    /** unmount closes the pane if it has a form, without calling onleave. */
+    unmount() {
+      if (!this.slot.firstChild) return;
+      this.onleave = void 0;
+      this.close();
+    }
+    /**
+     * showStep shows, below the form, what a step of the script did.
+     * @param {number | undefined} index
+     */
+    showStep(index) {
+      this.step = index;
+      const { marks, spans } = this.run.course;
+      const isOwn = (one) => index !== void 0 && one.step?.index === index;
+      const faults = spans.filter((span) => span.lanes && isOwn(span));
+      this.write([...marks.filter(isOwn).map(rowOfMark), ...faults.flatMap((span) => rowsOfFault(this.run, span))]);
+    }
+    /**
+     * show opens the pane with some rows, and gives it the focus.
+     * @param {Row[]} rows
+     * @param {string} [note] stands below them
+     * @param {() => void} [onleave]
+     */
+    show(rows, note, onleave) {
+      this.clear();
+      this.opener = /** @type {HTMLElement} */
+      document.activeElement;
+      this.onleave = onleave;
+      this.setOpen(true);
+      this.write(rows, note);
+      this.el.focus({ preventScroll: true });
+      this.el.scrollIntoView({ block: "nearest" });
+    }
+    /**
+     * @param {Row[]} rows
+     * @param {string} [note]
+     */
+    write(rows, note) {
+      const items = [...new Set(rows)].sort((a, b) => a.at - b.at).map((row) => itemOf(row, this.run));
+      put(this.rows, items.length > 0 && h("ul", {}, items), note && h("p.log-told", {}, note));
+    }
+    /** close says whether the pane was open. */
+    close() {
+      if (this.el.hidden) return false;
+      if (this.el.contains(document.activeElement)) this.opener?.focus();
+      this.clear();
+      this.setOpen(false);
+      return true;
+    }
+    clear() {
+      const { onleave } = this;
+      this.onleave = this.step = void 0;
+      this.opener = null;
+      onleave?.();
+      put(this.slot);
+      put(this.rows);
+    }
+    /** @param {boolean} isOpen */
+    setOpen(isOpen) {
+      this.el.hidden = !isOpen;
+      this.el.parentElement?.classList.toggle("with-details", isOpen);
+      this.el.parentElement?.classList.toggle("with-form", Boolean(this.slot.firstChild));
+    }
+  };
+  function rowOfMark({ told, at: at3, text }) {
+    return told ?? { at: at3, text: text ?? "" };
+  }
+  function rowsOfFault(run, { told, from, to: to2, open, lanes = [], words }) {
+    if (told) return run.steps.filter((step) => told.includes(step.id));
+    const until = open ? "" : `, until ${when(to2, run)}`;
+    return [{ at: from, text: `${lanes.map((c) => run.name(c)).join(", ")}: ${words[0]}${until}.`, machine: true }];
+  }
+  function itemOf({ at: at3, index, yes, text, lines = [], machine }, run) {
+    const cells = [when(at3, run), !run.political && index && `index ${index}`, yes && `consents: ${yes}`];
+    return h(
+      machine ? "li.technical" : "li",
+      {},
+      h("p.sub", {}, cells.filter(Boolean).join(" · ")),
+      h("p", {}, text),
+      lines.map((line2) => h("p.line", {}, line2.text))
+    );
+  }
 
   // sim/internal/web/run/head.js
   var SIZES = [
@@ -2016,9 +2144,9 @@
   var TROUBLES = { crash: "down", wipe: "wiped", partition: "apart", isolate: "apart" };
   var isUnfolded = (run, chosen, plan) => plan === chosen || run.plans.size <= 2;
   function marksOf(run, plan) {
-    const hasNoBar = (mark) => !run.plans.has(mark.plan);
-    const isHindered = (mark) => mark.refused || mark.kind !== "move";
-    return run.course.marks.filter((mark) => isHindered(mark) || isUnfolded(run, plan, mark.plan) || hasNoBar(mark));
+    const hasNoBar = (mark2) => !run.plans.has(mark2.plan);
+    const isHindered = (mark2) => mark2.refused || mark2.kind !== "move";
+    return run.course.marks.filter((mark2) => isHindered(mark2) || isUnfolded(run, plan, mark2.plan) || hasNoBar(mark2));
   }
   function deadlinesOf(run, plan) {
     const last = run.live ? run.end : Infinity;
@@ -2051,9 +2179,9 @@
   function spread(ranked, axis, ends) {
     const most = Math.max(Math.floor((axis.right - axis.left) / PITCH), 1);
     const placed = [];
-    for (const { mark, rank: rank2, before } of ranked.toSorted((a, b) => a.mark.at - b.mark.at)) {
+    for (const { mark: mark2, rank: rank2, before } of ranked.toSorted((a, b) => a.mark.at - b.mark.at)) {
       const last = placed.at(-1);
-      const exact = axis.xOf(mark.at);
+      const exact = axis.xOf(mark2.at);
       const least = (last?.x ?? -Infinity) + PITCH;
       let x = Math.max(exact, least);
       for (const end of ends) {
@@ -2062,11 +2190,11 @@
       }
       const hasRoom = x - exact <= FARTHEST && placed.length < most;
       if (hasRoom || !last) {
-        placed.push({ mark, rank: rank2, x, more: 0, before });
+        placed.push({ mark: mark2, rank: rank2, x, others: [], before });
         continue;
       }
-      last.more++;
-      if (rank2 > last.rank) Object.assign(last, { mark, rank: rank2, before });
+      last.others.push(rank2 > last.rank ? last.mark : mark2);
+      if (rank2 > last.rank) Object.assign(last, { mark: mark2, rank: rank2, before });
     }
     let limit = axis.right;
     for (const one of placed.toReversed()) {
@@ -2101,6 +2229,11 @@
     const list = h("ul.provisions", {}, provisions.map((words) => h("li", {}, words)));
     return h("div", {}, terms, h("div.sub", {}, "Provisions"), list);
   }
+  function around(box, marks) {
+    const holes = marks.map((mark2) => mark2.box).filter((other) => crosses(box, other)).map(({ left, top, right, bottom }) => `M${left - box.left} ${top - box.top}h${right - left}v${bottom - top}h${left - right}z`);
+    const withOutline = `M-6 -6H${box.right - box.left + 6}V${box.bottom - box.top + 6}H-6z`;
+    return holes.length ? `path(evenodd, "${withOutline}${holes.join("")}")` : "";
+  }
   var Texts = class {
     /** @param {boolean} hasBar false if another page takes the clicks on the bar */
     constructor(hasBar) {
@@ -2118,7 +2251,7 @@
      * @param {Run} run
      * @param {Geometry} geometry
      */
-    draw(run, { spans, bands, values, width }) {
+    draw(run, { spans, bands, values, marks, width }) {
       const parts = spans.filter(({ span, box }) => this.hasBar && span.plan && box.right > box.left);
       const all = [...parts, ...bands, ...values.filter(({ box }) => box.right > box.left)];
       all.forEach(({ span, lane, box, name }, i) => {
@@ -2128,6 +2261,7 @@
         button.setAttribute("aria-label", name ? `${name}. ${title}` : title);
         button.title = name ?? "";
         place(button, box);
+        button.style.clipPath = around(box, marks);
         button.onclick = () => {
           button.focus();
           put(this.card, h("b", {}, title), articlesOf(run, span));
@@ -4909,7 +5043,7 @@
   }
   function legend(run) {
     const lane = (name, words) => h("li", {}, h(`i.lane-key.${name}`, { "aria-hidden": "true" }), words);
-    const mark = (kind) => {
+    const mark2 = (kind) => {
       const canvas = h("canvas.mark", { "aria-hidden": "true", "data-mark": kind, width: 36, height: 36 });
       return h("li", {}, canvas, MARK_WORDS[kind]);
     };
@@ -4922,7 +5056,7 @@
         h("summary", {}, "How to read this picture"),
         h("p", {}, "Long periods are drawn shorter than they are."),
         h("ul", {}, bars),
-        h("ul", {}, [...moves, "other"].map(mark))
+        h("ul", {}, [...moves, "other"].map(mark2))
       );
     }
     return h(
@@ -4951,7 +5085,7 @@
         lane("quiet", "heartbeat, commit notice"),
         lane("lost", "lost")
       ),
-      h("ul", {}, [...moves, "fault", "mended", "election", "waiting", "other"].map(mark))
+      h("ul", {}, [...moves, "fault", "mended", "election", "waiting", "other"].map(mark2))
     );
   }
 
@@ -5160,12 +5294,12 @@
     const rows = /* @__PURE__ */ new Map();
     for (const c of all) {
       const answer = last.parties.find(({ id }) => id === run.capitals[c].id)?.word;
-      const own = marks.filter((mark) => mark.lane === c);
+      const own = marks.filter((mark2) => mark2.lane === c);
       const spans = run.course.spans.filter((span) => span.lanes?.includes(c));
       const ofNode = [...spans, ...run.course.bands.filter((band) => band.lane === c)].map(({ from, to: to2, words }) => [from, to2, words]);
       if (!answer && !own.length && !ofNode.length) continue;
-      const isUsual = own.every((mark) => mark.kind === "move" && USUAL.includes(mark.verb ?? "") && !mark.conditional && !mark.refused);
-      const key = isUsual ? JSON.stringify([answer, ofNode, own.map((mark) => `${mark.verb} ${mark.plan} ${mark.words}`).sort()]) : c;
+      const isUsual = own.every((mark2) => mark2.kind === "move" && USUAL.includes(mark2.verb ?? "") && !mark2.conditional && !mark2.refused);
+      const key = isUsual ? JSON.stringify([answer, ofNode, own.map((mark2) => `${mark2.verb} ${mark2.plan} ${mark2.words}`).sort()]) : c;
       rows.set(key, [...rows.get(key) ?? [], c]);
     }
     return [...rows.values()];
@@ -5404,7 +5538,7 @@
       if (span.step?.index === step) return [{ x: Math.min(box.left + MARK, box.right), y }];
       return span.endStep?.index === step ? [{ x: box.right, y }] : [];
     });
-    return [...marks.filter(({ mark }) => mark.step?.index === step && mark.kind !== "arrival"), ...edges];
+    return [...marks.filter(({ mark: mark2 }) => mark2.step?.index === step && mark2.kind !== "arrival"), ...edges];
   }
   function arrow2(from, to2) {
     const bow = Math.abs(from.y - to2.y) < MARK ? BOW : 0;
@@ -5659,9 +5793,9 @@
       for (const { at: at3, x, isUnused } of deadlines) {
         if (!isUnused) this.drawDeadline(x, phases.some((span) => !span.open && span.to === at3));
       }
-      const marks = marksOf(run, frame.plan).filter((mark) => frame.reaches(mark.at));
-      for (const { plan: plan2, bar } of frame.blocks) this.placeMarks(void 0, bar.top + BAR2 / 2, marks.filter((mark) => mark.lane < 0 && mark.plan === plan2));
-      for (const lane of frame.lanes) this.placeMarks(lane, lane.y, marks.filter((mark) => lane.capitals.includes(mark.lane)));
+      const marks = marksOf(run, frame.plan).filter((mark2) => frame.reaches(mark2.at));
+      for (const { plan: plan2, bar } of frame.blocks) this.placeMarks(void 0, bar.top + BAR2 / 2, marks.filter((mark2) => mark2.lane < 0 && mark2.plan === plan2));
+      for (const lane of frame.lanes) this.placeMarks(lane, lane.y, marks.filter((mark2) => lane.capitals.includes(mark2.lane)));
       const stakes = new Stakes(this);
       this.drawTies();
       this.shapes.push(...reactionsOf(this.marks, this.spans));
@@ -5858,37 +5992,38 @@
     placeMarks(lane, y, marks) {
       const faults = this.spans.filter(({ span, box }) => span.kind in TROUBLES && box.top < y && y < box.bottom);
       const ends = faults.flatMap(({ box }) => endsOf(box));
-      const ranked = marks.map((mark) => {
-        const caused = faults.find(({ span }) => span.step && mark.setsOff?.includes(span.step.index));
-        return { mark, rank: this.rankOf(mark), before: caused ? endsOf(caused.box)[0] : Infinity };
+      const ranked = marks.map((mark2) => {
+        const caused = faults.find(({ span }) => span.step && mark2.setsOff?.includes(span.step.index));
+        return { mark: mark2, rank: this.rankOf(mark2), before: caused ? endsOf(caused.box)[0] : Infinity };
       });
       const groups = [];
-      for (const { mark, rank: rank2, x, more } of spread(ranked, this.frame, ends)) {
+      for (const { mark: mark2, rank: rank2, x, others } of spread(ranked, this.frame, ends)) {
         const box = { left: x - MARK, right: x + MARK, top: y - MARK, bottom: y + MARK };
-        const placed = { mark, lane, x, y, box, rank: rank2, more, el: this.drawMark(mark, x, y, more) };
+        const placed = { mark: mark2, lane, x, y, box, rank: rank2, others, el: this.drawMark(mark2, x, y, others.length) };
         if (!groups.length || !areAlike(this.marks[this.marks.length - 1], placed)) groups.push([]);
         groups[groups.length - 1].push(placed);
         this.marks.push(placed);
-        if (mark.kind === "waiting" && !mark.givenUp) this.drawWait(placed);
+        if (mark2.kind === "waiting" && !mark2.givenUp) this.drawWait(placed);
       }
       for (const group of groups) this.nameMark(group[0], group.length);
     }
     /** @param {PlacedMark} placed */
-    drawWait({ mark, x, y }) {
-      const end = mark.open ? this.frame.right : this.frame.xOf(mark.to ?? mark.at);
-      this.shapes.push(s(`path.waits.${lookOf(mark)}`, { d: `M${x} ${y + MARK + 1}H${end}` }));
+    drawWait({ mark: mark2, x, y }) {
+      const end = mark2.open ? this.frame.right : this.frame.xOf(mark2.to ?? mark2.at);
+      this.shapes.push(s(`path.waits.${lookOf(mark2)}`, { d: `M${x} ${y + MARK + 1}H${end}` }));
     }
     /**
      * nameMark writes what a mark is, and what it is about if there is room: beside it or, in a high row, below or above it.
      * @param {PlacedMark} placed
      * @param {number} alike how many marks of its kind begin with it, side by side
      */
-    nameMark({ mark, lane, x, y, rank: rank2, more }, alike) {
-      const own = more ? [`and ${more} more`, `+${more}`] : mark.words;
+    nameMark({ mark: mark2, lane, x, y, rank: rank2, others }, alike) {
+      const more = others.length;
+      const own = more ? [`and ${more} more`, `+${more}`] : mark2.words;
       if (!lane) return this.label(RANK.usual, "of-phase", own.map((text) => ({ text, x: x + MARK + 3, y: y + 5 })));
       const plain = alike > 1 && lane.capitals.length === 1 ? [`${own.at(-1)} (${alike})`] : own;
-      const title = this.run.plans.get(mark.plan)?.at(Infinity).title ?? mark.plan;
-      const isAside = this.isAside(mark);
+      const title = this.run.plans.get(mark2.plan)?.at(Infinity).title ?? mark2.plan;
+      const isAside = this.isAside(mark2);
       const named = plain.map((text) => `${text} · ${title}`);
       const texts = isAside ? [...named, `${plain.at(-1)} (other plan)`] : plain;
       const hasRoomBelow = lane.box.bottom - y >= 17 && !this.frame.namesAbove && rank2 >= RANK.text;
@@ -5901,7 +6036,7 @@
       const before = texts.map((text) => ({ text, x: x - MARK - 3, y: y - 6, anchor: "end" }));
       const previous = this.marks.findLast((other) => other.y === y && other.x < x - 5 * MARK)?.x ?? -Infinity;
       const staysClear = (form) => !form.anchor || form.x - widthOf(form.text, PLAIN) > previous;
-      const hasNeighbour = mark.refused && this.marks.some((other) => other.y === y && other.x > x && other.x < x + 5 * MARK);
+      const hasNeighbour = mark2.refused && this.marks.some((other) => other.y === y && other.x > x && other.x < x + 5 * MARK);
       const leftward = hasNeighbour && hasRoomAbove ? texts.map((text) => ({ text, x: x + 4, y: y - 12, anchor: "end" })) : [];
       const places = [...leftward, ...[...forms, ...before].filter(staysClear)];
       const isPlain = rank2 === RANK.usual && this.frame.lanes.length > FEW_ROWS;
@@ -5927,15 +6062,15 @@
       }
     }
     /** @param {Mark} mark */
-    rankOf(mark) {
+    rankOf(mark2) {
       const { plan } = this;
-      const isHindered = mark.kind === "waiting" || mark.kind === "arrival";
-      const id = this.run.capitals[mark.lane]?.id;
+      const isHindered = mark2.kind === "waiting" || mark2.kind === "arrival";
+      const id = this.run.capitals[mark2.lane]?.id;
       const isKeptOut = isHindered && plan?.parties.some((party) => party.id === id && party.sign === "fault");
-      if (isKeptOut || mark.decides) return RANK.deciding;
-      const look = lookOf(mark);
+      if (isKeptOut || mark2.decides) return RANK.deciding;
+      const look = lookOf(mark2);
       if (isHindered || look === "object" || look === "condition") return RANK.no;
-      return look === "text" || mark.refused ? RANK.text : RANK.usual;
+      return look === "text" || mark2.refused ? RANK.text : RANK.usual;
     }
     /**
      * drawMark draws a mark. As in the answers, a no is square.
@@ -5944,25 +6079,30 @@
      * @param {number} y
      * @param {number} more for how many others it stands
      */
-    drawMark(mark, x, y, more) {
-      const kind = lookOf(mark);
-      const r = GLYPHS2[kind] ? MARK : MARK - 3;
-      const follows = mark.policy || ["arrival", "violation", "extension"].includes(mark.kind);
-      const isStruck = mark.refused || mark.givenUp || mark.kind === "dropped";
-      const row = `${when(mark.at, this.run)} · ${mark.text ?? mark.told?.text}${more ? ` (and ${more} more)` : ""}`;
-      const title = [row, ...(mark.told?.lines ?? []).map((line) => line.text)].join("\n");
+    drawMark(mark2, x, y, more) {
+      const kind = lookOf(mark2);
+      const follows = mark2.policy || ["arrival", "violation", "extension"].includes(mark2.kind);
+      const isStruck = mark2.refused || mark2.givenUp || mark2.kind === "dropped";
+      const row = `${when(mark2.at, this.run)} · ${mark2.text ?? mark2.told?.text}${more ? ` (and ${more} more)` : ""}`;
+      const title = [row, ...(mark2.told?.lines ?? []).map((line2) => line2.text)].join("\n");
       return s(
-        `g.move.${kind}${follows ? ".hollow" : ""}${this.isAside(mark) ? ".aside" : ""}`,
+        `g.move.${kind}${follows ? ".hollow" : ""}${this.isAside(mark2) ? ".aside" : ""}`,
         { transform: `translate(${x} ${y})` },
         s("title", {}, title),
-        s("rect", { x: -r, y: -r, width: 2 * r, height: 2 * r, rx: kind === "object" ? 3 : r }),
-        GLYPHS2[kind] && s("path", { d: GLYPHS2[kind] }),
-        isStruck && s("line", { x1: -11, y1: 7, x2: 11, y2: -7 })
+        shapeOf(kind, isStruck)
       );
     }
   };
+  function shapeOf(kind, isStruck) {
+    const r = GLYPHS2[kind] ? MARK : MARK - 3;
+    return [
+      s("rect", { x: -r, y: -r, width: 2 * r, height: 2 * r, rx: kind === "object" ? 3 : r }),
+      GLYPHS2[kind] && s("path", { d: GLYPHS2[kind] }),
+      isStruck && s("line", { x1: -11, y1: 7, x2: 11, y2: -7 })
+    ];
+  }
   function areAlike(a, b) {
-    const arePlain = [a, b].every(({ rank: rank2, more }) => rank2 === RANK.usual && !more);
+    const arePlain = [a, b].every(({ rank: rank2, others }) => rank2 === RANK.usual && !others.length);
     return arePlain && a.mark.words.at(-1) === b.mark.words.at(-1) && a.mark.plan === b.mark.plan && b.x - a.x < 5 * MARK;
   }
   function within({ left, right }, y, texts, prefersEnd) {
@@ -5977,6 +6117,99 @@
     if (holdsBack) return "abstain";
     if (kind === "fault") return "of-node";
     return conditional ? "condition" : kindOf({ verb });
+  }
+
+  // sim/internal/web/dialog.js
+  function dialog(title, ...content) {
+    const el = h(
+      "dialog",
+      { "aria-labelledby": "dialog-title", onclose: () => el.remove(), onclick: (e) => e.target === el && el.close() },
+      h("div.inside", {}, h("header", { role: "none" }, h("h2", { id: "dialog-title" }, title), h("button.btn", { type: "button", onclick: () => el.close() }, "Close")), content)
+    );
+    document.body.append(el);
+    el.showModal();
+    return el;
+  }
+
+  // sim/internal/web/run/help.js
+  var sample = (shape) => s("svg", { width: 40, height: 20, viewBox: "-20 -10 40 20", "aria-hidden": "true" }, shape);
+  var mark = (kind, look = "", isStruck = false) => sample(s(`g.move.${kind}${look}`, {}, shapeOf(kind, isStruck)));
+  var area = (look) => sample(s(`rect.${look}`, { x: -18, y: -8, width: 36, height: 16, rx: 2 }));
+  var line = (look, d = "M-18 0h36") => sample(s(`path.${look}`, { d }));
+  function keysOfMoves() {
+    return [
+      [mark("text"), "A proposal or an amendment"],
+      [mark("consent"), "A consent"],
+      [mark("condition"), "A consent with a condition"],
+      [mark("object"), "A veto, an objection or a violation"],
+      [mark("abstain"), "An abstention, or something withheld or taken back"],
+      [mark("pledge"), "A pledge or an extension"],
+      [mark("other"), "Another move, such as a statement"],
+      [mark("consent", ".hollow"), "A delayed or automatic move"],
+      [mark("consent", "", true), "A move that was refused or given up"],
+      [line("decision", "M0 -10v20"), "A deadline"],
+      [area("phase.open"), "The vote is open"],
+      [area("phase.adopted"), "The plan is adopted, but not in force"],
+      [area("phase.in-force"), "The plan is in force"],
+      [area("phase.failed"), "The plan has failed"],
+      [area("phase.over"), "The plan has ended otherwise"],
+      ["vetoed", "A veto ended the vote at once"],
+      ["rejected", "The vote closed, and objections or vetoes kept the plan from passing"],
+      ["lapsed", "The deadline passed without enough answers"]
+    ];
+  }
+  function keysOfNodes() {
+    return [
+      [line("leads"), "The node is the Raft leader"],
+      [mark("of-node"), "The node times out, or is made the leader"],
+      [line("waits"), "A move waits to be recorded"],
+      [area("copy"), "The node is behind: its copy of the plan is out of date"],
+      [area("trouble.down"), "The node is down"],
+      [area("trouble.wiped"), "The node is down, and has lost its disk"],
+      [area("trouble.apart"), "A network partition cuts the node off"],
+      [area("trouble.link.of-cut"), "A link is cut"],
+      [area("trouble.link"), "A link is slow, lossy or held"],
+      [area("trouble.stalled"), "The node has no quorum or no leader"],
+      [area("unobserved"), "The live page was not observing the nodes"]
+    ];
+  }
+  function keysOfLogs() {
+    return [
+      [[2, 3].map((term) => h(`i.box.sure.term-${term}`)), "The node knows that the entry is committed. The colour shows its Raft term."],
+      [h("i.box.term-2"), "The node has stored the entry, but does not know whether it is committed"],
+      [h("i.box.of-refused"), "The voting rules refused the entry's move"],
+      [h("i.box.conflicts.term-2"), "The node is behind: another node has a different entry at this index"],
+      [h("i.box.replaced", {}, h("s", {}, "2")), "The entry replaced one of Raft term 2"],
+      [h("i.box.left-over"), "The entry was never committed, but remains below a snapshot"],
+      ["term 2", "A Raft term: the number of an election. It is unrelated to the terms of a plan."],
+      ["commit 9", "The node's commit index. A node that is down has lost it, since it is only in memory."],
+      ["config", "The list of the nodes that vote in Raft"],
+      ["charter", "The list of the capitals and their voting rules"],
+      ["no-op", "A new leader's empty entry, which commits all earlier entries"],
+      ["barrier", "An empty entry with which the leader waits until it has applied all earlier entries"],
+      ["pre-vote", "The node asks whether it could win a Raft election, before it starts one"],
+      ["Raft non-voter", "The node copies the log, but does not count towards a quorum"]
+    ];
+  }
+  function legend2(title, look, keys) {
+    return [h("h3", {}, title), h(`ul.legend-keys.${look}`, {}, keys.map(([key, meaning]) => h("li", {}, h("b", {}, key), meaning)))];
+  }
+  function showHelp(run, more = []) {
+    const instructions = [
+      ...more,
+      `Click ${run.political ? "a move" : "a move, a fault or a log entry"} for its details, or use Tab and Enter. Escape closes them.`,
+      "Click the timeline to go to that time. The arrow keys go back and forward, and Space plays the run.",
+      "Click a term's value for the text of that version, an answer for its reason, and a plan's name for all its moves.",
+      "The time axis is not to scale: quiet periods are shortened."
+    ];
+    const ofNodes = !run.political && [legend2("Nodes", "timeline", keysOfNodes()), legend2("Raft logs", "logs", keysOfLogs())];
+    dialog("Help", h(
+      "div.run-view.run-help",
+      {},
+      h("ul.instructions", {}, instructions.map((text) => h("li", {}, text))),
+      legend2("Moves and votes", "timeline", keysOfMoves()),
+      ofNodes
+    ));
   }
 
   // sim/internal/web/run/planlist.js
@@ -6009,8 +6242,32 @@
     }
   };
 
-  // sim/internal/web/run/timeline.js
+  // sim/internal/web/run/targets.js
   var NEAR = 12;
+  function targetsOf(run, { marks, spans }) {
+    const moves = marks.map(({ mark: mark2, others, box }) => {
+      const halves = run.course.marks.filter((other) => mark2.wait && other.wait === mark2.wait);
+      return { box, rows: [mark2, ...halves, ...others].map(rowOfMark), at: mark2.at, told: mark2.told, isMark: true };
+    });
+    const faults = spans.filter(({ span, lane }) => lane && span.kind !== "leader");
+    return [...moves, ...faults.map(({ span, box }) => ({ box, rows: rowsOfFault(run, span), at: span.from }))].sort((a, b) => a.at - b.at);
+  }
+  function targetAt(targets, x, y) {
+    const distance2 = ({ box }) => Math.hypot((box.left + box.right) / 2 - x, (box.top + box.bottom) / 2 - y);
+    const [nearest] = targets.filter((one) => one.isMark && distance2(one) < NEAR).sort((a, b) => distance2(a) - distance2(b));
+    return nearest ?? targets.find(({ box }) => box.left - 2 <= x && x <= box.right + 4 && box.top <= y && y <= box.bottom);
+  }
+  function drawButtons(el, run, targets, select) {
+    targets.forEach((target, i) => {
+      const button = el.children[i] ?? el.appendChild(h("button.selects", { type: "button" }));
+      button.setAttribute("aria-label", `${when(target.at, run)}: ${target.rows[0].text}`);
+      button.onclick = () => select(target);
+      place(button, target.box);
+    });
+    for (const button of [...el.children].slice(targets.length)) button.remove();
+  }
+
+  // sim/internal/web/run/timeline.js
   var STRIP = 46;
   function pattern(id, d) {
     return s(
@@ -6024,7 +6281,8 @@
     /**
      * @param {Run} run
      * @param {{seek: (to: {step?: number, x?: number}) => void, explain: (words: string) => void,
-     *   choose: (plan: string) => void, ondraw?: (geometry?: Geometry) => void}} hooks see Lanes
+     *   choose: (plan: string) => void, ondraw?: (geometry?: Geometry) => void,
+     *   details: import("./details.js").Details, hint?: string, help?: string[]}} hooks see Lanes
      */
     constructor(run, hooks) {
       this.run = run;
@@ -6046,33 +6304,22 @@
         this.now
       );
       this.overlay = h("div.overlay");
+      this.buttons = h("div");
       this.answers = new Answers();
       this.texts = new Texts(!hooks.ondraw);
       this.planList = new PlanList(hooks.choose);
       this.states = [];
-      this.plot = h("div.plot", { tabindex: -1 }, this.svg, this.planList.el, this.texts.el, this.overlay, this.answers.el);
+      this.plot = h("div.plot", { tabindex: -1 }, this.svg, this.planList.el, this.texts.el, this.buttons, this.overlay, this.answers.el);
       this.isUnfolded = false;
       this.folded = h("button.link.unfold", { type: "button", hidden: true, onclick: () => this.unfold() });
-      this.legend = h("span", {}, " · ● a step of the script  ○ a delayed or automatic move");
-      this.hint = h("span", {}, run.still ? "Click a moment to go there. " : "Click a moment to see the nodes then. ");
-      this.shortened = h("span", {}, " · Not to scale.");
-      this.copies = h("span", {}, " · Yellow: that node is behind");
-      this.unobserved = h("span", {}, " · Grey area: the nodes were not observed");
-      this.elsewhere = h("span", {}, " · Click a plan for all its moves");
+      const hint = run.still ? "Click the timeline to go to that time." : "Click the timeline to see the logs at that time.";
+      this.hint = h("span", {}, hooks.hint ?? hint);
+      const onclick = () => showHelp(this.run, hooks.help);
+      const help = h("button.link.opens-help", { type: "button", "aria-haspopup": "dialog", onclick }, "Help");
+      this.shortened = h("span", {}, "Not to scale.");
       this.switch = h("button.link", { type: "button", onclick: () => this.toggle() });
       this.detailed = h("div", { hidden: true });
-      this.foot = h(
-        "p.sub",
-        {},
-        this.folded,
-        this.hint,
-        this.switch,
-        this.elsewhere,
-        this.copies,
-        this.unobserved,
-        this.legend,
-        this.shortened
-      );
+      this.foot = h("p.sub", {}, this.hint, this.shortened, this.folded, this.switch, help);
       this.el = h("section.card.timeline", {}, h("h2.sr", {}, "Timeline"), this.plot, this.detailed, this.foot);
       this.labelSwitch();
       this.observer = new ResizeObserver(() => requestAnimationFrame(() => this.resized()));
@@ -6110,8 +6357,7 @@
       this.detailed.hidden = !this.detailed.hidden;
       this.plot.hidden = !this.detailed.hidden;
       this.fillDetailed();
-      this.elsewhere.hidden = this.copies.hidden = this.shortened.hidden = this.legend.hidden = this.folded.hidden = true;
-      this.unobserved.hidden = true;
+      this.shortened.hidden = this.folded.hidden = true;
       this.drawing = void 0;
       if (this.plot.hidden) this.hooks.ondraw?.(void 0);
       if (this.moment) this.show(this.moment, this.plan, this.states);
@@ -6162,16 +6408,23 @@
       const drawing = this.drawing = new Drawing(this.run, this.frame);
       this.svg.setAttribute("height", this.frame.height);
       this.shortened.hidden = !this.frame.isNarrow;
-      this.legend.hidden = !drawing.marks.some(({ mark }) => mark.policy || mark.kind === "arrival");
       this.folded.hidden = !this.frame.folded;
       setText(this.folded, `Show all ${this.run.capitals.length} capitals`);
       put(this.picture, drawing.elements);
       this.texts.draw(this.run, drawing.geometry);
-      this.elsewhere.hidden = this.frame.blocks.length <= 2;
-      this.unobserved.hidden = !drawing.hasUnobserved;
-      this.copies.hidden = !drawing.bands.length;
+      if (!this.hooks.ondraw) drawButtons(this.buttons, this.run, targetsOf(this.run, drawing.geometry), (one) => this.select(one));
       this.hooks.ondraw?.(drawing.geometry);
       return drawing;
+    }
+    /**
+     * select goes to a move or a fault, and shows its details.
+     * @param {import("./targets.js").Target} target
+     * @param {number} at
+     */
+    select(target, at3 = target.at) {
+      const { run, hooks } = this;
+      hooks.seek(target.told ? { step: run.steps.indexOf(target.told) } : { x: run.axis.xOfScenario(at3) });
+      hooks.details.show(target.rows);
     }
     /** @param {MouseEvent} e */
     click(e) {
@@ -6179,12 +6432,12 @@
       if (!geometry) return;
       const { left, top } = this.svg.getBoundingClientRect();
       const [x, y] = [e.clientX - left, e.clientY - top];
-      const distance2 = (place2) => Math.hypot(place2.x - x, place2.y - y);
-      const [nearest] = geometry.marks.filter((one) => one.mark.told && distance2(one) < NEAR).sort((a, b) => distance2(a) - distance2(b));
+      const target = targetAt(targetsOf(run, geometry), x, y);
       const at3 = geometry.timeAt(x);
       const isOnGroup = geometry.lanes.some((lane) => lane.capitals.length > 1 && lane.box.top <= y && y <= lane.box.bottom);
-      if (isOnGroup && !nearest) this.unfold();
-      else if (nearest) this.hooks.seek({ step: run.steps.indexOf(nearest.mark.told) });
+      if (target) return this.select(target, target.isMark ? target.at : at3);
+      this.hooks.details.close();
+      if (isOnGroup) this.unfold();
       else if (x < geometry.left) this.hooks.seek({ step: -1 });
       else this.hooks.seek(at3 >= run.moment(Infinity).s ? { step: Infinity } : { x: run.axis.xOfScenario(at3) });
     }
@@ -6197,7 +6450,7 @@
      * @param {Hooks} hooks
      */
     constructor(run, hooks) {
-      const { seek, speak, ondraw } = hooks;
+      const { seek, speak, ondraw, hint, help } = hooks;
       this.run = run;
       this.hooks = hooks;
       this.chosen = "";
@@ -6210,8 +6463,9 @@
         this.chosen = this.chosen === plan && !ondraw ? "" : plan;
         this.redraw();
       };
-      this.timeline = new Timeline(run, { explain: speak, seek: (to2) => this.seekTo(to2), choose, ondraw });
-      this.machines = run.political ? void 0 : new Machines(seek);
+      const details = this.details = new Details(run);
+      this.timeline = new Timeline(run, { explain: speak, seek: (to2) => this.seekTo(to2), choose, ondraw, details, hint, help });
+      this.machines = run.political ? void 0 : new Machines(seek, details);
       this.notice = this.machines && hooks.noticeOf?.(run);
       this.story = new Story(hooks.goTo);
       this.why = h("section.reasons");
@@ -6231,7 +6485,7 @@
         this.notice?.el,
         this.head.el,
         this.timeline.el,
-        this.machines?.el,
+        this.machines?.el ?? details.el,
         this.warnings,
         !hasLogs && this.ofMachines,
         this.background,
@@ -6250,6 +6504,7 @@
       this.el.setAttribute("aria-label", run.label || run.title);
       this.head.setRun(run);
       this.timeline.setRun(run);
+      this.details.setRun(run);
       this.fill();
     }
     /** pin keeps the plan that is drawn, since a hand is on its picture. */
@@ -6273,12 +6528,12 @@
       put(this.background, this.talks.map((talks) => talks.el), about2);
       const warnings = run.ending?.warnings ?? [];
       this.warnings.hidden = !warnings.length;
-      put(this.warnings, h("strong", {}, "Not as the file says"), h("ul", {}, warnings.map(warningItem)));
+      put(this.warnings, h("strong", {}, "Warnings"), h("ul", {}, warnings.map(warningItem)));
       put(this.verdicts, run.ending && verdicts(run.ending));
       if (!this.machines) return;
       this.record?.dispose();
       this.record = new Record(run, { seek: (to2) => hooks.seek(run.stepOfMove(to2.move)), first: hooks.first });
-      put(this.did, run.ending?.machines.map((line) => h("li", {}, line.text)));
+      put(this.did, run.ending?.machines.map((line2) => h("li", {}, line2.text)));
       put(this.ofMachines, this.did, this.record.el);
       this.machines.setRun(run);
     }
@@ -6386,7 +6641,7 @@
         this.why,
         articles && [h("h2", {}, `Version ${plan.version}`), articles],
         lines.length > 0 && h("h2", {}, "In detail"),
-        h("ul", {}, lines.map((line) => h(line.machine ? "li.technical" : "li", {}, line.text))),
+        h("ul", {}, lines.map((line2) => h(line2.machine ? "li.technical" : "li", {}, line2.text))),
         table2(plan?.steps ?? [])
       );
     }
@@ -6401,8 +6656,8 @@
       h("tbody", {}, rows.map((row) => h("tr", {}, row.map(cell))))
     ));
   }
-  function warningItem({ line, text, cure }) {
-    return h("li", {}, line ? `Line ${line}: ` : "An added step: ", text, h("div.sub", {}, cure));
+  function warningItem({ line: line2, text, cure }) {
+    return h("li", {}, line2 ? `Line ${line2}: ` : "An added step: ", text, h("div.sub", {}, cure));
   }
   function verdicts({ findings, checks }) {
     const all = [...findings.map((f) => ({ ...f, more: f.found && `found: ${f.found}` })), ...checks.map((c) => ({ ...c, more: c.found }))];
@@ -6438,7 +6693,9 @@
         speak: (text) => put(spoken, text),
         first: film2.difference?.moves[r] ?? 0,
         ondraw: options.ondraw,
-        noticeOf: options.noticeOf
+        noticeOf: options.noticeOf,
+        hint: options.hint,
+        help: options.help
       }));
       const columns = h(this.runs.length > 1 ? "div.two" : "div", {}, this.columns.map((column) => column.el));
       el.classList.add("run-view");
@@ -6455,6 +6712,9 @@
     }
     get timeline() {
       return this.columns[0].timeline;
+    }
+    get details() {
+      return this.columns[0].details;
     }
     get geometry() {
       return this.timeline.geometry;
@@ -6584,7 +6844,8 @@
      */
     key(e) {
       if (e.ctrlKey || e.metaKey || e.altKey || /** @type {Element} */
-      e.target.closest("select, .table, .talks-table")) return false;
+      e.target.closest("dialog, select, .table, .talks-table")) return false;
+      if (e.key === "Escape") return this.columns.some((column) => column.details.close());
       if (!this.player.press(e.key, e.target)) return false;
       e.preventDefault();
       return true;
@@ -6606,7 +6867,7 @@
         ...timeOf(step.at, run),
         text: step.text,
         story: isOfNodes ? "" : step.text,
-        then: step.lines?.filter((line) => !line.detail && !line.machine).map((line) => line.text)
+        then: step.lines?.filter((line2) => !line2.detail && !line2.machine).map((line2) => line2.text)
       };
     });
     return [...places, { at: runs.map(() => Infinity), ...timeOf(Math.max(...runs.map((run) => run.moment(Infinity).s)), runs[0]) }];

@@ -1,0 +1,156 @@
+// The details pane shows the rows of `parley run` for the selected move, fault or log entry. While it is open,
+// it replaces the network diagram beside the logs.
+//
+// It has a slot for an editor's form, above the rows:
+//
+//   view.details.mount(form.el, () => form.cancel()); // the function is called if the pane removes the form
+//   view.details.showStep(index);                     // the rows of a step of the script, updated with each new film
+//   view.details.unmount();                           // the form has closed itself
+
+import { h, put } from "../dom.js";
+import { when } from "../time.js";
+
+/** @import {Mark, Run, Span, Step} from "./types.js" */
+/** @typedef {{at: number, text: string} & Partial<Step>} Row */
+
+export class Details {
+  /** @param {Run} run */
+  constructor(run) {
+    this.run = run;
+    /** @type {number | undefined} the index of the selected step of the script */
+    this.step = undefined;
+    /** @type {(() => void) | undefined} tells the owner of the content that it is no longer shown */
+    this.onleave = undefined;
+    /** @type {HTMLElement | null} */
+    this.opener = null;
+    this.slot = h("div.slot");
+    this.rows = h("div.told-rows", { role: "status" });
+    const close = h("button.btn.plain.close", { type: "button", "aria-label": "Close", onclick: () => this.close() }, "✕");
+    const onkeydown = (/** @type {KeyboardEvent} */ e) => e.key === "Escape" && this.close() && e.stopPropagation();
+    const props = { role: "group", "aria-label": "Details", tabindex: 0, hidden: true, onkeydown };
+    this.el = h("div.details-pane", props, close, this.slot, this.rows);
+  }
+
+  /**
+   * setRun replaces the run. Only a form stays open, since anything else was selected in the old run.
+   * @param {Run} run
+   */
+  setRun(run) {
+    this.run = run;
+    if (this.slot.firstChild) this.showStep(this.step);
+    else this.close();
+  }
+
+  /**
+   * mount opens the pane with a form. The form manages the focus.
+   * @param {HTMLElement} form
+   * @param {() => void} onleave is called after Escape or Close, or if something else is selected
+   */
+  mount(form, onleave) {
+    if (form.parentElement !== this.slot) {
+      this.clear();
+      put(this.slot, form);
+    }
+    this.onleave = onleave;
+    this.setOpen(true);
+  }
+
+  /** unmount closes the pane if it has a form, without calling onleave. */
+  unmount() {
+    if (!this.slot.firstChild) return;
+    this.onleave = undefined;
+    this.close();
+  }
+
+  /**
+   * showStep shows, below the form, what a step of the script did.
+   * @param {number | undefined} index
+   */
+  showStep(index) {
+    this.step = index;
+    const { marks, spans } = this.run.course;
+    const isOwn = (/** @type {Mark | Span} */ one) => index !== undefined && one.step?.index === index;
+    const faults = spans.filter((span) => span.lanes && isOwn(span));
+    this.write([...marks.filter(isOwn).map(rowOfMark), ...faults.flatMap((span) => rowsOfFault(this.run, span))]);
+  }
+
+  /**
+   * show opens the pane with some rows, and gives it the focus.
+   * @param {Row[]} rows
+   * @param {string} [note] stands below them
+   * @param {() => void} [onleave]
+   */
+  show(rows, note, onleave) {
+    this.clear();
+    this.opener = /** @type {HTMLElement} */ (document.activeElement);
+    this.onleave = onleave;
+    this.setOpen(true);
+    this.write(rows, note);
+    this.el.focus({ preventScroll: true });
+    this.el.scrollIntoView({ block: "nearest" });
+  }
+
+  /**
+   * @param {Row[]} rows
+   * @param {string} [note]
+   */
+  write(rows, note) {
+    const items = [...new Set(rows)].sort((a, b) => a.at - b.at).map((row) => itemOf(row, this.run));
+    put(this.rows, items.length > 0 && h("ul", {}, items), note && h("p.log-told", {}, note));
+  }
+
+  /** close says whether the pane was open. */
+  close() {
+    if (this.el.hidden) return false;
+    if (this.el.contains(document.activeElement)) this.opener?.focus();
+    this.clear();
+    this.setOpen(false);
+    return true;
+  }
+
+  clear() {
+    const { onleave } = this;
+    this.onleave = this.step = undefined;
+    this.opener = null;
+    onleave?.();
+    put(this.slot);
+    put(this.rows);
+  }
+
+  /** @param {boolean} isOpen */
+  setOpen(isOpen) {
+    this.el.hidden = !isOpen;
+    this.el.parentElement?.classList.toggle("with-details", isOpen);
+    this.el.parentElement?.classList.toggle("with-form", Boolean(this.slot.firstChild));
+  }
+}
+
+/**
+ * @param {Mark} mark
+ * @returns {Row}
+ */
+export function rowOfMark({ told, at, text }) {
+  return told ?? { at, text: text ?? "" };
+}
+
+/**
+ * rowsOfFault returns the rows that begin and end a fault. One that was only observed has none, so its label stands for them.
+ * @param {Run} run
+ * @param {Span} span
+ * @returns {Row[]}
+ */
+export function rowsOfFault(run, { told, from, to, open, lanes = [], words }) {
+  if (told) return run.steps.filter((step) => told.includes(step.id));
+  const until = open ? "" : `, until ${when(to, run)}`;
+  return [{ at: from, text: `${lanes.map((c) => run.name(c)).join(", ")}: ${words[0]}${until}.`, machine: true }];
+}
+
+/**
+ * @param {Row} row
+ * @param {Run} run
+ */
+function itemOf({ at, index, yes, text, lines = [], machine }, run) {
+  const cells = [when(at, run), !run.political && index && `index ${index}`, yes && `consents: ${yes}`];
+  return h(machine ? "li.technical" : "li", {}, h("p.sub", {}, cells.filter(Boolean).join(" · ")), h("p", {}, text),
+    lines.map((line) => h("p.line", {}, line.text)));
+}
