@@ -49,15 +49,20 @@ func Makers(c *cli.Context) ([]string, error) {
 	return ids, c.Set("as", strings.Join(ids, ","))
 }
 
-// readExpelled returns the expelled capitals in the longest record. It ignores errors, since the move will report them.
-func readExpelled(c *cli.Context) (ids []string) {
+// readExpelled calls Expelled in a session of its own. It ignores errors, since the move will report them.
+func readExpelled(c *cli.Context) []string {
 	s, err := FindCapital(c, false)
 	if err != nil || s.connect(c) != nil {
 		return nil
 	}
 	defer s.Close()
-	_, reader := s.FurthestNode(c.Context)
-	ctx, cancel := context.WithTimeout(c.Context, LookUpTime)
+	return s.Expelled(c.Context)
+}
+
+// Expelled returns the expelled capitals in the longest record, or nil if no node responds.
+func (s *Session) Expelled(ctx context.Context) (ids []string) {
+	_, reader := s.FurthestNode(ctx)
+	ctx, cancel := context.WithTimeout(ctx, LookUpTime)
 	defer cancel()
 	list, _ := reader.Capitals(ctx, node.Local)
 	for _, x := range list.Capitals {

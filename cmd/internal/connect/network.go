@@ -126,6 +126,11 @@ func (s *Session) diagnose(ctx context.Context, capital string) string {
 	ctx, cancel := context.WithTimeout(ctx, diagnosisTime)
 	defer cancel()
 	n := s.Network(ctx)
+	if !n.HasQuorum() {
+		if why := s.WhyRejected(ctx); why != "" {
+			return why
+		}
+	}
 	cause := s.lackOfQuorum(n, capital)
 	hindrances := strings.TrimRight(StorageText(n.Machines())+s.ImpairedText(n), ".\n")
 	if hindrances == "" {
@@ -171,10 +176,29 @@ func (s *Session) lackOfQuorum(n *host.Network, capital string) string {
 	return ""
 }
 
+// WhyRejected returns the cause if the session reaches no quorum because its capital is expelled, and otherwise "".
+// The capital's own node may not have heard of the expulsion.
+func (s *Session) WhyRejected(ctx context.Context) string {
+	quick, cancel := context.WithTimeout(ctx, LookUpTime)
+	defer cancel()
+	why := rejection(s.Machines(quick, s.Peers))
+	if why == "" || s.Status(ctx, nil, node.Local).HasMajority() { // a stale node can reject a readmitted capital
+		return ""
+	}
+	return why
+}
+
+func rejection(machines []host.Machine) string {
+	if i := slices.IndexFunc(machines, func(x host.Machine) bool { return x.Refuses }); i >= 0 {
+		return "the other capitals do not answer this certificate: " + machines[i].Why
+	}
+	return ""
+}
+
 // NoMajority says that too few capitals answered, and how many are needed if this is known.
 func (s *Session) NoMajority(st *host.ConferenceStatus) string {
-	if i := slices.IndexFunc(st.Capitals, func(x host.Machine) bool { return x.Refuses }); i >= 0 {
-		return "The other capitals do not answer this certificate: " + st.Capitals[i].Why + "."
+	if why := rejection(st.Capitals); why != "" {
+		return text.UpperFirst(why) + "."
 	}
 	if !st.VotersKnown {
 		return "No move can be recorded now, because too few capitals answered. " + s.DownAdvice(st.Network.Down...) + "."

@@ -38,6 +38,8 @@ func faultNotes(words report.Words, v *terms.PlanView, lost []*terms.Move, netwo
 func nodeNote(n *host.Network, id string) string {
 	isSlow := func(f api.Fault) bool { return f.Do == api.FaultSlow }
 	switch {
+	case slices.Contains(n.Expelled, id):
+		return "now expelled"
 	case slices.Contains(n.Down, id):
 		return "its node is not responding"
 	case !n.CutOff(id):
@@ -55,6 +57,9 @@ func (s *Session) retryText(words report.Words, v *terms.PlanView, lost []*terms
 	for i, m := range lost {
 		isLaterVote := func(x *terms.Move) bool { return x.Capital == m.Capital && x.IsAnswer() }
 		if v.Outcome != terms.Open || !m.IsAnswer() || slices.ContainsFunc(lost[i+1:], isLaterVote) {
+			continue
+		}
+		if slices.Contains(network().Expelled, m.Capital) {
 			continue
 		}
 		retry := "To retry " + words.Whose(m.Capital) + " " + report.MoveNoun(m)

@@ -29,12 +29,13 @@ type story struct {
 	lags     map[string]terms.Duration // by plan
 	lostAt   terms.Instant             // when the last move failed
 	crashed  []string
-	refused  []*terms.Move // without an entry; the simulator would accept them
+	expelled map[string]bool // a script has no expulsions, so it would accept their moves
+	refused  []*terms.Move   // without an entry; the simulator would accept them
 }
 
 // storyOf takes notes that [notes.Place] has returned.
 func storyOf(record []terms.Entry, noted []notes.Note) *story {
-	s := &story{lags: map[string]terms.Duration{}}
+	s := &story{lags: map[string]terms.Duration{}, expelled: map[string]bool{}}
 	for i := range record {
 		for ; len(noted) > 0 && noted[0].Length <= uint64(i); noted = noted[1:] {
 			s.takeNote(&noted[0], min(noted[0].Time, record[i].Move.Time))
@@ -68,8 +69,11 @@ func (s *story) takeEntry(e *terms.Entry) {
 	if m.Verb.HasNoCapital() || m.Verb == terms.VerbClock || m.Verb == terms.VerbRekey {
 		return
 	}
-	s.add(act{at: m.Time, move: m, entry: e})
+	s.add(act{at: m.Time, move: m, entry: e, isLeftOut: s.expelled[m.Capital]})
 	for _, event := range e.Result.Events {
+		if event.Kind == terms.EventExpelled || event.Kind == terms.EventAdmitted {
+			s.expelled[event.Capitals[0]] = event.Kind == terms.EventExpelled
+		}
 		s.lags[event.Plan] = max(s.lags[event.Plan], s.earliest.Sub(m.Time))
 	}
 }
@@ -79,7 +83,7 @@ func (s *story) takeNote(n *notes.Note, at terms.Instant) {
 		s.addFault(n.Fault, at)
 		return
 	}
-	if n.IsRefused() {
+	if n.IsRefused() || s.expelled[n.Move.Capital] {
 		s.refused = append(s.refused, n.Move)
 		return
 	}

@@ -7,10 +7,12 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/cmd/internal/agenda"
+	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/notes"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // Typed is what was typed on a cluster, as far as a script can say it.
@@ -50,7 +52,7 @@ func Cluster(record []terms.Entry, noted []notes.Note, written []scenarios.Plan)
 	tries.name(written)
 	tries.address(s.acts)
 	for i, a := range s.acts {
-		s.acts[i].isLeftOut = charter.Rules().HasOpenAgenda() && a.isRefusedByAgenda()
+		s.acts[i].isLeftOut = a.isLeftOut || charter.Rules().HasOpenAgenda() && a.isRefusedByAgenda()
 	}
 	t := &Typed{LeftOut: s.refused, end: s.end, state: state, file: plansOf(s.acts, charter, written)}
 	t.noteEnds(tries, declare(t.file, s.acts))
@@ -150,6 +152,9 @@ func (t *Typed) Text(withVersions bool) string {
 	for _, r := range t.Renamed {
 		lines = append(lines, "# "+r.String())
 	}
+	for _, omission := range t.Omissions() {
+		lines = append(lines, "# "+text.OneLine(omission))
+	}
 	if c.Rules().HasOwnWords() {
 		lines.add("format", "2")
 		lines.add("answers_wait", "false") // each move was made when it was typed
@@ -206,3 +211,16 @@ func (t *Typed) outcomes() (lines []string) {
 
 // Noun names a move of the conference.
 func (t *Typed) Noun(m *terms.Move) string { return report.Noun(t.state.Charter(), m) }
+
+// Omissions names the moves and faults that the file leaves out.
+func (t *Typed) Omissions() (all []string) {
+	if len(t.LeftOut) > 0 {
+		nouns := slices.Compact(slices.Sorted(slices.Values(console.NamesOf(t.LeftOut, t.Noun))))
+		all = append(all, "It leaves out moves that a script cannot express: "+console.And(nouns)+".")
+	}
+	if len(t.LeftOutFaults) > 0 {
+		faults := console.NamesOf(t.LeftOutFaults, func(f *scenarios.Fault) string { return "{" + Fault(f) + "}" })
+		all = append(all, "It leaves out what these faults did to admitted capitals: "+console.And(faults)+".")
+	}
+	return all
+}

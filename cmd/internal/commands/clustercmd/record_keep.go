@@ -179,13 +179,5 @@ func lacksOf(from *typedSource, typed *keep.Typed, played *sim.Report) (all []st
 	if n := typed.Lost - played.Moves.Unknown; n > 0 {
 		all = append(all, fmt.Sprintf("The simulator records %s that the cluster did not.", text.Count(n, "move")))
 	}
-	if len(typed.LeftOut) > 0 {
-		nouns := slices.Compact(slices.Sorted(slices.Values(console.NamesOf(typed.LeftOut, typed.Noun))))
-		all = append(all, "It leaves out moves that a script cannot express: "+console.And(nouns)+".")
-	}
-	if len(typed.LeftOutFaults) > 0 {
-		faults := console.NamesOf(typed.LeftOutFaults, func(f *scenarios.Fault) string { return "{" + keep.Fault(f) + "}" })
-		all = append(all, "It leaves out what these faults did to admitted capitals: "+console.And(faults)+".")
-	}
-	return all
+	return append(all, typed.Omissions()...)
 }

@@ -136,7 +136,9 @@ func troubleText(s *connect.Session, st *host.ConferenceStatus) (notes string) {
 		if why := whyEnded(s, x); why != "" {
 			notes += fmt.Sprintf("The node of %s has ended by itself. Its last message: %s\n\n", x.ID, text.Clean(why))
 		}
-		if x.Answered() && x.Why != "" {
+		if x.State == host.Expelled && x.Why != "" { // the reason names the capital and its state
+			notes += x.Why + "\n\n"
+		} else if x.Answered() && x.Why != "" {
 			notes += fmt.Sprintf("%s is %s: %s\n\n", name, x.State, x.Why)
 		}
 		if x.Certificate != "" {
@@ -158,7 +160,7 @@ func troubleText(s *connect.Session, st *host.ConferenceStatus) (notes string) {
 		notes += s.NoMajority(st) + "\n\n"
 	}
 	if len(st.Network.Running) == 0 && !st.VotersKnown {
-		notes += "No node has said who the members are now. The table is from config.json, which notes no expulsion.\n\n"
+		notes += "No node reported the current members. This list comes from config.json and may include expelled capitals.\n\n"
 	}
 	return notes + repairText(s, st)
 }

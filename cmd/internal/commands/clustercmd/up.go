@@ -43,9 +43,10 @@ not run: you enter every move yourself. Proposals can contain any terms if the f
 "format: 2" and no top-level "terms" key. Otherwise they are limited to the file's terms.
 
 On an existing cluster, parley up restarts any stopped or crashed nodes and heals all injected
-network faults (see parley help faults). It refuses if another parley up is still running that
-cluster in the foreground. If ` + console.DataHome + ` contains only one cluster, you can leave out --data.
-If nodes are already running in the background, Ctrl-C leaves all nodes running.
+network faults (see parley help faults).
+If ` + console.DataHome + ` contains only one cluster, you can leave out --data.
+If nodes are already running, Ctrl-C leaves all nodes running. If another parley up started
+the cluster in the foreground, they still end with that command, even with --detach.
 
 The nodes exit if DIR is deleted, moved or replaced. Run parley down before moving DIR to
 another disk, or you will lose anything committed during the copy.
@@ -96,10 +97,13 @@ func up(e *console.Env, c *cli.Context) (err error) {
 		defer func() { err = errors.Join(err, os.RemoveAll(conference.Folder)) }()
 	}
 	lock, err := conference.Lock()
-	if err != nil {
+	holder, isLocked := errors.AsType[*host.RunningError](err)
+	isSecond := isLocked && !dev && canJoin(conference, holder)
+	if err == nil {
+		defer func() { _ = lock.Close() }()
+	} else if !isSecond {
 		return withHint(err, conference)
 	}
-	defer func() { _ = lock.Close() }()
 	if unused := conference.Unused(); len(unused) > 0 {
 		e.PrintErr("parley: not used, because a capital runs from only one folder: %s in %s", console.And(unused), conference.Folder)
 	}
@@ -107,6 +111,7 @@ func up(e *console.Env, c *cli.Context) (err error) {
 	if err != nil {
 		return err
 	}
+	wasRunning = wasRunning || isSecond
 	background := detach || wasRunning && !dev
 	connect.FinishSkip(c, conference.Folder)
 	running, err := start(ctx, e, c, conference, background)
@@ -167,6 +172,10 @@ func up(e *console.Env, c *cli.Context) (err error) {
 		text += "Restarted: " + console.And(restarted) + ".\n\n"
 	}
 	text += startAdvice(e, c, conference, state, address)
+	if isSecond {
+		text += fmt.Sprintf("\nAnother \"parley up\" is running, in process %d.\n"+
+			"If it started the cluster in the foreground, all nodes still end with it.\n", holder.PID)
+	}
 	if !detach {
 		text += foregroundAdvice(background, dev)
 	}
@@ -175,7 +184,15 @@ func up(e *console.Env, c *cli.Context) (err error) {
 		return err
 	}
 	watched = true
-	if err := watch(ctx, e, conference, running); err != nil {
+	ended := running.Ended()
+	if isSecond { // parley down signals only the first parley up
+		ended = nil
+		go func() {
+			awaitUnlocked(ctx, conference.Folder)
+			stop()
+		}()
+	}
+	if err := watch(ctx, e, conference, running, ended); err != nil {
 		return err
 	}
 	if background {
@@ -188,7 +205,7 @@ func up(e *console.Env, c *cli.Context) (err error) {
 }
 
 // withHint adds help to the error that a conference already runs in a known process: how to stop
-// the conference, and how to start a capital that is down. It adds no help to other errors.
+// the conference. It adds no help to other errors.
 func withHint(err error, c *host.Conference) error {
 	held := (*host.RunningError)(nil)
 	if !errors.As(err, &held) {
@@ -198,18 +215,7 @@ func withHint(err error, c *host.Conference) error {
 	if held.NoPID != nil { // without the id of the process, parley down cannot stop it
 		return held
 	}
-	text := fmt.Sprintf("%v. To stop all capitals, run parley down --data %s", held, child.Quote(c.Folder))
-	down := slices.DeleteFunc(slices.Clone(c.Configs), func(x *host.Config) bool {
-		pid, err := x.PID()
-		return pid != 0 || err != nil
-	})
-	if len(down) > 0 && len(down) < len(c.Configs) { // with --dev, no capital has a process of its own, so all seem to be down
-		text += fmt.Sprintf(". To start %s, which is down, run parley node --config %s", down[0].Capital, child.Quote(filepath.Join(down[0].Folder(), host.ConfigFile)))
-		if down[0].Chaos {
-			text += ", or parley restart"
-		}
-	}
-	return errors.New(text)
+	return fmt.Errorf("%v. To stop all capitals, run parley down --data %s", held, child.Quote(c.Folder))
 }
 
 // folderForUp returns the folder of --data. A bare parley up resumes the cluster that a bare parley down stops.

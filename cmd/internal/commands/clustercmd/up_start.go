@@ -3,6 +3,7 @@ package clustercmd
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"github.com/urfave/cli/v2"
 
@@ -11,6 +12,19 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/launch"
 	"github.com/parley-sim/parley/node/host"
 )
+
+// canJoin reports whether the holder of a cluster's lock has started it in this container, with a process for each node.
+func canJoin(c *host.Conference, holder *host.RunningError) bool {
+	wasStarted := func(x *host.Config) bool {
+		pid := connect.PIDOf(c.Configs, x.Capital)
+		return pid != holder.PID && (pid != 0 || x.Crashed())
+	}
+	if holder.NoPID != nil || !slices.ContainsFunc(c.Configs, wasStarted) {
+		return false
+	}
+	lock, err := c.LockInMemory() // parley up --dev holds this one, too
+	return err == nil && lock.Close() == nil
+}
 
 // checkStart returns an error if the cluster is known to be unable to start. It changes nothing.
 func checkStart(ctx context.Context, c *host.Conference) (wasRunning bool, err error) {

@@ -16,13 +16,13 @@ import (
 
 // watch prints changes of the capitals' states. It returns nil when ctx ends, and an error when all
 // capitals have ended by themselves, or the folder is gone.
-func watch(ctx context.Context, e *console.Env, c *host.Conference, running capitals) error {
+func watch(ctx context.Context, e *console.Env, c *host.Conference, running capitals, ended <-chan struct{}) error {
 	client, err := c.Client()
 	if err != nil {
 		return err
 	}
 	defer client.Close()
-	known, ended := map[string]string{}, running.Ended()
+	known := map[string]string{}
 	goesOn := func(config *host.Config) bool {
 		return config.Crashed() || connect.PIDOf(c.Configs, config.Capital) != 0
 	}
@@ -55,4 +55,18 @@ func watch(ctx context.Context, e *console.Env, c *host.Conference, running capi
 		}
 	}
 	return fmt.Errorf("%s was deleted, moved or replaced, so the capitals have ended", c.WhatIsGone())
+}
+
+// awaitUnlocked returns when no other process holds the lock of a cluster's directory, or ctx ends.
+func awaitUnlocked(ctx context.Context, folder string) {
+	c := &host.Conference{Folder: folder}
+	for host.Pause(ctx, connect.WatchPause) {
+		lock, err := c.Lock()
+		if err == nil {
+			_ = lock.Close() // nothing was written
+		}
+		if _, isLocked := errors.AsType[*host.RunningError](err); !isLocked {
+			return
+		}
+	}
 }

@@ -62,6 +62,10 @@ func Submit(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Sess
 	if err == nil {
 		addFacts(ctx, s, &answer)
 	}
+	isUnanswered := errors.Is(err, node.ErrUnavailable) || errors.Is(err, context.DeadlineExceeded) || errors.Is(err, node.ErrUnknown)
+	if isUnanswered && answer.Code != terms.RefusedNotAllowed {
+		addRejection(c.Context, s, &answer)
+	}
 	if isExpelled := answer.Code == terms.RefusedNotAllowed; err == nil || isExpelled { // the reason says what to do
 		if answer.Refused && answer.Sequence == 0 && !c.IsSet("number") {
 			connect.NoteRefused(ctx, e, s, request, answer.Code)
@@ -86,7 +90,7 @@ func Submit(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Sess
 		reason = "the command was interrupted"
 	case connect.IsUnreachable(err):
 		reason = s.OwnNodeIsDown(c.Context)
-	case errors.Is(err, node.ErrUnavailable), errors.Is(err, context.DeadlineExceeded), errors.Is(err, node.ErrUnknown):
+	case isUnanswered:
 		reason = s.WhyNoAnswer(c.Context, err)
 	}
 	if elsewhere == nil && !c.IsSet("number") { // with a number, it was typed before
@@ -108,6 +112,18 @@ func Submit(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Sess
 		answer.Reason += ". You can then run the same command again"
 	}
 	return &answer, nil
+}
+
+// addRejection gives an expelled capital the outcome that its own node would give if it knew of the expulsion.
+func addRejection(ctx context.Context, s *connect.Session, a *api.MoveAnswer) {
+	why := s.WhyRejected(ctx)
+	if why == "" {
+		return
+	}
+	a.Outcome, a.Code, a.Reason = node.Unknown, terms.RefusedNotAllowed, why
+	if !a.MayBeRecorded {
+		a.Outcome, a.Refused = node.Refused, true
+	}
 }
 
 // addFacts replaces the events of an answer by those in the record, if they lack the facts from
@@ -151,7 +167,7 @@ type moveAnswer struct {
 // PrintAnswer prints the outcome of a move. It returns the exit status as an error.
 func PrintAnswer(e *console.Env, c *cli.Context, s *connect.Session, m *terms.Move, a *api.MoveAnswer) error {
 	told := answerText(e, c, s, m, a)
-	if a.Outcome == node.Unknown && !c.Bool("json") {
+	if a.Outcome == node.Unknown && a.Code != terms.RefusedNotAllowed && !c.Bool("json") {
 		if note := s.VoteNote(c.Context, m); note != "" {
 			told += e.Wrap(c, note+"\n")
 		}

@@ -226,7 +226,7 @@ func viewCluster(e *console.Env, c *cli.Context) error {
 			return err
 		}
 		// Unlike ctx, c.Context has no time limit.
-		p, err := live.ServeTyped(c.Context, c.Int("port"), s.Client, charter, connect.TypedFor(s.Config))
+		p, err := live.ServeTyped(c.Context, c.Int("port"), s.Client, charter, connect.TypedFor(s.Config, s.Expelled(ctx)...))
 		if err != nil {
 			return webpage.PortError(err)
 		}

@@ -201,7 +201,7 @@ func TestCommandsAndTheLivePageCountTheSameMembers(t *testing.T) {
 				t.Errorf("the crash of all lists members: %s", got)
 			}
 			m.Want(3, "log", "No node answers.")
-			m.Want(3, "status", "No node has said who the members are")
+			m.Want(3, "status", "No node reported the current members")
 		})
 	}
 }

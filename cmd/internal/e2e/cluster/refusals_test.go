@@ -3,6 +3,9 @@
 package cluster
 
 import (
+	"io"
+	"net/http"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -62,4 +65,80 @@ func TestAdmitAndExpelSayWhatTheyDoToTheVote(t *testing.T) {
 		m.Want(0, "say goodbye --as all", "South", "Isle")
 	}
 	m.Want(0, "record --keep "+filepath.Join(t.TempDir(), "s.yaml"), "6 moves and 1 fault.", "Dune's statement", "admitted capitals: {slow:")
+
+	view := harness.StartParley(t, "view", "--data", m.Folder, "--no-open")
+	response, err := http.Get(view.Address())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = response.Body.Close() }()
+	if page, err := io.ReadAll(response.Body); err != nil || !strings.Contains(string(page), "--as south") {
+		t.Errorf("the page suggests no move by south, the first remaining capital (error: %v)", err)
+	}
+}
+
+func TestACapitalIsExpelledDuringAPartition(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	m := harness.UpDetached(t, "lima", "quito", "bogota", "caracas")
+	wantNone := func(out string, phrases ...string) {
+		t.Helper()
+		for _, phrase := range phrases {
+			if strings.Contains(out, phrase) {
+				t.Errorf("unexpected %q in: %s", phrase, out)
+			}
+		}
+	}
+	m.Want(0, "propose river --set zone=wide --as lima")
+	m.Want(0, "consent river --as quito,bogota")
+	m.Want(0, "object river --as caracas")
+	m.Want(0, "partition lima,quito,bogota caracas")
+	m.Want(3, "consent river --as caracas --wait 2s")
+	m.Want(0, "expel caracas --as lima,quito,bogota")
+	wantNone(m.Want(1, "consent river --as caracas --wait 2s", "has been expelled"), "quorum", "kill", "still counts")
+	wantNone(m.Want(0, "plan river", "now expelled")+m.Want(0, "plans"), "To retry")
+	m.Want(0, "heal")
+	m.Want(1, "consent river --as caracas")
+	wantNone(m.Eventually(0, "status", "has been expelled"), "is expelled:")
+	file := filepath.Join(t.TempDir(), "s.yaml")
+	m.Want(0, "record --keep "+file, "it ends as the cluster did", "Caracas's consent")
+	saved, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	harness.WantText(t, string(saved), "# It leaves out moves", "Caracas's consent")
+	harness.RunParley(t, 0, "down", "--data", m.Folder)
+	m.Want(3, "status", "may include expelled capitals")
+}
+
+func TestASecondUpIsRefusedOnlyByDev(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	m := harness.LocalCluster{T: t, Folder: filepath.Join(t.TempDir(), "talks")}
+	up := func(args ...string) *harness.Process {
+		p := harness.StartParley(t, append([]string{"up", "--no-page", "--data", m.Folder}, args...)...)
+		p.WaitFor("Ctrl-C")
+		return p
+	}
+	dev := up("--dev", "north", "south", "isle")
+	m.Want(0, "crash isle")
+	_, refusal := harness.RunParley(t, 3, "up", "--detach", "--data", m.Folder)
+	harness.WantText(t, refusal, "already running")
+	dev.Interrupt()
+	dev.WaitForExit(0)
+
+	first := up()
+	m.Want(0, "partition north,south isle")
+	m.Want(0, "crash isle")
+	out, notices := harness.RunParley(t, 0, "up", "--detach", "--data", m.Folder)
+	harness.WantText(t, out+notices, "healed", "Restarted: isle", "still end with it")
+	m.Want(0, "crash isle")
+	second, third := up(), up()
+	second.Interrupt()
+	second.WaitForExit(0)
+	m.Want(0, "say hello --as isle")
+	first.Interrupt()
+	first.WaitForExit(0)
+	third.WaitForExit(0)
+	m.Want(3, "status", "The cluster is stopped")
 }

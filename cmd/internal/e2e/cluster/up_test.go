@@ -27,8 +27,8 @@ func TestUp(t *testing.T) {
 	c, all := openCluster(t, folder)
 	makeStatement(t, all[0], "first")
 	checkLivePage(t, all[1], all[0]) // all[0] makes the statement "for the page"
-	if _, stderr := harness.RunParley(t, 3, "up", "--data", folder); !strings.Contains(stderr, fmt.Sprintf("in process %d", up.Cmd.Process.Pid)) {
-		t.Errorf("parley up while another parley up runs: got %s, want an error that names process %d", stderr, up.Cmd.Process.Pid)
+	if out, _ := harness.RunParley(t, 0, "up", "--data", folder, "--detach"); !strings.Contains(out, fmt.Sprintf("in process %d", up.Cmd.Process.Pid)) {
+		t.Errorf("parley up while another parley up runs: got %s, want a note that names process %d", out, up.Cmd.Process.Pid)
 	}
 	if _, stderr := harness.RunParley(t, 3, "node", "--config", filepath.Join(folder, "kyiv", "config.json")); !strings.Contains(stderr, "kyiv is already running, in process") {
 		t.Errorf("parley node for kyiv, which runs already: got %s, want an error that says so", stderr)
@@ -39,9 +39,6 @@ func TestUp(t *testing.T) {
 	sendSignal(t, configOf(c, leader), syscall.SIGKILL)
 	up.WaitFor(leader + ": down; its process ended: signal: killed")
 	settings := filepath.Join(folder, leader, "config.json")
-	if _, stderr := harness.RunParley(t, 3, "up", "--data", folder); !strings.Contains(stderr, "To start "+leader+", which is down, run parley node --config "+settings) {
-		t.Errorf("parley up while %s is down: got %s, want the command that starts this capital", leader, stderr)
-	}
 	for _, d := range all {
 		if d.config.Capital != leader {
 			makeStatement(t, d, "second")
