@@ -152,5 +152,5 @@ script:
   - {at: day 3, consent: truce, by: south}
 `
 	r := must(stress.Test(t.Context(), []byte(file), stress.Options{Seed: 1, Play: quickly}))
-	wantText(t, shortText(r), "“crash: leader” cannot be carried out")
+	wantText(t, shortText(r), "“crash: leader” finds no leader")
 }

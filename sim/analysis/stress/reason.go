@@ -67,8 +67,8 @@ func (r *Result) hitOf(f *Finding, run *sim.Report, c *contrast.Contrast) string
 		if step.Fault == nil || !step.Fault.NamesLeader(&r.scenario.Charter) {
 			continue
 		}
-		if isSkipped(run, step) && !isSkipped(r.base, step) {
-			return "the script's " + faultOfLeader(step.Fault) + " cannot be carried out"
+		if countLeaderless(run, step.Fault.Kind) > countLeaderless(r.base, step.Fault.Kind) {
+			return "the script's " + faultOfLeader(step.Fault) + " finds no leader"
 		}
 		now, was := leaderBefore(run, step), leaderBefore(r.base, step)
 		if now == was || now == "" {
@@ -81,10 +81,15 @@ func (r *Result) hitOf(f *Finding, run *sim.Report, c *contrast.Contrast) string
 	return ""
 }
 
-func isSkipped(r *sim.Report, step *scenarios.Step) bool {
-	return slices.ContainsFunc(r.Timeline, func(it sim.Item) bool {
-		return it.Kind == sim.ItemFault && it.Text == step.Text && it.Failed != ""
-	})
+// countLeaderless counts the faults of a kind that were meant for the leader, and were skipped.
+func countLeaderless(r *sim.Report, kind scenarios.FaultKind) (n int) {
+	for _, it := range r.Timeline {
+		isSkipped := it.Kind == sim.ItemFault && it.Failed != ""
+		if isSkipped && it.Fault.Kind == kind && it.Fault.NamesLeader(&r.Scenario.Charter) {
+			n++
+		}
+	}
+	return n
 }
 
 func faultOfLeader(f *scenarios.Fault) string {
