@@ -27,7 +27,8 @@ func faultNotes(words report.Words, v *terms.PlanView, lost []*terms.Move, netwo
 	for _, stage := range words.Book().Plan(v).Stages {
 		isUnmet := !stage.Passed && (v.Outcome == terms.Open || v.Outcome == terms.Lapsed)
 		for _, a := range stage.Answers {
-			if isMissed := isUnmet || a.BySilence() || stage.Passed && !stage.Early; isMissed && !a.IsMove() {
+			isMissed := isUnmet || a.BySilence() || stage.Passed && !stage.Early
+			if isMissed && !a.IsMove() && !a.IsExpelled() { // the table says that already
 				add(a.Capital, nodeNote(network(), a.Capital))
 			}
 		}

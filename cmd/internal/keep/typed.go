@@ -159,7 +159,11 @@ func (t *Typed) Text(withVersions bool) string {
 		lines.add("format", "2")
 		lines.add("answers_wait", "false") // each move was made when it was typed
 	}
-	lines.add("title", word("What was typed in "+c.Conference))
+	title := "What was typed in " + c.Conference
+	if len(t.LeftOut) > 0 { // a report shows the title, but not the comments
+		title += ", without the moves that a script cannot express (listed at the top of the file)"
+	}
+	lines.add("title", word(title))
 	lines.addCalendar(c)
 	lines.add("horizon", span(t.horizon()))
 	lines.addCharter(c)

@@ -295,3 +295,6 @@ func (b *Book) Awaited(p *Plan) []string {
 	}
 	return Who(p.Present().Answers, func(a Answer) bool { return !a.IsMove() && a.Away == "" && slices.Contains(stage.Members, a.Capital) })
 }
+
+// IsExpelled reports whether the capital had been expelled by the end of the vote.
+func (a Answer) IsExpelled() bool { return a.Away == Expelled }

@@ -96,17 +96,17 @@ func TestACapitalIsExpelledDuringAPartition(t *testing.T) {
 	m.Want(3, "consent river --as caracas --wait 2s")
 	m.Want(0, "expel caracas --as lima,quito,bogota")
 	wantNone(m.Want(1, "consent river --as caracas --wait 2s", "has been expelled"), "quorum", "kill", "still counts")
-	wantNone(m.Want(0, "plan river", "now expelled")+m.Want(0, "plans"), "To retry")
+	wantNone(m.Want(0, "plan river", "expelled")+m.Want(0, "plans"), "To retry", "expelled; now expelled")
 	m.Want(0, "heal")
 	m.Want(1, "consent river --as caracas")
-	wantNone(m.Eventually(0, "status", "has been expelled"), "is expelled:")
+	wantNone(m.Eventually(0, "status", "has been expelled", "does not change the voting rule"), "is expelled:")
 	file := filepath.Join(t.TempDir(), "s.yaml")
 	m.Want(0, "record --keep "+file, "it ends as the cluster did", "Caracas's consent")
 	saved, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
 	}
-	harness.WantText(t, string(saved), "# It leaves out moves", "Caracas's consent")
+	harness.WantText(t, string(saved), "# It leaves out moves", "without the moves", "Caracas's consent")
 	harness.RunParley(t, 0, "down", "--data", m.Folder)
 	m.Want(3, "status", "may include expelled capitals")
 }
