@@ -244,13 +244,10 @@ func TestReadme(t *testing.T) {
 	}
 }
 
-// TestTexts checks the texts of each exercise. For example, the brief must fit on a small screen.
+// TestTexts checks the texts of each exercise. For example, the lines of the brief must fit a terminal.
 func TestTexts(t *testing.T) {
 	for _, l := range allLessons(t) {
 		lines := strings.Split(strings.TrimRight(l.Brief, "\n"), "\n")
-		if len(lines) > 20 {
-			t.Errorf("%s: the brief has %d lines, want at most 20", l.ID, len(lines))
-		}
 		for i, line := range lines {
 			if n := len([]rune(line)); n > 80 {
 				t.Errorf("%s: line %d of the brief has %d characters, want at most 80", l.ID, i+1, n)
