@@ -2,8 +2,8 @@ format: 2
 scenario: coalition-of-the-willing
 title: "Ukraine 2025: who joins a force, who considers it, who declines"
 about: |
-  Does a force come about if most capitals wait for others, and for a US backstop? That London and Paris would lead it
-  is reported. All other pledges, the vote, the fault and their days are invented.
+  Does a force come about if most capitals wait for others, and for a US backstop? Reports say that London and Paris
+  would lead it. All other pledges, the vote, the fault and their days are invented.
 
   In the first week of March 2025 some twenty countries were said to be able to join a force that London and Paris
   would lead after a truce. Four said publicly that they considered it; Ottawa, Copenhagen and Stockholm were among

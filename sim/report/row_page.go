@@ -16,6 +16,8 @@ type Caption struct {
 	Step
 	Plain  string   // Text, without what the nodes did
 	Labels []string // the short forms of a move, the longest first
+	Yes    string   // the consents after it: "2/4"
+	Row    string   // a fault or a repair, in the words of the terminal
 
 	move *sim.Played
 	row  rows.Row
@@ -72,6 +74,9 @@ func (c *Captioner) Item(it *sim.Item) (all []Caption) {
 		for _, step := range c.nodes.Steps(it) {
 			all = append(all, Caption{Step: step, Plain: step.Text})
 		}
+		if it.Fault != nil && all != nil {
+			all[0].Row = text.OneLine(c.rows.ofNodes(it))
+		}
 		return all
 	}
 	for _, row := range c.rows.item(it) {
@@ -86,12 +91,12 @@ func (c *Captioner) Item(it *sim.Item) (all []Caption) {
 const mostInCaption = 3
 
 func (c *Captioner) caption(it *sim.Item, row rows.Row) Caption {
-	x, origin := Caption{Step: Step{At: it.At, Look: row.Look}}, ""
+	x, origin := Caption{Step: Step{At: it.At, Look: row.Look}, Yes: row.Yes}, ""
 	if row.Kind == rows.Deadline {
 		x.At, x.Due = terms.Instant(row.Reached), terms.Instant(row.Due)
 	} else if m := it.Move; row.Kind == rows.Move {
 		x.move, x.row, x.Labels = m, row, c.rows.labels(m, &row)
-		origin = only(it.Kind == sim.ItemMove, c.nodes.automatic([]string{m.Capital}, m))
+		origin = only(it.Kind == sim.ItemMove && m.Policy, " (automatic)")
 		if makesText(&m.Move) {
 			x.Lines, row.Details = details(AboutText, each(row.Details, text.OneLine)), nil
 		}

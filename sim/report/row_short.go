@@ -24,7 +24,11 @@ var shortVerbs = map[terms.Verb]string{
 	terms.VerbAdmit: "agrees to admit", terms.VerbExpel: "agrees to expel", terms.VerbRekey: "signs with another key",
 }
 
-const fateWaits = "waits"
+const (
+	fateWaits      = "waits"
+	fateRefused    = "refused"
+	fateOldVersion = "refused: old version"
+)
 
 var shortFates = map[sim.FateKind]string{
 	sim.FateLost: "lost", sim.FateNotMade: "not made", sim.FateUnknown: "fate unknown",
@@ -66,7 +70,11 @@ func (w Words) labels(m *sim.Played, row *rows.Row) []string {
 	}
 	forms := []string{w.withSubject(m, row), row.Short + only(m.If != nil, " if …")}
 	fate := only(row.Fate != "", ", "+row.Fate)
-	return each(without(forms, []string{""}), func(form string) string { return text.OneLine(form + fate) })
+	labels := each(without(forms, []string{""}), func(form string) string { return text.OneLine(form + fate) })
+	if row.Fate == fateOldVersion {
+		labels = append(labels, row.Short+", "+fateRefused)
+	}
+	return labels
 }
 
 // withSubject says what a move is about. It returns "" if the picture has that in the rows of the terms.
@@ -79,6 +87,8 @@ func (w Words) withSubject(m *sim.Played, row *rows.Row) string {
 		return verb + " if " + w.Condition(*m.If)
 	case m.Verb == terms.VerbSay && !m.Policy:
 		return only(len(m.Text) < longestQuote, "says: "+text.Quoted(m.Text))
+	case m.Verb == terms.VerbSay && len(row.Details) == 1: // why a policy withholds its consent
+		return verb + " (" + row.Details[0] + ")"
 	case len(m.Citing) > 0 && (m.Verb != terms.VerbVeto || !isRecorded):
 		return verb + ": " + w.Terms(m.Citing)
 	case m.Term != "":
@@ -96,6 +106,6 @@ func (w Words) OnBar(e *terms.Event) (long string, labels []string) {
 		return text.OneLine(w.extension(e)), []string{text.OneLine("extended until " + w.until(e.Until)), "extended"}
 	}
 	fate := only(isUnverified(*e), "unverified")
-	labels = []string{"counts as a violation" + only(fate != "", ", "+fate), cmp.Or(fate, "violation")}
+	labels = []string{"violation" + only(fate != "", ", "+fate), cmp.Or(fate, "violation")}
 	return text.OneLine(w.violation(e)), labels
 }

@@ -1,7 +1,7 @@
 // The log of each machine as a row of boxes, with its role, its Raft term and its own commit index.
 // A box has the Raft term of its entry. The entry is named once, above its column.
 
-import { and, h, patch, put } from "./dom.js";
+import { and, h, patch, put, setText } from "./dom.js";
 import { widthOf } from "./labels.js";
 import { at, indexRow, logRow, termClass } from "./logrows.js";
 import { DOWN } from "./model.js";
@@ -12,6 +12,7 @@ const MOVE_BOX = 82; // px, at least, for a column that names its move
 const WIDEST_BOX = 130; // px; a longer name is left out
 const NAMES = 264; // px, for the names of the capitals
 const NAMES_IN_LINE = 288; // px, for a name with its role beside it
+const ARROW = 32; // px, for the arrow after the last column
 const NARROW = 560; // px; below this width, each name stands above its log
 const ROW = 20; // px; machines.css has these heights, too
 const SNAPSHOT = 16; // px more, for a row with a snapshot
@@ -21,9 +22,10 @@ const USUAL_ROWS = 4; // of many nodes, which share rows
 /**
  * heightOfLogs estimates the px that the rows need at their highest, before they are drawn.
  * @param {import("./run/types.js").Run} run
+ * @param {boolean} isCrowded equal logs are expected to share rows
  */
-export function heightOfLogs(run) {
-  const rows = run.capitals.length > FEW ? USUAL_ROWS : run.capitals.length;
+export function heightOfLogs(run, isCrowded) {
+  const rows = run.capitals.length > FEW || isCrowded ? Math.min(USUAL_ROWS, run.capitals.length) : run.capitals.length;
   const snapshots = run.held.filter((track) => track.at(Infinity).snapshot > 0).length;
   const indexes = new Set([...run.entries.values()].map(({ index }) => index));
   const minority = Math.floor(rows / 2);
@@ -38,6 +40,7 @@ export class Logs {
     this.exact = run.entries.size > 0 || Boolean(run.live);
     this.back = 0; // how many of the last entries a reader has moved out of view
     this.chosen = ""; // the key of what a reader has pressed
+    this.height = Infinity; // px for the rows
     this.indexes = h("div.indexes");
     this.rows = h("ul");
     this.note = h("p.sub");
@@ -49,13 +52,14 @@ export class Logs {
     const { run } = this;
     const width = (this.width ||= this.el.clientWidth) || 700;
     const forBoxes = width < NARROW ? width : width - (this.exact ? NAMES_IN_LINE : NAMES);
-    const widths = [...run.entries.values()].flatMap(linesOf).map((line) => widthOf(line, 11) + 12);
+    this.withheld = new Map(run.course.marks.filter((mark) => mark.holdsBack && mark.told).map((mark) => [mark.told.index, mark]));
+    const widths = [...run.entries.values()].flatMap((entry) => this.linesOf(entry)).map((line) => widthOf(line, 11) + 12);
     this.boxWidth = this.exact ? Math.ceil(Math.max(MOVE_BOX, ...widths)) : BOX;
-    const room = Math.max(Math.floor(forBoxes / this.boxWidth), this.exact ? 2 : 5);
+    const room = Math.max(Math.floor((forBoxes - ARROW) / this.boxWidth), this.exact ? 2 : 5);
     const logs = run.logsAt(t);
     const all = run.members(t).map((c) => ({ c, log: logs[c], name: run.name(c), role: run.role[c].at(t)[0],
       does: run.roleAt(c, t), term: run.role[c].at(t)[1], ...run.held[c].at(t) }));
-    const machines = this.exact && all.length > FEW ? withSharedRow(all) : all;
+    const machines = this.exact ? folded(all, this.height) : all;
     const state = JSON.stringify([width, this.back, this.chosen, run.moves(t), machines.map((m) => ({ ...m, log: [...m.log] }))]);
     this.t = t;
     if (state === this.state) return;
@@ -65,7 +69,8 @@ export class Logs {
     const last = end - this.back;
     const first = Math.max(last - room + 1, 1);
     const focused = this.el.contains(document.activeElement) && document.activeElement.dataset.key;
-    const turn = (key, by, can) => h("button.btn", { type: "button", "data-key": key, disabled: !can, onclick: () => this.change({ back: this.back + by }) }, key);
+    const turn = (key, by, can) => h("button.btn.turn", { type: "button", "data-key": key, "aria-label": `${key} entries`, disabled: !can,
+      onclick: () => this.change({ back: this.back + by }) }, by > 0 ? "‹" : "›");
     this.el.classList.toggle("stacked", width < NARROW);
     this.el.style.setProperty("--box", `${this.boxWidth}px`);
     this.recorded = run.record.slice(0, run.moves(t)).filter(({ index }) => index >= first && index <= last);
@@ -73,22 +78,15 @@ export class Logs {
     this.stops = new Set();
     this.told = new Map(); // by key: the rows and the note for the details pane
     this.named = this.namedTerms(machines, first, last);
-    const turns = end > room && [turn("Earlier", room - 1, first > 1), turn("Later", 1 - room, last < end)];
-    const head = [h("h2", {}, "The Raft logs"), turns || (width >= NARROW && "Index")];
-    put(this.indexes, indexRow(head, first, last, (index) => this.exact && this.entryName(index, this.named.get(index))));
-    const nameOf = (m) => (m.others ? `${m.name} and ${m.others} others` : m.name);
+    const [earlier, later] = end > room ? [turn("Earlier", room - 1, first > 1), turn("Later", 1 - room, last < end)] : [];
+    const head = [h("h2", {}, "The Raft logs"), earlier || (width >= NARROW && "Index")];
+    put(this.indexes, indexRow(head, first, last, (index) => this.exact && this.entryName(index, this.named.get(index))), later);
     patch(this.rows, machines.map((m) => logRow({ name: nameOf(m), status: this.status(m, first), summary: this.summary(m), down: m.role === DOWN },
       [[...m.log].filter(([i]) => i >= first && i <= last).sort(([a], [b]) => a - b).map(([i, entry]) => at(this.box(m, i, entry), i - first)),
         m.snapshot >= first && this.bar(m, Math.min(m.snapshot, last) - first + 1)])));
     if (this.told.has(this.chosen)) this.details.write(...this.told.get(this.chosen));
-    const note = h("span", {}, "Each box is an entry with its Raft term. ",
-      this.exact ? [h("i.box.sure"), " known to be committed. ", h("i.box"), " not yet. "]
-        : "This trace is from an earlier version of Parley: it has no commit indexes and no snapshots. ",
-      machines.some((m) => [...m.log.values()].some((e) => e.replaced)) && [h("i.box.replaced", {}, h("s", {}, "n")), " replaced an entry of term n. "],
-      machines.some((m) => [...m.log].some(([i, e]) => this.isLeftOver(m, i, e.term))) && [h("i.box.left-over"), " never committed, but still there below a snapshot. "],
-      run.live && "Only the last entries are shown, as each node last sent them. ",
-      this.exact && !run.live && machines.some((m) => m.role === DOWN) && "A node that is down has lost its commit index, which was only in its memory.");
-    patch(this.note, [note]);
+    if (!this.exact) setText(this.note, "This trace is from an earlier version of Parley: it has no commit indexes and no snapshots.");
+    if (run.live) setText(this.note, "Only the last entries are shown, as each node last sent them.");
     if (focused) this.el.querySelector(`[data-key="${focused}"]`)?.focus();
   }
 
@@ -113,10 +111,16 @@ export class Logs {
   /** entryName returns the words for an entry, such as "Kyiv consents". */
   entryName(index, term) {
     const entry = this.run.entries.get(`${index} ${term}`);
-    const el = h("span.entry-name", {}, entry && linesOf(entry).join("\n"));
+    const el = h("span.entry-name", {}, entry && this.linesOf(entry).join("\n"));
     el.classList.toggle("is-veto", entry?.word === "veto");
     el.classList.toggle("refused", areRefused(this.movesIn(index, term)));
     return el;
+  }
+
+  /** linesOf names an entry. A log does not say that a statement withholds consent, but its mark in the timeline does. */
+  linesOf(entry) {
+    const mark = entry.word === "say" && this.withheld.get(entry.index);
+    return linesOf(mark && entry.who?.[0] === this.run.name(mark.lane) ? { ...entry, does: mark.words.at(-1) } : entry);
   }
 
   movesIn(index, term) {
@@ -162,10 +166,12 @@ export class Logs {
     const rows = moves.length ? this.steps.filter((step) => step.index === index) : [];
     const label = `Entry ${index}, Raft term ${term}`;
     const title = who.length ? `${label}, by ${and(who)}` : label;
+    const sharing = machine.others?.length ? `\nThe same log is on the nodes of ${and([name, ...machine.others])}.` : "";
     const known = leftOver ? `It is not committed: ${name}'s snapshot stands for another entry at this index.`
       : index <= commit ? `${name} knows that it is committed.` : `${name} does not know whether it is committed.`;
+    const note = rows.length ? `${label}. ${known}` : `${label}. ${what} ${known}${terms}`;
     return this.button(conflicts ? `${look}.conflicts` : look, `${c} ${index} ${term}`,
-      isRefused ? `${title}, refused` : title, rows.length ? `${label}. ${known}${terms}` : `${label}. ${what} ${known}${terms}`, content, rows);
+      isRefused ? `${title}, refused` : title, note + sharing, content, rows);
   }
 
   /** bar returns a snapshot that is as wide as some boxes. */
@@ -210,19 +216,31 @@ function linesOf({ word, who = [], does = "" }) {
   return isNamed ? [who[0], does] : [word];
 }
 
+/** @typedef {{c: number, name: string, log: Map<number, {term: number}>, snapshot: number, others?: string[]}} Node */
+
+/** @param {Node} node */
+function nameOf({ name, others = [] }) {
+  return others.length > 1 ? `${name} and ${others.length} others` : and([name, ...others]);
+}
+
 /**
- * withSharedRow lets one node stand for the largest group whose rows would be the same, since they would hide those that differ.
- * @template {{c: number, name: string, log: Map<number, object>}} Node
+ * folded lets nodes whose rows would be the same share one, if there are many nodes or their rows do not fit.
  * @param {Node[]} nodes
- * @returns {(Node & {others?: number})[]}
+ * @param {number} height px
+ * @returns {Node[]}
  */
-function withSharedRow(nodes) {
+function folded(nodes, height) {
+  if (nodes.length <= FEW && heightOfRows(nodes) <= height) return nodes;
   const groups = new Map();
   for (const node of nodes) {
     const row = JSON.stringify({ ...node, c: null, name: null, log: [...node.log] });
     groups.set(row, [...groups.get(row) ?? [], node]);
   }
-  const [[first, ...others]] = [...groups.values()].sort((a, b) => b.length - a.length);
-  if (others.length < 2) return nodes;
-  return nodes.filter((node) => !others.includes(node)).map((node) => (node === first ? { ...node, others: others.length } : node));
+  return [...groups.values()].map(([first, ...others]) => ({ ...first, others: others.map(({ name }) => name) }));
+}
+
+/** @param {Node[]} nodes */
+function heightOfRows(nodes) {
+  const conflicts = ({ log }) => [...log].some(([index, { term }]) => nodes.some((other) => other.log.get(index)?.term > term));
+  return nodes.reduce((sum, node) => sum + ROW + (node.snapshot ? SNAPSHOT : 0) + (conflicts(node) ? CONFLICT : 0), 0);
 }

@@ -65,12 +65,16 @@ export class Machines {
     const isObserved = this.run.isObserved(this.moment.t);
     this.wires.classList.toggle("unobserved", !isObserved);
     this.network.show(this.moment);
-    this.logs?.show(this.moment);
     const isOver = this.exact || this.moment.idle; // the picture shows a later state than that step's
     const last = isOver ? null : this.run.steps[this.moment.step];
     this.network.showMessages(last?.arrows);
     setText(this.event, last && (last.machine || last.plain) ? last.text : ""); // the texts of other steps are not about machines
     setText(this.state, isObserved ? this.network.words.textContent : UNOBSERVED);
+  }
+
+  /** showLogs draws the logs at the moment of the last call of show. height is the px that the first screen has for their rows. */
+  showLogs(height = Infinity) {
+    this.logs?.change({ t: this.moment.t, height });
   }
 }
 

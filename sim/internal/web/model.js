@@ -54,7 +54,7 @@ function indexWords({ kind, answer, ok, index }) {
 export class Run {
   constructor(film, live) {
     Object.assign(this, { label: film.label ?? "", id: film.id, title: film.title, about: film.about,
-      summary: film.summary, caveat: film.caveat, seed: film.seed, on: film.on,
+      needs: film.needs, summary: film.summary, caveat: film.caveat, seed: film.seed, on: film.on,
       start: film.start, end: film.end, capitals: film.capitals, before: film.before, ending: film.ending,
       failed: film.failed, place: film.place, live, still: Boolean(film.still), political: Boolean(film.political), dating: film.dating, zone: film.zone ?? 0, agreements: [] });
     this.raftEnd = 0;
@@ -148,11 +148,11 @@ export class Run {
   roleAt(c, t) {
     const [role] = this.role[c].at(t);
     if (!this.isObserved(t)) return "not observed";
-    if (role === FOLLOWER && !this.votes(c, t)) return "non-voter";
+    if (role === FOLLOWER && !this.votes(c, t)) return "Raft non-voter";
     if (role === DOWN && this.live) return "not answering";
     if (role !== CANDIDATE && role !== ASKS_ONLY) return ROLES[role];
     if (this.held[c].at(t).noVote) return "has no leader"; // it may not ask for anything
-    return this.entries.size && !this.live ? ROLES[role] : "pre-vote or vote";
+    return this.entries.size && !this.live ? ROLES[role] : "seeks Raft votes";
   }
 
   /** observedFrom is the Raft time from which the roles of the nodes are known. A live page can begin long after its cluster. */

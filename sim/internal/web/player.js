@@ -6,8 +6,8 @@ import { h, put, setText } from "./dom.js";
 const PER_PLACE = 1400; // ms until the player goes on to the next place
 
 export class Player {
-  constructor(show) {
-    Object.assign(this, { show, places: [], place: 0 });
+  constructor(show, nameOfEnd = "the end") {
+    Object.assign(this, { show, nameOfEnd, places: [], place: 0 });
     this.button = h("button.btn.main", { type: "button", onclick: () => this.toggle() });
     this.clock = h("span.clock");
     this.slider = h("input", { type: "range", min: 0, step: 1, "aria-label": "Moment", oninput: () => this.go(Number(this.slider.value)) });
@@ -42,7 +42,7 @@ export class Player {
     this.slider.value = this.last ? this.place : 1;
     const { time, hour, text } = this.places[this.place];
     const day = time ? time[0].toUpperCase() + time.slice(1) : "";
-    const where = this.place === this.last ? "the end" : `${this.place + 1} of ${this.last + 1}`;
+    const where = this.place === this.last ? this.nameOfEnd : `${this.place + 1} of ${this.last + 1}`;
     put(this.clock, h("b", {}, day), hour && ` · ${hour}`, ` · ${where}`);
     this.slider.setAttribute("aria-valuetext", [day, hour, where, text].filter(Boolean).join(", "));
     this.show(this.places[this.place], this.place);

@@ -76,6 +76,7 @@ func filmOf(run *Run) filmRun {
 		politics.words.HideIDs()
 	}
 	politics.book().Know(known)
+	f.Needs = commonNeeds(s.Plans, politics.words)
 	politics.political = run.NoMachines
 	applied, waiting := time.Duration(0), f.waitingSteps()
 	for i := range r.Record {
@@ -159,7 +160,7 @@ func (f *filmRun) waitingSteps() (all []*filmStep) {
 // stepOf converts a step of the report into a step of the page.
 func stepOf(item *sim.Item, step *report.Caption, capitals []filmCapital) filmStep {
 	s := filmStep{ID: step.Item + 1, Item: step.Item + 1, T: millis(max(item.RaftAt, 0)), At: int64(step.At), Kind: string(item.Kind), Machine: step.Machine,
-		Text: step.Text, Lines: step.Lines, item: item, labels: step.Labels}
+		Text: step.Text, Lines: step.Lines, Yes: step.Yes, Row: step.Row, item: item, labels: step.Labels}
 	if step.Plain != step.Text {
 		s.Plain = step.Plain
 	}

@@ -35,6 +35,7 @@ type span struct {
 
 	Step    *scriptStep `json:"step,omitempty"`    // that began it
 	EndStep *scriptStep `json:"endStep,omitempty"` // the heal, restart or release that ended a fault
+	Told    []int       `json:"told,omitempty"`    // the IDs of the filmSteps that begin and end a fault
 
 	Arrows     [][2]int `json:"arrows,omitempty"`     // sender and receiver of each link that has the fault in one direction only
 	AtDeadline bool     `json:"atDeadline,omitempty"` // it is the outcome of a vote whose time was over
@@ -58,6 +59,8 @@ type mark struct {
 
 	To   int64 `json:"to,omitempty"`   // until when the move waited
 	Open bool  `json:"open,omitempty"` // it still waits at To, which is the end of the run
+
+	Wait int `json:"wait,omitempty"` // a number that the two marks of a delayed move share
 
 	GivenUp     bool `json:"givenUp,omitempty"` // the move does not wait
 	Unseen      bool `json:"unseen,omitempty"`  // its node lacked the text when it was due
@@ -109,11 +112,14 @@ type plotter struct {
 	live   bool
 	times  []int64 // on a live page: of each move of the record
 	script map[scenarios.Position]*scriptStep
+
+	violations map[string]int // so far, by plan
 }
 
 // newPlotter begins the course of a film. A running conference has no script.
 func newPlotter(run *filmRun, script []scenarios.Step) *plotter {
 	p := &plotter{course: course{Spans: []span{}, Marks: []mark{}, Deadlines: []deadline{}}, run: run, script: map[scenarios.Position]*scriptStep{}}
+	p.violations = map[string]int{}
 	for i := range script {
 		if pos := script[i].Pos; pos.Line > 0 {
 			p.script[pos] = &scriptStep{i, pos.Line}
@@ -126,7 +132,7 @@ func newPlotter(run *filmRun, script []scenarios.Step) *plotter {
 func courseOf(run *filmRun, played *Run, told *politics) *course {
 	s, record, w := played.Scenario, played.Report.Record, told.words
 	p := newPlotter(run, s.Script)
-	p.addPlans(record, w)
+	p.addPlans(record, told.conference.State, w)
 	p.addMarks(w)
 	p.addTexts(told.history, w)
 	p.addStakes(told.stakes)
@@ -146,7 +152,7 @@ type moveID struct {
 }
 
 // addPlans adds each vote on a plan, and each state that follows.
-func (p *plotter) addPlans(record []terms.Entry, w report.Words) {
+func (p *plotter) addPlans(record []terms.Entry, state *terms.State, w report.Words) {
 	made := map[moveID]*scriptStep{}
 	for i := range p.run.Steps {
 		if m := p.run.Steps[i].item.Move; m != nil && m.Index != 0 {
@@ -162,7 +168,8 @@ func (p *plotter) addPlans(record []terms.Entry, w report.Words) {
 				continue
 			}
 			if bars[e.Plan] == nil {
-				bars[e.Plan] = &bar{plan: e.Plan, end: p.run.EndsAt}
+				v, _ := state.Plan(e.Plan)
+				bars[e.Plan] = &bar{plan: e.Plan, end: p.run.EndsAt, procedure: state.Charter().Procedure(v.Procedure)}
 				order = append(order, bars[e.Plan])
 			}
 			var step *scriptStep
@@ -170,7 +177,7 @@ func (p *plotter) addPlans(record []terms.Entry, w report.Words) {
 				step = made[moveID{move.Capital, move.Number}]
 			}
 			bars[e.Plan].take(&e, step)
-			p.noteEvent(&e, w)
+			p.noteEvent(&e, state, w)
 		}
 	}
 	for _, b := range order {
@@ -179,7 +186,7 @@ func (p *plotter) addPlans(record []terms.Entry, w report.Words) {
 }
 
 // noteEvent adds the deadline, the violation or the extension that an event tells of.
-func (p *plotter) noteEvent(e *terms.Event, w report.Words) {
+func (p *plotter) noteEvent(e *terms.Event, state *terms.State, w report.Words) {
 	switch e.Kind {
 	case terms.EventStageOpened:
 		for i := range p.Deadlines {
@@ -196,6 +203,9 @@ func (p *plotter) noteEvent(e *terms.Event, w report.Words) {
 			next.Kind = markExtension
 		}
 		next.Text, next.Words = w.OnBar(e)
+		if e.Kind == terms.EventViolation {
+			next.Words = append(p.countViolation(e, state), next.Words...)
+		}
 		p.Marks = append(p.Marks, next)
 	}
 }
@@ -207,6 +217,7 @@ type bar struct {
 	spans  []span
 	closes terms.Instant // the deadline of its latest vote
 
+	procedure *terms.Procedure
 	isAmended bool // no stage has opened since the last amendment
 }
 
@@ -226,7 +237,7 @@ func (b *bar) take(e *terms.Event, step *scriptStep) {
 		next.Kind, next.Stage, next.Words, b.isAmended = last.Kind, last.Stage, last.Words, true
 	case terms.EventStageOpened:
 		b.closes = e.Until
-		next.Kind, next.Stage, next.Words = string(terms.Open), e.Stage, wordsOfVote(e, last != nil && !isOpen)
+		next.Kind, next.Stage, next.Words = string(terms.Open), e.Stage, wordsOfVote(e, b.procedure, last != nil && !isOpen)
 		wasAmended := b.isAmended
 		if b.isAmended = false; wasAmended && last.From == next.From && last.Version == next.Version {
 			*last = next
@@ -302,6 +313,7 @@ func (p *plotter) addMarks(w report.Words) {
 					continue
 				}
 				next.Kind, wait.To, wait.Open = markArrival, next.At, false
+				wait.Wait, next.Wait = wait.Told, wait.Told
 			}
 		}
 		p.Marks = append(p.Marks, next)

@@ -179,13 +179,13 @@ func wordsOfBand(held copies.Plan, part *span) []string {
 	version, state := fmt.Sprint("v", held.Version), strings.ReplaceAll(held.State, "-", " ")
 	switch {
 	case held.Version == 0:
-		return []string{"node has no text", "no text"}
+		return []string{"behind: no text", "behind"}
 	case held.Version == part.Version && held.State == part.Kind:
-		return []string{version + " still in stage " + report.Clean(held.Stage), "earlier stage"}
+		return []string{"behind: " + version + " still in stage " + report.Clean(held.Stage), "behind: earlier stage", "behind"}
 	case held.Version == part.Version && held.State == string(terms.Adopted):
-		return []string{version + " still not in force", "not in force"}
+		return []string{"behind: " + version + " still not in force", "behind: not in force", "behind"}
 	case held.Version == part.Version:
-		return []string{version + " still " + state, "still " + state}
+		return []string{"behind: " + version + " still " + state, "behind: still " + state, "behind"}
 	}
-	return []string{"node has only " + version, "only " + version}
+	return []string{"behind: only " + version, "behind"}
 }

@@ -124,7 +124,7 @@ func (l *Live) course() *course {
 	for i := range l.entries {
 		p.times = append(p.times, int64(l.entries[i].Move.Time))
 	}
-	p.addPlans(l.entries, l.politics.words)
+	p.addPlans(l.entries, l.politics.conference.State, l.politics.words)
 	p.addMarks(l.politics.words)
 	p.addTexts(l.politics.history, l.politics.words)
 	p.addStakes(l.politics.stakes)

@@ -42,6 +42,8 @@ type filmRun struct {
 	Dating    int              `json:"dating"`              // how the page writes times: see scenarios.Dating
 	Zone      int              `json:"zone,omitempty"`      // the page writes times in the zone that is so many seconds ahead of UTC
 	happenings
+
+	Needs []string `json:"needs,omitempty"` // the voting rule before any proposal, if all plans have the same
 }
 
 // happenings says what has happened in a run. The page of a running conference gets several
@@ -130,6 +132,9 @@ type filmStep struct {
 	Refused bool          `json:"refused,omitempty"` // the move was refused
 	Index   uint64        `json:"index,omitempty"`   // the Index of the step's move: see sim.Played; 0 if the step has no move
 
+	Yes string `json:"yes,omitempty"` // the consents after it, as parley run counts them: "2/4"
+	Row string `json:"row,omitempty"` // a fault or a repair, as parley run words it
+
 	Conditional bool `json:"conditional,omitempty"` // the move is a consent on a condition
 
 	Plans []filmPlan `json:"plans,omitempty"` // for a fault, or a move that it holds back: the plans whose account that changes, until the next move
@@ -155,6 +160,11 @@ type filmEntry struct {
 type filmPlan struct {
 	Result  string `json:"result"`            // in short, such as "rejected"
 	Yielded string `json:"yielded,omitempty"` // what became of vetoed values
+
+	Needs          []string `json:"needs,omitempty"`          // the voting rule, with a line for each stage
+	Stage          int      `json:"stage,omitempty"`          // the latest stage of its vote, from 1
+	EndedVetoes    string   `json:"endedVetoes,omitempty"`    // says whose vetoes no longer stand
+	StandingVetoes string   `json:"standingVetoes,omitempty"` // says whose vetoes do
 
 	K       int           `json:"k"`                 // how many moves were in the record when the plan got this state; for its final state, one more: see politics.end
 	Version int           `json:"version"`           // the version of the plan's text, from 1

@@ -147,7 +147,7 @@ func TestTheLostVetoOnTheFirstScreen(t *testing.T) {
 	labels := strings.Split(browser.Eval[string](p, textsOf(".timeline text")), " | ")
 	for _, want := range []string{"London", "Kyiv", "Moscow", "proposes", "consents", "veto waits", "vetoes, too late",
 		"partitioned", "the vote closes",
-		"v1 open", "adopted, in force", "v1 still open", "★ Raft leader, term 2", "Day 6"} {
+		"v1 open", "adopted, in force", "behind: v1 still open", "★ Raft leader, term 2", "Day 6"} {
 		if !slices.Contains(labels, want) {
 			t.Errorf("the timeline lacks %q: %q", want, labels)
 		}
@@ -213,14 +213,14 @@ func TestThePictureTellsWhatTheRowsDo(t *testing.T) {
 	failing := play(t, "lost-veto.yaml", []byte(lostVeto+"expect: [{plan: truce, outcome: rejected}]\n"))
 	p := browser.Open(t, savePage(t, "", failing), 1280, 800, false)
 	for _, c := range []struct{ id, script, want string }{
-		{"", textsOf(".verdict .expected"), "✕ 0 of 1 expectations"},
+		{"", textsOf(".verdict .expected"), "Differs from the file's expectation"},
 		{"", `getComputedStyle(document.querySelector("rect.copy")).fillOpacity`, `^0\.[12]`},
 		{"", textsOf(".move title"), `Day 7 · 00:00 · Moscow vetoes v1 \(scheduled for day 4\) → REFUSED: the vote is over, and .* stays adopted`},
 		{"korea-1953", textsOf("h1"), "^The armistice: adopted. A peaceful settlement: rejected.$"},
 		{"one-month-truce", textsOf(".timeline text"), "amendment waits"},
 		{"washington-august", textsOf(".timeline text"), "consents, too late"},
 		{"", textsOf(".plan-state"), "…adopted, not in force"},
-		{"temporary-pause", textsOf(".timeline text"), "violation, unverified.*extended|extended.*violation, unverified"},
+		{"temporary-pause", textsOf(".timeline text"), "violation 1 of 2, unverified.*extended|extended.*violation 1 of 2, unverified"},
 		{"minerals-and-backstop", earlyDays, "^0$"},
 	} {
 		if c.id != "" {

@@ -21,6 +21,7 @@ type politics struct {
 	k          int                      // how many moves of the record were applied; for the final states, one more: see the method end
 	told       map[string]*account.Plan // the last account of each plan that the page has, by id
 	pledged    []string                 // one sentence for each pledge, after the moves so far
+	needs      map[string][]string      // the voting rule of each plan, by id
 	history    copies.History
 	stakes     stakes
 	political  bool // no line is marked as one about machines
@@ -36,7 +37,7 @@ const (
 // newPolitics returns a replay that has not applied any move yet.
 func newPolitics(s *scenarios.Scenario) *politics {
 	c := workbench.NewConference(s)
-	return &politics{words: c.Words(), conference: c, told: map[string]*account.Plan{}}
+	return &politics{words: c.Words(), conference: c, told: map[string]*account.Plan{}, needs: map[string][]string{}}
 }
 
 func (p *politics) book() *account.Book { return p.words.Book() }
@@ -105,6 +106,8 @@ func (p *politics) plan(v *terms.PlanView, ending report.PlanEnding) filmPlan {
 	told := p.book().Plan(v)
 	f.ByFault = map[account.Cause]string{account.Fault: "a fault decided", account.MaybeFault: "a fault may have decided"}[told.Cause]
 	f.Yielded = p.stakes.yielded(v.ID, p.words)
+	f.EndedVetoes, f.StandingVetoes = p.vetoesOf(v)
+	f.Needs, f.Stage = p.ruleOf(v)
 	f.Result = p.words.ShortResult(told)
 	f.Named = namedIn(told)
 	if len(f.Steps) > mostSteps {

@@ -115,10 +115,16 @@ func (p *planStakes) takeText(v *terms.PlanView, at terms.Instant, w report.Word
 		values[p.rowOf(x.Term, w)] = x
 	}
 	for _, row := range p.terms {
-		next := span{Kind: pieceAbsent, Plan: v.ID, Version: v.Version, Words: []string{"not in the text"}}
+		next := span{Kind: pieceAbsent, Plan: v.ID, Version: v.Version, Words: []string{"not included"}}
+		if slices.ContainsFunc(row.Pieces, func(x piece) bool { return x.Kind == pieceValue }) {
+			next.Words = []string{"removed"}
+		}
 		row.article = ""
 		if x, has := values[row]; has {
 			next.Kind, next.Words, row.article = pieceValue, []string{w.Value(x.Term, x.Value)}, w.Article(x)
+			if x.Value.Kind == terms.KindFlag && x.Value.Flag {
+				next.Words = []string{"included"}
+			}
 		}
 		row.Pieces.set(at, piece{span: next})
 	}
@@ -187,19 +193,20 @@ func (s stakes) yielded(plan string, w report.Words) string {
 		}
 		all = append(all, fmt.Sprintf("%s vetoed %s; it %s.", w.List(row.vetoers), text.Quoted(row.vetoed), became))
 	}
-	if len(all) > mostYielded || len(named) < p.countVetoers() {
+	if len(all) > mostYielded || len(named) < len(s.vetoers(plan)) {
 		return ""
 	}
 	return strings.Join(all, " ")
 }
 
-func (p *planStakes) countVetoers() int {
-	var lanes []int
+// vetoers returns the lanes of the capitals that have vetoed a plan so far.
+func (s stakes) vetoers(plan string) (lanes []int) {
+	p := cmp.Or(s.of(plan), &planStakes{})
 	for _, row := range append([]*stakeRow{&p.whole}, p.terms...) {
 		for _, flag := range row.Flags {
 			lanes = append(lanes, flag.Lanes...)
 		}
 	}
 	slices.Sort(lanes)
-	return len(slices.Compact(lanes))
+	return slices.Compact(lanes)
 }

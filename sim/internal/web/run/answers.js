@@ -45,7 +45,7 @@ export class Answers {
     const parties = new Map(plan.parties.map((party) => [party.id, party]));
     const items = frame.lanes.filter((lane) => run.capitals[lane.capital]).map((lane) => {
       const members = lane.capitals.map((c) => run.capitals[c]).filter(Boolean);
-      const party = sharedAnswer(members.map(({ id, name }) => parties.get(id) ?? { id, name, sign: "outside", word: "no vote" }));
+      const party = sharedAnswer(members.map(({ id, name }) => parties.get(id) ?? { id, name, sign: "outside", word: "does not vote" }));
       const { id } = party;
       if (id === this.opened) this.showDetail(party, frame, lane);
       return this.showRow(party, frame, lane);

@@ -41,8 +41,9 @@ export function versionsOf(run, plan) {
   }
   return groups.map((stages) => {
     const [{ kind, version, from, words }] = stages;
-    const states = stages.length > 1 ? [stages.map((one) => one.words[1] ?? one.words[0]).join(" › "), "open"] : words;
-    const labels = kind === "open" ? [...states.map((state) => `v${version} ${state}`), `v${version}`] : states;
+    const { stage, words: latest } = stages[stages.length - 1];
+    const reached = latest.slice(0, -1).map((state) => `· ${stage === stages[0].stage ? "" : "up to "}${state}`);
+    const labels = kind === "open" ? [...[...reached, "open"].map((state) => `v${version} ${state}`), `v${version}`] : words;
     return { stages, span: { ...stages[stages.length - 1], from, words: labels } };
   });
 }
@@ -60,7 +61,8 @@ export function wantsOf(run, chosen, room) {
   const bands = run.course.bands.filter((band) => band.plan === chosen);
   const spans = [...parts, ...bands, ...rows.flatMap((row) => row.pieces ?? [])];
   const flags = rows.flatMap((row) => row.flags ?? []);
-  return [...spans.map((span) => want(span, span.words.at(-1))), ...flags.map((flag) => want(flag, flag.words.at(room < 2 * WIDEST ? -1 : 0)))];
+  return [...spans.map((span) => want(span, span.words.at(bands.includes(span) && room >= 2 * WIDEST ? -2 : -1))),
+    ...flags.map((flag) => want(flag, flag.words.at(room < 2 * WIDEST ? -1 : 0)))];
 }
 
 /**
@@ -112,7 +114,7 @@ export function blocksOf(run, frame, y) {
     const bar = slot(plan, wrap(title, room, BOLD), BAR);
     const mostIfWide = stake?.more ? 1 : 2;
     const lines = stake ? othersOf(stake, frame.width - frame.left, frame.isNarrow ? MOST_LINES : mostIfWide).length : 0;
-    const name = stake?.rows.some(({ key }) => key.startsWith("term ")) && !stake.more ? "Unchanged" : "Terms";
+    const name = stake?.rows.some(({ key }) => key.startsWith("term ")) && !stake.more ? "Other terms" : "Terms";
     const others = lines ? slot("others", [name], lines * LINE) : undefined;
     const rows = (stake?.rows ?? []).map((row) => slot(row.key, wrap(row.name, room, PLAIN), heightOf(row, frame)));
     y += 3;

@@ -163,6 +163,7 @@ export class Column {
     const exact = this.machines?.moment ?? moment;
     const drawn = this.pinned ?? (plan ?? run.plansAt(Infinity)[0])?.plan;
     this.timeline.show(exact, drawn, plans);
+    this.machines?.showLogs(this.timeline.frame?.roomForLogs);
     this.record?.show(exact);
     this.did.hidden = this.verdicts.hidden = !isLast; // they tell of the whole run
     this.showReasons(plan, run.pledges.at(run.moves(moment.t)));
@@ -177,8 +178,10 @@ export class Column {
     const held = findings.filter((/** @type {{held: boolean}} */ finding) => finding.held).length;
     const holds = held === findings.length;
     this.expected.hidden = !findings.length || !isLast || (holds && !this.hooks.ondraw);
+    const failed = findings.length > 1 ? `${findings.length - held} of the file's ${findings.length} expectations` : "the file's expectation";
+    const words = holds ? `✓ ${held} of ${findings.length} expectations` : `Differs from ${failed}`;
     this.expected.className = holds ? "badge expected" : "badge expected failed";
-    setText(this.expected, this.expected.hidden ? "" : `${holds ? "✓" : "✕"} ${held} of ${findings.length} expectations`);
+    setText(this.expected, this.expected.hidden ? "" : words);
   }
 
   openVerdicts() {

@@ -149,8 +149,8 @@ export function rowsOfFault(run, { told, from, to, open, lanes = [], words }) {
  * @param {Row} row
  * @param {Run} run
  */
-function itemOf({ at, index, yes, text, lines = [], machine }, run) {
+function itemOf({ at, index, yes, row, text, lines = [], machine }, run) {
   const cells = [when(at, run), !run.political && index && `index ${index}`, yes && `consents: ${yes}`];
-  return h(machine ? "li.technical" : "li", {}, h("p.sub", {}, cells.filter(Boolean).join(" · ")), h("p", {}, text),
-    lines.map((line) => h("p.line", {}, line.text)));
+  return h(machine ? "li.technical" : "li", {}, h("p.sub", {}, cells.filter(Boolean).join(" · ")), h("p", {}, row ?? text),
+    lines.map((line) => h("p.effect", {}, line.text)));
 }

@@ -18,7 +18,7 @@ const LEAST_NAME = 56; // px, for the names at the left
 const ANSWERS = 190; // px, at least, for the answers at the right
 const SIGN = 26; // px, for an answer beside a name
 const NARROW = 640; // px: below this, there is no room for the answers' words
-const BELOW = 134; // px of the first screen for the legend, the heads of the logs and the player
+const BELOW = 128; // px of the first screen for the hint, the heads of the logs and the player
 const HIGH_ROW = 34; // px: it has room for labels above its marks
 const LOWEST_ROW = 23; // px
 
@@ -52,8 +52,10 @@ export class Frame {
     /** @type {Lane[]} */
     this.lanes = [];
     this.height = 0;
-    const hasLogsInView = !run.political && run.plans.size < 2; // the moves on several plans need high rows for their labels
-    this.fitLanes(run, rows, names, innerHeight - taken - BELOW - (hasLogsInView ? heightOfLogs(run) : 0));
+    const room = innerHeight - taken - BELOW;
+    const isCrowded = run.plans.size > 1; // the moves on several plans need high rows for their labels
+    this.fitLanes(run, rows, names, room - (run.political ? 0 : heightOfLogs(run, isCrowded)));
+    this.roomForLogs = this.isNarrow ? Infinity : room - this.height; // a phone scrolls anyway
   }
 
   /**

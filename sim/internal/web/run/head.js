@@ -1,7 +1,7 @@
 // What stands above the timeline: the result, and what the scenario is about. It keeps one
 // height at all moments of a run, so that the timeline stays where it is.
 
-import { h } from "../dom.js";
+import { h, patch } from "../dom.js";
 import { Outcome } from "../outcome.js";
 
 /** @typedef {import("./types.js").Plan} Plan */
@@ -11,6 +11,7 @@ import { Outcome } from "../outcome.js";
 const SIZES = [
   (plan) => plan.badge.length + plan.headline.length,
   (plan) => plan.reason.length,
+  (plan) => String(plan.needs).length + plan.reason.length,
   (plan) => 2 * plan.headline.length + plan.reason.length,
 ];
 
@@ -24,6 +25,8 @@ export class Head {
     this.height = 0;
     this.width = 0;
     this.outcome = new Outcome(!run.live, aboutOf(run));
+    this.rule = h("p.needs");
+    this.outcome.reason.after(this.rule);
     this.content = h("div", {}, this.outcome.el);
     this.el = h("div.run-head", {}, this.content);
     this.observer = new ResizeObserver(() => requestAnimationFrame(() => this.resized()));
@@ -43,6 +46,7 @@ export class Head {
   show(plan, plans) {
     if (!this.width) this.reserve();
     this.outcome.show(stateOf(plan, this.run, plans));
+    patch(this.rule, ruleOf(plan, this.run));
     if (this.el.classList.contains(SQUEEZES[0])) this.squeeze();
   }
 
@@ -56,6 +60,7 @@ export class Head {
     const probes = [...new Set(largest)].map((plan) => {
       const outcome = new Outcome(!run.live, aboutOf(run));
       outcome.show(stateOf(plan, run, run.plansAt(Infinity)));
+      outcome.reason.after(h("p.needs", {}, ruleOf(plan, run)));
       return h("div", {}, outcome.el);
     });
     const box = h("div.probes", {}, probes);
@@ -119,8 +124,30 @@ export function leadsWithReason(plan, run) {
  * @param {Run} run
  */
 function leadOf(plan, run) {
-  if (leadsWithReason(plan, run)) return plan.reason ?? "";
-  return [plan.yielded, !run.political && plan.harmless].filter(Boolean).join(" ");
+  const isOfOtherCause = plan.byFault || plan.outcome === "adopted" || plan.outcome === "withdrawn"; // so the headline names no veto
+  const standing = isOfOtherCause && plan.standingVetoes;
+  if (leadsWithReason(plan, run)) return joined(plan.reason, standing, plan.endedVetoes);
+  return joined(standing, plan.yielded || plan.endedVetoes, !run.political && plan.harmless);
+}
+
+/** @param {...unknown} sentences */
+function joined(...sentences) {
+  return sentences.filter(Boolean).join(" ");
+}
+
+/**
+ * ruleOf returns the Needs line of `parley run`. While a vote with several stages is open, the present one is bold.
+ * @param {Plan | undefined} plan
+ * @param {Run} run
+ */
+function ruleOf(plan, run) {
+  const shown = plan ?? run.plans.values().next().value?.values[0];
+  /** @type {string[]} */
+  const stages = shown?.needs ?? run.needs ?? [];
+  if (!stages.length) return [];
+  const present = stages.length > 1 && plan?.outcome === "open" && plan.stage;
+  const label = run.plans.size > 1 && String(stages) !== String(run.needs) ? `${shown.title} needs` : "Needs";
+  return [h("b", {}, label), ...stages.map((text, i) => h(i + 1 === present ? "b" : "span", {}, i ? " · " : " ", text))];
 }
 
 /**
@@ -130,11 +157,14 @@ function leadOf(plan, run) {
  * @param {Plan[]} plans
  */
 function stateOf(plan, run, plans) {
-  if (!plan) return { ...run.before, reason: leadOf(run.before, run) };
+  if (!plan) return { ...run.before, badge: "", reason: leadOf(run.before, run) };
   const reason = leadOf(plan, run);
   if (run.plans.size < 2) return { ...plan, headline: plan.why, reason };
   const own = [plans.length > MOST_PLANS ? plan.headline : plan.why, reason].filter(Boolean).join(" ");
-  return { headline: resultsOf(plans), reason: own && `${plan.title}: ${own}` };
+  const vetoed = plans.filter((other) => other.plan !== plan.plan && (other.endedVetoes || other.standingVetoes));
+  const others = vetoed.length > MOST_PLANS ? [`${vetoed.length} other plans had vetoes.`]
+    : vetoed.map((other) => joined(`${other.title}:`, other.standingVetoes, other.endedVetoes));
+  return { headline: resultsOf(plans), reason: joined(own && `${plan.title}: ${own}`, ...others) };
 }
 
 /**

@@ -29,9 +29,9 @@ function keysOfMoves() {
     [area("phase.in-force"), "The plan is in force"],
     [area("phase.failed"), "The plan has failed"],
     [area("phase.over"), "The plan has ended otherwise"],
-    ["vetoed", "A veto ended the vote at once"],
-    ["rejected", "The vote closed, and objections or vetoes kept the plan from passing"],
-    ["lapsed", "The deadline passed without enough answers"],
+    ["vetoed", "The plan had enough consents, but a veto stopped it"],
+    ["rejected", "The votes that were cast defeated the plan, whatever the remaining voters might have done"],
+    ["lapsed", "The deadline passed. The plan would have passed if the remaining voters had consented."],
   ];
 }
 

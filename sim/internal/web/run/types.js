@@ -19,7 +19,7 @@
 /** @typedef {{plan: string, rows: StakeRow[], others?: string[], more?: number}} Stake */
 /**
  * @typedef {{item: number, t: number, at: number, kind: string, text: string, plain?: string, machine?: boolean, plan?: string, detail?: boolean,
- *   id: number, index?: number, yes?: string, lines?: Line[], plans?: Plan[]}} Step
+ *   id: number, index?: number, yes?: string, row?: string, lines?: Line[], plans?: Plan[]}} Step
  */
 /** @typedef {{text: string, detail?: boolean, machine?: boolean}} Line */
 /**
@@ -28,7 +28,8 @@
  */
 /**
  * @typedef {{k: number, plan: string, title: string, version: number, outcome: string, decidedAt?: number, byFault?: string, named?: string[],
- *   result: string, yielded?: string, needs?: string[], stage?: string, badge: string, badgeSign: string, headline: string, reason: string,
+ *   result: string, yielded?: string, needs?: string[], stage?: number, endedVetoes?: string, standingVetoes?: string,
+ *   badge: string, badgeSign: string, headline: string, reason: string,
  *   opening?: string, why?: string, harmless?: string, parties: Party[], lines: Line[], steps: string[][] | null}} Plan
  */
 /** @typedef {{text: string, held: boolean, found?: string}} Finding */
@@ -38,7 +39,7 @@
 /**
  * @typedef {import("../model.js").Run & {start: number, still: boolean, live: boolean, political: boolean, dating: number, zone: number, place: number,
  *   id: string, title: string, label: string, about: string[], caveat?: string, failed?: string, seed: number, on: string, before: Plan, ending?: Ending,
- *   capitals: {id: string, name: string}[], course: Course, summary?: string}} Run
+ *   capitals: {id: string, name: string}[], course: Course, summary?: string, needs?: string[]}} Run
  */
 /** @typedef {{same: boolean, text: string, moves: number[]}} Difference */
 /** @typedef {{runs: any[], live?: string, difference?: Difference}} Film */

@@ -41,7 +41,7 @@ export class RunView {
     this.runs = this.runsOf(film);
     const spoken = h("div.sr", { role: "status" });
     /** @type {any} */
-    this.player = new Player((/** @type {Place} */ place, /** @type {number} */ i) => this.show(place, i));
+    this.player = new Player((/** @type {Place} */ place, /** @type {number} */ i) => this.show(place, i), film.live && "now");
     this.columns = this.runs.map((run, r) => new Column(run, {
       seek: (step) => this.seek(r, step), goTo: (place) => this.player.go(place), speak: (text) => put(spoken, text),
       first: film.difference?.moves[r] ?? 0, ondraw: options.ondraw, noticeOf: options.noticeOf, hint: options.hint, help: options.help,

@@ -1,6 +1,6 @@
 // The connection to a running conference. Its server sends the page everything that happens.
 
-import { h, setText } from "../../../internal/web/dom.js";
+import { and, h, setText } from "../../../internal/web/dom.js";
 import { DOWN } from "../../../internal/web/model.js";
 
 /** Trouble says who is cut off, down or unable to write: above the plan, and in each row.
@@ -24,7 +24,8 @@ export class Trouble {
     const names = (/** @type {{name: string}[]} */ list) => list.map((c) => c.name).join(", ");
     const sentences = [];
     if (apart.length) sentences.push(`Cut off by a network partition: ${names(apart)}.`);
-    if (down.length) sentences.push(`Node not answering: ${names(down)}.`);
+    if (down.length === 1) sentences.push(`${down[0].name}'s node is down.`);
+    if (down.length > 1) sentences.push(`The nodes of ${and(down.map((c) => c.name))} are down.`);
     const unwritten = run.capitals.filter((_, c) => reach?.disk_error?.includes(c));
     if (unwritten.length) sentences.push(`Could not write to the disk, which may be full: ${names(unwritten)}.`);
     const voters = run.capitals.filter((_, c) => run.votes(c, t));
@@ -35,8 +36,8 @@ export class Trouble {
     else if (leaderless) sentences.push("Links between the nodes are broken, and no leader is elected, so nothing can be recorded.");
     const text = sentences.join(" ");
     this.el.hidden = !text;
-    setText(this.el, text && `${text} This is a technical matter, not an answer of a party.`);
-    answers.troubles = new Map([...unwritten.map((c) => [c.id, "disk error"]), ...apart.map((c) => [c.id, "cut off"]), ...down.map((c) => [c.id, "node not answering"])]);
+    setText(this.el, text);
+    answers.troubles = new Map([...unwritten.map((c) => [c.id, "disk error"]), ...apart.map((c) => [c.id, "cut off"]), ...down.map((c) => [c.id, "node is down"])]);
   }
 }
 

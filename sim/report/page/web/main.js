@@ -9,7 +9,7 @@ const NO_MACHINES = "?no-machines";
 const film = JSON.parse(document.getElementById("data").textContent);
 const noMachines = location.search === NO_MACHINES;
 const about = (run) => (film.live || noMachines || run.political ? ""
-  : [run.id !== run.title && run.id, `seed ${run.seed}`, `--on ${run.on}`].filter(Boolean).join(" · "));
+  : [run.id !== run.title && run.id, `seed ${run.seed}`].filter(Boolean).join(" · "));
 const main = h("main");
 document.body.append(h("header.bar", {}, h("span.brand", {}, "Parley"), h("b.title", {}, [...new Set(film.runs.map((run) => run.title))].join(" | ")),
   h("span.sub", {}, film.runs.map(about).filter(Boolean).join("  |  ")), film.live && follow(film.live, (parts) => view.append(parts))), main);

@@ -1,0 +1,60 @@
+package page
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/report"
+)
+
+// commonNeeds returns the voting rule of some plans, or nil if their rules differ.
+func commonNeeds(plans []scenarios.Plan, w report.Words) (needs []string) {
+	for i := range plans {
+		own := w.Needs(plans[i].Draft.Procedure, plans[i].Draft.Terms)
+		if i > 0 && !slices.Equal(own, needs) {
+			return nil
+		}
+		needs = own
+	}
+	return needs
+}
+
+// ruleOf returns the voting rule of a plan, and the number of its latest stage.
+// A decided plan keeps its rule, even if a capital is admitted later.
+func (p *politics) ruleOf(v *terms.PlanView) (needs []string, stage int) {
+	procedure := p.conference.State.Charter().Procedure(v.Procedure)
+	if v.Version == 0 || procedure == nil {
+		return nil, 0
+	}
+	if v.Outcome == terms.Open || p.needs[v.ID] == nil {
+		p.needs[v.ID] = p.words.Needs(v.Procedure, v.Terms)
+	}
+	return p.needs[v.ID], stageNumber(procedure, v.Stage)
+}
+
+func stageNumber(procedure *terms.Procedure, name string) int {
+	return 1 + slices.IndexFunc(procedure.Stages, func(s terms.Stage) bool { return s.Name == name })
+}
+
+// vetoesOf says who has vetoed a plan: those whose vetoes have ended, and those whose vetoes stand.
+func (p *politics) vetoesOf(v *terms.PlanView) (ended, standing string) {
+	var past, present []string
+	for _, c := range p.stakes.vetoers(v.ID) {
+		id := p.conference.State.Charter().Capitals[c].ID
+		if slices.ContainsFunc(v.Vetoes, func(veto terms.Veto) bool { return veto.Capital == id }) {
+			present = append(present, id)
+		} else {
+			past = append(past, id)
+		}
+	}
+	if len(past) == 1 {
+		ended = p.words.Whose(past[0]) + " earlier veto no longer stands."
+	} else if past != nil {
+		ended = "The earlier vetoes of " + p.words.Amid(past) + " no longer stand."
+	}
+	if present != nil {
+		standing = p.words.Do(present, "vetoed", "vetoed") + "."
+	}
+	return report.Clean(ended), report.Clean(standing)
+}
