@@ -12,6 +12,8 @@ const MOVE_BOX = 82; // px, at least, for a column that names its move
 const WIDEST_BOX = 130; // px; a longer name is left out
 const NAMES = 264; // px, for the names of the capitals
 const NAMES_IN_LINE = 288; // px, for a name with its role beside it
+const LONG_NAMES = 338; // px, for the name of a shared row with its role
+const WIDE = 800; // px; from this width on, there is room for those
 const ARROW = 32; // px, for the arrow after the last column
 const NARROW = 560; // px; below this width, each name stands above its log
 const ROW = 20; // px; machines.css has these heights, too
@@ -51,7 +53,8 @@ export class Logs {
   show({ t }) {
     const { run } = this;
     const width = (this.width ||= this.el.clientWidth) || 700;
-    const forBoxes = width < NARROW ? width : width - (this.exact ? NAMES_IN_LINE : NAMES);
+    const names = width >= WIDE && run.capitals.length > USUAL_ROWS ? LONG_NAMES : NAMES_IN_LINE;
+    const forBoxes = width < NARROW ? width : width - (this.exact ? names : NAMES);
     this.withheld = new Map(run.course.marks.filter((mark) => mark.holdsBack && mark.told).map((mark) => [mark.told.index, mark]));
     const widths = [...run.entries.values()].flatMap((entry) => this.linesOf(entry)).map((line) => widthOf(line, 11) + 12);
     this.boxWidth = this.exact ? Math.ceil(Math.max(MOVE_BOX, ...widths)) : BOX;
@@ -73,6 +76,7 @@ export class Logs {
       onclick: () => this.change({ back: this.back + by }) }, by > 0 ? "‹" : "›");
     this.el.classList.toggle("stacked", width < NARROW);
     this.el.style.setProperty("--box", `${this.boxWidth}px`);
+    this.el.style.setProperty("--names", `${names - 8}px`);
     this.recorded = run.record.slice(0, run.moves(t)).filter(({ index }) => index >= first && index <= last);
     this.steps = run.steps.filter(({ kind, index }) => kind === "move" && index >= first && index <= last);
     this.stops = new Set();

@@ -74,9 +74,8 @@ const offTheScreen = `(() => {
 		slider.value = place;
 		slider.dispatchEvent(new Event("input"));
 		const room = document.querySelector(".scroll").getBoundingClientRect();
-		const parts = [...document.querySelectorAll(".plot, .logs li")].map((el) => el.getBoundingClientRect());
-		const seen = parts.filter(({top, bottom, height}) => height > 0 && top >= room.top && bottom <= room.bottom);
-		if (seen.length !== 1 + %d) flaws.push(place + " (" + (parts.at(-1).bottom - room.bottom) + " px)");
+		const nodes = ` + nodesOnScreen + `;
+		if (nodes !== %d || document.querySelector(".plot").getBoundingClientRect().top < room.top) flaws.push(place + " (" + nodes + " logs)");
 	}
 	return flaws.join(", ");
 })()`

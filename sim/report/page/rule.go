@@ -42,7 +42,7 @@ func (p *politics) vetoesOf(v *terms.PlanView) (ended, standing string) {
 	var past, present []string
 	for _, c := range p.stakes.vetoers(v.ID) {
 		id := p.conference.State.Charter().Capitals[c].ID
-		if slices.ContainsFunc(v.Vetoes, func(veto terms.Veto) bool { return veto.Capital == id }) {
+		if slices.ContainsFunc(v.Vetoes, func(veto terms.VetoView) bool { return veto.Capital == id }) {
 			present = append(present, id)
 		} else {
 			past = append(past, id)

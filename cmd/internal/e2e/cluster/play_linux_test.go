@@ -105,7 +105,7 @@ func TestAPlayOnATerminalIsWatched(t *testing.T) {
 	p.press("vetoe\rskip 5d\r")
 	p.mustRead("day 8> ")
 	harness.WantText(t, p.output, "did you mean veto?")
-	if bands := bandsOfPlay(t, m.Folder); bands != "[{2 [v1 still open still open]}]" {
+	if bands := bandsOfPlay(t, m.Folder); bands != "[{2 [behind: v1 still open behind: still open behind]}]" {
 		t.Errorf("only Moscow's node was ever behind, but the page has %s", bands)
 	}
 	p.press("isolate moscow\r")

@@ -43,9 +43,10 @@ export class Answers {
     place(this.heading, { left: frame.right + GAP, right: frame.width, top: frame.lanesTop - 1, bottom: frame.lanesTop + 16 });
     this.detail.hidden = true;
     const parties = new Map(plan.parties.map((party) => [party.id, party]));
+    const word = plan.stage < plan.needs?.length ? "not in this stage" : "does not vote"; // a later stage may ask it
     const items = frame.lanes.filter((lane) => run.capitals[lane.capital]).map((lane) => {
       const members = lane.capitals.map((c) => run.capitals[c]).filter(Boolean);
-      const party = sharedAnswer(members.map(({ id, name }) => parties.get(id) ?? { id, name, sign: "outside", word: "does not vote" }));
+      const party = sharedAnswer(members.map(({ id, name }) => parties.get(id) ?? { id, name, sign: "outside", word }));
       const { id } = party;
       if (id === this.opened) this.showDetail(party, frame, lane);
       return this.showRow(party, frame, lane);

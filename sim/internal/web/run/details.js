@@ -87,7 +87,7 @@ export class Details {
     this.setOpen(true);
     this.write(rows, note);
     this.el.focus({ preventScroll: true });
-    this.el.scrollIntoView({ block: "nearest" });
+    (this.rows.offsetHeight < this.el.clientHeight ? this.rows : this.el).scrollIntoView({ block: "nearest" });
   }
 
   /**
@@ -97,6 +97,11 @@ export class Details {
   write(rows, note) {
     const items = [...new Set(rows)].sort((a, b) => a.at - b.at).map((row) => itemOf(row, this.run));
     put(this.rows, items.length > 0 && h("ul", {}, items), note && h("p.log-told", {}, note));
+  }
+
+  /** deselect closes the pane, unless it has a form. */
+  deselect() {
+    if (!this.slot.firstChild) this.close();
   }
 
   /** close says whether the pane was open. */

@@ -23,6 +23,9 @@ function keysOfMoves() {
     [mark("other"), "Another move, such as a statement"],
     [mark("consent", ".hollow"), "A delayed or automatic move"],
     [mark("consent", "", true), "A move that was refused or given up"],
+    [mark("consent", ".aside"), "A move on a plan other than the selected one"],
+    [line("reaction", "M-18 0h34m-5 -4l5 4l-5 4"), "One move triggered another"],
+    [area("veto-flag"), "A veto stands against this value"],
     [line("decision", "M0 -10v20"), "A deadline"],
     [area("phase.open"), "The vote is open"],
     [area("phase.adopted"), "The plan is adopted, but not in force"],
@@ -49,6 +52,7 @@ function keysOfNodes() {
     [area("trouble.link"), "A link is slow, lossy or held"],
     [area("trouble.stalled"), "The node has no quorum or no leader"],
     [area("unobserved"), "The live page was not observing the nodes"],
+    ["★ ✕", "In the network diagram: the leader, and a node that is down"],
   ];
 }
 

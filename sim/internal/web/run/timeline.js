@@ -52,6 +52,7 @@ export class Timeline {
     this.buttons = h("div"); // an editor has its grips instead
     this.answers = new Answers();
     this.texts = new Texts(!hooks.ondraw);
+    this.texts.buttons.addEventListener("click", (e) => this.clickBand(e), { capture: true });
     this.planList = new PlanList(hooks.choose);
     /** @type {import("./types.js").Plan[]} */
     this.states = [];
@@ -184,6 +185,16 @@ export class Timeline {
     const { run, hooks } = this;
     hooks.seek(target.told ? { step: run.steps.indexOf(target.told) } : { x: run.axis.xOfScenario(at) });
     hooks.details.show(target.rows);
+  }
+
+  /**
+   * clickBand shows the fault beneath a band, which can cover all of it.
+   * @param {MouseEvent} e
+   */
+  clickBand(e) {
+    const { left, top } = this.svg.getBoundingClientRect();
+    const target = this.geometry && targetAt(targetsOf(this.run, this.geometry), e.clientX - left, e.clientY - top);
+    if (target && !target.isMark) this.hooks.details.show(target.rows);
   }
 
   /** @param {MouseEvent} e */

@@ -456,6 +456,7 @@
         id: film2.id,
         title: film2.title,
         about: film2.about,
+        needs: film2.needs,
         summary: film2.summary,
         caveat: film2.caveat,
         seed: film2.seed,
@@ -567,11 +568,11 @@
     roleAt(c, t12) {
       const [role] = this.role[c].at(t12);
       if (!this.isObserved(t12)) return "not observed";
-      if (role === FOLLOWER && !this.votes(c, t12)) return "non-voter";
+      if (role === FOLLOWER && !this.votes(c, t12)) return "Raft non-voter";
       if (role === DOWN && this.live) return "not answering";
       if (role !== CANDIDATE && role !== ASKS_ONLY) return ROLES[role];
       if (this.held[c].at(t12).noVote) return "has no leader";
-      return this.entries.size && !this.live ? ROLES[role] : "pre-vote or vote";
+      return this.entries.size && !this.live ? ROLES[role] : "seeks Raft votes";
     }
     /** observedFrom is the Raft time from which the roles of the nodes are known. A live page can begin long after its cluster. */
     get observedFrom() {
@@ -733,8 +734,8 @@
   // sim/internal/web/player.js
   var PER_PLACE = 1400;
   var Player = class {
-    constructor(show) {
-      Object.assign(this, { show, places: [], place: 0 });
+    constructor(show, nameOfEnd = "the end") {
+      Object.assign(this, { show, nameOfEnd, places: [], place: 0 });
       this.button = h("button.btn.main", { type: "button", onclick: () => this.toggle() });
       this.clock = h("span.clock");
       this.slider = h("input", { type: "range", min: 0, step: 1, "aria-label": "Moment", oninput: () => this.go(Number(this.slider.value)) });
@@ -766,7 +767,7 @@
       this.slider.value = this.last ? this.place : 1;
       const { time, hour, text } = this.places[this.place];
       const day2 = time ? time[0].toUpperCase() + time.slice(1) : "";
-      const where = this.place === this.last ? "the end" : `${this.place + 1} of ${this.last + 1}`;
+      const where = this.place === this.last ? this.nameOfEnd : `${this.place + 1} of ${this.last + 1}`;
       put(this.clock, h("b", {}, day2), hour && ` · ${hour}`, ` · ${where}`);
       this.slider.setAttribute("aria-valuetext", [day2, hour, where, text].filter(Boolean).join(", "));
       this.show(this.places[this.place], this.place);
@@ -1094,8 +1095,8 @@
   function termClass(term) {
     return `term-${term % 5}`;
   }
-  function indexRow(head, first, last, nameOf) {
-    const indexes = Array.from({ length: Math.max(last - first + 1, 0) }, (_, i) => h("span", {}, String(first + i), nameOf?.(first + i)));
+  function indexRow(head, first, last, nameOf2) {
+    const indexes = Array.from({ length: Math.max(last - first + 1, 0) }, (_, i) => h("span", {}, String(first + i), nameOf2?.(first + i)));
     return [h("span.log-head", {}, head), h("span.boxes", { "aria-hidden": "true" }, indexes)];
   }
   function logRow({ name, status, summary, down }, boxes) {
@@ -1424,13 +1425,16 @@
   var WIDEST_BOX = 130;
   var NAMES = 264;
   var NAMES_IN_LINE = 288;
+  var LONG_NAMES = 338;
+  var WIDE = 800;
+  var ARROW = 32;
   var NARROW = 560;
   var ROW = 20;
   var SNAPSHOT = 16;
   var CONFLICT = 22;
   var USUAL_ROWS = 4;
-  function heightOfLogs(run) {
-    const rows = run.capitals.length > FEW ? USUAL_ROWS : run.capitals.length;
+  function heightOfLogs(run, isCrowded) {
+    const rows = run.capitals.length > FEW || isCrowded ? Math.min(USUAL_ROWS, run.capitals.length) : run.capitals.length;
     const snapshots = run.held.filter((track) => track.at(Infinity).snapshot > 0).length;
     const indexes = new Set([...run.entries.values()].map(({ index }) => index));
     const minority = Math.floor(rows / 2);
@@ -1444,6 +1448,7 @@
       this.exact = run.entries.size > 0 || Boolean(run.live);
       this.back = 0;
       this.chosen = "";
+      this.height = Infinity;
       this.indexes = h("div.indexes");
       this.rows = h("ul");
       this.note = h("p.sub");
@@ -1453,10 +1458,12 @@
     show({ t: t12 }) {
       const { run } = this;
       const width = (this.width ||= this.el.clientWidth) || 700;
-      const forBoxes = width < NARROW ? width : width - (this.exact ? NAMES_IN_LINE : NAMES);
-      const widths2 = [...run.entries.values()].flatMap(linesOf).map((line2) => widthOf(line2, 11) + 12);
+      const names = width >= WIDE && run.capitals.length > USUAL_ROWS ? LONG_NAMES : NAMES_IN_LINE;
+      const forBoxes = width < NARROW ? width : width - (this.exact ? names : NAMES);
+      this.withheld = new Map(run.course.marks.filter((mark2) => mark2.holdsBack && mark2.told).map((mark2) => [mark2.told.index, mark2]));
+      const widths2 = [...run.entries.values()].flatMap((entry) => this.linesOf(entry)).map((line2) => widthOf(line2, 11) + 12);
       this.boxWidth = this.exact ? Math.ceil(Math.max(MOVE_BOX, ...widths2)) : BOX;
-      const room = Math.max(Math.floor(forBoxes / this.boxWidth), this.exact ? 2 : 5);
+      const room = Math.max(Math.floor((forBoxes - ARROW) / this.boxWidth), this.exact ? 2 : 5);
       const logs = run.logsAt(t12);
       const all = run.members(t12).map((c) => ({
         c,
@@ -1467,7 +1474,7 @@
         term: run.role[c].at(t12)[1],
         ...run.held[c].at(t12)
       }));
-      const machines = this.exact && all.length > FEW ? withSharedRow(all) : all;
+      const machines = this.exact ? folded(all, this.height) : all;
       const state = JSON.stringify([width, this.back, this.chosen, run.moves(t12), machines.map((m) => ({ ...m, log: [...m.log] }))]);
       this.t = t12;
       if (state === this.state) return;
@@ -1477,18 +1484,24 @@
       const last = end - this.back;
       const first = Math.max(last - room + 1, 1);
       const focused = this.el.contains(document.activeElement) && document.activeElement.dataset.key;
-      const turn = (key, by, can) => h("button.btn", { type: "button", "data-key": key, disabled: !can, onclick: () => this.change({ back: this.back + by }) }, key);
+      const turn = (key, by, can) => h("button.btn.turn", {
+        type: "button",
+        "data-key": key,
+        "aria-label": `${key} entries`,
+        disabled: !can,
+        onclick: () => this.change({ back: this.back + by })
+      }, by > 0 ? "‹" : "›");
       this.el.classList.toggle("stacked", width < NARROW);
       this.el.style.setProperty("--box", `${this.boxWidth}px`);
+      this.el.style.setProperty("--names", `${names - 8}px`);
       this.recorded = run.record.slice(0, run.moves(t12)).filter(({ index }) => index >= first && index <= last);
       this.steps = run.steps.filter(({ kind, index }) => kind === "move" && index >= first && index <= last);
       this.stops = /* @__PURE__ */ new Set();
       this.told = /* @__PURE__ */ new Map();
       this.named = this.namedTerms(machines, first, last);
-      const turns = end > room && [turn("Earlier", room - 1, first > 1), turn("Later", 1 - room, last < end)];
-      const head = [h("h2", {}, "The Raft logs"), turns || width >= NARROW && "Index"];
-      put(this.indexes, indexRow(head, first, last, (index) => this.exact && this.entryName(index, this.named.get(index))));
-      const nameOf = (m) => m.others ? `${m.name} and ${m.others} others` : m.name;
+      const [earlier, later] = end > room ? [turn("Earlier", room - 1, first > 1), turn("Later", 1 - room, last < end)] : [];
+      const head = [h("h2", {}, "The Raft logs"), earlier || width >= NARROW && "Index"];
+      put(this.indexes, indexRow(head, first, last, (index) => this.exact && this.entryName(index, this.named.get(index))), later);
       patch(this.rows, machines.map((m) => logRow(
         { name: nameOf(m), status: this.status(m, first), summary: this.summary(m), down: m.role === DOWN },
         [
@@ -1497,17 +1510,8 @@
         ]
       )));
       if (this.told.has(this.chosen)) this.details.write(...this.told.get(this.chosen));
-      const note = h(
-        "span",
-        {},
-        "Each box is an entry with its Raft term. ",
-        this.exact ? [h("i.box.sure"), " known to be committed. ", h("i.box"), " not yet. "] : "This trace is from an earlier version of Parley: it has no commit indexes and no snapshots. ",
-        machines.some((m) => [...m.log.values()].some((e) => e.replaced)) && [h("i.box.replaced", {}, h("s", {}, "n")), " replaced an entry of term n. "],
-        machines.some((m) => [...m.log].some(([i, e]) => this.isLeftOver(m, i, e.term))) && [h("i.box.left-over"), " never committed, but still there below a snapshot. "],
-        run.live && "Only the last entries are shown, as each node last sent them. ",
-        this.exact && !run.live && machines.some((m) => m.role === DOWN) && "A node that is down has lost its commit index, which was only in its memory."
-      );
-      patch(this.note, [note]);
+      if (!this.exact) setText(this.note, "This trace is from an earlier version of Parley: it has no commit indexes and no snapshots.");
+      if (run.live) setText(this.note, "Only the last entries are shown, as each node last sent them.");
       if (focused) this.el.querySelector(`[data-key="${focused}"]`)?.focus();
     }
     change(values) {
@@ -1529,10 +1533,15 @@
     /** entryName returns the words for an entry, such as "Kyiv consents". */
     entryName(index, term) {
       const entry = this.run.entries.get(`${index} ${term}`);
-      const el = h("span.entry-name", {}, entry && linesOf(entry).join("\n"));
+      const el = h("span.entry-name", {}, entry && this.linesOf(entry).join("\n"));
       el.classList.toggle("is-veto", entry?.word === "veto");
       el.classList.toggle("refused", areRefused(this.movesIn(index, term)));
       return el;
+    }
+    /** linesOf names an entry. A log does not say that a statement withholds consent, but its mark in the timeline does. */
+    linesOf(entry) {
+      const mark2 = entry.word === "say" && this.withheld.get(entry.index);
+      return linesOf(mark2 && entry.who?.[0] === this.run.name(mark2.lane) ? { ...entry, does: mark2.words.at(-1) } : entry);
     }
     movesIn(index, term) {
       return this.recorded.filter((move) => move.index === index && move.term === term);
@@ -1581,12 +1590,15 @@
       const rows = moves.length ? this.steps.filter((step) => step.index === index) : [];
       const label = `Entry ${index}, Raft term ${term}`;
       const title = who.length ? `${label}, by ${and(who)}` : label;
+      const sharing = machine.others?.length ? `
+The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
       const known = leftOver ? `It is not committed: ${name}'s snapshot stands for another entry at this index.` : index <= commit ? `${name} knows that it is committed.` : `${name} does not know whether it is committed.`;
+      const note = rows.length ? `${label}. ${known}` : `${label}. ${what} ${known}${terms}`;
       return this.button(
         conflicts ? `${look}.conflicts` : look,
         `${c} ${index} ${term}`,
         isRefused ? `${title}, refused` : title,
-        rows.length ? `${label}. ${known}${terms}` : `${label}. ${what} ${known}${terms}`,
+        note + sharing,
         content,
         rows
       );
@@ -1629,15 +1641,21 @@
     const isNamed = who.length === 1 && does && widthOf(who[0], 11) + 12 <= WIDEST_BOX;
     return isNamed ? [who[0], does] : [word];
   }
-  function withSharedRow(nodes) {
+  function nameOf({ name, others = [] }) {
+    return others.length > 1 ? `${name} and ${others.length} others` : and([name, ...others]);
+  }
+  function folded(nodes, height) {
+    if (nodes.length <= FEW && heightOfRows(nodes) <= height) return nodes;
     const groups = /* @__PURE__ */ new Map();
     for (const node of nodes) {
       const row = JSON.stringify({ ...node, c: null, name: null, log: [...node.log] });
       groups.set(row, [...groups.get(row) ?? [], node]);
     }
-    const [[first, ...others]] = [...groups.values()].sort((a, b) => b.length - a.length);
-    if (others.length < 2) return nodes;
-    return nodes.filter((node) => !others.includes(node)).map((node) => node === first ? { ...node, others: others.length } : node);
+    return [...groups.values()].map(([first, ...others]) => ({ ...first, others: others.map(({ name }) => name) }));
+  }
+  function heightOfRows(nodes) {
+    const conflicts = ({ log }) => [...log].some(([index, { term }]) => nodes.some((other) => other.log.get(index)?.term > term));
+    return nodes.reduce((sum2, node) => sum2 + ROW + (node.snapshot ? SNAPSHOT : 0) + (conflicts(node) ? CONFLICT : 0), 0);
   }
 
   // sim/internal/web/machines.js
@@ -1694,12 +1712,15 @@
       const isObserved = this.run.isObserved(this.moment.t);
       this.wires.classList.toggle("unobserved", !isObserved);
       this.network.show(this.moment);
-      this.logs?.show(this.moment);
       const isOver = this.exact || this.moment.idle;
       const last = isOver ? null : this.run.steps[this.moment.step];
       this.network.showMessages(last?.arrows);
       setText(this.event, last && (last.machine || last.plain) ? last.text : "");
       setText(this.state, isObserved ? this.network.words.textContent : UNOBSERVED);
+    }
+    /** showLogs draws the logs at the moment of the last call of show. height is the px that the first screen has for their rows. */
+    showLogs(height = Infinity) {
+      this.logs?.change({ t: this.moment.t, height });
     }
   };
 
@@ -1850,7 +1871,7 @@
       this.setOpen(true);
       this.write(rows, note);
       this.el.focus({ preventScroll: true });
-      this.el.scrollIntoView({ block: "nearest" });
+      (this.rows.offsetHeight < this.el.clientHeight ? this.rows : this.el).scrollIntoView({ block: "nearest" });
     }
     /**
      * @param {Row[]} rows
@@ -1859,6 +1880,10 @@
     write(rows, note) {
       const items = [...new Set(rows)].sort((a, b) => a.at - b.at).map((row) => itemOf(row, this.run));
       put(this.rows, items.length > 0 && h("ul", {}, items), note && h("p.log-told", {}, note));
+    }
+    /** deselect closes the pane, unless it has a form. */
+    deselect() {
+      if (!this.slot.firstChild) this.close();
     }
     /** close says whether the pane was open. */
     close() {
@@ -1891,14 +1916,14 @@
     const until = open ? "" : `, until ${when(to2, run)}`;
     return [{ at: from, text: `${lanes.map((c) => run.name(c)).join(", ")}: ${words[0]}${until}.`, machine: true }];
   }
-  function itemOf({ at: at3, index, yes, text, lines = [], machine }, run) {
+  function itemOf({ at: at3, index, yes, row, text, lines = [], machine }, run) {
     const cells = [when(at3, run), !run.political && index && `index ${index}`, yes && `consents: ${yes}`];
     return h(
       machine ? "li.technical" : "li",
       {},
       h("p.sub", {}, cells.filter(Boolean).join(" · ")),
-      h("p", {}, text),
-      lines.map((line2) => h("p.line", {}, line2.text))
+      h("p", {}, row ?? text),
+      lines.map((line2) => h("p.effect", {}, line2.text))
     );
   }
 
@@ -1906,6 +1931,7 @@
   var SIZES = [
     (plan) => plan.badge.length + plan.headline.length,
     (plan) => plan.reason.length,
+    (plan) => String(plan.needs).length + plan.reason.length,
     (plan) => 2 * plan.headline.length + plan.reason.length
   ];
   var MOST_PLANS = 3;
@@ -1917,6 +1943,8 @@
       this.height = 0;
       this.width = 0;
       this.outcome = new Outcome(!run.live, aboutOf(run));
+      this.rule = h("p.needs");
+      this.outcome.reason.after(this.rule);
       this.content = h("div", {}, this.outcome.el);
       this.el = h("div.run-head", {}, this.content);
       this.observer = new ResizeObserver(() => requestAnimationFrame(() => this.resized()));
@@ -1934,6 +1962,7 @@
     show(plan, plans) {
       if (!this.width) this.reserve();
       this.outcome.show(stateOf(plan, this.run, plans));
+      patch(this.rule, ruleOf(plan, this.run));
       if (this.el.classList.contains(SQUEEZES[0])) this.squeeze();
     }
     /** reserve makes room for the highest state of the run. */
@@ -1945,6 +1974,7 @@
       const probes = [...new Set(largest)].map((plan) => {
         const outcome = new Outcome(!run.live, aboutOf(run));
         outcome.show(stateOf(plan, run, run.plansAt(Infinity)));
+        outcome.reason.after(h("p.needs", {}, ruleOf(plan, run)));
         return h("div", {}, outcome.el);
       });
       const box = h("div.probes", {}, probes);
@@ -1991,15 +2021,30 @@
     return Boolean(plan.byFault) || run.live || !(run.summary || plan.yielded);
   }
   function leadOf(plan, run) {
-    if (leadsWithReason(plan, run)) return plan.reason ?? "";
-    return [plan.yielded, !run.political && plan.harmless].filter(Boolean).join(" ");
+    const isOfOtherCause = plan.byFault || plan.outcome === "adopted" || plan.outcome === "withdrawn";
+    const standing = isOfOtherCause && plan.standingVetoes;
+    if (leadsWithReason(plan, run)) return joined(plan.reason, standing, plan.endedVetoes);
+    return joined(standing, plan.yielded || plan.endedVetoes, !run.political && plan.harmless);
+  }
+  function joined(...sentences) {
+    return sentences.filter(Boolean).join(" ");
+  }
+  function ruleOf(plan, run) {
+    const shown2 = plan ?? run.plans.values().next().value?.values[0];
+    const stages = shown2?.needs ?? run.needs ?? [];
+    if (!stages.length) return [];
+    const present = stages.length > 1 && plan?.outcome === "open" && plan.stage;
+    const label = run.plans.size > 1 && String(stages) !== String(run.needs) ? `${shown2.title} needs` : "Needs";
+    return [h("b", {}, label), ...stages.map((text, i) => h(i + 1 === present ? "b" : "span", {}, i ? " · " : " ", text))];
   }
   function stateOf(plan, run, plans) {
-    if (!plan) return { ...run.before, reason: leadOf(run.before, run) };
+    if (!plan) return { ...run.before, badge: "", reason: leadOf(run.before, run) };
     const reason = leadOf(plan, run);
     if (run.plans.size < 2) return { ...plan, headline: plan.why, reason };
     const own = [plans.length > MOST_PLANS ? plan.headline : plan.why, reason].filter(Boolean).join(" ");
-    return { headline: resultsOf(plans), reason: own && `${plan.title}: ${own}` };
+    const vetoed = plans.filter((other) => other.plan !== plan.plan && (other.endedVetoes || other.standingVetoes));
+    const others = vetoed.length > MOST_PLANS ? [`${vetoed.length} other plans had vetoes.`] : vetoed.map((other) => joined(`${other.title}:`, other.standingVetoes, other.endedVetoes));
+    return { headline: resultsOf(plans), reason: joined(own && `${plan.title}: ${own}`, ...others) };
   }
   function resultsOf(plans) {
     const results = plans.map(({ result, byFault }) => byFault ? `${result} (${byFault})` : result);
@@ -2035,7 +2080,7 @@
         h(
           "p.note",
           {},
-          "The committed moves, in the order of the log. To store a move is not to consent to it. Each square is a capital: ",
+          "The committed moves, in the order of the log. Each square is a capital: ",
           h("span.dots", {}, h("i.a")),
           " applied, ",
           h("span.dots", {}, h("i.s")),
@@ -5122,9 +5167,10 @@
       place(this.heading, { left: frame.right + GAP, right: frame.width, top: frame.lanesTop - 1, bottom: frame.lanesTop + 16 });
       this.detail.hidden = true;
       const parties = new Map(plan.parties.map((party) => [party.id, party]));
+      const word = plan.stage < plan.needs?.length ? "not in this stage" : "does not vote";
       const items = frame.lanes.filter((lane) => run.capitals[lane.capital]).map((lane) => {
         const members = lane.capitals.map((c) => run.capitals[c]).filter(Boolean);
-        const party = sharedAnswer(members.map(({ id: id2, name }) => parties.get(id2) ?? { id: id2, name, sign: "outside", word: "no vote" }));
+        const party = sharedAnswer(members.map(({ id: id2, name }) => parties.get(id2) ?? { id: id2, name, sign: "outside", word }));
         const { id } = party;
         if (id === this.opened) this.showDetail(party, frame, lane);
         return this.showRow(party, frame, lane);
@@ -5227,8 +5273,9 @@
     }
     return groups.map((stages) => {
       const [{ kind, version, from, words }] = stages;
-      const states = stages.length > 1 ? [stages.map((one) => one.words[1] ?? one.words[0]).join(" › "), "open"] : words;
-      const labels = kind === "open" ? [...states.map((state) => `v${version} ${state}`), `v${version}`] : states;
+      const { stage, words: latest } = stages[stages.length - 1];
+      const reached = latest.slice(0, -1).map((state) => `· ${stage === stages[0].stage ? "" : "up to "}${state}`);
+      const labels = kind === "open" ? [...[...reached, "open"].map((state) => `v${version} ${state}`), `v${version}`] : words;
       return { stages, span: { ...stages[stages.length - 1], from, words: labels } };
     });
   }
@@ -5239,7 +5286,10 @@
     const bands = run.course.bands.filter((band) => band.plan === chosen);
     const spans = [...parts, ...bands, ...rows.flatMap((row) => row.pieces ?? [])];
     const flags = rows.flatMap((row) => row.flags ?? []);
-    return [...spans.map((span) => want(span, span.words.at(-1))), ...flags.map((flag) => want(flag, flag.words.at(room < 2 * WIDEST ? -1 : 0)))];
+    return [
+      ...spans.map((span) => want(span, span.words.at(bands.includes(span) && room >= 2 * WIDEST ? -2 : -1))),
+      ...flags.map((flag) => want(flag, flag.words.at(room < 2 * WIDEST ? -1 : 0)))
+    ];
   }
   function othersOf({ others = [], more }, width, most) {
     const linesWith = (n2) => {
@@ -5272,7 +5322,7 @@
       const bar = slot(plan, wrap(title, room, BOLD), BAR2);
       const mostIfWide = stake?.more ? 1 : 2;
       const lines = stake ? othersOf(stake, frame.width - frame.left, frame.isNarrow ? MOST_LINES : mostIfWide).length : 0;
-      const name = stake?.rows.some(({ key }) => key.startsWith("term ")) && !stake.more ? "Unchanged" : "Terms";
+      const name = stake?.rows.some(({ key }) => key.startsWith("term ")) && !stake.more ? "Other terms" : "Terms";
       const others = lines ? slot("others", [name], lines * LINE) : void 0;
       const rows = (stake?.rows ?? []).map((row) => slot(row.key, wrap(row.name, room, PLAIN), heightOf(row, frame)));
       y += 3;
@@ -5389,7 +5439,7 @@
   var ANSWERS = 190;
   var SIGN = 26;
   var NARROW2 = 640;
-  var BELOW = 134;
+  var BELOW = 128;
   var HIGH_ROW = 34;
   var LOWEST_ROW = 23;
   var Frame = class _Frame {
@@ -5419,8 +5469,10 @@
       this.lanesTop = this.blocks.at(-1)?.bottom ?? RULER;
       this.lanes = [];
       this.height = 0;
-      const hasLogsInView = !run.political && run.plans.size < 2;
-      this.fitLanes(run, rows, names, innerHeight - taken - BELOW - (hasLogsInView ? heightOfLogs(run) : 0));
+      const room = innerHeight - taken - BELOW;
+      const isCrowded = run.plans.size > 1;
+      this.fitLanes(run, rows, names, room - (run.political ? 0 : heightOfLogs(run, isCrowded)));
+      this.roomForLogs = this.isNarrow ? Infinity : room - this.height;
     }
     /**
      * fitLanes makes the rows as high as the room allows.
@@ -6147,15 +6199,18 @@
       [mark("other"), "Another move, such as a statement"],
       [mark("consent", ".hollow"), "A delayed or automatic move"],
       [mark("consent", "", true), "A move that was refused or given up"],
+      [mark("consent", ".aside"), "A move on a plan other than the selected one"],
+      [line("reaction", "M-18 0h34m-5 -4l5 4l-5 4"), "One move triggered another"],
+      [area("veto-flag"), "A veto stands against this value"],
       [line("decision", "M0 -10v20"), "A deadline"],
       [area("phase.open"), "The vote is open"],
       [area("phase.adopted"), "The plan is adopted, but not in force"],
       [area("phase.in-force"), "The plan is in force"],
       [area("phase.failed"), "The plan has failed"],
       [area("phase.over"), "The plan has ended otherwise"],
-      ["vetoed", "A veto ended the vote at once"],
-      ["rejected", "The vote closed, and objections or vetoes kept the plan from passing"],
-      ["lapsed", "The deadline passed without enough answers"]
+      ["vetoed", "The plan had enough consents, but a veto stopped it"],
+      ["rejected", "The votes that were cast defeated the plan, whatever the remaining voters might have done"],
+      ["lapsed", "The deadline passed. The plan would have passed if the remaining voters had consented."]
     ];
   }
   function keysOfNodes() {
@@ -6170,7 +6225,8 @@
       [area("trouble.link.of-cut"), "A link is cut"],
       [area("trouble.link"), "A link is slow, lossy or held"],
       [area("trouble.stalled"), "The node has no quorum or no leader"],
-      [area("unobserved"), "The live page was not observing the nodes"]
+      [area("unobserved"), "The live page was not observing the nodes"],
+      ["★ ✕", "In the network diagram: the leader, and a node that is down"]
     ];
   }
   function keysOfLogs() {
@@ -6307,6 +6363,7 @@
       this.buttons = h("div");
       this.answers = new Answers();
       this.texts = new Texts(!hooks.ondraw);
+      this.texts.buttons.addEventListener("click", (e) => this.clickBand(e), { capture: true });
       this.planList = new PlanList(hooks.choose);
       this.states = [];
       this.plot = h("div.plot", { tabindex: -1 }, this.svg, this.planList.el, this.texts.el, this.buttons, this.overlay, this.answers.el);
@@ -6425,6 +6482,15 @@
       const { run, hooks } = this;
       hooks.seek(target.told ? { step: run.steps.indexOf(target.told) } : { x: run.axis.xOfScenario(at3) });
       hooks.details.show(target.rows);
+    }
+    /**
+     * clickBand shows the fault beneath a band, which can cover all of it.
+     * @param {MouseEvent} e
+     */
+    clickBand(e) {
+      const { left, top } = this.svg.getBoundingClientRect();
+      const target = this.geometry && targetAt(targetsOf(this.run, this.geometry), e.clientX - left, e.clientY - top);
+      if (target && !target.isMark) this.hooks.details.show(target.rows);
     }
     /** @param {MouseEvent} e */
     click(e) {
@@ -6575,6 +6641,8 @@
       const moment = run.moment(place2.at[run.place]);
       const { plans, plan } = this.plansAt(moment, isLast);
       this.redraw = () => this.show(place2, i, isLast);
+      if (place2.at[run.place] !== this.step) this.details.deselect();
+      this.step = place2.at[run.place];
       this.showExpected(isLast);
       this.head.show(plan, plans);
       this.notice?.show(moment.t, this.timeline.answers);
@@ -6583,6 +6651,7 @@
       const exact = this.machines?.moment ?? moment;
       const drawn = this.pinned ?? (plan ?? run.plansAt(Infinity)[0])?.plan;
       this.timeline.show(exact, drawn, plans);
+      this.machines?.showLogs(this.timeline.frame?.roomForLogs);
       this.record?.show(exact);
       this.did.hidden = this.verdicts.hidden = !isLast;
       this.showReasons(plan, run.pledges.at(run.moves(moment.t)));
@@ -6596,8 +6665,10 @@
       const held = findings.filter((finding) => finding.held).length;
       const holds = held === findings.length;
       this.expected.hidden = !findings.length || !isLast || holds && !this.hooks.ondraw;
+      const failed = findings.length > 1 ? `${findings.length - held} of the file's ${findings.length} expectations` : "the file's expectation";
+      const words = holds ? `✓ ${held} of ${findings.length} expectations` : `Differs from ${failed}`;
       this.expected.className = holds ? "badge expected" : "badge expected failed";
-      setText(this.expected, this.expected.hidden ? "" : `${holds ? "✓" : "✕"} ${held} of ${findings.length} expectations`);
+      setText(this.expected, this.expected.hidden ? "" : words);
     }
     openVerdicts() {
       const list = this.verdicts.querySelector("details");
@@ -6686,7 +6757,7 @@
       this.options = options;
       this.runs = this.runsOf(film2);
       const spoken = h("div.sr", { role: "status" });
-      this.player = new Player((place2, i) => this.show(place2, i));
+      this.player = new Player((place2, i) => this.show(place2, i), film2.live && "now");
       this.columns = this.runs.map((run, r) => new Column(run, {
         seek: (step) => this.seek(r, step),
         goTo: (place2) => this.player.go(place2),
@@ -6897,7 +6968,8 @@
       const names = (list) => list.map((c) => c.name).join(", ");
       const sentences = [];
       if (apart.length) sentences.push(`Cut off by a network partition: ${names(apart)}.`);
-      if (down.length) sentences.push(`Node not answering: ${names(down)}.`);
+      if (down.length === 1) sentences.push(`${down[0].name}'s node is down.`);
+      if (down.length > 1) sentences.push(`The nodes of ${and(down.map((c) => c.name))} are down.`);
       const unwritten = run.capitals.filter((_, c) => reach?.disk_error?.includes(c));
       if (unwritten.length) sentences.push(`Could not write to the disk, which may be full: ${names(unwritten)}.`);
       const voters = run.capitals.filter((_, c) => run.votes(c, t12));
@@ -6908,8 +6980,8 @@
       else if (leaderless) sentences.push("Links between the nodes are broken, and no leader is elected, so nothing can be recorded.");
       const text = sentences.join(" ");
       this.el.hidden = !text;
-      setText(this.el, text && `${text} This is a technical matter, not an answer of a party.`);
-      answers.troubles = new Map([...unwritten.map((c) => [c.id, "disk error"]), ...apart.map((c) => [c.id, "cut off"]), ...down.map((c) => [c.id, "node not answering"])]);
+      setText(this.el, text);
+      answers.troubles = new Map([...unwritten.map((c) => [c.id, "disk error"]), ...apart.map((c) => [c.id, "cut off"]), ...down.map((c) => [c.id, "node is down"])]);
     }
   };
   function follow(address, onmore) {
@@ -6930,7 +7002,7 @@
   var NO_MACHINES = "?no-machines";
   var film = JSON.parse(document.getElementById("data").textContent);
   var noMachines = location.search === NO_MACHINES;
-  var about = (run) => film.live || noMachines || run.political ? "" : [run.id !== run.title && run.id, `seed ${run.seed}`, `--on ${run.on}`].filter(Boolean).join(" · ");
+  var about = (run) => film.live || noMachines || run.political ? "" : [run.id !== run.title && run.id, `seed ${run.seed}`].filter(Boolean).join(" · ");
   var main = h("main");
   document.body.append(h(
     "header.bar",
