@@ -61,10 +61,12 @@ func TestTheDetailsPane(t *testing.T) {
 	}
 }
 
-func TestADelayedMoveHasBothItsRows(t *testing.T) {
+func TestDetailsHaveTheBeginningAndTheEnd(t *testing.T) {
 	p := browser.Open(t, savePage(t, "", play(t, "lost-veto.yaml", []byte(lostVeto))), 1366, 768, false)
 	clickOn(p, ".move.object", "waits")
 	mustShow(t, p, ".details-pane", "waits", "REFUSED")
+	clickOn(p, "rect.copy", "") // the band covers the partition
+	mustShow(t, p, ".details-pane", "fault: ", "repair: the partition heals")
 }
 
 func TestTheHeadMentionsEveryVeto(t *testing.T) {
@@ -109,7 +111,7 @@ func TestTheFirstScreenHasTheRuleAndEveryLog(t *testing.T) {
 			}
 			printed := oneSpaced(reportOf(t, run.forReport()))
 			for stage := range strings.SplitSeq(browser.Eval[string](p, textsOf(".needs > :not(:first-child)")), " | ") {
-				if stage = strings.Trim(stage, " ·"); stage == "" || !strings.Contains(printed, stage) {
+				if stage = strings.Trim(oneSpaced(stage), " ·"); stage == "" || !strings.Contains(printed, stage) {
 					t.Errorf("parley run does not print the rule %q", stage)
 				}
 			}

@@ -109,7 +109,8 @@ script:
 	for _, c := range []struct{ at, want string }{
 		{"", "Adopted. A partition cut off Moscow and kept out its veto."},
 		{"", "Kyiv silent, counted as consent ! Moscow kept out by a fault its veto was not recorded in time"},
-		{"at=2", "Silence will then count as consent. London no vote Kyiv no answer yet Moscow no answer yet"},
+		{"at=2", "Silence will then count as consent."},
+		{"at=2", "London does not vote Kyiv no answer yet Moscow no answer yet"},
 		{"at=4", "Kyiv no answer yet ! Moscow answer waits"},
 	} {
 		browser.Eval[int](p, `location.hash = "`+c.at+`"; dispatchEvent(new HashChangeEvent("hashchange")); 0`)

@@ -53,7 +53,7 @@ func oneSpaced(s string) string { return strings.Join(strings.Fields(s), " ") }
 func checkRule(t *testing.T, f *filmRun, printed string) {
 	want := oneSpaced(regexp.MustCompile(`\nNeeds (.*(\n  .*)*)`).FindStringSubmatch(printed)[1])
 	for _, plan := range append(f.Plans, filmPlan{Needs: f.Needs}) {
-		if got := strings.Join(plan.Needs, " "); got != want {
+		if got := oneSpaced(strings.Join(plan.Needs, " ")); got != want {
 			t.Errorf("after %d moves, the rule is %q, want %q", plan.K, got, want)
 		}
 	}
@@ -75,7 +75,7 @@ func checkRows(t *testing.T, f *filmRun, printed string, stages int) {
 		if s.item.Kind != sim.ItemMove || s.Index == 0 {
 			continue
 		}
-		row := regexp.MustCompile(fmt.Sprintf(` %d  %s .*(\n +→.*)*`, s.Index, f.Capitals[s.Who[0]].Name)).FindString(printed)
+		row := regexp.MustCompile(fmt.Sprintf(` %d  %s .*(\n +(→|zone).*)*`, s.Index, f.Capitals[s.Who[0]].Name)).FindString(printed)
 		if row == "" { // the terminal has folded it with others
 			continue
 		}

@@ -125,7 +125,7 @@ script: [{at: 0h, propose: truce, by: north}, {at: 1d, amend: truce, set: {"عد
 	p := browser.Open(t, savePage(t, "", play(t, "arabic.yaml", []byte(text))), 1280, 800, false)
 	x := browser.Eval[[3]float64](p, `(() => {
 		[...document.querySelectorAll(".logs button")].find((el) => el.textContent.includes("amends")).click();
-		const node = document.querySelector(".log-told").firstChild, range = new Range();
+		const node = document.querySelector(".told-rows .effect").firstChild, range = new Range();
 		return ["500", "→", "300"].map((word) => {
 			range.setStart(node, node.data.lastIndexOf(word));
 			range.setEnd(node, range.startOffset + word.length);

@@ -37,7 +37,7 @@ func TestTermsAreEditedAndCopiesDrawn(t *testing.T) {
 	p.Await(`/Lima holds version 1.*20 km.*by day/.test(document.querySelector(".text-card").textContent)`)
 	p.MustBeAccessible("the text of a band")
 	click(p, ".logs [title^='Entry 6']")
-	p.Await(`document.querySelector(".log-told").textContent.includes("20 km → 10 km")`)
+	p.Await(`document.querySelector(".told-rows").textContent.includes("20 km → 10 km")`)
 }
 
 func TestALongerHeadlineMovesNoRowAndIsNotCut(t *testing.T) {
