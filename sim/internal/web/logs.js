@@ -54,11 +54,11 @@ export class Logs {
     const { run } = this;
     const width = (this.width ||= this.el.clientWidth) || 700;
     const names = width >= WIDE && run.capitals.length > USUAL_ROWS ? LONG_NAMES : NAMES_IN_LINE;
-    const forBoxes = width < NARROW ? width : width - (this.exact ? names : NAMES);
+    const forBoxes = width < NARROW ? width : width - (this.exact ? names : NAMES) - ARROW;
     this.withheld = new Map(run.course.marks.filter((mark) => mark.holdsBack && mark.told).map((mark) => [mark.told.index, mark]));
     const widths = [...run.entries.values()].flatMap((entry) => this.linesOf(entry)).map((line) => widthOf(line, 11) + 12);
     this.boxWidth = this.exact ? Math.ceil(Math.max(MOVE_BOX, ...widths)) : BOX;
-    const room = Math.max(Math.floor((forBoxes - ARROW) / this.boxWidth), this.exact ? 2 : 5);
+    const room = Math.max(Math.floor(forBoxes / this.boxWidth), this.exact ? 2 : 5);
     const logs = run.logsAt(t);
     const all = run.members(t).map((c) => ({ c, log: logs[c], name: run.name(c), role: run.role[c].at(t)[0],
       does: run.roleAt(c, t), term: run.role[c].at(t)[1], ...run.held[c].at(t) }));
@@ -83,8 +83,8 @@ export class Logs {
     this.told = new Map(); // by key: the rows and the note for the details pane
     this.named = this.namedTerms(machines, first, last);
     const [earlier, later] = end > room ? [turn("Earlier", room - 1, first > 1), turn("Later", 1 - room, last < end)] : [];
-    const head = [h("h2", {}, "The Raft logs"), earlier || (width >= NARROW && "Index")];
-    put(this.indexes, indexRow(head, first, last, (index) => this.exact && this.entryName(index, this.named.get(index))), later);
+    const head = [h("h2", {}, "The Raft logs"), earlier || (width >= NARROW && "Index"), width < NARROW && later];
+    put(this.indexes, indexRow(head, first, last, (index) => this.exact && this.entryName(index, this.named.get(index))), width >= NARROW && later);
     patch(this.rows, machines.map((m) => logRow({ name: nameOf(m), status: this.status(m, first), summary: this.summary(m), down: m.role === DOWN },
       [[...m.log].filter(([i]) => i >= first && i <= last).sort(([a], [b]) => a - b).map(([i, entry]) => at(this.box(m, i, entry), i - first)),
         m.snapshot >= first && this.bar(m, Math.min(m.snapshot, last) - first + 1)])));

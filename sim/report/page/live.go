@@ -319,6 +319,9 @@ func (l *Live) page(w http.ResponseWriter, _ *http.Request) {
 	l.mu.Lock()
 	run := filmRun{ID: l.charter.Conference, Title: l.charter.Conference, On: "cluster", Dating: int(l.words().Dating()), Zone: int(l.charter.Zone), About: []string{},
 		StartsAt: int64(l.charter.Start), Capitals: l.capitals, AtStart: workbench.NewConference(&scenarios.Scenario{Charter: *l.charter}).Moment("", false), happenings: happenings{EndsAt: int64(l.charter.Start)}}
+	if all := l.charter.Procedures; len(all) == 1 {
+		run.Needs = l.words().Needs(all[0].Name, nil)
+	}
 	if l.typed.FirstMove != "" {
 		run.AtStart.Reason = "A first move, in a terminal: " + l.typed.FirstMove
 	}

@@ -155,7 +155,7 @@ export function rowsOfFault(run, { told, from, to, open, lanes = [], words }) {
  * @param {Run} run
  */
 function itemOf({ at, index, yes, row, text, lines = [], machine }, run) {
-  const cells = [when(at, run), !run.political && index && `index ${index}`, yes && `consents: ${yes}`];
+  const cells = [when(at, run), !run.political && index && `index ${index}`, yes && `consents:\u00a0${yes}`];
   return h(machine ? "li.technical" : "li", {}, h("p.sub", {}, cells.filter(Boolean).join(" · ")), h("p", {}, row ?? text),
     lines.map((line) => h("p.effect", {}, line.text)));
 }

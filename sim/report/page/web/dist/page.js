@@ -1459,11 +1459,11 @@
       const { run } = this;
       const width = (this.width ||= this.el.clientWidth) || 700;
       const names = width >= WIDE && run.capitals.length > USUAL_ROWS ? LONG_NAMES : NAMES_IN_LINE;
-      const forBoxes = width < NARROW ? width : width - (this.exact ? names : NAMES);
+      const forBoxes = width < NARROW ? width : width - (this.exact ? names : NAMES) - ARROW;
       this.withheld = new Map(run.course.marks.filter((mark2) => mark2.holdsBack && mark2.told).map((mark2) => [mark2.told.index, mark2]));
       const widths2 = [...run.entries.values()].flatMap((entry) => this.linesOf(entry)).map((line2) => widthOf(line2, 11) + 12);
       this.boxWidth = this.exact ? Math.ceil(Math.max(MOVE_BOX, ...widths2)) : BOX;
-      const room = Math.max(Math.floor((forBoxes - ARROW) / this.boxWidth), this.exact ? 2 : 5);
+      const room = Math.max(Math.floor(forBoxes / this.boxWidth), this.exact ? 2 : 5);
       const logs = run.logsAt(t12);
       const all = run.members(t12).map((c) => ({
         c,
@@ -1500,8 +1500,8 @@
       this.told = /* @__PURE__ */ new Map();
       this.named = this.namedTerms(machines, first, last);
       const [earlier, later] = end > room ? [turn("Earlier", room - 1, first > 1), turn("Later", 1 - room, last < end)] : [];
-      const head = [h("h2", {}, "The Raft logs"), earlier || width >= NARROW && "Index"];
-      put(this.indexes, indexRow(head, first, last, (index) => this.exact && this.entryName(index, this.named.get(index))), later);
+      const head = [h("h2", {}, "The Raft logs"), earlier || width >= NARROW && "Index", width < NARROW && later];
+      put(this.indexes, indexRow(head, first, last, (index) => this.exact && this.entryName(index, this.named.get(index))), width >= NARROW && later);
       patch(this.rows, machines.map((m) => logRow(
         { name: nameOf(m), status: this.status(m, first), summary: this.summary(m), down: m.role === DOWN },
         [
@@ -1917,7 +1917,7 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
     return [{ at: from, text: `${lanes.map((c) => run.name(c)).join(", ")}: ${words[0]}${until}.`, machine: true }];
   }
   function itemOf({ at: at3, index, yes, row, text, lines = [], machine }, run) {
-    const cells = [when(at3, run), !run.political && index && `index ${index}`, yes && `consents: ${yes}`];
+    const cells = [when(at3, run), !run.political && index && `index ${index}`, yes && `consents: ${yes}`];
     return h(
       machine ? "li.technical" : "li",
       {},
