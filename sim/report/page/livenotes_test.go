@@ -50,8 +50,8 @@ func TestTheLivePageDatesAFaultByItsNote(t *testing.T) {
 		l.SetNetwork(alone{"south"}, r.EndedAt.Time())
 		c := l.course()
 		faults := slices.DeleteFunc(c.Spans, func(s span) bool { return s.Plan != "" })
-		if len(faults) != 1 || faults[0].From != int64(at) || !c.Marks[1].GivenUp {
-			t.Errorf("want one fault from %d, and a lost veto: %+v, %+v", at, faults, c.Marks)
+		if len(faults) != 1 || faults[0].From != int64(at) || faults[0].Told != nil || !c.Marks[1].GivenUp {
+			t.Errorf("want one fault from %d that refers to no step, and a lost veto: %+v, %+v", at, faults, c.Marks)
 		}
 		if told, _, _ := l.news(l.generation, 0); strings.Contains(told, "kept out") || strings.Contains(told, "is cut off: it runs") {
 			t.Errorf("the page tells: %s", told)

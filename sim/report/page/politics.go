@@ -108,6 +108,7 @@ func (p *politics) plan(v *terms.PlanView, ending report.PlanEnding) filmPlan {
 	f.Yielded = p.stakes.yielded(v.ID, p.words)
 	f.EndedVetoes, f.StandingVetoes = p.vetoesOf(v)
 	f.Needs, f.Stage = p.ruleOf(v)
+	f.nameStage()
 	f.Result = p.words.ShortResult(told)
 	f.Named = namedIn(told)
 	if len(f.Steps) > mostSteps {

@@ -1,6 +1,7 @@
 package page
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -31,6 +32,15 @@ func (p *politics) ruleOf(v *terms.PlanView) (needs []string, stage int) {
 		p.needs[v.ID] = p.words.Needs(v.Procedure, v.Terms)
 	}
 	return p.needs[v.ID], stageNumber(procedure, v.Stage)
+}
+
+// nameStage begins the headline with the stage whose answers it counts, if the vote has several.
+// The headline of an adopted plan is about all stages.
+func (f *filmPlan) nameStage() {
+	isOfOneStage := f.Outcome != terms.Adopted && f.Outcome != terms.Withdrawn && f.ByFault == ""
+	if isOfOneStage && len(f.Needs) > 1 && f.Stage > 0 && f.Why != "" {
+		f.Why = fmt.Sprintf("Stage %d of %d: %s", f.Stage, len(f.Needs), f.Why)
+	}
 }
 
 func stageNumber(procedure *terms.Procedure, name string) int {

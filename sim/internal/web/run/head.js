@@ -160,7 +160,7 @@ function stateOf(plan, run, plans) {
   if (!plan) return { ...run.before, badge: "", reason: leadOf(run.before, run) };
   const reason = leadOf(plan, run);
   if (run.plans.size < 2) return { ...plan, headline: plan.why, reason };
-  const own = [plans.length > MOST_PLANS ? plan.headline : plan.why, reason].filter(Boolean).join(" ");
+  const own = joined(plans.length > MOST_PLANS && plan.opening, plan.why, reason);
   const vetoed = plans.filter((other) => other.plan !== plan.plan && (other.endedVetoes || other.standingVetoes));
   const others = vetoed.length > MOST_PLANS ? [`${vetoed.length} other plans had vetoes.`]
     : vetoed.map((other) => joined(`${other.title}:`, other.standingVetoes, other.endedVetoes));
