@@ -123,7 +123,7 @@ func (c *Conference) setPosition(f *sourceFile, change *Change) error {
 		return err
 	}
 	if now, _ := positionOf(feasible.PartyOf(after, id).Policy, settings, t.ID); now != change.Position {
-		return fmt.Errorf("this value also stands in a limit of %s that the menu cannot change, such as one across articles. Click Edit, and change it under File", report.WordsIn(s).Name(id))
+		return fmt.Errorf("this value also stands in a limit of %s that the menu cannot change, such as one across articles. Click YAML, and change it under File", report.WordsIn(s).Name(id))
 	}
 	return nil
 }

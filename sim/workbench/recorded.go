@@ -345,7 +345,7 @@ func (c *Conference) harmless(p *account.Plan) string {
 	switch struck := c.words.Book().Struck(); {
 	case mayMatter || p.Faultless == nil:
 	case c.words.Jointly(struck) != "": // they can cancel out, so nothing is known of each
-		return "The outcome is as without the faults."
+		return "Together, the faults did not change the outcome."
 	case p.Hindrances != nil || len(struck) > 0:
 		return text.UpperFirst(c.words.Failures(struck)) + " did not change the outcome."
 	}

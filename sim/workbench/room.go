@@ -89,3 +89,31 @@ func declare(s *scenarios.Scenario, f *sourceFile, g *faultfile.Gesture) bool {
 	}
 	return true
 }
+
+// givePlan gives a proposal a plan that no other step proposes. If it has to add one to the file, it says so.
+func (q *question) givePlan(g *faultfile.Gesture) (note string, err error) {
+	setsVerb := g.Do == faultfile.Add || g.Do == faultfile.Turn
+	if !setsVerb || g.Verb != string(terms.VerbPropose) || q.lesson != nil {
+		return "", nil
+	}
+	steps := q.steps()
+	if g.Do == faultfile.Turn && g.Step >= 0 && g.Step < len(q.s.Script) {
+		g.Plan = cmp.Or(g.Plan, handleOf(steps, g.Step).Plan)
+	}
+	selected := q.s.Plan(g.Plan)
+	if g.Plan = steps.PlanToPropose(*g); g.Plan != "" || selected == nil {
+		return "", nil
+	}
+	f := q.file()
+	id, title := nextPlan(q.s, "Plan")
+	f.set(steps.CopyOf(selected, title), "plans", id)
+	if _, err := f.parse(); err != nil {
+		return "", err
+	}
+	g.Plan, q.Text = id, f.text
+	q.read(q.readings)
+	if selected.Working || len(selected.Draft.Terms) == 0 {
+		return title + " is new, and has no terms yet.", nil
+	}
+	return fmt.Sprintf("%s is new, with the terms of “%s”.", title, report.WordsIn(q.s).Title(selected.ID)), nil
+}

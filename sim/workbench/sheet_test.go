@@ -44,7 +44,7 @@ func TestTermsVetoesAndCapitalsAreChangedOnRun(t *testing.T) {
 	)
 	for _, c := range []struct{ head, gesture, want string }{
 		{"", propose + `"term": "road", "value": "open"`, "watch: UN, road: open}"},
-		{"", propose + `"term": "watch"`, "still names this term"},
+		{"", propose + `"term": "watch"`, "based_on: truce, terms: {watch: UN}"},
 		{"", propose + `"step": 4, "term": "zone"`, "without: zone"},
 		{"", amend + `"term": "zone", "drop": true`, "amend: truce, by: oslo, drop: zone}"},
 		{declared, amend + `"term": "zone", "value": "5 km"`, "quantity: 5..20"},
@@ -64,6 +64,12 @@ func TestTermsVetoesAndCapitalsAreChangedOnRun(t *testing.T) {
 			t.Errorf("%s: want %q in %.700s", c.gesture, c.want, got)
 		}
 	}
+}
+
+func TestACitedTermStays(t *testing.T) {
+	text := strings.Replace(sheetTalks, "based_on: truce", "", 1)
+	got := answerTo(t, "play", text, `"gesture": {"do": "turn", "verb": "propose", "term": "watch"}`)
+	wantParts(t, "the answer", got, "still names this term")
 }
 
 func TestTheFormKeepsAPartitionWhole(t *testing.T) {

@@ -107,6 +107,10 @@ func (q *question) makeGesture(answer *whatIf) error {
 	if err != nil {
 		return err
 	}
+	newPlan, err := q.givePlan(&g)
+	if err != nil {
+		return err
+	}
 	changed, err := q.apply(g)
 	if err != nil {
 		return err
@@ -118,7 +122,7 @@ func (q *question) makeGesture(answer *whatIf) error {
 	if err != nil {
 		return err
 	}
-	answer.Step, answer.Note = changed.Step, cmp.Or(room, q.alsoChanged(g))
+	answer.Step, answer.Note = changed.Step, cmp.Or(strings.TrimSpace(newPlan+" "+room), q.alsoChanged(g))
 	if kept != changed.File && q.allows(kept.Text) {
 		changed.File, answer.Note = kept, timesAreFixed
 	}
@@ -136,7 +140,7 @@ func (q *question) alsoChanged(g faultfile.Gesture) string {
 	plan := q.s.Plan(g.Plan)
 	isHeir := func(p scenarios.Plan) bool { return baseOf(q.file(), p.ID) == g.Plan }
 	if g.Verb == string(terms.VerbPropose) && g.Term != "" && plan != nil && slices.ContainsFunc(q.s.Plans, isHeir) {
-		return "Plans that are based on this one take over its terms."
+		return "Plans that are based on this one keep the terms that they had."
 	}
 	sharesIt := func(p scenarios.Plan) bool { return p.ID != plan.ID && p.Draft.Procedure == plan.Draft.Procedure }
 	if g.Stage != "" && plan != nil && slices.ContainsFunc(q.s.Plans, sharesIt) {
@@ -190,7 +194,7 @@ func (q *question) formsOf(g faultfile.Gesture) []faultfile.Gesture {
 func refusalOf(err error) string {
 	words := err.Error()
 	if wrong, ok := errors.AsType[*scenarios.Errors](err); ok {
-		words = fmt.Sprintf("the file would have a mistake: %s", wrong.Problems[0].Text)
+		words = fmt.Sprintf("not saved: %s", wrong.Problems[0].Text)
 	}
 	return text.UpperFirst(strings.TrimSuffix(words, ".")) + "."
 }

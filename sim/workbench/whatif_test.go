@@ -305,7 +305,8 @@ func wrongChange(t *testing.T, before, after string, g object, step int) string 
 	}
 	head, _, _ := strings.Cut(before, "\nscript:")
 	_, tail, _ := strings.Cut(before, "\nexpect:")
-	if !strings.HasPrefix(after, head) || !strings.HasSuffix(after, tail) {
+	hasNewPlan := g["verb"] == "propose" && len(b.Plans) == len(a.Plans)+1
+	if !hasNewPlan && !strings.HasPrefix(after, head) || !strings.HasSuffix(after, tail) {
 		return "something outside the script has changed"
 	}
 	return ""
@@ -395,7 +396,7 @@ func TestGestures(t *testing.T) {
 		{"block", object{"do": "move", "step": 3, "at": 4 * day}, "- at: 6d", "- at: 4d"},
 		{"dates", object{"do": "move", "step": 4, "at": 3 * day}, "2025-03-10,", "2025-03-06 09:00,"},
 		{"comments", object{"do": "end", "step": 2, "at": day}, "", "A fault must end after it begins."},
-		{"comments", object{"do": "type-at", "step": 2, "typed": "soon"}, "", "The file would have a mistake: "},
+		{"comments", object{"do": "type-at", "step": 2, "typed": "soon"}, "", "Not saved: "},
 		{"short", object{"do": "end", "step": 4, "at": 10 * day}, "", "A step that also ends other faults"},
 		{"anchors", object{"do": "move", "step": 1, "at": day}, "", "This time is an anchor or an alias"},
 		{"anchors", object{"do": "move", "step": 2, "at": day}, "", "An alias repeats this step"},

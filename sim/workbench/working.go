@@ -15,6 +15,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
+	"github.com/parley-sim/parley/sim/internal/faultfile"
 )
 
 // A tabled paper never changes. What the page tries goes into a working text: a plan that is based
@@ -120,7 +121,7 @@ func (c *Conference) addWorkingText(f *sourceFile, base string, values map[strin
 			set = append(set, scenarios.WriteText(term)+": "+value)
 		}
 	}
-	id, title := c.nextDraft()
+	id, title := nextPlan(c.s, "Draft")
 	plan := fmt.Sprintf("title: %s, based_on: %s, working: true", title, scenarios.WriteText(base))
 	if set != nil {
 		plan += ", terms: {" + strings.Join(set, ", ") + "}"
@@ -135,12 +136,13 @@ func (c *Conference) addWorkingText(f *sourceFile, base string, values map[strin
 	return id, nil
 }
 
-// nextDraft names a new plan.
-func (c *Conference) nextDraft() (id, title string) {
-	for n := len(c.s.Plans) + 1; title == "" || slices.ContainsFunc(c.s.Plans, func(p scenarios.Plan) bool { return p.Draft.Title == title }); n++ {
-		title = fmt.Sprint("Draft ", n)
+// nextPlan names a new plan with a noun and a number.
+func nextPlan(s *scenarios.Scenario, noun string) (id, title string) {
+	isTaken := func(p scenarios.Plan) bool { return p.Draft.Title == title }
+	for n := len(s.Plans) + 1; title == "" || slices.ContainsFunc(s.Plans, isTaken); n++ {
+		title = fmt.Sprint(noun, " ", n)
 	}
-	return idsOf(c.s).New(title, ""), title
+	return idsOf(s).New(title, ""), title
 }
 
 // pressed returns the scenario that a press makes if it gives some terms of a plan their values in a
@@ -152,7 +154,7 @@ func (c *Conference) pressed(plan string, settings []terms.Setting, changed ...s
 	}
 	s, proposal := *c.s, c.proposal(plan)
 	copied, at := scenarios.Plan{Draft: s.Plan(plan).Draft, Working: true}, proposal.Time.Sub(s.Start)
-	copied.ID, copied.Draft.Title = c.nextDraft()
+	copied.ID, copied.Draft.Title = nextPlan(c.s, "Draft")
 	by, noConsent := c.neutralProposer(proposal)
 	s.Plans = append(slices.Clip(s.Plans), copied)
 	s.Script = append(slices.Clip(s.Script), scenarios.Step{At: &scenarios.Span{Min: at, Max: at}, By: []string{by},
@@ -254,6 +256,9 @@ func baseOf(f *sourceFile, plan string) string {
 // values there, they go where a press would put them. It returns the plan to show in place of plan.
 func (c *Conference) takeFile(ctx context.Context, f *sourceFile, file, plan string) (string, error) {
 	f.replace(file)
+	if err := c.removeIdleRepairs(f); err != nil {
+		return "", err
+	}
 	for _, id := range slices.DeleteFunc(c.plans(), func(id string) bool { return !c.isTabled(id) }) {
 		now, err := f.play(ctx)
 		if err != nil {
@@ -263,6 +268,7 @@ func (c *Conference) takeFile(ctx context.Context, f *sourceFile, file, plan str
 		}
 		switch changed := differing(c.saidText(id), now.saidText(id)); {
 		case changed == nil:
+		case differing(c.s.Plan(id).Draft.Terms, now.s.Plan(id).Draft.Terms) == nil: // only its amendments differ
 		case now.needsCopy(id) && c.needsCopy(id):
 			values, old := map[string]string{}, map[string]string{}
 			for _, term := range changed {
@@ -279,6 +285,25 @@ func (c *Conference) takeFile(ctx context.Context, f *sourceFile, file, plan str
 		}
 	}
 	return plan, nil
+}
+
+// removeIdleRepairs removes from a changed file the steps that ended the faults which it no longer has.
+func (c *Conference) removeIdleRepairs(f *sourceFile) error {
+	s, err := f.parse()
+	if err != nil {
+		return err
+	}
+	steps := faultfile.Steps{File: &faultfile.File{Text: f.text, Scenario: s}, Places: f.places()}
+	changed, err := steps.WithoutIdleRepairs(&faultfile.File{Scenario: c.s})
+	if err != nil {
+		return err
+	}
+	kept, err := changed.KeepTimes(s.Seed)
+	if err != nil {
+		return err
+	}
+	f.replace(kept.Text)
+	return nil
 }
 
 // saidText returns the text of a plan without the amendments of bargainers.

@@ -56,7 +56,7 @@ func (s Steps) line(g Gesture) (string, error) {
 	default:
 		return "", fmt.Errorf("a step with %q cannot be added here", g.Verb)
 	}
-	return "{" + strings.Join(keys, ", ") + "}", nil
+	return braced(keys), nil
 }
 
 // valueOf writes the value that a gesture gives to a term. Only a list of capitals is more than words.

@@ -14,7 +14,11 @@ func (s Steps) termEdits(g Gesture) []scenarios.Edit {
 	m := s.Scenario.Script[g.Step].Move
 	switch verb := terms.Verb(g.Verb); {
 	case verb == terms.VerbPropose && g.Term != "":
-		return s.propose(g, cmp.Or(g.Plan, m.Plan))
+		plan := cmp.Or(g.Plan, m.Plan)
+		if g.Value == "" { // no plan may name the term after it has gone
+			return append(s.keepHeirs(g, plan), s.propose(g, plan)...)
+		}
+		return append(s.propose(g, plan), s.keepHeirs(g, plan)...)
 	case verb == terms.VerbAmend && g.Term != "":
 		return s.amend(g, m)
 	case (verb == terms.VerbVeto || verb == terms.VerbObject) && g.Citing != nil && !slices.Equal(g.Citing, m.Citing):
@@ -59,18 +63,22 @@ func (s Steps) propose(g Gesture, plan string) (edits []scenarios.Edit) {
 	if path := []string{"plans", plan, "terms", s.keyOf(g)}; g.Value != "" || s.has(path...) {
 		edits = append(edits, Set(s.valueOf(g), path...))
 	}
-	basedOn, _ := s.Places.Written("plans", plan, "based_on")
-	base, own := s.Scenario.Plan(basedOn.Word), s.Scenario.Plan(plan)
+	base, own := s.baseOf(plan), s.Scenario.Plan(plan)
 	if base == nil || own == nil || !hasTerm(base.Draft.Terms, g.Term) || hasTerm(own.Draft.Terms, g.Term) == (g.Value != "") {
 		return edits
 	}
+	return append(edits, s.toggleWithout(base, own, g.Term))
+}
+
+// toggleWithout adds a term to those that a plan does not take from its base, or removes it from them.
+func (s Steps) toggleWithout(base, own *scenarios.Plan, term string) scenarios.Edit {
 	var without []string
 	for _, x := range base.Draft.Terms {
 		if !hasTerm(own.Draft.Terms, x.Term) {
 			without = append(without, x.Term)
 		}
 	}
-	return append(edits, Set(s.termList(toggled(without, g.Term)), "plans", plan, "without"))
+	return Set(s.termList(toggled(without, term)), "plans", own.ID, "without")
 }
 
 func (s Steps) amend(g Gesture, m *terms.Move) (edits []scenarios.Edit) {
