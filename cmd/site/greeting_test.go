@@ -18,7 +18,7 @@ func chooseWay(p *browser.Tab, title string) {
 // openText opens the page as a visitor who wants to try a text.
 func openText(t testing.TB, address string, width, height int64, dark bool) *browser.Tab {
 	p := browser.Open(t, address, width, height, dark)
-	chooseWay(p, "Try a text")
+	chooseWay(p, "Edit a draft agreement")
 	return p
 }
 
@@ -44,12 +44,12 @@ func testGreeting(t *testing.T, address string) {
 	chooseWay(p, "Do an exercise")
 	p.Await(`document.querySelector("dialog")?.textContent.includes("1. A commit")`)
 	browser.Eval[int](p, `(document.querySelector("dialog").close(), 0)`)
-	chooseWay(p, "Break Raft on the stage")
+	chooseWay(p, "Break Raft in the visualizer")
 	p.Await(`document.querySelector(".stage .box")?.checkVisibility()`)
 	browser.Eval[int](p, `(parley.stage.close(), 0)`)
 	p.Await(greets)
 	chooseWay(p, "Watch a negotiation")
-	p.Await(`/kept out Moscow.*A simulation.*While you drag a filled mark/is.test(document.querySelector(".run-tab").innerText)`)
+	p.Await(`/kept out Moscow.*A simulation.*Drag a move or a fault/is.test(document.querySelector(".run-tab").innerText)`)
 	p.Await(`localStorage.getItem("parley.workbench")?.includes("lost-veto")`)
 	const leavesUnstored = `((w) => {
 		Storage.prototype.setItem = () => { throw new Error("full"); };

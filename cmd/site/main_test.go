@@ -89,7 +89,7 @@ func TestSite(t *testing.T) {
 	t.Run("SlowEngine", func(t *testing.T) { testSlowEngine(t, "file://"+file) })
 	t.Run("Firefox", func(t *testing.T) {
 		f := browser.OpenFirefox(t, "file://"+file)
-		f.Click(`//b[.="Try a text"]`)
+		f.Click(`//b[.="Edit a draft agreement"]`)
 		f.Click(`//body[contains(@class, "ready")]//button[.="Aid only"]`)
 		f.Await(`//h2[.="All three would accept."]`)
 	})
@@ -143,7 +143,7 @@ func testExercise(t *testing.T, address string) {
 	click(".brief", "See the outcome")
 	waitForText("No answer from Kyiv and Moscow.")
 
-	click(".bar", "Edit")
+	click(".bar", "YAML")
 	waitForText("You said: adopted")
 	click(".study", "Check")
 	waitForText("Not passed yet")

@@ -20,7 +20,7 @@ func testStage(t *testing.T, address string) {
 		p.Await(button + ` !== undefined`)
 		browser.Eval[int](p, `(`+button+`.click(), 0)`)
 	}
-	click("The stage")
+	click("Raft visualizer")
 	p.Await(`document.querySelector(".scenes option") !== null`)
 	browser.Eval[bool](p, `Object.assign(document.querySelector(".scenes"), {value: "parted"}).dispatchEvent(new Event("change"))`)
 	for range 3 {

@@ -28,7 +28,7 @@ func dragPartition(w *browser.WebDriver) {
 
 // playScene plays a scene of the stage to its end.
 func playScene(w *browser.WebDriver) {
-	w.Click(`//button[b="Break Raft on the stage"]`)
+	w.Click(`//button[b="Break Raft in the visualizer"]`)
 	w.Click(`//option[.="Partitioned leader"]`)
 	for range 3 {
 		w.Click(`//button[.="Autoplay"]`)

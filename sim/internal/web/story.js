@@ -109,7 +109,7 @@ export class More {
       refused ? h("span.no", {}, sign("no"), refused) : null));
     }
     return (answer.ways ?? []).map((way) => h("li", {}, h("span", {}, way.sentence),
-      way.text ? h("button.btn", { type: "button", "aria-label": `Write it: ${way.sentence}`, onclick: () => this.write(way.text) }, "Write it") : null));
+      way.text ? h("button.btn", { type: "button", "aria-label": `Apply: ${way.sentence}`, onclick: () => this.write(way.text) }, "Apply") : null));
   }
 
   close(focus) {

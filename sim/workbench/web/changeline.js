@@ -18,6 +18,16 @@ function middles(a, b) {
   return { head, tail, old: a.slice(head, a.length - tail), now: b.slice(head, b.length - tail) };
 }
 
+/**
+ * onlyIn leaves out the unchanged lines between two changes.
+ * @param {string[]} lines
+ * @param {string[]} others
+ */
+function onlyIn(lines, others) {
+  const shared = new Set(others);
+  return lines.filter((line) => !shared.has(line));
+}
+
 /** @param {string[]} lines */
 function wordsOf(lines) {
   return lines.map((line) => line.trim()).join(" ").split(/([\s,{}[\]]+)/);
@@ -39,9 +49,10 @@ function replaced(old, now) {
 export function changeOf(before, after) {
   const lines = middles(before.split("\n"), after.split("\n"));
   const line = lines.head + 1;
-  const isLong = Math.max(lines.old.length, lines.now.length) > MOST_LINES;
-  if (isLong) return { line, words: "is the first that has changed." };
-  const [a, b] = [wordsOf(lines.old), wordsOf(lines.now)];
+  const [removed, added] = [onlyIn(lines.old, lines.now), onlyIn(lines.now, lines.old)];
+  const isLong = Math.max(removed.length, added.length) > MOST_LINES;
+  if (isLong || removed.length + added.length === 0) return { line, words: "is the first that has changed." };
+  const [a, b] = [wordsOf(removed), wordsOf(added)];
   if (a.length === b.length) return { line, words: h("code", {}, b.map((word, i) => (word === a[i] ? word : replaced(a[i], word)))) };
   const { head, tail, old, now } = middles(a, b);
   return { line, words: h("code", {}, b.slice(0, head).join(""), replaced(old.join(""), now.join("")), b.slice(b.length - tail).join("")) };

@@ -232,7 +232,7 @@ class Mistake extends WidgetType {
 
   toDOM() {
     const { message, cure, warning } = this.problem;
-    return h(warning ? "div.problem.warns" : "div.problem", {}, h("p", {}, message, cure ? [" ", h("button.link", { type: "button", onclick: this.write }, "Write it")] : null));
+    return h(warning ? "div.problem.warns" : "div.problem", {}, h("p", {}, message, cure ? [" ", h("button.link", { type: "button", onclick: this.write }, "Apply")] : null));
   }
 
   ignoreEvent() {

@@ -10,11 +10,11 @@ export class Greeting {
     this.onclose = onclose;
     this.isOpen = false;
     const ways = [
-      { title: "Watch a negotiation", words: "A partition keeps out a veto. Drag its end, and see the outcome change.", run: watch },
-      { title: "Break Raft on the stage", words: "Crash a node or cut a link, and follow each vote and commit.", run: stage },
+      { title: "Watch a negotiation", words: "A network partition delays a veto. Drag the end of the partition, and see the outcome change.", run: watch },
+      { title: "Break Raft in the visualizer", words: "Crash a node or cut a link, and follow each vote and commit.", run: stage },
       { title: "Solve a Raft puzzle", words: "Be the network and the clocks. Can you get three leaders?", run: puzzles },
       { title: "Do an exercise", words: "Predict what happens, change the scenario, and check your answer.", run: exercises },
-      { title: "Try a text", words: "Change the articles of a draft, and see who would accept it.", run: () => this.close() },
+      { title: "Edit a draft agreement", words: "Change the articles of a draft, and see who would accept it.", run: () => this.close() },
     ];
     this.el = h("main.greeting", {}, h("h1", {}, "Parley"), h("p", {}, SENTENCE),
       h("ul", {}, ways.map(({ title, words, run }) => h("li", {}, h("button.card", { type: "button", onclick: run }, h("b", {}, title), h("span", {}, words))))));

@@ -20,7 +20,7 @@ import { MINUTE, onGrid, snap, unitAt } from "./snap.js";
  * @property {(gesture: Gesture) => void} commit
  * @property {() => void} cancel
  * @property {(part: Part) => void} open a part was clicked
- * @property {(draft: Draft, y: number) => void} draft a new step is begun in a row
+ * @property {(draft: Draft) => void} draft a new step is begun in a row
  * @property {() => void} point another part has the pointer or the focus
  * @property {(part: Part) => number[][]} edgesOf the times on both sides of each change of the outcome
  * @property {(why: string, line?: number) => void} refuse
@@ -170,7 +170,7 @@ export class Grips {
     if (!geometry || !this.hooks.begin()) return;
     const at = Math.min(from, to) - run.start;
     const verbs = this.played.lanes[lane.capital][from === to ? "moves" : "faults"];
-    this.hooks.draft({ capital: run.capitals[lane.capital].id, plan: geometry.plan, at, length: Math.abs(to - from), verbs }, lane.y);
+    this.hooks.draft({ capital: run.capitals[lane.capital].id, plan: geometry.plan, at, length: Math.abs(to - from), verbs });
     this.showDraft(geometry, lane, from, to);
     this.plus.hidden = true;
   }
@@ -189,14 +189,14 @@ export class Grips {
   }
 
   /**
-   * under returns what lies under the pointer, unless that is a button or the form.
+   * under returns what lies under the pointer, unless that is a button or an answer.
    * @param {MouseEvent} e
    * @returns {Drag | undefined}
    */
   under(e) {
     const { geometry, svg } = this.timeline;
     const target = /** @type {HTMLElement} */ (e.target);
-    if (!geometry || target.closest("button:not(.opens-text), .step-form, .answer-detail")) return undefined;
+    if (!geometry || target.closest("button:not(.opens-text), .answer-detail")) return undefined;
     const corner = svg.getBoundingClientRect();
     const [x, y] = [e.clientX - corner.left, e.clientY - corner.top];
     const isBelow = (/** @type {Part} */ { look, box }) => look === "body" && box.left <= x && x <= box.right && box.top <= y && y <= box.bottom;

@@ -44,7 +44,7 @@ func (p mouse) click(selector string) {
 
 // wipe drags along a row for half a day, and chooses a lost disk.
 func (p mouse) wipe(row int, day float64) {
-	p.click(".run-tab .outcome h1") // closes the form
+	p.click(".details-pane > .close")
 	drag(p.Tab, pointOf(p.Tab, row, day), pointOf(p.Tab, row, day+0.5))
 	p.click(`.step-form [name="verb wipe"]`)
 }

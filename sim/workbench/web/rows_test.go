@@ -22,9 +22,9 @@ func openRun(t *testing.T, text string) (*browser.Tab, string) {
 	t.Helper()
 	p, file := openEditor(t, func(string) string { return text }, 1280, 800, false)
 	if browser.Eval[bool](p, `parley.workbench.editing`) {
-		press(p, "Edit")
+		press(p, "YAML")
 	}
-	press(p, "Run")
+	click(p, ".views :first-child")
 	p.Await(isSettled + ` && parley.workbench.whatIf.parts.view.geometry.width > 1100`)
 	return p, file
 }
@@ -145,7 +145,7 @@ func TestDrawANegotiation(t *testing.T) {
 	choose(p, "capital isle", "[north, south, lake, hill, isle]")
 	choose(p, "silence consent", "silence: consent")
 	enter(p, "within", "9d"+kb.Escape, "window: 5d")
-	p.Await(`document.activeElement.closest(".timeline") !== null && !document.querySelector(".step-form").checkVisibility()`)
+	p.Await(`document.activeElement.closest(".timeline") !== null && !document.querySelector(".step-form")?.checkVisibility()`)
 	p.Await(`document.querySelectorAll(".party").length === 5`)
 
 	drag(p, pointOf(p, 3, 1), pointOf(p, 3, 2))

@@ -25,8 +25,9 @@ func TestAScriptedFileHasOnlyRun(t *testing.T) {
 	p, _ := openRun(t, pact(t))
 	const offered = `[...document.querySelectorAll(":is(.views, .panes) button")].filter((b) => b.checkVisibility()).map((b) => b.textContent).join()`
 	const onRun = `document.querySelector(".run-tab").checkVisibility()`
-	press(p, "Edit")
-	p.Await(offered + ` === "Run,File"`)
+	press(p, "YAML")
+	p.Await(offered + ` === "File"`)
+	p.Await(`document.querySelector(".run-tab .track input").offsetWidth >= 200`)
 	browser.Eval[int](p, `(location.hash = "#at=2", 0)`)
 	p.Await(onRun + ` && document.querySelector(".run-tab .clock").textContent.startsWith("Day 2")`)
 
@@ -35,13 +36,13 @@ func TestAScriptedFileHasOnlyRun(t *testing.T) {
 	press(p, "Terms")
 	press(p, "Form")
 	browser.Eval[int](p, `(parley.workbench.editor.undo(), 0)`)
-	p.Await(offered + ` === "Run,File" && parley.workbench.panes.now === "File" && ` + onRun + ` && ` + isSettled)
+	p.Await(offered + ` === "File" && parley.workbench.panes.now === "File" && ` + onRun + ` && ` + isSettled)
 
 	press(p, "What would change the outcome")
 	p.Await(`document.querySelector(".run-tab .answers li button") !== null`)
 	p.MustBeAccessible("the ways to another outcome")
-	press(p, "Write it")
-	p.Await(`document.querySelector(".run-tab .answers").hidden && document.querySelector(".change .btn") !== null`)
+	press(p, "Apply")
+	p.Await(`document.querySelector(".run-tab .answers").hidden && ` + isOnScreen(".run-tab h1") + ` && ` + isOnScreen(".change .btn"))
 }
 
 func TestTermsBesideAScript(t *testing.T) {

@@ -1,4 +1,4 @@
-// The small form of the timeline. It shows one subject at a time: a move, a fault or a vote.
+// The form in the details pane. It shows one subject at a time: a move, a fault or a vote.
 
 import { h, put, setText } from "../../internal/web/dom.js";
 
@@ -8,7 +8,7 @@ import { h, put, setText } from "../../internal/web/dom.js";
  * @typedef {object} Subject
  * @property {string} name
  * @property {(played: Played, run: Run) => unknown[] | undefined} rows none if the file no longer has it
- * @property {(step: number) => void} [written] its gesture is in the file
+ * @property {(played: Played) => void} [written] its gesture is in the file
  * @property {() => void} [refused]
  * @property {number} [step]
  */
@@ -16,11 +16,8 @@ import { h, put, setText } from "../../internal/web/dom.js";
  * @typedef {object} Hooks
  * @property {(gesture: Gesture) => void} commit
  * @property {(line: number) => void} showLine
- * @property {(opener: HTMLElement | null) => void} onclose opener is null unless the form had the focus
+ * @property {(opener: HTMLElement | null) => void} onclose opener is null unless the pane had the focus
  */
-
-const UNDER_PICTURE = 76; // px, for the strip and the changed line
-const CLEAR = 32; // px between the form and its row
 
 export class StepForm {
   /** @param {Hooks} hooks */
@@ -32,13 +29,11 @@ export class StepForm {
     this.opener = null;
     this.redraw = () => {};
     this.isPressed = false;
-    this.y = 0;
     this.body = h("div");
     this.message = h("p.why-not", { role: "status" });
-    const close = h("button.btn.plain.shut", { type: "button", "aria-label": "Close", onclick: () => this.close() }, "✕");
     const onkeydown = (/** @type {KeyboardEvent} */ e) => this.key(e);
     const onpointerdown = (/** @type {PointerEvent} */ e) => this.press(e);
-    this.el = h("div.card.step-form", { role: "group", tabindex: -1, hidden: true, onkeydown, onpointerdown }, this.body, this.message, close);
+    this.el = h("div.step-form", { role: "group", tabindex: -1, hidden: true, onkeydown, onpointerdown }, this.body, this.message);
   }
 
   /**
@@ -71,38 +66,22 @@ export class StepForm {
     return Boolean(this.subject);
   }
 
-  /**
-   * @param {Subject} subject
-   * @param {number} x where it is in the picture
-   * @param {number} y
-   */
-  open(subject, x, y) {
-    this.y = y;
+  /** @param {Subject} subject */
+  open(subject) {
     this.subject = subject;
     this.opener = /** @type {HTMLElement} */ (document.activeElement);
     this.el.setAttribute("aria-label", subject.name);
-    this.el.style.setProperty("--x", `${x}px`);
     this.el.hidden = false;
     put(this.body);
     this.say("");
     this.el.focus({ preventScroll: true });
   }
 
-  /** place puts the form below the picture or, where the page would have to scroll, over other rows than its own. */
-  place() {
-    const picture = this.el.parentElement.getBoundingClientRect();
-    const screen = this.el.closest(".scroll").getBoundingClientRect();
-    const height = this.el.offsetHeight;
-    const below = Math.min(picture.height + UNDER_PICTURE, screen.bottom - picture.top - height - 4);
-    const above = this.y - CLEAR - height;
-    const goesAbove = below < this.y + CLEAR && above >= 0;
-    this.el.style.top = `${goesAbove ? above : Math.max(below, this.y + CLEAR)}px`;
-  }
-
   /** close says whether it was open. */
   close() {
     if (!this.isOpen) return false;
-    this.hooks.onclose(this.el.contains(document.activeElement) ? this.opener : null);
+    const hasFocus = this.el.closest(".details-pane")?.contains(document.activeElement);
+    this.hooks.onclose(hasFocus ? this.opener : null);
     this.subject = undefined;
     this.el.hidden = true;
     return true;
@@ -124,9 +103,14 @@ export class StepForm {
     return typed;
   }
 
-  /** @param {string} words */
-  say(words) {
+  /**
+   * @param {string} words
+   * @param {boolean} [isError]
+   */
+  say(words, isError = false) {
+    this.message.classList.toggle("sub", !isError);
     setText(this.message, words);
+    if (isError) this.message.scrollIntoView({ block: "nearest" });
   }
 
   /** @param {number} line */
@@ -148,11 +132,11 @@ export class StepForm {
     }
     const focused = this.body.contains(document.activeElement) && document.activeElement?.getAttribute("name");
     const typed = this.takeTyped();
-    const hadSheet = Boolean(this.body.querySelector(".term-sheet label"));
     const scrolled = this.body.querySelector(".term-sheet")?.scrollTop ?? 0;
+    const hadSheet = Boolean(this.body.querySelector(".term-sheet"));
     put(this.body, rows);
+    if (!hadSheet && this.body.querySelector(".term-sheet")) this.el.scrollIntoView({ block: "nearest" });
     this.body.querySelector(".term-sheet")?.scrollTo(0, scrolled);
-    if (!hadSheet) this.place(); // or its rows would move under the pointer
     if (!focused) return;
     const successor = this.body.querySelector(`[name="${CSS.escape(focused)}"]:enabled`);
     (successor ?? this.el).focus({ preventScroll: true });

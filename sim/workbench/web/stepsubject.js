@@ -75,6 +75,7 @@ export class StepSubject {
     /** @type {Choice} */
     this.chosen = {};
     this.sheet = new TermSheet((setting) => this.choose({ drop: false, ...setting }));
+    this.answered = handle.plan; // the plan that it returns to, if it becomes a proposal and then another move
     this.isSent = false; // a new step is on its way into the file
     this.isBehind = false; // more was chosen meanwhile
   }
@@ -92,6 +93,8 @@ export class StepSubject {
    * @param {Choice} choice
    */
   choose(choice) {
+    if (this.now.verb !== "propose") this.answered = this.now.plan;
+    else if (choice.verb && choice.verb !== "propose") this.chosen.plan = this.answered;
     Object.assign(this.chosen, choice);
     const missing = this.missing();
     this.form.say(missing);
@@ -107,9 +110,11 @@ export class StepSubject {
     else this.form.hooks.commit({ do: "turn", step: this.step, ...what });
   }
 
-  /** @param {number} step the index that the step has now */
-  written(step) {
+  /** @param {Played} played */
+  written({ step, steps }) {
     this.step = step;
+    this.handle = steps[step] ?? this.handle;
+    if (this.now.verb === "propose") delete this.chosen.plan; // the engine can have given it another
     delete this.chosen.atWord;
     delete this.chosen.forWord;
     this.sheet.written();
@@ -131,7 +136,7 @@ export class StepSubject {
     if (!nodes.length) return "Choose a capital.";
     if (this.isOneWay) return nodes.length < 2 ? "Choose to whom the link leads." : "";
     if (verb === "cut" && nodes.length !== 2) return "Choose the two ends of the link.";
-    if (!isFault && verb in MOVES && !plan) return "The file has no plan yet. Click Edit, and add one.";
+    if (!isFault && verb in MOVES && !plan) return "The file has no plan yet. Click YAML, and add one.";
     return verb === "amend" && this.handle.verb !== "amend" && value === undefined ? "Give a term a new value, or drop one." : "";
   }
 
@@ -154,7 +159,7 @@ export class StepSubject {
       row(h("b", {}, isFree && hasKinds ? noun : `The ${nounOf(verb)}`), buttons("verb", kinds, [verb], (id) => this.choose({ verb: id }))),
       isFree && this.nodeRows(played, run),
       isFree && this.termRows(played),
-      row(isFree && !isFault && select("Plan", played.plans, this.now.plan, (plan) => this.choose({ plan })), this.times(run),
+      row(isFree && !isFault && select("Plan", this.plans(played), this.now.plan, (plan) => this.choose({ plan })), this.times(run),
         line > 0 && [!locked.remove && h("button.btn", { type: "button", name: "remove", onclick: remove }, "Remove"), this.form.lineLink(line)]),
     ];
   }
@@ -175,6 +180,15 @@ export class StepSubject {
     const chooseSender = (/** @type {string} */ id) => this.choose({ nodes: [id, ...to.map((one) => (one === id ? from : one))] });
     return [row("from", buttons("from", all, [from], chooseSender)),
       row("to", toggles(all.filter(({ id }) => id !== from), to, (ids) => this.choose({ nodes: [from, ...ids] })))];
+  }
+
+  /**
+   * plans returns those that the move can be about. No two steps propose the same one.
+   * @param {Played} played
+   */
+  plans({ plans, steps, isTask }) {
+    if (this.now.verb !== "propose" || isTask) return plans;
+    return plans.filter(({ id }) => id === this.now.plan || !steps.some((step) => step.verb === "propose" && step.plan === id));
   }
 
   /** @param {Played} played */

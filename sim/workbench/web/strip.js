@@ -11,9 +11,7 @@ import { Stopped } from "./calls.js";
 /** @import {Outcomes, Stretch} from "./types.js" */
 /** @typedef {(name: string, data: object, onProgress?: (part: Outcomes) => void) => Promise<Outcomes>} Ask */
 
-const HINT = "Click a row, then +, to add a move. Drag along a row to add a fault. " +
-  "Click a proposal for its terms, and the plan's bar for its vote.";
-const IDLE = `While you drag a filled mark, a deadline or a fault's end, a bar here shows where the outcome flips.\n${HINT}`;
+const HINT = "Drag a move or a fault, or click a row to add a move.";
 const NARROWEST = 4; // px
 
 export class Strip {
@@ -92,7 +90,7 @@ export class Strip {
     const { about, outcomes } = this;
     this.el.classList.toggle("idle", !about);
     this.el.setAttribute("aria-busy", String(Boolean(about) && !outcomes.isWhole));
-    setText(this.words, about ? `${about.part.name}: ${sentenceOf(outcomes, about.run)}` : IDLE);
+    setText(this.words, about ? `${about.part.name}: ${sentenceOf(outcomes, about.run)}` : HINT);
     put(this.band, about && outcomes.stretches.map((stretch) => boxOf(stretch, about.geometry, about.run)));
   }
 }

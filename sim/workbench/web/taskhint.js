@@ -1,4 +1,4 @@
-// The hint under the rows of an exercise. It names only gestures that the page offers there.
+// The instructions for editing a run. Those of an exercise stand under the rows, and name only gestures that the page offers there.
 
 import { when } from "../../internal/web/time.js";
 import { hasChoices, nounOf } from "./parts.js";
@@ -6,6 +6,14 @@ import { hasChoices, nounOf } from "./parts.js";
 /** @import {Run} from "../../internal/web/run/types.js" */
 /** @import {Part} from "./parts.js" */
 /** @import {Played} from "./types.js" */
+
+export const INSTRUCTIONS = [
+  "To add a move, click a capital's row, and then +. Choose “proposes” for a counter-proposal.",
+  "To add a fault, drag along a capital's row.",
+  "Drag a filled mark, a fault or a deadline to another time. A bar below the rows shows where the outcome changes.",
+  "Click a proposal to change its terms, and the plan's bar to change its vote.",
+  "Ctrl Z undoes a change, and F1 lists all keys.",
+];
 
 /**
  * @param {Played} played

@@ -39,7 +39,7 @@ export class TermSheet {
     const now = Object.hasOwn(set, id) ? set[id] : "";
     const setTo = (/** @type {string} */ value) => this.choose({ term: id, value });
     const unset = isDropped ? "dropped" : "unchanged";
-    const label = field(name, now, setTo, isAmendment ? unset : "not in the text");
+    const label = field(name, now, setTo, isAmendment ? unset : "not included");
     label.lastChild.name = `term ${id}`; // a term can be called like another field
     const onclick = () => this.choose({ term: id, value: "", drop: isAmendment && !isDropped });
     const words = isDropped ? "Keep" : "Drop";

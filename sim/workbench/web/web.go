@@ -1,5 +1,5 @@
 // Package web writes the page of the workbench: the drafts of a text, who refuses which article,
-// and behind Edit the file of the scenario in an editor. The page asks package workbench
+// and behind the YAML button the file of the scenario in an editor. The page asks package workbench
 // about the scenario, and draws the answers. Package workbench runs either in the page as
 // WebAssembly, or on the server that the page came from.
 // This package serves the parley command. To play a scenario, use [github.com/parley-sim/parley/sim].

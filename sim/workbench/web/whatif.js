@@ -3,6 +3,7 @@
 
 import { h, put, setText } from "../../internal/web/dom.js";
 import { Run as Model } from "../../internal/web/model.js";
+import { targetAt, targetsOf } from "../../internal/web/run/targets.js";
 import { RunView } from "../../internal/web/run/view.js";
 import { More } from "../../internal/web/story.js";
 import { Stopped } from "./calls.js";
@@ -13,7 +14,7 @@ import { hasChoices } from "./parts.js";
 import { StepForm } from "./stepform.js";
 import { StepSubject, blank } from "./stepsubject.js";
 import { Strip } from "./strip.js";
-import { hintOf } from "./taskhint.js";
+import { INSTRUCTIONS, hintOf } from "./taskhint.js";
 import { VoteSubject, voteOf } from "./votesubject.js";
 
 /** @import {Part} from "./parts.js" */
@@ -24,7 +25,7 @@ import { VoteSubject, voteOf } from "./votesubject.js";
  * @property {() => string} text
  * @property {() => string} from the text before the first change
  * @property {(text: string) => void} write
- * @property {(text: string) => void} take writes a way to another outcome into the file
+ * @property {(text: string) => Promise<unknown>} take writes a way to another outcome into the file
  * @property {import("./strip.js").Ask} ask
  * @property {() => boolean} canUndo
  * @property {() => string} undone the text that Undo would restore, or ""
@@ -77,12 +78,13 @@ export class WhatIf {
     this.isAboutNodes = false; // the headline says how the nodes end, as an exercise on Raft needs it
     this.isAtEnd = true;
     this.isHeld = false;
+    this.scrolledBeforeForm = 0; // px
     this.form = new StepForm({ commit: (gesture) => this.begin(true) && this.commit(gesture), showLine: hooks.showLine,
       onclose: (opener) => this.formClosed(opener) });
     this.strip = new Strip(hooks.ask);
     /** @type {string | undefined} the one that is drawn */
     this.plan = undefined;
-    this.why = new More({ ids: ["why"], write: hooks.take,
+    this.why = new More({ ids: ["why"], write: (/** @type {string} */ text) => this.apply(text),
       onopen: (/** @type {boolean} */ open) => (this.why.links.hidden = open),
       ask: (/** @type {string} */ name, /** @type {(part: unknown) => void} */ onProgress) =>
         hooks.ask(name, { text: hooks.text(), plan: this.plan }, onProgress) });
@@ -96,7 +98,6 @@ export class WhatIf {
     this.body = h("div");
     this.el = h("div.run-tab", {}, this.body);
     this.clear();
-    document.addEventListener("pointerdown", (e) => this.form.el.contains(/** @type {Node} */ (e.target)) || this.form.close());
   }
 
   /** clear forgets the run, because another file is opened. */
@@ -141,12 +142,30 @@ export class WhatIf {
     if (column && this.plan) this.why.open("why");
   }
 
+  /**
+   * apply makes a suggested change, and goes back up to the outcome and Undo.
+   * @param {string} text
+   */
+  async apply(text) {
+    const before = this.hooks.text();
+    await this.hooks.take(text);
+    if (this.hooks.text() === before) return;
+    this.lastKept = this.hooks.text();
+    await this.written;
+    this.scroller?.scrollTo(0, 0);
+    this.parts?.view.timeline.plot.focus({ preventScroll: true });
+  }
+
   /** followPlan closes an answer that is about another plan than the picture. */
   followPlan() {
     const plan = this.parts?.view.timeline.plan;
     if (plan !== this.plan) this.why.close();
     this.plan = plan;
     this.ways.hidden = !plan;
+  }
+
+  get scroller() {
+    return this.body.querySelector(".scroll");
   }
 
   /** undone is what Undo would restore, or "" if that is another file. */
@@ -221,9 +240,12 @@ export class WhatIf {
     if (job.isKept || !job.gesture) this.text = played.text;
     if (job.isKept) this.keep(text, played, /** @type {Gesture} */ (job.gesture));
     else this.previewed = { gesture: JSON.stringify(job.gesture), before: text, after: played.text };
-    if (job.isKept) job.subject?.written?.(played.step);
+    if (job.isKept) job.subject?.written?.(played);
     const hadFocus = this.el.contains(document.activeElement);
+    const formBox = job.subject && this.form.el.getBoundingClientRect();
     this.show(played, text);
+    if (formBox && this.form.isOpen) this.keepFormAt(formBox);
+    if (job.gesture?.do === "add" && this.form.isOpen) this.revealForm();
     if (hadFocus && !this.el.contains(document.activeElement)) this.parts?.view.timeline.plot.focus({ preventScroll: true });
   }
 
@@ -238,7 +260,8 @@ export class WhatIf {
     const keepsIndex = gesture.do === "turn" && played.step === gesture.step;
     if (played.steps.length !== this.played?.steps.length && !keepsIndex) this.age++;
     if (this.parts && gesture.do === "add") this.parts.grips.draft.hidden = true;
-    if (this.parts && gesture.plan) this.parts.view.columns[0].chosen = gesture.plan; // so that the step stays in sight
+    const plan = gesture.verb === "propose" ? played.steps[played.step].plan : gesture.plan;
+    if (this.parts && plan) this.parts.view.columns[0].chosen = plan; // so that the step stays in sight
     if (gesture.do === "remove") this.form.close();
     this.form.say("");
     this.hooks.write(played.text);
@@ -283,6 +306,7 @@ export class WhatIf {
     this.markBehind(this.jobs.length > 0);
     this.drawGrips();
     this.form.show(played, view.run);
+    if (this.form.subject) view.details.showStep(this.form.subject.step); // a new step has an index only now
     this.join.hidden = this.strip.el.hidden = Boolean(played.isTask); // the strip would give the answer away
     this.showChange(played.text, base);
     this.release();
@@ -290,7 +314,8 @@ export class WhatIf {
 
   /** @param {Played} played */
   mount(played) {
-    const view = new RunView(this.body, played.film, { ondraw: () => this.drawGrips(), onshow: (item) => {
+    const help = played.isTask ? [] : INSTRUCTIONS;
+    const view = new RunView(this.body, played.film, { help, ondraw: () => this.drawGrips(), onshow: (item) => {
       this.isAtEnd = !item;
       this.showVerdict();
     } });
@@ -298,17 +323,13 @@ export class WhatIf {
     const grips = new Grips(timeline, {
       begin: () => this.begin(false), preview: (gesture) => this.send({ gesture }), commit: (gesture) => this.commit(gesture), cancel: () => this.send({}),
       open: (part) => this.open(part), refuse: (why, line) => this.refuse(why, line),
-      draft: (draft, y) => {
-        const handle = blank(draft, view.run, this.played?.notation);
-        this.openForm(new StepSubject(this.form, handle), view.run.start + draft.at, y);
-      },
+      draft: (draft) => this.openForm(new StepSubject(this.form, blank(draft, view.run, this.played?.notation))),
       point: () => this.showStrip(), edgesOf: (part) => this.strip.edgesOf(part),
     });
     this.parts = { view, grips };
     timeline.hint.hidden = true;
     timeline.plot.after(this.strip.el, this.status);
     timeline.foot.prepend(this.join);
-    timeline.overlay.append(this.form.el);
     view.columns[0].warnings.before(this.ways);
     for (const type of ["pointerleave", "focusout"]) timeline.el.addEventListener(type, () => setTimeout(() => this.release()));
     view.outcome.el.querySelector(".verdict").append(this.before);
@@ -317,7 +338,6 @@ export class WhatIf {
   drawGrips() {
     this.followPlan();
     if (this.played) this.parts?.grips.draw(this.played, !this.jobs.length);
-    if (this.parts && this.played?.isTask) this.parts.view.timeline.legend.hidden = true; // its fixed steps are hollow, too
     if (!this.isWorking) this.showStrip();
     this.showVerdict(); // the drawing can be that of another plan
   }
@@ -336,9 +356,13 @@ export class WhatIf {
   /** @param {HTMLElement | null} opener */
   formClosed(opener) {
     if (!this.parts) return;
-    const { view: { timeline }, grips } = this.parts;
+    const { view: { timeline, details }, grips } = this.parts;
     grips.draft.hidden = true;
     if (opener) (timeline.el.contains(opener) && !opener.hidden ? opener : timeline.plot).focus({ preventScroll: true });
+    details.unmount();
+    if (opener && !grips.drag) this.scroller?.scrollTo(0, this.scrolledBeforeForm);
+    this.el.classList.remove("has-form");
+    setTimeout(() => this.release());
   }
 
   /** playEarlier finds the outcomes of what Undo would restore, unless the page has shown them. */
@@ -393,39 +417,70 @@ export class WhatIf {
   /** @param {Part} part */
   open(part) {
     const { played, form } = this;
-    const { owner, vote, at, box, locked = "" } = part;
+    const { owner, vote, locked = "" } = part;
     if (part.capital) {
-      this.openForm(new CapitalSubject(form, part.capital), at, box.top);
+      this.openForm(new CapitalSubject(form, part.capital));
       return form.el.querySelector("input")?.focus(); // or the letters of a name would be taken for commands
     }
-    if (!played || (owner === undefined && !vote)) return this.refuse(locked, part.line);
+    if (!played || (owner === undefined && !vote)) return this.showDetails(part);
     const handle = vote && voteOf(played, vote);
     if (handle?.isFixed) return this.refuse(handle.locked ?? "");
     this.showChange(played.text, played.text); // in the place of an earlier refusal
-    if (owner === undefined) return this.openForm(new VoteSubject(form, vote ?? {}), at, box.top);
-    this.openForm(new StepSubject(form, played.steps[owner], owner), at, box.top + 8);
-    form.say(played.isTask && hasChoices(played.steps[owner]) ? "" : locked);
-    form.place(); // with the height of that message
+    if (owner === undefined) return this.openForm(new VoteSubject(form, vote ?? {}));
+    const step = played.steps[owner];
+    const needsNoNote = played.isTask ? hasChoices(step) : step.reaction;
+    this.openForm(new StepSubject(form, step, owner), needsNoNote ? "" : locked);
   }
 
   openJoin() {
     const vote = this.parts?.view.geometry?.spans.findLast(({ span }) => span.stage)?.span;
-    this.openForm(new VoteSubject(this.form, { plan: vote?.plan, stage: vote?.stage }), 0, 0);
+    this.openForm(new VoteSubject(this.form, { plan: vote?.plan, stage: vote?.stage }));
     this.form.el.querySelector("input")?.focus();
   }
 
   /**
    * @param {Subject} subject
-   * @param {number} at
-   * @param {number} y of its row
+   * @param {string} [note]
    */
-  openForm(subject, at, y) {
+  openForm(subject, note = "") {
     if (!this.parts || !this.played) return;
     const { view } = this.parts;
+    if (!this.form.close()) this.scrolledBeforeForm = this.scroller?.scrollTop ?? 0;
     if (!this.isAtEnd) view.seek(0, Infinity); // the click on a row has gone to its moment
-    this.form.open(subject, view.geometry?.xOf(at) ?? 0, y);
+    view.details.mount(this.form.el, () => this.form.cancel());
+    view.details.showStep(subject.step);
+    this.form.open(subject);
     this.form.show(this.played, view.run);
+    this.form.say(note);
+    this.el.classList.add("has-form");
+    this.revealForm();
+  }
+
+  /** revealForm shows the form and, as far as there is room, the rows below it. */
+  revealForm() {
+    this.parts?.view.details.rows.scrollIntoView({ block: "nearest" });
     this.form.el.scrollIntoView({ block: "nearest" });
+  }
+
+  /**
+   * keepFormAt scrolls, so that the form stays under the pointer when the timeline above it grows or shrinks.
+   * @param {DOMRect} box where it was
+   */
+  keepFormAt({ top, height }) {
+    const now = this.form.el.getBoundingClientRect();
+    this.scroller?.scrollBy(0, now.top - top);
+    if (now.height > height + 1) this.revealForm();
+  }
+
+  /**
+   * showDetails selects a move that has no form, since no step of the script makes it.
+   * @param {Part} part
+   */
+  showDetails({ box, locked, line }) {
+    const { run, geometry, timeline } = /** @type {{view: RunView}} */ (this.parts).view;
+    const target = geometry && targetAt(targetsOf(run, geometry), (box.left + box.right) / 2, (box.top + box.bottom) / 2);
+    put(this.status, h("span.sub", {}, locked), " ", line ? this.lineLink(line) : null);
+    if (target) timeline.select(target);
   }
 
   /**
@@ -433,7 +488,7 @@ export class WhatIf {
    * @param {number} [line]
    */
   refuse(why, line) {
-    if (this.form.isOpen) return this.form.say(why);
+    if (this.form.isOpen) return this.form.say(why, true);
     put(this.status, h("span.why-not", {}, why), " ", line ? this.lineLink(line) : null);
   }
 

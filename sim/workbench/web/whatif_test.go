@@ -98,7 +98,7 @@ func TestAddOnLane(t *testing.T) {
 	p.Mouse(input.DispatchMouseEventTypeMousePressed, pointOf(p, 1, 2))
 	p.Mouse(input.DispatchMouseEventTypeMouseMoved, pointOf(p, 1, 3))
 	p.Mouse(input.DispatchMouseEventTypeMouseReleased, pointOf(p, 1, 3))
-	p.Await(`document.querySelector(".step-form").checkVisibility()`)
+	p.Await(`document.querySelector(".step-form")?.checkVisibility()`)
 	p.MustBeAccessible("the form of a fault")
 	awaitText(p, text) // nothing is written before a kind is chosen
 	choose(p, "verb crash", "{at: 2d, crash: kyiv, for: 1d}")
@@ -151,6 +151,6 @@ func TestBoardBreaksNoWord(t *testing.T) {
 	for range 2 { // with the editor closed and open
 		p.Await(`document.querySelector(".matrix")?.checkVisibility()`)
 		p.MustBeLegible("the board", ".matrix")
-		press(p, "Edit")
+		press(p, "YAML")
 	}
 }

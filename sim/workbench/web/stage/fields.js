@@ -38,7 +38,7 @@ function ofAppend({ prevLogIndex, prevLogTerm, entries }, from, to) {
   const check = `${to} accepts this only if its own entry ${prevLogIndex} is of term ${prevLogTerm}. The index alone is not enough: ` +
     "another leader may have put another entry there. With the same index and term, both logs agree up to there.";
   const heartbeat = "None: this is a heartbeat, and it is checked like any AppendEntries. hashicorp/raft also sends bare heartbeats, " +
-    "with 0 for prevLogIndex, prevLogTerm and leaderCommit. The stage leaves those out.";
+    "with 0 for prevLogIndex, prevLogTerm and leaderCommit. The visualizer leaves those out.";
   const storing = "A follower appends those that it lacks, and deletes only from an entry whose term differs.";
   const telling = entries.length
     ? { prevLogTerm: check, entries: `It has ${entriesIn(entries)}. ${storing}` }
@@ -96,7 +96,7 @@ function ofVote({ lastLogIndex, lastLogTerm }, from, to) {
     lastLogIndex: `Where ${from}'s log ended. This counts only if both logs end in the same term: then ${to} refuses if its own goes beyond ${lastLogIndex}.`,
     term: `The term that ${from} wants to lead. ${to} refuses if it is in a later term. If it is in an earlier one, it takes this term, even if it refuses.`,
     candidateId: `Who asks. If ${to} grants the vote, it stores this as votedFor, and refuses all others in this term.`,
-    LeadershipTransfer: "The stage sets this in each request. " +
+    LeadershipTransfer: "The visualizer sets this in each request. " +
       "Otherwise a voter of hashicorp/raft refuses while it knows a leader, which figure 2 does not have.",
   };
 }

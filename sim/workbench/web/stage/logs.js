@@ -27,7 +27,7 @@ export function leaderIn({ nodes }, chosen) {
 export function logsOf({ nodes, first }, leader, { columns = COLUMNS, midway = [] } = {}) {
   const last = first + columns - 1;
   return [
-    h("div.indexes", {}, indexRow("Index", first, last), h("span.stage-holds", {}, "Holds")),
+    h("div.indexes", {}, indexRow("Index", first, last), h("span.stage-holds", {}, "State")),
     h("ul", {}, nodes.map((node, c) => {
       const down = node.role === "down";
       const isOutside = node.last < first || node.last > last;
