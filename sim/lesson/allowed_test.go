@@ -65,7 +65,7 @@ func changesOf(l *lessons.Lesson) map[string][]scenarios.Edit {
 		"script":       {set(fmt.Sprint("script/", len(s.Script)), "{at: 1h, crash: "+capital+"}")},
 		"start":        {set("start", "2024-01-01T09:00:00Z")},
 		"terms":        add("terms", "extra", "{choice: [this, that]}"),
-		"zone":         {set("zone", `"+02:00"`)},
+		"zone":         {set("zone", `"-02:00"`)},
 	}
 	if len(s.Charter.Procedures) == 0 {
 		all["plans"] = nil

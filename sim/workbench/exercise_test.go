@@ -44,8 +44,8 @@ func TestExercise(t *testing.T) {
 	}
 	answer("outcome", "adopted")
 	x := do("predict")
-	if q := question(x, 2); work["first_answers"] == nil || q["sign"] != "no" || q["first"] != "adopted" || q["truth"] != nil || !strings.Contains(q["says"].(string), "All five nodes") {
-		t.Errorf("after the wrong prediction “adopted”, the last question is %v, want the sign “no”, “adopted” as the first answer, and a reason with “All five nodes”, but not the right answer (“truth”)", q)
+	if q := question(x, 2); work["first_answers"] == nil || q["sign"] != "no" || q["first"] != "adopted" || q["truth"] != nil || !strings.Contains(q["says"].(string), "Raft committed") {
+		t.Errorf("after the wrong prediction “adopted”, the last question is %v, want the sign “no”, “adopted” as the first answer, and a reason with “Raft committed”, but not the right answer (“truth”)", q)
 	}
 	x = do("check")
 	tries, checks := x["tries"].([]any), x["checks"].([]any)

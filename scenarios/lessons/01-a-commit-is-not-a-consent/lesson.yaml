@@ -1,5 +1,5 @@
-title: A commit is not a consent
-teaches: a majority of nodes that stores a plan has not agreed to it
+title: A committed proposal
+teaches: what have the capitals agreed on when Raft commits a proposal?
 minutes: 20
 page: 5
 courses: [systems, negotiation]
@@ -13,52 +13,40 @@ facts:
 
 questions:
   - id: stored
-    ask: >-
-      Suppose that truce.yaml runs as it is. How many of the five nodes have stored London's proposal at the end?
+    ask: At the end of the run, how many of the five nodes have London's proposal in their log?
     answer: "5"
     points: 2
-    why: Raft sends every recorded move to every running node. Three nodes were enough to record it.
+    why: Three nodes are enough to commit an entry, but the leader replicates it to every node that it can reach.
     feedback:
-      "3": >-
-        Three of five nodes are enough to record a move. But the leader goes on. It sends the move to every
-        node that it can reach, and here it can reach all of them.
+      "3": Three nodes are enough to commit the entry. Does the leader stop replicating it then?
       "1": The leader stores a move first. Then it sends the move to every node that it can reach.
-      "2": >-
-        The procedure asks two capitals for their consent, Kyiv and Moscow. This has nothing to do with the nodes. Every
-        node that can be reached stores the move.
+      "2": Only Kyiv and Moscow decide on the truce, but Raft replicates the log to the other nodes too.
       "*": The leader sends every move to every node that it can reach. There are five nodes, and all of them run.
   - id: consents
-    ask: How many capitals have consented to the truce then?
+    ask: At the end of the run, how many capitals have consented to the truce?
     answer: "0"
     points: 2
-    why: Nodes store a move. This is not a consent. Neither Kyiv nor Moscow has said yes.
+    why: A node stores every entry, whatever its capital thinks of it. Consenting is a separate move, and nobody made it.
     feedback:
-      "1": >-
-        London proposed the truce. The author of a plan has consented only if the procedure asks this capital. This procedure
-        asks Kyiv and Moscow.
-      "3": Three nodes have stored the proposal. This does not mean that their capitals have said anything.
+      "1": A proposal counts as a consent only if its author is one of those who decide. Here only Kyiv and Moscow decide.
+      "3": Three nodes are enough to commit the proposal. But a node that stores a proposal does not consent for its capital.
       "5": Five nodes have stored the proposal. This does not mean that their capitals have said anything.
-      "*": Look at the script. It has one move, and London makes it. The procedure asks Kyiv and Moscow. Have they said anything?
+      "*": The only move in the script is London's proposal. Has Kyiv or Moscow made a move?
   - id: outcome
     ask: What is the outcome of the truce?
     options:
-      - {is: adopted, says: a majority has stored it}
-      - {is: lapsed, says: "the ten days end, and a consent is missing"}
-      - {is: rejected, says: a capital is against it}
+      - {is: adopted, says: "it gets the consents that it needs"}
+      - {is: lapsed, says: "the deadline passes without a decision"}
+      - {is: rejected, says: "it is voted down"}
       - {is: unknown, says: the nodes cannot tell}
     answer: lapsed
     points: 4
-    why: The ten days ended, and two consents were missing. Nobody had objected.
+    why: Nobody objected, but the deadline passed without the consents of Kyiv and Moscow.
     feedback:
       adopted: >-
-        All five nodes have stored the proposal. But Kyiv and Moscow have not consented. The record only says who said
-        what. Here it says that London proposed a truce, and nothing else.
-      rejected: >-
-        A plan is rejected if it can no longer pass, even if all who have not answered say yes. Here nobody was against the
-        plan. Its time ran out, so it lapsed.
-      unknown: >-
-        The nodes work. They stored the proposal, and they know that nobody has answered it. "Unknown" describes a move: the
-        node that sent it does not know whether it was recorded.
+        Raft committed the proposal, so the nodes agree that London proposed a truce. Kyiv and Moscow have not consented to it.
+      rejected: Nobody objected to the truce. Silence is neither a yes nor a no.
+      unknown: All nodes and links work, so every node can see in its log who answered before the deadline.
 
 checks:
   - id: adopted
@@ -82,31 +70,26 @@ checks:
 
 feedback:
   not-asked: >-
-    On {day}, {by} consented, and the move was refused: {reason}. All five nodes stored the move and the refusal. The
-    procedure asks Kyiv and Moscow. Both must say yes, and nobody else can do it for them.
+    On {day} the consent of {by} was refused: {reason}. The truce needs the consents of Kyiv and Moscow, and nobody else can
+    consent for them.
   one-missing: >-
-    The ten days ended on {decided}. {who} had consented, but {missing} had not. The rule needs the consent of every member of the
-    stage. So add the missing consent, in time.
+    The deadline passed on {decided} without the consent of {missing}. Both Kyiv and Moscow must consent before then.
   nobody: >-
-    The ten days ended on {day}. Neither Kyiv nor Moscow had said anything. Five nodes had stored the plan, but to receive
-    a plan is not to agree to it.
+    The deadline passed on {day}, and no consent had been recorded. Storing a proposal is not consenting to it.
   too-late: >-
-    {by} consented on {day}, and the move was refused: {reason}. The move is in the record, but it does not count. The ten
-    days were over.
+    On {day} the consent of {by} was refused: {reason}. A consent must be recorded before the deadline, 15:00 on day 11.
   too-early: >-
-    {by} consented on {day}, and the move was refused: {reason}. A capital can only consent to a plan that is already in the
-    record.
+    On {day} the consent of {by} was refused: {reason}. A consent must come after the proposal.
   not-adopted: >-
     The truce is {outcome}, not adopted. {because} Look at the moves of Kyiv and Moscow, one after the other.
   quorum: >-
-    When the nodes of Paris and Warsaw are down too, the truce is {outcome}. {because} Your script takes down a third
-    node. Two of five nodes are not a majority, so they cannot record what Kyiv and Moscow say. This is a technical
-    failure. It does not show what Kyiv and Moscow want.
+    With the nodes of Paris and Warsaw down, the truce is {outcome}. {because} The other three nodes must all run and reach each
+    other to commit a move. Does your script prevent that?
 
 hints:
-  - Run the file, and read what the report says about the truce. It says whose consent is missing.
-  - A capital consents by a move of its own. A move is a step of the script. It has a time, a verb and a capital.
-  - "Add a line below script, such as   - {at: 1d, consent: truce, by: kyiv}   Who else must consent before the ten days end?"
+  - Run the file. The report says whose consent is missing.
+  - Each consent is a step of the script, with a time, a plan and a capital.
+  - "Add the step {at: day 2 09:00, consent: truce, by: kyiv}. Who else must consent?"
 
 wrong:
   - {name: stored-three, answers: {stored: "3"}, feedback: stored=3}

@@ -1,5 +1,5 @@
 title: "Quorum arithmetic: how many can be silent?"
-teaches: how many nodes can fail, and why a sixth node does not help
+teaches: how many nodes can fail before a cluster stops committing?
 minutes: 20
 courses: [systems]
 edit: quorum.yaml
@@ -15,69 +15,75 @@ facts:
 
 questions:
   - id: of-four
-    ask: There are four voting nodes. How many can be down while moves are still recorded?
+    ask: A cluster has four voting nodes. At most how many can be down while it still commits entries?
     answer: "1"
     points: 2
     why: A majority of four is three. Half is not a majority.
     feedback:
       "2": >-
-        Two of four are half, and half is not a majority. If a link between two and two nodes is cut, both halves would
-        record moves, and there would be two records.
+        Two of four are not a majority. If half were enough, both halves of a partitioned cluster could commit conflicting
+        entries.
       "*": More than half of all nodes must run. More than half of four is three, so one can be down.
   - id: of-five
-    ask: There are five. How many can be down?
+    ask: >-
+      Another cluster has five voting nodes and two observers. Both observers are running. At most how many voting nodes can be
+      down while it still commits entries?
     answer: "2"
     points: 2
-    why: A majority of five is three.
+    why: Observers do not count towards the quorum, and a majority of five is three.
     feedback:
-      "3": Two nodes would still run. This is less than half of five. Nodes that are down count too.
-      "*": More than half of all nodes must run. More than half of five is three, so two can be down.
+      "3": That leaves two of the five voting nodes. The observers store entries, but do not count towards the quorum.
+      "*": The quorum is a majority of all five voting nodes, including those that are down. How many does that leave to spare?
   - id: of-six
-    ask: There are six. How many can be down?
+    ask: >-
+      In quorum.yaml, six nodes vote. They crash one by one, with time for an election in between. At most how many can crash
+      while the cluster still commits entries?
     answer: "2"
     points: 2
-    why: A majority of six is four. So six nodes can lose two, as five nodes can.
+    why: The quorum stays at four of six, however slowly the nodes fail. Six nodes tolerate no more failures than five.
     feedback:
       "3": Three of six are half, and half is not a majority. With six nodes, no more can be down than with five.
-      "*": More than half of all nodes must run. More than half of six is four, so two can be down.
+      "*": A crashed node is still a member of the cluster, so the quorum stays at four of six.
   - id: of-seven
-    ask: There are seven. How many can be down?
+    ask: >-
+      Suppose that all seven nodes vote. A partition cuts a group off from the leader. At most how many nodes can that group
+      have, if the leader is to keep committing entries?
     answer: "3"
     points: 2
-    why: A majority of seven is four.
+    why: The leader needs four of the seven nodes on its side, including itself.
     feedback:
-      "*": More than half of all nodes must run. More than half of seven is four, so three can be down.
+      "*": The leader needs a majority of all seven nodes on its side, and it counts itself. How many are left?
 
 checks:
   - id: most
-    text: On day 3 as many voting nodes as possible are down, and Kyiv's words are recorded
+    text: On day 3 as many voting nodes as possible are down, and Kyiv's first statement is recorded
     points: 4
     runs: &leaders [{}, {add: [{at: 6h, chair: paris}]}, {add: [{at: 6h, chair: washington}]}]
   - {id: one-more, after: most, text: "One more voting node is down, and Kyiv must wait", points: 4, runs: *leaders}
-  - {id: back, after: one-more, text: "One node restarts, and Kyiv's words are recorded", points: 4, runs: *leaders}
+  - {id: back, after: one-more, text: "One node restarts, and Kyiv's second statement is recorded", points: 4, runs: *leaders}
 
 feedback:
   other-steps: >-
     Your script does this: {step}. In this exercise nodes only crash and restart, at the three times in the file.
     Leave all other steps as they were.
   kyiv-down: >-
-    Kyiv's own node is down when Kyiv speaks on {day}. A capital can only make moves through its own node. Take down
-    other nodes.
+    Step A crashes Kyiv's own node, which Kyiv needs for its statement on {day}. Crash other nodes.
   no-quorum: >-
-    On {day} Kyiv's words could not be recorded: {why}. {down} of the six voting nodes were down, and {up} of six is not a
-    majority. Nodes that are down count too.
+    On {day} Kyiv's statement could not be recorded: {why}. Step A crashes {down} of the six voting nodes, which leaves {up}.
+    The quorum is a majority of all six.
   too-few: >-
-    Kyiv's words were recorded on {day}. Your first step takes down {down} of the six voting nodes. One more can be down, since
-    four of six are still a majority. {observer}
-  still-recorded: >-
-    Kyiv's words were recorded at once on {day}. So a majority was still running. Your second step takes down {what}.
+    Kyiv's statement was recorded on {day}, but step A crashes only {down} of the six voting nodes. The cluster can lose more.
     {observer}
+  still-recorded: >-
+    Kyiv's statement was recorded at once on {day}, so a quorum was still running. Step B must crash a voting node that is still
+    up. {observer}
   too-many: >-
-    Kyiv must wait on {day}. This is right, but your second step takes down {n} voting nodes. One is enough.
+    Kyiv has to wait on {day}, as it should. But step B crashes {n} voting nodes, and it must crash exactly one.
   still-waiting: >-
-    On {day} Kyiv's words are still not recorded: {why}. Your third step restarts {what}. {observer}
+    On {day} Kyiv's statement is still not recorded: {why}. After step C, a quorum of the voting nodes must be running,
+    including Kyiv's. {observer}
   too-much-back: >-
-    Kyiv's words are recorded on {day}, but your third step restarts {n} nodes. One voting node is enough.
+    Kyiv's statement is recorded on {day}, but step C restarts {n} voting nodes. It must restart exactly one.
 
 hints:
   - Count the nodes that vote. Ankara is an observer, so its node does not vote.

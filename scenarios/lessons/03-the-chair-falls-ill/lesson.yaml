@@ -1,5 +1,5 @@
-title: The chair falls ill
-teaches: "a move is recorded, refused or unknown, and unknown does not mean no"
+title: The leader crashes
+teaches: what does a client know about its request when links and nodes fail?
 minutes: 30
 courses: [systems]
 edit: chair.yaml
@@ -17,42 +17,37 @@ facts:
 
 questions:
   - id: moscow
-    ask: >-
-      Moscow consents on day 2, and learns that its move is recorded. On day 3 the leader, Paris, crashes and stays down. What
-      happens to Moscow's consent?
+    ask: What happens to Moscow's consent after Paris's node crashes?
     options:
       - {is: kept, says: it stays in the record}
       - {is: lost, says: "it is lost with the node of Paris"}
-      - {is: unknown, says: nobody can tell}
+      - {is: unknown, says: "it depends on which node is elected next"}
     answer: kept
     points: 2
-    why: The move is recorded, so a majority has stored it. None of these nodes votes for one that lacks it. So the next leader has it.
+    why: The leader replies only after committing the move, and every later leader has all committed entries (§5.4).
     feedback:
       lost: >-
         At least three of the five nodes have stored the move. Only one of them crashes. The next leader needs the votes
         of a majority, and a node that lacks the move cannot get them.
-      unknown: Moscow learned that its move is recorded. It learns this only after the leader has committed the move. Then it is final.
+      unknown: The leader replied, so the move was committed. Can a node that lacks a committed entry win an election?
   - id: kyiv
-    ask: >-
-      Kyiv consents on day 3. Kyiv can still send messages, but it receives none. What does Kyiv know about its consent on day 4?
+    ask: On day 4, what does Kyiv know about its own consent?
     options:
       - {is: recorded, says: "that it is recorded"}
-      - {is: refused, says: "that it is not recorded"}
-      - {is: unknown, says: "neither: perhaps it is recorded"}
+      - {is: refused, says: "that the leader has turned it down"}
+      - {is: unknown, says: "it cannot tell whether it is recorded"}
     answer: unknown
     points: 2
-    why: Either Kyiv's message was lost, or the answer was lost. Kyiv cannot see the difference.
+    why: Kyiv gets no reply. A lost request and a lost reply look the same to the sender.
     feedback:
       recorded: Kyiv sent its message. But only an answer can tell Kyiv that it is recorded, and Kyiv receives no answer.
-      refused: >-
-        No answer does not mean no. Kyiv sent the message, and perhaps a majority has stored it. If Kyiv now says the opposite,
-        both moves may be in the record.
+      refused: A refusal would be a reply, and Kyiv receives none. Silence does not mean that the move failed.
   - id: truce
-    ask: What does the record say about the truce on day 4?
+    ask: On day 4, what does the record on London's node say about the truce?
     options:
-      - {is: open, says: "Kyiv's consent is missing"}
+      - {is: open, says: "a consent is still missing"}
       - {is: adopted, says: "both have consented"}
-      - {is: lapsed, says: it failed because Paris crashed}
+      - {is: lapsed, says: "it has ended without a decision"}
     answer: adopted
     points: 2
     why: Kyiv's message arrived. The record has both consents, but Kyiv does not know this yet.
@@ -60,20 +55,18 @@ questions:
       open: >-
         Kyiv's message reached Paris before the crash, and a majority stored it. Only the answer to Kyiv was lost. The record
         can hold a move even if the capital that sent it does not know this.
-      lapsed: The truce does not depend on one node. The leader only records what the others say. Another node can do it.
+      lapsed: The deadline is on day 9, and a crash does not end the talks. The other nodes elect a new leader.
   - id: times
     ask: >-
-      On day 5 the links work again, and Kyiv's node sends the same move once more. How many consents of Kyiv are in the
-      record then?
+      Suppose that Kyiv's node sends the same move twice more on day 5. How many consents from Kyiv have then taken effect in
+      total?
     answer: "1"
     points: 2
-    why: Kyiv gives each move a number. If the record already has this number, Kyiv gets the first result again.
+    why: A retry has the same serial number, so the state machine returns the first result without applying the move again (§8).
     feedback:
-      "2": >-
-        Each capital numbers its moves, and a repeated move keeps its number. If the record already has the number, the capital
-        gets the first result again. So it is always safe to send a move again.
+      "2": A retry keeps its serial number. What does the state machine do with a number that it has already seen?
       "0": The message arrived on day 3, and a recorded move is never deleted.
-      "*": Kyiv made one move, with one number. Kyiv can send it many times, and the record has it once.
+      "*": Every copy of the move has the same serial number. What does §8 say about such duplicates?
 
 checks:
   - {id: unheard, text: "On day 4 Kyiv's consent is not in the record, and Kyiv cannot know this", points: 8}
@@ -86,21 +79,21 @@ checks:
 
 feedback:
   recorded-already: >-
-    On {day} the record already had Kyiv's consent. Kyiv's message reached the leader, directly or through another capital.
-    Only the answer to Kyiv was lost. Now make every message from Kyiv get lost.
+    Kyiv's consent was already recorded on {day}. It reached the leader, directly or through another node. Which links can still
+    carry it?
   a-way-out: >-
-    On {day} Kyiv's consent was recorded, and Kyiv learned this. One link from Kyiv was still open, and one link back. So
-    another capital passed the move on to the leader. Cut all four links from Kyiv.
+    Kyiv's consent was recorded on {day}, and Kyiv got a reply. So your cuts leave a path to the leader and back. Remember that
+    other nodes forward moves.
   other-steps: >-
     Your script does this: {step}. Change only the four steps of day 3 at 09:00 that cut links. Leave all other steps as they were,
     also the crash.
   never: >-
-    At the end the truce is {outcome}. {because}
+    At the end the truce is {outcome}. {because} The links must work again on day 5, so that Kyiv can retry.
 
 hints:
   - "The step {cut: {from: a, to: b}} stops messages from a to b. Messages from b to a still arrive."
-  - In the file as it is, nobody can answer Kyiv. Which links must fail, so that nobody receives Kyiv's messages?
-  - "Reverse the four links: {cut: {from: kyiv, to: paris}}, and so on. Keep settle: false."
+  - In the original file, the reply to Kyiv is lost. Which links must fail for the request to be lost?
+  - "Reverse all four cuts: {cut: {from: kyiv, to: paris}}, and so on. Keep settle: false."
 
 wrong:
   - {name: lost-with-the-chair, answers: {moscow: lost}, feedback: moscow=lost, note: 1}

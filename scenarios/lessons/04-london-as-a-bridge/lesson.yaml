@@ -1,10 +1,10 @@
-title: London as a bridge
-teaches: other capitals pass your moves on, but they do not send you the record
+title: One broken link
+teaches: what can a node still do when it cannot reach the leader?
 minutes: 25
 courses: [systems]
 edit: bridge.yaml
 moment: 2d
-change: Kyiv's steps, and who is in the chair
+change: Kyiv's steps, and which node leads
 parts: [script]
 steps: [{do: chair}, {do: [abstain, consent, lift, object, say, veto], by: kyiv}]
 
@@ -16,43 +16,36 @@ facts:
 
 questions:
   - id: words
-    ask: >-
-      On day 2 the link between Kyiv and Washington is cut. Washington is the leader. On day 3 Kyiv makes a move. What happens to
-      it?
+    ask: What happens to Kyiv's statement of day 3?
     options:
-      - {is: lost, says: the leader does not receive it}
-      - {is: waits, says: until the link works again}
-      - {is: recorded, says: "another capital passes it on"}
+      - {is: lost, says: "it is dropped"}
+      - {is: waits, says: "it waits for as long as the link is cut"}
+      - {is: recorded, says: "it is committed on day 3"}
     answer: recorded
     points: 2
-    why: Kyiv can reach London, and London can reach Washington. A move does not need a direct link.
+    why: Kyiv can reach London, which forwards the move to the leader. The leader does not need Kyiv's node for a quorum.
     feedback:
       lost: If a capital cannot reach the leader, it sends its move to another capital. London, Paris and Rome can reach both.
       waits: The move waits only if no other capital can pass it on. London, Paris and Rome can do this.
   - id: version
-    ask: >-
-      On day 4 Paris amends the offer. Now it is version 2. Which version does Kyiv's node have on day 5?
+    ask: On day 5, what is the newest version of the offer in the log of Kyiv's node?
     answer: "1"
     points: 4
-    why: The leader sends the record to each node directly. No other node passes it on. So Kyiv still has version 1.
+    why: Only the leader sends AppendEntries, and it cannot reach Kyiv. Followers do not replicate the log to each other.
     feedback:
-      "2": >-
-        London passes Kyiv's moves on to the leader, but it does not send the record to Kyiv. In Raft each node gets the record
-        directly from the leader, and this link is cut.
-      "*": Kyiv's node received version 1 before the link was cut. Since then it has received nothing.
+      "2": London forwards Kyiv's moves to the leader. But which node sends log entries to a follower, and over which link?
+      "*": The offer has only versions 1 and 2. Which of them did the leader replicate before the link failed?
   - id: leader
-    ask: Kyiv's node receives no messages from the leader any more. Who is the leader at the end?
+    ask: Which node is the leader at the end of the run?
     options:
-      - {is: washington, says: as before}
-      - {is: kyiv, says: "its node starts an election, with a higher Raft term"}
-      - {is: nobody, says: the two block each other}
+      - {is: washington, says: "Washington's node"}
+      - {is: kyiv, says: "Kyiv's node"}
+      - {is: nobody, says: "none, because elections keep interrupting each other"}
     answer: washington
     points: 2
-    why: Kyiv's node first asks the others whether they would vote for it. They still receive messages from their leader, so they say no.
+    why: Kyiv's node times out, but its pre-vote fails because the others still hear from Washington. No new term begins.
     feedback:
-      kyiv: >-
-        Before a node starts an election, it asks the others whether they would vote for it. (Raft calls this pre-vote.) The
-        others still receive messages from Washington, so they say no.
+      kyiv: Kyiv's node must first win a pre-vote. Have London, Paris and Rome lost contact with the leader?
       nobody: Only one link is cut. Washington can still reach a majority, and a leader needs nothing else.
 
 checks:
@@ -74,25 +67,23 @@ checks:
 
 feedback:
   other-steps: >-
-    Your script does this: {step}. The link must stay cut, and the other capitals must do the same as before. Kyiv may only speak and
-    answer the offer. You may also change who is in the chair.
+    Your script does this: {step}. Change only Kyiv's statements and answers, or which node leads. The link must stay cut.
   stale: >-
-    On {day} Kyiv's consent was refused: {reason}. Kyiv's node has only version 1, so a consent that names no version goes to that one.
-    London did pass the move on. But a consent counts only for the present text.
+    On {day} Kyiv's consent was refused: {reason}. A consent must be for the latest version, and arrive in time. If it names no
+    version, it is for the newest one that Kyiv's node has.
   cleared: >-
-    Kyiv consented to version 1 on {day}. On day 4 Paris amended the offer. An amendment deletes all consents and objections,
-    because nobody can consent to a text that does not exist yet. At the end {missing} had not consented to version 2.
+    Kyiv consented to version 1 on {day}. Paris's amendment on day 4 cancelled all earlier consents, because they were for
+    another text. Version 2 lacks the consent of {missing}.
   missing: >-
-    The offer is {outcome}. {because} The record has no consent of Kyiv to version 2.
+    The offer is {outcome}. {because} It needs Kyiv's consent to version 2.
   depends: >-
-    If London's node fails on day 4, the offer is {outcome}. Your solution needs London's node as the leader. Find one
-    that works with any leader: somebody reads the new text out to Kyiv, and Kyiv says which version it consents to. Paris and
-    Rome can pass this move on too.
+    If London's node crashes on day 4, the offer is {outcome}. So your solution depends on that node. How can Kyiv consent to
+    version 2, whichever node leads?
 
 hints:
-  - "Run it and look at day 5. Why was Kyiv's consent refused? Nobody was against the offer."
-  - Somebody can read version 2 out to Kyiv. Then Kyiv can answer it, although its node does not have it.
-  - "A consent can name the version: {at: 4d, consent: offer, version: 2, by: kyiv}."
+  - Run the file and look at day 5. Why is Kyiv's consent refused?
+  - Kyiv's diplomats can learn of version 2 by telephone, and consent to it although their node does not have it.
+  - "Add version: 2 to Kyiv's consent."
 
 wrong:
   - {name: lost-words, answers: {words: lost}, feedback: words=lost}

@@ -1,10 +1,10 @@
 title: The minority that kept talking
-teaches: a minority cannot record anything; its moves wait, and may come too late
+teaches: what does a network partition do to a decision with a deadline?
 minutes: 25
 courses: [systems]
 edit: sides.yaml
 moment: 2d
-change: in which group each capital is, in the partition of day 3
+change: the two groups in the partition of day 3
 parts: [script]
 steps: [{do: partition, at: 2d}]
 
@@ -17,58 +17,53 @@ facts:
 
 questions:
   - id: leads
-    ask: >-
-      Washington is the leader. On day 3 the network is partitioned: Washington and Paris in one group, London, Kyiv and Warsaw
-      in the other. Unlike in the paper, a leader here checks its quorum. Does Washington stay the leader?
+    ask: After the split, which leader can commit new entries?
     options:
-      - {is: goes-on, says: "yes, of its own group"}
-      - {is: ends, says: "no, it steps down, and the other group elects a leader"}
-      - {is: both, says: each group has a leader that can record moves}
+      - {is: goes-on, says: "Washington goes on, and no other leader can"}
+      - {is: ends, says: "Washington's turn ends, and only a new leader can"}
+      - {is: both, says: "both Washington and a new leader can"}
     answer: ends
     points: 2
     why: >-
-      The other three are a majority, and elect a new leader. In hashicorp/raft a leader that cannot reach a majority steps down
-      by itself. In the Raft paper it goes on until it hears of a higher term, but cannot commit a new entry.
+      London, Kyiv and Warsaw are a majority, and elect a new leader. Washington cannot commit with two nodes. In Parley it also
+      steps down, whereas in the paper it would lead until it saw a higher term.
     feedback:
-      goes-on: So it would in the paper, and on the stage. Here, a leader that cannot reach a majority for half a second steps down.
-      both: >-
-        If both groups could record moves, there would be two records, and they could contradict each other. Two separate groups
-        cannot both be a majority, so there cannot be two records.
+      goes-on: Washington reaches two of the five nodes, including its own. What do the other three do when its heartbeats stop?
+      both: A leader needs a majority of all five nodes to commit an entry. Can two separate groups both have one?
   - id: consent
-    ask: On day 4 Washington consents. It is in the group of two. What happens to this move?
+    ask: Where is Washington's consent on day 5?
     options:
-      - {is: recorded, says: "at once, in its own group"}
-      - {is: waits, says: "Washington's node keeps it and tries again"}
-      - {is: lost, says: for ever}
+      - {is: recorded, says: "it is committed in Washington's group"}
+      - {is: waits, says: "Washington's node is still trying to submit it"}
+      - {is: lost, says: "Washington's node has dropped it"}
     answer: waits
     points: 2
-    why: The move cannot be recorded yet. Washington's node keeps it, and tries again until it can be recorded.
+    why: Two nodes cannot commit it. Like any Raft client, Washington's node retries until it gets a reply.
     feedback:
       recorded: A move is recorded only when a majority has stored it. Washington can reach one other node. Two of five are not enough.
-      lost: A move that is not recorded is not lost. Washington's node still has it, and sends it again.
+      lost: What does a Raft client do when its request times out? See §8.
   - id: heals
-    ask: On day 9 the links work again. The time for the truce ended one day earlier. What happens to Washington's consent?
+    ask: What does the committed log say about Washington's consent on day 10?
     options:
-      - {is: counts, says: "it was made in time, on day 4"}
-      - {is: refused, says: "it is recorded on day 9, and refused"}
-      - {is: vanishes, says: it never gets into the record}
+      - {is: counts, says: "it is in the log, and counts for the truce"}
+      - {is: refused, says: "it is in the log, but the state machine has refused to count it"}
+      - {is: vanishes, says: "it is not in the log"}
     answer: refused
     points: 2
-    why: What counts is the time at which a move reaches the leader. On day 9 the truce was already decided.
+    why: The consent reaches a leader on day 9, and gets that timestamp. Raft commits it, but the deadline has passed.
     feedback:
-      counts: >-
-        All capitals share only one clock: the record. When the record received the consent, the time for the truce was over. If
-        moves could count from an earlier time, no decision would ever be final.
-      vanishes: It is recorded on day 9, with the reason why it is refused. The record also keeps moves that do not count.
+      counts: An entry gets its timestamp from the leader. When can Washington's consent first reach a leader with a quorum?
+      vanishes: >-
+        Washington's node is still retrying on day 9. Raft commits an entry whether or not the state machine will accept it.
   - id: truce
     ask: What is the outcome of the truce?
     options:
-      - {is: lapsed, says: "nobody objected, and the time ran out"}
-      - {is: vetoed, says: Washington blocked it}
-      - {is: adopted, says: both have said yes}
+      - {is: lapsed, says: "the deadline passes without a decision"}
+      - {is: vetoed, says: "Washington counts as having said no"}
+      - {is: adopted, says: "both consents count"}
     answer: lapsed
     points: 2
-    why: The cause is technical, but the outcome is political. The report shows both, and keeps them apart.
+    why: Both capitals wanted the truce, but the partition delayed one consent until after the deadline.
     feedback:
       vetoed: Washington said yes, but its move could not be recorded in time. Nobody blocked anything.
       adopted: Both said yes, but only one consent was recorded in time.
@@ -87,10 +82,10 @@ feedback:
   no-group: >-
     On day 3 {who} can still reach capitals that are cut off from each other. Put each capital into one group.
   moved-more: >-
-    {n} capitals are in another group than in the file as it was. Move only one.
+    You moved {n} capitals to another group. Move exactly one.
   minority: >-
-    On {day} Washington's consent could not be recorded: {why}. Washington's group is {side}. That is {n} of five. More than half
-    of all five must be in one group. It does not help that Washington was the leader before.
+    On {day} Washington's consent could not be recorded: {why}. Washington's group is {side}, which is {n} of the five nodes. It
+    needs a majority, whichever node led before.
 
 hints:
   - How many nodes are needed to record a move? Count the capitals in Washington's group.

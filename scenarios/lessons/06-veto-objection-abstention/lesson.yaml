@@ -1,9 +1,9 @@
 title: Veto, objection, abstention
-teaches: the rule decides whether the same votes mean adopted, vetoed or rejected
+teaches: when is a no a veto, and what does an abstention do?
 minutes: 25
 courses: [negotiation]
 edit: lamps.yaml
-change: the position of one capital on the tower, and of one capital on the fee
+change: one member's answer in the vote about the tower, and one in the vote about the fee
 parts: [script]
 
 facts:
@@ -15,31 +15,32 @@ facts:
 questions:
   - id: lamp
     ask: >-
-      The lamp (substance): five members consent, Moscow abstains, three elected members object. What is the outcome?
+      The colour of the lamp is a matter of substance. Five members consent, Moscow abstains, and Accra, Dublin and Oslo object.
+      What is the outcome?
     options: &outcomes
       - {is: adopted, says: the rule is met}
-      - {is: vetoed, says: "it fails only because a permanent member objects"}
+      - {is: vetoed, says: "it fails despite having enough consents"}
       - {is: rejected, says: "there are not enough consents"}
-      - {is: lapsed, says: the time runs out}
+      - {is: lapsed, says: "the deadline passes without a decision"}
     answer: adopted
     points: 2
     why: Five consents are enough, and no permanent member objects. To abstain is not to object.
     feedback:
       vetoed: Moscow abstains. The rule forbids only the objection of a permanent member, and to abstain is not to object.
-      rejected: The rule needs five consents, and there are five. Three elected members object, but the rule allows this.
+      rejected: The rule needs five consents, and there are five. None of the three that object is a permanent member.
       "*": All nine members have answered, so the vote ends at once.
   - id: tower
-    ask: "The tower (substance): eight members consent, Paris objects. What is the outcome?"
+    ask: The height of the tower is a matter of substance. Eight members consent, and Paris objects. What is the outcome?
     options: *outcomes
     answer: vetoed
     points: 2
     why: Eight consents are more than enough. But Paris is a permanent member, and its objection alone stops the tower.
     feedback:
       rejected: A plan is rejected if it has too few consents. Here eight consent, and five are needed. Only the objection of Paris stops it.
-      adopted: The rule has two parts. There are five consents, but a permanent member objects.
+      adopted: The rule has two parts. There are enough consents, but who objects?
       "*": All nine members have answered, so the vote ends at once.
   - id: fee
-    ask: "The fee (substance): four members consent, London objects, four abstain. What is the outcome?"
+    ask: The fee for ships is a matter of substance. Four members consent, London objects, and four abstain. What is the outcome?
     options: *outcomes
     answer: rejected
     points: 2
@@ -51,7 +52,9 @@ questions:
       adopted: The rule needs five consents, and there are only four.
       "*": All nine members have answered, so the vote ends at once.
   - id: date
-    ask: "The date (procedure): six members consent, Moscow objects, two abstain. What is the outcome?"
+    ask: >-
+      The date of the next debate is a matter of procedure. Six members consent, Moscow objects, and two abstain. What is the
+      outcome?
     options: *outcomes
     answer: adopted
     points: 2
@@ -66,19 +69,20 @@ checks:
   - {id: fee, text: "The fee is vetoed, after one change", points: 6}
 
 feedback:
-  other-steps: Change only positions on the tower and on the fee. You changed the position of {who} on the {plan}.
+  other-steps: >-
+    You changed the answer of {who} in the vote about the {plan}. Change only the votes about the tower and the fee.
   too-many: >-
-    You changed the positions of {n} capitals on the {plan} ({who}). One change is enough, if it is the right one.
+    You changed the answers of {n} members in the vote about the {plan}: {who}. Change exactly one.
   tower-failed: >-
-    On {day} the tower is {outcome}. {because} While Paris objects, more consents do not help.
+    On {day} the tower is {outcome}. {because} It needs five consents, and no objection from a permanent member.
   paris-consents: >-
-    The tower is adopted, but Paris consents to it. Paris does not want the tower. It can answer neither yes nor no. How?
+    In your file Paris consents to the tower, which the task rules out. What else can Paris answer?
   by-another-name: >-
-    Now London calls its objection a veto. But the fee is still {outcome} on {day}. {because} A plan is vetoed only if nothing
-    but the objection stops it. Here a consent is missing too.
+    In your file London calls its objection a veto, but on {day} the fee is {outcome}. {because} A plan is vetoed only if it has
+    enough consents.
   fee-failed: >-
-    On {day} the fee is {outcome}, not vetoed. {because} It is vetoed only if it would pass without the objections of permanent
-    members.
+    On {day} the fee is {outcome}, not vetoed. {because} To be vetoed, it needs five consents and an objection from a permanent
+    member.
 
 hints:
   - Run the file. The report says for each vote what was missing.

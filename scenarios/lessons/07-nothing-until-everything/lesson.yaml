@@ -1,5 +1,5 @@
 title: Nothing is agreed until everything is agreed
-teaches: conditions can link two texts, so that both are adopted or neither
+teaches: how can a capital get both of two plans, or neither?
 minutes: 30
 courses: [negotiation]
 edit: linked.yaml
@@ -14,52 +14,50 @@ facts:
 
 questions:
   - id: alone
-    ask: >-
-      In the file as it is, Kyiv consents to the exchange and to the truce. Suppose that Moscow consents to the exchange and objects
-      to the truce. What is the outcome of the exchange?
+    ask: If linked.yaml runs unchanged, what is the outcome of the exchange?
     options:
-      - {is: adopted, says: "without the truce"}
-      - {is: lapsed, says: "together with the truce"}
-      - {is: rejected, says: "together with the truce"}
+      - {is: adopted, says: "it gets both consents"}
+      - {is: lapsed, says: "the deadline passes without a decision"}
+      - {is: rejected, says: "it is voted down"}
     answer: adopted
     points: 2
-    why: Nothing in the record links the two texts. Each text needs only the consents to itself.
+    why: Kyiv's consents have no conditions, so each plan is decided on its own.
     feedback:
-      "*": The first lines of the file say that the two texts belong together. But no move says this. Only moves in the record count.
+      "*": >-
+        Kyiv wants both plans or neither, but only what it does in the script counts. Does its consent to the exchange mention
+        the truce?
   - id: circle
     ask: >-
-      There are two capitals. The first consents to a plan if the second does. The second consents if the first does. Nobody makes
-      another move. What is the outcome of the plan?
+      A harbour needs the consents of Rome and Oslo. Rome consents on condition that Oslo does, and Oslo on condition that Rome
+      does. What is the state of the plan then?
     options:
-      - {is: adopted, says: "both have consented"}
+      - {is: adopted, says: "both consents count"}
       - {is: open, says: "each waits for the other"}
-      - {is: refused, says: "the moves contradict each other"}
+      - {is: refused, says: "the circular conditions are an error"}
     answer: adopted
     points: 4
-    why: Both conditions can be true together, so both consents count. A condition says when a yes counts. It does not wait.
+    why: Parley starts by assuming that both consents count. Both conditions are then true, so neither consent is set aside.
     feedback:
-      open: >-
-        Nobody waits. Each capital has said yes, and has said when this yes counts. If both count, both conditions are true. So both
-        have consented.
-      refused: The moves do not contradict each other. If both count, both conditions are true.
+      open: Start by assuming that both consents count. Is either condition false then?
+      refused: Conditions may refer to each other. Assume that both consents count, and check each condition.
   - id: vetoed
     ask: >-
-      Kyiv consents to the exchange on one condition: the truce is adopted. Moscow consents to the exchange, and the truce fails. What
-      is the outcome of the exchange when its time ends?
+      Now suppose that Oslo consents to the harbour without a condition. Rome consents on condition that the road is adopted,
+      but the road is voted down. What is the final outcome of the harbour?
     options:
-      - {is: adopted, says: "Moscow has consented"}
-      - {is: lapsed, says: "Kyiv's consent does not count"}
-      - {is: rejected, says: "Kyiv has objected"}
+      - {is: adopted, says: "it gets both consents"}
+      - {is: lapsed, says: "the deadline passes without a decision"}
+      - {is: rejected, says: "it is voted down too"}
     answer: lapsed
     points: 2
-    why: If the condition is not true, the consent does not count. But it is not an objection.
+    why: Rome's consent is set aside, but that does not turn it into a no. The plan stays open until its deadline.
     feedback:
-      adopted: Kyiv's consent counts only if the truce is adopted, and the truce failed.
-      rejected: Kyiv has not objected. Its consent does not count, so Kyiv has not answered.
+      adopted: Rome's consent counts only if the road is adopted, and the road failed.
+      rejected: Rome's consent is set aside. But has anybody said no to the harbour?
 
 checks:
   - id: together
-    text: If Moscow accepts both texts, both are adopted
+    text: If Moscow accepts both plans, both are adopted
     points: 4
     runs: [{set: {capitals/moscow/policy/red_lines: []}}]
     expect: [{plan: exchange, outcome: adopted}, {plan: truce, outcome: adopted}]
@@ -67,14 +65,14 @@ checks:
     say: not-both
   - id: no-truce
     after: together
-    text: If Moscow objects to the truce, neither is adopted
+    text: If Moscow says no to the truce, neither is adopted
     points: 4
     expect: [{plan: exchange, outcome: adopted, not: true}]
     mistakes: [{step: {plan: exchange, if: true}, say: own-plan}]
     say: exchange-alone
   - id: no-exchange
     after: together
-    text: If Moscow objects to the exchange, neither is adopted
+    text: If Moscow says no to the exchange, neither is adopted
     points: 4
     runs: [{set: {capitals/moscow/policy/red_lines: [{prisoners: ">= 1"}]}}]
     expect: [{plan: truce, outcome: adopted, not: true}]
@@ -82,27 +80,26 @@ checks:
 
 feedback:
   other-steps: >-
-    Your script does this: {step}. Change only how Kyiv consents to the two texts. Keep the proposals. Moscow's policy decides what Moscow
-    does.
+    Your script does this: {step}. Change only Kyiv's two consents. Keep the proposals, and let Moscow answer by itself.
   deadlock: >-
-    Moscow accepted both texts, but Kyiv consented to neither. Each of Kyiv's steps waits until the other text is adopted, so neither
-    step ever happens. The key "when" delays a move. Use "if" instead: then Kyiv says yes now, and says when this yes counts.
+    Moscow accepted both plans, but no consent from Kyiv was recorded. Your script uses "when", which holds a step back until
+    its condition is true. With "if", the consent is sent at once, together with its condition.
   not-both: >-
-    Moscow accepted both texts. But the {plan} is {outcome}. {because}
+    Moscow accepted both plans, but the {plan} is {outcome}. {because}
   exchange-alone: >-
-    On {day} the exchange was adopted, but Moscow objects to the truce. So Kyiv gives something and gets nothing for it. Kyiv's consent
-    to the exchange must have a condition about the truce.
+    On {day} the exchange was adopted, although Moscow says no to the truce. Kyiv's consent to the exchange must count only if
+    the truce is adopted.
   own-plan: >-
-    On {day} the exchange was adopted without the truce, so Kyiv's condition held. A condition that Moscow consented is about the same
-    text, the exchange, and Moscow did consent to it. The condition must ask whether the other text is adopted.
+    On {day} the exchange was adopted without the truce. You gave Kyiv's consent to the exchange a condition, but it did not
+    prevent this. It must ask whether the truce is adopted.
   truce-alone: >-
-    On {day} the truce was adopted, but Moscow objects to the exchange. Your exchange depends on the truce, but your truce does not
-    depend on the exchange. Each of the two consents needs a condition.
+    On {day} the truce was adopted, although Moscow says no to the exchange. Kyiv's consent to the truce must count only if the
+    exchange is adopted.
 
 hints:
-  - "A consent can have a condition: {at: 1d, consent: exchange, by: kyiv, if: {...}}."
-  - "The condition that a plan is adopted is written {plan: truce, is: adopted}."
-  - Both consents need a condition. Each condition names the other text.
+  - Run the file. Which plan does Kyiv end up with, and what should its consent have depended on?
+  - Moscow may say no to either plan. Does one condition protect Kyiv in both cases?
+  - "Add if: {plan: truce, is: adopted} to the consent to the exchange. Then do the reverse for the truce."
 
 wrong:
   - {name: together-by-itself, answers: {alone: lapsed}, feedback: alone=lapsed}

@@ -3,7 +3,7 @@ teaches: how to turn the sentences of a treaty into an exact rule
 minutes: 40
 courses: [negotiation]
 edit: union.yaml
-change: the rule council
+change: the rule named council
 parts: [rules]
 
 facts:
@@ -11,36 +11,33 @@ facts:
 
 questions:
   - id: two-large
-    ask: >-
-      Amber and Birch have 45 % of the population, and they object. The other seven consent. Is the act adopted?
+    ask: Amber and Cedar object, and the other seven consent. Is the act adopted under the treaty?
     options: &yesno
       - {is: "yes", says: it is adopted}
       - {is: "no", says: it is not adopted}
     answer: "yes"
     points: 2
-    why: The seven members have only 55 % of the population. But only two members object, and two cannot block.
+    why: The seven have only 60 % of the population, but two members are too few to block an act.
     feedback:
       "no": >-
-        The seven members have only 55 % of the population, and 65 % are needed. But the treaty has a second sentence: fewer than
-        three members cannot block an act.
+        The seven have only 60 % of the population, which is less than 65 %. But how many members does it take to block an act?
   - id: three-small
-    ask: "Gorse, Heath and Iris have 7 % of the population, and they object. The other six consent. Is the act adopted?"
+    ask: Elm, Fern and Gorse object, and the other six consent. Is the act adopted under the treaty?
     options: *yesno
     answer: "yes"
     points: 2
-    why: Six of nine are 67 % of the members, and they have 93 % of the population. So the first sentence of the treaty is met.
+    why: Six of nine are 67 % of the members, and they have 77 % of the population. Both thresholds are met.
     feedback:
-      "no": >-
-        Three members can block an act only if the first sentence of the treaty is not met. Here it is met: six of nine are more
-        than 55 % of the members, and they have 93 % of the population.
+      "no": Three objections are necessary to block an act, but not always sufficient. Do the other six meet both thresholds?
   - id: five
-    ask: "Amber, Birch, Cedar, Dogwood and Elm have 85 % of the population, and they consent. The other four object. Is the act adopted?"
+    ask: Amber, Birch, Elm, Fern and Iris consent, and the other four object. Is the act adopted under the treaty?
     options: *yesno
     answer: "yes"
     points: 4
-    why: Five of nine are 55.6 % of the members. The treaty needs at least 55 %.
+    why: Five of nine are 55.6 % of the members, and they have exactly 65 % of the population. Both thresholds are just met.
     feedback:
-      "no": Five of nine are 55.6 % of the members, and at least 55 % are needed. They have 85 % of the population.
+      "no": >-
+        Five of nine are 55.6 % of the members, and these five have exactly 65 % of the population. The treaty says "at least".
 
 checks:
   - {id: votes, text: The six votes of the file have the right outcome, points: 4}
@@ -48,19 +45,19 @@ checks:
 
 feedback:
   vote-wrong: >-
-    In the vote {plan}, {consent} consented. That is {n} of nine members, with {share} % of the population. By the treaty the
-    outcome is {want}. By your rule it is {outcome}.
+    In the {plan} vote, {consent} consented. That is {n} of nine members, with {share} % of the population. Under the treaty the
+    act is {want}, but under your rule it is {outcome}.
   other-wrong: >-
     Your rule is right for {right} of the {all} possible votes. Here is a vote for which it is wrong: {consent} consented. That is
     {n} of nine members, with {share} % of the population. All others objected. By the treaty the act is {want}. By your rule it is {got}.
     {why}
   not-heads: >-
-    Your rule names capitals. The treaty only counts members and population. If a tenth member joins, your rule no longer works.
+    Your rule names members, but the treaty only counts members and population. Write it with shares and numbers.
 
 hints:
-  - "A rule can consist of other rules. {all: [...]} needs all of them, and {any: [...]} needs one of them."
-  - "A share can count members or population: {share: 55%, of: members}, {share: 65%, of: population}."
-  - "Fewer than three members cannot block. So an act is adopted if all but at most two consent: {all_but: 2}. Add this with any."
+  - The treaty has two ways to adopt an act. Write a rule for each.
+  - The first way needs two shares at once, so use all. For the second way, how many members may object at most?
+  - "The rule has the form {any: [{all: [RULE, RULE]}, {all_but: 2}]}."
 
 wrong:
   - {name: two-cannot-but-do, answers: {two-large: "no"}, feedback: two-large=no}

@@ -1,5 +1,5 @@
 title: Draft the plan
-teaches: "give what costs you little, and get what is worth much to you"
+teaches: how do you find a plan that all accept and that cannot be improved?
 minutes: 40
 courses: [negotiation]
 edit: draft.yaml
@@ -18,10 +18,10 @@ questions:
     ask: How many points is the first draft worth to Amber?
     answer: "60"
     points: 2
-    why: The foreign watch is worth 40 points, and the closed border 20. Amber needs 65, so 5 are missing.
+    why: Amber gets 40 points for the foreign watch, 20 for the closed border, and none for the other two terms.
     feedback:
-      "100": This is the best possible text for Amber. Add only the points for the values in the draft.
-      "65": This is Amber's walk_away. Add the points for the values in the draft.
+      "100": That is Amber's score for its ideal plan. Add only the points for the values in the first draft.
+      "65": That is Amber's minimum. Add its points for the four values in the first draft.
       "*": "Add Amber's points for watch: foreign, prisoners: none, length: 30d and border: closed."
   - id: accepts
     ask: Which of the three capitals would accept the first draft?
@@ -36,12 +36,12 @@ questions:
       amber: Amber gets 40 points for the watch and 20 for the border. This is 60, and Amber needs 65.
       cedar: Cedar gets 20 points for the watch and 20 for the border. This is 40, and Cedar needs 65.
   - id: free
-    ask: One term can be changed so that all three capitals gain. Which one?
+    ask: Which single term of the first draft can you change so that all three capitals gain points?
     options:
-      - {is: watch, says: who watches the truce}
+      - {is: watch, says: "who monitors the truce"}
       - {is: prisoners, says: how many prisoners return}
       - {is: length, says: how long the truce lasts}
-      - {is: border, says: what may pass the border}
+      - {is: border, says: "how far the border opens"}
     answer: length
     points: 4
     why: All three prefer a longer truce, and Cedar gains most. So begin with this change. It costs nobody anything.
@@ -60,7 +60,7 @@ checks:
       - {if: [{plan: truce, outcome: rejected}], say: below}
     say: not-adopted
   - id: best
-    text: No other text gives more to one of them, and less to nobody
+    text: The plan is Pareto-efficient
     points: 6
     after: adopted
     expect: [{plan: truce, no_better_text: true}]
@@ -68,12 +68,13 @@ checks:
 
 feedback:
   other-steps: >-
-    Your script does this: {step}. Add only amendments by Dogwood. The score sheets decide what the other three say.
+    Your script does this: {step}. Add only amendments by Dogwood. The other three answer by themselves, according to their
+    scores.
   below: >-
     {objectors} objected to version {version}. {reasons}
   unfinished: >-
-    All three accept your text. It is worth {points}. But another text is worth {better}. So somebody gains, and nobody loses. Look for
-    a change that costs nobody anything, or for changes that make up for each other.
+    All three accept your text, which is worth {points}. But another text is worth {better}, so somebody can gain without
+    anybody losing. You may have to change several terms at once.
   not-adopted: >-
     The plan is {outcome}. {because}
 

@@ -1,9 +1,9 @@
 title: The order of pledges
-teaches: each pledge can bring more pledges, so it matters whom you ask first
+teaches: when capitals wait for each other, whom should you ask first?
 minutes: 35
 courses: [negotiation]
 edit: force.yaml
-change: who is visited on days 2, 7 and 12, that is, the order of the three pledges
+change: the order in which Beech, Maple and Willow pledge
 parts: [script]
 steps:
   - {do: pledge, at: 1d, by: [beech, maple, willow], if: false, most: 1}
@@ -17,35 +17,33 @@ facts:
 
 questions:
   - id: beech-first
-    ask: >-
-      Beech is visited first, as in the file. How many capitals have pledged on day 6? Count Alder too.
+    ask: Alder visits Beech first, as in the file. How many capitals have pledged by day 6, including Alder?
     answer: "5"
     points: 2
-    why: Alder and Beech are two, so Aspen pledges. Then Linden pledges (3), and Hazel (4). Elder waits for Maple, and Juniper has left.
+    why: After Alder and Beech, Aspen pledges, then Linden, then Hazel. Elder is waiting for Maple, and Juniper has left.
     feedback:
-      "2": "Alder and Beech are two, and Aspen pledges at two. Go on: each new pledge can bring the next one."
-      "6": Juniper would pledge at five. But Beech pledged before Juniper, so Juniper has left.
-      "*": "Alder and Beech are two. Go through the list several times. Who pledges at two, at three, at four? Who has left?"
+      "2": The pledges of Alder and Beech are enough for Aspen. Each new pledge can bring another.
+      "6": Five pledges would be enough for Juniper. But what did Juniper do when Beech pledged?
+      "*": Start with Alder and Beech. Go through the table again after each new pledge, and skip any capital that has left.
   - id: maple-first
-    ask: How many capitals have pledged on day 6 if Maple is visited first?
+    ask: Suppose that Alder visits Maple first. How many capitals have pledged by day 6, including Alder?
     answer: "7"
     points: 2
-    why: Alder and Maple are two. Then Aspen pledges, then Elder and Linden, then Hazel and Juniper. This makes seven.
+    why: After Alder and Maple, Aspen pledges. Elder, Linden, Hazel and Juniper follow. Rowan is waiting for Beech.
     feedback:
-      "2": "Alder and Maple are two, and Aspen pledges at two. Go on from there."
-      "5": "Juniper pledges at five, because Beech has not pledged yet."
-      "*": "Alder and Maple are two. Who pledges at two? Who pledges at three, if Maple has pledged? Who at four, and at five?"
+      "2": The pledges of Alder and Maple are enough for Aspen. Each new pledge can bring another.
+      "5": This time Maple has pledged, and Beech has not. What does that change for Elder and Juniper?
+      "*": Start with Alder and Maple. Go through the table again after each new pledge.
   - id: leaves
-    ask: >-
-      Linden has pledged. Then Willow pledges, and Linden leaves the talks. What happens to Linden's pledge?
+    ask: Suppose that Alder visits Maple on day 2 and Willow on day 7. Does the force have a pledge from Linden on day 8?
     options:
-      - {is: stands, says: it still counts}
-      - {is: gone, says: it ends when Linden leaves}
+      - {is: stands, says: "yes, a pledge from Linden stands"}
+      - {is: gone, says: "no, Linden is gone and no pledge from it counts"}
     answer: stands
     points: 4
-    why: A capital that leaves loses its consents and objections to open plans. But its pledges and vetoes stay until it takes them back.
+    why: Linden pledges by day 3, and leaves on day 7. Leaving the talks does not revoke a pledge.
     feedback:
-      gone: A pledge ends only when the capital takes it back (unpledge). A capital that has left can make no more moves.
+      gone: Linden has the three pledges that it waits for long before day 7. Does it ever revoke its own?
 
 checks:
   - id: tipped
@@ -62,18 +60,18 @@ feedback:
   other-steps: >-
     Your script does this: {step}. Beech, Maple and Willow are each visited once, on days 2, 7 and 12. Change only their order.
   after-beech: >-
-    On {day} {by} left for good, because Beech had pledged first. At the end the number of pledges is {pledges}, not ten. Who must pledge
-    before Beech?
+    On {day} Beech's pledge made {by} leave without having pledged. The force ends with {pledges} of the ten pledges. Who must
+    pledge before Beech?
   after-willow: >-
-    On {day} {by} left for good, because Willow had pledged first. At the end the number of pledges is {pledges}, not ten. Who must pledge
-    before Willow?
+    On {day} Willow's pledge made {by} leave without having pledged. The force ends with {pledges} of the ten pledges. Who must
+    pledge before Willow?
   not-enough: >-
     On day 18 the number of pledges is {pledges}, not ten. These have pledged: {pledged}.
 
 hints:
-  - For each capital, write down how many pledges it waits for, and before whom it must pledge.
+  - The force needs everybody except Spruce, so nobody may leave before pledging.
   - Juniper must pledge before Beech. Linden and Rowan must pledge before Willow.
-  - Rowan waits for Beech and for seven pledges. So Beech comes before Willow. Somebody else must come before Beech.
+  - Rowan waits for Beech, so Beech comes before Willow. Which visit gets Juniper its five pledges before that?
 
 wrong:
   - {name: only-two, answers: {beech-first: "2"}, feedback: beech-first=2}

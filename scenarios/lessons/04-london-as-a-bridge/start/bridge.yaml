@@ -1,29 +1,33 @@
 scenario: bridge
-title: Kyiv can send moves, but does not receive the record
+title: The link between Kyiv and Washington fails
 about: |
-  Washington is the leader, and the link between Kyiv and Washington is cut. London passes Kyiv's moves on. But London does
-  not send the record to Kyiv.
+  London, Paris and Kyiv draft an offer while one link is cut.
 start: 2025-03-03T09:00:00Z
-horizon: 9d
-format: 1 # a capital answers the text that its node has
+horizon: 9d # how long the run lasts
+format: 1 # in this file format, a consent is for the version that the capital's node has, unless it names one
 
-# London is the first: a capital tries it first when it cannot reach the leader
+# Each capital runs one node.
 capitals: [london, paris, rome, washington, kyiv]
 
-terms:
+terms: # what the capitals negotiate about (not Raft terms)
   ceasefire: {flag: true, title: An offer of a ceasefire}
   backstop:  {flag: true, title: A backstop}
 
+# Who decides on a plan, by which rule, and how long they have (the window).
 procedure: {name: drafting, members: [london, paris, kyiv], rule: {unanimous: true}, window: 6d}
 
 plans:
   offer: {title: An offer of a ceasefire, terms: {ceasefire: true}}
 
 script:
-  - {at: 0h, chair: washington}
-  - {at: 12h, propose: offer, by: london}                     # version 1, and London's consent to it
-  - {at: 1d, cut: [kyiv, washington]}                         # for good
-  - {at: 2d, say: Without a backstop it does not hold, by: kyiv}
-  - {at: 3d, amend: offer, by: paris, set: {backstop: true}}  # version 2, as Kyiv asked
-  - {at: 3d6h, consent: offer, by: london}
-  - {at: 4d, consent: offer, by: kyiv}
+  - {at: day 1 09:00, chair: washington}
+  - {at: day 1 21:00, propose: offer, by: london} # version 1, and London's consent to it
+  - {at: day 2 09:00, cut: [kyiv, washington]} # in both directions
+  - {at: day 3 09:00, say: Without a backstop it does not hold, by: kyiv}
+  - {at: day 4 09:00, amend: offer, by: paris, set: {backstop: true}} # version 2, and Paris's consent to it
+  - {at: day 4 15:00, consent: offer, by: london}
+  - {at: day 5 09:00, consent: offer, by: kyiv}
+  # "chair" transfers the leadership to a node. For example:
+  # - {at: day 8 09:00, chair: oslo}
+  # A consent can name the version that it is for:
+  # - {at: day 8 09:00, consent: harbour, version: 7, by: oslo}

@@ -2,9 +2,9 @@ format: 2
 scenario: quorum
 title: Six nodes vote, one does not
 about: |
-  Kyiv speaks while nodes are down. How many can be down before nothing can be recorded?
+  Kyiv makes two statements while nodes crash and restart.
 start: 2025-03-03T09:00:00Z
-horizon: 8d
+horizon: 8d # how long the run lasts
 
 capitals:
   london:
@@ -13,11 +13,12 @@ capitals:
   kyiv:
   moscow:
   washington:
-  ankara:     {role: observer} # its node receives the record, but does not vote
+  ankara:     {role: observer} # its node receives the log, but does not vote
 
+# The steps of the run. To name several nodes, use commas: [rome, oslo, lima, accra]
 script:
-  - {at: 1d, crash: [ankara, paris, london]}   # step A: as many as possible
-  - {at: 2d, say: We are still here, by: kyiv}
-  - {at: 3d, crash: [warsaw]}   # step B: one more
-  - {at: 4d, say: Is anybody there, by: kyiv}
-  - {at: 5d, restart: [ankara]}   # step C: restart one
+  - {at: day 2 09:00, crash: [ankara, paris, london]} # step A: as many as possible
+  - {at: day 3 09:00, say: We are still here, by: kyiv}
+  - {at: day 4 09:00, crash: [warsaw]} # step B: one more
+  - {at: day 5 09:00, say: Is anybody there, by: kyiv}
+  - {at: day 6 09:00, restart: [ankara]} # step C: restart one

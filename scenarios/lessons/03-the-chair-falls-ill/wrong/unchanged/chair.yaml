@@ -2,31 +2,32 @@ format: 2
 scenario: chair
 title: The leader crashes after Kyiv consents
 about: |
-  Every link towards Kyiv fails at the moment at which Kyiv consents. Then the node that leads crashes. Kyiv cannot know
-  what became of its move until somebody can answer it.
+  Kyiv's links fail in one direction just before it consents. Two hours later, the leader crashes.
 start: 2025-03-03T09:00:00Z
-horizon: 10d
+horizon: 10d # how long the run lasts
 
 # Paris is the first, so its node is the leader
 capitals: [paris, london, warsaw, kyiv, moscow]
 
-terms:
+terms: # what the capitals negotiate about (not Raft terms)
   truce.air: {flag: true, title: No attacks from the air}
 
+# Who decides on a plan, by which rule, and how long they have (the window).
 procedure: {name: parties, members: [kyiv, moscow], rule: {unanimous: true}, window: 8d}
 
 plans:
   truce: {title: A truce in the air, terms: {truce.air: true}}
 
 script:
-  - {at: 6h, propose: truce, by: london}
-  - {at: 12h, say: We have read it, by: kyiv}
-  - {at: 1d, consent: truce, by: moscow}
-  # The links fail. With settle: false the next step follows at once, before any node can notice this.
-  - {at: 2d, cut: {from: paris, to: kyiv}, settle: false}
-  - {at: 2d, cut: {from: london, to: kyiv}, settle: false}
-  - {at: 2d, cut: {from: warsaw, to: kyiv}, settle: false}
-  - {at: 2d, cut: {from: moscow, to: kyiv}, settle: false}
-  - {at: 2d, consent: truce, by: kyiv}
-  - {at: 2d2h, crash: paris} # the leader crashes, and stays down
-  - {at: 4d, heal: everything}
+  - {at: day 1 15:00, propose: truce, by: london}
+  - {at: day 1 21:00, say: We have read it, by: kyiv}
+  - {at: day 2 09:00, consent: truce, by: moscow}
+  # cut: {from: rome, to: oslo} drops messages from Rome to Oslo, but not those from Oslo to Rome.
+  # Keep settle: false. It makes the next step follow at once, before any node notices the cut.
+  - {at: day 3 09:00, cut: {from: paris, to: kyiv}, settle: false}
+  - {at: day 3 09:00, cut: {from: london, to: kyiv}, settle: false}
+  - {at: day 3 09:00, cut: {from: warsaw, to: kyiv}, settle: false}
+  - {at: day 3 09:00, cut: {from: moscow, to: kyiv}, settle: false}
+  - {at: day 3 09:00, consent: truce, by: kyiv}
+  - {at: day 3 11:00, crash: paris} # the leader crashes, and stays down
+  - {at: day 5 09:00, heal: everything} # all links work again

@@ -4,14 +4,14 @@ title: Nine members vote about a lighthouse
 about: |
   There are four votes and two rules. The plans and the votes are invented.
 start: 2025-06-02T10:00:00Z
-horizon: 5d
+horizon: 5d # how long the run lasts
 
 capitals: [london, moscow, paris, accra, athens, dublin, lima, oslo, seoul]
 
 groups:
   permanent: [london, moscow, paris]
 
-terms:
+terms: # what the capitals negotiate about (not Raft terms)
   lamp:  {choice: [white, red], title: The colour of the lamp}
   tower: {quantity: 10..60, unit: metres}
   fee:   {quantity: 0..100, unit: dollars, title: A fee for passing the light}
@@ -31,22 +31,24 @@ plans:
   fee:   {title: A fee for passing, procedure: substance, terms: {fee: 20}}
   date:  {title: The day of the debate, procedure: procedure, terms: {date: thursday}}
 
+# The four votes. To change an answer, move the member to another "by" list,
+# or change the verb of its step: consent, object or abstain.
 script:
-  - {at: 0h, propose: lamp, by: seoul} # the author of a proposal consents to it
-  - {at: 1h, consent: lamp, by: [london, paris, athens, lima]}
-  - {at: 1h, abstain: lamp, by: [moscow]}
-  - {at: 1h, object: lamp, by: [accra, dublin, oslo]}
+  - {at: day 1 10:00, propose: lamp, by: seoul} # proposing a plan counts as consenting to it
+  - {at: day 1 11:00, consent: lamp, by: [london, paris, athens, lima]}
+  - {at: day 1 11:00, abstain: lamp, by: [moscow]}
+  - {at: day 1 11:00, object: lamp, by: [accra, dublin, oslo]}
 
-  - {at: 1d, propose: tower, by: athens}
-  - {at: 1d1h, consent: tower, by: [london, moscow, accra, dublin, lima, oslo, seoul]}
-  - {at: 1d1h, abstain: tower, by: [paris]}
+  - {at: day 2 10:00, propose: tower, by: athens}
+  - {at: day 2 11:00, consent: tower, by: [london, moscow, accra, dublin, lima, oslo, seoul]}
+  - {at: day 2 11:00, abstain: tower, by: [paris]}
 
-  - {at: 2d, propose: fee, by: lima}
-  - {at: 2d1h, consent: fee, by: [accra, moscow, oslo, seoul, dublin]}
-  - {at: 2d1h, object: fee, by: [london]}
-  - {at: 2d1h, abstain: fee, by: [paris, athens]}
+  - {at: day 3 10:00, propose: fee, by: lima}
+  - {at: day 3 11:00, consent: fee, by: [accra, moscow, oslo, seoul, dublin]}
+  - {at: day 3 11:00, object: fee, by: [london]}
+  - {at: day 3 11:00, abstain: fee, by: [paris, athens]}
 
-  - {at: 3d, propose: date, by: oslo}
-  - {at: 3d1h, consent: date, by: [london, paris, accra, dublin, lima]}
-  - {at: 3d1h, object: date, by: [moscow]}
-  - {at: 3d1h, abstain: date, by: [athens, seoul]}
+  - {at: day 4 10:00, propose: date, by: oslo}
+  - {at: day 4 11:00, consent: date, by: [london, paris, accra, dublin, lima]}
+  - {at: day 4 11:00, object: date, by: [moscow]}
+  - {at: day 4 11:00, abstain: date, by: [athens, seoul]}

@@ -2,9 +2,9 @@ format: 2
 scenario: union
 title: Nine members and a treaty
 about: |
-  There are six votes. The right outcomes are under expect. The members and the votes are invented.
+  Six votes test the council's rule. The members and the votes are invented.
 start: 2025-10-06T09:00:00Z
-horizon: 8d
+horizon: 8d # how long the run lasts
 
 capitals: # population: the member's share in per cent
   amber:   {weights: {population: 24}}
@@ -20,6 +20,7 @@ capitals: # population: the member's share in per cent
 rules:
   council: {any: [{all: [{share: 55%, of: members}, {share: 65%, of: population}]}, {consent_of: [cedar, dogwood, elm, fern, gorse, heath, iris]}, {consent_of: [birch, dogwood, elm, fern, gorse, heath, iris]}, {consent_of: [amber, dogwood, elm, fern, gorse, heath, iris]}, {consent_of: [birch, cedar, elm, fern, gorse, heath, iris]}]}
 
+# Who decides on a plan, by which rule, and how long they have (the window).
 procedure: {name: council, rule: council, decides: at-close, window: 12h}
 
 plans:
@@ -30,32 +31,34 @@ plans:
   fifth:  {title: The fifth act}
   sixth:  {title: The sixth act}
 
+# The six votes. Proposing an act counts as consenting to it. The percentages are shares of the population.
 script:
   # First: six members with 39 % consent, three with 61 % object.
-  - {at: 0h, propose: first, by: iris}
-  - {at: 1h, consent: first, by: [dogwood, elm, fern, gorse, heath]}
-  - {at: 1h, object: first, by: [amber, birch, cedar]}
+  - {at: day 1 09:00, propose: first, by: iris}
+  - {at: day 1 10:00, consent: first, by: [dogwood, elm, fern, gorse, heath]}
+  - {at: day 1 10:00, object: first, by: [amber, birch, cedar]}
   # Second: five members with 85 %.
-  - {at: 1d, propose: second, by: amber}
-  - {at: 1d1h, consent: second, by: [birch, cedar, dogwood, elm]}
-  - {at: 1d1h, object: second, by: [fern, gorse, heath, iris]}
+  - {at: day 2 09:00, propose: second, by: amber}
+  - {at: day 2 10:00, consent: second, by: [birch, cedar, dogwood, elm]}
+  - {at: day 2 10:00, object: second, by: [fern, gorse, heath, iris]}
   # Third: four members with 74 %.
-  - {at: 2d, propose: third, by: amber}
-  - {at: 2d1h, consent: third, by: [birch, cedar, dogwood]}
-  - {at: 2d1h, object: third, by: [elm, fern, gorse, heath, iris]}
+  - {at: day 3 09:00, propose: third, by: amber}
+  - {at: day 3 10:00, consent: third, by: [birch, cedar, dogwood]}
+  - {at: day 3 10:00, object: third, by: [elm, fern, gorse, heath, iris]}
   # Fourth: seven members with 55 %. The two largest object.
-  - {at: 3d, propose: fourth, by: cedar}
-  - {at: 3d1h, consent: fourth, by: [dogwood, elm, fern, gorse, heath, iris]}
-  - {at: 3d1h, object: fourth, by: [amber, birch]}
+  - {at: day 4 09:00, propose: fourth, by: cedar}
+  - {at: day 4 10:00, consent: fourth, by: [dogwood, elm, fern, gorse, heath, iris]}
+  - {at: day 4 10:00, object: fourth, by: [amber, birch]}
   # Fifth: six members with 54 %. Amber, Birch and a third member object.
-  - {at: 4d, propose: fifth, by: cedar}
-  - {at: 4d1h, consent: fifth, by: [dogwood, elm, fern, gorse, heath]}
-  - {at: 4d1h, object: fifth, by: [amber, birch, iris]}
+  - {at: day 5 09:00, propose: fifth, by: cedar}
+  - {at: day 5 10:00, consent: fifth, by: [dogwood, elm, fern, gorse, heath]}
+  - {at: day 5 10:00, object: fifth, by: [amber, birch, iris]}
   # Sixth: five members with 80 %.
-  - {at: 5d, propose: sixth, by: amber}
-  - {at: 5d1h, consent: sixth, by: [birch, cedar, elm, fern]}
-  - {at: 5d1h, object: sixth, by: [dogwood, gorse, heath, iris]}
+  - {at: day 6 09:00, propose: sixth, by: amber}
+  - {at: day 6 10:00, consent: sixth, by: [birch, cedar, elm, fern]}
+  - {at: day 6 10:00, object: sixth, by: [dogwood, gorse, heath, iris]}
 
+# The outcomes under the treaty. The run reports where your rule gives a different one.
 expect:
   - {plan: first, outcome: rejected}
   - {plan: second, outcome: adopted}

@@ -1,10 +1,10 @@
 format: 2
 scenario: draft
-title: Three score sheets and one text
+title: Three capitals score one plan
 about: |
-  Amber and Birch have been at war, Cedar would guarantee a truce, and Dogwood writes the plan. All points are invented.
+  Dogwood drafts a truce for Amber, Birch and Cedar. The capitals and their scores are invented.
 start: 2025-03-03T09:00:00Z
-horizon: 30d
+horizon: 30d # how long the run lasts
 
 capitals:
   dogwood: {role: mediator}
@@ -36,12 +36,13 @@ capitals:
       length:    {30d: 0, 90d: 20, 180d: 40}
       border:    {closed: 20, partly: 15, open: 0}
 
-terms:
+terms: # what the capitals negotiate about (not Raft terms)
   watch:     {choice: [none, joint, foreign], title: Who watches the line}
   prisoners: {choice: [none, some, all], title: Prisoners who return}
   length:    {duration: [30d, 90d, 180d], title: How long the truce lasts}
   border:    {choice: [closed, partly, open], title: What passes the border}
 
+# Who decides on a plan, by which rule, and how long they have (the window).
 procedure: {name: parties, members: [amber, birch, cedar], rule: {unanimous: true}, window: 10d}
 
 plans:
@@ -51,7 +52,8 @@ plans:
     lasts: length
 
 script:
-  - {at: 0h, propose: truce, by: dogwood}
-  # Dogwood's amendments. Change them, and add others.
-  - {at: 2d, amend: truce, by: dogwood, set: {length: 180d}}
-  - {at: 4d, amend: truce, by: dogwood, set: {border: open}}
+  - {at: day 1 09:00, propose: truce, by: dogwood}
+  # Change this amendment, or add more. Terms that it does not set keep their values.
+  # One amendment can set several terms, for example set: {colour: red, height: 60}
+  - {at: day 3 09:00, amend: truce, by: dogwood, set: {length: 180d}}
+  - {at: day 5 09:00, amend: truce, by: dogwood, set: {border: open}}
