@@ -1,5 +1,5 @@
 title: Silence gives consent
-teaches: silence can mean yes, or a cut link, so it must not always count as yes
+teaches: what can you conclude when a capital says nothing?
 minutes: 35
 courses: [systems, negotiation]
 edit: silence.yaml
@@ -14,47 +14,45 @@ facts:
 
 questions:
   - id: adopted
-    ask: >-
-      On day 2 Kyiv's links are cut, and Kyiv objects. On day 4 the time to object ends. On day 6 the links work again. What is the
-      outcome of the plan?
+    ask: What is the state of the plan on day 5?
     options:
-      - {is: adopted, says: by silence}
-      - {is: rejected, says: "because Kyiv objected"}
-      - {is: open, says: until Kyiv can answer}
+      - {is: adopted, says: it has passed}
+      - {is: rejected, says: it has failed}
+      - {is: open, says: it is not decided yet}
     answer: adopted
     points: 2
-    why: When the time to object ended, the record had nothing from Kyiv. In this procedure this is a consent.
+    why: At the deadline, the record had no move from Kyiv. This procedure counts that as consent.
     feedback:
-      rejected: Kyiv objected, but its move was not recorded. Only moves in the record count.
-      open: The time to object ends in any case. The procedure does not ask whether Kyiv can be reached.
+      rejected: Kyiv's veto could not reach the leader, so it was not committed. Only committed moves count.
+      open: The other four nodes are a majority, so they carry on. The deadline passes whether or not Kyiv can be reached.
   - id: tells
     ask: >-
-      The time to object ends. Perhaps Kyiv agrees and says nothing. Perhaps Kyiv is cut off. Can anybody see the difference in the
-      record?
+      Imagine a second run, in which no link fails and Kyiv chooses to say nothing. On day 5, could London tell the two runs apart
+      from the committed moves alone?
     options:
-      - {is: "yes", says: the record shows it}
-      - {is: "no", says: the record does not show it}
+      - {is: "yes", says: the moves differ}
+      - {is: "no", says: the moves are the same}
     answer: "no"
     points: 2
-    why: In both cases the record has nothing from Kyiv.
+    why: In both runs, the record has no move from Kyiv.
     feedback:
-      "yes": In both cases the record has nothing from Kyiv. There are two causes, but only one record.
+      "yes": A failed link is not a move, and the veto has not reached the leader. In both runs, the record has no move from Kyiv.
   - id: later
-    ask: On day 6 Kyiv's objection is recorded. What happens then?
+    ask: What effect does Kyiv's veto have once the links work again on day 6?
     options:
-      - {is: refused, says: "it is refused, since the plan is decided"}
-      - {is: counts, says: "it counts, since it was made on day 2"}
-      - {is: reopens, says: the plan is open again}
+      - {is: refused, says: it has no effect on the plan}
+      - {is: counts, says: it counts as a veto of day 2}
+      - {is: reopens, says: it starts a new vote}
     answer: refused
     points: 4
-    why: The plan was adopted on day 4. After that, nobody can object to it.
+    why: The veto is committed on day 6, but the plan was adopted on day 4. The procedure refuses a veto of a decided plan.
     feedback:
-      counts: What counts is the time at which a move reaches the leader. If moves could count from an earlier time, no decision would be final.
-      reopens: A decided plan stays decided. This procedure has no way to open it again.
+      counts: A move is dated when it reaches the leader. If moves could be backdated, no decision would ever be final.
+      reopens: The plan was decided on day 4, and this procedure cannot reopen a decision.
 
 checks:
   - id: cut
-    text: Kyiv is cut off for four days and objects, and the plan is not adopted
+    text: The plan is not adopted if Kyiv is against it and is cut off for four days
     points: 4
     expect: [{plan: harbour, outcome: adopted, not: true}]
     mistakes:
@@ -63,14 +61,14 @@ checks:
     say: by-silence
   - id: longer
     after: cut
-    text: Kyiv is cut off for ten days and objects, and the plan is not adopted
+    text: The plan is not adopted if Kyiv is against it and is cut off for ten days
     points: 4
     runs: [{script: [{at: 12h, propose: harbour, by: london}, {at: 1d, isolate: kyiv}, {at: 11d, heal: kyiv}]}]
     expect: [{plan: harbour, outcome: adopted, not: true}]
     say: longer-window
   - id: quiet
     after: cut
-    text: Kyiv consents and nobody objects, and the plan is adopted by day 10, although the node of Paris is down
+    text: The plan is adopted by day 10 if Kyiv consents, even with Paris's node down
     points: 4
     runs:
       - script: [{at: 12h, propose: harbour, by: london}, {at: 13h, crash: paris}]
@@ -83,24 +81,24 @@ checks:
 
 feedback:
   by-silence: >-
-    On {day} the plan was adopted. Kyiv had objected, but its links were cut, so the record had nothing from Kyiv. To wait for Kyiv,
-    a stage needs two things: a rule that asks for Kyiv's consent (consensus does not), and silence that does not count as consent.
+    On {day} the plan was adopted, although Kyiv was against it. Your procedure can pass without an explicit consent from Kyiv. It
+    needs a stage whose rule requires Kyiv's consent, and in which silence does not count as consent.
   longer-window: >-
-    On {day} the plan was adopted. You gave more time to object, and this is enough if Kyiv is cut off for four days. But it can
-    be cut off for longer. No time is long enough.
+    Your procedure works if Kyiv is cut off for four days. With a cut of ten days, the plan was adopted on {day}. A cut can
+    outlast any window, so require an explicit consent from Kyiv.
   kyiv-not-asked: >-
-    On {day} the plan was adopted. Nobody asked Kyiv, but it is Kyiv's harbour.
+    On {day} the plan was adopted, and Kyiv never voted against it. Is Kyiv a member of a stage that waits for its answer?
   nobody-quiet: >-
-    Kyiv consented and nobody objected, but the plan is {outcome}. {because} The node of Paris is down, and the harbour is not
-    important to Paris. The silence of such capitals may count as consent. This is why the procedure exists.
+    In this run Kyiv is in favour and Paris's node is down, and the plan is {outcome}. {because} Give Kyiv a day to answer, and
+    let the silence of the others count as consent.
   too-slow: >-
-    Kyiv consented and nobody objected, but on day 10 the plan is still open. The procedure must end in time if
-    nobody is against the plan.
+    In this run nobody is against the plan, but it is still open on day 10. A stage with a silent member can last for its whole
+    window. Add up your windows.
 
 hints:
-  - Which capital must say yes in words? For which capitals is silence enough?
-  - "A procedure can have two stages, each with its own members and rule: procedure: {stages: [{...}, {...}]}."
-  - "Take Kyiv out of the stage in which silence counts. Then add a stage: {name: kyiv, members: kyiv, rule: {consent_of: kyiv}, window: 5d}."
+  - Whose consent must be explicit? For which capitals is silence enough?
+  - The key silence applies to all members of a stage. To treat one capital differently, use two stages.
+  - "Remove Kyiv from the stage in which silence counts. Then add a stage: {name: kyiv, members: kyiv, rule: {consent_of: kyiv}, window: 5d}."
 
 wrong:
   - {name: objection-counts, answers: {adopted: rejected}, feedback: adopted=rejected}

@@ -1,5 +1,5 @@
 title: Play a capital yourself
-teaches: "write a program, in any language, that finds a text which all can accept"
+teaches: write a program, in any language, that finds a plan that all can accept
 minutes: 60
 courses: [systems, negotiation]
 edit: talks.yaml
@@ -8,23 +8,23 @@ parts: [capitals/dogwood/policy/program, plans/truce/lasts] # the file of releas
 
 questions:
   - id: sees
-    ask: What does the program know about the talks?
+    ask: Suppose that Dogwood's node is a follower, and all its links fail. Which moves can Dogwood's program see a day later?
     options:
-      - {is: own, says: the moves that its own capital's node has received}
-      - {is: leader, says: the moves that the leader has}
-      - {is: all, says: everything that is true at this moment}
+      - {is: own, says: those that Dogwood's node has applied}
+      - {is: leader, says: those that the leader has committed}
+      - {is: all, says: all that any capital has made}
     answer: own
     points: 2
-    why: If a capital is cut off, its node has an old record. So its program sees an old record too.
+    why: The program reads from its own node. If that node is cut off, the program sees an outdated state.
     feedback:
-      leader: The program belongs to one capital. If the link to the leader is cut, it sees only what its own node has.
-      all: No capital knows everything. Other nodes may have newer moves. And the record does not say what the others want.
+      leader: The leader's new entries cannot reach Dogwood's node, and the program has no other source.
+      all: Moves reach a capital only through the Raft log, and a node that is cut off receives no new entries.
   - id: fails
-    ask: In the middle of the run the program crashes. What does this mean for its capital?
+    ask: Suppose that a capital's program crashes during a vote. What does that count as?
     options:
-      - {is: silent, says: "it makes no more moves, and nobody knows what it wants"}
-      - {is: stops, says: "it stops the plan, as with a veto"}
-      - {is: consents, says: it consents to everything}
+      - {is: silent, says: no answer}
+      - {is: stops, says: a veto}
+      - {is: consents, says: a consent}
     answer: silent
     points: 2
     why: A crash is a technical failure, not an answer. The run ends there, and the report says that the program failed.
@@ -32,24 +32,24 @@ questions:
       stops: A veto is a move, and the program has made none. A crash says nothing about what the capital wants.
       consents: A crash never counts as a consent, even where silence would. The run ends before that.
   - id: speed
-    ask: The program needs one second for each answer. How does this change the outcome?
+    ask: Suppose that your program takes a second for each answer instead of a millisecond. What changes in the simulated talks?
     options:
-      - {is: nothing, says: "not at all: its capital answers after the time in replies_in"}
-      - {is: late, says: its capital answers later than the others}
-      - {is: random, says: it depends on how busy the computer is}
+      - {is: nothing, says: Dogwood's moves come at the same times}
+      - {is: late, says: Dogwood's moves come later}
+      - {is: random, says: it varies from run to run}
     answer: nothing
     points: 4
-    why: The clock of the scenario stops while the program works. So only the answer matters, not how long it takes.
+    why: The simulated clock stops while the program works. Dogwood's delay is set by replies_in, in talks.yaml.
     feedback:
-      late: The clock of the scenario stops while the program works. The capital answers after the time in replies_in.
-      random: The same run could then have two outcomes. This cannot happen, because the clock of the scenario stops while the program works.
+      late: The simulated clock stops while the program works. Dogwood always answers after the time in replies_in.
+      random: A run must be repeatable on any computer, so the simulated clock stops while the program works.
 
 checks:
   - {id: answers, text: The program answers every line, points: 2}
   - {id: adopted, after: answers, text: "Its plan is adopted, and no version crosses one of its red lines", points: 4}
   - id: others
     after: adopted
-    text: It also works when the others have other policies
+    text: It also works when the others have different red lines
     points: 6
     runs:
       - set:
@@ -69,17 +69,18 @@ feedback:
     On {day} Dogwood proposed version {version}, with {terms}. Dogwood's own red lines forbid this. The first line that your
     program receives lists them (red_lines). Check them before you amend the plan.
   not-adopted: >-
-    The plan is {outcome}. {because} On {day} your program knew all vetoes. Did it change the terms that they name?
+    The plan is {outcome}. {because} Look at the run up to {day}. Does your program answer each veto by amending the terms that it
+    names?
   not-adopted-others: >-
-    The others now have other policies, and the plan is {outcome}. {because} Does your program already contain what the others want? It
-    must find this out. Each veto names the terms that the capital cannot accept.
+    The check gave the others different red lines, and the plan is {outcome}. {because} Your program must learn from each veto,
+    and may have to change the same term more than once.
   never-proposed: >-
     Nobody proposed the plan. Your program must make the first move: {"propose": "truce"}.
 
 hints:
-  - "In a view, each plan has vetoes, and each veto names terms. The capital cannot accept the present values of these terms."
-  - For each term, keep a list of the values that were vetoed. Then try a value that is not in the list.
-  - Before you amend the plan, check whether the new text crosses one of your own red lines. If so, try another value.
+  - In a view, each plan has a list of vetoes. The key citing names the terms whose values the capital cannot accept.
+  - For each term, remember the values that were vetoed. Then try one that was not.
+  - Before you amend the plan, test the new values against your own red lines. If they cross one, try another value.
 
 wrong:
   - {name: sees-all, answers: {sees: all}, feedback: sees=all}

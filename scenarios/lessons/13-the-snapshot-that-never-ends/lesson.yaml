@@ -1,10 +1,10 @@
-title: The snapshot that never ends
-teaches: "a known fault of hashicorp/raft, and the setting that avoids it"
+title: Catching up after a partition
+teaches: how does a leader repair a follower's log after compacting its own?
 minutes: 35
 courses: [systems]
 edit: loop.yaml
 moment: 4d
-change: trailing_logs, that is, how many old entries are kept after a snapshot
+change: trailing_logs, the number of entries that a node keeps when it compacts its log
 parts: [machines/trailing_logs, script]
 steps: [{do: say}, {do: crash, at: 3d}] # in these, the file of releases up to 0.4.0 differs; the checks play their own scripts
 
@@ -15,47 +15,43 @@ facts:
 
 questions:
   - id: tail
-    ask: >-
-      Paris was the leader and was cut off. Its log has entries that no majority stored. What should happen to these entries when Paris
-      can reach the new leader?
+    ask: According to the Raft paper, what should happen to Paris's entries 12 to 14 when the partition heals?
     options:
-      - {is: replaced, says: "the new leader's entries replace them"}
-      - {is: kept, says: "they stay, after the new leader's entries"}
-      - {is: voted, says: all nodes vote about them}
+      - {is: replaced, says: they are discarded in favour of Warsaw's}
+      - {is: kept, says: they are placed after Warsaw's}
+      - {is: voted, says: the nodes vote on which entries to keep}
     answer: replaced
     points: 2
-    why: No majority stored them, so they were never recorded. The capitals send their moves again.
+    why: Only two of the five voters stored them, so they were never committed. Where logs conflict, the leader's log wins.
     feedback:
       kept: An entry never changes its index. A follower deletes an entry that conflicts with the leader's, and all that follow it.
       voted: Nodes vote for a leader, never about entries. Where two logs conflict, the leader's log counts.
   - id: sends
-    ask: >-
-      The new leader has taken a snapshot, and has deleted all older entries except one. Paris lacks some of the deleted entries. What does
-      the leader send to Paris?
+    ask: On day 5 Paris rejects Warsaw's first AppendEntries. What does Warsaw send to repair Paris's log?
     options:
-      - {is: entries, says: the entries that Paris lacks}
-      - {is: snapshot, says: "the snapshot, which has the whole state"}
-      - {is: nothing, says: nothing; somebody must delete the data of Paris}
+      - {is: entries, says: its entries from index 12 on}
+      - {is: snapshot, says: its state as of index 13}
+      - {is: nothing, says: "nothing, because an operator must reset Paris first"}
     answer: snapshot
     points: 2
-    why: The leader no longer has these entries. The snapshot replaces all of them.
+    why: The logs differ from index 12 on, and Warsaw has compacted that entry. It can only send its snapshot.
     feedback:
-      entries: The leader has deleted them. Only one entry from before the snapshot is left.
-      nothing: A snapshot has the whole state. A node that lacks entries can start from it.
+      entries: Warsaw has compacted entry 12, so it can no longer send it.
+      nothing: Raft needs no operator here. A leader that has deleted the entries that a follower needs sends InstallSnapshot.
   - id: others
-    ask: "The leader sends snapshots to Paris all the time. Can the other capitals still get moves recorded?"
+    ask: Suppose that none of the seven nodes on Paris's side ever catches up. Can Warsaw commit new entries?
     options:
       - {is: "yes", says: they can}
       - {is: "no", says: they cannot}
     answer: "yes"
     points: 4
-    why: A majority still works, and the record is safe.
+    why: Observers do not count towards a majority. London, Warsaw and Rome are three of the five voters.
     feedback:
-      "no": London, Warsaw and Rome are three of the five nodes that vote, and three are enough.
+      "no": Only voters count towards a majority. London, Warsaw and Rome are three of the five.
 
 checks:
   - id: rest
-    text: All nodes catch up after the links work again
+    text: All running nodes catch up after the partition heals
     points: 6
     runs:
       - script:
@@ -84,21 +80,20 @@ checks:
 
 feedback:
   none-kept: >-
-    With trailing_logs: 0 the nodes catch up only by chance. They keep no old entry, so a node that lacks one entry gets the whole
-    state. Keep more entries, not fewer.
+    With trailing_logs: 0, whether the nodes catch up is a matter of chance. A follower that lacks a single compacted entry needs
+    a whole snapshot. Keep more entries, not fewer.
   loops: >-
-    On {day} the links work again, but Raft does not finish its work: {text}. There were {snapshots} snapshots. Paris installs a
-    snapshot, but keeps the wrong end of its log. The leader's next entry does not fit after it, so the leader sends the snapshot
-    again. If it still had the older entries, it could replace the wrong entries of Paris one by one.
+    On {day} the links work again, but Raft does not finish its work: {text}. There were {snapshots} snapshots. The follower
+    installs the leader's snapshot, but keeps its own conflicting entries after it. It therefore rejects the next entry, and gets
+    the snapshot again. Which entries would the leader need in order to repair the log without a snapshot?
   longer-loops: >-
-    Now the log of Paris has six wrong entries instead of three. On {day} Raft does not finish its work: {text}. There were
-    {snapshots} snapshots. {trailing} is enough for the short cut, but not for a longer one. How many entries can be written during a cut?
-    What does it cost to keep some thousands of them?
+    {trailing} is enough for the first check, but in this one both sides append more entries. On {day} Raft does not finish its
+    work: {text}. There were {snapshots} snapshots. How many entries could be appended during a real partition?
 
 hints:
-  - "Look at the logs at the end of the run: parley log loop.yaml. Which entry does Paris still have beside its snapshot, and which does the leader have at that index?"
-  - The new leader can repair the log of Paris if it still has all entries from the place where the two logs differ.
-  - "The library's own default is trailing_logs: 10240. What does such a number cost? What does a small number save?"
+  - Run parley log loop.yaml. Which entry does Paris still have after its snapshot? What does the leader have at that index?
+  - The leader needs no snapshot if its log still reaches back to the last entry on which both logs agree.
+  - "The library's default is trailing_logs: 10240. A large number only costs disk space."
 
 wrong:
   - {name: tail-kept, answers: {tail: kept}, feedback: tail=kept}

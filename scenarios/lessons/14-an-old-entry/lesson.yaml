@@ -1,5 +1,5 @@
-title: An old entry counts only with a new one
-teaches: an entry of an earlier Raft term is not committed by counting nodes
+title: Three of five nodes have stored it
+teaches: when is an entry of an earlier Raft term committed?
 minutes: 40
 courses: [systems]
 edit: term.yaml
@@ -18,55 +18,54 @@ facts:
 
 questions:
   - id: stored
-    ask: >-
-      On day 4 Paris, London and Warsaw have stored the consent, an entry of Raft term 2. Only Paris and Warsaw have stored an entry of
-      term 4. Is the consent recorded?
+    ask: Look at the logs at the end of day 4. Is the consent committed?
     options:
-      - {is: "yes", says: "three of five nodes have stored it"}
-      - {is: "no", says: "it can still be deleted"}
+      - {is: "yes", says: "three copies of five are enough"}
+      - {is: "no", says: "three copies are not enough here"}
     answer: "no"
     points: 4
-    why: The leader of term 4 counts only entries of term 4. Two of five nodes are not enough.
+    why: >-
+      A leader commits by counting copies only for entries of its own term. Only two of the five nodes have an entry of term 4.
     feedback:
       "yes": A leader counts only entries of its own Raft term. Here this is term 4, and only two nodes have such an entry.
   - id: wins
-    ask: On day 5 Paris and Warsaw are down. Moscow has never stored the consent. Can Moscow become the leader?
+    ask: On day 5 only London, Kyiv and Moscow are running. Can Moscow win an election?
     options:
-      - {is: "yes", says: it can}
-      - {is: "no", says: "London has more entries, and votes against it"}
+      - {is: "yes", says: London and Kyiv would both vote for it}
+      - {is: "no", says: London would refuse to vote for it}
     answer: "yes"
     points: 2
     why: The last entry of Moscow is of term 3. Those of London and Kyiv are of term 2. So both vote for Moscow.
     feedback:
       "no": First the Raft term of the last entry counts, and then the number of entries. Moscow's last entry is of term 3, London's of term 2.
   - id: london
-    ask: Moscow leads on day 5. What happens to the consent in London's log?
+    ask: On day 5 these three elect a leader. What then happens to entry 6 in London's log?
     options:
-      - {is: stays, says: it stays}
-      - {is: replaced, says: Moscow's entry replaces it}
+      - {is: stays, says: the leader copies it to the other nodes}
+      - {is: replaced, says: the leader overwrites it with another entry}
     answer: replaced
     points: 2
-    why: Every log must become the same as the leader's. Nobody had said that the consent was recorded.
+    why: Moscow wins, and its entry 6 is of term 3. London deletes its conflicting entry, which was never committed.
     feedback:
       stays: Moscow has an entry of another term at that index. A follower deletes an entry that conflicts with the leader's, and all that follow it.
 
 checks:
-  - {id: recorded, text: "Paris's consent is recorded on day 4, while Paris leads", points: 8}
-  - {id: few, after: recorded, text: One more node is enough, points: 4}
+  - {id: recorded, text: "Paris's consent is committed on day 4, while Paris leads", points: 8}
+  - {id: few, after: recorded, text: The entries of Paris reach as few nodes as possible, points: 4}
 
 feedback:
   other-steps: >-
     Your script does this: {step}. Change only the step of day 4 that says which nodes do not get the entries of Paris.
   not-recorded: >-
-    On day 4 Paris's consent was not recorded. For that, Paris must lead, and know of three nodes with an entry of its Raft term. After that it
-    depends on the next leader whether the consent survives. Here the next leader is {leader}, and the truce is {outcome}.
+    Paris got no confirmation on day 4 that its consent was committed. On day 5 {leader} was elected, and the truce is {outcome}.
+    How many nodes have told Paris that they have an entry of its current term?
   too-many: >-
-    Paris's consent is recorded, but now all running nodes get the entries of Paris. Three of five are enough: Paris, Warsaw and one more.
+    Paris's consent is committed, but your file lets Paris's entries reach every running node. Three of the five nodes are enough.
 
 hints:
-  - "Look at the logs: parley view term.yaml. How many nodes have an entry of Raft term 4 on day 4?"
-  - "Paris and Warsaw have an entry of term 4. Which nodes do not get the entries of Paris?"
-  - "Warsaw must still get the entries. Take London or Kyiv out of the list: to: [london]."
+  - Run parley log term.yaml --when 'day 4 23:00'. How many nodes have an entry of term 4?
+  - Entry 6 is committed as soon as a majority has an entry of term 4. How many more nodes need one?
+  - "Remove either London or Kyiv from the list in the marked line, for example to: [london]."
 
 wrong:
   - {name: three-are-enough, answers: {stored: "yes"}, feedback: stored=yes, note: 1}

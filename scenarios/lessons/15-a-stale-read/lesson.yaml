@@ -1,5 +1,5 @@
-title: A stale read
-teaches: "a node's copy of the record can be old, so check where you write"
+title: Read, then decide
+teaches: when is it safe to act on what a node tells you?
 minutes: 35
 courses: [systems]
 edit: copy.yaml
@@ -16,37 +16,38 @@ facts:
 
 questions:
   - id: copy
-    ask: How many pledges does Dogwood find in its own copy of the record on day 4?
+    ask: On day 4, how many pledges does Dogwood's node report?
     answer: "3"
     points: 2
-    why: The leader sends the record to each node, and this link is cut. So Dogwood still sees the pledges of day 1.
+    why: Only the leader sends entries, and its link to Dogwood is cut. Dogwood's node still has the three pledges of day 1.
     feedback:
-      "1": This is what the leader's record says. But the leader cannot reach Dogwood since day 2.
-      "*": Dogwood's node has received nothing since day 2. What was in the record then?
+      "1": That is the leader's count. But no entry has reached Dogwood's node since day 2.
+      "*": Dogwood's node has received no entry since day 2. How many pledges were there then?
   - id: does
     ask: What does Dogwood do on day 4?
     options:
       - {is: pledges, says: "it pledges troops"}
-      - {is: waits, says: "it waits, since its copy is old"}
-      - {is: nothing, says: "it does nothing, since only Alder has pledged"}
+      - {is: waits, says: "it waits until its link to Alder works"}
+      - {is: nothing, says: "it decides not to pledge"}
     answer: pledges
     points: 2
-    why: Its copy shows three pledges. Nothing in the copy says that it is old.
+    why: >-
+      Its node reports three pledges, and nothing in that answer shows that it is stale. Beech forwards the pledge to the leader.
     feedback:
-      waits: How could Dogwood know that its copy is old? If nobody made a move, the copy would look the same.
-      nothing: Dogwood does not know this. It reads its own copy, and this has three pledges.
+      waits: The policy looks only at the number of pledges, and another node can forward Dogwood's move to the leader.
+      nothing: Dogwood has not heard that two pledges were taken back. Its node still reports three.
   - id: fresh
-    ask: Dogwood wants to read what is true now. Who can answer this for certain?
+    ask: Dogwood could ask any node. Whose answer is certain to include every move that was committed before it asked?
     options:
-      - {is: own, says: its own node}
-      - {is: any, says: any node that it can reach}
-      - {is: leader, says: "the leader, after it has asked a majority whether it still leads"}
+      - {is: own, says: "its own node's, once that has applied its whole log"}
+      - {is: any, says: "any follower's, if it has just heard from the leader"}
+      - {is: leader, says: "the leader's, once it has heard from a majority"}
     answer: leader
     points: 4
     why: A leader that a majority has just confirmed has every recorded move. But the answer can be old again when Dogwood uses it.
     feedback:
       own: Its own copy can be old, and Dogwood cannot see this.
-      any: The copy of another node can be old too.
+      any: The leader can commit a move without this follower, so its copy can be old too.
 
 checks:
   - id: alone
@@ -83,21 +84,22 @@ feedback:
   other-steps: >-
     Your script does this: {step}. Change only what Dogwood does. The link stays cut, and the others do the same as before.
   stale: >-
-    Dogwood pledged, and its pledge still counts at the end. But of the others only Alder has a pledge. What Dogwood has read can be
-    old, or can change later. So let the record check the condition: a pledge can have an "if".
+    Dogwood's pledge counts at the end of the run, although Alder is the only other capital with a pledge. Whatever Dogwood reads
+    before it pledges can be stale, or can change later. Every pledge that it makes needs a condition in the log that requires
+    three others.
   two-others: >-
-    After day 6 the pledges of {pledged} count. So Dogwood's pledge counts, but only two others have pledged. The condition must count
-    the pledges of any capitals, and it counts Dogwood's own pledge too.
+    After day 6 the pledges of {pledged} count. So Dogwood takes part with only two others. It must require any three others.
+    Under "if", by_at_least includes Dogwood's own pledge.
   taken-back: >-
-    Three others had pledged, but on day 11 Beech took its pledge back, and Dogwood's pledge still counts. "when" only delays a move. A
-    condition under "if" is checked again after every move.
+    Three others had pledged, but on day 11 Beech took its pledge back, and Dogwood's pledge still counts. Only a condition under
+    "if" is checked again after every move. A policy or a "when" just decides when the pledge is sent.
   never: >-
     After day 6 the pledges of {pledged} count. So at least three others have pledged, but Dogwood's pledge does not count.
 
 hints:
-  - Run it, and compare day 3 with day 4. Why does Dogwood pledge?
-  - Dogwood cannot know whether its copy is old. But a move can have a condition, and this is checked in the record.
-  - "Take out Dogwood's policy. Add {at: 3d, pledge: force, by: dogwood, if: {pledged: {force: {by_at_least: N}}}}. N counts Dogwood too."
+  - Run the file, and compare day 3 with day 4. Why does Dogwood pledge?
+  - Any answer can be stale by the time Dogwood acts on it. Which kind of condition can the nodes check again later?
+  - "Leave only dogwood: on Dogwood's line, and add a step with if. For by_at_least, count three others plus Dogwood."
 
 wrong:
   - {name: sees-the-truth, answers: {copy: "1"}, feedback: copy=1, note: 1}

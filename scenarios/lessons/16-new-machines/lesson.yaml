@@ -1,5 +1,5 @@
 title: New nodes
-teaches: "change the members one at a time, since a majority must store each change"
+teaches: how do you replace the nodes of a running cluster?
 minutes: 35
 courses: [systems]
 edit: renew.yaml
@@ -16,57 +16,58 @@ facts:
 
 questions:
   - id: leads
-    ask: On day 3 all five nodes run again. Three of them are new. Is there a leader?
+    ask: At the end of day 3, all five nodes are running and all links work. Is there a leader?
     options:
-      - {is: "yes", says: five nodes run}
-      - {is: "no", says: only two of them can vote}
+      - {is: "yes", says: one of the five has been elected}
+      - {is: "no", says: no election has succeeded}
     answer: "no"
     points: 4
-    why: A new node has no vote until a leader has sent it the record. Kyiv and Moscow are two of five, and cannot elect a leader.
+    why: A new node cannot vote until a leader has sent it the log. Kyiv and Moscow are two of five, and cannot elect a leader.
     feedback:
-      "yes": The new nodes do not know how the old ones have voted. So they do not vote until a leader has sent them the record.
+      "yes": The new nodes cannot vote until a leader has sent them the log. How many votes are left to elect that leader?
   - id: votes
-    ask: Only Warsaw gets a new node. How many nodes have a vote while the leader sends Warsaw the record?
+    ask: Suppose that only Warsaw's node is replaced. How many voters does the cluster have while the new node catches up?
     answer: "4"
     points: 2
-    why: First the leader takes Warsaw's vote away. Then three of the other four are a majority.
+    why: The leader makes Warsaw a non-voter until it has caught up. Three of the remaining four voters are a majority.
     feedback:
-      "5": The new node has no vote until it has the record.
-      "*": Five nodes had a vote. The leader has taken one vote away.
+      "5": Warsaw's new node is not a voter until it has caught up.
+      "*": The question asks for all voters, not for a majority. Which of the five nodes cannot vote yet?
   - id: moves
-    ask: Kyiv's consent was recorded on day 1. Does anybody still have it on day 3?
+    ask: All three nodes are replaced as in the task. Is Kyiv's consent in any node's log at the end of day 3?
     options:
-      - {is: "yes", says: "Kyiv and Moscow have it"}
-      - {is: "no", says: "a majority has lost it, so it is gone"}
+      - {is: "yes", says: at least one node has it}
+      - {is: "no", says: it has been erased or overwritten everywhere}
     answer: "yes"
     points: 2
-    why: The two old nodes still have the whole record. But two of five cannot add a move to it.
+    why: Kyiv and Moscow still have the whole log, although two of five nodes cannot commit anything new.
     feedback:
-      "no": The nodes of Kyiv and Moscow were not replaced. They have the whole record.
+      "no": Kyiv and Moscow kept their disks, and no leader has overwritten their logs.
 
 checks:
   - {id: adopted, text: "All three nodes are new by day 6, and the truce is adopted", points: 6}
-  - {id: fails, after: adopted, text: "It also works if the disk of Kyiv's node fails meanwhile", points: 6}
+  - {id: fails, after: adopted, text: It also works if Kyiv loses its disk during a replacement, points: 6}
 
 feedback:
   other-steps: >-
     Your script does this: {step}. Change only when the nodes are replaced, with wipe and restart.
   not-new: >-
-    By day 6, 09:00, these nodes must be replaced and run: Paris, London and Warsaw. In your script this is not so for {who}.
+    The nodes of Paris, London and Warsaw must each be wiped and then restarted by day 6 at 09:00. Your script does not do that
+    for {who}.
   no-leader: >-
-    The truce is {outcome}. {because} Too many nodes were new at the same time. Those that had the record were not a majority, so they could
-    not admit the new ones.
+    The truce is {outcome}. {because} Too few voters were left. A new node becomes a voter only when a majority of the current
+    voters commits that change.
   no-reserve: >-
-    On {day}, while {who} had no record, the disk of Kyiv's node failed too. Then only two nodes of five had the record, and the truce is
-    {outcome}. Replace one node at a time, and start it before you replace the next one.
+    On {day} the check erased Kyiv's disk while the nodes of {who} were being replaced. Fewer than three nodes still had the log,
+    and the truce is {outcome}. Start each new node before you wipe the next one.
   two-at-once: >-
-    On {day} the nodes of {who} had no record at the same time. If the disk of Kyiv's node fails at that moment, only two nodes of five
-    have the record. Replace one node at a time, and start it before you replace the next one.
+    On {day} the nodes of {who} had empty disks at the same time. If Kyiv lost its disk at that moment, fewer than three nodes
+    would have the log. Start each new node before you wipe the next one.
 
 hints:
-  - How many nodes have the record on day 3? How many are needed to elect a leader?
-  - A node that has the record again can help to admit the next one.
-  - "Replace one node at a time: {at: 1d, wipe: paris}, {at: 2d, restart: paris}, then London, then Warsaw."
+  - How many nodes have the log on day 3? How many votes does a leader need?
+  - Once a new node has caught up, it votes, and can help to admit the next one.
+  - "Replace one node at a time: {at: day 2 09:00, wipe: paris}, {at: day 3 09:00, restart: paris}, then London, then Warsaw."
 
 wrong:
   - {name: five-run, answers: {leads: "yes"}, feedback: leads=yes, note: 1}

@@ -1,5 +1,5 @@
 title: Six parties bargain
-teaches: who drafts, and until when, decides whether a possible deal is found
+teaches: how do six parties find a deal when each knows only its own interests?
 minutes: 30
 courses: [negotiation]
 edit: valley.yaml
@@ -11,38 +11,38 @@ facts:
 
 questions:
   - id: six-days
-    ask: The parties take turns to draft, and have six days. Three texts exist that all six would accept. Do they agree?
+    ask: In the file as it is, the parties take turns to draft, and have six days. Do they agree?
     options:
-      - {is: "yes", says: "a deal exists, and the deadline makes them yield"}
-      - {is: "no", says: they do not find such a text in time}
+      - {is: "yes", says: all six accept one of the drafts}
+      - {is: "no", says: the deadline passes without a deal}
     answer: "no"
     points: 2
     why: A draft and its answers take more than a day. So the six see only a few of the 432 texts.
     feedback:
-      "yes": They do yield. But somebody must also write a text that all accept, and a draft with its answers takes more than a day.
+      "yes": Their demands do fall. But somebody must also draft one of the three texts, and six days allow only a few drafts.
   - id: drafter
-    ask: They get a month. Who is more likely to find a text that all accept?
+    ask: Suppose that the talks last a month. Whose drafts are more likely to lead to a deal?
     options:
-      - {is: parties, says: "the parties, since each knows its own points"}
-      - {is: mediator, says: "the mediator, although it knows nobody's points"}
-      - {is: same, says: "both are equally likely, since the same texts would pass"}
+      - {is: parties, says: "those of the parties, under offers"}
+      - {is: mediator, says: "those of the mediator, under one-text"}
+      - {is: same, says: it makes no difference}
     answer: mediator
     points: 4
-    why: A party drafts only texts that meet its own demand of the day. The mediator looks for what all six may accept, from the first day.
+    why: A party drafts only texts that meet its own current demand. The mediator looks for common ground from the first day.
     feedback:
       parties: A party uses its knowledge for itself. It drafts only texts that meet its own demand, and this demand begins high.
       same: The same texts would pass. But the procedure decides which texts are tried before the time is over.
   - id: late
-    ask: The deadline moves from one month to two. What does a party demand on day 20?
+    ask: Talks A have a deadline of 30 days, and talks B of 60 days. How high is a party's demand on day 20 of talks B?
     options:
-      - {is: more, says: more than before}
-      - {is: same, says: the same}
-      - {is: less, says: less than before}
+      - {is: more, says: higher than on day 20 of talks A}
+      - {is: same, says: the same as on day 20 of talks A}
+      - {is: less, says: lower than on day 20 of talks A}
     answer: more
     points: 2
-    why: Its demand falls from its best deal to its walk-away over the whole window. With a later deadline it falls more slowly.
+    why: A demand falls over the whole time until the deadline. With a later deadline, it falls more slowly.
     feedback:
-      "*": A party yields as the deadline comes nearer. On day 20, the deadline is now much further away.
+      "*": On day 20, talks A have used two thirds of their time, and talks B only one third. Where has the demand fallen further?
 
 checks:
   - id: agree
@@ -57,19 +57,18 @@ checks:
     say: too-short
 
 feedback:
-  too-late: >-
-    The parties were still bargaining after 30 days. They yield as the deadline comes nearer, so a later deadline also makes them yield later.
+  too-late: The parties were still bargaining after 30 days. The later the deadline is, the more slowly they lower their demands.
   own-offers: >-
-    On {day} the time was over. Each party drafted only texts that met its own demand, and the others objected. Who could draft without a
-    demand of its own?
+    The talks ended on {day} without a deal in time, and the mediator wrote no draft. A party drafts only texts that meet its own
+    demand. Who has no demand of its own, and how much time would it need?
   too-short: >-
-    On {day} the time was over, and the mediator had not found a text that all accept. It learns only from their objections. How many texts
-    can it try in this window?
+    The talks ended on {day}, and the mediator had not found a deal in time. It learns only from objections. How many drafts can
+    it try in your window?
 
 hints:
-  - Run the file, and read who changed what. How many texts were tried? Whom did each of them suit?
-  - "Change one thing at a time: first the window, then the procedure. Try each with several seeds."
-  - The mediator needs many rounds of objections. Give it all the time that there is before the rains.
+  - Run the file, and read who changed what. How many drafts were tried? Whom did each one suit?
+  - "Change one thing at a time: first the window, then the procedure. Try each with several values of --seed."
+  - The mediator needs many rounds of objections. Give it all 30 days.
 
 wrong:
   - {name: a-deal-exists, answers: {six-days: "yes"}, feedback: six-days=yes, note: 1}

@@ -1,5 +1,5 @@
 title: Who can win?
-teaches: a node votes only for a log that is at least as up to date as its own
+teaches: how do the nodes' logs decide an election?
 minutes: 25
 courses: [systems]
 edit: logs.yaml
@@ -14,19 +14,19 @@ facts:
 
 questions:
   - id: winner
-    ask: Paris, Kyiv and Moscow start again. Who becomes the leader?
+    ask: Paris, Kyiv and Moscow restart. Which node becomes the leader?
     options:
-      - {is: paris, says: it has the longest log}
-      - {is: moscow, says: its last entry has the highest term}
-      - {is: first, says: whoever asks first}
+      - {is: paris, says: always Paris}
+      - {is: moscow, says: always Moscow}
+      - {is: first, says: the node that times out first}
     answer: moscow
     points: 4
     why: With three nodes running, a candidate needs all three votes. Moscow's last entry is of term 3, so it votes for neither of the others.
     feedback:
       paris: The length counts only if the last entries are of the same term. Paris's is of term 2, and Moscow's of term 3.
-      first: To ask first is not enough. Would Moscow vote for a log that ends in term 2?
+      first: The first candidate still needs all three votes. Would Moscow vote for a log that ends in term 2?
   - id: able
-    ask: Suppose that all five nodes start again. How many of them could win an election?
+    ask: Suppose that all five nodes restart. How many of them have a chance of winning the first election?
     answer: "3"
     points: 4
     why: Moscow, Paris and London. London can get the votes of Warsaw and Kyiv. Warsaw can get only Kyiv's, and Kyiv only its own.
@@ -34,15 +34,17 @@ questions:
       "1": The winner need not have the most up-to-date log of all five. It needs two other nodes whose logs are not more up to date.
       "*": For each node, count the others whose logs are not more up to date than its own. It needs two.
   - id: lost
-    ask: Entry 4 is committed, but Kyiv lacks it. Can a node without this entry become the leader?
+    ask: >-
+      Suppose that you can choose which nodes restart, and which times out first. Can a node without entry 4 win the first
+      election?
     options:
-      - {is: "yes", says: "Kyiv can, if it asks first"}
-      - {is: "no", says: "no majority would vote for it"}
+      - {is: "yes", says: with the right choice}
+      - {is: "no", says: not with any choice}
     answer: "no"
     points: 2
-    why: Every majority has a node that has stored entry 4, and that node refuses Kyiv. So a leader has all committed entries.
+    why: Only Kyiv lacks entry 4, and every other node refuses to vote for it. This is how Raft protects a committed entry.
     feedback:
-      "yes": Kyiv needs two more votes. Is there a node whose log is not more up to date than Kyiv's?
+      "yes": Only Kyiv lacks entry 4. It needs two more votes, but every other log is more up to date than its own.
 
 checks:
   - id: london
@@ -58,15 +60,19 @@ checks:
 feedback:
   other-steps: >-
     Your script does this: {step}. Change only which nodes start on day 5 at 09:00.
-  moscow-wins: Moscow was elected. Its last entry is of term 3, so it never votes for London, and every other node would vote for it.
-  paris-wins: Paris was elected. Its log ends in the same term as London's and is longer, so it never votes for London. London must run, and Paris must not be able to beat it.
-  late-start: London was elected before {who} had started. Start all nodes in one step, so that any of them can ask first.
-  no-leader: London was not elected. It must run, and it needs the votes of two more nodes that run.
+  moscow-wins: >-
+    Moscow was elected. Its last entry is of term 3, so every other node can vote for it, and it refuses to vote for London.
+  paris-wins: >-
+    Paris was elected. Its log ends in the same term as London's and is longer, so any node that would vote for London would also
+    vote for Paris.
+  late-start: >-
+    London was elected before {who} had started. Restart your nodes in a single step, so that any of them can time out first.
+  no-leader: London was not elected. Its node must be running, together with two others that would vote for it.
 
 hints:
-  - "Tick “Stop at each Raft vote and commit”, and go through the election of day 5. Who refuses whom, and why?"
-  - Which nodes would vote for London? Which could beat it, if they ran?
-  - "London needs two nodes whose logs are not more up to date: restart: [london, warsaw, kyiv]."
+  - A node refuses its vote if its own log is more up to date. Compare the terms of the last entries. If they are equal, compare the lengths.
+  - Which nodes would vote for London? Which could beat it if they were running?
+  - "London needs the two nodes whose logs are behind its own: restart: [london, warsaw, kyiv]."
 
 wrong:
   - {name: longest-wins, answers: {winner: paris}, feedback: winner=paris, note: 1}

@@ -1,5 +1,5 @@
 title: The old leader's tail
-teaches: what is not committed survives or vanishes with the next leader
+teaches: what happens to uncommitted entries when their leader crashes?
 minutes: 25
 courses: [systems]
 edit: tail.yaml
@@ -15,11 +15,11 @@ facts:
 
 questions:
   - id: tail
-    ask: On day 7 Paris comes back. The new leader has other entries at the indexes 6 to 8. What happens to Paris's tail?
+    ask: What does Raft do with Paris's tail when Paris restarts on day 7?
     options:
-      - {is: replaced, says: the leader's entries replace it}
-      - {is: moved, says: Paris moves it behind the leader's entries}
-      - {is: adopted, says: "the leader takes it over, since it is older"}
+      - {is: replaced, says: the leader's entries overwrite it}
+      - {is: moved, says: "it moves to the end of the log, after the leader's entries"}
+      - {is: adopted, says: the leader copies it in place of its own entries}
     answer: replaced
     points: 4
     why: A follower deletes the first entry that conflicts with the leader's, and all that follow. Paris then sends its consent again as a new entry, too late.
@@ -27,7 +27,7 @@ questions:
       moved: An entry never changes its index. Only the leader adds entries to the log.
       adopted: Entries flow only from the leader to the followers. A leader never overwrites or deletes entries in its own log.
   - id: kept
-    ask: How many of its eight entries does Paris keep?
+    ask: Paris restarts with eight entries. How many of them stay in place while it catches up?
     answer: "5"
     points: 2
     why: Both logs have an entry of term 2 at index 5. So they are the same up to there, and only what follows is replaced.
@@ -36,19 +36,21 @@ questions:
       "8": At the indexes 6 to 8 the leader has entries of another term. Paris cannot keep its own there.
       "*": Find the last index at which both logs have an entry of the same term.
   - id: doomed
-    ask: Is a tail that only two of five nodes have stored always lost when its leader crashes?
+    ask: Suppose that only Paris crashes on day 3. Do the logs at that moment determine what becomes of the tail?
     options:
-      - {is: "yes", says: it was not committed}
-      - {is: "no", says: it depends on who leads next}
+      - {is: "yes", says: every run ends the same way for the tail}
+      - {is: "no", says: "it is committed in some runs, and lost in others"}
     answer: "no"
     points: 4
-    why: If the next leader has the tail, it sends it to the others. The tail is committed with the first entry of the new term.
+    why: Any of the four can win. London would commit the tail with the first entry of its term. The others would overwrite it.
     feedback:
-      "yes": Not committed means that it can be lost, not that it must. What if London were elected?
+      "yes": >-
+        London can win, and then commits the tail. But the other three are a majority, and can elect a leader without London's
+        vote.
 
 checks:
   - id: survives
-    text: The consent that adopts the truce is committed by day 4, in every run
+    text: Paris's consent is committed by day 4 in every run
     points: 10
     seeds: 8
     expect: [{plan: truce, outcome: adopted, at: 3d12h}]
@@ -66,10 +68,11 @@ feedback:
   other-steps: >-
     Your script does this: {step}. Change only which nodes crash on day 3 at 09:00.
   other-leader: >-
-    A node without the tail was elected. Three nodes without the tail are a majority by themselves, so they do not
-    need London's vote. They can also elect one between two crashes, unless these are one step.
-  paris-leads: Paris still leads, and its entries still cannot reach a majority. So they stay uncommitted while its links lose them.
-  no-majority: Your crash leaves fewer than three nodes running. They can elect no leader, so they cannot commit the tail.
+    The tail was not committed by day 4. While Warsaw, Kyiv and Moscow are all running, they can elect a leader that lacks the
+    tail. Make every candidate depend on London's vote. List all crashes in one step, so that no election can happen between them.
+  paris-leads: >-
+    Paris is still the leader after your change. Its entries cannot reach Warsaw, Kyiv or Moscow, so it cannot commit the tail.
+  no-majority: No node leads after the crashes of day 3, so nobody can commit the tail. An election needs three running nodes.
 
 hints:
   - Only a leader that has the tail can save it. Which node has it, apart from Paris?

@@ -5,7 +5,7 @@ import sys
 
 
 def decide(me, view):
-    """Returns the moves of this capital, as a list. me is the greeting, view the record that its node has."""
+    """Returns the moves of this capital, as a list. me is the greeting, and view describes the talks."""
     if not any(plan["id"] == "truce" for plan in view["plans"]):
         return [{"propose": "truce"}]
     # plan["vetoes"] names the terms that others cannot accept. Change these terms, but never cross your own red lines.

@@ -1,6 +1,6 @@
 format: 2
 scenario: talks
-title: Dogwood writes a plan, and does not know what the others want
+title: Dogwood drafts a truce
 about: |
   Your program plays Dogwood. It may amend the plan. The other three veto what they cannot accept, after they have seen it.
 start: 2025-03-03T09:00:00Z
@@ -10,10 +10,10 @@ capitals:
   dogwood:
     role: mediator
     policy:
-      replies_in: 6h # in scenario time; the program's own speed does not matter
+      replies_in: 6h # Dogwood takes six hours to reply
       program: [python3, capital.py]
       red_lines: [{watch: none}, {prisoners: none}] # it must never propose these values
-  # The policies of the others. The check replaces them, so do not change these lines.
+  # A policy decides how a capital answers. The check replaces these three, so do not change them.
   amber: {role: belligerent, policy: {replies_in: 6h..20h, red_lines: [{border: open}]}}
   birch: {role: belligerent, policy: {replies_in: 6h..20h, red_lines: [{watch: foreign}]}}
   cedar: {role: guarantor, policy: {replies_in: 6h..20h, red_lines: [{length: 30d}]}}

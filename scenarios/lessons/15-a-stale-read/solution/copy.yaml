@@ -1,8 +1,8 @@
 format: 2
 scenario: copy
-title: Dogwood reads its own copy of the record
+title: Read, then decide
 about: |
-  Dogwood promises troops if three others do. It looks into the copy of the record that its own node has.
+  Dogwood wants to pledge troops if three others do. It asks its own node how many have pledged.
 start: 2025-03-03T09:00:00Z
 horizon: 10d
 
@@ -17,7 +17,7 @@ terms:
   force: {flag: true, title: Troops for a force}
 
 script:
-  - {at: 6h, pledge: force, by: [alder, beech, cedar]}
-  - {at: 1d, cut: [alder, dogwood]} # the others can still reach both
-  - {at: 2d, unpledge: force, by: [beech, cedar]}
-  - {at: 3d, pledge: force, by: dogwood, if: {pledged: {force: {by_at_least: 4}}}} # three others, and Dogwood
+  - {at: day 1 15:00, pledge: force, by: [alder, beech, cedar]}
+  - {at: day 2 09:00, cut: [alder, dogwood]} # the others can still reach both
+  - {at: day 3 09:00, unpledge: force, by: [beech, cedar]}
+  - {at: day 4 09:00, pledge: force, by: dogwood, if: {pledged: {force: {by_at_least: 4}}}} # three others, and Dogwood

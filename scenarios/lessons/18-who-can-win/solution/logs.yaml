@@ -6,26 +6,26 @@ about: |
 start: 2025-03-03T09:00:00Z
 horizon: 6d
 
-# Paris is the first, so its node is the leader
+# The first capital in the list starts as the leader.
 capitals: [paris, london, warsaw, kyiv, moscow]
 
-machines: # how long the nodes get after a step, before the next one follows
+machines: # Raft gets this long after each step, unless the step has "settle: false"
   settle_within: 5s
 
 script:
-  # Only Moscow will reach a majority on day 3, and nobody will get its entries. (only: entries lets votes and heartbeats through.)
-  - {at: 1d, cut: [warsaw, kyiv]}
-  - {at: 1d, cut: {from: moscow, to: [warsaw, kyiv]}, only: entries}
+  # Days 2 to 4 produce the logs in the task. "only: entries" drops entries, but lets votes and heartbeats through.
+  - {at: day 2 09:00, cut: [warsaw, kyiv]}
+  - {at: day 2 09:00, cut: {from: moscow, to: [warsaw, kyiv]}, only: entries}
   # Raft term 2: Paris leads. Fewer and fewer nodes get its entries. It sends its second statement several times.
-  - {at: 1d, cut: {from: paris, to: kyiv}, only: entries, settle: false}
-  - {at: 1d, say: One, by: paris}
-  - {at: 1d, cut: {from: paris, to: [warsaw, moscow]}, only: entries, settle: false}
-  - {at: 1d, say: Two, by: paris}
-  - {at: 1d, cut: {from: paris, to: london}, only: entries}
+  - {at: day 2 09:00, cut: {from: paris, to: kyiv}, only: entries, settle: false}
+  - {at: day 2 09:00, say: One, by: paris}
+  - {at: day 2 09:00, cut: {from: paris, to: [warsaw, moscow]}, only: entries, settle: false}
+  - {at: day 2 09:00, say: Two, by: paris}
+  - {at: day 2 09:00, cut: {from: paris, to: london}, only: entries}
   # Term 3: Paris and London crash. Moscow leads.
-  - {at: 2d, crash: [paris, london]}
+  - {at: day 3 09:00, crash: [paris, london]}
   # Day 4: all nodes are down, and all links work.
-  - {at: 3d, crash: [warsaw, kyiv, moscow], settle: false}
-  - {at: 3d, heal: everything}
-  # Day 5: which nodes start again?
-  - {at: 4d, restart: [london, warsaw, kyiv]} # change this
+  - {at: day 4 09:00, crash: [warsaw, kyiv, moscow], settle: false}
+  - {at: day 4 09:00, heal: everything}
+  # Day 5: the nodes in this list restart.
+  - {at: day 5 09:00, restart: [london, warsaw, kyiv]} # change this

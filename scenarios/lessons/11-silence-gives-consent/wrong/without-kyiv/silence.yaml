@@ -1,8 +1,8 @@
 format: 2
 scenario: silence
-title: Nobody objected, as far as the record shows
+title: Silence gives consent
 about: |
-  If nobody objects within three days, all have consented. But the links of one capital are cut.
+  Five capitals have three days to veto a plan. During that time, Kyiv's links fail.
 start: 2025-03-03T09:00:00Z
 horizon: 20d
 
@@ -11,7 +11,7 @@ capitals:
   paris:  {role: mediator}
   warsaw: {role: mediator}
   ankara: {role: mediator}
-  # This policy decides what Kyiv does. The check replaces it, so do not change this line.
+  # Kyiv vetoes a shared harbour (its red line), 20 to 24 hours after it is asked. Do not change this line.
   kyiv:   {role: belligerent, policy: {replies_in: 20h..24h, red_lines: [{harbour: shared}]}}
 
 terms:
@@ -23,6 +23,6 @@ plans:
   harbour: {title: A harbour for all, terms: {harbour: shared}}
 
 script:
-  - {at: 12h, propose: harbour, by: london}
-  - {at: 1d, isolate: kyiv}
-  - {at: 5d, heal: kyiv}
+  - {at: day 1 21:00, propose: harbour, by: london}
+  - {at: day 2 09:00, isolate: kyiv}
+  - {at: day 6 09:00, heal: kyiv}

@@ -1,9 +1,9 @@
 format: 2
 scenario: loop
-title: A leader sends the same snapshot again and again
+title: Catching up after a partition
 about: |
-  Paris is the leader. It is cut off with a few others, and writes entries that no majority stores. The rest go on, and
-  shorten their logs. Then the links work again.
+  A partition splits ten nodes into two groups. Both append entries, and the nodes
+  compact their logs. Then the partition heals.
 start: 2025-03-03T09:00:00Z
 horizon: 10d
 
@@ -13,7 +13,7 @@ capitals:
   london:
   warsaw:
   rome:
-  bern:   {role: observer} # five more receive the record, but do not vote
+  bern:   {role: observer} # observers receive the log, but do not vote
   oslo:   {role: observer}
   accra:  {role: observer}
   doha:   {role: observer}
@@ -22,22 +22,22 @@ capitals:
 groups:
   cut-off: [paris, madrid, bern, oslo, accra, doha, lima]
 
-machines: # each node takes a snapshot after every two entries, and then shortens its log
-  trailing_logs: 1 # how many old entries are kept
+machines: # the Raft settings: a node compacts its log after every two applied entries
+  trailing_logs: 1 # change this
   snapshot_threshold: 2
   snapshot_interval: 20ms
   settle_within: 3s
 
 script:
-  - {at: 1h, say: Good morning, by: [everyone, bern, oslo]}
-  # The group of Paris writes entries that no majority stores.
-  - {at: 1d, partition: [cut-off, [london, warsaw, rome]], settle: false}
-  - {at: 1d, say: We go on, by: bern, settle: false}
-  - {at: 1d, say: So do we, by: oslo, settle: false}
-  - {at: 1d, say: All of us, by: accra}
-  # The others elect a leader, make two moves, and shorten their logs.
-  - {at: 2d, say: Where is Paris, by: london}
-  - {at: 2d1h, say: Nobody knows, by: warsaw}
-  # The three speakers crash, so they do not send their moves again.
-  - {at: 3d, crash: [bern, oslo, accra]}
-  - {at: 4d, heal: everything}
+  - {at: day 1 10:00, say: Good morning, by: [everyone, bern, oslo]}
+  # "say" makes a statement, to be stored in the log. "settle: false" starts the next step without waiting for Raft.
+  - {at: day 2 09:00, partition: [cut-off, [london, warsaw, rome]], settle: false}
+  - {at: day 2 09:00, say: We go on, by: bern, settle: false}
+  - {at: day 2 09:00, say: So do we, by: oslo, settle: false}
+  - {at: day 2 09:00, say: All of us, by: accra}
+  # Two statements on the other side of the partition.
+  - {at: day 3 09:00, say: Where is Paris, by: london}
+  - {at: day 3 10:00, say: Nobody knows, by: warsaw}
+  # These observers crash, so they do not retry their statements.
+  - {at: day 4 09:00, crash: [bern, oslo, accra]}
+  - {at: day 5 09:00, heal: everything}

@@ -16,13 +16,13 @@ procedure: {name: parties, members: [kyiv, moscow], rule: {unanimous: true}, win
 plans:
   truce: {title: A truce in the air, terms: {truce.air: true}}
 
-machines: # how long the nodes get after a step, before the next one follows
+machines: # Raft gets this long after each step, unless the step has "settle: false"
   settle_within: 10s
 
 script:
-  - {at: 6h, propose: truce, by: london}
-  - {at: 12h, consent: truce, by: kyiv}
-  # wipe takes the old node away, and restart switches the new one on.
-  - {at: 3d, wipe: [paris, london, warsaw]}
-  - {at: 3d1h, restart: [paris, london, warsaw]}
-  - {at: 6d, consent: truce, by: moscow}
+  - {at: day 1 15:00, propose: truce, by: london}
+  - {at: day 1 21:00, consent: truce, by: kyiv}
+  # Change the wipe and restart steps.
+  - {at: day 4 09:00, wipe: [paris, london, warsaw]}
+  - {at: day 4 10:00, restart: [paris, london, warsaw]}
+  - {at: day 7 09:00, consent: truce, by: moscow}

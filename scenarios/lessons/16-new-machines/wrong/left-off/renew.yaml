@@ -16,16 +16,16 @@ procedure: {name: parties, members: [kyiv, moscow], rule: {unanimous: true}, win
 plans:
   truce: {title: A truce in the air, terms: {truce.air: true}}
 
-machines: # how long the nodes get after a step, before the next one follows
+machines: # Raft gets this long after each step, unless the step has "settle: false"
   settle_within: 10s
 
 script:
-  - {at: 6h, propose: truce, by: london}
-  - {at: 12h, consent: truce, by: kyiv}
-  # wipe takes the old node away, and restart switches the new one on.
-  - {at: 1d, wipe: paris}
-  - {at: 2d, restart: paris}
-  - {at: 2d12h, wipe: london}
-  - {at: 3d, restart: london}
-  - {at: 3d12h, wipe: warsaw}
-  - {at: 6d, consent: truce, by: moscow}
+  - {at: day 1 15:00, propose: truce, by: london}
+  - {at: day 1 21:00, consent: truce, by: kyiv}
+  # Change the wipe and restart steps.
+  - {at: day 2 09:00, wipe: paris}
+  - {at: day 3 09:00, restart: paris}
+  - {at: day 3 21:00, wipe: london}
+  - {at: day 4 09:00, restart: london}
+  - {at: day 4 21:00, wipe: warsaw}
+  - {at: day 7 09:00, consent: truce, by: moscow}

@@ -3,7 +3,7 @@ scenario: valley
 title: Six parties look for a ceasefire
 about: |
   Six parties must all sign a ceasefire. The script has only the first text: the capitals bargain by themselves. The parties
-  and their points are invented.
+  and their scores are invented.
 start: 2025-06-02T09:00:00Z
 horizon: 60d
 
@@ -67,7 +67,7 @@ capitals:
       road: {closed: 0, aid: 25, open: 15}
     walk_away: 65
     policy: *bargains
-  mediator: # it has no vote, and knows nobody's points
+  mediator: # it has no vote, and knows nobody's scores
     role: mediator
     policy: *bargains
 
@@ -98,7 +98,7 @@ plans:
     terms: {line: border, monitors: none, prisoners: later, guns: 0, road: closed}
 
 script:
-  - {at: 0h, propose: ceasefire, by: government}
+  - {at: day 1 09:00, propose: ceasefire, by: government}
 
 expect:
   - {plan: ceasefire, outcome: adopted, within: 30d}

@@ -2,11 +2,11 @@ format: 2
 scenario: tail
 title: The old leader's tail
 about: |
-  Paris consents to a truce, and only London gets the entry. Then Paris crashes. When it comes back, another node leads.
+  Paris consents to a truce, and only London gets the entry. Then some nodes crash.
 start: 2025-03-03T09:00:00Z
 horizon: 8d
 
-# Paris is the first, so its node is the leader
+# The first capital in the list starts as the leader.
 capitals: [paris, london, warsaw, kyiv, moscow]
 
 terms:
@@ -17,18 +17,18 @@ procedure: {name: parties, members: [paris, moscow], rule: {unanimous: true}, wi
 plans:
   truce: {title: A truce in the air, terms: {truce.air: true}}
 
-machines: # how long the nodes get after a step, before the next one follows
+machines: # Raft gets this long after each step, unless the step has "settle: false"
   settle_within: 10s
 
 script:
-  - {at: 6h, propose: truce, by: london}
-  - {at: 12h, consent: truce, by: moscow}
+  - {at: day 1 15:00, propose: truce, by: london}
+  - {at: day 1 21:00, consent: truce, by: moscow}
   # Raft term 2: Paris leads, and consents. Only London gets the entry. (only: entries lets votes and heartbeats through.)
-  - {at: 1d, cut: {from: paris, to: [warsaw, kyiv, moscow]}, only: entries, settle: false}
-  - {at: 1d, consent: truce, by: paris}
-  # Day 3: which nodes crash? The others elect a leader.
-  - {at: 2d, crash: [paris]} # change this
-  - {at: 3d, say: We go on, by: kyiv}
-  # Day 7: the vote on the truce is over, and Paris comes back.
-  - {at: 6d, heal: everything, settle: false}
-  - {at: 6d, restart: paris}
+  - {at: day 2 09:00, cut: {from: paris, to: [warsaw, kyiv, moscow]}, only: entries, settle: false}
+  - {at: day 2 09:00, consent: truce, by: paris}
+  # Day 3: the nodes in this list crash.
+  - {at: day 3 09:00, crash: [paris]} # change this
+  - {at: day 4 09:00, say: We go on, by: kyiv}
+  # Day 7: all links work again, and Paris restarts.
+  - {at: day 7 09:00, heal: everything, settle: false}
+  - {at: day 7 09:00, restart: paris}
