@@ -32,9 +32,9 @@ func TestMarksFollowTheRun(t *testing.T) {
 	const (
 		next    = "\n  - "
 		sides   = "[[washington, paris, warsaw], [london, kyiv]]"
-		cut     = "{at: 3d, cut: {from: paris, to: [london]}, only: entries, settle: false}"
-		back    = "{at: 3d, restart: [paris, london]}"
-		consent = "{at: 1d, consent: truce, by: paris}"
+		cut     = "{at: day 4 09:00, cut: {from: paris, to: [london]}, only: entries, settle: false}"
+		back    = "{at: day 4 09:00, restart: [paris, london]}"
+		consent = "{at: day 2 09:00, consent: truce, by: paris}"
 	)
 	for _, c := range []struct {
 		exercise, name, want string // want is the id of the feedback; "" for a pass
@@ -54,10 +54,10 @@ func TestMarksFollowTheRun(t *testing.T) {
 		{"14", "a cut to a node that is down", "too-many", []string{"to: [london]", "to: [moscow]"}},
 		{"14", "a cut after the entries", "too-many", []string{next + cut, "", back, back + next + cut}},
 		{"14", "a cut with its end", "", []string{"to: [london]}", "to: [london]}, for: 1d"}},
-		{"16", "a length", "", []string{"wipe: paris}" + next + "{at: 2d, restart: paris}", "wipe: paris, for: 6h}"}},
-		{"18", "two lines", "", []string{"[london, warsaw, kyiv]}", "london}" + next + "{at: 4d, restart: [kyiv, warsaw]}"}},
-		{"19", "a length", "", []string{"[paris, warsaw]}", "warsaw}" + next + "{at: 2d, crash: paris, for: 4d}",
-			next + "{at: 6d, restart: paris}", ""}},
+		{"16", "a length", "", []string{"wipe: paris}" + next + "{at: day 3 09:00, restart: paris}", "wipe: paris, for: 6h}"}},
+		{"18", "two lines", "", []string{"[london, warsaw, kyiv]}", "london}" + next + "{at: day 5 09:00, restart: [kyiv, warsaw]}"}},
+		{"19", "a length", "", []string{"[paris, warsaw]}", "warsaw}" + next + "{at: day 3 09:00, crash: paris, for: 4d}",
+			next + "{at: day 7 09:00, restart: paris}", ""}},
 		{"19", "all come back", "other-steps", []string{"restart: paris", "restart: everything"}},
 		{"19", "the consent before the cut", "other-steps", []string{next + consent, "", "script:", "script:" + next + consent}},
 		{"19", "time to react", "other-steps", []string{"entries, settle: false", "entries"}},
