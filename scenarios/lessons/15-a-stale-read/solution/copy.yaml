@@ -20,4 +20,4 @@ script:
   - {at: day 1 15:00, pledge: force, by: [alder, beech, cedar]}
   - {at: day 2 09:00, cut: [alder, dogwood]} # the others can still reach both
   - {at: day 3 09:00, unpledge: force, by: [beech, cedar]}
-  - {at: day 4 09:00, pledge: force, by: dogwood, if: {pledged: {force: {by_at_least: 4}}}} # three others, and Dogwood
+  - {at: day 4 09:00, pledge: force, by: dogwood, if: {pledged: force, by_at_least: 4}} # three others, and Dogwood
