@@ -297,7 +297,8 @@ func (f *Folder) WriteSolution() (dir string, err error) {
 	if err != nil {
 		return "", err
 	}
-	f.State.SolutionUsed = true
+	written, _ := readBounded(filepath.Join(f.Dir, lessons.AnswersFile), scenarios.MaxSize) // no file, no answers
+	f.State.RecordSolution(f.Lesson, readableAnswers(f.Lesson, written))
 	if err := f.Save(); err != nil {
 		return "", &InputError{err}
 	}

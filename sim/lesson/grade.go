@@ -121,6 +121,8 @@ type Options struct {
 	Seeds  int               // how many seeds the checks can use; 0: as many as each check names, or DefaultSeeds
 	First  map[string]string // the student's first answers, by the question's id; nil: none yet
 	Folder string            // where the files are, for messages and programs
+
+	skipsMistyped bool // a mistyped answer gets no points, instead of being an error
 }
 
 // DefaultSeeds is the number of seeds if Options.Seeds is 0.
@@ -139,12 +141,9 @@ func inputf(format string, args ...any) error { return &InputError{fmt.Errorf(fo
 // gradeAsWritten is like [GradeFiles], but reads each file under its own format.
 func gradeAsWritten(ctx context.Context, l *lessons.Lesson, files map[string][]byte, player Player, o Options) (*Grade, error) {
 	name := filepath.Join(o.Folder, lessons.AnswersFile)
-	answers, err := readAnswers(l, name, files[lessons.AnswersFile])
+	answers, err := answersIn(l, name, files[lessons.AnswersFile], o.skipsMistyped)
 	if err != nil {
-		return nil, &InputError{err}
-	}
-	if answers, err = NormalizeAnswers(l, answers); err != nil {
-		return nil, inputf("%s: %w", name, err)
+		return nil, err
 	}
 	s := &submission{ctx: ctx, lesson: l, files: files, folder: o.Folder, player: player, seeds: o.Seeds, played: map[string]*run{}}
 	if s.given, err = scenarios.Parse(l.Edit, l.Files[l.Edit]); err != nil {
@@ -158,9 +157,9 @@ func gradeAsWritten(ctx context.Context, l *lessons.Lesson, files map[string][]b
 	}
 	g := &Grade{Lesson: l, Of: l.Points(), submission: s, texts: map[string]string{}}
 	for _, q := range l.Questions {
-		if q.IsText() {
-			g.texts[q.ID] = answers[q.ID]
-		} else if answers[q.ID] == "" {
+		if answer, isReadable := answers[q.ID]; q.IsText() {
+			g.texts[q.ID] = answer
+		} else if isReadable && answer == "" {
 			g.Unanswered = append(g.Unanswered, q.ID)
 		}
 	}
@@ -292,6 +291,8 @@ func GradePredictions(l *lessons.Lesson, answers, firstAnswers map[string]string
 		switch before, answered := firstAnswers[q.ID]; {
 		case q.IsText():
 			r.FreeText, r.Held, r.Of = true, true, 0
+		case given == "":
+			r.FeedbackID, r.Feedback = q.ID+"=", "This question has no answer that Parley can read."
 		case !r.Held:
 			r.FeedbackID, r.Feedback = q.ID+"="+given, cmp.Or(q.Feedback[given], q.Feedback["*"], "This is not the right answer.")
 		case answered && before != q.Answer:

@@ -302,7 +302,7 @@ func (k *marker) originalOf(copied *lessons.Lesson) (l *lessons.Lesson, version 
 
 // play grades the files of a piece of work.
 func (k *marker) play(p *piece, files map[string][]byte, b *budget) (g *Grade, err error) {
-	l, o := p.folder.Lesson, Options{First: p.folder.State.FirstAnswers}
+	l, o := p.folder.Lesson, Options{First: p.folder.State.Predictions()}
 	if b == nil {
 		o.Folder = p.folder.Dir
 	} else if s, mistake := scenarios.Parse(l.Edit, files[l.Edit]); k.Programs && (len(files) > 2 || mistake == nil && len(sim.Programs(s)) > 0) {
@@ -314,7 +314,7 @@ func (k *marker) play(p *piece, files map[string][]byte, b *budget) (g *Grade, e
 			return nil, &InputError{err}
 		}
 	}
-	return GradeFiles(k.ctx, l, files, k.Player(l), o)
+	return gradeHandedIn(k.ctx, l, files, k.Player(l), o)
 }
 
 // Status returns the exit status of a report on a class.

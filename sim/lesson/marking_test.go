@@ -126,6 +126,9 @@ func table(all []lesson.Summary) (rows []string) {
 		remarks = sections[1].Blocks
 	}
 	for _, row := range sections[0].Blocks[0].(chart.Table).Rows {
+		if row[0] == "maximum" {
+			continue
+		}
 		for _, block := range remarks {
 			remark, _ := block.(chart.Para)
 			if about, words, _ := strings.Cut(remark.Text, ": "); strings.HasPrefix(about+",", row[0]+",") {

@@ -45,7 +45,7 @@ func (k *marker) orPassed(present Summary, p *piece, b *budget) Summary {
 		}
 		g, err := k.play(p, files, b)
 		if passed := Summarize(f, g, err); passed.beats(&present) {
-			if present.Texts != nil { // she may have written these after the pass
+			if present.Texts != nil && present.Error == "" { // she may have written these after the pass
 				passed.Texts = present.Texts
 			}
 			passed.Notes = append(passed.Notes, "graded by the files that last passed")

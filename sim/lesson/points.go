@@ -12,7 +12,7 @@ import (
 
 // The table of points, and the remarks below it.
 
-const legend = "✓ passed   ✗ not passed   … question unanswered   – no work\n? not graded   S solution used"
+const legend = "✓ passed   ✗ not passed   … question unanswered   – no work\n? not graded, or only in part   S solution used"
 
 // bestWork returns the work that counts, by student and exercise.
 func bestWork(all []Summary) map[string]map[string]Summary {
@@ -57,7 +57,24 @@ func pointTables(best map[string]map[string]Summary, exercises []string) []chart
 		row = append(row, fmt.Sprint(totalOf(best[student])))
 		rows = append(rows, row[:len(head)])
 	}
+	if len(exercises) > 0 {
+		rows = append(rows, maximumRow(best, exercises)[:len(head)])
+	}
 	return append(inBlocks(rows), chart.Para{Text: legend, Look: chart.Faint})
+}
+
+// maximumRow has the most points that each exercise gives, and their sum.
+func maximumRow(best map[string]map[string]Summary, exercises []string) []string {
+	row, total := []string{"maximum"}, 0
+	for _, n := range exercises {
+		most := 0
+		for _, work := range best {
+			most = max(most, work[n].Of)
+		}
+		row = append(row, fmt.Sprint(most))
+		total += most
+	}
+	return append(row, fmt.Sprint(total))
 }
 
 // inBlocks splits a head and its rows into tables that fit a terminal. Each repeats the first column.
@@ -95,6 +112,8 @@ func (g *Summary) cell() string {
 	switch {
 	case g.absent || g.Lesson == 0 && g.ID == "":
 		return "–"
+	case g.isGradedInPart():
+		mark = "?"
 	case g.Error != "":
 		return "?"
 	case len(g.Unanswered) > 0:

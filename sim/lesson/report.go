@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/scenarios/lessons"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -26,7 +27,7 @@ func Text(g *Grade, o text.Options) string {
 			p.Blank()
 			p.Para(text.Bold, "", "", headings[r.Kind])
 		}
-		r.write(p)
+		r.write(p, g.Lesson)
 	}
 	p.Blank()
 	if g.Passed {
@@ -59,19 +60,17 @@ func (g *Grade) commandsToBeginAgain() string {
 }
 
 // write writes a line with the points, and the feedback below it.
-func (r *Result) write(p *text.Page) {
+func (r *Result) write(p *text.Page, l *lessons.Lesson) {
 	if r.FreeText {
 		says := "your teacher reads this answer"
 		if r.Given == "" {
 			says = "no answer yet. Write one into answers.yaml before you hand in: your teacher reads it"
 		}
-		p.Para(text.Unsure, "  –      ", "    ", r.ID+": "+says)
+		p.Para(text.Unsure, "  –      ", "    ", text.OneLine(r.Text))
+		p.Para(text.Plain, "    ", "    ", r.ID+": "+says)
 		return
 	}
-	mark, look, line := "✓", text.Good, r.Text
-	if r.Kind == Question {
-		line = r.ID + ": " + r.Given
-	}
+	mark, look, line := "✓", text.Good, text.OneLine(r.Text)
 	switch {
 	case r.Skipped:
 		mark, look, line = "–", text.Faint, line+" (not checked yet)"
@@ -81,9 +80,28 @@ func (r *Result) write(p *text.Page) {
 		line += " (" + text.Count(r.Runs, "run") + ")"
 	}
 	p.Para(look, fmt.Sprintf("  %s %d/%d  ", mark, r.Points, r.Of), "    ", line)
+	if r.Kind == Question {
+		p.Para(look, "    ", "    ", r.ID+": "+r.Given+meaningOfAnswer(l.Question(r.ID), r.Given))
+	}
+	if r.Held && r.Points < r.Of {
+		p.Para(text.Faint, "    ", "    ", "An answer counts half if you corrected it, or saw the solution first.")
+	}
 	if r.Feedback != "" {
 		p.Para(text.Plain, "    ", "    ", text.OneLine(r.Feedback))
 	}
+}
+
+// meaningOfAnswer returns the words of the chosen option in parentheses, or "" if it has none.
+func meaningOfAnswer(q *lessons.Question, answer string) string {
+	if q == nil {
+		return ""
+	}
+	for _, o := range q.Options {
+		if says := strings.TrimSpace(o.Says); o.Is == answer && says != "" {
+			return " (" + text.OneLine(says) + ")"
+		}
+	}
+	return ""
 }
 
 // Wrap breaks a text into lines that are not longer than the width in the options.

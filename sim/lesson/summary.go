@@ -38,7 +38,7 @@ type Summary struct {
 	Unanswered []string `json:"unanswered"` // the ids of the questions without an answer
 	Results    []Result `json:"results"`
 	Page       string   `json:"page,omitempty"`  // the file that shows where a run went wrong
-	Error      string   `json:"error,omitempty"` // why the exercise could not be graded; then Results is empty
+	Error      string   `json:"error,omitempty"` // why the exercise could not be graded; then Results is empty, unless an answer is mistyped
 
 	Reason    string            `json:"reason,omitempty"`     // why the work has not passed, with the feedback; "" if it has
 	Texts     map[string]string `json:"texts,omitempty"`      // the answers in free text, by the question's id
@@ -66,7 +66,10 @@ func Summarize(f *Folder, g *Grade, err error) Summary {
 		if g != nil {
 			first.StorePredictions(g.Results) // without an earlier check, these answers are the first
 		}
-		maps.DeleteFunc(first.FirstAnswers, func(id, _ string) bool { q := f.Lesson.Question(id); return q != nil && q.IsText() })
+		maps.DeleteFunc(first.FirstAnswers, func(id, answer string) bool { // these are no predictions
+			q := f.Lesson.Question(id)
+			return answer == "" || q != nil && q.IsText() || slices.Contains(f.State.Revealed, id)
+		})
 		out.Folder, out.Student, out.Lesson, out.Title, out.Of = f.Dir, f.Student, f.Lesson.Number, f.Lesson.Title, f.Lesson.Points()
 		out.ID, out.exercise = f.Lesson.ID, f.Lesson
 		out.Checks, out.Hints, out.SolutionUsed, out.PassedAt, out.FirstAnswers = f.State.Checks, f.State.Hints, f.State.SolutionUsed, f.State.PassedAt, first.FirstAnswers
@@ -82,9 +85,15 @@ func Summarize(f *Folder, g *Grade, err error) Summary {
 	if err != nil {
 		out.Error, out.technical = strings.TrimRight(err.Error(), "\n"), !errors.As(err, new(*InputError))
 	}
+	if out.isGradedInPart() {
+		out.note("the points are for the scenario and the answers that can be read")
+	}
 	out.Reason = out.whyNot(true)
 	return out
 }
+
+// isGradedInPart reports whether the work was graded although an answer is mistyped.
+func (g *Summary) isGradedInPart() bool { return g.Error != "" && len(g.Results) > 0 }
 
 // whyNot says why the work has not passed, with or without the feedback that the student has read.
 func (g *Summary) whyNot(feedback bool) string {

@@ -104,7 +104,7 @@ func (e *Engine) exercise(ctx context.Context, q *question, progress func(any)) 
 	case "hint":
 		w.Hints = min(max(w.Hints, 0)+1, len(l.Hints)+1)
 	case "solution":
-		w.SolutionUsed = true
+		w.RecordSolution(l, nil) // on the page, only "predict" gives answers
 	default:
 		err = fmt.Errorf(`a student can do "predict", "check", "hint" or "solution", but not %q`, q.Do)
 	}
@@ -137,7 +137,7 @@ func (e *Engine) check(ctx context.Context, l *lessons.Lesson, w *lesson.Work, p
 	if s, _ := parse(w.Text); s == nil {
 		return nil, errMistake
 	}
-	g, err := lesson.GradeFiles(ctx, l, w.Files(l), &checkPlayer{e, progress, 0}, lesson.Options{First: w.FirstAnswers})
+	g, err := lesson.GradeFiles(ctx, l, w.Files(l), &checkPlayer{e, progress, 0}, lesson.Options{First: w.Predictions()})
 	if err != nil {
 		return nil, err
 	}

@@ -36,7 +36,7 @@ func LessonCommand(e *console.Env) *cli.Command {
 			"parley lesson brief              print the task again\n" +
 			"parley lesson check              run your files, and grade them\n" +
 			"parley lesson hint               print one more hint\n" +
-			"parley lesson solution           write the solution; the report for the class says that you used it\n" +
+			"parley lesson solution           write the solution; the report says so, and unanswered questions then count half\n" +
 			"parley lesson notes 1            for the instructor: purpose, time, debriefing\n" +
 			"parley lesson notes P4           the same for a puzzle, with a solution and the answer\n" +
 			"parley lesson report class       for the instructor: grade the work of all students in the directory class\n" +
@@ -234,7 +234,7 @@ func (l *lessonCall) grade(f *lesson.Folder, programs bool) (*lesson.Grade, erro
 		return nil, err
 	}
 	return lesson.GradeFiles(l.c.Context, f.Lesson, files, &lessonPlayer{l.Pool, programs, f.Lesson.Number == 0},
-		lesson.Options{First: f.State.FirstAnswers, Folder: f.Dir})
+		lesson.Options{First: f.State.Predictions(), Folder: f.Dir})
 }
 
 // lessonPlayer is a [lesson.Player] that plays the scenarios of an exercise in worker processes.
@@ -319,9 +319,14 @@ func (l *lessonCall) solution(args []string) error {
 		return err
 	}
 	var b strings.Builder
+	if revealed := f.State.Revealed; len(revealed) > 0 {
+		const note = "Questions that you had not answered now count half, like corrected predictions: "
+		fmt.Fprintln(&b, lesson.Wrap(note+text.Join(revealed, "and")+".", l.style))
+	}
 	for _, q := range f.Lesson.Questions {
 		if !q.IsText() {
-			fmt.Fprintf(&b, "\n%s\n", lesson.Wrap(fmt.Sprintf("%s: %s. %s", q.ID, q.Answer, q.Why), l.style))
+			fmt.Fprintf(&b, "\n%s\n", lesson.Wrap(text.OneLine(q.Ask), l.style))
+			fmt.Fprintln(&b, lesson.Wrap(fmt.Sprintf("%s: %s. %s", q.ID, q.Answer, q.Why), l.style))
 		}
 	}
 	return l.Print("The solution of %s is in %s. Your own files are unchanged.\n"+

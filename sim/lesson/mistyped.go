@@ -1,0 +1,80 @@
+package lesson
+
+import (
+	"context"
+	"errors"
+	"strings"
+
+	"github.com/parley-sim/parley/node/textfile"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/lessons"
+)
+
+// A student can no longer correct work that was handed in, so a mistyped answer costs only its own points.
+
+// mistypedError is a mistake in answers.yaml.
+type mistypedError struct{ error }
+
+func (e mistypedError) Unwrap() error { return e.error }
+
+// gradeHandedIn is like [GradeFiles]. If an answer is mistyped, it returns both the error and a grade for the rest.
+func gradeHandedIn(ctx context.Context, l *lessons.Lesson, files map[string][]byte, player Player, o Options) (*Grade, error) {
+	g, mistake := GradeFiles(ctx, l, files, player, o)
+	if !errors.As(mistake, new(mistypedError)) {
+		return g, mistake
+	}
+	o.skipsMistyped = true
+	g, err := GradeFiles(ctx, l, files, player, o)
+	if err != nil {
+		return nil, errors.Join(mistake, err)
+	}
+	g.Passed = false
+	return g, mistake
+}
+
+// answersIn returns the answers in the spelling of the exercise. An unanswered question has "",
+// and one whose mistyped answer is skipped has no key.
+func answersIn(l *lessons.Lesson, name string, src []byte, skipsMistyped bool) (map[string]string, error) {
+	if !skipsMistyped {
+		written, err := readAnswers(l, name, src)
+		if err != nil {
+			return nil, &InputError{mistypedError{err}}
+		}
+		if _, err := NormalizeAnswers(l, written); err != nil {
+			return nil, inputf("%s: %w", name, mistypedError{err})
+		}
+	}
+	return readableAnswers(l, src), nil
+}
+
+// readableAnswers is like answersIn, and skips the mistyped answers.
+func readableAnswers(l *lessons.Lesson, src []byte) map[string]string {
+	written, malformed := readAnswers(l, "", src)
+	answers := map[string]string{}
+	for _, q := range l.Questions {
+		answer, found := written[q.ID], true
+		if malformed != nil {
+			answer, found = answerOnItsLine(q.ID, src)
+		}
+		if valid, err := NormalizeAnswers(l, map[string]string{q.ID: answer}); found && err == nil {
+			answers[q.ID] = valid[q.ID]
+		}
+	}
+	return answers
+}
+
+// answerOnItsLine reads one answer from a file that cannot be read as a whole.
+func answerOnItsLine(id string, src []byte) (answer string, found bool) {
+	file, err := textfile.Decode(src)
+	if err != nil {
+		return "", false
+	}
+	var own []byte
+	for line := range strings.Lines(string(file.Text)) {
+		if key, _, _ := strings.Cut(line, ":"); strings.TrimSpace(key) == id {
+			own = append(own, line...)
+		}
+	}
+	answers, err := scenarios.ReadAnswers("", own, []string{id})
+	return answers[id], own != nil && err == nil
+}
