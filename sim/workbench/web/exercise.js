@@ -7,6 +7,7 @@ import { dialog } from "../../internal/web/dialog.js";
 import { choices } from "./dialogs.js";
 import { field } from "./fields.js";
 import { markdown } from "./markdown.js";
+import { hasPuzzleWork } from "./puzzles/progress.js";
 import { sign } from "../../internal/web/outcome.js";
 
 export class Exercise {
@@ -96,7 +97,7 @@ export class Exercise {
     this.fill(parts.story, [predicting], () => [h("h2", {}, x.title), h("p.sub", {}, x.about), markdown(x.brief[0]), predicting && next("Predict what happens")]);
     this.fill(parts.steps, !predicting, () => [h("p.score", {}, asked.map((q) => sign(q.sign)), `Right at the first try: ${asked.filter((q) => q.sign === "yes").length} of ${count(asked.length, "prediction")}.`),
       next("See the outcome"), h("h3", {}, "Now change the file"), markdown(x.brief[1].replace(/^\d+/, "1"))]); // the first steps were for the command line
-    this.fill(parts.predictions, !predicting && asked.map((q) => [q.truth, q.says]), () => [h("h3", {}, "Your predictions"), h("ul", {}, asked.map((q) => this.prediction(q)))]);
+    this.fill(parts.predictions, !predicting && asked.map((q) => [q.truth, q.says, q.options.length && q.now]), () => [h("h3", {}, "Your predictions"), h("ul", {}, asked.map((q) => this.prediction(q)))]);
     this.fill(parts.words, !predicting && own.length, () => [h("h3", {}, "In your own words"), own.map((q) => this.ownWords(q))]);
     this.fill(parts.hints, x.hints.length, () => [h("h3", {}, "Hints"), h("ol", {}, x.hints.map((text) => h("li", {}, text)))]);
     this.fill(parts.solved, x.solution, () => [h("h3", {}, "The solution"), h("p", {}, "The file for your teacher says that you have seen the solution. "),
@@ -161,7 +162,11 @@ export class Exercise {
   /** prediction shows the student's first answer. Beside it is the right answer, if the student
       already knows it. Otherwise the student can choose again. */
   prediction(q) {
-    return h("li", {}, h("p", {}, q.ask), h("p.beside", {}, sign(q.sign), h("span", {}, "You said: ", h("b", {}, q.first)), q.truth ? h("span", {}, "In fact: ", h("b", {}, q.truth)) : null),
+    const latest = q.options.find((o) => o.value === q.now)?.label ?? q.now;
+    const answers = [inWords("You said: ", q.first, q.options)];
+    if (q.truth) answers.push(inWords("In fact: ", q.truth, q.truth === q.first ? [] : q.options));
+    else if (latest && latest !== q.first) answers.push(inWords("Then you said: ", latest, q.options));
+    return h("li", {}, h("p", {}, q.ask), h("p.beside", {}, sign(q.sign), answers),
       h("p.sub", {}, q.says), q.truth ? null : this.choice({ ...q, now: "" }, "Now choose again, for half of the points:", () => this.do("predict")));
   }
 
@@ -217,6 +222,17 @@ function withWork(x, work) {
   return { ...x, work, questions: x.questions.map((q) => ({ ...q, now: work.answers?.[q.id] ?? "" })) };
 }
 
+/**
+ * inWords shows an answer with its meaning.
+ * @param {string} lead
+ * @param {string} answer
+ * @param {{label: string, says?: string}[]} options
+ */
+function inWords(lead, answer, options) {
+  const says = options.find((o) => o.label === answer)?.says;
+  return h("span", {}, lead, h("b", {}, answer), says ? ` (${says})` : null);
+}
+
 function lines(all, spec = "") {
   return h(`ul${spec}`, {}, all.map(({ sign: kind, title, says }) => h("li", {}, sign(kind), h("b", {}, title), says ? h("span", {}, says) : null)));
 }
@@ -230,22 +246,40 @@ function predicted(work) {
   return Object.keys(work.first_answers ?? {}).length > 0;
 }
 
+/**
+ * begunIn returns the work that a student hands in.
+ * @param {Record<string, object>} kept
+ */
+export function begunIn(kept) {
+  return Object.values(kept).filter(predicted);
+}
+
+/** @param {{target: Element}} click */
+function openPuzzles({ target }) {
+  target.closest("dialog")?.close();
+  location.hash = "stage=puzzles";
+}
+
 let typedName = ""; // several forms ask for it
 
 /** forTeacher returns a form that saves the student's work in all exercises as a file. The browser
     saves nothing until the student has typed a name. Without any work, forTeacher returns null. */
 export function forTeacher(kept) {
-  const begun = () => Object.values(kept).filter(predicted);
-  if (!begun().length) return null;
+  if (!begunIn(kept).length) return null;
   const name = h("input", { "aria-label": "Your name", placeholder: "Your name", autocomplete: "name", required: true, pattern: ".*\\S.*", title: "Your name", value: typedName,
     oninput: () => (typedName = name.value) });
   const save = (e) => {
     e.preventDefault();
     const student = name.value.trim();
-    const file = new Blob([JSON.stringify({ student, exercises: begun() }, null, 1)], { type: "application/json" });
+    const file = new Blob([JSON.stringify({ student, exercises: begunIn(kept) }, null, 1)], { type: "application/json" });
     h("a", { href: URL.createObjectURL(file), download: `${student.replace(/[^\p{L}\p{N}]+/gu, "-")}-exercises.json` }).click();
   };
-  return h("form.row", { onsubmit: save }, name, h("button.btn", {}, "Save for your teacher"));
+  const link = h("button.link", { type: "button", onclick: openPuzzles }, "Save your puzzles too");
+  const showLink = () => (link.hidden = !hasPuzzleWork()); // the form can be older than the first puzzle
+  showLink();
+  return h("div.column", { onfocusin: showLink },
+    h("form.row", { onsubmit: save }, name, h("button.btn", {}, "Save for your teacher")),
+    h("p.sub", {}, "Exercises and puzzles are saved as separate files. ", link));
 }
 
 /** exercises shows a list of all exercises, with the student's progress. */
@@ -272,10 +306,6 @@ export function exercises(list, kept, open) {
     if (before && before.pack !== work.pack && predicted(before) && !confirm("You have begun another version of this exercise. Replace your work?")) return;
     await choose({ fresh: { work } });
   } });
-  const openPuzzles = () => {
-    el.close();
-    location.hash = "stage=puzzles";
-  };
   const buttons = h("p.row", {},
     h("button.btn", { type: "button", onclick: () => pick.click() }, "Open your teacher's exercise"), pick,
     h("button.btn", { type: "button", onclick: openPuzzles }, "Raft puzzles"));

@@ -131,5 +131,6 @@ function progress(mine, theirs) {
   const first = (key) => (theirs[key] ? { [key]: theirs[key] } : {});
   const files = mine.passed_files ? {} : first("passed_files"); // a later pass of this tab can be the better one
   return { ...files, ...first("first_answers"), ...first("passed_at"), ...first("passed_before_solution"), ...first("solution_used"),
+    ...first("revealed_questions"),
     hints: Math.max(mine.hints ?? 0, theirs.hints ?? 0), checks: Math.max(mine.checks ?? 0, theirs.checks ?? 0) };
 }

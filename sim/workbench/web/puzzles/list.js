@@ -23,6 +23,9 @@ export class PuzzleList {
     this.students = new Students((question, file) => this.choose(question, file));
     this.unanswered = h("p.puzzle-unanswered");
     this.saver = h("button.btn", {}, "Save for your teacher");
+    this.exercises = { hasWork: () => false, open: () => {} }; // a page that has exercises replaces this
+    const openExercises = () => this.exercises.open();
+    this.toExercises = h("button.link", { type: "button", onclick: openExercises }, "Save your exercises too");
     this.picker = h("input", { type: "file", accept: ".json", hidden: true, onchange: () => this.open() });
     this.el = h("main.puzzle-list", { tabindex: -1 },
       h("header", {}, h("h2", {}, "You are the network, and the clocks."),
@@ -31,7 +34,9 @@ export class PuzzleList {
       this.groups,
       h("form", { onsubmit: (/** @type {Event} */ e) => this.save(e) },
         this.sum, button("", "Open a saved file", () => this.picker.click()), this.picker,
-        h("label", {}, "Your name", this.name), this.saver, this.unanswered, this.status, this.students.el));
+        h("label", {}, "Your name", this.name), this.saver,
+        h("p", {}, "Exercises and puzzles are saved as separate files. ", this.toExercises),
+        this.unanswered, this.status, this.students.el));
   }
 
   /** @param {Puzzle[]} puzzles */
@@ -44,6 +49,7 @@ export class PuzzleList {
     setText(this.sum, `${puzzles.length - unsolved.length} of ${puzzles.length} solved`);
     this.name.value ||= this.progress.now.student;
     this.saver.disabled = !Object.keys(this.progress.now.puzzles).length;
+    this.toExercises.hidden = !this.exercises.hasWork();
     const open = puzzles.map((p) => this.progress.of(p)).filter((x) => x.solved && !x.answer).length;
     setText(this.unanswered, open ? `${open} ${open === 1 ? "question is" : "questions are"} still unanswered.` : "");
     this.showStudents();

@@ -25,6 +25,16 @@ export function inBrowser(merge) {
   };
 }
 
+/** hasPuzzleWork says whether this browser has stored a puzzle of the present student. */
+export function hasPuzzleWork() {
+  try {
+    const stored = JSON.parse(read());
+    return (stored.students?.[0] ?? stored).exercises?.length > 0;
+  } catch {
+    return false;
+  }
+}
+
 function read() {
   try {
     return localStorage.getItem(KEY) ?? "";
