@@ -231,8 +231,9 @@ export class Drawing {
     this.solids.push(box);
     this.bands.push({ span, lane, box });
     this.shapes.push(s("rect.copy", { ...rectOf(box), rx: 4 }));
-    const above = span.words.map((text) => ({ text, x: box.left, y: lane.y - 12 }));
-    this.label(RANK.no, "of-phase", [...placesIn(box, lane.y + 5, span.words, PLAIN), ...above]);
+    const placesOf = (/** @type {string[]} */ texts) =>
+      [...placesIn(box, lane.y + 5, texts, PLAIN), ...texts.map((text) => ({ text, x: box.left, y: lane.y - 12 }))];
+    this.label(RANK.no, "of-phase", [...placesOf(span.words.slice(0, -1)), ...placesOf(span.words.slice(-1))]); // the last says least
   }
 
   /**

@@ -5995,8 +5995,8 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
       this.solids.push(box);
       this.bands.push({ span, lane, box });
       this.shapes.push(s("rect.copy", { ...rectOf(box), rx: 4 }));
-      const above = span.words.map((text) => ({ text, x: box.left, y: lane.y - 12 }));
-      this.label(RANK.no, "of-phase", [...placesIn(box, lane.y + 5, span.words, PLAIN), ...above]);
+      const placesOf2 = (texts) => [...placesIn(box, lane.y + 5, texts, PLAIN), ...texts.map((text) => ({ text, x: box.left, y: lane.y - 12 }))];
+      this.label(RANK.no, "of-phase", [...placesOf2(span.words.slice(0, -1)), ...placesOf2(span.words.slice(-1))]);
     }
     /**
      * drawFault draws a fault in its track.
