@@ -32,7 +32,7 @@ func TestTermsAreEditedAndCopiesDrawn(t *testing.T) {
 	openGrip(p, "remove South")
 	enter(p, "Name", "Lima"+kb.Enter, "name: Lima")
 	browser.Do(p, chromedp.KeyEvent(kb.Escape))
-	p.Await(`/(?=.*buffer: 10 km)(?=.*only v1)/s.test(document.querySelector(".plot svg").textContent)`)
+	p.Await(`/(?=.*buffer: 10 km)(?=.*behind)/s.test(document.querySelector(".plot svg").textContent)`)
 	click(p, ".opens-text")
 	p.Await(`/Lima holds version 1.*20 km.*by day/.test(document.querySelector(".text-card").textContent)`)
 	p.MustBeAccessible("the text of a band")
