@@ -117,3 +117,16 @@ func TestTheWeekOfTheGuideAgreesWithTheProgram(t *testing.T) {
 		t.Errorf("the week has %d puzzles in %d rows, want both puzzles and exercises", puzzles, len(rows))
 	}
 }
+
+// The start file of exercise 7 has no condition, so its feedback must ask for one, and describe none.
+func TestFeedbackInventsNoCondition(t *testing.T) {
+	l := allLessons(t)[6]
+	work := must(l.Solution())
+	work[l.Edit] = l.Files[l.Edit]
+	describesOne := regexp.MustCompile(`(?i)depends on|(your|Kyiv's) condition`)
+	for _, r := range grade(t, l, work, 1).Results[len(l.Questions)+1:] { // the first check holds without a condition
+		if !strings.Contains(r.Feedback, "must") || describesOne.MatchString(r.Feedback) {
+			t.Errorf("%s has the feedback %q", r.ID, r.Feedback)
+		}
+	}
+}

@@ -230,7 +230,7 @@ func TestReadme(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, l := range allLessons(t) {
-		row := fmt.Sprintf(`(?m)^\| %d \| .* \| %d \|`, l.Number, l.Minutes)
+		row := fmt.Sprintf(`(?m)^\| %d \| %s \| .* \| %d \|`, l.Number, regexp.QuoteMeta(l.Title), l.Minutes)
 		for _, course := range []string{"systems", "negotiation"} {
 			if slices.Contains(l.Courses, course) {
 				row += " ✓ \\|"
@@ -239,7 +239,7 @@ func TestReadme(t *testing.T) {
 			}
 		}
 		if !regexp.MustCompile(row).Match(readme) {
-			t.Errorf("%s: docs/teachers/exercises.md has no row with its number, minutes and courses: %s", l.ID, row)
+			t.Errorf("%s: docs/teachers/exercises.md has no row with its number, title, minutes and courses: %s", l.ID, row)
 		}
 	}
 }
