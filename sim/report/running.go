@@ -56,7 +56,9 @@ func (w Words) PlanLine(v *terms.PlanView) string {
 	add("an unmet condition of", who(account.OnCondition))
 	add("counted as consent without a recorded answer:", p.With(account.Silent))
 	if v.Outcome == terms.Open {
-		add("waits for", who(account.None))
+		isAwaited := func(a account.Answer) bool { return a.Is == account.None && !a.IsExpelled() }
+		add("waits for", account.Who(answers, isAwaited))
+		add("expelled:", account.Who(answers, account.Answer.IsExpelled))
 		line += only(w.book.Awaited(p) != nil, "; silence will count as consent")
 	} else if v.Outcome == terms.Lapsed {
 		add("the vote has no answer of", who(account.None))

@@ -220,7 +220,7 @@ func (t *Typed) Noun(m *terms.Move) string { return report.Noun(t.state.Charter(
 func (t *Typed) Omissions() (all []string) {
 	if len(t.LeftOut) > 0 {
 		nouns := slices.Compact(slices.Sorted(slices.Values(console.NamesOf(t.LeftOut, t.Noun))))
-		all = append(all, "It leaves out moves that a script cannot express: "+console.And(nouns)+".")
+		all = append(all, "It leaves out moves that were refused, or that a script cannot express: "+console.And(nouns)+".")
 	}
 	if len(t.LeftOutFaults) > 0 {
 		faults := console.NamesOf(t.LeftOutFaults, func(f *scenarios.Fault) string { return "{" + Fault(f) + "}" })

@@ -374,7 +374,8 @@ func effectOnVotes(charter *terms.Charter, verb terms.Verb, id string) string {
 	case verb == terms.VerbAdmit && !isAsked:
 		return unchanged + id + " will have no vote on plans, including new ones."
 	case verb == terms.VerbExpel && isAsked:
-		return unchanged + "after the expulsion, a rule that needs the consent of " + id + " can no longer be met."
+		return unchanged + "after the expulsion, a rule that needs the consent of " + id + " can no longer be met. " +
+			"Its votes in open stages, its vetoes and its pledges stop counting."
 	}
 	return ""
 }
