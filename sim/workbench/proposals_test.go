@@ -81,6 +81,7 @@ func TestWhichPlanIsProposed(t *testing.T) {
 		"{truce: {terms: [Guns fall silent]}}":                        "terms: {Guns fall silent: true}",
 		"{truce: {terms: {length: 30d}, lasts: length}}":              "Plan 2, terms: {length: 30d}, lasts: length}",
 		"{truce: {working: true, terms: {zone: wide}}}":               "plan-2: {title: Plan 2}",
+		"{truce: {title: North red line, terms: {zone: wide}}}":       "plan-2: {title: Plan 2}",
 		"{truce: {}, spare: {}}":                                      "propose: spare",
 		"{truce: {}, secret: {working: true}}":                        "propose: plan-3",
 	} {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/analyst/tabled"
 )
 
 // The terms of a proposal are those of its plan. So each proposal needs its own plan, which can change alone.
@@ -35,13 +36,13 @@ func (s Steps) PlanToPropose(g Gesture) string {
 	return own
 }
 
-// CopyOf writes a plan with the procedure of another and, unless that is a private draft, with its terms and duration.
+// CopyOf writes a plan with the procedure of another and, unless that is private, with its terms and duration.
 func (s Steps) CopyOf(plan *scenarios.Plan, title string) string {
 	keys, draft := []string{"title: " + scenarios.WriteText(title)}, plan.Draft
 	if len(s.Scenario.Charter.Procedures) > 1 {
 		keys = append(keys, "procedure: "+scenarios.WriteText(draft.Procedure))
 	}
-	if plan.Working {
+	if plan.Working || tabled.PrivateHeading(s.Scenario, plan) != "" {
 		return braced(keys)
 	}
 	var values []string

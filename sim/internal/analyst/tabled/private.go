@@ -114,10 +114,8 @@ func (p *private) noteWords(words string, x *terms.Term) {
 		quoted(words), quoted(x.Name()), toSend))
 }
 
-// addPaper finds the gaps of a paper: the cells that were not read, and all its values if an import has made it
-// of a column such as "North red line".
-func (p *private) addPaper(s *scenarios.Scenario, plan *scenarios.Plan) {
-	culprit := ""
+// PrivateHeading returns the heading, such as "North red line", because of which all values of a plan are withheld, or "".
+func PrivateHeading(s *scenarios.Scenario, plan *scenarios.Plan) (culprit string) {
 	if remarks.MentionsRedLine(plan.Draft.Title) {
 		culprit = plan.Draft.Title
 	}
@@ -126,6 +124,13 @@ func (p *private) addPaper(s *scenarios.Scenario, plan *scenarios.Plan) {
 			culprit = c.Name
 		}
 	}
+	return culprit
+}
+
+// addPaper finds the gaps of a paper: the cells that were not read, and all its values if an import has made it
+// of a column such as "North red line".
+func (p *private) addPaper(s *scenarios.Scenario, plan *scenarios.Plan) {
+	culprit := PrivateHeading(s, plan)
 	for _, x := range s.Charter.Terms {
 		isPrivate := culprit != "" && settingOf(plan, x.ID) != nil
 		if isPrivate || isUnread(s, plan, x.ID) && len(x.ReservedTo) == 0 { // a gap must give nobody a veto
