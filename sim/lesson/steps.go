@@ -3,6 +3,7 @@ package lesson
 import (
 	"cmp"
 	"slices"
+	"strconv"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
@@ -28,7 +29,7 @@ func checkSteps(s *submission, given *scenarios.Scenario) *mistake {
 		return &mistake{"other-steps", m.text, nil}
 	}
 	if step := c.missing(); step != nil {
-		lost := `Your script no longer has "` + step.Text + `" as it was. Write this step again, in its place.`
+		lost := `Your script no longer has "` + s.asGiven(step, given) + `" as it was. Write this step again, in its place.`
 		return &mistake{"other-steps", lost + only, nil}
 	}
 	return nil
@@ -206,4 +207,15 @@ func fits(r *lessons.StepRule, step *scenarios.Step) bool {
 	}
 	return among(r.Do, verb) && among(r.By, by...) && among(r.Plan, move.Plan) && (len(r.At) == 0 || slices.ContainsFunc(r.At, atTime)) &&
 		(r.If == nil || *r.If == (move.If != nil)) && (r.When == nil || *r.When == (step.When != nil))
+}
+
+// asGiven quotes a step as the exercise's file writes it. Step.Text has "at 3d" where the file has "day 4".
+func (s *submission) asGiven(step *scenarios.Step, given *scenarios.Scenario) string {
+	i := slices.IndexFunc(given.Script, func(x scenarios.Step) bool { return x.Pos == step.Pos })
+	if i < 0 {
+		return step.Text
+	}
+	name := s.lesson.Edit
+	written, _ := scenarios.Locate(name, s.lesson.Files[name]).Written("script", strconv.Itoa(i))
+	return cmp.Or(written.YAML, step.Text)
 }

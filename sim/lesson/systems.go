@@ -143,7 +143,7 @@ func majoritySide(s *submission, r *run) *mistake {
 	return nil
 }
 
-// Exercise 13: the snapshot that never ends. Paris was the leader, and was cut off. If the new
+// Exercise 13: catching up after a partition. Paris was the leader, and was cut off. If the new
 // leader has kept too few old log entries, it sends Paris the same snapshot again and again. This
 // is a fault of the Raft library (hashicorp/raft#697). The student changes how many entries are
 // kept.
