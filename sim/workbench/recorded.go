@@ -160,7 +160,7 @@ var refusals = [][]refusal{{
 	{func(a account.Answer) bool { return a.Is == account.None && a.Away == account.Left }, "has left the talks", "have left the talks", "left the talks"},
 	{func(a account.Answer) bool { return a.Is == account.None && a.Away == account.Expelled }, "is expelled", "are expelled", "had been expelled"},
 	{kind(account.Abstained), "", "", "abstained"},
-	{kind(account.OnCondition), "", "", "set a condition"},
+	{kind(account.OnCondition), "", "", "set a condition that was not met"},
 	{func(a account.Answer) bool {
 		return !a.IsMove() && (a.Is != account.None || a.HeldBack == nil && a.Away == "")
 	}, "", "", ""},

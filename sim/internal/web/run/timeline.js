@@ -52,7 +52,7 @@ export class Timeline {
     this.buttons = h("div"); // an editor has its grips instead
     this.answers = new Answers();
     this.texts = new Texts(!hooks.ondraw);
-    this.texts.buttons.addEventListener("click", (e) => this.clickBand(e), { capture: true });
+    this.texts.buttons.addEventListener("click", (/** @type {MouseEvent} */ e) => this.clickBand(e), { capture: true });
     this.planList = new PlanList(hooks.choose);
     /** @type {import("./types.js").Plan[]} */
     this.states = [];
