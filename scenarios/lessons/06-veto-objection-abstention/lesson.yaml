@@ -19,8 +19,8 @@ questions:
       What is the outcome?
     options: &outcomes
       - {is: adopted, says: the rule is met}
-      - {is: vetoed, says: "it fails despite having enough consents"}
-      - {is: rejected, says: "there are not enough consents"}
+      - {is: vetoed, says: "it fails only because of the special right"}
+      - {is: rejected, says: "it fails for another reason"}
       - {is: lapsed, says: "the deadline passes without a decision"}
     answer: adopted
     points: 2

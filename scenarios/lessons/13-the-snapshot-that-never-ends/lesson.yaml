@@ -41,8 +41,8 @@ questions:
   - id: others
     ask: Suppose that none of the seven nodes on Paris's side ever catches up. Can Warsaw commit new entries?
     options:
-      - {is: "yes", says: they can}
-      - {is: "no", says: they cannot}
+      - {is: "yes", says: it can}
+      - {is: "no", says: it cannot}
     answer: "yes"
     points: 4
     why: Observers do not count towards a majority. London, Warsaw and Rome are three of the five voters.

@@ -34,7 +34,7 @@ questions:
       "5": Warsaw's new node is not a voter until it has caught up.
       "*": The question asks for all voters, not for a majority. Which of the five nodes cannot vote yet?
   - id: moves
-    ask: All three nodes are replaced as in the task. Is Kyiv's consent in any node's log at the end of day 3?
+    ask: All three nodes are replaced as in the unchanged file. Is Kyiv's consent in any node's log at the end of day 3?
     options:
       - {is: "yes", says: at least one node has it}
       - {is: "no", says: it has been erased or overwritten everywhere}

@@ -11,7 +11,7 @@ facts:
 
 questions:
   - id: six-days
-    ask: In the file as it is, the parties take turns to draft, and have six days. Do they agree?
+    ask: In the file as it is, the parties write the drafts, and have six days. Do they agree?
     options:
       - {is: "yes", says: all six accept one of the drafts}
       - {is: "no", says: the deadline passes without a deal}

@@ -86,7 +86,7 @@ procedures:
     amenders: mediator
     on_amendment: stay
     stages: [{name: talks, members: six, rule: unanimous, window: 6d}]
-  offers: # the parties take turns to draft
+  offers: # the parties draft
     amenders: six
     on_amendment: stay
     stages: [{name: talks, members: six, rule: unanimous, window: 6d}]
