@@ -214,7 +214,7 @@ func (w Words) Cause(p *account.Plan) string {
 	}
 	clause := w.directCause(p)
 	if others := p.Indirect(); len(others) > 0 {
-		clause += ", and " + w.Failures(others) + " also contributed"
+		clause = w.Failures(others) + " contributed, and " + clause
 	}
 	return clause + eachEnough(p) + unclosed(p)
 }

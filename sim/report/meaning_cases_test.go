@@ -151,7 +151,7 @@ func TestWhatAFaultDoesToAMove(t *testing.T) {
 				"when: {plan: truce, is: adopted}, after: 2d, propose: pause, by: isle",
 				"at: 6d, crash: south, for: 4d", "at: 7d, veto: pause, by: south"},
 			has: "(?s)Because of the crash of South, South's veto.*" +
-				"the crash of South kept out its veto, and a partition also contributed"},
+				"a partition contributed, and the crash of South kept out its veto"},
 		"a lost veto is told beside the move that decided": {stages: "{rule: {yes: 2, no_objection_from: [south]}, window: 3d}",
 			script: []string{"at: 1h, isolate: [north, south], for: 4d", amend, veto, "at: 60h, consent: truce, by: lake"},
 			has:    "kept out its veto"},

@@ -135,7 +135,7 @@ func (w Words) Hindrances(p *account.Plan) (all []string) {
 		told = p.Deciding
 	}
 	if others := p.Indirect(); len(others) > 0 {
-		all = append(all, sentence(text.UpperFirst(w.Failures(others))+changedCourse))
+		all = append(all, sentence(text.UpperFirst(w.Failures(others))+" contributed to the outcome"))
 	}
 	var order []harm
 	alike := map[harm][]account.Hindrance{}
