@@ -100,7 +100,7 @@ func TestACapitalIsExpelledDuringAPartition(t *testing.T) {
 	m.Want(0, "heal")
 	m.Want(1, "consent river --as caracas")
 	wantNone(m.Eventually(0, "status", "has been expelled", "does not change the voting rule"), "is expelled:", "waits for Caracas")
-	m.Want(0, "propose aid --set trucks=40 --as lima", "too few capitals")
+	m.Want(0, "propose lake --set zone=wide --as lima", "too few capitals")
 	file := filepath.Join(t.TempDir(), "s.yaml")
 	m.Want(0, "record --keep "+file, "it ends as the cluster did", "Caracas's consent")
 	saved, err := os.ReadFile(file)

@@ -209,6 +209,7 @@ func testPage(t *testing.T, repo, path, searchPath string) {
 			continue
 		}
 		got, _ := os.ReadFile(fmt.Sprintf("%s/%d", out, i))
+		got = progressLine.ReplaceAll(got, nil)
 		status, _ := os.ReadFile(fmt.Sprintf("%s/%d.status", out, i))
 		if strings.TrimSpace(string(status)) != s.status {
 			t.Errorf("line %d: %s\nexit status %q, want %s:\n%s", s.line, s.run, strings.TrimSpace(string(status)), s.status, got)
@@ -218,6 +219,9 @@ func testPage(t *testing.T, repo, path, searchPath string) {
 		}
 	}
 }
+
+// progressLine matches what stress prints only on a slow machine.
+var progressLine = regexp.MustCompile(`(?m)^stress: (\d+ % done|this will take roughly .*)\n`)
 
 // goEnv returns a setting of Go, such as GOPATH. The commands of a page need this value, because
 // they run with another HOME, which would change the setting.
