@@ -40,8 +40,8 @@ func (p *page) rowsHead(run *Run, whereRest string) {
 		p.label("", "(for version 1: a reserved term adds its holders to a vote)")
 	}
 	byPolicy, byProgram := run.automatic()
-	vote := " vote" + only(p.words.are(byPolicy) == "is", "s") + " automatically"
-	p.label("Policy", only(byPolicy != nil, p.words.whoever(byPolicy)+vote))
+	act := " act" + only(p.words.are(byPolicy) == "is", "s") + " automatically"
+	p.label("Policy", only(byPolicy != nil, p.words.whoever(byPolicy)+act))
 	p.label("Program", only(byProgram != nil, "plays "+p.words.whoever(byProgram)))
 	p.Gap()
 }

@@ -115,24 +115,9 @@ func (c *Conference) answersClause(p *account.Plan) string {
 	return text.UpperFirst(standing.AllOf(len(yes))) + " consented."
 }
 
-// otherSide names who consents to a failed text after refusing an earlier one. Otherwise the headline
-// would blame whichever side the last amendment went against.
+// otherSide names who consents to a failed text after refusing an earlier one.
 func (c *Conference) otherSide(p *account.Plan) string {
-	refuses := func(a account.Answer) bool { return a.SaysNo() || a.HeldBack != nil }
-	if p.View.Outcome == terms.Open || !slices.ContainsFunc(p.Answers, refuses) {
-		return ""
-	}
-	var noes, earlier []string
-	for i := range c.record {
-		switch m := &c.record[i].Move; {
-		case m.Plan != p.View.ID || c.record[i].Result.Refused:
-		case m.Verb == terms.VerbVeto || m.Verb == terms.VerbObject:
-			noes = append(noes, m.Capital)
-		case m.Verb == terms.VerbAmend || m.Verb == terms.VerbPropose:
-			earlier = noes
-		}
-	}
-	ids := account.Who(p.Answers, func(a account.Answer) bool { return a.Is == account.Consented && slices.Contains(earlier, a.Capital) })
+	ids := p.OtherSide(c.record)
 	if ids == nil {
 		return ""
 	}
