@@ -45,7 +45,8 @@ var layers = []struct{ who, mustNotImport, why string }{
 	{"sim/internal/account", "ours -node/terms -scenarios -sim -sim/internal/replay -sim/internal/outages -sim/internal/quorum " +
 		"-sim/internal/deadline -sim/internal/instant -sim/internal/veto -sim/internal/hold",
 		"every output words the account, so it words nothing"},
-	{"sim/internal/contrast", "ours -node/terms -scenarios -sim -sim/internal/account -sim/internal/deadline", "it compares two runs, and neither plays nor words them"},
+	{"sim/internal/contrast", "ours -node/terms -scenarios -sim -sim/internal/account -sim/internal/deadline",
+		"it compares two runs, and neither plays nor words them"},
 	{"sim/internal/hold", "ours", "the rule that holds a step sees only plain values"},
 	{"sim/internal/outages", "ours -node/terms -scenarios -sim/network -sim/internal/instant", "the ledger of faults knows no run"},
 	{"sim/internal/quorum", "ours", "the rule for a quorum knows only nodes and links"},

@@ -192,7 +192,8 @@ func (r *Result) writeCures(page *text.Page) {
 }
 
 func (r *Result) writeCure(page *text.Page, indent string, f *Finding) {
-	page.Para(text.Plain, indent, indent, "The seed decides that election. To let "+r.words().Name(f.Leader)+" win with any seed, add this directly after the fault:")
+	advice := "To let " + r.words().Name(f.Leader) + " win with any seed, add this directly after the fault:"
+	page.Para(text.Plain, indent, indent, "The seed decides that election. "+advice)
 	page.Line("  - " + f.Cure)
 }
 
