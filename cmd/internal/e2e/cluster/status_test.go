@@ -51,7 +51,7 @@ func TestStatusShowsAllCapitals(t *testing.T) {
 	for end := time.Now().Add(harness.Timeout); !strings.Contains(text, "Version test: kyiv, moscow") && time.Now().Before(end); { // who answers late counts as down
 		text = m.Do(0, "status", "--as", "kyiv", "--verbose").Out
 	}
-	harness.WantText(t, text, "london mediator down", "Version test: kyiv, moscow", `truce: OPEN in the stage “parties”`)
+	harness.WantText(t, text, "london mediator down", "Version test: kyiv, moscow", `truce v1: OPEN in the stage “parties”`)
 	_, belowTable, _ := strings.Cut(text, "Version test") // the table is narrowed only for a terminal
 	for _, line := range strings.Split(belowTable, "\n") {
 		if n := len([]rune(line)); n > 80 {
