@@ -13,6 +13,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
+	"github.com/parley-sim/parley/node/host"
 )
 
 // onTerminal runs a command as a person does. If it asks, the function answer is called for the reply.
@@ -134,9 +135,17 @@ func TestAFullDiskIsNamed(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
 	m := harness.UpDetached(t, "north", "south")
+	cluster, err := host.OpenConference(m.Folder)
+	if err != nil {
+		t.Fatal(err)
+	}
 	limitFiles := func(bytes uint64) {
-		for _, x := range m.Status().Capitals {
-			if err := unix.Prlimit(x.PID, unix.RLIMIT_FSIZE, &unix.Rlimit{Cur: bytes, Max: unix.RLIM_INFINITY}, nil); err != nil {
+		for _, config := range cluster.Configs {
+			pid, err := config.PID() // status can lack the process of a node that responds late
+			if err != nil || pid == 0 {
+				t.Fatalf("the node of %s is not running: %v", config.Capital, err)
+			}
+			if err := unix.Prlimit(pid, unix.RLIMIT_FSIZE, &unix.Rlimit{Cur: bytes, Max: unix.RLIM_INFINITY}, nil); err != nil {
 				t.Skipf("NOT RUN: the size of files cannot be limited: %v", err)
 			}
 		}
