@@ -83,7 +83,7 @@ func (p *Proof) absenceText(w report.Words, t *Text) (sentences []string) {
 	for i := len(proved.Violations); i < len(all); i++ {
 		x := &all[i]
 		d := duty{x.Step, x.By, p.unprovedMiss(t, i)}
-		counted := fmt.Sprintf("violation %d of %s, by move %d", i+1, planLabel(t.Plan), t.countedBy(i))
+		counted := fmt.Sprintf("violation %d of %s, at move %d", i+1, planLabel(t.Plan), t.countedBy(i))
 		if x.Step != "" {
 			n := untold[d]
 			delete(untold, d)
@@ -91,18 +91,20 @@ func (p *Proof) absenceText(w report.Words, t *Text) (sentences []string) {
 				continue
 			}
 			if n > 1 {
-				counted = fmt.Sprintf("%d violations of %s, the first by move %d", n, planLabel(t.Plan), t.countedBy(i))
+				counted = fmt.Sprintf("%d violations of %s, the first at move %d", n, planLabel(t.Plan), t.countedBy(i))
 			}
 		}
 		if d.unproved {
-			sentences = append(sentences, fmt.Sprintf("NOT PROVED: that %s missed a deadline of step %s. The rules count that as %s. "+
-				"But that capital does not vouch for the record up to there, so a move of it could be missing.", w.Amid([]string{x.By}), Label(x.Step), counted))
+			sentences = append(sentences, fmt.Sprintf("NOT PROVED: that %s missed a deadline for obligation %s. "+
+				"The rules count this as %s, but the capital does not vouch for the record that far, "+
+				"so one of its moves could be missing.", w.Amid([]string{x.By}), Label(x.Step), counted))
 		} else {
 			sentences = append(sentences, fmt.Sprintf("Counted as %s: %s", counted, w.Violation(x)))
 		}
 	}
 	if len(unheard) > 0 {
-		sentences = append(sentences, fmt.Sprintf("A move of %s on a step or an extension of %s could be missing: only a capital's own vouch shows that it made none.",
+		sentences = append(sentences, fmt.Sprintf("A move by %s on an obligation or extension of %s could be missing: "+
+			"only a later move signed by the same capital can rule this out.",
 			w.Amid(unheard), planLabel(t.Plan)))
 	}
 	return sentences

@@ -26,7 +26,7 @@ func TestATabledNameIsNoSentence(t *testing.T) {
 		t.Fatal(err)
 	}
 	got := strings.Join(strings.Fields(Of(b).Describe(text.Options{})), " ")
-	if strings.Count(got, name) != 1 || !strings.Contains(got, "Text: "+name+": un") || !strings.Contains(got, quoted(name)) {
+	if strings.Count(got, name) != 1 || !strings.Contains(got, "Terms: "+name+": un") || !strings.Contains(got, quoted(name)) {
 		t.Errorf("want the name whole in the text, and quoted elsewhere: %s", got)
 	}
 }

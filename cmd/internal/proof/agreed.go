@@ -31,7 +31,8 @@ func (p *Proof) spokenFor(t *Text) map[string]bool {
 // describeText tells an agreement in the words of parley plans, and then what is signed of it.
 func (p *Proof) describeText(g *page, t *Text) {
 	// The title is left out: its author could fill it with lines that look like those below.
-	g.add("", "Agreed: %s, version %d, by move %d. By the rules, at the end of this record:", exactPlanLabel(t.Plan), t.Version, t.AdoptedBy)
+	g.add("", "Agreed: %s, version %d, at move %d. Status at the end of this record, according to the rules:",
+		exactPlanLabel(t.Plan), t.Version, t.AdoptedBy)
 	given := p.spokenFor(t)
 	charter := p.markedCharter(func(c *Capital) bool { return given[c.ID] })
 	view := p.provedView(t)
@@ -44,7 +45,7 @@ func (p *Proof) describeText(g *page, t *Text) {
 		g.add(inner+inner, "%s", s)
 	}
 	if len(t.Terms) > 0 {
-		g.add(inner+inner, "Text:")
+		g.add(inner+inner, "Terms:")
 	}
 	for _, article := range p.articles(t.Terms) {
 		g.add(inner+inner+inner, "%s", article)
@@ -68,7 +69,8 @@ func findingText(w report.Words, t *Text) (sentences []string) {
 		if r.Is != terms.ReportFound || t.Proposed.VerifiedBy == nil {
 			continue
 		}
-		sentences = append(sentences, fmt.Sprintf("The report %s against %s, under %s, was made by %s. Verifiers that confirmed it: %s.",
+		sentences = append(sentences, fmt.Sprintf("The accusation %s against %s, under %s, was made by %s. "+
+			"Verifiers that confirmed it: %s.",
 			quoted(r.Text), w.Amid([]string{r.Against}), planLabel(t.Plan), w.Amid(r.By), cmp.Or(w.Amid(r.Confirmed), "none")))
 	}
 	return sentences
@@ -105,20 +107,21 @@ func (p *Proof) describeStages(g *page, t *Text) {
 	for i, s := range t.Stages {
 		version := fmt.Sprintf("version %d", s.Version)
 		if s.Version != t.Version {
-			version += ", NOT THE ADOPTED TEXT,"
+			version += ", NOT THE ADOPTED VERSION,"
 		}
 		rule := g.words.StageRule(procedure, s.Name, t.vote.passed[i].text)
 		if procedure.Stages[i].Silence == terms.SilenceConsent {
 			rule += "; silence counts as consent"
 		}
-		g.add(inner, "%s passed %s by move %d. Members: %s. Rule: %s.", g.words.Stage(procedure.Name, s.Name), version, s.PassedBy, g.words.Amid(s.Members), rule)
+		g.add(inner, "%s passed %s at move %d. Members: %s. Rule: %s.",
+			g.words.Stage(procedure.Name, s.Name), version, s.PassedBy, g.words.Amid(s.Members), rule)
 	}
 }
 
 func (p *Proof) describeConsents(g *page, t *Text) {
 	w := g.words
 	if len(t.Signed) > 0 {
-		g.add(inner, "Signed consent to this text, under this rule: %s.", w.Amid(t.Signed))
+		g.add(inner, "Signed consent to these terms, under this rule: %s.", w.Amid(t.Signed))
 	}
 	for _, a := range t.Conditions {
 		unmet := ""
@@ -131,27 +134,29 @@ func (p *Proof) describeConsents(g *page, t *Text) {
 		g.add(inner, "%s consent (move %d) has a comment: %s.", w.Whose(a.Capital), a.Move, quoted(a.Comment))
 	}
 	if len(t.Conditions)+len(t.Proposed.Requires) > 0 && p.GivenAfter(0) != nil {
-		g.add(inner, "Whether a condition was met can rest on moves of a key that others gave.")
+		g.add(inner, "Whether a condition was met may depend on moves signed with a key that other capitals supplied.")
 	}
 	for _, id := range t.Signed {
 		if c := p.byID[id]; c.since > 1 {
-			g.add(inner, "The first key of %s was named by those who admitted it, in move %d.", w.Amid([]string{id}), c.since)
+			g.add(inner, "The first key for %s was supplied by the capitals that admitted it, in move %d.",
+				w.Amid([]string{id}), c.since)
 		}
 	}
 	t.describeUnproven(g, inner, t.Unproven)
 	if len(t.Silent) > 0 {
-		g.add(inner, "Silence counted as consent, and no consent is signed: %s.", w.Amid(t.Silent))
+		g.add(inner, "Silence counted as consent, with no signed consent: %s.", w.Amid(t.Silent))
 	}
 	for _, id := range t.Silent {
 		if by := p.byID[id].givenAt(t.AdoptedBy); by != nil {
-			g.add(inner, "At the adoption, only %s could answer for it.", givenKey(w, id, by))
+			g.add(inner, "When the plan was adopted, only %s could sign that capital's vote.", givenKey(w, id, by))
 		}
 	}
 }
 
 func (t *Text) describeUnproven(g *page, indent string, ids []string) {
 	if len(ids) > 0 {
-		g.add(indent, "NOT PROVED: that the consent of %s to %s went to this text and this rule.", g.words.Amid(ids), planLabel(t.Plan))
+		g.add(indent, "NOT PROVED: that the consent from %s to %s was for these terms and this rule.",
+			g.words.Amid(ids), planLabel(t.Plan))
 	}
 }
 
@@ -173,18 +178,19 @@ func (p *Proof) describeActs(g *page, t *Text) {
 		g.add(inner, "%s", p.refusedWords(w, t, a))
 	}
 	for _, a := range t.Removed {
-		g.add(inner, "%s %s (move %d) was removed by its expulsion.", w.Whose(a.Capital), nouns[a.Verb], a.Move)
+		g.add(inner, "%s %s (move %d) was canceled by its expulsion.", w.Whose(a.Capital), nouns[a.Verb], a.Move)
 	}
 	for _, e := range t.denials {
-		g.add(inner, "%s denied %s in move %d. The rules did not take that move as an answer to this report.", w.Name(e.Move.Capital), quoted(e.Move.Incident), e.Result.Sequence)
+		g.add(inner, "%s denied %s in move %d, but the rules did not count that move as a response to the accusation.",
+			w.Name(e.Move.Capital), quoted(e.Move.Incident), e.Result.Sequence)
 	}
 	var unproven []string
 	for _, a := range slices.SortedFunc(slices.Values(slices.Concat(t.Joined, t.Denounced)), func(a, b Act) int { return int(a.Move) - int(b.Move) }) {
 		if a.Verb == terms.VerbDenounce {
-			g.add(inner, "%s denounced it (move %d).", w.Name(a.Capital), a.Move)
+			g.add(inner, "%s denounced the agreement (move %d).", w.Name(a.Capital), a.Move)
 			continue
 		}
-		g.add(inner, "%s joined it after the adoption (move %d).", w.Name(a.Capital), a.Move)
+		g.add(inner, "%s joined the agreement after its adoption (move %d).", w.Name(a.Capital), a.Move)
 		if !p.byID[a.Capital].covers(t.vote.made) && !slices.Contains(slices.Concat(unproven, t.Unproven), a.Capital) {
 			unproven = append(unproven, a.Capital)
 		}
@@ -207,7 +213,8 @@ func (t *Text) describeGiven(g *page) {
 				moves = append(moves, fmt.Sprintf("%s (move %d)", a.Verb, a.Move))
 			}
 		}
-		g.add(inner, "NOT PROVED to be the capital's own, since %s signed it: %s.", givenKey(g.words, first.Capital, first.GivenBy), text.Join(moves, "and"))
+		g.add(inner, "NOT PROVED to be the capital's own (signed with %s): %s.",
+			givenKey(g.words, first.Capital, first.GivenBy), text.Join(moves, "and"))
 		rest = others
 	}
 }
@@ -223,11 +230,12 @@ func (p *Proof) describeVouches(g *page, t *Text) {
 		g.add(inner, "%s vouches for the record up to the adoption, which proves nothing about that capital.", text.UpperFirst(givenKey(w, id, key.GivenBy)))
 	}
 	if len(t.Vouching) == 0 {
-		g.add(inner, "No capital vouches for the record up to move %d, so an answer before it could be missing.", t.AdoptedBy)
+		g.add(inner, "No capital vouches for the record up to move %d, so an earlier vote could be missing.", t.AdoptedBy)
 		return
 	}
 	unheard := slices.DeleteFunc(slices.Clone(t.unanswered), func(id string) bool { return slices.Contains(t.Vouching, id) })
 	if len(unheard) > 0 {
-		g.add(inner, "An answer of %s could be missing: only a capital's own vouch shows that it gave none.", w.Amid(slices.Compact(slices.Sorted(slices.Values(unheard)))))
+		g.add(inner, "A vote from %s could be missing: only a later move signed by the same capital can rule this out.",
+			w.Amid(slices.Compact(slices.Sorted(slices.Values(unheard)))))
 	}
 }

@@ -44,7 +44,7 @@ func TestADenialAfterTheEndIsTold(t *testing.T) {
 		t.Fatal("the rules have changed: they take a denial after the end")
 	}
 	c.wantTold("Kyiv accuses Moscow: “shots”. Moscow denies it.")
-	if got := c.proof().Describe(wide); !strings.Contains(got, "Moscow denied “shots” in move 8.") {
+	if got := c.proof().Describe(wide); !strings.Contains(got, "Moscow denied “shots” in move 8, but") {
 		t.Errorf("the move of the denial is not named:\n%s", got)
 	}
 }
@@ -58,7 +58,7 @@ func TestAMissedDeadlineNeedsTheCapitalsVouch(t *testing.T) {
 		c.now = c.now.Add(3*terms.Day + 10)
 		c.submit("kyiv", terms.Move{Verb: terms.VerbClock})
 		c.submit("kyiv", terms.Move{Verb: terms.VerbReport, Plan: "truce", Against: "moscow", Incident: "shots"})
-		c.wantTold("NOT PROVED: that Moscow missed a deadline of step pay.", "by move 4.", "of truce, by move 5: Kyiv accuses Moscow",
+		c.wantTold("NOT PROVED: that Moscow missed a deadline for obligation pay.", "at move 4,", "of truce, at move 5: Kyiv accuses Moscow",
 			"!"+proved, "!late since", "!missed in")
 		c.submit("moscow", terms.Move{Verb: terms.VerbSay, Text: "seen"})
 		c.wantTold(proved, "Kyiv accuses Moscow", "!NOT PROVED")
@@ -69,9 +69,9 @@ func TestNoAnswerNeedsTheCapitalsVouch(t *testing.T) {
 	moscow := &terms.Body{Members: []string{"moscow"}, Rule: terms.Rule{Kind: terms.RuleUnanimous}}
 	c := agreed(t, func(d *terms.Draft) { d.Steps = []terms.Step{{ID: "pay", By: "kyiv", VerifiedBy: moscow}} })
 	c.submit("kyiv", terms.Move{Verb: terms.VerbDo, Step: "pay"})
-	c.wantTold("A move of Moscow on a step or an extension of truce could be missing", "!no recorded answer from")
+	c.wantTold("A move by Moscow on an obligation or extension of truce could be missing", "!no recorded answer from")
 	c.submit("moscow", terms.Move{Verb: terms.VerbSay, Text: "seen"})
-	c.wantTold("no recorded answer from Moscow", "!on a step or an extension")
+	c.wantTold("no recorded answer from Moscow", "!on an obligation or extension")
 }
 
 func TestAnExtensionWithoutAnAnswerNeedsTheCapitalsVouch(t *testing.T) {
@@ -87,7 +87,7 @@ func TestAnExtensionWithoutAnAnswerNeedsTheCapitalsVouch(t *testing.T) {
 		c.submit("kyiv", extend)
 		c.now = c.now.Add(2*terms.Day + 10)
 		c.submit("kyiv", terms.Move{Verb: terms.VerbClock})
-		c.wantTold("extended 2 times", "NOT PROVED: that Moscow let truce be extended. Extension 2, by move 7,", "!that Kyiv let", "!that London let")
+		c.wantTold("extended 2 times", "NOT PROVED: that Moscow allowed truce to be extended. Extension 2, at move 7,", "!that Kyiv allowed", "!that London allowed")
 		c.submit("moscow", terms.Move{Verb: terms.VerbSay, Text: "seen"})
 		c.wantTold("extended 2 times", "!NOT PROVED")
 	}
@@ -100,6 +100,6 @@ func TestAVerifiedReportNamesWhoSignedIt(t *testing.T) {
 		})
 		c.submit("kyiv", terms.Move{Verb: terms.VerbReport, Plan: "truce", Against: "moscow", Incident: "shots"})
 		c.submit("london", terms.Move{Verb: terms.VerbConfirm, Incident: "shots"})
-		c.wantTold("The report “shots” against Moscow, under truce, was made by Kyiv. Verifiers that confirmed it: " + want + ".")
+		c.wantTold("The accusation “shots” against Moscow, under truce, was made by Kyiv. Verifiers that confirmed it: " + want + ".")
 	}
 }

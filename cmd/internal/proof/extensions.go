@@ -58,8 +58,10 @@ func (p *Proof) extensionText(w report.Words, t *Text) (sentences []string) {
 			return p.decidesExtensions(t, c.ID, x.event.Time) && p.answerCouldBeMissing(c, &x)
 		})
 		if first >= 0 {
-			sentences = append(sentences, fmt.Sprintf("NOT PROVED: that %s let %s be extended. Extension %d, by move %d, counts no answer that this capital has signed. "+
-				"It does not vouch for the record up to there, so its answer could be missing.", w.Amid([]string{c.ID}), planLabel(t.Plan), first+1, t.vote.extensions[first].move))
+			sentences = append(sentences, fmt.Sprintf("NOT PROVED: that %s allowed %s to be extended. "+
+				"Extension %d, at move %d, passed without a signed vote from this capital. "+
+				"It does not vouch for the record that far, so its vote could be missing.",
+				w.Amid([]string{c.ID}), planLabel(t.Plan), first+1, t.vote.extensions[first].move))
 		}
 	}
 	return sentences

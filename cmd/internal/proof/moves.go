@@ -31,7 +31,7 @@ func (p *Proof) WriteMoves(to io.Writer, from uint64, o text.Options) error {
 	for _, x := range p.Moves(1) {
 		e := *x.Entry
 		if e.Move.Verb == terms.VerbHistory && e.Move.Text != "" {
-			e.Move.Text = "Its note, which nobody has signed: " + text.Quoted(unquoted(e.Move.Text))
+			e.Move.Text = "Unsigned note: " + text.Quoted(unquoted(e.Move.Text))
 		}
 		if x.GivenBy != nil {
 			charter.Capital(e.Move.Capital).Name = text.UpperFirst(givenKey(w, e.Move.Capital, x.GivenBy))

@@ -50,7 +50,7 @@ func TestWhatIsProved(t *testing.T) {
 		"silence": {func(c *conference) {
 			c.now = 30
 			c.submit("kyiv", terms.Move{Verb: terms.VerbClock})
-		}, "[kyiv] [] [moscow] [] [{2 3}]", "Silence counted as consent, and no consent is signed: moscow."},
+		}, "[kyiv] [] [moscow] [] [{2 3}]", "Silence counted as consent, with no signed consent: moscow."},
 		"a consent after the window": {func(c *conference) {
 			c.now = 30
 			c.submit("moscow", consent)
@@ -60,14 +60,14 @@ func TestWhatIsProved(t *testing.T) {
 			c.submit("moscow", consent)
 			c.now = 30
 			c.submit("moscow", terms.Move{Verb: terms.VerbClock})
-		}, "[moscow] [] [kyiv] [] [{5 6}]", "no consent is signed: kyiv."},
+		}, "[moscow] [] [kyiv] [] [{5 6}]", "no signed consent: kyiv."},
 		"a new key that has signed nothing": {func(c *conference) {
 			c.submit("moscow", consent)
 			c.submit("moscow", terms.Move{Verb: terms.VerbRekey, Key: public(keyOf("the true Moscow"))})
-		}, "[kyiv moscow] [] [] [moscow] [{3 4}]", Fingerprint(public(keyOf("the true Moscow"))) + "\n    since move 4; it vouches for no move"},
+		}, "[kyiv moscow] [] [] [moscow] [{3 4}]", Fingerprint(public(keyOf("the true Moscow"))) + "\n    since move 4; it does not vouch for any moves"},
 		"older programs": {func(c *conference) {
 			c.submit("moscow", consent)
-		}, "[] [kyiv moscow] [] [] [{1 3}]", "NOT PROVED: that the consent of kyiv and moscow to truce went to this text"},
+		}, "[] [kyiv moscow] [] [] [{1 3}]", "NOT PROVED: that the consent from kyiv and moscow to truce was for these terms"},
 		"older programs, and a move after the upgrade": {func(c *conference) {
 			c.submit("moscow", consent)
 			c.old = false
@@ -80,15 +80,15 @@ func TestWhatIsProved(t *testing.T) {
 		"admitted again": {func(c *conference) {
 			c.submit("moscow", consent)
 			readmit(c)
-		}, "[kyiv moscow] [] [] [kyiv london] [{7 8}]", "Move 5 expels Moscow, signed by Kyiv and London.\nMove 7 admits Moscow again, with ANOTHER KEY, given by Kyiv and London."},
+		}, "[kyiv moscow] [] [] [kyiv london] [{7 8}]", "Move 5 expels Moscow, signed by Kyiv and London.\nMove 7 readmits Moscow with a DIFFERENT KEY, given by Kyiv and London."},
 		"a given key consents": {func(c *conference) {
 			readmit(c)
 			c.submit("moscow", consent)
-		}, "[kyiv] [] [] [] [{6 8}]", "since a key that Kyiv and London gave to Moscow signed it: consent (move 8)."},
+		}, "[kyiv] [] [] [] [{6 8}]", "(signed with a key that Kyiv and London gave to Moscow): consent (move 8)."},
 		"a given key names the true one, and consents in the same submission": {func(c *conference) {
 			readmit(c)
 			c.submit("moscow", terms.Move{Verb: terms.VerbRekey, Key: public(keyOf("moscow"))}, consent)
-		}, "[kyiv] [] [] [] [{6 9}]", "signed it: consent (move 9)."},
+		}, "[kyiv] [] [] [] [{6 9}]", "gave to Moscow): consent (move 9)."},
 		"admitted again with its own key": {func(c *conference) {
 			expelAndAdmit(c)
 			c.submit("moscow", consent)
@@ -98,12 +98,12 @@ func TestWhatIsProved(t *testing.T) {
 			readmit(c)
 			c.now = 30
 			c.submit("kyiv", terms.Move{Verb: terms.VerbClock})
-		}, "[kyiv] [] [moscow] [] [{8 9}]", "Moscow's objection (move 3) was removed by its expulsion."},
+		}, "[kyiv] [] [moscow] [] [{8 9}]", "Moscow's objection (move 3) was canceled by its expulsion."},
 		"a given key meets a condition": {func(c *conference) {
 			c.submit("kyiv", terms.Move{Verb: terms.VerbConsent, Plan: "truce", If: &terms.Condition{Consented: []string{"moscow"}}})
 			readmit(c)
 			c.submit("moscow", consent)
-		}, "[kyiv] [] [] [] [{7 9}]", "(move 3).\n  Whether a condition was met can rest on moves of a key that others gave."},
+		}, "[kyiv] [] [] [] [{7 9}]", "(move 3).\n  Whether a condition was met may depend on moves signed with a key that other capitals supplied."},
 		"equal names": {func(c *conference) {
 			c.submit("moscow", consent)
 			for _, id := range c.ids {
@@ -154,17 +154,17 @@ func TestWhatBecameOfAnAgreement(t *testing.T) {
     It binds Kyiv and London.
     London answered after the vote.
     Moscow was bound until 1970-01-01 00:00: it quit.
-    Text:
+    Terms:
       force: A coalition
     Provisions:
       It lasts for 10 days.
-  Stage “draft” passed version 1, NOT THE ADOPTED TEXT, by move 4. Members: Kyiv, Moscow and London. Rule: 2 or more consent.
-  Stage “final” passed version 2 by move 6. Members: Kyiv, Moscow and London. Rule: 2 or more consent.
-  Signed consent to this text, under this rule: Kyiv and Moscow.
+  Stage “draft” passed version 1, NOT THE ADOPTED VERSION, at move 4. Members: Kyiv, Moscow and London. Rule: 2 or more consent.
+  Stage “final” passed version 2 at move 6. Members: Kyiv, Moscow and London. Rule: 2 or more consent.
+  Signed consent to these terms, under this rule: Kyiv and Moscow.
   Moscow consented only if Kyiv consents (move 6).
   Moscow objected in an earlier stage (move 3).
-  London joined it after the adoption (move 7).
-  Moscow denounced it (move 8).
+  London joined the agreement after its adoption (move 7).
+  Moscow denounced the agreement (move 8).
 `
 	if got := Of(b).Describe(wide); !strings.Contains(got, want) {
 		t.Errorf("got\n%s\nwant\n%s", got, want)

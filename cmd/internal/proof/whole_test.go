@@ -35,7 +35,7 @@ func TestASignedNoIsTold(t *testing.T) {
 	object, veto := moscow(terms.VerbObject), moscow(terms.VerbVeto)
 	veto.Citing = []string{"force"}
 	withdraw := move{"kyiv", terms.Move{Verb: terms.VerbWithdraw, Plan: "truce"}}
-	const same = "Moscow objected to version 1 of truce (move 3), which has THE SAME ARTICLES as the adopted text."
+	const same = "Moscow objected to version 1 of truce (move 3), which has THE SAME TERMS as the adopted version."
 	for name, test := range map[string]struct {
 		moves []move
 		want  string // "": there is no such no
@@ -45,7 +45,7 @@ func TestASignedNoIsTold(t *testing.T) {
 		"a no to the detour, too":     {[]move{object, amend("none"), object, amend("un")}, same},
 		"proposed anew":               {[]move{object, withdraw, {"kyiv", proposal("truce", "un")}}, same},
 		"proposed under another id":   {[]move{object, withdraw, {"kyiv", proposal("pause", "un")}}, same},
-		"amended":                     {[]move{object, amend("none")}, "(move 3), which has other articles than the adopted text."},
+		"amended":                     {[]move{object, amend("none")}, "(move 3), which has different terms from the adopted version."},
 		"another plan":                {[]move{object, withdraw, {"kyiv", proposal("pause", "none")}}, ""},
 		"taken back":                  {[]move{object, moscow(terms.VerbLift), amend("none"), amend("un")}, ""},
 		"consent to the adopted text": {[]move{object, amend("none"), amend("un"), moscow(terms.VerbConsent)}, ""},
@@ -136,7 +136,7 @@ func TestEveryProvisionIsTold(t *testing.T) {
 }
 
 func TestAnAuthorWritesNoLineOfTheSummary(t *testing.T) {
-	const forged = "Signed consent to this text, under this rule: moscow."
+	const forged = "Signed consent to these terms, under this rule: moscow."
 	c := unanimous(t)
 	m := proposal(forged, "un")
 	m.Draft.Title = forged
@@ -178,8 +178,8 @@ func TestBytesOfThePage(t *testing.T) {
 
 func TestARefusedNoIsTold(t *testing.T) {
 	for want, late := range map[string]bool{
-		"Moscow objected to version 1 of truce (move 4), before the adoption. The rules refused that move": false,
-		"Moscow objected to version 1 of truce (move 4), after the adoption. The rules refused that move":  true,
+		"Moscow objected to version 1 of truce (move 4), before the adoption. That move was refused": false,
+		"Moscow objected to version 1 of truce (move 4), after the adoption. That move was refused":  true,
 	} {
 		c := unanimous(t)
 		c.submit("kyiv", proposal("truce", "un"))

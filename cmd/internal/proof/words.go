@@ -34,7 +34,7 @@ func (p *Proof) Describe(o text.Options) string {
 		g.Blank()
 	}
 	if len(p.Agreed) == 0 {
-		g.add("", "No plan is adopted in this record.")
+		g.add("", "This record contains no adopted plans.")
 		g.Blank()
 	}
 	p.describeChanges(g)
@@ -44,8 +44,9 @@ func (p *Proof) Describe(o text.Options) string {
 	}
 	g.Blank()
 	g.add("", "%s", p.gaps())
-	g.add("", "The file cannot show that these keys are the capitals' own: ask each capital for its fingerprint, which confirms the moves "+
-		"that this one key vouches for. Nor can the file show that the times are true, or that no later moves were cut off.")
+	g.add("", "The file cannot prove who owns these keys, so ask each capital for its fingerprint. "+
+		"A match confirms only the moves that this key vouches for. "+
+		"The file also cannot prove that its timestamps are accurate, or that no later moves were removed.")
 	return g.String()
 }
 
@@ -85,14 +86,15 @@ func (p *Proof) Words(c *Change) string { return c.words(report.WordsOf(p.charte
 
 func (c *Change) words(w report.Words) string {
 	if c.Kind == Restore { // its note is unsigned, too, so it is left out
-		return fmt.Sprintf("move %d begins a new history, as a restore does. Nobody signs such a move, and a restore can drop the moves after move %d", c.Move, c.Move-1)
+		return fmt.Sprintf("move %d starts a new history, which indicates a restore. "+
+			"Such moves are unsigned, and moves after move %d may have been dropped", c.Move, c.Move-1)
 	}
 	who, by := w.Amid([]string{c.Capital}), signers(w, c.By)
 	switch {
 	case c.Kind == Expulsion:
 		return fmt.Sprintf("move %d expels %s, signed by %s", c.Move, who, by)
 	case c.GivenKey:
-		return fmt.Sprintf("move %d admits %s again, with ANOTHER KEY, given by %s", c.Move, who, by)
+		return fmt.Sprintf("move %d readmits %s with a DIFFERENT KEY, given by %s", c.Move, who, by)
 	}
 	return fmt.Sprintf("move %d admits %s, signed by %s", c.Move, who, by)
 }
@@ -106,7 +108,7 @@ func (c *Capital) describe(g *page) {
 	case len(c.Keys) == 0:
 		g.add("", "%s has no key, so anybody could have written its moves.", name)
 	case c.VouchesUpTo == 0:
-		g.add("", "%s vouches for no move.", name)
+		g.add("", "%s does not vouch for any moves.", name)
 	default:
 		g.add("", "%s vouches for the record up to move %d.", name, c.VouchesUpTo)
 	}
@@ -122,12 +124,12 @@ func (k *Key) describe(w report.Words) string {
 	case k.GivenBy != nil && k.Admitted:
 		since += ", given by " + signers(w, k.GivenBy)
 	case k.GivenBy != nil:
-		since += ", in the place of a key given by " + signers(w, k.GivenBy)
+		since += ", replacing a key given by " + signers(w, k.GivenBy)
 	case k.Admitted:
-		since += ", by admission"
+		since += ", set on admission"
 	}
 	if k.VouchesUpTo == 0 {
-		return since + "; it vouches for no move, so its fingerprint confirms nothing"
+		return since + "; it does not vouch for any moves, so its fingerprint confirms nothing"
 	}
 	return fmt.Sprintf("%s; it vouches up to move %d", since, k.VouchesUpTo)
 }
@@ -137,8 +139,9 @@ const maxSpans = 8
 
 func (p *Proof) gaps() string {
 	if !slices.ContainsFunc(p.backup.Entries(), func(e terms.Entry) bool { return e.Move.Vouch != nil }) {
-		return "No move vouches for the moves before it. So a signature proves only which key made its move. It does not prove " +
-			"the charter and its rules, the text that an answer went to, the order of the moves, or that no move was dropped."
+		return "No signature covers earlier moves, so each one proves only which key signed that move. " +
+			"The signatures do not prove the initial configuration and its rules, which terms a vote was for, " +
+			"the order of the moves, or that no move was dropped."
 	}
 	var spans []string
 	for _, s := range p.Unvouched[:min(len(p.Unvouched), maxSpans)] {
@@ -155,6 +158,7 @@ func (p *Proof) gaps() string {
 	if first := p.Unvouched[0]; len(p.Unvouched) == 1 && first.First == first.Last { // nobody can vouch for the last move
 		moves = "move"
 	}
-	return fmt.Sprintf("No other capital vouches for %s %s. There, moves could have been dropped, added or reordered, or changed by whoever made them.",
+	return fmt.Sprintf("No other capital vouches for %s %s. "+
+		"In that part of the record, moves could have been dropped, added or reordered, or altered by their authors.",
 		moves, text.Join(spans, "and"))
 }
