@@ -19,7 +19,7 @@ import (
 
 // DownAdvice says what to do about capitals that do not answer. Pass their ids if they are known.
 func (s *Session) DownAdvice(down ...string) string {
-	const renew = "The certificate of %s has expired: renew it with parley rotate certificate --as %s"
+	const renew = `The certificate for %s has expired. To renew it, run "parley rotate certificate --as %s"`
 	var advice []string
 	for _, id := range down {
 		if s.HasExpired(id) {
@@ -46,16 +46,16 @@ func (s *Session) HasExpired(id string) bool {
 func NoCluster(folder string) error {
 	if folder == "" {
 		return console.Usagef("no cluster found. To start one, run \"parley up north south isle\".\n" +
-			"If you have one, say where the cluster is: --data DIR, PARLEY_DATA or parley context (or --api with --identity)")
+			`To select an existing one, use --data DIR, PARLEY_DATA, "parley context", or --api and --identity`)
 	}
-	return console.Usagef("%s is not the folder of a cluster or of a capital: it does not exist.\n"+
+	return console.Usagef("directory \"%s\" does not exist.\n"+
 		`To start a cluster there, run "parley up north south isle --data %s"`, folder, child.Quote(folder))
 }
 
 // nextStep words the diagnosis of nodes that are not responding.
 func (s *Session) nextStep(down []string) string {
 	if s.IsPlayed() {
-		return "To start the nodes that are down, type restart at the prompt of parley play"
+		return `To start the nodes that are down, type "restart" at the "parley play" prompt`
 	}
 	d := s.diagnoseNodes(down)
 	names := cmp.Or(console.And(d.capitals), "the nodes that are down")
@@ -74,13 +74,13 @@ func (s *Session) nextStep(down []string) string {
 	}
 	step := "To start " + names + ", run " + s.startCommand("restart")
 	if s.hasRemoteNodes() {
-		step += ". If they run, this machine is cut off from them: check the network"
+		step += ". If they are already running, check this machine's network connection to them"
 	}
 	return step
 }
 
 func (s *Session) frozenAdvice(id string) string {
-	return fmt.Sprintf(`Node %s does not answer, although its process runs. If this does not change, run "%s", and then %s`,
+	return fmt.Sprintf(`Node %s is running but not responding. If this persists, run "%s", then %s`,
 		id, console.KillCommand(PIDOf(s.Configs, id)), s.startCommand("restart"))
 }
 
@@ -99,10 +99,11 @@ func (s *Session) startCommand(name string) string {
 func (s *Session) OwnNodeIsDown(ctx context.Context) string {
 	id := s.Config.Capital
 	if s.isOutsider(ctx) {
-		return fmt.Sprintf("%s is not admitted to the cluster, so it cannot make a move. The members must first agree, "+
-			"with parley admit %s --as ID. Then start its node with parley up or parley node", s.nameOf(id), child.Quote(id))
+		return fmt.Sprintf("%s is not a member of the cluster, so it cannot make moves. "+
+			`The members must first run "parley admit %s --as ID". Then start its node with "parley up" or "parley node"`,
+			s.nameOf(id), child.Quote(id))
 	}
-	return fmt.Sprintf("%s's node does not answer at %s, and only %[1]s itself can sign its moves. %[3]s",
+	return fmt.Sprintf("%s's node is not responding at %s, and no other node can sign its moves. %s",
 		s.nameOf(id), s.Peers[0].API, s.DownAdvice(id))
 }
 

@@ -29,7 +29,7 @@ func TargetOrDefault(c *cli.Context) (Target, error) {
 			who.Data = running[0]
 			break
 		}
-		return who, console.Usagef("there are %d clusters here, so name one with --data: %s", len(all), text.Join(all, "or"))
+		return who, console.Usagef("found %d clusters; select one with --data: %s", len(all), text.Join(all, "or"))
 	}
 	return who, nil
 }

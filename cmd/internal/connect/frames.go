@@ -20,7 +20,7 @@ import (
 type frameReader func(ctx context.Context, c *cli.Context, s *Session, view *Screen) (string, error)
 
 func WatchFlag(usage string) cli.Flag {
-	return console.BoolFlag("watch", usage+", until Ctrl-C; with --json, print one line per change", "w")
+	return console.BoolFlag("watch", usage+" until you press Ctrl-C; with --json, print one line per change", "w")
 }
 
 // OnceOrWatched is the action of a command with a WatchFlag.
@@ -111,7 +111,7 @@ func frameStart(c *cli.Context, view *Screen, first bool) string {
 	case c.Bool("json"):
 		return ""
 	case view != nil:
-		head := "Last change at " + now + ". Ctrl-C ends this view; parley " + c.Command.Name + " shows more."
+		head := "Last change at " + now + `. Ctrl-C to quit; run "parley ` + c.Command.Name + `" for details.`
 		return ansi.CursorHomePosition + ansi.EraseEntireScreen + view.fit(head)
 	case first:
 		return "At " + now + ":\n"

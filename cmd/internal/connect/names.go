@@ -44,7 +44,7 @@ func Makers(c *cli.Context) ([]string, error) {
 	expelled := readExpelled(c)
 	ids = slices.DeleteFunc(ids, func(id string) bool { return isFromGroup(id) && slices.Contains(expelled, id) })
 	if len(ids) == 0 {
-		return nil, console.Usagef("--as: all capitals of %q have been expelled", as)
+		return nil, console.Usagef("--as: all capitals in %q have been expelled", as)
 	}
 	return ids, c.Set("as", strings.Join(ids, ","))
 }

@@ -18,23 +18,23 @@ import (
 
 // QuorumText says who has a quorum, and who leads.
 func QuorumText(n *host.Network) string {
-	needed := fmt.Sprintf("it takes %d of %s", n.Quorum(), text.Count(len(n.Voters), "voting node"))
+	needed := fmt.Sprintf("%d of %s needed", n.Quorum(), text.Count(len(n.Voters), "voting node"))
 	ids := console.Those(n.Running, n.CanRecord)
 	for i, id := range ids {
 		if !slices.Contains(n.Voters, id) { // else there would be more names than voting nodes
-			ids[i] += " (not voting)"
+			ids[i] += " (Raft non-voter)"
 		}
 	}
 	able := console.And(ids)
 	switch {
 	case len(n.Running) == 0:
-		return "No capital runs, so no move can be recorded.\n"
+		return "No nodes are running. Moves cannot be committed.\n"
 	case !n.HasQuorum():
-		return "No capital reaches a quorum (" + needed + "), so no move can be recorded.\n"
+		return "No node can reach a quorum (" + needed + "). Moves cannot be committed.\n"
 	case !n.CanElect():
-		return text.UpperFirst(whyNoLeader(n)) + ".\nSo no move can be recorded.\n"
+		return text.UpperFirst(whyNoLeader(n)) + ".\nMoves cannot be committed.\n"
 	case n.Leader == "":
-		return "Quorum: " + able + "; " + needed + ".\nNo leader is elected yet; until then, no move can be recorded.\n"
+		return "Quorum: " + able + "; " + needed + ".\nMoves cannot be committed until a leader is elected.\n"
 	}
 	return "Quorum: " + able + "; " + needed + ".\nThe leader is " + n.Leader + ".\n"
 }
@@ -43,9 +43,10 @@ func QuorumText(n *host.Network) string {
 func whyNoLeader(n *host.Network) string {
 	candidates := console.And(console.Those(n.Running, n.CanLead))
 	if n.CanElect() {
-		return "no leader is elected yet, and broken links can prevent that: Raft needs a node with an up-to-date log and direct links to a quorum (such links: " + candidates + ")"
+		return "no leader has been elected yet, possibly because of broken links: " +
+			"a leader needs an up-to-date log and direct links to a quorum (nodes with such links: " + candidates + ")"
 	}
-	return "no leader can be elected now: each node with direct links to a quorum (" + candidates + ") lacks entries of the log"
+	return "no leader can be elected: every node with direct links to a quorum (" + candidates + ") is missing log entries"
 }
 
 // LinesText says who is cut off, which lines are broken, and what to do. It is "" if all lines work.
@@ -55,7 +56,7 @@ func (s *Session) LinesText(n *host.Network) string {
 	}
 	cutOff := ""
 	if off := console.Those(n.Running, n.CutOff); len(off) > 0 {
-		cutOff = "Cut off, so unable to record a move: " + console.And(off) + ".\n"
+		cutOff = "Cannot reach a quorum to commit moves: " + console.And(off) + ".\n"
 	}
 	return cutOff + s.BrokenText(n)
 }
@@ -63,7 +64,7 @@ func (s *Session) LinesText(n *host.Network) string {
 // BrokenText is the part of LinesText that no table of nodes shows.
 func (s *Session) BrokenText(n *host.Network) (relays string) {
 	if relayed := console.Those(n.Unreachable(n.Leader), n.CanRecord); len(relayed) > 0 {
-		relays = "Reaching the leader only through another capital: " + console.And(relayed) + ".\n"
+		relays = "Connected to the leader only through another node: " + console.And(relayed) + ".\n"
 	}
 	return relays + "Broken links: " + strings.Join(BrokenLines(n), "; ") + ". " + s.LineAdvice(n) + ".\n"
 }
@@ -73,7 +74,7 @@ func (s *Session) LineAdvice(n *host.Network) string {
 	if n.Simulated() {
 		return "To heal the links, " + s.howToHeal()
 	}
-	return "Check the network between these capitals; their logs may say more"
+	return "Check the network between these nodes, and see their logs for details"
 }
 
 // BrokenLines describes the broken lines in few words. A partition becomes one item, such as
@@ -113,11 +114,11 @@ func (s *Session) WhyNoAnswer(ctx context.Context, err error) string {
 	if cause := s.diagnose(ctx, s.Config.Capital); cause != "" {
 		return cause
 	}
-	const advice = ". See what parley status says, or allow more time with --wait"
+	const advice = `. Check "parley status", or allow more time with --wait`
 	if errors.Is(err, node.ErrUnavailable) {
-		return "no leader with a majority of the capitals answered in time" + advice
+		return "timed out waiting for a leader with a quorum" + advice
 	}
-	return "no answer came in time" + advice
+	return "timed out waiting for a response" + advice
 }
 
 // diagnose finds out why a capital got no answer from a leader, and what to do. It returns "" if all
@@ -136,7 +137,7 @@ func (s *Session) diagnose(ctx context.Context, capital string) string {
 	if hindrances == "" {
 		return cause
 	}
-	return cmp.Or(cause, "no quorum has confirmed this in time") + ".\n" + hindrances
+	return cmp.Or(cause, "timed out waiting for a quorum") + ".\n" + hindrances
 }
 
 // lackOfQuorum says how broken lines or a lack of running capitals keep a capital from a leader, and
@@ -146,7 +147,7 @@ func (s *Session) lackOfQuorum(n *host.Network, capital string) string {
 	broken, advice := len(BrokenLines(n)) > 0, s.LineAdvice(n)
 	wouldReach := slices.ContainsFunc(down, func(id string) bool { return !n.Broken(capital, id) })
 	if len(down) > 0 && (n.Leader == "" || n.CutOff(capital) && wouldReach) {
-		advice += ". No answer came from " + console.And(down) + ". " + s.DownAdvice(down...)
+		advice += ". No response from " + console.And(down) + ". " + s.DownAdvice(down...)
 	}
 	switch {
 	case len(n.Running) == 0 && len(n.Down) > 0:
@@ -154,23 +155,24 @@ func (s *Session) lackOfQuorum(n *host.Network, capital string) string {
 	case len(n.Voters) == 0:
 		return ""
 	case len(n.Voters)-len(down) < n.Quorum():
-		cause := fmt.Sprintf("there is no quorum: it takes %d of %s, and no answer came from %s. %s",
+		cause := fmt.Sprintf("no quorum (%d of %s needed): no response from %s. %s",
 			n.Quorum(), text.Count(len(n.Voters), "voting node"), console.And(down), s.DownAdvice(down...))
 		if broken {
 			cause += ". " + s.LineAdvice(n)
 		}
 		return cause
 	case slices.Contains(n.Down, capital):
-		return "no answer came from " + capital + ". " + s.DownAdvice(n.Down...)
+		return "no response from " + capital + ". " + s.DownAdvice(n.Down...)
 	case n.CutOff(capital):
-		return fmt.Sprintf("%s is cut off from a quorum: its node runs, but cannot reach %s. %s",
+		return fmt.Sprintf("%s's node is running but cannot reach a quorum (unreachable: %s). %s",
 			s.nameOf(capital), console.And(n.Unreachable(capital)), advice)
 	case broken && !n.HasQuorum():
-		return "broken links leave no capital with a quorum. " + advice
+		return "no node can reach a quorum because of broken links. " + advice
 	case broken && n.Leader == "":
 		return whyNoLeader(n) + ". " + advice
 	case n.Broken(capital, n.Leader):
-		return fmt.Sprintf("%s reaches the leader, %s, only through another capital, and no answer came that way in time. Allow more time with --wait. %s",
+		return fmt.Sprintf("%s's node can reach the leader (%s) only through another node, and the request timed out. "+
+			"Allow more time with --wait. %s",
 			s.nameOf(capital), n.Leader, advice)
 	}
 	return ""
@@ -190,7 +192,7 @@ func (s *Session) WhyRejected(ctx context.Context) string {
 
 func rejection(machines []host.Machine) string {
 	if i := slices.IndexFunc(machines, func(x host.Machine) bool { return x.Refuses }); i >= 0 {
-		return "the other capitals do not answer this certificate: " + machines[i].Why
+		return "the other nodes reject this certificate: " + machines[i].Why
 	}
 	return ""
 }
@@ -201,9 +203,9 @@ func (s *Session) NoMajority(st *host.ConferenceStatus) string {
 		return text.UpperFirst(why) + "."
 	}
 	if !st.VotersKnown {
-		return "No move can be recorded now, because too few capitals answered. " + s.DownAdvice(st.Network.Down...) + "."
+		return "No quorum: too few nodes responded. Moves cannot be committed. " + s.DownAdvice(st.Network.Down...) + "."
 	}
-	return fmt.Sprintf("No move can be recorded now: %d of the %d capitals that vote in Raft answered, and %d are needed. %s.",
+	return fmt.Sprintf("No quorum: %d of %d voting nodes responded (%d needed). Moves cannot be committed. %s.",
 		st.Answered, st.Voters, st.Voters/2+1, s.DownAdvice(st.Network.Down...))
 }
 

@@ -19,9 +19,9 @@ import (
 // Impairment says what the fault slow or drop does to messages.
 func Impairment(f api.Fault) string {
 	if f.Do == api.FaultSlow {
-		return "slower by " + f.By
+		return "delayed by " + f.By
 	}
-	return "losing " + strconv.FormatFloat(100*f.Rate, 'g', 6, 64) + "% of the messages"
+	return "dropping " + strconv.FormatFloat(100*f.Rate, 'g', 6, 64) + "% of messages"
 }
 
 // ImpairedText names the slow and lossy lines, in a line for each impairment. It is "" if there are none.
@@ -45,7 +45,7 @@ func (s *Session) ImpairedText(n *host.Network) (lines string) {
 	if lines == "" {
 		return ""
 	}
-	return lines + "To end that, " + s.howToHeal() + ".\n"
+	return lines + "To clear these faults, " + s.howToHeal() + ".\n"
 }
 
 // LinksText lists directed links. Two that run both ways between the same capitals are one item.
@@ -73,11 +73,11 @@ func StorageText(machines []host.Machine) (lines string) {
 		}
 	}
 	for _, cause := range slices.Sorted(maps.Keys(who)) {
-		lines += fmt.Sprintf("Disk error at %s: %s. It last happened at %s, and no move was stored there since.\n",
+		lines += fmt.Sprintf("Disk error on %s: %s. Last seen at %s; no moves have been stored there since.\n",
 			console.And(who[cause]), text.OneLine(cause), last[cause].Time().Local().Format(time.DateTime+" MST"))
 	}
 	if lines == "" {
 		return ""
 	}
-	return lines + "Make room on the disk, or repair it: the nodes then go on by themselves.\n"
+	return lines + "Free up space or repair the disk, and the nodes will resume automatically.\n"
 }

@@ -61,7 +61,7 @@ func addNote(e *console.Env, config *host.Config, n *notes.Note) {
 	}
 	n.Ended = ClockOf(config)
 	if err := notes.Add(folder, n); err != nil {
-		e.PrintErr("parley: warning: this command could not be noted, so parley record --keep will lack it: %v", err)
+		e.PrintErr(`parley: warning: cannot log this command, so "parley record --keep" will not include it: %v`, err)
 	}
 }
 

@@ -56,8 +56,7 @@ func (s *Session) PlanHint(ctx context.Context, id string) string {
 	return text.OneLine(console.DidYouMean(id, names, ""))
 }
 
-const notReadLocally = "this node has no plan with the id %.64q. With --local it can lack the newest moves, " +
-	"as when it is cut off: read without --local, or check the id"
+const notReadLocally = "plan %.64q not found on this node, whose copy may be stale. Try again without --local, or check the id"
 
 // readAnyPlan reads a plan for a person. It prefers the capital's own node, since that node gives a
 // consent without a version to the text that it has shown. It says so if another node has answered.
@@ -76,8 +75,8 @@ func readAnyPlan(ctx context.Context, e *console.Env, c *cli.Context, s *Session
 	}
 	a, err := s.Reader.Plan(ctx, id, s.Consistency)
 	if err == nil && a.Capital != s.Config.Capital {
-		e.PrintErr("parley: the node of %s has answered, not that of %s. To consent to this text and no other, "+
-			"use consent --version %d",
+		e.PrintErr("parley: this was read from %s's node instead of %s's. "+
+			`To consent to exactly this version, use "parley consent" with --version %d`,
 			a.Capital, s.Config.Capital, a.Plan.Version)
 	}
 	return a, err
@@ -93,8 +92,8 @@ func (s *Session) readPlanForNobody(ctx context.Context, id string) (api.PlanAns
 	plan, found := PlanIn(&state, id)
 	if !found {
 		return api.PlanAnswer{}, &console.Failure{Status: sim.StatusFailed,
-			Text: fmt.Sprintf("the record of %s has no plan with the id %.64q. Check the id in the list of all plans",
-				state.Capital, id)}
+			Text: fmt.Sprintf(`plan %.64q not found on %s's node. To list the plans, run "parley plans"`,
+				id, state.Capital)}
 	}
 	return api.PlanAnswer{ReadInfo: state.ReadInfo, Plan: plan}, nil
 }

@@ -57,7 +57,7 @@ func PlanText(ctx context.Context, e *console.Env, c *cli.Context, s *Session, p
 	}
 	note += partialNote(words, plans)
 	if s.IsPlayed() {
-		note += "The record shows no faults: the rows of parley play say which moves they have delayed.\n"
+		note += "Faults are not part of the record. See the \"parley play\" timeline for delayed moves.\n"
 	}
 	if note != "" {
 		blocks = append(blocks, e.Wrap(c, note))
@@ -103,7 +103,8 @@ func partialNote(words report.Words, plans []terms.PlanView) string {
 	if ids == nil {
 		return ""
 	}
-	return "The provisions of " + console.And(ids) + " could not be read, such as length and steps: try again before you answer.\n"
+	return "Could not read the provisions of " +
+		console.And(ids) + ", such as the duration and obligations. Try again before you vote.\n"
 }
 
 // VoteNote tells the maker of a move that is not known to be recorded that the vote does not wait for it.
@@ -122,7 +123,7 @@ func (s *Session) VoteNote(ctx context.Context, m *terms.Move) string {
 	case !found:
 		return words.VoteGoesOn(nil, m.Capital)
 	case plan.Outcome != terms.Open:
-		return "The vote is over: " + report.Clean(plan.ID) + " has the outcome " + string(plan.Outcome) + "."
+		return "The vote on " + report.Clean(plan.ID) + " has closed. Outcome: " + string(plan.Outcome) + "."
 	case plan.Closes != 0 && plan.Closes <= now:
 		return overdueText(s.Charter, &plan)
 	}
@@ -133,10 +134,10 @@ func (s *Session) VoteNote(ctx context.Context, m *terms.Move) string {
 func overdueText(charter *terms.Charter, v *terms.PlanView) string {
 	stages := charter.Procedure(v.Procedure).Stages
 	if stages[len(stages)-1].Name == v.Stage {
-		return "By the clocks, the deadline of the vote has passed. That is recorded as soon as there is a quorum."
+		return "The voting deadline has passed. The vote will close as soon as there is a quorum."
 	}
-	return "By the clocks, the deadline of the stage “" + report.Clean(v.Stage) + "” has passed. " +
-		"If the plan has passed that stage, the time of the next one runs from then."
+	return "The deadline for stage “" + report.Clean(v.Stage) + "” has passed. If the plan passed that " +
+		"stage, the next stage's window started at that deadline."
 }
 
 // FurthestNode returns the node with the longest record, and a client for it.

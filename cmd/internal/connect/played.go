@@ -53,19 +53,19 @@ func RefuseIfPlayed(c *cli.Context, folder string) error {
 	case MarkOfPlay(folder).Page == "":
 		return nil
 	case c.IsSet("keep"):
-		return console.Usagef("%s: parley play runs this cluster, and keeps what you type itself: "+
-			"its end says how to run that", name)
+		return console.Usagef("%s: this cluster is run by \"parley play\", which saves your input itself.\n"+
+			"When you quit, it shows how to replay the session", name)
 	case slices.Contains(ReadCommands, name), name == "view", name == "backup", name == "verify":
 		return nil
 	}
-	return console.Usagef("%s: parley play runs this cluster, so you can only read it from here. "+
-		"Type moves, faults, skip and quit at its prompt", name)
+	return console.Usagef("%s: this cluster is run by \"parley play\" and is read-only from here.\n"+
+		`Enter moves, faults, "skip" and "quit" at its prompt`, name)
 }
 
 // howToHeal continues a sentence such as "To heal the links, ".
 func (s *Session) howToHeal() string {
 	if s.IsPlayed() {
-		return "type heal at the prompt of parley play"
+		return `type "heal" at the "parley play" prompt`
 	}
-	return "run parley heal"
+	return `run "parley heal"`
 }

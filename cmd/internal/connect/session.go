@@ -83,8 +83,8 @@ func ClusterFlags(more ...cli.Flag) []cli.Flag {
 // --local.
 func ReadFlags(more ...cli.Flag) []cli.Flag {
 	return ClusterFlags(append(more,
-		&cli.StringFlag{Name: "at", Usage: "read from capital `ID`", DefaultText: "any that answers"},
-		console.BoolFlag("local", "read what one capital knows, without asking the leader; the newest moves can be missing"))...)
+		&cli.StringFlag{Name: "at", Usage: "read from capital `ID`'s node", DefaultText: "any that responds"},
+		console.BoolFlag("local", "read one node's copy without asking the leader; may be stale"))...)
 }
 
 // clusterAction is what a command for a cluster does. ctx ends after the time of --wait.
@@ -142,7 +142,7 @@ func withSession(makesMove bool, f clusterAction) cli.ActionFunc {
 			}
 		}
 		if IsUnreachable(err) && s.Given != "" {
-			return errors.New("no node that was asked can be reached. " + s.DownAdvice(s.Network(c.Context).Down...))
+			return errors.New("cannot reach any of the queried nodes. " + s.DownAdvice(s.Network(c.Context).Down...))
 		}
 		return UserError(err)
 	}
@@ -200,12 +200,13 @@ func FindCapital(c *cli.Context, mustName bool) (*Session, error) {
 		case who.As != "" && ids[i] != who.As && unreadable != nil:
 			return nil, unreadable
 		case who.As != "" && ids[i] != who.As && isPeer:
-			return nil, console.Usagef("%s has no folder of %s, and so not its keys. "+
-				"If that folder was moved, copy it back, or name it with --data", who.Data, who.As)
+			return nil, console.Usagef("%s has no directory for %s, so its keys are unavailable.\n"+
+				"If the directory was moved, copy it back or specify it with --data", who.Data, who.As)
 		case who.As != "" && ids[i] != who.As:
-			return nil, console.Usagef("%s has no capital %q%s", who.Data, who.As, console.OneOf(who.As, ids))
+			return nil, console.Usagef("unknown capital %q in %s%s", who.As, who.Data, console.OneOf(who.As, ids))
 		case mustName && who.As == "" && len(ids) > 1:
-			return nil, console.Usagef("name your capital with --as, PARLEY_AS or a context; it can be %s", text.Join(ids, "or"))
+			return nil, console.Usagef("no capital selected (available: %s).\nUse --as ID, PARLEY_AS or \"parley context\"",
+				strings.Join(ids, ", "))
 		}
 		folder, err := filepath.Abs(who.Data)
 		if err != nil {
@@ -234,7 +235,7 @@ func FindCapital(c *cli.Context, mustName bool) (*Session, error) {
 	if who.API != "" {
 		address := strings.TrimSuffix(strings.TrimPrefix(who.API, "https://"), "/")
 		if _, _, err := net.SplitHostPort(address); err != nil {
-			return nil, console.Usagef("--api takes HOST:PORT, not %q", who.API)
+			return nil, console.Usagef("--api: invalid address %q; expected HOST:PORT", who.API)
 		}
 		s.Config.API = host.Endpoint{Listen: address}
 	}
@@ -256,7 +257,7 @@ func (s *Session) connect(c *cli.Context) error {
 		return console.Usagef("%v", err)
 	}
 	if id.Capital() != s.Config.Capital {
-		return console.Usagef("%s has the keys of %s, but you act for %s: change --as or --identity",
+		return console.Usagef("%s contains %s's keys, but you are acting as %s; change --as or --identity",
 			s.Config.IdentityFolder(), id.Capital(), s.Config.Capital)
 	}
 	if s.Client, err = s.Config.Client(); err != nil {
@@ -284,7 +285,7 @@ func (s *Session) connect(c *cli.Context) error {
 		s.At = scenarios.MatchID(s.capitalNamed(s.At), ids)
 		i := slices.Index(ids, s.At)
 		if i < 0 {
-			return console.Usagef("--at: there is no capital %q%s", s.At, console.OneOf(s.At, ids))
+			return console.Usagef("--at: unknown capital %q%s", s.At, console.OneOf(s.At, ids))
 		}
 		s.Reader = s.Interfaces(s.Peers[i])
 	}
@@ -332,15 +333,18 @@ func UserError(err error) error {
 	}
 	switch {
 	case errors.Is(err, node.ErrUnavailable), p.Code == api.CodeNotRecorded:
-		return errors.New("no leader answered in time, and a leader needs a majority of the capitals: parley status shows which capitals are down; if a majority runs, allow more time with --wait")
+		return errors.New(`timed out waiting for a leader. Run "parley status" to check for a quorum; ` +
+			"if there is one, allow more time with --wait")
 	case errors.Is(err, context.DeadlineExceeded):
-		return errors.New("no answer came in time: try again, or allow more time with --wait; parley status shows which capitals answer")
+		return errors.New("timed out waiting for a response. " +
+			`Check "parley status" and try again, or allow more time with --wait`)
 	case p.Code == api.CodeExpelled && p.Cause != "":
-		return errors.New(p.Cause + ". Use the folder of a member, or read what this one itself knows (--local)")
+		return errors.New(p.Cause + ". Use a current member's directory, or read this node's own copy with --local")
 	case p.Detail != "":
 		return errors.New(p.Detail)
 	case IsUnreachable(err):
-		return errors.New("none of the capitals that this command asked can be reached: parley status --json says why; to start capitals, use parley up or parley node")
+		return errors.New("cannot reach any of the queried nodes. " +
+			`Run "parley status --json" for details, or start them with "parley up" or "parley node"`)
 	}
 	return err
 }
@@ -358,8 +362,8 @@ func FinishSkip(c *cli.Context, folder string) {
 	defer cancel()
 	finished, err := host.FinishSkip(ctx, folder)
 	if err != nil {
-		fmt.Fprintf(c.App.ErrWriter, "parley: warning: the clocks of the nodes may differ: %s\n", text.Clean(err.Error()))
+		fmt.Fprintf(c.App.ErrWriter, "parley: warning: the nodes' clocks may be out of sync: %s\n", text.Clean(err.Error()))
 	} else if finished {
-		fmt.Fprintln(c.App.ErrWriter, "parley: an earlier skip had not reached all nodes, and is finished now")
+		fmt.Fprintln(c.App.ErrWriter, "parley: finished an earlier skip that had not reached all nodes")
 	}
 }

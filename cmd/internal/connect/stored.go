@@ -47,12 +47,12 @@ func (s *Session) readFromDisk() (notice string, err error) {
 		return "", fmt.Errorf("the cluster is stopped, and its record cannot be read from disk: %w", err)
 	}
 	s.Reader, s.fromDisk = storedReader(stored, s.Config.Capital), true
-	notice = "the cluster is stopped, so this was read from disk."
+	notice = "the cluster is stopped; reading from disk."
 	entries := stored.Entries()
 	confirmed, unread := s.lengthOnQuorum(entries)
 	if confirmed < len(entries) {
-		notice += fmt.Sprintf("\nMoves from number %d on are not known to be committed: "+
-			"they were not found on a quorum of the nodes.", confirmed+1)
+		notice += fmt.Sprintf("\nMove %d and later moves may not be committed: they were not found on a quorum of nodes.",
+			confirmed+1)
 	}
 	if len(unread) > 0 {
 		notice += "\nNo record could be read for " + console.And(unread) + ", so later moves may be missing."

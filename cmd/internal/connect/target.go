@@ -33,11 +33,12 @@ type Target struct {
 // is false, the help shows only --as and --data.
 func TargetFlags(all bool) []cli.Flag {
 	return []cli.Flag{
-		&cli.StringFlag{Name: "as", Usage: "identify yourself to the nodes as capital `ID` (PARLEY_AS); parley context can save a default"},
-		&cli.StringFlag{Name: "data", Usage: "use the cluster, or the single node, in directory `DIR` (PARLEY_DATA)"},
+		&cli.StringFlag{Name: "as", Usage: "authenticate as capital `ID` (PARLEY_AS, or \"parley context\")"},
+		&cli.StringFlag{Name: "data", Usage: "use the cluster or node in directory `DIR` (PARLEY_DATA)"},
 		&cli.StringFlag{Name: "api", Usage: "connect to the node's HTTP API at `HOST:PORT` (PARLEY_API)", DefaultText: "from the node's config.json", Hidden: !all},
 		&cli.StringFlag{Name: "identity", Usage: "read the capital's keys from directory `DIR` (PARLEY_IDENTITY)", DefaultText: "from the node's config.json", Hidden: !all},
-		&cli.StringFlag{Name: "context", Usage: "use context `NAME` (PARLEY_CONTEXT)", DefaultText: "the context in use", Hidden: !all},
+		&cli.StringFlag{Name: "context", Usage: "use context `NAME` (PARLEY_CONTEXT)", DefaultText: "the current context",
+			Hidden: !all},
 	}
 }
 
@@ -101,12 +102,12 @@ func LoadContexts() (*Contexts, error) {
 		err = json.Unmarshal(b, all)
 	}
 	if all.Format > contextsFormat {
-		return nil, console.Usagef("%s has format %d, but this version of parley reads only format %d. "+
-			"Nothing was changed: use a newer version", all.file, all.Format, contextsFormat)
+		return nil, console.Usagef("%s uses format %d, but this version of Parley supports only format %d.\n"+
+			"Nothing was changed. Upgrade Parley to use this file", all.file, all.Format, contextsFormat)
 	}
 	all.Format = contextsFormat
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, console.Usagef("the saved contexts cannot be read from %s: %v; repair this file, or remove it", all.file, err)
+		return nil, console.Usagef("cannot read saved contexts from %s: %v.\nFix or remove the file", all.file, err)
 	}
 	if all.Contexts == nil {
 		all.Contexts = map[string]Target{}
@@ -117,8 +118,8 @@ func LoadContexts() (*Contexts, error) {
 // Save writes the context file.
 func (all *Contexts) Save() error {
 	if all.file == "" {
-		return console.Usagef("contexts cannot be saved, because you have no folder for settings: " +
-			"use the environment variables PARLEY_AS and PARLEY_DATA instead")
+		return console.Usagef("cannot save contexts: no user configuration directory found.\n" +
+			"Set PARLEY_AS and PARLEY_DATA instead")
 	}
 	b, err := json.MarshalIndent(all, "", "  ")
 	if err != nil {
@@ -128,14 +129,14 @@ func (all *Contexts) Save() error {
 		err = console.WriteSettings(all.file, append(b, '\n'))
 	}
 	if err != nil {
-		return console.Usagef("contexts cannot be saved: %v", err)
+		return console.Usagef("cannot save contexts: %v", err)
 	}
 	return nil
 }
 
 // Unknown returns the error for a name that no saved context has.
 func (all *Contexts) Unknown(name string) error {
-	return console.Usagef("there is no context %q%s", name, console.OneOf(name, slices.Sorted(maps.Keys(all.Contexts))))
+	return console.Usagef("unknown context %q%s", name, console.OneOf(name, slices.Sorted(maps.Keys(all.Contexts))))
 }
 
 // RunningElsewhere returns a node that answers at an address of the conference, but runs from another
@@ -154,14 +155,15 @@ func RunningElsewhere(ctx context.Context, c *host.Conference) (elsewhere *host.
 // refusalOfCopy says why a command for a folder was not sent to the nodes that answer.
 func refusalOfCopy(folder string, elsewhere *host.ElsewhereError) error {
 	if elsewhere.Gone {
-		return console.Usagef("nothing was done: %v. What it records does not get into %s.\n"+
-			"To save its record, run parley backup -o FILE --local --data %s --as %s --at %[4]s --api %s\n%s",
+		return console.Usagef("nothing was done: %v. Its moves are not being saved in %s.\nTo save its record, run:\n"+
+			"  parley backup -o FILE --local --data %s --as %s --at %[4]s --api %s\n%s",
 			elsewhere, folder, child.Quote(folder), elsewhere.Capital, elsewhere.API, StopAdvice(elsewhere))
 	}
-	refusal := fmt.Sprintf("nothing was done: %v, not from %s.\nTo use that folder, write --data %s", elsewhere, folder, child.Quote(elsewhere.Folder))
+	refusal := fmt.Sprintf("nothing was done: %v, not from %s.\nTo use the running cluster, specify --data %s",
+		elsewhere, folder, child.Quote(elsewhere.Folder))
 	for _, whole := range []string{folder, filepath.Join(folder, "..")} { // it can be the folder of a capital
 		if _, err := host.OpenConference(whole); err == nil {
-			return console.Usagef("%s\nTo use this one, start its own nodes first: parley up --data %s", refusal, child.Quote(whole))
+			return console.Usagef("%s\nTo use this copy, start its nodes first: parley up --data %s", refusal, child.Quote(whole))
 		}
 	}
 	return console.Usagef("%s", refusal)
@@ -170,7 +172,7 @@ func refusalOfCopy(folder string, elsewhere *host.ElsewhereError) error {
 // StopAdvice says how to stop the nodes of another folder.
 func StopAdvice(elsewhere *host.ElsewhereError) string {
 	if _, err := host.OpenConference(elsewhere.Folder); err != nil || elsewhere.Gone {
-		return "To stop that node, run " + console.StopCommand(elsewhere.PID)
+		return `To stop that node, run "` + console.StopCommand(elsewhere.PID) + `"`
 	}
-	return "To stop those nodes, run parley down --data " + child.Quote(elsewhere.Folder)
+	return `To stop those nodes, run "parley down --data ` + child.Quote(elsewhere.Folder) + `"`
 }

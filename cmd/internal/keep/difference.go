@@ -38,7 +38,7 @@ func fateOf(v *terms.PlanView) [3]string {
 	}
 	return [3]string{
 		"has the outcome " + string(v.Outcome),
-		"has the text " + cmp.Or(settings(slices.SortedFunc(slices.Values(v.Terms), byTerm)), "{}"),
+		"has the terms " + cmp.Or(settings(slices.SortedFunc(slices.Values(v.Terms), byTerm)), "{}"),
 		"binds " + cmp.Or(words(bound), "nobody"),
 	}
 }

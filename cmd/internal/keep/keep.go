@@ -80,7 +80,8 @@ func rewritten(file []byte, r *sim.Report, scope Scope) (string, error) {
 	if len(steps) > 0 {
 		text, err = scenarios.Locate(s.File, []byte(text)).Edited(scenarios.Edit{Path: []string{"script", strconv.Itoa(len(s.Script))}, Values: steps})
 	}
-	return fmt.Sprintf("%s\n# Kept by parley run --keep. The last steps of the script are what a program did for %s.\n",
+	return fmt.Sprintf("%s\n# Saved by \"parley run --keep\". "+
+		"The final script steps are the moves that a program made for %s.\n",
 		strings.TrimRight(text, "\n"), strings.Join(slices.Sorted(maps.Keys(programs)), ", ")), err
 }
 
@@ -110,7 +111,7 @@ func stepOf(m *sim.Played, start terms.Instant) (string, error) {
 	d := json.NewDecoder(strings.NewReader(m.Written))
 	d.UseNumber()
 	if err := d.Decode(&fields); err != nil {
-		return "", fmt.Errorf("a move of %s cannot be read again: %w", m.Capital, err)
+		return "", fmt.Errorf("cannot parse %s's move: %w", m.Capital, err)
 	}
 	parts := []string{"at: " + m.First.Sub(start).String(), string(m.Verb) + ": " + flow(fields[string(m.Verb)]), "by: " + flow(m.Capital)}
 	delete(fields, string(m.Verb))

@@ -148,7 +148,7 @@ func (a *act) meant(withVersion bool) *terms.Move {
 // Text writes the scenario. With versions, each answer names the text that it had on the cluster.
 func (t *Typed) Text(withVersions bool) string {
 	c := &t.file.Charter
-	lines := mapping{"# Kept by parley record --keep. A move with retry: false was typed, but not recorded."}
+	lines := mapping{`# Saved by "parley record --keep". Moves with "retry: false" were entered but not recorded.`}
 	for _, r := range t.Renamed {
 		lines = append(lines, "# "+r.String())
 	}
@@ -159,7 +159,7 @@ func (t *Typed) Text(withVersions bool) string {
 		lines.add("format", "2")
 		lines.add("answers_wait", "false") // each move was made when it was typed
 	}
-	title := "What was typed in " + c.Conference
+	title := "Moves entered in " + c.Conference
 	if len(t.LeftOut) > 0 { // a report shows the title, but not the comments
 		title += ", without the moves that a script cannot express (listed at the top of the file)"
 	}
@@ -220,11 +220,11 @@ func (t *Typed) Noun(m *terms.Move) string { return report.Noun(t.state.Charter(
 func (t *Typed) Omissions() (all []string) {
 	if len(t.LeftOut) > 0 {
 		nouns := slices.Compact(slices.Sorted(slices.Values(console.NamesOf(t.LeftOut, t.Noun))))
-		all = append(all, "It leaves out moves that were refused, or that a script cannot express: "+console.And(nouns)+".")
+		all = append(all, "Omitted moves (refused, or not supported in scripts): "+console.And(nouns)+".")
 	}
 	if len(t.LeftOutFaults) > 0 {
 		faults := console.NamesOf(t.LeftOutFaults, func(f *scenarios.Fault) string { return "{" + Fault(f) + "}" })
-		all = append(all, "It leaves out what these faults did to admitted capitals: "+console.And(faults)+".")
+		all = append(all, "The file omits the effect of these faults on capitals admitted later: "+console.And(faults)+".")
 	}
 	return all
 }

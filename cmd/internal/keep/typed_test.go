@@ -193,7 +193,7 @@ func TestTheFirstDifferenceIsNamed(t *testing.T) {
 	for want, lost := range map[string]notes.Note{
 		"": {Move: &terms.Move{Verb: terms.VerbVeto}, Down: []string{"b"}},
 		"on the cluster, dam has the outcome adopted; in the simulator, it has the outcome rejected": {Move: &terms.Move{Verb: terms.VerbVeto}},
-		"on the cluster, dam has the text {flow: 5}; in the simulator, it has the text {}":           {Move: &terms.Move{Verb: terms.VerbAmend, Drop: []string{"flow"}}},
+		"on the cluster, dam has the terms {flow: 5}; in the simulator, it has the terms {}":         {Move: &terms.Move{Verb: terms.VerbAmend, Drop: []string{"flow"}}},
 		"on the cluster, dam binds [a, b, c]; in the simulator, it binds [a, b]":                     {Move: &terms.Move{Verb: terms.VerbObject}},
 	} {
 		y := newTypist(t)

@@ -38,12 +38,12 @@ func SourceOfNames(arguments []string) (*inputs.Source, error) {
 		file, _, err := scenarios.Open(name)
 		switch id := scenarios.IDFrom(name); {
 		case err == nil && file != name, slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(name)):
-			return nil, console.Usagef("up takes one scenario, not %d arguments; or name only capitals, as in: "+
-				"parley up north south isle", len(names))
+			return nil, console.Usagef("up: expected one scenario, got %d arguments.\n"+
+				`Specify either a scenario or capital names, as in "parley up north south isle"`, len(names))
 		case id == "":
-			return nil, console.Usagef("up: %q cannot be the name of a capital: write letters and digits, such as north", name)
+			return nil, console.Usagef(`up: invalid capital name %q; use letters and digits, such as "north"`, name)
 		case slices.Contains(names[:i], scenarios.MatchID(name, names[:i])):
-			return nil, console.Usagef("up: %s is named twice", name)
+			return nil, console.Usagef("up: duplicate capital %q", name)
 		}
 	}
 	id := conferenceOfNames(names)
@@ -132,10 +132,10 @@ func TakeOver(e *console.Env, conference *host.Conference, given *inputs.Source)
 	}
 	public, _ := keep.Public(now)
 	if err := errors.Join(host.SaveScenario(conference.Folder, []byte(public)), saveWhole(given, conference.Folder)); err != nil {
-		return fmt.Errorf("up: the plans of %s could not be taken over: %w", given.File, err)
+		return fmt.Errorf("up: cannot update the cluster's plans from %s: %w", given.File, err)
 	}
 	if changed := changedPlans(before, now); len(changed) > 0 {
-		const told = "The file has changed in %s: %s. Proposals now use its plans.\nWhat was proposed before keeps its text.\n\n"
+		const told = "Updated %s from the file: %s.\nPlans that were already proposed keep their terms.\n\n"
 		return e.Print(told, text.Count(len(changed), "plan"), console.And(changed))
 	}
 	return nil

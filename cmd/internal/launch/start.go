@@ -38,7 +38,7 @@ func ServePage(ctx context.Context, e *console.Env, config *host.Config, typed p
 		p, err = live.ServeTyped(ctx, 0, client, charter, typed)
 	}
 	if err != nil && ctx.Err() == nil {
-		e.PrintErr("parley: the cluster cannot be shown in a browser: %v", err)
+		e.PrintErr("parley: cannot serve the live view: %v", err)
 	}
 	return p
 }

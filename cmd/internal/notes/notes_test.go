@@ -24,7 +24,7 @@ func TestReadSaysWhatMayBeMissing(t *testing.T) {
 		{format1, "<nil>", 3},
 		{format1[:len(format1)-9], "line 3 of", 2},
 		{"", "does not go back to the start", 1},
-		{`{"format":2}` + "\n", "has format 2", 0},
+		{`{"format":2}` + "\n", "uses format 2", 0},
 	} {
 		folder := t.TempDir()
 		if _, gap := Read(folder); gap == nil {

@@ -24,7 +24,7 @@ func Read(folder string) (all []Note, gap error) {
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("%s is missing", name)
 	} else if err != nil {
-		return nil, fmt.Errorf("%s cannot be read (%w)", name, errors.Unwrap(err))
+		return nil, fmt.Errorf("cannot read %s: %w", name, errors.Unwrap(err))
 	}
 	defer func() { _ = f.Close() }() // the file was only read
 	lines := bufio.NewScanner(f)
@@ -40,7 +40,8 @@ func Read(folder string) (all []Note, gap error) {
 		case number > maxLines:
 			return all, fmt.Errorf("%s has more than %d lines", name, maxLines)
 		case line.Format > format:
-			return nil, fmt.Errorf("%s has format %d, and this version of parley reads only format %d", name, line.Format, format)
+			return nil, fmt.Errorf("%s uses format %d, but this version of Parley supports only format %d",
+				name, line.Format, format)
 		case err == nil && line.Format > 0:
 			isFromStart = !line.Late
 		case err == nil && (line.Fault != nil || line.Move != nil || line.Mark != ""):
@@ -51,7 +52,7 @@ func Read(folder string) (all []Note, gap error) {
 	}
 	switch {
 	case lines.Err() != nil:
-		return all, fmt.Errorf("%s cannot be read (%w)", name, lines.Err())
+		return all, fmt.Errorf("cannot read %s: %w", name, lines.Err())
 	case gap != nil:
 		return all, gap
 	case !isFromStart:
@@ -63,7 +64,7 @@ func Read(folder string) (all []Note, gap error) {
 func checkWritable(name string) error {
 	f, err := os.OpenFile(name, os.O_WRONLY|os.O_APPEND, 0)
 	if err != nil {
-		return fmt.Errorf("%s cannot be written (%w)", name, errors.Unwrap(err))
+		return fmt.Errorf("cannot write %s: %w", name, errors.Unwrap(err))
 	}
 	return f.Close()
 }

@@ -30,16 +30,15 @@ type BackupResult struct {
 func BackupCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
 		Name: "backup", Usage: "save the record to a file",
-		Description: "This command also checks that the backup is complete. parley restore puts the record back.\n" +
-			"A backup in FILE is not replaced by one with fewer moves, or by one of another cluster.",
+		Description: backupHelp,
 		Flags: connect.ReadFlags(&cli.StringFlag{Name: "output",
-			Aliases: []string{"o"}, Usage: "write to `FILE`; - is standard output"},
-			console.BoolFlag("force", "write FILE even if its backup has more moves, or is of another cluster; "+
-				"the old file is kept under another name")),
+			Aliases: []string{"o"}, Usage: "write to `FILE` (- for standard output)"},
+			console.BoolFlag("force", "replace FILE even if it has more moves or is from another cluster; "+
+				"the old file is renamed")),
 		Action: connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 			file := c.String("output")
 			if file == "" {
-				return console.Usagef("backup: name the file to write: -o FILE")
+				return console.Usagef("backup: missing output file; specify one with -o FILE")
 			}
 			info, err := backUp(ctx, e, s, file, c.Bool("force"))
 			if err != nil {
@@ -77,7 +76,7 @@ func backUp(ctx context.Context, e *console.Env, s *connect.Session, file string
 		file = console.FollowLinks(file)                             // a link stays a link
 		probe, err := os.CreateTemp(filepath.Dir(file), ".backup-*") // before the wait for the cluster
 		if err != nil {
-			return info, console.Usagef("backup: no file can be created in %s: %v", filepath.Dir(file), err)
+			return info, console.Usagef("backup: cannot create a file in %s: %v", filepath.Dir(file), err)
 		}
 		_ = probe.Close()
 		_ = os.Remove(probe.Name())
@@ -91,10 +90,12 @@ func backUp(ctx context.Context, e *console.Env, s *connect.Session, file string
 	}
 	b, err := record.ReadBackup(bytes.NewReader(content))
 	if err != nil {
-		return info, fmt.Errorf("backup: nothing was saved, because the received backup cannot be used. Run the command again, or choose another capital with --at ID (%w)", err)
+		return info, fmt.Errorf("backup: nothing was saved, because the node sent an invalid backup: %w.\n"+
+			"Try again, or choose another node with --at ID", err)
 	}
 	if b.Info.Sequence == 0 {
-		return info, fmt.Errorf("backup: nothing was saved, because the record of %s is empty. Choose another capital with --at ID; parley status shows which have the record", b.Info.Capital)
+		return info, fmt.Errorf("backup: nothing was saved, because the record on %s's node is empty.\n"+
+			`Choose another node with --at ID (see "parley status")`, b.Info.Capital)
 	}
 	if stream != nil {
 		_, err = stream.Write(content)
@@ -105,7 +106,7 @@ func backUp(ctx context.Context, e *console.Env, s *connect.Session, file string
 	}
 	err = textfile.Replace(file, content, 0o600, func(*os.File) error { return protectBackup(e, file, &b.Info, force) })
 	if errors.As(err, new(*os.LinkError)) {
-		return info, console.Usagef("backup: %s cannot be written: %v", file, err)
+		return info, console.Usagef("backup: cannot write %s: %v", file, err)
 	}
 	return b.Info, err
 }
@@ -116,7 +117,7 @@ func protectBackup(e *console.Env, file string, next *record.BackupInfo, force b
 	if info, err := os.Stat(file); err != nil || info.IsDir() {
 		return nil
 	} else if !info.Mode().IsRegular() {
-		return console.Usagef("backup: %s is a device or a pipe: write -o - for standard output", file)
+		return console.Usagef(`backup: %s is a device or a pipe; use "-o -" for standard output`, file)
 	}
 	var old record.BackupInfo
 	if f, err := os.Open(file); err == nil {
@@ -126,16 +127,16 @@ func protectBackup(e *console.Env, file string, next *record.BackupInfo, force b
 	if old.Format != next.Format || old.Conference == next.Conference && old.Sequence <= next.Sequence {
 		return nil
 	}
-	what := fmt.Sprintf("%s has a backup of the cluster %.80q with %s, and the new backup of %q has %s",
+	what := fmt.Sprintf("%s contains a backup of cluster %.80q with %s, and the new backup of %q has %s",
 		file, old.Conference, text.Count(old.Sequence, "move"), next.Conference, text.Count(next.Sequence, "move"))
 	if !force {
-		return console.Usagef("backup: nothing was saved, because %s. Name another file, or add --force, "+
-			"which keeps the old file under another name", what)
+		return console.Usagef("backup: nothing was saved, because %s.\n"+
+			"Choose a different file, or add --force to rename the old one", what)
 	}
 	kept := file + ".replaced-" + time.Now().UTC().Format("20060102T150405.000000000")
 	if err := os.Rename(file, kept); err != nil {
-		return console.Usagef("backup: %s cannot be kept under another name: %v", file, err)
+		return console.Usagef("backup: cannot rename %s: %v", file, err)
 	}
-	e.PrintErr("parley: %s. The old file is now %s", what, kept)
+	e.PrintErr("parley: %s. Renamed the old file to %s", what, kept)
 	return nil
 }

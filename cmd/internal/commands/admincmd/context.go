@@ -16,16 +16,11 @@ import (
 
 func ContextCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
-		Name:      "context",
-		Usage:     "save a capital and its directory, so that you can leave out --as and --data",
-		ArgsUsage: "[list | use NAME | set NAME | remove NAME]",
-		Description: "A context is a capital with its directory, saved under a name. Type:\n" +
-			"  parley context set kyiv --as kyiv --data DIR\n" +
-			"  parley context use kyiv\n\n" +
-			"After that, all commands for a cluster act for kyiv. They also take the flags below, and --context NAME\n" +
-			"(PARLEY_CONTEXT) for another context. A flag overrides the environment variable, and both override the\n" +
-			"context.",
-		Flags: append(connect.TargetFlags(true)[:4], console.BoolFlag("json", "print the contexts as JSON")),
+		Name:        "context",
+		Usage:       "save defaults for --as and --data",
+		ArgsUsage:   "[list | use NAME | set NAME | remove NAME]",
+		Description: contextHelp,
+		Flags:       append(connect.TargetFlags(true)[:4], console.BoolFlag("json", "print the contexts as JSON")),
 		Action: func(c *cli.Context) error {
 			all, err := connect.LoadContexts()
 			if err != nil {
@@ -36,7 +31,7 @@ func ContextCommand(e *console.Env) *cli.Command {
 				return printContexts(e, c, all)
 			}
 			if !slices.Contains([]string{"use", "set", "remove"}, do) || name == "" || c.NArg() > 2 {
-				return console.Usagef("context: write list, use NAME, set NAME or remove NAME, not %q",
+				return console.Usagef("context: invalid arguments %q; expected list, use NAME, set NAME or remove NAME",
 					strings.Join(c.Args().Slice(), " "))
 			}
 			if _, known := all.Contexts[name]; !known && do != "set" {
@@ -53,7 +48,7 @@ func ContextCommand(e *console.Env) *cli.Command {
 			case "set":
 				w := connect.GivenTarget(c)
 				if w == (connect.Target{}) {
-					return console.Usagef("context set: name the capital and its folder: --as ID --data DIR")
+					return console.Usagef("context set: nothing to save; specify --as ID and --data DIR")
 				}
 				for _, path := range []*string{&w.Data, &w.Identity} {
 					if *path != "" {
@@ -75,7 +70,7 @@ func ContextCommand(e *console.Env) *cli.Command {
 
 func printContexts(e *console.Env, c *cli.Context, all *connect.Contexts) error {
 	if len(all.Contexts) == 0 {
-		e.PrintErr("there are no contexts; to make one: parley context set NAME --as ID --data DIR")
+		e.PrintErr(`no saved contexts. To create one, run "parley context set NAME --as ID --data DIR"`)
 	}
 	text := ""
 	for _, name := range slices.Sorted(maps.Keys(all.Contexts)) {

@@ -19,12 +19,14 @@ import (
 )
 
 // hostsHelp describes a hosts file.
-const hostsHelp = "  # capital  host               other ports                   where it listens\n" +
-	"  kyiv       192.0.2.1\n" +
-	"  london     london.example     raft=8400 api=8401             listen=10.0.0.2\n\n" +
-	"The other capitals reach a capital at its host. Without raft= and api=, the ports are 7400 for Raft and\n" +
-	"7401 for the capital's HTTP API, which answers commands and programs. Without listen=, the capital\n" +
-	"listens on the host if that is an IP address, and otherwise on all addresses of its machine."
+const hostsHelp = `  # capital  host            custom ports        listen address
+  kyiv       192.0.2.1
+  london     london.example  raft=8400 api=8401  listen=10.0.0.2
+
+The host is the address that other nodes connect to. The default ports are
+7400 for Raft and 7401 for the HTTP API, which serves commands and other
+clients. Without listen=, a node listens on its host if that is an IP
+address, and otherwise on all addresses.`
 
 // readHosts returns the addresses of each capital from a hosts file: see hostsHelp. Without a file,
 // it returns free ports of this machine.
@@ -67,7 +69,7 @@ func parseHosts(file, text string, capitals []string) (map[string]host.Location,
 			continue
 		}
 		if !slices.Contains(capitals, id) {
-			bad("the scenario has no capital %q%s", id, console.OneOf(id, capitals))
+			bad("unknown capital %q%s", id, console.OneOf(id, capitals))
 		}
 		place, err := parsePlace(words[1:])
 		if places[id] = place; err != nil {
@@ -76,16 +78,16 @@ func parseHosts(file, text string, capitals []string) (map[string]host.Location,
 		}
 		for _, address := range []string{place.Raft.Address(), place.API.Address()} {
 			if other, is := taken[address]; other == id {
-				bad("%s: %s cannot be its address for Raft and also for its interface; choose another port with raft= or api=", id, address)
+				bad("%s: cannot use %s for both Raft and the HTTP API; choose another port with raft= or api=", id, address)
 			} else if is {
-				bad("%s: %s is already an address of %s; choose another port with raft= or api=", id, address, other)
+				bad("%s: %s is already used by %s; choose another port with raft= or api=", id, address, other)
 			}
 			taken[address] = id
 		}
 	}
 	for _, id := range capitals {
 		if _, there := places[id]; !there {
-			wrong = append(wrong, fmt.Errorf("%s: there is no line for %s", file, id))
+			wrong = append(wrong, fmt.Errorf("%s: missing entry for %s", file, id))
 		}
 	}
 	if len(wrong) > 0 {
@@ -112,16 +114,17 @@ var (
 // rest is HOST [raft=PORT] [api=PORT] [listen=ADDRESS].
 func parsePlace(words []string) (place host.Location, err error) {
 	if len(words) == 0 || strings.Contains(words[0], "=") {
-		return place, errors.New("the host is missing; write: CAPITAL HOST [raft=PORT] [api=PORT] [listen=ADDRESS]")
+		return place, errors.New("missing host; expected CAPITAL HOST [raft=PORT] [api=PORT] [listen=ADDRESS]")
 	}
 	at := strings.Trim(words[0], "[]") // an IPv6 address can have brackets
 	ip := net.ParseIP(at)
 	values := map[string]string{"raft": "7400", "api": "7401", "listen": ""}
 	switch {
 	case at == "", ip == nil && !hostName.MatchString(at):
-		return place, fmt.Errorf("%q is neither a host's name nor its IP address; write ports as raft=PORT and api=PORT", words[0])
+		return place, fmt.Errorf("invalid host name or IP address %q; set ports with raft=PORT and api=PORT", words[0])
 	case ip.IsUnspecified():
-		return place, fmt.Errorf("no capital can be reached at %s: write the machine's own address; to listen on all addresses, add listen=%s", at, at)
+		return place, fmt.Errorf("other nodes cannot connect to %s; "+
+			"use the machine's own address, and add listen=%s to listen on all addresses", at, at)
 	case ip != nil:
 		values["listen"] = at
 	}
@@ -129,11 +132,11 @@ func parsePlace(words []string) (place host.Location, err error) {
 		key, value, _ := strings.Cut(word, "=")
 		port, err := strconv.ParseUint(value, 10, 16)
 		if _, known := values[key]; !known {
-			return place, fmt.Errorf("%q is not raft=PORT, api=PORT or listen=ADDRESS", word)
+			return place, fmt.Errorf("unknown option %q; expected raft=PORT, api=PORT or listen=ADDRESS", word)
 		} else if key == "listen" && net.ParseIP(value) == nil {
-			return place, fmt.Errorf("listen takes an IP address of the capital's machine, not %q", value)
+			return place, fmt.Errorf("invalid listen address %q; expected an IP address on the node's machine", value)
 		} else if key != "listen" && (err != nil || port == 0) {
-			return place, fmt.Errorf("%s takes a port, 1 to 65535, not %q", key, value)
+			return place, fmt.Errorf("invalid %s port %q; expected 1 to 65535", key, value)
 		}
 		values[key] = value
 	}

@@ -36,19 +36,19 @@ moscow  [2001:db8::3]   listen=::
 
 func TestParseHostsErrors(t *testing.T) {
 	for text, want := range map[string]string{
-		"kyiv 192.0.2.1":                   "hosts: there is no line for london",
-		"kyiw 192.0.2.1":                   `hosts:1: the scenario has no capital "kyiw"; did you mean kyiv?`,
+		"kyiv 192.0.2.1":                   "hosts: missing entry for london",
+		"kyiw 192.0.2.1":                   `hosts:1: unknown capital "kyiw"; did you mean kyiv?`,
 		"kyiv 192.0.2.1\nkyiv 192.0.2.2":   "hosts:2: kyiv is listed twice",
-		"kyiv 192.0.2.1\nlondon 192.0.2.1": "hosts:2: london: 192.0.2.1:7400 is already an address of kyiv; choose another port with raft= or api=",
-		"kyiv 192.0.2.1 raft=7401":         "hosts:1: kyiv: 192.0.2.1:7401 cannot be its address for Raft and also for its interface; choose another port with raft= or api=",
-		"kyiv":                             "hosts:1: kyiv: the host is missing; write: CAPITAL HOST [raft=PORT] [api=PORT] [listen=ADDRESS]",
-		"kyiv raft=7400":                   "hosts:1: kyiv: the host is missing; write: CAPITAL HOST [raft=PORT] [api=PORT] [listen=ADDRESS]",
-		"kyiv 192.0.2.1:7400":              `hosts:1: kyiv: "192.0.2.1:7400" is neither a host's name nor its IP address; write ports as raft=PORT and api=PORT`,
-		"kyiv 0.0.0.0":                     "hosts:1: kyiv: no capital can be reached at 0.0.0.0: write the machine's own address; to listen on all addresses, add listen=0.0.0.0",
-		"kyiv a.example raft=0":            `hosts:1: kyiv: raft takes a port, 1 to 65535, not "0"`,
-		"kyiv a.example api=70000":         `hosts:1: kyiv: api takes a port, 1 to 65535, not "70000"`,
-		"kyiv a.example listen=b.example":  `hosts:1: kyiv: listen takes an IP address of the capital's machine, not "b.example"`,
-		"kyiv a.example port=1":            `hosts:1: kyiv: "port=1" is not raft=PORT, api=PORT or listen=ADDRESS`,
+		"kyiv 192.0.2.1\nlondon 192.0.2.1": "hosts:2: london: 192.0.2.1:7400 is already used by kyiv; choose another port with raft= or api=",
+		"kyiv 192.0.2.1 raft=7401":         "hosts:1: kyiv: cannot use 192.0.2.1:7401 for both Raft and the HTTP API; choose another port with raft= or api=",
+		"kyiv":                             "hosts:1: kyiv: missing host; expected CAPITAL HOST [raft=PORT] [api=PORT] [listen=ADDRESS]",
+		"kyiv raft=7400":                   "hosts:1: kyiv: missing host; expected CAPITAL HOST [raft=PORT] [api=PORT] [listen=ADDRESS]",
+		"kyiv 192.0.2.1:7400":              `hosts:1: kyiv: invalid host name or IP address "192.0.2.1:7400"; set ports with raft=PORT and api=PORT`,
+		"kyiv 0.0.0.0":                     "hosts:1: kyiv: other nodes cannot connect to 0.0.0.0; use the machine's own address, and add listen=0.0.0.0 to listen on all addresses",
+		"kyiv a.example raft=0":            `hosts:1: kyiv: invalid raft port "0"; expected 1 to 65535`,
+		"kyiv a.example api=70000":         `hosts:1: kyiv: invalid api port "70000"; expected 1 to 65535`,
+		"kyiv a.example listen=b.example":  `hosts:1: kyiv: invalid listen address "b.example"; expected an IP address on the node's machine`,
+		"kyiv a.example port=1":            `hosts:1: kyiv: unknown option "port=1"; expected raft=PORT, api=PORT or listen=ADDRESS`,
 	} {
 		_, err := parseHosts("hosts", text, []string{"kyiv", "london"})
 		if err == nil || strings.Split(err.Error(), "\n")[0] != want {

@@ -22,24 +22,19 @@ import (
 
 func InitCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
-		Name:      "init",
-		Usage:     "write a directory for each capital, to copy to the capital's machine",
-		ArgsUsage: "SCENARIO",
-		Description: "SCENARIO is a built-in scenario or a file. In the DIR of -o, each capital gets a directory with its\n" +
-			"settings, its keys and its certificate. Each directory also has the cluster's CA certificate and the\n" +
-			"cluster's initial configuration: the capitals, terms and rules. It has the plans, too, but no brief, limit, points,\n" +
-			"script or comment. Only DIR/scenario.yaml is the whole file. The command lists those plans, and each\n" +
-			"term and value that the configuration has beyond them.\n\n" +
-			"The FILE of --hosts has a line for each capital:\n\n" + hostsHelp,
+		Name:        "init",
+		Usage:       "create node directories to deploy on several machines",
+		ArgsUsage:   "SCENARIO",
+		Description: initHelp,
 		Flags: []cli.Flag{
-			&cli.StringFlag{Name: "hosts", Usage: "the file that says where the capitals run: `FILE`", DefaultText: "on this machine"},
+			&cli.StringFlag{Name: "hosts", Usage: "read the nodes' addresses from `FILE`", DefaultText: "all on this machine"},
 			&cli.StringFlag{Name: "o", Usage: "write to the new directory `DIR`"},
 			launch.ChaosFlag(),
 		},
 		Action: func(c *cli.Context) error {
 			folder := c.String("o")
 			if folder == "" {
-				return console.Usagef("init: name the folder to write: -o DIR")
+				return console.Usagef("init: missing output directory; specify one with -o DIR")
 			}
 			if host.IsConference(folder) {
 				return console.Usagef("init: %s: %v", folder, host.ErrExists)
@@ -57,22 +52,23 @@ func InitCommand(e *console.Env) *cli.Command {
 				return err
 			}
 			if voters := slices.DeleteFunc(slices.Clone(s.Charter.Capitals), func(x terms.Capital) bool { return !x.VotesInRaft() }); len(voters) == 2 {
-				e.PrintErr("parley: warning: only %s and %s vote in Raft, and two voters survive no failure: "+
-					"while one is down, nothing can be recorded. "+
-					"A third, such as a mediator, lets the others go on", voters[0].ID, voters[1].ID)
+				e.PrintErr("parley: warning: %s and %s are the only Raft voters, "+
+					"so no moves can be committed while either is down.\n"+
+					"Add a third voter, such as a mediator, to tolerate one failure", voters[0].ID, voters[1].ID)
 			}
-			rows := [][]string{{"CAPITAL", "RAFT", "API", "FOLDER"}}
+			rows := [][]string{{"CAPITAL", "RAFT", "API", "DIRECTORY"}}
 			for _, x := range made.Configs {
 				rows = append(rows, []string{x.Capital, x.Raft.Address(), "https://" + x.API.Address(), filepath.Join(folder, filepath.Base(x.Folder()))})
 			}
-			next := fmt.Sprintf("Copy each folder to the capital's machine, and start the capital there, for example:\n  parley node --config %s",
+			next := fmt.Sprintf("Copy each directory to its machine and start the node there, for example:\n"+
+				"  parley node --config %s",
 				child.Quote(filepath.Join(filepath.Base(made.Configs[0].Folder()), host.ConfigFile)))
 			if c.String("hosts") == "" {
-				next = fmt.Sprintf("The capitals can run only on this machine. To start them: parley up --data %s\n"+
-					"For capitals on several machines, run parley init again with --hosts FILE and another folder.", child.Quote(folder))
+				next = fmt.Sprintf("These nodes can run only on this machine. To start them: parley up --data %s\n"+
+					`To use several machines, rerun "parley init" with --hosts FILE and a new directory.`, child.Quote(folder))
 			}
-			return e.Print("wrote %s: the folders of %s\n\n%s\n%s\n%s"+
-				"Let nobody else read the folders: they have secret keys.\nKeep %s: it is needed for new certificates.\n",
+			return e.Print("Created %s with directories for %s\n\n%s\n%s\n"+
+				"%sKeep the directories private: they contain secret keys.\nKeep %s: you need it to issue new certificates.\n",
 				folder, text.Count(len(made.Configs), "capital"), console.Table(rows), next,
 				sharedText(made, s.Scenario, plans), filepath.Join(folder, "ca"))
 		},
@@ -88,7 +84,7 @@ func sharedText(made *host.Conference, s *scenarios.Scenario, plans []string) (t
 		told += unlistedText(s)
 	}
 	_, whole, _ := host.Scenario(made.Folder)
-	return told + "Give nobody " + whole + ": it is the whole file.\n"
+	return told + "Do not share " + whole + ": it contains the full scenario.\n"
 }
 
 // unlistedText names what the charter of a fixed agenda tells beyond the listed plans, in a line for each term.
@@ -114,6 +110,6 @@ func unlistedText(s *scenarios.Scenario) (lines string) {
 	if lines == "" {
 		return ""
 	}
-	return "All capitals can read these terms and values in the charter, though no listed plan has them:\n" + lines +
-		"If one is a secret, such as a fallback or a red line, take it out of the file, and run parley init again.\n"
+	return "These terms and values are in no listed plan, but all capitals can read them in the initial configuration:\n" + lines +
+		"If any are secret, such as a fallback or a red line, remove them from the file and rerun \"parley init\".\n"
 }

@@ -24,28 +24,25 @@ import (
 
 func NodeCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
-		Name:  "node",
-		Usage: "run one node, from its directory",
-		Description: "The FILE of --config is a capital's config.json, which parley init and parley up write. The capital prints\n" +
-			"a line when it is ready, and runs until Ctrl-C or SIGTERM. Before a leader ends, it makes another capital the\n" +
-			"leader. The keys and certificates can be replaced while the capital runs.\n\n" +
-			"With --probes :PORT, only this machine gets answers. Kubernetes needs --probes 0.0.0.0:PORT.\n\n" +
-			"Exit status: 0 the capital was stopped; 2 its settings are wrong; 3 it could not run.",
+		Name:        "node",
+		Usage:       "run a single node",
+		Description: nodeHelp,
 		Flags: []cli.Flag{
-			&cli.StringFlag{Name: "config", Usage: "the capital's settings: `FILE`"},
+			&cli.StringFlag{Name: "config", Usage: "read the node's configuration from `FILE`"},
 			launch.LogLevelFlag(),
-			console.ChoiceFlag("log-format", "log as `F`: console or json", "console", "console", "json"),
-			console.BoolFlag("page", "show the cluster to browsers of this machine, and print the page's address"),
-			&cli.StringFlag{Name: "probes", Usage: "serve /v1/health, /v1/ready and /metrics without TLS on `HOST:PORT`, for services that watch the capital", DefaultText: "as in its settings"},
-			console.BoolFlag("founded", "never create the cluster again, even if all data directories are empty; "+
-				"only needed if the capital's directory is read-only"),
-			&cli.BoolFlag{Name: "with-parent", Usage: "end when standard input ends", Hidden: true},
-			&cli.BoolFlag{Name: "with-folder", Usage: "end when the capital's directory is deleted, moved or replaced", Hidden: true},
+			console.ChoiceFlag("log-format", "use log format `F`: console or json", "console", "console", "json"),
+			console.BoolFlag("page", "serve the cluster's live view on this machine and print its URL"),
+			&cli.StringFlag{Name: "probes", Usage: "serve /v1/health, /v1/ready and /metrics without TLS on `HOST:PORT`, " +
+				"for monitoring", DefaultText: "from the node's config.json"},
+			console.BoolFlag("founded", "never re-create the cluster, even if all data directories are empty; "+
+				"needed only if the node's directory is read-only"),
+			&cli.BoolFlag{Name: "with-parent", Usage: "exit when standard input is closed", Hidden: true},
+			&cli.BoolFlag{Name: "with-folder", Usage: "exit when the node's directory is deleted, moved or replaced", Hidden: true},
 			&cli.StringFlag{Name: "log-file", Usage: "log to `FILE`, and print errors on standard output", Hidden: true},
 		},
 		Action: func(c *cli.Context) error {
 			if c.String("config") == "" {
-				return console.Usagef("node: name the capital's settings: --config FILE")
+				return console.Usagef("node: missing configuration file; specify one with --config FILE")
 			}
 			e.OutliveReaders()
 			err := logToFile(e, c)
@@ -95,7 +92,8 @@ func runNode(e *console.Env, c *cli.Context) (err error) {
 		held.Capital = config.Capital
 		return held
 	} else if err != nil { // the settings can be on a read-only disk; the data folder has its own lock
-		log.Warn("the file node.lock in the capital's folder cannot be locked, so parley up and parley down cannot see that the capital runs", zap.Error(err))
+		log.Warn(`cannot lock node.lock, so "parley up" and "parley down" will not detect that this node is running`,
+			zap.Error(err))
 	} else {
 		noteEnd := config.NoteEnd()
 		defer func() {
@@ -130,7 +128,8 @@ func runNode(e *console.Env, c *cli.Context) (err error) {
 	}
 	if err == nil {
 		if h, err = h.WaitAndRepair(running); err == nil {
-			log.Info("this capital was asked to stop", zap.String("capital", config.Capital), zap.NamedError("cause", context.Cause(running)))
+			log.Info("this node was asked to stop",
+				zap.String("capital", config.Capital), zap.NamedError("cause", context.Cause(running)))
 		}
 	}
 	allEnding := c.Context.Err() == nil && running.Err() != nil || errors.Is(err, host.ErrFolderGone)
@@ -138,7 +137,7 @@ func runNode(e *console.Env, c *cli.Context) (err error) {
 		ctx, cancel := context.WithTimeout(context.Background(), successorTime)
 		defer cancel()
 		if err := h.Node().HandOver(ctx); err != nil {
-			log.Warn("no capital took over the leadership: the others will elect a leader when a majority of all capitals runs", zap.Error(err))
+			log.Warn("leadership transfer failed; the other nodes will elect a leader once they have a quorum", zap.Error(err))
 		}
 	}
 	shown.Close() // otherwise h.Close would wait for browsers that show the page
@@ -162,7 +161,7 @@ func loadNode(c *cli.Context) (*host.Config, error) {
 		return nil, console.Usagef("%v", err)
 	}
 	if _, _, err := net.SplitHostPort(probes); err != nil && probes != "" {
-		return nil, console.Usagef("--probes takes HOST:PORT, not %q", probes)
+		return nil, console.Usagef("--probes: invalid address %q; expected HOST:PORT", probes)
 	} else if probes != "" {
 		config.Probes = probes
 	}

@@ -47,24 +47,12 @@ type droppedMoves struct {
 
 func RestoreCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
-		Name: "restore", Usage: "put a backup into the directories of stopped nodes", ArgsUsage: "SOURCE",
-		Description: "SOURCE is a file from parley backup. This command puts the record into the directories of all capitals in --data,\n" +
-			"or only of the capital in --as. If a directory already has a record, add --force: this replaces the record, and\n" +
-			"keeps the old one under another name.\n\n" +
-			"Restore all capitals from the same backup, on every machine. The restored record gets a new id, which is\n" +
-			"called its history.\n\n" +
-			"If a majority of the capitals is lost for good, name the lost ones with --without. The others go on without\n" +
-			"the votes of the lost capitals. SOURCE can also be the data directory of a capital, or a directory with the directories\n" +
-			"of several capitals: the longest record is used.\n\n" +
-			"A capital that was lost, or that was not restored, has to start with an empty data directory. It gets the record\n" +
-			"from the others. If --data has old data of a capital in --without, this command keeps it under another name.\n\n" +
-			"--dry-run checks SOURCE and changes nothing. It says what SOURCE contains and, with --data, whether the signing\n" +
-			"keys fit, and which moves would be dropped. The capitals need not be stopped, and need not run.\n\n" +
-			"Exit status: 0 restored, or checked; 2 nothing was changed; 3 only some capitals were restored: run the command again.",
+		Name: "restore", Usage: "restore stopped nodes from a backup", ArgsUsage: "SOURCE",
+		Description: restoreHelp,
 		Flags: append(connect.TargetFlags(false),
-			&cli.StringSliceFlag{Name: "without", Usage: "go on without the nodes of these capitals: `ID,ID`"},
-			console.BoolFlag("force", "replace the record in a directory; the old record is kept under another name"),
-			console.BoolFlag("dry-run", "only check SOURCE, and say what a restore would do"),
+			&cli.StringSliceFlag{Name: "without", Usage: "continue without these capitals' nodes, given as `ID,ID`"},
+			console.BoolFlag("force", "replace existing records; the old data is kept under another name"),
+			console.BoolFlag("dry-run", "check SOURCE and show what a restore would do, without changing anything"),
 			console.JSONFlag()),
 		Action: func(c *cli.Context) error { return restore(e, c) },
 	}
@@ -84,22 +72,22 @@ func capitalsToRestore(c *cli.Context) ([]*host.Config, error) {
 	}
 	configs, err := host.Configs(who.Data)
 	if err != nil && !host.IsConference(who.Data) && host.CheckReadable(who.Data) == nil {
-		return nil, console.Usagef("restore: %v. To restore a backup in a new cluster, "+
-			"first write the folders of the capitals, with parley init SCENARIO -o %s. "+
-			"Then copy the old signing.key of each capital to its new folder, and run parley restore again", err, child.Quote(who.Data))
+		return nil, console.Usagef("restore: %v.\nTo restore into a new cluster, first run \"parley init SCENARIO -o %s\".\n"+
+			`Then copy each capital's old signing.key to its new directory, and rerun "parley restore"`,
+			err, child.Quote(who.Data))
 	}
 	return configs, err
 }
 
 // missingTarget returns the error for a restore without --data. A restore replaces records, so it only suggests a target.
 func missingTarget(c *cli.Context) error {
-	const problem = "restore: say where the capitals' folders are: --data DIR"
+	const problem = "restore: missing cluster directory; specify one with --data DIR"
 	clusters := connect.ConferencesAtHome()
 	if len(clusters) == 0 {
 		return console.Usagef(problem)
 	}
 	if len(clusters) > 1 {
-		return console.Usagef("%s\nThe clusters here are %s", problem, console.And(clusters))
+		return console.Usagef("%s\nAvailable clusters: %s", problem, console.And(clusters))
 	}
 	command := "parley restore " + child.Quote(c.Args().First())
 	if as := c.String("as"); as != "" {
@@ -140,7 +128,7 @@ func restore(e *console.Env, c *cli.Context) error {
 	if as := c.String("as"); as != "" && configs != nil { // PARLEY_AS and contexts do not count here: without --as, all capitals are restored
 		ids := console.NamesOf(configs, func(x *host.Config) string { return x.Capital })
 		if as = scenarios.MatchID(as, ids); !slices.Contains(ids, as) {
-			return console.Usagef("--as: the folder has no capital %q%s", as, console.OneOf(as, ids))
+			return console.Usagef("--as: unknown capital %q%s", as, console.OneOf(as, ids))
 		}
 		configs = slices.DeleteFunc(configs, func(x *host.Config) bool { return x.Capital != as && !slices.Contains(without, x.Capital) })
 	}
@@ -165,25 +153,26 @@ func restore(e *console.Env, c *cli.Context) error {
 	}
 	switch {
 	case errors.Is(err, host.ErrHasRecord) && !done.Changed:
-		return console.Usagef("restore: %v; --force replaces it, and keeps the old record under another name", err)
+		return console.Usagef("restore: %v.\nUse --force to replace it; the old record is kept under another name", err)
 	case err != nil && !done.Changed:
 		return console.Usagef("restore: %v", err)
 	case err != nil:
-		return fmt.Errorf("restore: %w. Some capitals were not restored: run the same command again. If it says that a folder already has a record, add --force", err)
+		return fmt.Errorf("restore: %w.\nSome nodes were not restored. "+
+			"Run the same command again, adding --force if a directory already has a record", err)
 	}
 	connect.NoteMark(configs[0], notes.Restore, &done.Info)
 	text := fmt.Sprintf("Restored: %s\n", backupText(&done.Info))
 	if done.From != c.Args().First() {
-		text = fmt.Sprintf("The longest record was used: %s\n", done.From) + text
+		text = fmt.Sprintf("Using the longest record: %s\n", done.From) + text
 	}
 	for _, x := range configs {
 		old := done.Replaced[x.Capital]
 		one := map[string]string{"id": x.Capital, "data": x.DataFolder()}
 		text += fmt.Sprintf("  %s: %s", x.Capital, x.DataFolder())
 		if slices.Contains(done.Expelled, x.Capital) {
-			text += " is empty, because the record has expelled this capital"
+			text += " is empty, because this capital was expelled"
 		} else if slices.Contains(without, x.Capital) {
-			text += " is empty, and gets the record from the others"
+			text += " is empty; the node will get the record from the others"
 		}
 		if old != "" {
 			one["replaced"] = old
@@ -193,10 +182,10 @@ func restore(e *console.Env, c *cli.Context) error {
 		text += "\n"
 	}
 	if done.History != "" {
-		text += fmt.Sprintf("The restored record begins a new history, with the id %s.\n", done.History)
+		text += fmt.Sprintf("The restored record starts a new history, with id %s.\n", done.History)
 	} else {
-		text += "Some capitals whose nodes vote in Raft were not restored here. Restore them from the same source, too.\n" +
-			"After that, when all capitals that vote in Raft run, the restored record begins a new history.\n"
+		text += "Some voting nodes were not restored here. Restore them from the same source.\n" +
+			"The record will start a new history once all voting nodes are running.\n"
 	}
 	return e.Output(c, out, text)
 }
@@ -209,8 +198,9 @@ func warnOfOverdue(e *console.Env, state *terms.State, configs []*host.Config) {
 	now := terms.Instant(host.SkippedIn(configs).Now().Unix())
 	for _, v := range state.OpenPlans() {
 		if v.Closes != 0 && v.Closes <= now {
-			e.PrintErr("parley: warning: by the clocks, the deadline of the open vote on %s has passed, and they never go back. "+
-				"So after a restore, that vote closes at once, with only the answers in this record", report.Clean(v.ID))
+			e.PrintErr("parley: warning: the deadline for the vote on %s has passed, "+
+				"and a restore does not turn the clocks back.\n"+
+				"The vote will close immediately after the restore, counting only the votes in this record", report.Clean(v.ID))
 		}
 	}
 }
@@ -224,13 +214,14 @@ func dryRunText(e *console.Env, c *cli.Context, done *host.RestoreResult, p *pro
 	var b strings.Builder
 	state := done.Record.State
 	members := console.NamesOf(state.Members(), func(x terms.Capital) string { return x.ID })
-	fmt.Fprintf(&b, "%s is whole, and all its signatures are valid: %s\nCapitals: %s. The record ends at %s.\n\n",
+	fmt.Fprintf(&b, "%s is intact, and all signatures are valid: %s\nCapitals: %s. The record ends at %s.\n\n",
 		done.From, report.Clean(backupText(&done.Info)), report.Clean(strings.Join(members, ", ")),
 		timeIn(state.Charter(), done.Info.Now))
 	b.WriteString(p.Brief(e.Style(c)))
 	var err error
 	for _, x := range done.Dropped {
-		fmt.Fprintf(&b, "\nA restore would drop %s from the record of %s:\n", text.Count(len(x.Moves), "move"), text.Join(x.Capitals, "and"))
+		fmt.Fprintf(&b, "\nA restore would drop %s from the record on %s:\n",
+			text.Count(len(x.Moves), "move"), text.Join(x.Capitals, "and"))
 		from := x.Moves[0].Result.Sequence
 		write := report.WordsForCommands(state.Charter()).RecordWriterFrom(&b, from, e.Style(c))
 		for _, earlier := range done.Record.Entries() {
@@ -242,13 +233,13 @@ func dryRunText(e *console.Env, c *cli.Context, done *host.RestoreResult, p *pro
 			err = errors.Join(err, write(&x.Moves[i]))
 		}
 		if len(x.Moves) > maxDropped {
-			fmt.Fprintf(&b, "and %d more, which --json lists\n", len(x.Moves)-maxDropped)
+			fmt.Fprintf(&b, "and %d more (use --json to list them all)\n", len(x.Moves)-maxDropped)
 		}
 	}
 	if !hasFolders {
-		b.WriteString("\nTo check the signing keys, and to see which moves a restore would drop, add --data DIR.\n")
+		b.WriteString("\nAdd --data DIR to check the signing keys and see which moves a restore would drop.\n")
 	} else if passed && len(done.Dropped) == 0 {
-		b.WriteString("\nA restore would drop no move of a capital from the records that could be read.\n")
+		b.WriteString("\nA restore would not drop any capital's moves from the readable records.\n")
 	}
 	return b.String() + "Nothing was changed.\n", err
 }

@@ -22,17 +22,12 @@ import (
 
 func RotateCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
-		Name: "rotate", Usage: "make a new certificate, signing key or certificate authority", ArgsUsage: "certificate|key|authority",
-		Description: "certificate: the cluster's certificate authority issues a new one. The capital uses it within a second.\n" +
-			"The old one stays valid until it expires, or until you replace the certificate authority.\n" +
-			"key: the capital records a new signing key, in a move that is signed with the old one. signing.key keeps\n" +
-			"the earlier keys, so that older backups can still be restored.\n" +
-			"authority: writes a new certificate authority into the directory in --ca, and says how to put it in use.\n\n" +
-			"If the command is interrupted, run it again.",
+		Name: "rotate", Usage: "replace a certificate, signing key or certificate authority", ArgsUsage: "certificate|key|authority",
+		Description: rotateHelp,
 		Flags: movecmd.MoveFlags(
 			movecmd.CAFlag(),
-			console.TimeFlag("valid", "how long the certificate is valid: `TIME`, such as 8760h; "+
-				"at most until the certificate authority expires", 5*365*24*time.Hour)),
+			console.TimeFlag("valid", "make the certificate valid for `TIME`, such as 8760h, "+
+				"or until the certificate authority expires if that is sooner", 5*365*24*time.Hour)),
 		Action: func(c *cli.Context) error {
 			switch strings.Join(c.Args().Slice(), " ") {
 			case "certificate":
@@ -44,8 +39,7 @@ func RotateCommand(e *console.Env) *cli.Command {
 			case "authority":
 				return rotateAuthority(e, c)
 			}
-			return console.Usagef("rotate: say what to replace: parley rotate certificate, parley rotate key, " +
-				"or parley rotate authority")
+			return console.Usagef(`rotate: expected "certificate", "key" or "authority", as in "parley rotate key"`)
 		},
 	}
 }
@@ -87,7 +81,7 @@ func rotateAuthority(e *console.Env, c *cli.Context) error {
 	}
 	folder := c.String("ca")
 	if entries, _ := os.ReadDir(folder); folder == "" || len(entries) > 0 {
-		return console.Usagef("rotate: name a new or empty folder for the new certificate authority: --ca DIR")
+		return console.Usagef("rotate: the new certificate authority needs a new or empty directory; specify one with --ca DIR")
 	}
 	authority, err := identity.NewAuthority(s.Config.Conference)
 	if err == nil {
@@ -98,8 +92,9 @@ func rotateAuthority(e *console.Env, c *cli.Context) error {
 	}
 	certificate := filepath.Join(folder, "ca.crt")
 	return e.Output(c, map[string]any{"folder": folder, "until": authority.Certificate().NotAfter.UTC().Format(time.RFC3339)},
-		fmt.Sprintf("%s has a new certificate authority. Finish each step at all members before you begin the next:\n"+
-			"  1. Append %s to the capital's ca.crt.\n  2. parley rotate certificate --ca %s --as ID\n  3. Replace the capital's ca.crt by %[2]s.\n",
+		fmt.Sprintf("Created a new certificate authority in %s. Complete each step on all nodes before starting the next:\n"+
+			"  1. Append %s to the node's ca.crt.\n  2. parley rotate certificate --ca %s --as ID\n"+
+			"  3. Replace the node's ca.crt with %[2]s.\n",
 			folder, certificate, child.Quote(folder)))
 }
 
@@ -121,9 +116,9 @@ func rotateKey(ctx context.Context, e *console.Env, c *cli.Context, s *connect.S
 		if _, err := identity.SigningKeyFor(folder, next.PublicKey()); err != nil {
 			return err
 		}
-		defer e.PrintErr("parley: copy %s to your safe place, because the copy there lacks the new key. "+
-			"Then make a backup now: parley backup -o FILE. "+
-			"An older backup would make the old key valid again", filepath.Join(folder, "signing.key"))
+		defer e.PrintErr("parley: update your safe copy of %s, which now contains the new key.\n"+
+			`Then run "parley backup -o FILE": restoring an older backup would make the old key valid again`,
+			filepath.Join(folder, "signing.key"))
 	}
 	return movecmd.PrintAnswer(e, c, s, move, answer)
 }

@@ -13,11 +13,10 @@ import (
 
 func SchemaCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
-		Name:  "schema",
-		Usage: "print every key that a scenario file can have, as JSON Schema",
-		Description: "With the schema, an editor completes and checks scenario files. Type: parley schema -o parley.json\n" +
-			"Then let the scenario file begin with: # yaml-language-server: $schema=parley.json",
-		Flags: []cli.Flag{console.OutFlag("write the schema to `FILE`")},
+		Name:        "schema",
+		Usage:       "print the JSON Schema for scenario files",
+		Description: schemaHelp,
+		Flags:       []cli.Flag{console.OutFlag("write the schema to `FILE`")},
 		Action: func(c *cli.Context) error {
 			write := func(w io.Writer) error {
 				_, err := fmt.Fprintln(w, strings.TrimSpace(string(scenarios.Schema())))

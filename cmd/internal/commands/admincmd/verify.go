@@ -42,15 +42,13 @@ type ownRecord struct {
 
 func VerifyCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
-		Name: "verify", Usage: "check a backup, and say what its signatures prove", ArgsUsage: "BACKUP",
-		Description: "BACKUP is a file from parley backup, or - for standard input. The command needs no key and no node.\n" +
-			"It prints each agreement and who has signed it, each restore, expulsion and admission, the fingerprints of the keys,\n" +
-			"and how far each capital has signed the record. parley record BACKUP lists the moves.\n\n" +
-			"Exit status: 0 the record is valid; 1 it was changed, or contradicts your own; 2 the file cannot be read as a backup.",
+		Name: "verify", Usage: "check a backup and show what its signatures prove", ArgsUsage: "BACKUP",
+		Description: verifyHelp,
 		Flags: []cli.Flag{
-			&cli.StringFlag{Name: "data", Usage: "also compare the file with your own record, " +
-				"in the directory of the cluster or of the capital: `DIR`"},
-			&cli.StringFlag{Name: "as", Usage: "with --data: compare with the record of capital `ID`", DefaultText: "the first one that has a record"},
+			&cli.StringFlag{Name: "data",
+				Usage: "also compare the file with your own record in `DIR`, a cluster or node directory"},
+			&cli.StringFlag{Name: "as", Usage: "with --data, compare with capital `ID`'s record",
+				DefaultText: "the first one that has a record"},
 			console.JSONFlag()},
 		Action: func(c *cli.Context) error { return verify(e, c) },
 	}
@@ -81,12 +79,14 @@ func verify(e *console.Env, c *cli.Context) error {
 		return console.Usagef("verify: %s: %v", out.File, err)
 	}
 	out.Conference, out.Moves = b.Info.Conference, b.Info.Sequence
-	head := fmt.Sprintf("VALID: %s has %s of the cluster %s.\nThe record ends at %s. All its signatures hold.\n",
+	head := fmt.Sprintf("VALID: %s has %s from cluster %s.\nThe record ends at %s. All signatures are valid.\n",
 		out.File, text.Count(out.Moves, "move"), proof.Label(out.Conference), timeIn(b.State.Charter(), b.Info.Now))
 	out.Future = b.EndsAfter(time.Now())
 	if out.Future {
-		head += "WARNING: it ends in the future, by this machine's clock. A move that is dated ahead ends the time for answers early.\n"
-		head += fmt.Sprintf("Its time is %s ahead. On a local cluster, parley skip has this effect.\n", report.Ahead(int64(b.Info.Now)-time.Now().Unix()))
+		head += "WARNING: the record ends in the future, according to this machine's clock. " +
+			"A postdated move can close a vote early.\n"
+		head += fmt.Sprintf("The record is %s ahead. On a local cluster, \"parley skip\" can cause this.\n",
+			report.Ahead(int64(b.Info.Now)-time.Now().Unix()))
 	}
 	p := proof.Of(b)
 	if c.IsSet("data") {
@@ -96,7 +96,7 @@ func verify(e *console.Env, c *cli.Context) error {
 		}
 		own, err := recordToCompare(s)
 		if err != nil {
-			return console.Usagef("verify: the record of %s cannot be read: %v", s.Config.Capital, err)
+			return console.Usagef("verify: cannot read %s's record: %v", s.Config.Capital, err)
 		}
 		out.Own = &ownRecord{s.Config.Capital, own.Info.Sequence}
 		if move := proof.FirstDifference(b.Entries(), own.Entries()); move > 0 {
@@ -108,7 +108,7 @@ func verify(e *console.Env, c *cli.Context) error {
 		head += out.Own.text(out.Moves)
 		out.SkippedSeconds = host.SkippedIn(s.Configs).Seconds
 		if out.SkippedSeconds > 0 {
-			head += fmt.Sprintf("The clocks of your cluster are %s ahead, by parley skip.\n", report.Ahead(out.SkippedSeconds))
+			head += fmt.Sprintf("Your cluster's clocks are %s ahead because of \"parley skip\".\n", report.Ahead(out.SkippedSeconds))
 		}
 	}
 	out.Valid, out.Proof = true, p
@@ -134,14 +134,15 @@ func recordToCompare(s *connect.Session) (*record.Backup, error) {
 // folder does not confirm, and the reason in words. The move is 0 if there is none.
 func givenKeyDifference(file *proof.Proof, own *record.Backup, config *host.Config) (move uint64, reason string) {
 	if given := file.GivenAfter(own.Info.Sequence); given != nil {
-		return given.Move, fmt.Sprintf("its %s. The record of %s ends at move %d, and does not have this key", file.Words(given), config.Capital, own.Info.Sequence)
+		return given.Move, fmt.Sprintf("%s. This key is not in %s's record, which ends at move %d",
+			file.Words(given), config.Capital, own.Info.Sequence)
 	}
 	given := file.LastGiven(config.Capital)
 	if given == nil {
 		return 0, ""
 	}
 	if _, err := identity.CheckSigningKey(config.IdentityFolder(), own.State.Charter().Capital(config.Capital).Key); err != nil {
-		return given.Move, fmt.Sprintf("its %s. The folder of %s does not hold this key", file.Words(given), config.Capital)
+		return given.Move, fmt.Sprintf("%s. This key is not in %s's directory", file.Words(given), config.Capital)
 	}
 	return 0, ""
 }
@@ -150,21 +151,23 @@ func givenKeyDifference(file *proof.Proof, own *record.Backup, config *host.Conf
 func (o *ownRecord) text(moves uint64) string {
 	switch {
 	case moves > o.Moves:
-		return fmt.Sprintf("It continues the record of %s, with the same keys up to move %d, and has %s more.\n", o.Capital, o.Moves, text.Count(moves-o.Moves, "move"))
+		return fmt.Sprintf("The file matches %s's record and keys up to move %d, and is %s longer.\n",
+			o.Capital, o.Moves, text.Count(moves-o.Moves, "move"))
 	case moves < o.Moves:
-		return fmt.Sprintf("The record of %s continues it, with the same keys, and has %s more.\n", o.Capital, text.Count(o.Moves-moves, "move"))
+		return fmt.Sprintf("The file matches the start of %s's record, which has the same keys and is %s longer.\n",
+			o.Capital, text.Count(o.Moves-moves, "move"))
 	}
-	return fmt.Sprintf("The record of %s is the same, with the same keys.\n", o.Capital)
+	return fmt.Sprintf("The file matches %s's record and keys.\n", o.Capital)
 }
 
 // differenceText says that a file and one's own record differ from a move on.
 func differenceText(move uint64, file, own *record.Backup) string {
-	reason := fmt.Sprintf("its move %d is not move %[1]d of the record of %s", move, own.Info.Capital)
+	reason := fmt.Sprintf("move %d differs from move %[1]d in %s's record", move, own.Info.Capital)
 	switch {
 	case move == 1:
-		reason += ": it has another charter or other keys, or is of another cluster"
+		reason += ": the file has a different initial configuration or different keys, or is from another cluster"
 	case file.Info.History != own.Info.History:
-		reason += ". The two have different histories: a restore from an older backup drops later moves"
+		reason += ". Their history ids differ; restoring an older backup drops later moves"
 	}
 	return reason
 }

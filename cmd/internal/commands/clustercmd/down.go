@@ -17,11 +17,10 @@ import (
 
 func DownCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
-		Name:  "down",
-		Usage: "stop the nodes that parley up started",
-		Description: "The command stops all nodes of the cluster in DIR that run on this machine, and waits until they\n" +
-			"have ended. The record stays: parley up --data DIR starts them again.",
-		Flags: []cli.Flag{console.FolderFlag("the directory of the cluster: `DIR`")},
+		Name:        "down",
+		Usage:       "stop a local cluster",
+		Description: downHelp,
+		Flags:       []cli.Flag{console.FolderFlag("stop the cluster in directory `DIR`")},
 		Action: func(c *cli.Context) error {
 			folder := c.String("data")
 			if folder == "" {
@@ -61,7 +60,7 @@ func DownCommand(e *console.Env) *cli.Command {
 				e.PrintErr("parley: %v, so it was not stopped. %s", elsewhere, connect.StopAdvice(elsewhere))
 			}
 			if len(stopped) == 0 {
-				return e.Print("no capital of %s was running\n", conference.Charter.Conference)
+				return e.Print("no nodes were running in %s\n", conference.Charter.Conference)
 			}
 			return e.Print("stopped %s\n", strings.Join(stopped, ", "))
 		},
@@ -80,7 +79,7 @@ func reportStrays(ctx context.Context, e *console.Env, c *host.Conference) error
 	missing := c.Missing()
 	for _, id := range missing {
 		if err := host.CheckReadable(filepath.Join(c.Folder, id)); err != nil {
-			e.PrintErr("parley: if %s runs, it was not stopped, because %v", id, err)
+			e.PrintErr("parley: %s's node may still be running: %v", id, err)
 		}
 	}
 	strays := slices.DeleteFunc(slices.Clone(client.Peers), func(p host.Peer) bool {
@@ -88,7 +87,8 @@ func reportStrays(ctx context.Context, e *console.Env, c *host.Conference) error
 	})
 	for _, x := range client.Machines(ctx, strays) {
 		if x.Answered() && !host.IsConference(filepath.Dir(x.Data)) { // otherwise it has a folder, elsewhere
-			e.PrintErr("parley: %s still runs, although its folder is gone. To stop it, run %s", x.ID, console.StopCommand(x.PID))
+			e.PrintErr(`parley: %s's node is still running, but its directory is gone. To stop it, run "%s"`,
+				x.ID, console.StopCommand(x.PID))
 		}
 	}
 	return nil

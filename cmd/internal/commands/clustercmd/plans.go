@@ -13,7 +13,7 @@ import (
 // PlanCommands returns two commands: parley plans shows all plans, and parley plan shows one.
 func PlanCommands(e *console.Env) []*cli.Command {
 	return []*cli.Command{{
-		Name: "plans", Usage: "show the state of all plans", Flags: console.WithText(connect.ReadFlags()...),
+		Name: "plans", Usage: "show all plans", Description: plansHelp, Flags: console.WithText(connect.ReadFlags()...),
 		Action: connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 			state, err := s.Reader.State(ctx, s.Consistency)
 			if err != nil {
@@ -27,7 +27,7 @@ func PlanCommands(e *console.Env) []*cli.Command {
 			return e.Output(c, plans, text)
 		}),
 	}, {
-		Name: "plan", Usage: "show the state of one plan, and why it is so", ArgsUsage: "PLAN",
+		Name: "plan", Usage: "show one plan's terms, votes and outcome", ArgsUsage: "PLAN", Description: planHelp,
 		Flags: console.WithText(connect.ReadFlags()...),
 		Action: connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 			a, err := connect.ReadPlan(ctx, e, c, s, connect.PlanCalled(ctx, e, c, s, c.Args().First()))

@@ -23,21 +23,14 @@ import (
 
 func RecordCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
-		Name: "record", Usage: "print all moves in the record, refused ones included", ArgsUsage: "[FILE|BACKUP]",
-		Description: "The rows are those of parley log. MOVE is the number in the record, which --from and parley verify use.\n" +
-			"INDEX is the place in Raft's log, which also has entries that are not moves.\n\n" +
-			"With FILE, a scenario is run, and its record is printed.\n" +
-			"With BACKUP, a file from parley backup, the command checks and lists that file, and needs no key and no node.\n\n" +
-			"With --keep, the command writes a scenario with the moves, the faults that were typed, and the moves that were\n" +
-			"not recorded. The cluster need not run. It runs that file, and exits with 1 if a plan ends otherwise.\n\n" +
-			"With --json, each move is one line of JSON. With --follow, the command continues until Ctrl-C. If the\n" +
-			"capital from which it reads stops or has no leader, it reads from another one. If it finds none with a leader, it says so.",
+		Name: "record", Usage: "list all committed moves, including refused ones", ArgsUsage: "[FILE|BACKUP]",
+		Description: recordHelp,
 		Flags: console.WithText(connect.ReadFlags(
 			console.BoolFlag("follow", "print moves as they are made", "f"),
-			&cli.StringFlag{Name: "keep", Usage: "save what was typed as a scenario, to the new file `F`"},
+			&cli.StringFlag{Name: "keep", Usage: "save the cluster's moves and faults as a new scenario file `F`"},
 			console.SeedFlag(),
 			inputs.WithFlag(),
-			&cli.Uint64Flag{Name: "from", Usage: "begin with the `N`th move", Value: 1})...),
+			&cli.Uint64Flag{Name: "from", Usage: "start at move number `N`", Value: 1})...),
 		Action: func(c *cli.Context) error {
 			if isScenario(c.Args().First()) {
 				return recordOfScenario(e, c)
@@ -124,8 +117,8 @@ func recordOfScenario(e *console.Env, c *cli.Context) error {
 // recordOfFile lists the moves of a backup, if it holds.
 func recordOfFile(e *console.Env, c *cli.Context) error {
 	if c.NArg() > 1 || c.Bool("follow") {
-		return console.Usagef("record: name one file that parley backup has written, without --follow; " +
-			"or name none, to read a running cluster")
+		return console.Usagef("record: expected at most one backup file, and none with --follow.\n" +
+			"To read a running cluster, leave out the file")
 	}
 	b, err := checkedBackup(e, c.Args().First())
 	if err != nil {

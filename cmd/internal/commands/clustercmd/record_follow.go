@@ -55,10 +55,10 @@ func followFolder(e *console.Env, c *cli.Context) error {
 		case c.Err() != nil:
 			return nil
 		case now == holding{}:
-			e.PrintErr("parley: %s holds no cluster any more, so the record ends here", f.folder)
+			e.PrintErr("parley: %s no longer contains a cluster; exiting", f.folder)
 			return nil
 		case now.charter != f.holding.charter:
-			e.PrintErr("parley: %s holds another cluster now, so the record begins again", f.folder)
+			e.PrintErr("parley: %s now contains a different cluster; following its record from the start", f.folder)
 			f.show = nil
 		}
 		f.holding = now
@@ -118,7 +118,7 @@ func (f *follower) watch(ctx context.Context, s *connect.Session) {
 		case err == nil:
 			answered, hasWarned = time.Now(), false
 		case ctx.Err() == nil && !hasWarned && time.Since(answered) > leaderlessWarning:
-			f.e.PrintErr("parley: warning: no node that was asked answers. This command goes on waiting; Ctrl-C ends it")
+			f.e.PrintErr("parley: warning: none of the queried nodes is responding. Still waiting; press Ctrl-C to stop")
 			hasWarned = true
 		}
 	}
@@ -150,12 +150,12 @@ func follow(ctx context.Context, e *console.Env, s *connect.Session, first uint6
 		case raft == nil || raft.Kind != node.EventLeader:
 		case raft.Leader == "" && warning == nil:
 			warning = time.AfterFunc(leaderlessWarning, func() {
-				e.PrintErr("parley: warning: %s has no leader, so newer moves may be missing here. "+
-					"This command goes on waiting; parley status shows who can be reached", raft.Capital)
+				e.PrintErr("parley: warning: %s's node has no leader, so newer moves may be missing. Still waiting; "+
+					`run "parley status" to see which nodes are reachable`, raft.Capital)
 			})
 		case raft.Leader != "" && warning != nil:
 			if !warning.Stop() {
-				e.PrintErr("parley: %s has a leader now, and the record goes on", raft.Capital)
+				e.PrintErr("parley: %s's node has a leader again; resuming", raft.Capital)
 			}
 			warning = nil
 		}

@@ -46,24 +46,24 @@ func keepRecord(e *console.Env, c *cli.Context) error {
 	_, missing := os.Lstat(name)
 	switch {
 	case name == "" || name == "-":
-		return console.Usagef("record: --keep needs the name of a file")
+		return console.Usagef("record: --keep requires a file name")
 	case missing == nil:
-		return console.Usagef("%s already exists: remove it, or name another file", name)
+		return console.Usagef("%s already exists; remove it or choose a different file name", name)
 	case c.NArg() > 1 || slices.ContainsFunc([]string{"follow", "from", "at"}, c.IsSet):
-		return console.Usagef("record: --keep takes one whole record: name at most one backup, and leave out --follow, " +
-			"--from and --at")
+		return console.Usagef("record: --keep cannot be used with --follow, --from, --at or more than one backup")
 	case c.NArg() == 0:
 		return connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 			return keepCluster(ctx, e, c, s)
 		})(c)
 	case host.IsConference(c.Args().First()):
-		return console.Usagef("record: name the folder of a cluster with --data %s", child.Quote(c.Args().First()))
+		return console.Usagef("record: expected a backup file, got a cluster directory; use --data %s",
+			child.Quote(c.Args().First()))
 	}
 	b, err := checkedBackup(e, c.Args().First())
 	if err != nil {
 		return err
 	}
-	return keepTyped(e, c, &typedSource{record: b.Entries(), gap: errors.New("a backup has none")})
+	return keepTyped(e, c, &typedSource{record: b.Entries(), gap: errors.New("backups do not include them")})
 }
 
 func keepCluster(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session) error {
@@ -71,7 +71,7 @@ func keepCluster(ctx context.Context, e *console.Env, c *cli.Context, s *connect
 	if err != nil {
 		return err
 	}
-	from := &typedSource{record: record, gap: errors.New("only the folder of a cluster that allows faults has them")}
+	from := &typedSource{record: record, gap: errors.New("they are saved only in the directory of a cluster that allows faults")}
 	if folder := connect.NotesFolder(s.Config); folder != "" {
 		from.notes, from.gap = notes.Read(folder)
 	}
@@ -99,7 +99,7 @@ func longestRecord(ctx context.Context, s *connect.Session) (record []terms.Entr
 	if s.Given != "" && !slices.ContainsFunc(s.Configs, runs) { // then Raft's terms decide between their logs
 		folders = []string{s.Given}
 	}
-	unread := errors.New("no node answers")
+	unread := errors.New("no node is responding")
 	for _, folder := range folders {
 		stored, err := host.Restore(nil, folder, host.RestoreOptions{DryRun: true})
 		if stored.Record == nil {
@@ -109,7 +109,7 @@ func longestRecord(ctx context.Context, s *connect.Session) (record []terms.Entr
 		}
 	}
 	if len(record) == 0 {
-		return nil, fmt.Errorf("record: nothing was kept: %v", unread)
+		return nil, fmt.Errorf("record: cannot save a scenario: %v", unread)
 	}
 	return record, nil
 }
@@ -118,7 +118,8 @@ func keepTyped(e *console.Env, c *cli.Context, from *typedSource) error {
 	name := c.String("keep")
 	typed, err := keep.Cluster(from.record, from.notes, from.plans)
 	if err != nil {
-		return console.Usagef("record: nothing was kept, because %v. To save the record as it is, run parley backup -o FILE", err)
+		return console.Usagef("record: cannot save a scenario: %v.\n"+
+			`To back up the record instead, run "parley backup -o FILE"`, err)
 	}
 	file, played, err := playTyped(c.Context, e, name, typed)
 	if err != nil {
@@ -130,12 +131,12 @@ func keepTyped(e *console.Env, c *cli.Context, from *typedSource) error {
 	out := keepResult{File: name, Moves: typed.Moves, Faults: typed.Faults, Lacks: lacksOf(from, typed, played)}
 	out.Difference = typed.Difference(played.Plans)
 	out.Same = out.Difference == ""
-	verdict, status := "it ends as the cluster did", sim.StatusHeld
+	verdict, status := "the outcome matches the cluster's", sim.StatusHeld
 	if !out.Same {
-		verdict, status = "it ends otherwise: "+out.Difference, sim.StatusFailed
+		verdict, status = "the result differs: "+out.Difference, sim.StatusFailed
 	}
 	counts := text.Count(out.Moves, "move") + " and " + text.Count(out.Faults, "fault")
-	told := fmt.Sprintf("%s has %s. Played in the simulator, %s.\n", name, counts, verdict)
+	told := fmt.Sprintf("Saved %s with %s. When simulated, %s.\n", name, counts, verdict)
 	for _, x := range typed.Renamed {
 		told += x.String() + "\n"
 	}
@@ -147,21 +148,21 @@ func keepTyped(e *console.Env, c *cli.Context, from *typedSource) error {
 
 // playTyped returns the file and its run. Its answers name their versions only if it needs that to end as the cluster did.
 func playTyped(ctx context.Context, e *console.Env, name string, typed *keep.Typed) (file string, played *sim.Report, err error) {
-	defer e.CountSeconds("playing " + name)()
+	defer e.CountSeconds("running " + name)()
 	for _, withVersions := range []bool{false, true} {
 		file = typed.Text(withVersions)
 		if len(file) > scenarios.MaxSize {
-			return "", nil, console.Usagef("record: nothing was kept, because %s are too large for a scenario file: "+
-				"they need %d bytes, "+
-				"and it can have %d. To save the record, run parley backup -o FILE", text.Count(typed.Moves, "move"), len(file), scenarios.MaxSize)
+			return "", nil, console.Usagef("record: %s would not fit in a scenario file (%d bytes; the limit is %d).\n"+
+				`To back up the record instead, run "parley backup -o FILE"`,
+				text.Count(typed.Moves, "move"), len(file), scenarios.MaxSize)
 		}
 		s, err := scenarios.Parse(name, []byte(file))
 		if err != nil {
-			return "", nil, console.Usagef("record: nothing was kept, because a scenario file cannot say this:\n%v", err)
+			return "", nil, console.Usagef("record: this record cannot be saved as a valid scenario:\n%v", err)
 		}
 		result := e.Pool.Play(ctx, &worker.Job{Scenario: s, On: sim.Virtual, Brief: true})
 		if result.Err != nil {
-			return "", nil, fmt.Errorf("record: nothing was kept, because the file could not be played: %w", result.Err)
+			return "", nil, fmt.Errorf("record: the scenario failed to run and was not saved: %w", result.Err)
 		}
 		played = result.Report
 		if typed.Difference(played.Plans) == "" {
@@ -174,7 +175,7 @@ func playTyped(ctx context.Context, e *console.Env, name string, typed *keep.Typ
 // lacksOf says what a kept file does not tell.
 func lacksOf(from *typedSource, typed *keep.Typed, played *sim.Report) (all []string) {
 	if from.gap != nil {
-		all = append(all, fmt.Sprintf("It may lack faults, and moves that were not recorded: %v.", from.gap))
+		all = append(all, fmt.Sprintf("Faults and unrecorded moves may be missing: %v.", from.gap))
 	}
 	if n := typed.Lost - played.Moves.Unknown; n > 0 {
 		all = append(all, fmt.Sprintf("The simulator records %s that the cluster did not.", text.Count(n, "move")))

@@ -23,23 +23,10 @@ import (
 
 func StatusCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
-		Name: "status", Usage: "show whether each node runs, and the state of the plans",
-		Description: "The command asks every capital for its state. These states need an explanation:\n\n" +
-			"  down      it does not answer\n" +
-			"  cut-off   it runs, but broken links keep it from a quorum, so it cannot record a move\n" +
-			"  unknown   the address of its HTTP API is not known yet, or it refuses your certificate\n" +
-			"  waiting   it cannot vote in Raft until it has received the record, or until the cluster is created\n" +
-			"  forked    its record differs from the others'; the text below the table says what to do\n" +
-			"  unsaved   its data file was deleted while it ran; the text below the table says what to do\n" +
-			"  outdated  its version of Parley cannot read the latest moves, so it must be upgraded\n" +
-			"  expelled  it runs, but no longer takes part\n\n" +
-			"TERM is a node's Raft term. LAST, COMMIT and APPLIED are indexes of its log: of the last entry that it has\n" +
-			"stored, that it knows to be committed, and that it has applied. A narrow terminal lacks columns, first API\n" +
-			"and PID. If all capitals have the same role, it is not shown. A script gets all columns.\n\n" +
-			"The first line of the output ends with the id of the record's history. Each restore begins a new history.\n\n" +
-			"Exit status: 0 a capital answered; 1 a capital is forked; 3 no capital answered.",
-		Flags: console.WithText(connect.ReadFlags(connect.WatchFlag("show the status again whenever it changes"),
-			console.BoolFlag("verbose", "also print each node's version, the rules version, and the plans in full"))...),
+		Name: "status", Usage: "show the state of each node and plan",
+		Description: statusHelp,
+		Flags: console.WithText(connect.ReadFlags(connect.WatchFlag("refresh on every change"),
+			console.BoolFlag("verbose", "also show node versions, the rules version and full plans"))...),
 		Action: connect.OnceOrWatched(e,
 			func(ctx context.Context, c *cli.Context, s *connect.Session) error { return printStatus(ctx, e, c, s) },
 			func(ctx context.Context, c *cli.Context, s *connect.Session, view *connect.Screen) (string, error) {
@@ -96,9 +83,9 @@ func printStatus(ctx context.Context, e *console.Env, c *cli.Context, s *connect
 
 // statusHead returns the first line of the status.
 func statusHead(st *host.ConferenceStatus) string {
-	leads := "no leader is known"
+	leads := "no known leader"
 	if st.Leader != "" {
-		leads = st.Leader + " leads"
+		leads = st.Leader + " is leader"
 	}
 	head := st.Conference + ": " + leads
 	if st.RaftTerm > 0 {
@@ -121,11 +108,11 @@ func marginText(st *host.ConferenceStatus) string {
 	if n.Leader == "" || spare < 0 {
 		return ""
 	}
-	more := "No more voting nodes"
-	if spare > 0 {
-		more = text.Count(spare, "more voting node")
+	quorum := fmt.Sprintf("%d of %s", n.Quorum(), text.Count(len(n.Voters), "voting node"))
+	if spare == 0 {
+		return fmt.Sprintf("One more failure would lose the quorum (%s).\n", quorum)
 	}
-	return fmt.Sprintf("%s may fail: a quorum takes %d of %d.\n", more, n.Quorum(), len(n.Voters))
+	return fmt.Sprintf("The cluster can tolerate %s (quorum: %s).\n", text.Count(spare, "more failure"), quorum)
 }
 
 // troubleText says in paragraphs what is wrong with nodes and links, and what to do.
@@ -134,7 +121,7 @@ func troubleText(s *connect.Session, st *host.ConferenceStatus) (notes string) {
 		x := &st.Capitals[i]
 		name := cmp.Or(x.Name, x.ID)
 		if why := whyEnded(s, x); why != "" {
-			notes += fmt.Sprintf("The node of %s has ended by itself. Its last message: %s\n\n", x.ID, text.Clean(why))
+			notes += fmt.Sprintf("Node %s exited unexpectedly. Last message: %s\n\n", x.ID, text.Clean(why))
 		}
 		if x.State == host.Expelled && x.Why != "" { // the reason names the capital and its state
 			notes += x.Why + "\n\n"
@@ -199,7 +186,7 @@ func stalenessText(s *connect.Session, st *host.ConferenceStatus) string {
 	if st.ReadAt == "" || st.Consistency == "linearizable" || s.Consistency == node.Local {
 		return ""
 	}
-	return fmt.Sprintf("No leader with a majority answered; this is what %s knows:\n", st.ReadAt)
+	return fmt.Sprintf("No leader with a quorum responded. Showing the local state on node %s:\n", st.ReadAt)
 }
 
 // versionsText says which version of Parley each capital runs, in a line for each version. It also
@@ -220,16 +207,18 @@ func versionsText(s *connect.Session, st *host.ConferenceStatus, verbose bool) s
 	}
 	isCurrent := st.Edition.HasCalendar() // later editions have corrected no rule
 	if isCurrent && (verbose || len(st.NotUpgraded) > 0) {
-		lines += fmt.Sprintf("Rules: edition %d\n", st.Edition)
+		lines += fmt.Sprintf("Rules version: %d\n", st.Edition)
 	} else if !isCurrent && st.Edition != 0 {
-		lines += fmt.Sprintf("Rules: edition %d, under which the cluster was founded. The newest is edition %d.\n", st.Edition, terms.NewestEdition())
+		lines += fmt.Sprintf("Rules version: %d (set when the cluster was created; the latest is %d)\n",
+			st.Edition, terms.NewestEdition())
 	}
 	if len(st.NotUpgraded) > 0 {
-		lines += fmt.Sprintf("Not known to run the latest version: %s. What is new in that version is used only when all members run it.\n",
+		lines += fmt.Sprintf("May need an upgrade: %s. New features stay disabled until all members run the latest version.\n",
 			text.Clean(strings.Join(st.NotUpgraded, ", ")))
 	}
 	if st.NotVouching != "" && !s.IsPlayed() {
-		lines += fmt.Sprintf("Moves do not vouch for the record, so a backup cannot prove which text a consent went to. The cause: %s.\n", text.Clean(st.NotVouching))
+		lines += fmt.Sprintf("Signatures do not cover earlier moves, "+
+			"so a backup cannot prove which terms a capital consented to. Cause: %s.\n", text.Clean(st.NotVouching))
 	}
 	if lines == "" {
 		return ""

@@ -23,13 +23,13 @@ import (
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
-const upUsage = `parley up [options] CAPITAL CAPITAL...   create a cluster from a list of names
-parley up [options] SCENARIO             create one from a file or a built-in scenario
-parley up [options] --data DIR           restart an existing cluster`
+const upUsage = `parley up [options] CAPITAL CAPITAL...  create a cluster from a list of names
+parley up [options] SCENARIO            create one from a scenario
+parley up [options] --data DIR          restart an existing cluster`
 
-const upHelp = `Starts one Raft node per capital (a party to the talks), each in its own process. The nodes
-accept connections only from this machine. Press Ctrl-C to stop them; their data stays in DIR.
-Each node logs to DIR/CAPITAL/node.log.
+const upHelp = `Starts one Raft node per capital (a party to the talks), each in its own
+process. The nodes accept connections only from this machine. Press Ctrl-C to
+stop them; their data stays in DIR. Each node logs to DIR/CAPITAL/node.log.
 
 Examples:
   parley up north south isle --detach
@@ -38,18 +38,21 @@ Examples:
 With a list of names, proposals can contain any terms.
 ` + launch.RuleOfNames + `
 
-With a scenario, the cluster uses its capitals, terms, plans and voting rules. The script is
-not run: you enter every move yourself. Proposals can contain any terms if the file has
-"format: 2" and no top-level "terms" key. Otherwise they are limited to the file's terms.
+With a scenario (a file or a built-in one), the cluster uses its capitals,
+terms, plans and voting rules. The script is not run: you enter every move
+yourself. Proposals can contain any terms if the file has "format: 2" and no
+top-level "terms" key. Otherwise they are limited to the file's terms.
 
-On an existing cluster, parley up restarts any stopped or crashed nodes and heals all injected
-network faults (see parley help faults).
+On an existing cluster, "parley up" restarts any stopped or crashed nodes and
+heals all injected network faults (see "parley help faults").
 If ` + console.DataHome + ` contains only one cluster, you can leave out --data.
-If nodes are already running, Ctrl-C leaves all nodes running. If another parley up started
-the cluster in the foreground, they still end with that command, even with --detach.
+If nodes are already running, Ctrl-C leaves all nodes running. If another
+"parley up" started the cluster in the foreground, they still stop when that
+command exits, even with --detach.
 
-The nodes exit if DIR is deleted, moved or replaced. Run parley down before moving DIR to
-another disk, or you will lose anything committed during the copy.
+The nodes exit if DIR is deleted, moved or replaced. Run "parley down" before
+moving DIR to another disk, or you will lose anything committed during the
+copy.
 
 Exit status:
   0  the cluster stopped normally or, with --detach, is ready
@@ -67,7 +70,7 @@ func UpCommand(e *console.Env) *cli.Command {
 			console.FolderFlag("store the cluster in directory `DIR` (default: " + console.DataHome +
 				"/NAME, named after the scenario or the capitals)"),
 			console.BoolFlag("dev", "run all nodes in one process, in memory; their state is lost on exit"),
-			console.BoolFlag("detach", "run the nodes in the background; stop them with parley down", "d"),
+			console.BoolFlag("detach", `run the nodes in the background; stop them with "parley down"`, "d"),
 			console.BoolFlag("fresh", "start over: stop the cluster, rename DIR to DIR.old-TIMESTAMP, and create a new cluster"),
 			console.BoolFlag("chaos", "for simulations: close a vote only when the first move after its deadline arrives, "+
 				"not at the deadline itself (new clusters only)"),
@@ -83,8 +86,7 @@ func UpCommand(e *console.Env) *cli.Command {
 func up(e *console.Env, c *cli.Context) (err error) {
 	detach, dev := c.Bool("detach"), c.Bool("dev")
 	if dev && detach {
-		return console.Usagef("up: take --dev or --detach, not both: --dev runs the capitals in this process, " +
-			"which --detach would end")
+		return console.Usagef("up: --dev and --detach cannot be used together, because --dev runs the nodes in this process")
 	}
 	ctx, stop := host.NotifyAllEnd(c.Context) // for parley down
 	defer stop()
@@ -105,7 +107,7 @@ func up(e *console.Env, c *cli.Context) (err error) {
 		return withHint(err, conference)
 	}
 	if unused := conference.Unused(); len(unused) > 0 {
-		e.PrintErr("parley: not used, because a capital runs from only one folder: %s in %s", console.And(unused), conference.Folder)
+		e.PrintErr("parley: ignoring %s in %s: each node can have only one directory", console.And(unused), conference.Folder)
 	}
 	wasRunning, err := checkStart(ctx, conference)
 	if err != nil {
@@ -138,7 +140,7 @@ func up(e *console.Env, c *cli.Context) (err error) {
 	}
 	if err := conference.AwaitWritable(ctx); err != nil {
 		if started := running.Started(); len(started) > 0 {
-			err = fmt.Errorf("%w\nparley up has stopped the capitals that it had started: %s", err, strings.Join(started, ", "))
+			err = fmt.Errorf("%w\nStopped the nodes that this command had started: %s", err, strings.Join(started, ", "))
 		}
 		return err
 	}
@@ -173,8 +175,8 @@ func up(e *console.Env, c *cli.Context) (err error) {
 	}
 	text += startAdvice(e, c, conference, state, address)
 	if isSecond {
-		text += fmt.Sprintf("\nAnother \"parley up\" is running, in process %d.\n"+
-			"If it started the cluster in the foreground, all nodes still end with it.\n", holder.PID)
+		text += fmt.Sprintf("\nAnother \"parley up\" is already running (PID %d).\n"+
+			"If it started the cluster in the foreground, all nodes stop when it exits.\n", holder.PID)
 	}
 	if !detach {
 		text += foregroundAdvice(background, dev)
@@ -199,9 +201,9 @@ func up(e *console.Env, c *cli.Context) (err error) {
 		return e.Print("no longer watching the cluster\n")
 	}
 	if dev {
-		return e.Print("stopping; the record was only in memory, and is lost\n")
+		return e.Print("stopping; discarding the in-memory record\n")
 	}
-	return e.Print("stopping; to start the capitals again, type: parley up --data %s\n", child.Quote(conference.Folder))
+	return e.Print("stopping; to restart the cluster, run: parley up --data %s\n", child.Quote(conference.Folder))
 }
 
 // withHint adds help to the error that a conference already runs in a known process: how to stop
@@ -215,7 +217,7 @@ func withHint(err error, c *host.Conference) error {
 	if held.NoPID != nil { // without the id of the process, parley down cannot stop it
 		return held
 	}
-	return fmt.Errorf("%v. To stop all capitals, run parley down --data %s", held, child.Quote(c.Folder))
+	return fmt.Errorf(`%v. To stop all nodes, run "parley down --data %s"`, held, child.Quote(c.Folder))
 }
 
 // folderForUp returns the folder of --data. A bare parley up resumes the cluster that a bare parley down stops.
@@ -245,12 +247,12 @@ func conference(ctx context.Context, e *console.Env, c *cli.Context) (*host.Conf
 	case err != nil:
 		return nil, nil, err
 	case s == nil && folder == "":
-		return nil, nil, console.Usagef("up: name a scenario (parley scenarios lists the library), " +
-			"or an existing cluster with --data DIR.\n" +
-			"Or name the capitals: parley up north south isle")
+		return nil, nil, console.Usagef("up: missing scenario or capital names.\n" +
+			"Try \"parley up north south isle\", choose a scenario from \"parley scenarios\",\n" +
+			"or restart an existing cluster with --data DIR")
 	case s == nil && !host.IsConference(folder):
-		return nil, nil, console.Usagef("up: name a scenario (parley scenarios lists the library), "+
-			"because there is no cluster in %s yet", folder)
+		return nil, nil, console.Usagef("up: no cluster found in %s.\n"+
+			`To create one, specify capital names or a scenario (see "parley scenarios")`, folder)
 	}
 	if s != nil {
 		if folder == "" && c.Bool("dev") {
@@ -292,12 +294,12 @@ func conference(ctx context.Context, e *console.Env, c *cli.Context) (*host.Conf
 	}
 	for _, config := range conference.Configs {
 		if _, err := os.Stat(config.DataFolder()); c.Bool("dev") && err == nil {
-			return nil, nil, console.Usagef("up: %s already has a record, but --dev would begin another record in memory; "+
-				"leave out --dev, add --fresh, or name a new folder with --data", folder)
+			return nil, nil, console.Usagef("up: cannot use --dev, because %s already has a record on disk.\n"+
+				"Leave out --dev, add --fresh, or choose a new directory with --data", folder)
 		}
 		if c.Bool("chaos") && (!config.Chaos || config.KeepsTime) {
-			return nil, nil, console.Usagef("up: --chaos works only for a new cluster, but %s has one already; "+
-				"add --fresh, or name a new folder with --data", folder)
+			return nil, nil, console.Usagef("up: --chaos applies only to new clusters, and %s already contains one.\n"+
+				"Add --fresh, or choose a new directory with --data", folder)
 		}
 	}
 	return conference, s, nil
@@ -320,11 +322,11 @@ func checkMembers(ctx context.Context, e *console.Env, c *host.Conference) (map[
 		if x.State == host.Expelled {
 			roles[x.ID] = host.Expelled
 		} else if err := host.CheckReadable(filepath.Join(c.Folder, x.ID)); x.State == host.Down && err != nil {
-			e.PrintErr("parley: %s is down, because %v", x.ID, err)
+			e.PrintErr("parley: %s's node is down: %v", x.ID, err)
 		} else if x.State == host.Down && slices.Contains(missing, x.ID) {
 			gone = append(gone, x.ID)
-			e.PrintErr("parley: %s is down, because its folder is missing in %s. "+
-				"Copy the folder back, and run parley up again", x.ID, c.Folder)
+			e.PrintErr("parley: %s's node is down: its directory is missing from %s.\n"+
+				`Copy the directory back and run "parley up" again`, x.ID, c.Folder)
 		} else if pid := connect.PIDOf(c.Configs, x.ID); x.Hangs && pid > 0 {
 			e.PrintErr("parley: %s", client.DownAdvice(x.ID))
 		}

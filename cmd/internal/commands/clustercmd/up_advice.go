@@ -33,7 +33,7 @@ func startAdvice(e *console.Env, c *cli.Context, conference *host.Conference, st
 		wrapped("Note", notPlayed(s, conference))
 	}
 	if data == "" {
-		whole("Data", conference.Folder+" (commands run in this directory find it)")
+		whole("Data", conference.Folder+" (the default for commands run from here)")
 	} else {
 		export := console.ExportCommand("PARLEY_DATA", conference.Folder)
 		whole("Data", conference.Folder+"; to make it the default in this shell: "+export)
@@ -48,11 +48,11 @@ func startAdvice(e *console.Env, c *cli.Context, conference *host.Conference, st
 
 // foregroundAdvice says where to enter moves, and what Ctrl-C does.
 func foregroundAdvice(background, dev bool) string {
-	effect := "stops the nodes, and keeps the record"
+	effect := "stops the nodes and keeps the record"
 	if background {
-		effect = "ends only this command: the nodes keep running"
+		effect = "exits and leaves the nodes running"
 	} else if dev {
-		effect = "stops the nodes, and discards the record"
+		effect = "stops the nodes and discards the record"
 	}
 	return "\nEnter moves in another terminal.\nCtrl-C " + effect + ".\n\n"
 }
@@ -99,7 +99,8 @@ func needsOf(charter *terms.Charter) (lines []string) {
 // notPlayed says what of its scenario will not happen on a cluster.
 func notPlayed(s *scenarios.Scenario, conference *host.Conference) (lines []string) {
 	if len(s.Script) > 0 {
-		lines = append(lines, "You make all moves: no script is played.", "To step through the script, use parley play FILE.")
+		lines = append(lines, "The script is not run: you enter every move yourself.", "To step through the script, "+
+			`run "parley play FILE".`)
 	}
 	var silent []string
 	for _, p := range s.Parties {
@@ -108,12 +109,12 @@ func notPlayed(s *scenarios.Scenario, conference *host.Conference) (lines []stri
 		}
 	}
 	if len(silent) > 0 {
-		lines = append(lines, "Policies do not answer here, so also type the answers of "+console.And(silent)+".")
+		lines = append(lines, "Clusters have no automatic votes, so you must also vote for "+console.And(silent)+".")
 	}
 	if passed := datesBefore(s, max(connect.ClockOf(conference.Configs[0]), conference.Charter.Start)); len(passed) > 0 {
-		lines = append(lines, "These dates of the file have passed, so they take effect at once:")
+		lines = append(lines, "These dates are in the past, so they take effect immediately:")
 		lines = append(lines, passed...)
-		lines = append(lines, "To avoid that, write lengths such as 5d, and run parley up FILE --fresh.")
+		lines = append(lines, `To avoid this, use durations such as 5d and run "parley up FILE --fresh".`)
 	}
 	return lines
 }
@@ -125,7 +126,7 @@ func datesBefore(s *scenarios.Scenario, now terms.Instant) (passed []string) {
 		if key != "starts" && key != "after" { // what ends on a day ends at 24:00
 			day--
 		}
-		date := fmt.Sprintf("%s (%s of %s)", s.Charter.Zone.Time(day).Format("2006-01-02"), key, owner)
+		date := fmt.Sprintf("%s (%q in %s)", s.Charter.Zone.Time(day).Format("2006-01-02"), key, owner)
 		if at != 0 && at < now && !slices.Contains(passed, date) {
 			passed = append(passed, date)
 		}

@@ -27,7 +27,7 @@ func sourceForUp(e *console.Env, c *cli.Context) (*inputs.Source, error) {
 		return launch.SourceOfNames(c.Args().Slice())
 	case name != "":
 		if _, _, err := scenarios.Open(name); err != nil && strings.Contains(name, ",") {
-			return nil, console.Usagef("up: %v.\nPut spaces between the names of capitals: parley up north south isle", err)
+			return nil, console.Usagef("up: %v.\nSeparate capital names with spaces, as in \"parley up north south isle\"", err)
 		}
 		return inputs.LoadOne(e, name)
 	case !c.Bool("fresh") || !host.IsConference(folder):
@@ -35,7 +35,7 @@ func sourceForUp(e *console.Env, c *cli.Context) (*inputs.Source, error) {
 	}
 	_, file, err := host.Scenario(folder)
 	if err != nil {
-		return nil, console.Usagef("up: name a scenario, because that of the cluster cannot be read: %v", err)
+		return nil, console.Usagef("up: cannot read the cluster's scenario: %v.\nSpecify a scenario on the command line", err)
 	}
 	return inputs.LoadOne(e, file)
 }
@@ -46,8 +46,8 @@ func retire(ctx context.Context, e *console.Env, folder string) error {
 	if kept == "" {
 		return err
 	}
-	return errors.Join(err, e.Print("The old cluster is stopped, and kept in %s.\n"+
-		"To go on with it: parley up --data %s\n\n", kept, child.Quote(kept)))
+	return errors.Join(err, e.Print("Stopped the old cluster and moved it to %s.\nTo resume it: parley up --data %s\n\n",
+		kept, child.Quote(kept)))
 }
 
 // checkCopy returns an error if a copy cannot run beside its original. New ports keep the two apart
@@ -64,7 +64,8 @@ func checkCopy(ctx context.Context, c *host.Conference) error {
 	defer client.Close()
 	for _, x := range client.Status(ctx, nil, node.Local).Capitals {
 		if !slices.ContainsFunc(c.Configs, func(config *host.Config) bool { return config.Capital == x.ID }) {
-			return console.Usagef("nothing was started: %v, and %s has no folder of %s, so the two would share its node. %s",
+			return console.Usagef("nothing was started: "+
+				"%v, and %s has no directory for %s, so both clusters would share that node. %s",
 				elsewhere, c.Folder, x.ID, connect.StopAdvice(elsewhere))
 		}
 	}
@@ -98,11 +99,11 @@ func saveLastCopy(e *console.Env, backup []byte) {
 		err = errors.Join(err, f.Sync(), f.Close())
 	}
 	if err != nil {
-		e.PrintErr("No node could write a snapshot, and no backup could be written either, so the record is lost: %v", err)
+		e.PrintErr("The record is lost: no node could write a snapshot, and the backup failed too: %v", err)
 		return
 	}
-	e.PrintErr("No node could write a snapshot. The only copy of the record is now %s: "+
-		"keep it, and see parley restore --help", f.Name())
+	e.PrintErr(`No node could write a snapshot. Keep %s: it is now the only copy of the record. See "parley help restore"`,
+		f.Name())
 }
 
 // reportLostData names the stopped capitals that have no data file, and those that have rescued their record.
@@ -117,10 +118,11 @@ func reportLostData(e *console.Env, c *host.Conference, lastCopy []byte) {
 		}
 	}
 	if len(lost) > 0 {
-		e.PrintErr("parley: the data file is gone at %s.", console.And(lost))
+		e.PrintErr("parley: the data file is missing for %s.", console.And(lost))
 	}
 	if len(rescued) > 0 {
-		e.PrintErr("A snapshot at %s has the record. If parley up cannot go on with the others, run parley restore %s --data %[2]s",
+		e.PrintErr("The record was saved in a snapshot on %s. "+
+			`If "parley up" cannot recover from the other nodes, run "parley restore %s --data %[2]s"`,
 			console.And(rescued), child.Quote(c.Folder))
 	} else if lastCopy != nil {
 		saveLastCopy(e, lastCopy)

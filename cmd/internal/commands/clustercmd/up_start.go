@@ -63,7 +63,7 @@ func start(ctx context.Context, e *console.Env, c *cli.Context, conference *host
 func endFaults(ctx context.Context, e *console.Env, c *host.Conference) error {
 	healed, err := c.EndFaults(ctx)
 	if healed && err == nil {
-		e.PrintErr("parley: the links that had faults are healed")
+		e.PrintErr("parley: healed all injected network faults")
 	}
 	return err
 }

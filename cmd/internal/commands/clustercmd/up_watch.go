@@ -30,7 +30,7 @@ func watch(ctx context.Context, e *console.Env, c *host.Conference, running capi
 		for _, x := range client.Machines(ctx, client.Peers) {
 			state := x.State
 			if why, _, _ := strings.Cut(running.ExitReason(x.ID), "\n"); why != "" && !x.Answered() {
-				state += "; its process ended: " + why
+				state += "; its process exited: " + why
 			}
 			if ctx.Err() != nil { // then a capital can seem to be down, although it runs
 				return nil
@@ -51,10 +51,10 @@ func watch(ctx context.Context, e *console.Env, c *host.Conference, running capi
 				host.Pause(ctx, connect.WatchPause)
 				continue
 			}
-			return fmt.Errorf("all processes of parley up have ended; their logs may say why: %s", filepath.Join(c.Folder, "*", host.LogFile))
+			return fmt.Errorf("all nodes have exited; check their logs: %s", filepath.Join(c.Folder, "*", host.LogFile))
 		}
 	}
-	return fmt.Errorf("%s was deleted, moved or replaced, so the capitals have ended", c.WhatIsGone())
+	return fmt.Errorf("the nodes exited because %s was deleted, moved or replaced", c.WhatIsGone())
 }
 
 // awaitUnlocked returns when no other process holds the lock of a cluster's directory, or ctx ends.

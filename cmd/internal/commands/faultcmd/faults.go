@@ -26,20 +26,20 @@ var faultKinds = []struct {
 	arguments string
 	example   string
 }{
-	{scenarios.FaultCrash, "kill the nodes of capitals; their records stay", "CAPITAL [CAPITAL...]", "leader"},
-	{scenarios.FaultRestart, "start crashed nodes again; without a name, all", "[CAPITAL... | everything]", "kyiv"},
-	{scenarios.FaultIsolate, "cut all links of capitals", "CAPITAL [CAPITAL...]", "kyiv"},
-	{scenarios.FaultCut, "cut the link between two capitals, both ways", "CAPITAL CAPITAL", "kyiv moscow"},
-	{scenarios.FaultPartition, "cut all links between two or more sides", "SIDE SIDE [SIDE...]", "kyiv,paris london,moscow,ankara"},
-	{scenarios.FaultSlow, "delay the messages on a link, or on all links of a capital", "CAPITAL [CAPITAL]", "kyiv moscow --by 200ms"},
-	{scenarios.FaultDrop, "lose some messages on a link, or on all links of a capital", "CAPITAL [CAPITAL]", "kyiv moscow --rate 30%"},
-	{scenarios.FaultHeal, "heal all links, those of a capital, or the one between two", "[everything | CAPITAL | CAPITAL CAPITAL]", "kyiv moscow"},
+	{scenarios.FaultCrash, "kill nodes, keeping their data", "CAPITAL [CAPITAL...]", "leader"},
+	{scenarios.FaultRestart, "restart crashed nodes (default: all)", "[CAPITAL... | everything]", "kyiv"},
+	{scenarios.FaultIsolate, "disconnect nodes from all others", "CAPITAL [CAPITAL...]", "kyiv"},
+	{scenarios.FaultCut, "cut the link between two nodes in both directions", "CAPITAL CAPITAL", "kyiv moscow"},
+	{scenarios.FaultPartition, "split the network into two or more sides", "SIDE SIDE [SIDE...]", "kyiv,paris london,moscow,ankara"},
+	{scenarios.FaultSlow, "delay messages on one link or all of a node's links", "CAPITAL [CAPITAL]", "kyiv moscow --by 200ms"},
+	{scenarios.FaultDrop, "drop some messages on one link or all of a node's links", "CAPITAL [CAPITAL]", "kyiv moscow --rate 30%"},
+	{scenarios.FaultHeal, "repair one link, a node's links or all links", "[everything | CAPITAL | CAPITAL CAPITAL]", "kyiv moscow"},
 }
 
 // faultDetails has the help of the flag that says how bad a fault is.
 var faultDetails = map[scenarios.FaultKind]string{
 	scenarios.FaultSlow: "delay each message by `TIME`, such as 200ms",
-	scenarios.FaultDrop: "lose `SHARE` of the messages, such as 30%",
+	scenarios.FaultDrop: "drop `SHARE` of the messages, such as 30%",
 }
 
 // FaultsHelp is what all commands for faults have in common.
@@ -60,7 +60,7 @@ func FaultCommands(e *console.Env) (all []*cli.Command) {
 		}
 		all = append(all, &cli.Command{
 			Name: string(x.kind), Usage: x.usage, ArgsUsage: x.arguments, Flags: console.WithText(connect.ClusterFlags(own...)...),
-			Description: "Example: " + example + "\n\n" + FaultsHelp,
+			Description: purposes[x.kind] + "\nExamples:\n  " + example + "\n\n" + commonHelp,
 			Action: connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 				return causeFault(ctx, e, c, s, x.kind)
 			}),
@@ -73,7 +73,7 @@ func FaultCommands(e *console.Env) (all []*cli.Command) {
 func TypedFault(e *console.Env, c *cli.Context, charter *terms.Charter) (*scenarios.Fault, error) {
 	line, err := typed.Read(c, typed.Names{Charter: charter})
 	if errors.As(err, &typed.FormError{}) {
-		return nil, console.Usagef("%s: %v, such as: %s", c.Command.Name, err, exampleOf(c.Command.Name))
+		return nil, console.Usagef("%s: %v\nExample: %s", c.Command.Name, err, exampleOf(c.Command.Name))
 	}
 	if err != nil {
 		return nil, console.Usagef("%s: %v", c.Command.Name, err)
@@ -141,8 +141,7 @@ func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 // conferenceForFaults returns the conference, if all its capitals allow faults.
 func conferenceForFaults(s *connect.Session) (*host.Conference, error) {
 	if s.Folder == "" {
-		return nil, console.Usagef("faults need the folder of the whole cluster, with the folders of its capitals: " +
-			"name it with --data DIR")
+		return nil, console.Usagef("injecting faults requires the whole cluster's directory; specify it with --data DIR")
 	}
 	conference, err := host.OpenConference(s.Folder)
 	if err != nil {
@@ -150,8 +149,8 @@ func conferenceForFaults(s *connect.Session) (*host.Conference, error) {
 	}
 	for _, config := range conference.Configs {
 		if !config.Chaos {
-			return nil, console.Usagef("this cluster does not allow faults, so nothing was done. "+
-				"To allow them, write \"chaos\": true in %s, and start the capitals again",
+			return nil, console.Usagef("this cluster does not allow faults.\n"+
+				`To allow them, set "chaos": true in %s and restart the nodes`,
 				filepath.Join(s.Folder, "*", host.ConfigFile))
 		}
 	}
@@ -166,11 +165,12 @@ func withLeader(ctx context.Context, s *connect.Session, f *scenarios.Fault,
 	}
 	n := awaitNetwork(ctx, s, func(n *host.Network) bool { return n.Leader != "" || !n.CanElect() })
 	if n.Leader == "" {
-		return nil, fmt.Errorf("there is no leader now, so nothing was done. %s", connect.QuorumText(n))
+		return nil, fmt.Errorf("the cluster has no leader, so nothing was changed. %s", connect.QuorumText(n))
 	}
 	f, ok := f.WithLeader(n.Leader)
 	if !ok {
-		return nil, console.Usagef("%s leads, and has no link to itself, so nothing was done: name another capital", n.Leader)
+		return nil, console.Usagef("%s's node is the leader, so both ends of the link are the same; choose a different capital",
+			n.Leader)
 	}
 	return f, nil
 }

@@ -26,7 +26,7 @@ func folderOf(conference *host.Conference, id string) (*host.Config, error) {
 		if err := host.CheckReadable(filepath.Join(conference.Folder, id)); err != nil {
 			return nil, err
 		}
-		return nil, console.Usagef("%s has no folder of %s, so nothing was done", conference.Folder, id)
+		return nil, console.Usagef("%s has no directory for %s; nothing was changed", conference.Folder, id)
 	}
 	return conference.Configs[i], nil
 }
@@ -46,9 +46,9 @@ func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *conn
 			return "", err
 		}
 		if !host.IsLoopback(config.API.Address()) {
-			return "", console.Usagef("%s has the address %s, "+
-				"and %s works only on a loopback address such as 127.0.0.1, so nothing was done: "+
-				"stop or start its node yourself",
+			return "", console.Usagef("%s's node is at %s, "+
+				"but \"parley %s\" works only on loopback addresses such as 127.0.0.1.\n"+
+				"Nothing was changed. Stop or start the node manually",
 				id, config.API.Address(), f.Kind)
 		}
 		configs = append(configs, config)
@@ -71,9 +71,9 @@ func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *conn
 		}
 		changed = append(changed, config.Capital)
 	}
-	did, already := "Crashed: ", "Down already: "
+	did, already := "Crashed: ", "Already down: "
 	if f.Kind == scenarios.FaultRestart {
-		did, already = "Restarted: ", "Running already: "
+		did, already = "Restarted: ", "Already running: "
 	}
 	var sentences []string
 	if len(changed) > 0 {
@@ -83,7 +83,7 @@ func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *conn
 		sentences = append(sentences, already+console.And(unchanged)+".")
 	}
 	if len(sentences) == 0 {
-		return "No capital was down.", nil
+		return "No nodes were down.", nil
 	}
 	return strings.Join(sentences, " "), nil
 }
@@ -98,7 +98,7 @@ func expelledText(n *host.Network, f *scenarios.Fault) string {
 	if len(gone) == 0 {
 		return ""
 	}
-	return "Expelled, and so not counted for a quorum: " + console.And(gone) + ".\n"
+	return "Expelled (not counted toward the quorum): " + console.And(gone) + ".\n"
 }
 
 // changeLines carries out a fault of lines, and returns what it did. A node loses only what it
@@ -126,7 +126,7 @@ func changeLines(ctx context.Context, conference *host.Conference, f *scenarios.
 		failed = append(failed, <-errs)
 	}
 	if err := errors.Join(failed...); err != nil {
-		return "", fmt.Errorf("%s is only partly done; parley status shows the links. %v", f.Kind, err) // not wrapped: a time-out would lose this text
+		return "", fmt.Errorf("%s was only partly applied: %v\nRun \"parley status\" to check the links", f.Kind, err) // not wrapped: a time-out would lose this text
 	}
 	return linesDone(f), nil
 }
@@ -162,9 +162,9 @@ func linesDone(f *scenarios.Fault) string {
 	case f.Kind == scenarios.FaultSlow, f.Kind == scenarios.FaultDrop:
 		return "Now " + connect.Impairment(lineFault(f, nil)) + ": " + lines + "."
 	case lines != "":
-		return "Links that work now: " + lines + "."
+		return "Healed: " + lines + "."
 	case len(f.Capitals) > 0:
-		return "Healed: the links of " + console.And(f.Capitals) + "."
+		return "Healed: all links to and from " + console.And(f.Capitals) + "."
 	}
 	return "Healed: all links."
 }

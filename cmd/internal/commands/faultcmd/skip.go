@@ -29,15 +29,9 @@ type skipResult struct {
 
 func SkipCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
-		Name: "skip", Usage: "set the clocks of all nodes ahead; without a time, to the next deadline", ArgsUsage: "[TIME]",
-		Description: "Example: parley skip 5d\n\n" +
-			"The command waits until the leader has recorded the new time, and prints what fell due. It also reaches\n" +
-			"nodes that are down or cut off. The clocks never go back: not by parley heal, parley up or a restore.\n" +
-			"If the command is interrupted, the next command finishes the skip. Certificates go by the real time.\n\n" +
-			"Like all faults, it works on a cluster that parley up created, and needs the directory of the whole cluster.\n\n" +
-			"Exit status: 0 done, also if nothing could be recorded yet; 2 the command line is wrong, faults are not\n" +
-			"allowed, or there is no deadline to go to; 3 it could not be done.",
-		Flags: console.WithText(connect.ClusterFlags()...),
+		Name: "skip", Usage: "advance all clocks (default: to the next deadline)", ArgsUsage: "[TIME]",
+		Description: skipHelp,
+		Flags:       console.WithText(connect.ClusterFlags()...),
 		Action: func(c *cli.Context) error {
 			length, err := SkipLength(c.Args().Slice())
 			if err != nil {
@@ -60,7 +54,7 @@ func SkipLength(args []string) (terms.Duration, error) {
 		return 0, console.Usagef("skip: %v", err)
 	}
 	if length <= 0 {
-		return 0, console.Usagef("skip: the clocks only go ahead: name a time such as 5d, or none to go to the next deadline")
+		return 0, console.Usagef("skip: the duration must be positive, such as 5d. Leave it out to skip to the next deadline")
 	}
 	return length, nil
 }
@@ -73,16 +67,16 @@ func skip(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Sessio
 	s.UseKeysOf(s.Configs)
 	before := newestState(ctx, s)
 	if lacking := withoutFolder(conference, before); len(lacking) > 0 {
-		return console.Usagef("%s has no folder of %s, so nothing was done: skip sets the clocks of all nodes alike",
+		return console.Usagef("skip: %s has no directory for %s. Nothing was changed, because all clocks must advance together",
 			conference.Folder, console.And(lacking))
 	}
 	switch {
 	case length == 0 && before == nil:
-		return console.Usagef("skip: no node answers, so the next deadline is not known: " +
-			"start the nodes, or name a time, such as parley skip 5d")
+		return console.Usagef("skip: cannot find the next deadline, because no node is responding.\n" +
+			`Start the nodes, or specify a duration, as in "parley skip 5d"`)
 	case length == 0 && before.NextDeadline == 0:
-		return console.Usagef("skip: no plan or agreement has a deadline now, so nothing was done: " +
-			"name a time, such as parley skip 5d")
+		return console.Usagef("skip: no plan or agreement has an upcoming deadline.\n" +
+			`Specify a duration, as in "parley skip 5d"`)
 	}
 	skipped, err := conference.Skip(ctx, func(now terms.Instant) terms.Instant {
 		if length == 0 {
@@ -105,7 +99,7 @@ func skip(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Sessio
 	})
 	clocks := e.Wrap(c, clocksText(conference.Charter, &out))
 	if c.Err() != nil {
-		return e.Output(c, out, clocks+"parley record shows what fell due.\n")
+		return e.Output(c, out, clocks+"Run \"parley record\" to see which deadlines passed.\n")
 	}
 	return e.Output(c, after, clocks+*told)
 }
@@ -120,7 +114,7 @@ func afterSkip(e *console.Env, c *cli.Context, s *connect.Session, before *api.S
 	if out.Recorded {
 		told = fellDue(c.Context, s, before, out)
 	} else {
-		told = "Nothing could be recorded yet. What fell due is recorded as soon as a leader has a quorum.\n" +
+		told = "The new time is not recorded yet. Any deadlines that passed will take effect once a leader has a quorum.\n" +
 			connect.QuorumText(network) + s.LinesText(network)
 	}
 	return e.Wrap(c, told) + closedText(e, c, s, out.Events)
@@ -212,7 +206,8 @@ func awaitTime(ctx context.Context, s *connect.Session, target terms.Instant) (r
 
 // clocksText says what the clocks show after a skip.
 func clocksText(charter *terms.Charter, out *skipResult) string {
-	return fmt.Sprintf("The clocks of all nodes are %s ahead. It is day %d.\n", report.Ahead(out.SkippedSeconds), report.WordsForCommands(charter).Day(out.Now))
+	return fmt.Sprintf("All clocks are now %s ahead. It is day %d.\n",
+		report.Ahead(out.SkippedSeconds), report.WordsForCommands(charter).Day(out.Now))
 }
 
 // fellDue sets out.Events to what the clock has caused since an earlier state, and words them.
@@ -231,7 +226,7 @@ func fellDue(ctx context.Context, s *connect.Session, before *api.State, out *sk
 		})
 	}
 	if err != nil || before == nil {
-		return "The new time is recorded. parley record shows what fell due.\n"
+		return "The new time was recorded. Run \"parley record\" to see which deadlines passed.\n"
 	}
-	return cmp.Or(eventsOnce(charter, out.Events), "Nothing fell due.\n")
+	return cmp.Or(eventsOnce(charter, out.Events), "No deadlines passed.\n")
 }

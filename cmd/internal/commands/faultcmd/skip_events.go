@@ -26,7 +26,7 @@ func eventsOnce(charter *terms.Charter, events []terms.Event) string {
 	var b strings.Builder
 	for i, line := range report.Events(charter, last) {
 		if n := counts[repetitionOf(&last[i])]; n > 1 {
-			line = fmt.Sprintf("%d times, last on day %d: %s", n, words.Day(last[i].Time), line)
+			line = fmt.Sprintf("%d times, most recently on day %d: %s", n, words.Day(last[i].Time), line)
 		}
 		b.WriteString("→ " + text.Clean(line) + "\n")
 	}

@@ -36,31 +36,28 @@ import (
 const ShutOutAdvice = "To shut it out, replace the certificate authority: parley rotate authority --ca NEW-DIR"
 
 func CAFlag() cli.Flag {
-	return &cli.StringFlag{Name: "ca", Usage: "the directory of the cluster's certificate authority: `DIR`", DefaultText: "the directory ca in --data"}
+	return &cli.StringFlag{Name: "ca", Usage: "use the certificate authority in directory `DIR`",
+		DefaultText: "ca in the cluster's directory"}
 }
 
 // MemberCommands returns the commands admit and expel.
 func MemberCommands(e *console.Env) []*cli.Command {
 	return []*cli.Command{{
 		Name: "admit", Usage: "agree to admit a new capital", ArgsUsage: "CAPITAL",
-		Description: "Each capital that agrees runs this command. The new capital is admitted when enough capitals have agreed.\n" +
-			"The initial configuration says how many are enough; by default, all capitals except observers must agree.\n" +
-			"With --as north,south, each agrees in turn.\n\n" +
-			"The first capital that agrees also describes the new capital, with --role, and with --new-folder or --key.\n" +
-			"For the others, the id of the new capital is enough: they agree to the latest description.\n" +
-			"--new-folder DIR creates the directory of the new capital.\n" +
-			"Run the new capital with:\n" +
-			"parley node --config DIR/config.json",
+		Description: admitHelp,
 		Flags: MoveFlags(
-			&cli.StringFlag{Name: "name", Usage: "the capital's name: `TEXT`", DefaultText: "Oslo, if its id is oslo"},
-			console.ChoiceFlag("role", "`ROLE`: belligerent, guarantor, mediator or observer", "",
+			&cli.StringFlag{Name: "name", Usage: "set the capital's display name to `TEXT`", DefaultText: "its id, capitalized"},
+			console.ChoiceFlag("role", "the capital's `ROLE`: belligerent, guarantor, mediator or observer", "",
 				string(terms.Belligerent), string(terms.Guarantor), string(terms.Mediator), string(terms.Observer)),
-			&cli.StringFlag{Name: "raft", Usage: "where the other capitals reach its node: `HOST:PORT`; needed with --key", DefaultText: "a free port of this machine"},
-			&cli.StringFlag{Name: "interface", Usage: "where commands and the other capitals reach its HTTP API: `HOST:PORT`", DefaultText: "a free port of this machine"},
-			&cli.StringSliceFlag{Name: "weight", Usage: "its weight, for rules that add up weights: `NAME=NUMBER`, such as population=12; can be repeated"},
-			console.BoolFlag("non-voter", "its node does not count towards Raft's majority"),
-			&cli.StringFlag{Name: "key", Usage: "the file with its public signing key, in PEM: `FILE`"},
-			&cli.StringFlag{Name: "new-folder", Usage: "create the directory with the capital's settings and keys: `DIR`"},
+			&cli.StringFlag{Name: "raft", Usage: "the new node's Raft address, as `HOST:PORT`; required with --key",
+				DefaultText: "a free local port"},
+			&cli.StringFlag{Name: "interface", Usage: "the new node's HTTP API address, as `HOST:PORT`",
+				DefaultText: "a free local port"},
+			&cli.StringSliceFlag{Name: "weight",
+				Usage: "set a voting weight, as `NAME=NUMBER`, such as population=12; can be repeated"},
+			console.BoolFlag("non-voter", "add the node as a Raft non-voter, which does not count toward the quorum"),
+			&cli.StringFlag{Name: "key", Usage: "read the capital's public signing key from `FILE` (PEM)"},
+			&cli.StringFlag{Name: "new-folder", Usage: "create the new node's configuration and keys in directory `DIR`"},
 			CAFlag()),
 		Action: memberAction(e, connect.AsCapital(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 			x, err := newCapital(ctx, e, c, s, c.Args().First())
@@ -77,10 +74,8 @@ func MemberCommands(e *console.Env) []*cli.Command {
 		})),
 	}, {
 		Name: "expel", Usage: "agree to expel a capital", ArgsUsage: "CAPITAL",
-		Description: "Each capital that agrees runs this command. The capital is expelled when enough of the others have agreed.\n" +
-			"The initial configuration says how many are enough; by default, all others except observers must agree.\n" +
-			"With --as north,south, each agrees in turn.",
-		Flags: MoveFlags(),
+		Description: expelHelp,
+		Flags:       MoveFlags(),
 		Action: memberAction(e, connect.AsCapital(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 			id := s.CapitalCalled(ctx, c.Args().First())
 			return changeMembership(ctx, e, c, s, &terms.Move{Verb: terms.VerbExpel, Against: id}, id)
@@ -100,29 +95,27 @@ func newCapital(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 	word := id
 	id = connect.CapitalIn(list, word)
 	if (!described || id != word) && slices.ContainsFunc(list.Capitals, func(x api.CapitalView) bool { return x.ID == id && !x.Expelled }) {
-		return nil, console.Usagef("admit: %s is already a capital of this cluster", id)
+		return nil, console.Usagef("admit: %s is already a member of this cluster", id)
 	}
 	if slices.ContainsFunc(list.Capitals, func(x api.CapitalView) bool { return x.ID == id && x.Expelled }) {
-		e.PrintErr("parley: warning: %s was expelled earlier. Once it is admitted, its old certificate is valid again, "+
-			"until it expires. %s", id, ShutOutAdvice)
+		e.PrintErr("parley: warning: %s was expelled earlier. "+
+			"Readmitting it makes its old certificate valid again until it expires. %s", id, ShutOutAdvice)
 	}
 	if !described {
 		proposed := proposalsOf(list, id)
 		if len(proposed) == 0 {
-			return nil, console.Usagef("admit: there is no open proposal to admit %s. "+
-				"To make one, describe the new capital with --role and --new-folder DIR, or with --role, "+
-				"--key FILE and --raft HOST:PORT", id)
+			return nil, console.Usagef("admit: no open proposal to admit %q.\n"+
+				"To make one, use --role with either --new-folder DIR, or --key FILE and --raft HOST:PORT", id)
 		}
 		x := proposed[len(proposed)-1]
-		e.PrintErr("parley: the proposed capital: %s", describe(x))
+		e.PrintErr("parley: proposed capital: %s", describe(x))
 		return x, nil
 	}
 	x := &terms.Capital{ID: id, Name: cmp.Or(c.String("name"), scenarios.CapitalName(id)), Role: terms.Role(c.String("role")),
 		NonVoter: c.Bool("non-voter"), Address: c.String("raft")}
 	if x.Role == "" || c.IsSet("key") == c.IsSet("new-folder") {
-		return nil, console.Usagef("to describe a new capital, admit needs --role, " +
-			"and either --new-folder DIR or --key FILE. To agree to an earlier proposal, " +
-			"leave out all flags that describe the capital")
+		return nil, console.Usagef("admit: a new capital requires --role and either --new-folder DIR or --key FILE.\n" +
+			"To agree to an existing proposal, leave out the flags that describe the capital")
 	}
 	for _, w := range c.StringSlice("weight") {
 		name, number, _ := strings.Cut(w, "=")
@@ -130,10 +123,10 @@ func newCapital(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 		if spelled, doubt := scenarios.ReadNumber(number); err != nil {
 			n, err = spelled, doubt
 		} else if doubt != nil {
-			e.PrintErr("parley: warning: --weight: %v. It is read as %s", doubt, n)
+			e.PrintErr("parley: warning: --weight: %v. Using %s", doubt, n)
 		}
 		if name == "" || err != nil {
-			return nil, console.Usagef("--weight takes NAME=NUMBER, not %q: %v", w, cmp.Or(err, errors.New("the name is missing")))
+			return nil, console.Usagef("invalid --weight %q (expected NAME=NUMBER): %v", w, cmp.Or(err, errors.New("missing name")))
 		}
 		x.Weights = append(x.Weights, terms.Weight{Name: name, Value: n})
 	}
@@ -142,8 +135,7 @@ func newCapital(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 		return x, newFolder(ctx, e, c, s, x)
 	}
 	if _, _, err := net.SplitHostPort(x.Address); err != nil {
-		return nil, console.Usagef("with --key, --raft must be the HOST:PORT at which the other capitals reach %s, "+
-			"not %q", id, x.Address)
+		return nil, console.Usagef("--key requires --raft with the address of %s's node: expected HOST:PORT, got %q", id, x.Address)
 	}
 	b, err := os.ReadFile(c.String("key"))
 	if err != nil {
@@ -159,8 +151,8 @@ func newCapital(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 			return x, nil
 		}
 	}
-	return nil, console.Usagef("--key: %s has no public ed25519 key in PEM. "+
-		"To write one, run openssl pkey -in signing.key -pubout -out FILE in the folder of %s", c.String("key"), id)
+	return nil, console.Usagef("--key: no PEM-encoded Ed25519 public key found in %s.\n"+
+		`To create one, run "openssl pkey -in signing.key -pubout -out FILE" in %s's directory`, c.String("key"), id)
 }
 
 // proposalsOf returns the descriptions in the open proposals to admit a capital, the oldest first.
@@ -177,7 +169,7 @@ func proposalsOf(list api.CapitalList, id string) (proposed []*terms.Capital) {
 func describe(x *terms.Capital) string {
 	weights := console.NamesOf(x.Weights, func(w terms.Weight) string { return w.Name + "=" + w.Value.String() })
 	vote := map[bool]string{true: "yes", false: "no"}[x.VotesInRaft()]
-	return report.Clean(fmt.Sprintf("%s (%s), %s; address: %s; public key: %s; weights: %s; vote in Raft: %s",
+	return report.Clean(fmt.Sprintf("%s (%s), %s; address: %s; public key: %s; weights: %s; Raft voter: %s",
 		x.ID, x.Name, x.Role, x.Address, base64.StdEncoding.EncodeToString(x.Key), cmp.Or(strings.Join(weights, ", "), "none"), vote))
 }
 
@@ -193,12 +185,13 @@ func reportOtherProposal(ctx context.Context, e *console.Env, s *connect.Session
 	if len(proposed) == 0 || isSame(proposed[len(proposed)-1]) {
 		return nil
 	}
-	next := "your new description. Those that have agreed to the other one must agree again"
+	next := "your new proposal. Any that agreed to the old one must agree again"
 	if slices.ContainsFunc(proposed, isSame) {
-		next = "that one, not to yours, because yours is older"
+		next = "that proposal, because it is newer than yours"
 	}
-	e.PrintErr("parley: there is already another proposal: %s. Capitals that name only the id now agree to %s. "+
-		"To correct a mistake, run this command again with the right description, and with another new folder or key", describe(proposed[len(proposed)-1]), next)
+	e.PrintErr("parley: another proposal already exists: %s.\nCapitals that specify only the id will now agree to %s.\n"+
+		"To correct a proposal, rerun this command with the right details and a new directory or key",
+		describe(proposed[len(proposed)-1]), next)
 	return nil
 }
 
@@ -225,7 +218,7 @@ func newFolder(ctx context.Context, e *console.Env, c *cli.Context, s *connect.S
 		if err := s.Config.InitCapital(folder, x.ID, place, authority); err != nil {
 			return console.Usagef("admit: %v", err)
 		}
-		e.PrintErr("parley: wrote the folder %s. When %s is admitted, start it with: parley node --config %s",
+		e.PrintErr("parley: created directory %s. Once %s is admitted, start its node with:\n  parley node --config %s",
 			folder, x.ID, child.Quote(file))
 	}
 	config, err := host.LoadConfig(file)
@@ -234,7 +227,7 @@ func newFolder(ctx context.Context, e *console.Env, c *cli.Context, s *connect.S
 		keys, err = identity.Load(config.IdentityFolder())
 	}
 	if err == nil && keys.ID != x.ID {
-		err = fmt.Errorf("%s is the folder of %s; name another folder with --new-folder", folder, keys.ID)
+		err = fmt.Errorf("directory %s belongs to %s; choose a different one with --new-folder", folder, keys.ID)
 	}
 	if err != nil {
 		return console.Usagef("%v", err)
@@ -249,7 +242,7 @@ func checkNewFolder(folder string) error {
 	for _, name := range []string{"charter.json", "signing.key", "capital.key", "capital.crt", "ca.crt", "skipped.json"} {
 		file := filepath.Join(folder, name)
 		if _, err := os.Lstat(file); err == nil {
-			return console.Usagef("admit: --new-folder would overwrite %s: name a new or empty folder", file)
+			return console.Usagef("admit: --new-folder would overwrite %s; choose a new or empty directory", file)
 		}
 	}
 	return nil
@@ -273,7 +266,7 @@ func newPlace(c *cli.Context, s *connect.Session, id string) (host.Location, err
 	for _, flag := range []string{"raft", "interface"} {
 		name, _, err := net.SplitHostPort(c.String(flag))
 		if err != nil {
-			return place, console.Usagef("--%s must say where %s will run: HOST:PORT, not %q", flag, id, c.String(flag))
+			return place, console.Usagef("--%s: invalid address for %s's node: expected HOST:PORT, got %q", flag, id, c.String(flag))
 		}
 		place.Hosts = append(place.Hosts, name)
 	}
@@ -283,11 +276,11 @@ func newPlace(c *cli.Context, s *connect.Session, id string) (host.Location, err
 // LoadAuthority reads the certificate authority: from --ca, or from the conference's folder.
 func LoadAuthority(c *cli.Context, folder string) (*identity.Authority, error) {
 	if folder == "" && !c.IsSet("ca") {
-		return nil, console.Usagef("say where the cluster's certificate authority is: --ca DIR")
+		return nil, console.Usagef("cannot find the cluster's certificate authority; specify its directory with --ca DIR")
 	}
 	authority, err := identity.LoadAuthority(cmp.Or(c.String("ca"), filepath.Join(folder, "ca")))
 	if err != nil {
-		return nil, console.Usagef("the cluster's certificate authority cannot be read: %v. Name its folder with --ca DIR", err)
+		return nil, console.Usagef("cannot read the cluster's certificate authority: %v.\nSpecify its directory with --ca DIR", err)
 	}
 	return authority, nil
 }
@@ -361,7 +354,8 @@ func changeMembership(ctx context.Context, e *console.Env, c *cli.Context, s *co
 		text += e.Wrap(c, report.Clean(effect)+"\n")
 	}
 	for _, o := range state.AgreeAgain {
-		text += report.Clean(fmt.Sprintf("Enough capitals have now agreed to %s %s, but support is counted only when a capital agrees. One of %s must agree again: parley %[1]s %[2]s",
+		text += report.Clean(fmt.Sprintf("Enough capitals have now agreed to %s %s, "+
+			"but it takes a new move to trigger a recount. One of %s must agree again: parley %[1]s %[2]s",
 			o.Verb, o.Capital, strings.Join(o.By, ", "))) + "\n"
 	}
 	return errors.Join(e.Output(c, state, text), console.Exit(outcomeStatus[a.Outcome]))
@@ -372,9 +366,9 @@ func effectOnVotes(charter *terms.Charter, verb terms.Verb, id string) string {
 	const unchanged = "The voting rules do not change: "
 	switch isAsked := hasVote(charter, id); {
 	case verb == terms.VerbAdmit && !isAsked:
-		return unchanged + id + " will have no vote on plans, including new ones."
+		return unchanged + id + " will not vote on plans, including new ones."
 	case verb == terms.VerbExpel && isAsked:
-		return unchanged + "after the expulsion, a rule that needs the consent of " + id + " can no longer be met. " +
+		return unchanged + "after the expulsion, a rule that needs consent from " + id + " can no longer be met. " +
 			"Its votes in open stages, its vetoes and its pledges stop counting."
 	}
 	return ""

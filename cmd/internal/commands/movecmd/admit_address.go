@@ -50,8 +50,8 @@ func checkAddresses(ctx context.Context, e *console.Env, s *connect.Session, id,
 			known = s.Config.Peers[i]
 		}
 		if x.ID == id && x.Expelled && i >= 0 && apiAddress != "" && known.Raft != raftAddress {
-			e.PrintErr("parley: the settings still have the old address of %s, %s. "+
-				"Write the new one into \"peers\" in the config.json of every capital, and restart them one by one",
+			e.PrintErr("parley: the configuration still has %s's old address, %s.\n"+
+				`Update "peers" in every node's config.json, then restart the nodes one at a time`,
 				id, known.Raft)
 		}
 		for _, address := range []string{raftAddress, apiAddress} {
@@ -59,11 +59,11 @@ func checkAddresses(ctx context.Context, e *console.Env, s *connect.Session, id,
 			case x.ID == id || !sameAddress(address, known.Raft) && !sameAddress(address, known.API):
 			case !x.Expelled:
 				return console.Usagef("%s",
-					report.Clean("admit: "+address+" is already an address of "+x.ID+". "+
-						"Describe "+id+" with another address, in --raft or --interface"))
+					report.Clean("admit: "+address+" is already used by "+x.ID+". Give "+
+						id+" a different address with --raft or --interface"))
 			case apiAddress != "":
-				e.PrintErr("parley: %s was an address of %s, which is expelled. Stop it, and move its folder away, "+
-					"before you start %s", address, x.ID, id)
+				e.PrintErr("parley: %s was used by %s, which has been expelled. "+
+					"Stop that node and move its directory away before you start %s's node", address, x.ID, id)
 			}
 		}
 	}

@@ -32,17 +32,19 @@ func askingHelp(verb terms.Verb) string {
 	if verb == terms.VerbAmend {
 		subject = "Without --no-consent, this move can get"
 	}
-	return subject + ` a plan adopted, so always add --version.
-Give the version that you have read. If someone has amended the plan since, the move is refused.
-That keeps you from supporting terms that you have never seen.
+	return subject + ` a plan adopted.
+Always add --version with the version that you have read. If someone has
+amended the plan since, the move is refused, so you cannot support terms that
+you have never seen.
 
-If you leave out --version and the plan is past version 1, Parley shows the plan and asks you to
-confirm. It asks only if you typed the command in a terminal yourself, with no redirection and
-without --json or --number. It never asks on Windows.
+If you leave out --version and the plan is past version 1, Parley shows the
+plan and asks you to confirm. It asks only if you typed the command in a
+terminal yourself, with no redirection and without --json or --number. It
+never asks on Windows.
 
-When Parley doesn't ask, it uses the version that parley plan last showed to your capital, as if
-you had given it with --version. If your capital has never read the plan, Parley uses the latest
-version on your node.
+When Parley doesn't ask, it uses the version that "parley plan" last showed
+to your capital, as if you had given it with --version. If your capital has
+never read the plan, Parley uses the latest version on your node.
 
 `
 }
@@ -77,7 +79,7 @@ func confirmText(ctx context.Context, e *console.Env, c *cli.Context, s *connect
 	if err != nil {
 		return false, err
 	}
-	question := fmt.Sprintf("%sAbove is version %d, its present text. With --version %[2]d, you are not asked.\n%s",
+	question := fmt.Sprintf("%sVersion %d, shown above, is the current version. Use --version %[2]d to skip this prompt.\n%s",
 		changesOf(s.Charter, record, plan.ID, plan.Version), plan.Version, questionFor(m))
 	if err := askToSend(e, c, shown+"\n", question); err != nil {
 		return true, err
@@ -110,13 +112,13 @@ func askToSend(e *console.Env, c *cli.Context, shown, question string) error {
 func questionFor(m *terms.Move) string {
 	switch m.Verb {
 	case terms.VerbAmend:
-		return fmt.Sprintf("Does %s make its change to this text, and consent to the result?", m.Capital)
+		return fmt.Sprintf("Amend this version and consent to the result as %s?", m.Capital)
 	case terms.VerbAbstain:
-		return fmt.Sprintf("Does %s abstain on this text?", m.Capital)
+		return fmt.Sprintf("Abstain on this version as %s?", m.Capital)
 	case terms.VerbLift:
-		return fmt.Sprintf("Does %s take back its no to this text?", m.Capital)
+		return fmt.Sprintf("Lift %s's veto or objection to this version?", m.Capital)
 	}
-	return fmt.Sprintf("Does %s consent to this text?", m.Capital)
+	return fmt.Sprintf("Consent to this version as %s?", m.Capital)
 }
 
 // latestPlan returns a plan as the leader has it or, if none answers soon, as any node has it. No node
@@ -141,7 +143,7 @@ func versionAdvice(s *connect.Session, c *cli.Context, m *terms.Move) string {
 	}
 	target := child.Quote(m.Plan) + " --as " + child.Quote(m.Capital) + flagsAsTyped(c, "data", "api", "identity", "context")
 	details := flagsAsTyped(c, "set", "drop", "citing", "if", "no-consent", "saying", "time")
-	const advice = "To read it: parley plan %s\nTo answer it: parley %s %[1]s%[3]s --version %d"
+	const advice = "To read it: parley plan %s\nThen retry: parley %s %[1]s%[3]s --version %d"
 	return text.Clean(fmt.Sprintf(advice, target, m.Verb, details, plan.Version)) + "\n"
 }
 

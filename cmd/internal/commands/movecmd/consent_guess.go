@@ -47,13 +47,13 @@ func guessedVersion(ctx context.Context, s *connect.Session, m *terms.Move, vers
 			proposed = max(proposed, made)
 		}
 	}
-	told := fmt.Sprintf("the move names no version, so it was sent for version %d.\n", version)
+	told := fmt.Sprintf("no --version given, so the move was sent for version %d.\n", version)
 	told += changesOf(s.Charter, record, m.Plan, version)
 	if d := words.DraftOf(m.Plan, version); d != nil && proposed > 1 { // a new proposal can change anything
 		lines := append([]string{fmt.Sprintf("Version %d reads:", version)}, words.WholeDraft(d).Lines()...)
 		told += strings.Join(console.NamesOf(lines, text.OneLine), "\n  ") + "\n"
 	}
-	return told + "To answer only the text that you have read, name it with --version."
+	return told + "Use --version to make sure that you vote on the version you have read."
 }
 
 // newestRecord returns the record of any node, and what the leader adds to it if one answers soon.
@@ -86,7 +86,7 @@ func changesOf(charter *terms.Charter, record []terms.Entry, plan string, upTo i
 			if len(m.Drop) > 0 {
 				changes = append(changes, words.Terms(m.Drop)+" removed")
 			}
-			amendments += fmt.Sprintf("Version %d is by %s: %s.\n", version, author, strings.Join(changes, "; "))
+			amendments += fmt.Sprintf("Version %d, by %s: %s.\n", version, author, strings.Join(changes, "; "))
 		} else if version > 1 {
 			proposal, amendments = fmt.Sprintf("%s was proposed again by %s, as version %d.\n", plan, author, version), ""
 		}

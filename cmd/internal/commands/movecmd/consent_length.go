@@ -14,8 +14,9 @@ import (
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
-const lengthHelp = `Without --for, the move agrees to the length that was asked for last. If there was another one before,
-the command shows them on standard error. In a terminal it asks first, as parley help consent describes.
+const lengthHelp = `Without --for, you agree to the most recently requested duration. If several
+durations were requested, Parley lists them on standard error. In a terminal,
+it asks you to confirm first (see "parley help consent").
 
 `
 
@@ -70,8 +71,8 @@ func confirmLength(ctx context.Context, e *console.Env, c *cli.Context, s *conne
 		return false, nil
 	}
 	last := requests[len(requests)-1]
-	question := fmt.Sprintf("With --for %s, you are not asked.\nDoes %s agree to the last of these?", lengthOf(last), m.Capital)
-	if err := askToSend(e, c, "These were asked for:\n"+requestsText(s, requests), question); err != nil {
+	question := fmt.Sprintf("Use --for %s to skip this prompt.\nAgree to the latest request as %s?", lengthOf(last), m.Capital)
+	if err := askToSend(e, c, "Requested extensions:\n"+requestsText(s, requests), question); err != nil {
 		return true, err
 	}
 	m.For, m.Until = last.For, last.Until
@@ -80,14 +81,14 @@ func confirmLength(ctx context.Context, e *console.Env, c *cli.Context, s *conne
 
 // guessedLength tells what the move with a number in the record has agreed to, or returns "" if there was no choice.
 func guessedLength(ctx context.Context, s *connect.Session, m *terms.Move, sequence uint64) string {
-	const advice = "To agree only to the length that you have read, name it with --for."
+	const advice = "Use --for to make sure that you agree to the duration you expect."
 	record, _ := newestRecord(ctx, s)
 	if uint64(len(record)) < sequence-1 {
-		return "the move names no length, and the one that it agrees to could not be read.\n" + advice
+		return "no --for given, and the duration that you agreed to could not be read.\n" + advice
 	}
 	requests := lengthsAsked(record[:sequence-1], m)
 	if len(requests) < 2 {
 		return ""
 	}
-	return "the move names no length, so it agrees to the last of these:\n" + requestsText(s, requests) + advice
+	return "no --for given, so you agreed to the last of these requests:\n" + requestsText(s, requests) + advice
 }

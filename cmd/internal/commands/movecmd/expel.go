@@ -24,7 +24,7 @@ func removalText(expelled string, missing []string) string {
 	if len(missing) == 0 {
 		return ""
 	}
-	const told = "WARNING: the node of %s still gets the log, with all new moves, until the others have a quorum without it. " +
-		"Down or cut off: %s. See parley status."
+	const told = "WARNING: %s's node will keep receiving new moves until the others have a quorum without it. " +
+		`Down or unreachable: %s. See "parley status".`
 	return report.Clean(fmt.Sprintf(told, expelled, console.And(missing))) + "\n"
 }

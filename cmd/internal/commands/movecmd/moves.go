@@ -28,22 +28,25 @@ var moveKinds = []struct {
 	{terms.VerbPropose, "propose a plan", "PLAN", "truce", []string{"from", "set", "lasts", "procedure", "title", "no-consent"}},
 	{terms.VerbAmend, "change the terms of a plan", "PLAN", "truce --set force=un --drop troops --version 1", []string{"set", "drop", "no-consent", "version"}},
 	{terms.VerbConsent, "consent to a plan, or join an agreement", "PLAN", "truce --version 2", []string{"if", "version"}},
-	{terms.VerbObject, "object to a plan, an extension, a step or a report", "PLAN|STEP|TEXT", "truce --citing force", []string{"citing", "of", "against", "version"}},
+	{terms.VerbObject, "object to a plan, extension, obligation or accusation",
+		"PLAN|STEP|TEXT", "truce --citing force", []string{"citing", "of", "against", "version"}},
 	{terms.VerbAbstain, "abstain on a plan", "PLAN", "truce --version 2", []string{"version"}},
-	{terms.VerbVeto, "veto a plan, if its voting rule gives you a veto", "PLAN", "truce --citing force", []string{"citing", "version"}},
-	{terms.VerbLift, "take back a veto or an objection", "PLAN", "truce --version 2", []string{"version"}},
-	{terms.VerbCall, "end the vote on a plan now", "PLAN", "truce", []string{"version"}},
+	{terms.VerbVeto, "veto a plan, if the voting rule allows it", "PLAN", "truce --citing force", []string{"citing", "version"}},
+	{terms.VerbLift, "withdraw a veto or an objection", "PLAN", "truce --version 2", []string{"version"}},
+	{terms.VerbCall, "close the vote on a plan now", "PLAN", "truce", []string{"version"}},
 	{terms.VerbWithdraw, "withdraw a plan that you proposed", "PLAN", "truce", []string{"version"}},
 	{terms.VerbPledge, "pledge a contribution, such as troops", "TERM", "troops --value 2000", []string{"value", "if"}},
-	{terms.VerbUnpledge, "take back a pledge", "TERM", "troops", nil},
+	{terms.VerbUnpledge, "withdraw a pledge", "TERM", "troops", nil},
 	{terms.VerbLeave, "leave the talks", "", "", nil},
 	{terms.VerbReturn, "return to the talks", "", "", nil},
-	{terms.VerbDo, "say that you have done your step of an agreement", "STEP", "hostages", nil},
-	{terms.VerbReport, "report that a capital violated an agreement", "PLAN|TEXT", "shots at the bridge --of truce --against north", []string{"against", "of"}},
-	{terms.VerbConfirm, "confirm that a step is done, or that a report is true", "STEP|TEXT", "shots at the bridge", []string{"of", "against"}},
-	{terms.VerbExtend, "ask for more time for an agreement or a step, or agree to it", "PLAN|STEP", "truce --for 30d", []string{"for"}},
-	{terms.VerbDenounce, "end your part in an agreement", "PLAN", "truce", nil},
-	{terms.VerbSay, "make a statement for the record", "TEXT", "We go on", nil},
+	{terms.VerbDo, "declare that you have met an obligation", "STEP", "hostages", nil},
+	{terms.VerbReport, "accuse a capital of violating an agreement",
+		"PLAN|TEXT", "shots at the bridge --of truce --against north", []string{"against", "of"}},
+	{terms.VerbConfirm, "confirm an accusation, or that an obligation was met",
+		"STEP|TEXT", "shots at the bridge", []string{"of", "against"}},
+	{terms.VerbExtend, "request or accept an extension", "PLAN|STEP", "truce --for 30d", []string{"for"}},
+	{terms.VerbDenounce, "pull out of an agreement", "PLAN", "truce", nil},
+	{terms.VerbSay, "make a statement for the record", "TEXT", "We remain open to talks", nil},
 }
 
 // ownFlags returns the flags that only some moves have, by name.
@@ -60,12 +63,14 @@ func ownFlags() map[string]cli.Flag {
 			"refuse the move unless the plan is still at version `N`", 0, 1<<30,
 			"Parley chooses, normally the current version"),
 		"if":         &cli.StringFlag{Name: "if", Usage: "count the move only while `CONDITION` is true; use scenario syntax, such as '{consented: paris, to: truce}'"},
-		"citing":     &cli.StringSliceFlag{Name: "citing", Usage: "name these comma-separated `TERMS` as the reason"},
+		"citing":     &cli.StringSliceFlag{Name: "citing", Usage: "cite these comma-separated `TERMS` as the reason"},
 		"no-consent": console.BoolFlag("no-consent", "submit this version of the plan without consenting to it"),
 		"value":      &cli.StringFlag{Name: "value", Usage: "pledge `VALUE`"},
-		"against":    &cli.StringFlag{Name: "against", Usage: "the capital `ID` that is accused, or whose part of a step is meant"},
-		"of":         &cli.StringSliceFlag{Name: "of", Usage: "the plan that was violated; parley report also takes the violated terms: `a,b`", DefaultText: "the only agreement"},
-		"for":        &cli.StringFlag{Name: "for", Usage: "how much later the end or the deadline should be, such as 30d, or its new date: `TIME`", DefaultText: "the time that is already proposed or, if there is none, the duration in the plan"},
+		"against":    &cli.StringFlag{Name: "against", Usage: "the `ID` of the capital that is accused or has the obligation"},
+		"of": &cli.StringSliceFlag{Name: "of", Usage: "the violated plan; " +
+			"with \"parley report\", also the violated terms, as `a,b`", DefaultText: "the only agreement"},
+		"for": &cli.StringFlag{Name: "for", Usage: "extend by `TIME`, such as 30d, or until a date",
+			DefaultText: "the latest request, or else the plan's duration"},
 	}
 }
 
@@ -76,10 +81,11 @@ func MoveCommands(e *console.Env) (all []*cli.Command) {
 		for _, name := range kind.flags {
 			own = append(own, ownFlags()[name])
 		}
+		example := strings.Join(strings.Fields("parley "+string(kind.verb)+" "+kind.example+" --as kyiv"), " ")
 		all = append(all, &cli.Command{
 			Name: string(kind.verb), Usage: kind.usage, ArgsUsage: kind.argument, Flags: MoveFlags(own...),
 			Description: purposes[kind.verb] +
-				strings.Join(strings.Fields("Example: parley "+string(kind.verb)+" "+kind.example+" --as kyiv"), " ") + "\n\n" +
+				"\nExamples:\n  " + example + "\n\n" +
 				details[kind.verb] + askingHelp(kind.verb) + moveHelp,
 			Action: moveAction(e, kind.verb),
 		})
@@ -114,8 +120,9 @@ func readMove(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Se
 // wrongMove returns the error for a move that cannot be read.
 func wrongMove(err error) error {
 	if errors.Is(err, scenarios.ErrUndeclared) {
-		return console.Usagef("%v\nA cluster keeps its terms, so then start a new one: parley down, and parley up FILE --fresh\n"+
-			"One from a file with format: 2 and without the key terms takes any offer", err)
+		return console.Usagef("%v\nAn existing cluster cannot change its terms. "+
+			"After editing the file, run \"parley down\" and \"parley up FILE --fresh\".\n"+
+			`To allow any terms, use "format: 2" and remove the top-level "terms" key`, err)
 	}
 	return console.Usagef("%v", err)
 }
@@ -128,7 +135,7 @@ func idOfProposal(e *console.Env, c *cli.Context, names typed.Names) string {
 	if id == word || !canBeNew || scenarios.IDFrom(word) != word {
 		return id
 	}
-	e.PrintErr("parley: warning: %s is a new plan, and not %q", word, id)
+	e.PrintErr("parley: warning: proposing %q as a new plan, separate from %q", word, id)
 	return word
 }
 
@@ -147,11 +154,10 @@ func readProposal(e *console.Env, c *cli.Context, s *connect.Session, names type
 	if plan := known.Plan(id); plan != nil {
 		draft = plan.Draft
 	} else if len(known.Plans) == 0 && s.Charter.Rules().HasOpenAgenda() && !c.IsSet("set") && !c.IsSet("from") {
-		return nil, console.Usagef("propose: write the whole text of %q with --set TERM=VALUE, once for each term", id)
+		return nil, console.Usagef("propose: missing terms for plan %q; add --set TERM=VALUE for each term", id)
 	} else if !c.IsSet("set") || c.IsSet("from") {
-		return nil, console.Usagef("the scenario has no plan %q%s\n"+
-			"If the plan is new, write its text with --set TERM=VALUE, and leave out --from. "+
-			"If the plan is in another scenario, name that scenario with --from FILE",
+		return nil, console.Usagef("unknown plan %q%s\nTo propose a new plan, use --set TERM=VALUE without --from.\n"+
+			"To propose one from another scenario, use --from FILE",
 			id, console.OneOf(id, console.PlanIDs(known)))
 	}
 	if s.Charter.Rules().HasOpenAgenda() && c.IsSet("set") {
@@ -165,17 +171,17 @@ func readProposal(e *console.Env, c *cli.Context, s *connect.Session, names type
 		return nil, wrongMove(err)
 	}
 	if term := agenda.Uncomputable(s.Charter, draft); term != "" {
-		return nil, console.Usagef("%s computes with %q, which is words in this cluster: "+
-			"take that condition out, or found a cluster on its file", id, term)
+		return nil, console.Usagef("plan %q uses %q as a number, but this cluster treats that term as free text.\n"+
+			"Remove the condition, or create a cluster from the plan's scenario file", id, term)
 	}
 	procedures := console.ProcedureNames(s.Charter)
 	if draft.Procedure == "" && len(procedures) == 1 {
 		draft.Procedure = procedures[0]
 	}
 	if draft.Procedure == "" {
-		return nil, console.Usagef("say with --procedure which procedure decides on the plan%s", console.OneOf("", procedures))
+		return nil, console.Usagef("missing --procedure for this plan%s", console.OneOf("", procedures))
 	} else if !slices.Contains(procedures, draft.Procedure) {
-		return nil, console.Usagef("the cluster has no procedure %q: choose one with --procedure%s",
+		return nil, console.Usagef("unknown procedure %q%s\nChoose one with --procedure",
 			draft.Procedure, console.OneOf(draft.Procedure, procedures))
 	}
 	return &terms.Move{Capital: s.Config.Capital, Verb: terms.VerbPropose, Plan: id, Draft: &draft,

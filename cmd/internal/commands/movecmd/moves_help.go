@@ -5,37 +5,63 @@ import "github.com/parley-sim/parley/node/terms"
 // purposes has the lines that precede the example in the help of a move. They form one paragraph with
 // the example, because the prompt of parley play shows only the first paragraph.
 var purposes = map[terms.Verb]string{
-	terms.VerbPropose: "Puts a plan (a set of terms) to the vote. If the proposer has a vote, it also consents.\n",
-	terms.VerbConsent: "Votes for one version of a plan. A plan starts at version 1, and each amendment adds a version.\n",
+	terms.VerbPropose: "Puts a plan (a set of terms) to the vote. If the proposer has a vote, it also\nconsents.\n",
+	terms.VerbConsent: "Votes for one version of a plan. A plan starts at version 1, and each\namendment adds a version.\n",
 	terms.VerbVeto:    "Blocks a plan, however the other capitals vote.\n",
+	terms.VerbAmend:   "Changes a plan's terms, creating a new version to vote on.\n",
+	terms.VerbObject: "Votes against a plan or an extension, or disputes an accusation or a claim\n" +
+		"that an obligation was met.\n",
+	terms.VerbAbstain:  "Records that you neither support nor oppose one version of a plan.\n",
+	terms.VerbLift:     "Withdraws your veto or objection without consenting to the plan.\n",
+	terms.VerbCall:     "Closes the vote on a plan without waiting for the deadline.\n",
+	terms.VerbWithdraw: "Withdraws a plan that you proposed, which ends the vote on it.\n",
+	terms.VerbPledge:   "Pledges a contribution, such as troops, optionally with a condition.\n",
+	terms.VerbUnpledge: "Withdraws your pledge for a term.\n",
+	terms.VerbLeave:    "Leaves the talks until you return. Your node keeps running.\n",
+	terms.VerbReturn:   "Rejoins the talks after you have left them.\n",
+	terms.VerbDo: "Declares that you have met an obligation under an agreement. STEP is the\n" +
+		"obligation's id.\n",
+	terms.VerbReport:  "Accuses a capital of violating an agreement.\n",
+	terms.VerbConfirm: "Confirms, as a verifier, that an obligation was met or an accusation is true.\n",
+	terms.VerbExtend: "Requests more time for an agreement or an obligation, or accepts another\n" +
+		"capital's request.\n",
+	terms.VerbDenounce: "Declares that you are pulling out of an agreement.\n",
+	terms.VerbSay:      "Adds a statement to the record. It does not affect any vote.\n",
 }
 
 // details has the paragraphs that follow the example in the help of a move.
 var details = map[terms.Verb]string{
-	terms.VerbPropose: `PLAN is the id of a plan in the cluster's scenario, or in the scenario that --from names.
---set changes or adds a term. To propose a new plan, choose a new id and set each of its terms:
-  parley propose pause --set "buffer=20 km" --set prisoners=all --lasts 30d --as kyiv
+	terms.VerbPropose: `PLAN is the id of a plan in the cluster's scenario, or in the scenario given
+with --from. --set changes or adds a term. To propose a new plan, choose a
+new id and set each of its terms:
 
-A cluster accepts any terms if it was created from a list of names, or from a file with
-"format: 2" and no top-level "terms" key. Other clusters accept only their scenario's terms.
+  parley propose pause --set "buffer=20 km" --set prisoners=all --as kyiv
 
-If --as lists several capitals, the first one proposes the plan, and the others consent to it.
+A cluster accepts any terms if it was created from a list of names, or from a
+file with "format: 2" and no top-level "terms" key. Other clusters accept
+only their scenario's terms.
 
-`,
-	terms.VerbAmend: `If --as lists several capitals, the first one amends the plan, and the others consent to the result.
-
-`,
-	terms.VerbConsent: `Read the plan and its version number first, with parley plan PLAN.
-Your consent replaces your earlier objection or veto.
+If --as lists several capitals, the first one proposes the plan, and the
+others consent to it.
 
 `,
-	terms.VerbVeto: `A capital has a veto if the voting rule lists it under "veto", or cannot be met without it, as
-under "unanimous". A veto from any other capital is refused and does not count as a vote against
-the plan: use parley object instead.
+	terms.VerbAmend: `If --as lists several capitals, the first one amends the plan, and the others
+consent to the result.
 
-A veto ends when its capital consents, abstains or runs parley lift. It also ends when an
-amendment changes a term named in --citing. Without --citing, any amendment ends it.
-A veto cannot undo a plan that is already adopted.
+`,
+	terms.VerbConsent: `Run "parley plan PLAN" first to read the plan and its version number. Your
+consent replaces your earlier objection or veto.
+
+`,
+	terms.VerbVeto: `A capital has a veto if the voting rule lists it under "veto", or cannot be
+met without it, as under "unanimous". A veto from any other capital is
+refused and does not count as a vote against the plan: use "parley object"
+instead.
+
+A veto ends when its capital consents, abstains or runs "parley lift". It
+also ends when an amendment changes a term named in --citing. Without
+--citing, any amendment ends it. A veto cannot undo a plan that is already
+adopted.
 
 Without --version, the veto applies to the plan's current version.
 
@@ -43,10 +69,37 @@ Without --version, the veto applies to the plan's current version.
 }
 
 // moveHelp ends the help of every move.
-const moveHelp = `To act for several capitals, one after the other, list them: --as north,south.
+const moveHelp = `To act for several capitals in turn, list them: --as north,south.
 
 Exit status:
   0  the move was recorded
   1  the move was refused; the output gives the reason
   2  invalid arguments
-  3  a technical failure, such as a lost quorum; the output says whether and how to retry`
+  3  a technical failure, such as a lost quorum; the output explains whether
+     and how to retry`
+
+const admitHelp = `Agrees to admit a new capital, which joins once enough members have agreed.
+The initial configuration sets the threshold; by default, all capitals except
+observers must agree.
+
+Examples:
+  parley admit oslo --as kyiv --role guarantor --new-folder talks/oslo
+  parley admit oslo --as moscow,london
+
+The first capital to agree describes the new one, using --role and either
+--new-folder or --key. The others need only its id, and agree to the latest
+description.
+
+--new-folder DIR creates the new node's directory. Once the capital is
+admitted, run "parley node --config DIR/config.json".
+
+` + moveHelp
+
+const expelHelp = `Agrees to expel a capital, which is removed once enough members have agreed.
+The initial configuration sets the threshold; by default, all other capitals
+except observers must agree.
+
+Examples:
+  parley expel oslo --as kyiv
+
+` + moveHelp

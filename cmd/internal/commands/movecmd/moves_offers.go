@@ -36,7 +36,7 @@ func refreshAgenda(ctx context.Context, s *connect.Session, c *cli.Context, verb
 // warnOfLasts warns of words that look as if they ended the agreement.
 func warnOfLasts(e *console.Env, charter *terms.Charter, m *terms.Move) {
 	if connect.SetsTerm(connect.OfferOf(m), "lasts") && agenda.TakesWords(charter, "lasts") {
-		e.PrintErr("parley: warning: the term lasts is only words, and does not end the agreement: " +
-			"for that, propose the plan with --lasts")
+		e.PrintErr(`parley: warning: a term named "lasts" does not set the agreement's duration; ` +
+			`use "parley propose --lasts" instead`)
 	}
 }

@@ -86,17 +86,17 @@ func (j *joint) inTurn(e *console.Env, c *cli.Context, makers []string, makeMove
 // adviseAlone says how to repeat the move of one capital, and not those of the others.
 func adviseAlone(e *console.Env, id string, j *joint) {
 	if m := j.consent; m != nil {
-		e.PrintErr("parley: for that move, \"the same command\" is: parley consent %s --version %d --as %s",
+		e.PrintErr("parley: to retry that move, use this command instead: parley consent %s --version %d --as %s",
 			child.Quote(m.Plan), m.Version, id)
 	} else {
-		e.PrintErr("parley: to repeat only that move, write --as %s", id)
+		e.PrintErr("parley: to retry only that move, use --as %s", id)
 	}
 }
 
 // checkMakers finds a wrong name in --as north,south before any move is made.
 func checkMakers(c *cli.Context, makers []string) error {
 	if flags := console.Those([]string{"number", "no-consent", "identity", "api"}, c.IsSet); len(flags) > 0 {
-		return console.Usagef("--%s is for the move of one capital: name only that one with --as", flags[0])
+		return console.Usagef("--%s cannot be used with multiple capitals; specify only one with --as", flags[0])
 	}
 	for _, id := range makers {
 		if err := c.Set("as", id); err != nil {

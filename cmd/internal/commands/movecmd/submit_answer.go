@@ -44,11 +44,11 @@ func answerText(e *console.Env, c *cli.Context, s *connect.Session, m *terms.Mov
 		note(strings.TrimRight(reason, ".") + ".")
 	}
 	if a.Repeat {
-		note("The record had it already.")
+		note("This move had already been recorded.")
 	}
 	if a.Unsaved {
 		note(fmt.Sprintf("WARNING: the data file of %s's node was deleted, moved or replaced. "+
-			"Make a backup now: parley backup -o FILE. Then see parley status.", m.Capital))
+			`Run "parley backup -o FILE" now, then check "parley status".`, m.Capital))
 	}
 	return row + notes.String()
 }
