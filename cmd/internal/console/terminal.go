@@ -7,7 +7,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/charmbracelet/x/ansi"
 	"github.com/schollz/progressbar/v3"
 	"github.com/urfave/cli/v2"
 	"golang.org/x/term"
@@ -129,12 +128,4 @@ func (p *progress) Done() {
 	p.ended = true // work that was abandoned at Ctrl-C can still report
 	p.timer.Stop()
 	_ = p.bar.Clear()
-}
-
-// Wrap breaks sentences into lines of the width of the output. Unlike ansi.Wordwrap, it keeps a
-// word with a hyphen whole: that is often an id or a flag.
-func (e *Env) Wrap(c *cli.Context, sentences string) string {
-	const noBreak = "\u2011"
-	wrapped := ansi.Wordwrap(strings.ReplaceAll(sentences, "-", noBreak), max(e.Style(c).Width, 40), "")
-	return strings.ReplaceAll(wrapped, noBreak, "-")
 }
