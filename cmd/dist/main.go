@@ -39,8 +39,8 @@ var readme []byte
 var modified = time.Date(2025, 1, 1, 0, 0, 0, 0, time.UTC)
 
 func main() {
-	version := flag.String("version", "", "the commit that the binaries report after the number of the release")
-	folder := flag.String("o", "dist", "the folder to write to")
+	version := flag.String("version", "", "the commit to show after the release number")
+	folder := flag.String("o", "dist", "output directory")
 	flag.Parse()
 	wanted := flag.Args()
 	if len(wanted) == 0 {
@@ -61,7 +61,7 @@ func build(folder, version string, targets []string) error {
 	for _, target := range targets {
 		system, processor, ok := strings.Cut(target, "/")
 		if !ok {
-			return fmt.Errorf("%q is not a system and a processor; write them as in linux/amd64", target)
+			return fmt.Errorf("invalid target %q; expected GOOS/GOARCH, such as linux/amd64", target)
 		}
 		others, err := documents(system, processor)
 		if err != nil {
@@ -100,7 +100,7 @@ func build(folder, version string, targets []string) error {
 func documents(system, processor string) (map[string][]byte, error) {
 	licence, err := os.ReadFile("LICENSE")
 	if err != nil {
-		return nil, fmt.Errorf("the licence cannot be read; run this program in the project's top folder: %w", err)
+		return nil, fmt.Errorf("cannot read LICENSE; run this program from the repository root: %w", err)
 	}
 	linked, err := notices.For(context.Background(), "./cmd/parley", system, processor)
 	if err != nil {

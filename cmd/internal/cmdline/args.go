@@ -34,7 +34,7 @@ func OrderArgs(app *cli.App, args []string) ([]string, error) {
 	}
 	cmd := app.Command(args[0])
 	if cmd == nil {
-		return nil, console.Usagef("there is no command %q%s", args[0], commandHint(app, args[0]))
+		return nil, console.Usagef("unknown command %q%s", args[0], commandHint(app, args[0]))
 	}
 	set := flag.NewFlagSet(cmd.Name, flag.ContinueOnError)
 	set.SetOutput(io.Discard)
@@ -57,10 +57,10 @@ func OrderArgs(app *cli.App, args []string) ([]string, error) {
 				return nil, console.Usagef("%v", err)
 			}
 			if isNumber := strings.IndexAny(name, "0123456789") == 0; isNumber {
-				return nil, console.Usagef("%q was read as a flag, because it begins with a dash. "+
-					"If it is text, give the flags first, then --, and then the text in quotes", "-"+name)
+				return nil, console.Usagef("%q was read as a flag, because it starts with a dash\n"+
+					"To pass it as text, put the flags first, then --, then the text in quotes.", "-"+name)
 			}
-			return nil, console.Usagef("there is no flag --%s%s", name, flagHint(cmd, name))
+			return nil, console.Usagef("unknown flag --%s%s", name, flagHint(cmd, name))
 		}
 		parsed := rest[:len(rest)-set.NArg()]
 		flags = append(flags, parsed...)
@@ -78,6 +78,25 @@ func OrderArgs(app *cli.App, args []string) ([]string, error) {
 	return slices.Concat(flags, files, onlyFiles), checkSpareWords(cmd, runs)
 }
 
+const scenariosHint = "\nTo list the built-in scenarios, run \"parley scenarios\"."
+
+// argumentKinds has, for the words of ArgsUsage, what errors call the argument, and what they add if it is missing.
+var argumentKinds = map[string]struct{ name, hint string }{
+	"BACKUP":         {"backup file", "\nTo create one, run \"parley backup -o FILE\"."},
+	"FILE":           {"scenario file", scenariosHint},
+	"NAME":           {"file name", ", such as talks.yaml"},
+	"PLAN|STEP|TEXT": {"plan, obligation or accusation", `, such as "shots at the bridge"`},
+	"PLAN|STEP":      {"plan or obligation", ""},
+	"PLAN|TEXT":      {"plan or description", `, such as "shots at the bridge"`},
+	"PLAN":           {"plan", "\nTo list the plans, run \"parley plans\"."},
+	"SCENARIO":       {"scenario file", scenariosHint},
+	"SHEET|DOMAIN":   {"spreadsheet or domain", ""},
+	"SOURCE":         {"source", "\nSpecify a backup file, or the data directory of a surviving node."},
+	"STEP|TEXT":      {"obligation or accusation", `, such as "shots at the bridge"`},
+	"STEP":           {"obligation", ""},
+	"TEXT":           {"text", `, such as "We need more time"`},
+}
+
 // CheckArguments checks how many arguments a command has besides its flags. ArgsUsage says how many
 // it needs: a word such as FILE means one, FILE... and TEXT mean one or more, and "" means none.
 // The commands themselves check other usages, such as [ID].
@@ -85,32 +104,23 @@ func CheckArguments(c *cli.Context) error {
 	usage, name := c.Command.ArgsUsage, c.Command.Name
 	word, several := strings.CutSuffix(usage, "...")
 	several = several || strings.HasSuffix(usage, "TEXT")
-	what := cmp.Or(map[string]string{
-		"BACKUP":         "file that parley backup has written",
-		"DOMAIN":         "domain: its folder or its file",
-		"FILE":           "scenario file; parley scenarios lists the library",
-		"NAME":           "file to write, such as talks.yaml",
-		"PLAN|STEP|TEXT": `plan, one step, or a report by its text, such as "shots at the bridge"`,
-		"PLAN|TEXT":      `plan, or text such as "shots at the bridge"`,
-		"PLAN":           "plan; parley plans lists them",
-		"SCENARIO":       "scenario; parley scenarios lists the library",
-		"SOURCE":         "backup, or the data folder of a capital that is not lost",
-		"STEP|TEXT":      `step, or a report by its text, such as "shots at the bridge"`,
-		"TEXT":           `text, such as "We go on"`,
-	}[word], strings.ToLower(strings.ReplaceAll(word, "|", " or ")))
+	what := cmp.Or(argumentKinds[word].name, strings.ToLower(strings.ReplaceAll(word, "|", " or ")))
 	switch isWord := strings.Trim(word, "ABCDEFGHIJKLMNOPQRSTUVWXYZ|") == ""; {
 	case isWithSplit(c):
-		return console.Usagef("%s: the shell has split the step of --with at its spaces. Put it into double quotes: "+
-			"--with %s", name, rejoinedWith(c))
+		return console.Usagef("%s: the shell split the --with step into several arguments\n"+
+			"Put it in double quotes: --with %s", name, rejoinedWith(c))
 	case name == "down" && c.NArg() > 0:
-		return console.Usagef("down stops all capitals, and takes only flags, not %q; parley crash CAPITAL stops one",
+		return console.Usagef("down: unexpected argument %q\n"+
+			`This command stops all nodes. To stop one, run "parley crash CAPITAL".`,
 			c.Args().First())
 	case usage == "" && c.NArg() > 0:
-		return console.Usagef("%s takes only flags, not %q", name, c.Args().First())
+		return console.Usagef("%s: unexpected argument %q; this command accepts only flags", name, c.Args().First())
 	case c.NArg() > 1 && !several && slices.Contains(terms.Verbs(), terms.Verb(name)):
-		return console.Usagef("%s: %q is left over: name one %s", name, strings.Join(c.Args().Tail(), " "), what)
-	case usage != "" && isWord && (c.NArg() == 0 || c.NArg() > 1 && !several):
-		return console.Usagef("%s: name one %s", name, what)
+		return console.Usagef("%s: unexpected argument %q; expected one %s", name, strings.Join(c.Args().Tail(), " "), what)
+	case usage != "" && isWord && c.NArg() == 0:
+		return console.Usagef("%s: missing %s%s", name, what, argumentKinds[word].hint)
+	case isWord && c.NArg() > 1 && !several:
+		return console.Usagef("%s: expected one %s, got %d", name, what, c.NArg())
 	}
 	return nil
 }

@@ -13,25 +13,28 @@ import (
 // CommandHabits has, for words that people know from other programs, what does that here. They are
 // hints and no aliases: several could mean two things, and a move cannot be taken back.
 var CommandHabits = []struct{ Words, hint string }{
-	{"kill fail", "parley crash CAPITAL kills one node, and parley down stops all"},
-	{"stop shutdown quit halt", "parley down stops all nodes, and parley crash CAPITAL one"},
-	{"start launch boot serve", "parley up starts a cluster, and parley restart a node that is down"},
-	{"revive recover reboot resume", "parley restart starts a node that is down"},
-	{"disconnect block netsplit split", "parley isolate, parley cut and parley partition break links"},
-	{"reconnect connect unblock uncut mend repair fix", "parley heal repairs links, and parley restart starts a node that is down"},
-	{"vote", "a capital votes with parley consent, parley object, parley abstain or parley veto"},
-	{"accept agree approve yes sign ratify", "did you mean consent?"},
-	{"reject refuse decline oppose no", "parley object says no, and parley veto uses a veto"},
-	{"logs history tail", "parley record prints the moves, and parley log the Raft logs; a node's own messages are in DIR/CAPITAL/node.log"},
-	{"ls list ps nodes members", "parley status lists the capitals of a cluster, parley plans its plans, and parley scenarios the library"},
-	{"simulate test", "did you mean run?"},
-	{"show open watch", "parley view shows a run or a cluster in the browser"},
-	{"validate lint", "did you mean check?"},
-	{"elect transfer", "parley chair CAPITAL makes a capital the leader"},
-	{"exercise exercises tutorial", "did you mean lesson?"},
-	{"move moves", "parley help moves lists the moves"},
-	{"fault faults chaos", "parley help faults lists the faults"},
-	{"hold release wipe", "only a script has this fault; parley help faults lists those of a cluster"},
+	{"kill fail", `use "parley crash CAPITAL" to kill one node, or "parley down" to stop them all`},
+	{"stop shutdown quit halt", `use "parley down" to stop all nodes, or "parley crash CAPITAL" to kill one`},
+	{"start launch boot serve", `use "parley up" to start a cluster, or "parley restart" to start a node that is down`},
+	{"revive recover reboot resume", `use "parley restart" to start a node that is down`},
+	{"disconnect block netsplit split", `to break links, use "parley isolate", "parley cut" or "parley partition"`},
+	{"reconnect connect unblock uncut mend repair fix", `use "parley heal" to repair links, ` +
+		`or "parley restart" to start a node that is down`},
+	{"vote", `to vote, use "parley consent", "parley object", "parley abstain" or "parley veto"`},
+	{"accept agree approve yes sign ratify", `did you mean "consent"?`},
+	{"reject refuse decline oppose no", `use "parley object" to vote no, or "parley veto" to cast a veto`},
+	{"logs history tail", "use \"parley record\" for the moves, or \"parley log\" for the Raft logs\n" +
+		"Each node writes its diagnostics to DIR/CAPITAL/node.log."},
+	{"ls list ps nodes members", `use "parley status" to list nodes, "parley plans" for plans, ` +
+		`or "parley scenarios" for built-in scenarios`},
+	{"simulate test", `did you mean "run"?`},
+	{"show open watch", `use "parley view" to open a run or a cluster in the browser`},
+	{"validate lint", `did you mean "check"?`},
+	{"elect transfer", `use "parley chair CAPITAL" to transfer Raft leadership`},
+	{"exercise exercises tutorial", `did you mean "lesson"?`},
+	{"move moves", `run "parley help moves" to list the moves`},
+	{"fault faults chaos", `run "parley help faults" to list the faults`},
+	{"hold release wipe", `this fault is available only in scenarios; for cluster faults, run "parley help faults"`},
 }
 
 // flagHabits has, for flags that people know from other programs, the flags that can be meant. The
@@ -55,22 +58,22 @@ func commandHint(app *cli.App, written string) string {
 	}
 	if word, isFlag := strings.CutPrefix(written, "-"); isFlag {
 		if near := misspelt(strings.TrimPrefix(word, "-"), []string{"version", "help"}); near != "" {
-			return "; did you mean " + near + "?"
+			return `; did you mean "` + near + `"?`
 		}
-		return "; write the command first, and then its flags"
+		return "; put the command before its flags"
 	}
 	if near := misspelt(written, CommandNames(app.Commands)); near != "" {
-		return "; did you mean " + near + "?"
+		return `; did you mean "` + near + `"?`
 	}
-	return "; parley help lists the commands"
+	return `; run "parley help" to list the commands`
 }
 
 // promptHabits is like [CommandHabits], for the prompt of parley play.
 var promptHabits = map[string]string{
-	"kill":   "crash CAPITAL kills one node",
-	"fail":   "crash CAPITAL kills one node",
-	"leader": "status shows which node leads",
-	"vote":   "a capital votes with consent, object, abstain or veto",
+	"kill":   `use "crash CAPITAL" to kill a node`,
+	"fail":   `use "crash CAPITAL" to kill a node`,
+	"leader": `use "status" to see which node is leader`,
+	"vote":   `to vote, use "consent", "object", "abstain" or "veto"`,
 }
 
 // PromptHint returns the end of the error about an unknown command at the prompt of parley play.
@@ -79,9 +82,9 @@ func PromptHint(app *cli.App, written string) string {
 		return "; " + hint
 	}
 	if near := misspelt(written, CommandNames(app.Commands)); near != "" {
-		return "; did you mean " + near + "?"
+		return `; did you mean "` + near + `"?`
 	}
-	return "; help lists them"
+	return `; type "help" to list the commands`
 }
 
 // flagHint returns the end of the error about an unknown flag of a command.
@@ -97,12 +100,12 @@ func flagHint(cmd *cli.Command, written string) string {
 		}
 	}
 	if cmd.Name == "amend" && written == "lasts" {
-		return "; an amendment changes only terms, so propose a plan under another name, with --set and --lasts"
+		return "\nAn amendment can change only terms. To change the duration, propose a new plan with --set and --lasts."
 	}
 	if near := misspelt(written, known); near != "" {
 		return "; did you mean --" + near + "?"
 	}
-	return "; parley help " + cmd.Name + " lists the flags"
+	return `; run "parley help ` + cmd.Name + `" to list the flags`
 }
 
 // misspelt returns the known word of which another is a slip, or "". Two wrong letters make another

@@ -55,11 +55,11 @@ func checkSpareWords(cmd *cli.Command, runs []wordRun) error {
 			continue
 		}
 		words := strings.Join(spare, " ")
-		cure := "If it belongs to --" + name + ", write: --" + name + " " + child.Quote(value+" "+words)
+		cure := "If it is part of --" + name + ", use: --" + name + " " + child.Quote(value+" "+words)
 		if name == "set" && strings.Contains(value, "=") && strings.Contains(words, "=") {
-			cure = "Each term needs a --set of its own, and quotes if it has spaces"
+			cure = "Use a separate --set for each term, and quote values that contain spaces."
 		}
-		return console.Usagef("%s: %q is left over. %s", cmd.Name, words, cure)
+		return console.Usagef("%s: unexpected argument %q\n%s", cmd.Name, words, cure)
 	}
 	return nil
 }

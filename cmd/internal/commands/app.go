@@ -28,7 +28,7 @@ func Run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.
 	if slices.Equal(args[1:], []string{console.WorkerCommand}) {
 		signal.Reset() // a worker has nothing to clean up, so a signal can end it at once
 		if err := worker.Serve(ctx, stdin, stdout); err != nil {
-			return e.Report(console.Usagef("worker: this command is only for parley itself: %v", err))
+			return e.Report(console.Usagef("worker: this command is for internal use only: %v", err))
 		}
 		return 0
 	}
@@ -46,7 +46,7 @@ func Run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.
 		arranged = cmdline.ExpandPatterns(arranged)
 	}
 	if err == nil {
-		err = app.RunContext(ctx, append([]string{"parley"}, arranged...))
+		err = cmdline.Run(ctx, app, arranged)
 	}
 	if err != nil && !e.Began {
 		err = errors.Join(err, scenariocmd.ReplaceOldJUnit(e, args[1:], err))
@@ -63,7 +63,7 @@ func App(e *console.Env) *cli.App {
 		Flags:                 []cli.Flag{console.HelpFlag()},
 		Action: func(*cli.Context) error {
 			e.PrintErr("%s", helpText(groups))
-			return console.Usagef("name a command, such as: parley run one-month-truce")
+			return console.Usagef(`missing command; to get started, run "parley run march-truce"`)
 		},
 		Reader: e.Stdin, Writer: e.Stdout, ErrWriter: e.Stderr,
 		HideVersion:               true,

@@ -1,12 +1,32 @@
 package commands
 
 import (
+	"os"
 	"strings"
 	"testing"
 
 	"github.com/parley-sim/parley/cmd/internal/cmdline"
 	"github.com/parley-sim/parley/cmd/internal/console"
 )
+
+func TestErrorsSayWhatIsWrong(t *testing.T) {
+	newUser(t)
+	check(t, os.Mkdir("empty", 0o700))
+	cases := map[string]string{
+		"run":                    "run: missing scenario file",
+		"run empty":              `run: no .yaml or .yml files in directory "empty"`,
+		"why a.yaml --plan oslo": `why: unknown plan "oslo" in a (available: truce)`,
+	}
+	for _, name := range []string{"why", "stress", "sweep", "play", "edit", "analyze", "export", "class"} {
+		cases[name] = name + ": missing scenario file"
+		cases[name+" a.yaml b.yaml"] = name + ": expected one scenario file, got 2"
+	}
+	for line, want := range cases {
+		if got := parley(t, 2, line); !strings.HasPrefix(got, "parley: "+want+"\n") {
+			t.Errorf("parley %s printed %q, want %q", line, got, want)
+		}
+	}
+}
 
 func TestOrderArgs(t *testing.T) {
 	app := App(&console.Env{})
@@ -24,11 +44,11 @@ func TestOrderArgs(t *testing.T) {
 		"help run":                  "run --help",
 		"check f --json g":          "check --json -- f g",
 		"run f --seed":              "error: flag needs an argument: -seed",
-		"run f --sede 3":            `error: there is no flag --sede; did you mean --seed?`,
-		"--versoin":                 `error: there is no command "--versoin"; did you mean version?`,
-		"schem":                     `error: there is no command "schem"; did you mean schema?`,
-		"qqqqq":                     `error: there is no command "qqqqq"; parley help lists the commands`,
-		"run --zzz f":               `error: there is no flag --zzz; parley help run lists the flags`,
+		"run f --sede 3":            `error: unknown flag --sede; did you mean --seed?`,
+		"--versoin":                 `error: unknown command "--versoin"; did you mean "version"?`,
+		"schem":                     `error: unknown command "schem"; did you mean "schema"?`,
+		"qqqqq":                     `error: unknown command "qqqqq"; run "parley help" to list the commands`,
+		"run --zzz f":               `error: unknown flag --zzz; run "parley help run" to list the flags`,
 		"run --color always --on x": "run --color always --on x --",
 	} {
 		got, err := cmdline.OrderArgs(app, strings.Fields(in))

@@ -11,6 +11,18 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/console"
 )
 
+const completionHelp = `Prints a script that enables tab completion of commands and flags. Add the
+line for your shell to its startup file.
+
+Examples:
+  eval "$(parley completion bash)"
+  eval "$(parley completion zsh)"
+  parley completion fish | source
+
+Exit status:
+  0  the script was printed
+  2  missing or unknown shell`
+
 // completeFlag ends the command line with which a shell asks for completions, as in urfave/cli.
 const completeFlag = "--generate-bash-completion"
 
@@ -44,9 +56,8 @@ compdef _parley parley
 
 func completionCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
-		Name: "completion", Usage: "print a script with which a shell completes commands and flags", ArgsUsage: "[bash | zsh | fish]",
-		Description: "Put the line for your shell into its start-up file:\n\n" +
-			"  eval \"$(parley completion bash)\"\n  eval \"$(parley completion zsh)\"\n  parley completion fish | source",
+		Name: "completion", Usage: "print a shell completion script", ArgsUsage: "[bash | zsh | fish]",
+		Description: completionHelp,
 		Action: func(c *cli.Context) error {
 			switch strings.Join(c.Args().Slice(), " ") {
 			case "bash":
@@ -60,7 +71,7 @@ func completionCommand(e *console.Env) *cli.Command {
 				}
 				return e.Print("%s", script)
 			}
-			return console.Usagef("completion: name your shell: bash, zsh or fish")
+			return console.Usagef("completion: expected one shell name (available: bash, zsh, fish)")
 		},
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/charmbracelet/x/ansi"
 	"github.com/urfave/cli/v2"
 
 	"github.com/parley-sim/parley/cmd/internal/cmdline"
@@ -20,6 +19,33 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/console"
 )
 
+const movesHelp = `A move is an action that a capital submits to the record, such as a proposal
+or a vote. Use --as to choose the capital:
+  parley consent truce --version 1 --as kyiv
+
+After a plan is adopted:
+  See what is in force, and which obligations are due:
+    parley plan truce
+  Declare that you have met an obligation:
+    parley do hostages --as south
+  Confirm that it was met (or dispute it with "object"):
+    parley confirm hostages --as red-cross
+  Accuse a capital of a violation, which others can then confirm:
+    parley report "shots at the bridge" --of truce --against north --as south
+  Deny an accusation against you:
+    parley object "shots at the bridge" --as north
+  Request or agree to a longer agreement (or refuse with "object"):
+    parley extend truce --for 30d --as north
+  Request or agree to more time for an obligation:
+    parley extend hostages --for 2d --as south
+  Join an agreement, or leave it:
+    parley consent truce --version 1 --as isle
+    parley denounce truce --as isle
+
+Run "parley help MOVE" for a move's options and examples.`
+
+const detailsHint = `Run "parley help COMMAND" for details.`
+
 // group is a section of the help, with its commands.
 type group struct {
 	title    string
@@ -28,6 +54,9 @@ type group struct {
 	// If topic is set, the help lists only the names of the commands, and parley help TOPIC explains
 	// them, with the text in about.
 	topic, about string
+
+	// If featured is set, the help describes these commands instead, and leaves the rest to the topic.
+	featured []string
 }
 
 // groups returns the commands that `parley help` lists, in the same order.
@@ -71,41 +100,45 @@ func groups(e *console.Env) []group {
 	return []group{
 		{title: "Simulate a scenario", commands: scenario},
 		{title: "Run a cluster", commands: cluster},
-		{title: "Make moves in it, for one capital", commands: moves, topic: "moves",
-			about: "A move is what a capital says for the record, as in: parley consent truce --version 1 --as kyiv\n" +
-				"parley help MOVE shows its flags, with an example."},
-		{title: "Break and heal it", commands: faults, topic: "faults", about: faultcmd.FaultsHelp},
+		{title: "Negotiate on a cluster", commands: moves, topic: "moves", about: movesHelp,
+			featured: []string{"propose", "amend", "consent", "object", "veto"}},
+		{title: "Inject and repair faults", commands: faults, topic: "faults", about: faultcmd.FaultsHelp},
 		{title: "Teach", commands: teach},
-		{title: "For analysts", commands: analysts, topic: "analysts", about: "parley help COMMAND explains each."},
-		{title: "Other", commands: other, topic: "other", about: "parley help COMMAND explains each."},
+		{title: "Analyze positions", commands: analysts, topic: "analysts", about: detailsHint},
+		{title: "Other", commands: other, topic: "other", about: detailsHint},
 	}
 }
 
-// helpText returns what `parley help` prints. It fits a screen of 45 lines.
+// helpText returns what `parley help` prints.
 func helpText(groups []group) string {
 	var b strings.Builder
-	b.WriteString(`Parley simulates ceasefire talks: capitals replicate one log of terms over Raft.
-  parley run one-month-truce     run a built-in scenario
-  parley help COMMAND            explain a command; parley help all lists them
+	b.WriteString(`Parley simulates multi-party ceasefire negotiations. Each party, called a
+capital, runs one Raft node, and the nodes replicate the proposals and votes.
+
+Usage: parley COMMAND [options]
+
+Get started:
+  parley run march-truce       run a built-in scenario
+  parley new talks.yaml        create your own
 `)
 	for _, g := range groups {
-		if g.topic == "" {
-			fmt.Fprintf(&b, "\n%s:\n%s", g.title, usages(g.commands))
-			continue
-		}
-		words := ansi.Wordwrap(strings.Join(cmdline.CommandNames(g.commands), " "), 78, "")
-		fmt.Fprintf(&b, "\n%s (parley help %s):\n  %s\n", g.title, g.topic, strings.ReplaceAll(words, "\n", "\n  "))
+		b.WriteString("\n" + g.overview())
 	}
+	b.WriteString("\n" + `Run "parley help COMMAND" for details, or "parley help all" for the full list.` + "\n")
 	return b.String()
 }
 
-// usages has a line for each command.
-func usages(commands []*cli.Command) string {
-	var b strings.Builder
-	for _, c := range commands {
-		fmt.Fprintf(&b, "  %-10s %s\n", c.Name, c.Usage)
+// overview returns the group's section of the first help.
+func (g group) overview() string {
+	if g.topic == "" {
+		return g.title + ":\n" + cmdline.Summaries(g.commands)
 	}
-	return b.String()
+	if g.featured == nil {
+		names := strings.Join(cmdline.CommandNames(g.commands), " ")
+		return fmt.Sprintf("%s (parley help %s):\n%s", g.title, g.topic, console.Hang("  ", names, cmdline.HelpWidth))
+	}
+	shown := slices.DeleteFunc(slices.Clone(g.commands), func(c *cli.Command) bool { return !slices.Contains(g.featured, c.Name) })
+	return fmt.Sprintf("%s:\n%s  For the other %s, run \"parley help %[3]s\".\n", g.title, cmdline.Summaries(shown), g.topic)
 }
 
 // topic returns what a command line such as "help moves" prints, or "" if it names no topic.
@@ -116,13 +149,13 @@ func topic(e *console.Env, args []string) string {
 	if args[1] == "all" {
 		var sections []string
 		for _, g := range groups(e) {
-			sections = append(sections, g.title+":\n"+usages(g.commands))
+			sections = append(sections, g.title+":\n"+cmdline.Summaries(g.commands))
 		}
 		return strings.Join(sections, "\n")
 	}
 	for _, g := range groups(e) {
 		if g.topic != "" && g.topic == args[1] {
-			return usages(g.commands) + "\n" + g.about + "\n"
+			return cmdline.Summaries(g.commands) + "\n" + g.about + "\n"
 		}
 	}
 	return ""

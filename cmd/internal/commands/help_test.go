@@ -8,19 +8,26 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/console"
 )
 
-func TestHelpFitsAScreen(t *testing.T) {
+func TestFirstHelp(t *testing.T) {
 	t.Parallel()
-	e := &console.Env{}
-	help, rows := helpText(groups(e)), 0
-	for line := range strings.Lines(help) {
-		rows += 1 + (len(line)-2)/80 // a terminal breaks a longer line
+	help := parley(t, 0, "help")
+	if rows := strings.Count(help, "\n"); rows > 55 {
+		t.Errorf("the help takes %d rows, want at most 55:\n%s", rows, help)
 	}
-	if rows > 45 {
-		t.Errorf("the help takes %d rows of 80 columns, want at most 45:\n%s", rows, help)
+	app := App(&console.Env{})
+	wanted := []string{"Get started: parley run march-truce", `"parley help moves"`}
+	for _, name := range []string{"propose", "amend", "consent", "object", "veto"} {
+		wanted = append(wanted, name+" "+app.Command(name).Usage)
 	}
-	for _, name := range cmdline.CommandNames(App(e).Commands) {
-		if !strings.Contains(strings.Join(strings.Fields(help), " ")+" ", " "+name+" ") {
-			t.Errorf("the help does not name the command %s", name)
+	moves := parley(t, 0, "help moves")
+	for _, c := range app.Commands {
+		if !strings.Contains("\n"+moves, "\n  "+c.Name+" ") {
+			wanted = append(wanted, " "+c.Name+" ")
+		}
+	}
+	for _, want := range wanted {
+		if !strings.Contains(strings.Join(strings.Fields(help), " "), want) {
+			t.Errorf("the help lacks %q", want)
 		}
 	}
 }

@@ -235,7 +235,7 @@ func TestNoOldFileIsLeftBesideAPartysCopy(t *testing.T) {
 			t.Fatalf("%s left %q, kept %q and printed:\n%s", command, beside, kept, printed)
 		}
 		wantText(t, kept[0], "confidential")
-		if !strings.Contains(printed, "These rows go out") {
+		if !strings.Contains(printed, "These rows will be disclosed") {
 			t.Errorf("%s does not list the copy:\n%s", command, printed)
 		}
 	}

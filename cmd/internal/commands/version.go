@@ -9,10 +9,20 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/console"
 )
 
+const versionHelp = `Prints Parley's version, the Go version it was built with, and the platform.
+
+Examples:
+  parley version
+
+Exit status:
+  0  the version was printed
+  2  invalid arguments`
+
 func versionCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
-		Name:  "version",
-		Usage: "print the version of this program",
+		Name:        "version",
+		Usage:       "print Parley's version",
+		Description: versionHelp,
 		Action: func(*cli.Context) error {
 			return e.Print("parley %s %s %s/%s\n", build.Version(), runtime.Version(), runtime.GOOS, runtime.GOARCH)
 		},

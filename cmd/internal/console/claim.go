@@ -75,7 +75,7 @@ func (e *Env) addOutput(name string, kind Kind) error {
 		return nil
 	}
 	if e.outputAt(name) != nil {
-		return Usagef("two outputs would be written to %s: name a different file for each", name)
+		return Usagef("two outputs would be written to %s; use a different file for each", name)
 	}
 	e.outputs = append(e.outputs, &output{name: name, kind: kind})
 	return nil
@@ -95,15 +95,15 @@ func checkOutput(name string, kind Kind, inputs []string) error {
 		return nil
 	}
 	if err := probeFile(name); err != nil {
-		return Usagef("%s cannot be written: %v", name, err)
+		return Usagef("cannot write %s: %v", name, err)
 	}
 	switch {
 	case !hasContent(name):
 		return nil
 	case slices.ContainsFunc(inputs, func(input string) bool { return SameFile(name, input) }):
-		return Usagef("the output would overwrite %s, which this command reads: name another output file", name)
+		return Usagef("the output would overwrite %s, which this command reads; choose another output file", name)
 	case kind != Scenario && looksLikeInput(name, inputs) && !IsEarlierOutput(name, kind):
-		return Usagef("the output would overwrite %s, which looks like an input: name another output file", name)
+		return Usagef("the output would overwrite %s, which looks like an input; choose another output file", name)
 	}
 	return nil
 }

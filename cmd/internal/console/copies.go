@@ -47,7 +47,7 @@ func (e *Env) keepCopy(name string) error {
 	if err := textfile.Replace(kept, content, 0o600, nil); err != nil {
 		return noCopy(name, err)
 	}
-	e.PrintErr("parley: a copy of the old %s is kept as %s", name, kept)
+	e.PrintErr("parley: saved a copy of the old %s as %s", name, kept)
 	if noFolder == nil {
 		removeOldCopies(folder)
 	}
@@ -60,17 +60,17 @@ func (e *Env) withoutCopy(name string, why error) error {
 	if isDiskFull(why) {
 		return noCopy(name, syscall.ENOSPC)
 	}
-	fallback := "its folder"
+	fallback := "its directory"
 	if e.Redacts {
 		fallback = "the temporary directory"
 	}
-	e.PrintErr("parley: warning: no copy of the old %s is kept, "+
-		"because neither %s nor your configuration folder is writable", name, fallback)
+	e.PrintErr("parley: warning: no copy of the old %s was saved, "+
+		"because neither %s nor your configuration directory is writable", name, fallback)
 	return nil
 }
 
 func noCopy(name string, why error) error {
-	return Usagef("%s was not replaced, because no copy of it can be kept (%v): name another output file", name, why)
+	return Usagef("%s was not replaced, because a copy could not be saved (%v); choose another output file", name, why)
 }
 
 // copiesFolder creates the folder for copies, and checks that it is writable. XDG_CONFIG_HOME counts on every

@@ -42,7 +42,7 @@ func (e *Env) Command(args ...string) *exec.Cmd {
 
 // Play plays the jobs. On a terminal, a progress bar appears after barDelay.
 func (e *Env) Play(ctx context.Context, jobs []worker.Job) ([]worker.Result, error) {
-	bar := e.NewProgress("playing", len(jobs))
+	bar := e.NewProgress("running", len(jobs))
 	defer bar.Done()
 	results := e.Pool.PlayAll(ctx, jobs, bar.Set)
 	return results, ctx.Err()

@@ -20,7 +20,7 @@ func (e *Env) WriteFile(name string, write func(io.Writer) error) error {
 	}
 	var b bytes.Buffer
 	if err := write(&b); err != nil {
-		return Usagef("%s cannot be written: %v", name, err)
+		return Usagef("cannot write %s: %v", name, err)
 	}
 	return e.WriteBytes(name, b.Bytes())
 }
@@ -41,7 +41,7 @@ func (e *Env) WriteBytes(name string, content []byte) error {
 		err = os.WriteFile(name, content, 0o666)
 	}
 	if err != nil {
-		return Usagef("%s cannot be written: %v", name, err)
+		return Usagef("cannot write %s: %v", name, err)
 	}
 	return nil
 }
@@ -50,10 +50,10 @@ func (e *Env) WriteBytes(name string, content []byte) error {
 func CreateNew(name string) (*os.File, error) {
 	f, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
 	if errors.Is(err, os.ErrExist) {
-		return nil, Usagef("%s already exists: remove it, or name another file", name)
+		return nil, Usagef("%s already exists; remove it, or choose another file name", name)
 	}
 	if err != nil {
-		return nil, Usagef("a result cannot be written: %v", err)
+		return nil, Usagef("cannot create the output file: %v", err)
 	}
 	return f, nil
 }
@@ -102,7 +102,7 @@ func probeFile(name string) error {
 		return probeFolder(folder)
 	}
 	if err == nil && info.Mode().Perm()&0o222 == 0 { // root could open it all the same
-		return errors.New("it is read-only")
+		return errors.New("the file is read-only")
 	}
 	f, err := os.OpenFile(name, os.O_WRONLY, 0)
 	if err != nil {

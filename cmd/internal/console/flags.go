@@ -12,7 +12,6 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/report/text"
 )
 
 func BoolFlag(name, usage string, aliases ...string) cli.Flag {
@@ -80,12 +79,12 @@ func SeedOf(c *cli.Context, s *scenarios.Scenario) int64 {
 }
 
 // CheckValue returns the Action of a flag: package cli calls it with the value that the user has
-// given. If test returns false for this value, the Action returns an error, such as "--width takes
-// 1 to 10000, not 0". In this example, the parameter "allowed" is "1 to 10000".
+// given. If test returns false for this value, the Action returns an error, such as "--width: expected
+// 1 to 10000, got 0". In this example, the parameter "allowed" is "1 to 10000".
 func CheckValue[T any](name, allowed string, test func(T) bool) func(*cli.Context, T) error {
 	return func(_ *cli.Context, value T) error {
 		if !test(value) {
-			return Usagef("--%s takes %s, not %v", name, allowed, value)
+			return Usagef("--%s: expected %s, got %v", name, allowed, value)
 		}
 		return nil
 	}
@@ -101,14 +100,14 @@ func CountFlag(name, usage string, defaultValue, limit int, defaultText string) 
 // TimeFlag returns a flag for a duration, which must be more than 0.
 func TimeFlag(name, usage string, defaultValue time.Duration) cli.Flag {
 	return &cli.DurationFlag{Name: name, Usage: usage, Value: defaultValue,
-		Action: CheckValue(name, "a time above 0, such as 30s", func(d time.Duration) bool { return d > 0 })}
+		Action: CheckValue(name, "a positive duration such as 30s", func(d time.Duration) bool { return d > 0 })}
 }
 
 // ChoiceFlag returns a flag for which the user must write one of the choices.
 func ChoiceFlag(name, usage, defaultValue string, choices ...string) cli.Flag {
 	return &cli.StringFlag{Name: name, Usage: usage, Value: defaultValue, Action: func(_ *cli.Context, s string) error {
 		if !slices.Contains(choices, s) {
-			return Usagef("--%s takes %s, not %q%s", name, text.Join(choices, "or"), s, DidYouMean(s, choices, ""))
+			return Usagef("--%s: invalid value %q (available: %s)%s", name, s, strings.Join(choices, ", "), DidYouMean(s, choices, ""))
 		}
 		return nil
 	}}
@@ -121,7 +120,7 @@ func DirectFlag() cli.Flag {
 			return nil
 		}
 		if c.IsSet("on") && c.String("on") != string(sim.Direct) {
-			return Usagef("take --direct or --on %s, not both", c.String("on"))
+			return Usagef("--direct and --on %s cannot be used together", c.String("on"))
 		}
 		return c.Set("on", string(sim.Direct))
 	}}
@@ -129,14 +128,15 @@ func DirectFlag() cli.Flag {
 
 // OnFlag returns --on, for a command with --direct.
 func OnFlag() cli.Flag {
-	return &cli.StringFlag{Name: "on", Usage: "run on this `KIND` of nodes: virtual, or direct (the same as --direct)", Value: string(sim.Virtual), Action: func(c *cli.Context, on string) error {
+	return &cli.StringFlag{Name: "on", Usage: "the `KIND` of nodes to run on: virtual, " +
+		"or direct (the same as --direct)", Value: string(sim.Virtual), Action: func(c *cli.Context, on string) error {
 		switch {
 		case on == string(sim.Direct):
 			return c.Set("direct", "true")
 		case on != string(sim.Virtual):
-			return Usagef("%s: --on takes virtual or direct, not %q", c.Command.Name, on)
+			return Usagef("%s: --on: invalid value %q (available: virtual, direct)", c.Command.Name, on)
 		case c.Bool("direct"):
-			return Usagef("take --direct or --on %s, not both", on)
+			return Usagef("--direct and --on %s cannot be used together", on)
 		}
 		return nil
 	}}
@@ -145,8 +145,8 @@ func OnFlag() cli.Flag {
 // WithText adds --width and --color, for a command that prints text for people.
 func WithText(flags ...cli.Flag) []cli.Flag {
 	return append(flags,
-		CountFlag("width", "wrap text at `N` columns", 0, 10_000, "the terminal's width, up to 100; 80 without a terminal"),
-		ChoiceFlag("color", "`WHEN` to use colour: always, never, or auto (only on a terminal)", "auto", "auto", "always", "never"))
+		CountFlag("width", "wrap text at `N` columns", 0, 10_000, "terminal width up to 100, or 80"),
+		ChoiceFlag("color", "`WHEN` to use color: always, never or auto", "auto", "auto", "always", "never"))
 }
 
 // ValueOf returns the value of a flag, such as --as, or of its environment variable, such as

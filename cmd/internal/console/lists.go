@@ -1,6 +1,8 @@
 package console
 
 import (
+	"strings"
+
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/report/text"
@@ -27,22 +29,22 @@ func ProcedureNames(c *terms.Charter) []string {
 	return NamesOf(c.Procedures, func(x terms.Procedure) string { return x.Name })
 }
 
-// DidYouMean returns the end of an error about an unknown word: "; did you mean truce?", for
+// DidYouMean returns the end of an error about an unknown word: `; did you mean "truce"?`, for
 // example. If no known word is similar, it returns the parameter fallback.
 func DidYouMean(written string, known []string, fallback string) string {
 	if near := scenarios.Nearest(written, known); near != "" {
-		return "; did you mean " + near + "?"
+		return `; did you mean "` + near + `"?`
 	}
 	return fallback
 }
 
 // OneOf returns the end of an error about an unknown word. It suggests a similar known word or, if
-// there is none, lists all known words: "; it can be kyiv or moscow", for example.
+// there is none, lists all known words: " (available: kyiv, moscow)", for example.
 func OneOf(written string, known []string) string {
 	if len(known) == 0 {
-		return "; none exists"
+		return " (none available)"
 	}
-	return DidYouMean(written, known, "; it can be "+text.Join(known, "or"))
+	return DidYouMean(written, known, " (available: "+strings.Join(known, ", ")+")")
 }
 
 // Those returns the ids for which a test is true. The result is never nil, so JSON has a list.

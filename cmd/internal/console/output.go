@@ -25,7 +25,7 @@ func (e *Env) PrintErr(format string, args ...any) {
 // Print writes to standard output.
 func (e *Env) Print(format string, args ...any) error {
 	if _, err := fmt.Fprintf(e.Stdout, format, args...); err != nil {
-		return fmt.Errorf("the result cannot be written to standard output: %w", err)
+		return fmt.Errorf("cannot write to standard output: %w", err)
 	}
 	return nil
 }
@@ -36,7 +36,7 @@ func (e *Env) PrintJSON(v any) error {
 	enc.SetEscapeHTML(false)
 	enc.SetIndent("", "  ")
 	if err := enc.Encode(v); err != nil {
-		return fmt.Errorf("the result cannot be written to standard output as JSON: %w", err)
+		return fmt.Errorf("cannot write JSON to standard output: %w", err)
 	}
 	return nil
 }

@@ -38,7 +38,7 @@ func Read(e *console.Env, name string) (*Source, error) {
 	case name != "-":
 		file, text, err = scenarios.Open(name)
 	case e.Stdin == nil:
-		err = errors.New("standard input can be read only once: write - for only one file")
+		err = errors.New(`standard input can be read only once; use "-" for only one file`)
 	default:
 		text, err = io.ReadAll(io.LimitReader(e.Stdin, scenarios.MaxSize+1))
 		e.Stdin = nil
@@ -51,13 +51,21 @@ func Read(e *console.Env, name string) (*Source, error) {
 		return nil, CheckNoRecord(name)
 	}
 	if err != nil && IsSheet(name) && !strings.EqualFold(filepath.Ext(name), ".txt") {
-		return nil, fmt.Errorf("%s is a spreadsheet, and no scenario. Make one of it with: parley import %[1]s -o NAME.yaml", name)
+		return nil, fmt.Errorf("%s is a spreadsheet, not a scenario. To convert it, run: parley import %[1]s -o NAME.yaml", name)
 	}
 	if err == nil && (!utf8.Valid(text) || bytes.IndexByte(text, 0) >= 0) { // traces and sweeps store the text in JSON
 		saved, _ := textfile.Decode(text) // Parse has decoded it, too
 		text = []byte(saved.Text)
 	}
 	return &Source{Scenario: s, Text: text}, err
+}
+
+// ErrorText formats an error from [Read]. An error inside a file starts with its position, so that editors can find it.
+func ErrorText(err error) string {
+	if _, isInFile := errors.AsType[*scenarios.Errors](err); isInFile {
+		return err.Error()
+	}
+	return "parley: " + err.Error()
 }
 
 // Load reads scenarios. If some cannot be read or have mistakes, it prints why and returns an
@@ -68,7 +76,7 @@ func Load(e *console.Env, names ...string) ([]*Source, error) {
 	for _, name := range names {
 		s, err := Read(e, name)
 		if err != nil {
-			e.PrintErr("%v", err)
+			e.PrintErr("%s", ErrorText(err))
 			wrong.Files = append(wrong.Files, report.Unplayed{Name: name, Err: err})
 			continue
 		}
@@ -83,7 +91,7 @@ func Load(e *console.Env, names ...string) ([]*Source, error) {
 		return all, nil
 	}
 	if len(all) > 0 {
-		wrong.Text = "nothing was played, because not all files can be used: see the errors above"
+		wrong.Text = "nothing was run, because some files could not be loaded; see the errors above"
 	}
 	return nil, wrong
 }
@@ -117,11 +125,11 @@ func ReadBackup(e *console.Env, name string) (*record.Backup, error) {
 	if name != "-" {
 		f, err := os.Open(name)
 		if err != nil {
-			return nil, fmt.Errorf("it cannot be opened (%w): name a file that parley backup has written", errors.Unwrap(err))
+			return nil, fmt.Errorf(`cannot open the file (%w); expected a file created by "parley backup"`, errors.Unwrap(err))
 		}
 		defer func() { _ = f.Close() }() // the file was only read
 		if info, err := f.Stat(); err == nil && info.IsDir() {
-			return nil, errors.New("this is a folder: save its record with parley backup -o FILE, and name that file")
+			return nil, errors.New(`expected a backup file, got a directory; to create a backup, run "parley backup -o FILE"`)
 		}
 		from = f
 	}
@@ -130,7 +138,7 @@ func ReadBackup(e *console.Env, name string) (*record.Backup, error) {
 		return nil, err
 	}
 	if b.Info.Sequence == 0 {
-		return nil, errors.New("it has no moves: ask for a backup of a capital that has the record")
+		return nil, errors.New("the backup contains no moves; use a backup from a node that has the record")
 	}
 	return b, b.CheckUnsigned()
 }

@@ -16,8 +16,8 @@ import (
 
 // Why a flag is refused.
 const (
-	NeedsScenario = "needs a scenario: name its file, or leave the flag out"
-	NeedsCluster  = "is for a cluster: leave out the flag, or the file"
+	NeedsScenario = "requires a scenario file; specify one, or remove the flag"
+	NeedsCluster  = "applies only to a cluster; remove the flag or the file argument"
 )
 
 // LoadWithoutPrograms reads the one scenario of a command that cannot run programs.
@@ -27,8 +27,8 @@ func LoadWithoutPrograms(e *console.Env, c *cli.Context) (*Source, error) {
 		return nil, err
 	}
 	for id := range sim.Programs(s.Scenario) {
-		return nil, console.Usagef("%s: in %s, a program plays %s. First write its moves to a file, "+
-			"with parley run --allow-programs --keep F",
+		return nil, console.Usagef("%s: %s uses an external program for %s, which this command cannot run\n"+
+			`First save the program's moves with "parley run FILE --allow-programs --keep NEW.yaml".`,
 			c.Command.Name, s.File, id)
 	}
 	return s, nil
@@ -46,7 +46,7 @@ func PlayNamed(e *console.Env, c *cli.Context, watch bool) (*worker.Result, erro
 		return nil, err
 	}
 	if results[0].Err != nil {
-		return nil, fmt.Errorf("%s could not be played to its end: %w", s.File, results[0].Err)
+		return nil, fmt.Errorf("could not finish running %s: %w", s.File, results[0].Err)
 	}
 	return &results[0], nil
 }
@@ -57,7 +57,7 @@ func FindCauses(e *console.Env, c *cli.Context, run *report.Run) error {
 		return nil
 	}
 	if err := run.FindCauses(c.Context); err != nil && c.Context.Err() == nil {
-		e.PrintErr("parley: %s: no fault is singled out, because a replay failed: %v", run.Scenario.ID, err)
+		e.PrintErr("parley: %s: cannot tell which fault was responsible, because a replay failed: %v", run.Scenario.ID, err)
 	}
 	return c.Context.Err()
 }
@@ -75,7 +75,7 @@ func PlayTraced(ctx context.Context, e *console.Env, s *Source, allowPrograms bo
 		err = errors.Join(err, r.Err)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("%s could not be played to its end: %w", s.File, err)
+		return nil, fmt.Errorf("could not finish running %s: %w", s.File, err)
 	}
 	return worker.ReadRuns(s.File, results)
 }

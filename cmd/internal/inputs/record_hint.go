@@ -15,10 +15,10 @@ const KeepCommand = "parley record --keep typed.yaml"
 
 // CheckNoRecord returns an error that leads to a scenario, if a path is the folder of a conference or a backup.
 func CheckNoRecord(path string) error {
-	const message = "%s is %s, and no scenario. Make one of it with: " + KeepCommand + " %s"
+	const message = "%s is %s, not a scenario. To convert it, run: " + KeepCommand + " %s"
 	switch {
 	case path != "" && host.IsConference(path):
-		return fmt.Errorf(message, path, "the folder of a cluster", "--data "+child.Quote(path))
+		return fmt.Errorf(message, path, "a cluster's data directory", "--data "+child.Quote(path))
 	case IsBackup(path):
 		return fmt.Errorf(message, path, "a backup", child.Quote(path))
 	}
@@ -46,7 +46,8 @@ func warnOfUnplayedScript(e *console.Env, path string) {
 		return
 	}
 	if _, own, _ := host.Scenario(folder); own == filepath.Clean(path) {
-		e.PrintErr("warning: the cluster has not played the script of %s. For what was typed there, run: %s --data %s",
+		e.PrintErr("warning: the cluster did not run the script in %s. "+
+			"To save the cluster's actual moves as a scenario, run: %s --data %s",
 			path, KeepCommand, child.Quote(folder))
 	}
 }

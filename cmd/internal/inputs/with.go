@@ -26,7 +26,7 @@ func LoadWith(e *console.Env, c *cli.Context, names ...string) ([]*Source, error
 	for i, own := range sources {
 		s, text, err := scenarios.ParseWith(own.File, own.Text, "--with", c.StringSlice("with")...)
 		if err != nil {
-			return nil, console.Usagef("%s: a step cannot be added to %s:\n%v", c.Command.Name, own.ID, err)
+			return nil, console.Usagef("%s: cannot add a step to %s:\n%v", c.Command.Name, own.ID, err)
 		}
 		for _, w := range s.Warnings {
 			isPrinted := slices.ContainsFunc(own.Warnings, func(x scenarios.Problem) bool { return x.Pos == w.Pos && x.Text == w.Text })

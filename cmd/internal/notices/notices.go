@@ -19,10 +19,11 @@ import (
 	"strings"
 )
 
-const preface = `The licences of Parley, and of the software of others that it contains.
+const preface = `Licences for Parley and the third-party software that it includes.
 
-Each Go module is unchanged. To get its source, also of those under the Mozilla Public License, run
-"go mod download PATH@VERSION", or see the repository that PATH names.
+All Go modules are unmodified. To get the source of any module, including
+those under the Mozilla Public License, run "go mod download PATH@VERSION",
+or visit the repository at PATH.
 `
 
 // licenceFile matches the names of files that must be passed on with a program.
@@ -94,7 +95,7 @@ func write(parts map[string][]string) (string, error) {
 			return "", err
 		}
 		if len(texts) == 0 {
-			return "", fmt.Errorf("%s has no licence in %s, so it cannot be passed on", name, parts[name][0])
+			return "", fmt.Errorf("cannot redistribute %s: no licence found in %s", name, parts[name][0])
 		}
 		for _, text := range texts {
 			if users[text] == nil {

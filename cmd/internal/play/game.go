@@ -102,7 +102,7 @@ func (g *Game) pause(at *sim.Pause) error {
 	g.Player.Watch(at)
 	if g.goal == someTime && g.past == nil {
 		if err := g.passHorizon(); err != nil {
-			g.Player.Print("The run cannot be made longer: " + err.Error() + ".\n")
+			g.Player.Print("Cannot extend the run: " + err.Error() + ".\n")
 		}
 		if g.goal == thePresent {
 			return sim.ErrOtherPast
@@ -113,7 +113,7 @@ func (g *Game) pause(at *sim.Pause) error {
 		return nil
 	}
 	if isPastGoal {
-		g.Player.Print("The play cannot stop right after a step with settle: false, so it has gone on.\n")
+		g.Player.Print("Continued past the requested time: a run cannot pause right after a step with \"settle: false\".\n")
 	}
 	g.stopAtEnd()
 	for g.goal = reached; g.goal == reached; {
@@ -141,7 +141,7 @@ func (g *Game) turn() error {
 	case slices.ContainsFunc(g.At.Report.Record, madeText):
 		return g.Type(Step{Keys: keys})
 	}
-	g.Player.Print("Nothing was sent for the other capitals.\n")
+	g.Player.Print("The other capitals' consents were not submitted.\n")
 	return nil
 }
 
@@ -174,10 +174,10 @@ func (g *Game) news() string {
 	rows, before := g.Rows.News(), g.past.Report
 	g.past = nil
 	if !slices.EqualFunc(before.Record, g.At.Report.Record, isAlike) {
-		return "The talks have gone otherwise this time:\n" + rows
+		return "The talks went differently in the replay:\n" + rows
 	}
 	if !slices.Equal(raftFacts(before), raftFacts(g.At.Report)) {
-		return "The new nodes have other leaders, terms or indexes. These rows replace those above:\n" + rows
+		return "The replay has different leaders, terms or indexes. These rows replace those above:\n" + rows
 	}
 	return ""
 }
@@ -226,7 +226,7 @@ func (g *Game) Skip(length terms.Duration) error {
 	case g.At.Deadline != nil:
 		g.Now = *g.At.Deadline
 	default:
-		return errors.New("no deadline can be recorded now: name a time, such as skip 5d")
+		return errors.New(`cannot skip to a deadline right now; specify a duration, as in "skip 5d"`)
 	}
 	err := g.passHorizon()
 	if g.goal == thePresent {
@@ -243,7 +243,7 @@ func (g *Game) Skip(length terms.Duration) error {
 func (g *Game) Type(step Step) error {
 	before, at := g.Script.Played, g.At.FreeAfter(g.Now)
 	if at > g.Script.lastInstant() {
-		return errors.New("the scenario has reached its horizon: for later steps, give the file a longer one")
+		return errors.New(`the scenario has reached its horizon; to add later steps, increase "horizon" in the file`)
 	}
 	script, err := g.Script.with(at, step)
 	if err == nil {
@@ -256,13 +256,13 @@ func (g *Game) Type(step Step) error {
 	g.then = step.Then
 	if g.At.Add(script.Played) != nil {
 		g.goal = thePresent
-		what := "how the file is played"
+		what := "how the scenario runs"
 		if !reflect.DeepEqual(before.Charter, script.Played.Charter) {
-			what = "the terms of the charter"
+			what = "the terms in the initial configuration"
 		} else if step.Plan != nil {
 			what = "the plans"
 		}
-		g.Player.Print("This changes " + what + ".\nSo the nodes start again with empty logs, and replay up to now.\n")
+		g.Player.Print("This changes " + what + ".\nRestarting the nodes with empty logs, and replaying the session so far.\n")
 	}
 	return nil
 }

@@ -45,7 +45,8 @@ func (g *Game) passHorizon() error {
 	g.Script = script
 	if g.At.Lengthen(script.Played) != nil {
 		g.goal = thePresent
-		g.Player.Print("This changes how the file is played.\nSo the nodes start again with empty logs, and replay up to now.\n")
+		g.Player.Print("This changes how the scenario runs.\n" +
+			"Restarting the nodes with empty logs, and replaying the session so far.\n")
 	}
 	return nil
 }
@@ -62,11 +63,11 @@ func (g *Game) stopAtEnd() {
 	}
 	switch deadline := g.At.Deadline; {
 	case deadline == nil:
-		g.Player.Print("Nothing more is due. ")
+		g.Player.Print("No events remain. ")
 	case *deadline > last:
-		g.Player.Print("The next deadline, " + g.Rows.Time(*deadline) + ", lies after the file's horizon.\n")
+		g.Player.Print("The next deadline, " + g.Rows.Time(*deadline) + ", is beyond the scenario's horizon.\n")
 	default:
 		g.Player.Print("The run ends here, unless you skip to the next deadline, " + g.Rows.Time(*deadline) + ".\n")
 	}
-	g.Player.Print("Enter shows the result, and stops the nodes.\n")
+	g.Player.Print("Press Enter to see the result and stop the nodes.\n")
 }

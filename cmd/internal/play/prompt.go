@@ -37,7 +37,7 @@ func Plain(in io.Reader, out io.Writer) Prompt {
 }
 
 // ErrCut says that a line was not taken.
-var ErrCut = errors.New("the terminal may have cut this line, so nothing was done: type a shorter one")
+var ErrCut = errors.New("line ignored, because the terminal may have truncated it; type a shorter one")
 
 // Uncut is for a terminal that collects the line itself. It drops in silence what its buffer has no room for.
 func Uncut(read Prompt) Prompt {
@@ -67,7 +67,7 @@ func Edited(words func() Vocabulary) (read Prompt, restore func()) {
 		edit := func() (string, error) { return editor.Prompt(prompt) }
 		line, err := await(ctx, edit)
 		for errors.Is(err, liner.ErrPromptAborted) {
-			fmt.Println("To stop, type quit.")
+			fmt.Println(`To stop, type "quit".`)
 			line, err = await(ctx, edit)
 		}
 		if err != nil {

@@ -19,7 +19,7 @@ type word struct {
 // quote, quotes around only a part of a statement belong to it, and only a # that stands alone begins a comment.
 func Split(line string) (words []string, comment string, err error) {
 	if !utf8.ValidString(line) {
-		return nil, "", errors.New("this line is not UTF-8: give your terminal or your file that encoding")
+		return nil, "", errors.New("the line is not valid UTF-8; check the encoding of your terminal or input file")
 	}
 	all, comment, err := cutWords(line)
 	if err != nil {
@@ -78,8 +78,8 @@ func cutWord(line string) (word, error) {
 			isEscaped = true
 			continue
 		case closes && (isOfWord(next) || next == c):
-			return word{typed: line}, fmt.Errorf(`it is unclear whether the quote ends after %s: `+
-				`put the whole text in double quotes, and write \" for a double quote inside it`, line[:i+1])
+			return word{typed: line}, fmt.Errorf("cannot tell whether the quote ends after %s; "+
+				`put the whole text in double quotes, and use \" for a double quote inside it`, line[:i+1])
 		case closes:
 			quote = 0
 		case quote == 0 && (c == '"' || c == '\''):
@@ -92,7 +92,7 @@ func cutWord(line string) (word, error) {
 		withQuotes.WriteRune(c)
 	}
 	if quote != 0 {
-		return word{typed: line}, fmt.Errorf("the closing %c is missing after %s", quote, line)
+		return word{typed: line}, fmt.Errorf("missing closing %c after %s", quote, line)
 	}
 	return word{line, bare.String(), withQuotes.String()}, nil
 }

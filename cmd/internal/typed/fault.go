@@ -42,7 +42,7 @@ func (l *Line) readFault(c *cli.Context) error {
 	if flag := DetailFlag(kind); flag != "" {
 		l.Detail = unquoted(c.String(flag))
 		if l.Detail == "" && !strings.Contains(l.Subject, "{") { // a mapping can have the key inside
-			return FormError{fmt.Errorf("add --%s", flag)}
+			return FormError{fmt.Errorf("missing --%s", flag)}
 		}
 	}
 	return nil
@@ -106,13 +106,13 @@ func sidesOf(kind scenarios.FaultKind, pieces []piece) (sides [][]string) {
 func checkSides(kind scenarios.FaultKind, sides [][]string) error {
 	switch names := len(slices.Concat(sides...)); {
 	case kind == scenarios.FaultPartition && len(sides) < 2:
-		return errors.New("name two sides or more, with commas within a side")
+		return errors.New("expected two or more sides, each a comma-separated list of capitals")
 	case kind == scenarios.FaultCut && names != 2:
-		return errors.New("parley isolate cuts all links of a capital. For one link, name its two ends")
+		return errors.New(`expected the two ends of a link (to cut all of a node's links, use "parley isolate")`)
 	case DetailFlag(kind) != "" && (names == 0 || names > 2):
-		return errors.New("name the two ends of a link, or one capital for all its links")
+		return errors.New("expected the two ends of a link, or one capital for all its links")
 	case names == 0 && (kind == scenarios.FaultCrash || kind == scenarios.FaultIsolate):
-		return errors.New("name a capital, or write leader")
+		return errors.New(`expected a capital or "leader"`)
 	}
 	return nil
 }

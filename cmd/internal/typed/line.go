@@ -64,18 +64,18 @@ func (l *Line) is(verbs ...terms.Verb) bool { return slices.Contains(verbs, term
 func checkFlags(c *cli.Context) error {
 	for _, flag := range []string{"value", "if", "against", "for", "lasts"} {
 		if c.IsSet(flag) && isBlank(c.String(flag)) {
-			return fmt.Errorf("--%s: the value is missing", flag)
+			return fmt.Errorf("--%s: missing value", flag)
 		}
 	}
 	switch verb := terms.Verb(c.Command.Name); {
 	case verb == terms.VerbAmend && !c.IsSet("set") && !c.IsSet("drop"):
-		return errors.New("say what changes, with --set TERM=VALUE or --drop TERM")
+		return errors.New("no changes specified; use --set TERM=VALUE or --drop TERM")
 	case !utf8.ValidString(Subject(c) + c.String("saying") + c.String("title")):
-		return errors.New("the text is not UTF-8: set your terminal to that encoding")
+		return errors.New("the text is not valid UTF-8; check your terminal's encoding")
 	case verb == terms.VerbSay && isBlank(Subject(c)+c.String("saying")):
-		return errors.New(`the statement is empty: write a text, such as "We go on"`)
+		return errors.New(`the statement is empty; add some text, such as "We need more time"`)
 	case verb != terms.VerbSay && verb != terms.VerbReport && c.NArg() > 0 && isBlank(Subject(c)):
-		return errors.New("the argument is empty: name what the move is about")
+		return errors.New("the argument is empty; specify what the move applies to")
 	}
 	return nil
 }
@@ -102,7 +102,7 @@ func (l *Line) readMove(c *cli.Context) (err error) {
 		return err
 	}
 	if len(l.By) > 1 && l.NoConsent {
-		return errors.New("--no-consent is for the move of one capital: name only that one with --as")
+		return errors.New("--no-consent requires a single capital in --as")
 	}
 	if c.IsSet("of") {
 		l.Of = indexOf(n.plans(), n.terms()).list(c.StringSlice("of")...)
@@ -148,15 +148,15 @@ func (l *Line) readOffers(known *index, sets []string) error {
 	for _, set := range sets {
 		offers := cutOffers(known, set)
 		if offers == nil {
-			return fmt.Errorf("--set takes TERM=VALUE, such as --set %s, not %q", child.Quote("buffer=10 km"), set)
+			return fmt.Errorf("--set: expected TERM=VALUE, such as %s, got %q", child.Quote("buffer=10 km"), set)
 		}
 		for _, x := range offers {
 			id, _ := known.find(strings.TrimSpace(x.Term))
 			switch {
 			case isSet[id]:
-				return fmt.Errorf("--set: %q is given twice; write it only once", id)
+				return fmt.Errorf("--set: duplicate term %q", id)
 			case isBlank(x.Value):
-				return fmt.Errorf("--set: the value of %q is missing", id)
+				return fmt.Errorf("--set: missing value for %q", id)
 			}
 			known.add(name{id: id})
 			isSet[id] = true

@@ -43,7 +43,7 @@ func (l *Line) moveOnAgenda(words *scenarios.Words, capital string) (m terms.Mov
 	}
 	m.Citing = l.Citing
 	if len(m.Citing) > 0 && !m.IsAnswer() {
-		return m, fmt.Errorf("%s: leave out --citing: it belongs to an objection to a plan", l.Verb)
+		return m, fmt.Errorf("%s: --citing applies only when you object to a plan", l.Verb)
 	}
 	if l.Value != "" {
 		m.Value = &terms.Value{}
@@ -95,9 +95,9 @@ func (l *Line) settings(words *scenarios.Words) (all []terms.Setting, err error)
 func (l *Line) valueOnAgenda(words *scenarios.Words, flag string, x Offer) (terms.Value, error) {
 	switch whole := x.Term + "=" + x.Value; {
 	case !utf8.ValidString(whole):
-		return terms.Value{}, fmt.Errorf("%s: %q is not UTF-8: set your terminal to that encoding", flag, whole)
+		return terms.Value{}, fmt.Errorf("%s: %q is not valid UTF-8; check your terminal's encoding", flag, whole)
 	case agenda.TakesWords(l.known.Charter, x.Term):
 		return terms.Choice(x.Value), nil
 	}
-	return words.Value(flag+": a plan computes with "+x.Term, x.Term, l.value(x))
+	return words.Value(flag+": a plan calculates with the term "+x.Term, x.Term, l.value(x))
 }

@@ -45,13 +45,13 @@ func (n Names) Makers(as string) (ids []string, err error) {
 		return nil, nil
 	}
 	if slices.ContainsFunc(strings.Split(as, ","), isBlank) {
-		return nil, errors.New("--as: a name is missing beside a comma: write the capitals as north,south")
+		return nil, errors.New("--as: missing name before or after a comma; use a list such as north,south")
 	}
 	known := indexOf(n.capitals())
 	named := known.list(as)
 	for i, name := range named {
 		if slices.Contains(named[:i], name) {
-			return nil, fmt.Errorf("--as names %s twice", name)
+			return nil, fmt.Errorf("--as: duplicate name %q", name)
 		}
 		if err := cmp.Or(known.checkNames(name), n.checkWhole(name)); err != nil {
 			return nil, fmt.Errorf("--as: %w", err)
@@ -67,7 +67,7 @@ func (n Names) checkWhole(word string) error {
 	for _, c := range n.Charter.Capitals {
 		isBegun := strings.Contains(c.Name, " ") && strings.HasPrefix(keyOf(strings.ReplaceAll(c.Name, ",", "")), begun)
 		if isBegun && !n.targetIndex().has(word) {
-			return fmt.Errorf("there is no capital %q; if you mean %s, put it in quotes", word, child.Quote(c.Name))
+			return fmt.Errorf("unknown capital %q; if you mean %s, put it in quotes", word, child.Quote(c.Name))
 		}
 	}
 	return nil

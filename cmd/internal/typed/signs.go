@@ -51,8 +51,8 @@ func (x *index) checkTerms(words ...string) error {
 
 func (x *index) signError(word, id string) error {
 	name := x.nameBehind(id)
-	return fmt.Errorf("%q and %q differ in a sign, but would have the same id. "+
-		"Write %s if you mean that, or else use another name", word, name, child.Quote(name))
+	return fmt.Errorf("%q and %q differ by a symbol, but would have the same id; "+
+		"use %s if that is what you meant, or choose another name", word, name, child.Quote(name))
 }
 
 // checkSigns checks the names of a move that were not found, before the parser gets them.

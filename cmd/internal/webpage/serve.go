@@ -46,7 +46,7 @@ func PageOf(ctx context.Context, e *console.Env, moment string, audience page.Ru
 // PortError says what to do if a page cannot have its port.
 func PortError(err error) error {
 	if op := (*net.OpError)(nil); errors.As(err, &op) && op.Op == "listen" {
-		return console.Usagef("view: %v; name another port with --port", err)
+		return console.Usagef("view: %v; choose another port with --port", err)
 	}
 	return err
 }

@@ -18,27 +18,45 @@ import (
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
+const analyzeHelp = `Analyzes the parties' positions and the voting rules to show whether a deal
+exists, who must concede, and who can block it.
+
+Examples:
+  parley analyze march-truce
+  parley analyze points-28 --html deals.html
+
+FILE is a scenario file, a built-in scenario's id, or - for standard input.
+
+If capitals have red lines or needs, the report first shows whether any deal
+can pass all stages, and whether everyone accepts one. It shows the closest
+such deal or, if none can pass, what must be conceded. It then lists the
+acceptable values for each term, and who can block each stage.
+
+If capitals have scores, it also shows who accepts which deals, how many
+deals pass, the Pareto frontier, the Nash point and the egalitarian point.
+
+The report ends with the Banzhaf and Shapley-Shubik indices of voting power.
+They assume that a coalition's members consent and everyone else objects.
+Estimates are marked as such.
+
+Exit status:
+  0  the analysis finished
+  2  invalid arguments or input file
+  3  the analysis was interrupted`
+
 func AnalyzeCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
-		Name:      "analyze",
-		Usage:     "show whether there is a deal, what to concede, and who can block",
-		ArgsUsage: "FILE",
-		Description: "FILE is a scenario file, the id of a built-in scenario, or - for standard input.\n\n" +
-			"If capitals have red lines or needs, the report starts with two answers: whether some text can pass all stages, and\n" +
-			"whether all accept one. It shows the nearest such text or, if none can pass, what must be conceded. Then it\n" +
-			"shows which values of each term the red lines and needs allow, and who can block each stage.\n\n" +
-			"If capitals have score sheets, it also shows who accepts which deals, how many deals pass,\n" +
-			"the Pareto frontier, the Nash point and the egalitarian point.\n\n" +
-			"Then come the Banzhaf and Shapley-Shubik indices, which measure voting power. The indices assume that the\n" +
-			"members of a coalition consent, and that all others object. Estimates are marked.\n\n" +
-			"Exit status: 0 analysed; 2 the file or the command line is wrong.",
+		Name:        "analyze",
+		Usage:       "show whether a deal exists, who must concede, and who can block",
+		ArgsUsage:   "FILE",
+		Description: analyzeHelp,
 		Flags: console.WithText(
-			&cli.StringFlag{Name: "plan", Usage: "analyse the stages of plan `P` only"},
-			&cli.StringFlag{Name: "procedure", Usage: "analyse procedure `P` only"},
+			&cli.StringFlag{Name: "plan", Usage: "analyze only the stages of plan `P`"},
+			&cli.StringFlag{Name: "procedure", Usage: "analyze only procedure `P`"},
 			console.JSONFlag(),
-			&cli.StringFlag{Name: "html", Usage: "write a page with charts to file `F`"},
+			&cli.StringFlag{Name: "html", Usage: "write an HTML report with charts to file `F`"},
 			&cli.Int64Flag{Name: "seed", Usage: "choose random coalitions with seed `N`", DefaultText: "the scenario's"},
-			console.CountFlag("samples", "if there are too many coalitions to count, choose `N` at random",
+			console.CountFlag("samples", "sample `N` random coalitions if there are too many to count",
 				power.DefaultSamples, 100_000_000, ""),
 		),
 		Action: func(c *cli.Context) error {
@@ -51,13 +69,13 @@ func AnalyzeCommand(e *console.Env) *cli.Command {
 				Procedure: scenarios.MatchID(c.String("procedure"), console.ProcedureNames(&s.Charter))}
 			switch {
 			case choice.Plan != "" && choice.Procedure != "":
-				return console.Usagef("analyze: take --plan or --procedure, not both")
+				return console.Usagef("analyze: --plan and --procedure cannot be used together")
 			case choice.Plan != "" && s.Plan(choice.Plan) == nil:
-				return console.Usagef("analyze: %s has no plan %q%s",
-					s.ID, choice.Plan, console.OneOf(choice.Plan, console.PlanIDs(s)))
+				return console.Usagef("analyze: unknown plan %q in %s%s",
+					choice.Plan, s.ID, console.OneOf(choice.Plan, console.PlanIDs(s)))
 			case choice.Procedure != "" && s.Charter.Procedure(choice.Procedure) == nil:
-				return console.Usagef("analyze: %s has no procedure %q%s",
-					s.ID, choice.Procedure, console.OneOf(choice.Procedure, console.ProcedureNames(&s.Charter)))
+				return console.Usagef("analyze: unknown procedure %q in %s%s",
+					choice.Procedure, s.ID, console.OneOf(choice.Procedure, console.ProcedureNames(&s.Charter)))
 			}
 			if err := e.Reserve(c.String("html"), console.Page, c.Args().First()); err != nil {
 				return err
@@ -155,7 +173,7 @@ func compareDeals(ctx context.Context, e *console.Env, s *scenarios.Scenario, c 
 		e.PrintErr("%s: %v", s.File, err)
 		return nil, nil
 	case err != nil && ctx.Err() == nil:
-		return nil, console.Usagef("%s: the deals cannot be analysed: %v", s.File, err)
+		return nil, console.Usagef("%s: cannot analyze the deals: %v", s.File, err)
 	}
 	return r, err
 }
@@ -169,7 +187,7 @@ func findZone(ctx context.Context, e *console.Env, s *scenarios.Scenario, c powe
 			Progress: func(part float64) { bar.Set(0, part) }})
 	})
 	if err != nil && ctx.Err() == nil {
-		return nil, console.Usagef("%s: the zone of possible agreement cannot be found: %v", s.File, err)
+		return nil, console.Usagef("%s: cannot compute the zone of possible agreement: %v", s.File, err)
 	}
 	return zone, err
 }

@@ -13,23 +13,45 @@ import (
 	"github.com/parley-sim/parley/sim/workbench"
 )
 
+const exportHelp = `Exports a scenario as a briefing, or as a spreadsheet of the parties'
+positions.
+
+Examples:
+  parley export points-28 -o briefing.docx
+  parley export points-28 -o positions.xlsx
+  parley export talks.yaml --for north -o north.html
+
+FILE is a scenario file, a built-in scenario's id, or - for standard input.
+External programs are not run.
+
+The output file's extension selects the format:
+  .docx, .html, .md  a briefing in Word, HTML or Markdown format
+  .xlsx, .csv        a spreadsheet that "parley import" can read
+
+By default, the output includes every party's red lines and needs. With
+--for, it includes only what was said and proposed, plus that party's own red
+lines and needs. Parley then lists the free text, rows and other parties'
+statements that the copy discloses, so that you can review them.
+
+Exit status:
+  0  the file was written
+  2  invalid arguments or input file, or the output cannot be written
+  3  the export was interrupted`
+
 func ExportCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
-		Name:      "export",
-		Usage:     "write a briefing, or the positions as a spreadsheet",
-		ArgsUsage: "FILE",
-		Description: "FILE is a scenario. The name of the output says what to write: .docx is the briefing for Word, .html the same\n" +
-			"for a browser, .md as Markdown; .xlsx and .csv are the spreadsheet that parley import reads.\n" +
-			"Without --for, each has the red lines and needs of every party. With it, only what was said and proposed,\n" +
-			"and that party's own red lines and needs; the free text, the rows and the others' words that are disclosed are listed.\n" +
-			"Programs that the file names are not run.\n\n" +
-			"Exit status: 0 the file is written; 2 the scenario or the command line is wrong.",
+		Name:        "export",
+		Usage:       "export a briefing, or a spreadsheet of positions",
+		ArgsUsage:   "FILE",
+		Description: exportHelp,
 		Flags: []cli.Flag{
-			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write to the file `F`: NAME.docx, NAME.html, NAME.md, NAME.xlsx or NAME.csv"},
+			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write to file `F` (.docx, .html, .md, .xlsx or .csv)"},
 			console.ForFlag(),
-			console.BoolFlag("simulated", "with --for: add the votes that follow from the others' red lines and needs; each is a clue to them"),
-			&cli.StringSliceFlag{Name: "without", Usage: "with --for: leave out the row with the title `ROW`, such as one with your remarks; can be repeated"},
-			&cli.StringFlag{Name: "since", Usage: "begin the briefing with what moved since the scenario `OLD`"},
+			console.BoolFlag("simulated", "with --for: include the other parties' simulated votes, "+
+				"which can reveal their red lines and needs"),
+			&cli.StringSliceFlag{Name: "without", Usage: "with --for: omit the row titled `ROW`, " +
+				"for example to hide your notes; can be repeated"},
+			&cli.StringFlag{Name: "since", Usage: "start the briefing with the changes since scenario `OLD`"},
 		},
 		Action: func(c *cli.Context) error { return export(e, c) },
 	}
@@ -40,12 +62,12 @@ func export(e *console.Env, c *cli.Context) error {
 	o := workbench.ExportOptions{Format: strings.TrimPrefix(strings.ToLower(filepath.Ext(out)), "."), Simulated: c.Bool("simulated")}
 	switch {
 	case !slices.Contains([]string{"docx", "html", "md", "xlsx", "csv"}, o.Format):
-		return console.Usagef("export: name the output: -o briefing.docx, -o briefing.html, -o briefing.md, " +
-			"-o positions.xlsx or -o positions.csv")
+		return console.Usagef("export: expected -o with a .docx, .html, .md, .xlsx or .csv file\n" +
+			"For example, use -o briefing.docx or -o positions.xlsx.")
 	case o.Simulated && !c.IsSet("for"):
-		return console.Usagef("export: --simulated needs --for: the mediator's briefing always has the simulated answers")
+		return console.Usagef("export: --simulated requires --for; the mediator's briefing always includes the simulated votes")
 	case c.IsSet("without") && !c.IsSet("for"):
-		return console.Usagef("export: --without needs --for: the mediator's briefing has all rows")
+		return console.Usagef("export: --without requires --for; the mediator's briefing always includes every row")
 	}
 	src, err := inputs.LoadOne(e, c.Args().First())
 	if err != nil {
@@ -79,6 +101,6 @@ func export(e *console.Env, c *cli.Context) error {
 	if err := e.WriteBytes(out, append(x.Bytes, x.Content...)); err != nil {
 		return err
 	}
-	e.PrintErr("%s is written. %s", out, x.Holds)
+	e.PrintErr("Wrote %s. %s", out, x.Holds)
 	return nil
 }

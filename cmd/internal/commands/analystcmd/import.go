@@ -13,39 +13,71 @@ import (
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
+const importHelp = `Creates a scenario from a spreadsheet of positions, or from a negotiation
+domain in Genius, GeniusWeb or NegMAS format.
+
+Examples:
+  parley import positions.xlsx -o talks.yaml
+  parley import positions.xlsx --into talks.yaml -o talks.yaml
+  parley import domains/sale --bargain -o sale.yaml
+
+SHEET is a .csv or .xlsx file in one of these layouts:
+  values   the columns Article and Value, one column per draft (mark its
+           values with x), and one per party (refuses, needs, accepts, or
+           points)
+  issues   one row per issue, with Issue in the top-left cell
+  parties  one row per party, with Party in the top-left cell
+  long     the columns Party, Issue and Position
+In the last three, a position is free text, or a mark for or against. For a
+sample sheet, run "parley export points-28 -o positions.xlsx".
+
+DOMAIN is the domain's directory. If that contains several domains, specify
+one domain's file, and Parley reads its profiles from the same directory. Use
+--profile to import only some of them.
+
+Each profile becomes a capital: its utilities become scores, and its
+reservation value becomes the walk-away. The capitals only vote on the first
+proposal, unless you add --bargain to let them make their own offers.
+
+A scenario cannot express everything in a domain, such as points that shrink
+over time. Parley lists what it omitted or renamed, both in its output and at
+the top of the new file. Read this list before you rely on the figures.
+
+Exit status:
+  0  the scenario was written
+  2  invalid arguments or input file, or the output cannot be created
+  3  the import was interrupted`
+
 func ImportCommand(e *console.Env) *cli.Command {
 	var formats []string
 	for _, f := range domains.Formats() {
 		formats = append(formats, string(f))
 	}
 	return &cli.Command{
-		Name:      "import",
-		Usage:     "make a scenario from a spreadsheet, or from Genius, GeniusWeb or NegMAS",
-		ArgsUsage: "SHEET|DOMAIN",
-		Description: "SHEET is a .csv or .xlsx file with the columns Article and Value, one column for each draft (an x at its values),\n" +
-			"and one for each party (refuses, needs, accepts, or points). To see one, type: parley export points-28 -o positions.xlsx\n" +
-			"Or it has positions in words, or marks for and against: with a row for each issue (write Issue in its corner), for each\n" +
-			"party (write Party), or for each party and issue (the columns Party, Issue and Position).\n\n" +
-			"DOMAIN is the domain's directory, or the domain's file if the profiles are in the same directory. Each profile\n" +
-			"becomes a capital: its utilities become a score sheet, and its reservation value becomes the walk-away.\n" +
-			"Comments at the beginning of the scenario say what could not be imported, and which names were changed.\n\n" +
-			"Exit status: 0 the scenario is written; 2 the sheet, the domain or the command line is wrong.",
+		Name:        "import",
+		Usage:       "create a scenario from a spreadsheet or a negotiation domain",
+		ArgsUsage:   "SHEET|DOMAIN",
+		Description: importHelp,
 		Flags: []cli.Flag{
-			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write the scenario to the new file `F`, or to the file of --into", DefaultText: "standard output"},
-			&cli.StringFlag{Name: "into", Usage: "put the sheet back into scenario `FILE`: the result keeps what a sheet cannot hold", DefaultText: "a new scenario"},
-			&cli.StringSliceFlag{Name: "same", Usage: "with --into: the sheet has renamed something, as `OLD=NEW`; can be repeated"},
-			&cli.StringSliceFlag{Name: "new", Usage: "with --into: `NAME` is new, and nothing renamed; can be repeated"},
-			&cli.StringFlag{Name: "sheet", Usage: "read the sheet `NAME` of a workbook", DefaultText: "the open one"},
-			console.ChoiceFlag("layout", "read the sheet as `L`, with a row for each of its values, issues or parties, "+
-				"or long:\nfor each party and issue", "", "values", "issues", "parties", "long"),
-			&cli.StringSliceFlag{Name: "column", Usage: "set the role of a column by its letter or heading, as `C=ROLE`: article, value, draft,\nparty, position, bridge, wording or notes; can be repeated"},
-			console.ChoiceFlag("format", "read the domain as `F`: "+strings.Join(formats, ", ")+
-				"; genius and negmas can give\ndifferent points for the same file",
+			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write the scenario to `F`, " +
+				"which must be a new file or the --into file", DefaultText: "standard output"},
+			&cli.StringFlag{Name: "into", Usage: "merge the sheet into scenario `FILE`, " +
+				"keeping everything that a sheet cannot express", DefaultText: "a new scenario"},
+			&cli.StringSliceFlag{Name: "same", Usage: "with --into: treat `OLD=NEW` as a rename; can be repeated"},
+			&cli.StringSliceFlag{Name: "new", Usage: "with --into: treat `NAME` as new rather than renamed; can be repeated"},
+			&cli.StringFlag{Name: "sheet", Usage: "read worksheet `NAME`", DefaultText: "the active sheet"},
+			console.ChoiceFlag("layout", "use sheet layout `L`: values, issues or parties (one row for each), "+
+				"or long (one row per party and issue)", "", "values", "issues", "parties", "long"),
+			&cli.StringSliceFlag{Name: "column", Usage: "set a column's role with `C=ROLE`, where C is its letter or heading, " +
+				"and ROLE is article, value, draft, party, position, bridge, wording or notes; can be repeated"},
+			console.ChoiceFlag("format", "read the domain in format `F`: "+strings.Join(formats, ", ")+
+				"; genius and negmas can give different points for the same file",
 				"", formats...),
-			&cli.StringSliceFlag{Name: "profile", Usage: "read profile `P`, by its name or file; can be repeated; the capital of the first profile makes the first proposal", DefaultText: "all"},
+			&cli.StringSliceFlag{Name: "profile", Usage: "import profile `P` (a name or a file); can be repeated; " +
+				"the first one makes the opening proposal", DefaultText: "all"},
 			console.CountFlag("steps", "divide a range of real numbers into `N` equal steps",
 				domains.DefaultSteps, domains.MaxSteps, ""),
-			console.BoolFlag("bargain", "write capitals that bargain; without it, they only vote on the first proposal"),
+			console.BoolFlag("bargain", "make the capitals bargain instead of only voting on the first proposal"),
 			console.BoolFlag("json", "print a report as JSON; without --output, it contains the scenario"),
 		},
 		Action: func(c *cli.Context) error {
@@ -57,7 +89,7 @@ func ImportCommand(e *console.Env) *cli.Command {
 			}
 			for _, flag := range []string{"into", "same", "new", "sheet", "layout", "column"} {
 				if c.IsSet(flag) {
-					return console.Usagef("import: --%s is for a spreadsheet, whose name ends in .csv or .xlsx", flag)
+					return console.Usagef("import: --%s applies only to spreadsheets (.csv or .xlsx)", flag)
 				}
 			}
 			options := domains.Options{Format: domains.Format(c.String("format")), Steps: c.Int("steps"), Profiles: c.StringSlice("profile")}
@@ -100,7 +132,7 @@ func ImportCommand(e *console.Env) *cli.Command {
 			if out == "" {
 				return e.Print("%s", s.Text)
 			}
-			e.PrintErr("%s: %s, %s: written to %s as the scenario %s", d.Format.Title(),
+			e.PrintErr("%s: imported %s and %s into %s as scenario %s", d.Format.Title(),
 				text.Count(len(d.Profiles), "profile"), text.Count(len(d.Issues), "issue"), out, s.ID)
 			for _, line := range s.Notes {
 				e.PrintErr("%s", line)

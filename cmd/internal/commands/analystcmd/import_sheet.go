@@ -31,11 +31,11 @@ func importSheet(e *console.Env, c *cli.Context) error {
 	lines := slices.Concat([]string{x.Says}, x.Columns, x.Notes)
 	if o.Into != "" {
 		if report["changes"] = append([]string{}, x.Changes...); x.Text == o.Into {
-			lines = append(lines, "The sheet changes nothing.")
+			lines = append(lines, "The sheet contains no changes.")
 		} else if x.Changes == nil {
-			lines = append(lines, "The sheet changes only how the file is written.")
+			lines = append(lines, "The sheet changes only the file's formatting.")
 		} else {
-			lines = append(lines, strings.Join(append([]string{"The sheet changes this:"}, x.Changes...), "\n  "))
+			lines = append(lines, strings.Join(append([]string{"Changes from the sheet:"}, x.Changes...), "\n  "))
 		}
 	}
 	if out == "" {
@@ -53,7 +53,7 @@ func importSheet(e *console.Env, c *cli.Context) error {
 	if out == "" {
 		return e.Print("%s", x.Text)
 	}
-	e.PrintErr("%s is written.", out)
+	e.PrintErr("Wrote %s.", out)
 	return nil
 }
 
@@ -80,7 +80,7 @@ func writeImported(e *console.Env, c *cli.Context, text string) error {
 func sheetOptions(e *console.Env, c *cli.Context) (o workbench.ImportOptions, err error) {
 	for _, flag := range []string{"format", "profile", "steps", "bargain"} {
 		if c.IsSet(flag) {
-			return o, console.Usagef("import: --%s is for domains, and %s is a spreadsheet: leave it out", flag, c.Args().First())
+			return o, console.Usagef("import: --%s applies only to domains, but %s is a spreadsheet", flag, c.Args().First())
 		}
 	}
 	id := filepath.Base(c.Args().First())
@@ -94,7 +94,7 @@ func sheetOptions(e *console.Env, c *cli.Context) (o workbench.ImportOptions, er
 	}
 	if !c.IsSet("into") {
 		if len(o.Same) > 0 {
-			err = console.Usagef("import: --same and --new compare a sheet with a scenario: name that with --into")
+			err = console.Usagef("import: --same and --new require --into, the scenario to compare the sheet with")
 		}
 		return o, err
 	}

@@ -23,42 +23,6 @@ import (
 	"github.com/parley-sim/parley/sim/worker"
 )
 
-const playHelp = `  Enter                   continue to the next event
-  skip 3d                 continue for 3 days
-  skip                    continue to the next deadline
-  end                     run the rest of the scenario
-  quit                    stop here
-  veto PLAN --as ID       submit a move; help moves lists them
-  crash leader            inject a fault; help faults lists them
-  log, status, record     show the Raft logs, the nodes or the moves
-  plans, plan ID          show all plans, or one in detail
-  Tab                     complete a command or a name
-`
-
-const playDescription = `Runs a scenario on a temporary cluster, with one process per node, and pauses at a prompt after
-each event. At the prompt you can inspect the nodes, submit moves and inject faults. The
-scenario's clock is stopped while the prompt waits. To run without pauses, use parley run.
-
-Examples:
-  parley play lost-veto
-  parley play lost-veto --keep mine.yaml
-
-FILE is a scenario file or the id of a built-in scenario.
-
-At the prompt, you can type:
-` + playHelp + `
-Once you type a move or a fault, the scenario's expectations are no longer checked.
-
-With --keep, Parley saves the scenario after each step that you type. Without --keep, it ends by
-printing a parley run command that repeats your steps. That command cannot express a new plan.
-So if you propose one, Parley saves the session as ID-played-N.yaml in the current directory,
-where ID is the scenario's id and N is the first unused number: lost-veto-played-1.yaml.
-
-You can also pipe commands in. An invalid line then stops the session with exit status 2.
-At the end of the input, Parley runs the rest of the scenario.
-
-Exit status: the same as for parley run, or 0 after quit.`
-
 func PlayCommand(e *console.Env, app func() *cli.App) *cli.Command {
 	return &cli.Command{
 		Name: "play", Usage: "step through a scenario, adding your own moves and faults", ArgsUsage: "FILE",
@@ -112,10 +76,10 @@ func playByHand(e *console.Env, c *cli.Context, app func() *cli.App) error {
 
 func newPlayer(e *console.Env, c *cli.Context, app func() *cli.App) (*player, error) {
 	if c.Args().First() == "-" {
-		return nil, console.Usagef("play: standard input is for what you type, so name a file")
+		return nil, console.Usagef("play: cannot read the scenario from standard input, which the prompt uses; specify a file")
 	}
 	if c.IsSet("keep") && slices.Contains([]string{"", "-"}, c.String("keep")) {
-		return nil, console.Usagef("play: --keep needs the name of a file")
+		return nil, console.Usagef("play: --keep requires a file name")
 	}
 	s, err := inputs.LoadWithoutPrograms(e, c)
 	if err != nil {
@@ -124,7 +88,7 @@ func newPlayer(e *console.Env, c *cli.Context, app func() *cli.App) (*player, er
 	own := cmp.Or(s.Original, s)
 	script, err := play.NewScript(own.Scenario, own.Text, console.SeedOf(c, s.Scenario), c.String("keep"), c.StringSlice("with")...)
 	if err != nil {
-		return nil, console.Usagef("play: %s cannot be kept: %v", s.File, err)
+		return nil, console.Usagef("play: cannot save a copy of %s: %v", s.File, err)
 	}
 	p := &player{Env: e, app: app, c: c, prompt: play.Plain(e.Stdin, e.Stdout)}
 	p.game = &play.Game{Script: script, Style: e.Style(c), Player: p}
@@ -169,10 +133,11 @@ func (p *player) Save(s *play.Script) error {
 		_, p.saved = f.Close(), "" // it is empty
 	}
 	if string(old) != p.saved {
-		return console.Usagef("%s was changed meanwhile, and would be overwritten: rename it, and type the step again", s.Keep)
+		return console.Usagef("%s was modified outside this session and would be overwritten\n"+
+			"Rename it, and type the step again.", s.Keep)
 	}
 	if err := textfile.Replace(s.Keep, []byte(s.Kept), 0o666, nil); err != nil {
-		return console.Usagef("%s cannot be written: %v", s.Keep, err)
+		return console.Usagef("cannot write %s: %v", s.Keep, err)
 	}
 	p.saved = s.Kept
 	return nil
@@ -196,7 +161,7 @@ func (p *player) howToReplay() string {
 	}
 	again := "Again   " + text.Clean(command) + "\n"
 	if s.Horizon != "" {
-		again += "        To get as far, the file needs the line horizon: " + s.Horizon + "\n"
+		again += "        To run for as long as this session, add this to the file: horizon: " + s.Horizon + "\n"
 	}
 	return again
 }
@@ -208,9 +173,9 @@ func (p *player) conclude(r *sim.Report) error {
 	verdict := "the simulator gives the same record"
 	switch {
 	case again.Err != nil:
-		verdict = "it has failed: " + text.OneLine(again.Err.Error())
+		verdict = "failed: " + text.OneLine(again.Err.Error())
 	case again.Report.RecordHash != r.RecordHash:
-		verdict = "the simulator gives ANOTHER record;\n        on real processes, elections and lossy links can differ"
+		verdict = "the simulator gives a DIFFERENT record;\n        on real processes, elections and lossy links can differ"
 	case r.ChecksHeld() && again.Report.Status() == r.Status(): // only the simulator can single out the fault that decided
 		run.On, run.Report = again.Report.On, again.Report
 	}

@@ -32,7 +32,7 @@ func (p *player) Turn() error {
 	case errors.Is(err, io.EOF):
 		line = "end"
 	case errors.Is(err, bufio.ErrTooLong):
-		return console.Usagef("play: a line of the input has more than %d bytes", bufio.MaxScanTokenSize)
+		return console.Usagef("play: input line is too long (limit: %d bytes)", bufio.MaxScanTokenSize)
 	case errors.Is(err, play.ErrCut):
 		p.PrintErr("parley: %v", err)
 		return nil
@@ -59,7 +59,7 @@ func (p *player) obey(line string) error {
 		return console.Usagef("%v", err)
 	}
 	if len(words) > 0 && comment != "" {
-		p.PrintErr("parley: warning: %q is ignored as a comment; to keep a #, put the text in quotes", comment)
+		p.PrintErr("parley: warning: ignoring the comment %q; to keep a #, put the text in quotes", comment)
 	}
 	if len(words) > 1 && words[0] == "parley" {
 		words = words[1:]
@@ -72,12 +72,12 @@ func (p *player) obey(line string) error {
 	}
 	app := p.promptApp()
 	if app.Command(words[0]) == nil {
-		return console.Usagef("there is no command %q at this prompt%s", words[0], cmdline.PromptHint(app, words[0]))
+		return console.Usagef("unknown command %q at this prompt%s", words[0], cmdline.PromptHint(app, words[0]))
 	}
 	if words, err = cmdline.OrderArgs(app, words); err != nil {
 		return err
 	}
-	return app.RunContext(p.c.Context, append([]string{"parley"}, words...))
+	return cmdline.Run(p.c.Context, app, words)
 }
 
 func (p *player) help(about []string) error {
@@ -88,11 +88,8 @@ func (p *player) help(about []string) error {
 	if commands == nil {
 		return p.obey(strconv.Quote(about[0]) + " --help")
 	}
-	var rows [][]string
-	for _, c := range commands {
-		rows = append(rows, []string{"  " + c.Name, c.Usage})
-	}
-	return p.Env.Print("%sFor an example and the flags, type help %s.\n", console.Table(rows), commands[0].Name)
+	return p.Env.Print(`%sFor examples and options, type "help" and a command, `+
+		"as in \"help %s\".\n", cmdline.Summaries(commands), commands[0].Name)
 }
 
 // promptApp has the commands of the prompt, which are read like those of the command line.
@@ -102,7 +99,7 @@ func (p *player) promptApp() *cli.App {
 	adopt := func(name string, action cli.ActionFunc) {
 		c := app.Command(name)
 		c.Flags = slices.DeleteFunc(c.Flags, func(f cli.Flag) bool { return !isForPrompt(name, f.Names()[0]) })
-		c.Description, _, _ = strings.Cut(c.Description, "\n\n") // the rest is about parley up
+		c.Description = promptDescription(c) // the rest is about parley up
 		c.Action, all = action, append(all, c)
 	}
 	for _, c := range movecmd.MoveCommands(p.Env) {
@@ -116,6 +113,16 @@ func (p *player) promptApp() *cli.App {
 	}
 	app.Commands = all
 	return app
+}
+
+// promptDescription returns a command's purpose and, for a move or a fault, its examples.
+func promptDescription(c *cli.Command) string {
+	purpose, rest, _ := strings.Cut(c.Description, "Examples:")
+	if slices.Contains(connect.ReadCommands, c.Name) {
+		return strings.TrimSpace(purpose)
+	}
+	examples, _, _ := strings.Cut(rest, "\n\n")
+	return purpose + "Examples:" + examples
 }
 
 func (p *player) vocabulary() play.Vocabulary {
@@ -172,7 +179,8 @@ func (p *player) finish(*cli.Context) error {
 // reading returns the action of a command that reads this cluster.
 func (p *player) reading(read cli.ActionFunc) cli.ActionFunc {
 	return func(c *cli.Context) error {
-		err := console.RefuseFlags(c, "is for another terminal; there, add --data "+child.Quote(p.folder), "watch",
+		err := console.RefuseFlags(c, "cannot be used at this prompt; "+
+			"run the command in another terminal with --data "+child.Quote(p.folder), "watch",
 			"follow")
 		if err != nil {
 			return err
@@ -222,5 +230,5 @@ func (p *player) addStep(step play.Step) error {
 		s.Keep = ""
 		return err
 	}
-	return p.Env.Print("A plan needs a file, so what you type is kept in %s.\n", s.Keep)
+	return p.Env.Print("A new plan must be stored in a file, so this session is being saved to %s.\n", s.Keep)
 }

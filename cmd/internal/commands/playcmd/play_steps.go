@@ -14,7 +14,6 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/typed"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/report/text"
 )
 
 func (p *player) readStepOfFault(c *cli.Context) (step play.Step, err error) {
@@ -26,10 +25,10 @@ func (p *player) readStepOfFault(c *cli.Context) (step play.Step, err error) {
 	if f.NamesLeader(charter) { // the step gets the name, since a replay can elect another
 		leader, isLink := p.game.At.Leader(), false
 		if leader == "" {
-			return step, errors.New("there is no leader now: name a capital")
+			return step, errors.New("no node is leader right now; specify a capital instead")
 		}
 		if f, isLink = f.WithLeader(leader); !isLink {
-			return step, fmt.Errorf("%s leads, and has no link to itself: name another capital", leader)
+			return step, fmt.Errorf("%s is the leader, so both ends of the link are the same node; specify another capital", leader)
 		}
 	}
 	return play.Step{Keys: keep.Fault(f)}, nil
@@ -42,7 +41,7 @@ func (p *player) readStepOfMove(c *cli.Context) (step play.Step, err error) {
 		return step, err
 	}
 	if line.By == nil {
-		return step, errors.New("name the capital with --as; it can be " + text.Join(console.CapitalIDs(&s.Charter), "or"))
+		return step, fmt.Errorf("no capital selected%s. Use --as ID", console.OneOf("", console.CapitalIDs(&s.Charter)))
 	}
 	makesText := verb == terms.VerbPropose || verb == terms.VerbAmend
 	if makesText && len(line.By) > 1 && !s.Charter.Rules().HasOwnWords() { // in format 1, each would make the move
@@ -75,13 +74,13 @@ func (p *player) checkProposal(line *typed.Line, changesPlan bool) error {
 	}
 	switch {
 	case s.Plan(id) == nil && line.Set == nil:
-		return fmt.Errorf("there is no plan %q%s\nA new one needs --set TERM=VALUE", id, console.OneOf(id, console.PlanIDs(s)))
+		return fmt.Errorf("unknown plan %q%s\n"+
+			"To propose a new plan, add --set TERM=VALUE", id, console.OneOf(id, console.PlanIDs(s)))
 	case s.Plan(id) == nil && len(s.Charter.Procedures) > 1 && line.Procedure == "":
-		return errors.New("say with --procedure which one decides on the plan" + console.OneOf("",
+		return errors.New("missing --procedure for the new plan" + console.OneOf("",
 			console.ProcedureNames(&s.Charter)))
 	case changesPlan && slices.ContainsFunc(p.game.At.Report.Timeline, proposes):
-		return fmt.Errorf("%s has been proposed, and a plan of a file has one first text: "+
-			"give the new plan another name, and its terms with --set", id)
+		return fmt.Errorf("plan %q has already been proposed\nTo propose different terms, use a new plan id with --set", id)
 	}
 	return nil
 }

@@ -17,14 +17,25 @@ import (
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
+const checkHelp = `Checks scenario files for errors and warnings, without running them.
+
+Examples:
+  parley check march-truce
+  parley check talks.yaml other.yaml --json
+
+FILE is a scenario file, a built-in scenario's id, or - for standard input.
+
+Exit status:
+  0  all files are valid, even if there are warnings
+  2  invalid arguments or input file`
+
 func CheckCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
-		Name:      "check",
-		Usage:     "find mistakes in a scenario file, without playing it",
-		ArgsUsage: "FILE...",
-		Description: "FILE is a scenario file, the id of a built-in scenario, or - for standard input.\n\n" +
-			"Exit status: 0 all files are valid (warnings do not count); 2 a file is not valid.",
-		Flags: []cli.Flag{console.BoolFlag("json", "print an array with an object for each file")},
+		Name:        "check",
+		Usage:       "check a scenario for errors without running it",
+		ArgsUsage:   "FILE...",
+		Description: checkHelp,
+		Flags:       []cli.Flag{console.BoolFlag("json", "print JSON: an array with one object per file")},
 		Action: func(c *cli.Context) error {
 			status, all := sim.StatusHeld, []any{}
 			for _, name := range c.Args().Slice() {
@@ -55,7 +66,7 @@ func check(e *console.Env, name string, quiet bool) (result map[string]any, summ
 	}
 	s, err := inputs.Read(e, name)
 	if err != nil {
-		say("%v", err)
+		say("%s", inputs.ErrorText(err))
 		wrong := []scenarios.Problem{{Text: err.Error()}}
 		if errs := (*scenarios.Errors)(nil); errors.As(err, &errs) {
 			wrong = errs.Problems

@@ -22,20 +22,34 @@ import (
 	"github.com/parley-sim/parley/sim/workbench/web"
 )
 
+const editHelp = `Opens a scenario in the browser editor. Drag a fault or a move on the Run
+tab, and Parley reruns the scenario on real Raft. The Terms tab shows who
+accepts a plan, and which value would make everyone accept it.
+
+Examples:
+  parley edit march-truce
+  parley edit talks.yaml --no-open
+
+FILE is a scenario file or the id of a built-in scenario. If all its votes
+are scripted, only the Run tab is shown. External programs are not run.
+
+The editor saves each change to the file, and picks up changes made in other
+editors. If you change a built-in scenario, a copy is saved as a new file in
+the current directory.
+
+Only this machine can open the page. Press Ctrl-C to stop.
+
+Exit status:
+  0  the editor was stopped
+  2  invalid arguments, or the file was not found`
+
 func EditCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
-		Name:      "edit",
-		Usage:     "drag faults and moves, or change a text, in the browser",
-		ArgsUsage: "FILE",
-		Description: "FILE is a scenario file of yours, or the id of a built-in scenario. On the Run tab, drag a\n" +
-			"fault or a move, and real Raft runs the scenario again. Terms shows who accepts a plan, and which value would\n" +
-			"make everybody accept. A file whose votes are all scripted has only Run.\n\n" +
-			"The page saves each change to the file, and shows changes that you make with another\n" +
-			"editor. If you change a built-in scenario, a copy is saved in this directory, under a new name.\n" +
-			"Only this machine can open the page. Programs that the file names are not run. Ctrl-C ends the command.\n\n" +
-			"Example: parley edit lost-veto\n\n" +
-			"Exit status: 0 the command was stopped; 2 there is no such file, or the command line is wrong.",
-		Flags: []cli.Flag{webpage.NoOpenFlag()},
+		Name:        "edit",
+		Usage:       "edit a scenario's moves, faults and terms in the browser",
+		ArgsUsage:   "FILE",
+		Description: editHelp,
+		Flags:       []cli.Flag{webpage.NoOpenFlag()},
 		Action: func(c *cli.Context) error {
 			file, copied, err := fileToEdit(c.Args().First())
 			if err != nil {

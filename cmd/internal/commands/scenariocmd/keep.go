@@ -23,12 +23,12 @@ func checkKeep(c *cli.Context, sources []*inputs.Source) error {
 	case !c.IsSet("keep"):
 		return nil
 	case name == "":
-		return console.Usagef("run: --keep needs the name of a file")
+		return console.Usagef("run: --keep requires a file name")
 	case len(sources) > 1:
-		return console.Usagef("run: --keep writes one scenario: name one file, not %d", len(sources))
+		return console.Usagef("run: --keep expects one scenario file, got %d", len(sources))
 	case len(sim.Programs(sources[0].Scenario)) == 0:
-		return console.Usagef("run: no program plays in %s, so there is nothing to keep: "+
-			"the same file and seed give the same run again", sources[0].File)
+		return console.Usagef("run: --keep has nothing to save, because %s uses no external program\n"+
+			"To repeat the run, use the same file and seed.", sources[0].File)
 	}
 	return nil
 }
@@ -40,7 +40,7 @@ func keepRun(ctx context.Context, e *console.Env, name string, s *inputs.Source,
 	}
 	first, err := keep.Scenario(s.Named(), r, keep.Programs)
 	if err != nil {
-		return console.Usagef("run: the run cannot be kept in %s: %v", name, err)
+		return console.Usagef("run: cannot save the run to %s: %v", name, err)
 	}
 	if !console.IsStream(name) { // the moves are safe even if the replays are killed
 		if err := e.WriteBytes(name, []byte(first)); err != nil {
@@ -54,7 +54,8 @@ func keepRun(ctx context.Context, e *console.Env, name string, s *inputs.Source,
 // scriptToKeep returns the scenario that scripts no more moves than the same record needs, or "" if there is none.
 func scriptToKeep(ctx context.Context, e *console.Env, name string, s *inputs.Source, r *sim.Report) (string, error) {
 	if r.ProgramFailed() {
-		e.PrintErr("%s has the moves until the program failed. Played again, it goes on from there without the program.", name)
+		e.PrintErr("%s contains the moves made before the program failed. "+
+			"If you run it, it continues from there without the program.", name)
 		return "", nil
 	}
 	for _, scope := range []keep.Scope{keep.Programs, keep.SameInstants, keep.Everybody} {
@@ -71,12 +72,12 @@ func scriptToKeep(ctx context.Context, e *console.Env, name string, s *inputs.So
 			continue
 		}
 		if scope == keep.Everybody {
-			e.PrintErr("%s has the moves of all capitals in its script, and no policies, "+
-				"since they would have answered in another order.", name)
+			e.PrintErr("In %s, every capital's policy was replaced with scripted moves, "+
+				"because the policies would have voted in a different order.", name)
 		}
 		return text, nil
 	}
-	e.PrintErr("%s has the program's moves, but does not give the same record. "+
-		"This happens if several capitals move at the same instant: give them a replies_in such as 1h..2h.", name)
+	e.PrintErr("%s contains the program's moves, but does not reproduce the record.\n"+
+		"This happens when several capitals move at the same instant. Set their replies_in to a range such as 1h..2h.", name)
 	return "", console.Exit(sim.StatusUnknown)
 }

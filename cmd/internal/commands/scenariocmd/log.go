@@ -21,25 +21,28 @@ import (
 )
 
 // The prompt of parley play shows only the first paragraph.
-const logHelp = `Shows the nodes' Raft logs side by side, with one row per entry and one column per node.
-Use it to see which nodes are behind, and which version of each plan they have.
+const logHelp = `Shows the nodes' Raft logs side by side, with one row per entry and one
+column per node. Use it to see which nodes are behind, and which version of
+each plan they have.
 
 Examples:
-  parley log lost-veto --when "day 4"   run a scenario, and show its logs on day 4
-  parley log --data talks --watch       follow the logs of a running cluster
+  parley log march-truce --when "day 3"   show a scenario's logs on day 3
+  parley log --data talks --watch         follow a running cluster's logs
 
-FILE is a scenario file, the id of a built-in scenario, or - for standard input.
-Without FILE, Parley asks each node of a running cluster separately, so no quorum is needed.
+FILE is a scenario file, a built-in scenario's id, or - for standard input.
+Without FILE, Parley queries each node of a running cluster separately, so no
+quorum is needed.
 
-The number under each node is the entry's Raft term. The YES column counts the consents so far,
-out of the capitals that may vote. The lines below the table show each node's own copy of the
-plans, which can be out of date. The table also uses these marks:
-  *            the node has stored the entry, but does not know that it is committed
+The number under each node is the entry's Raft term. The YES column counts
+the consents so far, out of the capitals that may vote. The lines below the
+table show each node's own copy of the plans, which can be out of date. The
+table also uses these marks:
+  *            the node has the entry, but does not know it is committed
   !            the nodes have different entries at this index
   -            the node does not have the entry
   ?            unknown, for example because the node did not send its log
   in snapshot  the node has the entry only as part of its snapshot
-  charter      the initial configuration, which lists the capitals and their rules
+  charter      the initial configuration: the capitals and their rules
 
 Exit status:
   0  at least one log was shown
@@ -48,7 +51,7 @@ Exit status:
 
 func LogCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
-		Name: "log", Usage: "show each node's Raft log, and which plan versions it has", ArgsUsage: "[FILE]",
+		Name: "log", Usage: "show each node's Raft log", ArgsUsage: "[FILE]",
 		Description: logHelp,
 		Flags: console.WithText(connect.ClusterFlags(
 			&cli.StringFlag{Name: "when", Usage: "with FILE: show the logs as they were at `TIME`, such as 2d12h or \"day 3 12:00\"", DefaultText: "the end"},
@@ -56,11 +59,11 @@ func LogCommand(e *console.Env) *cli.Command {
 			inputs.WithFlag(),
 			console.CountFlag("last", "show the last `N` entries", 10, api.DefaultLimits().PageEntries, "10 for a cluster, all for FILE"),
 			&cli.Uint64Flag{Name: "to", Usage: "show entries up to log index `INDEX`", DefaultText: "the end of the longest log",
-				Action: console.CheckValue("to", "an index from 1 on", func(n uint64) bool { return n >= 1 && n < 1<<63 })},
-			connect.WatchFlag("show a cluster's logs again whenever they change"))...),
+				Action: console.CheckValue("to", "an index of 1 or more", func(n uint64) bool { return n >= 1 && n < 1<<63 })},
+			connect.WatchFlag("refresh whenever the cluster's logs change"))...),
 		Action: func(c *cli.Context) error {
 			if c.NArg() > 1 {
-				e.PrintErr("parley: warning: log reads one file, so it ignores %q", strings.Join(c.Args().Tail(), " "))
+				e.PrintErr("parley: warning: log reads only one file; ignoring %q", strings.Join(c.Args().Tail(), " "))
 			}
 			if c.NArg() > 0 {
 				return logOfFile(e, c)
@@ -143,10 +146,11 @@ func logFrame(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Se
 func (l *ShownLogs) notes(s *connect.Session) (notes string) {
 	hasEntries := slices.ContainsFunc(l.Nodes, func(log shownLog) bool { return len(log.Entries) > 0 })
 	if !hasEntries && l.anyRead() {
-		notes = "No log has such entries.\n"
+		notes = "No matching log entries.\n"
 	}
 	if hasEntries && l.recordErr != nil {
-		notes += "The table lacks terms and results, because the record was not read: " + text.OneLine(l.recordErr.Error()) + ".\n"
+		notes += "Terms and results are not shown, " +
+			"because the record could not be read: " + text.OneLine(l.recordErr.Error()) + ".\n"
 	}
 	var snapshots, down []string
 	for _, log := range l.Nodes {
@@ -154,7 +158,7 @@ func (l *ShownLogs) notes(s *connect.Session) (notes string) {
 		case log.State == host.Down:
 			down = append(down, log.Capital)
 		case !log.Read:
-			notes += text.OneLine(fmt.Sprintf("The log of %s is not known: %s.", log.Capital, log.Why)) + "\n"
+			notes += text.OneLine(fmt.Sprintf("Could not read %s's log: %s.", log.Capital, log.Why)) + "\n"
 		case log.SnapshotIndex > 0:
 			snapshots = append(snapshots, fmt.Sprintf("%s up to index %d", log.Capital, log.SnapshotIndex))
 		}
@@ -163,9 +167,9 @@ func (l *ShownLogs) notes(s *connect.Session) (notes string) {
 		notes += "Snapshots: " + console.And(snapshots) + ".\n"
 	}
 	if len(down) == len(l.Nodes) { // then nobody has said who the members are
-		notes += "No node answers. " + s.DownAdvice(down...) + ".\n"
+		notes += "No node is responding. " + s.DownAdvice(down...) + ".\n"
 	} else if len(down) > 0 {
-		notes += "Not answering: " + console.And(down) + ". " + s.DownAdvice(down...) + ".\n"
+		notes += "Not responding: " + console.And(down) + ". " + s.DownAdvice(down...) + ".\n"
 	}
 	return notes
 }

@@ -52,7 +52,7 @@ func momentOfLog(c *cli.Context, r *sim.Report) (terms.Instant, string, error) {
 	}
 	if at < start || at > end {
 		span := text.OneLine(words.When(start) + " to " + words.When(end))
-		return 0, "", console.Usagef("log: --when %q is outside the run: choose a time from %s", c.String("when"), span)
+		return 0, "", console.Usagef("log: --when %q is outside the run; use a time from %s", c.String("when"), span)
 	}
 	return at, words.When(at), nil
 }

@@ -10,16 +10,25 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 )
 
+const newHelp = `Creates a short, commented scenario with a plan, a veto, an amendment and a
+network partition. Adds .yaml if FILE has no extension.
+
+Examples:
+  parley new talks.yaml
+  parley new -             print the scenario instead of saving it
+
+Exit status:
+  0  the file was created
+  2  invalid arguments, or the file already exists or cannot be written`
+
 func NewCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
-		Name:      "new",
-		Usage:     "write a small scenario to begin your own with",
-		ArgsUsage: "NAME",
-		Description: "NAME is the file to write; without an ending, it gets .yaml. With -, the scenario is printed.\n" +
-			"It has terms, a veto, an amendment and a partition, and comments that explain them.\n\n" +
-			"Example: parley new talks.yaml\n\n" +
-			"Exit status: 0 the file is written; 2 it exists already, or cannot be written.",
-		Action: func(c *cli.Context) error { return writeStarter(e, c.Args().First()) },
+		Name:        "new",
+		Usage:       "create a starter scenario file",
+		ArgsUsage:   "NAME",
+		UsageText:   "parley new [options] FILE",
+		Description: newHelp,
+		Action:      func(c *cli.Context) error { return writeStarter(e, c.Args().First()) },
 	}
 }
 
@@ -28,7 +37,7 @@ func writeStarter(e *console.Env, name string) error {
 		return e.Print("%s", scenarios.Starter)
 	}
 	if _, base := filepath.Split(name); base == "" {
-		return console.Usagef("new: name a file, such as %stalks.yaml", name)
+		return console.Usagef(`new: missing file name; use a path such as "%stalks.yaml"`, name)
 	}
 	if filepath.Ext(name) == "" {
 		name += ".yaml"
@@ -36,6 +45,6 @@ func writeStarter(e *console.Env, name string) error {
 	if err := console.WriteNew(name, scenarios.Starter); err != nil {
 		return console.Usagef("%v", err)
 	}
-	const next = "Wrote %s. Play it, or change it in the browser:\n  parley run %[1]s\n  parley edit %[1]s\n"
+	const next = "Created %s. Run it, or edit it in the browser:\n  parley run %[1]s\n  parley edit %[1]s\n"
 	return e.Print(next, child.Quote(name))
 }

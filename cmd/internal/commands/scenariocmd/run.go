@@ -17,16 +17,18 @@ import (
 	"github.com/parley-sim/parley/sim/worker"
 )
 
-const runHelp = `Runs a scenario's script from start to end, prints each move and the outcome of each plan,
-and checks the scenario's expectations. To step through a scenario instead, use parley play.
+const runHelp = `Runs a scenario's script from start to end, prints each move and the outcome
+of each plan, and checks the scenario's expectations. To step through a
+scenario instead, use "parley play".
 
 Examples:
-  parley run lost-veto
+  parley run march-truce
   parley run lost-veto --with "{at: day 4, heal: everything}"
-  parley run lost-veto one-month-truce --quiet --junit results.xml
+  parley run march-truce lost-veto --quiet --junit results.xml
 
-FILE is a scenario file, the id of a built-in scenario, or - for standard input.
-If FILE is a directory, Parley runs the .yaml and .yml files in it, but not in its subdirectories.
+FILE is a scenario file, a built-in scenario's id, or - for standard input.
+If FILE is a directory, Parley runs the .yaml and .yml files in it, but not
+in its subdirectories.
 
 --on chooses how the capitals' Raft nodes run:
   virtual  on a simulated network, with a simulated clock (the default)
@@ -34,26 +36,28 @@ If FILE is a directory, Parley runs the .yaml and .yml files in it, but not in i
   cluster  as real processes on this machine
   direct   not at all: moves go straight to the voting rules, without Raft
 
-A scenario can name an external program (a bot) that makes a capital's moves, with
-"policy: {program: ...}". --allow-programs, --patience and --keep are for such scenarios.
+A scenario can use an external program (a bot) to make a capital's moves,
+with "policy: {program: ...}". --allow-programs, --patience and --keep are
+for such scenarios.
 
 Exit status:
   0  all expectations and Parley's own consistency checks passed
   1  an expectation or a check failed
   2  invalid arguments or input file; nothing was run
-  3  the outcome is unknown for a technical reason, such as a lost quorum or a failed program
-With several files, the worst status is returned: 2 is the worst, then 1, then 3.`
+  3  the outcome is unknown for a technical reason, such as a lost quorum or
+     a failed program
+With several files, the worst status is returned: 2, then 1, then 3.`
 
 func RunCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
 		Name:        "run",
-		Usage:       "simulate a scenario, and report what was agreed and why",
+		Usage:       "run a scenario and report the outcome",
 		ArgsUsage:   "FILE...",
 		Description: runHelp,
 		Flags: console.WithText(
 			console.SeedFlag(),
 			inputs.WithFlag(),
-			console.ChoiceFlag("on", "run on this `KIND` of nodes: virtual, wall, cluster or direct",
+			console.ChoiceFlag("on", "the `KIND` of nodes to run on: virtual, wall, cluster or direct",
 				string(sim.Virtual), string(sim.Virtual), string(sim.Wall), string(sim.Cluster), string(sim.Direct)),
 			console.DirectFlag(),
 			console.BoolFlag("json", "print JSON: an object, or an array for several files or a directory"),
@@ -61,9 +65,9 @@ func RunCommand(e *console.Env) *cli.Command {
 			&cli.StringFlag{Name: "trace", Usage: "write a trace with every message between nodes to file `F`, for parley view"},
 			&cli.StringFlag{Name: "html", Usage: "write an HTML report to file `F`; two scenarios are shown side by side"},
 			console.CountFlag("replays", "run `N` times with the same seed, and compare the runs", 0, 1_000_000, "once"),
-			console.BoolFlag("allow-programs", "let the scenario start the external programs that it names"),
+			console.BoolFlag("allow-programs", "allow the scenario to run external programs"),
 			&cli.DurationFlag{Name: "patience", Usage: "wait up to `T` for each reply from a program, such as 2m, with no limit on the total", DefaultText: "3s per reply, 30s in total",
-				Action: console.CheckValue("patience", "a time above 0 and up to 24h, such as 2m",
+				Action: console.CheckValue("patience", "a positive duration of at most 24h, such as 2m",
 					func(d time.Duration) bool { return d > 0 && d <= sim.MaxPatience })},
 			&cli.StringFlag{Name: "keep", Usage: "save the scenario to file `F`, with each program replaced by the moves that it made"},
 			console.NoMachinesFlag(),
@@ -104,16 +108,16 @@ func loadForRun(e *console.Env, c *cli.Context) ([]*inputs.Source, error) {
 		return nil, err
 	case c.IsSet("trace") && on == sim.Cluster:
 		return nil, console.Usagef("run: --trace cannot be used with --on cluster, " +
-			"because the messages between real processes cannot be seen")
+			"because messages between real processes cannot be traced")
 	case c.IsSet("trace") && on == sim.Direct:
 		return nil, console.Usagef("run: --trace cannot be used with --on direct, because there are no nodes and no messages")
 	case c.IsSet("for") && (c.IsSet("trace") || c.IsSet("junit")):
-		return nil, console.Usagef("run: --for cannot be used with --trace or --junit, " +
-			"because these files hold what a party must not see: write them in another run")
+		return nil, console.Usagef("run: --for cannot be used with --trace or --junit, because those files are not redacted\n" +
+			"Create them in a separate run.")
 	case c.Bool("verbose") && c.Bool("quiet"):
-		return nil, console.Usagef("run: --verbose and --quiet contradict each other: leave out one of them")
+		return nil, console.Usagef("run: --verbose and --quiet cannot be used together")
 	case c.IsSet("html") && len(files) > 2:
-		return nil, console.Usagef("run: --html shows one run, or two side by side: name one or two files, not %d", len(files))
+		return nil, console.Usagef("run: --html expects one or two scenario files, got %d", len(files))
 	}
 	sources, err := inputs.LoadWith(e, c, files...)
 	if err != nil {
@@ -142,12 +146,12 @@ func checkPrograms(c *cli.Context, sources []*inputs.Source) error {
 	for _, s := range sources {
 		for id, command := range sim.Programs(s.Scenario) {
 			if !c.Bool("allow-programs") {
-				return console.Usagef("run: in %s, a program plays %s: %s. Nothing was played. "+
-					"If you trust this program, add --allow-programs",
+				return console.Usagef("run: %s uses an external program for %s: %s\n"+
+					"Nothing was run. If you trust this program, add --allow-programs.",
 					s.File, id, strings.Join(command, " "))
 			}
 			if c.String("on") == string(sim.Cluster) {
-				return console.Usagef("run: --on cluster cannot be used with %s, because a program plays one of its capitals", s.File)
+				return console.Usagef("run: --on cluster cannot be used with %s, because it uses an external program", s.File)
 			}
 		}
 	}
@@ -221,7 +225,7 @@ func printFinished(e *console.Env, c *cli.Context, sources []*inputs.Source, res
 		return nil
 	}
 	err := printRuns(e, c, finished, runs)
-	e.PrintErr("parley: %d of %d scenarios were played to the end", len(runs), len(sources))
+	e.PrintErr("parley: %d of %d scenarios finished", len(runs), len(sources))
 	return err
 }
 
@@ -319,7 +323,7 @@ func versionsFor(e *console.Env, party string, runs []report.Run) ([]report.Run,
 			return nil, err
 		}
 		if versions[i] = *v; runs[i].Status() != v.Status() {
-			e.PrintErr("parley: %s: not all expectations and checks held. To see which, leave out --for", runs[i].Scenario.ID)
+			e.PrintErr("parley: %s: some expectations or checks did not pass; run without --for to see which", runs[i].Scenario.ID)
 		}
 	}
 	return versions, nil

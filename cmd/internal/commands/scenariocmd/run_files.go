@@ -47,16 +47,16 @@ func expandFolders(e *console.Env, names []string) (all []string, err error) {
 		}
 		files, folders, err := scenariosIn(name)
 		if err != nil {
-			return nil, console.Usagef("run: the folder cannot be read: %v", err)
+			return nil, console.Usagef("run: cannot read directory: %v", err)
 		}
 		for _, inner := range folders {
 			skipped, _, _ := scenariosIn(inner) // only for this hint
 			if len(skipped) > 0 && !slices.ContainsFunc(names, func(n string) bool { return filepath.Clean(n) == inner }) {
-				e.PrintErr("parley: the files in %s are not played: to play them, name this folder, too", inner)
+				e.PrintErr(`parley: skipping subdirectory "%s"; add it as an argument to run its files`, inner)
 			}
 		}
 		if len(files) == 0 {
-			return nil, console.Usagef("run: the folder %s has no file that ends with .yaml or .yml", name)
+			return nil, console.Usagef(`run: no .yaml or .yml files in directory "%s"`, name)
 		}
 		all = append(all, files...)
 	}

@@ -22,7 +22,8 @@ func printWarnings(e *console.Env, file string, all []scenarios.Problem) {
 		e.PrintErr("warning: %s", w)
 	}
 	if len(all) > mostWarnings {
-		e.PrintErr("%s has %s: see parley check %s", file, text.Count(len(all)-mostWarnings, "more warning"), child.Quote(file))
+		e.PrintErr(`%s has %s; run "parley check %s" for the full list`,
+			file, text.Count(len(all)-mostWarnings, "more warning"), child.Quote(file))
 	}
 }
 

@@ -12,33 +12,45 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 )
 
+const scenariosHelp = `Lists the built-in scenarios. With an ID, prints that scenario's file, which
+you can use as a starting point for your own.
+
+Examples:
+  parley scenarios
+  parley scenarios march-truce -o talks.yaml
+
+Exit status:
+  0  success
+  2  invalid arguments, unknown scenario, or the file cannot be created`
+
 func ScenariosCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
 		Name:        "scenarios",
-		Usage:       "list the built-in scenarios, or print one to start from",
+		Usage:       "list the built-in scenarios, or print one",
 		ArgsUsage:   "[ID]",
-		Description: "With an ID, the command prints the file of that scenario: parley scenarios one-month-truce -o my.yaml",
-		Flags: []cli.Flag{console.BoolFlag("json", "print an array with an object for each scenario"),
-			console.BoolFlag("notes", "print the teacher's notes on an exercise for a class"),
+		Description: scenariosHelp,
+		Flags: []cli.Flag{console.BoolFlag("json", "print JSON: an array with one object per scenario"),
+			console.BoolFlag("notes", "print the teacher's notes for a classroom scenario"),
 			console.OutFlag("write the scenario or the notes to `FILE`, which must not exist yet")},
 		Action: func(c *cli.Context) error {
 			library := scenarios.All()
 			id := strings.TrimSuffix(c.Args().First(), ".yaml")
 			switch {
 			case c.NArg() > 1:
-				return console.Usagef("scenarios: name one scenario, not %d", c.NArg())
+				return console.Usagef("scenarios: expected one scenario id, got %d", c.NArg())
 			case id == "" && c.Bool("notes"):
-				return console.Usagef("--notes needs the ID of an exercise: %s", strings.Join(scenarios.ForClass(), ", "))
+				return console.Usagef("--notes requires the id of a classroom scenario "+
+					"(available: %s)", strings.Join(scenarios.ForClass(), ", "))
 			case id == "" && c.IsSet("out"):
-				return console.Usagef("-o needs the ID of a scenario; parley scenarios lists the library")
+				return console.Usagef("-o requires a scenario id\nTo list the built-in scenarios, run \"parley scenarios\".")
 			case id != "" && !slices.Contains(library, id):
-				return console.Usagef("there is no scenario %q in the library%s",
-					id, console.DidYouMean(id, library, "; parley scenarios lists the library"))
+				return console.Usagef("unknown built-in scenario %q%s",
+					id, console.DidYouMean(id, library, `; run "parley scenarios" to list them`))
 			case c.Bool("notes"):
 				if notes := scenarios.Notes(id); notes != "" {
 					return e.PrintOrCreate(c, notes)
 				}
-				return console.Usagef("there are no notes on %s; only the exercises for a class have notes: %s",
+				return console.Usagef("%q has no teacher's notes (scenarios with notes: %s)",
 					id, strings.Join(scenarios.ForClass(), ", "))
 			case id != "":
 				_, text, err := scenarios.Open(id)
@@ -69,7 +81,7 @@ func listLibrary(e *console.Env, c *cli.Context) error {
 			list[i] = map[string]any{"id": id, "title": s.Title, "about": s.About,
 				"capitals": console.CapitalIDs(&s.Charter), "for_class": class >= 0, "group": shelf.Name}
 			if class == 0 {
-				text += "\nFor a class (to play one: parley class ID; for the teacher's notes: parley scenarios ID --notes):\n"
+				text += "\nFor a class (start: \"parley class ID\"; notes: \"parley scenarios ID --notes\"):\n"
 			}
 			text += fmt.Sprintf("%-*s  %3d capitals  %s\n", width, id, len(s.Charter.Capitals), s.Title)
 		}

@@ -21,30 +21,33 @@ import (
 	"github.com/parley-sim/parley/sim/worker"
 )
 
-const stressHelp = `Finds the shortest crash or network fault that changes the outcome of a plan. The report shows
-the runs with and without that fault side by side, prints the command that reproduces it, and
-lists other faults that matter, worst first.
+const stressHelp = `Finds the shortest crash or network fault that changes the outcome of a plan.
+The report shows the runs with and without that fault side by side, prints
+the command that reproduces it, and lists other faults that matter, worst
+first.
 
 Examples:
-  parley stress one-month-truce
-  parley stress lost-veto --out findings   save each finding as a scenario for parley run
-  parley stress lost-veto --survives 6h    in CI: fail if a fault of up to 6h matters
+  parley stress march-truce
+  parley stress lost-veto --out findings   save each finding as a scenario
+  parley stress lost-veto --survives 6h    fail if a fault up to 6h matters
 
-FILE is a scenario file, the id of a built-in scenario, or - for standard input.
+FILE is a scenario file, a built-in scenario's id, or - for standard input.
 
-Parley adds one fault at a time to the script, with different start times and durations:
+Parley adds one fault at a time to the script, with different start times and
+durations:
   - a capital's node crashes
   - a capital's node is isolated from all other nodes
   - the link between a node and the leader is cut
   - a bloc (the capitals that vote the same way) is cut off from the rest
   - all links are cut, so there is no quorum
 
-This is a search, not a proof, and its results apply only to the scenario as written.
-With --survives, Parley warns if it skipped faults to save time. It also doesn't try faults
-longer than TIME, unless you add --json or --out.
+This is a search, not a proof, and its results apply only to the scenario as
+written. With --survives, Parley warns if it skipped faults to save time. It
+also doesn't try faults longer than TIME, unless you add --json or --out.
 
 Exit status:
-  0  the search finished (with --survives: no fault up to TIME changed an outcome)
+  0  the search finished (with --survives: no fault up to TIME changed an
+     outcome)
   1  with --survives: a fault no longer than TIME changes an outcome
   2  invalid arguments or input file
   3  the search was interrupted, or a run could not finish`
@@ -167,7 +170,7 @@ func survivesOf(c *cli.Context) (terms.Duration, error) {
 		return 0, console.Usagef("stress: --survives: %v", err)
 	}
 	if d < terms.Minute {
-		return 0, console.Usagef("stress: --survives: the shortest fault is a minute long; write a time such as 6h")
+		return 0, console.Usagef("stress: --survives must be at least one minute; use a duration such as 6h")
 	}
 	return d, nil
 }
@@ -185,14 +188,14 @@ func checkFolder(c *cli.Context, flag string) error {
 		return nil
 	}
 	if c.String(flag) == "" {
-		return console.Usagef("--%s needs the name of a folder", flag)
+		return console.Usagef("--%s requires a directory name", flag)
 	}
 	if err := os.MkdirAll(c.String(flag), 0o777); err != nil {
-		return console.Usagef("--%s: the folder cannot be made: %v", flag, err)
+		return console.Usagef("--%s: cannot create directory: %v", flag, err)
 	}
 	probe, err := os.CreateTemp(c.String(flag), ".parley-*")
 	if err != nil {
-		return console.Usagef("--%s: nothing can be written into the folder %s (%v): name another one",
+		return console.Usagef(`--%s: cannot write to directory "%s": %v`,
 			flag, c.String(flag), errors.Unwrap(err))
 	}
 	return errors.Join(probe.Close(), os.Remove(probe.Name()))
@@ -206,8 +209,8 @@ func writeScenarios(folder string, files map[string]string) error {
 	}
 	for name, text := range files {
 		if old, err := os.ReadFile(filepath.Join(folder, name)); err == nil && string(old) != text {
-			return console.Usagef("no file was written, because %s already exists with another text: "+
-				"empty the folder, or name another one", filepath.Join(folder, name))
+			return console.Usagef("no files were written, because %s already exists with different content\n"+
+				"Empty the directory, or choose another one.", filepath.Join(folder, name))
 		}
 	}
 	for name, text := range files {

@@ -13,7 +13,7 @@ import (
 func announceStress(e *console.Env, estimate time.Duration) {
 	if estimate > time.Minute {
 		minutes := text.Count(int(estimate.Round(time.Minute).Minutes()), "minute")
-		e.PrintErr("stress: this will take roughly %s. Ctrl-C prints what was found so far.", minutes)
+		e.PrintErr("stress: this will take roughly %s. Press Ctrl-C to stop and see the findings so far.", minutes)
 	}
 }
 

@@ -21,7 +21,7 @@ func TestStressIsNotSilentInAPipe(t *testing.T) {
 			time.Sleep(31 * time.Second) // of virtual time
 		}
 		finish()
-		want := "stress: this will take roughly 3 minutes. Ctrl-C prints what was found so far.\nstress: 25 % done\nstress: 50 % done\n"
+		want := "stress: this will take roughly 3 minutes. Press Ctrl-C to stop and see the findings so far.\nstress: 25 % done\nstress: 50 % done\n"
 		if told.String() != want {
 			t.Errorf("got %q", &told)
 		}

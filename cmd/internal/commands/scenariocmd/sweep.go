@@ -22,63 +22,44 @@ import (
 
 func SweepCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
-		Name:      "sweep",
-		Usage:     "run a scenario many times with varied inputs: how sure is its outcome?",
-		ArgsUsage: "FILE  |  merge RESULTS...",
-		Description: "The SPEC of --vary says which input varies, and between which values:\n" +
-			"  seed                      each run has its own seed (the default)\n" +
-			"  moscow.walk_away=40..80   a number between two bounds\n" +
-			"  kyiv.replies_in=6h..48h   how long Kyiv takes to answer: the same time for all answers of a run\n" +
-			"  moscow.red_lines=on,off   with all its red lines, or with none; red_lines.2: only the second one varies\n" +
-			"  moscow.needs=on,off       the same for its needs\n" +
-			"  moscow.concession=0.2..5  when it gives in: below 1 late, above 1 early; also concession.initial,\n" +
-			"                            concession.over\n" +
-			"  moscow.otherwise=consent,abstain  its answer to a text that it can accept\n" +
-			"  force=un,coalition        the term force, in every plan that sets it; truce.force: only in the plan truce\n" +
-			"  moscow.bargains=true,false  whether it bargains, or only answers\n" +
-			"  truce.procedure=a,b       the procedure that decides on the plan truce\n" +
-			"  truce.window=10d..60d     the window of each of its stages; the horizon grows with it\n" +
-			"  crashes=0.1/d for 1h..1d  random crashes: how many a day in the whole\n" +
-			"                            cluster, and for how long\n" +
-			"  cuts=0.2/d for 1h..1d     random cuts of links between two capitals\n" +
-			"  partitions=0.1/d for 1d   the capitals fall into two random sides\n\n" +
-			"Instead of a capital, you can name a group, or write only the setting. Then each capital that has the setting\n" +
-			"gets a random value of its own.\n\n" +
-			"To divide a sweep between machines, run --shard 1/8 on one, 2/8 on the next, and so on, each with --out.\n" +
-			"parley sweep merge reads their .jsonl files, and gives the same result as the whole sweep.\n\n" +
-			"Exit status: 0 done; 1 a check failed in a run; 2 a file or the command line is wrong; 3 interrupted,\n" +
-			"or a run could not be finished.",
+		Name:        "sweep",
+		Usage:       "run a scenario many times with varied inputs and count outcomes",
+		ArgsUsage:   "FILE  |  merge RESULTS...",
+		UsageText:   "parley sweep [options] FILE\nparley sweep merge [options] RESULTS...",
+		Description: sweepHelp,
 		Flags: console.WithText(
-			&cli.IntFlag{Name: "runs", Usage: "do `N` runs", Value: 1000},
-			&cli.StringSliceFlag{Name: "vary", Usage: "vary `SPEC`; can be repeated", DefaultText: "seed"},
-			console.BoolFlag("direct", "apply only the rules, without nodes: much faster"),
+			&cli.IntFlag{Name: "runs", Usage: "run the scenario `N` times", Value: 1000},
+			&cli.StringSliceFlag{Name: "vary", Usage: "vary the input described by `SPEC`; can be repeated", DefaultText: "seed"},
+			console.BoolFlag("direct", "apply the voting rules without Raft nodes, which is much faster"),
 			console.OnFlag(),
 			inputs.WithFlag(),
 			&cli.Int64Flag{Name: "seed", Usage: "choose the random inputs with seed `N`", Value: 1},
-			console.CountFlag("workers", "do `N` runs at a time", runtime.NumCPU(), 1024, "one for each processor"),
-			&cli.StringFlag{Name: "out", Usage: "write the inputs and the outcome of each run to file `F`, which ends with .jsonl or .csv"},
-			&cli.StringFlag{Name: "examples", Usage: "for each outcome that faults changed, write one run as a scenario file into directory `DIR`"},
-			console.BoolFlag("resume", "do only the runs that the .jsonl file of --out does not have yet"),
-			&cli.StringFlag{Name: "shard", Usage: "do only part `I/N` of the runs: 2/8 is the second of 8 parts"},
-			&cli.StringFlag{Name: "shard-from-zero", Usage: "like --shard `I/N`, but 0/8 is the first of 8 parts, as an indexed Job of Kubernetes counts"},
+			console.CountFlag("workers", "use `N` parallel workers", runtime.NumCPU(), 1024, "one per CPU"),
+			&cli.StringFlag{Name: "out", Usage: "write each run's inputs and outcome to file `F` (.jsonl or .csv)"},
+			&cli.StringFlag{Name: "examples", Usage: "save an example scenario in directory `DIR` for each outcome that " +
+				"faults changed"},
+			console.BoolFlag("resume", "skip the runs that are already in the --out file (.jsonl only)"),
+			&cli.StringFlag{Name: "shard", Usage: "run only shard `I/N`; 2/8 is the second of 8 shards"},
+			&cli.StringFlag{Name: "shard-from-zero", Usage: "like --shard `I/N`, but numbered from 0, " +
+				"as in a Kubernetes indexed Job"},
 			console.BoolFlag("json", "print the summary as JSON"),
-			&cli.StringFlag{Name: "html", Usage: "write a page with the summary and charts to file `F`"},
+			&cli.StringFlag{Name: "html", Usage: "write an HTML summary with charts to file `F`"},
 		),
 		Action: func(c *cli.Context) error {
 			ext := filepath.Ext(c.String("out"))
 			switch {
 			case c.NArg() == 0:
-				return console.Usagef("sweep: name a scenario file; parley scenarios lists the library, " +
-					"and parley sweep merge RESULTS... merges shards")
+				return console.Usagef("sweep: missing scenario file\nTo list the built-in scenarios, run \"parley scenarios\".\n" +
+					`To merge shards, run "parley sweep merge RESULTS...".`)
 			case c.IsSet("out") && ext != ".jsonl" && ext != ".csv":
-				return console.Usagef("sweep: --out takes a file that ends with .jsonl or .csv, not %s", c.String("out"))
+				return console.Usagef(`sweep: --out: expected a .jsonl or .csv file, got "%s"`, c.String("out"))
 			case c.Args().First() == "merge":
 				return mergeSweep(e, c, c.Args().Tail())
 			case c.Bool("resume") && ext != ".jsonl":
-				return console.Usagef("sweep: --resume goes on with a results file that ends with .jsonl: " +
-					"name it with --out. For a table, use parley sweep merge FILE.jsonl --out FILE.csv afterwards")
+				return console.Usagef("sweep: --resume requires --out with a .jsonl file\n" +
+					`To convert it to CSV afterwards, run "parley sweep merge FILE.jsonl --out FILE.csv".`)
 			case c.NArg() > 1:
-				return console.Usagef("sweep: name one scenario, not %d", c.NArg())
+				return console.Usagef("sweep: expected one scenario file, got %d", c.NArg())
 			}
 			return runSweep(e, c)
 		},
@@ -106,8 +87,8 @@ func runSweep(e *console.Env, c *cli.Context) error {
 		return err
 	}
 	if shard.Count(w.Runs) == 0 {
-		return console.Usagef("sweep: --shard: with %d runs, there is no run for shard %s; "+
-			"use fewer shards, or more --runs", w.Runs, shard)
+		return console.Usagef("sweep: --shard: with %d runs, shard %s would be empty; "+
+			"use fewer shards or increase --runs", w.Runs, shard)
 	}
 	player := w.OnStateMachine
 	if w.Direct {
@@ -124,7 +105,7 @@ func runSweep(e *console.Env, c *cli.Context) error {
 func shardOf(c *cli.Context) (sweep.Shard, error) {
 	switch {
 	case c.IsSet("shard") && c.IsSet("shard-from-zero"):
-		return sweep.Shard{}, console.Usagef("sweep: --shard and --shard-from-zero both name the part: leave out one of them")
+		return sweep.Shard{}, console.Usagef("sweep: --shard and --shard-from-zero cannot be used together")
 	case c.IsSet("shard"):
 		shard, err := sweep.ParseShard(c.String("shard"))
 		if err != nil {
@@ -137,8 +118,8 @@ func shardOf(c *cli.Context) (sweep.Shard, error) {
 		index, notNumber := strconv.Atoi(first)
 		shard, err := sweep.ParseShard(strconv.Itoa(index+1) + "/" + parts)
 		if notNumber != nil || err != nil {
-			return shard, console.Usagef("sweep: --shard-from-zero: %.80q is not a shard: "+
-				"of 8 shards, the first is 0/8 and the last is 7/8; there can be %d", written, sweep.MaxShards)
+			return shard, console.Usagef("sweep: --shard-from-zero: invalid shard %.80q\n"+
+				"With 8 shards, use 0/8 to 7/8. The limit is %d shards.", written, sweep.MaxShards)
 		}
 		return shard, nil
 	}
@@ -158,7 +139,7 @@ func onRaft(e *console.Env, w *sweep.Sweep) sweep.Player {
 		case ctx.Err() != nil:
 			return nil, ctx.Err()
 		case r.Err != nil:
-			e.PrintErr("parley: run %d could not be finished: %v", run, r.Err)
+			e.PrintErr("parley: run %d could not finish: %v", run, r.Err)
 			return w.Unfinished(run), nil
 		}
 		return w.ResultOf(run, r.Report), nil
@@ -170,11 +151,11 @@ func onRaft(e *console.Env, w *sweep.Sweep) sweep.Player {
 func mergeSweep(e *console.Env, c *cli.Context, files []string) error {
 	for _, flag := range []string{"runs", "vary", "with", "direct", "seed", "workers", "shard", "shard-from-zero", "resume"} {
 		if c.IsSet(flag) {
-			return console.Usagef("sweep: merge takes no --%s, because the results files say what was played", flag)
+			return console.Usagef("sweep: --%s cannot be used with merge, which reads its settings from the results files", flag)
 		}
 	}
 	if len(files) == 0 {
-		return console.Usagef("sweep: name the results files to merge")
+		return console.Usagef("sweep: missing results files to merge")
 	}
 	var readers []*sweep.Reader
 	for _, name := range files {
@@ -218,7 +199,7 @@ func summarize(e *console.Env, c *cli.Context, w *sweep.Sweep, shard sweep.Shard
 	if err != nil {
 		return err
 	}
-	bar := e.NewProgress("playing", 1)
+	bar := e.NewProgress("running", 1)
 	err = play(sum.Played, func(r *sweep.Result) error {
 		sum.Add(r)
 		bar.Set(0, float64(sum.Played)/float64(total))
@@ -227,7 +208,7 @@ func summarize(e *console.Env, c *cli.Context, w *sweep.Sweep, shard sweep.Shard
 	bar.Done()
 	if err := errors.Join(err, closeResults()); err != nil {
 		if c.Args().First() != "merge" && filepath.Ext(out) == ".jsonl" && sum.Played > 0 {
-			e.PrintErr("parley: %s has the runs that were played so far; the same command with --resume goes on", out)
+			e.PrintErr("parley: the runs so far are saved in %s; to continue, repeat the command with --resume", out)
 		} else if out != "" {
 			_ = os.Remove(out)
 		}
@@ -241,11 +222,10 @@ func summarize(e *console.Env, c *cli.Context, w *sweep.Sweep, shard sweep.Shard
 	for _, t := range s.Technical {
 		switch t.Outcome {
 		case sweep.CheckFailed:
-			return &console.Failure{Status: sim.StatusFailed, Text: "a check failed in some runs: " +
-				"this is an error in Parley; please report it: see “Report a bug” in Parley's CONTRIBUTING.md"}
+			return &console.Failure{Status: sim.StatusFailed, Text: "a consistency check failed in some runs\n" +
+				"This is a bug in Parley. Please report it; see “Report a bug” in Parley's CONTRIBUTING.md."}
 		case sweep.Unfinished:
-			return &console.Failure{Status: sim.StatusUnknown, Text: "some runs could not be played to their end; " +
-				"the summary says how many"}
+			return &console.Failure{Status: sim.StatusUnknown, Text: "some runs could not finish; see the summary for the count"}
 		}
 	}
 	return nil

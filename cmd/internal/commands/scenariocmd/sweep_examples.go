@@ -18,7 +18,7 @@ func writeExamples(e *console.Env, c *cli.Context, sum *sweep.Sum, s *sweep.Summ
 	if folder == "" {
 		return nil
 	}
-	stop := e.CountSeconds("cutting down examples")
+	stop := e.CountSeconds("minimizing examples")
 	examples, err := sum.Examples(c.Context, s, func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
 		return playOnRaft(ctx, e, s)
 	})
@@ -26,7 +26,7 @@ func writeExamples(e *console.Env, c *cli.Context, sum *sweep.Sum, s *sweep.Summ
 		return err
 	}
 	if len(examples) == 0 {
-		e.PrintErr("parley: no fault changed how a plan ended, so there is no example")
+		e.PrintErr("parley: no examples were saved, because no fault changed a plan's outcome")
 	}
 	files := map[string]string{}
 	for _, x := range examples {
@@ -40,13 +40,13 @@ func writeExamples(e *console.Env, c *cli.Context, sum *sweep.Sum, s *sweep.Summ
 	for _, x := range examples {
 		path := filepath.Join(folder, x.Name)
 		if x.Text == "" {
-			e.PrintErr("parley: there is no example of %s as %s: "+
-				"these runs ended otherwise when they were played from a file", x.Plan, x.Of.Outcome)
+			e.PrintErr("parley: no example was saved for %s (%s): "+
+				"those runs had a different outcome when replayed from a file", x.Plan, x.Of.Outcome)
 			continue
 		}
 		if x.Of.Example = path; x.Impatient {
-			e.PrintErr("parley: %s needs more than its faults: with “answers_wait: true”, it ends otherwise. "+
-				"Add that key to your scenario, and sweep again", path)
+			e.PrintErr("parley: faults alone do not explain the outcome of %s: it changes with \"answers_wait: true\".\n"+
+				"Add that key to your scenario, and repeat the sweep.", path)
 		}
 	}
 	return nil

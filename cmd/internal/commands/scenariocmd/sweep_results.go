@@ -20,7 +20,7 @@ func openResults(name string, resume bool, w *sweep.Sweep, shard sweep.Shard, su
 	if !resume {
 		file, err = console.CreateNew(name)
 	} else if file, err = os.OpenFile(name, os.O_RDWR|os.O_CREATE, 0o666); err != nil {
-		err = console.Usagef("a result cannot be written: %v", err)
+		err = console.Usagef("cannot open the results file: %v", err)
 	}
 	if err != nil {
 		return nil, nil, err

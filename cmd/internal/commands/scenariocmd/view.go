@@ -24,26 +24,45 @@ import (
 	"github.com/parley-sim/parley/sim/trace"
 )
 
+const viewHelp = `Opens a run as a timeline in the browser. Given two runs, it shows them side
+by side and points out the first difference. The page is read-only; to drag
+faults and moves, use "parley edit".
+
+Examples:
+  parley view march-truce
+  parley view march-truce --against 7   compare with a run that uses seed 7
+  parley view --data talks              follow a running cluster
+
+FILE is a scenario file or the id of a built-in scenario, which Parley runs
+first. TRACE is a run saved by "parley run --trace". The page is a single
+HTML file that works offline.
+
+Without a file, Parley serves a live view of a running cluster until you
+press Ctrl-C. Only this machine can open it.
+
+Exit status:
+  0  the page was written, or the server was stopped
+  2  invalid arguments or input file
+  3  a run could not finish, or the cluster did not respond`
+
 func ViewCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
-		Name:      "view",
-		Usage:     "show a run as a page in the browser, or two side by side",
-		ArgsUsage: "FILE|TRACE [FILE|TRACE]  |  --data DIR",
-		Description: "FILE is a scenario file or the id of a built-in scenario: it is run. TRACE is a file that\n" +
-			"parley run --trace wrote: it is only shown. The page is one file, and needs no network. If there are two runs,\n" +
-			"the page names the first difference. It changes nothing: to drag faults and moves, use parley edit FILE.\n\n" +
-			"With --data and without a file, the command shows a running cluster to browsers of this machine until Ctrl-C.\n\n" +
-			"Exit status: 0 the page is written; 2 a file or the command line is wrong; 3 a run could not be\n" +
-			"finished.",
+		Name:        "view",
+		Usage:       "open a run in the browser, or compare two runs",
+		ArgsUsage:   "FILE|TRACE [FILE|TRACE]  |  --data DIR",
+		UsageText:   "parley view [options] FILE|TRACE [FILE|TRACE]\nparley view [options] --data DIR",
+		Description: viewHelp,
 		Flags: append([]cli.Flag{
 			console.SeedFlag(),
 			inputs.WithFlag(),
 			&cli.Int64Flag{Name: "against", Usage: "run the scenario again with seed `N`, and show both", DefaultText: "no second run"},
-			&cli.StringFlag{Name: "at", Usage: "open the page at `M`: the number of an event, from 1, or a time such as 2025-03-08T21:05:00Z", DefaultText: "the end"},
+			&cli.StringFlag{Name: "at", Usage: "open the page at `M`: an event number (starting at 1), " +
+				"or a time such as 2025-03-08T21:05:00Z", DefaultText: "the end"},
 			&cli.StringFlag{Name: "html", Usage: "write the page to file `F`",
-				DefaultText: "a temporary file; for a browser on Linux in ~/" + webpage.PagesFolder + ", for a week"},
-			console.CountFlag("port", "serve the page on port `N` of this machine until Ctrl-C, as for a tunnel",
-				0, 65535, "a file; for a cluster, any free port"),
+				DefaultText: "a temporary file; on Linux, " +
+					"pages opened in a browser stay in ~/" + webpage.PagesFolder + " for a week"},
+			console.CountFlag("port", "serve the page on local port `N` until Ctrl-C, for example for an SSH tunnel",
+				0, 65535, "write a file; for a cluster, any free port"),
 			console.NoMachinesFlag(),
 			console.ForFlag(),
 			webpage.NoOpenFlag(),
@@ -56,17 +75,18 @@ func ViewCommand(e *console.Env) *cli.Command {
 				case err != nil:
 					return err
 				case who.Data == "" && who.API == "":
-					return console.Usagef("view: name a scenario or a trace, or a running cluster with --data DIR; " +
-						"parley scenarios lists the library")
+					return console.Usagef("view: missing scenario or trace file\nTo view a running cluster, use --data DIR.\n" +
+						`To list the built-in scenarios, run "parley scenarios".`)
 				}
 				return viewCluster(e, c)
 			}
 			if len(names) == 2 && c.IsSet("against") {
-				return console.Usagef("view: --against plays one scenario twice, but you named two files: " +
-					"leave out --against, or name one scenario")
+				return console.Usagef("view: --against compares two runs of one scenario, but got two files\n" +
+					"Remove --against or one of the files.")
 			}
 			if c.IsSet("port") && c.IsSet("html") {
-				return console.Usagef("view: take --port or --html, not both: --port serves the page, and --html writes it to a file")
+				return console.Usagef("view: --port and --html cannot be used together\n" +
+					"Use --port to serve the page, or --html to save it.")
 			}
 			e.Redacts = c.IsSet("for")
 			if err := e.Reserve(c.String("html"), console.Page, names...); err != nil {
@@ -81,8 +101,7 @@ func ViewCommand(e *console.Env) *cli.Command {
 				runs = append(runs, more...)
 			}
 			if len(runs) > 2 {
-				return console.Usagef("view: the page can show at most two runs, "+
-					"but there are %d in the files that you named: name fewer files, or files with fewer runs",
+				return console.Usagef("view: can show at most two runs, but these files contain %d",
 					len(runs))
 			}
 			for _, run := range runs {
@@ -133,7 +152,7 @@ func pointToEdit(e *console.Env, c *cli.Context, names []string) {
 			return
 		}
 	}
-	e.PrintErr("To drag a fault or a move, and see what changes: parley edit %s", child.Quote(names[0]))
+	e.PrintErr("To see what happens if you drag a fault or a move, run: parley edit %s", child.Quote(names[0]))
 }
 
 // momentOf returns the value of --at as page.Write needs it, such as "at=7".
@@ -146,7 +165,7 @@ func momentOf(text string, s *scenarios.Scenario) (string, error) {
 	}
 	at, err := report.WordsIn(s).ReadTime(text)
 	if err != nil {
-		return "", console.Usagef("view: --at takes the number of an event, from 1, or a time: %v", err)
+		return "", console.Usagef("view: --at expects an event number (starting at 1) or a time: %v", err)
 	}
 	return "at=" + at.String(), nil
 }
@@ -160,10 +179,10 @@ func runsOf(e *console.Env, c *cli.Context, name string) ([]*trace.Run, error) {
 	}
 	if err == nil && isTrace(f) {
 		if c.IsSet("seed") || c.IsSet("against") {
-			return nil, console.Usagef("view: %s is a trace, which was played already: leave out --seed and --against", name)
+			return nil, console.Usagef("view: --seed and --against require a scenario, but %s is a trace of a finished run", name)
 		}
 		if c.IsSet("with") {
-			return nil, console.Usagef("view: %s is a trace, which was played already: leave out --with, or name the scenario", name)
+			return nil, console.Usagef("view: --with requires a scenario, but %s is a trace of a finished run", name)
 		}
 		runs, err := trace.Read(name, f)
 		if err != nil {
@@ -208,15 +227,16 @@ func serveRuns(e *console.Env, c *cli.Context, moment string, runs []*trace.Run)
 // viewCluster serves the page of a running cluster until the command is interrupted.
 func viewCluster(e *console.Env, c *cli.Context) error {
 	if c.IsSet("at") || c.IsSet("seed") || c.IsSet("against") || c.IsSet("html") || c.IsSet("for") {
-		return console.Usagef("view: --at, --seed, --against, --for and --html do not work with a running cluster: " +
-			"name a scenario or a trace, or leave these flags out")
+		return console.Usagef("view: --at, --seed, --against, --for and --html cannot be used with a running cluster\n" +
+			"Remove these flags, or specify a scenario or trace file.")
 	}
 	if c.IsSet("with") {
-		return console.Usagef("view: --with does not work with a running cluster: name a scenario, or leave it out")
+		return console.Usagef("view: --with cannot be used with a running cluster\nRemove the flag, or specify a scenario file.")
 	}
 	return connect.InCluster(func(ctx context.Context, _ *cli.Context, s *connect.Session) error {
 		if address := s.Play.Page; address != "" { // only that page has the scenario's clock
-			if err := console.RefuseFlags(c, "cannot be used, since parley play serves the page: "+address, "port"); err != nil {
+			if err := console.RefuseFlags(c, `cannot be used, because "parley play" is already serving `+
+				"the page at "+address, "port"); err != nil {
 				return err
 			}
 			return showLive(e, c, address)

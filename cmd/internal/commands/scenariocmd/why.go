@@ -19,41 +19,47 @@ import (
 	"github.com/parley-sim/parley/sim/worker"
 )
 
-const whyHelp = `Explains how a plan ended and why. Then it lists small changes to the scenario that would give
-a better outcome, such as adoption or a longer agreement. For a plan that is in force, it lists
-changes that would make the plan fail. Parley checks each listed change by running the scenario
-with it. It tries single changes, and pairs in which neither change is enough alone.
+const whyHelp = `Explains how a plan ended and why. Then it lists small changes to the
+scenario that would give a better outcome, such as adoption or a longer
+agreement. For a plan that is in force, it lists changes that would make the
+plan fail.
 
 Examples:
-  parley why lost-veto
+  parley why march-truce
   parley why lost-veto --plan truce --to rejected
 
-FILE is a scenario file, the id of a built-in scenario, or - for standard input.
+FILE is a scenario file, a built-in scenario's id, or - for standard input.
 
 Without --plan, Parley explains the first of these groups that is not empty:
   1. the plans whose expectations failed
   2. the proposed plans that are not in force at the end
   3. the plans that are in force
-With --json, it explains every plan that is not in force or, if there is none, all plans.
+With --json, it explains every plan that is not in force or, if there is
+none, all plans.
 
-To save time, Parley tries most changes on a fast model that sends no Raft messages. The model
-can't handle some faults, such as a link that is cut in one direction. Parley then plays the
-scenario on real Raft instead, which is slower. --plays limits the number of these runs.
+Parley checks each listed change by running the scenario with it. It tries
+single changes, and pairs in which neither change is enough alone.
+
+To save time, Parley tries most changes on a fast model that sends no Raft
+messages. The model can't handle some faults, such as a link that is cut in
+one direction. Parley then runs the scenario on real Raft instead, which is
+slower. --plays limits the number of these runs.
 
 --to accepts these outcomes:
-  `
+`
 
 const whyStatusHelp = `Exit status:
   0  the outcome was explained
   2  invalid arguments or input file
-  3  the outcome is unknown for a technical reason, and no change was found that resolves it`
+  3  the outcome is unknown for a technical reason, and no change was found
+     that resolves it`
 
 func WhyCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
 		Name:        "why",
-		Usage:       "explain an outcome, and find the smallest changes that alter it",
+		Usage:       "explain an outcome and find small changes that would alter it",
 		ArgsUsage:   "FILE",
-		Description: whyHelp + text.Join(why.Goals(), "or") + ".\n\n" + whyStatusHelp,
+		Description: whyHelp + console.Hang("  ", text.Join(why.Goals(), "or"), 77) + "\n" + whyStatusHelp,
 		Flags: console.WithText(
 			&cli.StringFlag{Name: "plan", Usage: "explain only plan `P`",
 				DefaultText: "plans that failed an expectation, or else are not in force"},
@@ -67,7 +73,7 @@ func WhyCommand(e *console.Env) *cli.Command {
 				fmt.Sprintf("%d, or a few if a link is too slow for Raft", why.DefaultRaftRuns)),
 			console.CountFlag("negotiations", "if capitals bargain, try at most `N` single changes and pairs",
 				0, 1_000_000, "fewer for longer talks"),
-			console.BoolFlag("verbose", "also describe the run, list more changes, and say what was tried"),
+			console.BoolFlag("verbose", "also show the timeline, more changes, and what was tried"),
 			console.SeedFlag(),
 			inputs.WithFlag(),
 			console.NoMachinesFlag(),
@@ -83,7 +89,7 @@ func WhyCommand(e *console.Env) *cli.Command {
 			case len(s.Plans) == 0:
 				return console.Usagef("why: %s has no plan, so there is nothing to explain", s.ID)
 			case plan != "" && s.Plan(plan) == nil:
-				return console.Usagef("why: %s has no plan %q%s", s.ID, plan, console.OneOf(plan, console.PlanIDs(s.Scenario)))
+				return console.Usagef("why: unknown plan %q in %s%s", plan, s.ID, console.OneOf(plan, console.PlanIDs(s.Scenario)))
 			}
 			o := why.Options{To: c.String("to"), Singles: c.Int("max-changes") == 1, Limit: c.Int("limit"), RaftRuns: c.Int("plays"), Negotiations: c.Int("negotiations"),
 				Seed: console.SeedOf(c, s.Scenario), NoMachines: c.Bool("no-machines"), Places: scenarios.Locate(s.File, s.Text)}
@@ -210,9 +216,10 @@ func slowHint(estimate time.Duration, plans int, singles bool) string {
 	if estimate <= 30*time.Second {
 		return ""
 	}
-	hint := fmt.Sprintf("why: this will take about %s, for %s. Ctrl-C stops it.", text.Count(int((estimate+30*time.Second)/time.Minute), "minute"), text.Count(plans, "plan"))
+	hint := fmt.Sprintf("why: this will take about %s for %s. Press Ctrl-C to stop.",
+		text.Count(int((estimate+30*time.Second)/time.Minute), "minute"), text.Count(plans, "plan"))
 	if plans > 1 || !singles {
-		hint += " It is quicker for one plan (--plan) and with single changes (--max-changes 1)."
+		hint += " To speed it up, choose one plan (--plan) or try only single changes (--max-changes 1)."
 	}
 	return hint
 }

@@ -15,32 +15,47 @@ import (
 	"github.com/parley-sim/parley/sim/class"
 )
 
+const classHelp = `Hosts a negotiation in which students play the capitals on their phones.
+Prints the URL, code and QR code for joining, and opens the teacher console
+in your browser. Only this computer can open the console.
+
+Examples:
+  parley class the-strait-exercise --network
+  parley class the-strait-exercise --network --rooms 3 --new
+
+SCENARIO is a scenario file or the id of a built-in scenario.
+
+Press Ctrl-C to stop. Until you end the class in the teacher console, the
+same command resumes it, even after a crash.
+
+Exit status:
+  0  the class was stopped
+  2  invalid arguments or input file
+  3  the class could not start`
+
 func ClassCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
-		Name:      "class",
-		Usage:     "let a class play a negotiation, on the students' phones",
-		ArgsUsage: "SCENARIO",
-		Description: "SCENARIO is a built-in scenario or a file. The command prints an address, a code and a QR code, with\n" +
-			"which students join. You lead the class at a page that opens in your browser: the teacher console. Only this computer\n" +
-			"can open the teacher console.\n\n" +
-			"Ctrl-C stops the class. The same command continues it, also after a crash, until you end it in the console.\n\n" +
-			"Exit status: 0 the class was stopped; 2 the command line or a file is wrong; 3 the class could not start.",
+		Name:        "class",
+		Usage:       "host a classroom role-play on students' phones",
+		ArgsUsage:   "SCENARIO",
+		Description: classHelp,
 		Flags: []cli.Flag{
-			&cli.IntFlag{Name: "rooms", Usage: "play in `N` rooms at the same time", DefaultText: "1"},
-			console.BoolFlag("network", "let phones in this network join; without this flag, only this computer can join"),
-			&cli.StringFlag{Name: "url", Usage: "students reach the class through a proxy or tunnel at `URL`, such as https://class.example.org"},
-			&cli.IntFlag{Name: "port", Usage: "serve the students' pages at port `N`", DefaultText: "7300, or another if it is taken"},
-			console.BoolFlag("new", "start a new class; the last class stays in its directory"),
-			console.FolderFlag("keep classes in the directory `DIR`; by default " + console.DataHome +
+			&cli.IntFlag{Name: "rooms", Usage: "split the class into `N` rooms that negotiate in parallel", DefaultText: "1"},
+			console.BoolFlag("network", "let phones on the local network join; by default, only this computer can"),
+			&cli.StringFlag{Name: "url", Usage: "the public `URL` of your proxy or tunnel, such as https://class.example.org"},
+			&cli.IntFlag{Name: "port", Usage: "serve the students' pages on port `N`",
+				DefaultText: "7300, or a free port if that is in use"},
+			console.BoolFlag("new", "start a new class; the previous one is not deleted"),
+			console.FolderFlag("store classes in directory `DIR`; by default " + console.DataHome +
 				"/ID-class, where ID is the scenario's id"),
 			webpage.NoOpenFlag(),
 		},
 		Action: func(c *cli.Context) error {
 			if c.IsSet("rooms") && c.Int("rooms") < 1 {
-				return console.Usagef("class: --rooms takes 1 or more, not %d", c.Int("rooms"))
+				return console.Usagef("class: --rooms: expected 1 or more, got %d", c.Int("rooms"))
 			}
 			if port := c.Int("port"); c.IsSet("port") && (port < 1 || port > 65535) {
-				return console.Usagef("class: --port takes 1 to 65535, not %d", port)
+				return console.Usagef("class: --port: expected 1 to 65535, got %d", port)
 			}
 			s, err := inputs.LoadOne(e, c.Args().First())
 			if err != nil {
@@ -61,18 +76,20 @@ func ClassCommand(e *console.Env) *cli.Command {
 			address, code, qr := running.Invitation()
 			text := fmt.Sprintf("Students join at %s with the code %s\n", address, code)
 			if c.String("url") != "" {
-				text = qr + "\n" + text + "Your proxy or tunnel must pass requests on to port " + strconv.Itoa(running.Port()) + " of this computer\n"
+				text = qr + "\n" + text + "Your proxy or tunnel must forward " +
+					"requests to port " + strconv.Itoa(running.Port()) + " on this computer\n"
 			} else if c.Bool("network") {
 				text = qr + "\n" + text
 			} else {
-				text += "Only this computer can join. To let phones join, stop the class with Ctrl-C, and start it again with --network\n"
+				text += "Only this computer can join. To let phones join, press Ctrl-C and restart with --network\n"
 			}
-			text += fmt.Sprintf("You lead the class at %s\n", running.Desk())
+			text += fmt.Sprintf("Open the teacher console at %s\n", running.Desk())
 			if continues {
-				text += fmt.Sprintf("This class was begun earlier, and is kept in %s. To begin a new class, add --new\n", folder)
+				text += fmt.Sprintf("Resuming the class saved in %s. To start a new class, add --new\n", folder)
 			}
 			if running.HasOldScenario() {
-				text += "The scenario's file has changed since then. This class still uses the old version. To use the new version, begin a class with --new\n"
+				text += "The scenario file has changed, but this class still uses the old version. " +
+					"To use the new one, start a class with --new\n"
 			}
 			return errors.Join(webpage.ShowUntilInterrupted(e, c, text, running.Desk()), running.Close())
 		},

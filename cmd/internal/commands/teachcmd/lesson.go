@@ -28,38 +28,23 @@ import (
 
 func LessonCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
-		Name:      "lesson",
-		Usage:     "list the exercises, start one, get a hint, check your answer",
-		ArgsUsage: "[start N [DIR] | check [DIR] | hint [DIR] | solution [DIR] | brief [DIR] | notes N | report DIR... | new DIR | pack DIR]",
-		Description: "parley lesson                    list the exercises\n" +
-			"parley lesson start 1            write the files of exercise 1 into a new directory; in short: parley lesson 1\n" +
-			"parley lesson brief              print the task again\n" +
-			"parley lesson check              run your files, and grade them\n" +
-			"parley lesson hint               print one more hint\n" +
-			"parley lesson solution           write the solution; the report says so, and unanswered questions then count half\n" +
-			"parley lesson notes 1            for the instructor: purpose, time, debriefing\n" +
-			"parley lesson notes P4           the same for a puzzle, with a solution and the answer\n" +
-			"parley lesson report class       for the instructor: grade the work of all students in the directory class\n" +
-			"parley lesson report all.zip     the same for a download of Moodle or Canvas, as it is\n" +
-			"parley lesson new mine           for the instructor: write a directory from which to begin an exercise of your own\n" +
-			"parley lesson check mine         check that its start fails, and that its solution passes\n" +
-			"parley lesson pack mine          write it as one file, which the page in the browser opens\n" +
-			"parley lesson start mine         start it, from its directory or from that file\n\n" +
-			"Without DIR, the command uses the directory that you are in, or the only exercise in this directory.\n\n" +
-			"Exit status: 0 passed, or done; 1 not passed; 2 a directory, a file or the command line is wrong; 3 your\n" +
-			"files could not be run for a technical reason.",
+		Name:        "lesson",
+		Usage:       "list, start and grade exercises",
+		ArgsUsage:   "[start N [DIR] | check [DIR] | hint [DIR] | solution [DIR] | brief [DIR] | notes N | report DIR... | new DIR | pack DIR]",
+		UsageText:   "parley lesson [COMMAND] [options]",
+		Description: lessonHelp,
 		Flags: console.WithText(
 			console.BoolFlag("missing", "start: write only the files that are missing"),
-			console.BoolFlag("again", "start: keep the old directory under another name, and begin again"),
-			console.BoolFlag("instructor", "start: write the instructor's notes too"),
+			console.BoolFlag("again", "start: rename the existing directory and start over"),
+			console.BoolFlag("instructor", "start: also write the teacher's notes"),
 			console.JSONFlag(),
-			console.BoolFlag("allow-programs", "report: run the programs of the students; check: "+
-				"run those of an exercise that does not come with Parley"),
-			&cli.StringSliceFlag{Name: "exercise", Usage: "report: only exercise `N`, a puzzle such as P3, " +
-				"or a set such as 3,P1-P7; can be repeated. Or the directory of your own exercise, which then counts " +
-				"instead of the copies that students hand in; repeat it for earlier versions"},
+			console.BoolFlag("allow-programs", "report: run students' programs; check: run the programs in a custom exercise"),
+			&cli.StringSliceFlag{Name: "exercise", Usage: "report: grade only exercise `N`, a puzzle such as P3, " +
+				"or a set such as 3,P1-P7; can be repeated. " +
+				"Pass a custom exercise's directory to grade against it instead of the students' copies; " +
+				"repeat for earlier versions"},
 			&cli.StringFlag{Name: "junit", Usage: "report: write JUnit XML to file `F`"},
-			&cli.StringFlag{Name: "csv", Usage: "report: write a table for a spreadsheet to file `F`"},
+			&cli.StringFlag{Name: "csv", Usage: "report: write the grades as CSV to file `F`"},
 		),
 		Action: func(c *cli.Context) error {
 			return (&lessonCall{e, c, e.Style(c)}).run(c.Args().First(), c.Args().Tail())
@@ -87,12 +72,12 @@ func (l *lessonCall) run(word string, args []string) error {
 	}
 	f, known := words[word]
 	if !known {
-		return console.Usagef("lesson: there is no command %q%s",
+		return console.Usagef("lesson: unknown command %q%s",
 			word, console.OneOf(word, []string{"list", "start", "check", "hint", "solution", "brief", "notes", "report",
 				"new", "pack"}))
 	}
 	if len(args) > 1 && word != "start" && word != "report" {
-		return console.Usagef("lesson %s: name at most one exercise, by its folder or its number", word)
+		return console.Usagef("lesson %s: too many arguments; expected one exercise directory or number", word)
 	}
 	return f(args)
 }
@@ -109,16 +94,15 @@ func (l *lessonCall) list([]string) error {
 			"points": x.Points(), "folder": x.Folder(), "courses": x.Courses})
 		text += fmt.Sprintf("%2d  %-45s %3d min  %s\n    %s\n", x.Number, x.Title, x.Minutes, strings.Join(x.Courses, ", "), x.Teaches)
 	}
-	text += "\nFor eleven puzzles on Raft, run parley stage, and click Puzzles.\n"
-	return l.Output(l.c, list, text+"To begin with the first exercise: parley lesson start 1\n")
+	text += "\nFor eleven Raft puzzles, run \"parley stage\" and click Puzzles.\n"
+	return l.Output(l.c, list, text+"To start the first exercise: parley lesson start 1\n")
 }
 
 // start writes the files of an exercise into a folder, and prints the task.
 func (l *lessonCall) start(args []string) error {
 	if len(args) == 0 || len(args) > 2 {
-		return console.Usagef("lesson start: write the number of one exercise, " +
-			"or the folder or file of a teacher's own, and, if you like, a folder for your work: " +
-			"parley lesson start N [DIR]")
+		return console.Usagef("lesson start: expected an exercise and an optional directory for your work\n" +
+			`Run "parley lesson start N [DIR]", where N is an exercise number or the path of a custom exercise.`)
 	}
 	x, err := findExercise(args[0])
 	if err != nil {
@@ -146,7 +130,7 @@ func (l *lessonCall) start(args []string) error {
 	}
 	text := headed(x, x.Brief) + "\n"
 	if aside != "" {
-		text += fmt.Sprintf("The old folder was renamed to %s.\n", aside)
+		text += fmt.Sprintf("Renamed the old directory to %s.\n", aside)
 	}
 	text += fmt.Sprintf("Wrote to %s: %s\n", dir, cmp.Or(strings.Join(wrote, ", "), "nothing, because no file was missing"))
 	return l.Print("%s%s", text, goThere(dir))
@@ -171,12 +155,12 @@ func (l *lessonCall) folder(args []string) (*lesson.Folder, error) {
 	}
 	switch len(found) {
 	case 0:
-		return nil, console.Usagef("there is no exercise in this folder; begin one with parley lesson start 1, " +
-			"or name the folder of your exercise")
+		return nil, console.Usagef("no exercise found in this directory\n" +
+			`Start one with "parley lesson start 1", or specify your exercise's directory.`)
 	case 1:
 		return lesson.Open(filepath.Dir(found[0]))
 	}
-	return nil, console.Usagef("there is more than one exercise here; name the folder of one: %s",
+	return nil, console.Usagef("found several exercises here; specify one of these directories: %s",
 		strings.Join(console.NamesOf(found, filepath.Dir), ", "))
 }
 
@@ -202,10 +186,10 @@ func (l *lessonCall) check(args []string) error {
 		return err
 	}
 	if out.Page != "" {
-		text += "To see the moment at which the run went wrong, open " + out.Page + "\n"
+		text += "To see where the run went wrong, open " + out.Page + "\n"
 	}
 	if !g.Passed && len(g.Unanswered) == 0 {
-		text += "For help: " + withArgs("parley lesson hint", args) + "\n"
+		text += "For a hint: " + withArgs("parley lesson hint", args) + "\n"
 	}
 	if g.Passed {
 		return l.Output(l.c, out, text+nextAfter(f))
@@ -320,7 +304,7 @@ func (l *lessonCall) solution(args []string) error {
 	}
 	var b strings.Builder
 	if revealed := f.State.Revealed; len(revealed) > 0 {
-		const note = "Questions that you had not answered now count half, like corrected predictions: "
+		const note = "Unanswered questions now earn half credit, like corrected predictions: "
 		fmt.Fprintln(&b, lesson.Wrap(note+text.Join(revealed, "and")+".", l.style))
 	}
 	for _, q := range f.Lesson.Questions {
@@ -329,8 +313,8 @@ func (l *lessonCall) solution(args []string) error {
 			fmt.Fprintln(&b, lesson.Wrap(fmt.Sprintf("%s: %s. %s", q.ID, q.Answer, q.Why), l.style))
 		}
 	}
-	return l.Print("The solution of %s is in %s. Your own files are unchanged.\n"+
-		"%s and the report for the class now say that you have used the solution.\n%s",
+	return l.Print("The solution to %s is in %s. Your own files are unchanged.\n"+
+		"%s and the class report will show that you used the solution.\n%s",
 		nameOfExercise(f.Lesson), dir, filepath.Join(f.Dir, lesson.StateFile), &b)
 }
 
@@ -375,7 +359,7 @@ func (l *lessonCall) show(args []string, text func(*lessons.Lesson) string) erro
 // in the browser, and zips. The report also lists the work that cannot be graded.
 func (l *lessonCall) reportClass(dirs []string) error {
 	if len(dirs) == 0 {
-		return console.Usagef("lesson report: name the folder or the zip with the work of the class")
+		return console.Usagef("lesson report: missing directory or zip file of submissions")
 	}
 	junit, table := l.c.String("junit"), l.c.String("csv")
 	read := slices.Concat(dirs, l.c.StringSlice("exercise"))
@@ -392,7 +376,7 @@ func (l *lessonCall) reportClass(dirs []string) error {
 	}
 	marking := lesson.Marking{Programs: programs, Originals: originals,
 		Player: func(x *lessons.Lesson) lesson.Player { return &lessonPlayer{l.Pool, programs, x.Number == 0} }}
-	stop := l.CountSeconds("marking")
+	stop := l.CountSeconds("grading")
 	all, err := marking.GradeAll(l.c.Context, dirs)
 	stop()
 	if err != nil {
@@ -414,7 +398,7 @@ func goThere(dir string) string {
 	if filepath.Clean(dir) == "." {
 		return ""
 	}
-	return "Before the commands above, go to the folder: " + withArgs("cd", []string{dir}) + "\n"
+	return "To begin: " + withArgs("cd", []string{dir}) + "\n"
 }
 
 // withArgs returns a command with its arguments, so that people can type it.

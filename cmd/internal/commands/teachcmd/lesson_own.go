@@ -15,7 +15,8 @@ import (
 
 // This file has the parts of parley lesson that are about a teacher's own exercises.
 
-var errStrangersProgram = errors.New("it runs a program, and does not come with Parley. A program can do whatever you can do on this computer. If you trust it, add --allow-programs")
+var errStrangersProgram = errors.New("this custom exercise runs an external program, " +
+	"which would have the same access to this computer as you. If you trust it, add --allow-programs")
 
 // trusts reports whether parley lesson check may run the programs of an exercise.
 func (l *lessonCall) trusts(x *lessons.Lesson) bool {
@@ -45,13 +46,13 @@ func nameOfExercise(x *lessons.Lesson) string {
 // newOwn writes a folder from which a teacher can begin.
 func (l *lessonCall) newOwn(args []string) error {
 	if len(args) == 0 {
-		return console.Usagef("lesson new: name a new folder for your exercise, such as: parley lesson new my-truce")
+		return console.Usagef(`lesson new: missing directory name; for example, run "parley lesson new my-truce"`)
 	}
 	if err := lesson.New(args[0]); err != nil {
 		return err
 	}
-	return l.Print("Wrote a small exercise to %s. "+
-		"Change brief.md, lesson.yaml and the scenarios in start and solution.\nThen check it: %s\n",
+	return l.Print("Created a starter exercise in %s. Edit brief.md, lesson.yaml and the scenarios in start/ and solution/.\n"+
+		"Then check it: %s\n",
 		args[0], withArgs("parley lesson check", args))
 }
 
@@ -76,7 +77,8 @@ func (l *lessonCall) verify(dir string) error {
 	}
 	for _, q := range x.Questions {
 		if q.IsText() {
-			p.Para(text.Plain, "  – ", "    ", fmt.Sprintf(`The question %s has no "answer", so it is free text. Parley gives no points for it: you mark it, from the CSV.`, q.ID))
+			p.Para(text.Plain, "  – ", "    ", fmt.Sprintf(`Question %s has no "answer", `+
+				"so it is free text and is not graded automatically. You can read the answers in the CSV report.", q.ID))
 		}
 	}
 	if slices.ContainsFunc(trials, func(t lesson.Trial) bool { return !t.OK }) {
@@ -90,7 +92,7 @@ func (l *lessonCall) verify(dir string) error {
 // pack writes a teacher's exercise as one file.
 func (l *lessonCall) pack(args []string) error {
 	if len(args) == 0 {
-		return console.Usagef("lesson pack: name the folder of your exercise")
+		return console.Usagef("lesson pack: missing exercise directory")
 	}
 	x, err := lesson.Load(args[0])
 	if err != nil {
@@ -107,5 +109,5 @@ func (l *lessonCall) pack(args []string) error {
 	if err := l.WriteBytes(file, packed); err != nil {
 		return err
 	}
-	return l.Print("Wrote %s. Students open it in the page, under Exercises, or run: parley lesson start %[1]s\n", file)
+	return l.Print("Wrote %s. Students can open it under Exercises in the browser, or run: parley lesson start %[1]s\n", file)
 }

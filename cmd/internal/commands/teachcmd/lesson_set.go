@@ -68,7 +68,7 @@ func exercisesInRange(item string) (set []*lessons.Lesson, err error) {
 		return nil, err
 	}
 	if first.Number > last.Number || puzzleLabel.MatchString(from) != puzzleLabel.MatchString(to) {
-		return nil, console.Usagef("lesson report: %s is not a range; write it like P1-P7 or 1-3", item)
+		return nil, console.Usagef("lesson report: invalid range %q; use a range such as P1-P7 or 1-3", item)
 	}
 	for number := first.Number; number <= last.Number; number++ {
 		x, err := exerciseOrPuzzle(fmt.Sprint(number))
@@ -91,5 +91,5 @@ func exerciseOrPuzzle(word string) (*lessons.Lesson, error) {
 }
 
 func noSuchPuzzle(label string) error {
-	return console.Usagef("lesson: there is no puzzle %s; choose one from P1 to P11", label)
+	return console.Usagef("lesson: unknown puzzle %q (available: P1 to P11)", label)
 }

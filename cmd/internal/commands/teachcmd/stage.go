@@ -12,17 +12,29 @@ import (
 	"github.com/parley-sim/parley/sim/workbench/web"
 )
 
+const stageHelp = `Opens the Raft visualizer, which runs real Raft nodes one click at a time.
+Choose which timer fires, which link is cut and which message is lost, or
+play a prepared scene.
+
+Examples:
+  parley stage
+  parley stage --no-open   print the URL without opening a browser
+
+Click Puzzles for eleven student puzzles. Progress is saved to
+parley/puzzles.json in your configuration directory.
+
+Only this machine can open the page. Press Ctrl-C to stop.
+
+Exit status:
+  0  the visualizer was stopped
+  2  invalid arguments, or the server could not start`
+
 func StageCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
-		Name:  "stage",
-		Usage: "show Raft in a lecture, one click at a time",
-		Description: "Opens a page with real Raft nodes. You choose whose timer runs out, which link is cut and\n" +
-			"which message is lost, or you play one of the scenes. Only this machine can open the page. Ctrl-C ends the\n" +
-			"command.\n\n" +
-			"Its button Puzzles leads to eleven puzzles for students. Their progress is kept in parley/puzzles.json,\n" +
-			"in your configuration directory.\n\n" +
-			"Exit status: 0 the command was stopped; 2 the command line is wrong.",
-		Flags: []cli.Flag{webpage.NoOpenFlag()},
+		Name:        "stage",
+		Usage:       "open the interactive Raft visualizer",
+		Description: stageHelp,
+		Flags:       []cli.Flag{webpage.NoOpenFlag()},
 		Action: func(c *cli.Context) error {
 			p, err := live.StageWithProgress(c.Context, web.WriteStage, progressFile())
 			if err != nil {

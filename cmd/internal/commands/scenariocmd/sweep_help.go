@@ -1,0 +1,56 @@
+package scenariocmd
+
+const sweepHelp = `Runs a scenario many times with randomly chosen inputs, counts the outcomes,
+and shows which inputs matter most.
+
+Examples:
+  parley sweep march-truce --runs 100 --vary "crashes=0.5/d for 1d..3d"
+  parley sweep talks.yaml --direct --vary truce.window=2d..10d
+  parley sweep merge part-1.jsonl part-2.jsonl
+
+FILE is a scenario file, a built-in scenario's id, or - for standard input.
+
+Each --vary takes an input and a range (A..B) or a list of values (A,B):
+  seed                        a different seed for each run (the default)
+  moscow.walk_away=40..80     the fewest points that Moscow accepts
+  kyiv.replies_in=6h..48h     how long Kyiv takes to vote; the same delay
+                              applies to all its votes in a run
+  moscow.red_lines=on,off     all its red lines, or none; use red_lines.2 to
+                              vary only the second
+  moscow.needs=on,off         the same for its needs
+  moscow.concession=0.2..5    when it concedes: late if below 1, early if
+                              above 1; you can also vary concession.initial
+                              and concession.over
+  moscow.otherwise=consent,abstain
+                              its vote on a plan that it can accept
+  moscow.bargains=true,false  whether it bargains or only votes
+  force=un,coalition          the term "force" in every plan that sets it;
+                              use truce.force for only the plan "truce"
+  truce.procedure=a,b         the plan's voting procedure
+  truce.window=10d..60d       the voting window for each of the plan's
+                              stages; the horizon grows with it
+  crashes=0.1/d for 1h..1d    random crashes: the average number per day in
+                              the whole cluster, and how long each lasts
+  cuts=0.2/d for 1h..1d       random cuts of single links
+  partitions=0.1/d for 1d     random network partitions into two sides
+
+You can replace the capital with a group, or omit it, as in
+replies_in=6h..3d. Each capital with that setting then gets its own value.
+
+Faults need nodes, so leave out --direct to vary them. A rate of 0.5/d means
+one fault every two days on average, and "for" is optional. Random crashes
+and cuts skip any node or link that already has a fault in the script.
+
+If you vary the procedure, a capital may have a veto in only some runs. The
+summary counts the runs in which a scripted veto was refused (refused_vetoes
+in JSON).
+
+To split a sweep across machines, use --shard 1/8 on one, 2/8 on the next,
+and so on, each with --out. "parley sweep merge" combines their .jsonl files
+into the same result as a single sweep.
+
+Exit status:
+  0  all runs finished
+  1  a consistency check failed in a run
+  2  invalid arguments or input file
+  3  the sweep was interrupted, or a run could not finish`
