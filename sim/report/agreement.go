@@ -43,7 +43,7 @@ func (w Words) aboutAgreement(p *account.Plan) []Line {
 		adopted += ", with the consent of " + w.listAmid(consents)
 	}
 	if a.Since == v.DecidedAt {
-		adopted += "; in force at once"
+		adopted += "; in force immediately"
 	} else if a.Since != 0 {
 		adopted += "; in force since " + w.since(a.Since)
 	}
@@ -87,18 +87,18 @@ func (w Words) aboutAgreement(p *account.Plan) []Line {
 		}
 	}
 	if len(others) > 0 {
-		add("In the vote %s.", strings.Join(others, "; "))
+		add("In the vote, %s.", strings.Join(others, "; "))
 	}
 	addAll(w.alsoKeptOut(p, lacking))
 	if len(latecomers) > 0 {
-		add("%s answered after the vote.", w.List(latecomers))
+		add("%s voted after the vote had closed.", w.List(latecomers))
 	}
 	answers, _ := w.answersAgainst(p)
 	addAll(answers)
 	addAll(w.uncounted(p))
 	for _, x := range a.Leaving {
 		if over {
-			add("%s had denounced the agreement, but it ended before the notice did.", w.Name(x.Capital))
+			add("%s had denounced the agreement, but it ended during the notice period.", w.Name(x.Capital))
 		} else {
 			add("%s denounced the agreement, and will be bound until %s.", w.Name(x.Capital), w.until(x.At))
 		}
@@ -137,14 +137,14 @@ func (w Words) whoever(ids []string) string {
 
 // firstDay says that an agreement could not begin on the date that its text names.
 func (w Words) firstDay(v *terms.PlanView) string {
-	a, day := v.Agreement, "Its first day, "+w.since(v.Agreement.Facts.FirstDay)
+	a, day := v.Agreement, "The agreed start date, "+w.since(v.Agreement.Facts.FirstDay)
 	if a.Since == 0 {
-		return day + ", passed before it could begin."
+		return day + ", passed before the agreement could enter into force."
 	}
 	if d := w.plans[v.ID]; d != nil && slices.ContainsFunc(d.Lifetimes(), func(l terms.Lifetime) bool { return l.For.After != 0 || l.Term != "" }) {
-		return day + ", had passed. Its length counts from " + w.since(a.Since) + " instead, which moves its end."
+		return day + ", had already passed. The duration is counted from " + w.since(a.Since) + " instead, which moves the end date."
 	}
-	return day + ", had passed."
+	return day + ", had already passed."
 }
 
 // Violation writes a violation that counts as a sentence. If nobody verifies reports, it calls a
@@ -159,11 +159,11 @@ func (w Words) Violation(x *terms.Violation) string {
 	}
 	switch {
 	case x.Facts.Every != 0:
-		return w.Name(x.By) + " missed a period of " + w.Step(x.Step) + "."
+		return w.Name(x.By) + " missed a recurring deadline for " + w.Step(x.Step) + "."
 	case x.Step != "":
 		return w.do([]string{x.By}, "was", "were") + " late with " + w.Step(x.Step) + "."
 	case x.Facts.Accuser != "":
-		return w.accuses(x.Facts.Accuser, x.By) + what + ". Nobody verifies this accusation."
+		return w.accuses(x.Facts.Accuser, x.By) + what + ". The plan has no verifiers to check this accusation."
 	case x.By == "":
 		return sentence("A violation was reported" + what)
 	}
@@ -175,7 +175,7 @@ func (w Words) accuses(accuser, accused string) string {
 	if accused == "" {
 		return w.do([]string{accuser}, "reports", "report") + " a violation"
 	}
-	return w.do([]string{accuser}, "accuses", "accuse") + " " + w.nameAmid(accused)
+	return w.do([]string{accuser}, "accuses", "accuse") + " " + w.nameAmid(accused) + " of a violation"
 }
 
 // Latest returns Words that list only the latest n violations of an agreement, and the latest n
@@ -207,25 +207,26 @@ func (w Words) violations(a *terms.Agreement) []string {
 	missed, first, reports := missedPeriods(a), 0, a.Reports
 	if w.latest > 0 && len(a.Violations) > w.latest {
 		first = len(a.Violations) - w.latest
-		lines = append(lines, fmt.Sprintf("So far %s were counted. These are the latest:", text.Count(len(a.Violations), "violation")))
+		lines = append(lines, fmt.Sprintf("%s counted so far. Most recent:", text.Count(len(a.Violations), "violation")))
 	}
 	for i := first; i < len(a.Violations); i++ {
 		x := &a.Violations[i]
 		if all := missed[duty{x.Step, x.By}]; len(all) < 2 {
 			lines = append(lines, fmt.Sprintf("Counted as violation %d, on %s: %s", i+1, w.since(x.At), w.Violation(x)))
 		} else if x.At == all[0] || first > 0 && x.At == all[len(all)-1] && all[0] < a.Violations[first].At {
-			lines = append(lines, fmt.Sprintf("Counted as %d violations, the first on %s and the last on %s: %s missed %[1]d periods of %[5]s.",
+			lines = append(lines, fmt.Sprintf("Counted as %d violations, the first on %s and the last on %s: "+
+				"%s missed %[1]d deadlines for %[5]s.",
 				len(all), w.since(all[0]), w.since(all[len(all)-1]), w.Name(x.By), w.Step(x.Step)))
 		}
 	}
 	if w.latest > 0 {
 		var earlier int
 		if reports, earlier = latestAccusations(reports, w.latest); earlier > 0 {
-			lines = append(lines, fmt.Sprintf("So far %s are not confirmed. These are the latest:", text.Count(earlier+w.latest, "accusation")))
+			lines = append(lines, fmt.Sprintf("%s unconfirmed so far. Most recent:", text.Count(earlier+w.latest, "accusation")))
 		}
 	}
 	for _, r := range reports {
-		state := "This is not confirmed"
+		state := "This has not been confirmed"
 		if r.Is == terms.ReportFound {
 			continue
 		} else if r.Is == terms.ReportOpen && a.Status == terms.InForce {
@@ -237,7 +238,8 @@ func (w Words) violations(a *terms.Agreement) []string {
 		if r.Denied != 0 {
 			state += ". " + w.do([]string{r.Against}, "denies", "deny") + " it"
 		}
-		lines = append(lines, fmt.Sprintf("%s %s: %s. %s.", w.do(r.By, "accuses", "accuse"), w.nameAmid(r.Against), text.Quoted(r.Text), state))
+		lines = append(lines, fmt.Sprintf("%s %s of a violation: %s. %s.", w.do(r.By, "accuses", "accuse"),
+			w.nameAmid(r.Against), text.Quoted(r.Text), state))
 	}
 	return lines
 }

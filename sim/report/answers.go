@@ -18,7 +18,7 @@ type position struct {
 }
 
 var (
-	holdsBack = position{"hold back", "held back", true}
+	holdsBack = position{"consent held back", "held back consent", true}
 	left      = position{"left the talks", "had left the talks", false}
 	expelled  = position{"expelled", "had been expelled", false}
 
@@ -28,12 +28,12 @@ var (
 		account.Vetoed:      {"veto", "vetoed", true},
 		account.Objected:    {"object", "objected", true},
 		account.Abstained:   {"abstain", "abstained", false},
-		account.OnCondition: {"unmet condition", "set a condition that was not met", false},
-		account.None:        {"no answer", "did not answer", false},
-		account.KeptOut:     {"kept out by a fault", "had no answer on record because of a fault", false},
+		account.OnCondition: {"consent with an unmet condition", "set a condition that was not met", false},
+		account.None:        {"not voted", "did not vote", false},
+		account.KeptOut:     {"vote missing because of a fault", "had no vote recorded because of a fault", false},
 	}
 
-	unrecorded = position{"no recorded answer", "had no recorded answer", false}
+	unrecorded = position{"no vote recorded", "had no vote recorded", false}
 
 	// inOrderOfTally has the positions in the order in which they are listed. Attempts come after them.
 	inOrderOfTally = []position{positions[account.Consented], positions[account.Silent], positions[account.Vetoed], positions[account.Objected],
@@ -58,7 +58,7 @@ func (w Words) positionOf(a account.Answer) position {
 	case hasTried:
 		return attempted(a)
 	case a.Fault != nil && w.isPending(a.Fault) && a.Fault.Is != account.HeardLate && a.Fault.Is != account.Outage:
-		return position{noun: "no answer yet, hindered by a fault", did: "has not answered yet, and a fault hinders that"}
+		return position{noun: "not voted yet, affected by a fault", did: "has not voted yet and is affected by a fault"}
 	case w.book.KnowsOnlyRecord():
 		return unrecorded
 	}
@@ -72,13 +72,14 @@ func attempted(a account.Answer) position {
 	case account.AttemptLost:
 		old := a.Fault.OldVersion
 		if a.Fault.IsStale() {
-			return both(fmt.Sprint("answered version ", old, " because of a fault"))
+			return both(fmt.Sprint("voted on version ", old, " because of a fault"))
 		}
-		did := "answered" + only(old > 0, fmt.Sprint(" version ", old)) + ", but a fault held up the " + MoveNoun(&a.Fault.Move)
+		did := "voted" + only(old > 0, fmt.Sprint(" on version ", old)) + ", but a fault held up the " + MoveNoun(&a.Fault.Move)
 		return position{noun: MoveNounTo(&a.Fault.Move, old) + " held up by a fault", did: did}
 	case account.AttemptWithheld:
 		noun := MoveNoun(&a.Withheld.Move)
-		return position{noun: noun + " meant for another text or stage", did: "meant to " + string(a.Withheld.Verb) + ", but for another text or stage"}
+		return position{noun: noun + " meant for a different version or stage",
+			did: "meant to " + string(a.Withheld.Verb) + ", but for a different version or stage"}
 	case account.AttemptHeldBack:
 		return holdsBack
 	case account.AttemptRefused:
@@ -87,7 +88,7 @@ func attempted(a account.Answer) position {
 		if a.Late {
 			return position{noun: MoveNounTo(m, old) + " too late", did: tried + " after the vote had closed"}
 		}
-		return position{noun: MoveNounTo(m, old) + " refused", did: tried + ", which the rules refused"}
+		return position{noun: MoveNounTo(m, old) + " refused", did: tried + ", but the move was refused"}
 	case account.AttemptLifted:
 		return position{noun: moveNouns[a.PastNo.Verb] + " lifted", did: "lifted an earlier " + moveNouns[a.PastNo.Verb]}
 	case account.AttemptOtherStage:
@@ -148,11 +149,11 @@ func (w Words) won(s account.Stage) string {
 	}), "and")
 	switch {
 	case len(said) > 0 && len(silent) > 0:
-		return w.List(said) + " consented, and the silence of " + whose + " counted as consent. That was enough."
+		return w.List(said) + " consented, and silence from " + whose + " counted as consent, which was enough to pass."
 	case len(said) > 0:
-		return w.List(said) + " consented, and that was enough."
+		return w.List(said) + " consented, which was enough to pass."
 	case len(silent) > 0:
-		return "The silence of " + whose + " counted as consent, and that was enough."
+		return "Silence from " + whose + " counted as consent, which was enough to pass."
 	}
 	return "Nobody consented, but the rule was met."
 }
@@ -189,7 +190,7 @@ func (w Words) answersAgainst(p *account.Plan) (lines, named []string) {
 		does := w.do(who, "objects", "object")
 		switch m.Verb {
 		case terms.VerbSay:
-			does = w.do(who, "holds", "hold") + " back"
+			does = w.do(who, "holds", "hold") + " back " + w.its(who) + " consent"
 		case terms.VerbVeto:
 			does = w.do(who, "vetoes", "veto")
 		}
@@ -210,5 +211,5 @@ func (w Words) silenceWillCount(procedure string, e *terms.Event) string {
 		return ""
 	}
 	reserved := without(e.Capitals, stages[0].Members)
-	return ". Silence will count as consent" + only(len(stages) == 1 && len(reserved) > 0, ", except that of "+w.Amid(reserved))
+	return ". Silence will count as consent" + only(len(stages) == 1 && len(reserved) > 0, ", except for "+w.Amid(reserved))
 }

@@ -12,16 +12,18 @@ import (
 // This file words the answers that a vote lacks. Only of a party that tried nothing does a sentence
 // say no more than that. Like [Words.Book], its exported methods are for Parley's own packages.
 
-var moveNouns = map[terms.Verb]string{"": "answer", terms.VerbConsent: "consent", terms.VerbObject: "objection", terms.VerbVeto: "veto", terms.VerbAbstain: "abstention",
-	terms.VerbPropose: "proposal", terms.VerbAmend: "amendment", terms.VerbDo: "step", terms.VerbConfirm: "confirmation", terms.VerbExtend: "request for more time", terms.VerbPledge: "pledge",
-	terms.VerbReport: "report", terms.VerbLift: "withdrawal of a veto or objection",
+var moveNouns = map[terms.Verb]string{"": "vote", terms.VerbConsent: "consent",
+	terms.VerbObject: "objection", terms.VerbVeto: "veto", terms.VerbAbstain: "abstention",
+	terms.VerbPropose: "proposal", terms.VerbAmend: "amendment", terms.VerbDo: "completion report",
+	terms.VerbConfirm: "confirmation", terms.VerbExtend: "request for more time", terms.VerbPledge: "pledge",
+	terms.VerbReport: "accusation", terms.VerbLift: "withdrawal of a veto or objection",
 	terms.VerbDenounce: "denunciation", terms.VerbWithdraw: "withdrawal", terms.VerbSay: "statement",
-	terms.VerbCall: "request to end the vote", terms.VerbUnpledge: "withdrawal of a pledge",
+	terms.VerbCall: "request to close the vote", terms.VerbUnpledge: "withdrawal of a pledge",
 	terms.VerbLeave: "departure", terms.VerbReturn: "return"}
 
 var irregularPlurals = map[terms.Verb]string{
 	terms.VerbVeto:     "vetoes",
-	terms.VerbCall:     "requests to end the vote",
+	terms.VerbCall:     "requests to close the vote",
 	terms.VerbUnpledge: "withdrawals of a pledge",
 	terms.VerbExtend:   "requests for more time",
 	terms.VerbLift:     "withdrawals of a veto or objection",
@@ -64,17 +66,22 @@ func (w Words) attempt(a account.Answer, who []string) string {
 	case account.AttemptLost:
 		if a.Fault.IsStale() {
 			kept := w.Failures(a.Fault.By) + " " + fillIn(w.hindering(a.Fault), them)
-			return fmt.Sprint(kept, ", so ", it, " answered version ", a.Fault.OldVersion)
+			return fmt.Sprint(kept, ", so ", it, " voted on version ", a.Fault.OldVersion)
 		}
-		return w.Failures(a.Fault.By) + " " + w.didTo(a.Fault) + " " + owned(&a.Fault.Move) + toVersion(&a.Fault.Move, a.Fault.OldVersion)
+		move := owned(&a.Fault.Move) + toVersion(&a.Fault.Move, a.Fault.OldVersion)
+		return w.Failures(a.Fault.By) + " " + fillIn(w.didTo(a.Fault), move)
 	case account.AttemptWithheld:
 		return owned(&a.Withheld.Move) + " " + w.dependence(a.Withheld.Fate.Awaited)
 	case account.AttemptHeldBack:
-		return it + " had held back"
+		return it + " had held back " + its + " consent"
 	case account.AttemptRefused:
 		refused := owned(&a.Refused.Move) + toVersion(&a.Refused.Move, a.OldVersion(a.Refused))
 		refused += only(a.Early, " in an earlier stage")
-		return "the rules refused " + refused + only(a.Late, ", which came after the answers were counted")
+		refused += only(a.Late, " came after the vote had closed, and")
+		if len(who) > 1 {
+			return refused + " were refused"
+		}
+		return refused + " was refused"
 	case account.AttemptLifted:
 		return it + " had lifted " + owned(&terms.Move{Verb: a.PastNo.Verb})
 	case account.AttemptOtherStage:
@@ -89,9 +96,9 @@ func (w Words) attempt(a account.Answer, who []string) string {
 	case a.IsMove() || a.Fault == nil || a.Fault.Is == account.Outage:
 		return ""
 	case a.Fault.Move.Verb != "":
-		return w.Failures(a.Fault.By) + " " + w.didTo(a.Fault) + " " + owned(&a.Fault.Move)
+		return w.Failures(a.Fault.By) + " " + fillIn(w.didTo(a.Fault), owned(&a.Fault.Move))
 	case a.Is != account.KeptOut && !w.isPending(a.Fault) && a.Fault.Is != account.HeardLate: // nothing shows that it would have answered
-		return w.Failures(a.Fault.By) + " may have hindered " + them
+		return w.Failures(a.Fault.By) + " may have affected " + them
 	}
 	return w.Failures(a.Fault.By) + " " + fillIn(w.hindering(a.Fault), them)
 }
@@ -146,7 +153,7 @@ func (w Words) noConsent(answers []account.Answer, failed []string, end string) 
 	isConditional := func(a account.Answer) bool { return a.Is == account.OnCondition }
 	for _, g := range w.byAttempt(answers, func(a account.Answer) bool { return !isConditional(a) }) {
 		if g.why != "" && g.first.Attempt() == account.AttemptOtherText && w.book.KnowsOnlyRecord() { // a fault may have kept out a later answer
-			lines = append(lines, "The record has no answer of "+w.Amid(g.who)+" to this version; earlier, "+g.why+".")
+			lines = append(lines, "No vote from "+w.Amid(g.who)+" has been recorded for this version; earlier, "+g.why+".")
 			continue
 		}
 		if g.why != "" {
@@ -161,11 +168,11 @@ func (w Words) noConsent(answers []account.Answer, failed []string, end string) 
 			lines = append(lines, w.do(idle, "has", "have")+" not consented"+end)
 		}
 		if len(idle) < len(g.who) {
-			lines = append(lines, "The record has no consent of "+w.Amid(without(g.who, idle))+".")
+			lines = append(lines, "No consent from "+w.Amid(without(g.who, idle))+" has been recorded.")
 		}
 	}
 	if who := account.Who(answers, isConditional); who != nil {
-		lines = append(lines, w.ListAll(who)+" consented only on a condition that does not hold.")
+		lines = append(lines, w.ListAll(who)+" consented on a condition that is not met.")
 	}
 	return lines
 }
@@ -184,7 +191,7 @@ func (w Words) undone(p *account.Plan, capitals []string) (who []string, line st
 	if slices.ContainsFunc(who, func(id string) bool { return p.Answer(id).Undone != first }) {
 		earlier = "earlier versions"
 	}
-	return who, fmt.Sprintf("The record has the consent of %s to %s, but not to version %d: %s amended the plan on %s.",
+	return who, fmt.Sprintf("Consent from %s was recorded for %s, but not for version %d: %s amended the plan on %s.",
 		w.listAmid(who), earlier, p.View.Version, w.Amid(p.Amendment.Capitals), w.since(p.Amendment.Time))
 }
 
@@ -193,7 +200,7 @@ func (w Words) silenceLines(p *account.Plan) (lines []Line) {
 	hasRefused := func(id string) bool { a := p.Answer(id); return a != nil && a.Refused != nil }
 	add := func(counts, when, yet string, groups []attemptGroup) {
 		for _, g := range groups {
-			line := counts + when + ": the record has no answer of " + w.listAmid(g.who) + yet
+			line := counts + when + ": no vote from " + w.listAmid(g.who) + " has been recorded" + yet
 			switch {
 			case w.omitted != nil && slices.ContainsFunc(g.who, hasRefused): // the record has that answer, and the caller tells it
 				line = counts + " for " + w.listAmid(g.who) + when
@@ -208,7 +215,7 @@ func (w Words) silenceLines(p *account.Plan) (lines []Line) {
 	}
 	awaited := w.book.Awaited(p)
 	isAwaited := func(a account.Answer) bool { return slices.Contains(awaited, a.Capital) }
-	add("Silence will count as consent", " when the time ends", " yet", w.byAttempt(p.Present().Answers, isAwaited))
+	add("Silence will count as consent", " at the deadline", " yet", w.byAttempt(p.Present().Answers, isAwaited))
 	return lines
 }
 
@@ -223,5 +230,5 @@ func (w Words) sameArticles(v *terms.PlanView, a account.Answer) string {
 		y := settingOf(v.Terms, x.Term)
 		return y == nil || !y.Value.Equal(x.Value)
 	}
-	return only(len(then) == len(v.Terms) && !slices.ContainsFunc(then, isGone), ", which has the same articles")
+	return only(len(then) == len(v.Terms) && !slices.ContainsFunc(then, isGone), ", which has the same terms")
 }

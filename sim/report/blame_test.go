@@ -39,21 +39,21 @@ func TestNobodyIsBlamedWrongly(t *testing.T) {
 		want, not []string
 	}{
 		{"a crash turns a no into a deal", talks(objects, silence, "{at: 3h, crash: south}", adopted),
-			[]string{"South could no longer answer", "Nodes crashed: South"}, []string{"consent of North and South"}},
+			[]string{"South could no longer vote", "Nodes crashed: South"}, []string{"consent of North and South"}},
 		{"a program hears too late", talks(objects, silence, "{at: 0h, isolate: south}, {at: 4d12h, heal: everything}", adopted),
-			[]string{"South heard of the vote late", "Cut off from all others: South"}, []string{"consent of North and South"}},
+			[]string{"South learned of the vote late", "Nodes isolated: South"}, []string{"consent of North and South"}},
 		{"a program never hears", talks(objects, "", "{at: 0h, isolate: south}", adopted),
-			[]string{"South did not hear of the vote in time"}, []string{"has not consented"}},
+			[]string{"South did not learn of the vote in time"}, []string{"has not consented"}},
 		{"a policy never hears", talks("policy: consent", "", "{at: 0h, isolate: south}", lapsed),
-			[]string{"South did not hear of the vote in time"}, []string{"has not consented"}},
+			[]string{"South did not learn of the vote in time"}, []string{"has not consented"}},
 		{"a capital hears and says nothing", talks("", "", "{at: 3h, isolate: south}", adopted),
 			[]string{"South has not consented"}, []string{"of the vote"}},
 		{"silence", talks("", silence, "", lapsed),
-			[]string{"with the consent of North;", "Silence counted as consent: the record has no answer of South."}, []string{"technical reason", "Because of"}},
+			[]string{"with the consent of North;", "Silence counted as consent: no vote from South has been recorded."}, []string{"because of a fault", "Because of"}},
 		{"an author is not silent", talks("", silence, "{at: 3h, amend: truce, set: {watch: none}, by: south}", lapsed),
 			[]string{"with the consent of South;", "Silence counted as consent for North: it had consented to version 1."}, nil},
 		{"an amendment undoes a consent", talks("", "", "{at: 3h, amend: truce, set: {watch: none}, by: south}", adopted),
-			[]string{"consent of North to version 1, but not to version 2: South amended the plan on day 1, 03:00."}, []string{"has not consented"}},
+			[]string{"Consent from North was recorded for version 1, but not for version 2: South amended the plan on day 1, 03:00."}, []string{"has not consented"}},
 		{"a collapse before the time", talks("", "", signs+"{at: 1d, denounce: truce, by: north}", "{plan: truce, agreement: in-force, at: 9d}"),
 			[]string{"North quit"}, nil},
 		{"lost moves on steps", talks("", "", signs+"{at: 4h, crash: isle}, {at: 5h, do: meet, by: south}, {at: 5h, do: free, by: north}, "+
@@ -106,12 +106,12 @@ func TestWhatAFaultDecided(t *testing.T) {
 		south, script, expect, want, not string
 		status                           sim.Status
 	}{
-		{"policy: {replies_in: 3h}", cut, "{plan: truce, outcome: lapsed, at: 1d}", "Cut off from all others: South", "has not consented", sim.StatusFailed},
-		{"", quits + dark, "{plan: truce, agreement: in-force, at: 2d}", "North quit", "unknown, because", sim.StatusFailed},
-		{"", quits + dark, "{plan: truce, agreement: in-force, at: 12d}", "North quit", "unknown, because", sim.StatusFailed},
-		{"", "{at: 3h, crash: [north, isle]}, {at: 4h, consent: truce, by: south}", "{plan: truce, outcome: adopted, at: 2d}", "no majority", "has not consented", sim.StatusUnknown},
+		{"policy: {replies_in: 3h}", cut, "{plan: truce, outcome: lapsed, at: 1d}", "Nodes isolated: South", "has not consented", sim.StatusFailed},
+		{"", quits + dark, "{plan: truce, agreement: in-force, at: 2d}", "North quit", "unknown because", sim.StatusFailed},
+		{"", quits + dark, "{plan: truce, agreement: in-force, at: 12d}", "North quit", "unknown because", sim.StatusFailed},
+		{"", "{at: 3h, crash: [north, isle]}, {at: 4h, consent: truce, by: south}", "{plan: truce, outcome: adopted, at: 2d}", "ended without a quorum", "has not consented", sim.StatusUnknown},
 		{"", quits + "{at: 2d, do: meet, by: south}", "{step: meet, is: done}", "Refused: South's statement", "Because of", sim.StatusFailed},
-		{"policy: scripted", "{at: 3h, crash: south}", "{plan: truce, outcome: adopted}", "South could no longer answer", "Without the crash", sim.StatusFailed},
+		{"policy: scripted", "{at: 3h, crash: south}", "{plan: truce, outcome: adopted}", "South could no longer vote", "Without the crash", sim.StatusFailed},
 	} {
 		run := playOnMachines(t, talks(c.south, "", c.script, c.expect))
 		all, _ := outputs(t, run)
@@ -126,7 +126,7 @@ func TestWhatAFaultDecided(t *testing.T) {
 func TestAConsentThatWaitsSignsNothing(t *testing.T) {
 	const script = "{at: 3h, crash: isle}, {at: 4h, consent: truce, by: south}, {at: 5h, consent: truce, by: isle}"
 	got := story(t, playOnMachines(t, talks("", "", script, "")), report.Options{})
-	if !strings.Contains(got, "Isle consents to") || strings.Contains(got, "signs") {
+	if !strings.Contains(got, "Isle consents to") || strings.Contains(got, "joins") {
 		t.Errorf("got\n%s\nwant that Isle consents, and not that it signs", got)
 	}
 }
@@ -152,7 +152,7 @@ func TestAFaultThatDecidedNoOutcomeIsNotInTheLastLine(t *testing.T) {
 		t.Errorf("got  %swant %s", got, want)
 	}
 	for _, form := range []string{"JSON", "JUnit"} {
-		if !strings.Contains(all[form], "Held only because of the partition") {
+		if !strings.Contains(all[form], "Passed only because of the partition") {
 			t.Errorf("%s does not name the expectation:\n%s", form, all[form])
 		}
 	}
@@ -166,7 +166,7 @@ procedures: {talks: {stages: [{members: [north, south], rule: unanimous, window:
 plans: {truce: {}}
 script: [{at: 15d, propose: truce, by: isle}]
 `))
-	if want := "is put to North and South, with no time left before the date for answers."; !strings.Contains(got, want) || strings.Contains(got, "until") {
+	if want := "is put to North and South, with no time left to vote."; !strings.Contains(got, want) || strings.Contains(got, "until") {
 		t.Errorf("want %q, and no deadline, in:\n%s", want, got)
 	}
 }

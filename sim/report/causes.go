@@ -138,9 +138,11 @@ func (d *diagnosis) of(f *finding) []cause {
 		if ending != nil {
 			failures = d.words.allFailures(ending.told)
 		}
-		technical = append(technical, cause{Kind: causeIdeal, Technical: true, Text: "Without " + failures + ", this expectation would hold."})
+		technical = append(technical,
+			cause{Kind: causeIdeal, Technical: true, Text: "Without " + failures + ", this expectation would pass."})
 	case known && (len(technical) > 0 || hindered):
-		technical = append(technical, cause{Kind: causeIdeal, Text: "Without " + d.words.theFailures() + ", this expectation would fail, too."})
+		technical = append(technical,
+			cause{Kind: causeIdeal, Text: "Without " + d.words.theFailures() + ", this expectation would still fail."})
 	}
 	if holds || !known || hindered {
 		concerns := func(x *sim.Wait) bool {
@@ -165,7 +167,8 @@ func (d *diagnosis) heldByFaults() (all []cause) {
 		holds, known := d.holdsWithoutFaults(&f)
 		if f.Held && known && !holds && !d.run.AboutMachines(f.index) {
 			expected, _ := d.words.Finding(d.run.Report, f.index)
-			all = append(all, cause{Kind: causeIdeal, Technical: true, Text: sentence("Held only because of " + d.words.theFailures() + ": " + expected)})
+			all = append(all, cause{Kind: causeIdeal, Technical: true,
+				Text: sentence("Passed only because of " + d.words.theFailures() + ": " + expected)})
 		}
 	}
 	return all
@@ -191,7 +194,7 @@ func (d *diagnosis) ended() (all []cause) {
 	}
 	switch {
 	case r.NoQuorum && d.run.NoMachines:
-		all = append(all, cause{Kind: causeNoQuorum, Technical: true, Text: "Answers are missing for a technical reason."})
+		all = append(all, cause{Kind: causeNoQuorum, Technical: true, Text: "Votes are missing because of a fault."})
 	case r.NoQuorum:
 		all = append(all, cause{Kind: causeNoQuorum, Technical: true, Text: text.OneLine(d.words.noQuorum(r))})
 	}
@@ -270,7 +273,8 @@ func firstOf(all []cause) []cause {
 	if len(all) <= mostAlike+1 {
 		return all
 	}
-	more := cause{Kind: all[0].Kind, Technical: all[0].Technical, Text: fmt.Sprintf("The full report has %d more such lines.", len(all)-mostAlike)}
+	more := cause{Kind: all[0].Kind, Technical: all[0].Technical,
+		Text: fmt.Sprintf("See the full report for %d more like these.", len(all)-mostAlike)}
 	return append(all[:mostAlike], more)
 }
 

@@ -62,9 +62,9 @@ plans: {pa: {terms: {watch: oa}}, pb: {terms: {watch: ob}}}
 }
 
 // technicalLines finds, in a full report, what it says of technical causes.
-var technicalLines = regexp.MustCompile(`(?m)^~ {1,3}((?:For a technical reason|Because of|Without (?:technical faults|the)|` +
-	`At the end (?:no majority|too few)).*|\S.* was never recorded: .*)$` +
-	`|program has failed, so the run ends here: (.*)$|^  \| (.*)$`)
+var technicalLines = regexp.MustCompile(`(?m)^~ {1,3}((?:Because of|Without (?:faults|the)|` +
+	`The run ended (?:without a quorum|with too few)).*|\S.* was never recorded: .*)$` +
+	`|program failed, so the run ends here: (.*)$|^  \| (.*)$`)
 
 // outputs returns the words of the summary, of JUnit and of JSON.
 func outputs(t *testing.T, run *report.Run) (all map[string]string, suite junit.Testsuite) {
@@ -120,7 +120,7 @@ func TestEveryOutputNamesTheTechnicalCauses(t *testing.T) {
 		full := unwrapped(t, run)
 		named := technicalLines.FindAllStringSubmatch(full, -1)
 		all, suite := outputs(t, run)
-		if strings.Contains(full, "The outcome is the same without") { // then no fault is a cause
+		if strings.Contains(full, "did not change the outcome") { // then no fault is a cause
 			delete(all, "--quiet")
 		}
 		for form, got := range all {
@@ -132,7 +132,8 @@ func TestEveryOutputNamesTheTechnicalCauses(t *testing.T) {
 			if strings.Contains(got, "\033") {
 				t.Fatalf("seed %d: %s has an escape code: %q", seed, form, got)
 			}
-			if !strings.Contains(faultyScenario(uint64(seed)), "crash") && !strings.Contains(full, "Cut off") && !run.Report.ProgramFailed() && strings.Contains(got, "technical reason") {
+			if !strings.Contains(faultyScenario(uint64(seed)), "crash") && !strings.Contains(full, "Nodes isolated") && !run.Report.ProgramFailed() &&
+				regexp.MustCompile(`(?i)technical reason|because of a (fault|technical)`).MatchString(got) {
 				t.Fatalf("seed %d: nothing failed, but %s names a technical reason:\n%s", seed, form, got)
 			}
 		}
@@ -150,7 +151,7 @@ func TestEveryOutputNamesTheTechnicalCauses(t *testing.T) {
 		}
 		versions, _ := outputs(t, party)
 		for form, got := range versions {
-			if word := regexp.MustCompile(`(?i)node|raft|cut off|LOG |answer to view|standard error`).FindString(got); word != "" {
+			if word := regexp.MustCompile(`(?i)node|raft|cut off|isolated|LOG |answer to view|standard error`).FindString(got); word != "" {
 				t.Fatalf("seed %d: %s for a party has %q:\n%s", seed, form, word, got)
 			}
 		}
@@ -177,9 +178,9 @@ script: [{at: 1h, propose: truce, by: north}, `
 		{"a veto", "{at: 1d, veto: truce, by: south}", "why: South vetoes", "technical"},
 		{"a veto beside a fault", "{at: 1d, veto: truce, by: south}, {at: 9d, crash: isle}", "why: South vetoes", "technical"},
 		{"a consent after the end", "{at: 7d, consent: truce, by: south}", "Refused: South's consent", "technical"},
-		{"a consent that is only delayed", "{at: 2h, isolate: south}, {at: 1d, consent: truce, by: south}, {at: 4d, heal: everything}", "recorded only after 3 days", "why:"},
-		{"a capital that never hears", "{at: 0h, isolate: isle}, {at: 1d, consent: truce, by: south}", "Cut off from all others: Isle", "has not consented"},
-		{"a veto that is held back", "{at: 2h, isolate: south}, {at: 1d, veto: truce, by: south}", "this expectation would fail, too", "expectation would hold"},
+		{"a consent that is only delayed", "{at: 2h, isolate: south}, {at: 1d, consent: truce, by: south}, {at: 4d, heal: everything}", "recorded after a delay of 3 days", "why:"},
+		{"a capital that never hears", "{at: 0h, isolate: isle}, {at: 1d, consent: truce, by: south}", "Nodes isolated: Isle", "has not consented"},
+		{"a veto that is held back", "{at: 2h, isolate: south}, {at: 1d, veto: truce, by: south}", "this expectation would still fail", "expectation would pass"},
 	} {
 		all, _ := outputs(t, playOnMachines(t, head+c.script+"]"))
 		for _, form := range []string{"--quiet", "JUnit"} {

@@ -15,11 +15,11 @@ func (w Words) compared(t terms.Test) string {
 	values := make([]string, len(t.Values))
 	for i, v := range t.Values {
 		if values[i] = w.Value(t.Term, v); v.Kind == terms.KindSet && len(v.Set) > 0 {
-			values[i] = "a group with " + values[i]
+			values[i] = "a group that includes " + values[i]
 		}
 	}
 	if len(values) == 0 { // a party's version has lost them
-		values = []string{"something that is in no paper"}
+		values = []string{"a value that has not been proposed"}
 	}
 	if t.Op == terms.OpNot && len(values) > 1 {
 		return "neither " + text.Join(values, "nor")
@@ -40,7 +40,7 @@ func (w Words) Test(t terms.Test) string {
 	if t.Op == terms.OpNot {
 		says = "does not say "
 	}
-	return "the text " + says + w.Value(t.Term, t.Values[0]) + " to " + term
+	return "the plan " + says + w.Value(t.Term, t.Values[0]) + " to " + term
 }
 
 // Tests writes tests, joined by "and".
@@ -81,14 +81,14 @@ func (w Words) Limits(capitals []string, a policy.Assessment) string {
 		}
 	}
 	add("crosses", "red line", a.RedLines)
-	add("misses", "need", a.Needs)
+	add("does not meet", "need", a.Needs)
 	if a.TooFewPoints() {
 		parts = append(parts, fmt.Sprintf("is worth %s, below %s walk-away of %s", points(a.Points), its, number(a.WalkAway)))
 	}
 	if len(parts) == 0 {
 		return ""
 	}
-	return "the text " + strings.Join(parts, ", and ")
+	return "the plan " + strings.Join(parts, ", and ")
 }
 
 // Rule writes a rule as a clause: "9 or more consent, and there is no objection from London or Paris".
@@ -105,7 +105,7 @@ func (w Words) Rule(r terms.Rule) string {
 	case terms.RuleYes:
 		return fmt.Sprintf("%d or more consent", r.N)
 	case terms.RuleWeight:
-		return "those who consent have " + number(r.Number) + " or more of the " + r.Of
+		return "the consenting members hold " + number(r.Number) + " or more of the " + r.Of
 	case terms.RuleShare:
 		switch r.Of {
 		case terms.Members:
@@ -117,12 +117,12 @@ func (w Words) Rule(r terms.Rule) string {
 				return share + " of those present consent"
 			}
 		}
-		return "those who consent have " + share + " of the " + r.Of
+		return "the consenting members hold " + share + " of the " + r.Of
 	case terms.RuleQuorum:
 		if r.N == 0 {
-			return share + " of the members take a position"
+			return share + " of the members cast a vote"
 		}
-		return fmt.Sprintf("%d or more take a position", r.N)
+		return fmt.Sprintf("%d or more cast a vote", r.N)
 	case terms.RuleConsentOf:
 		return w.do(r.Capitals, "consents", "consent")
 	case terms.RuleNoObjectionFrom:
@@ -130,7 +130,7 @@ func (w Words) Rule(r terms.Rule) string {
 	case terms.RuleUnanimous:
 		return "every member consents"
 	case terms.RuleConsensus:
-		return "one or more consent and no member objects"
+		return "at least one member consents and none objects"
 	case terms.RuleConsensusMinus:
 		return "at most " + counted(r.N, "member objects", "members object")
 	case terms.RuleAllBut:
@@ -204,7 +204,7 @@ func (w Words) Condition(c terms.Condition) string {
 		}), join), "always")
 	}
 	if c.Not {
-		return "it is not so that " + clause
+		return "it is not true that " + clause
 	}
 	return clause
 }
@@ -221,7 +221,7 @@ func planIs(state string, not bool) string {
 		state = "waiting to enter into force"
 	case string(terms.Open), string(terms.Adopted), string(terms.Vetoed), string(terms.Rejected), string(terms.Withdrawn), terms.Blocked:
 	default:
-		state = "in the stage " + text.Quoted(state)
+		state = "in stage " + text.Quoted(state)
 	}
 	if not {
 		verb += "not "
@@ -239,7 +239,7 @@ func (w Words) pledgers(c *terms.Condition) string {
 		parts = append(parts, "by at least "+text.Count(c.ByAtLeast, "capital"))
 	}
 	if c.TotalAtLeast > 0 {
-		parts = append(parts, "to a total of at least "+w.Value(c.Pledged, terms.Quantity(c.TotalAtLeast)))
+		parts = append(parts, "for a total of at least "+w.Value(c.Pledged, terms.Quantity(c.TotalAtLeast)))
 	}
 	return text.Join(parts, "and")
 }

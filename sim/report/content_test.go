@@ -45,14 +45,16 @@ func TestExpectedContent(t *testing.T) {
 		held            bool
 		expected, found string
 	}{
-		{`terms: {watch: joint, length: "< 90d"}`, true, "has a text in which", "joint"},
-		{`outcome: adopted, terms: {watch: none}`, false, "is adopted and has a text in which", "joint"},
-		{`terms: {port: true}`, false, "", "the text leaves out"},
+		{`terms: {watch: joint, length: "< 90d"}`, true, "has terms in which", "joint"},
+		{`outcome: adopted, terms: {watch: none}`, false, "is adopted and has terms in which", "joint"},
+		{`terms: {port: true}`, false, "", "the plan leaves out"},
 		{`terms: {watch: joint}, at: 1h`, false, "", "was not proposed"},
 		{`points: {north: 30, south: at most 0}`, true, "is worth 30 points to North and at most 0 points to South", "worth 30 to North and 0 to South"},
 		{`points: {north: "> 30"}`, false, "more than 30 points", "worth 30 to North"},
-		{`no_better_text: true`, false, "no other beats", "another text is worth 35 to North and 0 to South, and this one 30 to North and 0 to South"},
-		{`no_better_text: true, not: true`, true, "not: ", "another text"},
+		{`no_better_text: true`, false, "better for everyone", "another deal is worth 35 to North and 0 to South, and this one 30 to North and 0 to South"},
+		{`no_better_text: true, not: true`, true, "it is not true that ", "another deal"},
+		{`outcome: lapsed, not: true`, true, "has not lapsed", "adopted"},
+		{`outcome: adopted, version: 9, not: true`, true, "it is not true that truce is adopted and", "version 1"},
 	} {
 		_, r := playText(t, tradeFile+"expect: [{plan: truce, "+c.expect+"}]")
 		expected, found := report.WordsFor(r).Finding(r, 0)

@@ -51,7 +51,7 @@ func (t contraster) label(r *contrast.Row) string {
 	case contrast.Later:
 		return text.Count(len(r.Moves), "later move")
 	case contrast.Count:
-		return "other moves from then on"
+		return "other later moves"
 	}
 	return t.moves(r.Moves)
 }
@@ -75,7 +75,7 @@ func (t contraster) moves(all []*terms.Move) string {
 	case len(all) > mostInContrast || len(slices.Compact(slices.Sorted(slices.Values(capitals)))) < len(all):
 		return fmt.Sprint(len(all), " ", plural, t.subject(m))
 	}
-	return "the " + plural + " of " + t.Amid(capitals) + t.subject(m)
+	return "the " + plural + " from " + t.Amid(capitals) + t.subject(m)
 }
 
 // subject says what a move is about, unless that is the plan of the comparison.
@@ -111,7 +111,7 @@ func (t contraster) cell(r *contrast.Row, side int) string {
 	case c.State == contrast.Refused:
 		return t.since(c.At) + ", refused"
 	case c.State == contrast.AfterVote:
-		return t.since(c.At) + ", after the adoption"
+		return t.since(c.At) + ", after adoption"
 	case c.Version > 0 && t.c.Outcomes[side].View.Version > 1 && r.Cells[1-side].State == contrast.NotMade:
 		return fmt.Sprint(t.since(c.At), ", for v", c.Version) // a policy can have several such rows
 	}
@@ -125,11 +125,11 @@ func (t contraster) remark(c *contrast.Cell) string {
 	case contrast.NodeDown:
 		return "the node was down"
 	case contrast.Unheard:
-		return "the node never got the text"
+		return "the node never received the plan"
 	case contrast.PastDeadline:
 		return pastDeadline(c.Late)
 	case contrast.VoteOver:
-		return "after the vote had ended"
+		return "after the vote had closed"
 	case contrast.ForVersion:
 		return fmt.Sprint("for v", c.Version)
 	case contrast.JustInTime:
@@ -139,7 +139,7 @@ func (t contraster) remark(c *contrast.Cell) string {
 	case contrast.Delayed:
 		return "delayed by " + t.delayers(c)
 	case contrast.HeardLate:
-		return "the node got the text late"
+		return "the node received the plan late"
 	}
 	return ""
 }
@@ -269,7 +269,7 @@ func (t contraster) effect(r *contrast.Row) string {
 	case now.Remark == contrast.PastDeadline && was.Remark != contrast.PastDeadline:
 		return do("misses", "miss") + " the deadline"
 	case now.Remark == contrast.VoteOver && was.Remark != contrast.VoteOver:
-		return do("comes", "come") + " after the vote has ended"
+		return do("comes", "come") + " after the vote has closed"
 	case now.State == contrast.Refused && !isStillRefused:
 		return do("is", "are") + " refused"
 	case was.Remark == contrast.PastDeadline && r.ChangesResult():
@@ -277,7 +277,7 @@ func (t contraster) effect(r *contrast.Row) string {
 	case was.State == contrast.NotMade:
 		return do("is", "are") + " made"
 	case r.ChangesResult() && now.State == contrast.AfterVote:
-		return do("comes", "come") + " after the vote has ended"
+		return do("comes", "come") + " after the vote has closed"
 	case r.ChangesResult():
 		return do("counts", "count")
 	case now.Remark == contrast.After:

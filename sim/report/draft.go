@@ -19,7 +19,7 @@ type WholeDraft struct {
 func (w Words) WholeDraft(d *terms.Draft) WholeDraft {
 	whole := WholeDraft{Articles: w.exact().Articles(w.exactText(d.Terms))}
 	if len(w.charter.Procedures) > 1 {
-		whole.Provisions = []string{"It is decided by the procedure " + text.Quoted(d.Procedure) + "."}
+		whole.Provisions = []string{"Procedure: " + text.Quoted(d.Procedure) + "."}
 	}
 	whole.Provisions = append(whole.Provisions, w.provisions(d, d.Terms)...)
 	return whole
@@ -61,7 +61,7 @@ func (w Words) withWholeDraft(lines []Line, v *terms.PlanView) []Line {
 	}
 	whole := w.WholeDraft(d)
 	lines = slices.DeleteFunc(lines, func(l Line) bool { return l.Kind == AboutText })
-	lines = append(lines, Line{Text: fmt.Sprint("Text: version ", v.Version), Kind: AboutText})
+	lines = append(lines, Line{Text: fmt.Sprint("Terms: version ", v.Version), Kind: AboutText})
 	lines = append(lines, details(AboutText, whole.Articles)...)
 	if len(whole.Provisions) > 0 {
 		lines = append(lines, Line{Text: "Provisions:", Kind: AboutText})

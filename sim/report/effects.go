@@ -37,7 +37,8 @@ func (t *Timeline) deadlines(events []terms.Event, recorded terms.Instant) []Ste
 		}
 		if lines := t.events(events[:n]); len(lines) > 0 {
 			if due < at {
-				late := "This was due on " + t.When(due) + ", and counts from then. The nodes could record it only now."
+				late := "This was due on " + t.When(due) +
+					", and takes effect from that time. The nodes could not commit it until now."
 				lines = append(lines, Line{Text: late, Machine: true})
 			}
 			steps = append(steps, Step{At: at, Due: due, Look: lines[0].Look, Text: lines[0].Text, Lines: lines[1:]})

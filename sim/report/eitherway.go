@@ -14,10 +14,10 @@ import (
 // eitherWay writes the sentence about a plan that fails with and without faults.
 func (w Words) eitherWay(p *account.Plan) string {
 	if !p.FailsOtherwise() {
-		return "It fails either way: without " + w.theFailures() + ", the outcome would be the same."
+		return "The plan fails either way: without " + w.theFailures() + ", the outcome would be the same."
 	}
 	state, _, _ := w.State(p.Faultless)
-	return "It fails either way: without " + w.theFailures() + ", the plan would " + wouldHave[state] + w.otherFailure(p) + "."
+	return "The plan fails either way: without " + w.theFailures() + ", it would " + wouldHave[state] + w.otherFailure(p) + "."
 }
 
 // eitherWayInShort continues the outcome in the last line.
@@ -60,7 +60,7 @@ func (w Words) Shifts(p *account.Plan) (all []string) {
 	for _, key := range order {
 		moves := text.UpperFirst(text.Join(alike[key], "and"))
 		if n := len(alike[key]); n > maxNames {
-			moves = text.Count(n, "answer")
+			moves = text.Count(n, "vote")
 		}
 		all = append(all, fmt.Sprintf("%s counted for version %d; without %s, for version %d.", moves, key[0], w.theFaults(), key[1]))
 	}

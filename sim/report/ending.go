@@ -73,7 +73,8 @@ func endings(run *Run, known *account.Run) []PlanEnding {
 		failed := run.failedPrograms(&v)
 		p := w.ending(w.book.Plan(&v), failed, shown)
 		if len(failed) > 0 {
-			line := "The run ended early, because the program of " + w.Amid(failed) + " failed. This is a technical fault, and nobody's decision."
+			line := "The run ended early because the program playing " + w.Amid(failed) +
+				" failed. This is a technical failure, not a political decision."
 			p.Lines = slices.Insert(p.Lines, 0, Line{Text: line, Machine: true, Kind: aboutProgram})
 		}
 		if x := FailedRequirement(&v, run.Report.Plans); x != nil {
@@ -95,7 +96,7 @@ func (run *Run) failedPrograms(v *terms.PlanView) (ids []string) {
 }
 
 func (w Words) cannotBegin(required *terms.PlanView) string {
-	return "This plan cannot enter into force, because " + w.Plan(required.ID) + " " + planIs(string(required.Outcome), false) + "."
+	return "This plan cannot enter into force because " + w.Plan(required.ID) + " " + planIs(string(required.Outcome), false) + "."
 }
 
 // FailedRequirement returns a failed plan that must be adopted before the adopted plan v can enter
@@ -153,7 +154,8 @@ func (w Words) stateOf(p *account.Plan) (state, rest string, look text.Look) {
 	if !p.Overdue {
 		return w.State(v)
 	}
-	rest = w.stage(v.Procedure, v.Stage) + ": the vote ran until " + w.Closing(v.Closes) + ", and its end is not recorded"
+	rest = w.stage(v.Procedure, v.Stage) + ": the deadline (" + w.Closing(v.Closes) +
+		") passed, but the nodes could not close the vote"
 	return "UNDECIDED", rest, text.Unsure
 }
 
@@ -168,7 +170,7 @@ func (w Words) inForceWords(until terms.Instant, while []terms.Condition) string
 		parts = append(parts, "as long as "+w.Condition(terms.Condition{Any: while}))
 	}
 	if len(parts) == 0 {
-		return ", without end"
+		return ", with no end date"
 	}
 	return " " + strings.Join(parts, ", and after that ")
 }
@@ -185,7 +187,7 @@ func (w Words) stage(procedure, stage string) string {
 		}
 		return " in stage " + stage
 	}
-	return " in the stage " + text.Quoted(stage)
+	return " in stage " + text.Quoted(stage)
 }
 
 // Stage names a stage at the beginning of a heading: "Stage “Council”". A stage without a name has
@@ -267,7 +269,7 @@ func (w Words) whyNotAdopted(p *account.Plan, failed []string) []Line {
 	for _, r := range v.Because {
 		f := cmp.Or(r.Facts, &terms.ReasonFacts{})
 		if f.Rule != nil {
-			rule = []Line{{Text: "The rule is that " + w.Rule(*f.Rule) + ".", Kind: AboutRule}}
+			rule = []Line{{Text: "The plan passes if " + w.Rule(*f.Rule) + ".", Kind: AboutRule}}
 		}
 		switch {
 		case r.Kind == terms.ReasonNoQuorum:
@@ -324,7 +326,7 @@ func (w Words) Pledges(all []terms.PledgeView) []string {
 			line += ", " + w.Value(v.Term, *v.Value)
 		}
 		if !v.Counts {
-			line += " (does not count now; its condition: " + w.conditionOr(v.Condition, v.If) + ")"
+			line += " (does not currently count; condition: " + w.conditionOr(v.Condition, v.If) + ")"
 		}
 		lines = append(lines, line+".")
 	}

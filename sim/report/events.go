@@ -56,11 +56,12 @@ func passedStage(e *terms.Event) string {
 	if isUnnamed(e.Stage) {
 		return "stage " + e.Stage
 	}
-	return "the stage " + text.Quoted(e.Stage)
+	return "stage " + text.Quoted(e.Stage)
 }
 
-var closings = map[terms.Closing]string{terms.ClosedAllSpoken: ": everybody has answered", terms.ClosedByCall: ": a capital ended the vote",
-	terms.ClosedByWindow: ": the time for answers has ended"}
+var closings = map[terms.Closing]string{terms.ClosedAllSpoken: ": all members have voted",
+	terms.ClosedByCall:   ": a capital closed the vote",
+	terms.ClosedByWindow: ": the deadline has passed"}
 
 // capitalEvent writes an event that is about a capital, its moves or its steps.
 func (t *Timeline) capitalEvent(e *terms.Event) (text.Look, string) {
@@ -71,9 +72,10 @@ func (t *Timeline) capitalEvent(e *terms.Event) (text.Look, string) {
 	case terms.EventVetoCleared:
 		return text.Plain, t.vetoOf(e) + " no longer applies"
 	case terms.EventConditionMet:
-		return text.Good, "The condition of " + who + " is met: " + t.conditionalMove(e) + " counts"
+		return text.Good, "The condition set by " + t.Amid(e.Capitals) + " is met: " + t.conditionalMove(e) + " counts"
 	case terms.EventConditionLost:
-		return text.Unsure, "The condition of " + who + " no longer holds: " + t.conditionalMove(e) + " does not count"
+		return text.Unsure, "The condition set by " + t.Amid(e.Capitals) +
+			" is no longer met: " + t.conditionalMove(e) + " does not count"
 	case terms.EventJoined:
 		return text.Good, are + " bound by " + t.Plan(e.Plan) + " from now on"
 	case terms.EventNotice:
@@ -85,11 +87,12 @@ func (t *Timeline) capitalEvent(e *terms.Event) (text.Look, string) {
 	case terms.EventExpelled:
 		return text.Bad, are + " expelled from the talks"
 	case terms.EventRekeyed:
-		return text.Plain, "From now on the moves of " + who + " are signed with another key"
+		return text.Plain, are + " now using a new signing key"
 	case terms.EventStep:
 		return text.Plain, t.stepEvent(e) + " (" + who + ")"
 	case terms.EventDeadlineMoved:
-		return text.Good, "The deadline of " + t.Step(e.Detail) + " (" + who + ") is moved to " + t.until(e.Until) + " " + t.byConsent(t.delays[e.Detail].Consent)
+		return text.Good, "The deadline for " + t.Step(e.Detail) + " (" + who +
+			") is moved to " + t.until(e.Until) + " " + t.byConsent(t.delays[e.Detail].Consent)
 	case terms.EventViolation:
 		return text.Bad, t.violation(e)
 	}
@@ -97,10 +100,7 @@ func (t *Timeline) capitalEvent(e *terms.Event) (text.Look, string) {
 }
 
 func (t *Timeline) vetoOf(e *terms.Event) string {
-	if len(e.Terms) == 0 {
-		return "The veto of " + t.Amid(e.Capitals)
-	}
-	return "The veto of " + t.Amid(e.Capitals) + t.citing(e.Terms) + ","
+	return text.Join(each(e.Capitals, t.Whose), "and") + " veto" + only(len(e.Terms) > 0, t.citing(e.Terms)+",")
 }
 
 // conditionalMove names the consent or the pledge whose condition is met, or no longer holds.
@@ -129,9 +129,10 @@ func (t *Timeline) entersIntoForce(e *terms.Event) string {
 func (w Words) violation(e *terms.Event) string {
 	line, accused := "A violation of "+w.Plan(e.Plan), strings.Join(e.Capitals, "") // one or, in edition 1, none
 	if f := factsOf(e); f.Every != 0 {
-		line = w.do(e.Capitals, "misses", "miss") + " a period of " + w.Step(f.Step) + ". This and each further one counts as a violation"
+		line = w.do(e.Capitals, "misses", "miss") + " a recurring deadline for " + w.Step(f.Step) +
+			". Each missed deadline counts as a violation"
 	} else if accuser := f.Accuser; accuser != "" {
-		line = w.accuses(accuser, accused) + "; nobody verifies. The accusation counts as a violation"
+		line = w.accuses(accuser, accused) + ". The plan has no verifiers, so this counts without confirmation"
 	} else if accused != "" {
 		line += " by " + w.nameAmid(accused) + " is on record"
 	} else {
@@ -142,10 +143,10 @@ func (w Words) violation(e *terms.Event) string {
 		if d.CollapsesWithin > 0 {
 			limit += " within " + d.CollapsesWithin.Words()
 		}
-		line += " (the agreement ends after " + limit + ")"
+		line += " (the agreement collapses after " + limit + ")"
 	} else if d != nil && d.ExcludesAfter > 0 {
 		within := only(d.ExcludesWithin > 0, " within "+d.ExcludesWithin.Words())
-		line += fmt.Sprintf(" (the agreement excludes a capital that has violated it %s%s)", text.Count(d.ExcludesAfter, "time"), within)
+		line += fmt.Sprintf(" (a capital is excluded after %s%s)", text.Count(d.ExcludesAfter, "violation"), within)
 	}
 	return line
 }
@@ -160,7 +161,7 @@ func (t *Timeline) stageOpened(e *terms.Event) string {
 	switch {
 	case e.Until == 0:
 	case e.Until == e.Time: // the rules close it at once
-		until = ", with no time left before the date for answers"
+		until = ", with no time left to vote"
 	default:
 		until = ", until " + t.Closing(e.Until)
 	}
@@ -214,12 +215,12 @@ var outcomeLooks = map[terms.Outcome]text.Look{terms.Adopted: text.Good, terms.V
 // faultWords has the words for each kind of fault. Some kinds, such as FaultHeal, end other faults.
 var faultWords = map[scenarios.FaultKind]string{
 	scenarios.FaultCut:       "Links cut",
-	scenarios.FaultIsolate:   "Cut off from all others",
+	scenarios.FaultIsolate:   "Nodes isolated",
 	scenarios.FaultPartition: "Network partition",
-	scenarios.FaultSlow:      "Links slower",
-	scenarios.FaultDrop:      "Links losing messages",
-	scenarios.FaultHold:      "Links holding back messages",
-	scenarios.FaultRelease:   "Links delivering the messages held back",
+	scenarios.FaultSlow:      "Links slowed",
+	scenarios.FaultDrop:      "Links dropping messages",
+	scenarios.FaultHold:      "Links stalled",
+	scenarios.FaultRelease:   "Stalled links released",
 	scenarios.FaultHeal:      "Links healed",
 	scenarios.FaultCrash:     "Nodes crashed",
 	scenarios.FaultRestart:   "Nodes restarted",

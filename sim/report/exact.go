@@ -109,7 +109,7 @@ func (w Words) exactCondition(c terms.Condition) string {
 	clauses := each(parts, func(x terms.Condition) string {
 		return bracketed(w.exactCondition(x), len(parts) > 1 && (x.Not || len(x.All)+len(x.Any) > 0))
 	})
-	return only(c.Not, "it is not so that ") + bracketed(strings.Join(clauses, join), c.Not)
+	return only(c.Not, "it is not true that ") + bracketed(strings.Join(clauses, join), c.Not)
 }
 
 // exactRule does the same for [Words.Rule].

@@ -34,5 +34,5 @@ script:
 	for _, plan := range report.Plans(run) {
 		fmt.Println(plan.Text)
 	}
-	// Output: truce: IN FORCE, without end.
+	// Output: truce: IN FORCE, with no end date.
 }

@@ -28,7 +28,7 @@ var failureNouns = map[scenarios.FaultKind]failureNoun{
 	scenarios.FaultSlow:      {"slow link", "slow links", false},
 	scenarios.FaultDrop:      {"lossy link", "lossy links", false},
 	scenarios.FaultHold:      {"stalled link", "stalled links", false},
-	scenarios.FaultChair:     {"change of leader", "changes of leader", false},
+	scenarios.FaultChair:     {"leader change", "leader changes", false},
 	scenarios.FaultTimeout:   {"election timeout", "election timeouts", false},
 }
 
@@ -39,7 +39,7 @@ const mostNamed = 3
 // many kinds, it calls them technical. Like [Words.Book], it is for Parley's own packages.
 func (w Words) Failures(all []*account.Failure) string {
 	if len(all) == 0 {
-		return "a technical fault"
+		return "a fault"
 	}
 	return w.nameFailures(all, false)
 }
@@ -90,7 +90,7 @@ func (w Words) theCulprits(p *account.Plan) string {
 	if w.inRows {
 		return name + " (" + strings.Join(each(lines, w.placeOfLine), ", ") + ")"
 	}
-	return name + " in line" + only(len(lines) > 1, "s") + " " + text.Join(each(lines, strconv.Itoa), "and")
+	return name + " on line" + only(len(lines) > 1, "s") + " " + text.Join(each(lines, strconv.Itoa), "and")
 }
 
 // linesOf returns the lines of the file that have the steps of some failures. That of an added step is 0.
@@ -122,7 +122,7 @@ func (w Words) nameFailures(all []*account.Failure, known bool) string {
 		byKind[noun] = append(byKind[noun], f)
 	}
 	if len(kinds) == 0 || len(kinds) > mostNamed {
-		return "technical faults"
+		return "faults"
 	}
 	return text.Join(each(kinds, func(noun failureNoun) string {
 		name, article := noun.many, ""
@@ -138,7 +138,7 @@ func (w Words) nameFailures(all []*account.Failure, known bool) string {
 		case noun.ofNodes && len(capitals) > mostNamed:
 			return "the " + name + " of " + text.Count(len(capitals), "node")
 		case noun.ofNodes:
-			return "the " + name + " of " + w.Amid(capitals)
+			return "the " + name + " of " + w.nodesOf(capitals)
 		}
 		return article + name
 	}), "and")
@@ -168,14 +168,14 @@ func capitalsOf(all []*account.Failure) (ids []string) {
 
 // hinderings says what a failure did to a capital that made no move, and what it does while the capital can still answer.
 var hinderings = map[account.Harm]struct{ did, does string }{
-	account.Down:      {"kept %s from answering", "keeps %s from answering for now"},
-	account.NoQuorum:  {"kept %s from answering", ""},
-	account.Unheard:   {"kept %s from hearing of the vote", "has kept %s from hearing of the vote so far"},
-	account.HeardLate: {"made %s hear of the vote late", "made %s hear of the vote late"},
-	account.Outage:    {"may have hindered %s", "may have hindered %s"},
+	account.Down:      {"kept %s from voting", "is keeping %s from voting"},
+	account.NoQuorum:  {"kept %s from voting", ""},
+	account.Unheard:   {"kept %s from learning of the vote", "has so far kept %s from learning of the vote"},
+	account.HeardLate: {"caused %s to learn of the vote late", "caused %s to learn of the vote late"},
+	account.Outage:    {"may have affected %s", "may have affected %s"},
 
-	account.MissedAmendment: {did: "kept the amendment from %s"},
-	account.MissedProposal:  {did: "kept the new proposal from %s"},
+	account.MissedAmendment: {did: "kept the amendment from reaching %s"},
+	account.MissedProposal:  {did: "kept the new proposal from reaching %s"},
 }
 
 // isPending reports whether a hindrance can still come to nothing.
@@ -193,17 +193,17 @@ func (w Words) hindering(h *account.Hindrance) string {
 func (w Words) didTo(h *account.Hindrance) string {
 	switch {
 	case h.IsOnlyDelay():
-		return "delayed"
+		return "delayed %s"
 	case h.Is == account.Delayed:
-		return "held up"
+		return "held up %s"
 	case h.GivenUp:
-		return "kept out"
+		return "kept %s from counting"
 	case w.isPending(h):
-		return "has held up"
+		return "is holding up %s"
 	case h.IsOfAnswer():
-		return "kept out"
+		return "kept %s from counting"
 	}
-	return "held up"
+	return "held up %s"
 }
 
 // Cause writes as a clause which fault has decided the fate of a plan, and how: "a partition kept out
@@ -229,7 +229,7 @@ func (w Words) directCause(p *account.Plan) string {
 	direct := p.Behind(p.Deciding)
 	subject := w.Failures(direct) + only(p.Share == account.AllNeeded, w.Jointly(direct))
 	if p.Culprits == nil && len(w.book.Failures()) > 1 {
-		subject = "technical faults"
+		subject = "faults"
 	}
 	if len(p.Deciding) == 0 {
 		return subject + effectWithoutMoves(p)
@@ -278,7 +278,7 @@ func (w Words) shortCause(p *account.Plan) string {
 }
 
 // changedCourse is all that is known of a fault that has decided, and hindered none of the named moves.
-const changedCourse = " changed earlier events"
+const changedCourse = " changed the course of the talks"
 
 func eachEnough(p *account.Plan) string {
 	return only(p.Share == account.EachEnough && len(p.Timely()) == len(p.Culprits), " (each fault alone is enough)")
@@ -306,7 +306,7 @@ func (w Words) hindered(subject string, failures []*account.Failure, all []accou
 	}
 	if isOwn := len(capitals) == 1 && len(failures) == 1 && slices.Equal(failures[0].Fault.Capitals, capitals); isOwn {
 		if failures[0].Fault.Kind == scenarios.FaultIsolate {
-			subject += "cut off " + whom + " and "
+			subject += "isolated " + whom + " and "
 		}
 		whom = map[string]string{"its": "it", "their": "them"}[w.its(capitals)]
 		if len(moves) == 1 {
@@ -317,16 +317,16 @@ func (w Words) hindered(subject string, failures []*account.Failure, all []accou
 	case isAlike && w.hindering(first) != "":
 		return subject + fillIn(w.hindering(first), whom)
 	case slices.ContainsFunc(all, func(h account.Hindrance) bool { return w.hindering(&h) != "" }):
-		return subject + "hindered " + whom
+		return subject + "affected " + whom
 	}
-	did := "held up"
+	did := "held up %s"
 	if isAlike {
 		did = w.didTo(first)
 	}
 	if len(moves) > mostNamed {
-		return subject + did + " " + strconv.Itoa(len(moves)) + " " + pluralOf(all)
+		return subject + fillIn(did, strconv.Itoa(len(moves))+" "+pluralOf(all))
 	}
-	return subject + did + " " + text.Join(moves, "and")
+	return subject + fillIn(did, text.Join(moves, "and"))
 }
 
 // pluralOf names the moves of some hindrances: "consents".
@@ -341,7 +341,7 @@ func pluralOf(all []account.Hindrance) string {
 // ownEnd writes that the time of a fault is over, while another stays on its links.
 func (w Words) ownEnd(it *sim.Item) string {
 	name := w.nameFailures([]*account.Failure{{Fault: it.Ends}}, true)
-	return "end of " + name + w.inFile(it.Pos) + ", but another fault stays there"
+	return "end of " + name + w.inFile(it.Pos) + ", but another fault is still active there"
 }
 
 // place writes where a step stands: "talks.yaml:9". It returns "" if the file does not have it.

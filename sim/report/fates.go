@@ -13,18 +13,18 @@ import (
 
 // This file words the fates of moves that had to wait.
 
-const howNotToWait = "to make a step at its time, to the text that its node has, add to it: waits:\u00a0false"
+const howNotToWait = "to run the step on schedule, using whichever version its node has, add \"waits:\u00a0false\""
 
 // awaitedMove names what a step waits for: "Hill's amendment (talks.yaml:10)".
 func (w Words) awaitedMove(a *sim.Awaited) string {
 	if a != nil && a.Verb == "" && a.Stage != "" {
-		return "the stage " + text.Quoted(a.Stage)
+		return "stage " + text.Quoted(a.Stage)
 	}
 	if a == nil || a.Verb == "" {
-		return "the plan to get as far as it does without faults"
+		return "the plan to reach the same point as in the fault-free run"
 	}
 	move := w.WhoseAmid(a.Capital) + " " + MoveNoun(&terms.Move{Verb: a.Verb})
-	return only(a.OtherText, "the text of ") + move + w.inFile(a.Pos)
+	return only(a.OtherText, "the version created by ") + move + w.inFile(a.Pos)
 }
 
 // forReplacedText says, without a subject, which past version an answer was for. It returns "" for any other move.
@@ -48,7 +48,7 @@ func (w Words) inVain(a *sim.Awaited) string {
 // dependence says, without a subject, what a withheld move lacked.
 func (w Words) dependence(a *sim.Awaited) string {
 	if a == nil || a.Verb == "" && a.Stage == "" {
-		return "depended on the plan being as it is without faults"
+		return "depended on the plan being in the same state as in the fault-free run"
 	}
 	return cmp.Or(forReplacedText(a), "depended on "+w.awaitedMove(a))
 }
@@ -57,7 +57,7 @@ func (w Words) dependence(a *sim.Awaited) string {
 // that the next one does not ask it.
 func missedStage(f *sim.Fate) string {
 	hasPassed := slices.ContainsFunc(f.Missed, func(e terms.Event) bool { return e.Kind == terms.EventStagePassed })
-	return only(hasPassed && f.Code == terms.RefusedNotAllowed, "the vote in its stage is over")
+	return only(hasPassed && f.Code == terms.RefusedNotAllowed, "voting in its stage has closed")
 }
 
 // waited says how long a move had to wait, and why. It returns "" if no scenario time passed.
@@ -81,16 +81,16 @@ func (w Words) waited(x *sim.Wait) string {
 	switch delay := x.Until.Sub(f.Made); {
 	case !x.Ended:
 		return fmt.Sprintf("%s, made on %s, was never recorded: %s.", move, w.When(f.Made), why) +
-			only(f.Is == sim.FateUnknown, " Its last try could still be committed.")
+			only(f.Is == sim.FateUnknown, " The last attempt could still be committed.")
 	case delay > 0 && f.Code != "":
-		return fmt.Sprintf("%s waited for %s: %s. Then it was refused.", move, Span(delay), why)
+		return fmt.Sprintf("%s was delayed by %s: %s. It was then refused.", move, Span(delay), why)
 	case delay > 0:
-		return fmt.Sprintf("%s was recorded only after %s: %s.", move, Span(delay), why)
+		return fmt.Sprintf("%s was recorded after a delay of %s: %s.", move, Span(delay), why)
 	case x.Answered == 0:
-		return fmt.Sprintf("%s was %s at once, but %s never learnt this: %s.", move, result, w.Name(x.Capital), why)
+		return fmt.Sprintf("%s was %s immediately, but %s never found out: %s.", move, result, w.Name(x.Capital), why)
 	case x.Answered > x.Since:
 		after := Span(x.Answered.Sub(x.Since))
-		return fmt.Sprintf("%s was %s at once, but %s learnt this only after %s: %s.", move, result, w.Name(x.Capital), after, why)
+		return fmt.Sprintf("%s was %s immediately, but %s only found out %s later: %s.", move, result, w.Name(x.Capital), after, why)
 	}
 	return ""
 }

@@ -41,7 +41,7 @@ func (w Words) onNodes(ids []string) string {
 	case len(w.charter.Capitals):
 		return "on every node"
 	}
-	return "on the nodes of " + w.ListAll(ids)
+	return "on " + text.Join(each(ids, w.WhoseAmid), "and") + " nodes"
 }
 
 // foundParts writes what the deciding parts or nodes have found. Those that found the same stand together.
@@ -76,18 +76,18 @@ func (w Words) foundParts(e *scenarios.Expectation, parts []sim.FoundPart, at te
 func (w Words) foundConsents(wanted []string, f *sim.FindingFacts) string {
 	version := fmt.Sprintf("version %d of %s has ", f.Plan.Version, w.Plan(f.Plan.ID))
 	if len(f.Consents) == 0 {
-		return version + "no consent that counts"
+		return version + "no valid consents"
 	}
 	missing := without(wanted, f.Consents)
 	hasStages := len(w.charter.Procedure(f.Plan.Procedure).Stages) > 1
-	return only(hasStages, "over all stages, ") + version + "the consent of " + w.ListAll(f.Consents) +
-		only(len(missing) > 0, ", but not of "+text.Join(w.names(missing), "or"))
+	return only(hasStages, "across all stages, ") + version + "consent from " + w.ListAll(f.Consents) +
+		only(len(missing) > 0, ", but not from "+text.Join(w.names(missing), "or"))
 }
 
 // foundTexts says what the texts that a test has read say about its term.
 func (w Words) foundTexts(c *terms.Condition, texts []terms.PlanView) string {
 	if len(texts) == 0 {
-		return "no plan is adopted"
+		return "no plan has been adopted"
 	}
 	tested := &scenarios.Expectation{Terms: []terms.Test{*c.Test}}
 	return strings.Join(each(texts, func(v terms.PlanView) string {
@@ -98,10 +98,10 @@ func (w Words) foundTexts(c *terms.Condition, texts []terms.PlanView) string {
 // countedMoves says how many moves each capital of an expectation with "times" has made.
 func (w Words) countedMoves(e *scenarios.Expectation, moves []sim.FoundMove) string {
 	if len(e.By) < 2 {
-		return text.Count(len(moves), "such move")
+		return text.Count(len(moves), "matching move")
 	}
 	return text.Join(each(e.By, func(id string) string {
 		own := slices.DeleteFunc(slices.Clone(moves), func(m sim.FoundMove) bool { return m.Capital != id })
-		return text.Count(len(own), "such move") + " by " + w.Name(id)
+		return text.Count(len(own), "matching move") + " by " + w.Name(id)
 	}), "and")
 }

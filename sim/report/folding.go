@@ -43,6 +43,6 @@ func (f *folding) fold(t *Timeline, items []sim.Item, steps []Step) []Step {
 		return nil
 	}
 	f.begun[v.ID] = true
-	const where = "The report of parley run --verbose has all its offers and answers."
-	return []Step{{At: last.At, Text: "The bargaining over " + t.Plan(v.ID) + " begins. " + where}}
+	const where = `Use "parley run --verbose" to see every offer and vote.`
+	return []Step{{At: last.At, Text: "Bargaining over " + t.Plan(v.ID) + " begins. " + where}}
 }

@@ -96,9 +96,9 @@ func suiteOf(run *Run) junit.Testsuite {
 	for _, p := range d.plans {
 		suite.AddProperty(p.Title, text.OneLine(p.State))
 	}
-	unknown := "unknown, because at the end the nodes had no quorum"
+	unknown := "unknown because the run ended without a quorum"
 	if run.NoMachines {
-		unknown = "unknown for a technical reason"
+		unknown = "unknown because of a technical failure"
 	}
 	if r.ProgramFailed() {
 		unknown = run.words().programEnded(r)

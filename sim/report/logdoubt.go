@@ -36,7 +36,7 @@ func (l *LogView) mayBeRecorded(e *node.LogEntry) bool {
 func (t *logTable) leftOut() string {
 	i := slices.IndexFunc(t.rows, func(r rows.Row) bool { return r.First > 0 })
 	first := t.rows[max(0, i)].First
-	return only(first > 1, fmt.Sprintf(" Earlier entries, before index %d, are left out: parley record has all moves.", first))
+	return only(first > 1, fmt.Sprintf(` Entries before index %d are not shown. Run "parley record" to see all moves.`, first))
 }
 
 // isCommitted reports whether the record or some node knows that an entry is committed.

@@ -26,7 +26,7 @@ func TestTheLogDeniesOnlyWhatCannotBeCommitted(t *testing.T) {
 			}
 		}
 		got := report.Clean(l.Table(report.Options{Width: 80}, 0))
-		if strings.Contains(got, "not in the record") != isDenied || !strings.Contains(got, "before index 10, are left out") {
+		if strings.Contains(got, "not in the record") != isDenied || !strings.Contains(got, "before index 10 are not shown") {
 			t.Errorf("%s: %s", others, got)
 		}
 	}

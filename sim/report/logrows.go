@@ -180,9 +180,9 @@ func (l *LogView) unrecordedRow(e *node.LogEntry, m node.LogMove, recordedAt uin
 	row := rows.Row{Who: l.Words.Name(m.Capital), What: MoveNoun(move) + only(m.Plan != "", " ("+m.Plan+")")}
 	switch {
 	case recordedAt > 0:
-		row.Effects = []rows.Effect{{Text: fmt.Sprint("sent again: the record has it once, from index ", recordedAt)}}
+		row.Effects = []rows.Effect{{Text: fmt.Sprint("duplicate: recorded only once, at index ", recordedAt)}}
 	case len(l.Record) > 0 && l.mayBeRecorded(e):
-		row.Effects = []rows.Effect{{Text: "not known whether it is recorded", Look: text.Unsure}}
+		row.Effects = []rows.Effect{{Text: "may or may not have been recorded", Look: text.Unsure}}
 	case len(l.Record) > 0:
 		row.Effects = []rows.Effect{{Text: "not in the record", Look: text.Unsure}}
 	}

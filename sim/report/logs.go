@@ -50,10 +50,10 @@ func (p *page) logs(run *Run) {
 		switch {
 		case x.Log == "":
 		case run.Verbose:
-			p.section("What " + program + " wrote to standard error")
+			p.section("Standard error from " + program)
 			p.log(politics, cleanLog(x.Log))
 		case x.Fault != "":
-			p.section("What " + program + " last wrote to standard error")
+			p.section("Standard error from " + program + " (last lines)")
 			p.log(politics, lastLines(x.Log))
 		}
 	}

@@ -139,8 +139,8 @@ func (t *logTable) legend() string {
 		return only(strings.Contains(cells.String(), sign), " "+sign+"\u00a0"+meaning)
 	}
 	return "The number under each node is the entry's Raft term." +
-		explain("*", "is stored, and not known to be committed.") +
-		explain(cellLacks, "means that the node lacks the entry.") + explain("!", "marks an index with different entries.")
+		explain("*", "means stored, but not known to be committed.") +
+		explain(cellLacks, "means the node does not have the entry.") + explain("!", "marks an index where the logs conflict.")
 }
 
 // unread names what some nodes have not sent.
@@ -159,13 +159,13 @@ func (t *logTable) writeCopies() {
 	for _, nodes := range t.groups(func(a, b int) bool { return reflect.DeepEqual(t.Nodes[a].Holds, t.Nodes[b].Holds) }) {
 		held := t.Nodes[nodes[0]].Holds
 		who := strings.Join(each(nodes, func(n int) string { return t.name(n) + t.Nodes[n].states() }), ", ")
-		hold := who + " hold" + only(len(nodes) == 1, "s")
+		hold := "State on " + who + ":"
 		t.Gap()
 		switch {
 		case held == nil:
-			t.Para(text.Plain, "", level, who+": "+t.unread(nodes)+" cannot be read")
+			t.Para(text.Plain, "", level, who+": cannot read "+t.unread(nodes))
 		case len(held) == 0:
-			t.Para(text.Plain, "", level, hold+" no plan")
+			t.Para(text.Plain, "", level, hold+" no plans")
 		default:
 			t.writePlans(hold, held)
 		}
@@ -194,7 +194,7 @@ func (t *logTable) writePlans(hold string, held copies.Copy) {
 func (n *LogNode) states() string {
 	isPlain := n.State == "follower" || n.CutOff && n.State == "candidate"
 	isNonVoter := !n.Votes && n.Read && n.State != "expelled"
-	all := without([]string{only(!isPlain, n.State), only(n.CutOff, "cut off"), only(isNonVoter, "non-voter")}, []string{""})
+	all := without([]string{only(!isPlain, n.State), only(n.CutOff, "cut-off"), only(isNonVoter, "non-voter")}, []string{""})
 	return only(len(all) > 0, text.Unbroken(" ("+strings.Join(all, ", ")+")"))
 }
 
@@ -202,7 +202,7 @@ func (n *LogNode) states() string {
 func (t *logTable) planHeld(p copies.Plan) []string {
 	line := fmt.Sprintf("%s v%d, %s", p.ID, p.Version, strings.ReplaceAll(p.State, "-", " "))
 	line += only(p.Stage != "" && p.Stage != "1", " (stage "+p.Stage+")")
-	line += only(p.Vetoes != nil, ", with a veto of "+t.Words.Amid(p.Vetoes))
+	line += only(p.Vetoes != nil, ", with a veto from "+t.Words.Amid(p.Vetoes))
 	shown := p.Terms
 	if len(shown) > longText {
 		var others [][]terms.Setting
@@ -212,7 +212,7 @@ func (t *logTable) planHeld(p copies.Plan) []string {
 			}
 		}
 		shown = copies.Differing(shown, others...)
-		line += ", " + text.Count(len(p.Terms), "term") + only(len(shown) > 0, ", among them")
+		line += ", " + text.Count(len(p.Terms), "term") + only(len(shown) > 0, ", including")
 	}
 	return append([]string{line}, t.Words.Articles(shown)...)
 }

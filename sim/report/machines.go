@@ -21,7 +21,7 @@ func Machines(run *Run) []Line {
 	logged := only(r.Moves.Refused > 0 && !hasLate, " logged as") // the log also keeps the moves that the rules refuse
 	moves := fmt.Sprintf("%s recorded, %d%s refused", text.Count(r.Moves.Recorded, "move"), r.Moves.Refused, logged)
 	if r.On == string(sim.Direct) {
-		say("There were no nodes: only the rules decided the outcome. %s.", moves)
+		say("This run applied the rules directly, without nodes. %s.", moves)
 		return append(lines, nodeNotes(run)...)
 	}
 	leader := "there is no Raft leader"
@@ -36,11 +36,11 @@ func Machines(run *Run) []Line {
 		moves += fmt.Sprintf(", %d never recorded", r.Moves.Unknown)
 	}
 	if r.RelayedMoves > 0 {
-		moves += fmt.Sprintf(". %s reached the leader through another capital", text.Count(r.RelayedMoves, "move"))
+		moves += fmt.Sprintf(". %s reached the leader through another node", text.Count(r.RelayedMoves, "move"))
 	}
 	all := len(run.Scenario.Charter.Capitals)
-	nodes := text.Count(all, "node") + only(r.Raft.Voters < all, fmt.Sprintf(" (%d with a vote in Raft)", r.Raft.Voters))
-	say("%s, %s, %s%s in %.1f s of Raft time. At the end %s.",
+	nodes := text.Count(all, "node") + only(r.Raft.Voters < all, fmt.Sprintf(" (%s)", text.Count(r.Raft.Voters, "Raft voter")))
+	say("%s, %s, %s%s in %.1f s of Raft time. At the end, %s.",
 		nodes, text.Count(r.Raft.Elections, "election"), text.Count(r.Raft.Commits, "commit"), messages, r.RaftTime.Seconds(), leader)
 	say("%s.", moves)
 	for _, x := range r.Waits {
@@ -58,16 +58,16 @@ func nodeNotes(run *Run) (lines []Line) {
 		lines = append(lines, Line{Text: fmt.Sprintf(format, args...), Machine: true})
 	}
 	if r.NotPlayed > 0 {
-		say("Not played: %s of the script, because only nodes can have faults. To play them, leave out --on direct.", text.Count(r.NotPlayed, "fault"))
+		say("Skipped %s because this run has no nodes. To inject faults, omit --on direct.", text.Count(r.NotPlayed, "fault"))
 	}
 	if r.Unseeded {
-		say("The seed did not reach Raft, so elections can differ in a replay. To change this, set GODEBUG=randseednop=0.")
+		say("Raft could not be seeded, so elections may differ between replays. To fix this, set GODEBUG=randseednop=0.")
 	}
 	if r.Unsettled > 0 {
-		say("Parley stopped waiting for Raft %s, and went on with the script.", text.Count(r.Unsettled, "time"))
+		say("Parley timed out %s waiting for Raft to settle, and continued with the script.", text.Count(r.Unsettled, "time"))
 	}
 	if moves := w.outOfTries(r); moves != "" {
-		say("Parley gave up on %s after repeated message losses. Another seed can give a different result.", moves)
+		say("Parley gave up on %s after repeated message losses. Another seed may give a different result.", moves)
 	}
 	if r.NoQuorum || len(r.Voteless) > 0 {
 		say("%s", w.noQuorum(r))
@@ -75,7 +75,7 @@ func nodeNotes(run *Run) (lines []Line) {
 	if p := run.Replays; p != nil {
 		say("With the same seed: %s.", p)
 		if p.RecordHashes > 1 {
-			say("The replays have different records. The seed does not decide what happens in real time, or what a program answers.")
+			say("The replays produced different records. The seed does not control real-time events or a program's responses.")
 		}
 	}
 	return lines
@@ -88,14 +88,15 @@ func moveOf(x *sim.Wait) *terms.Move {
 
 // noQuorum says why nothing could be recorded at the end of a run.
 func (w Words) noQuorum(r *sim.Report) string {
-	const technical = " This is a technical failure, not a decision of a party."
+	const technical = " This is a technical failure, not a political decision."
 	if len(r.Voteless) > 0 {
-		return "At the end too few nodes could vote in Raft, so nothing more could be recorded. Still without a vote: " + w.ListAll(r.Voteless) + "." + technical
+		return "The run ended with too few Raft voters, so no more moves could be committed. Still unable to vote in Raft: " +
+			w.ListAll(r.Voteless) + "." + technical
 	}
 	if r.CannotCommit {
-		return "At the end a majority of the voting nodes was connected, but could not commit, so nothing more could be recorded." + technical
+		return "A quorum was connected when the run ended, but it could not commit any more moves." + technical
 	}
-	return "At the end no majority of the voting nodes was connected, so nothing more could be recorded." + technical
+	return "The run ended without a quorum, so no more moves could be committed." + technical
 }
 
 // outOfTries names the moves that were late or lost because their retries on lossy links ran out.

@@ -28,10 +28,10 @@ var phrases = map[terms.Verb]phrase{
 	terms.VerbAbstain:  {"abstains on %s", "abstain on %s", "abstention on %s"},
 	terms.VerbVeto:     {"vetoes %s", "veto %s", "veto of %s"},
 	terms.VerbLift:     {"lifts its veto or objection to %s", "lift their vetoes or objections to %s", "withdrawal of a veto or objection to %s"},
-	terms.VerbCall:     {"ends the vote on %s", "end the vote on %s", "request to end the vote on %s"},
+	terms.VerbCall:     {"closes the vote on %s", "close the vote on %s", "request to close the vote on %s"},
 	terms.VerbWithdraw: {"withdraws %s", "withdraw %s", "withdrawal of %s"},
 	terms.VerbPledge:   {"pledges %s", "pledge %s", "pledge of %s"},
-	terms.VerbUnpledge: {"takes back its pledge of %s", "take back their pledges of %s", "withdrawal of a pledge of %s"},
+	terms.VerbUnpledge: {"withdraws its pledge of %s", "withdraw their pledges of %s", "withdrawal of a pledge of %s"},
 	terms.VerbLeave:    {"leaves the talks", "leave the talks", "departure from the talks"},
 	terms.VerbReturn:   {"returns to the talks", "return to the talks", "return to the talks"},
 	terms.VerbReport:   {"reports a violation of %s", "report a violation of %s", "report of a violation of %s"},
@@ -42,7 +42,7 @@ var phrases = map[terms.Verb]phrase{
 	terms.VerbSay:      {"says", "say", "statement"},
 	terms.VerbAdmit:    {"agrees to admit %s", "agree to admit %s", "agreement to admit %s"},
 	terms.VerbExpel:    {"agrees to expel %s", "agree to expel %s", "agreement to expel %s"},
-	terms.VerbRekey:    {"signs with another key from now on", "sign with other keys from now on", "change of its signing key"},
+	terms.VerbRekey:    {"changes its signing key", "change their signing keys", "signing key change"},
 }
 
 // fillIn replaces %s in a phrase by the subject.
@@ -56,18 +56,18 @@ func phraseFor(m *terms.Move, adopted bool) phrase {
 	p := phrases[m.Verb]
 	switch {
 	case m.Verb == terms.VerbConfirm && m.Step == "":
-		p.one, p.many = "confirms the report %s", "confirm the report %s"
+		p.one, p.many = "confirms the accusation %s", "confirm the accusation %s"
 	case m.Verb == terms.VerbExtend && m.Step != "":
-		p = phrase{"wants to move the deadline of %s", "want to move the deadline of %s", "request to move the deadline of %s"}
+		p = phrase{"wants to move the deadline for %s", "want to move the deadline for %s", "request to move the deadline for %s"}
 	case m.Verb == terms.VerbObject && m.Step != "":
 		p.one, p.many = "says that %s is not done", "say that %s is not done"
 	case m.Verb == terms.VerbObject && m.Incident != "":
-		p.one, p.many = "rejects the report %s", "reject the report %s"
+		p.one, p.many = "rejects the accusation %s", "reject the accusation %s"
 	case (m.Verb == terms.VerbObject || m.Verb == terms.VerbVeto) && adopted:
-		const tooLate = " (the vote is over, and the plan stays adopted; this counts only against an extension)"
+		const tooLate = " (the vote has closed, and the plan stays adopted; this counts only against an extension)"
 		p.one, p.many = p.one+tooLate, p.many+tooLate
 	case m.Verb == terms.VerbConsent && adopted:
-		p.one, p.many = "also signs %s", "also sign %s"
+		p.one, p.many = "joins %s later", "join %s later"
 	}
 	return p
 }
@@ -119,7 +119,8 @@ func (w Words) Moves(capitals []string, m *terms.Move, adopted bool) string {
 func (w Words) moveSentence(capitals []string, m *terms.Move, adopted bool, plan func(id string) string) string {
 	g := w.Grounds(m)
 	if g != nil && m.Verb == terms.VerbSay {
-		return w.do(capitals, "holds", "hold") + " back on " + plan(g.Plan) + w.because(capitals, m, g)
+		return w.do(capitals, "holds", "hold") + " back " + w.its(capitals) +
+			" consent to " + plan(g.Plan) + w.because(capitals, m, g)
 	}
 	if bargain.IsImpasse(m) {
 		return w.impasse(capitals[0], m.Citing)
@@ -182,7 +183,7 @@ func (w Words) refused(m *terms.Move, origin string, why *terms.Result) string {
 		reason = text.UpperFirst(reason)
 	}
 	if m.Verb == terms.VerbObject && m.Step != "" && why.Code == terms.RefusedNotAllowed {
-		reason += " To put the complaint on record, report a violation: the move is “report”."
+		reason += " To put the complaint on record, use the “report” move."
 	}
 	return text.OneLine(fmt.Sprintf("Refused: %s%s. %s", w.ownedMove(m), origin, reason))
 }
@@ -193,15 +194,16 @@ func (w Words) Move(e *terms.Entry, adopted bool) string {
 	m := &e.Move
 	switch {
 	case m.Verb == terms.VerbCharter && m.Charter != nil:
-		return fmt.Sprintf("The cluster %s is founded by %s.", text.OneLine(m.Charter.Conference), text.Count(len(m.Charter.Capitals), "capital"))
+		return fmt.Sprintf("Cluster %s is created with %s.", text.OneLine(m.Charter.Conference),
+			text.Count(len(m.Charter.Capitals), "capital"))
 	case m.Verb == terms.VerbCharter:
-		return "The cluster is founded."
+		return "The cluster is created."
 	case m.Verb == terms.VerbHistory && m.Text == "": // after an upgrade; nothing was restored
 		return fmt.Sprintf("The record continues as a new history, %s.", text.OneLine(m.History))
 	case m.Verb == terms.VerbHistory:
 		return sentence(fmt.Sprintf("The restored record continues as a new history, %s. %s", m.History, m.Text))
 	case m.Verb == terms.VerbClock && len(e.Result.Events) == 0: // as after a skip
-		return "The time advances."
+		return "The clock advances."
 	case m.Verb == terms.VerbClock:
 		return "A deadline has passed."
 	case e.Result.Refused:
@@ -222,13 +224,13 @@ func (t *Timeline) origin(who []string, it *sim.Item) string {
 	}
 	if made := m.Fate.Made; m.Fate.Stalled && made < it.At {
 		if m.Unseen {
-			s += " (after waiting " + Span(it.At.Sub(made)) + " for the text)"
+			s += " (after waiting " + Span(it.At.Sub(made)) + " for the plan to arrive)"
 		} else {
 			s += fmt.Sprintf(" (made on %s, %s %s later)", t.When(made), m.Outcome, Span(it.At.Sub(made)))
 		}
 	}
 	if it.CommittedAt != 0 {
-		s += " (committed only on " + t.When(it.CommittedAt) + "; its entry keeps the time at which it was sent)"
+		s += " (not committed until " + t.When(it.CommittedAt) + "; the log entry shows when it was sent)"
 	}
 	return s + t.forwarded(m)
 }
@@ -239,10 +241,10 @@ func (w Words) forwarded(m *sim.Played) string {
 
 // automatic says so if a policy or a program has made the move of some capitals.
 func (t *Timeline) automatic(who []string, m *sim.Played) string {
-	one, many := "its policy", "their policies"
-	if t.programs[m.Capital] {
-		one, many = "its program", "their programs"
+	if !t.programs[m.Capital] {
+		return only(m.Policy, " (automatic)")
 	}
+	one, many := "its program", "their programs"
 	if t.are(who) == "are" {
 		one = many
 	}

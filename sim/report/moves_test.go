@@ -15,7 +15,7 @@ import (
 func TestRulesAreReadable(t *testing.T) {
 	rule := terms.Rule{Kind: terms.RuleAny, Rules: []terms.Rule{
 		{Kind: terms.RuleWeight, Number: terms.Int(8), Of: "votes"}, {Kind: terms.RuleAllBut, N: 2}}}
-	want := "those who consent have 8 or more of the votes, or at most 2 members do not consent"
+	want := "the consenting members hold 8 or more of the votes, or at most 2 members do not consent"
 	if got := report.WordsOf(&terms.Charter{}).Rule(rule); got != want {
 		t.Errorf("the rule in words: got %q, want %q", got, want)
 	}
@@ -55,10 +55,10 @@ func TestPluralNames(t *testing.T) {
 		return sim.Item{Kind: sim.ItemMove, Move: &sim.Played{Move: move, Outcome: "recorded", Policy: true}}
 	}
 	for want, items := range map[string][]sim.Item{
-		"Kyiv consents to truce (by its policy).":               {consent("kyiv")},
-		"Kyiv and Rebels consent to truce (by their policies).": {consent("kyiv"), consent("rebels")},
-		"Rebels' node is elected leader (Raft term 2).":         {{Kind: sim.ItemElection, Capital: "rebels", RaftTerm: 2}},
-		"Rebels' program has failed, so the run ends here":      {{Kind: sim.ItemProgram, Capital: "rebels", Text: "no answer"}},
+		"Kyiv consents to truce (automatic).":           {consent("kyiv")},
+		"Kyiv and Rebels consent to truce (automatic).": {consent("kyiv"), consent("rebels")},
+		"Rebels' node is elected leader (Raft term 2).": {{Kind: sim.ItemElection, Capital: "rebels", RaftTerm: 2}},
+		"Rebels' program failed, so the run ends here":  {{Kind: sim.ItemProgram, Capital: "rebels", Text: "no answer"}},
 	} {
 		if got := report.NewTimeline(w).Together(items)[0].Text; !strings.HasPrefix(got, want) {
 			t.Errorf("the step of the timeline is %q, want it to begin with %q", got, want)
@@ -108,7 +108,7 @@ func TestStageInPlanJSON(t *testing.T) {
 func TestDifferentReplays(t *testing.T) {
 	replays := &report.Replays{Count: 2, RecordHashes: 2, SameRecord: 1}
 	lines := report.Machines(&report.Run{Scenario: &scenarios.Scenario{}, Report: &sim.Report{}, Replays: replays})
-	if got := lines[len(lines)-1]; !got.Machine || !strings.Contains(got.Text, "The seed does not decide") {
-		t.Errorf("the last line about the nodes is %+v, want one that says what the seed does not decide", got)
+	if got := lines[len(lines)-1]; !got.Machine || !strings.Contains(got.Text, "The seed does not control") {
+		t.Errorf("the last line about the nodes is %+v, want one that says what the seed does not control", got)
 	}
 }

@@ -29,7 +29,7 @@ func OldDefault(ctx context.Context, run *Run, file []byte) *Warning {
 		}
 		if change := changeOf(old, now, &a, &twin.Plans[i]); change != "" {
 			line := run.Scenario.LineInFile(written.Pos.Line)
-			return &Warning{line, "because of an old default, " + change, "write at the top of the file: format: 2"}
+			return &Warning{line, "because of an old default, " + change, addAtTop("format: 2")}
 		}
 	}
 	return nil
@@ -45,11 +45,11 @@ func changeOf(old, now Words, a, b *terms.PlanView) string {
 	}
 	switch {
 	case outcome(a) != outcome(b):
-		return fmt.Sprintf("%s ends as %s, and not as %s", a.ID, outcome(a), outcome(b))
+		return fmt.Sprintf("the outcome of %s is %s instead of %s", a.ID, outcome(a), outcome(b))
 	case a.Outcome != terms.Adopted:
 		return ""
 	case a.Version != b.Version:
-		return fmt.Sprintf("version %d of %s is adopted, and not version %d", a.Version, a.ID, b.Version)
+		return fmt.Sprintf("version %d of %s is adopted instead of version %d", a.Version, a.ID, b.Version)
 	}
 	for _, x := range a.Terms {
 		i := slices.IndexFunc(b.Terms, func(y terms.Setting) bool { return y.Term == x.Term })
@@ -58,7 +58,7 @@ func changeOf(old, now Words, a, b *terms.PlanView) string {
 		}
 		read, typed := old.Value(x.Term, x.Value), now.Value(x.Term, b.Terms[i].Value)
 		if !strings.EqualFold(withoutSpaces(read), withoutSpaces(typed)) {
-			return fmt.Sprintf("%s is agreed with %s “%s”, and not “%s”", a.ID, x.Term, read, typed)
+			return fmt.Sprintf("%s is adopted with %s “%s” instead of “%s”", a.ID, x.Term, read, typed)
 		}
 	}
 	return ""

@@ -27,7 +27,8 @@ import (
 func (r *Run) For(capital string) (*Run, error) {
 	if capital != scenarios.Everyone && r.Scenario.Charter.Capital(capital) == nil {
 		ids := each(r.Scenario.Charter.Capitals, func(c terms.Capital) string { return c.ID })
-		return nil, fmt.Errorf("%s has no capital %q: name one of %s, or %s", r.Scenario.ID, capital, strings.Join(ids, ", "), scenarios.Everyone)
+		return nil, fmt.Errorf("unknown capital %q in %s (available: %s, %s)", capital,
+			r.Scenario.ID, strings.Join(ids, ", "), scenarios.Everyone)
 	}
 	version := &Run{Seed: r.Seed, NoMachines: true, Verbose: r.Verbose, party: capital, whole: r.Scenario}
 	table := tabled.New(r.Scenario, capital)
@@ -255,9 +256,9 @@ func clockAt(m *terms.Move, events []terms.Event) terms.Move {
 // version for a party, what that version holds.
 func Preface(run *Run) []string {
 	simulated := only(run.Report != nil && slices.ContainsFunc(run.Report.Timeline, func(it sim.Item) bool { return it.Move != nil && it.Move.Policy }),
-		" An answer by a policy or a program is simulated.")
+		" Votes cast by a policy or a program are simulated.")
 	simulated += only(run.Report != nil && slices.ContainsFunc(run.Report.Timeline, func(it sim.Item) bool { return it.Move != nil && it.Move.Policy && it.Move.Verb == terms.VerbAmend }),
-		" Offers are public moves, and a simulated one can lie exactly on a limit of its maker.")
+		" Offers are public, and a simulated offer may reveal a party's exact limit.")
 	switch name := run.words().Name(run.party); run.party {
 	case "":
 		if added := AddedSteps(run.Scenario); added != "" {
@@ -265,9 +266,11 @@ func Preface(run *Run) []string {
 		}
 		return Paragraphs(run.Scenario.About)
 	case scenarios.Everyone:
-		return []string{"A version for all parties. It holds their answers and the terms that they cited, but nobody's limits." + simulated}
+		return []string{"This copy is for all parties. " +
+			"It shows their votes and the terms they cited, but not their limits." + simulated}
 	default:
-		return []string{"A version for " + name + " alone. It holds the limits of " + name + ", and of the others only their answers and the terms that they cited." + simulated}
+		return []string{"This copy is for " + name + " only, and includes " + possessive(name) + " limits. " +
+			"For the other parties, it shows only their votes and the terms they cited." + simulated}
 	}
 }
 
@@ -337,7 +340,7 @@ func OwnLimits(run *Run) []string {
 			lines = append(lines, w.Title(v.ID)+": "+limits+".")
 		}
 		if len(p.Scores) > 0 && !a.TooFewPoints() {
-			lines = append(lines, w.Title(v.ID)+": the text is worth "+text.Points(a.Points)+".")
+			lines = append(lines, w.Title(v.ID)+": the plan is worth "+text.Points(a.Points)+".")
 		}
 	}
 	return lines

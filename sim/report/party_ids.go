@@ -128,5 +128,5 @@ func SenderIDs(version *Run) string {
 	}
 	slices.Sort(lines)
 	lines = slices.Compact(lines)
-	return only(lines != nil, "These ids can go out, too. Read them before you send it."+strings.Join(lines, ""))
+	return only(lines != nil, "These ids may also be disclosed. Review them before sending."+strings.Join(lines, ""))
 }

@@ -47,9 +47,9 @@ func (o Outgoing) String() string {
 			parts = append(parts, heading+"\n  "+strings.Join(lines, "\n  "))
 		}
 	}
-	add("This free text can go out. Read it before you send it.", o.Texts)
-	add("These rows go out. To leave one out, write “withheld: true” at its term, or export with --without.", o.Rows)
-	add("These words of others go out. Read them before you send it.", o.Words)
+	add("This free text may be disclosed. Review it before sending.", o.Texts)
+	add("These rows will be disclosed. To omit one, add “withheld: true” to its term, or export with --without.", o.Rows)
+	add("This wording from other parties will be disclosed. Review it before sending.", o.Words)
 	return strings.Join(append(parts, o.Notes...), "\n")
 }
 

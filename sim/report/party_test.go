@@ -24,7 +24,7 @@ script:
 
 func TestSentencesAboutAStep(t *testing.T) {
 	got := unwrapped(t, play(t, parse(t, coast)))
-	for _, want := range []string{"Patrols: 1 ship\n", "by consent of South and the government", "the move is “report”"} {
+	for _, want := range []string{"Patrols: 1 ship\n", "by consent of South and the government", "use the “report” move"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is missing in\n%s", want, got)
 		}

@@ -29,16 +29,16 @@ func (r *Run) computedVotes(w Words, all, computed []terms.Move) (notes []string
 		for _, capital := range r.sender.simulated {
 			hasMoved := slices.ContainsFunc(all, func(m terms.Move) bool { return m.Plan == p.ID && m.Capital == capital })
 			if capital != r.party && !hasMoved && tabled.HasVote(&r.Scenario.Charter, &p.Draft, capital) {
-				add(p.ID, capital, "no answer is recorded")
+				add(p.ID, capital, "no vote recorded")
 			}
 		}
 	}
 	for _, plan := range plans {
 		what := "moves"
 		if plan != "" {
-			what = "answers to " + text.Quoted(w.Title(plan))
+			what = "votes on " + text.Quoted(w.Title(plan))
 		}
-		notes = append(notes, "It can tell these simulated "+what+". "+strings.Join(answers[plan], "; ")+".")
+		notes = append(notes, "The copy may reveal these simulated "+what+". "+strings.Join(answers[plan], "; ")+".")
 	}
 	return notes
 }
@@ -51,7 +51,7 @@ func (w Words) computedMove(m *terms.Move) string {
 	case terms.VerbSay:
 		return "would not consent"
 	case terms.VerbDo:
-		return "would carry out a step"
+		return "would fulfill an obligation"
 	case terms.VerbPledge:
 		return "would pledge " + quoted(m.Term)
 	}

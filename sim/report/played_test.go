@@ -56,7 +56,7 @@ func TestRecordOfAdoptedPlan(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for _, want := range []string{"MOVE AT INDEX WHO WHAT YES", "South consents to ", "Isle also signs ", "South objects to "} {
+	for _, want := range []string{"MOVE AT INDEX WHO WHAT YES", "South consents to ", "Isle joins ", "South objects to "} {
 		if !strings.Contains(strings.Join(strings.Fields(b.String()), " "), want) {
 			t.Errorf("the record has no line %q:\n%s", want, &b)
 		}
@@ -83,7 +83,7 @@ func TestPlanThatRequiresLapsedPlan(t *testing.T) {
 			p.Outcome = terms.Lapsed
 		}
 	}
-	want := "This plan cannot enter into force, because “The courts” has lapsed."
+	want := "This plan cannot enter into force because “The courts” has lapsed."
 	if got := story(t, r, report.Options{}); !strings.Contains(got, want) {
 		t.Errorf("got the report\n%s\nwant this line in it: %s", got, want)
 	}
@@ -93,7 +93,7 @@ func TestPlanThatRequiresLapsedPlan(t *testing.T) {
 // recorded in time, or a plan failed without the answer of a capital whose machine was down, the
 // report must name a technical reason.
 func TestTechnicalReasonWithoutMachines(t *testing.T) {
-	const late, silent = "paris's amendment to “the paris text” was not recorded in time", "moscow could no longer answer"
+	const late, silent = "paris's amendment to “the paris text” was not recorded in time", "moscow could no longer vote"
 	amend := sim.Wait{Capital: "paris", Verb: terms.VerbAmend, Plan: "truce", Since: at(3 * day), Until: at(30 * day)}
 	inTime := amend
 	inTime.Until, inTime.Ended = at(4*day), true
@@ -118,7 +118,7 @@ func TestTechnicalReasonWithoutMachines(t *testing.T) {
 		run := newRun(r)
 		run.NoMachines = true
 		got := strings.ToLower(story(t, run, report.Options{Width: 1000}))
-		if strings.Contains(got, "technical reason") != (c.want != "") || !strings.Contains(got, c.want) {
+		if strings.Contains(got, "because of a fault") != (c.want != "") || !strings.Contains(got, c.want) {
 			t.Errorf("%s: got the report\n%s\nwant this technical reason (none if \"\"): %q", c.name, got, c.want)
 		}
 	}
@@ -153,25 +153,25 @@ script:
 // everybody who stopped a plan, and that a step is late only if its capital was late.
 func TestReasons(t *testing.T) {
 	const tooLate = "Because of a partition, Isle's veto of truce was not recorded in time. Without the partition, the plan would have been vetoed on 5 March 2026."
-	unnamed := strings.NewReplacer("Because of a partition", "For a technical reason", "Because of the crash of Isle", "For a technical reason",
-		"the partition", "technical faults", "the crash", "technical faults", "a partition", "a technical fault")
+	unnamed := strings.NewReplacer("Because of a partition", "Because of a fault", "Because of the crash of Isle's node", "Because of a fault",
+		"the partition", "faults", "the crash", "faults", "a partition", "a fault")
 	for _, c := range []struct {
 		name, old, new string // the change to the scenario: a text in it, and what replaces it
 		script         string // more steps
 		want, not      string
 	}{
-		{name: "late veto", script: "{at: 2d, isolate: isle}, {at: 20d, heal: everything}", want: tooLate, not: "Isle did not answer"},
-		{name: "veto never recorded", script: "{at: 2d, isolate: isle}", want: tooLate, not: "Isle did not answer"},
+		{name: "late veto", script: "{at: 2d, isolate: isle}, {at: 20d, heal: everything}", want: tooLate, not: "Isle did not vote"},
+		{name: "veto never recorded", script: "{at: 2d, isolate: isle}", want: tooLate, not: "Isle did not vote"},
 		{name: "late consent", old: "observers: lake, p", new: "observers: un, p", script: "{at: 0h, isolate: north}, {at: 20d, heal: everything}",
-			want: "Because of a partition, North's consent to truce was not recorded in time.", not: "consent of North"},
+			want: "Because of a partition, North's consent to truce was not recorded in time.", not: "consent from North"},
 		{name: "crash before the veto", script: "{at: 2d, crash: isle}",
-			want: "Because of the crash of Isle, Isle's veto of truce was dropped when it was due. Without the crash, the plan would have been vetoed"},
+			want: "Because of the crash of Isle's node, Isle's veto of truce was dropped when it was due. Without the crash, the plan would have been vetoed"},
 		{name: "fault that changes nothing", old: "observers: lake, p", new: "observers: un, p", script: "{at: 2d, isolate: isle}, {at: 20d, heal: everything}",
 			want: "Because of a partition, Isle's consent to truce was delayed. Without the partition, the outcome would be the same."},
-		{name: "veto and unmet need", old: "prisoners: 300", new: "prisoners: 100", want: "North holds back: the text misses its need “Prisoners: at least 200”."},
+		{name: "veto and unmet need", old: "prisoners: 300", new: "prisoners: 100", want: "North holds back its consent: the plan does not meet its need “Prisoners: at least 200”."},
 		{name: "veto and silence", old: `{policy: {needs: [{prisoners: ">= 200"}]}}`, want: "North has not consented, either."},
 		{name: "late confirmation", old: "observers: lake, p", new: "observers: un, p", script: "{at: 8d, do: release, by: north}, {at: 17d, confirm: release, by: lake}",
-			want: "done 10 March 2026, in time; confirmed by Lake on 19 March 2026"},
+			want: "done 10 March 2026, on time; confirmed by Lake on 19 March 2026"},
 		{name: "late statement", old: "observers: lake, p", new: "observers: un, p",
 			script: "{at: 4d, isolate: north}, {at: 5d, do: release, by: north}, {at: 20d, heal: everything}",
 			want:   "Because of a partition, North's statement that “release” is done was delayed."},

@@ -30,7 +30,7 @@ func scorers(s *scenarios.Scenario, t *bargain.Talks) (all []*scenarios.Party) {
 
 // pointsTable has a row for each capital with a score sheet.
 func (w Words) pointsTable(b bargained) [][]string {
-	head, texts := []string{"points of", "walk-away", "last text"}, [][]terms.Setting{b.Last().Text}
+	head, texts := []string{"points for", "walk-away", "last version"}, [][]terms.Setting{b.Last().Text}
 	if b.Outcome == terms.Adopted {
 		head[2] = "this deal"
 	}

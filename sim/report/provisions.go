@@ -22,24 +22,24 @@ func (w Words) provisions(d *terms.Draft, articles []terms.Setting) []string {
 func (w Words) clausesOf(d *terms.Draft, articles []terms.Setting) (lines []string) {
 	add := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
 	if d.Starts.At != 0 {
-		add("It begins no earlier than %s", w.exactly(d.Starts.At))
+		add("Starts no earlier than %s", w.exactly(d.Starts.At))
 	} else if d.Starts.After != 0 {
-		add("It begins no earlier than %s after the adoption", Span(d.Starts.After))
+		add("Starts no earlier than %s after adoption", Span(d.Starts.After))
 	}
 	if len(d.Requires) > 0 {
-		add("It enters into force only when %s", w.exactCondition(terms.Condition{All: d.Requires}))
+		add("Enters into force only when %s", w.exactCondition(terms.Condition{All: d.Requires}))
 	}
 	var lifetimes []string
 	for _, l := range d.Lifetimes() {
 		lifetimes = append(lifetimes, w.lifetimeClause(l, articles))
 	}
 	if len(lifetimes) > 1 {
-		add("It lasts %s, whichever is longest", strings.Join(lifetimes, ", or "))
+		add("Lasts %s, whichever is longest", strings.Join(lifetimes, ", or "))
 	} else if len(lifetimes) == 1 {
-		add("It lasts %s", lifetimes[0])
+		add("Lasts %s", lifetimes[0])
 	}
 	if d.Notice != 0 {
-		add("A capital that denounces it stays bound for %s", Span(d.Notice))
+		add("A capital that denounces the agreement stays bound for %s", Span(d.Notice))
 	}
 	if d.ExtendedBy != nil {
 		silence := ""
@@ -49,13 +49,13 @@ func (w Words) clausesOf(d *terms.Draft, articles []terms.Setting) (lines []stri
 		add("Extensions are decided by %s%s", w.bodyClause(d.ExtendedBy), silence)
 	}
 	if d.VerifiedBy != nil {
-		add("Reports and steps are verified by %s", w.bodyClause(d.VerifiedBy))
+		add("Accusations and obligations are verified by %s", w.bodyClause(d.VerifiedBy))
 	}
 	if d.ExcludesAfter > 0 {
 		add("A capital is excluded after %s", violationsWithin(d.ExcludesAfter, d.ExcludesWithin))
 	}
 	if d.CollapsesAfter > 0 {
-		add("It collapses after %s, by all capitals together", violationsWithin(d.CollapsesAfter, d.CollapsesWithin))
+		add("Collapses after a total of %s", violationsWithin(d.CollapsesAfter, d.CollapsesWithin))
 	}
 	return lines
 }
@@ -95,7 +95,7 @@ func (w Words) stepClause(x terms.Step, articles []terms.Setting) string {
 	if x.Title != "" {
 		name = only(w.usesIDs(), name+" ") + text.Quoted(strings.ReplaceAll(x.Title, "”", `"`))
 	}
-	parts := []string{fmt.Sprintf("Step %s is for %s", name, w.Amid([]string{x.By}))}
+	parts := []string{fmt.Sprintf("Obligation %s for %s", name, w.Amid([]string{x.By}))}
 	add := func(part string) { parts = append(parts, part) }
 	if len(x.Requires) > 0 {
 		add("only while " + w.exactCondition(terms.Condition{All: x.Requires}))
@@ -110,7 +110,7 @@ func (w Words) stepClause(x terms.Step, articles []terms.Setting) string {
 	}
 	switch {
 	case x.Every != 0:
-		add("once in each period of " + Span(x.Every))
+		add("once every " + Span(x.Every))
 	case x.WithinTerm != "":
 		add("within " + w.termLength(x.WithinTerm, articles))
 	case x.Within.At != 0:

@@ -28,7 +28,7 @@ func (w Words) ReadTime(typed string) (terms.Instant, error) {
 	}
 	day, isDay := w.readDay(strings.Join(words, " "))
 	if !isDay {
-		return 0, fmt.Errorf("%q is no time: write the time since the start, such as 2d12h, or \"day 3 12:00\", or a date", typed)
+		return 0, fmt.Errorf(`invalid time %q; use "day 3 12:00", a date, or a time since the start such as 2d12h`, typed)
 	}
 	if clock == 0 && day == w.zone().Midnight(w.charter.Start) { // the first day begins with the run
 		return w.charter.Start, nil

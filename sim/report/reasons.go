@@ -16,22 +16,22 @@ func (w Words) Reason(plan string, r *terms.Reason) string {
 	f, who := r.Facts, r.Capitals
 	switch {
 	case r.Kind == terms.ReasonNoQuorum:
-		return "For a technical reason, moves of " + w.Amid(who) + " could not be recorded."
+		return "Because of a fault, moves from " + w.Amid(who) + " could not be recorded."
 	case f == nil: // from an older version of Parley
 		return sentence(r.Text)
 	}
 	switch r.Kind {
 	case terms.ReasonVeto, terms.ReasonObjection:
-		verb := w.do(who, "objects", "object") + " to the text"
+		verb := w.do(who, "objects", "object") + " to the plan"
 		if f.Vetoed {
 			return sentence(w.do(who, "vetoes", "veto") + " the plan" + w.vetoGrounds(plan, r))
 		} else if r.Kind == terms.ReasonVeto {
-			return verb + w.citing(r.Terms) + ", and this objection is enough to stop the plan."
+			return verb + w.citing(r.Terms) + ", which is enough to block it."
 		}
 		return verb + w.citing(r.Terms) + "."
 	case terms.ReasonMissing:
 		if f.Abstained {
-			return w.do(who, "abstains", "abstain") + ", which is no consent."
+			return w.do(who, "abstains", "abstain") + ", which does not count as consent."
 		}
 		return strings.Join(w.noConsent(w.book.Absent(plan, who), nil, "."), " ")
 	case terms.ReasonWon:
@@ -41,9 +41,9 @@ func (w Words) Reason(plan string, r *terms.Reason) string {
 	}
 	switch f.Closed {
 	case terms.ClosedByCall:
-		return w.Name(f.Caller) + " ended the vote."
+		return w.Name(f.Caller) + " closed the vote."
 	case terms.ClosedAllSpoken:
-		return "Everybody had answered."
+		return "All members had voted."
 	}
 	return "The vote closed at its deadline."
 }
@@ -109,10 +109,10 @@ func (w Words) Refusal(r *terms.Result) string {
 // with its period, so they cannot tell a late confirmation from one that has no report.
 func (w Words) refusalOf(m *terms.Move, r *terms.Result) string {
 	if veto.IsPowerless(m, r) {
-		return w.hasNoVeto([]string{m.Capital}) + ", and this does not count as a no; to vote no, use object"
+		return w.hasNoVeto([]string{m.Capital}) + `, so this does not count as a no; to vote no, use "object"`
 	}
 	if end := w.book.EndedPeriod(m, r.Code); end != 0 {
-		return "it comes too late: the period for which " + w.Step(m.Step) + " was last reported as done ended on " + w.until(end)
+		return "too late: the period for which " + w.Step(m.Step) + " was last reported as done ended on " + w.until(end)
 	}
 	return w.Refusal(r)
 }
@@ -134,47 +134,50 @@ func (w Words) ended(e *terms.Ending, extended bool) string {
 			steps = append(steps, v.Step)
 		}
 	}
-	also := each(steps, func(id string) string { return w.ListAll(by[id]) + " missed the deadline of " + w.Step(id) })
-	return w.causeOfEnd(e, extended) + only(len(also) > 0, " At the same moment "+strings.Join(also, "; ")+". Only the order in the text kept that from counting, too.")
+	also := each(steps, func(id string) string { return w.ListAll(by[id]) + " missed the deadline for " + w.Step(id) })
+	return w.causeOfEnd(e, extended) + only(len(also) > 0, " At the same moment, "+strings.Join(also, "; ")+
+		". That would also have counted had it been listed earlier in the plan.")
 }
 
 func (w Words) causeOfEnd(e *terms.Ending, extended bool) string {
 	switch e.Cause {
 	case terms.EndedAsAgreed:
-		return "It ended as agreed."
+		return "The agreement ended as scheduled."
 	case terms.EndedBeforeStart:
-		return "Its last day passed before it could begin."
+		return "The end date passed before the agreement could enter into force."
 	case terms.EndedByOne:
-		return w.Name(e.Exit.Capital) + " denounced it."
+		return w.Name(e.Exit.Capital) + " denounced the agreement."
 	case terms.EndedByViolation: // some can be accusations, so the sentence says only that they were counted
 		if e.Within > 0 {
-			return fmt.Sprintf("The count of violations reached %d within %s.", e.Violations, Span(e.Within))
+			return fmt.Sprintf("The agreement reached its limit of %s within %s.",
+				text.Count(e.Violations, "violation"), Span(e.Within))
 		}
-		return fmt.Sprintf("The count of violations reached %d.", e.Violations)
+		return fmt.Sprintf("The agreement reached its limit of %s.", text.Count(e.Violations, "violation"))
 	case terms.EndedUnextended:
 		var why []string
 		others := slices.DeleteFunc(slices.Clone(e.Silent), w.book.LostExtension)
 		idle := slices.DeleteFunc(slices.Clone(others), func(id string) bool { return w.book.KnowsOnlyRecord() || w.book.WasHindered(id) })
-		did := []string{" objected", " abstained", " did not answer", " had no answer on record", " asked for it, but a fault kept that out"}
+		did := []string{" objected", " abstained", " did not vote", " had no vote recorded",
+			" requested an extension, but a fault kept the request from counting"}
 		for i, who := range [][]string{e.Objected, e.Abstained, idle, without(others, idle), without(e.Silent, others)} {
 			if len(who) > 0 {
 				why = append(why, w.ListAll(who)+did[i])
 			}
 		}
 		if len(why) == 0 {
-			why = []string{"too few agreed"}
+			why = []string{"too few capitals agreed"}
 		}
 		if extended {
 			return "A further extension failed: " + strings.Join(why, "; ") + "."
 		}
-		return "It was not extended: " + strings.Join(why, "; ") + "."
+		return "The agreement was not extended: " + strings.Join(why, "; ") + "."
 	}
 	who, stayed := append(slices.Clip(e.With), e.Exit.Capital), without(e.Left, e.With)
 	did, left := w.ListAll(who)+" quit", "the others could not have adopted the plan alone"
 	if e.Exit.Reason == terms.ExitExcluded && len(who) > 1 {
 		did = w.ListAll(who) + " were excluded for the violations counted against them"
 	} else if e.Exit.Reason == terms.ExitExcluded {
-		did = fmt.Sprintf("%s excluded when %s count of violations reached %d", w.do(who, "was", "were"), w.its(who), e.Violations)
+		did = fmt.Sprintf("%s excluded on reaching the limit of %s", w.do(who, "was", "were"), text.Count(e.Violations, "violation"))
 	}
 	switch len(stayed) {
 	case 0:

@@ -112,7 +112,7 @@ func TestColourOnlyAddsCodes(t *testing.T) {
 
 func TestOnlyMachineLinesBeginWithTilde(t *testing.T) {
 	for name, run := range cases() {
-		body, _, _ := strings.Cut(story(t, run, report.Options{}), "\nWhat was expected and checked")
+		body, _, _ := strings.Cut(story(t, run, report.Options{}), "\nExpectations and checks")
 		body = body[:strings.LastIndex("\n\n"+body, "\n\n")] // without the last line, which can be wrapped
 		for _, line := range strings.Split(body, "\n") {
 			marked := strings.HasPrefix(line, "~ ")

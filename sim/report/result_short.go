@@ -39,10 +39,10 @@ func (w Words) TooFew(p *account.Plan) (sentence string, needsAll bool) {
 	}
 	yes, asked := len(v.Tally.Consent), len(ballot.Voters())
 	silence := only(slices.ContainsFunc(p.Present().Answers, account.Answer.BySilence), " (counting silence)")
-	count := fmt.Sprintf("It had %d of %d consents%s", yes, asked, silence)
+	count := fmt.Sprintf("The plan got %d of %d possible consents%s", yes, asked, silence)
 	needed, _ := consentsNeeded(ballot)
 	if needed == 0 {
 		return count + ", which did not meet the rule.", false
 	}
-	return fmt.Sprintf("%s, and needed %d.", count, needed), needed == asked
+	return fmt.Sprintf("%s; it needed %d.", count, needed), needed == asked
 }

@@ -82,12 +82,12 @@ func (p *page) results(d *diagnosis, summary bool) {
 		p.causes(run, "  ", run.withFile(besides(d.technical, p.named)))
 		p.vetoesBesideFaults(d)
 	case len(checks) > 0:
-		p.result(sim.StatusHeld, text.Count(len(checks), "check")+", with the number of things compared: "+strings.Join(checks, ", ")+".")
+		p.result(sim.StatusHeld, text.Count(len(checks), "check")+" (number of items compared): "+strings.Join(checks, ", ")+".")
 	}
 }
 
 func failedCheck(c check.Result) string {
-	return fmt.Sprintf("check %s (%s compared): %s", c.Name, text.Count(c.Compared, "thing"), text.OneLine(c.Detail))
+	return fmt.Sprintf("check %s (%s compared): %s", c.Name, text.Count(c.Compared, "item"), text.OneLine(c.Detail))
 }
 
 // explain writes the causes of an expectation, unless the page has them already.

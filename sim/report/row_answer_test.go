@@ -27,7 +27,7 @@ script:
 
 func TestAnAnswerSaysOnceWhomTheVoteWaitsFor(t *testing.T) {
 	got := answerToConsent(t, func(*terms.Entry) {})
-	if !strings.Contains(got, "enough so far") || strings.Count(got, "waits for Isle") != 1 {
+	if !strings.Contains(got, "enough consents so far") || strings.Count(got, "waiting for Isle") != 1 {
 		t.Errorf("want enough consents, and Isle awaited once:\n%s", got)
 	}
 }
@@ -38,7 +38,7 @@ func TestAnAnswerNamesTheTermThatWasMeant(t *testing.T) {
 		e.Move.Verb, e.Move.Citing = terms.VerbObject, []string{"bufer"}
 		e.Result.Refused, e.Result.Code = true, terms.RefusedUnknown
 	})
-	if want := `no term "bufer" to cite; did you mean buffer?`; !strings.Contains(got, want) {
+	if want := `no term "bufer" to cite; did you mean "buffer"?`; !strings.Contains(got, want) {
 		t.Errorf("%q is missing in\n%s", want, got)
 	}
 }

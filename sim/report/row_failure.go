@@ -126,9 +126,9 @@ func (d *diagnosis) faultsBehind(f *failure) string {
 	showsFaultless := f.plan != nil && f.plan.Cause == account.Fault && d.known.Counterpart(f.plan) == d.ideal
 	switch {
 	case f.isByFault:
-		return only(f.state == "" || !showsFaultless, "Without faults, this expectation would hold.")
+		return only(f.state == "" || !showsFaultless, "Without faults, this expectation would pass.")
 	case isKnown && (f.plan == nil || f.plan.Cause != account.MaybeFault):
-		return "Without faults, this expectation would fail, too."
+		return "Without faults, this expectation would still fail."
 	case len(d.words.book.Failures()) == 0 && !d.run.NoMachines && !d.run.Report.ProgramFailed():
 		return "The run had no faults."
 	}
@@ -145,7 +145,7 @@ func (r *Run) nextCommand(f *failure) (purpose, command string) {
 	case hasLogs:
 		return forLogs, r.command("log")
 	case !r.canBeNamed() || plan == nil || !r.hasIndexes():
-		return "To see the run in full", ""
+		return "To see the full report", ""
 	case len(r.Scenario.Plans) > 1:
 		return forChanges, r.command("why") + " --plan " + child.Quote(plan.View.ID)
 	}

@@ -151,7 +151,7 @@ func (t contraster) delay(r *contrast.Row, by []*account.Failure) string {
 // located names some failures with their place in the file: "a partition (talks.yaml:9)".
 func (w Words) located(all []*account.Failure) string {
 	if len(all) == 0 {
-		return "technical faults"
+		return "faults"
 	}
 	lines := w.linesOf(all)
 	isInFile := len(lines) > 0 && !slices.Contains(lines, 0)

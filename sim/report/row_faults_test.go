@@ -34,10 +34,10 @@ func TestTheLinesBelowTheRows(t *testing.T) {
   - {when: {recorded: veto}, amend: truce, set: {buffer: 10 km}, by: isle}
   - {at: day 4, consent: truce, by: [north, south]}
 `, `Faults .*delayed South's veto from day 2 to day 9.*\n\n +WITHOUT THE FAULT +THIS RUN\n(?s:.*)Isle's amendment +day 2 +not made`,
-			`earlier events`},
-		"no quorum": {silent + "  - {at: day 2, crash: [north, south]}\n", `Faults .*no quorum`, `earlier events`},
+			`course of the talks`},
+		"no quorum": {silent + "  - {at: day 2, crash: [north, south]}\n", `Faults .*no quorum`, `course of the talks`},
 		"no quorum, and a lost veto": {silent + "  - {at: day 2, isolate: everyone}\n  - {at: day 3, veto: truce, by: south}\n",
-			`Faults .*kept out its veto, and the nodes could not close the vote`, `earlier events`},
+			`Faults .*kept its veto from counting, and the nodes could not close the vote`, `course of the talks`},
 		"two faults": {proposedTruce + "  - {at: day 2, crash: south, for: 1h}\n  - {at: day 3, crash: isle, for: 1h}\n",
 			`Faults +taken together, .* did not change the outcome`, `CHANGED`},
 		"each side refuses one version": {proposedTruce + `  - {at: day 2, object: truce, by: south}
@@ -47,7 +47,7 @@ func TestTheLinesBelowTheRows(t *testing.T) {
 		"a failed expectation": {southIsLate + "expect: [{plan: truce, outcome: adopted}]",
 			`FAILED  test.yaml:9: expected truce to be adopted\n.*"parley why test.yaml"\.\n$`, `(?s)FAIL.*FAIL|Got|Expect`},
 		"one of two": {southIsLate + "expect: [{plan: truce, outcome: lapsed}, {at: day 4, plan: truce, outcome: adopted}]",
-			`(?s)Expect  the run meets 1 of 2.*Got +truce: OPEN`, `(?s)FAIL.*FAIL`},
+			`(?s)Expect  1 of 2 expectations met.*Got +truce: OPEN`, `(?s)FAIL.*FAIL`},
 		"a pass": {southIsLate + "expect: [{plan: truce, outcome: lapsed}]", `PASS.*\n$`, `held  `},
 		"no more tries": {strings.Replace(southIsLate, "isolate: south", "drop: south, rate: 97%", 1),
 			`gave up on South's consent after repeated message losses\. Another seed`, `North's consent after`},
@@ -77,11 +77,11 @@ func TestFoldedElectionsAreAllCounted(t *testing.T) {
 	for _, it := range run.Report.Timeline {
 		if it.Kind == sim.ItemElection {
 			elections++
-			last = fmt.Sprintf("%s's node leads, term %d ", run.Scenario.Charter.Name(it.Capital), it.RaftTerm)
+			last = fmt.Sprintf("%s's node is leader, term %d ", run.Scenario.Charter.Name(it.Capital), it.RaftTerm)
 		}
 	}
 	got, shown := text(t, run, report.Options{Width: 200}), 0
-	for _, row := range regexp.MustCompile(`Raft: (\d*).* node leads`).FindAllStringSubmatch(got, -1) {
+	for _, row := range regexp.MustCompile(`Raft: (\d*).* node is leader`).FindAllStringSubmatch(got, -1) {
 		n, _ := strconv.Atoi(row[1])
 		shown += max(n, 1)
 	}

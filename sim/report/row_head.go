@@ -37,7 +37,7 @@ func (p *page) rowsHead(run *Run, whereRest string) {
 	p.label("Run", strings.Join(without(facts, []string{""}), "; "))
 	p.label("Needs", p.words.needsOfPlans(s.Plans)...)
 	if slices.ContainsFunc(s.Charter.Terms, func(t terms.Term) bool { return len(t.ReservedTo) > 0 }) {
-		p.label("", "(for version 1: a reserved term adds its holders to a vote)")
+		p.label("", "(for version 1; capitals also vote on any version with a term reserved to them)")
 	}
 	byPolicy, byProgram := run.automatic()
 	act := " act" + only(p.words.are(byPolicy) == "is", "s") + " automatically"
@@ -58,13 +58,13 @@ func (r *Run) setting() string {
 	nodes := text.Count(len(capitals), "simulated node")
 	switch sim.Backend(cmp.Or(r.On, r.Report.On)) {
 	case sim.Direct:
-		return only(!r.NoMachines, fmt.Sprint("the rules alone, without nodes, seed ", r.Seed))
+		return only(!r.NoMachines, fmt.Sprint("rules only (no nodes), seed ", r.Seed))
 	case sim.Cluster:
 		nodes = counted(len(capitals), "process", "processes")
 	case sim.Wall:
 		nodes += " in real time"
 	}
-	nodes += only(nonVoters != nil, " ("+r.words().listAmid(nonVoters)+" without a vote in Raft)")
+	nodes += only(nonVoters != nil, " (Raft non-voter"+only(len(nonVoters) > 1, "s")+": "+r.words().listAmid(nonVoters)+")")
 	return only(!r.NoMachines, fmt.Sprintf("real Raft, %s, seed %d", nodes, r.Seed))
 }
 
@@ -132,7 +132,7 @@ func (w Words) stageNeeds(s *terms.Stage, ballot *terms.Ballot, unit string) str
 	n, vetoes := consentsNeeded(ballot)
 	switch isOfAll := len(asked) == len(w.charter.Capitals); {
 	case n == 0:
-		return "that " + w.Rule(ballot.Rule()) + "; the vote asks " + w.fewNames(asked) + within + silence
+		return w.ruleNeeds(ballot.Rule(), within) + " (members: " + w.fewNames(asked) + ")" + silence
 	case !isOfAll:
 		within = " (" + w.fewNames(asked) + ")" + within
 	}
@@ -200,4 +200,12 @@ func needsEach(ballot *terms.Ballot) bool {
 		}
 	}
 	return true
+}
+
+// ruleNeeds writes a rule that is more than a count, as the object of "needs".
+func (w Words) ruleNeeds(r terms.Rule, within string) string {
+	if r.Kind == terms.RuleConsentOf && len(r.Among) == 0 {
+		return "consent from " + w.Amid(r.Capitals) + within
+	}
+	return "a vote" + within + " in which " + w.Rule(r)
 }

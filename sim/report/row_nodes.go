@@ -22,15 +22,15 @@ func (w Words) ofNodes(it *sim.Item) string {
 	case it.Kind == sim.ItemElection:
 		return "Raft: " + w.elected(it)
 	case it.Kind == sim.ItemProgram:
-		return w.Whose(it.Capital) + " program has failed, so the run ends here: " + it.Text
+		return w.Whose(it.Capital) + " program failed, so the run ends here: " + it.Text
 	case it.Kind == sim.ItemUnsettled:
-		return "Raft has not finished its work: " + it.Text
+		return "Raft has not settled: " + it.Text
 	case it.Fault == nil:
 		return it.Text
 	case it.Kind == sim.ItemNotPlayed:
-		return "not played: " + w.happening(it.Fault)
+		return "skipped: " + w.happening(it.Fault)
 	case it.Failed != "":
-		return "not done as written: " + string(it.Fault.Kind) + ", because " + it.Failed
+		return "not applied as written: " + string(it.Fault.Kind) + ", because " + it.Failed
 	case it.StillFaulty:
 		return "repair: " + w.ownEnd(it)
 	case it.Ends != nil && it.Ends.Kind == scenarios.FaultPartition && it.Fault.Links == nil:
@@ -42,18 +42,18 @@ func (w Words) ofNodes(it *sim.Item) string {
 }
 
 func (w Words) elected(it *sim.Item) string {
-	return fmt.Sprintf("%s node leads, term %d", w.WhoseAmid(it.Capital), it.RaftTerm)
+	return fmt.Sprintf("%s node is leader, term %d", w.WhoseAmid(it.Capital), it.RaftTerm)
 }
 
 // What a fault or a repair does: to nodes, and to links.
 var (
 	nodesDo = map[scenarios.FaultKind]phrase{
 		scenarios.FaultCrash:   {one: "crashes", many: "crash"},
-		scenarios.FaultWipe:    {one: "crashes, and loses its disk", many: "crash, and lose their disks"},
+		scenarios.FaultWipe:    {one: "crashes and loses its disk", many: "crash and lose their disks"},
 		scenarios.FaultRestart: {one: "restarts", many: "restart"},
-		scenarios.FaultIsolate: {one: "is cut off", many: "are each cut off"},
-		scenarios.FaultHeal:    {one: "has its links again", many: "have their links again"},
-		scenarios.FaultChair:   {one: "is made the leader"},
+		scenarios.FaultIsolate: {one: "is isolated", many: "are each isolated"},
+		scenarios.FaultHeal:    {one: "is reconnected", many: "are reconnected"},
+		scenarios.FaultChair:   {one: "is made leader"},
 		scenarios.FaultTimeout: {one: "times out", many: "time out"},
 	}
 	linksDo = map[scenarios.FaultKind]string{
@@ -73,7 +73,7 @@ func (w Words) happening(f *scenarios.Fault) string {
 	case len(f.Capitals) == 1:
 		return w.WhoseAmid(f.Capitals[0]) + " node " + nodesDo[f.Kind].one
 	case len(f.Capitals) > 1:
-		return "the nodes of " + w.listAmid(f.Capitals) + " " + nodesDo[f.Kind].many
+		return w.nodesOf(f.Capitals) + " " + nodesDo[f.Kind].many
 	case len(f.Links)+len(f.Sides) > 0:
 		return linksDo[f.Kind] + " " + w.targets(f)
 	case f.Kind == scenarios.FaultRestart:

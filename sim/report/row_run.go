@@ -116,7 +116,7 @@ func (t *runTeller) landed(it *sim.Item) (all []rows.Row) {
 	if i := slices.IndexFunc(t.waiting, func(x *sim.Played) bool { return isSameMove(x, m) }); i >= 0 {
 		t.waiting, row.Many = slices.Delete(t.waiting, i, i+1), ""
 		row.What += only(m.Fate.Due < it.At, " "+t.scheduled(m))
-		row.What += only(it.CommittedAt != 0, " (committed only on "+t.since(it.CommittedAt)+")")
+		row.What += only(it.CommittedAt != 0, " (not committed until "+t.since(it.CommittedAt)+")")
 	}
 	if len(m.Via) > 0 && !t.run.NoMachines {
 		row.What, row.Many = row.What+t.forwarded(m), ""
@@ -139,24 +139,24 @@ func (t *runTeller) waitingRow(it *sim.Item) rows.Row {
 	row.IsNoun = it.Kind == sim.ItemDropped || it.Held || isOnlyDue(m)
 	switch {
 	case it.Kind == sim.ItemDropped:
-		row.Mark, row.What = "lost", noun+" is due, but its node is down; after a restart, its policy answers anew"
+		row.Mark, row.What = "lost", noun+" is due, but its node is down; its policy will decide again after a restart"
 		row.Fate = "lost"
 		return row
 	case m.Index > 0 && m.Number <= t.state.LastNumber(m.Capital): // it has its row already
-		doubt := " gets no answer, and cannot know whether the move counts: "
+		doubt := " got no response, and cannot tell yet whether the move was committed: "
 		return rows.Row{Kind: rows.Nodes, At: row.At, What: "Raft: " + row.Who + doubt + it.Text}
 	case it.Held:
-		row.What, row.IsHeld = noun+" "+t.whyHeld("waits", m.Fate.Awaited), true
+		row.What, row.IsHeld = noun+" "+t.whyHeld("is waiting", m.Fate.Awaited), true
 	case isInDoubt(it, t.run.Report.Timeline):
 		row.What = t.attempted(m) + ", but " + it.Text
-		row.Effects = []rows.Effect{{Text: row.Who + " cannot know whether the move counts", Look: text.Unsure}}
+		row.Effects = []rows.Effect{{Text: row.Who + " cannot tell yet whether it was committed", Look: text.Unsure}}
 	case m.GivenUp || isOnlyDue(m):
 		row.What = t.attempted(m) + ", but " + it.Text
 	default:
 		row.What, row.IsNoun = t.queued(m)+": "+it.Text, true
 	}
 	if m.GivenUp && m.Index == 0 {
-		row.Mark, row.What = fateMarks[m.Fate.Is], row.What+", and it is not tried again"
+		row.Mark, row.What = fateMarks[m.Fate.Is], row.What+", and the move is not retried"
 		row.Fate = shortFates[m.Fate.Is]
 		return row
 	}
@@ -192,8 +192,8 @@ var fateMarks = map[sim.FateKind]string{sim.FateLost: "lost", sim.FateNotMade: "
 func (t *runTeller) unended() (all []rows.Row) {
 	ends := map[sim.FateKind]string{
 		sim.FateLost:    " is lost: its node never committed it",
-		sim.FateNotMade: " is not made: the script holds it to the end",
-		sim.FateUnknown: ": unknown, since a try can still be committed",
+		sim.FateNotMade: " is never made: the script was still delaying it when the run ended",
+		sim.FateUnknown: ": result unknown, since an earlier attempt could still be committed",
 	}
 	for _, m := range t.waiting {
 		row := rows.Row{At: rows.When{Time: "end"}, Mark: fateMarks[m.Fate.Is], Who: t.Name(m.Capital), Look: text.Unsure}
@@ -216,7 +216,10 @@ func (t *teller) stillWaiting(events []terms.Event) string {
 		}
 	}
 	if len(moves) > mostNamed {
-		return fmt.Sprintf("; %d moves of %s still wait", len(moves), t.listAmid(capitals))
+		return fmt.Sprintf("; %d moves from %s are still pending", len(moves), t.listAmid(capitals))
 	}
-	return only(moves != nil, "; "+text.Join(moves, "and")+" still wait"+only(len(moves) == 1, "s"))
+	if len(moves) == 1 {
+		return "; " + moves[0] + " is still pending"
+	}
+	return only(moves != nil, "; "+text.Join(moves, "and")+" are still pending")
 }

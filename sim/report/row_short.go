@@ -16,12 +16,12 @@ import (
 // shortVerbs has the beginning of each phrase.
 var shortVerbs = map[terms.Verb]string{
 	terms.VerbPropose: "proposes", terms.VerbAmend: "amends", terms.VerbConsent: "consents", terms.VerbObject: "objects",
-	terms.VerbAbstain: "abstains", terms.VerbVeto: "vetoes", terms.VerbLift: "lifts its no",
-	terms.VerbCall: "ends the vote", terms.VerbWithdraw: "withdraws", terms.VerbPledge: "pledges",
-	terms.VerbUnpledge: "takes back a pledge", terms.VerbLeave: "leaves", terms.VerbReturn: "returns",
+	terms.VerbAbstain: "abstains", terms.VerbVeto: "vetoes", terms.VerbLift: "lifts its no vote",
+	terms.VerbCall: "closes the vote", terms.VerbWithdraw: "withdraws", terms.VerbPledge: "pledges",
+	terms.VerbUnpledge: "withdraws a pledge", terms.VerbLeave: "leaves", terms.VerbReturn: "returns",
 	terms.VerbReport: "reports", terms.VerbDenounce: "denounces", terms.VerbExtend: "wants to extend",
 	terms.VerbDo: "says done", terms.VerbConfirm: "confirms", terms.VerbSay: "says …",
-	terms.VerbAdmit: "agrees to admit", terms.VerbExpel: "agrees to expel", terms.VerbRekey: "signs with another key",
+	terms.VerbAdmit: "agrees to admit", terms.VerbExpel: "agrees to expel", terms.VerbRekey: "changes its signing key",
 }
 
 const (
@@ -31,7 +31,7 @@ const (
 )
 
 var shortFates = map[sim.FateKind]string{
-	sim.FateLost: "lost", sim.FateNotMade: "not made", sim.FateUnknown: "fate unknown",
+	sim.FateLost: "lost", sim.FateNotMade: "not made", sim.FateUnknown: "result unknown",
 }
 
 // ShortVerb says what a move does: "consents". Like [Words.Book], it is for Parley's own packages.
@@ -40,7 +40,7 @@ func ShortVerb(m *terms.Move) string {
 	case m.Verb == terms.VerbObject && m.Step != "":
 		return "says not done"
 	case m.Verb == terms.VerbObject && m.Incident != "":
-		return "rejects the report"
+		return "rejects the accusation"
 	case m.Verb == terms.VerbExtend && m.Step != "":
 		return "wants to move a deadline"
 	}

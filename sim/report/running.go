@@ -51,17 +51,17 @@ func (w Words) PlanLine(v *terms.PlanView) string {
 	line := fmt.Sprintf("%s v%d: %s%s; consents: %d of %d", v.ID, v.Version, state, rest, len(who(account.Consented)), len(answers))
 	add := func(label string, ids []string) { line += only(len(ids) > 0, "; "+label+" "+w.Amid(ids)) }
 	add("vetoed by", p.With(account.Vetoed))
-	add("a no from", who(account.Objected))
+	add("opposed by", who(account.Objected))
 	add("abstaining:", who(account.Abstained))
-	add("an unmet condition of", who(account.OnCondition))
-	add("counted as consent without a recorded answer:", p.With(account.Silent))
+	add("consent with an unmet condition:", who(account.OnCondition))
+	add("no vote recorded, counted as consent:", p.With(account.Silent))
 	if v.Outcome == terms.Open {
 		isAwaited := func(a account.Answer) bool { return a.Is == account.None && !a.IsExpelled() }
-		add("waits for", account.Who(answers, isAwaited))
+		add("waiting for", account.Who(answers, isAwaited))
 		add("expelled:", account.Who(answers, account.Answer.IsExpelled))
 		line += only(w.book.Awaited(p) != nil, "; silence will count as consent")
 	} else if v.Outcome == terms.Lapsed {
-		add("the vote has no answer of", who(account.None))
+		add("no vote counted from", who(account.None))
 	}
 	return text.OneLine(line)
 }
@@ -93,7 +93,7 @@ func IsOnVote(m *terms.Move) bool {
 // VoteGoesOn tells a capital whose move is not recorded that the vote does not wait, and warns if silence
 // can count. v is the plan in a record that can be behind, or nil if none has it. If the vote is over, it returns "".
 func (w Words) VoteGoesOn(v *terms.PlanView, capital string) string {
-	const goesOn = "The vote goes on without this move"
+	const goesOn = "The vote continues without this move"
 	counts := func(s terms.Stage) bool {
 		return s.Silence == terms.SilenceConsent && slices.Contains(s.Members, capital)
 	}
@@ -108,23 +108,23 @@ func (w Words) VoteGoesOn(v *terms.PlanView, capital string) string {
 	case len(stages) == 1 && counts(stages[0]):
 		silence = " Silence will count as consent."
 	case slices.ContainsFunc(stages, counts):
-		silence = " Silence can count as consent, depending on the stage."
+		silence = " Silence may count as consent, depending on the stage."
 	}
 	switch {
 	case v == nil:
-		return "If the vote is open, it goes on without this move." + silence
+		return "If the vote is open, it continues without this move." + silence
 	case v.Outcome != terms.Open:
 		return ""
 	case slices.Contains(slices.Concat(v.Tally.Consent, v.Tally.Object, v.Tally.Abstain), capital):
-		silence = " " + w.Whose(capital) + " earlier answer still counts."
+		silence = " " + w.Whose(capital) + " earlier vote still counts."
 	case v.Closes == 0:
 	case slices.ContainsFunc(stages, func(s terms.Stage) bool { return s.Name == v.Stage && counts(s) }):
-		silence = " If the record has no answer of " + w.nameAmid(capital) + " by then, silence will count as consent."
+		silence = " If no vote from " + w.nameAmid(capital) + " has been recorded by then, silence will count as consent."
 	}
 	if v.Closes == 0 {
 		return goesOn + "." + silence
 	}
-	return goesOn + ". Its time ends" + w.stage(v.Procedure, v.Stage) + " on " + w.withZone().until(v.Closes) + "." + silence
+	return goesOn + ". Deadline" + w.stage(v.Procedure, v.Stage) + ": " + w.withZone().until(v.Closes) + "." + silence
 }
 
 // Events describes each event in one line.

@@ -20,11 +20,11 @@ script:
 	for i := range run.Report.Record {
 		w.Take(&run.Report.Record[i])
 	}
-	const want = "The record has no answer of South to this version; earlier, it had vetoed version 1."
+	const want = "No vote from South has been recorded for this version; earlier, it had vetoed version 1."
 	if got := w.Missing(w.Book().Plan(plan), []string{"south"}); got[0] != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	if got := w.PlanLine(plan); !strings.HasSuffix(got, "; consents: 1 of 2; the vote has no answer of South") {
+	if got := w.PlanLine(plan); !strings.HasSuffix(got, "; consents: 1 of 2; no vote counted from South") {
 		t.Errorf("the line of status is %q", got)
 	}
 }

@@ -27,7 +27,7 @@ func TestAReportSaysIfTheSeedDidNotReachRaft(t *testing.T) {
 		if err := report.Text(&text, &report.Run{Scenario: s, Report: r}, report.Options{Width: 200}); err != nil {
 			t.Fatal(err)
 		}
-		if said := strings.Contains(text.String(), "The seed did not reach Raft"); r.Unseeded != want || said != want {
+		if said := strings.Contains(text.String(), "Raft could not be seeded"); r.Unseeded != want || said != want {
 			t.Errorf("with %s, Unseeded is %t, want %t. The report:\n%s", setting, r.Unseeded, want, &text)
 		}
 	}

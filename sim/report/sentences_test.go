@@ -28,24 +28,25 @@ func checkText(t *testing.T, got string, parts ...string) {
 func TestSentencesAreTrueAndWhole(t *testing.T) {
 	for name, parts := range map[string][]string{
 		"articles-scrambled": {"\n1. Ceasefire\n2. Withdrawal\n3. Amnesty\n"},
-		"half-confirmed": {"said done day 3; no recorded answer from South and Un", "not due at the end; said done day 3",
-			"day 4 late since day 5; said done day 3, disputed by Un; North agrees", "!confirmed by"},
+		"half-confirmed": {"reported as done day 3; no response recorded from South and Un", "not due at the end; reported as done day 3",
+			"day 4 late since day 5; reported as done day 3, disputed by Un; North agrees", "!confirmed by"},
 		"ids-in-sentences": {"at least 75% of the members consent, and there is no objection from Germany",
-			"Austria consents only if “The annex” is adopted.", "Iceland consents only if Austria and Norway consent.", "!no answer"},
+			"Austria consents only if “The annex” is adopted.", "Iceland consents only if Austria and Norway consent.", "!not voted"},
 		"local-time-lost":        {"all times in UTC"},
-		"only-first-red-line":    {"crosses its red lines “jets: yes” and “assets: frozen”, and misses its need “territory: ceded”", "!is true"},
+		"only-first-red-line":    {"crosses its red lines “jets: yes” and “assets: frozen”, and does not meet its need “territory: ceded”", "!is true"},
 		"page-blames-one-of-two": {"01:00 “guns-north” is late", "01:00 “guns-south” is late", "North was late with “guns-north”", "South was late with “guns-south”"},
-		"same-instant": {"At the same moment South missed the deadline of “guns”.", "guns South day 13 late since day 14; not counted", "!still due",
-			"North and South were excluded for the violations counted against them, and only West was left.", "!count without this one",
+		"same-instant": {"At the same moment, South missed the deadline for “guns”.", "guns South day 13 late since day 14; not counted", "!still due",
+			"North and South were excluded for the violations counted against them, and only West was left.", "!completed without this capital",
 			"North and South quit, and only West was left.", "00:00 “guns” is due by day 13"},
-		"past-start-moves-the-end": {"Its first day, 18 March 2025, had passed. Its length counts from 25 March 2025"},
+		"past-start-moves-the-end": {"start date, 18 March 2025, had already passed. The duration is counted from 25 March 2025"},
 		"quitter-was-never-bound":  {"It bound North and South.", "South was bound until day 21, 00:00: it quit."},
-		"step-table-hides": {"said done 20 January 2025, disputed by Monitor", "border South 10 January 2025 waits until “guns” is done",
+		"step-table-hides": {"reported as done 20 January 2025, disputed by Monitor", "border South 10 January 2025 not due until “guns” is done",
 			"bank North – to be done first"},
-		"all-who-refuse": {"troops: 25,000 → 10,000", "North vetoes the plan: the text crosses its red line “line: old”.\n",
-			"South and East hold back: the text misses their need “line: new”.", "West objects: the text is worth 1 point, below its walk-away of 2.",
-			"Isle ended the vote.", "hold back (2): South and East"},
-		"accusation": {"South accuses North; nobody verifies", "Nobody verifies this accusation.", "!was violated", "!violation by North is on record",
+		"all-who-refuse": {"troops: 25,000 → 10,000", "North vetoes the plan: the plan crosses its red line “line: old”.\n",
+			"South and East hold back their consent: the plan does not meet their need “line: new”.", "West objects: the plan is worth 1 point, below its walk-away of 2.",
+			"Isle closed the vote.", "consent held back (2): South and East"},
+		"accusation": {"South accuses North of a violation. The plan has no verifiers",
+			"no verifiers to check this accusation.", "!was violated", "!violation by North is on record",
 			"want: on 2", "got: “The truce”: COLLAPSED on 3 January 2025", "!19d", "!20d"},
 	} {
 		t.Run(name, func(t *testing.T) { checkText(t, unwrapped(t, playDirect(t, "sentences/"+name)), parts...) })
@@ -88,7 +89,7 @@ func TestVersionForAPartyBlamesNoMachine(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	checkText(t, unwrapped(t, version), "For a technical reason, Isle's move on truce was not recorded in time.", "!veto", "!did not answer", "!~")
+	checkText(t, unwrapped(t, version), "Because of a fault, Isle's move on truce was not recorded in time.", "!veto", "!did not vote", "!~")
 }
 
 func TestShortAndVerbose(t *testing.T) {
@@ -118,7 +119,8 @@ func TestLongTextShowsWhatChanged(t *testing.T) {
 		"plans: {first: {terms: {"+first+"}}, second: {terms: {"+second+"}}}\n"+
 		"script: [{at: 0h, propose: first, by: north}, {at: 1d, propose: second, by: south}]\n"))
 	got := text(t, run, report.Options{})
-	checkText(t, got, "as in first, except · Article 7: yes → no · Article 21: yes → no\n", "and 16 more lines: parley log test.yaml")
+	checkText(t, got, "same as first, except · Article 7: yes → no · Article 21: yes → no\n",
+		`and 16 more lines: see "parley log test.yaml"`)
 	if run.Verbose = true; strings.Count(got, "Article 28") != 1 || strings.Count(unwrapped(t, run), "Article 28") != 4 {
 		t.Errorf("want an unchanged article once, and with Verbose in each proposal and each outcome:\n%s", got)
 	}

@@ -14,7 +14,7 @@ func (w Words) stepTable(a *terms.Agreement) [][]string {
 	if len(a.Steps) == 0 {
 		return [][]string{}
 	}
-	rows := [][]string{{"Step", "By", "Due", "State"}}
+	rows := [][]string{{"Obligation", "By", "Due", "State"}}
 	for i := range a.Steps {
 		x := &a.Steps[i]
 		title := cmp.Or(text.OneLine(x.Title), x.ID)
@@ -57,7 +57,7 @@ func (w Words) StepState(x *terms.StepView, a *terms.Agreement) string {
 		state += only(x.Every != 0, "; the last period was missed") + "; not counted, since the agreement ended at that moment"
 	}
 	if end := a.Facts.Ending; x.Exempt && x.Is != terms.StepDone && (end == nil || !slices.Contains(end.With, x.By)) {
-		state += "; the others' parts count without this one"
+		state += "; the obligation can be completed without this capital"
 	}
 	return state
 }
@@ -72,7 +72,7 @@ func (w Words) onceState(x *terms.StepView, a *terms.Agreement) string {
 	if said == 0 || x.Every != 0 && x.Claimed == 0 && len(x.Objected) == 0 { // the second: it was said in an earlier period
 		return state
 	}
-	state += "; said done " + w.Date(said)
+	state += "; reported as done " + w.Date(said)
 	if len(x.Objected) > 0 {
 		state += ", disputed by " + w.Amid(x.Objected)
 	}
@@ -80,7 +80,7 @@ func (w Words) onceState(x *terms.StepView, a *terms.Agreement) string {
 		state += "; " + w.do(agree, "agrees", "agree")
 	}
 	if silent := without(x.Facts.Verifiers, slices.Concat(x.Confirmed, x.Objected)); x.Claimed != 0 && len(silent) > 0 {
-		state += "; no recorded answer from " + w.Amid(silent)
+		state += "; no response recorded from " + w.Amid(silent)
 	}
 	return state
 }
@@ -96,7 +96,7 @@ func (w Words) doneState(x *terms.StepView) string {
 	case x.Due != 0 && done > x.Due:
 		state += " " + w.Date(done) + ", " + roughly(w.Lateness(x.Due, done)) + " late"
 	case x.Due != 0 && x.Since > x.Due:
-		state += " " + w.Date(done) + ", in time"
+		state += " " + w.Date(done) + ", on time"
 	default:
 		state += " " + w.Date(done)
 	}
@@ -128,11 +128,11 @@ func (w Words) undoneState(x *terms.StepView, a *terms.Agreement, over bool) str
 	case a.Status == terms.Awaiting && asksFor(a.WaitsFor, x.ID):
 		return "to be done first"
 	case len(x.WaitsFor) > 0:
-		return "waits until " + w.Condition(terms.Condition{All: x.WaitsFor})
+		return "not due until " + w.Condition(terms.Condition{All: x.WaitsFor})
 	case a.Status == terms.Awaiting:
-		return "waits until the agreement is in force"
+		return "not due until the agreement is in force"
 	case !slices.Contains(a.Bound, x.By):
-		return "waits until " + w.DoAmid([]string{x.By}, "is", "are") + " bound"
+		return "not due until " + w.DoAmid([]string{x.By}, "is", "are") + " bound"
 	}
 	return "not due yet"
 }

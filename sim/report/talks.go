@@ -114,7 +114,7 @@ func talksOf(run *Run, plans []bargained, withMap bool) (all []Talks) {
 			continue
 		}
 		w := run.words().after(run.Report.Record, nil)
-		t := Talks{Plan: b.Plan, Heading: "How they bargained over " + w.Plan(b.Plan), Versions: w.versionTable(b.Talks)}
+		t := Talks{Plan: b.Plan, Heading: "Bargaining over " + w.Plan(b.Plan), Versions: w.versionTable(b.Talks)}
 		for _, x := range b.Impasses {
 			t.Notes = append(t.Notes, sentence(w.impasse(x.By, x.Terms)))
 		}
@@ -128,7 +128,8 @@ func talksOf(run *Run, plans []bargained, withMap bool) (all []Talks) {
 			}
 		}
 		if b.by == policies {
-			t.Notes = append(t.Notes, "These capitals are truthful, and in the end they yield all that they can. So this shows what the procedure makes possible. It is no forecast.")
+			t.Notes = append(t.Notes, "These simulated capitals never bluff, and eventually concede as much as they can. "+
+				"The result shows what the procedure makes possible; it is not a forecast.")
 		}
 		t.Notes = list(t.Notes)
 		all = append(all, t)
@@ -143,17 +144,17 @@ func (w Words) impasse(by string, clash []string) string {
 
 func (w Words) seesNoDeal(clash []string) string {
 	if len(clash) == 0 {
-		return "sees no further text that could pass"
+		return "has no further offer that could pass"
 	}
 	names := each(inOrder(w.charter, clash, func(id string) string { return id }), func(id string) string { return text.Quoted(w.term(id)) })
-	return "says that no deal exists: no text can pass, whatever it says on " + text.Join(names, "and")
+	return "says that no deal exists: no plan can pass, whatever it says about " + text.Join(names, "and")
 }
 
 // versionTable has a row for each version.
 func (w Words) versionTable(t *bargain.Talks) [][]string {
 	rows := [][]string{{"no.", "day", "by", "what changed", "who objected, and to what"}}
 	for i := range t.Versions {
-		v, changed := &t.Versions[i], "the first text"
+		v, changed := &t.Versions[i], "initial proposal"
 		if i > 0 {
 			ids := inOrder(w.charter, bargain.Changed(t.Versions[i-1].Text, v.Text), func(id string) string { return id })
 			changed = cmp.Or(strings.Join(each(ids, func(id string) string {
@@ -177,10 +178,10 @@ var kindsOfNo = []struct {
 }{
 	{[]bargain.Stance{bargain.Vetoes}, "veto: "},
 	{[]bargain.Stance{bargain.RedLine, bargain.RedLines}, "red line: "},
-	{[]bargain.Stance{bargain.HoldsBack}, "holds back: "},
+	{[]bargain.Stance{bargain.HoldsBack}, "holds back consent: "},
 	{[]bargain.Stance{bargain.TooLittle}, "too little: "},
 	{[]bargain.Stance{bargain.Objects}, "no: "},
-	{[]bargain.Stance{bargain.Doubts}, "only a statement: "},
+	{[]bargain.Stance{bargain.Doubts}, "statement only: "},
 	{[]bargain.Stance{bargain.Abstains}, "abstains: "},
 	{[]bargain.Stance{bargain.NotYet}, "not yet: "},
 }
@@ -220,18 +221,19 @@ func (w Words) objections(v *bargain.Version) string {
 func (w Words) comparison(b bargained) []string {
 	c, last := b.compared, b.Last().Text
 	changes := func(to []terms.Setting) string { return strings.Join(w.changes(last, to), "; ") + "." }
-	const nash = "The Nash point is the deal with the greatest product of what each capital gains over its walk-away. "
+	const nash = "The Nash point is the deal that maximizes the product of the capitals' gains over their walk-aways. "
 	var notes []string
 	switch {
 	case c.Nash == nil:
-		notes = append(notes, "There is no Nash point: no deal "+only(!c.Complete, "that was compared ")+"keeps within the limits and reaches the walk-aways of all these capitals.")
+		notes = append(notes, "There is no Nash point: no deal "+only(!c.Complete, "that was compared ")+
+			"satisfies the limits and walk-aways of all these capitals.")
 	case len(bargain.Changed(last, c.Nash)) == 0:
-		notes = append(notes, nash+"It is the last text.")
+		notes = append(notes, nash+"It matches the last version.")
 	default:
-		notes = append(notes, nash+"It differs from the last text in "+changes(c.Nash))
+		notes = append(notes, nash+"It differs from the last version in "+changes(c.Nash))
 	}
 	if len(c.NashCrosses) > 0 {
-		notes[0] += " It counts only capitals with points, and is outside the limits of " + w.Amid(c.NashCrosses) + "."
+		notes[0] += " It considers only capitals with points, and is outside the limits of " + w.Amid(c.NashCrosses) + "."
 	}
 	var gain []string
 	for _, p := range c.Parties {
@@ -245,10 +247,10 @@ func (w Words) comparison(b bargained) []string {
 	case len(gain) > 0:
 		notes = append(notes, "A deal that is better for "+w.Amid(gain)+", and no worse for the others: "+changes(c.Better))
 	case b.Outcome == terms.Adopted && c.Complete:
-		notes = append(notes, "No deal within everybody's limits is better for one of them without being worse for another.")
+		notes = append(notes, "No deal within every capital's limits is better for one capital without being worse for another.")
 	}
 	if !c.Complete {
-		notes = append(notes, "There are too many deals or values to compare them all. These are the best that were found.")
+		notes = append(notes, "There are too many deals or values to compare them all. These are the best found.")
 	}
 	return notes
 }

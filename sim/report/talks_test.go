@@ -81,7 +81,7 @@ func TestBargainingAsAStory(t *testing.T) {
 	for _, step := range report.StepsTogether(playDirect(t, "bargained")) {
 		story = append(story, step.Paragraph())
 	}
-	if all := strings.Join(story, "\n"); strings.Count(all, " amends ") != 1 || !strings.Contains(all, "bargaining over") || !strings.Contains(all, "ADOPTED") {
+	if all := strings.Join(story, "\n"); strings.Count(all, " amends ") != 1 || !strings.Contains(all, "Bargaining over") || !strings.Contains(all, "ADOPTED") {
 		t.Errorf("got the story\n%s\nwant one step for the bargaining, and the last version in full", all)
 	}
 }

@@ -14,8 +14,8 @@ import (
 // [Words.State] returns.
 var wouldHave = map[string]string{
 	"NEVER PROPOSED": "never have been proposed", "OPEN": "be open", "VETOED": "have been vetoed", "REJECTED": "have been rejected",
-	"LAPSED": "have lapsed", "WITHDRAWN": "have been withdrawn", "WAITS": "wait", "IN FORCE": "be in force",
-	"EXPIRED": "have been adopted, and have expired", "COLLAPSED": "have been adopted, and have collapsed",
+	"LAPSED": "have lapsed", "WITHDRAWN": "have been withdrawn", "WAITS": "be waiting", "IN FORCE": "be in force",
+	"EXPIRED": "have been adopted and then expired", "COLLAPSED": "have been adopted and then collapsed",
 }
 
 // technical says what faults did to a plan, and how it fares without them. It returns "" if there is nothing to say.
@@ -36,7 +36,7 @@ func (w Words) technical(p *account.Plan) string {
 // WithoutFaults says in a sentence how a plan fares without the faults of its run, or that this is
 // not known. It can return "". Like [Words.Book], it is for Parley's own packages.
 func (w Words) WithoutFaults(p *account.Plan) string {
-	return w.withoutFaults(p) + only(p.Share == account.NoneNeeded, " It is not enough to take away only one of these faults.")
+	return w.withoutFaults(p) + only(p.Share == account.NoneNeeded, " Removing just one of these faults is not enough.")
 }
 
 func (w Words) withoutFaults(p *account.Plan) string {
@@ -47,9 +47,9 @@ func (w Words) withoutFaults(p *account.Plan) string {
 	case p.Cause == account.Fault:
 		return "Without " + w.allFailures(p) + ", " + w.wouldHave(p) + "."
 	case p.Cause == account.MaybeFault && w.book.IsForParty():
-		return "This version does not say whether the fault changed the outcome."
+		return "This copy does not show whether the fault changed the outcome."
 	case p.Cause == account.MaybeFault:
-		return "Whether that changed the outcome is not known."
+		return "It is not known whether this changed the outcome."
 	case p.FailsEitherWay():
 		return w.eitherWay(p)
 	case p.CanStillDiffer():
@@ -67,11 +67,11 @@ func (w Words) wouldHave(p *account.Plan) string {
 	case w.scenario != nil && account.IsOverdue(x, w.scenario.End()):
 		return "the nodes could not have closed the vote"
 	case account.OtherText(p.View, x):
-		return "another text would have been adopted"
+		return "different terms would have been adopted"
 	case p.Change == account.ChangedStart && (x.Agreement.Since == 0 || x.Agreement.Since == x.Agreement.Until):
-		return "the agreement would never have held"
+		return "the agreement would never have been in force"
 	case p.Change == account.ChangedStart:
-		return "the agreement would have held from " + w.since(x.Agreement.Since) + " until " + w.since(x.Agreement.Until)
+		return "the agreement would have been in force from " + w.since(x.Agreement.Since) + " until " + w.since(x.Agreement.Until)
 	case p.Change == account.ChangedExtensions:
 		rest += ", after " + text.Count(x.Agreement.Extensions, "extension")
 	case p.Change == account.ChangedEnd:
@@ -89,14 +89,14 @@ var harms = map[account.Harm]harm{
 	account.Lost:      {"was not recorded in time", "were not recorded in time"},
 	account.Dropped:   {"was dropped when it was due", "were dropped when they were due"},
 	account.Delayed:   {"was delayed", "were delayed"},
-	account.Down:      {"could no longer answer", ""},
-	account.NoQuorum:  {"could not record an answer at the end", ""},
-	account.Unheard:   {"did not hear of the vote in time", ""},
-	account.HeardLate: {"heard of the vote late", ""},
-	account.Outage:    {"may have been unable to record an answer during all or part of the vote", ""},
+	account.Down:      {"could no longer vote", ""},
+	account.NoQuorum:  {"could not get a vote recorded at the end of the run", ""},
+	account.Unheard:   {"did not learn of the vote in time", ""},
+	account.HeardLate: {"learned of the vote late", ""},
+	account.Outage:    {"may have been unable to vote for some or all of the voting window", ""},
 
-	account.MissedAmendment: {"had not got the amendment, and answered an older text", ""},
-	account.MissedProposal:  {"had not got the new proposal, and answered an older text", ""},
+	account.MissedAmendment: {"had not received the amendment, and voted on an older version", ""},
+	account.MissedProposal:  {"had not received the new proposal, and voted on an older version", ""},
 }
 
 // harmOrder is the order of these sentences.
@@ -112,17 +112,17 @@ func (w Words) harmOf(h *account.Hindrance) harm {
 		return harm{"was not recorded", "were not recorded"}
 	case !h.Pending:
 	case h.Is == account.Lost && goesOn:
-		return harm{"is not recorded yet", "are not recorded yet"}
+		return harm{"has not been recorded yet", "have not been recorded yet"}
 	case h.Is == account.Lost:
 		return harm{"was still not recorded when the run ended", "were still not recorded when the run ended"}
 	case h.Is == account.Down && goesOn:
-		return harm{one: "cannot answer for now"}
+		return harm{one: "cannot currently vote"}
 	case h.Is == account.Down:
-		return harm{one: "could not answer at the end of the run"}
+		return harm{one: "could not vote at the end of the run"}
 	case h.Is == account.Unheard && goesOn:
-		return harm{one: "could not hear of the vote so far"}
+		return harm{one: "cannot have learned of the vote yet"}
 	case h.Is == account.Unheard:
-		return harm{one: "had not heard of the vote when the run ended"}
+		return harm{one: "had not learned of the vote when the run ended"}
 	}
 	return harms[h.Is]
 }
@@ -170,7 +170,7 @@ func (w Words) Hindrances(p *account.Plan) (all []string) {
 		default:
 			clause = text.Join(moves, "and") + " " + harm.many
 		}
-		because := "For a technical reason, "
+		because := "Because of a fault, "
 		failures := account.FailuresOf(these)
 		if p.Cause == account.Fault {
 			failures = p.Behind(these)

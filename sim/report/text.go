@@ -73,7 +73,7 @@ func Text(w io.Writer, run *Run, o Options) error {
 		p.story(d)
 	} else {
 		p.words = p.words.forRows()
-		p.rowsHead(run, "--verbose says more")
+		p.rowsHead(run, "use --verbose for details")
 		p.rows(d)
 		p.rowsResult(d)
 	}
@@ -137,12 +137,12 @@ func (p *page) story(d *diagnosis) {
 			p.write(&l, "")
 		}
 		if d.changedNoOutcome() {
-			p.write(&Line{Text: "The outcome is the same without " + d.words.theFaults() + ".", Machine: true}, "")
+			p.write(&Line{Text: text.UpperFirst(d.words.theFaults()) + " did not change the outcome.", Machine: true}, "")
 		}
 	}
 	p.logs(run)
 	if !run.NoMachines || len(run.findings()) > 0 {
-		p.section("What was expected" + only(!run.NoMachines, " and checked"))
+		p.section("Expectations" + only(!run.NoMachines, " and checks"))
 		p.results(d, false)
 	}
 }

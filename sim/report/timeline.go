@@ -186,7 +186,7 @@ func (t *Timeline) steps(items []sim.Item) []Step {
 		steps := t.deadlines(it.Events[:before], it.At)
 		s = t.moveStep(items, it)
 		if t.closesByLastNo(&it.Move.Move, it.Events[before:]) {
-			s.Lines = append(s.Lines, Line{Text: "All have answered, so the vote closes."})
+			s.Lines = append(s.Lines, Line{Text: "All members have voted, so the vote closes."})
 		}
 		s.Lines = append(s.Lines, t.events(it.Events[before:])...)
 		return append(append(steps, s), t.tooEarly(items)...)
@@ -204,14 +204,14 @@ func (t *Timeline) steps(items []sim.Item) []Step {
 			s.Text = text.UpperFirst(t.ownEnd(it))
 		}
 		if t.changesNoLeader(it) {
-			s.Text = t.Whose(t.leader) + " node is the leader already"
+			s.Text = t.Whose(t.leader) + " node is already leader"
 		}
 		if it.Failed != "" {
-			s.Text = "Not done: " + s.Text + " " + it.Failed
+			s.Text = "Not applied: " + s.Text + " " + it.Failed
 		}
 	case sim.ItemNotPlayed:
-		if s.Text = "Not played: " + it.Text; it.Fault != nil {
-			s.Text = "Not played: " + t.fault(it.Fault)
+		if s.Text = "Skipped: " + it.Text; it.Fault != nil {
+			s.Text = "Skipped: " + t.fault(it.Fault)
 		}
 	case sim.ItemElection:
 		t.leader = it.Capital
@@ -220,20 +220,22 @@ func (t *Timeline) steps(items []sim.Item) []Step {
 		if t.topic = ""; it.Move == nil || t.noMachines {
 			s.Text = it.Text
 		} else if m := it.Move; it.Held {
-			s.Text = t.Whose(m.Capital) + " " + t.noun(&m.Move, t.Plan) + " is due, and " + t.whyHeld("waits", m.Fate.Awaited)
+			s.Text = t.Whose(m.Capital) + " " + t.noun(&m.Move, t.Plan) + " is due, but " + t.whyHeld("is waiting", m.Fate.Awaited)
 		} else if isInDoubt(it, t.items) {
-			s.Text = fmt.Sprintf("%s cannot know whether %s %s is recorded: %s", t.Name(m.Capital), t.its([]string{m.Capital}), t.noun(&m.Move, t.Plan), it.Text)
+			s.Text = fmt.Sprintf("%s cannot tell yet whether %s %s was committed: %s",
+				t.Name(m.Capital), t.its([]string{m.Capital}), t.noun(&m.Move, t.Plan), it.Text)
 		} else {
 			s.Text = t.waits(m, it.Text)
 		}
 	case sim.ItemDropped:
 		if m := it.Move; m != nil {
-			s.Text = t.ownedMove(&m.Move) + " is due, but its node is down. It is dropped: after a restart, its policy takes its time to answer anew"
+			s.Text = t.ownedMove(&m.Move) +
+				" is due, but its node is down. The move is dropped; after a restart, the policy decides again with its usual delay"
 		}
 	case sim.ItemProgram:
-		s.Look, s.Text = text.Bad, fmt.Sprintf("%s program has failed, so the run ends here: %s", t.Whose(it.Capital), it.Text)
+		s.Look, s.Text = text.Bad, fmt.Sprintf("%s program failed, so the run ends here: %s", t.Whose(it.Capital), it.Text)
 	case sim.ItemUnsettled:
-		s.Text = "Raft has not finished its work: " + it.Text
+		s.Text = "Raft has not settled: " + it.Text
 	}
 	if s.Text = sentence(s.Text); s.Text == "" {
 		return nil
@@ -266,7 +268,7 @@ func isInDoubt(it *sim.Item, all []sim.Item) bool {
 
 // waits writes that a move is made, and why it cannot be recorded yet.
 func (t *Timeline) waits(played *sim.Played, why string) string {
-	m, fate := &played.Move, " waits"
+	m, fate := &played.Move, " is pending"
 	if played.GivenUp {
 		fate = " is not recorded"
 	}
@@ -278,7 +280,7 @@ func (t *Timeline) waits(played *sim.Played, why string) string {
 		noun = "move"
 	}
 	if played.Unseen && !played.GivenUp {
-		return t.Whose(m.Capital) + " " + t.noun(m, t.Plan) + " is due, and waits for the text to arrive: " + why
+		return t.Whose(m.Capital) + " " + t.noun(m, t.Plan) + " is due, but is waiting for the plan to arrive: " + why
 	}
 	subject := t.subject(m, t.Plan)
 	return t.do([]string{m.Capital}, fillIn(p.one, subject), fillIn(p.many, subject)) + ", but " + why + ", so the " + noun + fate
@@ -294,7 +296,8 @@ func (t *Timeline) tooEarly(items []sim.Item) []Step {
 	}
 	t.toldEarly = true
 	return []Step{{At: items[i].At, Machine: true, Look: text.Unsure, Text: t.Whose(items[i].Capital) +
-		" move came too early, because a fault has delayed the move that it answers. With “answers_wait: true” in the file, such moves wait."}}
+		" move came too early because a fault delayed the move it responds to. " +
+		"To make such moves wait, add “answers_wait: true” to the file."}}
 }
 
 // moveStep describes a move, with the terms that it sets. The parameter "items" has one item for

@@ -47,7 +47,7 @@ func (w Words) hasNoVeto(who []string) string {
 
 // voteIsOver begins the effect of a move that comes after the decision.
 func (t *teller) voteIsOver(plan string) string {
-	return "the vote is over" + only(t.adopted[plan], ", and "+t.Plan(plan)+" stays adopted")
+	return "the vote has closed" + only(t.adopted[plan], ", and "+t.Plan(plan)+" stays adopted")
 }
 
 // endedAnswers says which answers the last move has ended, and which vetoes outlast a departure.
@@ -57,11 +57,11 @@ func (t *teller) endedAnswers(m *terms.Move) (all []rows.Effect) {
 	ended := t.book.JustEnded()
 	if m.Verb == terms.VerbAmend && len(ended) > 1 {
 		who := each(ended, func(x account.EndedAnswer) string { return x.Capital })
-		add("the objections of " + t.listAmid(who) + " end")
+		add("the objections from " + t.listAmid(who) + " are cleared")
 		return all
 	}
 	for _, x := range ended {
-		add(t.Whose(x.Capital) + " " + moveNouns[x.Verb] + " ends" + in(x.Plan))
+		add(t.Whose(x.Capital) + " " + moveNouns[x.Verb] + " is cleared" + in(x.Plan))
 	}
 	if m.Verb == terms.VerbLeave {
 		for _, plan := range t.book.StandingVetoes(m.Capital) {
@@ -91,7 +91,7 @@ func (w Words) departures(p *account.Plan) (lines []string) {
 }
 
 func (w Words) departure(a account.Answer, v *terms.PlanView) string {
-	return w.Name(a.Capital) + " left the talks, which ended " + w.endedAnswer(a.Ended, v) + "."
+	return w.Name(a.Capital) + " left the talks, which cleared " + w.endedAnswer(a.Ended, v) + "."
 }
 
 // endedAnswer writes "its consent", with the version if that is not the last one.
@@ -121,7 +121,7 @@ func (w Words) overriddenNoes(p *account.Plan) (lines []string) {
 	for _, a := range p.Answers {
 		if isEndedBy(a, terms.VerbAmend) && !a.BySilence() { // the line about its silence has the objection
 			whose := w.WhoseAmid(a.Capital)
-			lines = append(lines, fmt.Sprintf("An amendment ended %s objection to version %d.", whose, a.Ended.Version))
+			lines = append(lines, fmt.Sprintf("An amendment cleared %s objection to version %d.", whose, a.Ended.Version))
 		}
 	}
 	return append(lines, w.powerlessVetoes(p)...)

@@ -79,7 +79,7 @@ func (w Words) voteCount(p *account.Plan) []string {
 	if rule.Kind == terms.RuleUnanimous && !countsSilence {
 		return []string{fmt.Sprintf("%d of the %s needed", consents, text.Count(len(answers), "consent"))}
 	}
-	return []string{count, "The rule is that " + w.Rule(*rule) + "."}
+	return []string{count, "The plan passes if " + w.Rule(*rule) + "."}
 }
 
 // voteCells has the column VOTE. It is "none" for the answers that are not moves.
@@ -118,7 +118,7 @@ func (w Words) authorNote(p *account.Plan, id string) string {
 func (w Words) voteNotes(p *account.Plan, a *account.Answer) (notes []string) {
 	v := p.View
 	if a.Stage != "" && a.Stage != v.Stage && !a.BySilence() {
-		notes = append(notes, "asked"+w.stage(v.Procedure, a.Stage))
+		notes = append(notes, "member"+w.stage(v.Procedure, a.Stage))
 	}
 	if a.SaysNo() && a.Entry != nil {
 		m := &a.Entry.Move
@@ -130,7 +130,7 @@ func (w Words) voteNotes(p *account.Plan, a *account.Answer) (notes []string) {
 			conditional = slices.Concat(conditional, r.Facts.Conditional)
 		}
 		if r.Kind == terms.ReasonVeto && a.Is == account.Objected && slices.Contains(r.Capitals, a.Capital) {
-			notes = append(notes, "this objection is enough to stop the plan")
+			notes = append(notes, "this objection is enough to block the plan")
 		}
 	}
 	if i := slices.IndexFunc(conditional, func(c terms.ConditionalView) bool { return c.Capital == a.Capital }); i >= 0 {

@@ -14,9 +14,9 @@ import (
 var pendingEvents = map[surprise.Event]string{
 	surprise.Entry:    "%s can enter into force",
 	surprise.Expiry:   "%s expires",
-	surprise.Owed:     "the step %s is due",
-	surprise.Deadline: "the deadline of the step %s",
-	surprise.Exit:     "the notice of %s ends",
+	surprise.Owed:     "obligation %s is due",
+	surprise.Deadline: "the deadline for obligation %s",
+	surprise.Exit:     "the notice period for %s ends",
 }
 
 // ofExpectations warns of expectations that the end of the run, or the choice of a word, has decided.
@@ -41,8 +41,8 @@ func (w warner) ofExpectation(r *sim.Report, part surprise.Part, held bool) (all
 	line := s.LineInFile(e.Pos.Line)
 	if p := surprise.AfterTheEnd(r, e, held); p != nil {
 		event := fmt.Sprintf(pendingEvents[p.Event], p.Of)
-		told := fmt.Sprintf("this is checked when the run ends, after %s, which is before %s", w.horizon, event)
-		all = append(all, Warning{line, text.OneLine(told), "write at the top of the file: horizon: " + p.Horizon(s).String()})
+		told := fmt.Sprintf("this expectation is checked when the run ends (after %s), which is before %s", w.horizon, event)
+		all = append(all, Warning{line, text.OneLine(told), addAtTop("horizon: " + p.Horizon(s).String())})
 	}
 	isForetold := slices.ContainsFunc(s.Warnings, func(p scenarios.Problem) bool { return p.Pos == e.Pos })
 	if v := part.NotVetoed(&s.Charter); v != nil && !held && !isForetold {
@@ -52,24 +52,24 @@ func (w warner) ofExpectation(r *sim.Report, part surprise.Part, held bool) (all
 }
 
 func whyNotVetoed(line int, v *terms.PlanView) []Warning {
-	const writeFailed = "for any way of losing the vote, write outcome: failed"
+	const writeFailed = `to match any lost vote, use "outcome: failed"`
 	hasVeto := slices.ContainsFunc(v.Because, func(r terms.Reason) bool { return r.Kind == terms.ReasonVeto })
 	switch {
 	case v.Outcome == terms.Open && len(v.Vetoes) > 0:
-		cure := "to expect the move, write {recorded: veto, plan: " + scenarios.WriteText(v.ID) + "}"
+		cure := "to expect the veto itself, use {recorded: veto, plan: " + scenarios.WriteText(v.ID) + "}"
 		return []Warning{{line, v.ID + " is still open: a plan is not vetoed until its vote has closed", cure}}
 	case v.Outcome == terms.Rejected && hasVeto:
 		return []Warning{{line, v.ID + " is rejected: it was outvoted, even without the veto", writeFailed}}
 	case v.Outcome == terms.Rejected:
-		return []Warning{{line, v.ID + " is rejected: no veto stood in the vote that it lost", writeFailed}}
+		return []Warning{{line, v.ID + " is rejected: it lost the vote with no veto in effect", writeFailed}}
 	}
 	return nil
 }
 
 // ofMissedVeto warns of a [surprise.MissedVeto].
 func (w warner) ofMissedVeto(plan string, at scenarios.Position) Warning {
-	told := "a veto stopped " + plan + ", but this condition does not see it as vetoed: it reads the stored outcome, which is rejected"
-	return Warning{w.scenario.LineInFile(at.Line), text.OneLine(told), "for any way of losing the vote, write failed in place of vetoed"}
+	told := "a veto stopped " + plan + `, but this condition checks the stored outcome, which is "rejected" rather than "vetoed"`
+	return Warning{w.scenario.LineInFile(at.Line), text.OneLine(told), `to match any lost vote, use "failed" instead of "vetoed"`}
 }
 
 // ofAuthors warns of the claims that look for a consent move of a capital that has consented by writing the text.
@@ -80,9 +80,9 @@ func (w warner) ofAuthors(r *sim.Report) (all []Warning) {
 		if m == nil {
 			return
 		}
-		told := "recorded: consent finds only that move, and not " + w.WhoseAmid(m.Capital) + " " + MoveNoun(m)
+		told := `"recorded: consent" matches only explicit consents, not ` + w.WhoseAmid(m.Capital) + " " + MoveNoun(m)
 		capital, plan := scenarios.WriteText(m.Capital), scenarios.WriteText(m.Plan)
-		cure := fmt.Sprintf("to count the consent of an author, write {consented: %s, to: %s}", capital, plan)
+		cure := fmt.Sprintf("to include consent given by proposing or amending, use {consented: %s, to: %s}", capital, plan)
 		all = append(all, Warning{s.LineInFile(at.Line), text.OneLine(told), cure})
 	}
 	for i := range s.Script {

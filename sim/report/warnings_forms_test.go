@@ -31,7 +31,7 @@ func TestStepsThatDoLessThanTheySay(t *testing.T) {
 		isolated = "at: 1d, isolate: [north, south]; "
 	)
 	for steps, want := range map[string]string{
-		adopted + "at: 2d, " + shelling + "north; at: 3d, " + shelling + "north": "\n8: .*same incident.*own text",
+		adopted + "at: 2d, " + shelling + "north; at: 3d, " + shelling + "north": "\n8: .*same incident.*different description",
 		adopted + "at: 2d, " + shelling + "north; at: 3d, " + shelling + "isle":  "",
 
 		isolated + "at: 2d, heal: [north, south]":                           "\n7: .*does not end.*:6.*",

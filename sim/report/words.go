@@ -309,3 +309,11 @@ func (w Words) Do(capitals []string, one, many string) string { return w.do(capi
 
 // TermName returns the name of a term, without quotes.
 func (w Words) TermName(id string) string { return w.term(id) }
+
+// nodesOf names the nodes of some capitals inside a sentence: "Kyiv's and Moscow's nodes". If they are many, it counts them.
+func (w Words) nodesOf(ids []string) string {
+	if len(ids) > maxNames && !w.verbose {
+		return text.Count(len(ids), "node")
+	}
+	return text.Join(each(ids, w.WhoseAmid), "and") + " node" + only(len(ids) > 1, "s")
+}

@@ -105,7 +105,7 @@ func TestComparisons(t *testing.T) {
 		{"reaction", march, with(march, "{at: day 2, crash: moscow, for: 3d1m}"), "Moscow's veto is delayed, and Paris's amendment misses the deadline"},
 		{"chain", chain, with(chain, "{at: day 3, crash: paris, for: 4d}"), "Paris's amendment misses the deadline"},
 		{"other-version", march, edit(march, "day 2, veto", "day 4, veto"),
-			"Moscow's veto is delayed, and the consents of London, Washington, Kyiv and Moscow count for v1 instead of v2"},
+			"Moscow's veto is delayed, and the consents from London, Washington, Kyiv and Moscow count for v1 instead of v2"},
 		{"other-verb", river, edit(river, "day 3, consent", "day 3, veto"), "South's consent is not made"},
 		{"saved", lostVeto, with(lostVeto, "{at: day 1, crash: london, for: 1d}"), "London's proposal is delayed, and Moscow's veto meets the deadline"},
 		{"other-plan", otherPlan, edit(otherPlan, "day 2, propose: aid", "day 6, propose: aid"),

@@ -66,7 +66,7 @@ func foldVersions(all []Row) Row {
 	if last.Bargain != first.Bargain {
 		what += fmt.Sprint(" to v", last.Bargain.Version)
 	}
-	return Row{At: first.At, First: first.First, Last: last.Last, What: what + "; --verbose shows them", Look: text.Faint}
+	return Row{At: first.At, First: first.First, Last: last.Last, What: what + "; use --verbose to see them", Look: text.Faint}
 }
 
 // countEqual counts the first rows that are the same move of different capitals. Only the last can have

@@ -171,7 +171,7 @@ func Page(w io.Writer, title string, sections ...Section) error {
 		"lines":   func(s string) []string { return strings.Split(text.Clean(s), "\n") },
 	}).Parse(pageSource)
 	if err != nil {
-		return fmt.Errorf("cannot read the template of the page: %w", err)
+		return fmt.Errorf("cannot parse the page template: %w", err)
 	}
 	var out bytes.Buffer
 	if err := t.Execute(&out, map[string]any{"Title": title, "Sections": sections}); err != nil {

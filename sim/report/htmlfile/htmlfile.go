@@ -37,7 +37,7 @@ func (p *Page) Write(w io.Writer) error {
 	if p.Data != nil {
 		b, err := json.Marshal(p.Data) // Marshal escapes <, > and &, so the data cannot end its element
 		if err != nil {
-			return fmt.Errorf("cannot encode the data of a page: %w", err)
+			return fmt.Errorf("cannot encode the page data: %w", err)
 		}
 		data = `<script type="application/json" id="data">` + string(b) + "</script>\n"
 	}
@@ -53,7 +53,7 @@ func (p *Page) Write(w io.Writer) error {
 	_, err := strings.NewReplacer("{{policy}}", html.EscapeString(policy), "{{title}}", html.EscapeString(p.Title), "{{nonce}}", hash(p.Style),
 		"{{style}}", p.Style, "{{data}}", data, "{{script}}", p.Script, "{{end}}", p.End).WriteString(w, frame)
 	if err != nil {
-		return fmt.Errorf("cannot write a page: %w", err)
+		return fmt.Errorf("cannot write the page: %w", err)
 	}
 	return nil
 }

@@ -6,17 +6,17 @@
 			<property name="on" value="virtual"></property>
 			<property name="record_hash" value="ab00000000000000000000000000000000000000000000000000000000000000"></property>
 			<property name="trace_hash" value="000000000000feed"></property>
-			<property name="The Paris text" value="OPEN in the stage “parties”"></property>
+			<property name="The Paris text" value="OPEN in stage “parties”"></property>
 		</properties>
 		<testcase name="truce is adopted within 10d" classname="one-month-truce.expect" time="0.000">
-			<error message="unknown, because at the end the nodes had no quorum; found: truce is open. At the end no majority of the voting nodes was connected, so nothing more could be recorded. This is a technical failure, not a decision of a party." type="expect"><![CDATA[unknown, because at the end the nodes had no quorum; found: truce is open
-At the end no majority of the voting nodes was connected, so nothing more could be recorded. This is a technical failure, not a decision of a party.
+			<error message="unknown because the run ended without a quorum; found: truce is open. The run ended without a quorum, so no more moves could be committed. This is a technical failure, not a political decision." type="expect"><![CDATA[unknown because the run ended without a quorum; found: truce is open
+The run ended without a quorum, so no more moves could be committed. This is a technical failure, not a political decision.
 
 Also in this run:
-Because of a partition, Kyiv's consent to “The Paris text” was still not recorded when the run ended. Because of a partition, Moscow could not record an answer at the end. Whether that changed the outcome is not known.
+Because of a partition, Kyiv's consent to “The Paris text” was still not recorded when the run ended. Because of a partition, Moscow could not get a vote recorded at the end of the run. It is not known whether this changed the outcome.
 technical: Kyiv's consent to “The Paris text”, made on 4 March 2025, 15:00, was never recorded: no quorum.
 technical, for context: 3 March 2025, 15:00: Network partition: London, Paris | Kyiv | Moscow, Washington.
-technical: 4 March 2025, 15:00: Raft has not finished its work: votes were still in flight after 30 s of Raft time.]]></error>
+technical: 4 March 2025, 15:00: Raft has not settled: votes were still in flight after 30 s of Raft time.]]></error>
 		</testcase>
 		<testcase name="election-safety" classname="one-month-truce.check" time="0.000"></testcase>
 		<testcase name="log-matching" classname="one-month-truce.check" time="0.000"></testcase>
@@ -24,10 +24,10 @@ technical: 4 March 2025, 15:00: Raft has not finished its work: votes were still
 		<testcase name="state-machine-safety" classname="one-month-truce.check" time="0.000"></testcase>
 		<testcase name="exactly-once" classname="one-month-truce.check" time="0.000"></testcase>
 		<testcase name="outcome" classname="one-month-truce.check" time="0.000"></testcase>
-		<system-out><![CDATA[At the end no majority of the voting nodes was connected, so nothing more could be recorded. This is a technical failure, not a decision of a party.
-Because of a partition, Kyiv's consent to “The Paris text” was still not recorded when the run ended. Because of a partition, Moscow could not record an answer at the end. Whether that changed the outcome is not known.
+		<system-out><![CDATA[The run ended without a quorum, so no more moves could be committed. This is a technical failure, not a political decision.
+Because of a partition, Kyiv's consent to “The Paris text” was still not recorded when the run ended. Because of a partition, Moscow could not get a vote recorded at the end of the run. It is not known whether this changed the outcome.
 technical: Kyiv's consent to “The Paris text”, made on 4 March 2025, 15:00, was never recorded: no quorum.
 technical, for context: 3 March 2025, 15:00: Network partition: London, Paris | Kyiv | Moscow, Washington.
-technical: 4 March 2025, 15:00: Raft has not finished its work: votes were still in flight after 30 s of Raft time.]]></system-out>
+technical: 4 March 2025, 15:00: Raft has not settled: votes were still in flight after 30 s of Raft time.]]></system-out>
 	</testsuite>
 </testsuites>
