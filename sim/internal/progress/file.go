@@ -44,11 +44,11 @@ type work struct {
 	isSolved bool // by a replay of Text
 }
 
-var errNoPuzzles = errors.New("it is not a file of puzzles, as “Save for your teacher” on their list writes it")
+var errNoPuzzles = errors.New("not a puzzle progress file; create one with “Save for your teacher” in the puzzle list")
 
 func parse(text string) (f file, err error) {
 	if len(text) > MaxSize {
-		return f, fmt.Errorf("it has more than %d bytes, which no file of puzzles has", MaxSize)
+		return f, fmt.Errorf("too large for a puzzle progress file (limit: %d bytes)", MaxSize)
 	}
 	data, err := textfile.JSON([]byte(text))
 	if err != nil {
@@ -58,7 +58,7 @@ func parse(text string) (f file, err error) {
 	_ = json.Unmarshal(data, &head) // a newer version can have other types; the next call reports a mistake
 	for _, w := range head.Exercises {
 		if w.Version > version {
-			return f, errors.New("it has a teacher's own exercise, or a newer Parley has saved it")
+			return f, errors.New("the file contains a teacher's own exercise, or was saved by a newer version of Parley")
 		}
 	}
 	if json.Unmarshal(data, &f) != nil || f.Exercises == nil {
@@ -74,7 +74,7 @@ func (w *work) puzzle() (*stage.Puzzle, error) {
 	if p := stage.PuzzleNamed(w.Lesson); p != nil {
 		return p, nil
 	}
-	return nil, fmt.Errorf("it has %.60q, which is no puzzle of this Parley", w.Lesson)
+	return nil, fmt.Errorf("the file contains %.60q, which is not a puzzle in this version of Parley", w.Lesson)
 }
 
 // add takes in other work on the same puzzle. Of two attempts, that of w stays unless the other is later.

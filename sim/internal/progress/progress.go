@@ -106,7 +106,7 @@ func (k *Keeper) Merge(house *stage.House, q Question) (*Answer, error) {
 	}
 	if q.SwitchTo != nil {
 		if err := cmp.Or(notStored, m.switchTo(*q.SwitchTo)); err != nil {
-			return nil, fmt.Errorf("the stored progress cannot be read: %w", err)
+			return nil, fmt.Errorf("cannot read the saved progress: %w", err)
 		}
 	}
 	a := &Answer{Puzzles: map[string]Standing{}, NotStored: wordsOf(notStored)}

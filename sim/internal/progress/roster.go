@@ -43,7 +43,7 @@ func (r roster) encode() (string, error) {
 	}
 	text, err := json.MarshalIndent(content, "", " ")
 	if len(text) >= MaxSize {
-		return "", fmt.Errorf("the progress would have more than %d bytes", MaxSize)
+		return "", fmt.Errorf("the saved progress would exceed the limit of %d bytes", MaxSize)
 	}
 	return string(text) + "\n", err
 }

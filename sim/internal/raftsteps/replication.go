@@ -9,9 +9,9 @@ import (
 // answer has completed the majority, or Nobody.
 func (n Names) Commits(leader, by int, index, term uint64) Step {
 	s := Step{Head: fmt.Sprintf("%s's commit index rises to %d", n[leader], index),
-		Why: fmt.Sprintf("a majority has stored entry %d, which is of its own term (%d)", index, term)}
+		Why: fmt.Sprintf("a majority has stored entry %d, which is from its own term (%d)", index, term)}
 	if by != Nobody {
-		s.Why = fmt.Sprintf("with the answer of %s, it knows that %s", n[by], s.Why)
+		s.Why = fmt.Sprintf("after %s's response, it knows that %s", n[by], s.Why)
 		s.Arrows = []Arrow{{From: by, To: leader, Label: "stored"}}
 	}
 	return s
@@ -49,25 +49,26 @@ func (n Names) Refuses(r Refusal) Step {
 		Arrows: []Arrow{{From: r.Follower, To: r.Leader, Label: "refused", Refuses: true}}}
 	switch {
 	case r.Term < r.OwnTerm:
-		s.Why = fmt.Sprintf("the message is of term %d, and %s is in term %d already", r.Term, n[r.Follower], r.OwnTerm)
+		s.Why = fmt.Sprintf("the message is from term %d, but %s is already in term %d", r.Term, n[r.Follower], r.OwnTerm)
 	case r.Has == 0:
 		s.Why = fmt.Sprintf("the message must follow entry %d, which is not in its log", r.Before.Index)
 	case r.Before.Term != 0 && r.Has != r.Before.Term:
-		s.Why = fmt.Sprintf("the message must follow an entry %d of term %d, but its own entry %[1]d is of term %[3]d", r.Before.Index, r.Before.Term, r.Has)
+		s.Why = fmt.Sprintf("the message must follow entry %d from term %d, but its own entry %[1]d is from term %[3]d",
+			r.Before.Index, r.Before.Term, r.Has)
 	}
 	return s
 }
 
 // GoesBack is the step of a leader that was refused, and now sends its log from an earlier index.
 func (n Names) GoesBack(leader, follower int, first, last uint64) Step {
-	return Step{Head: fmt.Sprintf("%s goes back, and sends %s %s", n[leader], n[follower], Entries(first, last)),
+	return Step{Head: fmt.Sprintf("%s backtracks and sends %s %s", n[leader], n[follower], Entries(first, last)),
 		Why:    "after a refusal, it looks for the last entry that both logs share",
 		Arrows: []Arrow{{From: leader, To: follower, Label: Entries(first, last)}}}
 }
 
 // SendsSnapshot is the step of a leader that was refused, and cannot go back in its log.
 func (n Names) SendsSnapshot(leader, follower int, index uint64) Step {
-	return Step{Head: fmt.Sprintf("%s goes back, and sends %s its snapshot of %s", n[leader], n[follower], Entries(1, index)),
+	return Step{Head: fmt.Sprintf("%s backtracks and sends %s its snapshot of %s", n[leader], n[follower], Entries(1, index)),
 		Why:    "its log no longer reaches back far enough",
 		Arrows: []Arrow{{From: leader, To: follower, Label: "snapshot"}}}
 }
@@ -87,7 +88,8 @@ func (n Names) Deletes(c Conflict) Step {
 		subject = fmt.Sprintf("its entry %d", c.First)
 	}
 	return Step{Head: fmt.Sprintf("%s deletes its %s", n[c.Follower], Entries(c.First, c.Last)),
-		Why:    fmt.Sprintf("%s is of term %d, and the leader's entry %d, which replaces it, is of term %d", subject, c.Term, c.First, c.LeadersTerm),
+		Why: fmt.Sprintf("%s is from term %d, and the leader's entry %d, which replaces it, is from term %d",
+			subject, c.Term, c.First, c.LeadersTerm),
 		Arrows: []Arrow{{From: c.Leader, To: c.Follower, Label: c.Sent}}}
 }
 
@@ -99,7 +101,7 @@ func (c Conflict) NeverCommitted() string {
 // DeletesForSnapshot is the step of a follower that has got a snapshot.
 func (n Names) DeletesForSnapshot(follower, leader int, first, last uint64) Step {
 	return Step{Head: fmt.Sprintf("%s deletes its %s", n[follower], Entries(first, last)),
-		Why:    fmt.Sprintf("it starts again from the snapshot that %s has sent", n[leader]),
+		Why:    fmt.Sprintf("it replaces its log with the snapshot from %s", n[leader]),
 		Arrows: []Arrow{{From: leader, To: follower, Label: "snapshot"}}}
 }
 
@@ -133,15 +135,15 @@ func (l Logs) OldEntry(leader int, term, last uint64) (entry End, found bool) {
 
 // MayNotCount is the step of a leader that has such an entry.
 func (n Names) MayNotCount(leader int, term uint64, entry End) Step {
-	s := Step{Head: fmt.Sprintf("A majority has entry %d, but %s may not count it as committed", entry.Index, n[leader]),
-		Why: fmt.Sprintf("it is of term %d, and %s leads in term %d", entry.Term, n[leader], term)}
-	return s.And("The commit index passes it only with a later entry of the leader's own term.")
+	s := Step{Head: fmt.Sprintf("A majority has entry %d, but %s cannot commit it yet", entry.Index, n[leader]),
+		Why: fmt.Sprintf("the entry is from term %d, and %s is leader in term %d", entry.Term, n[leader], term)}
+	return s.And("It can only be committed along with a later entry from the leader's own term.")
 }
 
 // Deposed is the step of a leader that gets a message of a later term.
 func (n Names) Deposed(leader int, term uint64, by int, later uint64) Step {
 	return Step{Head: n[leader] + " steps down",
-		Why:    fmt.Sprintf("it has led in term %d, and a message of %s is of term %d", term, n[by], later),
+		Why:    fmt.Sprintf("it was leader in term %d, but a message from %s carries term %d", term, n[by], later),
 		Arrows: []Arrow{{From: by, To: leader, Label: fmt.Sprintf("term %d", later)}}}
 }
 
@@ -150,7 +152,7 @@ func (n Names) Deposed(leader int, term uint64, by int, later uint64) Step {
 func (n Names) GivesUp(leader int, silent time.Duration) Step {
 	s := Step{Head: n[leader] + " steps down"}
 	if silent > 0 {
-		s.Why = fmt.Sprintf("for %d ms, no majority has answered it", silent.Milliseconds())
+		s.Why = fmt.Sprintf("it has not heard from a majority for %d ms", silent.Milliseconds())
 	}
 	return s
 }

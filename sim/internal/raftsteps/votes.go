@@ -67,8 +67,8 @@ func VotedFor(disk raft.StableStore, term uint64) string {
 
 // AsksForPreVotes is the step of a machine that has heard from no leader, and has pre-votes.
 func (n Names) AsksForPreVotes(who int, term uint64) Step {
-	return Step{Head: fmt.Sprintf("%s asks for pre-votes, that is, whether the others would vote for it in term %d", n[who], term),
-		Why: "it has heard from no leader in time"}
+	return Step{Head: fmt.Sprintf("%s requests pre-votes to find out whether the others would vote for it in term %d", n[who], term),
+		Why: "it has not heard from a leader in time"}
 }
 
 // Cause says why a machine has become a candidate.
@@ -84,11 +84,11 @@ const (
 // Stands is the step of a machine that begins a term as a candidate.
 func (n Names) Stands(who int, term uint64, cause Cause) Step {
 	why := [...]string{
-		HasPreVotes: "a majority has given it pre-votes",
-		WasTold:     "it was told to, so it asks for no pre-votes",
+		HasPreVotes: "it has won pre-votes from a majority",
+		WasTold:     "it was told to start an election, so it skips the pre-vote",
 		TimedOut:    "its election timer has run out",
 	}
-	return Step{Head: fmt.Sprintf("%s begins term %d as a candidate, and votes for itself", n[who], term), Why: why[cause]}
+	return Step{Head: fmt.Sprintf("%s starts term %d as a candidate and votes for itself", n[who], term), Why: why[cause]}
 }
 
 // Vote is the answer to a request for a vote or a pre-vote.
@@ -118,11 +118,11 @@ func (n Names) Votes(v Vote) Step {
 func (n Names) reasonOf(v Vote) string {
 	switch v.Reason {
 	case NotYet:
-		return "its node has just started, and takes no part in elections until it is sure of its record"
+		return "its node has just started, and stays out of elections until it has confirmed its record"
 	case OldTerm:
-		return fmt.Sprintf("the request is for term %d, and it is in term %d already", v.Term, v.VoterTerm)
+		return fmt.Sprintf("the request is for term %d, but it is already in term %d", v.Term, v.VoterTerm)
 	case NoVoter:
-		return fmt.Sprintf("in the configuration that it has, %s is no voter", n[v.Asker])
+		return fmt.Sprintf("%s is not a voter in its copy of the configuration", n[v.Asker])
 	case LogBehind, LogFits:
 		return compareLogs(n[v.Asker], v.AskerEnd, v.VoterEnd)
 	}
@@ -131,11 +131,11 @@ func (n Names) reasonOf(v Vote) string {
 	case v.Reason == HasLeader && v.Other == v.Voter:
 		return "it is the leader itself"
 	case v.Reason == HasLeader:
-		return fmt.Sprintf("it still takes %s for the leader", n[v.Other])
+		return fmt.Sprintf("it still believes %s is the leader", n[v.Other])
 	case v.Reason == Given && v.Other == v.Voter:
-		return fmt.Sprintf("it has voted for itself in term %d", v.Term)
+		return fmt.Sprintf("it has already voted for itself in term %d", v.Term)
 	case v.Reason == Given:
-		return fmt.Sprintf("it has voted for %s in term %d", n[v.Other], v.Term)
+		return fmt.Sprintf("it has already voted for %s in term %d", n[v.Other], v.Term)
 	}
 	return ""
 }
@@ -156,5 +156,6 @@ func compareLogs(asker string, theirs, own End) string {
 	case theirs.Index == own.Index:
 		return fmt.Sprintf("both logs end with the same entry (index %d, term %d)", own.Index, own.Term)
 	}
-	return fmt.Sprintf("both logs end in term %d, and %s's (to index %d) is %s than its own (to index %d)", own.Term, asker, theirs.Index, length, own.Index)
+	return fmt.Sprintf("both logs end in term %d, and %s's (up to index %d) is %s than its own (up to index %d)",
+		own.Term, asker, theirs.Index, length, own.Index)
 }

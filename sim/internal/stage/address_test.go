@@ -140,46 +140,46 @@ func TestAddresses(t *testing.T) {
 	for address, want := range map[string]string{
 		"free":                      "Click a node or a link",
 		"figure8":                   "Can an entry",
-		"election.2.n7":             "Paris begins term 3",
+		"election.2.n7":             "Paris starts term 3",
 		"free.1.c2":                 "Kyiv crashes",
 		"free.2.x13h13":             "The link between Paris and Moscow works again",
-		"free.4.i4r4c1s1":           "Paris starts again",
+		"free.4.i4r4c1s1":           "Paris restarts",
 		"free.2.v1l":                "Paris's veto does not reach London",
-		"free.1.t3":                 "Moscow begins term 3",
+		"free.1.t3":                 "Moscow starts term 3",
 		"free.12.y0n10a0":           "London stores its own abstention",
-		"free.12.v0n10f0":           "London stores its own lifting",
+		"free.12.v0n10f0":           "London stores its own veto withdrawal",
 		"free.1.n5000":              "London's heartbeat reaches",
 		"free7.1.c6":                "Warsaw crashes",
-		"free4.1.c4":                `damaged: "c4" is not a click`,
+		"free4.1.c4":                `damaged: invalid click "c4"`,
 		"free3.6.v1n3t1g1":          "This copy of Paris's veto is not stored",
 		"free8":                     "2 to 7 nodes",
 		"free.1.g0":                 "(g0) is not possible",
-		"opera.0.":                  `no scene "opera"`,
-		"election.7":                "damaged: its clicks end before step 7",
-		"election.7.n7.n":           "damaged: it must have",
-		"election.2.n7.":            "Paris begins term 3",
+		"opera.0.":                  `unknown scene "opera"`,
+		"election.7":                "damaged: the clicks end before step 7",
+		"election.7.n7.n":           "damaged: expected a scene",
+		"election.2.n7.":            "Paris starts term 3",
 		"split.":                    "two followers will time out",
 		"split.0":                   "two followers will time out",
 		"split.0.":                  "two followers will time out",
 		"split.0..":                 "two followers will time out",
 		"free.2.y0k2":               "is held back on its way to Kyiv",
-		"free.1.y0d":                `damaged: "d" is not a click`,
-		"free.1.y0d01":              `damaged: "d01" is not a click`,
-		"free.1.y0d" + nines:        "is not a click",
-		"free.1.y0d0":               "damaged: its click 2 (d0) is not possible",
-		"free.1.y0m9":               "damaged: its click 2 (m9) is not possible",
-		"free.1.y0k1k1":             "damaged: its click 3 (k1) is not possible",
-		"election.-1.n":             `damaged: "-1" is not the number`,
-		"election.17.n1":            "damaged: its clicks end before step 17",
-		"free.1.c":                  `damaged: "c" is not a click`,
-		"free.1.c5":                 `damaged: "c5" is not a click`,
-		"free.1.c12":                `damaged: "c12" is not a click`,
-		"free.1.l1":                 `damaged: "l1" is not a click`,
-		"free.1.n0":                 `damaged: "n0" is not a click`,
-		"free.1.7n":                 `damaged: "7" is not a click`,
-		"free.1.né":                 `damaged: "é" is not a click`,
-		"free.1.c2c2":               "damaged: its click 2 (c2) is not possible",
-		"free.1.x11":                "damaged: its click 1 (x11) is not possible",
+		"free.1.y0d":                `damaged: invalid click "d"`,
+		"free.1.y0d01":              `damaged: invalid click "d01"`,
+		"free.1.y0d" + nines:        "invalid click",
+		"free.1.y0d0":               "damaged: click 2 (d0) is not possible",
+		"free.1.y0m9":               "damaged: click 2 (m9) is not possible",
+		"free.1.y0k1k1":             "damaged: click 3 (k1) is not possible",
+		"election.-1.n":             `damaged: invalid step number "-1"`,
+		"election.17.n1":            "damaged: the clicks end before step 17",
+		"free.1.c":                  `damaged: invalid click "c"`,
+		"free.1.c5":                 `damaged: invalid click "c5"`,
+		"free.1.c12":                `damaged: invalid click "c12"`,
+		"free.1.l1":                 `damaged: invalid click "l1"`,
+		"free.1.n0":                 `damaged: invalid click "n0"`,
+		"free.1.7n":                 `damaged: invalid click "7"`,
+		"free.1.né":                 `damaged: invalid click "é"`,
+		"free.1.c2c2":               "damaged: click 2 (c2) is not possible",
+		"free.1.x11":                "damaged: click 1 (x11) is not possible",
 		"free.1.n5000l":             "too long",
 		"free.1.n" + nines:          "too long",
 		strings.Repeat(nines, 2000): "too long",
@@ -195,18 +195,40 @@ func TestAddresses(t *testing.T) {
 	}
 }
 
-// TestOldAddresses opens random lectures of release 0.7.0. Their digests are of the steps that it gave.
+// TestOldAddresses opens random lectures of release 0.7.0. The digests beside its addresses include its
+// wording, so states-0.7.0.txt has those of the same steps without the wording, line for line.
 func TestOldAddresses(t *testing.T) {
-	data, err := os.ReadFile("testdata/addresses-0.7.0.txt")
-	if err != nil {
-		t.Fatal(err)
+	linesOf := func(file string) []string {
+		data, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return strings.Split(strings.TrimSpace(string(data)), "\n")
 	}
-	for line := range strings.Lines(string(data)) {
-		address, want, _ := strings.Cut(strings.TrimSpace(line), " ")
-		if _, frames := stepsOf(t, address); digestOf(withoutMessages(frames)) != want {
-			t.Errorf("%s gives other steps than in 0.7.0:\n%.3000s", address, textOf(frames))
+	digests := linesOf("testdata/states-0.7.0.txt")
+	for i, line := range linesOf("testdata/addresses-0.7.0.txt") {
+		address, _, _ := strings.Cut(line, " ")
+		_, frames := stepsOf(t, address)
+		said := textOf(frames)
+		if digestOf(withoutWording(withoutMessages(frames))) != strings.TrimSpace(digests[i]) {
+			t.Errorf("%s gives other steps than in 0.7.0:\n%.3000s", address, said)
 		}
 	}
+}
+
+// withoutWording removes the sentences and labels, which may change between releases.
+func withoutWording(frames []Frame) []Frame {
+	for i := range frames {
+		f := &frames[i]
+		f.Head, f.Rest = "", ""
+		for j := range f.Arrows {
+			f.Arrows[j].Label = ""
+		}
+		for j := range f.Flying {
+			f.Flying[j].Label = ""
+		}
+	}
+	return frames
 }
 
 // withoutMessages takes out of frames what those of 0.7.0 did not have.
@@ -214,11 +236,6 @@ func withoutMessages(frames []Frame) []Frame {
 	for i := range frames {
 		f := &frames[i]
 		f.Ended, f.Messages, f.Aside = nil, nil, ""
-		if strings.HasPrefix(f.Head, "Figure 8 (c)") { // the same step had other words
-			f.Rest = ". Unlike the paper's S3, Kyiv has got the leader's entry of term 4 with it. " +
-				"But only two logs have that entry, so Washington can still be elected."
-		}
-		f.Rest = strings.Replace(f.Rest, "The commit index passes it only", "It is committed only", 1)
 		for j := range f.Flying {
 			f.Flying[j].ID = 0
 		}
@@ -240,7 +257,7 @@ func TestNoClickBeyondTheAddress(t *testing.T) {
 	if frames := do(t, s, Press{Do: "run"}); len(frames) != 2 {
 		t.Errorf("Autoplay makes %d steps, with room for 2 clicks", len(frames))
 	}
-	if frames, note, _ := s.Press(Press{Do: "next"}); len(frames) > 0 || !strings.Contains(note, "at most 5000 clicks") {
+	if frames, note, _ := s.Press(Press{Do: "next"}); len(frames) > 0 || !strings.Contains(note, "limit of 5000 clicks") {
 		t.Errorf("one more click gives %q and the note %q", textOf(frames), note)
 	}
 }

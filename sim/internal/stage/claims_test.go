@@ -36,7 +36,7 @@ var claims = []struct {
 	pattern string
 	holds   func(m *moment) bool
 }{
-	{`@ begins term # as a candidate, and votes for itself: its election timer has run out. It asks the others for their votes.`, func(m *moment) bool {
+	{`@ starts term # as a candidate and votes for itself: its election timer has run out. It asks the others for their votes.`, func(m *moment) bool {
 		return m.is().role == "candidate" && m.is().term == m.n[0] && m.was().term == m.n[0]-1 && m.is().votedFor == m.subject
 	}},
 	{`@ votes for @:`, func(m *moment) bool { return m.is().votedFor == m.who[1] }},
@@ -45,124 +45,124 @@ var claims = []struct {
 	{`@'s last entry \(term #\) is (newer|older) than its own \(term #\).`, func(m *moment) bool {
 		return m.is().termAt(len(m.is().log)) == m.n[1] && m.has("newer") == (m.n[0] > m.n[1]) && m.has("newer") == m.grants()
 	}},
-	{`both logs end in term #, and @'s \(to index #\) is (longer|shorter) than its own \(to index #\).`, func(m *moment) bool {
+	{`both logs end in term #, and @'s \(up to index #\) is (longer|shorter) than its own \(up to index #\).`, func(m *moment) bool {
 		return len(m.is().log) == m.n[2] && m.is().termAt(m.n[2]) == m.n[0] && m.has("longer") == (m.n[1] > m.n[2]) && m.has("longer") == m.grants()
 	}},
-	{`it has voted for (itself|@) in term #.`, func(m *moment) bool {
+	{`it has already voted for (itself|@) in term #.`, func(m *moment) bool {
 		return m.was().votedFor == append(m.who, m.subject)[0] && m.was().term == m.n[0] && !m.grants()
 	}},
-	{`the request is for term #, and it is in term # already.`, func(m *moment) bool { return m.was().term == m.n[1] && m.n[0] < m.n[1] && !m.grants() }},
+	{`the request is for term #, but it is already in term #.`, func(m *moment) bool { return m.was().term == m.n[1] && m.n[0] < m.n[1] && !m.grants() }},
 	{`It is now in term #.`, func(m *moment) bool { return m.is().term == m.n[0] && m.was().term < m.n[0] }},
-	{`It is no longer a candidate, but a follower in term #.`, func(m *moment) bool {
+	{`It is no longer a candidate, and becomes a follower in term #.`, func(m *moment) bool {
 		return m.was().role == "candidate" && m.is().role == "follower" && m.is().term == m.n[0]
 	}},
-	{`@ gets @'s (vote|no|answer).`, func(m *moment) bool { return m.is().role != "down" && m.is().commit == m.was().commit }},
-	{`It leads already.`, func(m *moment) bool { return m.was().role == "leader" }},
+	{`@ gets @'s (vote|refusal|response).`, func(m *moment) bool { return m.is().role != "down" && m.is().commit == m.was().commit }},
+	{`It is already the leader.`, func(m *moment) bool { return m.was().role == "leader" }},
 	{`It is no longer a candidate in term #.`, func(m *moment) bool { return m.was().role != "candidate" || m.was().term > m.n[0] }},
-	{`That is of term #, so @ is a follower again, in that term.`, func(m *moment) bool { return m.is().role == "follower" && m.is().term == m.n[0] }},
+	{`The response is from term #, so @ becomes a follower in that term.`, func(m *moment) bool { return m.is().role == "follower" && m.is().term == m.n[0] }},
 	{`It has # votes?, and needs 3.`, func(m *moment) bool {
 		return m.is().role == "candidate" && m.n[0] < 3 && m.mayHaveVotes(m.n[0]) && m.frame.Nodes[m.subject].Votes == m.n[0]
 	}},
-	{`The vote is split between @: only a new term can bring a leader.`, func(m *moment) bool {
+	{`The vote is split between @: no leader can be elected until a new term starts.`, func(m *moment) bool {
 		_, won := m.history.leaders[m.is().term]
 		return !won && len(m.who) > 1 && m.each(m.who, func(c int) bool { return m.now[c].role == "candidate" && m.now[c].term == m.is().term })
 	}},
-	{`@ is elected leader of term #: it has 3 of the 5 votes. It stores an empty entry #, a no-op, and sends it to the others.`, func(m *moment) bool {
+	{`@ is elected leader of term #: it has 3 of the 5 votes. It appends a no-op \(an empty entry\) at index # and sends it to the others.`, func(m *moment) bool {
 		return m.is().role == "leader" && m.is().term == m.n[0] && m.mayHaveVotes(3) && len(m.is().log) == m.n[1] && m.is().termAt(m.n[1]) == m.n[0]
 	}},
-	{`@ steps down: it has led in term #, and a message of @ is of term #.`, func(m *moment) bool {
+	{`@ steps down: it was leader in term #, but a message from @ carries term #.`, func(m *moment) bool {
 		return m.was().role == "leader" && m.was().term == m.n[0] && m.is().role == "follower" && m.n[0] < m.n[1] && m.now[m.who[1]].term >= m.n[1]
 	}},
-	{`In the paper, it would take term # from this answer; in hashicorp/raft, it stays in term #.`, func(m *moment) bool {
+	{`In the paper, it would adopt term # from this response; in hashicorp/raft, it stays in term #.`, func(m *moment) bool {
 		sender := m.now[capitalsIn(m.frame.Head + m.frame.Rest)[1]]
 		return m.was().term == m.n[1] && m.is().term == m.n[1] && m.n[1] < m.n[0] && m.n[0] <= sender.term
 	}},
 
-	{`@'s [a-z ]+ is on its way to @: @ takes it for the leader, and only a leader adds entries to the log.`, func(m *moment) bool {
+	{`@'s [a-z ]+ is on its way to @: @ believes that node is the leader, and only a leader adds entries to the log.`, func(m *moment) bool {
 		return m.history.leaders[m.is().term] == m.who[1] && m.noLogChanges()
 	}},
-	{`(This copy of )?@'s [a-z ]+ is not stored: @ (knows no leader. Only a leader adds entries to the log|does not lead now).`, func(m *moment) bool {
+	{`(This copy of )?@'s [a-z ]+ is not stored: @ (knows of no leader. Only a leader adds entries to the log|is not currently the leader).`, func(m *moment) bool {
 		return m.now[m.who[1]].role != "leader" && m.noLogChanges()
 	}},
-	{`@ stores (its own|@'s) [a-z ]+ as entry #: it takes itself for the leader, in term #.`, func(m *moment) bool {
+	{`@ stores (its own|@'s) [a-z ]+ as entry #: it believes it is the leader in term #.`, func(m *moment) bool {
 		made := m.moveAt(m.is(), m.n[0])
 		return m.is().role == "leader" && m.is().termAt(m.n[0]) == m.n[1] && len(m.was().log) == m.n[0]-1 && m.is().commit < m.n[0] &&
 			made.By == m.who[len(m.who)-1] && m.has(made.noun())
 	}},
-	{`Until it is committed, this \w+ counts for nothing.`, func(m *moment) bool { return !m.isRepeat(len(m.is().log)) }},
+	{`This \w+ has no effect until it is committed.`, func(m *moment) bool { return !m.isRepeat(len(m.is().log)) }},
 	{`It is a repeat: an earlier entry has the same client and serial number.`, func(m *moment) bool { return m.isRepeat(len(m.is().log)) }},
-	{`The client gets its answer when its own node applies this entry.`, func(m *moment) bool { return m.isRead(len(m.is().log)) }},
+	{`The client gets a response when its own node applies this entry.`, func(m *moment) bool { return m.isRead(len(m.is().log)) }},
 	{`A repeat changes nothing.`, func(m *moment) bool { return m.commitsAny(m.isRepeat) }},
 	{`A read changes nothing.`, func(m *moment) bool { return m.commitsAny(m.isRead) }},
-	{`@ stores %: its log agrees with @'s up to entry #.`, func(m *moment) bool {
+	{`@ stores %: its log matches @'s up to entry #.`, func(m *moment) bool {
 		return m.was().termAt(m.n[0]) != m.is().termAt(m.n[0]) && len(m.is().log) == m.n[1] && m.n[2] == m.n[0]-1 && startsWith(m.was().log, m.is().log[:m.n[2]])
 	}},
-	{`@ tries again, and sends % to @: its last messages? there got no answer.`, func(m *moment) bool {
+	{`@ retries, sending % to @: its previous messages? got no response.`, func(m *moment) bool {
 		return m.is().role == "leader" && len(m.is().log) >= m.n[1] && m.noLogChanges() && !slices.ContainsFunc(m.who[1:], m.isCutFrom)
 	}},
-	{`@ stores nothing new: it has % already, and says so again.`, func(m *moment) bool { return m.noLogChanges() && len(m.was().log) >= m.n[1] }},
+	{`@ stores nothing new: it already has %, and sends another acknowledgment.`, func(m *moment) bool { return m.noLogChanges() && len(m.was().log) >= m.n[1] }},
 	{`@ refuses @'s (heartbeat|%):`, func(m *moment) bool { return m.noLogChanges() && m.is().commit == m.was().commit }},
-	{`the message is of term #, and @ is in term # already.`, func(m *moment) bool { return m.n[0] < m.n[1] && m.was().term == m.n[1] }},
+	{`the message is from term #, but @ is already in term #.`, func(m *moment) bool { return m.n[0] < m.n[1] && m.was().term == m.n[1] }},
 	{`the message must follow entry #, which is not in its log.`, func(m *moment) bool { return len(m.was().log) < m.n[0] }},
-	{`the message must follow an entry # of term #, but its own entry # is of term #.`, func(m *moment) bool {
+	{`the message must follow entry # from term #, but its own entry # is from term #.`, func(m *moment) bool {
 		return m.n[0] == m.n[2] && m.n[1] != m.n[3] && m.was().termAt(m.n[0]) == m.n[3]
 	}},
-	{`@ goes back, and sends @ %: after a refusal, it looks for the last entry that both logs share.`, func(m *moment) bool {
+	{`@ backtracks and sends @ %: after a refusal, it looks for the last entry that both logs share.`, func(m *moment) bool {
 		return m.is().role == "leader" && len(m.is().log) >= m.n[1] && m.n[0] < m.n[1]
 	}},
-	{`@ deletes its %: (it|its entry \d+) is of term #, and the leader's entry #, which replaces it, is of term #.` +
+	{`@ deletes its %: (it|its entry \d+) is from term #, and the leader's entry #, which replaces it, is from term #.` +
 		`( (It was|They were) never committed)?`, func(m *moment) bool {
 		first, old := m.n[0], m.n[2]
 		wasCommitted := first <= len(m.history.committed) && int(m.history.committed[first-1].Term) == old
 		return len(m.was().log) == m.n[1] && m.was().termAt(first) == old && m.is().termAt(first) == m.n[4] && old != m.n[4] &&
 			m.has("never") != wasCommitted
 	}},
-	{`, so the (\w+ in (it|them) has|moves in them have) not counted.`, func(m *moment) bool { return m.frame.Nodes[m.subject].GoneFrom > 0 }},
-	{`A majority has entry #, but @ may not count it as committed: it is of term #, and @ leads in term #. The commit index passes it only with a later entry of the leader's own term.`, func(m *moment) bool {
+	{`, so the (\w+ in (it|them)|moves in them) never took effect.`, func(m *moment) bool { return m.frame.Nodes[m.subject].GoneFrom > 0 }},
+	{`A majority has entry #, but @ cannot commit it yet: the entry is from term #, and @ is leader in term #. It can only be committed along with a later entry from the leader's own term.`, func(m *moment) bool {
 		return m.is().role == "leader" && m.is().term == m.n[2] && m.n[1] < m.n[2] && m.copies(m.n[0], m.n[1]) >= 3 && len(m.history.committed) < m.n[0]
 	}},
 	{`@ learns that @ has entry #.`, func(m *moment) bool { return m.is().role == "leader" && m.is().commit == m.was().commit }},
-	{`It is committed already.`, func(m *moment) bool { return m.was().commit >= numbersIn(m.frame.Head)[0] }},
+	{`The entry is already committed.`, func(m *moment) bool { return m.was().commit >= numbersIn(m.frame.Head)[0] }},
 	{`It knows of # logs with this entry, and needs 3 to commit it.`, func(m *moment) bool { return m.n[0] < 3 && m.is().commit < numbersIn(m.frame.Head)[0] }},
-	{`It no longer leads in term #, so nothing changes.`, func(m *moment) bool {
+	{`It is no longer the leader of term #, so nothing changes.`, func(m *moment) bool {
 		return (m.was().role != "leader" || m.was().term > m.n[0]) && m.is().role == m.was().role && m.is().term == m.was().term
 	}},
-	{`@'s commit index rises to #: with the answer of @, it knows that a majority has stored entry #, which is of its own term \(#\).`, func(m *moment) bool {
+	{`@'s commit index rises to #: after @'s response, it knows that a majority has stored entry #, which is from its own term \(#\).`, func(m *moment) bool {
 		return m.was().commit < m.n[0] && m.is().commit == m.n[0] && m.is().term == m.n[2] && m.is().termAt(m.n[0]) == m.n[2] && m.copies(m.n[0], m.n[2]) >= 3
 	}},
-	{`@'s [a-z ]+ counts now(, and stops the plan|, and the plan is \w+)?.`, func(m *moment) bool {
+	{`@'s [a-z ]+ now counts(, and stops the plan|, and the plan is \w+)?.`, func(m *moment) bool {
 		standing := m.frame.Plan
 		return m.isNewlyCommitted() && (!m.has("stops") || standing == "stopped") && (!m.has("plan is") || m.has(standing))
 	}},
-	{`# moves count now(, and the plan is \w+)?.`, func(m *moment) bool { return m.is().commit-m.was().commit >= m.n[0] }},
-	{`The rules refuse (# moves, first )?@'s [a-z ]+ \(.*`, (*moment).isNewlyCommitted},
+	{`# moves now count(, and the plan is \w+)?.`, func(m *moment) bool { return m.is().commit-m.was().commit >= m.n[0] }},
+	{`The rules refuse (# moves, starting with )?@'s [a-z ]+ \(.*`, (*moment).isNewlyCommitted},
 	{`@ learns? that entry # is committed: the leader, @, sends its commit index.`, func(m *moment) bool {
 		return m.each(m.who[:len(m.who)-1], func(c int) bool { return m.before[c].commit < m.n[0] && m.now[c].commit == m.n[0] })
 	}},
 	{`It learns that entry # is committed.`, func(m *moment) bool { return m.was().commit < m.n[0] && m.is().commit == m.n[0] }},
-	{`@'s heartbeat reaches @. It has no entries, and says that the leader is alive.`, func(m *moment) bool {
+	{`@'s heartbeat reaches @. It carries no entries, and only signals that the leader is alive.`, func(m *moment) bool {
 		return m.noLogChanges() && m.each(m.who[1:], func(c int) bool { return m.history.leaders[m.now[c].term] == m.subject })
 	}},
 
-	{`@ accepts @'s heartbeat: its log agrees with @'s up to entry #.`, func(m *moment) bool {
+	{`@ accepts @'s heartbeat: its log matches @'s up to entry #.`, func(m *moment) bool {
 		return m.noLogChanges() && m.history.leaders[m.is().term] == m.who[1] && m.is().termAt(m.n[0]) == m.is().term
 	}},
-	{`It accepts a heartbeat, so no index changes.`, func(m *moment) bool { return reflect.DeepEqual(m.was(), m.is()) }},
+	{`It only acknowledges a heartbeat, so no index changes.`, func(m *moment) bool { return reflect.DeepEqual(m.was(), m.is()) }},
 
-	{`@'s [a-z0-9 ]+ is held back on its way to @. It arrives only when you deliver it. No node is told of this.`, func(m *moment) bool {
+	{`@'s [a-z0-9 ]+ is held back on its way to @. It will not arrive until you deliver it. The nodes are not notified.`, func(m *moment) bool {
 		return reflect.DeepEqual(m.before, m.now) && m.holds(m.who[0], m.who[1])
 	}},
-	{`@ gives up waiting for @'s answer: it has not come in time. It cannot tell whether its request or the answer is missing. ` +
+	{`@ gives up waiting for @'s response: the request has timed out. It cannot tell whether its request or the response was lost. ` +
 		`The [a-z0-9 ]+ is still held back.`, func(m *moment) bool {
 		return m.is().role == "leader" && (m.holds(m.who[0], m.who[1]) || m.holds(m.who[1], m.who[0]))
 	}},
-	{`@ ignores @'s late answer: hashicorp/raft reads no answer to a request that it has given up.`, func(m *moment) bool {
+	{`@ ignores @'s late response: hashicorp/raft discards responses to requests that have timed out.`, func(m *moment) bool {
 		return reflect.DeepEqual(m.before, m.now)
 	}},
-	{`Its matchIndex for @ stays #. The paper's leader would raise it to #.`, func(m *moment) bool {
+	{`Its matchIndex for @ stays #. In the paper, the leader would raise it to #.`, func(m *moment) bool {
 		return int(m.is().match[m.who[0]]) == m.n[0] && m.n[0] < m.n[1] && m.is().termAt(m.n[1]) == m.is().term
 	}},
-	{`Its matchIndex for @ stays #. No answer counts twice, since a leader counts followers, each by its matchIndex.`, func(m *moment) bool {
+	{`Its matchIndex for @ stays #. A response never counts twice, because the leader keeps one matchIndex per follower.`, func(m *moment) bool {
 		return int(m.is().match[m.who[0]]) == m.n[0]
 	}},
 	{`It keeps %, since only a conflict deletes entries.`, func(m *moment) bool { return m.noLogChanges() && len(m.is().log) == m.n[1] }},
@@ -174,18 +174,18 @@ var claims = []struct {
 	{`@'s [a-z0-9 ]+ does not reach @: (@ is|they are) down.`, func(m *moment) bool {
 		return m.each(m.who[1:], func(c int) bool { return m.now[c].role == "down" })
 	}},
-	{`@'s answer does not reach @: (@ has|they have) crashed since the request, and nothing waits for it.`, (*moment).noLogChanges},
-	{`@'s [a-z0-9 :]+ does not reach @: it is lost on the way. No node is told of this.`, (*moment).noLogChanges},
-	{`@ crashes. Its log, its term and its vote are on its disk. Its role and its commit index are gone.`, func(m *moment) bool {
+	{`@'s response does not reach @: (@ has|they have) crashed since sending the request.`, (*moment).noLogChanges},
+	{`@'s [a-z0-9 :]+ does not reach @: it is lost in transit. The nodes are not notified.`, (*moment).noLogChanges},
+	{`@ crashes. Its log, term and vote are saved on disk. Its role and commit index are lost.`, func(m *moment) bool {
 		return m.is().role == "down" && m.noLogChanges() && m.is().term == m.was().term && m.is().votedFor == m.was().votedFor
 	}},
-	{`@ starts again, as a follower in term #. It has its log, but does not know which entries are committed.`, func(m *moment) bool {
+	{`@ restarts as a follower in term #. It has its log, but does not know which entries are committed.`, func(m *moment) bool {
 		return m.is().role == "follower" && m.is().term == m.n[0] && m.is().commit == 0 && m.noLogChanges()
 	}},
-	{`@ (is|are) cut off from (all|the) others. No node is told of this.`, func(m *moment) bool { return m.each(others(m.who...), m.isCutFrom) }},
-	{`The link between @ is cut. No node is told of this.`, func(m *moment) bool { return m.isCutFrom(m.who[1]) }},
+	{`@ (is isolated from all other nodes|are cut off from the others). The nodes are not notified.`, func(m *moment) bool { return m.each(others(m.who...), m.isCutFrom) }},
+	{`The link between @ is cut. The nodes are not notified.`, func(m *moment) bool { return m.isCutFrom(m.who[1]) }},
 	{`The link between @ works again.`, func(m *moment) bool { return !m.isCutFrom(m.who[1]) }},
-	{`All links( of @)? work again.`, func(m *moment) bool { return !slices.ContainsFunc(others(), m.isCutFrom) }},
+	{`All( of @'s)? links work again.`, func(m *moment) bool { return !slices.ContainsFunc(others(), m.isCutFrom) }},
 }
 
 var (

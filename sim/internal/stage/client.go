@@ -51,7 +51,7 @@ func (s *Stage) request(c int, verb terms.Verb) {
 	case verb == terms.VerbConsent && local.Holds != nil:
 		m.Version = local.Holds.version
 	}
-	*r = Request{Serial: m.Serial, What: what, Fate: notRecorded, Why: "its node knew no leader", move: m}
+	*r = Request{Serial: m.Serial, What: what, Fate: notRecorded, Why: "its node knew of no leader", move: m}
 	s.send(r)
 }
 
@@ -79,7 +79,7 @@ func (r *Request) hear(replies []reply, doubt string) {
 		if reply.refusal != "" {
 			r.Fate, r.Why = refused, reply.refusal
 		} else if reply.isRepeat {
-			r.Why = "the repeat changed nothing"
+			r.Why = "the retry changed nothing"
 		}
 		return
 	}

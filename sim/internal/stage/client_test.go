@@ -89,7 +89,7 @@ func unsettledIn(frames []Frame) string {
 
 func TestADeletedCopySaysNothingOfItsRetry(t *testing.T) {
 	_, frames := stepsOf(t, "free5.35.v2ni0n18g2n9r0n2")
-	if said := textOf(frames); !strings.Contains(said, "London deletes") || strings.Contains(said, "not counted") {
+	if said := textOf(frames); !strings.Contains(said, "London deletes") || strings.Contains(said, "never took effect") {
 		t.Errorf("the veto has counted, but the steps are:\n%s", said)
 	}
 }

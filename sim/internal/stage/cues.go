@@ -82,7 +82,7 @@ func lose(from int, receivers ...int) cue {
 func partition(side ...int) cue {
 	return once(func(s *Stage) {
 		s.setLinks(side, s.others(side...), true)
-		s.tell(raftsteps.Step{Head: s.names.List(side) + " are cut off from the others"}.And("No node is told of this."))
+		s.tell(raftsteps.Step{Head: s.names.List(side) + " are cut off from the others"}.And("The nodes are not notified."))
 	})
 }
 

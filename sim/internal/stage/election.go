@@ -41,7 +41,7 @@ func (s *Stage) vote(m *message, r *raft.RequestVoteRequest) {
 	frame := s.tell(withNewTerm(step, before, now))
 	comparesLogs := reason == raftsteps.LogBehind || reason == raftsteps.LogFits
 	if comparesLogs && s.shown[m.from].end() != asked.AskerEnd {
-		frame.Aside = fmt.Sprintf("That was %s's log when it asked.", s.names[m.from])
+		frame.Aside = fmt.Sprintf("That was %s's log when it sent the request.", s.names[m.from])
 	}
 }
 
@@ -50,7 +50,7 @@ func (s *Stage) vote(m *message, r *raft.RequestVoteRequest) {
 func withNewTerm(step raftsteps.Step, before, now state) raftsteps.Step {
 	switch {
 	case before.role == raft.Candidate && now.role == raft.Follower:
-		return step.And("It is no longer a candidate, but a follower in term %d.", now.term)
+		return step.And("It is no longer a candidate, and becomes a follower in term %d.", now.term)
 	case before.role == raft.Follower && now.term > before.term:
 		return step.And("It is now in term %d.", now.term)
 	}
@@ -63,7 +63,8 @@ func withTermKept(step raftsteps.Step, now state, ofAnswer uint64) raftsteps.Ste
 	if ofAnswer <= now.term {
 		return step
 	}
-	return step.And("In the paper, it would take term %d from this answer; in hashicorp/raft, it stays in term %d.", ofAnswer, now.term)
+	return step.And("In the paper, it would adopt term %d from this response; in hashicorp/raft, it stays in term %d.",
+		ofAnswer, now.term)
 }
 
 // tellIfDeposed makes a step if a request has ended its receiver's leadership. The picture has the new
@@ -87,7 +88,7 @@ func (s *Stage) countVote(m *message, answer *raft.RequestVoteResponse) {
 	n, name := s.nodes[c], s.names[c]
 	s.giveAnswer(m)
 	before, now := s.look(c)
-	what := "no"
+	what := "refusal"
 	if answer.Granted {
 		what = "vote"
 	}
@@ -98,18 +99,18 @@ func (s *Stage) countVote(m *message, answer *raft.RequestVoteResponse) {
 	}
 	switch {
 	case before.is(raft.Leader, term):
-		step = withTermKept(step.And("It leads already."), now, answer.Term)
+		step = withTermKept(step.And("It is already the leader."), now, answer.Term)
 	case !stood:
 		step = withTermKept(step.And("It is no longer a candidate in term %d.", term), now, answer.Term)
 	case now.role == raft.Leader:
 		s.greet(c, step)
 		return
 	case now.role == raft.Follower:
-		step = step.And("That is of term %d, so %s is a follower again, in that term.", now.term, name)
+		step = step.And("The response is from term %d, so %s becomes a follower in that term.", now.term, name)
 	default:
 		step = step.And("It has %s, and needs %d.", text.Count(n.votes, "vote"), s.majority())
 		if rivals := s.splitBetween(term); rivals != nil && !s.forgets() {
-			step = step.And("The vote is split between %s: only a new term can bring a leader.", s.names.List(rivals))
+			step = step.And("The vote is split between %s: no leader can be elected until a new term starts.", s.names.List(rivals))
 		}
 	}
 	s.tell(step)
@@ -150,7 +151,7 @@ func (s *Stage) greet(c int, step raftsteps.Step) {
 	s.collect(c)
 	n.acked = [mostNodes]uint64{}
 	step.Head, step.Why = fmt.Sprintf("%s is elected leader of term %d", s.names[c], now.term), fmt.Sprintf("it has %d of the %d votes", n.votes, len(s.nodes))
-	s.tell(step.And("It stores an empty entry %d, a no-op, and sends it to the others.", now.last())).Decided = true
+	s.tell(step.And("It appends a no-op (an empty entry) at index %d and sends it to the others.", now.last())).Decided = true
 	s.tellIfOldEntry(c)
 }
 

@@ -134,7 +134,7 @@ func TestFieldsHaveThePapersNames(t *testing.T) {
 func TestALateRequestTellsOfAnEarlierLog(t *testing.T) {
 	for address, isLate := range map[string]bool{"election.0.n3k2n12d2": true, "election.0.n3d2": false} {
 		_, frames := stepsOf(t, address)
-		if last := frames[len(frames)-1]; (last.Aside == "That was Paris's log when it asked.") != isLate {
+		if last := frames[len(frames)-1]; (last.Aside == "That was Paris's log when it sent the request.") != isLate {
 			t.Errorf("%s: %s%s has the aside %q", address, last.Head, last.Rest, last.Aside)
 		}
 	}
@@ -144,17 +144,17 @@ func TestALateRequestTellsOfAnEarlierLog(t *testing.T) {
 func TestClicksOnMessages(t *testing.T) {
 	for clicks, want := range map[string]string{
 		"y0d4":           "Washington stores entry 4",
-		"y0m3":           "London's message with entry 4 does not reach Moscow: it is lost on the way.",
+		"y0m3":           "London's message with entry 4 does not reach Moscow: it is lost in transit.",
 		"y0k2x02d2":      "does not reach Kyiv: the link is cut.",
 		"y0k2n6d2":       "Kyiv stores entry 4",
 		"y0k2n6d2n":      "London learns that Kyiv has entry 4.", // it has still waited
-		"y0k2n7d2d8":     "Its matchIndex for Kyiv stays 3. The paper's leader would raise it to 4.",
-		"y0d1k5n40d5":    "Its matchIndex for Paris stays 4. No answer counts twice",
-		"y0d1k5c0s0d5":   "London has crashed since the request",
-		"y0k2n40t1n40d2": "Kyiv refuses London's entry 4: the message is of term 2, and Kyiv is in term 3 already.",
-		"ld2":            "Kyiv accepts London's heartbeat: its log agrees with London's up to entry 3.",
+		"y0k2n7d2d8":     "Its matchIndex for Kyiv stays 3. In the paper, the leader would raise it to 4.",
+		"y0d1k5n40d5":    "Its matchIndex for Paris stays 4. A response never counts twice",
+		"y0d1k5c0s0d5":   "London has crashed since sending the request",
+		"y0k2n40t1n40d2": "Kyiv refuses London's entry 4: the message is from term 2, but Kyiv is already in term 3.",
+		"ld2":            "Kyiv accepts London's heartbeat: its log matches London's up to entry 3.",
 		"t1d2k5t1d5":     "Paris gets Kyiv's vote. It is no longer a candidate in term 3.",
-		"y1k1t2n40d1":    "Paris's consent is not stored: London does not lead now.",
+		"y1k1t2n40d1":    "Paris's consent is not stored: London is not currently the leader.",
 	} {
 		if _, frames := stepsOf(t, "free.0."+clicks); !strings.Contains(textOf(frames[len(frames)-1:]), want) {
 			t.Errorf("%s: the last step does not say %q:\n%s", clicks, want, textOf(frames))

@@ -64,6 +64,6 @@ func (s *Stage) breach() string {
 	}
 	term, a, b := wins[0].term, wins[0].leader, wins[1].leader
 	twice := s.those(func(c int) bool { return s.ballots[ballot{term, c, a}] && s.ballots[ballot{term, c, b}] })
-	return fmt.Sprintf("%s %s voted twice in term %d: for %s and for %s. Play stops here.",
+	return fmt.Sprintf("%s %s voted twice in term %d: for %s and for %s. The puzzle ends here.",
 		s.names.List(twice), raftsteps.Agree(len(twice), "has", "have"), term, s.names[a], s.names[b])
 }

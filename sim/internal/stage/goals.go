@@ -70,8 +70,8 @@ func kyivCommits(s *Stage) []Tick {
 func deposedWithoutVotes(s *Stage) []Tick {
 	unspent := s.those(func(c int) bool { return c != kyiv && s.shown[c].vote == raftsteps.Nobody })
 	return []Tick{
-		{Text: "Nobody leads", Held: len(s.leaders()) == 0},
-		atLeast("All are past term 2", s.count(func(n state) bool { return n.term > firstTerm }), 3),
+		{Text: "There is no leader", Held: len(s.leaders()) == 0},
+		atLeast("All nodes are past term 2", s.count(func(n state) bool { return n.term > firstTerm }), 3),
 		atLeast("London and Paris have not voted", len(unspent), 2),
 	}
 }
@@ -87,9 +87,9 @@ func splitInThree(s *Stage) []Tick {
 		}
 	}
 	return []Tick{
-		{Text: "Exactly three stand in a new term", Held: len(votes) == 3, Now: fmt.Sprint("now ", len(votes))},
+		{Text: "Exactly three run in a new term", Held: len(votes) == 3, Now: fmt.Sprint("now ", len(votes))},
 		atLeast("All have voted in that term", all, 5),
-		{Text: "Nobody is given three votes", Held: most < 3, Now: fmt.Sprint("most: ", most)},
+		{Text: "Nobody gets three votes", Held: most < 3, Now: fmt.Sprint("most: ", most)},
 	}
 }
 
@@ -101,8 +101,8 @@ func committedUnknown(s *Stage) []Tick {
 	left := len(s.queue) + len(s.held)
 	return []Tick{
 		atLeast("The veto is in all logs", s.count(hasVeto), 5),
-		{Text: "London leads, with commit index 3", Held: s.leads(london).Held && s.committedTerm() == 0},
-		{Text: "No message is on its way", Held: left == 0, Now: fmt.Sprint(left, " left")},
+		{Text: "London is leader, with commit index 3", Held: s.leads(london).Held && s.committedTerm() == 0},
+		{Text: "No messages are in flight", Held: left == 0, Now: fmt.Sprint(left, " left")},
 	}
 }
 
@@ -122,12 +122,12 @@ func vetoIsReplaced(s *Stage) string {
 	if s.committedTerm() <= firstTerm {
 		return ""
 	}
-	return "Another entry 4 is committed, so the veto can never count."
+	return "A different entry 4 is committed, so the veto can never count."
 }
 
 func shorterLogWins(s *Stage) []Tick {
 	voted := Tick{Text: "London votes for another node"}
-	leads := Tick{Text: "That node leads in London's term"}
+	leads := Tick{Text: "That node wins London's term"}
 	shorter := Tick{Text: "Its log is shorter than London's"}
 	if l := s.shown[london]; l.vote != london && l.vote != raftsteps.Nobody {
 		n := s.shown[l.vote]
@@ -143,8 +143,8 @@ func newestLeaderIsStale(s *Stage) []Tick {
 	hasHeard := func(n state) bool { return n.Move.Fate == recorded }
 	isStale := func(n state) bool { return n.is(raft.Leader, term) && n.Holds != nil && n.Holds.Buffer == proposed }
 	return []Tick{
-		{Text: "A client hears that 10 km is recorded", Held: s.count(hasHeard) > 0},
-		{Text: "The latest term's leader holds 20 km", Held: s.count(isStale) > 0},
+		{Text: "A client is told 10 km is recorded", Held: s.count(hasHeard) > 0},
+		{Text: "The latest term's leader has 20 km", Held: s.count(isStale) > 0},
 	}
 }
 
@@ -152,13 +152,13 @@ func noStaleRead(s *Stage) string {
 	canHear := func(n state) bool { return n.Move.Fate == waiting || n.Move.Fate == recorded }
 	switch {
 	case s.count(holdsAmendment) == len(s.nodes):
-		return "All nodes hold 10 km now, so none can be stale."
+		return "All nodes now have 10 km, so none can be stale."
 	case s.amendments == 0:
 		return ""
 	case s.count(canHear) == 0:
-		return "The client no longer waits for an answer, and cannot retry here."
+		return "The client has stopped waiting for a response, and this puzzle does not allow retries."
 	case !s.amendmentExists():
-		return "The only amendment is lost, and its client cannot retry here."
+		return "The only amendment was lost, and this puzzle does not allow retries."
 	}
 	return ""
 }
@@ -170,7 +170,7 @@ func settledByRetry(s *Stage) []Tick {
 	return []Tick{
 		Tick{Text: "First: 10 km counts, fate “unknown”", Held: countsUnknown}.once(),
 		{Text: "London's commit index covers a repeat", Held: hasRepeat},
-		{Text: "Its client hears “recorded”", Held: l.Move.Fate == recorded},
+		{Text: "Its client is told “recorded”", Held: l.Move.Fate == recorded},
 	}
 }
 
@@ -178,7 +178,7 @@ func answeredTooEarly(s *Stage) string {
 	if s.shown[london].Move.Fate != recorded || s.verdict.Ticks[0].Held {
 		return ""
 	}
-	return "The client has its answer, so the fate can no longer be unknown."
+	return "The client has received a response, so the amendment's fate is no longer unknown."
 }
 
 func vetoErased(s *Stage) []Tick {
@@ -198,5 +198,5 @@ func decidedTooEarly(s *Stage) string {
 	case firstTerm:
 		return "The veto is committed, so every later leader has it."
 	}
-	return "Another entry 4 was committed before the veto was in three logs."
+	return "A different entry 4 was committed before the veto reached three logs."
 }

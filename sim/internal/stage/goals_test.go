@@ -86,9 +86,9 @@ func TestDeadEndsComeAtOnce(t *testing.T) {
 		{"p-erase", "n", "n", "A majority has the veto"},
 		{"p-erase", "t4d1", "d2", "A majority has the veto"},
 		{"p-erase", "d1i0t4d8d9d7d10d11i4t1n10x13d24d27d28r0", "d23", "A majority has the veto"},
-		{"p-stale", "e0n2t1", "d5", "no longer waits"},
-		{"p-stale", "t1", "e1", "no longer waits"},
-		{"p-stale", "e1", "m1", "amendment is lost"},
+		{"p-stale", "e0n2t1", "d5", "stopped waiting"},
+		{"p-stale", "t1", "e1", "stopped waiting"},
+		{"p-stale", "e1", "m1", "amendment was lost"},
 	} {
 		before, after := verdictOn(t, c.id, c.before).DeadEnd, verdictOn(t, c.id, c.before+c.fatal).DeadEnd
 		if before != "" || !strings.Contains(after, c.want) {

@@ -21,7 +21,8 @@ func (s *Stage) beat() {
 	for _, c := range leaders {
 		s.nodes[c].process.wait(longestPause)
 		if _, now := s.look(c); now.role != raft.Leader {
-			s.tell(s.names.GivesUp(c, 0).And("Unlike the paper's leader, that of hashicorp/raft gives up when no majority has answered it for long."))
+			s.tell(s.names.GivesUp(c, 0).And("In hashicorp/raft, unlike in the paper, " +
+				"a leader steps down if it loses contact with a majority for too long."))
 		}
 		for _, m := range s.collect(c) {
 			if len(withNews) > 0 && s.changesNothing(m) {
@@ -53,8 +54,9 @@ func (s *Stage) tellRetries() bool {
 		for ; alike < len(rest) && rest[alike].from == first.from && rest[alike].label() == first.label(); alike++ {
 			arrows = append(arrows, rest[alike].arrow())
 		}
-		s.tell(raftsteps.Step{Head: fmt.Sprintf("%s tries again, and sends %s to %s", s.names[first.from], first.label(), s.names.List(receiversOf(rest[:alike]))),
-			Why: raftsteps.Agree(alike, "its last message there", "its last messages there") + " got no answer", Arrows: arrows})
+		s.tell(raftsteps.Step{Head: fmt.Sprintf("%s retries, sending %s to %s",
+			s.names[first.from], first.label(), s.names.List(receiversOf(rest[:alike]))),
+			Why: raftsteps.Agree(alike, "its previous message", "its previous messages") + " got no response", Arrows: arrows})
 		rest = rest[alike:]
 	}
 	return len(retries) > 0
@@ -113,7 +115,7 @@ func (s *Stage) deliverHeartbeats(first *message) {
 		return
 	}
 	s.tell(raftsteps.Step{Head: fmt.Sprintf("%s's heartbeat reaches %s", s.names[leader], s.names.List(reached)), Arrows: arrows}.
-		And("It has no entries, and says that the leader is alive."))
+		And("It carries no entries, and only signals that the leader is alive."))
 	s.resting = true
 }
 

@@ -41,7 +41,7 @@ func (s *Stage) hold(m *message) {
 	s.take(m)
 	s.held = append(s.held, m)
 	step := raftsteps.Step{Head: fmt.Sprintf("%s's %s is held back on its way to %s", s.names[m.from], m.noun(), s.names[m.to])}
-	s.tell(step.And("It arrives only when you deliver it. No node is told of this."))
+	s.tell(step.And("It will not arrive until you deliver it. The nodes are not notified."))
 }
 
 // awaited returns a held message that keeps a leader from sending to a follower, or nil. Without its
@@ -64,23 +64,24 @@ func (s *Stage) giveUp(m *message) {
 	s.endCall(m)
 	m.call.isGivenUp = true
 	leader, follower := m.parties()
-	step := raftsteps.Step{Head: fmt.Sprintf("%s gives up waiting for %s's answer", s.names[leader], s.names[follower]), Why: "it has not come in time"}
-	s.tell(step.And("It cannot tell whether its request or the answer is missing. The %s is still held back.", m.noun()))
+	step := raftsteps.Step{Head: fmt.Sprintf("%s gives up waiting for %s's response",
+		s.names[leader], s.names[follower]), Why: "the request has timed out"}
+	s.tell(step.And("It cannot tell whether its request or the response was lost. The %s is still held back.", m.noun()))
 }
 
 // ignoreLate makes the step of an answer for which its receiver has given up waiting.
 func (s *Stage) ignoreLate(m *message, answer *raft.AppendEntriesResponse) {
 	r, now, follower := m.call.request.(*raft.AppendEntriesRequest), s.shown[m.to], s.names[m.from]
-	step := raftsteps.Step{Head: fmt.Sprintf("%s ignores %s's late answer", s.names[m.to], follower),
-		Why: "hashicorp/raft reads no answer to a request that it has given up", Arrows: []raftsteps.Arrow{m.arrow()}}
+	step := raftsteps.Step{Head: fmt.Sprintf("%s ignores %s's late response", s.names[m.to], follower),
+		Why: "hashicorp/raft discards responses to requests that have timed out", Arrows: []raftsteps.Arrow{m.arrow()}}
 	if now.is(raft.Leader, r.Term) && answer.Success {
 		_, last := entriesOf(r)
 		match := s.nodes[m.to].acked[m.from]
 		step = step.And("Its matchIndex for %s stays %d.", follower, match)
 		if last > match {
-			step = step.And("The paper's leader would raise it to %d.", last)
+			step = step.And("In the paper, the leader would raise it to %d.", last)
 		} else {
-			step = step.And("No answer counts twice, since a leader counts followers, each by its matchIndex.")
+			step = step.And("A response never counts twice, because the leader keeps one matchIndex per follower.")
 		}
 	}
 	s.tell(withTermKept(step, now, answer.Term))

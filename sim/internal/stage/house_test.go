@@ -20,18 +20,18 @@ func TestHouse(t *testing.T) {
 		ids = append(ids, a.Stage)
 	}
 	for _, test := range []struct{ stage, press, want string }{
-		{ids[0], `"do": "next"`, "have ended"}, // it has made room for the last
+		{ids[0], `"do": "next"`, "have shut down"}, // it has made room for the last
 		{ids[1], `"do": "crash", "capital": 2`, "Kyiv crashes"},
 		{ids[2], `"do": "crash", "capital": 2`, "Kyiv crashes"}, // each page has its own nodes
 		{ids[2], `"do": "crash", "capital": 2`, "not possible"},
 		{ids[2], `"do": "timeout"`, "not possible"}, // London leads
 		{ids[2], `"do": "cut", "capital": 1, "other": 1`, "not possible"},
 		{ids[2], `"do": "dance"`, "not possible"},
-		{ids[2], `"do": "crash", "capital": 5`, "numbers 0 to 4"},
-		{ids[2], `"do": 1`, "cannot be read"},
+		{ids[2], `"do": "crash", "capital": 5`, "expected 0 to 4"},
+		{ids[2], `"do": 1`, "invalid click"},
 		{ids[3], `"do": "next"`, "London's heartbeat reaches"},
-		{ids[3], `"do": "next"`, "Nothing new happens"},
-		{ids[4], `"do": "open", "scene": "opera"`, `no scene "opera"`},
+		{ids[3], `"do": "next"`, "Nothing more will happen"},
+		{ids[4], `"do": "open", "scene": "opera"`, `unknown scene "opera"`},
 	} {
 		a, err := h.Ask(fmt.Appendf(nil, `{"stage": %q, %s}`, test.stage, test.press))
 		got := fmt.Sprint(err)

@@ -32,7 +32,7 @@ func (m *machine) take() (*Truce, []reply) {
 	return m.plan.truce, replies
 }
 
-var errNoSnapshots = errors.New("the stage has no snapshots")
+var errNoSnapshots = errors.New("the visualizer does not support snapshots")
 
 func (*machine) Snapshot() (raft.FSMSnapshot, error) { return nil, errNoSnapshots }
 func (*machine) Restore(io.ReadCloser) error         { return errNoSnapshots }

@@ -31,7 +31,7 @@ func entriesOf(r *raft.AppendEntriesRequest) (first, last uint64) {
 func (m *message) label() string {
 	switch b := m.body.(type) {
 	case *raft.RequestVoteRequest:
-		return "request for a vote"
+		return "vote request"
 	case *raft.RequestVoteResponse:
 		if b.Granted {
 			return "vote: yes"
@@ -58,7 +58,7 @@ func (m *message) label() string {
 func (m *message) noun() string {
 	switch b := m.body.(type) {
 	case *raft.RequestVoteResponse, *raft.AppendEntriesResponse:
-		return "answer"
+		return "response"
 	case *raft.AppendEntriesRequest:
 		if len(b.Entries) > 0 {
 			return "message with " + m.label()
@@ -232,7 +232,7 @@ func (s *Stage) loseAt(why obstacle, lost []*message) {
 	case receiverDown:
 		step.Why = raftsteps.Agree(n, s.names[first.to]+" is down", "they are down")
 	default:
-		step.Why = raftsteps.Agree(n, s.names[first.to]+" has", "they have") + " crashed since the request, and nothing waits for it"
+		step.Why = raftsteps.Agree(n, s.names[first.to]+" has", "they have") + " crashed since sending the request"
 	}
 	s.tell(step)
 }

@@ -76,7 +76,7 @@ func (m move) words(names raftsteps.Names) string { return names[m.By] + "'s " +
 
 func (m move) noun() string {
 	if m.Verb == terms.VerbLift {
-		return "lifting of a veto"
+		return "veto withdrawal"
 	}
 	return nouns[m.Verb]
 }
@@ -168,14 +168,14 @@ func (p *plan) apply(log []entry, commit uint64, names raftsteps.Names) (said []
 		effect = ", and the plan is " + now
 	}
 	if len(counted) == 1 {
-		said = append(said, counted[0]+" counts now"+effect+".")
+		said = append(said, counted[0]+" now counts"+effect+".")
 	} else if len(counted) > 1 {
-		said = append(said, fmt.Sprintf("%d moves count now%s.", len(counted), effect))
+		said = append(said, fmt.Sprintf("%d moves now count%s.", len(counted), effect))
 	}
 	if len(refused) == 1 {
 		said = append(said, "The rules refuse "+refused[0]+".")
 	} else if len(refused) > 1 {
-		said = append(said, fmt.Sprintf("The rules refuse %d moves, first %s.", len(refused), refused[0]))
+		said = append(said, fmt.Sprintf("The rules refuse %d moves, starting with %s.", len(refused), refused[0]))
 	}
 	if hasRepeat {
 		said = append(said, "A repeat changes nothing.")

@@ -31,7 +31,7 @@ type call struct {
 	isGivenUp bool // its sender waits no longer, although the request or its answer is still on its way
 }
 
-var errLost = errors.New("no answer")
+var errLost = errors.New("no response")
 
 func newPort(id string) *port {
 	return &port{id: id, inbox: make(chan raft.RPC), closed: make(chan struct{}), outdated: make(chan struct{})}

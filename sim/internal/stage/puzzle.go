@@ -143,13 +143,13 @@ func (s *Stage) judge() {
 }
 
 // ErrFailed marks an error of Parley, as opposed to one in an address.
-var ErrFailed = errors.New("the stage has failed")
+var ErrFailed = errors.New("the visualizer failed")
 
 // Judge replays all clicks of an address, and returns the verdict after the last. It keeps no frames.
 func (p *Puzzle) Judge(written string) (v *Verdict, err error) {
 	defer func() {
 		if r := recover(); r != nil {
-			v, err = nil, fmt.Errorf("%w (%v). This is an error in Parley, not in the student's work", ErrFailed, r)
+			v, err = nil, fmt.Errorf("%w (%v). This is a bug in Parley, not a mistake in the student's work", ErrFailed, r)
 		}
 	}()
 	a, err := parseAddress(strings.TrimSpace(written))
@@ -157,9 +157,9 @@ func (p *Puzzle) Judge(written string) (v *Verdict, err error) {
 	case err != nil:
 		return nil, err
 	case a.scene == p.ID+shownSuffix:
-		return nil, errors.New("this is the address of the shown solution, which does not count")
+		return nil, errors.New("this address replays the built-in solution, so it does not count")
 	case a.scene != p.ID:
-		return nil, fmt.Errorf("%.40q is not an address of this puzzle, which would begin with %s", written, p.ID)
+		return nil, fmt.Errorf("address %.40q does not belong to this puzzle (expected it to start with %s)", written, p.ID)
 	}
 	s, _ := p.open(p.ID)
 	defer s.Close()

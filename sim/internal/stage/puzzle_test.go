@@ -39,18 +39,18 @@ func TestVerdicts(t *testing.T) {
 	for address, want := range map[string]string{
 		"p-save.0.t1n17":                   "the veto can never count",
 		crashedLeaderIsHeard:               "The veto is committed",
-		"p-erase.0.i0t1n30":                "before the veto was in three logs",
+		"p-erase.0.i0t1n30":                "before the veto reached three logs",
 		"p-stored.0.n6":                    "has raised its commit index",
 		"p-stale.0.e0n9":                   "none can be stale",
-		"p-twice.0.e0n9":                   "The client has its answer",
+		"p-twice.0.e0n9":                   "The client has received a response",
 		"p-forget.0.t1t2d1d5c0s0d3d8":      "London has voted twice in term 3: for Paris and for Kyiv",
 		"p-forget.0.t1t2d1d5c1c0s0d3d8n9":  "London has voted twice",
 		"p-forget.0.t1d1t0t1d5d8c2s2d7d11": "Kyiv has voted twice in term 4",
-		"p-elect.0.c0":                     "click 1 (c0) of this address is not allowed",
+		"p-elect.0.c0":                     "click 1 (c0) in this address is not allowed",
 		"p-stored.0.l":                     "not allowed",
-		"p-stale.0.e0e0":                   "click 2 (e0) of this address is not allowed",
+		"p-stale.0.e0e0":                   "click 2 (e0) in this address is not allowed",
 		"p-twice.0.e1":                     "not allowed",
-		"p-elect.0.t3":                     "is not a click",
+		"p-elect.0.t3":                     "invalid click",
 		"p-elect.0.t2n5000":                "at most 5000 clicks",
 	} {
 		id, _, _ := strings.Cut(address, ".")

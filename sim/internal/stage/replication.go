@@ -17,12 +17,13 @@ func (s *Stage) submit(m move) {
 	case m.By:
 		s.store(m.By, m, nil)
 	case raftsteps.Nobody:
-		s.tell(raftsteps.Step{Head: s.notStored(m), Why: s.names[m.By] + " knows no leader"}.And("Only a leader adds entries to the log."))
+		s.tell(raftsteps.Step{Head: s.notStored(m), Why: s.names[m.By] + " knows of no leader"}.And("Only a leader adds entries to the log."))
 	default:
 		sent := &message{from: m.By, to: leader, body: m}
 		s.queue = append(s.queue, sent)
 		s.tell(raftsteps.Step{Head: fmt.Sprintf("%s is on its way to %s", m.words(s.names), s.names[leader]),
-			Why: fmt.Sprintf("%s takes it for the leader, and only a leader adds entries to the log", s.names[m.By]), Arrows: []raftsteps.Arrow{sent.arrow()}})
+			Why: fmt.Sprintf("%s believes that node is the leader, and only a leader adds entries to the log",
+				s.names[m.By]), Arrows: []raftsteps.Arrow{sent.arrow()}})
 	}
 }
 
@@ -43,7 +44,7 @@ func (s *Stage) store(c int, m move, arrows []raftsteps.Arrow) {
 	before, now := s.look(c)
 	s.collect(c)
 	if now.last() == before.last() {
-		s.tell(raftsteps.Step{Head: s.notStored(m), Why: s.names[c] + " does not lead now", Arrows: arrows})
+		s.tell(raftsteps.Step{Head: s.notStored(m), Why: s.names[c] + " is not currently the leader", Arrows: arrows})
 		return
 	}
 	what := m.words(s.names)
@@ -51,14 +52,14 @@ func (s *Stage) store(c int, m move, arrows []raftsteps.Arrow) {
 		what = "its own " + m.noun()
 	}
 	step := raftsteps.Step{Head: fmt.Sprintf("%s stores %s as entry %d", s.names[c], what, now.last()),
-		Why: fmt.Sprintf("it takes itself for the leader, in term %d", now.term), Arrows: arrows}
+		Why: fmt.Sprintf("it believes it is the leader in term %d", now.term), Arrows: arrows}
 	switch {
 	case m.Verb == verbRead:
-		step = step.And("The client gets its answer when its own node applies this entry.")
+		step = step.And("The client gets a response when its own node applies this entry.")
 	case now.log[now.last()-1].isRepeat:
 		step = step.And("It is a repeat: an earlier entry has the same client and serial number.")
 	default:
-		step = step.And("Until it is committed, this %s counts for nothing.", nouns[m.Verb])
+		step = step.And("This %s has no effect until it is committed.", nouns[m.Verb])
 	}
 	s.tell(step)
 }
@@ -89,12 +90,13 @@ func (s *Stage) appendEntries(m *message, r *raft.AppendEntriesRequest) {
 	switch {
 	case len(r.Entries) == 0:
 		step.Head = fmt.Sprintf("%s accepts %s's heartbeat", name, s.names[m.from])
-		step.Why = fmt.Sprintf("its log agrees with %s's up to entry %d", s.names[m.from], last)
+		step.Why = fmt.Sprintf("its log matches %s's up to entry %d", s.names[m.from], last)
 	case fresh > last:
-		step.Head, step.Why = fmt.Sprintf("%s stores nothing new", name), fmt.Sprintf("it has %s already, and says so again", raftsteps.Entries(first, last))
+		step.Head, step.Why = fmt.Sprintf("%s stores nothing new", name), fmt.Sprintf("it already has %s, "+
+			"and sends another acknowledgment", raftsteps.Entries(first, last))
 	default:
 		step.Head = fmt.Sprintf("%s stores %s", name, raftsteps.Entries(fresh, last))
-		step.Why = fmt.Sprintf("its log agrees with %s's up to entry %d", s.names[m.from], fresh-1)
+		step.Why = fmt.Sprintf("its log matches %s's up to entry %d", s.names[m.from], fresh-1)
 	}
 	step = withNewTerm(step, before, now)
 	if now.commit > before.commit {
@@ -121,9 +123,9 @@ func (s *Stage) tellDeletion(m *message, before state, first uint64) {
 	switch isRetried := func(e entry) bool { return slices.Contains(s.retried, e.move) }; {
 	case slices.ContainsFunc(moves, isRetried): // it can have counted from another entry
 	case len(moves) == 1:
-		effect = fmt.Sprintf(", so the %s in %s has not counted", nouns[moves[0].move.Verb], where)
+		effect = fmt.Sprintf(", so the %s in %s never took effect", nouns[moves[0].move.Verb], where)
 	case len(moves) > 1:
-		effect = ", so the moves in them have not counted"
+		effect = ", so the moves in them never took effect"
 	}
 	between := now
 	between.Local = before.Local
@@ -170,17 +172,17 @@ func (s *Stage) hearFollower(m *message, answer *raft.AppendEntriesResponse) {
 	sent := s.collect(c)
 	limitCommit(sent, before.commit)
 	_, last := entriesOf(r)
-	step := raftsteps.Step{Head: fmt.Sprintf("%s gets %s's answer", name, follower), Arrows: []raftsteps.Arrow{m.arrow()}}
+	step := raftsteps.Step{Head: fmt.Sprintf("%s gets %s's response", name, follower), Arrows: []raftsteps.Arrow{m.arrow()}}
 	switch {
 	case !before.is(raft.Leader, r.Term):
-		s.tell(withTermKept(step.And("It no longer leads in term %d, so nothing changes.", r.Term), now, answer.Term))
+		s.tell(withTermKept(step.And("It is no longer the leader of term %d, so nothing changes.", r.Term), now, answer.Term))
 	case now.role != raft.Leader:
 		s.tell(withTermKept(s.names.Deposed(c, before.term, m.from, answer.Term), now, answer.Term))
 	case !answer.Success:
 		from, to := entriesOf(sent[0].body.(*raft.AppendEntriesRequest))
 		s.tell(s.names.GoesBack(c, m.from, from, to)).show(s, from-1)
 	case len(r.Entries) == 0:
-		s.tell(step.And("It accepts a heartbeat, so no index changes."))
+		s.tell(step.And("It only acknowledges a heartbeat, so no index changes."))
 	case now.commit > before.commit:
 		n.acked[m.from], n.next[m.from] = last, last+1
 		step = s.names.Commits(c, m.from, now.commit, now.term)
@@ -192,7 +194,7 @@ func (s *Stage) hearFollower(m *message, answer *raft.AppendEntriesResponse) {
 		n.acked[m.from], n.next[m.from] = last, last+1
 		step.Head = fmt.Sprintf("%s learns that %s has entry %d", name, follower, last)
 		if last <= now.commit {
-			step = step.And("It is committed already.")
+			step = step.And("The entry is already committed.")
 		} else if now.termAt(last) == now.term {
 			have := s.those(func(other int) bool { return other == c || n.acked[other] >= last })
 			step = step.And("It knows of %s with this entry, and needs %d to commit it.", text.Count(len(have), "log"), s.majority())

@@ -67,7 +67,7 @@ func TestLostVotesAreNoSplit(t *testing.T) {
 		}
 		frames = append(frames, do(t, s, Press{Do: press})...)
 	}
-	if said := textOf(frames); strings.Contains(said, "split") || !strings.Contains(said, "Kyiv gets Washington's no. It has 1 vote, and needs 3.") {
+	if said := textOf(frames); strings.Contains(said, "split") || !strings.Contains(said, "Kyiv gets Washington's refusal. It has 1 vote, and needs 3.") {
 		t.Errorf("the steps are:\n%s", said)
 	}
 }
@@ -91,7 +91,7 @@ func TestLateVetoIsRefusedAloud(t *testing.T) {
 	}
 	do(t, s, Press{Do: "veto", Capital: moscow})
 	said := textOf(do(t, s, Press{Do: "run"})) + textOf(do(t, s, Press{Do: "run"}))
-	if want := "4 moves count now, and the plan is adopted. The rules refuse Moscow's veto ("; !strings.Contains(said, want) {
+	if want := "4 moves now count, and the plan is adopted. The rules refuse Moscow's veto ("; !strings.Contains(said, want) {
 		t.Errorf("no step says %q:\n%s", want, said)
 	}
 }
@@ -168,7 +168,7 @@ func TestFigure8E(t *testing.T) {
 		{Do: "reconnect", Capital: washington}, {Do: "timeout", Capital: washington}, {Do: "timeout", Capital: washington}, {Do: "run"}} {
 		frames = append(frames, do(t, s, p)...)
 	}
-	if said := textOf(frames); !strings.Contains(said, "London's consent counts now") || strings.Contains(said, "Washington is elected") {
+	if said := textOf(frames); !strings.Contains(said, "London's consent now counts") || strings.Contains(said, "Washington is elected") {
 		t.Errorf("the steps are:\n%s", said)
 	}
 }
@@ -176,7 +176,7 @@ func TestFigure8E(t *testing.T) {
 // TestAStaleLeaderOverwritesACopyOfACommittedEntry lets the leader of term 3 reach a node that has not heard of term 4.
 func TestAStaleLeaderOverwritesACopyOfACommittedEntry(t *testing.T) {
 	_, frames := stepsOf(t, "figure8.49.n13k14m15m16x24x34x04x01s0t0n3t0n23")
-	_, later, _ := strings.Cut(textOf(frames), "London's consent counts now")
+	_, later, _ := strings.Cut(textOf(frames), "London's consent now counts")
 	if !strings.Contains(later, "Paris deletes its entry 4") || strings.Contains(later, "never committed") {
 		t.Errorf("after entry 4 is committed, the steps are:\n%s", later)
 	}
