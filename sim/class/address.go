@@ -22,13 +22,14 @@ func parseURL(address string) (*url.URL, error) {
 	}
 	u, err := url.Parse(address)
 	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Hostname() == "" || u.User != nil || strings.ContainsAny(address, "?#") || len(address) > 200 {
-		return nil, inputf("--url takes the address that students open, such as https://class.example.org or http://example.org:8080/parley, not %.80q", address)
+		return nil, inputf("invalid --url %.80q: expected the address that students open, "+
+			"such as https://class.example.org or http://example.org:8080/parley", address)
 	}
 	// Browsers send the host in small ASCII letters, and without the usual port.
 	if name := u.Hostname(); strings.ContainsFunc(name, func(r rune) bool { return r > unicode.MaxASCII }) {
 		ascii, err := idna.Lookup.ToASCII(name)
 		if err != nil {
-			return nil, inputf("--url has the host %.80q, which is no valid name (%v): copy the address from a browser", name, err)
+			return nil, inputf("invalid host name %.80q in --url (%v); copy the address from a browser", name, err)
 		}
 		u.Host = ascii + strings.TrimPrefix(u.Host, name)
 	}
@@ -54,11 +55,12 @@ func (c *Class) knowsHost(hostPort string) bool {
 
 // refuseHost answers a request to a host that the class does not know. It says how to let it in.
 func (c *Class) refuseHost(w http.ResponseWriter, r *http.Request) {
-	cure := "start the class with --url and the address that students open"
+	cure := "restart the class with --url set to the address that students open"
 	if c.url != nil {
-		cure = fmt.Sprintf("let the proxy send the header \"Host: %s\" or \"Host: localhost\", or correct --url", c.url.Host)
+		cure = fmt.Sprintf(`configure the proxy to send the header "Host: %s" or "Host: localhost", or correct --url`, c.url.Host)
 	}
-	http.Error(w, fmt.Sprintf("This class does not answer at the host %.100q.\nStudents: type the address that is on the wall.\nTeacher: if a proxy or tunnel has sent this request, %s.", r.Host, cure),
+	http.Error(w, fmt.Sprintf("This class is not available at host %.100q.\nStudents: "+
+		"type the address shown on the projector.\nTeacher: if this request came through a proxy or tunnel, %s.", r.Host, cure),
 		http.StatusMisdirectedRequest)
 }
 

@@ -165,7 +165,7 @@ func (c *Class) afterRoom(r *room, names bool) AfterRoom {
 		a.held = c.sentences(x, workbench.No)
 	}
 	if len(silent) > 0 {
-		a.held = strings.TrimSpace(a.held + " The computer had not answered this version for " + c.words.List(silent) + ".")
+		a.held = strings.TrimSpace(a.held + " The computer had not voted on this version for " + c.words.List(silent) + ".")
 	}
 	a.accepted = c.studentsAccept(r, t)
 	return a
@@ -190,7 +190,7 @@ func (c *Class) points(settings []terms.Setting) map[string]json.Number {
 // It is 0 if the text needed no change, or if no way was found.
 func (c *Class) ways(ctx context.Context, v *terms.PlanView) (ways []string, values int) {
 	if c.passes(v, v.Terms) {
-		return []string{"If every capital had followed its instructions, this text would have passed."}, 0
+		return []string{"If every capital had followed its instructions, this plan would have passed."}, 0
 	}
 	type change struct {
 		workbench.Row
@@ -222,7 +222,7 @@ func (c *Class) ways(ctx context.Context, v *terms.PlanView) (ways []string, val
 		}
 		if !known[which] && workbench.Forbidden(c.public, settings) == "" && c.passes(v, settings) {
 			known[which], values = true, len(changes)
-			ways = append(ways, "With "+strings.Join(words, " and ")+", the text would have passed.")
+			ways = append(ways, "With "+strings.Join(words, " and ")+", the plan would have passed.")
 		}
 	}
 	return ways, values

@@ -146,14 +146,15 @@ func Open(ctx context.Context, o Options) (c *Class, err error) {
 	ctx, c.stop = context.WithCancel(ctx)
 	defer func() {
 		if errors.Is(err, disk.ErrDamaged) {
-			err = fmt.Errorf("the class in %s cannot continue: %w; add --new to start another class", o.Folder, err)
+			err = fmt.Errorf("cannot resume the class in %s: %w; add --new to start another class", o.Folder, err)
 		}
 		if err != nil {
 			err = errors.Join(err, c.Close())
 		}
 	}()
 	if c.store, err = disk.Open(filepath.Join(o.Folder, "class"), nil); errors.Is(err, disk.ErrInUse) {
-		return c, inputf("the class in %s is running already; press Ctrl-C where you started it, or add --new to start another class", o.Folder)
+		return c, inputf("the class in %s is already running; press Ctrl-C in its terminal, or add --new to start another class",
+			o.Folder)
 	} else if err != nil {
 		return c, err
 	}
@@ -193,11 +194,12 @@ func (c *Class) setScenario(yaml string, keepsWords bool) error {
 		}
 	}
 	if len(s.Plans) == 0 {
-		return inputf("a class cannot play %s: the scenario has no plan. Write one below \"plans\"", s.ID)
+		return inputf(`cannot use %s for a class: the scenario has no plan. Add one under "plans"`, s.ID)
 	}
 	rooms := max(1, c.options.Rooms)
 	if n := rooms * len(s.Charter.Capitals); n > mostMachines {
-		return inputf("%s would have %d nodes, one for each capital in each room; a class can have at most %d. Choose fewer rooms with --rooms, or a scenario with fewer capitals", text.Count(rooms, "room"), n, mostMachines)
+		return inputf("%s would need %d nodes (one per capital in each room), but a class can have at most %d. "+
+			"Use --rooms to set fewer rooms, or choose a scenario with fewer capitals", text.Count(rooms, "room"), n, mostMachines)
 	}
 	return nil
 }
@@ -218,28 +220,33 @@ func (c *Class) load(context.Context) error {
 		Edition terms.Edition
 	}
 	if _ = json.Unmarshal(c.stored, &head); head.Version > stateVersion || head.Edition > terms.NewestEdition() {
-		return inputf("the class in %s was saved by a newer parley (version %d of the format, edition %d of the rules; this one knows version %d and edition %d), and nothing in it was changed. Update parley to continue it, or add --new to start another class",
+		return inputf("the class in %s was saved by a newer parley (format version %d, rules version %d; "+
+			"this one supports %d and %d) and was left unchanged. Upgrade parley to resume it, or add --new to start another class",
 			o.Folder, head.Version, (&terms.Charter{Edition: head.Edition}).Rules(), stateVersion, terms.NewestEdition())
 	}
 	if err := json.Unmarshal(c.stored, &c.state); err != nil {
-		return fmt.Errorf("the class in %s cannot continue, because its data cannot be read: %w; add --new to start another class", o.Folder, err)
+		return fmt.Errorf("cannot resume the class in %s because its data is unreadable: %w; add --new to start another class",
+			o.Folder, err)
 	}
 	if err := c.setScenario(c.state.Scenario, c.state.KeepsWords); err != nil {
-		return fmt.Errorf("the class in %s cannot continue; add --new to start another class. The scenario of the old class cannot be played any more: %w", o.Folder, err)
+		return fmt.Errorf("cannot resume the class in %s; add --new to start another class. "+
+			"The saved scenario is no longer valid: %w", o.Folder, err)
 	}
 	c.scenario.Charter.Edition, c.public.Charter.Edition = c.state.Edition, c.state.Edition
 	if c.scenario.ID != id {
-		return inputf("the class in %s plays %s, and has not ended; add --new to start a class with %s", o.Folder, c.scenario.ID, id)
+		return inputf("the class in %s uses %s and has not ended; add --new to start a class with %s", o.Folder, c.scenario.ID, id)
 	}
 	if o.Rooms > 0 && o.Rooms != c.state.Rooms && o.Rooms != c.state.Rooms-c.state.Added {
-		return inputf("the class in %s has not ended, and has %s; leave out --rooms to continue it, or add --new to start another class", o.Folder, text.Count(c.state.Rooms, "room"))
+		return inputf("the unfinished class in %s has %s; omit --rooms to resume it, or add --new to start another class",
+			o.Folder, text.Count(c.state.Rooms, "room"))
 	}
 	return c.change(func(s *state) error {
 		if s.Version = stateVersion; c.url != nil {
 			s.Address = "" // the URL, and not an address that was chosen earlier
 		}
 		if s.Since = c.now(); s.Scenario != o.Scenario {
-			c.tell("The scenario's file has changed since this class began. This class still uses the old version. To begin a class with the new version, press Ctrl-C where you started this one, and repeat the command with --new.")
+			c.tell("The scenario file has changed since this class started, and the class is still using the old version. " +
+				"To use the new version, press Ctrl-C in the terminal and rerun the command with --new.")
 		}
 		return nil
 	})
@@ -328,7 +335,7 @@ func (c *Class) change(do func(s *state) error) error {
 	}
 	if err == nil {
 		if err = c.store.Stable.Set([]byte(stateKey), data); err != nil {
-			err = refusef(500, "The computer of this class could not write to its disk: %v. Try again.", err)
+			err = refusef(500, "The computer hosting this class could not write to its disk: %v. Try again.", err)
 		}
 	}
 	if err != nil {

@@ -116,7 +116,7 @@ func TestTalk(t *testing.T) {
 	}
 	c := newTestClassWith(t, []byte(strings.Replace(string(text), "    stages:", "    amenders: north\n    stages:", 1)), 1) // so the computer only answers
 	ada, ben := c.joinAs("Ada", 1, "north"), c.joinAs("Ben", 1, "north")
-	if answer := ada.mustPost(409, "/seat/answer", object{"answer": "yes", "version": 1}); answer != "The talk has not begun." {
+	if answer := ada.mustPost(409, "/seat/answer", object{"answer": "yes", "version": 1}); answer != "The talks have not started." {
 		t.Errorf("an answer before the talk: got the refusal %q, want “The talk has not begun.”", answer)
 	}
 	c.desk.mustPost(200, "/desk/clock", object{"do": "add", "seconds": -25 * 60}) // 20 of 45 minutes are left
@@ -212,7 +212,7 @@ func TestAcceptIf(t *testing.T) {
 	c := newTestClassWith(t, text, 1)
 	tom, sam := c.joinAs("Tom", 1, "delta"), c.joinAs("Sam", 1, "upland")
 	c.desk.mustPost(200, "/desk/clock", object{"do": "go"})
-	const want = "Look at the text that you ask for. This text is worth 20 points to you, and you walk away below 40. Accept this text nevertheless?"
+	const want = "Check the terms you are asking for. This plan is worth 20 points to you, but your walk-away is 40. Accept this plan anyway?"
 	if got := tom.mustPost(409, "/seat/answer", object{"answer": "if", "version": 1, "values": object{"water": "30"}}); got != want {
 		t.Errorf("Delta asks for a text below its limit: got the question %q, want %q", got, want)
 	}
@@ -323,8 +323,8 @@ func TestLimits(t *testing.T) {
 	const redLine = "You must never accept “Who watches the strait: Harbour, together with Patrols of each navy: at least 4 boats”."
 	const need = " may accept only a text with “How long it holds: at least 180 days”."
 	mina.await([]any{redLine}, "limits")
-	confirm(kofi, "/seat/propose", object{"version": 1, "values": object{"length": "90d"}}, "You"+need+" Propose this text nevertheless?")
-	confirm(mina, "/seat/answer", object{"version": 2, "answer": "yes"}, redLine+" This text is worth 46 points to you, and you walk away below 55. Accept this text nevertheless?")
+	confirm(kofi, "/seat/propose", object{"version": 1, "values": object{"length": "90d"}}, "You"+need+" Propose this plan anyway?")
+	confirm(mina, "/seat/answer", object{"version": 2, "answer": "yes"}, redLine+" This plan is worth 46 points to you, but your walk-away is 55. Accept this plan anyway?")
 	ada.mustPost(200, "/seat/answer", object{"version": 2, "answer": "yes"})
 	ada.await(true, "text", "signed")
 	if received := string(ada.receivedBytes()); strings.Contains(received, "must never accept") || strings.Contains(received, "may accept only") {
@@ -372,8 +372,8 @@ func TestFaults(t *testing.T) {
 	c.desk.mustPost(200, "/desk/clock", object{"do": "go"})
 	no := object{"answer": "no", "version": 1, "terms": []string{"patrols"}}
 	c.desk.mustPost(200, "/desk/fault", object{"room": 1, "do": "crash", "capitals": []string{"south"}})
-	south.await("The node of South is down. Until it runs again, you cannot answer or propose a text.", "machine")
-	if notice := south.mustPost(503, "/seat/answer", no); !strings.Contains(notice, "did not run at that moment") {
+	south.await("South's node is down. You cannot vote or make proposals until it restarts.", "machine")
+	if notice := south.mustPost(503, "/seat/answer", no); !strings.Contains(notice, "South's node was down") {
 		t.Errorf("this notice would be false after the restart: %s", notice)
 	}
 	c.desk.await(false, "rooms", 0, "machines", 1, "up")
@@ -384,7 +384,7 @@ func TestFaults(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 300*time.Millisecond)
 	defer cancel()
 	q := &request{sender: "Mina", Answer: "no", Version: 1, Terms: []string{"patrols"}}
-	if err := c.answer(ctx, q); err == nil || !strings.Contains(err.Error(), "too few other nodes") {
+	if err := c.answer(ctx, q); err == nil || !strings.Contains(err.Error(), "unable to reach a quorum") {
 		t.Errorf("an answer while the lines of South are cut: got the error %v, want one about too few other nodes", err)
 	}
 	other.mustPost(200, "/seat/answer", no)
@@ -536,8 +536,8 @@ func TestHint(t *testing.T) {
 		t.Errorf("after 59 seconds in which nobody joined, the desk shows the hint %q, want none", hint)
 	}
 	c.advance(1)
-	if hint := c.deskState().(*DeskState).Hint; !strings.Contains(hint, "keep devices apart") {
-		t.Errorf("after a minute in which nobody joined, the desk shows the hint %q, want one about networks that keep devices apart", hint)
+	if hint := c.deskState().(*DeskState).Hint; !strings.Contains(hint, "isolate devices") {
+		t.Errorf("after a minute in which nobody joined, the desk shows the hint %q, want one about networks that isolate devices", hint)
 	}
 }
 
@@ -642,7 +642,7 @@ func TestWays(t *testing.T) {
 		t.Fatal(err)
 	}
 	ways, _ := c.ways(t.Context(), &v)
-	if want := "With “Who watches the strait: The UN” instead of “Harbour”, the text would have passed."; len(ways) == 0 || ways[0] != want {
+	if want := "With “Who watches the strait: The UN” instead of “Harbour”, the plan would have passed."; len(ways) == 0 || ways[0] != want {
 		t.Errorf("for a text with 2 patrol boats: got the changes %q, want %q as the first", ways, want)
 	}
 }
@@ -669,8 +669,8 @@ func TestFolder(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := Open(t.Context(), o); err == nil || !strings.Contains(err.Error(), "is running already") {
-		t.Errorf("a second Open while the class runs: got the error %v, want “is running already”", err)
+	if _, err := Open(t.Context(), o); err == nil || !strings.Contains(err.Error(), "is already running") {
+		t.Errorf("a second Open while the class runs: got the error %v, want “is already running”", err)
 	}
 	checkFolder(false, "1", true)
 	checkFolder(true, "2", false)
@@ -679,7 +679,7 @@ func TestFolder(t *testing.T) {
 	}
 	other := o
 	other.Scenario = strings.Replace(o.Scenario, "scenario: strait", "scenario: canal", 1)
-	if _, err := Open(t.Context(), other); err == nil || !strings.Contains(err.Error(), "plays strait, and has not ended") {
+	if _, err := Open(t.Context(), other); err == nil || !strings.Contains(err.Error(), "uses strait and has not ended") {
 		t.Errorf("Open with the scenario canal: got the error %v, want one that says that the class plays strait", err)
 	}
 	corrected := o
@@ -687,8 +687,8 @@ func TestFolder(t *testing.T) {
 	if c, err = Open(t.Context(), corrected); err != nil {
 		t.Fatal(err)
 	}
-	if all := c.deskState().(*DeskState).Messages; !c.HasOldScenario() || len(all) != 1 || !strings.Contains(all[0].Text, "still uses the old version") {
-		t.Errorf("the class continues after a change of the scenario's file: got the messages %v, want one that says that the class still uses the old version", all)
+	if all := c.deskState().(*DeskState).Messages; !c.HasOldScenario() || len(all) != 1 || !strings.Contains(all[0].Text, "still using the old version") {
+		t.Errorf("the class continues after a change of the scenario's file: got the messages %v, want one that says that the class still using the old version", all)
 	}
 	desk := newClient(t, strings.TrimSuffix(c.Desk(), "/desk"))
 	desk.mustPost(200, "/desk/end", object{})

@@ -74,7 +74,8 @@ func (c *Class) closeVote(ctx context.Context, r *room) error {
 			machines, _ := r.machines()
 			leader := slices.IndexFunc(machines, func(x Machine) bool { return x.Leader })
 			if leader < 0 {
-				return refusef(503, "The vote in room %d cannot be closed now, because the nodes of this room have no leader. Restart stopped nodes, repair cut links, and try again.", r.number)
+				return refusef(503, "Cannot close the vote in room %d because its cluster has no leader. "+
+					"Restart any stopped nodes, repair any cut links, and try again.", r.number)
 			}
 			by = machines[leader].ID
 		}

@@ -47,7 +47,7 @@ func (c *Class) checkCode(w http.ResponseWriter, r *http.Request, code string) e
 	maps.DeleteFunc(c.forgiven, func(_ string, at time.Time) bool { return !at.After(now) })
 	for sender, may := range senders {
 		if cmp.Or(c.forgiven[sender], now).Sub(now) > (may.most-1)*may.pause {
-			return refusef(429, "There were too many wrong codes. Wait half a minute, and look at the wall again.")
+			return refusef(429, "Too many wrong codes. Wait 30 seconds, then check the code on the projector.")
 		}
 	}
 	if code == c.state.Code {
@@ -57,7 +57,7 @@ func (c *Class) checkCode(w http.ResponseWriter, r *http.Request, code string) e
 		c.forgiven[sender] = cmp.Or(c.forgiven[sender], now).Add(may.pause)
 	}
 	c.setCookie(w, r, guestCookie, guest)
-	return refusef(404, "No class has this code. Look at the wall again.")
+	return refusef(404, "No class has this code. Check the code on the projector.")
 }
 
 // forwardedFor returns the address from which a proxy has got a request, or "". It is the last one

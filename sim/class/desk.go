@@ -25,7 +25,7 @@ func (c *Class) deskRequests() map[string]requestFunc {
 		return func(ctx context.Context, q *request) error {
 			rooms := c.allRooms()
 			if q.Room < 1 || q.Room > len(rooms) {
-				return refusef(400, "There is no room %d.", q.Room)
+				return refusef(400, "Room %d does not exist.", q.Room)
 			}
 			return f(ctx, rooms[q.Room-1], q)
 		}
@@ -83,7 +83,7 @@ func (c *Class) addRoom(ctx context.Context, q *request) error {
 	case ended:
 		return refusef(409, "The class has ended.")
 	case number*len(c.scenario.Charter.Capitals) > mostMachines:
-		return refusef(409, "No room can be added: a class can have at most %d nodes, one for each capital in each room.", mostMachines)
+		return refusef(409, "Cannot add a room: a class can have at most %d nodes (one per capital in each room).", mostMachines)
 	case len(c.allRooms()) < number: // otherwise the room is open, but the state could not be stored
 		r, err := c.openRoom(ctx, number)
 		if err != nil {
@@ -117,7 +117,8 @@ func (c *Class) end(ctx context.Context, _ *request) error {
 	c.work.Go(func() {
 		if err := c.save(context.Background()); err != nil { // the lecturer can still save the page
 			_ = c.change(func(*state) error {
-				c.tell(fmt.Sprintf("The page for the discussion could not be saved: %v. Save it yourself: click “End and discuss”, then “Save page and CSV”.", err))
+				c.tell(fmt.Sprintf("Could not save the discussion page: %v. To save it manually, click “End and discuss”, "+
+					"then “Save page and CSV”.", err))
 				return nil
 			})
 		}
@@ -133,7 +134,8 @@ func (c *Class) endAgain(ctx context.Context) error {
 		return nil
 	}
 	err := c.change(func(*state) error {
-		c.tell("This class has ended, so nobody can join it. To discuss it, click “End and discuss”. To start another class, press Ctrl-C where you started this one, and repeat the command with --new.")
+		c.tell("This class has ended, so nobody can join it. To discuss it, click “End and discuss”. To start another class, " +
+			"press Ctrl-C in the terminal and rerun the command with --new.")
 		return nil
 	})
 	return errors.Join(err, c.end(ctx, nil))
@@ -165,7 +167,7 @@ func (c *Class) setClock(s *state, q *request) error {
 func (c *Class) sendNews(s *state, q *request) error {
 	if q.Text == "" {
 		if q.Index < 0 || q.Index >= len(s.News) || s.News[q.Index].Sent {
-			return refusef(400, "This prepared news was sent already, or does not exist.")
+			return refusef(400, "This news item has already been sent or does not exist.")
 		}
 		s.send(&s.News[q.Index], c.elapsed()/60)
 		return nil
@@ -175,7 +177,7 @@ func (c *Class) sendNews(s *state, q *request) error {
 		return err
 	}
 	if !slices.ContainsFunc(c.places(), func(p place) bool { return isFor(q.To, p) }) {
-		return refusef(400, "News must go to \"all\", to a room such as \"2\", or to a seat such as \"2/%s\".", c.seats[0].ID)
+		return refusef(400, `Invalid recipient: expected "all", a room such as "2", or a seat such as "2/%s".`, c.seats[0].ID)
 	}
 	if s.storeIfNew(q.id) {
 		n := News{Text: words, To: q.To, Left: max(0, q.Seconds)}
@@ -203,7 +205,7 @@ func (c *Class) setSeat(s *state, q *request) error {
 		s.Former = append(s.Former, &person{place: p.place, Name: p.Name})
 		s.leave(p.place, p.Name)
 	case !slices.Contains(c.places(), q.place):
-		return refusef(400, "There is no such seat.")
+		return refusef(400, "That seat does not exist.")
 	case q.Do == "move" && p != nil:
 		s.sit(p.Name, q.place, "")
 	case q.Do == "pen" && p != nil && p.place == q.place: // give this person the right to make moves for the seat
@@ -213,7 +215,7 @@ func (c *Class) setSeat(s *state, q *request) error {
 	case q.Do == "hand": // the question of a student at this seat was answered
 		here.Hand = ""
 	default:
-		return refusef(400, "The seat was not changed. Perhaps the person has left the class, or sits elsewhere now.")
+		return refusef(400, "The seat was not changed. The student may have left the class or moved to another seat.")
 	}
 	return nil
 }
@@ -252,7 +254,9 @@ func (c *Class) deskState() any {
 	s := &DeskState{Overview: c.overview(), Addresses: c.addresses(), Network: c.options.Network || c.url != nil, Waiting: c.state.peopleAt(place{}),
 		News: slices.Clone(c.state.News), NotesOn: c.state.NotesOn, Messages: c.state.Messages}
 	if c.options.Network && c.url == nil && s.Clock.Phase == Lobby && s.People == 0 && c.now().Sub(c.state.Since).Minutes() >= 1 {
-		s.Hint = "Nobody has joined yet. Many school networks keep devices apart, so phones cannot reach this laptop. Open a hotspot on this laptop or on a phone, and connect all devices to it. Then click “QR code” and choose the new address."
+		s.Hint = "Nobody has joined yet. Many school networks isolate devices, so phones may be unable to reach this laptop. " +
+			"Start a hotspot on this laptop or on a phone, and connect all devices to it. " +
+			"Then click “QR code” and choose the new address."
 	}
 	for _, p := range c.state.People {
 		if p.Claim != nil && !p.Claim.Admitted {
@@ -288,9 +292,9 @@ func (c *Class) deskRoom(r *room) DeskRoom {
 			seat.Party.Name = name.Name // the desk says beside it who plays
 		}
 		if seat.notAsked = d.Text.Open && !t.State.IsAsked(t.Plan.ID, id); !c.hasVote(id) {
-			seat.Word = "has no vote"
+			seat.Word = "does not vote"
 		} else if seat.notAsked && seat.Word == "" {
-			seat.Word = "is not asked in this stage"
+			seat.Word = "does not vote in this stage"
 		}
 		if sheet := c.sheetOf(c.party(id), t.Plan.Terms); sheet != nil {
 			seat.Points, seat.WalkAway, seat.Best = sheet.Points, sheet.WalkAway, sheet.Best
@@ -303,7 +307,7 @@ func (c *Class) deskRoom(r *room) DeskRoom {
 			}
 		}
 		if len(x.Draft.Values) > 0 && seat.Symbol == workbench.None {
-			seat.Word = "prepares a text"
+			seat.Word = "is drafting"
 		}
 		d.Seats = append(d.Seats, seat)
 	}
@@ -340,13 +344,16 @@ func (c *Class) firstNeed(rooms []DeskRoom) (most *Need) {
 			case x.Hand:
 				add(0, Need{r.Room, c.state.seatAt(here).Hand + " has a question", fmt.Sprintf("Room %d, %s.", r.Room, name), []Action{{"Question answered", "hand", x.ID}, hint}})
 			case r.Stuck && !helped:
-				add(1, Need{r.Room, fmt.Sprintf("Room %d is stuck", r.Room), fmt.Sprintf("%s The text is %s.", r.Text.Headline, r.Since),
+				add(1, Need{r.Room, fmt.Sprintf("Room %d is stuck", r.Room), fmt.Sprintf("%s The current version is %s.",
+					r.Text.Headline, r.Since),
 					[]Action{{"Send a hint", "hint", ""}, {"Close the vote", "close", ""}}})
 			case len(x.People) == 0 && crowded && !c.state.seatAt(here).Policy:
-				add(3, Need{r.Room, "Nobody plays " + name, fmt.Sprintf("In room %d, the computer bargains for %s. Another seat has three students or more: move one of them to %s.", r.Room, name, name),
+				add(3, Need{r.Room, "Nobody is playing " + name, fmt.Sprintf("In room %d, the computer is negotiating for %s. "+
+					"Another seat has three or more students, so you could move one to %s.", r.Room, name, name),
 					[]Action{{"Leave the seat to the computer", "policy", x.ID}}})
 			case r.Text.Open && x.Symbol == workbench.None && !x.notAsked && !x.Policy && x.Minutes >= silentMinutes && !helped:
-				add(2, Need{r.Room, name + " has not answered", fmt.Sprintf("Room %d has waited %s for %s.", r.Room, text.Count(x.Minutes, "minute"), text.Join(x.People, "and")),
+				add(2, Need{r.Room, name + " has not voted", fmt.Sprintf("Room %d has been waiting %s for %s.",
+					r.Room, text.Count(x.Minutes, "minute"), text.Join(x.People, "and")),
 					[]Action{hint, {"Let the computer play", "policy", x.ID}}})
 			}
 		}

@@ -93,35 +93,39 @@ func (c *Class) incidentWords(r *room, x *incident) Message {
 	if len(x.Capitals) == 1 {
 		m.Seat = x.Capitals[0]
 	}
-	who := c.words.ListAll(x.Capitals)
+	who, whose := c.words.ListAll(x.Capitals), ""
+	if len(x.Capitals) > 0 {
+		whose = c.words.Whose(x.Capitals[0])
+	}
 	switch x.Kind {
 	case "crash":
-		m.Text = "The node of " + who + " crashes."
+		m.Text = whose + " node crashes."
 	case "restart":
-		m.Text = "The node of " + who + " starts again."
+		m.Text = whose + " node restarts."
 	case "cut":
 		m.Text = "The link between " + who + " is cut."
 	case "heal":
 		m.Text = "The link between " + who + " works again."
 	case elected:
-		m.Text = fmt.Sprintf("The node of %s is elected leader, in Raft term %d.", who, x.RaftTerm)
+		m.Text = fmt.Sprintf("%s node is elected leader in Raft term %d.", whose, x.RaftTerm)
 	case continued:
-		m.Text = "Parley is started again: all nodes run, and all links work."
+		m.Text = "Parley restarts, with all nodes running and all links working."
 	case notKept:
-		m.Text = "What happened to the nodes from here on was not kept."
+		m.Text = "Later node events were not saved."
 	case notRecorded:
-		does := "proposes a text"
+		does := "proposes a new version"
 		if a, is := c.answerIn(&x.Move); is {
 			does = a.words(false)
 		} else if x.Move.Verb == terms.VerbPledge {
 			does = "makes a pledge"
 		}
-		why := "its node gets no confirmation from a majority in time"
+		why := "its node does not get confirmation from a quorum in time"
 		if x.Down {
 			why = "its node is down"
 		}
 		m.Computer = x.Person == ""
-		if m.Text = fmt.Sprintf("%s %s, but this is not recorded: %s.", c.player(m.Seat, m.Computer), does, why); c.recordedLate(r, x) {
+		if m.Text = fmt.Sprintf("%s %s, but the move is not recorded: %s.",
+			c.player(m.Seat, m.Computer), does, why); c.recordedLate(r, x) {
 			m.Text = fmt.Sprintf("%s %s, but %s. The move is recorded later.", c.player(m.Seat, m.Computer), does, why)
 		}
 	}
@@ -198,10 +202,12 @@ func (c *Class) machineFact(r *room, t *workbench.Table) (f fact, lost, had bool
 			parts = append(parts, fmt.Sprint(n, " ", kind[min(n, 2)]))
 		}
 	}
-	f = fact{headline: fmt.Sprintf("Room %d had %s.", r.number, text.Join(parts, "and")), question: "When could its nodes record a move, and when not?"}
+	f = fact{headline: fmt.Sprintf("Room %d had %s.", r.number, text.Join(parts, "and")), question: "When could its nodes " +
+		"commit moves, and when could they not?"}
 	if lost = len(missing) > 0 && (t.Plan.Outcome != terms.Adopted || told.Cause == account.MaybeFault); lost {
-		f.headline, f.reason = fmt.Sprintf("In room %d, the nodes did not record every answer.", r.number),
-			fmt.Sprintf("%s answered the last text, but the record does not have this. That is no political decision. %s",
+		f.headline, f.reason = fmt.Sprintf("In room %d, the nodes did not record every vote.", r.number),
+			fmt.Sprintf("%s voted on the last version, but this was not recorded. That was a technical failure, "+
+				"not a political decision. %s",
 				c.players(missing, func(id string) bool { return computer[id] }), f.headline)
 	}
 	return f, lost, len(parts) > 0
@@ -231,9 +237,9 @@ func (c *Class) wallMachines(r *room) WallMachines {
 			leader = m
 		}
 	}
-	if w.Headline = "No node leads."; leader.Leader {
-		w.Headline = c.words.Whose(leader.ID) + " node leads."
+	if w.Headline = "There is no leader."; leader.Leader {
+		w.Headline = c.words.Whose(leader.ID) + " node is leader."
 	}
-	w.Reason = fmt.Sprintf("Nodes with a vote in Raft: %d of %d run. %d must store a move.", running, voters, voters/2+1)
+	w.Reason = fmt.Sprintf("Voting nodes running: %d of %d. The quorum is %d.", running, voters, voters/2+1)
 	return w
 }

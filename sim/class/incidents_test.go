@@ -42,16 +42,16 @@ func TestStorm(t *testing.T) {
 		t.Fatal(err)
 	}
 	rest := table.String()
-	for _, want := range []string{",propose,", ",crash,The node of " + leader.Name.Name + " crashes.", ",election,", other.ID + ",,consent,", ",continued,"} {
+	for _, want := range []string{",propose,", ",crash," + leader.Name.Name + "'s node crashes.", ",election,", other.ID + ",,consent,", ",continued,"} {
 		var found bool
 		if _, rest, found = strings.Cut(rest, want); !found {
 			t.Fatalf("the table does not have %q in its place:\n%s", want, &table)
 		}
 	}
-	if got := table.String(); strings.Count(got, ",crash,") != 1 || !strings.Contains(got, "accepts, but this is not recorded: its node is down.") || strings.Contains(got, "Ada") {
+	if got := table.String(); strings.Count(got, ",crash,") != 1 || !strings.Contains(got, "accepts, but the move is not recorded: its node is down.") || strings.Contains(got, "Ada") {
 		t.Errorf("want one crash, the answer that was not recorded, and no names:\n%s", got)
 	}
-	if want := "In room 1, the nodes did not record every answer."; a.Headline != want {
+	if want := "In room 1, the nodes did not record every vote."; a.Headline != want {
 		t.Errorf("the headline is %q, want %q", a.Headline, want)
 	}
 }
@@ -68,7 +68,7 @@ func TestAnswerWithoutMajority(t *testing.T) {
 	ada.mustPost(503, "/seat/answer", object{"answer": "yes", "version": 1})
 	story := c.discussion(t.Context(), true).Rooms[0].Story
 	if !slices.ContainsFunc(story, func(m Message) bool {
-		return m.Person == "Ada" && m.Text == "North accepts, but this is not recorded: its node gets no confirmation from a majority in time."
+		return m.Person == "Ada" && m.Text == "North accepts, but the move is not recorded: its node does not get confirmation from a quorum in time."
 	}) {
 		t.Errorf("the story is %+v, want Ada's answer", story)
 	}

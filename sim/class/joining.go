@@ -103,7 +103,7 @@ func (c *Class) sit(w http.ResponseWriter, r *http.Request, q *request) error {
 		case p != nil:
 			return c.joinAgain(w, r, p, q.Sure)
 		case s.Closed:
-			return refusef(403, "Your teacher has closed joining. Ask them to open it for you.")
+			return refusef(403, "The class is closed to new students. Ask your teacher to reopen it.")
 		case len(s.People) >= mostPeople:
 			return refusef(409, "The class is full: it can have at most %d people.", mostPeople)
 		case q.Any:
@@ -111,7 +111,7 @@ func (c *Class) sit(w http.ResponseWriter, r *http.Request, q *request) error {
 		case q.Seat == "":
 			q.place = place{} // the person waits for a seat
 		case !slices.Contains(c.places(), q.place):
-			return refusef(400, "There is no such seat.")
+			return refusef(400, "That seat does not exist.")
 		case len(there) >= mostAtSeat:
 			return refusef(409, "This seat is full: %s took the last place. Choose another seat.", there[len(there)-1])
 		}
@@ -132,9 +132,9 @@ type claim struct {
 // gets the seat at once, unless a phone was refused this name before. The caller holds c.mu.
 func (c *Class) joinAgain(w http.ResponseWriter, r *http.Request, p *person, sure bool) error {
 	if !sure {
-		where := "already waits for a seat"
+		where := "is already waiting for a seat"
 		if p.Seat != "" {
-			where = fmt.Sprintf("already plays %s in room %d", c.words.Name(p.Seat), p.Room)
+			where = fmt.Sprintf("is already playing %s in room %d", c.words.Name(p.Seat), p.Room)
 		}
 		return &refused{Status: 409, Ask: fmt.Sprintf("%s %s. Is that you?", p.Name, where)}
 	}
@@ -151,7 +151,7 @@ func (c *Class) joinAgain(w http.ResponseWriter, r *http.Request, p *person, sur
 // admit gives the phone of a person's claim their seat. The caller holds c.mu.
 func (c *Class) admit(p *person) {
 	if !p.Claim.Admitted {
-		c.tell(p.Name + " has joined again, on another phone or in another browser.")
+		c.tell(p.Name + " has rejoined from another phone or browser.")
 		c.state.sit(p.Name, p.place, p.Claim.Key)
 		p.Claim.Admitted = true
 	}
@@ -161,7 +161,7 @@ func (c *Class) admit(p *person) {
 // c.mu.
 func (c *Class) decideClaim(p *person, q *request) error {
 	if p == nil || p.Claim == nil || p.Claim.Number != q.Number {
-		return refusef(409, "That phone no longer asks to join.")
+		return refusef(409, "That phone is no longer waiting to join.")
 	}
 	if q.On {
 		c.admit(p)

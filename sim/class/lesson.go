@@ -25,9 +25,10 @@ type fact struct {
 // to the students of the capital.
 func (c *Class) against(capital string, settings []terms.Setting, own bool) string {
 	a, name := policy.Assess(c.scenario, capital, settings), c.words.Name(capital)
-	points := fmt.Sprintf("The text is worth %s to %s, which walks away below %s.", text.Points(a.Points), name, a.WalkAway)
+	points := fmt.Sprintf("The plan is worth %s to %s, whose walk-away is %s.", text.Points(a.Points), name, a.WalkAway)
 	if own {
-		name, points = "You", fmt.Sprintf("This text is worth %s to you, and you walk away below %s.", text.Points(a.Points), a.WalkAway)
+		name, points = "You", fmt.Sprintf("This plan is worth %s to you, but your walk-away is %s.",
+			text.Points(a.Points), a.WalkAway)
 	}
 	_, why := workbench.Limits(c.scenario, capital, name, settings)
 	if a.TooFewPoints() {
@@ -47,7 +48,8 @@ func (c *Class) limitFacts(r *AfterRoom, t *workbench.Table) (facts []fact) {
 			facts = append(facts, fact{fmt.Sprintf("In room %d, %s signed below its limit.", room, x.Name), why, fmt.Sprintf("Why did %s sign?", x.Name), x.ID})
 		} else if a := policy.Assess(c.scenario, x.ID, t.Plan.Terms); a.Scored && a.Points == a.WalkAway {
 			facts = append(facts, fact{fmt.Sprintf("In room %d, %s signed at its limit.", room, x.Name),
-				fmt.Sprintf("The text is worth %s to %s, which accepts no text with fewer points.", text.Points(a.Points), x.Name), fmt.Sprintf("Why did %s not get more?", x.Name), x.ID})
+				fmt.Sprintf("The plan is worth %s to %s, the minimum that it can accept.", text.Points(a.Points), x.Name),
+				fmt.Sprintf("Why did %s not get more?", x.Name), x.ID})
 		}
 	}
 	return facts
@@ -81,7 +83,8 @@ func (c *Class) powerFacts(rooms []AfterRoom) (facts []fact) {
 				}
 			}
 			where, who := agree(numbers, "room ", "rooms ")+text.Join(numbers, "and"), c.whoApart(&r)
-			f := fact{fmt.Sprintf("In %s, %s vetoed the text.", where, who), strings.Join(r.Why[:min(1, len(r.Why))], ""), "What would " + who + " have let pass?", r.apart[0]}
+			f := fact{fmt.Sprintf("In %s, %s vetoed the plan.", where, who), strings.Join(r.Why[:min(1, len(r.Why))], ""),
+				"What would " + who + " have allowed to pass?", r.apart[0]}
 			if signed {
 				f = fact{fmt.Sprintf("%s signed without %s.", text.UpperFirst(where), who), r.apartWhy, "Will this agreement hold?", r.apart[0]}
 			}
@@ -116,9 +119,11 @@ func (a *AfterState) conclude(first []fact) {
 			machines = append(machines, *r.machines)
 		}
 		if r.Symbol != workbench.Yes {
-			headline, question := fmt.Sprintf("Room %d was %s away from an agreement.", r.Room, text.Count(r.steps, "change")), "Why did the room not change its text in this way?"
+			headline, question := fmt.Sprintf("Room %d was %s away from an agreement.", r.Room, text.Count(r.steps, "change")),
+				"What kept the room from amending its plan this way?"
 			if r.steps == 0 {
-				headline, question = fmt.Sprintf("Room %d had a text that could have passed, but did not sign it.", r.Room), "Why did the room not sign it?"
+				headline, question = fmt.Sprintf("Room %d had a plan that could have passed, but did not sign it.", r.Room),
+					"Why did the room not sign it?"
 			}
 			if r.steps == 0 && r.accepted && r.held != "" {
 				headline, question = fmt.Sprintf("In room %d, all students accepted, but the computer did not.", r.Room), "Would a person in the computer's seat have signed?"
@@ -131,7 +136,10 @@ func (a *AfterState) conclude(first []fact) {
 		agreed++
 		for _, x := range a.Rooms {
 			if x.Symbol == workbench.Yes && isBetter(x.Points, r.Points) {
-				better = append(better, fact{fmt.Sprintf("Room %d missed a better text.", r.Room), fmt.Sprintf("At least one capital gets more points from the text of room %d than from the text of room %d, and no capital gets fewer.", x.Room, r.Room), fmt.Sprintf("How did room %d arrive at its text?", x.Room), ""})
+				better = append(better, fact{fmt.Sprintf("Room %d missed a better deal.", r.Room),
+					fmt.Sprintf("Room %d's deal is better than room %d's for at least one capital, and worse for none.",
+						x.Room, r.Room),
+					fmt.Sprintf("How did room %d reach its deal?", x.Room), ""})
 			}
 		}
 		limits = append(limits, r.limits...)

@@ -55,7 +55,7 @@ func TestPass(t *testing.T) {
 	}
 	c.desk.mustPost(200, "/desk/end", object{})
 	a := c.discussion(t.Context(), true)
-	if a.Headline != "Room 1 signed without Ridge." || !strings.Contains(a.Reason, "worth 35 points to Ridge, which walks away below 50") || a.Axis != "ridge" {
+	if a.Headline != "Room 1 signed without Ridge." || !strings.Contains(a.Reason, "worth 35 points to Ridge, whose walk-away is 50") || a.Axis != "ridge" {
 		t.Errorf("the discussion says %q %q, with the axis %q; want that room 1 signed without Ridge, why, and Ridge on an axis", a.Headline, a.Reason, a.Axis)
 	}
 }
@@ -78,7 +78,7 @@ func TestCouncil(t *testing.T) {
 	c.desk.mustPost(200, "/desk/close", object{"room": 1})
 	c.wall.await("Vetoed", "rooms", 0, "state")
 	c.wall.await("Birch vetoes.", "rooms", 0, "headline")
-	if a := c.discussion(t.Context(), true); a.Headline != "In room 1, Birch vetoed the text." || !strings.Contains(a.Rooms[0].Result, "Birch vetoes because of") || !strings.Contains(a.Rooms[0].Result, "Swan says no") {
+	if a := c.discussion(t.Context(), true); a.Headline != "In room 1, Birch vetoed the plan." || !strings.Contains(a.Rooms[0].Result, "Birch vetoes because of") || !strings.Contains(a.Rooms[0].Result, "Swan says no") {
 		t.Errorf("the discussion says %q and %q, want Birch's veto and Swan's no", a.Headline, a.Rooms[0].Result)
 	}
 
@@ -108,7 +108,7 @@ func TestMoreTime(t *testing.T) {
 	c.wall.await("No agreement", "rooms", 0, "state")
 	phones["harbour"].mustPost(409, "/seat/answer", yes)
 	c.desk.mustPost(200, "/desk/clock", object{"do": "add", "seconds": 300})
-	c.wall.await("Text 2", "rooms", 0, "state")
+	c.wall.await("Version 2", "rooms", 0, "state")
 	phones["harbour"].mustPost(200, "/seat/answer", yes)
 	c.wall.await("Signed", "rooms", 0, "state")
 }

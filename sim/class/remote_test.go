@@ -123,7 +123,7 @@ func TestMediatorWithoutVote(t *testing.T) {
 		}
 	}
 	c.desk.mustPost(200, "/desk/clock", object{"do": "go"})
-	const why = "Envoy has no vote. Help the others to find a text."
+	const why = "Envoy does not vote. Help the others reach a deal."
 	last.subscribe("/seat/events")
 	last.await(why, "text", "noVote")
 	if got := last.mustPost(409, "/seat/answer", object{"answer": "yes", "version": 1}); got != why {

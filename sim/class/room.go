@@ -195,9 +195,9 @@ func (r *room) record() []terms.Entry {
 //
 // The caller holds r.moving, except in openRoom, where nobody else can make a move yet.
 func (r *room) submit(ctx context.Context, capital string, m terms.Move, elapsed int) error {
-	n, name := r.node(capital), r.public.Charter.Name(capital)
+	n, whose := r.node(capital), report.WordsIn(r.public).Whose(capital)
 	if n == nil { // the phone still shows this after a restart, so it speaks of the past
-		return refusef(503, "The move was not recorded, because the node of %s did not run at that moment. Try again.", name)
+		return refusef(503, "The move was not recorded because %s node was down. Try again.", whose)
 	}
 	if state := r.table("").State; m.Time == 0 {
 		m.Time = max(state.Now(), r.public.Start.Add(terms.Duration(elapsed)))
@@ -209,7 +209,7 @@ func (r *room) submit(ctx context.Context, capital string, m terms.Move, elapsed
 	defer cancel()
 	receipt, err := n.Submit(ctx, m)
 	if err != nil {
-		return refusef(503, "The node of %s could not record the move. Perhaps the node was connected to too few other nodes. Try again.", name)
+		return refusef(503, "%s node could not record the move. It may be unable to reach a quorum. Try again.", whose)
 	}
 	if receipt.Outcome == node.Refused {
 		return refusef(409, "The rules do not allow this move: %s.", report.WordsIn(r.public).Refusal(&receipt.Result))
@@ -222,7 +222,7 @@ func (r *room) submit(ctx context.Context, capital string, m terms.Move, elapsed
 // "heal" for a line. fault reports whether it has changed anything.
 func (r *room) fault(ctx context.Context, do string, capitals []string) (changed bool, err error) {
 	if slices.ContainsFunc(capitals, func(id string) bool { return !slices.Contains(r.capitals, id) }) {
-		return false, refusef(400, "There is no such capital.")
+		return false, refusef(400, "Unknown capital.")
 	}
 	r.faulting.Lock()
 	defer r.faulting.Unlock()

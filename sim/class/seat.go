@@ -23,7 +23,7 @@ const (
 func oneLine(s, kind string, longest int) (string, error) {
 	s = report.Clean(s)
 	if s == "" || utf8.RuneCountInString(s) > longest {
-		return "", refusef(400, "%s must have 1 to %d letters.", kind, longest)
+		return "", refusef(400, "%s must be 1 to %d characters long.", kind, longest)
 	}
 	return s, nil
 }
@@ -50,7 +50,7 @@ func (c *Class) atSeat(q *request, f func(here *seat) error) error {
 		case c.countInMinute("requests of "+p.Name, 1) > requestsPerMinute:
 			return refusef(429, "You have sent too many requests. Wait a minute.")
 		case p.Seat == "":
-			return refusef(409, "You have no seat yet. Ask your teacher for a seat.")
+			return refusef(409, "You do not have a seat yet. Ask your teacher for one.")
 		case s.Ended:
 			return refusef(409, "The class has ended.")
 		}
@@ -64,12 +64,13 @@ func (c *Class) atSeat(q *request, f func(here *seat) error) error {
 func (c *Class) beginMove(q *request) (at place, r *room, err error) {
 	err = c.atSeat(q, func(here *seat) error {
 		at, here.Policy = here.place, false // students play the seat again
-		waits := map[string]string{Lobby: "has not begun", Paused: "is paused", Over: "is over"}[c.state.Phase]
+		waits := map[string]string{Lobby: "have not started", Paused: "are paused", Over: "are over"}[c.state.Phase]
 		switch {
 		case here.Pen != q.sender:
-			return refusef(403, "%s has the pen, so nobody else can answer or propose a text for %s. Click “Give me the pen” first.", here.Pen, c.words.Name(at.Seat))
+			return refusef(403, "%s has the pen, so nobody else can vote or make proposals for %s. Click “Give me the pen” first.",
+				here.Pen, c.words.Name(at.Seat))
 		case waits != "":
-			return refusef(409, "The talk %s.", waits)
+			return refusef(409, "The talks %s.", waits)
 		}
 		return nil
 	})
@@ -95,7 +96,7 @@ func (c *Class) answer(ctx context.Context, q *request) error {
 	t := r.table("")
 	v := &t.Plan
 	if q.Version != v.Version {
-		return refusef(409, "The text has changed. Read it again.")
+		return refusef(409, "The plan has changed. Read it again.")
 	}
 	if why := c.whyNotAsked(t, at.Seat); why != "" && answerOf(t, at.Seat) == nil { // an answer that ended a stage can come twice
 		return refusef(409, "%s", why)
@@ -117,7 +118,8 @@ func (c *Class) answer(ctx context.Context, q *request) error {
 	case q.Answer == "no" && !slices.ContainsFunc(q.Terms, func(term string) bool { return c.scenario.Charter.Term(term) == nil }):
 		m = objection(t.State, at.Seat, v, q.Terms...)
 	default:
-		return refusef(400, "An answer must be \"yes\", \"abstain\", \"if\" with the values that you need, or \"no\" with terms of the text.")
+		return refusef(400,
+			`Invalid vote: expected "yes", "abstain", "if" with the values you need, or "no" with the terms you object to.`)
 	}
 	last := answerOf(t, at.Seat)
 	c.mu.Lock()
@@ -134,14 +136,14 @@ func (c *Class) answer(ctx context.Context, q *request) error {
 		}
 	}
 	if v.Outcome != terms.Open {
-		return refusef(409, "The vote on this text has ended.")
+		return refusef(409, "The vote on this plan has ended.")
 	}
 	wanted, _ := c.withValues(v.Terms, q.Values) // the values are possible: see settings
 	if why := c.against(at.Seat, wanted, true); m.Verb == terms.VerbConsent && why != "" && !q.Sure {
 		if m.If != nil {
-			why = "Look at the text that you ask for. " + why
+			why = "Check the terms you are asking for. " + why
 		}
-		return &refused{Status: 409, Ask: why + " Accept this text nevertheless?"}
+		return &refused{Status: 409, Ask: why + " Accept this plan anyway?"}
 	}
 	if err := c.move(ctx, r, at.Seat, q.sender, m); err != nil {
 		return err
@@ -177,15 +179,15 @@ func (c *Class) propose(ctx context.Context, q *request) error {
 	switch not, why := workbench.Forbidden(c.public, settings), c.against(at.Seat, settings, true); {
 	case len(changed) == 0 && last.Move.Capital == at.Seat && q.Version != v.Version: // the request was repeated
 	case q.Version != v.Version:
-		return refusef(409, "The text has changed. Read it before you propose yours.")
+		return refusef(409, "The plan has changed. Read the new version before you propose your own.")
 	case open && len(changed) == 0:
-		return refusef(409, "This text is proposed already. Change a value first.")
+		return refusef(409, "These terms have already been proposed. Change a value first.")
 	case v.Outcome == terms.Adopted:
-		return refusef(409, "The text is signed already.")
+		return refusef(409, "The plan has already been signed.")
 	case not != "":
 		return refusef(409, "%s", not)
 	case why != "" && !q.Sure:
-		return &refused{Status: 409, Ask: why + " Propose this text nevertheless?"}
+		return &refused{Status: 409, Ask: why + " Propose this plan anyway?"}
 	default:
 		if err := c.move(ctx, r, at.Seat, q.sender, m); err != nil {
 			return err
@@ -244,13 +246,13 @@ func (c *Class) note(_ context.Context, q *request) error {
 	return c.atSeat(q, func(here *seat) error {
 		switch s := &c.state; {
 		case q.To != "all" && (!slices.Contains(c.places(), place{here.Room, q.To}) || q.To == here.Seat):
-			return refusef(400, "A note must go to another capital of your room, or to all.")
+			return refusef(400, "Send the note to another capital in your room, or to everyone.")
 		case !s.NotesOn:
-			return refusef(409, "Your teacher has switched notes off. Talk to the others.")
+			return refusef(409, "Your teacher has turned off notes. Talk to the others in person.")
 		case c.countInMinute("notes of "+q.sender, 1) > notesPerMinute:
-			return refusef(429, "You have sent many notes. Wait a minute, or talk to the others.")
+			return refusef(429, "You are sending notes too quickly. Wait a minute, or talk to the others in person.")
 		case s.notesFrom(here.place) >= mostNotes:
-			return refusef(409, "Your seat has sent %d notes, and can send no more. Talk to the others.", mostNotes)
+			return refusef(409, "Your seat has reached its limit of %d notes. Talk to the others in person.", mostNotes)
 		case s.storeIfNew(q.id):
 			s.Notes = append(s.Notes, Message{Minute: c.elapsed() / 60, Text: words, Room: here.Room, From: here.Seat, To: q.To, Person: q.sender})
 		}
@@ -266,7 +268,7 @@ func (c *Class) pen(_ context.Context, q *request) error {
 		case here.Pen != q.sender && here.Asked == "": // if somebody has asked already, a second request changes nothing
 			here.Asked, here.AskedAt = q.sender, c.now()
 		case here.Pen == q.sender && q.Person != "" && !slices.Contains(c.state.peopleAt(here.place), q.Person):
-			return refusef(400, "You cannot give the pen to %s, who does not play your capital.", q.Person)
+			return refusef(400, "You cannot give the pen to %s, who is not playing your capital.", q.Person)
 		case here.Pen == q.sender:
 			here.Pen, here.Asked = cmp.Or(q.Person, q.sender), ""
 		}

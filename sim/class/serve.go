@@ -89,12 +89,12 @@ func (c *Class) listen(ctx context.Context) (err error) {
 		port = 0
 	}
 	if c.phones, err = net.Listen("tcp", fmt.Sprintf("%s:%d", host, port)); err != nil && c.options.Port != 0 {
-		return inputf("the port %d cannot be opened; choose another one with --port: %v", port, err)
+		return inputf("cannot listen on port %d (choose another with --port): %v", port, err)
 	} else if err != nil {
 		c.phones, err = net.Listen("tcp", host+":0") // another program has the port
 	}
 	if err != nil {
-		return fmt.Errorf("no port can be opened for phones: %w", err)
+		return fmt.Errorf("cannot open a port for phones: %w", err)
 	}
 	limits := api.DefaultLimits()
 	limits.Connections, limits.IdleTimeout, limits.Grace = connections, idleTime, time.Second
@@ -107,7 +107,8 @@ func (c *Class) listen(ctx context.Context) (err error) {
 	port = c.Port()
 	return c.change(func(s *state) error {
 		if s.Port != 0 && s.Port != port && c.options.Port == 0 {
-			c.tell("The address of this class has changed, because another program uses the old one. Students must open the new address, which is on the wall.")
+			c.tell("The class address has changed because another program is using the old one. " +
+				"Students must open the new address shown on the projector.")
 		}
 		s.Desk, s.Port = c.desk.Address, port
 		return nil
@@ -125,7 +126,8 @@ func (c *Class) guardPhones(inner http.Handler) http.Handler {
 		_ = protection.AddTrustedOrigin(c.origin()) // never fails for a scheme and a host
 	}
 	protection.SetDenyHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		reply(w, nil, refusef(403, "This class takes no requests from a page at %.100q. If students open it there, the teacher must start it with this address in --url.", r.Header.Get("Origin")))
+		reply(w, nil, refusef(403, "This class does not accept requests from %.100q. If students use that address, "+
+			"the teacher must pass it to --url when starting the class.", r.Header.Get("Origin")))
 	}))
 	inner = protection.Handler(inner)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -184,13 +186,13 @@ func (c *Class) accept(mux *http.ServeMux, prefix string, actions map[string]req
 func (c *Class) carryOut(w http.ResponseWriter, r *http.Request, do requestFunc) {
 	q := &request{id: r.Header.Get("Parley"), sender: c.senderOf(r)}
 	if q.id == "" || len(q.id) > 64 {
-		reply(w, nil, refusef(403, "This request does not come from a page of the class.")) // another web site cannot send this header
+		reply(w, nil, refusef(403, "This request did not come from one of the class's pages.")) // another web site cannot send this header
 		return
 	}
 	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(bodyTime))
 	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, bodyBytes)).Decode(q)
 	if err != nil {
-		err = refusef(400, "The request cannot be read: %v.", err)
+		err = refusef(400, "Invalid request: %v.", err)
 	} else {
 		err = do(r.Context(), q)
 	}

@@ -16,7 +16,7 @@ func (c *Class) textIn(r *room, t *workbench.Table) *Text {
 	v := &t.Plan
 	stages := c.scenario.Charter.Procedure(v.Procedure).Stages
 	stage := &stages[slices.IndexFunc(stages, func(s terms.Stage) bool { return s.Name == v.Stage })]
-	x := &Text{Room: r.number, Version: v.Version, State: fmt.Sprintf("Text %d", v.Version), Rule: "The rule: " + c.words.Rule(stage.Rule) + ".", Headline: t.Now.Headline, Reason: t.Now.Reason,
+	x := &Text{Room: r.number, Version: v.Version, State: fmt.Sprintf("Version %d", v.Version), Rule: "The rule: " + c.words.Rule(stage.Rule) + ".", Headline: t.Now.Headline, Reason: t.Now.Reason,
 		Parties: slices.Clone(t.Now.Parties), Rows: c.rows(v.Terms, nil), Open: v.Outcome == terms.Open, Signed: v.Outcome == terms.Adopted, Cited: []string{},
 		Abstain: stage.Rule.Kind != terms.RuleUnanimous && stage.Rule.Kind != terms.RuleConsentOf, Changed: c.changes(t), Vetoes: vetoHolders(t)}
 	x.Title = x.State + ", by " + c.player(lastProposal(t).Move.Capital, c.computerMade(r, lastProposal(t)))
@@ -53,7 +53,7 @@ func (c *Class) changes(t *workbench.Table) map[string]string {
 		switch i := slices.IndexFunc(before, func(x terms.Setting) bool { return x.Term == s.Term }); {
 		case before == nil:
 		case i < 0:
-			changed[s.Term] = "not in the text"
+			changed[s.Term] = "not in the plan"
 		case !before[i].Value.Equal(s.Value):
 			changed[s.Term] = c.words.Value(s.Term, before[i].Value)
 		}
@@ -166,7 +166,7 @@ func (c *Class) addAnswers(r *room, x *Text, t *workbench.Table) {
 	slices.Sort(x.Cited)
 	x.Cited = slices.Compact(x.Cited)
 	if len(vetoing) > 2 {
-		x.Headline = text.UpperFirst(workbench.Number(len(vetoing))) + " veto the text."
+		x.Headline = text.UpperFirst(workbench.Number(len(vetoing))) + " veto the plan."
 	} else if len(vetoing) > 0 {
 		x.Headline = c.players(vetoing, x.byComputer) + agree(vetoing, " vetoes.", " veto.")
 	} else if !x.Signed && slices.ContainsFunc(refusing, x.byComputer) {

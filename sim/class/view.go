@@ -140,7 +140,7 @@ func (c *Class) withValues(settings []terms.Setting, values map[string]string) (
 	for term, value := range values {
 		v, err := words.Value("", term, value)
 		if err != nil {
-			return nil, refusef(400, "No text can have this value: %v.", err)
+			return nil, refusef(400, "Invalid value: %v.", err)
 		}
 		all = append(all, terms.Setting{Term: term, Value: v})
 	}
@@ -208,7 +208,7 @@ func (c *Class) seatState(key string) any {
 	s.News = slices.DeleteFunc(slices.Clone(c.state.News), func(n News) bool { return !n.Sent || !isFor(n.To, who.place) })
 	slices.SortStableFunc(s.News, func(a, b News) int { return a.Number - b.Number })
 	if r.node(who.Seat) == nil {
-		s.Machine = "The node of " + s.Seat.Name + " is down. Until it runs again, you cannot answer or propose a text."
+		s.Machine = c.words.Whose(s.Seat.ID) + " node is down. You cannot vote or make proposals until it restarts."
 	}
 	return s
 }
@@ -219,9 +219,9 @@ func (c *Class) whyNotAsked(t *workbench.Table, capital string) string {
 	case t.Plan.Outcome != terms.Open || t.State.IsAsked(t.Plan.ID, capital):
 		return ""
 	case c.hasVote(capital):
-		return c.words.Name(capital) + " is not asked in this stage of the vote."
+		return c.words.Name(capital) + " does not vote in this stage."
 	}
-	return c.words.Name(capital) + " has no vote. Help the others to find a text."
+	return c.words.Name(capital) + " does not vote. Help the others reach a deal."
 }
 
 // notes returns the notes in a room that a seat has sent or received. If seat is "", it returns all

@@ -145,7 +145,7 @@ func TestWholeClass(t *testing.T) {
 				t.Errorf("an answer from a student without the pen: got the refusal %q, want one that says who has the pen", answer)
 			}
 		case room < 5 && seat == "north" && pages != nil: // with a click in the page
-			pages[room][seat].Await(hasText("Text 2"))
+			pages[room][seat].Await(hasText("Version 2"))
 			pages[room][seat].Await(acceptInBrowser)
 		case room < 5 && seat != "harbour":
 			p.await(2, "text", "version")
@@ -185,7 +185,7 @@ func TestWholeClass(t *testing.T) {
 	if err := json.Unmarshal(desk.get("/after/state"), &after); err != nil {
 		t.Fatal(err)
 	}
-	if want := "With “Observers: un” instead of “harbour”, the text would have passed."; after.Headline != "Room 5 was 1 change away from an agreement." ||
+	if want := "With “Observers: un” instead of “harbour”, the plan would have passed."; after.Headline != "Room 5 was 1 change away from an agreement." ||
 		!slices.Contains(after.Rooms[4].Why, want) || len(after.Texts) != 8 {
 		t.Errorf("the discussion has the headline %q, %d texts, and for room 5 the changes %q; want “Room 5 was 1 change away from an agreement.”, 8 texts, and %q",
 			after.Headline, len(after.Texts), after.Rooms[4].Why, want)

@@ -13,7 +13,7 @@ class After {
     const { title, about, headline, reason, texts, rooms, questions } = state;
     document.title = `${title} · what the rooms signed`;
     this.chart = texts.length ? new Chart(state) : null;
-    this.table = h("table", {}, h("thead", {}, h("tr", {}, h("th", { scope: "col", colspan: 2 }, "Last text of each room"), this.sheets.map((s) => h("th", { scope: "col" }, s.name)))), h("tbody", {}, rooms.map((room) => this.row(room))));
+    this.table = h("table", {}, h("thead", {}, h("tr", {}, h("th", { scope: "col", colspan: 2 }, "Each room's last version"), this.sheets.map((s) => h("th", { scope: "col" }, s.name)))), h("tbody", {}, rooms.map((room) => this.row(room))));
     this.film = new Film(rooms, (room, points) => this.chart?.move(room, points), () => this.questions.hidden = false);
     this.questions = h("section", {}, h("h2", {}, "To discuss"), h("ul.questions", {}, questions.map((q) => h("li", {}, q))));
     const first = rooms.find((room) => room.sign === "no") ?? rooms[0];
@@ -22,7 +22,7 @@ class After {
       !saved && this.button("Save page and CSV", () => this.save())),
     h("main", {}, h("section.lead", {}, h("h1", { "aria-live": "polite" }, headline), h("p", {}, reason)),
       this.chart ? this.chart.el : state.table?.length ? refusals(state.table) : null,
-      h("section.rooms", { "aria-label": "The rooms" }, this.table, h("p.key.sub", { "aria-hidden": "true" }, h("span", {}, h("i"), "new text"), h("span", {}, h("i.no"), "somebody says no"), h("span", {}, h("i.yes"), "signed"),
+      h("section.rooms", { "aria-label": "The rooms" }, this.table, h("p.key.sub", { "aria-hidden": "true" }, h("span", {}, h("i"), "new version"), h("span", {}, h("i.no"), "somebody says no"), h("span", {}, h("i.yes"), "signed"),
         rooms.some((room) => room.story.some((s) => s.sign === "machine")) && h("span", {}, h("i.machine"), "faults")),
         this.film.el, this.questions, incidents(rooms), people(state)),
       this.sheets.length > 0 && h("section.printed", {}, h("h2", {}, "Score sheets"), this.drawSheets())));
@@ -72,7 +72,7 @@ class After {
       put(links, h("a.btn.main", { href: `after/discussion.html${end}`, download: "" }, "Save the page"), h("a.btn", { href: `after/moves.csv${end}`, download: "" }, "Save the CSV"));
     };
     draw();
-    dialog("Save", h("p", {}, "The page is one file that opens without Parley. The CSV has a line for each move, fault, note, piece of news and student. Both have the private notes."), h("label.row", {}, names, "Leave out the students' names"), links);
+    dialog("Save", h("p", {}, "The page is a single file that opens without Parley. The CSV has a row for each move, fault, note, news item and student. Both include the private notes."), h("label.row", {}, names, "Leave out the students' names"), links);
   }
 }
 
@@ -124,7 +124,7 @@ class Film {
 function incidents(rooms) {
   return rooms.map(({ room, story }) => {
     const all = story.filter((s) => s.sign === "machine");
-    return all.length > 0 && h("details", { open: rooms.length === 1 }, h("summary", {}, `The nodes of room ${room} (${all.length})`),
+    return all.length > 0 && h("details", { open: rooms.length === 1 }, h("summary", {}, `Nodes in room ${room} (${all.length})`),
       h("ul", {}, all.map((s) => h("li", {}, h("span.sub", {}, `${s.minute} min: `), s.text))));
   });
 }
@@ -151,7 +151,7 @@ async function start() {
   else {
     const response = await fetch("after/state", { cache: "no-store" }).catch(() => null);
     if (response?.ok) new After(await response.json(), false);
-    else put(document.body, h("p.notice", { role: "alert" }, (await response?.json().catch(() => null))?.error ?? "Parley does not answer. Start it again with the same command, then reload this page."));
+    else put(document.body, h("p.notice", { role: "alert" }, (await response?.json().catch(() => null))?.error ?? "Parley is not responding. Restart it with the same command, then reload this page."));
   }
   ready();
 }

@@ -12,8 +12,8 @@ export class Chart {
     Object.assign(this, { texts, rooms, sheets, walk: Object.fromEntries(sheets.filter((sheet) => sheet.walkAway !== undefined).map((sheet) => [sheet.id, sheet.walkAway])) });
     this.points = new Map(rooms.map((room) => [room.room, room.points]));
     const choose = (chosen, label) => h("select", { "aria-label": label, onchange: () => this.draw() }, sheets.map((a) => h("option", { value: a.id, selected: a.id === chosen }, a.name)));
-    this.x = choose(sheets[0].id, "The capital whose points grow to the right");
-    this.y = choose((sheets.slice(1).find((sheet) => sheet.id === axis) ?? sheets[1] ?? sheets[0]).id, "The capital whose points grow upwards");
+    this.x = choose(sheets[0].id, "Capital on the horizontal axis");
+    this.y = choose((sheets.slice(1).find((sheet) => sheet.id === axis) ?? sheets[1] ?? sheets[0]).id, "Capital on the vertical axis");
     this.svg = s("svg", { role: "img" });
     this.plot = h("div.plot", {}, this.svg);
     this.el = h("figure.card.map", {}, h("figcaption", {}, h("label", {}, "↑ worth more to ", this.y), h("span.gap"), h("span.ok", {}, "all would accept"), h("span.refused", {}, "somebody would refuse")), this.plot,
@@ -45,7 +45,7 @@ export class Chart {
     const name = (id) => this.sheets.find((a) => a.id === id).name;
     const leftward = limitX > width - 220; // “walks away below” stands to the left of limitX
     this.svg.setAttribute("viewBox", `0 0 ${width} ${height}`);
-    this.svg.setAttribute("aria-label", `${this.texts.length} possible texts by their worth to ${name(x)} and to ${name(y)}. All capitals would accept ${accepted.length} of them. The table has the points of the last text of each room.`);
+    this.svg.setAttribute("aria-label", `${this.texts.length} possible deals, plotted by their value to ${name(x)} and to ${name(y)}. All capitals would accept ${accepted.length} of them. The table shows the points for each room's last version.`);
     const seen = new Map();
     put(this.svg,
       s("rect.zone", { x: limitX, y: 0, width: Math.max(0, width - limitX), height: Math.max(0, limitY) }),

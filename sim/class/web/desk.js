@@ -8,7 +8,7 @@ import { Machines } from "./machines.js";
 import { News } from "./news.js";
 import { Clock, code, confirmed, Part, post, ready, valueOf, worth } from "./shared.js";
 
-const NO_PHONES = "Phones cannot join yet. Press Ctrl-C where you started Parley, and type the same command with --network. The class continues.";
+const NO_PHONES = "Phones cannot join yet. Press Ctrl-C in the terminal and rerun the command with --network. The class will resume.";
 
 class Desk {
   constructor() {
@@ -27,7 +27,7 @@ class Desk {
     this.waiting = new Part(h("div", { "aria-live": "polite" }), ({ names, places }) => names.length > 0 && h("section.card.column", {}, h("h2", {}, "Waiting for a seat"),
       names.map((name) => h("div.person", {}, h("b", {}, name), this.seatsFor(name, places))), this.button("Give them the emptiest seats", () => this.send("seat", { do: "deal" }))));
     this.claims = new Part(h("div", { "aria-live": "polite" }), (claims) => claims.map(({ person, number }) => h("section.card.stop", {}, h("h2", {}, `A phone wants to join as ${person}`),
-      h("p", {}, `It shows the number ${number}. Is it in the hands of ${person}?`),
+      h("p", {}, `It shows the number ${number}. Does it belong to ${person}?`),
       h("div.pair", {}, this.button("Let it in", () => this.send("claim", { person, number, on: true })), this.button("Keep it out", () => this.send("claim", { person, number, on: false }))))));
     this.doors = new Part(h("div.row.doors"), (closed) => [this.button("Add a room", (e) => this.addRoom(e.target)),
       this.button(closed ? "Open joining" : "Close joining", () => this.send("joining", { on: closed })), closed && h("span.sub", {}, "Nobody new can join.")]);
@@ -54,7 +54,7 @@ class Desk {
     this.clock.show(clock);
     this.times.show(clock.phase);
     const scored = rooms.some((room) => room.seats.some((seat) => typeof seat.points === "number"));
-    this.heads.show(["Room", "Seat", people === 1 ? "1 student" : `${people} students`, "Answer", scored ? "Worth to them" : "", "Since"]);
+    this.heads.show(["Room", "Seat", people === 1 ? "1 student" : `${people} students`, "Vote", scored ? "Worth to them" : "", "Since"]);
     for (const { machines, lines, text, notes, stuck, ...room } of rooms) {
       if (!this.rooms.has(room.room)) this.rooms.set(room.room, new Part(this.table.appendChild(h("tbody")), (r) => this.drawRoom(r)));
       const part = this.rooms.get(room.room);
@@ -77,7 +77,7 @@ class Desk {
     return seats.map((seat, i) => h("tr", {}, i === 0 && h("th", { rowspan: seats.length, scope: "rowgroup" },
       h("button.room", { type: "button", "data-key": "room", onclick: () => this.openRoom(room) }, h("b", {}, h("span.sr", {}, "Room "), String(room)), h("span", {}, state, h("small", {}, since)))),
     h("td.who", {}, h("b", {}, seat.name)),
-    h("td.people", {}, seat.people.length ? seat.people.join(", ") : h("em", {}, "nobody"), seat.people.length > 0 && !seat.online && h("small", {}, "no connection"), seat.hand && h("small.hand", {}, "raises a hand")),
+    h("td.people", {}, seat.people.length ? seat.people.join(", ") : h("em", {}, "nobody"), seat.people.length > 0 && !seat.online && h("small", {}, "no connection"), seat.hand && h("small.hand", {}, "hand raised")),
     h(`td.says.${seat.sign || "none"}`, {}, h("span", {}, sign(seat.sign), h("span.word", {}, seat.word))),
     h("td.worth-cell", {}, typeof seat.points === "number" && h("span", {}, h("span", {}, String(seat.points)), worth(seat))),
     h("td.since", {}, seat.minutes ? `${seat.minutes} min` : "now"),
@@ -87,7 +87,7 @@ class Desk {
   /** drawTimes returns the buttons below the clock. */
   drawTimes(phase) {
     const button = (words, does, look, seconds) => h(`button.btn${look}`, { type: "button", "data-key": does, onclick: () => this.send("clock", { do: does, seconds }) }, words);
-    const first = { lobby: ["Begin", "go", ".main"], talk: ["Pause", "pause", ""], paused: ["Go on", "go", ".main"] }[phase];
+    const first = { lobby: ["Begin", "go", ".main"], talk: ["Pause", "pause", ""], paused: ["Resume", "go", ".main"] }[phase];
     return [first && button(...first), button("+ 5 min", "add", "", 300)];
   }
 
@@ -123,7 +123,7 @@ class Desk {
 
   lost(lost) {
     this.offline.hidden = !lost;
-    setText(this.offline, lost ? "Parley does not answer. If it was closed, start it again with the same command: the class continues from the same point." : "");
+    setText(this.offline, lost ? "Parley is not responding. If it has stopped, run the same command again to resume the class." : "");
   }
 
   /** open shows a dialog. For each new state, the function pick returns the data of the dialog. If
@@ -159,7 +159,7 @@ class Desk {
 
   openCode() {
     this.open(`Join with the code ${this.state.code}`, ({ qr, address, addresses, network }) => ({ qr, address, addresses, network }), ({ qr, address, addresses, network }) => (!network ? h("p", {}, NO_PHONES) : [code(qr),
-      h("fieldset.column", {}, h("legend", {}, "The address that phones open"), addresses.map((a) => h("label.row", {},
+      h("fieldset.column", {}, h("legend", {}, "Address for phones"), addresses.map((a) => h("label.row", {},
         h("input", { type: "radio", name: "address", checked: a === address, "data-key": a, onchange: () => this.send("address", { text: a }) }), a)))]));
   }
 
@@ -189,8 +189,8 @@ class Desk {
   }
 
   async end() {
-    const words = "This closes all votes. The next page shows everybody's points. If the projector shows this screen, the class sees them.";
-    if (await confirmed("End the talk and discuss?", "End and discuss", h("p", {}, words)) && await this.send("end")) location.href = "after";
+    const words = "This closes all votes. The next page shows everybody's points. If this screen is on the projector, the class will see them.";
+    if (await confirmed("End the talks and discuss?", "End and discuss", h("p", {}, words)) && await this.send("end")) location.href = "after";
   }
 }
 

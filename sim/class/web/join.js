@@ -41,7 +41,7 @@ export class Join {
     this.showNotice(words);
     this.digits.value = "";
     put(document.body, h("main", {}, h("form.join", { onsubmit: (e) => e.preventDefault() }, h("div", {}, h("h1", {}, "Join the class"), this.offline, this.notice,
-      h("label", { for: "code" }, "The code on the wall"), h("div.digits", {}, h("i"), h("i"), h("i"), h("i"), this.digits)))));
+      h("label", { for: "code" }, "The code on the projector"), h("div.digits", {}, h("i"), h("i"), h("i"), h("i"), this.digits)))));
     this.digits.focus();
   }
 
@@ -63,10 +63,10 @@ export class Join {
     try {
       response = await fetch(`join/${code}`, { cache: "no-store" });
     } catch {
-      return this.ask("There was no answer. Type the code again.");
+      return this.ask("The server did not respond. Type the code again.");
     }
     const answer = await response.json().catch(() => ({}));
-    if (!response.ok) return this.ask(answer.error ?? "No class has this code. Look at the wall again.");
+    if (!response.ok) return this.ask(answer.error ?? "No class has this code. Check the code on the projector.");
     this.code = code;
     this.showNotice("");
     if (!location.pathname.endsWith(code)) history.replaceState(null, "", code); // a reload keeps the code
@@ -78,7 +78,7 @@ export class Join {
     const response = await fetch(`join/${this.code}`, { cache: "no-store" }).catch(() => null);
     const answer = response?.ok && await response.json().catch(() => null);
     if (answer && this.places.isConnected) this.show(answer);
-    if (response?.status === 404) this.ask("Type the code on the wall.");
+    if (response?.status === 404) this.ask("Type the code shown on the projector.");
   }
 
   show({ rooms, next, closed }) {
@@ -89,7 +89,7 @@ export class Join {
     if (this.places.isConnected) return this.drawSeats();
     put(document.body, h("main", {}, put(this.places, h("div", {}, h("p.where", {}, this.room, ` Code ${this.code}`), h("h1", {}, "Who are you?"), this.offline, this.notice,
       h("label", { for: "name" }, "Your name"), this.name, h("fieldset", {}, h("legend", {}, "Your seat"), this.seats.el)),
-    h("div", {}, this.sit, h("p.sub", {}, "You need no account. Your teacher sees your name; the wall does not show it.")))));
+    h("div", {}, this.sit, h("p.sub", {}, "No account is needed. Your teacher can see your name, but it is not shown on the projector.")))));
     this.drawSeats();
   }
 
@@ -150,7 +150,7 @@ export class Join {
     this.asked = asks ? person : "";
     this.claim.show(claim ?? null);
     put(document.body, h("main.join", {}, h("div", {}, h("p.where", {}, title), h("h1", {}, asks ? `Are you ${person}?` : `Welcome, ${person}.`), this.offline, this.claim.el,
-      asks ? [h("p", {}, `Agree on the phone on which ${person} has joined, or show your teacher this number:`), h("p.n", {}, String(asks))]
+      asks ? [h("p", {}, `Confirm on the phone that ${person} joined with, or show your teacher this number:`), h("p.n", {}, String(asks))]
         : h("p", {}, "All seats are taken. Your teacher can give you a seat. Keep this page open."))));
     ready();
   }

@@ -52,7 +52,7 @@ var pageStates = []struct {
 		state := s.states["desk"]
 		valueAt(state, "clock").(object)["phase"] = "lobby"
 		state["waiting"] = []any{"Kofi", "Zoë"}
-		state["hint"] = "Many school networks keep devices apart. Open a hotspot, then click Try again."
+		state["hint"] = "Many school networks isolate devices. Open a hotspot, then click Try again."
 		delete(state, "needs")
 		for _, room := range state["rooms"].([]any) {
 			room.(object)["since"], room.(object)["stuck"] = "0 minutes old", false
@@ -184,7 +184,7 @@ const findOverflow = `new Promise(r => requestAnimationFrame(() => requestAnimat
 	const seen = [...document.querySelectorAll("body *")].filter((e) => e.clientWidth > 1 && !e.closest(".sr, .digits, .ticks, svg"));
 	const out = seen.filter((e) => e.getBoundingClientRect().right > innerWidth + 1);
 	const cut = seen.filter((e) => e.matches("dialog, h1, h2, p, b, button, li, section, td, th, label, span, time") && getComputedStyle(e).display !== "inline" && e.scrollWidth > e.clientWidth + 1);
-	const small = seen.filter((e) => document.title.endsWith("the wall") && e.textContent && parseFloat(getComputedStyle(e).fontSize) < 0.03 * innerHeight);
+	const small = seen.filter((e) => document.title.endsWith("projector view") && e.textContent && parseFloat(getComputedStyle(e).fontSize) < 0.03 * innerHeight);
 	r(document.documentElement.scrollWidth > innerWidth ? "the page" : [...out, ...cut, ...small].map((e) => e.tagName + "." + e.className + " " + e.textContent).join("; "));
 })))`
 

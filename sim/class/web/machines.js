@@ -39,7 +39,7 @@ export class Machines {
       const now = room();
       wires.run = runOf(now);
       wires.show({ t: 0 });
-      setText(state, faultsOf(now).join(" ") || "All nodes run, and all links work.");
+      setText(state, faultsOf(now).join(" ") || "All nodes and links are up.");
     };
     const el = dialog("Nodes", rooms.length > 1 ? choice : null, picture, state, h("p.sub", {}, "Click a node to stop it, or a link to cut it. Click again to repair it."));
     el.addEventListener("close", () => (this.draw = null));
@@ -66,5 +66,5 @@ function isWorking(room, chosen) {
 
 function faultsOf({ machines, lines }) {
   const name = (id) => machines.find((m) => m.id === id)?.name;
-  return [...machines.filter((m) => !m.up).map((m) => `The node of ${m.name} is stopped.`), ...lines.filter((l) => l.cut).map((l) => `The link between ${name(l.a)} and ${name(l.b)} is cut.`)];
+  return [...machines.filter((m) => !m.up).map((m) => `${m.name}'s node is stopped.`), ...lines.filter((l) => l.cut).map((l) => `The link between ${name(l.a)} and ${name(l.b)} is cut.`)];
 }

@@ -48,7 +48,7 @@ export class News {
 
   /** open shows the prepared news, each with a button that sends it now. */
   open(prepared) {
-    const el = dialog("Prepared news", prepared.map(({ index, text, to, left }) => h("div.prepared", {}, h("span", {}, text, h("span.sub", {}, `${this.whom(to)} · ${left ? `is sent ${Math.round(left / 60)} min before the end` : "is sent only if you click the button"}`)),
+    const el = dialog("Prepared news", prepared.map(({ index, text, to, left }) => h("div.prepared", {}, h("span", {}, text, h("span.sub", {}, `${this.whom(to)} · ${left ? `will be sent ${Math.round(left / 60)} min before the end` : "sent only if you click the button"}`)),
       this.desk.button("Send now", () => {
         el.close();
         this.desk.send("news", { index });

@@ -44,13 +44,13 @@ func TestTunnelThatHoldsBack(t *testing.T) {
 func TestSeatWithoutVote(t *testing.T) {
 	s := newFakeServer(t)
 	s.change("seat", func(state object) {
-		valueAt(state, "text").(object)["noVote"], state["brief"] = "South has no vote.", object{"common": "", "own": ""}
+		valueAt(state, "text").(object)["noVote"], state["brief"] = "South does not vote.", object{"common": "", "own": ""}
 		for _, key := range []string{"sheet", "limits", "draft"} {
 			delete(state, key)
 		}
 	})
 	p := openOnPhone(t, s, "/4271")
-	p.Await(`document.querySelector(".acts").textContent === "South has no vote."`)
+	p.Await(`document.querySelector(".acts").textContent === "South does not vote."`)
 	click(p, "[data-tab=brief]")
 	p.Await(`document.querySelector(".body").textContent.includes("no brief") && !document.querySelector(".body .card")`)
 }
@@ -65,8 +65,8 @@ func setMachines(s *fakeServer, n int) {
 		}
 		machines = append(machines, m)
 	}
-	line := object{"minute": 12, "text": "The node of Harbour 0 is elected leader, in Raft term 3."}
-	s.states["wall"]["machines"] = []any{object{"room": 1, "headline": "Harbour 0 leads.", "reason": "Nodes with a vote in Raft: 4 of 5 run. 3 must store a move.",
+	line := object{"minute": 12, "text": "Harbour 0's node is elected leader in Raft term 3."}
+	s.states["wall"]["machines"] = []any{object{"room": 1, "headline": "Harbour 0 leads.", "reason": "Voting nodes running: 4 of 5. The quorum is 3.",
 		"machines": machines, "lines": []any{object{"a": "2", "b": "3", "cut": true}}, "story": []any{line, line, line}}}
 }
 

@@ -6,7 +6,7 @@ import { claimPart, Join } from "./join.js";
 import { Clock, Part, postConfirmed, ready } from "./shared.js";
 import { Table } from "./table.js";
 
-const TABS = { text: "Text", brief: "Brief", notes: "Notes", story: "Story" };
+const TABS = { text: "Terms", brief: "Brief", notes: "Notes", story: "Story" };
 
 class Seat {
   constructor() {
@@ -20,9 +20,9 @@ class Seat {
     this.table = new Table(this);
     this.news = new Part(h("div", { "aria-live": "polite" }), ({ text }) => text && h("p.card.news", {}, h("b", {}, "News"), h("span", {}, text),
       h("button.btn", { type: "button", onclick: () => this.closeNews() }, "Close")));
-    this.brief = new Part(h("div.column"), ({ common, own, limits }) => [common && h("section.card.words", {}, h("h2", {}, "For all"), h("p", {}, common)),
+    this.brief = new Part(h("div.column"), ({ common, own, limits }) => [common && h("section.card.words", {}, h("h2", {}, "For everyone"), h("p", {}, common)),
       (own || limits.length > 0) && h("section.card.words", {}, h("h2", {}, "For you"), h("p.sub", {}, "Only you can read this."), own && h("p", {}, own), limits.map((limit) => h("p", {}, h("b", {}, limit)))),
-      !common && !own && !limits.length && h("p.sub", {}, "The scenario has no brief for you. Your teacher says what it is about.")]);
+      !common && !own && !limits.length && h("p.sub", {}, "The scenario has no brief for you. Your teacher will explain your role.")]);
     this.hand = h("button.btn", { type: "button", onclick: () => this.send("seat/hand", { on: !this.state.hand }) });
     this.notes = new Notes(this);
     this.story = new Part(h("ol.card.story"), (lines) => (lines.length ? lines.map((l) => h("li", {}, h("span.sub", {}, `${l.minute} min`), h(`span.${l.sign || "none"}`, {}, l.text)))
@@ -31,7 +31,7 @@ class Seat {
     this.fresh = h("b.fresh", { hidden: true }, "new");
     this.tabs = h("nav", {}, Object.entries(TABS).map(([id, words]) => h("button", { type: "button", "data-tab": id, onclick: () => this.open(id) },
       h("span", {}, words, " ", { notes: this.unread, text: this.fresh }[id]))));
-    this.parts = { text: [this.news.el, this.table.el], brief: [this.brief.el, h("div.column", {}, h("button.btn.main", { type: "button", onclick: () => this.open("text") }, "See the text, and try values"), this.hand, h("p.sub", {}, "Your teacher sees that you have a question."))], notes: this.notes.el, story: this.story.el };
+    this.parts = { text: [this.news.el, this.table.el], brief: [this.brief.el, h("div.column", {}, h("button.btn.main", { type: "button", onclick: () => this.open("text") }, "See the plan and try values"), this.hand, h("p.sub", {}, "This tells your teacher that you have a question."))], notes: this.notes.el, story: this.story.el };
     this.body = h("div.body");
     this.el = h("div.seat", {}, h("header.head", {}, h("div", {}, this.name, this.who), this.clock.el), this.offline, this.claim.el, this.machine, this.notice, h("main", {}, this.body, this.table.acts.el), this.tabs);
     this.open("text");
@@ -55,7 +55,7 @@ class Seat {
     const before = this.state;
     this.state = state;
     if (before && before.text.version !== state.text.version && this.tab !== "text") this.fresh.hidden = false;
-    if (before?.clock.phase === "lobby" && clock.phase === "talk") this.say("The talk has begun.", 5);
+    if (before?.clock.phase === "lobby" && clock.phase === "talk") this.say("The talks have started.", 5);
     this.claim.show(state.claim ?? null);
     document.title = `${seat.name} · ${title}`;
     setText(this.name, seat.name);
@@ -142,7 +142,7 @@ class Notes {
   }
 
   show({ seat, capitals, notes, notesOn }) {
-    setText(this.about, notesOn ? "Your teacher can read the notes." : "Your teacher has switched notes off. Talk to the others.");
+    setText(this.about, notesOn ? "Your teacher can read the notes." : "Your teacher has turned off notes. Talk to the others in person.");
     this.form.hidden = !notesOn;
     this.to.show(capitals.filter((c) => c.id !== seat.id));
     this.list.show({ list: notes, name: Object.fromEntries(capitals.map((c) => [c.id, c.name])), own: seat.id });

@@ -11,7 +11,7 @@ export async function post(address, body = {}) {
   const Parley = Array.from({ length: 4 }, () => Math.random().toString(36).slice(2)).join("").slice(0, 40); // the id of the request; it shows the server that a request is a repetition
   const send = () => fetch(address, { method: "POST", body: JSON.stringify(body), headers: { "Content-Type": "application/json", Parley } });
   const response = await send().catch(() => new Promise((again) => setTimeout(again, RETRY_DELAY)).then(send)).catch(() => {
-    throw new Error("There was no answer. This page shows what is recorded. If something is missing, try again.");
+    throw new Error("The server did not respond. This page shows what has been recorded. If something is missing, try again.");
   });
   const answer = await response.json().catch(() => ({}));
   if (!response.ok) throw Object.assign(new Error(answer.ask ?? answer.error ?? "That did not work. Try again."), { ask: answer.ask });

@@ -54,7 +54,7 @@ func newFakeServer(t *testing.T) *fakeServer {
 	mux.HandleFunc("GET /after/state", func(w http.ResponseWriter, _ *http.Request) { s.sendState(w, "after") })
 	mux.HandleFunc("GET /join/{code}", func(w http.ResponseWriter, r *http.Request) {
 		if r.PathValue("code") != "4271" {
-			s.writeJSON(w, 404, object{"error": "No class has this code. Look at the wall again."})
+			s.writeJSON(w, 404, object{"error": "No class has this code. Check the code on the projector."})
 			return
 		}
 		s.sendState(w, "join")

@@ -6,8 +6,8 @@ import { sign } from "../../internal/web/outcome.js";
 import { Terms } from "../../internal/web/terms.js";
 import { Part, valueOf, worth } from "./shared.js";
 
-const WHY_LOCKED = { lobby: "The talk has not begun.", paused: "The clock is stopped.", over: "The talk is over." };
-const CHANGED = "The text has changed, so nothing was sent. Read it again.";
+const WHY_LOCKED = { lobby: "The talks have not started.", paused: "The clock is stopped.", over: "The talks are over." };
+const CHANGED = "The plan has changed, so nothing was sent. Read it again.";
 const READING_TIME = 1000; // for so many ms after a change of the text, answer() sends nothing
 
 export class Table {
@@ -20,7 +20,7 @@ export class Table {
     this.headline = h("p.sr", { "aria-live": "polite" });
     this.parties = new Part(h("div"), (answers) => drawParties(answers));
     this.computer = h("p");
-    this.terms = new Terms((term, value) => this.press(term, value), "Touch a value to draft a text of your own.");
+    this.terms = new Terms((term, value) => this.press(term, value), "Tap a value to draft your own version.");
     this.el = h("fieldset", {}, this.worth.el, h("section.card.terms", { "aria-labelledby": "table" }, h("h2", { id: "table" }, h("span", {}, "Proposed"), " ", this.from),
       this.headline, this.terms.list, this.parties.el, this.computer, this.terms.legend));
     this.acts = new Part(h("fieldset.acts"), (what) => this.drawActs(what));
@@ -87,7 +87,7 @@ export class Table {
     const parties = text.parties.map((p) => ({ ...p, veto: text.vetoes?.includes(p.id) }));
     this.parties.show({ rule: text.rule, parties: parties.map((p) => (p.id === seat.id && !computer ? { ...p, name: "you", word: text.answers?.[p.id]?.yours ?? p.word } : p)) });
     this.computer.hidden = !computer;
-    setText(this.computer, `The computer has answered for ${seat.name}.`);
+    setText(this.computer, `The computer has voted for ${seat.name}.`);
     const rows = text.rows.map((row) => (row.term in values ? { ...row, now: values[row.term], was: row.now } : row));
     const drawn = JSON.stringify(rows);
     // Without this check, each new state could move a slider that somebody holds.
@@ -140,23 +140,23 @@ export class Table {
     const button = (look, label, press, props) => h(`button.btn${look}`, { type: "button", "data-key": label, onclick: press, ...props }, label);
     const rows = [result && h("p.result", {}, result)];
     if (not) rows.push(h("p.not", {}, not));
-    if (tries) rows.push(drafting ? button(".long", "Back to the proposed text", () => this.back()) : h("p.sub", {}, "You can try values."));
+    if (tries) rows.push(drafting ? button(".long", "Back to the proposal", () => this.back()) : h("p.sub", {}, "You can try values."));
     if (!pen) return rows; // nobody can answer now
     if (hasPen && asked) {
-      rows.push(h("p.long", {}, `${asked} asks for the pen.`), button("", "Give the pen", () => this.seat.send("seat/pen", { person: asked })), button("", "Keep the pen", () => this.seat.send("seat/pen")));
+      rows.push(h("p.long", {}, `${asked} is asking for the pen.`), button("", "Give the pen", () => this.seat.send("seat/pen", { person: asked })), button("", "Keep the pen", () => this.seat.send("seat/pen")));
     }
-    if (by) rows.push(h("p", {}, hasPen ? `${by} suggests this.` : `${by} drafts this.`));
-    if (hasPen && (drafting || !open)) rows.push(button(".main.long", "Propose this text", () => this.propose(), { disabled: Boolean(not) }));
-    if (!hasPen && own) rows.push(button(".main.long", "Suggest this text", () => this.store(this.values)));
-    if (drafting && (hasPen || own)) rows.push(button(".long", "Back to the proposed text", () => this.back()));
+    if (by) rows.push(h("p", {}, hasPen ? `${by} suggests this.` : `${by} is drafting this.`));
+    if (hasPen && (drafting || !open)) rows.push(button(".main.long", "Propose these terms", () => this.propose(), { disabled: Boolean(not) }));
+    if (!hasPen && own) rows.push(button(".main.long", "Suggest these terms", () => this.store(this.values)));
+    if (drafting && (hasPen || own)) rows.push(button(".long", "Back to the proposal", () => this.back()));
     else if (noVote) rows.push(h("p.long", {}, noVote));
     else if (hasPen && open) {
       const pressed = (a) => ({ "aria-pressed": String(answer === a) });
       rows.push(button(".yes", "✓ Accept", () => this.answer({ answer: "yes" }), pressed("yes")), button(".if", "Accept if …", () => this.acceptIf(), pressed("if")),
         votes && button(".if", "Abstain", () => this.answer({ answer: "abstain" }), pressed("abstain")), button(".no", "✕ Say no …", () => this.sayNo(), pressed("no")));
-      if (answer) rows.push(h("p.sub", {}, "You can change this answer until the vote closes."));
+      if (answer) rows.push(h("p.sub", {}, "You can change your vote until voting closes."));
     }
-    if (!hasPen) rows.push(asked === me ? h("p.long", {}, `You asked ${pen} for the pen.`) : [h("p", {}, `${pen} holds the pen, and ${noVote ? "proposes texts" : "answers"} for all of you.`), button("", "Give me the pen", () => this.seat.send("seat/pen"))]);
+    if (!hasPen) rows.push(asked === me ? h("p.long", {}, `You asked ${pen} for the pen.`) : [h("p", {}, `${pen} holds the pen, and ${noVote ? "makes proposals" : "votes"} for all of you.`), button("", "Give me the pen", () => this.seat.send("seat/pen"))]);
     return rows;
   }
 
@@ -193,13 +193,13 @@ export class Table {
       if (rows.find((row) => row.term === term).now === value) delete values[term];
       draw();
     });
-    const yes = h("button.btn.main", { type: "button", onclick: () => question.done({ answer: "if", values }) }, "Accept if the text says this");
+    const yes = h("button.btn.main", { type: "button", onclick: () => question.done({ answer: "if", values }) }, "Accept on these terms");
     const draw = () => {
       terms.show(rows.map((row) => (row.term in values ? { ...row, now: values[row.term], was: row.now } : row)));
       yes.disabled = !Object.keys(values).length;
     };
     draw();
-    const question = this.ask("What must change before you accept?", h("div.terms", {}, terms.list), h("p.sub", {}, "If this text is changed to say exactly this before the vote closes, you have accepted it."), yes);
+    const question = this.ask("What must change before you accept?", h("div.terms", {}, terms.list), h("p.sub", {}, "You accept automatically if the plan is amended to exactly these terms before the vote closes."), yes);
   }
 
   sayNo() {
@@ -207,7 +207,7 @@ export class Table {
     const boxes = rows.map((row) => h("input", { type: "checkbox", value: row.term, onchange: () => check() }));
     const no = h("button.btn.main", { type: "button", disabled: true, onclick: () => question.done({ answer: "no", terms: boxes.filter((b) => b.checked).map((b) => b.value) }) }, "Say no");
     const check = () => (no.disabled = !boxes.some((b) => b.checked));
-    const question = this.ask("What can you not accept?", rows.map((row, i) => h("label.check", {}, boxes[i], h("span", {}, row.title), h("b", {}, valueOf(row)))), no);
+    const question = this.ask("Which terms do you object to?", rows.map((row, i) => h("label.check", {}, boxes[i], h("span", {}, row.title), h("b", {}, valueOf(row)))), no);
   }
 }
 

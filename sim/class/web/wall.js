@@ -7,14 +7,14 @@ import { follow } from "./follow.js";
 import { runOf } from "./room.js";
 import { Clock, code, Part, ready, valueOf } from "./shared.js";
 
-const KEYS = { l: "Lobby", t: "Text", r: "Rooms", m: "Nodes", d: "Dark", b: "Blank" };
+const KEYS = { l: "Lobby", t: "Terms", r: "Rooms", m: "Nodes", d: "Dark", b: "Blank" };
 // If a text has more parties than this, its list names at most FEW - 1 parties that say no, and
 // counts the others.
 const FEW = 6;
 const ROWS = 12; // more rooms stand in several columns, without the names of the parties
 // For each answer, the words after the number of parties that gave it: for one party, and for more.
 const COUNTED = {
-  no: ["also says no", "also say no"], yes: ["accepts", "accept"], unsure: ["accepts if …", "accept if …"], abstain: ["abstains", "abstain"], none: ["has not answered", "have not answered"],
+  no: ["also says no", "also say no"], yes: ["accepts", "accept"], unsure: ["accepts if …", "accept if …"], abstain: ["abstains", "abstain"], none: ["has not voted", "have not voted"],
 };
 
 class Wall {
@@ -24,7 +24,7 @@ class Wall {
     this.clock = new Clock();
     this.headline = h("h1", { "aria-live": "polite" });
     this.view = new Part(h("div.view"), (shown) => this[shown.view](shown));
-    this.keys = h("nav", { "aria-label": "What the wall shows" }, Object.entries(KEYS).map(([key, words]) => h("button", { type: "button", onclick: () => this.press(key) }, h("u", {}, words[0]), words.slice(1))));
+    this.keys = h("nav", { "aria-label": "Projector views" }, Object.entries(KEYS).map(([key, words]) => h("button", { type: "button", onclick: () => this.press(key) }, h("u", {}, words[0]), words.slice(1))));
     this.offline = h("p.away", { role: "status", hidden: true });
     this.el = h("main", {}, this.view.el);
     put(document.body, this.el, this.keys, this.offline);
@@ -49,7 +49,7 @@ class Wall {
 
   show(state) {
     this.state = state;
-    document.title = `${state.title} · the wall`;
+    document.title = `${state.title} · projector view`;
     this.clock.show(state.clock);
     this.draw();
   }
@@ -114,7 +114,7 @@ class Wall {
     const network = new Network(runOf({ machines, lines }));
     network.show({ t: 0 });
     const many = machines.length > FEW;
-    const row = (m) => h(m.up ? "tr" : "tr.down", {}, h("th", { scope: "row" }, m.name), h("td", {}, m.noVote ? "no vote yet" : m.role === "candidate" ? "seeks votes" : m.role), [m.term, m.last, m.commit].map((n) => h("td", {}, m.up ? String(n) : "")));
+    const row = (m) => h(m.up ? "tr" : "tr.down", {}, h("th", { scope: "row" }, m.name), h("td", {}, m.noVote ? "non-voter" : m.role), [m.term, m.last, m.commit].map((n) => h("td", {}, m.up ? String(n) : "")));
     const table = (some) => h("table", {}, h("thead", {}, h("tr", {}, ["Node", "Role", "Term", "Log", "Commit"].map((words) => h("th", { scope: "col" }, words)))), h("tbody", {}, some.map(row)));
     const half = Math.ceil(machines.length / 2);
     return h("section.machines", {}, h("header", {}, h("div", {}, this.headline, h("p", {}, several ? `Room ${room} · ${reason}` : reason)), this.clock.el),

@@ -69,7 +69,7 @@ func TestJoin(t *testing.T) {
 	})
 	p := openOnPhone(t, s, "/")
 	browser.Do(p, chromedp.SendKeys(chromedp.CSS("#code"), "1234"))
-	p.Await(`document.querySelector(".notice:not([hidden])")?.textContent === "No class has this code. Look at the wall again."`)
+	p.Await(`document.querySelector(".notice:not([hidden])")?.textContent === "No class has this code. Check the code on the projector."`)
 	browser.Do(p, chromedp.SendKeys(chromedp.CSS("#code"), "4271"))
 	p.Await(`document.querySelector("#name") !== null && document.querySelector(".notice:not([hidden])") === null`)
 	browser.Do(p, chromedp.SendKeys(chromedp.CSS("#name"), "Mina"))
@@ -135,7 +135,7 @@ func testDraftAndProposal(t *testing.T, s *fakeServer, p *browser.Tab) {
 	if got, want := awaitOneRequest(t, s, "/seat/draft"), `{"values":{"length":"180d"}}`; got != want {
 		t.Errorf("after a click on 180 days, the page sent the draft %s, want %s", got, want)
 	}
-	click(p, ".acts .btn", "Propose this text")
+	click(p, ".acts .btn", "Propose these terms")
 	if got, want := awaitOneRequest(t, s, "/seat/propose"), `{"version":2,"values":{"length":"180d"}}`; got != want {
 		t.Errorf("the page sent the proposal %s, want %s", got, want)
 	}
@@ -148,7 +148,7 @@ func testSuggestion(t *testing.T, s *fakeServer, p *browser.Tab) {
 	click(p, ".acts .btn", "Give me the pen")
 	awaitOneRequest(t, s, "/seat/pen")
 	click(p, ".terms .opt", "180")
-	click(p, ".acts .btn", "Suggest this text")
+	click(p, ".acts .btn", "Suggest these terms")
 	if got, want := awaitOneRequest(t, s, "/seat/draft"), `{"values":{"length":"180d"}}`; got != want {
 		t.Errorf("the page sent the suggestion %s, want %s", got, want)
 	}
@@ -171,12 +171,12 @@ func testDraftBeforePen(t *testing.T, s *fakeServer, p *browser.Tab) {
 func testFewPoints(t *testing.T, s *fakeServer, p *browser.Tab) {
 	s.setAnswer(func(_ string, body object) (int, object) {
 		if body["sure"] != true {
-			return 409, object{"ask": "This text is worth 42 points to you, and you walk away below 55. Accept it nevertheless?"}
+			return 409, object{"ask": "This plan is worth 42 points to you, but your walk-away is 55. Accept it nevertheless?"}
 		}
 		return 200, object{}
 	})
 	click(p, ".acts .btn", "Accept")
-	p.Await(`document.querySelector("dialog h2")?.textContent.startsWith("This text is worth 42")`)
+	p.Await(`document.querySelector("dialog h2")?.textContent.startsWith("This plan is worth 42")`)
 	click(p, "dialog .btn", "Close")
 	if all := s.takeRequests("/seat/answer"); len(all) != 1 {
 		t.Errorf("the student did not confirm the answer: the page sent the requests %s, want only the first one", all)
@@ -190,14 +190,14 @@ func testFewPoints(t *testing.T, s *fakeServer, p *browser.Tab) {
 func testProposalBelowLimit(_ *testing.T, s *fakeServer, p *browser.Tab) {
 	s.setAnswer(func(address string, body object) (int, object) {
 		if address == "/seat/propose" && body["sure"] != true {
-			return 409, object{"ask": "You must never accept “Patrols: 4 boats”. Propose this text nevertheless?"}
+			return 409, object{"ask": "You must never accept “Patrols: 4 boats”. Propose this plan anyway?"}
 		}
 		return 200, object{}
 	})
 	s.change("seat", func(state object) {
 		state["draft"] = object{"by": "Mina", "values": object{"length": "180d"}, "points": 56}
 	})
-	click(p, ".acts .btn", "Propose this text")
+	click(p, ".acts .btn", "Propose these terms")
 	click(p, "dialog .main", "Propose")
 	s.awaitRequest("/seat/propose", `"sure":true`)
 }
@@ -212,7 +212,7 @@ func testOldAnswer(_ *testing.T, s *fakeServer, p *browser.Tab) {
 	})
 	p.Await(`document.querySelector(".terms p.no")?.textContent === "You still say no because of “Patrols”"`)
 	s.change("seat", func(state object) { state["computer"] = true })
-	p.Await(`document.querySelector(".terms p.no").textContent.startsWith("South still says no") && document.querySelector(".terms").innerText.includes("The computer has answered for South.")`)
+	p.Await(`document.querySelector(".terms p.no").textContent.startsWith("South still says no") && document.querySelector(".terms").innerText.includes("The computer has voted for South.")`)
 }
 
 // testOtherSeat checks that all news and notes are unread after the lecturer has moved the student
@@ -248,7 +248,7 @@ func testTrying(t *testing.T, s *fakeServer, p *browser.Tab) {
 	}
 	s.change("seat", func(state object) { delete(state, "sheet") }) // as in a scenario without points
 	p.Await(`document.querySelector(".n") === null`)
-	click(p, ".acts .btn", "Back to the proposed text")
+	click(p, ".acts .btn", "Back to the proposal")
 	p.Await(`document.querySelector(".opt.new") === null`)
 }
 
@@ -327,7 +327,7 @@ func awaitMarkup(t *testing.T, p *browser.Tab, selector string) {
 func testChangedText(t *testing.T, s *fakeServer, p *browser.Tab) {
 	click(p, ".acts .no")
 	s.change("seat", func(state object) { valueAt(state, "text").(object)["version"] = 3 })
-	p.Await(`document.querySelector("dialog") === null && document.querySelector(".notice:not([hidden])")?.textContent === "The text has changed, so nothing was sent. Read it again."`)
+	p.Await(`document.querySelector("dialog") === null && document.querySelector(".notice:not([hidden])")?.textContent === "The plan has changed, so nothing was sent. Read it again."`)
 	if all := s.takeRequests("/seat/answer"); len(all) != 0 {
 		t.Errorf("the page sent %s, want no answer, since the text has changed", all)
 	}
@@ -390,7 +390,7 @@ func TestParties(t *testing.T) {
 		want    string
 	}{
 		{3, "A because of “Patrols”, B because of “Patrols”, C because of “Patrols”"},
-		{11, "A says no, B says no, C says no, D says no, E says no, 2 also say no, 1 accepts if …, 2 abstain, 1 has not answered"},
+		{11, "A says no, B says no, C says no, D says no, E says no, 2 also say no, 1 accepts if …, 2 abstain, 1 has not voted"},
 	} {
 		s.change("wall", func(state object) {
 			room, parties := valueAt(state, "rooms", 0).(object), []any{}
