@@ -235,7 +235,7 @@ func (l *Lesson) Answers(given map[string]string) []byte {
 		}
 		answer := given[q.ID]
 		if q.IsText() {
-			b.WriteString("#   in your own words, on as many lines as you like; your teacher reads them\n")
+			b.WriteString("#   in your own words, on as many lines as you like; your teacher will read it\n")
 			if answer != "" {
 				answer = strconv.Quote(answer) // YAML knows these escapes, too
 			}

@@ -64,7 +64,7 @@ func Template() fs.FS {
 func Load(name string, folder fs.FS) (*Lesson, error) {
 	l := &Lesson{ID: strings.Trim(notInID().ReplaceAllString(name, "-"), "-"), source: folder}
 	if _, err := fs.Stat(content, l.ID+"/"+File); l.ID == "" || len(l.ID) > 100 || err == nil && l.ID != "template" {
-		return nil, fmt.Errorf("an exercise cannot be called %.40q: give its folder a short name that no exercise of Parley has", name)
+		return nil, fmt.Errorf("invalid exercise name %.40q: give the directory a short name that no built-in exercise uses", name)
 	}
 	if err := l.load(); err != nil {
 		return nil, err
@@ -93,7 +93,7 @@ func (l *Lesson) folder() fs.FS {
 func (l *Lesson) read(name string) ([]byte, error) {
 	f, err := l.folder().Open(name)
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("the exercise has no file %s: %w", name, fs.ErrNotExist)
+		return nil, fmt.Errorf("the exercise is missing %s: %w", name, fs.ErrNotExist)
 	} else if err != nil {
 		return nil, err
 	}
@@ -103,7 +103,7 @@ func (l *Lesson) read(name string) ([]byte, error) {
 		return nil, err
 	}
 	if len(b) > mostBytes {
-		return nil, fmt.Errorf("%s is too large: a file of an exercise can have at most %d bytes", name, mostBytes)
+		return nil, fmt.Errorf("%s is too large (limit: %d bytes)", name, mostBytes)
 	}
 	file, err := textfile.Decode(b)
 	if err != nil {
@@ -147,18 +147,19 @@ func (l *Lesson) files(folders ...string) (map[string][]byte, error) {
 	for _, folder := range folders {
 		list, err := fs.ReadDir(l.folder(), folder)
 		if err != nil {
-			return nil, fmt.Errorf("the exercise needs the folder %s, with the scenario in it: %w", folder, err)
+			return nil, fmt.Errorf("the exercise needs a %q directory containing the scenario: %w", folder, err)
 		}
 		// Editors and file managers leave such files behind.
 		list = slices.DeleteFunc(list, func(f fs.DirEntry) bool {
 			return f.IsDir() || strings.HasPrefix(f.Name(), ".") || strings.HasSuffix(f.Name(), "~")
 		})
 		if len(list) > mostFiles {
-			return nil, fmt.Errorf("the folder %s has %d files; at most %d are allowed", folder, len(list), mostFiles)
+			return nil, fmt.Errorf("directory %q has %d files; at most %d are allowed", folder, len(list), mostFiles)
 		}
 		for _, f := range list {
 			if !word().MatchString(f.Name()) || slices.Contains(written, strings.ToLower(f.Name())) || !f.Type().IsRegular() {
-				return nil, fmt.Errorf("the folder %s cannot have %.60q: it must be an ordinary file, with letters, digits and .-_ in its name, and none of %s, which Parley writes",
+				return nil, fmt.Errorf("directory %q cannot contain %.60q: only regular files named with letters, "+
+					"digits and .-_ are allowed, and these names are reserved: %s",
 					folder, f.Name(), strings.Join(written, ", "))
 			}
 			if all[f.Name()], err = l.read(path.Join(folder, f.Name())); err != nil {
@@ -179,13 +180,15 @@ func (l *Lesson) checkKeys() error {
 	case l.Moment != "" && badMoment != nil:
 		return fmt.Errorf(`"moment" must be a time since the start, such as 6d, not %q`, l.Moment)
 	case l.Title == "":
-		return errors.New(`"title" is missing`)
+		return errors.New(`missing "title"`)
 	case l.Files[l.Edit] == nil:
-		return fmt.Errorf(`"edit" must name the scenario that students change, not %q; the folder start has: %s`, l.Edit, strings.Join(slices.Sorted(maps.Keys(l.Files)), ", "))
+		return fmt.Errorf(`unknown file %q in "edit": expected the scenario that students change (available in start/: %s)`,
+			l.Edit, strings.Join(slices.Sorted(maps.Keys(l.Files)), ", "))
 	case l.Change == "" || len(l.Parts) == 0:
-		return errors.New(`say what students may change: in words under "change", and as a list such as [script] under "parts"`)
+		return errors.New(`missing "change" or "parts": describe what students may change in "change", and list it in "parts", ` +
+			"such as [script]")
 	case len(l.Questions) == 0:
-		return errors.New(`"questions" needs at least one question, since students predict before they play`)
+		return errors.New(`"questions" needs at least one question, because students make a prediction before running the scenario`)
 	case len(l.Checks) == 0:
 		return errors.New(`"checks" needs at least one check`)
 	}
@@ -199,19 +202,20 @@ func (l *Lesson) checkQuestions() error {
 		n, notNumber := strconv.ParseUint(q.Answer, 10, 31)
 		switch {
 		case !word().MatchString(q.ID) || l.Question(q.ID) != q:
-			return fmt.Errorf(`question %d needs an "id" of one word that no other question has`, i+1)
+			return fmt.Errorf(`question %d needs a unique, one-word "id"`, i+1)
 		case q.IsText() && q.Ask != "":
 			if len(q.Feedback) > 0 {
-				return fmt.Errorf(`the question %s has "feedback" on wrong answers, but no "answer". Add the answer or, for free text, leave the feedback out`, q.ID)
+				return fmt.Errorf(`question %q has "feedback" but no "answer". Add an answer, `+
+					"or remove the feedback to make it a free-text question", q.ID)
 			}
 		case q.Ask == "" || q.Points < 1:
-			return fmt.Errorf(`the question %s needs its text under "ask", and "points" of 1 or more`, q.ID)
+			return fmt.Errorf(`question %q needs "ask" (the question text) and "points" (1 or more)`, q.ID)
 		case slices.ContainsFunc(q.Options, func(o Option) bool { return !word().MatchString(o.Is) }):
-			return fmt.Errorf(`each option of the question %s needs one word under "is"; more words belong under "says"`, q.ID)
+			return fmt.Errorf(`question %q: each option's "is" must be a single word; put longer descriptions in "says"`, q.ID)
 		case len(q.Options) == 0 && (notNumber != nil || fmt.Sprint(n) != q.Answer):
-			return fmt.Errorf(`the question %s has no "options", so its "answer" must be a whole number, not %q`, q.ID, q.Answer)
+			return fmt.Errorf(`question %q has no "options", so its "answer" must be a whole number, not %q`, q.ID, q.Answer)
 		case len(q.Options) > 0 && !slices.ContainsFunc(q.Options, func(o Option) bool { return o.Is == q.Answer }):
-			return fmt.Errorf(`the answer %q to the question %s is none of its options`, q.Answer, q.ID)
+			return fmt.Errorf("answer %q is not one of the options for question %q", q.Answer, q.ID)
 		}
 	}
 	return nil
@@ -226,32 +230,32 @@ func (l *Lesson) checkChecks() error {
 		runs += max(1, len(c.Runs)) * min(cmp.Or(c.Seeds, 5), mostRuns+1)
 		switch {
 		case !word().MatchString(c.ID) || slices.ContainsFunc(l.Checks[:i], func(x Check) bool { return x.ID == c.ID }):
-			return fmt.Errorf(`check %d needs an "id" of one word that no other check has`, i+1)
+			return fmt.Errorf(`check %d needs a unique, one-word "id"`, i+1)
 		case c.Text == "" || c.Points < 1:
-			return fmt.Errorf(`the check %s needs a "text", and "points" of 1 or more`, c.ID)
+			return fmt.Errorf(`check %q needs "text" and "points" (1 or more)`, c.ID)
 		case len(c.Expect) == 0 && l.Number == 0:
-			return fmt.Errorf(`the check %s needs "expect", with a line such as {plan: truce, outcome: adopted}`, c.ID)
+			return fmt.Errorf(`check %q is missing "expect"; add an expectation such as {plan: truce, outcome: adopted}`, c.ID)
 		case c.After != "" && !slices.ContainsFunc(l.Checks[:i], func(x Check) bool { return x.ID == c.After }):
-			return fmt.Errorf(`the check %s: "after" must be the id of a check above it, not %q`, c.ID, c.After)
+			return fmt.Errorf(`check %q: "after" must be the id of an earlier check, not %q`, c.ID, c.After)
 		case c.Enough < 0 || c.Enough > cmp.Or(c.Seeds, 5):
-			return fmt.Errorf(`the check %s: "enough" must be between 1 and the number of its seeds`, c.ID)
+			return fmt.Errorf(`check %q: "enough" must be between 1 and the number of seeds`, c.ID)
 		case c.Seeds < 0 || runs > mostRuns:
-			return fmt.Errorf(`the check %s: "seeds" must be 1 or more, and all checks together can play at most %d times`, c.ID, mostRuns)
+			return fmt.Errorf(`check %q: "seeds" must be 1 or more, and the checks are limited to %d runs in total`, c.ID, mostRuns)
 		}
 		says := []string{c.Say}
 		for _, r := range c.Runs {
 			if says = append(says, r.Say); len(r.Add) > 0 && len(r.Script) > 0 {
-				return fmt.Errorf(`a run of the check %s has both "add" and "script"; write all its steps under "script"`, c.ID)
+				return fmt.Errorf(`check %q: a run cannot have both "add" and "script"; put all its steps under "script"`, c.ID)
 			}
 		}
 		for _, m := range c.Mistakes {
 			if says = append(says, m.Say); m.Say == "" {
-				return fmt.Errorf(`each mistake of the check %s needs its feedback under "say"`, c.ID)
+				return fmt.Errorf(`check %q: each entry in "mistakes" needs feedback under "say"`, c.ID)
 			}
 		}
 		for _, say := range says {
 			if _, known := l.Feedback[say]; !known && word().MatchString(say) && !strings.HasSuffix(say, ".") && len(say) == len([]rune(say)) {
-				return fmt.Errorf(`the check %s says %q, but "feedback" has no text with this id; add it there, or write a whole sentence`, c.ID, say)
+				return fmt.Errorf(`check %q: unknown feedback id %q; define it under "feedback", or use a full sentence`, c.ID, say)
 			}
 		}
 	}

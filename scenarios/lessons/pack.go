@@ -40,7 +40,7 @@ func (l *Lesson) Pack() ([]byte, error) {
 		return nil, err
 	}
 	if b.Len() > mostBytes {
-		return nil, fmt.Errorf("the files of the exercise are too large: compressed, they can have at most %d bytes", mostBytes)
+		return nil, fmt.Errorf("the exercise is too large (limit: %d bytes compressed)", mostBytes)
 	}
 	return b.Bytes(), nil
 }

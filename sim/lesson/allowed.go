@@ -61,7 +61,7 @@ func (s *submission) changedFrom(given *scenarios.Scenario) *mistake {
 	}
 	for _, part := range slices.Sorted(maps.Keys(before)) {
 		if !s.frees(part) && !reflect.DeepEqual(before[part], now[part]) {
-			text := fmt.Sprintf("You changed the %s of %s. In this exercise you may change only this: %s. Undo your other changes.",
+			text := fmt.Sprintf("You changed the %s of %s. In this exercise you may only change %s. Undo your other changes.",
 				part, s.lesson.Edit, s.lesson.Change)
 			return &mistake{"frozen", text, nil}
 		}

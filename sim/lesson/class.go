@@ -16,7 +16,7 @@ import (
 // Class returns a report on a class: a table with each student's points and total, the reasons of failures,
 // other work that could not be graded, and the answers that students gave at first.
 func Class(all []Summary) []chart.Section {
-	points := chart.Section{Heading: "Points in each exercise"}
+	points := chart.Section{Heading: "Points per exercise"}
 	failed := chart.Section{Heading: "Not graded"}
 	best := bestWork(all)
 	exercises := map[string]Summary{}     // any work in each exercise
@@ -62,9 +62,11 @@ func Class(all []Summary) []chart.Section {
 	for _, student := range slices.Sorted(maps.Keys(files)) {
 		if n := len(files[student]); n > 1 {
 			of := map[bool]string{true: "both", false: "all"}[n == 2]
-			note := fmt.Sprintf("%s: %d files, best points of %s. Two students? Change the name in one file.", student, n, of)
+			note := fmt.Sprintf("%s: found %d files and used the best points from %s. If these are different students, "+
+				"change the name in one file.", student, n, of)
 			if paths := slices.Sorted(maps.Keys(files[student])); slices.ContainsFunc(paths, func(path string) bool { return filepath.Ext(path) != ".json" }) {
-				note = fmt.Sprintf("%s: best points of %s. Two students? Give each a folder with their name.", student, text.Join(paths, "and"))
+				note = fmt.Sprintf("%s: used the best points from %s. If these are different students, "+
+					"give each a directory with their name.", student, text.Join(paths, "and"))
 			}
 			points.Blocks = append(points.Blocks, chart.Para{Text: note, Look: chart.Unsure})
 		}
@@ -101,12 +103,14 @@ func ownExercises(all []Summary) chart.Section {
 			section.Blocks = append(section.Blocks, chart.Para{Text: fmt.Sprintf(format, text.Join(ids, "and")), Look: chart.Unsure})
 		}
 	}
-	say("The work in %s was graded by the copy of the exercise that each student handed in. To grade it by your original, add --exercise with its folder.",
+	say("Work on %s was graded against each student's own copy of the exercise. To grade it against your original, "+
+		"pass its directory to --exercise.",
 		func(g Summary) bool { return g.byCopy })
-	say("Some work in %s is on an earlier version that differs only in its words. This changes no mark.",
+	say("Some work on %s uses an earlier version that differs only in wording. Grades are not affected.",
 		func(g Summary) bool { return g.Version == OtherWords })
-	say("Some work in %s is on an earlier version with another scenario, or other questions or checks, or on a copy that a student has changed. "+
-		"It is graded by your present version, unless a second --exercise names the folder or file of the earlier one.",
+	say("Some work on %s uses an earlier version with a different scenario, questions or checks, "+
+		"or a copy that a student has changed. It is graded against your current version, "+
+		"unless you pass the earlier directory or file as a second --exercise.",
 		func(g Summary) bool { return g.Version == OtherTask })
 	return section
 }
@@ -142,7 +146,7 @@ func firstAnswers(puzzles []*lessons.Lesson, best map[string]map[string]Summary)
 	if table.Rows == nil {
 		return chart.Section{}
 	}
-	more := chart.Para{Text: "For a question and its answers: parley lesson notes " + shortName(puzzles[0]), Look: chart.Faint}
+	more := chart.Para{Text: "To see a question and its answers: parley lesson notes " + shortName(puzzles[0]), Look: chart.Faint}
 	return chart.Section{Heading: "First answers in the puzzles", Blocks: []chart.Block{table, more}}
 }
 

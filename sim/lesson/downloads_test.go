@@ -19,7 +19,7 @@ func quickExercise() (l *lessons.Lesson, passes, fails files) {
 	return l, passes, passes.and(files{"talks.yaml": string(l.Files["talks.yaml"])})
 }
 
-const failsBoth = " | 4 ✗ | fails “The truce is adopted”; fails “It is also adopted if the node of South fails on day 4”"
+const failsBoth = " | 4 ✗ | fails “The truce is adopted”; fails “It is also adopted if South's node fails on day 4”"
 
 func TestNameOfACourseIsNoStudent(t *testing.T) {
 	l, passes, fails := quickExercise()
@@ -80,9 +80,9 @@ func TestPassOutlivesExperiments(t *testing.T) {
 	work.PassedFiles["talks.yaml"] = l.Files["talks.yaml"] // a pass that was only written into the progress
 	class = class.and(fails.and(progress()).named("di/"))
 
-	const kept = " | 10 ✓ | graded by the files that last passed"
+	const kept = " | 10 ✓ | graded on the last files that passed"
 	want := []string{"ana" + kept, "ben" + kept, "cy" + kept,
-		"di" + failsBoth + "; by the saved progress, the work had passed on 2026-03-02"}
+		"di" + failsBoth + "; the saved progress shows that the work passed on 2026-03-02"}
 	for _, packed := range []files{class, {"class.zip": class.zipped()}} {
 		dir := packed.write(t)
 		if packed["class.zip"] != "" {

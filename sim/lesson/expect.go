@@ -38,7 +38,7 @@ func (s *submission) checkFor(c *lessons.Check) check {
 		}
 	}
 	if how.judge == nil {
-		s.fail(inputf("the check %s of the exercise expects nothing", c.ID))
+		s.fail(inputf("check %q in the exercise has no expectations", c.ID))
 	}
 	if how.variants == nil {
 		how.variants = func(s *submission) (all []variant) {
@@ -83,11 +83,14 @@ func (s *submission) edited(r lessons.Run, expect []lessons.Line) string {
 	if files, missing := s.lesson.Solution(); missing == nil {
 		if solved, wrong := scenarios.Parse(name, files[name]); wrong == nil {
 			if _, _, err := edit(name, files[name], editsFor(solved, r, expect)); err != nil {
-				s.fail(inputf("%s of the exercise has a mistake under \"checks\". Its lines were written into a copy of the solution, with this result:\n%w", lessons.File, err))
+				s.fail(inputf(`the exercise's %s has an error under "checks". `+
+					"Applying the checks to a copy of the solution failed:\n%w", lessons.File, err))
 			}
 		}
 	}
-	s.fail(inputf("%s: this check changes some parts of your file in a copy, but that failed: %w. Write the parts that you have changed as they were in the original file. To see it, start the exercise again in a new folder",
+	s.fail(inputf("%s: this check could not modify a copy of your file: %w. "+
+		"Keep the structure of the original file in the parts you edited. To see the original, "+
+		"start the exercise again in a new directory",
 		filepath.Join(s.folder, name), err))
 	return text
 }
@@ -132,7 +135,7 @@ func edit(name string, file []byte, edits []scenarios.Edit) (text string, s *sce
 func (s *submission) judgeBy(test *lessons.Test, r *run) *mistake {
 	for _, p := range r.Programs {
 		if p.Fault != "" { // the run has ended early, so it shows nothing
-			return s.mistake("The program of {by} failed: {text}.", nil, "by", s.names(p.Capital), "text", p.Fault)
+			return s.mistake("The program for {by} failed: {text}.", nil, "by", s.names(p.Capital), "text", p.Fault)
 		}
 	}
 	fails := func(f sim.Finding) bool { return !f.Held }
@@ -142,7 +145,7 @@ func (s *submission) judgeBy(test *lessons.Test, r *run) *mistake {
 	}
 	e := &r.Scenario.Expect[failed]
 	if f := r.Findings[failed]; f.Unjudged {
-		s.fail(inputf("the exercise expects that %s, and Parley found %s", f.Text, f.Found))
+		s.fail(inputf("the exercise expects that %s, but Parley found %s", f.Text, f.Found))
 		return nil
 	}
 	say, about := cmp.Or(r.say, test.Say), r.Scenario.Expect[failed:failed+1]
@@ -180,7 +183,7 @@ func (s *submission) judgeBy(test *lessons.Test, r *run) *mistake {
 		}
 	}
 	values = append(values, "by", by, "reason", reason)
-	return s.mistake(cmp.Or(say, "This was expected: {expected}. This happened: {found}."), r.moment(item), append(values, s.aboutPlan(r, plan)...)...)
+	return s.mistake(cmp.Or(say, "Expected: {expected}. Found: {found}."), r.moment(item), append(values, s.aboutPlan(r, plan)...)...)
 }
 
 // moveOf returns the index in the timeline of the first move that one of the expectations is about,

@@ -60,9 +60,9 @@ func Find(word string) (*lessons.Lesson, error) {
 		}
 	}
 	if FindPuzzle(word) != nil {
-		return nil, inputf("%s is a puzzle, which has no folder: run parley stage, and click Puzzles", word)
+		return nil, inputf(`%s is a puzzle, so it has no directory. To open it, run "parley stage" and click Puzzles`, word)
 	}
-	return nil, inputf("there is no exercise %.40q; choose a number from 1 to %d (to list the exercises, run parley lesson)", word, len(all))
+	return nil, inputf(`unknown exercise %.40q (available: 1 to %d). To list the exercises, run "parley lesson"`, word, len(all))
 }
 
 // Existing says what Start does with a folder that is not empty.
@@ -91,10 +91,12 @@ func Start(l *lessons.Lesson, dir string, existing Existing, now time.Time) (wro
 		return nil, "", &InputError{err}
 	case len(list) == 0:
 	case IsOwn(dir):
-		return nil, "", inputf("%s is the folder of the exercise itself, and nothing in it was changed. Name another folder for the student's files", dir)
+		return nil, "", inputf("%s is the exercise's source directory and was left unchanged. "+
+			"Choose another directory for the student's files", dir)
 	case existing == Refuse:
-		return nil, "", inputf("%s is there already, and nothing in it was changed. Name another folder, or add --missing to write only the "+
-			"missing files, or add --again to begin again (this folder is then kept under another name)", dir)
+		return nil, "", inputf("%s already exists and was left unchanged. Choose another directory, "+
+			"use --missing to restore only the missing files, "+
+			"or use --again to start over (the old directory is kept under another name)", dir)
 	case existing == RenameOld:
 		if renamed, err = renameFolder(dir); err != nil {
 			return nil, "", err
@@ -106,7 +108,8 @@ func Start(l *lessons.Lesson, dir string, existing Existing, now time.Time) (wro
 			return nil, "", err
 		}
 		if f.Lesson.ID != l.ID {
-			return nil, "", inputf("%s is the folder of exercise %s, not %s, and nothing in it was changed. Name another folder", dir, shortName(f.Lesson), shortName(l))
+			return nil, "", inputf("%s contains exercise %s, not %s, and was left unchanged. Choose another directory",
+				dir, shortName(f.Lesson), shortName(l))
 		}
 	}
 	files := maps.Clone(l.Files)
@@ -123,10 +126,11 @@ func renameFolder(dir string) (string, error) {
 		return "", &InputError{err}
 	}
 	if here, err := os.Getwd(); err == nil && (here == clean || strings.HasPrefix(here, clean+string(filepath.Separator))) {
-		return "", inputf("%[1]s cannot be renamed while you are in it. Change to the folder above it, and run the command again with %[1]s as the folder", clean)
+		return "", inputf("cannot rename %[1]s while you are in it. Change to its parent directory, "+
+			"and rerun the command with %[1]s as the directory", clean)
 	}
 	if _, err := os.Stat(filepath.Join(clean, StateFile)); err != nil {
-		return "", inputf("%s is not an exercise's folder, so it was not renamed. Name another folder", dir)
+		return "", inputf("%s is not an exercise directory, so it was not renamed. Choose another directory", dir)
 	}
 	for i := 1; ; i++ {
 		old := fmt.Sprintf("%s.%d", clean, i)
@@ -172,10 +176,11 @@ func Open(dir string) (*Folder, error) {
 	info, missing := os.Stat(dir)
 	switch {
 	case missing != nil || !info.IsDir():
-		return nil, inputf("there is no folder %s. Name the folder of an exercise. To begin exercise N, run parley lesson start N", dir)
+		return nil, inputf(`exercise directory %s does not exist. To start exercise N, run "parley lesson start N"`, dir)
 	case errors.Is(err, fs.ErrNotExist):
-		return nil, inputf("%s is not an exercise's folder: it has no %s. If you have deleted this file from the folder of exercise N, "+
-			"run parley lesson start N %s --missing. Your other files are not changed", dir, StateFile, ShellWord(dir))
+		return nil, inputf("%s is not an exercise directory: missing %s. If you deleted this file from exercise N, "+
+			`restore it with "parley lesson start N %s --missing". Your other files will not be changed`,
+			dir, StateFile, ShellWord(dir))
 	case err != nil && !isMalformed(err):
 		return nil, &InputError{err}
 	}
@@ -187,8 +192,9 @@ func Open(dir string) (*Folder, error) {
 		return nil, inputf("%s: %w", file, err)
 	}
 	if err != nil {
-		return nil, inputf("%s cannot be read: %w. If you have edited this file, delete it, and run parley lesson start N %s --missing, where N is the number "+
-			"of the exercise. Your work is not changed, but the count of checks and hints starts again at 0", file, err, ShellWord(dir))
+		return nil, inputf("cannot read %s: %w. If you edited this file, "+
+			`delete it and run "parley lesson start N %s --missing", where N is the exercise number. This keeps your work, `+
+			"but resets the check and hint counts", file, err, ShellWord(dir))
 	}
 	return f, nil
 }
@@ -211,7 +217,7 @@ func ShellWord(dir string) string {
 func (f *Folder) Save() error {
 	file := filepath.Join(f.Dir, StateFile)
 	if err := textfile.Replace(file, f.State.encode(), 0o644, nil); err != nil {
-		return fmt.Errorf("your progress cannot be saved: %w", err)
+		return fmt.Errorf("cannot save your progress: %w", err)
 	}
 	return nil
 }
@@ -242,9 +248,9 @@ func (f *Folder) Files() (map[string][]byte, error) {
 	for _, x := range list {
 		present = append(present, x.Name())
 	}
-	return nil, inputf("%s has no %s; if you renamed a file, give it its old name again (the folder has %.400q). "+
-		"Otherwise run parley lesson start %s %s --missing: it writes only the missing files",
-		f.Dir, strings.Join(missing, " and no "), strings.Join(present, ", "), f.origin(), ShellWord(f.Dir))
+	return nil, inputf("%s is missing %s (found %.400q). If you renamed a file, change its name back. Otherwise, "+
+		`run "parley lesson start %s %s --missing" to restore only the missing files`,
+		f.Dir, strings.Join(missing, " and "), strings.Join(present, ", "), f.origin(), ShellWord(f.Dir))
 }
 
 // shortName returns the number of an exercise or, if it has none, its id.
@@ -284,7 +290,7 @@ func readBounded(file string, limit int64) ([]byte, error) {
 	case !info.Mode().IsRegular():
 		return nil, fmt.Errorf("%s is not a file", file)
 	case info.Size() > limit:
-		return nil, fmt.Errorf("%s is too large: it must have at most %d bytes", file, limit)
+		return nil, fmt.Errorf("%s is too large (limit: %d bytes)", file, limit)
 	}
 	return os.ReadFile(file)
 }
@@ -324,7 +330,7 @@ func OpenAll(path string) ([]*Folder, error) {
 	}
 	b, err := readJSON(path, maxWork)
 	if isMalformed(err) && strings.EqualFold(filepath.Ext(path), ".json") {
-		return nil, inputf("this file has no exercise that can be read: %w", err)
+		return nil, inputf("cannot read an exercise from this file: %w", err)
 	} else if err != nil && !isMalformed(err) {
 		return nil, &InputError{err}
 	}
@@ -340,7 +346,8 @@ func openSaved(b []byte, path string) (_ []*Folder, err error) {
 	if err := decode(b, &saved); errors.Is(err, errNewer) {
 		return nil, &InputError{err}
 	} else if err != nil || len(saved.Exercises) == 0 {
-		return nil, inputf("this file has no exercise. Parley needs the folder of an exercise, or the file that the button \"Save for your teacher\" saves in the browser")
+		return nil, inputf("this file does not contain an exercise; expected an exercise directory, " +
+			`or a file saved with "Save for your teacher" in the browser`)
 	}
 	var all []*Folder
 	for _, one := range saved.Exercises {

@@ -95,7 +95,7 @@ func (g *Grade) Verdict() string {
 	if g.otherFormat == "" {
 		return g.score()
 	}
-	const note = " Your file was graded under the defaults of this exercise: to play it so, write format: "
+	const note = " Your file was graded with this exercise's defaults. To run it the same way, set format: "
 	return g.score() + note + g.otherFormat
 }
 
@@ -148,9 +148,10 @@ func gradeAsWritten(ctx context.Context, l *lessons.Lesson, files map[string][]b
 	s := &submission{ctx: ctx, lesson: l, files: files, folder: o.Folder, player: player, seeds: o.Seeds, played: map[string]*run{}}
 	if s.given, err = scenarios.Parse(l.Edit, l.Files[l.Edit]); err != nil {
 		if l.Number == 0 {
-			return nil, inputf("the original file of this exercise has a mistake. Tell your teacher: %w", err)
+			return nil, inputf("the exercise's original file has an error; please tell your teacher: %w", err)
 		}
-		return nil, fmt.Errorf("the original file of this exercise cannot be read. This is an error in Parley, not in your file. Please report it (see “Report a bug” in Parley's CONTRIBUTING.md): %w", err)
+		return nil, fmt.Errorf("cannot read the exercise's original file. This is a bug in Parley, not a mistake in your file. "+
+			"Please report it (see “Report a bug” in Parley's CONTRIBUTING.md): %w", err)
 	}
 	if s.mine, err = scenarios.Parse(filepath.Join(o.Folder, l.Edit), files[l.Edit]); err != nil {
 		return nil, &InputError{err}
@@ -292,7 +293,7 @@ func GradePredictions(l *lessons.Lesson, answers, firstAnswers map[string]string
 		case q.IsText():
 			r.FreeText, r.Held, r.Of = true, true, 0
 		case given == "":
-			r.FeedbackID, r.Feedback = q.ID+"=", "This question has no answer that Parley can read."
+			r.FeedbackID, r.Feedback = q.ID+"=", "The answer to this question is missing or invalid."
 		case !r.Held:
 			r.FeedbackID, r.Feedback = q.ID+"="+given, cmp.Or(q.Feedback[given], q.Feedback["*"], "This is not the right answer.")
 		case answered && before != q.Answer:

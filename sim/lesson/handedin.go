@@ -76,7 +76,7 @@ func folderOf(state []byte) (*Folder, error) {
 		f.Lesson, err = f.State.Exercise()
 	}
 	if err != nil {
-		return nil, fmt.Errorf("%s cannot be read: %w", StateFile, err)
+		return nil, fmt.Errorf("cannot read %s: %w", StateFile, err)
 	}
 	return f, nil
 }
@@ -132,7 +132,7 @@ func (b *budget) readFiles(p *piece, l *lessons.Lesson) (map[string][]byte, erro
 		}
 	}
 	if missing != nil {
-		return nil, fmt.Errorf("the work has no %s, only %s", text.Join(missing, "and"), namesOf(p.beside))
+		return nil, fmt.Errorf("the submission is missing %s (found only %s)", text.Join(missing, "and"), namesOf(p.beside))
 	}
 	return files, nil
 }
@@ -142,7 +142,8 @@ func noWorkIn(files []entry) error {
 	if len(files) == 0 {
 		return errors.New("no file was handed in")
 	}
-	return fmt.Errorf("no exercise in %s. Ask for the whole folder, with its %s, or for the file from “Save for your teacher”", namesOf(files), StateFile)
+	return fmt.Errorf("no exercise found in %s. Ask the student for the whole directory, including %s, "+
+		"or for the file from “Save for your teacher”", namesOf(files), StateFile)
 }
 
 // namesOf lists the names of some files, or the first of them.

@@ -237,7 +237,7 @@ func (k *marker) gradeSender(who sender) (rows []Summary) {
 			continue
 		}
 		if typed := p.folder.typedName; !couldBe(typed, who.name) {
-			g.Notes = append(g.Notes, fmt.Sprintf("the file has the name “%.60s”", text.OneLine(typed)))
+			g.Notes = append(g.Notes, fmt.Sprintf("the name in the file is “%.60s”", text.OneLine(typed)))
 		}
 		at := slices.IndexFunc(rows, func(x Summary) bool { return x.ID == g.ID })
 		if at < 0 {

@@ -172,18 +172,18 @@ func TestEachStudentHasOneRow(t *testing.T) {
 		{files{"a.zip": work.named("Eve_7_assignsubmission_file/").zipped()}, "10", ""},
 		{files{"both.zip": unsolved.named("a/").and(work.named("b/")).and(unsolved.named("c/")).zipped()}, "10", "the best of several copies"},
 		{files{"work.json": saved(l, "", rightAnswer)}, "10", ""},
-		{files{"ben.json": saved(l, "Ben", rightAnswer)}, "10", "the file has the name “Ben”"},
+		{files{"ben.json": saved(l, "Ben", rightAnswer)}, "10", "the name in the file is “Ben”"},
 		{unsolved, "4", "fails “The truce is adopted”"},
 		{work.and(files{"answers.yaml": "outcome: adopted"}), "6", "wrong prediction for outcome: adopted"},
 		{work.and(files{"answers.yaml": "outcome:"}), "0", "no prediction for outcome"},
 		{work.and(files{"talks.yaml": "script: ["}), "0", "talks.yaml:1:"},
-		{files{"lesson.json": work["lesson.json"], "answers.yaml": ""}, "0", "the work has no talks.yaml"},
-		{files{"essay.pdf": "%PDF"}, "0", "no exercise in essay.pdf"},
-		{files{"talks.yaml": work["talks.yaml"]}, "0", "with its lesson.json"},
+		{files{"lesson.json": work["lesson.json"], "answers.yaml": ""}, "0", "the submission is missing talks.yaml"},
+		{files{"essay.pdf": "%PDF"}, "0", "no exercise found in essay.pdf"},
+		{files{"talks.yaml": work["talks.yaml"]}, "0", "including lesson.json"},
 		{files{"cut.zip": work.zipped()[:100]}, "0", "cut.zip is damaged"},
 		{files{"empty.zip": files{}.zipped()}, "0", "no file was handed in"},
 		{files{"hidden.zip": files{"mine/.DS_Store": ""}.zipped()}, "0", "no file was handed in"},
-		{files{"notes.json": "{}"}, "0", "notes.json: this file has no exercise"},
+		{files{"notes.json": "{}"}, "0", "notes.json: this file does not contain an exercise"},
 	}
 	for seed := range uint64(16) {
 		random := rand.New(rand.NewPCG(seed, 0))
@@ -270,7 +270,7 @@ func TestLimitsOfZips(t *testing.T) {
 	temporary := t.TempDir()
 	t.Setenv("TMPDIR", temporary)
 	all := must(lesson.Marking{Programs: true, Player: func(*lessons.Lesson) lesson.Player { return quickPlayer{} }}.GradeAll(t.Context(), []string{dir}))
-	for i, want := range []string{"at most 4 zips", "more than 5000 files", "at most 64 MB", "at most 1 MB", "10 ✓"} {
+	for i, want := range []string{"at most 4 deep", "more than 5000 files", "limit: 64 MB", "limit: 1 MB", "10 ✓"} {
 		if got := table(all)[i]; !strings.Contains(got, want) {
 			t.Errorf("got the row %q, want %q in it", got, want)
 		}
@@ -291,7 +291,7 @@ func TestEarlierVersions(t *testing.T) {
 		{[]*lessons.Lesson{first}, "ana | 10 ✓", ""},
 		{[]*lessons.Lesson{exercise(lessons.Template(), "title: ", "title: New ",
 			"[harbour, north, south]", "{harbour: {}, north: {name: Norland}, south: {}}")}, "ana | 10 ✓", lesson.OtherWords},
-		{[]*lessons.Lesson{longer}, "ana | 4 ✗ | changed what must stay as it is; work on an earlier version", lesson.OtherTask},
+		{[]*lessons.Lesson{longer}, "ana | 4 ✗ | made a change that is not allowed; work on an earlier version", lesson.OtherTask},
 		{[]*lessons.Lesson{longer, first}, "ana | 10 ✓ | work on an earlier version", lesson.OtherTask},
 	} {
 		if all := mark(t, dir, c.originals...); table(all)[0] != c.row || sheet(all)[0]["version"] != c.version {

@@ -79,7 +79,7 @@ func (g *Summary) withoutWorkIn(l *lessons.Lesson) Summary {
 }
 
 // noWork says that a student has handed in only other exercises.
-func (g *Summary) noWork() string { return fmt.Sprintf("no work in exercise %s", g.column()) }
+func (g *Summary) noWork() string { return fmt.Sprintf("no work for exercise %s", g.column()) }
 
 // bestCopy returns the better of a student's two copies of one exercise, with a note.
 func bestCopy(first, second Summary) Summary {

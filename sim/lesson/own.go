@@ -23,7 +23,7 @@ import (
 // New writes a small exercise into a new folder. A teacher begins her own exercise from it.
 func New(dir string) error {
 	if list, _ := os.ReadDir(dir); len(list) > 0 { // CopyFS reports any other problem
-		return inputf("%s is there already, and nothing in it was changed. Name another folder", dir)
+		return inputf("%s already exists and was left unchanged. Choose another directory", dir)
 	}
 	if err := os.CopyFS(dir, lessons.Template()); err != nil {
 		return &InputError{err}
@@ -62,7 +62,7 @@ func Load(path string) (l *lessons.Lesson, err error) {
 func unpackFile(path string) (*lessons.Lesson, error) {
 	b, err := readJSON(path, maxWork)
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, errors.New("there is no such folder or file")
+		return nil, errors.New("no such file or directory")
 	} else if err != nil && !isMalformed(err) {
 		return nil, err
 	}
@@ -70,7 +70,8 @@ func unpackFile(path string) (*lessons.Lesson, error) {
 	if err := decode(b, &s); errors.Is(err, errNewer) {
 		return nil, err
 	} else if err != nil || s.Format != stateFormat {
-		return nil, fmt.Errorf("this is no exercise. Name a folder with a %s, or a file that parley lesson pack has written", lessons.File)
+		return nil, fmt.Errorf(`not an exercise: expected a directory containing %s, or a file created by "parley lesson pack"`,
+			lessons.File)
 	}
 	return s.Exercise()
 }
@@ -89,25 +90,25 @@ func checkNames(l *lessons.Lesson) error {
 		path := strings.Split(part, "/")
 		switch {
 		case len(path) == 1 && !slices.Contains(known, part) && part != oneProcedure:
-			return fmt.Errorf(`%s: "parts" has %q, which is not the name of a part. Write one of %s, or a path such as `+
-				`plans/truce/terms. The part capitals includes the groups`, lessons.File, part, strings.Join(known, ", "))
+			return fmt.Errorf(`%s: unknown part %q in "parts" (available: %s, or a path such as plans/truce/terms). `+
+				`Groups are included in "capitals"`, lessons.File, part, strings.Join(known, ", "))
 		case len(path) > 2 && valueAt(start, path[:len(path)-1]) == nil:
-			return fmt.Errorf(`%s: "parts" has %q, which %s does not have. Write the keys of that file, `+
-				`as in plans/truce/terms`, lessons.File, part, l.Edit)
+			return fmt.Errorf(`%s: path %q in "parts" does not exist in %s. Use that file's keys, as in plans/truce/terms`,
+				lessons.File, part, l.Edit)
 		}
 	}
 	if len(l.StepRules) > 0 && !slices.Contains(l.Parts, "script") {
-		return fmt.Errorf("%s: \"steps\" says which steps may change, so \"parts\" must have script", lessons.File)
+		return fmt.Errorf(`%s: "steps" requires "script" to be listed in "parts"`, lessons.File)
 	}
 	for _, r := range l.StepRules {
 		for _, at := range r.At {
 			if _, err := terms.ParseDuration(at); err != nil {
-				return fmt.Errorf("%s: \"steps\": write a time such as 1d12h under \"at\": %w", lessons.File, err)
+				return fmt.Errorf(`%s: invalid "at" in "steps" (expected a time such as 1d12h): %w`, lessons.File, err)
 			}
 		}
 		for _, id := range r.By {
 			if s.Charter.Capital(id) == nil {
-				return fmt.Errorf("%s: \"steps\" names the capital %q, which %s does not have", lessons.File, id, l.Edit)
+				return fmt.Errorf(`%s: capital %q in "steps" does not exist in %s`, lessons.File, id, l.Edit)
 			}
 		}
 	}
@@ -184,17 +185,17 @@ func trialOf(name string, g *Grade, mustPass bool, feedback string) Trial {
 	case i < 0 && mustPass:
 		return Trial{name, true, "passes."}
 	case i < 0:
-		return Trial{name, false, "passes, but it must fail."}
+		return Trial{name, false, "passes, but should fail."}
 	}
 	r := &g.Results[i]
 	says := fmt.Sprintf("fails “%s”: %s", r.Text, r.Feedback)
 	switch {
 	case mustPass:
-		return Trial{name, false, "must pass, but " + says}
+		return Trial{name, false, "should pass, but " + says}
 	case feedback != "" && feedback != r.FeedbackID:
-		return Trial{name, false, fmt.Sprintf("must get the feedback %s, but %s", feedback, says)}
+		return Trial{name, false, fmt.Sprintf("should get the feedback %s, but %s", feedback, says)}
 	case unfilled.MatchString(r.Feedback):
-		return Trial{name, false, fmt.Sprintf("%s Parley has no value for %s.", says, unfilled.FindString(r.Feedback))}
+		return Trial{name, false, fmt.Sprintf("%s The placeholder %s has no value.", says, unfilled.FindString(r.Feedback))}
 	}
 	return Trial{name, true, says}
 }

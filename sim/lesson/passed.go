@@ -48,12 +48,12 @@ func (k *marker) orPassed(present Summary, p *piece, b *budget) Summary {
 			if present.Texts != nil && present.Error == "" { // she may have written these after the pass
 				passed.Texts = present.Texts
 			}
-			passed.Notes = append(passed.Notes, "graded by the files that last passed")
+			passed.Notes = append(passed.Notes, "graded on the last files that passed")
 			return passed
 		}
 	}
 	if present.Version != OtherTask { // otherwise the pass was one of another task
-		present.Notes = append(present.Notes, "by the saved progress, the work had passed on "+day)
+		present.Notes = append(present.Notes, "the saved progress shows that the work passed on "+day)
 	}
 	return present
 }

@@ -14,43 +14,43 @@ var teaching = map[string]struct {
 }{
 	"p-elect": {5,
 		"Time out Kyiv. Click Next until it has won and committed its no-op.",
-		"Students stop when Kyiv is elected. To commit, it still needs a follower's answer to its no-op."},
+		"Students stop when Kyiv is elected. To commit, it still needs a follower's response to its no-op."},
 	"p-depose": {10,
 		"Reconnect Kyiv, time it out, and deliver its two requests.",
 		"Students let Kyiv catch up before its timeout. Its log is then up-to-date, and it gets the votes."},
 	"p-split": {10,
 		"Time out Paris, Kyiv and Moscow. Deliver Paris's request to London, and Kyiv's to Washington.",
-		"Students click Next, so both voters hear the same candidate first. With its own vote, it has three."},
+		"Students click Next, so both voters hear from the same candidate first. Counting its own vote, it then has three."},
 	"p-three": {10,
 		"Cut London off, and elect Paris. Cut Paris off, and elect Kyiv.",
 		"Students leave the old leader connected. It steps down as soon as it sees the later term."},
 	"p-stored": {10,
-		"Deliver London's four requests, and lose the four answers.",
-		"Students let two answers arrive. London counts its own copy too, so it then knows of a majority."},
+		"Deliver London's four requests, and lose the four responses.",
+		"Students let two responses arrive. London counts its own copy too, so it then knows of a majority."},
 	"p-save": {15,
-		"Elect Washington, and run on until the veto is committed and Paris has caught up. Then elect Paris.",
+		"Elect Washington, and keep going until the veto is committed and Paris has caught up. Then elect Paris.",
 		"Students elect Paris first, and expect it to fetch the veto. Its own entry 4 replaces the veto."},
 	"p-shorter": {15,
-		"Elect Paris, and run on until Kyiv has its no-op. Cut Paris off, heal the link between London and " +
-			"Kyiv, and elect Kyiv.",
+		"Elect Paris, and keep going until Kyiv has its no-op. Cut Paris off, heal the link between London and Kyiv, " +
+			"and elect Kyiv.",
 		"Students ask for London's vote while all logs end in term 2. Length then decides, and London refuses."},
 	"p-stale": {20,
-		"Amend at London. Deliver the entry to Paris, and the answer to London. Elect Paris with Kyiv's vote, " +
+		"Amend at London. Deliver the entry to Paris, and the response to London. Elect Paris with Kyiv's vote, " +
 			"before it hears from London again.",
-		"Students depose London before it has committed the amendment, so its client never hears “recorded”."},
+		"Students depose London before it has committed the amendment, so its client is never told “recorded”."},
 	"p-twice": {20,
-		"Amend at London, deliver the entry to Paris, and crash London. Elect Paris, and run on. Restart " +
-			"London, let it catch up, retry, and run on.",
-		"Students crash London after it has answered its client. The fate is then already known."},
+		"Amend at London, deliver the entry to Paris, and crash London. Elect Paris, and keep going. Restart London, " +
+			"let it catch up, retry, and keep going.",
+		"Students crash London after it has responded, so its client already knows the result."},
 	"p-erase": {40,
-		"Give only Paris the veto, and cut London off. Elect Washington, and cut it off at once. Elect Paris, " +
-			"let its entries reach only Kyiv, and lose its message to London. Crash Paris and Kyiv. Crash and " +
-			"restart Washington, reconnect it and London, time it out twice, and run on.",
-		"Students let London itself put the veto into three logs. That commits it (§5.3), even if London hears " +
-			"no answer. The third copy must come from a later leader."},
+		"Give only Paris the veto, and cut London off. Elect Washington, and cut it off immediately. Elect Paris, " +
+			"let its entries reach only Kyiv, and lose its message to London. Crash Paris and Kyiv. " +
+			"Crash and restart Washington, reconnect it and London, time it out twice, and keep going.",
+		"Students let London itself put the veto into three logs. That commits it (§5.3), even if London gets no response. " +
+			"The third copy must come from a later leader."},
 	"p-forget": {15,
-		"Time out Paris and Kyiv. Let Paris win with London's vote. Crash and restart London, and deliver " +
-			"Kyiv's request and the answer.",
+		"Time out Paris and Kyiv. Let Paris win with London's vote. Crash and restart London, " +
+			"and deliver Kyiv's request and the response.",
 		"Students let Paris's no-op reach London first. London then refuses Kyiv, whose log is less up-to-date."},
 }
 
@@ -69,11 +69,11 @@ func PuzzleNotes(word string, o text.Options) string {
 	section(fmt.Sprintf("Puzzle %s: %s", shortName(l), p.Title), p.Task)
 	page.Line("  #stage=" + p.ID)
 	section("Raft paper, "+p.Paper, p.Remark)
-	section("Time", fmt.Sprintf("An estimated %d minutes.", notes.minutes))
+	section("Time", fmt.Sprintf("About %d minutes.", notes.minutes))
 	section("A solution", notes.solution)
 	page.Line("  #stage=" + p.Solution)
-	section("The likely mistake", notes.mistake)
-	section("The question and its answer", p.Ask)
+	section("Common mistake", notes.mistake)
+	section("Question and answer", p.Ask)
 	for _, option := range p.Options {
 		verdict := "Wrong"
 		if option.Is == p.Answer {

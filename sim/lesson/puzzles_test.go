@@ -44,11 +44,11 @@ func TestOnlyTheReplayPassesAPuzzle(t *testing.T) {
 	for address, want := range map[string]string{
 		"p-elect.1.t2":            "Ada: fails “Kyiv is a leader” and",
 		"p-elect.16.t1n9t2n3":     "Ada: fails “It commits an entry of its own term” #stage=p-elect.16.t1n9t2n3",
-		"p-elect.1.c0t2n7":        "ada.json, P1: click 1 (c0) of this address is not allowed",
-		"free3.9.t2n7":            "not an address of this puzzle",
-		"p-split.6.t1t2t3d1d8":    "not an address of this puzzle",
-		"p-elect-solution.9.t2n7": "the shown solution",
-		"p-elect.9.t2n":           "its clicks end before step 9",
+		"p-elect.1.c0t2n7":        "ada.json, P1: click 1 (c0) in this address is not allowed",
+		"free3.9.t2n7":            "does not belong to this puzzle",
+		"p-split.6.t1t2t3d1d8":    "does not belong to this puzzle",
+		"p-elect-solution.9.t2n7": "the built-in solution",
+		"p-elect.9.t2n":           "the clicks end before step 9",
 		"p-elect.9.t2n5000":       "at most 5000 clicks",
 	} {
 		all := mark(t, files{"ada.json": firstPuzzle("Ada", address, "term")}.write(t))
@@ -74,7 +74,7 @@ func TestPuzzlesBesideOtherWork(t *testing.T) {
 	} {
 		all := mark(t, class.write(t))
 		report := fmt.Sprint(lesson.Class(all))
-		if !slices.Equal(table(all), []string{"ana | 10 ✓ | 1 ✓ | 11"}) || strings.Contains(report, "Two students") {
+		if !slices.Equal(table(all), []string{"ana | 10 ✓ | 1 ✓ | 11"}) || strings.Contains(report, "different students") {
 			t.Errorf("%s: got %s", name, report)
 		}
 	}

@@ -17,7 +17,8 @@ func Text(g *Grade, o text.Options) string {
 	p.Para(text.Bold, "", "", g.Lesson.Heading())
 	if len(g.Unanswered) > 0 {
 		p.Blank()
-		p.Para(text.Plain, "", "", fmt.Sprintf("Predict first: write your answers into answers.yaml, and check again. Questions without an answer: %s. Nothing was played.", text.Join(g.Unanswered, "and")))
+		p.Para(text.Plain, "", "", fmt.Sprintf("Predict first: write your answers in answers.yaml, then check again. "+
+			"Unanswered: %s. The scenario was not run.", text.Join(g.Unanswered, "and")))
 		return p.String()
 	}
 	headings := map[string]string{Question: "Your predictions", Check: "What happened with your file"}
@@ -36,11 +37,12 @@ func Text(g *Grade, o text.Options) string {
 	}
 	p.Para(text.Bad, "", "", g.Verdict())
 	if slices.ContainsFunc(g.Results, func(r Result) bool { return r.FeedbackID == "frozen" }) { // the student changed a part that must stay as it was
-		p.Para(text.Plain, "", "", "To get the original files again, run these commands. Your old files are kept in another folder.")
+		p.Para(text.Plain, "", "",
+			"To restore the original files, run these commands. Your current files will be kept in another directory.")
 		return p.String() + g.commandsToBeginAgain()
 	}
 	if !slices.ContainsFunc(g.Results, func(r Result) bool { return r.Kind == Check && !r.Held }) {
-		p.Para(text.Plain, "", "", "Your file is right. Correct the predictions marked ✗ above: change them in answers.yaml, and check again.")
+		p.Para(text.Plain, "", "", "Your file is correct. Fix the predictions marked ✗ in answers.yaml, then check again.")
 	}
 	return p.String()
 }
@@ -62,9 +64,9 @@ func (g *Grade) commandsToBeginAgain() string {
 // write writes a line with the points, and the feedback below it.
 func (r *Result) write(p *text.Page, l *lessons.Lesson) {
 	if r.FreeText {
-		says := "your teacher reads this answer"
+		says := "your teacher will read this answer"
 		if r.Given == "" {
-			says = "no answer yet. Write one into answers.yaml before you hand in: your teacher reads it"
+			says = "not answered yet. Add your answer to answers.yaml before you hand in; your teacher will read it"
 		}
 		p.Para(text.Unsure, "  –      ", "    ", text.OneLine(r.Text))
 		p.Para(text.Plain, "    ", "    ", r.ID+": "+says)
@@ -84,7 +86,7 @@ func (r *Result) write(p *text.Page, l *lessons.Lesson) {
 		p.Para(look, "    ", "    ", r.ID+": "+r.Given+meaningOfAnswer(l.Question(r.ID), r.Given))
 	}
 	if r.Held && r.Points < r.Of {
-		p.Para(text.Faint, "    ", "    ", "An answer counts half if you corrected it, or saw the solution first.")
+		p.Para(text.Faint, "    ", "    ", "An answer earns half points if you corrected it or saw the solution first.")
 	}
 	if r.Feedback != "" {
 		p.Para(text.Plain, "    ", "    ", text.OneLine(r.Feedback))

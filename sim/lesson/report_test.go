@@ -13,7 +13,7 @@ import (
 
 // TestAdvice checks that Text asks the student to correct the predictions if only these are wrong.
 func TestAdvice(t *testing.T) {
-	const advice = "Correct the predictions marked ✗"
+	const advice = "Fix the predictions marked ✗"
 	for _, held := range []bool{true, false} {
 		g := &Grade{Lesson: &lessons.Lesson{Number: 1}, Results: []Result{{ID: "stored", Kind: Question}, {Kind: Check, Text: "It is adopted", Held: held}}}
 		if written := Text(g, text.Options{Width: 120}); strings.Contains(written, advice) != held {

@@ -19,8 +19,8 @@ func checkSteps(s *submission, given *scenarios.Scenario) *mistake {
 		return nil
 	}
 	c := compare(given, s.mine, s.lesson.StepRules)
-	only := " In this exercise you may change only this: " + s.lesson.Change + "."
-	wrong, words := c.forbidden(), "Your script does this: {step}."
+	only := " In this exercise you may only change " + s.lesson.Change + "."
+	wrong, words := c.forbidden(), "This step is not allowed: {step}."
 	if wrong == nil {
 		wrong, words = c.surplus(), "Your script has too many steps of this kind: {step}."
 	}
@@ -29,7 +29,7 @@ func checkSteps(s *submission, given *scenarios.Scenario) *mistake {
 		return &mistake{"other-steps", m.text, nil}
 	}
 	if step := c.missing(); step != nil {
-		lost := `Your script no longer has "` + s.asGiven(step, given) + `" as it was. Write this step again, in its place.`
+		lost := `You changed or removed the step "` + s.asGiven(step, given) + `" in the script. Restore it in its original position.`
 		return &mistake{"other-steps", lost + only, nil}
 	}
 	return nil

@@ -100,7 +100,8 @@ func (s *submission) firstMistake(c check, seeds []int64) (m *mistake, runs int)
 				}
 			}
 			if held := len(part) - len(found); len(found) > 0 && held < c.enough {
-				found[0].text = fmt.Sprintf("%d of %d runs succeeded, and %d must. One that failed: %s", held, len(part), c.enough, found[0].text)
+				found[0].text = fmt.Sprintf("%d of %d runs succeeded (%d required). In one failed run: %s",
+					held, len(part), c.enough, found[0].text)
 				return found[0], runs
 			}
 		}
@@ -124,7 +125,7 @@ func (s *submission) play(v variant, seeds []int64) (runs []*run) {
 	if s.player != nil {
 		for i, p := range s.player.Play(s.ctx, missing) {
 			if p.Err != nil {
-				s.fail(fmt.Errorf("the exercise could not be played: %w", p.Err))
+				s.fail(fmt.Errorf("cannot run the exercise: %w", p.Err))
 				return nil
 			}
 			missing[i].Text = []byte(v.shown)

@@ -86,7 +86,7 @@ func Summarize(f *Folder, g *Grade, err error) Summary {
 		out.Error, out.technical = strings.TrimRight(err.Error(), "\n"), !errors.As(err, new(*InputError))
 	}
 	if out.isGradedInPart() {
-		out.note("the points are for the scenario and the answers that can be read")
+		out.note("points cover only the scenario and the valid answers")
 	}
 	out.Reason = out.whyNot(true)
 	return out
@@ -116,7 +116,7 @@ func (g *Summary) whyNot(feedback bool) string {
 		case r.Kind == Question:
 			reasons = append(reasons, fmt.Sprintf("wrong prediction for %s: %s", r.ID, r.Given))
 		case r.FeedbackID == "frozen" && !feedback:
-			reasons = append(reasons, "changed what must stay as it is")
+			reasons = append(reasons, "made a change that is not allowed")
 		case feedback:
 			reasons = append(reasons, fmt.Sprintf("fails “%s”: %s", r.Text, strings.TrimSuffix(r.Feedback, ".")))
 		default:

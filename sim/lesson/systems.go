@@ -57,7 +57,7 @@ func (x quorumStep) judge(s *submission, r *run) *mistake {
 	voters := slices.DeleteFunc(slices.Clone(capitals), func(id string) bool { return !s.mine.Charter.Capital(id).VotesInRaft() })
 	observer, why, last, recorded := "", "", 0, false
 	if len(voters) < len(capitals) {
-		observer = "Ankara is an observer: its node has no vote, so it does not count."
+		observer = "Ankara is an observer: its node does not vote, so it does not count towards the quorum."
 	}
 	for i := range r.Timeline {
 		it := &r.Timeline[i]

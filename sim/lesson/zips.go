@@ -49,7 +49,7 @@ func newBudget(bytes, files int) *budget { return &budget{bytes, files, bytes, f
 func (b *budget) read(e entry, limit int) ([]byte, error) {
 	f, err := e.open()
 	if err != nil {
-		return nil, fmt.Errorf("%s cannot be read: %w", path.Base(e.path), err)
+		return nil, fmt.Errorf("cannot read %s: %w", path.Base(e.path), err)
 	}
 	defer func() { _ = f.Close() }() // it was only read
 	content, err := io.ReadAll(io.LimitReader(f, int64(max(0, min(limit, b.bytes)))+1))
@@ -57,9 +57,9 @@ func (b *budget) read(e entry, limit int) ([]byte, error) {
 	case err != nil:
 		return nil, fmt.Errorf("%s is damaged: %w", path.Base(e.path), err)
 	case len(content) > limit:
-		return nil, fmt.Errorf("%s is too large: it can have at most %d MB", path.Base(e.path), limit>>20)
+		return nil, fmt.Errorf("%s is too large (limit: %d MB)", path.Base(e.path), limit>>20)
 	case b.bytes < 0:
-		return nil, fmt.Errorf("%s was not read: the files are too large, with more than %d MB together", path.Base(e.path), b.mostBytes>>20)
+		return nil, fmt.Errorf("skipped %s: the files exceed the total limit of %d MB", path.Base(e.path), b.mostBytes>>20)
 	}
 	return content, nil
 }
@@ -116,11 +116,11 @@ func (b *budget) list(of entry, content io.ReaderAt, size int64) ([]entry, error
 	archive, err := zip.NewReader(content, size)
 	switch {
 	case err != nil && !errors.Is(err, zip.ErrInsecurePath): // the names are cleaned below
-		return nil, fmt.Errorf("%s is damaged, or no zip: %w", name, err)
+		return nil, fmt.Errorf("%s is damaged or is not a zip file: %w", name, err)
 	case of.depth >= mostZipDepth:
-		return nil, fmt.Errorf("%s was not opened: at most %d zips can be within each other", name, mostZipDepth)
+		return nil, fmt.Errorf("skipped %s: zip files can be nested at most %d deep", name, mostZipDepth)
 	case len(archive.File) > b.files:
-		return nil, fmt.Errorf("%s was not opened: the zips have more than %d files", name, b.mostFiles)
+		return nil, fmt.Errorf("skipped %s: the zip files contain more than %d files", name, b.mostFiles)
 	}
 	b.files -= len(archive.File)
 	all := []entry{{path: of.path}}
@@ -134,7 +134,7 @@ func (b *budget) list(of entry, content io.ReaderAt, size int64) ([]entry, error
 		case litter > 1: // its folder can be all that there is of a student
 			e.path = of.path + strings.Join(parts[:litter], "/")
 		case f.Flags&encrypted != 0:
-			return nil, fmt.Errorf("%s has a password. Ask for the work without one", name)
+			return nil, fmt.Errorf("%s is password-protected. Ask the student for a copy without a password", name)
 		case f.Mode().IsRegular() && !strings.HasSuffix(f.Name, `\`):
 			e.open = f.Open
 		}

@@ -21,14 +21,14 @@ questions:
       "3": Three nodes are enough to commit the entry. Does the leader stop replicating it then?
       "1": The leader stores a move first. Then it sends the move to every node that it can reach.
       "2": Only Kyiv and Moscow decide on the truce, but Raft replicates the log to the other nodes too.
-      "*": The leader sends every move to every node that it can reach. There are five nodes, and all of them run.
+      "*": The leader sends every move to every node that it can reach. There are five nodes, and all of them are running.
   - id: consents
     ask: At the end of the run, how many capitals have consented to the truce?
     answer: "0"
     points: 2
     why: A node stores every entry, whatever its capital thinks of it. Consenting is a separate move, and nobody made it.
     feedback:
-      "1": A proposal counts as a consent only if its author is one of those who decide. Here only Kyiv and Moscow decide.
+      "1": A proposal counts as a consent only if its author is a member of the vote. Here only Kyiv and Moscow decide.
       "3": Three nodes are enough to commit the proposal. But a node that stores a proposal does not consent for its capital.
       "5": Five nodes have stored the proposal. This does not mean that their capitals have said anything.
       "*": The only move in the script is London's proposal. Has Kyiv or Moscow made a move?
@@ -46,7 +46,7 @@ questions:
       adopted: >-
         Raft committed the proposal, so the nodes agree that London proposed a truce. Kyiv and Moscow have not consented to it.
       rejected: Nobody objected to the truce. Silence is neither a yes nor a no.
-      unknown: All nodes and links work, so every node can see in its log who answered before the deadline.
+      unknown: All nodes and links work, so every node can see in its log who voted before the deadline.
 
 checks:
   - id: adopted
@@ -70,21 +70,21 @@ checks:
 
 feedback:
   not-asked: >-
-    On {day} the consent of {by} was refused: {reason}. The truce needs the consents of Kyiv and Moscow, and nobody else can
+    On {day}, {by}'s consent was refused: {reason}. The truce needs the consents of Kyiv and Moscow, and nobody else can
     consent for them.
   one-missing: >-
     The deadline passed on {decided} without the consent of {missing}. Both Kyiv and Moscow must consent before then.
   nobody: >-
     The deadline passed on {day}, and no consent had been recorded. Storing a proposal is not consenting to it.
   too-late: >-
-    On {day} the consent of {by} was refused: {reason}. A consent must be recorded before the deadline, 15:00 on day 11.
+    On {day}, {by}'s consent was refused: {reason}. A consent must be recorded before the deadline, 15:00 on day 11.
   too-early: >-
-    On {day} the consent of {by} was refused: {reason}. A consent must come after the proposal.
+    On {day}, {by}'s consent was refused: {reason}. A consent must come after the proposal.
   not-adopted: >-
-    The truce is {outcome}, not adopted. {because} Look at the moves of Kyiv and Moscow, one after the other.
+    The truce is {outcome}, not adopted. {because} Go through Kyiv's and Moscow's moves in order.
   quorum: >-
-    With the nodes of Paris and Warsaw down, the truce is {outcome}. {because} The other three nodes must all run and reach each
-    other to commit a move. Does your script prevent that?
+    With the nodes of Paris and Warsaw down, the truce is {outcome}. {because} The other three nodes must all be up and able to
+    reach each other to commit a move. Does your script prevent that?
 
 hints:
   - Run the file. The report says whose consent is missing.

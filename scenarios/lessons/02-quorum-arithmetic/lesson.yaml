@@ -23,7 +23,7 @@ questions:
       "2": >-
         Two of four are not a majority. If half were enough, both halves of a partitioned cluster could commit conflicting
         entries.
-      "*": More than half of all nodes must run. More than half of four is three, so one can be down.
+      "*": More than half of all nodes must be running. More than half of four is three, so one can be down.
   - id: of-five
     ask: >-
       Another cluster has five voting nodes and two observers. Both observers are running. At most how many voting nodes can be
@@ -42,7 +42,7 @@ questions:
     points: 2
     why: The quorum stays at four of six, however slowly the nodes fail. Six nodes tolerate no more failures than five.
     feedback:
-      "3": Three of six are half, and half is not a majority. With six nodes, no more can be down than with five.
+      "3": Three of six is only half, not a majority. Six nodes tolerate no more failures than five.
       "*": A crashed node is still a member of the cluster, so the quorum stays at four of six.
   - id: of-seven
     ask: >-
@@ -64,7 +64,7 @@ checks:
 
 feedback:
   other-steps: >-
-    Your script does this: {step}. In this exercise nodes only crash and restart, at the three times in the file.
+    This step is not allowed: {step}. In this exercise nodes only crash and restart, at the three times in the file.
     Leave all other steps as they were.
   kyiv-down: >-
     Step A crashes Kyiv's own node, which Kyiv needs for its statement on {day}. Crash other nodes.
@@ -75,8 +75,8 @@ feedback:
     Kyiv's statement was recorded on {day}, but step A crashes only {down} of the six voting nodes. The cluster can lose more.
     {observer}
   still-recorded: >-
-    Kyiv's statement was recorded at once on {day}, so a quorum was still running. Step B must crash a voting node that is still
-    up. {observer}
+    Kyiv's statement was recorded immediately on {day}, so a quorum was still running. Step B must crash a voting node that is
+    still up. {observer}
   too-many: >-
     Kyiv has to wait on {day}, as it should. But step B crashes {n} voting nodes, and it must crash exactly one.
   still-waiting: >-
@@ -87,7 +87,7 @@ feedback:
 
 hints:
   - Count the nodes that vote. Ankara is an observer, so its node does not vote.
-  - Six nodes vote, so four must run. One of them must be Kyiv's.
+  - Six nodes vote, so four must be running. One of them must be Kyiv's.
   - "Step A takes down two voting nodes, step B takes down one more, and step C restarts one of these three."
 
 wrong:

@@ -20,7 +20,7 @@ questions:
     ask: What happens to Moscow's consent after Paris's node crashes?
     options:
       - {is: kept, says: it stays in the record}
-      - {is: lost, says: "it is lost with the node of Paris"}
+      - {is: lost, says: "it is lost with Paris's node"}
       - {is: unknown, says: "it depends on which node is elected next"}
     answer: kept
     points: 2
@@ -40,7 +40,7 @@ questions:
     points: 2
     why: Kyiv gets no reply. A lost request and a lost reply look the same to the sender.
     feedback:
-      recorded: Kyiv sent its message. But only an answer can tell Kyiv that it is recorded, and Kyiv receives no answer.
+      recorded: Kyiv sent its message, but only a reply could confirm that it was recorded, and Kyiv receives none.
       refused: A refusal would be a reply, and Kyiv receives none. Silence does not mean that the move failed.
   - id: truce
     ask: On day 4, what does the record on London's node say about the truce?
@@ -53,8 +53,8 @@ questions:
     why: Kyiv's message arrived. The record has both consents, but Kyiv does not know this yet.
     feedback:
       open: >-
-        Kyiv's message reached Paris before the crash, and a majority stored it. Only the answer to Kyiv was lost. The record
-        can hold a move even if the capital that sent it does not know this.
+        Kyiv's message reached Paris before the crash, and a majority stored it. Only the reply to Kyiv was lost. The record
+        can contain a move even if the capital that sent it does not know this.
       lapsed: The deadline is on day 9, and a crash does not end the talks. The other nodes elect a new leader.
   - id: times
     ask: >-
@@ -85,8 +85,8 @@ feedback:
     Kyiv's consent was recorded on {day}, and Kyiv got a reply. So your cuts leave a path to the leader and back. Remember that
     other nodes forward moves.
   other-steps: >-
-    Your script does this: {step}. Change only the four steps of day 3 at 09:00 that cut links. Leave all other steps as they were,
-    also the crash.
+    This step is not allowed: {step}. Change only the four steps of day 3 at 09:00 that cut links. Leave all other steps as they
+    were, including the crash.
   never: >-
     At the end the truce is {outcome}. {because} The links must work again on day 5, so that Kyiv can retry.
 

@@ -4,7 +4,7 @@ minutes: 25
 courses: [systems]
 edit: bridge.yaml
 moment: 2d
-change: Kyiv's steps, and which node leads
+change: Kyiv's steps, and which node is leader
 parts: [script]
 steps: [{do: chair}, {do: [abstain, consent, lift, object, say, veto], by: kyiv}]
 
@@ -26,7 +26,7 @@ questions:
     why: Kyiv can reach London, which forwards the move to the leader. The leader does not need Kyiv's node for a quorum.
     feedback:
       lost: If a capital cannot reach the leader, it sends its move to another capital. London, Paris and Rome can reach both.
-      waits: The move waits only if no other capital can pass it on. London, Paris and Rome can do this.
+      waits: The move waits only if no other capital can forward it. London, Paris and Rome can do this.
   - id: version
     ask: On day 5, what is the newest version of the offer in the log of Kyiv's node?
     answer: "1"
@@ -67,18 +67,18 @@ checks:
 
 feedback:
   other-steps: >-
-    Your script does this: {step}. Change only Kyiv's statements and answers, or which node leads. The link must stay cut.
+    This step is not allowed: {step}. Change only Kyiv's statements and votes, or which node is leader. The link must stay cut.
   stale: >-
     On {day} Kyiv's consent was refused: {reason}. A consent must be for the latest version, and arrive in time. If it names no
     version, it is for the newest one that Kyiv's node has.
   cleared: >-
     Kyiv consented to version 1 on {day}. Paris's amendment on day 4 cancelled all earlier consents, because they were for
-    another text. Version 2 lacks the consent of {missing}.
+    a different version. Version 2 lacks the consent of {missing}.
   missing: >-
     The offer is {outcome}. {because} It needs Kyiv's consent to version 2.
   depends: >-
     If London's node crashes on day 4, the offer is {outcome}. So your solution depends on that node. How can Kyiv consent to
-    version 2, whichever node leads?
+    version 2, whichever node is leader?
 
 hints:
   - Run the file and look at day 5. Why is Kyiv's consent refused?

@@ -76,7 +76,7 @@ checks:
 
 feedback:
   other-steps: >-
-    Your script does this: {step}. Change only the groups in the partition of day 3, and leave all other steps as they were.
+    This step is not allowed: {step}. Change only the groups in the partition of day 3, and leave all other steps as they were.
   kyiv-moved: >-
     You moved Kyiv. Move another capital.
   no-group: >-

@@ -3,7 +3,7 @@ teaches: when is a no a veto, and what does an abstention do?
 minutes: 25
 courses: [negotiation]
 edit: lamps.yaml
-change: one member's answer in the vote about the tower, and one in the vote about the fee
+change: one member's vote on the tower and one on the fee
 parts: [script]
 
 facts:
@@ -24,11 +24,11 @@ questions:
       - {is: lapsed, says: "the deadline passes without a decision"}
     answer: adopted
     points: 2
-    why: Five consents are enough, and no permanent member objects. To abstain is not to object.
+    why: Five consents are enough, and no permanent member objects. An abstention is not an objection.
     feedback:
-      vetoed: Moscow abstains. The rule forbids only the objection of a permanent member, and to abstain is not to object.
+      vetoed: Moscow abstains. Only an objection from a permanent member blocks the plan, and an abstention is not an objection.
       rejected: The rule needs five consents, and there are five. None of the three that object is a permanent member.
-      "*": All nine members have answered, so the vote ends at once.
+      "*": All nine members have voted, so the vote closes immediately.
   - id: tower
     ask: The height of the tower is a matter of substance. Eight members consent, and Paris objects. What is the outcome?
     options: *outcomes
@@ -36,9 +36,9 @@ questions:
     points: 2
     why: Eight consents are more than enough. But Paris is a permanent member, and its objection alone stops the tower.
     feedback:
-      rejected: A plan is rejected if it has too few consents. Here eight consent, and five are needed. Only the objection of Paris stops it.
+      rejected: A plan is rejected if it has too few consents. Here eight consent, and five are needed. Only Paris's objection stops it.
       adopted: The rule has two parts. There are enough consents, but who objects?
-      "*": All nine members have answered, so the vote ends at once.
+      "*": All nine members have voted, so the vote closes immediately.
   - id: fee
     ask: The fee for ships is a matter of substance. Four members consent, London objects, and four abstain. What is the outcome?
     options: *outcomes
@@ -50,7 +50,7 @@ questions:
         Imagine the vote without London's objection. There are still only four consents, and five are needed. So the objection
         did not decide the vote.
       adopted: The rule needs five consents, and there are only four.
-      "*": All nine members have answered, so the vote ends at once.
+      "*": All nine members have voted, so the vote closes immediately.
   - id: date
     ask: >-
       The date of the next debate is a matter of procedure. Six members consent, Moscow objects, and two abstain. What is the
@@ -58,11 +58,11 @@ questions:
     options: *outcomes
     answer: adopted
     points: 2
-    why: A vote on procedure needs only five consents. An objection of a permanent member does not stop it.
+    why: A vote on procedure needs only five consents. An objection from a permanent member does not stop it.
     feedback:
-      vetoed: The rule for procedure needs five consents and nothing else. Here a permanent member has one vote, like everybody.
+      vetoed: The rule for procedure needs five consents and nothing else. Here a permanent member has one vote, like everybody else.
       rejected: Six members consent, and five are needed.
-      "*": All nine members have answered, so the vote ends at once.
+      "*": All nine members have voted, so the vote closes immediately.
 
 checks:
   - {id: tower, text: "The tower is adopted without the consent of Paris, after one change", points: 6}
@@ -70,13 +70,13 @@ checks:
 
 feedback:
   other-steps: >-
-    You changed the answer of {who} in the vote about the {plan}. Change only the votes about the tower and the fee.
+    You changed how {who} voted on the {plan}. Change only the votes about the tower and the fee.
   too-many: >-
-    You changed the answers of {n} members in the vote about the {plan}: {who}. Change exactly one.
+    You changed how {n} members voted on the {plan}: {who}. Change exactly one.
   tower-failed: >-
     On {day} the tower is {outcome}. {because} It needs five consents, and no objection from a permanent member.
   paris-consents: >-
-    In your file Paris consents to the tower, which the task rules out. What else can Paris answer?
+    In your file Paris consents to the tower, which the task rules out. How else can Paris vote?
   by-another-name: >-
     In your file London calls its objection a veto, but on {day} the fee is {outcome}. {because} A plan is vetoed only if it has
     enough consents.
@@ -86,8 +86,8 @@ feedback:
 
 hints:
   - Run the file. The report says for each vote what was missing.
-  - A member can also abstain. Which member must do this, so that the tower is adopted?
-  - Imagine the vote on the fee without London's objection. It must pass then. What is missing?
+  - A member can also abstain. Which member must abstain for the tower to be adopted?
+  - To count as vetoed, the fee must be able to pass without London's objection. What is missing?
 
 wrong:
   - {name: abstaining-is-no, answers: {lamp: vetoed}, feedback: lamp=vetoed, note: 2}

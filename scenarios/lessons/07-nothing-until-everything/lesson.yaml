@@ -80,10 +80,10 @@ checks:
 
 feedback:
   other-steps: >-
-    Your script does this: {step}. Change only Kyiv's two consents. Keep the proposals, and let Moscow answer by itself.
+    This step is not allowed: {step}. Change only Kyiv's two consents. Keep the proposals, and let Moscow vote automatically.
   deadlock: >-
     Moscow accepted both plans, but no consent from Kyiv was recorded. Your script uses "when", which holds a step back until
-    its condition is true. With "if", the consent is sent at once, together with its condition.
+    its condition is true. With "if", the consent is sent immediately, together with its condition.
   not-both: >-
     Moscow accepted both plans, but the {plan} is {outcome}. {because}
   exchange-alone: >-

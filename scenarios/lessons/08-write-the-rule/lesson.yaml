@@ -40,7 +40,7 @@ questions:
         Five of nine are 55.6 % of the members, and these five have exactly 65 % of the population. The treaty says "at least".
 
 checks:
-  - {id: votes, text: The six votes of the file have the right outcome, points: 4}
+  - {id: votes, text: The six votes in the file have the right outcome, points: 4}
   - {id: all, after: votes, text: All other possible votes have the right outcome too, points: 8}
 
 feedback:
@@ -48,9 +48,9 @@ feedback:
     In the {plan} vote, {consent} consented. That is {n} of nine members, with {share} % of the population. Under the treaty the
     act is {want}, but under your rule it is {outcome}.
   other-wrong: >-
-    Your rule is right for {right} of the {all} possible votes. Here is a vote for which it is wrong: {consent} consented. That is
-    {n} of nine members, with {share} % of the population. All others objected. By the treaty the act is {want}. By your rule it is {got}.
-    {why}
+    Your rule is right for {right} of the {all} possible votes. It gets this one wrong: {consent} consented. That is {n} of nine
+    members, with {share} % of the population. All others objected. Under the treaty the act is {want}, but under your rule it
+    is {got}. {why}
   not-heads: >-
     Your rule names members, but the treaty only counts members and population. Write it with shares and numbers.
 

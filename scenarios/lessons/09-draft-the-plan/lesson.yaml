@@ -33,8 +33,8 @@ questions:
     points: 2
     why: Amber has 60 points and needs 65. Birch has 10 and needs 55. Cedar has 40 and needs 65.
     feedback:
-      amber: Amber gets 40 points for the watch and 20 for the border. This is 60, and Amber needs 65.
-      cedar: Cedar gets 20 points for the watch and 20 for the border. This is 40, and Cedar needs 65.
+      amber: Amber gets 40 points for the watch and 20 for the border. That makes 60, but Amber needs 65.
+      cedar: Cedar gets 20 points for the watch and 20 for the border. That makes 40, but Cedar needs 65.
   - id: free
     ask: Which single term of the first draft can you change so that all three capitals gain points?
     options:
@@ -44,7 +44,7 @@ questions:
       - {is: border, says: "how far the border opens"}
     answer: length
     points: 4
-    why: All three prefer a longer truce, and Cedar gains most. So begin with this change. It costs nobody anything.
+    why: All three prefer a longer truce, and Cedar gains most. Start with this change, since it costs nobody anything.
     feedback:
       watch: The draft has the watch that Amber likes best. Any other watch costs Amber points.
       prisoners: Amber and Cedar gain, but Birch loses up to ten points.
@@ -68,19 +68,19 @@ checks:
 
 feedback:
   other-steps: >-
-    Your script does this: {step}. Add only amendments by Dogwood. The other three answer by themselves, according to their
+    This step is not allowed: {step}. Add only amendments by Dogwood. The other three vote automatically, according to their
     scores.
   below: >-
     {objectors} objected to version {version}. {reasons}
   unfinished: >-
-    All three accept your text, which is worth {points}. But another text is worth {better}, so somebody can gain without
+    All three accept your plan, which is worth {points}. But another deal is worth {better}, so somebody can gain without
     anybody losing. You may have to change several terms at once.
   not-adopted: >-
     The plan is {outcome}. {because}
 
 hints:
   - "Make a table with a row for each value of each term, and a column for each of the three capitals."
-  - Begin with the change that all of them like. Then find out what each of them wants most, and how much it costs the others.
+  - Start with the change that all of them like. Then find out what each of them wants most, and how much it costs the others.
   - "Amber wants the prisoners back, and this costs Birch little. Birch wants a border that is at least partly open. Then compare the watches."
 
 wrong:

@@ -58,7 +58,7 @@ checks:
 
 feedback:
   other-steps: >-
-    Your script does this: {step}. Beech, Maple and Willow are each visited once, on days 2, 7 and 12. Change only their order.
+    This step is not allowed: {step}. Beech, Maple and Willow are each visited once, on days 2, 7 and 12. Change only their order.
   after-beech: >-
     On {day} Beech's pledge made {by} leave without having pledged. The force ends with {pledges} of the ten pledges. Who must
     pledge before Beech?
@@ -66,7 +66,7 @@ feedback:
     On {day} Willow's pledge made {by} leave without having pledged. The force ends with {pledges} of the ten pledges. Who must
     pledge before Willow?
   not-enough: >-
-    On day 18 the number of pledges is {pledges}, not ten. These have pledged: {pledged}.
+    On day 18 the force has {pledges} of the ten pledges. Pledged so far: {pledged}.
 
 hints:
   - The force needs everybody except Spruce, so nobody may leave before pledging.

@@ -52,7 +52,7 @@ questions:
 
 checks:
   - id: cut
-    text: The plan is not adopted if Kyiv is against it and is cut off for four days
+    text: The plan is not adopted if Kyiv is against it and is isolated for four days
     points: 4
     expect: [{plan: harbour, outcome: adopted, not: true}]
     mistakes:
@@ -61,7 +61,7 @@ checks:
     say: by-silence
   - id: longer
     after: cut
-    text: The plan is not adopted if Kyiv is against it and is cut off for ten days
+    text: The plan is not adopted if Kyiv is against it and is isolated for ten days
     points: 4
     runs: [{script: [{at: 12h, propose: harbour, by: london}, {at: 1d, isolate: kyiv}, {at: 11d, heal: kyiv}]}]
     expect: [{plan: harbour, outcome: adopted, not: true}]
@@ -84,12 +84,12 @@ feedback:
     On {day} the plan was adopted, although Kyiv was against it. Your procedure can pass without an explicit consent from Kyiv. It
     needs a stage whose rule requires Kyiv's consent, and in which silence does not count as consent.
   longer-window: >-
-    Your procedure works if Kyiv is cut off for four days. With a cut of ten days, the plan was adopted on {day}. A cut can
+    Your procedure works if Kyiv is isolated for four days. With a ten-day outage, the plan was adopted on {day}. An outage can
     outlast any window, so require an explicit consent from Kyiv.
   kyiv-not-asked: >-
-    On {day} the plan was adopted, and Kyiv never voted against it. Is Kyiv a member of a stage that waits for its answer?
+    On {day} the plan was adopted, and Kyiv never voted against it. Is Kyiv a member of a stage that waits for its vote?
   nobody-quiet: >-
-    In this run Kyiv is in favour and Paris's node is down, and the plan is {outcome}. {because} Give Kyiv a day to answer, and
+    In this run Kyiv is in favour and Paris's node is down, and the plan is {outcome}. {because} Give Kyiv a day to vote, and
     let the silence of the others count as consent.
   too-slow: >-
     In this run nobody is against the plan, but it is still open on day 10. A stage with a silent member can last for its whole

@@ -15,24 +15,24 @@ questions:
       - {is: all, says: all that any capital has made}
     answer: own
     points: 2
-    why: The program reads from its own node. If that node is cut off, the program sees an outdated state.
+    why: The program reads from its own node. If that node is isolated, the program sees an outdated state.
     feedback:
       leader: The leader's new entries cannot reach Dogwood's node, and the program has no other source.
-      all: Moves reach a capital only through the Raft log, and a node that is cut off receives no new entries.
+      all: Moves reach a capital only through the Raft log, and a node that is isolated receives no new entries.
   - id: fails
     ask: Suppose that a capital's program crashes during a vote. What does that count as?
     options:
-      - {is: silent, says: no answer}
+      - {is: silent, says: a missing vote}
       - {is: stops, says: a veto}
       - {is: consents, says: a consent}
     answer: silent
     points: 2
-    why: A crash is a technical failure, not an answer. The run ends there, and the report says that the program failed.
+    why: A crash is a technical failure, not a vote. The run ends there, and the report says that the program failed.
     feedback:
       stops: A veto is a move, and the program has made none. A crash says nothing about what the capital wants.
       consents: A crash never counts as a consent, even where silence would. The run ends before that.
   - id: speed
-    ask: Suppose that your program takes a second for each answer instead of a millisecond. What changes in the simulated talks?
+    ask: Suppose that your program takes a second for each response instead of a millisecond. What changes in the simulated talks?
     options:
       - {is: nothing, says: Dogwood's moves come at the same times}
       - {is: late, says: Dogwood's moves come later}
@@ -41,11 +41,11 @@ questions:
     points: 4
     why: The simulated clock stops while the program works. Dogwood's delay is set by replies_in, in talks.yaml.
     feedback:
-      late: The simulated clock stops while the program works. Dogwood always answers after the time in replies_in.
+      late: The simulated clock stops while the program works. Dogwood always responds after the time in replies_in.
       random: A run must be repeatable on any computer, so the simulated clock stops while the program works.
 
 checks:
-  - {id: answers, text: The program answers every line, points: 2}
+  - {id: answers, text: The program responds to every line, points: 2}
   - {id: adopted, after: answers, text: "Its plan is adopted, and no version crosses one of its red lines", points: 4}
   - id: others
     after: adopted
@@ -63,14 +63,14 @@ checks:
 
 feedback:
   failed: >-
-    On {day} the program failed: {text}. So the run ended there. To see more, run it yourself:
+    On {day} the program failed: {text}. The run ended there. For details, run it yourself:
     parley run talks.yaml --allow-programs
   crossed: >-
     On {day} Dogwood proposed version {version}, with {terms}. Dogwood's own red lines forbid this. The first line that your
     program receives lists them (red_lines). Check them before you amend the plan.
   not-adopted: >-
-    The plan is {outcome}. {because} Look at the run up to {day}. Does your program answer each veto by amending the terms that it
-    names?
+    The plan is {outcome}. {because} Look at the run up to {day}. Does your program respond to each veto by amending the terms
+    that it names?
   not-adopted-others: >-
     The check gave the others different red lines, and the plan is {outcome}. {because} Your program must learn from each veto,
     and may have to change the same term more than once.

@@ -25,7 +25,7 @@ questions:
     why: Only two of the five voters stored them, so they were never committed. Where logs conflict, the leader's log wins.
     feedback:
       kept: An entry never changes its index. A follower deletes an entry that conflicts with the leader's, and all that follow it.
-      voted: Nodes vote for a leader, never about entries. Where two logs conflict, the leader's log counts.
+      voted: Nodes vote for a leader, never on entries. Where two logs conflict, the leader's log wins.
   - id: sends
     ask: On day 5 Paris rejects Warsaw's first AppendEntries. What does Warsaw send to repair Paris's log?
     options:
@@ -93,7 +93,7 @@ feedback:
 hints:
   - Run parley log loop.yaml. Which entry does Paris still have after its snapshot? What does the leader have at that index?
   - The leader needs no snapshot if its log still reaches back to the last entry on which both logs agree.
-  - "The library's default is trailing_logs: 10240. A large number only costs disk space."
+  - "The default in hashicorp/raft is trailing_logs: 10240. A large number only costs disk space."
 
 wrong:
   - {name: tail-kept, answers: {tail: kept}, feedback: tail=kept}

@@ -4,7 +4,7 @@ minutes: 40
 courses: [systems]
 edit: term.yaml
 moment: 3d12h
-change: which nodes do not get the entries of Paris on day 4
+change: which nodes do not get Paris's entries on day 4
 parts: [script]
 steps: [{do: cut, at: 3d}]
 
@@ -35,9 +35,9 @@ questions:
       - {is: "no", says: London would refuse to vote for it}
     answer: "yes"
     points: 2
-    why: The last entry of Moscow is of term 3. Those of London and Kyiv are of term 2. So both vote for Moscow.
+    why: Moscow's last entry is from term 3, while London's and Kyiv's are from term 2, so both vote for Moscow.
     feedback:
-      "no": First the Raft term of the last entry counts, and then the number of entries. Moscow's last entry is of term 3, London's of term 2.
+      "no": The term of the last entry matters more than the log's length. Moscow's last entry is from term 3, and London's from term 2.
   - id: london
     ask: On day 5 these three elect a leader. What then happens to entry 6 in London's log?
     options:
@@ -45,17 +45,17 @@ questions:
       - {is: replaced, says: the leader overwrites it with another entry}
     answer: replaced
     points: 2
-    why: Moscow wins, and its entry 6 is of term 3. London deletes its conflicting entry, which was never committed.
+    why: Moscow wins, and its entry 6 is from term 3. London deletes its conflicting entry, which was never committed.
     feedback:
-      stays: Moscow has an entry of another term at that index. A follower deletes an entry that conflicts with the leader's, and all that follow it.
+      stays: Moscow has an entry from a different term at that index. A follower deletes an entry that conflicts with the leader's, and all that follow it.
 
 checks:
-  - {id: recorded, text: "Paris's consent is committed on day 4, while Paris leads", points: 8}
-  - {id: few, after: recorded, text: The entries of Paris reach as few nodes as possible, points: 4}
+  - {id: recorded, text: "Paris's consent is committed on day 4, while Paris is leader", points: 8}
+  - {id: few, after: recorded, text: Paris's entries reach as few nodes as possible, points: 4}
 
 feedback:
   other-steps: >-
-    Your script does this: {step}. Change only the step of day 4 that says which nodes do not get the entries of Paris.
+    This step is not allowed: {step}. Change only the step of day 4 that says which nodes do not get Paris's entries.
   not-recorded: >-
     Paris got no confirmation on day 4 that its consent was committed. On day 5 {leader} was elected, and the truce is {outcome}.
     How many nodes have told Paris that they have an entry of its current term?

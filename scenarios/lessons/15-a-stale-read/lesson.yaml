@@ -32,22 +32,23 @@ questions:
     answer: pledges
     points: 2
     why: >-
-      Its node reports three pledges, and nothing in that answer shows that it is stale. Beech forwards the pledge to the leader.
+      Its node reports three pledges, and nothing in that response shows that it is stale. Beech forwards the pledge to the
+      leader.
     feedback:
       waits: The policy looks only at the number of pledges, and another node can forward Dogwood's move to the leader.
       nothing: Dogwood has not heard that two pledges were taken back. Its node still reports three.
   - id: fresh
-    ask: Dogwood could ask any node. Whose answer is certain to include every move that was committed before it asked?
+    ask: Dogwood could ask any node. Whose response is certain to include every move that was committed before it asked?
     options:
       - {is: own, says: "its own node's, once that has applied its whole log"}
       - {is: any, says: "any follower's, if it has just heard from the leader"}
       - {is: leader, says: "the leader's, once it has heard from a majority"}
     answer: leader
     points: 4
-    why: A leader that a majority has just confirmed has every recorded move. But the answer can be old again when Dogwood uses it.
+    why: A leader that a majority has just confirmed has every recorded move. But its response can be stale by the time Dogwood uses it.
     feedback:
-      own: Its own copy can be old, and Dogwood cannot see this.
-      any: The leader can commit a move without this follower, so its copy can be old too.
+      own: Its own copy can be stale, and Dogwood has no way to tell.
+      any: The leader can commit a move without this follower, so its copy can be stale too.
 
 checks:
   - id: alone
@@ -82,7 +83,7 @@ checks:
 
 feedback:
   other-steps: >-
-    Your script does this: {step}. Change only what Dogwood does. The link stays cut, and the others do the same as before.
+    This step is not allowed: {step}. Change only what Dogwood does. The link stays cut, and the others do the same as before.
   stale: >-
     Dogwood's pledge counts at the end of the run, although Alder is the only other capital with a pledge. Whatever Dogwood reads
     before it pledges can be stale, or can change later. Every pledge that it makes needs a condition in the log that requires
@@ -98,7 +99,7 @@ feedback:
 
 hints:
   - Run the file, and compare day 3 with day 4. Why does Dogwood pledge?
-  - Any answer can be stale by the time Dogwood acts on it. Which kind of condition can the nodes check again later?
+  - Any response can be stale by the time Dogwood acts on it. Which kind of condition can the nodes check again later?
   - "Leave only dogwood: on Dogwood's line, and add a step with if. For by_at_least, count three others plus Dogwood."
 
 wrong:

@@ -50,7 +50,7 @@ checks:
 
 feedback:
   other-steps: >-
-    Your script does this: {step}. Change only when the nodes are replaced, with wipe and restart.
+    This step is not allowed: {step}. Change only when the nodes are replaced, with wipe and restart.
   not-new: >-
     The nodes of Paris, London and Warsaw must each be wiped and then restarted by day 6 at 09:00. Your script does not do that
     for {who}.

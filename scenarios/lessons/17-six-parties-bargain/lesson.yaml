@@ -17,9 +17,9 @@ questions:
       - {is: "no", says: the deadline passes without a deal}
     answer: "no"
     points: 2
-    why: A draft and its answers take more than a day. So the six see only a few of the 432 texts.
+    why: Drafting and voting take more than a day per round, so the six see only a few of the 432 deals.
     feedback:
-      "yes": Their demands do fall. But somebody must also draft one of the three texts, and six days allow only a few drafts.
+      "yes": Their demands do fall. But somebody must also draft one of the three deals, and six days allow only a few drafts.
   - id: drafter
     ask: Suppose that the talks last a month. Whose drafts are more likely to lead to a deal?
     options:
@@ -28,10 +28,10 @@ questions:
       - {is: same, says: it makes no difference}
     answer: mediator
     points: 4
-    why: A party drafts only texts that meet its own current demand. The mediator looks for common ground from the first day.
+    why: A party drafts only deals that meet its own current demand. The mediator looks for common ground from the first day.
     feedback:
-      parties: A party uses its knowledge for itself. It drafts only texts that meet its own demand, and this demand begins high.
-      same: The same texts would pass. But the procedure decides which texts are tried before the time is over.
+      parties: A party uses its knowledge in its own interest. It drafts only deals that meet its own demand, and this demand starts high.
+      same: The same deals would pass. But the procedure decides which deals are tried before time runs out.
   - id: late
     ask: Talks A have a deadline of 30 days, and talks B of 60 days. How high is a party's demand on day 20 of talks B?
     options:
@@ -59,7 +59,7 @@ checks:
 feedback:
   too-late: The parties were still bargaining after 30 days. The later the deadline is, the more slowly they lower their demands.
   own-offers: >-
-    The talks ended on {day} without a deal in time, and the mediator wrote no draft. A party drafts only texts that meet its own
+    The talks ended on {day} without a deal in time, and the mediator wrote no draft. A party drafts only deals that meet its own
     demand. Who has no demand of its own, and how much time would it need?
   too-short: >-
     The talks ended on {day}, and the mediator had not found a deal in time. It learns only from objections. How many drafts can

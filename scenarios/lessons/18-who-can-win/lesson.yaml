@@ -4,7 +4,7 @@ minutes: 25
 courses: [systems]
 edit: logs.yaml
 moment: 4d
-change: which nodes start again on day 5
+change: which nodes restart on day 5
 parts: [script]
 steps: [{do: restart, at: 4d, most: 1}]
 
@@ -21,9 +21,9 @@ questions:
       - {is: first, says: the node that times out first}
     answer: moscow
     points: 4
-    why: With three nodes running, a candidate needs all three votes. Moscow's last entry is of term 3, so it votes for neither of the others.
+    why: With three nodes running, a candidate needs all three votes. Moscow's last entry is from term 3, so it votes for neither of the others.
     feedback:
-      paris: The length counts only if the last entries are of the same term. Paris's is of term 2, and Moscow's of term 3.
+      paris: Length matters only if the last entries are from the same term. Paris's is from term 2, and Moscow's from term 3.
       first: The first candidate still needs all three votes. Would Moscow vote for a log that ends in term 2?
   - id: able
     ask: Suppose that all five nodes restart. How many of them have a chance of winning the first election?
@@ -59,9 +59,9 @@ checks:
 
 feedback:
   other-steps: >-
-    Your script does this: {step}. Change only which nodes start on day 5 at 09:00.
+    This step is not allowed: {step}. Change only which nodes start on day 5 at 09:00.
   moscow-wins: >-
-    Moscow was elected. Its last entry is of term 3, so every other node can vote for it, and it refuses to vote for London.
+    Moscow was elected. Its last entry is from term 3, so every other node can vote for it, and it refuses to vote for London.
   paris-wins: >-
     Paris was elected. Its log ends in the same term as London's and is longer, so any node that would vote for London would also
     vote for Paris.

@@ -30,10 +30,10 @@ questions:
     ask: Paris restarts with eight entries. How many of them stay in place while it catches up?
     answer: "5"
     points: 2
-    why: Both logs have an entry of term 2 at index 5. So they are the same up to there, and only what follows is replaced.
+    why: Both logs have an entry of term 2 at index 5, so they match up to that point, and only what follows is replaced.
     feedback:
-      "0": The leader looks for the last index at which both logs have an entry of the same term. All up to there stays.
-      "8": At the indexes 6 to 8 the leader has entries of another term. Paris cannot keep its own there.
+      "0": The leader looks for the last index at which both logs have an entry of the same term. Everything up to that index is kept.
+      "8": At indexes 6 to 8 the leader has entries from a different term. Paris cannot keep its own there.
       "*": Find the last index at which both logs have an entry of the same term.
   - id: doomed
     ask: Suppose that only Paris crashes on day 3. Do the logs at that moment determine what becomes of the tail?
@@ -66,18 +66,18 @@ checks:
 
 feedback:
   other-steps: >-
-    Your script does this: {step}. Change only which nodes crash on day 3 at 09:00.
+    This step is not allowed: {step}. Change only which nodes crash on day 3 at 09:00.
   other-leader: >-
     The tail was not committed by day 4. While Warsaw, Kyiv and Moscow are all running, they can elect a leader that lacks the
     tail. Make every candidate depend on London's vote. List all crashes in one step, so that no election can happen between them.
   paris-leads: >-
     Paris is still the leader after your change. Its entries cannot reach Warsaw, Kyiv or Moscow, so it cannot commit the tail.
-  no-majority: No node leads after the crashes of day 3, so nobody can commit the tail. An election needs three running nodes.
+  no-majority: There is no leader after the crashes of day 3, so nobody can commit the tail. An election needs three running nodes.
 
 hints:
   - Only a leader that has the tail can save it. Which node has it, apart from Paris?
   - London refuses its vote to a node with a shorter log. When does every candidate need London's vote?
-  - "If only three nodes run, a candidate needs all three votes: crash: [paris, warsaw]."
+  - "If only three nodes are running, a candidate needs all three votes: crash: [paris, warsaw]."
 
 wrong:
   - {name: moves-it, answers: {tail: moved}, feedback: tail=moved, note: 1}
