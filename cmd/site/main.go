@@ -46,12 +46,12 @@ func write(ctx context.Context, out string) error {
 	}
 	root, err := exec.CommandContext(ctx, "go", "env", "GOROOT").Output()
 	if err != nil {
-		return fmt.Errorf("cannot find the folder in which Go is installed: the command `go env GOROOT` failed: %w", err)
+		return fmt.Errorf("cannot find the Go installation: \"go env GOROOT\" failed: %w", err)
 	}
 	// The glue is Go's own script, which starts the engine in the browser.
 	glue, err := os.ReadFile(filepath.Join(strings.TrimSpace(string(root)), "lib", "wasm", "wasm_exec.js"))
 	if err != nil {
-		return fmt.Errorf("the installed Go lacks a file that the page needs; install Go from https://go.dev/dl: %w", err)
+		return fmt.Errorf("the Go installation is missing a required file; reinstall Go from https://go.dev/dl: %w", err)
 	}
 	opening, err := workbench.New(nil, nil).Opening(ctx, "", "") // this call plays nothing on machines, so the engine needs no player
 	if err != nil {
@@ -68,7 +68,7 @@ func write(ctx context.Context, out string) error {
 	}
 	fmt.Fprintf(&page, "<!--\n%s-->\n", strings.NewReplacer("-->", "-- >", "--!>", "-- !>").Replace(licences)) // nothing may end the comment early
 	if page.Len() > maxSize {
-		return fmt.Errorf("the page has %d bytes; it must have at most %d, so that people can send it by mail", page.Len(), maxSize)
+		return fmt.Errorf("the page is too large to email (%d bytes; the limit is %d)", page.Len(), maxSize)
 	}
 	if err := os.MkdirAll(filepath.Dir(out), 0o777); err != nil {
 		return err
@@ -88,7 +88,7 @@ func writeManual(out string) error {
 	if err := os.WriteFile(out, page, 0o666); err != nil {
 		return err
 	}
-	fmt.Printf("%s: the manual as one page, with a search.\n", out)
+	fmt.Printf("%s: the manual as a single searchable page.\n", out)
 	return nil
 }
 
@@ -104,7 +104,8 @@ func build(ctx context.Context) (_ []byte, err error) {
 	cmd.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
 	cmd.Stdout, cmd.Stderr = os.Stderr, os.Stderr
 	if err := cmd.Run(); err != nil {
-		return nil, fmt.Errorf("the engine of the page cannot be built; run this program in the project's top folder, and fix the errors above: %w", err)
+		return nil, fmt.Errorf("cannot build the WebAssembly engine; "+
+			"run this from the repository root and fix any errors above: %w", err)
 	}
 	wasm, err := os.ReadFile(file)
 	if err != nil {

@@ -135,13 +135,13 @@ func testExercise(t *testing.T, address string) {
 	click(".predict fieldset:nth-of-type(2)", "0")
 	click(".predict fieldset:nth-of-type(3)", "adopted")
 	click(".predict", "See what happens")
-	waitForText("Right at the first try: 2 of 3 predictions.")
+	waitForText("Correct on the first try: 2 of 3 predictions.")
 	p.Await(`[".score", ".beside", ".brief ol", ".study .main"].every((part) => {
 		const el = document.querySelector(part), {left, top, height} = el.getBoundingClientRect();
 		return el.contains(document.elementFromPoint(left + 5, top + height / 2));
 	})`) // the feedback, the next task and Check are in sight
 	click(".brief", "See the outcome")
-	waitForText("No answer from Kyiv and Moscow.")
+	waitForText("Kyiv and Moscow did not vote.")
 
 	click(".bar", "YAML")
 	waitForText("You said: adopted")
@@ -150,7 +150,7 @@ func testExercise(t *testing.T, address string) {
 	click(".study", "Hint")
 	waitForText("Hints")
 	click(".brief li", "lapsed")
-	waitForText("In fact: lapsed")
+	waitForText("What happened: lapsed")
 	browser.Eval[int](p, `(() => {
 		const {editor} = parley.workbench;
 		editor.replace(editor.text.replace("by: london}", "by: london}\n  - {at: 1d, consent: truce, by: [kyiv, moscow]}"));
@@ -211,7 +211,7 @@ func testExerciseWithoutText(t *testing.T, address string) {
 		})()`)
 		p.Await(`/Day 3.*“We are still here”.*Day 6.*“Is anybody there”/s.test(document.querySelector(".run-tab .story")?.textContent)`)
 		p.Await(`document.querySelector(".machines").checkVisibility() && document.querySelector(".network circle") !== null`)
-		if got := browser.Eval[string](p, `document.querySelector(".run-tab").innerText`); strings.Contains(got, "Add a text") || strings.Contains(got, "Nobody has proposed") || strings.Contains(got, "Who can block") {
+		if got := browser.Eval[string](p, `document.querySelector(".run-tab").innerText`); strings.Contains(got, "Add a plan") || strings.Contains(got, "Nobody has proposed") || strings.Contains(got, "Who can block") {
 			t.Errorf("in a window with a width of %d, the page speaks of a text, which this exercise does not have:\n%s", width, got)
 		}
 	}

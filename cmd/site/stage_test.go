@@ -26,9 +26,9 @@ func testStage(t *testing.T, address string) {
 	for range 3 {
 		click("Autoplay")
 	}
-	p.Await(`document.querySelector(".stage-steps").textContent.includes("The end of the scene")`)
+	p.Await(`document.querySelector(".stage-steps").textContent.includes("End of the scene")`)
 	browser.Eval[int](p, `(window.isOld = true, location.reload(), 0)`)
-	p.Await(`!window.isOld && document.querySelector(".stage-steps")?.textContent.includes("The end of the scene")`)
+	p.Await(`!window.isOld && document.querySelector(".stage-steps")?.textContent.includes("End of the scene")`)
 	p.Await(`parley.workbench.quick`) // the board behind the stage has a moment for the address, too
 	browser.Eval[int](p, `new Promise((done) => {
 		const schedule = setTimeout;
@@ -61,7 +61,7 @@ func testPuzzles(t *testing.T, address string) {
 	browser.Eval[int](other, `(window.isOld = true, location.hash = "stage=puzzles", location.reload(), 0)`)
 	other.Await("!window.isOld && " + says("2 of 11 solved"))
 	browser.Eval[string](other, `(localStorage["parley.puzzles"] = "{", location.hash = "stage=p-elect.9.t2n7")`)
-	other.Await(says("it stays solved") + " && " + says("cannot be read, and stays as it is"))
+	other.Await(says("the puzzle stays solved") + " && " + says("so it was left unchanged"))
 	if got := browser.Eval[string](other, `localStorage["parley.puzzles"]`); got != "{" {
 		t.Errorf("the damaged progress was replaced by %s", got)
 	}

@@ -17,8 +17,8 @@ import (
 // dragPartition drags the end of the lost veto's partition to day 5, and undoes that.
 func dragPartition(w *browser.WebDriver) {
 	w.Click(`//button[b="Watch a negotiation"]`)
-	w.Await(`//*[@aria-label="End of the partition"]`)
-	w.Drag(`["Start", "End"].map((end) => document.querySelector('[aria-label="' + end + ' of the partition"]').getBoundingClientRect())
+	w.Await(`//*[@aria-label="End of the network partition"]`)
+	w.Drag(`["Start", "End"].map((end) => document.querySelector('[aria-label="' + end + ' of the network partition"]').getBoundingClientRect())
 		.reduce((a, b) => [[b.x + 6, b.y + 16], [(a.x + b.x) / 2 + 6, b.y + 16]])`)
 	w.Await(`//h1[starts-with(., "Rejected")]`)
 	w.Await(`//*[@aria-busy="false"]//ins[.="2d"]`)
@@ -33,7 +33,7 @@ func playScene(w *browser.WebDriver) {
 	for range 3 {
 		w.Click(`//button[.="Autoplay"]`)
 	}
-	w.Await(`//*[contains(@class, "stage-steps")][contains(., "The end of the scene")]`)
+	w.Await(`//*[contains(@class, "stage-steps")][contains(., "End of the scene")]`)
 }
 
 // testExerciseOnRun checks that an exercise with faults opens on Run, where no gesture leaves its task.
@@ -205,7 +205,7 @@ func BenchmarkGestures(b *testing.B) {
 }
 
 const fiftyGestures = `(async () => {
-	const {whatIf} = parley.workbench, grip = document.querySelector('[aria-label="End of the partition"]');
+	const {whatIf} = parley.workbench, grip = document.querySelector('[aria-label="End of the network partition"]');
 	for (let n = 0; n < 50; n++) {
 		for (const type of ["keydown", "keyup"]) grip.dispatchEvent(new KeyboardEvent(type, {key: n % 2 ? "ArrowRight" : "ArrowLeft"}));
 		while (whatIf.isWorking) await new Promise((done) => setTimeout(done, 5));

@@ -40,7 +40,7 @@ const (
 // why finds changes that would have led to another outcome.
 func (e *Engine) why(ctx context.Context, q *question, progress func(any)) (*Ways, error) {
 	if q.s.Plan(q.Plan) == nil {
-		return nil, errors.New("nobody proposes a text, so there is no outcome to change. Add a plan and its proposal first")
+		return nil, errors.New("no plan is proposed, so there is no outcome to change. Add a plan and propose it first")
 	}
 	player := func(ctx context.Context, s *scenarios.Scenario, _ bool) (*sim.Report, error) {
 		run, err := e.player(ctx, s, []byte(q.Text))
@@ -127,13 +127,13 @@ func analyze(ctx context.Context, q *question) (*Analysis, error) {
 	}
 	w := report.WordsIn(s)
 	judges := capitalsThat(&s.Charter, func(id string) bool { return r.AcceptedBy[id] != nil }) // the capitals for which the file says what they accept
-	a.Count = fmt.Sprintf("Accepted by %s: %s of %s texts.", w.List(judges), text.Number(&r.Unanimous.Int), text.Number(&r.Space.Int))
+	a.Count = fmt.Sprintf("Accepted by %s: %s of %s deals.", w.List(judges), text.Number(&r.Unanimous.Int), text.Number(&r.Space.Int))
 	texts := r.Pareto // the deals that cannot be better for one capital without being worse for another
 	switch {
 	case r.Unanimous.Sign() == 0:
-		a.Count += " Below each text, ✕ marks the capitals that refuse it."
+		a.Count += " Below each deal, ✕ marks the capitals that refuse it."
 	case r.Counts.Pareto.Unanimous.Sign() > 0:
-		a.Count += " The list leaves out a text if another one gives some capital more points, and no capital fewer."
+		a.Count += " A deal is omitted if another gives one capital more points and no capital fewer."
 	default: // somebody refuses each deal in r.Pareto
 		texts = r.Accepted
 	}
@@ -199,9 +199,9 @@ func (o *Outcome) addCounts(ctx context.Context, s *scenarios.Scenario, end *Con
 	blockers := capitalsThat(c, func(id string) bool { return canBlock[id] })
 	switch n := len(blockers); {
 	case n == 0:
-		o.Block = "nobody alone"
+		o.Block = "no single capital"
 	case n == len(canBlock) && n > 2:
-		o.Block = "each of the " + Number(n)
+		o.Block = "any of the " + Number(n)
 	case n <= 3:
 		o.Block = end.words.List(blockers)
 	default:

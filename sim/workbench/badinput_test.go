@@ -20,26 +20,26 @@ func TestBadInput(t *testing.T) {
 		data any
 		want string
 	}{
-		{"nothing", nil, "there is no question"},
-		{"list", []int{1}, "the data of the question cannot be read"},
-		{"quick", object{"text": 7}, "the data of the question cannot be read"},
+		{"nothing", nil, "unknown request"},
+		{"list", []int{1}, "invalid request data"},
+		{"quick", object{"text": 7}, "invalid request data"},
 		{"quick", object{"text": strings.Repeat(" ", workbench.MaxQuestion)}, "the file is too large"},
-		{"tries", object{"text": "x"}, "the file has a mistake"},
-		{"tries", object{"text": text, "plan": "no"}, `the file has no plan "no"`},
-		{"run", object{"text": "x"}, "the file has a mistake"},
-		{"why", object{"text": ""}, "the file has a mistake"},
-		{"why", object{"text": "scenario: x\ncapitals: {a: {}, b: {}}"}, "nobody proposes a text"},
-		{"analyze", object{"text": "x"}, "the file has a mistake"},
-		{"edit", object{"text": text}, "say what to change"},
-		{"edit", object{"text": "x", "change": object{}}, "the file has a mistake"},
-		{"edit", change(object{"plan": "no"}), "has no plan"},
+		{"tries", object{"text": "x"}, "the file has an error"},
+		{"tries", object{"text": text, "plan": "no"}, `unknown plan "no"`},
+		{"run", object{"text": "x"}, "the file has an error"},
+		{"why", object{"text": ""}, "the file has an error"},
+		{"why", object{"text": "scenario: x\ncapitals: {a: {}, b: {}}"}, "no plan is proposed"},
+		{"analyze", object{"text": "x"}, "the file has an error"},
+		{"edit", object{"text": text}, "missing key"},
+		{"edit", object{"text": "x", "change": object{}}, "the file has an error"},
+		{"edit", change(object{"plan": "no"}), "unknown plan"},
 		{"edit", change(object{"plan": "strait", "term": "no", "value": "x"}), `"no"`},
 		{"edit", change(object{"plan": "strait", "term": "ports", "value": "open}, x: {a: b"}), "this value: "},
-		{"edit", change(object{"fault": "burn", "capitals": []string{"north"}}), "of the file would be wrong"},
-		{"edit", change(object{"fault": "cut", "capitals": []string{"north"}}), "of the file would be wrong"},
-		{"edit", change(object{"fault": "crash", "capitals": []string{"north, by: south"}}), "of the file would be wrong"},
-		{"edit", change(object{"fault": "crash", "capitals": []string{"north"}, "at": -1}), "of the file would be wrong"},
-		{"edit", change(object{"fault": "cut", "capitals": []string{"north", "north"}}), "of the file would be wrong"},
+		{"edit", change(object{"fault": "burn", "capitals": []string{"north"}}), "would cause an error on line"},
+		{"edit", change(object{"fault": "cut", "capitals": []string{"north"}}), "would cause an error on line"},
+		{"edit", change(object{"fault": "crash", "capitals": []string{"north, by: south"}}), "would cause an error on line"},
+		{"edit", change(object{"fault": "crash", "capitals": []string{"north"}, "at": -1}), "would cause an error on line"},
+		{"edit", change(object{"fault": "cut", "capitals": []string{"north", "north"}}), "would cause an error on line"},
 	} {
 		if got, _ := ask(t, e, c.name, c.data)["error"].(string); !strings.Contains(got, c.want) {
 			t.Errorf("the question %q with %.70s: got the error %q, want %q in it", c.name, fmt.Sprint(c.data), got, c.want)
@@ -95,7 +95,7 @@ func TestProgramsAreNotRun(t *testing.T) {
 			t.Errorf("the question %q: got the error %v, want none", name, got)
 		}
 	}
-	if problems := ask(t, e, "quick", object{"text": text})["problems"].([]any); len(problems) != 1 || problems[0].(object)["message"] != "This page never runs programs, so North makes only the moves of the script. To run its program, use parley run --allow-programs" {
+	if problems := ask(t, e, "quick", object{"text": text})["problems"].([]any); len(problems) != 1 || problems[0].(object)["message"] != "This page does not run programs, so North makes only its scripted moves. To run its program, use \"parley run --allow-programs\"" {
 		t.Errorf("got the problems %v, want one warning that North's program is not run", problems)
 	}
 	if _, err := os.Stat(newFile); err == nil {
@@ -134,12 +134,12 @@ func FuzzAsk(f *testing.F) {
 		answer := ask(t, e, name, object{"text": text, "plan": plan, "change": object{"plan": plan, "term": term, "value": value}})
 		if name == "form" && answer["error"] == nil { // also fill the values into all sheets of the form
 			for _, s := range sheets(answer) {
-				if _, err := fill(t, text, s["id"].(string), object{"name": list(value), "title": list(term), "values": list(value)}); strings.Contains(err, "an error in Parley") {
+				if _, err := fill(t, text, s["id"].(string), object{"name": list(value), "title": list(term), "values": list(value)}); strings.Contains(err, "internal error") {
 					t.Errorf("the sheet %s of the form: %s", s["id"], err)
 				}
 			}
 		}
-		if err, _ := answer["error"].(string); strings.Contains(err, "an error in Parley") {
+		if err, _ := answer["error"].(string); strings.Contains(err, "internal error") {
 			t.Error(err)
 		}
 	})

@@ -76,7 +76,8 @@ func letBargain(ctx context.Context, q *question) (map[string]string, error) {
 		return map[string]string{"text": f.text}, err
 	}
 	if q.s.Plan(q.Plan) == nil || len(wouldBargain(q.s, q.Plan)) == 0 {
-		return nil, errors.New("nobody else can bargain over this text: give the parties points or red lines, and let one of them amend it")
+		return nil, errors.New("no other party can bargain over this plan; " +
+			"give the parties points or red lines, and allow one to amend it")
 	}
 	end, err := q.end(ctx)
 	if err != nil {

@@ -11,7 +11,6 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/analyst/briefing"
 	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
-	"github.com/parley-sim/parley/sim/internal/analyst/standing"
 	"github.com/parley-sim/parley/sim/internal/analyst/tabled"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
@@ -167,15 +166,15 @@ func (q *question) finish(ctx context.Context, b *board, end *Conference) error 
 	case q.lesson != nil:
 		q.fitToExercise(ctx, end, b)
 	case end.needsCopy(b.Plan):
-		b.Press = "Click a value to try it in a working text."
+		b.Press = "Click a value to try it in a private draft."
 	default:
 		b.Press = "Click a value to change this draft."
 		if !p.Working {
 			break
 		}
-		b.Working = &working{Note: "Nobody has tabled this working text."}
+		b.Working = &working{Note: "This private draft has not been proposed."}
 		if base := q.s.Plan(baseOf(q.file(), p.ID)); base != nil {
-			b.Working.Note = "A working text, from " + end.words.Plan(base.ID) + "."
+			b.Working.Note = "A private draft based on " + end.words.Plan(base.ID) + "."
 			b.Working.Changed = differing(base.Draft.Terms, end.textOf(p.ID))
 		}
 	}
@@ -313,9 +312,9 @@ func (c *Conference) frames(s *scenarios.Scenario, d *drafts) (all []frame, text
 			story, symbol := now.story(who, e, events)
 			switch working := now.book.IsWorking(plan); {
 			case working && e.Move.Verb == terms.VerbPropose && !e.Result.Refused:
-				story = "The working text is put to the vote, as a trial."
+				story = "The private draft is put to a trial vote."
 			case !working && now.book.IsComputed(&e.Move):
-				story += standing.Plural(len(who), " (by its policy)", " (by their policies)")
+				story += " (automatic)"
 			case working && about == plan:
 				story += " (simulated)"
 			}
@@ -356,7 +355,7 @@ func (c *Conference) frame(d *drafts, ended bool) frame {
 	f := frame{Time: m.Time, At: m.At, Headline: m.Headline, Reason: m.Reason}
 	v, proposed := c.State.Plan(d.plan)
 	if !proposed {
-		f.Headline, f.Reason = "This text is not proposed.", d.rule+"."
+		f.Headline, f.Reason = "This plan has not been proposed.", d.rule+"."
 	} else if v.Agreement != nil {
 		ending := c.words.Ending(&v)
 		for _, line := range ending.Lines {
@@ -392,7 +391,7 @@ func columnsOf(parties []Party) (heads []Party, rest string) {
 	rest = tally(slices.DeleteFunc(slices.Clone(parties), func(p Party) bool { return slices.Contains(heads, p) }))
 	for i, p := range heads {
 		if heads[i].Why = p.reason; p.Simulated && p.refuses && p.articles > 0 { // the cells below name them
-			heads[i].Detail = text.Count(p.articles, "article")
+			heads[i].Detail = text.Count(p.articles, "term")
 		}
 	}
 	return heads, rest

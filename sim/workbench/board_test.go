@@ -82,15 +82,15 @@ func TestRealText(t *testing.T) {
 		"Territory: Kyiv | All of Donbas is de facto Russian; : Moscow | Talks begin from the line of contact;",
 		"tabs: The American draft WOULD BE REJECTED Europe and Kyiv would refuse | The European version WOULD BE REJECTED Moscow would refuse",
 		"verdict: Europe and Kyiv would refuse. All three must accept.",
-		"heads: Europe would refuse 2 articles | Kyiv would refuse 5 articles | Moscow no known objection ",
-		"groups: The limits clash [nato land] | Disputed [enlargement army nato-troops us-guarantee assets amnesty] | Different in the two drafts [non-aggression ",
+		"heads: Europe would refuse 2 terms | Kyiv would refuse 5 terms | Moscow no known objection ",
+		"groups: Limits clash [nato land] | Disputed [enlargement army nato-troops us-guarantee assets amnesty] | Different in the two drafts [non-aggression ",
 		"6 Ceiling of the Ukrainian forces: 600,000 soldiers Kyiv [Kyiv below 800,000]",
 		"7 Membership of NATO: Barred by the constitution Kyiv | Depends on a consensus of the members Moscow [kyiv:[kind:refuses position:refuses text:refuses] moscow:[kind:suits position:needs text:needs this]]")
-	mustHave(t, "the European version", shown(t, text, "european"), "Europe its own paper", "Moscow would refuse 4 articles",
-		"[europe:[kind:suits text:it proposed this]]", "story: Europe proposes the text.")
+	mustHave(t, "the European version", shown(t, text, "european"), "Europe its own paper", "Moscow would refuse 4 terms",
+		"[europe:[kind:suits text:proposed this]]", "story: Europe proposes the plan.")
 	c := ask(t, newEngine(), "compare", object{"text": text, "plans": []string{"american", "european"}})
-	mustHave(t, "compare", fmt.Sprint(c["differ"], each(c["drafts"], "verdict"), each(c["lines"], "number", "free")), "15 of 28 articles differ",
-		"Europe would refuse on 2 articles, Kyiv on 5. | Moscow would refuse on 4 articles.", "1 | 2 either | 3 no |", "6 800,000 or more | 7 no such value | 8 None", "14 Returned")
+	mustHave(t, "compare", fmt.Sprint(c["differ"], each(c["drafts"], "verdict"), each(c["lines"], "number", "free")), "15 of 28 terms differ",
+		"Europe would refuse on 2 terms, Kyiv on 5. | Moscow would refuse on 4 terms.", "1 | 2 either | 3 no |", "6 800,000 or more | 7 no such value | 8 None", "14 Returned")
 }
 
 func TestBoard(t *testing.T) {
@@ -101,7 +101,7 @@ func TestBoard(t *testing.T) {
 	}
 	const signed = "scenario: s\nstart: 2025-01-01\ncapitals: {north: , south: {policy: consent}}\nprocedures: {p: {stages: [{rule: unanimous, window: 5d}]}}\n"
 	for name, c := range map[string][]string{
-		"all limits": {limits("consent", "{red_lines: [{jets: true}, {assets: frozen}], needs: [{land: ceded}]}"), "heads: North would accept | South would refuse 3 articles",
+		"all limits": {limits("consent", "{red_lines: [{jets: true}, {assets: frozen}], needs: [{land: ceded}]}"), "heads: North would accept | South would refuse 3 terms",
 			"A deal is three changes away.", "jets: yes | no;", "assets: frozen | free;", "jets: yes South | no", "assets: frozen South | free", "land: ceded | kept South"},
 		"a need": {limits("consent", "{needs: [{land: ceded}]}"), "A deal is one change away.", "Click a value with ✓", "verdict: South would hold back. South would ask for “land: ceded”."},
 		"left out": {limits("{red_lines: [{land: ceded}]}", "{red_lines: [{land: kept}]}"),
@@ -115,7 +115,7 @@ func TestBoard(t *testing.T) {
 			"answer: “truce” would be in force.", "North was late with “guns”. South was late with “tanks”.", "[guns North", "[tanks South"},
 		"one quits": {signed + "plans: {truce: }\nscript: [" + proposal + ", {at: 3d, denounce: truce, by: south}]\n", "“truce” would be adopted, and collapse.", "heads: North its own paper | South quit", "It bound North and South."},
 		"two plans": {signed + "plans: {peace: , truce: , spare: }\nscript: [{at: 0h, propose: peace, by: south}, {at: 1d, object: peace, by: north}, {at: 2d, propose: truce, by: north}]\n",
-			"tabs: peace REJECTED North objects | truce WOULD BE ADOPTED | spare NOT PROPOSED", "open: truce", "story: North proposes the text. | South accepts. (by its policy)\n"},
+			"tabs: peace REJECTED North objects | truce WOULD BE ADOPTED | spare NOT PROPOSED", "open: truce", "story: North proposes the plan. | South accepts. (automatic)\n"},
 		"no plan":      {"scenario: s\ncapitals: {north: , south: }\n", "verdict: Nobody has proposed anything."},
 		"an armistice": {library(t, "korea-1953"), "answer: They have a deal: “The armistice”."},
 		"many parties": {library(t, "eu-council-vote"), "ccepts: "},

@@ -17,13 +17,13 @@ var faces = map[account.Kind]struct {
 	symbol Symbol
 }{
 	account.Consented:   {"consented", Yes},
-	account.OnCondition: {"consented on a condition", Unsure},
+	account.OnCondition: {"consented conditionally", Unsure},
 	account.Objected:    {"objected", No},
 	account.Vetoed:      {"vetoed", No},
 	account.Abstained:   {"abstained", Unsure},
 	account.Silent:      {"silent, counted as consent", Unsure},
-	account.None:        {"no answer", None},
-	account.KeptOut:     {"kept out by a fault", Fault},
+	account.None:        {"no vote recorded", None},
+	account.KeptOut:     {"not counted due to a fault", Fault},
 }
 
 // card words the recorded answer of a party.
@@ -37,24 +37,26 @@ func (c *Conference) card(p *account.Plan, a account.Answer) Party {
 	case a.Away == account.Expelled:
 		card.Word = "expelled"
 	case a.HeldBack != nil:
-		card.Word, card.Symbol = "held back", Unsure
+		card.Word, card.Symbol = "holds back consent", Unsure
 	case a.Stage == "":
-		card.Word = "not asked"
+		card.Word = "stage not reached"
 	case a.Attempt() == account.AttemptLost && a.Fault.Is == account.Delayed:
-		card.Word, card.Symbol = "answer delayed by a fault", Fault
+		card.Word, card.Symbol = "vote delayed by a fault", Fault
 	case a.Joined:
-		card.Word = "answered after the vote"
+		card.Word = "consented after the vote"
 	case !p.Closed && a.Stage == p.View.Stage && a.Fault != nil && a.Fault.Pending && a.Fault.Is == account.Lost:
-		card.Word, card.Symbol = "answer waits", Fault
+		card.Word, card.Symbol = "vote pending", Fault
 		if a.Fault.GivenUp {
-			card.Word = "answer not recorded"
+			card.Word = "vote not committed"
 		}
 	case !p.Closed && a.Stage == p.View.Stage:
-		card.Word = "no answer yet"
+		card.Word = "no vote recorded yet"
 	case a.Refused != nil && a.Late:
-		card.Word = "answered too late"
+		card.Word = "voted too late"
+	case a.Refused != nil && a.OldVersion(a.Refused) > 0:
+		card.Word = "refused: old version"
 	case a.Refused != nil, a.Withheld != nil:
-		card.Word = "answer not counted"
+		card.Word = "vote not counted"
 	}
 	notes := slices.DeleteFunc(slices.Concat(c.aboutMove(p, a), c.aboutSilence(a), []string{c.exit(p.View.Agreement, a)}), func(s string) bool { return s == "" })
 	if a.Is == account.Silent && a.Stage != p.View.Stage {
@@ -73,14 +75,16 @@ func (c *Conference) aboutMove(p *account.Plan, a account.Answer) (notes []strin
 		return nil
 	}
 	m := &a.Entry.Move
-	if a.By != "" {
+	if a.By == account.Policy {
+		notes = append(notes, "automatic")
+	} else if a.By != "" {
 		notes = append(notes, "by its "+string(a.By))
 	}
 	switch {
 	case m.Verb == terms.VerbPropose:
-		notes = append(notes, "it proposed the text")
+		notes = append(notes, "proposed the plan")
 	case m.Verb == terms.VerbAmend:
-		notes = append(notes, "it amended the text")
+		notes = append(notes, "amended the plan")
 	case m.If != nil && a.Is == account.Consented:
 		notes = append(notes, "its condition was met")
 	case m.If != nil:
@@ -89,10 +93,10 @@ func (c *Conference) aboutMove(p *account.Plan, a account.Answer) (notes []strin
 		notes = append(notes, "citing "+c.words.Terms(m.Citing))
 	}
 	if old := a.OldVersion(a.Entry); old > 0 {
-		notes = append(notes, fmt.Sprint("in answer to version ", old))
+		notes = append(notes, fmt.Sprint("in response to version ", old))
 	}
 	if p.View.Outcome != terms.Adopted && a.Stage != "" && a.Stage != p.View.Stage {
-		notes = append(notes, "it answered in an earlier stage")
+		notes = append(notes, "voted in an earlier stage")
 	}
 	return notes
 }
@@ -113,10 +117,10 @@ func (c *Conference) aboutSilence(a account.Answer) (notes []string) {
 		notes = append(notes, "silence counted as consent")
 	}
 	if a.HeldBack != nil && a.Is != account.None {
-		notes = append(notes, "it had held back")
+		notes = append(notes, "had held back its consent")
 	}
 	if a.Refused != nil && a.Attempt() != account.AttemptLost {
-		notes = append(notes, "the rules refused its "+report.MoveNounTo(&a.Refused.Move, a.OldVersion(a.Refused)))
+		notes = append(notes, "its "+report.MoveNounTo(&a.Refused.Move, a.OldVersion(a.Refused))+" was refused")
 	}
 	if a.Attempt() == account.AttemptWithheld {
 		notes = append(notes, c.words.Attempt(a))
@@ -158,25 +162,25 @@ func (c *Conference) faultNote(a account.Answer) string {
 		account.Lost:      move + " was not recorded in time",
 		account.Dropped:   move + " was dropped",
 		account.Delayed:   move + " was delayed",
-		account.Down:      "it could not answer",
-		account.NoQuorum:  "nothing could be recorded",
-		account.Unheard:   "it did not hear of the vote",
-		account.HeardLate: "it heard of the vote late",
+		account.Down:      "it could not vote",
+		account.NoQuorum:  "no moves could be committed",
+		account.Unheard:   "it never learned of the vote",
+		account.HeardLate: "it learned of the vote late",
 		account.Outage:    "it may have been unable to record a move",
 
-		account.MissedAmendment: fmt.Sprint("it had not got the amendment, and answered version ", a.Fault.OldVersion),
-		account.MissedProposal:  fmt.Sprint("it had not got the new proposal, and answered version ", a.Fault.OldVersion),
+		account.MissedAmendment: fmt.Sprint("it missed the amendment and voted on version ", a.Fault.OldVersion),
+		account.MissedProposal:  fmt.Sprint("it missed the new proposal and voted on version ", a.Fault.OldVersion),
 	}[a.Fault.Is]
 	switch goesOn := !c.words.Book().HasEnded(); {
 	case !a.Fault.Pending:
 	case a.Fault.Is == account.Lost && goesOn && !a.Fault.GivenUp:
-		note = move + " is not recorded yet"
+		note = move + " has not been recorded yet"
 	case a.Fault.Is == account.Lost:
 		note = move + " was not recorded"
 	case a.Fault.Is == account.Down && goesOn:
-		note = "it cannot answer for now"
+		note = "it cannot vote right now"
 	case a.Fault.Is == account.Unheard && goesOn:
-		note = "it has not heard of the vote yet"
+		note = "it has not learned of the vote yet"
 	}
 	if a.Is == account.KeptOut {
 		return note
@@ -184,5 +188,5 @@ func (c *Conference) faultNote(a account.Answer) string {
 	if a.Fault.By != nil {
 		return note + ", because of " + c.words.Failures(a.Fault.By) // first, "because" would seem to explain the answer above it
 	}
-	return "technical fault: " + note
+	return "fault: " + note
 }

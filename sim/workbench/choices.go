@@ -61,7 +61,7 @@ func (q *question) voteHandles(plan string, words report.Words) (all []voteHandl
 		window, _ := steps.Places.Written(v.Path("window")...)
 		h := voteHandle{
 			Stage: v.Name, Line: at.Line, Members: v.Members, Vetoes: v.Holders(), Window: window.Word,
-			Rule: steps.RuleOf(v), Says: "Its rule: " + words.Rule(v.Rule) + ".", Silence: cmp.Or(v.Silence, terms.SilenceAbsent),
+			Rule: steps.RuleOf(v), Says: "Voting rule: " + words.Rule(v.Rule) + ".", Silence: cmp.Or(v.Silence, terms.SilenceAbsent),
 		}
 		if !q.allowsOneOf(faultfile.Gesture{Do: faultfile.Window, Plan: plan, Stage: v.Name, Typed: "1d1min"}) {
 			h.Locked, h.IsFixed = q.taskLock(), q.taskFixesVotes()
@@ -72,7 +72,7 @@ func (q *question) voteHandles(plan string, words report.Words) (all []voteHandl
 }
 
 func (q *question) taskLock() string {
-	return "In this exercise you may change only this: " + q.lesson.Change + "."
+	return "This exercise only lets you change: " + q.lesson.Change + "."
 }
 
 func (q *question) termChoices() []termChoice {

@@ -33,7 +33,7 @@ type compared struct {
 // A value also counts as refused if a party has cited it in an objection or veto that still stands.
 func (e *Engine) compare(ctx context.Context, q *question) (*comparison, error) {
 	if len(q.Plans) != 2 || q.s.Plan(q.Plans[0]) == nil || q.s.Plan(q.Plans[1]) == nil {
-		return nil, errors.New("to compare, name two plans of the file")
+		return nil, errors.New("select two of the file's plans to compare")
 	}
 	end, err := q.end(ctx)
 	if err != nil {
@@ -73,9 +73,9 @@ func (e *Engine) compare(ctx context.Context, q *question) (*comparison, error) 
 		case len(free) == 0:
 			l.Free, l.Stuck = "no such value", true
 		case slices.Contains(groups[matrix.Stuck], a):
-			l.Free, l.Stuck = "clashes with other articles", true
+			l.Free, l.Stuck = "clashes with other terms", true
 		case a.IsLinked():
-			l.Free = a.Bare().Either(d.w, free) + ", depending on other articles"
+			l.Free = a.Bare().Either(d.w, free) + ", depending on other terms"
 		case slices.Contains(groups[matrix.Disputed], a):
 			l.Free = a.Bare().Either(d.w, free)
 		case d.Differs(a):
@@ -85,7 +85,8 @@ func (e *Engine) compare(ctx context.Context, q *question) (*comparison, error) 
 			differ++
 		}
 	}
-	c.Differ = fmt.Sprintf("%d of %s %s", differ, text.Count(len(d.Articles), "article"), map[bool]string{true: "differs", false: "differ"}[differ == 1])
+	c.Differ = fmt.Sprintf("%d of %s %s", differ, text.Count(len(d.Articles), "term"),
+		map[bool]string{true: "differs", false: "differ"}[differ == 1])
 	c.Groups, _ = groupsOf(d.Table, 2)
 	for i, g := range c.Groups {
 		c.Groups[i].Folded = g.Folded && g.ID == "same" // what differs is what a comparison is for
@@ -110,7 +111,7 @@ func (c *Conference) refusals(plan string) string {
 		case p.Word == verb:
 			all = append(all, fmt.Sprintf("%s on %d", p.Name, p.articles))
 		default:
-			all, verb = append(all, p.Name+" "+p.Word+" on "+text.Count(p.articles, "article")), p.Word
+			all, verb = append(all, p.Name+" "+p.Word+" on "+text.Count(p.articles, "term")), p.Word
 		}
 	}
 	if len(all) == 0 {

@@ -53,7 +53,7 @@ type Change struct {
 func edit(ctx context.Context, q *question, progress func(any)) (map[string]string, error) {
 	c := q.Change
 	if c == nil {
-		return nil, errors.New(`say what to change: the question "edit" needs the key "change"`)
+		return nil, errors.New(`missing key "change" in the "edit" request`)
 	}
 	var err error
 	f, plan := q.file(), ""
@@ -86,7 +86,7 @@ func edit(ctx context.Context, q *question, progress func(any)) (map[string]stri
 func editPlan(ctx context.Context, q *question, progress func(any)) (f *sourceFile, plan string, err error) {
 	c := q.Change
 	if q.s.Plan(c.Plan) == nil {
-		return nil, "", fmt.Errorf("the file has no plan %q", c.Plan)
+		return nil, "", fmt.Errorf("unknown plan %q", c.Plan)
 	}
 	end, err := q.end(ctx)
 	if err != nil {
@@ -170,7 +170,7 @@ func propose(s *scenarios.Scenario, f *sourceFile, wanted string) {
 			}
 		}
 		if len(s.Charter.Terms) == 0 {
-			f.set("{ceasefire: {flag: true, title: A ceasefire}, length: {duration: [30d, 90d, 180d], title: How long it holds}}", "terms")
+			f.set("{ceasefire: {flag: true, title: A ceasefire}, length: {duration: [30d, 90d, 180d], title: Duration}}", "terms")
 			values, lasts = []string{"ceasefire: true", "length: 90d"}, "length"
 		}
 		if len(s.Charter.Procedures) == 0 {
@@ -180,7 +180,7 @@ func propose(s *scenarios.Scenario, f *sourceFile, wanted string) {
 		if len(s.Charter.Procedures) > 1 {
 			procedure = "procedure: " + s.Charter.Procedures[0].Name + ", "
 		}
-		f.set("{"+plan+": {title: The first text, "+procedure+"terms: {"+strings.Join(values, ", ")+"}, lasts: "+lasts+"}}", "plans")
+		f.set("{"+plan+": {title: First draft, "+procedure+"terms: {"+strings.Join(values, ", ")+"}, lasts: "+lasts+"}}", "plans")
 	}
 	delegates := capitalsThat(&s.Charter, func(id string) bool { return s.Charter.Capital(id).Role != terms.Observer })
 	f.set("{at: 0h, propose: "+plan+", by: "+delegates[0]+"}", "script", strconv.Itoa(len(s.Script)))
@@ -235,7 +235,8 @@ func (c *Conference) setValues(f *sourceFile, plan string, values map[string]str
 	}
 	for i := range s.Plans {
 		if id := s.Plans[i].ID; id != plan && !reflect.DeepEqual(s.Plans[i].Draft.Terms, c.s.Plan(id).Draft.Terms) {
-			return fmt.Errorf("%s shares this part of the file, and would change too. Click YAML, and give it terms of its own under File", c.words.Plan(id))
+			return fmt.Errorf("%s shares this part of the file and would change too. "+
+				"Click YAML and give it its own terms under File", c.words.Plan(id))
 		}
 	}
 	return nil

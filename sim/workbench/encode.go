@@ -11,7 +11,7 @@ import (
 func encode(q *question) (map[string][]byte, error) {
 	opened, err := textfile.Decode(q.Bytes)
 	if err != nil {
-		return nil, fmt.Errorf("the file as it was opened cannot be read: %w", err)
+		return nil, fmt.Errorf("cannot read the original file: %w", err)
 	}
 	return map[string][]byte{"bytes": opened.Encode(q.Text)}, nil
 }

@@ -157,7 +157,7 @@ func withoutExtras(whole *scenarios.Scenario) *scenarios.Scenario {
 }
 
 // errMistake is returned if the file has a mistake, and the question needs a file without mistakes.
-var errMistake = errors.New("the file has a mistake; correct it first")
+var errMistake = errors.New("the file has an error; fix it first")
 
 // ErrStopped is the error for a question that was stopped before it was answered: by a later
 // question "stop", or because the context of the caller ended.
@@ -169,7 +169,7 @@ var ErrStopped = errors.New("stopped")
 func (e *Engine) Ask(ctx context.Context, name string, data json.RawMessage, progress func(any)) (answer any, err error) {
 	q := &question{}
 	if len(data) > MaxQuestion {
-		return nil, fmt.Errorf("the file is too large: a scenario can have at most %d bytes", scenarios.MaxSize)
+		return nil, fmt.Errorf("the file is too large (the limit is %d bytes)", scenarios.MaxSize)
 	}
 	if name == "stage" { // a press on the stage, which has no file
 		return e.stages.Ask(data)
@@ -178,7 +178,7 @@ func (e *Engine) Ask(ctx context.Context, name string, data json.RawMessage, pro
 		return e.mergeProgress(data)
 	}
 	if err := json.Unmarshal(data, q); len(data) > 0 && err != nil {
-		return nil, fmt.Errorf("the data of the question cannot be read: %w", err)
+		return nil, fmt.Errorf("invalid request data: %w", err)
 	}
 	if progress == nil {
 		progress = func(any) {}
@@ -196,7 +196,8 @@ func (e *Engine) Ask(ctx context.Context, name string, data json.RawMessage, pro
 	defer context.AfterFunc(asker, cancel)()
 	defer func() {
 		if r := recover(); r != nil {
-			answer, err = nil, fmt.Errorf("the question could not be answered (%v). This is an error in Parley: please report it with the scenario's file (see “Report a bug” in Parley's CONTRIBUTING.md)", r)
+			answer, err = nil, fmt.Errorf("internal error: %v. Please report it and attach the scenario file (see “Report a "+
+				"bug” in Parley's CONTRIBUTING.md)", r)
 		}
 	}()
 	if q.read(e.readings); q.Work != nil {
@@ -234,7 +235,7 @@ func (e *Engine) Ask(ctx context.Context, name string, data json.RawMessage, pro
 	}[name]
 	switch {
 	case ask == nil:
-		return nil, fmt.Errorf(`there is no question %q; there are "quick", "form", "run" and others`, name)
+		return nil, fmt.Errorf(`unknown request %q (expected a name such as "quick", "form" or "run")`, name)
 	case q.s == nil && !slices.Contains([]string{"stop", "list", "quick", "board", "values", "open", "encode", "exercise"}, name):
 		return nil, errMistake
 	case q.keepsBack() && (name == "why" || name == "export" && q.Format != "csv" && q.Format != "xlsx"):
@@ -243,14 +244,14 @@ func (e *Engine) Ask(ctx context.Context, name string, data json.RawMessage, pro
 	answer, err = ask()
 	switch {
 	case errors.Is(ctx.Err(), context.DeadlineExceeded):
-		return nil, errors.New("no answer was found within two minutes. Try a scenario with fewer terms, capitals or steps")
+		return nil, errors.New("timed out after two minutes. Try a scenario with fewer terms, capitals or steps")
 	case ctx.Err() != nil:
 		return nil, ErrStopped
 	}
 	return answer, err
 }
 
-// valley is the file of the first example. A change of one value would lead to an agreement.
+// valley is the example that the board opens with. A change of one value would lead to an agreement.
 //
 //go:embed examples/valley.yaml
 var valley string
@@ -284,7 +285,9 @@ type Example struct {
 // list returns the examples and exercises. It plays the examples, to say how they end. It does not
 // play the exercises, since students first predict their outcome.
 func list() (*List, error) {
-	examples := []Example{{Text: valley, Group: "To begin with"}}
+	const firstGroup = "Start here"
+	first := scenarios.Library()[0]
+	examples := []Example{{ID: "valley", Text: valley, Group: firstGroup}}
 	for _, shelf := range scenarios.Shelves() {
 		for _, id := range shelf.IDs {
 			if slices.Contains(scenarios.ForClass(), id) { // students must not see their secret figures
@@ -294,14 +297,18 @@ func list() (*List, error) {
 			if err != nil {
 				return nil, err
 			}
-			examples = append(examples, Example{Text: string(source), Group: shelf.Title})
+			if id == first {
+				examples = slices.Insert(examples, 0, Example{ID: id, Text: string(source), Group: firstGroup})
+			} else {
+				examples = append(examples, Example{ID: id, Text: string(source), Group: shelf.Title})
+			}
 		}
 	}
 	all, err := lessons.All()
 	if err != nil {
 		return nil, err
 	}
-	l := &List{New: Example{ID: "new", Title: "New", Sentence: "Write a text of your own, in a form.", Symbol: None, Text: blank}}
+	l := &List{New: Example{ID: "new", Title: "New", Sentence: "Create your own plan using a form.", Symbol: None, Text: blank}}
 	l.Starter = scenarios.Starter
 	for _, exercise := range all {
 		l.Exercises = append(l.Exercises, show(exercise, lesson.NewWork(exercise, time.Time{})))
@@ -317,7 +324,8 @@ func list() (*List, error) {
 			m.Badge, m.BadgeSymbol = "WITH FAULTS", Fault
 		}
 		parties := capitalsThat(&s.Charter, func(id string) bool { return s.Charter.Capital(id).Role != terms.Observer })
-		l.Examples = append(l.Examples, Example{s.ID, titleOfScenario(s), firstSentence(s.About), end.words.List(parties), m.Badge, m.BadgeSymbol, x.Text, x.Group})
+		l.Examples = append(l.Examples, Example{x.ID, titleOfScenario(s), firstSentence(s.About), end.words.List(parties),
+			m.Badge, m.BadgeSymbol, x.Text, x.Group})
 	}
 	return l, nil
 }
@@ -342,7 +350,7 @@ type Opening struct {
 }
 
 // Opening prepares the data of a page that shows a file. The parameter "text" has the text of the
-// file, and the parameter "file" its name. If the name is "", the page shows the first example
+// file, and the parameter "file" its name. If the name is "", the page shows the valley example
 // instead.
 func (e *Engine) Opening(ctx context.Context, text, file string) (*Opening, error) {
 	list, err := e.list()
@@ -350,7 +358,7 @@ func (e *Engine) Opening(ctx context.Context, text, file string) (*Opening, erro
 		return nil, err
 	}
 	if file == "" {
-		text = list.Examples[0].Text
+		text = valley
 	}
 	o := &Opening{Text: text, File: file, List: list}
 	q := &question{Text: text, Places: true}
@@ -370,7 +378,7 @@ func (e *Engine) Opening(ctx context.Context, text, file string) (*Opening, erro
 func (e *Engine) mergeProgress(data []byte) (*progress.Answer, error) {
 	var q progress.Question
 	if err := json.Unmarshal(data, &q); err != nil {
-		return nil, fmt.Errorf("the data of the question cannot be read: %w", err)
+		return nil, fmt.Errorf("invalid request data: %w", err)
 	}
 	return e.puzzles.Merge(&e.stages, q)
 }

@@ -78,14 +78,15 @@ const programExercise = 12
 // the student's work up to now.
 func (e *Engine) exercise(ctx context.Context, q *question, progress func(any)) (*Exercise, error) {
 	if q.Work == nil {
-		return nil, errors.New(`say which exercise: the question "exercise" needs the key "work"`)
+		return nil, errors.New(`missing key "work" in the "exercise" request`)
 	}
 	l := q.lesson
 	if l.Number == programExercise {
-		return nil, fmt.Errorf("in this exercise you write a program, so you can do it only on the command line: parley lesson start %d", l.Number)
+		return nil, fmt.Errorf("this programming exercise is only available on the command line; run \"parley "+
+			"lesson start %d\"", l.Number)
 	}
 	if start, err := scenarios.Parse(l.Edit, l.Files[l.Edit]); err != nil {
-		return nil, fmt.Errorf("the file of this exercise has a mistake; tell your teacher: %w", err)
+		return nil, fmt.Errorf("the exercise file is invalid (please tell your teacher): %w", err)
 	} else if len(sim.Programs(start)) > 0 {
 		return nil, errProgram
 	}
@@ -106,7 +107,7 @@ func (e *Engine) exercise(ctx context.Context, q *question, progress func(any)) 
 	case "solution":
 		w.RecordSolution(l, nil) // on the page, only "predict" gives answers
 	default:
-		err = fmt.Errorf(`a student can do "predict", "check", "hint" or "solution", but not %q`, q.Do)
+		err = fmt.Errorf(`unknown action %q (available: predict, check, hint, solution)`, q.Do)
 	}
 	if err != nil {
 		return nil, err
@@ -185,7 +186,7 @@ func (p *checkPlayer) play(ctx context.Context, game *lesson.Game) (*sim.Report,
 }
 
 // errProgram is returned for an exercise in which a program plays a capital.
-var errProgram = errors.New("this exercise runs a program, so you can do it only on the command line: see parley lesson --help")
+var errProgram = errors.New("this exercise runs a program, so it is only available on the command line; see \"parley lesson --help\"")
 
 // show returns what the page shows of an exercise: the task, and what the student has done so far.
 func show(l *lessons.Lesson, w *lesson.Work) *Exercise {
@@ -215,7 +216,7 @@ func show(l *lessons.Lesson, w *lesson.Work) *Exercise {
 		x.Form = form.fitTo(l)
 	}
 	if l.Number == programExercise {
-		x.Command = fmt.Sprintf("%s: in this exercise you write a program. Install Parley and run: parley lesson start %d", x.Title, l.Number)
+		x.Command = fmt.Sprintf("%s is a programming exercise. Install Parley and run \"parley lesson start %d\".", x.Title, l.Number)
 	}
 	if w.SolutionUsed {
 		files, _ := l.Solution() // this cannot fail: it was read with the exercise
@@ -278,17 +279,17 @@ func (x *Exercise) grade(g *lesson.Grade) {
 		line := Line{Yes, r.Text, ""}
 		switch {
 		case r.Skipped:
-			line.Symbol, line.Says = None, "Not checked yet. First, correct the mistake above."
+			line.Symbol, line.Says = None, "Not checked yet. Fix the error above first."
 		case !r.Held:
 			line.Symbol, line.Says, right = No, report.Clean(r.Feedback), false
 		}
 		x.Checks = append(x.Checks, line)
 	}
 	if !g.Passed && x.Work.PassedAt != nil {
-		x.Result = fmt.Sprintf("This try does not pass: %d of %d points.", g.Points, g.Of)
+		x.Result = fmt.Sprintf("This attempt did not pass: %d of %d points.", g.Points, g.Of)
 	}
 	if right && !g.Passed {
-		x.Result += " Your file is right. Correct the predictions that are wrong, and check again."
+		x.Result += " Your file is correct. Fix the wrong predictions and check again."
 	}
 	for i, try := range g.Tries() {
 		line := lineOf(&try, x.Logs)
@@ -305,12 +306,12 @@ func (x *Exercise) grade(g *lesson.Grade) {
 func (x *Exercise) once(mistake string) string {
 	for _, check := range x.Checks {
 		if strings.Contains(check.Says, mistake) {
-			return "Fails as the check above says."
+			return "Fails for the reason given above."
 		}
 	}
 	for _, try := range x.Tries {
 		if try.Says == mistake {
-			return "Fails as " + try.Title + " does."
+			return "Fails for the same reason as " + try.Title + "."
 		}
 	}
 	return mistake

@@ -61,8 +61,8 @@ func TestExercise(t *testing.T) {
 
 	work["text"] = work["text"].(string) + "\n" // an empty line, which has no effect
 	work["text"] = strings.Replace(work["text"].(string), "script:\n", "script:\n  - {at: 1d, consent: truce, by: [kyiv, moscow]}\n", 1)
-	if x = do("check"); work["passed_at"] != nil || !strings.Contains(x["result"].(string), "Your file is right. Correct the predictions") {
-		t.Errorf("a right file with a wrong prediction: got the result %q, want “Your file is right. Correct the predictions …”", x["result"])
+	if x = do("check"); work["passed_at"] != nil || !strings.Contains(x["result"].(string), "Your file is correct. Fix the wrong predictions") {
+		t.Errorf("a right file with a wrong prediction: got the result %q, want “Your file is correct. Fix the wrong predictions …”", x["result"])
 	}
 	answer("outcome", "lapsed")
 	x = do("check")
@@ -130,14 +130,14 @@ func TestBadExercise(t *testing.T) {
 		data object
 		want string
 	}{
-		{object{}, "say which exercise"},
+		{object{}, `missing key "work"`},
 		{object{"work": object{}}, "not the saved work of a student"},
 		{object{"work": work(object{"version": 99})}, "newer parley"},
 		{object{"work": work(object{"lesson": "77"})}, "there is no exercise"},
 		{object{"work": work(object{"lesson": "12"})}, "command line"},
 		{object{"work": work(nil), "do": "cheat"}, `"cheat"`},
 		{object{"work": work(object{"answers": object{"stored": "many"}})}, "whole number"},
-		{object{"work": work(object{"answers": right}), "do": "check"}, "the file has a mistake"},
+		{object{"work": work(object{"answers": right}), "do": "check"}, "the file has an error"},
 		{object{"work": work(object{"answers": right, "text": "scenario: x\ncapitals: {a: {}}"}), "do": "check"}, ""},
 		{object{"work": work(object{"hints": -5}), "do": "hint"}, ""},
 		{object{"work": work(object{"hints": 1000}), "do": "hint"}, ""},

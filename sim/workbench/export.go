@@ -51,7 +51,7 @@ func export(ctx context.Context, q *question) (*Exported, error) {
 	if q.Since != "" {
 		o.Since, _ = parse(q.Since)
 		if o.Since == nil {
-			return nil, errors.New("the earlier file has a mistake, so nothing can be compared with it")
+			return nil, errors.New("cannot compare with the earlier file because it has an error")
 		}
 	}
 	return exportText(ctx, q.Text, o, q.Without...)
@@ -75,19 +75,20 @@ func ExportScenario(ctx context.Context, s *scenarios.Scenario, o ExportOptions)
 // ExportWithout is like [ExportScenario], and leaves some rows out of a party's version. [Exported] has their titles.
 func ExportWithout(ctx context.Context, s *scenarios.Scenario, o ExportOptions, rows ...string) (*Exported, error) {
 	if len(rows) > 0 && o.Reader == "" {
-		return nil, errors.New("only a party's version can leave rows out: say for whom it is")
+		return nil, errors.New("rows can only be omitted from a redacted copy; choose the party it is for")
 	}
 	options := briefing.Options{Reader: o.Reader, Simulated: o.Simulated, Since: o.Since, Without: rows}
 	if o.Since != nil && (o.Reader != "" || o.Format == "csv" || o.Format == "xlsx") {
-		return nil, errors.New("what moved since an earlier round names every party's limits, so only the mediator's briefing can hold it")
+		return nil, errors.New("changes since an earlier round reveal every party's limits, " +
+			"so only the mediator's briefing can include them")
 	}
-	x := &Exported{Name: exportName(s, o.Reader) + "." + o.Format, Holds: "Holds " + briefing.Whose(s, o.Reader) + " limits."}
+	x := &Exported{Name: exportName(s, o.Reader) + "." + o.Format, Holds: "Contains " + briefing.Whose(s, o.Reader) + " limits."}
 	switch o.Format {
 	case "html", "md", "docx":
 	case "csv", "xlsx":
 		return x, x.spreadsheet(ctx, s, o.Format, options)
 	default:
-		return nil, fmt.Errorf("there is no format %q: choose html, md, docx, csv or xlsx", o.Format)
+		return nil, fmt.Errorf("unknown format %q (available: html, md, docx, csv, xlsx)", o.Format)
 	}
 	b, err := briefing.Write(ctx, s, options)
 	if err != nil {
@@ -138,5 +139,5 @@ func readers(s *scenarios.Scenario) (all []map[string]string) {
 	for _, id := range feasible.Alphabetical(&s.Charter, capitalsThat(&s.Charter, func(string) bool { return true })) {
 		all = append(all, map[string]string{"id": id, "name": report.WordsIn(s).Name(id)})
 	}
-	return append(all, map[string]string{"id": scenarios.Everyone, "name": "All parties, with nobody’s limits"})
+	return append(all, map[string]string{"id": scenarios.Everyone, "name": "All parties (no limits included)"})
 }

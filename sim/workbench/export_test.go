@@ -130,10 +130,10 @@ func TestValuesAsLines(t *testing.T) {
 		"1,000 prisoners\n2,000 prisoners":                          "Read as two values: “1,000 prisoners” and “2,000 prisoners”.",
 		"Crimea, Luhansk and Donetsk are recognised\n\ntalks start": "Read as two values: “Crimea, Luhansk and Donetsk are recognised” and “talks start”.",
 		"ООН\nОБСЄ\nніхто":                                          "Read as three values: “ООН”, “ОБСЄ” and “ніхто”.",
-		"ООН, ОБСЄ або ніхто":                                       "Write two values or more, each on a line of its own",
-		"1,000 or 2,000 prisoners":                                  "Write two values or more, each on a line of its own",
+		"ООН, ОБСЄ або ніхто":                                       "Expected at least two values, one per line",
+		"1,000 or 2,000 prisoners":                                  "Expected at least two values, one per line",
 		"$50 to $100 billion":                                       "Read as a number: 50 to 100 billion $.",
-		"30\n60\n90 days":                                           "Read as three lengths of time: “30 days”, “60 days” and “90 days”.",
+		"30\n60\n90 days":                                           "Read as three durations: “30 days”, “60 days” and “90 days”.",
 		"Yes\nNo":                                                   "Read as two values: “yes” and “no”.",
 	} {
 		if got := ask(t, newEngine(), "values", object{"lines": strings.Split(typed, "\n")})["says"].(string); !strings.HasPrefix(got, want) {

@@ -94,10 +94,11 @@ func (f *faulted) verdict(plan string) Moment {
 	switch {
 	case len(f.report.Voteless) > 0 && isUndecided:
 		m.Headline, m.Badge, m.BadgeSymbol = "Too few nodes to decide.", "UNKNOWN", Open
-		m.Reason = text.OneLine("The nodes that can vote are no majority, so they have no leader. " + strings.Join(f.words.Hindrances(told), " "))
+		m.Reason = text.OneLine("Too few nodes can vote in Raft to elect a leader. " + strings.Join(f.words.Hindrances(told), " "))
 	case f.report.CannotCommit && isUndecided:
 		m.Headline, m.Badge, m.BadgeSymbol = "The nodes cannot commit.", "UNKNOWN", Open
-		m.Reason = text.OneLine("A majority is connected, but Raft makes no progress. " + strings.Join(f.words.Hindrances(told), " "))
+		m.Reason = text.OneLine("A quorum is connected, but Raft is not " +
+			"making progress. " + strings.Join(f.words.Hindrances(told), " "))
 	case f.report.NoQuorum && isUndecided:
 		m.Headline, m.Badge, m.BadgeSymbol, m.Reason = "Too few nodes are connected.", "UNKNOWN", Open, f.repairs(f.events)
 	case told.Cause != account.Parties, told.FailsOtherwise():
@@ -214,9 +215,9 @@ func (c *Conference) repairs(events []sim.Event) string {
 		}
 	}
 	down := capitalsThat(&c.s.Charter, func(id string) bool { return isDown[id] && c.s.Charter.Capital(id).VotesInRaft() })
-	repair := "Repair enough of the links between the nodes."
+	repair := "Restore enough links to form a quorum."
 	if len(down) > 0 {
-		repair = "Start enough of these nodes again: " + c.words.List(down) + "."
+		repair = "Restart enough of these nodes: " + c.words.List(down) + "."
 	}
-	return "Without a connected majority of the nodes, nothing can be recorded. " + repair
+	return "Moves cannot be committed without a quorum. " + repair
 }

@@ -85,7 +85,7 @@ type outline struct {
 // first plan.
 func outlineOf(s *scenarios.Scenario, plan string) (*outline, error) {
 	if len(s.Plans) == 0 {
-		return nil, errors.New("this file has no plan, so there is nothing to show as a form. To add a plan, click “Add a text”")
+		return nil, errors.New("this file has no plan to show in the form. Click “Add a plan” to create one")
 	}
 	o := &outline{s: s, w: report.WordsIn(s), tests: feasible.TestsByTerm(s), plan: cmp.Or(s.Plan(plan), &s.Plans[0]), sheets: map[string]*Sheet{}}
 	o.procedure = s.Charter.Procedure(o.plan.Draft.Procedure)
@@ -111,14 +111,14 @@ func outlineOf(s *scenarios.Scenario, plan string) (*outline, error) {
 // form makes the form that people see instead of the file. It stores the sheets of the form in
 // o.sheets.
 func (o *outline) form() *Form {
-	parties := Group{Title: "The parties, and what they cannot accept", Rows: []Part{}}
+	parties := Group{Title: "Parties and what they cannot accept", Rows: []Part{}}
 	if o.stage != nil {
 		parties.Add = o.addSheet("party", "Add a party", Field{ID: "name", Label: "Name", Kind: "text"})
 	}
 	for _, id := range feasible.Alphabetical(&o.s.Charter, o.asked) {
 		parties.Rows = append(parties.Rows, Part{o.w.Name(id), o.refusedBy(id), o.partySheet(id)})
 	}
-	about := Group{"What they negotiate about", []Part{}, o.termSheet(nil)}
+	about := Group{"Terms under negotiation", []Part{}, o.termSheet(nil)}
 	for i := range o.s.Charter.Terms {
 		t := &o.s.Charter.Terms[i]
 		about.Rows = append(about.Rows, Part{titleOf(&o.s.Charter, t.ID), valuesText(o.w, t), o.termSheet(t)})
@@ -152,10 +152,10 @@ func (o *outline) sentence() []Part {
 
 func (o *outline) whoMustAccept() []Part {
 	title := o.w.Title(o.plan.ID)
-	what := Part{Text: title, Sheet: o.addSheet("title", "The text", Field{Label: "Its title", Kind: "text", Value: []string{title},
+	what := Part{Text: title, Sheet: o.addSheet("title", "Plan", Field{Label: "Title", Kind: "text", Value: []string{title},
 		path: []string{"plans", o.plan.ID, "title"}})}
 	if o.stage == nil {
-		return []Part{{Text: "The parties must accept "}, what, {Text: " in several stages, one after the other."}}
+		return []Part{{Text: "The parties must accept "}, what, {Text: " in several consecutive stages."}}
 	}
 	all := []Part{o.who(), {Text: " must accept "}, what}
 	if o.stage.Closes != 0 {
@@ -165,7 +165,7 @@ func (o *outline) whoMustAccept() []Part {
 	if o.stage.Window.Months() == 0 && o.stage.Window%terms.Day == 0 && o.stage.Window > 0 {
 		days.Value = []string{fmt.Sprint(int64(o.stage.Window / terms.Day))}
 	}
-	window := o.addSheet("window", "How long the vote lasts", days)
+	window := o.addSheet("window", "Voting window", days)
 	if o.stage.Window == 0 {
 		return append(all, Part{Text: " "}, Part{Text: "without a deadline", Sheet: window}, Part{Text: "."})
 	}
@@ -181,7 +181,8 @@ func (o *outline) whoMustAccept() []Part {
 	if start.Format(time.TimeOnly) != "00:00:00" {
 		date.suffix = start.Format("T15:04:05Z07:00")
 	}
-	return append(all, Part{Text: " of "}, Part{Text: o.w.Date(o.s.Start), Sheet: o.addSheet("start", "When the text is proposed", date)}, Part{Text: "."})
+	return append(all, Part{Text: " of "}, Part{Text: o.w.Date(o.s.Start), Sheet: o.addSheet("start", "Proposal date", date)},
+		Part{Text: "."})
 }
 
 // stagePath returns the path of a value in the only stage of the procedure. For "rule" in the
@@ -206,14 +207,14 @@ func (o *outline) who() Part {
 	case rule.Kind == terms.RuleConsentOf && n != len(o.stage.Members):
 		return Part{Text: everybody}
 	case rule.Kind != terms.RuleUnanimous && rule.Kind != terms.RuleConsentOf:
-		return Part{Text: "As many parties as the rule needs"}
+		return Part{Text: "As many parties as the rule requires"}
 	}
 	options := []Value{{Value: "unanimous", Label: everybody}}
 	for k := n - 1; k > 0; k-- {
 		options = append(options, Value{Value: fmt.Sprintf("{yes: %d}", k), Label: text.UpperFirst(Number(k)) + " of the " + Number(n)})
 	}
 	now := options[n-yes]
-	return Part{Text: now.Label, Sheet: o.addSheet("rule", "How many must accept",
+	return Part{Text: now.Label, Sheet: o.addSheet("rule", "Consents required",
 		Field{Label: "Who", Kind: "one", Value: []string{now.Value}, Options: options, path: o.stagePath("rule")})}
 }
 
@@ -227,19 +228,20 @@ func (o *outline) refusedBy(id string) string {
 	}
 	switch {
 	case p.Policy == nil && len(all) == 0:
-		return "gives only the answers in the file"
+		return "votes only as scripted"
 	case p.Policy == nil:
 		return all[0]
 	case p.Policy.Otherwise != scenarios.AnswerConsent:
-		return "everything: accepts no text"
+		return "everything: accepts no plan"
 	}
 	for _, line := range p.Policy.RedLines {
 		all = append(all, o.w.Limit(line))
 	}
 	for _, need := range p.Policy.Needs {
-		all = append(all, "a text without "+o.w.Limit(need))
+		all = append(all, "a plan without "+o.w.Limit(need))
 	}
-	return cmp.Or(strings.Join(all, "; "), map[bool]string{true: "nothing: accepts any text", false: "nothing is known"}[p.Policy.AcceptsAll])
+	return cmp.Or(strings.Join(all, "; "),
+		map[bool]string{true: "nothing: accepts any plan", false: "nothing is known"}[p.Policy.AcceptsAll])
 }
 
 // partySheet returns the sheet for a party: its name, the smallest number of points that it accepts
@@ -248,7 +250,8 @@ func (o *outline) partySheet(id string) *Sheet {
 	p, name := feasible.PartyOf(o.s, id), o.w.Name(id)
 	fields := []Field{{ID: "name", Label: "Name", Kind: "text", Value: []string{name}}}
 	if p.WalkAway != nil {
-		fields = append(fields, Field{ID: "points", Label: "Smallest number of points that it accepts", Kind: "number", Value: []string{scenarios.WriteNumber(*p.WalkAway)},
+		fields = append(fields, Field{ID: "points", Label: "Minimum acceptable points", Kind: "number",
+			Value: []string{scenarios.WriteNumber(*p.WalkAway)},
 			units: []string{"point", "points"}, path: []string{"capitals", id, "walk_away"}})
 	}
 	for i := range o.s.Charter.Terms {
@@ -310,16 +313,16 @@ func (o *outline) onlyInFile() string {
 		is   bool
 		what string
 	}{
-		{len(o.s.Plans) > 1, "other texts"},
+		{len(o.s.Plans) > 1, "other plans"},
 		{o.stage == nil, "the stages and their rules"},
-		{o.stage != nil && o.who().Sheet == nil, "the rule of the vote"},
+		{o.stage != nil && o.who().Sheet == nil, "the voting rule"},
 		{has(func(p scenarios.Party) bool { return len(p.Scores) > 0 }), "what each value is worth to the parties"},
 		{has(func(p scenarios.Party) bool {
 			return p.Policy != nil && (p.Policy.Concession != nil || len(p.Policy.Joins) > 0)
 		}), "what parties would concede or pledge"},
-		{!reflect.DeepEqual(rest, terms.Draft{}), "the rules for the agreement after its adoption"},
+		{!reflect.DeepEqual(rest, terms.Draft{}), "the rules that apply after adoption"},
 		{len(o.s.Script) > 1, "the rest of the script"},
-		{o.s.Machines != (scenarios.Machines{}), "the settings of the nodes"},
+		{o.s.Machines != (scenarios.Machines{}), "the node settings"},
 	} {
 		if x.is {
 			all = append(all, x.what)

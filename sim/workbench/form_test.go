@@ -53,7 +53,7 @@ func TestForm(t *testing.T) {
 	if got, want := sentence(form), "[All three] must accept [The text of the North] within [15 days] of [2 June 2025]."; got != want {
 		t.Errorf("the sentence of the form is %s, want %s", got, want)
 	}
-	if got, want := rows(form), `Harbour: less than 60 points; a text without “How long it holds: at least 180 days”
+	if got, want := rows(form), `Harbour: less than 60 points; a plan without “How long it holds: at least 180 days”
 North: less than 50 points
 South: less than 55 points; “Who watches the strait: harbour, together with Patrols of each navy: at least 4 boats”
 Who watches the strait: nobody · un · harbour
@@ -83,7 +83,7 @@ func TestSilenceCounts(t *testing.T) {
 func TestOnlyInFile(t *testing.T) {
 	source := strings.Replace(strait(t), "lasts: length", "lasts: 30d\n    notice: 5d", 1) + "machines: {trailing_logs: 2}\n"
 	got, _ := ask(t, newEngine(), "form", object{"text": source})["only"].(string)
-	for _, want := range []string{"the rules for the agreement after its adoption", "the settings of the nodes"} {
+	for _, want := range []string{"the rules that apply after adoption", "the node settings"} {
 		if !strings.Contains(strings.ReplaceAll(got, "\u00a0", " "), want) {
 			t.Errorf("the note about parts that the form does not show is %q, want %q in it", got, want)
 		}
@@ -135,16 +135,16 @@ func TestNewScenario(t *testing.T) {
 	wantHeadline("choosing the UN", "No known objection. It would be adopted.")
 	if want := `format: 2
 scenario: new
-title: A new text
+title: A new plan
 start: 2025-06-02
 
 capitals:
   first: {name: North, policy: {replies_in: 1d, red_lines: [{who-watches-the-border: [both-sides, nobody]}]}}
   second: {name: "South: the islands", policy: {replies_in: 1d, red_lines: [{soldiers-near-the-border: "> 300"}]}}
-  mediator: {role: mediator} # proposes the text, and does not vote
+  mediator: {role: mediator} # proposes the plan and does not vote
 
 terms:
-  length: {duration: [2mo, 3mo, 4mo], title: How long it holds}
+  length: {duration: [2mo, 3mo, 4mo], title: Duration}
   who-watches-the-border: {title: Who watches the border, choice: {both-sides: both sides, the-un: the UN, nobody: nobody}}
   soldiers-near-the-border: {title: Soldiers near the border, quantity: 0..5000, unit: soldiers}
 
@@ -156,7 +156,7 @@ procedures:
 plans:
   text:
     title: "A truce, at last"
-    working: true # nobody has tabled it
+    working: true # a private draft
     terms: {length: 2mo, who-watches-the-border: the-un, soldiers-near-the-border: 0}
     lasts: length
 
@@ -216,21 +216,21 @@ func TestFormErrors(t *testing.T) {
 		fields object
 		want   string
 	}{
-		{"nothing", object{}, "no longer has this part"},
-		{"party:nobody", object{"name": list("x")}, "no longer has this part"},
-		{"title", nil, "no longer has this part"}, // a title cannot be removed
-		{"window", object{"window": list("-1")}, "of the file would be wrong"},
-		{"start", object{"start": list("tomorrow")}, "of the file would be wrong"},
-		{"rule", object{"rule": list("{yes: 4}")}, "of the file would be wrong"},
-		{"party", object{}, "write a name for the new party"},
-		{"party:north", object{"points": list("many")}, "“Smallest number of points that it accepts”: "},
+		{"nothing", object{}, "no longer exists"},
+		{"party:nobody", object{"name": list("x")}, "no longer exists"},
+		{"title", nil, "no longer exists"}, // a title cannot be removed
+		{"window", object{"window": list("-1")}, "would cause an error on line"},
+		{"start", object{"start": list("tomorrow")}, "would cause an error on line"},
+		{"rule", object{"rule": list("{yes: 4}")}, "would cause an error on line"},
+		{"party", object{}, "enter a name for the new party"},
+		{"party:north", object{"points": list("many")}, "“Minimum acceptable points”: "},
 		{"party:north", object{"points": list("5.000")}, "has two meanings"},
 		{"party:north", object{"points": list("1,500")}, "has two meanings"},
-		{"party:north", object{"refuses:ports": list("closed", "grain", "open")}, "must be able to accept at least one"},
-		{"term", object{"title": list("Mines")}, "two values or more"},
-		{"term", object{"title": list("Mines"), "values": list("none")}, "two values or more"},
-		{"term:ports", object{"values": list("closed", "open")}, "line 21 of the file would be wrong"},
-		{"term:observers", nil, "of the file would be wrong"}, // open ports need observers
+		{"party:north", object{"refuses:ports": list("closed", "grain", "open")}, "must accept at least one"},
+		{"term", object{"title": list("Mines")}, "at least two values"},
+		{"term", object{"title": list("Mines"), "values": list("none")}, "at least two values"},
+		{"term:ports", object{"values": list("closed", "open")}, "would cause an error on line 21"},
+		{"term:observers", nil, "would cause an error on line"}, // open ports need observers
 	} {
 		if after, err := fill(t, strait(t), c.sheet, c.fields); !strings.Contains(err, c.want) || after != strait(t) {
 			t.Errorf("%s %v: got the error %q, want %q in it, and an unchanged file", c.sheet, c.fields, err, c.want)

@@ -34,7 +34,7 @@ func changeForm(s *scenarios.Scenario, f *sourceFile, c *Change) error {
 	}
 	e := &formEditor{o, f, o.sheets[c.Sheet]}
 	if e.sheet == nil || c.Remove && !e.sheet.Remove {
-		return errors.New("the file has changed, and the form no longer has this part. Click Close, and look at the form again")
+		return errors.New("the file has changed, and this part of the form no longer exists. Click Close to see the current form")
 	}
 	kind, id, _ := strings.Cut(c.Sheet, ":")
 	switch {
@@ -115,7 +115,7 @@ func (e *formEditor) extendScenario() {
 func (e *formEditor) addParty() error {
 	name, _ := e.field("name")
 	if name == "" {
-		return errors.New("write a name for the new party")
+		return errors.New("enter a name for the new party")
 	}
 	id := idsOf(e.s).New(name, "party")
 	join := faultfile.Gesture{Do: faultfile.Join, Nodes: []string{id}, Typed: text.OneLine(name), Plan: e.plan.ID, Stage: e.stage.Name}
@@ -179,7 +179,8 @@ func (e *formEditor) writeRefusals(id string) error {
 		switch {
 		case len(f.Value) == 0: // an empty field needs no red line
 		case len(f.Value) == len(f.Options):
-			return fmt.Errorf("%s: the party must be able to accept at least one value, so do not choose all values under \"cannot accept\"", titleOf(&e.s.Charter, term))
+			return fmt.Errorf("%s: the party must accept at least one value; clear one under \"cannot accept\"",
+				titleOf(&e.s.Charter, term))
 		case kind == "refuses":
 			redLines = append(redLines, "{"+term+": ["+strings.Join(f.Value, ", ")+"]}")
 		default:
@@ -196,7 +197,8 @@ func (e *formEditor) writeRefusals(id string) error {
 	}
 	for i := range s.Parties {
 		if now := &s.Parties[i]; now.Capital != id && !reflect.DeepEqual(now, feasible.PartyOf(e.s, now.Capital)) {
-			return errors.New("another party shares this part of the file, and would change too. To change only one party, choose File, and edit the text there")
+			return errors.New("another party shares this part of the file and would change too. " +
+				"To change only one, edit the YAML under File")
 		}
 	}
 	return nil
@@ -211,7 +213,7 @@ func (e *formEditor) writeTerm(id string) error {
 	case id != "" && !changed:
 		return nil
 	case title == "":
-		return errors.New("fill in the field “What”: what do the parties decide?")
+		return errors.New("the term has no name; fill in the “Name” field")
 	}
 	a, err := readValues(values, old)
 	if err != nil {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/lessons"
 	"github.com/parley-sim/parley/sim/internal/faultfile"
 )
@@ -17,6 +18,7 @@ type handle struct {
 	ForWord string `json:"forWord"` //
 	At      int64  `json:"at"`      // its earliest time, in seconds since the start
 
+	IsUntil  bool              `json:"isUntil,omitempty"`  // ForWord is the time at which it ends, not a length
 	IsOneWay bool              `json:"isOneWay,omitempty"` // see [faultfile.IsOneWay]
 	Nodes    []string          `json:"nodes"`              // see [faultfile.NodesOf]
 	Plan     string            `json:"plan,omitempty"`     // of a move
@@ -115,6 +117,7 @@ func handleOf(steps faultfile.Steps, i int) handle {
 	if end.Step >= 0 {
 		h.ForWord = faultfile.Duration(end.At - step.At.Min)
 	}
+	h.IsUntil = step.Until != nil && scenarios.NotationOf(h.ForWord) >= scenarios.AsDay
 	switch {
 	case step.Move != nil:
 		h.By = h.Nodes

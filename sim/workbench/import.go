@@ -100,13 +100,13 @@ func isWorkbook(file string) bool {
 func gridOf(file string, src []byte, sheet string) (*grid.Grid, error) {
 	switch extension := strings.ToLower(path.Ext(file)); {
 	case len(src) > MaxSheet:
-		return nil, fmt.Errorf("the file is too large for a sheet of positions: it can have at most %d MB", MaxSheet>>20)
+		return nil, fmt.Errorf("the spreadsheet is too large (the limit is %d MB)", MaxSheet>>20)
 	case extension == ".xls" || extension == ".ods":
-		return nil, fmt.Errorf("a file of the kind %s cannot be read: save it as .xlsx or .csv", extension)
+		return nil, fmt.Errorf("unsupported file type %s; save the file as .xlsx or .csv", extension)
 	case isWorkbook(file):
 		return workbook.Read(src, sheet, positions.HasHeadings)
 	case sheet != "":
-		return nil, errors.New("only a workbook (.xlsx) has sheets to choose from")
+		return nil, errors.New("a sheet can only be selected in a workbook (.xlsx)")
 	}
 	f, err := textfile.Decode(src)
 	if err != nil {
@@ -147,7 +147,7 @@ func importGrid(ctx context.Context, g *grid.Grid, o ImportOptions) *importing {
 		return x
 	}
 	if s, mistakes := parse(x.text); s == nil {
-		x.err = positions.Mistakes{"The sheet does not give a scenario: " + text.OneLine(mistakes[0].Text) + "."}
+		x.err = positions.Mistakes{"Cannot create a scenario from the sheet: " + text.OneLine(mistakes[0].Text) + "."}
 	}
 	return x
 }
@@ -156,7 +156,8 @@ func checkSize(scenario string) error {
 	if len(scenario) <= scenarios.MaxSize {
 		return nil
 	}
-	return positions.Mistakes{fmt.Sprintf("The sheet holds too much for one scenario, which would have %d KB and can have %d KB. Divide the sheet, or leave out drafts, parties or points.",
+	return positions.Mistakes{fmt.Sprintf("The scenario would be too large (%d KB; the limit is %d KB). "+
+		"Split the sheet, or remove some drafts, parties or points.",
 		(len(scenario)+1023)>>10, scenarios.MaxSize>>10)}
 }
 
@@ -180,7 +181,7 @@ func (x *importing) result() (*Imported, error) {
 		if other == positions.RoleArticle { // else that column would be taken for the one with all articles
 			flags += " --layout " + r.Layout
 		}
-		hint := "To give a column another role, write for example: " + flags + "."
+		hint := "To change a column's role, use an option such as " + flags + "."
 		r.Notes, doubts = append(r.Notes, hint), append(doubts, hint)
 	}
 	var lines positions.Mistakes
@@ -190,7 +191,7 @@ func (x *importing) result() (*Imported, error) {
 	if mistakes, is := errors.AsType[positions.Mistakes](x.err); is { // a note can tell their cause
 		lines = slices.Concat(mistakes, doubts, x.sheet.Notes[:min(len(x.sheet.Notes), 10)])
 		if x.sheet.Layout != "" {
-			lines = append(lines, r.Says+" --layout chooses another: values, issues, parties or long.")
+			lines = append(lines, r.Says+" Use --layout to choose a different layout: values, issues, parties or long.")
 		}
 	}
 	if lines != nil {
@@ -261,7 +262,7 @@ func open(q *question) (*opened, error) {
 			o.Merged, o.Kept, o.Changes, o.Questions, o.Read, o.Notes = y.text, strings.Join(y.assumed, " "), y.changes, y.questions, y.sheet.Columns, y.sheet.Notes
 			o.Layout = y.sheet.Layout
 		case x.err == nil && !errors.Is(y.err, positions.ErrOtherText):
-			o.Notes = append(o.Notes, "The sheet cannot go into the scenario that is open. "+sentenceOf(y.err))
+			o.Notes = append(o.Notes, "Cannot import the sheet into the open scenario. "+sentenceOf(y.err))
 		}
 	}
 	for _, c := range o.Read {

@@ -22,7 +22,7 @@ func withTrade(troops, aid string) string {
 
 // keptTables has sheets in Markdown, and some whose import names a flag: see wantParts. Package positions has the others.
 var keptTables = [][]string{
-	{",Aldria,Borvia\nEld,Ours,Theirs\n", "REFUSED", "A1: Two layouts fit", "!\nA2", "!--layout chooses"},
+	{",Aldria,Borvia\nEld,Ours,Theirs\n", "REFUSED", "A1: Two layouts fit", "!\nA2", "!--layout to choose"},
 	{"Party,Leader,Zone,Notes\nNorth,N,Wide,a\nSouth,S,Narrow,\nSource: press,,,\n", "members: [north, south]", "B, “Leader”: not read", "--column B=article", "Row 4, "},
 	{"# Talks\n\n| Issue | **North** | South |\n|---|:-:|---|\n| Term | 6, 12, 24, 36 months | a \\| b |\n", "members: [north, south]", "6, 12, 24, 36 months", "a | b"},
 	{"Item,Status\nBlockade,Active\n", "REFUSED", "A1: No column beside the issues", "--column B=party", "!no values"},
@@ -141,7 +141,7 @@ func readInLayout(t *testing.T, src string, layout uint8) {
 	for _, into := range []string{"", secondRound} {
 		o := workbench.ImportOptions{Name: "s", Into: into, Layout: []string{"", "values", "issues", "parties", "long"}[layout%5]}
 		_, err := workbench.ImportFile(t.Context(), "s.csv", []byte(src), o)
-		if err != nil && into == "" && strings.Contains(err.Error(), "does not give a scenario") && !strings.Contains(err.Error(), "a letter was lost") { // in the title
+		if err != nil && into == "" && strings.Contains(err.Error(), "Cannot create a scenario") && !strings.Contains(err.Error(), "a letter was lost") { // in the title
 			t.Fatalf("%v\n%s", err, src)
 		}
 	}

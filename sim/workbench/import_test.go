@@ -66,7 +66,7 @@ func TestSheetBeyondItsLimits(t *testing.T) {
 	for src, want := range map[string]string{
 		rows(2001, "A%d,yes,x,\n"):                            "at most 2000 articles",
 		rows(5001, "A,v%d,,\n"):                               "at most 5000 values",
-		rows(1200, "%d"+strings.Repeat("a", 900)+",yes,x,\n"): "The sheet holds too much for one scenario",
+		rows(1200, "%d"+strings.Repeat("a", 900)+",yes,x,\n"): "The scenario would be too large",
 		rows(1000, "A%d\n") + strings.Repeat("a,", 1000):      "the sheet is too large",
 	} {
 		wantParts(t, want, importAll(t, "s.csv", src, workbench.ImportOptions{}), "REFUSED", want)
@@ -196,7 +196,7 @@ func FuzzImport(f *testing.F) {
 		name := "s.csv"
 		switch {
 		case bytes.HasPrefix(src, []byte("[")):
-			if got := fmt.Sprint(ask(t, newEngine(), "open", object{"format": "table", "bytes": src})); strings.Contains(got, "error in Parley") {
+			if got := fmt.Sprint(ask(t, newEngine(), "open", object{"format": "table", "bytes": src})); strings.Contains(got, "internal error") {
 				t.Fatal(got)
 			}
 			return

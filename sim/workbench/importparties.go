@@ -72,7 +72,7 @@ func addedVoters(old, now *positions.Sheet, answers []string) (warnings []string
 		if old.Party(p.ID) != nil || slices.ContainsFunc(answers, declaresNew) {
 			continue
 		}
-		warnings = append(warnings, fmt.Sprintf("Warning: the sheet adds %s as a new party with a vote. "+
+		warnings = append(warnings, fmt.Sprintf("Warning: the sheet adds %s as a new voting party. "+
 			"If it is a new name for %s, import into the original scenario again with --same %s.",
 			text.Quoted(p.Name), text.Join(missing, "or"), shellWord(oldName+"="+p.Name)))
 	}

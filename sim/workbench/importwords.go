@@ -32,10 +32,11 @@ func (m *merger) date() {
 // keptHeading tells of a title or a date that stays because the sheet has none, and that may be of the last round.
 func keptHeading(sheet *positions.Sheet, after *scenarios.Scenario) (notes []string) {
 	if sheet.Title == "" && strings.ContainsFunc(after.Title, unicode.IsDigit) {
-		notes = append(notes, "The sheet has no title, so "+text.Quoted(after.Title)+" stays. A line above the headings gives another.")
+		notes = append(notes, "The sheet has no title, so "+text.Quoted(after.Title)+" was kept. To change it, "+
+			"add a title above the headings.")
 	}
 	if sheet.AsOf == "" && after.AsOf != "" {
-		notes = append(notes, "The sheet has no date, so the briefing is still as of "+after.AsOf+".")
+		notes = append(notes, "The sheet has no date, so the briefing is still dated "+after.AsOf+".")
 	}
 	return notes
 }

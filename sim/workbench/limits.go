@@ -34,7 +34,8 @@ func against(w report.Words, capital string, a policy.Assessment, refuses, asks 
 		all = append(all, name+asks+limitsText(w, a.Needs)+".")
 	}
 	if a.TooFewPoints() {
-		all = append(all, fmt.Sprintf("The text is worth %s to %s, which walks away below %s.", text.Points(a.Points), name, a.WalkAway))
+		all = append(all, fmt.Sprintf("The plan is worth %s to %s, which walks away below %s.", text.Points(a.Points),
+			name, a.WalkAway))
 	}
 	return strings.Join(all, " ")
 }
@@ -97,7 +98,7 @@ func Limits(s *scenarios.Scenario, capital, subject string, settings []terms.Set
 			all = append(all, subject+" must never accept "+w.Limit(line)+".")
 		}
 		for _, need := range needs {
-			all = append(all, subject+" may accept only a text with "+w.Limit(need)+".")
+			all = append(all, subject+" may only accept a plan with "+w.Limit(need)+".")
 		}
 		return all
 	}

@@ -46,7 +46,7 @@ type Mark struct {
 // result as soon as it is known, as a [Tries] with one [Mark]: first those that can get a ✓.
 func (e *Engine) tries(ctx context.Context, q *question, progress func(any)) (*Tries, error) {
 	if q.Plan != "" && q.s.Plan(q.Plan) == nil {
-		return nil, fmt.Errorf("the file has no plan %q", q.Plan)
+		return nil, fmt.Errorf("unknown plan %q", q.Plan)
 	}
 	end, err := q.end(ctx)
 	if err != nil {
@@ -126,7 +126,7 @@ func (q *question) mark(ctx context.Context, c *Conference, plan string, x terms
 			end, err = f.play(ctx)
 		}
 		if err != nil {
-			m.Pass, m.Says = nil, "The scenario could not be played with this value."
+			m.Pass, m.Says = nil, "The scenario could not be run with this value."
 			return m
 		}
 	}
@@ -182,15 +182,15 @@ func (c *Conference) pathOf(plan, term string) []string {
 func (c *Conference) verdict(plan string) (pass bool, says string) {
 	v, proposed := c.State.Plan(plan)
 	if !proposed {
-		return false, "Nobody proposes this text."
+		return false, "This plan is never proposed."
 	}
 	late := slices.DeleteFunc(c.asked(plan, terms.Absent), func(id string) bool { return !c.wouldAccept(&v, id) })
 	pass, says = v.Outcome == terms.Adopted && len(c.asked(plan, terms.Consent))+len(late) == len(c.asked(plan)), c.count(&v, true)
 	if pass && len(late) > 0 {
-		says = "No known objection. It would be adopted before the answer of " + c.words.List(late) + "."
+		says = "No known objection. The plan would be adopted before any vote from " + c.words.List(late) + "."
 	}
 	if isOver(v.Agreement) && v.Agreement.Status == terms.Collapsed {
-		says += " Later the agreement would collapse."
+		says += " The agreement would later collapse."
 	}
 	return pass, text.OneLine(says + " " + c.scripted(&v, true))
 }
@@ -237,9 +237,9 @@ func (c *Conference) scripted(v *terms.PlanView, all bool) string {
 			says += " " + fmt.Sprintf(format, c.words.ListAll(ids))
 		}
 	}
-	add(no, "The script has a no from %s, whatever the text.")
-	add(silent, "The script has no answer from %s.")
-	add(against, "The text is outside the limits of %s, whose consent comes from the script or from proposing it.")
-	add(yes, "The consent of %s is in the script, whatever the text.")
+	add(no, "The script has %s voting against, regardless of the terms.")
+	add(silent, "The script has no vote from %s.")
+	add(against, "The plan is outside the limits of %s, whose consent is scripted or implied by proposing it.")
+	add(yes, "Consent from %s is scripted, regardless of the terms.")
 	return text.OneLine(says)
 }

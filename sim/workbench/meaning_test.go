@@ -64,12 +64,12 @@ func TestAskedAgain(t *testing.T) {
 func TestPropose(t *testing.T) {
 	e := newEngine()
 	for text, added := range map[string]string{
-		"scenario: x\ncapitals: {a: {role: observer}, b: {}, c: {}}\n": `terms: {ceasefire: {flag: true, title: A ceasefire}, length: {duration: [30d, 90d, 180d], title: How long it holds}}
+		"scenario: x\ncapitals: {a: {role: observer}, b: {}, c: {}}\n": `terms: {ceasefire: {flag: true, title: A ceasefire}, length: {duration: [30d, 90d, 180d], title: Duration}}
 procedures: {signing: {stages: [{rule: unanimous}]}}
-plans: {text: {title: The first text, terms: {ceasefire: true, length: 90d}, lasts: length}}
+plans: {text: {title: First draft, terms: {ceasefire: true, length: 90d}, lasts: length}}
 script: [{at: 0h, propose: text, by: b}]
 `,
-		"scenario: x\ncapitals: {a: {}, b: {}}\nterms: {ceasefire: {flag: true}, safe: {flag: true}}\nprocedures: {both: {stages: [{rule: unanimous}]}, one: {stages: [{rule: {all_but: 1}}]}}\n": `plans: {text: {title: The first text, procedure: both, terms: {ceasefire: true, safe: true}, lasts: forever}}
+		"scenario: x\ncapitals: {a: {}, b: {}}\nterms: {ceasefire: {flag: true}, safe: {flag: true}}\nprocedures: {both: {stages: [{rule: unanimous}]}, one: {stages: [{rule: {all_but: 1}}]}}\n": `plans: {text: {title: First draft, procedure: both, terms: {ceasefire: true, safe: true}, lasts: forever}}
 script: [{at: 0h, propose: text, by: a}]
 `,
 		strings.Replace(talks, "  - {at: 0h, propose: x, by: c}\n  - {at: 1d, consent: x, by: a}\n", "  - {at: 1d, say: hello, by: a}\n", 1): "  - {at: 0h, propose: x, by: a}\n",
@@ -188,7 +188,7 @@ func TestOnlyRefusedFrontier(t *testing.T) {
 	text := strings.NewReplacer("{role: belligerent} #", "{policy: {red_lines: [{zone: large}]}} #", "policy: {}", "scores: {zone: {none: 0, small: 5, large: 9}}, walk_away: 4",
 		"  size: {quantity: 0..1000, title: Its size}\n", "", ", size: 500", "").Replace(talks)
 	got := ask(t, newEngine(), "analyze", object{"text": text, "plan": "x"})
-	if texts, _ := got["texts"].([]any); len(texts) != 1 || texts[0].(object)["text"] != "The zone: small" || got["count"] != "Accepted by A and B: 1 of 3 texts." {
-		t.Errorf("got the error %v, the count %q and the texts %v; want 1 of 3 texts: “The zone: small”", got["error"], got["count"], got["texts"])
+	if texts, _ := got["texts"].([]any); len(texts) != 1 || texts[0].(object)["text"] != "The zone: small" || got["count"] != "Accepted by A and B: 1 of 3 deals." {
+		t.Errorf("got the error %v, the count %q and the texts %v; want 1 of 3 deals: “The zone: small”", got["error"], got["count"], got["texts"])
 	}
 }

@@ -39,7 +39,7 @@ func (b *board) showPositions(s *scenarios.Scenario, talks *briefing.Talks) {
 		if f := &b.Frames[i]; f.State != nil { // the days of a simulated agreement
 			f.State, f.Reason = nil, ""
 			if talks.IsUnfounded(b.Plan) {
-				f.Headline = "Too little is recorded to say that it would be adopted."
+				f.Headline = "Too little is known to say whether the plan would be adopted."
 			}
 		}
 	}
@@ -49,14 +49,14 @@ func (b *board) showPositions(s *scenarios.Scenario, talks *briefing.Talks) {
 func (b *board) hideVerdictOnStartingText(talks *briefing.Talks) {
 	for i, t := range b.Tabs {
 		if talks.IsUnwritten(t.Plan) {
-			b.Tabs[i].Badge, b.Tabs[i].Symbol, b.Tabs[i].Note = "TO START FROM", None, ""
+			b.Tabs[i].Badge, b.Tabs[i].Symbol, b.Tabs[i].Note = "STARTING POINT", None, ""
 		}
 	}
 	if !talks.IsUnwritten(b.Plan) {
 		return
 	}
 	last := b.Frames[len(b.Frames)-1]
-	f := frame{Time: last.Time, At: last.At, Symbol: None, Headline: "This is only a text to start from.", Heads: []Party{}}
+	f := frame{Time: last.Time, At: last.At, Symbol: None, Headline: "This draft is only a starting point.", Heads: []Party{}}
 	for _, p := range last.Heads {
 		f.Heads = append(f.Heads, Party{ID: p.ID, Name: p.Name, Symbol: None})
 	}

@@ -72,7 +72,7 @@ func TestNewMachines(t *testing.T) {
 	moments := ask(t, e, "run", object{"text": string(l.Files[l.Edit])})["moments"].([]any)
 	if last := moments[len(moments)-1].(object); last["headline"] != "Too few nodes to decide." || last["badge"] != "UNKNOWN" {
 		t.Errorf("the run ends with %v: %v, want a technical failure", last["badge"], last["headline"])
-	} else if moscow := last["parties"].([]any)[1].(object); moscow["word"] != "kept out by a fault" {
-		t.Errorf("the answer of Moscow is %q, want “kept out by a fault”", moscow["word"])
+	} else if moscow := last["parties"].([]any)[1].(object); moscow["word"] != "not counted due to a fault" {
+		t.Errorf("the answer of Moscow is %q, want “not counted due to a fault”", moscow["word"])
 	}
 }

@@ -50,7 +50,7 @@ func LocalPlayer() Player {
 			},
 		})
 		if err != nil {
-			return nil, fmt.Errorf("%s could not be played to its end: %w", s.File, err)
+			return nil, fmt.Errorf("%s did not run to completion: %w", s.File, err)
 		}
 		run.Report = r
 		return run, nil
@@ -76,7 +76,7 @@ func (e *Engine) play(ctx context.Context, q *question) (*trace.Run, error) {
 	}
 	run, err := e.player(ctx, q.s, []byte(q.Text))
 	if err != nil {
-		return nil, fmt.Errorf("the run on nodes failed: %w", err)
+		return nil, fmt.Errorf("the simulation failed: %w", err)
 	}
 	return run, nil
 }

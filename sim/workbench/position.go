@@ -84,10 +84,11 @@ func positionOf(p *scenarios.Policy, settings []terms.Setting, term string) (pos
 func (c *Conference) setPosition(f *sourceFile, change *Change) error {
 	s, id, t := c.s, change.Party, c.s.Charter.Term(change.Term)
 	if s.Charter.Capital(id) == nil || !slices.Contains([]string{unknown, accepts, refuses, needs, unsure}, change.Position) {
-		return fmt.Errorf("name a party of the file, and one of %s, %s, %s, %s and %s", unknown, accepts, refuses, needs, unsure)
+		return fmt.Errorf("expected one of the file's parties and a position (%s, %s, %s, %s or %s)", unknown, accepts, refuses,
+			needs, unsure)
 	}
 	if slices.Contains(scriptedVoters(s), id) {
-		return fmt.Errorf("the votes of %s are in the script, and a policy could vote against them. Change them on Run", c.words.Name(id))
+		return fmt.Errorf("%s has scripted votes, which a policy could contradict. Change them on the Run tab", c.words.Name(id))
 	}
 	v, err := scenarios.NewWords(&s.Charter, s.Plans).Value("this value", change.Term, change.Value)
 	if err != nil {
@@ -123,7 +124,8 @@ func (c *Conference) setPosition(f *sourceFile, change *Change) error {
 		return err
 	}
 	if now, _ := positionOf(feasible.PartyOf(after, id).Policy, settings, t.ID); now != change.Position {
-		return fmt.Errorf("this value also stands in a limit of %s that the menu cannot change, such as one across articles. Click YAML, and change it under File", report.WordsIn(s).Name(id))
+		return fmt.Errorf("this menu cannot edit a limit that %s has on this value, such as one that spans several terms. "+
+			"Click YAML and edit it under File", report.WordsIn(s).Name(id))
 	}
 	return nil
 }

@@ -29,14 +29,17 @@ func (c *Conference) Recorded(v *terms.PlanView) Moment {
 	result := c.words.ShortResult(p)
 	m.Badge, m.BadgeSymbol = strings.ToUpper(result), signOf(v)
 	clause := c.faultClause(p)
-	if clause == "" {
+	isPolitical := clause == ""
+	if isPolitical {
 		clause = c.answersClause(p)
 	}
 	m.Opening, m.Why = outcomeClause(p, result), text.OneLine(clause)
 	if isRejectedByVeto(p) {
 		vetoed := "vetoed by " + c.words.Amid(p.VetoedBy)
 		result += ": " + vetoed
-		m.Why = text.OneLine(text.UpperFirst(vetoed) + ". " + clause)
+		m.Why = text.OneLine(text.UpperFirst(vetoed) + "; the voting rule was not met. " + clause)
+	} else if v.Outcome == terms.Vetoed && isPolitical {
+		m.Why += " The voting rule was otherwise met."
 	}
 	m.Headline = text.OneLine(outcomeClause(p, result) + " " + clause)
 	if v.Version > 0 && v.Outcome == terms.Open && p.Stalled && !p.Overdue { // the badge says only "open"
@@ -92,7 +95,7 @@ func (c *Conference) answersClause(p *account.Plan) string {
 	case v.Version == 0 || v.Agreement != nil && v.Agreement.Status == terms.Collapsed:
 		return ""
 	case v.Outcome == terms.Withdrawn:
-		return c.who([]string{v.Proposer}, "took it back", "took it back")
+		return c.who([]string{v.Proposer}, "withdrew the plan", "withdrew the plan")
 	case isRejectedByVeto(p): // the outcome has named the vetoes
 		if objectors := account.Who(p.Present().Answers, kind(account.Objected)); objectors != nil {
 			return c.who(objectors, "objected", "objected") + c.otherSide(p)
@@ -141,11 +144,12 @@ var refusals = [][]refusal{{
 	{kind(account.Vetoed), "vetoes", "veto", "vetoed"},
 	{kind(account.Objected), "objects", "object", "objected"},
 }, {
-	{func(a account.Answer) bool { return a.Is == account.None && a.HeldBack != nil }, "holds back", "hold back", "held back"},
+	{func(a account.Answer) bool { return a.Is == account.None && a.HeldBack != nil },
+		"holds back its consent", "hold back their consent", "held back consent"},
 	{func(a account.Answer) bool { return a.Is == account.None && a.Away == account.Left }, "has left the talks", "have left the talks", "left the talks"},
 	{func(a account.Answer) bool { return a.Is == account.None && a.Away == account.Expelled }, "is expelled", "are expelled", "had been expelled"},
 	{kind(account.Abstained), "", "", "abstained"},
-	{kind(account.OnCondition), "", "", "set a condition that was not met"},
+	{kind(account.OnCondition), "", "", "consented on conditions that were not met"},
 	{func(a account.Answer) bool {
 		return !a.IsMove() && (a.Is != account.None || a.HeldBack == nil && a.Away == "")
 	}, "", "", ""},
@@ -166,6 +170,8 @@ func (c *Conference) blockers(p *account.Plan) string {
 			ids := account.Who(p.Answers, func(a account.Answer) bool { return r.is(a) && (needed[a.Capital] || isOpen && a.Is == account.Vetoed) })
 			switch {
 			case ids == nil:
+			case !isOpen && len(ids) <= mostInHeadline && p.Answer(ids[0]).Is == account.OnCondition:
+				clauses = append(clauses, c.unmetConditions(p, ids)...)
 			case !isOpen && r.past == "":
 				clauses = append(clauses, c.unanswered(p, ids)...)
 			case !isOpen:
@@ -181,12 +187,24 @@ func (c *Conference) blockers(p *account.Plan) string {
 	asked := p.Present().Answers // earlier stages do not count towards this vote
 	switch yes := len(account.Who(asked, kind(account.Consented))); {
 	case !isOpen:
-		return "The rule was not met."
+		return "The voting rule was not met."
 	case !slices.ContainsFunc(p.Answers, func(a account.Answer) bool { return a.IsMove() || a.Fault != nil }):
-		return "No answer is on record yet."
+		return "No votes have been recorded yet."
 	default:
 		return fmt.Sprintf("%d of %d %s consented.", yes, len(asked), standing.Plural(yes, "has", "have"))
 	}
+}
+
+// unmetConditions says on which condition each of some parties has consented.
+func (c *Conference) unmetConditions(p *account.Plan, ids []string) (clauses []string) {
+	for _, id := range ids {
+		did := "consented on a condition that was not met"
+		if e := p.Answer(id).Entry; e != nil && e.Move.If != nil {
+			did = "consented only if " + c.words.Condition(*e.Move.If)
+		}
+		clauses = append(clauses, c.who([]string{id}, did, did))
+	}
+	return clauses
 }
 
 // unanswered says of parties without an answer which fault hindered them, what they tried, or that they tried nothing.
@@ -203,7 +221,7 @@ func (c *Conference) unanswered(p *account.Plan, ids []string) (clauses []string
 		default:
 			did := c.words.Did(*a)
 			if a.Attempt() == account.AttemptOtherText && !c.words.Book().KnowsOnlyRecord() { // that answer has not decided
-				did += fmt.Sprint(", and left version ", p.View.Version, " unanswered")
+				did += fmt.Sprint(", but did not vote on version ", p.View.Version)
 			}
 			if tried[did] = append(tried[did], id); len(tried[did]) == 1 {
 				attempts = append(attempts, did)
@@ -211,9 +229,9 @@ func (c *Conference) unanswered(p *account.Plan, ids []string) (clauses []string
 		}
 	}
 	if idle != nil && c.words.Book().KnowsOnlyRecord() {
-		clauses = append(clauses, "The record has no answer of "+c.few(idle)+".")
+		clauses = append(clauses, "No vote from "+c.few(idle)+" has been recorded.")
 	} else if idle != nil && !p.NeededNoMoreAnswers() {
-		clauses = append(clauses, "No answer from "+c.few(idle)+".")
+		clauses = append(clauses, c.who(idle, "did not vote", "did not vote"))
 	}
 	for _, did := range attempts {
 		clauses = append(clauses, c.who(tried[did], did, did))
@@ -222,7 +240,7 @@ func (c *Conference) unanswered(p *account.Plan, ids []string) (clauses []string
 		clauses = append(clauses, text.UpperFirst(c.words.Hindered(hindrances))+".")
 	}
 	if hindrances != nil && p.FailsEitherWay() {
-		clauses = append(clauses, "It fails either way.")
+		clauses = append(clauses, "The plan fails either way.")
 	}
 	return clauses
 }
@@ -284,7 +302,7 @@ func (c *Conference) faultClause(p *account.Plan) string {
 		if p.Cause == account.Fault {
 			failures = p.Culprits
 		}
-		return text.UpperFirst(c.words.Failures(failures)) + " stopped the record."
+		return text.UpperFirst(c.words.Failures(failures)) + " kept moves from being committed."
 	}
 	isSure := func(h account.Hindrance) bool { return h.Is != account.HeardLate }
 	switch {
@@ -302,7 +320,7 @@ func (c *Conference) faultClause(p *account.Plan) string {
 func (c *Conference) faultLead(p *account.Plan) (all []report.Line) {
 	w := c.words
 	if p.Stalled {
-		all = append(all, report.Line{Text: "At the end there was no quorum, so nothing more could be recorded."})
+		all = append(all, report.Line{Text: "The run ended without a quorum, so no more moves could be committed."})
 	}
 	for _, shift := range w.Shifts(p) {
 		all = append(all, report.Line{Text: shift})
@@ -317,7 +335,7 @@ func (c *Conference) faultLead(p *account.Plan) (all []report.Line) {
 		}
 		without := w.WithoutFaults(p)
 		if sentences == nil && p.Cause == account.MaybeFault && !w.Book().IsForParty() { // other sentences stand between the headline and this one
-			without = "Whether the fault changed the outcome is not known."
+			without = "It is not known whether the fault changed the outcome."
 		}
 		return append(all, report.Line{Text: strings.Join(append(sentences, without), " "), Kind: report.AboutFault})
 	}

@@ -22,10 +22,10 @@ func (q *question) makeRoom(g *faultfile.Gesture) (note string, err error) {
 	if at > q.s.Longest() && !q.s.RunsOn {
 		days := at/terms.Day + 1
 		f.set(fmt.Sprintf("%dd", days), "horizon")
-		note = fmt.Sprintf("The horizon has moved: the run now lasts %d days. ", days)
+		note = fmt.Sprintf("The horizon was extended: the run now lasts %d days. ", days)
 	}
 	if g.Term != "" && g.Value != "" && f.has("terms") && declare(q.s, f, g) {
-		note += "The file's list of terms now allows this value."
+		note += "The term's definition was extended to allow this value."
 	}
 	if note == "" {
 		return "", nil
@@ -113,7 +113,7 @@ func (q *question) givePlan(g *faultfile.Gesture) (note string, err error) {
 	g.Plan, q.Text = id, f.text
 	q.read(q.readings)
 	if selected.Working || len(selected.Draft.Terms) == 0 {
-		return title + " is new, and has no terms yet.", nil
+		return title + " was created with no terms.", nil
 	}
-	return fmt.Sprintf("%s is new, with the terms of “%s”.", title, report.WordsIn(q.s).Title(selected.ID)), nil
+	return fmt.Sprintf("%s was created with the terms of “%s”.", title, report.WordsIn(q.s).Title(selected.ID)), nil
 }

@@ -100,7 +100,7 @@ func (d *drafts) cell(party string, scores []scenarios.Score, settings []terms.S
 	}
 	switch {
 	case refused && now == nil:
-		c.Kind, c.Text = "refuses", "misses it"
+		c.Kind, c.Text = "refuses", "needs this term"
 	case refused && alone.OnlyWith != nil:
 		c.Kind, c.Text = "refuses", alone.Condition(d.w)
 	case refused && d.isDoubted(party, term, settings):
@@ -120,9 +120,9 @@ func (d *drafts) cell(party string, scores []scenarios.Score, settings []terms.S
 	case now != nil:
 		switch d.end.book.Said.Suits(feasible.PartyOf(d.s, party), term, *now) {
 		case feasible.InItsPaper:
-			c.Kind, c.Text = "suits", "it proposed this"
+			c.Kind, c.Text = "suits", "proposed this"
 		case feasible.Consented:
-			c.Kind, c.Text = "suits", "it consented"
+			c.Kind, c.Text = "suits", "consented"
 		case feasible.InItsPosition:
 			c.Kind, c.Text = "suits", "assumed position"
 		}
@@ -248,17 +248,19 @@ func groupsOf(t *matrix.Table, drafts int) (all []group, order string) {
 		return nil, ""
 	}
 	kinds := [...]group{
-		matrix.Stuck:     {ID: "stuck", Title: "The limits clash", Note: ": somebody must give way"},
+		matrix.Stuck:     {ID: "stuck", Title: "Limits clash", Note: ": someone must concede"},
 		matrix.Disputed:  {ID: "disputed", Title: "Disputed", Note: ": each has a value that nobody is known to refuse"},
 		matrix.Different: {ID: "different", Title: "Different in the " + Number(drafts) + " drafts", Note: " with no known objection"},
-		matrix.Same:      {ID: "same", Title: [...]string{"The other articles", "The same in both", "The same in all drafts"}[min(drafts, 3)-1], Note: " with no known objection"},
+		matrix.Same: {ID: "same", Title: [...]string{"Other terms", "Same in both drafts",
+			"Same in all drafts"}[min(drafts, 3)-1], Note: " with no known objection"},
 	}
 	for i, articles := range t.Groups() {
 		g := kinds[i]
 		for _, a := range articles {
 			g.Terms = append(g.Terms, a.ID)
 		}
-		if g.Note, g.Folded = text.Count(len(articles), "article")+g.Note, matrix.Group(i) > matrix.Disputed && len(all) > 0; len(articles) > 0 {
+		if g.Note, g.Folded = text.Count(len(articles), "term")+g.Note,
+			matrix.Group(i) > matrix.Disputed && len(all) > 0; len(articles) > 0 {
 			all = append(all, g)
 		}
 	}

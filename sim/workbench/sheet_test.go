@@ -69,7 +69,7 @@ func TestTermsVetoesAndCapitalsAreChangedOnRun(t *testing.T) {
 func TestACitedTermStays(t *testing.T) {
 	text := strings.Replace(sheetTalks, "based_on: truce", "", 1)
 	got := answerTo(t, "play", text, `"gesture": {"do": "turn", "verb": "propose", "term": "watch"}`)
-	wantParts(t, "the answer", got, "still names this term")
+	wantParts(t, "the answer", got, "is still used elsewhere")
 }
 
 func TestTheFormKeepsAPartitionWhole(t *testing.T) {
@@ -85,7 +85,7 @@ func TestTheFormKeepsAPartitionWhole(t *testing.T) {
 
 func TestAHeadlineIsFairToBothSides(t *testing.T) {
 	for id, want := range map[string]string{
-		"moscow-red-line":   "Lapsed. Kyiv held back. Moscow had refused an earlier version.",
+		"moscow-red-line":   "Lapsed. Kyiv held back consent. Moscow had refused an earlier version.",
 		"washington-august": "Lapsed. Moscow tried to consent after the vote had closed.",
 	} {
 		_, text, _ := scenarios.Open(id)

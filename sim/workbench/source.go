@@ -41,7 +41,8 @@ func (o *Outcome) addNotes(s *scenarios.Scenario, f *sourceFile) {
 	for i := range s.Parties {
 		p := &s.Parties[i]
 		if at, _ := f.find("capitals", p.Capital, "policy", "program"); at != nil {
-			message := "This page never runs programs, so " + report.WordsIn(s).Name(p.Capital) + " makes only the moves of the script. To run its program, use parley run --allow-programs"
+			message := "This page does not run programs, so " + report.WordsIn(s).Name(p.Capital) + " makes only its scripted " +
+				"moves. To run its program, use \"parley run --allow-programs\""
 			o.Problems = append(o.Problems, Problem{Place: *at, Message: message, Warning: true})
 		}
 		if fold := f.fold(p); fold.To > fold.From {
@@ -155,7 +156,8 @@ func (f *sourceFile) change(edits ...scenarios.Edit) {
 	}
 	changed, err := f.places().Edited(edits...)
 	if err != nil {
-		f.err = errors.New("this page cannot make the change, because this part of the file is written in an unusual way. Make the change yourself, in the text under File")
+		f.err = errors.New("cannot edit this part of the file automatically because of how it is formatted. " +
+			"Edit the YAML under File instead")
 		return
 	}
 	f.replace(changed)
@@ -180,7 +182,7 @@ func (f *sourceFile) parse() (*scenarios.Scenario, error) {
 	r := f.readings.of(f.text)
 	s, mistakes := r.scenario, r.problems
 	if f.err == nil && s == nil {
-		return nil, fmt.Errorf("with this change, line %d of the file would be wrong: %s", mistakes[0].Pos.Line, report.Clean(mistakes[0].Text))
+		return nil, fmt.Errorf("this change would cause an error on line %d: %s", mistakes[0].Pos.Line, report.Clean(mistakes[0].Text))
 	}
 	return s, f.err
 }
@@ -219,7 +221,7 @@ func summary(p *scenarios.Party) string {
 	case len(scored) > 0:
 		return "gives points for " + n
 	case p.Policy != nil && len(p.Policy.RedLines)+len(p.Policy.Needs) > 0:
-		return "refuses some texts"
+		return "refuses some plans"
 	}
 	return "…"
 }

@@ -44,7 +44,7 @@ func TestRewordingOptionsChangesNoAnswer(t *testing.T) {
 		if got[0] != got[1] {
 			t.Fatalf("%s\ngives\n%s\nand in other words\n%s", sheetWithoutDraft(seed, 0), got[0], got[1])
 		}
-		wantParts(t, fmt.Sprint("seed ", seed), got[0], "tabs: Draft TO START FROM\n", "heads: East  | West \n", "!“Draft”", "!would refuse", "!away.", "!in no draft", "!| Paper")
+		wantParts(t, fmt.Sprint("seed ", seed), got[0], "tabs: Draft STARTING POINT\n", "heads: East  | West \n", "!“Draft”", "!would refuse", "!away.", "!in no draft", "!| Paper")
 		seen += got[0]
 	}
 	mustHave(t, "all seeds", seen, "# A deal exists within these limits.", "# No deal exists within these limits.")

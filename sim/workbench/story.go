@@ -22,7 +22,7 @@ func (c *Conference) story(ids []string, e *terms.Entry, events []terms.Event) (
 	if e.Result.Refused {
 		return c.words.Move(e, false), No
 	}
-	subject, it, toIt := "the text", "", "" // a sentence about an answer names the plan only if it could be another
+	subject, it, toIt := "the plan", "", "" // a sentence about an answer names the plan only if it could be another
 	if len(c.s.Plans) > 1 && !c.onBoard {
 		subject = c.words.Plan(m.Plan)
 		it, toIt = " "+subject, " to "+subject
@@ -38,7 +38,7 @@ func (c *Conference) story(ids []string, e *terms.Entry, events []terms.Event) (
 		return name + " proposes " + subject + ".", None
 	case terms.VerbAmend:
 		if len(m.Set) == 0 {
-			return name + " takes " + c.words.Terms(m.Drop) + " out of " + subject + ".", None
+			return name + " removes " + c.words.Terms(m.Drop) + " from " + subject + ".", None
 		}
 		var changes []string
 		for _, line := range c.words.Articles(m.Set) {
@@ -62,7 +62,7 @@ func (c *Conference) story(ids []string, e *terms.Entry, events []terms.Event) (
 		no, cited := name+" say"+s+" no"+toIt, m.Citing
 		if len(ids) == 1 && grounds != nil {
 			if cited = grounds.Terms(v.Terms); onlyPoints(grounds.Assessment) {
-				no += fmt.Sprintf(": it gives the text %s, and accepts only %s or more", text.Points(grounds.Points), grounds.WalkAway)
+				no += fmt.Sprintf(": it scores the plan at %s but needs at least %s", text.Points(grounds.Points), grounds.WalkAway)
 			}
 		}
 		if len(cited) > 0 {

@@ -19,9 +19,9 @@ import (
 // back what would solve the exercise, and makes only the changes that it allows.
 
 // lastHint follows the written hints of each exercise, and is counted like them.
-const lastHint = "The page now helps you search: it shows the nearest deal, a ✓ on each value with which all would accept, and what would change the outcome."
+const lastHint = "The page now shows the nearest deal, a ✓ on each value that makes everyone accept, and what would change the outcome."
 
-var errKeptBack = errors.New("This would give the solution away. It is shown after the last hint, or when you have passed.") //lint:ignore ST1005 the page shows it as it is
+var errKeptBack = errors.New("This would give away the solution. It unlocks after the last hint, or once you pass.") //lint:ignore ST1005 the page shows it as it is
 
 // keepsBack reports whether the question is about an exercise that the student must still solve alone.
 func (q *question) keepsBack() bool {
@@ -56,7 +56,7 @@ func (q *question) allows(file string) bool {
 
 // notAllowed is the error for a change that the exercise forbids.
 func (q *question) notAllowed() error {
-	return fmt.Errorf("the page has not made this change. In this exercise you may change only this: %s", q.lesson.Change)
+	return fmt.Errorf("change not applied. This exercise only lets you change: %s", q.lesson.Change)
 }
 
 // pressInExercise makes a press in the first way that the exercise allows and that has an effect:

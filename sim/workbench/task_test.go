@@ -49,7 +49,7 @@ func TestFailedRunGivesNoSuccessAsItsReason(t *testing.T) {
 		t.Errorf("the second check says %q, want the better text", says)
 	}
 	for _, try := range x["tries"].([]any) {
-		if line := try.(object); line["sign"] != "no" || line["says"] != "Fails as the check above says." {
+		if line := try.(object); line["sign"] != "no" || line["says"] != "Fails for the reason given above." {
 			t.Errorf("a run is %v, want it to fail and to refer to the check", line)
 		}
 	}

@@ -17,12 +17,13 @@ import (
 )
 
 // valuesHelp stands below the field for the values of a term.
-const valuesHelp = "One value a line, such as nobody, yes or 30 days. Or a range: 0 to 500 soldiers by 50."
+const valuesHelp = "Enter one value per line (such as nobody, yes or 30 days), or a range (such as 0 to 500 soldiers by 50)."
 
 // termSheet returns the small form in which a term is changed or, for nil, added. If the values of
 // a term cannot be written as lines, the form has only the title.
 func (o *outline) termSheet(t *terms.Term) *Sheet {
-	title, values := Field{ID: "title", Label: "What", Kind: "text"}, Field{ID: "values", Label: "What it can be", Kind: "lines", Help: valuesHelp}
+	title, values := Field{ID: "title", Label: "Name", Kind: "text"},
+		Field{ID: "values", Label: "Possible values", Kind: "lines", Help: valuesHelp}
 	if t == nil {
 		return o.addSheet("term", "Add a term", title, values)
 	}
@@ -68,7 +69,7 @@ func readValues(s string, old *terms.Term) (*positions.Article, error) {
 	var lines []string
 	for line := range strings.Lines(s) {
 		if line = text.OneLine(line); slices.Contains(lines, line) {
-			return nil, fmt.Errorf("%s is there twice: write each value once", text.Quoted(line))
+			return nil, fmt.Errorf("duplicate value %s; list each value only once", text.Quoted(line))
 		} else if line != "" {
 			lines = append(lines, line)
 		}
@@ -93,7 +94,7 @@ func readValues(s string, old *terms.Term) (*positions.Article, error) {
 	case len(lengths) > 1:
 		a.Kind, a.Rows = terms.KindDuration, lengths
 	case len(lines) < 2:
-		return nil, errors.New("write two values or more, each on a line of its own, or a range such as 0 to 20 km")
+		return nil, errors.New("expected at least two values, one per line, or a range such as 0 to 20 km")
 	default:
 		a.Kind, a.Rows = terms.KindChoice, optionRows(lines, old)
 	}
@@ -153,7 +154,8 @@ func previewValues(lines []string) map[string]string {
 		for _, row := range a.Rows {
 			all = append(all, text.Quoted(row.Label))
 		}
-		says = "Read as " + Number(len(all)) + map[bool]string{true: " lengths of time: ", false: " values: "}[a.Kind == terms.KindDuration] + text.Join(all, "and") + "."
+		says = "Read as " + Number(len(all)) + map[bool]string{true: " durations: ",
+			false: " values: "}[a.Kind == terms.KindDuration] + text.Join(all, "and") + "."
 	}
 	return map[string]string{"says": says}
 }

@@ -37,7 +37,7 @@ func (c *Conference) standing(plan string, ended bool) Moment {
 	m := Moment{Time: c.date(c.time), At: int64(c.time.Sub(c.s.Start)), Plan: plan, Badge: "OPEN", BadgeSymbol: Open, Parties: []Party{}, Text: []Row{}}
 	v, proposed := c.State.Plan(plan)
 	if !proposed {
-		m.Headline, m.Reason = "Nobody has proposed anything.", "Without a text there is nothing to decide."
+		m.Headline, m.Reason = "Nobody has proposed anything.", "There is no plan to vote on."
 		if p := c.s.Plan(plan); p != nil {
 			for _, id := range feasible.Alphabetical(&c.s.Charter, c.book.Parties(p.Draft.Procedure, p.Draft.Terms)) {
 				m.Parties = append(m.Parties, c.party(p.Draft.Terms, c.book.Expected(id, p.Draft.Terms)))
@@ -213,9 +213,9 @@ func lateSteps(a *terms.Agreement) string {
 	case 0:
 		return ""
 	case 1:
-		return "One step is late."
+		return "One obligation is late."
 	default:
-		return text.UpperFirst(Number(n)) + " steps are late."
+		return text.UpperFirst(Number(n)) + " obligations are late."
 	}
 }
 

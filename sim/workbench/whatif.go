@@ -68,7 +68,8 @@ type whatIf struct {
 	IsTask bool         `json:"isTask,omitempty"` // the file is that of an exercise
 }
 
-const timesAreFixed = "This change would have drawn other times for later steps, " +
+const timesAreFixed = "Later steps now have fixed times instead of ranges, " +
+	"because this change would have altered their random times. " +
 	"so the file now has their times in place of their ranges."
 
 // whatIf answers the question "play". With a gesture, it changes the file first.
@@ -95,7 +96,8 @@ func (e *Engine) whatIf(ctx context.Context, q *question) (*whatIf, error) {
 		answer.Plans, answer.Terms = q.planChoices(), q.termChoices()
 	}
 	if q.reading.hasPrograms {
-		answer.Note = "This page runs no programs, so their capitals do only what the script says, and expectations are not checked."
+		answer.Note = "This page does not run programs. Capitals that use one make only their scripted moves, " +
+			"and expectations are not checked."
 	}
 	return answer, nil
 }
@@ -116,7 +118,8 @@ func (q *question) makeGesture(answer *whatIf) error {
 		return err
 	}
 	if takesTermAway := g.Term != "" && g.Value == ""; takesTermAway && !q.file().has("terms") && changed.Has("terms") {
-		return errors.New("the file still names this term or its value elsewhere, as a veto, a drop or a limit can: change that first")
+		return errors.New("this term or its value is still used elsewhere in the file, such as in a veto, a drop or a limit; " +
+			"change that first")
 	}
 	kept, err := changed.KeepTimes(*cmp.Or(q.Seed, &q.s.Seed))
 	if err != nil {
@@ -135,19 +138,19 @@ func (q *question) makeGesture(answer *whatIf) error {
 func (q *question) alsoChanged(g faultfile.Gesture) string {
 	isPartition := func(step scenarios.Step) bool { return step.Fault != nil && step.Fault.Sides != nil }
 	if g.Do == faultfile.Join && slices.ContainsFunc(q.s.Script, isPartition) {
-		return "The new capital has also got a side in each partition."
+		return "The new capital was also added to one side of each network partition."
 	}
 	plan := q.s.Plan(g.Plan)
 	isHeir := func(p scenarios.Plan) bool { return baseOf(q.file(), p.ID) == g.Plan }
 	if g.Verb == string(terms.VerbPropose) && g.Term != "" && plan != nil && slices.ContainsFunc(q.s.Plans, isHeir) {
-		return "Plans that are based on this one keep the terms that they had."
+		return "Plans based on this one keep their previous terms."
 	}
 	sharesIt := func(p scenarios.Plan) bool { return p.ID != plan.ID && p.Draft.Procedure == plan.Draft.Procedure }
 	if g.Stage != "" && plan != nil && slices.ContainsFunc(q.s.Plans, sharesIt) {
-		return "This holds for all plans with this procedure."
+		return "This applies to all plans that use this procedure."
 	}
 	if g.Do == faultfile.Deadline {
-		return "Each version that reaches this stage has this window."
+		return "This window applies to every version that reaches this stage."
 	}
 	return ""
 }

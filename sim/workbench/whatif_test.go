@@ -189,7 +189,7 @@ func TestGesturesChangeOneStep(t *testing.T) {
 			}
 			answer, err := try(t, e, "play", object{"text": text, "gesture": g})
 			if err != nil {
-				if refused++; strings.Contains(err.Error(), "error in Parley") {
+				if refused++; strings.Contains(err.Error(), "internal error") {
 					t.Fatalf("%v: %v\n%s", g, err, text)
 				}
 				continue
@@ -433,7 +433,7 @@ func TestBoardHasDaysOfRun(t *testing.T) {
 }
 
 func TestAnAnswerThatDidNotCountIsToldAsThat(t *testing.T) {
-	for now, want := range map[string]string{"- {at: 9d, consent": "answered too late", "#": "left version 2 unanswered"} {
+	for now, want := range map[string]string{"- {at: 9d, consent": "voted too late", "#": "did not vote on version 2"} {
 		text := strings.NewReplacer("- {at: day 5, consent", now, "  - {at: day 4, partition", "#").Replace(scenarios.Starter)
 		if all := string(encoded(t, ask(t, newEngine(), "play", object{"text": text}))); !strings.Contains(all, want) {
 			t.Errorf("the run lacks %q", want)
@@ -476,7 +476,7 @@ func TestBoardPromisesNothingDespiteFaults(t *testing.T) {
 	}
 	frames := ask(t, e, "board", question)["frames"].([]any)
 	for _, head := range frames[len(frames)-1].(object)["heads"].([]any) {
-		if head := head.(object); head["id"] == "paris" && (head["word"] != "consented" || head["detail"] != "by its policy") {
+		if head := head.(object); head["id"] == "paris" && (head["word"] != "consented" || head["detail"] != "automatic") {
 			t.Errorf("the record has the consent that the policy of Paris gave, but the board has %v", head)
 		}
 	}

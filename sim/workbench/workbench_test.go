@@ -6,9 +6,11 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/golden"
 	"github.com/parley-sim/parley/sim/report/page"
 	"github.com/parley-sim/parley/sim/workbench"
@@ -104,12 +106,12 @@ func TestMachines(t *testing.T) {
 		text = edited["text"].(string)
 	}
 	few := lastMoment(ask(t, e, "run", object{"text": text}))
-	if few["headline"] != "Too few nodes are connected." || few["badge"] != "UNKNOWN" || !strings.Contains(few["reason"].(string), "Start enough of these nodes again: South and Harbour.") {
+	if few["headline"] != "Too few nodes are connected." || few["badge"] != "UNKNOWN" || !strings.Contains(few["reason"].(string), "Restart enough of these nodes: South and Harbour.") {
 		t.Errorf("with too few nodes: got %v, want the badge UNKNOWN, the headline “Too few nodes are connected.” and a reason that says to start South and Harbour", few)
 	}
 	for _, party := range few["parties"].([]any) {
-		if p := party.(object); p["id"] != "north" && p["word"] != "kept out by a fault" {
-			t.Errorf("with too few nodes, the answer of %v is %q, want \"kept out by a fault\"", p["name"], p["word"])
+		if p := party.(object); p["id"] != "north" && p["word"] != "not counted due to a fault" {
+			t.Errorf("with too few nodes, the answer of %v is %q, want \"not counted due to a fault\"", p["name"], p["word"])
 		}
 	}
 }
@@ -124,12 +126,39 @@ func TestOtherStatus(t *testing.T) {
 	}
 }
 
+func TestTheFormTellsAnEndTimeFromALength(t *testing.T) {
+	const file = `format: 2
+capitals: [north, south, isle]
+procedure: {rule: unanimous, window: 7d}
+plans: {truce: {terms: {buffer: 20 km}}}
+script:
+  - {at: day 1, propose: truce, by: north}
+  - {crash: isle, `
+	for times, want := range map[string]bool{
+		"when: {recorded: propose}, until: day 5": true,
+		"when: {recorded: propose}, for: 2d":      false,
+		"at: day 2, until: day 5":                 false, // the form shows its length
+	} {
+		step := ask(t, newEngine(), "play", object{"text": file + times + "}"})["steps"].([]any)[1].(object)
+		if got := step["isUntil"] == true; got != want {
+			t.Errorf("with %s, %q is labelled as an end time: %t", times, step["forWord"], got)
+		}
+	}
+}
+
 // TestExamples checks that no example has a mistake, and that all headlines have at most ten words.
 func TestExamples(t *testing.T) {
 	e := newEngine()
 	examples := ask(t, e, "list", nil)["examples"].([]any)
-	if first := examples[0].(object); first["id"] != "valley" || first["status"] != "WOULD BE REJECTED" || len(examples) < 15 {
-		t.Errorf("got %d examples, want at least 15; the first one is %v with the status %v, want valley with WOULD BE REJECTED", len(examples), first["id"], first["status"])
+	var ids []string
+	for _, x := range examples {
+		ids = append(ids, x.(object)["id"].(string))
+	}
+	if lead := scenarios.Library()[0]; ids[0] != lead || slices.Contains(ids[1:], lead) {
+		t.Errorf("got the examples %v, want %s first and only once", ids, lead)
+	}
+	if second := examples[1].(object); second["id"] != "valley" || second["status"] != "WOULD BE REJECTED" || len(examples) < 15 {
+		t.Errorf("got %d examples, want at least 15; the second is %v with the status %v, want valley with WOULD BE REJECTED", len(examples), second["id"], second["status"])
 	}
 	for _, x := range examples {
 		text := x.(object)["text"]

@@ -109,7 +109,7 @@ func (c *Conference) markChanged(f *sourceFile, plan string) {
 func (c *Conference) addWorkingText(f *sourceFile, base string, values map[string]string) (string, error) {
 	proposal := c.proposal(base)
 	if proposal == nil {
-		return "", errors.New("propose this text first; then you can add another draft of it")
+		return "", errors.New("propose this plan before adding another draft of it")
 	}
 	var set, without []string
 	for _, term := range slices.Sorted(maps.Keys(values)) {
@@ -214,7 +214,7 @@ func (c *Conference) addDraft(f *sourceFile, plan string) (string, error) {
 // table makes a paper of a working text, with the values that the page shows: those of bargainers, too.
 func (c *Conference) table(f *sourceFile, plan string) error {
 	if !c.s.Plan(plan).Working {
-		return errors.New("this text is tabled already")
+		return errors.New("this plan has already been proposed")
 	}
 	f.remove("plans", plan, "working")
 	if !c.isBargained(plan) {
@@ -227,12 +227,12 @@ func (c *Conference) table(f *sourceFile, plan string) error {
 // was based on, or "".
 func (c *Conference) discard(f *sourceFile, plan string) (string, error) {
 	if !c.s.Plan(plan).Working || len(c.s.Plans) == 1 {
-		return "", errors.New("only a working text beside another text can be discarded")
+		return "", errors.New("only a private draft can be discarded, and at least one plan must remain")
 	}
 	base := baseOf(f, plan)
 	for i := range c.s.Plans {
 		if id := c.s.Plans[i].ID; baseOf(f, id) == plan {
-			return "", fmt.Errorf("%s is based on this text. Discard that one first", c.words.Plan(id))
+			return "", fmt.Errorf("%s is based on this draft, so it must be discarded first", c.words.Plan(id))
 		}
 	}
 	if steps := stepsAbout(c.s, plan); len(steps) == len(c.s.Script) {

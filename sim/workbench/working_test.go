@@ -116,7 +116,7 @@ func TestWorkingText(t *testing.T) {
 		t.Errorf("without the working text, the page opens %v in\n%s", base, back)
 	}
 	if tabled, _ := change(text, object{"plan": plan, "table": true}); tabled != strings.Replace(text, " working: true,", "", 1) {
-		t.Errorf("after “Table it”, the file is\n%s", tabled)
+		t.Errorf("after “Propose”, the file is\n%s", tabled)
 	}
 	answered, _ := change(talks, object{"plan": "x", "set": object{"zone": "none"}})
 	answered, plan = change(answered, object{"plan": "x", "set": object{"zone": "large"}})

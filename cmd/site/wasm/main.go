@@ -55,7 +55,8 @@ func main() {
 func toJSON(v any) string {
 	b, err := json.Marshal(v)
 	if err != nil {
-		return `{"error":"the answer cannot be written as JSON. This is an error in Parley. Please report it: see “Report a bug” in Parley's CONTRIBUTING.md"}`
+		return `{"error":"internal error: cannot encode the response as JSON. Please report it: ` +
+			`see “Report a bug” in Parley's CONTRIBUTING.md"}`
 	}
 	return string(b)
 }

@@ -90,7 +90,7 @@ func In[T any](x T) (all []ID) {
 	return all
 }
 
-var numbered = map[Kind]string{Plan: "Untabled plan %d", Step: "Untabled step %d", Procedure: "%d"}
+var numbered = map[Kind]string{Plan: "Undisclosed plan %d", Step: "Undisclosed obligation %d", Procedure: "%d"}
 
 // Hides reports whether a party knows something by another name than its id.
 func (all Titles) Hides(id ID) bool {

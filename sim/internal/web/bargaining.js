@@ -79,19 +79,20 @@ export class Bargaining {
    */
   figure(map) {
     const axes = ["Across", "Up"].map((name, i) => {
-      if (map.parties.length < 3) return h("span", {}, `${name}: points of ${map.parties[this.axes[i]]}`);
+      if (map.parties.length < 3) return h("span", {}, `${name}: points for ${map.parties[this.axes[i]]}`);
       const choice = h("select", {}, map.parties.map((party, n) => h("option", { selected: n === this.axes[i] }, party)));
       choice.addEventListener("change", () => {
         this.axes[i] = choice.selectedIndex;
         this.drawMap(map);
       });
-      return h("label", {}, `${name}: points of `, choice);
+      return h("label", {}, `${name}: points for `, choice);
     });
-    const key = [["talks-text", "①", "the texts, in their order"], ["talks-accepted", "●", "deals that all accept"], ["talks-refused", "·", "deals that somebody refuses"],
+    const key = [["talks-text", "①", "versions, in order"], ["talks-accepted", "●", "deals that all accept"],
+      ["talks-refused", "·", "deals that somebody refuses"],
       ...(map.nash ? [["talks-nash", "◇", "Nash point"]] : []), ["talks-limit", "┄", "walk-aways"]];
     return h("figure", {}, h("div.talks-axes", {}, axes), this.chart,
       h("figcaption", {}, key.map(([look, mark, text]) => h("span", {}, h(`b.${look}`, { "aria-hidden": "true" }, mark), ` ${text}`)),
-        map.sampled && h("span", {}, "Only some of the deals are drawn.")));
+        map.sampled && h("span", {}, "Only some of the deals are shown.")));
   }
 
   /**
@@ -108,7 +109,8 @@ export class Bargaining {
     const [limitX, limitY] = this.place(map.walk_away);
     const [refused, accepted] = [map.refused, map.accepted].map((deals) => deals.map((deal) => `M${this.place(deal)}h0`).join(""));
     put(this.chart, s("svg", { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, role: "img",
-      "aria-label": `What the texts are worth to ${map.parties[across]} and to ${map.parties[up]}, among the deals. The tables have the texts and the points.` },
+      "aria-label": `Points for ${map.parties[across]} and ${map.parties[up]} in each version and deal. ` +
+        `The tables list the versions and their points.` },
     s("rect.talks-enough", { x: limitX, y: top, width: right - limitX, height: limitY - top }),
     s("path.talks-frame", { d: `M${left},${top}V${bottom}H${right}` }),
     x.ticks.map((n) => s("text", { x: x.at(n), y: bottom + 18, "text-anchor": "middle" }, n.toLocaleString("en"))),

@@ -34,8 +34,8 @@ export class Lanes {
     this.names = h("ol.lane-names", { "aria-hidden": "true" });
     this.area = h("div.lane-area", {
       tabindex: 0, role: "group",
-      "aria-label": run.political ? "One bar for each agreement, and one lane for each capital. Plus and minus zoom." :
-        "One bar for each agreement, and one lane for each capital and its node. Plus and minus zoom. M shows the next message of the moment.",
+      "aria-label": run.political ? "One bar per agreement and one lane per capital. Press plus or minus to zoom." :
+        "One bar per agreement and one lane per capital. Press plus or minus to zoom, and M for the next message at this moment.",
     }, this.picture, this.top, this.tip);
     this.note = h("p.note");
     this.buttons = h("div.tools", {},
@@ -43,10 +43,10 @@ export class Lanes {
       h("button", { type: "button", title: "Zoom out (−)", "aria-label": "Zoom out", onclick: () => this.zoomBy(0.5) }, "−"),
       run.political ? null : h("button", { type: "button", title: "Zoom to the Raft time of this moment (Z)", onclick: () => this.zoomToMoment() }, "This moment"),
       h("button", { type: "button", title: "Show the whole run (0)", onclick: () => this.showAll() }, "Whole run"));
-    this.list = h("details.messages", {}, h("summary", {}, "Messages of this moment"), h("div"));
+    this.list = h("details.messages", {}, h("summary", {}, "Messages at this moment"), h("div"));
     this.list.addEventListener("toggle", () => this.fillList());
     this.el = h("section.card.lanes", { "aria-labelledby": `lanes-${run.place}` },
-      h("header", {}, h("h3", { id: `lanes-${run.place}` }, "The course of events"), this.buttons),
+      h("header", {}, h("h3", { id: `lanes-${run.place}` }, "Sequence of events"), this.buttons),
       h("div.lane-box", {}, this.names, this.area), this.note, legend(run), run.political ? null : this.list);
     this.names.style.paddingTop = `${TOP}px`;
     this.names.style.setProperty("--row", `${this.row}px`);
@@ -598,19 +598,21 @@ export class Lanes {
   writeNote() {
     const { run } = this;
     if (run.political) return setText(this.note, "");
-    if (run.still) return setText(this.note, "This run had no nodes: only the rules decided it.");
+    if (run.still) return setText(this.note, "This run applied the voting rules directly, without nodes.");
     if (!run.messageCount) {
-      const why = run.on === "cluster" || run.live ? "Parley cannot see the messages of real nodes." : "The messages of this run were not stored.";
+      const why = run.on === "cluster" || run.live ? "Messages between real nodes are not captured."
+        : "Messages were not saved for this run.";
       setText(this.note, why);
       return;
     }
     const left = Object.entries(run.leftOut).map(([kind, n]) => `${kind} (${n})`);
     let text = this.wideEnough ? "There are no messages here." : "Zoom in to see messages.";
     if (this.inView) {
-      text = this.drawn.length < this.inView ? `The ${this.drawn.length} most important of ${this.inView} messages are shown. Zoom in to see the others.` :
+      text = this.drawn.length < this.inView ? `Showing the ${this.drawn.length} most important of ${this.inView} messages. ` +
+        `Zoom in to see the rest.` :
         "All messages are shown.";
     }
-    if (left.length) text += ` The run had ${run.messageCount} messages, too many for this page. The page leaves out: ${left.join(", ")}.`;
+    if (left.length) text += ` The run had ${run.messageCount} messages, too many for this page. Omitted: ${left.join(", ")}.`;
     setText(this.note, text);
   }
 
@@ -697,8 +699,8 @@ export class Lanes {
     const can = this.run.reach.at(t);
     let text = `${this.run.name(c)}, ${when(s, this.run)}: ${words}`;
     if (role !== DOWN) text += `, Raft term ${term}, ${count(this.run.applied[c].at(t), "move")} applied`;
-    if (this.run.voteless(t).includes(c)) text += "; it has no vote in Raft yet";
-    if (can && !can.record.includes(c)) text += "; it cannot reach a majority, so it cannot record anything";
+    if (this.run.voteless(t).includes(c)) text += "; it cannot vote in Raft yet";
+    if (can && !can.record.includes(c)) text += "; it cannot reach a quorum, so it cannot commit moves";
     return `${text}.`;
   }
 
@@ -729,7 +731,7 @@ export class Lanes {
 
   nextMessage(by) {
     const { list } = this.presentMessages();
-    if (!list.length) return this.explain("There are no messages in this moment.");
+    if (!list.length) return this.explain("There are no messages at this moment.");
     const i = list.indexOf(this.hovered?.message);
     this.pointAt(list[(i + by + list.length) % list.length] ?? list[0]);
   }
@@ -787,18 +789,23 @@ function legend(run) {
     const canvas = h("canvas.mark", { "aria-hidden": "true", "data-mark": kind, width: 36, height: 36 });
     return h("li", {}, canvas, MARK_WORDS[kind]);
   };
-  const bars = [lane("waits", "an agreement waits for its start"), lane("in-force", "an agreement is in force"), lane("expired", "an agreement has expired")];
+  const bars = [lane("waits", "an agreement is not yet in force"), lane("in-force", "an agreement is in force"),
+    lane("expired", "an agreement has expired")];
   const moves = ["text", "consent", "object", "abstain", "pledge", "refused", "adopted", "failed"];
   if (run.political) {
-    return h("details.legend", {}, h("summary", {}, "How to read this picture"), h("p", {}, "Long periods are drawn shorter than they are."),
+    return h("details.legend", {}, h("summary", {}, "How to read this chart"), h("p", {}, "Long periods are compressed."),
       h("ul", {}, bars), h("ul", {}, [...moves, "other"].map(mark)));
   }
-  return h("details.legend", {}, h("summary", {}, "How to read this picture"),
-    h("p", {}, "The axis shows two clocks. The nodes work in the shaded columns. This takes milliseconds of Raft time, and no time in the scenario. ",
-      "Between the columns, hours and days pass in the scenario, and the nodes are idle. Long periods are drawn shorter than they are."),
-    h("ul", {}, bars), h("ul", {}, lane("leader", "Raft leader"), lane("candidate", run.entries.size ? "candidate" : "asks for pre-votes or votes"), run.entries.size ? lane("asks", "asks for pre-votes") : null,
+  return h("details.legend", {}, h("summary", {}, "How to read this chart"),
+    h("p", {}, "The axis shows two clocks. Shaded columns show node activity, " +
+      "which takes milliseconds of Raft time and no scenario time. ",
+      "Between the columns, hours and days pass in the scenario, and the nodes are idle. Long periods are compressed."),
+    h("ul", {}, bars), h("ul", {}, lane("leader", "Raft leader"),
+      lane("candidate", run.entries.size ? "candidate" : "requesting pre-votes or votes"),
+      run.entries.size ? lane("asks", "requesting pre-votes") : null,
       lane("follower", "follower"), lane("down", "down"),
-      lane("hatched", "cannot reach a majority"), lane("entries", "message with entries"), lane("votes", "votes"), lane("call", "request outside Raft, such as a move on its way to the leader"),
+      lane("hatched", "cannot reach a quorum"), lane("entries", "message with entries"), lane("votes", "votes"),
+        lane("call", "non-Raft request, such as a move on its way to the leader"),
       lane("quiet", "heartbeat, commit notice"), lane("lost", "lost")),
     h("ul", {}, [...moves, "fault", "mended", "election", "waiting", "other"].map(mark)));
 }

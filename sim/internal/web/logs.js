@@ -83,14 +83,14 @@ export class Logs {
     this.told = new Map(); // by key: the rows and the note for the details pane
     this.named = this.namedTerms(machines, first, last);
     const [earlier, later] = end > room ? [turn("Earlier", room - 1, first > 1), turn("Later", 1 - room, last < end)] : [];
-    const head = [h("h2", {}, "The Raft logs"), earlier || (width >= NARROW && "Index"), width < NARROW && later];
+    const head = [h("h2", {}, "Raft logs"), earlier || (width >= NARROW && "Index"), width < NARROW && later];
     put(this.indexes, indexRow(head, first, last, (index) => this.exact && this.entryName(index, this.named.get(index))), width >= NARROW && later);
     patch(this.rows, machines.map((m) => logRow({ name: nameOf(m), status: this.status(m, first), summary: this.summary(m), down: m.role === DOWN },
       [[...m.log].filter(([i]) => i >= first && i <= last).sort(([a], [b]) => a - b).map(([i, entry]) => at(this.box(m, i, entry), i - first)),
         m.snapshot >= first && this.bar(m, Math.min(m.snapshot, last) - first + 1)])));
     if (this.told.has(this.chosen)) this.details.write(...this.told.get(this.chosen));
     if (!this.exact) setText(this.note, "This trace is from an earlier version of Parley: it has no commit indexes and no snapshots.");
-    if (run.live) setText(this.note, "Only the last entries are shown, as each node last sent them.");
+    if (run.live) setText(this.note, "Showing only the latest entries reported by each node.");
     if (focused) this.el.querySelector(`[data-key="${focused}"]`)?.focus();
   }
 
@@ -133,7 +133,8 @@ export class Logs {
 
   /** status says what a machine is. It names a snapshot that ends before the first index in view. */
   status({ role, does, term, commit, snapshot, noVote }, first) {
-    return [does, (term > 0 || role !== DOWN) && `term ${term}`, this.exact && role !== DOWN && `commit ${commit}`, noVote && role !== DOWN && "no vote yet",
+    return [does, (term > 0 || role !== DOWN) && `term ${term}`, this.exact && role !== DOWN && `commit ${commit}`,
+      noVote && role !== DOWN && "cannot vote yet",
       snapshot > 0 && snapshot < first && `snapshot to ${snapshot}`].filter(Boolean).join(" · ");
   }
 
@@ -147,7 +148,7 @@ export class Logs {
     const replaced = [...log.values()].filter((e) => e.replaced).length;
     if (machine.role === DOWN && !machine.term && !log.size) return "no entries known";
     return [`entries: ${log.size}`, this.exact && `committed: ${[...log].filter(([i, e]) => i <= commit && !this.isLeftOver(machine, i, e.term)).length}`,
-      replaced && `stored in place of another entry: ${replaced}`].filter(Boolean).join(", ");
+      replaced && `overwritten: ${replaced}`].filter(Boolean).join(", ");
   }
 
   box(machine, index, { term, replaced, standIn }) {
@@ -164,14 +165,14 @@ export class Logs {
     const conflicts = term !== this.named.get(index);
     words.classList.toggle("sr", !standIn && !conflicts);
     const content = [words, h("small", {}, "term ", number)];
-    const what = standIn ? "A stand-in for the last entry of the snapshot. It has only that entry's index and Raft term."
+    const what = standIn ? "A placeholder for the snapshot's last entry, with only its index and Raft term."
       : (this.run.live && moves.map((move) => move.text).join(" ")) || (entry?.text ?? "");
     const terms = moves.flatMap((move) => move.terms ?? []).map((words) => `\n• ${words}`).join("");
     const rows = moves.length ? this.steps.filter((step) => step.index === index) : [];
     const label = `Entry ${index}, Raft term ${term}`;
     const title = who.length ? `${label}, by ${and(who)}` : label;
-    const sharing = machine.others?.length ? `\nThe same log is on the nodes of ${and([name, ...machine.others])}.` : "";
-    const known = leftOver ? `It is not committed: ${name}'s snapshot stands for another entry at this index.`
+    const sharing = machine.others?.length ? `\nNodes with the same log: ${and([name, ...machine.others])}.` : "";
+    const known = leftOver ? `It is not committed: ${name}'s snapshot covers a different entry at this index.`
       : index <= commit ? `${name} knows that it is committed.` : `${name} does not know whether it is committed.`;
     const note = rows.length ? `${label}. ${known}` : `${label}. ${what} ${known}${terms}`;
     return this.button(conflicts ? `${look}.conflicts` : look, `${c} ${index} ${term}`,

@@ -6,7 +6,7 @@ import { DOWN } from "./model.js";
 import { Logs } from "./logs.js";
 import { FEW, Network } from "./network.js";
 
-const UNOBSERVED = "The nodes were not observed at this time, so their leader and their logs are not known.";
+const UNOBSERVED = "The nodes were not being observed at this time, so the leader and logs are unknown.";
 
 export class Machines {
   /** seek is called with a step of the run. details is the pane that can replace the network. */
@@ -80,8 +80,8 @@ export class Machines {
 
 /** stateOf says how a machine or a line is at a time. On the stage and in a class, a line works or is cut. */
 function stateOf(run, [a, b], t) {
-  if (b === undefined) return run.role[a].at(t)[0] === DOWN ? "stopped" : "runs";
-  return run.linesAt(t).some((l) => l.from === a && l.to === b) ? "cut" : "works";
+  if (b === undefined) return run.role[a].at(t)[0] === DOWN ? "stopped" : "running";
+  return run.linesAt(t).some((l) => l.from === a && l.to === b) ? "cut" : "working";
 }
 
 /** Wires is a network in which machines and lines can be pressed. */
@@ -118,7 +118,8 @@ export class Wires extends Network {
     super.show(moment);
     const { run } = this;
     for (const [chosen, el] of this.buttons) {
-      const what = chosen.length === 1 ? `Node of ${run.name(chosen[0])}` : `Link between ${run.name(chosen[0])} and ${run.name(chosen[1])}`;
+      const what = chosen.length === 1 ? `${run.name(chosen[0])}'s node`
+        : `Link between ${run.name(chosen[0])} and ${run.name(chosen[1])}`;
       el.setAttribute("aria-label", `${what}, ${stateOf(run, chosen, moment.t)}`);
     }
   }

@@ -18,9 +18,10 @@ export function kindOf(step) {
 }
 
 export const MARK_WORDS = {
-  text: "proposes or amends", consent: "consents; a step of an agreement is done", object: "objects or vetoes; a violation", abstain: "abstains, withdraws or leaves; a step of an agreement is due", pledge: "pledges",
+  text: "proposes or amends", consent: "consents; an obligation is done", object: "objects or vetoes; a violation",
+    abstain: "abstains, withdraws or leaves; an obligation is due", pledge: "pledges",
   adopted: "a plan is adopted", failed: "a plan fails or collapses", refused: "a move is refused", fault: "a fault", mended: "a fault ends",
-  election: "elected Raft leader", waiting: "a move waits, or has no answer", other: "another move",
+  election: "elected Raft leader", waiting: "a move is pending or unacknowledged", other: "another move",
 };
 
 /** colourOf returns the name of the CSS variable with the colour of a mark. */

@@ -14,12 +14,12 @@ const ROLES = ["down", "follower", "candidate", "leader", "pre-vote", "expelled"
 // The kinds of messages.
 export const HEARTBEAT = 0, COMMIT = 1, APPEND = 2, PREVOTE = 3, VOTE = 4, TIMEOUT = 5, SNAPSHOT = 6, CALL = 7;
 const KINDS = ["heartbeat", "commit notice", "message with entries", "pre-vote request", "vote request", "request to start an election",
-  "snapshot", "request outside Raft"];
+  "snapshot", "non-Raft request"];
 const ANSWER = 16; // an answer has the kind of its request plus this number
 const LOST = 1, HELD = 2, OK = 4, DECLINED = 8; // bits of the number that says what happened to a message
 const NO_ANSWER = 16; // the higher bits say why a request has no answer
-const UNANSWERED = [null, (to) => `the node of ${to} is down`, (to) => `the node of ${to} stopped before it answered`,
-  (to) => `the node of ${to} gave none in time`, (to) => `the answer of ${to} was lost`];
+const UNANSWERED = [null, (to) => `${to}'s node is down`, (to) => `${to}'s node stopped before responding`,
+  (to) => `${to}'s node timed out`, (to) => `${to}'s response was lost`];
 
 /** inScenarioTime replaces the Raft time of a film by scenario time, in ms since the start.
     "still: true" means that the film has no Raft time. */
@@ -149,10 +149,10 @@ export class Run {
     const [role] = this.role[c].at(t);
     if (!this.isObserved(t)) return "not observed";
     if (role === FOLLOWER && !this.votes(c, t)) return "Raft non-voter";
-    if (role === DOWN && this.live) return "not answering";
+    if (role === DOWN && this.live) return "not responding";
     if (role !== CANDIDATE && role !== ASKS_ONLY) return ROLES[role];
     if (this.held[c].at(t).noVote) return "has no leader"; // it may not ask for anything
-    return this.entries.size && !this.live ? ROLES[role] : "seeks Raft votes";
+    return this.entries.size && !this.live ? ROLES[role] : "requesting Raft votes";
   }
 
   /** observedFrom is the Raft time from which the roles of the nodes are known. A live page can begin long after its cluster. */
@@ -303,18 +303,18 @@ export class Run {
     const from = this.name(m.from);
     const to = this.name(m.to);
     let what = KINDS[m.kind];
-    if (m.kind === APPEND && !m.answer) what = m.entries === 1 ? "1 entry of the log" : `${m.entries} entries of the log`;
+    if (m.kind === APPEND && !m.answer) what = m.entries === 1 ? "1 log entry" : `${m.entries} log entries`;
     let text = `${from} to ${to}: ${what}`;
     if (m.answer) {
       const yes = m.declined ? "an error" : m.kind === VOTE || m.kind === PREVOTE ? (m.ok ? "granted" : "not granted") : m.ok ? "done" : "refused";
-      text = `${from} to ${to}: answer to a ${what}, ${yes}`;
+      text = `${from} to ${to}: response to a ${what}, ${yes}`;
     }
     text += indexWords(m);
     if (m.term) text += `, ${m.kind === PREVOTE && !m.answer ? "for " : ""}Raft term ${m.term}`;
     text += `. Sent at ${m.sent.toFixed(1)} ms`;
-    const unanswered = UNANSWERED[m.unanswered] ? ` No answer: ${UNANSWERED[m.unanswered](to)}.` : "";
-    if (m.lost) return text + `; it was lost after ${(m.end - m.sent).toFixed(1)} ms.` + (unanswered || (m.answer ? "" : " No answer."));
-    if (m.end === Infinity) return text + (m.held ? "; the link holds it back." : "; it had not arrived when the run ended.");
-    return text + `, arrived ${(m.end - m.sent).toFixed(1)} ms later${m.held ? ", since the link held it back" : ""}.` + unanswered;
+    const unanswered = UNANSWERED[m.unanswered] ? ` No response: ${UNANSWERED[m.unanswered](to)}.` : "";
+    if (m.lost) return text + `; it was lost after ${(m.end - m.sent).toFixed(1)} ms.` + (unanswered || (m.answer ? "" : " No response."));
+    if (m.end === Infinity) return text + (m.held ? "; it is held on the link." : "; it had not arrived when the run ended.");
+    return text + `, arrived ${(m.end - m.sent).toFixed(1)} ms later${m.held ? " after being held on the link" : ""}.` + unanswered;
   }
 }

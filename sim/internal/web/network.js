@@ -234,24 +234,27 @@ export class Network {
     const { run } = this;
     const parts = [];
     if (leader >= 0) {
-      const cut = reach && !reach.majority.includes(leader) ? ", but cannot reach a majority" : "";
+      const cut = reach && !reach.majority.includes(leader) ? ", but cannot reach a quorum" : "";
       parts.push(`${run.name(leader)}'s node is the Raft leader (Raft term ${roles[leader][1]})${cut}.`);
     } else parts.push("There is no Raft leader.");
     const down = roles.flatMap(([role], c) => (role === DOWN ? [run.name(c)] : []));
-    if (down.length) parts.push(`${and(down)} ${down.length === 1 ? "is" : "are"} ${run.live ? "not answering" : "down"}.`);
+    if (down.length) parts.push(`${and(down)} ${down.length === 1 ? "is" : "are"} ${run.live ? "not responding" : "down"}.`);
     const expelled = roles.flatMap(([role], c) => (role === EXPELLED ? [run.name(c)] : []));
     if (expelled.length) parts.push(`${and(expelled)} ${expelled.length === 1 ? "is" : "are"} expelled.`);
     if (voteless.length) {
-      parts.push(`${and(voteless.map((c) => run.name(c)))} ${voteless.length === 1 ? "has" : "have"} no vote in Raft yet: a node that starts must first make sure that its record is complete.`);
+      parts.push(`${and(voteless.map((c) => run.name(c)))} cannot vote in Raft yet: ` +
+        `on startup, a node must first verify that its record is complete.`);
     }
     if (reach) {
       const voters = run.capitals.filter((_, c) => run.votes(c, reach.t)).length;
       const apart = run.capitals.flatMap((c, i) => (!reach.record.includes(i) && roles[i][0] !== DOWN && roles[i][0] !== EXPELLED ? [c.name] : []));
       const relayed = run.capitals.flatMap((c, i) => (run.votes(i, reach.t) && reach.record.includes(i) && !reach.majority.includes(i) ? [c.name] : []));
-      if (!reach.majority.length) parts.push(`No majority of the ${voters} voters is connected, so nothing can be recorded.`);
-      else if (!apart.length && !relayed.length && !voteless.length) parts.push("All running nodes can reach a majority.");
-      if (reach.majority.length && apart.length) parts.push(`${and(apart)} cannot reach a majority.`);
-      if (relayed.length) parts.push(`${and(relayed)} ${relayed.length === 1 ? "reaches" : "reach"} a majority only through another capital.`);
+      if (!reach.majority.length) parts.push(`No quorum: too few of the ${voters} voting nodes are connected. ` +
+        `Moves cannot be committed.`);
+      else if (!apart.length && !relayed.length && !voteless.length) parts.push("All running nodes can reach a quorum.");
+      if (reach.majority.length && apart.length) parts.push(`${and(apart)} cannot reach a quorum.`);
+      if (relayed.length) parts.push(`${and(relayed)} ${relayed.length === 1 ? "reaches" : "reach"} a quorum only through ` +
+        `another node.`);
     }
     const cut = new Set(lines.filter((l) => l.cut).map((l) => l.from * 1000 + l.to));
     const pairs = lines.filter((l) => l.cut && (l.from < l.to || !cut.has(l.to * 1000 + l.from)));

@@ -44,7 +44,7 @@ export function legendOf(lines) {
  */
 function wordsOf(kind, lines) {
   const range = (/** @type {number[]} */ all) => [...new Set([Math.min(...all), Math.max(...all)])].join(" to ");
-  if (kind === "drop") return `loses ${range(lines.map((line) => Math.round((line.drop ?? 0) * 100)))} % of the messages`;
+  if (kind === "drop") return `loses ${range(lines.map((line) => Math.round((line.drop ?? 0) * 100)))}% of messages`;
   if (kind === "slow") return `${range(lines.map((line) => line.slow ?? 0))} ms slower`;
   return { cut: "cut", held: "holds messages back", entries: "loses log entries" }[kind];
 }

@@ -24,6 +24,7 @@ export class Stepper {
     const leftOut = Math.max(...runs.map((run) => run.detailsLeftOut));
     this.el.hidden = runs.every((run) => run.still);
     this.label.hidden = !runs.some((run) => run.details.length);
-    setText(this.note, this.on && leftOut ? `This run has too many: ${leftOut} are left out, first the commits of followers, then the latest steps.` : "");
+    setText(this.note, this.on && leftOut ? `Too many steps to show: ` +
+      `${leftOut} were omitted (follower commits first, then the latest steps).` : "");
   }
 }

@@ -47,7 +47,8 @@ export class Story {
 }
 
 const QUESTIONS = [
-  { id: "why", words: "What would change the outcome" }, { id: "block", words: "Who can block the text" }, { id: "texts", words: "Texts that all would accept" },
+  { id: "why", words: "What would change the outcome" }, { id: "block", words: "Who can block the plan" },
+    { id: "texts", words: "Deals that all would accept" },
 ];
 
 /** More lists the questions, and shows the answer to one of them. */
@@ -66,7 +67,7 @@ export class More {
     this.title = h("h2", { tabindex: -1 });
     this.state = h("p.sub", { role: "status" });
     this.answers = h("ul");
-    this.card = h("section.card.answers", { hidden: true, "aria-label": "The answer" },
+    this.card = h("section.card.answers", { hidden: true, "aria-label": "Result" },
       h("header", {}, this.title, h("button.btn", { type: "button", onclick: () => this.close(true) }, "Back")), this.state, this.answers);
   }
 

@@ -4,7 +4,7 @@
 import { h, put, setText } from "./dom.js";
 
 const MAX_BUTTONS = 7; // a term with more values has a slider
-const LEGEND = "✓ change this alone, and all accept";
+const LEGEND = "✓ this change alone makes everyone accept";
 
 export class Terms {
   /** press is called with the term and the value that a reader chooses. usual is the text of the
@@ -13,7 +13,7 @@ export class Terms {
     Object.assign(this, { press, usual, rows: [], marks: new Map() });
     this.legend = h("span.sub");
     this.list = h("ul");
-    this.el = h("section.card.text", {}, h("header", {}, h("h2", {}, "The text"), this.legend), this.list);
+    this.el = h("section.card.text", {}, h("header", {}, h("h2", {}, "Terms"), this.legend), this.list);
     this.explain();
   }
 
@@ -36,7 +36,7 @@ export class Terms {
   mark(marks, all) {
     this.marks = new Map([...(marks && !all ? this.marks : []), ...(marks ?? []).map((m) => [`${m.term}=${m.value}`, m])]);
     if (!all || !marks.length || marks.some((m) => m.pass)) this.noMark = "";
-    else this.noMark = marks.every((m) => m.pass === null) ? marks[0].says : "No single change makes all accept";
+    else this.noMark = marks.every((m) => m.pass === null) ? marks[0].says : "No single change makes everyone accept";
     this.rows.forEach((row, i) => row.show(this.text[i], this.marks));
     this.explain();
   }
@@ -136,7 +136,8 @@ class Slider {
       not set the term. */
   showValue(value) {
     const { range, values } = this.term;
-    const words = value === "" ? "not in the text" : range ? [value, range.unit].filter(Boolean).join(" ") : values.find((v) => v.value === value)?.label ?? value;
+    const words = value === "" ? "not included"
+      : range ? [value, range.unit].filter(Boolean).join(" ") : values.find((v) => v.value === value)?.label ?? value;
     setText(this.now, words);
     this.input.setAttribute("aria-valuetext", words);
     const mark = this.owner.marks.get(`${this.term.term}=${value}`);

@@ -207,7 +207,7 @@ func TestEachSpanSaysWhatItIs(t *testing.T) {
 			got = append(got, fmt.Sprint((s.From-f.StartsAt)/86400, " ", s.Words[0], " ", s.Arrows))
 		}
 	}
-	want := []string{"0 open []", "1 withdrawn []", "6 open again []", "7 adopted, in force []",
+	want := []string{"0 open []", "1 withdrawn []", "6 reopened []", "7 adopted, in force []",
 		"2 one-way cut link: West → East [[1 0]]", "4 crashed, disk lost []"}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)

@@ -12,7 +12,7 @@ import (
 func wordsOfVote(e *terms.Event, procedure *terms.Procedure, isAgain bool) []string {
 	switch {
 	case isAgain:
-		return []string{"open again", "open"}
+		return []string{"reopened", "open"}
 	case procedure == nil || len(procedure.Stages) == 1:
 		return []string{"open"}
 	}

@@ -173,11 +173,12 @@ func (p *plotter) observed(t float64, role map[int]float64, cut []link) (all []s
 		case !isKnown || code == expelledRole:
 			continue
 		case code == 0:
-			s.Kind, s.Words = string(scenarios.FaultCrash), []string{"not answering"}
+			s.Kind, s.Words = string(scenarios.FaultCrash), []string{"not responding"}
 		case p.canRecord(c, t):
 			continue
 		case slices.ContainsFunc(cut, func(l link) bool { return l[0] == c || l[1] == c }):
-			s.Kind, s.Words = string(scenarios.FaultPartition), []string{"partitioned: no quorum on its side", "partitioned"}
+			s.Kind, s.Words = string(scenarios.FaultPartition),
+				[]string{"network partition: no quorum on its side", "network partition", "partitioned"}
 		case len(cut) > 0:
 			s.Words = []string{"no quorum"}
 		default:

@@ -178,9 +178,9 @@ func (f *detailFinder) vote(c int, e *sim.Event) raftsteps.Step {
 		Other: f.place(v.Other), Term: e.RaftTerm, VoterTerm: v.Term, AskerEnd: raftsteps.End(v.Asker), VoterEnd: raftsteps.End(v.Voter)})
 	switch fate := f.fates[requestID{e.To, e.Capital, kind, v.Request}]; {
 	case fate&fateLost != 0:
-		return step.And("The answer is lost.")
+		return step.And("The response is lost.")
 	case fate&fateHeld != 0:
-		return step.And("The link holds the answer back.")
+		return step.And("The response is held on the link.")
 	}
 	return step
 }

@@ -27,7 +27,7 @@ type logEntry struct {
 // nounOf names a move of which a log has only the verb.
 func nounOf(verb terms.Verb) string {
 	if verb == terms.VerbClock {
-		return "note that a deadline has passed"
+		return "deadline notice"
 	}
 	return report.MoveNoun(&terms.Move{Verb: verb})
 }
@@ -56,7 +56,7 @@ func logEntries(events []sim.Event, record []terms.Entry, told []filmEntry, w re
 		var said []string
 		for _, m := range e.Content.Moves {
 			id := moveID{m.Capital, m.Number}
-			words := "The charter, which lists the capitals and their rules"
+			words := "The initial configuration, which lists the capitals and their rules"
 			if !m.Verb.HasNoCapital() {
 				words = w.Whose(m.Capital) + " " + nounOf(m.Verb)
 			}
@@ -66,9 +66,9 @@ func logEntries(events []sim.Event, record []terms.Entry, told []filmEntry, w re
 			sent[id] = true
 			switch at, is := recorded[id]; {
 			case !is:
-				words += ". The record of this run never gets it."
+				words += ". This move never reaches the record."
 			case record[at].Index != e.Index || record[at].RaftTerm != e.RaftTerm:
-				words += ". The record has this move once, from another entry."
+				words += ". This move is recorded only once, from another entry."
 			case m.Verb.HasNoCapital():
 				words += "."
 			default:
@@ -112,9 +112,9 @@ func withoutMoves(c *sim.Content, w report.Words) string {
 	case raft.LogNoop.String():
 		return "The new leader's empty entry. Once it is committed, so are all entries before it."
 	case raft.LogBarrier.String():
-		return "A barrier: an empty entry with which the leader waits until it has applied all entries before it."
+		return "A barrier: an empty entry that the leader uses to wait until all earlier entries are applied."
 	case raft.LogConfiguration.String():
-		return "Raft's configuration. These nodes vote: " + w.List(c.Voters) + "."
+		return "Raft configuration. Voting nodes: " + w.List(c.Voters) + "."
 	}
 	return "An entry without a move."
 }

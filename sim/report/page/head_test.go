@@ -3,6 +3,8 @@ package page
 import (
 	"fmt"
 	"os"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -45,11 +47,37 @@ func TestSilenceIsBlamedOnlyIfItMattersWithoutTheFault(t *testing.T) {
   - {at: day 3, %s: truce, by: lake}`
 	for verb, want := range map[string]bool{"consent": false, "abstain": true} {
 		page := pageOfFive(t, fmt.Sprintf(steps, verb))
-		for _, blame := range []string{"No answer from Isle", `"reason":"Isle has not consented`} {
+		for _, blame := range []string{"Isle did not vote.", `"reason":"Isle has not consented`} {
 			if got := strings.Contains(page, blame); got != want {
 				t.Errorf("with %s by Lake, the page has %q: %t", verb, blame, got)
 			}
 		}
+	}
+}
+
+func TestTheHeadSaysWhyAPlanFailed(t *testing.T) {
+	const twoConsent = "  - {at: day 2, consent: truce, by: [north, hill]}\n"
+	const veto = "  - {at: day 1 12:00, veto: truce, by: south}\n"
+	for want, steps := range map[string]string{
+		`South vetoed\. The voting rule was otherwise met\.`: veto + twoConsent + "  - {at: day 3, consent: truce, by: lake}",
+		`Vetoed by South; the voting rule was not met\.`:     veto + twoConsent,
+		`Lake consented only if Isle`:                        twoConsent + "  - {at: day 3, consent: truce, by: lake, if: {consented: isle}}",
+	} {
+		heads := regexp.MustCompile(`"why":"[^"]*"`).FindAllString(pageOfFive(t, steps), -1)
+		if !slices.ContainsFunc(heads, regexp.MustCompile(want).MatchString) {
+			t.Errorf("no head matches %q: %v", want, heads)
+		}
+	}
+}
+
+func TestOnlyMembersOfALaterStageVoteLater(t *testing.T) {
+	const file = `format: 2
+capitals: [north, south, host]
+procedure: {stages: [{members: [north], rule: unanimous}, {members: [south], rule: unanimous}]}
+plans: {truce: {terms: {buffer: 20 km}}}
+script: [{at: day 1, propose: truce, by: host}]`
+	if page := renderPage(t, "", play(t, "stages.yaml", []byte(file))); !strings.Contains(string(page), `"laterVoters":["south"]`) {
+		t.Error("South is not the only capital that votes in a later stage")
 	}
 }
 

@@ -232,9 +232,9 @@ func (l *Live) itemOf(c int, before, m *Machine, t time.Duration) *sim.Item {
 	case before.Answers != m.Answers && l.isNoted(item.Capital, !m.Answers):
 		return nil
 	case before.Answers && !m.Answers:
-		item.Kind, item.Text = sim.ItemFault, l.politics.words.Whose(l.capitals[c].ID)+" node does not answer any more."
+		item.Kind, item.Text = sim.ItemFault, l.politics.words.Whose(l.capitals[c].ID)+" node has stopped responding."
 	case before.RaftTerm > 0 && !before.Answers:
-		item.Kind, item.Text = sim.ItemFault, l.politics.words.Whose(l.capitals[c].ID)+" node answers again."
+		item.Kind, item.Text = sim.ItemFault, l.politics.words.Whose(l.capitals[c].ID)+" node is responding again."
 	case m.Role == "Leader" && (before.Role != "Leader" || before.RaftTerm != m.RaftTerm):
 		item.Kind, item.RaftTerm = sim.ItemElection, m.RaftTerm
 	default:
@@ -323,7 +323,7 @@ func (l *Live) page(w http.ResponseWriter, _ *http.Request) {
 		run.Needs = l.words().Needs(all[0].Name, nil)
 	}
 	if l.typed.FirstMove != "" {
-		run.AtStart.Reason = "A first move, in a terminal: " + l.typed.FirstMove
+		run.AtStart.Reason = "To make the first move, run this in a terminal: " + l.typed.FirstMove
 	}
 	f := film{Live: fmt.Sprintf("events?film=%d", l.generation), Runs: []filmRun{run}}
 	l.mu.Unlock()
@@ -338,7 +338,8 @@ func (l *Live) events(w http.ResponseWriter, r *http.Request) {
 	generation, err := strconv.Atoi(r.URL.Query().Get("film"))
 	position, err2 := strconv.Atoi(cmp.Or(r.Header.Get("Last-Event-ID"), "0"))
 	if err != nil || err2 != nil || position < 0 {
-		http.Error(w, "the parameter film and the header Last-Event-ID must be whole numbers from 0 on: load the page again", http.StatusBadRequest)
+		http.Error(w, "the \"film\" parameter and Last-Event-ID header must be non-negative integers; reload the page",
+			http.StatusBadRequest)
 		return
 	}
 	w.Header().Set("Content-Type", "text/event-stream")

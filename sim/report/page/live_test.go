@@ -112,8 +112,8 @@ func TestStreamResumes(t *testing.T) {
 		"id too large":     {"film=1", "99", "event: reload"},
 		"some parts":       {"film=1", "3", fmt.Sprintf("id: %d\n", len(all))},
 		"all parts":        {"film=1", fmt.Sprint(len(all)), ": still here"},
-		"no generation":    {"", "", "whole numbers"},
-		"negative id":      {"film=1", "-1", "whole numbers"},
+		"no generation":    {"", "", "non-negative integers"},
+		"negative id":      {"film=1", "-1", "non-negative integers"},
 	} {
 		ctx, cancel := context.WithCancel(context.Background())
 		cancel() // the handler sends one event before it checks the context

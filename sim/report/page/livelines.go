@@ -49,9 +49,9 @@ func (l *Live) SetNetwork(n Network, at time.Time) {
 		case l.isNoted(capital.ID, is):
 			continue
 		case is && !was:
-			item.Text = l.politics.words.Whose(capital.ID) + " node is cut off: it runs, but cannot record a move."
+			item.Text = l.politics.words.Whose(capital.ID) + " node is running but cannot reach a quorum."
 		case was && !is && n.ReachesQuorum(capital.ID):
-			item.Text = l.politics.words.Whose(capital.ID) + " node is no longer cut off."
+			item.Text = l.politics.words.Whose(capital.ID) + " node can reach a quorum again."
 		default:
 			continue
 		}

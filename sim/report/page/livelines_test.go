@@ -31,12 +31,12 @@ func TestLivePageSaysWhoIsCutOff(t *testing.T) {
 	p := browser.Open(t, server.URL, 1280, 800, false)
 	at := run.Scenario.Start.Add(60 * terms.Day).Time()
 	l.SetNetwork(isolated("moscow"), at)
-	p.Await(`document.querySelector(".notice.trouble").textContent.includes("Cut off by a network partition: Moscow.")`)
-	p.Await(`[...document.querySelectorAll(".party")].some((card) => /^.?Moscow.*cut off$/.test(card.textContent))`)
+	p.Await(`document.querySelector(".notice.trouble").textContent.includes("Separated by a network partition: Moscow.")`)
+	p.Await(`[...document.querySelectorAll(".party")].some((card) => /^.?Moscow.*no quorum$/.test(card.textContent))`)
 	l.SetStatus("london", Machine{Answers: true, Role: "Candidate", RaftTerm: 2}, at)
-	p.Await(`document.querySelector(".notice.trouble").textContent.includes("Links between the nodes are broken, and no leader is elected")`)
+	p.Await(`document.querySelector(".notice.trouble").textContent.includes("Broken links are preventing a leader election")`)
 	l.SetNetwork(isolated(""), at.Add(1e9))
-	p.Await(`!document.body.innerText.includes("Cut off by") && ![...document.querySelectorAll(".party")].some((card) => card.textContent.includes("cut off"))`)
+	p.Await(`!document.body.innerText.includes("Separated by") && ![...document.querySelectorAll(".party")].some((card) => card.textContent.includes("no quorum"))`)
 
 	// With full disks, machines lose their leader, although all lines work.
 	for _, c := range run.Scenario.Charter.Capitals {
@@ -63,7 +63,7 @@ script:
 }
 
 func TestLivePageGuessesNoCause(t *testing.T) {
-	const hedge = "changed the outcome is not known."
+	const hedge = "It is not known whether the fault changed the outcome."
 	for _, test := range []struct {
 		name, stage, cutOff string
 		from, until         terms.Duration
@@ -85,7 +85,7 @@ func TestLivePageGuessesNoCause(t *testing.T) {
 			plans = append(plans, part.Plans...)
 		}
 		last := plans[len(plans)-1]
-		want := "Lapsed. The record has no answer of South."
+		want := "Lapsed. No vote from South has been recorded."
 		if test.stage != "" {
 			want = "Adopted. Silence counted as consent."
 		}

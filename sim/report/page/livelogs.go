@@ -75,7 +75,7 @@ func liveEntry(e *node.LogEntry, w report.Words) logEntry {
 		return logEntry{Index: e.Index, Term: e.RaftTerm, Word: "unknown", Text: "The node cannot decode this entry."}
 	}
 	if len(e.Moves) == 1 && e.Moves[0].Verb == terms.VerbClock && !e.Deadline {
-		return logEntry{Index: e.Index, Term: e.RaftTerm, Word: string(terms.VerbClock), Text: "A node's note of the time."}
+		return logEntry{Index: e.Index, Term: e.RaftTerm, Word: string(terms.VerbClock), Text: "A timestamp written by a node."}
 	}
 	types := map[string]raft.LogType{node.EntryNoOp: raft.LogNoop, node.EntryBarrier: raft.LogBarrier, node.EntryConfig: raft.LogConfiguration}
 	content := &sim.Content{Type: cmp.Or(types[e.Kind], raft.LogCommand).String(), Voters: e.Voters}
@@ -84,9 +84,9 @@ func liveEntry(e *node.LogEntry, w report.Words) logEntry {
 		content.Moves = append(content.Moves, sim.LoggedMove{Capital: m.Capital, Verb: m.Verb})
 		switch m.Verb {
 		case terms.VerbCharter:
-			said = append(said, "The charter, which lists the capitals and their rules.")
+			said = append(said, "The initial configuration, which lists the capitals and their rules.")
 		case terms.VerbHistory:
-			said = append(said, "A note that a history of the record begins.")
+			said = append(said, "Marks the start of a new history in the record.")
 		default:
 			said = append(said, w.Whose(m.Capital)+" "+nounOf(m.Verb)+".")
 		}

@@ -24,13 +24,13 @@ func TestLivePageCountsMembersAndShowsLogs(t *testing.T) {
 	l.SetStatus("isle", Machine{}, at)
 	l.SetStatus("cape", Machine{}, at)
 	const trouble = `document.querySelector(".notice.trouble").textContent`
-	p.Await(trouble + `.includes("The nodes of Isle and Cape are down. Nothing can be recorded")`)
+	p.Await(trouble + `.includes("These nodes are down: Isle and Cape. Moves cannot be committed")`)
 
 	l.SetMembers([]string{"north", "south", "isle"}, []string{"cape"}, at)
 	l.SetStatus("cape", Machine{}, at.Add(5e9))
 	p.Await(trouble + `.endsWith("Isle's node is down.")`)
 	for _, s := range l.course().Spans {
-		if s.Open && s.Kind != spanLeader && (s.Lanes[0] != 2 || s.Words[0] != "not answering") {
+		if s.Open && s.Kind != spanLeader && (s.Lanes[0] != 2 || s.Words[0] != "not responding") {
 			t.Errorf("the timeline says %q of the lanes %v, but only Isle is in trouble, and it has never answered", s.Words, s.Lanes)
 		}
 	}

@@ -53,7 +53,7 @@ func TestTheLivePageDatesAFaultByItsNote(t *testing.T) {
 		if len(faults) != 1 || faults[0].From != int64(at) || faults[0].Told != nil || !c.Marks[1].GivenUp {
 			t.Errorf("want one fault from %d that refers to no step, and a lost veto: %+v, %+v", at, faults, c.Marks)
 		}
-		if told, _, _ := l.news(l.generation, 0); strings.Contains(told, "kept out") || strings.Contains(told, "is cut off: it runs") {
+		if told, _, _ := l.news(l.generation, 0); strings.Contains(told, "due to a fault") || strings.Contains(told, "from counting") || strings.Contains(told, "is running but cannot") {
 			t.Errorf("the page tells: %s", told)
 		}
 	}

@@ -97,7 +97,7 @@ func TestSlider(t *testing.T) {
 	if got := browser.Eval[int](p, `document.querySelectorAll(".network .bad.cut").length`); got != 1 {
 		t.Errorf("%d links are drawn as cut, want 1", got)
 	}
-	if got := browser.Eval[string](p, textOf(".parties")); !strings.Contains(got, "London\nconsented") || !strings.Contains(got, "Kyiv\nno answer yet") {
+	if got := browser.Eval[string](p, textOf(".parties")); !strings.Contains(got, "London\nconsented") || !strings.Contains(got, "Kyiv\nno vote recorded yet") {
 		t.Errorf("the parties are %q, want London's consent and no answer from Kyiv", got)
 	}
 	const movesAhead = `document.querySelectorAll(".record tr.ahead").length`
@@ -310,7 +310,7 @@ func TestSideBySide(t *testing.T) {
 	b := play(t, "base.yaml", []byte(strings.Replace(base, "veto: truce, by: moscow, citing: [force], saying", "consent: truce, by: moscow, saying", 1)))
 	a.Label, b.Label = "before", "after"
 	p := browser.Open(t, savePage(t, "", a, b), wide, 900, false)
-	if got := browser.Eval[string](p, textOf(".difference")); !strings.Contains(got, "The first difference is move 3 of the record: before") {
+	if got := browser.Eval[string](p, textOf(".difference")); !strings.Contains(got, "The runs first differ at move 3: before") {
 		t.Errorf("the text about the difference is %q, want move 3 in it", got)
 	}
 	if n := browser.Eval[int](p, `document.querySelectorAll(".record tr.first").length`); n != 2 {

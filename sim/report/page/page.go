@@ -148,21 +148,22 @@ type capitalMove struct {
 // only if there is no other difference.
 func differenceOf(a, b *Run, films []filmRun) *difference {
 	if a.Report == nil || b.Report == nil {
-		return &difference{Text: "The runs cannot be compared: for a technical reason, one of them was not finished."}
+		return &difference{Text: "The runs cannot be compared because one ended in a technical failure."}
 	}
 	first, second := capitalMoves(a, &films[0]), capitalMoves(b, &films[1])
 	missing := []capitalMove{{&terms.Entry{}, 0, "no more moves"}}
 	first = append(first, slices.Repeat(missing, max(0, len(second)-len(first)))...)
 	second = append(second, slices.Repeat(missing, max(0, len(first)-len(second)))...)
-	found := &difference{Same: true, Text: "Both runs have the same political record: the same moves, at the same times, with the same results."}
+	found := &difference{Same: true, Text: "Both runs have the same record: the same moves, at the same times, with the same results."}
 	for i, x := range first {
 		y := second[i]
 		number, moves := cmp.Or(x.number, y.number), [2]int{x.number, y.number}
 		if !sameMove(x.Entry, y.Entry) && x.text == y.text {
-			return &difference{Moves: moves, Text: fmt.Sprintf("The first difference is move %d of the record. Both runs have this move, but with different content: %s", number, x.text)}
+			return &difference{Moves: moves, Text: fmt.Sprintf("The runs first differ at move %d. "+
+				"Both have this move, but its content differs: %s", number, x.text)}
 		}
 		if !sameMove(x.Entry, y.Entry) {
-			return &difference{Moves: moves, Text: fmt.Sprintf("The first difference is move %d of the record: %s — %s | %s — %s",
+			return &difference{Moves: moves, Text: fmt.Sprintf("The runs first differ at move %d: %s — %s | %s — %s",
 				number, films[0].Label, x.text, films[1].Label, y.text)}
 		}
 		if found.Same && x.Move.Time != y.Move.Time {
@@ -170,7 +171,8 @@ func differenceOf(a, b *Run, films []filmRun) *difference {
 				return terms.Zone(films[0].Zone).Time(at).Format("2 January 2006, 15:04:05")
 			}
 			found = &difference{Moves: moves, Text: fmt.Sprintf("Both runs have the same moves in the same order, but at different times. "+
-				"The first move with different times is move %d: %s — %s | %s — %s", number, films[0].Label, when(x.Move.Time), films[1].Label, when(y.Move.Time))}
+				"The times first differ at move %d: %s — %s | %s — %s", number, films[0].Label, when(x.Move.Time), films[1].Label,
+				when(y.Move.Time))}
 		}
 	}
 	return found

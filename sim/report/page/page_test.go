@@ -190,10 +190,10 @@ func TestDifference(t *testing.T) {
 		same       bool
 	}{
 		"no change":      {text: base, same: true},
-		"another verb":   {text: strings.Replace(base, "veto: truce, by: moscow, citing: [force], saying", "consent: truce, by: moscow, saying", 1), want: "The first difference is move", moves: [2]int{3, 3}},
+		"another verb":   {text: strings.Replace(base, "veto: truce, by: moscow, citing: [force], saying", "consent: truce, by: moscow, saying", 1), want: "The runs first differ at move", moves: [2]int{3, 3}},
 		"one more move":  {text: base + "  - {at: 5h, say: more, by: kyiv}\n", want: "no more moves", moves: [2]int{0, 5}},
 		"another time":   {text: strings.Replace(base, "at: 4h", "at: 6h", 1), want: "at different times", moves: [2]int{4, 4}},
-		"refused move":   {text: strings.Replace(base, "rule: {unanimous: true}", "rule: {consent_of: [kyiv]}", 1), want: "The first difference is move", moves: [2]int{3, 3}},
+		"refused move":   {text: strings.Replace(base, "rule: {unanimous: true}", "rule: {consent_of: [kyiv]}", 1), want: "The runs first differ at move", moves: [2]int{3, 3}},
 		"another window": {text: strings.Replace(base, "window: 5d", "window: 6d", 1), same: true},
 	} {
 		b := play(t, "base.yaml", []byte(c.text))

@@ -79,7 +79,7 @@ script:
   - {at: day 2, veto: truce, citing: guards, by: hill}
 `
 	for want, steps := range map[string]string{
-		"The earlier vetoes of Isle and Hill no longer stand.": `  - {at: day 3, amend: truce, set: {guards: none}, by: south}
+		"Earlier vetoes by Isle and Hill no longer stand.": `  - {at: day 3, amend: truce, set: {guards: none}, by: south}
   - {at: day 4, veto: truce, by: isle}
   - {at: day 5, consent: truce, by: [north, dune, isle, hill]}`,
 		"Hill's earlier veto no longer stands.": "  - {at: day 3, lift: truce, by: hill}",

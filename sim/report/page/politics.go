@@ -104,10 +104,11 @@ func (p *politics) plan(v *terms.PlanView, ending report.PlanEnding) filmPlan {
 	f := filmPlan{K: p.k, Version: v.Version, Steps: ending.Steps, Lines: []report.Line{}, Outcome: v.Outcome, DecidedAt: int64(v.DecidedAt), Moment: p.conference.Recorded(v)}
 	f.Text = nil // the course has each version once
 	told := p.book().Plan(v)
-	f.ByFault = map[account.Cause]string{account.Fault: "a fault decided", account.MaybeFault: "a fault may have decided"}[told.Cause]
+	f.ByFault = map[account.Cause]string{account.Fault: "due to a fault", account.MaybeFault: "possibly due to a fault"}[told.Cause]
 	f.Yielded = p.stakes.yielded(v.ID, p.words)
 	f.EndedVetoes, f.StandingVetoes = p.vetoesOf(v)
 	f.Needs, f.Stage = p.ruleOf(v)
+	f.LaterVoters = p.votersAfter(f.Stage, v)
 	f.nameStage()
 	f.Result = p.words.ShortResult(told)
 	f.Named = namedIn(told)
@@ -116,7 +117,7 @@ func (p *politics) plan(v *terms.PlanView, ending report.PlanEnding) filmPlan {
 	}
 	if v.Version > 0 && v.Outcome == terms.Open {
 		if rule := p.words.StageRule(p.conference.State.Charter().Procedure(v.Procedure), v.Stage, v.Terms); rule != "" {
-			f.Lines = append(f.Lines, report.Line{Text: "It passes if " + report.Clean(rule) + "."})
+			f.Lines = append(f.Lines, report.Line{Text: "The plan passes if " + report.Clean(rule) + "."})
 		}
 	}
 	shown := slices.Concat(f.Tells, []report.LineKind{report.AboutText, report.AboutTally}) // these have places of their own
@@ -147,13 +148,15 @@ func (p *politics) agreements() []filmAgreement {
 		}
 		for _, x := range a.Steps {
 			if x.Moved != 0 && x.Is != terms.StepDue {
-				f.Marks = append(f.Marks, filmMark{int64(x.Moved), "due", "The deadline of " + w.Step(x.ID) + " was moved to this time by consent (" + w.Name(x.By) + ")"})
+				f.Marks = append(f.Marks, filmMark{int64(x.Moved), "due",
+					"The deadline for " + w.Step(x.ID) + " was moved to this time by consent (" + w.Name(x.By) + ")"})
 			}
 			switch {
 			case x.Is == terms.StepDone:
 				f.Marks = append(f.Marks, filmMark{int64(x.Since), "done", w.Step(x.ID) + " is done (" + w.Name(x.By) + ")"})
 			case x.Is == terms.StepDue && x.Due != 0:
-				f.Marks = append(f.Marks, filmMark{int64(x.Due), "due", w.Name(x.By) + " must do " + w.Step(x.ID) + " by this time"})
+				f.Marks = append(f.Marks,
+					filmMark{int64(x.Due), "due", w.Name(x.By) + " must complete " + w.Step(x.ID) + " by this time"})
 			}
 		}
 		all = append(all, f)

@@ -20,8 +20,8 @@ func TestPagesOfTheLibraryTellTheRecord(t *testing.T) {
 	if testing.Short() {
 		ids = []string{"one-month-truce"}
 	}
-	words := map[string]string{"on-condition": "consented on a condition", "silent": "silent, counted as consent", "kept-out": "kept out by a fault",
-		"none": "(no answer|answered too late|held back|not asked|left the talks|expelled)"}
+	words := map[string]string{"on-condition": "consented conditionally", "silent": "silent, counted as consent", "kept-out": "not counted due to a fault",
+		"none": "(no vote recorded|voted too late|refused: old version|holds back consent|stage not reached|left the talks|expelled)"}
 	for _, id := range ids {
 		t.Run(id, func(t *testing.T) {
 			run := playLibrary(t, id)
@@ -75,14 +75,14 @@ script:
 `
 	for _, c := range []struct{ script, want, not string }{
 		{"{at: 1h, isolate: moscow}; {at: 2h, veto: a, by: moscow}; {at: 3d, heal: everything}; {at: 4d, propose: b, by: london}",
-			"a ! adopted · a fault decided .* a: adopted .* a: A partition cut off Moscow and kept out its veto", "b ! adopted ·"},
+			"a ! adopted · due to a fault .* a: adopted .* a: A partition cut off Moscow and kept out its veto", "b ! adopted ·"},
 		{"{at: 1h, veto: a, by: moscow}; {at: 2h, amend: a, set: {days: 5}, by: london}; {at: 3h, amend: a, set: {days: 2}, by: london}",
 			"Moscow silent, counted as consent it had vetoed version 1 .* for Moscow: it had vetoed version 1, which has the same articles", "fault"},
 		{"{at: 1h, isolate: moscow}; {at: 2h, consent: a, by: moscow}; {at: 3h, veto: a, by: moscow}",
 			"Moscow's consent to a and Moscow's veto of a were not recorded in time.* its answer was not recorded in time", "its consent"},
-		{"{at: 3d, veto: a, by: moscow}", "Moscow silent, counted as consent the rules refused its veto .* for Moscow: the rules refused its veto", "fault"},
+		{"{at: 3d, veto: a, by: moscow}", "Moscow silent, counted as consent its veto was refused .* for Moscow: the rules refused its veto", "fault"},
 		{"{at: 1h, crash: [london, moscow]}; {at: 1d, veto: a, by: moscow}",
-			"Undecided. The crash of .* stopped the record.* Kyiv no answer.* Moscow kept out by a fault", "will"},
+			"Undecided. The crash of .* kept moves from being committed.* Kyiv no vote recorded.* Moscow not counted due to a fault", "will"},
 	} {
 		run := play(t, "s.yaml", []byte(talks+"  - "+strings.ReplaceAll(c.script, "; ", "\n  - ")+"\n"))
 		p := browser.Open(t, savePage(t, "", run), wide, 900, false)
@@ -108,10 +108,10 @@ script:
 	p := browser.Open(t, savePage(t, "", run), wide, 900, false)
 	for _, c := range []struct{ at, want string }{
 		{"", "Adopted. A partition cut off Moscow and kept out its veto."},
-		{"", "Kyiv silent, counted as consent ! Moscow kept out by a fault its veto was not recorded in time"},
+		{"", "Kyiv silent, counted as consent ! Moscow not counted due to a fault its veto was not recorded in time"},
 		{"at=2", "Silence will then count as consent."},
-		{"at=2", "London does not vote Kyiv no answer yet Moscow no answer yet"},
-		{"at=4", "Kyiv no answer yet ! Moscow answer waits"},
+		{"at=2", "London does not vote Kyiv no vote recorded yet Moscow no vote recorded yet"},
+		{"at=4", "Kyiv no vote recorded yet ! Moscow vote pending"},
 	} {
 		browser.Eval[int](p, `location.hash = "`+c.at+`"; dispatchEvent(new HashChangeEvent("hashchange")); 0`)
 		if top := browser.Eval[string](p, topOf); !strings.Contains(top, c.want) {

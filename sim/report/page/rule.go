@@ -34,6 +34,24 @@ func (p *politics) ruleOf(v *terms.PlanView) (needs []string, stage int) {
 	return p.needs[v.ID], stageNumber(procedure, v.Stage)
 }
 
+// votersAfter lists the capitals that vote on a plan after the stage with the given number.
+func (p *politics) votersAfter(stage int, v *terms.PlanView) (ids []string) {
+	charter := p.conference.State.Charter()
+	procedure := charter.Procedure(v.Procedure)
+	if stage == 0 || procedure == nil {
+		return nil
+	}
+	for i := stage; i < len(procedure.Stages); i++ {
+		if ballot, err := charter.StageBallot(procedure, i, v.Terms); err == nil {
+			for _, voter := range ballot.Voters() {
+				ids = append(ids, voter.ID)
+			}
+		}
+	}
+	slices.Sort(ids)
+	return slices.Compact(ids)
+}
+
 // nameStage begins the headline with the stage whose answers it counts, if the vote has several.
 // The headline of an adopted plan is about all stages.
 func (f *filmPlan) nameStage() {
@@ -61,7 +79,7 @@ func (p *politics) vetoesOf(v *terms.PlanView) (ended, standing string) {
 	if len(past) == 1 {
 		ended = p.words.Whose(past[0]) + " earlier veto no longer stands."
 	} else if past != nil {
-		ended = "The earlier vetoes of " + p.words.Amid(past) + " no longer stand."
+		ended = "Earlier vetoes by " + p.words.Amid(past) + " no longer stand."
 	}
 	if present != nil {
 		standing = p.words.Do(present, "vetoed", "vetoed") + "."

@@ -68,7 +68,7 @@ func countPledges(c *terms.Condition, all []terms.PledgeView, w report.Words) (n
 	}
 	switch {
 	case len(missing) > 0:
-		return n, []string{"waits for " + w.List(missing), "waits"}
+		return n, []string{"waiting for " + w.List(missing), "waits"}
 	case c.TotalAtLeast > 0 && n >= c.ByAtLeast:
 		return n, []string{amount(total) + " pledged, " + amount(c.TotalAtLeast) + " needed", amount(total)}
 	case c.ByAtLeast > 0:

@@ -87,7 +87,7 @@ func (s *stakes) take(state *terms.State, e *terms.Entry, w report.Words) {
 	}
 	for _, v := range state.Plans() {
 		if s.of(v.ID) == nil {
-			*s = append(*s, &planStakes{id: v.ID, whole: stakeRow{Key: "whole", Name: "The whole text"}})
+			*s = append(*s, &planStakes{id: v.ID, whole: stakeRow{Key: "whole", Name: "The whole plan"}})
 		}
 		p := s.of(v.ID)
 		if p.version != v.Version {

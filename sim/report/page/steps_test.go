@@ -89,10 +89,10 @@ func TestDetails(t *testing.T) {
 			t.Errorf("no step is like %s", pattern)
 		}
 	}
-	if got, want := f.Ending.Trouble.Headline, "Paris's consent never got into the record."; got != want {
+	if got, want := f.Ending.Trouble.Headline, "Paris's consent never reached the record."; got != want {
 		t.Errorf("the headline is %q, want %q", got, want)
 	}
-	if last, _ := json.Marshal(f.Plans[len(f.Plans)-1]); strings.Contains(string(last), "did not answer") || strings.Contains(string(last), "no answer") {
+	if last, _ := json.Marshal(f.Plans[len(f.Plans)-1]); strings.Contains(string(last), "did not vote") || strings.Contains(string(last), "no vote recorded") {
 		t.Errorf("Paris has consented, but the page ends with %s", last)
 	}
 }

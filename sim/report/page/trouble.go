@@ -55,9 +55,9 @@ func worstWait(r *sim.Report, w report.Words) string {
 		is    func(x sim.Wait) bool
 		words string
 	}{
-		{func(x sim.Wait) bool { return !x.Ended }, "never got into the record."},
-		{func(x sim.Wait) bool { return x.Until > x.Since && x.Fate != nil && x.Fate.Stalled }, "had to wait for the nodes."},
-		{func(x sim.Wait) bool { return x.Answered == 0 || x.Answered > x.Until }, "got through, but the answer did not."},
+		{func(x sim.Wait) bool { return !x.Ended }, "never reached the record."},
+		{func(x sim.Wait) bool { return x.Until > x.Since && x.Fate != nil && x.Fate.Stalled }, "could not be committed immediately."},
+		{func(x sim.Wait) bool { return x.Answered == 0 || x.Answered > x.Until }, "got through, but the response did not."},
 	} {
 		waits := slices.DeleteFunc(slices.Clone(r.Waits), func(x sim.Wait) bool { return !kind.is(x) })
 		if len(waits) > 0 {
@@ -78,7 +78,7 @@ func movesOf(waits []sim.Wait, w report.Words) string {
 			ids = append(ids, x.Capital)
 		}
 	}
-	return report.Clean("Moves of " + w.List(ids))
+	return report.Clean("Moves by " + w.List(ids))
 }
 
 // crashes names all capitals whose machines have crashed in a run, or returns "".
@@ -158,5 +158,6 @@ func snapshotLoop(traffic []network.Message, at time.Duration, w report.Words) s
 		return ""
 	}
 	slices.Sort(receivers)
-	return report.Clean(fmt.Sprintf("%s sends the snapshot of entries 1 to %d again and again, to %s.", w.Name(loop.from), loop.index, w.List(slices.Compact(receivers))))
+	return report.Clean(fmt.Sprintf("%s keeps resending the snapshot of entries 1 to %d to %s.", w.Name(loop.from), loop.index,
+		w.List(slices.Compact(receivers))))
 }

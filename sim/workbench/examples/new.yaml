@@ -1,15 +1,15 @@
 format: 2
 scenario: new
-title: A new text
+title: A new plan
 start: 2026-01-05
 
 capitals:
   first: {name: First party, policy: {replies_in: 1d}}
   second: {name: Second party, policy: {replies_in: 1d}}
-  mediator: {role: mediator} # proposes the text, and does not vote
+  mediator: {role: mediator} # proposes the plan and does not vote
 
 terms:
-  length: {duration: [30d, 90d, 180d], title: How long it holds}
+  length: {duration: [30d, 90d, 180d], title: Duration}
 
 procedures:
   signatures:
@@ -19,7 +19,7 @@ procedures:
 plans:
   text:
     title: The truce
-    working: true # nobody has tabled it
+    working: true # a private draft
     terms: {length: 30d}
     lasts: length
 

@@ -1,10 +1,10 @@
 scenario: valley
 title: A truce in the valley
 about: |
-  Highland and Lowland have fought over a valley, and Coast would pay for a truce. Nothing here happened: the parties
-  and their points are made up, and stand for nobody.
+  Highland and Lowland have fought over a valley, and Coast would pay for a truce. This is fiction: the parties
+  and their points are made up and do not represent anyone.
 
-  Highland's text has too few points for Lowland, so Lowland says no. One change can make all three accept.
+  Highland's plan gives Lowland too few points, so Lowland objects. One change can make all three accept.
 basis: The parties are made up.
 start: 2026-03-02
 horizon: 20d
@@ -42,7 +42,7 @@ terms:
   monitors: {title: Who watches the truce, choice: {nobody: Nobody, un: The UN, coast: Coast}}
   zone: {title: Zone without guns, quantity: 0..15, step: 5, unit: km}
   road: {title: The valley road, choice: {closed: Closed, aid: Aid only, open: Open to all}}
-  length: {title: How long it holds, duration: [90d, 180d, 360d]}
+  length: {title: Duration, duration: [90d, 180d, 360d]}
 
 procedures:
   signing:
@@ -50,7 +50,7 @@ procedures:
 
 plans:
   truce:
-    title: Highland's text
+    title: Highland's plan
     terms: {monitors: un, zone: 5, road: open, length: 360d}
     lasts: length
 

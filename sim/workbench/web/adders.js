@@ -29,8 +29,8 @@ export class Adders {
     const unit = unitAt(geometry, geometry.xOf(middle));
     const at = onGrid(middle, start, unit);
     const offers = geometry.lanes.flatMap((lane) => [
-      { lane, to: at + unit, words: `Add a fault of ${lane.name}’s node`, isAllowed: played.lanes[lane.capital]?.fault },
-      { lane, to: at, words: `Add a move of ${lane.name}`, isAllowed: played.lanes[lane.capital]?.answer },
+      { lane, to: at + unit, words: `Add a fault to ${lane.name}’s node`, isAllowed: played.lanes[lane.capital]?.fault },
+      { lane, to: at, words: `Add a move by ${lane.name}`, isAllowed: played.lanes[lane.capital]?.answer },
     ]).filter((offer) => offer.isAllowed);
     offers.forEach(({ lane, to, words }, i) => {
       const el = this.el.children[i] ?? this.el.appendChild(h("button.btn", { type: "button" }));
@@ -49,7 +49,7 @@ export class Adders {
    */
   offer(lane, x, at, run) {
     this.plus.hidden = false;
-    this.plus.setAttribute("aria-label", `Add a move of ${lane.name}, ${when(at, run)}`);
+    this.plus.setAttribute("aria-label", `Add a move by ${lane.name}, ${when(at, run)}`);
     this.plus.onclick = () => this.begin(lane, at, at);
     Object.assign(this.plus.style, { left: `${x}px`, top: `${lane.y}px` });
   }

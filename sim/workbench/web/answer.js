@@ -83,7 +83,7 @@ export class Top {
 
   /** @param {Offer} offer */
   showText({ text, set }) {
-    return link("Show this text", () => {
+    return link("Show this deal", () => {
       this.headline.focus(); // this button goes away
       this.hooks.take(set);
     }, { "aria-description": text });

@@ -102,7 +102,8 @@ export class Board {
   /** @param {Frame} frame */
   showState({ state = [], simulated, steps: [head, ...steps] = [] }) {
     this.state.hidden = !state.length || Boolean(this.pair);
-    put(this.state, h("h2", {}, simulated ? "The agreement, in the simulation" : "The agreement"), state.map((line) => h("p", {}, line)), head && h("table", { "aria-label": "Its steps" },
+    put(this.state, h("h2", {}, simulated ? "Simulated agreement" : "The agreement"), state.map((line) => h("p", {}, line)),
+      head && h("table", { "aria-label": "Obligations" },
       h("thead", {}, h("tr", {}, head.map((cell) => h("th", { scope: "col" }, cell)))),
       h("tbody", {}, steps.map(([what, ...rest]) => h("tr", {}, h("th", { scope: "row" }, what), rest.map((cell) => h("td", {}, cell)))))));
   }
@@ -112,7 +113,7 @@ export class Board {
     const current = plan === this.data?.plan && !this.pair;
     return h(working ? "span.tab.working" : "span.tab", { "data-current": current },
       h("button", { type: "button", "aria-current": current && "true", "data-key": `tab-${plan}`, onclick: () => this.choose(plan) },
-        h("span.named", {}, h("b", {}, h("bdi", {}, title)), working ? h("span.aside", {}, " working text") : null),
+        h("span.named", {}, h("b", {}, h("bdi", {}, title)), working ? h("span.aside", {}, " private draft") : null),
         h("span.status", {}, h(`span.badge.${sign}`, {}, GLYPHS[sign] ? h("span", { "aria-hidden": "true" }, GLYPHS[sign]) : null, badge), note ? h("span.aside", {}, note) : null)),
       this.trial?.plan === plan ? h("span.undo", {}, h("button.link", { type: "button", "data-key": `tab-${plan}`, "aria-label": `Undo the changes to ${title}`,
         onclick: this.hooks.undo }, "undo")) : null);
@@ -126,8 +127,9 @@ export class Board {
       this.hooks.edit(change);
     } }, words);
     this.matrix.actions.hidden = !working;
-    put(this.matrix.actions, working && [button("Table it", { table: true }, "Makes a paper of it, which the parties’ briefings hold"),
-      tabs.length > 1 && button("Discard", { discard: true }, "Removes this working text")]);
+    put(this.matrix.actions, working && [button("Propose", { table: true },
+      "Propose this draft, so that it appears in the parties’ briefings"),
+      tabs.length > 1 && button("Discard", { discard: true }, "Delete this private draft")]);
   }
 
   drawStrip() {

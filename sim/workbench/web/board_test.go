@@ -33,7 +33,7 @@ func TestLongTextByKeys(t *testing.T) {
 	browser.Eval[int](p, `(parley.workbench.board.reveal("land"), 0)`) // article 21
 	browser.Do(p, chromedp.KeyEvent(kb.ArrowDown))
 	browser.Do(p, chromedp.KeyEvent(kb.ArrowRight))
-	p.Await(`document.querySelector(".who").textContent.includes("would refuse 1 article")`)
+	p.Await(`document.querySelector(".who").textContent.includes("would refuse 1 term")`)
 	if got := browser.Eval[string](p, `document.activeElement.closest("tr").dataset.term + " " + document.activeElement.ariaChecked + " " + `+order); got != "enlargement true "+before {
 		t.Errorf("after a click, the focus and the rows are %s, want them where they were: %s", got, before)
 	}
@@ -44,7 +44,7 @@ func TestLongTextByKeys(t *testing.T) {
 	browser.Do(p, chromedp.KeyEvent("d"))
 	p.Await(`document.querySelectorAll(".article").length === 28 && !document.querySelector(".group")`)
 	browser.Do(p, chromedp.KeyEvent("c"))
-	p.Await(`document.querySelector(".compare")?.textContent.includes("15 of 28 articles differ")`)
+	p.Await(`document.querySelector(".compare")?.textContent.includes("15 of 28 terms differ")`)
 }
 
 // TestSheetToBriefing pastes positions, finds a text that all accept, and opens the briefing for
@@ -63,7 +63,7 @@ func TestSheetToBriefing(t *testing.T) {
 		return 0;
 	})()`)
 	press(p, "Open as a new scenario")
-	press(p, "Show this text")
+	press(p, "Show this deal")
 	p.Await(`/^No known limit stands against|would be adopted/.test(document.querySelector(".board h1").textContent)`)
 	press(p, "Export")
 	press(p, "Briefing for one party")

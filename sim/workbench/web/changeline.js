@@ -51,7 +51,7 @@ export function changeOf(before, after) {
   const line = lines.head + 1;
   const [removed, added] = [onlyIn(lines.old, lines.now), onlyIn(lines.now, lines.old)];
   const isLong = Math.max(removed.length, added.length) > MOST_LINES;
-  if (isLong || removed.length + added.length === 0) return { line, words: "is the first that has changed." };
+  if (isLong || removed.length + added.length === 0) return { line, words: "is the first changed line." };
   const [a, b] = [wordsOf(removed), wordsOf(added)];
   if (a.length === b.length) return { line, words: h("code", {}, b.map((word, i) => (word === a[i] ? word : replaced(a[i], word)))) };
   const { head, tail, old, now } = middles(a, b);

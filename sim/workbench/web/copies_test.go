@@ -34,7 +34,7 @@ func TestTermsAreEditedAndCopiesDrawn(t *testing.T) {
 	browser.Do(p, chromedp.KeyEvent(kb.Escape))
 	p.Await(`/(?=.*buffer: 10 km)(?=.*behind)/s.test(document.querySelector(".plot svg").textContent)`)
 	click(p, ".opens-text")
-	p.Await(`/Lima holds version 1.*20 km.*by day/.test(document.querySelector(".text-card").textContent)`)
+	p.Await(`/Lima's node has version 1.*20 km.*by day/.test(document.querySelector(".text-card").textContent)`)
 	p.MustBeAccessible("the text of a band")
 	click(p, ".logs [title^='Entry 6']")
 	p.Await(`document.querySelector(".told-rows").textContent.includes("20 km → 10 km")`)

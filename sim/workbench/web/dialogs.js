@@ -18,7 +18,7 @@ export function examples(list, open) {
   const draw = () => {
     const words = search.value.toLowerCase().split(" ");
     const fitting = list.filter((one) => words.every((word) => [one.title, one.sentence, one.parties, one.status, one.group].join(" ").toLowerCase().includes(word)));
-    put(found, fitting.length ? null : h("p", { role: "status" }, "No example has these words."),
+    put(found, fitting.length ? null : h("p", { role: "status" }, "No matching examples."),
       [...new Set(fitting.map((one) => one.group))].map((group) => [h("h3", {}, group), choices(fitting.filter((one) => one.group === group), (one) => {
         el.close();
         open(one);
@@ -35,7 +35,7 @@ export function examples(list, open) {
  */
 export function onlyOneFile(name) {
   dialog("Not opened", h("p", {}, `This page edits only ${name}, which is unchanged. `,
-    "To open another scenario, run parley edit with its file, or use parley.html."));
+    "To open another scenario, run “parley edit FILE” or use parley.html."));
 }
 
 /** save returns a link that saves a text as a file. */
@@ -56,16 +56,21 @@ export function share({ link, noLink, text, name, forTeacher }) {
   } }, "Copy the link");
   dialog("Share", forTeacher && [h("h3", {}, "For your teacher"), forTeacher, h("h3", {}, "For others")], noLink ? h("p", {}, noLink)
     : [h("p", {}, "The whole file is in this link. Nothing is sent anywhere until you send the link."), h("p.row", {}, input, copy)],
-  h("p", {}, h("b", {}, "It holds every party’s limits."), " For a party, choose Export, and then the briefing for one party."), h("p.row", {}, save(text, name)));
+  h("p", {}, h("b", {}, "It contains every party’s limits."),
+    " To share with a party, choose Export, then “Briefing for one party”."), h("p.row", {}, save(text, name)));
 }
 
-const KEYS = [["Tab, ← →", "on Run: choose a grip, and move it; by minutes with Shift"], ["Enter, Delete", "on a grip: open or remove its step"],
-  ["← →", "in an article: choose a value; elsewhere: one step back or forward"], ["↑ ↓", "the next article"], ["P", "in an article: the next party’s cell; Enter opens its menu"],
-  ["[ ]", "the next plan"], ["C", "compare two drafts"],
-  ["D", "disputed articles first, or all in order"], ["E", "edit"], ["Esc", "close"], ["Space", "play, pause"], ["Home, End", "the beginning, the end"], ["M", "the run, and its nodes"],
+const KEYS = [["Tab, ← →", "on the Run tab: select and move a handle (hold Shift for minutes)"],
+  ["Enter, Delete", "on a handle: open or remove its step"],
+  ["← →", "in a term: choose a value; elsewhere: one step back or forward"], ["↑ ↓", "next term"],
+    ["P", "in a term: next party’s cell; Enter opens its menu"],
+  ["[ ]", "next plan"], ["C", "compare two drafts"],
+  ["D", "disputed terms first, or all in order"], ["E", "edit"], ["Esc", "close"], ["Space", "play, pause"],
+    ["Home, End", "go to the start or end"], ["M", "show the run and its nodes"],
   ["W", "what would change the outcome"], ["Ctrl Z", "undo"], ["Ctrl Y", "redo"], ["Ctrl O", "open, or import positions"], ["Ctrl S", "save"], ["Ctrl P", "print the briefing"],
-  ["Ctrl Space", "in the editor: the possible values, and what each leads to"], ["F1", "this list"]];
+  ["Ctrl Space", "in the editor: show possible values and their outcomes"], ["F1", "show this list"]];
 
 export function keys() {
-  dialog("Keys", h("dl.keylist", {}, KEYS.map(([key, words]) => [h("dt", {}, h("kbd", {}, key)), h("dd", {}, words)])), h("p.sub", {}, "In the editor, only Esc, F1 and the keys with Ctrl have these meanings."));
+  dialog("Keyboard shortcuts", h("dl.keylist", {}, KEYS.map(([key, words]) => [h("dt", {}, h("kbd", {}, key)),
+    h("dd", {}, words)])), h("p.sub", {}, "In the editor, only Esc, F1 and the Ctrl shortcuts apply."));
 }

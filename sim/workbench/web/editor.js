@@ -48,7 +48,7 @@ export class Editor {
         tooltips({ tooltipSpace: (view) => view.dom.getBoundingClientRect() }),
         Prec.highest(keymap.of([{ key: "Escape", run: (view) => this.leave(view) }])),
         keymap.of([...completionKeymap, ...foldKeymap, ...historyKeymap, { key: "Enter", run: newLine }, ...defaultKeymap]),
-        EditorView.contentAttributes.of({ "aria-label": "The scenario's file", spellcheck: "false", tabindex: "0" }),
+        EditorView.contentAttributes.of({ "aria-label": "Scenario file", spellcheck: "false", tabindex: "0" }),
         EditorView.updateListener.of((update) => update.docChanged && this.onchange()),
       ],
     });

@@ -95,13 +95,15 @@ export class Exercise {
     const next = (words) => h("button.btn.main.next", { type: "button", onclick: this.outcome }, words);
     this.hint.disabled = !x.moreHints;
     this.fill(parts.story, [predicting], () => [h("h2", {}, x.title), h("p.sub", {}, x.about), markdown(x.brief[0]), predicting && next("Predict what happens")]);
-    this.fill(parts.steps, !predicting, () => [h("p.score", {}, asked.map((q) => sign(q.sign)), `Right at the first try: ${asked.filter((q) => q.sign === "yes").length} of ${count(asked.length, "prediction")}.`),
+    this.fill(parts.steps, !predicting, () => [h("p.score", {}, asked.map((q) => sign(q.sign)),
+      `Correct on the first try: ${asked.filter((q) => q.sign === "yes").length} of ${count(asked.length, "prediction")}.`),
       next("See the outcome"), h("h3", {}, "Now change the file"), markdown(x.brief[1].replace(/^\d+/, "1"))]); // the first steps were for the command line
     this.fill(parts.predictions, !predicting && asked.map((q) => [q.truth, q.says, q.options.length && q.now]), () => [h("h3", {}, "Your predictions"), h("ul", {}, asked.map((q) => this.prediction(q)))]);
     this.fill(parts.words, !predicting && own.length, () => [h("h3", {}, "In your own words"), own.map((q) => this.ownWords(q))]);
     this.fill(parts.hints, x.hints.length, () => [h("h3", {}, "Hints"), h("ol", {}, x.hints.map((text) => h("li", {}, text)))]);
-    this.fill(parts.solved, x.solution, () => [h("h3", {}, "The solution"), h("p", {}, "The file for your teacher says that you have seen the solution. "),
-      h("button.btn", { type: "button", onclick: () => this.write(x.solution) }, "Write it into the file")]);
+    this.fill(parts.solved, x.solution,
+      () => [h("h3", {}, "The solution"), h("p", {}, "Your submission will show that you viewed the solution. "),
+      h("button.btn", { type: "button", onclick: () => this.write(x.solution) }, "Apply the solution")]);
     this.fill(this.questions, predicting, () => this.form(x, asked));
     this.drawResult();
   }
@@ -113,9 +115,10 @@ export class Exercise {
     this.result.hidden = !checked && !work.passed_at;
     this.fill(parts.verdict, checked && [checked.result, old], () => [h("h3", {}, checked.result), old && h("p.sub", {}, "You have changed the file since this check.")]);
     this.fill(parts.passed, work.passed_at && [Boolean(work.passed_files)], () => [
-      h("p", {}, work.passed_files ? "Your pass is kept, with the file that passed. You can go on trying things." : "You have passed this exercise."), forTeacher(this.kept)]);
+      h("p", {}, work.passed_files ? "Your passing result and file are saved, " +
+        "so you can keep experimenting." : "You have passed this exercise."), forTeacher(this.kept)]);
     this.fill(parts.checks, checked && [checked.checks, checked.tries], () => [lines(checked.checks),
-      checked.tries && [h("p.sub", {}, `The file was played ${count(checked.tries.length, "time")}, with other delays each time:`),
+      checked.tries && [h("p.sub", {}, `The scenario was run ${count(checked.tries.length, "time")}, with different delays each time:`),
         lines(toldOnce(checked.tries), ".tries")]]);
   }
 
@@ -164,10 +167,11 @@ export class Exercise {
   prediction(q) {
     const latest = q.options.find((o) => o.value === q.now)?.label ?? q.now;
     const answers = [inWords("You said: ", q.first, q.options)];
-    if (q.truth) answers.push(inWords("In fact: ", q.truth, q.truth === q.first ? [] : q.options));
+    if (q.truth) answers.push(inWords("What happened: ", q.truth, q.truth === q.first ? [] : q.options));
     else if (latest && latest !== q.first) answers.push(inWords("Then you said: ", latest, q.options));
     return h("li", {}, h("p", {}, q.ask), h("p.beside", {}, sign(q.sign), answers),
-      h("p.sub", {}, q.says), q.truth ? null : this.choice({ ...q, now: "" }, "Now choose again, for half of the points:", () => this.do("predict")));
+      h("p.sub", {}, q.says), q.truth ? null
+        : this.choice({ ...q, now: "" }, "Try again for half the points:", () => this.do("predict")));
   }
 
   async do(what) {
@@ -287,7 +291,8 @@ export function exercises(list, kept, open) {
   const own = Object.values(kept).filter((work) => work.pack).map((work) => ({ title: work.title, about: "from your teacher", work }));
   const rows = [...own, ...list].filter((x) => !x.command).map((fresh) => {
     const work = kept[fresh.work.lesson];
-    return { fresh, title: fresh.title, parties: fresh.about, sign: work?.passed_at ? "yes" : "", status: work?.passed_at ? "passed" : work && predicted(work) ? "begun" : "" };
+    return { fresh, title: fresh.title, parties: fresh.about, sign: work?.passed_at ? "yes" : "",
+      status: work?.passed_at ? "passed" : work && predicted(work) ? "started" : "" };
   });
   const wrong = h("p", { role: "alert" });
   const choose = async ({ fresh }) => {
@@ -301,9 +306,10 @@ export function exercises(list, kept, open) {
   const pick = h("input.sr", { type: "file", accept: ".json", tabindex: -1, "aria-hidden": "true", onchange: async () => {
     const work = await new Response(pick.files[0]).json().catch(() => null);
     pick.value = "";
-    if (!work?.pack) return put(wrong, "This file is no exercise. The name of your teacher's file ends with .exercise.json.");
+    if (!work?.pack) return put(wrong, "This is not an exercise file. Choose the file from your teacher that ends in .exercise.json.");
     const before = kept[work.lesson];
-    if (before && before.pack !== work.pack && predicted(before) && !confirm("You have begun another version of this exercise. Replace your work?")) return;
+    if (before && before.pack !== work.pack && predicted(before) && !confirm("You have already started a different version of " +
+      "this exercise. Replace your work?")) return;
     await choose({ fresh: { work } });
   } });
   const buttons = h("p.row", {},
@@ -311,7 +317,7 @@ export function exercises(list, kept, open) {
     h("button.btn", { type: "button", onclick: openPuzzles }, "Raft puzzles"));
   const commands = list.filter((x) => x.command).map((x) => h("p.sub", {}, x.command));
   const el = dialog("Exercises", buttons, wrong, choices(rows, choose), commands,
-    forTeacher(kept) ?? h("p.sub", {}, "What you do stays in this browser. Later you can save it here as a file for your teacher."));
+    forTeacher(kept) ?? h("p.sub", {}, "Your work stays in this browser. When you are done, save it here as a file for your teacher."));
 }
 
 /**

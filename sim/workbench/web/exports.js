@@ -8,7 +8,7 @@ import { choices } from "./dialogs.js";
 /** @import {Ask} from "./types.js" */
 /** @typedef {{name: string, content: string, bytes?: string, holds: string, notes?: string[], rows?: string[], words?: string[], texts?: string[]}} Exported */
 
-export const HOLDS_ALL = "Holds every party’s limits.";
+export const HOLDS_ALL = "Contains every party’s limits.";
 
 /**
  * download saves a file.
@@ -28,7 +28,7 @@ export function download(name, content) {
 function saver(words, exported, status, spec = "") {
   return button(words, () => exported().then(({ name, content, bytes }) => {
     download(name, bytes ? Uint8Array.from(atob(bytes), (c) => c.charCodeAt(0)) : content);
-    put(status, `${name} is among your downloads.`);
+    put(status, `Downloaded ${name}.`);
   }, (err) => put(status, err.message)), spec);
 }
 
@@ -42,14 +42,14 @@ function button(words, onclick, spec = "") {
 
 /** @param {string[]} cells */
 function wordsOfOthers(cells) {
-  const list = h("ul.list.others", { tabindex: 0, "aria-label": "Words of others" }, cells.map((cell) => h("li", {}, cell)));
-  return h("div", {}, h("p", {}, h("b", {}, "These words of others go out. Read them before you send it.")), list);
+  const list = h("ul.list.others", { tabindex: 0, "aria-label": "Text from other parties" }, cells.map((cell) => h("li", {}, cell)));
+  return h("div", {}, h("p", {}, h("b", {}, "The briefing includes this text from other parties. Review it before sending.")), list);
 }
 
 /** @param {string[]} texts */
 function freeText(texts) {
   const list = h("ul.list.texts", { tabindex: 0, "aria-label": "Free text" }, texts.map((line) => h("li", {}, line)));
-  return h("div", {}, h("p", {}, h("b", {}, "This free text can go out. Read it before you send it.")), list);
+  return h("div", {}, h("p", {}, h("b", {}, "The export may include this free text. Review it before sending.")), list);
 }
 
 /** @param {Exported} exported */
@@ -97,7 +97,7 @@ export async function briefing(ask, version, print) {
 
   const save = (/** @type {string} */ words, /** @type {string} */ format) => saver(words, () => exported(format), status);
   const rows = ticks.length ? h("fieldset.outgoing", {},
-    h("legend", {}, "These rows go out to the reader. Untick one to keep it private."),
+    h("legend", {}, "The recipient will see these rows. Uncheck a row to keep it private."),
     ticks.map((tick) => h("label.check", {}, tick, tick.value))) : null;
   dialog("Briefing", first.texts ? freeText(first.texts) : null, rows, notes, h("p.row", {}, printer,
     save("Save for Word (.docx)", "docx"), save("Save as HTML", "html"), save("Save as Markdown", "md"), status), frame).classList.add("large");
@@ -112,8 +112,9 @@ export async function forOneParty(ask, open) {
   /** @type {{id: string, name: string}[]} */
   const readers = await ask("readers");
   const simulated = h("input", { type: "checkbox" });
-  const el = dialog("Briefing for one party", h("p", {}, "It holds this party’s own position and limits, the tabled papers, and what the others said. Its position and limits are your own notes: read them before you send it."),
-    h("label.check", {}, simulated, "Also the answers that Parley computed for the others. They are clues to their limits."),
+  const el = dialog("Briefing for one party", h("p", {}, "Includes this party’s position and limits, the proposed plans, " +
+    "and what the others said. The position and limits come from your own notes, so review them before sending."),
+    h("label.check", {}, simulated, "Include the votes that Parley computed for the other parties. These may reveal their limits."),
     h("div.column", {}, readers.map(({ id, name }) => button(name, () => {
       el.close();
       open({ for: id, simulated: simulated.checked });
@@ -128,10 +129,11 @@ export async function forOneParty(ask, open) {
  */
 export function whatMoved(present, files, open) {
   const earlier = files.filter((file, i) => file && file.text !== present && files.findIndex((other) => other?.text === file.text) === i);
-  const el = dialog("What moved", earlier.length ? [h("p", {}, "The briefing begins with what moved since:"), choices(earlier, (/** @type {{text: string}} */ file) => {
+  const el = dialog("What moved", earlier.length ? [h("p", {}, "Start the briefing with the changes since:"),
+    choices(earlier, (/** @type {{text: string}} */ file) => {
     el.close();
     open({ since: file.text });
-  })] : h("p", {}, "No other file was open before. To compare two files, run parley export with --since."));
+  })] : h("p", {}, "No earlier file to compare with. To compare two files, run “parley export --since”."));
 }
 
 /**
@@ -143,5 +145,6 @@ export async function spreadsheet(ask) {
   const exported = await ask("export", { format: "csv" });
   const status = h("span.sub", { role: "status" });
   dialog("Spreadsheet", notesOf(exported), h("p.row", {}, saver("Save as a workbook (.xlsx)", () => ask("export", { format: "xlsx" }), status, ".main"),
-    saver(`Save ${exported.name}`, async () => exported, status), status), h("p.sub", {}, "To bring it back, import it from the File menu."));
+    saver(`Save ${exported.name}`, async () => exported, status), status),
+      h("p.sub", {}, "To load it again, import it from the File menu."));
 }

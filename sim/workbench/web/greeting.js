@@ -2,7 +2,8 @@
 
 import { h } from "../../internal/web/dom.js";
 
-const SENTENCE = "Parley simulates ceasefire talks in which each capital is a Raft node, so that you can see when a party says no, and when only the network fails.";
+const SENTENCE = "Parley simulates ceasefire talks in which each capital is a Raft node, " +
+  "so you can tell a party saying no from a network failure.";
 
 export class Greeting {
   /** @param {Record<"watch" | "stage" | "puzzles" | "exercises" | "onclose", () => void>} hooks */
@@ -10,11 +11,12 @@ export class Greeting {
     this.onclose = onclose;
     this.isOpen = false;
     const ways = [
-      { title: "Watch a negotiation", words: "A network partition delays a veto. Drag the end of the partition, and see the outcome change.", run: watch },
+      { title: "Watch a negotiation", words: "In a hypothetical truce, a capital vetoes and the Raft leader crashes. " +
+        "Drag a move to change the outcome.", run: watch },
       { title: "Break Raft in the visualizer", words: "Crash a node or cut a link, and follow each vote and commit.", run: stage },
-      { title: "Solve a Raft puzzle", words: "Be the network and the clocks. Can you get three leaders?", run: puzzles },
+      { title: "Solve a Raft puzzle", words: "Control the network and the clocks. Can you get three leaders?", run: puzzles },
       { title: "Do an exercise", words: "Predict what happens, change the scenario, and check your answer.", run: exercises },
-      { title: "Edit a draft agreement", words: "Change the articles of a draft, and see who would accept it.", run: () => this.close() },
+      { title: "Edit a draft agreement", words: "Change a draft’s terms and see who would accept it.", run: () => this.close() },
     ];
     this.el = h("main.greeting", {}, h("h1", {}, "Parley"), h("p", {}, SENTENCE),
       h("ul", {}, ways.map(({ title, words, run }) => h("li", {}, h("button.card", { type: "button", onclick: run }, h("b", {}, title), h("span", {}, words))))));

@@ -367,7 +367,7 @@ export class Grips {
   }
 
   /** @param {Part} part */
-  remove({ owner, locked = "To let the vote last, empty its window in the form.", line }) {
+  remove({ owner, locked = "To remove the deadline, clear the voting window in the form.", line }) {
     if (owner === undefined) this.hooks.refuse(locked, line);
     else if (this.hooks.begin()) this.hooks.commit({ do: "remove", step: owner });
   }

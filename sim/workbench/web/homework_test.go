@@ -60,11 +60,11 @@ func TestHomeworkNeedsNoKeys(t *testing.T) {
 		hint, toggles string
 	}{
 		{2, "Click a crash or a restart", "london"},
-		{5, "Click the partition of Day 3", "warsaw"},
-		{14, "Click the cut link of Day 4", "kyiv"},
+		{5, "Click the network partition on Day 3", "warsaw"},
+		{14, "Click the cut link on Day 4", "kyiv"},
 		{16, "Drag along a row", "london warsaw"},
-		{18, "Click the restart of Day 5", "london warsaw paris moscow"},
-		{19, "Click the crash of Day 3", "london warsaw"},
+		{18, "Click the restart on Day 5", "london warsaw paris moscow"},
+		{19, "Click the crash on Day 3", "london warsaw"},
 	} {
 		p.open(c.number)
 		hint := browser.Eval[string](p.Tab, `document.querySelector(".change").textContent`)

@@ -19,10 +19,11 @@ export { pasted };
 
 const MAX_FILE = 700_000; // bytes; as base64, more would not fit into a question
 const MAX_TABLE = 1_500_000; // a pasted table needs more bytes for the same cells
-const USE_IMPORT = "To make a new scenario of the sheet, run parley import.";
+const USE_IMPORT = "To create a new scenario from the sheet, run “parley import”.";
 
 /** @type {Record<string, string>} */
-const ROLES = { article: "Articles", value: "Values", draft: "A draft", party: "A party", position: "Positions", bridge: "Values in no paper", wording: "Wording", notes: "Notes, not read" };
+const ROLES = { article: "Terms", value: "Values", draft: "A draft", party: "A party", position: "Positions",
+  bridge: "Values not in any draft", wording: "Wording", notes: "Notes (ignored)" };
 
 /**
  * @param {string} title
@@ -40,7 +41,9 @@ function list(title, items = []) {
  */
 export async function receive(hooks, file, name) {
   const format = !name && file.type === "application/json" ? "table" : "";
-  if (file.size > (format ? MAX_TABLE : MAX_FILE)) throw new Error(`${name || "This text"} is too large for this page. The command parley import reads larger sheets.`);
+  if (file.size > (format ? MAX_TABLE : MAX_FILE)) {
+    throw new Error(`${name || "This text"} is too large for this page. Use “parley import” for larger sheets.`);
+  }
   const bytes = btoa(Array.from(new Uint8Array(await file.arrayBuffer()), (b) => String.fromCharCode(b)).join(""));
   const read = (/** @type {Choices} */ said) => hooks.ask("open", { bytes, name, format, ...said });
   /** @type {Opened} */
@@ -95,15 +98,17 @@ function preview({ open, replace, onlyFile }, name, first, read) {
   const show = (/** @type {Opened} */ { text, layout = chosen, read: columns = [], roles: all = [], notes, defaults, mistakes, merged, kept, changes, questions = [] }, /** @type {string} */ focus) => {
     shown = layout;
     const fits = !!merged || questions.length > 0;
-    put(body, fits ? null : list("The sheet cannot be read yet. Correct this in the spreadsheet and bring it again, or set its layout or the role of a column", mistakes),
+    put(body, fits ? null : list("Cannot read the sheet. " +
+      "Fix these errors and import it again, or change the layout or a column’s role", mistakes),
       layoutField(layout),
-      questions.slice(0, 1).map((q) => [h("h3", {}, "Before it can go into the scenario that is open"), h("p", {}, q.text),
+      questions.slice(0, 1).map((q) => [h("h3", {}, "Before importing into the open scenario"), h("p", {}, q.text),
         h("p.row", {}, button(".main", "Yes, it was renamed", answer(`${q.old}=${q.new}`)), button("", "No, it is new", answer(`=${q.new}`)))]),
-      merged ? list("What it changes in the scenario that is open", changes?.length ? changes : ["Nothing."]) : null,
+      merged ? list("Changes to the open scenario", changes?.length ? changes : ["Nothing."]) : null,
       layout && columns.length ? [h("h3", {}, "How the columns were read"), h("div.columns", {}, columns.map((c) => column(c, all)))] : null,
-      list("Notes on rows and cells", notes), onlyFile ? null : list("What a new scenario assumes", defaults), merged ? h("p", {}, "The sheet fits the scenario that is open. ", kept) : null,
-      onlyFile && text && !fits ? h("p", {}, `This page edits only ${onlyFile}, and the sheet does not fit it. ${USE_IMPORT}`) : null,
-      h("p.row", {}, merged ? button(".main", "Put it into this scenario", ending(() => replace(merged))) : null,
+      list("Notes on rows and cells", notes), onlyFile ? null : list("Defaults for a new scenario", defaults),
+        merged ? h("p", {}, "The sheet matches the open scenario. ", kept) : null,
+      onlyFile && text && !fits ? h("p", {}, `This page edits only ${onlyFile}, and the sheet does not match it. ${USE_IMPORT}`) : null,
+      h("p.row", {}, merged ? button(".main", "Import into this scenario", ending(() => replace(merged))) : null,
         text && !onlyFile ? button(fits ? "" : ".main", "Open as a new scenario", ending(() => open({ title: name, text }))) : null));
     (body.querySelector(focus ? `select[name="${focus}"]` : ".main") ?? el.querySelector("button")).focus({ preventScroll: true });
   };
@@ -122,7 +127,8 @@ export function chooseFile(hooks) {
     : { title: "Open", accept: ".yaml,.yml,.txt,.csv,.tsv,.xlsx", kinds: "A scenario (.yaml), or positions (.xlsx or .csv)" };
   const staysHere = hooks.onlyFile ? null : h("p.sub", {}, "If you open another file, this one stays here under Recent.");
   const pick = h("input", { type: "file", accept, hidden: true, onchange: () => pick.files[0] && take(pick.files[0], pick.files[0].name) });
-  const cells = h("textarea", { rows: 3, placeholder: "Article, Value, First draft, North, South …", onpaste: (/** @type {ClipboardEvent} */ e) => {
+  const cells = h("textarea", { rows: 3, placeholder: "Term, Value, First draft, North, South …",
+    onpaste: (/** @type {ClipboardEvent} */ e) => {
     const table = e.clipboardData && pasted(e.clipboardData);
     if (!table?.type) return;
     e.preventDefault();
@@ -131,9 +137,10 @@ export function chooseFile(hooks) {
   const read = () => take(new Blob([cells.value]), "");
   const when = new Intl.DateTimeFormat("en-GB", { dateStyle: "medium", timeStyle: "short" });
   const el = dialog(title, h("p.row", {}, h("button.btn.main", { type: "button", onclick: () => pick.click() }, "Open a file"), h("span.sub", {}, kinds), pick),
-    h("label.field", {}, h("span", {}, "Or paste the cells of a spreadsheet"), cells,
-      h("span.sub", {}, "One row for each value: a draft has an x, and a party has refuses, needs, accepts or points. Or positions in words, or marks for and against, with the parties in columns or in rows.")),
-    h("p.row", {}, h("button.btn", { type: "button", onclick: read }, "Read the cells")), wrong,
+    h("label.field", {}, h("span", {}, "Or paste cells from a spreadsheet"), cells,
+      h("span.sub", {}, "Use one row per value. Put an x in a draft’s column, and refuses, needs, " +
+        "accepts or points in a party’s. Positions in words and for/against marks also work, with the parties in columns or rows.")),
+    h("p.row", {}, h("button.btn", { type: "button", onclick: read }, "Import cells")), wrong,
     hooks.recent.length ? [h("h3", {}, "Recent"), choices(hooks.recent.map((r) => ({ ...r, parties: when.format(r.at) })), (/** @type {Chosen} */ file) => {
       el.close();
       hooks.open(file);

@@ -62,7 +62,7 @@ func TestPasteIsWhatSheSees(t *testing.T) {
 
 	// The file that was open before is the earlier round.
 	browser.Eval[int](p, `([...document.querySelectorAll(".menu.wide button")].find((b) => b.textContent.startsWith("What moved")).click(), 0)`)
-	p.Await(`document.querySelector("dialog .choice")?.textContent.includes("open before")`)
+	p.Await(`document.querySelector("dialog .choice")?.textContent.includes("previously open")`)
 	browser.Eval[int](p, `(document.querySelector("dialog .choice").click(), 0)`)
 	p.Await(`document.querySelector("dialog iframe")?.srcdoc.includes("What moved")`)
 }

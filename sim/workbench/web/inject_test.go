@@ -19,7 +19,7 @@ func isOnScreen(selector string) string {
 
 func TestCounterProposal(t *testing.T) {
 	p, _ := openRun(t, pact(t))
-	press(p, "Add a move of Dune")
+	press(p, "Add a move by Dune")
 	choose(p, "verb propose", "propose: plan-2, by: dune")
 	p.Await(`document.querySelector(".details-pane .told-rows").textContent.includes("Dune proposes")`)
 	p.Await(isOnScreen(".run-tab .logs") + ` && ` + isOnScreen(".run-tab h1") + ` && ` + isOnScreen(".step-form [name=remove]"))

@@ -50,12 +50,12 @@ export class LocalEngine {
       }
     } catch (err) {
       if (signal?.aborted) throw new Stopped();
-      if (err instanceof TypeError) throw new Error("parley edit does not answer. Start it again, and use the page that it opens.");
+      if (err instanceof TypeError) throw new Error("“parley edit” is not responding. Restart it and use the page that it opens.");
       throw err;
     } finally {
       if (name === "save") this.saves++;
     }
-    throw new Error("The answer is not complete. Try again.");
+    throw new Error("The response was incomplete. Try again.");
   }
 
   /** saveAtLast sends a save that outlives the page. It says whether the text is short enough for that. */

@@ -61,7 +61,7 @@ func TestASheetStillGoesIntoTheFile(t *testing.T) {
 		`+pasteOf(`content.replace(",55", ",57")`)+`
 		return 0;
 	})()`)
-	press(p, "Put it into this scenario")
+	press(p, "Import into this scenario")
 	p.Await(`parley.workbench.hasSaved === true`)
 	after, err := os.ReadFile(file)
 	if !strings.Contains(string(after), "walk_away: 57") || !strings.Contains(string(after), "share a strait") {

@@ -8,7 +8,7 @@ export class Panes {
   constructor(parts, onshow) {
     Object.assign(this, { parts: Object.entries(parts), onshow });
     this.buttons = new Map(this.parts.map(([words]) => [words, h("button.btn.plain", { type: "button", onclick: () => this.show(words) }, words)]));
-    this.el = h("nav.panes", { "aria-label": "Ways to see the file" }, ...this.buttons.values());
+    this.el = h("nav.panes", { "aria-label": "File views" }, ...this.buttons.values());
   }
 
   show(now) {

@@ -34,7 +34,7 @@ import { voteOf } from "./votesubject.js";
 /** @type {Record<string, string>} */
 const NOUNS = { wipe: "lost disk", isolate: "isolation", cut: "cut link", slow: "slow link", drop: "lossy link", hold: "held link",
   object: "objection", abstain: "abstention", propose: "proposal", amend: "amendment", withdraw: "withdrawal", say: "statement",
-  unpledge: "end of a pledge", extend: "request for time", chair: "transfer of leadership" };
+  unpledge: "pledge withdrawal", extend: "extension request", chair: "leadership transfer", partition: "network partition" };
 
 /** @param {string} verb */
 export const nounOf = (verb) => NOUNS[verb] ?? verb;
@@ -46,11 +46,11 @@ export const nounOf = (verb) => NOUNS[verb] ?? verb;
 export const hasChoices = ({ verb, verbs, locked }) => !locked.turn && verbs.includes(verb);
 
 const RESTART_WIDTH = 52; // px
-const ARRIVAL = "Here the move reached the log. Drag it where it was made.";
-const BY_POLICY = "A policy made this move, so the script has no step for it. An answer that you add before it takes its place.";
-const BY_RUN = "This follows from the run, so the script has no step for it.";
+const ARRIVAL = "This is when the move reached the log. To change its time, drag the mark where it was made.";
+const BY_POLICY = "This move is automatic, so it has no step in the script. To override it, add an earlier vote.";
+const BY_RUN = "This is a result of the run, so it has no step in the script.";
 const OF_NAME = "Click the name to rename or remove the capital.";
-const OF_BAR = "The bar follows from the run. Click it to change the vote, or drag the deadline.";
+const OF_BAR = "This bar is a result of the run. Click it to change the voting rules, or drag the deadline.";
 
 /**
  * @param {Geometry} geometry
@@ -123,7 +123,7 @@ function partsOfBar({ spans, plan }, played) {
 function partsOfDeadline({ plan, stage, opened, at, x, isUnused }, geometry, run, played) {
   const vote = { plan, stage };
   const { locked, line } = voteOf(played, vote) ?? {};
-  const name = geometry.deadlines.length > 1 ? `The deadline of stage ${stage}` : "The deadline";
+  const name = geometry.deadlines.length > 1 ? `The deadline for stage ${stage}` : "The deadline";
   const gesture = { do: "deadline", ...vote, opened: opened - run.start };
   const common = { key: `deadline ${stage} ${opened}`, name, at, min: opened + MINUTE, vote, gesture, locked, line };
   const [left, right] = [x - GRIP, x + GRIP];
@@ -163,7 +163,7 @@ function partsOfFault({ span, box }, geometry, run, { steps }) {
   ];
   /** @type {Piece} */
   const body = { ...common, key: `body ${owner}`, look: "body", name: `The ${noun}`, box: track, ...by("move") };
-  body.locked = goesOn ? "This is the rest of a fault that is partly healed. Drag its first part." : locked.move;
+  body.locked = goesOn ? "This is the remainder of a partly healed fault. Drag its first part instead." : locked.move;
   return [body, ...ends.slice(goesOn ? 1 : 0).filter((part) => !part.locked)];
 }
 

@@ -5,7 +5,8 @@ import { sign } from "../../internal/web/outcome.js";
 
 /** @import {Cell} from "./types.js" */
 
-const POSITIONS = [["unknown", "nothing is recorded"], ["accepts", "known to suit it"], ["refuses", "a red line"], ["needs", "no consent without it"], ["unsure", "a limit that you doubt"]];
+const POSITIONS = [["unknown", "nothing is recorded"], ["accepts", "known to suit it"], ["refuses", "a red line"],
+  ["needs", "no consent without it"], ["unsure", "an unconfirmed limit"]];
 
 /** @type {Cell} */
 const UNKNOWN = { kind: "unknown", text: "unknown" };

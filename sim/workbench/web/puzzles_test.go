@@ -55,7 +55,7 @@ func openPuzzles(t *testing.T, folder string, dark bool) *browser.Tab {
 // targetsOf returns the elements to click for the solution and the answer, as scripts.
 func targetsOf(puzzle *stage.Puzzle) (targets []string) {
 	add := func(format string, args ...any) { targets = append(targets, fmt.Sprintf(format, args...)) }
-	buttons := map[byte]string{'t': "Time out", 'i': "Cut off", 'r': "Reconnect", 'c': "Crash", 's': "Restart",
+	buttons := map[byte]string{'t': "Time out", 'i': "Isolate", 'r': "Reconnect", 'c': "Crash", 's': "Restart",
 		'e': "Amend", 'g': "Retry", 'd': "deliver", 'm': "drop"}
 	for _, code := range regexp.MustCompile(`\D\d*`).FindAllString(strings.Split(puzzle.Solution, ".")[2], -1) {
 		switch letter, digits := code[0], code[1:]; letter {
@@ -130,14 +130,14 @@ func TestPuzzlesWithWrongTurns(t *testing.T) {
 		{`visit("p-stored.1.k1")`, "held: entry 4"},
 		{`(click("Back"), click("Next"))`, "Paris stores entry 4"},
 		{`visit("p-elect.1.c0")`, "is not allowed in the puzzle"},
-		{`visit("p-elect")`, "takes back one step"},
-		{showSolution, "It earns no tick"},
-		{`(click("Autoplay"), click("Autoplay"))`, "It has reached the goal"},
+		{`visit("p-elect")`, "undoes one step"},
+		{showSolution, "does not count as solving"},
+		{`(click("Autoplay"), click("Autoplay"))`, "Goal reached"},
 		{`click("All puzzles")`, "0 of 11 solved"},
 		{`(window.old = parley.stage.puzzles.progress.now.file, visit("p-stored.8.d1d2d3d4m5m6m7m8"))`, "Solved"},
-		{`(click("Play on"), click("Autoplay"))`, "it stays solved"},
+		{`(click("Keep playing"), click("Autoplay"))`, "the puzzle stays solved"},
 		{`click("Start again")`, "Your moves"},
-		{showSolution, "It earns no tick"},
+		{showSolution, "does not count as solving"},
 		{`visit("p-shorter")`, "to 15 km"},
 		{`visit("p-shorter.18.t1n11i1h02t2n3").then(async () => {
 			for (let i = 0; i < 8 && !document.querySelector(".gone"); i++) await click("Next");
@@ -145,7 +145,7 @@ func TestPuzzlesWithWrongTurns(t *testing.T) {
 		})`, "3 struck out"},
 		{`visit("p-forget").then(() => click("State"))`, "a crash wipes votedFor"},
 		{`click("All puzzles").then(() => openFile(old))`, "2 of 11 solved"},
-		{`openFile("{")`, "old.json cannot be read"},
+		{`openFile("{")`, "Cannot read old.json"},
 	})
 	mustGive(t, openPuzzles(t, folder, false), []trial{{"said()", "2 of 11 solved"}})
 }
@@ -173,7 +173,7 @@ func TestPuzzlesOnASharedComputer(t *testing.T) {
 		{file, `"why": "term"`},
 		{name + ".value", "Olaf"},
 		{typeName("Ida"), "Switch to Ida"},
-		{`click("Save for your teacher")`, "Nothing is saved"},
+		{`click("Save for your teacher")`, "Not saved"},
 		{typeName("Kim"), "Switch to Kim"},
 		{`click("Switch to Kim")`, "0 of 11 solved"},
 	})

@@ -191,7 +191,7 @@ func TestThePageTellsTheTruthAboutSaving(t *testing.T) {
 	if err := os.Remove(file); err != nil {
 		t.Fatal(err)
 	}
-	p.Await(`document.querySelector(".bar").innerText.includes("strait.yaml is gone")`)
+	p.Await(`document.querySelector(".bar").innerText.includes("strait.yaml no longer exists")`)
 
 	// As after a reload of parley.html: the text has a change, and the editor has no history.
 	browser.Eval[int](p, `(({editor}) => (editor.open(editor.text.replace("for: 2d", "for: 5d")), 0))(parley.workbench)`)

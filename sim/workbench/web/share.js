@@ -36,6 +36,7 @@ export async function fileIn(fragment) {
     }
     return new TextDecoder("utf-8", { fatal: true }).decode(await new Blob(parts).arrayBuffer());
   } catch (err) {
-    throw new Error(err instanceof RangeError ? "The file in this link is too large. Ask the sender for the file itself." : "This link is damaged: a part of it is missing. Ask the sender for a new link.");
+    throw new Error(err instanceof RangeError ? "The file in this link is too large. Ask the sender for the file itself."
+      : "This link is incomplete. Ask the sender for a new link.");
   }
 }

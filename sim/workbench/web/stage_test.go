@@ -24,10 +24,10 @@ const lecturer = `(() => {
 		return said();
 	};
 	window.key = (key) => (document.body.dispatchEvent(new KeyboardEvent("keydown", {key, bubbles: true})), said());
-	window.wire = (names) => (document.querySelector('.stage [role=button][aria-label*=" ' + names + ',"]').dispatchEvent(new MouseEvent("click")), said());
+	window.wire = (names) => (document.querySelector('.stage [role=button][aria-label*="' + names + ',"]').dispatchEvent(new MouseEvent("click")), said());
 	window.visit = (go) => new Promise((done) => (addEventListener("hashchange", () => done(said()), {once: true}), go()));
 	window.textOf = (selector) => [...document.querySelectorAll(".stage " + selector)].map((el) => el.innerText ?? el.textContent).join("|");
-	window.isOver = () => document.querySelector(".stage-steps").textContent.includes("The end of the scene");
+	window.isOver = () => document.querySelector(".stage-steps").textContent.includes("End of the scene");
 	return said();
 })()`
 
@@ -101,8 +101,8 @@ func TestClicksOnTheStage(t *testing.T) {
 	mustGive(t, p, []trial{
 		{`wire("between London and Kyiv")`, "The link between London and Kyiv is cut."},
 		{`wire("between London and Kyiv")`, "The link between London and Kyiv works again."},
-		{`(wire("of Paris"), button("Veto"` + onCapital + `)`, "Paris's veto is on its way to London"},
-		{`button("Lose the next message")`, "Paris's veto does not reach London"},
+		{`(wire("Paris's node"), button("Veto"` + onCapital + `)`, "Paris's veto is on its way to London"},
+		{`button("Drop the next message")`, "Paris's veto does not reach London"},
 		{`button("Veto"` + onCapital, "Paris's veto is on its way to London"},
 		{`key("PageDown")`, "London stores Paris's veto as entry 4"},
 		{plan, "open"},
@@ -116,7 +116,7 @@ func TestClicksOnTheStage(t *testing.T) {
 		{`(button("Next"), button("Autoplay"))`, "and the plan is open."},
 		{`button("Time out"` + onCapital, "Paris begins term 3"},
 		{`textOf(".node-vote")`, "voted for itself|1 vote, needs 3|voted for London|"},
-		{`button("Cut off"` + onCapital, "Paris is cut off"},
+		{`button("Isolate"` + onCapital, "Paris is cut off"},
 		{`button("Reconnect"` + onCapital, "All links of Paris work again."},
 		{`button("Crash"` + onCapital, "Paris crashes."},
 		{`button("Restart"` + onCapital, "Paris starts again, as a follower in term 3."},
@@ -137,7 +137,7 @@ func TestClientsAmongSevenNodes(t *testing.T) {
 		{`(button("State"), "[" + ` + misfits + ` + "]")`, "[]"},
 	})
 	p.MustBeAccessible("seven nodes")
-	mustGive(t, p, []trial{{`(wire("of Warsaw"), choose("2")).then(() => ` + requests + `)`, "London's client has no request yet."}})
+	mustGive(t, p, []trial{{`(wire("Warsaw's node"), choose("2")).then(() => ` + requests + `)`, "London's client has no request yet."}})
 }
 
 func TestAddressHoldsTheClicks(t *testing.T) {
@@ -145,22 +145,22 @@ func TestAddressHoldsTheClicks(t *testing.T) {
 	const hints, address = `textOf(".stage-hints")`, `location.hash + "$"`
 	mustGive(t, p, []trial{
 		{`(choose("Election"), button("Next"))`, "London crashes."},
-		{hints, "Next: Paris's election timer runs out."},
+		{hints, "Next: Paris's election timer expires."},
 		{`button("Autoplay")`, "Paris is elected"},
 		{`(button("Back"), button("Back"))`, "Washington votes for Paris"},
 		{address, "#stage=election.6.n8$"},
-		{`(wire("of Paris"), button("Crash"` + onCapital + `)`, "Paris crashes."},
+		{`(wire("Paris's node"), button("Crash"` + onCapital + `)`, "Paris crashes."},
 		{address, "#stage=election.7.n6c1$"},
 		{`button("Back")`, "Washington votes for Paris"},
-		{hints, "Next repeats your click: Paris crashes. Go on without it"},
-		{`button("Go on without it")`, "Paris gets Kyiv's vote"},
+		{hints, "Next repeats your click: Paris crashes. Continue without it"},
+		{`button("Continue without it")`, "Paris gets Kyiv's vote"},
 		{`visit(() => history.back())`, "Washington votes for Paris"},
 		{`button("Next")`, "Paris crashes."},
 		{`visit(() => history.back())`, "Washington votes for Paris"},
 		{`(button("Next"), button("Next"))`, "Paris is elected"},
 		{`visit(() => (location.hash = "stage=parted.20.n20"))`, "London steps down"},
 		{`button("Crash"` + onCapital, "Paris crashes."},
-		{hints, "A node handles a message in one go"},
+		{hints, "A node handles each message atomically"},
 		{`button("Back")`, "London stores entry 4"},
 		{`visit(() => (location.hash = "stage=election.9.n7"))`, "London stores entry 4"},
 		{hints, "This address is damaged: its clicks end before step 9."},
@@ -184,11 +184,11 @@ func TestMessagesAndNodesOpen(t *testing.T) {
 		{`button("Hold it back")`, "is held back on its way to Kyiv"},
 		{`(button("Autoplay"), button("Autoplay"), button("Deliver it now"))`, "Kyiv stores nothing new"},
 		{click(".flying g"), "success trueOnly in hashicorp/raftLastLog 4"},
-		{`button("Lose it")`, "Kyiv's answer does not reach London"},
-		{`(wire("of London"), ` + card + `)`, "currentTerm 2votedFor Londonlog 1–4In memory: lost in a crashcommitIndex 4lastApplied 4"},
+		{`button("Drop it")`, "Kyiv's answer does not reach London"},
+		{`(wire("London's node"), ` + card + `)`, "currentTerm 2votedFor Londonlog 1–4In memory: lost in a crashcommitIndex 4lastApplied 4"},
 		{card, "nextIndex 5555matchIndex 4444"},
 		{`(document.querySelector(".stage .key input").click(), textOf(".log-head small"))`, "commit 4|match 4 · next 5|"},
-		{`(key("Escape"), wire("of Paris"), "[" + ` + card + ` + "]")`, "[]"},
+		{`(key("Escape"), wire("Paris's node"), "[" + ` + card + ` + "]")`, "[]"},
 		{`(button("State"), ` + card + `)`, "Paris follower"},
 		{`choose("Split vote").then(() => location.hash + "$")`, "#stage=split.0$"},
 		{`visit(() => (location.hash = "#stage=parted.20.n20"))`, "London steps down"},
@@ -202,7 +202,7 @@ func TestOpenCardsFit(t *testing.T) {
 		const found = new Set(), fields = () => [...document.querySelectorAll(".stage-field")];
 		const look = () => fields().forEach((_, i) => (fields()[i].click(), found.add(` + misfits + `)));
 		await visit(() => (location.hash = "stage=%s"));
-		for (const name of ["London", "Washington"]) await wire("of " + name).then(look);
+		for (const name of ["London", "Washington"]) await wire(name + "'s node").then(look);
 		const messages = () => [...document.querySelectorAll(".flying g")];
 		for (const i of new Set([0, messages().length - 1])) messages()[i]?.dispatchEvent(new MouseEvent("click")) && look();
 		return fields().length ? [...found].join("\n").trim() : "no card is open";

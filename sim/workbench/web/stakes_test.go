@@ -27,7 +27,7 @@ func TestWordsStayApartDuringADrag(t *testing.T) {
 	const rows = `[...document.querySelectorAll(".timeline :is(.lane, .tick)")]
 		.map((el) => el.getBoundingClientRect().top + el.getAttribute("d").split("M").sort()).join()`
 	p, _ := openRun(t, disputedZone)
-	for _, name := range []string{"Start of the partition", "veto", "amendment"} {
+	for _, name := range []string{"Start of the network partition", "veto", "amendment"} {
 		from, before := centreOf(p, ".grip[aria-label*='"+name+"']"), browser.Eval[string](p, rows)
 		p.Mouse(input.DispatchMouseEventTypeMousePressed, from)
 		for _, days := range []float64{0.2, 0.9, 1.5, 2.2, 4.5} {

@@ -134,9 +134,9 @@ export class StepSubject {
   missing() {
     const { verb, nodes, value, isFault, plan } = this.now;
     if (!nodes.length) return "Choose a capital.";
-    if (this.isOneWay) return nodes.length < 2 ? "Choose to whom the link leads." : "";
+    if (this.isOneWay) return nodes.length < 2 ? "Choose the link's destination." : "";
     if (verb === "cut" && nodes.length !== 2) return "Choose the two ends of the link.";
-    if (!isFault && verb in MOVES && !plan) return "The file has no plan yet. Click YAML, and add one.";
+    if (!isFault && verb in MOVES && !plan) return "The file has no plan yet. Click YAML to add one.";
     return verb === "amend" && this.handle.verb !== "amend" && value === undefined ? "Give a term a new value, or drop one." : "";
   }
 
@@ -174,7 +174,7 @@ export class StepSubject {
     const all = [...run.capitals.filter((_, c) => !lanes[c]?.isFixed), ...leader];
     if (!this.isOneWay) {
       const choose = (/** @type {string[]} */ ids) => this.choose({ nodes: verb === "cut" ? ids.slice(-2) : ids });
-      return row(isFault ? "of" : "by", toggles(all, nodes, choose), verb === "partition" && "against the rest");
+      return row(isFault ? "on" : "by", toggles(all, nodes, choose), verb === "partition" && "against the rest");
     }
     const [from, ...to] = nodes;
     const chooseSender = (/** @type {string} */ id) => this.choose({ nodes: [id, ...to.map((one) => (one === id ? from : one))] });
@@ -204,16 +204,17 @@ export class StepSubject {
 
   /** @param {Run} run */
   times(run) {
-    const { atWord, forWord, locked, isFault, reaction } = this.now;
+    const { atWord, forWord, locked, isFault, isUntil, reaction } = this.now;
     const enter = (/** @type {string} */ action, /** @type {string} */ key) => !locked[action] && ((/** @type {string} */ typed) => {
       if (this.step === undefined) this.choose({ [key]: typed });
       else this.form.hooks.commit({ do: action, step: this.step, typed });
     });
     const hasLength = isFault && (Boolean(forWord) || !locked["type-for"]);
     const delay = reaction && textInput("after", reaction.afterWord, enter("type-after", "afterWord"), "0h");
+    const end = textInput("for", forWord, enter("type-for", "forWord"), isUntil ? "the end" : "ever");
     return [reaction && h("label", {}, delay, ` after ${causeOf(reaction.verb)}`),
       (!reaction || Boolean(atWord)) && field(reaction ? "waits from" : "at", atWord, enter("type-at", "atWord")),
-      hasLength && field("for", forWord, enter("type-for", "forWord"), "ever"),
+      hasLength && h("label", {}, isUntil ? "until " : "for ", end),
       this.step !== undefined && h("span.sub", {}, this.days(run))];
   }
 

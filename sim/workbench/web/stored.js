@@ -16,7 +16,8 @@ export function forgetFiles(list, forget) {
   const rows = h("div.column");
   const done = h("p", { role: "status", tabindex: -1 });
   const button = (/** @type {string} */ words, /** @type {string} */ what, /** @type {Stored[]} */ files) => h("button.btn", { type: "button", "aria-label": `${words}: ${what}`, onclick: () => {
-    put(done, forget(files) ? `Forgotten: ${what}.` : "This page cannot change what the browser has stored. Clear the data of this site in the browser’s settings.");
+    put(done, forget(files) ? `Removed: ${what}.` : "Cannot modify the browser’s storage. " +
+      "Clear this site’s data in the browser’s settings.");
     draw();
     done.focus();
   } }, words);
@@ -24,9 +25,10 @@ export function forgetFiles(list, forget) {
     const files = list();
     put(rows, files.length ? h("ul.stored", {}, files.map((file) => h("li", {},
       h("span", {}, h("b", {}, h("bdi", {}, file.title)), h("span.sub", {}, file.at ? WHEN.format(file.at) : "open now")), button("Forget", file.title, [file]))))
-      : h("p", {}, "This browser keeps no file."),
+      : h("p", {}, "No files are stored in this browser."),
     files.length > 1 ? h("p.row", {}, button("Forget all", `${files.length} files`, files)) : null);
   };
   draw();
-  dialog("Forget", h("p", {}, "This browser keeps these files, with every party’s limits. Forgetting cannot be undone, so save first what you still need."), rows, done);
+  dialog("Forget", h("p", {}, "These files are stored in this browser, including every party’s limits. " +
+    "Removing them cannot be undone, so save any that you need first."), rows, done);
 }

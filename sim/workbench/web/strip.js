@@ -115,9 +115,9 @@ function boxOf({ from, to, words, sign }, geometry, run) {
  * @param {Run} run
  */
 function sentenceOf({ stretches, isWhole, hasGaps }, run) {
-  if (!isWhole) return "playing other positions …";
-  if (!stretches.length) return "no other position could be played.";
-  if (stretches.length === 1 && !hasGaps) return `no position that was tried changes the outcome (${stretches[0].words}).`;
+  if (!isWhole) return "trying other times …";
+  if (!stretches.length) return "no other times could be tried.";
+  if (stretches.length === 1 && !hasGaps) return `none of the times tried changes the outcome (${stretches[0].words}).`;
   const time = (/** @type {number} */ at) => when(run.start + at, run);
   if (hasGaps) return `${stretches.map(({ from, to, words }) => `${words} from ${time(from)} to ${time(to)}`).join("; ")}. The rest is not known.`;
   return `${stretches.map(({ to, words }, i) => (i < stretches.length - 1 ? `${words} up to ${time(to)}` : words)).join("; then ")}.`;

@@ -27,9 +27,9 @@ export class TalksPane {
   set({ possible = false, active = false, talks } = {}, fixed) {
     this.stops = active && !possible;
     this.offer.hidden = fixed || !(possible || active);
-    setText(this.button, this.stops ? "Stop the bargaining" : "Let them bargain");
-    this.button.title = this.stops ? "They draft by themselves. A value that you click goes into the text that they begin with."
-      : "Would they find a deal by themselves? Each says what it dislikes most, and they take turns to draft a working text.";
+    setText(this.button, this.stops ? "Stop bargaining" : "Let them bargain");
+    this.button.title = this.stops ? "The parties are drafting on their own. Click a value to change the draft that they start from."
+      : "Would the parties find a deal on their own? Each says what it dislikes most, and they take turns revising a private draft.";
     const shape = JSON.stringify(talks ?? null);
     if (shape === this.shape) return;
     this.shape = shape;

@@ -11,8 +11,8 @@ export const INSTRUCTIONS = [
   "To add a move, click a capital's row, and then +. Choose “proposes” for a counter-proposal.",
   "To add a fault, drag along a capital's row.",
   "Drag a filled mark, a fault or a deadline to another time. A bar below the rows shows where the outcome changes.",
-  "Click a proposal to change its terms, and the plan's bar to change its vote.",
-  "Ctrl Z undoes a change, and F1 lists all keys.",
+  "Click a proposal to change its terms, or the plan's bar to change its voting rules.",
+  "Ctrl Z undoes a change, and F1 lists all shortcuts.",
 ];
 
 /**
@@ -24,7 +24,7 @@ export function hintOf({ steps, lanes, plans }, parts, run) {
   const open = steps.filter((step, i) => hasChoices(step) && parts.some((part) => part.owner === i));
   const faults = open.filter((step) => step.isFault);
   const kinds = [...new Set(faults.map((step) => nounOf(step.verb)))].join(" or a ");
-  const which = faults.length === 1 ? `the ${kinds} of ${when(run.start + (faults[0].at ?? 0), run)}` : `a ${kinds}`;
+  const which = faults.length === 1 ? `the ${kinds} on ${when(run.start + (faults[0].at ?? 0), run)}` : `a ${kinds}`;
   const drags = (/** @type {string} */ look) => parts.some((part) => part.look === look && !part.locked);
   const hints = [
     faults.length > 0 && `Click ${which} to choose its nodes.`,
@@ -33,7 +33,7 @@ export function hintOf({ steps, lanes, plans }, parts, run) {
     drags("end") && "Drag the end of a fault to another time.",
     lanes.some((lane) => lane.answer) && `Click ${rowThat("answer", lanes, run)}, then +, to add a move.`,
     lanes.some((lane) => lane.fault) && `Drag along ${rowThat("fault", lanes, run)} to add a fault.`,
-    plans.some(({ votes }) => votes.some((vote) => !vote.isFixed)) && "Click the plan’s bar to change its vote.",
+    plans.some(({ votes }) => votes.some((vote) => !vote.isFixed)) && "Click the plan’s bar to change its voting rules.",
   ].filter(Boolean);
   return [...hints, `Type ${hints.length ? "other changes" : "your change"} under “File”.`].join(" ");
 }
@@ -45,5 +45,5 @@ export function hintOf({ steps, lanes, plans }, parts, run) {
  */
 function rowThat(offer, lanes, run) {
   const names = run.capitals.filter((_, c) => lanes[c]?.[offer]).map(({ name }) => name);
-  return names.length === lanes.length ? "a row" : `the row of ${names.join(" or ")}`;
+  return names.length === lanes.length ? "a row" : `the row for ${names.join(" or ")}`;
 }

@@ -56,8 +56,8 @@ export class TermSheet {
       const known = terms.find(({ name }) => name.toLowerCase() === term.toLowerCase());
       if (term && value) this.choose({ term: known?.id ?? term, value });
     };
-    return row(field("New term", this.added.term, enter("term"), "what it is about"),
-      field("with the value", this.added.value, enter("value"), "in your own words"), h("span.sub", {}, "Enter adds it."));
+    return row(field("New term", this.added.term, enter("term"), "name"),
+      field("with the value", this.added.value, enter("value"), "in your own words"), h("span.sub", {}, "Press Enter to add it."));
   }
 
   /** written empties the row of a new term that is in the file now. */

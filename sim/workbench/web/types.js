@@ -33,7 +33,7 @@
  * @typedef {{do: string, step?: number, at?: number, verb?: string, nodes?: string[], plan?: string, term?: string, value?: string,
  *   stage?: string, opened?: number, typed?: string, typedFor?: string, drop?: boolean, citing?: string[]}} Gesture
  * @typedef {{line: number, verb: string, isFault?: boolean, nodes: string[], plan?: string, set?: Record<string, string>, atWord: string,
- *   forWord: string, at?: number, isOneWay?: boolean, ender?: number, latestEnd?: number, verbs: string[],
+ *   forWord: string, isUntil?: boolean, at?: number, isOneWay?: boolean, ender?: number, latestEnd?: number, verbs: string[],
  *   dropped?: string[], citing?: string[], reaction?: {afterWord: string, verb?: string}, locked: Record<string, string | undefined>}} Handle
  * @typedef {{stage: string, line: number, members: string[], rule: string, window: string, silence: string, says: string, locked?: string,
  *   vetoes?: string[], isFixed?: boolean}} Vote

@@ -9,7 +9,7 @@ import { buttons, field, row } from "./controls.js";
 /** @import {Played} from "./types.js" */
 
 const RULES = [{ id: "unanimous", name: "all" }, { id: "2/3", name: "two thirds" }, { id: "majority", name: "a majority" }];
-const SILENCES = [{ id: "absent", name: "no answer" }, { id: "consent", name: "consent" }];
+const SILENCES = [{ id: "absent", name: "not voting" }, { id: "consent", name: "consent" }];
 
 /**
  * voteOf returns a stage of a plan.
@@ -38,8 +38,8 @@ export class VoteSubject {
   rows(played, run) {
     const { plan, stage } = this.which;
     const set = (/** @type {string} */ key) => (/** @type {string} */ typed) => this.form.hooks.commit({ do: key, plan, stage, typed });
-    const newCapital = !played.isTask && field("Add a capital", "", set("join"), "its name");
-    if (!this.which.plan) return [row(newCapital, h("span.sub", {}, "Enter adds it."))];
+    const newCapital = !played.isTask && field("Add a capital", "", set("join"), "name");
+    if (!this.which.plan) return [row(newCapital, h("span.sub", {}, "Press Enter to add it."))];
     const vote = voteOf(played, this.which);
     if (!vote) return undefined;
     const stages = played.plans.find(({ id }) => id === this.which.plan)?.votes.map(({ stage }) => ({ id: stage, name: stage })) ?? [];
@@ -50,10 +50,11 @@ export class VoteSubject {
     const own = RULES.some(({ id }) => id === vote.rule) ? [] : [{ id: vote.rule, name: vote.rule }];
     const rule = vote.rule && ["needs", buttons("rule", [...RULES, ...own], [vote.rule], set("rule"))];
     const members = run.capitals.filter(({ id }) => vote.members.includes(id));
-    const vetoes = vote.rule === "unanimous" ? "each member, since all must consent" : buttons("veto", members, vote.vetoes ?? [], set("veto"));
+    const vetoes = vote.rule === "unanimous" ? "any member, since all must consent" : buttons("veto", members, vote.vetoes ?? [],
+      set("veto"));
     const articles = articlesOf(run, this.which);
     return [
-      articles && h("div.term-sheet.of-version", { tabindex: 0, role: "group", "aria-label": "The text" },
+      articles && h("div.term-sheet.of-version", { tabindex: 0, role: "group", "aria-label": "Terms" },
         h("b", {}, `Version ${this.which.version}`), h("span.sub", {}, " To change it, click its proposal or amendment."), articles),
       stages.length > 1 && row(h("b", {}, "Stage"), buttons("stage", stages, [vote.stage], chooseStage)),
       row(h("b", {}, "The vote"), "of", buttons("capital", run.capitals, vote.members, set("member")), newCapital),

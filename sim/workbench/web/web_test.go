@@ -101,16 +101,16 @@ func TestOtherProgramWrites(t *testing.T) {
 	if err := os.WriteFile(file, []byte("# theirs\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	p.Await(`document.querySelector(".notice").textContent.includes("Keep my text")`)
+	p.Await(`document.querySelector(".notice").textContent.includes("Keep my version")`)
 	browser.Eval[int](p, `(() => {const w = parley.workbench, e = w.editor; w.saving = undefined;
 		e.replace(e.text.replace("patrols: 4, ports: open", "patrols: 0, ports: open")); return 0})()`)
 	awaitHeadline(p, "All three would accept.")
-	p.Await(`document.querySelector(".notice").textContent.includes("Keep my text")`)
+	p.Await(`document.querySelector(".notice").textContent.includes("Keep my version")`)
 	click(p, ".notice button:last-child")
 	p.Await(`document.querySelector(".bar > .sub").textContent === "saved to strait.yaml"`)
 	want := browser.Eval[string](p, `parley.workbench.editor.text`)
 	if got, err := os.ReadFile(file); err != nil || string(got) != want || !strings.Contains(want, "# mine") {
-		t.Errorf("after “Keep my text”, the file (read with the error %v) is\n%s\nwant the text of the page, with “# mine” in it:\n%s", err, got, want)
+		t.Errorf("after “Keep my version”, the file (read with the error %v) is\n%s\nwant the text of the page, with “# mine” in it:\n%s", err, got, want)
 	}
 }
 
@@ -130,7 +130,7 @@ func TestStepThroughMoments(t *testing.T) {
 func TestMistake(t *testing.T) {
 	p, _ := openEditor(t, nil, 1440, 900, false)
 	browser.Eval[int](p, `(() => {const e = parley.workbench.editor; e.replace(e.text.replace("observers: un, patrols", "observers: nu, patrols")); return 0})()`)
-	p.Await(`document.querySelector(".notice").textContent.startsWith("Line 63 has a mistake. The page still shows the outcome from before the mistake.")`)
+	p.Await(`document.querySelector(".notice").textContent.startsWith("Line 63 has an error. Showing the last valid outcome.")`)
 	awaitHeadline(p, "South would refuse.")
 	p.Await(`document.querySelector(".problem button")?.parentNode.textContent.includes("Did you mean un?")`)
 	browser.Eval[int](p, `(parley.workbench.editor.show({line: 63, column: 999}, true), 0)`)
@@ -150,9 +150,9 @@ func TestMistake(t *testing.T) {
 func TestStoryWithMachines(t *testing.T) {
 	p, _ := openEditor(t, func(text string) string { return text + "  - {at: 1h, crash: south}\n" }, 1440, 900, false)
 	click(p, ".views :last-child")
-	awaitHeadline(p, "Lapsed. The crash of South kept out its objection. It fails either way.")
+	awaitHeadline(p, "Lapsed. The crash of South kept out its objection. The plan fails either way.")
 	got := browser.Eval[string](p, `[...document.querySelectorAll(".terms-tab .story .line")].map((line) => line.innerText.replace(/\s+/g, " ")).join("|") + " / " + document.querySelector(".clock").textContent`)
-	if want := "Day 1 North proposes the text.|Day 1 Harbour accepts. (by its policy)|Day 16 The vote closes. / Day 16 · the end"; got != want {
+	if want := "Day 1 North proposes the plan.|Day 1 Harbour accepts. (automatic)|Day 16 The vote closes. / Day 16 · the end"; got != want {
 		t.Errorf("the page lists the events %q, want %q", got, want)
 	}
 }
@@ -248,7 +248,7 @@ func TestForm(t *testing.T) {
 	}
 	fill("party:first", `{Name: "North"}`)
 	fill("party:second", `{Name: "South"}`)
-	fill("term", `{What: "Who watches", "What it can be": "both sides\nthe UN\nnobody"}`)
+	fill("term", `{Name: "Who watches", "Possible values": "both sides\nthe UN\nnobody"}`)
 	p.Await(`document.querySelector(".form").textContent.includes("both sides · the UN · nobody")`)
 	fill("party:second", `{"both sides": true}`)
 	awaitHeadline(p, "South would refuse.")
@@ -257,7 +257,7 @@ func TestForm(t *testing.T) {
 	click(p, ".opt.pass")
 	awaitHeadline(p, "No known objection. It would be adopted.")
 	p.Await(`document.querySelector(".bar > .sub").textContent === "saved to strait.yaml"`)
-	fill("term", `{What: "Distance", "What it can be": "0 to 20 km"}`)
+	fill("term", `{Name: "Distance", "Possible values": "0 to 20 km"}`)
 	p.Await(`document.querySelector(".matrix input[type=range]:enabled") !== null`)
 	browser.Eval[int](p, `(() => { // as if a user presses an arrow key 12 times, while the page draws the values again
 		const slider = document.querySelector(".matrix input[type=range]"), { board } = parley.workbench;
@@ -270,8 +270,8 @@ func TestForm(t *testing.T) {
 	p.Await(`parley.workbench.editor.text.includes("distance: 12}")`)
 	p.Await(`document.querySelector(".bar > .sub").textContent === "saved to strait.yaml"`)
 	text, err := os.ReadFile(file)
-	if err != nil || !strings.Contains(string(text), "who-watches: the-un, distance: 12}") || !strings.Contains(string(text), "# proposes the text") {
-		t.Errorf("after 12 steps of the slider, the file (read with the error %v) is\n%s\nwant “who-watches: the-un, distance: 12}” and the comment “# proposes the text” in it", err, text)
+	if err != nil || !strings.Contains(string(text), "who-watches: the-un, distance: 12}") || !strings.Contains(string(text), "# proposes the plan") {
+		t.Errorf("after 12 steps of the slider, the file (read with the error %v) is\n%s\nwant “who-watches: the-un, distance: 12}” and the comment “# proposes the plan” in it", err, text)
 	}
 }
 
@@ -282,7 +282,7 @@ func TestNotInText(t *testing.T) {
 		return strings.NewReplacer("0..6, step: 2", "0..60", "patrols: 4, ", "").Replace(text)
 	}, 1440, 900, false)
 	p.Await(`document.querySelector(".matrix input[type=range]:enabled") !== null`)
-	if got := browser.Eval[string](p, `document.querySelector(".matrix output").textContent`); got != "not in the text" {
+	if got := browser.Eval[string](p, `document.querySelector(".matrix output").textContent`); got != "not included" {
 		t.Errorf("the page shows the value %q, want “not in the text”", got)
 	}
 	click(p, ".matrix input[type=range]")
@@ -300,7 +300,7 @@ func TestLink(t *testing.T) {
 		const text = "scenario: strait # Zürich – Київ\n";
 		return [await fileIn(await hash(text)) === text, await errorOf((await hash(text)).slice(0, -6)), await errorOf(await hash("a".repeat(1e7))), await fileIn("#at=3")].join("|");
 	})()`)
-	if want := "true|This link is damaged: a part of it is missing. Ask the sender for a new link.|The file in this link is too large. Ask the sender for the file itself.|"; got != want {
+	if want := "true|This link is incomplete. Ask the sender for a new link.|The file in this link is too large. Ask the sender for the file itself.|"; got != want {
 		t.Errorf("a good link, a damaged link, a link with a file that is too large, and a link without a file: got %s, want %s", got, want)
 	}
 }
@@ -343,6 +343,6 @@ func TestEngineDoesNotStart(t *testing.T) {
 	p := browser.Open(t, "file://"+file, 1440, 900, false)
 	for range 2 {
 		browser.Eval[int](p, `(parley.workbench.more.open("block"), 0)`)
-		p.Await(`document.querySelector(".answers").textContent.includes("The engine does not start in this browser (")`)
+		p.Await(`document.querySelector(".answers").textContent.includes("The engine failed to start in this browser (")`)
 	}
 }

@@ -109,7 +109,7 @@ export class WhatIf {
     this.isHeld = false;
     this.lastKept = ""; // the text after the last gesture
     this.text = "";
-    put(this.body, h("p.playing", { role: "status" }, "Playing …"));
+    put(this.body, h("p.playing", { role: "status" }, "Running …"));
   }
 
   /** refresh shows the run of the present text, unless it is shown. */
@@ -386,7 +386,7 @@ export class WhatIf {
    */
   begin(isFromForm) {
     if (!this.isShown) {
-      this.refuse("This is the run of an earlier text. Wait for the new one, or correct the file.");
+      this.refuse("This run is out of date. Wait for the new run, or fix the errors in the file.");
       return false;
     }
     if (!isFromForm) this.form.close();

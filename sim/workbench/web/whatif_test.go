@@ -13,7 +13,7 @@ import (
 	"github.com/parley-sim/parley/sim/report/page/browser"
 )
 
-const endGrip = `document.querySelector('[role=slider][aria-label="End of the partition"]')`
+const endGrip = `document.querySelector('[role=slider][aria-label="End of the network partition"]')`
 
 func openLostVeto(t *testing.T, width int64) (*browser.Tab, string) {
 	t.Helper()

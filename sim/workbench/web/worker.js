@@ -82,12 +82,12 @@ class Thread {
     this.worker.terminate();
     if (crashed && !this.ready) { // a second start would probably fail, too, so it waits for the next question
       this.failed = true;
-      const words = `The engine does not start in this browser${why ? ` (${why})` : ""}. Try another browser.`;
+      const words = `The engine failed to start in this browser${why ? ` (${why})` : ""}. Try another browser.`;
       this.calls.drop(new Error(words));
       return this.oncrash?.(true, words);
     }
     if (!crashed) this.patience *= 2; // on a slow device, to start again takes longer than to wait
-    else this.calls.drop(this.oncrash ? new Stopped() : new Error("The engine crashed before it answered. It starts again now: please ask once more.")); // with oncrash, the page says itself what happened
+    else this.calls.drop(this.oncrash ? new Stopped() : new Error("The engine crashed and is restarting. Please try again.")); // with oncrash, the page says itself what happened
     this.start();
     this.oncrash?.(crashed);
   }

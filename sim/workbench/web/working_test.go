@@ -15,7 +15,7 @@ func TestWorkingText(t *testing.T) {
 	click(p, "[data-term=enlargement] .opt:not(.now)")
 	click(p, "[data-term=amnesty] .opt:not(.now)")
 	p.Await(`document.querySelectorAll(".article.changed").length === 2 && document.querySelectorAll(".tab.working").length === 1`)
-	press(p, "Table it")
+	press(p, "Propose")
 	p.Await(`!document.querySelector(".tab.working") && document.querySelector(".tab[data-current] b").textContent === "Draft 3"`)
 	press(p, "The American draft")
 	p.Await(`document.querySelector("[data-term=amnesty] .now bdi").textContent === "Full amnesty"`)

@@ -16,7 +16,7 @@ const THREE_LINES = 48;
 export class Answers {
   constructor() {
     this.heading = h("p.sub.answers-to");
-    this.list = h("ul.parties", { "aria-label": "The answers" });
+    this.list = h("ul.parties", { "aria-label": "Votes" });
     this.detail = h("div.card.answer-detail", { role: "status", hidden: true });
     this.el = h("div", { onkeydown: (/** @type {KeyboardEvent} */ e) => this.key(e) }, this.heading, this.list, this.detail);
     /** @type {Map<string, {el: HTMLElement, button: HTMLElement, state?: string}>} by the id of the capital */
@@ -38,15 +38,15 @@ export class Answers {
     if (!plan?.version) return;
     this.list.classList.toggle("signs", frame.isNarrow);
     this.heading.hidden = frame.isNarrow;
-    const heading = plan.version > 1 ? `Answer to version ${plan.version}` : "Answer";
+    const heading = plan.version > 1 ? `Vote on version ${plan.version}` : "Vote";
     setText(this.heading, frame.blocks.length > 1 ? "Vote on selected plan" : heading);
     place(this.heading, { left: frame.right + GAP, right: frame.width, top: frame.lanesTop - 1, bottom: frame.lanesTop + 16 });
     this.detail.hidden = true;
     const parties = new Map(plan.parties.map((party) => [party.id, party]));
-    const word = plan.stage < plan.needs?.length ? "not in this stage" : "does not vote"; // a later stage may ask it
+    const wordOf = (/** @type {string} */ id) => (plan.laterVoters?.includes(id) ? "not in this stage" : "does not vote");
     const items = frame.lanes.filter((lane) => run.capitals[lane.capital]).map((lane) => {
       const members = lane.capitals.map((c) => run.capitals[c]).filter(Boolean);
-      const party = sharedAnswer(members.map(({ id, name }) => parties.get(id) ?? { id, name, sign: "outside", word }));
+      const party = sharedAnswer(members.map(({ id, name }) => parties.get(id) ?? { id, name, sign: "outside", word: wordOf(id) }));
       const { id } = party;
       if (id === this.opened) this.showDetail(party, frame, lane);
       return this.showRow(party, frame, lane);
@@ -134,7 +134,7 @@ export class Answers {
 function sharedAnswer(all) {
   if (all.length === 1) return all[0];
   const shared = { id: all[0].id, name: all.map(({ name }) => name).join(", "), sign: all[0].sign, word: all[0].word };
-  return all.every(({ word }) => word === shared.word) ? shared : { ...shared, sign: "", word: "answers differ" };
+  return all.every(({ word }) => word === shared.word) ? shared : { ...shared, sign: "", word: "votes differ" };
 }
 
 /**

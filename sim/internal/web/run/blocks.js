@@ -73,7 +73,7 @@ export function wantsOf(run, chosen, room) {
  */
 export function othersOf({ others = [], more }, width, most) {
   const linesWith = (/** @type {number} */ n) => {
-    const rest = n < others.length && count(others.length - n, more ? "unchanged term" : "further term");
+    const rest = n < others.length && count(others.length - n, more ? "unchanged term" : "more term");
     return wrap([...others.slice(0, n), rest, more && `${more} more that differ or are vetoed`].filter(Boolean).join(" · "), width, PLAIN);
   };
   let n = Math.min(others.length, 12);

@@ -96,10 +96,10 @@ export class Column {
     const { run, hooks } = this;
     this.isFilled = false;
     this.failure.hidden = !run.failed;
-    put(this.failure, run.failed && `The run was not finished, for a technical reason: ${run.failed}`);
+    put(this.failure, run.failed && `The run ended in a technical failure: ${run.failed}`);
     this.talks = (run.ending?.talks ?? []).map((talks) => new Bargaining(talks));
     const paragraphs = run.about.map((text) => h("p", { dir: "auto" }, text));
-    const about = run.about.length > 0 && h("details", {}, h("summary", {}, "What the scenario is about"), paragraphs);
+    const about = run.about.length > 0 && h("details", {}, h("summary", {}, "About this scenario"), paragraphs);
     put(this.background, this.talks.map((talks) => talks.el), about);
     const warnings = run.ending?.warnings ?? [];
     this.warnings.hidden = !warnings.length;
@@ -229,7 +229,7 @@ export class Column {
     const lines = [...(plan?.lines ?? []), ...pledged.map((text) => ({ text }))];
     if (plan?.reason && !leadsWithReason(plan, this.run)) lines.unshift({ text: plan.reason });
     const articles = plan && articlesOf(this.run, plan); // so that a printed page has them
-    put(this.why, articles && [h("h2", {}, `Version ${plan.version}`), articles], lines.length > 0 && h("h2", {}, "In detail"),
+    put(this.why, articles && [h("h2", {}, `Version ${plan.version}`), articles], lines.length > 0 && h("h2", {}, "More details"),
       h("ul", {}, lines.map((line) => h(line.machine ? "li.technical" : "li", {}, line.text))),
       table(plan?.steps ?? []));
   }
@@ -242,13 +242,13 @@ export class Column {
 function table([head, ...rows]) {
   if (!head) return null;
   const cell = (/** @type {string} */ text, /** @type {number} */ i) => (i ? h("td", { "data-head": head[i] }, text) : h("th", { scope: "row" }, text));
-  return h("div.table", { tabindex: 0, role: "group", "aria-label": "Steps" }, h("table.steps", {},
+  return h("div.table", { tabindex: 0, role: "group", "aria-label": "Obligations" }, h("table.steps", {},
     h("thead", {}, h("tr", {}, head.map((text) => h("th", { scope: "col" }, text)))), h("tbody", {}, rows.map((row) => h("tr", {}, row.map(cell))))));
 }
 
 /** @param {import("./types.js").Warning} warning */
 function warningItem({ line, text, cure }) {
-  return h("li", {}, line ? `Line ${line}: ` : "An added step: ", text, h("div.sub", {}, cure));
+  return h("li", {}, line ? `Line ${line}: ` : "Added step: ", text, h("div.sub", {}, cure));
 }
 
 /**
@@ -259,9 +259,9 @@ function verdicts({ findings, checks }) {
   const all = [...findings.map((f) => ({ ...f, more: f.found && `found: ${f.found}` })), ...checks.map((c) => ({ ...c, more: c.found }))];
   if (!all.length) return null;
   const count = (/** @type {{held: boolean}[]} */ list, /** @type {string} */ what) =>
-    (list.length ? `${list.filter((x) => x.held).length} of ${list.length} ${what} held` : "");
+    (list.length ? `${list.filter((x) => x.held).length} of ${list.length} ${what} passed` : "");
   const items = all.map(({ held, text, more }) => h("li", {}, sign(held ? "yes" : "no"),
-    h("span", {}, h("span.sr", {}, held ? "held: " : "did not hold: "), text, held || !more ? null : h("span.sub", {}, ` ${more}`))));
+    h("span", {}, h("span.sr", {}, held ? "passed: " : "failed: "), text, held || !more ? null : h("span.sub", {}, ` ${more}`))));
   const summary = [count(findings, "expectations"), count(checks, "checks")].filter(Boolean).join("; ");
   return h("details.verdicts", { open: all.some((x) => !x.held) }, h("summary", {}, summary), h("ul", {}, items));
 }

@@ -19,7 +19,7 @@ export class Record {
     this.count = h("span.sub");
     this.el = h("section.record-card", { "aria-labelledby": `record-${run.place}` },
       h("header", {}, h("h3", { id: `record-${run.place}` }, "The record"), this.count),
-      h("p.note", {}, "The committed moves, in the order of the log. Each square is a capital: ",
+      h("p.note", {}, "Committed moves, in log order. Each square is a capital: ",
         h("span.dots", {}, h("i.a")), " applied, ", h("span.dots", {}, h("i.s")), " stored, ",
         h("span.dots", {}, h("i")), run.live ? " not known." : " not stored."), this.box);
     this.append();

@@ -66,8 +66,8 @@ export class Texts {
     const all = [...parts, ...bands, ...values.filter(({ box }) => box.right > box.left)];
     all.forEach(({ span, lane, box, name }, i) => {
       const button = this.buttons.children[i] ?? this.buttons.appendChild(h("button.opens-text", { type: "button" }));
-      const held = span.version ? `version ${span.version}, ${span.kind.replace("-", " ")}` : "no text of this plan";
-      const title = lane ? `${lane.name} holds ${held}` : `The text of ${name ? `version ${span.version}` : held}`;
+      const held = span.version ? `version ${span.version}, ${span.kind.replace("-", " ")}` : "no copy of this plan";
+      const title = lane ? `${lane.name}'s node has ${held}` : `Terms of ${name ? `version ${span.version}` : held}`;
       button.setAttribute("aria-label", name ? `${name}. ${title}` : title);
       button.title = name ?? "";
       place(button, box);

@@ -28,7 +28,8 @@
  */
 /**
  * @typedef {{k: number, plan: string, title: string, version: number, outcome: string, decidedAt?: number, byFault?: string, named?: string[],
- *   result: string, yielded?: string, needs?: string[], stage?: number, endedVetoes?: string, standingVetoes?: string,
+ *   result: string, yielded?: string, needs?: string[], stage?: number, laterVoters?: string[],
+ *   endedVetoes?: string, standingVetoes?: string,
  *   badge: string, badgeSign: string, headline: string, reason: string,
  *   opening?: string, why?: string, harmless?: string, parties: Party[], lines: Line[], steps: string[][] | null}} Plan
  */

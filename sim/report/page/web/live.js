@@ -23,21 +23,22 @@ export class Trouble {
     const apart = run.capitals.filter((capital, c) => cutOff.has(c) && !down.includes(capital));
     const names = (/** @type {{name: string}[]} */ list) => list.map((c) => c.name).join(", ");
     const sentences = [];
-    if (apart.length) sentences.push(`Cut off by a network partition: ${names(apart)}.`);
+    if (apart.length) sentences.push(`Separated by a network partition: ${names(apart)}.`);
     if (down.length === 1) sentences.push(`${down[0].name}'s node is down.`);
-    if (down.length > 1) sentences.push(`The nodes of ${and(down.map((c) => c.name))} are down.`);
+    if (down.length > 1) sentences.push(`These nodes are down: ${and(down.map((c) => c.name))}.`);
     const unwritten = run.capitals.filter((_, c) => reach?.disk_error?.includes(c));
     if (unwritten.length) sentences.push(`Could not write to the disk, which may be full: ${names(unwritten)}.`);
     const voters = run.capitals.filter((_, c) => run.votes(c, t));
     const tooFew = 2 * voters.filter((c) => !down.includes(c)).length <= voters.length;
     const leaderless = !tooFew && run.leader(t) < 0 && run.linesAt(t).length > 0;
-    if (tooFew) sentences.push("Nothing can be recorded without a majority of the nodes.");
-    else if (apart.length && !reach.majority.length) sentences.push("No capital reaches a majority, so nothing can be recorded.");
-    else if (leaderless) sentences.push("Links between the nodes are broken, and no leader is elected, so nothing can be recorded.");
+    if (tooFew) sentences.push("Moves cannot be committed without a quorum.");
+    else if (apart.length && !reach.majority.length) sentences.push("No node can reach a quorum, so moves cannot be committed.");
+    else if (leaderless) sentences.push("Broken links are preventing a leader election, so moves cannot be committed.");
     const text = sentences.join(" ");
     this.el.hidden = !text;
     setText(this.el, text);
-    answers.troubles = new Map([...unwritten.map((c) => [c.id, "disk error"]), ...apart.map((c) => [c.id, "cut off"]), ...down.map((c) => [c.id, "node is down"])]);
+    answers.troubles = new Map([...unwritten.map((c) => [c.id, "disk error"]), ...apart.map((c) => [c.id, "no quorum"]),
+      ...down.map((c) => [c.id, "node is down"])]);
   }
 }
 
@@ -51,7 +52,7 @@ export function follow(address, onmore) {
   source.addEventListener("reload", () => location.reload());
   source.addEventListener("error", () => {
     const over = source.readyState === EventSource.CLOSED;
-    setText(state, over ? "The cluster has stopped, or this address is no longer valid." : "The connection is lost. The page tries to connect again.");
+    setText(state, over ? "The cluster has stopped, or this address is no longer valid." : "Connection lost. Reconnecting …");
   });
   window.addEventListener("pagehide", () => source.close());
   return state;

@@ -11,7 +11,7 @@ import { button } from "../stage/parts.js";
  */
 
 const MOVES = { amend: "amend once", retry: "retry", timeout: "time nodes out", crash: "crash and restart nodes",
-  cut: "cut and heal links", drop: "deliver and lose messages" };
+  cut: "cut and heal links", drop: "deliver and drop messages" };
 
 export class Goal {
   /** @param {{hint: (n: number) => void, ask: (is: boolean) => void, leaveDeadEnd: () => void}} hooks */
@@ -42,25 +42,25 @@ export class Goal {
   advice(view) {
     const { puzzle, verdict, isSolution, hint } = view;
     if (verdict.deadEnd) {
-      return side("A dead end", `${verdict.deadEnd} The cause can lie several moves back.`,
+      return side("A dead end", `${verdict.deadEnd} The cause may be several moves back.`,
         button("", "Undo move", this.hooks.leaveDeadEnd));
     }
     if (isSolution) {
-      const state = verdict.solved ? verdict.end ?? "It has reached the goal." : "“Next” shows it click by click.";
-      return side("A solution", `${state} It earns no tick.`,
+      const state = verdict.solved ? verdict.end ?? "Goal reached." : "Click “Next” to step through it.";
+      return side("A solution", `${state} Watching does not count as solving the puzzle.`,
         h("a.btn", { href: `#stage=${puzzle.id}` }, "Try it yourself"));
     }
     if (verdict.solved) return this.success(view);
     if (hint) return this.hint(puzzle, hint);
     const moves = Object.entries(MOVES).filter(([press]) => puzzle.allowed.includes(press)).map(([, words]) => words);
-    return side("Your moves", `You may ${moves.join("; ")}. “Next” lets the nodes make a step by themselves.`,
+    return side("Your moves", `You may ${moves.join("; ")}. “Next” lets the nodes take one step on their own.`,
       button("", "Hint", () => this.hooks.hint(1), { "data-key": "hint" }));
   }
 
   /** @param {View} view */
   success({ puzzle, verdict, isAsking, isAnswered, onward }) {
-    const invitation = `${verdict.end ?? "You can play on, to see what follows: it stays solved."} Answer the question.`;
-    const turn = button("", isAsking ? "Play on" : "Question", () => this.hooks.ask(!isAsking), { "data-key": "ask" });
+    const invitation = `${verdict.end ?? "You can keep playing; the puzzle stays solved."} Answer the question.`;
+    const turn = button("", isAsking ? "Keep playing" : "Question", () => this.hooks.ask(!isAsking), { "data-key": "ask" });
     return side("Solved", isAnswered ? puzzle.remark : invitation,
       !verdict.end && turn, h(isAnswered ? "a.btn.main" : "a.btn", { href: onward.href }, onward.words));
   }
@@ -73,7 +73,7 @@ export class Goal {
     const isLast = n === hints.length;
     // The focus goes to "Earlier", and not to the solution, which a teacher's report notes.
     const key = isLast ? "hint" : "earlier";
-    const title = "The file for your teacher will say that you have seen it";
+    const title = "Your submission will show that you viewed it";
     return side(`Hint ${n} of ${hints.length}`, hints[n - 1],
       isLast && h("a.btn", { href: `#stage=${solution}`, title }, "Show the solution"),
       button(".plain", n > 1 ? "Earlier" : "Hide", () => this.hooks.hint(n - 1), { "data-key": key }),

@@ -28,9 +28,9 @@ export class PuzzleList {
     this.toExercises = h("button.link", { type: "button", onclick: openExercises }, "Save your exercises too");
     this.picker = h("input", { type: "file", accept: ".json", hidden: true, onchange: () => this.open() });
     this.el = h("main.puzzle-list", { tabindex: -1 },
-      h("header", {}, h("h2", {}, "You are the network, and the clocks."),
+      h("header", {}, h("h2", {}, "You control the network and the clocks."),
         h("p", {}, "The nodes run real Raft. Steer them into states that sound impossible. Every move can be undone. " +
-          "The sections are those of the extended Raft paper.")),
+          "Section numbers refer to the extended Raft paper.")),
       this.groups,
       h("form", { onsubmit: (/** @type {Event} */ e) => this.save(e) },
         this.sum, button("", "Open a saved file", () => this.picker.click()), this.picker,
@@ -77,23 +77,23 @@ export class PuzzleList {
     const student = this.name.value.trim();
     const merged = await this.progress.sync({ student });
     if (merged?.offer) {
-      this.say(`Nothing is saved: ${student} has other work on this computer. Switch to it first.`);
+      this.say(`Not saved: ${student} has other work on this computer. Switch to it first.`);
       return;
     }
     const isWhole = merged || !this.progress.pending.length;
     const name = `${student.replace(/[^\p{L}\p{N}]+/gu, "-")}-puzzles.json`;
     download(name, JSON.stringify({ ...JSON.parse(this.progress.now.file), student }, null, 1));
-    this.say(`Saved as ${name}${isWhole ? "" : ", without what you have done since the engine stopped"}.`);
+    this.say(`Saved as ${name}${isWhole ? "" : ", without your progress since the engine stopped"}.`);
   }
 
   async open() {
     const [file] = this.picker.files;
     if (!file) return;
     try {
-      if (file.size > MOST_BYTES) throw new Error("it is larger than any file of puzzles");
+      if (file.size > MOST_BYTES) throw new Error("it is too large to be a puzzle progress file");
       await this.choose({}, { name: file.name, text: await file.text() });
     } catch (err) {
-      this.say(`${file.name} cannot be read: ${err.message}.`);
+      this.say(`Cannot read ${file.name}: ${err.message}.`);
     }
     this.picker.value = "";
   }
@@ -107,7 +107,7 @@ export class PuzzleList {
     const before = this.progress.now.student;
     const merged = await this.progress.sync({ ...choice, opened: file?.text });
     if (!merged) {
-      this.say(`Nothing has changed: ${this.progress.problem}.`);
+      this.say(`Nothing was changed: ${this.progress.problem}.`);
     } else if (merged.offer) {
       const here = merged.student ? `is ${merged.student}'s` : "has no name yet";
       const words = `${file.name} belongs to ${merged.offer}, and the work here ${here}. Switching keeps both.`;
@@ -136,8 +136,8 @@ export class PuzzleList {
  */
 function outcomeOf({ student, notOpened }, hasSwitched, file) {
   const switched = hasSwitched ? `Switched to ${nameOf(student)}. ` : "";
-  if (notOpened) return `${switched}${file.name} cannot be read in full: ${notOpened}. All that could be read is added.`;
-  return file ? `${switched}${file.name} is added to your progress.` : switched;
+  if (notOpened) return `${switched}${file.name} could only be partly read: ${notOpened}. The readable part was added.`;
+  return file ? `${switched}${file.name} was added to your progress.` : switched;
 }
 
 /**
@@ -146,6 +146,6 @@ function outcomeOf({ student, notOpened }, hasSwitched, file) {
  */
 function statusOf({ solved, answer, address }, isNext) {
   if (solved) return answer ? "✓ Solved" : "✓ Question open";
-  if (address) return "Go on";
+  if (address) return "Continue";
   return isNext && "Up next";
 }

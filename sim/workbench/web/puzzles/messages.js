@@ -9,9 +9,9 @@ import { button } from "../stage/parts.js";
 /** @typedef {import("./game.js").Game} Game */
 
 const BUTTONS = {
-  Next: "makes one step: the oldest message arrives.",
-  "Autoplay": "steps to a new leader, a commit or a timeout.",
-  Back: "takes back one step.",
+  Next: "delivers the oldest message.",
+  "Autoplay": "runs until a new leader, a commit or a timeout.",
+  Back: "undoes one step.",
   "Undo move": "returns to before your last move, such as “Time out”.",
 };
 
@@ -31,8 +31,8 @@ export class Messages {
     const { flying = [] } = game.frame;
     const blocked = flying.filter((m) => m.lost).length;
     const top = this.rows.scrollTop;
-    const about = blocked ? `${blocked} cannot arrive now` : "Oldest first. Number: the term.";
-    put(this.head, h("h2", {}, flying.length ? count(flying.length, "message") : "No message is on its way"),
+    const about = blocked ? `${blocked} undeliverable` : "Oldest first. Numbers are terms.";
+    put(this.head, h("h2", {}, flying.length ? count(flying.length, "message") : "No messages in flight"),
       flying.length > 0 && h("small", {}, about));
     put(this.rows, flying.map((flight, place) => this.row(game, flight, place)));
     this.rows.scrollTop = top;
@@ -58,7 +58,7 @@ export class Messages {
       { "data-id": id, onpointermove: point, onpointerleave: leave, onfocusin: point, onfocusout: leave },
       h("button.puzzle-open", { ...open, onclick: () => this.hooks.open(id) }, h("span", {}, route),
         term ? h(`i.${termClass(term)}`, {}, String(term)) : h("span"), h("span", {}, held && "held: ", label)),
-      lost ? h("small", {}, obstacleOf(flight, game.frame)) : act("deliver", "Deliver"), act("drop", "Lose"));
+      lost ? h("small", {}, obstacleOf(flight, game.frame)) : act("deliver", "Deliver"), act("drop", "Drop"));
   }
 }
 

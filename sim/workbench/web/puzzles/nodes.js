@@ -9,11 +9,11 @@ import { button } from "../stage/parts.js";
 /** @typedef {import("./game.js").Game} Game */
 
 /** Cut off and Reconnect are two buttons, since a partly connected node offers both. */
-const PRESSES = [{ amend: "Amend" }, { retry: "Retry" }, { timeout: "Time out" }, { isolate: "Cut off" },
+const PRESSES = [{ amend: "Amend" }, { retry: "Retry" }, { timeout: "Time out" }, { isolate: "Isolate" },
   { reconnect: "Reconnect" }, { crash: "Crash", restart: "Restart" }];
 
-const HOLDS = " is what a node holds after applying its log: a proposed truce with a buffer of 20 km, " +
-  "on which the parties have not decided yet.";
+const HOLDS = " is a node's state after applying its log: a proposed truce with a buffer of 20 km, " +
+  "which the parties have not decided on yet.";
 
 export class Nodes {
   /** @param {{press: (press: object) => void, choose: (chosen: number[]) => void, open: () => void}} hooks */
@@ -56,7 +56,7 @@ export class Nodes {
   pressesOn(game, capital) {
     const { presses, role } = game.frame.nodes[capital];
     const groups = PRESSES.map(Object.entries).filter(([[press]]) => game.puzzle.allowed.includes(press));
-    if (!groups.length) return h("small", {}, "Here you only deliver and lose messages.");
+    if (!groups.length) return h("small", {}, "Here you can only deliver or drop messages.");
     const isPossible = (/** @type {string} */ press) => game.allows(press) && presses?.includes(press);
     const buttons = groups.map((group) => {
       const [press, words] = group.find(([p]) => isPossible(p)) ?? group[0];
@@ -74,6 +74,6 @@ export class Nodes {
     put(this.logs, h("div", {}, logsOf(frame, undefined, { columns, midway })),
       requests.length > 0 && h("div.puzzle-guide", {}, requests),
       puzzle.number === 1 && h("p.puzzle-guide", {}, h("b", {}, "20 km · open"), HOLDS),
-      h("p.key", {}, "Number: term. Filled: known as committed."));
+      h("p.key", {}, "Number: term. Filled: known to be committed."));
   }
 }

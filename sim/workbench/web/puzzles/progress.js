@@ -48,7 +48,7 @@ function read() {
  * @param {Merged} merged
  */
 function write({ store, notStored }) {
-  if (notStored) return `${KEY} in this browser's storage cannot be read, and stays as it is: ${notStored}`;
+  if (notStored) return `cannot read ${KEY} from this browser's storage, so it was left unchanged: ${notStored}`;
   try {
     localStorage.setItem(KEY, store);
     return "";
@@ -123,7 +123,7 @@ export class Progress {
       try {
         this.now = await this.merge({ ...more, changes, known: this.now.file });
         this.pending.splice(0, changes.length);
-        const advice = "Before you close this page, click “Save for your teacher” on the list";
+        const advice = "Before you close this page, click “Save for your teacher” on the puzzle list";
         this.problem = this.now.notStored ? `${this.now.notStored}. ${advice}` : "";
         return this.now;
       } catch (err) {

@@ -62,7 +62,7 @@ export class Puzzles {
     this.alert = h("p.puzzle-alert", { role: "alert" });
     this.board = h("main.puzzle-board", {},
       this.goal.el, this.nodes.el, this.nodes.logs, this.card.el, this.messages.el, this.question.el);
-    this.body = h("div.puzzle-body", {}, h("main", {}, "The nodes start …"));
+    this.body = h("div.puzzle-body", {}, h("main", {}, "Starting nodes …"));
     this.el = h("div.stage.puzzles", {},
       h("header.bar", {}, brand, this.heading, h("span.gap"), this.links), this.alert, this.body);
   }
@@ -94,7 +94,7 @@ export class Puzzles {
       if (isList(address)) return;
       const [scene] = address.split(".");
       const puzzle = this.all.find((p) => p.id === scene || p.solution.startsWith(`${scene}.`));
-      if (!puzzle) throw new Error(`there is no puzzle “${scene.slice(0, 40)}”. Choose one from the list`);
+      if (!puzzle) throw new Error(`unknown puzzle “${scene.slice(0, 40)}”. Choose one from the list`);
       this.game = new Game(this.ask, puzzle, await this.ask({ do: "open", address, stage: this.stage }));
       if (puzzle !== before?.puzzle) this.chosen = this.hint = 0;
       this.isAsking = true;
@@ -196,7 +196,7 @@ export class Puzzles {
     const parts = game ? [this.board, this.steps.el] : [this.list.el];
     document.title = `${title} · Parley`;
     setText(this.heading, title);
-    setText(this.alert, this.error || problem && `Your progress is not stored: ${problem}.`);
+    setText(this.alert, this.error || problem && `Your progress is not being saved: ${problem}.`);
     keepingFocus(this.el, () => {
       if (!parts[0].isConnected) put(this.body, parts);
       patch(this.links, game ? this.linksFrom(game.puzzle) : [h("a.btn", { href: "#stage=free" }, "Free play")]);

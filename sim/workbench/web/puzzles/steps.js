@@ -33,7 +33,7 @@ export class Steps {
     this.frame = game.frame;
     fitSentence(this.sentence);
     setText(this.note, goal.end ?? game.note);
-    setText(this.hint, game.isSolution && hasLater ? "Next makes the solution's next click." : whatNext(game.frame));
+    setText(this.hint, game.isSolution && hasLater ? "Next plays the next step of the solution." : whatNext(game.frame));
     this.redo.hidden = !hasLater || game.isSolution;
     this.undo.disabled = this.back.disabled = game.at === 0;
     this.run.disabled = this.next.disabled = Boolean(goal.end);
@@ -43,7 +43,7 @@ export class Steps {
 /** @param {import("../stage/stage.js").Frame} frame */
 function whatNext({ flying = [], nodes, timer }) {
   const queue = flying.filter((m) => !m.held);
-  if (timer) return `Next: ${timer}'s election timer runs out.`;
+  if (timer) return `Next: ${timer}'s election timer expires.`;
   if (queue.some((m) => m.lost)) return "Next drops messages that cannot be delivered.";
   if (queue.length) return `Next delivers ${nodes[queue[0].from].name} → ${nodes[queue[0].to].name}.`;
   return "Next lets time pass.";

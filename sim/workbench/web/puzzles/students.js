@@ -9,7 +9,7 @@ import { button } from "../stage/parts.js";
 
 /** @param {string} student */
 export function nameOf(student) {
-  return student || "the work without a name";
+  return student || "the unnamed work";
 }
 
 export class Students {

@@ -44,7 +44,7 @@ export function requestsOf({ name, move, read }) {
  */
 function answerOf(name, answer) {
   const mark = answer === "abstain" ? h("i.sign.unsure", { "aria-hidden": "true" }, "–") : sign(SIGNS[answer]);
-  return h("li", {}, mark, name, h("span.sr", {}, `: ${answer || "no answer"}`));
+  return h("li", {}, mark, name, h("span.sr", {}, `: ${answer || "no response"}`));
 }
 
 /**
