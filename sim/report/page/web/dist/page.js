@@ -101,9 +101,9 @@
   }
   var MARK_WORDS = {
     text: "proposes or amends",
-    consent: "consents; a step of an agreement is done",
+    consent: "consents; an obligation is done",
     object: "objects or vetoes; a violation",
-    abstain: "abstains, withdraws or leaves; a step of an agreement is due",
+    abstain: "abstains, withdraws or leaves; an obligation is due",
     pledge: "pledges",
     adopted: "a plan is adopted",
     failed: "a plan fails or collapses",
@@ -111,7 +111,7 @@
     fault: "a fault",
     mended: "a fault ends",
     election: "elected Raft leader",
-    waiting: "a move waits, or has no answer",
+    waiting: "a move is pending or unacknowledged",
     other: "another move"
   };
   function colourOf(kind) {
@@ -397,7 +397,7 @@
     "vote request",
     "request to start an election",
     "snapshot",
-    "request outside Raft"
+    "non-Raft request"
   ];
   var ANSWER = 16;
   var LOST = 1;
@@ -407,10 +407,10 @@
   var NO_ANSWER = 16;
   var UNANSWERED = [
     null,
-    (to2) => `the node of ${to2} is down`,
-    (to2) => `the node of ${to2} stopped before it answered`,
-    (to2) => `the node of ${to2} gave none in time`,
-    (to2) => `the answer of ${to2} was lost`
+    (to2) => `${to2}'s node is down`,
+    (to2) => `${to2}'s node stopped before responding`,
+    (to2) => `${to2}'s node timed out`,
+    (to2) => `${to2}'s response was lost`
   ];
   function inScenarioTime(film2, start) {
     const since = (at3) => Math.max(at3 - start, 0) * 1e3;
@@ -569,10 +569,10 @@
       const [role] = this.role[c].at(t12);
       if (!this.isObserved(t12)) return "not observed";
       if (role === FOLLOWER && !this.votes(c, t12)) return "Raft non-voter";
-      if (role === DOWN && this.live) return "not answering";
+      if (role === DOWN && this.live) return "not responding";
       if (role !== CANDIDATE && role !== ASKS_ONLY) return ROLES[role];
       if (this.held[c].at(t12).noVote) return "has no leader";
-      return this.entries.size && !this.live ? ROLES[role] : "seeks Raft votes";
+      return this.entries.size && !this.live ? ROLES[role] : "requesting Raft votes";
     }
     /** observedFrom is the Raft time from which the roles of the nodes are known. A live page can begin long after its cluster. */
     get observedFrom() {
@@ -715,19 +715,19 @@
       const from = this.name(m.from);
       const to2 = this.name(m.to);
       let what = KINDS[m.kind];
-      if (m.kind === APPEND && !m.answer) what = m.entries === 1 ? "1 entry of the log" : `${m.entries} entries of the log`;
+      if (m.kind === APPEND && !m.answer) what = m.entries === 1 ? "1 log entry" : `${m.entries} log entries`;
       let text = `${from} to ${to2}: ${what}`;
       if (m.answer) {
         const yes = m.declined ? "an error" : m.kind === VOTE || m.kind === PREVOTE ? m.ok ? "granted" : "not granted" : m.ok ? "done" : "refused";
-        text = `${from} to ${to2}: answer to a ${what}, ${yes}`;
+        text = `${from} to ${to2}: response to a ${what}, ${yes}`;
       }
       text += indexWords(m);
       if (m.term) text += `, ${m.kind === PREVOTE && !m.answer ? "for " : ""}Raft term ${m.term}`;
       text += `. Sent at ${m.sent.toFixed(1)} ms`;
-      const unanswered = UNANSWERED[m.unanswered] ? ` No answer: ${UNANSWERED[m.unanswered](to2)}.` : "";
-      if (m.lost) return text + `; it was lost after ${(m.end - m.sent).toFixed(1)} ms.` + (unanswered || (m.answer ? "" : " No answer."));
-      if (m.end === Infinity) return text + (m.held ? "; the link holds it back." : "; it had not arrived when the run ended.");
-      return text + `, arrived ${(m.end - m.sent).toFixed(1)} ms later${m.held ? ", since the link held it back" : ""}.` + unanswered;
+      const unanswered = UNANSWERED[m.unanswered] ? ` No response: ${UNANSWERED[m.unanswered](to2)}.` : "";
+      if (m.lost) return text + `; it was lost after ${(m.end - m.sent).toFixed(1)} ms.` + (unanswered || (m.answer ? "" : " No response."));
+      if (m.end === Infinity) return text + (m.held ? "; it is held on the link." : "; it had not arrived when the run ended.");
+      return text + `, arrived ${(m.end - m.sent).toFixed(1)} ms later${m.held ? " after being held on the link" : ""}.` + unanswered;
     }
   };
 
@@ -838,7 +838,7 @@
       const leftOut = Math.max(...runs.map((run) => run.detailsLeftOut));
       this.el.hidden = runs.every((run) => run.still);
       this.label.hidden = !runs.some((run) => run.details.length);
-      setText(this.note, this.on && leftOut ? `This run has too many: ${leftOut} are left out, first the commits of followers, then the latest steps.` : "");
+      setText(this.note, this.on && leftOut ? `Too many steps to show: ${leftOut} were omitted (follower commits first, then the latest steps).` : "");
     }
   };
 
@@ -933,16 +933,16 @@
      */
     figure(map) {
       const axes = ["Across", "Up"].map((name, i) => {
-        if (map.parties.length < 3) return h("span", {}, `${name}: points of ${map.parties[this.axes[i]]}`);
+        if (map.parties.length < 3) return h("span", {}, `${name}: points for ${map.parties[this.axes[i]]}`);
         const choice = h("select", {}, map.parties.map((party, n) => h("option", { selected: n === this.axes[i] }, party)));
         choice.addEventListener("change", () => {
           this.axes[i] = choice.selectedIndex;
           this.drawMap(map);
         });
-        return h("label", {}, `${name}: points of `, choice);
+        return h("label", {}, `${name}: points for `, choice);
       });
       const key = [
-        ["talks-text", "①", "the texts, in their order"],
+        ["talks-text", "①", "versions, in order"],
         ["talks-accepted", "●", "deals that all accept"],
         ["talks-refused", "·", "deals that somebody refuses"],
         ...map.nash ? [["talks-nash", "◇", "Nash point"]] : [],
@@ -957,7 +957,7 @@
           "figcaption",
           {},
           key.map(([look, mark2, text]) => h("span", {}, h(`b.${look}`, { "aria-hidden": "true" }, mark2), ` ${text}`)),
-          map.sampled && h("span", {}, "Only some of the deals are drawn.")
+          map.sampled && h("span", {}, "Only some of the deals are shown.")
         )
       );
     }
@@ -979,7 +979,7 @@
         {
           viewBox: `0 0 ${WIDTH} ${HEIGHT}`,
           role: "img",
-          "aria-label": `What the texts are worth to ${map.parties[across]} and to ${map.parties[up]}, among the deals. The tables have the texts and the points.`
+          "aria-label": `Points for ${map.parties[across]} and ${map.parties[up]} in each version and deal. The tables list the versions and their points.`
         },
         s("rect.talks-enough", { x: limitX, y: top, width: right - limitX, height: limitY - top }),
         s("path.talks-frame", { d: `M${left},${top}V${bottom}H${right}` }),
@@ -1134,7 +1134,7 @@
   }
   function wordsOf(kind, lines) {
     const range = (all) => [.../* @__PURE__ */ new Set([Math.min(...all), Math.max(...all)])].join(" to ");
-    if (kind === "drop") return `loses ${range(lines.map((line2) => Math.round((line2.drop ?? 0) * 100)))} % of the messages`;
+    if (kind === "drop") return `loses ${range(lines.map((line2) => Math.round((line2.drop ?? 0) * 100)))}% of messages`;
     if (kind === "slow") return `${range(lines.map((line2) => line2.slow ?? 0))} ms slower`;
     return { cut: "cut", held: "holds messages back", entries: "loses log entries" }[kind];
   }
@@ -1363,24 +1363,24 @@
       const { run } = this;
       const parts = [];
       if (leader >= 0) {
-        const cut2 = reach && !reach.majority.includes(leader) ? ", but cannot reach a majority" : "";
+        const cut2 = reach && !reach.majority.includes(leader) ? ", but cannot reach a quorum" : "";
         parts.push(`${run.name(leader)}'s node is the Raft leader (Raft term ${roles[leader][1]})${cut2}.`);
       } else parts.push("There is no Raft leader.");
       const down = roles.flatMap(([role], c) => role === DOWN ? [run.name(c)] : []);
-      if (down.length) parts.push(`${and(down)} ${down.length === 1 ? "is" : "are"} ${run.live ? "not answering" : "down"}.`);
+      if (down.length) parts.push(`${and(down)} ${down.length === 1 ? "is" : "are"} ${run.live ? "not responding" : "down"}.`);
       const expelled = roles.flatMap(([role], c) => role === EXPELLED ? [run.name(c)] : []);
       if (expelled.length) parts.push(`${and(expelled)} ${expelled.length === 1 ? "is" : "are"} expelled.`);
       if (voteless.length) {
-        parts.push(`${and(voteless.map((c) => run.name(c)))} ${voteless.length === 1 ? "has" : "have"} no vote in Raft yet: a node that starts must first make sure that its record is complete.`);
+        parts.push(`${and(voteless.map((c) => run.name(c)))} cannot vote in Raft yet: on startup, a node must first verify that its record is complete.`);
       }
       if (reach) {
         const voters = run.capitals.filter((_, c) => run.votes(c, reach.t)).length;
         const apart = run.capitals.flatMap((c, i) => !reach.record.includes(i) && roles[i][0] !== DOWN && roles[i][0] !== EXPELLED ? [c.name] : []);
         const relayed = run.capitals.flatMap((c, i) => run.votes(i, reach.t) && reach.record.includes(i) && !reach.majority.includes(i) ? [c.name] : []);
-        if (!reach.majority.length) parts.push(`No majority of the ${voters} voters is connected, so nothing can be recorded.`);
-        else if (!apart.length && !relayed.length && !voteless.length) parts.push("All running nodes can reach a majority.");
-        if (reach.majority.length && apart.length) parts.push(`${and(apart)} cannot reach a majority.`);
-        if (relayed.length) parts.push(`${and(relayed)} ${relayed.length === 1 ? "reaches" : "reach"} a majority only through another capital.`);
+        if (!reach.majority.length) parts.push(`No quorum: too few of the ${voters} voting nodes are connected. Moves cannot be committed.`);
+        else if (!apart.length && !relayed.length && !voteless.length) parts.push("All running nodes can reach a quorum.");
+        if (reach.majority.length && apart.length) parts.push(`${and(apart)} cannot reach a quorum.`);
+        if (relayed.length) parts.push(`${and(relayed)} ${relayed.length === 1 ? "reaches" : "reach"} a quorum only through another node.`);
       }
       const cut = new Set(lines.filter((l) => l.cut).map((l) => l.from * 1e3 + l.to));
       const pairs = lines.filter((l) => l.cut && (l.from < l.to || !cut.has(l.to * 1e3 + l.from)));
@@ -1500,7 +1500,7 @@
       this.told = /* @__PURE__ */ new Map();
       this.named = this.namedTerms(machines, first, last);
       const [earlier, later] = end > room ? [turn("Earlier", room - 1, first > 1), turn("Later", 1 - room, last < end)] : [];
-      const head = [h("h2", {}, "The Raft logs"), earlier || width >= NARROW && "Index", width < NARROW && later];
+      const head = [h("h2", {}, "Raft logs"), earlier || width >= NARROW && "Index", width < NARROW && later];
       put(this.indexes, indexRow(head, first, last, (index) => this.exact && this.entryName(index, this.named.get(index))), width >= NARROW && later);
       patch(this.rows, machines.map((m) => logRow(
         { name: nameOf(m), status: this.status(m, first), summary: this.summary(m), down: m.role === DOWN },
@@ -1511,7 +1511,7 @@
       )));
       if (this.told.has(this.chosen)) this.details.write(...this.told.get(this.chosen));
       if (!this.exact) setText(this.note, "This trace is from an earlier version of Parley: it has no commit indexes and no snapshots.");
-      if (run.live) setText(this.note, "Only the last entries are shown, as each node last sent them.");
+      if (run.live) setText(this.note, "Showing only the latest entries reported by each node.");
       if (focused) this.el.querySelector(`[data-key="${focused}"]`)?.focus();
     }
     change(values) {
@@ -1552,7 +1552,7 @@
         does,
         (term > 0 || role !== DOWN) && `term ${term}`,
         this.exact && role !== DOWN && `commit ${commit}`,
-        noVote && role !== DOWN && "no vote yet",
+        noVote && role !== DOWN && "cannot vote yet",
         snapshot > 0 && snapshot < first && `snapshot to ${snapshot}`
       ].filter(Boolean).join(" · ");
     }
@@ -1567,7 +1567,7 @@
       return [
         `entries: ${log.size}`,
         this.exact && `committed: ${[...log].filter(([i, e]) => i <= commit && !this.isLeftOver(machine, i, e.term)).length}`,
-        replaced && `stored in place of another entry: ${replaced}`
+        replaced && `overwritten: ${replaced}`
       ].filter(Boolean).join(", ");
     }
     box(machine, index, { term, replaced, standIn }) {
@@ -1584,15 +1584,15 @@
       const conflicts = term !== this.named.get(index);
       words.classList.toggle("sr", !standIn && !conflicts);
       const content = [words, h("small", {}, "term ", number)];
-      const what = standIn ? "A stand-in for the last entry of the snapshot. It has only that entry's index and Raft term." : this.run.live && moves.map((move) => move.text).join(" ") || (entry?.text ?? "");
+      const what = standIn ? "A placeholder for the snapshot's last entry, with only its index and Raft term." : this.run.live && moves.map((move) => move.text).join(" ") || (entry?.text ?? "");
       const terms = moves.flatMap((move) => move.terms ?? []).map((words2) => `
 • ${words2}`).join("");
       const rows = moves.length ? this.steps.filter((step) => step.index === index) : [];
       const label = `Entry ${index}, Raft term ${term}`;
       const title = who.length ? `${label}, by ${and(who)}` : label;
       const sharing = machine.others?.length ? `
-The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
-      const known = leftOver ? `It is not committed: ${name}'s snapshot stands for another entry at this index.` : index <= commit ? `${name} knows that it is committed.` : `${name} does not know whether it is committed.`;
+Nodes with the same log: ${and([name, ...machine.others])}.` : "";
+      const known = leftOver ? `It is not committed: ${name}'s snapshot covers a different entry at this index.` : index <= commit ? `${name} knows that it is committed.` : `${name} does not know whether it is committed.`;
       const note = rows.length ? `${label}. ${known}` : `${label}. ${what} ${known}${terms}`;
       return this.button(
         conflicts ? `${look}.conflicts` : look,
@@ -1659,7 +1659,7 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
   }
 
   // sim/internal/web/machines.js
-  var UNOBSERVED = "The nodes were not observed at this time, so their leader and their logs are not known.";
+  var UNOBSERVED = "The nodes were not being observed at this time, so the leader and logs are unknown.";
   var Machines = class {
     /** seek is called with a step of the run. details is the pane that can replace the network. */
     constructor(seek, details) {
@@ -2080,7 +2080,7 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
         h(
           "p.note",
           {},
-          "The committed moves, in the order of the log. Each square is a capital: ",
+          "Committed moves, in log order. Each square is a capital: ",
           h("span.dots", {}, h("i.a")),
           " applied, ",
           h("span.dots", {}, h("i.s")),
@@ -2301,8 +2301,8 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
       const all = [...parts, ...bands, ...values.filter(({ box }) => box.right > box.left)];
       all.forEach(({ span, lane, box, name }, i) => {
         const button = this.buttons.children[i] ?? this.buttons.appendChild(h("button.opens-text", { type: "button" }));
-        const held = span.version ? `version ${span.version}, ${span.kind.replace("-", " ")}` : "no text of this plan";
-        const title = lane ? `${lane.name} holds ${held}` : `The text of ${name ? `version ${span.version}` : held}`;
+        const held = span.version ? `version ${span.version}, ${span.kind.replace("-", " ")}` : "no copy of this plan";
+        const title = lane ? `${lane.name}'s node has ${held}` : `Terms of ${name ? `version ${span.version}` : held}`;
         button.setAttribute("aria-label", name ? `${name}. ${title}` : title);
         button.title = name ?? "";
         place(button, box);
@@ -4364,7 +4364,7 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
       this.area = h("div.lane-area", {
         tabindex: 0,
         role: "group",
-        "aria-label": run.political ? "One bar for each agreement, and one lane for each capital. Plus and minus zoom." : "One bar for each agreement, and one lane for each capital and its node. Plus and minus zoom. M shows the next message of the moment."
+        "aria-label": run.political ? "One bar per agreement and one lane per capital. Press plus or minus to zoom." : "One bar per agreement and one lane per capital. Press plus or minus to zoom, and M for the next message at this moment."
       }, this.picture, this.top, this.tip);
       this.note = h("p.note");
       this.buttons = h(
@@ -4375,12 +4375,12 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
         run.political ? null : h("button", { type: "button", title: "Zoom to the Raft time of this moment (Z)", onclick: () => this.zoomToMoment() }, "This moment"),
         h("button", { type: "button", title: "Show the whole run (0)", onclick: () => this.showAll() }, "Whole run")
       );
-      this.list = h("details.messages", {}, h("summary", {}, "Messages of this moment"), h("div"));
+      this.list = h("details.messages", {}, h("summary", {}, "Messages at this moment"), h("div"));
       this.list.addEventListener("toggle", () => this.fillList());
       this.el = h(
         "section.card.lanes",
         { "aria-labelledby": `lanes-${run.place}` },
-        h("header", {}, h("h3", { id: `lanes-${run.place}` }, "The course of events"), this.buttons),
+        h("header", {}, h("h3", { id: `lanes-${run.place}` }, "Sequence of events"), this.buttons),
         h("div.lane-box", {}, this.names, this.area),
         this.note,
         legend(run),
@@ -4912,18 +4912,18 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
     writeNote() {
       const { run } = this;
       if (run.political) return setText(this.note, "");
-      if (run.still) return setText(this.note, "This run had no nodes: only the rules decided it.");
+      if (run.still) return setText(this.note, "This run applied the voting rules directly, without nodes.");
       if (!run.messageCount) {
-        const why = run.on === "cluster" || run.live ? "Parley cannot see the messages of real nodes." : "The messages of this run were not stored.";
+        const why = run.on === "cluster" || run.live ? "Messages between real nodes are not captured." : "Messages were not saved for this run.";
         setText(this.note, why);
         return;
       }
       const left = Object.entries(run.leftOut).map(([kind, n]) => `${kind} (${n})`);
       let text = this.wideEnough ? "There are no messages here." : "Zoom in to see messages.";
       if (this.inView) {
-        text = this.drawn.length < this.inView ? `The ${this.drawn.length} most important of ${this.inView} messages are shown. Zoom in to see the others.` : "All messages are shown.";
+        text = this.drawn.length < this.inView ? `Showing the ${this.drawn.length} most important of ${this.inView} messages. Zoom in to see the rest.` : "All messages are shown.";
       }
-      if (left.length) text += ` The run had ${run.messageCount} messages, too many for this page. The page leaves out: ${left.join(", ")}.`;
+      if (left.length) text += ` The run had ${run.messageCount} messages, too many for this page. Omitted: ${left.join(", ")}.`;
       setText(this.note, text);
     }
     // The canvas this.top shows the present moment. Each call of draw draws it again.
@@ -5002,8 +5002,8 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
       const can = this.run.reach.at(t12);
       let text = `${this.run.name(c)}, ${when(s2, this.run)}: ${words}`;
       if (role !== DOWN) text += `, Raft term ${term}, ${count(this.run.applied[c].at(t12), "move")} applied`;
-      if (this.run.voteless(t12).includes(c)) text += "; it has no vote in Raft yet";
-      if (can && !can.record.includes(c)) text += "; it cannot reach a majority, so it cannot record anything";
+      if (this.run.voteless(t12).includes(c)) text += "; it cannot vote in Raft yet";
+      if (can && !can.record.includes(c)) text += "; it cannot reach a quorum, so it cannot commit moves";
       return `${text}.`;
     }
     showTip(what) {
@@ -5031,7 +5031,7 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
     }
     nextMessage(by) {
       const { list } = this.presentMessages();
-      if (!list.length) return this.explain("There are no messages in this moment.");
+      if (!list.length) return this.explain("There are no messages at this moment.");
       const i = list.indexOf(this.hovered?.message);
       this.pointAt(list[(i + by + list.length) % list.length] ?? list[0]);
     }
@@ -5092,14 +5092,18 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
       const canvas = h("canvas.mark", { "aria-hidden": "true", "data-mark": kind, width: 36, height: 36 });
       return h("li", {}, canvas, MARK_WORDS[kind]);
     };
-    const bars = [lane("waits", "an agreement waits for its start"), lane("in-force", "an agreement is in force"), lane("expired", "an agreement has expired")];
+    const bars = [
+      lane("waits", "an agreement is not yet in force"),
+      lane("in-force", "an agreement is in force"),
+      lane("expired", "an agreement has expired")
+    ];
     const moves = ["text", "consent", "object", "abstain", "pledge", "refused", "adopted", "failed"];
     if (run.political) {
       return h(
         "details.legend",
         {},
-        h("summary", {}, "How to read this picture"),
-        h("p", {}, "Long periods are drawn shorter than they are."),
+        h("summary", {}, "How to read this chart"),
+        h("p", {}, "Long periods are compressed."),
         h("ul", {}, bars),
         h("ul", {}, [...moves, "other"].map(mark2))
       );
@@ -5107,26 +5111,26 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
     return h(
       "details.legend",
       {},
-      h("summary", {}, "How to read this picture"),
+      h("summary", {}, "How to read this chart"),
       h(
         "p",
         {},
-        "The axis shows two clocks. The nodes work in the shaded columns. This takes milliseconds of Raft time, and no time in the scenario. ",
-        "Between the columns, hours and days pass in the scenario, and the nodes are idle. Long periods are drawn shorter than they are."
+        "The axis shows two clocks. Shaded columns show node activity, which takes milliseconds of Raft time and no scenario time. ",
+        "Between the columns, hours and days pass in the scenario, and the nodes are idle. Long periods are compressed."
       ),
       h("ul", {}, bars),
       h(
         "ul",
         {},
         lane("leader", "Raft leader"),
-        lane("candidate", run.entries.size ? "candidate" : "asks for pre-votes or votes"),
-        run.entries.size ? lane("asks", "asks for pre-votes") : null,
+        lane("candidate", run.entries.size ? "candidate" : "requesting pre-votes or votes"),
+        run.entries.size ? lane("asks", "requesting pre-votes") : null,
         lane("follower", "follower"),
         lane("down", "down"),
-        lane("hatched", "cannot reach a majority"),
+        lane("hatched", "cannot reach a quorum"),
         lane("entries", "message with entries"),
         lane("votes", "votes"),
-        lane("call", "request outside Raft, such as a move on its way to the leader"),
+        lane("call", "non-Raft request, such as a move on its way to the leader"),
         lane("quiet", "heartbeat, commit notice"),
         lane("lost", "lost")
       ),
@@ -5142,7 +5146,7 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
   var Answers = class {
     constructor() {
       this.heading = h("p.sub.answers-to");
-      this.list = h("ul.parties", { "aria-label": "The answers" });
+      this.list = h("ul.parties", { "aria-label": "Votes" });
       this.detail = h("div.card.answer-detail", { role: "status", hidden: true });
       this.el = h("div", { onkeydown: (e) => this.key(e) }, this.heading, this.list, this.detail);
       this.rows = /* @__PURE__ */ new Map();
@@ -5162,15 +5166,15 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
       if (!plan?.version) return;
       this.list.classList.toggle("signs", frame.isNarrow);
       this.heading.hidden = frame.isNarrow;
-      const heading = plan.version > 1 ? `Answer to version ${plan.version}` : "Answer";
+      const heading = plan.version > 1 ? `Vote on version ${plan.version}` : "Vote";
       setText(this.heading, frame.blocks.length > 1 ? "Vote on selected plan" : heading);
       place(this.heading, { left: frame.right + GAP, right: frame.width, top: frame.lanesTop - 1, bottom: frame.lanesTop + 16 });
       this.detail.hidden = true;
       const parties = new Map(plan.parties.map((party) => [party.id, party]));
-      const word = plan.stage < plan.needs?.length ? "not in this stage" : "does not vote";
+      const wordOf = (id) => plan.laterVoters?.includes(id) ? "not in this stage" : "does not vote";
       const items = frame.lanes.filter((lane) => run.capitals[lane.capital]).map((lane) => {
         const members = lane.capitals.map((c) => run.capitals[c]).filter(Boolean);
-        const party = sharedAnswer(members.map(({ id: id2, name }) => parties.get(id2) ?? { id: id2, name, sign: "outside", word }));
+        const party = sharedAnswer(members.map(({ id: id2, name }) => parties.get(id2) ?? { id: id2, name, sign: "outside", word: wordOf(id2) }));
         const { id } = party;
         if (id === this.opened) this.showDetail(party, frame, lane);
         return this.showRow(party, frame, lane);
@@ -5246,7 +5250,7 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
   function sharedAnswer(all) {
     if (all.length === 1) return all[0];
     const shared = { id: all[0].id, name: all.map(({ name }) => name).join(", "), sign: all[0].sign, word: all[0].word };
-    return all.every(({ word }) => word === shared.word) ? shared : { ...shared, sign: "", word: "answers differ" };
+    return all.every(({ word }) => word === shared.word) ? shared : { ...shared, sign: "", word: "votes differ" };
   }
   function notesOf({ fault = "", why = "", detail = "", points }) {
     const worth = points === void 0 ? "" : `${points} ${points === 1 ? "point" : "points"}`;
@@ -5293,7 +5297,7 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
   }
   function othersOf({ others = [], more }, width, most) {
     const linesWith = (n2) => {
-      const rest = n2 < others.length && count(others.length - n2, more ? "unchanged term" : "further term");
+      const rest = n2 < others.length && count(others.length - n2, more ? "unchanged term" : "more term");
       return wrap([...others.slice(0, n2), rest, more && `${more} more that differ or are vetoed`].filter(Boolean).join(" · "), width, PLAIN);
     };
     let n = Math.min(others.length, 12);
@@ -6192,13 +6196,13 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
     return [
       [mark("text"), "A proposal or an amendment"],
       [mark("consent"), "A consent"],
-      [mark("condition"), "A consent with a condition"],
+      [mark("condition"), "A conditional consent"],
       [mark("object"), "A veto, an objection or a violation"],
-      [mark("abstain"), "An abstention, or something withheld or taken back"],
+      [mark("abstain"), "An abstention, or something held back or withdrawn"],
       [mark("pledge"), "A pledge or an extension"],
       [mark("other"), "Another move, such as a statement"],
       [mark("consent", ".hollow"), "A delayed or automatic move"],
-      [mark("consent", "", true), "A move that was refused or given up"],
+      [mark("consent", "", true), "A move that was refused or abandoned"],
       [mark("consent", ".aside"), "A move on a plan other than the selected one"],
       [line("reaction", "M-18 0h34m-5 -4l5 4l-5 4"), "One move triggered another"],
       [area("veto-flag"), "A veto stands against this value"],
@@ -6207,7 +6211,7 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
       [area("phase.adopted"), "The plan is adopted, but not in force"],
       [area("phase.in-force"), "The plan is in force"],
       [area("phase.failed"), "The plan has failed"],
-      [area("phase.over"), "The plan has ended otherwise"],
+      [area("phase.over"), "The plan has ended for another reason"],
       ["vetoed", "The plan had enough consents, but a veto stopped it"],
       ["rejected", "The votes that were cast defeated the plan, whatever the remaining voters might have done"],
       ["lapsed", "The deadline passed. The plan would have passed if the remaining voters had consented."]
@@ -6217,11 +6221,11 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
     return [
       [line("leads"), "The node is the Raft leader"],
       [mark("of-node"), "The node times out, or is made the leader"],
-      [line("waits"), "A move waits to be recorded"],
+      [line("waits"), "A move is waiting to be committed"],
       [area("copy"), "The node is behind: its copy of the plan is out of date"],
       [area("trouble.down"), "The node is down"],
       [area("trouble.wiped"), "The node is down, and has lost its disk"],
-      [area("trouble.apart"), "A network partition cuts the node off"],
+      [area("trouble.apart"), "The node is separated by a network partition"],
       [area("trouble.link.of-cut"), "A link is cut"],
       [area("trouble.link"), "A link is slow, lossy or held"],
       [area("trouble.stalled"), "The node has no quorum or no leader"],
@@ -6238,13 +6242,13 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
       [h("i.box.replaced", {}, h("s", {}, "2")), "The entry replaced one of Raft term 2"],
       [h("i.box.left-over"), "The entry was never committed, but remains below a snapshot"],
       ["term 2", "A Raft term: the number of an election. It is unrelated to the terms of a plan."],
-      ["commit 9", "The node's commit index. A node that is down has lost it, since it is only in memory."],
-      ["config", "The list of the nodes that vote in Raft"],
-      ["charter", "The list of the capitals and their voting rules"],
+      ["commit 9", "The node's commit index. It is kept in memory, so a crash resets it."],
+      ["config", "The list of voting nodes"],
+      ["charter", "The initial configuration: the capitals and their voting rules"],
       ["no-op", "A new leader's empty entry, which commits all earlier entries"],
-      ["barrier", "An empty entry with which the leader waits until it has applied all earlier entries"],
-      ["pre-vote", "The node asks whether it could win a Raft election, before it starts one"],
-      ["Raft non-voter", "The node copies the log, but does not count towards a quorum"]
+      ["barrier", "An empty entry that the leader uses to wait until all earlier entries are applied"],
+      ["pre-vote", "The node checks whether it could win a Raft election before starting one"],
+      ["Raft non-voter", "The node replicates the log but does not count towards a quorum"]
     ];
   }
   function legend2(title, look, keys) {
@@ -6255,7 +6259,7 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
       ...more,
       `Click ${run.political ? "a move" : "a move, a fault or a log entry"} for its details, or use Tab and Enter. Escape closes them.`,
       "Click the timeline to go to that time. The arrow keys go back and forward, and Space plays the run.",
-      "Click a term's value for the text of that version, an answer for its reason, and a plan's name for all its moves.",
+      "Click a term's value for that version's terms, a vote for its reason, and a plan's name for all its moves.",
       "The time axis is not to scale: quiet periods are shortened."
     ];
     const ofNodes = !run.political && [legend2("Nodes", "timeline", keysOfNodes()), legend2("Raft logs", "logs", keysOfLogs())];
@@ -6587,10 +6591,10 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
       const { run, hooks } = this;
       this.isFilled = false;
       this.failure.hidden = !run.failed;
-      put(this.failure, run.failed && `The run was not finished, for a technical reason: ${run.failed}`);
+      put(this.failure, run.failed && `The run ended in a technical failure: ${run.failed}`);
       this.talks = (run.ending?.talks ?? []).map((talks) => new Bargaining(talks));
       const paragraphs = run.about.map((text) => h("p", { dir: "auto" }, text));
-      const about2 = run.about.length > 0 && h("details", {}, h("summary", {}, "What the scenario is about"), paragraphs);
+      const about2 = run.about.length > 0 && h("details", {}, h("summary", {}, "About this scenario"), paragraphs);
       put(this.background, this.talks.map((talks) => talks.el), about2);
       const warnings = run.ending?.warnings ?? [];
       this.warnings.hidden = !warnings.length;
@@ -6711,7 +6715,7 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
       put(
         this.why,
         articles && [h("h2", {}, `Version ${plan.version}`), articles],
-        lines.length > 0 && h("h2", {}, "In detail"),
+        lines.length > 0 && h("h2", {}, "More details"),
         h("ul", {}, lines.map((line2) => h(line2.machine ? "li.technical" : "li", {}, line2.text))),
         table2(plan?.steps ?? [])
       );
@@ -6720,7 +6724,7 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
   function table2([head, ...rows]) {
     if (!head) return null;
     const cell = (text, i) => i ? h("td", { "data-head": head[i] }, text) : h("th", { scope: "row" }, text);
-    return h("div.table", { tabindex: 0, role: "group", "aria-label": "Steps" }, h(
+    return h("div.table", { tabindex: 0, role: "group", "aria-label": "Obligations" }, h(
       "table.steps",
       {},
       h("thead", {}, h("tr", {}, head.map((text) => h("th", { scope: "col" }, text)))),
@@ -6728,17 +6732,17 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
     ));
   }
   function warningItem({ line: line2, text, cure }) {
-    return h("li", {}, line2 ? `Line ${line2}: ` : "An added step: ", text, h("div.sub", {}, cure));
+    return h("li", {}, line2 ? `Line ${line2}: ` : "Added step: ", text, h("div.sub", {}, cure));
   }
   function verdicts({ findings, checks }) {
     const all = [...findings.map((f) => ({ ...f, more: f.found && `found: ${f.found}` })), ...checks.map((c) => ({ ...c, more: c.found }))];
     if (!all.length) return null;
-    const count2 = (list, what) => list.length ? `${list.filter((x) => x.held).length} of ${list.length} ${what} held` : "";
+    const count2 = (list, what) => list.length ? `${list.filter((x) => x.held).length} of ${list.length} ${what} passed` : "";
     const items = all.map(({ held, text, more }) => h(
       "li",
       {},
       sign(held ? "yes" : "no"),
-      h("span", {}, h("span.sr", {}, held ? "held: " : "did not hold: "), text, held || !more ? null : h("span.sub", {}, ` ${more}`))
+      h("span", {}, h("span.sr", {}, held ? "passed: " : "failed: "), text, held || !more ? null : h("span.sub", {}, ` ${more}`))
     ));
     const summary = [count2(findings, "expectations"), count2(checks, "checks")].filter(Boolean).join("; ");
     return h("details.verdicts", { open: all.some((x) => !x.held) }, h("summary", {}, summary), h("ul", {}, items));
@@ -6967,21 +6971,25 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
       const apart = run.capitals.filter((capital, c) => cutOff.has(c) && !down.includes(capital));
       const names = (list) => list.map((c) => c.name).join(", ");
       const sentences = [];
-      if (apart.length) sentences.push(`Cut off by a network partition: ${names(apart)}.`);
+      if (apart.length) sentences.push(`Separated by a network partition: ${names(apart)}.`);
       if (down.length === 1) sentences.push(`${down[0].name}'s node is down.`);
-      if (down.length > 1) sentences.push(`The nodes of ${and(down.map((c) => c.name))} are down.`);
+      if (down.length > 1) sentences.push(`These nodes are down: ${and(down.map((c) => c.name))}.`);
       const unwritten = run.capitals.filter((_, c) => reach?.disk_error?.includes(c));
       if (unwritten.length) sentences.push(`Could not write to the disk, which may be full: ${names(unwritten)}.`);
       const voters = run.capitals.filter((_, c) => run.votes(c, t12));
       const tooFew = 2 * voters.filter((c) => !down.includes(c)).length <= voters.length;
       const leaderless = !tooFew && run.leader(t12) < 0 && run.linesAt(t12).length > 0;
-      if (tooFew) sentences.push("Nothing can be recorded without a majority of the nodes.");
-      else if (apart.length && !reach.majority.length) sentences.push("No capital reaches a majority, so nothing can be recorded.");
-      else if (leaderless) sentences.push("Links between the nodes are broken, and no leader is elected, so nothing can be recorded.");
+      if (tooFew) sentences.push("Moves cannot be committed without a quorum.");
+      else if (apart.length && !reach.majority.length) sentences.push("No node can reach a quorum, so moves cannot be committed.");
+      else if (leaderless) sentences.push("Broken links are preventing a leader election, so moves cannot be committed.");
       const text = sentences.join(" ");
       this.el.hidden = !text;
       setText(this.el, text);
-      answers.troubles = new Map([...unwritten.map((c) => [c.id, "disk error"]), ...apart.map((c) => [c.id, "cut off"]), ...down.map((c) => [c.id, "node is down"])]);
+      answers.troubles = new Map([
+        ...unwritten.map((c) => [c.id, "disk error"]),
+        ...apart.map((c) => [c.id, "no quorum"]),
+        ...down.map((c) => [c.id, "node is down"])
+      ]);
     }
   };
   function follow(address, onmore) {
@@ -6992,7 +7000,7 @@ The same log is on the nodes of ${and([name, ...machine.others])}.` : "";
     source.addEventListener("reload", () => location.reload());
     source.addEventListener("error", () => {
       const over = source.readyState === EventSource.CLOSED;
-      setText(state, over ? "The cluster has stopped, or this address is no longer valid." : "The connection is lost. The page tries to connect again.");
+      setText(state, over ? "The cluster has stopped, or this address is no longer valid." : "Connection lost. Reconnecting …");
     });
     window.addEventListener("pagehide", () => source.close());
     return state;
