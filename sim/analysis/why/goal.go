@@ -56,11 +56,11 @@ func phaseOf(v *terms.PlanView) phase {
 func goalOf(v *terms.PlanView, end terms.Instant) Goal {
 	now := phaseOf(v)
 	name := [...][3]string{
-		notAdopted:   {"adopted", "It would have been adopted if", "gets it adopted"},
-		neverInForce: {"in-force", "It would have entered into force if", "brings it into force"},
-		collapsed:    {"kept", "It would not have collapsed if", "makes it last longer without collapsing"},
-		expired:      {"longer", "It would have lasted longer if", "makes it last longer"},
-		inForce:      {"undone", "It would have failed if", "makes it fail"},
+		notAdopted:   {"adopted", "The plan would have been adopted if", "gets the plan adopted"},
+		neverInForce: {"in-force", "The agreement would have entered into force if", "brings the agreement into force"},
+		collapsed:    {"kept", "The agreement would not have collapsed if", "makes the agreement last longer without collapsing"},
+		expired:      {"longer", "The agreement would have lasted longer if", "makes the agreement last longer"},
+		inForce:      {"undone", "The plan would have failed if", "makes the plan fail"},
 	}[now]
 	leftOpen := &atomic.Bool{}
 	return Goal{Name: name[0], Text: name[1], effect: name[2], leftOpen: leftOpen, moreConsent: now < inForce, moreObjections: now == inForce,
@@ -103,7 +103,7 @@ func goalNamed(word string) Goal {
 	reached := func(v *terms.PlanView) bool {
 		return v.Version > 0 && wanted.Allows(v.Outcome) || v.Agreement != nil && string(v.Agreement.Status) == word
 	}
-	return Goal{Name: word, Text: "It would have ended as “" + word + "” if", effect: "makes it end as “" + word + "”",
+	return Goal{Name: word, Text: "The plan would have ended as “" + word + "” if", effect: "makes the plan end as “" + word + "”",
 		reached: reached, moreConsent: true, moreObjections: word != string(terms.Adopted)}
 }
 
