@@ -97,7 +97,8 @@ func ParseWith(file string, src []byte, origin string, steps ...string) (*Scenar
 // oneStep returns a step in braces, without a dash before it or a comment after it.
 func oneStep(written string) (string, *Problem) {
 	step := strings.TrimPrefix(strings.TrimSpace(written), "- ")
-	wrong := &Problem{Pos: Position{1, 1}, Line: step, Text: "write one step on one line, such as {at: day 4, heal: everything}"}
+	wrong := &Problem{Pos: Position{1, 1}, Line: step, Text: "expected a single step on one line, such as {at: day 4, heal: " +
+		"everything}"}
 	if step == "" || strings.ContainsAny(step, "\r\n") {
 		return "", wrong
 	}
@@ -142,7 +143,7 @@ type adder struct {
 func (a *adder) parse() (*Scenario, []byte, error) {
 	text, err := a.places.Edited(a.edits()...)
 	if err != nil {
-		return nil, nil, fmt.Errorf("no step can be added to %s: %w", a.file, err)
+		return nil, nil, fmt.Errorf("cannot add a step to %s: %w", a.file, err)
 	}
 	edited := Locate(a.file, []byte(text))
 	added := a.find(edited)

@@ -69,14 +69,14 @@ func TestStepsCanBeAddedToAFileWithoutAScript(t *testing.T) {
 
 func TestAWrongAddedStepIsShownAsItWasWritten(t *testing.T) {
 	for step, want := range map[string]string{
-		"{at: 1d, crash: nroth}":                          "--with:2:17: crash: there is no capital",
-		"{at: 1d, carsh: north}":                          "did you mean crash?",
+		"{at: 1d, crash: nroth}":                          "--with:2:17: crash: unknown capital",
+		"{at: 1d, carsh: north}":                          `did you mean "crash"?`,
 		"{crash: north}":                                  "--with:2:1: the step needs a time",
-		"{at: 1d, crash: north":                           "write one step on one line",
-		"{at: 1d, crash: north}, {at: 2d, crash: south}":  "write one step on one line",
-		"{at: 1d, crash: north}\n- {at: 2d, crash: isle}": "write one step on one line",
-		"{at: 1d}: x":                                     "write one step on one line",
-		"":                                                "write one step on one line",
+		"{at: 1d, crash: north":                           "expected a single step on one line",
+		"{at: 1d, crash: north}, {at: 2d, crash: south}":  "expected a single step on one line",
+		"{at: 1d, crash: north}\n- {at: 2d, crash: isle}": "expected a single step on one line",
+		"{at: 1d}: x":                                     "expected a single step on one line",
+		"":                                                "expected a single step on one line",
 	} {
 		_, _, err := scenarios.ParseWith("talks.yaml", []byte(beforeScript+blockScript), "--with", "{at: 2h, crash: isle}", step)
 		if err == nil || !strings.Contains(err.Error(), want) || !strings.HasPrefix(err.Error(), "--with:2:") {

@@ -37,7 +37,7 @@ func (p *parser) agreement(d *terms.Draft, plan value) {
 func (p *parser) limit(plan value, key, effect string) (times int, within terms.Duration) {
 	v, given := plan.get(key)
 	if v.kind == mapping {
-		p.checkMapping(v, "a limit on violations", keysOf["limit"])
+		p.checkMapping(v, "a violation limit", keysOf["limit"])
 		within = readKey(v, "within", p.someLength)
 		v = p.need(v, "times", "the number of violations that "+effect)
 	}
@@ -67,7 +67,8 @@ func (p *parser) checkEnd(d *terms.Draft, plan value) {
 	if len(all) > 0 && onlyDates && d.Starts.At != 0 && last <= d.Starts.At {
 		p.reject(plan.at("lasts"), "the agreement must end after it starts, but it would end on %s and start on %s", p.local(last), p.local(d.Starts.At))
 	} else if by := d.ExtendedBy; len(all) > 0 && by != nil && by.Silence == terms.SilenceConsent && longest < terms.Day {
-		p.reject(plan.at("lasts"), "an agreement that is extended if nobody answers must last a day or more: write a duration such as 30d, not only a date or a condition")
+		p.reject(plan.at("lasts"), "an agreement that is extended by silence must last at least a day; "+
+			"use a duration such as 30d, not just a date or condition")
 	}
 }
 
@@ -88,7 +89,7 @@ func (p *parser) moment(v value, ends bool) terms.Moment {
 		at = max(at, p.scenario.Start)
 	}
 	if at < p.scenario.Start {
-		p.warn(v, "%s is before the start of the scenario, %s: write a later date", v.text, p.local(p.scenario.Start))
+		p.warn(v, "%s is before the scenario starts (%s); use a later date", v.text, p.local(p.scenario.Start))
 	}
 	return terms.MomentAt(at)
 }
@@ -100,7 +101,7 @@ func (p *parser) startMoment(v value) terms.Moment { return p.moment(v, false) }
 func (p *parser) endMoment(v value) terms.Moment {
 	m := p.moment(v, true)
 	if m == (terms.Moment{}) {
-		p.reject(v, "this must be more than 0, such as 3d")
+		p.reject(v, "expected a positive duration, such as 3d")
 	}
 	return m
 }
@@ -109,7 +110,7 @@ func (p *parser) endMoment(v value) terms.Moment {
 func (p *parser) lasts(d *terms.Draft, v value) {
 	items := v.asList()
 	if len(items) == 0 {
-		p.reject(v.atKey(), "write how long the agreement lasts, such as 30d; if it has no end, leave out the key \"lasts\"")
+		p.reject(v.atKey(), `missing duration, such as 30d; for an agreement with no end date, remove "lasts"`)
 		return
 	}
 	var all []terms.Lifetime
@@ -139,9 +140,9 @@ func (p *parser) lifetime(d *terms.Draft, v value) terms.Lifetime {
 	case term != nil:
 		term = p.usedAs(term, asLength)
 		if term.Kind != terms.KindDuration && term.Kind != "" {
-			p.reject(v, "%s is a %s, but only a term of the kind duration can say how long an agreement lasts", t, term.Kind)
+			p.reject(v, `term %q is a %s, but "lasts" requires a duration`, t, term.Kind)
 		} else if !sets(d.Terms, t) {
-			p.warn(v, "the plan does not set %s, so the agreement has no end until an amendment sets it", t)
+			p.warn(v, "the plan does not set %q, so the agreement has no end date until an amendment sets it", t)
 		}
 		return terms.Lifetime{Term: t}
 	case v.kind != scalar || p.scenario.Plan(t) != nil || p.steps[t] != "":
@@ -149,7 +150,8 @@ func (p *parser) lifetime(d *terms.Draft, v value) terms.Lifetime {
 		return terms.Lifetime{While: &c}
 	case !isLength(t) && (!strings.ContainsFunc(t, unicode.IsDigit) || len(sameWords(t, p.termWords())) > 0):
 		p.problem(v.pos, v.path, p.suggest(v, slices.Concat(p.termWords(), p.planWords(), p.stepWords(), []string{forever})),
-			"%s does not say how long the agreement lasts: write a duration such as 30d, a date, a term that is a duration, a condition, or %s", quote(t), forever)
+			"invalid agreement length %s; expected a duration such as 30d, a date, a duration term, a condition or %q",
+			quote(t), forever)
 	}
 	return terms.Lifetime{For: p.endMoment(v)}
 }

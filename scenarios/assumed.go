@@ -71,7 +71,7 @@ func (p *parser) unsure(party *Party, capital value) {
 			limit := p.tests(x)
 			p.addWork(x.pos, len(*firm))
 			if len(p.problems) == 0 && hasLimit(*firm, limit) {
-				p.reject(x, "this limit is also under %s of the policy, where it is firm; write it in only one of the two places", key)
+				p.reject(x, "this limit is marked unsure, but is also listed as firm under %q; remove one of the two", key)
 			}
 			unsure = append(unsure, limit)
 		}
@@ -81,9 +81,9 @@ func (p *parser) unsure(party *Party, capital value) {
 	policy.Unsure = Unsure{RedLines: read("red_lines", &policy.RedLines), Needs: read("needs", &policy.Needs)}
 	if x, given := v.get("walk_away"); given {
 		if _, err := ReadFlag(x.text); err != nil {
-			p.reject(x, "write true here; the number belongs under the capital's own key walk_away")
+			p.reject(x, `expected true; put the number under the capital's own "walk_away" key`)
 		} else if policy.Unsure.WalkAway = p.bool(x); policy.Unsure.WalkAway && !capital.has("walk_away") {
-			p.reject(x.atKey(), "%s has no walk_away that could be unsure: give it one, or leave this key out", party.Capital)
+			p.reject(x.atKey(), `%s has no "walk_away" to mark as unsure; add one, or remove this key`, party.Capital)
 		}
 	}
 	if x, given := v.get("scores"); given {
@@ -96,15 +96,15 @@ func (p *parser) unsureScores(party *Party, v value) []string {
 	scored := slices.Compact(namesOf(party.Scores, func(s *Score) string { return s.Term }))
 	switch {
 	case v.kind == mapping:
-		p.reject(v, "write true here, or a list of terms; the points belong under the capital's own key scores")
+		p.reject(v, `expected true or a list of terms; put the points under the capital's own "scores" key`)
 	case len(scored) == 0 && len(p.problems) == 0:
-		p.reject(v.atKey(), "%s has no scores that could be unsure: give it some, or leave this key out", party.Capital)
+		p.reject(v.atKey(), `%s has no "scores" to mark as unsure; add them, or remove this key`, party.Capital)
 	case (v.is("true") || v.is("yes")) && p.scenario.Charter.Term(v.text) == nil:
 		return scored
 	}
 	ids := p.termIDs(v)
 	if i := slices.IndexFunc(ids, func(id string) bool { return !slices.Contains(scored, id) }); i >= 0 && len(p.problems) == 0 {
-		p.reject(v, "%s has no points for %s: give it some under scores, or leave the term out here", party.Capital, ids[i])
+		p.reject(v, `%s has no points for %q; add them under "scores", or remove the term from this list`, party.Capital, ids[i])
 	}
 	return ids
 }
@@ -120,7 +120,8 @@ func (p *parser) lintAccepts(f value) {
 				p.addWork(v.pos, len(t.Values)*(len(party.Policy.RedLines)+len(party.Policy.Needs)))
 				k := slices.IndexFunc(t.Values, func(x terms.Value) bool { return party.Policy.excludes(terms.Setting{Term: t.Term, Value: x}) })
 				if t.Op == terms.OpIn && k >= 0 {
-					p.warn(v, "%s accepts %s %s, but a red line or a need of its own excludes this value, and only the limit counts: delete one of the two",
+					p.warn(v, "%s accepts %s %s, but its own red lines or needs exclude that value and take precedence; "+
+						"remove the value or the limit",
 						party.Capital, t.Term, t.Values[k])
 				}
 			}

@@ -51,11 +51,15 @@ func (p *parser) lintBargains(f value) {
 		switch {
 		case !p.used[child("plans", plan.ID)]:
 		case plan == s.OpenedByBargainer() && !someone(proc.Proposers):
-			p.warn(key, "nobody proposes %s: add a step with propose to the script, or write bargains: true in the policy of one of its proposers", plan.ID)
+			p.warn(key,
+				`plan %q is never proposed; add a "propose" step to the script, or set "bargains: true" in a proposer's policy`,
+				plan.ID)
 		case !someone(proc.Amenders) && !p.hasProgram():
-			p.warn(key, "no capital that bargains may amend %s, so they only answer: write bargains: true in the policy of %s, or change the amenders", plan.ID, joinWords(proc.Amenders, "or"))
+			p.warn(key, `the bargaining capitals cannot amend %q, so they will only vote; `+
+				`set "bargains: true" in the policy for %s, or change "amenders"`, plan.ID, joinWords(proc.Amenders, "or"))
 		case closes && !someone(proc.Amenders, proc.Proposers) && !p.hasProgram():
-			p.warn(key, "the vote on %s closes when all have answered, so a new text must be proposed anew, but no capital that drafts may propose: add one to the proposers", plan.ID)
+			p.warn(key, `the vote on %q closes once all members have voted, so each new version needs a new proposal, `+
+				`but no drafting capital may propose; add one to "proposers"`, plan.ID)
 		}
 	}
 	deals := big.NewInt(1)
@@ -67,8 +71,9 @@ func (p *parser) lintBargains(f value) {
 		}
 	}
 	if deals.Cmp(big.NewInt(MaxDraftDeals)) > 0 {
-		p.warn(key, "the terms with points make %s deals, which is too many to compare them all: above %d, a capital that bargains may stop early and miss its best draft; "+
-			"give points to fewer terms, or give the terms fewer values", deals, MaxDraftDeals)
+		p.warn(key,
+			"the scored terms allow %s deals, too many to compare (limit: %d), so a bargaining capital may miss its best draft; "+
+				"score fewer terms, or reduce the number of values", deals, MaxDraftDeals)
 	}
 }
 

@@ -27,19 +27,19 @@ expect:
 		t.Fatal(err)
 	}
 	for _, x := range []struct{ old, new, advice string }{
-		{"  west:", "  west: {name: Bank #2}", "4:21: # begins a comment"},
-		{"  west:", "  west: {name: \"C:\\Users\"}", `write \\ or / for a backslash`},
-		{"scenario: river", "scenario: river\ntitle: [Draft] Peace", `put the text into quotes: title: "[Draft] Peace"`},
-		{"scenario: river", "scenario: river\ntitle: \"Nobody\" shoots", `put the text into quotes: title: "\"Nobody\" shoots"`},
-		{"scenario: river", "scenario: river\ntitle: *Nobody* shoots", `put the text into quotes: title: "*Nobody* shoots"`},
-		{"scenario: river", "Here is your file:\n\n```yaml\nscenario: river", "3:1: three backticks belong to Markdown"},
-		{"scenario: river", "scenario: river\ntitle: \"Peace", "2:8: this is not YAML"},
-		{"by: lake}", "by: lake, west]}", "put [ before the first word of the list"},
-		{"  east: {policy: {red_lines: [{monitor: lake}]}}", "  east", "3:3: this is not YAML"},
-		{"  west:", "  west", "a colon is missing after the first word of this line"},
-		{"scenario: river", "scenario: the river", "write it without spaces: the-river"},
-		{"  west:", "  west: {needs: [{monitor: un}]}", "write it as a part of the policy: policy: {needs: …}"},
-		{"  - {plan: truce, outcome: rejected}", "  - {at: 1d, consent: truce, by: west}", "a step with consent belongs below script:"},
+		{"  west:", "  west: {name: Bank #2}", "4:21: # starts a comment"},
+		{"  west:", "  west: {name: \"C:\\Users\"}", `use \\ or / instead of a backslash`},
+		{"scenario: river", "scenario: river\ntitle: [Draft] Peace", `quote the value: title: "[Draft] Peace"`},
+		{"scenario: river", "scenario: river\ntitle: \"Nobody\" shoots", `quote the value: title: "\"Nobody\" shoots"`},
+		{"scenario: river", "scenario: river\ntitle: *Nobody* shoots", `quote the value: title: "*Nobody* shoots"`},
+		{"scenario: river", "Here is your file:\n\n```yaml\nscenario: river", "3:1: unexpected Markdown code fence"},
+		{"scenario: river", "scenario: river\ntitle: \"Peace", "2:8: invalid YAML"},
+		{"by: lake}", "by: lake, west]}", "add [ at the start of the list"},
+		{"  east: {policy: {red_lines: [{monitor: lake}]}}", "  east", "3:3: invalid YAML"},
+		{"  west:", "  west", "missing colon after the first word on this line"},
+		{"scenario: river", "scenario: the river", "remove the spaces: the-river"},
+		{"  west:", "  west: {needs: [{monitor: un}]}", "move it into the policy: policy: {needs: …}"},
+		{"  - {plan: truce, outcome: rejected}", "  - {at: 1d, consent: truce, by: west}", `a step with "consent" belongs under "script"`},
 	} {
 		_, err := Parse("river.yaml", []byte(strings.Replace(valid, x.old, x.new, 1)))
 		if err == nil || !strings.Contains(err.Error(), x.advice) {
@@ -53,7 +53,7 @@ func TestIndentationHint(t *testing.T) {
 	for above, spaces := range map[string]string{"- a": "no spaces", " - a": "1 space", "  - a": "2 spaces"} {
 		p := newParser("-")
 		p.lines = []string{"script:", above, "    - b"}
-		if got, want := p.lineHint(3), "begin the line with "+spaces+", to match line 2"; got != want {
+		if got, want := p.lineHint(3), "start the line with "+spaces+" to match line 2"; got != want {
 			t.Errorf("a line below %q: got the hint %q, want %q", above, got, want)
 		}
 	}

@@ -15,7 +15,7 @@ const MaxSize = 1 << 20
 // large, or is not text.
 func (p *parser) readText(src []byte) *textfile.File {
 	if len(src) > MaxSize {
-		p.stop(Position{1, 1}, "", "the file is too large: it must not have more than %d bytes", MaxSize)
+		p.stop(Position{1, 1}, "", "the file is too large (limit: %d bytes)", MaxSize)
 	}
 	f, err := textfile.Decode(src)
 	if wrong := (*textfile.Error)(nil); errors.As(err, &wrong) {
@@ -27,9 +27,9 @@ func (p *parser) readText(src []byte) *textfile.File {
 		line := text[strings.LastIndexByte(text[:i], '\n')+1 : i]
 		at := Position{1 + strings.Count(text[:i], "\n"), 1 + utf8.RuneCountInString(line)}
 		if text[i] > 0x7f {
-			p.stop(at, "", "a letter was lost here when the file was saved or converted; type it again, and save the file as UTF-8")
+			p.stop(at, "", "a character was lost when the file was saved or converted; retype it and save the file as UTF-8")
 		}
-		p.stop(at, "", "the byte 0x%02x is a control character; delete it", text[i])
+		p.stop(at, "", "unexpected control character 0x%02x; delete it", text[i])
 	}
 	if f.Note != "" {
 		p.doubtAt(Position{f.NoteLine, 1}, "", "%s", f.Note)
@@ -40,6 +40,6 @@ func (p *parser) readText(src []byte) *textfile.File {
 // checkKeys ends the reading if a mapping has too many keys.
 func (p *parser) checkKeys(at Position, keys int) {
 	if keys > maxEntries {
-		p.stop(at, "", "a mapping must not have more than %d keys", maxEntries)
+		p.stop(at, "", "too many keys in one mapping (limit: %d)", maxEntries)
 	}
 }

@@ -42,22 +42,22 @@ func TestBounds(t *testing.T) {
 		{"dashes", fill("- "), "nested more than 48 levels deep"},
 		{"question marks", fill("? "), "nested more than 48 levels deep"},
 		{"levels", levels.String(), "nested more than 48 levels deep"},
-		{"keys", keys.String(), "a mapping must not have more than 5000 keys"},
-		{"same keys", tooMany("a: b\n"), "a mapping must not have more than 5000 keys"},
-		{"flow keys", "{" + tooMany("a: b, ") + "}", "a mapping must not have more than 5000 keys"},
+		{"keys", keys.String(), "too many keys in one mapping (limit: 5000)"},
+		{"same keys", tooMany("a: b\n"), "too many keys in one mapping (limit: 5000)"},
+		{"flow keys", "{" + tooMany("a: b, ") + "}", "too many keys in one mapping (limit: 5000)"},
 		{"long mappings", "a:\n" + fill("- a: b\n"+strings.Repeat("  a: b\n", 4900)), ""},
 		{"open flow", fill("a: {b: c, "), ""},
-		{"complex keys", tooMany("? a\n"), "a mapping must not have more than 5000 keys"},
-		{"lists as keys", tooMany("[a]: b\n"), "a mapping must not have more than 5000 keys"},
-		{"literals", tooMany("a: |\n  b\n"), "a mapping must not have more than 5000 keys"},
+		{"complex keys", tooMany("? a\n"), "too many keys in one mapping (limit: 5000)"},
+		{"lists as keys", tooMany("[a]: b\n"), "too many keys in one mapping (limit: 5000)"},
+		{"literals", tooMany("a: |\n  b\n"), "too many keys in one mapping (limit: 5000)"},
 		{"entries", "a:\n" + fill("- b\n"), ""},
 		{"flow mappings", "scenario: x\ncapitals: {a: }\nscript:\n" + fill("- {at: 0h, say: x}\n"), "script[0]"},
-		{"bad steps", "scenario: x\ncapitals: {a: }\nscript:\n" + strings.Repeat("- {at: 0h, prpose: x}\n", 19_000), "there are more problems"},
+		{"bad steps", "scenario: x\ncapitals: {a: }\nscript:\n" + strings.Repeat("- {at: 0h, prpose: x}\n", 19_000), "too many errors"},
 		{"block mappings", "script:\n" + fill("- at: 0h\n  say: x\n"), ""},
-		{"anchors", fill("&a "), "this is not YAML"},
-		{"keys with anchors", tooMany("&a b: c\n"), "a mapping must not have more than 5000 keys"},
+		{"anchors", fill("&a "), "invalid YAML"},
+		{"keys with anchors", tooMany("&a b: c\n"), "too many keys in one mapping (limit: 5000)"},
 		{"aliases", fill("*a "), ""},
-		{"tags", fill("!!a "), "this is not YAML"},
+		{"tags", fill("!!a "), "invalid YAML"},
 		{"one word", fill("a"), ""},
 		{"words", fill("a b "), ""},
 		{"lines", fill("abc\n"), ""},
@@ -77,9 +77,9 @@ func TestBounds(t *testing.T) {
 		{"zero bytes", fill("\x00"), ""},
 		{"accents", fill("é"), ""},
 		{"merge keys", "a: &a {b: c}\nd:\n" + fill("  - {<<: *a}\n"), ""},
-		{"nested aliases", aliases.String(), "the file is too complex, so reading stops here"},
-		{"nested rules", rules.String(), "the file is too complex, so reading stops here"},
-		{"large groups", groups.String(), "the file is too complex, so reading stops here"},
+		{"nested aliases", aliases.String(), "the file is too complex to read"},
+		{"nested rules", rules.String(), "the file is too complex to read"},
+		{"large groups", groups.String(), "the file is too complex to read"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s, err := Parse("x.yaml", []byte(c.src))
@@ -110,7 +110,7 @@ func TestLongCycle(t *testing.T) {
 	}
 	warnings := 0
 	for _, w := range s.Warnings {
-		if strings.Contains(w.Text, "wait for each other") {
+		if strings.Contains(w.Text, "circular dependency") {
 			warnings++
 		}
 	}

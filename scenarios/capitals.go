@@ -18,7 +18,7 @@ const Everyone = "everyone"
 // that the file gives under this name.
 func (p *parser) checkName(v value, name string) {
 	if slices.Contains([]string{Everyone, "everything", "all", scripted}, name) || p.scenario.Charter.Capital(name) != nil {
-		p.reject(v.atKey(), "the name %s is taken by a capital, or has a meaning of its own in scenarios; choose another name", name)
+		p.reject(v.atKey(), "the name %q is reserved or already used by a capital; choose a different name", name)
 	}
 }
 
@@ -29,7 +29,7 @@ func (p *parser) capitals(f value) {
 		*v.node = *p.capitalsInList(items, v.pos) // the later parts look each capital up by its id
 	}
 	if len(v.entries) > maxCapitals {
-		p.reject(v.atKey(), "there are %d capitals; at most %d are allowed", len(v.entries), maxCapitals)
+		p.reject(v.atKey(), "too many capitals (%d); at most %d are allowed", len(v.entries), maxCapitals)
 		return
 	}
 	p.deriveIDs(v)
@@ -40,7 +40,7 @@ func (p *parser) capitals(f value) {
 	}
 	p.checkWeights(v)
 	if len(p.broken) == 0 && !slices.ContainsFunc(c.Capitals, func(c terms.Capital) bool { return c.VotesInRaft() }) {
-		p.reject(v, "no capital votes in Raft: add a capital that is not an observer and does not have voter: false")
+		p.reject(v, `no Raft voters; add a capital that is not an observer and does not have "voter: false"`)
 	}
 }
 
@@ -53,10 +53,11 @@ func (p *parser) capitalsInList(items []value, pos Position) *node {
 		if x.kind == mapping && len(x.entries) == 1 && !slices.Contains(keysOf["capital"], x.entries[0].key) {
 			e = x.entries[0]
 		} else if x.kind != scalar {
-			p.stop(x.pos, "", "an item of this list must be the id of a capital; to say more about capitals, write a mapping such as {kyiv: {role: belligerent}, paris: {}}")
+			p.stop(x.pos, "",
+				"expected a capital id; to configure capitals, use a mapping such as {kyiv: {role: belligerent}, paris: {}}")
 		}
 		if seen[e.key] {
-			p.stop(e.pos, "", "%s is given twice; write it only once", quote(e.key))
+			p.stop(e.pos, "", "duplicate capital %s; list it only once", quote(e.key))
 		}
 		all.entries, seen[e.key] = append(all.entries, e), true
 	}
@@ -69,7 +70,8 @@ func (p *parser) checkWeights(capitals value) {
 	for _, c := range p.scenario.Charter.Capitals {
 		for _, w := range c.Weights {
 			if sums[w.Name] += max(w.Value, 0); sums[w.Name] > terms.MaxWeightSum {
-				p.reject(capitals.at(c.ID, "weights", w.Name), "the weights called %s add up to more than %s: count in larger units, such as millions", w.Name, terms.MaxWeightSum)
+				p.reject(capitals.at(c.ID, "weights", w.Name),
+					"the %q weights add up to more than %s; use larger units, such as millions", w.Name, terms.MaxWeightSum)
 				return
 			}
 		}
@@ -84,7 +86,7 @@ func (p *parser) capital(id, name string, v value) terms.Capital {
 	weights := v.at("weights")
 	for _, e := range p.named(weights, "{votes: 10}", nil) {
 		if e.key == terms.Members || e.key == terms.Cast || e.key == terms.Present {
-			p.reject(weights.keyOf(e), "%s has a meaning of its own in rules; give the weight another name", e.key)
+			p.reject(weights.keyOf(e), "%q is a reserved word in rules; rename the weight", e.key)
 		}
 		w := terms.Weight{Name: e.key, Value: p.number(weights.valueOf(e))}
 		if w.Value < 0 {
@@ -95,7 +97,7 @@ func (p *parser) capital(id, name string, v value) terms.Capital {
 	slices.SortFunc(c.Weights, func(a, b terms.Weight) int { return strings.Compare(a.Name, b.Name) })
 	if w, ok := v.get("voter"); ok {
 		if c.NonVoter = !p.bool(w); !c.NonVoter && c.Role == terms.Observer {
-			p.reject(w, "an observer never votes in Raft; give it another role, or leave \"voter\" out")
+			p.reject(w, `an observer cannot be a Raft voter; change its role, or remove "voter"`)
 		}
 	}
 	return c
@@ -139,7 +141,7 @@ func (p *parser) listOf(v value, find func(value) []string) []string {
 		return find(v)
 	}
 	if v.kind != list {
-		p.reject(v, "this must be a capital, a group or a list of them, not %s", v.describe())
+		p.reject(v, "expected a capital, a group or a list of them, got %s", v.describe())
 	}
 	var all []string
 	seen := map[string]bool{}
@@ -161,7 +163,7 @@ func (p *parser) someCapitals(v value) []string { return p.someOf(v, p.findCapit
 // someOf is like [parser.listOf], but the list must not be empty.
 func (p *parser) someOf(v value, find func(value) []string) []string {
 	if len(v.asList()) == 0 {
-		p.reject(v, "name one capital or more")
+		p.reject(v, "expected at least one capital")
 		return nil
 	}
 	return p.listOf(v, find)
@@ -171,7 +173,7 @@ func (p *parser) someOf(v value, find func(value) []string) []string {
 func (p *parser) someVoters(v value) []string {
 	all := p.someCapitals(v)
 	if i := slices.IndexFunc(all, p.isObserver); i >= 0 {
-		p.reject(v, "%s is an observer, so it has no vote on plans and cannot be named here", all[i])
+		p.reject(v, "%s is an observer and does not vote on plans, so it cannot be listed here", all[i])
 	}
 	return all
 }
@@ -220,7 +222,7 @@ func (p *parser) oneCapital(v value) string {
 	case len(members) == 1:
 		return members[0]
 	case len(members) > 1:
-		p.reject(v, "%s is a group; name one capital", t)
+		p.reject(v, "%q is a group; expected a single capital", t)
 	}
 	if len(sameWords(t, p.capitalWords())) == 0 {
 		p.suggest(v, slices.Collect(maps.Keys(p.groups.done)))

@@ -13,15 +13,15 @@ import (
 
 // rejectEmpty refuses a mapping that has no subject.
 func (p *parser) rejectEmpty(v value) {
-	subjects := "consented, pledged, plan, step, bound, violated, all, any or the name of a term"
+	subjects := "consented, pledged, plan, step, bound, violated, all, any or a term name"
 	if p.inWhen {
 		subjects = "recorded, refused, leader, " + subjects
 	}
 	if v.at("not").kind == mapping {
-		p.reject(v, "not stands beside what it denies, in the form {…, not: true}")
+		p.reject(v, `"not" must be in the same mapping as the condition it negates: {…, not: true}`)
 		return
 	}
-	p.reject(v, "the condition does not say what must hold: add %s", subjects)
+	p.reject(v, "the condition has nothing to test; add %s", subjects)
 }
 
 // rejectsKeys refuses a claim with a key that cannot stand there, and reports whether it had one.
@@ -31,9 +31,9 @@ func (p *parser) rejectsKeys(v value) bool {
 		isSubject := slices.Contains(expectationKinds, x.key) || x.key == "consented"
 		switch {
 		case x.key == "on" && !p.namesTerm(x.key):
-			why = "there is no key on: for what one node holds, write node; for a time, write at"
+			why = `unknown key "on"; use "node" to check one node's state, or "at" for a time`
 		case x.key == "consented" && hasExpectationKind(v), isSubject && (v.has("any") || v.has("all")):
-			why = "this is about two things: give each its own mapping, in the form {all: [{…}, {…}]}"
+			why = "cannot test two things in one mapping; split them with {all: [{…}, {…}]}"
 		case x.key == "not" && x.value.kind == mapping:
 			p.rejectEmpty(v)
 			return true
@@ -43,9 +43,10 @@ func (p *parser) rejectsKeys(v value) bool {
 			if v.has("node") && !p.namesTerm("node") { // the rest can be a condition of the record
 				continue
 			}
-			why = fmt.Sprintf("under when, %s means the term of that name: test it in its own part of all, or rename it", x.key)
+			why = fmt.Sprintf(`under "when", %q refers to the term with that name; `+
+				`test it in a separate item of "all", or rename the term`, x.key)
 		case notInWhen[x.key] != "":
-			why = fmt.Sprintf("a step cannot wait for %s: %s", x.key, notInWhen[x.key])
+			why = fmt.Sprintf("a step cannot wait for %q: %s", x.key, notInWhen[x.key])
 		default:
 			continue
 		}
@@ -67,12 +68,13 @@ func (p *parser) rejectCondition(v value) {
 		delete(p.meant, v.pos)
 	}
 	if hint == "" {
-		hint = "a state has the form {plan: PLAN, is: STATE}, and a consent {consented: CAPITAL}"
+		hint = "use {plan: PLAN, is: STATE} for a state, or {consented: CAPITAL} for a consent"
 		if p.inWhen {
-			hint = "a state has the form {plan: PLAN, is: STATE}, and a move {recorded: VERB, by: CAPITAL}"
+			hint = "use {plan: PLAN, is: STATE} for a state, or {recorded: VERB, by: CAPITAL} for a move"
 		}
 	}
-	p.problem(v.pos, v.path, hint, "there is no plan or step %s; a name alone means that a plan is adopted, or a step is done",
+	p.problem(v.pos, v.path, hint,
+		"unknown plan or obligation %s; a bare name tests whether a plan is adopted or an obligation is done",
 		quote(v.text))
 }
 
@@ -87,7 +89,7 @@ func (p *parser) rejectConditionKey(v value, e entry) {
 		keys = union(keys, slices.DeleteFunc(slices.Clone(runKeys), p.namesTerm)...)
 	}
 	if hint := p.runKeyCure(v, e); hint != "" {
-		p.problem(e.pos, v.path, hint, "%s does not go with this condition", quote(e.key))
+		p.problem(e.pos, v.path, hint, "%s cannot be used with this condition", quote(e.key))
 		return
 	}
 	path, hint := child(v.path, e.key), p.suggest(v.keyOf(e), append(p.termWords(), keys...))
@@ -97,7 +99,7 @@ func (p *parser) rejectConditionKey(v value, e entry) {
 	}
 	last := len(keys) - 1
 	listed := strings.Join(keys[:last], ", ") + " and " + keys[last] // joinWords would leave some out
-	p.problem(e.pos, path, hint, "%s is neither a key of a condition (%s) nor a term", quote(e.key), listed)
+	p.problem(e.pos, path, hint, "unknown key %s; expected a term or a condition key (%s)", quote(e.key), listed)
 }
 
 // runKeyCure returns the form that works for one of [runKeys] in a condition that cannot have it. Otherwise it returns "".
@@ -111,32 +113,33 @@ func (p *parser) runKeyCure(v value, e entry) string {
 	case isClaim && e.key == "within":
 		return p.withinCure(e)
 	case isClaim:
-		return "give it its own mapping, in the form {all: [{…}, {…}]}"
+		return "move it to a separate mapping: {all: [{…}, {…}]}"
 	case slices.Contains(stateKeys, e.key):
 		return ""
 	case e.key == "within" && !v.has("recorded") && !slices.ContainsFunc(stateKeys, v.has):
-		return "this condition has no time limit; to check it at that time, write it under expect, with at: " + e.value.yaml()
+		return `this condition cannot have a time limit; to check it at that time, move it under "expect" and use at: ` +
+			e.value.yaml()
 	}
-	return "this condition is stored in the record, so it cannot see the run; to let a step wait, write when: " + v.yaml()
+	return "this condition is stored in the record and cannot test events in the run; to make a step wait, use when: " + v.yaml()
 }
 
 // withinCure is for "within" in a claim that has no time limit.
 func (p *parser) withinCure(e entry) string {
 	if p.inWhen {
-		return "to test the condition from that time on, write at: " + e.value.yaml() + " beside when"
+		return "to test the condition from that time on, add at: " + e.value.yaml() + ` next to "when"`
 	}
-	return "to check the condition at that time, write at: " + e.value.yaml()
+	return "to check the condition at that time, use at: " + e.value.yaml()
 }
 
 // claimCure rewrites an entry such as veto: truce, vetoed: truce or truce: vetoed. For others, it returns "".
 func (p *parser) claimCure(e entry, takesMoves bool) string {
 	isPlan := func(id string) bool { return p.scenario.Plan(id) != nil }
-	write, word := "in place of "+e.pair()+", write ", e.value.text
+	write, word := "instead of "+e.pair()+", use ", e.value.text
 	switch {
 	case isMove(e.key) && takesMoves && isPlan(word):
 		return write + "recorded: " + e.key + ", plan: " + e.value.yaml()
 	case isMove(e.key) && takesMoves:
-		return "a move has the form {recorded: " + e.key + ", by: CAPITAL}"
+		return "to test for a move, use {recorded: " + e.key + ", by: CAPITAL}"
 	case slices.Contains(planStates(), e.key) && isPlan(word):
 		return write + "plan: " + e.value.yaml() + ", is: " + e.key
 	case slices.Contains(planStates(), word) && isPlan(e.key):

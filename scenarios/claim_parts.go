@@ -55,7 +55,8 @@ func (e *Expectation) lineOfParts() string {
 	})
 	switch {
 	case len(e.Nodes) > 0:
-		return texts[0] + " on the node of " + joinWords(e.Nodes, "and")
+		nodes := namesOf(e.Nodes, func(id *string) string { return *id + "'s node" })
+		return texts[0] + " on " + joinWords(nodes, "and")
 	case len(e.Any) > 0:
 		return "(" + strings.Join(texts, " or ") + ")"
 	}

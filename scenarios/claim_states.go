@@ -28,14 +28,14 @@ func stateChoices(known, stages []string) string {
 	if named == nil {
 		return joinWords(states, "or")
 	}
-	return joinWords(states, "or") + ", or the name of a stage (" + joinWords(named, "or") + ")"
+	return joinWords(states, "or") + ", or a stage name (" + joinWords(named, "or") + ")"
 }
 
 // planState reads one of the known states of a plan, or returns "".
 func (p *parser) planState(v value, known, stages []string) string {
 	state := p.word(v)
 	if !slices.Contains(known, state) {
-		p.problem(v.pos, v.path, p.suggest(v, known), "%s is not a known state of a plan; write %s",
+		p.problem(v.pos, v.path, p.suggest(v, known), "unknown plan state %s; expected %s",
 			quote(state), stateChoices(known, stages))
 		return ""
 	}
@@ -81,7 +81,7 @@ func (p *parser) setState(e *Expectation, state value, isStage bool) {
 		e.Outcome = terms.Outcome(state.text)
 	}
 	if isTaken {
-		p.reject(state, "another key gives the plan such a state already: leave out one, or list both if either will do")
+		p.reject(state, "another key already tests this kind of state; remove one, or put both states in a list to accept either")
 	}
 }
 

@@ -37,16 +37,16 @@ func commaHint(owner entry, entries []entry) string {
 			written += " "
 		}
 		if written, parts, end = written+e.key, append(parts, e.key), e.to; len(written) > maxHinted {
-			return "put a text with a comma into quotes, and several words into brackets"
+			return "quote values that contain a comma, or use brackets for a list"
 		}
 	}
 	if !isTextKey(owner.key) && !IsDate(written) && commaNumber().MatchString(written) && !strings.Contains(written, ", ") {
 		return numberHint(owner.key, written)
 	}
 	if isTextKey(owner.key) || IsDate(written) || strings.Contains(parts[0]+parts[1], " ") {
-		return "put a text with a comma into quotes: " + owner.key + ": " + strconv.Quote(written)
+		return "quote values that contain a comma: " + owner.key + ": " + strconv.Quote(written)
 	}
-	return "put several words into brackets: " + owner.key + ": [" + strings.Join(parts, ", ") + "]"
+	return "use brackets for a list: " + owner.key + ": [" + strings.Join(parts, ", ") + "]"
 }
 
 var commaNumber = lazy.Compile(`\d+(\.\d{3})*(,\d+)+(\.\d+)?`)
@@ -71,11 +71,11 @@ func numberHint(key, written string) string {
 	}
 	switch {
 	case strings.Contains(ways[0], ","):
-		return "write a number without commas, and several numbers in brackets"
+		return "remove the commas from the number, or use brackets for a list"
 	case ways[0] == ways[1] || strings.Contains(written, "%"):
-		return "write the number without a comma: " + key + ": " + ways[0]
+		return "remove the comma from the number: " + key + ": " + ways[0]
 	}
-	return "write " + key + ": " + ways[1] + " or, if the comma is a decimal sign, " + key + ": " + ways[0]
+	return "use " + key + ": " + ways[1] + " or, if the comma is a decimal separator, " + key + ": " + ways[0]
 }
 
 // checkOptionComma checks the i-th option of {un: The UN, the EU and NATO} for being the rest of
@@ -86,10 +86,13 @@ func (p *parser) checkOptionComma(v value, i int) {
 		return
 	}
 	before := v.entries[i-1]
-	hint := "put a title with a comma into quotes: " + before.key + ": " + strconv.Quote(before.value.text+", "+e.key)
+	hint := "quote titles that contain a comma: " + before.key + ": " + strconv.Quote(before.value.text+", "+e.key)
 	if strings.Contains(e.key, " ") {
-		p.problem(e.pos, child(v.path, before.key), hint, "a comma ends the title, so %s would be one more option", quote(e.key))
+		p.problem(e.pos, child(v.path, before.key), hint, "a comma ends the title, so %s would be read as another option",
+			quote(e.key))
 	} else {
-		p.doubt(v.keyOf(e), "a comma ends the title, so %s is one more option; if it should be one, write a colon after it, and otherwise %s", quote(e.key), hint)
+		p.doubt(v.keyOf(e),
+			"a comma ends the title, so %s is read as another option; add a colon after it if that is intended, or %s",
+			quote(e.key), hint)
 	}
 }

@@ -62,7 +62,7 @@ func (p *parser) requirements(v value, about planContext) (all []terms.Condition
 func (p *parser) conditions(v value, about planContext) []terms.Condition {
 	all := p.requirements(v, about)
 	if len(all) == 0 {
-		p.reject(v, "write at least one condition")
+		p.reject(v, "expected at least one condition")
 	}
 	return all
 }
@@ -123,7 +123,7 @@ func (p *parser) conditionsIn(v value, about planContext) (all []terms.Condition
 			}
 		case "step":
 			if c.Step = p.word(x); p.steps[c.Step] == "" {
-				p.rejectUnknown(x, "step", p.stepWords())
+				p.rejectUnknown(x, "obligation", p.stepWords())
 			}
 			c = p.stateCondition(v.at("is"), x, c, words(terms.StepStatuses()))
 		case "pledged":
@@ -147,7 +147,7 @@ func (p *parser) conditionsIn(v value, about planContext) (all []terms.Condition
 		all = append(all, c)
 	}
 	if of, given := v.get("in"); given && !slices.ContainsFunc(all, func(c terms.Condition) bool { return c.Test != nil }) {
-		p.reject(of.atKey(), "\"in\" says which plan sets a term, but no term stands next to \"in\": add a term, or leave \"in\" out")
+		p.reject(of.atKey(), `"in" requires a term to look up in the plan; add a term, or remove "in"`)
 	}
 	if len(all) == 0 && len(p.problems) == before {
 		p.rejectEmpty(v)
@@ -166,10 +166,11 @@ func (p *parser) checkDetail(v value, e entry, owners []string) {
 		}
 	}
 	if v.has("pledged") && slices.Contains(owners, "pledged") {
-		p.problem(e.pos, child(v.path, e.key), "", "write %s inside pledged, after the name of the term: {pledged: {TERM: {%s: ...}}}", quote(e.key), e.key)
+		p.problem(e.pos, child(v.path, e.key), "", `%s belongs inside "pledged", under the term name: {pledged: {TERM: {%s: ...}}}`,
+			quote(e.key), e.key)
 		return
 	}
-	p.problem(e.pos, child(v.path, e.key), "", "%s needs %s in the same condition: {%s: ..., %s: ...}",
+	p.problem(e.pos, child(v.path, e.key), "", "%s requires %s in the same condition: {%s: ..., %s: ...}",
 		quote(e.key), joinWords(owners, "or"), owners[0], e.key)
 }
 
@@ -186,7 +187,7 @@ func (p *parser) planOfCondition(v, x value, about planContext) string {
 	to, given := v.get("to")
 	switch {
 	case planMeansTo(v) && given:
-		p.reject(v.at("plan").atKey(), "plan and to both name the plan here: leave out one of them")
+		p.reject(v.at("plan").atKey(), `"plan" and "to" both specify the plan; remove one of them`)
 	case planMeansTo(v):
 		return p.planID(v.at("plan"))
 	case given:
@@ -194,9 +195,9 @@ func (p *parser) planOfCondition(v, x value, about planContext) string {
 	case about == noPlan && len(p.scenario.Plans) == 1:
 		return p.scenario.Plans[0].ID
 	case about == noPlan && len(p.scenario.Plans) == 0:
-		p.reject(x.atKey(), "this condition is about a plan, but there are no plans: add a plan, or leave the condition out")
+		p.reject(x.atKey(), "this condition refers to a plan, but the scenario has no plans; add one, or remove the condition")
 	case about == noPlan:
-		p.reject(x.atKey(), "say which plan this is about: add \"to\" with the name of the plan: %s", joinWords(p.planWords(), "or"))
+		p.reject(x.atKey(), `missing plan; set "to" to %s`, joinWords(p.planWords(), "or"))
 	}
 	return ""
 }
@@ -236,7 +237,8 @@ func (p *parser) stateCondition(is, x value, c terms.Condition, known []string) 
 			if plan := p.scenario.Plan(c.Plan); plan != nil {
 				choices = stateChoices(known, p.stageNames(plan))
 			}
-			p.problem(state.pos, state.path, p.suggest(state, known), "%s cannot be %s; write %s", x.text, quote(state.text), choices)
+			p.problem(state.pos, state.path, p.suggest(state, known), "%s cannot be %s; expected %s",
+				x.text, quote(state.text), choices)
 		} else if state.text == string(Failed) && !slices.Contains(p.stageNames(p.scenario.Plan(c.Plan)), state.text) {
 			states = words(failures)
 		}
@@ -246,7 +248,7 @@ func (p *parser) stateCondition(is, x value, c terms.Condition, known []string) 
 	}
 	switch len(any) {
 	case 0:
-		p.reject(x.atKey(), "say which state %s must have: add \"is\" with %s", x.text, joinWords(known, "or"))
+		p.reject(x.atKey(), `missing state for %q; set "is" to %s`, x.text, joinWords(known, "or"))
 		return c
 	case 1:
 		return any[0]
@@ -266,12 +268,12 @@ func (p *parser) pledgeConditions(v, x value) (all []terms.Condition) {
 	for _, e := range x.entries {
 		details := x.valueOf(e)
 		if details.kind != scalar {
-			p.checkMapping(details, "a condition on pledges", keysOf["pledged"])
+			p.checkMapping(details, "a pledge condition", keysOf["pledged"])
 		}
 		all = append(all, p.pledgeDetails(x.keyOf(e), details)...)
 	}
 	if len(x.entries) == 0 {
-		p.reject(x, "name a term, as in {pledged: {force: {by_at_least: 5}}}")
+		p.reject(x, "missing term, as in {pledged: {force: {by_at_least: 5}}}")
 	}
 	return all
 }
@@ -297,9 +299,9 @@ func (p *parser) pledgeDetails(term, details value) (all []terms.Condition) {
 		total := p.number(v)
 		t = p.usedAs(t, asNumber)
 		if t.Kind != terms.KindQuantity && t.Kind != "" {
-			p.reject(v, "%s is a %s, and only quantities have a total: use by_at_least or by", t.ID, t.Kind)
+			p.reject(v, `term %q is a %s, and only quantities have a total; use "by_at_least" or "by"`, t.ID, t.Kind)
 		} else if total <= 0 {
-			p.reject(v, "a total must be more than 0")
+			p.reject(v, "the total must be greater than 0")
 		}
 		all = append(all, terms.Condition{Pledged: t.ID, TotalAtLeast: total})
 	}
@@ -313,7 +315,7 @@ func (p *parser) pledgeDetails(term, details value) (all []terms.Condition) {
 func (p *parser) capitalCount(v value) int {
 	n := p.positive(v)
 	if all := len(p.scenario.Charter.Capitals); n > all {
-		p.reject(v, "this must be at most %d, the number of capitals", all)
+		p.reject(v, "the count cannot exceed the number of capitals (%d)", all)
 	}
 	return n
 }

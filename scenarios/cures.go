@@ -47,37 +47,37 @@ func (p *parser) misplaced(v value, e entry, known []string) string {
 	amended := p.scenario.Plan(p.withPlanID(v.at("amend")).text)
 	switch {
 	case knows("policy") && isKeyOf("policy"):
-		return "write it as a part of the policy: policy: {" + e.key + ": …}"
+		return "move it into the policy: policy: {" + e.key + ": …}"
 	case knows("window") && isKeyOf("rule"):
 		clauses := v.only(keysOf["rule"]).yaml()
 		if v.has("rule") {
 			clauses = "{all: [" + v.at("rule").yaml() + ", " + clauses + "]}"
 		}
-		return "write it as a part of the rule: rule: " + clauses
+		return "move it into the rule: rule: " + clauses
 	case knows("stages") && isKeyOf("stage"):
-		return "write it in each stage for which it holds: " + e.pair()
+		return "move it into each stage it applies to: " + e.pair()
 	case knows("no_objection_from") && e.key == "veto":
-		return "write it beside the rule, and not in it: " + e.pair()
+		return "put it next to the rule, not inside it: " + e.pair()
 	case knows("procedure") && isKeyOf("stage") && e.key != "name" && e.value.kind != mapping:
-		return "write it as a part of the procedure: " + e.pair()
+		return "move it into the procedure: " + e.pair()
 	case knows("for") && knows("at") && isLength(e.value.text) && !isSlip(known):
-		return fmt.Sprintf("if this is how long it lasts, write for: %s; if it is when it ends, write until: %[1]s", e.value.text)
+		return fmt.Sprintf(`use "for: %s" to set a duration, or "until: %[1]s" to set an end time`, e.value.text)
 	case knows("until") && knows("at") && NotationOf(e.value.text) != AsOffset && v.has("at") && !isSlip(known):
-		return "if this is when it ends, write until: " + e.value.text
+		return "to set an end time, use until: " + e.value.text
 	case knows("when") && knows("at") && e.key == "if":
-		return "to let the step wait for this condition, write when: " + e.value.yaml()
+		return "to make the step wait for this condition, use when: " + e.value.yaml()
 	case knows("not") && e.key == "within":
 		return p.withinCure(e)
 	case isOfLink && !isSlip(known):
-		return "a link is [a, b] or, for only one direction, {from: a, to: b}"
+		return "use [a, b] for a link, or {from: a, to: b} for one direction"
 	case knows("propose") && e.key == "terms":
-		return "write it in the plan, below plans: " + e.pair()
+		return `move it into the plan, under "plans": ` + e.pair()
 	case knows("amend") && e.key == "lasts" && p.whole.node != nil && amended != nil:
 		return p.howToChange(amended, e.key, e.value)
 	case knows("outcome") && p.scenario.Charter.Term(e.key) != nil && !isSlip(known):
-		return "to test the text of this plan, write terms: {" + e.pair() + "}"
+		return "to test this plan's terms, use terms: {" + e.pair() + "}"
 	case knows("amend") && p.inference.find(e.key) != nil:
-		return "write set: {" + e.pair() + "}"
+		return "use set: {" + e.pair() + "}"
 	}
 	return ""
 }
@@ -113,8 +113,8 @@ func (p *parser) hintAtProcedures() string {
 		case own.kind == mapping:
 			whole, isKnown := p.completeProcedure(own)
 			if !isKnown {
-				return "give each procedure a name and all its keys at the top, in the form procedures: {NAME: {rule: …}}, " +
-					"and each plan one of these names"
+				return "define each procedure at the top level, as procedures: {NAME: {rule: …}}, " +
+					"and refer to it by name in each plan"
 			}
 			all = append(all, "for-"+e.key+": "+p.suggestProcedure(whole))
 			uses = append(uses, "procedure: for-"+e.key+" in "+e.key)
@@ -122,7 +122,7 @@ func (p *parser) hintAtProcedures() string {
 			uses = append(uses, "procedure: "+named[0].Name+" in "+e.key)
 		}
 	}
-	return "write " + joinWords(uses, "and") + ", and at the top, in place of any procedure there, " +
+	return "use " + joinWords(uses, "and") + ", and replace any top-level procedure with " +
 		"procedures: {" + strings.Join(all, ", ") + "}"
 }
 
@@ -181,7 +181,7 @@ func (p *parser) byID(v value) value {
 		all = append(all, entry{key: idFrom(item.entries[i].value.text), pos: item.pos, value: rest.node})
 	}
 	meant := v.withEntries(all)
-	p.problem(v.key, "", "write "+v.path+": "+meant.yaml(), "%s must be a mapping with the ids as its keys, not a list", v.path)
+	p.problem(v.key, "", "use "+v.path+": "+meant.yaml(), "%q must be a mapping keyed by id, not a list", v.path)
 	return meant
 }
 
@@ -203,9 +203,9 @@ func (p *parser) checkPlanKeys(plans, plan value) {
 		case plans.has(e.value.text) && plans.at(e.value.text).path != plan.path: // no term, and several keys take a plan
 			p.rejectKey(key, "a plan", known, "")
 		case isText && plan.has("title"):
-			p.rejectKey(key, "a plan", known, "leave it out, or keep it as a comment: # "+e.pair())
+			p.rejectKey(key, "a plan", known, "remove it, or turn it into a comment: # "+e.pair())
 		case isText && meant != "title":
-			p.rejectKey(key, "a plan", known, "write title: "+e.value.yaml())
+			p.rejectKey(key, "a plan", known, "use title: "+e.value.yaml())
 		case isText, meant != "" && meant != "verified_by" && plan.has("terms"): // checkMapping suggests that key
 		case p.inference != nil || p.scenario.Charter.Term(e.key) != nil:
 			strays = append(strays, e)
@@ -222,7 +222,7 @@ func (p *parser) rejectStrayTerms(plan value, strays []entry) {
 	}
 	all := slices.Concat(asSettings(plan.at("terms")).entries, strays)
 	names := joinWords(namesOf(strays, func(e *entry) string { return e.key }), "and")
-	hint := "to have " + names + " in the text, write terms: " + flatText(all)
+	hint := "to include " + names + " in the plan, use terms: " + flatText(all)
 	p.rejectKey(plan.keyOf(strays[0]), "a plan", keysOf["plan"], hint)
 	for _, e := range strays {
 		p.follows(plan.keyOf(e))

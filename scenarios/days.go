@@ -74,7 +74,7 @@ func (p *parser) pointInRun(v value) terms.Duration {
 		return 0
 	}
 	if at < start {
-		p.rejectOnce("start", v, "%s is before the start, %s; write a later time, or an earlier one for the key start",
+		p.rejectOnce("start", v, `%s is before the scenario starts (%s); use a later time or an earlier "start"`,
 			p.local(at), p.local(start))
 	}
 	return at.Sub(start)
@@ -95,7 +95,8 @@ func dayRange(written string) (from, to string) {
 // checkBareNumber refuses a time such as 4, because day 4 and 4d are a day apart.
 func (p *parser) checkBareNumber(v value) {
 	if n, err := strconv.ParseUint(v.text, 10, 12); err == nil && n > 0 {
-		p.reject(v, "%d has no unit: write day %[1]d, or a time after the start, such as %[1]dh or %[1]dd (%[1]dd falls on day %d)", n, n+1)
+		p.reject(v, `%d has no unit; use "day %[1]d", or a time since the start such as %[1]dh or %[1]dd (%[1]dd falls on day %d)`,
+			n, n+1)
 	}
 }
 

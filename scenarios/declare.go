@@ -11,7 +11,7 @@ import (
 )
 
 // ErrUndeclared marks an error of [Words] that says how the scenario's file can allow a value.
-var ErrUndeclared = errors.New("the scenario does not name this value")
+var ErrUndeclared = errors.New("the scenario does not declare this value")
 
 // undeclaredError is an error that is also [ErrUndeclared].
 type undeclaredError struct{ error }
@@ -132,18 +132,18 @@ func (p *parser) hintAtDeclaration() {
 		return
 	}
 	first := &p.problems[x.refused[0]]
-	hint := "the terms and their values are those that the plans and amendments name; to allow this, add to the scenario"
+	hint := "terms and values are inferred from the plans and amendments; to allow this one, add to the scenario"
 	for i, e := range x.declaring(x.wider) {
 		if i > 0 {
-			hint += ", and write under " + strings.Join(e.Path[:2], ".")
+			hint += ", and under " + strings.Join(e.Path[:2], ".")
 		}
 		hint += ": " + e.Path[len(e.Path)-1] + ": " + e.Values[0]
 	}
 	if first.Hint != "" {
-		hint = first.Hint + " If not: " + hint
+		hint = first.Hint + " Otherwise: " + hint
 	}
 	first.Hint = printable(hint)
 	for _, i := range x.refused[1:] {
-		p.problems[i].Hint = fmt.Sprintf("the terms that are shown for line %d allow this, too", first.Pos.Line)
+		p.problems[i].Hint = fmt.Sprintf("the declaration suggested for line %d also fixes this", first.Pos.Line)
 	}
 }

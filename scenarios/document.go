@@ -33,10 +33,11 @@ func document(n *node) *Document {
 func ReadAnswers(file string, src []byte, questions []string) (map[string]string, error) {
 	answers := map[string]string{}
 	_, err := readRespelled(file, src, func(p *parser, v value) {
-		p.checkMapping(v, "a file of answers", questions)
+		p.checkMapping(v, "an answers file", questions)
 		for _, key := range questions {
 			if answers[key] = readKey(v, key, p.text); v.kind == mapping && !v.has(key) {
-				p.problem(Position{1, 1}, key, "", "the question %s is missing in the file; write a line %q, with your answer after it", key, key+":")
+				p.problem(Position{1, 1}, key, "", "missing answer to question %q; add a line with %q followed by your answer",
+					key, key+":")
 			}
 		}
 	})

@@ -16,7 +16,7 @@ func (p *parser) withBase(plans value, id string, chain ...string) value {
 	name, given := own.get("based_on")
 	if !given {
 		if x, has := own.get("without"); has && len(chain) == 0 && len(p.termIDs(x)) > 0 {
-			p.warn(x.atKey(), "without names terms that are not taken from another plan, but this plan has no based_on: leave the key out")
+			p.warn(x.atKey(), `"without" has no effect unless the plan has "based_on"; remove it`)
 		}
 		return own
 	}
@@ -26,13 +26,14 @@ func (p *parser) withBase(plans value, id string, chain ...string) value {
 		p.rejectUnknown(name, "plan", namesOf(plans.entries, func(e *entry) string { return e.key }))
 		return own
 	case slices.Contains(chain, word):
-		p.reject(name, "%s would be based on itself; write all terms in one of the plans, and remove its based_on", id)
+		p.reject(name, `plan %q would be based on itself; remove "based_on" from one of the plans and list its terms in full`, id)
 		return own
 	}
 	base := p.withBase(plans, name.text, chain...)
 	p.used[child("plans", name.text)] = true
 	if base.has("steps") && !own.has("steps") {
-		p.warn(name, "the steps of %s are not taken over, because a step belongs to one plan; if %s has steps too, write them with other names", name.text, id)
+		p.warn(name, `obligations are not inherited from %q; if %q needs them, add them to its "steps" under different names`,
+			name.text, id)
 	}
 	p.addWork(name.pos, nodeWork*len(base.at("terms").entries))
 	without, ownTerms := p.termIDs(own.at("without")), own.at("terms").node

@@ -36,7 +36,7 @@ func TestBasedOn(t *testing.T) {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 	for plans, want := range map[string]string{
-		"  third: {based_on: frist}\n":                               "did you mean first?",
+		"  third: {based_on: frist}\n":                               `did you mean "first"?`,
 		"  third: {based_on: second}\n  second: {based_on: third}\n": "would be based on itself",
 	} {
 		if _, err := scenarios.Parse("-", []byte(rivalDrafts+plans)); err == nil || !strings.Contains(err.Error(), want) {

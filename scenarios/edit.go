@@ -53,7 +53,7 @@ type splice struct {
 // cannot be made, or if two edits overlap. A short form stays, if it can say what the edit says.
 func (l *Places) Edited(edits ...Edit) (string, error) {
 	if l == nil || l.root == nil {
-		return "", errors.New("there is no file, or it could not be read, so nothing can be edited")
+		return "", errors.New("cannot edit a missing or unreadable file")
 	}
 	if slices.ContainsFunc(edits, l.isOfListedCapital) {
 		return l.editedCapitals(edits)
@@ -102,7 +102,7 @@ func (l *Places) spliced(all []splice) (string, error) {
 	at := 0
 	for _, s := range all {
 		if s.from < at {
-			return "", errors.New("two edits change the same place")
+			return "", errors.New("two edits overlap")
 		}
 		b.WriteString(l.text[at:s.from] + s.text)
 		at = s.to
@@ -116,7 +116,7 @@ var lastComments = lazy.Compile(`^(\s*\n[ \t]*#.*)*`)
 // dashes has the characters that can begin an item of a list.
 const dashes = "-*" + yamltree.Dashes
 
-var errNothingToRemove = errors.New("the file has no such key or item, so nothing can be removed")
+var errNothingToRemove = errors.New("nothing to remove: the file has no such key or item")
 
 // splice returns the change that an edit makes to the text. The change depends on what the other
 // edits remove. So the parameter "removed" has the paths of all keys and items that any edit
@@ -135,11 +135,12 @@ func (l *Places) splice(e *Edit, removed map[string]bool) (splice, error) {
 		parent = next
 	}
 	if _, err := strconv.Atoi(key); parent.kind != mapping && (err != nil || parent.kind != list) {
-		return splice{}, errors.New("the file cannot have this key or item: the value that would contain it is a single word, or a list, which has no keys. Correct that value first")
+		return splice{}, errors.New("cannot add this key or item because its parent is a single value or a list; " +
+			"fix the parent first")
 	}
 	n, i := len(parent.entries), parent.index(key)
 	if parent.flow && i < 0 && parent.kind == mapping && l.text[l.offset(parent.pos)] != '{' {
-		return splice{}, errors.New("this mapping has no braces, so it cannot have a second key: put { } around it first")
+		return splice{}, errors.New("cannot add a second key to a mapping without braces; wrap it in { } first")
 	}
 	if own := slices.IndexFunc(parent.entries, func(x entry) bool { return x.merged }); own >= 0 && (i < own || e.Alone) {
 		// The keys from << stand elsewhere in the text. A key of the mapping itself comes before them.
@@ -217,7 +218,7 @@ func (l *Places) splice(e *Edit, removed map[string]bool) (splice, error) {
 	case i > 0:
 		return splice{end(i - 1), end(i), ""}, nil
 	case parent.kind == list:
-		return splice{}, errors.New("no item of the list would be left: remove the whole list")
+		return splice{}, errors.New("cannot remove the last item; remove the whole list instead")
 	case flow:
 		return splice{start(0), end(0), ""}, nil
 	}

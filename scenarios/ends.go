@@ -20,7 +20,7 @@ func (p *parser) endKey(step value) string {
 		return "for"
 	}
 	if step.has("for") {
-		p.reject(step.at("until").atKey(), "for and until both say when this ends: leave out one of them")
+		p.reject(step.at("until").atKey(), `"for" and "until" cannot be used together; remove one of them`)
 	}
 	return "until"
 }
@@ -40,7 +40,7 @@ func (p *parser) faultEnd(s *Step, step value) {
 		p.checkBareNumber(v)
 		end := p.timeLimit(v)
 		if end <= 0 || s.At != nil && end <= s.At.Min {
-			p.reject(v, "a fault must end after it begins: write a later end, or a duration such as for: 2d")
+			p.reject(v, `a fault must end after it starts; use a later end time, or a duration such as "for: 2d"`)
 		}
 		s.Until = &end
 		p.lastUntil(end)
@@ -55,7 +55,7 @@ func (p *parser) extension(move value) terms.Moment {
 		return end
 	}
 	if p.whole.node == nil {
-		p.reject(move.at(key), "outside a scenario file, until needs a date; for a duration, write for: %s", end.After)
+		p.reject(move.at(key), `outside a scenario file, "until" requires a date; for a duration, use "for: %s"`, end.After)
 	}
 	return terms.MomentAt(p.scenario.Start.Add(p.sinceStart(end.After)))
 }

@@ -23,7 +23,7 @@ type Errors struct {
 func (e *Errors) Error() string {
 	parts := namesOf(e.Problems, func(p *Problem) string { return p.String() })
 	if e.More {
-		parts = append(parts, "there are more problems, which are shown when these are solved")
+		parts = append(parts, "too many errors; fix these to see the rest")
 	}
 	return strings.Join(parts, "\n")
 }
@@ -55,6 +55,7 @@ func (p *Problem) summary() string {
 //	        ^
 //	    did you mean moscow?
 func (p Problem) String() string {
+	p.Text = cmp.Or(p.headline, p.Text)
 	text := fmt.Sprintf("%s:%d:%d: %s", p.File, p.Pos.Line, p.Pos.Column, p.summary())
 	if line, caret := p.excerpt(); line != "" {
 		text += "\n    " + line + "\n    " + caret
@@ -65,7 +66,7 @@ func (p Problem) String() string {
 	if p.Corrected != "" {
 		text += "\n    write: " + p.Corrected
 	}
-	return text
+	return text + p.footer
 }
 
 // excerpt returns the part of the line around the column, and the line below it with a caret under
@@ -111,16 +112,26 @@ func sortProblems(problems []Problem) []Problem {
 	})
 }
 
+// maxListed is the number of words after which a list in a message is shortened.
+const maxListed = 20
+
+// commaList joins words with commas. It shortens long lists.
+func commaList(words []string) string {
+	if len(words) > maxListed {
+		return fmt.Sprintf("%s and %d more", strings.Join(words[:maxListed], ", "), len(words)-maxListed)
+	}
+	return strings.Join(words, ", ")
+}
+
 // joinWords joins words for a sentence: "a, b or c". It shortens long lists.
 func joinWords(words []string, conjunction string) string {
-	const most = 20
 	switch {
 	case len(words) == 0:
 		return "nothing"
 	case len(words) == 1:
 		return words[0]
-	case len(words) > most:
-		return fmt.Sprintf("%s, … (%d in all)", strings.Join(words[:most], ", "), len(words))
+	case len(words) > maxListed:
+		return commaList(words)
 	}
 	return strings.Join(words[:len(words)-1], ", ") + " " + conjunction + " " + words[len(words)-1]
 }

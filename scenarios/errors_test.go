@@ -203,5 +203,5 @@ func TestErrorPositions(t *testing.T) {
 
 // besidesWeights is for cases that share their capitals, whose weights only a few of them read.
 func besidesWeights(all []Problem) []Problem {
-	return slices.DeleteFunc(all, func(p Problem) bool { return strings.HasPrefix(p.Text, "no rule reads the weight") })
+	return slices.DeleteFunc(all, func(p Problem) bool { return strings.HasPrefix(p.Text, "no rule uses the weight") })
 }

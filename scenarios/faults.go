@@ -11,7 +11,7 @@ func (p *parser) fault(k FaultKind, f value) *Fault {
 	out := &Fault{Kind: k}
 	v := f.at(string(k))
 	if v.kind == null && k != FaultHeal && k != FaultRestart {
-		p.reject(v.atKey(), "write after \"%s:\" which capitals or links this fault affects", k)
+		p.reject(v.atKey(), `missing capitals or links after "%s:"`, k)
 	}
 	if !p.isTaken(Leader) { // within a fault, the word reads like a group of one
 		p.groups.done[Leader] = []string{Leader}
@@ -20,12 +20,14 @@ func (p *parser) fault(k FaultKind, f value) *Fault {
 	switch k {
 	case FaultCut:
 		if v.kind == scalar {
-			p.reject(v, "a link has two ends: write cut: [%s, ...]; to cut all links of %s, write isolate: %s", v.text, v.text, v.text)
+			p.reject(v, `a link needs two ends, as in "cut: [%s, ...]"; to cut all of %s's links, use "isolate: %s"`,
+				v.text, v.text, v.text)
 		}
 		out.Links = p.linksOf(v, "oneWay")
 		if only, ok := f.get("only"); ok {
 			if out.LosesEntries = p.word(only) == "entries"; !out.LosesEntries {
-				p.reject(only, "write \"only: entries\" if the link should lose only log entries; if it should lose all messages, leave \"only\" out")
+				p.reject(only,
+					`invalid value for "only"; use "only: entries" to drop just log entries, or remove it to drop all messages`)
 			}
 		}
 	case FaultHold, FaultRelease:
@@ -38,13 +40,13 @@ func (p *parser) fault(k FaultKind, f value) *Fault {
 		p.slow(out, f, v)
 	case FaultDrop:
 		out.Links = p.linksOf(v, "drop")
-		out.Rate = p.rate(p.detail(f, v, "rate", "the part of the messages that is lost, such as 30%"))
+		out.Rate = p.rate(p.detail(f, v, "rate", "the share of messages to drop, such as 30%"))
 	case FaultRestart:
 		p.restart(out, v)
 	default: // isolate, crash, wipe, chair, timeout
 		out.Capitals = p.nodes(v)
 		if k == FaultChair && len(out.Capitals) > 1 {
-			p.reject(v, "only one node can lead: name one capital")
+			p.reject(v, "only one node can be leader; specify a single capital")
 		} else if k == FaultChair || k == FaultTimeout {
 			p.checkLeader(v, out.Capitals...)
 		}
@@ -64,7 +66,8 @@ func (p *parser) restart(out *Fault, v value) {
 	}
 	out.Capitals = p.nodes(v)
 	if out.NamesLeader(&p.scenario.Charter) {
-		p.reject(v, "the leader is whoever leads now, so it is not down; to bring back a leader that has crashed, restart everything")
+		p.reject(v,
+			`"leader" means the current leader, which is never down; to bring back a crashed leader, use "restart: everything"`)
 	}
 }
 
@@ -81,7 +84,7 @@ func (p *parser) detail(step, fault value, key, help string) value {
 func (p *parser) checkLeader(v value, ids ...string) {
 	for _, id := range ids {
 		if c := p.scenario.Charter.Capital(id); c != nil && !c.VotesInRaft() {
-			p.reject(v, "%s does not vote in Raft, so it cannot lead: name another capital", id)
+			p.reject(v, "%s is a Raft non-voter and cannot be leader; choose a different capital", id)
 		}
 	}
 }
@@ -104,7 +107,7 @@ func (p *parser) linksOf(v value, keys string) (all []Link) {
 			return p.linksOf(link, "oneWay")
 		} else if named || !sends || !receives {
 			if len(p.problems) == before { // the error for an unknown key shows the forms
-				p.reject(v, "write the link as link: [a, b] or, for only one direction, as from: a and to: b")
+				p.reject(v, `invalid link; use "link: [a, b]", or "from: a" and "to: b" for one direction`)
 			}
 			return nil
 		}
@@ -112,13 +115,13 @@ func (p *parser) linksOf(v value, keys string) (all []Link) {
 	case v.isNested():
 		for _, x := range ends {
 			if x.kind == scalar {
-				p.reject(x, "a link has two ends: write a pair such as [a, b]")
+				p.reject(x, "a link needs two ends, such as [a, b]")
 			}
 			all = append(all, p.linksOf(x, "oneWay")...)
 		}
 		return all
 	case len(ends) != 2:
-		p.reject(v, "a link has two ends, [a, b]; for several links, write [[a, b], [c, d]]")
+		p.reject(v, "a link needs two ends, such as [a, b]; for several links, use [[a, b], [c, d]]")
 		return nil
 	}
 	return p.linksBetween(v, p.findNodes(ends[0]), p.findNodes(ends[1]), true)
@@ -150,7 +153,7 @@ func (p *parser) linksBetween(v value, senders, receivers []string, both bool) [
 		}
 	}
 	if len(all) == 0 && len(senders) > 0 && len(receivers) > 0 { // an unknown name has no capitals, and has been reported already
-		p.reject(v, "a capital has no link to itself; name two different capitals")
+		p.reject(v, "a capital has no link to itself; specify two different capitals")
 	}
 	return all
 }
@@ -170,7 +173,7 @@ func (p *parser) heal(out *Fault, v value) {
 // partition reads the sides between which all links are cut: [[kyiv, paris], [moscow]].
 func (p *parser) partition(out *Fault, v value) {
 	if v.kind != list || len(v.entries) < 2 {
-		p.reject(v, "a partition needs two sides or more: [[a, b], [c]]")
+		p.reject(v, "a partition needs at least two sides, such as [[a, b], [c]]")
 		return
 	}
 	placed := map[string]bool{}
@@ -178,7 +181,7 @@ func (p *parser) partition(out *Fault, v value) {
 		ids := p.nodes(x)
 		for _, id := range ids {
 			if placed[id] {
-				p.reject(x, "%s is on two sides; name each capital only once", id)
+				p.reject(x, "%s is on two sides of the partition; list each capital only once", id)
 				return
 			}
 			placed[id] = true
@@ -189,9 +192,10 @@ func (p *parser) partition(out *Fault, v value) {
 	switch {
 	case len(rest) == 0:
 	case out.NamesLeader(&p.scenario.Charter):
-		p.warn(v, "these capitals are on no side, so each stays connected with all others unless it leads: %s", joinWords(rest, "and"))
+		p.warn(v, "these capitals are not on any side, so each stays fully connected unless it is leader: %s",
+			joinWords(rest, "and"))
 	default:
-		p.doubt(v, "these capitals are on no side, so they stay connected with all others: %s; "+
+		p.doubt(v, "these capitals are not on any side, so they stay fully connected: %s; "+
 			"to split the network, list each side: [[a, b], [c]]", joinWords(rest, "and"))
 	}
 }
@@ -200,9 +204,9 @@ func (p *parser) partition(out *Fault, v value) {
 func (p *parser) rate(v value) float64 {
 	part, whole, err := spelling.Share(p.word(v))
 	if err != nil {
-		p.reject(v, "%v; write a rate such as 30%% or 0.3", err)
+		p.reject(v, "%v; expected a rate such as 30%% or 0.3", err)
 	} else if part <= 0 || part > whole {
-		p.reject(v, "%s is not a rate: it must be more than 0%% and at most 100%%, such as 30%% or 0.3", quote(v.text))
+		p.reject(v, "invalid rate %s; expected a value above 0%% and up to 100%%, such as 30%% or 0.3", quote(v.text))
 	}
 	return float64(part) / float64(max(whole, 1))
 }

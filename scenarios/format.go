@@ -27,9 +27,10 @@ func (p *parser) format(f value) {
 	}
 	switch n, err := ReadWholeNumber(v.text); {
 	case err != nil || n < 1:
-		p.reject(v, "%s is no format of a scenario file: write format: %d", v.describe(), newestFormat)
+		p.reject(v, `invalid scenario format: %s; use "format: %d"`, v.describe(), newestFormat)
 	case n > newestFormat:
-		p.stop(v.pos, "", "this file has format %d, and this Parley reads formats up to %d: use a newer Parley", n, newestFormat)
+		p.stop(v.pos, "", "the file uses format %d, but this version of Parley only supports formats up to %d; upgrade Parley",
+			n, newestFormat)
 	case n == 2:
 		p.format2, p.scenario.Charter.Edition = true, editionOfFormat2
 	}
@@ -49,7 +50,7 @@ func (p *parser) answersWait(f value) {
 func (p *parser) doesNotWait(v value) bool {
 	waits := p.bool(v)
 	if waits && !p.scenario.AnswersWait {
-		p.reject(v, "no step of this file waits: to let them wait, write at the top of the file: answers_wait: true")
+		p.reject(v, `waiting is disabled in this file; to enable it, add "answers_wait: true" at the top level`)
 	}
 	return !waits
 }

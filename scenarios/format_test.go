@@ -41,9 +41,9 @@ func TestATermIsWordsUnlessTheFileComputesWithIt(t *testing.T) {
 		{"none", "10 km", "scores: {x: {10 km: 3}}", "choice", "choice"},
 		{"20", "10", "policy: {joins: {x: {value: 10}}}", "10..20", "10..20"},
 		{"under UN command", "up to 5", limit("up to 5"), "choice", "choice"},
-		{`"5,000"`, "10", limit("more than 1000"), ":3:28:", "two meanings"},
+		{`"5,000"`, "10", limit("more than 1000"), ":3:28:", "is ambiguous"},
 		{"20 km", "none", limit(`"> 5 km"`), ":6:37:", `"none" is not a number`},
-		{"500m", "300m", limit(`"> 400"`), "several meanings", "several meanings"},
+		{"500m", "300m", limit(`"> 400"`), "spell it out", "spell it out"},
 		{"0600 hours", "1800 hours", limit(`"> 700 hours"`), "duration", "time of day"},
 		{"20 km", "10 km", "policy: {needs: {y: more than 7}}", "y: {quantity: 7..7}", "y: {quantity: 7..7}"},
 	} {
@@ -82,8 +82,8 @@ func TestTheFormatChoosesOnlyDefaults(t *testing.T) {
 		{format2, "", "4 true true fails-at-deadline"},
 		{format2 + "answers_wait: false\nhorizon: 30d", ", decides: at-close", "4 false false at-close"},
 		{"answers_wait: true\nhorizon: auto", ", decides: fails-at-deadline", "4 true true fails-at-deadline"},
-		{"format: 3\nnew_key: 1", "", "use a newer Parley"},
-		{"format: yaml", "", "write format: 2"},
+		{"format: 3\nnew_key: 1", "", "upgrade Parley"},
+		{"format: yaml", "", "use \"format: 2\""},
 	} {
 		s, err := Parse("-", []byte(strings.Replace(shortFile, "5d", "5d, veto: south"+x.stage, 1)+x.top))
 		got := fmt.Sprint(err)
@@ -144,7 +144,7 @@ func TestAGuessIsShownOnlyIfItCanBeRead(t *testing.T) {
 		{"propose: truce", "violate: truce", "scenario cookbook", "mean"},
 		{"plans:", "plans:\n  peace: {after: truce}", "scenario cookbook", "based_on:"},
 		{"window: 5d", "deadline: soon", "scenario cookbook", "mean"},
-		{"at: 0h, propose", "at: soon, propse", "did you mean propose?", "write: "},
+		{"at: 0h, propose", "at: soon, propse", `did you mean "propose"?`, "write: "},
 		{"propose", "propse", "write: - {at: 0h, propose: truce, by: isle}", "scenario cookbook"},
 		{"[north,", `[{north: {policy: {needs: {monitors: [UN, "> 5"]}}}},`, "takes one of", "choice:"},
 	} {

@@ -23,7 +23,7 @@ func (p *parser) didYouMean(v value, known []string) string {
 	if meant == "" {
 		return ""
 	}
-	return "did you mean " + meant + "?"
+	return "did you mean " + quote(meant) + "?"
 }
 
 // orManual returns a hint or, for a scenario file without one, where to look.

@@ -18,7 +18,7 @@ var noSpace = lazy.Compile(`^[ ]*(?:- )?([\p{L}\d_.-]+):([^\s:/].*)$`)
 func (p *parser) spaceHint(line int) string {
 	for i := min(line, len(p.lines)); i > 0; i-- {
 		if m := noSpace().FindStringSubmatch(p.lines[i-1]); m != nil {
-			return fmt.Sprintf("write a space after the colon in line %d, like this: %s: %s", i, m[1], m[2])
+			return fmt.Sprintf("add a space after the colon on line %d: %s: %s", i, m[1], m[2])
 		}
 		if text := strings.TrimSpace(p.lines[i-1]); i < line && text != "" && text[0] != '#' {
 			break

@@ -40,25 +40,24 @@ func (p *parser) id(v value) string {
 	}
 	if isID(plain) {
 		p.respell(v, respelling{to: plain})
-		p.reject(v, "%s is given twice, in two spellings that look the same; write it only once", plain)
+		p.reject(v, "duplicate name %q (two spellings that look identical); remove one", plain)
 		return ""
 	}
 	hint, joined := p.spaceHint(v.pos.Line), strings.Join(strings.Fields(plain), "-")
 	hasSpaces := hint == "" && isID(joined)
 	if hasSpaces {
-		hint = "write it without spaces: " + joined
+		hint = "remove the spaces: " + joined
 		p.meant[v.pos] = respelling{from: t, to: joined}
 	} else if hint == "" && strings.Contains(t, "..") {
-		hint = "write only one dot between two letters or digits"
+		hint = "remove the repeated dot"
 	} else if hint == "" && idFrom(t) != "" && printable(t) == t {
-		hint = "write " + idFrom(t) + ", here and wherever the file names it"
+		hint = "rename it to " + idFrom(t) + " throughout the file"
 	}
-	rule := "letters and digits, with - _ . only between them"
+	rule := "letters and digits, optionally separated by - _ or ."
 	if v.path == child("capitals", t) || v.path == child("plans", t) {
-		rule = "letters, digits, spaces and -_." + nameSigns + ", begin with a letter or digit"
+		rule = "letters, digits, spaces and -_." + nameSigns + " (starting with a letter or digit)"
 	}
-	p.problem(v.pos, v.path, hint, "a name must consist of %s, and have at most %d characters; %s is not such a name",
-		rule, maxID, quote(t))
+	p.problem(v.pos, v.path, hint, "invalid name %s; use at most %d characters: %s", quote(t), maxID, rule)
 	if hasSpaces {
 		p.assume(v, joined)
 	}

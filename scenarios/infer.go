@@ -122,7 +122,7 @@ func (p *parser) collect(v value, index int) {
 		} else if isRepeat := t.texts[len(t.texts)-1] == index; isRepeat && DiffersInSign(e.key, t.name.text) {
 			p.reject(v.keyOf(e), mergedNames, quote(e.key), quote(t.name.text))
 		} else if isRepeat {
-			p.reject(v.keyOf(e), "%s is given twice; write it only once", quote(e.key))
+			p.reject(v.keyOf(e), "duplicate term %s; list it only once", quote(e.key))
 		}
 		p.warnOfOtherSign(v.keyOf(e), t)
 		t.texts = append(t.texts, index)
@@ -136,11 +136,11 @@ func (p *parser) collect(v value, index int) {
 func (p *parser) newTerm(name value) *inferred {
 	x := p.inference
 	if len(x.terms) == maxTerms {
-		p.stop(name.pos, "", "this is one term too many; at most %d are allowed. "+
-			"Remove some, or divide the scenario into several files", maxTerms)
+		p.stop(name.pos, "", "too many terms; at most %d are allowed. "+
+			"Remove some, or split the scenario into several files", maxTerms)
 	}
 	if name.text == "" {
-		p.reject(name, "a term needs a name, or one sentence")
+		p.reject(name, "expected a term name or a sentence")
 	}
 	t := &inferred{name: name}
 	stem := cmp.Or(idFrom(name.text), "term")
@@ -164,13 +164,13 @@ func (p *parser) checkInferable(of value, name string, v value) bool {
 	switch {
 	case v.kind == mapping && len(v.entries) > 0:
 		p.addWork(v.pos, nodeWork*len(of.entries))
-		hint := "give each part a term; write terms: " + flatText(of.entries)
-		p.problem(v.key, v.path, hint, "a term has one value, and no keys of its own")
+		hint := "use a separate term for each part: terms: " + flatText(of.entries)
+		p.problem(v.key, v.path, hint, "a term must have a single value, not nested keys")
 	case v.kind != list && v.text == "":
-		hint := cmp.Or(p.spaceHint(v.key.Line), fmt.Sprintf("write one, such as %s: true or %[1]s: none", WriteText(name)))
-		p.problem(v.key, v.path, hint, "a value is missing here")
+		hint := cmp.Or(p.spaceHint(v.key.Line), fmt.Sprintf("add one, such as %s: true or %[1]s: none", WriteText(name)))
+		p.problem(v.key, v.path, hint, "missing value")
 	case slices.ContainsFunc(v.entries, hasParts):
-		p.reject(v, "a list that is the value of a term can have only words")
+		p.reject(v, "a term's list can contain only plain values")
 	case len(v.text) > terms.MaxText:
 		p.text(v)
 	default:
@@ -231,9 +231,9 @@ func (p *parser) planTerms(plan value) value {
 	hasColon := func(e entry) bool { return e.value.kind == mapping }
 	switch {
 	case v.kind == list && slices.ContainsFunc(v.entries, hasColon):
-		p.problem(v.key, "", "write terms: "+asSettings(v).yaml(), "terms with values are a mapping, and not a list")
+		p.problem(v.key, "", "use terms: "+asSettings(v).yaml(), "terms with values must be a mapping, not a list")
 	case v.kind == scalar:
-		p.problem(v.pos, v.path, "write terms: ["+v.yaml()+"]", "the terms must be a mapping or a list of sentences")
+		p.problem(v.pos, v.path, "use terms: ["+v.yaml()+"]", "the terms must be a mapping or a list of sentences")
 	}
 	plan = plan.withEntries(slices.Clone(plan.entries))
 	plan.entries[i].value = p.inference.longText(v).node
@@ -243,8 +243,8 @@ func (p *parser) planTerms(plan value) value {
 // amendedTerms reads what an amendment sets. A list would not say which sentences go.
 func (p *parser) amendedTerms(v value) []terms.Setting {
 	if p.inference != nil && v.kind == list {
-		hint := "write set: " + asSettings(v).yaml() + ", and give false to each sentence that no longer holds"
-		p.problem(v.pos, v.path, hint, "an amendment gives values to terms, so this must be a mapping, not a list")
+		hint := "use set: " + asSettings(v).yaml() + ", and set any sentence that no longer applies to false"
+		p.problem(v.pos, v.path, hint, "an amendment needs a mapping of terms to values, not a list")
 	}
 	return p.termValues(p.inference.longText(v))
 }

@@ -63,8 +63,9 @@ func (p *parser) inferComputed(t *terms.Term, values []value, u use) {
 	if inferOrdered(t, values) {
 		if i := slices.IndexFunc(values, hasLeadingZero); i >= 0 && t.Kind == terms.KindDuration {
 			v := values[i]
-			p.mislead(v.pos, v.path, "for a time of day, write only its digits, here and wherever the file names one: "+leadingDigits(v.text),
-				"the file computes with %s, so %s is read as a length of time; if it is one, leave out the zero", t.ID, quote(v.text))
+			p.mislead(v.pos, v.path, "for a time of day, use digits only throughout the file: "+leadingDigits(v.text),
+				"term %q is used numerically, so %s is read as a duration; if that is intended, remove the leading zero",
+				t.ID, quote(v.text))
 		}
 		return
 	}
@@ -76,11 +77,11 @@ func (p *parser) inferComputed(t *terms.Term, values []value, u use) {
 		}
 		switch {
 		case v.kind == list:
-			p.reject(v, "the file computes with %s, so this must be one number or length of time, and not a list", t.ID)
+			p.reject(v, "term %q is used numerically, so it must be a single number or duration, not a list", t.ID)
 		case err != nil:
-			p.reject(v, "the file computes with %s, so its values must be numbers with one unit, or lengths of time, but %v", t.ID, err)
+			p.reject(v, "term %q is used numerically, so its values must be durations or numbers with the same unit: %v", t.ID, err)
 		case hasTwoMeanings(v):
-			p.reject(v, "the file computes with %s, but the unit of %s has several meanings: write it in full", t.ID, quote(v.text))
+			p.reject(v, "term %q is used numerically, but the unit in %s is ambiguous; spell it out", t.ID, quote(v.text))
 		}
 	}
 }

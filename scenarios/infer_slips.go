@@ -20,7 +20,7 @@ func (p *parser) warnOfSlips(all []*inferred) {
 			if first == nil {
 				byShortened[shortened] = t
 			} else if !warned && isSlip(first, t) {
-				p.doubt(t.name, "%s is a new term, and not %s of line %d; if they are one, write %s",
+				p.doubt(t.name, "%s is read as a new term, separate from %s on line %d; if they are the same, use %s",
 					quote(t.name.text), quote(first.name.text), first.name.pos.Line, WriteText(first.name.text))
 				warned = true
 			}
@@ -60,7 +60,7 @@ func (p *parser) warnOfLostZeros(t *inferred) {
 	for _, v := range t.values {
 		n, _ := ReadNumber(v.text) // it has given the term its kind
 		if strings.Contains(v.text, ".") && strings.HasSuffix(v.text, "0") && v.text != WriteNumber(n) {
-			p.doubt(v, "%s is read as the number %s; if it is a name, write %[1]q", v.text, n)
+			p.doubt(v, "%s is read as the number %s; if it is a name, quote it: %[1]q", v.text, n)
 		}
 	}
 }

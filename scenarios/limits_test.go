@@ -23,7 +23,7 @@ func TestMostPlansAndTerms(t *testing.T) {
 			t.Errorf("%d %s: %v", c.most, c.key, err)
 		}
 		_, err := scenarios.Parse("-", []byte(b.String()+"  more: "+c.entry+"\nscript: [{at: 0h, propose: nothing, by: a}]"))
-		want := fmt.Sprintf("-:4:1: there are %d %s; at most %d are allowed", c.most+1, c.key, c.most)
+		want := fmt.Sprintf("-:4:1: too many %s (%d); at most %d are allowed", c.key, c.most+1, c.most)
 		if err == nil || !strings.HasPrefix(err.Error(), want) || strings.Contains(err.Error(), "nothing") {
 			t.Errorf("got the error %v, want only %q", err, want)
 		}

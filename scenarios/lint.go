@@ -71,7 +71,7 @@ func (p *parser) lint(f value) {
 // which uses count.
 func (p *parser) lintUnused(f value) {
 	for _, part := range []struct{ key, warning string }{
-		{"terms", "no plan and no amendment sets this term, and no capital has a pledge or a score for it"},
+		{"terms", "this term is not used by any plan, amendment, pledge or score"},
 		{"rules", "no stage uses this rule"},
 		{"procedures", "no plan uses this procedure"},
 		{"plans", "the script never proposes this plan"},
@@ -98,10 +98,11 @@ func (p *parser) hasProgram() bool {
 func (p *parser) lintStage(proc *terms.Procedure, i int, v value) {
 	s := &proc.Stages[i]
 	if x := v.at("window"); s.Window.Nominal() > p.scenario.Longest() {
-		p.warn(x, "the window is longer than the run, which ends at its horizon, %s: choose a shorter window, or a longer horizon", p.scenario.Longest())
+		p.warn(x, "the window is longer than the run's horizon (%s); use a shorter window or a longer horizon",
+			p.scenario.Longest())
 	}
 	if x := v.at("name"); slices.Contains(slices.Concat(words(terms.Outcomes()), words(terms.Statuses())), s.Name) {
-		p.warn(x, "%s is also a state of a plan, so {plan: ..., is: %s} would have two meanings; give the stage another name", s.Name, s.Name)
+		p.warn(x, "%q is also a plan state, so {plan: ..., is: %s} would be ambiguous; rename the stage", s.Name, s.Name)
 	}
 	rule := v.at("rule")
 	var weights, vetoers []string
@@ -120,11 +121,13 @@ func (p *parser) lintStage(proc *terms.Procedure, i int, v value) {
 			return p.scenario.Charter.Capital(id).Weight(name) != 0
 		})
 		if len(without) > 0 {
-			p.warn(rule, "the rule adds up %s, but these members have none, so their answers add nothing to this sum: %s", name, joinWords(without, "and"))
+			p.warn(rule, "the rule adds up the weight %q, but these members have none, so their votes add nothing to the total: %s",
+				name, joinWords(without, "and"))
 		}
 	}
 	if late := p.lateVetoers(proc, i, vetoers); !s.Decides.WaitsForAll() && len(late) > 0 {
-		p.warn(rule, "the stage can pass before %s has answered, and a later objection does not stop this stage; to wait for the answer, write decides: at-close",
+		p.warn(rule, `the stage can pass before %s has voted, and a later objection cannot stop it; `+
+			`to wait for that vote, use "decides: at-close"`,
 			joinWords(late, "or"))
 	}
 }
@@ -175,8 +178,10 @@ func (p *parser) lintNeeds(f value) {
 					return t.Op != terms.OpSet && !t.Holds(nil) && !sets(p.settings[plan.ID], t.Term)
 				})
 				if k >= 0 {
-					p.warn(v, "%s needs %s, but the plan %s never sets this term, so %[1]s will never say yes to %[3]s: add the term to the plan, "+
-						"or delete the need and write the values that %[1]s refuses under red_lines", party.Capital, party.Policy.Needs[j][k].Term, plan.ID)
+					p.warn(v, "%s needs %q, but plan %q never sets that term, so %[1]s will never consent to it; "+
+						"add the term to the plan, "+
+						`or remove the need and list the values %[1]s refuses under "red_lines"`,
+						party.Capital, party.Policy.Needs[j][k].Term, plan.ID)
 				}
 			}
 		}
@@ -200,7 +205,7 @@ func (p *parser) lintScript(values []value) {
 		}
 		at := values[i]
 		if first := p.proposed[s.Move.Plan]; s.At != nil && s.At.Max < first {
-			p.warn(at, "the step comes before the proposal of %s, which is made %s after the start at the earliest", s.Move.Plan, first)
+			p.warn(at, "this step runs before %q is proposed (%s after the start, at the earliest)", s.Move.Plan, first)
 			continue
 		}
 		if by, ok := at.get("by"); ok {
@@ -212,7 +217,7 @@ func (p *parser) lintScript(values []value) {
 		}
 		if why := cmp.Or(p.refusal(s.Move, by), p.whyNoDelay(s)); why != "" {
 			if s.Move.Verb == terms.VerbVeto {
-				why += "; a member without a veto says no with object: " + WriteText(s.Move.Plan)
+				why += "; a member without a veto can vote no with object: " + WriteText(s.Move.Plan)
 			}
 			p.warn(at, "a move in this step will be refused: %s", why)
 		}
@@ -223,13 +228,13 @@ func (p *parser) lintScript(values []value) {
 // if that is not certain.
 func (p *parser) refusal(m *terms.Move, by []string) string {
 	if m.Incident != "" && m.Verb != terms.VerbReport && !slices.Contains(p.incidents, m.Incident) {
-		return "no report has the text " + quote(m.Incident)
+		return "no accusation matches " + quote(m.Incident)
 	}
 	plan, allowed := p.scenario.Plan(m.Plan), p.everyone()
 	if plan != nil {
 		proc := p.scenario.Charter.Procedure(plan.Draft.Procedure)
 		if m.Verb == terms.VerbDenounce && len(proc.Binds) > 0 {
-			return plan.ID + " binds capitals whether they consent or not, so nobody can denounce it"
+			return plan.ID + " binds capitals with or without their consent, so it cannot be denounced"
 		}
 		if i := slices.IndexFunc(m.Drop, func(term string) bool { return !sets(p.settings[plan.ID], term) }); i >= 0 {
 			return plan.ID + " never sets " + m.Drop[i] + ", so this term cannot be dropped"
@@ -242,7 +247,8 @@ func (p *parser) refusal(m *terms.Move, by []string) string {
 	if !slices.ContainsFunc(by, func(id string) bool { return !slices.Contains(allowed, id) }) {
 		return ""
 	} else if len(allowed) == 0 {
-		return "nobody may make it (an answer to a step or a report needs verified_by in the plan; a veto needs a rule that gives a veto, such as no_objection_from)"
+		return `no capital is allowed to make it (voting on an obligation or accusation requires "verified_by" in the plan; ` +
+			`a veto requires a rule that grants one, such as "no_objection_from")`
 	}
 	return "only " + joinWords(slices.Compact(slices.Sorted(slices.Values(allowed))), "and") + " can make it"
 }

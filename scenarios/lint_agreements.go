@@ -13,7 +13,7 @@ import (
 func (p *parser) lintAgreement(plan *Plan, v value, hasEnd bool) {
 	d := &plan.Draft
 	if len(d.Terms) == 0 && d.Title == "" {
-		p.warn(v.atKey(), "the plan sets no term, and has no title that says what it is about: add one of them")
+		p.warn(v.atKey(), "the plan has no terms and no title; add at least one of them")
 	}
 	p.lintDuration(d, v, hasEnd)
 	reported := slices.ContainsFunc(p.scenario.Script, func(s Step) bool {
@@ -21,7 +21,8 @@ func (p *parser) lintAgreement(plan *Plan, v value, hasEnd bool) {
 	})
 	for _, limit := range []struct{ key, effect string }{{"collapses_after", "end the agreement"}, {"excludes_after", "exclude another party"}} {
 		if x, ok := v.get(limit.key); ok && d.VerifiedBy == nil && !reported {
-			p.warn(x, "nobody verifies reports of violations, so each party can %s by its reports; name a capital in verified_by", limit.effect)
+			p.warn(x, `accusations are not verified, so any party can %s just by making them; add a capital to "verified_by"`,
+				limit.effect)
 		}
 	}
 	bound := p.bindableCapitals(plan)
@@ -30,7 +31,8 @@ func (p *parser) lintAgreement(plan *Plan, v value, hasEnd bool) {
 	}
 	for _, s := range d.Steps {
 		if !slices.Contains(bound, s.By) && !slices.Contains(requiredSteps(d.Requires), s.ID) { // an agreement can wait for an outsider's step
-			p.warn(v.at("steps", s.ID, "by"), "%s cannot be bound by %s, so it need not do this step; make the capital a member of a stage or, if the procedure has a list \"binds\", add the capital to this list", s.By, plan.ID)
+			p.warn(v.at("steps", s.ID, "by"), `%s cannot be bound by %q, so this obligation does not apply; `+
+				`add the capital to a stage's members, or to "binds" if the procedure has that key`, s.By, plan.ID)
 		}
 	}
 }
@@ -55,7 +57,9 @@ func (p *parser) lintDuration(d *terms.Draft, v value, hasEnd bool) {
 	})
 	if !hasEnd && i >= 0 {
 		term := d.Terms[i].Term
-		p.warn(v.atKey(), "the agreement has no end; if the term %s says how long the agreement lasts, write lasts: %s; otherwise, write lasts: %s", term, term, forever)
+		p.warn(v.atKey(),
+			`the agreement has no end date; if the term %q is its duration, add "lasts: %s", otherwise add "lasts: %s"`,
+			term, term, forever)
 	}
 	isOver, isConditional := len(d.LongestOf) > 0, len(d.LongestOf) > 0
 	for _, l := range d.LongestOf {
@@ -64,9 +68,10 @@ func (p *parser) lintDuration(d *terms.Draft, v value, hasEnd bool) {
 			!slices.ContainsFunc(d.Requires, func(c terms.Condition) bool { return reflect.DeepEqual(c, *l.While) })
 	}
 	if isOver {
-		p.warn(x, "the agreement is over as soon as it is adopted: write an end after the start of the scenario")
+		p.warn(x, "the agreement expires as soon as it is adopted; use an end date after the scenario starts")
 	} else if isConditional {
-		p.warn(x, "the agreement ends as soon as none of these conditions holds; if none holds when the agreement starts, it ends at once")
+		p.warn(x,
+			"the agreement lasts only while one of these conditions is true; if none is true when it starts, it ends immediately")
 	}
 }
 
@@ -80,11 +85,11 @@ func (p *parser) whyNoDelay(s *Step) string {
 	steps := p.scenario.Plan(m.Plan).Draft.Steps
 	switch x := steps[slices.IndexFunc(steps, func(x terms.Step) bool { return x.ID == m.Step })]; {
 	case x.Within == (terms.Moment{}) && x.WithinTerm == "":
-		return m.Step + " has no deadline that could be moved; give it one with \"within\""
+		return m.Step + ` has no deadline to extend; add one with "within"`
 	case m.Until != 0 && s.At != nil && m.Until <= p.scenario.Start.Add(s.At.Min):
-		return "the new deadline has passed when the move is made; write a later date after \"for\""
+		return `the new deadline will already have passed; set "for" to a later date`
 	case m.Until != 0 && x.Within.At != 0 && m.Until <= x.Within.At:
-		return "a deadline can only be moved to a later time; write a later date after \"for\""
+		return `a deadline can only be postponed; set "for" to a later date`
 	}
 	return ""
 }
@@ -105,7 +110,7 @@ func (p *parser) lintVerifiers(v value, b *terms.Body, bound, vetoers []string) 
 	}
 	for i, id := range b.Members {
 		if p.addWork(v.pos, len(b.Members)); ballot.Vetoes(i) && slices.Contains(bound, id) && slices.Contains(vetoers, id) {
-			p.warn(v, "%s can block reports of its own violations; write a rule that %s cannot block", id, id)
+			p.warn(v, "%s can block accusations against itself; use a rule that %s cannot block", id, id)
 			return
 		}
 	}
@@ -135,7 +140,8 @@ func (p *parser) lintCycles(plans value) {
 		plan := &p.scenario.Plans[i]
 		for _, s := range plan.Draft.Steps {
 			if !canBeDue(s.ID) {
-				p.warn(plans.at(plan.ID, "steps", s.ID, "requires"), "%s can never be due: it waits for itself, or for steps that wait for each other", s.ID)
+				p.warn(plans.at(plan.ID, "steps", s.ID, "requires"),
+					`obligation %q can never become due because of a circular dependency in "requires"`, s.ID)
 				return
 			}
 		}

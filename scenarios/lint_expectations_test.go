@@ -74,10 +74,10 @@ func TestWarningsOnOutcomesAgreeWithAllVotes(t *testing.T) {
 func TestAWarningOnAnExpectationSaysWhatToWrite(t *testing.T) {
 	for _, c := range []struct{ rule, expectation, want string }{
 		{"unanimous", "{plan: truce, outcome: vetoed}", ""},
-		{"{yes: 2}", "{plan: truce, outcome: vetoed}", "gives no capital a veto"},
+		{"{yes: 2}", "{plan: truce, outcome: vetoed}", "grants no veto"},
 		{"unanimous", "{plan: truce, outcome: [vetoed, rejected], not: true}", ""},
-		{"{no_objection_from: [a]}", "{plan: truce, outcome: rejected}", "Write outcome: vetoed"},
-		{"unanimous", "{plan: truce, blocked_by: [a, e]}", "take e out of blocked_by"},
+		{"{no_objection_from: [a]}", "{plan: truce, outcome: rejected}", `Use "outcome: vetoed"`},
+		{"unanimous", "{plan: truce, blocked_by: [a, e]}", `remove e from "blocked_by"`},
 		{"unanimous", "{plan: truce, outcome: vetoed, not: true}", ""},
 		{"unanimous", "{plan: truce, outcome: rejected, blocked_by: a}", ""},
 	} {

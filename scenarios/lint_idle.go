@@ -35,7 +35,7 @@ func (p *parser) lintWeights(capitals value) {
 			if !settled[w.Name] {
 				settled[w.Name] = true
 				p.doubt(capitals.at(c.ID, "weights", w.Name).atKey(),
-					"no rule reads the weight %s; to count it, write a rule such as {share: 60%%, of: %[1]s}", w.Name)
+					"no rule uses the weight %s; to count it, add a rule such as {share: 60%%, of: %[1]s}", w.Name)
 			}
 		}
 	}
@@ -50,7 +50,7 @@ func (p *parser) lintConditionalConsents(steps []value) {
 		m := p.scenario.Script[i].Move
 		if m != nil && m.Verb == terms.VerbConsent && m.If != nil && p.needsAmendment(i, *m.If) {
 			p.doubt(steps[i].at("if"), "this consent can never count: only an amendment could meet its condition, "+
-				"and a consent is for one version. Put a consent after the amendment, or give the capital a policy with needs")
+				`but a consent applies to a single version. Move it after the amendment, or give the capital a policy with "needs"`)
 		}
 	}
 }

@@ -26,7 +26,8 @@ func (p *parser) lintScores(f value) {
 	for _, party := range p.scenario.Parties {
 		id := party.Capital
 		if v := f.at("capitals", id); len(party.Scores) > 0 && !v.has("policy") && asked[id] && !moves[id] && !p.isForClass() {
-			p.warn(v.at("scores").atKey(), "%s has scores, but no policy and no moves in the script, so it never answers: write policy: {replies_in: 1d}", id)
+			p.warn(v.at("scores").atKey(),
+				`%s has scores but no policy or scripted moves, so it never votes; add "policy: {replies_in: 1d}"`, id)
 		}
 	}
 	if p.isForClass() {
@@ -62,8 +63,9 @@ func (p *parser) lintGaps(f value) {
 				}
 			}
 			if single > 1 && !ranges && allowed > int64(single) {
-				p.warn(f.at("capitals", party.Capital, "scores", t.ID), "students can also choose other values of %s, and these are worth 0 points for %s: "+
-					"allow only some values, with \"step\" in the term, or give points to a range, such as \">= 20\"", t.ID, party.Capital)
+				p.warn(f.at("capitals", party.Capital, "scores", t.ID),
+					"students can choose other values of %q, which are worth 0 points to %s; "+
+						`restrict the values with the term's "step", or score a range such as ">= 20"`, t.ID, party.Capital)
 			}
 		}
 	}

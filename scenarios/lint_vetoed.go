@@ -45,8 +45,8 @@ func (p *parser) lintWaitForVetoed(step *Step, v value) {
 	tests := append(outcomeTests(step.Trigger.Leaves()), *step.When)
 	for _, plan := range testedOnlyForVetoed(tests...) {
 		if m := step.Move; m != nil && m.Verb == terms.VerbAmend && m.Plan == plan {
-			p.warn(v.at("when"), "%s is not vetoed until its vote has closed, and then it cannot be amended. "+
-				"To react to the move, write when: {recorded: veto, plan: %s}", plan, WriteText(plan))
+			p.warn(v.at("when"), "%s only counts as vetoed once its vote has closed, when it can no longer be amended. "+
+				"To react to the veto itself, use when: {recorded: veto, plan: %s}", plan, WriteText(plan))
 			continue
 		}
 		p.lintVetoTest(plan, v.at("when"))
@@ -59,8 +59,8 @@ func (p *parser) lintVetoTest(id string, v value) {
 		return
 	}
 	if !p.canEndVetoed(p.scenario.Charter.Procedure(plan.Draft.Procedure), v.pos) {
-		p.warn(v, "%s can never end as vetoed in the record, which this condition reads: "+
-			"under its rule, a no that stops it makes it rejected. Write failed in place of vetoed", id)
+		p.warn(v, "this condition uses the recorded outcome, and %s can never be recorded as vetoed: "+
+			`under its rule, a blocked plan is rejected. Use "failed" instead of "vetoed"`, id)
 	}
 }
 

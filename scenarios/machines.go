@@ -37,9 +37,10 @@ func (p *parser) machines(f value) {
 func (p *parser) raftTime(v value, shortest, longest time.Duration) time.Duration {
 	d, err := time.ParseDuration(p.word(v))
 	if err != nil {
-		p.reject(v, "%s is not a duration such as 200ms or 1.5s: the nodes count seconds, not the days of the scenario", quote(v.text))
+		p.reject(v, "invalid duration %s; this setting uses Raft time, not scenario time, so use a value such as 200ms or 1.5s",
+			quote(v.text))
 	} else if d < shortest || d > longest {
-		p.reject(v, "this must be from %v to %v, not %v", shortest, longest, d)
+		p.reject(v, "expected a duration from %v to %v, got %v", shortest, longest, d)
 	}
 	return d
 }

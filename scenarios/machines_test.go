@@ -24,9 +24,9 @@ func TestMachines(t *testing.T) {
 		"machines: {trailing_logs: -1}":         "machines.trailing_logs",
 		"machines: {snapshot_threshold: 0}":     "machines.snapshot_threshold",
 		"machines: {snapshot_interval: 1ms}":    "from 5ms to 1h0m0s",
-		"machines: {settle_within: 1d}":         "the nodes count seconds",
+		"machines: {settle_within: 1d}":         "uses Raft time",
 		"machines: {settle_within: 2m}":         "from 3s to 1m0s",
-		"machines: {trailing_log: 3}":           "did you mean trailing_logs",
+		"machines: {trailing_log: 3}":           `did you mean "trailing_logs"`,
 		"machines: [1]":                         "must be a mapping",
 		"machines: {snapshot_interval: [20ms]}": "machines.snapshot_interval",
 	} {
@@ -44,10 +44,10 @@ func TestReadAnswers(t *testing.T) {
 		t.Errorf("ReadAnswers = %v, %v; want map[how-many:2 outcome:] and no error", got, err)
 	}
 	for src, want := range map[string]string{
-		"how-many: 2\n":                          "the question outcome is missing",
-		"how-many: 2\noutcom: x\noutcome: x\n":   "did you mean outcome",
+		"how-many: 2\n":                          `missing answer to question "outcome"`,
+		"how-many: 2\noutcom: x\noutcome: x\n":   `did you mean "outcome"`,
 		"how-many: [2]\noutcome: x\n":            "a.yaml:1:",
-		"how-many: 2\nhow-many: 3\noutcome: x\n": "given twice",
+		"how-many: 2\nhow-many: 3\noutcome: x\n": "duplicate",
 		"":                                       "a.yaml:1:1",
 		"- 2\n":                                  "must be a mapping",
 		"how-many: " + strings.Repeat("[", 2000) + "\n": "levels deep",

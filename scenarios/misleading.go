@@ -23,8 +23,9 @@ func (p *parser) checkRedLineWords(t *terms.Term, v value, op terms.Op, limit st
 		return
 	}
 	line := func(op terms.Op) string { return fmt.Sprintf("%s: %q", WriteText(t.ID), string(op)+" "+limit) }
-	hint := fmt.Sprintf("to accept %s, write %s; to refuse that, write %s", v.text, line(opposite), line(op))
-	p.mislead(v.pos, v.path, hint, "a red line says what a capital refuses, so this refuses %s, and accepts all else", v.text)
+	hint := fmt.Sprintf("to accept %s, use %s; to refuse it, use %s", v.text, line(opposite), line(op))
+	p.mislead(v.pos, v.path, hint, "a red line describes what a capital refuses, so this refuses %s and accepts everything else",
+		v.text)
 }
 
 // checkPlanKeysInSet checks what an amendment sets for a key of its plan or procedure. That would become a new term.
@@ -36,16 +37,18 @@ func (p *parser) checkPlanKeysInSet(id string, set value) {
 	for _, e := range set.entries {
 		key, t := strings.ReplaceAll(spelling.Key(e.key), "-", "_"), p.inference.find(e.key)
 		if key == "lasts" && p.inference == nil && len(sameWords(e.key, p.termWords())) == 0 {
-			p.problem(e.pos, set.valueOf(e).path, p.howToChange(plan, key, e.value), "an amendment changes only terms, and lasts is none")
+			p.problem(e.pos, set.valueOf(e).path, p.howToChange(plan, key, e.value),
+				`an amendment can only change terms, and "lasts" is not a term`)
 		}
 		switch {
 		case t == nil || sets(plan.Draft.Terms, t.ID) || plan.Draft.LastsTerm == t.ID:
 		case slices.Contains(keysOf["procedure"], key):
-			p.doubt(set.keyOf(e), "an amendment does not change the procedure, so this sets a term called %s: "+
-				"if it is a term, give it another name; if not, change %s in the procedure", e.key, key)
+			p.doubt(set.keyOf(e), "an amendment cannot change the procedure, so this sets a term named %q; "+
+				"rename it if it is a term, or change %q in the procedure instead", e.key, key)
 		case slices.Contains(keysOf["plan"], key):
 			p.mislead(e.pos, set.valueOf(e).path, p.howToChange(plan, key, e.value),
-				"an amendment changes only terms, so this adds a term called %s, and leaves the key %s of %s as it is", e.key, key, id)
+				"an amendment can only change terms, so this adds a term named %q and leaves the %q key of plan %q unchanged",
+				e.key, key, id)
 		}
 	}
 }
@@ -56,18 +59,18 @@ func (p *parser) howToChange(plan *Plan, key string, to *node) string {
 	isNewLength := key == "lasts" && isLength(to.text)
 	switch {
 	case isNewLength && d.LastsTerm != "":
-		return fmt.Sprintf("write set: {%s: %s}", d.LastsTerm, to.yaml())
+		return fmt.Sprintf("use set: {%s: %s}", d.LastsTerm, to.yaml())
 	case isNewLength && d.LongestOf == nil && p.inference.find("length") == nil && p.scenario.Charter.Term("length") == nil:
-		hint := fmt.Sprintf("write set: {length: %s} here, and lasts: length in the plan", to.yaml())
+		hint := fmt.Sprintf("use set: {length: %s} here, and lasts: length in the plan", to.yaml())
 		if d.Lasts > 0 {
 			hint += ", with length: " + WriteValue(terms.Span(d.Lasts)) + " among its terms"
 		}
 		if p.inference == nil {
-			hint += "; below terms, add length: {duration: any}"
+			hint += `; under "terms", add length: {duration: any}`
 		}
 		return hint
 	}
-	return fmt.Sprintf("if it is a term, give it another name; if not, propose another plan: %s-2: {based_on: %[1]s, %s: %s}",
+	return fmt.Sprintf("rename it if it is a term, or propose a new plan instead: %s-2: {based_on: %[1]s, %s: %s}",
 		plan.ID, key, to.yaml())
 }
 
@@ -78,7 +81,8 @@ func (p *parser) joint(s *Step, v value) {
 	switch {
 	case !makesText || len(s.By) < 2 || !p.format2:
 	case m.NoConsent:
-		p.reject(v.at("by"), "the first capital makes this move and the others consent, so with consents: false, write by: %s", s.By[0])
+		p.reject(v.at("by"), `"consents: false" requires a single capital, because any others listed would consent; use "by: %s"`,
+			s.By[0])
 	default:
 		s.Others = &terms.Move{Verb: terms.VerbConsent, Plan: m.Plan}
 	}

@@ -34,17 +34,17 @@ func TestWordsMove(t *testing.T) {
 		t.Errorf("leave: got %+v, %v; want a move with the verb leave", m, err)
 	}
 	for text, want := range map[string]string{
-		`{"consent": "truse"}`:                         "did you mean truce",
+		`{"consent": "truse"}`:                         `did you mean "truce"`,
 		`{"crash": "b"}`:                               "is a fault",
 		`{"consent": "truce", "by": "b"}`:              "unknown key",
-		`{"leave": "b"}`:                               "write {leave: true}",
-		`{"consent": "truce", "object": "truce"}`:      "one verb",
+		`{"leave": "b"}`:                               "use {leave: true}",
+		`{"consent": "truce", "object": "truce"}`:      "only one action",
 		`{"amend": "truce", "set": {"force": "nato"}}`: "nato",
 		`[]`:              "mapping",
-		`{"at": "1h"}`:    "no verb",
+		`{"at": "1h"}`:    "missing or unknown move",
 		``:                "m: ",
 		`{"say": "x"`:     "YAML",
-		`{"charter": {}}`: "verb",
+		`{"charter": {}}`: "missing or unknown move",
 	} {
 		if m, err := w.Move("m", "a", text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%#q: got %+v, %v; want an error with %q", text, m, err, want)

@@ -20,9 +20,9 @@ func (p *parser) move(verb terms.Verb, f value) *terms.Move {
 	case terms.VerbLeave, terms.VerbReturn:
 	case terms.VerbSay:
 		if v, given := f.get(f.writtenKey("saying")); given {
-			p.reject(v.atKey(), "write the text after \"say:\", and leave %q out", f.writtenKey("saying"))
+			p.reject(v.atKey(), `%q cannot be used with "say"; put the text directly after "say:"`, f.writtenKey("saying"))
 		}
-		m.Text = p.text(p.need(f, "say", "what the capital says"))
+		m.Text = p.text(p.need(f, "say", "the capital's statement"))
 	case terms.VerbReport:
 		p.report(m, p.withPlanID(what), f)
 	case terms.VerbPledge:
@@ -33,7 +33,7 @@ func (p *parser) move(verb terms.Verb, f value) *terms.Move {
 		}
 	case terms.VerbDo:
 		if m.Plan, m.Step = p.steps[p.word(what)], what.text; m.Plan == "" {
-			p.rejectUnknown(what, "step", p.stepWords())
+			p.rejectUnknown(what, "obligation", p.stepWords())
 		}
 	case terms.VerbConfirm, terms.VerbObject:
 		p.confirmOrObject(m, p.withPlanID(what), f)
@@ -57,7 +57,7 @@ func (p *parser) move(verb terms.Verb, f value) *terms.Move {
 		}
 		c := p.condition(x, about)
 		if m.If = &c; containsNot(&c) {
-			p.reject(x, "a condition under \"if\" must not have \"not: true\", because two moves with such conditions could contradict each other")
+			p.reject(x, `"not: true" is not allowed under "if", because two such moves could contradict each other`)
 		}
 	}
 	return m
@@ -67,11 +67,12 @@ func (p *parser) move(verb terms.Verb, f value) *terms.Move {
 func (p *parser) capitalsOfMove(verb terms.Verb, f value) []string {
 	what := f.at(string(verb))
 	if verb != terms.VerbLeave && verb != terms.VerbReturn || !namesCapitals(what) {
-		return p.someCapitals(p.need(f, "by", "the capital, or the capitals, that make the move"))
+		return p.someCapitals(p.need(f, "by", "the capital or capitals making the move"))
 	}
 	all := p.someCapitals(what)
 	if by, given := f.get("by"); given && !slices.Equal(all, p.someCapitals(by)) {
-		p.reject(by, "the step names %s after \"%s\", but \"by\" differs: name the capitals only once", joinWords(all, "and"), verb)
+		p.reject(by, `the step lists %s after %q, which conflicts with "by"; list the capitals only once`,
+			joinWords(all, "and"), verb)
 	}
 	return all
 }
@@ -87,11 +88,11 @@ func (p *parser) amend(m *terms.Move, f value) {
 	m.Set = readKey(f, p.oneKey(f, "set"), p.amendedTerms)
 	m.Drop = readKey(f, "drop", p.termIDs)
 	if len(m.Set)+len(m.Drop) == 0 && len(p.problems) == before {
-		p.reject(f, "an amendment must change something: set: {term: value}, or drop: [term]")
+		p.reject(f, `the amendment changes nothing; add "set: {term: value}" or "drop: [term]"`)
 	}
 	for _, term := range m.Drop {
 		if sets(m.Set, term) {
-			p.reject(f.at("drop"), "%s is both set and dropped; name it under only one of the keys set and drop", term)
+			p.reject(f.at("drop"), `term %q is both set and dropped; remove it from either "set" or "drop"`, term)
 		}
 	}
 }
@@ -101,7 +102,7 @@ func (p *parser) pledge(m *terms.Move, what, f value) {
 	val, given := f.get("value")
 	if what.kind == mapping && len(what.entries) == 1 {
 		if given {
-			p.reject(val, "write the value of the pledge after the term, and leave \"value\" out")
+			p.reject(val, `unexpected "value"; put the pledged value directly after the term`)
 		}
 		e := what.entries[0]
 		what, val, given = what.keyOf(e), what.valueOf(e), e.value.kind != null
@@ -119,15 +120,15 @@ func (p *parser) pledge(m *terms.Move, what, f value) {
 // confirmOrObject reads what a capital confirms or objects to: a step, or an incident, which is
 // named by the text of its report. A capital can also object to a plan.
 func (p *parser) confirmOrObject(m *terms.Move, what, f value) {
-	t, known, kinds := p.word(what), p.stepWords(), "step or report"
+	t, known, kinds := p.word(what), p.stepWords(), "obligation or accusation"
 	if m.Verb == terms.VerbObject {
-		known, kinds = append(known, p.planWords()...), "plan, step or report"
+		known, kinds = append(known, p.planWords()...), "plan, obligation or accusation"
 	}
 	// Keys that this move must not have, and the kind of objection to which they belong.
-	forbidden, allowedFor := []string{"citing"}, "plan"
+	forbidden, allowedFor := []string{"citing"}, "a plan"
 	switch {
 	case m.Verb == terms.VerbObject && p.scenario.Plan(t) != nil:
-		m.Plan, forbidden, allowedFor = t, []string{"of", "against"}, "report"
+		m.Plan, forbidden, allowedFor = t, []string{"of", "against"}, "an accusation"
 	case p.steps[t] != "":
 		m.Plan, m.Step = p.steps[t], t
 	case slices.Contains(p.incidents, t), strings.Contains(t, " "), m.Verb == terms.VerbConfirm && !p.isMisspelled(what, known):
@@ -137,17 +138,17 @@ func (p *parser) confirmOrObject(m *terms.Move, what, f value) {
 	}
 	for _, key := range forbidden {
 		if x, given := f.get(key); given {
-			p.reject(x.atKey(), "leave out %s: it belongs to an objection to a %s", quote(key), allowedFor)
+			p.reject(x.atKey(), "%s only applies when objecting to %s; remove it", quote(key), allowedFor)
 		}
 	}
 	of, against := readKey(f, "of", p.planID), readKey(f, "against", p.oneCapital)
 	if m.Step != "" {
 		by := doers(p.scenario.Plan(m.Plan), t) // none if the step has a mistake, which has been reported
 		if of != "" && of != m.Plan {
-			p.reject(f.at("of"), "%s is a step of the plan %s, not of %s; leave \"of\" out", t, m.Plan, of)
+			p.reject(f.at("of"), `obligation %q belongs to plan %q, not %q; remove "of"`, t, m.Plan, of)
 		}
 		if against != "" && len(by) > 0 && !slices.Contains(by, against) {
-			p.reject(f.at("against"), "%s must do the step %s, not %s; leave \"against\" out", joinWords(by, "and"), t, against)
+			p.reject(f.at("against"), `obligation %q is owed by %s, not %s; remove "against"`, t, joinWords(by, "and"), against)
 		}
 	}
 	m.Plan, m.Against = cmp.Or(of, m.Plan), against
@@ -170,7 +171,7 @@ func (p *parser) report(m *terms.Move, what, f value) {
 		case first && slices.Contains([]string{"", "violation", "violations", "true"}, strings.ToLower(t)) && v.kind <= scalar: // such a word does not say what happened
 		case isPlan && (first || !isTerm):
 			if m.Plan != "" && m.Plan != t {
-				p.reject(v, "a report must be about one plan, but this one names %s and %s", m.Plan, t)
+				p.reject(v, "an accusation must refer to a single plan, not both %q and %q", m.Plan, t)
 			}
 			m.Plan = t
 		case isTerm:
@@ -179,13 +180,13 @@ func (p *parser) report(m *terms.Move, what, f value) {
 			}
 		case first && (strings.ContainsAny(t, " \n") || len(sameWords(t, known)) == 0):
 			if m.Incident = p.word(v); !strings.ContainsAny(t, " \n") && p.isMisspelled(v, known) {
-				p.doubt(v, "%s is read as the words of the report, since no plan or term has this name; %s", quote(t), suggest(t, known))
+				p.doubt(v, "%s is not a plan or term, so it is read as the text of the accusation; %s", quote(t), suggest(t, known))
 			}
 		default:
 			p.rejectUnknown(v, "plan or term", known)
 		}
 	}
-	m.Against = p.oneCapital(p.need(f, "against", "the capital that is accused"))
+	m.Against = p.oneCapital(p.need(f, "against", "the accused capital"))
 	if m.Plan == "" {
 		m.Plan = p.planOfReport(m, what)
 	}
@@ -204,11 +205,13 @@ func (p *parser) planOfReport(m *terms.Move, what value) string {
 	case len(plans) == 1:
 		return plans[0]
 	case len(p.scenario.Plans) == 0:
-		p.reject(what.atKey(), "a report says that an agreement was violated, but there are no plans that could be agreed on: add a plan, or leave the report out")
+		p.reject(what.atKey(),
+			`cannot report a violation because the scenario has no plans; add a plan, or remove the "report" step`)
 	case len(plans) == 0:
-		p.reject(what.atKey(), "no plan sets %s; write under \"of\" which plan was violated: %s", joinWords(m.Of, "and"), joinWords(p.planWords(), "or"))
+		p.reject(what.atKey(), `no plan sets %s; use "of" to specify the violated plan: %s`,
+			joinWords(m.Of, "and"), joinWords(p.planWords(), "or"))
 	default:
-		p.reject(what.atKey(), "write under \"of\" which plan was violated: %s", joinWords(plans, "or"))
+		p.reject(what.atKey(), `cannot tell which plan was violated; set "of" to %s`, joinWords(plans, "or"))
 	}
 	return ""
 }

@@ -45,7 +45,7 @@ func (p *parser) deriveIDs(v value) {
 		e := &v.entries[i]
 		if id := derivedID(e.key); id != "" {
 			if other := taken[spelling.Key(id)]; other != "" {
-				p.stop(e.pos, "", "%s and %s would both have the id %s; give one of them another name",
+				p.stop(e.pos, "", "%s and %s would both have the id %q; rename one of them",
 					quote(other), quote(e.key), id)
 			}
 			taken[spelling.Key(id)] = spelling.Word(e.key)

@@ -57,7 +57,7 @@ func (p *parser) bool(v value) bool { return parseWord(p, v, spelling.Flag) }
 // checkTrue checks that a value is true or missing.
 func (p *parser) checkTrue(v value) {
 	if v.kind != null && !p.bool(v) {
-		p.reject(v, "false has no meaning here; leave the key out")
+		p.reject(v, "false is not allowed here; remove the key instead")
 	}
 }
 
@@ -69,7 +69,7 @@ func (p *parser) wholeNumber(v value, lowest int64) int {
 	const highest = 1_000_000_000
 	n := p.int64(v)
 	if n < lowest || n > highest {
-		p.reject(v, "%d is not allowed; write a whole number from %d to %d", n, lowest, highest)
+		p.reject(v, "%d is out of range; expected a whole number from %d to %d", n, lowest, highest)
 		return 0
 	}
 	return int(n)
@@ -92,7 +92,8 @@ func (p *parser) amount(t *terms.Term, v value) terms.Number {
 	// Somebody who writes 12.000 for a term that ends at 10000 more likely forgot the range than meant 12.
 	large := t.ID != "" && (t.Max >= 1000*terms.One || n%terms.One == 0)
 	if doubtful && n != 0 && (t.Min == t.Max || other >= t.Min && other <= t.Max || large) {
-		p.doubt(v, "the point in %s is read as a decimal sign: write %s if you mean that, or else %s", v.text, WriteNumber(n), other)
+		p.doubt(v, "the dot in %s is read as a decimal point; use %s if that is intended, or %s if not",
+			v.text, WriteNumber(n), other)
 	}
 	return n
 }
@@ -105,7 +106,8 @@ func (p *parser) warnOfList(t *terms.Term, v value, read terms.Value) {
 		return isDigits(digits) && err == nil && (digits == "0" || digits[0] != '0') && t.Fault(terms.Quantity(n)) == ""
 	}
 	if t.Kind == terms.KindQuantity && b != "" && allowed(a) && allowed(b) {
-		p.doubt(v, "the comma in %s is read as a decimal sign: write %s if you mean that, or else [%s, %s]", v.text, WriteNumber(read.Quantity), a, b)
+		p.doubt(v, "the comma in %s is read as a decimal separator; use %s if that is intended, or [%s, %s] for a list",
+			v.text, WriteNumber(read.Quantity), a, b)
 	}
 }
 
@@ -137,7 +139,7 @@ func readRange[T cmp.Ordered](p *parser, v value, read func(value) T) (least, mo
 func readEnds[T cmp.Ordered](p *parser, v value, from, to string, read func(value) T) (least, most T) {
 	least, most = read(v.withText(from, v.pos)), read(v.withText(to, v.pos))
 	if least > most {
-		p.reject(v, "%v is more than %v: write the smaller value first", least, most)
+		p.reject(v, "invalid range: %v is greater than %v; put the smaller value first", least, most)
 	}
 	return least, most
 }

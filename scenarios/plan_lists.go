@@ -21,11 +21,11 @@ func (p *parser) perPlan(v value) []value {
 	key := listedPlans(v)
 	copies := p.perItem(v.lacking("not"), key)
 	if len(copies) == 0 {
-		p.reject(v.at(key), "name one plan or more")
+		p.reject(v.at(key), "expected at least one plan")
 	} else if len(copies) > 1 && readKey(v, "not", p.bool) {
 		parts := strings.Join(namesOf(copies, func(x *value) string { return x.yaml() }), ", ")
-		hint := fmt.Sprintf("for neither, write {any: [%s], not: true}; for not both, write {all: [%[1]s], not: true}", parts)
-		p.problem(v.at(key).pos, v.path, hint, "beside not, a list of plans can mean “neither” or “not both”")
+		hint := fmt.Sprintf(`for "neither", use {any: [%s], not: true}; for "not both", use {all: [%[1]s], not: true}`, parts)
+		p.problem(v.at(key).pos, v.path, hint, `a list of plans with "not" is ambiguous: it could mean "neither" or "not both"`)
 		return nil
 	}
 	return copies
@@ -53,6 +53,6 @@ func (p *parser) checkOnePlan(verb string, what value) {
 	isPlan := func(x value) bool { return p.scenario.Plan(p.withPlanID(x).text) != nil }
 	if len(plans) > 1 && every(plans, isPlan) {
 		moves := namesOf(plans, func(x *value) string { return verb + ": " + x.yaml() })
-		p.reject(what, "a move names one plan: write a step for each, with %s", joinWords(moves, "and"))
+		p.reject(what, "a move applies to a single plan; use separate steps with %s", joinWords(moves, "and"))
 	}
 }

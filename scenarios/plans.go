@@ -44,7 +44,7 @@ func (p *parser) procedureOf(plan value) string {
 	switch {
 	case v.kind == mapping:
 		hint := p.hintAtProcedures()
-		p.problem(v.pos, v.path, hint, "a plan names its procedure, so one word goes here, not a mapping")
+		p.problem(v.pos, v.path, hint, "expected a procedure name, got a mapping")
 	case given:
 		if name = p.word(v); !slices.Contains(names, name) {
 			p.rejectUnknown(v, "procedure", names)
@@ -53,10 +53,10 @@ func (p *parser) procedureOf(plan value) string {
 		name = names[0]
 	case len(names) == 0:
 		keys := value{node: filledFrom(plan.node, p.whole.node)}.only([]string{"members", "rule", "window", "silence", "veto"})
-		hint := "write one at the top of the file: procedure: " + p.suggestProcedure(keys)
-		p.problem(v.pos, v.path, hint, "a plan needs a procedure, and the file has none")
+		hint := "add one at the top level: procedure: " + p.suggestProcedure(keys)
+		p.problem(v.pos, v.path, hint, "the plan needs a procedure, but none is defined")
 	default:
-		p.reject(v, "write which procedure decides on the plan: %s", joinWords(names, "or"))
+		p.reject(v, "missing procedure for this plan; choose %s", joinWords(names, "or"))
 	}
 	p.used[child("procedures", name)] = true
 	return name
@@ -89,7 +89,8 @@ func (p *parser) nameSteps(plan string, v value) {
 	steps := v.at("steps")
 	for _, e := range steps.entries {
 		if p.steps[e.key] != "" || p.scenario.Plan(e.key) != nil || p.scenario.Charter.Term(e.key) != nil {
-			p.reject(steps.keyOf(e), "%s is already the name of a plan, a term or another step; give the step another name", e.key)
+			p.reject(steps.keyOf(e), "the name %q is already used by a plan, a term or another obligation; rename this obligation",
+				e.key)
 		} else {
 			p.steps[e.key] = plan
 		}

@@ -13,7 +13,8 @@ const (
 // would name what was not read. The parameter "what" names the entries, such as "plans".
 func (p *parser) limitEntries(v value, most int, what string) {
 	if len(v.entries) > most {
-		p.stop(v.atKey().pos, "", "there are %d %s; at most %d are allowed. Remove some, or divide the scenario into several files", len(v.entries), what, most)
+		p.stop(v.atKey().pos, "", "too many %s (%d); at most %d are allowed. Remove some, or split the scenario into several files",
+			what, len(v.entries), most)
 	}
 }
 
@@ -30,7 +31,8 @@ func (p *parser) checkPlayable(f value) {
 	}
 	founding := terms.Move{Verb: terms.VerbCharter, Conference: s.ID, Time: s.Start, Charter: &s.Charter}
 	if b, err := founding.AsSubmission().Encode(); len(p.problems) == 0 && (err != nil || len(b) > maxCharter) {
-		p.problem(f.pos, "", "", "the capitals, groups, terms and procedures do not fit into one entry of the record, which has at most %d bytes: shorten their names and titles, or have fewer of them", maxCharter)
+		p.problem(f.pos, "", "", "the capitals, groups, terms and procedures are too large for one record entry (limit: "+
+			"%d bytes); shorten their names and titles, or remove some", maxCharter)
 	}
 	for i, x := range f.at("script").asList() {
 		if m := s.Script[i].Move; m != nil && m.Verb != terms.VerbPropose { // a plan is checked where it is written

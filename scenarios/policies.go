@@ -25,7 +25,7 @@ func (p *parser) parties(f value) {
 		if x, ok := v.get("walk_away"); ok {
 			least := p.number(x)
 			if party.WalkAway = &least; !v.has("scores") {
-				p.reject(x.atKey(), "walk_away is the lowest score that the capital accepts, so the capital also needs scores")
+				p.reject(x.atKey(), `"walk_away" is a minimum score, so the capital also needs "scores"`)
 			}
 		}
 		if x, ok := v.get("policy"); ok {
@@ -33,10 +33,10 @@ func (p *parser) parties(f value) {
 				p.unsure(&party, v)
 			}
 			if party.Policy != nil && party.Policy.Concession != nil && !v.has("scores") {
-				p.reject(x, "with a concession, the capital accepts lower and lower scores, so it needs the key \"scores\"")
+				p.reject(x, `"concession" lowers the minimum score over time, so the capital also needs "scores"`)
 			}
 			if party.Policy != nil && c.Role == terms.Observer {
-				p.warn(x, "%s is an observer, so it has no vote on plans; a policy does not change this", c.ID)
+				p.warn(x, "%s is an observer and does not vote on plans, even with a policy", c.ID)
 			}
 		}
 		p.scenario.Parties = append(p.scenario.Parties, party)
@@ -62,7 +62,7 @@ func (p *parser) scores(v value) (all []Score) {
 			}
 			test := fmt.Sprintf("%#v", score.Test) // the same for 1000 and 1_000
 			if given[test] {
-				p.reject(key, "%s is given twice, in two spellings; write it only once", quote(key.text))
+				p.reject(key, "duplicate value %s (spelled two ways); list it only once", quote(key.text))
 			}
 			given[test] = true
 			all = append(all, score)
@@ -100,14 +100,14 @@ func (p *parser) policy(v value) *Policy {
 		RepliesIn:  readKey(v, "replies_in", p.span),
 		RedLines:   readKey(v, "red_lines", p.testLists),
 		Needs:      readKey(v, "needs", p.testLists),
-		Otherwise:  cmp.Or(readOneOf(p, v, "otherwise", "answer", answers...), AnswerConsent),
+		Otherwise:  cmp.Or(readOneOf(p, v, "otherwise", "vote", answers...), AnswerConsent),
 		Program:    readKey(v, "program", p.command),
 		Concession: readKey(v, "concession", p.concession),
 		Bargains:   readKey(v, "bargains", p.bool),
 	}
 	p.accepts(policy, v.at("accepts"))
 	if policy.Bargains && v.has("program") {
-		p.reject(v.at("bargains").atKey(), "a program decides for this capital, so Parley cannot bargain for it: delete either bargains or program")
+		p.reject(v.at("bargains").atKey(), `"bargains" and "program" cannot be used together; remove one of them`)
 	}
 	joins := v.at("joins")
 	for _, e := range p.pairs(joins, "{force: {when: 5}}") {
@@ -125,7 +125,7 @@ func (p *parser) command(v value) (command []string) {
 	for _, x := range v.asList() {
 		w := p.word(x)
 		if w == "" || len(w) > maxLength {
-			p.reject(x, "a word of a command must have 1 to %d bytes", maxLength)
+			p.reject(x, "each command argument must be 1 to %d bytes long", maxLength)
 		}
 		command = append(command, w)
 	}
@@ -140,11 +140,12 @@ func (p *parser) concession(v value) *Concession {
 	p.checkMapping(v, "a concession", keysOf["concession"])
 	c := &Concession{Over: cmp.Or(readKey(v, "over", p.someTime), p.scenario.Horizon), Initial: readKey(v, "initial", p.float)}
 	if x, ok := v.get("initial"); ok && (c.Initial < 0 || c.Initial > 1) {
-		p.reject(x, "initial must be from 0 to 1: this is the part of its demands that the capital gives up at once")
+		p.reject(x, `"initial" must be between 0 and 1; it is the share of its demands that the capital concedes immediately`)
 	}
 	kinds := slices.DeleteFunc([]string{"boulware", "linear", "conceder", "exponent"}, func(kind string) bool { return !v.has(kind) })
 	if len(kinds) != 1 {
-		p.reject(v, "say how the capital concedes: write exactly one of boulware: 0.2, linear: true, conceder: 3 or exponent: 0.5")
+		p.reject(v,
+			`a concession needs exactly one strategy, such as "boulware: 0.2", "linear: true", "conceder: 3" or "exponent: 0.5"`)
 		return c
 	}
 	x := v.at(kinds[0])
@@ -154,7 +155,7 @@ func (p *parser) concession(v value) *Concession {
 		return c
 	}
 	if c.Exponent = p.float(x); c.Exponent <= 0 || kinds[0] == "boulware" && c.Exponent >= 1 || kinds[0] == "conceder" && c.Exponent <= 1 {
-		p.reject(x, "the exponent must be more than 0, below 1 for boulware, and above 1 for conceder")
+		p.reject(x, `the exponent must be positive: below 1 for "boulware", and above 1 for "conceder"`)
 	}
 	return c
 }
@@ -170,7 +171,7 @@ func (p *parser) join(t *terms.Term, v value) Join {
 		j.Others = p.others(v)
 		return j
 	}
-	p.checkMapping(v, "a pledge under joins", keysOf["join"])
+	p.checkMapping(v, `a pledge under "joins"`, keysOf["join"])
 	if w, given := v.get("when"); given {
 		j.Others = p.others(w)
 	}
@@ -186,7 +187,8 @@ func (p *parser) join(t *terms.Term, v value) Join {
 func (p *parser) others(v value) int {
 	n := p.wholeNumber(v, 0)
 	if others := len(p.everyone()) - 1; n > others {
-		p.warn(v, "the pledge is never made: it waits for the pledges of %d others, but there can be at most %d; write %d or less", n, others, others)
+		p.warn(v, "this pledge will never be made: it waits for %d other capitals to pledge, but at most %d can; use %d or fewer",
+			n, others, others)
 	}
 	return n
 }

@@ -18,7 +18,8 @@ func (p *parser) catch(f func()) error {
 		defer func() {
 			if r := recover(); r != nil && r != any(stopped{}) {
 				p.problems = append(p.problems, p.newProblem(Position{1, 1}, "", "",
-					fmt.Sprintf("the file could not be read (%v): this is an error in Parley; please report it with the file: see “Report a bug” in Parley's CONTRIBUTING.md", r)))
+					fmt.Sprintf(`internal error while reading the file (%v); `+
+						`please report it and attach the file (see "Report a bug" in Parley's CONTRIBUTING.md)`, r)))
 			}
 		}()
 		f()
@@ -74,7 +75,7 @@ func (p *parser) rejectOnce(kind string, v value, format string, args ...any) {
 	switch {
 	case len(p.problems) == before || p.badTimes:
 	case seen:
-		p.problems[first].Hint = fmt.Sprintf("the same holds for later lines, up to line %d", v.pos.Line)
+		p.problems[first].Hint = fmt.Sprintf("this also applies to later lines, up to line %d", v.pos.Line)
 	default:
 		p.reported[kind] = before
 	}
@@ -96,7 +97,7 @@ func (p *parser) addWork(at Position, work int) {
 	if p.linting { // the file is valid, so only some warnings are missing
 		panic(stopped{})
 	}
-	p.stop(at, "", "the file is too complex, so reading stops here: use aliases, groups and rules less often, or make the scenario smaller")
+	p.stop(at, "", "the file is too complex to read; use fewer aliases, groups and rules, or make the scenario smaller")
 }
 
 // newProblem returns a problem, with the name of the file and the line at this position. The
@@ -121,11 +122,11 @@ func (p *parser) rejectUnknown(v value, what string, known []string) {
 		p.follows(v)
 		return
 	}
-	write := "none exists yet"
+	write := "none defined"
 	if len(known) > 0 {
-		write = "write " + joinWords(slices.Sorted(slices.Values(known)), "or")
+		write = "available: " + commaList(slices.Sorted(slices.Values(known)))
 	}
-	p.problem(v.pos, v.path, p.suggest(v, known), "there is no %s %s; %s", what, quote(v.text), write)
+	p.problem(v.pos, v.path, p.suggest(v, known), "unknown %s %s (%s)", what, quote(v.text), write)
 }
 
 // warn records something that is allowed, but is probably a mistake.

@@ -15,13 +15,14 @@ func (p *parser) procedures(f value) {
 	isNamed := func(e entry) bool { return e.key != "stages" && (e.value.hasKey("stages") || e.value.hasKey("rule")) }
 	switch {
 	case isOne && f.has("procedures"):
-		hint := "write procedure: " + onlyProcedure + " in its plans, and move it below procedures: " + onlyProcedure + ": " + one.yaml()
-		p.problem(one.key, one.path, hint, "a file has either one procedure, or procedures with names")
+		hint := "use procedure: " + onlyProcedure + " in its plans, and move it under procedures: " +
+			onlyProcedure + ": " + one.yaml()
+		p.problem(one.key, one.path, hint, `"procedure" and "procedures" cannot be used together`)
 	case one.kind == mapping && slices.ContainsFunc(one.entries, isNamed):
-		p.problem(one.key, "", "write procedures: "+one.yaml(), "procedures with names stand below the key procedures")
+		p.problem(one.key, "", "use procedures: "+one.yaml(), `named procedures belong under "procedures"`)
 		v = one
 	case v.at("rule").kind == scalar:
-		p.problem(v.key, "", "write procedure: "+p.suggestProcedure(v), "a procedure without a name stands below the key procedure")
+		p.problem(v.key, "", "use procedure: "+p.suggestProcedure(v), `an unnamed procedure belongs under "procedure"`)
 		one = v
 		fallthrough
 	case isOne:
@@ -39,7 +40,7 @@ func (p *parser) procedure(name string, v value) terms.Procedure {
 	p.checkProcedureKeys(name, v)
 	proc := terms.Procedure{
 		Name:        name,
-		OnAmendment: readOneOf(p, v, "on_amendment", "way of going on after an amendment", terms.Restart, terms.Stay),
+		OnAmendment: readOneOf(p, v, "on_amendment", "amendment mode", terms.Restart, terms.Stay),
 		Proposers:   readKey(v, "proposers", p.someVoters),
 		Amenders:    readKey(v, "amenders", p.someVoters),
 		Callers:     readKey(v, "callers", p.someCapitals),
@@ -47,13 +48,13 @@ func (p *parser) procedure(name string, v value) terms.Procedure {
 	}
 	items := stagesIn(v)
 	if len(items) == 0 {
-		p.reject(v.at("stages"), "a procedure needs one stage or more, such as %s", p.suggestProcedure(v.only(nil)))
+		p.reject(v.at("stages"), "a procedure needs at least one stage, such as %s", p.suggestProcedure(v.only(nil)))
 	}
 	before := len(p.problems)
 	for i, x := range items {
 		s := p.stage(x, strconv.Itoa(i+1))
 		if slices.ContainsFunc(proc.Stages, func(t terms.Stage) bool { return t.Name == s.Name }) {
-			p.reject(x, "the procedure has two stages called %s; give one of them another name", quote(s.Name))
+			p.reject(x, "duplicate stage name %s; rename one of the stages", quote(s.Name))
 		}
 		proc.Stages = append(proc.Stages, s)
 	}
@@ -79,10 +80,10 @@ func (p *parser) checkProcedureKeys(name string, v value) {
 	known := keysOf["procedure"]
 	switch {
 	case v.kind == list:
-		p.problem(v.pos, v.path, "write "+name+": {stages: "+v.yaml()+"}", "a procedure must be a mapping, not a list")
+		p.problem(v.pos, v.path, "use "+name+": {stages: "+v.yaml()+"}", "a procedure must be a mapping, not a list")
 	case len(v.entries) == 0:
-		hint := cmp.Or(p.spaceHint(v.pos.Line), "write "+name+": "+p.suggestProcedure(v))
-		p.problem(v.pos, v.path, hint, "a procedure must be a mapping with a rule, or with stages")
+		hint := cmp.Or(p.spaceHint(v.pos.Line), "use "+name+": "+p.suggestProcedure(v))
+		p.problem(v.pos, v.path, hint, `a procedure must be a mapping with "rule" or "stages"`)
 	case v.has("stages"):
 		known = known[:slices.Index(known, "stages")+1]
 	}
@@ -96,13 +97,13 @@ func (p *parser) stage(v value, name string) terms.Stage {
 	s := terms.Stage{Name: name, Members: p.everyone()}
 	if x, given := v.get("name"); given {
 		if s.Name = p.word(x); s.Name == "" || len(s.Name) > maxID {
-			p.reject(x, "a stage's name must have 1 to %d bytes", maxID)
+			p.reject(x, "a stage name must be 1 to %d bytes long", maxID)
 		}
 	}
 	if x, given := v.get("members"); given {
 		s.Members = p.someVoters(x)
 	}
-	x := p.need(v, "rule", "the rule by which the stage passes, such as rule: unanimous, or rule: majority")
+	x := p.need(v, "rule", `a voting rule, such as "rule: unanimous" or "rule: majority"`)
 	s.Rule = p.rule(x)
 	if v.has("veto") {
 		p.addVeto(&s, v)
@@ -111,7 +112,7 @@ func (p *parser) stage(v value, name string) terms.Stage {
 	window := readKey(v, "window", p.endMoment)
 	s.Window, s.Closes = window.After, window.At
 	s.Silence = p.silence(v, &s.Rule)
-	s.Decides = cmp.Or(readOneOf(p, v, "decides", "time to decide", terms.WhenWon, terms.AtClose, terms.FailsAtDeadline), s.Decides)
+	s.Decides = cmp.Or(readOneOf(p, v, "decides", "decision mode", terms.WhenWon, terms.AtClose, terms.FailsAtDeadline), s.Decides)
 	if s.Decides == terms.FailsAtDeadline {
 		p.scenario.Charter.Edition = editionOfFormat2
 	}

@@ -114,7 +114,7 @@ func (p *parser) suggest(v value, known []string) string {
 		p.respell(v, respelling{to: same[0]})
 		p.noteOtherSign(v, same[0])
 	} else if len(same) > 1 {
-		return "did you mean " + joinWords(same, "or") + "?"
+		return "did you mean " + joinWords(namesOf(same, func(w *string) string { return quote(*w) }), "or") + "?"
 	}
 	parts := separator().Split(v.text, -1)
 	if len(same) == 0 && len(parts) > 1 && !slices.ContainsFunc(parts, func(w string) bool { return len(meanings(w)) == 0 }) {
@@ -196,7 +196,8 @@ func (p *parser) warnOfTwins(v value, entries []entry) {
 	for _, e := range entries {
 		key := strings.ToLower(norm.NFC.String(e.key))
 		if other, seen := first[key]; seen {
-			p.doubt(v.keyOf(e), "%s and %s differ only in case, but are two different things here; if they are one, write it once, and otherwise give one of them another name", other, e.key)
+			p.doubt(v.keyOf(e), "%q and %q differ only in case, but are treated as different names; remove or rename one of them",
+				other, e.key)
 		}
 		first[key] = e.key
 	}

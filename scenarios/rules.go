@@ -19,7 +19,7 @@ func (p *parser) rule(v value) (r terms.Rule) {
 	case mapping:
 		r = p.clauses(v)
 	default:
-		p.reject(v, "a rule must be a mapping such as {yes: 9}, or the name of a rule, but this is %s", v.describe())
+		p.reject(v, "a rule must be a rule name or a mapping such as {yes: 9}, not %s", v.describe())
 	}
 	if len(p.problems) > before || slices.ContainsFunc(r.Rules, func(part terms.Rule) bool { return part.Kind == "" }) {
 		return terms.Rule{}
@@ -51,7 +51,7 @@ func (p *parser) clauses(v value) terms.Rule {
 	}
 	of, hasOf := v.get("of")
 	if hasOf && !v.has("weight") && !v.has("share") {
-		p.reject(of.atKey(), "\"of\" belongs to weight or share, but this rule has neither: add one of them, or leave \"of\" out")
+		p.reject(of.atKey(), `"of" requires "weight" or "share"; add one of them, or remove "of"`)
 	}
 	among, hasAmong := v.get("among")
 	if hasAmong {
@@ -61,7 +61,7 @@ func (p *parser) clauses(v value) terms.Rule {
 	case len(all) == 0 && (hasOf || hasAmong): // rejected above
 		return terms.Rule{}
 	case len(all) == 0:
-		p.reject(v, "the rule requires nothing: write a rule such as {yes: 9}; possible keys: %s", joinWords(keysOf["rule"], "and"))
+		p.reject(v, "the rule has no requirements; add one, such as {yes: 9} (available keys: %s)", commaList(keysOf["rule"]))
 		return terms.Rule{}
 	case len(all) == 1:
 		return all[0]
@@ -78,7 +78,7 @@ func (p *parser) narrow(clauses []terms.Rule, among value) {
 		}
 	}
 	if !used {
-		p.reject(among.atKey(), "\"among\" belongs to share, yes or quorum, but this rule has none of them: add one, or leave \"among\" out")
+		p.reject(among.atKey(), `"among" requires "share", "yes" or "quorum"; add one of them, or remove "among"`)
 	}
 }
 
@@ -97,12 +97,12 @@ func (p *parser) clause(f value, e entry) terms.Rule {
 		r.Capitals = p.someCapitals(v)
 	case terms.RuleWeight:
 		if r.Number = p.number(v); r.Number <= 0 {
-			p.reject(v, "the weight that a rule requires must be more than 0")
+			p.reject(v, "the required weight must be greater than 0")
 		}
 		names := p.weightNames()
-		help := "the name of a weight: " + joinWords(names, "or")
+		help := "a weight name: " + joinWords(names, "or")
 		if len(names) == 0 {
-			help = "a name, such as votes, and write under each capital how many votes it has: weights: {votes: 10}"
+			help = `a weight name such as "votes", defined for each capital with weights: {votes: 10}`
 		}
 		r.Of = p.weightName(p.need(f, "of", help), names)
 	case terms.RuleShare:
@@ -122,7 +122,7 @@ func (p *parser) clause(f value, e entry) terms.Rule {
 			r.Rules = append(r.Rules, part)
 		}
 		if len(r.Rules) == 0 {
-			p.reject(v, "%s must have a list of one rule or more", quote(e.key))
+			p.reject(v, "%s needs a list of at least one rule", quote(e.key))
 		}
 	}
 	return r
@@ -139,7 +139,8 @@ func (p *parser) quorum(r *terms.Rule, v value) {
 		r.N = p.positive(v.withText(rest, v.pos)) + 1
 	default:
 		if p.share(r, v); err == nil && n == 1 && !strings.ContainsAny(rest, ".,") { // older files mean a share by it
-			p.doubt(v, "%s is read as a share, so all members must take a position: write quorum: 100%% if you mean that, or quorum: 1 for one member", quote(v.text))
+			p.doubt(v, `%s is read as a share, so all members must vote; `+
+				`use "quorum: 100%%" if that is intended, or "quorum: 1" for one member`, quote(v.text))
 		}
 	}
 }
@@ -175,7 +176,7 @@ func (p *parser) weightNames() []string {
 func (p *parser) weightName(v value, known []string) string {
 	name := p.word(v)
 	if len(known) == 0 {
-		p.reject(v, "no capital has the weight %s: add this weight under each capital that has it, as in weights: {votes: 10}", quote(name))
+		p.reject(v, "no capital has the weight %s; add it to the relevant capitals, as in weights: {votes: 10}", quote(name))
 	} else if !slices.Contains(known, name) {
 		p.rejectUnknown(v, "weight", known)
 	}
@@ -189,7 +190,7 @@ func (p *parser) share(r *terms.Rule, v value) {
 	strict := op == terms.OpMore
 	part, whole, err := spelling.Share(rest)
 	if op != terms.OpIn && op != terms.OpAtLeast && !strict {
-		err = fmt.Errorf("%s is not a share that a vote can reach", quote(v.text))
+		err = fmt.Errorf("a vote can never reach the share %s", quote(v.text))
 	}
 	switch {
 	case err != nil:
@@ -197,15 +198,15 @@ func (p *parser) share(r *terms.Rule, v value) {
 		if r.Kind == terms.RuleQuorum {
 			also = "a number of members, or "
 		}
-		p.reject(v, "%v; write %sa share such as 55%%, 0.55, 2/3 or \"> 50%%\"", err, also)
+		p.reject(v, `%v; expected %sa share such as 55%%, 0.55, 2/3 or "> 50%%"`, err, also)
 	case part > whole:
 		hint := ""
 		if part <= 100*terms.One && unicode.IsDigit(rune(v.text[len(v.text)-1])) {
-			hint = "did you mean " + v.text + "%?"
+			hint = "did you mean " + quote(v.text+"%") + "?"
 		}
-		p.problem(v.pos, v.path, hint, "a share must be at most 1, or 100%%: write a share such as 0.55 or 55%%, not %s", v.text)
+		p.problem(v.pos, v.path, hint, "invalid share %q; expected at most 1 (100%%), such as 0.55 or 55%%", v.text)
 	case part < 0 || part == 0 && !strict:
-		p.reject(v, "a share must be more than 0")
+		p.reject(v, "a share must be greater than 0")
 	}
 	if r.Number, r.Strict = part, strict; whole != terms.One {
 		r.Over = whole

@@ -27,7 +27,7 @@ func (v value) writtenKey(key string) string {
 // oneKey is like writtenKey, and reports a mapping that has both keys.
 func (p *parser) oneKey(v value, key string) string {
 	if short := shortKeys[key]; v.has(key) && v.has(short) {
-		p.reject(v.at(short).atKey(), "%s stands for %s, which is given too: leave out one of them", short, key)
+		p.reject(v.at(short).atKey(), "%q is an alias for %q, which is already set; remove one of them", short, key)
 	}
 	return v.writtenKey(key)
 }

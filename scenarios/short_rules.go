@@ -54,17 +54,17 @@ func (p *parser) rejectRule(v value, known []string) {
 		return
 	}
 	rest := strings.Trim(strings.Replace(key, "majority", "", 1), "-")
-	hint := "write rule: majority for more than half of the members, rule: 2/3 for at least that share, " +
-		"or rule: {yes: 3} for at least that number"
+	hint := `use "rule: majority" for more than half of the members, "rule: 2/3" for a minimum share, ` +
+		`or "rule: {yes: 3}" for a minimum number`
 	if n, err := spelling.Whole(v.text); err == nil && n > 0 && n <= int64(len(p.everyone())) {
-		hint = fmt.Sprintf("if at least so many must consent, write rule: {yes: %d}", n)
+		hint = fmt.Sprintf("to require at least that many consents, use rule: {yes: %d}", n)
 	} else if isShare(rest) {
-		hint = "write rule: " + WriteText(rest)
+		hint = "use rule: " + WriteText(rest)
 	} else if rest == key && meantWord(v.text, known) != "" {
 		hint = p.suggest(v, known)
 	}
-	choices := append(slices.Compact(slices.Sorted(slices.Values(known))), "a share")
-	p.problem(v.pos, v.path, hint, "there is no rule %s; write %s", quote(v.text), joinWords(choices, "or"))
+	choices := append(slices.Compact(slices.Sorted(slices.Values(known))), "or a share")
+	p.problem(v.pos, v.path, hint, "unknown rule %s (available: %s)", quote(v.text), commaList(choices))
 }
 
 // addVeto reads the key "veto" of a stage, after its rule. The stage then decides at its close, so
@@ -73,8 +73,8 @@ func (p *parser) addVeto(s *terms.Stage, stage value) {
 	v := stage.at("veto")
 	namesNobody := p.isKeyword(v, "true", "yes", "false", "no", "none") || len(v.asList()) == 0
 	if namesNobody {
-		hint := "leave the key out if nobody has one; for all members, write veto: " + writeList(s.Members, WriteText)
-		p.problem(v.pos, v.path, hint, "name the capitals that have a veto")
+		hint := "remove the key if nobody has a veto; to give every member one, use veto: " + writeList(s.Members, WriteText)
+		p.problem(v.pos, v.path, hint, "expected a list of capitals with a veto")
 	}
 	veto := terms.Rule{Kind: terms.RuleNoObjectionFrom, Capitals: p.someCapitals(v)}
 	p.checkVetoHolders(s, v, veto.Capitals)
@@ -96,17 +96,18 @@ func (p *parser) checkVetoHolders(s *terms.Stage, v value, holders []string) {
 	if len(all) == len(s.Members) || len(s.Members) == 0 {
 		return
 	}
-	hint := "write members: " + writeList(all, WriteText)
+	hint := "use members: " + writeList(all, WriteText)
 	members, share := writeList(s.Members, WriteText), s.Rule.Share()
 	if s.Rule.Strict {
 		share = "> " + share
 	}
 	if s.Rule.Kind == terms.RuleUnanimous {
-		hint += "; if only the others must consent, also rule: {consent_of: " + members + "}"
+		hint += "; if only the others must consent, also use rule: {consent_of: " + members + "}"
 	} else if s.Rule.Of == terms.Members && s.Rule.Among == nil {
-		hint += "; if only the others count, also rule: {share: " + WriteText(share) + ", among: " + members + "}"
+		hint += "; if only the others count, also use rule: {share: " + WriteText(share) + ", among: " + members + "}"
 	}
-	p.problem(v.pos, v.path, hint, "only a member can have a veto, and the members lack %s", joinWords(all[len(s.Members):], "and"))
+	p.problem(v.pos, v.path, hint, `only members can have a veto, but "members" does not include %s`,
+		joinWords(all[len(s.Members):], "and"))
 }
 
 // silence reads the key "silence" of a stage, or of those who extend an agreement.
@@ -120,11 +121,11 @@ func (p *parser) silence(of value, rule *terms.Rule) terms.Silence {
 	case v.is("absent"), v.is("abstain") && !countsAbstentions(rule):
 		return terms.SilenceAbsent
 	case v.is("abstain"):
-		p.problem(v.pos, v.path, "write silence: absent, and a step with abstain for each member that abstains",
-			"this rule counts a member that abstains as present, but a silent one is not")
+		p.problem(v.pos, v.path, `use "silence: absent", and add an "abstain" step for each abstaining member`,
+			"silence cannot count as abstention here, because this rule would then count silent members as present")
 	default:
-		p.problem(v.pos, v.path, "write silence: absent if it must not count as a yes, or silence: consent if it must",
-			"%s is not a known meaning of silence; write absent or consent. Only a move can object", quote(p.word(v)))
+		p.problem(v.pos, v.path, `use "silence: consent" to count silence as a yes, or "silence: absent" not to`,
+			"unknown silence mode %s (available: absent, consent); an objection requires an explicit move", quote(p.word(v)))
 	}
 	return ""
 }

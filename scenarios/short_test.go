@@ -158,15 +158,15 @@ func TestValuesGiveTheKind(t *testing.T) {
 
 func TestShortFormsRefuse(t *testing.T) {
 	for file, want := range map[string]string{
-		withTexts("{x: [north, soth]}"):                       "did you mean south?",
-		withTexts("{x: 1, X: 2}"):                             "given twice",
-		withTexts("{x: [[a]]}"):                               "only words",
+		withTexts("{x: [north, soth]}"):                       `did you mean "south"?`,
+		withTexts("{x: 1, X: 2}"):                             "duplicate",
+		withTexts("{x: [[a]]}"):                               "only plain values",
 		withTexts("{x: 5,000}"):                               "a comma ends the value",
 		withTexts("{x: " + strings.Repeat("a", 70_000) + "}"): "bytes",
-		withTexts("{x: 1}") + "terms:\n":                      "there is no term",
-		withTexts("[A b]") + "Terms: {a-b: {flag: true}}\n":   "must be a mapping",
-		shortFile + "name: a\ntitle: b\n":                     "name stands for title",
-		shortFile + "procedures: {a: {rule: 2/3}}\n":          "either one procedure",
+		withTexts("{x: 1}") + "terms:\n":                      "unknown term",
+		withTexts("[A b]") + "Terms: {a-b: {flag: true}}\n":   "expected a mapping",
+		shortFile + "name: a\ntitle: b\n":                     `"name" is an alias for "title"`,
+		shortFile + "procedures: {a: {rule: 2/3}}\n":          "cannot be used together",
 		manyTerms(maxTerms + 1):                               "at most 2000",
 	} {
 		if _, err := Parse("-", []byte(file)); !strings.Contains(fmt.Sprint(err), want) {
@@ -288,7 +288,7 @@ func TestWordsSayHowToDeclareAValue(t *testing.T) {
 	words.File = func() []byte { return []byte(file) }
 	_, err := words.Move("amend", "isle", "{amend: p0, set: {length: 9d, guards: [north]}}")
 	const want = `terms: {length: {duration: [14d, 9d]}, guards: {set: [isle, north]}, no-drones: {flag: true, title: "No drones!"}}, ` +
-		"and write under plans.p1: terms: {no-drones: true}"
+		"and under plans.p1: terms: {no-drones: true}"
 	if !errors.Is(err, ErrUndeclared) || !strings.HasSuffix(err.Error(), want) {
 		t.Errorf("got %v", err)
 	}
@@ -304,14 +304,14 @@ func TestAHintFitsWhatIsWritten(t *testing.T) {
 	}
 	const outsider = ", members: [north, south], veto: isle"
 	for _, x := range [][2]string{
-		{withRule("majorty"), "did you mean majority?"},
-		{withRule("4"), "write rule: majority for more than half"},
-		{withRule("0"), "write rule: majority for more than half"},
-		{withRule("unanimous" + outsider), "also rule: {consent_of: [north, south]}"},
-		{withRule("2/3" + outsider), "also rule: {share: 2/3, among: [north, south]}"},
-		{withTexts("{x: {}}"), "a value is missing here"},
-		{withTexts("{x: {a: 1, b: 2}}"), "write terms: {x_a: 1, x_b: 2}"},
-		{withNeeds(withTexts("[A b]"), "{aid: yes}"), "add to the scenario: terms: … and write under plans.p0: terms: {a-b: true}"},
+		{withRule("majorty"), `did you mean "majority"?`},
+		{withRule("4"), `use "rule: majority" for more than half`},
+		{withRule("0"), `use "rule: majority" for more than half`},
+		{withRule("unanimous" + outsider), "also use rule: {consent_of: [north, south]}"},
+		{withRule("2/3" + outsider), "also use rule: {share: 2/3, among: [north, south]}"},
+		{withTexts("{x: {}}"), "missing value"},
+		{withTexts("{x: {a: 1, b: 2}}"), "for each part: terms: {x_a: 1, x_b: 2}"},
+		{withNeeds(withTexts("[A b]"), "{aid: yes}"), "add to the scenario: terms: … and under plans.p0: terms: {a-b: true}"},
 	} {
 		if _, err := Parse("-", []byte(x[0])); !containsInOrder(fmt.Sprint(err), x[1]) {
 			t.Errorf("%s: got %v, want %q", x[0], err, x[1])

@@ -25,12 +25,13 @@ func (p *parser) slow(out *Fault, f, v value) {
 	out.Links = p.linksOf(v, "slow")
 	by := p.detail(f, v, "by", "the delay, such as 200ms")
 	if d, err := ReadDuration(by.text); err == nil && d > terms.Hour {
-		p.reject(by, "slow adds at most 1h, on Raft's clock. To delay messages on the scenario's calendar, "+
-			"write hold in place of slow, and for: %s in place of by", by.text)
+		p.reject(by, `"slow" can add at most 1h of Raft time. To delay messages in scenario time, `+
+			`replace "slow" with "hold", and "by" with "for: %s"`, by.text)
 	}
 	out.By = p.raftTime(by, time.Microsecond, time.Hour)
 	if trip := out.RoundTrip(); trip >= RaftPatience {
-		p.warn(by, "a message and its answer take %v, and Raft waits only %v, so for elections and commits this link is as good as cut: write a delay below %v, or write cut to stop moves too",
+		p.warn(by, `a round trip takes %v but Raft times out after %v, `+
+			`so this link is effectively cut for elections and commits; use a delay below %v, or use "cut" to stop moves too`,
 			trip, RaftPatience, RaftPatience/(trip/out.By))
 	}
 }

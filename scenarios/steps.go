@@ -27,7 +27,7 @@ import (
 //   - A request to move a deadline cancels the earlier requests for a different deadline. Silence never counts as
 //     consent to it, even if the agreement renews itself.
 func (p *parser) planStep(d *terms.Draft, id string, v value) (parts []terms.Step) {
-	p.checkMapping(v, "a step of a plan", keysOf["planStep"])
+	p.checkMapping(v, "an obligation", keysOf["planStep"])
 	s := terms.Step{
 		ID:         id,
 		Title:      readKey(v, "title", p.text),
@@ -39,17 +39,19 @@ func (p *parser) planStep(d *terms.Draft, id string, v value) (parts []terms.Ste
 		s.After, s.AfterTerm = p.momentOrTerm(d, x, "delay", p.startMoment)
 	}
 	if x, given := v.get("within"); given && v.has("every") {
-		p.reject(x.atKey(), "a step with \"every\" must be done by the end of each period, so it has no other deadline: leave out \"within\" or \"every\"")
+		p.reject(x.atKey(),
+			`a recurring obligation is due by the end of each period and cannot have another deadline; remove "within" or "every"`)
 	} else if given {
 		s.Within, s.WithinTerm = p.momentOrTerm(d, x, "deadline", p.endMoment)
 	}
 	if s.After.At != 0 && s.Within.At != 0 && s.Within.At <= s.After.At {
-		p.warn(v.at("within"), "the step is late as soon as it is due: write a deadline that is later than \"after\"")
+		p.warn(v.at("within"), `the obligation is late as soon as it becomes due; set a deadline later than "after"`)
 	}
-	by := p.need(v, "by", "the capital, or the capitals, that must do this step")
+	by := p.need(v, "by", "the capital or capitals responsible for this obligation")
 	for _, s.By = range p.someCapitals(by) {
 		if s.VerifiedBy != nil && slices.Equal(s.VerifiedBy.Members, []string{s.By}) {
-			p.reject(v.at("verified_by"), "%s would verify its own step; name another capital, or leave verified_by out", s.By)
+			p.reject(v.at("verified_by"), `%s would verify its own obligation; choose a different capital, or remove "verified_by"`,
+				s.By)
 		}
 		p.addWork(by.pos, nodeWork*(1+len(s.Requires)))
 		parts = append(parts, s)
@@ -60,11 +62,11 @@ func (p *parser) planStep(d *terms.Draft, id string, v value) (parts []terms.Ste
 // period reads how often a step is owed.
 func (p *parser) period(v value) terms.Duration {
 	if IsDate(v.text) || p.scenario.Charter.Term(v.text) != nil {
-		p.reject(v, "\"every\" takes a length, not a date or a term: write one such as 1d, 1w or 1mo")
+		p.reject(v, `"every" must be a duration such as 1d, 1w or 1mo, not a date or a term`)
 	}
 	d := p.length(v)
 	if d.Nominal() < terms.Day {
-		p.reject(v, "a period must be a day or more: write a length such as 1d, 1w or 1mo or, if the step is owed only once, leave \"every\" out")
+		p.reject(v, `the period must be at least a day, such as 1d, 1w or 1mo; for a one-time obligation, remove "every"`)
 	}
 	return d
 }
@@ -82,13 +84,14 @@ func (p *parser) momentOrTerm(d *terms.Draft, v value, what string, read func(va
 	}
 	switch {
 	case term == nil && isTask:
-		p.reject(v, "%s is not a length of time; if the step must wait for it, write requires: %[1]s", t)
+		p.reject(v, `%q is not a duration; to make the obligation wait for it, use "requires: %[1]s"`, t)
 	case term == nil:
-		p.problem(v.pos, v.path, p.suggest(v, p.termWords()), "%s is no %s: write a length such as 3d, a date, or a term that is a duration", quote(t), what)
+		p.problem(v.pos, v.path, p.suggest(v, p.termWords()),
+			"invalid %s %s; expected a duration such as 3d, a date or a duration term", what, quote(t))
 	case term.Kind != terms.KindDuration && term.Kind != "":
-		p.reject(v, "%s is a %s, but only a term of the kind duration can be a %s", t, term.Kind, what)
+		p.reject(v, "term %q is a %s, but a %s must be a duration", t, term.Kind, what)
 	case !sets(d.Terms, t):
-		p.warn(v, "the plan does not set %s, so the step has no %s until an amendment sets it", t, what)
+		p.warn(v, "the plan does not set %q, so the obligation has no %s until an amendment sets it", t, what)
 	}
 	p.used[child("terms", t)] = true
 	return terms.Moment{}, t
@@ -111,9 +114,10 @@ func (p *parser) extend(m *terms.Move, what value) {
 	case p.steps[t] != "" && p.scenario.Charter.Rules().HasCalendar():
 		m.Plan, m.Step = p.steps[t], t
 	case p.steps[t] != "":
-		p.reject(what, "this cluster runs under edition %d of the rules, in which the deadline of a step cannot be moved: that needs a new cluster", p.scenario.Charter.Rules())
+		p.reject(what, "this cluster uses rules version %d, which does not support extending an obligation's deadline; "+
+			"create a new cluster to do that", p.scenario.Charter.Rules())
 	case p.scenario.Plan(t) == nil && len(p.steps) > 0:
-		p.rejectUnknown(what, "plan or step", append(p.planWords(), p.stepWords()...))
+		p.rejectUnknown(what, "plan or obligation", append(p.planWords(), p.stepWords()...))
 	default:
 		m.Plan = p.planID(what)
 	}

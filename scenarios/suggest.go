@@ -61,7 +61,7 @@ func distance(a, b []rune) int {
 // suggest returns a hint on an unknown word, or "" if there is none.
 func suggest(written string, known []string) string {
 	if k := meantWord(written, known); k != "" {
-		return "did you mean " + k + "?"
+		return "did you mean " + quote(k) + "?"
 	}
 	return ""
 }

@@ -40,13 +40,16 @@ var (
 func (p *parser) warnOfSwallowed(key string, v *yamltree.Node) {
 	if v.Plain && isTextKey(key) && cutByHash().MatchString(v.Rest) {
 		at := Position{v.End.Line, v.End.Column + strings.IndexByte(v.Rest, '#')}
-		p.doubtAt(at, "", "# begins a comment, so %s is read as %s; put a text with # into quotes, or write a space after the # of a comment", key, quote(v.Text))
+		p.doubtAt(at, "", "# starts a comment, so %s is read as %s; quote the value, or add a space after # if it is a comment",
+			key, quote(v.Text))
 	}
 	if strings.HasPrefix(v.Source, `"`) && windowsPath().MatchString(v.Source) {
-		p.doubtAt(Position(v.Pos), "", "a backslash in double quotes begins an escape sequence, so this is read as %s; %s", quote(v.Text), backslashHint)
+		p.doubtAt(Position(v.Pos), "", "a backslash in double quotes starts an escape sequence, so this is read as %s; %s",
+			quote(v.Text), backslashHint)
 	}
 	if m := keyInside().FindStringSubmatch(v.Source); m != nil && isKey(m[1]) {
-		p.doubtAt(Position(v.Pos), "", "%s: is read as a part of the text of %s; put a comma before it, or the text into quotes", m[1], key)
+		p.doubtAt(Position(v.Pos), "", `"%s:" is read as part of the value of %s; add a comma before it, or quote the value`,
+			m[1], key)
 	}
 	_, below, _ := strings.Cut(v.Source, "\n")
 	number := v.Pos.Line
@@ -58,7 +61,8 @@ func (p *parser) warnOfSwallowed(key string, v *yamltree.Node) {
 				what = "a step"
 			}
 			column := 1 + utf8.RuneCountInString(line) - utf8.RuneCountInString(strings.TrimLeft(line, " \t\u00a0"))
-			p.doubtAt(Position{number, column}, "", "this line looks like %s, but is read as a part of the text of %s, which begins in line %d; if it is no text, indent it less", what, key, v.Pos.Line)
+			p.doubtAt(Position{number, column}, "", "this line looks like %s, but is read as part of the value of %s, "+
+				"which starts on line %d; if that is not intended, indent it less", what, key, v.Pos.Line)
 			return
 		}
 	}
@@ -72,7 +76,7 @@ func (b *builder) warnOfUnusedAnchors() {
 	}
 	for _, n := range b.namedWords {
 		if !used[n] {
-			b.p.doubtAt(n.pos, "", "a word that begins with & only names a value for later use, so this is read as %s; put a text that begins with & into quotes", quote(n.text))
+			b.p.doubtAt(n.pos, "", "& starts a YAML anchor, so this is read as %s; quote values that start with &", quote(n.text))
 		}
 	}
 }
@@ -90,7 +94,7 @@ func cutOff(v *yamltree.Node) string {
 // warnOfHash warns of words such as Checkpoint #4, of which YAML takes the end for a comment.
 func (p *parser) warnOfHash(v value) {
 	if v.cut != "" && v.text != "" {
-		p.doubt(v, "# begins a comment, so this is read as %s; if the rest belongs to it, write %q", quote(v.text), v.text+v.cut)
+		p.doubt(v, "# starts a comment, so this is read as %s; to include the rest, quote it: %q", quote(v.text), v.text+v.cut)
 	}
 }
 
@@ -113,7 +117,7 @@ func (p *parser) warnOfSplitNumbers(list *yamltree.Node) {
 		for ; i < len(items) && haveCommaInDigits(items[i-1], items[i]); i++ {
 			whole += "," + items[i].Text
 		}
-		hint := fmt.Sprintf("if it is one item, write %q; if not, write a space after each comma", whole)
+		hint := fmt.Sprintf("if it is one item, quote it: %q; otherwise add a space after each comma", whole)
 		p.mislead(Position(a.Pos), "", hint, "a comma ends an item, so %s,%s is read as two items, and the list has %d",
 			clip(a.Text), clip(b.Text), len(items))
 		return

@@ -12,22 +12,22 @@ import (
 )
 
 const (
-	backslashHint = `write \\ or / for a backslash, or put the text into single quotes`
-	columnHint    = "the keys of one mapping, and the dashes of one list, must stand in one column"
-	colonHint     = "a colon is missing after the first word of this line"
+	backslashHint = `use \\ or / instead of a backslash, or use single quotes`
+	columnHint    = "check the indentation: keys in the same mapping, and dashes in the same list, must line up"
+	colonHint     = "missing colon after the first word on this line"
 )
 
 // yamlHints has hints on errors that the YAML library reports. If the text of an error contains the
 // field "message", the field "hint" says what to do.
 var yamlHints = []struct{ message, hint string }{
 	{"tab character", "indent with spaces, not tabs"},
-	{"expected comment or line break", "put a value that begins with > or | into quotes: \"> 50%\""},
-	{"mapping values are not allowed", "put quotes around a text that contains \": \", and { } around several keys on one line"},
+	{"expected comment or line break", `quote values that start with > or |, as in "> 50%"`},
+	{"mapping values are not allowed", `quote values that contain ": ", or use { } for several keys on one line`},
 	{"expected key", columnHint},
 	{"expected '-' indicator", columnHint},
-	{"sequence entries are not allowed", "put a text that begins with a dash into quotes, and begin a list on a new line"},
-	{"expected node content", "a value is missing, or a bracket before this is not closed"},
-	{"without preceding whitespace", "write a space before the # of a comment, or put the text into quotes"},
+	{"sequence entries are not allowed", "quote values that start with a dash, or start the list on a new line"},
+	{"expected node content", "missing value, or an earlier bracket is not closed"},
+	{"without preceding whitespace", "add a space before # to start a comment, or quote the value"},
 }
 
 var (
@@ -47,7 +47,8 @@ func (p *parser) rejectYAML(text string, e *yamltree.Error) {
 	}
 	has := func(words string) bool { return strings.Contains(e.Message, words) }
 	if fence := slices.IndexFunc(p.lines, func(line string) bool { return strings.HasPrefix(line, "```") }); fence >= 0 && fence+1 <= at.Line+1 && at.Line <= fence+2 {
-		p.stop(Position{fence + 1, 1}, "", "three backticks belong to Markdown: remove the lines that have them, and the text before and after them")
+		p.stop(Position{fence + 1, 1}, "",
+			"unexpected Markdown code fence; remove the lines with three backticks and any text outside them")
 	}
 	switch line, rest := p.line(at.Line), p.restOfLine(at); {
 	case e.TooDeep:
@@ -55,29 +56,31 @@ func (p *parser) rejectYAML(text string, e *yamltree.Error) {
 	case unknownName().MatchString(e.Message):
 		p.rejectAlias(at, unknownName().FindStringSubmatch(e.Message)[1], namesOf(anchorName().FindAllStringSubmatch(text, maxProblems), func(m *[]string) string { return (*m)[1] }))
 	case has("escape") || has("hexadecimal"):
-		p.stop(at, backslashHint, "this is not YAML: a backslash in double quotes begins an escape sequence, but none follows")
+		p.stop(at, backslashHint, "invalid YAML: unknown escape sequence after a backslash in double quotes")
 	case has("end of stream") || has("document indicator"):
-		at, hint = opened, "the closing quote is missing"
+		at, hint = opened, "missing closing quote"
 	case has("expected ':'"):
 		at = opened
 		hint = cmp.Or(p.lineHint(at.Line), colonHint)
 	case has("cannot start any token") && strings.HasPrefix(rest, "\t"):
 		hint = "indent with spaces, not tabs"
 	case has("cannot start any token"):
-		hint = cmp.Or(p.lineHint(at.Line), fmt.Sprintf("put a value that begins with %.1s into quotes", rest))
+		hint = cmp.Or(p.lineHint(at.Line), fmt.Sprintf("quote values that start with %.1s", rest))
 	case has("expected ',' or '}'") && strings.HasPrefix(rest, "]"):
-		hint = "this bracket closes nothing: put [ before the first word of the list, or write } here"
+		hint = "unmatched ]; add [ at the start of the list, or use } here"
 	case has("expected ',' or"):
 		for i := opened.Line; i < e.Pos.Line; i++ {
 			if m := hashInside().FindStringSubmatchIndex(p.line(i)); m != nil {
-				p.stop(Position{i, 1 + utf8.RuneCountInString(p.line(i)[:m[2]])}, "put a text with # into quotes", "# begins a comment, so the rest of the line is lost, with its closing bracket")
+				p.stop(Position{i, 1 + utf8.RuneCountInString(p.line(i)[:m[2]])}, "quote values that contain #",
+					"# starts a comment, so the rest of the line is ignored, including the closing bracket")
 			}
 		}
-		if hint = fmt.Sprintf("a bracket before this is not closed (line %d, column %d), or a comma is missing", opened.Line, opened.Column); opened.Line == at.Line {
+		if hint = fmt.Sprintf("unclosed bracket at line %d, column %d, or a missing comma",
+			opened.Line, opened.Column); opened.Line == at.Line {
 			hint = cmp.Or(p.lineHint(at.Line), hint)
 		}
 	case has("mapping values") && strings.HasSuffix(strings.TrimSpace(p.line(at.Line-1)), ",") && strings.ContainsAny(p.line(at.Line-1), "[{"):
-		hint = "this line is inside of brackets: indent it further than the line above it"
+		hint = "this line is inside brackets; indent it further than the previous line"
 	case has("mapping values") && len(firstColon().FindString(line)) == len(line)-len(rest)+1: // the line continues the value above it
 		if hint = cmp.Or(p.lineHint(at.Line), columnHint); wordAlone().MatchString(p.line(at.Line - 1)) {
 			at, hint = Position{at.Line - 1, 1 + indentation(p.line(at.Line-1))}, colonHint
@@ -91,12 +94,13 @@ func (p *parser) rejectYAML(text string, e *yamltree.Error) {
 			hint = h.hint
 		}
 	}
-	p.stop(Position{max(1, at.Line), max(1, at.Column)}, hint, "this is not YAML: %s", e.Message)
+	p.stop(Position{max(1, at.Line), max(1, at.Column)}, hint, "invalid YAML: %s", e.Message)
 }
 
 // rejectAlias ends the reading at an alias that stands for nothing.
 func (p *parser) rejectAlias(at Position, name string, anchors []string) {
-	p.stop(at, cmp.Or(suggest(name, anchors), p.lineHint(at.Line)), "*%s refers to nothing: no value named &%[1]s ends before it; if this should be a text, put it into quotes", clip(name))
+	p.stop(at, cmp.Or(suggest(name, anchors), p.lineHint(at.Line)),
+		"unknown alias *%s: no anchor &%[1]s is defined before it; if this is a string, quote it", clip(name))
 }
 
 // line returns the line with a number, from 1, or "" if there is none.
@@ -119,10 +123,11 @@ var lineHints = []struct {
 	pattern lazy.Regexp
 	hint    string
 }{
-	{lazy.Compile(`^ *([–—−])(\S.*)`), "begin the line with a short dash (-) and a space, not with %s, like this: - %s"},
-	{lazy.Compile(`[\s:\[{,]'([^']*\pL)'(\pL[^']*)'`), "put a text with an apostrophe into double quotes: \"%s'%s\""},
-	{lazy.Compile(`^ *(?:- )?([\pL\d_.-]+): ([^\s"'\[{&*!|>#][^#]*: [^#]*)`), "put a text with a colon into quotes: %s: %q"},
-	{lazy.Compile(`^ *(?:- )?(` + strings.Join(textKeys, "|") + `): +(\[.*\] *[^\s#].*|".*" *[^\s#"][^"]*|[*&!%@|>` + "`" + `].*\pL.*)$`), "put the text into quotes: %s: %q"},
+	{lazy.Compile(`^ *([–—−])(\S.*)`), "start the line with a hyphen (-) and a space instead of %s: - %s"},
+	{lazy.Compile(`[\s:\[{,]'([^']*\pL)'(\pL[^']*)'`), `use double quotes for values that contain an apostrophe: "%s'%s"`},
+	{lazy.Compile(`^ *(?:- )?([\pL\d_.-]+): ([^\s"'\[{&*!|>#][^#]*: [^#]*)`), "quote values that contain a colon: %s: %q"},
+	{lazy.Compile(`^ *(?:- )?(` + strings.Join(textKeys, "|") + `): +(\[.*\] *[^\s#].*|".*" *[^\s#"][^"]*|[*&!%@|>` +
+		"`" + `].*\pL.*)$`), "quote the value: %s: %q"},
 }
 
 // maxHinted limits the lines that a hint repeats, in bytes. A shortened line would be another value.
@@ -151,7 +156,7 @@ func (p *parser) lineHint(line int) string {
 			continue
 		}
 		if strings.HasPrefix(text[indent:], "{") && indent <= column {
-			return "a dash is missing: - " + clip(text[indent:])
+			return "missing dash: - " + clip(text[indent:])
 		}
 		if !strings.HasPrefix(text[indent:], "- ") {
 			if column += 2; indent == 0 || indent > column {
@@ -160,7 +165,7 @@ func (p *parser) lineHint(line int) string {
 		}
 		if indent != column {
 			spaces := cmp.Or(map[int]string{0: "no spaces", 1: "1 space"}[column], fmt.Sprintf("%d spaces", column))
-			return fmt.Sprintf("begin the line with %s, to match line %d", spaces, i)
+			return fmt.Sprintf("start the line with %s to match line %d", spaces, i)
 		}
 		break
 	}

@@ -41,7 +41,7 @@ func (t *Tally) String() string {
 // tally reads an expected count: {consent: 13, object: 1, abstain: 1}.
 func (p *parser) tally(v value) *Tally {
 	if v.kind != mapping || len(v.entries) == 0 {
-		p.reject(v.atKey(), "say how many give each answer, such as tally: {consent: 13, object: 1, abstain: 1}")
+		p.reject(v.atKey(), "missing vote counts, such as tally: {consent: 13, object: 1, abstain: 1}")
 		return nil
 	}
 	p.checkMapping(v, "a tally", keysOf["tally"])

@@ -21,7 +21,8 @@ func (p *parser) terms(f value) {
 	p.limitEntries(v, maxTerms, "terms")
 	for _, e := range p.named(v, "{truce: {flag: true}}", keysOf["term"]) {
 		if slices.Contains(keysOf["condition"], e.key) {
-			p.warn(v.keyOf(e), "a condition also has a key %q, with another meaning: to name this term in a condition, write {term: {%s: ...}}", e.key, e.key)
+			p.warn(v.keyOf(e), "%q is also a condition key; to refer to this term in a condition, use {term: {%s: ...}}",
+				e.key, e.key)
 		}
 		before := len(p.problems)
 		t := p.term(e.key, v.valueOf(e))
@@ -41,10 +42,11 @@ func (p *parser) terms(f value) {
 // term reads one term: its kind, the values that it allows, and its other keys.
 func (p *parser) term(id string, v value) terms.Term {
 	t := terms.Term{ID: id, Title: readKey(v, "title", p.text), Unit: readKey(v, "unit", p.text)}
-	kindHint := "for a number from 0 to 90, write " + id + ": {quantity: 0..90}; for true or false, write " + id + ": {flag: true}"
+	kindHint := "for a number from 0 to 90, use " + id + ": {quantity: 0..90}; for true or false, use " + id + ": {flag: true}"
 	if v.kind == scalar || v.kind == list {
-		kindHint += "; a value belongs in a plan, and then the file needs no terms at its top"
-		p.problem(v.pos, v.path, cmp.Or(p.spaceHint(v.pos.Line), kindHint), "a term must be a mapping, not %s; possible keys: %s", v.describe(), joinWords(keysOf["term"], "and"))
+		kindHint += `; or set the value in a plan, and omit the top-level "terms"`
+		p.problem(v.pos, v.path, cmp.Or(p.spaceHint(v.pos.Line), kindHint), "a term must be a mapping, not %s (available keys: %s)",
+			v.describe(), commaList(keysOf["term"]))
 	}
 	p.checkMapping(v, "a term", keysOf["term"])
 	kinds := words([]terms.Kind{terms.KindFlag, terms.KindChoice, terms.KindQuantity, terms.KindDuration, terms.KindSet})
@@ -52,7 +54,7 @@ func (p *parser) term(id string, v value) terms.Term {
 	if len(given) != 1 {
 		hint, found := kindHint, ""
 		if len(given) > 1 {
-			hint, found = "", ", but this has "+joinWords(given, "and")
+			hint, found = "", ", but this one has "+joinWords(given, "and")
 		}
 		p.problem(v.key, v.path, hint, "a term must have exactly one of the keys %s%s", joinWords(kinds, "and"), found)
 		return t
@@ -69,7 +71,7 @@ func (p *parser) term(id string, v value) terms.Term {
 		t.Min, t.Max = p.quantities(&t, x)
 	case t.Kind == terms.KindDuration && !isAny:
 		if t.Durations = distinct(p, x.asItems(), p.length); len(t.Durations) == 0 {
-			p.reject(x, "list one duration or more, or write duration: %s", anything)
+			p.reject(x, `expected at least one duration, or "duration: %s"`, anything)
 		}
 		p.warnOfEqualLengths(&t, x)
 	case t.Kind == terms.KindSet && !isAny:
@@ -77,18 +79,18 @@ func (p *parser) term(id string, v value) terms.Term {
 	}
 	for _, key := range []string{"step", "unit"} {
 		if x, given := v.get(key); given && t.Kind != terms.KindQuantity {
-			p.reject(x.atKey(), "only a quantity can have a %s: leave this key out", key)
+			p.reject(x.atKey(), "%q only applies to quantities; remove it", key)
 		}
 	}
 	if x, given := v.get("step"); given {
 		t.Step = p.amount(&terms.Term{ID: id, Unit: t.Unit, Max: t.Max - t.Min}, x)
 		switch size := t.Max - t.Min; {
 		case t.Step <= 0:
-			p.reject(x, "a step must be more than 0")
+			p.reject(x, `"step" must be greater than 0`)
 		case size > 0 && t.Step > size:
-			p.reject(x, "a step must not be more than the difference between %s and %s", t.Min, t.Max)
+			p.reject(x, `"step" cannot exceed the difference between %s and %s`, t.Min, t.Max)
 		case size%t.Step != 0:
-			p.warn(x, "steps of %s that begin at %s never reach %s; change the step or the range", t.Step, t.Min, t.Max)
+			p.warn(x, "steps of %s starting at %s never reach %s; change the step or the range", t.Step, t.Min, t.Max)
 		}
 	}
 	t.ReservedTo = readKey(v, "reserved_to", p.someVoters)
@@ -97,16 +99,16 @@ func (p *parser) term(id string, v value) terms.Term {
 
 // quantities reads the range of a quantity: 0..30000, or "0 to 30 000".
 func (p *parser) quantities(t *terms.Term, v value) (least, most terms.Number) {
-	const how = "write the least and the greatest value, such as 0..90"
+	const how = "specify a minimum and maximum, such as 0..90"
 	if v.kind != scalar {
-		p.reject(v, "a quantity needs a range, not %s: %s", v.describe(), how)
+		p.reject(v, "a quantity needs a range, not %s; %s", v.describe(), how)
 	}
 	from, to, isRange, err := spelling.NumberRange(p.word(v), unitsOf(t)...)
 	if err != nil {
 		p.reject(v, "%v", err)
 	}
 	if !isRange {
-		p.reject(v, "%s is not a range: %s", quote(v.text), how)
+		p.reject(v, "invalid range %s; %s", quote(v.text), how)
 	}
 	return readEnds(p, v, from, to, func(end value) terms.Number { return p.amount(t, end) })
 }
@@ -115,7 +117,8 @@ func (p *parser) quantities(t *terms.Term, v value) (least, most terms.Number) {
 func (p *parser) warnOfEqualLengths(t *terms.Term, v value) {
 	for _, d := range t.Durations {
 		if d.Months() > 0 && slices.Contains(t.Durations, d.Nominal()) {
-			p.warn(v, "scores, red lines and conditions count %s as %s, so they cannot tell the two apart: list only one of them", d, d.Nominal())
+			p.warn(v, "scores, red lines and conditions treat %s as %s and cannot tell them apart; list only one of them",
+				d, d.Nominal())
 		}
 	}
 }
@@ -132,8 +135,9 @@ func (p *parser) setMembers(v value) []string {
 	if len(items) < 2 || slices.ContainsFunc(items, isKnown) || !slices.ContainsFunc(items, isFar) {
 		return p.someCapitals(v)
 	}
-	p.problem(v.pos, v.path, "for several things out of a list, write a term for each, such as "+clip(items[0].text)+": {flag: true}; see docs/scenarios/how-do-i-say.md",
-		"a set is a list of capitals, but %s is no capital or group", quote(items[0].text))
+	p.problem(v.pos, v.path, "to allow several options at once, define a term for each, such as "+
+		clip(items[0].text)+": {flag: true}; see docs/scenarios/how-do-i-say.md",
+		"a set must list capitals, but %s is not a capital or group", quote(items[0].text))
 	return nil
 }
 
@@ -153,9 +157,9 @@ func (p *parser) options(t *terms.Term, v value) {
 	}
 	t.Options = distinct(p, items, p.word)
 	if p.format2 && len(t.Options) == 0 {
-		p.reject(v, "a choice needs one option or more")
+		p.reject(v, "a choice needs at least one option")
 	} else if !p.format2 && len(t.Options) < 2 {
-		p.reject(v, "a choice needs two options or more")
+		p.reject(v, "a choice needs at least two options")
 	}
 }
 

@@ -33,7 +33,7 @@ func (p *parser) test(t *terms.Term, v value) terms.Test {
 	q := terms.Test{Term: t.ID, Op: terms.OpIn}
 	if v.kind == mapping {
 		p.checkMapping(v, "this mapping", keysOf["isSet"])
-		if q.Op = terms.OpUnset; p.bool(p.need(v, "set", "true, if the plan must set the term, or false, if it must not")) {
+		if q.Op = terms.OpUnset; p.bool(p.need(v, "set", "true if the plan must set the term, or false if it must not")) {
 			q.Op = terms.OpSet
 		}
 		return q
@@ -54,7 +54,7 @@ func (p *parser) test(t *terms.Term, v value) terms.Test {
 	values := []value{v}
 	if v.kind == list && (t.Kind != terms.KindSet || len(v.entries) == 0 || v.entries[0].value.kind == list) {
 		if values = v.asList(); len(values) == 0 {
-			p.reject(v, "list one value or more")
+			p.reject(v, "expected at least one value")
 		}
 	}
 	for _, x := range values {
@@ -68,14 +68,14 @@ func (p *parser) test(t *terms.Term, v value) terms.Test {
 // term need not allow the value: the test also makes sense for a term that can only be 7d or 60d.
 func (p *parser) comparison(t *terms.Term, v value, q terms.Test) terms.Test {
 	if t.Kind != terms.KindQuantity && t.Kind != terms.KindDuration && t.Kind != "" {
-		p.reject(v, "%s is a %s, so it cannot be compared with < or >: leave the sign out", t.ID, t.Kind)
+		p.reject(v, "term %q is a %s and cannot be compared with < or >; remove the operator", t.ID, t.Kind)
 	}
 	unbounded := *t // so that 12.000 has two meanings, whatever the range
 	unbounded.Min, unbounded.Max = 0, 0
 	q.Values = []terms.Value{p.valueOfKind(&unbounded, v)}
 	holds := func(n terms.Number) bool { return q.Holds([]terms.Setting{{Term: t.ID, Value: terms.Quantity(n)}}) }
 	if t.Kind == terms.KindQuantity && !holds(t.Min) && !holds(t.Max) {
-		p.warn(v, "%s goes from %s to %s, so this test can never hold", t.ID, t.Min, t.Max)
+		p.warn(v, "term %q ranges from %s to %s, so this condition can never be true", t.ID, t.Min, t.Max)
 	}
 	return q
 }
@@ -94,7 +94,7 @@ func (p *parser) tests(v value) (all []terms.Test) {
 		}
 	}
 	if len(v.entries) == 0 {
-		p.reject(v.atKey(), "name a term and a value, such as {force: un}")
+		p.reject(v.atKey(), "expected a term and a value, such as {force: un}")
 	}
 	return all
 }
@@ -115,11 +115,11 @@ func (p *parser) testLists(v value) (all [][]terms.Test) {
 func (p *parser) deals(f value) {
 	p.checkMapping(f.at("deals"), "deals", keysOf["deals"])
 	for _, x := range f.at("deals", "require").asList() {
-		p.checkMapping(x, "a condition for deals", keysOf["requirement"])
+		p.checkMapping(x, "a constraint", keysOf["requirement"])
 		p.scenario.Requirements = append(p.scenario.Requirements, Requirement{
 			Pos:  x.pos,
-			If:   p.tests(p.need(x, "if", "which deals the condition is about, such as {force: un}")),
-			Then: p.tests(p.need(x, "then", "what these deals must also have, such as {troops: \">= 5000\"}")),
+			If:   p.tests(p.need(x, "if", "the deals this constraint applies to, such as {force: un}")),
+			Then: p.tests(p.need(x, "then", `the terms those deals must also have, such as {troops: ">= 5000"}`)),
 		})
 	}
 }

@@ -37,7 +37,7 @@ func (p *parser) duration(v value) terms.Duration { return p.length(v).Nominal()
 func (p *parser) length(v value) terms.Duration {
 	d := parseWord(p, v, spelling.Length)
 	if n := spelling.Minutes(v.text); n > 0 && p.couldBeMonths(v, n) {
-		p.doubt(v, "m is minutes, so %dm is read as %s: write %[1]dmin if you mean that, or %[1]dmo for months", n, d.Words())
+		p.doubt(v, `"m" means minutes, so %dm is read as %s; use %[1]dmin if that is intended, or %[1]dmo for months`, n, d.Words())
 	}
 	return d
 }
@@ -60,7 +60,7 @@ func (p *parser) zone(v value) terms.Zone {
 	if err != nil {
 		hint := ""
 		if strings.ContainsFunc(v.text, unicode.IsLetter) && !strings.ContainsFunc(v.text, unicode.IsDigit) {
-			hint = "Parley knows no places and no summer time: write the offset that held on the days that matter"
+			hint = "named time zones and daylight saving time are not supported; use the UTC offset for the scenario's dates"
 		}
 		p.problem(v.pos, v.path, hint, "%v", err)
 	}
@@ -85,7 +85,7 @@ func (p *parser) horizon(v value) terms.Duration {
 	}
 	end := p.moment(v, true).At
 	if end <= p.scenario.Start {
-		p.reject(v, "the run would end before its start, %s: write a later date, or an earlier start", p.local(p.scenario.Start))
+		p.reject(v, "the run would end before it starts (%s); use a later date or an earlier start", p.local(p.scenario.Start))
 		return 0
 	}
 	return end.Sub(p.scenario.Start)
@@ -97,7 +97,8 @@ func (p *parser) date(v value) (at terms.Instant, isDay bool) {
 	if err != nil {
 		p.reject(v, "%v", err)
 	} else if spelling.FromTo(v.text) {
-		p.doubt(v, "the end of %s is read as an offset from UTC, which gives %s: write one time and not from when to when, or put UTC before an offset", quote(v.text), p.local(at))
+		p.doubt(v, `the end of %s is read as a UTC offset, giving %s; `+
+			`use a single time instead of a range, or put "UTC" before the offset`, quote(v.text), p.local(at))
 	}
 	return at, isDay
 }
@@ -113,7 +114,7 @@ func (p *parser) someTime(v value) terms.Duration { return p.someLength(v).Nomin
 func (p *parser) someLength(v value) terms.Duration {
 	d := p.length(v)
 	if d == 0 {
-		p.reject(v, "this must be more than 0, such as 7d")
+		p.reject(v, "expected a positive duration, such as 7d")
 	}
 	return d
 }
@@ -170,10 +171,12 @@ func (p *parser) offset(v value) *Span {
 	}
 	if s.Min > horizon {
 		days := max(p.daysOfScript(), int64(s.Max/terms.Day)) + int64(defaultHorizon/terms.Day)
-		p.rejectOnce("horizon", v, "this is %s after the start, but the run ends at its horizon, %s: "+
-			"choose an earlier time, or a longer horizon at the top of the file, such as horizon: %dd", s.Min, horizon, days)
+		p.rejectOnce("horizon", v, "this time is %s after the start, beyond the run's horizon (%s); "+
+			"use an earlier time, or set a longer horizon at the top level, such as horizon: %dd", s.Min, horizon, days)
 	} else if s.Max > horizon {
-		p.warn(v, "this can be %s after the start, but the run ends at its horizon, %s: choose an earlier time, or a longer horizon", s.Max, horizon)
+		p.warn(v,
+			"this time can be up to %s after the start, beyond the run's horizon (%s); use an earlier time or a longer horizon",
+			s.Max, horizon)
 	}
 	p.lastUntil(s.Max)
 	return &s

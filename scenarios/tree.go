@@ -21,7 +21,7 @@ const (
 )
 
 func (k kind) String() string {
-	return [...]string{"an empty value", "a word", "a list", "a mapping"}[k]
+	return [...]string{"an empty value", "a single value", "a list", "a mapping"}[k]
 }
 
 // node is a part of a YAML file. An alias such as *north becomes the node that it stands for. So
@@ -90,9 +90,10 @@ func (p *parser) places(src []byte) *Places {
 	case err != nil:
 		p.rejectYAML(text, err)
 	case len(documents) == 0:
-		p.stop(Position{1, 1}, "", "the file is empty; if it should be a scenario, begin it with capitals:, or let parley new write one")
+		p.stop(Position{1, 1}, "", `the file is empty. To create a scenario, run "parley new" with a new file name`)
 	case len(documents) > 1:
-		p.stop(Position(documents[1].Pos), "", "a second document begins here, because the line --- or ... before it ends the first; remove that line, or put the second document into a file of its own")
+		p.stop(Position(documents[1].Pos), "",
+			"unexpected second YAML document; remove the preceding --- or ... line, or move the document to its own file")
 	}
 	b := builder{p: p, anchors: map[string]*node{}}
 	root := b.build(documents[0], 1)
@@ -121,9 +122,10 @@ func (b *builder) build(from *yamltree.Node, level int) *node {
 	n.cut = cutOff(from)
 	b.countNode(n, n.pos, level)
 	if from.Tag == "!" {
-		b.p.doubtAt(n.pos, "", "YAML drops a ! before a value, so this is read as %s; write != if you mean any other value, or put a text with ! into quotes", quote(from.Text))
+		b.p.doubtAt(n.pos, "", `YAML ignores a leading !, so this is read as %s; use != for "not equal", or quote the value`,
+			quote(from.Text))
 	} else if from.Tag != "" && !strings.HasPrefix(from.Tag, "!!") { // YAML's own tags, such as !!str, change nothing
-		b.p.problem(n.pos, "", "", "a word that begins with ! is a tag, and %s has no meaning here: put a text that begins with ! into quotes", quote(from.Tag))
+		b.p.problem(n.pos, "", "", "unsupported YAML tag %s; quote values that start with !", quote(from.Tag))
 	}
 	switch from.Kind {
 	case yamltree.Alias:
@@ -195,11 +197,11 @@ func (b *builder) entries(n *node, items []*yamltree.Node, level int) {
 		first, twice := given[key.text]
 		switch {
 		case key.kind > scalar:
-			b.p.problem(key.pos, "", b.p.lineHint(key.pos.Line), "a key must be a word, not %s", key.kind)
+			b.p.problem(key.pos, "", b.p.lineHint(key.pos.Line), "a key must be a string, not %s", key.kind)
 		case twice && e.bare && isDigits(e.key): // the second 000 of 1,000,000: see endsAtComma
 			n.entries = append(n.entries, e)
 		case twice:
-			b.p.problem(key.pos, "", "", "the key %s is given twice; the first is on line %d", quote(key.text), first.Line)
+			b.p.problem(key.pos, "", "", "duplicate key %s (first defined on line %d)", quote(key.text), first.Line)
 		default:
 			given[key.text] = key.pos
 			n.entries = append(n.entries, e)

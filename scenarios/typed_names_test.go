@@ -14,7 +14,7 @@ func TestAPledgeGivesATerm(t *testing.T) {
 		"{troops: 500}":       "troops choice",
 		"troops":              "troops flag",
 		"buffer, value: 5 km": "buffer quantity",
-		"bufer, value: 5 km":  `is a new term, and not "buffer"`,
+		"bufer, value: 5 km":  `is read as a new term, separate from "buffer"`,
 	} {
 		s, err := Parse("-", fmt.Appendf(nil, "format: 2\n"+file, pledge))
 		if err != nil {

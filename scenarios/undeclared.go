@@ -15,11 +15,11 @@ func (p *parser) hintAtDeclaredTerm(t terms.Term, v terms.Value) {
 	}
 	if p.scenario.Charter.Term(t.ID) == nil {
 		line := declaration([]terms.Term{t})
-		last.Hint = printable("to declare it, add below terms in the scenario: " + line[1:len(line)-1])
+		last.Hint = printable(`to declare it, add this under "terms" in the scenario: ` + line[1:len(line)-1])
 		return
 	}
 	if allow(&t, v); t.Fault(v) == "" {
-		const hint = "to declare it, write under terms.%s in the scenario: %s: %s"
+		const hint = "to declare it, set this under terms.%s in the scenario: %s: %s"
 		last.Hint = printable(fmt.Sprintf(hint, t.ID, t.Kind, allowedValues(&t)))
 	}
 }

@@ -12,7 +12,7 @@ type Unread struct {
 // unread reads the key "unread".
 func (p *parser) unread(f value) {
 	for _, x := range f.at("unread").asList() {
-		p.checkMapping(x, "unread words", keysOf["unread"])
+		p.checkMapping(x, `an "unread" entry`, keysOf["unread"])
 		u := Unread{Party: readKey(x, "party", p.oneCapital), Heading: readKey(x, "heading", p.text)}
 		if v, given := x.get("term"); given {
 			if t := p.useTerm(v); t != nil {

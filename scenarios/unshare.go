@@ -30,7 +30,7 @@ func (l *Places) unshared(edits []Edit) (*Places, error) {
 			break
 		}
 	}
-	return nil, errors.New("other places share this value by an alias, and it cannot be changed alone: write the value out at each place first")
+	return nil, errors.New("cannot change a value that is shared through a YAML alias; replace each alias with a copy first")
 }
 
 // unshare returns the next replacements that an edit needs, or none.

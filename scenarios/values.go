@@ -88,7 +88,8 @@ func (v value) asList() []value {
 // such as "a stage".
 func (p *parser) checkMapping(v value, what string, known []string) {
 	if v.kind == scalar || v.kind == list {
-		p.problem(v.pos, v.path, p.spaceHint(v.pos.Line), "%s must be a mapping, not %s; possible keys: %s", what, v.describe(), joinWords(known, "and"))
+		p.problem(v.pos, v.path, p.spaceHint(v.pos.Line), "%s must be a mapping, not %s (available keys: %s)",
+			what, v.describe(), commaList(known))
 		return
 	}
 	for i, e := range v.entries {
@@ -102,7 +103,7 @@ func (p *parser) checkMapping(v value, what string, known []string) {
 		}
 		hint, meant := p.suggest(key, known), p.guess(key, known)
 		if meant != "" && v.has(v.writtenKey(meant)) {
-			hint, meant = hint+" That is given already, so leave out one of the two", ""
+			hint, meant = hint+" That key is already set, so remove one of the two", ""
 			delete(p.meant, e.pos)
 		}
 		p.rejectKey(key, what, known, hint)
@@ -114,7 +115,7 @@ func (p *parser) checkMapping(v value, what string, known []string) {
 
 // rejectKey reports a key that is none of the known ones.
 func (p *parser) rejectKey(key value, what string, known []string, hint string) {
-	p.problem(key.pos, key.path, p.orManual(hint), "unknown key %s; %s can have %s", quote(key.text), what, joinWords(known, "and"))
+	p.problem(key.pos, key.path, p.orManual(hint), "unknown key %s in %s (available: %s)", quote(key.text), what, commaList(known))
 }
 
 // need returns the value of a key, and reports a problem if this value is missing or an empty text.
@@ -122,7 +123,7 @@ func (p *parser) rejectKey(key value, what string, known []string, hint string) 
 func (p *parser) need(v value, key, help string) value {
 	x := v.at(key)
 	if x.kind == null || x.kind == scalar && x.text == "" {
-		p.problem(x.key, x.path, "", "%s is missing or empty: write %s", quote(key), help)
+		p.problem(x.key, x.path, "", "%s is missing or empty; expected %s", quote(key), help)
 	}
 	return x
 }
@@ -131,7 +132,7 @@ func (p *parser) need(v value, key, help string) value {
 // message if v is not a mapping.
 func (p *parser) pairs(v value, example string) (all []entry) {
 	if v.kind == scalar || v.kind == list {
-		p.reject(v, "this must be a mapping such as %s, not %s", example, v.describe())
+		p.reject(v, "expected a mapping such as %s, got %s", example, v.describe())
 		return nil
 	}
 	for i, e := range v.entries {
@@ -152,8 +153,9 @@ func (p *parser) named(v value, example string, known []string) (all []entry) {
 		last := len(all) - 1
 		if last >= 0 && all[last].value.kind == null && isKey(e) && e.value.kind != null && !slices.ContainsFunc(e.value.entries, isKey) {
 			name := all[last]
-			p.problem(e.pos, child(v.path, name.key), "begin the line with "+strconv.Itoa(name.pos.Column+1)+" spaces, two more than the line of "+name.key,
-				"%s is a part of %s, and must be indented below it", e.key, name.key)
+			p.problem(e.pos, child(v.path, name.key),
+				"indent the line by "+strconv.Itoa(name.pos.Column+1)+" spaces, two more than "+name.key,
+				"%q belongs to %q and must be indented under it", e.key, name.key)
 		} else if p.id(v.keyOf(e)) != "" {
 			all = append(all, e)
 		}
@@ -181,7 +183,7 @@ func readOneOf[T ~string](p *parser, v value, key, what string, known ...T) T {
 func oneOf[T ~string](p *parser, v value, what string, known []T) T {
 	t, all := p.word(v), words(known)
 	if !slices.Contains(all, t) {
-		p.problem(v.pos, v.path, p.suggest(v, all), "%s is not a known %s; write %s", quote(t), what, joinWords(all, "or"))
+		p.problem(v.pos, v.path, p.suggest(v, all), "unknown %s %s (available: %s)", what, quote(t), commaList(all))
 		return ""
 	}
 	return T(t)
@@ -206,7 +208,7 @@ func distinct[T comparable](p *parser, items []value, read func(value) T) (all [
 	for _, v := range items {
 		x := read(v)
 		if slices.Contains(all, x) {
-			p.reject(v, "%v is given twice; write it only once", x)
+			p.reject(v, "%v is listed twice; remove the duplicate", x)
 		}
 		all = append(all, x)
 	}
@@ -216,9 +218,9 @@ func distinct[T comparable](p *parser, items []value, read func(value) T) (all [
 // word reads one word or text. It reports a missing value, a list and a mapping as a problem.
 func (p *parser) word(v value) string {
 	if v.kind == null {
-		p.reject(v, "a value is missing here")
+		p.reject(v, "missing value")
 	} else if v.kind != scalar {
-		p.reject(v, "one word or text goes here, not %s", v.kind)
+		p.reject(v, "expected a single value, got %s", v.kind)
 	}
 	return v.text
 }
@@ -229,11 +231,11 @@ func (p *parser) text(v value) string {
 		return ""
 	}
 	if v.kind != scalar && (v.flow || len(v.entries) == 1 && v.kind == mapping && v.entries[0].value.kind <= scalar) {
-		p.problem(v.pos, v.path, "if this is a text with a colon or with brackets, put the text into quotes", "one word or text goes here, not %s", v.kind)
+		p.problem(v.pos, v.path, "quote values that contain a colon or brackets", "expected a single value, got %s", v.kind)
 	}
 	t := p.word(v)
 	if len(t) > terms.MaxText {
-		p.reject(v, "the text has %d bytes; at most %d are allowed", len(t), terms.MaxText)
+		p.reject(v, "the value is too long (%d bytes); at most %d are allowed", len(t), terms.MaxText)
 	}
 	return strings.TrimSpace(t)
 }

@@ -37,7 +37,7 @@ func NewWords(charter *terms.Charter, plans []Plan, reports ...string) *Words {
 // it says where the text comes from, such as "--set".
 func (w *Words) read(source, text string, f func(p *parser, v value)) error {
 	if strings.TrimSpace(text) == "" {
-		return errors.New(strings.TrimPrefix(source+": the value is missing", ": "))
+		return errors.New(strings.TrimPrefix(source+": missing value", ": "))
 	}
 	var inferred *inference
 	read := func(p *parser, v value) {
@@ -132,14 +132,14 @@ func (w *Words) Move(source, capital, text string) (m terms.Move, err error) {
 			return
 		}
 		if !isMove(verb) {
-			p.reject(v, "%s is a fault of nodes or links, but a capital can only make moves, such as consent", verb)
+			p.reject(v, `%q is a fault, but a capital can only make moves, such as "consent"`, verb)
 			return
 		}
-		p.checkMapping(v, "a move with "+verb, slices.Concat([]string{verb, "saying"}, verbKeys[verb]))
+		p.checkMapping(v, "a move with "+quote(verb), slices.Concat([]string{verb, "saying"}, verbKeys[verb]))
 		m = *p.move(terms.Verb(verb), v)
 		m.Capital = capital
 		if what := v.at(verb); (m.Verb == terms.VerbLeave || m.Verb == terms.VerbReturn) && namesCapitals(what) && what.text != capital {
-			p.reject(what, "a capital can make only its own moves; write {%s: true}", verb)
+			p.reject(what, "a capital can only make its own moves; use {%s: true}", verb)
 		}
 	})
 	if err != nil {

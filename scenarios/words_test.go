@@ -36,10 +36,10 @@ func TestWordsValue(t *testing.T) {
 		t.Errorf("flag true: got %v, %v; want true", v, err)
 	}
 	for text, want := range map[string]string{
-		"[lodnon]": "not a list",
-		"{30d: ":   "this is not YAML",
+		"[lodnon]": "got a list",
+		"{30d: ":   "invalid YAML",
 		"thirty":   "thirty",
-		"":         "the value is missing",
+		"":         "missing value",
 		"[[[[":     "",
 		"5 weeks":  "not 35d",
 	} {
@@ -47,8 +47,8 @@ func TestWordsValue(t *testing.T) {
 			t.Errorf("%q: got %v, want an error with \"--set:\" and %q", text, err, want)
 		}
 	}
-	if _, err := w.Value("--set", "nothing", "1"); err == nil || !strings.Contains(err.Error(), "there is no term") {
-		t.Errorf("unknown term: got %v, want an error with \"there is no term\"", err)
+	if _, err := w.Value("--set", "nothing", "1"); err == nil || !strings.Contains(err.Error(), "unknown term") {
+		t.Errorf("unknown term: got %v, want an error with \"unknown term\"", err)
 	}
 	if _, err := w.Value("--set", flag, "maybe"); err == nil || !strings.Contains(err.Error(), "true or false") {
 		t.Errorf("flag maybe: got %v, want an error with \"true or false\"", err)

@@ -122,16 +122,16 @@ plans: {a: {working: true, terms: {line: river, buffer: 5}}, b: {based_on: a}, c
 	}
 
 	for _, c := range [][3]string{
-		{"red_lines: [{line: road}]", "red_lines: [{line: ridge}]", "where it is firm"},
-		{"red_lines: [{line: road}]", "red_lines: [{line: raod}]", "did you mean road"},
-		{"walk_away: true", "walk_away: 5", "the capital's own key walk_away"},
-		{"    walk_away: 1\n", "", "no walk_away that could be unsure"},
-		{"without: Line", "without: lnie", "did you mean line"},
-		{"c: {based_on: a, ", "c: {", "has no based_on"},
-		{"scores: true", "scores: {line: 1}", "the capital's own key scores"},
-		{"scores: true", "score: true", "did you mean scores"},
-		{"accepts: [{line: river", "accepts: [{line: ridge", "only the limit counts"},
-		{"line: river, buffer: 5}", "line: river}", "north needs buffer, but the plan b never sets"},
+		{"red_lines: [{line: road}]", "red_lines: [{line: ridge}]", "also listed as firm"},
+		{"red_lines: [{line: road}]", "red_lines: [{line: raod}]", `did you mean "road"`},
+		{"walk_away: true", "walk_away: 5", `the capital's own "walk_away" key`},
+		{"    walk_away: 1\n", "", `no "walk_away" to mark as unsure`},
+		{"without: Line", "without: lnie", `did you mean "line"`},
+		{"c: {based_on: a, ", "c: {", `unless the plan has "based_on"`},
+		{"scores: true", "scores: {line: 1}", `the capital's own "scores" key`},
+		{"scores: true", "score: true", `did you mean "scores"`},
+		{"accepts: [{line: river", "accepts: [{line: ridge", "take precedence"},
+		{"line: river, buffer: 5}", "line: river}", `north needs "buffer", but plan "b" never sets`},
 	} {
 		s, err := Parse("-", []byte(strings.Replace(string(src), c[0], c[1], 1)))
 		said := fmt.Sprint(err)

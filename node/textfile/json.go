@@ -36,14 +36,14 @@ func JSON(src []byte) ([]byte, error) {
 	first := json.NewDecoder(strings.NewReader(text))
 	if first.Decode(new(json.RawMessage)) == nil {
 		rest := strings.TrimLeft(text[first.InputOffset():], " \t\r\n")
-		return nil, errorAt(text, len(text)-len(rest), "there is more text after the JSON")
+		return nil, errorAt(text, len(text)-len(rest), "unexpected text after the JSON value")
 	}
 	// syntax.Offset differs between versions of Go, so search for the first byte that cannot stand.
 	at := sort.Search(len(text), func(i int) bool { return !canBeginJSON(text[:i+1]) })
 	if at == len(text) {
-		return nil, &Error{Text: "the end of the JSON is missing"}
+		return nil, &Error{Text: "unexpected end of JSON"}
 	}
-	return nil, errorAt(text, at, "this is not JSON: %s", jsonMistake(text[:at], text[at:], syntax))
+	return nil, errorAt(text, at, "invalid JSON: %s", jsonMistake(text[:at], text[at:], syntax))
 }
 
 // canBeginJSON reports whether a text lacks at most its end to be JSON.
@@ -66,17 +66,17 @@ func jsonMistake(before, rest string, err error) string {
 	last := before[max(0, len(before)-5):]
 	switch {
 	case openEscape.MatchString(last):
-		return `a backslash begins an escape sequence; in a path, write \\ or / for it`
+		return `a backslash starts an escape sequence; use \\ or / in paths`
 	case decimalComma.MatchString(last) && r >= '0' && r <= '9':
-		return "a number has a comma; write a decimal point, as in 0.6, and nothing between thousands"
+		return "numbers cannot contain commas; use a decimal point (0.6) and no thousands separators"
 	case strings.HasSuffix(strings.TrimSpace(before), ",") && (r == '}' || r == ']'):
-		return "a comma stands before the closing bracket; remove it"
+		return "remove the trailing comma before the closing bracket"
 	case strings.ContainsRune("“”„‘’«»'", r):
-		return `a text needs straight double quotes ("), not ` + string(r)
+		return `strings need straight double quotes ("), not ` + string(r)
 	case r == '#' || r == '/':
-		return "JSON has no comments; remove this one"
+		return "comments are not allowed; remove this one"
 	case r == '`':
-		return "remove the lines with three backticks, which belong to Markdown"
+		return "remove the Markdown code fences (lines with three backticks)"
 	}
 	return err.Error()
 }

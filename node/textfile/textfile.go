@@ -70,9 +70,10 @@ func Decode(src []byte) (*File, error) {
 		switch f.encoding = singleByte(name); {
 		case f.mark != "" || f.encoding == nil && mostlyUTF8(body):
 			i := firstInvalid(body)
-			return nil, errorAt(string(body), i, "the byte 0x%02x is not UTF-8, but the rest of the file is; type this character again, and save the file as UTF-8", body[i])
+			return nil, errorAt(string(body), i, "invalid UTF-8 byte 0x%02x; retype this character and save the file as UTF-8",
+				body[i])
 		case f.encoding == nil && name != "":
-			return nil, &Error{Text: fmt.Sprintf("the file declares the encoding %s, which Parley cannot read; save it as UTF-8", name)}
+			return nil, &Error{Text: fmt.Sprintf("unsupported encoding %q; save the file as UTF-8", name)}
 		case f.encoding == nil:
 			f.encoding, guessed = charmap.Windows1252, true
 		}
@@ -86,7 +87,8 @@ func Decode(src []byte) (*File, error) {
 		return nil, &Error{Text: what}
 	}
 	if i := strings.IndexByte(f.Text, 0); i >= 0 {
-		return nil, errorAt(f.Text, i, "the file has a zero byte here, so it is not plain text, or its parts have different encodings (as after >> in Windows PowerShell); save it as UTF-8 text")
+		return nil, errorAt(f.Text, i, "unexpected NUL byte: the file is binary or mixes encodings (>> in Windows PowerShell can "+
+			"cause this); save it as UTF-8 text")
 	}
 	f.doubt(guessed)
 	return f, nil
@@ -97,10 +99,11 @@ func (f *File) doubt(guessed bool) {
 	at, note := -1, ""
 	if guessed {
 		at = strings.IndexFunc(f.Text, func(r rune) bool { return r >= utf8.RuneSelf })
-		note = "the file is not UTF-8, so it was read as Windows-1252, which gives %q; if these are the wrong letters, save the file as UTF-8"
+		note = "the file is not UTF-8 and was read as Windows-1252; if %q looks wrong, save the file as UTF-8"
 	} else if found := findGarbled(f.Text); found != nil {
 		at = found[0]
-		note = "%q looks like UTF-8 that a program has read in another encoding, as > does in Windows PowerShell; type these letters again, or get the file anew (parley scenarios ID -o FILE)"
+		note = `%q looks like garbled UTF-8 (> in Windows PowerShell can cause this); ` +
+			`retype these characters, or get a fresh copy with "parley scenarios ID -o FILE"`
 	}
 	if at < 0 {
 		return
@@ -128,10 +131,10 @@ func otherFormat(src []byte) string {
 	const save = "copy the text into a plain text editor, or save it as plain text (UTF-8)"
 	for _, format := range []struct{ begins, text string }{
 		{`{\rtf`, "this is rich text (RTF), not plain text; in TextEdit, choose Format > Make Plain Text, and save again; in WordPad or Word, save as plain text"},
-		{"PK\x03\x04", "this is a zip file, such as a document of Word, Excel, Pages or LibreOffice, not plain text; " + save},
-		{"\xd0\xcf\x11\xe0", "this is a document of Word or Excel, not plain text; " + save},
+		{"PK\x03\x04", "this is a zip file (possibly a Word, Excel, Pages or LibreOffice document), not plain text; " + save},
+		{"\xd0\xcf\x11\xe0", "this is a Word or Excel document, not plain text; " + save},
 		{"%PDF-", "this is a PDF file, not plain text; " + save},
-		{"\x1f\x8b", "this file is packed with gzip; unpack it first"},
+		{"\x1f\x8b", "this file is compressed with gzip; decompress it first"},
 		{"<!doctype html", "this is a web page (HTML), not plain text; download the raw file, or " + save},
 		{"<html", "this is a web page (HTML), not plain text; download the raw file, or " + save},
 	} {

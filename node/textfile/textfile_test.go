@@ -78,9 +78,9 @@ func TestRefused(t *testing.T) {
 		"PK\x03\x04\x14\x00":                 "Word",
 		"%PDF-1.7":                           "PDF",
 		"\n<!DOCTYPE html>":                  "web page",
-		"a: é è\r\nb: \xe9\n":                "line 2: the byte 0xe9 is not UTF-8",
-		"a: b\nc\x00:\x00":                   "line 2: the file has a zero byte",
-		"# coding: shift_jis\na: \x93\xfa\n": "declares the encoding shift_jis",
+		"a: é è\r\nb: \xe9\n":                "line 2: invalid UTF-8 byte 0xe9",
+		"a: b\nc\x00:\x00":                   "line 2: unexpected NUL byte",
+		"# coding: shift_jis\na: \x93\xfa\n": `unsupported encoding "shift_jis"`,
 	} {
 		if _, err := Decode([]byte(src)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v, want %q", src, err, want)
@@ -101,13 +101,13 @@ func TestJSON(t *testing.T) {
 		t.Errorf("got %q, %v", got, err)
 	}
 	for src, want := range map[string]string{
-		"{\n\"a\": \"C:\\Users\"}": `line 2: this is not JSON: a backslash begins an escape sequence; in a path, write \\ or /`,
+		"{\n\"a\": \"C:\\Users\"}": `line 2: invalid JSON: a backslash starts an escape sequence; use \\ or /`,
 		`{"a": "c:\users"}`:        "a backslash",
-		`{"a": 0,6}`:               "a number has a comma",
-		"{\"a\": 1,\n}":            "line 2: this is not JSON: a comma stands before",
+		`{"a": 0,6}`:               "numbers cannot contain commas",
+		"{\"a\": 1,\n}":            "line 2: invalid JSON: remove the trailing comma",
 		`{“a”: 1}`:                 "straight double quotes",
-		`{"a": 1} x`:               "more text after",
-		`{"a": 1`:                  "the end of the JSON is missing",
+		`{"a": 1} x`:               "unexpected text after",
+		`{"a": 1`:                  "unexpected end of JSON",
 		" \n":                      "the file is empty",
 	} {
 		if _, err := JSON([]byte(src)); err == nil || !strings.Contains(err.Error(), want) {

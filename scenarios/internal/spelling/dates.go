@@ -59,8 +59,8 @@ func FromTo(s string) bool {
 // "2025-03-02 15:00". A text without an offset is read in the zone. For a day alone, the result is
 // its beginning, and isDay is true.
 func Date(s string, zone terms.Zone) (at terms.Instant, isDay bool, err error) {
-	wrong := func(why string) error { return fmt.Errorf("%s is not a date%s", quote(s), why) }
-	const example = " such as 2025-03-02, 2 March 2025 or 2025-03-02 15:00"
+	wrong := func(why string) error { return fmt.Errorf("invalid date %s%s", quote(s), why) }
+	const example = "; use a date such as 2025-03-02, 2 March 2025 or 2025-03-02 15:00"
 	if len(s) > maxBytes {
 		return 0, false, wrong(example)
 	}
@@ -76,11 +76,11 @@ func Date(s string, zone terms.Zone) (at terms.Instant, isDay bool, err error) {
 	days, rest, found := calendarDays(t)
 	switch {
 	case len(days) == 0 && anyMonth().MatchString(t) && !slices.ContainsFunc(strings.Fields(strings.ReplaceAll(t, ".", " ")), isMonth):
-		return 0, false, wrong(": Parley knows only the English names of the months; write a date" + example)
+		return 0, false, wrong(": month names must be in English" + example)
 	case !found:
 		return 0, false, wrong(example)
 	case len(days) == 0:
-		return 0, false, wrong(": the calendar has no such day")
+		return 0, false, wrong(": that day does not exist")
 	case len(days) > 1:
 		e := &Ambiguous{Written: s}
 		for i, day := range days {
@@ -96,9 +96,9 @@ func Date(s string, zone terms.Zone) (at terms.Instant, isDay bool, err error) {
 	}
 	if offset != "" {
 		if zone, err = terms.ParseZone(strings.Trim(offset, "()")); err != nil && FromTo(s) {
-			return 0, false, wrong(": write one time, and not from when to when")
+			return 0, false, wrong(": expected a single time, not a range")
 		} else if err != nil {
-			return 0, false, wrong(": after the time, write UTC or an offset such as +02:00; the name of a zone can have several meanings")
+			return 0, false, wrong(": time zone names are ambiguous; use UTC or an offset such as +02:00")
 		}
 	}
 	at, err = terms.ParseInstant(days[0].Add(after).Format(time.RFC3339))

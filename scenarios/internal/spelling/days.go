@@ -26,11 +26,11 @@ func Day(s string) (since terms.Duration, isWholeDay bool, err error) {
 	if m := numberedDay().FindStringSubmatch(tidy(s[:min(len(s), maxBytes)])); m != nil {
 		n, _ := strconv.Atoi(m[1]) // only digits
 		if n == 0 {
-			return 0, false, fmt.Errorf("there is no %s: a run starts on day 1", quote(s))
+			return 0, false, fmt.Errorf("invalid day %s: a run starts on day 1", quote(s))
 		}
 		if after, offset, ok := timeOfDay(m[2]); ok && offset == "" {
 			return terms.Duration(n-1)*terms.Day + terms.Duration(after/time.Second), m[2] == "", nil
 		}
 	}
-	return 0, false, fmt.Errorf("%s is not a day such as day 3, or day 3 12:00", quote(s))
+	return 0, false, fmt.Errorf(`invalid day %s; use a form such as "day 3" or "day 3 12:00"`, quote(s))
 }

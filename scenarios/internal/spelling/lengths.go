@@ -38,7 +38,9 @@ var (
 // Length reads a length of time: "30d", "1d12h", "2 weeks", "1.5 hours", "half a day", "P14D".
 // Months and years give [terms.Months].
 func Length(s string) (terms.Duration, error) {
-	wrong := func() error { return fmt.Errorf("%s is not a duration such as 90m, 6h, 2d, 4w or 1d12h", quote(s)) }
+	wrong := func() error {
+		return fmt.Errorf("invalid duration %s; use a value such as 90m, 6h, 2d, 4w or 1d12h", quote(s))
+	}
 	if len(s) > maxBytes {
 		return 0, wrong()
 	}
@@ -55,7 +57,7 @@ func Length(s string) (terms.Duration, error) {
 	case t == "":
 		return 0, wrong()
 	case strings.HasPrefix(t, "-"):
-		return 0, fmt.Errorf("%s has a minus sign, but a duration cannot be negative", quote(s))
+		return 0, fmt.Errorf("invalid duration %s: cannot be negative", quote(s))
 	case strings.Trim(t, "0123456789") == "":
 		return 0, withoutUnit(t)
 	case m != nil && Word(s) != m[1]+"m":
@@ -83,7 +85,8 @@ func Length(s string) (terms.Duration, error) {
 			return 0, &Ambiguous{s, [2]Reading{{Write: with(count[0])}, {Write: with(count[1])}}}
 		}
 		if u.months > 0 && months.Sign() > 0 {
-			return 0, fmt.Errorf("%s is a sum, but months and years stand alone: write one number of months, such as 18mo", quote(s))
+			return 0, fmt.Errorf("invalid duration %s: months and years cannot be combined with other units; "+
+				"use a number of months, such as 18mo", quote(s))
 		}
 		seconds.Add(seconds, new(big.Rat).Mul(count[0], big.NewRat(int64(u.seconds), 1)))
 		months.Add(months, new(big.Rat).Mul(count[0], big.NewRat(u.months, 1)))
@@ -103,9 +106,9 @@ func withUnit(digits, unit string) string {
 // withoutUnit returns the error about a number alone.
 func withoutUnit(digits string) error {
 	if _, err := terms.ParseDuration(digits + "d"); err != nil {
-		return fmt.Errorf("%s has no unit, and is too large: write a duration such as 6h or 2d", digits)
+		return fmt.Errorf("%s has no unit and is too large; use a duration such as 6h or 2d", digits)
 	}
-	return fmt.Errorf("%s has no unit: write %[1]smin, %[1]sh or %[1]sd", digits)
+	return fmt.Errorf("%s has no unit; use %[1]smin, %[1]sh or %[1]sd", digits)
 }
 
 // total returns the length that the spelling s adds up to.
@@ -113,9 +116,10 @@ func total(s string, seconds, months *big.Rat) (terms.Duration, error) {
 	text := seconds.Num().String() + "s"
 	switch {
 	case months.Sign() > 0 && seconds.Sign() > 0:
-		return 0, fmt.Errorf("%s is a sum, but months and years stand alone: write only months, or only days", quote(s))
+		return 0, fmt.Errorf("invalid duration %s: months and years cannot be combined with other units; "+
+			"use only months or only days", quote(s))
 	case !months.IsInt():
-		return 0, fmt.Errorf("%s is not a whole number of months: write it in days", quote(s))
+		return 0, fmt.Errorf("%s is not a whole number of months; use days instead", quote(s))
 	case !seconds.IsInt():
 		return 0, fmt.Errorf("%s is not a whole number of seconds", quote(s))
 	case months.Sign() > 0:

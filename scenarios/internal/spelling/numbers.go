@@ -41,7 +41,7 @@ func Whole(s string) (int64, error) {
 		return 0, fmt.Errorf("%s is not a whole number", quote(s))
 	}
 	if !x.Num().IsInt64() {
-		return 0, fmt.Errorf("%s has too many digits; write fewer", quote(s))
+		return 0, fmt.Errorf("%s has too many digits", quote(s))
 	}
 	return x.Num().Int64(), nil
 }
@@ -127,7 +127,7 @@ func exact(s string, units []string) (*big.Rat, error) {
 		x := values[0].Mul(values[0], factor)
 		return nil, &Ambiguous{s, [2]Reading{{decimal(new(big.Rat).Mul(x, big.NewRat(1e6, 1))), "millions"}, {unmistakable(decimal(x)), "a unit"}}}
 	default:
-		return nil, fmt.Errorf("%s is not a number: write all its digits, and nothing after them", quote(s))
+		return nil, fmt.Errorf("%s is not a number; use digits only, with no suffix", quote(s))
 	}
 	for _, x := range values {
 		x.Mul(x, factor)

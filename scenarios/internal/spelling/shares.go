@@ -49,7 +49,7 @@ func Share(s string) (part, whole terms.Number, err error) {
 		return 0, 0, err
 	}
 	if part < 0 || part > whole || whole <= 0 || whole > 1_000_000*terms.One || part%terms.One != 0 || whole%terms.One != 0 {
-		return 0, 0, fmt.Errorf("%s is not allowed: a fraction must be from 0 to 1, and have whole numbers up to 1000000", quote(s))
+		return 0, 0, fmt.Errorf("invalid fraction %s: must be between 0 and 1, using whole numbers up to 1000000", quote(s))
 	}
 	return part, whole, nil
 }

@@ -38,7 +38,7 @@ func (e *Ambiguous) Error() string {
 			ways[i] += " for " + r.Means
 		}
 	}
-	return fmt.Sprintf("%s has two meanings: write %s or %s", quote(e.Written), ways[0], ways[1])
+	return fmt.Sprintf("%s is ambiguous; use %s or %s", quote(e.Written), ways[0], ways[1])
 }
 
 // maxBytes limits a value, so that no pattern and no calculation takes long.
@@ -108,7 +108,7 @@ func Flag(s string) (bool, error) {
 	case "false", "no", "off", "n", "0":
 		return false, nil
 	}
-	return false, fmt.Errorf("this must be true or false, not %s", quote(s))
+	return false, fmt.Errorf("expected true or false, got %s", quote(s))
 }
 
 // comparisons lists what stands before or after the value in a comparison. A sign comes before the

@@ -75,9 +75,9 @@ length  | 6mo | 6mo | 6 months | six months | half a year | P6M
 length  | 1y | 1 year | 12 months | a year | 1yr
 length  | 6m or 6mo | 6M | 6 m
 length  | 1d12h or 1500d | 1,500 days
-length  | ! is not a duration | soon | 14d, 30d | 5ms | 2 working days | d | 1d12 | P | twenty five days
+length  | ! invalid duration | soon | 14d, 30d | 5ms | 2 working days | d | 1d12 | P | twenty five days
 length  | ! has no unit | 5
-length  | ! stand alone | 1 month 2 days
+length  | ! cannot be combined | 1 month 2 days
 length  | ! whole number of months | 1.5 months
 length  | ! thousand years | 2000 years | 99999999999999999999d
 date    | 2025-03-01 | 2025-03-01 | 2025-3-1 | 2025/03/01 | 2025.03.01 | 01.03.2025 | 1. 3. 2025 | 1 March 2025 | 1 Mar 2025 | 1st of March, 2025 | 01-Mar-2025
@@ -89,18 +89,18 @@ date    | 2025-03-02T15:00:00Z | 2025-03-02T17:00:00+0200 | 2025-03-02 10:00 UTC
 date    | 2025-03-02T00:00:00Z | 2025-03-01 24:00 | 2025-03-02 12:00 am
 date    | 2025-03-02 or 2025-02-03 | 02/03/2025 | 2-3-2025
 date    | 2025-03-02T15:00:00Z or 2025-02-03T15:00:00Z | 02/03/2025 15:00
-date    | ! no such day | 2025-02-30 | 31.04.2025 | 13/13/2025 | 31 April 2025
+date    | ! day does not exist | 2025-02-30 | 31.04.2025 | 13/13/2025 | 31 April 2025
 date    | ! English | 1 Marble 2025 | 2 mars 2025 | 2 de marzo de 2025
 date    | ! is a Saturday | Monday 1 March 2025
-date    | ! the name of a zone | 2025-03-02 15:00 IST
-date    | ! is not a date such as | 01/03/25 | 1 March | March 2025 | 2025-03-011 | 2025-03-02 25:00 | 2025-03-02 15 | 2025-03-02 15:00 pm
+date    | ! time zone names | 2025-03-02 15:00 IST
+date    | ! use a date such as | 01/03/25 | 1 March | March 2025 | 2025-03-011 | 2025-03-02 25:00 | 2025-03-02 15 | 2025-03-02 15:00 pm
 share   | 2/3 | 2/3 | 2 / 3 | ⅔ | two thirds | Two-thirds | 2 thirds | 2 out of 3 | two of three | 2/3rds
 share   | 1/2 | half | one half | a half | ½
 share   | 0.65/1 | 65% | 65 % | 65 percent | 65 per cent | %65 | 0.65 | 0,65 | .65 | ٦٥٪
 share   | 0.66667/1 | 66,667 % | 66.667%
 share   | >= 0.65/1 | >= 65% | ≥ 65 % | at least 65% | 65% or more | =>65%
 share   | > 1/2 | > 1/2 | More than half | “> ½”
-share   | ! a fraction must be | 3/2 | five thirds
+share   | ! invalid fraction | 3/2 | five thirds
 flag    | true | true | Yes | on | Y | 1 | TRUE
 flag    | false | false | no | OFF | n | 0
 flag    | ! true or false | maybe

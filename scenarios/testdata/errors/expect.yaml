@@ -1,24 +1,24 @@
 expect:
-  - {plan: peace, outcome: adoptd} # error: expect[0].outcome: "adoptd" is not a known state of a plan; write … did you mean adopted?
+  - {plan: peace, outcome: adoptd} # error: expect[0].outcome: unknown plan state "adoptd"; expected … did you mean "adopted"?
   - {plan: peace, outcome: in-force}
   - {plan: peace, agreement: adopted}
-  - {plan: pece, outcome: adopted} # error: expect[3].plan: there is no plan "pece"
-  - {plan: peace} # error: expect[4]: say what is expected of the plan
-  - {plan: peace, stage: draft} # error: expect[5].stage: there is no stage "draft"; write drafting
-  - {plan: peace, version: 1, within: 3d} # error: expect[6].within: "within" belongs to outcome or agreement, but the expectation has neither
-  - {plan: peace, outcome: adopted, blocked_by: x} # error: expect[7].blocked_by: there is no capital or group "x"
-  - {refused: vote, by: kyiv} # error: expect[8].refused: "vote" is not a known move; write propose, amend …
-  - {recorded: veto, in: 3d} # error: expect[9].in: unknown key "in"; an expectation with recorded can have 
-  - {pledged: forse} # error: expect[10].pledged: there is no term "forse"
-  - {pledged: force, by_at_least: 6} # error: expect[11].by_at_least: this must be at most 5, the number of capitals
-  - {leader: ankara} # error: expect[12].leader: ankara does not vote in Raft
-  - {elections: 3..1} # error: expect[13].elections: 3 is more than 1
+  - {plan: pece, outcome: adopted} # error: expect[3].plan: unknown plan "pece"
+  - {plan: peace} # error: expect[4]: nothing to check for this plan
+  - {plan: peace, stage: draft} # error: expect[5].stage: unknown stage "draft" (available: drafting)
+  - {plan: peace, version: 1, within: 3d} # error: "within" requires "outcome" or "agreement"; add one of them, or remove "within"
+  - {plan: peace, outcome: adopted, blocked_by: x} # error: expect[7].blocked_by: unknown capital or group "x"
+  - {refused: vote, by: kyiv} # error: expect[8].refused: unknown move "vote" (available: propose, amend
+  - {recorded: veto, in: 3d} # error: expect[9].in: unknown key "in" in an expectation with "recorded" (available:
+  - {pledged: forse} # error: expect[10].pledged: unknown term "forse"
+  - {pledged: force, by_at_least: 6} # error: expect[11].by_at_least: the count cannot exceed the number of capitals
+  - {leader: ankara} # error: expect[12].leader: ankara is a Raft non-voter
+  - {elections: 3..1} # error: expect[13].elections: invalid range: 3 is greater than 1
   - {elections: some} # error: expect[14].elections: "some" is not a whole number
-  - {outcom: adopted} # error: expect[15]: say what is expected: an expectation must have one of the keys refused, recorded … did you mean outcome?
-  - {outcome: adopted} # error: expect[16]: say what is expected: an expectation must have one of the keys refused, recorded, pledged
-  - {leader: kyiv, elections: 1} # error: expect[17]: this is about two things, leader and elections: give each its own mapping
-  - {leader: kyiv, at: 1d..2d} # error: expect[18].at: an expectation is checked at one time
-  - {leader: kyiv, at: 31d} # error: expect[19].at: this is 31d after the start, but the run ends at its horizon, 30d: choose an earlier
+  - {outcom: adopted} # error: expect[15]: nothing to check: an expectation needs a term or one of these keys: refused, recorded … did you mean "outcome"?
+  - {outcome: adopted} # error: expect[16]: nothing to check: an expectation needs a term or one of these keys: refused, recorded, pledged
+  - {leader: kyiv, elections: 1} # error: expect[17]: cannot test both "leader" and "elections" in one mapping
+  - {leader: kyiv, at: 1d..2d} # error: an expectation needs a single time, not a range
+  - {leader: kyiv, at: 31d} # error: expect[19].at: this time is 31d after the start, beyond the run's horizon (30d); use an earlier
   - adopted # error: expect[20]: an expectation must be a mapping
-  - {refused: veto, within: 3d} # error: expect[21].within: unknown key "within"; an expectation with refused can have 
-  - {plan: peace, outcome: adopted, not: never} # error: expect[22].not: this must be true or false, not "never"
+  - {refused: veto, within: 3d} # error: expect[21].within: unknown key "within" in an expectation with "refused" (available:
+  - {plan: peace, outcome: adopted, not: never} # error: expect[22].not: expected true or false, got "never"

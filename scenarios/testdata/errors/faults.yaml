@@ -1,29 +1,29 @@
 script:
-  - {at: 0h, cut: moscow} # error: script[0].cut: a link has two ends: write cut: [moscow, ...]; to cut all links of moscow, write isolate: moscow
-  - {at: 0h, cut: [kyiv, moscow, paris]} # error: script[1].cut: a link has two ends
+  - {at: 0h, cut: moscow} # error: script[0].cut: a link needs two ends, as in "cut: [moscow, ...]"; to cut all of moscow's links, use "isolate: moscow"
+  - {at: 0h, cut: [kyiv, moscow, paris]} # error: script[1].cut: a link needs two ends
   - {at: 0h, cut: [kyiv, kyiv]} # error: script[2].cut: a capital has no link to itself
-  - {at: 0h, cut: [kyiv, mosco]} # error: script[3].cut[1]: there is no capital or group "mosco"
-  - {at: 0h, cut: {from: kyiv}} # error: script[4].cut: write the link as link: [a, b] or, for only one direction, as from: a and to: b
-  - {at: 0h, cut: {form: kyiv, to: moscow}} # error: script[5].cut.form: unknown key "form"; a link can have link, from and to
-  - {at: 0h, cut: [[kyiv, moscow], paris]} # error: script[6].cut[1]: a link has two ends: write a pair such as [a, b]
-  - {at: 0h, cut: [kyiv, moscow], by: paris} # error: script[7].by: unknown key "by"; a step with cut can have cut, at
-  - {at: 0h, isolate: } # error: script[8].isolate: write after "isolate:" which capitals or links this fault affects
-  - {at: 0h, partition: [[kyiv, paris]]} # error: script[9].partition: a partition needs two sides or more: [[a, b], [c]]
+  - {at: 0h, cut: [kyiv, mosco]} # error: script[3].cut[1]: unknown capital or group "mosco"
+  - {at: 0h, cut: {from: kyiv}} # error: script[4].cut: invalid link; use "link: [a, b]", or "from: a" and "to: b"
+  - {at: 0h, cut: {form: kyiv, to: moscow}} # error: script[5].cut.form: unknown key "form" in a link (available: link, from, to)
+  - {at: 0h, cut: [[kyiv, moscow], paris]} # error: script[6].cut[1]: a link needs two ends, such as [a, b]
+  - {at: 0h, cut: [kyiv, moscow], by: paris} # error: script[7].by: unknown key "by" in a step with "cut" (available: cut, at
+  - {at: 0h, isolate: } # error: script[8].isolate: missing capitals or links after "isolate:"
+  - {at: 0h, partition: [[kyiv, paris]]} # error: script[9].partition: a partition needs at least two sides, such as [[a, b], [c]]
   - {at: 0h, partition: [[kyiv, paris], [paris, moscow]]} # error: script[10].partition[1]: paris is on two sides
-  - {at: 0h, slow: [kyiv, moscow]} # error: script[11].by: "by" is missing or empty: write the delay, such as 200ms
-  - {at: 0h, slow: {link: [kyiv, moscow], by: soon}} # error: script[12].slow.by: "soon" is not a duration such as 200ms or 1.5s: the nodes count seconds, not the
-  - {at: 0h, slow: {link: [kyiv, moscow], by: 0ms}} # error: script[13].slow.by: this must be from 1µs to 1h0m0s, not 0s
-  - {at: 0h, slow: {by: 200ms}} # error: script[14].slow: write the link as link: [a, b]
-  - {at: 0h, slow: {link: [kyiv, moscow], from: kyiv, to: moscow, by: 1s}} # error: script[15].slow: write the link as link: [a, b]
-  - {at: 0h, drop: {link: [kyiv, moscow]}} # error: script[16].rate: "rate" is missing or empty: write the part of the messages that is lost
-  - {at: 0h, drop: {link: [kyiv, moscow], rate: 130%}} # error: script[17].drop.rate: "130%" is not a rate
-  - {at: 0h, drop: {link: [kyiv, moscow], rate: 0}} # error: script[18].drop.rate: "0" is not a rate
-  - {at: 0h, chair: [kyiv, moscow]} # error: script[19].chair: only one node can lead: name one capital
-  - {at: 0h, chair: ankara} # error: script[20].chair: ankara does not vote in Raft
-  - {at: 0h, crash: kiev} # error: script[21].crash: there is no capital or group "kiev"
-  - {at: 0h, heal: evrything} # error: script[22].heal: there is no capital or group "evrything"
-  - {at: 0h, drop: {link: [kyiv, moscow], rat: 30%}} # error: script[23].drop.rat: unknown key "rat"; a link can have link, from, to and rate
-  - {at: 0h, hold: {link: [kyiv]}} # error: script[24].hold.link: a link has two ends
-  - {at: 0h, partition: everyone} # error: script[25].partition: a partition needs two sides or more: [[a, b], [c]]
-  - {at: 0h, cut: [kyiv, moscow], only: votes} # error: script[26].only: write "only: entries" if the link should lose only log entries
+  - {at: 0h, slow: [kyiv, moscow]} # error: script[11].by: "by" is missing or empty; expected the delay, such as 200ms
+  - {at: 0h, slow: {link: [kyiv, moscow], by: soon}} # error: script[12].slow.by: invalid duration "soon"; this setting uses Raft time, not scenario time, so use a value such as 200ms or 1.5s
+  - {at: 0h, slow: {link: [kyiv, moscow], by: 0ms}} # error: script[13].slow.by: expected a duration from 1µs to 1h0m0s, got 0s
+  - {at: 0h, slow: {by: 200ms}} # error: script[14].slow: invalid link; use "link: [a, b]"
+  - {at: 0h, slow: {link: [kyiv, moscow], from: kyiv, to: moscow, by: 1s}} # error: script[15].slow: invalid link; use "link: [a, b]"
+  - {at: 0h, drop: {link: [kyiv, moscow]}} # error: script[16].rate: "rate" is missing or empty; expected the share of messages to drop
+  - {at: 0h, drop: {link: [kyiv, moscow], rate: 130%}} # error: script[17].drop.rate: invalid rate "130%"; expected a value above
+  - {at: 0h, drop: {link: [kyiv, moscow], rate: 0}} # error: script[18].drop.rate: invalid rate "0"; expected a value above
+  - {at: 0h, chair: [kyiv, moscow]} # error: script[19].chair: only one node can be leader; specify a single capital
+  - {at: 0h, chair: ankara} # error: script[20].chair: ankara is a Raft non-voter
+  - {at: 0h, crash: kiev} # error: script[21].crash: unknown capital or group "kiev"
+  - {at: 0h, heal: evrything} # error: script[22].heal: unknown capital or group "evrything"
+  - {at: 0h, drop: {link: [kyiv, moscow], rat: 30%}} # error: script[23].drop.rat: unknown key "rat" in a link (available: link, from, to, rate)
+  - {at: 0h, hold: {link: [kyiv]}} # error: script[24].hold.link: a link needs two ends
+  - {at: 0h, partition: everyone} # error: script[25].partition: a partition needs at least two sides, such as [[a, b], [c]]
+  - {at: 0h, cut: [kyiv, moscow], only: votes} # error: script[26].only: invalid value for "only"; use "only: entries" to drop just log entries
   - {at: 0h, drop: {link: [kyiv, moscow], rate: 33.33333%}} # error: script[27].drop.rate: "33.33333%" has more than four decimal places

@@ -1,16 +1,16 @@
-title: A: b # error: this is not YAML … put a text with a colon into quotes: title: "A: b"
+title: A: b # error: invalid YAML: … quote values that contain a colon: title: "A: b"
 ---
-rules: {a: {share: > half}} # error: this is not YAML … put a value that begins with > into quotes
+rules: {a: {share: > half}} # error: invalid YAML: … quote values that start with >
 ---
 groups:
   a: kyiv
- b: kyiv # error: this is not YAML … stand in one column
+ b: kyiv # error: invalid YAML: did not find expected key; check the indentation: keys in the same mapping, and dashes in the same list, must line up
 ---
 groups: {a: [kyiv]
-rules: # error: this is not YAML … a bracket before this is not closed
+rules: # error: invalid YAML: did not find expected ',' or '}'; unclosed bracket at line 1, column 9, or a missing comma
 ---
 groups:
-	a: kyiv # error: this is not YAML … indent with spaces, not tabs
+	a: kyiv # error: invalid YAML: … indent with spaces, not tabs
 ---
 seed: 1
-seed: 2 # error: the key "seed" is given twice; the first is on line 1
+seed: 2 # error: duplicate key "seed" (first defined on line 1)

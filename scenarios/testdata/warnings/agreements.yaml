@@ -3,25 +3,25 @@ procedures:
   way: {stages: [{members: [kyiv, moscow], rule: unanimous}]}
 terms: {truce: {flag: true}, length: {duration: any}, pause: {duration: any}}
 plans:
-  a: {terms: {truce: true, length: 14d}} # warning: plans.a: the agreement has no end; if the term length says how long the agreement lasts, write lasts: length
+  a: {terms: {truce: true, length: 14d}} # warning: plans.a: the agreement has no end date; if the term "length" is its duration, add "lasts: length"
   b: {terms: {truce: true, pause: 14d}, lasts: forever}
-  c: {title: x, lasts: 2025-02-20} # warning: plans.c.lasts: the agreement is over as soon as it is adopted & plans.c.lasts: 2025-02-20 is before the start
-  d: {title: x, starts: 2025-02-01} # warning: plans.d.starts: 2025-02-01 is before the start of the scenario … write a later date
-  e: {title: x, lasts: {plan: b, is: in-force}} # warning: plans.e.lasts: the agreement ends as soon as none of these conditions holds
+  c: {title: x, lasts: 2025-02-20} # warning: plans.c.lasts: the agreement expires as soon as it is adopted & plans.c.lasts: 2025-02-20 is before the
+  d: {title: x, starts: 2025-02-01} # warning: plans.d.starts: 2025-02-01 is before the scenario … use a later date
+  e: {title: x, lasts: {plan: b, is: in-force}} # warning: plans.e.lasts: the agreement lasts only while one of these conditions is true
   f: {title: x, lasts: {plan: b, is: in-force, not: true}}
-  g: {title: x, collapses_after: 2} # warning: plans.g.collapses_after: nobody verifies reports of violations, so each party can end the agreement
+  g: {title: x, collapses_after: 2} # warning: plans.g.collapses_after: accusations are not verified, so any party can end the agreement
   h: {title: x, excludes_after: 2, verified_by: ankara}
-  i: {title: x, verified_by: [kyiv, paris]} # warning: plans.i.verified_by: kyiv can block reports of its own violations
+  i: {title: x, verified_by: [kyiv, paris]} # warning: plans.i.verified_by: kyiv can block accusations against itself; use
   j: {title: x, verified_by: {members: [kyiv, moscow, paris], rule: {yes: 2}}}
   k:
     title: x
     steps:
-      one: {by: kyiv, requires: two} # warning: plans.k.steps.one.requires: one can never be due
+      one: {by: kyiv, requires: two} # warning: plans.k.steps.one.requires: obligation "one" can never become due
       two: {by: moscow, requires: [one]}
       three: {by: kyiv, requires: three}
       four: {by: kyiv, requires: {step: five, is: late, not: true}}
       five: {by: moscow, requires: {step: four, is: late, not: true}}
-      six: {by: paris} # warning: plans.k.steps.six.by: paris cannot be bound by k, so it need not do this step
+      six: {by: paris} # warning: plans.k.steps.six.by: paris cannot be bound by "k", so this obligation does not apply; add
 script:
   - {at: 0h, propose: a, by: kyiv}
   - {at: 0h, propose: b, by: kyiv}
@@ -35,17 +35,17 @@ script:
   - {at: 0h, propose: j, by: kyiv}
   - {at: 0h, propose: k, by: kyiv}
   - {at: 1d, do: one, by: moscow} # warning: script[11].by: a move in this step will be refused: only kyiv can make it
-  - {at: 1d, confirm: one, by: ankara} # warning: script[12].by: a move in this step will be refused: nobody may make it (an answer to a step or a report needs verified_by
+  - {at: 1d, confirm: one, by: ankara} # warning: script[12].by: a move in this step will be refused: no capital is allowed to make it (voting on an obligation or accusation requires "verified_by"
   - {at: 1d, report: shots, of: h, against: kyiv, by: moscow}
   - {at: 1d, confirm: shots, by: ankara}
-  - {at: 1d, confirm: shots fired, by: ankara} # warning: script[15].by: a move in this step will be refused: no report has the text "shots fired"
+  - {at: 1d, confirm: shots fired, by: ankara} # warning: script[15].by: a move in this step will be refused: no accusation matches "shots fired"
   - {at: 1d, report: raid, of: h, against: kyiv, by: london} # warning: script[16].by: a move in this step will be refused: only ankara, kyiv and moscow can make it
   - {at: 1d, confirm: shots, of: h, by: moscow} # warning: script[17].by: a move in this step will be refused: only ankara can make it
 ---
 capitals:
   london: {policy: {needs: [{force: {set: true}}, {force: {set: false}}]}}
   paris: {policy: {needs: [{truce: true}]}} # it proposes both plans, so it consents
-  kyiv: {policy: {needs: [{truce: true}, {force: un}]}} # warning: capitals.kyiv.policy.needs[0]: kyiv needs truce, but the plan small never sets this term, so kyiv will never say yes to small
+  kyiv: {policy: {needs: [{truce: true}, {force: un}]}} # warning: capitals.kyiv.policy.needs[0]: kyiv needs "truce", but plan "small" never sets that term, so kyiv will never consent to it
   moscow: {policy: {needs: [{length: 14d}]}} # an amendment sets it
   ankara: {role: observer, policy: {needs: [{truce: true}]}} # warning: ankara is an observer
 terms: {truce: {flag: true}, force: {choice: [un, none]}, length: {duration: any}}

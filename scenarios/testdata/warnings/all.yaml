@@ -1,43 +1,43 @@
-scenario: other # warning: scenario: the file is called case; give the scenario and its file the same name
+scenario: other # warning: scenario: the scenario id does not match the file name "case"; rename one of them
 script: [{at: 0h, propose: peace, by: paris}]
 ---
 horizon: 10d
 procedures:
   way:
     stages:
-      - {rule: {yes: 2}, window: 11d} # warning: procedures.way.stages[0].window: the window is longer than the run, which ends at its horizon, 10d
-      - {rule: {yes: 2, no_objection_from: [kyiv, paris]}} # warning: procedures.way.stages[1].rule: the stage can pass before kyiv or paris has answered, and a later
+      - {rule: {yes: 2}, window: 11d} # warning: procedures.way.stages[0].window: the window is longer than the run's horizon (10d)
+      - {rule: {yes: 2, no_objection_from: [kyiv, paris]}} # warning: procedures.way.stages[1].rule: the stage can pass before kyiv or paris has voted, and a later
       - {rule: {yes: 2, no_objection_from: [kyiv, paris]}, decides: at-close}
       - {rule: {yes: 2, no_objection_from: [kyiv, paris]}, silence: consent}
       - {rule: {consent_of: kyiv, no_objection_from: kyiv}}
-      - {rule: {yes: 2}, name: adopted} # warning: procedures.way.stages[5].name: adopted is also a state of a plan, so {plan: ..., is: adopted} would
+      - {rule: {yes: 2}, name: adopted} # warning: procedures.way.stages[5].name: "adopted" is also a plan state, so {plan: ..., is: adopted} would
   unused: {stages: [{rule: {yes: 1}}]} # warning: procedures.unused: no plan uses this procedure
 rules: {never: {yes: 1}} # warning: rules.never: no stage uses this rule
-plans: {peace: {procedure: way, terms: {truce: true, force: un, troops: 0, length: 14d, guards: london}, lasts: forever}, empty: {procedure: way}} # warning: plans.empty: the script never proposes this plan & plans.empty: the plan sets no term, and has no title that says what it is about
+plans: {peace: {procedure: way, terms: {truce: true, force: un, troops: 0, length: 14d, guards: london}, lasts: forever}, empty: {procedure: way}} # warning: plans.empty: the script never proposes this plan & the plan has no terms and no title; add at least one of them
 script:
   - {at: 0h, propose: peace, by: paris}
-  - {at: 9d..11d, say: x, by: paris} # warning: script[1].at: this can be 11d after the start, but the run ends at its horizon, 10d
-  - {at: 1d, partition: [[kyiv, paris], [moscow]]} # warning: script[2].partition: these capitals are on no side, so they stay connected with all others: london and ankara
+  - {at: 9d..11d, say: x, by: paris} # warning: script[1].at: this time can be up to 11d after the start, beyond the run's horizon (10d)
+  - {at: 1d, partition: [[kyiv, paris], [moscow]]} # warning: script[2].partition: these capitals are not on any side, so they stay fully connected: london and ankara
 expect:
-  - {plan: peace, outcome: adopted, within: 20d} # warning: expect[0].within: this time is never reached, because the run ends at its horizon, 10d
+  - {plan: peace, outcome: adopted, within: 20d} # warning: expect[0].within: this time is after the run's horizon (10d) and is never reached; use
 ---
 terms:
   truce: {flag: true}
   force: {choice: [un, none]}
-  line: {choice: [a, b]} # warning: terms.line: no plan and no amendment sets this term, and no capital has a pledge or a score for it
-  pledged: {flag: true} # warning: terms.pledged: a condition also has a key "pledged", with another meaning … {term: {pledged: ...}}
+  line: {choice: [a, b]} # warning: terms.line: this term is not used by any plan, amendment, pledge or score
+  pledged: {flag: true} # warning: terms.pledged: "pledged" is also a condition key … {term: {pledged: ...}}
   asked: {flag: true}
   joined: {flag: true}
-  steps: {quantity: 0..10, step: 3} # warning: terms.steps.step: steps of 3 that begin at 0 never reach 10
+  steps: {quantity: 0..10, step: 3} # warning: terms.steps.step: steps of 3 starting at 0 never reach 10
   length: {duration: any}
 capitals:
   london:
-  paris: {policy: {needs: [{steps: "> 10"}], joins: {joined: 5}}} # warning: capitals.paris.policy.needs[0].steps: steps goes from 0 to 10, so this test can never hold & capitals.paris.policy.joins.joined: the pledge is never made
-  kyiv: {policy: {joins: {joined: {when: 4}}}} # warning: capitals.kyiv.policy.joins.joined.when: the pledge is never made
+  paris: {policy: {needs: [{steps: "> 10"}], joins: {joined: 5}}} # warning: capitals.paris.policy.needs[0].steps: term "steps" ranges from 0 to 10, so this condition can never be true & capitals.paris.policy.joins.joined: this pledge will never be made:
+  kyiv: {policy: {joins: {joined: {when: 4}}}} # warning: capitals.kyiv.policy.joins.joined.when: this pledge will never be made:
   moscow:
   ankara: {role: observer, policy: consent} # warning: capitals.ankara.policy: ankara is an observer
 plans:
-  peace: {terms: {truce: true, force: un, steps: 3, pledged: true}, requires: {pledged: asked}, lasts: length} # warning: plans.peace.lasts: the plan does not set length, so the agreement has no end until an amendment sets it
+  peace: {terms: {truce: true, force: un, steps: 3, pledged: true}, requires: {pledged: asked}, lasts: length} # warning: plans.peace.lasts: the plan does not set "length", so the agreement has no end date until an amendment sets it
 script:
   - {at: 1h, propose: peace, by: paris}
   - {at: 2h, amend: peace, set: {length: 3d}, by: paris}
@@ -65,7 +65,7 @@ expect: [{refused: consent, not: true}]
 ---
 plans: {peace: {terms: {truce: true, force: un, troops: 0, length: 14d, guards: london}, lasts: forever}}
 script:
-  - {at: 1h, consent: peace, by: kyiv} # warning: script[0]: the step comes before the proposal of peace, which is made 2h after the start
+  - {at: 1h, consent: peace, by: kyiv} # warning: script[0]: this step runs before "peace" is proposed (2h after the start
   - {at: 2h, propose: peace, by: kyiv}
 ---
 plans: {peace: {terms: {truce: true, force: un, troops: 0, length: 14d, guards: london}, lasts: forever}}
@@ -84,8 +84,8 @@ terms: {truce: {flag: true}}
 procedures:
   way:
     stages:
-      - {rule: {weight: 3, of: votes}} # warning: procedures.way.stages[0].rule: the rule adds up votes, but these members have none, so their
-      - {rule: {all: [{share: 50%, of: votes}, {yes: 1}]}, members: [kyiv, washington]} # warning: procedures.way.stages[1].rule: the rule adds up votes, but these members have none, so their
+      - {rule: {weight: 3, of: votes}} # warning: procedures.way.stages[0].rule: the rule adds up the weight "votes", but these members have none, so their
+      - {rule: {all: [{share: 50%, of: votes}, {yes: 1}]}, members: [kyiv, washington]} # warning: procedures.way.stages[1].rule: the rule adds up the weight "votes", but these members have none, so their
       - {rule: {weight: 3, of: votes}, members: [kyiv, paris]}
       - {rule: {share: 50%, of: members}}
 plans: {peace: {procedure: way, terms: {truce: true}}}

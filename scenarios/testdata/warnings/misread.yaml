@@ -1,21 +1,21 @@
 plans:
   peace:
-    title: Draft #2 of the truce # warning: # begins a comment, so title is read as "Draft"
+    title: Draft #2 of the truce # warning: # starts a comment, so title is read as "Draft"
     terms: {truce: true, force: un, troops: 1000, length: 14d, guards: [london]}
-    lasts: 6m # warning: m is minutes … write 6min if you mean that, or 6mo for months
+    lasts: 6m # warning: "m" means minutes … use 6min if that is intended, or 6mo for months
     notice: 90min
 about: >
   Two states talk about these
   terms: a truce, a force, and its troops.
-title: "see C:\new" # warning: a backslash in double quotes begins an escape sequence
+title: "see C:\new" # warning: a backslash in double quotes starts an escape sequence
 script:
-  - {at: 30m, propose: peace, by: kyiv, saying: Here it is consents: false} # warning: consents: is read as a part of the text of saying
+  - {at: 30m, propose: peace, by: kyiv, saying: Here it is consents: false} # warning: "consents:" is read as part of the value of saying
   - at: 1d
     consent: peace
     by: moscow
     saying: |
       We agree
-      - {at: 5d, denounce: peace, by: moscow} # warning: this line looks like a step … the text of saying
+      - {at: 5d, denounce: peace, by: moscow} # warning: this line looks like a step … the value of saying
 ---
 terms:
   troops: {quantity: 0..10000}
@@ -25,7 +25,7 @@ terms:
 plans:
   peace:
     terms: {rate: 2.125, size: 750, zone: 100,
-      troops: 5.000} # warning: the point in 5.000 is read as a decimal sign: write 5 if you mean that, or else 5000
+      troops: 5.000} # warning: the dot in 5.000 is read as a decimal point; use 5 if that is intended, or 5000
 about: >
   Two states talk.
   groups: [a, b] # warning: this line looks like the key groups
@@ -33,12 +33,12 @@ script: [{at: 0h, propose: peace, by: kyiv}]
 ---
 capitals:
   Kyiv: {weights: {people: 1.4 billion}}
-  kyiv: # warning: Kyiv and kyiv differ only in case
+  kyiv: # warning: "Kyiv" and "kyiv" differ only in case
 groups:
 terms:
-  line: {choice: {old: The old line, new}} # warning: a comma ends the title, so "new" is one more option
+  line: {choice: {old: The old line, new}} # warning: a comma ends the title, so "new" is read as another option
 procedures: {way: {stages: [{rule: unanimous}]}}
 plans: {peace: {terms: {line: old}}}
 script:
   - {at: 0h, propose: peace, by: kyiv}
-  - {at: 1d, report: mines, of: peace, against: Kyiv, by: kyiv} # warning: "mines" is read as the words of the report … did you mean line?
+  - {at: 1d, report: mines, of: peace, against: Kyiv, by: kyiv} # warning: "mines" is not a plan or term, so it is read as the text of the accusation; did you mean "line"?

@@ -2,7 +2,7 @@ capitals:
   paris:
     scores: {troops: {0: 1, 1000: 2}} # it proposes, so it has a move
   london:
-    scores: {troops: {0: 1, 1000: 2}} # warning: capitals.london.scores: london has scores, but no policy and no moves in the script, so it never answers: write policy: {replies_in: 1d}
+    scores: {troops: {0: 1, 1000: 2}} # warning: capitals.london.scores: london has scores but no policy or scripted moves, so it never votes; add "policy: {replies_in: 1d}"
   kyiv:
     scores: {troops: {0: 1, ">= 1000": 2}, length: {14d: 1, 30d: 2}}
     policy: {replies_in: 1d}
@@ -36,7 +36,7 @@ script: [{at: 0h, propose: peace, by: paris}]
 talk: 30m # people play the capitals
 ---
 capitals:
-  kyiv: {scores: {troops: {0: 1, 1000: 2}, boats: {0: 1, 2: 2}}} # warning: capitals.kyiv.scores.troops: students can also choose other values of troops, and these are worth 0 points for kyiv
+  kyiv: {scores: {troops: {0: 1, 1000: 2}, boats: {0: 1, 2: 2}}} # warning: capitals.kyiv.scores.troops: students can choose other values of "troops", which are worth 0 points to kyiv
   moscow: {scores: {troops: {0: 1, ">= 1000": 2}}, policy: {needs: [{boats: 2}]}} # students can add boats to the text
 terms: {troops: {quantity: 0..3000}, boats: {quantity: 0..2, step: 2}}
 procedures: {way: {stages: [{rule: {yes: 2}}]}}
