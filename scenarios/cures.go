@@ -193,7 +193,7 @@ func (p *parser) checkPlanKeys(plans, plan value) {
 		if plan.kind != mapping || e.bare || slices.Contains(known, e.key) {
 			continue
 		}
-		isSlip := Nearest(e.key, known) != "" || len(sameWords(e.key, known)) > 0
+		isSlip := nearestSpelling(e.key, known) != "" || len(sameWords(e.key, known)) > 0
 		if isSlip || p.misplaced(plan, e, known) != "" {
 			continue
 		}

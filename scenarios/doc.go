@@ -36,7 +36,7 @@
 //
 // Mistakes:
 //   - problems.go collects them, and errors.go prints them
-//   - syntax.go, hints.go, commas.go, suggest.go: what the author probably meant; cures.go, claim_cures.go: what to write
+//   - syntax.go, hints.go, commas.go, suggest.go, opposites.go: what the author probably meant; cures.go, claim_cures.go: what to write
 //   - lint.go, lint_agreements.go, lint_expectations.go, lint_meanings.go, lint_scores.go, swallowed.go: warnings about valid files
 //
 // Changing a text:

@@ -20,10 +20,14 @@ func (p *parser) guess(v value, known []string) string {
 func (p *parser) didYouMean(v value, known []string) string {
 	meant := p.guess(v, known)
 	p.meant[v.pos] = respelling{from: v.text, to: meant}
-	if meant == "" {
-		return ""
+	isVote := v.is("vote") || v.is("votes") || v.is("voted")
+	switch {
+	case meant != "":
+		return "did you mean " + quote(meant) + "?"
+	case isVote && slices.Contains(known, "consent") && slices.Contains(known, "veto"):
+		return `to vote, use "consent", "object", "abstain" or "veto"`
 	}
-	return "did you mean " + quote(meant) + "?"
+	return ""
 }
 
 // orManual returns a hint or, for a scenario file without one, where to look.

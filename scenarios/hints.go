@@ -61,11 +61,6 @@ const curly = "“”„«»‘’‚`´"
 
 // meantWord returns the known word that an unknown one probably means, or "".
 func meantWord(written string, known []string) string {
-	for _, m := range meanings {
-		if slices.Contains(known, m.word) && slices.Contains(m.written, strings.ToLower(written)) {
-			return m.word
-		}
-	}
 	if leadingDigits(written) != "" { // 750 is no misspelling of 500
 		return ""
 	}
@@ -91,14 +86,17 @@ var meanings = []struct {
 	{"saying", []string{"comment", "reason", "because", "text", "note"}},
 	{"at", []string{"on", "day", "date", "time"}},
 	{"by", []string{"who", "from", "capital", "party"}},
-	{"consent", []string{"accept", "agree", "approve", "sign", "ratify", "join", "yes"}},
-	{"object", []string{"reject", "refuse", "disagree", "no"}},
+	{"consent", []string{"accept", "agree", "approve", "sign", "ratify", "join", "yes", "assent", "support"}},
+	{"object", []string{"reject", "refuse", "disagree", "no", "nay", "oppose", "dissent", "contest", "decline"}},
+	{"lift", []string{"unveto"}},
+	{"heal", []string{"uncut", "unisolate", "unpartition", "reconnect"}},
+	{"release", []string{"unhold"}},
 	{"crash", []string{"down", "offline", "kill", "fail"}},
-	{"restart", []string{"recover", "up", "online", "reboot"}},
+	{"restart", []string{"recover", "up", "online", "reboot", "uncrash"}},
 	{"script", []string{"events", "timeline", "moves", "steps"}},
 	{"set", []string{"changes", "change"}},
 	{"veto", []string{"veto_holders", "veto_powers", "veto_power"}},
-	{"adopted", []string{"signed", "accepted", "agreed", "passed", "approved", "success"}},
+	{"adopted", []string{"signed", "accepted", "agreed", "passed", "approved", "success", "pass", "passes", "ratified", "carried"}},
 	{"rejected", []string{"refused", "defeated"}},
 	{"unanimous", []string{"all", "everyone", "everybody", "unanimity"}},
 	{"belligerent", []string{"party", "government", "rebels", "army"}},

@@ -1,10 +1,26 @@
 package scenarios
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
-// Nearest returns the known word that was most likely meant, or "" if none is similar. Similar
-// words differ in up to a third of their letters or, if they are short, in one or two (kiev, kyiv).
+// Nearest returns the known word that was most likely meant, or "". A synonym (adopted for passed)
+// comes before a similar spelling. A look-alike with the opposite meaning (veto for vote, bound for
+// unbound) is not suggested.
 func Nearest(written string, known []string) string {
+	lower := strings.ToLower(written)
+	for _, m := range meanings {
+		if slices.Contains(m.written, lower) && slices.Contains(known, m.word) {
+			return m.word
+		}
+	}
+	return nearestSpelling(written, known)
+}
+
+// nearestSpelling is like [Nearest], without synonyms. Similar words differ in up to a third of their
+// letters or, if they are short, in one or two (kiev, kyiv).
+func nearestSpelling(written string, known []string) string {
 	best, least := "", len(written)+1
 	w := []rune(strings.ToLower(written))
 	if len(w) == 0 || len(w) > 64 {
@@ -18,6 +34,9 @@ func Nearest(written string, known []string) string {
 		if d := distance(w, r); d <= maxMistakes(max(len(w), len(r))) && d < least && d < len(w) && d < len(r) {
 			best, least = k, d
 		}
+	}
+	if mayReverse(written, best, known) {
+		return ""
 	}
 	return best
 }

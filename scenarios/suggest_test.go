@@ -1,0 +1,73 @@
+package scenarios
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func TestASuggestionIsNeverTheOpposite(t *testing.T) {
+	for pair := range strings.FieldsSeq(`vote/veto voted/vetoed passed/lapsed aborted/adopted elected/rejected oppose/propose
+		contest/consent assent/absent announce/denounce no/do nay/say halt/heal accept/except minority/majority and/any
+		min_troops/max_troops troops-min/troops-max minimum/maximum total_at_most/total_at_least includes_after/excludes_after
+		objection_from/no_objection_from machines/no-machines import/export increase/decrease online/offline on/no one/none
+		north/south east/west legal/illegal militarized/demilitarized zone-armed/zone-unarmed Armed/UNARMED`) {
+		a, b, _ := strings.Cut(pair, "/")
+		if got := Nearest(a, []string{b}) + Nearest(b, []string{a}); got != "" {
+			t.Errorf("%s: got the suggestion %q", pair, got)
+		}
+	}
+}
+
+// The words are those of scenario files, and random ones, which stand for the names that users choose.
+func TestASuggestionKeepsANegation(t *testing.T) {
+	all := slices.Concat(slices.Sorted(maps.Keys(allKeys())), planStates())
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 200 {
+		word := make([]byte, 4+random.IntN(12))
+		for i := range word {
+			word[i] = byte('a' + random.IntN(26))
+		}
+		all = append(all, string(word))
+	}
+	for _, word := range all {
+		for prefix := range strings.FieldsSeq("un dis de in non non- not- not_ no_ anti-") {
+			if got := Nearest(prefix+word, []string{word}) + Nearest(word, []string{prefix + word}); got != "" {
+				t.Fatalf("%s and %s: got the suggestion %q", word, prefix+word, got)
+			}
+		}
+		if slip := word + word[len(word)-1:]; Nearest(slip, []string{word}) != word {
+			t.Errorf("%s is not corrected to %s", slip, word)
+		}
+	}
+}
+
+func TestSynonymsComeBeforeSpellings(t *testing.T) {
+	for written, want := range map[string]string{
+		"passed": "adopted", "Passed": "adopted", "oppose": "object", "assent": "consent", "uncut": "heal", "unveto": "lift",
+		"vote": "", "voted": "", "pased": "", "vots": "", "npledge": "",
+		"veot": "veto", "lapsd": "lapsed", "unpldge": "unpledge", "pldge": "pledge", "dopted": "adopted",
+	} {
+		if got := Nearest(written, append(verbs(), planStates()...)); got != want {
+			t.Errorf("%s: got %q, want %q", written, got, want)
+		}
+	}
+}
+
+func TestAVoteIsOfferedEveryPosition(t *testing.T) {
+	s := cured(t, shortFile)
+	_, inFile := Parse("-", []byte(shortFile+"  - {at: 1d, vote: truce, by: north}\n"))
+	_, typed := NewWords(&s.Charter, s.Plans).Move("", "north", "{vote: truce}")
+	for _, err := range []error{inFile, typed} {
+		got := fmt.Sprint(err)
+		if !strings.Contains(got, `"consent", "object", "abstain" or "veto"`) || strings.Contains(got, "veto: truce") {
+			t.Errorf("got %s", got)
+		}
+	}
+	if !containsInOrder(strings.ReplaceAll(fmt.Sprint(inFile), "\n    ", "|"), "no move or fault| … |moves: propose, … |faults: cut,") {
+		t.Errorf("the moves and the faults need a line each:\n%v", inFile)
+	}
+}
