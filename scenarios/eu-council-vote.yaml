@@ -2,24 +2,24 @@ format: 2
 scenario: eu-council-vote
 title: "EU Council, invented votes: twenty-seven members and two majorities"
 about: |
-  When does an act have a qualified majority in the Council of the European Union? The rule is real. The matters and
+  When does an act have a qualified majority in the Council of the European Union? The rule is real. The topics and
   the votes are invented.
 
-  The rule of the Council of the European Union for a qualified majority, on made-up matters: bicycle bells. 55 % of
-  the members, fifteen of twenty-seven, must consent, and they must stand for 65 % of the population. A blocking
-  minority has at least four members: if all but three consent, the act is adopted whatever the population. The votes
-  are invented and say nothing of how these capitals vote. Only the count is shown: here an act binds those who
-  consented, and a real one also binds the outvoted.
+  This scenario applies the Council's qualified majority rule to a made-up topic: bicycle bells. At least 55% of
+  the members, or fifteen of twenty-seven, must consent, and they must represent 65% of the population. A blocking
+  minority needs at least four members: if all but three consent, the act is adopted regardless of population. The votes
+  are invented and say nothing about how these capitals vote. Only the count is modelled: here an act binds those who
+  consented, whereas a real one also binds those who were outvoted.
 
-  Watch which of the two majorities fails, and what the blocking minority changes. The last vote needs unanimity. There
-  an abstention does not block the act.
+  Watch which of the two majorities is missed, and how the blocking minority rule changes the result. The last vote
+  requires unanimity, which an abstention does not prevent.
 sources:
   - Treaty on European Union, article 16(4), and Treaty on the Functioning of the EU, article 238 (the majorities)
   - The Council's population figures for votes in 2025, as of 1 January 2024; a news agency's report, 12 December 2024
     (a Union of 451,028,881 people, of whom 65 % are 293,168,773; shares in per cent, rounded)
 start: 2025-10-06T09:00:00Z
 horizon: 6d
-capitals: # population: the member's share in per cent. Rounded as published, they add up to 100.01
+capitals: # population is each member's share in percent. The published figures are rounded, and add up to 100.01
   berlin:     {weights: {population: 18.49}}
   paris:      {weights: {population: 15.17}}
   rome:       {weights: {population: 13.23}}
@@ -82,27 +82,27 @@ plans:
   colour: {title: One colour for all bells, procedure: unanimous, terms: {bell.colour: silver}}
 
 script:
-  # First vote: fifteen members, just enough, with 72 % of the population. Adopted.
+  # First vote: fifteen members consent, which is just enough. They have 72% of the population, so the act is adopted.
   - {at: 0h, propose: tone, by: berlin}
   - {at: 1h, consent: tone, by: [paris, rome, madrid, warsaw, zagreb, vilnius, ljubljana, riga, tallinn, nicosia]}
   - {at: 1h, consent: tone, by: [luxembourg, valletta, dublin, bratislava]}
   - {at: 1h, object: tone, by: [bucharest, the-hague, brussels, prague, lisbon, stockholm, athens, budapest, vienna]}
   - {at: 1h, object: tone, by: [sofia, copenhagen, helsinki]}
-  # Second vote: twenty-three members of twenty-seven, and 42 % of the population. Four are against: they block it.
+  # Second vote: twenty-three members consent, but they have only 42% of the population. The other four block the act.
   - {at: 1d, propose: volume, by: warsaw}
   - {at: 1d1h, consent: volume, by: [bucharest, the-hague, brussels, prague, lisbon, small, smallest]}
   - {at: 1d1h, object: volume, by: [large, madrid]}
-  # Third vote: Madrid now consents. The three large members still have 47 % of the population, more than the 35 % that
-  # can block. But they are only three, so the population no longer counts.
+  # Third vote: Madrid now consents. The three opponents still have 47% of the population, above the 35% needed to
+  # block. But there are only three of them, so population no longer matters.
   - {at: 2d, propose: weight, by: warsaw}
   - {at: 2d1h, consent: weight, by: [madrid, bucharest, the-hague, brussels, prague, lisbon, small, smallest]}
   - {at: 2d1h, object: weight, by: large}
-  # Fourth vote: ten members with 82 % of the population consent. The chair calls the vote before anybody else has
-  # answered. Ten are not fifteen. The act lapses, since nobody was against it.
+  # Fourth vote: ten members with 82% of the population consent. The presidency closes the vote before anyone else has
+  # voted. Fifteen were needed. The act lapses, since nobody opposed it.
   - {at: 3d, propose: lever, by: warsaw}
   - {at: 3d1h, consent: lever, by: [large, middle]}
   - {at: 3d2h, call: lever, by: warsaw}
-  # Fifth vote, by unanimity: twenty-six consent and Valletta abstains. Nobody objects: adopted.
+  # Fifth vote, by unanimity: twenty-six consent and Valletta abstains. Nobody objects, so the act is adopted.
   - {at: 4d, propose: colour, by: rome}
   - {at: 4d1h, consent: colour, by: [berlin, paris, middle, small, zagreb, vilnius, ljubljana, riga, tallinn]}
   - {at: 4d1h, consent: colour, by: [nicosia, luxembourg]}

@@ -1,8 +1,8 @@
 scenario: lost-veto
-title: A partition keeps out a veto
+title: A veto is lost in a network partition
 about: Silence counts as consent, and Moscow's veto cannot reach the log in time. All moves are invented.
 sources: ["None: the talks are invented."]
-answers_wait: true # if a fault delays the proposal, the answers wait for it
+answers_wait: true # if a fault delays the proposal, the votes wait for it
 capitals: [london, kyiv, moscow]
 procedures:
   talks:

@@ -1,18 +1,18 @@
 format: 2
 scenario: moscow-red-line
-title: "Ukraine 2025: a red line, and what lies on either side of it"
+title: "Ukraine 2025: looking for a deal within a red line"
 about: |
-  Is there a text between Moscow's red line and Kyiv's need for a deal that is defended? Both positions are reported.
-  The amendments, the answers to them, the crash and their days are invented.
+  Can any plan satisfy both Moscow's red line and Kyiv's need for a deal that is defended? Reported: both positions.
+  Invented: the amendments, the votes on them, the crash and their dates.
 
-  On 6 March 2025 Moscow rejected European peacekeepers after a truce: it would take them for NATO countries at war
+  On 6 March 2025 Moscow rejected European peacekeepers after a truce: it would regard them as NATO countries at war
   with it, and saw no room for compromise. Kyiv's concern, as London put it, is that a deal must hold and be defended.
 
-  Three amendments look for a text between the two. The first does not change what the veto cites, so the veto stays.
+  Three amendments look for a compromise. The first does not change the term that the veto cites, so the veto stands.
   The other two do: the veto ends, but then Kyiv does not consent. The red line and the concern are reported. Who
-  amends, the offer of monitors, and that Moscow accepts what remains, are hypotheses.
+  amends the plan, the offer of monitors and Moscow's acceptance of the remaining terms are hypothetical.
 
-  Watch who blocks the plan after each version. Moscow's veto stays while Moscow cannot be reached.
+  Watch who blocks each version. Moscow's veto stands even while its node is unreachable.
 sources:
   - Newspaper report with Moscow's position, 6 March 2025 (no European peacekeepers; the idea of 120 fighter jets)
   - News agency and newspaper reports before the London summit, 2 March 2025 (a deal has to be defended)
@@ -25,7 +25,7 @@ capitals:
     role: belligerent
     policy:
       replies_in: 4h..10h
-      needs: [{force: european}] # it accepts only a deal that somebody defends
+      needs: [{force: european}] # accepts a deal only if somebody defends it
   moscow:
     role: belligerent
     policy:
@@ -52,16 +52,16 @@ plans:
 script:
   # Version 1: Kyiv consents. Moscow vetoes, and cites the force.
   - {at: 0h, propose: settlement, by: london}
-  # Moscow's node fails. Its veto stays, because it is in the record that all nodes have.
+  # Moscow's node crashes. Its veto stands, because every node has it in its record.
   - {at: 2d, crash: moscow, for: 2d}
-  # Version 2 adds fighter jets. This was an idea of experts, and London did not reject it. The force stays as it was.
-  # The veto cites the force, so the veto stays too.
+  # Version 2 adds fighter jets, which experts had suggested and London had not ruled out. The force is unchanged.
+  # The veto cites the force, so it still stands.
   - {at: 3d, amend: settlement, by: london, set: {air-shield.jets: 120}}
   # Version 3 has no force. The veto cited the force, so it ends. For Kyiv, this is a pause that nobody defends.
   - {at: 5d, amend: settlement, by: paris, set: {force: none}, drop: air-shield.jets}
   # Version 4 offers monitors instead of troops: Moscow still accepts this, and Kyiv still does not.
   - {at: 9d, amend: settlement, by: london, set: {force: monitors}}
-  # The window ends on day 15. One of two has consented, and nobody objects any more. The plan lapses.
+  # The vote closes on day 15. Only one of the two has consented, and nobody objects any more, so the plan lapses.
 
 expect:
   - {plan: settlement, version: 1, blocked_by: moscow, at: 1d12h}

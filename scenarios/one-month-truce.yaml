@@ -2,39 +2,39 @@ format: 2
 scenario: one-month-truce
 title: "Ukraine 2025: a one-month truce in the air, at sea and on energy sites"
 about: |
-  Could the one-month truce that London and Paris proposed in March 2025 have passed? This is a hypothesis: the moves
+  Could the one-month truce that London and Paris proposed in March 2025 have passed? This is hypothetical: the moves
   and their dates are invented, and the parties never accepted the plan.
 
-  After the London summit of 2 March 2025, London and Paris proposed a truce of one month in the air, at sea and on
+  After the London summit of 2 March 2025, London and Paris proposed a one-month truce in the air, at sea and on
   energy sites, but not on the front line, where nobody could verify it. Moscow refused European troops.
 
-  The scenario energy-2025 has what really followed: 30 days without strikes on energy, and nothing more.
+  The scenario energy-2025 shows what really followed: a 30-day halt to strikes on energy sites, and nothing more.
 
-  London, Paris and Kyiv draft. Then Kyiv, Moscow and Washington must all consent. Ankara is an observer: it gets the
-  log, but has no vote. Watch two vetoes that end when the text changes, a consent that waits for another, and a crash
+  London, Paris and Kyiv draft the plan. Then Kyiv, Moscow and Washington must all consent. Ankara is an observer: it gets
+  the log, but does not vote. Watch for two vetoes that end when the terms change, a conditional consent, and a crash
   of London's node, which delays an amendment and changes nobody's mind.
 sources:
   - Newspaper report on the London summit, 3 March 2025 (one month; air, sea, energy infrastructure; land left out)
   - Newspaper report on the plans for peacekeepers, 6 March 2025 (Moscow accepts no European force)
 start: 2025-03-02T15:00:00Z
-horizon: 40d # the drafting, the answers, and the month itself
+horizon: 40d # covers the drafting, the voting and the month of the truce
 capitals:
   london: {role: mediator}
   paris:
     role: mediator
     policy:
       replies_in: 1h..3h
-      red_lines: [{truce.land: true}] # nobody could say who broke the truce along the front
+      red_lines: [{truce.land: true}] # violations along the front could not be attributed
   kyiv: {role: belligerent} # scripted: its consent depends on Washington's
   moscow:
     role: belligerent
     policy:
       replies_in: 12h..36h
-      red_lines: [{force: european}] # it would mean NATO countries in the war
+      red_lines: [{force: european}] # in Moscow's view, this would bring NATO countries into the war
   washington:
     role: guarantor
     policy: {replies_in: 6h..24h}
-  ankara: {role: observer} # it was at the summit; it receives the record and has no vote
+  ankara: {role: observer} # attended the summit; receives the record, but does not vote
 
 terms:
   truce.air:      {flag: true, title: No attacks from the air}
@@ -46,7 +46,7 @@ terms:
 
 procedures:
   plan:
-    on_amendment: restart # after a change, the first stage is asked again
+    on_amendment: restart # after an amendment, voting restarts at the first stage
     stages:
       - {name: drafting, members: [london, paris, kyiv], rule: unanimous, window: 5d}
       - {name: parties, members: [kyiv, moscow, washington], rule: {consent_of: [kyiv, moscow, washington]}, window: 20d}
@@ -65,21 +65,21 @@ plans:
     lasts: truce.duration
 
 script:
-  # The first draft also covers the land. Paris has a veto in the first stage, and uses it against this term.
+  # The first draft also covers fighting on land. Paris has a veto in the first stage, and uses it against this term.
   - {at: 0h, propose: truce, by: london}
   # Version 2 is the plan as it was reported. The veto cited truce.land. The term is gone, so the veto ends.
   - {at: 8h, amend: truce, by: paris, drop: truce.land}
   - {at: 12h, consent: truce, by: [london, kyiv]}
-  # Now the parties are asked. Kyiv does not want to stand alone: its consent counts only if Washington consents.
+  # Now the parties vote. Kyiv does not want to stand alone, so its consent counts only if Washington consents.
   - {at: 1d, consent: truce, by: kyiv, if: {consented: washington}}
-  # Meanwhile Moscow's policy vetoes the European force. London wants to remove it, but its node fails. This machine
-  # is also the Raft leader. The others elect a new leader, and nobody's position changes.
+  # Meanwhile Moscow's policy vetoes the European force. London wants to remove the force, but its node crashes. That
+  # node was the Raft leader. The others elect a new leader, and nobody's position changes.
   - {at: 3d18h, crash: london, for: 18h}
-  - {at: 4d, amend: truce, by: london, set: {force: none}} # it waits for the node: late, but not refused
-  # Version 3 takes the same way again: first the drafters (Paris by its policy), then the parties.
+  - {at: 4d, amend: truce, by: london, set: {force: none}} # delayed until the node restarts, but not refused
+  # Version 3 goes through the same stages: first the drafters (Paris votes automatically), then the parties.
   - {at: 5d, consent: truce, by: kyiv}
   - {at: 5d1h, consent: truce, by: kyiv, if: {consented: washington}}
-  # Washington's policy and Moscow's find nothing to refuse in version 3. That is the hypothesis.
+  # Washington's and Moscow's policies accept version 3. This is hypothetical.
 
 expect:
   - {plan: truce, version: 1, stage: drafting, blocked_by: paris, at: 4h}

@@ -2,12 +2,12 @@ format: 2
 scenario: points-28
 title: "Ukraine 2025: twenty-eight points, and a European version"
 about: |
-  The American draft of November 2025 and the version of Berlin, London and Paris (here: Europe), article by article. Each
-  article is cut down to the question on which a draft could differ, and the titles are ours. Washington mediates.
+  The American draft of November 2025 and the version from Berlin, London and Paris ("Europe"), article by article. Each
+  article is reduced to the question on which the drafts could differ, and the titles are ours. Washington mediates.
 
-  Hypotheses: every red line and need, the vote and its dates, and the values that neither draft has. No such vote was held.
+  Hypothetical: every red line and need, the vote and its dates, and the values that neither draft has. No such vote was held.
   The limits follow public statements only in part. Kyiv spoke against any ceiling on its forces, and Moscow called parts of
-  the American draft unacceptable; here Kyiv accepts 800,000, and Moscow that draft. The sources below do not show the
+  the American draft unacceptable; here Kyiv accepts 800,000, and Moscow accepts that draft. The sources below do not show the
   European version of articles 15, 20, 26 and 28, or that it leaves articles 13, 16 to 19, 23, 24 and 27 as they are.
 basis: The limits are hypotheses. Drawn in part from public statements.
 sources:
@@ -25,19 +25,19 @@ capitals:
   washington: {role: mediator, policy: consent}
   kyiv:
     role: belligerent
-    policy: # hypotheses
+    policy: # hypothetical
       replies_in: 1d..3d
       red_lines: [{land: ceded}, {nato: barred}, {army: "< 800000"}, {amnesty: full}]
       needs: [{us-guarantee: article-5}]
   moscow:
     role: belligerent
-    policy: # hypotheses
+    policy: # hypothetical
       replies_in: 2d..5d
       red_lines: [{nato-troops: [peacetime, free]}, {assets: frozen}]
       needs: [{land: ceded}, {nato: barred}]
   europe:
     role: guarantor
-    policy: # hypotheses
+    policy: # hypothetical
       replies_in: 1d..3d
       red_lines: [{enlargement: true}, {assets: funds}]
 terms:

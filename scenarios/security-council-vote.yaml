@@ -2,13 +2,13 @@ format: 2
 scenario: security-council-vote
 title: "Security Council, invented votes: fifteen members, five with a veto"
 about: |
-  When does a resolution pass in the United Nations Security Council? The rule is real. The matters and the votes are
+  When does a resolution pass in the United Nations Security Council? The rule is real. The topics and the votes are
   invented.
 
-  The rule of the United Nations Security Council, on made-up matters: a survey of an uninhabited reef that no chart
-  knows. Nine of fifteen must consent, and none of the five permanent members may object; on matters of procedure nine
-  are enough. The votes are invented and say nothing of how these capitals vote. Only the count is shown: here a
-  resolution binds those who consented, and a real decision binds all members.
+  This scenario applies the Security Council's voting rule to a made-up topic: a survey of an uninhabited, uncharted
+  reef. Nine of fifteen must consent, and none of the five permanent members may object; on procedural matters, any nine
+  are enough. The votes are invented and say nothing about how these capitals vote. Only the count is modelled: here a
+  resolution binds those who consented, whereas a real decision binds all members.
 
   Watch four results that are easily confused: adopted, although a permanent member abstains; vetoed, where only one
   permanent member is against the plan; rejected, where too few consent, with or without vetoes; and adopted, although
@@ -46,7 +46,7 @@ terms:
   fee:    {quantity: 0..100, unit: dollars a day, title: A fee for passing the reef}
   agenda: {choice: [tuesday, thursday], title: The day on which the reef is discussed}
 
-procedures: # at-close: the vote is counted only when all fifteen have answered
+procedures: # at-close: the votes are counted only after all fifteen have voted
   substance:
     stages: [{name: vote, rule: {yes: 9, no_objection_from: permanent}, decides: at-close, window: 2d}]
   procedure:
@@ -59,17 +59,17 @@ plans:
   agenda:  {title: The day of the debate, procedure: procedure, terms: {agenda: thursday}}
 
 script:
-  # First vote: nine consent and six abstain. One of the six is a permanent member. To abstain is no veto: adopted.
+  # First vote: nine consent and six abstain, including a permanent member. An abstention is not a veto, so the plan is adopted.
   - {at: 0h, propose: surface, by: seoul}
   - {at: 1h, consent: surface, by: [london, moscow, paris, washington, algiers, athens, freetown, panama-city]}
   - {at: 1h, abstain: surface, by: [beijing, copenhagen, georgetown, islamabad, ljubljana, mogadishu]}
-  # Second vote: fourteen consent, and one permanent member objects. Its objection is a veto: vetoed.
+  # Second vote: fourteen consent, and one permanent member objects. Its objection counts as a veto.
   - {at: 1d, propose: seabed, by: athens}
   - {at: 1d1h, consent: seabed, by: [beijing, london, moscow, washington, algiers, copenhagen, freetown, georgetown]}
   - {at: 1d1h, consent: seabed, by: [islamabad, ljubljana, mogadishu, panama-city, seoul]}
   - {at: 1d1h, veto: seabed, by: paris, citing: fleet}
-  # Third vote: five consent, four object, and six abstain. Three of the four are permanent members. But without their
-  # vetoes, four votes would still be missing. So the plan is rejected, not vetoed.
+  # Third vote: five consent, four object, and six abstain. Three of the four are permanent members. Even without their
+  # vetoes, the plan would be four votes short, so it is rejected rather than vetoed.
   - {at: 2d, propose: toll, by: georgetown}
   - {at: 2d1h, consent: toll, by: [freetown, islamabad, mogadishu, panama-city]}
   - {at: 2d1h, object: toll, by: [beijing, london, washington, seoul]}
@@ -81,7 +81,7 @@ script:
   - {at: 3d1h, object: agenda, by: [beijing, moscow]}
   - {at: 3d1h, consent: agenda, by: [london, paris, washington, algiers, athens, copenhagen, freetown, seoul]}
   - {at: 3d1h, consent: agenda, by: georgetown}
-  # Three have not answered. The chair calls the vote. Ten have consented, and nine are enough.
+  # Three have not voted when the presidency closes the vote. Ten have consented, and nine are enough.
   - {at: 3d2h, call: agenda, by: ljubljana}
 
 expect:
@@ -89,5 +89,5 @@ expect:
   - {plan: seabed, outcome: vetoed, blocked_by: paris, within: 1d1h}
   - {plan: toll, outcome: rejected, within: 2d1h}
   - {refused: veto, by: beijing, plan: agenda}
-  - {plan: agenda, outcome: open, at: 3d1h} # it has enough votes, but the vote is not closed
+  - {plan: agenda, outcome: open, at: 3d1h} # it has enough consents, but the vote has not closed
   - {plan: agenda, outcome: adopted, within: 3d2h}

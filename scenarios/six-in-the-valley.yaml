@@ -1,11 +1,11 @@
 format: 2
 scenario: six-in-the-valley
-title: Six parties bargain, with a mediator or without one
+title: Six parties bargain, with or without a mediator
 about: |
-  Six parties must all sign a ceasefire. Nothing here happened: the parties and their points are made up. Of 432 possible
-  texts, three would pass, and nobody knows which. The script has only the first text. The capitals bargain by themselves.
+  Six parties must all sign a ceasefire. The parties and their points are made up. Three of the 432 possible deals
+  would pass, and nobody knows which. The script has only the first proposal; after that, the capitals bargain automatically.
 
-  Under the procedure one-text, only the mediator drafts, and the parties say what they dislike most. Under offers, the
+  Under the "one-text" procedure, only the mediator drafts, and the parties say what they dislike most. Under "offers", the
   parties take turns to draft. To see which procedure and which deadline lead to a deal, run:
 
   parley sweep six-in-the-valley --direct --vary seed --vary ceasefire.procedure=offers,one-text --vary ceasefire.window=10d..60d
@@ -73,7 +73,7 @@ capitals:
       road: {closed: 0, aid: 25, open: 15}
     walk_away: 65
     policy: *bargains
-  mediator: # it has no vote, and knows nobody's points
+  mediator: # does not vote, and does not know anyone's points
     role: mediator
     policy: *bargains
 

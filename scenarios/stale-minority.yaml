@@ -1,6 +1,6 @@
 scenario: stale-minority
-title: A minority holds an old text
-about: Two nodes miss an amendment behind a partition. Their capitals answer once they have caught up. All moves are invented.
+title: A minority is left with an old version
+about: Two nodes miss an amendment during a network partition. Their capitals vote once they have caught up. All moves are invented.
 sources: ["None: the talks are invented."]
 format: 2
 capitals: [north, south, isle, lake, hill]

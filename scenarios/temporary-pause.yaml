@@ -1,26 +1,26 @@
 format: 2
 scenario: temporary-pause
-title: "Ukraine 2025: the same truce, without guarantees and with them"
+title: "Ukraine 2025: the same truce, with and without guarantees"
 about: |
-  Does a truce last longer with a guarantee? The file assumes so, as London argued. Both truces, the pledges, the
-  incidents and their days are invented.
+  Does a truce last longer with a guarantee? This scenario assumes so, as London argued. Both truces, the pledges, the
+  incidents and their dates are invented.
 
   London said that the worst of all outcomes would be a temporary pause, after which the fighting starts again. This
   had happened before. So London concluded that a deal must be defended, and that a European force does not deter
   without a US backstop.
 
-  The scenario plays two texts at the same time. They differ in one term: whether there is a guarantee. Both are agreed,
+  The scenario runs two plans side by side. They differ in one term: whether there is a guarantee. Both are adopted,
   and both have the same incident in the first week. A second incident follows only where there is no guarantee. This
   is London's argument. The file assumes that it is right, and shows what it would mean. The file also assumes that
-  Moscow agrees to the second text. In March 2025 Moscow rejected a European force.
+  Moscow agrees to the second plan, although Moscow rejected a European force in March 2025.
 
-  Watch that the first truce is in force at once, and ends on day 11. The second one starts later: it waits until
+  The first truce enters into force immediately, and ends on day 11. The second one starts later, because it waits until
   London, Paris and Washington have pledged what it promises.
 sources:
   - News agency and newspaper reports before the London summit, 2 March 2025 (a temporary pause; the deal has to be
     defended; force and backstop go together)
   - Newspaper report on the London summit, 3 March 2025 (Europe does the heavy lifting, with US backing; one month)
-start: 2025-04-01T08:00:00Z # an invented date: the reports know no such truce
+start: 2025-04-01T08:00:00Z # an invented date: no such truce was reported
 horizon: 45d
 capitals:
   london: {role: mediator}
@@ -29,7 +29,7 @@ capitals:
   moscow: {role: belligerent}
   washington:
     role: guarantor
-    policy: # it pledges the backstop after Europe has pledged its force
+    policy: # pledges the backstop after Europe has pledged its force
       replies_in: 12h..1d
       joins: {backstop: {requires: {pledged: force, by: [london, paris]}}}
 
@@ -51,7 +51,7 @@ plans:
     procedure: truce
     terms: {truce: true, truce.duration: 30d, guarantee: none}
     lasts: truce.duration
-    collapses_after: 2 # in both texts: the second reported violation ends the truce
+    collapses_after: 2 # in both plans, the second reported violation ends the truce
   guarded:
     title: The same truce, with guarantees
     procedure: truce
@@ -63,23 +63,23 @@ plans:
       - {pledged: backstop, by: washington}
 
 script:
-  # The nodes of the parties have no link to each other. Both still receive the record from the leader.
+  # The parties' nodes have no link to each other. Both still receive the record from the leader.
   - {at: 0h, cut: [kyiv, moscow]}
-  # Both texts are agreed within a day. The pause is in force; the other waits for its pledges.
+  # Both plans are adopted within a day. The pause is in force, while the other plan waits for its pledges.
   - {at: 0h, propose: pause, by: paris}
   - {at: 0h, propose: guarded, by: london}
   - {at: 12h, consent: pause, by: [kyiv, moscow]}
   - {at: 12h, consent: guarded, by: [kyiv, moscow]}
   # Europe pledges the force. Washington's policy adds the backstop. Then the guarded truce begins.
   - {at: 1d, pledge: force, by: [london, paris]}
-  # Day 7: an incident is reported under both texts. Neither truce ends: one violation is not enough.
+  # Day 7: an incident is reported under both agreements. Neither ends, because one violation is not enough.
   - {at: 6d, report: pause, of: truce, against: moscow, by: kyiv}
   - {at: 6d, report: guarded, of: truce, against: moscow, by: kyiv}
   # Day 11: a second incident, where there is no guarantee. Each side has now accused the other.
   - {at: 10d, report: pause, of: truce, against: kyiv, by: moscow}
-  # A later incident is not a violation: this truce is over.
+  # A later incident is not a violation, because this truce is over.
   - {at: 12d, report: pause, of: truce, against: moscow, by: kyiv}
-  # The guarded truce goes on. Before its month ends, both ask for another month.
+  # The guarded truce continues. Before its month ends, both parties ask for another month.
   - {at: 28d, extend: guarded, for: 30d, by: [kyiv, moscow]}
 
 expect:
@@ -95,5 +95,5 @@ expect:
   - {refused: report, by: kyiv, plan: pause}
   - {pledged: force, by: [london, paris]}
   - {pledged: backstop, by: washington}
-  - {plan: guarded, agreement: in-force, at: 40d} # past its first month: extended
+  - {plan: guarded, agreement: in-force, at: 40d} # extended beyond its first month
   - {plan: guarded, agreement: in-force}

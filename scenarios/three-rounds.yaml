@@ -1,6 +1,6 @@
 scenario: three-rounds
-title: A haggle of three rounds
-about: Each veto of South brings a narrower buffer, and the third text passes. All moves are invented.
+title: Three rounds of bargaining
+about: Each of South's vetoes leads to a narrower buffer, and the third version passes. All moves are invented.
 sources: ["None: the talks are invented."]
 format: 2
 capitals: [north, south, isle]

@@ -1,21 +1,21 @@
 format: 2
 scenario: washington-august
-title: "Ukraine 2025: a meeting of two, one of three, and two weeks to answer"
+title: "Ukraine 2025: two meetings, and two weeks to respond"
 about: |
-  What becomes of guarantees that wait for two meetings, if Moscow does not answer? The plans for them are reported.
-  Moscow's silence, the votes and the conditions between the plans are invented.
+  What happens to guarantees that depend on two meetings if Moscow does not respond? Reported: the plans themselves.
+  Invented: Moscow's silence, the votes and the conditions that link the plans.
 
   On 18 August 2025 European leaders and Kyiv met in Washington. Guarantees in the style of NATO's article
-  five were to be worked out at once. Washington began to arrange a meeting of Kyiv and Moscow, and one of all three
-  after it. Kyiv said that it was ready for both. According to Berlin, Moscow had agreed to meet within two weeks. If it
-  did not, more tariffs and sanctions were spoken of.
+  five were to be worked out immediately. Washington began to arrange a meeting between Kyiv and Moscow, and a trilateral
+  one after it. Kyiv said that it was ready for both. According to Berlin, Moscow had agreed to meet within two weeks.
+  There was talk of more tariffs and sanctions if it did not.
 
-  The reports end before the two weeks end. In this scenario Moscow does not answer within the two weeks. This is a
-  hypothesis: it is the case for which the pressure was announced. To play the other case, write consent instead of
-  silence as Moscow's policy. Here the guarantees are agreed on the second day. In fact, the work on them only began.
+  The reports were written before the two weeks were up. In this scenario Moscow does not respond in time. This is
+  hypothetical: it is the case for which the pressure was announced. To run the other case, change Moscow's policy from
+  "silence" to "consent". Here the guarantees are agreed on the second day. In fact, work on them had only just begun.
 
   Watch three plans that wait for each other. Everybody in the room consents to the guarantees. But the guarantees wait
-  for the meeting of three, and this meeting waits for the meeting of two.
+  for the trilateral meeting, which in turn waits for the bilateral one.
 sources:
   - News report on the talks in Washington, 18 and 19 August 2025, drawing on an agency, a broadcaster and two papers
     (two meetings, and Kyiv ready for both; two weeks; guarantees; an arms deal of 90 billion dollars proposed by Kyiv; pressure)
@@ -25,14 +25,14 @@ capitals:
   washington: {role: guarantor}
   kyiv:
     role: belligerent
-    policy: {replies_in: 1h..6h, accepts: [{meeting: [bilateral, trilateral]}]} # it said that it is ready for both meetings
+    policy: {replies_in: 1h..6h, accepts: [{meeting: [bilateral, trilateral]}]} # Kyiv said that it was ready for both meetings
   moscow:
     role: belligerent
-    policy: silence # the hypothesis: no answer
+    policy: silence # hypothetical: Moscow never votes
   london: {policy: &in-the-room {replies_in: 2h..12h}}
   paris:  {policy: *in-the-room}
   berlin: {policy: *in-the-room}
-  brussels: {role: observer} # the seat of NATO: it was in the room, but has no vote
+  brussels: {role: observer} # the seat of NATO: attended, but does not vote
 
 groups:
   europeans: [london, paris, berlin]
@@ -68,7 +68,7 @@ plans:
     title: Guarantees in the style of article five
     procedure: guarantors
     terms: {guarantee: article-five-style, arms: 90}
-    requires: trilateral # nothing is final before the meeting of three is agreed
+    requires: trilateral # nothing is final until the trilateral meeting is agreed
 
 script:
   # The first meeting is arranged. Kyiv is ready (its policy says so); Moscow has two weeks.
@@ -79,7 +79,7 @@ script:
   # The work on the guarantees does not wait for the meetings: it starts on Tuesday. Kyiv adds the arms deal.
   - {at: 16h, propose: guarantees, by: kyiv}
   - {at: 20h, consent: guarantees, by: washington}
-  # This was announced for the case that Moscow does not answer within the two weeks.
+  # This was announced in case Moscow did not respond within the two weeks.
   - when: {plan: bilateral, is: lapsed}
     after: 1d
     say: No will to meet was shown within the two weeks
@@ -88,7 +88,7 @@ script:
     after: 2d
     pledge: pressure
     by: [washington, europeans]
-  # An answer after the deadline is too late for this plan. The meeting would have to be proposed again.
+  # A vote after the deadline is too late for this plan. The meeting would have to be proposed again.
   - {at: 16d, consent: bilateral, by: moscow}
 
 expect:

@@ -1,9 +1,9 @@
 scenario: aceh-2005
-title: "Aceh 2005: weapons against soldiers, one round after the other"
+title: "Aceh 2005: weapons in exchange for withdrawals, in four rounds"
 about: |
   The Free Aceh Movement hands in its 840 weapons in four rounds. After each round, Jakarta withdraws soldiers. Monitors
-  of the European Union and of ASEAN countries count both. If one side did not do its part, the other could wait
-  and would not be late. Hypothesis: each round is due within a month of the last withdrawal.
+  from the European Union and ASEAN countries verify both. If one side did not do its part, the other could wait
+  without being overdue. Hypothetical: each round is due within a month of the last withdrawal.
 sources:
   - Memorandum of understanding, Helsinki, 15 August 2005, section 4
   - Aceh Monitoring Mission, September 2005 to December 2006

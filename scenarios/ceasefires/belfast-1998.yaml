@@ -1,12 +1,12 @@
 scenario: belfast-1998
 title: "Northern Ireland 1998: two referendums, and weapons given up years late"
 about: |
-  Does an agreement outlive a duty that is years late? It is assumed that two parties stand for all, and that each
-  answers for the groups that are close to it.
+  Can an agreement survive an obligation that is years overdue? The scenario assumes that two parties represent all the
+  others, and that each is responsible for the groups close to it.
 
-  The agreement of Good Friday needs the parties, both governments and two referendums. It enters into force at the end
+  The Good Friday Agreement needs the parties, both governments and two referendums. It enters into force at the end
   of 1999. Weapons are to be out of use two years after the referendums. A commission confirms it in 2005 for republican
-  groups and in 2009 and 2010 for loyalist ones. This does not end the agreement.
+  groups, and in 2009 and 2010 for loyalist ones. The delay does not end the agreement.
 sources:
   - Agreement reached in the multi-party negotiations, 10 April 1998, section on decommissioning
   - Reports of the Independent International Commission on Decommissioning, 26 September 2005 and 4 July 2011

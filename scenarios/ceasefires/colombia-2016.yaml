@@ -1,9 +1,9 @@
 scenario: colombia-2016
-title: "Colombia 2016: the voters say no to one text, Congress yes to the next"
+title: "Colombia 2016: voters reject one agreement, Congress approves the next"
 about: |
   The government and the FARC sign twice. The first agreement fails in a referendum, by less than half a percent. The
   second is put to Congress. The weapons are due 180 days after it enters into force. Both sides move that date, so here
-  the step is late, and is done all the same. Hypothesis: the agreement itself has no later date.
+  the obligation is fulfilled late. Hypothetical: the agreement itself sets no later date.
 sources:
   - Final agreement, signed on 26 September 2016; referendum of 2 October 2016
   - New final agreement, signed on 24 November 2016; votes of Congress on 29 and 30 November 2016

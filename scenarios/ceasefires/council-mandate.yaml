@@ -1,9 +1,9 @@
 scenario: council-mandate
-title: "Golan 1974: a mandate of six months that is renewed"
+title: "Golan 1974: a six-month mandate is renewed"
 about: |
   In 1974 the Security Council sends observers to the Golan for six months, and renews their mandate before it ends. Two
-  members take no part in the votes and are bound all the same. The objection of one permanent member would have ended
-  the mission. Hypothesis: the renewal follows the rule of the first vote; in fact the Council adopts a new resolution.
+  members take no part in the votes, but are still bound. An objection from one permanent member would have ended
+  the mission. Hypothetical: the renewal follows the rule of the first vote; in fact the Council adopts a new resolution.
 sources:
   - Resolution 350 of 31 May 1974, adopted by 13 votes to none; Beijing and Baghdad did not take part
   - Resolution 363 of 29 November 1974, adopted in the same way

@@ -1,17 +1,17 @@
 format: 2
 scenario: energy-2025
-title: "Ukraine 2025: no strikes on energy for 30 days, counted from two days"
+title: "Ukraine 2025: a 30-day energy truce with two start dates"
 about: |
   What is a truce worth if each side counts its own days, and nobody verifies? Public statements are assumed to be the
   parties' moves.
 
   This is what became of the plan in one-month-truce. Washington agrees separately with Moscow and with Kyiv. Moscow counts
-  30 days without strikes on energy from 18 March 2025, Kyiv counts from 25 March. Each accuses the other, each says that it
-  keeps its word, and nobody verifies. On 18 April Moscow calls the time over. It accepts calm in the Black Sea only once
-  its farm bank is back in SWIFT, among other conditions, and Brussels refuses that.
+  30 days without strikes on energy from 18 March 2025, and Kyiv counts from 25 March. Each accuses the other, each says that it
+  is keeping its word, and nobody verifies. On 18 April Moscow says that the period is over. It will accept a Black Sea truce only
+  once its agricultural bank is back in SWIFT, among other conditions, and Brussels refuses.
 
-  Hypotheses: one text for two understandings that nobody signed, 17 April as its last day, the hours, and that Moscow
-  denies this very report, and on that day.
+  Hypothetical: a single plan for two understandings that nobody signed, 17 April as its last day, the times of day, and that
+  Moscow denies this particular accusation on that day.
 sources:
   - Novaya Gazeta Europe, 28 March 2025 (separate statements; 18 or 25 March as the first day)
   - Reuters in the Hindustan Times, 28 March 2025 (Sudzha and Kherson; Kyiv denies; no independent finding)
@@ -34,7 +34,7 @@ plans:
   energy:
     title: No strikes on energy
     terms: {covered: energy}
-    lasts: 2025-04-17 # 30d would count from the last yes
+    lasts: 2025-04-17 # 30d would count from the last consent
   sea:
     title: Safe navigation in the Black Sea
     requires: swift

@@ -1,8 +1,8 @@
 scenario: gaza-pause-2023
-title: "Gaza 2023: a humanitarian pause of four days, renewed twice"
+title: "Gaza 2023: a four-day humanitarian pause, renewed twice"
 about: |
   The pause begins on 24 November 2023. It is renewed for two days, then for one day, each time shortly before its end.
-  On the eighth day nobody renews it. The mediators pass messages, and cannot extend it by themselves. Hypothesis: the
+  On the eighth day nobody renews it. The mediators pass messages, and cannot extend it by themselves. Hypothetical: the
   two parties alone decide.
 sources:
   - Statements of the mediators in Doha, 22, 27 and 30 November and 1 December 2023

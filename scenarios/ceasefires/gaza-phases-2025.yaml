@@ -1,9 +1,9 @@
 scenario: gaza-phases-2025
-title: "Gaza 2025: hostages against prisoners, and no second phase"
+title: "Gaza 2025: hostages exchanged for prisoners, and no second phase"
 about: |
   The truce of January 2025 begins nearly three hours late, since the names of the first hostages are missing. It lasts
-  42 days, and longer if the talks on the second phase go on. They bring no text. The exchange of the last week takes
-  place four days late. Hypotheses: only the first and the last exchange are played; the mediators verify them.
+  42 days, or longer if the talks on the second phase continue. Those talks produce no agreement. The last week's exchange takes
+  place four days late. Assumptions: only the first and last exchanges are simulated, and the mediators verify them.
 sources:
   - Statement of the mediators in Doha, Cairo and Washington, 15 January 2025
   - Reports on the exchanges of 19 January and of 22 to 27 February 2025

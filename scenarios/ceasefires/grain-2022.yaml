@@ -1,12 +1,12 @@
 scenario: grain-2022
-title: "Black Sea 2022: 120 days for grain that renew themselves"
+title: "Black Sea 2022: a 120-day grain deal that renews automatically"
 about: |
-  Grain may leave three Ukrainian ports for 120 days, and the term renews itself unless a party speaks up. Moscow suspends
-  its part on 29 October 2022 and comes back. In March 2023 it accepts 60 days while Kyiv holds to 120, so the shorter time
-  holds; in May 60 more are agreed, in July none.
+  Grain may leave three Ukrainian ports for 120 days, and the deal renews automatically unless a party objects. Moscow suspends
+  its participation on 29 October 2022, and then returns. In March 2023 it accepts 60 days while Kyiv insists on 120, so the
+  shorter period applies. Another 60 days are agreed in May, and none in July.
 
-  Hypotheses: the hours, the days of Moscow's return and of Kyiv's answer, one text for all three, and Ankara's silence in
-  March (it was reported to favour 120 days, which gives the same result). The ends here can differ from the real ones by a day.
+  Hypothetical: the times of day, the dates of Moscow's return and Kyiv's reply, a single plan for all three, and Ankara's silence in
+  March (it was reported to favour 120 days, which gives the same result). End dates can differ from the real ones by a day.
 sources:
   - The Sydney Morning Herald, 29 October 2022 (the suspension)
   - Vestnik Kavkaza, 17 November 2022 (renewed for 120 days, since nobody objected)

@@ -1,9 +1,9 @@
 scenario: korea-1953
-title: "Korea 1953: an armistice without a last day, which one party did not sign"
+title: "Korea 1953: an open-ended armistice that one party did not sign"
 about: |
-  Three commands sign the Korean armistice at Panmunjom. Seoul does not sign, but its troops stand under the United
-  Nations Command, so it is bound. The shooting stops twelve hours later. The armistice holds until a peace takes its
-  place, and the conference of 1954 ends without one. Hypothesis: a peace would have needed the consent of all four.
+  Three commands sign the Korean armistice at Panmunjom. Seoul does not sign, but its troops serve under the United
+  Nations Command, so it is bound. The shooting stops twelve hours later. The armistice lasts until a peace settlement
+  replaces it, and the 1954 conference ends without one. Hypothetical: a settlement would have needed consent from all four.
 sources:
   - Agreement concerning a military armistice in Korea, 27 July 1953, paragraphs 12, 13, 62 and 63
   - Geneva Conference on Korea, 26 April to 15 June 1954
@@ -17,7 +17,7 @@ capitals:
   seoul: {role: belligerent}
 procedures:
   commands:
-    binds: everyone # also those who did not sign
+    binds: everyone # including those who did not sign
     stages: [{members: [un-command, pyongyang, beijing], rule: unanimous}]
   conference:
     stages: [{rule: unanimous, window: 1954-06-15}]
@@ -27,7 +27,7 @@ plans:
     procedure: commands
     starts: 12h
     lasts: {plan: peace, is: in-force, not: true}
-    steps: # out of the demilitarised zone
+    steps: # withdrawal from the demilitarised zone
       withdraw-south: {title: Troops withdraw to the south, by: un-command, within: 72h}
       withdraw-north: {title: Troops withdraw to the north, by: pyongyang, within: 72h}
   peace: {title: A peaceful settlement, procedure: conference}

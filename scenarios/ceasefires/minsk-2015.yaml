@@ -1,12 +1,12 @@
 scenario: minsk-2015
-title: "Donbas 2015: the thirteen measures of Minsk, and which comes first"
+title: "Donbas 2015: the thirteen Minsk measures, and which comes first"
 about: |
-  Fire is to end on 15 February 2015, at midnight in Kyiv. Both sides begin to pull heavy weapons back by the second day, and
-  finish within fourteen more. Prisoners follow. The border is to change hands only after local elections; the sides never
-  agreed on the order. On 22 February 2022 Moscow says that the text no longer exists.
+  The ceasefire is to start on 15 February 2015, at midnight in Kyiv. Both sides begin to pull heavy weapons back by the second day, and
+  finish within fourteen more. A prisoner exchange follows. The border is to change hands only after local elections; the sides never
+  agreed on the order. On 22 February 2022 Moscow says that the agreement no longer exists.
 
-  Hypotheses: who is bound and who owes each measure (both were disputed), the deadlines for prisoners, constitution and
-  border, the hours, and the claims, reports and answers with their days. Here the mission confirms no pull-back, and blames nobody.
+  Hypothetical: who is bound and who owes each measure (both were disputed), the deadlines for prisoners, constitution and border,
+  the times of day, and the claims, accusations and responses with their dates. Here the mission confirms no pull-back, and blames nobody.
 sources:
   - The package of measures of 12 February 2015, points 1 to 4, as printed by The Moscow Times and the Kyiv Post
   - Wikipedia, "Minsk agreements" (the other measures; never fully carried out)

@@ -1,12 +1,12 @@
 scenario: syria-2016
-title: "Syria 2016: a cessation of hostilities that everybody can join until noon"
+title: "Syria 2016: a cessation of hostilities with a noon deadline to join"
 about: |
-  Does a violation count if two co-chairs must agree on it? It is assumed that one committee answers for all armed
-  opposition groups, and that no violation is found in the days that are played.
+  Does a violation count if two co-chairs must agree on it? The scenario assumes that one committee speaks for all armed
+  opposition groups, and that no violation is established during the simulated days.
 
   Moscow and Washington write the terms and ask all sides to accept by noon on 26 February 2016. The cessation begins at
-  midnight. Both co-chair the task force that looks at violations, and both must agree that there was one. Who breaks the
-  terms loses their protection; the cessation itself goes on.
+  midnight. They co-chair the task force that reviews violations, and both must agree that one occurred. A party that breaks the
+  terms loses their protection, but the cessation itself continues.
 sources:
   - Joint statement of 22 February 2016 on the cessation of hostilities in Syria, with its annex
   - Security Council resolution 2268 of 26 February 2016

@@ -2,12 +2,12 @@ format: 2
 scenario: yemen-2022
 title: "Yemen 2022: two months with weekly flights, renewed twice"
 about: |
-  A truce of two months from 2 April 2022: 18 fuel ships, two flights a week, and a meeting on opening the roads of Taiz.
+  A two-month truce from 2 April 2022 provides for 18 fuel ships, two flights a week, and a meeting on opening roads in Taiz.
   The first flight leaves on 16 May; the sides blame each other for the delay. The truce is renewed on 2 June and 2 August.
-  A wider text of six months with salaries is not agreed by 2 October.
+  A broader six-month proposal, which covers salaries, is not agreed by 2 October.
 
-  Hypotheses: that the government owes the flights, one entry for each later week, that both owe open roads, the hours, the
-  figures of the wider text, the government's consent to it, and that it fails over salaries alone.
+  Hypothetical: that the government owes the flights, one entry for each later week, that both must open roads, the times of day, the
+  figures in the broader proposal, the government's consent to it, and that it fails over salaries alone.
 sources:
   - Al Arabiya, 4 April 2022 (two months; 18 ships; two flights a week)
   - Asharq Al-Awsat, 25 April 2022 (the sides blame each other for the delay)
