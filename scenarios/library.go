@@ -13,7 +13,7 @@ import (
 	"strings"
 )
 
-//go:embed *.yaml ceasefires/*.yaml class/*
+//go:embed *.yaml ceasefires/*.yaml class/* examples/march-truce.yaml
 var library embed.FS
 
 //go:embed schema.json
@@ -22,12 +22,12 @@ var schema []byte
 // Schema returns the JSON Schema (2020-12) of scenario files. It describes every key.
 func Schema() []byte { return slices.Clone(schema) }
 
-// Library lists the ids of the scenarios in the library, sorted, without [Ceasefires] and
-// [ForClass].
+// Library lists the ids of the scenarios in the library, sorted, without [Ceasefires],
+// [ForClass] and the first example, march-truce.
 func Library() []string { return idsIn(".") }
 
 // All lists the ids of all scenarios in the library.
-func All() []string { return slices.Concat(Library(), Ceasefires(), ForClass()) }
+func All() []string { return slices.Concat(idsIn(examples), Library(), Ceasefires(), ForClass()) }
 
 // Ceasefires lists the ids of the scenarios about ceasefires of the past, sorted.
 func Ceasefires() []string { return idsIn(ceasefires) }
@@ -50,8 +50,8 @@ func Shelves() []Shelf {
 	}
 	talks := slices.DeleteFunc(Library(), func(id string) bool { return slices.Contains(votes, id) })
 	return []Shelf{
-		{"signed", "Signed: texts that were signed or agreed, and what followed", Ceasefires()},
-		{"hypothetical", "Hypothetical: real talks, continued by assumptions", talks},
+		{"signed", "Signed: real agreements, and what followed", Ceasefires()},
+		{"hypothetical", "Hypothetical: real talks, with assumed moves", append(idsIn(examples), talks...)},
 		{"invented", "Invented: made-up votes and parties", append(votes, ForClass()...)},
 	}
 }
@@ -63,10 +63,11 @@ func Notes(id string) string {
 	return string(notes)
 }
 
-// The folders of [Ceasefires] and [ForClass].
+// The folders of [Ceasefires], [ForClass] and the first example.
 const (
 	ceasefires = "ceasefires"
 	forClass   = "class"
+	examples   = "examples"
 )
 
 // idsIn lists the ids of the scenarios in a folder of the library, sorted.
@@ -93,7 +94,8 @@ func Open(name string) (file string, src []byte, err error) {
 	id := strings.TrimSuffix(filepath.ToSlash(name), ".yaml")
 	id = strings.TrimPrefix(path.Clean(id), "scenarios/")
 	id = strings.TrimPrefix(strings.TrimPrefix(id, ceasefires+"/"), forClass+"/")
-	for _, folder := range []string{".", ceasefires, forClass} {
+	id = strings.TrimPrefix(id, examples+"/")
+	for _, folder := range []string{".", ceasefires, forClass, examples} {
 		if b, e := library.ReadFile(path.Join(folder, id+".yaml")); e == nil {
 			return id + ".yaml", b, nil
 		}
@@ -101,11 +103,11 @@ func Open(name string) (file string, src []byte, err error) {
 	if !errors.Is(err, fs.ErrNotExist) {
 		return "", nil, fmt.Errorf("cannot read the scenario: %w", err)
 	}
-	hint := "; to list the library, run: parley scenarios"
+	hint := `. To list the built-in scenarios, run "parley scenarios"`
 	if near := similar(name); near != "" {
-		hint = "; did you mean " + near + "?"
+		hint = `; did you mean "` + near + `"?`
 	}
-	return "", nil, fmt.Errorf("there is no file %q, and the library has no scenario with this name%s", name, hint)
+	return "", nil, fmt.Errorf("no file or built-in scenario named %q%s", name, hint)
 }
 
 // similar returns what a wrong name was most likely meant to be: the name of a file in the same
@@ -136,7 +138,7 @@ func similar(name string) string {
 // reject the file as too large.
 func readFile(name string) (src []byte, err error) {
 	if info, err := os.Stat(name); err == nil && info.IsDir() {
-		return nil, fmt.Errorf("%s is a folder: name one of its files", name)
+		return nil, fmt.Errorf("%q is a directory; specify a scenario file in it", name)
 	}
 	f, err := os.Open(name)
 	if err != nil {

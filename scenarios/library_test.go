@@ -24,6 +24,18 @@ func openScenario(t *testing.T, id string) (*scenarios.Scenario, string) {
 	return s, string(src)
 }
 
+// firstExample is a short form of one-month-truce, which has the background and the sources. The README prints all of it.
+const firstExample = "march-truce"
+
+func TestTheFirstExampleIsBuiltIn(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, name := range []string{firstExample, "scenarios/examples/march-truce.yaml"} {
+		if s, _ := openScenario(t, name); s.ID != scenarios.All()[0] {
+			t.Errorf("%s opens %s, which is not the first scenario", name, s.ID)
+		}
+	}
+}
+
 func TestLibrary(t *testing.T) {
 	ids := strings.Join(scenarios.Library(), " ")
 	for _, id := range []string{"one-month-truce", "lancaster-house", "coalition-of-the-willing", "moscow-red-line",
@@ -43,6 +55,9 @@ func TestShelves(t *testing.T) {
 	for _, shelf := range scenarios.Shelves() {
 		shelved = append(shelved, shelf.IDs...)
 		for _, id := range shelf.IDs {
+			if id == firstExample {
+				continue
+			}
 			if s, _ := openScenario(t, id); namesConflict.MatchString(s.Title) == (shelf.Name == "invented") {
 				t.Errorf("%s is %s, and has the title %q", id, shelf.Name, s.Title)
 			}
@@ -67,10 +82,10 @@ func TestLibraryFiles(t *testing.T) {
 			if s.ID != id {
 				t.Errorf("the file %s.yaml has the scenario %s, want the same name", id, s.ID)
 			}
-			if s.Title == "" || s.About == "" {
+			if s.Title == "" || s.About == "" && id != firstExample {
 				t.Error("the scenario has no title, or no text under \"about\"")
 			}
-			if len(s.Sources) == 0 {
+			if len(s.Sources) == 0 && id != firstExample {
 				t.Error("the scenario has no sources")
 			}
 			if len(s.Expect) == 0 {
