@@ -13,16 +13,24 @@ import (
 	"testing"
 )
 
-// keepsConference has the files and folders whose texts may say "conference", and why.
-var keepsConference = map[string]string{
-	"node/terms":                           "the reasons of refusals are stored in the record",
-	"node/host/founded.go":                 "it has the text of a stored file",
-	"scenarios/ceasefires/korea-1953.yaml": "it tells of the Geneva Conference",
+// replacedWords has the words that no message may contain, and the manual's words for them.
+var replacedWords = map[string]string{
+	"folder":     `"directory"`,
+	"conference": `"cluster" for the nodes, or "talks" for the parties`,
+	"library":    `"built-in scenarios"`,
+	"edition":    `"rules version"`,
+	"the wall":   `"projector view"`,
+}
+
+// keptWords has the files that may contain one of those words.
+var keptWords = map[string]string{
+	"node/host/founded.go":                 "conference", // the text of a stored file
+	"scenarios/ceasefires/korea-1953.yaml": "conference", // the Geneva Conference
 }
 
 var (
-	conferenceWord = regexp.MustCompile(`(?i)\bconferences?\b`)
-	conferenceKey  = regexp.MustCompile(`^conference$|"conference(,\w+)?"|\w\.conference\b`)
+	replacedWord  = regexp.MustCompile(`(?i)\b(folder|conference|library|edition|the wall)s?\b`)
+	keyOrName     = regexp.MustCompile(`^[a-z]+$|"[a-z]+(,\w+)?"|\w\.\w+`)
 	scriptComment  = regexp.MustCompile(`(?s:/\*.*?\*/)|(?m:(^|\s)// .*)`)
 )
 
@@ -49,14 +57,14 @@ func textsForUsers(name string, source []byte) (texts []string) {
 	return texts
 }
 
-func TestUsersReadClusterOrTalks(t *testing.T) {
+func TestMessagesUseTheWordsOfTheManual(t *testing.T) {
 	t.Parallel()
 	root := os.DirFS("../../..")
 	check := func(name string, entry fs.DirEntry, err error) error {
 		if err != nil {
 			return err
 		}
-		isExempt := keepsConference[name] != "" || slices.Contains([]string{"testdata", "vendor"}, entry.Name())
+		isExempt := slices.Contains([]string{"testdata", "vendor", "dist", "e2e"}, entry.Name())
 		if isExempt && entry.IsDir() {
 			return fs.SkipDir
 		}
@@ -64,12 +72,14 @@ func TestUsersReadClusterOrTalks(t *testing.T) {
 			return nil
 		}
 		source, err := fs.ReadFile(root, name)
-		if !strings.Contains(strings.ToLower(string(source)), "conference") {
-			return err
-		}
 		for _, text := range textsForUsers(name, source) {
-			if conferenceWord.MatchString(conferenceKey.ReplaceAllString(text, "")) {
-				t.Errorf(`%s: write "cluster" of the nodes, or "talks" of the parties: %.200q`, name, text)
+			if !replacedWord.MatchString(text) {
+				continue
+			}
+			for _, found := range replacedWord.FindAllStringSubmatch(keyOrName.ReplaceAllString(text, ""), -1) {
+				if word := strings.ToLower(found[1]); keptWords[name] != word {
+					t.Errorf("%s: replace %q with %s: %.200q", name, word, replacedWords[word], text)
+				}
 			}
 		}
 		return err
