@@ -36,6 +36,7 @@ type span struct {
 	Step    *scriptStep `json:"step,omitempty"`    // that began it
 	EndStep *scriptStep `json:"endStep,omitempty"` // the heal, restart or release that ended a fault
 	Told    []int       `json:"told,omitempty"`    // the IDs of the filmSteps that begin and end a fault
+	SeenBy  int64       `json:"seenBy,omitempty"`  // when a live page had observed the effect of a fault
 
 	Arrows     [][2]int `json:"arrows,omitempty"`     // sender and receiver of each link that has the fault in one direction only
 	AtDeadline bool     `json:"atDeadline,omitempty"` // it is the outcome of a vote whose time was over

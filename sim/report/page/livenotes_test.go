@@ -86,3 +86,21 @@ func TestAFaultWithoutADateHasTheClockOfTheCopies(t *testing.T) {
 		t.Errorf("want one fault from 5 s to 20 s: %+v", all)
 	}
 }
+
+// The page polls the nodes, so it still has their earlier state at the time when a fault was typed.
+func TestATypedFaultKnowsWhenItWasObserved(t *testing.T) {
+	r := silentTalks(t)
+	start, l := r.Scenario.Start, NewLive(&r.Scenario.Charter)
+	var notes []Note
+	l.Move(&r.Record[0])
+	l.SetTyped(Typed{Notes: func([]terms.Entry) []Note { return notes }})
+	l.SetStatus("south", Machine{Answers: true, Role: "Leader", Leader: "south"}, start.Time())
+	crash := &scenarios.Fault{Kind: scenarios.FaultCrash, Capitals: []string{"south"}}
+	notes = []Note{{After: 1, At: start + 5, Ended: start + 6, Fault: crash, Down: crash.Capitals}}
+	l.ReadNotes()
+	l.SetStatus("south", Machine{}, (start + 7).Time())
+	faults := slices.DeleteFunc(l.course().Spans, func(s span) bool { return s.Kind != string(crash.Kind) })
+	if len(faults) != 1 || faults[0].From != int64(start+5) || faults[0].SeenBy != int64(start+8) {
+		t.Errorf("want one crash from 5 s that was observed before 8 s: %+v", faults)
+	}
+}

@@ -7,7 +7,10 @@ import { place } from "./layout.js";
 
 /** @import {Geometry} from "./drawing.js" */
 /** @import {Run, Step} from "./types.js" */
-/** @typedef {{box: import("../labels.js").Box, rows: import("./details.js").Row[], at: number, told?: Step, isMark?: boolean}} Target */
+/**
+ * @typedef {{box: import("../labels.js").Box, rows: import("./details.js").Row[], at: number, seenBy?: number,
+ *   told?: Step, isMark?: boolean}} Target
+ */
 
 const NEAR = 12; // px: a click so near to a mark selects it
 
@@ -21,8 +24,9 @@ export function targetsOf(run, { marks, spans }) {
     const halves = run.course.marks.filter((other) => mark.wait && other.wait === mark.wait);
     return { box, rows: [mark, ...halves, ...others].map(rowOfMark), at: mark.at, told: mark.told, isMark: true };
   });
-  const faults = spans.filter(({ span, lane }) => lane && span.kind !== "leader");
-  return [...moves, ...faults.map(({ span, box }) => ({ box, rows: rowsOfFault(run, span), at: span.from }))].sort((a, b) => a.at - b.at);
+  const faults = spans.filter(({ span, lane }) => lane && span.kind !== "leader")
+    .map(({ span, box }) => ({ box, rows: rowsOfFault(run, span), at: span.from, seenBy: span.seenBy }));
+  return [...moves, ...faults].sort((a, b) => a.at - b.at);
 }
 
 /**

@@ -183,7 +183,9 @@ export class Timeline {
    */
   select(target, at = target.at) {
     const { run, hooks } = this;
-    hooks.seek(target.told ? { step: run.steps.indexOf(target.told) } : { x: run.axis.xOfScenario(at) });
+    // Until a live page has observed a fault, it has only the nodes' state from before it.
+    const shownAt = Math.max(at, target.seenBy ?? at);
+    hooks.seek(target.told ? { step: run.steps.indexOf(target.told) } : { x: run.axis.xOfScenario(shownAt) });
     hooks.details.show(target.rows);
   }
 

@@ -6309,8 +6309,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const halves = run.course.marks.filter((other) => mark2.wait && other.wait === mark2.wait);
       return { box, rows: [mark2, ...halves, ...others].map(rowOfMark), at: mark2.at, told: mark2.told, isMark: true };
     });
-    const faults = spans.filter(({ span, lane }) => lane && span.kind !== "leader");
-    return [...moves, ...faults.map(({ span, box }) => ({ box, rows: rowsOfFault(run, span), at: span.from }))].sort((a, b) => a.at - b.at);
+    const faults = spans.filter(({ span, lane }) => lane && span.kind !== "leader").map(({ span, box }) => ({ box, rows: rowsOfFault(run, span), at: span.from, seenBy: span.seenBy }));
+    return [...moves, ...faults].sort((a, b) => a.at - b.at);
   }
   function targetAt(targets, x, y) {
     const distance2 = ({ box }) => Math.hypot((box.left + box.right) / 2 - x, (box.top + box.bottom) / 2 - y);
@@ -6484,7 +6484,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
      */
     select(target, at3 = target.at) {
       const { run, hooks } = this;
-      hooks.seek(target.told ? { step: run.steps.indexOf(target.told) } : { x: run.axis.xOfScenario(at3) });
+      const shownAt = Math.max(at3, target.seenBy ?? at3);
+      hooks.seek(target.told ? { step: run.steps.indexOf(target.told) } : { x: run.axis.xOfScenario(shownAt) });
       hooks.details.show(target.rows);
     }
     /**
