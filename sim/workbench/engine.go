@@ -286,7 +286,7 @@ type Example struct {
 // play the exercises, since students first predict their outcome.
 func list() (*List, error) {
 	const firstGroup = "Start here"
-	first := scenarios.Library()[0]
+	first := scenarios.All()[0]
 	examples := []Example{{ID: "valley", Text: valley, Group: firstGroup}}
 	for _, shelf := range scenarios.Shelves() {
 		for _, id := range shelf.IDs {

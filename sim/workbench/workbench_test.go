@@ -154,7 +154,7 @@ func TestExamples(t *testing.T) {
 	for _, x := range examples {
 		ids = append(ids, x.(object)["id"].(string))
 	}
-	if lead := scenarios.Library()[0]; ids[0] != lead || slices.Contains(ids[1:], lead) {
+	if lead := scenarios.All()[0]; ids[0] != lead || slices.Contains(ids[1:], lead) {
 		t.Errorf("got the examples %v, want %s first and only once", ids, lead)
 	}
 	if second := examples[1].(object); second["id"] != "valley" || second["status"] != "WOULD BE REJECTED" || len(examples) < 15 {

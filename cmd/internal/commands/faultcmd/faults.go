@@ -42,14 +42,6 @@ var faultDetails = map[scenarios.FaultKind]string{
 	scenarios.FaultDrop: "drop `SHARE` of the messages, such as 30%",
 }
 
-// FaultsHelp is what all commands for faults have in common.
-const FaultsHelp = "The words are those of a script: a CAPITAL can also be a group, or leader: whoever leads now.\n" +
-	"The command waits for an election, and says who still has a quorum. Links stay so until parley heal\n" +
-	"or parley up, also over a restart.\n\n" +
-	"Faults work on a cluster that parley up created. Any other needs \"chaos\": true in each config.json.\n\n" +
-	"Exit status: 0 done, also if no quorum is left; 2 the command line is wrong, or faults are not allowed;\n" +
-	"3 it could not be done."
-
 func FaultCommands(e *console.Env) (all []*cli.Command) {
 	for _, x := range faultKinds {
 		example := exampleOf(string(x.kind))
@@ -60,7 +52,7 @@ func FaultCommands(e *console.Env) (all []*cli.Command) {
 		}
 		all = append(all, &cli.Command{
 			Name: string(x.kind), Usage: x.usage, ArgsUsage: x.arguments, Flags: console.WithText(connect.ClusterFlags(own...)...),
-			Description: purposes[x.kind] + "\nExamples:\n  " + example + "\n\n" + commonHelp,
+			Description: purposes[x.kind] + "\nExamples:\n  " + example + "\n\n" + FaultsHelp,
 			Action: connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 				return causeFault(ctx, e, c, s, x.kind)
 			}),

@@ -18,7 +18,8 @@ var purposes = map[scenarios.FaultKind]string{
 		"link between two nodes.\n",
 }
 
-const commonHelp = `As in a scenario script, CAPITAL can also be a group, or "leader" for the
+// FaultsHelp is what all commands for faults have in common.
+const FaultsHelp = `As in a scenario script, CAPITAL can also be a group, or "leader" for the
 current leader. The command waits for any election to finish, then shows
 which nodes still have a quorum. Network faults survive node restarts, and
 last until you run "parley heal" or "parley up".

@@ -33,7 +33,7 @@ import (
 )
 
 // ShutOutAdvice follows a sentence about an old certificate. Certificates cannot be revoked.
-const ShutOutAdvice = "To shut it out, replace the certificate authority: parley rotate authority --ca NEW-DIR"
+const ShutOutAdvice = `To invalidate it, replace the certificate authority with "parley rotate authority --ca NEW-DIR"`
 
 func CAFlag() cli.Flag {
 	return &cli.StringFlag{Name: "ca", Usage: "use the certificate authority in directory `DIR`",

@@ -2,8 +2,7 @@ package movecmd
 
 import "github.com/parley-sim/parley/node/terms"
 
-// purposes has the lines that precede the example in the help of a move. They form one paragraph with
-// the example, because the prompt of parley play shows only the first paragraph.
+// purposes has the lines that precede the example in the help of a move.
 var purposes = map[terms.Verb]string{
 	terms.VerbPropose: "Puts a plan (a set of terms) to the vote. If the proposer has a vote, it also\nconsents.\n",
 	terms.VerbConsent: "Votes for one version of a plan. A plan starts at version 1, and each\namendment adds a version.\n",

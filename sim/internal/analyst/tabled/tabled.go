@@ -10,7 +10,7 @@
 // A bargainer's offer names its values, except a value that a working text has and no paper does: that one
 // reads "Untabled value 1". The reader's own limits on a withheld article still decide how the version
 // judges a paper. The report also numbers procedures, and plans and steps that nobody has tabled, and it
-// says "talks" in place of the file's name. Such a plan reads "Untabled plan 1".
+// says "talks" in place of the file's name. Such a plan reads "Undisclosed plan 1".
 //
 // The words that mark a value as private are those of [remarks.MentionsLimit], which include BATNA (best
 // alternative to an agreement). They also withhold a term's unit or wording. A redacted copy withholds
