@@ -87,7 +87,7 @@ func (s *State) newIn(offers []Setting) (added []Term, values []Setting, why *re
 		if t == nil {
 			if !isWords(x.Term, maxAgendaName) || strings.ContainsFunc(x.Term, isControl) {
 				return nil, nil, refuse(RefusedMalformed,
-					"the name of a term must be one line of 1 to %d bytes in UTF-8, and %.64q is not", maxAgendaName, x.Term)
+					"invalid term name: expected one line of 1 to %d bytes in UTF-8, got %.64q", maxAgendaName, x.Term)
 			}
 			added = append(slices.Grow(added, left), Term{ID: x.Term, Kind: KindChoice})
 		}
@@ -95,7 +95,7 @@ func (s *State) newIn(offers []Setting) (added []Term, values []Setting, why *re
 			values = append(slices.Grow(values, left), x)
 		}
 	}
-	const full = "an agenda can have %d %s, and this move would make it %d: use those that were tabled before, or begin a new conference"
+	const full = "an agenda can have at most %d %s, and this move would make it %d; reuse existing ones, or create a new cluster"
 	if n := len(s.charter.Terms) + len(added); n > maxAgendaTerms {
 		return nil, nil, refuse(RefusedFull, full, maxAgendaTerms, "terms", n)
 	}
@@ -113,9 +113,11 @@ func isWords(text string, maxBytes int) bool {
 func checkWords(x Setting) *refusal {
 	switch words := x.Value.Choice; {
 	case !x.Value.Equal(Choice(words)):
-		return refuse(RefusedMalformed, "%.64s takes words: its value must have the kind \"choice\", and only the field \"choice\"", x.Term)
+		return refuse(RefusedMalformed,
+			`%.64s is a free-text term: its value must have the kind "choice", and only the field "choice"`, x.Term)
 	case !isWords(words, maxAgendaValue):
-		return refuse(RefusedMalformed, "the value of %.64s must be words of 1 to %d bytes in UTF-8; it has %d bytes", x.Term, maxAgendaValue, len(words))
+		return refuse(RefusedMalformed, "the value of %.64s must be 1 to %d bytes of non-blank UTF-8 text, got %d bytes",
+			x.Term, maxAgendaValue, len(words))
 	}
 	return nil
 }

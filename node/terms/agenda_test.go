@@ -28,12 +28,12 @@ func offer(s *State, set ...Setting) Result {
 func TestARefusedOfferLeavesTheAgenda(t *testing.T) {
 	for want, x := range map[string]Setting{
 		"one line of 1 to 1024 bytes": {strings.Repeat("x", 1025), Choice("v")},
-		`"a\nb" is not`:               {"a\nb", Choice("v")},
-		"it has 4097 bytes":           {"x", Choice(strings.Repeat("v", 4097))},
-		"it has 1 bytes":              {"x", Choice(" ")},
-		"in UTF-8":                    {"x", Choice("\xff")},
-		"takes words":                 {"x", Flag(true)},
-		`of the kind "duration"`:      {"length", Choice("long")},
+		`got "a\nb"`:                  {"a\nb", Choice("v")},
+		"got 4097 bytes":              {"x", Choice(strings.Repeat("v", 4097))},
+		"got 1 bytes":                 {"x", Choice(" ")},
+		"UTF-8 text":                  {"x", Choice("\xff")},
+		"free-text term":              {"x", Flag(true)},
+		`of kind "duration"`:          {"length", Choice("long")},
 	} {
 		s := openTalks(t)
 		if r := offer(s, Setting{"fine", Choice("v")}, x); !strings.Contains(r.Reason, want) || len(s.Charter().Terms) != 1 {
@@ -60,8 +60,8 @@ func TestTheLimitsOfAnAgenda(t *testing.T) {
 	for _, value := range []string{"a", "b", "c", "d", "e"} {
 		want("", many(1998, value)...)
 	}
-	want("can have 2000 terms", many(1999, "a")...)
-	want("can have 10000 values", many(10, "f")...)
+	want("can have at most 2000 terms", many(1999, "a")...)
+	want("can have at most 10000 values", many(10, "f")...)
 	want("", many(9, "f")...)
 	want("", many(1998, "a")...)
 	if err := s.Charter().Validate(); err != nil {

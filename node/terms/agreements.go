@@ -211,7 +211,7 @@ func (s *State) moveOnAgreement(m *Move) *refusal {
 	case m.Step != "":
 		return s.moveOnStep(m)
 	case m.Verb == VerbDo:
-		return refuse(RefusedMalformed, "a move with the verb \"do\" must have \"step\", the id of the step that is done")
+		return refuse(RefusedMalformed, `missing "step": a "do" move needs the id of the completed obligation`)
 	case m.Verb == VerbConfirm || m.Verb == VerbObject:
 		return s.answerReports(m)
 	case p == nil:
@@ -270,9 +270,9 @@ func (s *State) everAsked(p *plan) []string {
 func (p *plan) checkAgreement() *refusal {
 	switch {
 	case p.Agreement == nil:
-		return refuse(RefusedState, "%s is not adopted: this move is possible only on an adopted plan", planID(p.ID))
+		return refuse(RefusedState, "%s has not been adopted; this move requires an adopted plan", planID(p.ID))
 	case p.Agreement.isOver():
-		return refuse(RefusedState, "%s is over: it has %s", planID(p.ID), p.Agreement.Status)
+		return refuse(RefusedState, "%s has already %s", planID(p.ID), p.Agreement.Status)
 	}
 	return nil
 }
@@ -292,11 +292,14 @@ func (s *State) answerAgreement(p *plan, m *Move) *refusal {
 	}
 	switch {
 	case m.If != nil:
-		return refuse(RefusedState, "%s is adopted: a capital that joins it now must consent without conditions", planID(p.ID))
+		return refuse(RefusedState, "%s has already been adopted, so a capital that joins now must consent unconditionally",
+			planID(p.ID))
 	case !slices.Contains(s.everAsked(p), who):
-		return refuse(RefusedState, "%[2]s is adopted already: only capitals that were asked to consent can still join, and %[1]s was not asked", capitalID(who), planID(p.ID))
+		return refuse(RefusedState, "%[2]s has already been adopted; only members can join later, and %[1]s is not one",
+			capitalID(who), planID(p.ID))
 	case a.isExcluded(who):
-		return refuse(RefusedNotAllowed, "%s was excluded from %s for its violations, and cannot join again", capitalID(who), planID(p.ID))
+		return refuse(RefusedNotAllowed, "%s was excluded from %s for its violations and cannot rejoin",
+			capitalID(who), planID(p.ID))
 	case len(p.procedure.Binds) > 0 || slices.Contains(a.Bound, who) && !hasExit(a.Leaving, who):
 		return nil // the consent is recorded, but changes nothing
 	}
@@ -315,7 +318,7 @@ func (s *State) denounce(p *plan, who string) *refusal {
 	a := p.Agreement
 	switch {
 	case len(p.procedure.Binds) > 0:
-		return refuse(RefusedNotAllowed, "%s binds capitals whether they consent or not, so nobody can denounce it", planID(p.ID))
+		return refuse(RefusedNotAllowed, "%s is binding with or without consent, so it cannot be denounced", planID(p.ID))
 	case !slices.Contains(a.Bound, who):
 		return refuse(RefusedNotAllowed, "%[2]s does not bind %[1]s, so %[1]s has nothing to denounce", capitalID(who), planID(p.ID))
 	case hasExit(a.Leaving, who):

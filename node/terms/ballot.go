@@ -65,7 +65,7 @@ func (e Edition) compile(r Rule, voters []Voter) (*Ballot, error) {
 		return nil, err
 	}
 	if !b.Wins(withAbsentConsenting(make([]Position, len(voters)))) {
-		return nil, fmt.Errorf("the rule (%s) can never be won, even if all members consent (members: %s)", r, sum(b.members))
+		return nil, fmt.Errorf("the rule (%s) can never be met, even if all members consent (members: %s)", r, sum(b.members))
 	}
 	return b, nil
 }
@@ -79,7 +79,7 @@ func (b *Ballot) compile(r Rule, depth int) (Requirement, error) {
 	case depth > maxDepth:
 		return c, fmt.Errorf("rules must not be nested more than %d levels deep", maxDepth)
 	case r.N < 0 || r.Number < 0 || r.Over < 0:
-		return c, fmt.Errorf("the rule %q must not have a negative number", r.Kind)
+		return c, fmt.Errorf("the rule %q must not contain a negative number", r.Kind)
 	case (r.Kind == RuleYes || r.Kind == RuleQuorum && r.Number == 0) && r.N == 0:
 		return c, fmt.Errorf("the rule %q must require at least 1 member, not 0", r.Kind)
 	case r.Kind == RuleQuorum && r.Number > c.Over:
@@ -106,7 +106,8 @@ func (b *Ballot) compile(r Rule, depth int) (Requirement, error) {
 		c.Weights, c.Quota = nil, cmp.Or(n, c.shareOf(whole))-whole
 	case RuleWeight, RuleShare:
 		if r.Of == "" {
-			return c, fmt.Errorf("%s: the field \"of\" is missing: write \"members\", \"cast\" or \"present\" (only for a share), or the name of a weight such as \"votes\"", r.Kind)
+			return c, fmt.Errorf(`%s: missing field "of"; use "members", "cast" or "present" (only for a share), `+
+				`or the name of a weight such as "votes"`, r.Kind)
 		}
 		if r.Kind == RuleShare && (r.Of == Cast || r.Of == Present && b.edition.countsPresent()) {
 			c.counts = r.Of
@@ -118,7 +119,7 @@ func (b *Ballot) compile(r Rule, depth int) (Requirement, error) {
 				}
 			}
 			if whole = sum(c.Weights); whole == 0 && len(r.Among) == 0 {
-				return c, fmt.Errorf("%s: no member has a weight called %q that is more than 0", r.Kind, r.Of)
+				return c, fmt.Errorf("%s: no member has a positive weight named %q", r.Kind, r.Of)
 			}
 		}
 		if c.Quota = r.Number; r.Kind == RuleShare {
@@ -129,20 +130,20 @@ func (b *Ballot) compile(r Rule, depth int) (Requirement, error) {
 		}
 	case RuleConsentOf, RuleNoObjectionFrom:
 		if len(r.Capitals) == 0 {
-			return c, fmt.Errorf("%s: name one capital or more", r.Kind)
+			return c, fmt.Errorf("%s: expected at least one capital", r.Kind)
 		}
 		c.Weights = make([]Number, len(b.voters))
 		for _, id := range r.Capitals {
 			i := slices.IndexFunc(b.voters, func(v Voter) bool { return v.ID == id })
 			if i < 0 {
-				return c, fmt.Errorf("%s names %s, which is not one of the members that vote", r.Kind, id)
+				return c, fmt.Errorf("%s lists %s, which is not a voting member", r.Kind, id)
 			}
 			c.Weights[i] = One
 		}
 		c.Quota = sum(c.Weights)
 	case RuleAll, RuleAny:
 		if len(r.Rules) == 0 {
-			return c, fmt.Errorf("the rule %q must contain one rule or more", r.Kind)
+			return c, fmt.Errorf("the rule %q must contain at least one rule", r.Kind)
 		}
 		for _, rule := range r.Rules {
 			part, err := b.compile(rule, depth+1)
@@ -152,7 +153,7 @@ func (b *Ballot) compile(r Rule, depth int) (Requirement, error) {
 			c.Parts = append(c.Parts, part)
 		}
 	default:
-		return c, fmt.Errorf("%q is not a kind of rule such as \"yes\", \"share\" or \"unanimous\"", r.Kind)
+		return c, fmt.Errorf(`unknown rule kind %q; expected a kind such as "yes", "share" or "unanimous"`, r.Kind)
 	}
 	return c, nil
 }
@@ -169,7 +170,7 @@ func sum(weights []Number) Number {
 // extension, from which capitals are struck.
 func (b *Ballot) narrow(c *Requirement) error {
 	if c.Kind != RuleYes && c.Kind != RuleShare && c.Kind != RuleQuorum {
-		return fmt.Errorf("\"among\" belongs to yes, share or quorum, not to %.64q", c.Kind)
+		return fmt.Errorf(`"among" applies only to yes, share or quorum, not to %.64q`, c.Kind)
 	}
 	c.members = make([]Number, len(b.voters))
 	found := false
@@ -179,7 +180,7 @@ func (b *Ballot) narrow(c *Requirement) error {
 		}
 	}
 	if c.Weights = c.members; !found {
-		return errors.New("\"among\" names none of the members that vote: name one of them or more")
+		return errors.New(`"among" must include at least one voting member`)
 	}
 	return nil
 }

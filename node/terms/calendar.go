@@ -66,7 +66,8 @@ func parseMonths(s string) (d Duration, isMonths bool, err error) {
 	case isMonths && err == nil:
 		return Months(int(n * size)), true, nil
 	case hasMonthsInSum(s):
-		return 0, true, fmt.Errorf("%q is a sum, but months and years stand alone: write one number, such as 18mo or 45d", s)
+		return 0, true, fmt.Errorf("invalid duration %q: months and years cannot be combined with other units; use one unit, "+
+			"such as 18mo or 45d", s)
 	}
 	return 0, false, nil
 }
@@ -119,10 +120,10 @@ func ParseZone(s string) (Zone, error) {
 			if z := Zone(seconds); z >= minZone && z <= maxZone {
 				return z, nil
 			}
-			return 0, fmt.Errorf("%.64q is not the offset of a time zone: write one from \"-12:00\" to \"+14:00\"", s)
+			return 0, fmt.Errorf(`invalid UTC offset %.64q; expected "-12:00" to "+14:00"`, s)
 		}
 	}
-	return 0, fmt.Errorf("%.64q is not an offset from UTC: write the hours by which the local clocks are ahead, such as \"+02:00\", or behind, such as \"-05:00\"", s)
+	return 0, fmt.Errorf(`invalid UTC offset %.64q; use a value such as "+02:00" (ahead of UTC) or "-05:00" (behind UTC)`, s)
 }
 
 // Offset writes the zone as in a scenario file: "+02:00". String names it for people: "UTC+02:00",

@@ -18,8 +18,8 @@ func TestMonthsAreReadAndWritten(t *testing.T) {
 			t.Errorf("%s: got %s, %s, %s; want %+v", text, d, d.Words(), d.Nominal(), want)
 		}
 	}
-	for text, want := range map[string]string{"1y6mo": "stand alone", "1mo2d": "stand alone", "2d1mo": "stand alone",
-		"1001y": "thousand years", "99999999999mo": "thousand years", "mo": "not a duration", "-1mo": "not a duration", "1day": "not a duration"} {
+	for text, want := range map[string]string{"1y6mo": "cannot be combined", "1mo2d": "cannot be combined", "2d1mo": "cannot be combined",
+		"1001y": "thousand years", "99999999999mo": "thousand years", "mo": "invalid duration", "-1mo": "invalid duration", "1day": "invalid duration"} {
 		if _, err := ParseDuration(text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got the error %v, want one with %q", text, err, want)
 		}

@@ -30,12 +30,13 @@ func (m *Move) Malformed() *Result {
 		return why
 	}
 	if !utf8.ValidString(strings.Join([]string{m.Text, m.Incident, m.Plan, m.Term, m.Step}, " ")) {
-		return refuse(RefusedMalformed, "the move has a text or an id that is not valid UTF-8")
+		return refuse(RefusedMalformed, "the move contains text or an id that is not valid UTF-8")
 	}
 	details := *m
 	details.Text, details.Incident, details.Draft = "", "", nil
 	if size := len(Encode(details.AsSubmission().fields)); size > maxDetails {
-		return refuse(RefusedMalformed, "a move must have at most %d bytes, not counting its text, incident and draft; this one has %d", maxDetails, size)
+		return refuse(RefusedMalformed,
+			"the move is too large: the limit is %d bytes, excluding its text, incident and draft (got %d)", maxDetails, size)
 	}
 	return nil
 }
@@ -51,25 +52,25 @@ func (m *Move) check() *refusal {
 	}
 	switch {
 	case text > MaxText:
-		return refuse(RefusedMalformed, "a text must have at most %d bytes, not %d", MaxText, text)
+		return refuse(RefusedMalformed, "the text is too long: the limit is %d bytes, got %d", MaxText, text)
 	case id > maxName:
-		return refuse(RefusedMalformed, "the id of a plan or a term must have at most %d bytes, not %d", maxName, id)
+		return refuse(RefusedMalformed, "a plan or term id is too long: the limit is %d bytes, got %d", maxName, id)
 	case items > maxList:
 		return refuse(RefusedMalformed, "a list in the move has %d items; at most %d are allowed", items, maxList)
 	case !m.For.isValid():
 		return refuse(RefusedMalformed, "\"for\" must be a duration from 0h to %s, not %s", maxDuration, m.For)
 	case m.Version < 0:
-		return refuse(RefusedMalformed, "\"version\" must not be negative, but it is %d", m.Version)
+		return refuse(RefusedMalformed, `"version" must not be negative, got %d`, m.Version)
 	case m.Value != nil && !slices.Contains([]Kind{KindFlag, KindChoice, KindQuantity, KindDuration, KindSet}, m.Value.Kind):
-		return refuse(RefusedMalformed, "%.64q is not a kind of value: write \"flag\", \"choice\", \"quantity\", \"duration\" or \"set\"", m.Value.Kind)
+		return refuse(RefusedMalformed, "unknown value kind %.64q (available: flag, choice, quantity, duration, set)", m.Value.Kind)
 	case !slices.Contains(Verbs(), m.Verb) && !slices.Contains([]Verb{VerbClock, VerbAdmit, VerbExpel, VerbRekey}, m.Verb):
-		return refuse(RefusedMalformed, "%.64q is not the verb of a move; write one of %q", m.Verb, Verbs())
+		return refuse(RefusedMalformed, "unknown verb %.64q; expected one of %q", m.Verb, Verbs())
 	case m.Verb == VerbPropose && (m.Draft == nil || m.Plan == ""):
-		return refuse(RefusedMalformed, "a move with the verb \"propose\" must have \"plan\", the id of the plan, and \"draft\", its content")
+		return refuse(RefusedMalformed, `a "propose" move needs "plan" (the plan's id) and "draft" (its content)`)
 	case m.Verb == VerbAdmit && m.Admit == nil:
-		return refuse(RefusedMalformed, "a move with the verb \"admit\" must have the field \"admit\", which describes the new capital")
+		return refuse(RefusedMalformed, `an "admit" move needs the field "admit", which describes the new capital`)
 	case m.Verb == VerbRekey && len(m.Key) != ed25519.PublicKeySize:
-		return refuse(RefusedMalformed, "the new public key must have %d bytes, but it has %d", ed25519.PublicKeySize, len(m.Key))
+		return refuse(RefusedMalformed, "the new public key must be %d bytes long, got %d", ed25519.PublicKeySize, len(m.Key))
 	}
 	var names []string // the terms that the move sets, removes or cites; none may be there twice
 	switch m.Verb {
@@ -88,7 +89,7 @@ func (m *Move) check() *refusal {
 		}
 	}
 	if name := repeated(names); name != "" {
-		return refuse(RefusedMalformed, "the move names the term %.64s twice", name)
+		return refuse(RefusedMalformed, "the term %.64s appears twice in the move", name)
 	}
 	return nil
 }
@@ -135,17 +136,22 @@ func (d *Draft) check() *refusal {
 	}
 	switch {
 	case slices.ContainsFunc(moments, func(m Moment) bool { return m.After != 0 && m.At != 0 }):
-		return refuse(RefusedMalformed, "\"starts\", \"after\", \"within\" or an item of \"longest_of\" has both a duration and a date; it must have only one of them")
+		return refuse(RefusedMalformed,
+			`"starts", "after", "within" or an item of "longest_of" has both a duration and a date; use only one`)
 	case d.CollapsesAfter < 0 || d.ExcludesAfter < 0:
 		return refuse(RefusedMalformed, "collapses_after and excludes_after must not be negative")
 	case d.CollapsesWithin > 0 && d.CollapsesAfter == 0:
-		return refuse(RefusedMalformed, "collapses_within is %s, but collapses_after does not say how many violations within this time end the agreement", d.CollapsesWithin.Words())
+		return refuse(RefusedMalformed,
+			"collapses_within is %s, but collapses_after is missing; set it to the number of violations that end the agreement",
+			d.CollapsesWithin.Words())
 	case d.ExcludesWithin > 0 && d.ExcludesAfter == 0:
-		return refuse(RefusedMalformed, "excludes_within is %s, but excludes_after does not say how many violations within this time exclude a capital", d.ExcludesWithin.Words())
+		return refuse(RefusedMalformed,
+			"excludes_within is %s, but excludes_after is missing; set it to the number of violations that exclude a capital",
+			d.ExcludesWithin.Words())
 	case len(d.LongestOf) > maxList:
 		return refuse(RefusedMalformed, "longest_of has %d items; at most %d are allowed", len(d.LongestOf), maxList)
 	case len(d.Steps) > maxSteps:
-		return refuse(RefusedMalformed, "the plan has %d steps; at most %d are allowed", len(d.Steps), maxSteps)
+		return refuse(RefusedMalformed, "the plan has %d obligations; at most %d are allowed", len(d.Steps), maxSteps)
 	}
 	for i := range conditions {
 		if why := conditions[i].check(0, true); why != nil {
@@ -159,13 +165,14 @@ func (d *Draft) check() *refusal {
 func (x *Step) check() *refusal {
 	switch {
 	case len(x.Title) > MaxText:
-		return refuse(RefusedMalformed, "step %.64s: a title must have at most %d bytes, not %d", x.ID, MaxText, len(x.Title))
+		return refuse(RefusedMalformed, "obligation %.64s: the title is too long: the limit is %d bytes, got %d",
+			x.ID, MaxText, len(x.Title))
 	case x.Every != 0 && x.Every.Nominal() < minRenewal:
-		return refuse(RefusedMalformed, "step %.64s: \"every\" must be %s or longer, not %s", x.ID, minRenewal.Words(), x.Every)
+		return refuse(RefusedMalformed, `obligation %.64s: "every" must be %s or longer, not %s`, x.ID, minRenewal.Words(), x.Every)
 	case countTrue(x.Every != 0, x.Within != Moment{}, x.WithinTerm != "") > 1:
-		return refuse(RefusedMalformed, "step %.64s can have only one of \"every\", \"within\" and \"within_term\"", x.ID)
+		return refuse(RefusedMalformed, `obligation %.64s can have only one of "every", "within" and "within_term"`, x.ID)
 	case x.After != Moment{} && x.AfterTerm != "":
-		return refuse(RefusedMalformed, "step %.64s can have only one of \"after\" and \"after_term\"", x.ID)
+		return refuse(RefusedMalformed, `obligation %.64s can have only one of "after" and "after_term"`, x.ID)
 	}
 	return nil
 }
@@ -190,16 +197,20 @@ func (c *Condition) check(depth int, canNegate bool) *refusal {
 	case c.Not && !canNegate:
 		return refuse(RefusedMalformed, "the condition of a consent or pledge must not contain \"not\", because two such conditions could contradict each other")
 	case c.Pledged != "" && c.ByAtLeast <= 0 && len(c.By) == 0 && c.TotalAtLeast <= 0:
-		return refuse(RefusedMalformed, "a condition on pledges must say what is enough: by_at_least (how many capitals), by (which capitals) or total_at_least (the sum)")
+		return refuse(RefusedMalformed, "a condition on pledges needs a threshold: by_at_least (how many capitals), "+
+			"by (which capitals) or total_at_least (the sum)")
 	case c.Plan != "" && c.Is == "":
-		return refuse(RefusedMalformed, "the condition on plan %.64s lacks the field \"is\": write an outcome such as \"adopted\", a status such as \"in-force\", or the name of a stage", c.Plan)
+		return refuse(RefusedMalformed, `the condition on plan %.64s is missing the field "is"; `+
+			`use an outcome such as "adopted", a status such as "in-force", or a stage name`, c.Plan)
 	case c.Step != "" && !slices.Contains(StepStatuses(), StepStatus(c.Is)):
-		return refuse(RefusedMalformed, "the condition on step %.64s must have in the field \"is\" a status of the step: \"waiting\", \"due\", \"late\" or \"done\"", c.Step)
+		return refuse(RefusedMalformed, `the condition on obligation %.64s must set "is" to "waiting", "due", "late" or "done"`,
+			c.Step)
 	case c.Times < 0:
-		return refuse(RefusedMalformed, "a condition with \"violated\" has \"times\": %d, but this must be 0 or more", c.Times)
+		return refuse(RefusedMalformed, `"times" in a "violated" condition must not be negative, got %d`, c.Times)
 	case c.Test != nil && !c.Test.hasItsValues():
-		return refuse(RefusedMalformed, "the condition on %.64s has the comparison %.64q with %s; write \"in\" or \"not-in\" with one or more values, "+
-			"\"<\", \"<=\", \">\" or \">=\" with one, \"set\" or \"unset\" with none", c.Test.Term, c.Test.Op, count(len(c.Test.Values), "value"))
+		return refuse(RefusedMalformed, "the condition on %.64s has an invalid comparison (%.64q with %s); "+
+			`"in" and "not-in" need at least one value, "<", "<=", ">" and ">=" need exactly one, and "set" and "unset" take none`,
+			c.Test.Term, c.Test.Op, count(len(c.Test.Values), "value"))
 	}
 	for _, part := range slices.Concat(c.All, c.Any) {
 		if why := part.check(depth+1, canNegate); why != nil {
@@ -239,7 +250,7 @@ func (s *State) checkText(settings []Setting) ([]Setting, *refusal) {
 func (s *State) checkSetting(set Setting) *refusal {
 	t := s.term(set.Term)
 	if t == nil {
-		return refuse(RefusedUnknown, "there is no term %.64q", set.Term)
+		return refuse(RefusedUnknown, "unknown term %.64q", set.Term)
 	}
 	if t.Kind == KindChoice && s.edition().HasOpenAgenda() {
 		return checkWords(set)
@@ -259,7 +270,7 @@ func (s *State) checkSetting(set Setting) *refusal {
 func (s *State) checkCapitals(where string, ids ...string) *refusal {
 	for _, id := range ids {
 		if _, known := s.index[id]; !known {
-			return refuse(RefusedUnknown, "%s names %.64q, which is not a capital of this conference", where, id)
+			return refuse(RefusedUnknown, "%s refers to unknown capital %.64q", where, id)
 		}
 	}
 	return nil
@@ -274,7 +285,7 @@ func (s *State) checkNames(all ...Condition) *refusal {
 			term = c.Test.Term
 		}
 		if term != "" && s.charter.Term(term) == nil {
-			return refuse(RefusedUnknown, "the condition names %.64q, which is not a term", term)
+			return refuse(RefusedUnknown, "the condition refers to unknown term %.64q", term)
 		}
 		why := s.checkCapitals("the condition", slices.Concat(c.Consented, c.By, c.Bound)...)
 		if why = cmp.Or(why, s.checkNames(c.All...), s.checkNames(c.Any...)); why != nil {
@@ -292,7 +303,8 @@ func (s *State) checkDraft(d *Draft, text []Setting, proc *Procedure) *refusal {
 		if l.While != nil {
 			why = cmp.Or(why, s.checkNames(*l.While))
 		} else if t := s.charter.Term(l.Term); l.Term != "" && (t == nil || t.Kind != KindDuration) {
-			why = cmp.Or(why, refuse(RefusedMalformed, "%.64q cannot say how long the agreement lasts: it is not a term with a duration", l.Term))
+			why = cmp.Or(why, refuse(RefusedMalformed,
+				"%.64q is not a duration term, so it cannot set the length of the agreement", l.Term))
 		}
 	}
 	p := plan{PlanView: PlanView{Terms: text}, Draft: *d}
@@ -311,7 +323,8 @@ func (s *State) checkDraft(d *Draft, text []Setting, proc *Procedure) *refusal {
 func (p *plan) checkRenewal() *refusal {
 	isLong := func(l Lifetime) bool { return l.For.After.Nominal() >= minRenewal }
 	if p.renewsItself() && len(p.lifetimes()) > 0 && !slices.ContainsFunc(p.lifetimes(), isLong) {
-		return refuse(RefusedMalformed, "extended_by says that silence means consent, so the agreement must have a duration of %s or longer, not only a date or a condition", minRenewal.Words())
+		return refuse(RefusedMalformed, "extended_by treats silence as consent, "+
+			"so the agreement must have a duration of %s or longer, not just a date or a condition", minRenewal.Words())
 	}
 	return nil
 }
@@ -324,13 +337,13 @@ func (s *State) checkBody(where string, b *Body) *refusal {
 		return nil
 	}
 	if len(b.Members) == 0 || repeated(b.Members) != "" {
-		return refuse(RefusedMalformed, "%s must name one capital or more, and none of them twice", where)
+		return refuse(RefusedMalformed, "%s must list at least one capital, with no duplicates", where)
 	}
 	if why := s.checkCapitals(where, b.Members...); why != nil {
 		return why
 	}
 	if b.Silence != "" && b.Silence != SilenceAbsent && (b.Silence != SilenceConsent || where != "extended_by") {
-		return refuse(RefusedMalformed, "%s: the field \"silence\" cannot be %.64q here: remove this field", where, b.Silence)
+		return refuse(RefusedMalformed, `%s: "silence" cannot be %.64q here; remove the field`, where, b.Silence)
 	}
 	if _, err := s.edition().compile(b.Rule, s.votersOf(b)); err != nil {
 		return refuse(RefusedMalformed, "%s: %v", where, err)
@@ -353,7 +366,7 @@ func (s *State) checkStages(text []Setting, proc *Procedure) *refusal {
 // term or another step.
 func (s *State) checkSteps(m *Move) *refusal {
 	if _, taken := s.steps[m.Plan]; taken {
-		return refuse(RefusedState, "%s is already the id of a step: give the plan another id", m.Plan)
+		return refuse(RefusedState, "%s is already an obligation id; use a different id for the plan", m.Plan)
 	}
 	seen := map[string]bool{"": true, m.Plan: true}
 	for i := range m.Draft.Steps {
@@ -362,24 +375,29 @@ func (s *State) checkSteps(m *Move) *refusal {
 		taken = taken && s.plans[at.plan].ID != m.Plan
 		isPart := seen[x.ID] && isNextPart(m.Draft.Steps[:i+1])
 		if isPart && !s.edition().HasCalendar() {
-			return refuse(RefusedMalformed, "step %.64s is a duty of several, which edition %d of the rules does not have: write a step for each capital, or begin a new conference", x.ID, s.edition())
+			return refuse(RefusedMalformed, "obligation %.64s is shared by several capitals, "+
+				"which rules version %d does not support; add one obligation per capital, or create a new cluster",
+				x.ID, s.edition())
 		}
 		isTerm := s.charter.Term(x.ID) != nil && !s.edition().HasOpenAgenda() // there, anybody could block a plan by tabling the word
 		if taken || seen[x.ID] && !isPart || s.find(x.ID) != nil || isTerm {
-			return refuse(RefusedMalformed, "%.64q cannot be the id of a step: it is empty, or already the id of a plan, a term or another step", x.ID)
+			return refuse(RefusedMalformed,
+				"invalid obligation id %.64q: it is empty or already used by a plan, a term or another obligation", x.ID)
 		}
 		seen[x.ID] = true
-		where := "step " + x.ID
+		where := "obligation " + x.ID
 		if why := cmp.Or(s.checkCapitals(where, x.By), s.checkNames(x.Requires...), s.checkBody(where+", verified_by", x.VerifiedBy)); why != nil {
 			return why
 		}
 		for _, id := range []string{x.AfterTerm, x.WithinTerm} {
 			if t := s.charter.Term(id); id != "" && (t == nil || t.Kind != KindDuration) {
-				return refuse(RefusedMalformed, "%s: %.64q cannot say when it is due: it is not a term with a duration", where, id)
+				return refuse(RefusedMalformed, "%s: %.64q is not a duration term, so it cannot set when the obligation is due",
+					where, id)
 			}
 		}
 		if b := x.VerifiedBy; b != nil && len(b.Members) == 1 && b.Members[0] == x.By {
-			return refuse(RefusedMalformed, "%s: %s would verify its own step; name another capital, or leave verified_by out", where, x.By)
+			return refuse(RefusedMalformed,
+				"%s: %s cannot verify its own obligation; choose another capital, or remove verified_by", where, x.By)
 		}
 	}
 	return nil

@@ -79,7 +79,8 @@ func (c *Codec) Form(name string) {
 	}
 	found, rest, _ := bytes.Cut(c.b, []byte{'\n'})
 	if string(found) != name {
-		c.Refuse(fmt.Errorf("the data begins with %.24q, not with %q, so this version of Parley cannot read it: use the version that wrote the data", found, name))
+		c.Refuse(fmt.Errorf("this version of Parley cannot read the data: it starts with %.24q instead of %q; "+
+			"use the version that wrote it", found, name))
 		return
 	}
 	c.b = rest
@@ -111,7 +112,8 @@ func (c *Codec) inSomeFormat(name string, fields func(*Codec)) {
 	if c.reads && c.err == nil && c.format > 1 {
 		again := &Codec{format: c.format - 1} // writes the value in the format before, to see whether this would have been enough
 		if fields(again); again.needs < c.format {
-			c.Refuse(fmt.Errorf("the data is not valid: it has the format %q, but no field that needs this format", name+formats[c.format]))
+			c.Refuse(fmt.Errorf("invalid data: it is marked as format %q, but no field requires that format",
+				name+formats[c.format]))
 		}
 	}
 	c.format, c.needs = 0, 0
@@ -163,7 +165,7 @@ func integer[T ~int | ~int64](c *Codec, v *T, least, most T) {
 	}
 	*v = T(u>>1) ^ -T(u&1)
 	if *v < least || *v > most {
-		c.Refuse(fmt.Errorf("the data is damaged: it has the number %d, but only %d to %d is possible", int64(*v), int64(least), int64(most)))
+		c.Refuse(fmt.Errorf("the data is damaged: the number %d is out of range (%d to %d)", int64(*v), int64(least), int64(most)))
 		*v = 0
 	}
 }
@@ -173,7 +175,7 @@ func integer[T ~int | ~int64](c *Codec, v *T, least, most T) {
 func (c *Codec) length(n int) int {
 	u := uint64(n)
 	if c.uint(&u); c.reads && u > uint64(len(c.b)) {
-		c.Refuse(fmt.Errorf("the data ends too early: %d more bytes or items must follow, but it has only %s more", u, count(len(c.b), "byte")))
+		c.Refuse(fmt.Errorf("the data is truncated: expected %d more bytes or items, found only %s", u, count(len(c.b), "byte")))
 		return 0
 	}
 	return int(u)
@@ -232,7 +234,7 @@ func (c *Codec) boolean(v *bool) {
 		u = 1
 	}
 	if c.uint(&u); u > 1 {
-		c.Refuse(fmt.Errorf("the data is damaged: a yes or no must be stored as 1 or 0, not as %d", u))
+		c.Refuse(fmt.Errorf("the data is damaged: a boolean must be 0 or 1, got %d", u))
 	}
 	if c.reads {
 		*v = u == 1

@@ -229,13 +229,13 @@ func TestInvalidSubmissions(t *testing.T) {
 		b    []byte
 		want string
 	}{
-		{nil, `the data begins with "", not with "parley submission 1"`},
-		{[]byte(`{"verb":"say"}`), `the data begins with "{\"verb\":\"say\"}"`},
-		{replace("submission 1", "submission 5"), `the data begins with "parley submission 5", not with "parley submission 1", so this version of Parley cannot read it: use the version that wrote the data`},
+		{nil, `it starts with "" instead of "parley submission 1"`},
+		{[]byte(`{"verb":"say"}`), `it starts with "{\"verb\":\"say\"}"`},
+		{replace("submission 1", "submission 5"), `cannot read the data: it starts with "parley submission 5" instead of "parley submission 1"; use the version that wrote it`},
 		{append(bytes.Clone(good), 0), "it has 1 byte after the last field"},
 		{good[:len(good)-1], "a number is incomplete"},
 		{replace("\x05peace", "\x85\x00peace"), "in more bytes than necessary"},
-		{replace("\x05peace", "\xff\x05peace"), "the data ends too early"},
+		{replace("\x05peace", "\xff\x05peace"), "the data is truncated"},
 		{make([]byte, MaxMoveBytes+1), "at most 1048576 are allowed"},
 	} {
 		if _, err := DecodeSubmission(tt.b); err == nil || !strings.Contains(err.Error(), tt.want) {

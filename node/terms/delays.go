@@ -22,9 +22,10 @@ func (s *State) askForTime(p *plan, at place, m *Move) *refusal {
 	case m.For != 0 && m.Until != 0:
 		return refuseForAndUntil()
 	case a.Status != InForce:
-		return refuse(RefusedState, "%s is not in force, so %s has no deadline that could be moved", planID(p.ID), stepID(m.Step))
+		return refuse(RefusedState, "%s is not in force, so %s has no deadline to extend", planID(p.ID), stepID(m.Step))
 	case !slices.Contains(deciders, m.Capital):
-		return refuse(RefusedNotAllowed, "%s has no vote on extending %s, so it has none on the deadline of %s", capitalID(m.Capital), planID(p.ID), stepID(m.Step))
+		return refuse(RefusedNotAllowed, "%s does not vote on extending %s, so it cannot vote on the deadline for %s",
+			capitalID(m.Capital), planID(p.ID), stepID(m.Step))
 	}
 	parts, why := s.partsToMove(p, at, request.For)
 	if why != nil {
@@ -73,19 +74,21 @@ func (s *State) partsToMove(p *plan, at place, asked Moment) (parts []int, why *
 	case len(parts) > 0:
 		return parts, nil
 	case a.Steps[at.first].Every != 0:
-		return nil, refuse(RefusedState, "%s is owed in every period, and periods cannot be moved", id)
+		return nil, refuse(RefusedState, "%s is a recurring obligation, so its deadline cannot be extended", id)
 	case is == StepWaiting || is == StepDone:
-		return nil, refuse(RefusedState, "%s is %s: only the deadline of a step that is due or late can be moved", id, is)
+		return nil, refuse(RefusedState, "%s is %s; a deadline can be extended only while the obligation is due or late", id, is)
 	case earliest == 0:
-		return nil, refuse(RefusedState, "%s has no deadline that could be moved", id)
+		return nil, refuse(RefusedState, "%s has no deadline to extend", id)
 	case asked == Moment{}:
-		return nil, refuse(RefusedState, "say with \"for\" how much more time %s should have: nobody has asked for more yet", id)
+		return nil, refuse(RefusedState, `no extension of %s has been requested yet; use "for" to specify the extra time`, id)
 	case earliest == s.now && asked.At == 0:
-		return nil, refuse(RefusedState, "the new deadline of %s would have passed already, since %s from the old one is not enough: ask for more, or name a date", id, asked.After.Words())
+		return nil, refuse(RefusedState,
+			"the deadline for %s would still be in the past after adding %s; request more time, or specify a date",
+			id, asked.After.Words())
 	case earliest == s.now:
-		return nil, refuse(RefusedState, "the new deadline of %s has passed already: name a date after %s", id, s.now)
+		return nil, refuse(RefusedState, "the new deadline for %s has already passed; choose a date after %s", id, s.now)
 	}
-	return nil, refuse(RefusedState, "%s already has time until %s: name a later date", id, earliest)
+	return nil, refuse(RefusedState, "the deadline for %s is already %s; choose a later date", id, earliest)
 }
 
 // clearDelays drops the requests for steps that wait or are done.

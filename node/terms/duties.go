@@ -93,11 +93,11 @@ func (a *Agreement) StepIs(id string) (is StepStatus, since Instant) {
 func (s *State) moveOnStep(m *Move) *refusal {
 	at, known := s.steps[m.Step]
 	if !known {
-		return refuse(RefusedUnknown, "no plan that was proposed has a step %.64q", stepID(m.Step))
+		return refuse(RefusedUnknown, "no proposed plan has an obligation named %.64q", stepID(m.Step))
 	}
 	p := s.plans[at.plan]
 	if m.Plan != "" && m.Plan != p.ID {
-		return refuse(RefusedUnknown, "%s is a step of plan %s, not of plan %.64s", m.Step, planID(p.ID), m.Plan)
+		return refuse(RefusedUnknown, "obligation %s belongs to plan %s, not %.64s", m.Step, planID(p.ID), m.Plan)
 	}
 	if why := p.checkAgreement(); why != nil {
 		return why
@@ -123,13 +123,13 @@ func (s *State) moveOnParts(p *plan, at place, m *Move) *refusal {
 		switch all = append(all, a.Steps[i].By); {
 		case a.Steps[i].By != whose:
 		case m.Verb == VerbDo && a.Steps[i].Is == StepDone && a.Steps[i].Every == 0:
-			return refuse(RefusedState, "the part of %s in %s is already done", capitalID(whose), stepID(m.Step))
+			return refuse(RefusedState, "%s has already done its part of %s", capitalID(whose), stepID(m.Step))
 		default:
 			return s.moveOnPart(p, i, m)
 		}
 	}
 	if whose != "" {
-		return refuse(RefusedNotAllowed, "%s is a step of %s, not of %s", stepID(m.Step), capitalIDs(all), capitalID(whose))
+		return refuse(RefusedNotAllowed, "%s must be done by %s, not %s", stepID(m.Step), capitalIDs(all), capitalID(whose))
 	}
 	answered := false
 	for i := at.first; i < at.end && !a.isOver(); i++ { // an answer can end the agreement
@@ -145,7 +145,8 @@ func (s *State) moveOnParts(p *plan, at place, m *Move) *refusal {
 	case answered:
 		return nil
 	case cmp.Or(p.Draft.Steps[at.first].VerifiedBy, p.Draft.VerifiedBy) == nil:
-		return refuse(RefusedNotAllowed, "no capital verifies %s: each part is done as soon as its capital reports it as done", stepID(m.Step))
+		return refuse(RefusedNotAllowed, "%s needs no verification: each part counts as soon as its capital reports it as done",
+			stepID(m.Step))
 	}
-	return refuse(RefusedState, "there is nothing to confirm or deny: no report that %s is done waits for an answer", stepID(m.Step))
+	return refuse(RefusedState, "nothing to confirm or deny: no part of %s is awaiting confirmation", stepID(m.Step))
 }

@@ -63,7 +63,8 @@ func (e Edition) HasCalendar() bool { return e >= edition3 }
 // not let such a move into the log: applying cannot refuse it, because old records may have it.
 func (e Edition) Misreads(m *Move) *Result {
 	if e == edition2 && m.Verb == VerbExtend && m.Step != "" { // edition 1 has no steps
-		return refuse(RefusedMalformed, "this conference is held under edition %d of the rules, in which the deadline of a step cannot be moved: that needs a new conference", e)
+		return refuse(RefusedMalformed, "this cluster uses rules version %d, which does not support extending an obligation's "+
+			"deadline; that requires a new cluster", e)
 	}
 	return nil
 }
@@ -159,14 +160,15 @@ func (s *State) carryOutInEdition1(m *Move) (why *refusal, done bool) {
 	answers := slices.Contains([]Verb{VerbConsent, VerbObject, VerbAbstain, VerbVeto, VerbLift}, m.Verb)
 	switch {
 	case !m.fitsEdition1():
-		return refuse(RefusedMalformed, "this conference is held under edition 1 of the rules, which does not have all that this move uses, "+
-			"such as steps, verifiers, notices, dates or months: leave that out, or begin a new conference"), true
+		return refuse(RefusedMalformed, "this cluster uses rules version 1, which does not support a feature in this move "+
+			"(such as obligations, verifiers, notices, dates or months); remove the feature, or create a new cluster"), true
 	case !answers && m.Verb != VerbReport && m.Verb != VerbDenounce && m.Verb != VerbExtend:
 		return nil, false
 	case s.HasLeft(who):
-		return refuse(RefusedNotAllowed, "%s has left the conference: it must return before it can make this move", capitalID(who)), true
+		return refuse(RefusedNotAllowed, "%s has left the talks, and must return before making this move", capitalID(who)), true
 	case m.Verb != VerbReport && s.charter.Capital(who).Role == Observer:
-		return refuse(RefusedNotAllowed, "%s is an observer: it can make statements and reports, but not this move", capitalID(who)), true
+		return refuse(RefusedNotAllowed, "%s is an observer: it can make statements and accusations, but not this move",
+			capitalID(who)), true
 	case p == nil:
 		return refuseUnknownPlan(m), true
 	case m.Verb == VerbReport:
@@ -176,7 +178,7 @@ func (s *State) carryOutInEdition1(m *Move) (why *refusal, done bool) {
 	case m.Verb == VerbExtend:
 		return s.extendInEdition1(p, who, m.For), true
 	case p.Outcome == Adopted:
-		return refuse(RefusedState, "the vote on %s is over: this plan is adopted already", planID(p.ID)), true
+		return refuse(RefusedState, "the vote on %s has closed: the plan has already been adopted", planID(p.ID)), true
 	}
 	return nil, false
 }
@@ -199,13 +201,13 @@ func (s *State) reportInEdition1(p *plan, m *Move) *refusal {
 	case a == nil || a.Status != InForce:
 		return refuse(RefusedState, "%s is not in force, so it cannot be violated", planID(p.ID))
 	case m.Against != "" && !known:
-		return s.checkCapitals("the report", m.Against)
+		return s.checkCapitals("the accusation", m.Against)
 	case m.Against == m.Capital:
-		return refuse(RefusedMalformed, "%s cannot report itself: \"against\" must name another capital", capitalID(m.Capital))
+		return refuse(RefusedMalformed, `%s cannot accuse itself; set "against" to another capital`, capitalID(m.Capital))
 	}
 	for _, term := range m.Of {
 		if _, set := setting(p.Terms, term); !set {
-			return refuse(RefusedUnknown, "%s does not set the term %.64q, so nobody can violate this term", planID(p.ID), term)
+			return refuse(RefusedUnknown, "%s does not set the term %.64q, so that term cannot be violated", planID(p.ID), term)
 		}
 	}
 	v := Violation{By: m.Against, At: s.now, Text: m.Incident, Facts: ViolationFacts{Accuser: m.Capital}}
@@ -227,7 +229,7 @@ func (s *State) denounceInEdition1(p *plan, who string) *refusal {
 		return why
 	}
 	if !slices.Contains(s.everAsked(p), who) {
-		return refuse(RefusedNotAllowed, "%s was not asked about %s, so it cannot denounce it", capitalID(who), planID(p.ID))
+		return refuse(RefusedNotAllowed, "%s does not vote on %s, so it cannot denounce it", capitalID(who), planID(p.ID))
 	}
 	s.finish(p, Collapsed, &Ending{Cause: EndedByOne, Exit: Exit{who, ExitDenounced, s.now}}, who)
 	return nil
@@ -245,9 +247,9 @@ func (s *State) extendInEdition1(p *plan, who string, length Duration) *refusal 
 	a := p.Agreement
 	switch {
 	case a == nil || !a.hasEnd():
-		return refuse(RefusedState, "%s cannot be extended: the agreement is not in force, or has no end", planID(p.ID))
+		return refuse(RefusedState, "%s cannot be extended: the agreement is not in force or has no end date", planID(p.ID))
 	case p.voterIndex(who) < 0:
-		return refuse(RefusedNotAllowed, "%s has no vote in stage %s of %s", capitalID(who), p.Stage, planID(p.ID))
+		return refuse(RefusedNotAllowed, "%s does not vote in stage %s of %s", capitalID(who), p.Stage, planID(p.ID))
 	}
 	length = cmp.Or(length, p.Draft.Lasts)
 	others := slices.DeleteFunc(slices.Clone(a.asked), func(x askedLength) bool { return x.capital == who })

@@ -102,13 +102,16 @@ func (s *State) answerExtension(p *plan, m *Move) *refusal {
 	a, who := p.Agreement, m.Capital
 	switch {
 	case m.Verb != VerbExtend && a != nil && !a.hasEnd(): // the agreement cannot be extended, so the move can only be meant for the vote on the plan
-		return refuse(RefusedState, "the vote on %s is over: this plan is adopted already", planID(p.ID))
+		return refuse(RefusedState, "the vote on %s has closed: the plan has already been adopted", planID(p.ID))
 	case a == nil || !a.hasEnd():
-		return refuse(RefusedState, "%s cannot be extended: the agreement is not in force, or has no end", planID(p.ID))
+		return refuse(RefusedState, "%s cannot be extended: the agreement is not in force or has no end date", planID(p.ID))
 	case !slices.Contains(s.extensionDeciders(p), who):
-		return refuse(RefusedNotAllowed, "%[2]s is adopted already, and %[1]s has no vote on extending it", capitalID(who), planID(p.ID))
+		return refuse(RefusedNotAllowed, "%[2]s has already been adopted, and %[1]s does not vote on extending it",
+			capitalID(who), planID(p.ID))
 	case m.Verb == VerbLift && answerOf(a.Answered, who) != Object:
-		return refuse(RefusedState, "%[1]s has nothing to lift: %[2]s is adopted, and %[1]s has not objected to its extension", capitalID(who), planID(p.ID))
+		return refuse(RefusedState,
+			"%[1]s has nothing to lift: %[2]s has been adopted, and %[1]s has not objected to its extension",
+			capitalID(who), planID(p.ID))
 	case m.Verb == VerbExtend:
 		if why := s.proposeExtension(p, m); why != nil {
 			return why
@@ -131,14 +134,15 @@ func (s *State) proposeExtension(p *plan, m *Move) *refusal {
 	case m.Until != 0 && m.For != 0:
 		return refuseForAndUntil()
 	case m.Until != 0 && m.Until <= s.presentEnd(a):
-		return refuse(RefusedState, "%s already lasts until %s or longer: name a later date", planID(p.ID), m.Until)
+		return refuse(RefusedState, "%s already lasts until %s or longer; choose a later date", planID(p.ID), m.Until)
 	case m.Until != 0:
 		asked = MomentAt(m.Until)
 	case m.For == 0 && a.Proposed != Moment{}:
 		return nil
 	case m.For == 0:
 		if asked.After = s.longestDuration(p); asked.After == 0 {
-			return refuse(RefusedState, "say with \"for\" how much longer %s should last: the plan itself names no duration", planID(p.ID))
+			return refuse(RefusedState, `%s has no duration of its own; use "for" to specify the length of the extension`,
+				planID(p.ID))
 		}
 	}
 	if asked != a.Proposed && !s.renewsByEnds(p) {
@@ -149,7 +153,7 @@ func (s *State) proposeExtension(p *plan, m *Move) *refusal {
 }
 
 func refuseForAndUntil() *refusal {
-	return refuse(RefusedMalformed, "a move with the verb \"extend\" must not have both \"for\" and \"until\": leave one of them out")
+	return refuse(RefusedMalformed, `an "extend" move cannot have both "for" and "until"; remove one`)
 }
 
 // presentEnd returns the date on which the agreement ends or, if this date has passed, the present

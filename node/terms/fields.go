@@ -136,9 +136,9 @@ func (c *Codec) charter(x *Charter) {
 		return
 	}
 	if err := json.Unmarshal(written, x); err != nil {
-		c.Refuse(fmt.Errorf("the charter is not valid: %w", err))
+		c.Refuse(fmt.Errorf("invalid initial configuration: %w", err))
 	} else if again, err := json.Marshal(x); err != nil || string(again) != string(written) {
-		c.Refuse(errors.New("the charter has unknown fields, or its fields are in an unexpected order: use the version of Parley that wrote the charter"))
+		c.Refuse(errors.New("the initial configuration has unknown or out-of-order fields; use the version of Parley that wrote it"))
 	}
 }
 

@@ -75,7 +75,7 @@ func TestMoveWithoutPlan(t *testing.T) {
 	for _, verb := range []Verb{VerbConsent, VerbAmend, VerbReport, VerbDenounce} {
 		s := newState(sampleCharter)
 		r := s.Apply(&Move{Verb: verb, Capital: "a", Number: 1, Time: s.Now()})
-		if want := fmt.Sprintf("a move with the verb %q must have \"plan\", the id of the plan", verb); r.Code != RefusedUnknown || r.Reason != want {
+		if want := fmt.Sprintf(`missing "plan": the verb %q needs a plan id`, verb); r.Code != RefusedUnknown || r.Reason != want {
 			t.Errorf("%s without a plan: got the code %q and the reason %q, want %q and %q", verb, r.Code, r.Reason, RefusedUnknown, want)
 		}
 	}

@@ -51,22 +51,22 @@ func (s *State) changeMembership(m *Move) *refusal {
 	i, known := s.index[subject]
 	switch member := known && !s.capitals[i].expelled; {
 	case m.Verb == VerbAdmit && member:
-		return refuse(RefusedState, "%.64s is a capital of this conference already", capitalID(subject))
+		return refuse(RefusedState, "%.64s is already a capital in these talks", capitalID(subject))
 	case m.Verb == VerbAdmit:
 		var err error
 		if next, err = s.charterWith(m.Admit); err != nil {
 			return refuse(RefusedMalformed, "%.64q cannot be admitted: %v", subject, err)
 		}
 	case !known:
-		return refuse(RefusedUnknown, "%.64q is not a capital of this conference", subject)
+		return refuse(RefusedUnknown, "unknown capital %.64q", subject)
 	case !member:
-		return refuse(RefusedUnknown, "%s has already been expelled from the conference", capitalID(subject))
+		return refuse(RefusedUnknown, "%s has already been expelled from the talks", capitalID(subject))
 	case subject == m.Capital:
-		return refuse(RefusedNotAllowed, "%s cannot expel itself. To leave the conference, use \"leave\"", capitalID(subject))
+		return refuse(RefusedNotAllowed, `%s cannot expel itself. To leave the talks, use "leave"`, capitalID(subject))
 	}
 	ballot, err := s.charter.membershipBallot(subject, func(id string) bool { return !s.IsExpelled(id) })
 	if err != nil {
-		return refuse(RefusedState, "the charter's rule \"membership\" cannot decide about %.64s: %v", capitalID(subject), err)
+		return refuse(RefusedState, `the "membership" rule cannot be applied to %.64s: %v`, capitalID(subject), err)
 	}
 	motion := s.motionFor(m, subject)
 	if !slices.Contains(motion.By, m.Capital) {
@@ -115,7 +115,7 @@ func (s *State) charterWith(c *Capital) (*Charter, error) {
 		next.Capitals = append(next.Capitals, *c)
 	}
 	if len(s.charter.Capitals[0].Key) > 0 && len(c.Key) == 0 {
-		return nil, errors.New("the field \"key\" must have its public signing key, because the moves of this conference are signed")
+		return nil, errors.New(`"key" must contain its public signing key, because moves in this cluster are signed`)
 	}
 	return &next, next.Validate()
 }
@@ -148,7 +148,7 @@ func (s *State) rekey(m *Move) *refusal {
 	i := s.index[m.Capital]
 	switch old := s.charter.Capitals[i].Key; {
 	case len(old) == 0:
-		return refuse(RefusedState, "the record has no public key of %s, so there is no key to replace", capitalID(m.Capital))
+		return refuse(RefusedState, "the record has no public key for %s, so there is nothing to replace", capitalID(m.Capital))
 	case slices.Equal(old, m.Key):
 		return refuse(RefusedNoChange, "%s already signs with this key", capitalID(m.Capital))
 	}

@@ -101,14 +101,14 @@ func setting(text []Setting, term string) (Value, bool) {
 func (s *State) propose(m *Move) *refusal {
 	proc := s.charter.Procedure(m.Draft.Procedure)
 	if proc == nil {
-		return refuse(RefusedUnknown, "the field \"procedure\" of the plan is %.64q, but the conference has no procedure with this name", m.Draft.Procedure)
+		return refuse(RefusedUnknown, "the plan uses unknown procedure %.64q", m.Draft.Procedure)
 	}
 	if len(proc.Proposers) > 0 && !slices.Contains(proc.Proposers, m.Capital) {
 		return refuse(RefusedNotAllowed, "%s may not propose under procedure %s; only %s may", capitalID(m.Capital), proc.Name, capitalIDs(proc.Proposers))
 	}
 	p := s.find(m.Plan)
 	if p != nil && (p.Outcome == Open || p.Outcome == Adopted) {
-		return refuse(RefusedState, "%s has been proposed already and is %s. A new plan needs another id", planID(p.ID), p.Outcome)
+		return refuse(RefusedState, "plan %q already exists and is %s; use a different id for a new plan", planID(p.ID), p.Outcome)
 	}
 	text, why := s.checkText(m.Draft.Terms)
 	if why != nil {
@@ -149,7 +149,7 @@ func (s *State) amend(p *plan, m *Move) *refusal {
 	}
 	text := amended(p.Terms, set, m.Drop)
 	if slices.EqualFunc(text, p.Terms, func(a, b Setting) bool { return a.Term == b.Term && a.Value.Equal(b.Value) }) {
-		return refuse(RefusedNoChange, "the amendment changes nothing in %s", planID(p.ID))
+		return refuse(RefusedNoChange, "the amendment does not change %s", planID(p.ID))
 	}
 	next := plan{PlanView: PlanView{Terms: text}, Draft: p.Draft}
 	if why := cmp.Or(s.checkStages(text, p.procedure), next.checkRenewal()); why != nil {

@@ -13,7 +13,7 @@ func (s *State) takePosition(p *plan, m *Move) *refusal {
 	switch {
 	case m.Verb == VerbLift:
 		if p.vetoIndex(who) < 0 && !objects {
-			return refuse(RefusedState, "%s has nothing to lift: it has no veto or objection against %s now", capitalID(who), planID(p.ID))
+			return refuse(RefusedState, "%s has no veto or objection to lift on %s", capitalID(who), planID(p.ID))
 		}
 		s.clearVeto(p, who)
 		if objects {
@@ -21,9 +21,10 @@ func (s *State) takePosition(p *plan, m *Move) *refusal {
 		}
 		return nil
 	case v < 0:
-		return refuse(RefusedNotAllowed, "%s has no vote in stage %s of %s", capitalID(who), p.Stage, planID(p.ID))
+		return refuse(RefusedNotAllowed, "%s does not vote in stage %s of %s", capitalID(who), p.Stage, planID(p.ID))
 	case m.Verb == VerbVeto && !p.ballot.Vetoes(v):
-		return refuse(RefusedNotAllowed, "%[1]s has no veto in stage %[2]s of %[3]s: the rule of this stage (%[4]s) can be met even if %[1]s objects", capitalID(who),
+		return refuse(RefusedNotAllowed,
+			"%[1]s has no veto in stage %[2]s of %[3]s: the stage's rule (%[4]s) can be met even if %[1]s objects", capitalID(who),
 			p.Stage, planID(p.ID), p.ballot.rule)
 	case m.Verb == VerbConsent:
 		if m.If != nil {
@@ -39,7 +40,7 @@ func (s *State) takePosition(p *plan, m *Move) *refusal {
 	}
 	for _, term := range m.Citing {
 		if s.charter.Term(term) == nil {
-			return refuse(RefusedUnknown, "the move cites %.64q as its reason, but this is not a term", term)
+			return refuse(RefusedUnknown, "the move cites unknown term %.64q", term)
 		}
 	}
 	if m.Verb == VerbObject {
@@ -91,7 +92,7 @@ type pledge struct {
 // pledge makes or replaces the capital's pledge to a term.
 func (s *State) pledge(m *Move) *refusal {
 	if s.charter.Term(m.Term) == nil {
-		return refuse(RefusedUnknown, "there is no term %.64q, so nobody can pledge it", m.Term)
+		return refuse(RefusedUnknown, "cannot pledge unknown term %.64q", m.Term)
 	}
 	if m.Value != nil {
 		if why := s.checkSetting(Setting{Term: m.Term, Value: *m.Value}); why != nil {
@@ -117,7 +118,7 @@ func (s *State) pledge(m *Move) *refusal {
 func (s *State) unpledge(m *Move) *refusal {
 	i := s.pledgeIndex(m.Capital, m.Term)
 	if i < 0 {
-		return refuse(RefusedState, "%s has no pledge of %.64q to take back", capitalID(m.Capital), m.Term)
+		return refuse(RefusedState, "%s has no pledge of %.64q to withdraw", capitalID(m.Capital), m.Term)
 	}
 	s.pledges = slices.Delete(s.pledges, i, i+1)
 	return nil

@@ -153,7 +153,9 @@ func (s *State) call(p *plan, who string) *refusal {
 		return refuse(RefusedNotAllowed, "%s may not end the vote early with \"call\": under procedure %s, only %s may", capitalID(who), p.Procedure, capitalIDs(callers))
 	}
 	if len(callers) == 0 && who != p.Proposer && p.voterIndex(who) < 0 && !s.edition().letsAllCall() {
-		return refuse(RefusedNotAllowed, "%s may not end the vote early with \"call\": it has no vote in stage %s, and has not proposed %s", capitalID(who), p.Stage, planID(p.ID))
+		return refuse(RefusedNotAllowed,
+			`%s may not end the vote early with "call": it does not vote in stage %s and did not propose %s`,
+			capitalID(who), p.Stage, planID(p.ID))
 	}
 	p.closing = true
 	s.resolveConditions() // so that plans that depend on each other can be adopted together

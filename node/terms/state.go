@@ -86,9 +86,9 @@ func refuse(code Refusal, format string, args ...any) *refusal {
 // refuseUnknownPlan refuses a move that names no plan, or a plan that nobody has proposed.
 func refuseUnknownPlan(m *Move) *refusal {
 	if m.Plan == "" {
-		return refuse(RefusedUnknown, "a move with the verb %q must have \"plan\", the id of the plan", m.Verb)
+		return refuse(RefusedUnknown, `missing "plan": the verb %q needs a plan id`, m.Verb)
 	}
-	return refuse(RefusedUnknown, "nobody has proposed a plan %.64q yet", m.Plan)
+	return refuse(RefusedUnknown, "plan %.64q has not been proposed yet", m.Plan)
 }
 
 // Apply applies a move that is alone in its submission. If the move cannot be carried out, the
@@ -117,7 +117,8 @@ func (s *State) ApplySigned(all *Submission, key []byte) []Result {
 		} else if r, known := s.Recall(&all.Moves[i]); known {
 			results[i] = r
 		} else {
-			results[i] = *refuse(RefusedNumber, "the record has the first move of the submission, but not this move: send this move again in a submission of its own")
+			results[i] = *refuse(RefusedNumber,
+				"the submission's first move was recorded, but this one was not; resend it in a separate submission")
 		}
 	}
 	return results
@@ -189,9 +190,10 @@ func (s *State) applyCharter(m *Move) Result {
 	case s.charter != nil && m.Charter != nil && m.Charter.hash() == s.foundedHash:
 		return Result{Repeat: true, Sequence: 1}
 	case s.charter != nil:
-		return *refuse(RefusedNotFounded, "the conference was already founded with another charter, which cannot be replaced")
+		return *refuse(RefusedNotFounded,
+			"the cluster was already created with a different initial configuration, which cannot be replaced")
 	case m.Charter == nil:
-		return *refuse(RefusedMalformed, "the founding move has no charter")
+		return *refuse(RefusedMalformed, "the move that creates the cluster is missing the initial configuration")
 	case m.History != "" && !IsHistoryID(m.History):
 		return *refuse(RefusedMalformed, notAHistory, m.History)
 	}
@@ -220,15 +222,16 @@ func (s *State) applyCharter(m *Move) Result {
 // has the move's signature. If signed is nil, or the capital has no key, no signature is checked.
 func (s *State) checkSender(m *Move, signed func() *Submission) *refusal {
 	if s.charter == nil {
-		return refuse(RefusedNotFounded, "the conference has no charter yet: try again when it is founded")
+		return refuse(RefusedNotFounded, "the cluster has no initial configuration yet; try again once it has been created")
 	}
 	ci, known := s.index[m.Capital]
 	if !known {
-		return refuse(RefusedUnknownCapital, "%.64q is not a capital of this conference", m.Capital)
+		return refuse(RefusedUnknownCapital, "unknown capital %.64q", m.Capital)
 	}
 	key := s.charter.Capitals[ci].Key
 	if m.Conference != s.charter.Conference && (m.Conference != "" || len(key) > 0) {
-		return refuse(RefusedConference, "the move is for the conference %.64q, but the record is of the conference %q", m.Conference, s.charter.Conference)
+		return refuse(RefusedConference, "the move is for cluster %.64q, but the record belongs to cluster %q",
+			m.Conference, s.charter.Conference)
 	}
 	if signed != nil && len(key) > 0 && !s.options.Verify(signed(), key) {
 		return refuse(RefusedSignature, "the move is not signed by %s", m.Capital)
@@ -244,7 +247,9 @@ func (s *State) checkOrder(m *Move) *refusal {
 	next := s.LastNumber(m.Capital) + 1
 	switch current := s.History(); {
 	case m.History != current && (m.History != "" || isSigned):
-		return refuse(RefusedHistory, "the move is for history %.64q of the record, but the record now has history %q: each restore from a backup begins a new history", m.History, current)
+		return refuse(RefusedHistory,
+			"the move is for history %.64q, but the current history is %q; restoring a backup starts a new history",
+			m.History, current)
 	case m.Number != next:
 		return refuse(RefusedNumber, "%s's next move is number %d, not %d", m.Capital, next, m.Number)
 	}
@@ -254,7 +259,7 @@ func (s *State) checkOrder(m *Move) *refusal {
 // checkTime refuses a move that is earlier than the present time of the record.
 func (s *State) checkTime(m *Move) *refusal {
 	if m.Time < s.now {
-		return refuse(RefusedTime, "the move has the time %s, but the record has already reached %s", m.Time, s.now)
+		return refuse(RefusedTime, "the move is dated %s, but the record has already reached %s", m.Time, s.now)
 	}
 	return nil
 }
@@ -282,7 +287,7 @@ func (s *State) carryOut(m *Move) *refusal {
 	case m.Verb == VerbClock:
 		return nil
 	case c.expelled:
-		return refuse(RefusedNotAllowed, "%s has been expelled from the conference", capitalID(who))
+		return refuse(RefusedNotAllowed, "%s has been expelled from the talks", capitalID(who))
 	}
 	if why, done := s.carryOutInEdition1(m); done {
 		return why
@@ -292,7 +297,7 @@ func (s *State) carryOut(m *Move) *refusal {
 		return nil
 	case VerbReturn:
 		if !c.left {
-			return refuse(RefusedState, "%s has not left the conference, so it cannot return", capitalID(who))
+			return refuse(RefusedState, "%s has not left the talks, so it cannot return", capitalID(who))
 		}
 		c.left = false
 		return nil
@@ -309,7 +314,7 @@ func (s *State) carryOut(m *Move) *refusal {
 	isCaller := m.Verb == VerbCall && p != nil && slices.Contains(p.procedure.Callers, who)
 	switch {
 	case c.left:
-		return refuse(RefusedNotAllowed, "%s has left the conference: it must return before it can make this move", capitalID(who))
+		return refuse(RefusedNotAllowed, "%s has left the talks, and must return before making this move", capitalID(who))
 	case m.Verb == VerbLeave:
 		c.left = true
 		s.clearAnswers(who)
@@ -348,7 +353,8 @@ func (s *State) carryOut(m *Move) *refusal {
 // checkVersion refuses a move that answers a version of the text other than the present one.
 func (p *plan) checkVersion(m *Move) *refusal {
 	if m.Version != 0 && m.Version != p.Version {
-		return refuse(RefusedVersion, "%s answers version %d of %s, but the present version is %d", capitalID(m.Capital), m.Version, planID(p.ID), p.Version)
+		return refuse(RefusedVersion, "%s's move refers to version %d of %s, but the current version is %d",
+			capitalID(m.Capital), m.Version, planID(p.ID), p.Version)
 	}
 	return nil
 }
@@ -391,7 +397,7 @@ func IsHistoryID(text string) bool {
 }
 
 // notAHistory is the reason for refusing a new history with a malformed id.
-const notAHistory = "%.64q is not the id of a history, which must have 16 hexadecimal digits in lower case"
+const notAHistory = "invalid history id %.64q; expected 16 lowercase hexadecimal digits"
 
 // History returns the id of the record's present history, or "" if it has none.
 func (s *State) History() string {
@@ -412,17 +418,20 @@ func (s *State) beginHistory(m *Move) Result {
 	i := slices.IndexFunc(s.histories, func(h History) bool { return h.ID == m.History })
 	switch {
 	case s.charter == nil:
-		return *refuse(RefusedNotFounded, "the conference has no charter yet: try again when it is founded")
+		return *refuse(RefusedNotFounded, "the cluster has no initial configuration yet; try again once it has been created")
 	case m.Conference != s.charter.Conference:
-		return *refuse(RefusedConference, "the move is for the conference %.64q, but the record is of the conference %q", m.Conference, s.charter.Conference)
+		return *refuse(RefusedConference, "the move is for cluster %.64q, but the record belongs to cluster %q",
+			m.Conference, s.charter.Conference)
 	case !IsHistoryID(m.History):
 		return *refuse(RefusedMalformed, notAHistory, m.History)
 	case i >= 0 && i == len(s.histories)-1:
 		return Result{Repeat: true, Sequence: s.histories[i].Since}
 	case i >= 0:
-		return *refuse(RefusedHistory, "history %s has ended, because the conference was restored from a backup later: the record now has history %s", m.History, s.History())
+		return *refuse(RefusedHistory, "history %s ended when the cluster was restored from a backup; the current history is %s",
+			m.History, s.History())
 	case len(m.Text) > MaxText:
-		return *refuse(RefusedMalformed, "the reason for the new history must have at most %d bytes, not %d", MaxText, len(m.Text))
+		return *refuse(RefusedMalformed, "the reason for the new history is too long: the limit is %d bytes, got %d",
+			MaxText, len(m.Text))
 	}
 	if why := s.checkTime(m); why != nil {
 		return *why

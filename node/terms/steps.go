@@ -72,20 +72,23 @@ func (s *State) moveOnPart(p *plan, i int, m *Move) *refusal {
 	verifies := body != nil && slices.Contains(body.Members, m.Capital)
 	switch {
 	case m.Verb != VerbDo && body == nil:
-		return refuse(RefusedNotAllowed, "no capital verifies %s: this step is done as soon as %s reports it as done", stepID(x.ID), capitalID(x.By))
+		return refuse(RefusedNotAllowed, "%s needs no verification: it counts as soon as %s reports it as done",
+			stepID(x.ID), capitalID(x.By))
 	case m.Verb != VerbDo && !verifies:
-		return refuse(RefusedNotAllowed, "%s is not one of the capitals that verify %s", capitalID(m.Capital), stepID(x.ID))
+		return refuse(RefusedNotAllowed, "%s is not a verifier of %s", capitalID(m.Capital), stepID(x.ID))
 	case m.Verb == VerbDo && m.Capital != x.By:
-		return refuse(RefusedNotAllowed, "%[1]s is a step of %[2]s, so only %[2]s can report it as done", stepID(x.ID), capitalID(x.By))
+		return refuse(RefusedNotAllowed, "%[1]s is %[2]s's obligation, so only %[2]s can report it as done",
+			stepID(x.ID), capitalID(x.By))
 	case m.Verb == VerbDo && x.Every != 0 && (x.Is != StepDue || x.Claimed != 0):
 		return nil // more than was owed in this period: recorded, and changes nothing
 	case x.Is == StepDone:
 		return refuse(RefusedState, "%s is already done", stepID(x.ID))
 	case m.Verb != VerbDo && x.Claimed == 0:
-		return refuse(RefusedState, "there is nothing to confirm or deny: %s has not reported %s as done, or this report was denied", capitalID(x.By), stepID(x.ID))
+		return refuse(RefusedState, "nothing to confirm or deny: %s has not reported %s as done, or its claim was denied",
+			capitalID(x.By), stepID(x.ID))
 	case m.Verb != VerbDo: // the capital confirms or denies that the step is done
 	case x.Claimed != 0:
-		return refuse(RefusedState, "%s was already reported as done, and waits for a confirmation", stepID(x.ID))
+		return refuse(RefusedState, "%s has already been reported as done and is awaiting confirmation", stepID(x.ID))
 	case body == nil:
 		x.Facts.Said = s.now
 		s.setStepStatus(p, i, StepDone)

@@ -70,16 +70,17 @@ func (s *Submission) check() error {
 		m, first := &s.Moves[i], &s.Moves[0]
 		if m.Conference != first.Conference || m.History != first.History || m.Capital != first.Capital || m.Time != first.Time ||
 			m.Number != first.Number+uint64(i) {
-			return errors.New("the moves of the submission differ in their conference, history, capital or time, or their numbers are not consecutive")
+			return errors.New("all moves in a submission must have the same cluster, history, capital and time, " +
+				"and consecutive numbers")
 		}
 		if !m.Vouch.equal(first.Vouch) {
-			return errors.New("the moves of the submission vouch for different records")
+			return errors.New("the moves in the submission vouch for different records")
 		}
 		if m.Vouch != nil && m.Verb.HasNoCapital() {
 			return fmt.Errorf("a move with the verb %q is not signed, so it cannot vouch for a record", m.Verb)
 		}
 		if len(s.Moves) > 1 && m.Verb.HasNoCapital() {
-			return fmt.Errorf("a move with the verb %q must be submitted without other moves", m.Verb)
+			return fmt.Errorf("a move with the verb %q must be submitted on its own", m.Verb)
 		}
 	}
 	return nil

@@ -35,7 +35,8 @@ func ParseNumber(s string) (Number, error) {
 	}
 	n, err := strconv.ParseInt(whole+(places + "000000")[:6], 10, 64)
 	if err != nil || Number(n) > maxNumber {
-		return 0, fmt.Errorf("%q is not allowed: a number must be more than -4_000_000_000_000 and less than 4_000_000_000_000", s)
+		return 0, fmt.Errorf("%q is out of range: a number must be greater than -4_000_000_000_000 and less than 4_000_000_000_000",
+			s)
 	}
 	if negative {
 		n = -n
@@ -88,7 +89,7 @@ func ParseDuration(s string) (Duration, error) {
 		// If the number does not fit in 40 bits, n is 2^40-1, which is too long in every unit.
 		n, err := strconv.ParseUint(rest[:digits], 10, 40)
 		if err != nil && !errors.Is(err, strconv.ErrRange) {
-			return 0, fmt.Errorf("%q is not a duration such as 90m, 6h, 2d, 4w or 1d12h", s)
+			return 0, fmt.Errorf("invalid duration %q; use a value such as 90m, 6h, 2d, 4w or 1d12h", s)
 		}
 		if total += Duration(n) * units[rest[digits]]; total > maxDuration {
 			return 0, fmt.Errorf("%q is longer than a thousand years", s)
@@ -157,11 +158,11 @@ const (
 func ParseInstant(s string) (Instant, error) {
 	t, err := time.Parse(time.RFC3339, s)
 	if err != nil {
-		return 0, fmt.Errorf("%q is not a date such as 2025-03-02T15:00:00Z", s)
+		return 0, fmt.Errorf("invalid date %q; use a value such as 2025-03-02T15:00:00Z", s)
 	}
 	i := Instant(t.Unix())
 	if i < minInstant || i > maxInstant {
-		return 0, fmt.Errorf("%q is not within the years 0001 to 9999", s)
+		return 0, fmt.Errorf("%q is outside the years 0001 to 9999", s)
 	}
 	return i, nil
 }
@@ -216,7 +217,7 @@ func (m *Moment) UnmarshalText(b []byte) error {
 	}
 	after, err := ParseDuration(string(b))
 	if err != nil {
-		return fmt.Errorf("%q is not allowed here: write a duration such as 72h, or a date such as 2025-03-02T15:00:00Z", b)
+		return fmt.Errorf("invalid time %q; use a duration such as 72h, or a date such as 2025-03-02T15:00:00Z", b)
 	}
 	*m = Moment{After: after}
 	return nil

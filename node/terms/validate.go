@@ -29,18 +29,18 @@ type validator struct {
 // is mainly for charters from other sources.
 func (c *Charter) Validate() error {
 	if c.Edition < 0 || c.Edition.IsLater() {
-		return fmt.Errorf("the conference is held under edition %d of the rules, "+
-			"but this version of Parley knows only editions 1 to %d: use a newer version", c.Edition, EditionOpenAgenda)
+		return fmt.Errorf("the cluster uses rules version %d, but this version of Parley supports only 1 to %d; upgrade Parley",
+			c.Edition, EditionOpenAgenda)
 	}
 	if len(c.Capitals) == 0 || len(c.Capitals) > maxCapitals {
-		return fmt.Errorf("a conference must have 1 to %d capitals, not %d", maxCapitals, len(c.Capitals))
+		return fmt.Errorf("expected 1 to %d capitals, got %d", maxCapitals, len(c.Capitals))
 	}
 	if len(c.Terms) > maxList || len(c.Procedures) > maxList || len(c.Groups) > maxList {
-		return fmt.Errorf("the charter has %s, %s and %s; at most %d of each are allowed",
+		return fmt.Errorf("the initial configuration has %s, %s and %s; at most %d of each are allowed",
 			count(len(c.Terms), "term"), count(len(c.Procedures), "procedure"), count(len(c.Groups), "group"), maxList)
 	}
 	if c.Zone < minZone || c.Zone > maxZone || c.Zone%Zone(Minute) != 0 {
-		return fmt.Errorf("the zone must be whole minutes from -12:00 to +14:00, not %d seconds", c.Zone)
+		return fmt.Errorf("the UTC offset must be a whole number of minutes from -12:00 to +14:00, got %d seconds", c.Zone)
 	}
 	v := &validator{Charter: c, seen: map[string]bool{}}
 	maxWeight, sums := c.Rules().maxWeight(), map[string]Number{}
@@ -49,18 +49,20 @@ func (c *Charter) Validate() error {
 		v.checkName("capital", "id", x.ID, maxName)
 		checkWord(v, "capital "+x.ID, "role", x.Role, Belligerent, Guarantor, Mediator, Observer)
 		if len(x.Key) != 0 && len(x.Key) != ed25519.PublicKeySize {
-			v.bad("capital %s: a key must have %d bytes, but this one has %d", x.ID, ed25519.PublicKeySize, len(x.Key))
+			v.bad("capital %s: the key must be %d bytes long, got %d", x.ID, ed25519.PublicKeySize, len(x.Key))
 		}
 		for _, w := range x.Weights {
 			if w.Name == "" || w.Value < 0 || w.Value > maxWeight {
-				v.bad("capital %s: a weight must have a name and a value from 0 to %s; this one has the name %.64q and the value %s", x.ID, maxWeight, w.Name, w.Value)
+				v.bad("capital %s: a weight must have a name and a value from 0 to %s; got name %.64q and value %s",
+					x.ID, maxWeight, w.Name, w.Value)
 			} else if sums[w.Name] += w.Value; sums[w.Name] > MaxWeightSum && maxWeight == MaxWeightSum {
 				return fmt.Errorf("the weights called %.64q add up to more than %s", w.Name, MaxWeightSum)
 			}
 		}
 	}
 	if !slices.ContainsFunc(c.Capitals, func(x Capital) bool { return x.VotesInRaft() }) {
-		v.bad("no capital's machine has a vote in Raft, so nothing could be recorded. To have a vote, a capital needs another role than observer, and \"non_voter\" must be false")
+		v.bad("no node is a Raft voter, so no move could be committed. " +
+			`At least one capital must be a non-observer with "non_voter" set to false`)
 	}
 	for i := range c.Terms {
 		v.checkTerm(&c.Terms[i])
@@ -81,9 +83,9 @@ func (v *validator) bad(format string, args ...any) {
 func (v *validator) checkName(kind, field, name string, maxBytes int) {
 	key := kind + " " + name
 	if name == "" || len(name) > maxBytes {
-		v.bad("%s %.64q: the %s must have 1 to %d bytes, not %d", kind, name, field, maxBytes, len(name))
+		v.bad("%s %.64q: the %s must be 1 to %d bytes long, got %d", kind, name, field, maxBytes, len(name))
 	} else if v.seen[key] {
-		v.bad("%s %.64q: this %[3]s is used twice; give one of the two another %[3]s", kind, name, field)
+		v.bad("%s %.64q: duplicate %[3]s; each %[3]s must be unique", kind, name, field)
 	}
 	v.seen[key] = true
 }
@@ -105,16 +107,18 @@ func (v *validator) checkTerm(t *Term) {
 	checkWord(v, where, "kind", t.Kind, KindFlag, KindDuration, KindSet, KindChoice, KindQuantity)
 	hasOwnWords := v.Rules().HasOwnWords()
 	if isOpen && len(t.Titles) > 0 {
-		v.bad("%s: on an open agenda, a value is its own words, and has no title", where)
+		v.bad("%s: values on an open agenda are free text and cannot have titles", where)
 	} else if t.Kind == KindChoice && hasOwnWords && !isOpen && len(t.Options) == 0 {
-		v.bad("%s: a choice must have one option or more", where)
+		v.bad("%s: a choice must have at least one option", where)
 	} else if t.Kind == KindChoice && !hasOwnWords && len(t.Options) < 2 {
-		v.bad("%s: a choice must have two options or more, not %d", where, len(t.Options))
+		v.bad("%s: a choice must have at least two options, got %d", where, len(t.Options))
 	} else if t.Kind == KindChoice && len(t.Titles) != 0 && len(t.Titles) != len(t.Options) {
-		v.bad("%s: this choice has %d options, but %s; write a title for each option, or no titles", where, len(t.Options), count(len(t.Titles), "title"))
+		v.bad("%s: this choice has %d options, but %s; give every option a title, or none",
+			where, len(t.Options), count(len(t.Titles), "title"))
 	}
 	if t.Kind == KindQuantity && (t.Min > t.Max || t.Step < 0) {
-		v.bad("%s: its quantity goes from %s to %s in steps of %s; \"max\" must not be less than \"min\", and \"step\" must not be negative", where, t.Min, t.Max, t.Step)
+		v.bad(`%s: invalid range %s to %s in steps of %s; "max" must not be less than "min", and "step" must not be negative`,
+			where, t.Min, t.Max, t.Step)
 	}
 	v.checkCapitals(where, t.Members, false)
 	v.checkCapitals(where+", reserved_to", t.ReservedTo, true)
@@ -124,7 +128,7 @@ func (v *validator) checkProcedure(p *Procedure) {
 	v.checkName("procedure", "name", p.Name, MaxText)
 	where := fmt.Sprintf("procedure %.64s", p.Name)
 	if len(p.Stages) == 0 {
-		v.bad("%s: this procedure has no stages; it must have one or more", where)
+		v.bad("%s: a procedure must have at least one stage", where)
 	}
 	checkWord(v, where, "on_amendment", p.OnAmendment, "", Restart, Stay)
 	v.checkCapitals(where+", proposers", p.Proposers, true)
@@ -135,9 +139,9 @@ func (v *validator) checkProcedure(p *Procedure) {
 		checkWord(v, at, "silence", st.Silence, "", SilenceAbsent, SilenceConsent)
 		checkWord(v, at, "decides", st.Decides, v.Rules().decisionTimes()...)
 		if len(st.Members) == 0 {
-			v.bad("%s: this stage has no members; it must have one or more", at)
+			v.bad("%s: a stage must have at least one member", at)
 		} else if id := repeated(st.Members); id != "" {
-			v.bad("%s: %.64s is named twice in \"members\"; name each capital only once", at, id)
+			v.bad(`%s: %.64s is listed twice in "members"`, at, id)
 		}
 		v.checkCapitals(at+", members", st.Members, true)
 		if _, err := v.StageBallot(p, i, nil); err != nil {
@@ -151,9 +155,9 @@ func (v *validator) checkCapitals(where string, ids []string, noObservers bool) 
 	for _, id := range ids {
 		x := v.Capital(id)
 		if x == nil {
-			v.bad("%s: there is no capital %.64q", where, id)
+			v.bad("%s: unknown capital %.64q", where, id)
 		} else if noObservers && x.Role == Observer {
-			v.bad("%s: %s is an observer, so it has no vote on plans and cannot be named here", where, id)
+			v.bad("%s: %s is an observer, so it does not vote on plans and cannot be listed here", where, id)
 		}
 	}
 }

@@ -105,7 +105,7 @@ func (t *Term) Label(v Value) string {
 // is wrong with the value. It does not check that the capitals in a set exist.
 func (t *Term) Fault(v Value) string {
 	if v.Kind != t.Kind {
-		return fmt.Sprintf("the value of %s must be of the kind %q, not %.64q", t.ID, t.Kind, v.Kind)
+		return fmt.Sprintf("the value of %s must be of kind %q, not %.64q", t.ID, t.Kind, v.Kind)
 	}
 	var own Value // v without fields that other kinds use
 	switch t.Kind {
@@ -113,32 +113,32 @@ func (t *Term) Fault(v Value) string {
 		own = Flag(v.Flag)
 	case KindChoice:
 		if own = Choice(v.Choice); !slices.Contains(t.Options, v.Choice) {
-			return fmt.Sprintf("%s takes one of %s, not %q", t.ID, strings.Join(t.Options, ", "), v.Choice)
+			return fmt.Sprintf("%s must be one of %s, not %q", t.ID, strings.Join(t.Options, ", "), v.Choice)
 		}
 	case KindQuantity:
 		if own = Quantity(v.Quantity); v.Quantity < t.Min || v.Quantity > t.Max {
-			return fmt.Sprintf("%s takes %s to %s, not %s", t.ID, t.Min, t.Max, v.Quantity)
+			return fmt.Sprintf("%s must be between %s and %s, not %s", t.ID, t.Min, t.Max, v.Quantity)
 		}
 		if t.Step > 0 && (v.Quantity-t.Min)%t.Step != 0 {
-			return fmt.Sprintf("%s goes from %s in steps of %s: %s is between two steps", t.ID, t.Min, t.Step, v.Quantity)
+			return fmt.Sprintf("%s starts at %s and increases in steps of %s, so it cannot be %s", t.ID, t.Min, t.Step, v.Quantity)
 		}
 	case KindDuration:
 		if own = Span(v.Duration); !v.Duration.isValid() {
 			return fmt.Sprintf("%s must be a duration from 0h to %s, not %s", t.ID, maxDuration, v.Duration)
 		}
 		if len(t.Durations) > 0 && !slices.Contains(t.Durations, v.Duration) {
-			return fmt.Sprintf("%s takes one of %s, not %s", t.ID, joinStrings(t.Durations, ", "), v.Duration)
+			return fmt.Sprintf("%s must be one of %s, not %s", t.ID, joinStrings(t.Durations, ", "), v.Duration)
 		}
 	case KindSet:
 		if own = Set(v.Set...); !slices.Equal(own.Set, v.Set) {
-			return fmt.Sprintf("the capitals in the value of %s must be in alphabetical order, each only once", t.ID)
+			return fmt.Sprintf("the capitals in the value of %s must be in alphabetical order, with no duplicates", t.ID)
 		}
 		if i := slices.IndexFunc(v.Set, func(c string) bool { return !slices.Contains(t.Members, c) }); i >= 0 && len(t.Members) > 0 {
 			return fmt.Sprintf("%s cannot contain %s, only these capitals: %s", t.ID, v.Set[i], strings.Join(t.Members, ", "))
 		}
 	}
 	if !own.Equal(v) {
-		return fmt.Sprintf("the value of %s has a field of another kind of value: it can have only \"kind\" and %q", t.ID, t.Kind)
+		return fmt.Sprintf(`the value of %s has a field that does not match its kind; only "kind" and %q are allowed`, t.ID, t.Kind)
 	}
 	return ""
 }

@@ -48,25 +48,25 @@ func TestCharterValidate(t *testing.T) {
 		want   string
 		change func(c *Charter)
 	}{
-		{"used twice", func(c *Charter) { c.Capitals[1].ID = "a" }},
+		{"duplicate", func(c *Charter) { c.Capitals[1].ID = "a" }},
 		{"role must be", func(c *Charter) { c.Capitals[1].Role = "king" }},
-		{"a key must have", func(c *Charter) { c.Capitals[1].Key = []byte{1} }},
+		{"the key must be", func(c *Charter) { c.Capitals[1].Key = []byte{1} }},
 		{"weight", func(c *Charter) { c.Capitals[3].Weights = []Weight{{"votes", -1}} }},
 		{"1 to 1000 capitals", func(c *Charter) { c.Capitals = nil }},
 		{"two options", func(c *Charter) { c.Terms[1].Options = nil }},
-		{"goes from", func(c *Charter) { c.Terms[2].Max = -1 }},
+		{"invalid range", func(c *Charter) { c.Terms[2].Max = -1 }},
 		{"kind must be", func(c *Charter) { c.Terms[2].Kind = "poem" }},
 		{"observer", func(c *Charter) { c.Terms[5].ReservedTo = []string{"watcher"} }},
-		{"no capital", func(c *Charter) { c.Terms[5].ReservedTo = []string{"oslo"} }},
-		{"no stages", func(c *Charter) { c.Procedures[0].Stages = nil }},
+		{"unknown capital", func(c *Charter) { c.Terms[5].ReservedTo = []string{"oslo"} }},
+		{"at least one stage", func(c *Charter) { c.Procedures[0].Stages = nil }},
 		{"on_amendment", func(c *Charter) { c.Procedures[0].OnAmendment = "burn" }},
-		{"no members", func(c *Charter) { c.Procedures[0].Stages[0].Members = nil }},
-		{"named twice", func(c *Charter) { c.Procedures[0].Stages[0].Members = []string{"a", "a"} }},
-		{"cannot be named here", func(c *Charter) { c.Procedures[0].Stages[0].Members = []string{"a", "watcher"} }},
+		{"at least one member", func(c *Charter) { c.Procedures[0].Stages[0].Members = nil }},
+		{"listed twice", func(c *Charter) { c.Procedures[0].Stages[0].Members = []string{"a", "a"} }},
+		{"cannot be listed here", func(c *Charter) { c.Procedures[0].Stages[0].Members = []string{"a", "watcher"} }},
 		{"silence", func(c *Charter) { c.Procedures[0].Stages[0].Silence = "gold" }},
 		{"decides", func(c *Charter) { c.Procedures[0].Stages[0].Decides = "never" }},
-		{"never be won", func(c *Charter) { c.Procedures[0].Stages[0].Rule = parseRule("yes 3") }},
-		{"has a vote in Raft", func(c *Charter) {
+		{"never be met", func(c *Charter) { c.Procedures[0].Stages[0].Rule = parseRule("yes 3") }},
+		{"is a Raft voter", func(c *Charter) {
 			for i := range c.Capitals {
 				c.Capitals[i].NonVoter = true
 			}

@@ -14,13 +14,14 @@ func (s *State) report(p *plan, m *Move) *refusal {
 	case a == nil || a.Status != InForce:
 		return refuse(RefusedState, "%s is not in force, so it cannot be violated", planID(p.ID))
 	case !p.isBound(who) && !verifies:
-		return refuse(RefusedNotAllowed, "%s cannot report violations of %s: only capitals that the plan binds, and those that verify reports, can do this", capitalID(who), planID(p.ID))
+		return refuse(RefusedNotAllowed, "%s cannot report violations of %s: only verifiers and capitals bound by the plan can",
+			capitalID(who), planID(p.ID))
 	case m.Against == "":
-		return refuse(RefusedMalformed, "\"against\" is missing: it must name the capital that violated %s", planID(p.ID))
+		return refuse(RefusedMalformed, `missing "against": specify the capital accused of violating %s`, planID(p.ID))
 	case m.Against == who:
-		return refuse(RefusedMalformed, "%s cannot report itself: \"against\" must name another capital", capitalID(who))
+		return refuse(RefusedMalformed, `%s cannot accuse itself; set "against" to another capital`, capitalID(who))
 	}
-	if why := s.checkCapitals("the report", m.Against); why != nil {
+	if why := s.checkCapitals("the accusation", m.Against); why != nil {
 		return why
 	}
 	if !p.isBound(m.Against) {
@@ -28,11 +29,13 @@ func (s *State) report(p *plan, m *Move) *refusal {
 	}
 	for _, term := range m.Of {
 		if _, set := setting(p.Terms, term); !set {
-			return refuse(RefusedUnknown, "%s does not set the term %.64q, so nobody can violate this term", planID(p.ID), term)
+			return refuse(RefusedUnknown, "%s does not set the term %.64q, so that term cannot be violated", planID(p.ID), term)
 		}
 	}
 	if m.Incident == "" && body != nil {
-		return refuse(RefusedMalformed, "reports about %s must be confirmed, so the report must describe the incident, such as \"shots at the bridge\"", planID(p.ID))
+		return refuse(RefusedMalformed,
+			`accusations under %s need confirmation, so they must describe the incident, such as "shots at the bridge"`,
+			planID(p.ID))
 	}
 	// Reports against the same capital with the same text are one report. But a report without text
 	// is always a new one.
@@ -65,7 +68,8 @@ func (s *State) report(p *plan, m *Move) *refusal {
 // an open report, it denies the report.
 func (s *State) answerReports(m *Move) *refusal {
 	if m.Incident == "" {
-		return refuse(RefusedMalformed, "a move with the verb %q must have \"step\", the id of a step, or \"incident\", the same text as in the report", m.Verb)
+		return refuse(RefusedMalformed,
+			`the verb %q needs either "step" (an obligation id) or "incident" (the exact text of the accusation)`, m.Verb)
 	}
 	var known, decided, unverified, answered bool
 	for _, p := range s.plans {
@@ -98,13 +102,15 @@ func (s *State) answerReports(m *Move) *refusal {
 	case answered:
 		return nil
 	case !known:
-		return refuse(RefusedUnknown, "there is no report with the text %.64q, or the move names another plan or capital than the report", m.Incident)
+		return refuse(RefusedUnknown, "no accusation matches %.64q; check its text, the plan and the accused capital", m.Incident)
 	case unverified:
-		return refuse(RefusedState, "nobody verifies the report %.64q, so it cannot be confirmed, and only the accused can deny it", m.Incident)
+		return refuse(RefusedState,
+			"the accusation %.64q has no verifiers, so it cannot be confirmed, and only the accused can deny it", m.Incident)
 	case decided:
-		return refuse(RefusedState, "the report %.64q can no longer be confirmed or denied: enough capitals have answered it, or the agreement is over", m.Incident)
+		return refuse(RefusedState, "the accusation %.64q can no longer be confirmed or denied: "+
+			"enough capitals have voted on it, or the agreement is over", m.Incident)
 	}
-	return refuse(RefusedNotAllowed, "%s is not one of the capitals that verify the report %.64q", capitalID(m.Capital), m.Incident)
+	return refuse(RefusedNotAllowed, "%s is not a verifier of the accusation %.64q", capitalID(m.Capital), m.Incident)
 }
 
 // deny notes that the accused denies a report. That changes neither its status nor any count.
