@@ -24,7 +24,7 @@ const maxLate = 5 * time.Second
 
 // errEarly: the leader did not give a move to Raft, because it does not know yet that the clocks of
 // a majority have reached the time of the move. The caller can send the move again.
-var errEarly = errors.New("the move must wait until the clocks of a majority of the capitals have reached the time of the move")
+var errEarly = errors.New("the move must wait until a quorum of the nodes' clocks has reached its timestamp")
 
 // timeLimits says which limits hold for the time of a move. It must not be early if it advances the
 // time of the record. It must not be late if a capital makes it: the machines give their own moves
@@ -58,12 +58,12 @@ func (n *Node) awaitDue(ctx context.Context, m *terms.Move) (refused *terms.Resu
 			compared = true
 			n.compareWithOthers(ctx)
 		case !known:
-			return nil, fmt.Errorf("%w: too few capitals have said what their clocks show", errEarly)
+			return nil, fmt.Errorf("%w: too few nodes have reported their time", errEarly)
 		case early:
 			return refuseTime(m, now, "submit the move later, or correct the clock of the machine that sent the move"), nil
 		case late:
-			return refuseTime(m, now, fmt.Sprintf("a move cannot be dated back by more than %v, since that would take time from the others. "+
-				"Submit it without a time", maxLate)), nil
+			return refuseTime(m, now, fmt.Sprintf("a move cannot be backdated by more than %v, "+
+				"since that would take time from the others. Submit it without a time", maxLate)), nil
 		default:
 			if n.pause(ctx, ahead) != nil { // the request has ended
 				return nil, errEarly
@@ -115,5 +115,5 @@ func (a *arrivals) count(capital string, change int) int {
 
 func refuseTime(m *terms.Move, now time.Time, cure string) *terms.Result {
 	return &terms.Result{Refused: true, Code: terms.RefusedTime, Reason: fmt.Sprintf(
-		"the move has the time %s, but the clocks of a majority of the capitals show %s: %s", m.Time, terms.Instant(now.Unix()), cure)}
+		"the move is dated %s, but a quorum of the nodes' clocks shows %s: %s", m.Time, terms.Instant(now.Unix()), cure)}
 }

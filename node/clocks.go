@@ -54,11 +54,11 @@ func (c ClocksOff) Describe() (sentences []string) {
 		if by < 0 {
 			side = "behind"
 		}
-		cure := "set the clock of that machine"
+		cure := "correct that machine's clock"
 		if c.Unsure {
 			cure = "no majority of the clocks agrees, so that time may be wrong. Check the clocks of all machines"
 		}
-		sentences = append(sentences, fmt.Sprintf("the clock of %s is %v %s the time of the cluster: %s", id, by.Abs(), side, cure))
+		sentences = append(sentences, fmt.Sprintf("%s's clock is %v %s cluster time: %s", id, by.Abs(), side, cure))
 	}
 	return sentences
 }

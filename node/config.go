@@ -209,7 +209,7 @@ func Configuration(servers []RaftServer) (conf raft.Configuration) {
 }
 
 // ErrBootstrapped is returned by Bootstrap if the stores already hold data of Raft.
-var ErrBootstrapped = errors.New("node: the stores belong to a cluster already")
+var ErrBootstrapped = errors.New("node: the stores already belong to a cluster")
 
 // Bootstrap writes the first log entry to the stores of a capital. The entry names all machines.
 // Call Bootstrap before the first Start, for one voter or for all voters. If you call it for all,

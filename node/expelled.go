@@ -76,7 +76,8 @@ func (n *Node) CheckExpelled(ctx context.Context) {
 		return
 	}
 	if n.expelled.get() == "" {
-		n.log.Warn("this capital has been expelled, so it no longer tries to become the Raft leader", zap.String("reason", reason))
+		n.log.Warn("this node's capital has been expelled, so the node no longer tries to become the Raft leader",
+			zap.String("reason", reason))
 	}
 	n.expelled.set(reason)
 	n.setTimeouts(r, expelledTimeout, expelledTimeout)

@@ -19,7 +19,7 @@ import (
 // ErrForked: this capital's record has forked, which means that it has other moves than the records
 // of the others. So this capital serves no reads. If a majority has another record, this capital
 // also takes no part in Raft.
-var ErrForked = errors.New("this capital's record differs from the records of the other capitals")
+var ErrForked = errors.New("this node's record differs from the records of the other nodes")
 
 // fork is what a capital knows about a difference between its record and the others'.
 type fork struct {
@@ -96,7 +96,7 @@ func (n *Node) findFork(ctx context.Context, voters []string, moves uint64, answ
 	majority := len(voters)/2 + 1
 	answers = n.ofReaders(answers)
 	if against := n.contradictedBy(answers); len(against) >= majority {
-		n.stopForked("its record lacks moves that are in the records of " + strings.Join(against, " and "))
+		n.stopForked("its record is missing moves recorded by " + strings.Join(against, " and "))
 		return false
 	}
 	record := n.fsm.Entries()
@@ -148,14 +148,16 @@ func (n *Node) findFork(ctx context.Context, voters []string, moves uint64, answ
 				return unclear
 			}
 			slices.Sort(who)
-			n.stopForked(fmt.Sprintf("its record differs from that of %s: move %d of the record, or an earlier one, is not the same", strings.Join(who, " and "), length))
+			n.stopForked(fmt.Sprintf("its record differs from the one on %s: move %d of the record, or an earlier one, is not the same",
+				strings.Join(who, " and "), length))
 			return false
 		}
 	}
 	slices.Sort(differ)
-	n.setDifference(fmt.Sprintf("its record differs from that of %s, and no majority of the capitals has the same record. "+
-		"Start the capitals that are down. If that does not help, stop all capitals, and choose the record that is right. Copy it to all capitals: "+
-		"parley restore FOLDER --data DIR --force, where FOLDER is the data folder with this record, and DIR has the folders of all capitals", strings.Join(differ, " and ")))
+	n.setDifference(fmt.Sprintf("its record differs from the one on %s, and no quorum of nodes agrees on one record. "+
+		"Start the nodes that are down. If that does not help, stop all nodes, choose the correct record, "+
+		`and copy it to every node with "parley restore SOURCE --data DIR --force". `+
+		"SOURCE is the data directory with that record, and DIR is the cluster directory", strings.Join(differ, " and ")))
 	return true
 }
 
@@ -211,9 +213,9 @@ func (n *Node) contradictedBy(answers map[string]reply) (by []string) {
 func (n *Node) setDifference(reason string) {
 	switch changed := n.fork.set(reason); {
 	case changed && reason == "":
-		n.log.Info("this capital serves reads again, because a majority of the capitals has the same record as this one")
+		n.log.Info("this node is serving reads again because its record matches a quorum's")
 	case changed:
-		n.log.Error("this capital serves no reads: " + reason)
+		n.log.Error("this node is not serving reads: " + reason)
 	}
 }
 
@@ -223,7 +225,7 @@ func (n *Node) stopForked(reason string) {
 	if !n.fork.confirm(reason) {
 		return
 	}
-	n.log.Error("this capital's record differs from that of a majority: this capital serves no reads, and takes no part in Raft",
+	n.log.Error("this node's record differs from the quorum's, so it has stopped serving reads and taking part in Raft",
 		zap.String("reason", reason))
 	n.group.run(func() {
 		if n.stopForGood(n.fork.err()) {

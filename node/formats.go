@@ -29,7 +29,7 @@ type Programs interface {
 var (
 	// ErrMustUpgrade: the move was not given to Raft, because the program of a member could not
 	// read it. The error also wraps ErrNotRecorded or, if an earlier copy may be recorded, ErrUnknown.
-	ErrMustUpgrade = errors.New("a capital must be upgraded before this move can be recorded")
+	ErrMustUpgrade = errors.New("a node must be upgraded before this move can be recorded")
 
 	// ErrOutdated: the record has an entry of a later version of Parley. This capital has stopped
 	// before that entry. It serves no reads and takes no part in Raft until it is upgraded.
@@ -101,7 +101,8 @@ func (n *Node) checkFormat(ctx context.Context, entry []byte) error {
 	needed := format.Of(entry)
 	switch {
 	case needed > format.Newest:
-		return fmt.Errorf("the move comes from a later version of Parley, and %s cannot read it: upgrade %[1]s, and send the move again", n.cfg.ID)
+		return fmt.Errorf("the move comes from a later version of Parley, and %s cannot read it; upgrade %[1]s, "+
+			"and send the move again", n.cfg.ID)
 	case needed == format.Oldest, n.cfg.Programs == nil:
 		return nil
 	case needed >= format.Vouching && needed <= n.fsm.Format(): // see commonFormat
@@ -127,7 +128,7 @@ func (n *Node) checkFormat(ctx context.Context, entry []byte) error {
 	})
 	text := fmt.Sprintf("the move needs a newer version of Parley at %s. Upgrade and start %[1]s, then send the move again", strings.Join(below, " and "))
 	if len(unseen) > 0 {
-		text += fmt.Sprintf(". It is not known which version runs at %s, so the oldest counts", strings.Join(unseen, " and "))
+		text += fmt.Sprintf(". The version running at %s is unknown, so the oldest is assumed", strings.Join(unseen, " and "))
 	}
 	return errors.New(text)
 }
@@ -149,15 +150,15 @@ func (n *Node) outdated() error {
 	if !n.fsm.Stopped() {
 		return nil
 	}
-	return fault.Errorf(ErrOutdated, "%s must be upgraded: the record goes on with entries that only a later version of Parley can read. "+
-		"Stop %[1]s, replace its program, and start it with the same data folder", n.cfg.ID)
+	return fault.Errorf(ErrOutdated, "%s must be upgraded: the record contains entries that only a later version of Parley can "+
+		"read. Stop %[1]s, replace its binary, and start it with the same data directory", n.cfg.ID)
 }
 
 // stopOutdated stops Raft permanently, because a capital that applies nothing must not lead.
 func (n *Node) stopOutdated() {
 	n.group.run(func() {
 		why := n.outdated()
-		n.log.Error("this capital serves no reads, and takes no part in Raft: " + fault.Why(why))
+		n.log.Error("this node has stopped serving reads and taking part in Raft: " + fault.Why(why))
 		n.stopForGood(why)
 	})
 }

@@ -39,7 +39,7 @@ func (n *Node) History() string {
 
 // ErrHistoryBegins: the conference was just founded or restored. The leader accepts no moves until
 // it has recorded the id of the new history.
-var ErrHistoryBegins = errors.New("the cluster was just founded or restored, and accepts no moves yet")
+var ErrHistoryBegins = errors.New("the cluster was just created or restored and is not accepting moves yet")
 
 // checkHistory returns ErrHistoryBegins if the record has the founding move, but does not name this
 // capital's history yet. Then the leader must record the history's id before any other move.
@@ -124,10 +124,10 @@ func (n *Node) recordHistory(ctx context.Context, id string) error {
 	}
 	results, _, err := n.apply(ctx, &move, encoded)
 	if err != nil {
-		return fmt.Errorf("cannot record the id %s of the new history: %w", move.History, err)
+		return fmt.Errorf("cannot record the new history id %s: %w", move.History, err)
 	}
 	if results[0].Refused {
-		return fmt.Errorf("cannot record the id %s of the new history: %s", move.History, results[0].Reason)
+		return fmt.Errorf("cannot record the new history id %s: %s", move.History, results[0].Reason)
 	}
 	return nil
 }

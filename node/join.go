@@ -46,7 +46,8 @@ const (
 )
 
 // errNotAllowed is the error for a message of Raft that this capital's role does not allow.
-var errNotAllowed = errors.New("a capital neither sends nor answers this message of Raft until it is certain that its record is complete; parley status says what the capital waits for")
+var errNotAllowed = errors.New("a node does not send or respond to this Raft message until it knows that its record is " +
+	`complete; run "parley status" to see what it is waiting for`)
 
 // allows returns an error if a capital with this role may neither send nor answer the given message
 // of Raft.
@@ -86,7 +87,7 @@ func (n *Node) setWaitReason(reason string, pause time.Duration) {
 	n.joining.reason.set(reason)
 	if pause == maxJoinPause && reason != n.joining.logged {
 		n.joining.logged = reason
-		n.log.Warn("this capital does not vote in Raft yet", zap.String("reason", reason))
+		n.log.Warn("this node cannot vote in Raft yet", zap.String("reason", reason))
 	}
 }
 
@@ -99,7 +100,7 @@ func (n *Node) NoVoteReason() string {
 	if reason := n.joining.reason.get(); reason != "" {
 		return reason
 	}
-	return "the capital has just started, and asks the others whether its record is complete"
+	return "the node has just started and is checking with the others whether its record is complete"
 }
 
 // firstRole returns the role in which a capital starts. It only looks at the capital's own disk. If
@@ -192,7 +193,7 @@ func (n *Node) recallReply(capital string) reply {
 // would get its vote back after a restart.
 func (n *Node) setRole(r role) error {
 	if err := n.stores.SetRole(uint64(r)); err != nil {
-		return fmt.Errorf("cannot store on the disk whether this capital may vote in Raft: %w", err)
+		return fmt.Errorf("cannot save this node's Raft voting status to disk: %w", err)
 	}
 	n.joining.role.Store(uint32(r))
 	return nil
@@ -222,11 +223,12 @@ func (n *Node) join() {
 			return
 		}
 	}
-	n.joining.reason.set("the capital waits until the leader has sent it the record, which needs the link between the two")
+	n.joining.reason.set("the node is waiting for the leader to send the record, which requires a direct link between them")
 	for pause := minPause; n.joining.currentRole().isLearning(); pause = min(2*pause, maxJoinPause) {
 		done, err := n.regainVote()
 		if err != nil {
-			n.setWaitReason("the capital waits for the rest of the record, or for its vote in Raft. It tries again after this error: "+err.Error(), pause)
+			n.setWaitReason("the node is waiting for the rest of the record, or for its vote in Raft. Retrying after this error: "+
+				err.Error(), pause)
 		}
 		if done || n.pause(n.ctx, pause) != nil {
 			return
@@ -257,18 +259,18 @@ func (n *Node) confirmUpToDate() bool {
 			if a.RaftTerm < r.CurrentTerm() || a.RaftTerm == r.CurrentTerm() && a.Index <= r.LastIndex() {
 				continue
 			}
-			n.log.Error("the data of this capital is an older copy: another capital remembers that this one had a later Raft term or log entry. "+
-				"This capital receives the record again, and cannot vote in Raft before it has all moves",
+			n.log.Error("this node's data is out of date: another node remembers that this one had a later Raft term or log "+
+				"entry. This node will receive the record again, and cannot vote in Raft until it has all moves",
 				zap.String("by", others[i]), zap.Uint64("raft_term", a.RaftTerm), zap.Uint64("index", a.Index))
 			if err := n.setRole(roleNone); err != nil {
-				n.log.Error("the disk of this capital reported an error: check the disk", zap.Error(err))
+				n.log.Error("this node's disk reported an error; check the disk", zap.Error(err))
 			}
 			return false
 		}
 		if replies > len(voters)/2 {
 			return true
 		}
-		n.setWaitReason("the capital cannot reach a majority of the capitals that vote in Raft: start the others, or check the network", pause)
+		n.setWaitReason("the node cannot reach a quorum; start the other nodes, or check the network", pause)
 		if n.pause(n.ctx, pause) != nil {
 			return false
 		}
@@ -321,13 +323,15 @@ func (n *Node) foundOrJoin() error {
 		switch {
 		case begun: // do not found the conference again, whatever the others have answered
 		case differs != "":
-			return fmt.Errorf("%s and %s were not both restored from the same backup. Restore all capitals from one backup: see parley restore --help", n.cfg.ID, differs)
+			return fmt.Errorf("%s and %s were not both restored from the same backup. Restore all nodes from one backup; "+
+				`see "parley restore --help"`, n.cfg.ID, differs)
 		case len(missing) == 0 && voters[0] != n.cfg.ID:
-			return fmt.Errorf("the capital waits until %s founds the cluster", voters[0])
+			return fmt.Errorf("the node is waiting for %s to create the cluster", voters[0])
 		case len(missing) == 0:
 			return n.beginConference(history, others)
 		case own.used: // the missing capitals may have another record
-			return fmt.Errorf("the capital was restored, and waits for %s: restore all capitals from the same backup, and start them", strings.Join(missing, ", "))
+			return fmt.Errorf("the node was restored, and is waiting for %s; "+
+				"restore all nodes from the same backup, and start them", strings.Join(missing, ", "))
 		}
 	}
 	if own.used && own.isFresh() {
@@ -346,20 +350,22 @@ func (n *Node) stopIfRestoredAlone(members []string) error {
 	defer cancel()
 	if a := n.route(ctx, &request{Kind: kindRead, Hops: maxHops}); a.Fate != answered {
 		if len(members) == 0 { // this capital has no vote, so it did not ask the voters
-			return errors.New("the capital was restored, and waits for a leader: start the other capitals")
+			return errors.New("the node was restored, and is waiting for a leader; start the other nodes")
 		}
-		return fmt.Errorf("the capital was restored from a backup, but these capitals were not: %s. Restore all capitals "+
-			"from the same backup. If some capitals are lost for good, name them with --without: see parley restore --help", strings.Join(members, ", "))
+		return fmt.Errorf("the node was restored from a backup, but these nodes were not: %s. "+
+			"Restore all nodes from the same backup. If some nodes are lost for good, list them with --without; "+
+			`see "parley restore --help"`, strings.Join(members, ", "))
 	}
-	reason := "only this capital was restored from a backup, and the others continue with their own record"
+	reason := "only this node was restored from a backup, and the others continue with their own record"
 	n.stopForked(reason)
 	return errors.New(reason)
 }
 
 // errLost is why a capital waits if the conference has begun, and no leader answers.
-var errLost = errors.New("the capital has lost its record or a part of it, and no leader has answered its request for it yet. " +
-	"Check that its data folder is mounted, that the other capitals run, and that it reaches them. If they cannot elect a leader, restore the cluster from the data folder of another capital, " +
-	"or from a backup: see parley restore --help")
+var errLost = errors.New("the node has lost its record or part of it, and no leader has responded to its request for it yet. " +
+	"Check that its data directory is mounted, that the other nodes are running, and that it can reach them. " +
+	"If they cannot elect a leader, restore the cluster from the data directory of another node, or from a backup; " +
+	`see "parley restore --help"`)
 
 // requestRecord asks the leader to send this capital the record. The parameters are only for the
 // text of the error: whether the conference has begun, and which founding voters did not answer.
@@ -380,14 +386,16 @@ func (n *Node) requestRecord(begun bool, missing []string) error {
 		if err := n.setRole(roleLearner); err != nil {
 			return err
 		}
-		n.log.Warn("this capital does not have the whole record: it receives the record now, and cannot vote in Raft before it has all moves")
+		n.log.Warn("this node's record is incomplete; it is fetching the record, and cannot vote in Raft until it has all moves")
 		return nil
 	case begun:
 		return errLost
 	case len(missing) > 0:
-		return fmt.Errorf("the capital waits for %s: the cluster is founded when all capitals that vote in Raft are running", strings.Join(missing, ", "))
+		return fmt.Errorf("the node is waiting for %s: the cluster is created when all voting nodes are running",
+			strings.Join(missing, ", "))
 	}
-	return errors.New("the capital waits for a leader that sends it the record: check that the other capitals run, and that they have admitted this one")
+	return errors.New("the node is waiting for a leader to send the record; " +
+		"check that the other nodes are running and have admitted this one")
 }
 
 // knownVoters returns the voters in Raft's configuration if fromRaft is true and Raft runs.
@@ -408,7 +416,7 @@ func (n *Node) beginConference(history string, others []string) error {
 	}
 	for i, a := range n.askAll(n.ctx, others, request{Kind: kindFound, History: history}, n.cfg.AttemptTimeout) {
 		if a.Fate != answered || a.Result.Refused {
-			return fmt.Errorf("the cluster cannot begin without %s: %s", others[i], a.Reason+a.Result.Reason)
+			return fmt.Errorf("the cluster cannot start without %s: %s", others[i], a.Reason+a.Result.Reason)
 		}
 	}
 	if err := n.enterHistory(history); err != nil {
@@ -428,7 +436,8 @@ func (n *Node) enterHistory(history string) error {
 		return err
 	}
 	if !own.isFresh() && own.history != history {
-		return fmt.Errorf("%s has the data of another cluster, or data from before the cluster was last restored: start %[1]s with an empty data folder", n.cfg.ID)
+		return fmt.Errorf("%s has the data of another cluster, or data from before the cluster was last restored; "+
+			"start %[1]s with an empty data directory", n.cfg.ID)
 	}
 	if err := n.stores.SetHistory(history); err != nil {
 		return err
@@ -443,6 +452,6 @@ func (n *Node) enterHistory(history string) error {
 		}
 	}
 	n.joining.role.Store(uint32(roleFull))
-	n.log.Info("the cluster was founded or restored", zap.String("history", history))
+	n.log.Info("the cluster was created or restored", zap.String("history", history))
 	return nil
 }

@@ -57,7 +57,7 @@ func TestFoundingNeedsAllVoters(t *testing.T) {
 		if leader := c.leader(); leader != "" {
 			t.Fatalf("%s leads, want no leader before moscow runs", leader)
 		}
-		if got, want := c.nodes["kyiv"].NoVoteReason(), "the capital waits for moscow: the cluster is founded when all capitals that vote in Raft are running"; got != want {
+		if got, want := c.nodes["kyiv"].NoVoteReason(), "the node is waiting for moscow: the cluster is created when all voting nodes are running"; got != want {
 			t.Errorf("the reason why kyiv has no vote is %q, want %q", got, want)
 		}
 		c.startWithFounders("moscow")

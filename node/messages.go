@@ -133,22 +133,22 @@ func decodeRequest(body []byte) (*request, error) {
 	}
 	switch {
 	case q.Hops < 0 || q.Hops > maxHops:
-		return nil, fmt.Errorf("the request may be passed on %d more times; this number must be between 0 and %d", q.Hops, maxHops)
+		return nil, fmt.Errorf("invalid hop limit %d in the request; expected 0 to %d", q.Hops, maxHops)
 	case q.Wait <= 0 || q.Wait > maxWait:
-		return nil, fmt.Errorf("the sender of the request waits for %v; this must be more than 0 and at most %v", q.Wait, maxWait)
+		return nil, fmt.Errorf("invalid timeout %v in the request; expected a positive duration of at most %v", q.Wait, maxWait)
 	case !slices.Contains(kinds, q.Kind):
-		return nil, fmt.Errorf("the request has the unknown kind %.32q: run the same version of Parley at every capital", q.Kind)
+		return nil, fmt.Errorf("unknown request kind %.32q; run the same version of Parley on every node", q.Kind)
 	case q.Kind == kindSubmit && len(q.Move) == 0:
 		return nil, errors.New("the request to record a move has no move")
 	case q.Kind != kindSubmit && len(q.Move) > 0:
 		return nil, fmt.Errorf("the request has a move, but its kind is %s: only a request of the kind \"submit\" can have a move", q.Kind)
 	case q.Kind == kindNumber && q.Capital == "":
-		return nil, errors.New("the request for the number of a capital's last move does not name the capital")
+		return nil, errors.New("the request for a capital's last move number is missing the capital")
 	case q.Kind != kindNumber && q.Capital != "":
 		return nil, fmt.Errorf("the request names a capital, but its kind is %s: only a request of the kind \"number\" can name a capital", q.Kind)
 	}
 	if q.Kind == kindFound && !storage.IsHistory(q.History) {
-		return nil, fmt.Errorf("the request to found or restore the cluster has an invalid id for the new history of the record: %.32q", q.History)
+		return nil, fmt.Errorf("the request to create or restore the cluster has an invalid history id: %.32q", q.History)
 	}
 	if len(q.Capital) > maxIDBytes {
 		return nil, fmt.Errorf("the capital in the request has a name of %d bytes; at most %d are allowed", len(q.Capital), maxIDBytes)
@@ -169,7 +169,7 @@ func decodeReply(body []byte) (reply, error) {
 		return a, fmt.Errorf("the reply cannot be decoded: %w", err)
 	}
 	if a.History != "" && !storage.IsHistory(a.History) {
-		return a, fmt.Errorf("the reply names the history of the record as %.32q, which is not a valid id", a.History)
+		return a, fmt.Errorf("the reply has an invalid history id: %.32q", a.History)
 	}
 	if len(a.Leader) > maxIDBytes {
 		return a, fmt.Errorf("the leader in the reply has a name of %d bytes; at most %d are allowed", len(a.Leader), maxIDBytes)
@@ -181,11 +181,11 @@ func decodeReply(body []byte) (reply, error) {
 // the list is too long, or if a name in it is not valid.
 func checkVia(via []string) error {
 	if len(via) > maxVia {
-		return fmt.Errorf("the message passed through %d capitals; at most %d are allowed", len(via), maxVia)
+		return fmt.Errorf("the message passed through %d nodes; at most %d are allowed", len(via), maxVia)
 	}
 	for _, id := range via {
 		if id == "" || len(id) > maxIDBytes {
-			return errors.New("the message passed through a capital without a valid name")
+			return errors.New("the message passed through a node without a valid name")
 		}
 	}
 	return nil
@@ -199,7 +199,8 @@ func checkVia(via []string) error {
 func version(c *terms.Codec) {
 	v := protocolVersion
 	if c.Fields(&v); v != protocolVersion {
-		c.Refuse(fmt.Errorf("the message has version %d of the protocol, but the capital that received it uses version %d: run the same version of Parley at every capital", v, protocolVersion))
+		c.Refuse(fmt.Errorf("the message uses protocol version %d, but the node that received it uses version %d; "+
+			"run the same version of Parley on every node", v, protocolVersion))
 	}
 }
 

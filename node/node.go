@@ -299,7 +299,7 @@ func (n *Node) restart(old *raft.Raft) {
 	if r, err := n.currentRaft(); err != nil || r != old || n.ctx.Err() != nil {
 		return
 	}
-	n.log.Warn("Raft cannot continue, so this capital restarts Raft; you need not do anything")
+	n.log.Warn("restarting Raft because it cannot continue; no action is needed")
 	var fresh *raft.Raft
 	err := n.stopRaft(old, false)
 	if err == nil {
@@ -309,7 +309,7 @@ func (n *Node) restart(old *raft.Raft) {
 		}
 	}
 	if err != nil {
-		n.log.Error("Raft could not be restarted: start this capital again", zap.Error(err))
+		n.log.Error("Raft could not be restarted; start this node again", zap.Error(err))
 		err = fault.Errorf(ErrClosed, "Raft could not be restarted: %w", err)
 	}
 	n.transfers.reset()

@@ -64,16 +64,16 @@ var (
 
 	// ErrWrongNumber: another move already has the number, or an earlier number has no move yet.
 	// The error also wraps ErrNotRecorded or ErrUnknown.
-	ErrWrongNumber = errors.New("the move cannot have this number")
+	ErrWrongNumber = errors.New("invalid move number")
 
 	// ErrUnavailable: the request did not succeed in time, usually because no leader answered.
-	ErrUnavailable = errors.New("no leader with a majority could be reached")
+	ErrUnavailable = errors.New("no leader with a quorum could be reached")
 
 	// ErrNotLeader: only the leader can do this, and this capital does not lead.
 	ErrNotLeader = errors.New("only the leader can do this")
 
 	// ErrClosed: the node was closed, has crashed, or could not restart Raft.
-	ErrClosed = errors.New("the capital is closing or has stopped")
+	ErrClosed = errors.New("the node is shutting down or has stopped")
 
 	// ErrNotDelivered: the other capital has certainly not received the request. If an error of
 	// Links.Call does not wrap ErrNotDelivered, the capital may have received the request.
@@ -131,7 +131,7 @@ func (f *fate) field(c *terms.Codec) {
 	c.Text(&name)
 	at := slices.Index(fateNames, name)
 	if at < 0 {
-		c.Refuse(fmt.Errorf("the reply says %.32q, but this version of Parley does not know this word: run the same version at every capital", name))
+		c.Refuse(fmt.Errorf("unknown outcome %.32q in the reply; run the same version of Parley on every node", name))
 		at = int(inDoubt)
 	}
 	*f = fate(at)

@@ -17,7 +17,7 @@ import (
 // requests that it cannot read.
 
 // errUnknownQuestion: the capital runs a release that does not know the question.
-var errUnknownQuestion = errors.New("the capital does not know the question")
+var errUnknownQuestion = errors.New("the node does not support this query")
 
 // ask sends a question to a capital and reads the answer.
 func (n *Node) ask(ctx context.Context, to string, timeout time.Duration, question, answer func(*terms.Codec)) error {
@@ -49,7 +49,7 @@ func (n *Node) answerQuestion(from string, body []byte) (answer []byte, isQuesti
 	ctx, cancel := context.WithTimeout(ctx, n.cfg.AttemptTimeout/2) // so that the answer arrives in time
 	defer cancel()
 	if answer, err = n.answerFetch(ctx, from, body); err != nil {
-		n.log.Debug("this capital sends no moves to "+from, zap.Error(err))
+		n.log.Debug("this node will not send moves to "+from, zap.Error(err))
 	}
 	return answer, true
 }

@@ -75,10 +75,10 @@ func (n *Node) useKey(public []byte) bool {
 	key, err := n.cfg.Keys(public)
 	if err == nil && len(key) == ed25519.PrivateKeySize {
 		n.outbox.key = key
-		n.log.Info("this capital signs its moves with another key from now on")
+		n.log.Info("this node now signs moves with a different key")
 		return true
 	}
-	n.log.Warn("the moves of this capital will be refused, because it cannot load the signing key that the record names: "+
-		"copy the capital's latest signing.key back into the capital's folder", zap.Error(err))
+	n.log.Warn("this node's moves will be refused because it cannot load the signing key listed in the record; "+
+		"copy the latest signing.key back into its directory", zap.Error(err))
 	return false
 }

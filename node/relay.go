@@ -111,11 +111,11 @@ func (n *Node) forward(ctx context.Context, q *request, to string) reply {
 	}
 	a, err := decodeReply(answer)
 	if err != nil {
-		return failed(inDoubt, fmt.Errorf("%s cannot use the reply of %s: %w", n.cfg.ID, to, err))
+		return failed(inDoubt, fmt.Errorf("%s cannot use %s's reply: %w", n.cfg.ID, to, err))
 	}
 	a.sent, a.received = sent, time.Now()
 	if q.Kind == kindSubmit && a.Fate == answered && len(a.Results) == 0 {
-		return failed(inDoubt, fmt.Errorf("%s answered, but did not say what happened to the move", to))
+		return failed(inDoubt, fmt.Errorf("%s responded, but did not report the move's outcome", to))
 	}
 	a.Via = append([]string{to}, a.Via...)
 	return a
@@ -182,7 +182,7 @@ func (n *Node) serve(ctx context.Context, from string, body []byte) []byte {
 func (n *Node) answer(ctx context.Context, from string, body []byte) reply {
 	q, err := decodeRequest(body)
 	if err != nil {
-		return failed(notStored, fmt.Errorf("%s refuses the request: %w", n.cfg.ID, err))
+		return failed(notStored, fmt.Errorf("%s refused the request: %w", n.cfg.ID, err))
 	}
 	if !n.group.enter() {
 		return failed(notStored, ErrClosed)

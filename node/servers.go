@@ -23,7 +23,7 @@ func (n *Node) SetServers(ctx context.Context, want []RaftServer) error {
 		remove := func(id string) {
 			if _, stays := findServer(want, id); !stays {
 				if err := n.removeServer(ctx, r, raft.ServerID(id)); err != nil {
-					errs = append(errs, fmt.Errorf("cannot remove the node of %s: %w", id, err))
+					errs = append(errs, fmt.Errorf("cannot remove %s's node: %w", id, err))
 				}
 			}
 		}
@@ -35,7 +35,7 @@ func (n *Node) SetServers(ctx context.Context, want []RaftServer) error {
 		}
 		for _, w := range want {
 			if err := n.updateServer(r, w, want); err != nil {
-				errs = append(errs, fmt.Errorf("cannot add or update the node of %s: %w", w.ID, err))
+				errs = append(errs, fmt.Errorf("cannot add or update %s's node: %w", w.ID, err))
 			}
 		}
 		if _, listed := findServer(serversOf(r), n.cfg.ID); listed {
@@ -60,7 +60,7 @@ func (n *Node) updateServer(r *raft.Raft, w RaftServer, want []RaftServer) error
 		holder := have[i]
 		next, _ := findServer(want, holder.ID)
 		if next.Address == "" || next.Address == w.Address {
-			return fmt.Errorf("%s has the same address, %s: correct \"peers\" in the config.json of all capitals", holder.ID, w.Address)
+			return fmt.Errorf(`%s has the same address, %s; correct "peers" in every node's config.json`, holder.ID, w.Address)
 		}
 		if holder.Address = next.Address; slices.ContainsFunc(have, func(s RaftServer) bool { return s.Address == next.Address }) {
 			holder.Address = "moving-" + holder.ID
@@ -126,7 +126,8 @@ func (n *Node) removeServer(ctx context.Context, r *raft.Raft, id raft.ServerID)
 		remaining, reachable = remaining+1, reachable+1
 	}
 	if reachable <= remaining/2 {
-		return errors.New("the remaining capitals could not elect a leader, because too few of them can be reached: start those that are down")
+		return errors.New("the remaining nodes could not elect a leader, because too few of them can be reached; " +
+			"start those that are down")
 	}
 	if isSelf {
 		return n.TransferLeadership(ctx, successor) // the new leader removes this capital

@@ -180,7 +180,7 @@ func (n *Node) record(ctx context.Context, o *submission) {
 			return
 		case err == nil && n.recordedDespite(ctx, &a, signed.Moves[0]):
 			s.mu.Lock()
-			o.doubt, s.reason = true, "the record of "+n.cfg.ID+" has the move, but that of the leader does not: see parley status"
+			o.doubt, s.reason = true, n.cfg.ID+`'s record has the move, but the leader's does not; see "parley status"`
 			s.mu.Unlock()
 			_ = n.pause(ctx, maxPause)
 			return
@@ -222,7 +222,7 @@ func (n *Node) recordedDespite(ctx context.Context, a *reply, move terms.Move) b
 func (n *Node) awaitText(ctx context.Context, o *submission, a *reply) {
 	n.outbox.mu.Lock()
 	o.doubt = false // earlier copies lack the text, too. So if the caller leaves, the move holds up no other
-	n.outbox.reason = n.cfg.ID + " has not received the present text of the plan yet, and signs only for what it has received"
+	n.outbox.reason = n.cfg.ID + " has not received the current version of the plan yet, and signs only for what it has received"
 	n.outbox.mu.Unlock()
 	if n.pause(ctx, minPause) == nil {
 		_ = n.obtain(ctx, a) // after an error, sendQueued ends or tries again

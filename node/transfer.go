@@ -17,7 +17,7 @@ import (
 
 // ErrTransferTooSoon is returned by TransferLeadership if an earlier transfer to the same capital
 // began a short time ago and has not succeeded: see transferHold.
-var ErrTransferTooSoon = errors.New("an earlier leadership transfer to the same capital began a short time ago and has not succeeded")
+var ErrTransferTooSoon = errors.New("a recent leadership transfer to the same node has not succeeded")
 
 // transferHold is the shortest time between the beginnings of two leadership transfers to the same
 // capital. It applies only if the first one has not succeeded, and only within one Raft term.
@@ -112,7 +112,8 @@ func (n *Node) TransferLeadership(ctx context.Context, to string) error {
 		return err
 	}
 	if r.State() != raft.Leader {
-		return fault.Errorf(ErrNotLeader, "%s cannot make %s the leader; the present leader is %s", n.cfg.ID, to, cmp.Or(n.Leader(), "not known"))
+		return fault.Errorf(ErrNotLeader, "%s cannot make %s the leader; the current leader is %s",
+			n.cfg.ID, to, cmp.Or(n.Leader(), "not known"))
 	}
 	address, err := addressOf(r, to)
 	if err != nil {
@@ -139,7 +140,7 @@ func addressOf(r *raft.Raft, id string) (raft.ServerAddress, error) {
 			return s.Address, nil
 		}
 	}
-	return "", fmt.Errorf("%q cannot become the leader, because it has no vote in Raft", id)
+	return "", fmt.Errorf("%q cannot become the leader, because it is a Raft non-voter", id)
 }
 
 // checkTransfer looks at Raft's answer to a command. A leadership transfer normally takes at most
@@ -206,7 +207,7 @@ func (n *Node) HandOver(ctx context.Context) error {
 			continue
 		}
 		if err == nil { // otherwise this capital may have lost the leadership in another way
-			n.log.Info("made another capital the leader before closing", zap.String("to", to))
+			n.log.Info("transferred leadership before shutting down", zap.String("to", to))
 		}
 		return nil
 	}

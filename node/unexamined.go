@@ -23,7 +23,7 @@ func (n *Node) unexamined(below []string, needed int) error {
 	var sentences, others []string
 	for _, id := range below {
 		if why := programs.Unexamined(id); why != nil {
-			sentences = append(sentences, fmt.Sprintf("%s cannot find out whether %s can read this move: %v", n.cfg.ID, id, why))
+			sentences = append(sentences, fmt.Sprintf("%s cannot determine whether %s can read this move: %v", n.cfg.ID, id, why))
 		} else {
 			others = append(others, id)
 		}
@@ -31,7 +31,8 @@ func (n *Node) unexamined(below []string, needed int) error {
 	if len(sentences) == 0 {
 		return nil
 	}
-	text := fmt.Sprintf("%s. Let %s reach that port, then send the move again", strings.Join(sentences, "; "), n.cfg.ID)
+	text := fmt.Sprintf("%s. Make sure that %s can reach that port, then send the move again",
+		strings.Join(sentences, "; "), n.cfg.ID)
 	if len(others) > 0 {
 		text += ". The move also needs a newer version of Parley at " + strings.Join(others, " and ")
 	}

@@ -14,8 +14,9 @@ import (
 
 // ifItsVoteIsNeeded is the way out for a learner whose vote an election needs. Release 0.7.0 could leave
 // such folders, if it was stopped while one voter became two.
-const ifItsVoteIsNeeded = "If all capitals run and reach each other, and still no leader is elected, go on with the record that they have: " +
-	"run parley down, then parley restore FOLDER --data FOLDER with the folder of the cluster, and then parley up"
+const ifItsVoteIsNeeded = "If all nodes are running and connected but still elect no leader, " +
+	`continue from their current record: run "parley down", then "parley restore DIR --data DIR" with the cluster directory, ` +
+	`and then "parley up"`
 
 // regainVote waits until this capital has the record, and then asks the leader for a vote in Raft.
 // A newly admitted capital gets its first vote in the same way. done is true if the capital has the
@@ -51,7 +52,7 @@ func (n *Node) regainVote() (done bool, err error) {
 	if err := n.setRole(roleFull); err != nil {
 		return false, err
 	}
-	n.log.Info("this capital has the record, and votes in Raft from now on")
+	n.log.Info("this node has received the record and is now a Raft voter")
 	return true, nil
 }
 
@@ -63,7 +64,7 @@ func (n *Node) claimVote(r *raft.Raft) {
 	})
 	if votes, _ := n.votesByRecord(n.cfg.ID); votes && demoted && n.joining.currentRole() == roleFull {
 		if _, err := n.regainVote(); err != nil {
-			n.log.Debug("this capital has no vote in Raft yet", zap.Error(err))
+			n.log.Debug("this node is not a Raft voter yet", zap.Error(err))
 		}
 	}
 }
@@ -111,7 +112,8 @@ func (n *Node) takeVote(capital string) (terms.Result, error) {
 		if s.Suffrage != raft.Voter {
 			return nil
 		}
-		n.log.Warn(capital + " may have lost its record or a part of it, so it cannot vote in Raft until it has received the record again")
+		n.log.Warn(capital + " may have lost its record or part of it, " +
+			"so it cannot vote in Raft until it has received the record again")
 		return n.futures.wait(r.DemoteVoter(s.ID, 0, n.cfg.AttemptTimeout))
 	})
 }
@@ -121,16 +123,16 @@ func (n *Node) takeVote(capital string) (terms.Result, error) {
 func (n *Node) giveVote(capital string) (terms.Result, error) {
 	votes, founded := n.votesByRecord(capital)
 	if !founded {
-		return terms.Result{}, errors.New("the cluster is not founded yet")
+		return terms.Result{}, errors.New("the cluster has not been created yet")
 	}
 	if !votes {
-		return terms.Result{Refused: true, Code: terms.RefusedNotAllowed, Reason: "the node of " + capital + " has no vote in Raft"}, nil
+		return terms.Result{Refused: true, Code: terms.RefusedNotAllowed, Reason: capital + "'s node is a Raft non-voter"}, nil
 	}
 	return terms.Result{}, n.changeVote(capital, func(r *raft.Raft, s raft.Server) error {
 		if s.Suffrage == raft.Voter {
 			return nil
 		}
-		n.log.Info(capital + " has received the whole record, so it gets its vote in Raft now")
+		n.log.Info(capital + " has received the whole record and is being promoted to Raft voter")
 		return n.futures.wait(r.AddVoter(s.ID, s.Address, 0, n.cfg.AttemptTimeout))
 	})
 }

@@ -65,7 +65,7 @@ func (a *pendingRequests) withLeader(ctx context.Context, to string) (context.Co
 	}
 	a.cancel[id] = func(leader string) {
 		if leader != "" && leader != to {
-			cancel(fmt.Errorf("%s is the leader now, and not %s", leader, to))
+			cancel(fmt.Errorf("%s is now the leader, not %s", leader, to))
 		}
 	}
 	return ctx, func() {

@@ -23,8 +23,8 @@ func (s *server) checkMember(rt route, r *request) error {
 		_, _ = s.capital.ReadExclusive(context.Background(), node.Local, look) // this works after a fork, too
 	}
 	if expelled {
-		return problem(http.StatusForbidden, CodeClientExpelled, "%s has been expelled from the talks, so its certificate is no longer accepted. "+
-			"It can still read what its own node had received", r.client)
+		return problem(http.StatusForbidden, CodeClientExpelled, "%s has been expelled from the talks, "+
+			"so its certificate is no longer accepted. It can still read what its own node has already received", r.client)
 	}
 	return nil
 }
@@ -54,7 +54,8 @@ func (s *server) endWithAccess(rt route, r *request) (stop func()) {
 				err = s.checkMember(rt, &opened)
 			}
 			if err != nil {
-				s.opt.Logger.Info("a stream was ended, because its certificate is no longer accepted", zap.String("client", opened.client), zap.Error(err))
+				s.opt.Logger.Info("closed a stream because its certificate is no longer accepted",
+					zap.String("client", opened.client), zap.Error(err))
 				cancel()
 			}
 		}

@@ -43,7 +43,8 @@ func (s *server) submitWithTime(ctx context.Context, asked *MoveRequest) (node.R
 			refusal, err := s.chooseVersion(ctx, &move, &given)
 			s.texts.noteSent(move, given)
 			if err != nil {
-				return notSent(move.Number, inDoubt, fmt.Errorf("%s could not find out which version the move is about", s.capital.ID()), err)
+				return notSent(move.Number, inDoubt, fmt.Errorf("%s could not determine which version the move refers to",
+					s.capital.ID()), err)
 			}
 			if refusal != "" {
 				return s.refuse(ctx, arrived, move.Number, unseen(refusal))
@@ -74,7 +75,8 @@ func (s *server) submitWithTime(ctx context.Context, asked *MoveRequest) (node.R
 			}
 			return receipt, err
 		case tries == maxTimings:
-			why := fmt.Errorf("%s gave the move a time %d times, and none was accepted. parley status names clocks that are off", s.capital.ID(), tries)
+			why := fmt.Errorf("%s tried %d timestamps for the move, and none was accepted. "+
+				`Run "parley status" to check for clock skew`, s.capital.ID(), tries)
 			if !receipt.MayBeRecorded && !s.lacksProof(&receipt, asked) {
 				return notSent(0, false, why, nil)
 			}

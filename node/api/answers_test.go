@@ -142,35 +142,35 @@ func TestRefusedRequests(t *testing.T) {
 		{"GET", "/v1/moves", "kyiv", "", "", 405, "POST"},
 		{"HEAD", "/v1/events", "kyiv", "", "", 405, ""},
 		{"GET", "/v1/state?fresh=1", "kyiv", "", "", 400, "fresh"},
-		{"GET", "/v1/state?consistency=eventual", "kyiv", "", "", 400, "it must be"},
+		{"GET", "/v1/state?consistency=eventual", "kyiv", "", "", 400, "; expected"},
 		{"GET", "/v1/state?wait=2h", "kyiv", "", "", 400, "at most 1m0s"},
-		{"GET", "/v1/state?wait=1s&wait=2s", "kyiv", "", "", 400, "more than once"},
+		{"GET", "/v1/state?wait=1s&wait=2s", "kyiv", "", "", 400, "duplicate parameter"},
 		{"GET", "/v1/state?%zz", "kyiv", "", "", 400, ""},
 		{"GET", "/v1/record?from=0", "kyiv", "", "", 400, "from"},
 		{"GET", "/v1/record?limit=1001", "kyiv", "", "", 400, "1 to 1000"},
 		{"GET", "/v1/events?after=-1", "kyiv", "", "", 400, "after"},
-		{"POST", "/v1/moves", "london", "application/json", `{"verb":"leave"}`, 403, "Use the interface of london"},
+		{"POST", "/v1/moves", "london", "application/json", `{"verb":"leave"}`, 403, "Use london's API"},
 		{"GET", "/v1/state", "stranger", "", "", 403, "another cluster"},
 		{"GET", "/v1/health", "stranger", "", "", 200, "ok"}, // needs no certificate
 		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"say","txet":"x"}`, 400, "txet"},
 		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"say","capital":"london"}`, 400, "capital"},
 		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"say","signature":"aaaa"}`, 400, "signature"},
 		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"propose","draft":{"procedure":7}}`, 400, "draft.procedure"},
-		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"report","of":"force"}`, 400, `\"of\" has a string where a list of strings is needed`},
-		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"amend","set":{}}`, 400, `\"set\" has an object where a list of objects is needed`},
-		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"extend","for":5}`, 400, `\"for\" has a number where a string is needed`},
-		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"consent","version":1.5}`, 400, `\"version\" has 1.5 where a whole number is needed`},
-		{"POST", "/v1/moves", "kyiv", "application/json", `[]`, 400, "the body has a list where an object is needed"},
-		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"say"} {}`, 400, "more text after"},
+		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"report","of":"force"}`, 400, `\"of\" has a string where a list of strings is expected`},
+		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"amend","set":{}}`, 400, `\"set\" has an object where a list of objects is expected`},
+		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"extend","for":5}`, 400, `\"for\" has a number where a string is expected`},
+		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"consent","version":1.5}`, 400, `\"version\" has 1.5 where a whole number is expected`},
+		{"POST", "/v1/moves", "kyiv", "application/json", `[]`, 400, "the body has a list where an object is expected"},
+		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"say"} {}`, 400, "unexpected data after"},
 		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":`, 400, "incomplete"},
 		{"POST", "/v1/moves", "kyiv", "application/json", ``, 400, "empty"},
 		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"say","time":"tomorrow"}`, 400, "tomorrow"},
-		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"charter"}`, 422, "make this move themselves"},
+		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"charter"}`, 422, "make this move automatically"},
 		{"POST", "/v1/moves", "kyiv", "application/x-www-form-urlencoded", `verb=say`, 415, "application/json"},
 		{"POST", "/v1/moves", "kyiv", "application/json", `"` + strings.Repeat("x", 1<<20) + `"`, 413, "1048576"},
 		{"POST", "/v1/chaos", "kyiv", "application/json", `{"do":"cut"}`, 404, ""},
-		{"POST", "/v1/leader", "london", "application/json", `{"to":"oslo"}`, 422, "no vote in Raft"},
-		{"POST", "/v1/leader", "london", "application/json", `{"to":"rome"}`, 422, "not a capital"},
+		{"POST", "/v1/leader", "london", "application/json", `{"to":"oslo"}`, 422, "Raft non-voter"},
+		{"POST", "/v1/leader", "london", "application/json", `{"to":"rome"}`, 422, "not a member"},
 	} {
 		r, err := http.NewRequest(x.method, srv.URL+x.target, strings.NewReader(x.body))
 		if err != nil {
@@ -212,8 +212,8 @@ func TestValidateFault(t *testing.T) {
 			t.Errorf("Validate of %+v returned %v, want nil", f, err)
 		}
 	}
-	for prefix, f := range map[string]Fault{"do:": {Do: "burn"}, "by: \"1s\"": {Do: "cut", By: "1s"}, "by: \"abc\"": {Do: "cut", By: "abc"}, "by: \"\"": {Do: "slow"},
-		"by: \"2h\"": {Do: "slow", By: "2h"}, "rate: 2": {Do: "drop", Rate: 2}, "rate: 0.5": {Do: "cut", Rate: 0.5}} {
+	for prefix, f := range map[string]Fault{"do:": {Do: "burn"}, "by: invalid value \"1s\"": {Do: "cut", By: "1s"}, "by: invalid value \"abc\"": {Do: "cut", By: "abc"}, "by: invalid value \"\"": {Do: "slow"},
+		"by: invalid value \"2h\"": {Do: "slow", By: "2h"}, "rate: invalid value 2": {Do: "drop", Rate: 2}, "rate: invalid value 0.5": {Do: "cut", Rate: 0.5}} {
 		if err := f.Validate(); err == nil || !strings.HasPrefix(err.Error(), prefix) {
 			t.Errorf("Validate of %+v returned %v, want an error that begins with %#q", f, err, prefix)
 		}

@@ -72,7 +72,7 @@ func (c *Client) begin(ctx context.Context, method, url string, header http.Head
 	if body != nil {
 		b, err := json.Marshal(body)
 		if err != nil {
-			return nil, fmt.Errorf("api: the request cannot be encoded: %w", err)
+			return nil, fmt.Errorf("api: cannot encode the request: %w", err)
 		}
 		content, header = bytes.NewReader(b), http.Header{"Content-Type": {"application/json"}}
 	}
@@ -100,7 +100,8 @@ func decodeProblem(status int, r io.Reader) *Problem {
 	b, err := io.ReadAll(r)
 	p := &Problem{}
 	if err != nil || json.Unmarshal(b, p) != nil || p.Code == "" {
-		return problem(status, CodeInternal, "the answer, with the status %d, does not seem to come from a capital, but from a proxy or another service. Check the address of the capital. The answer is %.200q", status, b)
+		return problem(status, CodeInternal, "the response (status %d) seems to come from a proxy or another service, "+
+			"not a Parley node. Check the node's address. Response: %.200q", status, b)
 	}
 	p.Status = status
 	return p
@@ -119,7 +120,7 @@ func fetch[T any](ctx context.Context, c *Client, method, url string, body any) 
 		err = json.Unmarshal(b, &result)
 	}
 	if err != nil {
-		return result, fmt.Errorf("api: %s %s: the answer cannot be read: %w", method, url, err)
+		return result, fmt.Errorf("api: %s %s: cannot read the response: %w", method, url, err)
 	}
 	return result, nil
 }

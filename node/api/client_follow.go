@@ -34,14 +34,14 @@ type StreamEvent struct {
 }
 
 // errSilent says that Follow has ended a connection because nothing arrived, not even a heartbeat.
-var errSilent = errors.New("api: the stream sends nothing any more")
+var errSilent = errors.New("api: the stream has stalled")
 
 // maxSilence is how long Follow waits for data from a capital before it connects to the next one. A
 // capital usually sends a heartbeat every 15 seconds: see Limits.Heartbeat.
 const maxSilence = 45 * time.Second
 
 // errNoLeader says that Follow has left a capital that had no leader for maxLeaderless.
-var errNoLeader = errors.New("api: the capital has no leader")
+var errNoLeader = errors.New("api: the node has no leader")
 
 // maxLeaderless is how long Follow stays at a capital without a leader, if it knows others. Such a
 // capital may be cut off while the others go on. An election usually takes half as long.
@@ -116,7 +116,7 @@ func (c *Client) followOne(ctx context.Context, base string, last *place, yield 
 	}
 	defer func() { _ = answer.Body.Close() }()
 	if kind := answer.Header.Get("Content-Type"); kind != "text/event-stream" {
-		return false, fmt.Errorf("api: %s/v1/events answers with %.64q, not with an event stream", base, kind)
+		return false, fmt.Errorf("api: %s/v1/events returned %.64q instead of an event stream", base, kind)
 	}
 	events := newEventReader(answer.Body, func() { watchdog.Reset(maxSilence) })
 	for {
@@ -135,7 +135,7 @@ func (c *Client) followOne(ctx context.Context, base string, last *place, yield 
 			continue
 		}
 		if !e.follows(at, last.position) {
-			return false, fmt.Errorf("api: %s has sent a wrong event: after the event %s came the event %s", base, last.position, at)
+			return false, fmt.Errorf("api: %s sent an unexpected event: %s was followed by %s", base, last.position, at)
 		}
 		last.position = at
 		received.Store(at.moves)
@@ -215,11 +215,11 @@ func decodeEvent(sent *serverSentEvent) (e StreamEvent, at position, err error) 
 	}
 	if err == nil && e.Move != nil {
 		if e.Sequence = at.moves; at.moves == 0 || at.moves != e.Move.Result.Sequence {
-			err = fmt.Errorf("its id says that it is move %d of the record, but it contains move %d", at.moves, e.Move.Result.Sequence)
+			err = fmt.Errorf("its id refers to move %d of the record, but it contains move %d", at.moves, e.Move.Result.Sequence)
 		}
 	}
 	if err != nil {
-		err = fmt.Errorf("api: a %s event of the stream cannot be read: %w", sent.kind, err)
+		err = fmt.Errorf("api: cannot read a %s event from the stream: %w", sent.kind, err)
 	}
 	return e, at, err
 }
@@ -267,7 +267,7 @@ func (e *eventReader) next() (event serverSentEvent, err error) {
 		} // other lines are ignored: unknown fields, and comments, which begin with a colon
 	}
 	if err := e.lines.Err(); err != nil {
-		return serverSentEvent{}, fmt.Errorf("api: the stream cannot be read any further: %w", err)
+		return serverSentEvent{}, fmt.Errorf("api: cannot continue reading the stream: %w", err)
 	}
 	return serverSentEvent{}, io.EOF
 }

@@ -25,7 +25,8 @@ func (c *Client) NextNumber(ctx context.Context) (uint64, error) {
 			return x.LastNumber + 1, nil
 		}
 	}
-	return 0, fmt.Errorf("api: the cluster has no capital %s. If the cluster is not founded yet, start all its capitals, and try again", list.Capital)
+	return 0, fmt.Errorf("api: unknown capital %s. If the cluster has not been created yet, start all its nodes and try again",
+		list.Capital)
 }
 
 // SubmitUntilKnown submits a move again and again until it is recorded or refused. It stops earlier
@@ -122,8 +123,9 @@ func (c *Client) versionSeen(ctx context.Context, plan string, waited time.Durat
 	case waited == 0, version == 1 && waited <= catchUpTime:
 		return seenAnswer{Version: version}, nil
 	}
-	return seenAnswer{Refusal: fmt.Sprintf("the move names no version and has had to wait, and its node runs an earlier release. "+
-		"The present version of %.64s is %d: read it, and answer again with that version", plan, version)}, nil
+	return seenAnswer{Refusal: fmt.Sprintf("the move was delayed and specifies no version, "+
+		"and its node runs an earlier release. The current version of %.64s is %d; review it and vote again on that version",
+		plan, version)}, nil
 }
 
 func isNotFound(err error) bool {

@@ -45,8 +45,8 @@ func (s *server) submit(w http.ResponseWriter, r *request) error {
 		s.addVersion(r.Context(), &asked.Move, &answer)
 		return sendJSON(w, http.StatusOK, answer)
 	case answer.Code == terms.RefusedSignature && !receipt.InDoubt:
-		return problem(http.StatusConflict, CodeWrongKey, "%s has no signing key that belongs to its public key in the record. "+
-			"Copy the signing.key to the folder of %[1]s: it must be the key with which %[1]s signed its last moves. Then send the move again. "+
+		return problem(http.StatusConflict, CodeWrongKey, "%s has no signing key that matches its public key in the record. "+
+			"Copy the signing.key that signed %[1]s's last moves to %[1]s's directory, then resend the move. "+
 			"If the record was restored in a new cluster, each capital needs its signing.key from the old cluster", s.capital.ID())
 	case errors.Is(err, node.ErrMustUpgrade) && !receipt.InDoubt:
 		return problem(http.StatusConflict, CodeMustUpgrade, "%s", answer.Reason)
@@ -54,7 +54,7 @@ func (s *server) submit(w http.ResponseWriter, r *request) error {
 		return err
 	case receipt.MayBeRecorded && expulsion != "":
 		answer.Code = terms.RefusedNotAllowed
-		answer.Reason = expulsion + ". Its node cannot find out whether the move came before that: ask a member"
+		answer.Reason = expulsion + ". Its node cannot determine whether the move came before that; ask a member"
 		return sendJSON(w, http.StatusAccepted, answer)
 	case receipt.MayBeRecorded:
 		answer.Reason, answer.Version = cmp.Or(answer.Reason, fault.Why(err))+s.storageNote(), asked.Version
@@ -66,13 +66,16 @@ func (s *server) submit(w http.ResponseWriter, r *request) error {
 	}
 	switch answer.Code {
 	case terms.RefusedNumber:
-		return problem(http.StatusConflict, CodeWrongNumber, "the record certainly does not have this move with this number: %s. "+
-			"If you have sent the move only with this number, send it again without a number. If you have also sent it with another number, first check whether the record has the move", answer.Reason)
+		return problem(http.StatusConflict, CodeWrongNumber, "the move was definitely not recorded under this number: %s. "+
+			"If you have sent the move only with this number, send it again without a number. "+
+			"If you have also sent it with another number, first check whether the record has the move", answer.Reason)
 	case terms.RefusedNotFounded:
-		return problem(http.StatusConflict, CodeNotFounded, "%s. To found the cluster, start all capitals", answer.Reason).retryIn(time.Second)
+		return problem(http.StatusConflict, CodeNotFounded, "%s. To create the cluster, start all nodes",
+			answer.Reason).retryIn(time.Second)
 	}
-	return problem(http.StatusServiceUnavailable, CodeNotRecorded, "the move was not recorded: %s%s. Submit the move again in a moment. "+
-		"If this happens again, check with parley status whether a majority of the capitals is running", fault.Why(err), s.storageNote()).retryIn(time.Second)
+	return problem(http.StatusServiceUnavailable, CodeNotRecorded, "the move was not recorded: %s%s. "+
+		`Submit the move again in a moment. If this happens again, run "parley status" to check for a quorum`,
+		fault.Why(err), s.storageNote()).retryIn(time.Second)
 }
 
 // expulsion says that the capital is expelled, if a move has failed and that is so. Otherwise it returns "".
@@ -102,12 +105,13 @@ func checkMove(asked *MoveRequest) error {
 	m := &asked.Move
 	switch {
 	case m.Conference+m.History+m.Capital != "" || m.Charter != nil || m.Signature != nil || m.Vouch != nil:
-		return problem(http.StatusBadRequest, CodeMalformed, "a request must not have the field \"conference\", \"history\", \"capital\", \"charter\", \"vouch\" or \"signature\": only the capital itself may set these fields")
+		return problem(http.StatusBadRequest, CodeMalformed, `a request must not include the field "conference", "history", `+
+			`"capital", "charter", "vouch" or "signature": only the node itself may set these fields`)
 	case m.Verb == "":
-		return problem(http.StatusUnprocessableEntity, CodeInvalid, "the field \"verb\" is missing; write one of %q", terms.Verbs())
+		return problem(http.StatusUnprocessableEntity, CodeInvalid, `missing field "verb"; expected one of %q`, terms.Verbs())
 	case m.Verb == terms.VerbCharter || m.Verb == terms.VerbHistory:
-		return problem(http.StatusUnprocessableEntity, CodeInvalid, "a move with the verb %q cannot be sent over this interface: "+
-			"the capitals make this move themselves when they start", m.Verb)
+		return problem(http.StatusUnprocessableEntity, CodeInvalid,
+			"the verb %q cannot be sent through the API; nodes make this move automatically at startup", m.Verb)
 	}
 	return nil
 }
@@ -116,7 +120,8 @@ func checkMove(asked *MoveRequest) error {
 func sendJSON(w http.ResponseWriter, status int, v any) error {
 	b, err := json.Marshal(v)
 	if err != nil {
-		return problem(http.StatusInternalServerError, CodeInternal, "there was an error in Parley: the answer cannot be written as JSON: %v", err)
+		return problem(http.StatusInternalServerError, CodeInternal, "internal error: the response cannot be written as JSON: %v",
+			err)
 	}
 	send(w, status, "application/json", append(b, '\n'))
 	return nil
@@ -137,7 +142,8 @@ func (s *server) leader(w http.ResponseWriter, r *request) error {
 		return sendJSON(w, http.StatusOK, LeaderAnswer{From: me, Leader: me})
 	}
 	if stats.State == raft.Leader.String() {
-		s.opt.Logger.Warn("a client asks this capital to hand over the leadership", zap.String("client", r.client), zap.String("from", r.RemoteAddr), zap.String("to", asked.To))
+		s.opt.Logger.Warn("a client requested a leadership transfer",
+			zap.String("client", r.client), zap.String("from", r.RemoteAddr), zap.String("to", asked.To))
 	}
 	err := s.capital.TransferLeadership(r.Context(), asked.To)
 	switch {
@@ -146,11 +152,14 @@ func (s *server) leader(w http.ResponseWriter, r *request) error {
 	case errors.Is(err, node.ErrClosed):
 		return err
 	case errors.Is(err, node.ErrNotLeader) && stats.Leader != "" && stats.Leader != me:
-		p := problem(http.StatusConflict, CodeNotLeader, "only the leader can make another capital the leader: send this request to %s", stats.Leader)
+		p := problem(http.StatusConflict, CodeNotLeader, "only the leader can transfer leadership; send this request to %s",
+			stats.Leader)
 		p.Leader, p.API = stats.Leader, s.opt.InterfaceURL(stats.Leader)
 		return p
 	}
-	return problem(http.StatusServiceUnavailable, CodeUnavailable, "it is not known whether %s has become the leader: %s. Check who leads with GET /v1/status, and try again if necessary", asked.To, fault.Why(err)).retryIn(time.Second)
+	return problem(http.StatusServiceUnavailable, CodeUnavailable,
+		"it is not known whether %s has become the leader: %s. Check the leader with GET /v1/status, and try again if necessary",
+		asked.To, fault.Why(err)).retryIn(time.Second)
 }
 
 // checkCanLead returns an error if the charter has no capital with this id, or if the capital's
@@ -161,13 +170,13 @@ func (s *server) checkCanLead(ctx context.Context, id string) error {
 		if c := state.Charter(); c != nil {
 			switch x := c.Capital(id); {
 			case id == "":
-				why = `the field "to" must name a capital`
+				why = `missing field "to"`
 			case x == nil:
-				why = "it is not a capital of this cluster"
+				why = "it is not a member of this cluster"
 			case state.IsExpelled(id):
 				why = "it was expelled from the talks"
 			case !x.VotesInRaft():
-				why = "its node has no vote in Raft"
+				why = "its node is a Raft non-voter"
 			}
 		}
 	})
@@ -254,10 +263,11 @@ func (f *Fault) Validate() error {
 	}
 	delay, err := time.ParseDuration(f.By)
 	if f.Do != FaultSlow && f.By != "" || f.Do == FaultSlow && (err != nil || delay < 0 || delay > maxDelay) {
-		return fmt.Errorf("by: %.32q is wrong: the fault \"slow\" needs a delay such as 200ms, of at most %v; for any other fault, leave out the field \"by\"", f.By, maxDelay)
+		return fmt.Errorf(`by: invalid value %.32q; "slow" needs a delay such as 200ms (at most %v), `+
+			`and other faults must omit "by"`, f.By, maxDelay)
 	}
 	if f.Rate < 0 || f.Rate > 1 || f.Do != FaultDrop && f.Rate != 0 {
-		return fmt.Errorf("rate: %v is wrong: the fault \"drop\" needs a number from 0 to 1; for any other fault, leave out the field \"rate\"", f.Rate)
+		return fmt.Errorf(`rate: invalid value %v; "drop" needs a number from 0 to 1, and other faults must omit "rate"`, f.Rate)
 	}
 	return nil
 }

@@ -47,8 +47,8 @@ func (s *server) handle(rt route, w *response, r *request) (err error) {
 			panic(fault) // net/http ends the connection
 		} else if fault != nil {
 			panics.Log(s.opt.Logger, fault)
-			err = problem(http.StatusInternalServerError, CodeInternal, "there was an error in Parley: see the log of %s. Your request may "+
-				"have been carried out", s.capital.ID())
+			err = problem(http.StatusInternalServerError, CodeInternal,
+				"internal error; see %s's log. Your request may have been carried out", s.capital.ID())
 		}
 	}()
 	// HEAD can be used like GET, because net/http leaves out the body. But /v1/events and
@@ -71,13 +71,15 @@ func (s *server) handle(rt route, w *response, r *request) (err error) {
 	}
 	defer pending.add(from, -1)
 	if pending.add(from, 1) > most {
-		return problem(http.StatusTooManyRequests, CodeTooMany, "%s already has %d open %s, and cannot have more: close one, or wait until one ends",
+		return problem(http.StatusTooManyRequests, CodeTooMany,
+			"%s has reached its limit of %d open %s; close one, or wait for one to finish",
 			from, most, kind).retryIn(time.Second)
 	}
 	if rt.access != anyone {
 		if certificateErr != nil {
-			return problem(http.StatusForbidden, CodeUnknownClient, "the request was refused because of its certificate: %s. "+
-				"%s is only for clients with a valid certificate of a capital of this cluster", fault.Why(certificateErr), rt.path)
+			return problem(http.StatusForbidden, CodeUnknownClient,
+				"certificate rejected: %s. %s requires a valid certificate for one of this cluster's capitals",
+				fault.Why(certificateErr), rt.path)
 		}
 		if err := s.checkMember(rt, r); err != nil {
 			return err
@@ -90,8 +92,9 @@ func (s *server) handle(rt route, w *response, r *request) (err error) {
 		defer s.endWithAccess(rt, r)()
 	}
 	if me := s.capital.ID(); rt.access == thisCapital && r.client != me {
-		return problem(http.StatusForbidden, CodeNotYours, "your certificate belongs to %s, and this is %s's interface: only %s may use %s here. "+
-			"Use the interface of %s", r.client, me, me, rt.path, r.client)
+		return problem(http.StatusForbidden, CodeNotYours,
+			"your certificate belongs to %s, and this is %s's API: only %s may use %s here. Use %s's API",
+			r.client, me, me, rt.path, r.client)
 	}
 	if rt.parameters != nil {
 		r.readQuery(rt.parameters)
@@ -114,7 +117,8 @@ func (s *server) sendError(w *response, r *request, err error) {
 	if p.Status == http.StatusForbidden || p.Code == CodeInternal {
 		level = zap.WarnLevel
 	}
-	s.opt.Logger.Log(level, "a request was answered with an error", zap.String("method", r.Method), zap.String("path", r.URL.Path), zap.String("client", r.client),
+	s.opt.Logger.Log(level, "request failed",
+		zap.String("method", r.Method), zap.String("path", r.URL.Path), zap.String("client", r.client),
 		zap.String("from", r.RemoteAddr), zap.Int("status", p.Status), zap.String("code", p.Code), zap.String("detail", p.Detail))
 	if w.status != 0 { // a part of the answer was sent: end the connection, so that the client notices the error
 		panic(http.ErrAbortHandler)

@@ -36,12 +36,12 @@ func newMeters(capital Capital, streams *requestCounter, o *Options) *meters {
 	auto := promauto.With(registry)
 	m := &meters{
 		requests: auto.NewCounterVec(prometheus.CounterOpts{Name: "parley_http_requests_total",
-			Help: "Requests, by route and status. The status 0 means that the request ended before the body of the answer began."}, []string{"method", "route", "status"}),
+			Help: "Requests, by route and status. Status 0 means that the request ended before the response body started."}, []string{"method", "route", "status"}),
 		seconds: auto.NewHistogramVec(prometheus.HistogramOpts{Name: "parley_http_request_seconds",
-			Help:    "Seconds that requests took. Event streams and backups are not counted.",
+			Help:    "Request duration in seconds. Event streams and backups are not counted.",
 			Buckets: prometheus.ExponentialBuckets(0.0005, 4, 9)}, []string{"method", "route"}),
 		moves: auto.NewCounterVec(prometheus.CounterOpts{Name: "parley_moves_total",
-			Help: "Moves submitted through this interface, by outcome."}, []string{"outcome"}),
+			Help: "Moves submitted through this API, by outcome."}, []string{"outcome"}),
 		dropped: auto.NewCounter(prometheus.CounterOpts{Name: "parley_streams_dropped_total",
 			Help: "Clients of /v1/events that were disconnected because they did not read the events in time."}),
 		handler: promhttp.HandlerFor(append(prometheus.Gatherers{registry}, o.Gather...), promhttp.HandlerOpts{ErrorHandling: promhttp.ContinueOnError}),
@@ -55,21 +55,28 @@ func newMeters(capital Capital, streams *requestCounter, o *Options) *meters {
 		value      func(*node.Stats) uint64
 	}{
 		{"raft_term", "The current Raft term.", func(s *node.Stats) uint64 { return s.RaftTerm }},
-		{"raft_leader", "1 if this capital considers itself the leader.", func(s *node.Stats) uint64 { return oneIf(s.State == raft.Leader.String()) }},
-		{"raft_has_leader", "1 if this capital knows a leader.", func(s *node.Stats) uint64 { return oneIf(s.Leader != "") }},
+		{"raft_leader", "1 if this node considers itself the leader.",
+			func(s *node.Stats) uint64 { return oneIf(s.State == raft.Leader.String()) }},
+		{"raft_has_leader", "1 if this node knows a leader.", func(s *node.Stats) uint64 { return oneIf(s.Leader != "") }},
 		{"raft_last_index", "Index of the last entry in Raft's log.", func(s *node.Stats) uint64 { return s.LastIndex }},
-		{"raft_commit_index", "Index of the last log entry that this capital knows to be committed.", func(s *node.Stats) uint64 { return s.CommitIndex }},
+		{"raft_commit_index", "Index of the last log entry that this node knows to be committed.",
+			func(s *node.Stats) uint64 { return s.CommitIndex }},
 		{"raft_applied_index", "Index of the last log entry that the state machine has applied.", func(s *node.Stats) uint64 { return s.AppliedIndex }},
-		{"record_moves", "Moves in this capital's copy of the record.", func(s *node.Stats) uint64 { return s.Sequence }},
-		{"record_forked", "1 if this capital answers no reads, because its record differs from the others'.",
+		{"record_moves", "Moves in this node's copy of the record.", func(s *node.Stats) uint64 { return s.Sequence }},
+		{"record_forked", "1 if this node is not serving reads because its record differs from the others'.",
 			func(s *node.Stats) uint64 { return oneIf(s.Forked != "") }},
-		{"record_outdated", "1 if this capital answers no reads, because it must be upgraded.", func(s *node.Stats) uint64 { return oneIf(s.Outdated != "") }},
-		{"record_edition", "Edition of the rules under which the cluster runs; 0 before it is founded.", func(s *node.Stats) uint64 { return uint64(s.Edition) }},
-		{"record_format", "Highest format of the entries in this capital's record.", func(s *node.Stats) uint64 { return uint64(s.RecordFormat) }},
-		{"program_format", "Highest format of log entries that this capital's program reads.", func(s *node.Stats) uint64 { return uint64(s.ProgramFormat) }},
+		{"record_outdated", "1 if this node is not serving reads because it must be upgraded.",
+			func(s *node.Stats) uint64 { return oneIf(s.Outdated != "") }},
+		{"record_edition", "The cluster's rules version; 0 before the cluster is created.",
+			func(s *node.Stats) uint64 { return uint64(s.Edition) }},
+		{"record_format", "Highest format of the entries in this node's record.",
+			func(s *node.Stats) uint64 { return uint64(s.RecordFormat) }},
+		{"program_format", "Highest format of log entries that this node's program reads.",
+			func(s *node.Stats) uint64 { return uint64(s.ProgramFormat) }},
 		{"common_format", "Highest format that new log entries may have, because all members read it.", func(s *node.Stats) uint64 { return uint64(s.CommonFormat) }},
-		{"streams", "Event streams and backups that clients receive now.", func(*node.Stats) uint64 { return uint64(streams.count()) }},
-		{"certificate_end_timestamp_seconds", "When the capital's certificate ends, in Unix time.",
+		{"streams", "Event streams and backups currently being sent to clients.",
+			func(*node.Stats) uint64 { return uint64(streams.count()) }},
+		{"certificate_end_timestamp_seconds", "When the node's certificate expires, in Unix time.",
 			func(*node.Stats) uint64 { return uint64(o.CertificateUntil().Unix()) }},
 	} {
 		auto.NewGaugeFunc(prometheus.GaugeOpts{Name: "parley_" + x.name, Help: x.help, ConstLabels: own}, func() float64 {
@@ -130,7 +137,7 @@ func RaftMetrics() (prometheus.Gatherer, error) {
 		err = errors.Join(raftErr, storeErr)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("api: the metrics of Raft cannot be collected: %w", err)
+		return nil, fmt.Errorf("api: cannot collect Raft metrics: %w", err)
 	}
 	return registry, nil
 }

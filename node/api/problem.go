@@ -98,19 +98,20 @@ func (s *server) problemOf(err error) *Problem {
 	case errors.As(err, &p):
 		return p
 	case errors.Is(err, node.ErrExpelled):
-		p = problem(http.StatusConflict, CodeExpelled, "%s. Ask another capital with a member's certificate, or read what %s itself knows (?consistency=local)", why, me)
+		p = problem(http.StatusConflict, CodeExpelled,
+			"%s. Try another node with a member's certificate, or read %s's local copy (?consistency=local)", why, me)
 		p.Cause = why
 		return p
 	case errors.Is(err, node.ErrForked):
-		return problem(http.StatusServiceUnavailable, CodeForked, "%s cannot carry out the request: %s. Ask another capital", me, why)
+		return problem(http.StatusServiceUnavailable, CodeForked, "%s cannot handle the request: %s. Try another node", me, why)
 	case errors.Is(err, node.ErrOutdated):
-		return problem(http.StatusServiceUnavailable, CodeOutdated, "%s. To read, ask another capital", why)
+		return problem(http.StatusServiceUnavailable, CodeOutdated, "%s. To read, try another node", why)
 	case errors.Is(err, node.ErrClosed):
-		return problem(http.StatusServiceUnavailable, CodeBusy, "%s cannot carry out the request: %s. "+
-			"Start %s again. To read, you can also ask another capital", me, why, me)
+		return problem(http.StatusServiceUnavailable, CodeBusy,
+			"%s cannot handle the request: %s. Start %s again. To read, you can also try another node", me, why, me)
 	case errors.Is(err, node.ErrUnavailable):
-		return problem(http.StatusServiceUnavailable, CodeUnavailable, "%s could not get the newest moves from a leader: %s. "+
-			"Try again, wait longer (?wait=30s), or read what %s itself knows (?consistency=local)",
+		return problem(http.StatusServiceUnavailable, CodeUnavailable, "%s could not get the latest moves from a leader: %s. "+
+			"Try again, wait longer (?wait=30s), or read %s's local copy (?consistency=local)",
 			me, why+s.storageNote(), me).retryIn(time.Second)
 	case errors.Is(err, context.DeadlineExceeded), errors.Is(err, context.Canceled):
 		return problem(http.StatusServiceUnavailable, CodeUnavailable, "%s. Try again, or wait longer (?wait=30s)", why).retryIn(time.Second)

@@ -95,7 +95,8 @@ func (s *server) plan(w http.ResponseWriter, r *request) (err error) {
 		s.noteRead(r.PathValue("id"), a.Plan.Version, err)
 	}
 	if err == nil && !proposed {
-		return problem(http.StatusNotFound, CodeNotFound, "the record of %s has no plan with the id %.64q. Check the id in the list of all plans", s.capital.ID(), r.PathValue("id"))
+		return problem(http.StatusNotFound, CodeNotFound, "%s's record has no plan %.64q. Check the id against the list of plans",
+			s.capital.ID(), r.PathValue("id"))
 	}
 	return sendRead(w, &a.ReadInfo, &a, err)
 }
@@ -113,7 +114,8 @@ func (s *server) charter(w http.ResponseWriter, r *request) (err error) {
 	var a CharterAnswer
 	a.ReadInfo, err = s.readState(r, func(state *terms.State) { a.Charter = state.Charter() })
 	if err == nil && a.Charter == nil {
-		return problem(http.StatusConflict, CodeNotFounded, "the record of %s has no charter yet. If the cluster is not founded, start all capitals that vote in Raft. Then try again", s.capital.ID())
+		return problem(http.StatusConflict, CodeNotFounded, "%s's record has no initial configuration yet. "+
+			"If the cluster has not been created, start all voting nodes. Then try again", s.capital.ID())
 	}
 	return sendRead(w, &a.ReadInfo, &a, err)
 }
@@ -141,7 +143,7 @@ func (s *server) record(w http.ResponseWriter, r *request) error {
 		}
 		b, err := json.Marshal(&record[i])
 		if err != nil {
-			return fmt.Errorf("there was an error in Parley: move %d of the record cannot be written as JSON: %w", i+1, err)
+			return fmt.Errorf("internal error: move %d of the record cannot be written as JSON: %w", i+1, err)
 		}
 		page.Entries = append(page.Entries, b)
 		size += len(b)
@@ -213,7 +215,8 @@ func (s *server) status(w http.ResponseWriter, r *request) error {
 func (s *server) health(w http.ResponseWriter, _ *request) error {
 	stats := s.capital.Stats()
 	if stats.Broken {
-		return problem(http.StatusServiceUnavailable, CodeBusy, "Raft could not be restarted at %s: start the capital again", stats.Capital)
+		return problem(http.StatusServiceUnavailable, CodeBusy, "Raft could not be restarted at %s; start the node again",
+			stats.Capital)
 	}
 	return sendJSON(w, http.StatusOK, Health{Capital: stats.Capital, Status: "ok"})
 }
@@ -227,7 +230,9 @@ func (s *server) ready(w http.ResponseWriter, r *request) error {
 		return err
 	}
 	if err != nil {
-		return problem(http.StatusServiceUnavailable, CodeUnavailable, "%s is not ready, because it could not get the newest moves from a leader with a majority: %s", s.capital.ID(), fault.Why(err)).retryIn(time.Second)
+		return problem(http.StatusServiceUnavailable, CodeUnavailable,
+			"%s is not ready, because it could not get the latest moves from a leader with a quorum: %s",
+			s.capital.ID(), fault.Why(err)).retryIn(time.Second)
 	}
 	stats := s.capital.Stats()
 	return sendJSON(w, http.StatusOK, Health{Capital: stats.Capital, Status: "ready", Leader: stats.Leader})

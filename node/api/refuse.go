@@ -83,7 +83,7 @@ func (s *server) refuse(ctx context.Context, m terms.Move, number uint64, why te
 	}
 	s.texts.forget(m)
 	refusal.NumberSpent = receipt.Result.Sequence > 0 // otherwise another move had the number
-	refusal.Result.Reason += fmt.Sprintf(". The number %d is used now: give a new move the next one, or none", number)
+	refusal.Result.Reason += fmt.Sprintf(". Number %d is now taken; give a new move the next number, or omit the number", number)
 	return refusal, nil
 }
 
@@ -93,7 +93,7 @@ func undecided(ofStandIn node.Receipt, number uint64, cause error) (node.Receipt
 	if needsUpgrade || ofStandIn.Result.Code == terms.RefusedSignature {
 		return ofStandIn, cause
 	}
-	return notSent(number, true, errors.New("the log has not decided yet whether an earlier copy of the move counts"), cause)
+	return notSent(number, true, errors.New("it is not yet known whether an earlier copy of the move will be committed"), cause)
 }
 
 // isExpelledBefore reports whether the log has put the capital's expulsion before its move with a number.

@@ -35,13 +35,13 @@ type request struct {
 func (r *request) readQuery(names []string) {
 	var err error
 	if r.query, err = url.ParseQuery(r.URL.RawQuery); err != nil {
-		r.refuse("the query cannot be read: %v", err)
+		r.refuse("cannot read the query: %v", err)
 	}
 	for name, values := range r.query {
 		if !slices.Contains(names, name) {
-			r.refuse("%.64q is not a parameter of %s; allowed parameters: %s", name, r.URL.Path, cmp.Or(strings.Join(names, ", "), "none"))
+			r.refuse("unknown parameter %.64q for %s (available: %s)", name, r.URL.Path, cmp.Or(strings.Join(names, ", "), "none"))
 		} else if len(values) > 1 {
-			r.refuse("the parameter %s is given more than once; write it only once", name)
+			r.refuse("duplicate parameter %s", name)
 		}
 	}
 }
@@ -60,7 +60,7 @@ func (r *request) consistency() node.Consistency {
 	case nameOf(node.Local):
 		return node.Local
 	default:
-		r.refuse(`consistency is %.64q; it must be "linearizable" or "local"`, v)
+		r.refuse(`invalid consistency %.64q; expected "linearizable" or "local"`, v)
 	}
 	return node.Linearizable
 }
@@ -81,7 +81,7 @@ func (r *request) wait(l *Limits) time.Duration {
 	}
 	d, err := time.ParseDuration(v)
 	if err != nil || d <= 0 || d > l.MaxWait {
-		r.refuse("wait is %.64q; it must be a duration of more than 0s and at most %v, such as 5s", v, l.MaxWait)
+		r.refuse("invalid wait %.64q; expected a positive duration of at most %v, such as 5s", v, l.MaxWait)
 	}
 	return d
 }
@@ -96,7 +96,7 @@ func (r *request) number(name string, defaultValue, maximum uint64) uint64 {
 	}
 	n, err := strconv.ParseUint(v, 10, 64)
 	if err != nil || n < 1 || n > maximum {
-		r.refuse("%s is %.64q; it must be a whole number from 1 to %d", name, v, maximum)
+		r.refuse("invalid %s %.64q; expected a whole number from 1 to %d", name, v, maximum)
 	}
 	return n
 }
@@ -104,22 +104,23 @@ func (r *request) number(name string, defaultValue, maximum uint64) uint64 {
 // readBody reads the JSON in the request's body into v.
 func (r *request) readBody(w http.ResponseWriter, v any) error {
 	if kind, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type")); kind != "application/json" {
-		return problem(http.StatusUnsupportedMediaType, CodeMediaType, "the header Content-Type must be application/json, not %.64q",
+		return problem(http.StatusUnsupportedMediaType, CodeMediaType,
+			"the Content-Type header must be application/json, not %.64q",
 			r.Header.Get("Content-Type"))
 	}
 	body, err := io.ReadAll(r.Body)
 	var long *http.MaxBytesError
 	if errors.As(err, &long) {
-		return problem(http.StatusRequestEntityTooLarge, CodeTooLarge, "the body must not have more than %d bytes", long.Limit)
+		return problem(http.StatusRequestEntityTooLarge, CodeTooLarge, "the body must not exceed %d bytes", long.Limit)
 	}
 	if err != nil {
-		err = fmt.Errorf("a part of the body did not arrive: %w", err)
+		err = fmt.Errorf("incomplete request body: %w", err)
 	} else {
 		_ = http.NewResponseController(w).SetReadDeadline(time.Time{}) // the deadline was for the body; a request that waits for a leader may take longer
 		err = decodeStrict(body, v)
 	}
 	if err != nil {
-		return problem(http.StatusBadRequest, CodeMalformed, "%s cannot use the request: %v", r.URL.Path, err)
+		return problem(http.StatusBadRequest, CodeMalformed, "%s received an invalid request: %v", r.URL.Path, err)
 	}
 	return nil
 }
@@ -145,14 +146,14 @@ func decodeStrict(b []byte, v any) error {
 		}
 		found := strings.TrimPrefix(kind.Value, "number ") // kind.Value can be "number 1.5"
 		words := map[string]string{"string": "a string", "number": "a number", "bool": "true or false", "array": "a list", "object": "an object"}
-		return fmt.Errorf("%s has %s where %s is needed", field, cmp.Or(words[found], found), jsonType(kind.Type))
+		return fmt.Errorf("%s has %s where %s is expected", field, cmp.Or(words[found], found), jsonType(kind.Type))
 	case errors.As(err, &syntax):
 		return fmt.Errorf("the body is not valid JSON: %w", err)
 	case err != nil:
 		return errors.New(strings.TrimPrefix(err.Error(), "json: "))
 	}
 	if _, err := d.Token(); !errors.Is(err, io.EOF) {
-		return errors.New("there is more text after the JSON")
+		return errors.New("unexpected data after the JSON value")
 	}
 	return nil
 }

@@ -54,7 +54,7 @@ func (s *server) seen(w http.ResponseWriter, r *request) error {
 	text := cmp.Or(r.query.Get("waited"), "0s")
 	waited, err := time.ParseDuration(text)
 	if err != nil || waited < 0 {
-		return problem(http.StatusBadRequest, CodeMalformed, "waited is %.64q; it must be a duration, such as 5s", text)
+		return problem(http.StatusBadRequest, CodeMalformed, "invalid waited %.64q; expected a duration such as 5s", text)
 	}
 	var a seenAnswer
 	if !s.opt.AnswerUnseen {
@@ -121,16 +121,16 @@ func (s *server) versionSeen(ctx context.Context, plan string, given answerTime)
 	case text.Version > 1:
 		return cannotTell(plan, text.Version), nil
 	case s.isLater(text.Made.Move.Time, given):
-		return seenAnswer{Refusal: fmt.Sprintf("%.64s was proposed only while this move waited: %s", plan, readAgain)}, nil
+		return seenAnswer{Refusal: fmt.Sprintf("%.64s was proposed while this move was already pending: %s", plan, readAgain)}, nil
 	}
 	return seenAnswer{Version: 1}, nil
 }
 
-const readAgain = "read the plan, and answer again"
+const readAgain = "review the plan and vote again"
 
 func cannotTell(plan string, present int) seenAnswer {
-	return seenAnswer{Refusal: fmt.Sprintf("the move names no version, and its node cannot tell which version of %.64s was read. "+
-		"The present one is %d: %s", plan, present, readAgain)}
+	return seenAnswer{Refusal: fmt.Sprintf("the move specifies no version, and its node cannot tell which version of %.64s was "+
+		"read. The current version is %d: %s", plan, present, readAgain)}
 }
 
 // versionIn returns the last version of a plan that was in this capital's log, or 0. What the capital
@@ -226,6 +226,7 @@ func unseen(reason string) terms.Result {
 // explainVersion says where the version came from, if the rules have refused it.
 func explainVersion(r *terms.Result) {
 	if r.Code == terms.RefusedVersion {
-		r.Reason += ". The move named no version, so it went to the one that its capital had seen, as far as its node knows: " + readAgain
+		r.Reason += ". The move specified no version, so its node used the last one that the capital is known to have seen: " +
+			readAgain
 	}
 }

@@ -50,7 +50,7 @@ func Serve(ctx context.Context, l net.Listener, h http.Handler, limits Limits, l
 	grace, cancel := context.WithTimeout(context.WithoutCancel(ctx), limits.Grace)
 	defer cancel()
 	if err := srv.Shutdown(grace); err != nil {
-		logger.Warn("some requests had not ended when the interface closed, so their clients got no complete answer", zap.Error(err))
+		logger.Warn("the API shut down with requests in progress, so some clients did not get a complete response", zap.Error(err))
 		_ = srv.Close() // ends these requests; an error is only about the listener, which is closed already
 	}
 	<-served

@@ -85,7 +85,7 @@ func New(capital Capital, o Options) (all, probes http.Handler) {
 		{method: "GET", path: "/v1/health", access: anyone, handle: s.health},
 		{method: "GET", path: "/v1/ready", access: anyone, handle: s.ready},
 		{method: "GET", path: "/metrics", access: anyone, handle: s.metrics},
-	}, "there is no such path; this port has /v1/health, /v1/ready and /metrics")
+	}, "unknown path; this port has /v1/health, /v1/ready and /metrics")
 }
 
 func newServer(capital Capital, o Options) *server {
@@ -100,7 +100,7 @@ func newServer(capital Capital, o Options) *server {
 // handler returns an http.Handler for all paths of the interface and, if Options.Page is set, for
 // the web page.
 func (s *server) handler() http.Handler {
-	mux := s.serveRoutes(s.routes(), "there is no such path; /v1/openapi.json lists all paths")
+	mux := s.serveRoutes(s.routes(), "unknown path; /v1/openapi.json lists all paths")
 	if s.opt.Page != nil {
 		page := http.StripPrefix("/page", s.opt.Page)
 		handle := func(w http.ResponseWriter, r *request) error {

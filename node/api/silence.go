@@ -29,7 +29,8 @@ func mindSilence(c *terms.Charter, v *terms.PlanView) {
 			names = append(names, c.Name(id))
 		}
 		if r.Kind == terms.ReasonWon && names != nil {
-			v.Because[i].Text = "The rule was won. Counted as consenting, by a move or by silence: " + strings.Join(names, ", ") + "."
+			v.Because[i].Text = "The rule was met. Counted as consenting, by a move or by silence: " + strings.Join(names, ", ") +
+				"."
 		}
 	}
 }

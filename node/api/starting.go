@@ -17,7 +17,8 @@ func Starting(capital string) http.Handler {
 	})
 	mux.Handle("GET /metrics", promhttp.HandlerFor(prometheus.NewRegistry(), promhttp.HandlerOpts{}))
 	mux.HandleFunc("/", func(w http.ResponseWriter, _ *http.Request) {
-		problem(http.StatusServiceUnavailable, CodeUnavailable, "%s is not ready, because it still reads its record", capital).retryIn(time.Second).write(w)
+		problem(http.StatusServiceUnavailable, CodeUnavailable, "%s is not ready: it is still loading its record",
+			capital).retryIn(time.Second).write(w)
 	})
 	return mux
 }

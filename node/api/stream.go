@@ -263,8 +263,8 @@ func parsePosition(text string) (p position, err error) {
 			return p, nil
 		}
 	}
-	return position{}, fmt.Errorf("%.128q cannot be read: write the id of an event, such as "+
-		"9c41e07f5b2a68d3:17@kyiv:3f2ac01d9be45a77:42, or the number of a move in the record, such as 17", text)
+	return position{}, fmt.Errorf("invalid position %.128q; use an event id, "+
+		"such as 9c41e07f5b2a68d3:17@kyiv:3f2ac01d9be45a77:42, or a move number, such as 17", text)
 }
 
 // sameProcess reports whether two positions count the Raft events of the same process.

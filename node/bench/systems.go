@@ -98,10 +98,10 @@ func (p *parleySystem) commit(ctx context.Context, client int) error {
 	n := p.clientHosts[client%len(p.clientHosts)].Node()
 	r, err := n.Submit(ctx, terms.Move{Verb: terms.VerbSay, Time: p.start, Text: text})
 	if err != nil {
-		return fmt.Errorf("the move of %s has failed: %w", n.ID(), err)
+		return fmt.Errorf("%s's move failed: %w", n.ID(), err)
 	}
 	if r.Outcome != node.Recorded {
-		return fmt.Errorf("the move of %s was %s: %s", n.ID(), r.Outcome, r.Result.Reason)
+		return fmt.Errorf("%s's move was %s: %s", n.ID(), r.Outcome, r.Result.Reason)
 	}
 	return nil
 }
@@ -243,7 +243,8 @@ func await(ctx context.Context, name string, ready func() bool) error {
 	defer cancel()
 	for !ready() {
 		if !host.Pause(ctx, 5*time.Millisecond) {
-			return fmt.Errorf("%s has no leader after %v: choose a smaller number with --capitals, or close other programs (%w)", name, startTimeout, ctx.Err())
+			return fmt.Errorf("%s has no leader after %v; choose a smaller number with --capitals, or close other programs (%w)",
+				name, startTimeout, ctx.Err())
 		}
 	}
 	return nil

@@ -53,7 +53,7 @@ func checkDataFile(path string, size int64, logger *zap.Logger) error {
 		return err
 	}
 	if size < used {
-		return fmt.Errorf("%w: the end of the file is missing: the file has only %d of %d bytes", ErrDamaged, size, used)
+		return fmt.Errorf("%w: the file is truncated (%d of %d bytes)", ErrDamaged, size, used)
 	}
 	program, err := os.Executable()
 	if err != nil {
@@ -70,7 +70,7 @@ func checkDataFile(path string, size int64, logger *zap.Logger) error {
 		return fmt.Errorf("%w: %s", ErrDamaged, first)
 	}
 	if err != nil { // the checker was killed or could not start, so the file may be good
-		logger.Warn("the data file could not be checked for damage, and is used as it is", zap.String("path", path), zap.Error(err))
+		logger.Warn("could not check the data file for damage; using it anyway", zap.String("path", path), zap.Error(err))
 	}
 	return nil
 }

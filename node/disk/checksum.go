@@ -53,11 +53,11 @@ func (c *checkedLog) GetLog(index uint64, l *raft.Log) error {
 	at := len(l.Extensions) - checksumBytes
 	switch {
 	case l.Index != index:
-		return fmt.Errorf("%w: the log has entry %d in the place of entry %d", ErrDamaged, l.Index, index)
+		return fmt.Errorf("%w: the log has entry %d in place of entry %d", ErrDamaged, l.Index, index)
 	case len(l.Extensions) == 0:
 		return nil
 	case at < 0 || binary.BigEndian.Uint32(l.Extensions[at:]) != checksum(l, l.Extensions[:at]):
-		return fmt.Errorf("%w: the checksum of entry %d is wrong", ErrDamaged, index)
+		return fmt.Errorf("%w: checksum mismatch in entry %d", ErrDamaged, index)
 	}
 	if l.Extensions = l.Extensions[:at]; at == 0 {
 		l.Extensions = nil

@@ -54,7 +54,7 @@ func OpenWithout(dir string, logger *zap.Logger, foreign Foreign) (storage.Store
 	}
 	s, err := open(dir, logger, foreign, false)
 	if err != nil {
-		return storage.Stores{}, fmt.Errorf("cannot open the data folder: %w", err)
+		return storage.Stores{}, fmt.Errorf("cannot open the data directory: %w", err)
 	}
 	return s, nil
 }
@@ -69,7 +69,7 @@ func InspectWithout(dir string, foreign Foreign) (storage.Stores, error) {
 	if errors.Is(err, errUnused) {
 		return storage.Memory(), nil
 	} else if err != nil {
-		return storage.Stores{}, fmt.Errorf("cannot open the data folder: %w", err)
+		return storage.Stores{}, fmt.Errorf("cannot open the data directory: %w", err)
 	}
 	return s, nil
 }
@@ -272,7 +272,8 @@ func checkEntries(dir string, log raft.LogStore, snapshots raft.SnapshotStore) e
 		return fmt.Errorf("%s: %w", path, err)
 	}
 	if first > snapshotEnd+1 {
-		return fmt.Errorf("%s: %w: entry %d is missing: no snapshot has it, and the log begins with entry %d", path, ErrDamaged, snapshotEnd+1, first)
+		return fmt.Errorf("%s: %w: entry %d is missing: no snapshot has it, and the log starts with entry %d",
+			path, ErrDamaged, snapshotEnd+1, first)
 	}
 	for i := max(first, 1); i <= last; i++ {
 		var entry raft.Log

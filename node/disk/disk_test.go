@@ -237,8 +237,8 @@ func TestDamagedSnapshot(t *testing.T) {
 	if err := os.RemoveAll(filepath.Join(dir, "snapshots", sink.ID())); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := Open(dir, nil); !errors.Is(err, ErrDamaged) || !strings.Contains(err.Error(), "begins with entry 5") {
-		t.Errorf(`without the snapshot, Open returned %v; want ErrDamaged and "begins with entry 5"`, err)
+	if _, err := Open(dir, nil); !errors.Is(err, ErrDamaged) || !strings.Contains(err.Error(), "starts with entry 5") {
+		t.Errorf(`without the snapshot, Open returned %v; want ErrDamaged and "starts with entry 5"`, err)
 	}
 }
 

@@ -23,12 +23,12 @@ func (foreign Foreign) setAside(dir string, stores storage.Stores, logger *zap.L
 	for id := foreign(stores); id != ""; id = foreign(stores) {
 		path, aside := filepath.Join(dir, snapshotsFolder, id), filepath.Join(dir, "foreign-"+id)
 		if readOnly {
-			return fmt.Errorf("%s is a snapshot of another founding of the cluster: move it out of the folder", path)
+			return fmt.Errorf("%s is a snapshot of a different cluster with the same name; move it out of the directory", path)
 		}
 		if err := os.Rename(path, aside); err != nil {
-			return fmt.Errorf("a snapshot of another founding of the cluster cannot be set aside: %w", err)
+			return fmt.Errorf("a snapshot of a different cluster with the same name cannot be set aside: %w", err)
 		}
-		logger.Warn("a snapshot belongs to another founding of the cluster, so it was set aside", zap.String("path", aside))
+		logger.Warn("a snapshot belongs to a different cluster with the same name, so it was set aside", zap.String("path", aside))
 	}
 	return nil
 }

@@ -21,7 +21,7 @@ import (
 
 var (
 	errOverwritten = errors.New("another program has overwritten the data file")
-	errOtherFolder = errors.New("the data folder was deleted, moved or replaced")
+	errOtherFolder = errors.New("the data directory was deleted, moved or replaced")
 )
 
 // ownFile is an open data file. It takes no more writes once another program has overwritten it, as

@@ -163,13 +163,13 @@ class Record:
         self.links += [link] * len(moves)
 
     def found(self, submission: dict[str, Any]) -> None:
-        self.require([move["verb"] for move in submission["moves"]] == ["charter"], "is not the charter")
+        self.require([move["verb"] for move in submission["moves"]] == ["charter"], "is not the initial configuration")
         charter = json.loads(submission["moves"][0]["charter"])
         start = datetime.fromisoformat(charter["start"].replace("Z", "+00:00"))
         self.now = max(submission["time"], int(start.timestamp()))
         self.conference, self.history = charter["conference"], submission["history"]
         for capital in charter["capitals"]:
-            self.name_key(capital["id"], base64.b64decode(capital.get("key", "")), "the charter in move 1")
+            self.name_key(capital["id"], base64.b64decode(capital.get("key", "")), "the initial configuration in move 1")
 
     def name_key(self, capital: str, public: bytes, origin: str) -> None:
         if not any(key.capital == capital and key.public == public for key in self.keys):
@@ -210,7 +210,7 @@ def read_backup(data: bytes) -> Record:
     head, _, rest = data.partition(b"\n")
     info = json.loads(head)
     if info["format"] != "parley-backup" or info["version"] not in (3, 4):
-        raise ValueError("it is no backup of version 3 or 4")
+        raise ValueError("it is not a version 3 or 4 backup")
     if sha256(rest[:-32]).digest() != rest[-32:]:
         raise ValueError("its checksum is wrong")
     reader = Reader(rest[:-32], "snapshot", range(2, 4))
@@ -237,7 +237,7 @@ def main() -> int:
     except (OSError, ValueError, LookupError, TypeError, AttributeError, OverflowError, RecursionError) as fault:
         print(f"{sys.argv[1]} cannot be read as a backup: {fault}", file=sys.stderr)
         return 2
-    print(f"The signatures and the chain hold for {len(record.links) - 1} moves.")
+    print(f"The signatures and the chain are valid for {len(record.links) - 1} moves.")
     for key in record.keys:
         print(key)
     return 0

@@ -107,7 +107,7 @@ func (h *Host) foundConference(charter *terms.Charter) error {
 	}
 	receipt, err := h.node.Submit(ctx, terms.Move{Verb: terms.VerbCharter, Conference: charter.Conference, Time: charter.Start, Charter: charter})
 	if err == nil && receipt.Outcome == node.Refused {
-		h.log.Error("this capital's charter was refused", zap.String("reason", receipt.Result.Reason))
+		h.log.Error("this node's initial configuration was refused", zap.String("reason", receipt.Result.Reason))
 	}
 	return err
 }
@@ -119,7 +119,8 @@ func (h *Host) recordHistory() error {
 	defer cancel()
 	err := h.node.RecordHistory(ctx)
 	if err != nil && !errors.Is(err, node.ErrHistoryBegins) && ctx.Err() == nil {
-		h.log.Warn("no moves are accepted yet, because the leader could not record that the cluster was founded or restored; the leader tries again", zap.Error(err))
+		h.log.Warn("no moves are accepted yet, because the leader could not record that the cluster was created or restored; "+
+			"the leader will retry", zap.Error(err))
 	}
 	return err
 }
@@ -139,7 +140,7 @@ func (h *Host) updateMembers() time.Duration {
 	servers := node.Servers(members)
 	h.config.addAddresses(servers)
 	if err := h.node.SetServers(h.ctx, servers); err != nil && h.node.IsLeader() && h.ctx.Err() == nil {
-		h.sparseLog.Warn("the members of the cluster could not be written to Raft's configuration; this capital tries again: " + err.Error())
+		h.sparseLog.Warn("could not write the cluster's members to the Raft configuration; retrying: " + err.Error())
 		return retryPause
 	}
 	return checkInterval

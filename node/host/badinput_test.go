@@ -324,11 +324,11 @@ func TestMalformedInput(t *testing.T) {
 		status     int
 		want       string // texts, separated by |; the answer must have one of them
 	}{
-		{"two megabytes", `{"verb": "say", "text": "` + strings.Repeat("x", 2<<20) + `"}`, http.StatusRequestEntityTooLarge, "at most|more than"},
+		{"two megabytes", `{"verb": "say", "text": "` + strings.Repeat("x", 2<<20) + `"}`, http.StatusRequestEntityTooLarge, "at most|must not exceed"},
 		{"no JSON", "\x00\xff garbage", http.StatusBadRequest, "malformed"},
 		{"an unknown field", `{"verb": "say", "capital": "moscow"}`, http.StatusBadRequest, "capital"},
 		{"no verb", `{}`, http.StatusUnprocessableEntity, "verb"},
-		{"a charter", `{"verb": "charter"}`, http.StatusUnprocessableEntity, "make this move themselves"},
+		{"a charter", `{"verb": "charter"}`, http.StatusUnprocessableEntity, "make this move automatically"},
 	} {
 		status, answer := s.post(kyiv, "/v1/moves", []byte(x.body))
 		found := false

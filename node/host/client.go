@@ -77,7 +77,7 @@ func (c *Client) UseKeysOf(configs []*Config) {
 func (c *Client) dial(ctx context.Context, network, address string) (net.Conn, error) {
 	capital, known := c.capitals.Load(address)
 	if !known {
-		return nil, fmt.Errorf("%s is not the address of a capital that this client knows", address)
+		return nil, fmt.Errorf("%s is not the address of a known node", address)
 	}
 	dialer := net.Dialer{Timeout: dialTime}
 	conn, err := dialer.DialContext(ctx, network, address)
@@ -131,10 +131,12 @@ func (c *Client) AddPeer(capital, base string) (Peer, error) {
 func (c *Client) peerAt(capital, base string) (Peer, error) {
 	address, secure := strings.CutPrefix(base, "https://")
 	if _, _, err := net.SplitHostPort(address); err != nil || !secure {
-		return Peer{}, fmt.Errorf("the address of the interface of %s must be https://HOST:PORT, not %.300q: correct \"api\" in the config.json of %s", capital, base, capital)
+		return Peer{}, fmt.Errorf(`%s's API address must be https://HOST:PORT, not %.300q; correct "api" in %s's config.json`,
+			capital, base, capital)
 	}
 	if other, taken := c.capitals.LoadOrStore(address, capital); taken && other != capital {
-		return Peer{}, fmt.Errorf("the interfaces of %s and %s have the same address, %s: correct \"api\" in the config.json of one of them", capital, other, address)
+		return Peer{}, fmt.Errorf(`%s and %s have the same API address, %s; change "api" in config.json for one of them`,
+			capital, other, address)
 	}
 	return Peer{Capital: capital, API: address}, nil
 }

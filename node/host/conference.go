@@ -58,10 +58,10 @@ func OpenConference(folder string) (*Conference, error) {
 	if err := readJSON(filepath.Join(folder, charterFile), charter); errors.Is(err, fs.ErrPermission) {
 		return nil, cmp.Or(CheckReadable(folder), denied(filepath.Join(folder, charterFile)))
 	} else if err != nil {
-		return nil, inputf("%s is not the folder of a cluster: %v", folder, err)
+		return nil, inputf("%s is not a cluster directory: %v", folder, err)
 	}
 	if _, err := os.Stat(filepath.Join(folder, ConfigFile)); err == nil {
-		return nil, inputf("%s is the folder of one capital, not of a cluster. To start this capital, run parley node --config %s",
+		return nil, inputf(`%s is a node directory, not a cluster directory. To start this node, run "parley node --config %s"`,
 			folder, child.Quote(filepath.Join(folder, ConfigFile)))
 	}
 	all, err := Configs(folder)
@@ -73,7 +73,7 @@ func OpenConference(folder string) (*Conference, error) {
 
 func checkExists(folder string) error {
 	if _, err := os.Stat(folder); errors.Is(err, fs.ErrNotExist) {
-		return inputf("%s is not the folder of a cluster or of a capital: it does not exist", folder)
+		return inputf("%s is not a cluster or node directory: it does not exist", folder)
 	}
 	return nil
 }
@@ -87,7 +87,7 @@ func CheckReadable(folder string) error {
 }
 
 func denied(path string) error {
-	return inputf("%s cannot be read: permission denied. Run the command as its owner, or give it to your user", path)
+	return inputf("cannot read %s: permission denied. Run the command as its owner, or change its ownership", path)
 }
 
 // whyNoConfigs returns the error for a folder in which no config.json was found.
@@ -101,7 +101,7 @@ func whyNoConfigs(folder string) error {
 			return err
 		}
 	}
-	return inputf("%s is not the folder of a cluster or of a capital: there is no config.json", folder)
+	return inputf("%s is not a cluster or node directory: missing config.json", folder)
 }
 
 // Missing returns the ids of the capitals in the charter whose folders are missing.
@@ -122,8 +122,9 @@ func (c *Conference) CheckFounding() error {
 	for _, config := range c.Configs {
 		own, err := config.LoadCharter() // its node reports an error
 		if err == nil && !slices.EqualFunc(own.Capitals, c.Charter.Capitals, sameKey) {
-			return inputf("%s belongs to another founding of %s: its charter.json has other keys than that of %s. Move it out. "+
-				"If you have no right folder of %s, expel that capital, and admit it again", config.folder, c.Charter.Conference, c.Folder, config.Capital)
+			return inputf("%s belongs to a different cluster named %s: the keys in its charter.json differ from %s's. "+
+				"Move it elsewhere. If you do not have the correct directory for %s, expel that capital and admit it again",
+				config.folder, c.Charter.Conference, c.Folder, config.Capital)
 		}
 	}
 	return nil
@@ -198,8 +199,9 @@ func (c *Conference) CheckCharter(charter *terms.Charter) error {
 	if bytes.Equal(compared(*c.Charter), compared(*charter)) {
 		return nil
 	}
-	return inputf("%s already has the cluster %s. That cluster was founded on another scenario, or on another version of the scenario %s. "+
-		"To continue that cluster, run parley up --data %s. To begin a new cluster, add --fresh, or name another folder with --data", c.Folder, c.Charter.Conference, charter.Conference, child.Quote(c.Folder))
+	return inputf("%s already contains the cluster %s, which was created from a different scenario or a different version of "+
+		`%s. To resume it, run "parley up --data %s". To create a new cluster, add --fresh, `+
+		"or choose another directory with --data", c.Folder, c.Charter.Conference, charter.Conference, child.Quote(c.Folder))
 }
 
 // Lock prevents other processes from starting the conference, until the result is closed. The error

@@ -117,9 +117,10 @@ func (c *Config) validate() error {
 	switch c.Format {
 	case ConfigFormat:
 	case 0:
-		return fmt.Errorf(`"format" is missing or 0: write "format": %d`, ConfigFormat)
+		return fmt.Errorf(`"format" is missing or 0; set "format": %d`, ConfigFormat)
 	default:
-		return fmt.Errorf(`"format" is %d, but this version of parley reads only %d: use the version that wrote the file`, c.Format, ConfigFormat)
+		return fmt.Errorf(`"format" is %d, but this version of Parley reads only %d; use the version that wrote the file`,
+			c.Format, ConfigFormat)
 	}
 	var wrong []error
 	bad := func(format string, args ...any) { wrong = append(wrong, fmt.Errorf(format, args...)) }
@@ -155,7 +156,8 @@ func (c *Config) validate() error {
 	}
 	for _, path := range []string{c.Identity, c.Charter, c.Data} { // "C:\temp" is valid JSON, but has a tab
 		if strings.ContainsFunc(path, unicode.IsControl) {
-			bad(`the path %q has a control character, because a backslash in JSON begins an escape sequence: write \\ or / for it`, path)
+			bad("the path %q has a control character, because a backslash in JSON starts an escape sequence; use \\\\ or / instead",
+				path)
 		}
 	}
 	if c.Capital != "" && !seen[c.Capital] {
@@ -193,7 +195,8 @@ func (c *Config) LoadCharter() (*terms.Charter, error) {
 		return nil, fmt.Errorf("%s: %w", file, err)
 	}
 	if charter.Conference != c.Conference {
-		return nil, fmt.Errorf(`%s is the charter of the cluster %q, but the settings are for %q: correct "charter" or "conference" in config.json`, file, charter.Conference, c.Conference)
+		return nil, fmt.Errorf("%s is the initial configuration of the cluster %q, but the settings are for %q; "+
+			`correct "charter" or "conference" in config.json`, file, charter.Conference, c.Conference)
 	}
 	return charter, nil
 }

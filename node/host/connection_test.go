@@ -107,7 +107,7 @@ func TestOpenConnectionAcrossARotation(t *testing.T) {
 	rotate(append(old, next...))
 	wantServed(t, ask())
 	rotate(next)
-	wantRefusal(t, ask(), "not in the ca.crt")
+	wantRefusal(t, ask(), "'s ca.crt. If the authority is new")
 }
 
 func TestOpenConnectionAcrossAnExpulsion(t *testing.T) {

@@ -42,8 +42,9 @@ func convertData(folder string, charter *terms.Charter, log *zap.Logger) error {
 	}
 	kept := fmt.Sprintf("%s.format-%d", folder, o.Format)
 	if err := keepCopy(folder, kept); err != nil {
-		return fmt.Errorf("%s has format %d, and was not converted, because no copy of it can be kept: %w. "+
-			"Make room for the copy and allow this user to write beside the folder, or restore a backup: see parley restore --help", folder, o.Format, err)
+		return fmt.Errorf("%s has format %d and was not converted because a copy could not be saved: %w. "+
+			"Make room for the copy and allow this user to write to the parent directory, or restore a backup; "+
+			`see "parley restore --help"`, folder, o.Format, err)
 	}
 	if stores, err = openStores(folder, log); err != nil {
 		return err
@@ -61,7 +62,7 @@ func convertData(folder string, charter *terms.Charter, log *zap.Logger) error {
 	if err := writeJSON(filepath.Join(folder, ownerFile), o); err != nil {
 		return err
 	}
-	log.Warn("the data folder of an earlier version was converted, and a copy of the old folder was kept", zap.String("copy", kept))
+	log.Warn("converted the data directory from an earlier version, and kept a copy of the original", zap.String("copy", kept))
 	return nil
 }
 

@@ -32,8 +32,8 @@ type owner struct {
 
 // Errors for a data folder that is refused.
 var (
-	ErrOtherFormat = errors.New("another version of parley wrote the data folder")
-	ErrOtherData   = errors.New("the data folder belongs to another capital")
+	ErrOtherFormat = errors.New("another version of Parley wrote the data directory")
+	ErrOtherData   = errors.New("the data directory belongs to another capital")
 )
 
 // ensureOwner makes sure that a data folder belongs to a capital. If the folder is new, ensureOwner
@@ -44,7 +44,7 @@ func ensureOwner(folder, conference, capital string) error {
 	var o owner
 	err := readJSON(file, &o)
 	if err == nil && o.Format < 1 {
-		err = fmt.Errorf(`"format" is missing or wrong in %s`, file)
+		err = fmt.Errorf(`"format" is missing or invalid in %s`, file)
 	}
 	switch {
 	case errors.Is(err, os.ErrPermission):
@@ -55,9 +55,12 @@ func ensureOwner(folder, conference, capital string) error {
 		}
 		return writeJSON(file, owner{DataFormat, conference, capital})
 	case err != nil:
-		return fmt.Errorf("%w: this file must say to which capital the data folder belongs, and which format the folder has. If you have a correct copy of the file, put the copy at this path. Otherwise, rename %s and keep it. Then start this capital again: it receives the record from the others", err, folder)
+		return fmt.Errorf("%w: this file identifies the data directory's capital and format. "+
+			"If you have a correct copy of the file, put the copy at this path. Otherwise, rename %s and keep it. "+
+			"Then start this node again to fetch the record from the others", err, folder)
 	case o.Format != DataFormat && o.Format != guardedDataFormat && o.Format > firstDataFormat:
-		return fmt.Errorf("%s: %w: its format is %d, and this version reads formats 1, 2, %d and %d. Nothing was changed: use the version that wrote the folder",
+		return fmt.Errorf("%s: %w: its format is %d, and this version reads formats 1, 2, %d and %d. Nothing was changed; "+
+			"use the version that wrote the directory",
 			folder, ErrOtherFormat, o.Format, DataFormat, guardedDataFormat)
 	case o.Conference != conference || o.Capital != capital:
 		return fmt.Errorf(`%s: %w: it belongs to %s in cluster %s, not to %s in cluster %s. Correct "data" in config.json`, folder, ErrOtherData, o.Capital, o.Conference, capital, conference)
@@ -71,7 +74,7 @@ func makeDataFolder(folder string) error {
 		return nil
 	}
 	if target, err := os.Readlink(folder); err == nil {
-		return fmt.Errorf("%s is a link to %s, which does not exist: mount its disk, or create that folder", folder, target)
+		return fmt.Errorf("%s is a link to %s, which does not exist; mount its disk, or create that directory", folder, target)
 	}
 	if err := os.MkdirAll(folder, 0o700); err != nil {
 		return err
@@ -94,9 +97,10 @@ func (h *Host) ownData() {
 func openStores(folder string, logger *zap.Logger) (storage.Stores, error) {
 	stores, err := disk.OpenWithout(folder, logger, record.ForeignSnapshot)
 	if errors.Is(err, disk.ErrDamaged) {
-		err = fmt.Errorf("%w. Rename %s and keep it. Then start this capital again: it receives the record from the others. "+
-			"If only half of the capitals or fewer still have their data, go on with the record of those: parley restore FOLDER --without ID,ID. "+
-			"Only if none has its data, restore a backup, which lacks the latest moves. See parley restore --help", err, folder)
+		err = fmt.Errorf("%w. Rename %s and keep it. Then start this node again to fetch the record from the others. "+
+			"If no more than half of the nodes still have their data, continue from their record: "+
+			`"parley restore DIR --without ID,ID". Restore a backup only if no node has its data, `+
+			`since backups lack the latest moves. See "parley restore --help"`, err, folder)
 	}
 	return stores, err
 }

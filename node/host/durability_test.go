@@ -146,7 +146,7 @@ func TestDamagedDataFile(t *testing.T) {
 	if err == nil {
 		t.Fatal("the capital started with a truncated data file")
 	}
-	for _, part := range []string{file, "the end of the file is missing", "Rename " + folder, "from the others", "restore a backup"} {
+	for _, part := range []string{file, "the file is truncated", "Rename " + folder, "from the others", "Restore a backup"} {
 		if strings.Count(p.stderr(), part) != 1 {
 			t.Errorf("with a truncated data file, want %q once in the error: %s", part, p.stderr())
 		}
@@ -219,13 +219,13 @@ func TestDataFormats(t *testing.T) {
 		t.Fatal(err)
 	}
 	for content, want := range map[string]string{
-		`{"format": 6, "conference": "truce", "capital": "kyiv"}`:     "another version of parley wrote the data folder: its format is 6, and this version reads formats 1, 2, 4 and 5",
-		`{"format": 3, "conference": "truce", "capital": "kyiv"}`:     "its format is 3, and this version reads formats 1, 2, 4 and 5. Nothing was changed: use the version that wrote the folder",
-		`{"conference": "truce", "capital": "kyiv"}`:                  `"format" is missing or wrong in`,
+		`{"format": 6, "conference": "truce", "capital": "kyiv"}`:     "another version of Parley wrote the data directory: its format is 6, and this version reads formats 1, 2, 4 and 5",
+		`{"format": 3, "conference": "truce", "capital": "kyiv"}`:     "its format is 3, and this version reads formats 1, 2, 4 and 5. Nothing was changed; use the version that wrote the directory",
+		`{"conference": "truce", "capital": "kyiv"}`:                  `"format" is missing or invalid in`,
 		`{"format": 4, "conference": "truce", "capital": "moscow"}`:   "it belongs to moscow in cluster truce, not to kyiv in cluster truce",
 		`{"format": 4, "conference": "another", "capital": "kyiv"}`:   "it belongs to kyiv in cluster another",
-		`{"format": 1, "confer`:                                       "receives the record from the others",
-		`{"format": 1, "conference": "truce", "capital": "kyiv"} and`: "receives the record from the others",
+		`{"format": 1, "confer`:                                       "fetch the record from the others",
+		`{"format": 1, "conference": "truce", "capital": "kyiv"} and`: "fetch the record from the others",
 	} {
 		if err := os.WriteFile(file, []byte(content), 0o600); err != nil {
 			t.Fatal(err)

@@ -32,9 +32,10 @@ type ElsewhereError struct {
 
 func (e *ElsewhereError) Error() string {
 	if e.Gone {
-		return fmt.Sprintf("the node of %s that answers (process %d) was started from %s, which has been deleted, moved or replaced since", e.Capital, e.PID, e.Folder)
+		return fmt.Sprintf("the node responding for %s (process %d) was started from %s, which has been deleted, "+
+			"moved or replaced since", e.Capital, e.PID, e.Folder)
 	}
-	return fmt.Sprintf("the node of %s that answers runs from %s", e.Capital, e.Folder)
+	return fmt.Sprintf("the node responding for %s is running from %s", e.Capital, e.Folder)
 }
 
 // StayIn makes the client refuse each node that runs on this machine from another folder than that of
@@ -136,7 +137,7 @@ func askStatus(ctx context.Context, conn net.Conn) (*api.Status, error) {
 	case err != nil, answer.StatusCode == http.StatusForbidden:
 		return nil, err
 	case answer.StatusCode != http.StatusOK:
-		return nil, fmt.Errorf("the node at %s does not say from which folder it runs: %s", conn.RemoteAddr(), answer.Status)
+		return nil, fmt.Errorf("the node at %s did not report its directory: %s", conn.RemoteAddr(), answer.Status)
 	}
 	status := &api.Status{}
 	return status, json.Unmarshal(b, status)

@@ -119,7 +119,7 @@ func (c *Conference) Restart(ctx context.Context, config *Config, s StartOptions
 		return err
 	}
 	if pid != 0 {
-		return fmt.Errorf("%s does not answer, although its process runs: run parley crash %[1]s first", config.Capital)
+		return fmt.Errorf(`%s is running but not responding; run "parley crash %[1]s" first`, config.Capital)
 	}
 	if _, err := c.startIdle(ctx, []*Config{config}, s); err != nil {
 		return err
@@ -141,8 +141,9 @@ func (c *Config) awaitPort(ctx context.Context, open bool) error {
 			continue
 		}
 		if open {
-			return fmt.Errorf("%s has not started in time: see what parley up has printed", c.Capital)
+			return fmt.Errorf(`%s did not start in time; check the output of "parley up"`, c.Capital)
 		}
-		return fmt.Errorf("a process that was not started from %s still listens on %s, the address of %s: stop it yourself", c.folder, c.API.Address(), c.Capital)
+		return fmt.Errorf("a process that was not started from %s is still listening on %s, the address of %s; stop it manually",
+			c.folder, c.API.Address(), c.Capital)
 	}
 }

@@ -38,7 +38,7 @@ type Location struct {
 const certificateDuration = 5 * 365 * 24 * time.Hour
 
 // ErrExists is returned by Init if the folder is not empty: Init must not replace a conference.
-var ErrExists = errors.New("the folder is not empty; name a new folder")
+var ErrExists = errors.New("the directory is not empty; specify a new directory")
 
 // CreateConference writes the folder of a new conference, with the text of its scenario. After an
 // error, it leaves no unfinished folder behind. The conference starts now, not at the time that the
@@ -49,7 +49,7 @@ func CreateConference(folder string, charter *terms.Charter, scenario []byte, lo
 		return nil, denied(folder)
 	}
 	if slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return e.Name() != lostAndFound }) {
-		return nil, inputf("%s is not empty, and it is not the folder of a cluster; name a new folder", folder)
+		return nil, inputf("%s is not empty and is not a cluster directory; choose a new directory", folder)
 	}
 	if err := os.MkdirAll(filepath.Dir(folder), 0o700); err != nil {
 		return nil, inputf("%v", err)
@@ -118,7 +118,7 @@ func Init(folder string, charter *terms.Charter, locations map[string]Location, 
 		id := withKeys.Capitals[i].ID
 		location, ok := locations[id]
 		if !ok {
-			return fmt.Errorf("there is no address for %s", id)
+			return fmt.Errorf("missing address for %s", id)
 		}
 		capital, err := identity.NewCapital(authority, id, location.Hosts, identity.ValidFor(certificateDuration))
 		if err != nil {

@@ -103,11 +103,11 @@ func (g *dataGuard) admit(needed int) error {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if g.lost != nil && g.lost() { // the path may lead into another folder
-		return errors.New("cannot raise the format of the data folder: its data file was deleted, moved or replaced")
+		return errors.New("cannot upgrade the data directory's format: its data file was deleted, moved or replaced")
 	}
 	g.owner.Format = guardedDataFormat
 	if err := writeJSON(g.file, g.owner); err != nil {
-		return fmt.Errorf("cannot raise the format of the data folder: %w", err)
+		return fmt.Errorf("cannot upgrade the data directory's format: %w", err)
 	}
 	g.raised.Store(true)
 	return nil
@@ -192,7 +192,7 @@ func examine(ctx context.Context, base string, secure *tls.Config) (int, error) 
 	}
 	a, err := (&http.Transport{TLSClientConfig: secure, DisableKeepAlives: true}).RoundTrip(q)
 	if err != nil {
-		return 0, fmt.Errorf("its interface at %s does not answer: %w", base, err)
+		return 0, fmt.Errorf("its API at %s is not responding: %w", base, err)
 	}
 	defer func() { _ = a.Body.Close() }()
 	var description struct {
@@ -206,7 +206,7 @@ func examine(ctx context.Context, base string, secure *tls.Config) (int, error) 
 	fields := description.Components.Schemas.Step.Properties
 	switch {
 	case err != nil || len(fields) == 0:
-		return 0, fmt.Errorf("its interface at %s does not describe itself (%s)", base, a.Status)
+		return 0, fmt.Errorf("its API at %s did not return its description (%s)", base, a.Status)
 	case fields["every"] != nil:
 		return format.Calendar, nil
 	}

@@ -14,8 +14,8 @@ import (
 // no data volume is mounted, the capitals must wait, and not found an empty conference.
 const FoundedFile = "founded"
 
-const foundedText = "This capital has had the record of its conference. While this file exists, the capital does not found the\n" +
-	"conference again, even if its data folder is empty.\n"
+const foundedText = "This node has had its cluster's record. While this file exists, the node will not create the\n" +
+	"cluster again, even if its data directory is empty.\n"
 
 func (c *Config) foundedPath() string { return filepath.Join(c.folder, FoundedFile) }
 
@@ -38,7 +38,7 @@ func (h *Host) markFounded() {
 		return
 	}
 	if err := h.config.writeFounded(); err != nil {
-		h.log.Warn("this capital cannot note in its folder that the cluster is founded. If the data folders of all capitals were missing, "+
-			"they would found an empty cluster. To prevent this, start them with --founded from now on", zap.Error(err))
+		h.log.Warn("cannot mark the cluster as created in this node's directory. If all nodes lost their data directories, "+
+			"they would create an empty cluster. To prevent this, start them with --founded from now on", zap.Error(err))
 	}
 }

@@ -42,7 +42,7 @@ func Retire(ctx context.Context, folder string, notices io.Writer) (kept string,
 		err = rename(target, kept) // Windows refuses until the processes have closed their logs, after their locks
 	}
 	if err != nil {
-		return "", fmt.Errorf("the capitals are stopped, but their folder cannot be renamed: %w", err)
+		return "", fmt.Errorf("the nodes are stopped, but their directory cannot be renamed: %w", err)
 	}
 	if exists(filepath.Clean(folder)) { // a link, which must lead somewhere again
 		return kept, os.Mkdir(target, 0o700)
@@ -56,10 +56,12 @@ func renameable(folder string) (target string, err error) {
 		return "", err
 	}
 	if holdsWorkingFolder(target) {
-		return "", inputf("%s cannot be renamed while you are in it, so nothing was done: run the command from outside", folder)
+		return "", inputf("%s cannot be renamed while you are in it, so nothing was done; run the command from another directory",
+			folder)
 	}
 	if keepsName(target) {
-		return "", inputf("%s cannot be renamed, because it is a mount point or its parent is read-only. Nothing was done: name a new folder with --data", folder)
+		return "", inputf("%s cannot be renamed, because it is a mount point or its parent is read-only. Nothing was done; "+
+			"specify a new directory with --data", folder)
 	}
 	return target, nil
 }

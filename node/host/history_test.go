@@ -105,8 +105,8 @@ func TestOldRecordIsRefusedAfterRestore(t *testing.T) {
 	if len(warnings) == 0 {
 		t.Fatal("moscow did not log that its record belongs to another history")
 	}
-	if why := warnings[0].Message; !strings.Contains(why, done.History) || !strings.Contains(why, "rename its data folder") {
-		t.Errorf(`want a warning with the history %s and "rename its data folder", not: %s`, done.History, why)
+	if why := warnings[0].Message; !strings.Contains(why, done.History) || !strings.Contains(why, "rename its data directory") {
+		t.Errorf(`want a warning with the history %s and "rename its data directory", not: %s`, done.History, why)
 	}
 }
 
@@ -208,7 +208,7 @@ func TestRestoreWithoutOneCapital(t *testing.T) {
 	newcomer := *configs[1]
 	newcomer.Capital = "oslo"
 	_, err := host.Restore([]*host.Config{&newcomer}, configs[1].DataFolder(), host.RestoreOptions{})
-	if err == nil || !strings.Contains(err.Error(), "Move its folder "+newcomer.Folder()+" out of") {
+	if err == nil || !strings.Contains(err.Error(), "Move its directory "+newcomer.Folder()+" out of") {
 		t.Errorf("Restore of oslo, which is not in the record, returned %v; want an error that names its folder", err)
 	}
 	// The source is london's folder, but Restore must find the longer record in moscow's folder.
@@ -232,7 +232,7 @@ func TestRestoreWithoutOneCapital(t *testing.T) {
 	defer closeHost(t, back)
 	awaitApplied(t, configs...)
 	wantRecorded(t, back, "new")
-	for timeout := time.Now().Add(60 * time.Second); logs.FilterMessageSnippet("votes in Raft from now on").Len() == 0; {
+	for timeout := time.Now().Add(60 * time.Second); logs.FilterMessageSnippet("is now a Raft voter").Len() == 0; {
 		if time.Now().After(timeout) {
 			t.Fatalf("after a minute, kyiv has not logged that it votes in Raft; its reason not to vote is %q", back.Node().NoVoteReason())
 		}
@@ -281,7 +281,7 @@ func TestRestoreMovesDataOfLeftOutCapitals(t *testing.T) {
 		t.Errorf("Restore with a wrong data folder of london returned %+v, %v; want an error, and only the old data of kyiv under another name", done, err)
 	}
 	done = restore(t, configs[2:], folder, host.RestoreOptions{Without: ids[:2]})
-	if len(done.Warnings) != 1 || !strings.Contains(done.Warnings[0], "are not here: kyiv, london") {
+	if len(done.Warnings) != 1 || !strings.Contains(done.Warnings[0], "were not found: kyiv, london") {
 		t.Errorf("Restore only of moscow returned the warnings %q, want one about the folders of kyiv and london", done.Warnings)
 	}
 }

@@ -14,7 +14,7 @@ import (
 )
 
 // ErrFolderGone means that a capital with [Options.EndWithFolder] must end.
-var ErrFolderGone = errors.New("its folder was deleted, moved or replaced")
+var ErrFolderGone = errors.New("its directory was deleted, moved or replaced")
 
 // homeInterval is the time between two looks whether a capital must end with its folder.
 const homeInterval = 200 * time.Millisecond
@@ -51,7 +51,8 @@ func (h *Host) mayLoadKeys(id *identity.Identity) bool {
 	}
 	_, err := identity.CheckSigningKey(h.config.IdentityFolder(), id.Signing().PublicKey())
 	if err != nil {
-		h.sparseLog.Error("the old keys and certificates stay in use, because the capital's folder was deleted or replaced, and its path now lacks this capital's signing key", zap.Error(err))
+		h.sparseLog.Error("the old keys and certificates stay in use, because the node's directory was deleted or replaced, "+
+			"and its path now lacks this node's signing key", zap.Error(err))
 	}
 	return err == nil
 }
@@ -75,9 +76,10 @@ func (h *Host) checkHome() error {
 	case otherData:
 		cause = "its data file was overwritten or replaced"
 	case !h.home.lock.InPlace():
-		cause = "the file " + nodeLockFile + ", by which parley down finds it, is gone from its folder"
+		cause = "the file " + nodeLockFile + `, which "parley down" uses to find it, is missing from its directory`
 	}
-	err := &failure{fmt.Sprintf("the node of %s ends, because %s", h.config.Capital, cause), ErrFolderGone} // every client gets this text
+	err := &failure{fmt.Sprintf("%s's node is shutting down because %s",
+		h.config.Capital, cause), ErrFolderGone} // every client gets this text
 	if !h.home.gone.Swap(true) {
 		h.failed <- fmt.Errorf("%w: %s", err, h.config.folder)
 	}

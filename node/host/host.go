@@ -112,25 +112,28 @@ func Start(ctx context.Context, c *Config, o Options) (h *Host, err error) {
 	}
 	id, err := identity.Open(c.IdentityFolder(), func(err error) {
 		if err != nil {
-			h.log.Error("the files with keys or certificates have changed, but the new files cannot be used: correct these files. Until then, the old keys and certificates stay in use", zap.Error(err))
+			h.log.Error("the key or certificate files have changed but are not usable; "+
+				"the old keys and certificates stay in use until you fix them", zap.Error(err))
 			return
 		}
-		h.log.Warn("the files with keys or certificates have changed, and the new ones are in use")
+		h.log.Warn("reloaded the changed key and certificate files")
 	})
 	if err != nil {
 		return h, err
 	}
 	id.ReloadOnlyIf(func() bool { return h.mayLoadKeys(id) })
 	if id.Conference() != c.Conference || id.Capital() != c.Capital {
-		return h, fmt.Errorf(`%s has the keys of %s in cluster %s, not those of %s in cluster %s: put the right keys there, or correct "identity" in config.json`,
+		return h, fmt.Errorf("%s has the keys of %s in cluster %s, not those of %s in cluster %s; put the right keys there, "+
+			`or correct "identity" in config.json`,
 			c.IdentityFolder(), id.Capital(), id.Conference(), c.Capital, c.Conference)
 	}
 	if err := id.Check(); err != nil {
 		return h, err
 	}
 	if identity.HoldsAuthorityKey(c.IdentityFolder()) {
-		h.log.Warn("this capital's folder has the private key of the cluster's certificate authority: everybody who can read the key can act for every capital. "+
-			"Move ca.key to another folder, with a copy of ca.crt", zap.String("folder", c.IdentityFolder()))
+		h.log.Warn("this node's directory contains the private key of the cluster's certificate authority: "+
+			"anyone who can read the key can act for every capital. Move ca.key to another directory, with a copy of ca.crt",
+			zap.String("folder", c.IdentityFolder()))
 	}
 	if err := h.serveProbes(); err != nil {
 		return h, err
@@ -154,7 +157,7 @@ func Start(ctx context.Context, c *Config, o Options) (h *Host, err error) {
 			h.stores, err = openStores(c.DataFolder(), h.log)
 		}
 		if errors.Is(err, disk.ErrInUse) {
-			return h, fmt.Errorf("%w: stop that process first", err)
+			return h, fmt.Errorf("%w; stop that process first", err)
 		} else if err != nil {
 			return h, err
 		}
@@ -192,7 +195,8 @@ func (h *Host) history() string {
 	}
 	id, err := h.stores.History()
 	if err != nil {
-		h.log.Error("the id of the record's history cannot be read from the data folder: check the disk. Until the id can be read, this capital does not notice if only the other capitals were restored from a backup", zap.Error(err))
+		h.log.Error("the history id cannot be read from the data directory; check the disk. Until the id can be read, "+
+			"this node does not notice if only the other nodes were restored from a backup", zap.Error(err))
 		return ""
 	}
 	if id != "" {
@@ -238,7 +242,8 @@ func (h *Host) startNode(ctx context.Context, charter *terms.Charter, id *identi
 // serve opens the port of the capital's interface, and serves it until the capital is closed. From
 // now on, the probes report on the running node.
 func (h *Host) serve(id *identity.Identity, feed *api.Feed) error {
-	listener, err := listen("the capital's interface for people and programs", h.config.API.Listen, "for the interface in the config.json of all capitals")
+	listener, err := listen("the node's API", h.config.API.Listen,
+		"for the API in every node's config.json")
 	if err != nil {
 		return err
 	}

@@ -27,7 +27,7 @@ type lineFaults struct {
 func (c *Config) readLineFaults() (l lineFaults, err error) {
 	read := func(file string, list any) error {
 		if err := readJSON(c.path(file), list); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return fmt.Errorf("%w; it only lists faults of links, so you can delete it", err)
+			return fmt.Errorf("%w; it only lists link faults, so you can delete it", err)
 		}
 		return nil
 	}
@@ -118,9 +118,9 @@ func (c *Config) ChangeLines(ctx context.Context, f api.Fault) error {
 	case nobodyListens, errors.As(err, new(*ElsewhereError)): // it is down, and reads the files when it starts
 		return nil
 	case errors.As(err, &problem) && problem.Code == api.CodeNotFound:
-		return inputf("%s was started before its config.json allowed faults: stop it, and start it again", c.Capital)
+		return inputf("%s was started before its config.json allowed faults; restart it", c.Capital)
 	case err != nil:
-		return fmt.Errorf("%s has not confirmed that its links are changed: %w", c.Capital, err)
+		return fmt.Errorf("%s has not confirmed the change to its links: %w", c.Capital, err)
 	}
 	return nil
 }

@@ -61,13 +61,13 @@ func lockHolder(path string) (pid int, err error) {
 	defer func() { _ = f.Close() }()
 	l := wholeFile()
 	if err := syscall.FcntlFlock(f.Fd(), syscall.F_GETLK, l); err != nil {
-		return 0, fmt.Errorf("cannot find out which process has locked %s: %w", path, err)
+		return 0, fmt.Errorf("cannot determine which process has locked %s: %w", path, err)
 	}
 	switch {
 	case l.Type == syscall.F_UNLCK:
 		return 0, nil
 	case l.Pid <= 0:
-		return 0, fmt.Errorf("%s is locked by a process in another container or on another machine: stop that process there", path)
+		return 0, fmt.Errorf("%s is locked by a process in another container or on another machine; stop that process there", path)
 	}
 	return int(l.Pid), nil
 }

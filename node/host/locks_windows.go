@@ -74,7 +74,7 @@ func lockHolder(path string) (pid int, err error) {
 		}
 	}
 	if err != nil {
-		return 0, fmt.Errorf("cannot find out which process has locked %s: %w", path, err)
+		return 0, fmt.Errorf("cannot determine which process has locked %s: %w", path, err)
 	}
 	return pid, nil
 }
@@ -125,7 +125,7 @@ var endRequested = sync.OnceValue(func() context.Context {
 
 func notifyAllEnd(parent context.Context) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancelCause(parent)
-	stop := context.AfterFunc(endRequested(), func() { cancel(errors.New("another process has asked this one to end")) })
+	stop := context.AfterFunc(endRequested(), func() { cancel(errors.New("another process requested a shutdown")) })
 	return ctx, func() {
 		stop()
 		cancel(nil)

@@ -72,7 +72,7 @@ func (l *logFile) Write(b []byte) (int, error) {
 		}
 		if err != nil {
 			l.size = 0 // try again only after l.limit more bytes
-			_, _ = fmt.Fprintf(l.file, "parley: the log %s is full, but no new file could be made, so this file grows beyond its limit: %v\n", l.path, err)
+			_, _ = fmt.Fprintf(l.file, "parley: cannot rotate the log %s, so it will grow beyond its size limit: %v\n", l.path, err)
 		}
 	}
 	n, err := l.file.Write(b)

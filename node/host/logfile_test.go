@@ -134,7 +134,7 @@ func TestLogFileThatCannotBeRenamed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	lines, errs := strings.Count(string(b), "line number"), strings.Count(string(b), "no new file could be made")
+	lines, errs := strings.Count(string(b), "line number"), strings.Count(string(b), "cannot rotate the log")
 	if lines != 200 || errs < 1 || errs > 5 {
 		t.Errorf("the full file has %d lines and %d errors, want all 200 lines and 1 to 5 errors", lines, errs)
 	}

@@ -121,7 +121,7 @@ func votersOf(machines []Machine, record []api.CapitalView) (ids []string) {
 // the capital's address is not known, the result has the state Unknown.
 func (c *Client) askNewcomer(ctx context.Context, v *api.CapitalView, peers map[string]Peer) Machine {
 	if v.API == "" {
-		const why = "the address of the capital's interface is not known yet: start the capital, or try again in a moment if it runs"
+		const why = "the node's API address is not known yet; start the node, or try again in a moment if it is already running"
 		return Machine{ID: v.ID, State: Unknown, Why: why}
 	}
 	p, err := c.peerAt(v.ID, v.API)

@@ -117,8 +117,8 @@ func TestCopyOfCapitalFolderIsIgnored(t *testing.T) {
 
 func TestMissingFolders(t *testing.T) {
 	folder := newConferenceWithCA(t)
-	if _, err := OpenConference(filepath.Join(folder, "us")); err == nil || !strings.Contains(err.Error(), "is the folder of one capital") {
-		t.Errorf("OpenConference for the folder of a capital: got the error %v, want one with \"is the folder of one capital\"", err)
+	if _, err := OpenConference(filepath.Join(folder, "us")); err == nil || !strings.Contains(err.Error(), "is a node directory") {
+		t.Errorf("OpenConference for the folder of a capital: got the error %v, want one with \"is a node directory\"", err)
 	}
 	if err := os.RemoveAll(filepath.Join(folder, "us")); err != nil {
 		t.Fatal(err)

@@ -241,9 +241,10 @@ func (n *Network) whyWaiting(x *Machine) string {
 	switch {
 	case x.State != Waiting || n.Leader == "":
 	case broken && (x.lost || !slices.Contains(n.Voters, x.ID)):
-		return "the capital has yet to get the record, or its vote in Raft, from the leader, " + n.Leader + ". The link between the two is broken."
+		return "the node is still waiting for the record or its Raft vote from the leader, " + n.Leader +
+			". The link between them is down."
 	case x.lost:
-		return "the capital has lost its record or a part of it, and waits for the leader, " + n.Leader + ", to send it again."
+		return "the node has lost its record or part of it, and is waiting for the leader, " + n.Leader + ", to send it again."
 	}
 	return x.Why
 }

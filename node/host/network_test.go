@@ -10,16 +10,16 @@ func TestALostRecordIsNoCauseForARestoreWhileOneLeads(t *testing.T) {
 	all := []string{"alba", "brava", "cora"}
 	cut := map[[2]string]bool{{"alba", "brava"}: true, {"brava", "alba"}: true}
 	for want, n := range map[string]*Network{
-		"from the leader, alba. The link between the two is broken": {Running: all, Voters: []string{"alba", "cora"}, Leader: "alba", broken: cut},
-		"waits for the leader, alba":                                {Running: all, Voters: all, Leader: "alba"},
-		own:                                                         {Running: all[:2], Voters: all},
+		"from the leader, alba. The link between them is down": {Running: all, Voters: []string{"alba", "cora"}, Leader: "alba", broken: cut},
+		"is waiting for the leader, alba":                      {Running: all, Voters: all, Leader: "alba"},
+		own:                                                    {Running: all[:2], Voters: all},
 	} {
 		if got := n.whyWaiting(&Machine{ID: "brava", State: Waiting, Why: own, lost: true}); !strings.Contains(got, want) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 	n := &Network{Running: all, Voters: []string{"alba", "cora"}, Leader: "alba", broken: cut}
-	if got := n.whyWaiting(&Machine{ID: "brava", State: Waiting, Why: "a time-out"}); !strings.Contains(got, "is broken") {
+	if got := n.whyWaiting(&Machine{ID: "brava", State: Waiting, Why: "a time-out"}); !strings.Contains(got, "is down") {
 		t.Errorf("a capital that already catches up: got %q, want the broken link", got)
 	}
 }

@@ -54,7 +54,7 @@ func (c *Client) MakeLeader(ctx context.Context, to string) (a api.LeaderAnswer,
 		case x.Answered(), x.Refuses:
 			running = append(running, c.Peers[i])
 		case x.ID == to:
-			return a, inputf("%s is down, so it cannot lead: %s", to, x.Why)
+			return a, inputf("%s is down, so it cannot become leader: %s", to, x.Why)
 		}
 	}
 	for {

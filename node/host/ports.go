@@ -67,7 +67,8 @@ func Loopback(capitals []string) (map[string]Location, error) {
 func (c *Conference) AvoidBusyPorts(idle []*Config, notices io.Writer) error {
 	busy, ofCopy := busyEndpoints(idle)
 	if ofCopy = ofCopy && len(idle) == len(c.Configs); ofCopy {
-		_, _ = fmt.Fprintf(notices, "parley: another process uses the ports of %s, such as the node of a copy: all its capitals now have new ports\n", c.Folder)
+		_, _ = fmt.Fprintf(notices, "parley: another process (perhaps a copy of this cluster) is using the ports of %s; "+
+			"all its nodes now have new ports\n", c.Folder)
 	}
 	var moved []*Config
 	for _, config := range idle {
@@ -76,15 +77,18 @@ func (c *Conference) AvoidBusyPorts(idle []*Config, notices io.Writer) error {
 				continue
 			}
 			if len(idle) < len(c.Configs) {
-				return fmt.Errorf("%s cannot listen on %s: another process has that port. While other capitals run, the port cannot be changed: "+
-					"stop them with parley down --data %s, and start all again with parley up --data %s", config.Capital, endpoint.Listen, child.Quote(c.Folder), child.Quote(c.Folder))
+				return fmt.Errorf("%s cannot listen on %s: the port is in use, "+
+					`and cannot be changed while other nodes are running. Run "parley down --data %s", then "parley up --data %s"`,
+					config.Capital, endpoint.Listen, child.Quote(c.Folder), child.Quote(c.Folder))
 			}
 			free, err := FreePorts(1)
 			if err != nil {
 				return err
 			}
 			if !ofCopy {
-				_, _ = fmt.Fprintf(notices, "parley: another process uses %s, the old address of %s: the capital now listens on %s\n", endpoint.Listen, config.Capital, free[0])
+				_, _ = fmt.Fprintf(notices,
+					"parley: another process is using %s, the old address of %s: the node now listens on %s\n",
+					endpoint.Listen, config.Capital, free[0])
 			}
 			endpoint.Listen, moved = free[0], append(moved, config)
 		}
@@ -106,7 +110,7 @@ func (c *Conference) AvoidBusyPorts(idle []*Config, notices io.Writer) error {
 			continue
 		}
 		if err := config.Save(config.Folder()); err != nil {
-			return fmt.Errorf("cannot write the new addresses into the settings of %s: %w", config.Capital, err)
+			return fmt.Errorf("cannot write the new addresses into %s's settings: %w", config.Capital, err)
 		}
 	}
 	return nil

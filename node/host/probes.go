@@ -56,7 +56,8 @@ func (h *Host) logProgress() (stop func()) {
 			case <-done:
 				return
 			case <-time.After(progressInterval):
-				h.log.Info(fmt.Sprintf("this capital is still reading its record: %d moves after %v", h.startup.moves.Load(), time.Since(began).Round(time.Second)))
+				h.log.Info(fmt.Sprintf("this node is still reading its record: %d moves after %v",
+					h.startup.moves.Load(), time.Since(began).Round(time.Second)))
 			}
 		}
 	})
@@ -70,10 +71,11 @@ func (h *Host) metrics(id *identity.Identity) prometheus.Gatherer {
 		promauto.With(registry).NewGaugeFunc(prometheus.GaugeOpts{Name: name, Help: help, ConstLabels: prometheus.Labels{"capital": h.config.Capital}},
 			func() float64 { return float64(value()) })
 	}
-	gauge("parley_ca_end_timestamp_seconds", "When the certificate of the CA that has issued the capital's certificate ends, in Unix time.",
+	gauge("parley_ca_end_timestamp_seconds", "When the certificate of this node's issuing CA expires, in Unix time.",
 		func() int64 { return id.Issuer().NotAfter.Unix() })
 	if !h.options.Memory {
-		gauge("parley_data_bytes", "Size of the files in the data folder.", func() int64 { return folderSize(h.config.DataFolder()) })
+		gauge("parley_data_bytes", "Size of the files in the data directory.",
+			func() int64 { return folderSize(h.config.DataFolder()) })
 	}
 	return registry
 }

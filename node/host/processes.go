@@ -113,7 +113,7 @@ func (c *Conference) startIdle(ctx context.Context, idle []*Config, s StartOptio
 		}
 		p.all = append(p.all, process{one, config})
 	}
-	ctx, cancel := context.WithTimeoutCause(ctx, startTime, fmt.Errorf("the capital was not ready after %v", startTime))
+	ctx, cancel := context.WithTimeoutCause(ctx, startTime, fmt.Errorf("the node was not ready after %v", startTime))
 	defer cancel()
 	for _, one := range p.all {
 		if err := one.await(ctx); err != nil {
@@ -158,11 +158,11 @@ func (p *process) await(ctx context.Context) error {
 	why, log := strings.TrimSpace(line+string(more)), filepath.Join(p.config.Folder(), LogFile)
 	switch {
 	case ctx.Err() != nil:
-		return fmt.Errorf("%s: %w; its log may say why: %s", p.config.Capital, context.Cause(ctx), log)
+		return fmt.Errorf("%s: %w; see its log for details: %s", p.config.Capital, context.Cause(ctx), log)
 	case why != "":
 		return ParseFailure(why)
 	}
-	return fmt.Errorf("the process of %s ended: %s; its log may say why: %s", p.config.Capital, p.ExitReason(), log)
+	return fmt.Errorf("%s's process exited: %s; see its log for details: %s", p.config.Capital, p.ExitReason(), log)
 }
 
 // ExitReason returns how a capital's process ended. It returns "" while the process runs, and for a
@@ -221,14 +221,14 @@ func (p *Processes) Stop() error {
 			one.Kill()
 		}
 	}
-	return fmt.Errorf("these capitals did not end within %v, so they were killed: %s", StopTime, strings.Join(slow, ", "))
+	return fmt.Errorf("killed the nodes that did not stop within %v: %s", StopTime, strings.Join(slow, ", "))
 }
 
 // AwaitWritable waits until a move can be recorded: there is a leader with a quorum, and the
 // conference is founded.
 func (c *Conference) AwaitWritable(ctx context.Context) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, startTime,
-		fmt.Errorf("the record cannot be written: no leader was elected, or the cluster was not founded, within %v", startTime))
+		fmt.Errorf("the record cannot be written: no leader was elected, or the cluster was not created, within %v", startTime))
 	defer cancel()
 	client, err := c.Client()
 	if err != nil {
@@ -251,20 +251,24 @@ func (c *Conference) AwaitWritable(ctx context.Context) error {
 		machines := client.Machines(context.WithoutCancel(ctx), client.Peers)
 		allLost := !slices.ContainsFunc(machines, func(x Machine) bool { return !x.lost })
 		if allLost && slices.ContainsFunc(c.Configs, func(x *Config) bool { return rescuedBefore(x.DataFolder()) != nil }) {
-			return fmt.Errorf("no capital has its record. But snapshots were rescued when data files were deleted. "+
-				"To see what they hold, run parley restore %s --data %[1]s --dry-run. To go on with that, leave out --dry-run, and run parley up again", child.Quote(c.Folder))
+			return fmt.Errorf("no node has its record, but snapshots were rescued when the data files were deleted. "+
+				`To inspect them, run "parley restore %s --data %[1]s --dry-run". To restore them, repeat without --dry-run, `+
+				`then run "parley up"`, child.Quote(c.Folder))
 		}
 		if allLost {
-			return fmt.Errorf("no capital has its record, but the cluster was founded before. If the disks with the data folders are not mounted, mount them. "+
-				"Otherwise restore a backup: parley restore FILE --data %s. To begin again with an empty record, add --fresh, or delete the file %q in the folder of each capital", child.Quote(c.Folder), FoundedFile)
+			return fmt.Errorf("no node has its record, but the cluster was created before. "+
+				"If the disks with the data directories are not mounted, mount them. Otherwise restore a backup: "+
+				`"parley restore FILE --data %s". To start over with an empty record, add --fresh, `+
+				"or delete the file %q in each node's directory", child.Quote(c.Folder), FoundedFile)
 		}
 		if lost := lostMajority(machines); len(lost) > 0 {
-			return fmt.Errorf("%d of %d capitals have lost their record: %s. Without them, no leader can be elected. To continue with the record of the others, "+
-				"run parley down --data %s, then parley restore %[4]s --data %[4]s --without %[5]s, and then parley up --data %[4]s",
+			return fmt.Errorf("%d of %d nodes have lost their record: %s. Without them, no leader can be elected. "+
+				`To continue with the other nodes' record, run "parley down --data %s", `+
+				`then "parley restore %[4]s --data %[4]s --without %[5]s", and then "parley up --data %[4]s"`,
 				len(lost), len(machines), strings.Join(lost, ", "), child.Quote(c.Folder), strings.Join(lost, ","))
 		}
 		if failed := storageErrors(machines); failed != nil && time.Since(began) > electionTime {
-			return fmt.Errorf("the record cannot be written. Check the disk, and run parley up again:\n%w", failed)
+			return fmt.Errorf("the record cannot be written. Check the disk, and run \"parley up\" again:\n%w", failed)
 		}
 		if Pause(ctx, 5*time.Millisecond) {
 			continue
@@ -279,8 +283,9 @@ func (c *Conference) AwaitWritable(ctx context.Context) error {
 			}
 		}
 		if len(ids) > 0 {
-			errs = append(errs, fmt.Errorf("in %s, these folders are missing: %s. Copy them back. If you have no copy, go on without these capitals: "+
-				"run parley down --data %s, then parley restore %[3]s --data %[4]s --without %s, and then parley up --data %[3]s",
+			errs = append(errs, fmt.Errorf("in %s, these directories are missing: %s. Copy them back. If you have no copy, "+
+				`continue without these capitals: run "parley down --data %s", `+
+				`then "parley restore %[3]s --data %[4]s --without %s", and then "parley up --data %[3]s"`,
 				c.Folder, strings.Join(ids, ", "), child.Quote(c.Folder), child.Quote(c.Folder), strings.Join(ids, ",")))
 		}
 		waiting := map[string][]string{} // the capitals that cannot vote in Raft yet, by the reason
@@ -290,10 +295,11 @@ func (c *Conference) AwaitWritable(ctx context.Context) error {
 			}
 		}
 		for _, why := range slices.Sorted(maps.Keys(waiting)) {
-			errs = append(errs, fmt.Errorf("these capitals cannot vote in Raft yet: %s. The reason: %s", strings.Join(waiting[why], ", "), why))
+			errs = append(errs, fmt.Errorf("these nodes cannot vote in Raft yet: %s. Reason: %s",
+				strings.Join(waiting[why], ", "), why))
 		}
 		if logs, _ := fs.Glob(os.DirFS(c.Folder), "*/"+LogFile); len(logs) > 0 { // capitals that run in this process have no log files
-			errs = append(errs, fmt.Errorf("the logs of the capitals may say why: %s", filepath.Join(c.Folder, "*", LogFile)))
+			errs = append(errs, fmt.Errorf("see the node logs for details: %s", filepath.Join(c.Folder, "*", LogFile)))
 		}
 		return errors.Join(errs...)
 	}

@@ -224,8 +224,8 @@ func TestNoSecondFounding(t *testing.T) {
 		last, err := tryStart(configs[2], host.Options{Founded: byOption})
 		must(t, err)
 		hosts = append(startAll(t, configs[:2]), last)
-		if err := (&host.Conference{Folder: folder, Configs: configs}).AwaitWritable(t.Context()); err == nil || !strings.Contains(err.Error(), "was founded before") {
-			t.Errorf("with Options.Founded %t: AwaitWritable = %v, want an error that says that the cluster was founded before", byOption, err)
+		if err := (&host.Conference{Folder: folder, Configs: configs}).AwaitWritable(t.Context()); err == nil || !strings.Contains(err.Error(), "was created before") {
+			t.Errorf("with Options.Founded %t: AwaitWritable = %v, want an error that says that the cluster was created before", byOption, err)
 		}
 		closeAll(t, hosts)
 		must(t, os.RemoveAll(filepath.Join(configs[0].Folder(), host.FoundedFile)))
@@ -289,12 +289,12 @@ func TestWithoutKeys(t *testing.T) {
 		}
 	}
 	check("expel a with", "a")
-	check("no way on", "a", "b")
+	check("cannot be recovered", "a", "b")
 	charter.Capitals[0].Role = terms.Observer
 	check("expel b, then a", "a", "b")
 	charter.Capitals[0].Role, charter.Membership = terms.Mediator, &terms.Rule{Kind: terms.RuleYes, N: 3}
 	check("expel a, then b", "a", "b")
-	check("no way on", "a", "b", "c")
+	check("cannot be recovered", "a", "b", "c")
 }
 
 // cannotRun skips a test for which this machine lacks a right. In CI, the test fails instead.

@@ -31,7 +31,7 @@ func (h *Host) WaitAndRepair(ctx context.Context) (*Host, error) {
 		}
 		if why := h.sameForkAgain(); why != "" {
 			h.unrepaired.Store(why)
-			h.log.Error("this capital's record differs from that of a majority. " + why)
+			h.log.Error("this node's record differs from the quorum's. " + why)
 			continue
 		}
 		if !Pause(ctx, repairPause) {
@@ -65,9 +65,9 @@ func (h *Host) sameForkAgain() string {
 	if both == 0 || !slices.EqualFunc(now[:both], earlier[:both], record.SameMove) {
 		return ""
 	}
-	return "A repair has ended in the same fork, so the capital does not try again." + kept +
-		" The capitals probably apply the same log in different ways: run the same version of Parley everywhere, and start this capital again. " +
-		"If it stays forked, choose the record that is right: see parley restore --help"
+	return "A repair led to the same fork, so the node will not try again." + kept + " The nodes probably apply the same log " +
+		"in different ways; run the same version of Parley everywhere, and start this node again. If it stays forked, " +
+		`choose the correct record; see "parley restore --help"`
 }
 
 // recordIn returns the record in a data folder that is not in use, or nil if it cannot be read.
@@ -90,18 +90,22 @@ func recordIn(folder string) []terms.Entry {
 func (h *Host) Repair(ctx context.Context) (*Host, error) {
 	atHome := h.atHome() && (h.options.Memory || !h.stores.Replaced())
 	if err := h.Close(ctx); err != nil {
-		return nil, fmt.Errorf("the record of %s differs from that of a majority, and was not repaired, because there was an error when the capital closed: %w. Start the capital again: then it repairs its record", h.config.Capital, err)
+		return nil, fmt.Errorf("%s's record differs from the quorum's, and was not repaired, "+
+			"because there was an error when the node closed: %w. Start the node again to repair its record", h.config.Capital, err)
 	}
 	if !atHome {
-		return nil, fmt.Errorf("the record of %s differs from that of a majority, and was not repaired, because %w", h.config.Capital, ErrFolderGone)
+		return nil, fmt.Errorf("%s's record differs from the quorum's, and was not repaired, because %w",
+			h.config.Capital, ErrFolderGone)
 	}
 	if !h.options.Memory {
 		aside, err := setAside(h.config.DataFolder(), "forked")
 		if err != nil {
-			return nil, fmt.Errorf("the record of %s differs from that of a majority, and was not repaired, because it could not be moved to another folder: %w. "+
-				"Move the content of %s to another folder, and start the capital again: then it receives the record of the others", h.config.Capital, err, h.config.DataFolder())
+			return nil, fmt.Errorf("%s's record differs from the quorum's, and was not repaired, "+
+				"because it could not be moved to another directory: %w. Move the content of %s to another directory, "+
+				"and start the node again to fetch the other nodes' record", h.config.Capital, err, h.config.DataFolder())
 		}
-		h.log.Error("this capital's record differs from that of a majority. The old record is now in another folder, and the capital receives the record of the others", zap.String("folder", aside))
+		h.log.Error("this node's record differs from the quorum's. The old record was moved to another directory, "+
+			"and the node will fetch the record from the others", zap.String("folder", aside))
 	}
 	repaired, err := Start(ctx, h.config, h.options)
 	if err == nil && h.options.Memory {

@@ -216,7 +216,7 @@ func oldRecords(folders ...string) string {
 		return ""
 	}
 	slices.Sort(old)
-	return fmt.Sprintf(". An earlier restore has kept an old record here: %s", strings.Join(slices.Compact(old), ", "))
+	return fmt.Sprintf(". An earlier restore kept an old record here: %s", strings.Join(slices.Compact(old), ", "))
 }
 
 func exists(path string) bool {

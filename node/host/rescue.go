@@ -18,7 +18,8 @@ import (
 // rescuedFile marks a data folder that has only such snapshots.
 const rescuedFile = "rescued"
 
-const rescuedText = "The data file of this capital was deleted while it ran. The snapshots have its record: parley restore reads this folder.\n"
+const rescuedText = "This node's data file was deleted while it was running. The snapshots contain its record; " +
+	"\"parley restore\" can read this directory.\n"
 
 // checkData notices if the data file was deleted, moved or replaced.
 func (h *Host) checkData() {
@@ -27,7 +28,7 @@ func (h *Host) checkData() {
 	case lost && lostBefore: // not at the first look, because the whole folder may be about to go
 		h.rescue(h.ctx)
 	case lost:
-		h.log.Error("this capital is unsaved: " + h.unsaved())
+		h.log.Error("this node is unsaved: " + h.unsaved())
 	}
 }
 
@@ -51,9 +52,11 @@ func (h *Host) unsaved() string {
 	if h.stores.Lost == nil || !h.stores.Lost() {
 		return ""
 	}
-	return fmt.Sprintf("its data file was deleted, moved or replaced, so it cannot start again with its data. First make a backup: parley backup -o FILE. "+
-		"Then stop the capital, rename its data folder (%s) if it still exists, and start the capital again: it receives the record from the others. "+
-		"Do this with one capital at a time, and wait until parley status no longer shows it as waiting. If it does not receive the record, restore the backup", h.config.DataFolder())
+	return fmt.Sprintf("its data file was deleted, moved or replaced, so it cannot start again with its data. "+
+		`First make a backup: "parley backup -o FILE". Then stop the node, rename its data directory (%s) if it still exists, `+
+		"and start the node again to fetch the record from the others. Do this with one node at a time, "+
+		`and wait until "parley status" no longer shows it as waiting. If it does not receive the record, restore the backup`,
+		h.config.DataFolder())
 }
 
 func isRescued(folder string) bool {
@@ -77,7 +80,8 @@ func setRescuedAside(folder string, log *zap.Logger) error {
 	}
 	aside, err := setAside(folder, "rescued")
 	if err == nil {
-		log.Warn("this capital has lost its data file, and receives the record from the others. What it had rescued is now in another folder", zap.String("folder", aside))
+		log.Warn("this node lost its data file and will fetch the record from the others. "+
+			"Its rescued data was moved to another directory", zap.String("folder", aside))
 	}
 	return err
 }

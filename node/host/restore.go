@@ -15,7 +15,7 @@ import (
 )
 
 // ErrHasRecord is returned by Restore if a data folder has a record that must not be replaced.
-var ErrHasRecord = errors.New("the data folder already has a record")
+var ErrHasRecord = errors.New("the data directory already has a record")
 
 // addAddresses gives the machines their addresses from the settings, where these have one: an
 // address in the record may be older.
@@ -89,7 +89,7 @@ func Restore(configs []*Config, source string, o RestoreOptions) (*RestoreResult
 		lock, err := c.Lock() // so that the capital does not start while Restore runs
 		if held := (*RunningError)(nil); errors.As(err, &held) {
 			held.Capital = c.Capital
-			return done, fmt.Errorf("stop all capitals first: %w", held)
+			return done, fmt.Errorf("stop all nodes first: %w", held)
 		} else if err == nil { // other errors are allowed, because the settings can be on a read-only disk
 			defer func() { _ = lock.Close() }()
 		}
@@ -116,7 +116,7 @@ func (d *RestoreResult) prepare(all []*Config, o RestoreOptions) ([]node.RaftSer
 		}
 	}
 	if len(configs) == 0 && (len(all) > 0 || !o.DryRun) {
-		return nil, errors.New("there is no capital to restore, because --without leaves out all of them: name fewer capitals in --without")
+		return nil, errors.New("nothing to restore: --without excludes every capital; remove some from the list")
 	}
 	source := d.From // readSource changes it
 	b, err := d.readSource(configs, o)
@@ -124,7 +124,7 @@ func (d *RestoreResult) prepare(all []*Config, o RestoreOptions) ([]node.RaftSer
 		return nil, err
 	}
 	if b.State.Charter() == nil {
-		return nil, fmt.Errorf("%s is empty: the capital that made this backup had no record. Use another backup", d.From)
+		return nil, fmt.Errorf("%s is empty: the node that made this backup had no record. Use another backup", d.From)
 	}
 	if err := b.CheckUnsigned(); err != nil {
 		return nil, fmt.Errorf("%s cannot be used: %w", d.From, err)
@@ -136,8 +136,9 @@ func (d *RestoreResult) prepare(all []*Config, o RestoreOptions) ([]node.RaftSer
 		}
 	}
 	if len(configs) > 0 && !slices.ContainsFunc(configs, func(c *Config) bool { return !b.State.IsExpelled(c.Capital) }) {
-		return nil, fmt.Errorf("there is no capital to restore, because this record has expelled %s, and an expelled capital gets no record. "+
-			"Restore the members instead: name their folders with --data, or one of them with --as", strings.Join(d.Expelled, ", "))
+		return nil, fmt.Errorf("nothing to restore: this record has expelled %s, "+
+			"and expelled capitals do not receive the record. Restore the members instead: "+
+			"select their directories with --data, or one member with --as", strings.Join(d.Expelled, ", "))
 	}
 	d.findSkip(all, source)
 	if b.EndsAfter(d.skip.Now()) {
@@ -146,11 +147,13 @@ func (d *RestoreResult) prepare(all []*Config, o RestoreOptions) ([]node.RaftSer
 	}
 	for _, c := range configs {
 		if c.Conference != b.Info.Conference {
-			return nil, fmt.Errorf("%s has the record of the cluster %q, but %s belongs to the cluster %q. Name another source, or another folder with --data", d.From, b.Info.Conference, c.Capital, c.Conference)
+			return nil, fmt.Errorf("%s has the record of the cluster %q, but %s belongs to the cluster %q. "+
+				"Specify another source, or another directory with --data", d.From, b.Info.Conference, c.Capital, c.Conference)
 		}
 		if b.State.Charter().Capital(c.Capital) == nil {
 			return nil, fmt.Errorf("in this record, %s is not yet a capital of the cluster, so it cannot be restored. "+
-				"Move its folder %s out of the cluster's folder, and restore the others. When they run, admit %s again, with a new folder",
+				"Move its directory %s out of the cluster's directory, and restore the others. Once they are running, "+
+				"admit %s again, with a new directory",
 				c.Capital, c.Folder(), c.Capital)
 		}
 		err := d.checkReplaceable(c, o.Replace || o.DryRun || slices.Contains(d.read, c.DataFolder()))
@@ -260,7 +263,7 @@ func restoredServers(state *terms.State, leftOut []string) ([]node.RaftServer, e
 		servers[i].Votes = false
 	}
 	if !slices.ContainsFunc(servers, func(s node.RaftServer) bool { return s.Votes }) {
-		return nil, errors.New("no capital that votes in Raft is left, so no move could ever be recorded: name fewer capitals in --without")
+		return nil, errors.New("no Raft voter would remain, so no move could be committed; list fewer capitals in --without")
 	}
 	return servers, nil
 }

@@ -32,9 +32,12 @@ func (d *RestoreResult) checkLeftOut(configs []*Config, replace bool) error {
 	if len(longer) == 0 {
 		return nil
 	}
-	text := fmt.Sprintf("--without leaves out %s, but their data folders still have more moves than the record to restore, which has %d", strings.Join(longer, ", "), d.Info.Sequence)
+	text := fmt.Sprintf("--without leaves out %s, but their data directories still have more moves than the record to "+
+		"restore, which has %d", strings.Join(longer, ", "), d.Info.Sequence)
 	if !replace {
-		return fmt.Errorf("%s. To keep all moves, use the folder in --data as SOURCE, and do not name these capitals in --without. To continue without these moves, add --force: the longer records are kept under another name", text)
+		return fmt.Errorf("%s. To keep all moves, use the directory in --data as SOURCE, "+
+			"and do not name these capitals in --without. To continue without these moves, add --force: "+
+			"the longer records are kept under another name", text)
 	}
 	d.Warnings = append(d.Warnings, text+". The longer records were kept under another name")
 	return nil
@@ -61,7 +64,7 @@ func (d *RestoreResult) checkReplaceable(c *Config, replace bool) error {
 		return nil
 	}
 	if errors.Is(err, disk.ErrDamaged) {
-		return fmt.Errorf("%w. To replace the folder, add --force: the old one is kept under another name", err)
+		return fmt.Errorf("%w. To replace the directory, add --force: the old one is kept under another name", err)
 	}
 	return err
 }
@@ -91,8 +94,10 @@ func (d *RestoreResult) findDropped(configs []*Config, o RestoreOptions) {
 	}
 	for _, x := range d.Dropped {
 		if slices.ContainsFunc(x.Capitals, func(id string) bool { return !slices.Contains(o.Without, id) }) && !o.DryRun {
-			d.Warnings = append(d.Warnings, fmt.Sprintf("the record of %s has later moves that the restored record lacks: %d, from move %d on. They stay in the old data. "+
-				"To go on with them instead, restore from the folder with the old data", strings.Join(x.Capitals, ", "), len(x.Moves), x.Moves[0].Result.Sequence))
+			d.Warnings = append(d.Warnings, fmt.Sprintf("%s's record has later moves missing from the restored record (%d, "+
+				"starting at move %d). They stay in the old data. To continue with them instead, "+
+				"restore from the directory with the old data",
+				strings.Join(x.Capitals, ", "), len(x.Moves), x.Moves[0].Result.Sequence))
 		}
 	}
 }
@@ -108,7 +113,8 @@ func (d *RestoreResult) presentRecord(c *Config, mayRun bool) *record.Backup {
 		b, err = c.askForRecord()
 	}
 	if err != nil && mayRun && !errors.Is(err, record.ErrNoRecord) {
-		d.Warnings = append(d.Warnings, fmt.Sprintf("the present record of %s cannot be read, so it was not compared: %v", c.Capital, err))
+		d.Warnings = append(d.Warnings, fmt.Sprintf("the current record of %s cannot be read, so it was not compared: %v",
+			c.Capital, err))
 	}
 	if err != nil {
 		return nil
@@ -171,22 +177,27 @@ func (d *RestoreResult) checkKeys(configs []*Config, o RestoreOptions) error {
 		}
 	}
 	if len(elsewhere) > 0 {
-		d.Warnings = append(d.Warnings, fmt.Sprintf("the folders of these capitals are not here: %s. If they still have a data folder, rename it before you start them. "+
-			"Otherwise they could continue the old record, and the cluster would have two records. Each needs its signing.key to make moves. %s",
+		d.Warnings = append(d.Warnings, fmt.Sprintf("these capitals' directories were not found: %s. "+
+			"If they still have a data directory, rename it before you start them. "+
+			"Otherwise they could continue the old record, and the cluster would have two records. "+
+			"Each needs its signing.key to make moves. %s",
 			strings.Join(elsewhere, ", "), WithoutKeys(d.Record.State.Charter(), d.memberIDs(), elsewhere)))
 	}
 	if len(earlier) > 0 {
-		d.Warnings = append(d.Warnings, fmt.Sprintf("this record is older than the latest signing key of %s, so an earlier key is valid again. "+
-			"If somebody else may have that key, run parley rotate key as soon as the capitals run", strings.Join(earlier, ", ")))
+		d.Warnings = append(d.Warnings, fmt.Sprintf("this record is older than the latest signing key of %s, "+
+			"so an earlier key is valid again. If someone else may have that key, "+
+			`run "parley rotate key" as soon as the nodes are running`, strings.Join(earlier, ", ")))
 	}
 	if len(keyless) == 0 {
 		return nil
 	}
-	text := fmt.Sprintf("these capitals cannot make moves, because their folders do not have the signing keys that belong to the record: %s. "+
-		"Copy the file signing.key from the old folder of each capital to its present folder. %s", strings.Join(keyless, ", "), WithoutKeys(d.Record.State.Charter(), d.memberIDs(), keyless))
+	text := fmt.Sprintf("these capitals cannot make moves, because their directories do not have the signing keys that belong "+
+		"to the record: %s. Copy the file signing.key from the old directory of each capital to its current directory. %s",
+		strings.Join(keyless, ", "), WithoutKeys(d.Record.State.Charter(), d.memberIDs(), keyless))
 	switch {
 	case len(keyless) == len(members) && replaces:
-		return fmt.Errorf("%s. Even --force does not replace a record with this one. To read it, restore it with --force into new folders from parley init", text)
+		return fmt.Errorf("%s. Even --force does not replace a record with this one. To read it, "+
+			`restore it with --force into new directories from "parley init"`, text)
 	case refuse:
 		return fmt.Errorf("%s. To restore without these keys, add --force", text)
 	}
@@ -215,8 +226,10 @@ func WithoutKeys(charter *terms.Charter, members, lost []string) string {
 		order, stay = append(order, stay[i]), slices.Delete(stay, i, i+1)
 	}
 	if len(stay) == 0 {
-		return fmt.Sprintf("If there is no copy of signing.key, expel %s with parley expel, and admit it again with a new folder", strings.Join(order, ", then "))
+		return fmt.Sprintf(`If there is no copy of signing.key, expel %s with "parley expel", `+
+			"and admit it again with a new directory", strings.Join(order, ", then "))
 	}
-	return fmt.Sprintf("If no copy of signing.key is left for any of %s, there is no way on for them: they cannot be expelled or admitted again, because by the rule of the talks "+
-		"too few capitals could agree. The record can still be read. Keep a backup of it, and found a new cluster", strings.Join(stay, ", "))
+	return fmt.Sprintf("If no copy of signing.key is left for any of %s, they cannot be recovered: "+
+		"too few capitals can vote to expel and readmit them under the membership rule. The record can still be read. "+
+		"Keep a backup of it, and create a new cluster", strings.Join(stay, ", "))
 }

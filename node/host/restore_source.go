@@ -48,7 +48,8 @@ func (d *RestoreResult) longestRecord(configs []*Config, o RestoreOptions) (best
 	case err != nil:
 		return nil, err
 	case best == nil:
-		return nil, fmt.Errorf("%s has no record: name a backup, or a folder with the data of a capital%s", source, oldRecords(folders...))
+		return nil, fmt.Errorf("%s contains no record; specify a backup or a node's data directory%s",
+			source, oldRecords(folders...))
 	case !hasData(d.From):
 		d.Warnings = append(d.Warnings, fmt.Sprintf("raft.db is missing in %s, so this record ends with the last snapshot there", d.From))
 	}
@@ -77,7 +78,7 @@ func (d *RestoreResult) longestOf(folders []string, o RestoreOptions) (best *rec
 	}
 	switch {
 	case unreadable != nil && best == nil:
-		return nil, fmt.Errorf("%w. Name another source, such as a backup", unreadable)
+		return nil, fmt.Errorf("%w. Specify another source, such as a backup", unreadable)
 	case unreadable != nil && !o.Replace:
 		return nil, fmt.Errorf("%w. A record that cannot be read may be the longest one. If this data cannot be repaired, add --force: then the longest of the other records is used", unreadable)
 	}
@@ -118,7 +119,7 @@ type storedRecord struct {
 func (d *RestoreResult) withStores(folder string, f func(storage.Stores) error) error {
 	stores, err := disk.InspectWithout(folder, record.ForeignSnapshot)
 	if errors.Is(err, disk.ErrInUse) {
-		return fmt.Errorf("%w: stop the capital first", err)
+		return fmt.Errorf("%w; stop the node first", err)
 	}
 	if err != nil {
 		return err

@@ -89,8 +89,8 @@ func (c *Conference) checkSkippable(ctx context.Context) error {
 		case !config.Chaos:
 			return inputf("%s does not allow faults, so nothing was done", config.Capital)
 		case !config.KeepsTime:
-			return inputf("%s does not go by the clock, as after parley up --chaos, so nothing was done: "+
-				"give the next move its time with --time", config.Capital)
+			return inputf(`%s does not follow the clock (as it would after "parley up --chaos"), so nothing was done; `+
+				"use --time to set the time of the next move", config.Capital)
 		case !IsLoopback(config.API.Address()):
 			return inputf("%s has the address %s, and skip works only on a loopback address such as 127.0.0.1, so nothing was done",
 				config.Capital, config.API.Address())
@@ -101,10 +101,11 @@ func (c *Conference) checkSkippable(ctx context.Context) error {
 		switch {
 		case !errors.As(err, &problem):
 		case problem.Code == api.CodeNotFound:
-			return inputf("%s was started before its config.json allowed faults, so nothing was done: stop it, and start it again", c.Configs[i].Capital)
+			return inputf("%s was started before its config.json allowed faults, so nothing was done; restart it",
+				c.Configs[i].Capital)
 		case problem.Code == api.CodeInvalid:
-			return inputf("%s runs an earlier version of parley, which cannot skip, so nothing was done: "+
-				"stop it, and start it with this version", c.Configs[i].Capital)
+			return inputf("%s runs an earlier version of Parley, which cannot skip, so nothing was done; "+
+				"restart it with this version", c.Configs[i].Capital)
 		}
 	}
 	return nil
@@ -118,7 +119,7 @@ func (c *Conference) lockSkips(ctx context.Context) (io.Closer, error) {
 			return held, err
 		}
 		if !Pause(ctx, retryPause) {
-			return nil, errors.New("another parley skip is still at work in this folder: wait for it, or end it")
+			return nil, errors.New(`another "parley skip" is still running in this directory; wait for it to finish, or stop it`)
 		}
 	}
 }
@@ -147,7 +148,7 @@ func (c *Conference) furthestSkip() (furthest Skip, everywhere bool, err error) 
 func (c *Conference) spreadSkip(ctx context.Context, s Skip) error {
 	for _, config := range c.Configs {
 		if err := config.noteSkip(s); err != nil {
-			return fmt.Errorf("the skip has not reached %s, and the next command tries again: %w", config.Capital, err)
+			return fmt.Errorf("the skip has not reached %s; the next command will retry: %w", config.Capital, err)
 		}
 	}
 	c.tellSkip(context.WithoutCancel(ctx)) // who does not answer reads the note by itself
@@ -184,7 +185,7 @@ func (d *RestoreResult) findSkip(configs []*Config, source string) {
 	ahead := end.Sub(terms.Instant(time.Now().Unix()))
 	if d.Record.EndsAfter(d.skip.Now()) && ahead <= maxSkip {
 		d.skip = Skip{Seconds: int64(ahead), To: end}
-		d.Warnings = append(d.Warnings, fmt.Sprintf("this record ends in the future, at %s, as after parley skip. "+
-			"A restore sets the clocks of the capitals ahead to that time", end))
+		d.Warnings = append(d.Warnings, fmt.Sprintf(`this record ends in the future, at %s, possibly because of "parley skip". `+
+			"A restore sets the nodes' clocks ahead to that time", end))
 	}
 }

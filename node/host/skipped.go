@@ -42,8 +42,8 @@ func readSkip(file string) (Skip, error) {
 		err = fmt.Errorf(`%s: "seconds" must be between 0 and %d`, file, int64(maxSkip))
 	}
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return Skip{}, fmt.Errorf("%w. This file says how far parley skip has set the clocks ahead: "+
-			"replace it with the %s of another capital", err, skippedFile)
+		return Skip{}, fmt.Errorf(`%w. This file records how far "parley skip" has set the clocks ahead; `+
+			"replace it with the %s of another node", err, skippedFile)
 	}
 	return s, nil
 }

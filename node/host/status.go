@@ -216,16 +216,20 @@ func (st *ConferenceStatus) findHistory() {
 		if x.History == "" || x.History == st.History {
 			continue
 		}
-		x.State, x.Why = Forked, fmt.Sprintf("its record belongs to another history, %s, because the capital was not restored together with the others. ", x.History)
+		x.State, x.Why = Forked, fmt.Sprintf("its record belongs to another history, %s, "+
+			"because the node was not restored together with the others. ", x.History)
 		switch {
 		case leaderTerms[x.History] > 0:
-			x.Why += fmt.Sprintf("But this history has a leader, too, so moves are recorded in both. First save this record: parley backup --at %s -o FILE. "+
-				"Then stop the capital, rename its data folder (%s), and start the capital again: it receives the record of the others", x.ID, x.Data)
+			x.Why += fmt.Sprintf("But this history has a leader, too, so moves are recorded in both. First save this record: "+
+				`"parley backup --at %s -o FILE". Then stop the node, rename its data directory (%s), `+
+				"and start the node again to fetch the other nodes' record", x.ID, x.Data)
 		case leaderTerms[st.History] > 0:
-			x.Why += fmt.Sprintf("Stop the capital, rename its data folder (%s), and start the capital again: then it receives the record of the others", x.Data)
+			x.Why += fmt.Sprintf("Stop the node, rename its data directory (%s), "+
+				"and start the node again to fetch the other nodes' record", x.Data)
 		default:
-			x.Why += "No capital leads, so it is not certain which record is right. Start the capitals that are down, and run parley status again. " +
-				"If none is down, stop all capitals, and restore all of them from the same record: see parley restore --help"
+			x.Why += "There is no leader, so it is not certain which record is right. Start the nodes that are down, " +
+				`and run "parley status" again. If none is down, stop all nodes, and restore all of them from the same record; ` +
+				`see "parley restore --help"`
 		}
 	}
 }
@@ -246,8 +250,9 @@ func (st *ConferenceStatus) compareStates() {
 			}
 		}
 		if len(others) > 0 && 2*same <= st.Voters && x.State != Forked {
-			x.State, x.Why = Forked, fmt.Sprintf("its record differs from that of %s: the same log entries have led to another state hash. "+
-				"If a majority has one state hash, stop this capital, rename its data folder (%s), and start it again. Otherwise, choose the record that is right: see parley restore --help",
+			x.State, x.Why = Forked, fmt.Sprintf("its record differs from the one on %s: the same log entries have led to a different "+
+				"state hash. If a quorum agrees on one state hash, stop this node, rename its data directory (%s), "+
+				`and start it again. Otherwise, choose the correct record; see "parley restore --help"`,
 				strings.Join(others, " and "), x.Data)
 		}
 	}
@@ -283,7 +288,7 @@ func (st *ConferenceStatus) findUpgrades() {
 // client is nil, readState returns an error.
 func readState(ctx context.Context, reader *api.Client, consistency node.Consistency, limit time.Duration) (api.State, error) {
 	if reader == nil {
-		return api.State{}, errors.New("there is no capital to read from")
+		return api.State{}, errors.New("no node is available to read from")
 	}
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
@@ -337,7 +342,7 @@ func (c *Client) askMachine(ctx context.Context, p Peer) Machine {
 	a, err := c.Interfaces(p).Status(ctx)
 	if err != nil {
 		if x.Why = err.Error(); ctx.Err() != nil {
-			x.Hangs, x.Why = true, "the capital does not answer: its process hangs, or its machine cannot be reached"
+			x.Hangs, x.Why = true, "the node is not responding: its process has hung, or its machine is unreachable"
 		} else if p := (*api.Problem)(nil); errors.As(err, &p) && p.Code == api.CodeClientExpelled {
 			x.State, x.Refuses, x.Why = Unknown, true, p.Detail
 		} else if expired := (*identity.ExpiredError)(nil); errors.As(err, &expired) {

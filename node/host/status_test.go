@@ -35,8 +35,8 @@ func TestHistoryOfTheLeader(t *testing.T) {
 		raftTerms              [4]uint64
 		leader, forked, advice string
 	}{
-		{"only c leads", [4]string{"candidate", "candidate", leader, follower}, [4]uint64{9, 9, 5, 5}, "c", "a b", "Stop the capital, rename its data folder"},
-		{"only a leads", [4]string{leader, follower, "candidate", "candidate"}, [4]uint64{5, 5, 9, 9}, "a", "c d", "Stop the capital, rename its data folder"},
+		{"only c leads", [4]string{"candidate", "candidate", leader, follower}, [4]uint64{9, 9, 5, 5}, "c", "a b", "Stop the node, rename its data directory"},
+		{"only a leads", [4]string{leader, follower, "candidate", "candidate"}, [4]uint64{5, 5, 9, 9}, "a", "c d", "Stop the node, rename its data directory"},
 		{"a and c lead", [4]string{leader, follower, leader, follower}, [4]uint64{7, 7, 105, 105}, "c", "a b", "First save this record"},
 		{"nobody leads", [4]string{"candidate", Down, "candidate", "candidate"}, [4]uint64{9, 0, 5, 5}, "", "a", "it is not certain which record is right"},
 	} {

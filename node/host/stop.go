@@ -88,7 +88,7 @@ func stopHolder(ctx context.Context, name, path string, notices io.Writer) (foun
 			if err := process.Kill(); err != nil && !errors.Is(err, os.ErrProcessDone) {
 				return true, err
 			}
-			_, _ = fmt.Fprintf(notices, "parley: %s, process %d, did not end within %v, so it was killed\n", name, pid, StopTime)
+			_, _ = fmt.Fprintf(notices, "parley: %s, process %d, did not exit within %v, so it was killed\n", name, pid, StopTime)
 		}
 		select {
 		case err := <-free:
@@ -98,5 +98,6 @@ func stopHolder(ctx context.Context, name, path string, notices io.Writer) (foun
 		case <-time.After(limit):
 		}
 	}
-	return true, fmt.Errorf("the process was killed, but did not end within %v: perhaps it waits for a disk that does not answer. Check the disks of this machine", killTime)
+	return true, fmt.Errorf("the process was killed but did not exit within %v; it may be waiting for an unresponsive disk. "+
+		"Check this machine's disks", killTime)
 }

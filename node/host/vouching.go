@@ -59,13 +59,15 @@ func (st *ConferenceStatus) findVouching() {
 	}
 	var why []string
 	if len(old) > 0 {
-		why = append(why, fmt.Sprintf("a version of Parley that cannot vouch runs at %s (upgrade it)", strings.Join(old, ", ")))
+		why = append(why, fmt.Sprintf("the version of Parley at %s does not support vouching (upgrade it)",
+			strings.Join(old, ", ")))
 	}
 	if len(unknown) > 0 {
-		why = append(why, fmt.Sprintf("no version that can vouch is known to run at %s (start one there)", strings.Join(unknown, ", ")))
+		why = append(why, fmt.Sprintf("no version that supports vouching is known to be running at %s (start one there)",
+			strings.Join(unknown, ", ")))
 	}
 	if len(off) > 0 {
-		why = append(why, fmt.Sprintf(`"no_vouching" is true in the config.json of %s`, strings.Join(off, ", ")))
+		why = append(why, fmt.Sprintf(`"no_vouching" is true in config.json for %s`, strings.Join(off, ", ")))
 	}
 	st.NotVouching = strings.Join(why, "; ")
 }

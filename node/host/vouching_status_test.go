@@ -12,9 +12,9 @@ func TestWhyMovesDoNotVouch(t *testing.T) {
 	}{
 		"nobody answers":    {ConferenceStatus{Capitals: []Machine{{ID: "a", State: Down}}}, ""},
 		"left behind":       {ConferenceStatus{Capitals: []Machine{old, vouches}, NotUpgraded: []string{"a"}}, ""},
-		"only old programs": {ConferenceStatus{Capitals: []Machine{old}}, "a version of Parley that cannot vouch runs at a (upgrade it)"},
+		"only old programs": {ConferenceStatus{Capitals: []Machine{old}}, "the version of Parley at a does not support vouching (upgrade it)"},
 		"old and unknown": {ConferenceStatus{Capitals: []Machine{old, waits}, NotUpgraded: []string{"a", "c"}},
-			"a version of Parley that cannot vouch runs at a (upgrade it); no version that can vouch is known to run at c (start one there)"},
+			"the version of Parley at a does not support vouching (upgrade it); no version that supports vouching is known to be running at c (start one there)"},
 	} {
 		if test.st.findVouching(); test.st.NotVouching != test.want {
 			t.Errorf("%s: got %q, want %q", name, test.st.NotVouching, test.want)

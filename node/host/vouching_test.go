@@ -30,8 +30,8 @@ func TestVouchingWithAMemberThatNeverStarted(t *testing.T) {
 	t.Parallel()
 	for name, test := range map[string]struct{ setting, why string }{
 		"new":          {`"no_vouching": false`, ""},
-		"of a release": {`"probes": ""`, "no version that can vouch is known to run at moscow"},
-		"switched off": {`"no_vouching": true`, `"no_vouching" is true in the config.json of kyiv, london`},
+		"of a release": {`"probes": ""`, "no version that supports vouching is known to be running at moscow"},
+		"switched off": {`"no_vouching": true`, `"no_vouching" is true in config.json for kyiv, london`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -79,7 +79,7 @@ func NewAuthority(name string) (*Authority, error) {
 func (a *Authority) sign(template *x509.Certificate, key crypto.PublicKey) (*x509.Certificate, error) {
 	der, err := x509.CreateCertificate(rand.Reader, template, a.cert, key, a.key.Signer())
 	if err != nil {
-		return nil, fmt.Errorf("identity: cannot make a certificate for %s: %w", template.Subject.CommonName, err)
+		return nil, fmt.Errorf("identity: cannot generate a certificate for %s: %w", template.Subject.CommonName, err)
 	}
 	return x509.ParseCertificate(der)
 }
@@ -133,7 +133,8 @@ func (a *Authority) Save(folder string) error {
 		return err
 	}
 	if old, err := os.ReadFile(filepath.Join(folder, authorityCertFile)); err == nil && !bytes.Equal(old, encodeCertificates(a.cert)) {
-		return fmt.Errorf("identity: %s has the files of another certificate authority; move them to another folder first", folder)
+		return fmt.Errorf("identity: %s has the files of another certificate authority; move them to another directory first",
+			folder)
 	}
 	if err := writeKey(folder, authorityKeyFile, a.key); err != nil {
 		return err
@@ -152,7 +153,9 @@ func LoadAuthority(folder string) (*Authority, error) {
 		return nil, err
 	}
 	if !key.belongsTo(certs[0].PublicKey) {
-		return nil, fmt.Errorf("identity: the certificate in %s does not belong to the key in %s. One of them is from another certificate authority: copy both from a backup of this cluster's folder", filepath.Join(folder, authorityCertFile), authorityKeyFile)
+		return nil, fmt.Errorf("identity: the certificate in %s does not match the key in %s. "+
+			"One of them is from another certificate authority; copy both from a backup of this cluster's directory",
+			filepath.Join(folder, authorityCertFile), authorityKeyFile)
 	}
 	return &Authority{name: certs[0].Subject.CommonName, cert: certs[0], key: key}, nil
 }

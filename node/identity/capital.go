@@ -49,11 +49,13 @@ func NewCapital(a *Authority, id string, hosts []string, v Validity) (*Capital, 
 // trust the authority.
 func (c *Capital) Renew(a *Authority, hosts []string, v Validity) error {
 	if a.name != c.Conference {
-		return fmt.Errorf("identity: this certificate authority belongs to cluster %s, but %s belongs to cluster %s: name the folder of the right authority with --ca", a.name, c.ID, c.Conference)
+		return fmt.Errorf("identity: this certificate authority belongs to cluster %s, but %s belongs to cluster %s; "+
+			"specify the directory of the correct authority with --ca", a.name, c.ID, c.Conference)
 	}
 	if !slices.ContainsFunc(c.Authorities, a.cert.Equal) {
-		return fmt.Errorf("identity: %s does not trust this certificate authority: name the folder of the right authority with --ca. "+
-			"If the cluster has a new authority, first add the new authority's certificate to the ca.crt of %s", c.ID, c.ID)
+		return fmt.Errorf("identity: %s does not trust this certificate authority; "+
+			"specify the directory of the correct authority with --ca. If the cluster has a new authority, "+
+			"first add the new authority's certificate to %s's ca.crt", c.ID, c.ID)
 	}
 	key, err := newTLSKey()
 	if err != nil {
@@ -75,7 +77,8 @@ func (c *Capital) Save(folder string) error {
 		return err
 	}
 	if HoldsAuthorityKey(folder) {
-		return fmt.Errorf("identity: %s has the private key of a certificate authority, which no capital may have; name another folder for %s", folder, c.ID)
+		return fmt.Errorf("identity: %s has the private key of a certificate authority, which no capital may have; "+
+			"specify another directory for %s", folder, c.ID)
 	}
 	old, err := loadCertificate(folder)
 	if old != nil {
@@ -125,7 +128,8 @@ func Load(folder string) (*Capital, error) {
 		return nil, err
 	}
 	if !c.Key.belongsTo(c.Certificate.PublicKey) {
-		return nil, fmt.Errorf("identity: the certificate in %s does not belong to the key in %s: copy both files again from the same folder, or make new ones with parley rotate certificate --as %s",
+		return nil, fmt.Errorf("identity: the certificate in %s does not match the key in %s; "+
+			`copy both files again from the same directory, or make new ones with "parley rotate certificate --as %s"`,
 			filepath.Join(folder, certFile), keyFile, c.ID)
 	}
 	keys, err := readSigningKeys(folder, signingFile)

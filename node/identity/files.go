@@ -25,7 +25,7 @@ const maxFileBytes = 1 << 20
 
 func makeFolder(folder string) error {
 	if err := os.MkdirAll(folder, folderMode); err != nil {
-		return fmt.Errorf("identity: cannot create the folder: %w", err)
+		return fmt.Errorf("identity: cannot create the directory: %w", err)
 	}
 	return nil
 }
@@ -141,7 +141,8 @@ func readAuthorities(folder string) ([]*x509.Certificate, error) {
 	list, err := readCertificates(folder, authorityCertFile, maxAuthorities)
 	for i, cert := range list {
 		if !cert.IsCA || !cert.BasicConstraintsValid {
-			return nil, fmt.Errorf("identity: certificate %d (%.80q) in %s is not that of a certificate authority: replace this file with the cluster's ca.crt",
+			return nil, fmt.Errorf("identity: certificate %d (%.80q) in %s is not a CA certificate; "+
+				"replace this file with the cluster's ca.crt",
 				i+1, cert.Subject.CommonName, filepath.Join(folder, authorityCertFile))
 		}
 	}

@@ -187,7 +187,8 @@ func (i *Identity) Client(id string, protocols ...string) *tls.Config {
 			i.checkFiles()
 			capital, err := i.VerifyServer(state)
 			if err == nil && id != "" && capital != id {
-				return fmt.Errorf("%w: %s was expected at this address, but %s answered; check the address of %s", ErrOtherCapital, id, capital, id)
+				return fmt.Errorf("%w: %s was expected at this address, but %s responded; check the address of %s",
+					ErrOtherCapital, id, capital, id)
 			}
 			return err
 		},

@@ -29,7 +29,7 @@ func privateKey(key crypto.Signer) PrivateKey {
 func NewKey() (PrivateKey, error) {
 	_, key, err := ed25519.GenerateKey(nil)
 	if err != nil {
-		return PrivateKey{}, fmt.Errorf("identity: cannot make a key: %w", err)
+		return PrivateKey{}, fmt.Errorf("identity: cannot generate a key: %w", err)
 	}
 	return privateKey(key), nil
 }
@@ -38,7 +38,7 @@ func NewKey() (PrivateKey, error) {
 func newTLSKey() (PrivateKey, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
-		return PrivateKey{}, fmt.Errorf("identity: cannot make a key: %w", err)
+		return PrivateKey{}, fmt.Errorf("identity: cannot generate a key: %w", err)
 	}
 	return privateKey(key), nil
 }
@@ -89,7 +89,7 @@ func (k PrivateKey) encode() []byte {
 func parseKey(b []byte) (PrivateKey, error) {
 	block, rest := pem.Decode(b)
 	if block == nil || block.Type != pemKey || !isBlank(rest) {
-		return PrivateKey{}, errors.New("the file must have one PEM block of type " + pemKey + " and nothing else")
+		return PrivateKey{}, errors.New("the file must contain one PEM block of type " + pemKey + " and nothing else")
 	}
 	parsed, _ := x509.ParsePKCS8PrivateKey(block.Bytes)
 	switch key := parsed.(type) {
@@ -100,7 +100,7 @@ func parseKey(b []byte) (PrivateKey, error) {
 			return privateKey(key), nil
 		}
 	}
-	return PrivateKey{}, errors.New("the key must be a P-256 or ed25519 key in the format PKCS #8")
+	return PrivateKey{}, errors.New("the key must be a P-256 or ed25519 key in PKCS #8 format")
 }
 
 // parseSigningKeys reads one or more Ed25519 keys.
@@ -108,12 +108,12 @@ func parseSigningKeys(b []byte) (keys []PrivateKey, err error) {
 	for len(keys) == 0 || !isBlank(b) {
 		block, rest := pem.Decode(b)
 		if block == nil || block.Type != pemKey {
-			return nil, errors.New("the file must have PEM blocks of type " + pemKey + " and nothing else")
+			return nil, errors.New("the file must contain PEM blocks of type " + pemKey + " and nothing else")
 		}
 		parsed, _ := x509.ParsePKCS8PrivateKey(block.Bytes)
 		key, ok := parsed.(ed25519.PrivateKey)
 		if !ok {
-			return nil, errors.New("the key must be an ed25519 key in the format PKCS #8")
+			return nil, errors.New("the key must be an ed25519 key in PKCS #8 format")
 		}
 		keys, b = append(keys, privateKey(key)), rest
 	}
@@ -127,7 +127,7 @@ func parseCertificates(b []byte) ([]*x509.Certificate, error) {
 	for len(list) == 0 || !isBlank(b) {
 		block, rest := pem.Decode(b)
 		if block == nil || block.Type != pemCertificate {
-			return nil, errors.New("the file must have PEM blocks of type " + pemCertificate + " and nothing else")
+			return nil, errors.New("the file must contain PEM blocks of type " + pemCertificate + " and nothing else")
 		}
 		cert, err := x509.ParseCertificate(block.Bytes)
 		if err != nil {

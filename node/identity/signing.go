@@ -86,7 +86,8 @@ func findSigningKey(folder string, public ed25519.PublicKey) (key PrivateKey, fi
 			return keys[i], name, i == 0, nil
 		}
 	}
-	return key, "", false, fmt.Errorf("identity: no signing key in %s belongs to the public key that the record has for this capital, %x", folder, []byte(public))
+	return key, "", false, fmt.Errorf("identity: no signing key in %s matches the public key that the record has "+
+		"for this capital, %x", folder, []byte(public))
 }
 
 // replaceSigningKey makes the next signing key the current one. If it is interrupted, the folder

@@ -77,8 +77,8 @@ func TestHandshakes(t *testing.T) {
 		message string
 	}{
 		{"valid", client(truce, "moscow", hour), nil, ""},
-		{"expired", client(truce, "moscow", past), ErrExpired, "the certificate of moscow was valid until " + formatTime(past.Until)},
-		{"not valid yet", client(truce, "moscow", future), ErrNotYetValid, "the certificate of moscow is valid from " + formatTime(future.From)},
+		{"expired", client(truce, "moscow", past), ErrExpired, "moscow's certificate was valid until " + formatTime(past.Until)},
+		{"not valid yet", client(truce, "moscow", future), ErrNotYetValid, "moscow's certificate is valid from " + formatTime(future.From)},
 		{"of another cluster", client(other, "moscow", hour), ErrOtherConference, "moscow of cluster other; this is cluster truce"},
 		{"of another authority with the same name", client(sameName, "moscow", hour), ErrOtherAuthority, "names capital moscow of cluster truce"},
 		{"expired and of another authority", client(sameName, "moscow", past), ErrOtherAuthority, "moscow"},

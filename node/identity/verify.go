@@ -74,21 +74,25 @@ func (c *Capital) verify(state tls.ConnectionState, usage x509.ExtKeyUsage, now 
 	if _, err := leaf.Verify(opts); err != nil {
 		var invalid x509.CertificateInvalidError
 		if errors.As(err, &invalid) && invalid.Reason == x509.Expired {
-			return capital, &ExpiredError{fmt.Errorf("the certificate of %s was issued by an authority whose own certificate is not valid (%w). The cluster needs a new authority and new certificates", capital, err)}
+			return capital, &ExpiredError{fmt.Errorf("%s's certificate was issued by an authority whose own certificate is not "+
+				"valid (%w). The cluster needs a new authority and new certificates", capital, err)}
 		}
 		var unknown x509.UnknownAuthorityError
 		if errors.As(err, &unknown) {
-			return capital, fmt.Errorf("%w: it names capital %s of cluster %s, but comes from another cluster with the same name, or from an authority "+
-				"of this cluster that is not in the ca.crt of %s. If the authority is new, add its certificate to this ca.crt. If the certificate is old, %s",
+			return capital, fmt.Errorf("%w: it names capital %s of cluster %s, but comes from another cluster with the same "+
+				"name, or from an authority of this cluster that is not in %s's ca.crt. If the authority is new, "+
+				"add its certificate to this ca.crt. If the certificate is old, %s",
 				ErrOtherAuthority, capital, conference, c.ID, howToRenew(capital))
 		}
 		return capital, fmt.Errorf("%w: it names %s, but cannot be used (%w); %s", ErrNotACapital, capital, err, howToRenew(capital))
 	}
 	if now.After(leaf.NotAfter) {
-		return capital, &ExpiredError{fmt.Errorf("the certificate of %s was valid until %s; %s", capital, formatTime(leaf.NotAfter), howToRenew(capital))}
+		return capital, &ExpiredError{fmt.Errorf("%s's certificate was valid until %s; %s",
+			capital, formatTime(leaf.NotAfter), howToRenew(capital))}
 	}
 	if now.Before(leaf.NotBefore) {
-		return capital, fmt.Errorf("%w: the certificate of %s is valid from %s, but the time here is %s; check the clocks of this machine and of the machine that issued the certificate", ErrNotYetValid, capital,
+		return capital, fmt.Errorf("%w: %s's certificate is valid from %s, but the time here is %s; "+
+			"check the clocks of this machine and of the machine that issued the certificate", ErrNotYetValid, capital,
 			formatTime(leaf.NotBefore), formatTime(now.Truncate(time.Minute))) // whole minutes, so that the log can leave out repeated messages
 	}
 	return capital, nil
@@ -108,8 +112,9 @@ func checkConference(name string) error {
 	}
 	if name == "" || len(name) > maxConferenceBytes || strings.ContainsFunc(name, isForbidden) ||
 		name[0] == '-' || name[len(name)-1] == '-' {
-		return fmt.Errorf("identity: %.80q cannot be the name of a cluster in certificates. Rename the scenario: use 1 to %d characters, only "+
-			"letters from a to z or A to Z, digits, and hyphens between them", name, maxConferenceBytes)
+		return fmt.Errorf("identity: %.80q is not a valid cluster name for certificates. "+
+			"Rename the scenario using 1 to %d characters, only letters from a to z or A to Z, digits, and hyphens between them",
+			name, maxConferenceBytes)
 	}
 	return nil
 }
@@ -117,7 +122,8 @@ func checkConference(name string) error {
 // checkCapital returns an error for an id that is empty or too long.
 func checkCapital(id string) error {
 	if id == "" || len(id) > maxCapitalBytes {
-		return fmt.Errorf("identity: the id %.80q has %d bytes, but the id of a capital must have 1 to %d", id, len(id), maxCapitalBytes)
+		return fmt.Errorf("identity: the id %.80q is %d bytes long; a capital id must be 1 to %d bytes",
+			id, len(id), maxCapitalBytes)
 	}
 	return nil
 }
@@ -138,7 +144,8 @@ func namesOf(cert *x509.Certificate) (conference, capital string, err error) {
 			return u.Host, capital, nil
 		}
 	}
-	return "", "", fmt.Errorf("%w: it must have one URI, parley://CLUSTER/CAPITAL, but its URIs are %.200q. Use the certificate that Parley has made for the capital", ErrNotACapital, cert.URIs)
+	return "", "", fmt.Errorf("%w: it must have one URI, parley://CLUSTER/CAPITAL, but its URIs are %.200q. "+
+		"Use the certificate that Parley issued for the capital", ErrNotACapital, cert.URIs)
 }
 
 // noticeTime is how much time a certificate has left when ExpiryNotice begins to warn.
@@ -152,12 +159,12 @@ func ExpiryNotice(capital string, until, now time.Time) string {
 	case left > noticeTime:
 		return ""
 	case left <= 0:
-		return fmt.Sprintf("the certificate of %s ended on %s, and no capital accepts it now; %s", capital, day, howToRenew(capital))
+		return fmt.Sprintf("%s's certificate expired on %s, and no node accepts it now; %s", capital, day, howToRenew(capital))
 	}
-	return fmt.Sprintf("the certificate of %s ends on %s; %s", capital, day, howToRenew(capital))
+	return fmt.Sprintf("%s's certificate expires on %s; %s", capital, day, howToRenew(capital))
 }
 
 // howToRenew says with which command a person renews the certificate of a capital.
 func howToRenew(capital string) string {
-	return "renew it on the machine that has the cluster's ca.key: parley rotate certificate --as " + capital
+	return `renew it on the machine that has the cluster's ca.key: "parley rotate certificate --as ` + capital + `"`
 }

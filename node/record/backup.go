@@ -89,11 +89,13 @@ func ReadBackup(from io.Reader) (*Backup, error) {
 		err = fmt.Errorf("the format is %.32q, not %q", b.Info.Format, backupFormat)
 	}
 	if err != nil {
-		return b, fmt.Errorf("this file is damaged, or parley backup did not write it: use another file. Its first line cannot be used: %w", err)
+		return b, fmt.Errorf(`this file is damaged or was not created by "parley backup"; use another file. Invalid first line: %w`,
+			err)
 	}
 	if v := b.Info.Version; v != backupVersion && v != firstBackupVersion && v != newestBackupVersion {
-		return b, fmt.Errorf("this backup has version %d of the format, but this version of Parley reads only versions %d, %d and %d: "+
-			"use the version of Parley that made the backup", b.Info.Version, firstBackupVersion, backupVersion, newestBackupVersion)
+		return b, fmt.Errorf("this backup uses format version %d, but this version of Parley reads only versions %d, "+
+			"%d and %d; use the version of Parley that made the backup",
+			b.Info.Version, firstBackupVersion, backupVersion, newestBackupVersion)
 	}
 	f, err := readSnapshot(r, Options{})
 	if err != nil {
@@ -167,7 +169,7 @@ func (e LogPosition) IsAfter(other LogPosition) bool {
 }
 
 // ErrNoRecord is returned by Salvage if the capital has not received the record yet.
-var ErrNoRecord = errors.New("the capital has not received the record yet")
+var ErrNoRecord = errors.New("the node has not received the record yet")
 
 // Salvage reads the record from a capital's stores, and returns the position of the last entry.
 // Call Salvage if a conference has lost a majority of its disks. The Backup can be restored, and
@@ -179,7 +181,7 @@ func Salvage(stores storage.Stores, capital string) (*Backup, LogPosition, error
 		err = ErrNoRecord
 	}
 	if err != nil {
-		return nil, LogPosition{}, fmt.Errorf("the record of %s cannot be read: %w", capital, err)
+		return nil, LogPosition{}, fmt.Errorf("%s's record cannot be read: %w", capital, err)
 	}
 	b := f.Backup(capital)
 	b.State = f.state

@@ -70,13 +70,13 @@ func (s *snapshot) write(to io.Writer) error {
 // FSM.Restore returns these errors only for a valid snapshot that does not fit this capital's
 // record.
 var (
-	errOldSnapshot = errors.New("the snapshot is older than the record of this capital")
-	errOtherRecord = errors.New("the record has forked: the leader's snapshot differs from what this capital has applied. " +
-		"This capital keeps its own record. If the table of parley status shows this capital as forked, do what the text below that table says")
+	errOldSnapshot = errors.New("the snapshot is older than this node's record")
+	errOtherRecord = errors.New("the record has forked: the leader's snapshot differs from what this node has applied. " +
+		`This node keeps its own record. If "parley status" shows this node as forked, follow its instructions`)
 )
 
 // errLater is the error for a stored record that only a later version can read.
-var errLater = fmt.Errorf("%w: upgrade Parley", format.ErrLater)
+var errLater = fmt.Errorf("%w; upgrade Parley", format.ErrLater)
 
 // ChangedError says that a stored record is not damaged, but is not what the capitals have signed.
 type ChangedError struct {
@@ -114,8 +114,8 @@ func parseSnapshot(b []byte, o Options) (*FSM, error) {
 		return nil, err
 	}
 	if !isHashOf(f.state, hex.EncodeToString(s.hash)) {
-		return nil, &ChangedError{Reason: "the moves of the record do not lead to the same state as when the record was written. " +
-			"Use the version of Parley that wrote the record. If that version refuses the record, too, somebody has changed it"}
+		return nil, &ChangedError{Reason: "replaying the record does not reproduce its saved state. " +
+			"Use the version of Parley that wrote the record. If that version also rejects it, the record has been modified"}
 	}
 	return f, nil
 }
@@ -132,7 +132,7 @@ func (s *snapshot) decode(b []byte) error {
 	}
 	end := max(0, len(b)-sha256.Size)
 	if sum := sha256.Sum256(b[:end]); !bytes.Equal(sum[:], b[end:]) {
-		return errors.New("the record is damaged: its checksum is wrong. Use another copy of the record")
+		return errors.New("the record is damaged: checksum mismatch. Use another copy of the record")
 	}
 	if err := terms.Decode(b[:end], s.fields); err != nil {
 		return fmt.Errorf("cannot read the record: %w", err)

@@ -17,11 +17,13 @@ func (b *Backup) CheckUnsigned() error {
 	for _, e := range b.Entries() {
 		m := &e.Move
 		if m.Verb == terms.VerbHistory && m.Time > now {
-			return &ChangedError{e.Result.Sequence, fmt.Sprintf("move %d is signed by nobody, but moves the time of the record from %s to %s. No version of Parley writes such a move",
+			return &ChangedError{e.Result.Sequence, fmt.Sprintf("move %d is unsigned, but changes the record's time from %s to "+
+				"%s. No version of Parley writes such a move",
 				e.Result.Sequence, now, m.Time)}
 		}
 		if m.Verb == terms.VerbHistory && m.Capital != "" {
-			return &ChangedError{e.Result.Sequence, fmt.Sprintf("move %d is signed by nobody, but names a capital as its author. No version of Parley writes such a move", e.Result.Sequence)}
+			return &ChangedError{e.Result.Sequence, fmt.Sprintf("move %d is unsigned, but names a capital as its author. "+
+				"No version of Parley writes such a move", e.Result.Sequence)}
 		}
 		now = m.Time
 		if m.Verb == terms.VerbCharter {

@@ -105,12 +105,13 @@ func (f *FSM) checkVouch(s *terms.Submission) *terms.Result {
 	}
 	if v.Length > uint64(len(f.record)) || !bytes.Equal(v.Hash, f.chain.hashOf(v.Length)) {
 		return &terms.Result{Refused: true, Code: terms.RefusedVouch,
-			Reason: fmt.Sprintf("when %.64s signed it, the record up to move %d was another than this one", first.Capital, v.Length)}
+			Reason: fmt.Sprintf("when %.64s signed it, the record up to move %d differed from this one", first.Capital, v.Length)}
 	}
 	for i := range s.Moves {
 		if m := &s.Moves[i]; m.Verb != terms.VerbPropose && f.chain.texts[m.Plan] > v.Length {
-			return &terms.Result{Refused: true, Code: terms.RefusedUnseen, Reason: fmt.Sprintf("when %.64s signed it, it had the record up to move %d, "+
-				"and so not the text of %.64s that move %d made", m.Capital, v.Length, m.Plan, f.chain.texts[m.Plan])}
+			return &terms.Result{Refused: true, Code: terms.RefusedUnseen, Reason: fmt.Sprintf("when %.64s signed it, "+
+				"it had the record only up to move %d, so it had not seen the version of %.64s created by move %d",
+				m.Capital, v.Length, m.Plan, f.chain.texts[m.Plan])}
 		}
 	}
 	return nil
@@ -123,8 +124,9 @@ func (f *FSM) checkUnvouched(s *terms.Submission) *terms.Result {
 	for i := range s.Moves {
 		m := &s.Moves[i]
 		if made := f.chain.texts[m.Plan]; m.Verb != terms.VerbPropose && made > 0 && f.record[made-1].Move.Vouch != nil {
-			return &terms.Result{Refused: true, Code: terms.RefusedUnseen, Reason: fmt.Sprintf("%.64s does not vouch for the text of %.64s that move %d made. "+
-				"An earlier version of Parley cannot receive this text: upgrade %[1]s", m.Capital, m.Plan, made)}
+			return &terms.Result{Refused: true, Code: terms.RefusedUnseen, Reason: fmt.Sprintf("%.64s does not vouch for the "+
+				"version of %.64s created by move %d. Earlier releases of Parley cannot receive that version; upgrade %[1]s",
+				m.Capital, m.Plan, made)}
 		}
 	}
 	return nil

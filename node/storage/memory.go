@@ -67,7 +67,7 @@ func (m *memorySnapshots) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, er
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.meta == nil || m.meta.ID != id {
-		return nil, nil, fmt.Errorf("there is no snapshot with the id %q", id)
+		return nil, nil, fmt.Errorf("unknown snapshot %q", id)
 	}
 	meta := *m.meta
 	return &meta, io.NopCloser(bytes.NewReader(m.contents)), nil

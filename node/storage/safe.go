@@ -11,7 +11,7 @@ import (
 )
 
 // ErrCrashed: a write was refused, because SafeStores.Crash was called before.
-var ErrCrashed = errors.New("the capital has crashed")
+var ErrCrashed = errors.New("the node has crashed")
 
 // SafeStores wraps a capital's stores for Raft. It works around faults of hashicorp/raft v1.8.0:
 //
@@ -85,7 +85,7 @@ func (s *SafeStores) writeAfterTerm(store func() error) error {
 				return fmt.Errorf("cannot store Raft term %d, which must be stored before any entry or vote: %w", raftTerm, err)
 			}
 			s.unstoredTerm.Store(0)
-			s.log.Info("this capital can store its data again")
+			s.log.Info("this node can store its data again")
 		}
 		return store()
 	})
@@ -108,7 +108,8 @@ func (s *SafeStores) SetUint64(key []byte, value uint64) error {
 		return nil
 	}
 	if s.unstoredTerm.Swap(value) == 0 && !errors.Is(err, ErrCrashed) {
-		s.log.Error("this capital cannot store its data: check its disk, which may be full. Until the data can be stored again, this capital receives no new moves and does not vote in Raft",
+		s.log.Error("this node cannot store its data; check its disk, which may be full. Until the data can be stored again, "+
+			"this node receives no new moves and does not vote in Raft",
 			zap.Error(err))
 	}
 	return nil
@@ -191,8 +192,9 @@ func (s *SafeStores) DeleteRange(first, last uint64) error {
 	if s.applied != nil {
 		applied := max(s.saved.Load(), s.applied())
 		if first <= applied && (snapshot == nil || snapshot.Index < min(last, applied)) {
-			return fmt.Errorf("the record has forked: the leader has other log entries than this capital. This capital has already applied "+
-				"its own entries from index %d to %d, and keeps them. If the table of parley status shows this capital as forked, do what the text below that table says", first, applied)
+			return fmt.Errorf("the record has forked: the leader has different log entries from this node. "+
+				"This node has already applied its own entries from index %d to %d, and keeps them. "+
+				`If "parley status" shows this node as forked, follow its instructions`, first, applied)
 		}
 	}
 	if s.KeepSnapshotEntry && snapshot != nil && snapshot.Index == last {

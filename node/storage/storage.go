@@ -61,7 +61,7 @@ const (
 func (s Stores) number(key string) (uint64, error) {
 	n, err := s.Stable.GetUint64([]byte(key))
 	if err != nil && !isMissing(err) {
-		return 0, fmt.Errorf("cannot read the value %q from the capital's data: %w", key, err)
+		return 0, fmt.Errorf("cannot read the value %q from the node's data: %w", key, err)
 	}
 	return n, nil
 }
@@ -70,7 +70,7 @@ func (s Stores) number(key string) (uint64, error) {
 func (s Stores) text(key string) (string, error) {
 	b, err := s.Stable.Get([]byte(key))
 	if err != nil && !isMissing(err) {
-		return "", fmt.Errorf("cannot read the value %q from the capital's data: %w", key, err)
+		return "", fmt.Errorf("cannot read the value %q from the node's data: %w", key, err)
 	}
 	return string(b), nil
 }
@@ -118,8 +118,9 @@ func IsHistory(id string) bool {
 func (s Stores) History() (string, error) {
 	id, err := s.text(historyKey)
 	if err == nil && id != "" && !IsHistory(id) {
-		return "", fmt.Errorf("the stored id of the record's history is damaged: %.40q should have %d hexadecimal digits. "+
-			"Stop this capital, rename its data folder, and start this capital again: it receives the record if a majority of the capitals still has its data", id, historyDigits)
+		return "", fmt.Errorf("the stored history id is damaged: %.40q should have %d hexadecimal digits. Stop this node, "+
+			"rename its data directory, and start this node again to fetch the record (a quorum of nodes must "+
+			"still have their data)", id, historyDigits)
 	}
 	return id, err
 }
@@ -127,7 +128,7 @@ func (s Stores) History() (string, error) {
 // SetHistory stores the id of the record's history.
 func (s Stores) SetHistory(id string) error {
 	if !IsHistory(id) {
-		return fmt.Errorf("%.40q is not the id of a history, which must have %d hexadecimal digits", id, historyDigits)
+		return fmt.Errorf("invalid history id %.40q; expected %d hexadecimal digits", id, historyDigits)
 	}
 	return s.Stable.Set([]byte(historyKey), []byte(id))
 }

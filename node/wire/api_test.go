@@ -66,9 +66,9 @@ func TestInvalidAPI(t *testing.T) {
 	for _, text := range []string{"moscow", "moscow:0", "moscow:https", ":7001", "a b:7001", "a\x1b[31m:7001", "kyiv@moscow:7001",
 		"moscow/x:7001", "[fe80::1%eth0]:7001", "москва:7001", strings.Repeat("a", 300) + ":1"} {
 		addresses <- text
-		if err := c.wires["kyiv"].Connect(withTimeout(t, 20*time.Second), "moscow"); err == nil || !strings.Contains(err.Error(), "is not host:port") ||
+		if err := c.wires["kyiv"].Connect(withTimeout(t, 20*time.Second), "moscow"); err == nil || !strings.Contains(err.Error(), "expected host:port") ||
 			c.wires["kyiv"].API("moscow") != "" {
-			t.Errorf("moscow sends %q: Connect = %v, API = %q; want the error \"is not host:port\" and no address", text, err, c.wires["kyiv"].API("moscow"))
+			t.Errorf("moscow sends %q: Connect = %v, API = %q; want the error \"expected host:port\" and no address", text, err, c.wires["kyiv"].API("moscow"))
 		}
 	}
 }

@@ -50,7 +50,7 @@ func TestCalls(t *testing.T) {
 	}
 	moscow.Handle(func(context.Context, string, []byte) []byte { return bytes.Repeat(large, 5) })
 	if _, err := kyiv.Call(t.Context(), "moscow", nil); err == nil || errors.Is(err, node.ErrNotDelivered) ||
-		!strings.Contains(err.Error(), "the answer has 10485760 bytes; at most 9437184 are allowed") {
+		!strings.Contains(err.Error(), "the response has 10485760 bytes; at most 9437184 are allowed") {
 		t.Errorf("an answer of 10 MiB: error %v, want one that says how many bytes are allowed, and not %q", err, node.ErrNotDelivered)
 	}
 }
@@ -75,7 +75,7 @@ func TestCallsThatAreNotDelivered(t *testing.T) {
 	for to, want := range map[string]string{
 		"moscow":  "moscow cannot be reached at 127.0.0.1:",
 		"nowhere": `the address of "nowhere" is not known`,
-		"berlin":  "berlin was expected at this address, but washington answered",
+		"berlin":  "berlin was expected at this address, but washington responded",
 		"paris":   "it names capital paris of cluster other; this is cluster truce",
 		"oslo":    "request body too large",
 		"london":  "the request has 2097153 bytes; at most 2097152 are allowed",

@@ -86,7 +86,7 @@ func (w *Wire) answer(rw http.ResponseWriter, r *http.Request) {
 	}
 	answer := (*h)(w.ctx, from, body)
 	if len(answer) > w.opts.limits.answer {
-		http.Error(rw, fmt.Sprintf("the answer has %d bytes; at most %d are allowed", len(answer), w.opts.limits.answer),
+		http.Error(rw, fmt.Sprintf("the response has %d bytes; at most %d are allowed", len(answer), w.opts.limits.answer),
 			http.StatusInternalServerError)
 		return
 	}
@@ -138,17 +138,19 @@ func (w *Wire) call(ctx context.Context, method, to string, body []byte) ([]byte
 		return nil, fmt.Errorf("the call to %s failed: %w: %w", to, node.ErrNotDelivered, fault.Plain(err))
 	}
 	if err != nil {
-		return nil, fmt.Errorf("the call to %s failed: there was no answer, but the capital may have carried out the request: %w", to, fault.Plain(err))
+		return nil, fmt.Errorf("the call to %s failed: there was no response, but the node may have carried out the request: %w",
+			to, fault.Plain(err))
 	}
 	defer func() { _ = a.Body.Close() }()
 	answer, err := io.ReadAll(io.LimitReader(a.Body, int64(w.opts.limits.answer)))
 	switch {
 	case err != nil:
-		return nil, fmt.Errorf("the call to %s failed: the answer could not be read: %w", to, fault.Plain(err))
+		return nil, fmt.Errorf("the call to %s failed: the response could not be read: %w", to, fault.Plain(err))
 	case a.StatusCode == http.StatusServiceUnavailable, a.StatusCode == http.StatusBadRequest: // see answer
-		return nil, fmt.Errorf("the call to %s failed: %w: the capital answered %.300q", to, node.ErrNotDelivered, bytes.TrimSpace(answer))
+		return nil, fmt.Errorf("the call to %s failed: %w: the node responded with %.300q",
+			to, node.ErrNotDelivered, bytes.TrimSpace(answer))
 	case a.StatusCode != http.StatusOK:
-		return nil, fmt.Errorf("the call to %s failed: the capital reports an error: %.300q", to, bytes.TrimSpace(answer))
+		return nil, fmt.Errorf("the call to %s failed: the node reports an error: %.300q", to, bytes.TrimSpace(answer))
 	}
 	return answer, nil
 }
@@ -178,7 +180,7 @@ func sendWithFaults[T any](ctx context.Context, w *Wire, to string, f func() (T,
 	case o := <-done:
 		return o.answer, o.err
 	case <-ctx.Done():
-		return answer, fmt.Errorf("%s has received no answer from %s: %w", w.capital, to, fault.Plain(context.Cause(ctx)))
+		return answer, fmt.Errorf("%s has received no response from %s: %w", w.capital, to, fault.Plain(context.Cause(ctx)))
 	case <-w.ctx.Done():
 		return answer, w.closedError()
 	}

@@ -41,7 +41,7 @@ func (w *Wire) addConn(t *tls.Conn, peer, history string, dialed bool) *conn {
 	}
 	w.mu.Unlock()
 	if !dialed && len(ofPeer) > w.opts.limits.connections {
-		w.log.Warn("there were too many connections from " + peer + ": closed the oldest one")
+		w.log.Warn("too many connections from " + peer + "; closed the oldest")
 		_ = ofPeer[0].Close()
 	}
 	return c

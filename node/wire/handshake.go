@@ -50,17 +50,17 @@ func readHello(r io.Reader) (h hello, err error) {
 		return h, err
 	}
 	if size > maxHello {
-		return h, fmt.Errorf("the other capital's first message has %d bytes; at most %d are allowed", size, maxHello)
+		return h, fmt.Errorf("the other node's first message has %d bytes; at most %d are allowed", size, maxHello)
 	}
 	b := make([]byte, size)
 	if _, err := io.ReadFull(r, b); err != nil {
 		return h, err
 	}
 	if err := json.Unmarshal(b, &h); err != nil {
-		return h, fmt.Errorf("the other capital's first message cannot be read: %w", err)
+		return h, fmt.Errorf("the other node's first message cannot be read: %w", err)
 	}
 	if h.API != "" && !addressPattern().MatchString(h.API) {
-		return h, fmt.Errorf("the other capital sent %.300q as the address of its interface, but this is not host:port", h.API)
+		return h, fmt.Errorf("the other node sent an invalid API address %.300q; expected host:port", h.API)
 	}
 	return h, nil
 }
@@ -74,7 +74,8 @@ var addressPattern = sync.OnceValue(func() *regexp.Regexp {
 // checkHello returns an error if another capital has another version or history than this one.
 func (w *Wire) checkHello(peer string, h hello) error {
 	if h.Version != version {
-		return fmt.Errorf("%w: %s uses version %d of the protocol, but %s uses version %d; run the same version of Parley at every capital",
+		return fmt.Errorf("%w: %s uses version %d of the protocol, but %s uses version %d; "+
+			"run the same version of Parley on every node",
 			ErrOtherVersion, peer, h.Version, w.capital, version)
 	}
 	return w.checkHistory(peer, h.History)
@@ -87,8 +88,9 @@ func (w *Wire) checkHistory(peer, history string) error {
 	if own == "" || history == "" || own == history {
 		return nil
 	}
-	return fmt.Errorf("%w: the record of %s has the history %.32q, and that of %s has %q. One of the two was not restored when the others were restored "+
-		"from a backup: parley status says which. Stop that capital, rename its data folder, and start the capital again. Then the capital gets the others' record",
+	return fmt.Errorf("%w: %s has history %.32q, but %s has %q. One of the two was not restored when the others were restored "+
+		`from a backup: "parley status" shows which. Stop that node, `+
+		"rename its data directory and restart it to fetch the record from the others",
 		ErrOtherHistory, peer, history, w.capital, own)
 }
 
@@ -161,8 +163,8 @@ func (w *Wire) acceptHandshake(raw net.Conn) (t *tls.Conn, peer, history string,
 		return nil, peer, "", err
 	}
 	if state.NegotiatedProtocol == "" {
-		return nil, peer, "", errors.New("the connection names no protocol in TLS (ALPN), so it does not come from a running capital. " +
-			"People and programs must use the port of the capital's interface: api.listen in config.json")
+		return nil, peer, "", errors.New("the connection specifies no TLS protocol (ALPN), so it is not from a Parley node. " +
+			"Clients must use the API port (api.listen in config.json)")
 	}
 	if err := writeHello(t, hello{Version: version, History: w.opts.History(), API: w.opts.API, Reads: format.Newest}); err != nil {
 		return nil, peer, "", err
@@ -217,13 +219,14 @@ func (w *Wire) dial(ctx context.Context, to, address, protocol string) (*conn, e
 func (w *Wire) connectHandshake(ctx context.Context, t *tls.Conn, to string) (hello, error) {
 	if err := t.HandshakeContext(ctx); err != nil {
 		if strings.HasSuffix(err.Error(), noCommonProtocol.Error()) { // the error has only the text of the alert, not its type
-			err = fmt.Errorf("%w, or another service uses this port; run the same version of Parley at every capital, and check the address: %w", ErrOtherVersion, err)
+			err = fmt.Errorf("%w, or another service uses this port; run the same version of Parley on every node, "+
+				"and check the address: %w", ErrOtherVersion, err)
 		}
 		return hello{}, err
 	}
 	h, err := readHello(t)
 	if isAlert(err) {
-		err = fmt.Errorf("%s refused %s, and the log of %s says why: %w", to, w.capital, to, err)
+		err = fmt.Errorf("%s refused %s; see %s's log for details: %w", to, w.capital, to, err)
 	}
 	if err != nil {
 		return h, err
@@ -232,7 +235,7 @@ func (w *Wire) connectHandshake(ctx context.Context, t *tls.Conn, to string) (he
 		return h, err
 	}
 	if err = w.checkHello(to, h); errors.Is(err, ErrOtherHistory) {
-		w.log.Warn("this capital does not connect to " + to + ": " + err.Error())
+		w.log.Warn("this node will not connect to " + to + ": " + err.Error())
 	}
 	return h, err
 }

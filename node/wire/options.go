@@ -71,7 +71,8 @@ type Peer struct{ Capital, Address string }
 // are not set. It returns an error if API is set, but does not match addressPattern.
 func (o Options) withDefaults() (Options, error) {
 	if o.API != "" && !addressPattern().MatchString(o.API) {
-		return o, fmt.Errorf("wire: others cannot use %.300q as the address of this capital's interface: set api.advertise in config.json to host:port, with an IP address or a name in ASCII and a port from 1 to 65535", o.API)
+		return o, fmt.Errorf("wire: invalid API address %.300q; set api.advertise in config.json to host:port, "+
+			"with an IP address or a name in ASCII and a port from 1 to 65535", o.API)
 	}
 	if o.Peers == nil {
 		o.Peers = func() []Peer { return nil }
@@ -96,7 +97,8 @@ func checkAdvertised(address string) error {
 		return fmt.Errorf("wire: raft.advertise in config.json is %q; it must be host:port: %w", address, err)
 	}
 	if ip := net.ParseIP(host); host == "" || ip != nil && ip.IsUnspecified() {
-		return fmt.Errorf("wire: others cannot reach this capital at %s: set raft.advertise in config.json to the name or IP address of this machine, with the port", address)
+		return fmt.Errorf("wire: others cannot reach this node at %s; set raft.advertise in config.json to the name or IP "+
+			"address of this machine, with the port", address)
 	}
 	return nil
 }

@@ -22,7 +22,7 @@ func TestPortTaken(t *testing.T) {
 	c := newConference(t, "kyiv")
 	_, err := Listen(Options{Identity: c.newIdentity("moscow"), Listen: c.wires["kyiv"].Address()})
 	if !errors.Is(err, syscall.EADDRINUSE) || !strings.Contains(err.Error(), "moscow cannot listen on "+c.wires["kyiv"].Address()+
-		": another process has that port; stop that process, or choose another port") {
+		": the port is in use; stop that process, or choose another port") {
 		t.Error("Listen on a used port: want an error that says what to do, got", err)
 	}
 }
@@ -32,8 +32,8 @@ func TestOptionsAreChecked(t *testing.T) {
 	for want, o := range map[string]Options{
 		"kyiv cannot listen on 7000":                                    {Identity: i, Listen: "7000"},
 		`raft.advertise in config.json is "kyiv"; it must be host:port`: {Identity: i, Listen: ":0", Advertise: "kyiv"},
-		"at 0.0.0.0:1: set raft.advertise in config.json to":            {Identity: i, Listen: ":0", Advertise: "0.0.0.0:1"},
-		"others cannot reach this capital at [::]:":                     {Identity: i, Listen: "0.0.0.0:0"},
+		"at 0.0.0.0:1; set raft.advertise in config.json to":            {Identity: i, Listen: ":0", Advertise: "0.0.0.0:1"},
+		"others cannot reach this node at [::]:":                        {Identity: i, Listen: "0.0.0.0:0"},
 		"set api.advertise in config.json to host:port":                 {Identity: i, Listen: ":0", API: "kyiv"},
 	} {
 		if _, err := Listen(o); err == nil || !strings.Contains(err.Error(), want) {
@@ -78,11 +78,11 @@ func TestRefusedConnectionsAreLoggedOnce(t *testing.T) {
 	}
 	past := identity.Validity{From: time.Now().Add(-2 * time.Hour), Until: time.Now().Add(-time.Hour)}
 	for reason, config := range map[string]*tls.Config{
-		"belongs to another cluster":   newIdentity(t, other, "moscow", identity.ValidFor(time.Hour)).Client("", raftProtocol),
-		"was not issued by":            newIdentity(t, second, "moscow", identity.ValidFor(time.Hour)).Client("", raftProtocol),
-		"has expired":                  newIdentity(t, c.authority, "moscow", past).Client("", raftProtocol),
-		"no certificate":               {InsecureSkipVerify: true, NextProtos: []string{callProtocol}},
-		"does not come from a running": c.newIdentity("moscow").Client("kyiv"),
+		"belongs to another cluster": newIdentity(t, other, "moscow", identity.ValidFor(time.Hour)).Client("", raftProtocol),
+		"was not issued by":          newIdentity(t, second, "moscow", identity.ValidFor(time.Hour)).Client("", raftProtocol),
+		"has expired":                newIdentity(t, c.authority, "moscow", past).Client("", raftProtocol),
+		"no certificate":             {InsecureSkipVerify: true, NextProtos: []string{callProtocol}},
+		"is not from a Parley node":  c.newIdentity("moscow").Client("kyiv"),
 	} {
 		config.VerifyConnection = nil
 		for range 5 {

@@ -100,7 +100,7 @@ func (p *programs) update(capital string, change func(*sighting)) {
 	}
 	b, _ := json.Marshal(p.last) // every field can be encoded
 	if err := p.opts.Save(string(b)); err != nil {
-		p.log.Warn("this capital cannot store which version of Parley "+capital+" runs", zap.Error(err))
+		p.log.Warn("this node cannot store which version of Parley "+capital+" runs", zap.Error(err))
 	}
 }
 
@@ -189,7 +189,7 @@ func (w *Wire) checkReads(ctx context.Context, c *conn, needed int) (err error) 
 	reads := c.greeting.Reads
 	if reads == 0 && needed <= format.Calendar {
 		if reads, err = w.programs.examine(ctx, c.peer, c.greeting.API); err != nil {
-			return fmt.Errorf("%s gets no further entries until it is known which version of Parley it runs: %w", c.peer, err)
+			return fmt.Errorf("%s will receive no more entries until its Parley version is known: %w", c.peer, err)
 		}
 	}
 	if reads < needed {

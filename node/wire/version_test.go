@@ -33,7 +33,7 @@ func TestOtherVersions(t *testing.T) {
 			wantClosed(t, s, "the connection of a capital with another version")
 		}
 	}
-	if all := c.logs["kyiv"].FilterMessageSnippet("the capital runs another version of parley").All(); len(all) != 2 ||
+	if all := c.logs["kyiv"].FilterMessageSnippet("the node is running a different version of Parley").All(); len(all) != 2 ||
 		!strings.Contains(all[0].Message, "moscow") {
 		t.Errorf("kyiv logged %d refusals, want two that name moscow, one for each version: %v", len(all), all)
 	}
@@ -59,7 +59,7 @@ func TestOtherVersions(t *testing.T) {
 		}()
 		c.book.set("moscow", listener.Addr().String())
 		if _, err = kyiv.Call(t.Context(), "moscow", []byte("x")); !errors.Is(err, ErrOtherVersion) || !errors.Is(err, node.ErrNotDelivered) ||
-			!strings.Contains(err.Error(), "run the same version of Parley at every capital") {
+			!strings.Contains(err.Error(), "run the same version of Parley on every node") {
 			t.Errorf("a call to %s: error %v, want ErrNotDelivered, and %q with the advice to run the same version", name, err, ErrOtherVersion)
 		}
 		if err := c.sendEntry("kyiv", "moscow", 7); !errors.Is(err, ErrOtherVersion) {

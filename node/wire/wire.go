@@ -38,8 +38,8 @@ const reverifyEvery = 10 * time.Second
 // restored.
 var (
 	ErrClosed       = errors.New("closed") // this capital has closed its own connections: see closedError
-	ErrOtherVersion = errors.New("the capital runs another version of parley")
-	ErrOtherHistory = errors.New("the capital's record belongs to another history")
+	ErrOtherVersion = errors.New("the node is running a different version of Parley")
+	ErrOtherHistory = errors.New("the node's record belongs to another history")
 )
 
 // closedError returns an error that wraps ErrClosed and names this capital.
@@ -89,7 +89,8 @@ func Listen(o Options) (*Wire, error) {
 	config := net.ListenConfig{KeepAliveConfig: keepAlive}
 	listener, err := config.Listen(context.Background(), "tcp", o.Listen)
 	if err != nil {
-		return nil, fmt.Errorf("wire: %s cannot listen on %s: %w", o.Identity.Capital(), o.Listen, system.ListenError(err, "for this capital in the config.json of all capitals"))
+		return nil, fmt.Errorf("wire: %s cannot listen on %s: %w", o.Identity.Capital(), o.Listen, system.ListenError(err,
+			"for this node in every node's config.json"))
 	}
 	advertise := cmp.Or(o.Advertise, listener.Addr().String())
 	if err := checkAdvertised(advertise); err != nil {
@@ -202,7 +203,8 @@ func (w *Wire) Reverify() (closed int) {
 	w.mu.Unlock()
 	for _, c := range conns {
 		if err := c.verify(); err != nil {
-			w.log.Warn("closed a connection with "+c.peer+", because the certificate or the history with which it began is no longer accepted", zap.Error(err))
+			w.log.Warn("closed a connection with "+c.peer+" because its certificate or history id is no longer accepted",
+				zap.Error(err))
 			_ = c.Close()
 			closed++
 		}

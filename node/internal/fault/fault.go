@@ -30,7 +30,7 @@ func Why(err error) string {
 		return Why(e.Cause)
 	}
 	if err == context.DeadlineExceeded {
-		return "no answer came in time"
+		return "timed out waiting for a response"
 	}
 	return err.Error()
 }

@@ -28,7 +28,7 @@ func DecodeEntry(entry []byte) (*terms.Submission, error) {
 	}
 	var m terms.Move
 	if err := json.Unmarshal(entry, &m); err != nil {
-		return nil, fmt.Errorf("the move cannot be read: %w", err)
+		return nil, fmt.Errorf("cannot read the move: %w", err)
 	}
 	encoded, err := encode(m)
 	if err != nil {
@@ -74,7 +74,7 @@ type agreement struct {
 func ReadSnapshot(stored []byte) (*Snapshot, error) {
 	end := max(0, len(stored)-2*sha256.Size-1)
 	if fmt.Sprintf("%x\n", sha256.Sum256(stored[:end])) != string(stored[end:]) {
-		return nil, errors.New("the record is damaged: its checksum is wrong. Use another copy of the record")
+		return nil, errors.New("the record is damaged: checksum mismatch. Use another copy of the record")
 	}
 	var header struct {
 		Format   string
@@ -89,7 +89,8 @@ func ReadSnapshot(stored []byte) (*Snapshot, error) {
 		return nil, fmt.Errorf("cannot read the record: %w", err)
 	}
 	if header.Format != "parley-snapshot" || header.Version != 1 {
-		return nil, fmt.Errorf("the record has version %d of the format %.32q, which this version of Parley cannot read: use the version that wrote it", header.Version, header.Format)
+		return nil, fmt.Errorf("the record has version %d of the format %.32q, which this version of Parley cannot read; "+
+			"use the version that wrote it", header.Version, header.Format)
 	}
 	s := &Snapshot{Index: header.Index, RaftTerm: header.RaftTerm, plans: state.Plans}
 	for n := 1; n <= header.Entries; n++ {
@@ -111,10 +112,10 @@ func ReadSnapshot(stored []byte) (*Snapshot, error) {
 // Compare returns an error unless the moves of s.Log, applied again, have led to the results and
 // agreements that the snapshot names. The hash of the state cannot show this: it has changed.
 func (s *Snapshot) Compare(record []terms.Entry, state *terms.State) error {
-	const cure = ". Use the version of Parley that wrote the record. If that version refuses the record, too, somebody has changed it"
+	const cure = ". Use the version of Parley that wrote the record. If that version also rejects it, the record has been modified"
 	for i, refused := range s.refused {
 		if record[i].Result.Refused != refused {
-			return fmt.Errorf("move %d has another result than when the record was written%s", i+1, cure)
+			return fmt.Errorf("move %d has a different result than when the record was written%s", i+1, cure)
 		}
 	}
 	for _, was := range s.plans {
@@ -124,7 +125,8 @@ func (s *Snapshot) Compare(record []terms.Entry, state *terms.State) error {
 			is.Agreement = agreement{a.Status, a.Since, a.Until, a.Extensions, len(a.Violations)}
 		}
 		if is != was {
-			return fmt.Errorf("the moves lead to another state of the plan %.64q than when the record was written%s", was.ID, cure)
+			return fmt.Errorf("the moves lead to a different state of the plan %.64q than when the record was written%s",
+				was.ID, cure)
 		}
 	}
 	return nil

@@ -12,7 +12,7 @@ import (
 	"github.com/parley-sim/parley/node/internal/undertest"
 )
 
-const message = "a request failed because of an error in Parley"
+const message = "a request failed because of a bug in Parley"
 
 // Log logs what recover has returned. If the logger is silent, it writes to standard error.
 func Log(logger *zap.Logger, fault any) {

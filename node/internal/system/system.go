@@ -9,7 +9,7 @@ import (
 )
 
 // ErrPortInUse means that a port cannot be opened because it is taken.
-var ErrPortInUse = errors.New("another process has that port")
+var ErrPortInUse = errors.New("the port is in use")
 
 // ListenError returns the error of a net.Listen. If the port is taken, the result wraps
 // ErrPortInUse, and says where a person can choose another port.
