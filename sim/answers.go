@@ -62,7 +62,8 @@ func (p *program) read(line []byte) (*programReply, error) {
 		d.DisallowUnknownFields()
 	}
 	if err := d.Decode(&a); err != nil || d.InputOffset() < int64(len(bytes.TrimRight(line, " \t\r\n"))) {
-		return nil, fmt.Errorf(`it must be {"moves": [...]} or {"moves": [...], "wake": "6h"}, but it is %#q`, clipped(string(line), quotedLength))
+		return nil, fmt.Errorf(`expected {"moves": [...]} or {"moves": [...], "wake": "6h"}, got %#q`,
+			clipped(string(line), quotedLength))
 	}
 	if len(a.Moves) > maxProgramMoves {
 		return nil, fmt.Errorf("it has %d moves, but at most %d are allowed", len(a.Moves), maxProgramMoves)
@@ -92,7 +93,7 @@ func (p *program) readMove(written string) (programMove, error) {
 		return programMove{move: m, written: written}, err
 	}
 	if m, ok := p.words.WrongValue(p.party.Capital, written); ok {
-		return programMove{move: m, written: written, wrong: "the term cannot have this value: " + clipped(err.Error(), messageLength)}, nil
+		return programMove{move: m, written: written, wrong: "invalid value for the term: " + clipped(err.Error(), messageLength)}, nil
 	}
 	return programMove{}, err
 }

@@ -139,7 +139,8 @@ func (r *runner) unproposed(i int) terms.PlanView {
 		Tally: terms.Tally{Consent: none, Object: none, Abstain: none, Absent: none}, Because: []terms.Reason{},
 		Terms: p.Draft.Terms, Procedure: p.Draft.Procedure}
 	if _, waits := r.unrecorded(p.ID); !waits {
-		v.Because = append(v.Because, terms.Reason{Kind: terms.ReasonMissing, Capitals: none, Terms: none, Text: "It was not proposed."})
+		v.Because = append(v.Because, terms.Reason{Kind: terms.ReasonMissing, Capitals: none, Terms: none, Text: "The " +
+			"plan was not proposed."})
 	}
 	return v
 }
@@ -161,7 +162,7 @@ func (r *runner) unrecorded(plan string) (terms.Reason, bool) {
 		return terms.Reason{}, false
 	}
 	return terms.Reason{Kind: terms.ReasonNoQuorum, Capitals: ids, Terms: []string{},
-		Text: fmt.Sprintf("For a technical reason, moves of %s could not be recorded.",
+		Text: fmt.Sprintf("Moves from %s could not be recorded for technical reasons.",
 			strings.Join(names, ", "))}, true
 }
 
@@ -171,11 +172,11 @@ func (r *runner) runChecks() error {
 	for _, c := range r.capitals {
 		stores, err := r.world.Disk(c.id)
 		if err != nil {
-			return fmt.Errorf("cannot open the disk of %s to read its log: %w", c.id, err)
+			return fmt.Errorf("cannot open %s's disk to read its log: %w", c.id, err)
 		}
 		r.journal.checker.Stored(c.id, r.shared.readLog(stores))
 		if err := stores.Close(); err != nil {
-			return fmt.Errorf("cannot close the disk of %s: %w", c.id, err)
+			return fmt.Errorf("cannot close %s's disk: %w", c.id, err)
 		}
 	}
 	for _, it := range r.report.Timeline {

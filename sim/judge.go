@@ -43,7 +43,7 @@ func (r judge) compareParts(e *scenarios.Expectation, facts *FindingFacts) (bool
 			return
 		}
 		if node != "" {
-			line = "on the node of " + node + ": " + line
+			line = "on " + node + "'s node: " + line
 		}
 		to.parts, to.lines = append(to.parts, found), append(to.lines, line)
 	}
@@ -101,7 +101,7 @@ func (r judge) leaderFor(e *scenarios.Expectation) string {
 	leader := r.leader()
 	isGuess := isModel && !w.certain && leader != ""
 	if isGuess && r.waits && !e.NoLeader {
-		w.fail("a step waits for a leader, and an election has decided who that is")
+		w.fail("a step waits for a leader, which depends on an election")
 	}
 	return leader
 }

@@ -47,11 +47,11 @@ func (r *runner) misses(p *pending, meant, now question) bool {
 func whyLate(p *pending, now question) (before, after string) {
 	switch {
 	case !now.adopted:
-		return "the vote on ", " in the stage that it answers is over"
+		return "the vote on ", " has closed in the stage that this move was meant for"
 	case p.question.adopted || p.played.Verb == terms.VerbExtend:
-		return "the vote on that extension of ", " is over"
+		return "the vote on that extension of ", " has closed"
 	}
-	return "the vote on ", " is over: this plan is adopted already"
+	return "the vote on ", " has closed: the plan has already been adopted"
 }
 
 // refuseLate is like await, for a move that isLate. It refuses the move as soon as that could be recorded,

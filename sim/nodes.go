@@ -236,15 +236,16 @@ func (w *nodes) Open() error {
 	w.r.settle()
 	leader := w.r.byID[w.r.leader()]
 	if leader == nil {
-		return errors.New("the nodes elected no leader at the start. Perhaps this computer is too busy: close other programs, and play the scenario again. If the scenario has the key settle_within, write a longer time there")
+		return errors.New("the nodes did not elect a leader at startup. This computer may be too busy; " +
+			"close other programs and run the scenario again. If the scenario sets settle_within, increase it")
 	}
 	founding := terms.Move{Verb: terms.VerbCharter, Conference: charter.Conference, Time: charter.Start, Charter: charter}
 	receipt, err := leader.machine.Submit(w.r.ctx, founding, submitTimeout)
 	if err != nil {
-		return fmt.Errorf("the run cannot begin, because the nodes did not confirm its first move (%w): play the scenario again", err)
+		return fmt.Errorf("the run cannot start because the nodes did not confirm its first move (%w); run the scenario again", err)
 	}
 	if receipt.Outcome != node.Recorded {
-		return fmt.Errorf("the run cannot begin, because its first move was refused: %s", receipt.Result.Reason)
+		return fmt.Errorf("the run cannot start because its first move was refused: %s", receipt.Result.Reason)
 	}
 	return nil
 }

@@ -10,8 +10,8 @@ import (
 func TestWhyAfterOneWayCuts(t *testing.T) {
 	for _, c := range []struct{ cut, other, want string }{
 		{"{from: e, to: [a, b, c]}", "{from: e, to: d}", "its node has no quorum"},
-		{"{from: [a, b, c], to: e}", "{from: d, to: e}", "its node gets no messages from a node that could lead"},
-		{"{from: e, to: [a, b, c]}", "{from: d, to: e}", "no link between its node and a node that could lead works in both directions"},
+		{"{from: [a, b, c], to: e}", "{from: d, to: e}", "its node receives no messages from any possible leader"},
+		{"{from: e, to: [a, b, c]}", "{from: d, to: e}", "its node has no two-way link to any possible leader"},
 	} {
 		r := play(t, parseScript(t, `
 script:

@@ -113,11 +113,11 @@ func Play(ctx context.Context, s *scenarios.Scenario, o Options) (*Report, error
 	case o.On == Direct:
 		report, failed = playDirect(ctx, s, seed, o, agents)
 	case o.On == Cluster && o.World == nil:
-		return nil, errors.New("a run on a cluster needs Options.World: use cluster.World")
+		return nil, errors.New("a run on a cluster needs Options.World; use cluster.World")
 	case o.On == Cluster:
 		play(ctx)
 	default:
-		return nil, fmt.Errorf("there is no back end %q: use %q, %q, %q or %q", o.On, Virtual, Wall, Direct, Cluster)
+		return nil, fmt.Errorf("unknown back end %q (available: %q, %q, %q, %q)", o.On, Virtual, Wall, Direct, Cluster)
 	}
 	switch {
 	case err != nil && calls.isHanging():

@@ -23,7 +23,8 @@ import (
 
 // ErrPrograms is returned by Play if programs play capitals in the scenario, and Options.Programs
 // does not allow this.
-var ErrPrograms = errors.New("programs play capitals in this scenario. If you trust these programs, use parley run or parley lesson report with --allow-programs")
+var ErrPrograms = errors.New("this scenario runs external programs. If you trust them, " +
+	`pass --allow-programs to "parley run" or "parley lesson report"`)
 
 // The limits for a program in a run.
 const (
@@ -254,7 +255,8 @@ func (r *runner) exchange(c *capital, view *programView) (*programReply, error) 
 		r.progressed()
 	}
 	if p.report.Asked == maxProgramAsks {
-		return nil, fmt.Errorf("the program was asked %d times, and more is not allowed in one run: perhaps the \"wake\" in its answers is too short", maxProgramAsks)
+		return nil, fmt.Errorf(`the program reached the limit of %d requests per run; the "wake" in its responses may be too short`,
+			maxProgramAsks)
 	}
 	p.report.Asked++
 	view.Number = p.report.Asked
@@ -264,7 +266,7 @@ func (r *runner) exchange(c *capital, view *programView) (*programReply, error) 
 	}
 	reply, err := p.read(line)
 	if err != nil {
-		return nil, fmt.Errorf("the program's answer to view %d is not valid: %w", view.Number, err)
+		return nil, fmt.Errorf("the program's response to view %d is not valid: %w", view.Number, err)
 	}
 	return reply, nil
 }

@@ -48,7 +48,7 @@ func (r *runner) settle() {
 			r.gaveUpSettling = true
 			r.report.Unsettled++
 			r.report.Timeline = append(r.report.Timeline, Item{Kind: ItemUnsettled, At: r.now, RaftAt: r.raftTime(),
-				Text: fmt.Sprintf("%s, although Parley waited %v", why, timeout)})
+				Text: fmt.Sprintf("%s after waiting %v", why, timeout)})
 			break
 		}
 		time.Sleep(settlePause)
@@ -68,26 +68,26 @@ func (r *runner) whyNotSettled() string {
 		s := c.machine.Status()
 		statuses[c.index] = s
 		if s.Silent {
-			return name(c.id) + " does not answer"
+			return name(c.id) + " is not responding"
 		}
 		if s.Leads {
 			if leader != nil {
-				return "both " + name(leader.id) + " and " + name(c.id) + " lead"
+				return "both " + name(leader.id) + " and " + name(c.id) + " claim to be leader"
 			}
 			leader = c
 		}
 	}
 	if !r.majorityConnected() {
 		if leader != nil {
-			return name(leader.id) + " still leads without a majority"
+			return name(leader.id) + " is still leader without a quorum"
 		}
 		return ""
 	}
 	if leader == nil {
-		return "nobody leads"
+		return "there is no leader"
 	}
 	if !r.reachesMajority(leader) {
-		return name(leader.id) + " leads, but cannot reach a majority"
+		return name(leader.id) + " is leader but cannot reach a quorum"
 	}
 	lastEntry := statuses[leader.index].Last
 	lastMove := r.journal.lastMove()
@@ -99,20 +99,20 @@ func (r *runner) whyNotSettled() string {
 			continue
 		}
 		if c == leader && statuses[c.index].Applied < lastEntry {
-			return name(c.id) + " leads, but has not committed its whole log"
+			return name(c.id) + " is leader but has not committed its whole log"
 		}
 		if statuses[c.index].Applied < lastEntry || r.journal.appliedBy(c) < lastMove {
-			return name(c.id) + " has not applied the whole log of " + name(leader.id)
+			return name(c.id) + " has not applied all of " + name(leader.id) + "'s log"
 		}
 		if statuses[c.index].Leader != leader.id {
-			return name(c.id) + " does not follow " + name(leader.id)
+			return name(c.id) + " is not following " + name(leader.id)
 		}
 		if why := statuses[c.index].NoVote; why != "" {
 			return name(c.id) + " cannot vote in Raft yet: " + why
 		}
 	}
 	if n := r.world.InFlight(); n > 0 && r.awaitsReplies() {
-		return fmt.Sprintf("some requests between nodes have no answer yet (%d)", n)
+		return fmt.Sprintf("some requests between nodes are still pending (%d)", n)
 	}
 	return ""
 }

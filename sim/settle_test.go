@@ -27,11 +27,11 @@ func TestWhyNotSettled(t *testing.T) {
 		change     func(a, b *MachineStatus)
 	}{
 		{"all are idle", "", func(_, _ *MachineStatus) {}},
-		{"nobody leads", "nobody leads", func(a, _ *MachineStatus) { a.Leads = false }},
-		{"two lead", "both A and B lead", func(_, b *MachineStatus) { b.Leads = true }},
-		{"one does not answer", "B does not answer", func(_, b *MachineStatus) { b.Silent = true }},
-		{"one lacks an entry", "B has not applied the whole log", func(_, b *MachineStatus) { b.Applied = 4 }},
-		{"one knows no leader", "B does not follow A", func(_, b *MachineStatus) { b.Leader = "" }},
+		{"there is no leader", "there is no leader", func(a, _ *MachineStatus) { a.Leads = false }},
+		{"two lead", "both A and B claim to be leader", func(_, b *MachineStatus) { b.Leads = true }},
+		{"one does not answer", "B is not responding", func(_, b *MachineStatus) { b.Silent = true }},
+		{"one lacks an entry", "B has not applied all of A's log", func(_, b *MachineStatus) { b.Applied = 4 }},
+		{"one knows no leader", "B is not following A", func(_, b *MachineStatus) { b.Leader = "" }},
 		{"one has no vote", "B cannot vote in Raft yet: it waits", func(_, b *MachineStatus) { b.NoVote = "it waits" }},
 	} {
 		t.Run(test.name, func(t *testing.T) {

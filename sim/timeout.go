@@ -39,7 +39,7 @@ func (r *runner) standForElection(c *capital) (failed string) {
 	case nil:
 		return whose + " is down"
 	case *directMachine:
-		m.world.fail("a node stands for election")
+		m.world.fail("a node starts an election")
 	case nodeMachine:
 		if m.node.Progress().State == raft.Candidate { // it would ignore TimeoutNow, so its election must end first
 			if r.settle(); r.leader() == c.id {
@@ -50,7 +50,7 @@ func (r *runner) standForElection(c *capital) (failed string) {
 			return whose + " cannot vote in Raft yet: " + why
 		}
 		if err := m.timeOut(); err != nil {
-			return whose + " did not stand for election: " + err.Error()
+			return whose + " did not start an election: " + err.Error()
 		}
 	default: // a process takes TimeoutNow only from its leader, which sends it to hand over
 		r.settle()

@@ -4,7 +4,7 @@ package sim
 
 func (w *direct) Wipe(capital string) {
 	if w.wiped != nil || w.r.voters < 3 {
-		w.fail("the disk of " + capital + " is wiped, and the other nodes may lack the log")
+		w.fail(capital + "'s disk is wiped, and the other nodes may not have the log")
 	}
 	w.wiped = w.r.byID[capital]
 	w.changed = true
@@ -21,7 +21,7 @@ func (w *direct) rejoin() {
 	}
 	for _, c := range w.r.capitals {
 		if c != w.wiped && !w.r.connected(c, w.wiped) {
-			w.fail("the disk of " + w.wiped.id + " is wiped, and its node does not reach all others")
+			w.fail(w.wiped.id + "'s disk is wiped, and its node cannot reach all the others")
 		}
 	}
 	w.wiped = nil

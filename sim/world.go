@@ -110,7 +110,7 @@ func (r *Run) Started(capital string, m Machine) { r.runner.byID[capital].machin
 func (r *Run) Applied(capital string, e *terms.Entry, hash [32]byte) error {
 	encoded, err := e.Move.AsSubmission().Encode() // as it is in the log
 	if err != nil {
-		return fmt.Errorf("move %d in the record of %s cannot be encoded: %w", e.Result.Sequence, capital, err)
+		return fmt.Errorf("move %d in %s's record cannot be encoded: %w", e.Result.Sequence, capital, err)
 	}
 	r.runner.journal.addApplied(r.runner.byID[capital], e, &check.Application{Index: e.Index, RaftTerm: e.RaftTerm,
 		Digest: sha256.Sum256(encoded), Hash: hash, Sequence: e.Result.Sequence})

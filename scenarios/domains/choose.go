@@ -42,7 +42,7 @@ func (c *contents) domain() (*Domain, error) {
 	case d.err != nil:
 		return nil, d.err
 	case len(d.Issues) == 0:
-		return nil, fmt.Errorf("%s: the domain lists no issues to negotiate about", d.Files[0])
+		return nil, fmt.Errorf("%s: the domain lists no issues to negotiate", d.Files[0])
 	}
 	for _, p := range parties {
 		q, err := c.profile(p, d)
@@ -58,9 +58,11 @@ func (c *contents) domain() (*Domain, error) {
 	}
 	switch n := len(d.Profiles); {
 	case n == 0:
-		return nil, fmt.Errorf("%s has no preference profiles: put them into the same folder. If they are already there, choose them with --profile", d.Files[0])
+		return nil, fmt.Errorf("%s has no preference profiles; put them into the same directory. If they are already there, "+
+			"choose them with --profile", d.Files[0])
 	case n > maxProfiles:
-		return nil, fmt.Errorf("%s has %d preference profiles, but a scenario can have at most %d: choose some with --profile", d.Files[0], n, maxProfiles)
+		return nil, fmt.Errorf("%s has %d preference profiles, but a scenario can have at most %d; choose some with --profile",
+			d.Files[0], n, maxProfiles)
 	}
 	return d, nil
 }
@@ -76,11 +78,14 @@ func (c *contents) profile(p *party, d *Domain) (*Profile, error) {
 	case belongs || chosen && p.hasIssuesOf(d):
 		return p.read(d)
 	case chosen:
-		return nil, fmt.Errorf("the profile has other issues than %s: with --profile, choose only profiles that have the same issues", d.Files[0])
+		return nil, fmt.Errorf("the profile's issues differ from those in %s; "+
+			"use --profile to choose profiles with the same issues", d.Files[0])
 	case c.options.named == "":
-		return nil, fmt.Errorf("the profile belongs to another domain than %s. To leave this profile out, name the file %[1]s, not the folder", d.Files[0])
+		return nil, fmt.Errorf("the profile belongs to a different domain than %s. To skip it, "+
+			"import the file %[1]s instead of the directory", d.Files[0])
 	}
-	d.addLoss(p.file, "the profile is left out, because it belongs to another domain. If both domains have the same issues, you can choose the profile with --profile")
+	d.addLoss(p.file, "the profile was skipped because it belongs to another domain. If both domains have the same issues, "+
+		"you can choose the profile with --profile")
 	return nil, nil
 }
 
@@ -131,7 +136,7 @@ func (c *contents) chosenParties() ([]*party, error) {
 			}
 		}
 		if !found {
-			return nil, fmt.Errorf("there is no profile %.60q; the folder has: %s", name, cmp.Or(strings.Join(names, ", "), "no profiles"))
+			return nil, fmt.Errorf("unknown profile %.60q (available: %s)", name, cmp.Or(strings.Join(names, ", "), "none"))
 		}
 	}
 	return all, nil
@@ -157,7 +162,8 @@ func (c *contents) chooseDomain(parties []*party) (*Domain, error) {
 	}
 	switch {
 	case len(c.domains) > 1:
-		return nil, fmt.Errorf("%s and %s are both domains: name one of these files, not the folder", c.domains[0].Files[0], c.domains[1].Files[0])
+		return nil, fmt.Errorf("%s and %s are both domains; import one of these files instead of the directory",
+			c.domains[0].Files[0], c.domains[1].Files[0])
 	case len(c.domains) == 1:
 		return c.domains[0], nil
 	case len(parties) == 0:
@@ -166,5 +172,6 @@ func (c *contents) chooseDomain(parties []*party) (*Domain, error) {
 		return parties[0].own, nil
 	}
 	_, err := parties[0].read(&Domain{})
-	return nil, fmt.Errorf("no file lists the issues of the domain: put the domain's file into the same folder as the profiles. The first problem was: %s: %w", parties[0].file, cmp.Or(err, errors.New("the file does not list the issues")))
+	return nil, fmt.Errorf("no file lists the issues of the domain; put the domain's file into the same directory as the "+
+		"profiles. The first problem was: %s: %w", parties[0].file, cmp.Or(err, errors.New("the file does not list the issues")))
 }

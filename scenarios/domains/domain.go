@@ -126,7 +126,7 @@ func (d *Domain) addIssue(name string, values []string, err error) {
 	switch {
 	case err != nil:
 	case d.issue(name) >= 0:
-		err = errors.New("there are two issues with this name")
+		err = errors.New("duplicate issue name")
 	case len(values) == 0:
 		err = errors.New("the issue has no values")
 	case len(values) > maxValues:
@@ -150,7 +150,7 @@ func (d *Domain) addRange(name, low, high, step string, o *Options) {
 	switch err = cmp.Or(err, err2, err3); {
 	case err != nil:
 	case by.Sign() <= 0:
-		err = fmt.Errorf("the step must be more than 0, but it is %s", decimal(by))
+		err = fmt.Errorf("the step must be positive, got %s", decimal(by))
 	case to.Cmp(from) < 0:
 		err = errors.New("the end must not be less than the start")
 	}
@@ -164,7 +164,9 @@ func (d *Domain) addRange(name, low, high, step string, o *Options) {
 	if step == "" && span.Sign() > 0 || steps.Cmp(big.NewInt(maxValues)) >= 0 {
 		steps.SetInt64(int64(o.Steps))
 		by.Quo(span, new(big.Rat).SetInt(steps))
-		d.addLoss(d.Files[0]+": "+name, "of the numbers from %s to %s, only %d can be chosen, in equal steps (--steps changes how many)", decimal(from), decimal(to), o.Steps+1)
+		d.addLoss(d.Files[0]+": "+name,
+			"the range %s to %s was reduced to %d evenly spaced values (use --steps to change how many)",
+			decimal(from), decimal(to), o.Steps+1)
 	}
 	var values []string
 	for range steps.Int64() + 1 {
@@ -201,7 +203,7 @@ func number(text string) (*big.Rat, error) {
 			return n, nil
 		}
 	}
-	return nil, fmt.Errorf("%.60q is not a number such as 0.35 or 2e-7", text)
+	return nil, fmt.Errorf("invalid number %.60q; use a value such as 0.35 or 2e-7", text)
 }
 
 // decimal writes a number. A number without a last decimal place, such as 1/3, is rounded to twelve

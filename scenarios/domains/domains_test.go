@@ -170,31 +170,31 @@ func TestReadErrors(t *testing.T) {
 		files map[string]string
 		want  string
 	}{
-		"entities":                {map[string]string{"d.xml": `<!DOCTYPE x [<!ENTITY a "<issue/>">]><negotiation_template>&a;</negotiation_template>`}, "d.xml: the domain lists no issues to negotiate about"},
-		"invalid XML":             {map[string]string{"d.xml": "<negotiation_template>"}, "this is not XML: XML syntax error on line 1"},
+		"entities":                {map[string]string{"d.xml": `<!DOCTYPE x [<!ENTITY a "<issue/>">]><negotiation_template>&a;</negotiation_template>`}, "d.xml: the domain lists no issues to negotiate"},
+		"invalid XML":             {map[string]string{"d.xml": "<negotiation_template>"}, "invalid XML: XML syntax error on line 1"},
 		"an empty file":           {map[string]string{"d.xml": ""}, "d.xml: the file has no XML elements"},
 		"deep XML":                {map[string]string{"d.xml": strings.Repeat("<a>", 100_000)}, "exceeded max depth"},
 		"no profile":              {map[string]string{"d.xml": domainXML}, "d.xml has no preference profiles"},
 		"two domains":             {map[string]string{"d.xml": domainXML, "e.xml": domainXML}, "d.xml and e.xml are both domains"},
-		"hyperrectangles":         {map[string]string{"d.xml": domainXML, "p.xml": `<utility_space type="nonlinear"><utility_function><hyperRectangle utility="3"/></utility_function></utility_space>`}, "is not the sum of the utilities of its values"},
-		"another issue":           {map[string]string{"d.xml": domainXML, "p.xml": strings.ReplaceAll(strings.Replace(profile, `name="x"`, `name="y"`, 1), `issue index="1"`, `issue index="7"`)}, `the domain has no issue "y"`},
-		"another value":           {map[string]string{"d.xml": domainXML, "p.xml": strings.Replace(profile, `value="b"`, `value="c"`, 1)}, `the domain has no value "c"`},
-		"a wrong weight":          {map[string]string{"d.xml": domainXML, "p.xml": fmt.Sprintf(profileXML, "1", "heavy")}, `"heavy" is not a number`},
+		"hyperrectangles":         {map[string]string{"d.xml": domainXML, "p.xml": `<utility_space type="nonlinear"><utility_function><hyperRectangle utility="3"/></utility_function></utility_space>`}, "is not the sum of its values' utilities"},
+		"another issue":           {map[string]string{"d.xml": domainXML, "p.xml": strings.ReplaceAll(strings.Replace(profile, `name="x"`, `name="y"`, 1), `issue index="1"`, `issue index="7"`)}, `issue "y" is not in the domain`},
+		"another value":           {map[string]string{"d.xml": domainXML, "p.xml": strings.Replace(profile, `value="b"`, `value="c"`, 1)}, `value "c" is not in the domain`},
+		"a wrong weight":          {map[string]string{"d.xml": domainXML, "p.xml": fmt.Sprintf(profileXML, "1", "heavy")}, `invalid number "heavy"`},
 		"accepts nothing":         {map[string]string{"d.xml": domainXML, "p.xml": strings.Replace(profile, "</utility_space>", `<reservation value="Infinity"/></utility_space>`, 1)}, "the party would accept no deal"},
-		"a large exponent":        {map[string]string{"d.xml": domainXML, "p.xml": fmt.Sprintf(profileXML, "1e999999999", "1")}, "is not a number"},
+		"a large exponent":        {map[string]string{"d.xml": domainXML, "p.xml": fmt.Sprintf(profileXML, "1e999999999", "1")}, "invalid number"},
 		"partial order":           {map[string]string{"d.json": domainJSON, "p.json": `{"DefaultPartialOrdering": {"name": "p", "domain": {}, "better": []}}`}, "DefaultPartialOrdering cannot be imported"},
 		"a <utility>":             {map[string]string{"d.xml": domainXML, "p.xml": `<utility_space><objective><utility maxutility="9"><ufun type="PlainUfun"/></utility><item evaluation="1"/></objective></utility_space>`}, "the file has <utility>"},
 		"only a template":         {map[string]string{"d.xml": domainXML, "p.xml": strings.ReplaceAll(fmt.Sprintf(profileXML, "null", "1"), `evaluation="1"`, "")}, "has no preference profiles"},
 		"unsupported kind, alone": {map[string]string{"c.yml": "name: c\ntype: anl.MaxCenterUFun\nn_edges: 2\n"}, `c.yml: a utility function of the kind "MaxCenterUFun"`},
 		"unsupported function":    {map[string]string{"d.yml": "type: CartesianOutcomeSpace\nissues: [{name: x, values: [1, 2]}]\n", "p.yml": "type: LinearAdditiveUtilityFunction\nname: p\nvalues: [{type: SinFun}]\n"}, `the function type "SinFun" is not supported`},
-		"formula for words":       {map[string]string{"d.yml": "type: CartesianOutcomeSpace\nissues: [{name: x, values: [a, b]}]\n", "p.yml": "type: LinearAdditiveUtilityFunction\nname: p\nvalues: [{type: LinearFun, slope: 2}]\n"}, `the profile computes the utilities with a formula, so all values must be numbers: "a" is not a number`},
+		"formula for words":       {map[string]string{"d.yml": "type: CartesianOutcomeSpace\nissues: [{name: x, values: [a, b]}]\n", "p.yml": "type: LinearAdditiveUtilityFunction\nname: p\nvalues: [{type: LinearFun, slope: 2}]\n"}, `the profile computes the utilities with a formula, so all values must be numbers: invalid number "a"`},
 		"decimal comma":           {map[string]string{"d.json": domainJSON, "p.json": `{"weight": 0,6}`}, `p.json: "weight": 0,6 is not a number in JSON`},
 		"invalid JSON":            {map[string]string{"d.json": `{"name": `}, "d.json: the end of the JSON is missing"},
 		"deep JSON":               {map[string]string{"d.json": strings.Repeat("[", 100_000)}, "exceeded max depth"},
 		"a key twice":             {map[string]string{"d.json": `{"name": 1, "name": 2}`}, `the key "name" is given twice`},
 		"no format":               {map[string]string{"d.json": `{"a": 1}`}, "no file lists the issues of a domain"},
 		"a range without step":    {map[string]string{"d.json": `{"name": "w", "issuesValues": {"x": {"range": [1, 2]}}}`}, `the issue needs "values": [...] or "range": [lowest, highest, step]`},
-		"a range with step 0":     {map[string]string{"d.json": `{"name": "w", "issuesValues": {"x": {"range": [1, 2, 0]}}}`}, `the range from "1" to "2": the step must be more than 0, but it is 0`},
+		"a range with step 0":     {map[string]string{"d.json": `{"name": "w", "issuesValues": {"x": {"range": [1, 2, 0]}}}`}, `the range from "1" to "2": the step must be positive, got 0`},
 		"unsupported kind":        {map[string]string{"d.yml": "type: CartesianOutcomeSpace\nissues: [{name: x, values: [a, b]}]\n", "p.yml": "type: HyperRectangleUtilityFunction\nname: p\n"}, `"HyperRectangleUtilityFunction" cannot be imported`},
 		"no type":                 {map[string]string{"d.yml": "issues: [{name: x, values: [a, b]}]\nufuns: [{name: p, values: [{mapping: {a: 1, b: 0}}]}]\n"}, `d.yml: the utility function has no "type"`},
 		"deep YAML":               {map[string]string{"d.yml": strings.Repeat("[", 100_000)}, "nested more than"},
@@ -223,13 +223,13 @@ func TestLosses(t *testing.T) {
 		want  string
 	}{
 		"rounding":          {map[string]string{"d.xml": domainXML, "p.xml": fmt.Sprintf(profileXML, "0.12345678901234567891", "0.12345678901234567")}, "the points may differ a little from 10000000000000 times the utilities"},
-		"integers":          {map[string]string{"d.xml": `<negotiation_template><issue index="1" name="n" type="integer" lowerbound="0" upperbound="100000"/></negotiation_template>`, "p.xml": `<utility_space><issue index="1" name="n" type="integer"><evaluator ftype="linear" slope="0.00001" offset="0"/></issue><weight index="1" value="1"/></utility_space>`}, "of the numbers from 0 to 100000, only 11 can be chosen"},
+		"integers":          {map[string]string{"d.xml": `<negotiation_template><issue index="1" name="n" type="integer" lowerbound="0" upperbound="100000"/></negotiation_template>`, "p.xml": `<utility_space><issue index="1" name="n" type="integer"><evaluator ftype="linear" slope="0.00001" offset="0"/></issue><weight index="1" value="1"/></utility_space>`}, "the range 0 to 100000 was reduced to 11"},
 		"negative weight":   {map[string]string{"d.yml": "type: CartesianOutcomeSpace\nissues: [{name: x, values: [1, 2, 3]}]\n", "p.yml": "type: LinearUtilityFunction\nname: p\nweights: [-1]\n"}, "its walk_away is the score of the worst deal"},
 		"missing utility":   {map[string]string{"d.json": domainJSON, "p.json": `{"LinearAdditiveUtilitySpace": {"issueUtilities": {"x": {"discreteutils": {"valueUtilities": {"a": 1}}}}, "issueWeights": {"x": 1}}}`}, `the value "b" has no utility`},
-		"a template":        {map[string]string{"d.xml": domainXML, "p.xml": fmt.Sprintf(profileXML, "0.5", "1"), "q.xml": strings.ReplaceAll(fmt.Sprintf(profileXML, "null", "1"), `evaluation="1"`, "")}, "it is a template and not a party"},
+		"a template":        {map[string]string{"d.xml": domainXML, "p.xml": fmt.Sprintf(profileXML, "0.5", "1"), "q.xml": strings.ReplaceAll(fmt.Sprintf(profileXML, "null", "1"), `evaluation="1"`, "")}, "it is a template rather than a party"},
 		"uncertain profile": {map[string]string{"d.xml": domainXML, "p.xml": strings.Replace(fmt.Sprintf(profileXML, "0.5", "1"), "<utility_space>", `<utility_space type="UNCERTAIN">`, 1)}, "uncertain preferences"},
 		"Windows-1252":      {map[string]string{"d.xml": strings.ReplaceAll(domainXML, `value="a"`, "value=\"\x80\""), "p.xml": strings.Replace(fmt.Sprintf(profileXML, "0.5", "1"), `value="a"`, `value="€"`, 1)}, "it was read as Windows-1252"},
-		"discount factor":   {map[string]string{"d.json": domainJSON, "p.json": strings.Replace(fmt.Sprintf(profileJSON, "w", "p"), `"name": "p"`, `"name": "p", "discount_factor": 0.9`, 1)}, "the discount factor 0.9 is left out"},
+		"discount factor":   {map[string]string{"d.json": domainJSON, "p.json": strings.Replace(fmt.Sprintf(profileJSON, "w", "p"), `"name": "p"`, `"name": "p", "discount_factor": 0.9`, 1)}, "the discount factor 0.9 is ignored"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d, out, _ := importDomain(t, writeFiles(t, c.files), Options{})
@@ -237,8 +237,8 @@ func TestLosses(t *testing.T) {
 			for _, l := range d.Lost {
 				found = found || strings.Contains(l.Text, c.want)
 			}
-			if !found || !strings.Contains(string(out.Text), "# What is lost") {
-				t.Errorf("got the losses %v, want one with %q, and \"# What is lost\" in the scenario file", d.Lost, c.want)
+			if !found || !strings.Contains(string(out.Text), "# Lost or changed") {
+				t.Errorf("got the losses %v, want one with %q, and \"# Lost or changed\" in the scenario file", d.Lost, c.want)
 			}
 		})
 	}

@@ -82,11 +82,12 @@ type geniusProfile struct {
 func (g *geniusProfile) read(d *Domain) (*Profile, error) {
 	for _, name := range []string{"utility_function", "utility", "ufun", "hyperrectangle", "constraint", "aggregation", "rule"} {
 		if len(g.root.all(name)) > 0 {
-			return nil, fmt.Errorf("the utility of a deal is not the sum of the utilities of its values (the file has <%s>), so the profile cannot be imported: choose other profiles with --profile", name)
+			return nil, fmt.Errorf("a deal's utility is not the sum of its values' utilities (the file has <%s>), "+
+				"so the profile cannot be imported; choose other profiles with --profile", name)
 		}
 	}
 	if !slices.ContainsFunc(g.root.all("item"), func(e *element) bool { return evaluation(e) != "" }) && len(g.root.all("evaluator")) == 0 {
-		d.addLoss(g.file, "the file has no utilities: it is a template and not a party, so it is left out")
+		d.addLoss(g.file, "the file was skipped: it has no utilities, so it is a template rather than a party")
 		return nil, nil
 	}
 	if g.negMAS {

@@ -30,7 +30,8 @@ func (c *contents) geniusWeb(f *file, n *node) {
 	p := &party{file: f.name, name: cmp.Or(space.text("name"), withoutExtension(f.name)), domainName: domain.text("name")}
 	p.read = func(d *Domain) (*Profile, error) {
 		if kind != additive {
-			return nil, fmt.Errorf("a profile of the kind %.60s cannot be imported: the utility of a deal must be the sum of the utilities of its values. Choose profiles of the kind %s with --profile",
+			return nil, fmt.Errorf("a profile of the kind %.60s cannot be imported: "+
+				"a deal's utility must be the sum of its values' utilities. Choose profiles of the kind %s with --profile",
 				kind, additive)
 		}
 		return d.geniusWebProfile(f.name, p.name, space)
@@ -92,7 +93,8 @@ func (d *Domain) geniusWebProfile(file, name string, space *node) (*Profile, err
 	for _, issue := range bid.Keys {
 		i := d.issue(issue)
 		if i < 0 || d.Issues[i].value(bid.text(issue)) < 0 {
-			return nil, fmt.Errorf("reservationBid: the domain has no issue %.60q with the value %.60q: correct the profile, or choose others with --profile", issue, bid.text(issue))
+			return nil, fmt.Errorf("reservationBid: the domain has no issue %.60q with the value %.60q; correct the profile, "+
+				"or choose others with --profile", issue, bid.text(issue))
 		}
 		p.Reservation.Add(p.Reservation, p.Utility[i][d.Issues[i].value(bid.text(issue))])
 	}
@@ -109,7 +111,8 @@ func (d *Domain) geniusWebUtilities(file string, n *node, is *Issue) ([]*big.Rat
 	}
 	function := n.get("NumberValueSetUtilities").or(n.get("numberutils"))
 	if !function.exists() {
-		return nil, errors.New("the profile has no utilities for this issue: add DiscreteValueSetUtilities or NumberValueSetUtilities")
+		return nil, errors.New("the profile has no utilities for this issue; " +
+			"add DiscreteValueSetUtilities or NumberValueSetUtilities")
 	}
 	x := parameters{text: function.text}
 	low, high, worst, best := x.get("lowValue", ""), x.get("highValue", ""), x.get("lowUtility", ""), x.get("highUtility", "")

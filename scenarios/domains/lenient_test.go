@@ -57,7 +57,7 @@ func TestChosenProfiles(t *testing.T) {
 		{[]string{"first", "second", "one.json"}, "first second"},
 		{nil, "half.json: a profile of the kind DefaultPartialOrdering"},
 		{[]string{"half"}, "half.json: a profile of the kind DefaultPartialOrdering"},
-		{[]string{"third"}, `there is no profile "third"; the folder has: half, first, second`},
+		{[]string{"third"}, `unknown profile "third" (available: half, first, second)`},
 	} {
 		got := ""
 		d, err := Read(dir, Options{Profiles: c.profiles})

@@ -83,14 +83,16 @@ func (d *Domain) negmasUtility(where string, p *Profile, n *node, issues []Issue
 	}
 	p.Reservation = cmp.Or(p.Reservation, r)
 	if strings.Contains(class, "Discounted") {
-		d.addLoss(where, "the discount of the %.60s is left out: in a scenario, utilities do not shrink with time", class)
+		d.addLoss(where, "the discount of the %.60s is ignored: in a scenario, utilities do not decrease over time", class)
 		return d.negmasUtility(where, p, n.get("ufun"), issues)
 	}
 	if class == "" {
 		return errors.New("the utility function has no \"type\", such as LinearAdditiveUtilityFunction")
 	}
 	if !slices.Contains([]string{"LinearAdditiveUtilityFunction", "LinearUtilityAggregationFunction", "AffineUtilityFunction", "LinearUtilityFunction"}, class) {
-		return fmt.Errorf("a utility function of the kind %.60q cannot be imported: the utility of a deal must be the sum of the utilities of its values, as in a LinearAdditiveUtilityFunction. Choose other profiles with --profile", class)
+		return fmt.Errorf("a utility function of the kind %.60q cannot be imported: "+
+			"a deal's utility must be the sum of its values' utilities, as in a LinearAdditiveUtilityFunction. "+
+			"Choose other profiles with --profile", class)
 	}
 	values, err := n.byIssue("values", "", issues)
 	if err != nil {
@@ -162,5 +164,6 @@ func (d *Domain) negmasUtilities(where string, n *node, is *Issue) ([]*big.Rat, 
 		top, line := triangle(x.get("start", "0"), x.get("end", "0"), x.get("middle", "0")), polynomial(x.get("bias", "0"), x.get("scale", "1"))
 		return x.utilities(is, func(x *big.Rat) *big.Rat { return line(top(x)) })
 	}
-	return nil, fmt.Errorf("the function type %.60q is not supported: use ConstFun, LinearFun, QuadraticFun or TriangularFun, or write the utility of each value, such as mapping: {low: 0, high: 1}", class)
+	return nil, fmt.Errorf("the function type %.60q is not supported; use ConstFun, LinearFun, QuadraticFun or TriangularFun, "+
+		"or write the utility of each value, such as mapping: {low: 0, high: 1}", class)
 }

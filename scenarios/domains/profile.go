@@ -22,7 +22,8 @@ func (d *Domain) newProfile(name string) *Profile {
 func (d *Domain) evaluate(p *Profile, issue string, weight *big.Rat, values func(is *Issue) ([]*big.Rat, error)) error {
 	i := d.issue(issue)
 	if i < 0 {
-		return fmt.Errorf("the domain has no issue %.60q, but the profile has this issue: correct the profile, or choose others with --profile", issue)
+		return fmt.Errorf("the profile's issue %.60q is not in the domain; correct the profile, or choose others with --profile",
+			issue)
 	}
 	all, err := values(&d.Issues[i])
 	if err != nil {
@@ -52,7 +53,7 @@ func reservation(text string) (*big.Rat, error) {
 	case "", "-infinity", "-inf", "nan":
 		return nil, nil
 	case "infinity", "inf", "+infinity", "+inf":
-		return nil, fmt.Errorf("the reservation value is %s, so the party would accept no deal; write a number", text)
+		return nil, fmt.Errorf("the reservation value is %s, so the party would accept no deal; use a number", text)
 	}
 	n, err := number(text)
 	if err != nil {
@@ -66,7 +67,7 @@ func reservation(text string) (*big.Rat, error) {
 // need no note.
 func (d *Domain) noteDiscount(file, factor string) {
 	if n, err := number(factor); factor != "" && (err != nil || n.Cmp(big.NewRat(1, 1)) != 0 && n.Sign() != 0) {
-		d.addLoss(file, "the discount factor %.60s is left out: in a scenario, utilities do not shrink with time", factor)
+		d.addLoss(file, "the discount factor %.60s is ignored: in a scenario, utilities do not decrease over time", factor)
 	}
 }
 
@@ -77,7 +78,8 @@ func (d *Domain) tableUtilities(file string, is *Issue, t *node) ([]*big.Rat, er
 	for i, name := range t.Keys {
 		k := is.value(name)
 		if k < 0 {
-			return nil, fmt.Errorf("the domain has no value %.60q, but the profile has this value: correct the profile, or choose others with --profile", name)
+			return nil, fmt.Errorf("the profile's value %.60q is not in the domain; correct the profile, "+
+				"or choose others with --profile", name)
 		}
 		if worth := t.Items[i].Text; worth != "" {
 			n, err := number(worth)

@@ -84,13 +84,14 @@ func readFiles(folder, named string) ([]file, error) {
 		if e.IsDir() || leaveOut && name != named {
 			continue
 		}
-		const advice = "If it does not belong to the domain, put the domain into a folder of its own"
+		const advice = "If it does not belong to the domain, put the domain into a directory of its own"
 		info, err := os.Stat(path)
 		switch {
 		case err != nil:
 			return nil, err
 		case len(files) == maxFiles:
-			return nil, fmt.Errorf("%s has more than %d files that could belong to the domain: put the domain into a folder of its own", folder, maxFiles)
+			return nil, fmt.Errorf("%s has more than %d files that could belong to the domain; "+
+				"put the domain into a directory of its own", folder, maxFiles)
 		case !info.Mode().IsRegular():
 			return nil, fmt.Errorf("%s is not a regular file. %s", path, advice)
 		case info.Size() > maxSize:
@@ -103,7 +104,8 @@ func readFiles(folder, named string) ([]file, error) {
 		files = append(files, file{name, src})
 	}
 	if len(files) == 0 {
-		return nil, fmt.Errorf("%s has no .xml, .json, .yml or .yaml file: import the folder that has the files of the domain (the negotiation that you want to import)", folder)
+		return nil, fmt.Errorf("no .xml, .json, .yml or .yaml files in %s; "+
+			"import the directory that contains the negotiation domain's files", folder)
 	}
 	return files, nil
 }

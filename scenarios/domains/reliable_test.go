@@ -51,13 +51,13 @@ func TestSeveralDomains(t *testing.T) {
 		want     string // the names of the profiles, or "error: " and a part of the error
 	}{
 		{variants, "Car-A-domain.xml", nil, "Car-A-prof1 Car-A-prof2"},
-		{variants, "Car-B-domain.xml", nil, "error: Car-B-extra.xml: this is not XML"},
+		{variants, "Car-B-domain.xml", nil, "error: Car-B-extra.xml: invalid XML"},
 		{variants, "Car-B-domain.xml", []string{"Car-B-prof1", "Car-B-prof2"}, "Car-B-prof1 Car-B-prof2"},
 		{variants, "Car-A-prof1.xml", nil, "Car-A-prof1 Car-A-prof2"},
 		{variants, "Car-D-domain.xml", nil, `error: Car-D-domain.xml: issue "x": the issue has no values`},
 		{variants, "Car-C-domain.xml", nil, "error: Car-C-domain.xml has no preference profiles"},
 		{variants, "Car-C-domain.xml", []string{"Car-A-prof2", "Car-B-prof1"}, "Car-A-prof2 Car-B-prof1"},
-		{variants, "", nil, "error: Car-A-domain.xml and Car-B-domain.xml are both domains: name one of these files"},
+		{variants, "", nil, "error: Car-A-domain.xml and Car-B-domain.xml are both domains; import one of these files"},
 		{similar, "trip.xml", nil, "trip-ann trip_prof2"},
 		{similar, "trip-2.xml", nil, "trip-2-ann"},
 		{yaml, "c.yml", nil, "u"},
@@ -97,8 +97,8 @@ func TestDifferentIssues(t *testing.T) {
 		"Genius with a domain": {"a.xml": profile, "b.xml": strings.ReplaceAll(profile, `name="x"`, `name="y"`), "d.xml": domainXML},
 	} {
 		d, err := Read(writeFiles(t, files), Options{})
-		if err == nil || !strings.Contains(err.Error(), "belongs to another domain") && !strings.Contains(err.Error(), `b.xml: the domain has no issue "y"`) &&
-			!strings.Contains(err.Error(), `b.xml: issue "x": the domain has no value "c"`) &&
+		if err == nil || !strings.Contains(err.Error(), "belongs to a different domain") && !strings.Contains(err.Error(), `b.xml: the profile's issue "y" is not in the domain`) &&
+			!strings.Contains(err.Error(), `b.xml: issue "x": the profile's value "c" is not in the domain`) &&
 			!strings.Contains(err.Error(), "weights: the list must have one item for each issue (issues: 1, items: 2)") {
 			t.Errorf("%s: got %+v, %v; want an error about an issue, a value or the domain", name, d, err)
 		}
@@ -239,7 +239,7 @@ func TestManyValues(t *testing.T) {
 // TestConstraints checks that the error for a profile with constraints names them as the reason.
 func TestConstraints(t *testing.T) {
 	p := `<utility_space type="constraint"><issue index="1" name="x"><item value="a"/><item value="b"/></issue><constraint type="x"/></utility_space>`
-	if _, err := Read(writeFiles(t, map[string]string{"d.xml": domainXML, "a.xml": p, "b.xml": p}), Options{}); err == nil || !strings.Contains(err.Error(), "a.xml: the utility of a deal is not the sum of the utilities of its values (the file has <constraint>)") {
+	if _, err := Read(writeFiles(t, map[string]string{"d.xml": domainXML, "a.xml": p, "b.xml": p}), Options{}); err == nil || !strings.Contains(err.Error(), "a.xml: a deal's utility is not the sum of its values' utilities (the file has <constraint>)") {
 		t.Errorf("got %v, want an error about <constraint>", err)
 	}
 }

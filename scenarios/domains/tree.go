@@ -35,7 +35,7 @@ func readXML(src []byte) (*element, error) {
 	if err := d.Decode(root); errors.Is(err, io.EOF) {
 		return nil, errors.New("the file has no XML elements")
 	} else if err != nil {
-		return nil, fmt.Errorf("this is not XML: %w", err)
+		return nil, fmt.Errorf("invalid XML: %w", err)
 	}
 	return root, nil
 }
@@ -88,7 +88,8 @@ func readYAML(file string, src []byte) (*node, error) {
 		return nil, fmt.Errorf("line %d:%d: %s", first.Pos.Line, first.Pos.Column, strings.TrimSuffix(first.Text+"; "+first.Hint, "; "))
 	}
 	if key, number := splitNumber(d); number != "" {
-		return nil, fmt.Errorf("%q: %s is not a number in JSON or YAML, where a comma ends a value; write a decimal point, as in 0.6, and nothing between thousands", key, number)
+		return nil, fmt.Errorf("%q: %s is not a number in JSON or YAML, where a comma ends a value; use a decimal point, "+
+			"as in 0.6, and no thousands separators", key, number)
 	}
 	return (*node)(d), nil
 }
@@ -141,9 +142,9 @@ func texts(values []*scenarios.Document) ([]string, error) {
 		switch all[i] = x.Text; x.Kind {
 		case "a word":
 		case "an empty value":
-			return nil, errors.New("a value is empty: write a text or a number")
+			return nil, errors.New("empty value; expected a string or a number")
 		default:
-			return nil, fmt.Errorf("a value must be a text or a number, not %s", x.Kind)
+			return nil, fmt.Errorf("expected a string or a number, got %s", x.Kind)
 		}
 	}
 	return all, nil

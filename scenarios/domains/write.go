@@ -128,19 +128,20 @@ func (d *Domain) scenario(id string, bargain bool) (*Scenario, error) {
 // notesOn returns [Scenario.Notes]. Each paragraph begins with an empty line.
 func notesOn(lost []Loss, renamed []Name, bargain bool) (lines []string) {
 	if len(lost) > 0 {
-		lines = append(lines, "", "What is lost or changed:")
+		lines = append(lines, "", "Lost or changed:")
 	}
 	for _, x := range lost {
 		lines = append(lines, "  - "+oneLine(x.Where)+": "+oneLine(x.Text))
 	}
 	if len(renamed) > 0 {
-		lines = append(lines, "", "What has a new name:")
+		lines = append(lines, "", "Renamed:")
 	}
 	for _, x := range renamed {
 		lines = append(lines, "  - "+oneLine(x.What)+" "+quoted(x.From)+" is now "+oneLine(x.To))
 	}
 	if !bargain {
-		lines = append(lines, "", "The capitals only answer the first offer, and make none of their own. To let them bargain, import with --bargain.")
+		lines = append(lines, "",
+			"The capitals only vote on the first offer, and make none of their own. To let them bargain, import with --bargain.")
 	}
 	return lines
 }

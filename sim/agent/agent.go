@@ -70,7 +70,7 @@ type answer struct {
 // in the folder dir. A name without a slash is searched in PATH.
 func Find(command []string, dir string) (string, error) {
 	if len(command) == 0 || command[0] == "" {
-		return "", errors.New("the command of the program is empty")
+		return "", errors.New("the program's command is empty")
 	}
 	name := command[0]
 	if strings.ContainsAny(name, `/\`) {
@@ -149,11 +149,11 @@ func (a *Agent) read(out io.Reader) {
 }
 
 var (
-	errEnded = errors.New("the program ended by itself, or closed its output")
+	errEnded = errors.New("the program exited unexpectedly or closed its output")
 	errOver  = errors.New("the run is over")
 )
 
-const oneLineEach = "it must answer each line with one line, and write everything else to standard error"
+const oneLineEach = "it must respond to each line with one line, and write everything else to standard error"
 
 // serve answers the calls of Ask until the agent is closed. It runs in real time, even if Ask was
 // called in virtual time (see package bubble).
@@ -229,9 +229,11 @@ func (a *Agent) writeAndRead(line []byte, limit time.Duration) answer {
 		return answer{err: errOver}
 	}
 	if a.spent+limit >= a.limits.Total {
-		return answer{err: fmt.Errorf("the program took more than %v for all its answers together; a slow program needs parley run --patience", a.limits.Total)}
+		return answer{err: fmt.Errorf("the program took more than %v in total to respond; to allow more time, "+
+			`use "parley run --patience"`, a.limits.Total)}
 	}
-	return answer{err: fmt.Errorf("the program gave no answer within %v: it must end each answer with a newline, and flush its output; a slow program needs parley run --patience", limit)}
+	return answer{err: fmt.Errorf("the program did not respond within %v; it must end each response with a newline and flush "+
+		`its output. To allow more time, use "parley run --patience"`, limit)}
 }
 
 // spareLine closes the program's input, and returns an error if a line comes before its output ends.
@@ -244,7 +246,8 @@ func (a *Agent) spareLine() error {
 	select {
 	case spare := <-a.lines:
 		if !errors.Is(spare.err, errEnded) {
-			return errors.New("the program wrote more lines than it was asked for, so its answers may have been taken for the wrong views: " + oneLineEach)
+			return errors.New("the program wrote extra lines, so its responses may have been matched to the wrong views: " +
+				oneLineEach)
 		}
 	case <-time.After(exitTime):
 	}

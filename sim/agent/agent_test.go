@@ -80,8 +80,8 @@ func TestAsk(t *testing.T) {
 
 func TestFailures(t *testing.T) {
 	for name, want := range map[string]string{
-		"play-crash": "the program ended by itself, or closed its output; its last line on standard error: out of ideas",
-		"play-hang":  "the program gave no answer within 300ms",
+		"play-crash": "the program exited unexpectedly or closed its output; its last line on standard error: out of ideas",
+		"play-hang":  "the program did not respond within 300ms",
 		"play-flood": "the program wrote a line of more than 65536 bytes",
 		"play-twice": "the program wrote a line before it was asked",
 	} {

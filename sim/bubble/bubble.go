@@ -120,7 +120,8 @@ func Run(opts Options, f func()) error {
 			last, idle = opts.Alive.Load(), 0
 		}
 	}
-	return fmt.Errorf("no progress for %v of real time. Perhaps this computer is too busy: close other programs, and try again\n\n%s", timeout, goroutines())
+	return fmt.Errorf("no progress for %v of real time. This computer may be too busy; close other programs, and try again\n\n%s",
+		timeout, goroutines())
 }
 
 // watchdogTicks is how often Run checks for progress during the time in Options.Watchdog. If the

@@ -48,7 +48,7 @@ func forgetSeed() {
 // source.
 func CheckReplay() error {
 	if !SeedWorks() {
-		return errors.New("bubble: runs cannot be repeated, because math/rand ignores its seed: " +
+		return errors.New("bubble: runs cannot be repeated, because math/rand ignores its seed; " +
 			"add randseednop=0 to the environment variable GODEBUG")
 	}
 	return nil

@@ -131,5 +131,5 @@ func (p *plan) textDifference(text []terms.Setting) string {
 	if len(text) == len(p.Terms) && !slices.ContainsFunc(text, differs) {
 		return ""
 	}
-	return fmt.Sprintf("plan %s, Terms: a second calculation from the record gives %q, the first gave %q", p.ID, p.Terms, text)
+	return fmt.Sprintf("plan %s, Terms: recomputing from the record gives %q, but the original result was %q", p.ID, p.Terms, text)
 }

@@ -48,22 +48,22 @@ func TestAgreement(t *testing.T) {
 		t.Fatalf("nothing was changed, but Outcomes returned the fault %q", r.Detail)
 	}
 	for want, change := range map[string]func(a *terms.Agreement, h *history){
-		`Status: a second calculation from the record gives "in-force"`: func(a *terms.Agreement, _ *history) { a.Status = terms.Expired },
+		`Status: recomputing from the record gives "in-force"`: func(a *terms.Agreement, _ *history) { a.Status = terms.Expired },
 		"Since":      func(a *terms.Agreement, _ *history) { a.Since++ },
 		"Until":      func(a *terms.Agreement, _ *history) { a.Until++ },
 		"Extensions": func(a *terms.Agreement, _ *history) { a.Extensions++ },
-		`Bound: a second calculation from the record gives "[a c d]"`: func(a *terms.Agreement, _ *history) { a.Bound = append(a.Bound, "b") },
+		`Bound: recomputing from the record gives "[a c d]"`: func(a *terms.Agreement, _ *history) { a.Bound = append(a.Bound, "b") },
 		"Leaving":    func(a *terms.Agreement, _ *history) { a.Leaving = nil },
 		"Out":        func(a *terms.Agreement, _ *history) { a.Out[0].Reason = "denounced" },
 		"Steps":      func(a *terms.Agreement, _ *history) { a.Steps[0].Is = terms.StepLate },
 		"Violations": func(a *terms.Agreement, _ *history) { a.Violations = nil },
 		"Reports":    func(a *terms.Agreement, _ *history) { a.Reports[0].Is = terms.ReportOpen },
 		"Extension":  func(a *terms.Agreement, _ *history) { a.Extension = nil },
-		"Agreement: a second calculation from the record gives": func(_ *terms.Agreement, h *history) { h.plans[0].Agreement = nil },
-		"entry 14 (consent truce, by b): by a second calculation from the record, the move is refused": func(_ *terms.Agreement, h *history) {
+		"Agreement: recomputing from the record gives": func(_ *terms.Agreement, h *history) { h.plans[0].Agreement = nil },
+		"entry 14 (consent truce, by b): recomputed from the record, the move is refused": func(_ *terms.Agreement, h *history) {
 			h.entries[11].Result.Refused = false
 		},
-		"entry 8 (do guns, by a): by a second calculation from the record, the move is not refused": func(_ *terms.Agreement, h *history) {
+		"entry 8 (do guns, by a): recomputed from the record, the move is not refused": func(_ *terms.Agreement, h *history) {
 			h.entries[5].Result = terms.Result{Sequence: 6, Refused: true, Code: terms.RefusedState}
 		},
 	} {

@@ -146,7 +146,8 @@ func (r *Run) Leader(raftTerm uint64, capital string, log *Log) {
 	defer r.lock()()
 	r.elected++
 	if other, ok := r.leaders[raftTerm]; ok && other != capital {
-		r.fail(ElectionSafety, "%s and %s both led in Raft term %d, but a Raft term can have only one leader", other, capital, raftTerm)
+		r.fail(ElectionSafety, "%s and %s were both leader in Raft term %d, but a Raft term can have only one leader",
+			other, capital, raftTerm)
 	}
 	r.leaders[raftTerm] = capital
 	r.lastTerm = max(r.lastTerm, raftTerm)
@@ -172,7 +173,8 @@ func (r *Run) checkComplete(leader string, log *Log, raftTerm, newest uint64) {
 		r.pairs++
 		i, found := slices.BinarySearchFunc(log.Entries, f.Index, func(e LogEntry, index uint64) int { return cmp.Compare(e.Index, index) })
 		if f.Index > log.Snapshot && (!found || log.Entries[i].RaftTerm != f.RaftTerm || log.Entries[i].Digest != f.Digest) {
-			r.fail(LeaderCompleteness, "%s led in Raft term %d, but its log did not have entry %d of Raft term %d, although %s had applied this entry",
+			r.fail(LeaderCompleteness, "%s was leader in Raft term %d, but its log did not have entry %d of Raft term %d, "+
+				"although %s had applied this entry",
 				leader, raftTerm, f.Index, f.RaftTerm, f.capital)
 		}
 	}
@@ -193,7 +195,7 @@ func (r *Run) Applied(capital string, a Application) {
 	case f.RaftTerm != a.RaftTerm || f.Digest != a.Digest:
 		r.fail(StateMachineSafety, "at log index %d, %s and %s applied different entries", a.Index, f.capital, capital)
 	case !m.canInclude(f.before) || !f.before.canInclude(m.progress):
-		r.fail(StateMachineSafety, "%s or %s left out a move before entry %d", f.capital, capital, a.Index)
+		r.fail(StateMachineSafety, "%s or %s skipped a move before entry %d", f.capital, capital, a.Index)
 	case f.Hash != a.Hash || f.Sequence != a.Sequence:
 		r.fail(StateMachineSafety, "after entry %d, %s and %s have different states", a.Index, f.capital, capital)
 	}

@@ -136,7 +136,7 @@ func TestPartialReports(t *testing.T) {
 		t.Fatalf("failed checks: %v", bad)
 	}
 	for _, res := range results {
-		if want := map[string]string{LogMatching: "; on paper", StateMachineSafety: ", states that capitals reported: 15"}[res.Name]; !strings.HasSuffix(res.Detail, want) {
+		if want := map[string]string{LogMatching: "; on paper", StateMachineSafety: ", states that nodes reported: 15"}[res.Name]; !strings.HasSuffix(res.Detail, want) {
 			t.Errorf("%s: the detail is %q, want one that ends with %q", res.Name, res.Detail, want)
 		}
 	}
@@ -167,7 +167,7 @@ func TestFaults(t *testing.T) {
 		change              func(h *history)         // changes the record, the applied moves or the plans
 		events              func(r *Run, h *history) // reports more events to r
 	}{
-		{name: "two leaders in a Raft term", check: ElectionSafety, detail: "a and b both led in Raft term 2",
+		{name: "two leaders in a Raft term", check: ElectionSafety, detail: "a and b were both leader in Raft term 2",
 			events: func(r *Run, h *history) { r.Leader(2, "b", nil) }},
 		{name: "different entries at the same index and Raft term", check: LogMatching, detail: "both have entry 5 of Raft term 2, but this entry or the one before it differs",
 			events: func(r *Run, h *history) {
@@ -187,9 +187,9 @@ func TestFaults(t *testing.T) {
 			events: func(r *Run, h *history) {
 				r.Stored("d", Log{Snapshot: 2, Entries: []LogEntry{{1, 1, hash(1)}, {4, 2, h.applied[1].Digest}}})
 			}},
-		{name: "a leader elected without a committed entry", check: LeaderCompleteness, detail: "b led in Raft term 3, but its log did not have entry",
+		{name: "a leader elected without a committed entry", check: LeaderCompleteness, detail: "b was leader in Raft term 3, but its log did not have entry",
 			events: func(r *Run, h *history) { l := h.log(); l.Entries = l.Entries[:6]; r.Leader(3, "b", &l) }},
-		{name: "the last leader lost a committed entry", check: LeaderCompleteness, detail: "b led in Raft term 4, but its log did not have entry 7",
+		{name: "the last leader lost a committed entry", check: LeaderCompleteness, detail: "b was leader in Raft term 4, but its log did not have entry 7",
 			events: func(r *Run, h *history) {
 				l := h.log()
 				r.Leader(4, "b", nil)
@@ -209,7 +209,7 @@ func TestFaults(t *testing.T) {
 			events: func(r *Run, h *history) { a := h.applied[0]; a.Digest = hash("other"); r.Applied("d", a) }},
 		{name: "an entry applied twice", check: StateMachineSafety, detail: "c applied entry 7 although it had already applied the log up to entry 7",
 			events: func(r *Run, h *history) { r.Applied("c", h.applied[4]) }},
-		{name: "an entry that was not applied", check: StateMachineSafety, detail: "a or d left out a move before entry 4",
+		{name: "an entry that was not applied", check: StateMachineSafety, detail: "a or d skipped a move before entry 4",
 			events: func(r *Run, h *history) { r.Applied("d", h.applied[1]) }},
 		{name: "a restored state that no capital had", check: StateMachineSafety, detail: "the state of c was restored up to entry 5, but it differs from the state of a after entry 5",
 			events: func(r *Run, h *history) { r.Restored("c", 5, hash("never")) }},
@@ -232,23 +232,23 @@ func TestFaults(t *testing.T) {
 			events: func(r *Run, h *history) { r.Acknowledged("c", 1, terms.Result{Sequence: 4}) }},
 		{name: "a gap in a capital's numbers", check: ExactlyOnce, detail: "line 5 of the record has move 3 of c instead of move 2",
 			change: func(h *history) { h.entries[4].Move.Number = 3 }},
-		{name: "a line of the record that nobody applied", check: ExactlyOnce, detail: "line 5 of the record is Raft entry 20, but no capital has applied this entry",
+		{name: "a line of the record that nobody applied", check: ExactlyOnce, detail: "line 5 of the record is Raft entry 20, but no node has applied this entry",
 			change: func(h *history) { h.entries[4].Index = 20 }},
 		{name: "a line of the record with another Raft term", check: ExactlyOnce, detail: "line 5 of the record is entry 7 of Raft term 3, but a applied entry 7 of Raft term 2 as line 5",
 			change: func(h *history) { h.entries[4].RaftTerm = 3 }},
-		{name: "a wrong outcome", check: OutcomeCheck, detail: `plan truce, Outcome: a second calculation from the record gives "adopted", the first gave "vetoed". This is an error in Parley`,
+		{name: "a wrong outcome", check: OutcomeCheck, detail: `plan truce, Outcome: recomputing from the record gives "adopted", but the original result was "vetoed". This is a bug in Parley`,
 			change: func(h *history) { h.plans[0].Outcome = terms.Vetoed }},
 		{name: "a wrong tally", check: OutcomeCheck, detail: "plan truce, Tally",
 			change: func(h *history) { h.plans[0].Tally.Consent = threeCapitals; h.plans[0].Tally.Absent = nil }},
 		{name: "a wrong time of the decision", check: OutcomeCheck, detail: "plan truce, DecidedAt",
 			change: func(h *history) { h.plans[0].DecidedAt++ }},
-		{name: "a plan that is not in the record", check: OutcomeCheck, detail: "number of plans: a second calculation from the record gives 1, the first gave 2",
+		{name: "a plan that is not in the record", check: OutcomeCheck, detail: "number of plans: recomputing from the record gives 1, but the original result was 2",
 			change: func(h *history) { h.plans = append(h.plans, h.plans[0]) }},
-		{name: "a wrong refusal", check: OutcomeCheck, detail: "entry 5 (consent truce, by b): by a second calculation from the record, the move is not refused",
+		{name: "a wrong refusal", check: OutcomeCheck, detail: "entry 5 (consent truce, by b): recomputed from the record, the move is not refused",
 			change: func(h *history) {
 				h.entries[2].Result.Refused, h.entries[2].Result.Code = true, terms.RefusedNotAllowed
 			}},
-		{name: "a missing refusal", check: OutcomeCheck, detail: "the move is refused; by the first, it is not refused",
+		{name: "a missing refusal", check: OutcomeCheck, detail: "the move is refused; originally it was not refused",
 			change: func(h *history) { h.entries[3].Result = terms.Result{Sequence: 4} }},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -26,16 +26,16 @@ func (r *Run) Finish(e End) []Result {
 	results := make([]Result, len(Names()))
 	if e.NoQuorum && r.elected == 0 && r.applies == 0 && len(r.answers) == 0 && len(e.Record) == 0 && len(e.Plans) == 0 {
 		for i, name := range Names() {
-			results[i] = Result{Name: name, Held: true, Detail: "no majority of the nodes was connected, so nothing was recorded"}
+			results[i] = Result{Name: name, Held: true, Detail: "there was no quorum, so nothing was recorded"}
 		}
 		return results
 	}
 	entries := r.matchLogs()
 	lines := r.exactlyOnce(e.Record)
 	r.matchTold(e.Record)
-	states := fmt.Sprintf("applied moves and restored states: %d, capitals: %d", r.applies, len(r.machines))
+	states := fmt.Sprintf("applied moves and restored states: %d, nodes: %d", r.applies, len(r.machines))
 	if r.reported > 0 {
-		states += fmt.Sprintf(", states that capitals reported: %d", r.reported)
+		states += fmt.Sprintf(", states that nodes reported: %d", r.reported)
 	}
 	for i, x := range []struct {
 		compared int
@@ -43,9 +43,9 @@ func (r *Run) Finish(e End) []Result {
 	}{
 		{r.elected, fmt.Sprintf("elections: %d, Raft terms: %d", r.elected, len(r.leaders))},
 		{entries, fmt.Sprintf("entries: %d, logs: %d", entries, len(r.logs))},
-		{r.pairs, fmt.Sprintf("how often a committed entry was looked for in a leader's log: %d", r.pairs)},
+		{r.pairs, fmt.Sprintf("committed entries looked up in leaders' logs: %d", r.pairs)},
 		{r.applies + r.reported, states},
-		{lines, fmt.Sprintf("moves in the record: %d, answers that capitals received: %d", lines-len(r.answers), len(r.answers))},
+		{lines, fmt.Sprintf("moves in the record: %d, responses received: %d", lines-len(r.answers), len(r.answers))},
 	} {
 		c := Result{Name: Names()[i], Held: x.compared > 0, Compared: x.compared, Detail: x.detail}
 		switch {
@@ -92,7 +92,8 @@ func (r *Run) matchLogs() (compared int) {
 				before = LogEntry{}
 			}
 			if before.Index != 0 && (before.Index+1 != e.Index || before.RaftTerm > e.RaftTerm) {
-				r.fail(LogMatching, "the log of %s has a gap or a wrong order: entry %d of Raft term %d follows entry %d of Raft term %d", l.capital,
+				r.fail(LogMatching,
+					"%s's log has a gap or is out of order: entry %d of Raft term %d follows entry %d of Raft term %d", l.capital,
 					e.Index, e.RaftTerm, before.Index, before.RaftTerm)
 			}
 			at, now := place{e.Index, e.RaftTerm}, seen{e.Digest, before.RaftTerm, l.capital}
@@ -150,7 +151,7 @@ func (r *Run) exactlyOnce(record []terms.Entry) (compared int) {
 		}
 		index = e.Index
 		if f := r.applied[e.Index]; f == nil {
-			r.fail(ExactlyOnce, "line %d of the record is Raft entry %d, but no capital has applied this entry", sequence, e.Index)
+			r.fail(ExactlyOnce, "line %d of the record is Raft entry %d, but no node has applied this entry", sequence, e.Index)
 		} else if f.RaftTerm != e.RaftTerm || f.Sequence != e.Result.Sequence {
 			r.fail(ExactlyOnce, "line %d of the record is entry %d of Raft term %d, but %s applied entry %d of Raft term %d as line %d", sequence,
 				e.Index, e.RaftTerm, f.capital, f.Index, f.RaftTerm, f.Sequence)

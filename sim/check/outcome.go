@@ -37,7 +37,7 @@ func Outcomes(record []terms.Entry, plans []terms.PlanView) Result {
 		} else if m.Charter != nil && !e.Result.Refused {
 			w = newWorld(m.Charter)
 		} else {
-			r.Detail = "the move comes before the charter"
+			r.Detail = "the move precedes the initial configuration"
 		}
 		if r.Detail != "" {
 			what := strings.Join(strings.Fields(fmt.Sprintf("%s %s %s %s", m.Verb, m.Plan, m.Term, m.Step)), " ")
@@ -57,7 +57,7 @@ func Outcomes(record []terms.Entry, plans []terms.PlanView) Result {
 
 // pleaseReport is the end of each message about a difference between this check and the state
 // machine.
-const pleaseReport = ". This is an error in Parley: please report it (see “Report a bug” in Parley's CONTRIBUTING.md)"
+const pleaseReport = ". This is a bug in Parley: please report it (see “Report a bug” in Parley's CONTRIBUTING.md)"
 
 // applyEntry applies one entry of the record and returns what is wrong with its result, or "".
 func (w *world) applyEntry(e *terms.Entry) string {
@@ -100,7 +100,7 @@ func (w *world) applyEntry(e *terms.Entry) string {
 			return ""
 		}
 	}
-	return strings.TrimSuffix(fmt.Sprintf("by a second calculation from the record, the move is %s; by the first, it is %s: %s",
+	return strings.TrimSuffix(fmt.Sprintf("recomputed from the record, the move is %s; originally it was %s: %s",
 		map[bool]string{true: "not refused", false: "refused"}[accepted], describe(r), r.Reason), ": ")
 }
 
@@ -108,7 +108,8 @@ func (w *world) applyEntry(e *terms.Entry) string {
 // those of the state machine. It returns "" if there is none.
 func (w *world) compare(views []terms.PlanView) string {
 	if len(views) != len(w.plans) {
-		return fmt.Sprintf("number of plans: a second calculation from the record gives %d, the first gave %d", len(w.plans), len(views))
+		return fmt.Sprintf("number of plans: recomputing from the record gives %d, but the original result was %d",
+			len(w.plans), len(views))
 	}
 	counts := w.metConditions()
 	for i, p := range w.plans {
@@ -186,7 +187,7 @@ func difference(place string, want, got reflect.Value) string {
 		return ""
 	}
 	if x, y := fmt.Sprintf("%+v", want), fmt.Sprintf("%+v", got); x != y {
-		return fmt.Sprintf("%s: a second calculation from the record gives %q, the first gave %q", place, x, y)
+		return fmt.Sprintf("%s: recomputing from the record gives %q, but the original result was %q", place, x, y)
 	}
 	return ""
 }

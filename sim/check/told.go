@@ -21,7 +21,8 @@ func (r *Run) matchTold(record []terms.Entry) {
 	told, counted := takenIn(r.told), takenIn(record)
 	for i := range r.told {
 		if a := actOf(&r.told[i].Move); told[a] != counted[a] {
-			r.fail(ExactlyOnce, "the record counts %d moves %q of %s, but the report %d", counted[a], a.verb, a.capital, told[a])
+			r.fail(ExactlyOnce, "the record counts %d %q moves by %s, but the report counts %d",
+				counted[a], a.verb, a.capital, told[a])
 		}
 	}
 }

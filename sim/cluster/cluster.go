@@ -123,7 +123,8 @@ func (w *cluster) Open() error {
 		case w.Err() != nil:
 			return w.Err()
 		case time.Now().After(deadline):
-			return fmt.Errorf("the capitals did not start their cluster within %v: perhaps this computer is too busy. Try again", foundingTimeout)
+			return fmt.Errorf("the nodes did not form a cluster within %v; this computer may be too busy. Try again",
+				foundingTimeout)
 		case !host.Pause(w.run.Context, foundingPause):
 			return context.Cause(w.run.Context)
 		}
@@ -223,7 +224,7 @@ func (w *cluster) start(c *capital) (*process, error) {
 func (w *cluster) Wipe(id string) {
 	c := w.capitals[id].config // as in virtual time, the capital does not even remember that the conference was founded
 	if err := errors.Join(os.RemoveAll(c.DataFolder()), os.RemoveAll(filepath.Join(c.Folder(), host.FoundedFile))); err != nil {
-		w.fail(fmt.Errorf("cannot delete the data folder of %s: %w", id, err))
+		w.fail(fmt.Errorf("cannot delete %s's data directory: %w", id, err))
 	}
 }
 
@@ -280,10 +281,10 @@ func (w *cluster) Disk(id string) (storage.Stores, error) {
 
 func (w *cluster) AddStats(*sim.Report) map[string]string {
 	return map[string]string{
-		check.ElectionSafety:     "reported by the capitals, so an election can be missing if the new leader crashed immediately",
+		check.ElectionSafety:     "reported by the nodes, so an election can be missing if the new leader crashed immediately",
 		check.LogMatching:        "read from the disks after the run",
 		check.LeaderCompleteness: "only the last leader can be checked, because a log cannot be read while its node runs",
-		check.StateMachineSafety: "Parley read the moves from each capital, and applied them again",
+		check.StateMachineSafety: "Parley read the moves from each node, and applied them again",
 	}
 }
 

@@ -14,7 +14,7 @@ import (
 func (w *cluster) SetLine(from, to string, faults network.Faults) {
 	c, l := w.capitals[from], line{from, to}
 	if faults.LosesEntries {
-		w.fail(errors.New("--on cluster cannot play a cut with \"only: entries\"; leave out --on cluster"))
+		w.fail(errors.New(`--on cluster does not support a cut with "only: entries"; run without --on cluster`))
 	}
 	if c.process != nil {
 		if err := c.process.inject(to, w.lines[l], faults); err != nil {

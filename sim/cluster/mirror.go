@@ -35,7 +35,7 @@ func (p *process) follow(ctx context.Context) {
 		switch {
 		case err != nil:
 			if ctx.Err() == nil {
-				p.cluster.fail(fmt.Errorf("cannot read the events of %s: %w", p.capital.id, err))
+				p.cluster.fail(fmt.Errorf("cannot read %s's events: %w", p.capital.id, err))
 			}
 			return
 		case e.Move != nil:

@@ -57,7 +57,7 @@ func (w *cluster) launch(c *capital) (*process, error) {
 	cmd := exec.Command(w.command[0], append(slices.Clone(w.command[1:]), file)...)
 	cmd.Env = bubble.ChildEnv()
 	if p.Process, err = child.Start(cmd); err != nil {
-		return nil, fmt.Errorf("cannot start the process of %s: %w", c.id, err)
+		return nil, fmt.Errorf("cannot start %s's process: %w", c.id, err)
 	}
 	c.process = p
 	go func() {
@@ -71,12 +71,13 @@ func (w *cluster) launch(c *capital) (*process, error) {
 
 // endedError returns the error for a process that ended although nobody stopped it.
 func (p *process) endedError() error {
-	return fmt.Errorf("the process of %s ended by itself: %s", p.capital.id, p.ExitReason())
+	return fmt.Errorf("%s's process exited unexpectedly: %s", p.capital.id, p.ExitReason())
 }
 
 // awaitReady waits until the capital's HTTP interface answers.
 func (p *process) awaitReady() error {
-	ctx, cancel := context.WithTimeoutCause(p.cluster.run.Context, startTimeout, fmt.Errorf("no answer within %v (if this computer is busy, close other programs, and try again)", startTimeout))
+	ctx, cancel := context.WithTimeoutCause(p.cluster.run.Context, startTimeout, fmt.Errorf("no response within %v (if this "+
+		"computer is busy, close other programs, and try again)", startTimeout))
 	defer cancel()
 	for {
 		_, err := p.client.Status(ctx)
@@ -90,7 +91,8 @@ func (p *process) awaitReady() error {
 			}
 			return p.endedError()
 		case <-ctx.Done():
-			return fmt.Errorf("the process of %s is not ready: %w; the last request to this process failed: %w", p.capital.id, context.Cause(ctx), err)
+			return fmt.Errorf("%s's process is not ready: %w; the last request to this process failed: %w",
+				p.capital.id, context.Cause(ctx), err)
 		case <-time.After(readyPause):
 		}
 	}

@@ -140,7 +140,7 @@ func (e *editor) answer(ctx context.Context, w http.ResponseWriter, r *http.Requ
 	w.Header().Set("Content-Type", "application/x-ndjson")
 	out, flush := json.NewEncoder(w), http.NewResponseController(w)
 	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, workbench.MaxQuestion)).Decode(&q); err != nil {
-		_ = out.Encode(line{Error: "The server cannot read this request of the page: " + err.Error() + "."})
+		_ = out.Encode(line{Error: "The server cannot read the page's request: " + err.Error() + "."})
 		return
 	}
 	asked, cancel := context.WithCancel(r.Context()) // when the page is closed, its questions end
@@ -181,10 +181,12 @@ func (e *editor) save(data json.RawMessage) error {
 		OrBefore *string `json:"orBefore"` // the text of a save whose answer a closing page cannot await
 	}
 	if err := json.Unmarshal(data, &q); err != nil || q.Text == nil || q.Before == nil {
-		return errors.New("the file was not saved: the page did not send both the new text and the old text. Copy your text, and load the page again")
+		return errors.New("the file was not saved: the page did not send both the new text and the old text. Copy your text, " +
+			"and reload the page")
 	}
 	if len(*q.Text) > scenarios.MaxSize {
-		return fmt.Errorf("the file was not saved: its new text has %d bytes, but a scenario can have at most %d", len(*q.Text), scenarios.MaxSize)
+		return fmt.Errorf("the file was not saved: it would be %d bytes, but a scenario can have at most %d",
+			len(*q.Text), scenarios.MaxSize)
 	}
 	e.saving.Lock()
 	defer e.saving.Unlock()
@@ -199,7 +201,8 @@ func (e *editor) save(data json.RawMessage) error {
 		return nil
 	case q.OrBefore != nil && now.Text == unix(*q.OrBefore):
 	case now.Text != unix(*q.Before):
-		return errors.New("the file was not saved: another program or another page has changed it since this page read it. Copy your text, and load the page again")
+		return errors.New("the file was not saved: it was changed elsewhere after this page loaded it. Copy your text, " +
+			"and reload the page")
 	}
 	src := now.Encode(*q.Text)
 	if len(src) > scenarios.MaxSize {

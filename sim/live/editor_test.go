@@ -83,7 +83,7 @@ func TestEditorRefusesToSave(t *testing.T) {
 		data any
 		want string
 	}{
-		"the file has changed":     {map[string]string{"text": "two", "before": "one"}, "another program"},
+		"the file has changed":     {map[string]string{"text": "two", "before": "one"}, "changed elsewhere"},
 		"without the earlier text": {map[string]string{"text": "two"}, "did not send"},
 		"a text that is too long":  {map[string]string{"text": strings.Repeat("#", 1<<20+1), "before": "by hand"}, "at most"},
 		"a list instead of a text": {[]int{1}, "the page did not"},

@@ -158,13 +158,14 @@ func guardPage(host, path string, inner http.Handler) http.Handler {
 		known := len(given) >= len(path) && subtle.ConstantTimeCompare([]byte(given[:len(path)]), []byte(path)) == 1
 		switch {
 		case r.Host != host && r.Host != "localhost:"+port:
-			http.Error(w, "open this page at the address that parley printed: it begins with http://"+host, http.StatusMisdirectedRequest)
+			http.Error(w, "open this page at the address that parley printed, which starts with http://"+host,
+				http.StatusMisdirectedRequest)
 			return
 		case !known:
-			http.Error(w, "there is no such page: use the whole address that parley printed", http.StatusNotFound)
+			http.Error(w, "page not found; use the full address that parley printed", http.StatusNotFound)
 			return
 		case r.Header.Get("Origin") != "" && r.Header.Get("Origin") != "http://"+r.Host:
-			http.Error(w, "this request comes from another page, but only pages of this server may send requests", http.StatusForbidden)
+			http.Error(w, "cross-origin requests are not allowed", http.StatusForbidden)
 			return
 		}
 		if strings.HasSuffix(given, "/events") {
@@ -172,7 +173,7 @@ func guardPage(host, path string, inner http.Handler) http.Handler {
 			case streams <- struct{}{}:
 				defer func() { <-streams }()
 			default:
-				http.Error(w, "too many pages are open: close one of them", http.StatusServiceUnavailable)
+				http.Error(w, "too many pages are open; close one of them", http.StatusServiceUnavailable)
 				return
 			}
 		}

@@ -20,14 +20,14 @@ func TestGuardPage(t *testing.T) {
 		"the page":                     {"", host, path, "inside /", 200},
 		"the name localhost":           {"", "localhost:7777", path, "inside /", 200},
 		"the event stream of the page": {"", host, path + "events", "inside /events", 200},
-		"without the path":             {"", host, "/", "there is no such page", 404},
-		"a part of the path":           {"", host, "/01234567/", "there is no such page", 404},
-		"another path":                 {"", host, "/0123456788/", "there is no such page", 404},
+		"without the path":             {"", host, "/", "page not found", 404},
+		"a part of the path":           {"", host, "/01234567/", "page not found", 404},
+		"another path":                 {"", host, "/0123456788/", "page not found", 404},
 		"another host name":            {"", "evil.example", path, "open this page at", 421},
 		"another port":                 {"", "127.0.0.1:80", path, "open this page at", 421},
 		"the page sends a request":     {"http://" + host, host, path + "engine", "inside /engine", 200},
-		"another site sends a request": {"http://evil.example", host, path + "engine", "only pages of this server", 403},
-		"a file sends a request":       {"null", host, path + "engine", "only pages of this server", 403},
+		"another site sends a request": {"http://evil.example", host, path + "engine", "cross-origin requests", 403},
+		"a file sends a request":       {"null", host, path + "engine", "cross-origin requests", 403},
 	} {
 		r := httptest.NewRequest("POST", "http://"+c.host+c.path, nil)
 		if c.origin != "" {

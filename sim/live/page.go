@@ -34,7 +34,7 @@ func NewPage(config *host.Config) *Page {
 func (p *Page) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	inner, err := p.open()
 	if err != nil {
-		http.Error(w, fmt.Sprintf("the page cannot be shown now: %v. Load the page again later", err), http.StatusServiceUnavailable)
+		http.Error(w, fmt.Sprintf("the page cannot be shown now: %v. Reload the page later", err), http.StatusServiceUnavailable)
 		return
 	}
 	ctx, cancel := context.WithCancel(r.Context())

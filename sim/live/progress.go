@@ -30,7 +30,7 @@ type progressFile struct {
 func (f *progressFile) merge(data []byte) (*progress.Answer, error) {
 	var q progress.Question
 	if err := json.Unmarshal(data, &q); err != nil {
-		return nil, fmt.Errorf("the request cannot be read: %w", err)
+		return nil, fmt.Errorf("cannot read the request: %w", err)
 	}
 	unlock, notLocked := f.lock()
 	if notLocked == nil {
@@ -44,7 +44,7 @@ func (f *progressFile) merge(data []byte) (*progress.Answer, error) {
 	}
 	failure := cmp.Or(notRead, notLocked)
 	if a.NotStored != "" {
-		failure = fmt.Errorf("%s cannot be read, and stays as it is until you move it away: %s", f.path, a.NotStored)
+		failure = fmt.Errorf("cannot read %s, so it will not be updated until you move it elsewhere: %s", f.path, a.NotStored)
 	}
 	if failure == nil && a.Store != stored && len(a.Puzzles)+len(a.Others) > 0 {
 		failure = replace(f.path, []byte(a.Store))
@@ -61,7 +61,7 @@ func (f *progressFile) merge(data []byte) (*progress.Answer, error) {
 // lock keeps other requests, and a second parley stage, from writing between a read and its write.
 func (f *progressFile) lock() (unlock func(), err error) {
 	if f.path == "" {
-		return nil, errors.New("this stage has no folder for it")
+		return nil, errors.New("the visualizer has no directory to save it in")
 	}
 	if err := os.MkdirAll(filepath.Dir(f.path), 0o700); err != nil {
 		return nil, err

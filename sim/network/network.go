@@ -37,7 +37,7 @@ import (
 var (
 	// ErrTimeout means that no answer came in time. The peer may have received the request, or may
 	// still receive it.
-	ErrTimeout = errors.New("network: no answer came in time")
+	ErrTimeout = errors.New("network: timed out waiting for a response")
 
 	// ErrRefused means that the peer has not acted on the request: the peer is down, or it has no
 	// [Handler] for calls.
@@ -45,7 +45,7 @@ var (
 
 	// ErrReset means that the peer went down after it had received the request. The peer may have
 	// acted on the request.
-	ErrReset = errors.New("network: the other node stopped before it answered")
+	ErrReset = errors.New("network: the other node stopped before it responded")
 
 	// ErrClosed means that the caller itself is down.
 	ErrClosed = errors.New("network: the caller is down")

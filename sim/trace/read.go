@@ -28,7 +28,7 @@ const (
 )
 
 // ErrNoTrace in an error of [Read] means that the file is empty, or that a valid header is missing.
-var ErrNoTrace = errors.New("this is not a trace of Parley")
+var ErrNoTrace = errors.New("not a Parley trace")
 
 // IsTrace reports whether a file with this beginning looks like a trace.
 func IsTrace(beginning []byte) bool {
@@ -62,7 +62,7 @@ func Read(name string, r io.Reader) ([]*Run, error) {
 		runs = append(runs, run)
 	}
 	if len(runs) == 0 {
-		return nil, fmt.Errorf("%s: %w: the file is empty. To write a trace, play a scenario with --trace FILE", name, ErrNoTrace)
+		return nil, fmt.Errorf("%s: %w: the file is empty. To write a trace, run a scenario with --trace FILE", name, ErrNoTrace)
 	}
 	return runs, nil
 }
@@ -91,9 +91,11 @@ func (in *reader) nextLine() ([]byte, error) {
 		switch {
 		case len(line) > maxLine:
 			in.number++
-			return nil, in.wrong("this line is too long: a line of a trace can have at most %d MiB. Play a shorter scenario with --trace", maxLine>>20)
+			return nil, in.wrong("this line is too long: a trace line can be at most %d MiB. Run a shorter scenario with --trace",
+				maxLine>>20)
 		case in.number >= maxLines:
-			return nil, in.wrong("the file is too long: a trace must have fewer than %d million lines. Play a shorter scenario with --trace, or fewer scenarios", maxLines/1_000_000)
+			return nil, in.wrong("the file is too long: a trace must have fewer than %d million lines. "+
+				"Run a shorter scenario with --trace, or fewer scenarios", maxLines/1_000_000)
 		case errors.Is(err, bufio.ErrBufferFull):
 			continue
 		case errors.Is(err, io.EOF) && len(line) > 0:
@@ -101,7 +103,7 @@ func (in *reader) nextLine() ([]byte, error) {
 			if in.number == 1 && !IsTrace(line) {
 				return line, nil // readHeader returns the error
 			}
-			return nil, in.wrong("the trace is incomplete: its last line is cut off. Play the scenario again with --trace")
+			return nil, in.wrong("the trace is incomplete: its last line is truncated. Run the scenario again with --trace")
 		case errors.Is(err, io.EOF):
 			return nil, io.EOF
 		case err != nil:
@@ -118,24 +120,28 @@ func (in *reader) readHeader(line []byte) (*Run, error) {
 	if json.Unmarshal(line, &h) != nil || h.Parley != markTrace {
 		var m messageLine
 		if json.Unmarshal(line, &m) == nil && m.Event != "" {
-			return nil, in.wrong("%w: it begins with a message between nodes, like a trace of an older version of parley. Play the scenario again with --trace", ErrNoTrace)
+			return nil, in.wrong("%w: it starts with a message between nodes, like a trace from an older version of Parley. "+
+				"Run the scenario again with --trace", ErrNoTrace)
 		}
-		return nil, in.wrong("%w: a trace begins with {\"parley\":\"trace\", and its first line is valid JSON. To write a trace, play a scenario with --trace FILE", ErrNoTrace)
+		return nil, in.wrong(`%w: a trace starts with {"parley":"trace", and its first line is valid JSON. To write a trace, `+
+			"run a scenario with --trace FILE", ErrNoTrace)
 	}
 	switch {
 	case h.Version > Version:
-		return nil, in.wrong("the trace has version %d, but this parley reads only up to version %d: use a newer parley", h.Version, Version)
+		return nil, in.wrong("the trace has version %d, but this version of Parley reads only up to version %d; upgrade Parley",
+			h.Version, Version)
 	case h.Version < 1:
-		return nil, in.wrong("the trace has version %d, which does not exist: play the scenario again with --trace", h.Version)
+		return nil, in.wrong("invalid trace version %d; run the scenario again with --trace", h.Version)
 	}
 	run := &Run{File: h.File, Text: []byte(h.Text), Seed: h.Seed, On: h.On}
 	var err error
 	if run.Scenario, err = scenarios.Parse(h.File, run.Text); err != nil {
-		return nil, in.wrong("this version of parley refuses the scenario in the trace. Correct the scenario, and play it again with --trace. The reason: %w", err)
+		return nil, in.wrong("this version of Parley rejects the scenario in the trace. Correct the scenario, "+
+			"and run it again with --trace. Reason: %w", err)
 	}
 	for _, a := range h.Added {
 		if a.Index < 0 || a.Index >= len(run.Scenario.Script) {
-			return nil, in.wrong("the trace names an added step that its script does not have: play the scenario again with --trace")
+			return nil, in.wrong("the trace refers to an added step that is not in its script; run the scenario again with --trace")
 		}
 	}
 	asInText := run.Scenario.Script
@@ -161,7 +167,7 @@ func (in *reader) readDocument(line []byte) (*Run, error) {
 	for {
 		_, _ = sum.Write(line) // never fails
 		if line, err = in.nextLine(); errors.Is(err, io.EOF) {
-			return nil, in.wrong("the trace is incomplete: its last line is missing. Play the scenario again with --trace")
+			return nil, in.wrong("the trace is incomplete: its last line is missing. Run the scenario again with --trace")
 		} else if err != nil {
 			return nil, err
 		}
@@ -170,7 +176,7 @@ func (in *reader) readDocument(line []byte) (*Run, error) {
 			Report json.RawMessage `json:"report"` // for readReport
 		}
 		if err = json.Unmarshal(line, &l); err != nil {
-			return nil, in.wrong("this is not a line of a trace: %w. Play the scenario again with --trace", err)
+			return nil, in.wrong("invalid trace line: %w. Run the scenario again with --trace", err)
 		}
 		switch l.Parley {
 		case "":
@@ -190,11 +196,13 @@ func (in *reader) readDocument(line []byte) (*Run, error) {
 		case markEnd:
 			switch {
 			case l.Lines != in.number-first:
-				return nil, in.wrong("the trace was changed after it was written: without the last line, it had %d lines, and now it has %d. Play the scenario again with --trace", l.Lines, in.number-first)
+				return nil, in.wrong("the trace was changed after it was written: without the last line, it had %d lines, "+
+					"and now it has %d. Run the scenario again with --trace", l.Lines, in.number-first)
 			case l.SHA256 != hex.EncodeToString(sum.Sum(nil)):
-				return nil, in.wrong("the trace was changed after it was written: its checksum is different. Play the scenario again with --trace")
+				return nil, in.wrong("the trace was changed after it was written: its checksum is different. " +
+					"Run the scenario again with --trace")
 			case report == nil && run.Failed == "":
-				return nil, in.wrong("the trace has no report, and does not say why: play the scenario again with --trace")
+				return nil, in.wrong("the trace contains neither a report nor an error; run the scenario again with --trace")
 			case report != nil:
 				run.Report, run.Failed = report, ""
 				run.Report.Scenario, run.Report.Record = run.Scenario, record
@@ -206,10 +214,11 @@ func (in *reader) readDocument(line []byte) (*Run, error) {
 			}
 			return run, nil
 		default:
-			return nil, in.wrong("this line cannot have the kind %.20q in a trace of version %d: play the scenario again with --trace", l.Parley, Version)
+			return nil, in.wrong("invalid line kind %.20q in a trace of version %d; run the scenario again with --trace",
+				l.Parley, Version)
 		}
 		if err != nil {
-			return nil, in.wrong("this line cannot be read: %w. Play the scenario again with --trace", err)
+			return nil, in.wrong("this line cannot be read: %w. Run the scenario again with --trace", err)
 		}
 	}
 }
@@ -224,11 +233,11 @@ func (in *reader) readMessage(run *Run, line []byte) error {
 	event, knownEvent := in.events[l.Event]
 	switch {
 	case !knownKind:
-		return fmt.Errorf("a message cannot have the kind %.40q", l.Kind)
+		return fmt.Errorf("invalid message kind %.40q", l.Kind)
 	case !knownEvent:
-		return fmt.Errorf("a message cannot have the event %.40q", l.Event)
+		return fmt.Errorf("invalid message event %.40q", l.Event)
 	case l.RaftMS < 0 || l.RaftMS > math.MaxInt64/2e6:
-		return fmt.Errorf("a message cannot have the time %v ms", l.RaftMS)
+		return fmt.Errorf("invalid message time %v ms", l.RaftMS)
 	}
 	run.Messages = append(run.Messages, network.Message{
 		Seq: l.Seq, At: time.Duration(math.Round(l.RaftMS * 1e6)), Event: event, From: l.From, To: l.To, Kind: kind, Answer: l.Answer,

@@ -72,7 +72,8 @@ func (run *Run) useItsRules(first bool) error {
 		charter.Edition = 1
 	}
 	if run.Scenario.Charter.Edition = charter.Edition; charter.Edition > terms.NewestEdition() {
-		return fmt.Errorf("the run was played under edition %d of the rules, which this parley does not know: use a newer parley", charter.Edition)
+		return fmt.Errorf("the run used rules version %d, which this version of Parley does not support; upgrade Parley",
+			charter.Edition)
 	}
 	if released {
 		return addFacts(run.Report)
@@ -88,7 +89,8 @@ func addFacts(r *sim.Report) error {
 		e := &r.Record[i]
 		again := state.Apply(&e.Move)
 		if again.Refused != e.Result.Refused || len(again.Events) != len(e.Result.Events) {
-			return fmt.Errorf("move %d has another result than when the trace was written: use the version of parley that wrote it", i+1)
+			return fmt.Errorf("move %d has a different result than when the trace was written; "+
+				"use the version of Parley that wrote it", i+1)
 		}
 		e.Result, events = again, append(events, again.Events...)
 	}

@@ -161,17 +161,17 @@ func TestDamagedTrace(t *testing.T) {
 	join := func(l []string) string { return strings.Join(l, "") }
 	for name, c := range map[string]struct{ text, want string }{
 		"empty":                 {"", "the file is empty"},
-		"last line cut off":     {whole[:len(whole)-2], "its last line is cut off"},
+		"last line cut off":     {whole[:len(whole)-2], "its last line is truncated"},
 		"without the last line": {join(lines[:len(lines)-1]), "its last line is missing"},
 		"without a line":        {join(append(append([]string{}, lines[:5]...), lines[6:]...)), "it had"},
 		"edited":                {strings.Replace(whole, `"from":"london"`, `"from":"moscow"`, 1), "checksum is different"},
-		"newer version":         {strings.Replace(whole, `"version":1`, `"version":7`, 1), "has version 7, but this parley reads only up to version 1"},
-		"version 0":             {strings.Replace(whole, `"version":1`, `"version":0`, 1), "which does not exist"},
-		"only messages":         {lines[2], "it begins with a message between nodes"},
-		"a scenario":            {"scenario: x\n", "a trace begins with"},
-		"one word":              {"hello", "a trace begins with"},
-		"wrong scenario":        {strings.Replace(whole, `scenario: small`, `scenarioo: small`, 1), "refuses the scenario in the trace"},
-		"text after the end":    {whole + "hello\n", "this is not a trace"},
+		"newer version":         {strings.Replace(whole, `"version":1`, `"version":7`, 1), "has version 7, but this version of Parley reads only up to version 1"},
+		"version 0":             {strings.Replace(whole, `"version":1`, `"version":0`, 1), "invalid trace version"},
+		"only messages":         {lines[2], "it starts with a message between nodes"},
+		"a scenario":            {"scenario: x\n", "a trace starts with"},
+		"one word":              {"hello", "a trace starts with"},
+		"wrong scenario":        {strings.Replace(whole, `scenario: small`, `scenarioo: small`, 1), "rejects the scenario in the trace"},
+		"text after the end":    {whole + "hello\n", "not a Parley trace"},
 	} {
 		if name == "only messages" {
 			for _, l := range lines {
@@ -183,7 +183,7 @@ func TestDamagedTrace(t *testing.T) {
 		}
 		runs, err := trace.Read("run.trace", strings.NewReader(c.text))
 		if err == nil || !strings.Contains(err.Error(), c.want) || !strings.HasPrefix(err.Error(), "run.trace:") {
-			t.Errorf("%s: got %d runs and the error %v, want an error that begins with “run.trace:” and has %q in it", name, len(runs), err, c.want)
+			t.Errorf("%s: got %d runs and the error %v, want an error that starts with “run.trace:” and has %q in it", name, len(runs), err, c.want)
 		}
 	}
 }

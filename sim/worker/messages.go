@@ -165,7 +165,7 @@ func ReadRuns(name string, results []Result) (all []*trace.Run, err error) {
 		all = append(all, runs...)
 	}
 	if all == nil {
-		return nil, fmt.Errorf("%s: no run has left a trace", name)
+		return nil, fmt.Errorf("%s: no run produced a trace", name)
 	}
 	return all, nil
 }

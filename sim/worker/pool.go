@@ -107,7 +107,7 @@ func (p *Pool) play(ctx context.Context, j *Job, progress func(done float64)) Re
 	}
 	w, err := p.take()
 	if err != nil {
-		return Result{Err: fmt.Errorf("cannot start the process that plays the scenario: %w", err)}
+		return Result{Err: fmt.Errorf("cannot start the worker process for the scenario: %w", err)}
 	}
 	stop := context.AfterFunc(ctx, w.Kill)
 	timeout := p.timeout
@@ -161,11 +161,11 @@ func (w *process) play(j *Job, timeout time.Duration, progress func(done float64
 		case errors.Is(err, io.EOF), errors.Is(err, os.ErrClosed), errors.Is(err, syscall.EPIPE):
 			why := ""
 			if !watchdog.Stop() { // the watchdog has killed the process
-				why = fmt.Sprintf("Parley killed it, because it did not answer for %g minutes: ", timeout.Minutes())
+				why = fmt.Sprintf("Parley killed it after %g minutes without a response: ", timeout.Minutes())
 			}
-			return Result{Err: fmt.Errorf("the process that plays the scenario ended: %s%s", why, w.ExitReason())}
+			return Result{Err: fmt.Errorf("the process running the scenario exited: %s%s", why, w.ExitReason())}
 		case err != nil:
-			return Result{Err: fmt.Errorf("the process that plays the scenario sent something other than a report: %w", err)}
+			return Result{Err: fmt.Errorf("the process running the scenario sent something other than a report: %w", err)}
 		case a.Error != "":
 			return Result{Trace: a.Trace, Err: errors.New(a.Error), messages: a.Messages}
 		case a.Report != nil:

@@ -124,9 +124,9 @@ func TestPlayAllUsesAllProcessors(t *testing.T) {
 func TestFailedWorkers(t *testing.T) {
 	s, _ := readTruce(t)
 	for mode, want := range map[string]string{
-		"worker-panics":      "the process that plays the scenario ended: exit status 2: panic: this worker panics",
-		"worker-writes-text": "the process that plays the scenario sent something other than a report",
-		"worker-hangs":       "the process that plays the scenario ended: Parley killed it, because it did not answer for ",
+		"worker-panics":      "the process running the scenario exited: exit status 2: panic: this worker panics",
+		"worker-writes-text": "the process running the scenario sent something other than a report",
+		"worker-hangs":       "the process running the scenario exited: Parley killed it after ",
 	} {
 		t.Run(mode, func(t *testing.T) {
 			p := newPool(t, mode)
@@ -160,8 +160,8 @@ func TestPlayAllStopsWithContext(t *testing.T) {
 func TestMissingProgram(t *testing.T) {
 	s, _ := readTruce(t)
 	p := NewPool(func() *exec.Cmd { return exec.Command("/nonexistent/parley") }, nil)
-	if err := p.Play(t.Context(), &Job{Scenario: s}).Err; err == nil || !strings.Contains(err.Error(), "start the process that plays") {
-		t.Errorf("got the error %v, want one with \"start the process that plays\"", err)
+	if err := p.Play(t.Context(), &Job{Scenario: s}).Err; err == nil || !strings.Contains(err.Error(), "start the worker process") {
+		t.Errorf("got the error %v, want one with \"start the worker process\"", err)
 	}
 }
 

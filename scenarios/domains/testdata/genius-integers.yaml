@@ -1,14 +1,14 @@
 # Imported by parley import from NegMAS: lease.xml, lease_owner.xml, lease_tenant.xml.
 #
-# What is lost or changed:
+# Lost or changed:
 #   - lease_owner.xml: the profile adds 0.125 to the utility of every deal: in the scenario, this is part of the points for each value of Rent
 #   - lease_tenant: the file has no reservation value, so the party accepts every deal: its walk_away is the score of the worst deal
 #
-# What has a new name:
+# Renamed:
 #   - issue "Rent" is now rent
 #   - issue "Rooms" is now rooms
 #
-# The capitals only answer the first offer, and make none of their own. To let them bargain, import with --bargain.
+# The capitals only vote on the first offer, and make none of their own. To let them bargain, import with --bargain.
 
 format: 2
 scenario: lease

@@ -1,18 +1,18 @@
 # Imported by parley import from Genius XML: harbour.xml, harbour_city.xml, harbour_port.xml.
 #
-# What is lost or changed:
-#   - harbour_city.xml: the discount factor 0.90 is left out: in a scenario, utilities do not shrink with time
-#   - harbour_empty_utility.xml: the file has no utilities: it is a template and not a party, so it is left out
+# Lost or changed:
+#   - harbour_city.xml: the discount factor 0.90 is ignored: in a scenario, utilities do not decrease over time
+#   - harbour_empty_utility.xml: the file was skipped: it has no utilities, so it is a template rather than a party
 #   - harbour_port.xml: uncertain preferences become certain: in the scenario, the party knows its whole score sheet
 #   - harbour.xml: the file is not UTF-8, so it was read as Windows-1252, which gives "€5"; if these are the wrong letters, save the file as UTF-8
 #   - harbour_port.xml: the file is not UTF-8, so it was read as Windows-1252, which gives "€5"; if these are the wrong letters, save the file as UTF-8
 #
-# What has a new name:
+# Renamed:
 #   - issue "Dues" is now dues
 #   - value of dues "< €20" is now (< €20)
 #   - issue "Quay & crane" is now quay-crane
 #
-# The capitals only answer the first offer, and make none of their own. To let them bargain, import with --bargain.
+# The capitals only vote on the first offer, and make none of their own. To let them bargain, import with --bargain.
 
 format: 2
 scenario: harbour

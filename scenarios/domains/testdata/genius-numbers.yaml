@@ -1,10 +1,10 @@
 # Imported by parley import from Genius XML: house.xml, house_buyer.xml, house_seller.xml.
 #
-# What is lost or changed:
-#   - house.xml: price: of the numbers from 100 to 200, only 11 can be chosen, in equal steps (--steps changes how many)
+# Lost or changed:
+#   - house.xml: price: the range 100 to 200 was reduced to 11 evenly spaced values (use --steps to change how many)
 #   - garden: the issue has only one value, "yes". In the scenario, the number 0 stands for this value
 #
-# The capitals only answer the first offer, and make none of their own. To let them bargain, import with --bargain.
+# The capitals only vote on the first offer, and make none of their own. To let them bargain, import with --bargain.
 
 format: 2
 scenario: house

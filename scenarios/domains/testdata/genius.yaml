@@ -1,14 +1,14 @@
 # Imported by parley import from Genius XML: picnic.xml, picnic_a.xml, picnic_b.xml.
 #
-# What is lost or changed:
-#   - picnic_a.xml: the discount factor 0.9 is left out: in a scenario, utilities do not shrink with time
+# Lost or changed:
+#   - picnic_a.xml: the discount factor 0.9 is ignored: in a scenario, utilities do not decrease over time
 #
-# What has a new name:
+# Renamed:
 #   - issue "Where to go" is now where-to-go
 #   - value of where-to-go ">= 3 hills" is now (>= 3 hills)
 #   - issue "Food" is now food
 #
-# The capitals only answer the first offer, and make none of their own. To let them bargain, import with --bargain.
+# The capitals only vote on the first offer, and make none of their own. To let them bargain, import with --bargain.
 
 format: 2
 scenario: picnic

@@ -1,12 +1,12 @@
 # Imported by parley import from GeniusWeb JSON: ferry.json, ferry_coast.json, ferry_isle.json.
 #
-# What is lost or changed:
+# Lost or changed:
 #   - ferry_isle.json: the reservation bid is replaced by its utility, 0.282: the party refuses deals with a lower utility
 #
-# What has a new name:
+# Renamed:
 #   - issue "price per car" is now price-per-car
 #
-# The capitals only answer the first offer, and make none of their own. To let them bargain, import with --bargain.
+# The capitals only vote on the first offer, and make none of their own. To let them bargain, import with --bargain.
 
 format: 2
 scenario: ferry

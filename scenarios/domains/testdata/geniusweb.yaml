@@ -1,12 +1,12 @@
 # Imported by parley import from GeniusWeb JSON: trip.json, trip1.json, trip2.json.
 #
-# What is lost or changed:
+# Lost or changed:
 #   - trip1.json: the reservation bid is replaced by its utility, 0.28: the party refuses deals with a lower utility
 #
-# What has a new name:
+# Renamed:
 #   - issue "by" is now by-issue
 #
-# The capitals only answer the first offer, and make none of their own. To let them bargain, import with --bargain.
+# The capitals only vote on the first offer, and make none of their own. To let them bargain, import with --bargain.
 
 format: 2
 scenario: trip

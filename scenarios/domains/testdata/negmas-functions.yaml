@@ -1,13 +1,13 @@
 # Imported by parley import from NegMAS: grain.yml, buyer.yml, seller.yml.
 #
-# What is lost or changed:
+# Lost or changed:
 #   - buyer.yml: the profile adds 0.05 to the utility of every deal: in the scenario, this is part of the points for each value of tonnes
-#   - seller.yml: the discount of the ExpDiscountedUFun is left out: in a scenario, utilities do not shrink with time
+#   - seller.yml: the discount of the ExpDiscountedUFun is ignored: in a scenario, utilities do not decrease over time
 #
-# What has a new name:
+# Renamed:
 #   - issue "return route" is now return-route
 #
-# The capitals only answer the first offer, and make none of their own. To let them bargain, import with --bargain.
+# The capitals only vote on the first offer, and make none of their own. To let them bargain, import with --bargain.
 
 format: 2
 scenario: grain

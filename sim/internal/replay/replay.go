@@ -149,8 +149,8 @@ func (p *Player) onRaft(ctx context.Context, variant *scenarios.Scenario) (*sim.
 	return p.options.Raft.Play(ctx, &seeded)
 }
 
-var errCheck = errors.New("a check failed in a run: this is an error in Parley; " +
-	"please report it: see “Report a bug” in Parley's CONTRIBUTING.md")
+var errCheck = errors.New("a check failed during a run. This is a bug in Parley; " +
+	"please report it (see “Report a bug” in Parley's CONTRIBUTING.md)")
 
 // Play plays a scenario, in this process if play is nil. A failed check is an error.
 func (play Raft) Play(ctx context.Context, s *scenarios.Scenario) (r *sim.Report, err error) {
