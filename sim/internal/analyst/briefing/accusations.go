@@ -42,7 +42,8 @@ func (a *account) limitOfViolations() string {
 	d := a.paper.plan.Draft
 	within := only(d.CollapsesWithin > 0, " within "+report.Span(d.CollapsesWithin))
 	unverified := only(d.VerifiedBy == nil, " It has no verifier, so each accusation counts as one.")
-	return only(d.CollapsesAfter > 0, "By its text, the agreement ends after "+counted(d.CollapsesAfter, "violation")+within+"."+unverified)
+	return only(d.CollapsesAfter > 0, "Under its terms, the agreement ends after "+counted(d.CollapsesAfter,
+		"violation")+within+"."+unverified)
 }
 
 // accusedOf writes the words of an accusation, or else the articles that it says were violated.
@@ -113,13 +114,13 @@ func (a *account) accusationState(x accusation) Cell {
 	})
 	switch {
 	case x.refused != nil:
-		notes = append(notes, "The report did not count: "+a.w.Refusal(&x.refused.Result)+".")
+		notes = append(notes, "The accusation did not count: "+a.w.Refusal(&x.refused.Result)+".")
 	case x.Is == terms.ReportFound:
 		state = Cell{Text: "A confirmed violation", style: doc.No}
 	case x.unverified:
 		notes = append(notes, "Nobody verifies it.")
 	case lacking != nil:
-		notes = append(notes, "It lacks the confirmation of "+a.amid(lacking...)+".")
+		notes = append(notes, "It has not been confirmed by "+a.amid(lacking...)+".")
 	default:
 		notes = append(notes, "It is not confirmed.")
 	}

@@ -15,7 +15,7 @@ import (
 // pastTenses has the verbs of answers.
 var pastTenses = map[terms.Verb]string{terms.VerbConsent: "consented", terms.VerbObject: "objected", terms.VerbVeto: "vetoed it",
 	terms.VerbAbstain: "abstained", terms.VerbLift: "lifted an objection",
-	terms.VerbPropose: "consented by tabling it", terms.VerbAmend: "consented by amending it"}
+	terms.VerbPropose: "consented by proposing it", terms.VerbAmend: "consented by amending it"}
 
 // answers returns each party's last answer that counted, and its last one if that did not.
 // A no to an earlier version stays, since it can be why the text was amended.
@@ -70,7 +70,8 @@ func (a *account) answerWords(m standing.Move) string {
 	}
 	words += only(len(m.Move.Citing) > 0, ", citing "+a.w.Terms(m.Move.Citing))
 	if m.Result.Code == terms.RefusedState && v.Outcome == terms.Lapsed && m.Move.Time > v.DecidedAt {
-		return words + ", " + roughly(a.w.Lateness(v.DecidedAt, m.Move.Time)) + " late (answers were due by " + a.w.Until(v.DecidedAt) + ")" + quote(m)
+		return words + ", " + roughly(a.w.Lateness(v.DecidedAt, m.Move.Time)) + " late (votes were due by " +
+			a.w.Until(v.DecidedAt) + ")" + quote(m)
 	}
 	return words + quote(m) + a.notCounted(m)
 }
@@ -105,10 +106,11 @@ func (a *account) silences() []string {
 		}
 	}
 	consenting := a.withFates(a.alone, &v, a.alone.BySilence(&v))
-	return filled(only(none != nil, "No answer"+only(v.Version > 1, fmt.Sprintf(" to version %d", v.Version))+" is recorded of "+a.amid(none...)+"."),
-		only(inStage != nil, "No further answer is recorded of "+a.amid(inStage...)+", in the stage "+text.Quoted(v.Stage)+"."),
+	onVersion := only(v.Version > 1, fmt.Sprintf(" on version %d", v.Version))
+	return filled(only(none != nil, "No vote"+onVersion+" from "+a.amid(none...)+" has been recorded."),
+		only(inStage != nil, "No further vote from "+a.amid(inStage...)+" has been recorded in the stage "+text.Quoted(v.Stage)+"."),
 		only(consenting != "", "The silence of "+consenting+" counts as consent."),
-		only(unasked != nil, "The vote ended without an answer of "+a.amid(unasked...)+"."))
+		only(unasked != nil, "The vote closed with no vote recorded from "+a.amid(unasked...)+"."))
 }
 
 // withFates names parties of which a vote has no answer, each with what became of one that it gave:
@@ -137,5 +139,6 @@ func (a *account) assumedSilence() []string {
 		return nil
 	}
 	v := viewIn(a.Talks.book, a.view.ID)
-	return []string{"If the parties answer as assumed, it would lapse too, with no answer in time from " + a.withFates(a.Talks.book, &v, assumed) + "."}
+	return []string{"If the parties vote as assumed, it would lapse too, " +
+		"with no vote in time from " + a.withFates(a.Talks.book, &v, assumed) + "."}
 }

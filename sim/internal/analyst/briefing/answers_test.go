@@ -15,7 +15,7 @@ script:
   - {at: 3d, consent: truce, by: south}
   - {at: 4d, object: truce, by: isle}
 `), "south")
-	wantAll(t, outputs["md"], "South vetoed it on day 2 (version 1 of 2) && South consented on day 4 && holds nobody’s limits")
+	wantAll(t, outputs["md"], "South vetoed it on day 2 (version 1 of 2) && South consented on day 4 && contains nobody’s limits")
 	wantAll(t, outputs["run"], "All have answered, so the vote closes.")
 }
 

@@ -28,18 +28,19 @@ func (t *Talks) restsOn() []doc.Block {
 		return x.Move != nil && (x.At != nil && x.At.Min != x.At.Max || x.After.Min != x.After.Max)
 	})
 	if t.hasHistory() {
-		add("The moves"+only(t.hasDates(), " and their dates")+" are those of the scenario.", only(drawn, "Where it gives a range of times, one was drawn at random."), hypotheses(t.s))
+		add("The moves"+only(t.hasDates(), " and their dates")+" come from the scenario.",
+			only(drawn, "Where it gives a range of times, one was drawn at random."), hypotheses(t.s))
 	}
 	searched := slices.ContainsFunc(t.families(), func(f *family) bool { return t.isOpen(f) && t.hasLimits(f) && !t.inWords(f) })
 	if rules := t.rules(); !slices.ContainsFunc(t.papers, t.isSigned) || len(t.papers) > 1 {
 		add(append(rules, only(searched, "Only the listed values were tried. Concessions are counted, not weighed."))...)
 	}
 	if searched && len(t.said.Objections) > 0 {
-		add("A said objection counts as a red line, until its party lifts it or consents.")
+		add("A stated objection counts as a red line until its party lifts it or consents.")
 	}
 	add(t.links()...)
 	if slices.ContainsFunc(t.papers, func(p *paper) bool { return p.from != nil }) {
-		add("A simulated text is what policies made of a paper. It is no forecast, and no party has offered it.")
+		add("A simulated version is a plan as amended by the parties’ policies. It is not a forecast, and no party has offered it.")
 	}
 	programs := each(filter(t.s.Parties, func(p scenarios.Party) bool { return p.Policy != nil && len(p.Policy.Program) > 0 }), func(p scenarios.Party) string { return p.Capital })
 	add(only(programs != nil, "A program plays "+t.amid(programs...)+". It was not run: only its limits were read."))
@@ -77,7 +78,7 @@ func hypotheses(s *scenarios.Scenario) string {
 // words each move of the script as a fact, also an invented one. where says where to read more.
 // If there is neither a move to tell nor more to read, it does not warn.
 func (t *Talks) caveat(file *scenarios.Scenario, where string) []doc.Block {
-	more := only(t.hasHistory(), " Do not quote a move as history.") + where
+	more := only(t.hasHistory(), " Do not cite these moves as historical fact.") + where
 	if more == "" || tabled.Caveat(file) == "" {
 		return nil
 	}
@@ -87,7 +88,7 @@ func (t *Talks) caveat(file *scenarios.Scenario, where string) []doc.Block {
 // faultsCaveat warns that a run of a file with faults can end otherwise than its briefing says.
 func faultsCaveat(file *scenarios.Scenario) string {
 	hasFaults := slices.ContainsFunc(file.Script, func(x scenarios.Step) bool { return x.Fault != nil })
-	return only(hasFaults, "This briefing leaves out the scenario’s technical faults, so a run of the scenario can end otherwise.")
+	return only(hasFaults, "This briefing leaves out the scenario’s faults, so running the scenario may give a different outcome.")
 }
 
 func withoutFaults(file *scenarios.Scenario) []doc.Block {

@@ -36,14 +36,14 @@ func (t *Talks) texts(f *family) (all []doc.Block) {
 
 // beside returns a working or simulated text: how it differs from its paper or, among several, all of it.
 func (t *Talks) beside(f *family, p *paper) []doc.Block {
-	from, kind, note := p.from, "Simulated", "no forecast, and no party has offered it"
+	from, kind, note := p.from, "Simulated", "not a forecast, and no party has offered it"
 	if from == nil {
-		from, kind, note = f.drafts()[0], "Working text", "a working text, which nobody has tabled"
+		from, kind, note = f.drafts()[0], "Private draft", "a private draft, which nobody has proposed"
 	}
 	if from.unwritten || p.from == nil && len(f.drafts()) > 1 {
 		return []doc.Block{heading(p.title, note), t.whole(f, p)}
 	}
-	table := &doc.Table{Head: []string{"Article", "In " + t.named(from), kind}, Widths: []int{30, 35, 35}}
+	table := &doc.Table{Head: []string{"Term", "In " + t.named(from), kind}, Widths: []int{30, 35, 35}}
 	for _, id := range t.differences(from.text, p.text) {
 		a := t.matrixOf(f).Article(id)
 		row := []doc.Text{doc.In(doc.Plain, a.Label(t.w, feasible.ValueIn(from.text, id))), doc.In(doc.Plain, a.Label(t.w, feasible.ValueIn(p.text, id)))}
@@ -57,7 +57,7 @@ func (t *Talks) beside(f *family, p *paper) []doc.Block {
 
 // whole returns all articles of a paper.
 func (t *Talks) whole(f *family, p *paper) *doc.Table {
-	table := &doc.Table{Head: []string{"Article", "Text"}, Widths: []int{35, 65}}
+	table := &doc.Table{Head: []string{"Term", "Text"}, Widths: []int{35, 65}}
 	for _, id := range t.differences(nil, p.text) {
 		table.Groups = append(table.Groups, t.plain(t.matrixOf(f).Article(id), feasible.ValueIn(p.text, id), 1))
 	}
@@ -92,7 +92,7 @@ func (t *Talks) plain(a *matrix.Article, v *terms.Value, cells int) doc.Group {
 // brackets returns the text in order. An article is plain if all drafts agree, nobody refuses it,
 // and a deal need not change it.
 func (t *Talks) brackets(f *family) []doc.Block {
-	table := &doc.Table{Head: []string{"Article", "Alternatives", "In paper", "Against it"}, Widths: []int{27, 39, 13, 21}}
+	table := &doc.Table{Head: []string{"Term", "Alternatives", "In plan", "Against it"}, Widths: []int{27, 39, 13, 21}}
 	clashing, hasBrackets := t.clashing(f), false
 	for _, a := range t.matrixOf(f).Articles {
 		all := t.alternatives(f, a)
@@ -105,7 +105,7 @@ func (t *Talks) brackets(f *family) []doc.Block {
 		g := doc.Group{Number: a.Number, Title: doc.In(doc.Plain, a.Heading)}
 		hasBrackets = true
 		if clashing[a.ID] {
-			g.Title = doc.In(doc.Bold, a.Heading).And(doc.Below, "Somebody must give way")
+			g.Title = doc.In(doc.Bold, a.Heading).And(doc.Below, "Somebody must concede")
 		}
 		for _, x := range all {
 			in := cmp.Or(letters(x.in), only(x.earlier, "an earlier version"), only(x.elsewhere, "another plan"), "in no draft")
@@ -114,12 +114,12 @@ func (t *Talks) brackets(f *family) []doc.Block {
 		table.Groups = append(table.Groups, g)
 	}
 	drafts := f.drafts()
-	headline := "The text, with brackets"
+	headline := "The terms, with brackets"
 	switch {
 	case len(table.Groups) == 0:
 		return nil
 	case !hasBrackets:
-		headline, table.Head[1] = "The text, not agreed", "Text"
+		headline, table.Head[1] = "The terms, not agreed", "Text"
 	}
 	for _, column := range []int{3, 2} {
 		if table.IsEmpty(column) {

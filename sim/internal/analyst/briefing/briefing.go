@@ -62,7 +62,7 @@ func Write(ctx context.Context, s *scenarios.Scenario, o Options) (*Briefing, er
 	if err != nil {
 		return nil, err
 	}
-	d := t.document("Briefing for the mediator", "Confidential: holds every party’s limits", t.forMediator())
+	d := t.document("Briefing for the mediator", "Confidential: contains every party’s limits", t.forMediator())
 	end := t.description()
 	if len(t.sources()) > shortSources {
 		end = append(end, heading("Sources", ""), doc.List(each(t.s.Sources, text.OneLine)))

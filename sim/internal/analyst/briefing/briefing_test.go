@@ -64,13 +64,13 @@ func TestWholeBriefings(t *testing.T) {
 func TestCases(t *testing.T) {
 	for name, phrases := range map[string][]string{
 		"accusation-as-fact":         {"“mines”", "An accusation · South denied it. Nobody verifies it.", "!confirmed violation"},
-		"bargained-draft-keeps-name": {"| The island | belongs to North | A |", "B **Simulated text, from “North's memorandum”** · No forecast"},
+		"bargained-draft-keeps-name": {"| The island | belongs to North | A |", "B **Simulated version of “North's memorandum”** · No forecast"},
 		"briefing-hides-violation":   {"# In force, with a confirmed violation.", "“offensive on the city”"},
 		"condition-is-no-answer":     {"# “The truce” has lapsed.", "Isle consented on day 1, if South consents."},
 		"deal-that-never-starts":     {"cannot enter into force", "!They have a deal"},
-		"late-steps-not-in-head":     {"as of 31 December 2025", "# “The agreement” is in force, with a late step."},
+		"late-steps-not-in-head":     {"as of 31 December 2025", "# “The agreement” is in force, with a late obligation."},
 		"moved-by-consent-of-one":    {"first 25 September 2025, 02:00; moved by consent of North and South"},
-		"not-needed-and-blamed":      {"# “The truce” has lapsed.", "No answer is recorded of Washington.", "The vote ended without an answer of"},
+		"not-needed-and-blamed":      {"# “The truce” has lapsed.", "No vote from Washington has been recorded.", "The vote closed with no vote recorded from"},
 		"notice-is-quit":             {"South gave notice, bound until day 182.", "!no longer bound"},
 		"plain-but-hopeless":         {`\[old\]`, "!line: old."},
 		"silence-accepts":            {"!They have a deal", "!✓ accepts"},
@@ -119,7 +119,7 @@ procedures:
 		"an unsure need":        {"north: {policy: {unsure: {needs: [{line: front}]}}}, south: {policy: {}}", chair, "? may need this", "!needs this"},
 		"outvoted":              {opposed, "plans: {x: {procedure: one, terms: {line: old}}}\nscript: [{at: 0h, propose: x, by: chair}]", "It is outside the limits of one party, whose consent it does not need.", "!no objection is recorded"},
 		"two questions":         {opposed, "plans: {x: {title: Treaty, procedure: all, terms: {line: river}}, y: {procedure: one, terms: {watch: un}}}", "What could pass · Treaty\n\n**No deal exists", "!# No deal"},
-		"the middle of a range": {`north: {policy: {red_lines: [{zone: ">= 10", term: {zone: "<= 19"}}]}}, south: {policy: {red_lines: [{zone: "< 10"}, {zone: "> 19"}]}}`, chair, "What must give way", "!The gap"},
+		"the middle of a range": {`north: {policy: {red_lines: [{zone: ">= 10", term: {zone: "<= 19"}}]}}, south: {policy: {red_lines: [{zone: "< 10"}, {zone: "> 19"}]}}`, chair, "Who must concede", "!The gap"},
 	} {
 		check(t, name, markdown(t, parse(t, fmt.Sprintf(file, c[0], c[1])), Options{}), c[2:]...)
 	}
@@ -127,12 +127,12 @@ procedures:
 
 func TestWorkingText(t *testing.T) {
 	s := load(t, "trade", "script:", "  second: {title: Second, based_on: paper, working: true, terms: {guarantees: true}}\nscript:\n  - {at: 0h, propose: second, by: mediator}")
-	check(t, "the mediator", markdown(t, s, Options{}), "# A deal is one change away.", "“Second”, a working text, would be adopted.", "Working text, not tabled", "| 2 Security guarantees | no | yes |")
+	check(t, "the mediator", markdown(t, s, Options{}), "# A deal is one change away.", "“Second”, a private draft, would be adopted.", "Private draft, not proposed", "| 2 Security guarantees | no | yes |")
 }
 
 func TestVersions(t *testing.T) {
 	s := load(t, "fallback-leaks")
-	check(t, "what was said", markdown(t, s, Options{Reader: "south"}), "| no answer is recorded |", "Refuses “Never”", "!15 years", "!no known objection", "!rejected")
+	check(t, "what was said", markdown(t, s, Options{Reader: "south"}), "| no vote recorded |", "Refuses “Never”", "!15 years", "!no known objection", "!rejected")
 	check(t, "simulated", markdown(t, s, Options{Reader: "south", Simulated: true}), "| no known objection |", "would refuse", "!15 years")
 	check(t, "a need of its own", markdown(t, s, Options{Reader: "north"}), "Needs “Never”", "!15 years")
 	check(t, "points", fmt.Sprint(everythingFor(t, load(t, "untabled-option-leaks"), "south")), "Stays with North", "!Leased")
@@ -143,7 +143,7 @@ func TestRoleSheet(t *testing.T) {
 	for _, id := range scenarios.ForClass() {
 		s := load(t, id)
 		got := markdown(t, s, Options{Reader: s.Parties[0].Capital})
-		check(t, id, got, "# Role sheet", "!Tabled by")
+		check(t, id, got, "# Role sheet", "!Proposed by")
 		words := func(brief string) string { return regexp.MustCompile(`[a-z][a-z ]{30,}`).FindString(brief) }
 		if own, other := words(s.Parties[0].Brief), words(s.Parties[1].Brief); own != other && other != "" {
 			check(t, id, got, own, "!"+other)
@@ -166,14 +166,14 @@ func TestSince(t *testing.T) {
 		"North: the red line “1. Alliances: Free” is now unsure.",
 		"North: the red line “1. Alliances: Not for 15 years” is dropped.",
 		"North: a walk-away of 0 is added.",
-		"North: the points for “yes” in article 2 (Security guarantees) go from 0 to 3.",
+		"North: the points for “yes” in term 2 (Security guarantees) go from 0 to 3.",
 		"The coast: the need “2. Security guarantees: yes” is added.",
-		"“Draft” changed in article 2 (Security guarantees): from “no” to “yes”.",
-		"“other” is a new paper.",
-		"Article 1 (Alliances) no longer blocks.",
+		"“Draft” changed in term 2 (Security guarantees): from “no” to “yes”.",
+		"“other” is a new plan.",
+		"Term 1 (Alliances) no longer blocks.",
 		"South is now called “The coast”.",
-		"Article 1 (Alliances): the value “Free choice” is now called “Free”.",
-		"Article 1 (Alliances) has the new value “Later”.",
+		"Term 1 (Alliances): the value “Free choice” is now called “Free”.",
+		"Term 1 (Alliances) has the new value “Later”.",
 		"The answer then: No deal exists within these limits. Now: A deal exists within these limits.",
 	}
 	if got := each(changes, func(c Change) string { return c.Text }); !slices.Equal(got, want) {

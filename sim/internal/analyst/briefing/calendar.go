@@ -120,7 +120,7 @@ func (t *Talks) calendar(p *paper) []doc.Block {
 		cells := []Cell{t.cellOf(d.by), t.byWhen(d, before), {Text: strings.Join(filled(waits...), "; ")}, t.cellOf(verifiers(p, d))}
 		table.Rows = append(table.Rows, Row{Number: strconv.Itoa(i + 1), Title: d.title(), Cells: cells, style: doc.Bold})
 	}
-	table.tidy(map[int]string{0: "All steps are those of ", 3: "All steps are verified by "})
+	table.tidy(map[int]string{0: "All obligations fall on ", 3: "All obligations are verified by "})
 	blocks := []doc.Block{doc.Say(doc.Above, p.title), doc.Say(doc.Headline, "Who would do what, by when")}
 	return append(append(blocks, table.blocks(doc.Subheading)...), leftOpen(all))
 }
@@ -165,13 +165,14 @@ func leftOpen(all []*duty) (notes doc.List) {
 	case 0:
 		return nil
 	case 1:
-		notes = append(notes, "Step "+numbersOf(open, all)+" has no date, so it can never be late.")
+		notes = append(notes, "Obligation "+numbersOf(open, all)+" has no date, so it can never be late.")
 	default:
-		notes = append(notes, "Steps "+numbersOf(open, all)+" have no date, so they can never be late.")
+		notes = append(notes, "Obligations "+numbersOf(open, all)+" have no date, so they can never be late.")
 	}
 	for i, d := range all {
 		if before := slices.DeleteFunc(waitsFor(d, all), func(x *duty) bool { return !slices.Contains(open, x) }); len(before) > 0 && d.hasDate() {
-			notes = append(notes, fmt.Sprintf("Step %d waits for %s, without a date. A step that waits is not counted as late.", i+1, numbersOf(before, all)))
+			notes = append(notes, fmt.Sprintf("Obligation %d waits for %s, with no date. "+
+				"It is not counted as late while it is waiting.", i+1, numbersOf(before, all)))
 		}
 	}
 	return notes

@@ -50,23 +50,23 @@ func TestWhatCouldPass(t *testing.T) {
 	for name, c := range map[string][]string{
 		"the near edge": {talksOf(apart, "unanimous", twoPapers), "| South (unsure) | **40** |", "The gap: 40 to 70. Both could move into it.", "| North | **70** |"},
 		"one step is one concession": {talksOf("north: {policy: {red_lines: [{watch: un}], needs: [{watch: none}]}}, south: {policy: {red_lines: [{watch: none}], needs: [{watch: un}]}}", "unanimous", oneDraft),
-			"It takes one concession."},
-		"no limits": {talksOf("north: {policy: {}}, south: {policy: {}}", "unanimous", twoPapers), "# The papers differ on 2 of 2 articles. No limit is recorded.", "| Article | North | South |", "!would be adopted"},
+			"A deal needs one concession."},
+		"no limits": {talksOf("north: {policy: {}}, south: {policy: {}}", "unanimous", twoPapers), "# The plans differ on 2 of 2 terms. No limit is recorded.", "| Term | North | South |", "!would be adopted"},
 		"its own paper says otherwise": {talksOf(`north: {policy: {red_lines: [{guns: "> 40"}]}}, south: {policy: {red_lines: [{watch: joint}]}}`, "unanimous", twoPapers),
 			"# A deal exists within these limits.", "| a | nothing | South |", "| b | 1 Guns: 40 or less · one change |"},
-		"a tie": {talksOf("north: {policy: {red_lines: [{watch: un}]}}, south: {policy: {red_lines: [{guns: 10}]}}, isle: {policy: consent}", "{yes: 2}", oneDraft), "Several texts are as near", "| 2 Watch | un | **joint or none, or keep un**", "| 1 Guns | 10 |"},
+		"a tie": {talksOf("north: {policy: {red_lines: [{watch: un}]}}, south: {policy: {red_lines: [{guns: 10}]}}, isle: {policy: consent}", "{yes: 2}", oneDraft), "Several deals are equally close", "| 2 Watch | un | **joint or none, or keep un**", "| 1 Guns | 10 |"},
 		"a late yes": {talksOf("north: {}, south: {}", "unanimous", oneDraft+"  - {at: 1d, consent: a, by: north}\n  - {at: 7d, consent: a, by: south}\n"),
-			"# “a” has lapsed.", "South consented on day 8, three days late (answers were due by day 5).", "!No answer", "!did not answer"},
+			"# “a” has lapsed.", "South consented on day 8, three days late (votes were due by day 5).", "!No vote", "!did not vote"},
 		"a policy was first": {talksOf("north: {policy: consent}, south: {policy: consent}", "unanimous", oneDraft+"  - {at: 1d, object: a, citing: watch, by: south}\n"),
 			"South objected on day 2", "Rejected on day 6.", "!They have a deal", "!# “a” would be adopted"},
 		"a lifted objection": {talksOf("north: {policy: {needs: [{watch: un}]}}, south: {}", "unanimous", oneDraft+"  - {at: 1d, object: a, citing: watch, by: south}\n  - {at: 2d, lift: a, by: south}\n"),
 			"!No deal exists"},
 		"an unsure limit beside a firm one": {talksOf("north: {policy: {needs: [{watch: un}]}}, south: {policy: {needs: [{watch: none}]}}, isle: {policy: {unsure: {needs: [{watch: none}]}}}", "unanimous", oneDraft),
-			"It takes one concession.", "!Must Isle"},
+			"A deal needs one concession.", "!Must Isle"},
 		"an unsure limit beside another clash": {talksOf(apart, "unanimous", twoPapers), "Must South refuse"},
 		"a trade is not met by a gap": {talksOf("north: {policy: {needs: [{guns: 10}], red_lines: [{guns: 10, watch: [joint, none]}]}}, south: {policy: {red_lines: [{watch: un}]}}", "unanimous", oneDraft),
-			"It takes one concession.", "!leaves out"},
-		"no article is cited": {talksOf("north: {}, south: {}", "unanimous", oneDraft+"  - {at: 1d, object: a, by: south}\n"), "It is not known what must change.", "The text, not agreed", "!change away"},
+			"A deal needs one concession.", "!leaves out"},
+		"no article is cited": {talksOf("north: {}, south: {}", "unanimous", oneDraft+"  - {at: 1d, object: a, by: south}\n"), "It is not known what must change.", "The terms, not agreed", "!change away"},
 	} {
 		check(t, name, markdown(t, parse(t, c[0]), Options{}), c[1:]...)
 	}
@@ -88,7 +88,7 @@ func TestAPartysVersion(t *testing.T) {
 func TestAMovedBoundIsOneLine(t *testing.T) {
 	old := talksOf(apart, "unanimous", twoPapers)
 	changes, err := Since(t.Context(), parse(t, old), parse(t, strings.Replace(old, `"> 40"`, `">= 65"`, 1)))
-	if err != nil || len(changes) != 1 || changes[0].Text != "North takes up to 60 (was 40) in article 1 (Guns)." {
+	if err != nil || len(changes) != 1 || changes[0].Text != "North takes up to 60 (was 40) in term 1 (Guns)." {
 		t.Errorf("got %v, %v", changes, err)
 	}
 }
@@ -99,17 +99,17 @@ func TestTheLibraryDoesNotMislead(t *testing.T) {
 	for id, phrases := range map[string][]string{
 		"oval-office-rift":      {warning, "About this scenario"},
 		"colombia-2016":         {"Hypothesis: the agreement itself has no later date"},
-		"gaza-phases-2025":      {"It could not begin when its text says, on 19 January 2025, 06:30"},
+		"gaza-phases-2025":      {"It could not start as scheduled on 19 January 2025, 06:30"},
 		"lebanon-2024":          {"counted as late on 26 January 2025 and 19 February 2025"},
 		"the-council":           {"outside the limits of Cedar", "!outvoted"},
-		"security-council-vote": {"!an earlier version", "!Seoul on one article"},
+		"security-council-vote": {"!an earlier version", "!Seoul on one term"},
 		"minsk-2015":            {"only if “Local elections are held” is done", "10 April 2015: OSCE", "We cannot verify the pull-back"},
 		"temporary-pause":       {"so each accusation counts as one", "the agreement ends after two violations"},
 		"energy-2025":           {"Expired on 18 April 2025", "!as agreed"},
 		"eu-council-vote":       {"!They have a deal", "a real one also binds the outvoted"},
 		"minerals-and-backstop": {"accepts if “The security guarantee” is adopted"},
-		"washington-august": {"3 September 2025, two days late", "!The papers differ", "!consents to no text", "Its text requires that “A meeting of all three”",
-			"it would lapse too, with no answer in time from Moscow.", "!This supposes the consent of Moscow"},
+		"washington-august": {"3 September 2025, two days late", "!The plans differ", "!consents to no text", "Its terms require that “A meeting of all three”",
+			"it would lapse too, with no vote in time from Moscow.", "!This assumes consent from Moscow"},
 		"points-28": {warning, "The sources below do not show the European version"},
 	} {
 		check(t, id, markdown(t, load(t, id), Options{}), phrases...)
@@ -121,7 +121,7 @@ func TestWhatIsOnlyAssumed(t *testing.T) {
 	positions := strings.ReplaceAll(twoPapers, "{terms:", "{working: true, terms:")
 	check(t, "a position", markdown(t, parse(t, talksOf(apart, "unanimous", positions)), Options{}), "| assumed position |", "!it proposed this", "!own paper")
 	unsure := talksOf("north: {policy: consent}, south: {policy: {unsure: {red_lines: [{watch: un}]}}}", "unanimous", oneDraft)
-	check(t, "an unsure limit", markdown(t, parse(t, unsure), Options{}), "? may refuse article 2", "!would refuse")
+	check(t, "an unsure limit", markdown(t, parse(t, unsure), Options{}), "? may refuse term 2", "!would refuse")
 }
 
 func TestARowShowsWhoCanSettleAClashAlone(t *testing.T) {
@@ -146,7 +146,7 @@ func TestACutSearchClaimsLess(t *testing.T) {
 		t.Fatal(err)
 	}
 	a := talks.Answer(talks.s.Plans[0].ID)
-	check(t, "the board", a.Headline+" "+a.lead(), "No deal was found within these limits. It takes at most ")
+	check(t, "the board", a.Headline+" "+a.lead(), "No deal was found within these limits. A deal needs at most ")
 }
 
 func TestALimitOutlastsItsArticle(t *testing.T) {

@@ -38,7 +38,8 @@ func (q *question) nearest(d *feasible.Deal) {
 		look = text.Unsure
 	}
 	q.headline(dealIsNear, look, "A deal is "+distance(d)+" away.", n)
-	table := Table{Title: "The nearest deal", Note: counted(n, "change") + " to " + q.named(from), Head: []string{"Article", "From", "To"}, widths: []int{28, 30, 42}}
+	table := Table{Title: "The nearest deal", Note: counted(n, "change") + " to " + q.named(from),
+		Head: []string{"Term", "From", "To"}, widths: []int{28, 30, 42}}
 	for _, c := range d.AllChanges() {
 		a := q.article(c.Term)
 		was, to := a.Label(q.w, c.From), Cell{Text: q.to(c), Note: only(c.Untried, "in no draft"), style: doc.Bold}
@@ -50,7 +51,8 @@ func (q *question) nearest(d *feasible.Deal) {
 	if d.Tied == nil {
 		q.say(text.UpperFirst(q.named(from)) + " could pass with the " + standing.Plural(n, "change", "changes") + " below.")
 	} else {
-		q.say("Several texts are as near to " + q.named(from) + ". The values of all stand below, and not every combination passes.")
+		q.say("Several deals are equally close to " + q.named(from) + ". All their values are listed below, " +
+			"but not every combination passes.")
 	}
 	q.restsOnParties(d, q.supposed)
 	q.hint(d)
@@ -72,9 +74,10 @@ func (q *question) notKnown() {
 	for _, p := range q.drafts {
 		if d := q.prospectFrom(p).Supposed().Nearest; d != nil {
 			who, numbers := d.Evades()
-			why := "an objection stands against " + q.named(p) + " as a whole, and cites no article."
+			why := "an objection stands against " + q.named(p) + " as a whole, and cites no term."
 			if numbers != nil {
-				why = "an objection to a number of " + q.articles(numbers...) + only(len(q.drafts) > 1, " in "+q.named(p)) + " tells nothing of other numbers."
+				why = "an objection to a number of " + q.articles(numbers...) + only(len(q.drafts) > 1,
+					" in "+q.named(p)) + " says nothing about other numbers."
 			}
 			q.say("Ask " + q.amid(who...) + ": " + why)
 		}
@@ -89,7 +92,7 @@ func (q *question) withoutDraft(p *feasible.Prospect) {
 		q.suppose(q.supposed, nil)
 		return
 	}
-	table := Table{Title: "The values that a deal can have", Head: []string{"Article", "Values"}, widths: []int{35, 65}}
+	table := Table{Title: "Possible values in a deal", Head: []string{"Term", "Values"}, widths: []int{35, 65}}
 	for _, c := range d.Tied {
 		a, values := q.article(c.Term), q.to(c)
 		table.Rows = append(table.Rows, Row{Term: a.ID, Number: a.Number, Title: a.Heading, Cells: []Cell{{Text: values}}, line: Line{Text: a.Name() + ": " + values, Terms: []string{a.ID}}})
@@ -109,7 +112,7 @@ func (q *question) eachPaper() {
 		return
 	}
 	q.headline(dealExists, text.Good, "A deal exists within these limits.")
-	table := Table{Title: "What would have to change", Head: []string{"Paper", "Changes", "Ask"}, widths: []int{26, 52, 22}}
+	table := Table{Title: "What would have to change", Head: []string{"Plan", "Changes", "Ask"}, widths: []int{26, 52, 22}}
 	var blank, supposed []string
 	for _, p := range q.drafts {
 		changes, ask := q.changesIn(p), q.whomToAsk(p)
@@ -133,7 +136,7 @@ func (q *question) changesIn(p *paper) Cell {
 	d := q.dealFrom(p)
 	switch {
 	case !q.prospectFrom(p).Supposed().CanPass:
-		return Cell{Text: "no change was found that is enough"}
+		return Cell{Text: "no sufficient change was found"}
 	case d == nil:
 		return Cell{Text: "not known"}
 	}
@@ -141,7 +144,8 @@ func (q *question) changesIn(p *paper) Cell {
 	if len(d.Changes) == 0 {
 		return Cell{Text: "nothing", Note: strings.Join(filled(only(q.wouldBeAdopted(p), "it would be adopted"), outside), "; ")}
 	}
-	notes := filled(distance(d), only(d.Tied != nil, "other texts are equally near, but not every mix of these values passes"), outside)
+	notes := filled(distance(d),
+		only(d.Tied != nil, "other deals are equally close, but not every mix of these values passes"), outside)
 	cell := Cell{Text: q.listed(d.AllChanges()), Note: strings.Join(notes, "; ")}
 	if p == q.shown {
 		cell.Set = q.changesTo(d.Text)
@@ -174,7 +178,7 @@ func (q *question) whomToAsk(p *paper) []string {
 func (q *question) listed(changes []feasible.Change) string {
 	parts := each(changes, func(c feasible.Change) string { return q.titled(c.Term) + ": " + q.to(c) })
 	if len(parts) > mostItems+1 {
-		parts = append(parts[:mostItems], "and "+counted(len(parts)-mostItems, "more article"))
+		parts = append(parts[:mostItems], "and "+counted(len(parts)-mostItems, "more term"))
 	}
 	return strings.Join(parts, "; ")
 }
@@ -183,7 +187,7 @@ func (q *question) listed(changes []feasible.Change) string {
 func (q *question) to(c feasible.Change) string {
 	switch {
 	case c.Evades != nil:
-		return "another number, not known which"
+		return "a different number (unknown)"
 	case c.Edge:
 		return q.article(c.Term).Label(q.w, c.To)
 	}

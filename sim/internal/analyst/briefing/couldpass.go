@@ -29,7 +29,8 @@ func (t *Talks) couldPass(f *family) Answer {
 	q.answer(t.prospectOf(f))
 	for _, p := range f.papers {
 		if !slices.Contains(q.drafts, p) && t.wouldBeAdopted(p) && !t.inWords(f) {
-			q.say(text.UpperFirst(t.named(p)) + only(p.from == nil, ", a working text,") + " would be adopted." + only(p.from != nil, " That is no forecast."))
+			q.say(text.UpperFirst(t.named(p)) + only(p.from == nil, ", a private draft,") + " would be adopted." +
+				only(p.from != nil, " That is not a forecast."))
 		}
 	}
 	return q.Answer
@@ -102,15 +103,15 @@ func (t *Talks) onlyDiffer(f *family) bool {
 // differ answers if no limit is recorded, and the papers differ on n articles.
 func (q *question) differ(n int) {
 	of := len(q.matrixOf(q.family).Articles)
-	words := fmt.Sprintf("The papers differ on %d of %s.", n, text.Count(of, "article"))
+	words := fmt.Sprintf("The plans differ on %d of %s.", n, text.Count(of, "term"))
 	q.headline(onlyDiffer, text.Unsure, words+only(!q.hasUnread(), " No limit is recorded."), n, of)
-	q.say("A paper says what a party asks for, and not what it would refuse.")
+	q.say("A plan says what a party asks for, not what it would refuse.")
 }
 
 // wouldPass answers for the only paper, if it would be adopted.
 func (q *question) wouldPass(p *paper) {
 	q.headline(wouldBeAdopted, text.Good, text.UpperFirst(q.named(p))+" would be adopted.")
-	q.say(only(p.from != nil, "It is no forecast."))
+	q.say(only(p.from != nil, "It is not a forecast."))
 	if failed := report.FailedRequirement(p.view, q.book.State.Plans()); failed != nil {
 		q.Headline = text.UpperFirst(q.named(p)) + " would be adopted, but could not enter into force."
 		q.say("It requires " + q.w.Plan(failed.ID) + ".")
@@ -127,9 +128,9 @@ func (q *question) passes(d *feasible.Deal) {
 		q.say("With the consent of " + q.parties(unwilling) + ", it could.")
 		supposed = filter(supposed, func(id string) bool { return !slices.Contains(unwilling, id) })
 	case d.Refusing == nil:
-		q.headline(passes, text.Unsure, "No known limit stands against "+name+".")
+		q.headline(passes, text.Unsure, "No known limit rules out "+name+".")
 	default:
-		q.headline(outvotes, text.Unsure, text.UpperFirst(name)+" could pass, but not with all.")
+		q.headline(outvotes, text.Unsure, text.UpperFirst(name)+" could pass, but not unanimously.")
 	}
 	q.restsOnParties(d, supposed)
 }
@@ -137,9 +138,9 @@ func (q *question) passes(d *feasible.Deal) {
 // restsOnParties says who would refuse a deal, whom to ask, and what it leaves out.
 func (q *question) restsOnParties(d *feasible.Deal, supposed []string) {
 	q.say(only(d.Refusing != nil, "It is "+q.opposition(d)+", whose consent it does not need."))
-	g, notKnown := d.Grounds(), ": this text is not known to suit "
+	g, notKnown := d.Grounds(), ": this deal is not known to suit "
 	if q.drafts[0].unwritten {
-		notKnown = ": no such text is known to suit "
+		notKnown = ": no such deal is known to suit "
 	}
 	q.say(only(g.Ask != nil, "Ask "+q.parties(g.Ask)+notKnown+standing.Plural(len(g.Ask), "it.", "them.")))
 	q.say(only(g.IfOnly != nil, "The consent of "+q.parties(g.IfOnly)+" has a condition."))
@@ -181,7 +182,8 @@ func (q *question) outvoted(d *feasible.Deal) string {
 
 // suppose names the parties whose consent an answer supposes, and those of which nothing is recorded.
 func (q *question) suppose(supposed, blank []string) {
-	q.say(only(supposed != nil, "This supposes the consent of "+q.parties(supposed)+"."), only(blank != nil, "Nothing is recorded of what "+q.parties(blank)+" would take."))
+	q.say(only(supposed != nil, "This assumes consent from "+q.parties(supposed)+"."),
+		only(blank != nil, "Nothing is recorded about what "+q.parties(blank)+" would take."))
 }
 
 // parties names parties inside a sentence, and counts them if they are very many.

@@ -178,7 +178,7 @@ func (t *Talks) prospectFrom(p *paper) *feasible.Prospect {
 
 func titles(papers []*paper) string {
 	if len(papers) > mostColumns {
-		return text.UpperFirst(counted(len(papers), "paper"))
+		return text.UpperFirst(counted(len(papers), "plan"))
 	}
 	return strings.Join(each(papers, func(p *paper) string { return p.title }), " · ")
 }

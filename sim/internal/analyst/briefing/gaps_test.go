@@ -146,7 +146,7 @@ func TestAVersionShowsItsGaps(t *testing.T) {
 		{"a row with marks", values + "Water sources,Shared,x,needs,refuses\n,Local,,,", "Water sources && !Withheld", ""},
 		{"another", values + "Private property,Shared,x,needs,\n,Local,,,", "Private property && !Withheld", ""},
 		{"a row with a red line", papers + "Water sources,Shared (red line),Local", "Water sources && !Withheld", ""},
-		{"a paper of the round before", papers + "Zone,Near (zzq) (red line),Far" + next +
+		{"a plan of the round before", papers + "Zone,Near (zzq) (red line),Far" + next +
 			"Issue,Second (by North),South (by South)\nAid,Now,Later\nZone,Half,Far", gap + " && Half", ""},
 		{"a mark that is taken back", papers + "Zone,Near (for now) (red line),Far" + next +
 			papers + "Zone,Near (for now),Far", "for now && !Withheld", ""},

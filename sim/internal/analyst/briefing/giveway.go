@@ -14,7 +14,7 @@ import (
 // noDeal answers if no text can pass. Package feasible has chosen the count, the rows and the package.
 func (q *question) noDeal(p *feasible.Prospect) {
 	if q.isTooNarrow() {
-		q.headline(notKnown, text.Unsure, "No deal was found among the values that the texts name.")
+		q.headline(notKnown, text.Unsure, "No deal was found among the values used in the plans.")
 		q.say("A limit lies outside them.", q.triedValues())
 		return
 	}
@@ -26,14 +26,15 @@ func (q *question) noDeal(p *feasible.Prospect) {
 	if p.Ways == nil {
 		return
 	}
-	q.say(only(p.WithoutUnsure, "A deal would exist without the limits that are unsure."))
+	q.say(only(p.WithoutUnsure, "A deal would exist without the unsure limits."))
 	q.suppose(q.supposed, p.Ways[0].Grounds().Blank)
-	table := Table{Title: "What must give way", Alarm: true, Head: []string{"Article", "Who gives way", "To what"}, widths: []int{28, 29, 43}}
+	table := Table{Title: "Who must concede", Alarm: true, Head: []string{"Term", "Who concedes", "Would have to accept"},
+		widths: []int{28, 29, 43}}
 	for _, c := range p.Clashes {
 		table.Rows = append(table.Rows, q.clash(c, len(p.Clashes) == 1)...)
 	}
 	if len(p.Clashes) > 1 {
-		table.Note = standing.Number(len(p.Clashes)) + " clashes; a deal takes one row of each"
+		table.Note = standing.Number(len(p.Clashes)) + " clashes; a deal needs one row from each"
 	}
 	if len(p.Clashes) > 1 && p.Package != nil {
 		q.Offers = append(q.Offers, q.onePackage(p.Package))
@@ -47,15 +48,15 @@ func (q *question) noDeal(p *feasible.Prospect) {
 func (q *question) whatItTakes(p *feasible.Prospect) string {
 	switch {
 	case p.Ways != nil:
-		return "It takes " + only(!p.Proved && p.Count > 1, "at most ") + counted(p.Count, "concession") + "."
+		return "A deal needs " + only(!p.Proved && p.Count > 1, "at most ") + counted(p.Count, "concession") + "."
 	case p.LeftOut != nil:
-		return "Only a text that leaves out an article was found to pass."
+		return "The only deals found that could pass leave out a term."
 	case !p.Fewest:
-		return "There are too many texts to try all."
+		return "There are too many possible deals to try them all."
 	case len(q.s.Requirements) > 0:
-		return "No text both keeps to the constraints between articles and gets the answers that the rule needs."
+		return "No deal both satisfies the constraints between terms and gets enough votes."
 	}
-	return "No text gets the answers that the rule needs. " + strings.Join(q.rules(), " ")
+	return "No deal gets enough votes. " + strings.Join(q.rules(), " ")
 }
 
 // clash returns the rows of a clash.
@@ -70,7 +71,8 @@ func (q *question) clash(c feasible.Clash, isOnly bool) (rows []Row) {
 	}
 	notes := filled(q.gap(c))
 	if c.MoreRows > 0 {
-		notes = append(notes, text.UpperFirst(counted(c.MoreRows, "other text"))+" that would settle it "+standing.Plural(c.MoreRows, "was", "were")+" found.")
+		notes = append(notes, text.UpperFirst(counted(c.MoreRows, "other deal"))+" that would settle it "+
+			standing.Plural(c.MoreRows, "was", "were")+" found.")
 	}
 	head.Note = strings.Join(notes, " ")
 	for i, r := range c.Rows {
@@ -80,9 +82,11 @@ func (q *question) clash(c feasible.Clash, isOnly bool) (rows []Row) {
 		}
 		who, what := q.whoGivesWay(r), q.opens(c, r, isOnly)
 		row.Cells = []Cell{who, what}
-		row.line = Line{Text: "If " + who.amid + " gave way: " + what.Text + only(who.Note != "", " ("+who.Note+")"), Capitals: slices.Concat(r.Must, r.Among), Terms: c.Terms}
+		row.line = Line{Text: "If " + who.amid + " conceded: " + what.Text + only(who.Note != "", " ("+who.Note+")"),
+			Capitals: slices.Concat(r.Must, r.Among), Terms: c.Terms}
 		if i == 0 {
-			row.intro = head.line.Text + standing.Plural(len(c.Rows), ", this must give way.", ", one of these must give way.") + only(head.Note != "", " "+head.Note)
+			row.intro = head.line.Text + standing.Plural(len(c.Rows), ", the following concession is needed.",
+				", one of these concessions is needed.") + only(head.Note != "", " "+head.Note)
 		}
 		rows = append(rows, row)
 	}
@@ -111,7 +115,9 @@ func (q *question) whoGivesWay(r feasible.Row) Cell {
 		own := filter(r.Limits, func(l feasible.Limit) bool { return l.Capital == id })
 		for _, l := range own {
 			if l.Kind == feasible.WalkAway {
-				notes = append(notes, q.w.WhoseAmid(id)+" walk-away would have to fall from "+l.From.String()+" to "+l.To.String())
+				alone := only(len(r.Must) == 1 && r.Among == nil, ", if no other party lowers its own")
+				notes = append(notes, q.w.WhoseAmid(id)+" walk-away would have to fall from "+l.From.String()+" to "+
+					l.To.String()+alone)
 			} else if q.known.IsSaid(l) {
 				notes = append(notes, q.amid(id)+" objected to this at the table")
 			}
@@ -123,6 +129,9 @@ func (q *question) whoGivesWay(r feasible.Row) Cell {
 	} else if r.Among != nil {
 		names = append(names, "some of "+q.amid(r.Among...))
 	}
+	if r.Among != nil {
+		notes = append(notes, "the voting rule does not need all of them")
+	}
 	return Cell{Text: text.UpperFirst(text.Join(names, "and")), amid: text.Join(names, "and"), Note: strings.Join(slices.Compact(notes), "; ")}
 }
 
@@ -131,7 +140,7 @@ func (q *question) opens(c feasible.Clash, r feasible.Row, isOnly bool) Cell {
 	cell := Cell{Text: q.listed(r.Opens), style: doc.Bold}
 	switch {
 	case r.Opens == nil:
-		cell.Text = "A paper as it is"
+		cell.Text = "A plan as it is"
 	case len(r.Opens) == 1 && len(c.Terms) > 0:
 		cell.Text = q.to(r.Opens[0])
 	}
@@ -158,10 +167,10 @@ func (q *question) onePackage(way *feasible.Way) Offer {
 		if last := own[len(own)-1]; last.Kind == feasible.WalkAway {
 			on = append(on, "its walk-away (down to "+last.To.String()+")")
 		}
-		parts = append(parts, q.amid(id)+" would give way on "+some(on, "and"))
+		parts = append(parts, q.amid(id)+" would concede on "+some(on, "and"))
 	}
 	size := counted(feasible.Concessions(way.Limits), "concession")
-	offer := Offer{Text: "One package, of " + size + ": " + strings.Join(parts, "; ") + "."}
+	offer := Offer{Text: "One possible package, with " + size + ": " + strings.Join(parts, "; ") + "."}
 	if !evades(way.Changes) {
 		offer.Set = q.changesTo(way.Text)
 	}

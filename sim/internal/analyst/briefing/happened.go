@@ -117,7 +117,8 @@ func troubles(x *terms.Agreement) (all []string) {
 	reports := func(is terms.ReportStatus) int {
 		return count(x.Reports, func(r terms.Report) bool { return r.Is == is })
 	}
-	add(count(x.Steps, func(s terms.StepView) bool { return s.Is == terms.StepLate || s.Missed > 0 }), "a late step", "late steps")
+	add(count(x.Steps, func(s terms.StepView) bool { return s.Is == terms.StepLate || s.Missed > 0 }), "a late obligation",
+		"late obligations")
 	add(reports(terms.ReportFound), "a confirmed violation", "confirmed violations")
 	add(reports(terms.ReportOpen)+count(x.Violations, func(v terms.Violation) bool { return v.Facts.Accuser != "" }), "an open accusation", "open accusations")
 	return all
@@ -160,15 +161,16 @@ var fates = map[string][2]string{
 // outcome returns sentences on how a plan ended.
 func (a *account) outcome() []string {
 	v, w := &a.view, a.book.Words
-	tabled := only(a.paper.by != "", "Tabled by "+a.amid(filled(a.paper.by)...)+" on "+w.Date(a.paper.byAt)+".")
+	tabled := only(a.paper.by != "", "Proposed by "+a.amid(filled(a.paper.by)...)+" on "+w.Date(a.paper.byAt)+".")
 	switch {
 	case !a.fact:
 		run, alone := viewIn(a.Talks.book, v.ID), viewIn(a.alone, v.ID)
-		subject := "If the parties answer as assumed, it "
+		subject := "If the parties vote as assumed, it "
 		if a.paper.superseded {
-			subject = "If the parties answer as assumed, a simulated text from it "
+			subject = "If the parties vote as assumed, a simulated version of it "
 		}
-		return filled(tabled, subject+fate(&run, true)+".", "On the moves that were made, it "+fate(&alone, false)+".", a.requires())
+		return filled(tabled, subject+fate(&run, true)+".",
+			"Based on the moves actually made, it "+fate(&alone, false)+".", a.requires())
 	case v.Version == 0:
 		return []string{"Not proposed."}
 	case a.saidOnly && (v.Outcome == terms.Lapsed || v.Outcome == terms.Open): // its parties may just not be in the script
@@ -183,7 +185,8 @@ func (a *account) outcome() []string {
 	x := v.Agreement
 	all := filled(tabled, "Adopted on "+w.Date(v.DecidedAt)+".", only(x.Since != 0 && w.Day(x.Since) > w.Day(v.DecidedAt), "It entered into force on "+w.Date(x.Since)+"."))
 	if x.Facts.FirstDay != 0 {
-		all = append(all, "It could not begin when its text says, on "+w.When(x.Facts.FirstDay)+only(x.Since != 0, ", but on "+w.When(x.Since))+".")
+		all = append(all, "It could not start as scheduled on "+w.When(x.Facts.FirstDay)+only(x.Since != 0,
+			", and started on "+w.When(x.Since))+".")
 	}
 	if failed := report.FailedRequirement(v, a.book.State.Plans()); failed != nil {
 		return append(all, "It cannot enter into force: it requires "+w.Plan(failed.ID)+", which "+fate(failed, a.Talks.book.Unsaid[failed.ID])+".")
@@ -198,7 +201,7 @@ func (a *account) outcome() []string {
 // requires says on what the entry into force of a plan depends, or returns "".
 func (a *account) requires() string {
 	conditions := each(a.paper.plan.Draft.Requires, a.w.Condition)
-	return only(conditions != nil, "Its text requires that "+text.Join(conditions, "and")+".")
+	return only(conditions != nil, "Its terms require that "+text.Join(conditions, "and")+".")
 }
 
 // exits says who has left an agreement that goes on, or has given notice.

@@ -33,9 +33,9 @@ func (t *Talks) overall() (Answer, *family) {
 	case len(papers) == 1:
 		a.Headline = t.vote(t.current(papers[0].plan.ID))
 	case count(papers, t.wouldBeAdopted) == len(papers):
-		a.Headline = text.UpperFirst(standing.AllOf(len(papers))) + " papers would be adopted."
+		a.Headline = text.UpperFirst(standing.AllOf(len(papers))) + " plans would be adopted."
 	case count(papers, func(p *paper) bool { return p.agreement() != nil }) == len(papers) && t.hasHistory():
-		a.Headline = "If the parties answer as assumed, " + standing.AllOf(len(papers)) + " papers would be adopted."
+		a.Headline = "If the parties vote as assumed, " + standing.AllOf(len(papers)) + " plans would be adopted."
 	default:
 		a.Headline = nonePassed(len(papers))
 		a.say(only(t.book != t.alone, onlyMadeMoves))
@@ -52,7 +52,8 @@ func (t *Talks) isVotedOn(f *family) bool {
 
 // nonePassed says that none of n papers has passed.
 func nonePassed(n int) string {
-	return [...]string{"No draft is tabled yet.", "The draft has not passed.", "Neither paper has passed.", "No paper has passed."}[min(n, 3)]
+	return [...]string{"No plan has been proposed yet.", "The draft has not passed.", "Neither plan has passed.",
+		"No plan has passed."}[min(n, 3)]
 }
 
 // vote says how the vote on a proposed paper stands.
@@ -80,5 +81,5 @@ func (t *Talks) adopted(signed []*paper) string {
 	if all := count(t.s.Plans, func(p scenarios.Plan) bool { return !p.Working }); all > len(signed) {
 		which = standing.Number(len(signed)) + " of " + standing.Number(all)
 	}
-	return text.UpperFirst(which) + " papers were adopted" + only(haveEnded, ", and have ended") + "."
+	return text.UpperFirst(which) + " plans were adopted" + only(haveEnded, ", and have ended") + "."
 }

@@ -20,7 +20,7 @@ func (t *Talks) triedValues() string {
 	if len(tried) == 0 {
 		return ""
 	}
-	return "Only values inferred from the texts were tried (" + strings.Join(tried, "; ") + "). " +
+	return "Only values inferred from the plans were tried (" + strings.Join(tried, "; ") + "). " +
 		"To try others, declare them: " + t.s.BlankDeclaration()
 }
 

@@ -48,7 +48,7 @@ func TestFactsAreThoseOfTheRun(t *testing.T) {
 			t.Errorf("%q in\n%s", found, page)
 		}
 	})
-	for _, word := range []string{"its own paper", "accepts", "objects", "would refuse", "would accept", "no known objection", "was not asked", "did not answer", "gave notice", "quit"} {
+	for _, word := range []string{"its own paper", "accepts", "objects", "would refuse", "would accept", "no known objection", "was not asked", "did not vote", "gave notice", "quit"} {
 		if !seen[word] && depth.IsFull() {
 			t.Errorf("no scenario has the standing %q", word)
 		}
@@ -144,7 +144,7 @@ func checkConduct(t *testing.T, a *account, v *terms.PlanView, page string) {
 // of said amendments.
 func checkTabled(t *testing.T, p *paper, run *sim.Report) {
 	if p.from != nil {
-		if !strings.HasPrefix(p.title, "Simulated text, from ") {
+		if !strings.HasPrefix(p.title, "Simulated version of ") {
 			t.Errorf("a simulated text is called %q", p.title)
 		}
 		return

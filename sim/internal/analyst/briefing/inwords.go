@@ -39,7 +39,7 @@ func (q *question) compareWords() {
 	q.headline(inWords, look, words, n, len(m.Articles), len(collisions))
 	for _, p := range q.drafts { // a mediator's draft is judged as it is, and nothing is made of it
 		isFree := !slices.ContainsFunc(m.Parties, func(id string) bool { return q.expected(id, p.text).Refuses() })
-		q.say(only(isFree && !q.isPosition(p), "No known limit stands against "+q.named(p)+"."))
+		q.say(only(isFree && !q.isPosition(p), "No known limit rules out "+q.named(p)+"."))
 	}
 }
 

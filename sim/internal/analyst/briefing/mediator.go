@@ -50,7 +50,7 @@ func (t *Talks) forMediator() [][]doc.Block {
 // afterAnswer returns what follows the answer for a family: what to ask, and its papers.
 func (t *Talks) afterAnswer(f *family, level doc.Kind) (all []section) {
 	if t.onlyDiffer(f) || t.inWords(f) {
-		blocks := []doc.Block{titled(level, "The positions", "an empty cell: the paper does not speak of it"), t.sideBySide(f)}
+		blocks := []doc.Block{titled(level, "The positions", "an empty cell means that the plan omits the term"), t.sideBySide(f)}
 		all = append(all, section{blocks, level != doc.Heading}) // on page 1, they are the answer
 	}
 	if !t.hasLimits(f) && all != nil && !t.hasHistory() && len(f.papers) == len(f.drafts()) {
@@ -58,15 +58,15 @@ func (t *Talks) afterAnswer(f *family, level doc.Kind) (all []section) {
 	}
 	title := "What to ask next"
 	if doubts := t.doubts(f); doubts != nil {
-		all = append(all, section{[]doc.Block{titled(level, title, "the unsure limits that decide"), doubts}, true})
+		all = append(all, section{[]doc.Block{titled(level, title, "unsure limits that affect the result"), doubts}, true})
 		title = "What else to ask"
 	}
 	if questions, starred := t.questions(f); len(questions.Groups) > 0 {
-		note := "values that nobody is known to refuse" + only(starred, " · * that party's paper or assumed position says otherwise")
+		note := "values that nobody is known to refuse" + only(starred, " · * that party's plan or assumed position says otherwise")
 		all = append(all, section{[]doc.Block{titled(level, title, note), questions}, true})
 	}
 	if papers := f.written(); papers != nil {
-		all = append(all, section{[]doc.Block{titled(level, "The papers", ""), t.papersTable(papers)}, true})
+		all = append(all, section{[]doc.Block{titled(level, "The plans", ""), t.papersTable(papers)}, true})
 	}
 	return all
 }

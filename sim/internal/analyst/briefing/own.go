@@ -18,14 +18,15 @@ import (
 // ownLimits returns a row for each article on which the reader has a position or limits, and whether
 // each paper is within all of these limits.
 func (t *Talks) ownLimits(own *scenarios.Party) *doc.Table {
-	table, columns := &doc.Table{Head: []string{"Article", "Your position"}, Widths: []int{35, 65}, Roomy: true}, len(t.papers) <= mostColumns
+	table, columns := &doc.Table{Head: []string{"Term", "Your position"}, Widths: []int{35, 65}, Roomy: true},
+		len(t.papers) <= mostColumns
 	if n := len(t.papers); n > 0 && columns {
 		table.Head, table.Widths = append(table.Head, each(t.papers, func(p *paper) string { return p.title })...), append([]int{20}, widths(26, n)...)
 		for i := 2; i < len(table.Widths); i++ {
 			table.Widths[i] = 54 / n
 		}
 	} else if n > 0 {
-		table.Head, table.Widths = append(table.Head, "Papers within it", "Papers outside it"), []int{25, 35, 20, 20}
+		table.Head, table.Widths = append(table.Head, "Plans within it", "Plans outside it"), []int{25, 35, 20, 20}
 	}
 	limits := cmp.Or(own.Policy, &scenarios.Policy{})
 	for i := range t.book.File.Charter.Terms {
@@ -126,7 +127,7 @@ func (t *Talks) limitsOn(p *scenarios.Policy, a *matrix.Article) (all []string) 
 
 // scoreSheet returns the values of each article, with the reader's points if it has any.
 func (t *Talks) scoreSheet(own *scenarios.Party) *doc.Table {
-	table, tests := &doc.Table{Head: []string{"Article", "Value"}, Widths: []int{40, 45}}, feasible.TestsByTerm(t.s)
+	table, tests := &doc.Table{Head: []string{"Term", "Value"}, Widths: []int{40, 45}}, feasible.TestsByTerm(t.s)
 	if len(own.Scores) > 0 {
 		table.Head, table.Widths = append(table.Head, "Own points"), append(table.Widths, 15)
 	}

@@ -21,16 +21,17 @@ func (t *Talks) papersTable(papers []*paper) *doc.Table {
 	}
 	slices.Sort(ids)
 	ids = t.alphabetical(slices.Compact(ids))
-	table := &doc.Table{Head: []string{"Paper", "Who does not consent", "The others"}, Widths: []int{28, 47, 25}}
+	table := &doc.Table{Head: []string{"Plan", "Who does not consent", "The others"}, Widths: []int{28, 47, 25}}
 	if len(ids) <= mostColumns {
-		table = &doc.Table{Head: append([]string{"Paper"}, each(ids, t.w.Name)...), Widths: widths(32-len(ids), len(ids)), Names: len(ids)}
+		table = &doc.Table{Head: append([]string{"Plan"}, each(ids, t.w.Name)...), Widths: widths(32-len(ids), len(ids)),
+			Names: len(ids)}
 	}
 	for _, p := range papers {
 		row := make([]doc.Text, len(table.Head)-1)
 		origin := t.origin(p)
 		switch {
 		case p.holder != "" && slices.ContainsFunc(p.text, func(x terms.Setting) bool { return t.unreadIn(p, x.Term) != "" }):
-			origin += "; not read whole, so no answer is computed"
+			origin += "; only partly read, so no vote is computed"
 		case len(ids) > mostColumns:
 			row = t.tally(p)
 		default:
@@ -55,7 +56,7 @@ func (t *Talks) words(p *paper, x standing.Standing) (style doc.Style, word, det
 	unanswered := x.Is >= standing.NoAnswer && x.Is <= standing.AskedAgain
 	switch {
 	case t.saidOnly && unanswered && x.Fate == "":
-		x.Is, word = 0, "no answer is recorded"
+		x.Is, word = 0, "no vote recorded"
 	case t.reader != "" && x.Is == standing.NoKnownObjection: // what is known of a party is the author's secret
 		return doc.Plain, x.Word(), ""
 	case x.Met != nil:
@@ -161,19 +162,19 @@ func (t *Talks) origin(p *paper) string {
 	case p.from != nil:
 		return "No forecast"
 	case p.holder != "":
-		return "Assumed, not tabled"
+		return "Assumed, not proposed"
 	case p.plan.Working:
-		return "Working text, not tabled"
+		return "Private draft, not proposed"
 	case p.by != "":
-		return "Tabled by " + t.amid(p.by) + only(p.amendedLater || p.view != nil && t.wasAmended(p), ", and amended")
+		return "Proposed by " + t.amid(p.by) + only(p.amendedLater || p.view != nil && t.wasAmended(p), ", and amended")
 	}
-	return "Not tabled"
+	return "Not proposed"
 }
 
 // letters names papers in a narrow column.
 func letters(papers []*paper) string {
 	if len(papers) > 2*mostColumns {
-		return text.Count(len(papers), "paper")
+		return text.Count(len(papers), "plan")
 	}
 	return strings.Join(each(papers, func(p *paper) string { return p.letter }), ", ")
 }

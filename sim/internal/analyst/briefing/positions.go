@@ -89,7 +89,7 @@ func (t *Talks) positions(f *family) []doc.Block {
 	if !slices.ContainsFunc(m.Articles, isAssumed) {
 		return nil
 	}
-	table := &doc.Table{Head: []string{"Article", "Value", "Paper", "Against it", "Meets a need of"}, Widths: []int{21, 29, 10, 24, 16}}
+	table := &doc.Table{Head: []string{"Term", "Value", "Plan", "Against it", "Meets a need of"}, Widths: []int{21, 29, 10, 24, 16}}
 	if k := len(m.Parties); k <= mostColumns {
 		table = &doc.Table{Head: append(table.Head[:3], each(m.Parties, t.w.Name)...), Widths: append([]int{24 - k, 68 - 12*k, 8}, slices.Repeat([]int{13}, k)...), Names: k}
 	}
@@ -168,9 +168,9 @@ func (t *Talks) sideBySide(f *family) *doc.Table {
 		}
 		return t.w.Name(t.author(p))
 	})
-	table := &doc.Table{Head: []string{"Article", "Value", "Whose"}, Widths: []int{25, 40, 35}}
+	table := &doc.Table{Head: []string{"Term", "Value", "Whose"}, Widths: []int{25, 40, 35}}
 	if len(drafts) <= mostSideBySide {
-		table = &doc.Table{Head: append([]string{"Article"}, heads...), Widths: widths(28-2*len(drafts), len(drafts)), Names: len(drafts)}
+		table = &doc.Table{Head: append([]string{"Term"}, heads...), Widths: widths(28-2*len(drafts), len(drafts)), Names: len(drafts)}
 	}
 	for _, a := range t.matrixOf(f).Articles {
 		g := doc.Group{Number: a.Number, Title: doc.Wording(doc.Bold, a.Heading)}

@@ -52,12 +52,12 @@ func TestWhatASheetGivesAway(t *testing.T) {
 		{"its own bound", sameAs, "north", "Needs “No more than 7350” && in private && !9000 && !9,000", "!left out"},
 		{"a reference in the next round", twoRows + next + "Issue,North,South\nPolice,Secret,Same as North\n", "south", "Later && !Secret", "left out"},
 		{"own words in the next round", sameAs + next + "Issue,North,South,Isle\nTroops,7000,5000,9000\nMonitors,The UN,Drones,Drones\n", "south", "5000 && Drones && !350", "!left out"},
-		{"a paper that refers", "Issue,North,South (by South),Isle\nAid,Secret,Same as North,Now\nTax,Cut,Raise,Cut\n", "isle", "Raise && !Secret", "was not read whole"},
+		{"a plan that refers", "Issue,North,South (by South),Isle\nAid,Secret,Same as North,Now\nTax,Cut,Raise,Cut\n", "isle", "Raise && !Secret", "was only partly read"},
 		{"a red line that another holds", "Issue,North,South (by South),South red line\nAid,Never,Now,Never\n", "south", "Now && !Refuses", ""},
 		{"words after a number", "Issue,North,South\nZone,40,min 60 says their general (red line)\n", "north", "40 && !general", ""},
 		{"a row of remarks", twoRows + "Mediator's comments,Will fold,Split\n", "north", "National && !fold", "it has remarks"},
-		{"remarks beside papers", "Party,Aid,Our assessment\nNorth (by North),Now,Will fold\nSouth (by South),Later,Split\n", "south", "Now && !fold && !Split", ""},
-		{"a row that may be remarks", "Party,Aid,Likely outcome\nNorth (by North),Now,Will fold\nSouth (by South),Later,Split\n", "south", "Now && !fold && !Split", "could be your remarks"},
+		{"remarks beside plans", "Party,Aid,Our assessment\nNorth (by North),Now,Will fold\nSouth (by South),Later,Split\n", "south", "Now && !fold && !Split", ""},
+		{"a row that may be remarks", "Party,Aid,Likely outcome\nNorth (by North),Now,Will fold\nSouth (by South),Later,Split\n", "south", "Now && !fold && !Split", "may contain your private notes"},
 		{"the mediator keeps it", twoRows + "Private property,Kept (red line),Shared (red line)\n", "", "Red lines collide on one", ""},
 		{"an issue with such a word", twoRows + "Internal security,Army,Guards\n", "north", "Army", "!remarks"},
 		{"under Party", "Party,Issue,Position\nNorth,Tax,Cut\nCoordination Framework,Tax,Raise\nPrivate sector,Tax,Keep\n", "private-sector", "Keep && !Raise", ""},
@@ -113,7 +113,7 @@ func TestRowsThatGoOut(t *testing.T) {
 	cited := *s.Script[0].Move
 	cited.Verb, cited.Citing = "object", []string{"aid"}
 	s.Script[len(s.Script)-1].Move, s.Script[len(s.Script)-1].By = &cited, []string{"south"}
-	for row, want := range map[string]string{"Moood": "no row is called", "Aid": "a move", "Mood": "simulated answers"} {
+	for row, want := range map[string]string{"Moood": "unknown row", "Aid": "a move", "Mood": "simulated votes"} {
 		_, err := workbench.ExportWithout(t.Context(), s, workbench.ExportOptions{Format: "md", Reader: "south", Simulated: true}, row)
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("without %s: got %v, want %q", row, err, want)

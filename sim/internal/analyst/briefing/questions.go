@@ -17,7 +17,7 @@ import (
 // none is known to suit all. It reports whether a cell has a star, which then needs a legend.
 func (t *Talks) questions(f *family) (table *doc.Table, hasStar bool) {
 	m := t.matrixOf(f)
-	table = &doc.Table{Head: []string{"Article", "Value", "Known to suit", "Ask"}, Widths: []int{26, 28, 23, 23}}
+	table = &doc.Table{Head: []string{"Term", "Value", "Known to suit", "Ask"}, Widths: []int{26, 28, 23, 23}}
 	columns := len(m.Parties) <= mostColumns
 	if n := len(m.Parties); columns {
 		table = &doc.Table{Head: append(table.Head[:2], each(m.Parties, t.w.Name)...), Widths: append([]int{36 - 2*n, 64 - 11*n}, slices.Repeat([]int{13}, n)...), Names: n}

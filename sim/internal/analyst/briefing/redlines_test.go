@@ -93,7 +93,7 @@ func only(is bool, words string) string {
 	return ""
 }
 
-var saidToBeMissing = regexp.MustCompile(`^(?:Warning: )?“(.+?)” .*(?:does not have these words|is kept back|is left out)`)
+var saidToBeMissing = regexp.MustCompile(`^(?:Warning: )?“(.+?)” .*(?:does not have these words|is withheld because|is left out)`)
 
 func wantNoSecret(t *testing.T, s *scenarios.Scenario) {
 	t.Helper()
@@ -123,7 +123,7 @@ func wantNoSecret(t *testing.T, s *scenarios.Scenario) {
 			}
 		}
 		if warnings == 0 {
-			t.Errorf("for %s, the sender is not told what is kept back: %q", reader, notes)
+			t.Errorf("for %s, the sender is not told what is withheld because: %q", reader, notes)
 		}
 	}
 }
@@ -189,12 +189,12 @@ script:
 		row     = "title: Risk assessment, quantity: 0..9000"
 	)
 	for _, c := range []struct{ name, term, value, answer, reader, has, told string }{
-		{"a value", remark, "near-firm-red-line", consent, "south", "Zone && Withheld value 1 && !firm", "“Near (firm red line)” on “Zone” is kept back"},
-		{"its author has it", remark, "near-firm-red-line", consent, "north", "Near (firm red line)", "!kept back"},
-		{"a value that is released", remark + ", withheld: false", "near-firm-red-line", consent, "south", "Near (firm red line)", "!kept back"},
-		{"a word that ends in red", "title: Zone, choice: {a: A shared line, b: Far}", "a", consent, "south", "A shared line", "!kept back"},
-		{"a unit", "title: Zone, quantity: 0..9000, unit: km firm red line", "735", consent, "south", "735 && !firm", "kept back"},
-		{"a wording", `title: Zone, choice: [near, far], wording: {near: "It is near (firm red line)."}`, "near", consent, "south", "!firm", "kept back"},
+		{"a value", remark, "near-firm-red-line", consent, "south", "Zone && Withheld value 1 && !firm", "“Near (firm red line)” on “Zone” is withheld because"},
+		{"its author has it", remark, "near-firm-red-line", consent, "north", "Near (firm red line)", "!withheld because"},
+		{"a value that is released", remark + ", withheld: false", "near-firm-red-line", consent, "south", "Near (firm red line)", "!withheld because"},
+		{"a word that ends in red", "title: Zone, choice: {a: A shared line, b: Far}", "a", consent, "south", "A shared line", "!withheld because"},
+		{"a unit", "title: Zone, quantity: 0..9000, unit: km firm red line", "735", consent, "south", "735 && !firm", "withheld because"},
+		{"a wording", `title: Zone, choice: [near, far], wording: {near: "It is near (firm red line)."}`, "near", consent, "south", "!firm", "withheld because"},
 		{"a row", row, "735", consent, "south", "Now && !Risk && !735 && Withheld article 1", "“Risk assessment” is left out"},
 		{"a row that is released", row + ", withheld: false", "735", consent, "south", "Risk assessment && 735", "!left out"},
 		{"a row that a move names", row, "735", "object: paper, citing: [x]", "south", "Withheld article 1 && !Risk", "is left out"},

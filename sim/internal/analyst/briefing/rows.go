@@ -42,7 +42,7 @@ func leaveOut(whole *scenarios.Scenario, o Options) (*leftOut, error) {
 	for _, name := range o.Without {
 		named := rowsNamed(whole, name)
 		if len(named) == 0 {
-			return nil, fmt.Errorf("no row is called %s: write its title, as the list of rows has it", text.Quoted(name))
+			return nil, fmt.Errorf("unknown row %s; use a title from the list of rows", text.Quoted(name))
 		}
 		unticked = append(unticked, named...)
 	}
@@ -56,8 +56,8 @@ func leaveOut(whole *scenarios.Scenario, o Options) (*leftOut, error) {
 		name := text.Quoted(rowName(row))
 		papers := filter(whole.Plans, func(p scenarios.Plan) bool { return !p.Working && feasible.ValueIn(p.Draft.Terms, row.ID) != nil })
 		if papers != nil && o.Simulated && len(feasible.TestsByTerm(whole)[row.ID]) > 0 {
-			return nil, fmt.Errorf("%s cannot be left out of a version with simulated answers, because these depend on it%s", name,
-				only(slices.Contains(withheld, row.ID), ". If it is an issue, write “withheld: false” at its term"))
+			return nil, fmt.Errorf("%s cannot be left out of a copy with simulated votes, because they depend on it%s", name,
+				only(slices.Contains(withheld, row.ID), ". If it is an issue, set “withheld: false” on the term"))
 		}
 	}
 	return x, nil
@@ -68,7 +68,8 @@ func (x *leftOut) check(version []terms.Term) error {
 	names := each(version, rowName)
 	for _, row := range x.rows {
 		if slices.Contains(names, rowName(row)) {
-			return fmt.Errorf("%s cannot be left out, because a move, a condition or a role sheet names it: remove it there", text.Quoted(rowName(row)))
+			return fmt.Errorf("%s cannot be left out, because a move, a condition or a role sheet refers to it; "+
+				"remove that reference first", text.Quoted(rowName(row)))
 		}
 	}
 	return nil

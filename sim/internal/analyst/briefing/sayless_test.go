@@ -198,7 +198,7 @@ func TestOrderDecidesNothing(t *testing.T) {
 	})
 }
 
-var countAndPackage = regexp.MustCompile(`It takes [a-z ]+ concessions?\.|One package, [^.]*\.`)
+var countAndPackage = regexp.MustCompile(`A deal needs [a-z ]+ concessions?\.|One possible package, [^.]*\.`)
 
 // TestCommandsGiveTheSameCountAndPackage compares analyze, why and the workbench with the briefing.
 func TestCommandsGiveTheSameCountAndPackage(t *testing.T) {
@@ -248,7 +248,7 @@ func TestSinceNamesEachEdit(t *testing.T) {
 	edits := [][3]string{ // from, to, and what a line must have
 		{"lasts: 90d", "lasts: 30d", "length: 30 days (was 90 days)"}, {"notice: 60d", "notice: 5d", "notice: 5 days"}, {"within: 3d", "within: 4d", "deadline 4 days"},
 		{"free, by: fir", "free, by: ash", "by Ash (was"}, {"verified_by: envoy", "verified_by: [envoy, oak]", "who verifies: Envoy and Oak"},
-		{"requires: clear, ", "", "Wages are paid"}, {"rule: unanimous", "rule: {yes: 2}", "rule: "}, {"{yes: 3}", "{yes: 2}", "rule: "}, {"window: 6d", "window: 7d", "time to answer: 7 days"},
+		{"requires: clear, ", "", "Wages are paid"}, {"rule: unanimous", "rule: {yes: 2}", "rule: "}, {"{yes: 3}", "{yes: 2}", "rule: "}, {"window: 6d", "window: 7d", "time to vote: 7 days"},
 		{"members: [ash,", "members: [envoy, ash,", "voters: Ash, Elm, Envoy"}, {"then: {jets: false}", "then: {jets: true}", "A new constraint"},
 		{"procedures:", "deals: {require: [{if: {watch: un}, then: {jets: true}}]}\nprocedures:", "A new constraint"},
 		{`{guns: "> 40"}`, `{guns: "> 60"}`, "(was "}, {`{guns: "< 70"}`, `{guns: "< 55"}`, "(was "}, {"{jets: true}", "{jets: false}", "“Jets: "},

@@ -38,7 +38,7 @@ func Sheet(ctx context.Context, s *scenarios.Scenario, o Options) (*Spreadsheet,
 	if isForClass(s) {
 		s = t.book.File
 	} else if s = t.forSheet(); len(s.Plans) == 0 {
-		return nil, errors.New("no draft is tabled, and a party's version holds only the values of tabled drafts")
+		return nil, errors.New("no plan has been proposed, and a redacted copy contains only values from proposed plans")
 	}
 	parties := []string{o.Reader}
 	if o.Reader == scenarios.Everyone {
@@ -53,7 +53,7 @@ func Sheet(ctx context.Context, s *scenarios.Scenario, o Options) (*Spreadsheet,
 	list := outgoing(cut.Scenario, &sent)
 	x.Texts, x.Rows, x.Words, x.Notes = list.Texts, list.Rows, list.Words, append(list.Notes, x.Notes...)
 	for _, title := range x.TitlesWithIDs() {
-		x.Texts = append(x.Texts, "With an id, because the title is used twice: "+title)
+		x.Texts = append(x.Texts, "Ids were added to these duplicate titles: "+title)
 	}
 	return x, cut.check(s.Charter.Terms)
 }
@@ -64,7 +64,8 @@ func sheetOf(s *scenarios.Scenario, parties []string) (*Spreadsheet, error) {
 	if len(sh.Articles) == 0 {
 		return nil, errors.New("the scenario has no term with values to choose from, so a spreadsheet would be empty")
 	}
-	note := "A sheet cannot hold " + text.Join(BeyondSheet(s, sh), "or") + ". These are kept if the sheet returns into its scenario."
+	note := "A sheet cannot represent " + text.Join(BeyondSheet(s, sh),
+		"or") + ". These are kept if you import the sheet back into its scenario."
 	return &Spreadsheet{Sheet: sh, Notes: []string{note}}, nil
 }
 
@@ -91,23 +92,24 @@ func BeyondSheet(s *scenarios.Scenario, sh *positions.Sheet) (all []string) {
 			all = append(all, what)
 		}
 	}
-	add("limits across articles", policyHas(func(p *scenarios.Policy) bool {
+	add("limits across terms", policyHas(func(p *scenarios.Policy) bool {
 		isAcross := func(limit []terms.Test) bool { return !positions.IsAbout(limit, limit[0].Term) }
 		isNoTrade := func(line []terms.Test) bool { return isAcross(line) && sh.TradeIn(line) == "" }
 		return slices.ContainsFunc(p.Needs, isAcross) || slices.ContainsFunc(p.RedLines, isNoTrade)
 	}))
-	add("limits on leaving an article out", policyHas(func(p *scenarios.Policy) bool {
+	add("limits on leaving a term out", policyHas(func(p *scenarios.Policy) bool {
 		return slices.ContainsFunc(slices.Concat(slices.Concat(p.RedLines, p.Needs)...), func(t terms.Test) bool { return t.Op == terms.OpUnset })
 	}))
-	add("constraints between articles", len(s.Requirements) > 0)
-	add("articles without a list of values", len(sh.Articles) < len(s.Charter.Terms))
-	add("plans without articles", len(sh.Drafts) < len(s.Plans))
+	add("constraints between terms", len(s.Requirements) > 0)
+	add("terms without a list of values", len(sh.Articles) < len(s.Charter.Terms))
+	add("plans without terms", len(sh.Drafts) < len(s.Plans))
 	add("which points and walk-aways are unsure", policyHas(func(p *scenarios.Policy) bool { return p.Unsure.WalkAway || len(p.Unsure.Scores) > 0 }))
-	add("steps", slices.ContainsFunc(s.Plans, func(p scenarios.Plan) bool { return len(p.Draft.Steps) > 0 }))
-	add("concessions and other answers of policies", policyHas(func(p *scenarios.Policy) bool { return p.Concession != nil || p.Otherwise != scenarios.AnswerConsent }))
+	add("obligations", slices.ContainsFunc(s.Plans, func(p scenarios.Plan) bool { return len(p.Draft.Steps) > 0 }))
+	add("concessions and other policy settings",
+		policyHas(func(p *scenarios.Policy) bool { return p.Concession != nil || p.Otherwise != scenarios.AnswerConsent }))
 	add("unread words", len(s.Unread) > 0)
 	refers := slices.ContainsFunc(s.Parties, func(p scenarios.Party) bool { return len(p.Refers) > 0 })
-	add("which rows a party’s version leaves out", len(s.Withheld)+len(s.NotWithheld) > 0 || refers)
+	add("which rows a redacted copy leaves out", len(s.Withheld)+len(s.NotWithheld) > 0 || refers)
 	add("briefs", slices.ContainsFunc(s.Parties, func(p scenarios.Party) bool { return p.Brief != "" }))
-	return append(all, "the rule of the vote", "dates", "the script")
+	return append(all, "the voting rule", "dates", "the script")
 }

@@ -110,7 +110,7 @@ func (c *comparison) papers() {
 			continue
 		}
 		if c.old.s.Plan(p.plan.ID) == nil || c.old.tabled(p.plan.ID).unwritten {
-			c.add(about, name+" is a new "+p.noun()+only(p.by != "", ", tabled by "+c.now.amid(filled(p.by)...))+".")
+			c.add(about, name+" is a new "+p.noun()+only(p.by != "", ", proposed by "+c.now.amid(filled(p.by)...))+".")
 			continue
 		}
 		old := c.old.tabled(p.plan.ID)
@@ -119,11 +119,11 @@ func (c *comparison) papers() {
 		}
 		switch {
 		case old.by != p.by && p.by != "":
-			c.add(about, name+" is now tabled by "+c.now.amid(p.by)+".")
+			c.add(about, name+" is now proposed by "+c.now.amid(p.by)+".")
 		case old.plan.Working != p.plan.Working || old.holder != p.holder:
-			c.add(about, name+" is now a "+p.noun()+only(p.holder != "", " of "+c.now.amid(filled(p.holder)...))+".")
+			c.add(about, name+" is now a "+p.noun()+only(p.holder != "", " for "+c.now.amid(filled(p.holder)...))+".")
 		case old.by != p.by:
-			c.add(about, name+" is no longer tabled.")
+			c.add(about, name+" is no longer proposed.")
 		}
 		// An amendment is told as a move. This is about the version that the file writes out.
 		before, after := old.plan.Draft.Terms, p.plan.Draft.Terms
@@ -139,7 +139,7 @@ func (c *comparison) papers() {
 	}
 	for _, p := range c.old.papers {
 		if p.from == nil && !p.unwritten && c.now.s.Plan(p.plan.ID) == nil {
-			c.add(Change{Kind: OfPapers, Plan: p.plan.ID}, c.old.named(p)+" is gone.")
+			c.add(Change{Kind: OfPapers, Plan: p.plan.ID}, c.old.named(p)+" was removed.")
 		}
 	}
 }
@@ -147,11 +147,11 @@ func (c *comparison) papers() {
 func (p *paper) noun() string {
 	switch {
 	case p.holder != "":
-		return "supposed position"
+		return "presumed position"
 	case p.plan.Working:
-		return "working text"
+		return "private draft"
 	}
-	return "paper"
+	return "plan"
 }
 
 // article names a term with its number and its title: "article 4 (Foreign arms)".
@@ -160,7 +160,7 @@ func (t *Talks) article(id string) string {
 	if number == "" {
 		return text.Quoted(heading)
 	}
-	return "article " + number + " (" + heading + ")"
+	return "term " + number + " (" + heading + ")"
 }
 
 func (t *Talks) value(term string, v *terms.Value) string {
@@ -194,6 +194,6 @@ func (c *comparison) disputes() {
 		}
 	}
 	if took != takes && took > 0 && takes > 0 {
-		c.add(Change{Kind: OfDisputes}, "It takes "+counted(takes, "concession")+" (was "+standing.Number(took)+").")
+		c.add(Change{Kind: OfDisputes}, "A deal needs "+counted(takes, "concession")+" (was "+standing.Number(took)+").")
 	}
 }

@@ -126,7 +126,8 @@ func (t *Talks) planFacts(l *factList, d *terms.Draft) {
 		words := filled(only(step.Title != "", text.Quoted(step.Title)), "by "+t.amid(by...), only(within != "", "deadline "+within), only(after != "", "not before "+after),
 			only(step.Every != 0, "every "+span(step.Every)), only(step.Requires != nil, "once "+t.conditions(step.Requires)), only(step.VerifiedBy != nil, "verified by "+t.body(step.VerifiedBy)))
 		step.By = ""
-		l.addAs("step "+step.ID, "the step "+only(step.Title == "", text.Quoted(step.ID))+only(step.Title != "", step.ID), [2]any{step, byID(by)}, strings.Join(words, ", "))
+		l.addAs("step "+step.ID, "the obligation "+only(step.Title == "", text.Quoted(step.ID))+only(step.Title != "",
+			step.ID), [2]any{step, byID(by)}, strings.Join(words, ", "))
 	}
 }
 
@@ -137,9 +138,9 @@ func (t *Talks) procedureFacts(l *factList, p *terms.Procedure) {
 		}
 		add("voters", byID(x.Members), t.amid(x.Members...))
 		add("rule", x.Rule, t.w.Rule(x.Rule))
-		add("time to answer", [2]any{x.Window, x.Closes}, cmp.Or(span(x.Window), only(x.Closes != 0, "until "+t.w.Until(x.Closes))))
+		add("time to vote", [2]any{x.Window, x.Closes}, cmp.Or(span(x.Window), only(x.Closes != 0, "until "+t.w.Until(x.Closes))))
 		add("silence", x.Silence, only(x.Silence == terms.SilenceConsent, "counts as consent"))
-		add("wait for all answers", x.Decides.WaitsForAll(), only(x.Decides.WaitsForAll(), "yes"))
+		add("wait for all votes", x.Decides.WaitsForAll(), only(x.Decides.WaitsForAll(), "yes"))
 		staysOpen := x.Decides == terms.FailsAtDeadline
 		add("a lost vote stays open", staysOpen, only(staysOpen, "yes"))
 	}
@@ -151,14 +152,15 @@ func (t *Talks) procedureFacts(l *factList, p *terms.Procedure) {
 }
 
 func (t *Talks) partyFacts(l *factList, party *scenarios.Party) {
-	l.add("policy", party.Policy != nil, only(party.Policy != nil, "it answers by its limits"))
+	l.add("policy", party.Policy != nil, only(party.Policy != nil, "it votes according to its limits"))
 	p := cmp.Or(party.Policy, &scenarios.Policy{})
-	l.add("answer within its limits", p.Otherwise, only(p.Otherwise != scenarios.AnswerConsent, string(p.Otherwise)))
+	l.add("vote when within its limits", p.Otherwise, only(p.Otherwise != scenarios.AnswerConsent, string(p.Otherwise)))
 	l.add("time to reply", p.RepliesIn, strings.Join(slices.Compact(filled(span(p.RepliesIn.Min), span(p.RepliesIn.Max))), " to "))
 	l.add("bargaining", p.Bargains, only(p.Bargains, "it bargains"))
 	l.add("program", p.Program, strings.Join(p.Program, " "))
 	if c := p.Concession; c != nil {
-		l.add("concessions", *c, fmt.Sprintf("exponent %g, %g at once", c.Exponent, c.Initial)+only(c.Over != 0, ", over "+span(c.Over)))
+		l.add("concessions", *c, fmt.Sprintf("exponent %g, %g initially", c.Exponent, c.Initial)+only(c.Over != 0,
+			", over "+span(c.Over)))
 	}
 	l.add("pledges", p.Joins, strings.Join(each(p.Joins, func(j scenarios.Join) string {
 		return t.w.Terms([]string{j.Term}) + only(j.Value != nil, " "+t.value(j.Term, j.Value)) + " after " + counted(j.Others, "other") + only(j.Requires != nil, ", if "+t.conditions(j.Requires))
@@ -212,7 +214,7 @@ func (c *comparison) links() {
 	}
 	for _, link := range c.old.s.Requirements {
 		if missingIn(c.now, link) {
-			c.add(Change{Kind: OfRules}, "This constraint is gone: "+c.old.link(link))
+			c.add(Change{Kind: OfRules}, "This constraint was removed: "+c.old.link(link))
 		}
 	}
 }

@@ -49,12 +49,12 @@ func (c *comparison) articles() {
 			return strings.Join(each(filter(t.s.Wordings, func(w scenarios.Wording) bool { return w.Test.Term == term.ID }), func(w scenarios.Wording) string { return w.Test.String() + w.Text }), "\n")
 		}
 		if wordings(c.old) != wordings(c.now) {
-			c.add(about, name+" has another wording.")
+			c.add(about, name+" was reworded.")
 		}
 	}
 	for _, x := range c.old.s.Charter.Terms {
 		if c.now.s.Charter.Term(x.ID) == nil {
-			c.add(Change{Kind: OfTable, Term: x.ID}, text.UpperFirst(c.old.article(x.ID))+" is gone.")
+			c.add(Change{Kind: OfTable, Term: x.ID}, text.UpperFirst(c.old.article(x.ID))+" was removed.")
 		}
 	}
 }

@@ -38,7 +38,7 @@ func (t *Talks) whatBreaks(x feasible.Contradiction, settings []terms.Setting) s
 }
 
 func (t *Talks) staleLine(x feasible.Contradiction) string {
-	return t.contradiction(x) + " What could pass does not rest on that limit."
+	return t.contradiction(x) + " The analysis of what could pass does not rely on that limit."
 }
 
 // staleIn returns the contradictions on the papers of a family.

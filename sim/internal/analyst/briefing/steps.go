@@ -31,7 +31,7 @@ var stepCells = [...]Cell{
 	missed:         {Text: "Missed in some periods", style: doc.No},
 	notDone:        {Text: "Not done", style: doc.Bold},
 	notDoneUndated: {Text: "Not done, no date", style: doc.Bold},
-	saidDone:       {Text: "Said done, not confirmed", style: doc.Ask},
+	saidDone:       {Text: "Said to be done, not confirmed", style: doc.Ask},
 	recurring:      {Text: "Recurring", style: doc.Bold},
 	done:           {Text: "Done", style: doc.Yes},
 }
@@ -72,7 +72,8 @@ func (a *account) duties() []*duty {
 
 // steps returns all steps of the agreement, each once. A joint duty is one row unless its parts differ.
 func (a *account) steps() Table {
-	table := Table{Title: a.is("", "The steps, as they would stand"), Head: []string{"Step", "Who", "By when", "Verifies", "State"}, widths: []int{21, 20, 15, 12, 32}}
+	table := Table{Title: a.is("", "The obligations, as they would stand"),
+		Head: []string{"Obligation", "Who", "By when", "Verifies", "State"}, widths: []int{21, 20, 15, 12, 32}}
 	all, w := a.duties(), a.book.Words
 	for _, d := range all {
 		before := each(waitsFor(d, all), func(x *duty) string { return text.Quoted(x.title()) })
@@ -96,7 +97,7 @@ func (a *account) steps() Table {
 		table.Rows = append(table.Rows, Row{Title: d.title(), Cells: []Cell{a.cellOf(d.by), due, a.cellOf(verifiers(a.paper, d)), state}})
 	}
 	if table.Rows != nil {
-		table.tidy(map[int]string{0: "All steps are those of ", 2: "All steps are verified by "})
+		table.tidy(map[int]string{0: "All obligations fall on ", 2: "All obligations are verified by "})
 	}
 	return table
 }
@@ -132,11 +133,11 @@ func (a *account) countOfSteps() string {
 		}
 	}
 	add(n[done], "done")
-	add(n[saidDone], "said done but not confirmed")
+	add(n[saidDone], "said to be done but not confirmed")
 	add(n[late]+n[notDone]+n[notDoneUndated], "not done")
 	add(n[recurring]+n[missed], "recurring")
 	if len(states) > 1 && n[done] == len(states) && a.book == a.alone {
-		return text.UpperFirst(standing.AllOf(n[done])) + " steps are done."
+		return text.UpperFirst(standing.AllOf(n[done])) + " obligations are done."
 	}
-	return only(len(states) > 1 && a.book == a.alone, "Of its "+counted(len(states), "step")+", "+strings.Join(parts, "; ")+".")
+	return only(len(states) > 1 && a.book == a.alone, "Of its "+counted(len(states), "obligation")+", "+strings.Join(parts, "; ")+".")
 }

@@ -70,7 +70,7 @@ func (t *Talks) SummaryBeside(plan string, adopted []string) Summary {
 		return q.summary(found)
 	}
 	q.answer(found)
-	q.say(only(p.unwritten, t.named(p)+" is only a text to start from, so a vote on it says nothing of a deal."))
+	q.say(only(p.unwritten, t.named(p)+" is only a starting point, so a vote on it does not show whether a deal exists."))
 	signed := filter(q.family.papers, t.isSignedAndNotOver)
 	if signed == nil {
 		return q.summary(found)
@@ -122,7 +122,7 @@ func (q *question) summary(found *feasible.Prospect) Summary {
 		for i, row := range table.Rows {
 			if i >= maxRows && !row.continues && len(table.Rows) > maxRows+1 {
 				rest := count(table.Rows[i:], func(r Row) bool { return !r.continues })
-				add(Line{Text: fmt.Sprintf("And %d more: the briefing has all.", rest)})
+				add(Line{Text: fmt.Sprintf("And %d more; see the briefing for the full list.", rest)})
 				break
 			}
 			add(Line{Text: row.intro, Capitals: row.line.Capitals, Terms: row.line.Terms})
@@ -152,16 +152,17 @@ func (q *question) forAll(p *feasible.Prospect) string {
 	case p.Nearest.Refusing == nil:
 		return ""
 	case p.AllAccept && (len(q.drafts) > 1 || p.ForAll.Tied != nil || !q.MayShow(p.ForAll)):
-		return "There is a text that no party with a vote refuses."
+		return "There is a deal that no voting party refuses."
 	case p.AllAccept:
 		changes := each(p.ForAll.Changes, func(c feasible.Change) string { return text.Quoted(q.article(c.Term).Name() + ": " + q.to(c)) })
-		return "There is a text that no party with a vote refuses: " + q.named(q.drafts[0]) + only(changes != nil, " with "+some(changes, "and")) + "."
+		return "There is a deal that no voting party refuses: " + q.named(q.drafts[0]) + only(changes != nil,
+			" with "+some(changes, "and")) + "."
 	case !p.Exact, q.isTooNarrow():
-		return "No text was found that nobody refuses."
+		return "Every deal tried is refused by some party."
 	case p.AllAcceptLess():
-		return "Each text is refused by some party, unless it leaves out an article."
+		return "Every deal is refused by some party, unless it leaves out a term."
 	}
-	return "Each text is refused by some party."
+	return "Every deal is refused by some party."
 }
 
 // margin names the walk-aways that have the least room to rise before no deal is left.
@@ -174,8 +175,10 @@ func (q *question) margin(p *feasible.Prospect) Line {
 	bound := only(!m.Exact, "at least ")
 	who := each(filter(margins, func(o feasible.Margin) bool { return o.BreakEven-o.WalkAway == m.BreakEven-m.WalkAway }), func(o feasible.Margin) string { return o.Capital })
 	if len(who) > 1 {
-		return Line{Capitals: who, Text: fmt.Sprintf("The narrowest margins are those of %s: the walk-away of any one of them could rise by %s%s.", q.amid(who...), bound, text.Points(m.BreakEven-m.WalkAway))}
+		return Line{Capitals: who, Text: fmt.Sprintf("The narrowest margins belong to %s: any one of them could raise its walk-away "+
+			"by %s%s and still allow a deal.", q.amid(who...), bound, text.Points(m.BreakEven-m.WalkAway))}
 	}
-	return Line{Capitals: who, Text: fmt.Sprintf("The narrowest margin is that of %s: it walks away below %s, and a text can pass with %s%s for it%s.", q.amid(who...),
+	return Line{Capitals: who, Text: fmt.Sprintf("The narrowest margin belongs to %s: it walks away below %s, "+
+		"and a deal that passes can give it %s%s%s.", q.amid(who...),
 		m.WalkAway, bound, text.Points(m.BreakEven), only(m.Exact, " at most"))}
 }

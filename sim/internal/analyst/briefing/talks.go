@@ -166,7 +166,7 @@ func (t *Talks) isSigned(p *paper) bool {
 // named names a paper in a sentence.
 func (t *Talks) named(p *paper) string {
 	if p.from != nil {
-		return "the simulated text from " + t.w.Plan(p.plan.ID)
+		return "the simulated version of " + t.w.Plan(p.plan.ID)
 	}
 	return text.Quoted(p.title)
 }

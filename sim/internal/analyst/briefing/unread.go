@@ -74,11 +74,11 @@ func (t *Talks) unreadNotes(reader string, version []terms.Term) (all []string) 
 			switch {
 			case isOwn && (x.Kind != terms.KindQuantity || isWritten):
 			case shown == "":
-				all = append(all, cell+"was not read whole, so this version does not have these words.")
+				all = append(all, cell+"was only partly read, so this copy does not have these words.")
 			case strings.EqualFold(text.Quoted(shown), words):
-				all = append(all, cell+"may be a limit. It was read as a value, so this version has these words.")
+				all = append(all, cell+"may be a limit. It was read as a value, so this copy has these words.")
 			default:
-				all = append(all, cell+"was not read whole, so this version has only "+text.Quoted(shown)+".")
+				all = append(all, cell+"was only partly read, so this copy has only "+text.Quoted(shown)+".")
 			}
 		}
 	}
@@ -118,7 +118,7 @@ func (t *Talks) unread() []doc.Block {
 		whose := strings.Join(filled(only(u.Party != "", t.w.Name(u.Party)), text.OneLine(u.Heading)), ": ")
 		rows[u.Term] = append(rows[u.Term], []doc.Text{doc.In(doc.Plain, whose), doc.In(doc.Plain, text.Quoted(text.OneLine(u.Words)))})
 	}
-	table := &doc.Table{Head: []string{"Article", "Cell", "Words"}, Widths: []int{26, 28, 46}}
+	table := &doc.Table{Head: []string{"Term", "Cell", "Words"}, Widths: []int{26, 28, 46}}
 	for _, x := range append(slices.Clip(t.s.Charter.Terms), terms.Term{Title: "Other"}) {
 		if number, title := matrix.Split(&x); rows[x.ID] != nil {
 			table.Groups = append(table.Groups, doc.Group{Number: number, Title: doc.In(doc.Bold, title), Rows: rows[x.ID]})

@@ -27,9 +27,9 @@ func writeVersion(ctx context.Context, s *scenarios.Scenario, o Options) (*Brief
 	if err := cut.check(t.book.File.Charter.Terms); err != nil {
 		return nil, err
 	}
-	title, notice := "Briefing for all parties", "Holds nobody’s limits"
+	title, notice := "Briefing for all parties", "Contains no party’s limits"
 	if o.Reader != scenarios.Everyone {
-		title, notice = "Briefing for "+t.amid(o.Reader), "Confidential: holds "+Whose(s, o.Reader)+" limits"
+		title, notice = "Briefing for "+t.amid(o.Reader), "Confidential: contains "+Whose(s, o.Reader)+" limits"
 	}
 	whole, err := Play(ctx, s)
 	if err != nil {
@@ -43,7 +43,7 @@ func writeVersion(ctx context.Context, s *scenarios.Scenario, o Options) (*Brief
 	if isForClass(s) {
 		caveats = t.caveat(s, "") // a role sheet has nothing of the script
 		roleRule = Rule(t.w, &s.Charter, s.Plans[0].Draft.Procedure, s.Plans[0].Draft.Terms) + "."
-		b.Notes = []string{"This is a scenario for a class, so this is a role sheet: it shows nothing of the script."}
+		b.Notes = []string{"This is a role sheet for a class scenario, so it does not show the script."}
 	}
 	if caveat := faultsCaveat(s); caveat != "" {
 		b.Texts = append(b.Texts, "Caveat: "+caveat)
@@ -70,20 +70,20 @@ func (t *Talks) forParty(roleRule string, caveat []doc.Block) []doc.Block {
 	}
 	for i, brief := range []string{t.s.Brief, own.Brief} {
 		if paragraphs := each(report.Paragraphs(brief), func(p string) doc.Block { return doc.Say(doc.Prose, p) }); paragraphs != nil {
-			page = append(append(page, heading([]string{"What all know", t.w.Whose(t.reader) + " brief"}[i], "")), paragraphs...)
+			page = append(append(page, heading([]string{"What everyone knows", t.w.Whose(t.reader) + " brief"}[i], "")), paragraphs...)
 		}
 	}
 	page = slices.Concat(page, caveat, t.happened(), t.otherMoves())
-	section("The papers"+only(!t.saidOnly, ", with simulated answers"), t.papersTable(t.openPapers()))
+	section("The plans"+only(!t.saidOnly, ", with simulated votes"), t.papersTable(t.openPapers()))
 	section("As we understand your position", t.ownLimits(own))
 	if len(own.Scores) > 0 || roleRule != "" {
-		section("The articles and their values", t.scoreSheet(own))
+		section("The terms and their values", t.scoreSheet(own))
 	}
-	holds := "Of the others, this briefing holds only what they said. A party need not cite every article that it objects to."
+	holds := "For the other parties, this briefing shows only what they said. A party need not cite every term that it objects to."
 	if roleRule != "" {
-		holds = "This briefing holds no limits, points or brief of the others."
+		holds = "This briefing omits the other parties’ limits, points and briefs."
 	} else if !t.saidOnly {
-		holds += " An answer with “would” is simulated: nobody has said it."
+		holds += " A vote marked “would” is simulated: nobody has said it."
 	}
 	notes := filled(only(t.s.Basis != "", t.s.Basis+"."), holds, roleRule, strings.Join(t.rules(), " "), strings.Join(t.links(), " "))
 	return append(page, heading("What this rests on", ""), doc.List(notes))
@@ -100,7 +100,7 @@ func (t *Talks) passed() Answer {
 		return a
 	}
 	if adopted := filter(t.papers, func(p *paper) bool { return p.agreement() != nil }); adopted != nil {
-		a.Headline = "With the simulated answers, " + t.allNamed(adopted, "and") + " would be adopted."
+		a.Headline = "With the simulated votes, " + t.allNamed(adopted, "and") + " would be adopted."
 		return a
 	}
 	a.Headline = nonePassed(len(t.papers))
@@ -116,7 +116,8 @@ func (t *Talks) warnings(whole *Talks) (all []string) {
 		here, there := viewIn(t.book, p.plan.ID), viewIn(whole.book, p.plan.ID)
 		told := here.Outcome != terms.Open && here.Outcome != terms.Lapsed || there.Agreement != nil
 		if told && !sameEnding(&here, &there) {
-			all = append(all, "Mind the outcome: in this version, "+t.named(p)+" "+fate(&here, false)+". With all policies, it "+fate(&there, true)+".")
+			all = append(all, "Note that the outcome differs: in this copy, "+t.named(p)+" "+fate(&here,
+				false)+". With all policies, it "+fate(&there, true)+".")
 		}
 	}
 	return all

@@ -25,7 +25,7 @@ func sample(words string, articles int) *Document {
 	clash := &Table{Head: []string{"Article", "If North gives way"}, Widths: []int{40, 60}, Names: 1, Roomy: true,
 		Groups: []Group{{Number: "4", Title: x, Alarm: true, Rows: [][]Text{{In(Bold, words).And(Ask, "unsure").And(Below, words)}}}}}
 	return &Document{Title: "Briefing for " + words, Notice: "Not for others", Foot: "Parley · " + words, Parts: [][]Block{
-		{Say(Above, words), Say(Headline, "No deal exists."), Say(Lead, words), Say(Caveat, words), Paragraph{Heading, In(Plain, "What must give way ").And(Muted, words)},
+		{Say(Above, words), Say(Headline, "No deal exists."), Say(Lead, words), Say(Caveat, words), Paragraph{Heading, In(Plain, "Who must concede ").And(Muted, words)},
 			clash, clash, List{words}, Bullets{In(Bold, "Hypotheses. ").And(Plain, words)}},
 		{long},
 	}}

@@ -102,7 +102,8 @@ func (d *Document) wordBody() (string, error) {
 				}
 			case *Table:
 				if len(x.Head) > maxColumns {
-					return "", fmt.Errorf("a table has %d columns, but Word allows only %d: write the document as .html", len(x.Head), maxColumns)
+					return "", fmt.Errorf("a table has %d columns, but Word allows only %d; "+
+						"save the document as .html instead", len(x.Head), maxColumns)
 				}
 				if afterTable || newPage != "" { // Word joins two tables that touch
 					write("Gap", "")

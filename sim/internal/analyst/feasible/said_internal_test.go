@@ -112,7 +112,7 @@ func TestWhichObjectionsStand(t *testing.T) {
 	said := heard(s)
 	want(t, "a text on another matter", said.Against("north", With(nil, "pay", new(terms.Flag(true)))), "[]")
 	want(t, "a longer text", said.Against("south", s.Plan("d").Draft.Terms), "[]")
-	want(t, "texts without articles", said.Accepts("north", nil), "false")
+	want(t, "texts without terms", said.Accepts("north", nil), "false")
 	for _, m := range []terms.Move{{Step: "pull"}, {Incident: "shots"}} {
 		m.Verb, m.Plan, m.Capital = terms.VerbObject, "a", "isle"
 		said.Take(&terms.Entry{Move: m}, 1)
@@ -187,11 +187,11 @@ func TestWhatIsKnownOfAParty(t *testing.T) {
 
 	s := small{plans: "b: {working: true, terms: {watch: joint}}, c: {terms: {watch: none}}", script: []string{"propose: a, by: north", "object: a, citing: watch, by: south"}}.file(t)
 	k := Know(s, heard(s), DraftsOf(s)...)
-	want(t, "a working text is no draft", fmt.Sprint(k.InDraft("watch", terms.Choice("joint")), k.InDraft("watch", terms.Choice("none"))), "false true")
+	want(t, "a private draft is no draft", fmt.Sprint(k.InDraft("watch", terms.Choice("joint")), k.InDraft("watch", terms.Choice("none"))), "false true")
 	want(t, "an objection to no number", k.ObjectionsToNumber("guns"), "[]")
 	for signed, says := range map[string]string{"a": "false", "c": "true"} {
 		k = Know(s, heard(s), Draft{Plan: signed, Signed: true})
-		want(t, "a signed paper asks for nothing", k.SaysOtherwise("north", "watch", Choice{Low: terms.Choice("none")}), says)
+		want(t, "a signed plan asks for nothing", k.SaysOtherwise("north", "watch", Choice{Low: terms.Choice("none")}), says)
 	}
 }
 

@@ -26,7 +26,8 @@ const (
 )
 
 // ErrTooLarge is the error about more than [MaxCells].
-var ErrTooLarge = fmt.Errorf("the sheet is too large: its rows times its columns, without the empty ones, can be at most %d. Copy the positions to a sheet of their own", MaxCells)
+var ErrTooLarge = fmt.Errorf("the sheet is too large: the limit is %d cells, not counting empty rows and columns. "+
+	"Copy the positions to a separate sheet", MaxCells)
 
 // Kind says what a cell stores.
 type Kind uint8
@@ -132,7 +133,8 @@ func (g *Grid) fill(merged []Range) error {
 				}
 				c := g.Cells[i][j]
 				if c != nil && c != first && !c.Copy && c.Text != first.Text {
-					g.Notes = append(g.Notes, fmt.Sprintf("%s, %s: it lies under the merged cell %s, and is not read.", c.Name(), Quoted(c.Text), first.Name()))
+					g.Notes = append(g.Notes, fmt.Sprintf("%s, %s: it is hidden by the merged cell %s, and is not read.",
+						c.Name(), Quoted(c.Text), first.Name()))
 				}
 				if c != first {
 					g.Cells[i][j] = &same

@@ -140,7 +140,7 @@ func (t *Table) quoted(src string, at Cell) (cell string, n int) {
 	name, s := at.Name(), string(t.separator)
 	switch _, later, _ := strings.Cut(cell, "\n"); {
 	case strings.Contains(later, s) && (s == "\t" || strings.Contains(later, s+s) || strings.Contains(later, s+"x"+s)):
-		t.notes = append(t.notes, name+": its quotation mark is closed only in a later row, so it was read as a part of the words.")
+		t.notes = append(t.notes, name+": its quotation mark is closed only in a later row, so it was read as part of the text.")
 		return "", 0
 	case strings.Count(later, s)-strings.Count(later, s+" ") >= 2:
 		t.notes = append(t.notes, fmt.Sprintf("%s: the %d lines between its quotation marks were read as one cell. If they are rows, delete the marks.", name, 1+strings.Count(cell, "\n")))

@@ -88,9 +88,9 @@ func Noun(all []*Article) string {
 	case len(all) == 0 || slices.ContainsFunc(all, func(a *Article) bool { return a.Number == "" }):
 		return ""
 	case len(all) == 1:
-		return "article "
+		return "term "
 	}
-	return "articles "
+	return "terms "
 }
 
 // List names articles: "articles 7 and 21".

@@ -15,7 +15,7 @@ func (r *reader) readBesideValues(p *Party, c *Column) {
 	for _, a := range r.Articles {
 		for _, at := range a.sheetRows {
 			if r.says(at, c) && !x.readBesideValue(a, at, c.aspect == fallbackAspect) {
-				why := "it is not read here. Write refuses, needs or accepts in the column " + p.Name + "."
+				why := "it is not read here. Write “refuses”, “needs” or “accepts” in the column " + p.Name + "."
 				if _, isNumber := bareNumber(r.cell(at, c.at)); isNumber && a.isRange() && c.aspect != fallbackAspect {
 					why = twoSides(r.cell(at, c.at))
 				}

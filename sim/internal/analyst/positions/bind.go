@@ -13,7 +13,8 @@ import (
 )
 
 // ErrOtherText is the error about a sheet that does not belong to a scenario.
-var ErrOtherText = errors.New("most articles of the sheet are not in this scenario; if they were only renamed, pair them with --same; else import the sheet as a new one")
+var ErrOtherText = errors.New("most terms in the sheet are not in this scenario; " +
+	"if they were only renamed, pair them with --same; otherwise import the sheet as a new one")
 
 // binder fits a sheet to that of the scenario into which it returns.
 type binder struct {
@@ -60,7 +61,8 @@ func (s *Sheet) Bind(old *Sheet, taken IDs, answers []string) ([]Question, error
 	}
 	for _, answer := range answers {
 		if !b.used[answer] {
-			b.wrong = append(b.wrong, fmt.Sprintf("%s fits nothing. Write the name in the scenario, =, and the name in the sheet.", grid.Quoted(answer)))
+			b.wrong = append(b.wrong, fmt.Sprintf("%s does not match anything. "+
+				"Use OLD=NEW, where OLD is the name in the scenario and NEW is the name in the sheet.", grid.Quoted(answer)))
 		}
 	}
 	switch {
@@ -110,7 +112,7 @@ func traitsOf(a *Article) traits {
 func (b *binder) pairArticles() {
 	title := func(a *Article) string { return a.Title }
 	now, old := each(b.Articles, traitsOf), each(b.old.Articles, traitsOf)
-	for i, j := range b.pair("article", each(b.Articles, title), each(b.old.Articles, title), func(i, j int) likeness {
+	for i, j := range b.pair("term", each(b.Articles, title), each(b.old.Articles, title), func(i, j int) likeness {
 		words, values := compareWords(now[i].words, old[j].words), now[i].values != "" && now[i].values == old[j].values
 		number, place := now[i].number != "" && now[i].number == old[j].number, i == j && len(now) == len(old)
 		switch {
@@ -249,7 +251,7 @@ func (b *binder) noteKept() {
 			drafts = append(drafts, grid.Quoted(d.Title))
 		}
 	}
-	add("the article", "the articles", articles)
+	add("the term", "the terms", articles)
 	add("the draft", "the drafts", drafts)
 	add("the party", "the parties", b.MissingVoters(b.old))
 	for _, a := range b.Articles {
@@ -259,6 +261,6 @@ func (b *binder) noteKept() {
 		}
 	}
 	if all != nil {
-		b.Notes = append(b.Notes, "The scenario keeps what the sheet lacks: "+strings.Join(all, "; ")+".")
+		b.Notes = append(b.Notes, "Not in the sheet, but kept in the scenario: "+strings.Join(all, "; ")+".")
 	}
 }

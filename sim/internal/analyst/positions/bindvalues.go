@@ -30,7 +30,7 @@ func (b *binder) bindValues(a *Article) {
 	case b.inWords:
 		b.Notes = append(b.Notes, b.widen(a))
 	default:
-		b.wrong = append(b.wrong, grid.Quoted(a.Title)+" is a new article with only one value. Add a row with another, or write yes.")
+		b.wrong = append(b.wrong, grid.Quoted(a.Title)+" is a new term with only one value. Add a row with another, or write “yes”.")
 	}
 }
 
@@ -119,7 +119,8 @@ func (b *binder) bindList(a, old *Article) {
 	for i, j := range was {
 		row := &rows[i]
 		if from[i] = i; j >= 0 && Renamed(old.Rows[j].Label, row.Label) && isRewritten(row.Label, old.Rows[j].Label) {
-			b.Notes = append(b.Notes, fmt.Sprintf("%s in %s looks like what a spreadsheet makes of %s, so that value stays.", grid.Quoted(row.Label), a.name(), grid.Quoted(old.Rows[j].Label)))
+			b.Notes = append(b.Notes, fmt.Sprintf("%s in %s looks like an auto-formatted form of %s, "+
+				"so the original value was kept.", grid.Quoted(row.Label), a.name(), grid.Quoted(old.Rows[j].Label)))
 			row.asRead, row.Label = key(row.Label), old.Rows[j].Label
 		}
 		length, err := scenarios.ReadLength(row.Label)

@@ -23,7 +23,7 @@ type bound struct {
 
 var boundGap = grid.Pattern(`; ?|, | and `)
 
-var errNoBound = errors.New("it is no limit on a number")
+var errNoBound = errors.New("not a numeric limit")
 
 // boundsIn reads "max 600k", "needs ≥ 800,000" or "min 5, max 20", in every layout. number reads each number.
 func boundsIn(s stance, number func(string) (terms.Number, error)) (all []bound, err error) {
@@ -56,17 +56,19 @@ func (b bound) holds(n terms.Number) bool {
 func (x *partyReader) readBounds(a *Article, row int, s stance) []bound {
 	cell := grid.Quoted(x.cell(row, x.column))
 	if !a.isRange() {
-		x.mistake(row, x.column, "%s is a limit on a number, but %s is no range. Write refuses at each value that %s rules out.", cell, a.name(), x.p.Name)
+		x.mistake(row, x.column, "%s is a limit on a number, but %s is not a range. "+
+			"Write “refuses” beside each value that %s rules out.", cell, a.name(), x.p.Name)
 		return nil
 	}
 	all, err := boundsIn(s, x.numbersOf(a, row))
 	switch {
 	case errors.Is(err, errNoBound):
-		x.mistake(row, x.column, "%s is no limit that Parley can read. Write one such as: max 600k, or: min 5, max 20.", cell)
+		x.mistake(row, x.column, "%s is not a valid limit. Use a form such as “max 600k” or “min 5, max 20”.", cell)
 	case err != nil:
 		x.mistake(row, x.column, "%v.", err)
 	case all[0].hasTwoMeanings:
-		x.mistake(row, x.column, "%s has two meanings. Write what %s accepts alone, as in: max %[3]s. Or write what it refuses, as in: refuses more than %[3]s.", cell, x.p.Name, scenarios.WriteNumber(all[0].n))
+		x.mistake(row, x.column, "%s is ambiguous. Write only what %s accepts, as in: max %[3]s. "+
+			"Or write what it refuses, as in: refuses more than %[3]s.", cell, x.p.Name, scenarios.WriteNumber(all[0].n))
 		return nil
 	}
 	for i := range all {
@@ -120,7 +122,7 @@ func (x *partyReader) apply(a *Article, b bound) {
 	case !marked && b.needs:
 		x.mistake(b.row, x.column, "No value from %s to %s meets this need. Change the number, or widen the range.", a.Min, a.Max)
 	case !marked:
-		x.noteCell(b.row, x.column, "it tells no values from %s to %s apart, so nothing is recorded.", a.Min, a.Max)
+		x.noteCell(b.row, x.column, "it treats all values from %s to %s alike, so nothing is recorded.", a.Min, a.Max)
 	}
 }
 

@@ -15,7 +15,8 @@ import (
 func (r *reader) readColumns() {
 	open := r.checkNames()
 	if len(open) > maxDrafts+maxParties {
-		r.mistake(r.header, open[maxDrafts+maxParties].at, "A sheet can have at most %d drafts and %d parties. Divide the sheet.", maxDrafts, maxParties)
+		r.mistake(r.header, open[maxDrafts+maxParties].at, "A sheet can have at most %d drafts and %d parties. "+
+			"Split the sheet.", maxDrafts, maxParties)
 		return
 	}
 	if r.inWords {
@@ -27,7 +28,7 @@ func (r *reader) readColumns() {
 	for _, c := range r.columns {
 		switch c.Role {
 		case RoleArticle:
-			if c.Says = text.Count(len(r.Articles), "article"); r.inWords {
+			if c.Says = text.Count(len(r.Articles), "term"); r.inWords {
 				c.Says += r.ranges()
 			}
 		case RoleValue:
@@ -41,9 +42,10 @@ func (r *reader) readColumns() {
 	switch {
 	case len(r.mistakes) > 0:
 	case len(r.Parties) == 0 && r.Into == nil:
-		r.mistakeAt(r.endOfHeadings(), "The sheet has no party. Add the name of one, with its positions, or give a column the role party.")
+		r.mistakeAt(r.endOfHeadings(), "The sheet has no parties. Add a party’s name and positions, or give a column the role “party”.")
 	case len(r.Parties) > maxParties || len(r.Drafts) > maxDrafts:
-		r.mistake(r.header, open[len(open)-1].at, "A sheet can have at most %d drafts and %d parties. Divide the sheet.", maxDrafts, maxParties)
+		r.mistake(r.header, open[len(open)-1].at, "A sheet can have at most %d drafts and %d parties. Split the sheet.",
+			maxDrafts, maxParties)
 	}
 }
 
@@ -65,7 +67,7 @@ func (r *reader) checkNames() (all []*Column) {
 				r.mistake(r.body-1, c.at, "This column has no heading, but row %d has something in it. Write the name of a draft or a party, or Notes.", r.line(r.counted()[i]))
 			}
 		case before != nil:
-			r.mistake(r.body-1, c.at, "Column %s is called %s, too. Give one of them another name.", before.Name, grid.Quoted(c.Heading))
+			r.mistake(r.body-1, c.at, "Column %s is also called %s. Rename one of them.", before.Name, grid.Quoted(c.Heading))
 		default:
 			named[key(c.Heading)], all = c, append(all, c)
 		}
@@ -126,7 +128,7 @@ func (r *reader) readWording(c *Column) {
 	if r.HasWording {
 		r.mistake(r.body-1, c.at, "Another column has the wording already. Keep one.")
 	}
-	r.HasWording, c.Says = true, "the language of the articles"
+	r.HasWording, c.Says = true, "the wording of the terms"
 	for _, a := range r.Articles {
 		general := ""
 		for i, row := range a.Rows {
@@ -136,7 +138,7 @@ func (r *reader) readWording(c *Column) {
 			wording := r.cell(row.at, c.at)
 			if r.inWords && a.Kind != terms.KindFlag && !strings.Contains(wording, "{value}") {
 				if wording += " {value}"; i == 0 {
-					r.noteCell(row.at, c.at, "each value is added at its end. Write {value} to put it elsewhere.")
+					r.noteCell(row.at, c.at, "each value is appended to this wording. Write {value} to put it elsewhere.")
 				}
 			}
 			if r.inWords && row.Value == "false" && !strings.Contains(wording, "{value}") && len(a.Rows) > 1 {

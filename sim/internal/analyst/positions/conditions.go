@@ -44,7 +44,8 @@ func (r *reader) readTrades(home *Article, conditions []string, row, column int)
 			trades = r.Into.condition(words, r.habit)
 		}
 		if trades == nil || slices.ContainsFunc(trades, func(t trade) bool { return key(t.with.Title) == key(home.Title) }) {
-			r.mistake(row, column, "%s names no other article with one of its values. Write the number or title of the article, and the value as the sheet has it, like this: %s.",
+			r.mistake(row, column, "%s does not refer to another term and one of its values. "+
+				"Write the number or title of the term, and the value as the sheet has it, like this: %s.",
 				grid.Quoted(r.cell(row, column)), tradeExample)
 			return nil
 		}
@@ -206,7 +207,8 @@ func (x *partyReader) readWiderBound(a *Article, row int) (bounds []bound, is bo
 	n, _, err := x.numberIn(a, row, x.column, number)
 	isUpper := op == terms.OpAtMost || op == terms.OpLess
 	if len(narrow) != 1 || err != nil || first.word+second.word != "" || secondOp != terms.OpIn && secondOp != op || isUpper != (n > narrow[0].n) {
-		x.mistake(row, x.column, "%s is no trade that Parley can read. Write it like this: max 4500; 6000 only with 2: at most 300.", grid.Quoted(x.cell(row, x.column)))
+		x.mistake(row, x.column, "%s is not a valid trade. Write it like this: max 4500; 6000 only with 2: at most 300.",
+			grid.Quoted(x.cell(row, x.column)))
 		return nil, true
 	}
 	narrow[0].trades = x.readTrades(a, []string{m[3]}, row, x.column)

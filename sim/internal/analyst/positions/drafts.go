@@ -56,9 +56,10 @@ func (r *reader) readNumber(a *Article, row Row, column int) terms.Number {
 	case err != nil:
 		r.mistake(row.at, column, "%v.", err)
 	case n < row.From || n > row.To:
-		r.mistake(row.at, column, "%s is not in %s. Write the number in the row of its stretch.", n, grid.Quoted(row.Label))
+		r.mistake(row.at, column, "%s is not in %s. Write the number in the row whose interval contains it.", n, grid.Quoted(row.Label))
 	case (n-row.From)%a.Step != 0:
-		r.mistake(row.at, column, "%s goes in steps of %s, and %s is between two. Change the number, or write a smaller step after the stretch, such as: by 0.5.", a.name(), a.Step, n)
+		r.mistake(row.at, column, "%s goes in steps of %s, and %s falls between two steps. "+
+			"Change the number, or write a smaller step after the interval, such as: by 0.5.", a.name(), a.Step, n)
 	case inThousands:
 		r.noteCell(row.at, column, "it was read as %s.", n)
 		fallthrough
@@ -99,7 +100,7 @@ func (r *reader) findAuthor(c *Column, d *Draft) {
 	case oldDraft(c.Heading) != nil:
 		d.isUnsaid, d.Working = true, oldDraft(c.Heading).Working
 		if d.Working {
-			c.Doubt = "It stays one until its heading says who has tabled it: (by …)."
+			c.Doubt = "It stays private until its heading says who proposed it: (by …)."
 		}
 	case assumed != nil:
 		d.Title, d.By, d.Working = cmp.Or(assumed[1], c.Heading), party(assumed[2]), true
@@ -119,15 +120,15 @@ func (r *reader) findAuthor(c *Column, d *Draft) {
 		d.Title, d.isUnsaid, d.Working = by[1], true, oldDraft(by[1]).Working
 		c.Doubt = fmt.Sprintf("No party is called %s, so its author stays as it is.", grid.Quoted(by[2]))
 	default:
-		c.Doubt = fmt.Sprintf("No party is called %s, so it is no party’s paper.", grid.Quoted(by[2]))
+		c.Doubt = fmt.Sprintf("No party is called %s, so the plan is not attributed to any party.", grid.Quoted(by[2]))
 	}
 	switch {
 	case d.Working && d.By != nil:
 		c.Says = "the assumed position of " + d.By.Name
 	case d.Working:
-		c.Says = "a working text"
+		c.Says = "a private draft"
 	case d.By != nil:
-		c.Says = "a paper of " + d.By.Name
+		c.Says = "a plan proposed by " + d.By.Name
 	default:
 		c.Says = "a draft"
 	}

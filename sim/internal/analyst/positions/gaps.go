@@ -25,7 +25,7 @@ func (r *reader) skipGaps() {
 		a.Rows = slices.DeleteFunc(a.Rows, func(row Row) bool {
 			isSkipped := isGap(row) || old == nil || old.Kind != terms.KindChoice
 			if isSkipped {
-				r.noteRow(row.at, "a value of its article was withheld, so the row is not read.")
+				r.noteRow(row.at, "a value of its term was withheld, so the row is not read.")
 			}
 			return isSkipped
 		})

@@ -94,7 +94,8 @@ func (x *guesser) wantRoles(columns []*Column) {
 		c := cmp.Or(first(columns, func(c *Column) bool { return key(c.Name) == name }), first(columns, func(c *Column) bool { return key(c.Heading) == name }))
 		switch {
 		case name == "" || !slices.Contains(Roles, role):
-			x.mistakes = append(x.mistakes, fmt.Sprintf("%s sets no role. Write a column and one of the roles %s, such as: C=notes.", grid.Quoted(choice), strings.Trim(fmt.Sprint(Roles), "[]")))
+			x.mistakes = append(x.mistakes, fmt.Sprintf("%s is not a valid column role. Specify a column and one of the roles "+
+				"%s, such as: C=notes.", grid.Quoted(choice), strings.Trim(fmt.Sprint(Roles), "[]")))
 		case c == nil:
 			x.unmatched = append(x.unmatched, choice)
 		default:

@@ -75,7 +75,8 @@ func headed(words []string, heads []pattern) int {
 // findHeadings finds the row or the two rows with the headings, and the columns Article and Value if they are named.
 func (x *guesser) findHeadings() {
 	if x.header = x.headingRow(); x.header < 0 {
-		x.mistakes = Mistakes{"A1: No row has headings. Begin with a row such as: Issue, North, South. For parties in rows, begin it with Party."}
+		x.mistakes = Mistakes{"A1: No heading row found. Start with a row such as: Issue, North, South. " +
+			"For parties in rows, start it with Party."}
 		return
 	}
 	x.body = x.header + 1

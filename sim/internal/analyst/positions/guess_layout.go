@@ -18,7 +18,8 @@ func (x *guesser) chooseLayout() {
 	case slices.Contains(Layouts, x.Layout):
 		x.layout = x.Layout
 	default:
-		x.mistakes = Mistakes{fmt.Sprintf("%s is no layout. Choose values, issues, parties or long.", grid.Quoted(string(x.Layout)))}
+		x.mistakes = Mistakes{fmt.Sprintf("Unknown layout %s (available: values, issues, parties, long).",
+			grid.Quoted(string(x.Layout)))}
 	}
 }
 
@@ -89,7 +90,7 @@ func (x *guesser) noteTransposed(lead *Column, beside []*Column, other way) {
 	}
 }
 
-const twoLayouts = "Two layouts fit, and no heading says which. Write Issue or Party into this cell, or choose."
+const twoLayouts = "Two layouts fit, and no heading says which. Write Issue or Party in this cell, or choose a layout."
 
 // layoutByNames is for a sheet whose headings do not say what its rows are.
 func (x *guesser) layoutByNames(lead *Column, beside []*Column) Layout {
@@ -107,7 +108,8 @@ func (x *guesser) layoutByNames(lead *Column, beside []*Column) Layout {
 		x.ask(lead, twoLayouts, taken, other)
 		return ""
 	}
-	x.note("%s says neither Issue nor Party, so the names have decided the layout. If %s, %s", x.place(x.header, lead.at), other.means, x.how(other))
+	x.note("%s says neither Issue nor Party, so the layout was inferred from the names. If %s, %s",
+		x.place(x.header, lead.at), other.means, x.how(other))
 	return taken.layout
 }
 
@@ -124,11 +126,13 @@ func (x *guesser) layoutOfValues(titles *Column, beside []*Column) (_ Layout, is
 	case x.isMostly(values, isSide) || !x.hasRowsOfValues(titles, values, others):
 		return "", false
 	case x.repeats(titles) && x.isMostly(values, aspectHead().MatchString):
-		x.mistake(x.body, values.at, "Positions, fallbacks and red lines need columns, and not rows. Keep one row for each issue, with headings such as: North position, North red line.")
+		x.mistake(x.body, values.at, "Positions, fallbacks and red lines need columns, not rows. "+
+			"Keep one row for each issue, with headings such as: North position, North red line.")
 		return "", true
 	}
 	asValues := way{means: "column " + values.Name + " has the values of the issues", layout: ByValue}
-	const question = "Two layouts fit, and no heading says which. If this column has values, write Value into this cell. Or choose."
+	const question = "Two layouts fit, and no heading says which. If this column has values, write Value in this cell. " +
+		"Otherwise, choose a layout."
 	switch {
 	case slices.ContainsFunc(others, x.hasChoices):
 	case len(others) == 0:
@@ -223,11 +227,13 @@ func isVote(word string) bool {
 func (x *guesser) lacksNames(lead *Column, beside []*Column, isHeaded bool) bool {
 	switch rowsAreAlike := x.hasLikeRows(lead, beside); {
 	case !isHeaded && arePositions(beside):
-		x.mistake(x.header, lead.at, "This row has positions, and no row above it has headings. Add one, such as: Issue, North, South. For parties in rows, begin it with Party; for a row for each value, with Article, Value.")
+		x.mistake(x.header, lead.at, "This row has positions, and no row above it has headings. Add one, such as: Issue, "+
+			"North, South. For parties in rows, start it with Party; for a row for each value, with Article, Value.")
 	case rowsAreAlike && x.isMostly(lead, isVote):
 		x.mistake(x.header, 0, "No column says what the rows are about: all have only marks. Insert a first column, with Issue and the titles of the issues, or with Party and the names of the parties.")
 	case rowsAreAlike && !isHeaded:
-		x.mistake(x.header, lead.at, "Several rows of marks have the same name in this column. Give each a name of its own, and write Party or Issue into this cell.")
+		x.mistake(x.header, lead.at, "Several rows of marks have the same name in this column. "+
+			"Give each a unique name, and write Party or Issue into this cell.")
 	}
 	return len(x.mistakes) > 0
 }

@@ -118,11 +118,13 @@ func (x *guesser) findLongColumns() longColumns {
 	case len(rest) < 2:
 	case l.party == nil && l.issue == nil:
 		if l.party = x.longParty(rest[0], rest[1]); l.party == nil && mayAsk {
-			x.ask(rest[0], "No heading says which column has the parties. Write Party above it, or choose.", having(rest[0], "parties", RoleParty), having(rest[1], "parties", RoleParty))
+			x.ask(rest[0], "No heading says which column has the parties. Write Party above it, or set the column’s role.",
+				having(rest[0], "parties", RoleParty), having(rest[1], "parties", RoleParty))
 		}
 		rest = x.unnamed(l)
 	case l.party != nil && l.issue != nil && l.position == nil && mayAsk:
-		x.ask(rest[0], "No heading says which column has the positions. Write Position above it, or choose.", having(rest[0], "positions", RolePosition), having(rest[1], "positions", RolePosition))
+		x.ask(rest[0], "No heading says which column has the positions. Write Position above it, or set the column’s role.",
+			having(rest[0], "positions", RolePosition), having(rest[1], "positions", RolePosition))
 	}
 	for _, part := range []**Column{&l.party, &l.issue, &l.position} {
 		if *part == nil && len(rest) > 0 {
@@ -148,7 +150,7 @@ func (x *guesser) rolesOfLong() {
 		case c == l.party:
 			c.Role, c.Says = RoleParty, "the parties"
 		case c == l.issue:
-			c.Role, c.Says = RoleArticle, "the articles"
+			c.Role, c.Says = RoleArticle, "the terms"
 		case c == l.value:
 			c.Role, c.Says = RoleValue, "their values"
 		case c == l.position:

@@ -39,7 +39,8 @@ func (x *guesser) findValueColumn() {
 	}
 	values := first(x.after(titles), func(c *Column) bool { return x.wanted[c] == "" })
 	if values == nil {
-		x.mistake(x.header, x.title, "The sheet needs columns for the articles and their values, and others beside them. Write headings such as: Article, Value, First draft, North, South.")
+		x.mistake(x.header, x.title, "The sheet needs columns for the terms and their values, and others beside them. "+
+			"Write headings such as: Article, Value, First draft, North, South.")
 		return
 	}
 	switch x.value = values.at; {
@@ -63,7 +64,7 @@ func (x *guesser) rolesBesideArticles() {
 	isLast := x.value < 0 && len(open) > 1 && open[len(open)-1].at < x.title
 	for _, c := range open {
 		if c.at < x.title && !isLast && x.describesArticles(c) {
-			c.Role, c.Says, c.Doubt = RoleNotes, "not read", "It stands before the articles, and has no x and no word such as refuses."
+			c.Role, c.Says, c.Doubt = RoleNotes, "not read", "It comes before the terms, and has no x and no word such as refuses."
 		}
 	}
 	if x.value < 0 {
@@ -93,7 +94,7 @@ func (x *guesser) giveRole(c *Column) {
 	case wanted == RoleValue, wanted == RolePosition:
 		x.mistake(x.header, c.at, "This column cannot have the role %s in a sheet with %s.", wanted, x.layout.Words())
 	case wanted == RoleBridge && x.value >= 0:
-		x.mistake(x.body-1, c.at, "The role bridge is for a sheet with one row for each article. Here, give each further value a row.")
+		x.mistake(x.body-1, c.at, "The role “bridge” is for a sheet with one row for each term. Here, give each further value a row.")
 	case wanted != "":
 		c.Role = wanted
 	default:
@@ -112,12 +113,12 @@ func (x *guesser) roleByHeading(c *Column) {
 	case wordingHead().MatchString(head):
 		c.Role = RoleWording
 	case numberHead().MatchString(head):
-		c.Role, c.Says = RoleNotes, "numbers of rows, which are not read"
+		c.Role, c.Says = RoleNotes, "row numbers, which are not read"
 	case x.mustBeParty(c):
 	case remarks.Head().MatchString(head), remarks.NotesWord().MatchString(key(c.group)), remarks.NotesWord().MatchString(head) && !hasPositions():
 		c.Role = RoleNotes
 	case doubtHead().MatchString(head), isArticleHead(head) && !x.hasAny(c, isPosition):
-		c.Role, c.Says, c.Doubt = RoleNotes, "not read", "Its heading is hardly the name of a party or a draft."
+		c.Role, c.Says, c.Doubt = RoleNotes, "not read", "Its heading does not look like the name of a party or a draft."
 	}
 }
 
@@ -158,10 +159,11 @@ func (x *guesser) rolesBesideParties(names *Column) {
 			c.Role, c.Says = RoleParty, "the parties"
 		case wanted == RoleNotes, head == "" && x.isEmpty(c):
 		case wanted != "" && wanted != RoleArticle:
-			x.mistake(x.body-1, c.at, "In a sheet with %s, one column has the role party, and the others article or notes.", ByParty.Words())
+			x.mistake(x.body-1, c.at, "In a sheet with %s, one column must have the role “party”, "+
+				"and the others “article” or “notes”.", ByParty.Words())
 		case wanted == "" && (isAside || x.isStruck(x.body-1, c.at)):
 		case wanted == "" && describes:
-			c.Says, c.Doubt = "not read", "It seems to describe the parties, and to be no issue."
+			c.Says, c.Doubt = "not read", "It seems to describe the parties rather than an issue."
 		case head == "":
 			x.mistake(x.body-1, c.at, "This column has no heading. Write the title of its issue, or Notes.")
 		case c.aspect.isLimit():
@@ -169,7 +171,7 @@ func (x *guesser) rolesBesideParties(names *Column) {
 		case isAboutLimits(head), wanted == "" && remarks.Are(c.Heading):
 			c.Role, c.Says = RoleArticle, quotedSays
 		default:
-			c.Role, c.Says = RoleArticle, "an article"
+			c.Role, c.Says = RoleArticle, "a term"
 		}
 		if uses[head] > 1 && c.group != "" {
 			c.owner = c.group + ": " + c.owner

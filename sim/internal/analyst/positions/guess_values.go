@@ -160,9 +160,9 @@ func (s *settler) settle(c *Column) {
 	case x.ticks > 0 && (named || !s.crosses), named && x.words == 0 && !walks, picksOne && x.ones+x.zeros == 0:
 		c.Role = RoleDraft
 	case picksOne && s.partyFollows:
-		c.Role, c.Doubt = RoleDraft, "Each 1 was read as an x, and not as a party’s point."
+		c.Role, c.Doubt = RoleDraft, "Each 1 was read as an x, not as a party’s point."
 	case picksOne:
-		c.Role, c.Doubt = RoleParty, "Its numbers were read as points, and not as the marks of a draft."
+		c.Role, c.Doubt = RoleParty, "Its numbers were read as points, not as the marks of a draft."
 	default:
 		c.Role = RoleParty
 	}

@@ -47,22 +47,22 @@ func (x *guesser) roleInWords(c *Column) {
 	case c.aspect != noAspect:
 		c.Role = RoleParty
 	case x.hasLimits(c):
-		c.quote("Its heading names no party, as “North red line” does.")
+		c.quote("Its heading does not include a party’s name, as in “North red line”.")
 	case aspectHead().MatchString(head):
-		c.Role, c.Says, c.Doubt = RoleNotes, "not read", "Its heading names no party, as “North position” does."
+		c.Role, c.Says, c.Doubt = RoleNotes, "not read", "Its heading does not include a party’s name, as in “North position”."
 	case author().MatchString(head), assumedFor().MatchString(head), strings.HasSuffix(head, working):
 		c.Role = RoleDraft
 	case x.mustBeParty(c):
 		c.Role = RoleParty
 		if draftHead().MatchString(head) || bridgeHead().MatchString(head) {
-			c.Doubt = "If it is a text, and no party, write (working text) or (by …) after its name."
+			c.Doubt = "If it is a plan rather than a party, write (working text) or (by …) after its name."
 		}
 	case bridgeHead().MatchString(head), headed([]string{head}, valueHeads) >= 0:
 		c.Role = RoleBridge
 	case draftHead().MatchString(head):
 		c.Role = RoleDraft
 	case x.isMostly(c, link().MatchString), remarks.AnalystWord().MatchString(head):
-		c.Role, c.Says, c.Doubt = RoleNotes, "not read", "It looks like remarks, and not like a party."
+		c.Role, c.Says, c.Doubt = RoleNotes, "not read", "It looks like remarks rather than a party."
 	default:
 		c.Role = RoleParty
 	}
@@ -97,7 +97,8 @@ func (x *guesser) findRemarks(open []*Column) {
 		case mostAreMarked && !x.hasAny(c, isOurs) && !x.mustBeParty(c):
 			c.Role, c.Says, c.Doubt = RoleNotes, "not read", "It has only words, where the parties have marks or numbers."
 		case length[c] >= sentence && length[c] >= 2*median:
-			c.Doubt, c.Instead = "Its cells are much longer than those of the others: is it a party, or has it remarks?", RoleNotes
+			c.Doubt, c.Instead = "Its cells are much longer than those of the others: "+
+				"check that it is a party and not a column of remarks.", RoleNotes
 		}
 	}
 }

@@ -34,7 +34,7 @@ func (r *reader) holders(open []*Column) (all []*holder) {
 		case c.aspect.isLimit():
 			h.limits = append(h.limits, c)
 		case h.column != nil:
-			r.mistake(r.body-1, c.at, "This is a second such column of %s. Keep one, or call the other Notes.", c.owner)
+			r.mistake(r.body-1, c.at, "%s already has a column of this kind. Keep one, or call the other Notes.", c.owner)
 		default:
 			h.takePositions(c)
 		}

@@ -171,7 +171,7 @@ func (v view) check(s *scenarios.Scenario) string {
 		}
 	}
 	if v.takes != nil && term.Kind != terms.KindQuantity {
-		return "it is no range"
+		return "it is not a range"
 	}
 	return ""
 }

@@ -80,7 +80,7 @@ func (r *reader) readInWords(open []*Column) {
 		r.note("Numbers alone give no limits. For marks, use only 1 (for), 0 (neutral) and -1 (against).")
 	}
 	if x.likes != nil {
-		r.note("Read as the value of another: %s.", text.Join(x.likes, "and"))
+		r.note("Read as a reference to another position: %s.", text.Join(x.likes, "and"))
 	}
 }
 
@@ -175,12 +175,13 @@ func (x *wordReader) readWordRow(a *Article, row []*position) {
 	graded := slices.ContainsFunc(partyKeys(row), isGrade)
 	for _, p := range row {
 		if p.conditions != nil && p.word == onlyTrade {
-			x.mistake(at, p.column.at, "This trade is for no value. Write the value before it, as in: At once; only with 6: Automatic.")
+			x.mistake(at, p.column.at, "This trade is missing its value. Write the value before it, as in: At once; "+
+				"only with 6: Automatic.")
 		}
 		mayBeAgainst := x.marking.pluses && isMinus(p.word)
 		if isBlank(p.word) && !(mayBeAgainst && graded) {
 			if mayBeAgainst {
-				x.noteCell(at, p.column.at, "its row is in words, so it was read as no position. If it is one, write it in words.")
+				x.noteCell(at, p.column.at, "its row is in words, so it was not read as a position. If it is one, write it in words.")
 			}
 			continue
 		}
@@ -215,7 +216,7 @@ func (x *wordReader) readWordRow(a *Article, row []*position) {
 		x.readLimits(a, p, row)
 	}
 	if len(a.Rows) == 0 {
-		x.noteRow(at, "it has no values, so it is no article.")
+		x.noteRow(at, "it has no values, so it is not read as a term.")
 		return
 	}
 	if a.readFlag() {
@@ -246,7 +247,7 @@ func (x *wordReader) readConditions(a *Article, row []*position) {
 		switch {
 		case p.conditions == nil:
 		case party == nil || !set && !a.isMarked:
-			x.noteCell(p.row, p.column.at, "its trade is about no party’s value, and is not read.")
+			x.noteCell(p.row, p.column.at, "its trade does not apply to any party’s value, and is not read.")
 		default:
 			party.Cells[a][c.Row].trades = x.readTrades(a, p.conditions, p.row, p.column.at)
 		}
@@ -264,7 +265,7 @@ func (x *wordReader) addDrafts() {
 		switch {
 		case c == nil:
 		case c.Role == RoleBridge:
-			c.Says = text.Count(len(d.Choices), "further value") + ", in no paper"
+			c.Says = text.Count(len(d.Choices), "further value") + ", in no plan"
 		case h.party == nil && len(d.Choices) == 0:
 			c.Says = "a draft without values, which is left out"
 		case h.party == nil:
@@ -273,7 +274,7 @@ func (x *wordReader) addDrafts() {
 		case len(d.Choices) == 0, d.isAssumed && !h.inWords && !x.hasPositionOf(h.party):
 			c.Says = "a party " + h.party.summaryInWords()
 		default:
-			x.Drafts, c.Says = append(x.Drafts, d), "a party, and its paper"
+			x.Drafts, c.Says = append(x.Drafts, d), "a party, and its plan"
 			if d.isAssumed {
 				assumed, c.Says = h.party, "a party, and its assumed position"
 			}
@@ -284,9 +285,11 @@ func (x *wordReader) addDrafts() {
 		}
 	}
 	if assumed != nil {
-		x.note("A position in words is your assumption, so only that party’s own version shows it. If a party has tabled these very words, say so after its name: %s.",
+		x.note("A position in words is your assumption, so only that party’s own copy shows it. "+
+			"If a party has proposed this exact wording, say so after its name: %s.",
 			grid.Quoted(assumed.Name+" (by "+assumed.Name+")"))
-		x.note("A position says what a party wants, and not what it refuses. For a need, write (red line) after it. If anything will do, leave the cell empty.")
+		x.note("A position says what a party wants, not what it refuses. For a need, write (red line) after it. " +
+			"If anything will do, leave the cell empty.")
 	}
 }
 

@@ -162,7 +162,8 @@ func (a *Article) needs(cells []Cell) ([]string, error) {
 	case len(rows) == 1:
 		return []string{a.within(rows[0])}, nil
 	case (rows[len(rows)-1].To-rows[0].From)/a.Step > mostListed:
-		return nil, fmt.Errorf("needs stretches of %s that are not next to each other. Write refuses in the other rows instead", a.name())
+		return nil, fmt.Errorf("needs intervals of %s that are not next to each other. "+
+			"Write “refuses” in the other rows instead", a.name())
 	}
 	return a.among(rows), nil
 }

@@ -21,14 +21,14 @@ func TestLimits(t *testing.T) {
 	if testing.Short() {
 		t.Skip("these sheets are large")
 	}
-	const values, tooMany = "Article,Value,North\n", "A sheet can have at most 1000 drafts and 999 parties. Divide the sheet."
-	const tooLong = "An article can have at most 5000 values, and this is one more."
+	const values, tooMany = "Article,Value,North\n", "A sheet can have at most 1000 drafts and 999 parties. Split the sheet."
+	const tooLong = "A term can have at most 5000 values, and this one exceeds the limit."
 	columns := func(drafts, parties int) string {
 		return "Article,Value" + times(drafts, ",Draft %d") + times(parties, ",P%d") + "\nA,yes" + strings.Repeat(",x", drafts) + "\n"
 	}
 	for _, c := range [][2]string{
 		{values + times(2000, "A%d,yes,\n"), "<nil>"},
-		{values + times(2002, "A%d,yes,\n"), "A2002: A sheet can have at most 2000 articles, and this is one more. Divide the sheet."},
+		{values + times(2002, "A%d,yes,\n"), "A2002: A sheet can have at most 2000 terms, and this one exceeds the limit. Split the sheet."},
 		{values + times(5000, "A,v%d,\n"), "<nil>"},
 		{values + times(5001, "A,v%d,\n"), "B5002: " + tooLong},
 		{values + times(4999, "A,v%d,\n") + "B,yes,\nA,w,\n", "<nil>"},
@@ -41,7 +41,7 @@ func TestLimits(t *testing.T) {
 		{",Border,Tax\n" + times(1000, "Party %d,a,b\n"), "A1: Two layouts fit"},
 		{",Aa,Bb\n" + times(2000, "E%d,a,b\n"), "A1: Two layouts fit"},
 		{",Aa,Bb\n" + times(2001, "E%d,a,b\n"), "A1: No layout fits: no heading says Article, Issue or Party, and the sheet has more than 2000 rows."},
-		{"Party,Issue,Position\n" + times(1000, "P%[1]d,I%[1]d,a\n"), "The sheet is too large: its parties times its issues can be at most a million."},
+		{"Party,Issue,Position\n" + times(1000, "P%[1]d,I%[1]d,a\n"), "The sheet is too large: the limit is one million positions (parties × issues)."},
 	} {
 		if got := mistakesOf(c[0]); !strings.HasPrefix(got, c[1]) {
 			t.Errorf("%.80s… (%d bytes)\ngot  %.200s\nwant %s", c[0], len(c[0]), got, c[1])

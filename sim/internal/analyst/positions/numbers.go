@@ -136,7 +136,7 @@ func (h habit) stretch(s string) (x *Stretch, err error) {
 		return nil, nil
 	}
 	if count, size, spaced := strings.Cut(to, " "); spaced && unit != "" && len(size) == 3 && !strings.HasSuffix(size, "00") {
-		return nil, fmt.Errorf("%s has two meanings: write %s%s %s, or %[2]s %[3]s-%[4]s", grid.Quoted(high), count, size, unit)
+		return nil, fmt.Errorf("%s is ambiguous: write %s%s %s, or %[2]s %[3]s-%[4]s", grid.Quoted(high), count, size, unit)
 	}
 	if _, _, _, err := scenarios.SplitRange(currencies.Replace(from+" to "+to), terms.KindQuantity); err != nil { // 600 to 800k
 		return nil, err
@@ -151,7 +151,7 @@ func (h habit) stretch(s string) (x *Stretch, err error) {
 		x.To, x.Unit = scaled, fromUnit
 	}
 	if err == nil && (x.From > x.To || step != "" && x.Step <= 0) {
-		err = fmt.Errorf("%s is no range: write the smaller number first, and a step above 0", grid.Quoted(written))
+		err = fmt.Errorf("%s is not a range: write the smaller number first, and a step above 0", grid.Quoted(written))
 	}
 	return x, err
 }

@@ -16,8 +16,8 @@ func (b *binder) noteOldIDs() {
 	note := func(id, old, now string) {
 		isLost := func(word string) bool { return strings.Contains(key(old), word) && !strings.Contains(key(now), word) }
 		if words := strings.Split(id, "-"); len(words) > 1 && slices.ContainsFunc(words, isLost) {
-			const advice = "%s keeps the id %s, which can go out with a party’s version, as in its JSON. " +
-				"If its words are private, replace it throughout the file."
+			const advice = "%s keeps the id %s, which may be disclosed in a redacted copy, for example in JSON. " +
+				"If the id is confidential, replace it throughout the file."
 			b.Notes = append(b.Notes, fmt.Sprintf(advice, grid.Quoted(now), id))
 		}
 	}

@@ -84,7 +84,8 @@ func (p *pairer) pair(what string, now, old []string, compare func(i, j int) lik
 	for _, i := range open {
 		if k := slices.IndexFunc(like[i], func(j int) bool { return free[j] }); k >= 0 && was[i] < 0 {
 			p.questions = append(p.questions, Question{old[like[i][k]], now[i],
-				fmt.Sprintf("The sheet has the new %s %s, and lacks %s. Are they the same?", what, grid.Quoted(now[i]), grid.Quoted(old[like[i][k]]))})
+				fmt.Sprintf("The sheet has a new %s, %s, but is missing %s. Are they the same?", what, grid.Quoted(now[i]),
+					grid.Quoted(old[like[i][k]]))})
 		}
 	}
 	return was

@@ -55,7 +55,7 @@ func (r *reader) readParty(c *Column) {
 	x.settleDoubts()
 	c.Says = "a party " + x.p.summary(0)
 	if r.Into == nil && x.p.WalkAway == nil && x.p.count(func(c Cell) bool { return c.Scored }) > 0 {
-		c.Says += ", which decide nothing without the row " + text.Quoted(walksAway)
+		c.Says += ", which have no effect without the row " + text.Quoted(walksAway)
 	}
 }
 
@@ -90,7 +90,8 @@ func (x *partyReader) readArticle(a *Article) {
 		x.noteCell(a.Rows[i].at, x.column, "the needs of %s in %s are one limit, so all of it is unsure.", x.p.Name, a.name())
 	}
 	if i := slices.IndexFunc(cells, func(c Cell) bool { return c.Accepts && c.Needs == 0 }); i >= 0 && needOf(cells) == Firm {
-		x.noteCell(a.Rows[i].at, x.column, "%s needs another value of %s, and only the need counts. If this value will do, write needs here, too.", x.p.Name, a.name())
+		x.noteCell(a.Rows[i].at, x.column, "%s needs another value of %s, and only the need counts. "+
+			"If this value will do, write “needs” here, too.", x.p.Name, a.name())
 	}
 	for _, row := range a.runs(cells, func(c Cell) bool { return c.Accepts }) {
 		if a.isRange() && row.From != a.Min && row.To != a.Max && len(a.listed(row)) > 1 {
@@ -121,7 +122,8 @@ func (x *partyReader) readRow(a *Article, row Row) (Cell, []bound) {
 	op, _ := scenarios.SplitComparison(s.rest)
 	switch {
 	case conditions != nil && (s.refuses && !s.unsure || op != terms.OpIn), conditions == nil && likeTrade().MatchString(word):
-		x.mistake(row.at, x.column, "%s has %s. Write a trade like this: %s. Remarks need a column Notes.", x.p.Name, grid.Quoted(x.cell(row.at, x.column)), tradeExample)
+		x.mistake(row.at, x.column, "%s has %s. Write a trade like this: %s. Remarks belong in a Notes column.", x.p.Name,
+			grid.Quoted(x.cell(row.at, x.column)), tradeExample)
 		return Cell{}, nil
 	case op != terms.OpIn:
 		return Cell{}, x.readBounds(a, row.at, s)
@@ -144,7 +146,8 @@ func (x *partyReader) readCell(a *Article, row Row, s stance) Cell {
 		return c
 	}
 	if start := []rune(strings.TrimLeft(plainSigns(s.rest), "+-.,") + " ")[0]; !unicode.IsDigit(start) && x.g.Cells[row.at][x.column].Kind != grid.Number {
-		x.mistake(row.at, x.column, "%s has %s. Write refuses, needs, accepts, points such as 20, or nothing. A column of remarks needs the heading Notes.", x.p.Name, grid.Quoted(x.cell(row.at, x.column)))
+		x.mistake(row.at, x.column, "%s has %s. Write “refuses”, “needs”, “accepts”, points such as 20, or nothing. "+
+			"A column of remarks needs the heading Notes.", x.p.Name, grid.Quoted(x.cell(row.at, x.column)))
 		return c
 	}
 	c.Scored = true
@@ -191,13 +194,13 @@ func (x *partyReader) settleDoubts() {
 		case !x.certain || d.n > 100*terms.One && d.n/10 > x.largest && !d.bare:
 			x.refuse(d)
 		case !d.bare || d.n > 100*terms.One && d.n/10 > x.largest:
-			x.noteCell(d.row, x.column, "%s was read as points, and not as a limit on %s.", d.n, d.a.name())
+			x.noteCell(d.row, x.column, "%s was read as points, not as a limit on %s.", d.n, d.a.name())
 		}
 	}
 }
 
 func (x *partyReader) refuse(d doubt) {
-	x.mistake(d.row, x.column, "%s has two meanings. For points, write %s. For a limit on %s, write only: max %[4]s, or: min %[4]s.",
+	x.mistake(d.row, x.column, "%s is ambiguous. For points, write %s. For a limit on %s, write only: max %[4]s, or: min %[4]s.",
 		grid.Quoted(x.cell(d.row, x.column)), text.Quoted(stanceOf(x.word(d.row, x.column)).word+" "+scenarios.WriteNumber(d.n)+" points"), d.a.name(), scenarios.WriteNumber(d.n))
 }
 
@@ -225,8 +228,8 @@ func (p *Party) summary(bounds int) string {
 	add(p.count(func(c Cell) bool { return c.Refuses == Unsure }), "may refuse ", "value", "")
 	add(p.count(func(c Cell) bool { return c.trades != nil && c.Refuses != Firm }), "takes ", "value", " only in a trade")
 	add(bounds, "has limits on ", "number", "")
-	add(needs[Firm], "has needs on ", "article", "")
-	add(needs[Unsure], "may have needs on ", "article", "")
+	add(needs[Firm], "has needs on ", "term", "")
+	add(needs[Unsure], "may have needs on ", "term", "")
 	add(p.count(func(c Cell) bool { return c.Accepts }), "accepts ", "value", "")
 	switch {
 	case p.WalkAway != nil:
@@ -234,7 +237,7 @@ func (p *Party) summary(bounds int) string {
 	case p.count(func(c Cell) bool { return c.Scored }) > 0:
 		all = append(all, "gives points")
 	case len(all) == 0:
-		return "of which nothing is known"
+		return "about which nothing is known"
 	}
 	return "that " + text.Join(all, "and")
 }

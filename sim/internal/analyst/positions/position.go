@@ -56,7 +56,7 @@ func (x *wordReader) positions(row int) []*position {
 			continue
 		}
 		if from.like != nil || isBlank(from.word) {
-			x.noteCell(row, p.column.at, "that one has no position here, so nothing is recorded.")
+			x.noteCell(row, p.column.at, "the party it refers to has no position here, so nothing is recorded.")
 			continue
 		}
 		p.label, p.word, p.isBound = from.label, from.word, from.isBound

@@ -92,20 +92,20 @@ func TestWrite(t *testing.T) {
 func TestMistakes(t *testing.T) {
 	csv := file(t, "positions.csv")
 	for _, c := range [][3]string{
-		{"Joint patrols,x,,", "Joint patrols,x,x,", "D9: Second draft has two values for article 3. Keep one x."},
-		{"\n3. Monitors,None,,,10,0,refuses", "\n\n3. Monitors,None,,,10,0,refuzes", "G8: Cestra has “refuzes”. Write refuses, needs"},
-		{"0 to 9 km,5,", "0 to 9 km,x,", "C4: Article 2 is a range. In place of the x, write the number"},
+		{"Joint patrols,x,,", "Joint patrols,x,x,", "D9: Second draft has two values for term 3. Keep one x."},
+		{"\n3. Monitors,None,,,10,0,refuses", "\n\n3. Monitors,None,,,10,0,refuzes", "G8: Cestra has “refuzes”. Write “refuses”, “needs”"},
+		{"0 to 9 km,5,", "0 to 9 km,x,", "C4: Term 2 is a range. In place of the x, write the number"},
 		{"0 to 9 km,5,", "0 to 9 km,12,", "C4: 12 is not in “0 to 9 km”."},
-		{"0 to 9 km", "0 to 10 km", "B5: The stretch in row 4 ends at 10, and both ends count. Begin this one at 11"},
-		{"21 to 30 km", "more", "B6: Article 2 is a range, but “more” is no stretch of it."},
+		{"0 to 9 km", "0 to 10 km", "B5: The interval in row 4 ends at 10, and both ends are inclusive. Start this one at 11"},
+		{"21 to 30 km", "more", "B6: Term 2 is a range, but “more” is not an interval within it."},
 		{",,25,0,", `,,"1,500",0,`, "E14: "},
 		{"50,45,", "50,45,3", "G18: Cestra has no points"},
 		{",Aid only", ",", "B13: This row has no value."},
 		{",Aid only", ",closed", "B13: “closed” is in row 12, too."},
 		{"Borvia,Cestra", "Borvia,", "G1: This column has no heading"},
-		{"Borvia,Cestra", "Borvia,borvia", "G1: Column F is called “borvia”, too."},
+		{"Borvia,Cestra", "Borvia,borvia", "G1: Column F is also called “borvia”."},
 		{"Closed,,,", "Closed,refuses,,", "C12: First draft has an x, so it is a draft"},
-		{csv, "hello", "A1: No row has headings."},
+		{csv, "hello", "A1: No heading row found."},
 	} {
 		if _, err := sheetOf(strings.Replace(csv, c[0], c[1], 1)); err == nil || !strings.HasPrefix(err.Error(), c[2]) || strings.Contains(err.Error(), "\n") {
 			t.Errorf("%q: got %v, want only %s", c[1], err, c[2])

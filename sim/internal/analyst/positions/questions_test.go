@@ -20,7 +20,7 @@ func TestTwoReadings(t *testing.T) {
 		"Dispute,State,Rebels\nCeasefire,Now,Later\nBorder,Open,Shut\n":          {"[state, rebels]", "[now, open]"},
 		"Wer,Was,Position\nAa,Eld,ja\nAa,Fen,nein\nBb,Eld,nein\nBb,Fen,ja\n":     {"[aa, bb]", "[eld, fen]"},
 		"Party,Issue,May,June\nAa,Eld,p,q\nAa,Fen,r,s\nBb,Eld,t,u\nBb,Fen,v,w\n": {"{p: p, t: t}", "{q: q, u: u}"},
-		"Issue,Aldria,Borvia,Cestra\nTroops,100,5,7\n,200,10,8\nAid,1,2,3\n":     {"B4: “Aid” has only one value", "A3: This row belongs to no article"},
+		"Issue,Aldria,Borvia,Cestra\nTroops,100,5,7\n,200,10,8\nAid,1,2,3\n":     {"B4: “Aid” has only one value", "A3: This row has no term"},
 	} {
 		lines := strings.Split(mistakesOf(csv), "\n")
 		if len(lines) != 3 {

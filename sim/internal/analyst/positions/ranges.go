@@ -30,7 +30,8 @@ func (x *wordReader) readRangeRow(a *Article, row []*position) bool {
 		return false
 	}
 	if list != nil && !x.canBecomeRange(list) {
-		x.mistake(a.Rows[0].at, x.title, "A bound would make %s a range, and its values in the scenario would lose their points or their kind. Export the scenario, and write refuses beside the values there.", a.name())
+		x.mistake(a.Rows[0].at, x.title, "A bound would make %s a range, and its values in the scenario would lose their "+
+			"points or their kind. Export the scenario, and write “refuses” beside the values there.", a.name())
 	}
 	r.span(a, old)
 	for _, p := range row {
@@ -70,7 +71,7 @@ func (x *wordReader) checkThousands(a *Article, r *rangeRow) {
 	if slices.ContainsFunc(x.columns, isSmall) {
 		x.mistake(a.Rows[0].at, c.at, "%v.", r.of[c].doubt)
 	} else {
-		x.noteCell(a.Rows[0].at, c.at, "in such numbers of %s, the comma or point was read as standing between thousands.", a.name())
+		x.noteCell(a.Rows[0].at, c.at, "in such numbers of %s, the comma or point was read as a thousands separator.", a.name())
 	}
 }
 
@@ -221,7 +222,7 @@ func (x *wordReader) readAsked(a *Article, r *rangeRow, p *position) {
 	case isBlank(p.word):
 		return
 	case !isFigure:
-		x.quote(a, nil, p.row, p.column, "it is no number like the others of its row, so it is not read.")
+		x.quote(a, nil, p.row, p.column, "it does not match the number format of its row, so it is not read.")
 		return
 	case !p.asksFor(f):
 		return
@@ -242,9 +243,10 @@ func (x *wordReader) readRangeLimits(a *Article, r *rangeRow, p *position) {
 	case !p.isLimit() && !p.asksFor(f):
 		x.quote(a, party, p.row, p.column, "it is not read, because its row is a range. Write one number.")
 	case !p.isLimit():
-		x.quote(a, party, p.row, p.column, "only its number was read, as what is asked for. If all others are refused, write (red line) after it.")
+		x.quote(a, party, p.row, p.column, "only its number was read, as the requested value. "+
+			"If all others are refused, write (red line) after it.")
 	case party == nil:
-		x.quote(a, nil, p.row, p.column, "it is in no party’s column, so its red line is not read.")
+		x.quote(a, nil, p.row, p.column, "it is not in a party’s column, so its red line is not read.")
 	case f.bounds == nil || f.bounds[0].hasTwoMeanings:
 		x.quote(a, party, p.row, p.column, twoSides(f.written))
 	default:
@@ -253,7 +255,7 @@ func (x *wordReader) readRangeLimits(a *Article, r *rangeRow, p *position) {
 	asked, asks := p.draft.Choices[a]
 	for _, l := range slices.Backward(x.limitCells(p)) { // red lines before fallbacks
 		f, isFigure := r.of[l.Column]
-		switch why := "it is no number like the others of its row, so it is not read."; {
+		switch why := "it does not match the number format of its row, so it is not read."; {
 		case l.saysNone(a):
 		case l.aspect == unknownAspect && !l.isRed, l.isFallback() && l.limit == Unsure:
 			x.quote(a, party, l.row, l.Column, "it is not read.")

@@ -99,7 +99,8 @@ func (r *reader) noteGaps() {
 		r.note("Not known, so nothing is recorded: %s.", text.Join(slices.Compact(r.unknown), "and"))
 	}
 	if len(r.rounded) > 0 {
-		r.note("The paste has points only as they are shown, as in %s: a 20 can be a rounded 19.6. For the stored numbers, open the workbook itself.", r.rounded[0])
+		r.note("Pasted points may be rounded, as in %s: 19.6 can be displayed as 20. "+
+			"For the stored numbers, open the workbook itself.", r.rounded[0])
 	}
 	if len(r.Unread) > 0 {
 		r.note("Your briefing quotes %s that Parley could not read.", text.Count(len(r.Unread), "cell"))
@@ -134,7 +135,8 @@ func (r *reader) checkFormulas() {
 				r.mistake(i, c.at, "A letter was lost here when the file was saved or converted. Type it again, and save the file as UTF-8.")
 			case x.Kind != grid.Failed:
 			case strings.HasPrefix(x.Text, "="):
-				r.mistake(i, c.at, "The workbook has no result for the formula %s. Open it in a spreadsheet, let that compute all formulas and save it again, or write the result here.", grid.Quoted(x.Text))
+				r.mistake(i, c.at, "The workbook has no result for the formula %s. "+
+					"Open it in a spreadsheet, recalculate it and save it again, or write the result here.", grid.Quoted(x.Text))
 			default:
 				r.mistake(i, c.at, "The formula here gives the error %s. Correct it, or write what it should give.", x.Text)
 			}

@@ -120,7 +120,7 @@ func (x *wordReader) readNeed(a *Article, p *position) {
 		x.noteCell(p.row, p.column.at, "it is what %s asks for. If it refuses all other numbers, write (red line) after it.", party.Name)
 	case p.need == 0:
 	case party == nil:
-		x.quote(a, nil, p.row, p.column, "it is in no party’s column, so its red line is not read.")
+		x.quote(a, nil, p.row, p.column, "it is not in a party’s column, so its red line is not read.")
 	case whyNoNeed(a, p.label) != "":
 		x.quote(a, party, p.row, p.column, whyNoNeed(a, p.label))
 	default:
@@ -196,7 +196,8 @@ func whyNoNeed(a *Article, value string) string {
 	case isFigure && isDoubtful(f.bounds) && own == 0:
 		return twoSides(f.written)
 	case isFigure && f.bounds != nil:
-		return "its limit is not read, because the values of its row are not all numbers in one unit. Write them so, or repeat the words of a value."
+		return "its limit is not read, because the values of its row are not all numbers in one unit. " +
+			"Use a single unit, or repeat a value exactly."
 	case isNumber && !isAmongWords && !hasComparison(value):
 		return twoSides(value)
 	case isNumber && hasComparison(value), slices.ContainsFunc(unitsIn(key(value)), isShared):

@@ -20,12 +20,13 @@ func (x *wordReader) withhold(a *Article) {
 	}
 	a.withheld = new(!x.isChosen[key(a.Title)])
 	if *a.withheld {
-		x.note("%s could be your remarks, so no party’s version has it. If it is an issue, write “withheld: false” at its term.", grid.Quoted(a.Title))
+		x.note("%s may contain your private notes, so it is left out of every redacted copy. "+
+			"If it is an issue, set “withheld: false” on the term.", grid.Quoted(a.Title))
 	}
 }
 
 // keepPrivate quotes a cell of a paper that is not read, since all parties would see it.
 func (x *wordReader) keepPrivate(a *Article, p *position) {
-	why := "it is not read, because all parties see this paper, and nobody has tabled that other cell. Write the words of the paper."
+	why := "it is not read, because all parties see this plan, and nobody has proposed that other cell. Enter the plan’s own wording."
 	x.quote(a, x.partyOf(p.holder), p.row, p.column, why)
 }

@@ -57,10 +57,11 @@ func (r *reader) findArticles() {
 	// Parley 0.4.0 and earlier wrote each title once, and no trades. Such a sheet must not lift them.
 	r.hasTrades = !x.untitled && !r.inWords
 	if len(r.Articles) > maxArticles {
-		r.mistake(r.Articles[maxArticles].Rows[0].at, r.title, "A sheet can have at most %d articles, and this is one more. Divide the sheet.", maxArticles)
+		r.mistake(r.Articles[maxArticles].Rows[0].at, r.title,
+			"A sheet can have at most %d terms, and this one exceeds the limit. Split the sheet.", maxArticles)
 	}
 	if len(r.Articles) == 0 && len(r.mistakes) == 0 {
-		r.mistake(r.body, r.title, "The sheet has no article. Write one below the headings.")
+		r.mistake(r.body, r.title, "The sheet has no term. Write one below the headings.")
 	}
 }
 
@@ -98,7 +99,7 @@ func (x *rowReader) whyNotRead(i int) string {
 	}
 	switch {
 	case x.dropped:
-		return "its article is struck out, so the row is not read."
+		return "its term is struck out, so the row is not read."
 	case x.isStruck(i, x.value):
 		if !continues {
 			x.begin(&Article{Term: terms.Term{Title: x.cell(i, x.title)}}, i)
@@ -108,7 +109,7 @@ func (x *rowReader) whyNotRead(i int) string {
 	case title == x.word(x.header, x.title) && label == x.word(x.header, x.value) && title != "":
 		return "it repeats the headings, and is not read."
 	case title == "" && label == "" && marks == nil:
-		return "it has no article and no value, as the heading of a section or a remark, and is not read."
+		return "it has no term and no value, like a section heading or a remark, and is not read."
 	case x.spreads(i, x.title), x.inWords && marks == nil:
 		return "it has no values, so it is not read."
 	case marks == nil && (continues || x.titled[title] > 1) && label != "" && (footnoteRow().MatchString(label) || title == "" && x.a == nil && x.walk != 0),
@@ -155,7 +156,7 @@ func (x *rowReader) readWalkRow(i int) bool {
 	}
 	for _, c := range x.columns {
 		if c.at != column && (c.Role == RoleValue || c.Role == RoleWording) && !x.spreads(i, c.at) {
-			x.noteCell(i, c.at, "it stands beside the walk-aways, and is not read.")
+			x.noteCell(i, c.at, "it is in the walk-away row, and is not read.")
 		}
 	}
 	x.walk, x.HasWalkAways = i, true
@@ -179,7 +180,7 @@ func (x *rowReader) begin(a *Article, row int) {
 		}
 		for _, c := range x.columns {
 			if c.Role == RoleWording && x.titleRow != x.a.Rows[0].at && !x.isStruck(x.titleRow, x.value) && !x.spreads(x.titleRow, c.at) {
-				x.noteCell(x.titleRow, c.at, "it stands beside no value, and is not read.")
+				x.noteCell(x.titleRow, c.at, "its row has no value, so it is not read.")
 			}
 		}
 		x.add(x.a)
@@ -199,7 +200,7 @@ func (x *rowReader) add(a *Article) {
 	}
 	earlier.Rows = append(earlier.Rows, a.Rows...)
 	if len(earlier.Rows) > maxValues {
-		x.mistake(earlier.Rows[maxValues].at, x.value, "An article can have at most %d values, and this is one more.", maxValues)
+		x.mistake(earlier.Rows[maxValues].at, x.value, "A term can have at most %d values, and this one exceeds the limit.", maxValues)
 	}
 }
 
@@ -210,22 +211,24 @@ func (x *rowReader) readRow(i int) {
 	}
 	switch bare := x.marks(i) == nil; {
 	case x.a == nil || x.inWords && title == "":
-		x.mistake(i, x.title, "This row belongs to no article. Write the title of its article here.")
+		x.mistake(i, x.title, "This row has no term. Write the title of its term here.")
 	case x.inWords:
 		x.a.Rows = []Row{{at: i}} // the columns give the values
 	case label == "" && !bare && isAboutLimits(title):
-		x.mistake(i, x.title, "Limits stand beside the values, and have no row of their own. Write refuses, needs or accepts beside each value that this row is about, and delete it.")
+		x.mistake(i, x.title, "Limits belong beside the values, not in a separate row. "+
+			"Write “refuses”, “needs” or “accepts” beside each value that this row is about, and delete it.")
 	case label == "" && !bare:
 		x.mistake(i, x.value, "This row has no value. Write the value that its other cells are about.%s", x.shortHint(i))
 	case label == "" && i != x.titleRow:
 		x.noteRow(i, "it has no value, and is not read.")
 	case label == "":
 	case len(x.a.Rows) == maxValues:
-		x.mistake(i, x.value, "An article can have at most %d values, and this is one more.", maxValues)
+		x.mistake(i, x.value, "A term can have at most %d values, and this one exceeds the limit.", maxValues)
 	default:
 		apart := bare && title == "" && (x.line(i) > x.line(i-1)+1 || len(label) > 40 && strings.HasSuffix(label, "."))
 		if !x.isKnown(i) && (apart || (sumRow().MatchString(label) || isWalkRow(label)) && !slices.ContainsFunc(x.marks(i), isPosition)) {
-			x.note("Row %d, %s: it was read as a value of %s. If it is none, delete the row.", x.line(i), grid.Quoted(x.cell(i, x.value)), x.a.name())
+			x.note("Row %d, %s: it was read as a value of %s. If that is wrong, delete the row.", x.line(i),
+				grid.Quoted(x.cell(i, x.value)), x.a.name())
 		}
 		x.untitled = x.untitled || title == ""
 		x.a.Rows = append(x.a.Rows, Row{Label: x.cell(i, x.value), at: i})
@@ -235,7 +238,7 @@ func (x *rowReader) readRow(i int) {
 // shortHint tells of a row whose cells may have moved to the left: a browser can drop an empty first cell.
 func (r *reader) shortHint(row int) string {
 	if r.g.Short[r.g.Rows[row]] {
-		return " The row has one cell fewer than the others: if its empty first cell is missing, begin it with a tab."
+		return " The row has one cell fewer than the others: if its empty first cell is missing, start it with a tab."
 	}
 	return ""
 }

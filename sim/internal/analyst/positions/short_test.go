@@ -22,8 +22,8 @@ var (
 
 var usualLines = strings.NewReplacer(
 	"scenario: positions\n", "", "\ntitle: Positions\n", "\n", "format: 2\n", "", "\ncapitals:\n", "", "\nterms:\n", "", "\nplans:\n", "",
-	"mediator: {name: Mediator, role: mediator} # proposes each draft, and is not asked\n", "",
-	"mediator: {name: Mediator, role: mediator} # proposes each working text that is no party’s position, and is not asked\n", "",
+	"mediator: {name: Mediator, role: mediator} # proposes each draft, and does not vote\n", "",
+	"mediator: {name: Mediator, role: mediator} # proposes each private draft that is not a party’s position, and does not vote\n", "",
 	"\nprocedures:\nsigning: stages: [{", "", ", rule: unanimous, window: 15d}]", "",
 	"\nscript:", "script:", "\nunread: # the briefing quotes these words, and nothing is computed from them\n", "", "\n- {", "\nunread {",
 )
@@ -77,9 +77,9 @@ func folded(text string) string {
 }
 
 var usualColumns = strings.NewReplacer("party: a party, and its assumed position", "assumed", "party: a party that", "party that",
-	"party: a party of which nothing is known", "silent party", "value: their values", "values", "draft: a draft", "draft", "notes: notes, which are not read", "notes",
-	"article: an article", "issue", "party: the parties", "parties", "article: the articles", "issues", "position: the positions", "positions",
-	", which decide nothing without the row “Walks away below”", ", in vain", " (or article)", "°")
+	"party: a party about which nothing is known", "silent party", "value: their values", "values", "draft: a draft", "draft", "notes: notes, which are not read", "notes",
+	"article: a term", "issue", "party: the parties", "parties", "article: the terms", "issues", "position: the positions", "positions",
+	", which have no effect without the row “Walks away below”", ", in vain", " (or article)", "°")
 
 func columnsOf(s *positions.Sheet) string {
 	var all []string
@@ -99,17 +99,17 @@ func columnsOf(s *positions.Sheet) string {
 
 // usualNotes have a tag each. They stand together in the last line.
 var usualNotes = strings.NewReplacer(
-	"A position in words is your assumption, so only that party’s own version shows it. If a party has tabled these very words, say so after its name: ", "#assumed ",
-	"A position says what a party wants, and not what it refuses. For a need, write (red line) after it. If anything will do, leave the cell empty.", "#wants",
-	"Nothing is tabled. Each text is tried out on the first day.", "#untabled",
+	"A position in words is your assumption, so only that party’s own copy shows it. If a party has proposed this exact wording, say so after its name: ", "#assumed ",
+	"A position says what a party wants, not what it refuses. For a need, write (red line) after it. If anything will do, leave the cell empty.", "#wants",
+	"Nothing has been proposed. Each plan is tried out on the first day.", "#untabled",
 	"All parties must accept within 15 days.", "#15d",
-	"A mediator proposes each draft on the first day, and is not asked.", "#mediator",
-	"Each party proposes its own paper on the first day. A mediator proposes any other draft, and is not asked.", "#papers",
-	"So the parties’ versions show ", "#shows ", ". If nobody has tabled a draft, write (working text) after its name.", "",
-	"The sheet has no draft, so a working text takes of each article yes, the lowest number, or the value that comes first in the alphabet.", "#alphabet",
+	"A mediator proposes each draft on the first day, and does not vote.", "#mediator",
+	"Each party proposes its own paper on the first day. A mediator proposes any other draft, and does not vote.", "#papers",
+	"The parties’ redacted copies therefore show ", "#shows ", ". If nobody has proposed a draft, write (working text) after its name.", "",
+	"The sheet has no draft, so a private draft was added. It sets each term to yes, the lowest number, or the first value alphabetically.", "#alphabet",
 	"Your briefing quotes ", "#quotes ", " that Parley could not read.", "",
 	"Marks were read as yes or no, in ", "#marks in ",
-	". So no party is known to refuse a no, and a text with no everywhere can pass. Where a party insists on yes, write needs.", "",
+	". No party is known to refuse “no”, so a deal with “no” for every term can pass. Where a party insists on yes, write “needs”.", "",
 )
 
 func notesOf(notes []string) (text string) {

@@ -214,6 +214,6 @@ func (m *marking) note(articles int) string {
 		}
 		parts = append(parts, fmt.Sprintf(meaning, marks))
 	}
-	return fmt.Sprintf("Marks were read as yes or no, in %s: %s. So no party is known to refuse a no, and a text with no everywhere can pass. "+
-		"Where a party insists on yes, write needs.", text.Count(articles, "article"), text.Join(parts, "and"))
+	return fmt.Sprintf("Marks were read as yes or no, in %s: %s. No party is known to refuse “no”, so a deal with “no” for "+
+		"every term can pass. Where a party insists on yes, write “needs”.", text.Count(articles, "term"), text.Join(parts, "and"))
 }

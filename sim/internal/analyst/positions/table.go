@@ -139,7 +139,7 @@ func (t *table) mistakeAt(cell, format string, args ...any) {
 			t.mistakes = append(t.mistakes, m)
 		}
 	case n == maxMistakes:
-		t.mistakes = append(t.mistakes, "There are more mistakes.")
+		t.mistakes = append(t.mistakes, "There are more errors.")
 	}
 }
 

@@ -36,7 +36,7 @@ func (t *table) readTitle() (title, date string) {
 				t.noteRow(i, "only its date was read.")
 			}
 		default:
-			t.noteRow(i, "it stands above the headings, and is not read.")
+			t.noteRow(i, "it is above the headings, and is not read.")
 		}
 	}
 	return title, date

@@ -43,7 +43,8 @@ func (t *table) turned(layout Layout) (_ table, ok bool) {
 		x.put(e)
 	}
 	if len(x.heads)*len(x.lines) > grid.MaxCells {
-		t.mistakes = append(t.mistakes, "The sheet is too large: its parties times its issues can be at most a million. Divide the sheet.")
+		t.mistakes = append(t.mistakes, "The sheet is too large: the limit is one million positions (parties × issues). "+
+			"Split the sheet.")
 	}
 	if len(t.mistakes) > 0 {
 		return table{}, false
@@ -158,7 +159,7 @@ func (t *table) whyNoEntry(i int, names, others []*Column) string {
 	return ""
 }
 
-const noPartyHere = "This row belongs to no party. Write the name of its party here."
+const noPartyHere = "This row has no party. Write the name of its party here."
 
 // entriesByParty reads a sheet with a row for each party, and a column for each issue.
 func (t *table) entriesByParty() (entries []entry) {
@@ -205,7 +206,7 @@ func (t *table) longEntries() (entries []entry) {
 		case e.party == nil:
 			t.mistake(i, parties.at, noPartyHere)
 		case e.issue == nil:
-			t.mistake(i, issues.at, "This row belongs to no issue. Write the title of its issue here.")
+			t.mistake(i, issues.at, "This row has no issue. Write the title of its issue here.")
 		case values != nil && e.value == nil && !isWalkRow(key(e.issue.Text)):
 			t.mistake(i, values.at, "This row has no value. Write the value that its position is about.")
 		default:

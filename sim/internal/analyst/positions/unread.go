@@ -175,7 +175,8 @@ func (x *wordReader) quoteRow(a *Article) bool {
 		return h.column != nil && !isBlank(x.word(at, h.column.at)) && !isNumeral(x.word(at, h.column.at))
 	}
 	issue, aspect := splitAspect(a.Title)
-	why, isAside := "it seems to have limits, and to be no issue, so it is not read. If it is an issue, give it another title.", false
+	why, isAside := "it seems to contain limits rather than an issue, so it is not read. "+
+		"If it is an issue, give it another title.", false
 	switch {
 	case x.known[title] != nil:
 		return false

@@ -59,7 +59,8 @@ func (r *reader) checkTitles() {
 		}
 		isAlone := len(a.Rows) == 1 && old == nil && !isOneOf(label, "yes", "no", "true", "false") && !strings.ContainsFunc(label, unicode.IsDigit)
 		if isAlone || !slices.ContainsFunc(a.Rows, func(row Row) bool { return !isLacked(row) }) {
-			r.mistake(a.Rows[0].at, r.title, "%s has a value of %s. Write the same title in all rows of an article.", grid.Quoted(a.Title), grid.Quoted(other.Title))
+			r.mistake(a.Rows[0].at, r.title, "%s has a value of %s. Write the same title in all rows of a term.",
+				grid.Quoted(a.Title), grid.Quoted(other.Title))
 		}
 		other.labels = nil
 	}
@@ -108,7 +109,8 @@ func (r *reader) readKind(a *Article, ticked []*Column) {
 		a.takeStretches(old)
 	case r.readRange(a, ticked, old):
 	case len(a.Rows) == 1 && r.Into == nil:
-		r.mistake(a.Rows[0].at, r.value, "%s has only one value. Add a row with another, or write yes.%s", a.name(), r.shortHint(a.Rows[0].at))
+		r.mistake(a.Rows[0].at, r.value, "%s has only one value. Add a row with another, or write “yes”.%s", a.name(),
+			r.shortHint(a.Rows[0].at))
 	default:
 		a.Kind = terms.KindChoice
 	}
@@ -158,7 +160,8 @@ func (r *reader) readRange(a *Article, ticked []*Column, old *Article) bool {
 		r.mistake(m.row, r.value, "%s", m.text)
 	}
 	if inThousands {
-		r.noteCell(x.Rows[0].at, r.value, "the numbers of %s were read in thousands, up to %s, because only so do they give a range.", a.name(), x.Max)
+		r.noteCell(x.Rows[0].at, r.value,
+			"the numbers of %s were read in thousands, up to %s, because otherwise they do not form a range.", a.name(), x.Max)
 	}
 	a.Term, a.Rows = x.Term, x.Rows
 	return true
@@ -200,7 +203,8 @@ func (r *reader) rangeOf(a *Article, h habit, old *Article) *reading {
 		case op != terms.OpIn:
 			wrong(row, "%s is a range, but %s has only one end. Write both, like this: 10 to 30 km.", a.name(), grid.Quoted(row.Label))
 		case s == nil:
-			wrong(row, "%s is a range, but %s is no stretch of it. Write it like this: 0 to 9 km.", a.name(), grid.Quoted(row.Label))
+			wrong(row, "%s is a range, but %s is not an interval within it. Write it like this: 0 to 9 km.", a.name(),
+				grid.Quoted(row.Label))
 		case s.Unit != "" && key(s.Unit) != key(cmp.Or(x.Unit, s.Unit)), s.Step != 0 && s.Step != cmp.Or(x.Step, s.Step):
 			wrong(row, "The rows of %s differ in their unit or step. Use the same in all of them.", a.name())
 		default:
@@ -216,13 +220,15 @@ func (r *reader) rangeOf(a *Article, h habit, old *Article) *reading {
 		switch {
 		case x.wrong != nil:
 		case (row.To-row.From)%x.Step != 0:
-			wrong(row, "Steps of %s do not lead from %s to %s. Write the step after the stretch, such as: by 0.5.", x.Step, row.From, row.To)
+			wrong(row, "Steps of %s do not lead from %s to %s. Write the step after the interval, such as: by 0.5.", x.Step,
+				row.From, row.To)
 		case i > 0 && row.From != x.Rows[i-1].To+x.Step:
 			end, step := x.Rows[i-1].To, ""
 			if row.From > end {
-				step = ", or write the step after each stretch: by " + (row.From - end).String()
+				step = ", or write the step after each interval: by " + (row.From - end).String()
 			}
-			wrong(row, "The stretch in row %d ends at %s, and both ends count. Begin this one at %s%s.", r.line(x.Rows[i-1].at), end, end+x.Step, step)
+			wrong(row, "The interval in row %d ends at %s, and both ends are inclusive. Start this one at %s%s.",
+				r.line(x.Rows[i-1].at), end, end+x.Step, step)
 		}
 	}
 	x.Min, x.Max = x.Rows[0].From, x.Rows[len(x.Rows)-1].To

@@ -24,10 +24,10 @@ func TestWords(t *testing.T) {
 		{mark, "and neutral (“", "~|±|○|🟡|o|Neutral|neither|abstained|absent|did not vote|Enthaltung"},
 		{column, " = notes\n", "Note|Comments|Remarks|Source|References|Refs.|Link|URL|Observations|Commentary|Bemerkung|My notes|Confidence"},
 		{column, "It looks like remarks", "Analysis|Assessment|Background|Context|Summary|Outlook|Next steps|Our view|Internal|Why|Status quo"},
-		{column, "hardly the name", "Priority|Range|Importance|Weight (1-5)|Rank|Total points|Gap|BATNA|Score|Status|Date|Owner|Category|Page|Rationale|Description"},
-		{column, "numbers of rows", "#|No.|Nr|№|Number|ID|Art.|Row id"},
+		{column, "does not look like the name", "Priority|Range|Importance|Weight (1-5)|Rank|Total points|Gap|BATNA|Score|Status|Date|Owner|Category|Page|Rationale|Description"},
+		{column, "row numbers", "#|No.|Nr|№|Number|ID|Art.|Row id"},
 		{column, " = bridge:", "Bridge|Bridging idea|Compromise|Landing zone|Middle ground|Alternatives|Ideas"},
-		{column, " = draft: a working text", "Draft 2|Proposal|Our paper|Plan|Chair's text|Memorandum|Framework|Version 3|Offer|Entwurf"},
+		{column, " = draft: a private draft", "Draft 2|Proposal|Our paper|Plan|Chair's text|Memorandum|Framework|Version 3|Offer|Entwurf"},
 		{beside, "the red lines of North", "red line|red lines|redline|(red line)"},
 		{beside, "the fallbacks of North", "fallback|fall-back|fallbacks|fallback position"},
 		{beside, "notes on North", "interests|priority|salience|flexibility|BATNA|reasons"},
@@ -38,7 +38,7 @@ func TestWords(t *testing.T) {
 		{"Party,Zone,WORD\nNorth,Wide,5\n", "describe the parties", "Total|Salience|Power|Leader|Seats|Region|ISO code|Full name|Bloc|Updated"},
 		{row, "walk_away: 2", "Walk-away|Walkaway|walks away|BATNA|Reservation value|Walk-away point|Minimum score|Threshold|No-deal points"},
 		{row, "it looks like a sum", "Total|Subtotal|Grand total|Sum|Summe|Average|Max points"},
-		{"Issue,North,South\nZone,WORD South,Wide\n", "value of another: B2 (South)", "Same as|as|like|supports|backs|agrees with|follows|aligned with"},
+		{"Issue,North,South\nZone,WORD South,Wide\n", "another position: B2 (South)", "Same as|as|like|supports|backs|agrees with|follows|aligned with"},
 		{"Article,Value,North\nAid,yes,WORD\nTax,yes,\n", "{aid: true, tax: false}", "only if Tax is yes|only when Tax = yes|accepts only with Tax: yes|ok if Tax stays yes|red line unless Tax has yes"},
 	} {
 		for word := range strings.SplitSeq(c[2], "|") {

@@ -16,22 +16,26 @@ import (
 func (s *Sheet) Scenario(name string) (file string, defaults []string) {
 	ids := IDs{}
 	s.name(ids)
-	defaults = []string{"A mediator proposes each draft on the first day, and is not asked.", "All parties must accept within 15 days."}
+	defaults = []string{"A mediator proposes each draft on the first day, and does not vote.",
+		"All parties must accept within 15 days."}
 	proposes := "each draft"
 	if slices.ContainsFunc(s.Drafts, func(d *Draft) bool { return d.By != nil && !d.Working }) {
-		proposes = "each draft that is no party’s paper"
-		defaults[0] = "Each party proposes its own paper on the first day. A mediator proposes any other draft, and is not asked."
+		proposes = "each draft that no party has proposed"
+		defaults[0] = "Each party proposes its own paper on the first day. A mediator proposes any other draft, and does not vote."
 	}
 	if d := first(s.Drafts, func(d *Draft) bool { return d.isUnsaid && !d.Working }); d != nil {
-		defaults = slices.Insert(defaults, 1, fmt.Sprintf("So the parties’ versions show %s. If nobody has tabled a draft, write (working text) after its name.", text.Quoted(d.Title)))
+		defaults = slices.Insert(defaults, 1, fmt.Sprintf("The parties’ redacted copies therefore show %s. "+
+			"If nobody has proposed a draft, write (working text) after its name.", text.Quoted(d.Title)))
 	}
 	drafts := s.Drafts
 	if len(drafts) == 0 {
 		drafts = []*Draft{s.firstDraft(ids)}
-		defaults = append(defaults, "The sheet has no draft, so a working text takes of each article yes, the lowest number, or the value that comes first in the alphabet.")
+		defaults = append(defaults, "The sheet has no draft, so a private draft was added. "+
+			"It sets each term to yes, the lowest number, or the first value alphabetically.")
 	}
 	if !slices.ContainsFunc(drafts, func(d *Draft) bool { return !d.Working }) {
-		proposes, defaults[0] = "each working text that is no party’s position", "Nothing is tabled. Each text is tried out on the first day."
+		proposes, defaults[0] = "each private draft that is not a party’s position", "Nothing has been proposed. "+
+			"Each plan is tried out on the first day."
 	}
 	var b strings.Builder
 	line := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }
@@ -43,7 +47,7 @@ func (s *Sheet) Scenario(name string) (file string, defaults []string) {
 		line("as_of: %s", scenarios.WriteText(s.AsOf))
 	}
 	line("\ncapitals:")
-	line("  %s: {name: Mediator, role: mediator} # proposes %s, and is not asked", mediator, proposes)
+	line("  %s: {name: Mediator, role: mediator} # proposes %s, and does not vote", mediator, proposes)
 	for _, p := range s.Parties {
 		members = append(members, p.ID)
 		s.writeParty(line, p)
@@ -95,7 +99,7 @@ func (s *Sheet) writeParty(line func(string, ...any), p *Party) {
 		line("    written: {%s}", words)
 	}
 	if words := s.wordsByTerm(p.Refers); words != "" {
-		line("    refers: {%s} # its version leaves these rows out", words)
+		line("    refers: {%s} # its redacted copy leaves these rows out", words)
 	}
 	var policy strings.Builder
 	under := ""

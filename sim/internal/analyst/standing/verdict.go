@@ -33,7 +33,7 @@ func (b *Book) Verdict(v *terms.PlanView, all []Standing, closed bool, style Sty
 	}
 	switch {
 	case v.Outcome == terms.Withdrawn:
-		return b.who([]string{v.Proposer}, "withdraws the text", "withdraw the text", style) + "."
+		return b.who([]string{v.Proposer}, "withdraws the plan", "withdraw the plan", style) + "."
 	case v.Outcome != terms.Adopted:
 	case slices.ContainsFunc(all, func(x Standing) bool { return x.Is == Uncounted && x.Refuses() }):
 		return b.sentences(all, Standing.Refuses, style) + " " + adopted
@@ -70,7 +70,7 @@ func (b *Book) Verdict(v *terms.PlanView, all []Standing, closed bool, style Sty
 	case closed && v.Outcome != terms.Open:
 		return "The rule is not met."
 	case len(answered) == 0:
-		return "Nobody has answered yet."
+		return "Nobody has voted yet."
 	case has(NoKnownObjection):
 		return fmt.Sprintf("No known objection from %d of %d so far.", yes, len(asked))
 	}

@@ -21,9 +21,9 @@ var verbs = map[Kind][3]string{
 	Vetoes:           {"vetoes", "veto", "would refuse"},
 	HoldsBack:        {"holds back", "hold back", "would hold back"},
 	Abstains:         {"abstains", "abstain", "would abstain"},
-	NoAnswer:         {"did not answer", "did not answer", "would not answer"},
+	NoAnswer:         {"did not vote", "did not vote", "would not vote"},
 	NotAsked:         {"was not asked", "were not asked"},
-	Waiting:          {"no answer yet", "no answer yet"},
+	Waiting:          {"no vote yet", "no vote yet"},
 	AskedAgain:       {"is asked again", "are asked again"},
 	Left:             {"left the talks", "left the talks"},
 	Expelled:         {"was expelled", "were expelled"},
@@ -34,11 +34,11 @@ var verbs = map[Kind][3]string{
 
 // triedVerbs has what a party did whose answer a closed vote lacks: as said of one party, and of several.
 var triedVerbs = map[account.Attempt][2]string{
-	account.AttemptLost:       {"was kept out by a fault", "were kept out by a fault"},
-	account.AttemptRefused:    {"answered, which did not count", "answered, which did not count"},
-	account.AttemptLifted:     {"only lifted its no", "only lifted their no"},
-	account.AttemptOtherStage: {"answered only in an earlier stage", "answered only in an earlier stage"},
-	account.AttemptOtherText:  {"answered only an earlier version", "answered only an earlier version"},
+	account.AttemptLost:       {"voted, but a fault kept its vote from counting", "voted, but a fault kept their votes from counting"},
+	account.AttemptRefused:    {"cast a vote that did not count", "cast votes that did not count"},
+	account.AttemptLifted:     {"only lifted its objection or veto", "only lifted their objections or vetoes"},
+	account.AttemptOtherStage: {"voted only in an earlier stage", "voted only in an earlier stage"},
+	account.AttemptOtherText:  {"voted only on an earlier version", "voted only on an earlier version"},
 }
 
 var lateVerbs = map[Kind]string{Accepts: "consented", AcceptsIf: "consented with a condition", Objects: "objected", Vetoes: "vetoed", Abstains: "abstained"}
@@ -67,9 +67,9 @@ func (x Standing) verb(form int) string {
 	case x.Is == NoAnswer && x.Attempt != account.NoAttempt:
 		return triedVerbs[x.Attempt][form]
 	case x.Unheard:
-		return [2]string{"has no answer on record", "have no answer on record"}[form]
+		return [2]string{"has no vote recorded", "have no vote recorded"}[form]
 	case x.Is == NotAsked && x.outrun:
-		return [2]string{"was not waited for", "were not waited for"}[form]
+		return [2]string{"had not voted when the vote closed early", "had not voted when the vote closed early"}[form]
 	case x.Is == Uncounted:
 		return verbs[x.Answer][form]
 	}
@@ -83,7 +83,7 @@ func (x Standing) verb(form int) string {
 func (b *Book) Detail(x Standing) string {
 	switch {
 	case x.Is == NoKnownObjection && len(x.Unknown) > 0:
-		return text.Count(len(x.Unknown), "article") + " unknown"
+		return text.Count(len(x.Unknown), "term") + " unknown"
 	case x.Is == SilentConsent:
 		return x.Fate
 	case x.If != nil:
@@ -131,7 +131,7 @@ func Articles(c *terms.Charter, ids []string) string {
 			parts[len(parts)-1], i = numbers[i]+" to "+numbers[last], last
 		}
 	}
-	return Plural(len(numbers), "article ", "articles ") + text.Join(parts, "and")
+	return Plural(len(numbers), "term ", "terms ") + text.Join(parts, "and")
 }
 
 // Plural returns one if n is 1, else many.
@@ -165,7 +165,7 @@ func AllOf(n int) string {
 // Title returns the title of a plan's present text. A simulated text never bears that of the paper.
 func (b *Book) Title(plan string) string {
 	if b.papers[plan] != nil {
-		return "Simulated text, from " + b.Words.Plan(plan)
+		return "Simulated version of " + b.Words.Plan(plan)
 	}
 	return b.Words.Title(plan)
 }

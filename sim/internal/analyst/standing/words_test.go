@@ -15,7 +15,7 @@ func TestArticles(t *testing.T) {
 	for n := 1; n <= 9; n++ {
 		c.Terms = append(c.Terms, terms.Term{ID: fmt.Sprint(n), Title: fmt.Sprint(n, ". Title")})
 	}
-	for ids, want := range map[string]string{"4": "article 4", "2 1": "articles 1 and 2", "1 3 4 5 6 8 9": "articles 1, 3 to 6, 8 and 9", "1 x": "“Ports” and “Title”"} {
+	for ids, want := range map[string]string{"4": "term 4", "2 1": "terms 1 and 2", "1 3 4 5 6 8 9": "terms 1, 3 to 6, 8 and 9", "1 x": "“Ports” and “Title”"} {
 		if got := Articles(c, strings.Fields(ids)); got != want {
 			t.Errorf("%s: got %q, want %q", ids, got, want)
 		}

@@ -17,7 +17,7 @@ func (all *Texts) AddDomains(charter *terms.Charter, record []terms.Entry) {
 		case x.Kind == terms.KindSet, x.Kind == terms.KindQuantity && keepsEnds(&x, moves):
 			all.AddDomain(&x)
 		case x.Step != 0:
-			all.Add("Steps of "+quoted(x.Name()), x.Step.String()+", from "+x.Min.String())
+			all.Add("Step size of "+quoted(x.Name()), x.Step.String()+", from "+x.Min.String())
 		}
 	}
 }

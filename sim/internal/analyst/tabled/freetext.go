@@ -55,7 +55,7 @@ func FreeText(version *scenarios.Scenario, reader string, moves []terms.Move) (a
 			all.Add("Party", m.Admit.Name)
 		}
 		if m.Draft != nil {
-			all.Add("Paper", m.Draft.Title)
+			all.Add("Plan", m.Draft.Title)
 		}
 	}
 	all.Add("Brief", version.Brief)
@@ -78,10 +78,10 @@ func FreeText(version *scenarios.Scenario, reader string, moves []terms.Move) (a
 	for _, m := range moves {
 		if m.Draft != nil {
 			for _, step := range m.Draft.Steps {
-				all.Add("Step", step.Title)
+				all.Add("Obligation", step.Title)
 			}
 		}
-		all.Add("Report", m.Incident)
+		all.Add("Accusation", m.Incident)
 		all.Add("Comment on a move", m.Text)
 	}
 	all.Add("Basis", version.Basis)

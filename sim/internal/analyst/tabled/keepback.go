@@ -37,8 +37,8 @@ func (t *Table) Check() error {
 	for _, x := range t.whole.Charter.Terms {
 		isWithheld := slices.Contains(t.private.rows, x.ID) || t.private.values[x.ID] != nil
 		if isWithheld && x.Kind != terms.KindChoice && computed.has(name{term: x.ID}) {
-			return fmt.Errorf("%s cannot be left out, because a condition, a date or a pledge uses its value: "+
-				"remove it there, or write “withheld: false” at its term", quoted(x.Name()))
+			return fmt.Errorf("%s cannot be left out, because a condition, a date or a pledge uses its value; "+
+				"remove that reference, or set “withheld: false” on the term", quoted(x.Name()))
 		}
 	}
 	return nil

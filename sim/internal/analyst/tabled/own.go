@@ -9,7 +9,7 @@ import (
 )
 
 // OwnNotes is what the sender of a version must be told if it has the reader's assumed position.
-const OwnNotes = "It shows the position that you assume of this party, in the words of your own notes. Read them before you send it."
+const OwnNotes = "It shows this party’s assumed position, as worded in your own notes. Review it before you send it."
 
 // positionOf returns the position that is assumed of a capital: the working texts that it proposes,
 // and on which it has a vote.

@@ -50,7 +50,7 @@ func (p *private) keptBack(whole *scenarios.Scenario) (notes []string) {
 	for _, id := range p.rows {
 		note := leftOut(whole, id)
 		if remarks.MayBe(whole.Charter.Term(id).Title) {
-			note += " It could be your remarks. If it is an issue, " + toSend
+			note += " It may contain your private notes. If it is an issue, " + toSend
 		}
 		notes = append(notes, note)
 	}
@@ -61,12 +61,12 @@ func (p *private) keptBack(whole *scenarios.Scenario) (notes []string) {
 func leftOut(s *scenarios.Scenario, id string) string {
 	note := quoted(s.Charter.Term(id).Name()) + " is left out"
 	if slices.ContainsFunc(s.Plans, func(p scenarios.Plan) bool { return !p.Working && settingOf(&p, id) != nil }) {
-		return note + ", and stands in the tabled papers as withheld."
+		return note + ", and is shown as withheld in the proposed plans."
 	}
 	return note + "."
 }
 
-const toSend = "write “withheld: false” at its term."
+const toSend = "set “withheld: false” on the term."
 
 func quoted(words string) string { return text.Quoted(text.OneLine(words)) }
 
@@ -110,7 +110,7 @@ func isPrivateOn(s *scenarios.Scenario, term, words string) bool {
 }
 
 func (p *private) noteWords(words string, x *terms.Term) {
-	p.notes = append(p.notes, fmt.Sprintf("%s on %s is kept back, because its cell mentions a limit. Leave only the public words, or %s",
+	p.notes = append(p.notes, fmt.Sprintf("%s on %s is withheld because its cell mentions a limit. Keep only the public wording, or %s",
 		quoted(words), quoted(x.Name()), toSend))
 }
 
@@ -138,7 +138,8 @@ func (p *private) addPaper(s *scenarios.Scenario, plan *scenarios.Plan) {
 		}
 	}
 	if culprit != "" {
-		p.notes = append(p.notes, fmt.Sprintf("The values of the paper %s are kept back, because %s could be a column of remarks or limits. "+
+		p.notes = append(p.notes, fmt.Sprintf("The values of the plan %s are withheld because %s could be a column of "+
+			"remarks or limits. "+
 			"Import the sheet again, or change that name.", plan.ID, quoted(culprit)))
 	}
 }

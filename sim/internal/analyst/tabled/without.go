@@ -67,7 +67,8 @@ func borrowed(whole *scenarios.Scenario, reader string) (notes []string) {
 	own := partyOf(whole, reader)
 	for _, x := range whole.Charter.Terms {
 		if words := own.Refers[x.ID]; words != nil {
-			notes = append(notes, fmt.Sprintf("Its position on %s is left out, because %s would tell it the cell of another. Write its own words there.",
+			notes = append(notes, fmt.Sprintf("Its position on %s is left out, because %s would reveal another party’s cell. "+
+				"Spell out the position instead.",
 				text.Quoted(text.OneLine(x.Name())), text.Quoted(text.OneLine(words[0]))))
 		}
 	}

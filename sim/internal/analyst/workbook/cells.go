@@ -106,7 +106,7 @@ func (b *book) grid(sheet int) (*grid.Grid, error) {
 
 const maxColumns = 16384
 
-var errName = errors.New("a cell has a wrong name")
+var errName = errors.New("invalid cell reference")
 
 // coordinates reads the name of a cell, such as D2. Both numbers count from 1.
 func coordinates(name string) (column, row int, err error) {

@@ -39,7 +39,8 @@ type tab struct {
 	part  string
 }
 
-var errUnpacked = fmt.Errorf("the workbook is too large: unpacked, it can have at most %d MB. Copy the positions to a workbook of their own", grid.MaxSize>>20)
+var errUnpacked = fmt.Errorf("the workbook is too large: the limit is %d MB uncompressed. "+
+	"Copy the positions to a separate workbook", grid.MaxSize>>20)
 
 // Read returns the sheet with a name. For "", it returns the open sheet or, if that does not fit,
 // the first visible one that does. A note names the other sheets.
@@ -72,7 +73,8 @@ func Read(src []byte, name string, fits func(*grid.Grid) bool) (*grid.Grid, erro
 		return nil, damaged(err)
 	}
 	if len(b.sheets) > 1 {
-		g.Notes = append(g.Notes, fmt.Sprintf("Of the workbook, the sheet %s was read, and not %s. To read another, save the workbook with that one open, or give parley import the flag --sheet.",
+		g.Notes = append(g.Notes, fmt.Sprintf("Read sheet %s and skipped %s. "+
+			"To read a different sheet, save the workbook with that sheet open, or use \"parley import --sheet\".",
 			grid.Quoted(b.sheets[chosen].Name), text.Join(b.namesWithout(chosen), "or")))
 	}
 	return g, nil

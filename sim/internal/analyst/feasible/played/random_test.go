@@ -302,7 +302,7 @@ func TestAgainstPlayingEveryText(t *testing.T) {
 			continue
 		}
 		if (p.LeftOut != nil) != (b.leftOut != none) {
-			fail("with articles left out: %v; want %d changes", p.LeftOut, b.leftOut)
+			fail("with terms left out: %v; want %d changes", p.LeftOut, b.leftOut)
 		} else if p.LeftOut != nil {
 			checkDeal(b, s.Parties, p.LeftOut, b.leftOut, fail)
 		}

@@ -1,4 +1,4 @@
-# want: Ask South: this text is not known to suit it.
+# want: Ask South: this deal is not known to suit it.
 # want: !would be adopted
 scenario: s
 capitals:

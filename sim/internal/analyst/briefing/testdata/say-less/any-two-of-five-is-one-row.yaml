@@ -1,4 +1,4 @@
-# want: | Any two of Ash, Elm, Fir, Oak and Yew | **Five groups** |
+# want: | Any two of Ash, Elm, Fir, Oak and Yew · the voting rule does not need all of them | **Five groups** |
 scenario: s
 capitals:
   state: {policy: {red_lines: [{who: all}]}}

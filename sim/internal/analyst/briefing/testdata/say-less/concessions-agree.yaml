@@ -1,4 +1,4 @@
-# want: It takes one concession.
+# want: A deal needs one concession.
 scenario: talks
 capitals:
   host: {role: mediator}

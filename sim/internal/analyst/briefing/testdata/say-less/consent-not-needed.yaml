@@ -1,5 +1,5 @@
 # want: North, whose consent it does not need
-# want: !supposes the consent
+# want: !assumes consent
 scenario: s
 capitals: [north, south, isle, lake]
 terms: {watch: {choice: [un, nato]}}

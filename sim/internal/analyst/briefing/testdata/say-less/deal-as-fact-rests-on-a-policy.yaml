@@ -1,5 +1,5 @@
-# want: # If the parties answer as assumed, both papers would be adopted.
-# want: On the moves that were made, it has lapsed.
+# want: # If the parties vote as assumed, both plans would be adopted.
+# want: Based on the moves actually made, it has lapsed.
 # want: !They have a deal
 scenario: s
 capitals:

@@ -1,7 +1,7 @@
 # want: The assumed limits
 # want: | North | refuses “watch: nato” |
 # want: | South | needs “line: river” (unsure) |
-# want: leaves out the scenario’s technical faults
+# want: leaves out the scenario’s faults
 scenario: s
 capitals:
   north: {policy: {red_lines: [{watch: nato}]}}

@@ -1,4 +1,4 @@
-# want: Of its three steps, three are not done.
+# want: Of its three obligations, three are not done.
 # want: | Troops leave | South | no date | **Not done, no date**
 scenario: s
 horizon: 40d

@@ -1,4 +1,4 @@
-# want: # Neither paper has passed.
+# want: # Neither plan has passed.
 scenario: s
 capitals: {aldria: , borun: }
 terms: {line: {choice: [ridge, river], title: Line}}
