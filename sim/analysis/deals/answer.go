@@ -61,7 +61,8 @@ func (z *Zone) withSheets(r *Result) []chart.Block {
 // text does not call these values the zone of possible agreement.
 func (z *Zone) blocks(sheets bool) []chart.Block {
 	if !z.Possible {
-		blocks := []chart.Block{chart.Para{Look: chart.Bad, Text: "No deal respects all red lines and needs. Each line below has a limit that no deal respects, or limits that exclude each other:"}}
+		blocks := []chart.Block{chart.Para{Look: chart.Bad, Text: "No deal respects all red lines and needs. " +
+			"Each line below shows an impossible limit or a set of conflicting limits:"}}
 		for _, c := range z.Conflicts {
 			blocks = append(blocks, item(z.Describe(c)))
 		}
@@ -87,7 +88,7 @@ func (z *Zone) blocks(sheets bool) []chart.Block {
 	}
 	text := "Not all combinations of these values are possible, because of these limits:"
 	if !z.Exact {
-		text = "The zone can be smaller than this. These limits could not be checked, because there are too many combinations of values:"
+		text = "The actual zone may be smaller. These limits could not be checked, because there are too many combinations of values:"
 	}
 	blocks = append(blocks, chart.Para{Look: chart.Unsure, Text: text})
 	for _, l := range z.Linked {

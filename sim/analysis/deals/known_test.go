@@ -194,9 +194,9 @@ func TestAnalyzeErrors(t *testing.T) {
 	const base = "scenario: x\nterms: {f: {flag: true}}\n"
 	for src, want := range map[string]string{
 		base + "capitals: {a: {}}\n":                                                                                           "no capital has a score sheet",
-		base + "capitals: {a: {scores: {}, walk_away: 1}}\n":                                                                   "no score sheet names a term",
+		base + "capitals: {a: {scores: {}, walk_away: 1}}\n":                                                                   "no score sheet lists a term",
 		base + "capitals: {a: {role: observer, scores: {f: {true: 1}}}, b: {}}\n":                                              "no capital has a score sheet",
-		base + "capitals: {a: {scores: {f: {true: 3000000000000.000001, false: 3000000000000}}, walk_away: 1}}\n":              "more than can be counted exactly",
+		base + "capitals: {a: {scores: {f: {true: 3000000000000.000001, false: 3000000000000}}, walk_away: 1}}\n":              "too large to add up exactly",
 		"scenario: x\nterms: {f: {set: any}}\ncapitals:\n" + capitals17() + "  a: {scores: {f: {\"" + names17() + "\": 1}}}\n": "17 capitals are named for this term in score sheets",
 	} {
 		_, err := Analyze(context.Background(), parse(t, src), Options{})
@@ -205,8 +205,8 @@ func TestAnalyzeErrors(t *testing.T) {
 		}
 	}
 	s := parse(t, base+"capitals: {a: {scores: {f: {true: 1}}}}\n")
-	if _, err := Analyze(context.Background(), s, Options{Plan: "peace"}); err == nil || !strings.Contains(err.Error(), `no plan "peace"`) {
-		t.Errorf("an unknown plan: got the error %v, want %q in it", err, `no plan "peace"`)
+	if _, err := Analyze(context.Background(), s, Options{Plan: "peace"}); err == nil || !strings.Contains(err.Error(), `unknown plan "peace"`) {
+		t.Errorf("an unknown plan: got the error %v, want %q in it", err, `unknown plan "peace"`)
 	}
 	if _, err := Analyze(context.Background(), parse(t, base+"capitals: {a: {}}\n"), Options{}); !errors.Is(err, ErrNoSheets) {
 		t.Errorf("no score sheets: got the error %v, want ErrNoSheets", err)
@@ -228,7 +228,7 @@ func TestTooManyDeals(t *testing.T) {
 	points := 0
 	src := strings.Replace(grid(8, 9, 3, func() int { points++; return points }), "t7: {choice: [o0,", "t7: {choice: [more, o0,", 1)
 	_, err = Analyze(context.Background(), parse(t, src), Options{})
-	want := `there are 47,829,690, and at most 5,000,000 are allowed. Remove t7 (10 values) from "scores:", "red_lines:" and "needs:" of all capitals, and from "deals: require:". Then there are 4,782,969.`
+	want := `there are 47,829,690, and at most 5,000,000 are allowed. Remove t7 (10 values) from "scores:", "red_lines:" and "needs:" of all capitals, and from "deals: require:". That leaves 4,782,969.`
 	if !errors.Is(err, ErrTooMany) || !strings.Contains(err.Error(), want) {
 		t.Errorf("got  %v\nwant %s", err, want)
 	}

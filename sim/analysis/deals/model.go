@@ -79,10 +79,11 @@ const (
 )
 
 // ErrNoSheets is returned if no capital has a score sheet, or if only capitals without a vote have one.
-var ErrNoSheets = errors.New("no capital has a score sheet (those of observers and others without a vote do not count), so deals cannot be compared: write \"scores:\" under a capital")
+var ErrNoSheets = errors.New("no capital has a score sheet (not counting observers and others that do not vote), " +
+	"so deals cannot be compared; add \"scores:\" under a capital")
 
 // ErrNoTerms is returned if there is no term that deals could set.
-var ErrNoTerms = errors.New("no score sheet names a term, so there are no deals to compare: write a term under \"scores:\" of a capital")
+var ErrNoTerms = errors.New("no score sheet lists a term, so there are no deals to compare; add a term to a capital's \"scores:\"")
 
 // ErrTooMany is returned if there are more deals than [MaxDeals]. The error that wraps it says
 // which terms to leave out.
@@ -164,12 +165,12 @@ func choosePlan(s *scenarios.Scenario, o Options) (plan *scenarios.Plan, proc *t
 	switch {
 	case o.Plan != "":
 		if plan = s.Plan(o.Plan); plan == nil {
-			return nil, nil, fmt.Errorf("the scenario has no plan %q", o.Plan)
+			return nil, nil, fmt.Errorf("unknown plan %q", o.Plan)
 		}
 		proc = s.Charter.Procedure(plan.Draft.Procedure)
 	case o.Procedure != "":
 		if proc = s.Charter.Procedure(o.Procedure); proc == nil {
-			return nil, nil, fmt.Errorf("the scenario has no procedure %q", o.Procedure)
+			return nil, nil, fmt.Errorf("unknown procedure %q", o.Procedure)
 		}
 	case len(s.Charter.Procedures) > 0:
 		proc = &s.Charter.Procedures[0]
@@ -189,7 +190,7 @@ func (m *model) addWithSheet() {
 			m.notes = append(m.notes, m.words.Name(p.Capital)+" is an observer, so its score sheet does not count")
 			continue
 		case !m.votes(p.Capital):
-			m.notes = append(m.notes, m.words.Name(p.Capital)+" has no vote, so its score sheet does not count")
+			m.notes = append(m.notes, m.words.Name(p.Capital)+" does not vote, so its score sheet does not count")
 			continue
 		}
 		var walk terms.Number
@@ -198,7 +199,8 @@ func (m *model) addWithSheet() {
 		} else if policy.IsScored(p) {
 			m.notes = append(m.notes, m.words.Name(p.Capital)+" has no walk_away in the file, so its walk-away is 0")
 		} else {
-			m.notes = append(m.notes, m.words.Name(p.Capital)+" has no walk_away in the file, so it refuses no deal for its points; its surplus is counted from 0")
+			m.notes = append(m.notes, m.words.Name(p.Capital)+" has no walk_away in the file, "+
+				"so it never refuses a deal on points; its surplus is measured from 0")
 		}
 		m.conditions = append(m.conditions, condition{judge: len(m.judges), kind: walkAway})
 		m.judges = append(m.judges, judge{capitals: []string{p.Capital}})
@@ -288,7 +290,7 @@ func (m *model) checkPoints() error {
 			sum += math.Abs(float64(s.Points))
 		}
 		if sum*float64(len(m.scoredParties)) > 1<<62 {
-			return fmt.Errorf("the points and the walk_away of %s add up to more than can be counted exactly: write smaller numbers", p.Capital)
+			return fmt.Errorf("the points and walk_away for %s are too large to add up exactly; use smaller numbers", p.Capital)
 		}
 	}
 	return nil
@@ -313,6 +315,7 @@ func (m *model) checkSize(limit int) error {
 	if out == nil {
 		return nil
 	}
-	return fmt.Errorf("%w: there are %s, and at most %s are allowed. Remove %s from \"scores:\", \"red_lines:\" and \"needs:\" of all capitals, and from \"deals: require:\". Then there are %s. Or give the terms fewer values",
+	return fmt.Errorf("%w: there are %s, and at most %s are allowed. Remove %s from \"scores:\", \"red_lines:\" and \"needs:\" "+
+		"of all capitals, and from \"deals: require:\". That leaves %s. Alternatively, give the terms fewer values",
 		ErrTooMany, prose.Number(count(m.axes)), prose.Number(most), prose.Join(out, "and"), prose.Number(count(rest)))
 }

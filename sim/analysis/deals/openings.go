@@ -105,7 +105,7 @@ func (m *model) condition(i int, d *deal) RefusalReason {
 		out.From, out.To = &m.walkAways[i], &d.scores[i]
 		out.Text = "walk-away " + out.From.String()
 	case refusesAll:
-		out.Text = "its policy consents to nothing"
+		out.Text = "its policy never consents"
 	}
 	return out
 }

@@ -54,7 +54,7 @@ func (m *model) newPlot(ctx context.Context, r *Result) *chart.Scatter {
 
 	axis := func(party int) chart.Axis {
 		name := m.words.Name(r.Parties[party].Capital)
-		return chart.Axis{Name: "points of " + name, Limit: scoreAsFloat(m.walkAways[party]),
+		return chart.Axis{Name: "points for " + name, Limit: scoreAsFloat(m.walkAways[party]),
 			LimitName: fmt.Sprintf("walk-away of %s: %s", name, m.walkAways[party])}
 	}
 	s := &chart.Scatter{X: axis(x), Y: axis(y), Area: "enough points for both capitals",
@@ -72,7 +72,7 @@ func (m *model) newPlot(ctx context.Context, r *Result) *chart.Scatter {
 		}
 		return marks
 	}
-	add("refused by somebody", slices.Collect(maps.Values(refused)))
+	add("refused by at least one", slices.Collect(maps.Values(refused)))
 	add("accepted by all", slices.Collect(maps.Values(accepted)))
 	frontier := "Pareto frontier"
 	if n := r.Counts.Pareto.Listed; n != nil {

@@ -131,7 +131,8 @@ func summariesOf(ctx context.Context, s *scenarios.Scenario, o Options, procedur
 		return o.Plan != "" || o.Procedure == "" || p.Draft.Procedure == o.Procedure
 	}) {
 		s = new(*s)
-		s.Plans, s.Script = []scenarios.Plan{{ID: "empty", Draft: terms.Draft{Title: "An empty text", Procedure: procedure}}}, nil
+		s.Plans, s.Script = []scenarios.Plan{{ID: "empty",
+			Draft: terms.Draft{Title: "A deal with no terms", Procedure: procedure}}}, nil
 	}
 	talks, err := briefing.Play(ctx, s)
 	switch {

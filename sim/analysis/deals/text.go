@@ -26,7 +26,7 @@ func (r *Result) sections(withWays bool) []chart.Section {
 	if len(r.Accepted) > 0 {
 		blocks := r.rows(r.acceptedRows, r.Unanimous, maxAccepted)
 		if len(blocks) > maxAccepted {
-			blocks = append(blocks, chart.Para{Look: chart.Faint, Text: "To see more of them, use parley analyze --json."})
+			blocks = append(blocks, chart.Para{Look: chart.Faint, Text: "To see more, run \"parley analyze --json\"."})
 		}
 		all = append(all, chart.Section{Heading: "Deals that all accept", Blocks: blocks})
 	}
@@ -69,7 +69,7 @@ func (r *Result) dealCountBlocks() []chart.Block {
 	if r.Space.Sign() == 0 {
 		return append(blocks, chart.Para{Look: chart.Bad, Text: "The constraints under \"deals: require:\" forbid every deal. Remove or change some of them."})
 	}
-	blocks = append(blocks, chart.Para{Look: chart.Faint, Text: "None of these numbers is an estimate."})
+	blocks = append(blocks, chart.Para{Look: chart.Faint, Text: "All of these numbers are exact."})
 	if len(optional) > 0 {
 		blocks = append(blocks, item("A deal can also leave out "+prose.Join(optional, "or")+". This counts as one more value."))
 	}
@@ -87,10 +87,11 @@ func (r *Result) dealCountBlocks() []chart.Block {
 // acceptanceBlocks says how many deals each capital accepts, and how many all of them accept.
 func (r *Result) acceptanceBlocks() []chart.Block {
 	bars := chart.Bars{Title: "Deals that each capital accepts", Max: toFloat(r.Space),
-		About: "A capital refuses each deal that is worth fewer points than its walk-away, or that does not respect its red lines and needs."}
+		About: "A capital refuses any deal that is worth fewer points than its walk-away, " +
+			"or that does not respect its red lines and needs."}
 	var alone []string
 	for j := range r.m.judges {
-		note := "by its policy"
+		note := "automatic"
 		if j < len(r.Parties) {
 			if note = "no walk-away"; r.m.walks[j] {
 				note = "walk-away " + r.Parties[j].WalkAway.String()
@@ -127,7 +128,7 @@ func (r *Result) acceptanceBlocks() []chart.Block {
 func (r *Result) ruleBlocks() (blocks []chart.Block) {
 	m := r.m
 	if m.procedure == nil {
-		return []chart.Block{chart.Para{Text: "The file has no procedure, so no rule says which deals can pass."}}
+		return []chart.Block{chart.Para{Text: "The file has no procedure, so Parley cannot tell which deals can pass."}}
 	}
 	var rules []string
 	for i, stage := range m.procedure.Stages {
@@ -150,12 +151,14 @@ func (r *Result) ruleBlocks() (blocks []chart.Block) {
 		}
 		rules = append(rules, where+" has this rule: "+asks+".")
 	}
-	blocks = append(blocks, chart.Para{Text: fmt.Sprintf("%s If each capital answers by its limits, %s can pass.", strings.Join(rules, " "), dealsText(r.Passing))})
+	blocks = append(blocks, chart.Para{Text: fmt.Sprintf("%s If each capital votes according to its limits, "+
+		"%s can pass.", strings.Join(rules, " "), dealsText(r.Passing))})
 	if m.needs.meets(m.reasons) {
 		blocks = append(blocks, item("A capital objects if a red line is crossed. Otherwise, if a need is not met, it stays silent."))
 	}
 	if len(r.Unscored) > 0 && r.PassingIfConsent.Cmp(&r.Passing.Int) != 0 {
-		blocks = append(blocks, item(fmt.Sprintf("The file does not say which deals are acceptable to %s. So only a consent in the script is counted. If consent to each deal were assumed instead, %s could pass.",
+		blocks = append(blocks, item(fmt.Sprintf("The file does not say which deals are acceptable to %s, "+
+			"so only scripted consents are counted. If consent to every deal were assumed instead, %s could pass.",
 			m.words.List(r.Unscored), dealsText(r.PassingIfConsent))))
 	}
 	return blocks
@@ -202,17 +205,20 @@ func (r *Result) bestDealBlocks() []chart.Block {
 	if len(r.Pareto) == 0 {
 		return []chart.Block{chart.Para{Text: "There are no best deals: no deal respects the red lines and needs of all capitals with a score sheet."}}
 	}
-	blocks := []chart.Block{chart.Para{Look: chart.Faint, Text: "A surplus is the points of a capital minus its walk-away. The Nash point has the greatest product of all surpluses. " +
-		"At the egalitarian point, the least surplus is as great as possible. On the Pareto frontier, no capital can get more points unless another gets fewer."}}
+	blocks := []chart.Block{chart.Para{Look: chart.Faint, Text: "A capital's surplus is its points minus its walk-away. " +
+		"The Nash point has the greatest product of all surpluses. " +
+		"At the egalitarian point, the smallest surplus is as large as possible. " +
+		"On the Pareto frontier, no capital can get more points unless another gets fewer."}}
 	if r.Admissible.Cmp(&r.Space.Int) < 0 {
 		blocks = append(blocks, chart.Para{Text: fmt.Sprintf("The measures compare only deals that respect the red lines and needs of all capitals with a score sheet: %s.", dealsText(r.Admissible))})
 	}
 	if len(r.Nash) == 0 {
-		blocks = append(blocks, chart.Para{Text: "Nash point: there is none. Each deal that is compared is worth less to some capital than its walk-away."})
+		blocks = append(blocks, chart.Para{Text: "Nash point: none. Every deal compared falls below at least one capital's walk-away."})
 	} else {
 		blocks = append(blocks, r.dealRows("Nash point: the product of surpluses is "+r.Nash[0].Product.String(), r.Nash, r.Counts.Nash)...)
 	}
-	blocks = append(blocks, r.dealRows("Egalitarian point: the least surplus is "+r.Egalitarian[0].Least.String(), r.Egalitarian, r.Counts.Egalitarian)...)
+	blocks = append(blocks, r.dealRows("Egalitarian point: the smallest surplus is "+r.Egalitarian[0].Least.String(),
+		r.Egalitarian, r.Counts.Egalitarian)...)
 	blocks = append(blocks, r.dealRows("Greatest sum of scores: "+r.GreatestSum[0].Sum.String(), r.GreatestSum, r.Counts.GreatestSum)...)
 	n := dealsText(r.Counts.Pareto.Deals)
 	if u := r.Counts.Pareto.Unanimous; r.Counts.Pareto.Deals.Cmp(&u.Int) > 0 && len(r.Pareto) > 1 {

@@ -81,7 +81,8 @@ func newAxis(t *terms.Term, charter *terms.Charter, fileValues []terms.Value, op
 			known = append(known, int64(min(max(v.Quantity, t.Min), t.Max)))
 		}
 		a.list = withMiddles(known, func(n int64) terms.Value { return terms.Quantity(terms.Number(n)) })
-		note = fmt.Sprintf("%s: the file gives no \"step\" for this term, so only %d of its values are compared: the least, the greatest, those that the file names, and the middle of each gap between these values", t.ID, len(a.list))
+		note = fmt.Sprintf("%s: the file gives no \"step\" for this term, so only %d of its values are compared: the minimum, "+
+			"the maximum, the values used in the file, and the midpoints between them", t.ID, len(a.list))
 	case terms.KindDuration:
 		for _, d := range slices.SortedStableFunc(slices.Values(t.Durations), byLength) {
 			a.list = append(a.list, terms.Span(d))
@@ -100,7 +101,8 @@ func newAxis(t *terms.Term, charter *terms.Charter, fileValues []terms.Value, op
 			}
 			return terms.Span(terms.Duration(n))
 		})
-		note = fmt.Sprintf("%s can have any duration, so only %d durations are compared: 0 hours, those that the file names, one day more than the longest, and the middle of each gap between these durations", t.ID, len(a.list))
+		note = fmt.Sprintf("%s can have any duration, so only %d durations are compared: 0 hours, "+
+			"the durations used in the file, one day more than the longest, and the midpoints between them", t.ID, len(a.list))
 	case terms.KindSet:
 		members := slices.Clone(t.Members)
 		if len(members) == 0 {
@@ -115,15 +117,17 @@ func newAxis(t *terms.Term, charter *terms.Charter, fileValues []terms.Value, op
 			}
 			slices.Sort(members)
 			members = slices.Compact(members)
-			note = fmt.Sprintf("%s: its value is a set of capitals, and there are too many such sets. So only the capitals that the file names for this term are considered", t.ID)
+			note = fmt.Sprintf("%s: there are too many possible sets of capitals, "+
+				"so only the capitals mentioned for this term are considered", t.ID)
 		}
 		if len(members) > maxMembers {
-			return a, "", fmt.Errorf("%s: %d capitals are named for this term in score sheets, red lines, needs, plans and constraints between terms, but at most %d can be compared: name fewer",
+			return a, "", fmt.Errorf("%s: %d capitals are named for this term in score sheets, red lines, needs, "+
+				"plans and constraints between terms, but at most %d can be compared; remove some of them",
 				t.ID, len(members), maxMembers)
 		}
 		a.list = subsets(members)
 	default:
-		err = fmt.Errorf("the term %s has an unknown kind: %q", t.ID, t.Kind)
+		err = fmt.Errorf("term %s has unknown kind %q", t.ID, t.Kind)
 	}
 	if a.list != nil {
 		a.size = uint64(len(a.list))

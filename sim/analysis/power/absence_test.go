@@ -14,9 +14,9 @@ import (
 // TestQuorum checks who can block by staying away.
 func TestQuorum(t *testing.T) {
 	for stage, want := range map[string]string{
-		`rule: {quorum: 3, share: "> 1/2", of: cast}`:             "- Who can block alone by staying away, so that the quorum is missed: A, B and C.\n\nWho can",
-		`rule: {quorum: 3, yes: 1}, window: 1d, silence: consent`: "- Who can block alone by leaving the talks, so that the quorum is missed: A, B and C.",
-		`rule: {quorum: 3, consent_of: a}`:                        "- Who can block alone: A.\n- Who can block alone by staying away, so that the quorum is missed: B and C.",
+		`rule: {quorum: 3, share: "> 1/2", of: cast}`:             "- Who can block alone by staying away, leaving the vote without a quorum: A, B and C.\n\nWho can",
+		`rule: {quorum: 3, yes: 1}, window: 1d, silence: consent`: "- Who can block alone by leaving the talks, leaving the vote without a quorum: A, B and C.",
+		`rule: {quorum: 3, consent_of: a}`:                        "- Who can block alone: A.\n- Who can block alone by staying away, leaving the vote without a quorum: B and C.",
 		`rule: {quorum: 2, yes: 1}`:                               "- Nobody can block alone.\n- Any 2 members can block by staying away",
 		`rule: {any: [{all: [{quorum: 3}, {yes: 1}]}, {yes: 2}]}`: "- Nobody can block alone.\n\nWho can",
 	} {

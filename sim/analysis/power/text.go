@@ -47,7 +47,7 @@ func (r *Report) Sections() (answers, figures []chart.Section) {
 		answers = append(answers, chart.Section{Heading: heading, Blocks: append(w.rule(), w.blocking()...)})
 		if w.allAlike() {
 			last := &answers[len(answers)-1]
-			last.Blocks = append(last.Blocks, item("All have the same power."))
+			last.Blocks = append(last.Blocks, item("All members have equal power."))
 		} else if !w.powerless() {
 			figures = append(figures, chart.Section{Heading: heading + ", in figures", Blocks: append([]chart.Block{item(w.coalitions())}, w.indices()...)})
 		}
@@ -56,10 +56,10 @@ func (r *Report) Sections() (answers, figures []chart.Section) {
 		return answers, nil
 	}
 	meanings := []chart.Block{item("Coalition: the capitals that consent, while all others object. It wins if the plan then passes."),
-		item("Banzhaf: a coalition that wins, but would lose without this capital, is a swing of this capital. " +
+		item("Banzhaf: a capital has a swing in each winning coalition that would lose without it. " +
 			"The figure is the capital's share of all swings."),
 		item("Shapley-Shubik: the capitals consent one after the other. The figure is the share of all possible orders " +
-			"in which the consent of this capital makes the plan pass."),
+			"in which this capital's consent makes the plan pass."),
 		item("Veto: this capital can block alone. Dummy: no coalition needs this capital to win.")}
 	return answers, append(figures, chart.Section{Heading: "What the figures mean", Blocks: meanings})
 }
@@ -123,14 +123,14 @@ func (w *gameWriter) alone() (blocks []chart.Block) {
 	}
 	switch {
 	case len(absent) > 0:
-		blocks = append(blocks, item("Who can block alone by "+away+", so that the quorum is missed: "+w.names(absent)+"."))
+		blocks = append(blocks, item("Who can block alone by "+away+", leaving the vote without a quorum: "+w.names(absent)+"."))
 	case w.powerless():
 		blocks = append(blocks, item(w.coalitions()))
 	case len(w.vetoes) == 0:
 		blocks = append(blocks, item("Nobody can block alone."))
 	}
 	if w.tooFew > 1 && len(w.vetoes) < len(w.Players) {
-		blocks = append(blocks, item(fmt.Sprintf("Any %d members can block by %s, so that the quorum is missed.", w.tooFew, away)))
+		blocks = append(blocks, item(fmt.Sprintf("Any %d members can block by %s, leaving the vote without a quorum.", w.tooFew, away)))
 	}
 	return blocks
 }

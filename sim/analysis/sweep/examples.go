@@ -54,12 +54,12 @@ func (m *Sum) Examples(ctx context.Context, s *Summary, play func(context.Contex
 
 // changeWords says what faults have changed, if the vote has the same outcome without them.
 var changeWords = map[account.Change]string{
-	account.ChangedOutcome:    "the agreement is in another state at the end",
-	account.ChangedText:       "with another text",
-	account.ChangedStart:      "the agreement holds in only one of the two runs",
+	account.ChangedOutcome:    "the agreement ends up in a different state",
+	account.ChangedText:       "with different terms",
+	account.ChangedStart:      "the agreement takes effect in only one of the two runs",
 	account.ChangedExtensions: "an extension is gained or lost",
-	account.ChangedEnd:        "the agreement ends for another cause",
-	account.ChangedBound:      "the agreement binds other capitals",
+	account.ChangedEnd:        "the agreement ends for a different reason",
+	account.ChangedBound:      "the agreement binds different capitals",
 	account.ChangedSooner:     "the agreement ends sooner",
 }
 

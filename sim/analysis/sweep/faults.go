@@ -79,7 +79,8 @@ func (w *Sweep) readFaults(kind, values string) (*faults, error) {
 		n, err = scenarios.ReadNumber(count)
 	}
 	if per == 0 || err != nil || n <= 0 {
-		return nil, fmt.Errorf("%.80q is not a rate: write how many %s there are in an hour, a day or a week, such as %s=0.1/d. To say how long the %s last, write \"%[2]s=0.1/d for 1h..12h\"", values, kind, kind, kind)
+		return nil, fmt.Errorf("invalid rate %.80q; expected the number of %s per hour, day or week, such as %s=0.1/d. "+
+			"To set how long the %s last, use \"%[2]s=0.1/d for 1h..12h\"", values, kind, kind, kind)
 	}
 	d.rate = float64(n) / float64(terms.One) / float64(per)
 	from, to, _, _ := scenarios.SplitRange(cmp.Or(lasting, "1h..1d"), terms.KindDuration)
@@ -88,17 +89,18 @@ func (w *Sweep) readFaults(kind, values string) (*faults, error) {
 	d.duration.Max, err2 = scenarios.ReadDuration(strings.TrimSpace(cmp.Or(to, from)))
 	switch mean := d.rate * float64(d.horizon); {
 	case w.Direct:
-		return nil, errors.New("--direct plays without nodes, so there are no faults: leave --direct out")
+		return nil, errors.New("faults need nodes, but --direct runs without them; remove --direct")
 	case err != nil || err2 != nil:
 		return nil, cmp.Or(err, err2)
 	case d.duration.Min > d.duration.Max:
-		return nil, fmt.Errorf("%s is more than %s: write the smaller value first", from, to)
+		return nil, fmt.Errorf("%s is greater than %s; put the smaller value first", from, to)
 	case d.duration.Min < terms.Minute:
-		return nil, errors.New("a fault must last a minute or longer")
+		return nil, errors.New("a fault must last at least one minute")
 	case mean > maxFaults:
-		return nil, fmt.Errorf("this rate gives %.0f %s in a run of %s; at most %d are allowed, so write a lower rate", math.Ceil(mean), kind, d.horizon, maxFaults)
+		return nil, fmt.Errorf("this rate gives %.0f %s in a run of %s; at most %d are allowed, so use a lower rate",
+			math.Ceil(mean), kind, d.horizon, maxFaults)
 	case len(capitals) < 2:
-		return nil, errors.New("random faults need two or more capitals, but the scenario has only one: leave this --vary out")
+		return nil, errors.New("random faults need two or more capitals, but the scenario has only one; remove this --vary")
 	}
 	for i, a := range capitals {
 		switch kind {
@@ -117,7 +119,8 @@ func (w *Sweep) readFaults(kind, values string) (*faults, error) {
 		return slices.ContainsFunc(w.Base.Script, func(s scenarios.Step) bool { return s.Fault != nil && sameTarget(s.Fault, t.Step().Fault) })
 	})
 	if len(d.targets)+len(d.parted) == 0 {
-		return nil, fmt.Errorf("no node or link is left for random %s, since the script has faults for all of them: leave this --vary out", kind)
+		return nil, fmt.Errorf("no node or link is left for random %s, since the script has faults for all of them; "+
+			"remove this --vary", kind)
 	}
 	return d, nil
 }

@@ -148,11 +148,12 @@ func newReader(file string, in io.Reader) (*Reader, error) {
 		r.csv.Scan() // the names of the columns
 	}
 	if strings.HasSuffix(file, ".csv") && r.csv == nil {
-		return nil, fmt.Errorf("%s: a CSV file cannot be read, since it does not contain the scenario: play the runs again with an --out file that ends with .jsonl", file)
+		return nil, fmt.Errorf("%s: cannot read CSV results, because they do not include the scenario; "+
+			"rerun the sweep with --out FILE.jsonl", file)
 	} else if err := r.in.Decode(&h); h.Format > format {
 		return nil, fmt.Errorf("%s: the file has format %d, but this version of parley reads only formats 1 and %d: use a newer version", file, h.Format, format)
 	} else if err != nil || h.Format < 1 || r.csv != nil && h.Format != 1 {
-		return nil, fmt.Errorf("%s: this is not a results file of parley sweep: name a .jsonl file that was written with --out", file)
+		return nil, fmt.Errorf("%s: not a sweep results file; expected a .jsonl file written by \"parley sweep --out\"", file)
 	}
 	h.Direct = h.Direct || h.On == onDirect
 	parse := scenarios.ParseEarlier
@@ -190,9 +191,9 @@ func (r *Reader) Next() (*Result, error) {
 	}
 	out, err := r.read()
 	if r.ended = errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF); errors.Is(err, io.EOF) {
-		return nil, fmt.Errorf("%s: the file ends before run %d: play the same sweep again with --resume", r.file, r.next)
+		return nil, fmt.Errorf("%s: the file ends before run %d; rerun the same sweep with --resume", r.file, r.next)
 	} else if err != nil || out == nil || !out.isValid() || out.Run != r.next || !r.Sweep.hasItsInputs(out) {
-		return nil, fmt.Errorf("%s: run %d is missing, or is damaged: make this file again with parley sweep", r.file, r.next)
+		return nil, fmt.Errorf("%s: run %d is missing or damaged; recreate the file with \"parley sweep\"", r.file, r.next)
 	}
 	r.next += r.Shard.parts()
 	return out, nil
@@ -229,18 +230,20 @@ func (w *Sweep) hasItsInputs(r *Result) bool {
 func (w *Sweep) Resume(file string, in io.Reader, s Shard, add func(*Result)) (end int64, err error) {
 	buffered := bufio.NewReader(in)
 	if start, _ := buffered.Peek(1); len(start) == 1 && start[0] >= 0xef {
-		return 0, fmt.Errorf("%s was saved again as UTF-16 or with a byte order mark, so no runs can be added to it: save it as UTF-8 without this mark", file)
+		return 0, fmt.Errorf("%s was resaved as UTF-16 or with a byte order mark, so runs cannot be appended; "+
+			"save it as UTF-8 without a byte order mark", file)
 	}
 	r, err := newReader(file, buffered)
 	if err != nil {
 		return 0, err
 	}
 	if r.Sweep.Version != w.Version || r.Sweep.first != w.first {
-		return 0, fmt.Errorf("%s was written by another version of parley or Go, whose runs can differ from this one's. "+
-			"Resume it with the program that began it, or name another file", file)
+		return 0, fmt.Errorf("%s was written by another version of parley or Go, so its results may differ. "+
+			"Resume with the version that created it, or choose another file", file)
 	}
 	if differ := differences(r, &Reader{Sweep: w, Shard: s}); differ != "" || r.Shard.First() != s.First() {
-		return 0, fmt.Errorf("%s has the results of another sweep: it differs in %s. Give the same flags as then, or name another file", file, cmp.Or(differ, "--shard"))
+		return 0, fmt.Errorf("%s contains results from another sweep: it differs in %s. "+
+			"Use the original flags, or choose another file", file, cmp.Or(differ, "--shard"))
 	}
 	for {
 		end = r.in.InputOffset()
@@ -262,9 +265,11 @@ func Merge(readers []*Reader, emit func(*Result) error) error {
 	for _, r := range readers {
 		i := r.Shard.First() - 1
 		if !reflect.DeepEqual(first.Sweep.Config, r.Sweep.Config) || first.Sweep.first != r.Sweep.first || r.Shard.parts() != len(shards) {
-			return fmt.Errorf("%s and %s are not from the same sweep: they differ in %s; merge only files of one sweep", first.file, r.file, differences(first, r))
+			return fmt.Errorf("%s and %s are not from the same sweep: they differ in %s; "+
+				"only shards of one sweep can be merged", first.file, r.file, differences(first, r))
 		} else if shards[i] != nil {
-			return fmt.Errorf("%s and %s overlap: both hold shard %d/%d; leave one of them out", shards[i].file, r.file, i+1, len(shards))
+			return fmt.Errorf("%s and %s overlap: both contain shard %d/%d; leave one of them out", shards[i].file, r.file,
+				i+1, len(shards))
 		}
 		shards[i] = r
 	}

@@ -131,8 +131,8 @@ func TestShards(t *testing.T) {
 			}
 		}
 	})
-	for text, want := range map[string]string{"": "is not a shard", "3": "is not a shard", "1/x": "is not a shard", "0/4": "there is no shard", "5/4": "there is no shard",
-		"-1/4": "there is no shard", "1/0": "is not a shard", "1/999999": "at most 100,000 shards, not 999,999", "1/2/3": "is not a shard", strings.Repeat("1", 1000): "is not a shard"} {
+	for text, want := range map[string]string{"": "invalid shard", "3": "invalid shard", "1/x": "invalid shard", "0/4": "out of range", "5/4": "out of range",
+		"-1/4": "out of range", "1/0": "invalid shard", "1/999999": "at most 100,000 shards, not 999,999", "1/2/3": "invalid shard", strings.Repeat("1", 1000): "invalid shard"} {
 		if _, err := sweep.ParseShard(text); err == nil || !strings.Contains(err.Error(), want) || len(err.Error()) > 300 {
 			t.Errorf("ParseShard(%.20q): got the error %v, want %q in it, and at most 300 bytes", text, err, want)
 		}
@@ -150,8 +150,8 @@ func TestCSV(t *testing.T) {
 	if err != nil || len(rows) != 21 || strings.Join(rows[0][:6], " ") != "run seed length technical expected peace.outcome" || rows[20][0] != "20" {
 		t.Errorf("the CSV file: got %d rows and the error %v, want 20 runs below a header that begins with run,seed,length,technical,expected,peace.outcome:\n%s", len(rows), err, text)
 	}
-	if _, err := sweep.NewReader("all.csv", bytes.NewReader(text)); err == nil || !strings.Contains(err.Error(), "ends with .jsonl") {
-		t.Errorf("NewReader of a CSV file: got the error %v, want \"ends with .jsonl\" in it", err)
+	if _, err := sweep.NewReader("all.csv", bytes.NewReader(text)); err == nil || !strings.Contains(err.Error(), "--out FILE.jsonl") {
+		t.Errorf("NewReader of a CSV file: got the error %v, want \"--out FILE.jsonl\" in it", err)
 	}
 }
 
@@ -176,18 +176,18 @@ func TestDamagedResults(t *testing.T) {
 		edit func([][]byte) [][]byte
 		want string
 	}{
-		"another header":             {func(l [][]byte) [][]byte { l[0] = []byte("{\"a\": 1}\n"); return l }, "this is not a results file"},
-		"an empty file":              {func([][]byte) [][]byte { return nil }, "this is not a results file"},
+		"another header":             {func(l [][]byte) [][]byte { l[0] = []byte("{\"a\": 1}\n"); return l }, "not a sweep results file"},
+		"an empty file":              {func([][]byte) [][]byte { return nil }, "not a sweep results file"},
 		"format version 7":           {replace(0, `"parley_sweep":2`, `"parley_sweep":7`), "use a newer version"},
 		"0 runs in the header":       {replace(0, `"runs":30`, `"runs":0`), "a sweep must have 2 to"},
-		"another seed in the header": {replace(0, `"seed":1`, `"seed":2`), "run 1 is missing, or is damaged"},
-		"a changed outcome":          {replace(4, `"outcome":"`, `"outcome":"x`), "run 4 is missing, or is damaged"},
-		"a changed input":            {replace(4, `"seed":`, `"seed":1`), "run 4 is missing, or is damaged"},
-		"a deleted line":             {func(l [][]byte) [][]byte { return slices.Delete(l, 4, 5) }, "run 4 is missing, or is damaged"},
-		"a repeated line":            {func(l [][]byte) [][]byte { return slices.Insert(l, 4, l[4]) }, "run 5 is missing, or is damaged"},
-		"half a line":                {func(l [][]byte) [][]byte { l[6] = append(l[6][:len(l[6])/2:len(l[6])/2], '\n'); return l }, "run 6 is missing, or is damaged"},
-		"a line of zeros":            {func(l [][]byte) [][]byte { l[6] = append(make([]byte, 80), '\n'); return l }, "run 6 is missing, or is damaged"},
-		"the last line cut off":      {func(l [][]byte) [][]byte { l[30] = l[30][:len(l[30])-5]; return l }, "run 30 is missing, or is damaged"},
+		"another seed in the header": {replace(0, `"seed":1`, `"seed":2`), "run 1 is missing or damaged"},
+		"a changed outcome":          {replace(4, `"outcome":"`, `"outcome":"x`), "run 4 is missing or damaged"},
+		"a changed input":            {replace(4, `"seed":`, `"seed":1`), "run 4 is missing or damaged"},
+		"a deleted line":             {func(l [][]byte) [][]byte { return slices.Delete(l, 4, 5) }, "run 4 is missing or damaged"},
+		"a repeated line":            {func(l [][]byte) [][]byte { return slices.Insert(l, 4, l[4]) }, "run 5 is missing or damaged"},
+		"half a line":                {func(l [][]byte) [][]byte { l[6] = append(l[6][:len(l[6])/2:len(l[6])/2], '\n'); return l }, "run 6 is missing or damaged"},
+		"a line of zeros":            {func(l [][]byte) [][]byte { l[6] = append(make([]byte, 80), '\n'); return l }, "run 6 is missing or damaged"},
+		"the last line cut off":      {func(l [][]byte) [][]byte { l[30] = l[30][:len(l[30])-5]; return l }, "run 30 is missing or damaged"},
 		"the last lines deleted":     {func(l [][]byte) [][]byte { return l[:29] }, "the file ends before run 29"},
 	} {
 		_, _, err := merge("m.jsonl", file{"results.jsonl", bytes.Join(c.edit(slices.Clone(lines)), nil)})
@@ -216,7 +216,7 @@ func TestMergeErrors(t *testing.T) {
 		want  string
 	}{
 		"a shard is missing":         {[]file{one, three}, "shard 2/3 is missing"},
-		"a shard is there twice":     {[]file{one, two, one, three}, "overlap: both hold shard 1/3"},
+		"a shard is there twice":     {[]file{one, two, one, three}, "overlap: both contain shard 1/3"},
 		"another number of shards":   {[]file{one, part(1, 2, 4)}, "are not from the same sweep: they differ in the number of shards"},
 		"another seed":               {[]file{one, part(2, 2, 3)}, "are not from the same sweep: they differ in --seed"},
 		"another --vary":             {[]file{one, part(1, 2, 3, "length=14d,30d")}, "are not from the same sweep: they differ in --vary"},
@@ -309,7 +309,7 @@ func TestResumeNamesAnotherVersionAsTheCause(t *testing.T) {
 	file, sum := playShard(t, w, "r.jsonl", sweep.Shard{})
 	w.Version = "later"
 	_, err = w.Resume("r.jsonl", bytes.NewReader(file), sweep.Shard{}, sum.Add)
-	if err == nil || !strings.Contains(err.Error(), "Resume it with the program that began it") {
+	if err == nil || !strings.Contains(err.Error(), "Resume with the version that created it") {
 		t.Errorf("got %v, want the advice to take the earlier program", err)
 	}
 }

@@ -80,7 +80,7 @@ func TestResultsOfFormat1GiveTheSummaryOfTheirRelease(t *testing.T) {
 			t.Errorf("%s: the merged file gives another summary: %v", summary, err)
 		}
 		files[0].text[len(files[0].text)-5] ^= 1 // in the last checksum
-		if _, _, err := mergeStored(files...); err == nil || !strings.Contains(err.Error(), "is damaged") {
+		if _, _, err := mergeStored(files...); err == nil || !strings.Contains(err.Error(), "or damaged") {
 			t.Errorf("%s: a changed line gives the error %v", summary, err)
 		}
 	}

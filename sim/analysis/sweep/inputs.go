@@ -95,7 +95,7 @@ func (w *Sweep) parseVary(spec string) ([]*input, error) {
 	case len(found) == 0:
 		return nil, w.unknownKey(all, key)
 	case values == "" && key != "seed":
-		return nil, fmt.Errorf("say which values %s can have, such as %s=%s", key, key, found[0].example)
+		return nil, fmt.Errorf("missing values for %s; for example, use %s=%s", key, key, found[0].example)
 	}
 	for _, in := range found {
 		in.values = cmp.Or(values, "any")
@@ -124,7 +124,7 @@ func (w *Sweep) unknownKey(all []*input, key string) error {
 		known = near
 	}
 	if hint := scenarios.Nearest(key, known); hint != "" {
-		return fmt.Errorf("there is no %.80q to vary; did you mean %s?", key, hint)
+		return fmt.Errorf("unknown input %.80q; did you mean %q?", key, hint)
 	}
 	var examples []string
 	for _, k := range known {
@@ -134,7 +134,7 @@ func (w *Sweep) unknownKey(all []*input, key string) error {
 			examples = append(examples, k)
 		}
 	}
-	return fmt.Errorf("there is no %.80q to vary; for example, write one of these: %s", key, strings.Join(examples, ", "))
+	return fmt.Errorf("unknown input %.80q (examples: %s)", key, strings.Join(examples, ", "))
 }
 
 // possibleInputs returns all that can vary in the scenario.
@@ -146,7 +146,7 @@ func (w *Sweep) possibleInputs() []*input {
 		classOf: func(uint64) int { return 0 },
 		read: func(values string) error {
 			if values != "" {
-				return errors.New("seed takes no values, since each run gets its own seed: write --vary seed")
+				return errors.New("seed takes no values, since each run gets its own seed; use --vary seed")
 			}
 			return nil
 		}}
@@ -313,9 +313,9 @@ func (in *input) readValues(s *scenarios.Scenario, t *terms.Term, values string,
 		low, high := number(all[0]), number(all[1])
 		switch {
 		case len(t.Durations) > 0:
-			return fmt.Errorf("%s can have only certain durations: write a list such as %s, not a range", t.ID, in.example)
+			return fmt.Errorf("%s allows only specific durations; use a list such as %s, not a range", t.ID, in.example)
 		case low > high:
-			return fmt.Errorf("%s is more than %s: write the smaller value first", from, to)
+			return fmt.Errorf("%s is greater than %s; put the smaller value first", from, to)
 		}
 		step := stepOf(t, low, high)
 		in.count = uint64((high-low)/step) + 1
@@ -329,7 +329,7 @@ func (in *input) readValues(s *scenarios.Scenario, t *terms.Term, values string,
 		in.count = uint64(len(all))
 		for i, v := range all {
 			if slices.ContainsFunc(all[:i], v.Equal) {
-				return fmt.Errorf("%s is listed twice: write it once, since no value can be more likely than the others", items[i])
+				return fmt.Errorf("%s is listed twice; remove the duplicate (values cannot be weighted)", items[i])
 			}
 		}
 		slices.SortStableFunc(all, func(a, b terms.Value) int { return cmp.Compare(number(a), number(b)) })
@@ -392,7 +392,8 @@ var sets = regexp.MustCompile(`\[[^\]]*\]`)
 // within an option of a choice, separates nothing: "[a,b],[a]" has two values.
 func splitList(values string, options []string) ([]string, error) {
 	if strings.Count(sets.ReplaceAllString(values, ""), ",") >= maxList {
-		return nil, fmt.Errorf("the list has more than %d values: remove some or, if they are numbers or durations, write a range such as 40..80", maxList)
+		return nil, fmt.Errorf("the list has more than %d values; remove some or, for numbers and durations, "+
+			"use a range such as 40..80", maxList)
 	}
 	var items []string
 	for parts := strings.Split(values, ","); len(parts) > 0; {
@@ -409,7 +410,7 @@ func splitList(values string, options []string) ([]string, error) {
 		}
 		item := strings.TrimSpace(strings.Join(parts[:n], ","))
 		if item == "" {
-			return nil, errors.New("a value of the list is empty: remove the extra comma")
+			return nil, errors.New("the list has an empty value; remove the extra comma")
 		}
 		items, parts = append(items, item), parts[n:]
 	}

@@ -39,7 +39,7 @@ func procedureInputs(s *scenarios.Scenario, i int) []*input {
 			return err
 		}
 		if window.text(0) == terms.Duration(0).String() {
-			return fmt.Errorf("a window must be more than 0: write a range such as %s", window.example)
+			return fmt.Errorf("a window must be greater than 0; use a range such as %s", window.example)
 		}
 		return nil
 	}

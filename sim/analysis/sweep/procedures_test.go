@@ -79,8 +79,8 @@ func TestProcedureAndWindow(t *testing.T) {
 
 func TestProcedureErrors(t *testing.T) {
 	for spec, want := range map[string]string{
-		"first.window=0h..5d":      "more than 0",
-		"first.window=5d,0h":       "more than 0",
+		"first.window=0h..5d":      "greater than 0",
+		"first.window=5d,0h":       "greater than 0",
 		"first.procedure=both,two": "both, one",
 		"first.procedure":          "first.procedure=both,one",
 	} {

@@ -20,9 +20,10 @@ var looks = map[string]chart.Look{
 }
 
 // technicalMeanings explains the technical outcomes.
-const technicalMeanings = "Recorded: every move was recorded at once. Delayed: some moves were recorded later. Unrecorded: some were never recorded. " +
-	"No-quorum: at the end no majority of the nodes could commit. Unfinished: the run could not be played to its end. " +
-	"Check-failed: there is an error in Parley."
+const technicalMeanings = "Recorded: every move was recorded immediately. Delayed: some moves were recorded later. " +
+	"Unrecorded: some were never recorded. " +
+	"No-quorum: the run ended without a quorum. Unfinished: the run could not be completed. " +
+	"Check-failed: the run hit a bug in Parley."
 
 // interval names the kind of interval that each [Share] has.
 const interval = "95 % Wilson interval"
@@ -52,7 +53,8 @@ func (s *Summary) Report() []chart.Section {
 		distinct = "at least " + distinct
 	}
 	blocks := []chart.Block{
-		para(chart.Plain, "%s%s runs %s. Their inputs are drawn from seed %d. Number of different combinations of inputs: %s.", part, withCommas(s.Runs), on, s.Seed, distinct),
+		para(chart.Plain, "%s%s runs %s. Their inputs are drawn from seed %d. Distinct input combinations: %s.", part,
+			withCommas(s.Runs), on, s.Seed, distinct),
 		para(chart.Plain, "Varied: %s.", strings.Join(s.Vary, "; ")),
 	}
 	if len(s.added) > 0 {
@@ -62,7 +64,8 @@ func (s *Summary) Report() []chart.Section {
 		blocks = append(blocks, para(chart.Unsure, "These varied terms keep their value only until an amendment in the script changes them: %s.", strings.Join(s.Amended, "; ")))
 	}
 	if s.NotPlayed > 0 {
-		blocks = append(blocks, para(chart.Unsure, "Not played in any run: %s of the script, because only nodes can have faults. To play them, leave out --direct.",
+		blocks = append(blocks, para(chart.Unsure, "Skipped in every run: %s in the script, because faults need nodes. "+
+			"To include faults, remove --direct.",
 			text.Count(s.NotPlayed, "fault")))
 	}
 	sections := []chart.Section{{Blocks: blocks}}
@@ -76,7 +79,7 @@ func (s *Summary) Report() []chart.Section {
 		return sections
 	}
 	return append(sections, chart.Section{Heading: "The nodes", Blocks: []chart.Block{
-		sharesChart("Technical outcomes, which are no party's decision", s.Technical), para(chart.Faint, technicalMeanings)}})
+		sharesChart("Technical outcomes (not decided by the parties)", s.Technical), para(chart.Faint, technicalMeanings)}})
 }
 
 // sharesChart shows how often each outcome was seen.
@@ -99,7 +102,8 @@ func (s *Summary) planSection(p *PlanSummary) chart.Section {
 	sec := chart.Section{Heading: "The plan " + p.ID}
 	add := func(blocks ...chart.Block) { sec.Blocks = append(sec.Blocks, blocks...) }
 	if p.Unknown > 0 {
-		add(para(chart.Unsure, "In %s the outcome is unknown, for a technical reason: the nodes could not record what the parties decided. "+
+		add(para(chart.Unsure, "In %s the outcome is unknown due to a technical failure: "+
+			"the nodes could not record what the parties decided. "+
 			"The percentages of the other outcomes leave these runs out.", text.Count(p.Unknown, "run")))
 	}
 	if p.Known > 0 {
@@ -115,10 +119,11 @@ func (s *Summary) planSection(p *PlanSummary) chart.Section {
 		add(para(chart.Unsure, "In %s of these runs, the plan was adopted but did not enter into force.", withCommas(p.NotInForce)))
 	}
 	if len(p.Changed) > 0 {
-		add(para(chart.Unsure, "Nodes and links, not the parties, decided the outcome in %s of %s (95 %% interval: %.1f to %.1f %%). Without nodes, the same inputs have another outcome.",
+		add(para(chart.Unsure, "Nodes and links, not the parties, decided the outcome in %s of %s (95 %% interval: "+
+			"%.1f to %.1f %%). Without nodes, the same inputs give a different outcome.",
 			withCommas(p.ChangedShare.Runs), text.Count(p.Known+p.Unknown, "run"), 100*p.ChangedShare.Low, 100*p.ChangedShare.High))
 	} else if s.On != onDirect && p.Known > 0 && p.FailsEitherWay == 0 {
-		add(para(chart.Faint, "Nodes and links changed no outcome: without them, the same inputs have the same outcomes."))
+		add(para(chart.Faint, "Nodes and links changed no outcome: without them, the same inputs give the same outcomes."))
 	}
 	for _, c := range p.Changed {
 		change := fmt.Sprintf("%s with the faults, %s without", c.Outcome, c.WithoutFaults)
@@ -131,10 +136,12 @@ func (s *Summary) planSection(p *PlanSummary) chart.Section {
 		}
 	}
 	if len(p.Changed) > 0 && !slices.ContainsFunc(p.Changed, func(c ChangedOutcome) bool { return c.Example != "" }) {
-		add(para(chart.Plain, "To see such runs, add --examples DIR: parley sweep then writes one of each kind as a scenario file, with only the faults that it needs."))
+		add(para(chart.Plain, "To see such runs, add --examples DIR. This saves one of each kind as a scenario file, "+
+			"with only the faults that it needs."))
 	}
 	if p.FailsEitherWay > 0 {
-		add(para(chart.Plain, "In %s, it fails either way. Nodes and links changed only how.", text.Count(p.FailsEitherWay, "run")))
+		add(para(chart.Plain, "In %s, the plan fails either way. Nodes and links changed only how it fails.",
+			text.Count(p.FailsEitherWay, "run")))
 	}
 	if p.Time != nil {
 		add(p.Time.barChart())
@@ -191,7 +198,7 @@ func blockersChart(p *PlanSummary) []chart.Block {
 	b := chart.Bars{Title: "Who blocked the plan, in the runs that did not adopt it", Max: 1, Interval: interval,
 		About: "A missing consent counts only if the plan could have passed with it."}
 	if p.ChangedShare.Runs > 0 {
-		b.Title += " (without the runs whose outcome the nodes decided)"
+		b.Title += " (excluding runs decided by the nodes)"
 	}
 	var notes []chart.Block
 	for _, x := range p.Blocked {
@@ -221,9 +228,9 @@ func (s *Summary) dependenceChart(all []Dependence) chart.Block {
 	if s.Permutations > 0 {
 		test = "permutation test"
 	}
-	b := chart.Bars{Title: "On which input the outcome depends", Max: 1,
+	b := chart.Bars{Title: "Which inputs affect the outcome", Max: 1,
 		About: "How much less uncertain the outcome is when only this input is known: Theil's uncertainty coefficient, " +
-			"minus the part that chance adds. p is how often chance alone would give such a value (" + test + ")."}
+			"corrected for chance. p is how often chance alone would give such a value (" + test + ")."}
 	for _, d := range all {
 		bar := Share{Share: d.Value}.bar(d.Input, chart.Plain, fmt.Sprintf("p %.3f", d.P))
 		if d.P < 0.001 {

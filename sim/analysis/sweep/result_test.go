@@ -120,7 +120,7 @@ func checkSummary(t *testing.T, name string, s *sweep.Summary, r *sweep.Result) 
 	}
 	var text strings.Builder
 	if err := chart.Text(&text, chart.Options{}, s.Title(), s.Report()...); err != nil || !strings.Contains(text.String(), r.Technical) ||
-		!known && !strings.Contains(text.String(), "for a technical reason") {
+		!known && !strings.Contains(text.String(), "due to a technical failure") {
 		t.Errorf("%s: got the error %v, want none; the text below must contain %q and, if the outcome is unknown, “for a technical reason”\n%s", name, err, r.Technical, text.String())
 	}
 }

@@ -25,11 +25,11 @@ func ParseShard(s string) (Shard, error) {
 	of, err2 := strconv.Atoi(n)
 	switch {
 	case err1 != nil || err2 != nil || of < 1:
-		return Shard{}, fmt.Errorf("%.80q is not a shard: write the number of the shard and how many shards there are, such as 1/8 for the first of eight", s)
+		return Shard{}, fmt.Errorf("invalid shard %.80q; expected NUMBER/TOTAL, such as 1/8 for the first of eight", s)
 	case of > MaxShards:
 		return Shard{}, fmt.Errorf("a sweep can have at most %s shards, not %s", withCommas(MaxShards), withCommas(of))
 	case index < 1 || index > of:
-		return Shard{}, fmt.Errorf("there is no shard %d of %d: the first one is 1/%d, and the last one is %d/%d", index, of, of, of, of)
+		return Shard{}, fmt.Errorf("shard %d/%d is out of range; expected 1/%d to %d/%d", index, of, of, of, of)
 	}
 	return Shard{index, of}, nil
 }

@@ -66,8 +66,8 @@ func New(c Config, s *scenarios.Scenario) (*Sweep, error) {
 		return nil, fmt.Errorf("a sweep must have 2 to %s runs, not %s", withCommas(MaxRuns), withCommas(c.Runs))
 	}
 	if len(sim.Programs(s)) > 0 {
-		return nil, errors.New("programs play capitals in this scenario, but a sweep does not start programs: give these capitals a policy " +
-			"without a program, or play single runs with parley run --allow-programs")
+		return nil, errors.New("cannot sweep a scenario that uses external programs; " +
+			"replace them with ordinary policies, or use \"parley run --allow-programs\" for a single run")
 	}
 	if len(c.Vary) == 0 {
 		c.Vary = []string{"seed"}
@@ -81,7 +81,7 @@ func New(c Config, s *scenarios.Scenario) (*Sweep, error) {
 			in.random = policy.Hash(w.Seed, in.keys[0])
 			for _, what := range in.replaces {
 				if first := before[what]; first != "" && err == nil {
-					err = fmt.Errorf("%s is varied already, by --vary %.80s; use only one of the two", what, first)
+					err = fmt.Errorf("%s is already varied by --vary %.80s; use only one of the two", what, first)
 				}
 				before[what] = spec
 			}

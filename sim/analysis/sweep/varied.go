@@ -72,7 +72,7 @@ func (v *varied) procedure(want *terms.Procedure) {
 			v.name()
 			v.set(original.YAML, "procedures", want.Name)
 		} else if name == "" {
-			v.err = fmt.Errorf("the procedure %s cannot be written into a file", want.Name)
+			v.err = fmt.Errorf("cannot write procedure %s to a file", want.Name)
 		}
 	}
 	for i := 0; v.err == nil && i < len(want.Stages); i++ {

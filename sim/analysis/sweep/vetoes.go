@@ -53,7 +53,7 @@ func (v *RefusedVetoes) summary() *RefusedVetoes {
 }
 
 func (v *RefusedVetoes) warning() chart.Para {
-	return para(chart.Unsure, "In %s, a veto of %s was refused, and did not count as a no. The plan was adopted in %s of them. "+
-		"A veto needs an open vote and a rule that gives the capital a veto. For a no that counts under any rule, write object.",
+	return para(chart.Unsure, "In %s, a veto by %s was refused and did not count as a no. The plan was adopted in %s of them. "+
+		"A veto needs an open vote and a rule that gives the capital a veto. For a no that counts under any rule, use \"object\".",
 		text.Count(v.Runs, "run"), text.Join(v.Capitals, "or"), withCommas(v.Adopted))
 }
