@@ -25,7 +25,7 @@ func (r *Result) WriteText(to io.Writer, o text.Options, folder string) error {
 	all := only(len(r.Findings) > 1, "the "+text.Count(len(r.Findings), "finding")+" and ")
 	page.Para(text.Plain, "", "", "Use --verbose to see "+all+"the faults that were not tried.")
 	if folder != "" && len(r.Findings) > 0 {
-		page.Para(text.Plain, "", "", "Each finding is saved as a scenario file, such as:")
+		page.Para(text.Plain, "", "", "Each finding is saved as a scenario file, for example:")
 		page.Line("  " + text.Clean(r.fileOfFirst(folder)))
 	}
 	_, err := io.WriteString(to, page.String())
@@ -88,16 +88,16 @@ func (r *Result) writeAnswer(page *text.Page, folder string) {
 // verdict says that the search has found nothing, or that it was interrupted. Otherwise it returns "".
 func (r *Result) verdict() string {
 	isLasting := func(f *Finding) bool { return !f.OnlyHorizon }
-	none := r.opening() + " No " + only(replay.HasFaults(r.scenario), "further ") + "fault"
+	none := r.opening() + " No " + only(replay.HasFaults(r.scenario), "additional ") + "fault"
 	switch {
 	case r.NotTried.Interrupted:
-		return "The search was interrupted, and had " + text.Count(len(r.Findings), "finding") + " so far."
+		return "The search was interrupted after " + text.Count(len(r.Findings), "finding") + "."
 	case r.hasSurvived():
 		return none + " of at most " + r.survives.Words() + " that was tried changes " + r.that() + "."
 	case r.fatal != nil, slices.ContainsFunc(r.Findings, isLasting):
 		return ""
 	case len(r.Findings) > 0:
-		return none + " that was tried changes that, unless the run ends before the talks have caught up."
+		return none + " that was tried changes that, unless the run ends before the talks can recover."
 	}
 	return none + " that was tried changes " + r.that() + "."
 }
@@ -138,12 +138,12 @@ func (r *Result) describe(f *Finding) string {
 	case Draw:
 		fault = w.Whose(f.Capital) + " node wins the election on " + r.since(f.From) + ", instead of " + w.WhoseAmid(f.Leader)
 	case Election:
-		fault = w.Whose(f.Leader) + " node loses the leadership on " + r.since(f.From) +
-			", as it would after a fault of a minute, and " + w.WhoseAmid(f.Capital) + " node wins the election"
+		fault = w.Whose(f.Leader) + " node loses leadership on " + r.since(f.From) +
+			", as it would after a one-minute fault, and " + w.WhoseAmid(f.Capital) + " node wins the election"
 	case Crash:
 		fault = w.Whose(f.Capital) + " node is down" + span
 	case Isolate:
-		fault = w.Whose(f.Capital) + " node is cut off from all other nodes" + span
+		fault = w.Whose(f.Capital) + " node is isolated" + span
 	case Cut:
 		fault = "the link between " + w.WhoseAmid(f.Capital) + " node and the leader (" + w.Name(f.Leader) + ") is cut" + span
 	case Partition:
@@ -174,7 +174,8 @@ func (r *Result) remarks() (all []string) {
 		all = append(all, "Other plans change too: "+strings.Join(others, "; ")+".")
 	}
 	if f.OnlyHorizon {
-		all = append(all, "The outcome changes only because the run ends. With a later horizon, this fault would not have this effect.")
+		all = append(all, "The outcome changes only because the run ends too soon. "+
+			"With a later horizon, the fault would not have this effect.")
 	}
 	return all
 }
@@ -192,7 +193,7 @@ func (r *Result) writeCures(page *text.Page) {
 }
 
 func (r *Result) writeCure(page *text.Page, indent string, f *Finding) {
-	advice := "To let " + r.words().Name(f.Leader) + " win with any seed, add this directly after the fault:"
+	advice := "To make " + r.words().Name(f.Leader) + " win with any seed, add this directly after the fault:"
 	page.Para(text.Plain, indent, indent, "The seed decides that election. "+advice)
 	page.Line("  - " + f.Cure)
 }

@@ -133,13 +133,14 @@ func (r *Result) writeCommand(page *text.Page, folder string) {
 		command = runCommand(r.fileOfFirst(folder))
 	}
 	if command == "" {
-		page.Para(text.Plain, "", "", only(folder == "", "To save the findings as files for parley run, add --out DIR."))
+		page.Para(text.Plain, "", "", only(folder == "", "Use --out DIR to save the findings as scenario files."))
 		return
 	}
 	page.Para(text.Plain, "", "", "To see this run:")
 	page.Line("  " + text.Clean(command))
 	if r.first.isShifted {
-		page.Para(text.Plain, "", "", "The command moves a step by a minute, because --with cannot put it in the right order with the other steps of its time.")
+		page.Para(text.Plain, "", "",
+			"The command shifts a step by one minute, because --with cannot control the order of simultaneous steps.")
 	}
 }
 

@@ -14,10 +14,10 @@ import (
 )
 
 var headings = map[Effect]string{
-	Adopts: "What gets a plan adopted that otherwise is not",
-	Loses:  "What loses a plan, or ends an agreement",
-	Alters: "What changes an outcome in another way",
-	Delays: "What leaves a plan undecided",
+	Adopts: "Faults that cause a plan to be adopted",
+	Loses:  "Faults that defeat a plan or end an agreement",
+	Alters: "Faults that change an outcome in other ways",
+	Delays: "Faults that leave a plan undecided",
 }
 
 // WriteVerbose begins like [Result.WriteText], and goes on with every finding, and with what was not tried.
@@ -27,12 +27,12 @@ func (r *Result) WriteVerbose(to io.Writer, o text.Options, folder string) error
 	for _, effect := range effects {
 		r.writeFindings(page, headings[effect], folder, func(f *Finding) bool { return f.Effect == effect && !f.OnlyHorizon })
 	}
-	r.writeFindings(page, "What matters only because the run ends", folder, func(f *Finding) bool { return f.OnlyHorizon })
+	r.writeFindings(page, "Faults that matter only because the run ends", folder, func(f *Finding) bool { return f.OnlyHorizon })
 	r.writeGaps(page)
 	page.Gap()
 	if len(r.CanBeDown) > 0 {
-		how := "from the start" + only(len(r.CanBeDown) > 1, ", one at a time")
-		page.Para(text.Plain, "", "", "Can be down throughout ("+how+") with the same outcomes: "+r.words().ListAll(r.CanBeDown)+".")
+		who := only(len(r.CanBeDown) > 1, "any one of ") + r.words().ListAll(r.CanBeDown)
+		page.Para(text.Plain, "", "", "The outcome is the same if "+who+" is down for the whole run.")
 	}
 	r.writeTried(page)
 	page.Para(text.Faint, "", "", r.notTried())
@@ -120,7 +120,7 @@ func (r *Result) faultOf(equal []*Finding) string {
 	case Draw:
 		return fmt.Sprintf("if %s wins the election on %s", r.anyOf(equal, Draw), w.When(f.From))
 	case Election:
-		return fmt.Sprintf("if %s loses the lead on %s, as after a fault of a minute, and %s wins the election",
+		return fmt.Sprintf("if %s loses leadership on %s, as it would after a one-minute fault, and %s wins the election",
 			w.Name(f.Leader), w.When(f.From), r.anyOf(equal, Election))
 	}
 	subjects := r.subjects(equal)
@@ -154,7 +154,7 @@ func (f *Finding) length() string {
 	least := "more than " + (f.For - terms.Minute).Words()
 	switch {
 	case f.hasGap():
-		return f.For.Words() + " (or some longer times)"
+		return f.For.Words() + " (or some longer durations)"
 	case f.UpTo == f.For:
 		return "exactly " + f.For.Words()
 	case f.For == terms.Minute:
@@ -214,7 +214,8 @@ func (r *Result) anyOf(equal []*Finding, kind Kind) string {
 var (
 	votePhrases = map[terms.Outcome]string{NeverProposed: "is never proposed", terms.Open: "is undecided at the end", terms.Adopted: "is adopted",
 		terms.Vetoed: "is vetoed", terms.Rejected: "is rejected", terms.Lapsed: "lapses", terms.Withdrawn: "is withdrawn"}
-	agreementPhrases = map[terms.Status]string{terms.Awaiting: "is not in force yet at the end", terms.InForce: "is in force at the end",
+	agreementPhrases = map[terms.Status]string{terms.Awaiting: "is still not in force at the end",
+		terms.InForce: "is in force at the end",
 		terms.Expired: "expires", terms.Collapsed: "collapses"}
 )
 
@@ -230,9 +231,9 @@ func (o Outcome) phrase() string {
 func (r *Result) became(equal []*Finding, c Change) string {
 	switch how := account.Change(c.How); {
 	case c.Sooner:
-		return "expires sooner than on " + r.since(planIn(r.base, c.ID).Agreement.Until)
+		return "expires before " + r.since(planIn(r.base, c.ID).Agreement.Until)
 	case c.OtherText:
-		return "is adopted with another text"
+		return "is adopted with different terms"
 	case how == account.ChangedBound:
 		return "is " + r.otherTies(equal, c.ID)
 	case how == account.ChangedStart, how == account.ChangedExtensions:
@@ -240,7 +241,7 @@ func (r *Result) became(equal []*Finding, c Change) string {
 	case how != account.ChangedOutcome && c.shorter:
 		return agreementPhrases[c.Agreement] + " sooner"
 	case how != account.ChangedOutcome:
-		return agreementPhrases[c.Agreement] + " for another cause"
+		return agreementPhrases[c.Agreement] + " for a different reason"
 	case c.Vote == c.Was.Vote:
 		return agreementPhrases[c.Agreement]
 	}

@@ -88,9 +88,9 @@ type Options struct {
 
 // The errors for scenarios that cannot be put under stress.
 var (
-	ErrPrograms = errors.New("programs play capitals in this scenario, and would have to play it a thousand times: " +
-		"write one run of them as an ordinary file with parley run --allow-programs --keep NEW.yaml, and use that file")
-	ErrNoPlan = errors.New("the scenario has no plan, so a fault can change no outcome")
+	ErrPrograms = errors.New("cannot stress-test a scenario that uses external programs; " +
+		"save one run with \"parley run --allow-programs --keep NEW.yaml\" and test that file instead")
+	ErrNoPlan = errors.New("the scenario has no plans, so there is no outcome to test")
 )
 
 // tester has what all searches in one scenario share.

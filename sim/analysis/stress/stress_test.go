@@ -60,7 +60,7 @@ func TestALostVetoComesFirst(t *testing.T) {
 	}
 	_, file, _ := scenarios.Open("security-council-vote")
 	r, got := stressed(t, string(file), quickly)
-	wantText(t, got, "otherwise is not\n- Paris down or isolated for more than 1 day and 23 hours from 3 June 2025, 11:00: “A survey of the seabed” is adopted (Paris's veto misses the deadline).\n\n")
+	wantText(t, got, "to be adopted\n- Paris down or isolated for more than 1 day and 23 hours from 3 June 2025, 11:00: “A survey of the seabed” is adopted (Paris's veto misses the deadline).\n\n")
 	if f := r.Findings[0]; f.Effect != stress.Adopts || f.Capital != "paris" {
 		t.Errorf("the first finding is %+v", f)
 	}
@@ -80,10 +80,10 @@ script: [{at: 0h, propose: truce, by: london}]
 func TestALostExtensionAndALostAmendment(t *testing.T) {
 	_, got := stressed(t, strings.Replace(talks, "Truce}", "Truce, lasts: 5d, extended_by: {members: [kyiv, moscow], rule: unanimous}}", 1)+
 		"  - {at: 6d, extend: truce, for: 5d, by: [kyiv, moscow]}\n", quickly)
-	wantText(t, got, "Kyiv down or isolated for more than 12 hours from day 7, 00:00: “Truce” expires sooner than on day 12, 12:00 (Kyiv's request")
+	wantText(t, got, "Kyiv down or isolated for more than 12 hours from day 7, 00:00: “Truce” expires before day 12, 12:00 (Kyiv's request")
 	_, got = stressed(t, "scenario: amended\ncapitals: {london: , kyiv: {policy: {replies_in: 1d}}, moscow: {policy: {replies_in: 1d}}}\nterms: {x: {choice: [a, b]}}\n"+procedure+
 		"plans: {truce: {terms: {x: a}}}\nscript: [{at: 0h, propose: truce, by: london}, {at: 20h, amend: truce, set: {x: b}, by: london}]\n", quickly)
-	wantText(t, got, "London down or isolated for more than 4 hours from day 1, 20:00: truce is adopted with another text (London's amendment comes after")
+	wantText(t, got, "London down or isolated for more than 4 hours from day 1, 20:00: truce is adopted with different terms (London's amendment comes after")
 }
 
 func TestALongerFaultCanBeHarmless(t *testing.T) {
@@ -187,7 +187,7 @@ func TestManyCapitalsGetFewerFaults(t *testing.T) {
 	if n := r.NotTried.Capitals; len(n) == 0 || slices.Contains(n, "moscow") || slices.Contains(r.CanBeDown, n[0]) {
 		t.Errorf("left out: %v; can be down: %v", n, r.CanBeDown)
 	}
-	wantText(t, got, fmt.Sprintf("To save time, it tried no faults of %d capitals", len(r.NotTried.Capitals)), "Moscow down or isolated")
+	wantText(t, got, fmt.Sprintf("To save time, the search tried no faults on %d capitals", len(r.NotTried.Capitals)), "Moscow down or isolated")
 }
 
 func TestWhatCannotBePutUnderStress(t *testing.T) {

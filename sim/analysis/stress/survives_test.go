@@ -109,7 +109,7 @@ script:
 		if f.For != 3*terms.Hour || f.UpTo >= 4*terms.Hour || f.AlsoFor != 12*terms.Hour {
 			t.Errorf("got %s up to %s, and also %s; want 3h up to less than 4h, and also 12h", f.For, f.UpTo, f.AlsoFor)
 		}
-		wantText(t, r.Sentence(f), "Oslo down for 3 hours (or some longer times) from")
+		wantText(t, r.Sentence(f), "Oslo down for 3 hours (or some longer durations) from")
 	}
 	wantText(t, shortText(r), "  3h  ")
 }

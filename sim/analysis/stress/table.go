@@ -97,7 +97,7 @@ func (r *Result) sameEffect(first *Finding, others []*Finding) string {
 			faults = append(faults, "losing the quorum")
 		}
 	}
-	return only(faults != nil, text.UpperFirst(text.Join(faults, "or"))+" for that time has the same effect.")
+	return only(faults != nil, text.UpperFirst(text.Join(faults, "or"))+" for the same period has the same effect.")
 }
 
 func (r *Result) faultCell(f *Finding) string {
@@ -147,7 +147,7 @@ func (r *Result) outcomeCell(f *Finding) string {
 func (c Change) state() string {
 	switch how := account.Change(c.How); {
 	case how == account.ChangedText:
-		return "with another text"
+		return "with different terms"
 	case how == account.ChangedStart && c.shorter:
 		return "never in force"
 	case how == account.ChangedStart:
@@ -159,7 +159,7 @@ func (c Change) state() string {
 	case how != account.ChangedOutcome && c.shorter:
 		return string(c.Agreement) + " sooner"
 	case how != account.ChangedOutcome:
-		return string(c.Agreement) + " for another cause"
+		return string(c.Agreement) + " for a different reason"
 	case c.Vote == NeverProposed:
 		return "never proposed"
 	case c.Vote == terms.Open: // its deadline can have passed without a quorum

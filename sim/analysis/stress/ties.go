@@ -8,7 +8,7 @@ import (
 )
 
 // mixedTies is what remains to be said if the changes have nothing more in common.
-const mixedTies = "adopted with other parties"
+const mixedTies = "adopted with different parties"
 
 // otherTies says whom a plan binds otherwise, as far as that is true of all of some equal findings.
 // It follows "is": "adopted without Kyiv".

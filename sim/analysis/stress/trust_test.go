@@ -57,11 +57,11 @@ func TestAPassNamesWhatItAssumes(t *testing.T) {
 	for _, c := range []struct{ file, want string }{
 		{talks + waiting, ""},
 		{talks, ""},
-		{talks + "expect: [{plan: truce, outcome: vetoed}]\n", "expectation in line 9 fails"},
+		{talks + "expect: [{plan: truce, outcome: vetoed}]\n", "expectation on line 9 fails"},
 		{talks + "  - {at: 3d, crash: [london, paris, kyiv]}\n", "ends without a quorum"},
 		{strings.Replace(talks, "propose: truce", "say: hello", 1), "No plan is proposed"},
-		{strings.Replace(talks, "at: 1d,", "at: 20h..22h,", 1), "the time that seed 1 draws"},
-		{strings.Replace(talks, "paris,", "{paris: {policy: {replies_in: 1h..2h}}},", 1), "random delays"},
+		{strings.Replace(talks, "at: 1d,", "at: 20h..22h,", 1), "the times chosen by seed 1"},
+		{strings.Replace(talks, "paris,", "{paris: {policy: {replies_in: 1h..2h}}},", 1), "random reply times"},
 	} {
 		r := must(stress.Test(t.Context(), []byte(c.file), stress.Options{Seed: 1, Play: onRaft, Survives: 6 * terms.Hour, NoLonger: true}))
 		got := strings.Join(r.Warnings(), "\n")
@@ -139,7 +139,7 @@ func TestSurvivingTriesWhomARuleNames(t *testing.T) {
 	if len(left) == 0 || slices.ContainsFunc(named, func(id string) bool { return slices.Contains(left, id) }) {
 		t.Errorf("left out: %v; want some, but none of %v", left, named)
 	}
-	wantText(t, strings.Join(r.Warnings(), "\n"), fmt.Sprintf("no faults of %d capitals", len(left)))
+	wantText(t, strings.Join(r.Warnings(), "\n"), fmt.Sprintf("no faults on %d capitals", len(left)))
 }
 
 func TestAFindingNeedsRealRaft(t *testing.T) {

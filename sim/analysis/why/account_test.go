@@ -15,7 +15,7 @@ func TestALostConsentIsNotBlamed(t *testing.T) {
   - {at: 2h, object: deal, by: [a, b]}
   - {at: 4h, consent: deal, by: c}
 `, why.Options{Singles: true, RaftRuns: 1})
-	if !hasFact(a, "A and B said no.") || hasCause(a, "C has not consented") {
+	if !hasFact(a, "A and B voted no.") || hasCause(a, "C has not consented") {
 		t.Errorf("got the facts %+v and the causes %+v, want only A and B blamed", a.Facts, a.Causes)
 	}
 }

@@ -86,7 +86,7 @@ func (f *changeFinder) addExtension(p *scenarios.Plan, a *terms.Agreement) {
 	for _, id := range silent {
 		edits = append(edits, agreed(id))
 		if f.uncounted(id, terms.Move{Verb: terms.VerbExtend, Plan: p.ID}, always) != nil {
-			inTime = " shortly before its end"
+			inTime = " shortly before it expired"
 		}
 	}
 	if len(edits) > 0 {
@@ -101,13 +101,15 @@ func (f *changeFinder) addDurations(p *scenarios.Plan) {
 		if now := feasible.ValueIn(p.Draft.Terms, l.Term); now != nil && !slices.Contains(f.votePlans, p.ID) { // for the plans in votePlans, addTexts has added these values
 			f.addValues(f.scenario.Charter.Term(l.Term), now, nil, f.planName(p.ID), f.valueInPlan(p.ID, l.Term), !f.mayInherit(p.ID, l.Term))
 		} else if n := l.For.After.Months(); n > 0 {
-			f.addChange(KindRequirement, f.planName(p.ID)+" had been agreed for one more month", setKey(terms.Months(n+1).String(), itemPath(i, len(all), "plans", p.ID, "lasts")...))
+			f.addChange(KindRequirement, f.planName(p.ID)+" had been set to last a month longer",
+				setKey(terms.Months(n+1).String(), itemPath(i, len(all), "plans", p.ID, "lasts")...))
 		} else if l.For != (terms.Moment{}) {
-			f.addChange(KindRequirement, f.planName(p.ID)+" had been agreed for one more week", setKey(momentYAML(later(l.For, terms.Week), f.scenario.Charter.Zone), itemPath(i, len(all), "plans", p.ID, "lasts")...))
+			f.addChange(KindRequirement, f.planName(p.ID)+" had been set to last a week longer",
+				setKey(momentYAML(later(l.For, terms.Week), f.scenario.Charter.Zone), itemPath(i, len(all), "plans", p.ID, "lasts")...))
 		}
 	}
 	if len(all) > 0 {
-		f.addChange(KindRequirement, f.planName(p.ID)+" had been agreed without an end", removeKey("plans", p.ID, "lasts")).extent = 1
+		f.addChange(KindRequirement, f.planName(p.ID)+" had been agreed with no end date", removeKey("plans", p.ID, "lasts")).extent = 1
 	}
 }
 

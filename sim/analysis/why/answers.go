@@ -13,9 +13,10 @@ import (
 // "vetoed" in "Kyiv had vetoed truce".
 var participles = map[terms.Verb]string{terms.VerbPropose: "proposed", terms.VerbAmend: "amended", terms.VerbConsent: "consented to",
 	terms.VerbObject: "objected to", terms.VerbAbstain: "abstained on", terms.VerbVeto: "vetoed", terms.VerbLift: "lifted a veto or objection to",
-	terms.VerbCall: "ended the vote on", terms.VerbWithdraw: "withdrawn", terms.VerbPledge: "pledged", terms.VerbUnpledge: "taken back the pledge of",
-	terms.VerbLeave: "left the talks", terms.VerbReturn: "returned to the talks", terms.VerbDenounce: "denounced",
-	terms.VerbExtend: "agreed to extend", terms.VerbDo: "done", terms.VerbConfirm: "confirmed", terms.VerbSay: "spoken"}
+	terms.VerbCall: "closed the vote on", terms.VerbWithdraw: "withdrawn", terms.VerbPledge: "pledged",
+	terms.VerbUnpledge: "withdrawn the pledge of",
+	terms.VerbLeave:    "left the talks", terms.VerbReturn: "returned to the talks", terms.VerbDenounce: "denounced",
+	terms.VerbExtend: "agreed to extend", terms.VerbDo: "fulfilled", terms.VerbConfirm: "confirmed", terms.VerbSay: "spoken"}
 
 // insteadOf has the words for each kind of answer that a change can replace. Silence is none, also if
 // it counts as consent.
@@ -44,7 +45,7 @@ func (f *changeFinder) addAnswers() {
 					kind = KindVeto
 				}
 				if f.policyOf(a.Capital) != nil {
-					policy = ", and its policy had answered instead"
+					policy = ", and had voted automatically instead"
 				}
 				f.addChangeBy(kind, []string{a.Capital}, "had not "+participles[a.Verb]+" "+f.versionName(r)+f.dayText(a.First)+policy, removal)
 			}

@@ -103,7 +103,7 @@ func (f *changeFinder) causesFromOtherPlans() []Cause {
 		}
 		status := f.words.statusText(v)
 		if account.IsOverdue(v, f.base.EndedAt) {
-			status = "UNKNOWN, for a technical reason"
+			status = "UNKNOWN due to a technical failure"
 		}
 		text := f.words.Plan(id) + ": " + status + ". " + f.words.Plan(f.view.ID) + " depends on this outcome."
 		all = append(all, Cause{Political, report.Clean(text), []string{}, []string{}, at, nil})
@@ -115,19 +115,19 @@ func (f *changeFinder) causesFromOtherPlans() []Cause {
 // agreement ended. If the plan failed, detailsText says in which stage and, after an amendment, at
 // which version. If a failed plan had only one stage and one version, the text is "".
 func (f *changeFinder) detailsText() string {
-	v, a, version := f.view, f.view.Agreement, ""
+	v, a, version := f.view, f.view.Agreement, "The plan"
 	if v.Version > 1 {
-		version = fmt.Sprintf(" at version %d", v.Version)
+		version = fmt.Sprintf("Version %d", v.Version)
 	}
 	if a == nil {
 		if v.Outcome == terms.Open || v.Version == 1 && len(f.procedureOf(v.ID).Stages) == 1 {
 			return ""
 		}
-		return "It ended" + version + inStage(v.Stage) + "."
+		return version + " ended" + inStage(v.Stage) + "."
 	}
-	text := fmt.Sprintf("It was adopted%s on %s", version, f.words.When(v.DecidedAt))
+	text := version + " was adopted on " + f.words.When(v.DecidedAt)
 	if a.Since == v.DecidedAt {
-		text += ", and entered into force at once"
+		text += ", and entered into force immediately"
 	} else if a.Since != 0 {
 		text += ", and entered into force on " + f.words.When(a.Since)
 	}

@@ -98,8 +98,9 @@ func (x *changeSearch) allAnswersOf(capital string) (all []*trial) {
 	return all
 }
 
-var probeTexts = map[scenarios.Answer]string{scenarios.AnswerConsent: "consenting to every text at once", scenarios.AnswerObject: "objecting to every text",
-	scenarios.AnswerAbstain: "abstaining on every text", scenarios.AnswerSilence: "answering no text"}
+var probeTexts = map[scenarios.Answer]string{scenarios.AnswerConsent: "immediately consenting to every version",
+	scenarios.AnswerObject:  "objecting to every version",
+	scenarios.AnswerAbstain: "abstaining on every version", scenarios.AnswerSilence: "never voting"}
 
 // alwaysAnswer replaces the answers of a capital, in the script and by its policy.
 func (v *variant) alwaysAnswer(capital string, answer scenarios.Answer) {

@@ -11,7 +11,7 @@ import (
 )
 
 const (
-	nobodyAlone = "No capital alone could have changed the outcome"
+	nobodyAlone = "No single capital could have changed the outcome"
 	noMoreTime  = "More time would not have helped"
 )
 
@@ -144,9 +144,9 @@ func printed(t *testing.T, text string, a *why.Answer) string {
 // TestNoDeal checks that an answer begins with the reason why no text can be accepted by all.
 func TestNoDeal(t *testing.T) {
 	for capitals, want := range map[string]string{
-		"a: {policy: {needs: [{backstop: true}, {truce: true}]}}, b: {policy: {red_lines: [{backstop: true}, {truce: true}]}},":               "No deal exists within these limits. It takes two concessions.\nOn “truce”, one",
-		"a: {scores: {truce: {true: 5}}, walk_away: 5}, b: {scores: {truce: {false: 5}}, walk_away: 5, policy: {replies_in: 1h}},":            "No deal exists within these limits. It takes one concession. This supposes the consent of A.",
-		"a: {policy: {red_lines: [{truce: false}]}}, b: {policy: {red_lines: [{truce: true}]}, scores: {backstop: {true: 1}}, walk_away: 1},": "No deal exists within these limits. It takes one concession.",
+		"a: {policy: {needs: [{backstop: true}, {truce: true}]}}, b: {policy: {red_lines: [{backstop: true}, {truce: true}]}},":               "No deal exists within these limits. A deal needs two concessions.\nOn “truce”, one",
+		"a: {scores: {truce: {true: 5}}, walk_away: 5}, b: {scores: {truce: {false: 5}}, walk_away: 5, policy: {replies_in: 1h}},":            "No deal exists within these limits. A deal needs one concession. This assumes consent from A.",
+		"a: {policy: {red_lines: [{truce: false}]}}, b: {policy: {red_lines: [{truce: true}]}, scores: {backstop: {true: 1}}, walk_away: 1},": "No deal exists within these limits. A deal needs one concession.",
 		"a: {policy: consent}, b: {policy: {red_lines: [{truce: true}]}},":                                                                    "A deal is one change away.",
 	} {
 		text := strings.Replace(twoVoters, "a: , b: ,", capitals, 1) + "script: [{at: 0h, propose: deal, by: c}]"
@@ -164,7 +164,7 @@ func TestAllCrossedLimits(t *testing.T) {
 		"script: [{at: 0h, propose: deal, by: a}]"
 	a := explain(t, testPlayer{t, sim.Direct}, text, why.Options{})
 	wantFlips(t, a, "it had set “5%s” to no instead of yes + it had set backstop to yes")
-	if got := printed(t, text, a); !strings.Contains(got, "crosses limits of B (its red line “5%s: yes”") || !strings.Contains(got, "; its need “backstop: yes”") {
+	if got := printed(t, text, a); !strings.Contains(got, "crosses limits set by B (its red line “5%s: yes”") || !strings.Contains(got, "; its need “backstop: yes”") {
 		t.Errorf("want the red line and the need of B:\n%s", got)
 	}
 }
@@ -173,7 +173,7 @@ func TestAllCrossedLimits(t *testing.T) {
 func TestHiddenTrials(t *testing.T) {
 	text := twoVoters + "script: [{at: 0h, propose: deal, by: a}, {at: 1h, drop: {link: [a, b], rate: 0.4}}]"
 	a := explain(t, testPlayer{t: t}, text, why.Options{RaftRuns: 1, NoMachines: true, Singles: true})
-	if got := printed(t, text, a); !strings.Contains(got, "Changes that could not be tried") || hasFact(a, nobodyAlone) || hasFact(a, noMoreTime) {
+	if got := printed(t, text, a); !strings.Contains(got, "Changes skipped for technical reasons") || hasFact(a, nobodyAlone) || hasFact(a, noMoreTime) {
 		t.Errorf("want the number of changes that were not tried, and no claim:\n%s", got)
 	}
 }
@@ -193,14 +193,14 @@ func TestProbeOfBargainers(t *testing.T) {
 	_, src := openScenario(t, "the-strait-exercise")
 	text, _, _ := strings.Cut(strings.ReplaceAll(string(src), "policy: {", "policy: {bargains: true, "), "\nscript:")
 	a := explained(t, text, why.Options{Singles: true})
-	if want := "Each of North, South and Harbour alone could have changed the outcome by objecting to every text, instead of bargaining."; !hasFact(a, want) {
+	if want := "Each of North, South and Harbour alone could have changed the outcome by objecting to every version, instead of bargaining."; !hasFact(a, want) {
 		t.Errorf("facts = %+v, want %q", a.Facts, want)
 	}
 	var b strings.Builder
 	if err := why.WriteVerbose(&b, parse(t, text), []*why.Answer{a}, report.Options{Width: 200}); err != nil {
 		t.Fatal(err)
 	}
-	if strings.Contains(b.String(), "changes tried") || !strings.Contains(b.String(), "names a larger one") {
+	if strings.Contains(b.String(), "changes tried") || !strings.Contains(b.String(), "a larger one") {
 		t.Errorf("the answer contradicts its facts:\n%s", &b)
 	}
 }
@@ -216,7 +216,7 @@ plans: {draft: {title: Draft, working: true, terms: {watch: drones}}}
 script: [{at: 0h, propose: draft, by: c}]
 `
 		got := printed(t, text, explain(t, testPlayer{t, sim.Direct}, text, why.Options{Singles: true}))
-		if !strings.Contains(got, "A deal exists within these limits.") || !strings.Contains(got, "“Draft” is only a text to start from") {
+		if !strings.Contains(got, "A deal exists within these limits.") || !strings.Contains(got, "“Draft” is only a starting point") {
 			t.Errorf("b refuses %s:\n%s", refused, got)
 		}
 	}
@@ -237,7 +237,7 @@ script:
   - {at: 3h, amend: deal, set: {monitors: au}, by: b}
   - {when: {plan: deal, is: vetoed}, propose: aid, by: a}
 `
-	for plan, claim := range map[string]string{"deal": "nobody's red line", "aid": "“deal”: nothing"} {
+	for plan, claim := range map[string]string{"deal": "within every capital's limits", "aid": "“deal”: nothing"} {
 		a := explain(t, testPlayer{t: t}, text, why.Options{Plan: plan, Singles: true})
 		got := printed(t, text, a)
 		if plan == "deal" { // the removal of the fault comes before this list, and does meet B's red line

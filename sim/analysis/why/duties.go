@@ -28,7 +28,7 @@ func (f *changeFinder) addDoneSteps(p *scenarios.Plan, a *terms.Agreement) {
 			continue
 		}
 		if len(who) > 1 {
-			f.addChangeBy(KindMove, who, "had done "+f.words.Step(x.ID)+" in time", together...)
+			f.addChangeBy(KindMove, who, "had fulfilled "+f.words.Step(x.ID)+" in time", together...)
 		}
 		f.addMoreTime(p, a, x)
 		who, together = nil, nil
@@ -45,7 +45,7 @@ func (f *changeFinder) doInTime(p *scenarios.Plan, a *terms.Agreement, x *terms.
 		}
 	}
 	needed := slices.Contains(f.steps, x.ID) && x.Is != terms.StepDone && !x.Exempt
-	text = "had done " + f.words.Step(x.ID)
+	text = "had fulfilled " + f.words.Step(x.ID)
 	switch {
 	case len(times) == 0 && !needed:
 		return nil, ""
@@ -88,7 +88,7 @@ func (f *changeFinder) addMoreTime(p *scenarios.Plan, a *terms.Agreement, x *ter
 		edits = append(edits, f.newStep(id, at, terms.Move{Verb: terms.VerbExtend, Plan: p.ID, Step: x.ID, For: terms.Week}))
 	}
 	if len(edits) > 0 {
-		f.addChangeBy(KindPosition, who, "had moved the deadline of "+f.words.Step(x.ID)+" by a week"+f.dayText(at), edits...)
+		f.addChangeBy(KindPosition, who, "had extended the deadline for "+f.words.Step(x.ID)+" by a week"+f.dayText(at), edits...)
 	}
 }
 

@@ -27,10 +27,10 @@ script:
 
 func TestDuties(t *testing.T) {
 	for _, tt := range []struct{ plan, step, more, flip string }{
-		{"peace", "by: [north, south], within: 17d", "", "North and South had done “The duty” in time"},
-		{"truce", "by: [north, south], within: 17d", "collapses_after: 2", "South had done “The duty” in time (day 18)"},
-		{"truce", "by: [north, south], within: 17d", "collapses_after: 1", "North and South had moved the deadline of “The duty” by a week (day 18)"},
-		{"truce", "by: south, every: 1w", "collapses_after: 2", "South had done “The duty” in 2 more periods"},
+		{"peace", "by: [north, south], within: 17d", "", "North and South had fulfilled “The duty” in time"},
+		{"truce", "by: [north, south], within: 17d", "collapses_after: 2", "South had fulfilled “The duty” in time (day 18)"},
+		{"truce", "by: [north, south], within: 17d", "collapses_after: 1", "North and South had extended the deadline for “The duty” by a week (day 18)"},
+		{"truce", "by: south, every: 1w", "collapses_after: 2", "South had fulfilled “The duty” in 2 more periods"},
 	} {
 		if a := explained(t, withDuty(tt.step, tt.more), why.Options{Plan: tt.plan}); !hasFlip(a, tt.flip) {
 			t.Errorf("%s, %s: got the changes %q, want %q among them", tt.step, tt.more, flipsOf(a), tt.flip)

@@ -29,13 +29,13 @@ func (x *changeSearch) addFacts(a *Answer, alone, time claim) {
 	}
 	hasLimits := slices.ContainsFunc(x.limitsFor(x.view.ID).holders, func(id string) bool { return x.policyOf(id) != nil })
 	if x.goal.Name == "adopted" && x.view.Version > 0 && len(x.texts) > 2 && !x.textSucceeds && hasLimits {
-		a.addFact(nil, "None of the %d other texts that were tried would have been adopted.", len(x.texts))
+		a.addFact(nil, "None of the %d other combinations of terms tried would have been adopted.", len(x.texts))
 	}
 	switch {
 	case time.holds:
 		a.addFact(nil, "More time would not have helped.")
 	case time.refuted && !slices.ContainsFunc(a.Flips, func(f Flip) bool { return f.Changes[0].Kind == KindWindow }):
-		a.addFact(nil, "With more time for the votes, it would have been adopted.")
+		a.addFact(nil, "With more time to vote, the plan would have been adopted.")
 		a.reachedInFacts = true
 	}
 	x.addAlone(a, alone)
@@ -49,7 +49,8 @@ func (x *changeSearch) addFacts(a *Answer, alone, time claim) {
 		}
 	}
 	if len(crossed) > 0 && x.hasLimits() {
-		a.addFact(crossed, "Every change below crosses a limit, such as a red line or an objection. These are limits of %s.", x.words.ListAll(crossed))
+		a.addFact(crossed, "Every change below crosses a limit, such as a red line or an objection. "+
+			"The limits are set by %s.", x.words.ListAll(crossed))
 	}
 }
 
@@ -71,16 +72,16 @@ func (x *changeSearch) addAbstentions(a *Answer, last *round) {
 	case slices.ContainsFunc(against, isNotNeeded):
 		a.addFact(against, "If %s had abstained, the plan would still have had too few consents.", who)
 	case x.view.Outcome != terms.Open && x.view.Outcome != terms.Withdrawn:
-		a.addFact(against, "%s said no. To abstain would not have been enough, because the plan needed their consent.", who)
+		a.addFact(against, "%s voted no. Abstaining would not have been enough, because the plan needed their consent.", who)
 	}
 }
 
 // addAlone adds who alone could have changed the outcome with several answers, or that nobody could.
 func (x *changeSearch) addAlone(a *Answer, alone claim) {
 	if alone.holds && x.goal.leftOpen != nil && x.goal.leftOpen.Load() {
-		a.addFact(nil, "Some changes leave it undecided at the end, which does not count as a failure.")
+		a.addFact(nil, "Some changes leave the plan undecided at the end, which does not count as a failure.")
 	} else if alone.holds {
-		a.addFact(nil, "No capital alone could have changed the outcome by another answer.")
+		a.addFact(nil, "No single capital could have changed the outcome by voting differently.")
 	}
 	var ways []string
 	for _, id := range alone.capitals {
@@ -102,10 +103,10 @@ func (x *changeSearch) addAlone(a *Answer, alone claim) {
 		if way != "" || !listed {
 			a.reachedInFacts = true
 			if len(a.Flips) > 0 {
-				unlisted = " This was played, but it is not among the changes below."
+				unlisted = " This was confirmed by a run, but is not listed below."
 			}
 		}
-		a.addFact(capitals, "%s alone could have changed the outcome by %s.%s", who, cmp.Or(way, "other answers"), unlisted)
+		a.addFact(capitals, "%s alone could have changed the outcome by %s.%s", who, cmp.Or(way, "voting differently"), unlisted)
 	}
 }
 
@@ -137,7 +138,7 @@ func (x *changeSearch) addMissingConsents(a *Answer, rounds []*round) {
 		}
 		parts[i] = fmt.Sprintf("%s refused version%s %s", who, s, prose.Join(versions[who], "and"))
 	}
-	a.addFact(all, "No version had all the consents that it needed: %s.", strings.Join(parts, "; "))
+	a.addFact(all, "No version got all the consents it needed: %s.", strings.Join(parts, "; "))
 }
 
 // unansweredText says which capitals would have answered the plan if the run had lasted 30 days
@@ -167,9 +168,9 @@ func (x *changeSearch) unansweredText() string {
 	if len(late) == 0 {
 		return ""
 	}
-	when := "before " + x.words.ListAll(late) + " answered"
+	when := "before " + x.words.ListAll(late) + " voted"
 	if slices.ContainsFunc(asked, func(a account.Answer) bool { return slices.Contains(late, a.Capital) && !a.IsIdle() }) {
-		when = "while answers were still to come"
+		when = "while votes were still pending"
 	}
 	return fmt.Sprintf("The run ended on day %d, %s. To see more, set a longer horizon in the scenario file.", x.words.Day(x.scenario.End()-1), when)
 }
@@ -179,9 +180,9 @@ func (x *changeSearch) withoutFaults(told *account.Plan) string {
 	is, was := told.Faultless, x.view // the plan without faults, and with them
 	switch {
 	case told.Cause == account.Fault && x.options.NoMachines:
-		return "The parties did not decide the outcome alone: there is a technical reason, too."
+		return "The outcome was partly due to a technical failure, not just the parties' decisions."
 	case told.Cause == account.Fault:
-		return report.Clean("A technical fault decided the outcome: " + x.atEnd.Cause(told) + ". " + x.atEnd.WithoutFaults(told))
+		return report.Clean("A fault changed the outcome: " + x.atEnd.Cause(told) + ". " + x.atEnd.WithoutFaults(told))
 	case x.options.NoMachines || is == nil:
 		return ""
 	case told.FailsEitherWay() && was.Version == 0: // that there was no vote is the fault's doing
@@ -189,25 +190,25 @@ func (x *changeSearch) withoutFaults(told *account.Plan) string {
 	case told.CanStillDiffer():
 		return report.Clean(strings.Join(x.atEnd.Hindrances(told), " "))
 	}
-	text := "No technical fault decided the outcome: without the faults, it is the same."
+	text := "The faults did not change the outcome."
 	if x.atEnd.Book().HasSeveralFaults() {
-		text = "Taken together, the faults did not change the outcome: it is the same in a run without any fault."
+		text = "Taken together, the faults did not change the outcome."
 	}
 	if told.FailsEitherWay() {
-		text = report.Clean("No technical fault decided the outcome. " + x.atEnd.WithoutFaults(told))
+		text = report.Clean("The faults did not cause the failure. " + x.atEnd.WithoutFaults(told))
 	}
 	if told.Cause == account.MaybeFault {
 		text = "Without the faults, the outcome is the same."
 		if was.Outcome != is.Outcome {
-			text = "It fails either way, with the faults and without."
+			text = "The plan fails either way, with or without the faults."
 		}
-		text += " But only the script plays " + x.words.Amid(x.silenced(told)) +
-			", so this does not show an answer that a fault may have prevented."
+		text += " However, the moves of " + x.words.Amid(x.silenced(told)) +
+			" are all scripted, so the comparison cannot reveal a vote that a fault may have prevented."
 	}
 	if late := was.DecidedAt.Sub(is.DecidedAt); late > 0 && is.DecidedAt != 0 {
 		text += fmt.Sprintf(" The faults delayed the decision by %s.", late.Words())
 	} else if was.Agreement != nil && was.Agreement.Since > is.Agreement.Since {
-		text += fmt.Sprintf(" The faults delayed the entry into force by %s.", was.Agreement.Since.Sub(is.Agreement.Since).Words())
+		text += fmt.Sprintf(" The faults delayed entry into force by %s.", was.Agreement.Since.Sub(is.Agreement.Since).Words())
 	}
 	return text
 }

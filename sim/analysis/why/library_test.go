@@ -105,17 +105,17 @@ func TestLibrary(t *testing.T) {
 // leads to another outcome. It also makes all changes that the answer lists: see checkFlips.
 func TestAgreements(t *testing.T) {
 	for file, want := range map[string]map[string]string{
-		"example": {"truce": "it had been agreed without an end", "mission": "silence had counted as consent", "peace": "North had proposed it (day 1)"},
+		"example": {"truce": "it had been agreed with no end date", "mission": "silence had counted as consent", "peace": "North had proposed it (day 1)"},
 		"length": {"truce": "A and B had agreed to extend it", "dated": "A and B had agreed to extend it",
 			"longer": "A and B had agreed to extend it"},
-		"mandate":  {"mission": "it had been agreed for one more week", "observers": "A, B, C, D and E had agreed to extend it"},
+		"mandate":  {"mission": "it had been set to last a week longer", "observers": "A, B, C, D and E had agreed to extend it"},
 		"package":  {"arms": "B had consented to police (day 1)", "police": "B had consented to it (day 1)"},
 		"parties":  {"truce": "Rebels had not denounced it (day 31)"},
 		"patience": {"truce": "A had not accused B (day 25)"},
-		"phases":   {"phase-1": "A and B had agreed to extend it", "phase-2": "it had been agreed without an end"},
-		"renewal": {"silent": "it had been agreed for one more week", "asked": "Government and Rebels had agreed to extend it",
+		"phases":   {"phase-1": "A and B had agreed to extend it", "phase-2": "it had been agreed with no end date"},
+		"renewal": {"silent": "it had been set to last a week longer", "asked": "Government and Rebels had agreed to extend it",
 			"ratified": "Rebels had agreed to extend it"},
-		"snapback": {"relief": "it had been agreed without an end", "goes-on": "Washington had not vetoed it (day 27)"},
+		"snapback": {"relief": "it had been agreed with no end date", "goes-on": "Washington had not vetoed it (day 27)"},
 	} {
 		t.Run(file, func(t *testing.T) {
 			src, err := os.ReadFile("../../testdata/agreement-" + file + ".yaml")

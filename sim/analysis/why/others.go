@@ -58,9 +58,9 @@ func (x *changeSearch) addOtherLists(a *Answer) (err error) {
 	if !x.faultDecidedAdoption() || slices.ContainsFunc(slices.Concat(a.Flips, a.leftOpen.flips), x.undoesFaults) {
 		return nil
 	}
-	heading := "It would not have been adopted if"
+	heading := "The plan would not have been adopted if"
 	if x.told.Faultless.Agreement != nil {
-		heading = "It would have been adopted with other terms if"
+		heading = "The plan would have been adopted with different terms if"
 	}
 	x.goal.reached = x.endsAsWithoutFaults
 	a.faultless, err = x.listOf(heading, x.findRemovals(), true)
@@ -133,7 +133,7 @@ func (x *changeSearch) openHeading(found []*trial) string {
 	for _, s := range x.procedureOf(x.view.ID).Stages {
 		staysOpen := slices.ContainsFunc(found, func(t *trial) bool { return t.view.Stage == s.Name })
 		if staysOpen && (s.Window != 0 || s.Closes != 0) {
-			return "It would have stayed OPEN until the end of the run if"
+			return "The plan would have stayed OPEN until the end of the run if"
 		}
 	}
 	return "The vote has no deadline. It would have stayed OPEN if"

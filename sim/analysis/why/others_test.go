@@ -28,7 +28,7 @@ func TestChangesThatLeaveTheVoteOpen(t *testing.T) {
 			file := strings.NewReplacer(edits...).Replace(withoutDeadline)
 			a := explain(t, testPlayer{t: t}, file, why.Options{})
 			got := printed(t, file, a)
-			wantInOrder(t, got, "It would have stayed OPEN", "1. ", "Isle")
+			wantInOrder(t, got, "would have stayed OPEN", "1. ", "Isle")
 			if strings.Contains(got, "The vote has no deadline.") == strings.Contains(file, "window") {
 				t.Errorf("the text is wrong about the deadline:\n%s", got)
 			}
@@ -53,10 +53,10 @@ func TestTheFaultThatDecidedAnAdoptionComesFirst(t *testing.T) {
 	const removal = "-  - {at: day 2, isolate: south, for: 3d}"
 	amended := strings.Replace(adoptedByFault, "veto: truce", "amend: truce, set: {zone: narrow}", 1)
 	for name, c := range map[string]struct{ file, heading string }{
-		"expired":     {adoptedByFault, "It would not have been adopted if"},
+		"expired":     {adoptedByFault, "The plan would not have been adopted if"},
 		"in force":    {strings.Replace(adoptedByFault, ", lasts: 14d", "", 1), "It would have failed if"},
-		"two faults":  {adoptedByFault + "  - {at: day 2, crash: south, for: 4d}\n", "It would not have been adopted if"},
-		"other terms": {amended, "It would have been adopted with other terms if"},
+		"two faults":  {adoptedByFault + "  - {at: day 2, crash: south, for: 4d}\n", "The plan would not have been adopted if"},
+		"other terms": {amended, "The plan would have been adopted with different terms if"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got := printed(t, c.file, explain(t, testPlayer{t: t}, c.file, why.Options{}))

@@ -68,8 +68,8 @@ func (b *policyFinder) addLimits() {
 		key, text string
 		in        func(*scenarios.Policy) *[][]terms.Test
 	}{
-		{"red_lines", "had not had the red line ", func(p *scenarios.Policy) *[][]terms.Test { return &p.RedLines }},
-		{"needs", "had not had the need ", func(p *scenarios.Policy) *[][]terms.Test { return &p.Needs }},
+		{"red_lines", "had dropped the red line ", func(p *scenarios.Policy) *[][]terms.Test { return &p.RedLines }},
+		{"needs", "had dropped the need ", func(p *scenarios.Policy) *[][]terms.Test { return &p.Needs }},
 	} {
 		all := *l.in(b.Policy)
 		for i, tests := range all {
@@ -80,7 +80,7 @@ func (b *policyFinder) addLimits() {
 	for _, p := range b.scenario.Parties { // capitals that share a policy can have different walk-aways
 		if p.WalkAway != nil && slices.Contains(b.capitals, p.Capital) {
 			e := removeKey("capitals", p.Capital, "walk_away").as(func(v *variant) { v.party(p.Capital).WalkAway = nil })
-			b.addChangeBy(KindPolicy, []string{p.Capital}, "had accepted a text with any score", e)
+			b.addChangeBy(KindPolicy, []string{p.Capital}, "had accepted a plan regardless of its score", e)
 		}
 	}
 }
@@ -123,7 +123,7 @@ func (b *policyFinder) addReplyTimes() {
 	}
 	was, before := p.RepliesIn, p.RepliesIn.Min.String()
 	if was.Max == 0 {
-		before = "at once"
+		before = "immediately"
 	} else if was.Max > was.Min {
 		before += " to " + was.Max.String()
 	}
@@ -135,7 +135,8 @@ func (b *policyFinder) addReplyTimes() {
 		if oneWord {
 			e = setKey(fmt.Sprintf("{otherwise: %s, replies_in: %s}", p.Otherwise, d), b.keyPath()...)
 		}
-		c := b.addPolicyChange(fmt.Sprintf("had answered after %s instead of %s", d, before), e, func(p *scenarios.Policy) { p.RepliesIn = scenarios.Span{Min: d, Max: d} })
+		c := b.addPolicyChange(fmt.Sprintf("had voted after %s instead of %s", d, before), e,
+			func(p *scenarios.Policy) { p.RepliesIn = scenarios.Span{Min: d, Max: d} })
 		if c.extent, c.onlySingle = i, true; d < was.Min {
 			c.extent = len(shifts) - i
 		}

@@ -94,7 +94,7 @@ const shownInShort = 3
 func (p *printer) writeStory() {
 	p.writeCauses()
 	if facts := p.answer.Facts[len(p.answer.lead):]; len(facts) > 0 {
-		p.writeHeading("What is easy to miss")
+		p.writeHeading("Observations")
 		for _, f := range facts {
 			p.writePara(prose.Plain, "  · ", "    ", f.Text)
 		}
@@ -161,10 +161,10 @@ func (a *Answer) untried() int {
 func (p *printer) writeLeftOut(unlisted int) {
 	var notes []string
 	if p.answer.untried() > 0 {
-		notes = append(notes, "Some changes were not tried: --verbose says how many, and why.")
+		notes = append(notes, "Some changes were not tried (see --verbose).")
 	}
 	if unlisted > 0 {
-		notes = append(notes, "--verbose retells the run, and lists more changes.")
+		notes = append(notes, "Use --verbose to see the timeline and more changes.")
 	}
 	if notes != nil {
 		p.Blank()
@@ -178,7 +178,7 @@ func (p *printer) writeTried(unlisted int) {
 	p.writeHeading("What was tried")
 	counts := []string{prose.Count(t.Singles, "single change"), prose.Count(t.Pairs, "pair") + " of changes"}
 	if t.Larger > 0 {
-		counts = append(counts, prose.Count(t.Larger, "larger group")+" of answers, values or votes with more time")
+		counts = append(counts, prose.Count(t.Larger, "larger group")+" of votes, values or deadlines")
 	}
 	text := prose.Join(counts, "and") + ". " + prose.Count(t.Plays, "run")
 	if t.RealRuns > 0 {
@@ -187,29 +187,29 @@ func (p *printer) writeTried(unlisted int) {
 	text += "."
 	instead := ""
 	if a.Prospect != nil && a.Goal.Name == "adopted" {
-		instead = " The nearest text was searched instead."
+		instead = " Parley searched for the nearest deal instead."
 	}
 	for _, more := range []struct {
 		n    int
 		text string
-	}{{t.LeftOut, "Changes that were not tried, because they need more runs on real Raft than --plays allows: %d."},
-		{t.LongSingles, "Single changes that were not tried, because each needs a whole negotiation: %d."},
-		{t.LongPairs, "Pairs that were not tried, because each needs a whole negotiation: %d."},
-		{t.Failed, "Runs that failed for a technical reason: %d."},
-		{a.hiddenTrials, "Changes that could not be tried, for a technical reason: %d."},
-		{t.Unwritten, "Changes that were not tried, because they could not be written into the file: %d."},
-		{t.Void, "Changes that do not count, because the file would be invalid, or they would only get a move refused: %d."},
-		{t.Idle, "Changes of terms that matter to nobody, which need no run: %d."},
-		{t.PairsOfAnswers, "Pairs of answers that were tried only together with all other answers: %d."},
-		{t.PairsOfValues, "Pairs with a change of a value that were not tried, because there are too many: %d." + instead},
-		{t.BreakLinks, "Changes that do not count, because their text breaks a constraint between terms: %d."},
-		{unlisted, "Changes, or groups of changes, that would also have changed the outcome but are not listed: %d. With --limit, you can list more."}} {
+	}{{t.LeftOut, "Changes skipped because they need more runs on real Raft than --plays allows: %d."},
+		{t.LongSingles, "Single changes skipped because each needs a full negotiation: %d."},
+		{t.LongPairs, "Pairs skipped because each needs a full negotiation: %d."},
+		{t.Failed, "Runs that ended in a technical failure: %d."},
+		{a.hiddenTrials, "Changes skipped for technical reasons: %d."},
+		{t.Unwritten, "Changes skipped because they could not be applied to the file: %d."},
+		{t.Void, "Changes discarded because they make the file invalid or work only by getting a move refused: %d."},
+		{t.Idle, "Changes skipped because no capital cares about the term: %d."},
+		{t.PairsOfAnswers, "Pairs of votes tried only as part of a change to all votes: %d."},
+		{t.PairsOfValues, "Pairs involving a value change, skipped because there are too many: %d." + instead},
+		{t.BreakLinks, "Changes discarded because they violate a constraint between terms: %d."},
+		{unlisted, "Other ways to change the outcome, not listed: %d. Use --limit to list more."}} {
 		if more.n > 0 {
 			text += " " + fmt.Sprintf(more.text, more.n)
 		}
 	}
 	if t.LongSingles+t.LongPairs > 0 {
-		text += " With --negotiations, you can allow more negotiations."
+		text += " Use --negotiations to raise the limit on negotiations."
 	}
 	p.writePara(prose.Plain, "  ", "  ", text)
 	p.writePara(prose.Faint, "  ", "  ", "Policies and steps with “when” react to a change. Other steps do not.")

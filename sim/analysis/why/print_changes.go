@@ -20,8 +20,8 @@ func (p *printer) writeLists() (unlisted int) {
 		p.writePara(prose.Unsure, "", "", p.whyNoChange())
 	}
 	if len(a.Flips) == 0 && a.Goal.Name == string(terms.Vetoed) {
-		p.writePara(prose.Unsure, "", "", "--to reads the stored outcome. Under a rule such as unanimous, "+
-			"a plan can never end as vetoed, because a veto makes it rejected. For any lost vote, write --to failed.")
+		p.writePara(prose.Unsure, "", "", "--to matches the recorded outcome. Under a rule such as unanimous, "+
+			"a veto gives the outcome \"rejected\", never \"vetoed\". To match any lost vote, use --to failed.")
 	}
 	return unlisted + p.writeList(a.leftOpen)
 }
@@ -35,14 +35,14 @@ func (p *printer) writeList(l changeList) (unlisted int) {
 		slices.SortStableFunc(groups, func(a, b flipGroup) int { return a.flips[0].Size - b.flips[0].Size })
 		groups = groups[:min(len(groups), cmp.Or(p.answer.shown, shownInShort))]
 	}
-	p.writeHeading(l.heading + " …")
+	p.writeHeading(l.heading + ":")
 	unlisted = l.found
 	last := ""
 	for i, g := range groups {
 		f := &g.flips[0]
 		head := cmp.Or(map[int]string{1: "One change", 2: "Two changes together"}[f.Size], fmt.Sprintf("%d changes together", f.Size))
 		if f.crossesNobody() {
-			head = "Without crossing a red line"
+			head = "Within every capital's limits"
 		}
 		if i > 0 {
 			p.Gap()
@@ -66,13 +66,13 @@ func (p *printer) whyNoChange() string {
 	}
 	switch {
 	case a.reachedInFacts && p.verbose:
-		return "No small change was found that " + effect + ". “What is easy to miss” above names a larger one."
+		return "No small change was found that " + effect + ". See “Observations” above for a larger one."
 	case a.reachedInFacts:
-		return "No small change was found that " + effect + ". --verbose names a larger one."
+		return "No small change was found that " + effect + ". Use --verbose to see a larger one."
 	case a.misleading > 0:
 		return none + ", except by keeping a move from counting."
 	case t.BreakLinks > 0:
-		return none + ", except by breaking a constraint between terms."
+		return none + ", except by violating a constraint between terms."
 	}
 	return none + "."
 }
@@ -123,7 +123,7 @@ func (p *printer) writeGroup(n int, g flipGroup) {
 func (p *printer) writeEdit(f *Flip, indent string, isExample bool) {
 	for i, l := range f.lines {
 		if i == 0 && isExample {
-			l.place = "such as " + l.place
+			l.place = "for example, at " + l.place
 		}
 		if l.place != "" {
 			p.writePara(prose.Faint, indent, indent, l.place)
@@ -196,11 +196,11 @@ func (p *printer) crossingsText(flips []Flip) string {
 	}
 	switch {
 	case flips[0].crossesNobody():
-		return "; crosses nobody's red line"
+		return "; within every capital's limits"
 	case len(who) == 0 || !flips[0].hasLimits:
 		return ""
 	case len(texts) > 1:
-		return "; crosses limits of " + p.words.ListAll(who)
+		return "; crosses limits set by " + p.words.ListAll(who)
 	}
 	limits, whose, number := limitsOf(who[0], flips[0].crossed), "its", "a limit"
 	if len(who) > 1 {
@@ -209,5 +209,5 @@ func (p *printer) crossingsText(flips []Flip) string {
 	if len(limits) > 1 {
 		number = "limits"
 	}
-	return fmt.Sprintf("; crosses %s of %s (%s)", number, p.words.ListAll(who), limitsText(whose, limits))
+	return fmt.Sprintf("; crosses %s set by %s (%s)", number, p.words.ListAll(who), limitsText(whose, limits))
 }

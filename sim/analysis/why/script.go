@@ -21,7 +21,7 @@ func (f *changeFinder) addScript() {
 		case f.isRelevant(m) || m.Verb == terms.VerbLeave || m.Verb == terms.VerbReturn:
 			f.addOmissions(i, s)
 			if m.If != nil {
-				text := f.words.List(s.By) + " had " + participles[m.Verb] + f.subjectOf(m) + " without a condition" + f.dayOfStep(i)
+				text := f.words.List(s.By) + " had " + participles[m.Verb] + f.subjectOf(m) + " unconditionally" + f.dayOfStep(i)
 				f.addChange(KindCondition, text, removeKey("script", strconv.Itoa(i), "if").as(func(v *variant) { v.move(i).If = nil })).Capitals = s.By
 			}
 			if s.At != nil && s.At.Min == s.At.Max && len(s.By) == 1 && (f.goal.Name != "kept" && f.goal.Name != "longer" || m.Verb == terms.VerbExtend) {
@@ -101,7 +101,8 @@ func (f *changeFinder) addFault(step int, fault *scenarios.Fault) {
 	for _, id := range fault.Capitals {
 		if rest := without(fault.Capitals, id); len(rest) > 0 {
 			e := setKey(listYAML(rest), append(path, string(fault.Kind))...)
-			f.addVariant(KindFault, phrase{"the fault “" + what + "” had not hit ", f.dayOfStep(step)}, f.words.Name(id), e).Capitals = []string{id}
+			f.addVariant(KindFault, phrase{"the fault “" + what + "” had not affected ", f.dayOfStep(step)}, f.words.Name(id),
+				e).Capitals = []string{id}
 		}
 	}
 }

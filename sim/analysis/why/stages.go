@@ -35,7 +35,7 @@ func (f *changeFinder) addStages() {
 				b.inStage = inStage(b.stage.Name)
 			}
 			if f.procedureOf(f.view.ID) != proc {
-				b.inStage += " in the procedure " + prose.Quoted(proc.Name)
+				b.inStage += " in procedure " + prose.Quoted(proc.Name)
 			}
 			for _, r := range f.rounds {
 				if r.stage == b.stage.Name && slices.Contains(f.votePlans, r.plan) && f.procedureOf(r.plan) == proc {
@@ -74,7 +74,7 @@ func (b *stageFinder) addRules(clause terms.Rule, place []int) {
 	switch clause.Kind {
 	case terms.RuleQuorum:
 		for _, by := range b.quorums(clause) {
-			add(phrase{before: fmt.Sprintf("had asked for “%s” instead of “%s”", b.words.Rule(by), b.words.Rule(clause))}, "", by)
+			add(phrase{before: fmt.Sprintf("had required “%s” instead of “%s”", b.words.Rule(by), b.words.Rule(clause))}, "", by)
 		}
 	case terms.RuleAll, terms.RuleAny:
 		for i := range clause.Rules {
@@ -83,13 +83,13 @@ func (b *stageFinder) addRules(clause terms.Rule, place []int) {
 		if clause.Kind == terms.RuleAll && b.goal.moreConsent { // also try a rule that asks only for as many consents as a round had
 			// No round can have more consents than members, so thresholds looks for a lower number.
 			for _, by := range b.thresholds(terms.Rule{Kind: terms.RuleYes, N: len(b.stage.Members) + 1}) {
-				add(phrase{before: fmt.Sprintf("had asked only for “%s”", b.words.Rule(by))}, "", by)
+				add(phrase{before: fmt.Sprintf("had required only “%s”", b.words.Rule(by))}, "", by)
 			}
 		}
 	case terms.RuleConsentOf, terms.RuleNoObjectionFrom:
-		less, more := phrase{before: "had not needed the consent of "}, phrase{before: "had also needed the consent of "}
+		less, more := phrase{before: "had not required consent from "}, phrase{before: "had also required consent from "}
 		if clause.Kind == terms.RuleNoObjectionFrom {
-			less, more = phrase{"had given ", " no veto"}, phrase{"had given ", " a veto, too"}
+			less, more = phrase{"had not given ", " a veto"}, phrase{"had also given ", " a veto"}
 		}
 		for _, id := range b.stage.Members {
 			by, named := clause, slices.Contains(clause.Capitals, id)
@@ -103,7 +103,7 @@ func (b *stageFinder) addRules(clause terms.Rule, place []int) {
 		}
 	default:
 		for _, by := range b.thresholds(clause) {
-			add(phrase{before: fmt.Sprintf("had asked for “%s” instead of “%s”", b.words.Rule(by), b.words.Rule(clause))}, "", by)
+			add(phrase{before: fmt.Sprintf("had required “%s” instead of “%s”", b.words.Rule(by), b.words.Rule(clause))}, "", by)
 		}
 	}
 }

@@ -37,7 +37,7 @@ script:
 
 var (
 	entryNumber = regexp.MustCompile(`(?m)^ +\d+\. `)
-	editLine    = regexp.MustCompile(`(?m)^      (?:(?:such as )?-:(\d+)|([-+])(.*))$`)
+	editLine    = regexp.MustCompile(`(?m)^      (?:(?:for example, at )?-:(\d+)|([-+])(.*))$`)
 )
 
 // applyPrinted makes the edit that an entry of the list shows.
@@ -90,7 +90,7 @@ func TestTablesShowTheRealRunOfThePrintedEdit(t *testing.T) {
 				c := contrast.Of(base, run, "deal")
 				isOtherMove := func(r contrast.Row) bool { return r.Kind == contrast.Moves && !r.IsEdited }
 				if !hasTable && !slices.ContainsFunc(c.Rows, isOtherMove) {
-					wantInOrder(t, entry, "→ "+string(run.Plans[0].Outcome))
+					wantInOrder(t, entry, "→ ", string(run.Plans[0].Outcome))
 					continue
 				}
 				want, page := report.WordsIn(run.Scenario).Contrast(c), text.NewPage(text.Options{Width: 300})

@@ -27,10 +27,10 @@ func TestNegotiationsAreLimited(t *testing.T) {
 	if len(few.Tried.ByKind) != len(whole.Tried.ByKind) || few.Tried.Plays > 3*runs {
 		t.Errorf("tried %+v; want few runs, with each of the kinds %v", few.Tried, whole.Tried.ByKind)
 	}
-	if slices.ContainsFunc(few.Facts, func(f why.Fact) bool { return strings.Contains(f.Text, "No capital alone") }) {
+	if slices.ContainsFunc(few.Facts, func(f why.Fact) bool { return strings.Contains(f.Text, "No single capital") }) {
 		t.Errorf("the facts %v claim more than was played", few.Facts)
 	}
-	if out := strings.Join(strings.Fields(printed(t, text, few)), " "); !strings.Contains(out, "Single changes that were not tried") {
+	if out := strings.Join(strings.Fields(printed(t, text, few)), " "); !strings.Contains(out, "Single changes skipped") {
 		t.Errorf("the report does not say what was left out:\n%s", out)
 	}
 }

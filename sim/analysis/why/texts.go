@@ -133,7 +133,7 @@ func (f *changeFinder) valueChange(term string, from, to *terms.Value, source st
 }
 
 func (f *changeFinder) amendmentName(step int) string {
-	return "the amendment of " + f.words.Name(f.scenario.Script[step].By[0]) + f.dayOfStep(step)
+	return f.words.WhoseAmid(f.scenario.Script[step].By[0]) + " amendment" + f.dayOfStep(step)
 }
 
 // manyValues is a limit for quantities. If a quantity can have more values than this, only some of

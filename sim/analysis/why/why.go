@@ -115,7 +115,7 @@ func Explain(ctx context.Context, s *scenarios.Scenario, base *sim.Report, playe
 
 // errNotProved means that a change had another effect in the text of the file than in the parsed
 // scenario. Then the search begins again, and makes all changes in the text.
-var errNotProved = errors.New("a change has another effect in the text of the file")
+var errNotProved = errors.New("a change had a different effect when applied to the scenario file")
 
 func explain(ctx context.Context, f *changeFinder, player Player) (*Answer, error) {
 	x, err := newSearch(ctx, f, player)
@@ -141,7 +141,7 @@ func explain(ctx context.Context, f *changeFinder, player Player) (*Answer, erro
 		Stage: f.view.Stage, Goal: f.goal, Causes: f.findCauses(), Facts: []Fact{}, Found: len(found)}
 	a.Status, a.Details = report.Clean(f.words.statusText(f.view)), report.Clean(cmp.Or(f.detailsText(), x.unansweredText()))
 	if a.Unknown = f.base.NoQuorum && f.view.Outcome == terms.Open; a.Unknown {
-		a.Status = "UNKNOWN, for a technical reason"
+		a.Status = "UNKNOWN due to a technical failure"
 	}
 	a.vetoedBy, a.misleading = f.words.VetoedBy(told), x.misleading
 	a.Technical = technical || a.Unknown
@@ -167,7 +167,7 @@ func explain(ctx context.Context, f *changeFinder, player Player) (*Answer, erro
 		slices.SortStableFunc(a.Causes, func(a, b Cause) int { return strings.Compare(string(a.Kind), string(b.Kind)) })
 	}
 	if a.Tried = x.tried; a.Tried.Larger > 0 {
-		a.Search = "changes of one kind were made together (answers, values of terms, or more time), and then left out one by one"
+		a.Search = "changes of the same kind (votes, term values or deadlines) were applied together, then removed one at a time"
 	}
 	a.Exhaustive = !o.Singles && x.tried.LeftOut+x.tried.Failed+x.tried.Unwritten+x.tried.LongSingles+x.tried.LongPairs == 0
 	if o.NoMachines {

@@ -132,9 +132,9 @@ func TestShortVote(t *testing.T) {
 func TestLateReply(t *testing.T) {
 	text := strings.Replace(twoVoters, "b: ,", "b: {policy: {replies_in: 4d}},", 1)
 	a := explain(t, testPlayer{t: t}, text+`script: [{at: 0h, propose: deal, by: a}]`, why.Options{Singles: true, Limit: 50})
-	wantFlips(t, a, "B had answered after 2d instead of 4d", "the vote had lasted 1 day longer", "B had consented to it (day 1)")
+	wantFlips(t, a, "B had voted after 2d instead of 4d", "the vote had lasted 1 day longer", "B had consented to it (day 1)")
 	a = explain(t, testPlayer{t: t}, text+`script: [{at: 0h, propose: deal, by: a}, {at: 1d, call: deal, by: a}]`, why.Options{Singles: true, Limit: 50})
-	wantFlips(t, a, "B had answered after 6h instead of 4d") // an answer after 1d comes too late: A ends the vote at that time
+	wantFlips(t, a, "B had voted after 6h instead of 4d") // an answer after 1d comes too late: A ends the vote at that time
 }
 
 // TestReplyBeforeAmendment has a policy that would accept the plan only by being quicker than an amendment.
@@ -144,7 +144,7 @@ func TestReplyBeforeAmendment(t *testing.T) {
   - {at: 0h, propose: deal, by: a}
   - {at: 12h, amend: deal, set: {backstop: true}, by: a}
 `, why.Options{Singles: true, Limit: 50})
-	wantLeftOut(t, a, "B had answered after 6h instead of 1d")
+	wantLeftOut(t, a, "B had voted after 6h instead of 1d")
 	for _, flip := range flipsOf(a) {
 		if strings.Contains(flip, "A had amended it") {
 			t.Errorf("got the change %q, but at that time the plan is already adopted, and the amendment is refused", flip)
@@ -187,7 +187,7 @@ func TestIsolatedCapital(t *testing.T) {
 	if technical < 3 { // the cut lines, the consent that waits, and the restored lines
 		t.Errorf("got %d technical causes, want at least 3; all causes: %+v", technical, a.Causes)
 	}
-	if !hasFact(a, "A technical fault decided the outcome") {
+	if !hasFact(a, "A fault changed the outcome") {
 		t.Errorf("facts = %+v, want one which says that the outcome has a technical reason", a.Facts)
 	}
 }
@@ -240,7 +240,7 @@ func TestNoMajority(t *testing.T) {
 	if !a.Unknown || a.Outcome != terms.Open || a.DecidedAt != nil {
 		t.Fatalf("got unknown = %t, the outcome %s and the time of the decision %v, want true, open and <nil>", a.Unknown, a.Outcome, a.DecidedAt)
 	}
-	wantFlips(t, a, "the fault “crash [b, c]” had not hit B (day 1)")
+	wantFlips(t, a, "the fault “crash [b, c]” had not affected B (day 1)")
 }
 
 func TestSilence(t *testing.T) {
@@ -273,7 +273,7 @@ func TestTwoObjections(t *testing.T) {
 			t.Errorf("got %q as a change that is enough alone, but both B and C had objected", f.Changes[0].Text)
 		}
 	}
-	if !hasFact(a, "No capital alone could have changed the outcome") {
+	if !hasFact(a, "No single capital could have changed the outcome") {
 		t.Errorf("facts = %+v, want one which says that no capital alone could have changed the outcome", a.Facts)
 	}
 }
@@ -306,7 +306,7 @@ func TestShareNotReached(t *testing.T) {
 	text := strings.NewReplacer("a: , b: , c: {", "a: {weights: {people: 20000000}}, b: {weights: {people: 20000000}}, c: {weights: {people: 20000000}, ",
 		"members: [a, b]", "members: [a, b, c]", "unanimous: true", "share: 50%, of: people").Replace(twoVoters)
 	a := explain(t, testPlayer{t: t}, text+`script: [{at: 0h, propose: deal, by: a}, {at: 0h, consent: deal, by: b}]`, why.Options{Singles: true, Limit: 50})
-	wantFlips(t, a, "the rule had asked for “those who consent have more than 66.67% of the people” instead of “those who consent have at least 50% of the people”")
+	wantFlips(t, a, "the rule had required “those who consent have more than 66.67% of the people” instead of “those who consent have at least 50% of the people”")
 }
 
 // TestConsentBeforeAmendment has a consent that, made earlier, would only get the amendment refused.
@@ -342,7 +342,7 @@ func TestUndone(t *testing.T) {
 // consent to it.
 func TestProposerAbstains(t *testing.T) {
 	a := explain(t, testPlayer{t: t}, twoVoters+`script: [{at: 0h, propose: deal, by: a}, {at: 1d, consent: deal, by: b}]`, why.Options{Limit: 50, Singles: true})
-	if !hasFlip(a, "A had abstained on it, changing its position (day 1)") || hasFact(a, "No capital alone could have changed the outcome") {
+	if !hasFlip(a, "A had abstained on it, changing its position (day 1)") || hasFact(a, "No single capital could have changed the outcome") {
 		t.Errorf("got the changes %q and the facts %+v, want a change in which A abstains, and no fact that contradicts it", flipsOf(a), a.Facts)
 	}
 }
@@ -374,7 +374,7 @@ func TestPolicyAnswersInstead(t *testing.T) {
   - {at: 2h, veto: deal, by: b}
   - {at: 5h, consent: deal, by: a}
 `, why.Options{Limit: 50, Singles: true})
-	if a.Outcome != terms.Rejected || !hasFlip(a, "B had not vetoed it (day 1), and its policy had answered instead") {
+	if a.Outcome != terms.Rejected || !hasFlip(a, "B had not vetoed it (day 1), and had voted automatically instead") {
 		t.Errorf("got the outcome %s and the changes %q, want rejected, and a change in which B's policy answers instead of the veto", a.Outcome, flipsOf(a))
 	}
 }
@@ -387,7 +387,7 @@ func TestAmendmentWithoutEffect(t *testing.T) {
   - {at: 0h, propose: deal, by: a}
   - {at: 0h, amend: deal, set: {backstop: true}, by: a}
 `, why.Options{Limit: 50, Singles: true})
-	if !hasFlip(a, "A had not amended it (day 1)") || hasFlip(a, "the amendment of A (day 1) had set backstop to no instead of yes") {
+	if !hasFlip(a, "A had not amended it (day 1)") || hasFlip(a, "A's amendment (day 1) had set backstop to no instead of yes") {
 		t.Errorf("changes that lead to another outcome: got %q, want one without the amendment, and none in which the amendment has no effect", flipsOf(a))
 	}
 }
@@ -404,7 +404,7 @@ func TestEitherConsent(t *testing.T) {
   - {at: 25h, object: deal, by: b}
   - {at: 25h, consent: deal, by: c}
 `, why.Options{Limit: 50, Singles: true})
-	if a.Outcome == terms.Adopted || hasFact(a, "No version had all the consents") {
+	if a.Outcome == terms.Adopted || hasFact(a, "No version got all the consents") {
 		t.Errorf("got the outcome %s and the facts %+v, want any outcome but adopted, and no fact about missing consents", a.Outcome, a.Facts)
 	}
 }
@@ -421,7 +421,7 @@ func TestEarlierAnswer(t *testing.T) {
 	if len(a.Flips) > 0 {
 		t.Errorf("got %+v, but B's consent works only because A's objection then misses the vote", a.Flips[0].Changes[0].Text)
 	}
-	if hasFact(a, "No capital alone could have changed the outcome") {
+	if hasFact(a, "No single capital could have changed the outcome") {
 		t.Errorf("facts = %+v, but B alone could have changed the outcome", a.Facts)
 	}
 }
@@ -458,7 +458,7 @@ script:
 func TestOneWordPolicy(t *testing.T) {
 	text := strings.Replace(twoVoters, "b: ,", "b: {policy: consent},", 1) + `script: [{at: 0h, propose: deal, by: a}]
 `
-	wantFlips(t, explain(t, testPlayer{t: t}, text, why.Options{Limit: 50}), "B had answered after 7d instead of at once")
+	wantFlips(t, explain(t, testPlayer{t: t}, text, why.Options{Limit: 50}), "B had voted after 7d instead of immediately")
 }
 
 // TestLostMessages checks a scenario in which a line loses messages. Only real Raft can show its
@@ -560,7 +560,7 @@ script:
 	if err := why.WriteVerbose(&b, parse(t, text), []*why.Answer{a}, report.Options{Width: 200}); err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"  1. it had set troops to any value from 0 to 7 instead of 10\n", "and it had set share to any value from 40 to 100 %", "crosses nobody's red line"} {
+	for _, want := range []string{"  1. it had set troops to any value from 0 to 7 instead of 10\n", "and it had set share to any value from 40 to 100 %", "within every capital's limits"} {
 		if !strings.Contains(b.String(), want) {
 			t.Errorf("the text does not contain %q:\n%s", want, b.String())
 		}
@@ -603,7 +603,7 @@ script:
 `
 	a := explain(t, testPlayer{t: t}, text, why.Options{})
 	want := "it had set territory to 28.5 instead of 20 + it had set returns to 60 instead of 80 + it had set watch to none instead of nato"
-	if flips := flipsOf(a); flips[0] != want || len(a.Flips[0].Crosses) > 0 || hasFact(a, "other texts") {
+	if flips := flipsOf(a); flips[0] != want || len(a.Flips[0].Crosses) > 0 || hasFact(a, "other combinations of terms") {
 		t.Errorf("changes that lead to another outcome: got %q, want first %q; the first one crosses the limits %+v, want none; facts = %+v, want none about other texts", flips, want, a.Flips[0].Crosses, a.Facts)
 	}
 	checkFlips(t, testPlayer{t: t}, text, a)
@@ -614,7 +614,7 @@ script:
 func TestNeededConsents(t *testing.T) {
 	text := strings.Replace(twoVoters, "members: [a, b]", "members: [a, b, c]", 1)
 	a := explain(t, testPlayer{t: t}, text+`script: [{at: 0h, propose: deal, by: a}, {at: 1d, object: deal, by: [b, c]}]`, why.Options{Singles: true})
-	if want := "B and C said no. To abstain would not have been enough, because the plan needed their consent."; !hasFact(a, want) {
+	if want := "B and C voted no. Abstaining would not have been enough, because the plan needed their consent."; !hasFact(a, want) {
 		t.Errorf("facts = %+v, want also %q", a.Facts, want)
 	}
 }
@@ -627,7 +627,7 @@ func TestEarlyEnd(t *testing.T) {
 		t.Errorf("B never answers: got the details %q, want none", a.Details)
 	}
 	a := explain(t, testPlayer{t: t}, strings.Replace(text, "b: ,", "b: {policy: {replies_in: 60h}},", 1), why.Options{Singles: true})
-	if want := "The run ended on day 2, before B answered. To see more, set a longer horizon in the scenario file."; a.Details != want {
+	if want := "The run ended on day 2, before B voted. To see more, set a longer horizon in the scenario file."; a.Details != want {
 		t.Errorf("B answers after 60 hours: got the details %q, want %q", a.Details, want)
 	}
 }
@@ -654,7 +654,7 @@ func TestSharedPolicy(t *testing.T) {
   b: {scores: {truce: {true: 5}}, walk_away: 7, policy: *calm},
  `, 1) + `script: [{at: 0h, propose: deal, by: c}]`
 	a := explain(t, testPlayer{t: t}, text, why.Options{Singles: true})
-	wantFlips(t, a, "B had accepted a text with any score")
+	wantFlips(t, a, "B had accepted a plan regardless of its score")
 }
 
 // TestFaultInPair checks the text of a pair of changes in which the second change is a fault.
@@ -682,7 +682,7 @@ func TestFaultOfAScriptedCapital(t *testing.T) {
 		if err := why.WriteVerbose(&b, parse(t, text), []*why.Answer{explain(t, testPlayer{t: t}, text, why.Options{})}, report.Options{Width: 400}); err != nil {
 			t.Fatal(err)
 		}
-		if got := b.String(); strings.Contains(got, "No technical fault") || !strings.Contains(got, "But only the script plays") {
+		if got := b.String(); strings.Contains(got, "faults did not") || !strings.Contains(got, "are all scripted") {
 			t.Errorf("with %q, the answer clears the fault:\n%s", fault, got)
 		}
 	}
@@ -716,7 +716,7 @@ func TestDayOfCondition(t *testing.T) {
   - {at: 1h, when: {pledged: backstop}, amend: deal, set: {backstop: true}, by: a}
   - {at: 2d, pledge: backstop, by: c}
 `, why.Options{Singles: true})
-	wantFlips(t, a, "the amendment of A had set backstop to no instead of yes")
+	wantFlips(t, a, "A's amendment had set backstop to no instead of yes")
 }
 
 // TestCauses checks the term of a pledge, and a capital that makes the same move twice.
@@ -762,7 +762,7 @@ func TestSameIncident(t *testing.T) {
 func TestLimitsOfOtherPlan(t *testing.T) {
 	text := strings.NewReplacer("b: ,", "b: {policy: {red_lines: [{backstop: true}]}},", "{truce: true}}", "{truce: true}, requires: other}, other: {terms: {backstop: true}}").Replace(twoVoters)
 	a := explain(t, testPlayer{t: t}, text+`script: [{at: 0h, propose: deal, by: a}, {at: 0h, propose: other, by: a}]`, why.Options{Singles: true})
-	wantFlips(t, a, "B had not had the red line “backstop: yes”", "it had not required that other is adopted")
+	wantFlips(t, a, "B had dropped the red line “backstop: yes”", "it had not required that other is adopted")
 	for _, f := range a.Flips {
 		c := f.Changes[0]
 		if crosses := c.Kind == why.KindPolicy || c.Kind == why.KindPosition; crosses != (len(f.Crosses) > 0) {

@@ -32,7 +32,7 @@ func (w words) endingText(e *Ending) string {
 		text += fmt.Sprintf(" on day %d", w.Day(*e.DecidedAt))
 	}
 	if e.Version > 1 {
-		text += fmt.Sprintf(" in version %d", e.Version)
+		text = fmt.Sprintf("version %d %s", e.Version, text)
 	}
 	switch e.Agreement {
 	case "":

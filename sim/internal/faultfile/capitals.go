@@ -21,7 +21,7 @@ const (
 func (s Steps) changeCapital(g Gesture) (*Changed, error) {
 	charter := &s.Scenario.Charter
 	if len(g.Nodes) != 1 || g.Do != Join && charter.Capital(g.Nodes[0]) == nil {
-		return nil, errors.New("the file has no such capital")
+		return nil, errors.New("no such capital in this scenario")
 	}
 	id := g.Nodes[0]
 	isTaken := func(c terms.Capital) bool { return c.ID != id && strings.EqualFold(c.Name, g.Typed) }
@@ -29,7 +29,7 @@ func (s Steps) changeCapital(g Gesture) (*Changed, error) {
 	case g.Do == Dismiss:
 		return s.dismiss(id)
 	case g.Typed == "" || slices.ContainsFunc(charter.Capitals, isTaken):
-		return nil, errors.New("give the capital a name that no other has")
+		return nil, errors.New("the capital's name is empty or already in use; choose a unique name")
 	case g.Do == Rename:
 		return s.changed(0, Set(scenarios.WriteText(g.Typed), "capitals", id, "name"))
 	}
@@ -85,7 +85,8 @@ func (s Steps) dismiss(id string) (*Changed, error) {
 	for i := range s.Scenario.Script {
 		step := &s.Scenario.Script[i]
 		if needs(step, id) {
-			return nil, fmt.Errorf("the step %q in line %d needs %s: remove or change it first", VerbOf(step), step.Pos.Line, s.Scenario.Charter.Name(id))
+			return nil, fmt.Errorf("the %q step on line %d refers to %s; remove or change that step first", VerbOf(step),
+				step.Pos.Line, s.Scenario.Charter.Name(id))
 		}
 		if step.Move != nil {
 			unlist(pathOf(i, "by")...)

@@ -28,12 +28,12 @@ func (t timing) applyTo(step scenarios.Step) scenarios.Step {
 	return step
 }
 
-var errTooShort = errors.New("a fault must end after it begins")
+var errTooShort = errors.New("a fault must end after it starts")
 
 // timings returns what a drag does. Both the edit and the strip follow it, so they cannot disagree.
 func (s Steps) timings(g Gesture) ([]timing, error) {
 	if g.Do != Move && g.Do != Start && g.Do != End {
-		return nil, fmt.Errorf("there is no gesture %q", g.Do)
+		return nil, fmt.Errorf("unknown gesture %q", g.Do)
 	}
 	step, end := &s.Scenario.Script[g.Step], s.EndOf(g.Step)
 	from, to := g.At, end.At
@@ -54,7 +54,7 @@ func (s Steps) timings(g Gesture) ([]timing, error) {
 	case end.IsOwn:
 		return []timing{{g.Step, from, nil}, {end.Step, to, nil}}, nil
 	case end.Latest > 0 && to > end.Latest && from < end.Latest:
-		return nil, errors.New("a step that also ends other faults would end this one sooner: change that step in the file")
+		return nil, errors.New("this fault would be cut short by a step that also ends other faults; edit that step in the file")
 	case keepsLength:
 		return []timing{{g.Step, from, step.For}}, nil
 	}
@@ -90,7 +90,7 @@ func (s Steps) Dragged(g Gesture) (*scenarios.Scenario, error) {
 	variant.Script = replay.Keyed(variant.Script)
 	for _, t := range timings {
 		if t.at > variant.Longest() {
-			return nil, errors.New("the run is over by then")
+			return nil, errors.New("that time is after the end of the run")
 		}
 		variant.Script[t.step] = t.applyTo(variant.Script[t.step])
 	}

@@ -22,7 +22,7 @@ type File struct {
 func Read(text string) (*File, error) {
 	s, err := scenarios.Parse("", []byte(text))
 	if err != nil {
-		return nil, fmt.Errorf("the changed file cannot be read: %w", err)
+		return nil, fmt.Errorf("cannot parse the edited file: %w", err)
 	}
 	return &File{text, s}, nil
 }
@@ -49,7 +49,7 @@ func (f *File) Edited(edits ...scenarios.Edit) (*File, error) {
 	}
 	text, err := scenarios.Locate("", []byte(f.Text)).Edited(edits...)
 	if err != nil {
-		return nil, fmt.Errorf("the file cannot be changed: %w", err)
+		return nil, fmt.Errorf("cannot edit the file: %w", err)
 	}
 	return Read(text)
 }
@@ -71,8 +71,8 @@ func (f *File) Fixed(seed int64) (*File, error) {
 	return f, err
 }
 
-var errOtherScript = errors.New("the file cannot be changed, because its script would then have other steps than intended: " +
-	"write each step in one line and without anchors, such as - {at: 6h, consent: truce, by: kyiv}")
+var errOtherScript = errors.New("cannot edit the file without affecting other steps; " +
+	"put each step on one line, without anchors, for example: - {at: 6h, consent: truce, by: kyiv}")
 
 // editedTo makes edits that are meant to leave a script. YAML can be written in so many ways that an
 // edit can go wrong and still be valid, and a run of that file would show what no fault has done.
@@ -100,7 +100,7 @@ func hasOtherKinds(a, b *scenarios.Scenario) bool {
 func (f *File) declaredAndEdited(edits []scenarios.Edit) (*File, error) {
 	text, err := scenarios.Locate("", []byte(f.Text)).Declared()
 	if err != nil {
-		return nil, fmt.Errorf("the file cannot be changed: %w", err)
+		return nil, fmt.Errorf("cannot edit the file: %w", err)
 	}
 	return (&File{text, f.Scenario}).Edited(edits...)
 }

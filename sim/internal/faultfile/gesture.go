@@ -154,7 +154,7 @@ func (s Steps) changed(step int, edits ...scenarios.Edit) (*Changed, error) {
 		}
 		var err error
 		if text, err = places.Edited(e); err != nil {
-			return nil, fmt.Errorf("the file cannot be changed: %w", err)
+			return nil, fmt.Errorf("cannot edit the file: %w", err)
 		}
 	}
 	return c, c.read(text, isNamed)

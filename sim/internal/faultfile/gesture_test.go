@@ -224,18 +224,18 @@ func TestRefusedGestures(t *testing.T) {
 	}{
 		{timed, Gesture{Do: Move, Step: 1}, "has no step 2"},
 		{timed, Gesture{Do: Move, Step: -1}, "has no step 0"},
-		{timed, Gesture{Do: "spin"}, `no gesture "spin"`},
-		{timed, Gesture{Do: End, At: 2 * day}, "must end after it begins"},
-		{timed, Gesture{Do: Start, At: 4 * day}, "must end after it begins"},
-		{timed + shared, Gesture{Do: End, At: 7 * day}, "would end this one sooner"},
-		{consent, Gesture{Do: End, At: 3 * day}, "has no length"},
-		{restarted, Gesture{Do: TypeAt, Typed: "soon"}, "cannot be read"},
-		{timed, gesture(Add, "heal", "a"), `"heal" cannot be added`},
-		{timed, gesture(Add, "crash", "nobody"), "cannot be read"},
-		{timed, gesture(Add, "cut", "a"), "a link has two ends"},
-		{timed, gesture(Add, "partition", "a", "b", "c", "d"), "a partition has two sides"},
-		{timed, gesture(Turn, "veto"), `cannot become "veto"`},
-		{"at: 2d, cut: {from: a, to: b}", gesture(Turn, "cut", "a"), "a link has two ends"},
+		{timed, Gesture{Do: "spin"}, `unknown gesture "spin"`},
+		{timed, Gesture{Do: End, At: 2 * day}, "must end after it starts"},
+		{timed, Gesture{Do: Start, At: 4 * day}, "must end after it starts"},
+		{timed + shared, Gesture{Do: End, At: 7 * day}, "would be cut short"},
+		{consent, Gesture{Do: End, At: 3 * day}, "has no duration"},
+		{restarted, Gesture{Do: TypeAt, Typed: "soon"}, "cannot parse"},
+		{timed, gesture(Add, "heal", "a"), `cannot add "heal"`},
+		{timed, gesture(Add, "crash", "nobody"), "cannot parse"},
+		{timed, gesture(Add, "cut", "a"), "exactly two capitals"},
+		{timed, gesture(Add, "partition", "a", "b", "c", "d"), "one capital on each side"},
+		{timed, gesture(Turn, "veto"), `cannot change this step to "veto"`},
+		{"at: 2d, cut: {from: a, to: b}", gesture(Turn, "cut", "a"), "exactly two capitals"},
 	} {
 		s := stepsOf(t, scripted(c.steps))
 		if _, err := s.Apply(c.g); !strings.Contains(fmt.Sprint(err), c.want) {
@@ -245,7 +245,7 @@ func TestRefusedGestures(t *testing.T) {
 			t.Errorf("%s, %+v: the step was dragged", c.steps, c.g)
 		}
 	}
-	if _, err := stepsOf(t, scripted(timed)).Dragged(Gesture{Do: Move, At: 60*day + 1}); fmt.Sprint(err) != "the run is over by then" {
+	if _, err := stepsOf(t, scripted(timed)).Dragged(Gesture{Do: Move, At: 60*day + 1}); fmt.Sprint(err) != "that time is after the end of the run" {
 		t.Errorf("beyond the horizon: got %v", err)
 	}
 }

@@ -54,7 +54,7 @@ func (s Steps) line(g Gesture) (string, error) {
 			keys = append(keys, "for: "+cmp.Or(textOrNone(g.TypedFor), Duration(g.For)))
 		}
 	default:
-		return "", fmt.Errorf("a step with %q cannot be added here", g.Verb)
+		return "", fmt.Errorf("cannot add %q steps here", g.Verb)
 	}
 	return braced(keys), nil
 }
@@ -84,11 +84,11 @@ func (s Steps) target(g Gesture) (string, error) {
 	rest := slices.DeleteFunc(s.capitals(), func(id string) bool { return slices.Contains(g.Nodes, id) })
 	switch kind := scenarios.FaultKind(g.Verb); {
 	case kind == scenarios.FaultCut && len(g.Nodes) != 2:
-		return "", errors.New("a link has two ends: choose two capitals")
+		return "", errors.New("cutting a link requires exactly two capitals")
 	case kind != scenarios.FaultPartition:
 		return list(s.names(g.Nodes)), nil
 	case len(rest) == 0:
-		return "", errors.New("a partition has two sides: leave one capital or more on the other")
+		return "", errors.New("a partition needs at least one capital on each side")
 	}
 	return "[" + bracketed(s.names(rest)) + ", " + bracketed(s.names(g.Nodes)) + "]", nil
 }
@@ -97,7 +97,7 @@ func (s Steps) target(g Gesture) (string, error) {
 func (s Steps) turn(g Gesture) (*Changed, error) {
 	step := &s.Scenario.Script[g.Step]
 	if !slices.Contains(s.VerbsFor(g.Step), g.Verb) {
-		return nil, fmt.Errorf("this step cannot become %q", g.Verb)
+		return nil, fmt.Errorf("cannot change this step to %q", g.Verb)
 	}
 	if g.Nodes == nil {
 		g.Nodes = NodesOf(step)

@@ -22,13 +22,13 @@ const (
 
 func (l Lock) Error() string {
 	return [...]string{
-		Free:       "nothing keeps this step from being changed",
-		Repeated:   "an alias repeats this step, so a change would reach several steps: change it in the file",
-		SharedTime: "this time is an anchor or an alias, so other places can depend on it: change it in the file",
-		Waiting:    "this step waits for a condition, so the run decides when it happens",
-		Drawn:      "the seed draws this time from a range: write one time to drag it",
-		Anchored:   "this step has an anchor, which would be lost: change it in the file",
-		Instant:    "this step has no length",
+		Free:       "this step can be edited",
+		Repeated:   "a YAML alias repeats this step, so a change would affect several steps; edit it in the file",
+		SharedTime: "this time is a YAML anchor or alias and may be used elsewhere; edit it in the file",
+		Waiting:    "this step waits for a condition, so it has no fixed time",
+		Drawn:      "this time is chosen at random from a range; enter a fixed time before dragging the step",
+		Anchored:   "this step has a YAML anchor that would be lost; edit it in the file",
+		Instant:    "this step has no duration",
 	}[l]
 }
 

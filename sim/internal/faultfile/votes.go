@@ -60,7 +60,7 @@ func (f *File) voteOf(g Gesture) (Vote, error) {
 			return v, nil
 		}
 	}
-	return Vote{}, fmt.Errorf("the plan %q has no stage %q", g.Plan, g.Stage)
+	return Vote{}, fmt.Errorf("plan %q has no stage %q", g.Plan, g.Stage)
 }
 
 var errClosesFirst = errors.New("a vote must close after it opens")

@@ -63,9 +63,9 @@ func TestGesturesOnAVote(t *testing.T) {
 func TestRefusedDeadlines(t *testing.T) {
 	s := stepsOf(t, voting)
 	for want, g := range map[string]Gesture{
-		"a vote must close after it opens":     {Do: Deadline, Plan: "deal", Stage: "plain", Opened: day, At: day},
-		`the plan "deal" has no stage "last"`:  {Do: Deadline, Plan: "deal", Stage: "last", At: day},
-		`the plan "pact" has no stage "plain"`: {Do: Deadline, Plan: "pact", Stage: "plain", At: day},
+		"a vote must close after it opens": {Do: Deadline, Plan: "deal", Stage: "plain", Opened: day, At: day},
+		`plan "deal" has no stage "last"`:  {Do: Deadline, Plan: "deal", Stage: "last", At: day},
+		`plan "pact" has no stage "plain"`: {Do: Deadline, Plan: "pact", Stage: "plain", At: day},
 	} {
 		_, inText := s.Apply(g)
 		if _, inDrag := s.Dragged(g); fmt.Sprint(inText) != want || fmt.Sprint(inDrag) != want {
