@@ -24,14 +24,16 @@ var replacedWords = map[string]string{
 
 // keptWords has the files that may contain one of those words.
 var keptWords = map[string]string{
-	"node/host/founded.go":                 "conference", // the text of a stored file
-	"scenarios/ceasefires/korea-1953.yaml": "conference", // the Geneva Conference
+	"node/host/restore.go":                          "folder",     // the text of a stored move
+	"cmd/internal/cmdline/habits.go":                "folder",     // a flag that users try
+	"cmd/internal/commands/teachcmd/lesson_help.go": "folder",     // a CSV heading
+	"scenarios/ceasefires/korea-1953.yaml":          "conference", // the Geneva Conference
 }
 
 var (
 	replacedWord  = regexp.MustCompile(`(?i)\b(folder|conference|library|edition|the wall)s?\b`)
-	keyOrName     = regexp.MustCompile(`^[a-z]+$|"[a-z]+(,\w+)?"|\w\.\w+`)
-	scriptComment  = regexp.MustCompile(`(?s:/\*.*?\*/)|(?m:(^|\s)// .*)`)
+	keyOrName     = regexp.MustCompile(`^[a-z]+$|"[a-z]+(,\w+)?"|\w[.-]\w+`)
+	scriptComment = regexp.MustCompile(`(?s:/\*.*?\*/)|(?m:(^|\s)// .*)`)
 )
 
 // textsForUsers returns the parts of a source file that the program can show.

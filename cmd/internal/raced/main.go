@@ -1,7 +1,7 @@
 // Raced prints a pattern for go test -skip: the tests that `make race` runs in full, so that CI need not
 // run them again. In doubt it leaves a test out, and that one runs twice.
 //
-//	raced SKIPPED FOLDER...
+//	raced SKIPPED DIRECTORY...
 //
 // It runs at the top of the module. SKIPPED is the pattern that `make race` skips, in the FOLDERs that it tests.
 package main
@@ -21,7 +21,7 @@ import (
 func main() {
 	log.SetFlags(0)
 	if len(os.Args) < 3 {
-		log.Fatal("usage: raced SKIPPED FOLDER...")
+		log.Fatal("usage: raced SKIPPED DIRECTORY...")
 	}
 	names, err := racedInFull(os.DirFS("."), regexp.MustCompile(os.Args[1]), os.Args[2:])
 	if err != nil {

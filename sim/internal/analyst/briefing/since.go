@@ -29,11 +29,11 @@ type ChangeKind string
 // The kinds, in the order in which they are listed.
 const (
 	OfPositions ChangeKind = "Limits and points"
-	OfPapers    ChangeKind = "Papers"
+	OfPapers    ChangeKind = "Plans"
 	OfRules     ChangeKind = "Rules and constraints"
 	OfMoves     ChangeKind = "What happened since"
 	OfDisputes  ChangeKind = "What blocks a deal"
-	OfTable     ChangeKind = "Parties, articles and values"
+	OfTable     ChangeKind = "Parties, terms and values"
 	OfAnswer    ChangeKind = "The answer"
 )
 
