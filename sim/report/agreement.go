@@ -119,8 +119,8 @@ func (w Words) aboutAgreement(p *account.Plan) []Line {
 // capital's name: "is" for Paris, "are" for the rebels. The second key is the Reason of a
 // [terms.Exit].
 var exits = map[string]map[string]string{
-	"is":  {"denounced": "it quit", "excluded": "it was excluded for the violations counted against it"},
-	"are": {"denounced": "they quit", "excluded": "they were excluded for the violations counted against them"},
+	"is":  {"denounced": "it quit", "excluded": "it was excluded for its recorded violations"},
+	"are": {"denounced": "they quit", "excluded": "they were excluded for their recorded violations"},
 }
 
 // whoever leaves no doubt about who the capitals are. If they are many, it can name the others.
@@ -226,7 +226,7 @@ func (w Words) violations(a *terms.Agreement) []string {
 		}
 	}
 	for _, r := range reports {
-		state := "This has not been confirmed"
+		state := "The accusation has not been confirmed"
 		if r.Is == terms.ReportFound {
 			continue
 		} else if r.Is == terms.ReportOpen && a.Status == terms.InForce {

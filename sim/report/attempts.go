@@ -16,17 +16,17 @@ var moveNouns = map[terms.Verb]string{"": "vote", terms.VerbConsent: "consent",
 	terms.VerbObject: "objection", terms.VerbVeto: "veto", terms.VerbAbstain: "abstention",
 	terms.VerbPropose: "proposal", terms.VerbAmend: "amendment", terms.VerbDo: "completion report",
 	terms.VerbConfirm: "confirmation", terms.VerbExtend: "request for more time", terms.VerbPledge: "pledge",
-	terms.VerbReport: "accusation", terms.VerbLift: "withdrawal of a veto or objection",
+	terms.VerbReport: "accusation", terms.VerbLift: "veto or objection withdrawal",
 	terms.VerbDenounce: "denunciation", terms.VerbWithdraw: "withdrawal", terms.VerbSay: "statement",
-	terms.VerbCall: "request to close the vote", terms.VerbUnpledge: "withdrawal of a pledge",
+	terms.VerbCall: "request to close the vote", terms.VerbUnpledge: "pledge withdrawal",
 	terms.VerbLeave: "departure", terms.VerbReturn: "return"}
 
 var irregularPlurals = map[terms.Verb]string{
 	terms.VerbVeto:     "vetoes",
 	terms.VerbCall:     "requests to close the vote",
-	terms.VerbUnpledge: "withdrawals of a pledge",
+	terms.VerbUnpledge: "pledge withdrawals",
 	terms.VerbExtend:   "requests for more time",
-	terms.VerbLift:     "withdrawals of a veto or objection",
+	terms.VerbLift:     "veto or objection withdrawals",
 }
 
 // MoveNoun names a move briefly: "veto".

@@ -41,11 +41,11 @@ func TestNobodyIsBlamedWrongly(t *testing.T) {
 		{"a crash turns a no into a deal", talks(objects, silence, "{at: 3h, crash: south}", adopted),
 			[]string{"South could no longer vote", "Nodes crashed: South"}, []string{"consent of North and South"}},
 		{"a program hears too late", talks(objects, silence, "{at: 0h, isolate: south}, {at: 4d12h, heal: everything}", adopted),
-			[]string{"South learned of the vote late", "Nodes isolated: South"}, []string{"consent of North and South"}},
+			[]string{"South heard about the vote late", "Nodes isolated: South"}, []string{"consent of North and South"}},
 		{"a program never hears", talks(objects, "", "{at: 0h, isolate: south}", adopted),
-			[]string{"South did not learn of the vote in time"}, []string{"has not consented"}},
+			[]string{"South did not hear about the vote in time"}, []string{"has not consented"}},
 		{"a policy never hears", talks("policy: consent", "", "{at: 0h, isolate: south}", lapsed),
-			[]string{"South did not learn of the vote in time"}, []string{"has not consented"}},
+			[]string{"South did not hear about the vote in time"}, []string{"has not consented"}},
 		{"a capital hears and says nothing", talks("", "", "{at: 3h, isolate: south}", adopted),
 			[]string{"South has not consented"}, []string{"of the vote"}},
 		{"silence", talks("", silence, "", lapsed),
@@ -184,7 +184,7 @@ script:
 expect: [{plan: truce, outcome: adopted}]
 `
 	got := story(t, playOnMachines(t, src), report.Options{Width: 1000})
-	if !strings.Contains(got, "their withdrawals of a veto or objection") {
+	if !strings.Contains(got, "their veto or objection withdrawals") {
 		t.Errorf("got\n%s\nwant the two lifts in the plural", got)
 	}
 }

@@ -274,7 +274,7 @@ func firstOf(all []cause) []cause {
 		return all
 	}
 	more := cause{Kind: all[0].Kind, Technical: all[0].Technical,
-		Text: fmt.Sprintf("See the full report for %d more like these.", len(all)-mostAlike)}
+		Text: fmt.Sprintf("See the full report for %d more similar items.", len(all)-mostAlike)}
 	return append(all[:mostAlike], more)
 }
 

@@ -51,7 +51,7 @@ func TestExpectedContent(t *testing.T) {
 		{`terms: {watch: joint}, at: 1h`, false, "", "was not proposed"},
 		{`points: {north: 30, south: at most 0}`, true, "is worth 30 points to North and at most 0 points to South", "worth 30 to North and 0 to South"},
 		{`points: {north: "> 30"}`, false, "more than 30 points", "worth 30 to North"},
-		{`no_better_text: true`, false, "better for everyone", "another deal is worth 35 to North and 0 to South, and this one 30 to North and 0 to South"},
+		{`no_better_text: true`, false, "better for everyone", "another deal is worth 35 to North and 0 to South, while this deal is worth 30 to North and 0 to South"},
 		{`no_better_text: true, not: true`, true, "it is not true that ", "another deal"},
 		{`outcome: lapsed, not: true`, true, "has not lapsed", "adopted"},
 		{`outcome: adopted, version: 9, not: true`, true, "it is not true that truce is adopted and", "version 1"},

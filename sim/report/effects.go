@@ -37,7 +37,7 @@ func (t *Timeline) deadlines(events []terms.Event, recorded terms.Instant) []Ste
 		}
 		if lines := t.events(events[:n]); len(lines) > 0 {
 			if due < at {
-				late := "This was due on " + t.When(due) +
+				late := "This event was due on " + t.When(due) +
 					", and takes effect from that time. The nodes could not commit it until now."
 				lines = append(lines, Line{Text: late, Machine: true})
 			}

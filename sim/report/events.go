@@ -132,7 +132,7 @@ func (w Words) violation(e *terms.Event) string {
 		line = w.do(e.Capitals, "misses", "miss") + " a recurring deadline for " + w.Step(f.Step) +
 			". Each missed deadline counts as a violation"
 	} else if accuser := f.Accuser; accuser != "" {
-		line = w.accuses(accuser, accused) + ". The plan has no verifiers, so this counts without confirmation"
+		line = w.accuses(accuser, accused) + ". The plan has no verifiers, so the violation counts without confirmation"
 	} else if accused != "" {
 		line += " by " + w.nameAmid(accused) + " is on record"
 	} else {

@@ -170,8 +170,8 @@ func capitalsOf(all []*account.Failure) (ids []string) {
 var hinderings = map[account.Harm]struct{ did, does string }{
 	account.Down:      {"kept %s from voting", "is keeping %s from voting"},
 	account.NoQuorum:  {"kept %s from voting", ""},
-	account.Unheard:   {"kept %s from learning of the vote", "has so far kept %s from learning of the vote"},
-	account.HeardLate: {"caused %s to learn of the vote late", "caused %s to learn of the vote late"},
+	account.Unheard:   {"kept %s from hearing about the vote", "is keeping %s from hearing about the vote"},
+	account.HeardLate: {"caused %s to hear about the vote late", "caused %s to hear about the vote late"},
 	account.Outage:    {"may have affected %s", "may have affected %s"},
 
 	account.MissedAmendment: {did: "kept the amendment from reaching %s"},

@@ -48,7 +48,7 @@ func (w Words) inVain(a *sim.Awaited) string {
 // dependence says, without a subject, what a withheld move lacked.
 func (w Words) dependence(a *sim.Awaited) string {
 	if a == nil || a.Verb == "" && a.Stage == "" {
-		return "depended on the plan being in the same state as in the fault-free run"
+		return "required the same plan state as in the fault-free run"
 	}
 	return cmp.Or(forReplacedText(a), "depended on "+w.awaitedMove(a))
 }

@@ -73,7 +73,7 @@ script:
 		warnings, others := report.Warnings(&report.Run{Scenario: s, Report: r}, []byte(text))
 		line := 0
 		for _, w := range warnings {
-			if strings.Contains(w.Text, "this condition checks the stored outcome") {
+			if strings.Contains(w.Text, "this condition treats") {
 				line += w.Line
 			}
 		}

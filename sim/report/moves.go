@@ -31,10 +31,10 @@ var phrases = map[terms.Verb]phrase{
 	terms.VerbCall:     {"closes the vote on %s", "close the vote on %s", "request to close the vote on %s"},
 	terms.VerbWithdraw: {"withdraws %s", "withdraw %s", "withdrawal of %s"},
 	terms.VerbPledge:   {"pledges %s", "pledge %s", "pledge of %s"},
-	terms.VerbUnpledge: {"withdraws its pledge of %s", "withdraw their pledges of %s", "withdrawal of a pledge of %s"},
+	terms.VerbUnpledge: {"withdraws its pledge of %s", "withdraw their pledges of %s", "pledge withdrawal (%s)"},
 	terms.VerbLeave:    {"leaves the talks", "leave the talks", "departure from the talks"},
 	terms.VerbReturn:   {"returns to the talks", "return to the talks", "return to the talks"},
-	terms.VerbReport:   {"reports a violation of %s", "report a violation of %s", "report of a violation of %s"},
+	terms.VerbReport:   {"reports a violation of %s", "report a violation of %s", "violation report on %s"},
 	terms.VerbDenounce: {"denounces %s", "denounce %s", "denunciation of %s"},
 	terms.VerbExtend:   {"wants to extend %s", "want to extend %s", "request to extend %s"},
 	terms.VerbDo:       {"says that %s is done", "say that %s is done", "statement that %s is done"},
@@ -64,7 +64,7 @@ func phraseFor(m *terms.Move, adopted bool) phrase {
 	case m.Verb == terms.VerbObject && m.Incident != "":
 		p.one, p.many = "rejects the accusation %s", "reject the accusation %s"
 	case (m.Verb == terms.VerbObject || m.Verb == terms.VerbVeto) && adopted:
-		const tooLate = " (the vote has closed, and the plan stays adopted; this counts only against an extension)"
+		const tooLate = " (the vote has closed, and the plan stays adopted; this move only counts as a vote against an extension)"
 		p.one, p.many = p.one+tooLate, p.many+tooLate
 	case m.Verb == terms.VerbConsent && adopted:
 		p.one, p.many = "joins %s later", "join %s later"

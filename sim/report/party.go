@@ -36,7 +36,7 @@ func (r *Run) For(capital string) (*Run, error) {
 		return nil, err
 	}
 	if r.Report == nil {
-		version.Scenario, version.Err = r.Scenario.For(capital), errors.New("there is no result")
+		version.Scenario, version.Err = r.Scenario.For(capital), errors.New("the run produced no result")
 		table.Cut(version.Scenario)
 		version.position = new(table.Position())
 		version.sender = &senderFacts{notices: table.Notices()}

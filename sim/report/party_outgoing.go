@@ -49,7 +49,7 @@ func (o Outgoing) String() string {
 	}
 	add("This free text may be disclosed. Review it before sending.", o.Texts)
 	add("These rows will be disclosed. To omit one, add “withheld: true” to its term, or export with --without.", o.Rows)
-	add("This wording from other parties will be disclosed. Review it before sending.", o.Words)
+	add("The following text from other parties will be disclosed. Review it before sending.", o.Words)
 	return strings.Join(append(parts, o.Notes...), "\n")
 }
 

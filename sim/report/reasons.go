@@ -109,10 +109,10 @@ func (w Words) Refusal(r *terms.Result) string {
 // with its period, so they cannot tell a late confirmation from one that has no report.
 func (w Words) refusalOf(m *terms.Move, r *terms.Result) string {
 	if veto.IsPowerless(m, r) {
-		return w.hasNoVeto([]string{m.Capital}) + `, so this does not count as a no; to vote no, use "object"`
+		return w.hasNoVeto([]string{m.Capital}) + `, so the move does not count as a no vote; to vote no, use "object"`
 	}
 	if end := w.book.EndedPeriod(m, r.Code); end != 0 {
-		return "too late: the period for which " + w.Step(m.Step) + " was last reported as done ended on " + w.until(end)
+		return "too late: " + w.Step(m.Step) + " was last reported as done for a period that ended on " + w.until(end)
 	}
 	return w.Refusal(r)
 }
@@ -136,7 +136,7 @@ func (w Words) ended(e *terms.Ending, extended bool) string {
 	}
 	also := each(steps, func(id string) string { return w.ListAll(by[id]) + " missed the deadline for " + w.Step(id) })
 	return w.causeOfEnd(e, extended) + only(len(also) > 0, " At the same moment, "+strings.Join(also, "; ")+
-		". That would also have counted had it been listed earlier in the plan.")
+		". Deadlines missed at the same time are counted in the order listed in the plan.")
 }
 
 func (w Words) causeOfEnd(e *terms.Ending, extended bool) string {
@@ -175,9 +175,9 @@ func (w Words) causeOfEnd(e *terms.Ending, extended bool) string {
 	who, stayed := append(slices.Clip(e.With), e.Exit.Capital), without(e.Left, e.With)
 	did, left := w.ListAll(who)+" quit", "the others could not have adopted the plan alone"
 	if e.Exit.Reason == terms.ExitExcluded && len(who) > 1 {
-		did = w.ListAll(who) + " were excluded for the violations counted against them"
+		did = w.ListAll(who) + " were excluded for their recorded violations"
 	} else if e.Exit.Reason == terms.ExitExcluded {
-		did = fmt.Sprintf("%s excluded on reaching the limit of %s", w.do(who, "was", "were"), text.Count(e.Violations, "violation"))
+		did = fmt.Sprintf("%s excluded after reaching the limit of %s", w.do(who, "was", "were"), text.Count(e.Violations, "violation"))
 	}
 	switch len(stayed) {
 	case 0:

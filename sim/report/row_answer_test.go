@@ -38,7 +38,7 @@ func TestAnAnswerNamesTheTermThatWasMeant(t *testing.T) {
 		e.Move.Verb, e.Move.Citing = terms.VerbObject, []string{"bufer"}
 		e.Result.Refused, e.Result.Code = true, terms.RefusedUnknown
 	})
-	if want := `no term "bufer" to cite; did you mean "buffer"?`; !strings.Contains(got, want) {
+	if want := `no term "bufer"; did you mean "buffer"?`; !strings.Contains(got, want) {
 		t.Errorf("%q is missing in\n%s", want, got)
 	}
 }

@@ -43,7 +43,7 @@ func TestTheLinesBelowTheRows(t *testing.T) {
 		"each side refuses one version": {proposedTruce + `  - {at: day 2, object: truce, by: south}
   - {at: day 3, amend: truce, set: {buffer: 10 km}, by: south}
   - {at: day 4, object: truce, by: north}
-`, `(?s)Why.*North objects.*South had refused an earlier version`, `Faults`},
+`, `(?s)Why.*North objects.*South had opposed an earlier version`, `Faults`},
 		"a failed expectation": {southIsLate + "expect: [{plan: truce, outcome: adopted}]",
 			`FAILED  test.yaml:9: expected truce to be adopted\n.*"parley why test.yaml"\.\n$`, `(?s)FAIL.*FAIL|Got|Expect`},
 		"one of two": {southIsLate + "expect: [{plan: truce, outcome: lapsed}, {at: day 4, plan: truce, outcome: adopted}]",

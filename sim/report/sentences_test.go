@@ -36,7 +36,7 @@ func TestSentencesAreTrueAndWhole(t *testing.T) {
 		"only-first-red-line":    {"crosses its red lines “jets: yes” and “assets: frozen”, and does not meet its need “territory: ceded”", "!is true"},
 		"page-blames-one-of-two": {"01:00 “guns-north” is late", "01:00 “guns-south” is late", "North was late with “guns-north”", "South was late with “guns-south”"},
 		"same-instant": {"At the same moment, South missed the deadline for “guns”.", "guns South day 13 late since day 14; not counted", "!still due",
-			"North and South were excluded for the violations counted against them, and only West was left.", "!completed without this capital",
+			"North and South were excluded for their recorded violations, and only West was left.", "!completed without this capital",
 			"North and South quit, and only West was left.", "00:00 “guns” is due by day 13"},
 		"past-start-moves-the-end": {"start date, 18 March 2025, had already passed. The duration is counted from 25 March 2025"},
 		"quitter-was-never-bound":  {"It bound North and South.", "South was bound until day 21, 00:00: it quit."},

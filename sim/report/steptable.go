@@ -54,7 +54,7 @@ func (w Words) StepState(x *terms.StepView, a *terms.Agreement) string {
 		state += "; deadline moved to " + w.until(x.Moved) + " " + w.byConsent(w.deadlines[duty{x.ID, x.By}].movedBy)
 	}
 	if x.Facts.Uncounted {
-		state += only(x.Every != 0, "; the last period was missed") + "; not counted, since the agreement ended at that moment"
+		state += only(x.Every != 0, "; the last period was missed") + "; not counted, because the agreement ended at the same time"
 	}
 	if end := a.Facts.Ending; x.Exempt && x.Is != terms.StepDone && (end == nil || !slices.Contains(end.With, x.By)) {
 		state += "; the obligation can be completed without this capital"

@@ -147,7 +147,7 @@ func (w Words) seesNoDeal(clash []string) string {
 		return "has no further offer that could pass"
 	}
 	names := each(inOrder(w.charter, clash, func(id string) string { return id }), func(id string) string { return text.Quoted(w.term(id)) })
-	return "says that no deal exists: no plan can pass, whatever it says about " + text.Join(names, "and")
+	return "says that no deal exists: no plan can pass, regardless of its terms on " + text.Join(names, "and")
 }
 
 // versionTable has a row for each version.
@@ -225,7 +225,7 @@ func (w Words) comparison(b bargained) []string {
 	var notes []string
 	switch {
 	case c.Nash == nil:
-		notes = append(notes, "There is no Nash point: no deal "+only(!c.Complete, "that was compared ")+
+		notes = append(notes, "There is no Nash point: no deal "+only(!c.Complete, "among those compared ")+
 			"satisfies the limits and walk-aways of all these capitals.")
 	case len(bargain.Changed(last, c.Nash)) == 0:
 		notes = append(notes, nash+"It matches the last version.")
@@ -233,7 +233,7 @@ func (w Words) comparison(b bargained) []string {
 		notes = append(notes, nash+"It differs from the last version in "+changes(c.Nash))
 	}
 	if len(c.NashCrosses) > 0 {
-		notes[0] += " It considers only capitals with points, and is outside the limits of " + w.Amid(c.NashCrosses) + "."
+		notes[0] += " The Nash point ignores capitals without points, and is outside the limits set by " + w.Amid(c.NashCrosses) + "."
 	}
 	var gain []string
 	for _, p := range c.Parties {
@@ -243,11 +243,11 @@ func (w Words) comparison(b bargained) []string {
 	}
 	switch {
 	case len(gain) == len(c.Parties):
-		notes = append(notes, "A deal that is better for all of them: "+changes(c.Better))
+		notes = append(notes, "A better deal for all these capitals: "+changes(c.Better))
 	case len(gain) > 0:
 		notes = append(notes, "A deal that is better for "+w.Amid(gain)+", and no worse for the others: "+changes(c.Better))
 	case b.Outcome == terms.Adopted && c.Complete:
-		notes = append(notes, "No deal within every capital's limits is better for one capital without being worse for another.")
+		notes = append(notes, "The adopted deal is Pareto optimal: within the capitals' limits, none can gain unless another loses.")
 	}
 	if !c.Complete {
 		notes = append(notes, "There are too many deals or values to compare them all. These are the best found.")

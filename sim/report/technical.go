@@ -24,7 +24,7 @@ func (w Words) technical(p *account.Plan) string {
 	if all == nil && p.Cause == account.Fault {
 		all = []string{sentence(text.UpperFirst(w.Cause(p)))}
 	} else if eachEnough(p) != "" {
-		all = append(all, "Each fault alone is enough.")
+		all = append(all, "Any one of these faults is enough to change the outcome.")
 	}
 	all = append(all, w.Shifts(p)...)
 	if all != nil || p.FailsOtherwise() {
@@ -49,7 +49,7 @@ func (w Words) withoutFaults(p *account.Plan) string {
 	case p.Cause == account.MaybeFault && w.book.IsForParty():
 		return "This copy does not show whether the fault changed the outcome."
 	case p.Cause == account.MaybeFault:
-		return "It is not known whether this changed the outcome."
+		return "It is not known whether the fault changed the outcome."
 	case p.FailsEitherWay():
 		return w.eitherWay(p)
 	case p.CanStillDiffer():
@@ -90,9 +90,9 @@ var harms = map[account.Harm]harm{
 	account.Dropped:   {"was dropped when it was due", "were dropped when they were due"},
 	account.Delayed:   {"was delayed", "were delayed"},
 	account.Down:      {"could no longer vote", ""},
-	account.NoQuorum:  {"could not get a vote recorded at the end of the run", ""},
-	account.Unheard:   {"did not learn of the vote in time", ""},
-	account.HeardLate: {"learned of the vote late", ""},
+	account.NoQuorum:  {"could not commit a vote when the run ended", ""},
+	account.Unheard:   {"did not hear about the vote in time", ""},
+	account.HeardLate: {"heard about the vote late", ""},
 	account.Outage:    {"may have been unable to vote for some or all of the voting window", ""},
 
 	account.MissedAmendment: {"had not received the amendment, and voted on an older version", ""},
@@ -120,9 +120,9 @@ func (w Words) harmOf(h *account.Hindrance) harm {
 	case h.Is == account.Down:
 		return harm{one: "could not vote at the end of the run"}
 	case h.Is == account.Unheard && goesOn:
-		return harm{one: "cannot have learned of the vote yet"}
+		return harm{one: "cannot have heard about the vote yet"}
 	case h.Is == account.Unheard:
-		return harm{one: "had not learned of the vote when the run ended"}
+		return harm{one: "had not heard about the vote when the run ended"}
 	}
 	return harms[h.Is]
 }
@@ -199,8 +199,8 @@ var tieWords = []struct {
 	tie       account.Tie
 	is, would string
 }{
-	{account.Bound, "bound", "have bound %s to the end"},
-	{account.BoundOnce, "bound for a time", "have bound %s only for a time"},
+	{account.Bound, "bound", "have bound %s until the end"},
+	{account.BoundOnce, "bound for a time", "have bound %s only temporarily"},
 	{account.NeverBound, "not bound", "not have bound %s"},
 }
 

@@ -127,7 +127,7 @@ func (p *page) story(d *diagnosis) {
 		p.plan(&plan)
 	}
 	if len(run.Report.Plans) == 0 {
-		p.line(text.Plain, politics, "There was no plan.")
+		p.line(text.Plain, politics, "No plan was proposed.")
 	}
 	p.pledges(run.Report.Pledges)
 	p.ownLimits(run)

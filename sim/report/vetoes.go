@@ -132,7 +132,7 @@ func (w Words) powerlessVetoes(p *account.Plan) []string {
 	if who == nil {
 		return nil
 	}
-	lines := []string{w.hasNoVeto(who) + ", so " + w.its(who) + " veto" + only(len(who) > 1, "es") + " did not count as a no."}
+	lines := []string{w.hasNoVeto(who) + ", so " + w.its(who) + " veto" + only(len(who) > 1, "es") + " did not count as a no vote."}
 	for _, id := range who {
 		if a := p.Answer(id); a.IsMove() && a.Counts != terms.Absent {
 			lines = append(lines, w.Whose(id)+" earlier "+countedNouns[a.Counts]+" still counts.")

@@ -68,7 +68,7 @@ func whyNotVetoed(line int, v *terms.PlanView) []Warning {
 
 // ofMissedVeto warns of a [surprise.MissedVeto].
 func (w warner) ofMissedVeto(plan string, at scenarios.Position) Warning {
-	told := "a veto stopped " + plan + `, but this condition checks the stored outcome, which is "rejected" rather than "vetoed"`
+	told := "this condition treats " + plan + ` as "rejected", not "vetoed": its voting rule records a veto as a rejection`
 	return Warning{w.scenario.LineInFile(at.Line), text.OneLine(told), `to match any lost vote, use "failed" instead of "vetoed"`}
 }
 

@@ -93,13 +93,13 @@ func (r *Result) verdict() string {
 	case r.NotTried.Interrupted:
 		return "The search was interrupted after " + text.Count(len(r.Findings), "finding") + "."
 	case r.hasSurvived():
-		return none + " of at most " + r.survives.Words() + " that was tried changes " + r.that() + "."
+		return none + " tested (up to " + r.survives.Words() + ") changes " + r.that() + "."
 	case r.fatal != nil, slices.ContainsFunc(r.Findings, isLasting):
 		return ""
 	case len(r.Findings) > 0:
-		return none + " that was tried changes that, unless the run ends before the talks can recover."
+		return none + " tested changes the outcome, unless the run ends before the talks can recover."
 	}
-	return none + " that was tried changes " + r.that() + "."
+	return none + " tested changes " + r.that() + "."
 }
 
 // opening says how the plans end without an added fault.
@@ -116,11 +116,11 @@ func (r *Result) that() string {
 	canPass := func(p *account.Plan) bool { return !account.IsFailure(p.View.Outcome) || p.Cause == account.Fault }
 	switch {
 	case slices.ContainsFunc(account.WithoutReplays(r.base), canPass):
-		return "that"
+		return "the outcome"
 	case len(r.Plans) == 1:
-		return "that: it fails either way"
+		return "the outcome: the plan fails either way"
 	}
-	return "that: they fail either way"
+	return "the outcome: the plans fail either way"
 }
 
 // planName adds the id to the title if there are several plans, since the table has only ids.
@@ -193,8 +193,8 @@ func (r *Result) writeCures(page *text.Page) {
 }
 
 func (r *Result) writeCure(page *text.Page, indent string, f *Finding) {
-	advice := "To make " + r.words().Name(f.Leader) + " win with any seed, add this directly after the fault:"
-	page.Para(text.Plain, indent, indent, "The seed decides that election. "+advice)
+	advice := "To make " + r.words().Name(f.Leader) + " win with any seed, add this step directly after the fault:"
+	page.Para(text.Plain, indent, indent, "The election's winner depends on the seed. "+advice)
 	page.Line("  - " + f.Cure)
 }
 

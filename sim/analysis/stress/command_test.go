@@ -106,7 +106,7 @@ script:
   - {at: day 3, consent: truce, by: south}
 `
 	printed, base := stressWith(t, file, stress.Options{Seed: 1, Survives: terms.Minute, NoLonger: true})
-	wantText(t, printed, "timeout: south}'", "the script's “crash: leader” hits South")
+	wantText(t, printed, "timeout: south}'", "the scripted “crash: leader” hits South")
 	checkCommand(t, file, printed, base)
 }
 
@@ -152,5 +152,5 @@ script:
   - {at: day 3, consent: truce, by: south}
 `
 	r := must(stress.Test(t.Context(), []byte(file), stress.Options{Seed: 1, Play: quickly}))
-	wantText(t, shortText(r), "“crash: leader” finds no leader")
+	wantText(t, shortText(r), "“crash: leader” runs while there is no leader")
 }

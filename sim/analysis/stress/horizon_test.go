@@ -62,7 +62,7 @@ func TestOnlyAnEarlierEndIsCalledSooner(t *testing.T) {
 }
 
 func TestTheTextAgreesWithSurvives(t *testing.T) {
-	const passes, fails = "that was tried changes that", "Shortest fault found"
+	const passes, fails = ") changes the outcome", "Shortest fault found"
 	// Moscow's consent can miss the end of the run, long before it misses the deadline.
 	passing := strings.Replace(talks, "window: 2d", "window: 5d", 1) + waiting + "horizon: 3d\n"
 	for _, c := range []struct {

@@ -27,7 +27,8 @@ func (r *Result) WriteVerbose(to io.Writer, o text.Options, folder string) error
 	for _, effect := range effects {
 		r.writeFindings(page, headings[effect], folder, func(f *Finding) bool { return f.Effect == effect && !f.OnlyHorizon })
 	}
-	r.writeFindings(page, "Faults that matter only because the run ends", folder, func(f *Finding) bool { return f.OnlyHorizon })
+	r.writeFindings(page, "Faults that matter only because the run ends too soon", folder,
+		func(f *Finding) bool { return f.OnlyHorizon })
 	r.writeGaps(page)
 	page.Gap()
 	if len(r.CanBeDown) > 0 {

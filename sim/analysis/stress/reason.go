@@ -68,14 +68,14 @@ func (r *Result) hitOf(f *Finding, run *sim.Report, c *contrast.Contrast) string
 			continue
 		}
 		if countLeaderless(run, step.Fault.Kind) > countLeaderless(r.base, step.Fault.Kind) {
-			return "the script's " + faultOfLeader(step.Fault) + " finds no leader"
+			return "the scripted " + faultOfLeader(step.Fault) + " runs while there is no leader"
 		}
 		now, was := leaderBefore(run, step), leaderBefore(r.base, step)
 		if now == was || now == "" {
 			continue
 		}
 		if needsWinner || len(c.Rows) == 0 || showsMoveOf(c, now) || showsMoveOf(c, was) {
-			return "the script's " + faultOfLeader(step.Fault) + " hits " + r.words().Amid([]string{now})
+			return "the scripted " + faultOfLeader(step.Fault) + " hits " + r.words().Amid([]string{now})
 		}
 	}
 	return ""

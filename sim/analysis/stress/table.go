@@ -151,7 +151,7 @@ func (c Change) state() string {
 	case how == account.ChangedStart && c.shorter:
 		return "never in force"
 	case how == account.ChangedStart:
-		return "in force for a time"
+		return "temporarily in force"
 	case how == account.ChangedExtensions && c.shorter:
 		return "extended less often"
 	case how == account.ChangedExtensions:

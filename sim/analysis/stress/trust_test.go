@@ -61,7 +61,7 @@ func TestAPassNamesWhatItAssumes(t *testing.T) {
 		{talks + "  - {at: 3d, crash: [london, paris, kyiv]}\n", "ends without a quorum"},
 		{strings.Replace(talks, "propose: truce", "say: hello", 1), "No plan is proposed"},
 		{strings.Replace(talks, "at: 1d,", "at: 20h..22h,", 1), "the times chosen by seed 1"},
-		{strings.Replace(talks, "paris,", "{paris: {policy: {replies_in: 1h..2h}}},", 1), "random reply times"},
+		{strings.Replace(talks, "paris,", "{paris: {policy: {replies_in: 1h..2h}}},", 1), "reply at random times"},
 	} {
 		r := must(stress.Test(t.Context(), []byte(c.file), stress.Options{Seed: 1, Play: onRaft, Survives: 6 * terms.Hour, NoLonger: true}))
 		got := strings.Join(r.Warnings(), "\n")
@@ -192,9 +192,9 @@ script:
   - {at: 1d, crash: leader}
   - {at: 2d, veto: truce, by: moscow}
 `), stress.Options{Seed: 1, Play: onRaft, Survives: 4 * terms.Day, NoLonger: true}))
-	wantText(t, shortText(r), "the script's “crash: leader” hits Moscow.")
+	wantText(t, shortText(r), "the scripted “crash: leader” hits Moscow.")
 	if !slices.ContainsFunc(r.Findings, func(f *stress.Finding) bool {
-		return f.Reason == "the script's “crash: leader” hits Moscow; Moscow's veto is never committed"
+		return f.Reason == "the scripted “crash: leader” hits Moscow; Moscow's veto is never committed"
 	}) {
 		t.Error("no reason says whom the crash hits")
 	}

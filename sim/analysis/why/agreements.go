@@ -149,7 +149,7 @@ func (f *changeFinder) addViolations(p *scenarios.Plan) {
 		f.addChange(KindRequirement, f.planName(p.ID)+" had allowed any number of violations", removeKey("plans", p.ID, "collapses_after"))
 	}
 	if p.Draft.ExcludesAfter > 0 {
-		f.addChange(KindRequirement, f.planName(p.ID)+" had not excluded capitals that violated it", removeKey("plans", p.ID, "excludes_after"))
+		f.addChange(KindRequirement, f.planName(p.ID)+" had not excluded violators", removeKey("plans", p.ID, "excludes_after"))
 	}
 }
 

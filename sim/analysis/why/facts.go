@@ -29,7 +29,7 @@ func (x *changeSearch) addFacts(a *Answer, alone, time claim) {
 	}
 	hasLimits := slices.ContainsFunc(x.limitsFor(x.view.ID).holders, func(id string) bool { return x.policyOf(id) != nil })
 	if x.goal.Name == "adopted" && x.view.Version > 0 && len(x.texts) > 2 && !x.textSucceeds && hasLimits {
-		a.addFact(nil, "None of the %d other combinations of terms tried would have been adopted.", len(x.texts))
+		a.addFact(nil, "Tried %d other combinations of terms; none would have been adopted.", len(x.texts))
 	}
 	switch {
 	case time.holds:
@@ -103,7 +103,7 @@ func (x *changeSearch) addAlone(a *Answer, alone claim) {
 		if way != "" || !listed {
 			a.reachedInFacts = true
 			if len(a.Flips) > 0 {
-				unlisted = " This was confirmed by a run, but is not listed below."
+				unlisted = " This change was tested, but is not listed below."
 			}
 		}
 		a.addFact(capitals, "%s alone could have changed the outcome by %s.%s", who, cmp.Or(way, "voting differently"), unlisted)
@@ -203,7 +203,7 @@ func (x *changeSearch) withoutFaults(told *account.Plan) string {
 			text = "The plan fails either way, with or without the faults."
 		}
 		text += " However, the moves of " + x.words.Amid(x.silenced(told)) +
-			" are all scripted, so the comparison cannot reveal a vote that a fault may have prevented."
+			" are all scripted, so this comparison cannot show whether a fault prevented a vote."
 	}
 	if late := was.DecidedAt.Sub(is.DecidedAt); late > 0 && is.DecidedAt != 0 {
 		text += fmt.Sprintf(" The faults delayed the decision by %s.", late.Words())

@@ -200,8 +200,8 @@ func (p *printer) writeTried(unlisted int) {
 		{t.Unwritten, "Changes skipped because they could not be applied to the file: %d."},
 		{t.Void, "Changes discarded because they make the file invalid or work only by getting a move refused: %d."},
 		{t.Idle, "Changes skipped because no capital cares about the term: %d."},
-		{t.PairsOfAnswers, "Pairs of votes tried only as part of a change to all votes: %d."},
-		{t.PairsOfValues, "Pairs involving a value change, skipped because there are too many: %d." + instead},
+		{t.PairsOfAnswers, "Pairs of vote changes not tried separately (all votes were changed at once): %d."},
+		{t.PairsOfValues, "Pairs with a value change that were skipped (too many to try): %d." + instead},
 		{t.BreakLinks, "Changes discarded because they violate a constraint between terms: %d."},
 		{unlisted, "Other ways to change the outcome, not listed: %d. Use --limit to list more."}} {
 		if more.n > 0 {
@@ -212,5 +212,5 @@ func (p *printer) writeTried(unlisted int) {
 		text += " Use --negotiations to raise the limit on negotiations."
 	}
 	p.writePara(prose.Plain, "  ", "  ", text)
-	p.writePara(prose.Faint, "  ", "  ", "Policies and steps with “when” react to a change. Other steps do not.")
+	p.writePara(prose.Faint, "  ", "  ", "Only policies and “when” steps react to a change; other steps run as scripted.")
 }

@@ -70,9 +70,9 @@ func (p *printer) whyNoChange() string {
 	case a.reachedInFacts:
 		return "No small change was found that " + effect + ". Use --verbose to see a larger one."
 	case a.misleading > 0:
-		return none + ", except by keeping a move from counting."
+		return none + " without causing a move to be refused or ignored."
 	case t.BreakLinks > 0:
-		return none + ", except by violating a constraint between terms."
+		return none + " without violating a constraint between terms."
 	}
 	return none + "."
 }

@@ -31,7 +31,7 @@ func checkShortcuts(t *testing.T, player testPlayer, text string, o why.Options)
 			t.Fatalf("plan %s: got the error %v, or changes that could not be written:\n%s", o.Plan, err, text)
 		}
 		a.Tried, a.Search = why.Tried{}, ""
-		a.Facts = slices.DeleteFunc(a.Facts, func(f why.Fact) bool { return strings.Contains(f.Text, "other combinations of terms tried") })
+		a.Facts = slices.DeleteFunc(a.Facts, func(f why.Fact) bool { return strings.Contains(f.Text, "other combinations of terms") })
 		b, _ := json.MarshalIndent(a, "", " ")
 		answers[i] = strings.Split(string(b), "\n")
 	}
@@ -120,7 +120,7 @@ func TestManyValues(t *testing.T) {
 	if len(a.Flips) == 0 || a.Flips[0].Size < 3 || len(a.Flips[0].Crosses) > 0 || a.Tried.Pairs > 1500 || a.Tried.PairsOfValues == 0 {
 		t.Fatalf("want a text that crosses no limit, and few pairs: got %v after %+v", flipsOf(a), a.Tried)
 	}
-	if got := printed(t, text, a); !strings.Contains(got, "Pairs involving a value change, skipped") {
+	if got := printed(t, text, a); !strings.Contains(got, "Pairs with a value change that were skipped") {
 		t.Errorf("the answer does not say what was not tried:\n%s", got)
 	}
 }

@@ -27,7 +27,7 @@ func TestTexts(t *testing.T) {
 		"a value with a comma": {text: talks("{policy: {needs: [{watch: \"UN, then NATO\"}]}}", "{watch: {choice: [none, \"UN, then NATO\"]}}", "{watch: none}", ""),
 			has: "it had set watch to UN, then NATO instead of none"},
 		"each text counts once": {text: talks("{policy: {red_lines: [{a: p, b: [q, r]}, {a: q}], needs: [{b: q}]}, scores: {a: {p: 1, q: 5}, b: {p: 1, q: 3, r: 5}}, walk_away: 8}",
-			"{a: {choice: [p, q]}, b: {choice: [p, q, r]}}", "{a: q, b: p}", ""), fact: "None of the 11 other combinations"},
+			"{a: {choice: [p, q]}, b: {choice: [p, q, r]}}", "{a: q, b: p}", ""), fact: "Tried 11 other combinations"},
 		"the only unsure limit": {text: talks("{policy: {red_lines: [{b: true}], unsure: {red_lines: [{a: true}]}}}", "{a: {flag: true}, b: {flag: true}}", "{a: true}", ""),
 			has: "North had dropped the red line “a: yes”"},
 		"one of two unsure limits": {text: talks("{policy: {unsure: {needs: [{a: true}, {b: true}]}}}", "{a: {flag: true}, b: {flag: true}}", "{a: true}", ""),

@@ -66,9 +66,9 @@ func logEntries(events []sim.Event, record []terms.Entry, told []filmEntry, w re
 			sent[id] = true
 			switch at, is := recorded[id]; {
 			case !is:
-				words += ". This move never reaches the record."
+				words += ". This move is never recorded."
 			case record[at].Index != e.Index || record[at].RaftTerm != e.RaftTerm:
-				words += ". This move is recorded only once, from another entry."
+				words += ". This entry is a duplicate; the move is recorded only once."
 			case m.Verb.HasNoCapital():
 				words += "."
 			default:
