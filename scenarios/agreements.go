@@ -67,7 +67,7 @@ func (p *parser) checkEnd(d *terms.Draft, plan value) {
 	if len(all) > 0 && onlyDates && d.Starts.At != 0 && last <= d.Starts.At {
 		p.reject(plan.at("lasts"), "the agreement must end after it starts, but it would end on %s and start on %s", p.local(last), p.local(d.Starts.At))
 	} else if by := d.ExtendedBy; len(all) > 0 && by != nil && by.Silence == terms.SilenceConsent && longest < terms.Day {
-		p.reject(plan.at("lasts"), "an agreement that is extended by silence must last at least a day; "+
+		p.reject(plan.at("lasts"), "an agreement that renews automatically must last at least a day; "+
 			"use a duration such as 30d, not just a date or condition")
 	}
 }
@@ -172,7 +172,7 @@ func (p *parser) body(v value, keys string) *terms.Body {
 		return b
 	}
 	p.checkMapping(v, "this mapping", keysOf[keys])
-	b.Members = p.someCapitals(p.need(v, "members", "the capitals that decide"))
+	b.Members = p.someCapitals(p.need(v, "members", "a list of voting capitals"))
 	if r, given := v.get("rule"); given {
 		b.Rule = p.rule(r)
 	}

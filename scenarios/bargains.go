@@ -59,7 +59,7 @@ func (p *parser) lintBargains(f value) {
 				`set "bargains: true" in the policy for %s, or change "amenders"`, plan.ID, joinWords(proc.Amenders, "or"))
 		case closes && !someone(proc.Amenders, proc.Proposers) && !p.hasProgram():
 			p.warn(key, `the vote on %q closes once all members have voted, so each new version needs a new proposal, `+
-				`but no drafting capital may propose; add one to "proposers"`, plan.ID)
+				`but no capital that drafts amendments may propose; add one to "proposers"`, plan.ID)
 		}
 	}
 	deals := big.NewInt(1)

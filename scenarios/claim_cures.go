@@ -33,7 +33,7 @@ func (p *parser) rejectsKeys(v value) bool {
 		case x.key == "on" && !p.namesTerm(x.key):
 			why = `unknown key "on"; use "node" to check one node's state, or "at" for a time`
 		case x.key == "consented" && hasExpectationKind(v), isSubject && (v.has("any") || v.has("all")):
-			why = "cannot test two things in one mapping; split them with {all: [{…}, {…}]}"
+			why = "cannot combine two conditions in one mapping; split them with {all: [{…}, {…}]}"
 		case x.key == "not" && x.value.kind == mapping:
 			p.rejectEmpty(v)
 			return true
@@ -74,7 +74,7 @@ func (p *parser) rejectCondition(v value) {
 		}
 	}
 	p.problem(v.pos, v.path, hint,
-		"unknown plan or obligation %s; a bare name tests whether a plan is adopted or an obligation is done",
+		"unknown plan or obligation %s; use a plan or obligation id, or write the condition as a mapping",
 		quote(v.text))
 }
 
@@ -120,7 +120,7 @@ func (p *parser) runKeyCure(v value, e entry) string {
 		return `this condition cannot have a time limit; to check it at that time, move it under "expect" and use at: ` +
 			e.value.yaml()
 	}
-	return "this condition is stored in the record and cannot test events in the run; to make a step wait, use when: " + v.yaml()
+	return "run events cannot be tested here; to make a step wait, use when: " + v.yaml()
 }
 
 // withinCure is for "within" in a claim that has no time limit.

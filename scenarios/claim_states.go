@@ -81,7 +81,7 @@ func (p *parser) setState(e *Expectation, state value, isStage bool) {
 		e.Outcome = terms.Outcome(state.text)
 	}
 	if isTaken {
-		p.reject(state, "another key already tests this kind of state; remove one, or put both states in a list to accept either")
+		p.reject(state, "the plan's state is specified twice; remove one key, or list both states to accept either")
 	}
 }
 

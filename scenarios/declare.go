@@ -132,7 +132,7 @@ func (p *parser) hintAtDeclaration() {
 		return
 	}
 	first := &p.problems[x.refused[0]]
-	hint := "terms and values are inferred from the plans and amendments; to allow this one, add to the scenario"
+	hint := "terms and values are inferred from the plans and amendments; to allow this value, add to the scenario"
 	for i, e := range x.declaring(x.wider) {
 		if i > 0 {
 			hint += ", and under " + strings.Join(e.Path[:2], ".")

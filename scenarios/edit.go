@@ -102,7 +102,7 @@ func (l *Places) spliced(all []splice) (string, error) {
 	at := 0
 	for _, s := range all {
 		if s.from < at {
-			return "", errors.New("two edits overlap")
+			return "", errors.New("cannot apply overlapping edits")
 		}
 		b.WriteString(l.text[at:s.from] + s.text)
 		at = s.to

@@ -153,7 +153,7 @@ func (p *parser) linksBetween(v value, senders, receivers []string, both bool) [
 		}
 	}
 	if len(all) == 0 && len(senders) > 0 && len(receivers) > 0 { // an unknown name has no capitals, and has been reported already
-		p.reject(v, "a capital has no link to itself; specify two different capitals")
+		p.reject(v, "cannot link a capital to itself; specify two different capitals")
 	}
 	return all
 }
@@ -192,10 +192,10 @@ func (p *parser) partition(out *Fault, v value) {
 	switch {
 	case len(rest) == 0:
 	case out.NamesLeader(&p.scenario.Charter):
-		p.warn(v, "these capitals are not on any side, so each stays fully connected unless it is leader: %s",
+		p.warn(v, "capitals missing from the partition stay fully connected (except the leader): %s",
 			joinWords(rest, "and"))
 	default:
-		p.doubt(v, "these capitals are not on any side, so they stay fully connected: %s; "+
+		p.doubt(v, "capitals missing from the partition stay fully connected: %s; "+
 			"to split the network, list each side: [[a, b], [c]]", joinWords(rest, "and"))
 	}
 }

@@ -121,7 +121,7 @@ func (p *parser) lintStage(proc *terms.Procedure, i int, v value) {
 			return p.scenario.Charter.Capital(id).Weight(name) != 0
 		})
 		if len(without) > 0 {
-			p.warn(rule, "the rule adds up the weight %q, but these members have none, so their votes add nothing to the total: %s",
+			p.warn(rule, "these members have no %q weight, so their votes add nothing to the total: %s",
 				name, joinWords(without, "and"))
 		}
 	}
@@ -247,10 +247,10 @@ func (p *parser) refusal(m *terms.Move, by []string) string {
 	if !slices.ContainsFunc(by, func(id string) bool { return !slices.Contains(allowed, id) }) {
 		return ""
 	} else if len(allowed) == 0 {
-		return `no capital is allowed to make it (voting on an obligation or accusation requires "verified_by" in the plan; ` +
+		return `no capital can make this move (voting on an obligation or accusation requires "verified_by" in the plan; ` +
 			`a veto requires a rule that grants one, such as "no_objection_from")`
 	}
-	return "only " + joinWords(slices.Compact(slices.Sorted(slices.Values(allowed))), "and") + " can make it"
+	return "only " + joinWords(slices.Compact(slices.Sorted(slices.Values(allowed))), "and") + " can make this move"
 }
 
 // allowedCapitals returns the capitals that may make a move on a plan. The list can be too long:

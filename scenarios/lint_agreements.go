@@ -21,7 +21,7 @@ func (p *parser) lintAgreement(plan *Plan, v value, hasEnd bool) {
 	})
 	for _, limit := range []struct{ key, effect string }{{"collapses_after", "end the agreement"}, {"excludes_after", "exclude another party"}} {
 		if x, ok := v.get(limit.key); ok && d.VerifiedBy == nil && !reported {
-			p.warn(x, `accusations are not verified, so any party can %s just by making them; add a capital to "verified_by"`,
+			p.warn(x, `accusations are not verified, so any party can %s just by making accusations; add a capital to "verified_by"`,
 				limit.effect)
 		}
 	}
@@ -31,8 +31,8 @@ func (p *parser) lintAgreement(plan *Plan, v value, hasEnd bool) {
 	}
 	for _, s := range d.Steps {
 		if !slices.Contains(bound, s.By) && !slices.Contains(requiredSteps(d.Requires), s.ID) { // an agreement can wait for an outsider's step
-			p.warn(v.at("steps", s.ID, "by"), `%s cannot be bound by %q, so this obligation does not apply; `+
-				`add the capital to a stage's members, or to "binds" if the procedure has that key`, s.By, plan.ID)
+			p.warn(v.at("steps", s.ID, "by"), `this obligation does not apply because %s is not a party to %q; `+
+				`add the capital to the procedure's "binds" list (if set) or to a stage's "members"`, s.By, plan.ID)
 		}
 	}
 }
@@ -71,7 +71,7 @@ func (p *parser) lintDuration(d *terms.Draft, v value, hasEnd bool) {
 		p.warn(x, "the agreement expires as soon as it is adopted; use an end date after the scenario starts")
 	} else if isConditional {
 		p.warn(x,
-			"the agreement lasts only while one of these conditions is true; if none is true when it starts, it ends immediately")
+			"the agreement lasts only while one of these conditions is true; it ends immediately if all are false at the start")
 	}
 }
 

@@ -59,8 +59,8 @@ func (p *parser) lintVetoTest(id string, v value) {
 		return
 	}
 	if !p.canEndVetoed(p.scenario.Charter.Procedure(plan.Draft.Procedure), v.pos) {
-		p.warn(v, "this condition uses the recorded outcome, and %s can never be recorded as vetoed: "+
-			`under its rule, a blocked plan is rejected. Use "failed" instead of "vetoed"`, id)
+		p.warn(v, "%s can never end as vetoed, because "+
+			`its rule records a blocked plan as rejected. Use "failed" instead of "vetoed"`, id)
 	}
 }
 

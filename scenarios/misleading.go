@@ -81,7 +81,7 @@ func (p *parser) joint(s *Step, v value) {
 	switch {
 	case !makesText || len(s.By) < 2 || !p.format2:
 	case m.NoConsent:
-		p.reject(v.at("by"), `"consents: false" requires a single capital, because any others listed would consent; use "by: %s"`,
+		p.reject(v.at("by"), `"consents: false" cannot be used with more than one capital; use "by: %s"`,
 			s.By[0])
 	default:
 		s.Others = &terms.Move{Verb: terms.VerbConsent, Plan: m.Plan}

@@ -57,7 +57,7 @@ func (p *parser) move(verb terms.Verb, f value) *terms.Move {
 		}
 		c := p.condition(x, about)
 		if m.If = &c; containsNot(&c) {
-			p.reject(x, `"not: true" is not allowed under "if", because two such moves could contradict each other`)
+			p.reject(x, `"not: true" is not allowed under "if", because negated conditions could contradict each other`)
 		}
 	}
 	return m

@@ -25,7 +25,7 @@ func (p *parser) parties(f value) {
 		if x, ok := v.get("walk_away"); ok {
 			least := p.number(x)
 			if party.WalkAway = &least; !v.has("scores") {
-				p.reject(x.atKey(), `"walk_away" is a minimum score, so the capital also needs "scores"`)
+				p.reject(x.atKey(), `"walk_away" requires "scores"; add scores for this capital, or remove "walk_away"`)
 			}
 		}
 		if x, ok := v.get("policy"); ok {
@@ -33,7 +33,7 @@ func (p *parser) parties(f value) {
 				p.unsure(&party, v)
 			}
 			if party.Policy != nil && party.Policy.Concession != nil && !v.has("scores") {
-				p.reject(x, `"concession" lowers the minimum score over time, so the capital also needs "scores"`)
+				p.reject(x, `"concession" requires "scores"; add scores for this capital, or remove "concession"`)
 			}
 			if party.Policy != nil && c.Role == terms.Observer {
 				p.warn(x, "%s is an observer and does not vote on plans, even with a policy", c.ID)
@@ -140,7 +140,7 @@ func (p *parser) concession(v value) *Concession {
 	p.checkMapping(v, "a concession", keysOf["concession"])
 	c := &Concession{Over: cmp.Or(readKey(v, "over", p.someTime), p.scenario.Horizon), Initial: readKey(v, "initial", p.float)}
 	if x, ok := v.get("initial"); ok && (c.Initial < 0 || c.Initial > 1) {
-		p.reject(x, `"initial" must be between 0 and 1; it is the share of its demands that the capital concedes immediately`)
+		p.reject(x, `"initial" must be between 0 and 1 (the fraction that the capital concedes at the start)`)
 	}
 	kinds := slices.DeleteFunc([]string{"boulware", "linear", "conceder", "exponent"}, func(kind string) bool { return !v.has(kind) })
 	if len(kinds) != 1 {

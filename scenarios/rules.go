@@ -190,7 +190,7 @@ func (p *parser) share(r *terms.Rule, v value) {
 	strict := op == terms.OpMore
 	part, whole, err := spelling.Share(rest)
 	if op != terms.OpIn && op != terms.OpAtLeast && !strict {
-		err = fmt.Errorf("a vote can never reach the share %s", quote(v.text))
+		err = fmt.Errorf("unsupported comparison in share %s", quote(v.text))
 	}
 	switch {
 	case err != nil:

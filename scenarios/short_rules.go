@@ -102,9 +102,9 @@ func (p *parser) checkVetoHolders(s *terms.Stage, v value, holders []string) {
 		share = "> " + share
 	}
 	if s.Rule.Kind == terms.RuleUnanimous {
-		hint += "; if only the others must consent, also use rule: {consent_of: " + members + "}"
+		hint += "; to require consent from only the other members, also use rule: {consent_of: " + members + "}"
 	} else if s.Rule.Of == terms.Members && s.Rule.Among == nil {
-		hint += "; if only the others count, also use rule: {share: " + WriteText(share) + ", among: " + members + "}"
+		hint += "; to count only the other members' votes, also use rule: {share: " + WriteText(share) + ", among: " + members + "}"
 	}
 	p.problem(v.pos, v.path, hint, `only members can have a veto, but "members" does not include %s`,
 		joinWords(all[len(s.Members):], "and"))
@@ -122,9 +122,9 @@ func (p *parser) silence(of value, rule *terms.Rule) terms.Silence {
 		return terms.SilenceAbsent
 	case v.is("abstain"):
 		p.problem(v.pos, v.path, `use "silence: absent", and add an "abstain" step for each abstaining member`,
-			"silence cannot count as abstention here, because this rule would then count silent members as present")
+			"silence cannot count as abstention under this rule, because silent members would count as present")
 	default:
-		p.problem(v.pos, v.path, `use "silence: consent" to count silence as a yes, or "silence: absent" not to`,
+		p.problem(v.pos, v.path, `use "silence: consent" to count silence as a yes, or "silence: absent" to count it as absence`,
 			"unknown silence mode %s (available: absent, consent); an objection requires an explicit move", quote(p.word(v)))
 	}
 	return ""

@@ -45,7 +45,7 @@ func (p *parser) planStep(d *terms.Draft, id string, v value) (parts []terms.Ste
 		s.Within, s.WithinTerm = p.momentOrTerm(d, x, "deadline", p.endMoment)
 	}
 	if s.After.At != 0 && s.Within.At != 0 && s.Within.At <= s.After.At {
-		p.warn(v.at("within"), `the obligation is late as soon as it becomes due; set a deadline later than "after"`)
+		p.warn(v.at("within"), `the obligation would be overdue immediately; set a deadline later than "after"`)
 	}
 	by := p.need(v, "by", "the capital or capitals responsible for this obligation")
 	for _, s.By = range p.someCapitals(by) {
@@ -115,7 +115,7 @@ func (p *parser) extend(m *terms.Move, what value) {
 		m.Plan, m.Step = p.steps[t], t
 	case p.steps[t] != "":
 		p.reject(what, "this cluster uses rules version %d, which does not support extending an obligation's deadline; "+
-			"create a new cluster to do that", p.scenario.Charter.Rules())
+			"create a new cluster to use this feature", p.scenario.Charter.Rules())
 	case p.scenario.Plan(t) == nil && len(p.steps) > 0:
 		p.rejectUnknown(what, "plan or obligation", append(p.planWords(), p.stepWords()...))
 	default:

@@ -119,7 +119,7 @@ func (p *parser) deals(f value) {
 		p.scenario.Requirements = append(p.scenario.Requirements, Requirement{
 			Pos:  x.pos,
 			If:   p.tests(p.need(x, "if", "the deals this constraint applies to, such as {force: un}")),
-			Then: p.tests(p.need(x, "then", `the terms those deals must also have, such as {troops: ">= 5000"}`)),
+			Then: p.tests(p.need(x, "then", `the required terms, such as {troops: ">= 5000"}`)),
 		})
 	}
 }

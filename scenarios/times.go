@@ -175,7 +175,7 @@ func (p *parser) offset(v value) *Span {
 			"use an earlier time, or set a longer horizon at the top level, such as horizon: %dd", s.Min, horizon, days)
 	} else if s.Max > horizon {
 		p.warn(v,
-			"this time can be up to %s after the start, beyond the run's horizon (%s); use an earlier time or a longer horizon",
+			"this time range ends %s after the start, beyond the run's horizon (%s); use an earlier time or a longer horizon",
 			s.Max, horizon)
 	}
 	p.lastUntil(s.Max)

@@ -19,7 +19,7 @@ func (p *parser) unread(f value) {
 				u.Term = t.ID
 			}
 		}
-		u.Words = p.text(p.need(x, "words", "the limit in your own words"))
+		u.Words = p.text(p.need(x, "words", "a description of the limit"))
 		p.scenario.Unread = append(p.scenario.Unread, u)
 	}
 }

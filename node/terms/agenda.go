@@ -95,7 +95,7 @@ func (s *State) newIn(offers []Setting) (added []Term, values []Setting, why *re
 			values = append(slices.Grow(values, left), x)
 		}
 	}
-	const full = "an agenda can have at most %d %s, and this move would make it %d; reuse existing ones, or create a new cluster"
+	const full = "an agenda can have at most %d %s, and this move would bring the total to %d; reuse existing ones, or create a new cluster"
 	if n := len(s.charter.Terms) + len(added); n > maxAgendaTerms {
 		return nil, nil, refuse(RefusedFull, full, maxAgendaTerms, "terms", n)
 	}

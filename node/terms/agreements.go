@@ -320,7 +320,7 @@ func (s *State) denounce(p *plan, who string) *refusal {
 	case len(p.procedure.Binds) > 0:
 		return refuse(RefusedNotAllowed, "%s is binding with or without consent, so it cannot be denounced", planID(p.ID))
 	case !slices.Contains(a.Bound, who):
-		return refuse(RefusedNotAllowed, "%[2]s does not bind %[1]s, so %[1]s has nothing to denounce", capitalID(who), planID(p.ID))
+		return refuse(RefusedNotAllowed, "%s cannot denounce %s because it is not bound by that agreement", capitalID(who), planID(p.ID))
 	case hasExit(a.Leaving, who):
 		return nil // it has already denounced the agreement
 	case p.Draft.Notice == 0:

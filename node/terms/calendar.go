@@ -62,7 +62,7 @@ func parseMonths(s string) (d Duration, isMonths bool, err error) {
 	n, err := strconv.ParseUint(digits, 10, 32)
 	switch {
 	case isMonths && (errors.Is(err, strconv.ErrRange) || err == nil && n*size > maxMonths):
-		return 0, true, fmt.Errorf("%q is longer than a thousand years", s)
+		return 0, true, fmt.Errorf("%q is too long (limit: 1000 years)", s)
 	case isMonths && err == nil:
 		return Months(int(n * size)), true, nil
 	case hasMonthsInSum(s):

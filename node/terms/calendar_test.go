@@ -19,7 +19,7 @@ func TestMonthsAreReadAndWritten(t *testing.T) {
 		}
 	}
 	for text, want := range map[string]string{"1y6mo": "cannot be combined", "1mo2d": "cannot be combined", "2d1mo": "cannot be combined",
-		"1001y": "thousand years", "99999999999mo": "thousand years", "mo": "invalid duration", "-1mo": "invalid duration", "1day": "invalid duration"} {
+		"1001y": "1000 years", "99999999999mo": "1000 years", "mo": "invalid duration", "-1mo": "invalid duration", "1day": "invalid duration"} {
 		if _, err := ParseDuration(text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got the error %v, want one with %q", text, err, want)
 		}

@@ -121,7 +121,7 @@ func (d *Draft) check() *refusal {
 	moments, conditions := []Moment{d.Starts}, slices.Clone(d.Requires)
 	for _, l := range d.LongestOf {
 		if countTrue(l.For != Moment{}, l.Term != "", l.While != nil) != 1 {
-			return refuse(RefusedMalformed, "longest_of: each item must be exactly one of these: a duration, a date, a term or a condition")
+			return refuse(RefusedMalformed, "longest_of: expected exactly one duration, date, term or condition per item")
 		}
 		if moments = append(moments, l.For); l.While != nil {
 			conditions = append(conditions, *l.While)
@@ -137,7 +137,7 @@ func (d *Draft) check() *refusal {
 	switch {
 	case slices.ContainsFunc(moments, func(m Moment) bool { return m.After != 0 && m.At != 0 }):
 		return refuse(RefusedMalformed,
-			`"starts", "after", "within" or an item of "longest_of" has both a duration and a date; use only one`)
+			`cannot combine a duration and a date in "starts", "after", "within" or a "longest_of" item`)
 	case d.CollapsesAfter < 0 || d.ExcludesAfter < 0:
 		return refuse(RefusedMalformed, "collapses_after and excludes_after must not be negative")
 	case d.CollapsesWithin > 0 && d.CollapsesAfter == 0:
@@ -195,9 +195,9 @@ func (c *Condition) check(depth int, canNegate bool) *refusal {
 	case asked != 1:
 		return refuse(RefusedMalformed, "a condition must have exactly one of the fields all, any, consented, pledged, plan, step, bound, violated and test, but this one has %d", asked)
 	case c.Not && !canNegate:
-		return refuse(RefusedMalformed, "the condition of a consent or pledge must not contain \"not\", because two such conditions could contradict each other")
+		return refuse(RefusedMalformed, "a conditional consent or pledge must not contain \"not\", because negated conditions could contradict each other")
 	case c.Pledged != "" && c.ByAtLeast <= 0 && len(c.By) == 0 && c.TotalAtLeast <= 0:
-		return refuse(RefusedMalformed, "a condition on pledges needs a threshold: by_at_least (how many capitals), "+
+		return refuse(RefusedMalformed, "a pledge condition needs a threshold: by_at_least (how many capitals), "+
 			"by (which capitals) or total_at_least (the sum)")
 	case c.Plan != "" && c.Is == "":
 		return refuse(RefusedMalformed, `the condition on plan %.64s is missing the field "is"; `+

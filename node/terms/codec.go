@@ -58,7 +58,7 @@ func Decode(b []byte, fields func(*Codec)) error {
 	c := &Codec{b: b, reads: true}
 	fields(c)
 	if c.err == nil && len(c.b) > 0 {
-		c.Refuse(fmt.Errorf("the data is damaged: it has %s after the last field", count(len(c.b), "byte")))
+		c.Refuse(fmt.Errorf("corrupt data: found %s after the last field", count(len(c.b), "byte")))
 	}
 	return c.err
 }
@@ -136,7 +136,7 @@ func (c *Codec) duration(v *Duration) {
 		most = Months(maxMonths)
 	}
 	if integer(c, v, 0, most); c.reads && !v.isValid() {
-		c.Refuse(fmt.Errorf("the data is damaged: %d is not a duration", int64(*v)))
+		c.Refuse(fmt.Errorf("corrupt data: %d is not a duration", int64(*v)))
 		*v = 0
 	}
 }
@@ -149,7 +149,7 @@ func (c *Codec) uint(v *uint64) {
 	}
 	u, n := binary.Uvarint(c.b)
 	if n <= 0 || n > 1 && c.b[n-1] == 0 {
-		c.Refuse(errors.New("the data is damaged: a number is incomplete, too large, or encoded in more bytes than necessary"))
+		c.Refuse(errors.New("corrupt data: a number is incomplete, too large, or encoded in more bytes than necessary"))
 		u, n = 0, 0
 	}
 	*v, c.b = u, c.b[n:]
@@ -165,7 +165,7 @@ func integer[T ~int | ~int64](c *Codec, v *T, least, most T) {
 	}
 	*v = T(u>>1) ^ -T(u&1)
 	if *v < least || *v > most {
-		c.Refuse(fmt.Errorf("the data is damaged: the number %d is out of range (%d to %d)", int64(*v), int64(least), int64(most)))
+		c.Refuse(fmt.Errorf("corrupt data: the number %d is out of range (%d to %d)", int64(*v), int64(least), int64(most)))
 		*v = 0
 	}
 }
@@ -234,7 +234,7 @@ func (c *Codec) boolean(v *bool) {
 		u = 1
 	}
 	if c.uint(&u); u > 1 {
-		c.Refuse(fmt.Errorf("the data is damaged: a boolean must be 0 or 1, got %d", u))
+		c.Refuse(fmt.Errorf("corrupt data: a boolean must be 0 or 1, got %d", u))
 	}
 	if c.reads {
 		*v = u == 1

@@ -24,7 +24,7 @@ func (s *State) askForTime(p *plan, at place, m *Move) *refusal {
 	case a.Status != InForce:
 		return refuse(RefusedState, "%s is not in force, so %s has no deadline to extend", planID(p.ID), stepID(m.Step))
 	case !slices.Contains(deciders, m.Capital):
-		return refuse(RefusedNotAllowed, "%s does not vote on extending %s, so it cannot vote on the deadline for %s",
+		return refuse(RefusedNotAllowed, "%s is not eligible to vote on extending %s or the deadline for %s",
 			capitalID(m.Capital), planID(p.ID), stepID(m.Step))
 	}
 	parts, why := s.partsToMove(p, at, request.For)

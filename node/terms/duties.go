@@ -93,7 +93,7 @@ func (a *Agreement) StepIs(id string) (is StepStatus, since Instant) {
 func (s *State) moveOnStep(m *Move) *refusal {
 	at, known := s.steps[m.Step]
 	if !known {
-		return refuse(RefusedUnknown, "no proposed plan has an obligation named %.64q", stepID(m.Step))
+		return refuse(RefusedUnknown, "obligation %.64q not found in any proposed plan", stepID(m.Step))
 	}
 	p := s.plans[at.plan]
 	if m.Plan != "" && m.Plan != p.ID {

@@ -64,7 +64,7 @@ func (e Edition) HasCalendar() bool { return e >= edition3 }
 func (e Edition) Misreads(m *Move) *Result {
 	if e == edition2 && m.Verb == VerbExtend && m.Step != "" { // edition 1 has no steps
 		return refuse(RefusedMalformed, "this cluster uses rules version %d, which does not support extending an obligation's "+
-			"deadline; that requires a new cluster", e)
+			"deadline; create a new cluster to use this feature", e)
 	}
 	return nil
 }
@@ -167,7 +167,7 @@ func (s *State) carryOutInEdition1(m *Move) (why *refusal, done bool) {
 	case s.HasLeft(who):
 		return refuse(RefusedNotAllowed, "%s has left the talks, and must return before making this move", capitalID(who)), true
 	case m.Verb != VerbReport && s.charter.Capital(who).Role == Observer:
-		return refuse(RefusedNotAllowed, "%s is an observer: it can make statements and accusations, but not this move",
+		return refuse(RefusedNotAllowed, "%s is an observer and cannot make this move; observers can make statements and accusations",
 			capitalID(who)), true
 	case p == nil:
 		return refuseUnknownPlan(m), true
@@ -229,7 +229,7 @@ func (s *State) denounceInEdition1(p *plan, who string) *refusal {
 		return why
 	}
 	if !slices.Contains(s.everAsked(p), who) {
-		return refuse(RefusedNotAllowed, "%s does not vote on %s, so it cannot denounce it", capitalID(who), planID(p.ID))
+		return refuse(RefusedNotAllowed, "%s cannot denounce %s because it is not a voting member", capitalID(who), planID(p.ID))
 	}
 	s.finish(p, Collapsed, &Ending{Cause: EndedByOne, Exit: Exit{who, ExitDenounced, s.now}}, who)
 	return nil

@@ -141,7 +141,7 @@ func (s *State) proposeExtension(p *plan, m *Move) *refusal {
 		return nil
 	case m.For == 0:
 		if asked.After = s.longestDuration(p); asked.After == 0 {
-			return refuse(RefusedState, `%s has no duration of its own; use "for" to specify the length of the extension`,
+			return refuse(RefusedState, `%s has no fixed duration; use "for" to specify the length of the extension`,
 				planID(p.ID))
 		}
 	}

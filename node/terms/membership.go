@@ -115,7 +115,7 @@ func (s *State) charterWith(c *Capital) (*Charter, error) {
 		next.Capitals = append(next.Capitals, *c)
 	}
 	if len(s.charter.Capitals[0].Key) > 0 && len(c.Key) == 0 {
-		return nil, errors.New(`"key" must contain its public signing key, because moves in this cluster are signed`)
+		return nil, errors.New(`"key" must contain the capital's public signing key, because moves in this cluster are signed`)
 	}
 	return &next, next.Validate()
 }
@@ -148,9 +148,9 @@ func (s *State) rekey(m *Move) *refusal {
 	i := s.index[m.Capital]
 	switch old := s.charter.Capitals[i].Key; {
 	case len(old) == 0:
-		return refuse(RefusedState, "the record has no public key for %s, so there is nothing to replace", capitalID(m.Capital))
+		return refuse(RefusedState, "cannot replace the key: no public key is recorded for %s", capitalID(m.Capital))
 	case slices.Equal(old, m.Key):
-		return refuse(RefusedNoChange, "%s already signs with this key", capitalID(m.Capital))
+		return refuse(RefusedNoChange, "%s already uses this signing key", capitalID(m.Capital))
 	}
 	next := *s.charter
 	next.Capitals = slices.Clone(next.Capitals)

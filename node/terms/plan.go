@@ -139,7 +139,7 @@ func (s *State) amend(p *plan, m *Move) *refusal {
 	}
 	for _, id := range m.Drop {
 		if _, set := setting(p.Terms, id); !set {
-			return refuse(RefusedUnknown, "%s does not set the term %.64q, so there is nothing to drop", planID(p.ID), id)
+			return refuse(RefusedUnknown, "%s has no term %.64q to drop", planID(p.ID), id)
 		}
 	}
 	changed := append(slices.Clone(m.Drop), termsOf(m.Set)...)

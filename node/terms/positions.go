@@ -118,7 +118,7 @@ func (s *State) pledge(m *Move) *refusal {
 func (s *State) unpledge(m *Move) *refusal {
 	i := s.pledgeIndex(m.Capital, m.Term)
 	if i < 0 {
-		return refuse(RefusedState, "%s has no pledge of %.64q to withdraw", capitalID(m.Capital), m.Term)
+		return refuse(RefusedState, "cannot withdraw the pledge: %s has not pledged %.64q", capitalID(m.Capital), m.Term)
 	}
 	s.pledges = slices.Delete(s.pledges, i, i+1)
 	return nil

@@ -193,7 +193,7 @@ func (s *State) applyCharter(m *Move) Result {
 		return *refuse(RefusedNotFounded,
 			"the cluster was already created with a different initial configuration, which cannot be replaced")
 	case m.Charter == nil:
-		return *refuse(RefusedMalformed, "the move that creates the cluster is missing the initial configuration")
+		return *refuse(RefusedMalformed, "cannot create the cluster: missing initial configuration")
 	case m.History != "" && !IsHistoryID(m.History):
 		return *refuse(RefusedMalformed, notAHistory, m.History)
 	}
@@ -251,7 +251,7 @@ func (s *State) checkOrder(m *Move) *refusal {
 			"the move is for history %.64q, but the current history is %q; restoring a backup starts a new history",
 			m.History, current)
 	case m.Number != next:
-		return refuse(RefusedNumber, "%s's next move is number %d, not %d", m.Capital, next, m.Number)
+		return refuse(RefusedNumber, "wrong move number for %s: expected %d, got %d", m.Capital, next, m.Number)
 	}
 	return s.checkTime(m)
 }
@@ -259,7 +259,7 @@ func (s *State) checkOrder(m *Move) *refusal {
 // checkTime refuses a move that is earlier than the present time of the record.
 func (s *State) checkTime(m *Move) *refusal {
 	if m.Time < s.now {
-		return refuse(RefusedTime, "the move is dated %s, but the record has already reached %s", m.Time, s.now)
+		return refuse(RefusedTime, "the move is dated %s, which is before the record's current time of %s", m.Time, s.now)
 	}
 	return nil
 }
@@ -274,7 +274,7 @@ func (s *State) Recall(m *Move) (result Result, known bool) {
 	}
 	first := results[m.Number-1]
 	if first.digest != m.Digest() {
-		return *refuse(RefusedNumber, "%s has already used the number %d for another move", m.Capital, m.Number), true
+		return *refuse(RefusedNumber, "%s has already used move number %d for a different move", m.Capital, m.Number), true
 	}
 	first.result.Repeat = true
 	return first.result, true
@@ -322,7 +322,7 @@ func (s *State) carryOut(m *Move) *refusal {
 	case m.Verb == VerbRekey:
 		return s.rekey(m)
 	case s.charter.Capital(who).Role == Observer && !isCaller:
-		return refuse(RefusedNotAllowed, "%s is an observer: it can make statements, but not this move", capitalID(who))
+		return refuse(RefusedNotAllowed, "%s is an observer and cannot make this move; observers can make statements", capitalID(who))
 	case m.Verb == VerbPropose:
 		return s.table(m, s.propose)
 	case m.Verb == VerbPledge:

@@ -41,7 +41,7 @@ func (s *Submission) Encode() ([]byte, error) {
 	}
 	b := Encode(s.fields)
 	if len(b) > MaxMoveBytes {
-		return nil, fmt.Errorf("the submitted data has %d bytes; at most %d are allowed", len(b), MaxMoveBytes)
+		return nil, fmt.Errorf("the submission is too large (%d bytes); at most %d are allowed", len(b), MaxMoveBytes)
 	}
 	return b, nil
 }
@@ -49,11 +49,11 @@ func (s *Submission) Encode() ([]byte, error) {
 // DecodeSubmission reads what [Submission.Encode] wrote. It does not check the signature.
 func DecodeSubmission(b []byte) (*Submission, error) {
 	if len(b) > MaxMoveBytes {
-		return nil, fmt.Errorf("the submitted data has %d bytes; at most %d are allowed", len(b), MaxMoveBytes)
+		return nil, fmt.Errorf("the submission is too large (%d bytes); at most %d are allowed", len(b), MaxMoveBytes)
 	}
 	s := &Submission{}
 	if err := Decode(b, s.fields); err != nil {
-		return nil, fmt.Errorf("the moves cannot be read: %w", err)
+		return nil, fmt.Errorf("cannot decode the moves: %w", err)
 	}
 	for i := range s.Moves {
 		s.Moves[i].Signature = s.Signature
@@ -74,13 +74,13 @@ func (s *Submission) check() error {
 				"and consecutive numbers")
 		}
 		if !m.Vouch.equal(first.Vouch) {
-			return errors.New("the moves in the submission vouch for different records")
+			return errors.New("all moves in a submission must vouch for the same record")
 		}
 		if m.Vouch != nil && m.Verb.HasNoCapital() {
-			return fmt.Errorf("a move with the verb %q is not signed, so it cannot vouch for a record", m.Verb)
+			return fmt.Errorf("%q moves are unsigned and cannot vouch for a record", m.Verb)
 		}
 		if len(s.Moves) > 1 && m.Verb.HasNoCapital() {
-			return fmt.Errorf("a move with the verb %q must be submitted on its own", m.Verb)
+			return fmt.Errorf("%q moves must be submitted individually", m.Verb)
 		}
 	}
 	return nil

@@ -92,7 +92,7 @@ func ParseDuration(s string) (Duration, error) {
 			return 0, fmt.Errorf("invalid duration %q; use a value such as 90m, 6h, 2d, 4w or 1d12h", s)
 		}
 		if total += Duration(n) * units[rest[digits]]; total > maxDuration {
-			return 0, fmt.Errorf("%q is longer than a thousand years", s)
+			return 0, fmt.Errorf("%q is too long (limit: 1000 years)", s)
 		}
 		rest = rest[digits+1:]
 	}

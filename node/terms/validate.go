@@ -56,7 +56,7 @@ func (c *Charter) Validate() error {
 				v.bad("capital %s: a weight must have a name and a value from 0 to %s; got name %.64q and value %s",
 					x.ID, maxWeight, w.Name, w.Value)
 			} else if sums[w.Name] += w.Value; sums[w.Name] > MaxWeightSum && maxWeight == MaxWeightSum {
-				return fmt.Errorf("the weights called %.64q add up to more than %s", w.Name, MaxWeightSum)
+				return fmt.Errorf("the %.64q weights add up to more than %s", w.Name, MaxWeightSum)
 			}
 		}
 	}
@@ -113,7 +113,7 @@ func (v *validator) checkTerm(t *Term) {
 	} else if t.Kind == KindChoice && !hasOwnWords && len(t.Options) < 2 {
 		v.bad("%s: a choice must have at least two options, got %d", where, len(t.Options))
 	} else if t.Kind == KindChoice && len(t.Titles) != 0 && len(t.Titles) != len(t.Options) {
-		v.bad("%s: this choice has %d options, but %s; give every option a title, or none",
+		v.bad("%s: this choice has %d options but %s; provide one title per option, or omit the titles",
 			where, len(t.Options), count(len(t.Titles), "title"))
 	}
 	if t.Kind == KindQuantity && (t.Min > t.Max || t.Step < 0) {

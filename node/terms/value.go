@@ -134,7 +134,7 @@ func (t *Term) Fault(v Value) string {
 			return fmt.Sprintf("the capitals in the value of %s must be in alphabetical order, with no duplicates", t.ID)
 		}
 		if i := slices.IndexFunc(v.Set, func(c string) bool { return !slices.Contains(t.Members, c) }); i >= 0 && len(t.Members) > 0 {
-			return fmt.Sprintf("%s cannot contain %s, only these capitals: %s", t.ID, v.Set[i], strings.Join(t.Members, ", "))
+			return fmt.Sprintf("%s cannot contain %s (allowed capitals: %s)", t.ID, v.Set[i], strings.Join(t.Members, ", "))
 		}
 	}
 	if !own.Equal(v) {

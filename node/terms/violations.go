@@ -25,7 +25,7 @@ func (s *State) report(p *plan, m *Move) *refusal {
 		return why
 	}
 	if !p.isBound(m.Against) {
-		return refuse(RefusedState, "%[2]s does not bind %[1]s, so %[1]s cannot violate it", capitalID(m.Against), planID(p.ID))
+		return refuse(RefusedState, "%s cannot be accused of violating %s because it is not bound by that agreement", capitalID(m.Against), planID(p.ID))
 	}
 	for _, term := range m.Of {
 		if _, set := setting(p.Terms, term); !set {

@@ -64,7 +64,7 @@ func Template() fs.FS {
 func Load(name string, folder fs.FS) (*Lesson, error) {
 	l := &Lesson{ID: strings.Trim(notInID().ReplaceAllString(name, "-"), "-"), source: folder}
 	if _, err := fs.Stat(content, l.ID+"/"+File); l.ID == "" || len(l.ID) > 100 || err == nil && l.ID != "template" {
-		return nil, fmt.Errorf("invalid exercise name %.40q: give the directory a short name that no built-in exercise uses", name)
+		return nil, fmt.Errorf("invalid exercise name %.40q: use a short directory name that is not taken by a built-in exercise", name)
 	}
 	if err := l.load(); err != nil {
 		return nil, err

@@ -49,7 +49,7 @@ func (l *Lesson) Pack() ([]byte, error) {
 func Unpack(id string, pack []byte) (*Lesson, error) {
 	archive, err := zip.NewReader(bytes.NewReader(pack), int64(len(pack)))
 	if err != nil {
-		return nil, fmt.Errorf("the copy of the exercise is damaged: %w", err)
+		return nil, fmt.Errorf("the exercise archive is corrupt: %w", err)
 	}
 	return Load(id, archive)
 }

@@ -127,7 +127,7 @@ func total(s string, seconds, months *big.Rat) (terms.Duration, error) {
 	}
 	d, err := terms.ParseDuration(text)
 	if err != nil {
-		return 0, fmt.Errorf("%s is longer than a thousand years", quote(s))
+		return 0, fmt.Errorf("%s is too long (limit: 1000 years)", quote(s))
 	}
 	return d, nil
 }

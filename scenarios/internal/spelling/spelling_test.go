@@ -79,7 +79,7 @@ length  | ! invalid duration | soon | 14d, 30d | 5ms | 2 working days | d | 1d12
 length  | ! has no unit | 5
 length  | ! cannot be combined | 1 month 2 days
 length  | ! whole number of months | 1.5 months
-length  | ! thousand years | 2000 years | 99999999999999999999d
+length  | ! 1000 years | 2000 years | 99999999999999999999d
 date    | 2025-03-01 | 2025-03-01 | 2025-3-1 | 2025/03/01 | 2025.03.01 | 01.03.2025 | 1. 3. 2025 | 1 March 2025 | 1 Mar 2025 | 1st of March, 2025 | 01-Mar-2025
 date    | 2025-03-01 | March 1, 2025 | Mar. 1st 2025 | Saturday, 1 March 2025 | 2025–03–01 | 2025年3月1日 | ٢٠٢٥-٠٣-٠١
 date    | 2025-03-15 | 15/03/2025 | 3/15/2025 | 15-03-2025

@@ -13,7 +13,7 @@ plans:
   k: {collapses_after: {within: 7d}} # error: plans.k.collapses_after.times: "times" is missing or empty; expected the number of violations
   l: {excludes_after: 0} # error: plans.l.excludes_after: 0 is out of range
   m: {extended_by: oslo} # error: plans.m.extended_by: unknown capital or group "oslo"
-  n: {extended_by: {members: kyiv, rule: {yes: 2}}} # error: plans.n.extended_by: the rule (2 or more consent) can never be won
+  n: {extended_by: {members: kyiv, rule: {yes: 2}}} # error: plans.n.extended_by: the rule (2 or more consent) can never be met
   o: {verified_by: {members: ankara, silence: consent}} # error: plans.o.verified_by.silence: unknown key "silence"
   p: {extended_by: {rule: consensus}} # error: plans.p.extended_by.members: "members" is missing
   q: {notice: soon} # error: plans.q.notice: invalid duration "soon"; use a value
@@ -26,7 +26,7 @@ plans:
   y: peace # error: plans.y: a plan must be a mapping
   z: {term: {}} # error: plans.z.term: unknown key "term" in a plan (available: title … did you mean "terms"?
   ends: {starts: 2025-05-01, lasts: 2025-04-01} # error: plans.ends.lasts: the agreement must end after it starts, but it would end on 2025-04-02T00:00:00Z and start on 2025-05-01T00:00:00Z
-  renews: {lasts: 2025-04-01, extended_by: {members: parties, silence: consent}} # error: plans.renews.lasts: an agreement that is extended by silence must last at least a day
+  renews: {lasts: 2025-04-01, extended_by: {members: parties, silence: consent}} # error: plans.renews.lasts: an agreement that renews automatically must last at least a day
   own: {steps: {seven: {by: kyiv, verified_by: kyiv}}} # error: plans.own.steps.seven.verified_by: kyiv would verify its own obligation; choose a different
   w: {monitors: kyiv} # error: plans.w.monitors: unknown key "monitors" … did you mean "verified_by"?
 ---
@@ -45,14 +45,14 @@ script:
   - {when: {bound: kyiv}, say: x, by: kyiv} # error: missing plan; set "to" to peace or other
   - {when: {violated: peace, times: 0}, say: x, by: kyiv} # error: script[9].when.times: 0 is out of range
   - {when: {times: 2}, say: x, by: kyiv} # error: script[10].when.times: "times" requires violated
-  - {at: 0h, consent: peace, by: kyiv, if: {plan: other, is: adopted, not: true}} # error: script[11].if: "not: true" is not allowed under "if", because two such moves could
+  - {at: 0h, consent: peace, by: kyiv, if: {plan: other, is: adopted, not: true}} # error: script[11].if: "not: true" is not allowed under "if", because negated conditions could
   - {at: 0h, object: hostages, of: peace, against: kyiv, by: ankara}
   - {at: 0h, object: hostages, of: other, against: moscow, by: ankara} # error: script[13].of: obligation "hostages" belongs to plan "peace", not "other"; remove "of" & script[13].against: obligation "hostages" is owed by kyiv, not moscow
 expect:
   - {step: hostages} # error: expect[0].step: missing state for "hostages"; set "is" to waiting, due, late or done
   - {bound: kyiv} # error: expect[1].bound: missing plan; set
   - {violated: pece} # error: expect[2].violated: unknown plan "pece"
-  - {agreement: expired} # error: expect[3]: nothing to check: an expectation needs a term or one of these keys: refused, recorded, pledged
+  - {agreement: expired} # error: expect[3]: incomplete expectation; add a term or one of these keys: refused, recorded, pledged
 ---
 plans:
   peace: {steps: {release hostages: {by: kyiv}}} # error: hostages": invalid name "release hostages"

@@ -45,13 +45,13 @@ capitals:
       joins: {forces: 5, troops: {when: -1, value: 500}} # error: capitals.kyiv.policy.joins.forces: unknown term "forces" & -1 is out of range; expected & in steps of 1000: 500 is between
       replies: 1d # error: capitals.kyiv.policy.replies: unknown key "replies" in a policy (available:
     scores: {force: {nato: 3, un: much}, troops: {"> 40": }, truce: 5} # error: scores.force.nato: force takes one of & "much" is not a number & 40": missing value & expected a mapping such as {un: 10, none: 0}
-  moscow: {policy: angry, walk_away: 3} # error: capitals.moscow.policy: unknown policy "angry" (available: scripted, consent & capitals.moscow.walk_away: "walk_away" is a minimum score, so the capital also needs "scores"
+  moscow: {policy: angry, walk_away: 3} # error: capitals.moscow.policy: unknown policy "angry" (available: scripted, consent & capitals.moscow.walk_away: "walk_away" requires "scores"; add scores for this capital, or remove "walk_away"
   london: {scores: {force: {un: 1}}, policy: {concession: {boulware: 0.2, linear: true, initial: 2, over: 0h}}} # error: capitals.london.policy.concession: a concession needs exactly one strategy, such as "boulware: 0.2", "linear: & "initial" must be between 0 and 1 & capitals.london.policy.concession.over: expected a positive duration
   paris: {scores: {force: {un: 1}}, policy: {concession: {conceder: 0.2}}} # error: capitals.paris.policy.concession.conceder: the exponent must be positive: below 1 for "boulware", and above 1 for "conceder"
   rome: {scores: {force: {un: 1}}, policy: {concession: {exponent: 0}}} # error: the exponent must be positive:
   oslo: {policy: {needs: [{}]}} # error: capitals.oslo.policy.needs[0]: expected a term and a value
   bern: {policy: {red_lines: [{force: []}, {force: {}}]}} # error: capitals.bern.policy.red_lines[0].force: expected at least one value & capitals.bern.policy.red_lines[1].force.set: "set" is missing or empty; expected true if the plan
-  lima: {policy: {concession: {linear: true}}} # error: capitals.lima.policy: "concession" lowers the minimum score over time, so the capital also needs "scores"
+  lima: {policy: {concession: {linear: true}}} # error: capitals.lima.policy: "concession" requires "scores"; add scores for this capital, or remove "concession"
   prague:
     scores:
       troops:

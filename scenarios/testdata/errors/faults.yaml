@@ -1,7 +1,7 @@
 script:
   - {at: 0h, cut: moscow} # error: script[0].cut: a link needs two ends, as in "cut: [moscow, ...]"; to cut all of moscow's links, use "isolate: moscow"
   - {at: 0h, cut: [kyiv, moscow, paris]} # error: script[1].cut: a link needs two ends
-  - {at: 0h, cut: [kyiv, kyiv]} # error: script[2].cut: a capital has no link to itself
+  - {at: 0h, cut: [kyiv, kyiv]} # error: script[2].cut: cannot link a capital to itself
   - {at: 0h, cut: [kyiv, mosco]} # error: script[3].cut[1]: unknown capital or group "mosco"
   - {at: 0h, cut: {from: kyiv}} # error: script[4].cut: invalid link; use "link: [a, b]", or "from: a" and "to: b"
   - {at: 0h, cut: {form: kyiv, to: moscow}} # error: script[5].cut.form: unknown key "form" in a link (available: link, from, to)

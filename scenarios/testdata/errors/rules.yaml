@@ -31,14 +31,14 @@ rules: {a: {weight: 3}} # error: rules.a.of: "of" is missing or empty; expected 
 procedures:
   a: {} # error: procedures.a: a procedure must be a mapping with "rule" or "stages"; use a: {rule: unanimous, window: 7d}
   b: {stages: []} # error: procedures.b.stages: a procedure needs at least one stage
-  c: {stages: [{members: [london, paris], rule: {yes: 3}}]} # error: c.stages[0].rule: in stage "1": the rule (3 or more consent) can never be won
+  c: {stages: [{members: [london, paris], rule: {yes: 3}}]} # error: c.stages[0].rule: in stage "1": the rule (3 or more consent) can never be met
   d: {stages: [{members: [london], rule: {consent_of: paris}}]} # error: d.stages[0].rule: in stage "1": consent_of names paris, which is not one of the members that vote
   e: {stages: [{members: [london, ankara], rule: consensus}]} # error: e.stages[0].members: ankara is an observer
   f: {stages: [{rule: {yes: 1}, name: x}, {rule: {yes: 1}, name: x}]} # error: procedures.f.stages[1]: duplicate stage name "x"
   g: {stages: [{rule: {yes: 1}, window: 0d}, {rule: {yes: 1}, silence: gold}, {rule: {yes: 1}, decides: late}]} # error: procedures.g.stages[0].window: expected a positive duration & "gold" (available: absent, consent); an objection requires an explicit move; use "silence: & unknown decision mode "late" (available: when-won, at-close, fails-at-deadline)
   h: {stages: [{members: london}], on_amendment: return} # error: h.stages[0].rule: "rule" is missing or empty & unknown amendment mode "return" (available: restart, stay)
   i: {stages: {rule: {yes: 1}}, proposers: ankara, amenders: [londn]} # error: i.proposers: ankara is an observer & procedures.i.amenders[0]: unknown capital or group "londn"
-  j: {stages: [{rule: {weight: 4, of: votes}}]} # error: can never be won
+  j: {stages: [{rule: {weight: 4, of: votes}}]} # error: can never be met
   k: {stages: [{rule: {yes: 1}, member: london}]} # error: procedures.k.stages[0].member: unknown key "member" in a stage (available:
   l: [x] # error: procedures.l: a procedure must be a mapping
   m: {stages: [first]} # error: procedures.m.stages[0]: a stage must be a mapping

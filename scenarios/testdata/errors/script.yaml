@@ -4,7 +4,7 @@ script:
   - {at: 0h, propose: peace, consent: peace, by: paris} # error: script[2]: a step can have only one action, but this one has propose and consent; use a separate step for each
   - {propose: peace, by: paris} # error: script[3]: the step needs a time, such as "at: 6h", or a condition
   - {at: 0h, when: {plan: peace, is: opn}, propose: peace, by: paris} # error: script[4].when.is: peace cannot be "opn"; expected adopted, vetoed, rejected, lapsed, withdrawn, open
-  - {at: 0h, after: 1h, propose: peace, by: paris} # error: script[5].after: "after" sets a delay after a condition, so the step also needs "when"
+  - {at: 0h, after: 1h, propose: peace, by: paris} # error: script[5].after: "after" requires "when"; add a condition, or use "at" for a fixed time
   - {at: 0h, propose: peace} # error: script[6].by: "by" is missing or empty; expected the capital or capitals making the move
   - {at: 0h, propose: peac, by: paris} # error: script[7].propose: unknown plan "peac" (available: peace); did you mean "peace"?
   - {at: 0h, propose: peace, by: pariss} # error: script[8].by: unknown capital or group "pariss" … did you mean "paris"?

@@ -31,7 +31,7 @@ plans:
   e: {terms: {troops: "1,000"}} # error: plans.e.terms.troops: "1,000" is ambiguous; use 1 or 1000
   f: {terms: {length: 15d}} # error: length takes one of 14d, 30d, not 15d
   g: {terms: {length: long}} # error: plans.g.terms.length: invalid duration "long"; use a value
-  h: {terms: {guards: [kyiv]}} # error: guards cannot contain kyiv, only these capitals: london, paris
+  h: {terms: {guards: [kyiv]}} # error: guards cannot contain kyiv (allowed capitals: london, paris
   i: {terms: {guards: [lodnon]}} # error: plans.i.terms.guards[0]: unknown capital or group "lodnon" … did you mean "london"?
   j: {terms: {forse: un}} # error: plans.j.terms.forse: unknown term "forse" (available: force … did you mean "force"?
   k: {terms: {truce: }} # error: plans.k.terms.truce: missing value

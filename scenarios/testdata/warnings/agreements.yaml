@@ -21,7 +21,7 @@ plans:
       three: {by: kyiv, requires: three}
       four: {by: kyiv, requires: {step: five, is: late, not: true}}
       five: {by: moscow, requires: {step: four, is: late, not: true}}
-      six: {by: paris} # warning: plans.k.steps.six.by: paris cannot be bound by "k", so this obligation does not apply; add
+      six: {by: paris} # warning: plans.k.steps.six.by: this obligation does not apply because paris is not a party to "k"; add
 script:
   - {at: 0h, propose: a, by: kyiv}
   - {at: 0h, propose: b, by: kyiv}
@@ -34,13 +34,13 @@ script:
   - {at: 0h, propose: i, by: kyiv}
   - {at: 0h, propose: j, by: kyiv}
   - {at: 0h, propose: k, by: kyiv}
-  - {at: 1d, do: one, by: moscow} # warning: script[11].by: a move in this step will be refused: only kyiv can make it
-  - {at: 1d, confirm: one, by: ankara} # warning: script[12].by: a move in this step will be refused: no capital is allowed to make it (voting on an obligation or accusation requires "verified_by"
+  - {at: 1d, do: one, by: moscow} # warning: script[11].by: a move in this step will be refused: only kyiv can make this move
+  - {at: 1d, confirm: one, by: ankara} # warning: script[12].by: a move in this step will be refused: no capital can make this move (voting on an obligation or accusation requires "verified_by"
   - {at: 1d, report: shots, of: h, against: kyiv, by: moscow}
   - {at: 1d, confirm: shots, by: ankara}
   - {at: 1d, confirm: shots fired, by: ankara} # warning: script[15].by: a move in this step will be refused: no accusation matches "shots fired"
-  - {at: 1d, report: raid, of: h, against: kyiv, by: london} # warning: script[16].by: a move in this step will be refused: only ankara, kyiv and moscow can make it
-  - {at: 1d, confirm: shots, of: h, by: moscow} # warning: script[17].by: a move in this step will be refused: only ankara can make it
+  - {at: 1d, report: raid, of: h, against: kyiv, by: london} # warning: script[16].by: a move in this step will be refused: only ankara, kyiv and moscow can make this move
+  - {at: 1d, confirm: shots, of: h, by: moscow} # warning: script[17].by: a move in this step will be refused: only ankara can make this move
 ---
 capitals:
   london: {policy: {needs: [{force: {set: true}}, {force: {set: false}}]}}

@@ -16,8 +16,8 @@ rules: {never: {yes: 1}} # warning: rules.never: no stage uses this rule
 plans: {peace: {procedure: way, terms: {truce: true, force: un, troops: 0, length: 14d, guards: london}, lasts: forever}, empty: {procedure: way}} # warning: plans.empty: the script never proposes this plan & the plan has no terms and no title; add at least one of them
 script:
   - {at: 0h, propose: peace, by: paris}
-  - {at: 9d..11d, say: x, by: paris} # warning: script[1].at: this time can be up to 11d after the start, beyond the run's horizon (10d)
-  - {at: 1d, partition: [[kyiv, paris], [moscow]]} # warning: script[2].partition: these capitals are not on any side, so they stay fully connected: london and ankara
+  - {at: 9d..11d, say: x, by: paris} # warning: script[1].at: this time range ends 11d after the start, beyond the run's horizon (10d)
+  - {at: 1d, partition: [[kyiv, paris], [moscow]]} # warning: script[2].partition: capitals missing from the partition stay fully connected: london and ankara
 expect:
   - {plan: peace, outcome: adopted, within: 20d} # warning: expect[0].within: this time is after the run's horizon (10d) and is never reached; use
 ---
@@ -51,14 +51,14 @@ procedures:
 plans: {peace: {terms: {truce: true, line: a}}, small: {terms: {truce: true}}}
 script:
   - {at: 0h, propose: peace, by: paris}
-  - {at: 0h, propose: small, by: kyiv} # warning: script[1].by: a move in this step will be refused: only london and paris can make it
+  - {at: 0h, propose: small, by: kyiv} # warning: script[1].by: a move in this step will be refused: only london and paris can make this move
   - {at: 2h, propose: small, by: paris}
   - {at: 1h, consent: peace, by: [paris, moscow]}
-  - {at: 3h, consent: small, by: [paris, moscow]} # warning: script[4].by: a move in this step will be refused: only kyiv, london and paris can make it
-  - {at: 3h, veto: small, by: [paris, kyiv]} # warning: script[5].by: a move in this step will be refused: only paris can make it
+  - {at: 3h, consent: small, by: [paris, moscow]} # warning: script[4].by: a move in this step will be refused: only kyiv, london and paris can make this move
+  - {at: 3h, veto: small, by: [paris, kyiv]} # warning: script[5].by: a move in this step will be refused: only paris can make this move
   - {at: 3h, veto: peace, by: moscow}
-  - {at: 3h, amend: peace, by: london, set: {line: b}} # warning: script[7].by: a move in this step will be refused: only paris can make it
-  - {at: 3h, object: peace, by: ankara} # warning: script[8].by: a move in this step will be refused: only kyiv, london, moscow and paris can make it
+  - {at: 3h, amend: peace, by: london, set: {line: b}} # warning: script[7].by: a move in this step will be refused: only paris can make this move
+  - {at: 3h, object: peace, by: ankara} # warning: script[8].by: a move in this step will be refused: only kyiv, london, moscow and paris can make this move
   - {at: 3h, say: hello, by: ankara}
   - {at: 3h, amend: small, by: paris, drop: line} # warning: script[10].by: a move in this step will be refused: small never sets line
 expect: [{refused: consent, not: true}]
@@ -84,8 +84,8 @@ terms: {truce: {flag: true}}
 procedures:
   way:
     stages:
-      - {rule: {weight: 3, of: votes}} # warning: procedures.way.stages[0].rule: the rule adds up the weight "votes", but these members have none, so their
-      - {rule: {all: [{share: 50%, of: votes}, {yes: 1}]}, members: [kyiv, washington]} # warning: procedures.way.stages[1].rule: the rule adds up the weight "votes", but these members have none, so their
+      - {rule: {weight: 3, of: votes}} # warning: procedures.way.stages[0].rule: these members have no "votes" weight, so their
+      - {rule: {all: [{share: 50%, of: votes}, {yes: 1}]}, members: [kyiv, washington]} # warning: procedures.way.stages[1].rule: these members have no "votes" weight, so their
       - {rule: {weight: 3, of: votes}, members: [kyiv, paris]}
       - {rule: {share: 50%, of: members}}
 plans: {peace: {procedure: way, terms: {truce: true}}}

@@ -4,7 +4,7 @@ plans:
     steps:
       guns: {by: parties, within: length}
       maps: {by: kyiv}
-      mines: {by: kyiv, after: 2025-01-09, within: 2025-01-08} # warning: the obligation is late as soon as it becomes due
+      mines: {by: kyiv, after: 2025-01-09, within: 2025-01-08} # warning: the obligation would be overdue immediately
 script:
   - {at: 0h, propose: peace, by: london}
   - {at: 9d, extend: guns, for: 2025-01-05, by: kyiv} # warning: the new deadline will already have passed; set "for" to a later date
