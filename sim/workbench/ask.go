@@ -133,7 +133,7 @@ func analyze(ctx context.Context, q *question) (*Analysis, error) {
 	case r.Unanimous.Sign() == 0:
 		a.Count += " Below each deal, ✕ marks the capitals that refuse it."
 	case r.Counts.Pareto.Unanimous.Sign() > 0:
-		a.Count += " A deal is omitted if another gives one capital more points and no capital fewer."
+		a.Count += " Only Pareto-optimal deals are shown."
 	default: // somebody refuses each deal in r.Pareto
 		texts = r.Accepted
 	}

@@ -236,7 +236,7 @@ func (c *Conference) setValues(f *sourceFile, plan string, values map[string]str
 	for i := range s.Plans {
 		if id := s.Plans[i].ID; id != plan && !reflect.DeepEqual(s.Plans[i].Draft.Terms, c.s.Plan(id).Draft.Terms) {
 			return fmt.Errorf("%s shares this part of the file and would change too. "+
-				"Click YAML and give it its own terms under File", c.words.Plan(id))
+				"Click YAML and define its terms separately under File", c.words.Plan(id))
 		}
 	}
 	return nil

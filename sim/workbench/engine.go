@@ -157,7 +157,7 @@ func withoutExtras(whole *scenarios.Scenario) *scenarios.Scenario {
 }
 
 // errMistake is returned if the file has a mistake, and the question needs a file without mistakes.
-var errMistake = errors.New("the file has an error; fix it first")
+var errMistake = errors.New("the scenario file has an error; fix it and try again")
 
 // ErrStopped is the error for a question that was stopped before it was answered: by a later
 // question "stop", or because the context of the caller ended.

@@ -75,12 +75,12 @@ func ExportScenario(ctx context.Context, s *scenarios.Scenario, o ExportOptions)
 // ExportWithout is like [ExportScenario], and leaves some rows out of a party's version. [Exported] has their titles.
 func ExportWithout(ctx context.Context, s *scenarios.Scenario, o ExportOptions, rows ...string) (*Exported, error) {
 	if len(rows) > 0 && o.Reader == "" {
-		return nil, errors.New("rows can only be omitted from a redacted copy; choose the party it is for")
+		return nil, errors.New("cannot omit rows from the mediator's copy; select a party to export for")
 	}
 	options := briefing.Options{Reader: o.Reader, Simulated: o.Simulated, Since: o.Since, Without: rows}
 	if o.Since != nil && (o.Reader != "" || o.Format == "csv" || o.Format == "xlsx") {
-		return nil, errors.New("changes since an earlier round reveal every party's limits, " +
-			"so only the mediator's briefing can include them")
+		return nil, errors.New("only the mediator's briefing can compare rounds, because the " +
+			"comparison reveals every party's limits")
 	}
 	x := &Exported{Name: exportName(s, o.Reader) + "." + o.Format, Holds: "Contains " + briefing.Whose(s, o.Reader) + " limits."}
 	switch o.Format {

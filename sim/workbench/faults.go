@@ -93,10 +93,10 @@ func (f *faulted) verdict(plan string) Moment {
 	isUndecided := v.Outcome == terms.Open
 	switch {
 	case len(f.report.Voteless) > 0 && isUndecided:
-		m.Headline, m.Badge, m.BadgeSymbol = "Too few nodes to decide.", "UNKNOWN", Open
-		m.Reason = text.OneLine("Too few nodes can vote in Raft to elect a leader. " + strings.Join(f.words.Hindrances(told), " "))
+		m.Headline, m.Badge, m.BadgeSymbol = "Too few voting nodes.", "UNKNOWN", Open
+		m.Reason = text.OneLine("There are not enough Raft voters to elect a leader. " + strings.Join(f.words.Hindrances(told), " "))
 	case f.report.CannotCommit && isUndecided:
-		m.Headline, m.Badge, m.BadgeSymbol = "The nodes cannot commit.", "UNKNOWN", Open
+		m.Headline, m.Badge, m.BadgeSymbol = "The nodes cannot commit moves.", "UNKNOWN", Open
 		m.Reason = text.OneLine("A quorum is connected, but Raft is not " +
 			"making progress. " + strings.Join(f.words.Hindrances(told), " "))
 	case f.report.NoQuorum && isUndecided:

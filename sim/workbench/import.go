@@ -106,7 +106,7 @@ func gridOf(file string, src []byte, sheet string) (*grid.Grid, error) {
 	case isWorkbook(file):
 		return workbook.Read(src, sheet, positions.HasHeadings)
 	case sheet != "":
-		return nil, errors.New("a sheet can only be selected in a workbook (.xlsx)")
+		return nil, errors.New("selecting a sheet requires an .xlsx file")
 	}
 	f, err := textfile.Decode(src)
 	if err != nil {

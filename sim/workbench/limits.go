@@ -34,7 +34,7 @@ func against(w report.Words, capital string, a policy.Assessment, refuses, asks 
 		all = append(all, name+asks+limitsText(w, a.Needs)+".")
 	}
 	if a.TooFewPoints() {
-		all = append(all, fmt.Sprintf("The plan is worth %s to %s, which walks away below %s.", text.Points(a.Points),
+		all = append(all, fmt.Sprintf("The plan is worth %s to %s, whose minimum is %s.", text.Points(a.Points),
 			name, a.WalkAway))
 	}
 	return strings.Join(all, " ")

@@ -237,9 +237,9 @@ func (c *Conference) scripted(v *terms.PlanView, all bool) string {
 			says += " " + fmt.Sprintf(format, c.words.ListAll(ids))
 		}
 	}
-	add(no, "The script has %s voting against, regardless of the terms.")
-	add(silent, "The script has no vote from %s.")
-	add(against, "The plan is outside the limits of %s, whose consent is scripted or implied by proposing it.")
+	add(no, "Opposition from %s is scripted, regardless of the terms.")
+	add(silent, "No vote is scripted for %s.")
+	add(against, "Consent from %s is scripted or implied by the proposal, even though the plan is outside their limits.")
 	add(yes, "Consent from %s is scripted, regardless of the terms.")
 	return text.OneLine(says)
 }

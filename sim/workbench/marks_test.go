@@ -35,12 +35,12 @@ func TestMarkFollowsTheFile(t *testing.T) {
 		"a majority": {"north: , south: {policy: {replies_in: 2h, " + againstNATO + "}}, isle: {policy: {replies_in: 3h, " + againstNATO + "}}",
 			"rule: {yes: 2}, window: 5d", proposal, "✓ No known objection. The plan would be adopted before any vote from Isle."},
 		"a scripted no": {"north: , south: {policy: {replies_in: 1d, " + againstNATO + "}}",
-			"rule: unanimous, window: 5d", proposal + ", {at: 1h, object: truce, by: south}", "South objects. The script has South voting against, regardless of the terms."},
+			"rule: unanimous, window: 5d", proposal + ", {at: 1h, object: truce, by: south}", "South objects. Opposition from South is scripted, regardless of the terms."},
 		"a scripted yes": {"north: , south: {policy: {needs: [{monitor: un}]}}, isle: ",
 			"rule: unanimous, window: 5d", proposal + ", {at: 12h, consent: truce, by: isle}",
 			"? All three would accept. Consent from Isle is scripted, regardless of the terms."},
 		"a late answer":        {"north: , south: ", "rule: unanimous, window: 5d", proposal + ", {at: 6d, consent: truce, by: south}", "South consented too late."},
-		"no answer":            {"north: , south: ", "rule: unanimous, window: 5d", proposal, "South would not answer. The script has no vote from South."},
+		"no answer":            {"north: , south: ", "rule: unanimous, window: 5d", proposal, "South would not answer. No vote is scripted for South."},
 		"against the proposer": {"north: {policy: {red_lines: [{monitor: un}]}}, south: {policy: consent}", "rule: unanimous", proposal, "North would refuse."},
 	} {
 		if got := marks(t, monitor(c[0], c[1], c[2]))["monitor=un"]; got != c[3] {

@@ -39,7 +39,7 @@ func (b *board) showPositions(s *scenarios.Scenario, talks *briefing.Talks) {
 		if f := &b.Frames[i]; f.State != nil { // the days of a simulated agreement
 			f.State, f.Reason = nil, ""
 			if talks.IsUnfounded(b.Plan) {
-				f.Headline = "Too little is known to say whether the plan would be adopted."
+				f.Headline = "There is not enough information to tell whether the plan would be adopted."
 			}
 		}
 	}

@@ -70,7 +70,7 @@ func TestNewMachines(t *testing.T) {
 		t.Errorf("got the exercise %v, want one that waits for the run on nodes", x)
 	}
 	moments := ask(t, e, "run", object{"text": string(l.Files[l.Edit])})["moments"].([]any)
-	if last := moments[len(moments)-1].(object); last["headline"] != "Too few nodes to decide." || last["badge"] != "UNKNOWN" {
+	if last := moments[len(moments)-1].(object); last["headline"] != "Too few voting nodes." || last["badge"] != "UNKNOWN" {
 		t.Errorf("the run ends with %v: %v, want a technical failure", last["badge"], last["headline"])
 	} else if moscow := last["parties"].([]any)[1].(object); moscow["word"] != "not counted due to a fault" {
 		t.Errorf("the answer of Moscow is %q, want “not counted due to a fault”", moscow["word"])

@@ -84,11 +84,12 @@ func positionOf(p *scenarios.Policy, settings []terms.Setting, term string) (pos
 func (c *Conference) setPosition(f *sourceFile, change *Change) error {
 	s, id, t := c.s, change.Party, c.s.Charter.Term(change.Term)
 	if s.Charter.Capital(id) == nil || !slices.Contains([]string{unknown, accepts, refuses, needs, unsure}, change.Position) {
-		return fmt.Errorf("expected one of the file's parties and a position (%s, %s, %s, %s or %s)", unknown, accepts, refuses,
+		return fmt.Errorf("invalid party or position; "+
+			"expected a party from the scenario and a position (%s, %s, %s, %s or %s)", unknown, accepts, refuses,
 			needs, unsure)
 	}
 	if slices.Contains(scriptedVoters(s), id) {
-		return fmt.Errorf("%s has scripted votes, which a policy could contradict. Change them on the Run tab", c.words.Name(id))
+		return fmt.Errorf("cannot set a position for %s, because its votes are scripted. Edit the votes on the Run tab", c.words.Name(id))
 	}
 	v, err := scenarios.NewWords(&s.Charter, s.Plans).Value("this value", change.Term, change.Value)
 	if err != nil {
@@ -124,7 +125,7 @@ func (c *Conference) setPosition(f *sourceFile, change *Change) error {
 		return err
 	}
 	if now, _ := positionOf(feasible.PartyOf(after, id).Policy, settings, t.ID); now != change.Position {
-		return fmt.Errorf("this menu cannot edit a limit that %s has on this value, such as one that spans several terms. "+
+		return fmt.Errorf("%s's limit on this value is too complex for this menu (for example, it spans several terms). "+
 			"Click YAML and edit it under File", report.WordsIn(s).Name(id))
 	}
 	return nil

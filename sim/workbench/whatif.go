@@ -69,8 +69,7 @@ type whatIf struct {
 }
 
 const timesAreFixed = "Later steps now have fixed times instead of ranges, " +
-	"because this change would have altered their random times. " +
-	"so the file now has their times in place of their ranges."
+	"because this change would have altered their random times."
 
 // whatIf answers the question "play". With a gesture, it changes the file first.
 func (e *Engine) whatIf(ctx context.Context, q *question) (*whatIf, error) {
@@ -118,8 +117,8 @@ func (q *question) makeGesture(answer *whatIf) error {
 		return err
 	}
 	if takesTermAway := g.Term != "" && g.Value == ""; takesTermAway && !q.file().has("terms") && changed.Has("terms") {
-		return errors.New("this term or its value is still used elsewhere in the file, such as in a veto, a drop or a limit; " +
-			"change that first")
+		return errors.New("this term or its value is still used elsewhere in the file, such as in a veto, an amendment or a " +
+			"limit; remove those references first")
 	}
 	kept, err := changed.KeepTimes(*cmp.Or(q.Seed, &q.s.Seed))
 	if err != nil {

@@ -232,7 +232,7 @@ func (c *Conference) discard(f *sourceFile, plan string) (string, error) {
 	base := baseOf(f, plan)
 	for i := range c.s.Plans {
 		if id := c.s.Plans[i].ID; baseOf(f, id) == plan {
-			return "", fmt.Errorf("%s is based on this draft, so it must be discarded first", c.words.Plan(id))
+			return "", fmt.Errorf("cannot discard this draft, because %s is based on it; discard that plan first", c.words.Plan(id))
 		}
 	}
 	if steps := stepsAbout(c.s, plan); len(steps) == len(c.s.Script) {

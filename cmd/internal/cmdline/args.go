@@ -90,7 +90,7 @@ var argumentKinds = map[string]struct{ name, hint string }{
 	"PLAN|TEXT":      {"plan or description", `, such as "shots at the bridge"`},
 	"PLAN":           {"plan", "\nTo list the plans, run \"parley plans\"."},
 	"SCENARIO":       {"scenario file", scenariosHint},
-	"SHEET|DOMAIN":   {"spreadsheet or domain", ""},
+	"SHEET|DOMAIN":   {"file or directory to import", ""},
 	"SOURCE":         {"source", "\nSpecify a backup file, or the data directory of a surviving node."},
 	"STEP|TEXT":      {"obligation or accusation", `, such as "shots at the bridge"`},
 	"STEP":           {"obligation", ""},

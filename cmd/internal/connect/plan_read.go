@@ -75,7 +75,7 @@ func readAnyPlan(ctx context.Context, e *console.Env, c *cli.Context, s *Session
 	}
 	a, err := s.Reader.Plan(ctx, id, s.Consistency)
 	if err == nil && a.Capital != s.Config.Capital {
-		e.PrintErr("parley: this was read from %s's node instead of %s's. "+
+		e.PrintErr("parley: the plan was read from %s's node instead of %s's. "+
 			`To consent to exactly this version, use "parley consent" with --version %d`,
 			a.Capital, s.Config.Capital, a.Plan.Version)
 	}

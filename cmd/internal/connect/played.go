@@ -53,7 +53,7 @@ func RefuseIfPlayed(c *cli.Context, folder string) error {
 	case MarkOfPlay(folder).Page == "":
 		return nil
 	case c.IsSet("keep"):
-		return console.Usagef("%s: this cluster is run by \"parley play\", which saves your input itself.\n"+
+		return console.Usagef("%s: this cluster is run by \"parley play\", which already tracks your moves and faults.\n"+
 			"When you quit, it shows how to replay the session", name)
 	case slices.Contains(ReadCommands, name), name == "view", name == "backup", name == "verify":
 		return nil

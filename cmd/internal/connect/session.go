@@ -83,7 +83,7 @@ func ClusterFlags(more ...cli.Flag) []cli.Flag {
 // --local.
 func ReadFlags(more ...cli.Flag) []cli.Flag {
 	return ClusterFlags(append(more,
-		&cli.StringFlag{Name: "at", Usage: "read from capital `ID`'s node", DefaultText: "any that responds"},
+		&cli.StringFlag{Name: "at", Usage: "read from capital `ID`'s node", DefaultText: "any available node"},
 		console.BoolFlag("local", "read one node's copy without asking the leader; may be stale"))...)
 }
 

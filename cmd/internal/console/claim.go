@@ -101,9 +101,9 @@ func checkOutput(name string, kind Kind, inputs []string) error {
 	case !hasContent(name):
 		return nil
 	case slices.ContainsFunc(inputs, func(input string) bool { return SameFile(name, input) }):
-		return Usagef("the output would overwrite %s, which this command reads; choose another output file", name)
+		return Usagef("the output would overwrite the input file %s; choose another output file", name)
 	case kind != Scenario && looksLikeInput(name, inputs) && !IsEarlierOutput(name, kind):
-		return Usagef("the output would overwrite %s, which looks like an input; choose another output file", name)
+		return Usagef("the output would overwrite %s, which appears to be an input file; choose another output file", name)
 	}
 	return nil
 }

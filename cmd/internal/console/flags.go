@@ -25,8 +25,8 @@ func NoMachinesFlag() cli.Flag {
 }
 
 func ForFlag() cli.Flag {
-	return &cli.StringFlag{Name: "for", Usage: "redact the output for capital `ID`: hide the nodes, and what the other capitals " +
-		"refuse or need; --for everyone hides this for all capitals",
+	return &cli.StringFlag{Name: "for", Usage: "redact the output for capital `ID`: hide node details and other capitals' limits; " +
+		"--for everyone hides all capitals' limits",
 		DefaultText: "nothing is hidden"}
 }
 
@@ -128,7 +128,7 @@ func DirectFlag() cli.Flag {
 
 // OnFlag returns --on, for a command with --direct.
 func OnFlag() cli.Flag {
-	return &cli.StringFlag{Name: "on", Usage: "the `KIND` of nodes to run on: virtual, " +
+	return &cli.StringFlag{Name: "on", Usage: "run on backend `KIND`: virtual, " +
 		"or direct (the same as --direct)", Value: string(sim.Virtual), Action: func(c *cli.Context, on string) error {
 		switch {
 		case on == string(sim.Direct):

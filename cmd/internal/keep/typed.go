@@ -161,7 +161,7 @@ func (t *Typed) Text(withVersions bool) string {
 	}
 	title := "Moves entered in " + c.Conference
 	if len(t.LeftOut) > 0 { // a report shows the title, but not the comments
-		title += ", without the moves that a script cannot express (listed at the top of the file)"
+		title += ", excluding moves that scripts do not support (listed at the top of the file)"
 	}
 	lines.add("title", word(title))
 	lines.addCalendar(c)

@@ -17,7 +17,7 @@ import (
 // ChaosFlag returns the flag that allows simulated faults.
 func ChaosFlag() cli.Flag {
 	return console.BoolFlag("chaos", "create a cluster for simulations: allow injected faults, "+
-		"and close a vote only when the first move after its deadline arrives")
+		"and delay closing an expired vote until the next move arrives")
 }
 
 func LogLevelFlag() cli.Flag {

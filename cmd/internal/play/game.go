@@ -174,7 +174,7 @@ func (g *Game) news() string {
 	rows, before := g.Rows.News(), g.past.Report
 	g.past = nil
 	if !slices.EqualFunc(before.Record, g.At.Report.Record, isAlike) {
-		return "The talks went differently in the replay:\n" + rows
+		return "The replay differs from the original session:\n" + rows
 	}
 	if !slices.Equal(raftFacts(before), raftFacts(g.At.Report)) {
 		return "The replay has different leaders, terms or indexes. These rows replace those above:\n" + rows

@@ -99,5 +99,5 @@ func (l *Line) valueOnAgenda(words *scenarios.Words, flag string, x Offer) (term
 	case agenda.TakesWords(l.known.Charter, x.Term):
 		return terms.Choice(x.Value), nil
 	}
-	return words.Value(flag+": a plan calculates with the term "+x.Term, x.Term, l.value(x))
+	return words.Value(flag+": a plan requires a number for the term "+x.Term, x.Term, l.value(x))
 }

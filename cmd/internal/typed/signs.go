@@ -51,7 +51,7 @@ func (x *index) checkTerms(words ...string) error {
 
 func (x *index) signError(word, id string) error {
 	name := x.nameBehind(id)
-	return fmt.Errorf("%q and %q differ by a symbol, but would have the same id; "+
+	return fmt.Errorf("%q and %q differ only by a symbol and would have the same id; "+
 		"use %s if that is what you meant, or choose another name", word, name, child.Quote(name))
 }
 

@@ -127,7 +127,7 @@ func protectBackup(e *console.Env, file string, next *record.BackupInfo, force b
 	if old.Format != next.Format || old.Conference == next.Conference && old.Sequence <= next.Sequence {
 		return nil
 	}
-	what := fmt.Sprintf("%s contains a backup of cluster %.80q with %s, and the new backup of %q has %s",
+	what := fmt.Sprintf("%s contains a backup of cluster %.80q with %s, and the new backup of cluster %q has %s",
 		file, old.Conference, text.Count(old.Sequence, "move"), next.Conference, text.Count(next.Sequence, "move"))
 	if !force {
 		return console.Usagef("backup: nothing was saved, because %s.\n"+

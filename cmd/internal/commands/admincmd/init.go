@@ -110,6 +110,6 @@ func unlistedText(s *scenarios.Scenario) (lines string) {
 	if lines == "" {
 		return ""
 	}
-	return "These terms and values are in no listed plan, but all capitals can read them in the initial configuration:\n" + lines +
+	return "These terms and values are not in any listed plan, but all capitals can read them in the initial configuration:\n" + lines +
 		"If any are secret, such as a fallback or a red line, remove them from the file and rerun \"parley init\".\n"
 }

@@ -170,7 +170,7 @@ func restore(e *console.Env, c *cli.Context) error {
 		one := map[string]string{"id": x.Capital, "data": x.DataFolder()}
 		text += fmt.Sprintf("  %s: %s", x.Capital, x.DataFolder())
 		if slices.Contains(done.Expelled, x.Capital) {
-			text += " is empty, because this capital was expelled"
+			text += " is empty because this capital was expelled"
 		} else if slices.Contains(without, x.Capital) {
 			text += " is empty; the node will get the record from the others"
 		}
@@ -239,7 +239,7 @@ func dryRunText(e *console.Env, c *cli.Context, done *host.RestoreResult, p *pro
 	if !hasFolders {
 		b.WriteString("\nAdd --data DIR to check the signing keys and see which moves a restore would drop.\n")
 	} else if passed && len(done.Dropped) == 0 {
-		b.WriteString("\nA restore would not drop any capital's moves from the readable records.\n")
+		b.WriteString("\nA restore would not drop any capital's moves (only readable records were checked).\n")
 	}
 	return b.String() + "Nothing was changed.\n", err
 }

@@ -116,7 +116,7 @@ func rotateKey(ctx context.Context, e *console.Env, c *cli.Context, s *connect.S
 		if _, err := identity.SigningKeyFor(folder, next.PublicKey()); err != nil {
 			return err
 		}
-		defer e.PrintErr("parley: update your safe copy of %s, which now contains the new key.\n"+
+		defer e.PrintErr("parley: update your backup copy of %s, which now contains the new key.\n"+
 			`Then run "parley backup -o FILE": restoring an older backup would make the old key valid again`,
 			filepath.Join(folder, "signing.key"))
 	}

@@ -48,7 +48,7 @@ func VerifyCommand(e *console.Env) *cli.Command {
 			&cli.StringFlag{Name: "data",
 				Usage: "also compare the file with your own record in `DIR`, a cluster or node directory"},
 			&cli.StringFlag{Name: "as", Usage: "with --data, compare with capital `ID`'s record",
-				DefaultText: "the first one that has a record"},
+				DefaultText: "the first capital that has a record"},
 			console.JSONFlag()},
 		Action: func(c *cli.Context) error { return verify(e, c) },
 	}

@@ -62,7 +62,7 @@ func ImportCommand(e *console.Env) *cli.Command {
 			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write the scenario to `F`, " +
 				"which must be a new file or the --into file", DefaultText: "standard output"},
 			&cli.StringFlag{Name: "into", Usage: "merge the sheet into scenario `FILE`, " +
-				"keeping everything that a sheet cannot express", DefaultText: "a new scenario"},
+				"preserving settings that spreadsheets don't support", DefaultText: "a new scenario"},
 			&cli.StringSliceFlag{Name: "same", Usage: "with --into: treat `OLD=NEW` as a rename; can be repeated"},
 			&cli.StringSliceFlag{Name: "new", Usage: "with --into: treat `NAME` as new rather than renamed; can be repeated"},
 			&cli.StringFlag{Name: "sheet", Usage: "read worksheet `NAME`", DefaultText: "the active sheet"},

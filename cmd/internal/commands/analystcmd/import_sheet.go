@@ -94,7 +94,7 @@ func sheetOptions(e *console.Env, c *cli.Context) (o workbench.ImportOptions, er
 	}
 	if !c.IsSet("into") {
 		if len(o.Same) > 0 {
-			err = console.Usagef("import: --same and --new require --into, the scenario to compare the sheet with")
+			err = console.Usagef("import: --same and --new require --into FILE")
 		}
 		return o, err
 	}

@@ -117,7 +117,7 @@ func recordOfScenario(e *console.Env, c *cli.Context) error {
 // recordOfFile lists the moves of a backup, if it holds.
 func recordOfFile(e *console.Env, c *cli.Context) error {
 	if c.NArg() > 1 || c.Bool("follow") {
-		return console.Usagef("record: expected at most one backup file, and none with --follow.\n" +
+		return console.Usagef("record: cannot read multiple backup files, or use --follow with a backup.\n" +
 			"To read a running cluster, leave out the file")
 	}
 	b, err := checkedBackup(e, c.Args().First())

@@ -63,7 +63,7 @@ func keepRecord(e *console.Env, c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	return keepTyped(e, c, &typedSource{record: b.Entries(), gap: errors.New("backups do not include them")})
+	return keepTyped(e, c, &typedSource{record: b.Entries(), gap: errors.New("backups contain only committed moves")})
 }
 
 func keepCluster(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session) error {
@@ -71,7 +71,7 @@ func keepCluster(ctx context.Context, e *console.Env, c *cli.Context, s *connect
 	if err != nil {
 		return err
 	}
-	from := &typedSource{record: record, gap: errors.New("they are saved only in the directory of a cluster that allows faults")}
+	from := &typedSource{record: record, gap: errors.New("the command log exists only in the directory of a cluster with faults enabled")}
 	if folder := connect.NotesFolder(s.Config); folder != "" {
 		from.notes, from.gap = notes.Read(folder)
 	}

@@ -26,7 +26,7 @@ func planLines(ctx context.Context, s *connect.Session, st *host.ConferenceStatu
 		return "No plan has been proposed.\n"
 	}
 	if connect.Furthest(st.Capitals).Sequence > maxMovesRead {
-		return outcomeLines(st.Plans, "the record is long")
+		return outcomeLines(st.Plans, "the record is too long")
 	}
 	charter, err := s.ReadCharter(ctx)
 	if err != nil {

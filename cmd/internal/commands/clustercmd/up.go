@@ -46,9 +46,10 @@ top-level "terms" key. Otherwise they are limited to the file's terms.
 On an existing cluster, "parley up" restarts any stopped or crashed nodes and
 heals all injected network faults (see "parley help faults").
 If ` + console.DataHome + ` contains only one cluster, you can leave out --data.
-If nodes are already running, Ctrl-C leaves all nodes running. If another
-"parley up" started the cluster in the foreground, they still stop when that
-command exits, even with --detach.
+
+Ctrl-C does not stop a cluster that was already running; use "parley down".
+A cluster started in the foreground stops when the original "parley up"
+exits. This includes any nodes restarted later with --detach.
 
 The nodes exit if DIR is deleted, moved or replaced. Run "parley down" before
 moving DIR to another disk, or you will lose anything committed during the
@@ -72,8 +73,8 @@ func UpCommand(e *console.Env) *cli.Command {
 			console.BoolFlag("dev", "run all nodes in one process, in memory; their state is lost on exit"),
 			console.BoolFlag("detach", `run the nodes in the background; stop them with "parley down"`, "d"),
 			console.BoolFlag("fresh", "start over: stop the cluster, rename DIR to DIR.old-TIMESTAMP, and create a new cluster"),
-			console.BoolFlag("chaos", "for simulations: close a vote only when the first move after its deadline arrives, "+
-				"not at the deadline itself (new clusters only)"),
+			console.BoolFlag("chaos", "for simulations: delay closing an expired vote until the next move "+
+				"arrives (new clusters only)"),
 			console.BoolFlag("no-page", "don't serve the cluster's live view, a local web page (--detach never serves it)"),
 			launch.LogLevelFlag(),
 		},

@@ -99,7 +99,8 @@ func saveLastCopy(e *console.Env, backup []byte) {
 		err = errors.Join(err, f.Sync(), f.Close())
 	}
 	if err != nil {
-		e.PrintErr("The record is lost: no node could write a snapshot, and the backup failed too: %v", err)
+		e.PrintErr("Failed to save the cluster's record, so its data has been lost.\n"+
+			"Could not write a snapshot or an emergency backup: %v", err)
 		return
 	}
 	e.PrintErr(`No node could write a snapshot. Keep %s: it is now the only copy of the record. See "parley help restore"`,

@@ -37,7 +37,7 @@ const ShutOutAdvice = `To invalidate it, replace the certificate authority with 
 
 func CAFlag() cli.Flag {
 	return &cli.StringFlag{Name: "ca", Usage: "use the certificate authority in directory `DIR`",
-		DefaultText: "ca in the cluster's directory"}
+		DefaultText: "the cluster's ca subdirectory"}
 }
 
 // MemberCommands returns the commands admit and expel.
@@ -185,9 +185,9 @@ func reportOtherProposal(ctx context.Context, e *console.Env, s *connect.Session
 	if len(proposed) == 0 || isSame(proposed[len(proposed)-1]) {
 		return nil
 	}
-	next := "your new proposal. Any that agreed to the old one must agree again"
+	next := "your new proposal. Capitals that agreed to the old proposal must agree again"
 	if slices.ContainsFunc(proposed, isSame) {
-		next = "that proposal, because it is newer than yours"
+		next = "the other proposal, which is newer than yours"
 	}
 	e.PrintErr("parley: another proposal already exists: %s.\nCapitals that specify only the id will now agree to %s.\n"+
 		"To correct a proposal, rerun this command with the right details and a new directory or key",
@@ -343,7 +343,7 @@ func changeMembership(ctx context.Context, e *console.Env, c *cli.Context, s *co
 	}
 	text := answerText(e, c, s, m, a)
 	if len(state.Agreed) > 0 {
-		text += report.Clean(fmt.Sprintf("Agreed: %s. Not yet: %s. Rule: %s.", strings.Join(state.Agreed, ", "),
+		text += report.Clean(fmt.Sprintf("Agreed: %s. Not yet agreed: %s. Rule: %s.", strings.Join(state.Agreed, ", "),
 			cmp.Or(strings.Join(state.NotYet, ", "), "nobody"), state.Needs)) + "\n"
 	}
 	if state.Carried && m.Verb == terms.VerbExpel {
@@ -355,7 +355,7 @@ func changeMembership(ctx context.Context, e *console.Env, c *cli.Context, s *co
 	}
 	for _, o := range state.AgreeAgain {
 		text += report.Clean(fmt.Sprintf("Enough capitals have now agreed to %s %s, "+
-			"but it takes a new move to trigger a recount. One of %s must agree again: parley %[1]s %[2]s",
+			"but votes are only recounted after a new move. One of %s must agree again: parley %[1]s %[2]s",
 			o.Verb, o.Capital, strings.Join(o.By, ", "))) + "\n"
 	}
 	return errors.Join(e.Output(c, state, text), console.Exit(outcomeStatus[a.Outcome]))

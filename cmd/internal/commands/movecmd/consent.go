@@ -28,11 +28,11 @@ func askingHelp(verb terms.Verb) string {
 	if !api.LacksVersion(&terms.Move{Verb: verb, Plan: "any"}) {
 		return ""
 	}
-	subject := "This move can get"
+	subject := "This move can cause"
 	if verb == terms.VerbAmend {
-		subject = "Without --no-consent, this move can get"
+		subject = "Without --no-consent, this move can cause"
 	}
-	return subject + ` a plan adopted.
+	return subject + ` a plan to be adopted.
 Always add --version with the version that you have read. If someone has
 amended the plan since, the move is refused, so you cannot support terms that
 you have never seen.

@@ -84,7 +84,7 @@ func guessedLength(ctx context.Context, s *connect.Session, m *terms.Move, seque
 	const advice = "Use --for to make sure that you agree to the duration you expect."
 	record, _ := newestRecord(ctx, s)
 	if uint64(len(record)) < sequence-1 {
-		return "no --for given, and the duration that you agreed to could not be read.\n" + advice
+		return "no --for given, and Parley could not determine which duration you agreed to.\n" + advice
 	}
 	requests := lengthsAsked(record[:sequence-1], m)
 	if len(requests) < 2 {

@@ -4,9 +4,10 @@ import "github.com/parley-sim/parley/node/terms"
 
 // purposes has the lines that precede the example in the help of a move.
 var purposes = map[terms.Verb]string{
-	terms.VerbPropose: "Puts a plan (a set of terms) to the vote. If the proposer has a vote, it also\nconsents.\n",
+	terms.VerbPropose: "Puts a plan (a set of terms) to the vote. Proposing counts as your consent\n" +
+		"if you are eligible to vote.\n",
 	terms.VerbConsent: "Votes for one version of a plan. A plan starts at version 1, and each\namendment adds a version.\n",
-	terms.VerbVeto:    "Blocks a plan, however the other capitals vote.\n",
+	terms.VerbVeto:    "Blocks a plan, regardless of how the other capitals vote.\n",
 	terms.VerbAmend:   "Changes a plan's terms, creating a new version to vote on.\n",
 	terms.VerbObject: "Votes against a plan or an extension, or disputes an accusation or a claim\n" +
 		"that an obligation was met.\n",

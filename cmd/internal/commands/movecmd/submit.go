@@ -25,7 +25,7 @@ import (
 // such commands have.
 func MoveFlags(more ...cli.Flag) []cli.Flag {
 	return connect.ClusterFlags(append(more,
-		&cli.Uint64Flag{Name: "number", Usage: "retry a move without recording it twice; after an UNKNOWN result, the output gives you the `N` to use", DefaultText: "a new move",
+		&cli.Uint64Flag{Name: "number", Usage: "retry a move without recording it twice; after an UNKNOWN result, use the `N` shown in the output", DefaultText: "a new move",
 			Action: console.CheckValue("number", "a move number of 1 or more", func(n uint64) bool { return n > 0 })},
 		&cli.StringFlag{Name: "time", Usage: "set the move's timestamp to `TIME`, such as 2025-03-08T21:05:00Z", DefaultText: "now"},
 		&cli.StringFlag{Name: "saying", Aliases: []string{"reason"}, Usage: "attach the comment `TEXT` to the move"})...)
@@ -100,7 +100,7 @@ func Submit(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Sess
 	switch {
 	case errors.Is(err, node.ErrWrongNumber), (wrongKey || mustUpgrade) && !answer.MayBeRecorded: // the reason says what to do
 	case answer.MayBeRecorded:
-		answer.Reason += fmt.Sprintf(". The move may have been recorded, or may still be. "+
+		answer.Reason += fmt.Sprintf(". The move may have been recorded, or may be recorded later. "+
 			"To retry without recording it twice, run the same command with --number %d", answer.Number)
 		if version := cmp.Or(answer.Version, m.Version); version != 0 && !c.IsSet("version") {
 			answer.Reason += fmt.Sprintf(" --version %d", version)

@@ -47,7 +47,7 @@ func answerText(e *console.Env, c *cli.Context, s *connect.Session, m *terms.Mov
 		note("This move had already been recorded.")
 	}
 	if a.Unsaved {
-		note(fmt.Sprintf("WARNING: the data file of %s's node was deleted, moved or replaced. "+
+		note(fmt.Sprintf("WARNING: the data file on %s's node was deleted, moved or replaced. "+
 			`Run "parley backup -o FILE" now, then check "parley status".`, m.Capital))
 	}
 	return row + notes.String()

@@ -76,7 +76,7 @@ func playByHand(e *console.Env, c *cli.Context, app func() *cli.App) error {
 
 func newPlayer(e *console.Env, c *cli.Context, app func() *cli.App) (*player, error) {
 	if c.Args().First() == "-" {
-		return nil, console.Usagef("play: cannot read the scenario from standard input, which the prompt uses; specify a file")
+		return nil, console.Usagef("play: cannot read the scenario from standard input in an interactive session; specify a file")
 	}
 	if c.IsSet("keep") && slices.Contains([]string{"", "-"}, c.String("keep")) {
 		return nil, console.Usagef("play: --keep requires a file name")
@@ -161,7 +161,7 @@ func (p *player) howToReplay() string {
 	}
 	again := "Again   " + text.Clean(command) + "\n"
 	if s.Horizon != "" {
-		again += "        To run for as long as this session, add this to the file: horizon: " + s.Horizon + "\n"
+		again += "        To replay the whole session, add this line to the file: horizon: " + s.Horizon + "\n"
 	}
 	return again
 }

@@ -55,7 +55,7 @@ func keepRun(ctx context.Context, e *console.Env, name string, s *inputs.Source,
 func scriptToKeep(ctx context.Context, e *console.Env, name string, s *inputs.Source, r *sim.Report) (string, error) {
 	if r.ProgramFailed() {
 		e.PrintErr("%s contains the moves made before the program failed. "+
-			"If you run it, it continues from there without the program.", name)
+			"Running this file continues the scenario without the program.", name)
 		return "", nil
 	}
 	for _, scope := range []keep.Scope{keep.Programs, keep.SameInstants, keep.Everybody} {

@@ -57,7 +57,7 @@ func RunCommand(e *console.Env) *cli.Command {
 		Flags: console.WithText(
 			console.SeedFlag(),
 			inputs.WithFlag(),
-			console.ChoiceFlag("on", "the `KIND` of nodes to run on: virtual, wall, cluster or direct",
+			console.ChoiceFlag("on", "run on backend `KIND`: virtual, wall, cluster or direct",
 				string(sim.Virtual), string(sim.Virtual), string(sim.Wall), string(sim.Cluster), string(sim.Direct)),
 			console.DirectFlag(),
 			console.BoolFlag("json", "print JSON: an object, or an array for several files or a directory"),

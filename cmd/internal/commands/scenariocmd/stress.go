@@ -61,7 +61,7 @@ func StressCommand(e *console.Env) *cli.Command {
 		Flags: console.WithText(
 			&cli.StringFlag{Name: "out", Usage: "write each finding as a scenario file into directory `DIR`"},
 			&cli.StringFlag{Name: "survives", Usage: "exit with status 1 if a fault no longer than `TIME`, such as 6h, changes an outcome"},
-			console.BoolFlag("verbose", "print every finding, and what was not tried"),
+			console.BoolFlag("verbose", "show all findings and untested faults"),
 			console.SeedFlag(),
 			inputs.WithFlag(),
 			console.JSONFlag(),

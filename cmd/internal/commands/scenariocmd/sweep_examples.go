@@ -45,8 +45,8 @@ func writeExamples(e *console.Env, c *cli.Context, sum *sweep.Sum, s *sweep.Summ
 			continue
 		}
 		if x.Of.Example = path; x.Impatient {
-			e.PrintErr("parley: faults alone do not explain the outcome of %s: it changes with \"answers_wait: true\".\n"+
-				"Add that key to your scenario, and repeat the sweep.", path)
+			e.PrintErr("parley: the outcome of %s depends on vote timing as well as faults, and changes with \"answers_wait: true\".\n"+
+				"Add this setting to your scenario and rerun the sweep.", path)
 		}
 	}
 	return nil

@@ -152,7 +152,7 @@ func pointToEdit(e *console.Env, c *cli.Context, names []string) {
 			return
 		}
 	}
-	e.PrintErr("To see what happens if you drag a fault or a move, run: parley edit %s", child.Quote(names[0]))
+	e.PrintErr("To edit the faults and moves interactively, run: parley edit %s", child.Quote(names[0]))
 }
 
 // momentOf returns the value of --at as page.Write needs it, such as "at=7".

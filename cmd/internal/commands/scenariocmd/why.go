@@ -62,7 +62,7 @@ func WhyCommand(e *console.Env) *cli.Command {
 		Description: whyHelp + console.Hang("  ", text.Join(why.Goals(), "or"), 77) + "\n" + whyStatusHelp,
 		Flags: console.WithText(
 			&cli.StringFlag{Name: "plan", Usage: "explain only plan `P`",
-				DefaultText: "plans that failed an expectation, or else are not in force"},
+				DefaultText: "plans with failed expectations, otherwise plans not in force"},
 			console.ChoiceFlag("to", "look for changes that lead to `OUTCOME`", "", why.Goals()...),
 			console.CountFlag("max-changes",
 				"if `N` is 1, try only single changes; otherwise also try pairs and some larger groups", 2, 50, ""),
@@ -72,7 +72,7 @@ func WhyCommand(e *console.Env) *cli.Command {
 				"try at most `N` changes on real Raft when the fast model can't be used", 0, 1_000_000,
 				fmt.Sprintf("%d, or a few if a link is too slow for Raft", why.DefaultRaftRuns)),
 			console.CountFlag("negotiations", "if capitals bargain, try at most `N` single changes and pairs",
-				0, 1_000_000, "fewer for longer talks"),
+				0, 1_000_000, "depends on the length of the talks"),
 			console.BoolFlag("verbose", "also show the timeline, more changes, and what was tried"),
 			console.SeedFlag(),
 			inputs.WithFlag(),

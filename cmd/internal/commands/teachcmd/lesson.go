@@ -132,7 +132,7 @@ func (l *lessonCall) start(args []string) error {
 	if aside != "" {
 		text += fmt.Sprintf("Renamed the old directory to %s.\n", aside)
 	}
-	text += fmt.Sprintf("Wrote to %s: %s\n", dir, cmp.Or(strings.Join(wrote, ", "), "nothing, because no file was missing"))
+	text += fmt.Sprintf("Wrote to %s: %s\n", dir, cmp.Or(strings.Join(wrote, ", "), "nothing (no files were missing)"))
 	return l.Print("%s%s", text, goThere(dir))
 }
 

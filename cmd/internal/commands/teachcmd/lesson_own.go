@@ -16,7 +16,7 @@ import (
 // This file has the parts of parley lesson that are about a teacher's own exercises.
 
 var errStrangersProgram = errors.New("this custom exercise runs an external program, " +
-	"which would have the same access to this computer as you. If you trust it, add --allow-programs")
+	"which would run with your user permissions. If you trust the program, add --allow-programs")
 
 // trusts reports whether parley lesson check may run the programs of an exercise.
 func (l *lessonCall) trusts(x *lessons.Lesson) bool {
