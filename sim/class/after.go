@@ -159,13 +159,13 @@ func (c *Class) afterRoom(r *room, names bool) AfterRoom {
 	}
 	consented := told.With(account.Consented)
 	if yes := slices.DeleteFunc(slices.Clone(a.computers), func(id string) bool { return !slices.Contains(consented, id) }); x.Signed && len(yes) > 0 {
-		a.Result += " The computer accepted for " + c.words.List(yes) + "."
+		a.Result += " The computer accepted on behalf of " + c.words.List(yes) + "."
 	}
 	if slices.ContainsFunc(x.Parties, func(p workbench.Party) bool { return p.Symbol == workbench.No && x.byComputer(p.ID) }) {
 		a.held = c.sentences(x, workbench.No)
 	}
 	if len(silent) > 0 {
-		a.held = strings.TrimSpace(a.held + " The computer had not voted on this version for " + c.words.List(silent) + ".")
+		a.held = strings.TrimSpace(a.held + " The computer had not voted on this version on behalf of " + c.words.List(silent) + ".")
 	}
 	a.accepted = c.studentsAccept(r, t)
 	return a

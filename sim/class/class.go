@@ -220,8 +220,8 @@ func (c *Class) load(context.Context) error {
 		Edition terms.Edition
 	}
 	if _ = json.Unmarshal(c.stored, &head); head.Version > stateVersion || head.Edition > terms.NewestEdition() {
-		return inputf("the class in %s was saved by a newer parley (format version %d, rules version %d; "+
-			"this one supports %d and %d) and was left unchanged. Upgrade parley to resume it, or add --new to start another class",
+		return inputf("the class in %s was saved by a newer version of Parley (format version %d, rules version %d; "+
+			"this one supports %d and %d) and was left unchanged. Upgrade Parley to resume it, or add --new to start another class",
 			o.Folder, head.Version, (&terms.Charter{Edition: head.Edition}).Rules(), stateVersion, terms.NewestEdition())
 	}
 	if err := json.Unmarshal(c.stored, &c.state); err != nil {

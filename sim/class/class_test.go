@@ -212,7 +212,7 @@ func TestAcceptIf(t *testing.T) {
 	c := newTestClassWith(t, text, 1)
 	tom, sam := c.joinAs("Tom", 1, "delta"), c.joinAs("Sam", 1, "upland")
 	c.desk.mustPost(200, "/desk/clock", object{"do": "go"})
-	const want = "Check the terms you are asking for. This plan is worth 20 points to you, but your walk-away is 40. Accept this plan anyway?"
+	const want = "Check the terms you requested. This plan is worth 20 points to you, but your walk-away value is 40. Accept this plan anyway?"
 	if got := tom.mustPost(409, "/seat/answer", object{"answer": "if", "version": 1, "values": object{"water": "30"}}); got != want {
 		t.Errorf("Delta asks for a text below its limit: got the question %q, want %q", got, want)
 	}
@@ -324,14 +324,14 @@ func TestLimits(t *testing.T) {
 	const need = " may accept only a text with “How long it holds: at least 180 days”."
 	mina.await([]any{redLine}, "limits")
 	confirm(kofi, "/seat/propose", object{"version": 1, "values": object{"length": "90d"}}, "You"+need+" Propose this plan anyway?")
-	confirm(mina, "/seat/answer", object{"version": 2, "answer": "yes"}, redLine+" This plan is worth 46 points to you, but your walk-away is 55. Accept this plan anyway?")
+	confirm(mina, "/seat/answer", object{"version": 2, "answer": "yes"}, redLine+" This plan is worth 46 points to you, but your walk-away value is 55. Accept this plan anyway?")
 	ada.mustPost(200, "/seat/answer", object{"version": 2, "answer": "yes"})
 	ada.await(true, "text", "signed")
 	if received := string(ada.receivedBytes()); strings.Contains(received, "must never accept") || strings.Contains(received, "may accept only") {
 		t.Error("North has received the limits of another capital")
 	}
 	a := c.discussion(t.Context(), true)
-	if want := "In room 1, Harbour signed below its limit. Harbour" + need + " Why did Harbour sign?"; !slices.Contains(a.Questions, want) {
+	if want := "In room 1, Harbour accepted less than its minimum. Harbour" + need + " Why did Harbour sign?"; !slices.Contains(a.Questions, want) {
 		t.Errorf("the discussion has the questions %q, want one of them to be %q", a.Questions, want)
 	}
 	if got := a.Sheets[2].Limits; !slices.Equal(got, []string{"Harbour" + need}) {

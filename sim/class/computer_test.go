@@ -70,7 +70,7 @@ func TestComputerGivesIn(t *testing.T) {
 	harbour.mustPost(200, "/seat/answer", object{"answer": "yes", "version": 2})
 	c.desk.mustPost(200, "/desk/end", object{})
 	a := c.discussion(t.Context(), false)
-	if want := "The computer accepted for South."; a.Rooms[0].Symbol != workbench.Yes || !strings.HasSuffix(a.Rooms[0].Result, want) {
+	if want := "The computer accepted on behalf of South."; a.Rooms[0].Symbol != workbench.Yes || !strings.HasSuffix(a.Rooms[0].Result, want) {
 		t.Errorf("the room ends with %q, want a signature and %q", a.Rooms[0].Result, want)
 	}
 	if table := string(c.desk.get("/after/moves.csv?names=no")); !strings.Contains(table, "south,the computer,consent") {
@@ -107,7 +107,7 @@ func TestStudentsAreNotBlamed(t *testing.T) {
 	c.desk.mustPost(200, "/desk/end", object{})
 	a := c.discussion(t.Context(), true)
 	all := strings.Join(a.Questions, "\n")
-	if strings.Contains(all, "not sign it?") || !strings.Contains(all, "South (the computer) voted on the last version, but this was not recorded.") || !strings.Contains(all, "1 move that was not recorded") {
+	if strings.Contains(all, "not sign it?") || !strings.Contains(all, "South (the computer) voted on the last version, but the vote was not recorded.") || !strings.Contains(all, "1 move that was not recorded") {
 		t.Errorf("the questions are\n%s\nwant the one answer that was not recorded, and no blame", all)
 	}
 }

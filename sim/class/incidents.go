@@ -206,7 +206,7 @@ func (c *Class) machineFact(r *room, t *workbench.Table) (f fact, lost, had bool
 		"commit moves, and when could they not?"}
 	if lost = len(missing) > 0 && (t.Plan.Outcome != terms.Adopted || told.Cause == account.MaybeFault); lost {
 		f.headline, f.reason = fmt.Sprintf("In room %d, the nodes did not record every vote.", r.number),
-			fmt.Sprintf("%s voted on the last version, but this was not recorded. That was a technical failure, "+
+			fmt.Sprintf("%s voted on the last version, but the vote was not recorded. This was a technical failure, "+
 				"not a political decision. %s",
 				c.players(missing, func(id string) bool { return computer[id] }), f.headline)
 	}

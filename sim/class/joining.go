@@ -105,7 +105,7 @@ func (c *Class) sit(w http.ResponseWriter, r *http.Request, q *request) error {
 		case s.Closed:
 			return refusef(403, "The class is closed to new students. Ask your teacher to reopen it.")
 		case len(s.People) >= mostPeople:
-			return refusef(409, "The class is full: it can have at most %d people.", mostPeople)
+			return refusef(409, "The class is full: the limit is %d students.", mostPeople)
 		case q.Any:
 			q.place = cmp.Or(c.nextSeat(q.Room), c.nextSeat(0))
 		case q.Seat == "":

@@ -25,9 +25,9 @@ type fact struct {
 // to the students of the capital.
 func (c *Class) against(capital string, settings []terms.Setting, own bool) string {
 	a, name := policy.Assess(c.scenario, capital, settings), c.words.Name(capital)
-	points := fmt.Sprintf("The plan is worth %s to %s, whose walk-away is %s.", text.Points(a.Points), name, a.WalkAway)
+	points := fmt.Sprintf("The plan is worth %s to %s, whose walk-away value is %s.", text.Points(a.Points), name, a.WalkAway)
 	if own {
-		name, points = "You", fmt.Sprintf("This plan is worth %s to you, but your walk-away is %s.",
+		name, points = "You", fmt.Sprintf("This plan is worth %s to you, but your walk-away value is %s.",
 			text.Points(a.Points), a.WalkAway)
 	}
 	_, why := workbench.Limits(c.scenario, capital, name, settings)
@@ -45,9 +45,9 @@ func (c *Class) limitFacts(r *AfterRoom, t *workbench.Table) (facts []fact) {
 			continue // the text has passed without the consent of this capital, or there is no student to ask
 		}
 		if why := c.against(x.ID, t.Plan.Terms, false); why != "" {
-			facts = append(facts, fact{fmt.Sprintf("In room %d, %s signed below its limit.", room, x.Name), why, fmt.Sprintf("Why did %s sign?", x.Name), x.ID})
+			facts = append(facts, fact{fmt.Sprintf("In room %d, %s accepted less than its minimum.", room, x.Name), why, fmt.Sprintf("Why did %s sign?", x.Name), x.ID})
 		} else if a := policy.Assess(c.scenario, x.ID, t.Plan.Terms); a.Scored && a.Points == a.WalkAway {
-			facts = append(facts, fact{fmt.Sprintf("In room %d, %s signed at its limit.", room, x.Name),
+			facts = append(facts, fact{fmt.Sprintf("In room %d, %s accepted exactly its minimum.", room, x.Name),
 				fmt.Sprintf("The plan is worth %s to %s, the minimum that it can accept.", text.Points(a.Points), x.Name),
 				fmt.Sprintf("Why did %s not get more?", x.Name), x.ID})
 		}

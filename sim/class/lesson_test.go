@@ -55,7 +55,7 @@ func TestPass(t *testing.T) {
 	}
 	c.desk.mustPost(200, "/desk/end", object{})
 	a := c.discussion(t.Context(), true)
-	if a.Headline != "Room 1 signed without Ridge." || !strings.Contains(a.Reason, "worth 35 points to Ridge, whose walk-away is 50") || a.Axis != "ridge" {
+	if a.Headline != "Room 1 signed without Ridge." || !strings.Contains(a.Reason, "worth 35 points to Ridge, whose walk-away value is 50") || a.Axis != "ridge" {
 		t.Errorf("the discussion says %q %q, with the axis %q; want that room 1 signed without Ridge, why, and Ridge on an axis", a.Headline, a.Reason, a.Axis)
 	}
 }
@@ -190,7 +190,7 @@ func TestStoredState(t *testing.T) {
 	}
 	for _, newer := range []string{`{"Version": 2, "People": "of another type"}`, `{"Version": 1, "Edition": 99}`} {
 		stored, err := open([]byte(newer))
-		if !errors.As(err, new(*InputError)) || !strings.Contains(err.Error(), "newer parley") || !bytes.Equal(stored, []byte(newer)) {
+		if !errors.As(err, new(*InputError)) || !strings.Contains(err.Error(), "newer version of Parley") || !bytes.Equal(stored, []byte(newer)) {
 			t.Errorf("the state %s: got the error %v and the state %s; want a refusal, and no change", newer, err, stored)
 		}
 	}

@@ -141,7 +141,7 @@ func (c *Class) answer(ctx context.Context, q *request) error {
 	wanted, _ := c.withValues(v.Terms, q.Values) // the values are possible: see settings
 	if why := c.against(at.Seat, wanted, true); m.Verb == terms.VerbConsent && why != "" && !q.Sure {
 		if m.If != nil {
-			why = "Check the terms you are asking for. " + why
+			why = "Check the terms you requested. " + why
 		}
 		return &refused{Status: 409, Ask: why + " Accept this plan anyway?"}
 	}
@@ -252,7 +252,7 @@ func (c *Class) note(_ context.Context, q *request) error {
 		case c.countInMinute("notes of "+q.sender, 1) > notesPerMinute:
 			return refusef(429, "You are sending notes too quickly. Wait a minute, or talk to the others in person.")
 		case s.notesFrom(here.place) >= mostNotes:
-			return refusef(409, "Your seat has reached its limit of %d notes. Talk to the others in person.", mostNotes)
+			return refusef(409, "You cannot send any more notes (limit: %d per capital). Talk to the others in person.", mostNotes)
 		case s.storeIfNew(q.id):
 			s.Notes = append(s.Notes, Message{Minute: c.elapsed() / 60, Text: words, Room: here.Room, From: here.Seat, To: q.To, Person: q.sender})
 		}

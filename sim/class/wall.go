@@ -67,7 +67,7 @@ func (c *Class) wallState() *WallState {
 	}
 	s.Headline = roomsSigned(yes, len(s.Rooms))
 	if no > 0 {
-		s.Reason = "In " + text.Count(no, "room") + ", somebody says no or the vote has failed."
+		s.Reason = "In " + text.Count(no, "room") + ", a capital objects or the vote has failed."
 	}
 	return s
 }

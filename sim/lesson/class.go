@@ -62,10 +62,10 @@ func Class(all []Summary) []chart.Section {
 	for _, student := range slices.Sorted(maps.Keys(files)) {
 		if n := len(files[student]); n > 1 {
 			of := map[bool]string{true: "both", false: "all"}[n == 2]
-			note := fmt.Sprintf("%s: found %d files and used the best points from %s. If these are different students, "+
+			note := fmt.Sprintf("%s: found %d files and used the highest score from %s. If these are different students, "+
 				"change the name in one file.", student, n, of)
 			if paths := slices.Sorted(maps.Keys(files[student])); slices.ContainsFunc(paths, func(path string) bool { return filepath.Ext(path) != ".json" }) {
-				note = fmt.Sprintf("%s: used the best points from %s. If these are different students, "+
+				note = fmt.Sprintf("%s: used the highest score from %s. If these are different students, "+
 					"give each a directory with their name.", student, text.Join(paths, "and"))
 			}
 			points.Blocks = append(points.Blocks, chart.Para{Text: note, Look: chart.Unsure})
@@ -147,16 +147,16 @@ func firstAnswers(puzzles []*lessons.Lesson, best map[string]map[string]Summary)
 		return chart.Section{}
 	}
 	more := chart.Para{Text: "To see a question and its answers: parley lesson notes " + shortName(puzzles[0]), Look: chart.Faint}
-	return chart.Section{Heading: "First answers in the puzzles", Blocks: []chart.Block{table, more}}
+	return chart.Section{Heading: "Puzzle questions: first attempts", Blocks: []chart.Block{table, more}}
 }
 
 // firstPredictions returns a chart for each answered question of an exercise: how many students
 // gave each answer in their first prediction. The parameter "best" has the work of the students, by
 // student and exercise.
 func firstPredictions(l *lessons.Lesson, best map[string]map[string]Summary) chart.Section {
-	section := chart.Section{Heading: fmt.Sprintf("First predictions in exercise %s: %s", shortName(l), l.Title)}
+	section := chart.Section{Heading: fmt.Sprintf("Initial predictions for exercise %s: %s", shortName(l), l.Title)}
 	if isPuzzle(l.Number) {
-		section.Heading = fmt.Sprintf("First answers in puzzle %s: %s", shortName(l), l.Title)
+		section.Heading = fmt.Sprintf("Initial answers for puzzle %s: %s", shortName(l), l.Title)
 	}
 	for _, q := range l.Questions {
 		given := countAnswers(l, q.ID, best)

@@ -295,7 +295,7 @@ func GradePredictions(l *lessons.Lesson, answers, firstAnswers map[string]string
 		case given == "":
 			r.FeedbackID, r.Feedback = q.ID+"=", "The answer to this question is missing or invalid."
 		case !r.Held:
-			r.FeedbackID, r.Feedback = q.ID+"="+given, cmp.Or(q.Feedback[given], q.Feedback["*"], "This is not the right answer.")
+			r.FeedbackID, r.Feedback = q.ID+"="+given, cmp.Or(q.Feedback[given], q.Feedback["*"], "This answer is incorrect.")
 		case answered && before != q.Answer:
 			r.Points, r.Feedback = q.Points/2, q.Why
 		default:

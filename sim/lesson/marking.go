@@ -217,7 +217,7 @@ func (k *marker) gradeSenders() {
 			others = append(others[:2], fmt.Sprintf("%d others", n-2))
 		}
 		if others != nil {
-			g.Notes = append(g.Notes, "the same work as "+text.Join(others, "and"))
+			g.Notes = append(g.Notes, "same submission as "+text.Join(others, "and"))
 		}
 	}
 	k.all = append(k.all, rows...)

@@ -170,7 +170,7 @@ func TestEachStudentHasOneRow(t *testing.T) {
 		{files{"a.zip": files{"b.zip": work.named(`mine\`).zipped()}.zipped()}, "10", ""},
 		{files{"a.zip": work.named("../../mine/").zipped()}, "10", ""},
 		{files{"a.zip": work.named("Eve_7_assignsubmission_file/").zipped()}, "10", ""},
-		{files{"both.zip": unsolved.named("a/").and(work.named("b/")).and(unsolved.named("c/")).zipped()}, "10", "the best of several copies"},
+		{files{"both.zip": unsolved.named("a/").and(work.named("b/")).and(unsolved.named("c/")).zipped()}, "10", "highest score of several submissions"},
 		{files{"work.json": saved(l, "", rightAnswer)}, "10", ""},
 		{files{"ben.json": saved(l, "Ben", rightAnswer)}, "10", "the name in the file is “Ben”"},
 		{unsolved, "4", "fails “The truce is adopted”"},
@@ -233,7 +233,7 @@ func TestSameWorkOfTwoStudents(t *testing.T) {
 	work := solved(exercise(lessons.Template()))
 	other := work.and(files{"talks.yaml": work["talks.yaml"] + "\n# mine\n"})
 	dir := work.named("ana_1_11_").and(work.named("LATE_anon_x7Kp2_12_")).and(other.named("cy_3_13_")).write(t)
-	want := []string{"ana | 10 ✓ | the same work as anon_x7Kp2", "anon_x7Kp2 | 10 ✓ | the same work as ana", "cy | 10 ✓"}
+	want := []string{"ana | 10 ✓ | same submission as anon_x7Kp2", "anon_x7Kp2 | 10 ✓ | same submission as ana", "cy | 10 ✓"}
 	if got := table(mark(t, dir)); !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
@@ -291,8 +291,8 @@ func TestEarlierVersions(t *testing.T) {
 		{[]*lessons.Lesson{first}, "ana | 10 ✓", ""},
 		{[]*lessons.Lesson{exercise(lessons.Template(), "title: ", "title: New ",
 			"[harbour, north, south]", "{harbour: {}, north: {name: Norland}, south: {}}")}, "ana | 10 ✓", lesson.OtherWords},
-		{[]*lessons.Lesson{longer}, "ana | 4 ✗ | made a change that is not allowed; work on an earlier version", lesson.OtherTask},
-		{[]*lessons.Lesson{longer, first}, "ana | 10 ✓ | work on an earlier version", lesson.OtherTask},
+		{[]*lessons.Lesson{longer}, "ana | 4 ✗ | made a change that is not allowed; uses an earlier version of the exercise", lesson.OtherTask},
+		{[]*lessons.Lesson{longer, first}, "ana | 10 ✓ | uses an earlier version of the exercise", lesson.OtherTask},
 	} {
 		if all := mark(t, dir, c.originals...); table(all)[0] != c.row || sheet(all)[0]["version"] != c.version {
 			t.Errorf("got %q and the version %q, want %q and %q", table(all), all[0].Version, c.row, c.version)

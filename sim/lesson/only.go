@@ -79,7 +79,7 @@ func (g *Summary) withoutWorkIn(l *lessons.Lesson) Summary {
 }
 
 // noWork says that a student has handed in only other exercises.
-func (g *Summary) noWork() string { return fmt.Sprintf("no work for exercise %s", g.column()) }
+func (g *Summary) noWork() string { return fmt.Sprintf("no submission for exercise %s", g.column()) }
 
 // bestCopy returns the better of a student's two copies of one exercise, with a note.
 func bestCopy(first, second Summary) Summary {
@@ -87,7 +87,7 @@ func bestCopy(first, second Summary) Summary {
 	if second.beats(&first) {
 		best = second
 	}
-	best.note("the best of several copies")
+	best.note("highest score of several submissions")
 	return best
 }
 

@@ -12,7 +12,7 @@ import (
 
 // The table of points, and the remarks below it.
 
-const legend = "✓ passed   ✗ not passed   … question unanswered   – no work\n? not graded, or only in part   S solution used"
+const legend = "✓ passed   ✗ not passed   … question unanswered   – no work\n? ungraded or partly graded   S solution used"
 
 // bestWork returns the work that counts, by student and exercise.
 func bestWork(all []Summary) map[string]map[string]Summary {
@@ -144,7 +144,7 @@ func (g *Summary) remark(isOneOfSeveral bool) (r remark) {
 	}
 	parts := append([]string{reason}, g.Notes...)
 	if g.Version == OtherTask {
-		parts = append(parts, "work on an earlier version")
+		parts = append(parts, "uses an earlier version of the exercise")
 	}
 	r.words = strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), "; ")
 	return r

@@ -33,13 +33,13 @@ var teaching = map[string]struct {
 	"p-shorter": {15,
 		"Elect Paris, and keep going until Kyiv has its no-op. Cut Paris off, heal the link between London and Kyiv, " +
 			"and elect Kyiv.",
-		"Students ask for London's vote while all logs end in term 2. Length then decides, and London refuses."},
+		"Students ask for London's vote while all logs end in term 2. London then refuses, because its log is longer."},
 	"p-stale": {20,
-		"Amend at London. Deliver the entry to Paris, and the response to London. Elect Paris with Kyiv's vote, " +
+		"Submit the amendment at London. Deliver the entry to Paris, and the response to London. Elect Paris with Kyiv's vote, " +
 			"before it hears from London again.",
 		"Students depose London before it has committed the amendment, so its client is never told “recorded”."},
 	"p-twice": {20,
-		"Amend at London, deliver the entry to Paris, and crash London. Elect Paris, and keep going. Restart London, " +
+		"Submit the amendment at London, deliver the entry to Paris, and crash London. Elect Paris, and keep going. Restart London, " +
 			"let it catch up, retry, and keep going.",
 		"Students crash London after it has responded, so its client already knows the result."},
 	"p-erase": {40,

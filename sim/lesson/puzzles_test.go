@@ -43,8 +43,8 @@ func TestSavedPuzzlesPass(t *testing.T) {
 func TestOnlyTheReplayPassesAPuzzle(t *testing.T) {
 	for address, want := range map[string]string{
 		"p-elect.1.t2":            "Ada: fails “Kyiv is a leader” and",
-		"p-elect.16.t1n9t2n3":     "Ada: fails “It commits an entry of its own term” #stage=p-elect.16.t1n9t2n3",
-		"p-elect.1.c0t2n7":        "ada.json, P1: click 1 (c0) in this address is not allowed",
+		"p-elect.16.t1n9t2n3":     "Ada: fails “Kyiv commits an entry from its own term” #stage=p-elect.16.t1n9t2n3",
+		"p-elect.1.c0t2n7":        "ada.json, P1: click 1 (c0) in this link is not allowed",
 		"free3.9.t2n7":            "does not belong to this puzzle",
 		"p-split.6.t1t2t3d1d8":    "does not belong to this puzzle",
 		"p-elect-solution.9.t2n7": "the built-in solution",

@@ -66,7 +66,7 @@ func TestNewerProgress(t *testing.T) {
 	_, inFile := lesson.OpenAll(filepath.Join(dir, "ana.json"))
 	_, _, atStart := lesson.Start(allLessons(t)[0], dir, lesson.AddMissing, lesson.State{}.Started)
 	for _, err := range []error{inFolder, inFile, atStart} {
-		if err == nil || !strings.Contains(err.Error(), "newer parley (format version 3") || strings.Contains(err.Error(), "delete") {
+		if err == nil || !strings.Contains(err.Error(), "newer version of Parley (format version 3") || strings.Contains(err.Error(), "delete") {
 			t.Errorf("got the error %v, want one that names the newer version, and does not advise to delete the file", err)
 		}
 	}

@@ -21,7 +21,7 @@ func Text(g *Grade, o text.Options) string {
 			"Unanswered: %s. The scenario was not run.", text.Join(g.Unanswered, "and")))
 		return p.String()
 	}
-	headings := map[string]string{Question: "Your predictions", Check: "What happened with your file"}
+	headings := map[string]string{Question: "Your predictions", Check: "Results for your file"}
 	for i := range g.Results {
 		r := &g.Results[i]
 		if i == 0 || r.Kind != g.Results[i-1].Kind {

@@ -42,7 +42,7 @@ func TestCorrectedPrediction(t *testing.T) {
 // ended.
 func TestPlanWithoutReasons(t *testing.T) {
 	s := &submission{lesson: &lessons.Lesson{Feedback: map[string]string{"open": "{because}"}}}
-	for version, want := range []string{"Nobody has proposed it.", "The vote has not ended yet."} {
+	for version, want := range []string{"The plan was never proposed.", "The vote has not ended yet."} {
 		r := &run{Report: &sim.Report{Scenario: &scenarios.Scenario{}, Plans: []terms.PlanView{{ID: "tower", Version: version, Outcome: terms.Open}}}}
 		if got := s.wrongOutcome("open", r, "tower").text; got != want {
 			t.Errorf("an open plan with version %d: feedback = %q, want %q", version, got, want)

@@ -202,7 +202,7 @@ func (s *submission) aboutPlan(r *run, plan string) []any {
 		}
 	}
 	return []any{"version", p.Version, "objectors", s.names(objectors...), "reasons", strings.Join(reasons, " "), "points", words.Worth(worth),
-		"plan", plan, "outcome", p.Outcome, "because", cmp.Or(strings.TrimSpace(because), "Nobody has proposed it."),
+		"plan", plan, "outcome", p.Outcome, "because", cmp.Or(strings.TrimSpace(because), "The plan was never proposed."),
 		"who", s.names(consented...), "missing", cmp.Or(text.Join(missing, "and"), "nobody")}
 }
 

@@ -215,7 +215,7 @@ func JUnit(w io.Writer, grades []Summary) error {
 			case r.Skipped:
 				c.Skipped = &junit.Result{Message: "not checked, because an earlier check failed"}
 			case !r.Held && g.Passed:
-				c.Skipped = &junit.Result{Message: "the first answer was wrong, which does not fail a puzzle"}
+				c.Skipped = &junit.Result{Message: "the first answer was wrong, but this does not affect passing"}
 			case !r.Held:
 				c.Failure = &junit.Result{Message: map[string]string{Question: "the answer is wrong", Check: "the condition is not met"}[r.Kind], Type: r.Kind, Data: text.Clean(r.Feedback)}
 			}

@@ -70,8 +70,8 @@ func notesTable(t *testing.T, s *scenarios.Scenario) []string {
 	if len(blockers) > 0 {
 		who = prose.Join(blockers, "and")
 	}
-	rows := []string{fmt.Sprintf("| Texts that can be written | %d |", len(all)), fmt.Sprintf("| Texts that pass | %d |", passing),
-		fmt.Sprintf("| Texts that everybody accepts | %d |", accepted), fmt.Sprintf("| Who can stop a text alone | %s |", who)}
+	rows := []string{fmt.Sprintf("| Possible deals | %d |", len(all)), fmt.Sprintf("| Deals that pass | %d |", passing),
+		fmt.Sprintf("| Deals that everybody accepts | %d |", accepted), fmt.Sprintf("| Who can block a deal alone | %s |", who)}
 	r, err := Analyze(context.Background(), s, Options{})
 	if errors.Is(err, ErrNoSheets) {
 		return rows
@@ -90,6 +90,6 @@ func notesTable(t *testing.T, s *scenarios.Scenario) []string {
 		id := s.Parties[i].Capital
 		points = append(points, words.Name(id)+" "+r.Nash[0].Scores[id].String())
 	}
-	return append(rows, fmt.Sprintf("| The best text for all together (Nash point) | %s |", strings.Join(text, ", ")),
-		fmt.Sprintf("| What it is worth | %s |", strings.Join(points, ", ")))
+	return append(rows, fmt.Sprintf("| Best joint deal (Nash point) | %s |", strings.Join(text, ", ")),
+		fmt.Sprintf("| Points for that deal | %s |", strings.Join(points, ", ")))
 }

@@ -48,7 +48,7 @@ var errNoPuzzles = errors.New("not a puzzle progress file; create one with “Sa
 
 func parse(text string) (f file, err error) {
 	if len(text) > MaxSize {
-		return f, fmt.Errorf("too large for a puzzle progress file (limit: %d bytes)", MaxSize)
+		return f, fmt.Errorf("the file is too large to be a puzzle progress file (limit: %d bytes)", MaxSize)
 	}
 	data, err := textfile.JSON([]byte(text))
 	if err != nil {

@@ -69,7 +69,7 @@ func (n Names) GoesBack(leader, follower int, first, last uint64) Step {
 // SendsSnapshot is the step of a leader that was refused, and cannot go back in its log.
 func (n Names) SendsSnapshot(leader, follower int, index uint64) Step {
 	return Step{Head: fmt.Sprintf("%s backtracks and sends %s its snapshot of %s", n[leader], n[follower], Entries(1, index)),
-		Why:    "its log no longer reaches back far enough",
+		Why:    "the required entries are no longer in its log",
 		Arrows: []Arrow{{From: leader, To: follower, Label: "snapshot"}}}
 }
 
@@ -137,7 +137,7 @@ func (l Logs) OldEntry(leader int, term, last uint64) (entry End, found bool) {
 func (n Names) MayNotCount(leader int, term uint64, entry End) Step {
 	s := Step{Head: fmt.Sprintf("A majority has entry %d, but %s cannot commit it yet", entry.Index, n[leader]),
 		Why: fmt.Sprintf("the entry is from term %d, and %s is leader in term %d", entry.Term, n[leader], term)}
-	return s.And("It can only be committed along with a later entry from the leader's own term.")
+	return s.And("The entry can only be committed along with a later entry from the leader's own term.")
 }
 
 // Deposed is the step of a leader that gets a message of a later term.

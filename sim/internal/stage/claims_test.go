@@ -36,7 +36,7 @@ var claims = []struct {
 	pattern string
 	holds   func(m *moment) bool
 }{
-	{`@ starts term # as a candidate and votes for itself: its election timer has run out. It asks the others for their votes.`, func(m *moment) bool {
+	{`@ starts term # as a candidate and votes for itself: its election timer has run out. It requests votes from the other nodes.`, func(m *moment) bool {
 		return m.is().role == "candidate" && m.is().term == m.n[0] && m.was().term == m.n[0]-1 && m.is().votedFor == m.subject
 	}},
 	{`@ votes for @:`, func(m *moment) bool { return m.is().votedFor == m.who[1] }},
@@ -81,7 +81,7 @@ var claims = []struct {
 	{`@'s [a-z ]+ is on its way to @: @ believes that node is the leader, and only a leader adds entries to the log.`, func(m *moment) bool {
 		return m.history.leaders[m.is().term] == m.who[1] && m.noLogChanges()
 	}},
-	{`(This copy of )?@'s [a-z ]+ is not stored: @ (knows of no leader. Only a leader adds entries to the log|is not currently the leader).`, func(m *moment) bool {
+	{`(This copy of )?@'s [a-z ]+ is not stored: @ (has no known leader. Only a leader adds entries to the log|is not currently the leader).`, func(m *moment) bool {
 		return m.now[m.who[1]].role != "leader" && m.noLogChanges()
 	}},
 	{`@ stores (its own|@'s) [a-z ]+ as entry #: it believes it is the leader in term #.`, func(m *moment) bool {
@@ -90,9 +90,9 @@ var claims = []struct {
 			made.By == m.who[len(m.who)-1] && m.has(made.noun())
 	}},
 	{`This \w+ has no effect until it is committed.`, func(m *moment) bool { return !m.isRepeat(len(m.is().log)) }},
-	{`It is a repeat: an earlier entry has the same client and serial number.`, func(m *moment) bool { return m.isRepeat(len(m.is().log)) }},
+	{`This entry is a duplicate: an earlier entry has the same client and serial number.`, func(m *moment) bool { return m.isRepeat(len(m.is().log)) }},
 	{`The client gets a response when its own node applies this entry.`, func(m *moment) bool { return m.isRead(len(m.is().log)) }},
-	{`A repeat changes nothing.`, func(m *moment) bool { return m.commitsAny(m.isRepeat) }},
+	{`The duplicate has no effect.`, func(m *moment) bool { return m.commitsAny(m.isRepeat) }},
 	{`A read changes nothing.`, func(m *moment) bool { return m.commitsAny(m.isRead) }},
 	{`@ stores %: its log matches @'s up to entry #.`, func(m *moment) bool {
 		return m.was().termAt(m.n[0]) != m.is().termAt(m.n[0]) && len(m.is().log) == m.n[1] && m.n[2] == m.n[0]-1 && startsWith(m.was().log, m.is().log[:m.n[2]])
@@ -118,12 +118,12 @@ var claims = []struct {
 			m.has("never") != wasCommitted
 	}},
 	{`, so the (\w+ in (it|them)|moves in them) never took effect.`, func(m *moment) bool { return m.frame.Nodes[m.subject].GoneFrom > 0 }},
-	{`A majority has entry #, but @ cannot commit it yet: the entry is from term #, and @ is leader in term #. It can only be committed along with a later entry from the leader's own term.`, func(m *moment) bool {
+	{`A majority has entry #, but @ cannot commit it yet: the entry is from term #, and @ is leader in term #. The entry can only be committed along with a later entry from the leader's own term.`, func(m *moment) bool {
 		return m.is().role == "leader" && m.is().term == m.n[2] && m.n[1] < m.n[2] && m.copies(m.n[0], m.n[1]) >= 3 && len(m.history.committed) < m.n[0]
 	}},
 	{`@ learns that @ has entry #.`, func(m *moment) bool { return m.is().role == "leader" && m.is().commit == m.was().commit }},
 	{`The entry is already committed.`, func(m *moment) bool { return m.was().commit >= numbersIn(m.frame.Head)[0] }},
-	{`It knows of # logs with this entry, and needs 3 to commit it.`, func(m *moment) bool { return m.n[0] < 3 && m.is().commit < numbersIn(m.frame.Head)[0] }},
+	{`The entry is confirmed in # logs; 3 are needed to commit it.`, func(m *moment) bool { return m.n[0] < 3 && m.is().commit < numbersIn(m.frame.Head)[0] }},
 	{`It is no longer the leader of term #, so nothing changes.`, func(m *moment) bool {
 		return (m.was().role != "leader" || m.was().term > m.n[0]) && m.is().role == m.was().role && m.is().term == m.was().term
 	}},
@@ -140,19 +140,19 @@ var claims = []struct {
 		return m.each(m.who[:len(m.who)-1], func(c int) bool { return m.before[c].commit < m.n[0] && m.now[c].commit == m.n[0] })
 	}},
 	{`It learns that entry # is committed.`, func(m *moment) bool { return m.was().commit < m.n[0] && m.is().commit == m.n[0] }},
-	{`@'s heartbeat reaches @. It carries no entries, and only signals that the leader is alive.`, func(m *moment) bool {
+	{`@'s heartbeat reaches @. A heartbeat carries no entries, and only signals that the leader is alive.`, func(m *moment) bool {
 		return m.noLogChanges() && m.each(m.who[1:], func(c int) bool { return m.history.leaders[m.now[c].term] == m.subject })
 	}},
 
 	{`@ accepts @'s heartbeat: its log matches @'s up to entry #.`, func(m *moment) bool {
 		return m.noLogChanges() && m.history.leaders[m.is().term] == m.who[1] && m.is().termAt(m.n[0]) == m.is().term
 	}},
-	{`It only acknowledges a heartbeat, so no index changes.`, func(m *moment) bool { return reflect.DeepEqual(m.was(), m.is()) }},
+	{`The response only acknowledges a heartbeat, so no index changes.`, func(m *moment) bool { return reflect.DeepEqual(m.was(), m.is()) }},
 
-	{`@'s [a-z0-9 ]+ is held back on its way to @. It will not arrive until you deliver it. The nodes are not notified.`, func(m *moment) bool {
+	{`@'s [a-z0-9 ]+ is held back on its way to @. The message will not arrive until you deliver it. The nodes are not notified.`, func(m *moment) bool {
 		return reflect.DeepEqual(m.before, m.now) && m.holds(m.who[0], m.who[1])
 	}},
-	{`@ gives up waiting for @'s response: the request has timed out. It cannot tell whether its request or the response was lost. ` +
+	{`@ gives up waiting for @'s response: the request has timed out. The leader cannot tell whether its request or the response was lost. ` +
 		`The [a-z0-9 ]+ is still held back.`, func(m *moment) bool {
 		return m.is().role == "leader" && (m.holds(m.who[0], m.who[1]) || m.holds(m.who[1], m.who[0]))
 	}},
@@ -179,7 +179,7 @@ var claims = []struct {
 	{`@ crashes. Its log, term and vote are saved on disk. Its role and commit index are lost.`, func(m *moment) bool {
 		return m.is().role == "down" && m.noLogChanges() && m.is().term == m.was().term && m.is().votedFor == m.was().votedFor
 	}},
-	{`@ restarts as a follower in term #. It has its log, but does not know which entries are committed.`, func(m *moment) bool {
+	{`@ restarts as a follower in term #. The node still has its log, but does not know which entries are committed.`, func(m *moment) bool {
 		return m.is().role == "follower" && m.is().term == m.n[0] && m.is().commit == 0 && m.noLogChanges()
 	}},
 	{`@ (is isolated from all other nodes|are cut off from the others). The nodes are not notified.`, func(m *moment) bool { return m.each(others(m.who...), m.isCutFrom) }},

@@ -19,7 +19,7 @@ func (s *Stage) timeOut(c int) {
 	s.timeouts++
 	n.timedOut, n.votes = s.timeouts, 1
 	_, now := s.look(c)
-	step := s.names.Stands(c, now.term, raftsteps.TimedOut).And("It asks the others for their votes.")
+	step := s.names.Stands(c, now.term, raftsteps.TimedOut).And("It requests votes from the other nodes.")
 	for _, m := range s.collect(c) {
 		step.Arrows = append(step.Arrows, m.arrow())
 	}
@@ -41,7 +41,7 @@ func (s *Stage) vote(m *message, r *raft.RequestVoteRequest) {
 	frame := s.tell(withNewTerm(step, before, now))
 	comparesLogs := reason == raftsteps.LogBehind || reason == raftsteps.LogFits
 	if comparesLogs && s.shown[m.from].end() != asked.AskerEnd {
-		frame.Aside = fmt.Sprintf("That was %s's log when it sent the request.", s.names[m.from])
+		frame.Aside = fmt.Sprintf("The comparison uses %s's log as it was when the request was sent.", s.names[m.from])
 	}
 }
 

@@ -48,7 +48,7 @@ func (s *Stage) lastWins() (wins []win) {
 }
 
 func twoWinners(s *Stage) []Tick {
-	ticks := []Tick{{Text: "A node wins a new term"}, {Text: "Another wins the same term"}}
+	ticks := []Tick{{Text: "A node wins a new term"}, {Text: "Another node wins the same term"}}
 	for i, w := range s.lastWins() {
 		ticks[i].Held, ticks[i].Now = true, fmt.Sprintf("%s, term %d", s.names[w.leader], w.term)
 	}

@@ -63,7 +63,7 @@ func kyivCommits(s *Stage) []Tick {
 	n, leads := s.shown[kyiv], s.leads(kyiv)
 	return []Tick{
 		leads,
-		{Text: "It commits an entry of its own term", Held: leads.Held && n.termAt(n.commit) == n.term},
+		{Text: "Kyiv commits an entry from its own term", Held: leads.Held && n.termAt(n.commit) == n.term},
 	}
 }
 
@@ -87,9 +87,9 @@ func splitInThree(s *Stage) []Tick {
 		}
 	}
 	return []Tick{
-		{Text: "Exactly three run in a new term", Held: len(votes) == 3, Now: fmt.Sprint("now ", len(votes))},
-		atLeast("All have voted in that term", all, 5),
-		{Text: "Nobody gets three votes", Held: most < 3, Now: fmt.Sprint("most: ", most)},
+		{Text: "A new term has exactly three candidates", Held: len(votes) == 3, Now: fmt.Sprint("now ", len(votes))},
+		atLeast("All nodes have voted in that term", all, 5),
+		{Text: "No candidate gets three votes", Held: most < 3, Now: fmt.Sprint("most: ", most)},
 	}
 }
 
@@ -122,13 +122,13 @@ func vetoIsReplaced(s *Stage) string {
 	if s.committedTerm() <= firstTerm {
 		return ""
 	}
-	return "A different entry 4 is committed, so the veto can never count."
+	return "A different entry 4 is committed, so the veto can never take effect."
 }
 
 func shorterLogWins(s *Stage) []Tick {
 	voted := Tick{Text: "London votes for another node"}
-	leads := Tick{Text: "That node wins London's term"}
-	shorter := Tick{Text: "Its log is shorter than London's"}
+	leads := Tick{Text: "That node wins the election"}
+	shorter := Tick{Text: "The winner's log is shorter than London's"}
 	if l := s.shown[london]; l.vote != london && l.vote != raftsteps.Nobody {
 		n := s.shown[l.vote]
 		voted.Held, voted.Now = true, s.names[l.vote]
@@ -143,8 +143,8 @@ func newestLeaderIsStale(s *Stage) []Tick {
 	hasHeard := func(n state) bool { return n.Move.Fate == recorded }
 	isStale := func(n state) bool { return n.is(raft.Leader, term) && n.Holds != nil && n.Holds.Buffer == proposed }
 	return []Tick{
-		{Text: "A client is told 10 km is recorded", Held: s.count(hasHeard) > 0},
-		{Text: "The latest term's leader has 20 km", Held: s.count(isStale) > 0},
+		{Text: "A client is told the amendment is recorded", Held: s.count(hasHeard) > 0},
+		{Text: "The newest leader's buffer is still 20 km", Held: s.count(isStale) > 0},
 	}
 }
 
@@ -152,7 +152,7 @@ func noStaleRead(s *Stage) string {
 	canHear := func(n state) bool { return n.Move.Fate == waiting || n.Move.Fate == recorded }
 	switch {
 	case s.count(holdsAmendment) == len(s.nodes):
-		return "All nodes now have 10 km, so none can be stale."
+		return "All nodes have applied the amendment, so none can be stale."
 	case s.amendments == 0:
 		return ""
 	case s.count(canHear) == 0:
@@ -168,9 +168,9 @@ func settledByRetry(s *Stage) []Tick {
 	countsUnknown := l.Move.Fate == unknown && s.count(holdsAmendment) > 0
 	hasRepeat := slices.ContainsFunc(l.log[:min(l.commit, l.last())], func(e entry) bool { return e.isRepeat })
 	return []Tick{
-		Tick{Text: "First: 10 km counts, fate “unknown”", Held: countsUnknown}.once(),
-		{Text: "London's commit index covers a repeat", Held: hasRepeat},
-		{Text: "Its client is told “recorded”", Held: l.Move.Fate == recorded},
+		Tick{Text: "First: the amendment is applied while “unknown” to its client", Held: countsUnknown}.once(),
+		{Text: "London knows a duplicate is committed", Held: hasRepeat},
+		{Text: "London's client is told “recorded”", Held: l.Move.Fate == recorded},
 	}
 }
 
@@ -178,13 +178,13 @@ func answeredTooEarly(s *Stage) string {
 	if s.shown[london].Move.Fate != recorded || s.verdict.Ticks[0].Held {
 		return ""
 	}
-	return "The client has received a response, so the amendment's fate is no longer unknown."
+	return "The client has received a response, so it already knows the amendment's result."
 }
 
 func vetoErased(s *Stage) []Tick {
 	return []Tick{
 		atLeast("First: the veto is in three logs", s.count(hasVeto), 3).once(),
-		{Text: "Then: another entry 4 is committed", Held: s.committedTerm() > firstTerm},
+		{Text: "Then: a different entry 4 is committed", Held: s.committedTerm() > firstTerm},
 	}
 }
 

@@ -115,7 +115,7 @@ func (s *Stage) deliverHeartbeats(first *message) {
 		return
 	}
 	s.tell(raftsteps.Step{Head: fmt.Sprintf("%s's heartbeat reaches %s", s.names[leader], s.names.List(reached)), Arrows: arrows}.
-		And("It carries no entries, and only signals that the leader is alive."))
+		And("A heartbeat carries no entries, and only signals that the leader is alive."))
 	s.resting = true
 }
 

@@ -41,7 +41,7 @@ func (s *Stage) hold(m *message) {
 	s.take(m)
 	s.held = append(s.held, m)
 	step := raftsteps.Step{Head: fmt.Sprintf("%s's %s is held back on its way to %s", s.names[m.from], m.noun(), s.names[m.to])}
-	s.tell(step.And("It will not arrive until you deliver it. The nodes are not notified."))
+	s.tell(step.And("The message will not arrive until you deliver it. The nodes are not notified."))
 }
 
 // awaited returns a held message that keeps a leader from sending to a follower, or nil. Without its
@@ -66,7 +66,7 @@ func (s *Stage) giveUp(m *message) {
 	leader, follower := m.parties()
 	step := raftsteps.Step{Head: fmt.Sprintf("%s gives up waiting for %s's response",
 		s.names[leader], s.names[follower]), Why: "the request has timed out"}
-	s.tell(step.And("It cannot tell whether its request or the response was lost. The %s is still held back.", m.noun()))
+	s.tell(step.And("The leader cannot tell whether its request or the response was lost. The %s is still held back.", m.noun()))
 }
 
 // ignoreLate makes the step of an answer for which its receiver has given up waiting.

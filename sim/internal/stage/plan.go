@@ -178,7 +178,7 @@ func (p *plan) apply(log []entry, commit uint64, names raftsteps.Names) (said []
 		said = append(said, fmt.Sprintf("The rules refuse %d moves, starting with %s.", len(refused), refused[0]))
 	}
 	if hasRepeat {
-		said = append(said, "A repeat changes nothing.")
+		said = append(said, "The duplicate has no effect.")
 	}
 	if hasRead {
 		said = append(said, "A read changes nothing.")

@@ -157,9 +157,9 @@ func (p *Puzzle) Judge(written string) (v *Verdict, err error) {
 	case err != nil:
 		return nil, err
 	case a.scene == p.ID+shownSuffix:
-		return nil, errors.New("this address replays the built-in solution, so it does not count")
+		return nil, errors.New("this link replays the built-in solution, so it does not count")
 	case a.scene != p.ID:
-		return nil, fmt.Errorf("address %.40q does not belong to this puzzle (expected it to start with %s)", written, p.ID)
+		return nil, fmt.Errorf("link %.40q does not belong to this puzzle (expected it to start with %s)", written, p.ID)
 	}
 	s, _ := p.open(p.ID)
 	defer s.Close()

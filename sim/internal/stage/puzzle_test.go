@@ -37,7 +37,7 @@ func TestEachPuzzleNeedsItsMoves(t *testing.T) {
 func TestVerdicts(t *testing.T) {
 	const crashedLeaderIsHeard = "p-erase.0.d1i0t4d8d9d7d10d11i4t1n10x13d24d27d28c1c2c4s4r0r4t4t4n43"
 	for address, want := range map[string]string{
-		"p-save.0.t1n17":                   "the veto can never count",
+		"p-save.0.t1n17":                   "the veto can never take effect",
 		crashedLeaderIsHeard:               "The veto is committed",
 		"p-erase.0.i0t1n30":                "before the veto reached three logs",
 		"p-stored.0.n6":                    "has raised its commit index",
@@ -46,9 +46,9 @@ func TestVerdicts(t *testing.T) {
 		"p-forget.0.t1t2d1d5c0s0d3d8":      "London has voted twice in term 3: for Paris and for Kyiv",
 		"p-forget.0.t1t2d1d5c1c0s0d3d8n9":  "London has voted twice",
 		"p-forget.0.t1d1t0t1d5d8c2s2d7d11": "Kyiv has voted twice in term 4",
-		"p-elect.0.c0":                     "click 1 (c0) in this address is not allowed",
+		"p-elect.0.c0":                     "click 1 (c0) in this link is not allowed",
 		"p-stored.0.l":                     "not allowed",
-		"p-stale.0.e0e0":                   "click 2 (e0) in this address is not allowed",
+		"p-stale.0.e0e0":                   "click 2 (e0) in this link is not allowed",
 		"p-twice.0.e1":                     "not allowed",
 		"p-elect.0.t3":                     "invalid click",
 		"p-elect.0.t2n5000":                "at most 5000 clicks",

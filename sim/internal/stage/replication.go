@@ -17,7 +17,7 @@ func (s *Stage) submit(m move) {
 	case m.By:
 		s.store(m.By, m, nil)
 	case raftsteps.Nobody:
-		s.tell(raftsteps.Step{Head: s.notStored(m), Why: s.names[m.By] + " knows of no leader"}.And("Only a leader adds entries to the log."))
+		s.tell(raftsteps.Step{Head: s.notStored(m), Why: s.names[m.By] + " has no known leader"}.And("Only a leader adds entries to the log."))
 	default:
 		sent := &message{from: m.By, to: leader, body: m}
 		s.queue = append(s.queue, sent)
@@ -57,7 +57,7 @@ func (s *Stage) store(c int, m move, arrows []raftsteps.Arrow) {
 	case m.Verb == verbRead:
 		step = step.And("The client gets a response when its own node applies this entry.")
 	case now.log[now.last()-1].isRepeat:
-		step = step.And("It is a repeat: an earlier entry has the same client and serial number.")
+		step = step.And("This entry is a duplicate: an earlier entry has the same client and serial number.")
 	default:
 		step = step.And("This %s has no effect until it is committed.", nouns[m.Verb])
 	}
@@ -182,7 +182,7 @@ func (s *Stage) hearFollower(m *message, answer *raft.AppendEntriesResponse) {
 		from, to := entriesOf(sent[0].body.(*raft.AppendEntriesRequest))
 		s.tell(s.names.GoesBack(c, m.from, from, to)).show(s, from-1)
 	case len(r.Entries) == 0:
-		s.tell(step.And("It only acknowledges a heartbeat, so no index changes."))
+		s.tell(step.And("The response only acknowledges a heartbeat, so no index changes."))
 	case now.commit > before.commit:
 		n.acked[m.from], n.next[m.from] = last, last+1
 		step = s.names.Commits(c, m.from, now.commit, now.term)
@@ -197,7 +197,7 @@ func (s *Stage) hearFollower(m *message, answer *raft.AppendEntriesResponse) {
 			step = step.And("The entry is already committed.")
 		} else if now.termAt(last) == now.term {
 			have := s.those(func(other int) bool { return other == c || n.acked[other] >= last })
-			step = step.And("It knows of %s with this entry, and needs %d to commit it.", text.Count(len(have), "log"), s.majority())
+			step = step.And("The entry is confirmed in %s; %d are needed to commit it.", text.Count(len(have), "log"), s.majority())
 		}
 		s.tell(step).show(s, last)
 	}
