@@ -33,7 +33,7 @@ func (w Words) otherFailure(p *account.Plan) string {
 	words := only(x.Version != max(1, p.View.Version), fmt.Sprint(" at version ", x.Version))
 	words += only(x.Stage != p.View.Stage, w.stage(x.Procedure, x.Stage))
 	if missing := account.MissingConsents(x); len(x.Tally.Object) == 0 && len(missing) > 0 {
-		return words + " with no consent from " + w.listAmid(missing)
+		return words + " for lack of the consent of " + w.listAmid(missing)
 	}
 	return words + only(p.HasOtherBlockers(), w.noFrom(x))
 }
@@ -42,7 +42,7 @@ func (w Words) noFrom(v *terms.PlanView) string {
 	if len(v.Tally.Object) == 0 {
 		return ""
 	}
-	return " with a no vote from " + w.listAmid(v.Tally.Object)
+	return " with a no from " + w.listAmid(v.Tally.Object)
 }
 
 // Shifts writes which answers counted for another version than without faults.

@@ -21,9 +21,9 @@ type Kind string
 // The kinds of ids, as the sender's list calls them.
 const (
 	Capital   Kind = "Party"
-	Plan      Kind = "Paper"
-	Step      Kind = "Step"
-	Term      Kind = "Article"
+	Plan      Kind = "Plan"
+	Step      Kind = "Obligation"
+	Term      Kind = "Term"
 	Option    Kind = "Value"
 	Procedure Kind = "Procedure"
 )
