@@ -12,7 +12,7 @@ func TestViewsAreLegible(t *testing.T) {
 	s.change("", func(object) { setMachines(s, 5) })
 	for _, c := range []struct{ address, script, views string }{
 		{"/desk", `document.querySelector(".net button").click()`, ".network"},
-		{"/wall", `document.dispatchEvent(new KeyboardEvent("keydown", {key: "m"}))`, ".network"},
+		{"/wall", `document.dispatchEvent(new KeyboardEvent("keydown", {key: "n"}))`, ".network"},
 		{"/after", `document.querySelectorAll(".num")[3].click()`, ".story, .play"},
 	} {
 		for _, width := range []int64{1440, 390} {

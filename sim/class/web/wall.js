@@ -7,7 +7,7 @@ import { follow } from "./follow.js";
 import { runOf } from "./room.js";
 import { Clock, code, Part, ready, valueOf } from "./shared.js";
 
-const KEYS = { l: "Lobby", t: "Terms", r: "Rooms", m: "Nodes", d: "Dark", b: "Blank" };
+const KEYS = { l: "Lobby", t: "Terms", r: "Rooms", n: "Nodes", d: "Dark", b: "Blank" };
 // If a text has more parties than this, its list names at most FEW - 1 parties that say no, and
 // counts the others.
 const FEW = 6;
@@ -29,7 +29,9 @@ class Wall {
     this.el = h("main", {}, this.view.el);
     put(document.body, this.el, this.keys, this.offline);
     document.addEventListener("keydown", (e) => {
-      if (!e.ctrlKey && !e.metaKey && !e.altKey && e.key.toLowerCase() in KEYS) this.press(e.key.toLowerCase());
+      const typed = e.key.toLowerCase();
+      const key = typed === "m" ? "n" : typed; // teachers' notes may still say M
+      if (!e.ctrlKey && !e.metaKey && !e.altKey && key in KEYS) this.press(key);
     });
     addEventListener("resize", () => this.fit());
   }
@@ -39,7 +41,7 @@ class Wall {
     if (key === "d") root.dataset.theme = root.dataset.theme === "dark" ? "light" : "dark";
     else if (key === "b") this.blank = !this.blank;
     else {
-      const view = { l: "lobby", t: "text", r: "table", m: "machines" }[key];
+      const view = { l: "lobby", t: "text", r: "table", n: "machines" }[key];
       if (["text", "machines"].includes(view) && this.shown === view && !this.blank) this.room++; // the next room
       this.chosen = view;
       this.blank = false;
