@@ -185,6 +185,15 @@ func TestBesideTheResult(t *testing.T) {
 	}
 }
 
+func TestTheTimelineSaysWhenItLeavesOutMoves(t *testing.T) {
+	for id, want := range map[string]bool{"washington-august": true, "lost-veto": false} {
+		p := browser.Open(t, savePage(t, "", playLibrary(t, id)), 1366, 768, false)
+		if got := browser.Eval[bool](p, `document.querySelector(".timeline .partial").offsetWidth > 0`); got != want {
+			t.Errorf("%s: the note on other plans is shown: %t, want %t", id, got, want)
+		}
+	}
+}
+
 // TestEqualNodesShareALog goes through a run of twelve nodes, in which one crashes and one is partitioned.
 func TestEqualNodesShareALog(t *testing.T) {
 	text := strings.NewReplacer("capitals: [london, kyiv, moscow]", "capitals: [london, kyiv, moscow, a, b, c, d, e, f, g, h, i]",

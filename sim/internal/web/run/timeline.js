@@ -6,6 +6,7 @@ import { Answers } from "./answers.js";
 import { Drawing } from "./drawing.js";
 import { Frame } from "./frame.js";
 import { showHelp } from "./help.js";
+import { marksOf } from "./layout.js";
 import { PlanList } from "./planlist.js";
 import { drawButtons, targetAt, targetsOf } from "./targets.js";
 import { Texts } from "./texts.js";
@@ -64,9 +65,10 @@ export class Timeline {
     const onclick = () => showHelp(this.run, hooks.help);
     const help = h("button.link.opens-help", { type: "button", "aria-haspopup": "dialog", onclick }, "Help");
     this.shortened = h("span", {}, "Not to scale.");
+    this.partial = h("span.partial", { hidden: true }, "Select another plan to see all of its moves.");
     this.switch = h("button.link", { type: "button", onclick: () => this.toggle() });
     this.detailed = h("div", { hidden: true });
-    this.foot = h("p.sub", {}, this.hint, this.shortened, this.folded, this.switch, help);
+    this.foot = h("p.sub", {}, this.hint, this.partial, this.shortened, this.folded, this.switch, help);
     this.el = h("section.card.timeline", {}, h("h2.sr", {}, "Timeline"), this.plot, this.detailed, this.foot);
     this.labelSwitch();
     this.observer = new ResizeObserver(() => requestAnimationFrame(() => this.resized()));
@@ -110,7 +112,7 @@ export class Timeline {
     this.detailed.hidden = !this.detailed.hidden;
     this.plot.hidden = !this.detailed.hidden;
     this.fillDetailed();
-    this.shortened.hidden = this.folded.hidden = true;
+    this.partial.hidden = this.shortened.hidden = this.folded.hidden = true;
     this.drawing = undefined;
     if (this.plot.hidden) this.hooks.ondraw?.(undefined);
     if (this.moment) this.show(this.moment, this.plan, this.states);
@@ -167,6 +169,7 @@ export class Timeline {
     const drawing = (this.drawing = new Drawing(this.run, this.frame));
     this.svg.setAttribute("height", this.frame.height);
     this.shortened.hidden = !this.frame.isNarrow;
+    this.partial.hidden = marksOf(this.run, this.plan).length === this.run.course.marks.length;
     this.folded.hidden = !this.frame.folded;
     setText(this.folded, `Show all ${this.run.capitals.length} capitals`);
     put(this.picture, drawing.elements);
