@@ -147,8 +147,8 @@ func (s *State) amend(p *plan, m *Move) *refusal {
 	if why != nil {
 		return why
 	}
-	text := amended(p.Terms, set, m.Drop)
-	if slices.EqualFunc(text, p.Terms, func(a, b Setting) bool { return a.Term == b.Term && a.Value.Equal(b.Value) }) {
+	text := Amended(p.Terms, set, m.Drop)
+	if SameSettings(text, p.Terms) {
 		return refuse(RefusedNoChange, "the amendment does not change %s", planID(p.ID))
 	}
 	next := plan{PlanView: PlanView{Terms: text}, Draft: p.Draft}
@@ -166,20 +166,6 @@ func (s *State) amend(p *plan, m *Move) *refusal {
 	}
 	s.authorConsents(p, m)
 	return nil
-}
-
-// amended merges new settings into a text. Both are sorted by term.
-func amended(old, set []Setting, drop []string) []Setting {
-	text := make([]Setting, 0, len(old)+len(set))
-	for _, x := range old {
-		for len(set) > 0 && set[0].Term < x.Term {
-			text, set = append(text, set[0]), set[1:]
-		}
-		if isReplaced := len(set) > 0 && set[0].Term == x.Term; !isReplaced && !slices.Contains(drop, x.Term) {
-			text = append(text, x)
-		}
-	}
-	return append(text, set...)
 }
 
 // clearVetoesAfterAmendment removes the vetoes on the old text. But a veto stays if it cites terms

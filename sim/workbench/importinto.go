@@ -91,7 +91,7 @@ func (m *merger) merge() (*scenarios.Scenario, error) {
 func (m *merger) keepStartingText(after *scenarios.Scenario) (*scenarios.Scenario, error) {
 	for _, old := range m.s.Plans {
 		now := after.Plan(old.ID)
-		untouched := now.Working && now.Draft.Title == old.Draft.Title && feasible.SameText(now.Draft.Terms, old.Draft.Terms)
+		untouched := now.Working && now.Draft.Title == old.Draft.Title && terms.SameSettings(now.Draft.Terms, old.Draft.Terms)
 		if !untouched || !positions.IsStartingText(m.s, &old) || positions.IsStartingText(after, now) {
 			continue
 		}

@@ -201,7 +201,7 @@ func (f *changeFinder) crossingsOf(t *trial) (crossed []limit, respected []strin
 // also does so without changes, or with another text that it changes.
 func (f *changeFinder) refusersOf(t *trial) (ids []string) {
 	for _, v := range append([]terms.PlanView{*t.view}, t.plans...) {
-		if v.ID != t.view.ID && feasible.SameText(v.Terms, planOf(f.base, v.ID).Terms) {
+		if v.ID != t.view.ID && terms.SameSettings(v.Terms, planOf(f.base, v.ID).Terms) {
 			continue
 		}
 		for _, l := range f.allCrossedBy(&v, nil) {

@@ -58,7 +58,7 @@ func (x *changeSearch) adoptedPlans() (ids []string) {
 func (x *changeSearch) faultsChangedAText() bool {
 	faultless := account.RunOf(x.scenario, x.base).Faultless()
 	return faultless != nil && slices.ContainsFunc(x.scenario.Plans, func(p scenarios.Plan) bool {
-		return !feasible.SameText(lastText(x.base, &p), lastText(faultless, &p))
+		return !terms.SameSettings(lastText(x.base, &p), lastText(faultless, &p))
 	})
 }
 

@@ -127,7 +127,7 @@ func (c *comparison) papers() {
 		}
 		// An amendment is told as a move. This is about the version that the file writes out.
 		before, after := old.plan.Draft.Terms, p.plan.Draft.Terms
-		first := only(!feasible.SameText(after, p.text), ", in its first version,")
+		first := only(!terms.SameSettings(after, p.text), ", in its first version,")
 		for _, id := range c.now.differences(before, after) {
 			about.Term = id
 			from := cmp.Or(c.old.unreadIn(old, id), c.old.value(id, feasible.ValueIn(before, id)))

@@ -85,7 +85,7 @@ func (t *Talks) SummaryBeside(plan string, adopted []string) Summary {
 func (t *Talks) Prospect(plan string, other []terms.Setting) *feasible.Prospect {
 	p := t.tabled(plan)
 	d := t.draft(p)
-	if other != nil && !feasible.SameText(other, p.text) {
+	if other != nil && !terms.SameSettings(other, p.text) {
 		d.Text, d.Adopted = other, false
 		return feasible.NewFinder(t.assumed, t.said, append(each(t.papers, t.draft), d)...).Find(d)
 	}

@@ -107,7 +107,7 @@ func sameEnding(a, b *terms.PlanView) bool {
 	if a.Outcome != b.Outcome || (a.Version == 0) != (b.Version == 0) {
 		return false
 	}
-	return a.Agreement == nil || a.Agreement.Status == b.Agreement.Status && feasible.SameText(a.Terms, b.Terms)
+	return a.Agreement == nil || a.Agreement.Status == b.Agreement.Status && terms.SameSettings(a.Terms, b.Terms)
 }
 
 // IsTableOfPositions reports whether nothing happens in a scenario but that papers are proposed.
@@ -128,7 +128,7 @@ func (t *Talks) papersOf(plan *scenarios.Plan) []*paper {
 		}
 	}
 	last := t.said.Last(plan.ID)
-	p.unwritten = positions.IsStartingText(t.book.File, plan) && (last == nil || feasible.SameText(last.Text, p.text))
+	p.unwritten = positions.IsStartingText(t.book.File, plan) && (last == nil || terms.SameSettings(last.Text, p.text))
 	v, proposed := t.book.State.Plan(plan.ID)
 	if tabled := t.book.Paper(plan.ID); tabled != nil {
 		p.text, p.superseded, p.standings = tabled.Text, true, t.book.Alphabetical(tabled.Standings)
@@ -160,7 +160,7 @@ func (t *Talks) isSigned(p *paper) bool {
 		return false
 	}
 	alone := viewIn(t.alone, p.plan.ID)
-	return !t.book.IsSimulated(p.view) || !IsTableOfPositions(t.s) && alone.Agreement != nil && feasible.SameText(alone.Terms, p.text)
+	return !t.book.IsSimulated(p.view) || !IsTableOfPositions(t.s) && alone.Agreement != nil && terms.SameSettings(alone.Terms, p.text)
 }
 
 // named names a paper in a sentence.
