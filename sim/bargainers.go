@@ -4,7 +4,7 @@ import (
 	"strconv"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/bargain"
+	"github.com/parley-sim/parley/sim/internal/core/bargain"
 	"github.com/parley-sim/parley/sim/policy"
 )
 

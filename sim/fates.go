@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/deadline"
-	"github.com/parley-sim/parley/sim/internal/hold"
+	"github.com/parley-sim/parley/sim/internal/core/deadline"
+	"github.com/parley-sim/parley/sim/internal/core/hold"
 )
 
 // This file takes each move through the states of its [Fate].

@@ -8,7 +8,7 @@ import (
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/storage"
-	"github.com/parley-sim/parley/sim/internal/peek"
+	"github.com/parley-sim/parley/sim/internal/core/peek"
 	"github.com/parley-sim/parley/sim/network"
 )
 

@@ -3,7 +3,7 @@ package sim
 import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/hold"
+	"github.com/parley-sim/parley/sim/internal/core/hold"
 )
 
 // actJointly lets the first capital of a step propose or amend, and the others consent to that text.

@@ -10,7 +10,7 @@ import (
 	"github.com/parley-sim/parley/node/storage"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/check"
-	"github.com/parley-sim/parley/sim/internal/instant"
+	"github.com/parley-sim/parley/sim/internal/core/instant"
 )
 
 // journal collects what the machines report from their own goroutines.

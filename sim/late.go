@@ -5,7 +5,7 @@ import (
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/instant"
+	"github.com/parley-sim/parley/sim/internal/core/instant"
 )
 
 // isLate reports whether the rules would now count an answer for a later question than its own.

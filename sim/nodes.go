@@ -13,7 +13,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/check"
-	"github.com/parley-sim/parley/sim/internal/turns"
+	"github.com/parley-sim/parley/sim/internal/core/turns"
 	"github.com/parley-sim/parley/sim/network"
 )
 

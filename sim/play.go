@@ -21,7 +21,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/agent"
 	"github.com/parley-sim/parley/sim/bubble"
-	"github.com/parley-sim/parley/sim/internal/peek"
+	"github.com/parley-sim/parley/sim/internal/core/peek"
 	"github.com/parley-sim/parley/sim/network"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/bargain"
+	"github.com/parley-sim/parley/sim/internal/core/bargain"
 	"github.com/parley-sim/parley/sim/policy"
 )
 

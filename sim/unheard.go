@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/instant"
+	"github.com/parley-sim/parley/sim/internal/core/instant"
 )
 
 // Unheard says that scenario time passed in which a capital's machine did not know of a vote.

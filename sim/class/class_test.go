@@ -17,7 +17,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/bargain"
+	"github.com/parley-sim/parley/sim/internal/core/bargain"
 )
 
 // testClass is a class in this process. Its time passes only when a test calls advance.

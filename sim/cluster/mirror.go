@@ -16,7 +16,7 @@ import (
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/instant"
+	"github.com/parley-sim/parley/sim/internal/core/instant"
 )
 
 // mirror is a copy of a capital's state. It replays the moves of the capital's event stream, some

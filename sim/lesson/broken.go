@@ -7,7 +7,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
-	"github.com/parley-sim/parley/sim/internal/outages"
+	"github.com/parley-sim/parley/sim/internal/core/outages"
 )
 
 // broken has the faults that each node and link has at some moment of a script that is not played.

@@ -9,14 +9,17 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/contrast"
-	"github.com/parley-sim/parley/sim/internal/rows"
+	"github.com/parley-sim/parley/sim/report/internal/rows"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // This file words the comparison of two runs.
 
+// Comparison is a table of two runs side by side.
+type Comparison = rows.Comparison
+
 // Contrast words a comparison of two runs. Like [Words.Book], it is for Parley's own packages.
-func (w Words) Contrast(c *contrast.Contrast) *rows.Comparison {
+func (w Words) Contrast(c *contrast.Contrast) *Comparison {
 	t := contraster{w, c}
 	t.inRows = true
 	out := &rows.Comparison{Outcome: rows.Compared{Label: "Outcome", Cells: [2]string{t.outcome(contrast.Base), t.outcome(contrast.Changed)}}}

@@ -6,7 +6,7 @@ import (
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/rows"
+	"github.com/parley-sim/parley/sim/report/internal/rows"
 )
 
 // mayBeRecorded reports whether an entry that the view's record lacks can be committed all the same. A leader

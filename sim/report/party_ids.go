@@ -9,7 +9,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/analyst/tabled"
-	"github.com/parley-sim/parley/sim/internal/rename"
+	"github.com/parley-sim/parley/sim/report/internal/rename"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 

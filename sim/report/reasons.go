@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/veto"
+	"github.com/parley-sim/parley/sim/internal/core/veto"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report/text"
 )

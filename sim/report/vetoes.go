@@ -6,7 +6,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/internal/account"
-	"github.com/parley-sim/parley/sim/internal/rows"
+	"github.com/parley-sim/parley/sim/report/internal/rows"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 

@@ -11,7 +11,7 @@ import (
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/faultfile"
 	replays "github.com/parley-sim/parley/sim/internal/replay"
-	"github.com/parley-sim/parley/sim/internal/strip"
+	"github.com/parley-sim/parley/sim/workbench/internal/strip"
 )
 
 // outcomes is the answer to "strip": how a plan ends for each position of a drag.

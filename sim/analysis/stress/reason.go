@@ -8,13 +8,13 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/contrast"
-	"github.com/parley-sim/parley/sim/internal/rows"
+	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // explanation compares the run of a finding with the run without an added fault.
 type explanation struct {
-	*rows.Comparison
+	*report.Comparison
 	hit string // a clause: a fault of the script hits another leader; "" if none does
 }
 

@@ -6,7 +6,6 @@ import (
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/contrast"
 	"github.com/parley-sim/parley/sim/internal/replay"
-	"github.com/parley-sim/parley/sim/internal/rows"
 	"github.com/parley-sim/parley/sim/report"
 )
 
@@ -14,7 +13,7 @@ import (
 
 // table is the comparison for one plan.
 type table struct {
-	*rows.Comparison
+	*report.Comparison
 	plan string
 }
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/veto"
+	"github.com/parley-sim/parley/sim/internal/core/veto"
 )
 
 // Plan returns the account of a plan, whose state after the moves so far is v.

@@ -2,7 +2,7 @@ package account
 
 import (
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/outages"
+	"github.com/parley-sim/parley/sim/internal/core/outages"
 )
 
 // CanRecord returns who the account thinks can record at the end of an instant.

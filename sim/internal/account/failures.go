@@ -7,7 +7,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/outages"
+	"github.com/parley-sim/parley/sim/internal/core/outages"
 )
 
 // Failure is a fault of the script as it was played, until it was repaired. A crash or an isolation

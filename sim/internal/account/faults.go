@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/deadline"
-	"github.com/parley-sim/parley/sim/internal/instant"
+	"github.com/parley-sim/parley/sim/internal/core/deadline"
+	"github.com/parley-sim/parley/sim/internal/core/instant"
 )
 
 // Hindrance is what a fault did to a capital.

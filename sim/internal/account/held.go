@@ -5,8 +5,8 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/deadline"
-	"github.com/parley-sim/parley/sim/internal/instant"
+	"github.com/parley-sim/parley/sim/internal/core/deadline"
+	"github.com/parley-sim/parley/sim/internal/core/instant"
 )
 
 // This file reads the fates of moves.

@@ -7,7 +7,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/outages"
+	"github.com/parley-sim/parley/sim/internal/core/outages"
 )
 
 // Of returns the accounts at the end of a run, in the order of r.Plans. If the run had faults, Of

@@ -6,8 +6,8 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/outages"
-	"github.com/parley-sim/parley/sim/internal/quorum"
+	"github.com/parley-sim/parley/sim/internal/core/outages"
+	"github.com/parley-sim/parley/sim/internal/core/quorum"
 )
 
 // This file asks the rule for a quorum what some of a run's failures would do alone.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/deadline"
+	"github.com/parley-sim/parley/sim/internal/core/deadline"
 )
 
 // Up to 0.10.0, a report has no fates. Its other fields give most of one: all but the line that a step

@@ -7,7 +7,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
-	"github.com/parley-sim/parley/sim/internal/deadline"
+	"github.com/parley-sim/parley/sim/internal/core/deadline"
 )
 
 // This file reads the facts of one run.

@@ -2,7 +2,7 @@ package stage
 
 import (
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/raftsteps"
+	"github.com/parley-sim/parley/sim/internal/core/raftsteps"
 )
 
 // Each capital has a client, which talks only to its own node. That node answers when it applies the

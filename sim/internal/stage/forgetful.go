@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/parley-sim/parley/sim/internal/raftsteps"
+	"github.com/parley-sim/parley/sim/internal/core/raftsteps"
 )
 
 // In the last puzzle, a crash wipes a node's vote. So the stage has to remember what the disks do not.

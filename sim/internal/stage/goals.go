@@ -6,7 +6,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/parley-sim/parley/sim/internal/raftsteps"
+	"github.com/parley-sim/parley/sim/internal/core/raftsteps"
 )
 
 // The goals and dead ends of the puzzles. They read the nodes, since a frame has only a part of each log.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/parley-sim/parley/sim/internal/raftsteps"
+	"github.com/parley-sim/parley/sim/internal/core/raftsteps"
 )
 
 // beat moves the clocks of the leaders until they have sent to each follower. If some have news, only

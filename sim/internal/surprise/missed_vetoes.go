@@ -7,7 +7,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/veto"
+	"github.com/parley-sim/parley/sim/internal/core/veto"
 )
 
 // MissedVeto is a condition that steers a run, and tests a plan for "vetoed". A veto has stopped that plan,

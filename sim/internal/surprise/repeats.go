@@ -7,7 +7,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
-	"github.com/parley-sim/parley/sim/internal/outages"
+	"github.com/parley-sim/parley/sim/internal/core/outages"
 )
 
 // This file finds steps that repeat the words of an earlier step, and do less than they seem to.

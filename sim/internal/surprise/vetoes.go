@@ -6,7 +6,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/veto"
+	"github.com/parley-sim/parley/sim/internal/core/veto"
 )
 
 // This file finds the claims in which "vetoed" or "recorded: consent" does not mean what an author may think.

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/raftsteps"
+	"github.com/parley-sim/parley/sim/internal/core/raftsteps"
 	"github.com/parley-sim/parley/sim/network"
 )
 

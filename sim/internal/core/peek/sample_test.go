@@ -10,7 +10,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/bubble"
-	"github.com/parley-sim/parley/sim/internal/peek"
+	"github.com/parley-sim/parley/sim/internal/core/peek"
 	"github.com/parley-sim/parley/sim/network"
 )
 

@@ -102,8 +102,8 @@ func compareWithPage(t *testing.T, s *scenarios.Scenario, seed int64) (last []Ow
 // TestPageShowsWhatNodesHold compares the exercises about machines, with their solutions and wrong
 // answers.
 func TestPageShowsWhatNodesHold(t *testing.T) {
-	files, _ := filepath.Glob("../../../scenarios/lessons/*/s*/*.yaml")
-	if wrong, _ := filepath.Glob("../../../scenarios/lessons/*/wrong/*/*.yaml"); !testing.Short() {
+	files, _ := filepath.Glob("../../../../scenarios/lessons/*/s*/*.yaml")
+	if wrong, _ := filepath.Glob("../../../../scenarios/lessons/*/wrong/*/*.yaml"); !testing.Short() {
 		files = append(files, depth.Sample(wrong)...)
 	}
 	compared := 0
@@ -117,7 +117,7 @@ func TestPageShowsWhatNodesHold(t *testing.T) {
 			continue
 		}
 		compared++
-		t.Run(strings.TrimPrefix(filepath.ToSlash(file), "../../../scenarios/lessons/"), func(t *testing.T) { compareWithPage(t, s, s.Seed) })
+		t.Run(strings.TrimPrefix(filepath.ToSlash(file), "../../../../scenarios/lessons/"), func(t *testing.T) { compareWithPage(t, s, s.Seed) })
 	}
 	if compared < 6 {
 		t.Errorf("only %d exercises were compared", compared)

@@ -7,7 +7,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/instant"
+	"github.com/parley-sim/parley/sim/internal/core/instant"
 )
 
 // Part is a link in one direction, or a [Node].

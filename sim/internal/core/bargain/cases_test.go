@@ -8,7 +8,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/bargain"
+	"github.com/parley-sim/parley/sim/internal/core/bargain"
 )
 
 // ferry has three parties with points. Only {trips: some, fare: mid} suits all of them.

@@ -9,7 +9,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/bargain"
+	"github.com/parley-sim/parley/sim/internal/core/bargain"
 )
 
 var procedures = []string{"parties", "m"}
