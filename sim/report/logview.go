@@ -11,7 +11,7 @@ import (
 	"github.com/parley-sim/parley/sim/internal/copies"
 )
 
-// LogView has the Raft logs of a run or a cluster at one moment. It serves parley log, and can change in any release.
+// LogView has the Raft logs of a run or a cluster at one moment. It serves parley log.
 type LogView struct {
 	Words  Words // that have taken no move
 	Nodes  []LogNode

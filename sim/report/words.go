@@ -81,7 +81,7 @@ func (w Words) after(record []terms.Entry, known *account.Run) Words {
 	return w
 }
 
-// Book returns the account that the Words word. It is for Parley's own packages, and can change in any release.
+// Book returns the account that the Words word. It is for Parley's own packages.
 func (w Words) Book() *account.Book { return w.book }
 
 // Omitting returns Words that do not name some of the consents to adopted plans, such as those that a signature

@@ -41,11 +41,14 @@ func answersOf(t *testing.T, v, release version) answers {
 	return a
 }
 
-func testPrograms(t *testing.T, commit string, release, present version) {
+func testPrograms(t *testing.T, commit string, release, present version, isLatest bool) {
 	then := cachedAnswers(t, release, func() answers { return answersOf(t, release, release) })
 	now := answersOf(t, present, release)
 	was, is := then.Offer, now.Offer
-	broken := incompatibleChanges(t, then.GoAPI, now.GoAPI)
+	broken, added := apiChanges(t, then.GoAPI, now.GoAPI)
+	if isLatest {
+		printNewNames(commit, added)
+	}
 	for _, line := range slices.Sorted(maps.Keys(was)) {
 		if !is[line] {
 			broken = append(broken, line)

@@ -65,7 +65,7 @@ func TestReleases(t *testing.T) {
 			t.Parallel()
 			t.Run("stored data", func(t *testing.T) { testStoredData(t, release(t, commit), present) })
 			if promise == "programs" {
-				t.Run("programs", func(t *testing.T) { testPrograms(t, commit, release(t, commit), present) })
+				t.Run("programs", func(t *testing.T) { testPrograms(t, commit, release(t, commit), present, commit == latest) })
 			}
 		})
 	}
