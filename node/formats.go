@@ -14,7 +14,7 @@ import (
 
 // Capitals upgrade one at a time. So an entry gets into the log only if the programs of all members
 // read its format. Every capital that a move passes checks this, because the leader may run a
-// release that does not. docs/engineers/versions.md has the view of an operator, and DESIGN.md the other guards.
+// release that does not. docs/engineers/upgrade.md has the view of an operator, and DESIGN.md the other guards.
 
 // Programs knows up to which format of log entries the other capitals' programs read.
 type Programs interface {

@@ -12,6 +12,11 @@ import (
 // A move with a number may have been sent before, also by an earlier process. A copy can be on its way or
 // uncommitted for any time, and no read shows it. But the record has one move for each number. So before
 // the API refuses such a move, it records a stand-in with that number: whichever comes first in the log holds.
+// A barrier would not do, because it cannot exclude a copy that arrives after it.
+//
+// A new move whose number has a stand-in gets the next number. Later numbers are not shifted, since a second, equal
+// move would then pass for a retry. If a client retries the refused vote and adds a version, the node cannot tell that
+// from a new vote. So it gets the next number, and counts for that version.
 
 // standIn returns the move that takes the number of a refused one. Every release reads a clock move. Its text
 // lets a later process recognise it, and is always the same, since all capitals can read it.

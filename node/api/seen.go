@@ -16,6 +16,9 @@ import (
 
 // A yes without a version gets one as soon as it arrives, and keeps it however long it waits. Then the
 // rules refuse it if the text has changed. A no gets none: it holds against whatever text there is.
+//
+// A consent to a plan that nobody has proposed gets version 1. Times are whole seconds, so a proposal can overtake it
+// for 2 seconds after each try. A retry of another move in its submission also gives it a new time.
 
 // isYes reports whether a move helps a text to pass. An abstention and a lift take away a no, and
 // the author of an amendment consents to the whole text.

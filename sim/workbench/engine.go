@@ -3,6 +3,11 @@
 // draws the answers.
 // This package serves the parley command. To play a scenario, use [github.com/parley-sim/parley/sim].
 //
+// The page's only model of the talks is the text of the scenario file, so the editor cannot disagree with parley run.
+// After a click, web/main.js sends the text and the change in an "edit" request. [Engine.Ask] returns the new text, with
+// its comments preserved. The page then sends that text in a "board" request (board.go), and web/board.js draws the reply.
+// A drag on the timeline goes from web/grips.js to whatif.go in a "play" request, and strip.go tries it at many positions.
+//
 // An [Engine] has no files and no network, so it also runs as WebAssembly in a browser. The
 // scenario can come from a stranger: its size is limited, and the programs that it names are never
 // run.

@@ -1,5 +1,6 @@
 // Package agenda puts the plans of a file on an open agenda. A file has ids, titles and kinds. On an open
 // agenda, the id of a term is its name, and its values are words, unless a plan computes with it.
+// The package knows nothing of nodes or of the command line.
 package agenda
 
 import (

@@ -1,5 +1,6 @@
 // Package keep writes what has happened as an ordinary scenario file: a run in which programs played,
 // or what was typed on a cluster.
+// It also extracts the part of a scenario that all capitals may see.
 package keep
 
 import (

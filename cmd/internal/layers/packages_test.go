@@ -1,34 +1,38 @@
 package layers
 
 import (
-	"os"
-	"regexp"
+	"go/parser"
+	"go/token"
+	"path/filepath"
 	"strings"
 	"testing"
 )
 
-const packagesPage = "docs/contributing/packages.md"
-
-// packageRow matches a table row that begins with a path.
-var packageRow = regexp.MustCompile("(?m)^\\| `([^`]+)` \\|")
-
-func TestManualListsEachPackage(t *testing.T) {
+// The manual has no list of packages, so each must say what it is for.
+func TestEachPackageHasAComment(t *testing.T) {
 	t.Parallel()
-	page, err := os.ReadFile("../../../" + packagesPage)
+	for _, path := range strings.Fields(string(goList(t))) {
+		if name := strings.TrimPrefix(path, module); !hasPackageComment(t, "../../../"+name) {
+			t.Errorf("%s needs a package comment that says what it does, and what it should know nothing about", name)
+		}
+	}
+}
+
+// hasPackageComment also reads test files, which go list ignores, because some packages have only tests.
+func hasPackageComment(t *testing.T, dir string) bool {
+	t.Helper()
+	names, err := filepath.Glob(dir + "/*.go")
 	if err != nil {
 		t.Fatal(err)
 	}
-	listed := map[string]bool{}
-	for _, row := range packageRow.FindAllStringSubmatch(string(page), -1) {
-		listed[row[1]] = true
-		// go list would miss a package that is built only for the browser.
-		if _, err := os.Stat("../../../" + row[1]); err != nil {
-			t.Errorf("%s lists %s, which does not exist", packagesPage, row[1])
+	for _, name := range names {
+		file, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.PackageClauseOnly|parser.ParseComments)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if file.Doc.Text() != "" {
+			return true
 		}
 	}
-	for _, path := range strings.Fields(string(goList(t))) {
-		if name := strings.TrimPrefix(path, module); !listed[name] {
-			t.Errorf("%s needs a row for the package `%s`", packagesPage, name)
-		}
-	}
+	return false
 }

@@ -1,5 +1,6 @@
 // Package notes has what the record of a local cluster lacks: the faults that were typed, and the moves that
 // were not recorded. The commands append them to a file in the conference's folder. It is no evidence, so no node reads it.
+// The package does not know the syntax of scenarios.
 package notes
 
 import (

@@ -1,5 +1,6 @@
 // Package fault keeps two parts of an error apart: its kind, which steers code, and its cause. An
 // answer that has its own words for the kind then needs to add only the cause.
+// Despite its name, the package has nothing to do with simulated faults.
 package fault
 
 import (

@@ -1,5 +1,6 @@
 // Package chart writes reports with charts, for a terminal and as an HTML file without scripts.
 // This package serves the parley command. To write a run, use [github.com/parley-sim/parley/sim/report].
+// It does not know what the numbers mean.
 //
 // A report is a list of sections, and a section is a list of blocks: [Para], [Bars], [Scatter] and
 // [Table]. [Text] writes them for a terminal, and [Page] as HTML. Every chart of the page has its

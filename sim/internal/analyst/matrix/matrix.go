@@ -1,5 +1,6 @@
 // Package matrix lays a text out as articles by parties: who refuses which value, and on which
 // articles no value suits all. It also words values. A limit is a red line or a need.
+// It knows nothing of time or of the script.
 package matrix
 
 import (

@@ -1,5 +1,6 @@
 // Package remarks tells what may be an analyst's private words from what is an issue or a value. The import
 // and the filter of a party's version both ask it, so a file is as safe whichever release has imported it.
+// The package sees only text, and knows neither scenarios nor spreadsheets.
 package remarks
 
 import (

@@ -1,4 +1,5 @@
 // Package deadline says which events a move has to come before.
+// It does not know why a move was delayed.
 package deadline
 
 import (

@@ -1,5 +1,6 @@
 // Package veto reads from stored votes and refusals what a veto has done. The rules never ask it, so it
 // changes no record, and is no part of an edition.
+// It returns facts, and writes no sentence.
 package veto
 
 import (

@@ -1,5 +1,6 @@
 // Package rename replaces the ids in a party's version of a run. An id keeps the words that its author first
 // thought of, whatever the title says later, so each new id is made from the title alone.
+// The package writes no sentence, and knows no pages.
 //
 // Something without a title keeps its id, which is its only name. Procedures, and plans and steps that nobody
 // has tabled, are numbered.
