@@ -12,10 +12,14 @@ import (
 var link = regexp.MustCompile(`\]\(([^)#\s]+)[^)]*\)`)
 
 // guides returns README.md and all pages, pictures and examples that can be reached from it by
-// links, by their paths in the project. Source code is left out.
+// links, and all of docs/examples, by their paths in the project. Source code is left out.
 func guides(project fs.FS) (map[string][]byte, error) {
 	found := map[string][]byte{}
-	for next := []string{"README.md"}; len(next) > 0; next = next[1:] {
+	examples, err := fs.Glob(project, "docs/examples/*/*")
+	if err != nil {
+		return nil, err
+	}
+	for next := append(examples, "README.md"); len(next) > 0; next = next[1:] {
 		name := next[0]
 		if _, known := found[name]; known {
 			continue

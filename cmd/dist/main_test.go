@@ -6,6 +6,8 @@ import (
 	"bytes"
 	"compress/gzip"
 	"io"
+	"io/fs"
+	"os"
 	"testing"
 	"testing/fstest"
 )
@@ -70,10 +72,19 @@ func TestArchiveHasLicencesAndGuides(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, want := range map[string]string{"NOTICES.txt": "github.com/hashicorp/raft@", "LICENSE": "", "README.txt": "manual.html", "manual.html": "Search the manual",
-		"guides/README.md": "Parley", "guides/docs/engineers/containers.md": "Kubernetes", "guides/docs/getting-started.md": "scenario"} {
+		"guides/README.md": "Parley", "guides/docs/engineers/install.md": "Kubernetes", "guides/docs/getting-started.md": "scenario"} {
 		if got, found := files[name]; !found || !bytes.Contains(got, []byte(want)) {
 			t.Errorf("the archive lacks %s with the text %q", name, want)
 		}
+	}
+	err = fs.WalkDir(os.DirFS("."), "docs/examples", func(name string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() && files["guides/"+name] == nil {
+			t.Errorf("the archive lacks %s", name)
+		}
+		return err
+	})
+	if err != nil {
+		t.Error(err)
 	}
 	if _, found := files["guides/sim/play.go"]; found {
 		t.Error("the guides have source code")
