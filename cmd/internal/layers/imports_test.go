@@ -60,8 +60,10 @@ var layers = []struct{ who, mustNotImport, why string }{
 	{"ours -sim/bubble", "testing/synctest", "one package has virtual time"},
 	{"ours", "github.com/xuri/excelize/...", "it is too large for the page and slows every start; only tests use it"},
 	{"ours -cmd/internal/commands/... -cmd/internal/console -cmd/internal/inputs -cmd/internal/cmdline -cmd/internal/webpage " +
-		"-cmd/internal/connect -cmd/internal/launch -cmd/internal/typed", "github.com/urfave/cli/...", "only the command line reads flags"},
-	{"ours -cmd/parley -cmd/internal/e2e/harness -cmd/internal/commands -cmd/internal/commands/playcmd -cmd/internal/commands/admincmd",
+		"-cmd/internal/connect -cmd/internal/launch -cmd/internal/typed -cmd/internal/manual",
+		"github.com/urfave/cli/...", "only the command line reads flags"},
+	{"ours -cmd/parley -cmd/internal/e2e/harness -cmd/internal/manual " +
+		"-cmd/internal/commands -cmd/internal/commands/playcmd -cmd/internal/commands/admincmd",
 		"cmd/internal/commands/...", "what two groups of commands share lies below both"},
 	{"cmd/internal/commands/playcmd", "cmd/internal/commands/... -cmd/internal/commands/movecmd -cmd/internal/commands/faultcmd",
 		"the prompt adds only moves and faults"},

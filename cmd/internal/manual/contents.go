@@ -2,72 +2,57 @@ package manual
 
 import (
 	"errors"
-	"path"
-	"slices"
 
 	"github.com/yuin/goldmark/ast"
-	tables "github.com/yuin/goldmark/extension/ast"
 )
 
-// readersHeading is the first cell of the README's table of readers. That table is the only list of
-// who reads what.
-const readersHeading = "You are"
+// contentsPage lists the pages in reading order, with a heading and a list for each part.
+const contentsPage = "docs/README.md"
 
-// part has the pages for one kind of reader.
+// part has the pages under one heading of the contents.
 type part struct {
-	Reader  string // such as "a teacher"; "" for the first page
+	Title   string // "" for the first pages
 	Entries []*entry
 }
 
-// entry is a page that the table of readers names, with those that belong to it.
+// entry is a page that the contents list, with those that belong to it.
 type entry struct {
 	Page    *page
 	Further []*page
 }
 
-// byReader sorts the pages by their readers. A page that the table does not name follows the first
-// named page of its folder or, if there is none, the page that links to it.
-func byReader(pages *pageSet) ([]part, error) {
-	first := pages.byPath[firstPage]
-	rows := first.readers()
-	if len(rows) == 0 {
-		return nil, errors.New(firstPage + " has no table that begins with \"" + readersHeading + "\"")
+// inReadingOrder sorts the pages into parts. A page that the contents do not list follows the page that links to it.
+func inReadingOrder(pages *pageSet) ([]part, error) {
+	contents := pages.byPath[contentsPage]
+	if contents == nil {
+		return nil, errors.New(firstPage + " has no link to " + contentsPage)
 	}
-	entryOf := map[*page]*entry{first: {Page: first}}
-	parts := []part{{Entries: []*entry{entryOf[first]}}}
-	var named []*entry
-	for _, row := range rows {
-		next := part{Reader: first.words(row.FirstChild())}
-		for _, link := range all[*ast.Link](row) {
-			file, _ := first.target(link.Destination)
-			if p := pages.byPath[file]; p != nil && entryOf[p] == nil {
-				entryOf[p] = &entry{Page: p}
-				next.Entries = append(next.Entries, entryOf[p])
-			}
+	parts, entryOf := []part{{}}, map[*page]*entry{}
+	add := func(p *page) {
+		if p == nil || entryOf[p] != nil {
+			return
 		}
-		named = append(named, next.Entries...)
-		parts = append(parts, next)
+		entryOf[p] = &entry{Page: p}
+		last := &parts[len(parts)-1]
+		last.Entries = append(last.Entries, entryOf[p])
+	}
+	add(pages.byPath[firstPage])
+	add(contents)
+	for _, list := range all[*ast.List](contents.tree) {
+		if heading, is := list.PreviousSibling().(*ast.Heading); is {
+			parts = append(parts, part{Title: contents.words(heading)})
+		}
+		for _, link := range all[*ast.Link](list) {
+			file, _ := contents.target(link.Destination)
+			add(pages.byPath[file])
+		}
 	}
 	for _, p := range pages.inOrder {
-		if entryOf[p] != nil {
-			continue
+		if entryOf[p] == nil {
+			owner := entryOf[p.linkedBy]
+			owner.Further = append(owner.Further, p)
+			entryOf[p] = owner
 		}
-		owner := entryOf[p.linkedBy]
-		if i := slices.IndexFunc(named, func(e *entry) bool { return path.Dir(e.Page.Path) == path.Dir(p.Path) }); i >= 0 {
-			owner = named[i]
-		}
-		owner.Further = append(owner.Further, p)
-		entryOf[p] = owner
 	}
 	return parts, nil
-}
-
-// readers returns the rows of the page's table of readers.
-func (p *page) readers() []*tables.TableRow {
-	for _, header := range all[*tables.TableHeader](p.tree) {
-		if p.words(header.FirstChild()) == readersHeading {
-			return all[*tables.TableRow](header.Parent())
-		}
-	}
-	return nil
 }

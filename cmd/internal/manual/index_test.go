@@ -2,6 +2,7 @@ package manual
 
 import (
 	"maps"
+	"slices"
 	"testing"
 )
 
@@ -10,10 +11,12 @@ func TestEachSectionHasIndexTerms(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	pages.add(flagsPage, flagTables(), nil)
+	onlyLists := []string{contentsPage, flagsPage, "docs/scenarios/keys.md"}
 	unused := maps.Clone(indexTerms)
 	for _, p := range pages.inOrder {
 		for anchor := range p.anchors {
-			if indexTerms[p.Path+"#"+anchor] == "" {
+			if indexTerms[p.Path+"#"+anchor] == "" && !slices.Contains(onlyLists, p.Path) {
 				t.Errorf("index.txt needs a line under %s: %q", p.Path, anchor+": what readers would call it")
 			}
 			delete(unused, p.Path+"#"+anchor)

@@ -19,16 +19,18 @@ var (
 	script string
 )
 
-// Build returns the manual: README.md, and each page that links lead to from there. A dead link is an error.
+// Build returns the manual: README.md, each page that links lead to from there, and the flags. A dead link is an error.
 func Build(project fs.FS) ([]byte, error) {
 	pages, err := readPages(project)
 	if err != nil {
 		return nil, err
 	}
-	parts, err := byReader(pages)
+	parts, err := inReadingOrder(pages)
 	if err != nil {
 		return nil, err
 	}
+	flags := pages.add(flagsPage, flagTables(), nil)
+	parts = append(parts, part{Title: "Appendix", Entries: []*entry{{Page: flags}}})
 	for _, p := range pages.inOrder {
 		if err := pages.render(p); err != nil {
 			return nil, fmt.Errorf("%s: %w", p.Path, err)

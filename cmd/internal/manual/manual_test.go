@@ -87,9 +87,27 @@ func TestEachPageIsInTheManual(t *testing.T) {
 	}
 }
 
+func TestTheContentsListEachPage(t *testing.T) {
+	contents, err := fs.ReadFile(project, contentsPage)
+	if err != nil {
+		t.Fatal(err)
+	}
+	err = fs.WalkDir(project, "docs", func(file string, _ fs.DirEntry, err error) error {
+		item := "](" + strings.TrimPrefix(file, "docs/") + "): "
+		if path.Ext(file) == ".md" && file != contentsPage && strings.Count(string(contents), item) != 1 {
+			t.Errorf("%s needs exactly one item for %s", contentsPage, file)
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
 func small(teach string) fs.FS {
 	return fstest.MapFS{
-		"README.md":      {Data: []byte("# Top\n\n| You are | To |\n|---|---|\n| a teacher | [teach](class/TEACH.md) |\n| an engineer | [run](node/RUN.md) |\n")},
+		"README.md":      {Data: []byte("# Top\n\n[manual](docs/README.md)\n")},
+		"docs/README.md": {Data: []byte("# All\n\n## Teaching\n\n- [teach](../class/TEACH.md)\n\n## Clusters\n\n- [run](../node/RUN.md)\n")},
 		"class/TEACH.md": {Data: []byte("# Teach\n\n" + teach + "\n")},
 		"node/RUN.md":    {Data: []byte("# Run\n\n## The `up` command\n")},
 		"node/KEYS.md":   {Data: []byte("# Keys\n")},
@@ -101,7 +119,7 @@ func TestLinksAndContents(t *testing.T) {
 	page := string(build(t, small("[keys](../node/KEYS.md), [up](../node/RUN.md#the-up-command), [the *code*](../node/doc.go), [doc.go](../node/doc.go)")))
 	for _, want := range []string{
 		`<a href="#node-run--the-up-command">up</a>, the <em>code</em> (<code>node/doc.go</code>), <code>node/doc.go</code>`,
-		"<p>You are an engineer</p>\n  <ul>\n" + `    <li><a href="#node-run">Run</a><ul><li><a href="#node-keys">Keys</a>`,
+		"<p>Teaching</p>\n  <ul>\n" + `    <li><a href="#class-teach">Teach</a><ul><li><a href="#node-keys">Keys</a>`,
 	} {
 		if !strings.Contains(page, want) {
 			t.Errorf("the manual lacks %s", want)
@@ -195,8 +213,9 @@ func TestFirstHits(t *testing.T) {
 		"why-the-first-leader-has-term-2":     {"term 2", "why does the first leader have term 2", "why not term 1"},
 		"log-format-and-log-level":            {"log format", "log level", "json logs", "debug logging"},
 		"why-a-plan-is-still-open":            {"why is my plan still open", "still open", "plan stays open"},
-		"all-keys-of-a-scenario-file":         {" Horizon: ", "unknown key"},
-		"all-flags":                           {"--seed 3", "--log-level=debug"},
+		"all-keys-of-a-scenario-file":         {"unknown key"},
+		"top-of-the-file":                     {" Horizon: "},
+		"parley-run":                          {"--seed 3", "--log-level=debug"},
 		"getting-started-a-tutorial":          {"quickstart"},
 		"vote-in-stages-or-hold-a-referendum": {"two stages"},
 		"inspect-the-record-and-the-nodes":    {"history id"},
@@ -221,7 +240,7 @@ func TestFirstHits(t *testing.T) {
 	}
 	all := browser.Eval[string](tab, `query.value = "max-chan"; query.dispatchEvent(new Event("input"));
 		found.querySelector("ol").textContent`)
-	if !strings.Contains(all, "All flags--max-changes") {
+	if !strings.Contains(all, "parley why--max-changes") {
 		t.Error("a part of a flag's name does not find the flag")
 	}
 }

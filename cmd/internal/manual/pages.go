@@ -65,13 +65,18 @@ func (s *pageSet) read(file string, linkedBy *page) error {
 	if err != nil {
 		return err
 	}
+	s.add(file, source, linkedBy)
+	return nil
+}
+
+func (s *pageSet) add(file string, source []byte, linkedBy *page) *page {
 	name := strings.ReplaceAll(strings.TrimSuffix(file, ".md"), "/", " ")
 	p := &page{Path: file, ID: anchorOf(name), Title: file, source: source, linkedBy: linkedBy, anchors: map[string]string{}}
 	p.tree = markdown.Parser().Parse(text.NewReader(source))
 	p.nameHeadings()
 	s.inOrder = append(s.inOrder, p)
 	s.byPath[file] = p
-	return nil
+	return p
 }
 
 // nameHeadings gives each heading an id that no other page has, and takes the first as the title.

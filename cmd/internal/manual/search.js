@@ -18,9 +18,11 @@
 const mostShown = 40;
 const filler = /^(?:an?|the|is|are|of|to|in|on|for|and|i|my|do|does|how|what|can|it)$/;
 const forContributors = /^(?:contributing|docs-contributing-[a-z-]+?|node-design)--/;
-const withDefinitions = /^docs-(?:scenarios-keys--|engineers-flags--|engineers-cluster-reference--configjson)/;
+const withDefinitions = /^(?:docs-scenarios-keys--|flags--|docs-engineers-cluster-reference--configjson)/;
 // These tables have nearly every word, and would hide the sections that explain it. Only names find their rows.
-const generatedRows = ":is(#docs-scenarios-keys, #docs-engineers-flags) tr";
+const generatedRows = ":is(#docs-scenarios-keys, #flags) tr";
+// These sections only list pages, keys or flags. The index has no terms for them.
+const onlyLists = /^(?:docs-readme|docs-scenarios-keys|flags)--(?!all-)/;
 const form = /** @type {HTMLFormElement} */ (document.querySelector("form"));
 const input = /** @type {HTMLInputElement} */ (form.querySelector("input"));
 const panel = /** @type {HTMLElement} */ (form.querySelector("#found"));
@@ -118,7 +120,7 @@ function matchOf(section, words) {
  * @returns {Match[]}
  */
 function search(sections, words) {
-  const matches = sections.map((section) => matchOf(section, words));
+  const matches = sections.filter((section) => !onlyLists.test(section.id)).map((section) => matchOf(section, words));
   const most = Math.max(1, ...matches.map((match) => match.found));
   /** @param {Match} match */
   const isAboutIt = (match) => words.length > 1 && match.subject >= 0.5;
@@ -145,8 +147,11 @@ function nameOf(query) {
 function addDefinitions(matches, name) {
   const exact = [];
   const partial = [];
+  const seen = new Set(); // many commands share a flag
   for (const section of sections) {
     for (const block of section.definitions) {
+      if (seen.has(block.textContent)) continue;
+      seen.add(block.textContent);
       const names = [...block.children[0].querySelectorAll("code")].map(textOf);
       if (names.includes(name)) exact.push({ section, block });
       else if (names.some((other) => other.includes(name))) partial.push({ section, block });

@@ -20,6 +20,7 @@ import (
 )
 
 // firstHit types a query into the manual, presses Enter, and describes the block that is then marked.
+// Text has the rows for that name in all sections that were found.
 const firstHit = `{
 	document.querySelector(".hit")?.classList.remove("hit");
 	query.value = %q;
@@ -29,7 +30,8 @@ const firstHit = `{
 	({
 		Section: found.querySelector("a")?.hash,
 		Names: hit?.cells?.[0].textContent.split(", "),
-		Text: hit?.textContent,
+		Text: [...found.querySelectorAll("a")].flatMap((a) => [...document.querySelectorAll(a.hash + " + div tr")])
+			.filter((row) => row.cells[0].textContent.split(", ").includes(query.value)).map((row) => row.textContent).join(),
 	})
 }`
 
@@ -54,7 +56,7 @@ func TestSearchFindsEachDefinitionFirst(t *testing.T) {
 	for section, names := range map[string]descriptions{
 		"#docs-scenarios-keys":                          scenarioKeys,
 		"#docs-engineers-cluster-reference--configjson": configKeys,
-		"#docs-engineers-flags":                         flagDescriptions(),
+		"#flags": flagDescriptions(),
 	} {
 		if len(names) < 10 {
 			t.Errorf("%s: only %d names to search for", section, len(names))

@@ -6,25 +6,21 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"path"
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/urfave/cli/v2"
-
-	"github.com/parley-sim/parley/cmd/internal/commands"
-	"github.com/parley-sim/parley/cmd/internal/console"
 )
 
-var update = flag.Bool("update", false, "rewrite the manual's tables of keys and flags")
+var update = flag.Bool("update", false, "rewrite the manual's tables of keys")
 
-// meaning is what a key or flag means in some places of a file, or in some commands.
+// meaning is what a key means in some places of a file.
 type meaning struct {
 	text   string
 	places []string
 }
 
-// lookupTable has the meanings of each key or flag.
+// lookupTable has the meanings of each key.
 type lookupTable map[string][]*meaning
 
 func (l lookupTable) add(name, place, text string) {
@@ -37,13 +33,16 @@ func (l lookupTable) add(name, place, text string) {
 	l[name] = append(l[name], &meaning{text, []string{place}})
 }
 
-// rows returns one row for each name, so that one hit of the search has all its meanings.
-func (l lookupTable) rows() string {
+// rows returns one row for each key. A meaning names its places, unless that is only the main place.
+func (l lookupTable) rows(mainPlace string) string {
 	var b strings.Builder
 	for _, name := range slices.Sorted(maps.Keys(l)) {
 		fmt.Fprintf(&b, "| `%s` |", name)
 		for _, m := range l[name] {
-			fmt.Fprintf(&b, " **%s:** %s", shortList(m.places), m.text)
+			if places := shortList(m.places); places != mainPlace {
+				fmt.Fprintf(&b, " **%s:**", places)
+			}
+			b.WriteString(" " + m.text)
 		}
 		b.WriteString(" |\n")
 	}
@@ -58,80 +57,87 @@ func shortList(places []string) string {
 	return fmt.Sprintf("%s and %d more", strings.Join(places[:examples], ", "), len(places)-examples)
 }
 
-// compare checks the table with which a page ends.
-func (l lookupTable) compare(t *testing.T, file string) {
-	t.Helper()
+// keyGroups has the sections of the page, with patterns for their parts of the schema. The first part is the main one.
+var keyGroups = []struct{ heading, parts string }{
+	{"Top of the file", "top"},
+	{"A capital", "capital news unread"},
+	{"A policy", "policy concession join unsure"},
+	{"A term", "term"},
+	{"A stage", "stage"},
+	{"A procedure", "procedure"},
+	{"A voting rule", "rule"},
+	{"A plan", "plan limit verifiers extenders"},
+	{"An obligation", "planStep"},
+	{"A condition", "condition pledged isSet"},
+	{"A step of the script", "step.*"},
+	{"An expectation", "*Expectation tally"},
+	{"Nodes and links", "machines slow drop oneWay linksOfOne"},
+	{"Constraints on deals", "deals requirement"},
+}
+
+// keyTables returns the sections of the page.
+func keyTables(t *testing.T) (text string) {
+	schema := readSchema(t)
+	parts := schema["$defs"].(map[string]any)
+	delete(schema, "$defs")
+	parts["top"] = schema
+	for _, group := range keyGroups {
+		table, patterns := lookupTable{}, strings.Fields(group.parts)
+		for _, pattern := range patterns {
+			for _, name := range slices.Sorted(maps.Keys(parts)) {
+				if matches, _ := path.Match(pattern, name); matches {
+					table.addPart(name, parts[name])
+					delete(parts, name)
+				}
+			}
+		}
+		text += "\n## " + group.heading + "\n\n| Key | Meaning |\n|---|---|\n" + table.rows(placeOfPart(patterns[0]))
+	}
+	rest := lookupTable{}
+	for name, part := range parts {
+		rest.addPart(name, part)
+	}
+	if len(rest) > 0 {
+		t.Errorf("keyGroups has no place for these keys:\n%s", rest.rows(""))
+	}
+	return text
+}
+
+func (l lookupTable) addPart(name string, schema any) {
+	keys := descriptions{}
+	keys.addProperties(schema)
+	for key, texts := range keys {
+		slices.Sort(texts)
+		l.add(key, placeOfPart(name), strings.Join(slices.Compact(texts), " "))
+	}
+}
+
+func TestTableOfKeys(t *testing.T) {
+	const file = "../../../../docs/scenarios/keys.md"
 	page, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
 	}
-	const rule = "|---|---|\n"
-	head, rows, _ := strings.Cut(string(page), rule)
-	if rows == l.rows() {
+	introduction, _, _ := strings.Cut(string(page), "\n## ")
+	want := introduction + keyTables(t)
+	if string(page) == want {
 		return
 	}
 	if !*update {
 		t.Fatalf("%s is out of date: go test ./cmd/internal/e2e/manual -run %s -update", file, t.Name())
 	}
-	if err := os.WriteFile(file, []byte(head+rule+l.rows()), 0o666); err != nil {
+	if err := os.WriteFile(file, []byte(want), 0o666); err != nil {
 		t.Fatal(err)
 	}
-}
-
-func TestTableOfFlags(t *testing.T) {
-	table := lookupTable{}
-	for _, command := range commands.App(&console.Env{}).Commands {
-		for _, f := range command.Flags {
-			text := usageLine(f)
-			if value := defaultOf(f); value != "" {
-				text += " (default: " + value + ")"
-			}
-			for _, name := range f.Names() {
-				table.add(dashed(name), command.Name, text+".")
-			}
-		}
-	}
-	table.compare(t, "../../../../docs/engineers/flags.md")
-}
-
-func defaultOf(f cli.Flag) string {
-	documented := f.(cli.DocGenerationFlag)
-	if !documented.TakesValue() {
-		return ""
-	}
-	return documented.GetDefaultText()
-}
-
-func TestTableOfKeys(t *testing.T) {
-	table := lookupTable{}
-	addKeys := func(place string, schema any) {
-		keys := descriptions{}
-		keys.addProperties(schema)
-		for key, texts := range keys {
-			slices.Sort(texts)
-			table.add(key, place, strings.Join(slices.Compact(texts), " "))
-		}
-	}
-	schema := readSchema(t)
-	parts := schema["$defs"].(map[string]any)
-	delete(schema, "$defs")
-	addKeys("top of the file", schema)
-	// A procedure's keys refer to those of a stage, so the stage comes first.
-	addKeys("stage", parts["stage"])
-	delete(parts, "stage")
-	for _, name := range slices.Sorted(maps.Keys(parts)) {
-		addKeys(placeOfPart(name), parts[name])
-	}
-	table.compare(t, "../../../../docs/scenarios/keys.md")
 }
 
 // placeOfPart returns what the author of a scenario calls a part of the schema.
 func placeOfPart(name string) string {
 	if verb, isStep := strings.CutPrefix(name, "step."); isStep {
-		return verb + " step"
+		return verb
 	}
 	if subject, isExpectation := strings.CutSuffix(name, "Expectation"); isExpectation {
-		return "expect " + subject
+		return subject
 	}
 	places := map[string]string{
 		"extenders":   "extended_by",
@@ -140,7 +146,6 @@ func placeOfPart(name string) string {
 		"limit":       "collapses_after, excludes_after",
 		"linksOfOne":  "links of one capital",
 		"oneWay":      "one-way link",
-		"planStep":    "step of a plan",
 		"requirement": "require",
 		"verifiers":   "verified_by",
 	}
