@@ -11,7 +11,7 @@ import (
 // planStep reads a step of a plan: something that one capital must do, or each of several. It
 // returns a step for each of them.
 //
-// The manual calls such a step an obligation, and has the usual cases in docs/scenarios/obligations.md. These are
+// The manual calls such a step an obligation, and has the usual cases in docs/scenarios/outcomes.md. These are
 // the rare ones:
 //
 //   - With "requires", the delay under "after" counts from when the condition becomes true. If the condition
