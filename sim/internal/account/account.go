@@ -9,7 +9,7 @@
 //
 // # Which faults and moves are named
 //
-// [Compare] says whether faults changed an outcome, and docs/scenarios/fault-verdicts.md describes the search for the
+// [Compare] says whether faults changed an outcome, and docs/scenarios/faults.md describes the search for the
 // responsible faults. Two more rules decide what an account names:
 //
 //   - A fault that changed a vote or the agreed terms is named in preference to one that changed only later events.
