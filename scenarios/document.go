@@ -9,6 +9,9 @@ type Document struct {
 	Items []*Document // the items of a list, or the values of a mapping in the order of Keys
 }
 
+// documentKinds has the values of Document.Kind. Programs compare them, so they do not follow the wording of errors.
+var documentKinds = [...]string{"an empty value", "a word", "a list", "a mapping"}
+
 // ReadDocument reads a YAML text. The error is an [*Errors].
 func ReadDocument(file string, src []byte) (d *Document, err error) {
 	p := newParser(file)
@@ -18,7 +21,7 @@ func ReadDocument(file string, src []byte) (d *Document, err error) {
 
 // document converts a node, and everything in it, into a [Document].
 func document(n *node) *Document {
-	d := &Document{Kind: n.kind.String(), Text: n.text}
+	d := &Document{Kind: documentKinds[n.kind], Text: n.text}
 	for _, e := range n.entries {
 		if d.Items = append(d.Items, document(e.value)); n.kind == mapping {
 			d.Keys = append(d.Keys, e.key)
