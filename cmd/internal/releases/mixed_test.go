@@ -163,7 +163,7 @@ func testOlderEdition(t *testing.T, oldest, present version) {
 	c.chair("moscow")
 	c.checkAll()
 	answer, err := c.at("kyiv").SubmitUntilKnown(t.Context(), terms.Move{Verb: terms.VerbExtend, Step: "pull", For: terms.Day})
-	if err != nil || answer.Outcome != node.Refused || answer.Sequence != 0 || !strings.Contains(answer.Reason, "edition 2") {
+	if err != nil || answer.Outcome != node.Refused || answer.Sequence != 0 || !strings.Contains(answer.Reason, "rules version 2") {
 		t.Errorf("more time for a step: %+v, %v; want a refusal that is not in the record", answer, err)
 	}
 	now := user{present, t, c.folder}
@@ -172,7 +172,7 @@ func testOlderEdition(t *testing.T, oldest, present version) {
 		t.Errorf("a move with months: status %d: %s", status, out)
 	}
 	for command, wants := range map[string][]string{
-		"status":        {"edition 2", "latest version: moscow, london."},
+		"status":        {"Rules version: 2", "May need an upgrade: moscow, london."},
 		"status --json": {`"edition"`, `"not_upgraded"`},
 	} {
 		out := now.do(command + " --data talks")
