@@ -17,7 +17,24 @@
 // Only [Compare] and [BetterText] read several sheets. They are for the report and for expectations,
 // and no capital calls them.
 //
+// # Turns
+//
+// A mediator drafts one reply time after the last vote. Capitals that consented come after the objectors.
+// If a capital has nothing to offer, or its node is down, the next one drafts a minute later.
+//
+// Nobody waits for a silent capital longer than the longest replies_in. A capital without a policy gets a
+// tenth of the voting window, unless it did not vote on the previous version. If a vote closes because all
+// have voted (decides: at-close), the drafter proposes the plan again. Nobody drafts if the votes could
+// not arrive before a fixed deadline.
+//
+// A version is safe if the capitals that accepted it or said "not yet" are enough to pass it. When the
+// demands have reached the walk-aways, the drafter keeps the current version if it is safe. Otherwise it
+// returns to the safe version that all seem to like best.
+//
 // # The drafting formula
+//
+// The drafter never offers a deal that it would not accept yet, that breaks a constraint, or that is known
+// to fail in some stage.
 //
 // For each other capital, the drafter keeps two counts for each value:
 //
