@@ -31,15 +31,22 @@ func pageSteps(t *testing.T, page string) []pageStep {
 	return parseSteps(t, string(b))
 }
 
-// TestServices starts three capitals, with the commands that the Markdown files in the folder node
-// give to systemd, Docker and Kubernetes. The test replaces only the folder and one address in the
-// commands. Then it sends the requests with which Kubernetes checks a capital.
-func TestServices(t *testing.T) {
-	files := map[string]string{}
-	for _, s := range append(pageSteps(t, "docs/engineers/install.md"), pageSteps(t, "docs/engineers/containers.md")...) {
-		files[s.file] = s.text
+// deployFile returns the text of a file in docs/examples/deploy.
+func deployFile(t *testing.T, name string) string {
+	t.Helper()
+	b, err := os.ReadFile(filepath.Join("../../../../docs/examples/deploy", name))
+	if err != nil {
+		t.Fatal(err)
 	}
-	pod := readContainer(t, files["capital.yaml"])
+	return string(b)
+}
+
+// TestServices starts three nodes, with the commands that the files in docs/examples/deploy
+// give to systemd, Docker and Kubernetes. The test replaces only the directory and one address in the
+// commands. Then it sends the requests with which Kubernetes checks a node.
+func TestServices(t *testing.T) {
+	unit, compose := deployFile(t, "parley.service"), deployFile(t, "compose.yaml")
+	pod := readContainer(t, deployFile(t, "capital.yaml"))
 	ports, err := host.FreePorts(1)
 	if err != nil {
 		t.Fatal(err)
@@ -59,8 +66,8 @@ func TestServices(t *testing.T) {
 		return replaced
 	}
 	nodes := []*harness.Process{
-		harness.StartParley(t, adaptToTest("/var/lib/parley", "north", systemdCommand(t, files["parley.service"]))...),
-		harness.StartParley(t, adaptToTest("/capital", "south", composeCommand(t, files["compose.yaml"], "south"))...),
+		harness.StartParley(t, adaptToTest("/var/lib/parley", "north", systemdCommand(t, unit))...),
+		harness.StartParley(t, adaptToTest("/capital", "south", composeCommand(t, compose, "south"))...),
 		harness.StartParley(t, adaptToTest("/capital", "harbour", pod.Args)...),
 	}
 	for _, n := range nodes {
@@ -169,8 +176,7 @@ func readContainer(t *testing.T, text string) container {
 
 // Go ends with status 2 after a panic, so the unit must restart after that status.
 func TestUnitRestartsAfterAPanic(t *testing.T) {
-	steps := pageSteps(t, "docs/engineers/install.md")
-	unit := steps[slices.IndexFunc(steps, func(s pageStep) bool { return s.file == "parley.service" })].text
+	unit := deployFile(t, "parley.service")
 	if !strings.Contains(unit, "\nRestart=on-failure\n") || regexp.MustCompile(`(?m)^RestartPreventExitStatus=.*\b2\b`).MatchString(unit) {
 		t.Errorf("this unit does not restart a capital after a panic:\n%s", unit)
 	}
