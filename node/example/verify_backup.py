@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks the signatures and the chain of a Parley backup, as docs/engineers/backup-format.md describes them.
+"""Checks the signatures and the chain of a Parley backup, as README.md in this directory describes them.
 
 Usage: verify_backup.py BACKUP
 Exit status: 0 they hold; 1 the record was changed; 2 the file cannot be read.

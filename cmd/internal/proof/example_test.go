@@ -18,7 +18,7 @@ import (
 
 const (
 	exampleVerifier = "../../../node/example/verify_backup.py"
-	formatPage      = "../../../docs/engineers/backup-format.md"
+	formatPage      = "../../../node/example/README.md"
 )
 
 // python returns a Python that has the package cryptography. Debian installs it only for its own.
