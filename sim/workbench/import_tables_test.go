@@ -86,6 +86,7 @@ func TestTablesInTheSecondRound(t *testing.T) {
 		{secondRound, "Article,Value,Draft A,North\n1. Monitors,UN,,refuses\n1. Monitors,OSCE,,\n", "truce: {title: Draft A, terms: {second: b,"},
 		{secondRound, secondSheet, "{first: b, second: a}", "The trades of North stay"},
 		{secondRound, edited(exported, "(by South)", "(working text)"), "working: true", "propose: memo, by: isle"},
+		{secondRound, edited(exported, "(by South)", "(Private draft)"), "working: true", "propose: memo, by: isle"},
 		{working, edited(exported, "Draft A", "Draft A (by North)"), "!working: true", "propose: truce, by: north", "tabled by North"},
 		{amended, edited(exported, "50%,x", "50%,", "2/3,", "2/3,x"), "third: b", "from “50%” to “2/3”"},
 		{edited(secondRound, "memo", "memo-hint", "Memo", "Memo hint"), exported, "“Memo” keeps the id memo-hint"},

@@ -71,6 +71,11 @@ func (r *reader) readNumber(a *Article, row Row, column int) terms.Number {
 
 const working = " (working text)"
 
+// marksPrivateDraft also accepts the manual's word. Exported sheets keep the other, which every release treats as private.
+func marksPrivateDraft(heading string) bool {
+	return strings.HasSuffix(heading, working) || strings.HasSuffix(heading, " (private draft)")
+}
+
 // heading returns the title of a draft, with its author.
 func (d *Draft) heading() string {
 	switch {
@@ -104,7 +109,7 @@ func (r *reader) findAuthor(c *Column, d *Draft) {
 		}
 	case assumed != nil:
 		d.Title, d.By, d.Working = cmp.Or(assumed[1], c.Heading), party(assumed[2]), true
-	case strings.HasSuffix(key(c.Heading), working):
+	case marksPrivateDraft(key(c.Heading)):
 		d.Title, d.Working = strings.TrimSpace(c.Heading[:strings.LastIndexByte(c.Heading, '(')]), true
 	case by == nil:
 		d.isUnsaid, d.Working = true, r.inWords

@@ -128,7 +128,7 @@ func (x *guesser) mustBeParty(c *Column) bool {
 	head := key(c.Heading)
 	owner, a := splitAspect(c.Heading)
 	isRole := remarks.Are(c.Heading) || doubtHead().MatchString(head) || isPlainDraft(head) || remarks.NotesWord().MatchString(key(c.group))
-	hasAuthor := author().MatchString(head) || assumedFor().MatchString(head) || strings.HasSuffix(head, working)
+	hasAuthor := author().MatchString(head) || assumedFor().MatchString(head) || marksPrivateDraft(head)
 	if head == "" || isRole || hasAuthor || owner == "" || a != noAspect && !x.areParties {
 		return false
 	}

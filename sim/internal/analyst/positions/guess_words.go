@@ -50,12 +50,12 @@ func (x *guesser) roleInWords(c *Column) {
 		c.quote("Its heading does not include a party’s name, as in “North red line”.")
 	case aspectHead().MatchString(head):
 		c.Role, c.Says, c.Doubt = RoleNotes, "not read", "Its heading does not include a party’s name, as in “North position”."
-	case author().MatchString(head), assumedFor().MatchString(head), strings.HasSuffix(head, working):
+	case author().MatchString(head), assumedFor().MatchString(head), marksPrivateDraft(head):
 		c.Role = RoleDraft
 	case x.mustBeParty(c):
 		c.Role = RoleParty
 		if draftHead().MatchString(head) || bridgeHead().MatchString(head) {
-			c.Doubt = "If it is a plan rather than a party, write (working text) or (by …) after its name."
+			c.Doubt = "If it is a plan rather than a party, write (private draft) or (by …) after its name."
 		}
 	case bridgeHead().MatchString(head), headed([]string{head}, valueHeads) >= 0:
 		c.Role = RoleBridge

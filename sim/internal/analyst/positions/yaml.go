@@ -25,7 +25,7 @@ func (s *Sheet) Scenario(name string) (file string, defaults []string) {
 	}
 	if d := first(s.Drafts, func(d *Draft) bool { return d.isUnsaid && !d.Working }); d != nil {
 		defaults = slices.Insert(defaults, 1, fmt.Sprintf("The parties’ redacted copies therefore show %s. "+
-			"If nobody has proposed a draft, write (working text) after its name.", text.Quoted(d.Title)))
+			"If nobody has proposed a draft, write (private draft) after its name.", text.Quoted(d.Title)))
 	}
 	drafts := s.Drafts
 	if len(drafts) == 0 {
