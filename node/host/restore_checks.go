@@ -94,7 +94,7 @@ func (d *RestoreResult) findDropped(configs []*Config, o RestoreOptions) {
 	}
 	for _, x := range d.Dropped {
 		if slices.ContainsFunc(x.Capitals, func(id string) bool { return !slices.Contains(o.Without, id) }) && !o.DryRun {
-			d.Warnings = append(d.Warnings, fmt.Sprintf("%s's record has later moves missing from the restored record (%d, "+
+			d.Warnings = append(d.Warnings, fmt.Sprintf("the record on %s has later moves missing from the restored record (%d, "+
 				"starting at move %d). They stay in the old data. To continue with them instead, "+
 				"restore from the directory with the old data",
 				strings.Join(x.Capitals, ", "), len(x.Moves), x.Moves[0].Result.Sequence))
