@@ -31,6 +31,16 @@
 // that the move sets. For a step with both "when" and "at", it shows "at" in the field "waits from". The form of a
 // one-way cut has a sender and receivers. A fault that is given another kind keeps its times, and the heal or restart
 // that ends it changes with it.
+//
+// Some edits cause others. If a plan is "based_on" the edited plan, it gets the old value, so that its terms stay the
+// same. A move that is given another verb loses the keys that this verb does not allow. If one step heals two faults,
+// shortening one of them adds "for" to it and leaves that step alone; the fault cannot be extended past that step.
+// Removing a fault also removes a heal or restart that ends only this fault.
+//
+// In an exercise, a click on a value changes the plan itself if that is allowed, without creating a private draft.
+// Otherwise it adds an amendment if that is allowed, or does nothing. An exercise with faults opens on Run, at the
+// moment that it asks about. Grading uses the file as it was when the student clicked Check. The exercise's brief.md
+// is rendered as Markdown, with HTML as plain text and images as links.
 package workbench
 
 import (
