@@ -17,6 +17,10 @@ import (
 // A move is like a step of a script, without "at" and "by". With "wake": "6h" the program is asked
 // again after this scenario time, even if nothing happens. At the end of the run the program's
 // standard input is closed. docs/engineers/protocol.md is the reference.
+//
+// A run saved with --keep must give the same record without the program. At any one instant, script steps
+// run before policies. So a policy's move at the same instant as the program's is written into the script
+// too. If the record still differs, all moves are.
 
 // The versions of the protocol. They differ only in how answers are read, so the program chooses.
 const (

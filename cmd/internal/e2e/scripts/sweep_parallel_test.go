@@ -12,7 +12,7 @@ import (
 )
 
 // TestSweepUnderGNUParallel checks that GNU parallel can play a sweep in parts, as described in
-// docs/engineers/shards.md. The merged parts must give the same summary as the whole sweep.
+// docs/scenarios/sweep.md. The merged parts must give the same summary as the whole sweep.
 func TestSweepUnderGNUParallel(t *testing.T) {
 	if testing.Short() {
 		t.Skip("NOT RUN with -short: a sweep in many processes")
