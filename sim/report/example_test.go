@@ -36,3 +36,22 @@ script:
 	}
 	// Output: truce: IN FORCE, with no end date.
 }
+
+// DecidedBy says whether a fault changed a plan's outcome.
+func ExamplePlans() {
+	file, text, err := scenarios.Open("lost-veto")
+	if err != nil {
+		log.Fatal(err)
+	}
+	scenario, err := scenarios.Parse(file, text)
+	if err != nil {
+		log.Fatal(err)
+	}
+	played, err := sim.Play(context.Background(), scenario, sim.Options{})
+	if err != nil {
+		log.Fatal(err)
+	}
+	truce := report.Plans(&report.Run{Scenario: scenario, Report: played})[0]
+	fmt.Println(truce.DecidedBy == report.DecidedByFault)
+	// Output: true
+}

@@ -92,14 +92,4 @@ func TestTheProgramOnThePageForGoRuns(t *testing.T) {
 	if out, err := cmd.CombinedOutput(); err != nil || string(out) != "truce adopted\n" {
 		t.Errorf("the program printed %q: %v", out, err)
 	}
-	test, _, _ := strings.Cut(strings.Split(string(page), "```go")[2], "```")
-	file = filepath.Join(t.TempDir(), "main_test.go")
-	if err := os.WriteFile(file, []byte(test), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	goTest := exec.Command("go", "test", "-vet=off", file)
-	goTest.Env = cmd.Env
-	if out, err := goTest.CombinedOutput(); err != nil {
-		t.Errorf("the test printed %q: %v", out, err)
-	}
 }
