@@ -50,7 +50,7 @@ func TestOffersSurviveFaults(t *testing.T) {
 			pair := ids[0] + "," + ids[1]
 
 			harness.WantText(t, makeOffer(m, 0, "propose truce --lasts 30d --as "+pair, offers[0]), words[0], "30 days", "consents to v1")
-			m.Want(1, "object truce --citing nothing-tabled --as "+ids[2], `truce has no term "nothing-tabled" to cite`)
+			m.Want(1, "object truce --citing nothing-tabled --as "+ids[2], `truce has no term "nothing-tabled"`)
 			m.Want(0, "partition "+pair+" "+ids[2])
 			makeOffer(m, 3, "amend truce --wait 1s --version 1 --as "+ids[2], "unheard=of")
 			m.Want(0, "plan truce --at "+ids[0], "amendment not recorded")
@@ -65,7 +65,7 @@ func TestOffersSurviveFaults(t *testing.T) {
 				m.Want(0, "plan truce --at "+id, words...)
 			}
 			m.Want(0, "backup -o "+filepath.Join(dir, "b"))
-			m.Want(0, "record --keep "+filepath.Join(dir, "k.yaml"), "ends as the cluster did")
+			m.Want(0, "record --keep "+filepath.Join(dir, "k.yaml"), "outcome matches the cluster's")
 			typistIn(t, dir)(0, "verify b", words...)
 			typistIn(t, dir)(0, "run k.yaml", words...)
 			if backup, _ := os.ReadFile(filepath.Join(dir, "b")); strings.Contains(string(backup), "unheard") {
@@ -100,9 +100,9 @@ func TestTalksFromAFile(t *testing.T) {
 			want(0, "init t.yaml -o parley-data/other", "even if nobody proposes them: truce.")
 			want(0, "up t.yaml -d")
 			_ = os.WriteFile(filepath.Join(dir, "t.yaml"), []byte(strings.Replace(secretTalks, "20 km", "35 km", 1)+more), 0o600)
-			want(0, "up t.yaml -d", "has changed in 1 plan: truce")
+			want(0, "up t.yaml -d", "Updated 1 plan from the file: truce")
 			harness.LocalCluster{T: t, Folder: filepath.Join(m.Folder, "isle")}.Want(0, "propose truce", "buffer: 35 km")
-			m.Want(2, "consent truce --as north,suoth", "did you mean south")
+			m.Want(2, "consent truce --as north,suoth", `did you mean "south"`)
 			makeOffer(m, 0, "amend truce --version 1 --as north", "Buffer=15 km", "monitors=UN #2: road")
 			m.Want(0, "plans --at south", "buffer: 15 km", "UN #2: road")
 			m.Want(0, "crash south")
@@ -112,7 +112,7 @@ func TestTalksFromAFile(t *testing.T) {
 			m.Want(0, "skip 6d")
 			m.Want(0, "plan truce", "LAPSED", "South none")
 			makeOffer(m, 0, "propose truce --lasts 2w --as south,north", "buffer=12 km")
-			want(0, "record --keep k.yaml --wait "+harness.Timeout.String(), "ends as the cluster did", `Version 3 of "truce"`) // of two, this runs
+			want(0, "record --keep k.yaml --wait "+harness.Timeout.String(), "outcome matches the cluster's", `Version 3 of "truce"`) // of two, this runs
 			want(0, "run k.yaml", "12 km")
 			kept, _ := os.ReadFile(filepath.Join(dir, "k.yaml"))
 			harness.WantText(t, string(kept), "amend: truce-try-1, by: north", "lasts: 14d")
@@ -137,16 +137,16 @@ func TestMistakesInOffers(t *testing.T) {
 	t.Parallel()
 	want := typistIn(t, t.TempDir())
 	for command, text := range map[string]string{
-		"amend truce --set buffer=10 km --as south": `"km" is left over. If it belongs to --set, write: --set 'buffer=10 km'`,
+		"amend truce --set buffer=10 km --as south": `unexpected argument "km" If it belongs to --set, use: --set 'buffer=10 km'`,
 		"amend --set=buffer=10 km truce":            "--set 'buffer=10 km'",
-		"amend truce --set a=1 b=2":                 "a --set of its own",
+		"amend truce --set a=1 b=2":                 "a separate --set",
 		"object truce --reason far too wide":        "--reason 'far too wide'",
-		"consent truce --as north south":            `"south" is left over`,
-		"consent truce --as north,south --number 3": "for the move of one capital",
+		"consent truce --as north south":            `unexpected argument "south"`,
+		"consent truce --as north,south --number 3": "cannot be used with multiple capitals",
 		"amend truce --lasts 3d":                    "under another name",
-		"up north North":                            "named twice",
-		"up north,south":                            "Put spaces",
-		"up north ///":                              "cannot be the name",
+		"up north North":                            "duplicate capital",
+		"up north,south":                            "Separate capital names with spaces",
+		"up north ///":                              "invalid capital name",
 		"up talks.yaml north":                       "one scenario",
 	} {
 		want(2, command, text)

@@ -20,7 +20,7 @@ func TestTheCalendarInACluster(t *testing.T) {
 	} {
 		m.Do(0, strings.Fields(command)...)
 	}
-	harness.WantText(t, m.Do(1, "extend", "guns", "--for", "2020-01-01", "--as", "kyiv").Out, "name a later date")
+	harness.WantText(t, m.Do(1, "extend", "guns", "--for", "2020-01-01", "--as", "kyiv").Out, "choose a later date")
 	m.StopAll()
 	m.Start("kyiv", "london", "moscow")
 	var plan struct{ Agreement terms.Agreement }

@@ -22,7 +22,7 @@ func TestADeletedLockIsNoDeletedFolder(t *testing.T) {
 	m := w.At("talks")
 	w.Delete("talks", "north", "node.lock")
 	w.AwaitAllEnded()
-	if out := m.Want(3, "status", "north has ended by itself", "node.lock"); strings.Contains(out, "folder was deleted") {
+	if out := m.Want(3, "status", "north exited unexpectedly", "node.lock"); strings.Contains(out, "directory was deleted") {
 		t.Errorf("the folder is in its place, but: %s", out)
 	}
 	m.Want(3, "status --json", "node.lock")
@@ -34,7 +34,7 @@ func TestADeletedLockIsNoDeletedFolder(t *testing.T) {
 	if !strings.Contains(up.Stderr.String(), "up.lock") {
 		t.Errorf("parley up does not name the file: %s", &up.Stderr)
 	}
-	if out := m.Want(3, "status"); strings.Contains(out, "by itself") {
+	if out := m.Want(3, "status"); strings.Contains(out, "unexpectedly") {
 		t.Errorf("this time the node was stopped, but: %s", out)
 	}
 }
@@ -50,7 +50,7 @@ func TestAFolderThatOneMayNotReadIsNotEmpty(t *testing.T) {
 		defer func() { w.Check(os.Chmod(w.Path(folder), 0o700)) }()
 		for _, command := range commands {
 			out, err := asStranger(strings.Fields(command)...).CombinedOutput()
-			if want := folder + " cannot be read: permission denied"; err == nil || !strings.Contains(string(out), want) || strings.Contains(string(out), "parley init") {
+			if want := "cannot read " + folder + ": permission denied"; err == nil || !strings.Contains(string(out), want) || strings.Contains(string(out), "parley init") {
 				t.Errorf("parley %s must say only %q, but: %v: %s", command, want, err, out)
 			}
 		}
@@ -119,6 +119,6 @@ func TestAServiceFollowsItsLink(t *testing.T) {
 	// Another founding has the same names, but its keys would shut the node out.
 	harness.RunParley(t, 0, "init", w.Scenario, "-o", w.Path("other"))
 	deploy("other")
-	harness.WaitUntil(w.T, "the node says that it keeps its keys", logs("lacks this capital's signing key"))
+	harness.WaitUntil(w.T, "the node says that it keeps its keys", logs("lacks this node's signing key"))
 	w.At("v3").Want(0, "say third")
 }

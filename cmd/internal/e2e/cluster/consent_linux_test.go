@@ -109,25 +109,25 @@ func TestAPersonSeesWhatSheConsentsTo(t *testing.T) {
 	want(0, "consent truce --as north", nil, "consents to v1")
 	m.Want(0, "amend truce --set zone=narrow --as south --no-consent")
 	for _, yes := range []string{"consent truce", "abstain truce", "lift truce", "amend truce --set zone=wide"} {
-		want(1, yes+" --as north", reply(""), "Version 2 is by South: zone: narrow.", "--version 2", "nothing was sent")
+		want(1, yes+" --as north", reply(""), "Version 2, by South: zone: narrow.", "--version 2", "nothing was sent")
 	}
 	want(1, "consent truce --version 1 --as north", nil, "REFUSED")
 	want(1, "consent truce --as north", func() string {
 		m.Want(0, "amend truce --set zone=wide --as south --no-consent")
 		return "y"
-	}, "REFUSED", "present version is 3")
-	want(0, "consent truce --as north", reply("Yes"), "Version 2 is by", "Version 3 is by South: zone: wide.", "consents to v3")
+	}, "REFUSED", "current version is 3")
+	want(0, "consent truce --as north", reply("Yes"), "Version 2, by", "Version 3, by South: zone: wide.", "consents to v3")
 	want(0, "object truce --as south", nil, "RECORDED")
 
 	// The versions go on when a plan is proposed again, and that is no amendment.
 	m.Try("withdraw", "truce", "--as", "south") // refused if the objection has ended the plan
 	m.Want(0, "propose truce --as south --no-consent")
 	_, screen := onTerminal(m, "consent truce --as north", reply("n"))
-	if !strings.Contains(screen, "proposed again by South, as version 4. Above is version 4") || strings.Contains(screen, "was amended") {
+	if !strings.Contains(screen, "proposed again by South, as version 4. Version 4, shown above") || strings.Contains(screen, "was amended") {
 		t.Errorf("the question about a plan that was only proposed again: %s", screen)
 	}
 	m.Want(0, "amend truce --set zone=narrow --as south --no-consent")
-	want(1, "consent truce --as north", reply("n"), "as version 4. truce was amended. Version 5 is by South: zone: narrow. Above is version 5")
+	want(1, "consent truce --as north", reply("n"), "as version 4. truce was amended. Version 5, by South: zone: narrow. Version 5, shown above")
 }
 
 // TestAFullDiskIsNamed limits the size of the nodes' files, which needs no right to mount a disk.
@@ -172,7 +172,7 @@ func TestAPersonSeesTheLength(t *testing.T) {
 	m.Want(0, "propose truce --as north")
 	m.Want(0, "amend truce --set buffer=none --version 1 --as north,isle")
 	_, screen := onTerminal(m, "consent truce --as south", func() string { return "y" })
-	harness.WantText(t, screen, "It lasts for 77 days.", "ADOPTED")
+	harness.WantText(t, screen, "Lasts for 77 days.", "ADOPTED")
 	m.Want(0, "extend truce --for 30d --as north")
 	m.Want(0, "extend truce --for 2d --as north")
 	_, screen = onTerminal(m, "extend truce --as south", func() string { return "n" })

@@ -29,7 +29,7 @@ func TestClusterOfNamesAsPeopleWriteThem(t *testing.T) {
 	run("propose", "Minsk II", "--set", "buffer=20 km", "--as", "Sana'a", "--data=talks")
 	run("consent", "Minsk II", "--as", "New Delhi,Київ", "--data=talks")
 	run("backup", "-o", "b", "--data=talks")
-	harness.WantText(t, run("record", "--keep", "k.yaml", "--data=talks"), "ends as the cluster did")
+	harness.WantText(t, run("record", "--keep", "k.yaml", "--data=talks"), "outcome matches the cluster's")
 	harness.WantText(t, run("verify", "b"), "New Delhi", "Sana'a", "Київ")
 	harness.WantText(t, run("run", "k.yaml"), "New Delhi", "Sana'a", "Київ", "in force")
 }

@@ -31,7 +31,7 @@ func TestACutOffCapitalIsToldSo(t *testing.T) {
 	if err := all[1].client.CauseFault(t.Context(), api.Fault{Do: api.FaultCut}); err != nil {
 		t.Fatal(err)
 	}
-	if got := m.Eventually(3, "say Hello --as south", "South is cut off", "parley heal"); strings.Contains(strings.ToLower(got), "start") {
+	if got := m.Eventually(3, "say Hello --as south", "South's node is running but cannot reach a quorum", "parley heal"); strings.Contains(strings.ToLower(got), "start") {
 		t.Errorf("all capitals run, but the advice is to start some: %s", got)
 	}
 	m.Eventually(0, "status", "south - cut-off", "Broken links: south | north, isle.")
@@ -39,13 +39,13 @@ func TestACutOffCapitalIsToldSo(t *testing.T) {
 	m.Want(3, "chair south", "cannot reach north and isle")
 
 	sendSignal(t, all[2].config, syscall.SIGSTOP)
-	m.Eventually(3, "isolate south", "only partly done", "isle has not confirmed")
-	m.Want(0, "crash everyone", "No capital runs")
+	m.Eventually(3, "isolate south", "only partly applied", "isle has not confirmed")
+	m.Want(0, "crash everyone", "No nodes are running")
 	for _, wait := range []string{"1ns", "100ms"} { // the time can be over before the first attempt
 		m.Want(3, "say Hello --as isle --json --wait "+wait, `"may_be_recorded": false`, "parley restart")
 	}
 	m.Want(3, "crash leader", "there is no leader")
-	m.Want(0, "restart", "Restarted: north, south and isle.", "Quorum: north and isle;", "Cut off, so unable to record a move: south.")
+	m.Want(0, "restart", "Restarted: north, south and isle.", "Quorum: north and isle;", "Cannot reach a quorum to commit moves: south.")
 	m.Want(0, "heal", "Quorum: north, south and isle;")
 	m.Want(0, "record --at south", "South says: “before”")
 }
@@ -76,7 +76,7 @@ func TestLinesThatPreventAnElection(t *testing.T) {
 	m.Want(0, "partition north south isle lake")
 	m.Want(0, "crash north") // otherwise its last message as the leader could still reach hill
 	m.Want(0, "restart")
-	want := []string{"leader can be elected", "(hill) lacks entries", "parley heal"}
+	want := []string{"leader can be elected", "(hill) is missing log entries", "parley heal"}
 	m.Want(0, "heal hill", want...)
 	m.Want(0, "heal hill --json", `"can_record": []`)
 	m.Eventually(0, "status", want...)
@@ -120,7 +120,7 @@ func TestARealPartitionIsFound(t *testing.T) {
 		}
 	}
 	m.Want(0, "restart") // parley up would correct the addresses
-	m.Eventually(3, "say Hello --as south", "South is cut off", "Check the network")
+	m.Eventually(3, "say Hello --as south", "South's node is running but cannot reach a quorum", "Check the network")
 	m.Eventually(0, "status", "south - cut-off", "Check the network")
 }
 
@@ -174,7 +174,7 @@ func TestViewOnAPort(t *testing.T) {
 	if body, _ := io.ReadAll(answer.Body); !strings.Contains(string(body), "North") {
 		t.Errorf("the page does not show the run: %.200s", body)
 	}
-	if _, stderr := harness.RunParley(t, 2, "view", file, "--port", port, "--no-open"); !strings.Contains(stderr, "name another port") {
+	if _, stderr := harness.RunParley(t, 2, "view", file, "--port", port, "--no-open"); !strings.Contains(stderr, "choose another port") {
 		t.Errorf("a busy port gives the error %q, want advice", stderr)
 	}
 }

@@ -41,7 +41,7 @@ func TestUpEndsWithItsFolder(t *testing.T) {
 		up := harness.StartParley(t, "up", w.Scenario, "--data", w.Path("talks"), mode)
 		up.WaitFor(": leader")
 		w.Copy("talks", "copy")
-		w.At("copy").Want(2, "say hello", "runs from "+w.Path("talks"))
+		w.At("copy").Want(2, "say hello", "running from "+w.Path("talks"))
 
 		w.Check(up.Cmd.Process.Signal(syscall.SIGSTOP))
 		w.Delete("talks")
@@ -82,7 +82,7 @@ func TestANodeOfUpOutlivesItsData(t *testing.T) {
 	w.Delete("talks", "north", "data")
 	m.Eventually(0, "status", "North is unsaved")
 	m.Want(0, "backup -o "+w.Path("backup"), "2 moves")
-	m.Want(0, "say second", "RECORDED", "WARNING: the data file of north's node was deleted")
+	m.Want(0, "say second", "RECORDED", "WARNING: the data file on north's node was deleted")
 	if _, notice := harness.RunParley(t, 0, "down", "--data", m.Folder); !strings.Contains(notice, "parley restore") {
 		t.Errorf("parley down does not say how to go on: %q", notice)
 	}
@@ -123,7 +123,7 @@ func TestOneCapitalLosesItsFiles(t *testing.T) {
 	w.Up("talks")
 	m.Want(0, "record --at isle", "first")
 	w.Delete("talks", "isle")
-	m.Want(2, "say second --as isle", "has no folder of isle")
+	m.Want(2, "say second --as isle", "has no directory for isle")
 	m.Want(0, "say second --as north")
 	w.Down("talks")
 	w.AwaitAllEnded()
@@ -138,13 +138,13 @@ func TestANodeByHandWhoseFolderIsReplaced(t *testing.T) {
 	w.Copy("talks", "keys")
 	harness.StartParley(t, "node", "--config", w.Path("talks", "north", "config.json")).WaitFor("listening")
 	w.At("talks").Want(0, "say first")
-	w.At("keys").Want(2, "say second", "runs from "+w.Path("talks"))
+	w.At("keys").Want(2, "say second", "running from "+w.Path("talks"))
 	w.Copy("talks", "saved")
 	w.Delete("talks")
 	w.Check(os.Rename(w.Path("saved"), w.Path("talks")))
-	refusal := w.At("talks").Want(2, "say second", "has been deleted, moved or replaced since", "To stop that node, run kill")
-	_, advice, _ := strings.Cut(refusal, "run parley ")
-	advice, _, _ = strings.Cut(advice, " To stop")
+	refusal := w.At("talks").Want(2, "say second", "has been deleted, moved or replaced since", `To stop that node, run "kill`)
+	_, advice, _ := strings.Cut(refusal, `run "parley `)
+	advice, _, _ = strings.Cut(advice, `"`)
 	w.At("talks").Want(0, strings.Replace(advice, "FILE", w.Path("advised"), 1), "2 moves")
 	w.At("keys").Want(0, "backup -o "+w.Path("backup"), "2 moves")
 }
@@ -159,13 +159,13 @@ func TestACommandForACopyIsRefused(t *testing.T) {
 	w.Copy("talks", "trial")
 	for _, command := range []string{"say no --as north", "status", "record", "plans", "snapshot", "chair south", "crash north", "restart",
 		"isolate north", "slow north --by 1s", "rotate key --as north", "backup -o " + w.Path("backup")} {
-		trial.Want(2, command, "nothing was done", "runs from "+talks.Folder+", not from "+trial.Folder)
+		trial.Want(2, command, "nothing was done", "running from "+talks.Folder+", not from "+trial.Folder)
 	}
 	for _, lock := range w.OpenLocks("trial") { // a read-only copy, at least for a user who is not root
 		w.Check(errors.Join(lock.Chmod(0o400), lock.Close()))
 	}
-	w.At("trial/north").Want(2, "say no", "runs from "+talks.Folder)
-	if _, notice := harness.RunParley(t, 0, "down", "--data", trial.Folder); !strings.Contains(notice, "runs from "+talks.Folder) {
+	w.At("trial/north").Want(2, "say no", "running from "+talks.Folder)
+	if _, notice := harness.RunParley(t, 0, "down", "--data", trial.Folder); !strings.Contains(notice, "running from "+talks.Folder) {
 		t.Errorf("parley down for the copy does not name the folder that runs: %q", notice)
 	}
 
@@ -194,11 +194,11 @@ func TestACopyRunsBesideItsOriginal(t *testing.T) {
 	talks.Want(0, "crash north")
 
 	w.Delete("part", "isle")
-	if _, refusal := harness.RunParley(t, 2, "up", "--detach", "--data", w.Path("part")); !strings.Contains(refusal, "has no folder of isle") {
+	if _, refusal := harness.RunParley(t, 2, "up", "--detach", "--data", w.Path("part")); !strings.Contains(refusal, "has no directory for isle") {
 		t.Errorf("a copy that would share a node with its original: %q", refusal)
 	}
 	w.Up("trial")
-	talks.Eventually(0, "status", "Links slower by 1ms") // parley up has healed only the lines of the copy
+	talks.Eventually(0, "status", "Links delayed by 1ms") // parley up has healed only the lines of the copy
 	talks.Want(0, "say original --as south")
 	trial.Want(0, "say copy --as north")
 	talks.Want(0, "restart", "Restarted: north")
@@ -232,13 +232,13 @@ func TestUpFresh(t *testing.T) {
 	w.Down("talks")
 	w.Delete("talks", "north")
 	w.Copy(filepath.Base(kept[0])+"/north", "talks/north")
-	w.At("talks").Want(2, "status", "north belongs to another founding")
-	if _, refusal := harness.RunParley(t, 2, "up", "--data", w.Path("talks")); !strings.Contains(refusal, "another founding") {
+	w.At("talks").Want(2, "status", "north belongs to a different cluster named faults")
+	if _, refusal := harness.RunParley(t, 2, "up", "--data", w.Path("talks")); !strings.Contains(refusal, "a different cluster named faults") {
 		t.Errorf("parley up with a folder of the old cluster: %q", refusal)
 	}
 
 	// A folder with other things is never renamed.
-	if _, refusal := harness.RunParley(t, 2, "up", w.Scenario, "--fresh", "--data", w.Dir); !strings.Contains(refusal, "not the folder of a cluster") {
+	if _, refusal := harness.RunParley(t, 2, "up", w.Scenario, "--fresh", "--data", w.Dir); !strings.Contains(refusal, "not a cluster directory") {
 		t.Errorf("--fresh for a folder that has no cluster: %q", refusal)
 	}
 }
@@ -267,7 +267,7 @@ func TestACopyOfACapitalInsideTheFolderIsNotUsed(t *testing.T) {
 	w.Copy("talks/north", "talks/2026-north")
 	w.At("talks").Want(0, "say first")
 	w.Down("talks")
-	if out := w.Up("talks"); !strings.Contains(out, "not used") || !strings.Contains(out, "2026-north") {
+	if out := w.Up("talks"); !strings.Contains(out, "ignoring 2026-north in ") || !strings.Contains(out, "2026-north") {
 		t.Errorf("parley up does not name the copy: %s", out)
 	}
 	w.WantStatements("talks", "first")

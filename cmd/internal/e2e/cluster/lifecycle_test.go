@@ -162,10 +162,10 @@ func TestStoppedClusterCanBeRead(t *testing.T) {
 	}
 	harness.RunParley(t, 0, "down", "--data", m.Folder)
 	before := fingerprint(t, m.Folder)
-	const doubt = "not known to be committed"
+	const doubt = "may not be committed"
 	for read, want := range running {
 		m.Want(3, read, "The cluster is stopped", "--local")
-		if got := m.Want(0, read+" --local", want); strings.Contains(got, doubt) || strings.Contains(got, "not answering") {
+		if got := m.Want(0, read+" --local", want); strings.Contains(got, doubt) || strings.Contains(got, "not responding") {
 			t.Errorf("%s reports a problem: %s", read, got)
 		}
 	}
@@ -193,7 +193,7 @@ func TestForegroundUpOnADetachedCluster(t *testing.T) {
 	m.Want(0, "isolate south")
 	m.Want(0, "crash isle")
 	up := harness.StartParley(t, "up", "--data", m.Folder, "--no-page")
-	for _, want := range []string{"Restarted: isle", "truce --as south", "another terminal", "the nodes keep running"} {
+	for _, want := range []string{"Restarted: isle", "truce --as south", "another terminal", "leaves the nodes running"} {
 		up.WaitFor(want)
 	}
 	up.Interrupt()

@@ -34,11 +34,11 @@ func TestLogOfAPartitionedCluster(t *testing.T) {
 	for id, want := range map[string]terms.Outcome{"North": terms.Withdrawn, "South": terms.Withdrawn, "Isle": terms.Open} {
 		m.Eventually(0, "plan truce --local --json --at "+strings.ToLower(id), fmt.Sprintf(`"outcome": %q`, want))
 		_, below, _ := strings.Cut(m.Want(0, "log --width 200"), "Raft term.")
-		if held := regexp.MustCompile(id + `.*? holds? truce v1, (\w+)`).FindStringSubmatch(below); held == nil || held[1] != string(want) {
+		if held := regexp.MustCompile(id + `[^:]*: truce v1, (\w+)`).FindStringSubmatch(below); held == nil || held[1] != string(want) {
 			t.Errorf("a local read of %s gives %s, but the table says: %s", id, want, below)
 		}
 	}
-	if out := m.Eventually(0, "status", "No more voting nodes may fail", "truce v1: WITHDRAWN", "parley heal"); strings.Contains(out, "Version") {
+	if out := m.Eventually(0, "status", "One more failure would lose the quorum", "truce v1: WITHDRAWN", "parley heal"); strings.Contains(out, "Version") {
 		t.Errorf("status names versions that do not differ: %s", out)
 	}
 	m.Want(0, "log --last 1", "...") // the end of Isle's log is shown, too
@@ -53,13 +53,13 @@ func TestLogOfAPartitionedCluster(t *testing.T) {
 		t.Errorf("without a quorum: got %+v", shown.Nodes)
 	}
 	watch := harness.StartParley(t, "log", "--watch", "--data", m.Folder)
-	watch.WaitFor("Not answering: north.")
+	watch.WaitFor("Not responding: north.")
 	m.Want(0, "crash south isle")
-	watch.WaitFor("No node answers.")
+	watch.WaitFor("No node is responding.")
 	watch.Interrupt()
 	watch.WaitForExit(0)
-	m.Want(3, "log", "No node answers")
-	m.Want(2, "log --to 0", "an index from 1 on")
+	m.Want(3, "log", "No node is responding")
+	m.Want(2, "log --to 0", "an index of 1 or more")
 }
 
 // clusterWithMoves starts three nodes whose record has so many statements.

@@ -197,10 +197,10 @@ func TestCommandsAndTheLivePageCountTheSameMembers(t *testing.T) {
 			}
 
 			// While no node answers, nothing says who is a member.
-			if got := m.Want(0, "crash "+strings.Join(m.ids, " "), "No capital runs"); strings.Contains(got, "Down:") {
+			if got := m.Want(0, "crash "+strings.Join(m.ids, " "), "No nodes are running"); strings.Contains(got, "Down:") {
 				t.Errorf("the crash of all lists members: %s", got)
 			}
-			m.Want(3, "log", "No node answers.")
+			m.Want(3, "log", "No node is responding.")
 			m.Want(3, "status", "No node reported the current members")
 		})
 	}

@@ -25,15 +25,15 @@ func TestACapitalIsAdmittedAndExpelled(t *testing.T) {
 	m.Do(0, "admit", "oslo", "--as", "kyiv", "--role", "observer", "--new-folder", wrong)
 	m.Do(0, "admit", "oslo", "--as", "london")
 	first := m.Do(0, "admit", "oslo", "--as", "kyiv", "--role", "guarantor", "--new-folder", oslo)
-	harness.WantText(t, first.Stderr, "there is already another proposal: oslo (Oslo), observer", "now agree to your new description")
-	harness.WantText(t, first.Out, "Agreed: kyiv. Not yet: london, moscow. Rule: all other capitals except observers agree.")
+	harness.WantText(t, first.Stderr, "another proposal already exists: oslo (Oslo), observer", "now agree to your new proposal")
+	harness.WantText(t, first.Out, "Agreed: kyiv. Not yet agreed: london, moscow. Rule: all other capitals except observers agree.")
 	harness.WantText(t, m.Do(0, "admit", "oslo", "--as", "kyiv", "--role", "observer", "--new-folder", wrong).Stderr,
-		"there is already another proposal: oslo (Oslo), guarantor", "now agree to that one, not to yours")
+		"another proposal already exists: oslo (Oslo), guarantor", "now agree to the other proposal, which is newer than yours")
 	for _, flag := range []string{"--interface", "--ca"} { // with these flags, the command is a new proposal
-		harness.WantText(t, m.Do(2, "admit", "oslo", "--as", "london", flag, "x").Stderr, "admit needs --role")
+		harness.WantText(t, m.Do(2, "admit", "oslo", "--as", "london", flag, "x").Stderr, "a new capital requires --role")
 	}
 	a := m.Do(0, "admit", "oslo", "--as", "london", "--json")
-	harness.WantText(t, a.Stderr, "the proposed capital: oslo (Oslo), guarantor")
+	harness.WantText(t, a.Stderr, "proposed capital: oslo (Oslo), guarantor")
 	harness.WantText(t, a.Out, `"not_yet": [ "moscow" ]`, `"carried": false`)
 	harness.WantText(t, m.Do(0, "admit", "oslo", "--as", "moscow").Out, "Oslo is admitted to the talks")
 	m.Start("oslo")
@@ -54,15 +54,15 @@ func TestACapitalIsAdmittedAndExpelled(t *testing.T) {
 		t.Errorf("after AddNewcomers, the client knows the capitals %+v, want also oslo", client.Peers)
 	}
 	checkConference(m, "oslo")
-	harness.WantText(t, m.Do(2, "admit", "OSLO", "--as", "kyiv", "--role", "mediator", "--new-folder", t.TempDir()).Stderr, "oslo is already a capital")
-	harness.WantText(t, m.Do(0, "chair", "Oslo", "--as", "kyiv").Out, "oslo is the Raft leader now")
+	harness.WantText(t, m.Do(2, "admit", "OSLO", "--as", "kyiv", "--role", "mediator", "--new-folder", t.TempDir()).Stderr, "oslo is already a member")
+	harness.WantText(t, m.Do(0, "chair", "Oslo", "--as", "kyiv").Out, "oslo is now the Raft leader")
 	m.Do(0, "say", "Welcome", "--as", "moscow") // the leader, oslo, is not in moscow's settings
 	m.Do(0, "chair", "kyiv", "--as", "kyiv")
 
-	harness.WantText(t, m.Do(0, "expel", "oslo", "--as", "kyiv").Out, "Not yet: london, moscow.")
+	harness.WantText(t, m.Do(0, "expel", "oslo", "--as", "kyiv").Out, "Not yet agreed: london, moscow.")
 	m.Do(0, "expel", "OSLO", "--as", "london")
 	harness.WantText(t, m.Do(0, "expel", "oslo", "--as", "moscow").Out, "Oslo is expelled from the talks")
-	harness.WantText(t, m.Do(1, "say", "Are we still here?", "--as", "oslo").Out, "REFUSED", "has been expelled from the conference")
+	harness.WantText(t, m.Do(1, "say", "Are we still here?", "--as", "oslo").Out, "REFUSED", "has been expelled from the talks")
 	harness.WantText(t, m.Do(0, "status", "--as", "kyiv").Out, "oslo guarantor expelled")
 	m.Stop("oslo")
 	if text := m.Do(0, "status", "--as", "kyiv").Out; strings.Contains(text, "oslo") {
@@ -127,7 +127,7 @@ func TestKeysAndCertificatesAreReplaced(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	harness.WantText(t, m.Do(0, "rotate", "key", "--as", "kyiv").Out, "RECORDED", "Kyiv signs with another key")
+	harness.WantText(t, m.Do(0, "rotate", "key", "--as", "kyiv").Out, "RECORDED", "Kyiv changes its signing key")
 	after, err := os.ReadFile(filepath.Join(m.Folder, "kyiv", "signing.key"))
 	if err != nil || bytes.Equal(before, after) {
 		t.Fatalf("parley rotate key has not changed signing.key (error: %v)", err)
@@ -164,7 +164,7 @@ func TestKeysAndCertificatesAreReplaced(t *testing.T) {
 	m.Do(0, "say", "With a new certificate", "--as", "kyiv")
 	m.Stop("kyiv") // after a restart, the new certificate is used at once
 	m.Start("kyiv")
-	harness.WantText(t, m.Do(0, "status").Out, "The certificate of kyiv ends on", "parley rotate certificate --as kyiv")
+	harness.WantText(t, m.Do(0, "status").Out, "Kyiv's certificate expires on", "parley rotate certificate --as kyiv")
 	m.Stop("kyiv")
 	m.Do(0, "rotate", "certificate", "--as", "kyiv")
 	m.Start("kyiv")

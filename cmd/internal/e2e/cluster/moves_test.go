@@ -14,14 +14,14 @@ import (
 func TestAPlanIsNegotiatedFromTheCommandLine(t *testing.T) {
 	t.Parallel()
 	m := harness.StartCluster(t)
-	harness.WantText(t, m.Do(0, "propose", "truce", "--as", "london").Out, "RECORDED", "London proposes truce v1", "waits for Kyiv and Moscow")
+	harness.WantText(t, m.Do(0, "propose", "truce", "--as", "london").Out, "RECORDED", "London proposes truce v1", "waiting for Kyiv and Moscow")
 	harness.WantText(t, m.Do(1, "veto", "truce", "--as", "london", "--citing", "force").Out, "REFUSED: London has no veto")
 	m.Do(0, "veto", "truce", "--as", "moscow", "--citing", "force,air", "--saying", "No troops of NATO")
 	m.Do(0, "object", "truce", "--as", "kyiv", "--citing", "troops")
 	m.Do(0, "amend", "truce", "--as", "london", "--set", "force=un", "--drop", "troops", "--drop=air")
 	m.Do(0, "consent", "truce", "--as", "kyiv", "--if", "{pledged: {force: {by_at_least: 1}}}", "--version", "2")
 	m.Do(0, "consent", "truce", "--as", "moscow")
-	harness.WantText(t, m.Do(0, "plan", "truce").Out, `truce v2: OPEN in the stage “parties”`,
+	harness.WantText(t, m.Do(0, "plan", "truce").Out, `truce v2: OPEN in stage “parties”`,
 		"Kyiv conditional consents only if force is pledged by at least 1 capital")
 	m.Do(0, "pledge", "force", "--value", "un", "--as", "london")
 	var plan struct {
@@ -45,7 +45,7 @@ func TestAPlanIsNegotiatedFromTheCommandLine(t *testing.T) {
 	m.Do(0, "say", "It", "holds", "--as", "london")
 	record := m.Do(0, "record").Out
 	harness.WantText(t, m.Do(0, "record", "--width", "200").Out, "YES 1 2025-03-02 15:00",
-		"The cluster talks is founded by 3 capitals.", "Moscow VETOES v1, citing force and air: “No troops of NATO”",
+		"Cluster talks is created with 3 capitals.", "Moscow VETOES v1, citing force and air: “No troops of NATO”",
 		"Kyiv objects to v1, citing troops", "force: coalition → un", "REFUSED: ", "London says: “It holds”")
 	for _, line := range strings.Split(record, "\n") {
 		if n := len([]rune(line)); n > 80 {
@@ -89,7 +89,7 @@ func TestAnAgreementIsCarriedOutFromTheCommandLine(t *testing.T) {
 	}
 	m.Do(0, "extend", "exchange", "--for", "2d", "--as", "kyiv")
 	harness.WantText(t, m.Do(0, "plan", "exchange").Out, "IN FORCE until 2400-01-01", "Votes on an extension by 2 days: consent (1): Kyiv", "soldiers Moscow")
-	harness.WantText(t, m.Do(2, "do", "soldier", "--as", "moscow").Stderr, `there is no step "soldier"`, "did you mean soldiers?")
+	harness.WantText(t, m.Do(2, "do", "soldier", "--as", "moscow").Stderr, `unknown obligation "soldier"`, `did you mean "soldiers"?`)
 	harness.WantText(t, m.Do(2, "report", "truce", "--as", "kyiv").Stderr, "against")
 	m.Stop("kyiv") // the other two are still a majority
 	m.Do(0, "do", "soldiers", "--as", "moscow")
@@ -146,17 +146,17 @@ func TestUnknownOutcome(t *testing.T) {
 	// With --number, the move may be in the record already, because of an earlier command.
 	harness.WantText(t, m.Do(3, "consent", "truce", "--as", "kyiv", "--number", "2", "--wait", "1s").Out, "UNKNOWN: Kyiv's consent to truce",
 		"run the same command with --number 2")
-	harness.WantText(t, harness.RunInProcess(t, "consent", "truce", "--as", "moscow", "--data", m.Folder).Out, "NOT RECORDED", "Moscow's node does not answer", "only Moscow itself can sign")
-	harness.WantText(t, m.Do(0, "status", "--as", "kyiv", "--wait", "20s").Out, "london mediator down", "No leader with a majority answered; this is what kyiv knows")
+	harness.WantText(t, harness.RunInProcess(t, "consent", "truce", "--as", "moscow", "--data", m.Folder).Out, "NOT RECORDED", "Moscow's node is not responding", "no other node can sign")
+	harness.WantText(t, m.Do(0, "status", "--as", "kyiv", "--wait", "20s").Out, "london mediator down", "No leader with a quorum responded. Showing the local state on node kyiv")
 	harness.WantText(t, m.Do(0, "plan", "truce", "--as", "kyiv", "--local").Out, "truce v1: OPEN")
-	harness.WantText(t, m.Do(1, "plan", "later", "--as", "kyiv", "--local").Stderr, "it can lack the newest moves")
+	harness.WantText(t, m.Do(1, "plan", "later", "--as", "kyiv", "--local").Stderr, "whose copy may be stale")
 	m.Do(3, "plan", "truce", "--as", "kyiv", "--wait", "1s")
 
 	m.Start("london", "moscow")
 	harness.WantText(t, m.Do(0, "consent", "truce", "--as", "kyiv", "--number", "2").Out, "RECORDED")
-	harness.WantText(t, m.Do(0, "consent", "truce", "--as", "kyiv", "--number", "2").Out, "The record had it already")
+	harness.WantText(t, m.Do(0, "consent", "truce", "--as", "kyiv", "--number", "2").Out, "This move had already been recorded")
 	// If another move already has this number, that is not a refusal by the conference.
-	harness.WantText(t, m.Do(3, "object", "truce", "--as", "kyiv", "--number", "2").Out, "NOT RECORDED", "certainly does not have this move", "already used the number 2")
+	harness.WantText(t, m.Do(3, "object", "truce", "--as", "kyiv", "--number", "2").Out, "NOT RECORDED", "definitely not recorded", "already used move number 2")
 	m.StopAll()
 	m.Do(3, "status", "--wait", "5s")
 	m.Do(3, "leader", "--wait", "5s")

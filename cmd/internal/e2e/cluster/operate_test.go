@@ -35,22 +35,22 @@ func TestSlowAndDropOnACluster(t *testing.T) {
 	skipIfShort(t)
 	m := harness.UpDetached(t, "north", "south", "isle")
 	m.Want(0, "chair north")
-	m.Want(2, "slow north south", "add --by")
-	m.Want(2, "drop north south --rate 300%", "is not a rate")
-	m.Want(0, "slow north south --by 20ms", "Now slower by 20ms: north | south.")
-	m.Want(0, "drop {from: south, to: isle} --rate 0.25", "Links losing 25% of the messages: from south to isle.")
+	m.Want(2, "slow north south", "missing --by")
+	m.Want(2, "drop north south --rate 300%", "invalid rate")
+	m.Want(0, "slow north south --by 20ms", "Now delayed by 20ms: north | south.")
+	m.Want(0, "drop {from: south, to: isle} --rate 0.25", "Links dropping 25% of messages: from south to isle.")
 	m.Want(0, "crash south")
-	m.Want(0, "restart", "Links slower by 20ms: north | south.", "from south to isle")
+	m.Want(0, "restart", "Links delayed by 20ms: north | south.", "from south to isle")
 	m.Want(0, "heal north south")
-	if out := m.Eventually(0, "status", "from south to isle"); strings.Contains(out, "slower") {
+	if out := m.Eventually(0, "status", "from south to isle"); strings.Contains(out, "delayed") {
 		t.Errorf("the healed line is still slow: %s", out)
 	}
 
 	// Both really hinder the messages.
-	m.Want(0, "drop isle --rate 100%", "Cut off, so unable to record a move: isle.")
+	m.Want(0, "drop isle --rate 100%", "Cannot reach a quorum to commit moves: isle.")
 	m.Want(0, "heal")
 	m.Eventually(0, "slow isle --by 1h")
-	m.Eventually(3, "say late --as isle", "Links slower by 1h0m0s", "parley heal")
+	m.Eventually(3, "say late --as isle", "Links delayed by 1h0m0s", "parley heal")
 	harness.RunParley(t, 0, "up", "--detach", "--data", m.Folder)
 	if out := m.Want(0, "status"); strings.Contains(out, "Links") {
 		t.Errorf("parley up has left faults: %s", out)
@@ -69,8 +69,8 @@ func TestAReadWithoutACapitalIsNobodys(t *testing.T) {
 	for _, read := range []string{"plan truce", "plan truce --at north", "plan truce --json --local", "plans", "status"} {
 		m.Want(0, read, "truce")
 	}
-	m.Want(1, "plan nothing", "has no plan")
-	m.Want(1, "consent truce --as north", "present version is 2")
+	m.Want(1, "plan nothing", `plan "nothing" not found`)
+	m.Want(1, "consent truce --as north", "current version is 2")
 	m.Want(0, "plan truce --as north", "narrow")
 	m.Want(0, "consent truce --as north", "version 2")
 }

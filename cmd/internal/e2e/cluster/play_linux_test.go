@@ -61,10 +61,10 @@ func TestADisturbedPlayIsKept(t *testing.T) {
 	harness.WantText(t, playPiped(t, dir, 2, "lost-veto --keep kept.yaml"), "already exists")
 
 	out = playPiped(t, dir, 0, "lost-veto", "crash leader", "restart")
-	harness.WantText(t, out, "crash: london", "in force, because a partition kept out Moscow's veto")
+	harness.WantText(t, out, "crash: london", "in force, because a partition kept Moscow's veto from counting")
 
 	out = playPiped(t, dir, 2, "lost-veto --seed 3", "help help", "say We don't, #1 --as kyiv", "veto truse --as kyiv")
-	harness.WantText(t, out, "did you mean truce?", "--seed 3")
+	harness.WantText(t, out, `did you mean "truce"?`, "--seed 3")
 	_, command, _ := strings.Cut(out, "Again ")
 	shell := exec.Command("sh", "-c", command)
 	shell.Env = append(os.Environ(), "PATH="+harness.ScriptPath(t, os.Getenv("PATH")))
@@ -82,7 +82,7 @@ func TestAPlayTakesNewOffers(t *testing.T) {
 	}
 	out := playPiped(t, dir, 0, "dam.yaml", "propose deal --set 'flow=5,000 l' --lasts 9d --as north",
 		`amend deal --set "Art. 5=Phase 1: [a, b] #4" --as south`, "consent deal --version 2 --as north", "plan deal")
-	harness.WantText(t, out, "the nodes start again", "IN FORCE until day 10", sameReplay)
+	harness.WantText(t, out, "Restarting the nodes", "IN FORCE until day 10", sameReplay)
 	typistIn(t, dir)(0, "run dam-played-1.yaml", "flow: 5,000 l", "Art. 5: Phase 1: [a, b] #4", "deal v2 is ADOPTED")
 }
 
@@ -104,14 +104,14 @@ func TestAPlayOnATerminalIsWatched(t *testing.T) {
 	p.mustRead("day 3> ")
 	p.press("vetoe\rskip 5d\r")
 	p.mustRead("day 8> ")
-	harness.WantText(t, p.output, "did you mean veto?")
+	harness.WantText(t, p.output, `did you mean "veto"?`)
 	if bands := bandsOfPlay(t, m.Folder); bands != "[{2 [behind: v1 still open behind: still open behind]}]" {
 		t.Errorf("only Moscow's node was ever behind, but the page has %s", bands)
 	}
 	p.press("isolate moscow\r")
-	p.mustRead("is cut off")
+	p.mustRead("is isolated")
 	m.Want(0, "log", "day 2")
-	m.Want(0, "status", "type heal at the prompt")
+	m.Want(0, "status", `type "heal" at the "parley play" prompt`)
 	for _, command := range []string{"say hello --as kyiv", "heal", "crash kyiv", "skip 1d", "down", "up lost-veto --fresh"} {
 		typistIn(t, t.TempDir())(2, command+" --data "+m.Folder, "at its prompt")
 	}

@@ -85,7 +85,7 @@ func TestTypedStoriesAreKept(t *testing.T) {
 				t.Log(status, command)
 			}
 			file := filepath.Join(t.TempDir(), "typed.yaml")
-			m.Want(0, "record --keep "+file, "2 faults", "ends as the cluster did")
+			m.Want(0, "record --keep "+file, "2 faults", "outcome matches the cluster's")
 			played, _ := harness.RunParley(t, 0, "run", file, "--json")
 			typed := `{"plans": ` + m.Want(0, "plans --json") + "}"
 			if got, want := fatesIn(t, played), fatesIn(t, typed); got != want {

@@ -45,18 +45,18 @@ func TestTheLostVetoIsKept(t *testing.T) {
 	want(0, "partition london,kyiv moscow"+wait)
 	want(3, "veto truce --as moscow --wait 2s")
 	want(0, "skip"+wait, "ADOPTED")
-	want(0, "record --keep typed.yaml"+wait, "typed.yaml has 2 moves and 1 fault. Played in the simulator, it ends as the cluster did.")
-	want(0, "why typed.yaml", "a partition kept out Moscow's veto")
+	want(0, "record --keep typed.yaml"+wait, "typed.yaml with 2 moves and 1 fault. When simulated, the outcome matches the cluster's.")
+	want(0, "why typed.yaml", "a partition kept Moscow's veto from counting")
 	want(2, "record --keep typed.yaml", "already exists")
-	want(3, "object truce --as moscow --wait 2s", "NOT RECORDED", "The vote is over")
+	want(3, "object truce --as moscow --wait 2s", "NOT RECORDED", "The vote on truce has closed")
 	want(0, "down")
 	want(0, "record --keep stopped.yaml", "3 moves and 1 fault")
-	want(0, "record before --keep backup.yaml", "1 move and 0 faults", "a backup has none")
+	want(0, "record before --keep backup.yaml", "1 move and 0 faults", "backups contain only committed moves")
 	for _, command := range []string{"why", "view --no-open", "import"} {
 		want(2, command+" before", "is a backup", inputs.KeepCommand+" before")
 		want(2, command+" "+folder, inputs.KeepCommand+" --data "+folder)
 	}
-	want(0, "why "+folder+"/scenario.yaml", "has not played the script")
+	want(0, "why "+folder+"/scenario.yaml", "did not run the script")
 
 	noted := notes.File(filepath.Join(dir, folder))
 	whole, _ := os.ReadFile(noted)
@@ -65,16 +65,16 @@ func TestTheLostVetoIsKept(t *testing.T) {
 	_ = os.WriteFile(noted, whole, 0o600)
 
 	want(2, "restore before --force", "--data")
-	want(0, "restore before --force --data "+folder, "closes at once")
+	want(0, "restore before --force --data "+folder, "will close immediately")
 	want(0, "record --keep restored.yaml", "1 move and 0 faults")
 	want(0, "up --detach --data "+folder)
 	want(0, "record --keep restarted.yaml"+wait, "1 move and 0 faults")
 
 	_ = os.Remove(noted)
 	_ = os.Mkdir(noted, 0o700)
-	want(0, "isolate kyiv"+wait, "could not be noted")
+	want(0, "isolate kyiv"+wait, "cannot log this command")
 	want(0, "say hello --as moscow"+wait)
-	want(0, "record --keep unnoted.yaml"+wait, "It may lack faults")
+	want(0, "record --keep unnoted.yaml"+wait, "Faults and unrecorded moves may be missing")
 	want(0, "init lost-veto -o parley-data/second")
 	want(0, "down", "stopped")
 	want(2, "down", "2 clusters")
@@ -94,11 +94,11 @@ plans: {deal: {starts: 2021-03-10, steps: {aid: {by: [north, south], every: 1d}}
 	}
 	m := harness.LocalCluster{T: t, Folder: filepath.Join(dir, "talks")}
 	t.Cleanup(func() { _ = harness.ParleyCommand(t, dir, "down", "--data", m.Folder).Run() })
-	typistIn(t, dir)(0, "up dam.yaml -d --data talks", "answers of north.", "2021-03-10 (starts of deal)", "propose deal --as isle --data talks")
+	typistIn(t, dir)(0, "up dam.yaml -d --data talks", "also vote for north.", `2021-03-10 ("starts" in deal)`, "propose deal --as isle --data talks")
 	for _, command := range []string{"propose deal --as isle", "amend deal --set flow=2 --version 1 --as isle", "plans --at north", "crash north", "restart"} {
 		m.Want(0, command)
 	}
-	_, advice, _ := strings.Cut(m.Want(1, "amend deal --set flow=3 --as north"), "To answer it: parley ")
+	_, advice, _ := strings.Cut(m.Want(1, "amend deal --set flow=3 --as north"), "Then retry: parley ")
 	m.Want(0, strings.ReplaceAll(advice, "'", ""))
 	m.Want(0, "consent deal --version 3 --as south")
 	if told := m.Want(0, "skip 100d", "100 times"); strings.Count(told, "→") != 2 {
@@ -108,7 +108,7 @@ plans: {deal: {starts: 2021-03-10, steps: {aid: {by: [north, south], every: 1d}}
 	m.Want(0, "plans --at north")
 	m.Want(0, "crash isle south")
 	m.Want(0, "skip 6d", "Nothing could be recorded")
-	m.Want(3, "object road --as north --wait 2s", "NOT RECORDED", "the deadline of the vote has passed")
+	m.Want(3, "object road --as north --wait 2s", "NOT RECORDED", "The voting deadline has passed")
 	m.Want(0, "record --keep "+filepath.Join(dir, "typed.yaml"), "6 moves and 2 faults")
 }
 
@@ -146,13 +146,13 @@ func TestAFailedMoveIsToldWithItsStage(t *testing.T) {
 	m.Want(1, "veto deal --as south")
 	m.Want(0, "plans --at north")
 	m.Want(0, "crash hill lake isle")
-	m.Want(3, "veto deal --as hill --wait 1s", "Hill's earlier answer still counts")
+	m.Want(3, "veto deal --as hill --wait 1s", "Hill's earlier vote still counts")
 	m.Want(0, "skip 3d")
-	m.Want(3, "veto deal --as south --wait 1s", "the deadline of the stage “experts” has passed")
+	m.Want(3, "veto deal --as south --wait 1s", "The deadline for stage “experts” has passed")
 	m.Want(0, "restart")
-	m.Want(0, "skip 3d", "ADOPTED", "the rules refused its veto in an earlier stage")
+	m.Want(0, "skip 3d", "ADOPTED", "its veto in an earlier stage was refused")
 	m.Want(0, "plans --at south")
-	m.Want(0, "veto deal --as south", "counts only against an extension")
+	m.Want(0, "veto deal --as south", "only counts as a vote against an extension")
 }
 
 func TestALostVetoGetsNoComfortAboutSilence(t *testing.T) {
@@ -160,7 +160,7 @@ func TestALostVetoGetsNoComfortAboutSilence(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := report.WordsIn(s).VoteGoesOn(nil, "north"); got != "If the vote is open, it goes on without this move." {
+	if got := report.WordsIn(s).VoteGoesOn(nil, "north"); got != "If the vote is open, it continues without this move." {
 		t.Errorf("got %q", got)
 	}
 }

@@ -131,7 +131,7 @@ func TestRecoveriesAfterAdmissionAndRotation(t *testing.T) {
 			admitOslo(m.Cluster, []string{"kyiv", "london", "moscow"})
 			m.Do(0, "backup", "-o", m.backup)
 			for _, id := range []string{"kyiv", "kyiv", "oslo"} {
-				harness.WantText(t, m.Do(0, "rotate", "key", "--as", id).Stderr, "make a backup now")
+				harness.WantText(t, m.Do(0, "rotate", "key", "--as", id).Stderr, `Then run "parley backup -o FILE"`)
 			}
 			awaitVoters(m.Cluster)
 			for _, id := range fourCapitals {
@@ -163,13 +163,13 @@ func TestNothingGoodIsReplacedSilently(t *testing.T) {
 	m.Do(0, "backup", "-o", late)
 	awaitVoters(m)
 
-	harness.WantText(t, harness.RunInProcess(t, "restore", early, "--dry-run").Out, "is whole", "2 moves", "Capitals: kyiv, london, moscow", "truce: OPEN", "add --data")
-	const drops = "A restore would drop 1 move from the record of kyiv, london and moscow"
+	harness.WantText(t, harness.RunInProcess(t, "restore", early, "--dry-run").Out, "is intact", "2 moves", "Capitals: kyiv, london, moscow", "truce: OPEN", "Add --data")
+	const drops = "A restore would drop 1 move from the record on kyiv, london and moscow"
 	harness.WantText(t, m.Do(0, "restore", early, "--dry-run").Out, drops, "a later move") // while the capitals run
 	m.Stop("kyiv", "london", "moscow")
 	before := filesOf(m)
 	harness.WantText(t, m.Do(0, "restore", early, "--dry-run").Out, drops, "a later move", "Nothing was changed")
-	harness.WantText(t, m.Do(0, "restore", late, "--dry-run").Out, "would drop no move")
+	harness.WantText(t, m.Do(0, "restore", late, "--dry-run").Out, "would not drop any capital's moves")
 	var checked admincmd.RestoreResult
 	if m.Read(&checked, 0, "restore", early, "--dry-run"); !checked.DryRun || len(checked.Dropped) != 1 || checked.Dropped[0].Moves[0].Move.Text != "a later move" {
 		t.Errorf("the JSON of a dry run is %+v, want the dropped move", checked)
@@ -180,7 +180,7 @@ func TestNothingGoodIsReplacedSilently(t *testing.T) {
 
 	good, err := os.ReadFile(late)
 	m.Must(err)
-	harness.WantText(t, m.Do(0, "restore", early, "--force").Stderr, "the record of kyiv, london, moscow has later moves that the restored record lacks: 1, from move 3 on")
+	harness.WantText(t, m.Do(0, "restore", early, "--force").Stderr, "the record on kyiv, london and moscow has later moves missing from the restored record (1, starting at move 3")
 	wipe(m, "london")
 	m.Start("kyiv", "london")
 	harness.WantText(t, m.Do(3, "backup", "-o", late, "--at", "london", "--local").Stderr, "the record of london is empty")
@@ -188,7 +188,7 @@ func TestNothingGoodIsReplacedSilently(t *testing.T) {
 	if now, err := os.ReadFile(late); err != nil || !bytes.Equal(now, good) {
 		t.Errorf("the good backup was changed (error: %v)", err)
 	}
-	harness.WantText(t, m.Do(0, "backup", "-o", late, "--at", "kyiv", "--local", "--force").Stderr, "The old file is now "+late+".replaced-")
+	harness.WantText(t, m.Do(0, "backup", "-o", late, "--at", "kyiv", "--local", "--force").Stderr, "Renamed the old file to "+late+".replaced-")
 	m.Stop("kyiv", "london")
 
 	// A new cluster has other keys.
@@ -201,7 +201,7 @@ func TestNothingGoodIsReplacedSilently(t *testing.T) {
 	harness.WantText(t, m.Do(2, "restore", early, "--data", fresh, "--force").Stderr, "Even --force")
 
 	m.Must(os.RemoveAll(m.Path("london")), os.RemoveAll(m.Path("moscow")))
-	harness.WantText(t, m.Do(0, "restore", m.Folder, "--without", "london,moscow").Stderr, "signing.key", "no way on")
+	harness.WantText(t, m.Do(0, "restore", m.Folder, "--without", "london,moscow").Stderr, "signing.key", "cannot be recovered")
 }
 
 // TestAddressOfAnotherCapital admits a capital at the addresses of a member, and then of an expelled one.
@@ -212,7 +212,7 @@ func TestAddressOfAnotherCapital(t *testing.T) {
 	london := m.Config("london")
 	at := []string{"--raft", london.Raft.Address(), "--interface", london.API.Address()}
 	refused := m.Do(2, append([]string{"admit", "oslo", "--as", "kyiv", "--role", "guarantor", "--new-folder", m.Path("oslo")}, at...)...)
-	if harness.WantText(t, refused.Stderr, "is already an address of london"); harness.IsFile(m.Path("oslo", host.ConfigFile)) {
+	if harness.WantText(t, refused.Stderr, "is already used by london"); harness.IsFile(m.Path("oslo", host.ConfigFile)) {
 		t.Error("the refused capital has got a folder")
 	}
 	m.Do(0, "admit", "bern", "--as", "kyiv", "--role", "observer", "--new-folder", filepath.Join(t.TempDir(), "bern"))
@@ -235,7 +235,7 @@ func TestInitWarnsAboutTwoVoters(t *testing.T) {
 		if err := os.WriteFile(file, []byte("scenario: two\ncapitals: {a: {role: belligerent}, b: {role: belligerent}, c: {role: "+role+"}}\n"), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if a := harness.RunInProcess(t, "init", file, "-o", file+".d"); a.Status != 0 || bytes.Contains([]byte(a.Stderr), []byte("two voters survive no failure")) != warns {
+		if a := harness.RunInProcess(t, "init", file, "-o", file+".d"); a.Status != 0 || bytes.Contains([]byte(a.Stderr), []byte("are the only Raft voters")) != warns {
 			t.Errorf("with a third capital as %s: got %+v, want a warning: %t", role, a, warns)
 		}
 	}

@@ -61,10 +61,10 @@ func TestACapitalWithABadLinkAndASlowClock(t *testing.T) {
 	m.Do(0, "propose", "truce", "--as", "london")
 	m.Do(0, "object", "truce", "--as", "moscow")
 	m.Do(0, "say", "No", "--as", "moscow")
-	harness.WantText(t, m.Do(0, "plan", "truce", "--as", "moscow", "--at", "kyiv").Stderr, "the node of kyiv has answered, not that of moscow", "--version 1")
+	harness.WantText(t, m.Do(0, "plan", "truce", "--as", "moscow", "--at", "kyiv").Stderr, "read from kyiv's node instead of moscow's", "--version 1")
 	m.Do(0, "plan", "truce", "--as", "moscow", "--at", "moscow")
 	m.Do(0, "amend", "truce", "--as", "london", "--set", "force=un")
-	harness.WantText(t, m.Do(1, "consent", "truce", "--as", "moscow").Out, "answers version 1", "To read it: parley plan truce")
+	harness.WantText(t, m.Do(1, "consent", "truce", "--as", "moscow").Out, "refers to version 1", "To read it: parley plan truce")
 	m.Do(0, "plans", "--as", "moscow", "--at", "moscow")
 	harness.WantText(t, m.Do(0, "consent", "truce", "--as", "moscow").Out, "Moscow consents to v2")
 }

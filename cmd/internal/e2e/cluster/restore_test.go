@@ -24,9 +24,9 @@ func TestABackupIsRestoredWithTheSameState(t *testing.T) {
 		t.Errorf("got the backup %+v, want 3 moves of the conference talks, and a state hash", b)
 	}
 	m.Do(0, "consent", "truce", "--as", "moscow")
-	harness.WantText(t, m.Do(2, "restore", file).Stderr, "stop the capital first")
+	harness.WantText(t, m.Do(2, "restore", file).Stderr, "stop the node first")
 	m.StopAll()
-	harness.WantText(t, m.Do(2, "restore", file).Stderr, "already has a record", "--force replaces it")
+	harness.WantText(t, m.Do(2, "restore", file).Stderr, "already has a record", "--force to replace it")
 	var r admincmd.RestoreResult
 	m.Read(&r, 0, "restore", file, "--force")
 	if r.StateHash != b.StateHash || len(r.Capitals) != 3 {

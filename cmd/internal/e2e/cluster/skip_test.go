@@ -48,11 +48,11 @@ func TestSkipTellsTheLostVeto(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
 	m := upOf(t, "lost-veto")
-	m.Want(2, "skip", "no plan or agreement has a deadline")
+	m.Want(2, "skip", "no plan or agreement has an upcoming deadline")
 	m.Want(0, "propose truce --as london")
-	m.Want(0, "skip 1d", "1 day ahead", "Nothing fell due")
-	m.Eventually(0, "status", "The time is 1 day ahead, by parley skip.")
-	m.Want(0, "record", "The time advances.")
+	m.Want(0, "skip 1d", "1 day ahead", "No deadlines passed")
+	m.Eventually(0, "status", `The clock is 1 day ahead because of "parley skip".`)
+	m.Want(0, "record", "The clock advances.")
 	if log := m.Want(0, "log", "clock"); strings.Contains(log, "deadline") {
 		t.Errorf("nothing fell due, but the log has a deadline: %s", log)
 	}
@@ -74,7 +74,7 @@ func TestSkipRefuses(t *testing.T) {
 	for _, length := range []string{"0d", "soon", "-- -1d", "101y"} {
 		m.Want(2, "skip "+length)
 	}
-	harness.LocalCluster{T: t, Folder: filepath.Join(m.Folder, "north")}.Want(2, "skip 1d", "the folder of the whole cluster")
+	harness.LocalCluster{T: t, Folder: filepath.Join(m.Folder, "north")}.Want(2, "skip 1d", "the whole cluster's directory")
 	m.Want(0, "skip 60y")
 	m.Want(2, "skip 60y", "at most 100 years")
 
@@ -102,15 +102,15 @@ func TestTheSkippedTimeIsNeverLost(t *testing.T) {
 	m.Want(0, "propose truce --as london")
 	do(m, "backup", "-o", beside("early"))
 	m.Want(0, "crash kyiv moscow")
-	m.Want(0, "skip 6d", "6 days ahead", "Nothing could be recorded yet")
+	m.Want(0, "skip 6d", "6 days ahead", "The new time is not recorded yet")
 	m.Want(0, "restart")
 	wantAhead(m, 6*terms.Day, 3)
 	m.Want(0, "plan truce", "ADOPTED")
 
 	do(m, "backup", "-o", beside("late"))
-	harness.WantText(t, do(m, "verify", beside("late")), "Its time is 6 days ahead", "6 days ahead, by parley skip")
+	harness.WantText(t, do(m, "verify", beside("late")), "The record is 6 days ahead", `6 days ahead because of "parley skip"`)
 	do(m, "down")
-	m.Want(0, "skip 1d", "7 days ahead", "Nothing could be recorded yet")
+	m.Want(0, "skip 1d", "7 days ahead", "The new time is not recorded yet")
 	do(m, "restore", beside("early"), "--force")
 	do(m, "up", "--detach")
 	wantAhead(m, 7*terms.Day, 3)
@@ -119,7 +119,7 @@ func TestTheSkippedTimeIsNeverLost(t *testing.T) {
 	for _, id := range []string{"kyiv", "moscow"} {
 		m.Want(0, "admit oslo --as "+id)
 	}
-	m.Want(2, "skip 1d", "no folder of oslo")
+	m.Want(2, "skip 1d", "no directory for oslo")
 	if oslo, err := host.Configs(beside("oslo")); err != nil || host.SkippedIn(oslo).Seconds != int64(7*terms.Day) {
 		t.Errorf("an admitted capital has not got the skip: %v", err)
 	}
@@ -162,7 +162,7 @@ func TestAKilledSkipIsFinished(t *testing.T) {
 	sendSignal(t, moscow, syscall.SIGCONT)
 
 	own := harness.LocalCluster{T: t, Folder: moscow.Folder()} // the next command need not name the whole folder
-	own.Want(1, "veto truce", "an earlier skip had not reached all nodes", "REFUSED")
+	own.Want(1, "veto truce", "an earlier skip that had not reached all nodes", "REFUSED")
 	wantAhead(m, 6*terms.Day, 3)
 	if out := m.Want(0, "plan truce", "ADOPTED"); strings.Contains(out, "earlier skip") {
 		t.Errorf("the skip is finished twice: %s", out)

@@ -37,12 +37,12 @@ func TestASilenceInAnEarlierStageIsTold(t *testing.T) {
 	m.Want(0, "heal")
 	m.Want(1, "veto truce --as south")
 	m.Want(0, "consent truce --as isle")
-	const late = "South none silence counted as consent in the stage “parties”; the rules refused its veto, which came after the answers were counted"
+	const late = "South none silence counted as consent in stage “parties”; its veto came after the vote had closed, and was refused"
 	m.Want(0, "plans", late)
 	m.Want(0, "backup -o "+backup)
 	for _, command := range [][]string{{"verify", backup}, {"restore", backup, "--dry-run"}} {
 		stdout, _ := harness.RunParley(t, 0, command...)
-		harness.WantText(t, strings.Join(strings.Fields(stdout), " "), "Silence counted as consent for South in the stage “parties”.")
+		harness.WantText(t, strings.Join(strings.Fields(stdout), " "), "Silence counted as consent for South in stage “parties”.")
 	}
 }
 
@@ -51,16 +51,16 @@ func TestARestoreGivesAnExpelledCapitalNoRecord(t *testing.T) {
 	skipIfShort(t)
 	m, backup := harness.UpDetached(t, "north", "south", "isle"), filepath.Join(t.TempDir(), "backup")
 	m.Want(0, "expel north --as south")
-	m.Want(0, "expel north --as isle", "a rule that needs the consent of north can no longer be met")
+	m.Want(0, "expel north --as isle", "a rule that needs consent from north can no longer be met")
 	m.Want(0, "say secret --as south")
 	m.Want(0, "backup --as south -o "+backup)
 	harness.RunParley(t, 0, "down", "--data", m.Folder)
 	_, stderr := harness.RunParley(t, 2, "restore", backup, "--force", "--data", m.Folder, "--as", "north")
-	harness.WantText(t, stderr, "there is no capital to restore, because this record has expelled north")
+	harness.WantText(t, stderr, "nothing to restore: this record has expelled north")
 	stdout, _ := harness.RunParley(t, 0, "restore", backup, "--force", "--data", m.Folder)
-	harness.WantText(t, stdout, "is empty, because the record has expelled this capital (the old data is in")
+	harness.WantText(t, stdout, "is empty because this capital was expelled (the old data is in")
 	stdout, _ = harness.RunParley(t, 0, "verify", backup, "--data", m.Folder)
-	harness.WantText(t, stdout, "The record of south")
+	harness.WantText(t, stdout, "matches south's record")
 	harness.RunParley(t, 2, "verify", backup, "--data", m.Folder, "--as", "north")
 	harness.RunParley(t, 0, "restore", m.Folder, "--data", m.Folder, "--without", "north")
 	harness.RunParley(t, 0, "up", "--data", m.Folder, "--detach")
@@ -93,5 +93,5 @@ func TestAFailedRestoreKeepsAnExpelledSource(t *testing.T) {
 		t.Fatal(err)
 	}
 	stdout, _ := harness.RunParley(t, 0, restore...)
-	harness.WantText(t, stdout, "is empty, because the record has expelled this capital (the old data is in")
+	harness.WantText(t, stdout, "is empty because this capital was expelled (the old data is in")
 }

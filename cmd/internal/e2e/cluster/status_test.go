@@ -45,20 +45,20 @@ func TestStatusShowsAllCapitals(t *testing.T) {
 	if st.Leader == to {
 		to = "moscow"
 	}
-	harness.WantText(t, m.Do(0, "chair", to, "--as", "london").Out, to+" is the Raft leader now; the leader before was "+st.Leader)
+	harness.WantText(t, m.Do(0, "chair", to, "--as", "london").Out, to+" is now the Raft leader (previously "+st.Leader)
 	m.Stop("london")
 	text := m.Do(0, "status", "--as", "kyiv", "--verbose").Out
 	for end := time.Now().Add(harness.Timeout); !strings.Contains(text, "Version test: kyiv, moscow") && time.Now().Before(end); { // who answers late counts as down
 		text = m.Do(0, "status", "--as", "kyiv", "--verbose").Out
 	}
-	harness.WantText(t, text, "london mediator down", "Version test: kyiv, moscow", `truce v1: OPEN in the stage “parties”`)
+	harness.WantText(t, text, "london mediator down", "Version test: kyiv, moscow", `truce v1: OPEN in stage “parties”`)
 	_, belowTable, _ := strings.Cut(text, "Version test") // the table is narrowed only for a terminal
 	for _, line := range strings.Split(belowTable, "\n") {
 		if n := len([]rune(line)); n > 80 {
 			t.Errorf("parley status printed a line of %d columns, want at most 80: %s", n, line)
 		}
 	}
-	harness.WantText(t, m.Do(0, "snapshot", "--as", "kyiv").Out, "kyiv has taken a snapshot")
+	harness.WantText(t, m.Do(0, "snapshot", "--as", "kyiv").Out, "kyiv's node took a snapshot")
 }
 
 // TestStatusNamesForkedCapitals checks that parley status reports two capitals with different
@@ -100,7 +100,7 @@ func TestStatusNamesForkedCapitals(t *testing.T) {
 		}
 	}
 	status := m.Do(1, "status").Out
-	harness.WantText(t, status, "Moscow is forked: its record differs from that of kyiv", "parley restore")
+	harness.WantText(t, status, "Moscow is forked: its record differs from the one on kyiv", "parley restore")
 	// The roles are shown only while a node still answers reads.
 	forkedRow := regexp.MustCompile(`(?m)^(kyiv|moscow) +(-|belligerent) +forked `)
 	if len(forkedRow.FindAllString(status, -1)) != 2 {

@@ -91,13 +91,13 @@ func TestAPlayReachesTheExpiry(t *testing.T) {
 		verdict := typistIn(t, dir)(0, "run k.yaml --quiet", "expired")
 		harness.WantText(t, kept, sameReplay, verdict)
 		harness.WantText(t, playPiped(t, dir, 0, "t.yaml", lines...), sameReplay, verdict)
-		if strings.Contains(kept, "start again") {
+		if strings.Contains(kept, "Restarting the nodes") {
 			t.Errorf("the nodes were restarted:\n%s", kept)
 		}
 	}
 	dir := folderWithTalks(t, namedTalks+agreedScript+"horizon: 9d")
 	harness.WantText(t, playPiped(t, dir, 2, "t.yaml", "skip 70d", "amend minsk-ii --lasts 9d"),
-		"lies after the file's horizon", "under another name, with --set and --lasts")
+		"is beyond the scenario's horizon", "propose a new plan with --set and --lasts")
 }
 
 func TestThePromptRecordsWhatItShows(t *testing.T) {
@@ -107,7 +107,7 @@ func TestThePromptRecordsWhatItShows(t *testing.T) {
 	p.press("say dropped")
 	p.mustRead("dropped")
 	p.press("\x03")
-	p.mustRead("type quit")
+	p.mustRead(`type "quit"`)
 	p.press("sa\t --as ky\t 我们同意停火\x7f\x7f\x7f\x7fX\r")
 	p.mustRead("“我们X”")
 	long := strings.Repeat("word ", 1000) + "FINIS"
@@ -125,9 +125,9 @@ func TestASecondTerminalFollowsAPlay(t *testing.T) {
 	second := startOnTerminal(t, 24, 80, harness.ParleyCommand(t, t.TempDir(), "record", "--follow", "--data", m.Folder))
 	second.mustRead("London")
 	p.press("propose corridor --set width=2 --as kyiv\rsay afterwards --as kyiv\r")
-	second.mustRead("begins again")
+	second.mustRead("following its record from the start")
 	second.mustRead("afterwards")
 	p.press("quit\r")
 	p.end()
-	second.mustRead("the record ends here")
+	second.mustRead("no longer contains a cluster")
 }

@@ -27,7 +27,7 @@ func TestUp(t *testing.T) {
 	c, all := openCluster(t, folder)
 	makeStatement(t, all[0], "first")
 	checkLivePage(t, all[1], all[0]) // all[0] makes the statement "for the page"
-	if out, _ := harness.RunParley(t, 0, "up", "--data", folder, "--detach"); !strings.Contains(out, fmt.Sprintf("in process %d", up.Cmd.Process.Pid)) {
+	if out, _ := harness.RunParley(t, 0, "up", "--data", folder, "--detach"); !strings.Contains(out, fmt.Sprintf("(PID %d)", up.Cmd.Process.Pid)) {
 		t.Errorf("parley up while another parley up runs: got %s, want a note that names process %d", out, up.Cmd.Process.Pid)
 	}
 	if _, stderr := harness.RunParley(t, 3, "node", "--config", filepath.Join(folder, "kyiv", "config.json")); !strings.Contains(stderr, "kyiv is already running, in process") {
@@ -37,7 +37,7 @@ func TestUp(t *testing.T) {
 	// The leader is killed, and started again.
 	leader := leaderOf(t, all[0])
 	sendSignal(t, configOf(c, leader), syscall.SIGKILL)
-	up.WaitFor(leader + ": down; its process ended: signal: killed")
+	up.WaitFor(leader + ": down; its process exited: signal: killed")
 	settings := filepath.Join(folder, leader, "config.json")
 	for _, d := range all {
 		if d.config.Capital != leader {
@@ -116,7 +116,7 @@ func TestUpEndsAtTheSecondInterrupt(t *testing.T) {
 	up.WaitForExit(0)
 }
 
-const handedOver = "made another capital the leader" // a log message of the earlier leader
+const handedOver = "transferred leadership" // a log message of the earlier leader
 
 func readLog(t *testing.T, c *host.Config) string {
 	t.Helper()
@@ -175,12 +175,12 @@ func TestUpDetached(t *testing.T) {
 	}
 	waitForAllExits(t, c)
 	for _, config := range c.Configs {
-		if log := readLog(t, config); config != leader && (strings.Contains(log, handedOver) || strings.Contains(log, "no capital took over")) {
+		if log := readLog(t, config); config != leader && (strings.Contains(log, handedOver) || strings.Contains(log, "leadership transfer failed")) {
 			t.Errorf("%s tried to make another capital the leader, although all were stopped", config.Capital)
 		}
 	}
-	if out, _ := harness.RunParley(t, 0, "down", "--data", folder); out != "no capital of talks was running\n" {
-		t.Errorf(`parley down again: got %q, want "no capital of talks was running\n"`, out)
+	if out, _ := harness.RunParley(t, 0, "down", "--data", folder); out != "no nodes were running in talks\n" {
+		t.Errorf(`parley down again: got %q, want "no nodes were running in talks\n"`, out)
 	}
 }
 
@@ -206,7 +206,7 @@ func TestFolderOfACapitalIsLost(t *testing.T) {
 	if err := os.Rename(moscow, kept); err != nil {
 		t.Fatal(err)
 	}
-	do("stopped kyiv, london\n", "moscow still runs, although its folder is gone. To stop it, run kill ", "down")
+	do("stopped kyiv, london\n", `moscow's node is still running, but its directory is gone. To stop it, run "kill `, "down")
 	if err := os.Rename(kept, moscow); err != nil {
 		t.Fatal(err)
 	}
@@ -214,7 +214,7 @@ func TestFolderOfACapitalIsLost(t *testing.T) {
 	if err := os.Rename(moscow, kept); err != nil {
 		t.Fatal(err)
 	}
-	do("2 capitals", "moscow is down, because its folder is missing in "+folder, "up", "--detach")
+	do("2 capitals", "moscow's node is down: its directory is missing from "+folder, "up", "--detach")
 	do("", "", "expel", "moscow", "--as", "kyiv")
 	do("Moscow is expelled", "", "expel", "moscow", "--as", "london")
 	do("2 capitals", "", "up", "--detach")
@@ -228,8 +228,8 @@ func TestFolderOfACapitalIsLost(t *testing.T) {
 	if err := os.RemoveAll(moscow); err != nil {
 		t.Fatal(err)
 	}
-	do("", "wrote the folder", "admit", "moscow", "--as", "kyiv", "--role", "belligerent", "--new-folder", moscow)
-	do("Moscow is admitted", "the proposed capital", "admit", "moscow", "--as", "london")
+	do("", "created directory", "admit", "moscow", "--as", "kyiv", "--role", "belligerent", "--new-folder", moscow)
+	do("Moscow is admitted", "proposed capital", "admit", "moscow", "--as", "london")
 	do("3 capitals", "", "up", "--detach")
 	do("RECORDED", "", "say", "Back again", "--as", "moscow")
 }
@@ -252,9 +252,9 @@ func TestMajorityOfRecordsIsLost(t *testing.T) {
 		}
 	}
 	_, stderr := harness.RunParley(t, 3, "up", "--data", folder, "--detach")
-	commands := fmt.Sprintf("run parley down --data %s, then parley restore %[1]s --data %[1]s --without kyiv,london, and then parley up --data %[1]s\n", folder)
-	if strings.Count(stderr, "lost") != 1 || !strings.Contains(stderr, "2 of 3 capitals have lost their record: kyiv, london.") || !strings.Contains(stderr, commands) ||
-		!strings.Contains(stderr, "has stopped the capitals that it had started: kyiv, london\n") {
+	commands := fmt.Sprintf(`run "parley down --data %s", then "parley restore %[1]s --data %[1]s --without kyiv,london", and then "parley up --data %[1]s"`+"\n", folder)
+	if strings.Count(stderr, "lost") != 1 || !strings.Contains(stderr, "2 of 3 nodes have lost their record: kyiv, london.") || !strings.Contains(stderr, commands) ||
+		!strings.Contains(stderr, "Stopped the nodes that this command had started: kyiv, london\n") {
 		t.Errorf("parley up after a majority has lost its record: got %s, want one message that kyiv and london have lost their record and were stopped, with this advice: %s", stderr, commands)
 	}
 	harness.RunParley(t, 0, "down", "--data", folder)
@@ -293,7 +293,7 @@ func TestUpWithFullLogsAndBusyPorts(t *testing.T) {
 	t.Cleanup(func() { harness.RunParley(t, 0, "down", "--data", folder) })
 	_, stderr := harness.RunParley(t, 0, "up", "--data", folder, "--detach")
 	for _, address := range taken {
-		if !strings.Contains(stderr, "another process uses "+address) {
+		if !strings.Contains(stderr, "another process is using "+address) {
 			t.Errorf("parley up does not report that another process uses %s: %s", address, stderr)
 		}
 	}
@@ -343,7 +343,7 @@ func TestOneCapitalHangs(t *testing.T) {
 	runOnCluster := func(status int, args ...string) string {
 		t.Helper()
 		out, stderr := harness.RunParley(t, status, append(args, "--data", folder, "--wait", "90s")...)
-		text := strings.ReplaceAll(strings.ToLower(out+stderr), "may fail: a quorum takes 2 of 3", "")
+		text := strings.ReplaceAll(strings.ToLower(out+stderr), "one more failure would lose the quorum (2 of 3", "")
 		if strings.Contains(text, "quorum") || strings.Contains(text, "majority") {
 			t.Errorf("parley %s mentions a majority, although at most one of three capitals hangs: %s", strings.Join(args, " "), text)
 		}
@@ -358,7 +358,7 @@ func TestOneCapitalHangs(t *testing.T) {
 		}
 	}
 	sendSignal(t, configOf(c, "kyiv"), sigStop) // without --as, commands ask kyiv first
-	if out := strings.Join(strings.Fields(runOnCluster(0, "status")), " "); !strings.Contains(out, "truce") || !strings.Contains(out, "kyiv does not answer, although its process runs") {
+	if out := strings.Join(strings.Fields(runOnCluster(0, "status")), " "); !strings.Contains(out, "truce") || !strings.Contains(out, "kyiv is running but not responding") {
 		t.Errorf("parley status while kyiv hangs: got %s, want the plan truce and a note about kyiv's process", out)
 	}
 	wantTruce("record")
@@ -367,10 +367,10 @@ func TestOneCapitalHangs(t *testing.T) {
 
 	sendSignal(t, configOf(c, "moscow"), sigStop) // the leader
 	wantTruce("plans")
-	if out := runOnCluster(2, "chair", "moscow"); !strings.Contains(out, "moscow is down") {
+	if out := runOnCluster(2, "chair", "moscow"); !strings.Contains(out, "moscow's node is down") {
 		t.Errorf("parley chair does not report that moscow is down: %s", out)
 	}
-	if _, stderr := harness.RunParley(t, 0, "up", "--data", folder, "--detach"); !strings.Contains(stderr, "moscow does not answer") {
+	if _, stderr := harness.RunParley(t, 0, "up", "--data", folder, "--detach"); !strings.Contains(stderr, "moscow is running but not responding") {
 		t.Errorf("parley up while moscow hangs: got %q on standard error, want a note about moscow's process", stderr)
 	}
 	sendSignal(t, configOf(c, "moscow"), sigCont)
@@ -416,7 +416,7 @@ func TestUpAndNodeErrors(t *testing.T) {
 	t.Parallel()
 	folder := filepath.Join(t.TempDir(), "talks")
 	harness.RunParley(t, 0, "init", harness.Talks, "-o", folder)
-	if _, stderr := harness.RunParley(t, 2, "up", "one-month-truce", "--data", folder); !strings.Contains(stderr, "has the cluster talks") {
+	if _, stderr := harness.RunParley(t, 2, "up", "one-month-truce", "--data", folder); !strings.Contains(stderr, "contains the cluster talks") {
 		t.Errorf("parley up one-month-truce in the folder of the cluster talks: got %s, want an error that names talks", stderr)
 	}
 	text, err := os.ReadFile(harness.Talks)
@@ -427,7 +427,7 @@ func TestUpAndNodeErrors(t *testing.T) {
 	if err := os.WriteFile(changed, bytes.Replace(text, []byte("window: 90000d"), []byte("window: 6d"), 1), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if _, stderr := harness.RunParley(t, 2, "up", changed, "--data", folder); !strings.Contains(stderr, "or on another version of the scenario") {
+	if _, stderr := harness.RunParley(t, 2, "up", changed, "--data", folder); !strings.Contains(stderr, "or a different version of talks") {
 		t.Errorf("parley up with a changed scenario: got %s, want an error about another version", stderr)
 	}
 	c, _ := openCluster(t, folder)
@@ -437,8 +437,8 @@ func TestUpAndNodeErrors(t *testing.T) {
 			t.Fatal(err)
 		}
 		_, stderr := harness.RunParley(t, 3, "node", "--config", filepath.Join(folder, "london", "config.json")) // parley up would choose another port
-		if !strings.Contains(stderr, "london") || !strings.Contains(stderr, address) || !strings.Contains(stderr, "another process has that port") {
-			t.Errorf("parley node for london, while another process has london's %s port: got %s, want an error with london, %s and \"another process has that port\"", name, stderr, address)
+		if !strings.Contains(stderr, "london") || !strings.Contains(stderr, address) || !strings.Contains(stderr, "the port is in use") {
+			t.Errorf("parley node for london, while another process has london's %s port: got %s, want an error with london, %s and \"the port is in use\"", name, stderr, address)
 		}
 		if err := taken.Close(); err != nil {
 			t.Fatal(err)

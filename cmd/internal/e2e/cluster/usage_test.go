@@ -12,33 +12,33 @@ func TestClusterUsageErrors(t *testing.T) {
 	t.Parallel()
 	m := harness.StartCluster(t)
 	for line, want := range map[string]string{
-		"consent truce --as lodnon --data DIR":                            "did you mean london",
-		"consent truce --data DIR":                                        "name your capital with --as, PARLEY_AS or a context; it can be kyiv, london or moscow",
-		"expel london --data DIR":                                         "name your capital",
-		"rotate key --data DIR":                                           "name your capital",
-		"rotate certificate --data DIR":                                   "name your capital",
-		"consent truce --as oslo --data DIR":                              "it can be kyiv, london or moscow",
-		"consent --as kyiv --data DIR":                                    "name one plan",
-		"consent truce":                                                   "say where the cluster is",
-		"consent truce --as kyiv --data /nonexistent":                     "is not the folder of a cluster",
+		"consent truce --as lodnon --data DIR":                            `did you mean "london"`,
+		"consent truce --data DIR":                                        "no capital selected (available: kyiv, london, moscow). Use --as ID, PARLEY_AS or",
+		"expel london --data DIR":                                         "no capital selected",
+		"rotate key --data DIR":                                           "no capital selected",
+		"rotate certificate --data DIR":                                   "no capital selected",
+		"consent truce --as oslo --data DIR":                              "(available: kyiv, london, moscow)",
+		"consent --as kyiv --data DIR":                                    "missing plan",
+		"consent truce":                                                   "no cluster found",
+		"consent truce --as kyiv --data /nonexistent":                     `directory "/nonexistent" does not exist`,
 		"amend truce --as kyiv --data DIR":                                "--set TERM=VALUE",
-		"amend truce --as kyiv --data DIR --set forec=un":                 "did you mean force",
-		"amend truce --as kyiv --data DIR --set force=nu":                 "force takes one of none, un, coalition",
+		"amend truce --as kyiv --data DIR --set forec=un":                 `did you mean "force"`,
+		"amend truce --as kyiv --data DIR --set force=nu":                 "force must be one of none, un, coalition",
 		"consent truce --as kyiv --data DIR --if {consented:[x],to:y}":    "if.consented",
-		"propose nothing --as kyiv --data DIR":                            "the scenario has no plan",
-		"propose truec --as kyiv --data DIR":                              "did you mean truce",
+		"propose nothing --as kyiv --data DIR":                            "unknown plan",
+		"propose truec --as kyiv --data DIR":                              `did you mean "truce"`,
 		"extend truce --as kyiv --data DIR --for 30":                      "has no unit",
-		"consent truce --as kyiv --data DIR --wait 0s":                    "--wait takes",
-		"consent truce --as kyiv --data DIR --number 0":                   "--number takes",
-		"status --data DIR --at lodnon":                                   "did you mean london",
-		"consent truce --as moscow --data DIR --identity DIR/kyiv":        "has the keys of kyiv",
-		"consent truce --as kyiv --data DIR --context x":                  "there is no context",
-		"chair nobody --data DIR --wait 30s":                              "not a capital",
-		"admit oslo --as kyiv --data DIR --role guard --key F":            "--role takes",
-		"rotate everything --as kyiv --data DIR":                          "parley rotate certificate, parley rotate key, or",
-		"report truce --as kyiv --data DIR --of force --against nowhere":  "there is no capital",
-		"say --as kyiv --data DIR":                                        "name one text",
-		"propose truce --as kyiv --data DIR --from /nonexistent/file.yml": "there is no file",
+		"consent truce --as kyiv --data DIR --wait 0s":                    "--wait: expected",
+		"consent truce --as kyiv --data DIR --number 0":                   "--number: expected",
+		"status --data DIR --at lodnon":                                   `did you mean "london"`,
+		"consent truce --as moscow --data DIR --identity DIR/kyiv":        "contains kyiv's keys",
+		"consent truce --as kyiv --data DIR --context x":                  "unknown context",
+		"chair nobody --data DIR --wait 30s":                              "unknown capital",
+		"admit oslo --as kyiv --data DIR --role guard --key F":            "--role: invalid value",
+		"rotate everything --as kyiv --data DIR":                          `expected "certificate", "key" or "authority"`,
+		"report truce --as kyiv --data DIR --of force --against nowhere":  "unknown capital",
+		"say --as kyiv --data DIR":                                        "missing text",
+		"propose truce --as kyiv --data DIR --from /nonexistent/file.yml": "no file or built-in scenario",
 	} {
 		a := harness.RunInProcess(t, strings.Fields(strings.ReplaceAll(line, "DIR", m.Folder))...)
 		if a.Status != 2 || !strings.Contains(a.Stderr, want) {
@@ -63,7 +63,7 @@ func TestContextsAndEnvironment(t *testing.T) {
 	harness.WantText(t, harness.RunInProcess(t, "say", "From a flag", "--context", "ua").Out, "Kyiv says")
 	keys := filepath.Join(m.Folder, "london")
 	harness.WantText(t, harness.RunInProcess(t, "say", "With the same keys", "--identity", keys).Out, "London says")
-	harness.WantText(t, harness.RunInProcess(t, "say", "To a wrong address", "--api", "127.0.0.1:1").Out, "London's statement", "does not answer at 127.0.0.1:1")
+	harness.WantText(t, harness.RunInProcess(t, "say", "To a wrong address", "--api", "127.0.0.1:1").Out, "London's statement", "is not responding at 127.0.0.1:1")
 	t.Setenv("PARLEY_DATA", m.Folder)
 	t.Setenv("PARLEY_AS", "moscow")
 	harness.WantText(t, harness.RunInProcess(t, "say", "From the environment").Out, "Moscow says")

@@ -42,11 +42,11 @@ func TestAGuessIsTold(t *testing.T) {
 	quiet("propose truce --as north")
 	quiet("consent truce --as south")
 	for _, command := range []string{"plan truce", "record", "log"} {
-		m.Want(0, command, "It lasts for 77 days.", "Step pull is for South; within 3 days.")
+		m.Want(0, command, "Lasts for 77 days.", "Obligation pull for South; within 3 days.")
 	}
 	quiet("amend truce --set buffer=none --version 1 --as north")
 	m.Want(0, "plan truce --as south", "v2:", "77 days")
-	harness.WantText(t, warned(m, "amend truce --set aid=free --as south"), "Version 2 is by North: buffer: none.", "--version")
+	harness.WantText(t, warned(m, "amend truce --set aid=free --as south"), "Version 2, by North: buffer: none.", "--version")
 	quiet("withdraw truce --as north")
 	quiet("propose truce --lasts 9d --as north")
 	m.Want(0, "plan truce --as south --json", `"lasts": "9d"`)
@@ -80,5 +80,5 @@ func TestExpelSaysThatANodeReadsOn(t *testing.T) {
 	m := upOfText(t, pactTalks)
 	m.Want(0, "expel isle --as north")
 	m.Want(0, "crash north")
-	m.Want(0, "expel isle --as south", "isle still gets the log", "cut off: north")
+	m.Want(0, "expel isle --as south", "isle's node will keep receiving new moves", "unreachable: north")
 }

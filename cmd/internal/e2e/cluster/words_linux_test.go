@@ -43,11 +43,11 @@ func TestAdviceFollowsFromTheCause(t *testing.T) {
 	}
 	admit := "admit new-delhi --as ash --role mediator --new-folder " + filepath.Join(m.Folder, "new-delhi")
 	m.Want(0, admit)
-	wantAdvice(3, "say hello --as new-delhi", "new-delhi is not admitted")
+	wantAdvice(3, "say hello --as new-delhi", "new-delhi is not a member")
 	m.Want(0, "admit new-delhi --as birch,cedar", "New Delhi is admitted")
 	m.Want(0, "expel new-delhi --as everyone", "New Delhi is expelled")
 	harness.AwaitApplied(t, m.Folder)
-	m.Want(0, admit, "old certificate is valid again", "parley rotate authority")
+	m.Want(0, admit, "old certificate valid again", "parley rotate authority")
 	m.Want(0, "rotate certificate --as cedar --valid 2s", "old certificate stays valid", "parley rotate authority")
 	wantAdvice(0, "log", "The certificate of cedar has expired")
 	wantAdvice(0, "status", "parley rotate certificate --as cedar")
@@ -70,5 +70,5 @@ func TestThePromptSaysWhatItIgnores(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
 	out := playPiped(t, folderWithTalks(t, namedTalks), 0, "t.yaml", "say --as dc 'We can't agree' # yet")
-	harness.WantText(t, out, "“We can't agree”", `"# yet" is ignored`)
+	harness.WantText(t, out, "“We can't agree”", `ignoring the comment "# yet"`)
 }
