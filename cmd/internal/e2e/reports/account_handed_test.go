@@ -30,7 +30,7 @@ var happenedKinds = map[string]*regexp.Regexp{
 	"objected":     regexp.MustCompile(`^- ` + someNames + ` objected on `),
 	"abstained":    regexp.MustCompile(`^- ` + someNames + ` abstained on `),
 	"silent":       regexp.MustCompile(`^- The silence of ` + someNames + ` counts as consent`),
-	"none":         regexp.MustCompile(`^- (?:No (?:further )?answer (?:to version \d )?is recorded of|The vote ended without an answer of) ` + someNames),
+	"none":         regexp.MustCompile(`^- (?:No (?:further )?vote (?:on version \d )?|The vote closed with no vote recorded )from ` + someNames),
 }
 
 var (
@@ -39,7 +39,7 @@ var (
 	someFate     = regexp.MustCompile(` \((?:it had|the rules) [^)]*\)`)
 	somePolicy   = regexp.MustCompile(`(?m)\{policy: .*$`)
 	inBrackets   = regexp.MustCompile(`\([^)]*\)`)
-	factOutcome  = regexp.MustCompile(`(?i)(?:On the moves that were made, it|Tabled by London on 1 March 2025\.)(?: It)?(?: is| has| was)? (adopted|in force|rejected|vetoed|lapsed)`)
+	factOutcome  = regexp.MustCompile(`(?i)(?:Based on the moves actually made, it|Proposed by London on 1 March 2025\.)(?: It)?(?: is| has| was)? (adopted|in force|rejected|vetoed|lapsed)`)
 	madeUpAnswer = regexp.MustCompile(`(?m)^- .*\bwould\b.*$`)
 )
 
@@ -59,7 +59,7 @@ func checkBriefing(t *testing.T, text string, s *scenarios.Scenario) {
 	checkTries(t, "the briefing's table", papersByParty(content), triesAt(made, made.EndedAt, true), true)
 	checkNoContradiction(t, content)
 	hasFaults := slices.ContainsFunc(s.Script, func(x scenarios.Step) bool { return x.Fault != nil })
-	if says := strings.Contains(content, "leaves out the scenario’s technical faults"); says != hasFaults {
+	if says := strings.Contains(content, "leaves out the scenario’s faults"); says != hasFaults {
 		t.Errorf("the file has faults: %t, but the briefing says that it leaves them out: %t", hasFaults, says)
 	}
 	if m := factOutcome.FindStringSubmatch(happened); m == nil || strings.Replace(strings.ToLower(m[1]), "in force", "adopted", 1) != string(v.Outcome) {
@@ -93,13 +93,13 @@ func checkBriefing(t *testing.T, text string, s *scenarios.Scenario) {
 		}
 	}
 	for _, line := range madeUpAnswer.FindAllString(happened, -1) {
-		if !strings.HasPrefix(line, "- If the parties answer as assumed") {
+		if !strings.HasPrefix(line, "- If the parties vote as assumed") {
 			t.Errorf("the briefing words a move as a hypothesis: %s", line)
 		}
 	}
 }
 
-var papersRow = regexp.MustCompile(`\| Paper \| Kyiv \| Moscow \| Paris \|\n.*\n\|[^|]*\|([^|]*)\|([^|]*)\|([^|]*)\|`)
+var papersRow = regexp.MustCompile(`\| Plan \| Kyiv \| Moscow \| Paris \|\n.*\n\|[^|]*\|([^|]*)\|([^|]*)\|([^|]*)\|`)
 
 // papersByParty returns a line for each party, with its cell in the table of papers.
 func papersByParty(briefing string) string {
@@ -112,7 +112,7 @@ func papersByParty(briefing string) string {
 
 // contradictions has pairs of sentences that a briefing must not both have of one party.
 var contradictions = [][2]*regexp.Regexp{
-	{regexp.MustCompile(`limits of ` + someNames + `, whose consent it does not need`), regexp.MustCompile(`(?:supposes|With) the consent of ` + someNames)},
+	{regexp.MustCompile(`limits of ` + someNames + `, whose consent it does not need`), regexp.MustCompile(`(?:assumes|With) (?:consent from|the consent of) ` + someNames)},
 	{regexp.MustCompile(`Ask ` + someNames + `: an objection stands`), regexp.MustCompile(`(?m)^` + someNames + `✓ (?:would )?accept`)},
 }
 

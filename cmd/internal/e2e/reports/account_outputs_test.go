@@ -27,11 +27,11 @@ var sentenceKinds = map[string]*regexp.Regexp{
 	"objected":     regexp.MustCompile(`object \(\d\): ` + someNames + `|` + someNames + ` objected[^ ]`),
 	"abstained":    regexp.MustCompile(`abstain \(\d\): ` + someNames + `|` + someNames + ` abstained[^ ]`),
 	"on-condition": regexp.MustCompile(`unmet condition \(\d\): ` + someNames + `|` + someNames + ` set a condition`),
-	"none": regexp.MustCompile(`(?:no answer|no recorded answer|hold back|refused|too late|lifted|` +
-		`earlier stage|earlier version|held up by a fault|another text or stage) \(\d\): ` + someNames + `|` +
-		someNames + ` (?:did not answer|had no recorded answer|held back|tried to|lifted an|answered, but|answered after|\w+ (?:\w+ )?an earlier)`),
-	"kept-out": regexp.MustCompile(`(?:kept out by|because of) a fault \(\d\): ` + someNames + `|` + someNames + ` had no answer on record`),
-	"silent":   regexp.MustCompile(`Silence counted as consent[^:]*: the record has no answer of ` + someNames + `|Silence counted as consent for ` + someNames + `[^:]*`),
+	"none": regexp.MustCompile(`(?:not voted|no vote recorded|held back|refused|too late|lifted|` +
+		`earlier stage|earlier version|held up by a fault|a different version or stage) \(\d\): ` + someNames + `|` +
+		someNames + ` (?:did not vote|had no vote recorded(?:[^ ]|$)|held back|tried to|lifted an|voted, but|voted after|\w+ (?:\w+ )?an earlier)`),
+	"kept-out": regexp.MustCompile(`because of a fault \(\d\): ` + someNames + `|` + someNames + ` had no vote recorded because of a fault`),
+	"silent":   regexp.MustCompile(`Silence counted as consent[^:]*: no vote from ` + someNames + `|Silence counted as consent for ` + someNames + `[^:]*`),
 }
 
 var toOldVersion = regexp.MustCompile(`version \d+ \(\d+\): (.*)|` + someNames + ` \w+ (?:to |on )?version \d`)
@@ -64,7 +64,7 @@ func saysFaultDecided(ending string) bool {
 	return withoutFaults.MatchString(ending)
 }
 
-var withoutFaults = regexp.MustCompile(`Without [a-z ]+(?:\d+(?:(?:,| and) [a-z ]*\d+)*)?, (?:the plan|the agreement|another text) would[^.]*`)
+var withoutFaults = regexp.MustCompile(`Without [a-z ]+(?:\d+(?:(?:,| and) [a-z ]*\d+)*)?, (?:the plan|the agreement|different terms) would[^.]*`)
 
 // checkSentences checks that a text gives no party another answer, and gives one to each party of the last stage.
 func checkSentences(t *testing.T, output, text string, v *terms.PlanView, want, recorded answers) {
@@ -81,15 +81,16 @@ func checkSentences(t *testing.T, output, text string, v *terms.PlanView, want, 
 	}
 }
 
-var cardKinds = map[string]string{"consented": "consented", "consented on a condition": "on-condition", "objected": "objected", "vetoed": "vetoed", "abstained": "abstained",
-	"silent, counted as consent": "silent", "kept out by a fault": "kept-out", "no answer": "none", "no answer yet": "none", "held back": "none", "not asked": "none",
-	"answered after the vote": "none", "answered too late": "none", "answer not counted": "none", "answer delayed by a fault": "none"}
+var cardKinds = map[string]string{"consented": "consented", "consented conditionally": "on-condition", "objected": "objected", "vetoed": "vetoed", "abstained": "abstained",
+	"silent, counted as consent": "silent", "not counted due to a fault": "kept-out", "no vote recorded": "none",
+	"no vote recorded yet": "none", "holds back consent": "none", "stage not reached": "none",
+	"consented after the vote": "none", "voted too late": "none", "vote not counted": "none", "vote delayed by a fault": "none"}
 
 var hypothetical = regexp.MustCompile(`(?i)\bwould\b|no known|unknown`)
 
 var (
 	namesFault     = regexp.MustCompile(`(?i)crash|partition`)
-	becauseOfFault = regexp.MustCompile(`s: truce [^;]*(?:,|adopted|text|bound) because [^;]*(?:crash|partition)`)
+	becauseOfFault = regexp.MustCompile(`s: truce [^;]*(?:,|adopted|terms|bound) because [^;]*(?:crash|partition)`)
 )
 
 var namesLostAnswer = regexp.MustCompile(`(veto|objection|consent) (of|to) truce was (not recorded in time|dropped)`)
@@ -146,7 +147,7 @@ func liveMoments(t *testing.T, r *sim.Report) (all []workbench.Moment) {
 	return all
 }
 
-var eitherWay = regexp.MustCompile(`It fails either way: [^.]*`)
+var eitherWay = regexp.MustCompile(`The plan fails either way: [^.]*`)
 
 var voteRow = regexp.MustCompile(`(?m)^(Kyiv|Moscow|Paris) +(consent|veto|object|abstain|conditional|none)\b(.*)`)
 

@@ -199,9 +199,10 @@ func ties(a *terms.Agreement) map[string]bool {
 
 // classKinds has the kinds of answer that each word of a class can stand for.
 var classKinds = map[string]string{"accepts": "consented", "accepts if …": "on-condition", "says no": "objected vetoed", "abstains": "abstained",
-	"silent, which counts as consent": "silent", "did not answer": "none", "no answer yet": "none", "was not asked": "none", "is asked again": "none",
-	"was not waited for":            "none",
-	"answered, which did not count": "none", "only lifted its no": "none", "answered only in an earlier stage": "none", "answered only an earlier version": "none", "holds back": "none"}
+	"silent, which counts as consent": "silent", "did not vote": "none", "no vote yet": "none", "was not asked": "none", "is asked again": "none",
+	"had not voted when the vote closed early": "none",
+	"cast a vote that did not count":           "none", "only lifted its objection or veto": "none",
+	"voted only in an earlier stage": "none", "voted only on an earlier version": "none", "holds back": "none"}
 
 // TestAllOutputsTellOneAccount checks that, for one record, all outputs give each party the same
 // answer, and the plan the same outcome and cause. It also reads each of their sentences: see checkSaid.
@@ -295,7 +296,7 @@ func checkAllOutputs(t *testing.T, seed uint64, seen map[string]int) {
 	}
 	for _, a := range told.Answers {
 		card := top.Parties[slices.IndexFunc(top.Parties, func(p workbench.Party) bool { return p.ID == a.Capital })]
-		if (a.Fault != "") != (card.Fault != "") || (a.By == "policy") != strings.Contains(card.Detail, "by its policy") {
+		if (a.Fault != "") != (card.Fault != "") || (a.By == "policy") != strings.Contains(card.Detail, "automatic") {
 			t.Errorf("JSON has %+v, but the card %+v", a, card)
 		}
 		seen[a.Answer]++

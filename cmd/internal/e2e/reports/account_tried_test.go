@@ -19,7 +19,7 @@ import (
 
 // fateWords has, for each thing that can become of an answer, the words that tell it.
 var fateWords = map[string]*regexp.Regexp{
-	"lost":    regexp.MustCompile(`(?i)fault|technical|crash|partition|isolat|link|quorum|kept out|not recorded`),
+	"lost":    regexp.MustCompile(`(?i)fault|technical|crash|partition|isolat|link|quorum|kept .* from counting|not recorded`),
 	"refused": regexp.MustCompile(`(?i)refus|not count|\blate\b`),
 	"lifted":  regexp.MustCompile(`(?i)lift`),
 	"stage":   regexp.MustCompile(`(?i)stage`),
@@ -92,11 +92,12 @@ var (
 	endOfSentence = regexp.MustCompile(`[.!?]\s+|\n`)
 	endOfClause   = regexp.MustCompile(`[;:]\s|, (?:and|but|so|because|while) |[()]`)
 	tallyLine     = regexp.MustCompile(` \(\d+\): `)
-	blames        = regexp.MustCompile(`(?i)silen(?:t|ce of)|\babsent|no (?:further )?(?:answer|consent)|(?:not|never) (?:yet )?(?:answer|consent)|without an answer|lack(?:s|ed) the consent|before .* answered`)
-	blamesNobody  = regexp.MustCompile(`had not consented to .*\(day \d+\)|instead of|which is no consent|would not answer`)
-	tellsAFate    = regexp.MustCompile(`kept out|answered version|because of a fault|its [\w ]+ (was|is) (not recorded|dropped|delayed)|` +
-		`(answer|consent) was not recorded|has held up its|the rules refused|had held back|its \w+ depended on`)
-	onlyOfRecord = regexp.MustCompile(`(?i)the record has no consent of`)
+	blames        = regexp.MustCompile(`(?i)silen(?:t|ce of)|\babsent|no (?:further )?(?:vote|consent)|` +
+		`(?:not|never) (?:yet )?(?:vote|consent)|without a vote|lack(?:s|ed) (?:the )?consent|before .* voted`)
+	blamesNobody = regexp.MustCompile(`had not consented to .*\(day \d+\)|instead of|which does not count as consent|would not vote`)
+	tellsAFate   = regexp.MustCompile(`kept .* from counting|voted on version|because of a fault|its [\w ]+ (was|is) (not recorded|dropped|delayed)|` +
+		`(vote|consent) was not recorded|is holding up its|(was|were) refused|had held back|its \w+ required the same`)
+	onlyOfRecord = regexp.MustCompile(`(?i)no consent from .* has been recorded`)
 )
 
 // checkTries checks each sentence of a text. Without the nodes, an output may always say what the record lacks.

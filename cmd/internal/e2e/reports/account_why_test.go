@@ -26,7 +26,7 @@ func checkWhy(t *testing.T, r *sim.Report, text string, byFault, thorough bool) 
 	if err != nil {
 		t.Fatal(err)
 	}
-	opensWithFault := len(a.Facts) > 0 && strings.HasPrefix(a.Facts[0].Text, "A technical fault decided")
+	opensWithFault := len(a.Facts) > 0 && strings.HasPrefix(a.Facts[0].Text, "A fault changed the outcome")
 	if opensWithFault != byFault || a.Outcome != r.Plans[0].Outcome {
 		t.Errorf("why finds the plan %s, and opens with %v; a fault decided: %t", a.Outcome, a.Facts, byFault)
 	}

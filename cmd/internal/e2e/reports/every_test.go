@@ -43,10 +43,10 @@ var verbCases = map[string]everyCase{
 	"abstain":  {script: "{at: 1d, consent: truce, by: north}, {at: 1d, abstain: truce, by: south}", run: "South abstains", why: "abstain"},
 	"veto":     {script: "{at: 1d, consent: truce, by: north}, {at: 1d, veto: truce, by: south}", run: "South vetoes", why: "veto"},
 	"lift":     {rule: "{yes: 1, no_objection_from: south}, decides: at-close", script: "{at: 1d, veto: truce, by: south}, {at: 2d, lift: truce, by: south}", run: "South lifts", why: "had not lifted"},
-	"call":     {script: "{at: 1d, call: truce, by: isle}, " + allSign, run: "Isle ends the vote", why: "had not ended the vote"},
+	"call":     {script: "{at: 1d, call: truce, by: isle}, " + allSign, run: "Isle closes the vote", why: "had not closed the vote"},
 	"withdraw": {script: "{at: 1d, withdraw: truce, by: isle}, " + allSign, run: "Isle withdraws", why: "had not withdrawn"},
 	"pledge":   {script: pledged + "{at: 2d, consent: truce, if: {pledged: troops}, by: [north, south]}", run: "North pledges", why: "had not pledged"},
-	"unpledge": {script: pledged + "{at: 1d, unpledge: troops, by: north}, {at: 2d, consent: truce, if: {pledged: troops}, by: [north, south]}", run: "takes back its pledge", why: "had not taken back"},
+	"unpledge": {script: pledged + "{at: 1d, unpledge: troops, by: north}, {at: 2d, consent: truce, if: {pledged: troops}, by: [north, south]}", run: "withdraws its pledge", why: "had not withdrawn the pledge"},
 	"leave":    {script: "{at: 1d, leave: south}, " + allSign, run: "South leaves", why: "had not left"},
 	"return":   {script: "{at: 1h, leave: south}, {at: 1d, return: south}, " + allSign, run: "South returns", why: "had not returned"},
 	"report":   {plan: "collapses_after: 1", script: accused, run: "shots", why: "had not accused North"},
@@ -68,7 +68,7 @@ var ruleCases = map[string]everyCase{
 	"consensus":         {rule: "consensus, decides: at-close", run: "no member objects", why: "{consensus_minus: 1}"},
 	"consensus_minus":   {rule: "{consensus_minus: 0}, decides: at-close", run: "at most 0", why: "{consensus_minus: 1}"},
 	"all_but":           {rule: "{all_but: 0}", run: "not consent", why: "{all_but: 1}"},
-	"quorum":            {rule: "{quorum: 3, share: 1/2, of: cast}, decides: at-close", script: "{at: 1d, consent: truce, by: north}", run: "take a position", why: "quorum: 2"},
+	"quorum":            {rule: "{quorum: 3, share: 1/2, of: cast}, decides: at-close", script: "{at: 1d, consent: truce, by: north}", run: "cast a vote", why: "quorum: 2"},
 	"all":               {rule: "{all: [{yes: 3}, {consent_of: north}]}", run: ", and North consents", why: "yes: 2"},
 	"any":               {rule: "{any: [{yes: 3}, {consent_of: south}]}", run: ", or South consents", why: "yes: 2"},
 }
@@ -135,7 +135,7 @@ func TestEveryVerbAndRule(t *testing.T) {
 				out, err := cmd.CombinedOutput()
 				answer := string(out)
 				if strings.HasPrefix(command, "why") { // before its answer, why tells the story of the run
-					_, answer, _ = strings.Cut(answer, " if …")
+					_, answer, _ = strings.Cut(answer, " if:")
 				}
 				if err != nil || !strings.Contains(answer, want) || strings.Contains(string(out), "%!") {
 					t.Errorf("parley %s: %v; want %q in:\n%s", command, err, want, out)

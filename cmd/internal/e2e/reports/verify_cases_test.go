@@ -47,27 +47,27 @@ func TestVerifySaysWhatKeysProve(t *testing.T) {
 	if grab := result.Agreed[0]; slices.Contains(slices.Concat(grab.Signed, grab.Vouching), "south") || !slices.Equal(grab.InNamesOf, []string{"south"}) {
 		t.Errorf("got %+v, want that only a given key has signed for south", grab)
 	}
-	expect(0, []string{"verify", forged}, "under this rule: North. NOT PROVED", "a key that North gave to South", "Move 5 begins a new history", "Move 6 expels South")
-	expect(0, []string{"restore", forged, "--dry-run"}, "South (or a key that others gave it)", "ANOTHER KEY")
+	expect(0, []string{"verify", forged}, "under this rule: North. NOT PROVED", "a key that North gave to South", "Move 5 starts a new history", "Move 6 expels South")
+	expect(0, []string{"restore", forged, "--dry-run"}, "South (or a key that others gave it)", "DIFFERENT KEY")
 	expect(0, []string{"record", forged, "--from", "5", "--width", "200"},
-		"Its note, which nobody has signed", "A key that North gave to South consents to v1")
+		"Unsigned note", "A key that North gave to South consents to v1")
 	expect(0, []string{"record", forged, "--from", "8", "--json"}, `"given_by":{"capitals":["north"]}`)
 
 	data := filepath.Join(t.TempDir(), "talks")
 	expect(0, []string{"init", file("talks.yaml"), "-o", data})
-	expect(2, []string{"restore", jump, "--data", data, "--force"}, "move 4 is signed by nobody")
+	expect(2, []string{"restore", jump, "--data", data, "--force"}, "move 4 is unsigned")
 	expect(0, []string{"restore", file("true.backup"), "--data", data, "--force"})
-	expect(0, []string{"verify", file("true.backup"), "--data", data, "--as", "south"}, "is the same")
-	expect(1, []string{"verify", forged, "--data", data, "--as", "south"}, "its move 7 admits South again", "ends at move 4")
+	expect(0, []string{"verify", file("true.backup"), "--data", data, "--as", "south"}, "matches south's record")
+	expect(1, []string{"verify", forged, "--data", data, "--as", "south"}, "move 7 readmits South", "ends at move 4")
 
 	other := filepath.Join(t.TempDir(), "talks") // South was made to restore the copy
 	expect(0, []string{"init", file("talks.yaml"), "-o", other})
 	expect(0, []string{"restore", forged, "--data", other, "--force"})
-	expect(1, []string{"verify", forged, "--data", other, "--as", "south"}, "The folder of south does not hold this key")
+	expect(1, []string{"verify", forged, "--data", other, "--as", "south"}, "This key is not in south's directory")
 
-	expect(1, []string{"verify", jump}, "NOT VALID", "move 4 is signed by nobody")
-	expect(1, []string{"record", jump}, "move 4 is signed by nobody")
-	expect(0, []string{"verify", file("later-moves.backup")}, "It binds North and Lake.", "it quit", "Lake joined it", "IN FORCE until",
+	expect(1, []string{"verify", jump}, "NOT VALID", "move 4 is unsigned")
+	expect(1, []string{"record", jump}, "move 4 is unsigned")
+	expect(0, []string{"verify", file("later-moves.backup")}, "It binds North and Lake.", "it quit", "Lake joined the agreement", "IN FORCE until",
 		"extension by 60 days", "South consented only if troops is pledged by Lake")
 }
 

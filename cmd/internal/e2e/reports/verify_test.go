@@ -27,7 +27,7 @@ func TestVerify(t *testing.T) {
 		if whole, err = os.ReadFile(filepath.Join("testdata", "releases", release, "talks.backup")); err != nil {
 			t.Fatal(err)
 		}
-		if status, out := verify(whole); status != 0 || !strings.Contains(out, "No move vouches") || !strings.Contains(out, "NOT PROVED") || strings.Contains(out, "Signed consent") {
+		if status, out := verify(whole); status != 0 || !strings.Contains(out, "No signature covers earlier moves") || !strings.Contains(out, "NOT PROVED") || strings.Contains(out, "Signed consent") {
 			t.Errorf("%s: got the status %d and %s; want a valid record that proves no consent", release, status, out)
 		}
 	}
@@ -43,7 +43,7 @@ func TestVerify(t *testing.T) {
 	}
 	for want, content := range map[string][]byte{
 		"its checksum is wrong":          whole[:len(whole)/2],
-		"parley backup did not write it": []byte("scenario: first\n"),
+		`not created by "parley backup"`: []byte("scenario: first\n"),
 		"version 9 of the format":        bytes.Replace(whole, []byte(`"version":3`), []byte(`"version":9`), 1),
 	} {
 		if status, out := verify(content); status != 2 || !strings.Contains(out, want) {
