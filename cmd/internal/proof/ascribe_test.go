@@ -246,13 +246,13 @@ var claims = []struct {
 }{
 	{regexp.MustCompile(`^(Adopted on|Version \d+ was adopted|Signed consent|NOT PROVED: that the consent)`), []terms.Verb{terms.VerbConsent, terms.VerbPropose, terms.VerbAmend}},
 	{regexp.MustCompile(`@ (consented only if|joined the agreement)|@[^;]* set a condition|@'s consent`), []terms.Verb{terms.VerbConsent}},
-	{regexp.MustCompile(`@[^;]* answered after the vote`), []terms.Verb{terms.VerbConsent, terms.VerbObject, terms.VerbVeto, terms.VerbAbstain}},
+	{regexp.MustCompile(`@[^;]* voted after the vote`), []terms.Verb{terms.VerbConsent, terms.VerbObject, terms.VerbVeto, terms.VerbAbstain}},
 	{regexp.MustCompile(`@[^;]* objected|@'s (objection|veto)`), []terms.Verb{terms.VerbObject, terms.VerbVeto}},
 	{regexp.MustCompile(`@[^;]* abstained|@'s abstention`), []terms.Verb{terms.VerbAbstain}},
 	{regexp.MustCompile(`@ (was bound until|denounced)|@[^.]* quit`), []terms.Verb{terms.VerbDenounce}},
 	{regexp.MustCompile(`@ accuses`), []terms.Verb{terms.VerbReport}},
 	// These say what the rules or the others did, or that something is not signed.
-	{regexp.MustCompile(`^(It (binds|bound)|Stage|Silence counted|A vote from|A move by|NOT PROVED: that @ (missed|allowed))|@[^;]* had no recorded answer|accuses @|only [^.]*@[^.]* left|^Move \d+ (expels|admits|readmits) @[^@]*$|^@( \(expelled\))? does not vouch for any moves`), nil},
+	{regexp.MustCompile(`^(It (binds|bound)|Stage|Silence counted|A vote from|A move by|NOT PROVED: that @ (missed|allowed))|@[^;]* had no vote recorded|accuses @|only [^.]*@[^.]* left|^Move \d+ (expels|admits|readmits) @[^@]*$|^@( \(expelled\))? does not vouch for any moves`), nil},
 }
 
 var (

@@ -43,7 +43,7 @@ func TestADenialAfterTheEndIsTold(t *testing.T) {
 	if !c.submit("moscow", denial).Refused {
 		t.Fatal("the rules have changed: they take a denial after the end")
 	}
-	c.wantTold("Kyiv accuses Moscow: “shots”. Moscow denies it.")
+	c.wantTold("Kyiv accuses Moscow of a violation: “shots”. Moscow denies it.")
 	if got := c.proof().Describe(wide); !strings.Contains(got, "Moscow denied “shots” in move 8, but") {
 		t.Errorf("the move of the denial is not named:\n%s", got)
 	}
@@ -69,9 +69,9 @@ func TestNoAnswerNeedsTheCapitalsVouch(t *testing.T) {
 	moscow := &terms.Body{Members: []string{"moscow"}, Rule: terms.Rule{Kind: terms.RuleUnanimous}}
 	c := agreed(t, func(d *terms.Draft) { d.Steps = []terms.Step{{ID: "pay", By: "kyiv", VerifiedBy: moscow}} })
 	c.submit("kyiv", terms.Move{Verb: terms.VerbDo, Step: "pay"})
-	c.wantTold("A move by Moscow on an obligation or extension of truce could be missing", "!no recorded answer from")
+	c.wantTold("A move by Moscow on an obligation or extension of truce could be missing", "!no response recorded from")
 	c.submit("moscow", terms.Move{Verb: terms.VerbSay, Text: "seen"})
-	c.wantTold("no recorded answer from Moscow", "!on an obligation or extension")
+	c.wantTold("no response recorded from Moscow", "!on an obligation or extension")
 }
 
 func TestAnExtensionWithoutAnAnswerNeedsTheCapitalsVouch(t *testing.T) {

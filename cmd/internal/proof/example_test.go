@@ -87,7 +87,7 @@ func TestExampleVerifier(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		wants := []string{fmt.Sprintf("hold for %d moves", b.Info.Sequence)}
+		wants := []string{fmt.Sprintf("are valid for %d moves", b.Info.Sequence)}
 		for _, capital := range Of(b).Capitals {
 			for _, key := range capital.Keys {
 				if key.VouchesUpTo > 0 {

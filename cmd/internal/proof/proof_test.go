@@ -150,14 +150,14 @@ func TestWhatBecameOfAnAgreement(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := `  truce: ADOPTED, IN FORCE until 1970-01-11 00:00.
-    Version 2 was adopted on 1970-01-01 00:00, with the consent of Kyiv and Moscow; in force at once.
+    Version 2 was adopted on 1970-01-01 00:00, with the consent of Kyiv and Moscow; in force immediately.
     It binds Kyiv and London.
-    London answered after the vote.
+    London voted after the vote had closed.
     Moscow was bound until 1970-01-01 00:00: it quit.
     Terms:
       force: A coalition
     Provisions:
-      It lasts for 10 days.
+      Lasts for 10 days.
   Stage “draft” passed version 1, NOT THE ADOPTED VERSION, at move 4. Members: Kyiv, Moscow and London. Rule: 2 or more consent.
   Stage “final” passed version 2 at move 6. Members: Kyiv, Moscow and London. Rule: 2 or more consent.
   Signed consent to these terms, under this rule: Kyiv and Moscow.

@@ -126,9 +126,9 @@ func TestEveryProvisionIsTold(t *testing.T) {
 	c.submit("kyiv", truce)
 	c.submit("moscow", consent)
 	const want = `    Provisions:
-      A capital that denounces it stays bound for 3 days.
-      Reports and steps are verified by London (rule: every member consents).
-      Step pull “Pull back” is for Moscow; within 2 days.
+      A capital that denounces the agreement stays bound for 3 days.
+      Accusations and obligations are verified by London (rule: every member consents).
+      Obligation pull “Pull back” for Moscow; within 2 days.
 `
 	if got := c.proof().Describe(wide); !strings.Contains(got, want) {
 		t.Errorf("got\n%s\nwant\n%s", got, want)

@@ -37,7 +37,7 @@ moscow  [2001:db8::3]   listen=::
 func TestParseHostsErrors(t *testing.T) {
 	for text, want := range map[string]string{
 		"kyiv 192.0.2.1":                   "hosts: missing entry for london",
-		"kyiw 192.0.2.1":                   `hosts:1: unknown capital "kyiw"; did you mean kyiv?`,
+		"kyiw 192.0.2.1":                   `hosts:1: unknown capital "kyiw"; did you mean "kyiv"?`,
 		"kyiv 192.0.2.1\nkyiv 192.0.2.2":   "hosts:2: kyiv is listed twice",
 		"kyiv 192.0.2.1\nlondon 192.0.2.1": "hosts:2: london: 192.0.2.1:7400 is already used by kyiv; choose another port with raft= or api=",
 		"kyiv 192.0.2.1 raft=7401":         "hosts:1: kyiv: cannot use 192.0.2.1:7401 for both Raft and the HTTP API; choose another port with raft= or api=",

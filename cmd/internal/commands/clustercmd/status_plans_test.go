@@ -14,7 +14,7 @@ import (
 )
 
 func TestPlanLinesWithoutTheRecord(t *testing.T) {
-	for moves, want := range map[uint64]string{maxMovesRead: "could not be read", maxMovesRead + 1: "is long"} {
+	for moves, want := range map[uint64]string{maxMovesRead: "could not be read", maxMovesRead + 1: "is too long"} {
 		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, q *http.Request) {
 			if moves > maxMovesRead {
 				t.Errorf("status requested %s for a long record", q.URL)
