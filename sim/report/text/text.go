@@ -182,6 +182,8 @@ var flag = regexp.MustCompile(`--[a-z-]*`)
 // break at a no-break space. It returns at least one line.
 func wrap(text string, width int) []string {
 	text = flag.ReplaceAllStringFunc(Clean(text), func(s string) string { return strings.ReplaceAll(s, "-", "\u2011") }) // no line ends inside a flag
+	// ansi.Wrap lets a hyphen that stands alone run past the end of a line.
+	text = strings.ReplaceAll(text, " - ", " \u2011 ")
 	lines := strings.Split(ansi.Wrap(text, max(width, minColumn), ""), "\n")
 	for i, line := range lines {
 		lines[i] = strings.NewReplacer("\u00a0", " ", "\u2011", "-").Replace(strings.Trim(line, " "))

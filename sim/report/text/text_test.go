@@ -78,6 +78,18 @@ func TestNarrowPage(t *testing.T) {
 	}
 }
 
+func TestALoneHyphenFitsTheWidth(t *testing.T) {
+	for n := 35; n <= 40; n++ {
+		p := text.NewPage(text.Options{Width: 40})
+		p.Para(text.Plain, "", "", strings.Repeat("x", n)+" - Kyiv")
+		for line := range strings.Lines(p.String()) {
+			if text.Columns(line) > 40 {
+				t.Errorf("the line %q is too wide", line)
+			}
+		}
+	}
+}
+
 func TestUpperFirst(t *testing.T) {
 	for in, want := range map[string]string{"": "", "its log": "Its log", "été": "Été", "київ": "Київ", "停火": "停火"} {
 		if got := text.UpperFirst(in); got != want {
