@@ -47,7 +47,7 @@ func TestNobodyIsBlamedWrongly(t *testing.T) {
 		{"a policy never hears", talks("policy: consent", "", "{at: 0h, isolate: south}", lapsed),
 			[]string{"South did not hear about the vote in time"}, []string{"has not consented"}},
 		{"a capital hears and says nothing", talks("", "", "{at: 3h, isolate: south}", adopted),
-			[]string{"South has not consented"}, []string{"of the vote"}},
+			[]string{"South has not consented"}, []string{"about the vote"}},
 		{"silence", talks("", silence, "", lapsed),
 			[]string{"with the consent of North;", "Silence counted as consent: no vote from South has been recorded."}, []string{"because of a fault", "Because of"}},
 		{"an author is not silent", talks("", silence, "{at: 3h, amend: truce, set: {watch: none}, by: south}", lapsed),

@@ -133,7 +133,7 @@ func TestEveryOutputNamesTheTechnicalCauses(t *testing.T) {
 				t.Fatalf("seed %d: %s has an escape code: %q", seed, form, got)
 			}
 			if !strings.Contains(faultyScenario(uint64(seed)), "crash") && !strings.Contains(full, "Nodes isolated") && !run.Report.ProgramFailed() &&
-				regexp.MustCompile(`(?i)technical reason|because of a (fault|technical)`).MatchString(got) {
+				regexp.MustCompile(`(?i)technical (reason|failure)|because of a (fault|technical)`).MatchString(got) {
 				t.Fatalf("seed %d: nothing failed, but %s names a technical reason:\n%s", seed, form, got)
 			}
 		}
@@ -151,7 +151,7 @@ func TestEveryOutputNamesTheTechnicalCauses(t *testing.T) {
 		}
 		versions, _ := outputs(t, party)
 		for form, got := range versions {
-			if word := regexp.MustCompile(`(?i)node|raft|cut off|isolated|LOG |answer to view|standard error`).FindString(got); word != "" {
+			if word := regexp.MustCompile(`(?i)node|raft|cut off|isolated|LOG |response to view|standard error`).FindString(got); word != "" {
 				t.Fatalf("seed %d: %s for a party has %q:\n%s", seed, form, word, got)
 			}
 		}

@@ -62,7 +62,7 @@ func TestExpectedContent(t *testing.T) {
 			t.Errorf("%s: held = %t, expected %q, found %q; want %t, %q and %q", c.expect, r.Findings[0].Held, expected, found, c.held, c.expected, c.found)
 		}
 	}
-	for expect, want := range map[string]string{"points: {lake: 5}": "has no score sheet", "points: {nord: 5}": "north", "points: {north: [1, 2]}": "a number of points",
+	for expect, want := range map[string]string{"points: {lake: 5}": "has no scores", "points: {nord: 5}": "north", "points: {north: [1, 2]}": "a number of points",
 		"points: 5": "north", "no_better_text: false": "not: true", "terms: {watch: jiont}": "joint"} {
 		if _, err := scenarios.Parse("f", []byte(tradeFile+"expect: [{plan: truce, "+expect+"}]")); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got the error %v, want one with %q", expect, err, want)

@@ -40,7 +40,7 @@ func TestStepsThatDoLessThanTheySay(t *testing.T) {
 		"at: 1d, isolate: leader; at: 2d, heal: leader":                     "\n7: .*does not end.*:6.*",
 
 		"at: 1d, extend: truce, for: 3d, by: isle":                     "\n6: .*refused.*call: truce.*",
-		adopted + "when: truce, after: 2d, crash: south, until: day 3": "\n7: .*end has passed.*",
+		adopted + "when: truce, after: 2d, crash: south, until: day 3": "\n7: .*end time has already passed.*",
 	} {
 		_, got := toldOf(t, scriptedFile("rule: unanimous, window: 5d", steps, "format: 2\n"))
 		if !regexp.MustCompile("^" + want + "$").MatchString(got) {

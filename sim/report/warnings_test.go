@@ -63,7 +63,7 @@ func TestEachStepIsAccountedFor(t *testing.T) {
 		"a joint amendment": {all, "at: 1d, amend: truce, set: {buffer: 10 km}, by: [isle, north, south]", "",
 			"lapsed\n6: .*only one capital.*" + oldOne + ".*", "adopted"},
 		"a joint amendment that is refused": {all, "at: 1d, amend: truce, set: {buffer: 20km}, by: [isle, north, south]", "",
-			"lapsed\n6: .*changes nothing.*", ""},
+			"lapsed\n6: .*does not change truce.*", ""},
 		"a year": {all, "at: 0h, propose: pause, by: isle; at: 1d, consent: pause, by: [north, south]", "",
 			"lapsed adopted" + oldOne + ".*“1,967 borders”.*", "lapsed adopted"},
 		"a fallback":                 {all, fallback, "", "lapsed lapsed", ""},
@@ -87,7 +87,7 @@ func TestEachStepIsAccountedFor(t *testing.T) {
 		"a loss that is no cause": {all, "at: 1d, crash: south; at: 2d, say: A, by: south; at: 3d, say: B, by: south", "",
 			"lapsed\n7: .*never recorded.*\n8: .*never recorded.*", ""},
 		"a heal for a crash":        {all, "at: 1d, crash: south; at: 2d, heal: south", "", "lapsed\n7: .*use \"restart\"", ""},
-		"a restart without a crash": {all, "at: 1d, restart: south", "", "lapsed\n6: .*running already.*", ""},
+		"a restart without a crash": {all, "at: 1d, restart: south", "", "lapsed\n6: .*already running.*", ""},
 	} {
 		for line, want := range map[string]string{"": x.old, "format: 2\n": cmp.Or(x.now, x.old)} {
 			outcomes, warnings := toldOf(t, scriptedFile(x.procedure, x.steps, x.rest+line))
