@@ -22,9 +22,9 @@ func TestAReportHasWhatItsTaskQuotes(t *testing.T) {
 		}
 		task := report.Clean(l.Brief + " " + strings.Join(l.Hints, " "))
 		wanted := slices.Clone(map[int][]string{
-			3: {"Kyiv cannot know whether the move counts"},
+			3: {"Kyiv cannot tell yet whether it was committed"},
 			4: {"5 03-07 09:00"},
-			6: {"Why It had 4 of 9 consents, and needed 5. London objects"},
+			6: {"Why The plan got 4 of 9 possible consents; it needed 5. London objects"},
 		}[l.Number])
 		for _, m := range quoted.FindAllStringSubmatch(task, -1) {
 			if m[1] == "" {

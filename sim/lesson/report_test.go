@@ -68,7 +68,7 @@ script: [{at: 0h, propose: deal, by: north}]
 	}
 	s := &submission{mine: scenario, lesson: &lessons.Lesson{Feedback: map[string]string{"passed": "{because}"}}}
 	got := s.wrongOutcome("passed", &run{Report: program.Play(1)}, "deal").text
-	for _, want := range []string{"with the consent of North;", "Silence counted as consent: the record has no answer of South."} {
+	for _, want := range []string{"with the consent of North;", "Silence counted as consent: no vote from South has been recorded."} {
 		if !strings.Contains(got, want) {
 			t.Errorf("feedback = %q, want %q in it", got, want)
 		}

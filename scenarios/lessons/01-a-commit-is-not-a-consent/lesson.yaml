@@ -9,7 +9,7 @@ parts: [script]
 
 facts:
   - "day 1: London proposes “A truce in the air”"
-  - "day 11: “A truce in the air” is LAPSED. no answer (2): Kyiv and Moscow"
+  - "day 11: “A truce in the air” is LAPSED. not voted (2): Kyiv and Moscow"
 
 questions:
   - id: stored

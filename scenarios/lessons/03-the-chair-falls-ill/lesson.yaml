@@ -10,7 +10,7 @@ steps: [{do: cut, at: 2d}, {do: heal}]
 
 facts:
   - "day 2: Moscow consents to “A truce in the air”"
-  - "day 3: Kyiv cannot know whether its consent to “A truce in the air” is recorded"
+  - "day 3: Kyiv cannot tell yet whether its consent to “A truce in the air” was committed"
   - "day 3: Kyiv consents to “A truce in the air”. It is ADOPTED"
   - "day 3: Nodes crashed: Paris"
   - "day 5: Links healed: everything"

@@ -12,7 +12,7 @@ facts:
   - "day 2: Links cut: Kyiv - Washington"
   - "day 3: Kyiv says: “Without a backstop it does not hold” (forwarded by London)"
   - "day 4: Paris amends “An offer of a ceasefire”. A backstop: not set → yes It is now at version 2"
-  - "day 5: Refused: Kyiv's consent to “An offer of a ceasefire” (forwarded by London). Kyiv answers version 1"
+  - "day 5: Refused: Kyiv's consent to “An offer of a ceasefire” (forwarded by London). Kyiv's move refers to version 1"
 
 questions:
   - id: words

@@ -9,7 +9,7 @@ steps: [{do: consent, by: kyiv}]
 
 facts:
   - "day 2: Kyiv consents to “An exchange of prisoners”"
-  - "Moscow consents to “An exchange of prisoners” (by its policy). It is ADOPTED"
+  - "Moscow consents to “An exchange of prisoners” (automatic). It is ADOPTED"
   - "“A truce in the air” is REJECTED"
 
 questions:

@@ -7,7 +7,7 @@ change: the rule named council
 parts: [rules]
 
 facts:
-  - "day 1: Cedar objects to “The first act”. All have answered, so the vote closes. It is ADOPTED"
+  - "day 1: Cedar objects to “The first act”. All members have voted, so the vote closes. It is ADOPTED"
 
 questions:
   - id: two-large

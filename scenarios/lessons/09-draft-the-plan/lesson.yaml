@@ -8,9 +8,9 @@ parts: [script, plans/truce/terms, plans/truce/lasts] # the file of release e324
 steps: [{do: amend, by: dogwood}]
 
 facts:
-  - "Amber objects to “Dogwood's draft”: the text is worth 60 points, below its walk-away of 65"
-  - "Birch objects to “Dogwood's draft”: the text is worth 10 points, below its walk-away of 55"
-  - "Cedar objects to “Dogwood's draft”: the text is worth 40 points, below its walk-away of 65"
+  - "Amber objects to “Dogwood's draft”: the plan is worth 60 points, below its walk-away of 65"
+  - "Birch objects to “Dogwood's draft”: the plan is worth 10 points, below its walk-away of 55"
+  - "Cedar objects to “Dogwood's draft”: the plan is worth 40 points, below its walk-away of 65"
   - "day 13: “Dogwood's draft” is REJECTED. object (3): Amber, Birch and Cedar"
 
 questions:

@@ -7,7 +7,7 @@ change: the procedure
 parts: [procedures]
 
 facts:
-  - "day 2: Cut off from all others: Kyiv"
+  - "day 2: Nodes isolated: Kyiv"
   - "day 2: Kyiv vetoes “A harbour for all”, but"
   - "day 4: “A harbour for all” is ADOPTED. Silence counts as consent. consent (1): London"
   - "day 6: Refused: Kyiv's veto of “A harbour for all”"

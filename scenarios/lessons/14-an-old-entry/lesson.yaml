@@ -9,7 +9,7 @@ parts: [script]
 steps: [{do: cut, at: 3d}]
 
 facts:
-  - "day 2: Paris cannot know whether its consent to “A truce in the air” is recorded"
+  - "day 2: Paris cannot tell yet whether its consent to “A truce in the air” was committed"
   - "day 3: Moscow's node is elected leader (Raft term 3)"
   - "day 4: Paris's node is elected leader (Raft term 4)"
   - "day 5: Nodes crashed: Paris and Warsaw"

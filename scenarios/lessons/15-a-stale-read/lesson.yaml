@@ -11,8 +11,8 @@ steps: [{do: pledge, by: dogwood}]
 facts:
   - "day 1: Cedar pledges “Troops for a force”"
   - "day 2: Links cut: Alder - Dogwood"
-  - "day 3: Cedar takes back its pledge of “Troops for a force”"
-  - "day 4: Dogwood pledges “Troops for a force” (by its policy) (forwarded by Beech)"
+  - "day 3: Cedar withdraws its pledge of “Troops for a force”"
+  - "day 4: Dogwood pledges “Troops for a force” (automatic) (forwarded by Beech)"
 
 questions:
   - id: copy

@@ -9,7 +9,7 @@ parts: [script]
 steps: [{do: crash, at: 2d, most: 1}]
 
 facts:
-  - "day 2: Paris cannot know whether its consent to “A truce in the air” is recorded"
+  - "day 2: Paris cannot tell yet whether its consent to “A truce in the air” was committed"
   - "day 5: “A truce in the air” is LAPSED"
   - "day 7: Refused: Paris's consent"
 
