@@ -54,7 +54,7 @@ func TestTheFaultThatDecidedAnAdoptionComesFirst(t *testing.T) {
 	amended := strings.Replace(adoptedByFault, "veto: truce", "amend: truce, set: {zone: narrow}", 1)
 	for name, c := range map[string]struct{ file, heading string }{
 		"expired":     {adoptedByFault, "The plan would not have been adopted if"},
-		"in force":    {strings.Replace(adoptedByFault, ", lasts: 14d", "", 1), "It would have failed if"},
+		"in force":    {strings.Replace(adoptedByFault, ", lasts: 14d", "", 1), "The plan would have failed if"},
 		"two faults":  {adoptedByFault + "  - {at: day 2, crash: south, for: 4d}\n", "The plan would not have been adopted if"},
 		"other terms": {amended, "The plan would have been adopted with different terms if"},
 	} {

@@ -180,7 +180,7 @@ func TestIsolatedCapital(t *testing.T) {
 		if c.Kind == why.Technical {
 			technical++
 		}
-		if c.Kind == why.Political && strings.Contains(c.Text, "Cut off") {
+		if c.Kind == why.Political && strings.Contains(c.Text, "Nodes isolated") {
 			t.Errorf("a technical cause is marked as political: %s", c.Text)
 		}
 	}
