@@ -126,7 +126,7 @@ func TestTooManySteps(t *testing.T) {
 	for i := range 1001 {
 		fmt.Fprintf(&b, "      s%d: {by: a}\n", i)
 	}
-	if _, err := Parse("x.yaml", []byte(b.String())); err == nil || !strings.Contains(err.Error(), "the plan has 1001 steps; at most 1000 are allowed") {
+	if _, err := Parse("x.yaml", []byte(b.String())); err == nil || !strings.Contains(err.Error(), "the plan has 1001 obligations; at most 1000 are allowed") {
 		t.Errorf("a plan with 1001 steps: got the error %v, want one that says that at most 1000 are allowed", err)
 	}
 }

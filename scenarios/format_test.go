@@ -146,7 +146,7 @@ func TestAGuessIsShownOnlyIfItCanBeRead(t *testing.T) {
 		{"window: 5d", "deadline: soon", "scenario cookbook", "mean"},
 		{"at: 0h, propose", "at: soon, propse", `did you mean "propose"?`, "write: "},
 		{"propose", "propse", "write: - {at: 0h, propose: truce, by: isle}", "scenario cookbook"},
-		{"[north,", `[{north: {policy: {needs: {monitors: [UN, "> 5"]}}}},`, "takes one of", "choice:"},
+		{"[north,", `[{north: {policy: {needs: {monitors: [UN, "> 5"]}}}},`, "must be one of", "choice:"},
 	} {
 		for _, line := range []string{"", format2} {
 			_, err := Parse("-", []byte(strings.Replace(shortFile, x[0], x[1], 1)+line))

@@ -518,15 +518,15 @@ func TestOpen(t *testing.T) {
 			t.Errorf("Open(%q) = %q, %v; want the file on the disk", name, src, err)
 		}
 	}
-	if _, _, err := Open(ids[0] + "s"); err == nil || !strings.Contains(err.Error(), "did you mean "+ids[0]+"?") {
-		t.Errorf("Open(%q): got the error %v, want an error that contains \"did you mean %s?\"", ids[0]+"s", err, ids[0])
+	if _, _, err := Open(ids[0] + "s"); err == nil || !strings.Contains(err.Error(), `did you mean "`+ids[0]+`"?`) {
+		t.Errorf("Open(%q): got the error %v, want an error that suggests %q", ids[0]+"s", err, ids[0])
 	}
 	if err := os.WriteFile("first.yaml", nil, 0o644); err != nil {
 		t.Fatal(err)
 	}
 	for _, name := range []string{"first", "first.yml", "firts", "firts.yaml", "./frst.yaml"} {
-		if _, _, err := Open(name); err == nil || !strings.Contains(err.Error(), "did you mean first.yaml?") {
-			t.Errorf("Open(%q): got the error %v, want an error that contains \"did you mean first.yaml?\"", name, err)
+		if _, _, err := Open(name); err == nil || !strings.Contains(err.Error(), "did you mean \"first.yaml\"?") {
+			t.Errorf("Open(%q): got the error %v, want an error that suggests first.yaml", name, err)
 		}
 	}
 	if _, _, err := Open("../scenarios/x"); err == nil {

@@ -1,6 +1,6 @@
-zone: Beirut # error: zone: "Beirut" is not an offset from UTC: … such as "+02:00" … named time zones and daylight saving time
+zone: Beirut # error: zone: invalid UTC offset "Beirut"; … such as "+02:00" … named time zones and daylight saving time
 ---
-zone: "+15:00" # error: write one from "-12:00" to "+14:00"
+zone: "+15:00" # error: expected "-12:00" to "+14:00"
 ---
 zone: "+02:00"
 start: 2025-03-01
@@ -28,7 +28,7 @@ rules:
   b: {consensus: true, among: parties} # error: "among" requires "share", "yes" or "quorum"
 ---
 procedures:
-  way: {stages: [{members: [london, paris], rule: {yes: 1, among: parties}}]} # error: "among" names none of the members that vote
+  way: {stages: [{members: [london, paris], rule: {yes: 1, among: parties}}]} # error: "among" must include at least one voting member
 ---
 plans: {truce: {steps: {guns: {by: parties, within: 3d, verified_by: ankara}}}}
 script:

@@ -38,13 +38,13 @@ capitals:
   kyiv:
     policy:
       replies_in: soon # error: capitals.kyiv.policy.replies_in: invalid duration "soon"; use a value
-      red_lines: [{force: nato}] # error: kyiv.policy.red_lines[0].force: force takes one of none, un, coalition, not "nato"
+      red_lines: [{force: nato}] # error: kyiv.policy.red_lines[0].force: force must be one of none, un, coalition, not "nato"
       needs: [{lenght: ">= 30d"}, {troops: ">= many"}, {force: ">= un"}] # error: capitals.kyiv.policy.needs[0].lenght: unknown term "lenght" & "many" is not a number & capitals.kyiv.policy.needs[2].force: term "force" is a choice and cannot be compared with < or >
       otherwise: maybe # error: capitals.kyiv.policy.otherwise: unknown vote "maybe" (available: consent, object, abstain, silence)
       concession: {boulware: 2} # error: capitals.kyiv.policy.concession.boulware: the exponent must be positive: below 1 for "boulware"
-      joins: {forces: 5, troops: {when: -1, value: 500}} # error: capitals.kyiv.policy.joins.forces: unknown term "forces" & -1 is out of range; expected & in steps of 1000: 500 is between
+      joins: {forces: 5, troops: {when: -1, value: 500}} # error: capitals.kyiv.policy.joins.forces: unknown term "forces" & -1 is out of range; expected & in steps of 1000, so it cannot be 500
       replies: 1d # error: capitals.kyiv.policy.replies: unknown key "replies" in a policy (available:
-    scores: {force: {nato: 3, un: much}, troops: {"> 40": }, truce: 5} # error: scores.force.nato: force takes one of & "much" is not a number & 40": missing value & expected a mapping such as {un: 10, none: 0}
+    scores: {force: {nato: 3, un: much}, troops: {"> 40": }, truce: 5} # error: scores.force.nato: force must be one of & "much" is not a number & 40": missing value & expected a mapping such as {un: 10, none: 0}
   moscow: {policy: angry, walk_away: 3} # error: capitals.moscow.policy: unknown policy "angry" (available: scripted, consent & capitals.moscow.walk_away: "walk_away" requires "scores"; add scores for this capital, or remove "walk_away"
   london: {scores: {force: {un: 1}}, policy: {concession: {boulware: 0.2, linear: true, initial: 2, over: 0h}}} # error: capitals.london.policy.concession: a concession needs exactly one strategy, such as "boulware: 0.2", "linear: & "initial" must be between 0 and 1 & capitals.london.policy.concession.over: expected a positive duration
   paris: {scores: {force: {un: 1}}, policy: {concession: {conceder: 0.2}}} # error: capitals.paris.policy.concession.conceder: the exponent must be positive: below 1 for "boulware", and above 1 for "conceder"

@@ -26,7 +26,7 @@ script:
   - {when: {pledged: force, total_at_least: 9}, say: x, by: kyiv} # error: term "force" is a choice, and only quantities have a total
   - {when: {pledged: troops, total_at_least: 0}, say: x, by: kyiv} # error: the total must be greater than 0
   - {when: {forse: un}, say: x, by: kyiv} # error: script[10].when.forse: unknown key "forse"; expected a term or a condition key (consented, to, pledged … did you mean "force"?
-  - {when: {force: nato}, say: x, by: kyiv} # error: script[11].when.force: force takes one of none, un, coalition
+  - {when: {force: nato}, say: x, by: kyiv} # error: script[11].when.force: force must be one of none, un, coalition
   - {when: {all: []}, say: x, by: kyiv} # error: script[12].when.all: expected at least one condition
   - {when: {}, say: x, by: kyiv} # error: script[13].when: the condition has nothing to test; add recorded, refused, leader, consented, pledged, plan, step, bound, violated
   - {when: , say: x, by: kyiv} # error: script[14].when: missing value

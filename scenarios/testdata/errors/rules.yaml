@@ -32,7 +32,7 @@ procedures:
   a: {} # error: procedures.a: a procedure must be a mapping with "rule" or "stages"; use a: {rule: unanimous, window: 7d}
   b: {stages: []} # error: procedures.b.stages: a procedure needs at least one stage
   c: {stages: [{members: [london, paris], rule: {yes: 3}}]} # error: c.stages[0].rule: in stage "1": the rule (3 or more consent) can never be met
-  d: {stages: [{members: [london], rule: {consent_of: paris}}]} # error: d.stages[0].rule: in stage "1": consent_of names paris, which is not one of the members that vote
+  d: {stages: [{members: [london], rule: {consent_of: paris}}]} # error: d.stages[0].rule: in stage "1": consent_of lists paris, which is not a voting member
   e: {stages: [{members: [london, ankara], rule: consensus}]} # error: e.stages[0].members: ankara is an observer
   f: {stages: [{rule: {yes: 1}, name: x}, {rule: {yes: 1}, name: x}]} # error: procedures.f.stages[1]: duplicate stage name "x"
   g: {stages: [{rule: {yes: 1}, window: 0d}, {rule: {yes: 1}, silence: gold}, {rule: {yes: 1}, decides: late}]} # error: procedures.g.stages[0].window: expected a positive duration & "gold" (available: absent, consent); an objection requires an explicit move; use "silence: & unknown decision mode "late" (available: when-won, at-close, fails-at-deadline)

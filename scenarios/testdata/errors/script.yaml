@@ -12,11 +12,11 @@ script:
   - {at: 0h, consent: peace, by: kyiv, citing: force} # error: script[10].citing: unknown key "citing" in a step with "consent" (available: consent, at, when
   - {at: 0h, veto: peace, by: kyiv, citing: forces} # error: script[11].citing: unknown term "forces"
   - {at: 0h, amend: peace, by: kyiv} # error: script[12]: the amendment changes nothing; add "set: {term: value}" or "drop: [term]"
-  - {at: 0h, amend: peace, by: kyiv, set: {force: nato}} # error: script[13].set.force: force takes one of
+  - {at: 0h, amend: peace, by: kyiv, set: {force: nato}} # error: script[13].set.force: force must be one of
   - {at: 0h, amend: peace, by: kyiv, set: {force: un}, drop: force} # error: script[14].drop: term "force" is both set and dropped
   - {at: 0h, consent: peace, by: kyiv, version: 0} # error: script[15].version: 0 is out of range
   - {at: 0h, consent: peace, by: kyiv, if: {plan: x, is: adopted}} # error: script[16].if.plan: unknown plan "x"
-  - {at: 0h, pledge: troops, by: kyiv, value: 1500} # error: script[17].value: troops goes from 0 in steps of 1000
+  - {at: 0h, pledge: troops, by: kyiv, value: 1500} # error: script[17].value: troops starts at 0 and increases in steps of 1000
   - {at: 0h, pledge: {troops: 1000}, by: kyiv, value: 1000} # error: script[18].value: unexpected "value"; put the pledged value directly after the term
   - {at: 0h, pledge: troop, by: kyiv} # error: script[19].pledge: unknown term "troop"
   - {at: 0h, leave: } # error: script[20].by: "by" is missing

@@ -25,11 +25,11 @@ plans:
 ---
 plans:
   a: {terms: {truce: maybe}} # error: plans.a.terms.truce: expected true or false, got "maybe"
-  b: {terms: {force: unn}} # error: plans.b.terms.force: force takes one of none, un, coalition, not "unn"; did you mean "un"?
-  c: {terms: {troops: 500}} # error: troops goes from 0 in steps of 1000: 500 is between two steps
-  d: {terms: {troops: 31000}} # error: troops takes 0 to 30000, not 31000
+  b: {terms: {force: unn}} # error: plans.b.terms.force: force must be one of none, un, coalition, not "unn"; did you mean "un"?
+  c: {terms: {troops: 500}} # error: troops starts at 0 and increases in steps of 1000, so it cannot be 500
+  d: {terms: {troops: 31000}} # error: troops must be between 0 and 30000, not 31000
   e: {terms: {troops: "1,000"}} # error: plans.e.terms.troops: "1,000" is ambiguous; use 1 or 1000
-  f: {terms: {length: 15d}} # error: length takes one of 14d, 30d, not 15d
+  f: {terms: {length: 15d}} # error: length must be one of 14d, 30d, not 15d
   g: {terms: {length: long}} # error: plans.g.terms.length: invalid duration "long"; use a value
   h: {terms: {guards: [kyiv]}} # error: guards cannot contain kyiv (allowed capitals: london, paris
   i: {terms: {guards: [lodnon]}} # error: plans.i.terms.guards[0]: unknown capital or group "lodnon" … did you mean "london"?
@@ -44,7 +44,7 @@ deals:
   require:
     - {if: {force: un}, then: {troops: ">= 5000"}}
     - {if: {forse: un}, then: {truce: true}} # error: deals.require[1].if.forse: unknown term "forse" … did you mean "force"?
-    - {if: {force: una}, then: {truce: true}} # error: deals.require[2].if.force: force takes one of … did you mean "un"?
+    - {if: {force: una}, then: {truce: true}} # error: deals.require[2].if.force: force must be one of … did you mean "un"?
     - {if: {force: un}, than: {truce: true}} # error: deals.require[3].than: unknown key "than" … did you mean "then"?
     - {then: {truce: true}} # error: deals.require[4].if: "if" is missing or empty; expected the deals this constraint applies to
     - {if: {force: un}, then: {}} # error: deals.require[5].then: expected a term and a value
