@@ -14,8 +14,8 @@ func TestTextAfterJSON(t *testing.T) {
 			t.Fatal(err)
 		}
 		err := readJSON(file, &Config{})
-		if wantError != (err != nil && strings.Contains(err.Error(), "more text after the JSON")) {
-			t.Errorf("readJSON of %q returned the error %v, want %s", text, err, map[bool]string{true: "one about more text after the JSON", false: "none"}[wantError])
+		if wantError != (err != nil && strings.Contains(err.Error(), "unexpected text after the JSON")) {
+			t.Errorf("readJSON of %q returned the error %v, want %s", text, err, map[bool]string{true: "one about unexpected text after the JSON", false: "none"}[wantError])
 		}
 	}
 }

@@ -232,7 +232,7 @@ func TestInvalidSubmissions(t *testing.T) {
 		{nil, `it starts with "" instead of "parley submission 1"`},
 		{[]byte(`{"verb":"say"}`), `it starts with "{\"verb\":\"say\"}"`},
 		{replace("submission 1", "submission 5"), `cannot read the data: it starts with "parley submission 5" instead of "parley submission 1"; use the version that wrote it`},
-		{append(bytes.Clone(good), 0), "it has 1 byte after the last field"},
+		{append(bytes.Clone(good), 0), "found 1 byte after the last field"},
 		{good[:len(good)-1], "a number is incomplete"},
 		{replace("\x05peace", "\x85\x00peace"), "in more bytes than necessary"},
 		{replace("\x05peace", "\xff\x05peace"), "the data is truncated"},
