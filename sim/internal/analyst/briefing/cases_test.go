@@ -98,7 +98,7 @@ func TestTheLibraryDoesNotMislead(t *testing.T) {
 	const warning = "some or all of this scenario is assumed or invented"
 	for id, phrases := range map[string][]string{
 		"oval-office-rift":      {warning, "About this scenario"},
-		"colombia-2016":         {"Hypothesis: the agreement itself has no later date"},
+		"colombia-2016":         {"Hypothetical: the agreement itself sets no later date"},
 		"gaza-phases-2025":      {"It could not start as scheduled on 19 January 2025, 06:30"},
 		"lebanon-2024":          {"counted as late on 26 January 2025 and 19 February 2025"},
 		"the-council":           {"outside the limits of Cedar", "!outvoted"},
@@ -106,7 +106,7 @@ func TestTheLibraryDoesNotMislead(t *testing.T) {
 		"minsk-2015":            {"only if “Local elections are held” is done", "10 April 2015: OSCE", "We cannot verify the pull-back"},
 		"temporary-pause":       {"so each accusation counts as one", "the agreement ends after two violations"},
 		"energy-2025":           {"Expired on 18 April 2025", "!as agreed"},
-		"eu-council-vote":       {"!They have a deal", "a real one also binds the outvoted"},
+		"eu-council-vote":       {"!They have a deal", "a real one also binds those who were outvoted"},
 		"minerals-and-backstop": {"accepts if “The security guarantee” is adopted"},
 		"washington-august": {"3 September 2025, two days late", "!The plans differ", "!consents to no text", "Its terms require that “A meeting of all three”",
 			"it would lapse too, with no vote in time from Moscow.", "!This assumes consent from Moscow"},

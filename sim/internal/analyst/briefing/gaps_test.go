@@ -87,7 +87,7 @@ func TestHidingChangesNoResult(t *testing.T) {
 		}
 		open, version := versionOf(t, plain, "md"), versionOf(t, hidden, "md", hidden.Charter.Terms[1].Title)
 		wantAll(t, open.Content, "!Withheld")
-		wantAll(t, version.Content, "Withheld article 1 && !qqa && !not in the text && !ntabled")
+		wantAll(t, version.Content, "Withheld article 1 && !qqa && !not in the text && !ntabled && !ndisclosed")
 		got, want := verdict.FindAllString(version.Content, -1), verdict.FindAllString(open.Content, -1)
 		if !slices.Equal(got, want) {
 			t.Errorf("for South, the papers are %q, and with plain words %q", got, want)
@@ -156,7 +156,7 @@ func TestAVersionShowsItsGaps(t *testing.T) {
 			wantAll(t, answerOf(t, s), c.answer)
 			outputs, _ := everyOutput(t, s, "south")
 			for _, name := range []string{"md", "run", "csv"} {
-				wantAll(t, outputs[name], c.has+" && !not in the text && !ntabled")
+				wantAll(t, outputs[name], c.has+" && !not in the text && !ntabled && !ndisclosed")
 			}
 			for name, output := range outputs {
 				if strings.Contains(strings.ToLower(output), "zzq") {

@@ -65,7 +65,7 @@ func TestWhatASheetGivesAway(t *testing.T) {
 		{"a name beside its red lines", "Issue,North,Private sector,Private sector red line\nTax,Cut (red line),Raise,Raise\n", "", "Red lines collide on one", ""},
 		{"a new title", "Talks of 6 May\n" + twoRows + next + "Talks of 22 May\n" + twoRows, "north", "22 May && !6 May", ""},
 		{"a new title ends the old date", "Talks\nAs of 6 May 2020\n" + twoRows + next + "Second round\n" + twoRows, "north", "Second round && !6 May", ""},
-		{"no title", "Talks of 6 May\n" + twoRows + next + "Issue,North\nAid,Soon\n", "north", "6 May", "“Talks of 6 May” stays"},
+		{"no title", "Talks of 6 May\n" + twoRows + next + "Issue,North\nAid,Soon\n", "north", "6 May", "“Talks of 6 May” was kept"},
 		{"red lines given up", collide + next + "Issue,North,South\nPolice,Mixed,Mixed\nGas,55,55\nAid,Now,Now\n", "", "No two red lines collide", ""},
 		{"an unchanged cell keeps its need", collide + next + "Issue,North,South\nPolice,Mixed,Mixed\nGas,55,55\nAid,Now,Now\n", "north", "Needs “Now” && !National && !Refuses", ""},
 		{"an unread column, long", "Issue,Party,Position,Our estimate\nFee,North,30,At least 15\nFee,South,9,At most 11\n", "", estimate, ""},
@@ -141,5 +141,5 @@ script:
 	if err != nil {
 		t.Fatal(err)
 	}
-	wantAll(t, x.Content, "Untabled plan 1 && Corridor && !zzq")
+	wantAll(t, x.Content, "Undisclosed plan 1 && Corridor && !zzq")
 }

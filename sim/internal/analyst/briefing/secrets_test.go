@@ -128,7 +128,7 @@ func TestAPartySeesItsOwnColumn(t *testing.T) {
 	if !strings.Contains(played, "Monitors: A joint centre") {
 		t.Error("the run lacks North's position")
 	}
-	for _, unwanted := range []string{"Untabled", "Two kilometres", "The UN", "Prisoners"} {
+	for _, unwanted := range []string{"Untabled", "Undisclosed", "Two kilometres", "The UN", "Prisoners"} {
 		if strings.Contains(exported, unwanted) {
 			t.Errorf("want no %q in\n%s", unwanted, exported)
 		}

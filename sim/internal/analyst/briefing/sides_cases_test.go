@@ -92,7 +92,7 @@ func TestAccusations(t *testing.T) {
 
 func TestTheLibraryShowsItsDispute(t *testing.T) {
 	for id, phrases := range map[string][]string{
-		"minerals-and-backstop": {"| An economic stake |  | ? may refuse | ✕ refuses | ? may refuse |", "Hypotheses: the vetoes of Kyiv and Paris"},
+		"minerals-and-backstop": {"| An economic stake |  | ? may refuse | ✕ refuses | ? may refuse |", "Hypothetical: Kyiv's and Paris's vetoes"},
 		"six-in-the-valley":     {"The front"},
 		"lancaster-house":       {"!nobody is known to ask for"},
 		"washington-august":     {"!Nothing is recorded about what Kyiv", "!Ask Kyiv"},
