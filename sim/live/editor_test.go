@@ -133,8 +133,8 @@ func TestEditorAnswers(t *testing.T) {
 	if a := post(t, address, "quick", map[string]string{"text": "scenario: x"}); a.Error != "" || a.Answer == nil {
 		t.Errorf("the question “quick”: got %+v, want an answer and no error", a)
 	}
-	if a := post(t, address, "nothing", nil); !strings.Contains(a.Error, "there is no question") {
-		t.Errorf("the question “nothing”, which does not exist: got %+v, want an error with “there is no question”", a)
+	if a := post(t, address, "nothing", nil); !strings.Contains(a.Error, "unknown request") {
+		t.Errorf("the question “nothing”, which does not exist: got %+v, want an error with “unknown request”", a)
 	}
 	r, err := http.Get(address)
 	if err != nil {

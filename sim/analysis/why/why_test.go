@@ -306,7 +306,7 @@ func TestShareNotReached(t *testing.T) {
 	text := strings.NewReplacer("a: , b: , c: {", "a: {weights: {people: 20000000}}, b: {weights: {people: 20000000}}, c: {weights: {people: 20000000}, ",
 		"members: [a, b]", "members: [a, b, c]", "unanimous: true", "share: 50%, of: people").Replace(twoVoters)
 	a := explain(t, testPlayer{t: t}, text+`script: [{at: 0h, propose: deal, by: a}, {at: 0h, consent: deal, by: b}]`, why.Options{Singles: true, Limit: 50})
-	wantFlips(t, a, "the rule had required “those who consent have more than 66.67% of the people” instead of “those who consent have at least 50% of the people”")
+	wantFlips(t, a, "the rule had required “the consenting members hold more than 66.67% of the people” instead of “the consenting members hold at least 50% of the people”")
 }
 
 // TestConsentBeforeAmendment has a consent that, made earlier, would only get the amendment refused.
@@ -360,7 +360,7 @@ func TestConditionalConsent(t *testing.T) {
 	if a.Outcome != terms.Adopted {
 		t.Fatalf("B consented on a condition that was met: outcome = %s, want adopted", a.Outcome)
 	}
-	if !hasCause(a, "B consents to deal, if other is adopted.") || !hasCause(a, "The condition of B is met") {
+	if !hasCause(a, "B consents to deal, if other is adopted.") || !hasCause(a, "The condition set by B is met") {
 		t.Errorf("causes = %+v, want B's condition, and that it is met", a.Causes)
 	}
 }
