@@ -13,7 +13,7 @@ import (
 // TestEarlierMomentsTellNothingLater reads the result, the cards and the reasons of each state before the end.
 // They name no later day but that of a deadline, and give no verdict on an open vote.
 func TestEarlierMomentsTellNothingLater(t *testing.T) {
-	days, verdicts := regexp.MustCompile(`(until (?:the end of )?)?[dD]ay (\d+)`), regexp.MustCompile(`not recorded in time|kept out|no longer answer`)
+	days, verdicts := regexp.MustCompile(`(until (?:the end of )?)?[dD]ay (\d+)`), regexp.MustCompile(`not recorded in time|from counting|no longer vote`)
 	runs := max(8, depth.Cases(20))
 	for seed := range uint64(runs) {
 		f := filmOf(play(t, "talks.yaml", []byte(eventfulTalks(seed))))

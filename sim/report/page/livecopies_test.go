@@ -32,7 +32,7 @@ func TestTheLivePageHasTheWholeDraft(t *testing.T) {
 	proposal.Move.Draft.Lasts = 77 * terms.Day
 	l.Move(&run.Report.Record[0])
 	l.Move(&proposal)
-	if texts := l.course().Texts; len(texts) != 1 || !slices.Contains(texts[0].Provisions, "It lasts for 77\u00a0days.") {
+	if texts := l.course().Texts; len(texts) != 1 || !slices.Contains(texts[0].Provisions, "Lasts for 77\u00a0days.") {
 		t.Errorf("got %+v, want the length", texts)
 	}
 }

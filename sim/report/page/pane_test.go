@@ -35,11 +35,11 @@ func TestTheDetailsPane(t *testing.T) {
 	for _, dark := range []bool{false, true} {
 		p := browser.Open(t, address, 1366, 768, dark)
 		clickOn(p, ".move", "REFUSED") // it is inside a band
-		mustShow(t, p, pane, "index 10", "the present version is 2")
+		mustShow(t, p, pane, "index 10", "the current version is 2")
 		p.Await("!" + hasNetwork)
 		clickOn(p, "rect.trouble", "cut link")
 		mustShow(t, p, pane, "fault: cut links Kyiv - Washington", "repair: healed links")
-		clickOn(p, ".move", "takes back")
+		clickOn(p, ".move", "lifts")
 		mustShow(t, p, "h1", "Stage 2 of 2: 0 of 1")
 		clickOn(p, `.box[data-key="0 11 3"]`, "")
 		mustShow(t, p, pane, "Kyiv consents to v2", "2/3", "London knows that it is committed")

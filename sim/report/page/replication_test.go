@@ -26,15 +26,15 @@ func TestReplicationHasSteps(t *testing.T) {
 	}{
 		{"19-the-old-leaders-tail", "tail.yaml", []string{
 			`^London, Warsaw, Kyiv and Moscow learn that entry 5 is committed`,
-			`^Paris deletes its entries 6 to 8: its entry 6 is of term 2, and the leader's entry 6, which replaces it, is of term \d. They were never committed.`}},
+			`^Paris deletes its entries 6 to 8: its entry 6 is from term 2, and the leader's entry 6, which replaces it, is from term \d. They were never committed.`}},
 		{"14-an-old-entry", "term.yaml", []string{
 			`^Warsaw refuses Paris's entry \d+: the message must follow entry \d+, which is not in its log.`,
-			`^Paris goes back, and sends Warsaw entries 6 to`,
-			`^A majority has entry \d+, but Paris may not count it as committed: it is of term 2, and Paris leads in term 4.`,
-			`^London refuses Moscow's entry 7: the message must follow an entry 6 of term 3, but its own entry 6 is of term 2.`,
+			`^Paris backtracks and sends Warsaw entries 6 to`,
+			`^A majority has entry \d+, but Paris cannot commit it yet: the entry is from term 2, and Paris is leader in term 4.`,
+			`^London refuses Moscow's entry 7: the message must follow entry 6 from term 3, but its own entry 6 is from term 2.`,
 			`^London deletes its entries 6 to`}},
-		{"05-the-minority-that-kept-talking", "sides.yaml", []string{`^Washington steps down: for 5\d\d ms, no majority has answered it.`}},
-		{"13-the-snapshot-that-never-ends", "loop.yaml", []string{`goes back, and sends Paris its snapshot`}},
+		{"05-the-minority-that-kept-talking", "sides.yaml", []string{`^Washington steps down: it has not heard from a majority for 5\d\d ms.`}},
+		{"13-the-snapshot-that-never-ends", "loop.yaml", []string{`backtracks and sends Paris its snapshot`}},
 	} {
 		f := filmOf(playExercise(t, test.folder, test.file))
 		steps := detailTexts(&f)
@@ -58,7 +58,7 @@ func TestFollowerDeletesInTheLeadersTerm(t *testing.T) {
 
 func TestLeaderIsDeposed(t *testing.T) {
 	f := filmOf(play(t, "chair.yaml", []byte("scenario: chair\ncapitals: [paris, kyiv, rome]\nscript: [{at: 1h, chair: paris}, {at: 2h, chair: kyiv}]\n")))
-	deposed := regexp.MustCompile(`^Paris steps down: it has led in term \d, and a message of (Kyiv|Rome) is of term \d.$`)
+	deposed := regexp.MustCompile(`^Paris steps down: it was leader in term \d, but a message from (Kyiv|Rome) carries term \d.$`)
 	if steps := detailTexts(&f); !slices.ContainsFunc(steps, deposed.MatchString) {
 		t.Errorf("no step is like %s:\n%s", deposed, strings.Join(steps, "\n"))
 	}

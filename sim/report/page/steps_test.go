@@ -60,13 +60,13 @@ func TestDetails(t *testing.T) {
 		role float64
 		lag  float64 // by how much the machine's term is behind the one that the step names
 	}{
-		`^(\w+) asks for pre-votes.* in term (\d+)`:           {asksOnly, 1},
-		`^(\w+) begins term (\d+) .* pre-votes\.$`:            {roleCode("Candidate"), 0},
-		`^(\w+) votes for`:                                    {roleCode("Follower"), 0},
-		`^(\w+)'s commit index rises .* own term \((\d+)\)`:   {roleCode("Leader"), 0},
-		`learns? that .* the leader, (\w+), `:                 {roleCode("Leader"), 0},
-		`may not count it .* and (\w+) leads in term (\d+)\.`: {roleCode("Leader"), 0},
-		`^(\w+) goes back`:                                    {roleCode("Leader"), 0},
+		`^(\w+) requests pre-votes.* in term (\d+)`:                {asksOnly, 1},
+		`^(\w+) starts term (\d+) .* pre-votes from a majority\.$`: {roleCode("Candidate"), 0},
+		`^(\w+) votes for`: {roleCode("Follower"), 0},
+		`^(\w+)'s commit index rises .* own term \((\d+)\)`:          {roleCode("Leader"), 0},
+		`learns? that .* the leader, (\w+), `:                        {roleCode("Leader"), 0},
+		`cannot commit it yet.* and (\w+) is leader in term (\d+)\.`: {roleCode("Leader"), 0},
+		`^(\w+) backtracks`: {roleCode("Leader"), 0},
 	}
 	for pattern, want := range claims {
 		seen := false
@@ -132,12 +132,12 @@ func TestElectionStepByStep(t *testing.T) {
 	steps := browser.Eval[[]string](p, walk)
 	for _, want := range []string{
 		"Nodes restarted: Moscow.",
-		"Moscow asks for pre-votes",
+		"Moscow requests pre-votes",
 		"London would vote for Moscow: Moscow's last entry (term 3) is newer than its own (term 2). →",
-		"Moscow begins term 5 as a candidate",
+		"Moscow starts term 5 as a candidate",
 		"London votes for Moscow: Moscow's last entry (term 3) is newer than its own (term 2). →",
 		"Moscow's node is elected leader (Raft term 5).",
-		"Moscow's commit index rises to 7: with the answer of ",
+		"Moscow's commit index rises to 7: after ",
 	} {
 		i := slices.IndexFunc(steps, func(s string) bool { return strings.HasPrefix(s, want) })
 		if i < 0 {
@@ -177,7 +177,7 @@ func TestLateCommitIsTold(t *testing.T) {
 	}
 	var late []string
 	for _, s := range filmOf(play(t, "tail.yaml", text)).Steps {
-		if strings.Contains(s.Text, "committed only on") {
+		if strings.Contains(s.Text, "not committed until") {
 			late = append(late, s.Text)
 		}
 	}

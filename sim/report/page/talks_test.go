@@ -40,7 +40,7 @@ func TestNoMapForAParty(t *testing.T) {
 	run := playBargained(t)
 	for party, want := range map[string]bool{"": true, "island": false} {
 		run.For = party
-		if page := renderPage(t, "", run); bytes.Contains(page, []byte(`"walk_away":[`)) != want || !bytes.Contains(page, []byte("How they bargained")) {
+		if page := renderPage(t, "", run); bytes.Contains(page, []byte(`"walk_away":[`)) != want || !bytes.Contains(page, []byte("Bargaining over")) {
 			t.Errorf("the page for %q has a map: %t; want %t, and the table", party, !want, want)
 		}
 	}
