@@ -321,13 +321,13 @@ func TestLimits(t *testing.T) {
 		p.mustPost(200, path, body)
 	}
 	const redLine = "You must never accept “Who watches the strait: Harbour, together with Patrols of each navy: at least 4 boats”."
-	const need = " may accept only a text with “How long it holds: at least 180 days”."
+	const need = " may only accept a plan with “How long it holds: at least 180 days”."
 	mina.await([]any{redLine}, "limits")
 	confirm(kofi, "/seat/propose", object{"version": 1, "values": object{"length": "90d"}}, "You"+need+" Propose this plan anyway?")
 	confirm(mina, "/seat/answer", object{"version": 2, "answer": "yes"}, redLine+" This plan is worth 46 points to you, but your walk-away value is 55. Accept this plan anyway?")
 	ada.mustPost(200, "/seat/answer", object{"version": 2, "answer": "yes"})
 	ada.await(true, "text", "signed")
-	if received := string(ada.receivedBytes()); strings.Contains(received, "must never accept") || strings.Contains(received, "may accept only") {
+	if received := string(ada.receivedBytes()); strings.Contains(received, "must never accept") || strings.Contains(received, "may only accept") {
 		t.Error("North has received the limits of another capital")
 	}
 	a := c.discussion(t.Context(), true)
