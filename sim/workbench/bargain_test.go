@@ -18,8 +18,8 @@ func TestLetThemBargain(t *testing.T) {
 	e := workbench.New(nil, nil)
 	for name, c := range map[string]struct{ text, plan, badge, note string }{
 		"points":          {string(strait), "strait", "WOULD BE ADOPTED", "Nash point"},
-		"shared policies": {library(t, "the-council"), "strong", "WOULD BE ADOPTED", "no forecast"},
-		"28 articles":     {library(t, "points-28"), "american", "", "no deal exists: no text can pass, whatever it says on “7. Membership of NATO” and “21. Territory”"},
+		"shared policies": {library(t, "the-council"), "strong", "WOULD BE ADOPTED", "not a forecast"},
+		"28 articles":     {library(t, "points-28"), "american", "", "no deal exists: no plan can pass, regardless of its terms on “7. Membership of NATO” and “21. Territory”"},
 	} {
 		state := func(text string) (board, bargaining object) {
 			board = ask(t, e, "board", object{"text": text, "plan": c.plan})

@@ -78,7 +78,7 @@ func mustHave(t *testing.T, name, got string, wants ...string) {
 func TestRealText(t *testing.T) {
 	text := library(t, "points-28")
 	mustHave(t, "the American draft", shown(t, text, ""),
-		"answer: No deal exists within these limits. It takes two concessions.",
+		"answer: No deal exists within these limits. A deal needs two concessions.",
 		"Territory: Kyiv | All of Donbas is de facto Russian; : Moscow | Talks begin from the line of contact;",
 		"tabs: The American draft WOULD BE REJECTED Europe and Kyiv would refuse | The European version WOULD BE REJECTED Moscow would refuse",
 		"verdict: Europe and Kyiv would refuse. All three must accept.",
@@ -105,11 +105,11 @@ func TestBoard(t *testing.T) {
 			"A deal is three changes away.", "jets: yes | no;", "assets: frozen | free;", "jets: yes South | no", "assets: frozen South | free", "land: ceded | kept South"},
 		"a need": {limits("consent", "{needs: [{land: ceded}]}"), "A deal is one change away.", "Click a value with ✓", "verdict: South would hold back. South would ask for “land: ceded”."},
 		"left out": {limits("{red_lines: [{land: ceded}]}", "{red_lines: [{land: kept}]}"),
-			"It takes one concession."},
+			"A deal needs one concession."},
 		"across articles": {limits("{needs: [{jets: true}, {land: kept}]}", "{red_lines: [{jets: true, land: kept}]}"),
-			"No deal exists within these limits. It takes one concession.", "South | jets: yes; land: kept;", "text:only with land: ceded"},
+			"No deal exists within these limits. A deal needs one concession.", "South | jets: yes; land: kept;", "text:only with land: ceded"},
 		"ties":      {limits("{needs: [{assets: free}]}", "{red_lines: [{jets: true, land: kept}]}"), "A deal is two changes away."},
-		"points":    {strings.Replace(strait(t), "walk_away: 55", "walk_away: 99", 1), "No deal exists within these limits. It takes one concession."},
+		"points":    {strings.Replace(strait(t), "walk_away: 55", "walk_away: 99", 1), "No deal exists within these limits. A deal needs one concession."},
 		"no limits": {limits("consent", "object"), "answer:  ", "verdict: South would refuse."},
 		"two are late": {signed + "plans: {truce: {steps: {guns: {by: north, within: 14d}, tanks: {by: south, within: 14d}}}}\nscript: [" + proposal + "]\n",
 			"answer: “truce” would be in force.", "North was late with “guns”. South was late with “tanks”.", "[guns North", "[tanks South"},

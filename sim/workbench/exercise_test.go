@@ -52,8 +52,8 @@ func TestExercise(t *testing.T) {
 	if x["result"] != "Not passed yet: 4 of 20 points." || len(tries) != lesson.DefaultSeeds || len(checks) != 2 || checks[0].(object)["sign"] != "no" || checks[1].(object)["sign"] != "none" {
 		t.Errorf("a check of the unchanged file: got the result %q, the checks %v and %d runs; want 4 of 20 points, the signs “no” and “none”, and %d runs", x["result"], checks, len(tries), lesson.DefaultSeeds)
 	}
-	if try := tries[4].(object); try["sign"] != "no" || try["title"] != "run 5" || try["says"] != "Kyiv and Moscow did not answer." {
-		t.Errorf("the last run of the unchanged file is %v, want the sign “no”, day 11, and “Kyiv and Moscow did not answer.”", try)
+	if try := tries[4].(object); try["sign"] != "no" || try["title"] != "run 5" || try["says"] != "Kyiv and Moscow did not vote." {
+		t.Errorf("the last run of the unchanged file is %v, want the sign “no”, day 11, and “Kyiv and Moscow did not vote.”", try)
 	}
 	if x = do("hint"); len(x["hints"].([]any)) != 1 {
 		t.Errorf("after the first request for a hint: got the hints %v, want 1", x["hints"])
@@ -131,13 +131,13 @@ func TestBadExercise(t *testing.T) {
 		want string
 	}{
 		{object{}, `missing key "work"`},
-		{object{"work": object{}}, "not the saved work of a student"},
-		{object{"work": work(object{"version": 99})}, "newer parley"},
-		{object{"work": work(object{"lesson": "77"})}, "there is no exercise"},
+		{object{"work": object{}}, "invalid progress file"},
+		{object{"work": work(object{"version": 99})}, "newer version of Parley"},
+		{object{"work": work(object{"lesson": "77"})}, "unknown exercise"},
 		{object{"work": work(object{"lesson": "12"})}, "command line"},
 		{object{"work": work(nil), "do": "cheat"}, `"cheat"`},
 		{object{"work": work(object{"answers": object{"stored": "many"}})}, "whole number"},
-		{object{"work": work(object{"answers": right}), "do": "check"}, "the file has an error"},
+		{object{"work": work(object{"answers": right}), "do": "check"}, "the scenario file has an error"},
 		{object{"work": work(object{"answers": right, "text": "scenario: x\ncapitals: {a: {}}"}), "do": "check"}, ""},
 		{object{"work": work(object{"hints": -5}), "do": "hint"}, ""},
 		{object{"work": work(object{"hints": 1000}), "do": "hint"}, ""},

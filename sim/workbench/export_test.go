@@ -91,7 +91,7 @@ func TestSheetReturns(t *testing.T) {
 func TestSheetChangesItsScenario(t *testing.T) {
 	text := strait(t)
 	x := export(t, text, "csv", "")
-	mustHave(t, "notes", x.Notes[0], "cannot hold constraints between articles")
+	mustHave(t, "notes", x.Notes[0], "cannot represent constraints between terms")
 	rows := strings.Split(strings.NewReplacer(",grain,,30,12,18", ",grain,,30,refuses 12,19\n,fish,,,,needs", ",360 days,x,needs 24", ",400 days,,24\n,360 days,x,24", "60,50,55", "60,,54").Replace(x.Content), "\n")
 	rows[0] += ",Isle,Second"
 	rows[1] += ",refuses,x"

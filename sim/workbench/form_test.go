@@ -200,8 +200,8 @@ func TestLargeNumbers(t *testing.T) {
 		"0 to 5 000 soldiers":                       "new: {title: New, quantity: 0..5000, unit: soldiers}\n",
 		"0 to 2,500,000 people in steps of 100,000": "new: {title: New, quantity: 0..2500000, step: 100000, unit: people}\n",
 		"0 to 5 100mm guns":                         "new: {title: New, quantity: 0..5, unit: 100mm guns}\n",
-		"0 to 1,000 soldiers":                       "has two meanings",
-		"0 to 12 155 mm guns":                       "has two meanings",
+		"0 to 1,000 soldiers":                       "is ambiguous",
+		"0 to 12 155 mm guns":                       "is ambiguous",
 	} {
 		if after, err := fill(t, strait(t), "term", object{"title": list("New"), "values": list(values)}); !strings.Contains(after+err, want) {
 			t.Errorf("%s: got the error %q and the change\n%s\nwant %s", values, err, difference(strait(t), after), want)
@@ -224,8 +224,8 @@ func TestFormErrors(t *testing.T) {
 		{"rule", object{"rule": list("{yes: 4}")}, "would cause an error on line"},
 		{"party", object{}, "enter a name for the new party"},
 		{"party:north", object{"points": list("many")}, "“Minimum acceptable points”: "},
-		{"party:north", object{"points": list("5.000")}, "has two meanings"},
-		{"party:north", object{"points": list("1,500")}, "has two meanings"},
+		{"party:north", object{"points": list("5.000")}, "is ambiguous"},
+		{"party:north", object{"points": list("1,500")}, "is ambiguous"},
 		{"party:north", object{"refuses:ports": list("closed", "grain", "open")}, "must accept at least one"},
 		{"term", object{"title": list("Mines")}, "at least two values"},
 		{"term", object{"title": list("Mines"), "values": list("none")}, "at least two values"},

@@ -419,7 +419,7 @@ func TestShuffledCells(t *testing.T) {
 		for _, into := range []string{"", secondRound} {
 			x, err := workbench.Import(rows, "s", into)
 			if err != nil && regexp.MustCompile(`Cannot create a scenario|would cause an error|how it is formatted`).MatchString(err.Error()) &&
-				!strings.Contains(err.Error(), "takes one of") { // an article got another kind, and the sheet lacks a draft that has it
+				!strings.Contains(err.Error(), "must be one of") { // an article got another kind, and the sheet lacks a draft that has it
 				t.Errorf("seed %d: %v\n%q", seed, err, rows)
 			} else if err == nil && into != "" && x.Text != into && strings.Contains(x.Text, "2.5") { // without that number, the zone needs no finer step
 				if y, err := workbench.Import(rows, "s", x.Text); err != nil {

@@ -26,10 +26,10 @@ var keptTables = [][]string{
 	{"Party,Leader,Zone,Notes\nNorth,N,Wide,a\nSouth,S,Narrow,\nSource: press,,,\n", "members: [north, south]", "B, “Leader”: not read", "--column B=article", "Row 4, "},
 	{"# Talks\n\n| Issue | **North** | South |\n|---|:-:|---|\n| Term | 6, 12, 24, 36 months | a \\| b |\n", "members: [north, south]", "6, 12, 24, 36 months", "a | b"},
 	{"Item,Status\nBlockade,Active\n", "REFUSED", "A1: No column beside the issues", "--column B=party", "!no values"},
-	{"| Issue | North | South |\n|---|---|---|\n| Aid | ✅ | ❌ |\n\n**Legend:** ✅ = For | ⚠️ = Split | ❌ = Opposed\n", ": 1 article", "Row 5, “Legend", "!Position of"},
-	{"| Issue | North | South |\r\n|---|---|---|\r\n| Aid | ✅ | ❌ |\r\nKey: ✅ For | ❌ Opposed\r\n", ": 1 article", "Row 4, “Key", "!Position of"},
-	{"Key: ✅ For | ⚠️ Split | ❌ Opposed\n\nIssue | North | South\n---|---|---\nAid | ✅ | ❌\n\nAs of May | Draft | Secret\n", ": 1 article", "members: [north, south]", "Row 7, "},
-	{"| Issue | North | South |\n|---|---|---|\nAid | ✅ | ❌ |\n\n| Tax | ❌ | ✅ |\n", ": 2 articles"},
+	{"| Issue | North | South |\n|---|---|---|\n| Aid | ✅ | ❌ |\n\n**Legend:** ✅ = For | ⚠️ = Split | ❌ = Opposed\n", ": 1 term", "Row 5, “Legend", "!Position of"},
+	{"| Issue | North | South |\r\n|---|---|---|\r\n| Aid | ✅ | ❌ |\r\nKey: ✅ For | ❌ Opposed\r\n", ": 1 term", "Row 4, “Key", "!Position of"},
+	{"Key: ✅ For | ⚠️ Split | ❌ Opposed\n\nIssue | North | South\n---|---|---\nAid | ✅ | ❌\n\nAs of May | Draft | Secret\n", ": 1 term", "members: [north, south]", "Row 7, "},
+	{"| Issue | North | South |\n|---|---|---|\nAid | ✅ | ❌ |\n\n| Tax | ❌ | ✅ |\n", ": 2 terms"},
 }
 
 // seedTables returns the sheets with which this package and positions are tested, to make others of them.
@@ -75,22 +75,22 @@ func TestTablesInTheSecondRound(t *testing.T) {
 	for _, c := range [][]string{
 		{first.Text, edited(words, "Leave (red line)", "Leave"), "!{troops: leave}", "{troops: stay}"},
 		{first.Text, edited(words, " (red line)", ""), "{troops: leave}", "The needs of North stay"},
-		{first.Text, edited(words, ",North", ",North (by North)"), "paper-of-north:\n    title: Paper of North\n    terms", "tabled"},
+		{first.Text, edited(words, ",North", ",North (by North)"), "paper-of-north:\n    title: Paper of North\n    terms", "now proposed by North"},
 		{released, words, "title: Position of North", "working: true", "!paper-of-north-2"},
 		{secondRound, "Issue,North,South\n1. Monitors,UN,A hint\n", "memo: {title: Memo, based_on: truce, terms: {second: a}}", "title: Position of South"},
 		{secondRound, edited(exported, "only with 2: 3-4", ""), "red_lines: [{first: a}]"},
 		{secondRound, edited(exported, "only with 2: 3-4", "only with 5: yes"), "red_lines: [{first: a}, {first: b, amnesty: false}]"},
-		{secondRound, edited(exported, "3. Revenue,Total,,,needs?,,", "3. Revenue,Half,,,,5,"), "REFUSED", "the new value “Half”, and lacks “Total”"},
+		{secondRound, edited(exported, "3. Revenue,Total,,,needs?,,", "3. Revenue,Half,,,,5,"), "REFUSED", "a new value, “Half”, but is missing “Total”"},
 		{secondRound, edited(exported, "3. Revenue,Total", "3. Revenue,All"), "c: All"},
 		{secondRound, edited(exported, "3. Revenue,Total", "3. Income,Total"), "REFUSED", "A8: “3. Income” has a value of “3. Revenue”"},
 		{secondRound, "Article,Value,Draft A,North\n1. Monitors,UN,,refuses\n1. Monitors,OSCE,,\n", "truce: {title: Draft A, terms: {second: b,"},
 		{secondRound, secondSheet, "{first: b, second: a}", "The trades of North stay"},
 		{secondRound, edited(exported, "(by South)", "(working text)"), "working: true", "propose: memo, by: isle"},
 		{secondRound, edited(exported, "(by South)", "(Private draft)"), "working: true", "propose: memo, by: isle"},
-		{working, edited(exported, "Draft A", "Draft A (by North)"), "!working: true", "propose: truce, by: north", "tabled by North"},
+		{working, edited(exported, "Draft A", "Draft A (by North)"), "!working: true", "propose: truce, by: north", "proposed by North"},
 		{amended, edited(exported, "50%,x", "50%,", "2/3,", "2/3,x"), "third: b", "from “50%” to “2/3”"},
 		{edited(secondRound, "memo", "memo-hint", "Memo", "Memo hint"), exported, "“Memo” keeps the id memo-hint"},
-		{working, exported, "working: true", "It stays one until"},
+		{working, exported, "working: true", "It stays private until"},
 	} {
 		wantParts(t, c[1], importAll(t, "s.csv", c[1], workbench.ImportOptions{Into: c[0]}), c[2:]...)
 	}
@@ -142,7 +142,7 @@ func readInLayout(t *testing.T, src string, layout uint8) {
 	for _, into := range []string{"", secondRound} {
 		o := workbench.ImportOptions{Name: "s", Into: into, Layout: []string{"", "values", "issues", "parties", "long"}[layout%5]}
 		_, err := workbench.ImportFile(t.Context(), "s.csv", []byte(src), o)
-		if err != nil && into == "" && strings.Contains(err.Error(), "Cannot create a scenario") && !strings.Contains(err.Error(), "a letter was lost") { // in the title
+		if err != nil && into == "" && strings.Contains(err.Error(), "Cannot create a scenario") && !strings.Contains(err.Error(), "a character was lost") { // in the title
 			t.Fatalf("%v\n%s", err, src)
 		}
 	}

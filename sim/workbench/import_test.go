@@ -51,7 +51,7 @@ func TestRolesAndTheirCures(t *testing.T) {
 		return importAll(t, "s.csv", "Article,Value,Draft,North,Priority\nTruce,yes,x,refuses,3\n", workbench.ImportOptions{Roles: all})
 	}
 	wantParts(t, "roles", roles("priority=party", "D=notes"), "members: [priority]", "!--column")
-	wantParts(t, "a wrong role", roles("D=actor"), "REFUSED", "“D=actor” sets no role")
+	wantParts(t, "a wrong role", roles("D=actor"), "REFUSED", "“D=actor” is not a valid column role")
 	wantParts(t, "a wrong column", roles("Z=notes"), "REFUSED", "no column “Z”")
 }
 
@@ -64,7 +64,7 @@ func TestSheetBeyondItsLimits(t *testing.T) {
 		return "Article,Value,Draft,North\n" + b.String()
 	}
 	for src, want := range map[string]string{
-		rows(2001, "A%d,yes,x,\n"):                            "at most 2000 articles",
+		rows(2001, "A%d,yes,x,\n"):                            "at most 2000 terms",
 		rows(5001, "A,v%d,,\n"):                               "at most 5000 values",
 		rows(1200, "%d"+strings.Repeat("a", 900)+",yes,x,\n"): "The scenario would be too large",
 		rows(1000, "A%d\n") + strings.Repeat("a,", 1000):      "the sheet is too large",
@@ -121,7 +121,7 @@ var workbookCases = [][]string{
 	{sheetData("Article|Value|Draft|North|Notes", `Truce|yes|x|<c><f>E2+2</f></c>|<c><f>1</f></c>`, `|no||<c t="e"><v>#REF!</v></c>`), "REFUSED", "D2: The workbook has no result for the formula “=E2+2”", "D3: ", "#REF!", "!E2: "},
 	{sheetData("Article|Value|Draft|North", `Truce|yes|x|<c t="inlineStr"><is><r><rPr><strike/></rPr><t>refuses</t></r><r><t> accepts</t></r></is></c>`) + `<cols><col min="4" max="4" hidden="1"/></cols>`,
 		"accepts:", "!red_lines", "D2: a part is struck out", "Column D is hidden"},
-	{sheetData("Article|Value|Draft|North|South", "Truce|yes|x|refuses|needs") + `<mergeCells><mergeCell ref="D2:XFD1048576"/></mergeCells>`, "E2, “needs”: it lies under the merged cell D2", "!needs:"},
+	{sheetData("Article|Value|Draft|North|South", "Truce|yes|x|refuses|needs") + `<mergeCells><mergeCell ref="D2:XFD1048576"/></mergeCells>`, "E2, “needs”: it is hidden by the merged cell D2", "!needs:"},
 	{sheetData("Issue|North|South", `Troops|<c s="5"><v>600000</v></c>|<c s="5"><v>812345</v></c>`), ": 600000, ", ": 812345}"},
 	{sheetData("Article|Value|Draft|North", `Truce|yes|x|<c><f>1+1</f><v>0</v></c>`), "REFUSED", "D2: The workbook has no result"},
 	{sheetData(`<c t="s"><v>7</v></c>`), "REFUSED", "cannot be read as a workbook"},
@@ -148,7 +148,7 @@ func TestWorkbookSheets(t *testing.T) {
 		}
 		return importAll(t, "s.xlsx", b.String(), workbench.ImportOptions{Sheet: name})
 	}
-	wantParts(t, "the open sheet", read(2, ""), "title: May", "“May” was read, and not “Sheet1” or “March”")
+	wantParts(t, "the open sheet", read(2, ""), "title: May", "Read sheet “May” and skipped “Sheet1” and “March”")
 	wantParts(t, "a cover", read(0, ""), "title: March")
 	wantParts(t, "a chosen sheet", read(2, "march"), "title: March")
 	wantParts(t, "a missing sheet", read(2, "June"), "REFUSED", "choose “Sheet1”, “March” or “May”")

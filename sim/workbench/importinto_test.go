@@ -111,12 +111,12 @@ func TestSecondRound(t *testing.T) {
 		{[]string{"1. Monitors", "1. Verification"}, nil, []string{"first: {title: 1. Verification,", "!verification:", "“1. Monitors” is now called “1. Verification”"}},
 		{[]string{"5. Amnesty", "5. Pardons"}, nil, []string{"REFUSED", `--same "5. Amnesty=5. Pardons"`, `--new "5. Pardons"`}},
 		{[]string{"5. Amnesty", "5. Pardons"}, []string{"5. Amnesty=5. Pardons"}, []string{"amnesty: {title: 5. Pardons,", "!pardons:"}},
-		{[]string{"5. Amnesty", "5. Pardons"}, []string{"=5. Pardons"}, []string{"pardons: {title: 5. Pardons,", "lacks: the article “5. Amnesty”"}},
-		{nil, []string{"a=b"}, []string{"REFUSED", "“a=b” fits nothing"}},
+		{[]string{"5. Amnesty", "5. Pardons"}, []string{"=5. Pardons"}, []string{"pardons: {title: 5. Pardons,", "kept in the scenario: the term “5. Amnesty”"}},
+		{nil, []string{"a=b"}, []string{"REFUSED", "“a=b” does not match anything"}},
 		{[]string{",North,", ",The North,", "UN,x,x,refuses", "UN,x,x,"}, nil, []string{"name: The North", "red_lines: [{first: b, second: a}] # from the press", "[north, south]"}},
 		{[]string{",North,", ",Aldria,"}, nil, []string{"name: Aldria", "[north, south]"}},
-		{[]string{",North,", ",Aldria,", "UN,x,x,refuses", "UN,x,x,"}, nil, []string{"REFUSED", "the new party “Aldria”, and lacks “North”"}},
-		{[]string{",North,", ",Aldria,", "UN,x,x,refuses", "UN,x,x,accepts"}, []string{"=Aldria"}, []string{"[north, south, aldria]", "lacks: the party North"}},
+		{[]string{",North,", ",Aldria,", "UN,x,x,refuses", "UN,x,x,"}, nil, []string{"REFUSED", "a new party, “Aldria”, but is missing “North”"}},
+		{[]string{",North,", ",Aldria,", "UN,x,x,refuses", "UN,x,x,accepts"}, []string{"=Aldria"}, []string{"[north, south, aldria]", "kept in the scenario: the party North"}},
 		{[]string{",North,", ",Aldria,", "UN,x,x,refuses", "UN,x,x,accepts"}, nil, []string{"REFUSED"}},
 		{[]string{"Wording\n", "Wording,East,West\n"}, nil, []string{"[north, south, east, west]"}},
 		{[]string{"Draft A", "Geneva text"}, nil, []string{"truce: {title: Geneva text,"}},
@@ -125,7 +125,7 @@ func TestSecondRound(t *testing.T) {
 			[]string{"needs: [{third: [a, c]}]", `unsure: {red_lines: [{zone: "> 20"}, {first: a}]}`, "red_lines: [{first: b, second: a}]"}},
 		{[]string{",OSCE,,,,accepts", ",OSCE,,,,refuses"}, nil, []string{`red_lines: [{zone: "< 2.5"}, {first: b}], accepts: [{second: b}]`}},
 		{[]string{",OSCE,", ",The OSCE,"}, nil, []string{"{a: UN, b: The OSCE}"}},
-		{[]string{",2/3,,,,,\n", ""}, nil, []string{"b: 2/3", "of article 3 the value “2/3”"}},
+		{[]string{",2/3,,,,,\n", ""}, nil, []string{"b: 2/3", "of term 3 the value “2/3”"}},
 		{[]string{",,,,,10,", ",,,,,,"}, nil, []string{"scores:", "!walk_away"}},
 		{[]string{"{value} lanes\n,", "One lane\n,"}, nil, []string{`wording: {a: One lane, b: "{value} lanes"}`}},
 		// Memo is based on Draft A, and must keep its own values.
@@ -142,7 +142,7 @@ func TestSecondRound(t *testing.T) {
 		return importAll(t, "s.csv", sheet, workbench.ImportOptions{Into: secondRound})
 	}
 	wantParts(t, "a part", into("Article,Value,Draft A\n1. Monitors,UN,\n,OSCE,x\n"), "terms: {second: a, first: a}", "walk_away: 10", "the draft “Memo”; the parties North and South")
-	wantParts(t, "a value in a part", into("Article,Value,South\n1. Monitors,AU,\n,OSCE,accepts\n"), "REFUSED", "the new value “AU”, and lacks “UN”")
+	wantParts(t, "a value in a part", into("Article,Value,South\n1. Monitors,AU,\n,OSCE,accepts\n"), "REFUSED", "a new value, “AU”, but is missing “UN”")
 	wantParts(t, "positions in words", into("Issue,North,South\n1. Monitors,AU,UN\n"), "{a: UN, b: OSCE, au: AU}", "{first: a}, {first: b, second: a}", "propose: paper-of-north, by: north")
 	wantParts(t, "a capital without a vote", into("Article,Value,Isle\n1. Monitors,UN,accepts\n"), "policy: {otherwise: silence, accepts: [{first: a}]}", "[north, south]")
 	wantParts(t, "another spelling", importAll(t, "s.csv", "Article,Value,Bogota\u0301\n5. Amnesty,yes,\n", workbench.ImportOptions{Into: strings.Replace(secondRound, "North", "Bogotá", 1)}), "[north, south]")

@@ -31,7 +31,7 @@ func TestMarkFollowsTheFile(t *testing.T) {
 		"a concession": {"north: {policy: consent}, south: {scores: {monitor: {none: 10, un: 6, nato: 0}}, walk_away: 5, policy: {replies_in: 1h, concession: {linear: true, over: 10d}}}",
 			"rule: unanimous, window: 1d", "{at: 12d, propose: truce, by: north}", "✓ Both would accept."},
 		"a deadline": {"north: {policy: consent}, south: {policy: {replies_in: 3d, " + againstNATO + "}}",
-			"rule: unanimous, window: 2025-01-10", "{at: 2025-01-09, propose: truce, by: north}", "South would not answer."},
+			"rule: unanimous, window: 2025-01-10", "{at: 2025-01-09, propose: truce, by: north}", "South would not vote."},
 		"a majority": {"north: , south: {policy: {replies_in: 2h, " + againstNATO + "}}, isle: {policy: {replies_in: 3h, " + againstNATO + "}}",
 			"rule: {yes: 2}, window: 5d", proposal, "✓ No known objection. The plan would be adopted before any vote from Isle."},
 		"a scripted no": {"north: , south: {policy: {replies_in: 1d, " + againstNATO + "}}",
@@ -40,7 +40,7 @@ func TestMarkFollowsTheFile(t *testing.T) {
 			"rule: unanimous, window: 5d", proposal + ", {at: 12h, consent: truce, by: isle}",
 			"? All three would accept. Consent from Isle is scripted, regardless of the terms."},
 		"a late answer":        {"north: , south: ", "rule: unanimous, window: 5d", proposal + ", {at: 6d, consent: truce, by: south}", "South consented too late."},
-		"no answer":            {"north: , south: ", "rule: unanimous, window: 5d", proposal, "South would not answer. No vote is scripted for South."},
+		"no answer":            {"north: , south: ", "rule: unanimous, window: 5d", proposal, "South would not vote. No vote is scripted for South."},
 		"against the proposer": {"north: {policy: {red_lines: [{monitor: un}]}}, south: {policy: consent}", "rule: unanimous", proposal, "North would refuse."},
 	} {
 		if got := marks(t, monitor(c[0], c[1], c[2]))["monitor=un"]; got != c[3] {

@@ -55,7 +55,7 @@ func TestAskedAgain(t *testing.T) {
 	for _, m := range moments {
 		words = append(words, m.(object)["parties"].([]any)[0].(object)["word"].(string))
 	}
-	if got, want := strings.Join(words, ", "), "no answer yet, is asked again, is asked again, answered only in an earlier stage"; got != want {
+	if got, want := strings.Join(words, ", "), "no vote yet, is asked again, is asked again, voted only in an earlier stage"; got != want {
 		t.Errorf("the words for A are %q, want %q", got, want)
 	}
 }
@@ -84,8 +84,8 @@ script: [{at: 0h, propose: text, by: a}]
 			continue
 		}
 		after := ask(t, e, "quick", object{"text": got["text"]})["moments"].([]any)
-		if first := after[0].(object); first["headline"] != "Nobody has answered yet." || len(first["text"].([]any)) != 2 {
-			t.Errorf("after the proposal, the first moment is %v, want the headline “Nobody has answered yet.” and 2 terms", first)
+		if first := after[0].(object); first["headline"] != "Nobody has voted yet." || len(first["text"].([]any)) != 2 {
+			t.Errorf("after the proposal, the first moment is %v, want the headline “Nobody has voted yet.” and 2 terms", first)
 		}
 	}
 }

@@ -45,7 +45,7 @@ func TestWhichFilesHaveOnlyARun(t *testing.T) {
 func TestCellsOfScriptedCapitals(t *testing.T) {
 	e, text := newEngine(), pact(t, "cedar: {}", "cedar: "+neutralOnly)
 	change := object{"plan": "pact", "party": "dune", "term": "watchers", "value": "neutral", "position": "accepts"}
-	if a := ask(t, e, "edit", object{"text": text, "change": change}); !strings.Contains(fmt.Sprint(a["error"]), "Dune has scripted votes") {
+	if a := ask(t, e, "edit", object{"text": text, "change": change}); !strings.Contains(fmt.Sprint(a["error"]), "Dune, because its votes are scripted") {
 		t.Errorf("a cell of a capital with a scripted no gives %v", a)
 	}
 	for _, line := range lastIn(ask(t, e, "board", object{"text": text})["versions"]).([]any) {

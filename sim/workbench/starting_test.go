@@ -44,7 +44,7 @@ func TestRewordingOptionsChangesNoAnswer(t *testing.T) {
 		if got[0] != got[1] {
 			t.Fatalf("%s\ngives\n%s\nand in other words\n%s", sheetWithoutDraft(seed, 0), got[0], got[1])
 		}
-		wantParts(t, fmt.Sprint("seed ", seed), got[0], "tabs: Draft STARTING POINT\n", "heads: East  | West \n", "!“Draft”", "!would refuse", "!away.", "!in no draft", "!| Paper")
+		wantParts(t, fmt.Sprint("seed ", seed), got[0], "tabs: Draft STARTING POINT\n", "heads: East  | West \n", "!“Draft”", "!would refuse", "!away.", "!in no draft", "!| Plan")
 		seen += got[0]
 	}
 	mustHave(t, "all seeds", seen, "# A deal exists within these limits.", "# No deal exists within these limits.")
@@ -60,7 +60,7 @@ Zone,Wide,,
 func TestStartingText(t *testing.T) {
 	file := reimport(t, withoutDraft, "")
 	briefing := func(file string) string { return export(t, file, "md", "").Content }
-	wantParts(t, "as imported", briefing(file), "# A deal exists within these limits.", "Ask West: no such text is known to suit it.",
+	wantParts(t, "as imported", briefing(file), "# A deal exists within these limits.", "Ask West: no such deal is known to suit it.",
 		"a combination of them can still fail", "| Watch | By patrols |\n| Zone | Narrow or Wide |")
 	for _, edit := range [][2]string{{"zone: narrow", "zone: wide"}, {"title: Draft", "title: Mine"}, {"working: true", ""}} {
 		wantParts(t, edit[0], briefing(strings.Replace(file, "  "+edit[0], "  "+edit[1], 1)), "# A deal is one change away.", "would refuse")

@@ -45,7 +45,7 @@ func TestFailedRunGivesNoSuccessAsItsReason(t *testing.T) {
 	w := lesson.NewWork(l, time.Time{})
 	w.Text, w.Answers = string(files[l.Edit]), map[string]string{"amber": "60", "accepts": "nobody", "free": "length"}
 	x := ask(t, newEngine(), "exercise", object{"work": w, "do": "check"})
-	if says := x["checks"].([]any)[1].(object)["says"].(string); !strings.Contains(says, "another text") {
+	if says := x["checks"].([]any)[1].(object)["says"].(string); !strings.Contains(says, "another deal") {
 		t.Errorf("the second check says %q, want the better text", says)
 	}
 	for _, try := range x["tries"].([]any) {

@@ -395,12 +395,12 @@ func TestGestures(t *testing.T) {
 		{"comments", object{"do": "turn", "step": 2, "verb": "cut", "other": "east"}, "isolate: south", "cut: [south, east]"},
 		{"block", object{"do": "move", "step": 3, "at": 4 * day}, "- at: 6d", "- at: 4d"},
 		{"dates", object{"do": "move", "step": 4, "at": 3 * day}, "2025-03-10,", "2025-03-06 09:00,"},
-		{"comments", object{"do": "end", "step": 2, "at": day}, "", "A fault must end after it begins."},
+		{"comments", object{"do": "end", "step": 2, "at": day}, "", "A fault must end after it starts."},
 		{"comments", object{"do": "type-at", "step": 2, "typed": "soon"}, "", "Not saved: "},
-		{"short", object{"do": "end", "step": 4, "at": 10 * day}, "", "A step that also ends other faults"},
-		{"anchors", object{"do": "move", "step": 1, "at": day}, "", "This time is an anchor or an alias"},
-		{"anchors", object{"do": "move", "step": 2, "at": day}, "", "An alias repeats this step"},
-		{"anchors", object{"do": "remove", "step": 0}, "", "This step has an anchor"},
+		{"short", object{"do": "end", "step": 4, "at": 10 * day}, "", "This fault would be cut short by a step that also ends other faults"},
+		{"anchors", object{"do": "move", "step": 1, "at": day}, "", "This time is a YAML anchor or alias"},
+		{"anchors", object{"do": "move", "step": 2, "at": day}, "", "A YAML alias repeats this step"},
+		{"anchors", object{"do": "remove", "step": 0}, "", "This step has a YAML anchor"},
 	} {
 		text := ownFiles[c.file]
 		answer, err := try(t, e, "play", object{"text": text, "gesture": c.gesture})
@@ -444,7 +444,7 @@ func TestAnAnswerThatDidNotCountIsToldAsThat(t *testing.T) {
 func TestBoardBlamesTheFault(t *testing.T) {
 	_, text, _ := scenarios.Open("lost-veto")
 	all := string(encoded(t, ask(t, newEngine(), "board", object{"text": string(text)})))
-	if !strings.Contains(all, "for Moscow: a partition kept out its veto") || strings.Contains(all, "the rules refused its veto") {
+	if !strings.Contains(all, "for Moscow: a partition kept its veto from counting") || strings.Contains(all, "its veto was refused") {
 		t.Errorf("a partition made Moscow silent, but the board is:\n%s", all)
 	}
 }

@@ -121,7 +121,7 @@ func TestMachines(t *testing.T) {
 func TestOtherStatus(t *testing.T) {
 	text := strings.Replace(talks, "size: 500}", "size: 500}, collapses_after: 1", 1) + "  - {at: 2d, crash: b}\n  - {at: 3d, report: shots, of: x, against: a, by: b}\n"
 	got := ask(t, newEngine(), "run", object{"text": text})
-	if end := lastMoment(got); end["headline"] != "Adopted. The crash of B held up its report." || end["badge"] != "ADOPTED" {
+	if end := lastMoment(got); end["headline"] != "Adopted. The crash of B's node held up its accusation." || end["badge"] != "ADOPTED" {
 		t.Errorf("got the error %v and the end %v, want the badge ADOPTED and a headline that names the fault", got["error"], end)
 	}
 }

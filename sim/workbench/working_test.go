@@ -32,7 +32,7 @@ func linesOf(board object) []object {
 func papers(t *testing.T, e *workbench.Engine, text string) map[string]string {
 	all := map[string]string{}
 	for _, tab := range objects(ask(t, e, "board", object{"text": text})["tabs"]) {
-		if title := tab["title"].(string); tab["working"] == nil && tab["proposed"] == true && !strings.HasPrefix(title, "Simulated text") {
+		if title := tab["title"].(string); tab["working"] == nil && tab["proposed"] == true && !strings.HasPrefix(title, "Simulated version") {
 			all[title] = ""
 			for _, l := range linesOf(ask(t, e, "board", object{"text": text, "plan": tab["plan"]})) {
 				if l["now"] != "" {

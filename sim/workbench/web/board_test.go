@@ -38,7 +38,7 @@ func TestLongTextByKeys(t *testing.T) {
 		t.Errorf("after a click, the focus and the rows are %s, want them where they were: %s", got, before)
 	}
 	press(p, "undo")
-	p.Await(`document.querySelector(".who").textContent.includes("would refuse 2 articles") && !document.querySelector(".undo")`)
+	p.Await(`document.querySelector(".who").textContent.includes("would refuse 2 terms") && !document.querySelector(".undo")`)
 	browser.Do(p, chromedp.KeyEvent("]"))
 	awaitHeadline(p, "Moscow would refuse.")
 	browser.Do(p, chromedp.KeyEvent("d"))
@@ -64,7 +64,7 @@ func TestSheetToBriefing(t *testing.T) {
 	})()`)
 	press(p, "Open as a new scenario")
 	press(p, "Show this deal")
-	p.Await(`/^No known limit stands against|would be adopted/.test(document.querySelector(".board h1").textContent)`)
+	p.Await(`/^No known limit rules out|would be adopted/.test(document.querySelector(".board h1").textContent)`)
 	press(p, "Export")
 	press(p, "Briefing for one party")
 	press(p, "Cestra")
@@ -75,7 +75,7 @@ func TestSheetToBriefing(t *testing.T) {
 	}
 	row, _ := json.Marshal(browser.Eval[string](p, `document.querySelector(".outgoing label:last-child input").value.replace(/^\d+\. /, "")`))
 	p.Await(briefing + `.includes(` + string(row) + `)`)
-	p.Await(`document.querySelector(".list.texts").textContent.includes("Paper: ")`)
+	p.Await(`document.querySelector(".list.texts").textContent.includes("Plan: ")`)
 	const listed = `document.querySelector(".list.others").textContent`
 	p.Await(listed + `.includes(` + string(row) + `)`)
 	click(p, ".outgoing label:last-child input")

@@ -52,7 +52,7 @@ func TestPasteIsWhatSheSees(t *testing.T) {
 		document.body.dispatchEvent(new ClipboardEvent("paste", {clipboardData, bubbles: true}));
 		return 0;
 	})()`)
-	p.Await(`document.querySelector("dialog")?.textContent.includes("as they are shown, as in D3")`)
+	p.Await(`document.querySelector("dialog")?.textContent.includes("may be rounded, as in D3")`)
 	press(p, "Open as a new scenario")
 	p.Await(`parley.workbench.editor.text.includes("[north, south]")`)
 	got := browser.Eval[string](p, `parley.workbench.editor.text`)

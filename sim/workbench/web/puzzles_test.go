@@ -126,7 +126,7 @@ func TestPuzzlesWithWrongTurns(t *testing.T) {
 		{`overflows() || "all fits"`, "all fits"},
 		{`visit("p-save.18.t1n17")`, "A dead end"},
 		{`click("Undo move")`, "London has crashed"},
-		{`click("Redo")`, "Paris begins term 3"},
+		{`click("Redo")`, "Paris starts term 3"},
 		{`visit("p-stored.1.k1")`, "held: entry 4"},
 		{`(click("Back"), click("Next"))`, "Paris stores entry 4"},
 		{`visit("p-elect.1.c0")`, "is not allowed in the puzzle"},

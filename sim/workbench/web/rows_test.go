@@ -235,7 +235,7 @@ func TestAnAccusationIsNotDrawnAsAFact(t *testing.T) {
 	p, _ := openRun(t, twoPlans)
 	click(p, ".run-tab .plan-name[data-plan=second]")
 	const drawn = `parley.workbench.whatIf.parts.view.timeline.svg.textContent`
-	p.Await(drawn + `.includes("North accuses South; nobody verifies") && !` + drawn + `.includes("violation by")`)
+	p.Await(drawn + `.includes("North accuses South of a violation. The plan has no verifiers") && !` + drawn + `.includes("violation by")`)
 }
 
 func TestALongSentenceOfTheStripCoversNothing(t *testing.T) {

@@ -106,21 +106,21 @@ func TestClicksOnTheStage(t *testing.T) {
 		{`button("Veto"` + onCapital, "Paris's veto is on its way to London"},
 		{`key("PageDown")`, "London stores Paris's veto as entry 4"},
 		{plan, "open"},
-		{`button("Autoplay")`, "Paris's veto counts now, and stops the plan."},
+		{`button("Autoplay")`, "Paris's veto now counts, and stops the plan."},
 		{plan, "stopped"},
 		{`key("PageUp")`, "London learns that Paris has entry 4"},
 		{plan, "open"},
 		{`key("ArrowRight")`, "stops the plan"},
-		{`button("Lift veto"` + onCapital, "Paris's lifting of a veto is on its way"},
+		{`button("Lift veto"` + onCapital, "Paris's veto withdrawal is on its way"},
 		{`button("Back")`, "stops the plan"},
 		{`(button("Next"), button("Autoplay"))`, "and the plan is open."},
-		{`button("Time out"` + onCapital, "Paris begins term 3"},
+		{`button("Time out"` + onCapital, "Paris starts term 3"},
 		{`textOf(".node-vote")`, "voted for itself|1 vote, needs 3|voted for London|"},
-		{`button("Isolate"` + onCapital, "Paris is cut off"},
-		{`button("Reconnect"` + onCapital, "All links of Paris work again."},
+		{`button("Isolate"` + onCapital, "Paris is isolated"},
+		{`button("Reconnect"` + onCapital, "All of Paris's links work again."},
 		{`button("Crash"` + onCapital, "Paris crashes."},
-		{`button("Restart"` + onCapital, "Paris starts again, as a follower in term 3."},
-		{`button("Start again")`, "London leads in term 2"},
+		{`button("Restart"` + onCapital, "Paris restarts as a follower in term 3."},
+		{`button("Start again")`, "London is leader in term 2"},
 	})
 }
 
@@ -129,10 +129,10 @@ func TestClientsAmongSevenNodes(t *testing.T) {
 	const requests = `textOf(".stage-requests")`
 	mustGive(t, p, []trial{
 		{`choose("7").then(() => location.hash)`, "#stage=free7.0"},
-		{`button("Amend").then(() => button("Retry"))`, "It is a repeat"},
+		{`button("Amend").then(() => button("Retry"))`, "This entry is a duplicate"},
 		{requests, "amendment to 10 km: waiting"},
-		{`(button("Read"), button("Autoplay"), button("Autoplay"))`, "A repeat changes nothing."},
-		{requests, "recorded (the repeat changed nothing)\nLondon's request 2, read: 10 km · open"},
+		{`(button("Read"), button("Autoplay"), button("Autoplay"))`, "The duplicate has no effect."},
+		{requests, "recorded (the retry changed nothing)\nLondon's request 2, read: 10 km · open"},
 		{`"[" + ` + misfits + ` + "]"`, "[]"},
 		{`(button("State"), "[" + ` + misfits + ` + "]")`, "[]"},
 	})
@@ -163,9 +163,9 @@ func TestAddressHoldsTheClicks(t *testing.T) {
 		{hints, "A node handles each message atomically"},
 		{`button("Back")`, "London stores entry 4"},
 		{`visit(() => (location.hash = "stage=election.9.n7"))`, "London stores entry 4"},
-		{hints, "This address is damaged: its clicks end before step 9."},
+		{hints, "Invalid link: the clicks end before step 9."},
 		{`visit(() => (location.hash = "stage=free.0." + "c1s1".repeat(50000)))`, "London stores entry 4"},
-		{hints, "This address is too long"},
+		{hints, "This link is too long"},
 		{`button("Next")`, "Paris crashes."},
 	})
 	browser.Eval[int](p, `(location.reload(), 0)`)
@@ -184,7 +184,7 @@ func TestMessagesAndNodesOpen(t *testing.T) {
 		{`button("Hold it back")`, "is held back on its way to Kyiv"},
 		{`(button("Autoplay"), button("Autoplay"), button("Deliver it now"))`, "Kyiv stores nothing new"},
 		{click(".flying g"), "success trueOnly in hashicorp/raftLastLog 4"},
-		{`button("Drop it")`, "Kyiv's answer does not reach London"},
+		{`button("Drop it")`, "Kyiv's response does not reach London"},
 		{`(wire("London's node"), ` + card + `)`, "currentTerm 2votedFor Londonlog 1–4In memory: lost in a crashcommitIndex 4lastApplied 4"},
 		{card, "nextIndex 5555matchIndex 4444"},
 		{`(document.querySelector(".stage .key input").click(), textOf(".log-head small"))`, "commit 4|match 4 · next 5|"},

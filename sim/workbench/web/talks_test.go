@@ -10,7 +10,7 @@ func TestLetThemBargain(t *testing.T) {
 	p.Await(`document.querySelectorAll(".talks svg circle").length >= 2 && Boolean(document.querySelector(".talks-ahead"))`) // only while it plays
 	p.Await(`document.querySelector(".bargain button").textContent === "Stop bargaining"`)
 	p.Await(`document.body.dispatchEvent(new KeyboardEvent("keydown", {key: "End", bubbles: true})), !document.querySelector(".talks-ahead")`)
-	p.Await(`/^The simulated text from .* would be adopted/.test(document.querySelector(".board h1").textContent)`)
+	p.Await(`/^The simulated version of .* would be adopted/.test(document.querySelector(".board h1").textContent)`)
 	click(p, ".bargain button")
 	p.Await(`!document.querySelector(".talks")`)
 }

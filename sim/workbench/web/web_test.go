@@ -117,7 +117,7 @@ func TestOtherProgramWrites(t *testing.T) {
 func TestStepThroughMoments(t *testing.T) {
 	p, _ := openEditor(t, nil, 1440, 900, false)
 	browser.Do(p, chromedp.KeyEvent(kb.Home))
-	awaitHeadline(p, "Nobody has answered yet.")
+	awaitHeadline(p, "Nobody has voted yet.")
 	browser.Do(p, chromedp.KeyEvent(kb.ArrowRight))
 	awaitHeadline(p, "2 of 3 would accept so far.")
 	p.Await(`location.hash === "#at=2"`)
@@ -132,7 +132,7 @@ func TestMistake(t *testing.T) {
 	browser.Eval[int](p, `(() => {const e = parley.workbench.editor; e.replace(e.text.replace("observers: un, patrols", "observers: nu, patrols")); return 0})()`)
 	p.Await(`document.querySelector(".notice").textContent.startsWith("Line 63 has an error. Showing the last valid outcome.")`)
 	awaitHeadline(p, "South would refuse.")
-	p.Await(`document.querySelector(".problem button")?.parentNode.textContent.includes("Did you mean un?")`)
+	p.Await(`document.querySelector(".problem button")?.parentNode.textContent.includes('Did you mean "un"?')`)
 	browser.Eval[int](p, `(parley.workbench.editor.show({line: 63, column: 999}, true), 0)`)
 	browser.Do(p, chromedp.KeyEvent(" ")) // a real key: the browser changes the text, and the editor reads the change
 	browser.Eval[int](p, `(document.querySelector(".cm-content").dispatchEvent(new KeyboardEvent("keydown", {key: "Enter", keyCode: 13, bubbles: true, cancelable: true})), 0)`)
@@ -140,7 +140,7 @@ func TestMistake(t *testing.T) {
 	if got, want := browser.Eval[string](p, `parley.workbench.editor.text.split("\n").slice(63, 65).join("|")`), "    #|    lasts: length"; got != want {
 		t.Errorf("after typing # on a new line below the mistake, lines 64 and 65 are %q, want %q", got, want)
 	}
-	p.Await(`document.querySelector(".problem button")?.parentNode.textContent.includes("Did you mean un?")`)
+	p.Await(`document.querySelector(".problem button")?.parentNode.textContent.includes('Did you mean "un"?')`)
 	click(p, ".problem button")
 	p.Await(`document.querySelector(".notice").hidden && document.querySelector(".opt:enabled") !== null`)
 }
@@ -150,7 +150,7 @@ func TestMistake(t *testing.T) {
 func TestStoryWithMachines(t *testing.T) {
 	p, _ := openEditor(t, func(text string) string { return text + "  - {at: 1h, crash: south}\n" }, 1440, 900, false)
 	click(p, ".views :last-child")
-	awaitHeadline(p, "Lapsed. The crash of South kept out its objection. The plan fails either way.")
+	awaitHeadline(p, "Lapsed. The crash of South's node kept its objection from counting. The plan fails either way.")
 	got := browser.Eval[string](p, `[...document.querySelectorAll(".terms-tab .story .line")].map((line) => line.innerText.replace(/\s+/g, " ")).join("|") + " / " + document.querySelector(".clock").textContent`)
 	if want := "Day 1 North proposes the plan.|Day 1 Harbour accepts. (automatic)|Day 16 The vote closes. / Day 16 · the end"; got != want {
 		t.Errorf("the page lists the events %q, want %q", got, want)
@@ -163,7 +163,7 @@ func TestWhoCanBlock(t *testing.T) {
 	browser.Eval[int](p, `(parley.workbench.more.open("block"), 0)`)
 	p.Await(`document.querySelector(".answers li") !== null`)
 	got := browser.Eval[string](p, `[...document.querySelectorAll(".answers :is(p, li)")].map((e) => e.textContent).join("|")`)
-	if want := "|Rule: every member consents.|Who can block alone: North, South and Harbour.|All have the same power."; got != want {
+	if want := "|Rule: every member consents.|Who can block alone: North, South and Harbour.|All members have equal power."; got != want {
 		t.Errorf("the page answers %q, want %q", got, want)
 	}
 }
