@@ -49,7 +49,7 @@ func testGreeting(t *testing.T, address string) {
 	browser.Eval[int](p, `(parley.stage.close(), 0)`)
 	p.Await(greets)
 	chooseWay(p, "Watch a negotiation")
-	p.Await(`/in force.*A simulation.*Drag a move or a fault/is.test(document.querySelector(".run-tab").innerText)`)
+	p.Await(`/All five consented.*A simulation.*Drag a move or a fault/is.test(document.querySelector(".run-tab").innerText)`)
 	p.Await(`localStorage.getItem("parley.workbench")?.includes("peacekeepers: European")`)
 	const leavesUnstored = `((w) => {
 		Storage.prototype.setItem = () => { throw new Error("full"); };

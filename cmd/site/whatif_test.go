@@ -16,7 +16,8 @@ import (
 
 // dragPartition drags the end of the lost veto's partition to day 5, and undoes that.
 func dragPartition(w *browser.WebDriver) {
-	w.Click(`//button[b="Watch a negotiation"]`)
+	w.Click(`//button[.="Examples"]`)
+	w.Click(`//button[b="A veto is lost in a network partition"]`)
 	w.Await(`//*[@aria-label="End of the network partition"]`)
 	w.Drag(`["Start", "End"].map((end) => document.querySelector('[aria-label="' + end + ' of the network partition"]').getBoundingClientRect())
 		.reduce((a, b) => [[b.x + 6, b.y + 16], [(a.x + b.x) / 2 + 6, b.y + 16]])`)
@@ -172,7 +173,7 @@ func BenchmarkStrip(b *testing.B) {
 	}
 }
 
-// BenchmarkWatch reports the median time from opening the file until the page shows the lost veto.
+// BenchmarkWatch reports the median time from opening the file until the page shows the first example.
 func BenchmarkWatch(b *testing.B) {
 	address := buildSite(b)
 	var all []float64
@@ -183,7 +184,7 @@ func BenchmarkWatch(b *testing.B) {
 		all = append(all, browser.Eval[float64](p, `performance.now()`))
 		browser.Do(p, chromedp.Navigate("about:blank")) // so that its engine does not slow down the next tab
 	}
-	b.ReportMetric(median(all), "ms/veto")
+	b.ReportMetric(median(all), "ms/example")
 }
 
 // BenchmarkGestures reports by how much 500 gestures grow the heap of the page, beside the size of the 500 texts to which
