@@ -81,7 +81,7 @@ func (p *parser) unsure(party *Party, capital value) {
 	policy.Unsure = Unsure{RedLines: read("red_lines", &policy.RedLines), Needs: read("needs", &policy.Needs)}
 	if x, given := v.get("walk_away"); given {
 		if _, err := ReadFlag(x.text); err != nil {
-			p.reject(x, `expected true; put the number under the capital's own "walk_away" key`)
+			p.reject(x, `expected true to mark the walk-away as unsure; set its value in the capital's "walk_away" key`)
 		} else if policy.Unsure.WalkAway = p.bool(x); policy.Unsure.WalkAway && !capital.has("walk_away") {
 			p.reject(x.atKey(), `%s has no "walk_away" to mark as unsure; add one, or remove this key`, party.Capital)
 		}
@@ -96,7 +96,7 @@ func (p *parser) unsureScores(party *Party, v value) []string {
 	scored := slices.Compact(namesOf(party.Scores, func(s *Score) string { return s.Term }))
 	switch {
 	case v.kind == mapping:
-		p.reject(v, `expected true or a list of terms; put the points under the capital's own "scores" key`)
+		p.reject(v, `expected true or a list of terms to mark as unsure; set the points in the capital's "scores" key`)
 	case len(scored) == 0 && len(p.problems) == 0:
 		p.reject(v.atKey(), `%s has no "scores" to mark as unsure; add them, or remove this key`, party.Capital)
 	case (v.is("true") || v.is("yes")) && p.scenario.Charter.Term(v.text) == nil:
@@ -120,8 +120,8 @@ func (p *parser) lintAccepts(f value) {
 				p.addWork(v.pos, len(t.Values)*(len(party.Policy.RedLines)+len(party.Policy.Needs)))
 				k := slices.IndexFunc(t.Values, func(x terms.Value) bool { return party.Policy.excludes(terms.Setting{Term: t.Term, Value: x}) })
 				if t.Op == terms.OpIn && k >= 0 {
-					p.warn(v, "%s accepts %s %s, but its own red lines or needs exclude that value and take precedence; "+
-						"remove the value or the limit",
+					p.warn(v, "%s accepts %s %s, but this is overridden by one of its red lines or needs; "+
+						"remove one of the conflicting entries",
 						party.Capital, t.Term, t.Values[k])
 				}
 			}

@@ -58,8 +58,8 @@ func (p *parser) lintBargains(f value) {
 			p.warn(key, `the bargaining capitals cannot amend %q, so they will only vote; `+
 				`set "bargains: true" in the policy for %s, or change "amenders"`, plan.ID, joinWords(proc.Amenders, "or"))
 		case closes && !someone(proc.Amenders, proc.Proposers) && !p.hasProgram():
-			p.warn(key, `the vote on %q closes once all members have voted, so each new version needs a new proposal, `+
-				`but no capital that drafts amendments may propose; add one to "proposers"`, plan.ID)
+			p.warn(key, "bargaining on %q may stall: once all members have voted, it must be proposed again; "+
+				`add a bargaining capital that may amend it to "proposers"`, plan.ID)
 		}
 	}
 	deals := big.NewInt(1)
@@ -72,7 +72,7 @@ func (p *parser) lintBargains(f value) {
 	}
 	if deals.Cmp(big.NewInt(MaxDraftDeals)) > 0 {
 		p.warn(key,
-			"the scored terms allow %s deals, too many to compare (limit: %d), so a bargaining capital may miss its best draft; "+
+			"too many possible deals to compare (%s; limit: %d), so a bargaining capital may not find its best offer; "+
 				"score fewer terms, or reduce the number of values", deals, MaxDraftDeals)
 	}
 }

@@ -43,8 +43,8 @@ func (p *parser) rejectsKeys(v value) bool {
 			if v.has("node") && !p.namesTerm("node") { // the rest can be a condition of the record
 				continue
 			}
-			why = fmt.Sprintf(`under "when", %q refers to the term with that name; `+
-				`test it in a separate item of "all", or rename the term`, x.key)
+			why = fmt.Sprintf("%q is both a keyword and a term name, and is read as the term here; rename the term, "+
+				`or move this test to its own entry under "all"`, x.key)
 		case notInWhen[x.key] != "":
 			why = fmt.Sprintf("a step cannot wait for %q: %s", x.key, notInWhen[x.key])
 		default:
@@ -120,7 +120,7 @@ func (p *parser) runKeyCure(v value, e entry) string {
 		return `this condition cannot have a time limit; to check it at that time, move it under "expect" and use at: ` +
 			e.value.yaml()
 	}
-	return "run events cannot be tested here; to make a step wait, use when: " + v.yaml()
+	return "this condition is not supported here; to make a step wait for it, use when: " + v.yaml()
 }
 
 // withinCure is for "within" in a claim that has no time limit.

@@ -147,7 +147,7 @@ func (p *parser) conditionsIn(v value, about planContext) (all []terms.Condition
 		all = append(all, c)
 	}
 	if of, given := v.get("in"); given && !slices.ContainsFunc(all, func(c terms.Condition) bool { return c.Test != nil }) {
-		p.reject(of.atKey(), `"in" requires a term to look up in the plan; add a term, or remove "in"`)
+		p.reject(of.atKey(), `"in" can only be used in a condition that tests a term; add a term, or remove "in"`)
 	}
 	if len(all) == 0 && len(p.problems) == before {
 		p.rejectEmpty(v)

@@ -135,8 +135,8 @@ func (l *Places) splice(e *Edit, removed map[string]bool) (splice, error) {
 		parent = next
 	}
 	if _, err := strconv.Atoi(key); parent.kind != mapping && (err != nil || parent.kind != list) {
-		return splice{}, errors.New("cannot add this key or item because its parent is a single value or a list; " +
-			"fix the parent first")
+		return splice{}, errors.New("cannot add an entry here: the enclosing YAML value is not a mapping; " +
+			"correct it in the file first")
 	}
 	n, i := len(parent.entries), parent.index(key)
 	if parent.flow && i < 0 && parent.kind == mapping && l.text[l.offset(parent.pos)] != '{' {

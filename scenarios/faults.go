@@ -67,7 +67,8 @@ func (p *parser) restart(out *Fault, v value) {
 	out.Capitals = p.nodes(v)
 	if out.NamesLeader(&p.scenario.Charter) {
 		p.reject(v,
-			`"leader" means the current leader, which is never down; to bring back a crashed leader, use "restart: everything"`)
+			`cannot restart "leader": a node that is down is no longer the leader; to bring back a crashed leader, `+
+				`use "restart: everything"`)
 	}
 }
 
@@ -192,11 +193,11 @@ func (p *parser) partition(out *Fault, v value) {
 	switch {
 	case len(rest) == 0:
 	case out.NamesLeader(&p.scenario.Charter):
-		p.warn(v, "capitals missing from the partition stay fully connected (except the leader): %s",
+		p.warn(v, "capitals not listed in the partition keep all their links, unless they are the leader: %s",
 			joinWords(rest, "and"))
 	default:
-		p.doubt(v, "capitals missing from the partition stay fully connected: %s; "+
-			"to split the network, list each side: [[a, b], [c]]", joinWords(rest, "and"))
+		p.doubt(v, "capitals not listed in the partition keep all their links: %s; to split the network, list each side: "+
+			"[[a, b], [c]]", joinWords(rest, "and"))
 	}
 }
 

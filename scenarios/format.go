@@ -50,7 +50,7 @@ func (p *parser) answersWait(f value) {
 func (p *parser) doesNotWait(v value) bool {
 	waits := p.bool(v)
 	if waits && !p.scenario.AnswersWait {
-		p.reject(v, `waiting is disabled in this file; to enable it, add "answers_wait: true" at the top level`)
+		p.reject(v, `"waits: true" requires "answers_wait: true" at the top level of the file`)
 	}
 	return !waits
 }

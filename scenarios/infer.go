@@ -243,7 +243,7 @@ func (p *parser) planTerms(plan value) value {
 // amendedTerms reads what an amendment sets. A list would not say which sentences go.
 func (p *parser) amendedTerms(v value) []terms.Setting {
 	if p.inference != nil && v.kind == list {
-		hint := "use set: " + asSettings(v).yaml() + ", and set any sentence that no longer applies to false"
+		hint := "use set: " + asSettings(v).yaml() + ", and set any term that no longer applies to false"
 		p.problem(v.pos, v.path, hint, "an amendment needs a mapping of terms to values, not a list")
 	}
 	return p.termValues(p.inference.longText(v))

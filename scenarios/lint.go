@@ -234,7 +234,7 @@ func (p *parser) refusal(m *terms.Move, by []string) string {
 	if plan != nil {
 		proc := p.scenario.Charter.Procedure(plan.Draft.Procedure)
 		if m.Verb == terms.VerbDenounce && len(proc.Binds) > 0 {
-			return plan.ID + " binds capitals with or without their consent, so it cannot be denounced"
+			return plan.ID + ` cannot be denounced, because its procedure makes it mandatory with "binds"`
 		}
 		if i := slices.IndexFunc(m.Drop, func(term string) bool { return !sets(p.settings[plan.ID], term) }); i >= 0 {
 			return plan.ID + " never sets " + m.Drop[i] + ", so this term cannot be dropped"

@@ -49,8 +49,9 @@ func (p *parser) lintConditionalConsents(steps []value) {
 	for i := range p.scenario.Script {
 		m := p.scenario.Script[i].Move
 		if m != nil && m.Verb == terms.VerbConsent && m.If != nil && p.needsAmendment(i, *m.If) {
-			p.doubt(steps[i].at("if"), "this consent can never count: only an amendment could meet its condition, "+
-				`but a consent applies to a single version. Move it after the amendment, or give the capital a policy with "needs"`)
+			p.doubt(steps[i].at("if"), "this consent can never count: its condition requires an amendment, "+
+				"and amending a plan resets its consents. Move this step after the amendment, "+
+				`or give the capital a policy with "needs"`)
 		}
 	}
 }

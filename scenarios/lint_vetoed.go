@@ -45,8 +45,8 @@ func (p *parser) lintWaitForVetoed(step *Step, v value) {
 	tests := append(outcomeTests(step.Trigger.Leaves()), *step.When)
 	for _, plan := range testedOnlyForVetoed(tests...) {
 		if m := step.Move; m != nil && m.Verb == terms.VerbAmend && m.Plan == plan {
-			p.warn(v.at("when"), "%s only counts as vetoed once its vote has closed, when it can no longer be amended. "+
-				"To react to the veto itself, use when: {recorded: veto, plan: %s}", plan, WriteText(plan))
+			p.warn(v.at("when"), `this amendment comes too late: %s is not "vetoed" until its vote has closed. `+
+				"To amend as soon as a veto is cast, use when: {recorded: veto, plan: %s}", plan, WriteText(plan))
 			continue
 		}
 		p.lintVetoTest(plan, v.at("when"))

@@ -24,7 +24,7 @@ func (p *parser) checkRedLineWords(t *terms.Term, v value, op terms.Op, limit st
 	}
 	line := func(op terms.Op) string { return fmt.Sprintf("%s: %q", WriteText(t.ID), string(op)+" "+limit) }
 	hint := fmt.Sprintf("to accept %s, use %s; to refuse it, use %s", v.text, line(opposite), line(op))
-	p.mislead(v.pos, v.path, hint, "a red line describes what a capital refuses, so this refuses %s and accepts everything else",
+	p.mislead(v.pos, v.path, hint, "this red line may be reversed: it refuses %s and accepts everything else",
 		v.text)
 }
 
@@ -43,11 +43,11 @@ func (p *parser) checkPlanKeysInSet(id string, set value) {
 		switch {
 		case t == nil || sets(plan.Draft.Terms, t.ID) || plan.Draft.LastsTerm == t.ID:
 		case slices.Contains(keysOf["procedure"], key):
-			p.doubt(set.keyOf(e), "an amendment cannot change the procedure, so this sets a term named %q; "+
-				"rename it if it is a term, or change %q in the procedure instead", e.key, key)
+			p.doubt(set.keyOf(e), "%q is read as a new term, because amendments cannot change the procedure; rename the term, "+
+				"or set %q in the procedure", e.key, key)
 		case slices.Contains(keysOf["plan"], key):
 			p.mislead(e.pos, set.valueOf(e).path, p.howToChange(plan, key, e.value),
-				"an amendment can only change terms, so this adds a term named %q and leaves the %q key of plan %q unchanged",
+				"%q is read as a new term; amendments cannot change the %q setting of plan %q",
 				e.key, key, id)
 		}
 	}
@@ -70,7 +70,7 @@ func (p *parser) howToChange(plan *Plan, key string, to *node) string {
 		}
 		return hint
 	}
-	return fmt.Sprintf("rename it if it is a term, or propose a new plan instead: %s-2: {based_on: %[1]s, %s: %s}",
+	return fmt.Sprintf("rename the term, or propose a new plan to change this setting: %s-2: {based_on: %[1]s, %s: %s}",
 		plan.ID, key, to.yaml())
 }
 

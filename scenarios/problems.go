@@ -75,7 +75,7 @@ func (p *parser) rejectOnce(kind string, v value, format string, args ...any) {
 	switch {
 	case len(p.problems) == before || p.badTimes:
 	case seen:
-		p.problems[first].Hint = fmt.Sprintf("this also applies to later lines, up to line %d", v.pos.Line)
+		p.problems[first].Hint = fmt.Sprintf("the same problem occurs on later lines, up to line %d", v.pos.Line)
 	default:
 		p.reported[kind] = before
 	}

@@ -15,7 +15,8 @@ func (p *parser) procedures(f value) {
 	isNamed := func(e entry) bool { return e.key != "stages" && (e.value.hasKey("stages") || e.value.hasKey("rule")) }
 	switch {
 	case isOne && f.has("procedures"):
-		hint := "use procedure: " + onlyProcedure + " in its plans, and move it under procedures: " +
+		hint := "use procedure: " + onlyProcedure + " in the plans that need this procedure, " +
+			"and move its definition to procedures: " +
 			onlyProcedure + ": " + one.yaml()
 		p.problem(one.key, one.path, hint, `"procedure" and "procedures" cannot be used together`)
 	case one.kind == mapping && slices.ContainsFunc(one.entries, isNamed):

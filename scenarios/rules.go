@@ -176,7 +176,7 @@ func (p *parser) weightNames() []string {
 func (p *parser) weightName(v value, known []string) string {
 	name := p.word(v)
 	if len(known) == 0 {
-		p.reject(v, "no capital has the weight %s; add it to the relevant capitals, as in weights: {votes: 10}", quote(name))
+		p.reject(v, "unknown voting weight %s; define it for the relevant capitals, as in weights: {votes: 10}", quote(name))
 	} else if !slices.Contains(known, name) {
 		p.rejectUnknown(v, "weight", known)
 	}

@@ -122,7 +122,7 @@ func (p *parser) silence(of value, rule *terms.Rule) terms.Silence {
 		return terms.SilenceAbsent
 	case v.is("abstain"):
 		p.problem(v.pos, v.path, `use "silence: absent", and add an "abstain" step for each abstaining member`,
-			"silence cannot count as abstention under this rule, because silent members would count as present")
+			`"silence: abstain" cannot be used with this rule, because members that do not vote would count as present`)
 	default:
 		p.problem(v.pos, v.path, `use "silence: consent" to count silence as a yes, or "silence: absent" to count it as absence`,
 			"unknown silence mode %s (available: absent, consent); an objection requires an explicit move", quote(p.word(v)))

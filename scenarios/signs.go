@@ -47,8 +47,8 @@ func hasSign(name string) bool { return name != "" && signedKey(name) != signedK
 // Name returns the plan's id or, if that lacks a sign of the name in the file, this name: Plan C+ for plan-c.
 func (p *Plan) Name() string { return cmp.Or(p.name, p.ID) }
 
-const mergedNames = "%s is read as %s, although they differ by a symbol; " +
-	`if they are different names, spell out the symbol, such as "plus" or "minus"`
+const mergedNames = "%s is read as %s, because symbols in names are ignored; to keep the names distinct, spell out the symbol, " +
+	`such as "plus" or "minus"`
 
 // warnOfOtherSign warns if a word has found an inferred term only because its id lacks a sign.
 func (p *parser) warnOfOtherSign(word value, t *inferred) {

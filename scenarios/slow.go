@@ -25,13 +25,13 @@ func (p *parser) slow(out *Fault, f, v value) {
 	out.Links = p.linksOf(v, "slow")
 	by := p.detail(f, v, "by", "the delay, such as 200ms")
 	if d, err := ReadDuration(by.text); err == nil && d > terms.Hour {
-		p.reject(by, `"slow" can add at most 1h of Raft time. To delay messages in scenario time, `+
-			`replace "slow" with "hold", and "by" with "for: %s"`, by.text)
+		p.reject(by, `the delay for "slow" cannot exceed 1h. To delay messages for longer, replace "slow" with "hold", `+
+			`and "by" with "for: %s"`, by.text)
 	}
 	out.By = p.raftTime(by, time.Microsecond, time.Hour)
 	if trip := out.RoundTrip(); trip >= RaftPatience {
-		p.warn(by, `a round trip takes %v but Raft times out after %v, `+
-			`so this link is effectively cut for elections and commits; use a delay below %v, or use "cut" to stop moves too`,
+		p.warn(by, "this link is too slow for elections and commits (round trip: %v, Raft timeout: %v); use a delay below %v, "+
+			`or use "cut" to block all traffic`,
 			trip, RaftPatience, RaftPatience/(trip/out.By))
 	}
 }

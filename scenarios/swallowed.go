@@ -118,7 +118,7 @@ func (p *parser) warnOfSplitNumbers(list *yamltree.Node) {
 			whole += "," + items[i].Text
 		}
 		hint := fmt.Sprintf("if it is one item, quote it: %q; otherwise add a space after each comma", whole)
-		p.mislead(Position(a.Pos), "", hint, "a comma ends an item, so %s,%s is read as two items, and the list has %d",
+		p.mislead(Position(a.Pos), "", hint, "%s,%s is split at the comma, giving a list of %d items",
 			clip(a.Text), clip(b.Text), len(items))
 		return
 	}

@@ -117,7 +117,7 @@ func (p *parser) quantities(t *terms.Term, v value) (least, most terms.Number) {
 func (p *parser) warnOfEqualLengths(t *terms.Term, v value) {
 	for _, d := range t.Durations {
 		if d.Months() > 0 && slices.Contains(t.Durations, d.Nominal()) {
-			p.warn(v, "scores, red lines and conditions treat %s as %s and cannot tell them apart; list only one of them",
+			p.warn(v, "%s and %s count as the same duration in scores, red lines and conditions; list only one of them",
 				d, d.Nominal())
 		}
 	}

@@ -139,7 +139,7 @@ func (w *Words) Move(source, capital, text string) (m terms.Move, err error) {
 		m = *p.move(terms.Verb(verb), v)
 		m.Capital = capital
 		if what := v.at(verb); (m.Verb == terms.VerbLeave || m.Verb == terms.VerbReturn) && namesCapitals(what) && what.text != capital {
-			p.reject(what, "a capital can only make its own moves; use {%s: true}", verb)
+			p.reject(what, "cannot make this move on behalf of another capital; use {%s: true}", verb)
 		}
 	})
 	if err != nil {

@@ -188,7 +188,7 @@ func (l *Lesson) checkKeys() error {
 		return errors.New(`missing "change" or "parts": describe what students may change in "change", and list it in "parts", ` +
 			"such as [script]")
 	case len(l.Questions) == 0:
-		return errors.New(`"questions" needs at least one question, because students make a prediction before running the scenario`)
+		return errors.New(`"questions" needs at least one question for students to answer before they run the scenario`)
 	case len(l.Checks) == 0:
 		return errors.New(`"checks" needs at least one check`)
 	}

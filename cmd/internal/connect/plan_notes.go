@@ -46,7 +46,7 @@ func nodeNote(n *host.Network, id string) string {
 	case !n.CutOff(id):
 		return ""
 	case slices.ContainsFunc(n.Impaired(id), isSlow):
-		return "its node is now too slow for Raft"
+		return "its node is timing out on a slow link"
 	}
 	return "its node is now partitioned"
 }

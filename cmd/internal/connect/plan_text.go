@@ -57,7 +57,7 @@ func PlanText(ctx context.Context, e *console.Env, c *cli.Context, s *Session, p
 	}
 	note += partialNote(words, plans)
 	if s.IsPlayed() {
-		note += "Faults are not part of the record. See the \"parley play\" timeline for delayed moves.\n"
+		note += "Faults are not shown here. To see which moves they delayed, check the \"parley play\" timeline.\n"
 	}
 	if note != "" {
 		blocks = append(blocks, e.Wrap(c, note))
@@ -136,8 +136,8 @@ func overdueText(charter *terms.Charter, v *terms.PlanView) string {
 	if stages[len(stages)-1].Name == v.Stage {
 		return "The voting deadline has passed. The vote will close as soon as there is a quorum."
 	}
-	return "The deadline for stage “" + report.Clean(v.Stage) + "” has passed. If the plan passed that " +
-		"stage, the next stage's window started at that deadline."
+	return "The deadline for stage “" + report.Clean(v.Stage) + "” has passed. If the plan cleared that stage, " +
+		"the next stage is timed from that deadline."
 }
 
 // FurthestNode returns the node with the longest record, and a client for it.

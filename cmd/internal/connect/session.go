@@ -200,7 +200,7 @@ func FindCapital(c *cli.Context, mustName bool) (*Session, error) {
 		case who.As != "" && ids[i] != who.As && unreadable != nil:
 			return nil, unreadable
 		case who.As != "" && ids[i] != who.As && isPeer:
-			return nil, console.Usagef("%s has no directory for %s, so its keys are unavailable.\n"+
+			return nil, console.Usagef("cannot load the keys: %s is missing %s's data directory.\n"+
 				"If the directory was moved, copy it back or specify it with --data", who.Data, who.As)
 		case who.As != "" && ids[i] != who.As:
 			return nil, console.Usagef("unknown capital %q in %s%s", who.As, who.Data, console.OneOf(who.As, ids))
@@ -364,6 +364,6 @@ func FinishSkip(c *cli.Context, folder string) {
 	if err != nil {
 		fmt.Fprintf(c.App.ErrWriter, "parley: warning: the nodes' clocks may be out of sync: %s\n", text.Clean(err.Error()))
 	} else if finished {
-		fmt.Fprintln(c.App.ErrWriter, "parley: finished an earlier skip that had not reached all nodes")
+		fmt.Fprintln(c.App.ErrWriter, `parley: completed an interrupted "parley skip" on the remaining nodes`)
 	}
 }

@@ -38,7 +38,8 @@ func (s *Session) readFromDisk() (notice string, err error) {
 	if s.At != "" {
 		i := slices.IndexFunc(s.Configs, func(x *host.Config) bool { return x.Capital == s.At })
 		if i < 0 {
-			return "", fmt.Errorf("--at: the cluster is stopped, and %s has no directory for %s. Leave out --at", folder, s.At)
+			return "", fmt.Errorf("--at: the cluster is stopped, and %s is missing %s's data directory. "+
+				"Try again without --at", folder, s.At)
 		}
 		folder = s.Configs[i].Folder()
 	}

@@ -224,7 +224,8 @@ func (t *Typed) Omissions() (all []string) {
 	}
 	if len(t.LeftOutFaults) > 0 {
 		faults := console.NamesOf(t.LeftOutFaults, func(f *scenarios.Fault) string { return "{" + Fault(f) + "}" })
-		all = append(all, "The file omits the effect of these faults on capitals admitted later: "+console.And(faults)+".")
+		all = append(all, "In the saved scenario, "+
+			"these faults do not affect capitals that joined later: "+console.And(faults)+".")
 	}
 	return all
 }

@@ -17,7 +17,7 @@ import (
 // ChaosFlag returns the flag that allows simulated faults.
 func ChaosFlag() cli.Flag {
 	return console.BoolFlag("chaos", "create a cluster for simulations: allow injected faults, "+
-		"and delay closing an expired vote until the next move arrives")
+		"and process vote deadlines only when a move arrives")
 }
 
 func LogLevelFlag() cli.Flag {

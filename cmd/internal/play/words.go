@@ -78,7 +78,7 @@ func cutWord(line string) (word, error) {
 			isEscaped = true
 			continue
 		case closes && (isOfWord(next) || next == c):
-			return word{typed: line}, fmt.Errorf("cannot tell whether the quote ends after %s; "+
+			return word{typed: line}, fmt.Errorf("ambiguous quotation mark at the end of %s; "+
 				`put the whole text in double quotes, and use \" for a double quote inside it`, line[:i+1])
 		case closes:
 			quote = 0

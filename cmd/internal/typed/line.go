@@ -75,7 +75,7 @@ func checkFlags(c *cli.Context) error {
 	case verb == terms.VerbSay && isBlank(Subject(c)+c.String("saying")):
 		return errors.New(`the statement is empty; add some text, such as "We need more time"`)
 	case verb != terms.VerbSay && verb != terms.VerbReport && c.NArg() > 0 && isBlank(Subject(c)):
-		return errors.New("the argument is empty; specify the move's target")
+		return errors.New("the argument is empty; specify what the move applies to, such as a plan id")
 	}
 	return nil
 }

@@ -23,7 +23,7 @@ func BenchCommand(e *console.Env) *cli.Command {
 			&cli.IntFlag{Name: "capitals", Usage: "run `N` nodes in each cluster", Value: 5},
 			&cli.IntFlag{Name: "clients", Usage: "run `N` clients, each sending one move at a time", Value: 64},
 			&cli.IntFlag{Name: "rounds", Usage: "measure both clusters `N` times", Value: 5},
-			&cli.DurationFlag{Name: "time", Usage: "measure each cluster for `D` in each round", Value: 2 * time.Second},
+			&cli.DurationFlag{Name: "time", Usage: "run each measurement for duration `D`", Value: 2 * time.Second},
 			&cli.StringFlag{Name: "through", Usage: "`WHICH` nodes Parley's clients connect to: all, leader or followers",
 				Value: bench.All},
 			&cli.StringFlag{Name: "data", Usage: "store the nodes' data in `DIR`, to measure that disk",

@@ -34,8 +34,8 @@ func NodeCommand(e *console.Env) *cli.Command {
 			console.BoolFlag("page", "serve the cluster's live view on this machine and print its URL"),
 			&cli.StringFlag{Name: "probes", Usage: "serve /v1/health, /v1/ready and /metrics without TLS on `HOST:PORT`, " +
 				"for monitoring", DefaultText: "from the node's config.json"},
-			console.BoolFlag("founded", "never re-create the cluster, even if all data directories are empty; "+
-				"needed only if the node's directory is read-only"),
+			console.BoolFlag("founded", "never bootstrap a new cluster, even if no node has data; "+
+				"only needed with a read-only node directory"),
 			&cli.BoolFlag{Name: "with-parent", Usage: "exit when standard input is closed", Hidden: true},
 			&cli.BoolFlag{Name: "with-folder", Usage: "exit when the node's directory is deleted, moved or replaced", Hidden: true},
 			&cli.StringFlag{Name: "log-file", Usage: "log to `FILE`, and print errors on standard output", Hidden: true},

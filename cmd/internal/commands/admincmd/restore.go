@@ -198,8 +198,7 @@ func warnOfOverdue(e *console.Env, state *terms.State, configs []*host.Config) {
 	now := terms.Instant(host.SkippedIn(configs).Now().Unix())
 	for _, v := range state.OpenPlans() {
 		if v.Closes != 0 && v.Closes <= now {
-			e.PrintErr("parley: warning: the deadline for the vote on %s has passed, "+
-				"and a restore does not turn the clocks back.\n"+
+			e.PrintErr("parley: warning: the deadline for the vote on %s has passed, and restoring does not reset it.\n"+
 				"The vote will close immediately after the restore, counting only the votes in this record", report.Clean(v.ID))
 		}
 	}
@@ -239,7 +238,7 @@ func dryRunText(e *console.Env, c *cli.Context, done *host.RestoreResult, p *pro
 	if !hasFolders {
 		b.WriteString("\nAdd --data DIR to check the signing keys and see which moves a restore would drop.\n")
 	} else if passed && len(done.Dropped) == 0 {
-		b.WriteString("\nA restore would not drop any capital's moves (only readable records were checked).\n")
+		b.WriteString("\nA restore would not drop any capital's moves (unreadable records were not checked).\n")
 	}
 	return b.String() + "Nothing was changed.\n", err
 }

@@ -154,7 +154,7 @@ func (o *ownRecord) text(moves uint64) string {
 		return fmt.Sprintf("The file matches %s's record and keys up to move %d, and is %s longer.\n",
 			o.Capital, o.Moves, text.Count(moves-o.Moves, "move"))
 	case moves < o.Moves:
-		return fmt.Sprintf("The file matches the start of %s's record, which has the same keys and is %s longer.\n",
+		return fmt.Sprintf("The file matches %s's record and keys, but is %s behind.\n",
 			o.Capital, text.Count(o.Moves-moves, "move"))
 	}
 	return fmt.Sprintf("The file matches %s's record and keys.\n", o.Capital)

@@ -71,7 +71,8 @@ func keepCluster(ctx context.Context, e *console.Env, c *cli.Context, s *connect
 	if err != nil {
 		return err
 	}
-	from := &typedSource{record: record, gap: errors.New("the command log exists only in the directory of a cluster with faults enabled")}
+	from := &typedSource{record: record, gap: errors.New("no command log was found " +
+		"(it requires the whole cluster's directory, with faults enabled)")}
 	if folder := connect.NotesFolder(s.Config); folder != "" {
 		from.notes, from.gap = notes.Read(folder)
 	}
@@ -178,7 +179,8 @@ func lacksOf(from *typedSource, typed *keep.Typed, played *sim.Report) (all []st
 		all = append(all, fmt.Sprintf("Faults and unrecorded moves may be missing: %v.", from.gap))
 	}
 	if n := typed.Lost - played.Moves.Unknown; n > 0 {
-		all = append(all, fmt.Sprintf("The simulator records %s that the cluster did not.", text.Count(n, "move")))
+		all = append(all, fmt.Sprintf("Running the saved scenario commits %s that the cluster never committed.",
+			text.Count(n, "move")))
 	}
 	return append(all, typed.Omissions()...)
 }

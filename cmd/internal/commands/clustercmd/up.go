@@ -73,8 +73,7 @@ func UpCommand(e *console.Env) *cli.Command {
 			console.BoolFlag("dev", "run all nodes in one process, in memory; their state is lost on exit"),
 			console.BoolFlag("detach", `run the nodes in the background; stop them with "parley down"`, "d"),
 			console.BoolFlag("fresh", "start over: stop the cluster, rename DIR to DIR.old-TIMESTAMP, and create a new cluster"),
-			console.BoolFlag("chaos", "for simulations: delay closing an expired vote until the next move "+
-				"arrives (new clusters only)"),
+			console.BoolFlag("chaos", "process vote deadlines only when a move arrives (for simulations; new clusters only)"),
 			console.BoolFlag("no-page", "don't serve the cluster's live view, a local web page (--detach never serves it)"),
 			launch.LogLevelFlag(),
 		},

@@ -109,7 +109,8 @@ func notPlayed(s *scenarios.Scenario, conference *host.Conference) (lines []stri
 		}
 	}
 	if len(silent) > 0 {
-		lines = append(lines, "Clusters do not support automatic voting, so you must also vote for "+console.And(silent)+".")
+		lines = append(lines, "Clusters do not support automatic voting, "+
+			"so you must also enter the votes for "+console.And(silent)+".")
 	}
 	if passed := datesBefore(s, max(connect.ClockOf(conference.Configs[0]), conference.Charter.Start)); len(passed) > 0 {
 		lines = append(lines, "These dates are in the past, so they take effect immediately:")

@@ -64,8 +64,8 @@ func checkCopy(ctx context.Context, c *host.Conference) error {
 	defer client.Close()
 	for _, x := range client.Status(ctx, nil, node.Local).Capitals {
 		if !slices.ContainsFunc(c.Configs, func(config *host.Config) bool { return config.Capital == x.ID }) {
-			return console.Usagef("nothing was started: "+
-				"%v, and %s has no directory for %s, so both clusters would share that node. %s",
+			return console.Usagef("nothing was started: %v, and %s is missing %s's data directory, "+
+				"so both clusters would share that node. %s",
 				elsewhere, c.Folder, x.ID, connect.StopAdvice(elsewhere))
 		}
 	}

@@ -26,7 +26,7 @@ func folderOf(conference *host.Conference, id string) (*host.Config, error) {
 		if err := host.CheckReadable(filepath.Join(conference.Folder, id)); err != nil {
 			return nil, err
 		}
-		return nil, console.Usagef("%s has no directory for %s; nothing was changed", conference.Folder, id)
+		return nil, console.Usagef("%s is missing %s's data directory; nothing was changed", conference.Folder, id)
 	}
 	return conference.Configs[i], nil
 }

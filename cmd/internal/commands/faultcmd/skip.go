@@ -67,7 +67,7 @@ func skip(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Sessio
 	s.UseKeysOf(s.Configs)
 	before := newestState(ctx, s)
 	if lacking := withoutFolder(conference, before); len(lacking) > 0 {
-		return console.Usagef("skip: %s has no directory for %s. Nothing was changed, because all clocks must advance together",
+		return console.Usagef("skip: cannot advance all clocks: %s is missing the data directory for %s. Nothing was changed",
 			conference.Folder, console.And(lacking))
 	}
 	switch {

@@ -189,7 +189,7 @@ func reportOtherProposal(ctx context.Context, e *console.Env, s *connect.Session
 	if slices.ContainsFunc(proposed, isSame) {
 		next = "the other proposal, which is newer than yours"
 	}
-	e.PrintErr("parley: another proposal already exists: %s.\nCapitals that specify only the id will now agree to %s.\n"+
+	e.PrintErr("parley: another proposal already exists: %s.\nFrom now on, \"parley admit ID\" without details is a vote for %s.\n"+
 		"To correct a proposal, rerun this command with the right details and a new directory or key",
 		describe(proposed[len(proposed)-1]), next)
 	return nil
@@ -354,8 +354,8 @@ func changeMembership(ctx context.Context, e *console.Env, c *cli.Context, s *co
 		text += e.Wrap(c, report.Clean(effect)+"\n")
 	}
 	for _, o := range state.AgreeAgain {
-		text += report.Clean(fmt.Sprintf("Enough capitals have now agreed to %s %s, "+
-			"but votes are only recounted after a new move. One of %s must agree again: parley %[1]s %[2]s",
+		text += report.Clean(fmt.Sprintf("Enough capitals have now agreed to %s %s, but this has not taken effect yet. "+
+			"To trigger a recount, one of %s must run: parley %[1]s %[2]s",
 			o.Verb, o.Capital, strings.Join(o.By, ", "))) + "\n"
 	}
 	return errors.Join(e.Output(c, state, text), console.Exit(outcomeStatus[a.Outcome]))

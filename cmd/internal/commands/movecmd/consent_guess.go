@@ -47,7 +47,7 @@ func guessedVersion(ctx context.Context, s *connect.Session, m *terms.Move, vers
 			proposed = max(proposed, made)
 		}
 	}
-	told := fmt.Sprintf("no --version given, so the move was sent for version %d.\n", version)
+	told := fmt.Sprintf("no --version given, so Parley assumed version %d.\n", version)
 	told += changesOf(s.Charter, record, m.Plan, version)
 	if d := words.DraftOf(m.Plan, version); d != nil && proposed > 1 { // a new proposal can change anything
 		lines := append([]string{fmt.Sprintf("Version %d reads:", version)}, words.WholeDraft(d).Lines()...)

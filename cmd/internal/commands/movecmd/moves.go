@@ -45,7 +45,7 @@ var moveKinds = []struct {
 	{terms.VerbConfirm, "confirm a reported violation or a fulfilled obligation",
 		"STEP|TEXT", "shots at the bridge", []string{"of", "against"}},
 	{terms.VerbExtend, "request or accept an extension", "PLAN|STEP", "truce --for 30d", []string{"for"}},
-	{terms.VerbDenounce, "pull out of an agreement", "PLAN", "truce", nil},
+	{terms.VerbDenounce, "withdraw from an agreement", "PLAN", "truce", nil},
 	{terms.VerbSay, "make a statement for the record", "TEXT", "We remain open to talks", nil},
 }
 
@@ -67,8 +67,8 @@ func ownFlags() map[string]cli.Flag {
 		"no-consent": console.BoolFlag("no-consent", "submit this version of the plan without consenting to it"),
 		"value":      &cli.StringFlag{Name: "value", Usage: "pledge `VALUE`"},
 		"against":    &cli.StringFlag{Name: "against", Usage: "the `ID` of the accused capital, or the one responsible for the obligation"},
-		"of": &cli.StringSliceFlag{Name: "of", Usage: "the violated plan; " +
-			"with \"parley report\", also the violated terms, as `a,b`", DefaultText: "the only agreement"},
+		"of": &cli.StringSliceFlag{Name: "of", Usage: "the plan that was violated; " +
+			"\"parley report\" also accepts a list of violated terms (`a,b`)", DefaultText: "the only agreement"},
 		"for": &cli.StringFlag{Name: "for", Usage: "extend by `TIME`, such as 30d, or until a date",
 			DefaultText: "the latest request, or else the plan's duration"},
 	}

@@ -17,15 +17,14 @@ var purposes = map[terms.Verb]string{
 	terms.VerbWithdraw: "Withdraws a plan that you proposed, which ends the vote on it.\n",
 	terms.VerbPledge:   "Pledges a contribution, such as troops, optionally with a condition.\n",
 	terms.VerbUnpledge: "Withdraws your pledge for a term.\n",
-	terms.VerbLeave:    "Leaves the talks until you return. Your node keeps running.\n",
+	terms.VerbLeave:    "Suspends your participation in the talks. Your node keeps running.\n",
 	terms.VerbReturn:   "Rejoins the talks after you have left them.\n",
-	terms.VerbDo: "Declares that you have met an obligation under an agreement. STEP is the\n" +
-		"obligation's id.\n",
-	terms.VerbReport:  "Accuses a capital of violating an agreement.\n",
-	terms.VerbConfirm: "Confirms, as a verifier, that an obligation was met or an accusation is true.\n",
+	terms.VerbDo:       "Reports that your capital has fulfilled an obligation. STEP is the\nobligation's id.\n",
+	terms.VerbReport:   "Accuses a capital of violating an agreement.\n",
+	terms.VerbConfirm:  "Confirms a fulfilled obligation or a reported violation (verifiers only).\n",
 	terms.VerbExtend: "Requests more time for an agreement or an obligation, or accepts another\n" +
 		"capital's request.\n",
-	terms.VerbDenounce: "Declares that you are pulling out of an agreement.\n",
+	terms.VerbDenounce: "Withdraws your capital from an agreement, after any notice period.\n",
 	terms.VerbSay:      "Adds a statement to the record. It does not affect any vote.\n",
 }
 

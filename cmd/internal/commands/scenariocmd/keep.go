@@ -72,8 +72,7 @@ func scriptToKeep(ctx context.Context, e *console.Env, name string, s *inputs.So
 			continue
 		}
 		if scope == keep.Everybody {
-			e.PrintErr("In %s, every capital's policy was replaced with scripted moves, "+
-				"because the policies would have voted in a different order.", name)
+			e.PrintErr("In %s, all automatic moves were saved as script steps to preserve their order.", name)
 		}
 		return text, nil
 	}

@@ -66,15 +66,15 @@ func RunCommand(e *console.Env) *cli.Command {
 			&cli.StringFlag{Name: "html", Usage: "write an HTML report to file `F`; two scenarios are shown side by side"},
 			console.CountFlag("replays", "run `N` times with the same seed, and compare the runs", 0, 1_000_000, "once"),
 			console.BoolFlag("allow-programs", "allow the scenario to run external programs"),
-			&cli.DurationFlag{Name: "patience", Usage: "wait up to `T` for each reply from a program, such as 2m, with no limit on the total", DefaultText: "3s per reply, 30s in total",
+			&cli.DurationFlag{Name: "patience", Usage: "set the timeout for each reply from an external program to `T`, " +
+				"such as 2m, and disable the overall timeout", DefaultText: "3s per reply, 30s in total",
 				Action: console.CheckValue("patience", "a positive duration of at most 24h, such as 2m",
 					func(d time.Duration) bool { return d > 0 && d <= sim.MaxPatience })},
 			&cli.StringFlag{Name: "keep", Usage: "save the scenario to file `F`, with each program replaced by the moves that it made"},
 			console.NoMachinesFlag(),
 			console.ForFlag(),
 			console.BoolFlag("verbose",
-				"describe the run in full sentences, with every plan version, vote and name, "+
-					"the expectations that passed, and the programs' logs"),
+				"print a detailed report, including all plan versions, votes, passed expectations and program logs"),
 			console.BoolFlag("quiet", "print only one line per scenario, plus any failures and their causes", "q"),
 		),
 		Action: func(c *cli.Context) error { return run(e, c) },

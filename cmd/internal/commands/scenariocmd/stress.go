@@ -117,7 +117,7 @@ func runStress(e *console.Env, c *cli.Context) error {
 		return nil
 	}
 	if why := r.Failure(); why != "" {
-		return &console.Failure{Status: sim.StatusFailed, Text: s.ID + " does not survive every fault of " +
+		return &console.Failure{Status: sim.StatusFailed, Text: s.ID + " failed the stress test for faults of up to " +
 			survives.Words() + ". " + why}
 	}
 	for _, warning := range r.Warnings() {

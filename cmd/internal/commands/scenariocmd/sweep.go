@@ -36,8 +36,8 @@ func SweepCommand(e *console.Env) *cli.Command {
 			&cli.Int64Flag{Name: "seed", Usage: "choose the random inputs with seed `N`", Value: 1},
 			console.CountFlag("workers", "use `N` parallel workers", runtime.NumCPU(), 1024, "one per CPU"),
 			&cli.StringFlag{Name: "out", Usage: "write each run's inputs and outcome to file `F` (.jsonl or .csv)"},
-			&cli.StringFlag{Name: "examples", Usage: "save an example scenario in directory `DIR` for each outcome that " +
-				"faults changed"},
+			&cli.StringFlag{Name: "examples", Usage: "save an example scenario in directory `DIR` for each " +
+				"outcome caused by faults"},
 			console.BoolFlag("resume", "skip the runs that are already in the --out file (.jsonl only)"),
 			&cli.StringFlag{Name: "shard", Usage: "run only shard `I/N`; 2/8 is the second of 8 shards"},
 			&cli.StringFlag{Name: "shard-from-zero", Usage: "like --shard `I/N`, but numbered from 0, " +

@@ -40,9 +40,8 @@ func LessonCommand(e *console.Env) *cli.Command {
 			console.JSONFlag(),
 			console.BoolFlag("allow-programs", "report: run students' programs; check: run the programs in a custom exercise"),
 			&cli.StringSliceFlag{Name: "exercise", Usage: "report: grade only exercise `N`, a puzzle such as P3, " +
-				"or a set such as 3,P1-P7; can be repeated. " +
-				"Pass a custom exercise's directory to grade against it instead of the students' copies; " +
-				"repeat for earlier versions"},
+				"or a set such as 3,P1-P7; can be repeated. For a custom exercise, " +
+				"pass its directory (once per version) to grade against your own copy"},
 			&cli.StringFlag{Name: "junit", Usage: "report: write JUnit XML to file `F`"},
 			&cli.StringFlag{Name: "csv", Usage: "report: write the grades as CSV to file `F`"},
 		),
@@ -304,7 +303,7 @@ func (l *lessonCall) solution(args []string) error {
 	}
 	var b strings.Builder
 	if revealed := f.State.Revealed; len(revealed) > 0 {
-		const note = "Unanswered questions now earn half credit, like corrected predictions: "
+		const note = "These unanswered questions are now worth half credit: "
 		fmt.Fprintln(&b, lesson.Wrap(note+text.Join(revealed, "and")+".", l.style))
 	}
 	for _, q := range f.Lesson.Questions {
