@@ -124,13 +124,13 @@ plans: {a: {working: true, terms: {line: river, buffer: 5}}, b: {based_on: a}, c
 	for _, c := range [][3]string{
 		{"red_lines: [{line: road}]", "red_lines: [{line: ridge}]", "also listed as firm"},
 		{"red_lines: [{line: road}]", "red_lines: [{line: raod}]", `did you mean "road"`},
-		{"walk_away: true", "walk_away: 5", `the capital's own "walk_away" key`},
+		{"walk_away: true", "walk_away: 5", `the capital's "walk_away" key`},
 		{"    walk_away: 1\n", "", `no "walk_away" to mark as unsure`},
 		{"without: Line", "without: lnie", `did you mean "line"`},
 		{"c: {based_on: a, ", "c: {", `unless the plan has "based_on"`},
-		{"scores: true", "scores: {line: 1}", `the capital's own "scores" key`},
+		{"scores: true", "scores: {line: 1}", `the capital's "scores" key`},
 		{"scores: true", "score: true", `did you mean "scores"`},
-		{"accepts: [{line: river", "accepts: [{line: ridge", "take precedence"},
+		{"accepts: [{line: river", "accepts: [{line: ridge", "is overridden by"},
 		{"line: river, buffer: 5}", "line: river}", `north needs "buffer", but plan "b" never sets`},
 	} {
 		s, err := Parse("-", []byte(strings.Replace(string(src), c[0], c[1], 1)))

@@ -96,7 +96,7 @@ func TestNamesThatDifferInASignAreNeverSilentlyOne(t *testing.T) {
 			text := string(file) + "script: [{at: 1h, by: north, " + fmt.Sprintf(step, other) + "}]\n"
 			s, err := scenarios.Parse("talks.yaml", []byte(text))
 			isMerged := err == nil && len(s.Charter.Terms) == 1
-			if isMerged && !strings.Contains(fmt.Sprint(s.Warnings), "differ by a symbol") {
+			if isMerged && !strings.Contains(fmt.Sprint(s.Warnings), "symbols in names are ignored") {
 				t.Fatalf("seed %d: no warning for\n%s", seed, text)
 			}
 		}

@@ -30,7 +30,7 @@ script:
   - {when: {all: []}, say: x, by: kyiv} # error: script[12].when.all: expected at least one condition
   - {when: {}, say: x, by: kyiv} # error: script[13].when: the condition has nothing to test; add recorded, refused, leader, consented, pledged, plan, step, bound, violated
   - {when: , say: x, by: kyiv} # error: script[14].when: missing value
-  - {when: {in: peace}, say: x, by: kyiv} # error: "in" requires a term to look up in the plan; add a term, or remove "in"
+  - {when: {in: peace}, say: x, by: kyiv} # error: "in" can only be used in a condition that tests a term; add a term, or remove "in"
   - {when: {pledged: {force: {by_at_least: 1}}, by: kyiv}, say: x, by: kyiv} # error: script[16].when.by: "by" belongs inside "pledged"
   - {when: {to: peace}, say: x, by: kyiv} # error: script[17].when.to: "to" requires consented
   - {when: {pledged: {}}, say: x, by: kyiv} # error: missing term, as in

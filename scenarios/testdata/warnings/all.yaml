@@ -17,7 +17,7 @@ plans: {peace: {procedure: way, terms: {truce: true, force: un, troops: 0, lengt
 script:
   - {at: 0h, propose: peace, by: paris}
   - {at: 9d..11d, say: x, by: paris} # warning: script[1].at: this time range ends 11d after the start, beyond the run's horizon (10d)
-  - {at: 1d, partition: [[kyiv, paris], [moscow]]} # warning: script[2].partition: capitals missing from the partition stay fully connected: london and ankara
+  - {at: 1d, partition: [[kyiv, paris], [moscow]]} # warning: script[2].partition: capitals not listed in the partition keep all their links: london and ankara
 expect:
   - {plan: peace, outcome: adopted, within: 20d} # warning: expect[0].within: this time is after the run's horizon (10d) and is never reached; use
 ---

@@ -12,7 +12,7 @@ script:
   - {at: 9d, extend: maps, for: 3d, by: kyiv} # warning: maps has no deadline to extend; add
 ---
 terms:
-  length: {duration: [30d, 1mo]} # warning: treat 1mo as 30d
+  length: {duration: [30d, 1mo]} # warning: 1mo and 30d count as the same duration
   delay: {duration: any}
 plans:
   peace:

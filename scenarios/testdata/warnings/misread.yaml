@@ -20,7 +20,7 @@ script:
 terms:
   troops: {quantity: 0..10000}
   rate: {quantity: 0..10}
-  size: {choice: [1,500, 2,750]} # warning: 1,500 is read as two items, and the list has 4
+  size: {choice: [1,500, 2,750]} # warning: 1,500 is split at the comma, giving a list of 4 items
   zone: {choice: [100,200,300]}
 plans:
   peace:

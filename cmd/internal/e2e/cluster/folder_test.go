@@ -123,7 +123,7 @@ func TestOneCapitalLosesItsFiles(t *testing.T) {
 	w.Up("talks")
 	m.Want(0, "record --at isle", "first")
 	w.Delete("talks", "isle")
-	m.Want(2, "say second --as isle", "has no directory for isle")
+	m.Want(2, "say second --as isle", "is missing isle's data directory")
 	m.Want(0, "say second --as north")
 	w.Down("talks")
 	w.AwaitAllEnded()
@@ -194,7 +194,7 @@ func TestACopyRunsBesideItsOriginal(t *testing.T) {
 	talks.Want(0, "crash north")
 
 	w.Delete("part", "isle")
-	if _, refusal := harness.RunParley(t, 2, "up", "--detach", "--data", w.Path("part")); !strings.Contains(refusal, "has no directory for isle") {
+	if _, refusal := harness.RunParley(t, 2, "up", "--detach", "--data", w.Path("part")); !strings.Contains(refusal, "is missing isle's data directory") {
 		t.Errorf("a copy that would share a node with its original: %q", refusal)
 	}
 	w.Up("trial")

@@ -25,10 +25,10 @@ func TestACapitalIsAdmittedAndExpelled(t *testing.T) {
 	m.Do(0, "admit", "oslo", "--as", "kyiv", "--role", "observer", "--new-folder", wrong)
 	m.Do(0, "admit", "oslo", "--as", "london")
 	first := m.Do(0, "admit", "oslo", "--as", "kyiv", "--role", "guarantor", "--new-folder", oslo)
-	harness.WantText(t, first.Stderr, "another proposal already exists: oslo (Oslo), observer", "now agree to your new proposal")
+	harness.WantText(t, first.Stderr, "another proposal already exists: oslo (Oslo), observer", "is a vote for your new proposal")
 	harness.WantText(t, first.Out, "Agreed: kyiv. Not yet agreed: london, moscow. Rule: all other capitals except observers agree.")
 	harness.WantText(t, m.Do(0, "admit", "oslo", "--as", "kyiv", "--role", "observer", "--new-folder", wrong).Stderr,
-		"another proposal already exists: oslo (Oslo), guarantor", "now agree to the other proposal, which is newer than yours")
+		"another proposal already exists: oslo (Oslo), guarantor", "is a vote for the other proposal, which is newer than yours")
 	for _, flag := range []string{"--interface", "--ca"} { // with these flags, the command is a new proposal
 		harness.WantText(t, m.Do(2, "admit", "oslo", "--as", "london", flag, "x").Stderr, "a new capital requires --role")
 	}

@@ -48,7 +48,7 @@ plans: {truce: {procedure: long}, pause: {procedure: brief}}
 	wantNoNote("plan pause", "Moscow none")
 
 	m.Want(0, "slow moscow --by 5s")
-	wantNote("plan pause", "Moscow none its node is now too slow for Raft")
+	wantNote("plan pause", "Moscow none its node is timing out on a slow link")
 	m.Want(0, "heal")
 	m.Want(0, "crash moscow")
 	wantNote("plan pause", "Moscow none its node is not responding")

@@ -94,7 +94,7 @@ plans: {deal: {starts: 2021-03-10, steps: {aid: {by: [north, south], every: 1d}}
 	}
 	m := harness.LocalCluster{T: t, Folder: filepath.Join(dir, "talks")}
 	t.Cleanup(func() { _ = harness.ParleyCommand(t, dir, "down", "--data", m.Folder).Run() })
-	typistIn(t, dir)(0, "up dam.yaml -d --data talks", "also vote for north.", `2021-03-10 ("starts" in deal)`, "propose deal --as isle --data talks")
+	typistIn(t, dir)(0, "up dam.yaml -d --data talks", "also enter the votes for north.", `2021-03-10 ("starts" in deal)`, "propose deal --as isle --data talks")
 	for _, command := range []string{"propose deal --as isle", "amend deal --set flow=2 --version 1 --as isle", "plans --at north", "crash north", "restart"} {
 		m.Want(0, command)
 	}

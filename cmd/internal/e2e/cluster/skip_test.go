@@ -119,7 +119,7 @@ func TestTheSkippedTimeIsNeverLost(t *testing.T) {
 	for _, id := range []string{"kyiv", "moscow"} {
 		m.Want(0, "admit oslo --as "+id)
 	}
-	m.Want(2, "skip 1d", "no directory for oslo")
+	m.Want(2, "skip 1d", "missing the data directory for oslo")
 	if oslo, err := host.Configs(beside("oslo")); err != nil || host.SkippedIn(oslo).Seconds != int64(7*terms.Day) {
 		t.Errorf("an admitted capital has not got the skip: %v", err)
 	}
@@ -162,9 +162,9 @@ func TestAKilledSkipIsFinished(t *testing.T) {
 	sendSignal(t, moscow, syscall.SIGCONT)
 
 	own := harness.LocalCluster{T: t, Folder: moscow.Folder()} // the next command need not name the whole folder
-	own.Want(1, "veto truce", "an earlier skip that had not reached all nodes", "REFUSED")
+	own.Want(1, "veto truce", "completed an interrupted", "REFUSED")
 	wantAhead(m, 6*terms.Day, 3)
-	if out := m.Want(0, "plan truce", "ADOPTED"); strings.Contains(out, "earlier skip") {
+	if out := m.Want(0, "plan truce", "ADOPTED"); strings.Contains(out, "completed an interrupted") {
 		t.Errorf("the skip is finished twice: %s", out)
 	}
 }

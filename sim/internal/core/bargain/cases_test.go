@@ -192,7 +192,7 @@ func TestManyArticles(t *testing.T) {
 
 func TestManyArticlesWithPoints(t *testing.T) {
 	s := parse(t, domain{parties: 3, terms: 28, values: 3, points: true, walkAway: 50, amenders: "parties"}.text(1))
-	if len(s.Warnings) != 1 || !strings.Contains(s.Warnings[0].Text, "too many to compare") {
+	if len(s.Warnings) != 1 || !strings.Contains(s.Warnings[0].Text, "too many possible deals") {
 		t.Errorf("got the warnings %+v, want one about the number of deals", s.Warnings)
 	}
 	if p := play(t, s, sim.Direct, 1).Plans[0]; p.Outcome != terms.Adopted {
