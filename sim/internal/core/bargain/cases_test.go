@@ -202,9 +202,9 @@ func TestManyArticlesWithPoints(t *testing.T) {
 
 func TestMistakesInTheFile(t *testing.T) {
 	for want, replace := range map[string][]string{
-		"no capital that bargains may amend":   {"talks: {", "talks: {amenders: judge, "},
-		"no capital that drafts may propose":   {"talks: {", "talks: {amenders: port, proposers: island, ", "window: 20d", "window: 20d, decides: at-close"},
-		"nobody proposes treaty: add a step w": {"talks: {", "talks: {proposers: judge, ", "propose: treaty", "say: Hello"},
+		"the bargaining capitals cannot amend": {"talks: {", "talks: {amenders: judge, "},
+		"it must be proposed again":            {"talks: {", "talks: {amenders: port, proposers: island, ", "window: 20d", "window: 20d, decides: at-close"},
+		`plan "treaty" is never proposed`:      {"talks: {", "talks: {proposers: judge, ", "propose: treaty", "say: Hello"},
 	} {
 		if s := parse(t, strings.NewReplacer(replace...).Replace(ferry)); len(s.Warnings) != 1 || !strings.Contains(s.Warnings[0].Text, want) {
 			t.Errorf("got the warnings %+v, want one with %q", s.Warnings, want)
