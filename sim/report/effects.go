@@ -37,8 +37,8 @@ func (t *Timeline) deadlines(events []terms.Event, recorded terms.Instant) []Ste
 		}
 		if lines := t.events(events[:n]); len(lines) > 0 {
 			if due < at {
-				late := "This event was due on " + t.When(due) +
-					", and takes effect from that time. The nodes could not commit it until now."
+				late := "This event is backdated to " + t.When(due) +
+					", when it was due. The nodes could not commit it until now."
 				lines = append(lines, Line{Text: late, Machine: true})
 			}
 			steps = append(steps, Step{At: at, Due: due, Look: lines[0].Look, Text: lines[0].Text, Lines: lines[1:]})

@@ -341,7 +341,7 @@ func pluralOf(all []account.Hindrance) string {
 // ownEnd writes that the time of a fault is over, while another stays on its links.
 func (w Words) ownEnd(it *sim.Item) string {
 	name := w.nameFailures([]*account.Failure{{Fault: it.Ends}}, true)
-	return "end of " + name + w.inFile(it.Pos) + ", but another fault is still active there"
+	return "end of " + name + w.inFile(it.Pos) + ", but another fault is still active on those links"
 }
 
 // place writes where a step stands: "talks.yaml:9". It returns "" if the file does not have it.

@@ -13,7 +13,7 @@ import (
 
 // This file words the fates of moves that had to wait.
 
-const howNotToWait = "to run the step on schedule, using whichever version its node has, add \"waits:\u00a0false\""
+const howNotToWait = "to run the step on schedule with the node's current version of the plan, add \"waits:\u00a0false\""
 
 // awaitedMove names what a step waits for: "Hill's amendment (talks.yaml:10)".
 func (w Words) awaitedMove(a *sim.Awaited) string {
@@ -48,7 +48,7 @@ func (w Words) inVain(a *sim.Awaited) string {
 // dependence says, without a subject, what a withheld move lacked.
 func (w Words) dependence(a *sim.Awaited) string {
 	if a == nil || a.Verb == "" && a.Stage == "" {
-		return "required the same plan state as in the fault-free run"
+		return "depended on the plan reaching the same point as in the fault-free run"
 	}
 	return cmp.Or(forReplacedText(a), "depended on "+w.awaitedMove(a))
 }
@@ -65,7 +65,7 @@ func (w Words) waited(x *sim.Wait) string {
 	f, move := x.Fate, w.ownedMove(moveOf(x))
 	switch {
 	case f.Is == sim.FateNotMade:
-		return fmt.Sprintf("%s, due on %s, was never made: it %s.", move, w.When(f.Due), w.whyHeld("waited", f.Awaited))
+		return fmt.Sprintf("%s was scheduled for %s, but never happened because it %s.", move, w.When(f.Due), w.whyHeld("waited", f.Awaited))
 	case f.Due < f.Made && !f.Stalled && forReplacedText(f.Awaited) != "":
 		return fmt.Sprintf("%s waited %s: it %s.", move, Span(f.Made.Sub(f.Due)), forReplacedText(f.Awaited))
 	case f.Due < f.Made && !f.Stalled:
@@ -76,7 +76,7 @@ func (w Words) waited(x *sim.Wait) string {
 		result = "refused"
 	}
 	if later := w.book.LaterFailures(x); len(later) > 0 {
-		why = "at first " + why + ", and then " + w.Failures(later) + " held it up"
+		why = why + ", and then " + w.Failures(later) + " delayed it further"
 	}
 	switch delay := x.Until.Sub(f.Made); {
 	case !x.Ended:

@@ -90,7 +90,7 @@ func moveOf(x *sim.Wait) *terms.Move {
 func (w Words) noQuorum(r *sim.Report) string {
 	const technical = " This is a technical failure, not a political decision."
 	if len(r.Voteless) > 0 {
-		return "The run ended with too few Raft voters, so no more moves could be committed. Still unable to vote in Raft: " +
+		return "The run ended with too few Raft voters, so no more moves could be committed. Nodes still waiting to become voters: " +
 			w.ListAll(r.Voteless) + "." + technical
 	}
 	if r.CannotCommit {

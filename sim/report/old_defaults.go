@@ -29,7 +29,7 @@ func OldDefault(ctx context.Context, run *Run, file []byte) *Warning {
 		}
 		if change := changeOf(old, now, &a, &twin.Plans[i]); change != "" {
 			line := run.Scenario.LineInFile(written.Pos.Line)
-			return &Warning{line, "because of an old default, " + change, addAtTop("format: 2")}
+			return &Warning{line, "because this file uses the older format's defaults, " + change, addAtTop("format: 2")}
 		}
 	}
 	return nil

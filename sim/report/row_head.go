@@ -37,7 +37,7 @@ func (p *page) rowsHead(run *Run, whereRest string) {
 	p.label("Run", strings.Join(without(facts, []string{""}), "; "))
 	p.label("Needs", p.words.needsOfPlans(s.Plans)...)
 	if slices.ContainsFunc(s.Charter.Terms, func(t terms.Term) bool { return len(t.ReservedTo) > 0 }) {
-		p.label("", "(for version 1; a capital also votes on any version that includes one of its reserved terms)")
+		p.label("", "(for version 1; if a version includes a term reserved to a capital, that capital votes too)")
 	}
 	byPolicy, byProgram := run.automatic()
 	act := " act" + only(p.words.are(byPolicy) == "is", "s") + " automatically"

@@ -30,7 +30,7 @@ func (w Words) ofNodes(it *sim.Item) string {
 	case it.Kind == sim.ItemNotPlayed:
 		return "skipped: " + w.happening(it.Fault)
 	case it.Failed != "":
-		return "not applied as written: " + string(it.Fault.Kind) + ", because " + it.Failed
+		return "could not apply the " + string(it.Fault.Kind) + " step as written: " + it.Failed
 	case it.StillFaulty:
 		return "repair: " + w.ownEnd(it)
 	case it.Ends != nil && it.Ends.Kind == scenarios.FaultPartition && it.Fault.Links == nil:

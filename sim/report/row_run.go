@@ -192,7 +192,7 @@ var fateMarks = map[sim.FateKind]string{sim.FateLost: "lost", sim.FateNotMade: "
 func (t *runTeller) unended() (all []rows.Row) {
 	ends := map[sim.FateKind]string{
 		sim.FateLost:    " is lost: its node never committed it",
-		sim.FateNotMade: " is never made: the script was still delaying it when the run ended",
+		sim.FateNotMade: " never happens: the run ended while it was waiting for an earlier event",
 		sim.FateUnknown: ": result unknown, since an earlier attempt could still be committed",
 	}
 	for _, m := range t.waiting {

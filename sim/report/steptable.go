@@ -118,11 +118,11 @@ func (w Words) undoneState(x *terms.StepView, a *terms.Agreement, over bool) str
 	case x.Facts.Uncounted && x.Every == 0:
 		return "late since " + w.since(x.Due)
 	case x.Is == terms.StepDue && over:
-		return "still due at the end"
+		return "still due when the agreement ended"
 	case x.Is == terms.StepDue:
 		return "due"
 	case over:
-		return "not due at the end"
+		return "not due when the agreement ended"
 	case x.From != 0:
 		return "not due before " + w.since(x.From)
 	case a.Status == terms.Awaiting && asksFor(a.WaitsFor, x.ID):

@@ -221,12 +221,12 @@ func (w Words) objections(v *bargain.Version) string {
 func (w Words) comparison(b bargained) []string {
 	c, last := b.compared, b.Last().Text
 	changes := func(to []terms.Setting) string { return strings.Join(w.changes(last, to), "; ") + "." }
-	const nash = "The Nash point is the deal that maximizes the product of the capitals' gains over their walk-aways. "
+	const nash = "The Nash point is the deal that maximizes the product of the capitals' gains over their walk-away scores. "
 	var notes []string
 	switch {
 	case c.Nash == nil:
 		notes = append(notes, "There is no Nash point: no deal "+only(!c.Complete, "among those compared ")+
-			"satisfies the limits and walk-aways of all these capitals.")
+			"is acceptable to every capital listed.")
 	case len(bargain.Changed(last, c.Nash)) == 0:
 		notes = append(notes, nash+"It matches the last version.")
 	default:
@@ -243,7 +243,7 @@ func (w Words) comparison(b bargained) []string {
 	}
 	switch {
 	case len(gain) == len(c.Parties):
-		notes = append(notes, "A better deal for all these capitals: "+changes(c.Better))
+		notes = append(notes, "A better deal for every capital listed: "+changes(c.Better))
 	case len(gain) > 0:
 		notes = append(notes, "A deal that is better for "+w.Amid(gain)+", and no worse for the others: "+changes(c.Better))
 	case b.Outcome == terms.Adopted && c.Complete:

@@ -87,7 +87,7 @@ type harm struct{ one, many string }
 
 var harms = map[account.Harm]harm{
 	account.Lost:      {"was not recorded in time", "were not recorded in time"},
-	account.Dropped:   {"was dropped when it was due", "were dropped when they were due"},
+	account.Dropped:   {"was never sent", "were never sent"},
 	account.Delayed:   {"was delayed", "were delayed"},
 	account.Down:      {"could no longer vote", ""},
 	account.NoQuorum:  {"could not commit a vote when the run ended", ""},
@@ -120,7 +120,7 @@ func (w Words) harmOf(h *account.Hindrance) harm {
 	case h.Is == account.Down:
 		return harm{one: "could not vote at the end of the run"}
 	case h.Is == account.Unheard && goesOn:
-		return harm{one: "cannot have heard about the vote yet"}
+		return harm{one: "has had no way to hear about the vote yet"}
 	case h.Is == account.Unheard:
 		return harm{one: "had not heard about the vote when the run ended"}
 	}
@@ -200,7 +200,7 @@ var tieWords = []struct {
 	is, would string
 }{
 	{account.Bound, "bound", "have bound %s until the end"},
-	{account.BoundOnce, "bound for a time", "have bound %s only temporarily"},
+	{account.BoundOnce, "temporarily bound", "have bound %s only temporarily"},
 	{account.NeverBound, "not bound", "not have bound %s"},
 }
 

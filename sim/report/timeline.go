@@ -230,7 +230,7 @@ func (t *Timeline) steps(items []sim.Item) []Step {
 	case sim.ItemDropped:
 		if m := it.Move; m != nil {
 			s.Text = t.ownedMove(&m.Move) +
-				" is due, but its node is down. The move is dropped; after a restart, the policy will decide again after its usual delay"
+				" is due, but its node is down. The move is dropped. Once the node restarts, its policy will decide again after the usual delay"
 		}
 	case sim.ItemProgram:
 		s.Look, s.Text = text.Bad, fmt.Sprintf("%s program failed, so the run ends here: %s", t.Whose(it.Capital), it.Text)

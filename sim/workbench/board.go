@@ -312,7 +312,7 @@ func (c *Conference) frames(s *scenarios.Scenario, d *drafts) (all []frame, text
 			story, symbol := now.story(who, e, events)
 			switch working := now.book.IsWorking(plan); {
 			case working && e.Move.Verb == terms.VerbPropose && !e.Result.Refused:
-				story = "A trial vote on the private draft starts."
+				story = "A simulated vote on the private draft begins."
 			case !working && now.book.IsComputed(&e.Move):
 				story += " (automatic)"
 			case working && about == plan:

@@ -148,7 +148,7 @@ func (c *Conference) exit(x *terms.Agreement, a account.Answer) string {
 	case out >= 0:
 		return "later quit"
 	case slices.ContainsFunc(x.Leaving, isOwn):
-		return "later gave notice"
+		return "later gave notice to quit"
 	case a.Joined:
 		return "later joined"
 	}
@@ -166,7 +166,7 @@ func (c *Conference) faultNote(a account.Answer) string {
 		account.NoQuorum:  "no moves could be committed",
 		account.Unheard:   "it never learned of the vote",
 		account.HeardLate: "it learned of the vote late",
-		account.Outage:    "it may have been unable to record a move",
+		account.Outage:    "it may have been unable to vote",
 
 		account.MissedAmendment: fmt.Sprint("it missed the amendment and voted on version ", a.Fault.OldVersion),
 		account.MissedProposal:  fmt.Sprint("it missed the new proposal and voted on version ", a.Fault.OldVersion),

@@ -235,8 +235,8 @@ func (c *Conference) setValues(f *sourceFile, plan string, values map[string]str
 	}
 	for i := range s.Plans {
 		if id := s.Plans[i].ID; id != plan && !reflect.DeepEqual(s.Plans[i].Draft.Terms, c.s.Plan(id).Draft.Terms) {
-			return fmt.Errorf("%s shares this part of the file and would change too. "+
-				"Click YAML and define its terms separately under File", c.words.Plan(id))
+			return fmt.Errorf("this edit would also change %s, which shares these terms. "+
+				"To give it its own terms, click YAML and edit the file", c.words.Plan(id))
 		}
 	}
 	return nil

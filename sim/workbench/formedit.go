@@ -179,7 +179,7 @@ func (e *formEditor) writeRefusals(id string) error {
 		switch {
 		case len(f.Value) == 0: // an empty field needs no red line
 		case len(f.Value) == len(f.Options):
-			return fmt.Errorf("%s: the party must accept at least one value; clear one under \"cannot accept\"",
+			return fmt.Errorf("%s: the party must accept at least one value; deselect one under \"cannot accept\"",
 				titleOf(&e.s.Charter, term))
 		case kind == "refuses":
 			redLines = append(redLines, "{"+term+": ["+strings.Join(f.Value, ", ")+"]}")
@@ -197,7 +197,7 @@ func (e *formEditor) writeRefusals(id string) error {
 	}
 	for i := range s.Parties {
 		if now := &s.Parties[i]; now.Capital != id && !reflect.DeepEqual(now, feasible.PartyOf(e.s, now.Capital)) {
-			return errors.New("another party shares this part of the file and would change too. " +
+			return errors.New("this edit would also change another party that shares these settings. " +
 				"To change only one, edit the YAML under File")
 		}
 	}

@@ -239,7 +239,7 @@ func (c *Conference) scripted(v *terms.PlanView, all bool) string {
 	}
 	add(no, "Opposition from %s is scripted, regardless of the terms.")
 	add(silent, "No vote is scripted for %s.")
-	add(against, "Consent from %s is scripted or implied by the proposal, even though the plan is outside their limits.")
+	add(against, "The plan is outside the limits set by %s, but their consent is scripted or implied by proposing it.")
 	add(yes, "Consent from %s is scripted, regardless of the terms.")
 	return text.OneLine(says)
 }

@@ -32,7 +32,7 @@ func (b *board) showPositions(s *scenarios.Scenario, talks *briefing.Talks) {
 	}
 	for i, t := range b.Tabs {
 		if talks.IsUnfounded(t.Plan) {
-			b.Tabs[i].Badge, b.Tabs[i].Symbol = "TO BE ASKED", Unsure
+			b.Tabs[i].Badge, b.Tabs[i].Symbol = "UNCONFIRMED", Unsure
 		}
 	}
 	for i := range b.Frames {

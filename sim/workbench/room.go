@@ -22,10 +22,10 @@ func (q *question) makeRoom(g *faultfile.Gesture) (note string, err error) {
 	if at > q.s.Longest() && !q.s.RunsOn {
 		days := at/terms.Day + 1
 		f.set(fmt.Sprintf("%dd", days), "horizon")
-		note = fmt.Sprintf("The horizon was extended: the run now lasts %d days. ", days)
+		note = fmt.Sprintf("The run was extended to %d days. ", days)
 	}
 	if g.Term != "" && g.Value != "" && f.has("terms") && declare(q.s, f, g) {
-		note += "The term's definition was extended to allow this value."
+		note += "The term was updated to allow this value."
 	}
 	if note == "" {
 		return "", nil

@@ -249,7 +249,7 @@ func groupsOf(t *matrix.Table, drafts int) (all []group, order string) {
 	}
 	kinds := [...]group{
 		matrix.Stuck:     {ID: "stuck", Title: "Limits clash", Note: ": someone must concede"},
-		matrix.Disputed:  {ID: "disputed", Title: "Disputed", Note: ": each has a value with no known objection"},
+		matrix.Disputed:  {ID: "disputed", Title: "Disputed", Note: ": each term has an option that nobody is known to oppose"},
 		matrix.Different: {ID: "different", Title: "Different in the " + Number(drafts) + " drafts", Note: " with no known objection"},
 		matrix.Same: {ID: "same", Title: [...]string{"Other terms", "Same in both drafts",
 			"Same in all drafts"}[min(drafts, 3)-1], Note: " with no known objection"},

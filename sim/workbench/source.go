@@ -217,9 +217,9 @@ func summary(p *scenarios.Party) string {
 	}
 	switch n := text.Count(len(scored), "term"); {
 	case p.WalkAway != nil:
-		return fmt.Sprintf("gives points for %s, walks away below %s", n, text.Points(*p.WalkAway))
+		return fmt.Sprintf("scores %s, and refuses plans worth less than %s", n, text.Points(*p.WalkAway))
 	case len(scored) > 0:
-		return "gives points for " + n
+		return "scores " + n
 	case p.Policy != nil && len(p.Policy.RedLines)+len(p.Policy.Needs) > 0:
 		return "refuses some plans"
 	}

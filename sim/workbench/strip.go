@@ -61,7 +61,7 @@ func (e *Engine) strip(ctx context.Context, q *question, withRaft bool, progress
 	case q.lesson != nil:
 		return nil, errKeptBack
 	case q.Gesture == nil || q.s.Plan(q.Plan) == nil || from < 0 || to < from:
-		return nil, errors.New(`the "strip" request requires a plan, a gesture and a range`)
+		return nil, errors.New(`invalid "strip" request: "plan", "gesture" or "range" is missing or invalid`)
 	}
 	turn := e.strips.Add(1)
 	d, err := e.newDrops(ctx, q, withRaft)

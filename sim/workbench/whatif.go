@@ -68,8 +68,8 @@ type whatIf struct {
 	IsTask bool         `json:"isTask,omitempty"` // the file is that of an exercise
 }
 
-const timesAreFixed = "Later steps now have fixed times instead of ranges, " +
-	"because this change would have altered their random times."
+const timesAreFixed = "Time ranges in later steps were replaced with exact times, " +
+	"so that this edit does not reschedule those steps."
 
 // whatIf answers the question "play". With a gesture, it changes the file first.
 func (e *Engine) whatIf(ctx context.Context, q *question) (*whatIf, error) {
@@ -149,7 +149,7 @@ func (q *question) alsoChanged(g faultfile.Gesture) string {
 		return "This applies to all plans that use this procedure."
 	}
 	if g.Do == faultfile.Deadline {
-		return "This window applies to every version that reaches this stage."
+		return "This voting window applies to every version of a plan in this stage."
 	}
 	return ""
 }

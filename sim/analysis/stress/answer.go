@@ -139,7 +139,7 @@ func (r *Result) describe(f *Finding) string {
 		fault = w.Whose(f.Capital) + " node wins the election on " + r.since(f.From) + ", instead of " + w.WhoseAmid(f.Leader)
 	case Election:
 		fault = w.Whose(f.Leader) + " node loses leadership on " + r.since(f.From) +
-			", as it would after a one-minute fault, and " + w.WhoseAmid(f.Capital) + " node wins the election"
+			" (a one-minute fault is enough), and " + w.WhoseAmid(f.Capital) + " node wins the election"
 	case Crash:
 		fault = w.Whose(f.Capital) + " node is down" + span
 	case Isolate:

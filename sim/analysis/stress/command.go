@@ -140,7 +140,7 @@ func (r *Result) writeCommand(page *text.Page, folder string) {
 	page.Line("  " + text.Clean(command))
 	if r.first.isShifted {
 		page.Para(text.Plain, "", "",
-			"The command shifts a step by one minute, because --with cannot control the order of simultaneous steps.")
+			"This command moves one step by a minute, because --with cannot order steps that run at the same time.")
 	}
 }
 

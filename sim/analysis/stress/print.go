@@ -121,7 +121,7 @@ func (r *Result) faultOf(equal []*Finding) string {
 	case Draw:
 		return fmt.Sprintf("if %s wins the election on %s", r.anyOf(equal, Draw), w.When(f.From))
 	case Election:
-		return fmt.Sprintf("if %s loses leadership on %s, as it would after a one-minute fault, and %s wins the election",
+		return fmt.Sprintf("if %s loses leadership on %s (a one-minute fault is enough), and %s wins the election",
 			w.Name(f.Leader), w.When(f.From), r.anyOf(equal, Election))
 	}
 	subjects := r.subjects(equal)

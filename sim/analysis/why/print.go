@@ -193,15 +193,15 @@ func (p *printer) writeTried(unlisted int) {
 		n    int
 		text string
 	}{{t.LeftOut, "Changes skipped because they need more runs on real Raft than --plays allows: %d."},
-		{t.LongSingles, "Single changes skipped because each needs a full negotiation: %d."},
-		{t.LongPairs, "Pairs skipped because each needs a full negotiation: %d."},
+		{t.LongSingles, "Single changes skipped to avoid rerunning the whole negotiation: %d."},
+		{t.LongPairs, "Pairs of changes skipped to avoid rerunning the whole negotiation: %d."},
 		{t.Failed, "Runs that ended in a technical failure: %d."},
 		{a.hiddenTrials, "Changes skipped for technical reasons: %d."},
 		{t.Unwritten, "Changes skipped because they could not be applied to the file: %d."},
 		{t.Void, "Changes discarded because they make the file invalid or work only by getting a move refused: %d."},
 		{t.Idle, "Changes skipped because no capital cares about the term: %d."},
 		{t.PairsOfAnswers, "Pairs of vote changes not tried separately (all votes were changed at once): %d."},
-		{t.PairsOfValues, "Pairs with a value change that were skipped (too many to try): %d." + instead},
+		{t.PairsOfValues, "Pairs of changes involving term values skipped (too many to try): %d." + instead},
 		{t.BreakLinks, "Changes discarded because they violate a constraint between terms: %d."},
 		{unlisted, "Other ways to change the outcome, not listed: %d. Use --limit to list more."}} {
 		if more.n > 0 {

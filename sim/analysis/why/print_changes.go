@@ -20,7 +20,7 @@ func (p *printer) writeLists() (unlisted int) {
 		p.writePara(prose.Unsure, "", "", p.whyNoChange())
 	}
 	if len(a.Flips) == 0 && a.Goal.Name == string(terms.Vetoed) {
-		p.writePara(prose.Unsure, "", "", "--to matches the recorded outcome. Under a rule such as unanimous, "+
+		p.writePara(prose.Unsure, "", "", "--to must match the outcome exactly. Under a rule such as unanimous, "+
 			"a veto gives the outcome \"rejected\", never \"vetoed\". To match any lost vote, use --to failed.")
 	}
 	return unlisted + p.writeList(a.leftOpen)

@@ -83,7 +83,11 @@ func (b *stageFinder) addRules(clause terms.Rule, place []int) {
 		if clause.Kind == terms.RuleAll && b.goal.moreConsent { // also try a rule that asks only for as many consents as a round had
 			// No round can have more consents than members, so thresholds looks for a lower number.
 			for _, by := range b.thresholds(terms.Rule{Kind: terms.RuleYes, N: len(b.stage.Members) + 1}) {
-				add(phrase{before: fmt.Sprintf("had required only “%s”", b.words.Rule(by))}, "", by)
+				change := fmt.Sprintf("had been replaced entirely, including any vetoes, by “%s”", b.words.Rule(by))
+				if len(place) > 0 { // only this clause is replaced
+					change = fmt.Sprintf("had required “%s” instead of “%s”", b.words.Rule(by), b.words.Rule(clause))
+				}
+				add(phrase{before: change}, "", by)
 			}
 		}
 	case terms.RuleConsentOf, terms.RuleNoObjectionFrom:
@@ -239,7 +243,7 @@ func (b *stageFinder) addWindows() {
 			add(later(now, -d), i, "had ended "+d.Words()+" earlier")
 		}
 	}
-	b.windows[len(shifts)] = append(b.windows[len(shifts)], add(terms.Moment{}, len(shifts), "had had no deadline"))
+	b.windows[len(shifts)] = append(b.windows[len(shifts)], add(terms.Moment{}, len(shifts), "had been held with no deadline"))
 }
 
 // later adds d to the moment m, which is a duration or a date.

@@ -115,7 +115,7 @@ func Explain(ctx context.Context, s *scenarios.Scenario, base *sim.Report, playe
 
 // errNotProved means that a change had another effect in the text of the file than in the parsed
 // scenario. Then the search begins again, and makes all changes in the text.
-var errNotProved = errors.New("a change had a different effect when applied to the scenario file")
+var errNotProved = errors.New("could not reproduce a change's result after applying it to the scenario file")
 
 func explain(ctx context.Context, f *changeFinder, player Player) (*Answer, error) {
 	x, err := newSearch(ctx, f, player)

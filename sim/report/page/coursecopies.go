@@ -179,7 +179,7 @@ func wordsOfBand(held copies.Plan, part *span) []string {
 	version, state := fmt.Sprint("v", held.Version), strings.ReplaceAll(held.State, "-", " ")
 	switch {
 	case held.Version == 0:
-		return []string{"behind: lacks this plan", "behind"}
+		return []string{"behind: missing this plan", "behind"}
 	case held.Version == part.Version && held.State == part.Kind:
 		return []string{"behind: " + version + " still in stage " + report.Clean(held.Stage), "behind: earlier stage", "behind"}
 	case held.Version == part.Version && held.State == string(terms.Adopted):

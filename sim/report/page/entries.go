@@ -116,5 +116,5 @@ func withoutMoves(c *sim.Content, w report.Words) string {
 	case raft.LogConfiguration.String():
 		return "Raft configuration. Voting nodes: " + w.List(c.Voters) + "."
 	}
-	return "An entry without a move."
+	return "This entry contains no move."
 }

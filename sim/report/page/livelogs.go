@@ -86,7 +86,7 @@ func liveEntry(e *node.LogEntry, w report.Words) logEntry {
 		case terms.VerbCharter:
 			said = append(said, "The initial configuration, which lists the capitals and their rules.")
 		case terms.VerbHistory:
-			said = append(said, "Marks the start of a new history in the record.")
+			said = append(said, "From this entry on, the record has a new history id.")
 		default:
 			said = append(said, w.Whose(m.Capital)+" "+nounOf(m.Verb)+".")
 		}
