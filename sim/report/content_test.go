@@ -45,8 +45,8 @@ func TestExpectedContent(t *testing.T) {
 		held            bool
 		expected, found string
 	}{
-		{`terms: {watch: joint, length: "< 90d"}`, true, "has terms in which", "joint"},
-		{`outcome: adopted, terms: {watch: none}`, false, "is adopted and has terms in which", "joint"},
+		{`terms: {watch: joint, length: "< 90d"}`, true, "has terms where", "joint"},
+		{`outcome: adopted, terms: {watch: none}`, false, "is adopted and has terms where", "joint"},
 		{`terms: {port: true}`, false, "", "the plan leaves out"},
 		{`terms: {watch: joint}, at: 1h`, false, "", "was not proposed"},
 		{`points: {north: 30, south: at most 0}`, true, "is worth 30 points to North and at most 0 points to South", "worth 30 to North and 0 to South"},

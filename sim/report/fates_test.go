@@ -27,7 +27,7 @@ func TestAFateIsToldAsItIs(t *testing.T) {
 		{"fallback-consent-binds-to-vetoed-text", nil, "Version 2 was adopted", "Adopted on"},
 		{"fallback-consent-binds-to-vetoed-text", []string{fallback + "1d", "at: 5d", fallback + "2d", "at: 6d", fallback + "3d", "at: 7d"},
 			"Version 2 was adopted", "Adopted on"},
-		{"leaders-veto-is-withheld", nil, `(?s)never made: it waited for Hill's amendment \(.*:10\).*waits: false`, "from counting|because of a fault"},
+		{"leaders-veto-is-withheld", nil, `(?s)never happened because it waited for Hill's amendment \(.*:10\).*waits: false`, "from counting|because of a fault"},
 		{"leaders-veto-is-withheld", []string{"by: north}", "by: north, waits: false}"}, "truce rejected|truce vetoed", "is due"},
 		{"refused-proposal-hides-no-amendment", nil, "Version 2 was adopted", "Adopted on"},
 		{"needless-proposal", nil, "q in force", "is due"},

@@ -165,7 +165,7 @@ func TestReasons(t *testing.T) {
 		{name: "late consent", old: "observers: lake, p", new: "observers: un, p", script: "{at: 0h, isolate: north}, {at: 20d, heal: everything}",
 			want: "Because of a partition, North's consent to truce was not recorded in time.", not: "consent from North"},
 		{name: "crash before the veto", script: "{at: 2d, crash: isle}",
-			want: "Because of the crash of Isle's node, Isle's veto of truce was dropped when it was due. Without the crash, the plan would have been vetoed"},
+			want: "Because of the crash of Isle's node, Isle's veto of truce was never sent. Without the crash, the plan would have been vetoed"},
 		{name: "fault that changes nothing", old: "observers: lake, p", new: "observers: un, p", script: "{at: 2d, isolate: isle}, {at: 20d, heal: everything}",
 			want: "Because of a partition, Isle's consent to truce was delayed. Without the partition, the outcome would be the same."},
 		{name: "veto and unmet need", old: "prisoners: 300", new: "prisoners: 100", want: "North holds back its consent: the plan does not meet its need “Prisoners: at least 200”."},

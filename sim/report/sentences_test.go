@@ -28,7 +28,7 @@ func checkText(t *testing.T, got string, parts ...string) {
 func TestSentencesAreTrueAndWhole(t *testing.T) {
 	for name, parts := range map[string][]string{
 		"articles-scrambled": {"\n1. Ceasefire\n2. Withdrawal\n3. Amnesty\n"},
-		"half-confirmed": {"reported as done day 3; no response recorded from South and Un", "not due at the end; reported as done day 3",
+		"half-confirmed": {"reported as done day 3; no response recorded from South and Un", "not due when the agreement ended; reported as done day 3",
 			"day 4 late since day 5; reported as done day 3, disputed by Un; North agrees", "!confirmed by"},
 		"ids-in-sentences": {"at least 75% of the members consent, and there is no objection from Germany",
 			"Austria consents only if “The annex” is adopted.", "Iceland consents only if Austria and Norway consent.", "!not voted"},

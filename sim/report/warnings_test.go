@@ -48,7 +48,7 @@ func TestEachStepIsAccountedFor(t *testing.T) {
 		amended   = "at: 2d, amend: truce, set: {buffer: 10 km}, by: isle; "
 		both      = "at: 3d, consent: truce, by: [north, south]"
 		fallback  = "when: {plan: truce, is: failed}, propose: pause, by: isle"
-		oldOne    = "\n3: because of an old default, "
+		oldOne    = "\n3: because this file uses the older format's defaults, "
 	)
 	for name, x := range map[string]struct{ procedure, steps, rest, old, now string }{ // patterns; no "now": the same as "old"
 		"an amendment after the last answer": {veto, "at: 1h, consent: truce, by: north; at: 1d, veto: truce, by: south; " + amended + both, "",
@@ -163,7 +163,7 @@ func TestAPolicyThatVotesFirstGetsAWarning(t *testing.T) {
 	} {
 		file := scriptedFile("rule: unanimous, window: 5d", "at: 3d, "+c.verb+": truce, by: south", c.rest)
 		file = strings.Replace(file, "[north, south, isle]", "{north: {policy: consent}, south: {policy: "+c.policy+"}, isle: {}}", 1)
-		if _, got := toldOf(t, file); strings.Contains(got, "by South comes after its policy has already voted") != c.warns {
+		if _, got := toldOf(t, file); strings.Contains(got, "by South comes after the capital has already voted automatically") != c.warns {
 			t.Errorf("%+v: got %q", c, got)
 		}
 	}

@@ -161,7 +161,7 @@ func TestNobodyIsDownThroughoutWhomTheFileRestarts(t *testing.T) {
 	if !slices.Equal(r.CanBeDown, []string{"washington"}) {
 		t.Errorf("can be down: %v, want only washington", r.CanBeDown)
 	}
-	wantText(t, got, "such as Paris down throughout")
+	wantText(t, got, "such as Paris being down for the whole run")
 }
 
 func TestItSaysIfWaitingChangesTheFile(t *testing.T) {
