@@ -114,7 +114,7 @@ func checkWords(x Setting) *refusal {
 	switch words := x.Value.Choice; {
 	case !x.Value.Equal(Choice(words)):
 		return refuse(RefusedMalformed,
-			`%.64s is a free-text term: its value must have the kind "choice", and only the field "choice"`, x.Term)
+			`%.64s is a free-text term: set "kind" to "choice", put the text in "choice", and omit other fields`, x.Term)
 	case !isWords(words, maxAgendaValue):
 		return refuse(RefusedMalformed, "the value of %.64s must be 1 to %d bytes of non-blank UTF-8 text, got %d bytes",
 			x.Term, maxAgendaValue, len(words))

@@ -295,7 +295,7 @@ func (s *State) answerAgreement(p *plan, m *Move) *refusal {
 		return refuse(RefusedState, "%s has already been adopted, so a capital that joins now must consent unconditionally",
 			planID(p.ID))
 	case !slices.Contains(s.everAsked(p), who):
-		return refuse(RefusedState, "%[2]s has already been adopted; only members can join later, and %[1]s is not one",
+		return refuse(RefusedState, "%s cannot join %s: only the plan's voting members can join after it is adopted",
 			capitalID(who), planID(p.ID))
 	case a.isExcluded(who):
 		return refuse(RefusedNotAllowed, "%s was excluded from %s for its violations and cannot rejoin",
@@ -318,7 +318,7 @@ func (s *State) denounce(p *plan, who string) *refusal {
 	a := p.Agreement
 	switch {
 	case len(p.procedure.Binds) > 0:
-		return refuse(RefusedNotAllowed, "%s is binding with or without consent, so it cannot be denounced", planID(p.ID))
+		return refuse(RefusedNotAllowed, "cannot denounce %s: its procedure makes it binding even without consent", planID(p.ID))
 	case !slices.Contains(a.Bound, who):
 		return refuse(RefusedNotAllowed, "%s cannot denounce %s because it is not bound by that agreement", capitalID(who), planID(p.ID))
 	case hasExit(a.Leaving, who):

@@ -36,7 +36,7 @@ func (m *Move) Malformed() *Result {
 	details.Text, details.Incident, details.Draft = "", "", nil
 	if size := len(Encode(details.AsSubmission().fields)); size > maxDetails {
 		return refuse(RefusedMalformed,
-			"the move is too large: the limit is %d bytes, excluding its text, incident and draft (got %d)", maxDetails, size)
+			"the move is too large: the limit is %d bytes, got %d (not counting its text, incident and draft)", maxDetails, size)
 	}
 	return nil
 }
@@ -343,7 +343,7 @@ func (s *State) checkBody(where string, b *Body) *refusal {
 		return why
 	}
 	if b.Silence != "" && b.Silence != SilenceAbsent && (b.Silence != SilenceConsent || where != "extended_by") {
-		return refuse(RefusedMalformed, `%s: "silence" cannot be %.64q here; remove the field`, where, b.Silence)
+		return refuse(RefusedMalformed, `%s: unsupported value %.64q for "silence"; remove the field`, where, b.Silence)
 	}
 	if _, err := s.edition().compile(b.Rule, s.votersOf(b)); err != nil {
 		return refuse(RefusedMalformed, "%s: %v", where, err)

@@ -112,7 +112,7 @@ func (c *Codec) inSomeFormat(name string, fields func(*Codec)) {
 	if c.reads && c.err == nil && c.format > 1 {
 		again := &Codec{format: c.format - 1} // writes the value in the format before, to see whether this would have been enough
 		if fields(again); again.needs < c.format {
-			c.Refuse(fmt.Errorf("invalid data: it is marked as format %q, but no field requires that format",
+			c.Refuse(fmt.Errorf("invalid data: the header declares format %q, but the content uses only an older format",
 				name+formats[c.format]))
 		}
 	}

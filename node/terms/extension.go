@@ -110,7 +110,7 @@ func (s *State) answerExtension(p *plan, m *Move) *refusal {
 			capitalID(who), planID(p.ID))
 	case m.Verb == VerbLift && answerOf(a.Answered, who) != Object:
 		return refuse(RefusedState,
-			"%[1]s has nothing to lift: %[2]s has been adopted, and %[1]s has not objected to its extension",
+			"no objection to lift: %[2]s is already adopted, and %[1]s has not objected to extending it",
 			capitalID(who), planID(p.ID))
 	case m.Verb == VerbExtend:
 		if why := s.proposeExtension(p, m); why != nil {

@@ -115,7 +115,7 @@ func (c *Codec) capital(x *Capital) {
 			return
 		}
 		if err := w.Value.UnmarshalText([]byte(value)); err != nil || w.Value.String() != value {
-			c.Refuse(fmt.Errorf("the weight %.24q must be a number in its shortest form, such as 12 or 0.5", value))
+			c.Refuse(fmt.Errorf("invalid weight %.24q: expected a plain number with no extra zeros, such as 12 or 0.5", value))
 		}
 	})
 	c.Fields(&x.NonVoter, &x.Key, &x.Address)

@@ -248,7 +248,7 @@ func (s *State) checkOrder(m *Move) *refusal {
 	switch current := s.History(); {
 	case m.History != current && (m.History != "" || isSigned):
 		return refuse(RefusedHistory,
-			"the move is for history %.64q, but the current history is %q; restoring a backup starts a new history",
+			"the move has history id %.64q, but the cluster's is %q; this id changes when a backup is restored",
 			m.History, current)
 	case m.Number != next:
 		return refuse(RefusedNumber, "wrong move number for %s: expected %d, got %d", m.Capital, next, m.Number)

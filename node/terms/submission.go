@@ -74,10 +74,10 @@ func (s *Submission) check() error {
 				"and consecutive numbers")
 		}
 		if !m.Vouch.equal(first.Vouch) {
-			return errors.New("all moves in a submission must vouch for the same record")
+			return errors.New(`all moves in a submission must have the same "vouch" (record length and hash)`)
 		}
 		if m.Vouch != nil && m.Verb.HasNoCapital() {
-			return fmt.Errorf("%q moves are unsigned and cannot vouch for a record", m.Verb)
+			return fmt.Errorf(`%q moves are unsigned, so they must not have a "vouch" field`, m.Verb)
 		}
 		if len(s.Moves) > 1 && m.Verb.HasNoCapital() {
 			return fmt.Errorf("%q moves must be submitted individually", m.Verb)

@@ -107,7 +107,7 @@ func (v *validator) checkTerm(t *Term) {
 	checkWord(v, where, "kind", t.Kind, KindFlag, KindDuration, KindSet, KindChoice, KindQuantity)
 	hasOwnWords := v.Rules().HasOwnWords()
 	if isOpen && len(t.Titles) > 0 {
-		v.bad("%s: values on an open agenda are free text and cannot have titles", where)
+		v.bad(`%s: "titles" is not allowed with an open agenda, where values are free text`, where)
 	} else if t.Kind == KindChoice && hasOwnWords && !isOpen && len(t.Options) == 0 {
 		v.bad("%s: a choice must have at least one option", where)
 	} else if t.Kind == KindChoice && !hasOwnWords && len(t.Options) < 2 {

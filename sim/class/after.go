@@ -165,7 +165,7 @@ func (c *Class) afterRoom(r *room, names bool) AfterRoom {
 		a.held = c.sentences(x, workbench.No)
 	}
 	if len(silent) > 0 {
-		a.held = strings.TrimSpace(a.held + " The computer had not voted on this version on behalf of " + c.words.List(silent) + ".")
+		a.held = strings.TrimSpace(a.held + " " + c.words.List(silent) + " (played by the computer) had not voted on this version.")
 	}
 	a.accepted = c.studentsAccept(r, t)
 	return a

@@ -119,7 +119,7 @@ func (c *Class) incidentWords(r *room, x *incident) Message {
 		} else if x.Move.Verb == terms.VerbPledge {
 			does = "makes a pledge"
 		}
-		why := "its node does not get confirmation from a quorum in time"
+		why := "its node times out waiting for a quorum"
 		if x.Down {
 			why = "its node is down"
 		}
@@ -202,7 +202,7 @@ func (c *Class) machineFact(r *room, t *workbench.Table) (f fact, lost, had bool
 			parts = append(parts, fmt.Sprint(n, " ", kind[min(n, 2)]))
 		}
 	}
-	f = fact{headline: fmt.Sprintf("Room %d had %s.", r.number, text.Join(parts, "and")), question: "When could its nodes " +
+	f = fact{headline: fmt.Sprintf("Room %d had %s.", r.number, text.Join(parts, "and")), question: "When could the room's nodes " +
 		"commit moves, and when could they not?"}
 	if lost = len(missing) > 0 && (t.Plan.Outcome != terms.Adopted || told.Cause == account.MaybeFault); lost {
 		f.headline, f.reason = fmt.Sprintf("In room %d, the nodes did not record every vote.", r.number),

@@ -139,7 +139,7 @@ func (c *Class) joinAgain(w http.ResponseWriter, r *http.Request, p *person, sur
 		return &refused{Status: 409, Ask: fmt.Sprintf("%s %s. Is that you?", p.Name, where)}
 	}
 	if c.countInMinute("claims of "+p.Name, 1) > claimsPerMinute {
-		return refusef(429, "Too many phones have asked to join as %s. Wait a minute.", p.Name)
+		return refusef(429, "Too many attempts to join as %s. Try again in a minute.", p.Name)
 	}
 	p.Claim = &claim{Key: c.newKey(w, r), Number: 10 + rand.IntN(90)}
 	if !p.Guarded && !c.online(p.Name) {

@@ -48,7 +48,7 @@ func (c *Class) atSeat(q *request, f func(here *seat) error) error {
 		case p == nil:
 			return refusef(401, "You are not in the class. Reload this page to join.")
 		case c.countInMinute("requests of "+p.Name, 1) > requestsPerMinute:
-			return refusef(429, "You have sent too many requests. Wait a minute.")
+			return refusef(429, "You have sent too many requests. Try again in a minute.")
 		case p.Seat == "":
 			return refusef(409, "You do not have a seat yet. Ask your teacher for one.")
 		case s.Ended:
@@ -67,7 +67,7 @@ func (c *Class) beginMove(q *request) (at place, r *room, err error) {
 		waits := map[string]string{Lobby: "have not started", Paused: "are paused", Over: "are over"}[c.state.Phase]
 		switch {
 		case here.Pen != q.sender:
-			return refusef(403, "%s has the pen, so nobody else can vote or make proposals for %s. Click “Give me the pen” first.",
+			return refusef(403, "Only %s, who has the pen, can vote or make proposals for %s. To ask for a turn, click “Give me the pen”.",
 				here.Pen, c.words.Name(at.Seat))
 		case waits != "":
 			return refusef(409, "The talks %s.", waits)

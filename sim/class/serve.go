@@ -185,8 +185,8 @@ func (c *Class) accept(mux *http.ServeMux, prefix string, actions map[string]req
 // {} or with an error.
 func (c *Class) carryOut(w http.ResponseWriter, r *http.Request, do requestFunc) {
 	q := &request{id: r.Header.Get("Parley"), sender: c.senderOf(r)}
-	if q.id == "" || len(q.id) > 64 {
-		reply(w, nil, refusef(403, "This request did not come from one of the class's pages.")) // another web site cannot send this header
+	if q.id == "" || len(q.id) > 64 { // another web site cannot send this header
+		reply(w, nil, refusef(403, "Missing or invalid \"Parley\" request header. Reload the class page and try again."))
 		return
 	}
 	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(bodyTime))

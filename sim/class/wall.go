@@ -67,7 +67,7 @@ func (c *Class) wallState() *WallState {
 	}
 	s.Headline = roomsSigned(yes, len(s.Rooms))
 	if no > 0 {
-		s.Reason = "In " + text.Count(no, "room") + ", a capital objects or the vote has failed."
+		s.Reason = "The plan faces an objection or has failed in " + text.Count(no, "room") + "."
 	}
 	return s
 }

@@ -88,7 +88,7 @@ func (s *submission) edited(r lessons.Run, expect []lessons.Line) string {
 			}
 		}
 	}
-	s.fail(inputf("%s: this check could not modify a copy of your file: %w. "+
+	s.fail(inputf("%s: cannot apply this check's test changes to a copy of your file: %w. "+
 		"Keep the structure of the original file in the parts you edited. To see the original, "+
 		"start the exercise again in a new directory",
 		filepath.Join(s.folder, name), err))
@@ -145,7 +145,7 @@ func (s *submission) judgeBy(test *lessons.Test, r *run) *mistake {
 	}
 	e := &r.Scenario.Expect[failed]
 	if f := r.Findings[failed]; f.Unjudged {
-		s.fail(inputf("the exercise expects that %s, but Parley found %s", f.Text, f.Found))
+		s.fail(inputf("cannot evaluate the exercise's expectation that %s: found %s", f.Text, f.Found))
 		return nil
 	}
 	say, about := cmp.Or(r.say, test.Say), r.Scenario.Expect[failed:failed+1]

@@ -136,7 +136,7 @@ func allVotesByTreaty(s *submission, _ *run) *mistake {
 		got := map[terms.Outcome]terms.Outcome{terms.Adopted: terms.Rejected, terms.Rejected: terms.Adopted}[want]
 		n := len(wrong)
 		return s.mistake("other-wrong", nil, "right", right, "all", total, "consent", s.names(wrong...), "n", n, "share", share, "want", want, "got", got,
-			"why", fmt.Sprintf("(Consents: %d of nine, or %.1f %% of the members. Objections: %d.)", n, float64(n)*100/9, 9-n))
+			"why", fmt.Sprintf("(Consents: %d of 9, or %.1f %% of the members. Objections: %d.)", n, float64(n)*100/9, 9-n))
 	}
 	if namesCapitals(c.Procedures[0].Stages[0].Rule) {
 		return s.mistake("not-heads", nil)

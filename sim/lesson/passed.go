@@ -48,7 +48,7 @@ func (k *marker) orPassed(present Summary, p *piece, b *budget) Summary {
 			if present.Texts != nil && present.Error == "" { // she may have written these after the pass
 				passed.Texts = present.Texts
 			}
-			passed.Notes = append(passed.Notes, "graded on the last files that passed")
+			passed.Notes = append(passed.Notes, "graded on the most recent passing version")
 			return passed
 		}
 	}

@@ -109,7 +109,7 @@ func (g *Summary) whyUnsolved() string {
 	case g.Passed || len(g.Results) == 0:
 		return ""
 	case len(g.Address) > longestShown:
-		return g.Results[0].Feedback + " at an address too long to show (see the CSV)"
+		return g.Results[0].Feedback + " (the replay link is too long to show; see the CSV)"
 	}
 	return g.Results[0].Feedback + " at #stage=" + g.Address
 }

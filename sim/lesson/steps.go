@@ -29,7 +29,7 @@ func checkSteps(s *submission, given *scenarios.Scenario) *mistake {
 		return &mistake{"other-steps", m.text, nil}
 	}
 	if step := c.missing(); step != nil {
-		lost := `You changed or removed the step "` + s.asGiven(step, given) + `" in the script. Restore it in its original position.`
+		lost := `You changed or removed the step "` + s.asGiven(step, given) + `" in the script. Undo that edit, and keep the steps in order.`
 		return &mistake{"other-steps", lost + only, nil}
 	}
 	return nil

@@ -86,7 +86,7 @@ func Summarize(f *Folder, g *Grade, err error) Summary {
 		out.Error, out.technical = strings.TrimRight(err.Error(), "\n"), !errors.As(err, new(*InputError))
 	}
 	if out.isGradedInPart() {
-		out.note("points cover only the scenario and the valid answers")
+		out.note("partly graded: only the scenario and the valid answers were scored")
 	}
 	out.Reason = out.whyNot(true)
 	return out

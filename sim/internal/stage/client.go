@@ -51,7 +51,7 @@ func (s *Stage) request(c int, verb terms.Verb) {
 	case verb == terms.VerbConsent && local.Holds != nil:
 		m.Version = local.Holds.version
 	}
-	*r = Request{Serial: m.Serial, What: what, Fate: notRecorded, Why: "its node had no known leader", move: m}
+	*r = Request{Serial: m.Serial, What: what, Fate: notRecorded, Why: "its node did not know of a leader", move: m}
 	s.send(r)
 }
 

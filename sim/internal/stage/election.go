@@ -63,7 +63,7 @@ func withTermKept(step raftsteps.Step, now state, ofAnswer uint64) raftsteps.Ste
 	if ofAnswer <= now.term {
 		return step
 	}
-	return step.And("In the paper, it would adopt term %d from this response; in hashicorp/raft, it stays in term %d.",
+	return step.And("In the Raft paper, it would adopt term %d from this response; in hashicorp/raft, it stays in term %d.",
 		ofAnswer, now.term)
 }
 
@@ -108,7 +108,7 @@ func (s *Stage) countVote(m *message, answer *raft.RequestVoteResponse) {
 	case now.role == raft.Follower:
 		step = step.And("The response is from term %d, so %s becomes a follower in that term.", now.term, name)
 	default:
-		step = step.And("It has %s, and needs %d.", text.Count(n.votes, "vote"), s.majority())
+		step = step.And("It has %s and needs %d to win.", text.Count(n.votes, "vote"), s.majority())
 		if rivals := s.splitBetween(term); rivals != nil && !s.forgets() {
 			step = step.And("The vote is split between %s: no leader can be elected until a new term starts.", s.names.List(rivals))
 		}

@@ -110,7 +110,7 @@ func commitIsKnown(s *Stage) string {
 	if s.committedTerm() == 0 {
 		return ""
 	}
-	return "A leader has learned that a majority has the veto, and has raised its commit index."
+	return "A leader has learned that a majority has stored the veto entry, and has marked it as committed."
 }
 
 func vetoSaved(s *Stage) []Tick {
@@ -168,7 +168,7 @@ func settledByRetry(s *Stage) []Tick {
 	countsUnknown := l.Move.Fate == unknown && s.count(holdsAmendment) > 0
 	hasRepeat := slices.ContainsFunc(l.log[:min(l.commit, l.last())], func(e entry) bool { return e.isRepeat })
 	return []Tick{
-		Tick{Text: "First: the amendment is applied while “unknown” to its client", Held: countsUnknown}.once(),
+		Tick{Text: "First: the amendment is applied but its client sees “unknown”", Held: countsUnknown}.once(),
 		{Text: "London knows a duplicate is committed", Held: hasRepeat},
 		{Text: "London's client is told “recorded”", Held: l.Move.Fate == recorded},
 	}
@@ -192,7 +192,7 @@ func decidedTooEarly(s *Stage) string {
 	switch s.committedTerm() {
 	case 0:
 		if s.isVetoSafe() {
-			return "A majority has the veto, and no node without it can win any more."
+			return "A majority has stored the veto entry, and no node without it can be elected now."
 		}
 		return ""
 	case firstTerm:

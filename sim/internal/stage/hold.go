@@ -79,7 +79,7 @@ func (s *Stage) ignoreLate(m *message, answer *raft.AppendEntriesResponse) {
 		match := s.nodes[m.to].acked[m.from]
 		step = step.And("Its matchIndex for %s stays %d.", follower, match)
 		if last > match {
-			step = step.And("In the paper, the leader would raise it to %d.", last)
+			step = step.And("In the Raft paper, the leader would raise it to %d.", last)
 		} else {
 			step = step.And("A response never counts twice, because the leader keeps one matchIndex per follower.")
 		}
@@ -90,10 +90,11 @@ func (s *Stage) ignoreLate(m *message, answer *raft.AppendEntriesResponse) {
 // withNothingUndone adds what an overtaken request that a follower accepts has left as it was.
 func withNothingUndone(step raftsteps.Step, r *raft.AppendEntriesRequest, now state) raftsteps.Step {
 	if _, last := entriesOf(r); last < now.last() {
-		step = step.And("It keeps %s, since only a conflict deletes entries.", raftsteps.Entries(last+1, now.last()))
+		step = step.And("It keeps %s, because a follower deletes entries only if they conflict with the leader's.",
+			raftsteps.Entries(last+1, now.last()))
 	}
 	if r.LeaderCommitIndex < now.commit {
-		step = step.And("Its commit index stays %d, although the message says %d.", now.commit, r.LeaderCommitIndex)
+		step = step.And("Its commit index stays at %d, although the message carries an older one (%d).", now.commit, r.LeaderCommitIndex)
 	}
 	return step
 }

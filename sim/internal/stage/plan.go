@@ -173,9 +173,9 @@ func (p *plan) apply(log []entry, commit uint64, names raftsteps.Names) (said []
 		said = append(said, fmt.Sprintf("%d moves now count%s.", len(counted), effect))
 	}
 	if len(refused) == 1 {
-		said = append(said, "The rules refuse "+refused[0]+".")
+		said = append(said, "The negotiation rules refuse "+refused[0]+".")
 	} else if len(refused) > 1 {
-		said = append(said, fmt.Sprintf("The rules refuse %d moves, starting with %s.", len(refused), refused[0]))
+		said = append(said, fmt.Sprintf("The negotiation rules refuse %d moves, starting with %s.", len(refused), refused[0]))
 	}
 	if hasRepeat {
 		said = append(said, "The duplicate has no effect.")

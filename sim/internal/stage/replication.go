@@ -17,7 +17,7 @@ func (s *Stage) submit(m move) {
 	case m.By:
 		s.store(m.By, m, nil)
 	case raftsteps.Nobody:
-		s.tell(raftsteps.Step{Head: s.notStored(m), Why: s.names[m.By] + " has no known leader"}.And("Only a leader adds entries to the log."))
+		s.tell(raftsteps.Step{Head: s.notStored(m), Why: s.names[m.By] + " does not know of a leader"}.And("Only a leader adds entries to the log."))
 	default:
 		sent := &message{from: m.By, to: leader, body: m}
 		s.queue = append(s.queue, sent)
@@ -125,7 +125,7 @@ func (s *Stage) tellDeletion(m *message, before state, first uint64) {
 	case len(moves) == 1:
 		effect = fmt.Sprintf(", so the %s in %s never took effect", nouns[moves[0].move.Verb], where)
 	case len(moves) > 1:
-		effect = ", so the moves in them never took effect"
+		effect = ", so the moves in those entries never took effect"
 	}
 	between := now
 	between.Local = before.Local
@@ -197,7 +197,7 @@ func (s *Stage) hearFollower(m *message, answer *raft.AppendEntriesResponse) {
 			step = step.And("The entry is already committed.")
 		} else if now.termAt(last) == now.term {
 			have := s.those(func(other int) bool { return other == c || n.acked[other] >= last })
-			step = step.And("The entry is confirmed in %s; %d are needed to commit it.", text.Count(len(have), "log"), s.majority())
+			step = step.And("The entry is known to be in %s; it must be in %d to be committed.", text.Count(len(have), "log"), s.majority())
 		}
 		s.tell(step).show(s, last)
 	}

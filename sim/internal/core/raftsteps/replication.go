@@ -51,9 +51,9 @@ func (n Names) Refuses(r Refusal) Step {
 	case r.Term < r.OwnTerm:
 		s.Why = fmt.Sprintf("the message is from term %d, but %s is already in term %d", r.Term, n[r.Follower], r.OwnTerm)
 	case r.Has == 0:
-		s.Why = fmt.Sprintf("the message must follow entry %d, which is not in its log", r.Before.Index)
+		s.Why = fmt.Sprintf("the message expects its log to contain entry %d, which is missing", r.Before.Index)
 	case r.Before.Term != 0 && r.Has != r.Before.Term:
-		s.Why = fmt.Sprintf("the message must follow entry %d from term %d, but its own entry %[1]d is from term %[3]d",
+		s.Why = fmt.Sprintf("the message expects entry %d to be from term %d, but its own entry %[1]d is from term %[3]d",
 			r.Before.Index, r.Before.Term, r.Has)
 	}
 	return s

@@ -118,7 +118,7 @@ func (n Names) Votes(v Vote) Step {
 func (n Names) reasonOf(v Vote) string {
 	switch v.Reason {
 	case NotYet:
-		return "its node has just started, and stays out of elections until it has confirmed its record"
+		return "its node has just started, and cannot vote in elections until its copy of the record is confirmed"
 	case OldTerm:
 		return fmt.Sprintf("the request is for term %d, but it is already in term %d", v.Term, v.VoterTerm)
 	case NoVoter:
