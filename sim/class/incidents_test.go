@@ -68,7 +68,7 @@ func TestAnswerWithoutMajority(t *testing.T) {
 	ada.mustPost(503, "/seat/answer", object{"answer": "yes", "version": 1})
 	story := c.discussion(t.Context(), true).Rooms[0].Story
 	if !slices.ContainsFunc(story, func(m Message) bool {
-		return m.Person == "Ada" && m.Text == "North accepts, but the move is not recorded: its node does not get confirmation from a quorum in time."
+		return m.Person == "Ada" && m.Text == "North accepts, but the move is not recorded: its node times out waiting for a quorum."
 	}) {
 		t.Errorf("the story is %+v, want Ada's answer", story)
 	}

@@ -80,7 +80,7 @@ func TestPassOutlivesExperiments(t *testing.T) {
 	work.PassedFiles["talks.yaml"] = l.Files["talks.yaml"] // a pass that was only written into the progress
 	class = class.and(fails.and(progress()).named("di/"))
 
-	const kept = " | 10 ✓ | graded on the last files that passed"
+	const kept = " | 10 ✓ | graded on the most recent passing version"
 	want := []string{"ana" + kept, "ben" + kept, "cy" + kept,
 		"di" + failsBoth + "; the saved progress shows that the work passed on 2026-03-02"}
 	for _, packed := range []files{class, {"class.zip": class.zipped()}} {

@@ -48,7 +48,7 @@ func TestOnlyTheReplayPassesAPuzzle(t *testing.T) {
 		"free3.9.t2n7":            "does not belong to this puzzle",
 		"p-split.6.t1t2t3d1d8":    "does not belong to this puzzle",
 		"p-elect-solution.9.t2n7": "the built-in solution",
-		"p-elect.9.t2n":           "the clicks end before step 9",
+		"p-elect.9.t2n":           "step 9 is past the end of the replay",
 		"p-elect.9.t2n5000":       "at most 5000 clicks",
 	} {
 		all := mark(t, files{"ada.json": firstPuzzle("Ada", address, "term")}.write(t))

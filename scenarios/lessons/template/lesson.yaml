@@ -118,13 +118,13 @@ checks:
     expect: [{plan: truce, outcome: adopted}]
     mistakes:
       - {if: [{refused: consent}], say: "On {day}, {by}'s consent was refused: {reason}."}
-    say: The truce is {outcome}. {because}
+    say: The outcome is “{outcome}”. {because}
   - id: in-time
     text: It is also adopted if South's node fails on day 4
     points: 2
     runs: [{add: [{at: day 4, crash: south}]}]
     expect: [{plan: truce, outcome: adopted}]
-    say: If South's node fails on day 4, the truce is {outcome}. Have South vote earlier.
+    say: If South's node fails on day 4, the outcome is “{outcome}”. Have South vote earlier.
 
 # Optional: messages by id, for a "say" that is long or used more than once.
 # feedback:

@@ -60,7 +60,7 @@ var claims = []struct {
 	{`It is already the leader.`, func(m *moment) bool { return m.was().role == "leader" }},
 	{`It is no longer a candidate in term #.`, func(m *moment) bool { return m.was().role != "candidate" || m.was().term > m.n[0] }},
 	{`The response is from term #, so @ becomes a follower in that term.`, func(m *moment) bool { return m.is().role == "follower" && m.is().term == m.n[0] }},
-	{`It has # votes?, and needs 3.`, func(m *moment) bool {
+	{`It has # votes? and needs 3 to win.`, func(m *moment) bool {
 		return m.is().role == "candidate" && m.n[0] < 3 && m.mayHaveVotes(m.n[0]) && m.frame.Nodes[m.subject].Votes == m.n[0]
 	}},
 	{`The vote is split between @: no leader can be elected until a new term starts.`, func(m *moment) bool {
@@ -73,7 +73,7 @@ var claims = []struct {
 	{`@ steps down: it was leader in term #, but a message from @ carries term #.`, func(m *moment) bool {
 		return m.was().role == "leader" && m.was().term == m.n[0] && m.is().role == "follower" && m.n[0] < m.n[1] && m.now[m.who[1]].term >= m.n[1]
 	}},
-	{`In the paper, it would adopt term # from this response; in hashicorp/raft, it stays in term #.`, func(m *moment) bool {
+	{`In the Raft paper, it would adopt term # from this response; in hashicorp/raft, it stays in term #.`, func(m *moment) bool {
 		sender := m.now[capitalsIn(m.frame.Head + m.frame.Rest)[1]]
 		return m.was().term == m.n[1] && m.is().term == m.n[1] && m.n[1] < m.n[0] && m.n[0] <= sender.term
 	}},
@@ -81,7 +81,7 @@ var claims = []struct {
 	{`@'s [a-z ]+ is on its way to @: @ believes that node is the leader, and only a leader adds entries to the log.`, func(m *moment) bool {
 		return m.history.leaders[m.is().term] == m.who[1] && m.noLogChanges()
 	}},
-	{`(This copy of )?@'s [a-z ]+ is not stored: @ (has no known leader. Only a leader adds entries to the log|is not currently the leader).`, func(m *moment) bool {
+	{`(This copy of )?@'s [a-z ]+ is not stored: @ (does not know of a leader. Only a leader adds entries to the log|is not currently the leader).`, func(m *moment) bool {
 		return m.now[m.who[1]].role != "leader" && m.noLogChanges()
 	}},
 	{`@ stores (its own|@'s) [a-z ]+ as entry #: it believes it is the leader in term #.`, func(m *moment) bool {
@@ -103,8 +103,8 @@ var claims = []struct {
 	{`@ stores nothing new: it already has %, and sends another acknowledgment.`, func(m *moment) bool { return m.noLogChanges() && len(m.was().log) >= m.n[1] }},
 	{`@ refuses @'s (heartbeat|%):`, func(m *moment) bool { return m.noLogChanges() && m.is().commit == m.was().commit }},
 	{`the message is from term #, but @ is already in term #.`, func(m *moment) bool { return m.n[0] < m.n[1] && m.was().term == m.n[1] }},
-	{`the message must follow entry #, which is not in its log.`, func(m *moment) bool { return len(m.was().log) < m.n[0] }},
-	{`the message must follow entry # from term #, but its own entry # is from term #.`, func(m *moment) bool {
+	{`the message expects its log to contain entry #, which is missing.`, func(m *moment) bool { return len(m.was().log) < m.n[0] }},
+	{`the message expects entry # to be from term #, but its own entry # is from term #.`, func(m *moment) bool {
 		return m.n[0] == m.n[2] && m.n[1] != m.n[3] && m.was().termAt(m.n[0]) == m.n[3]
 	}},
 	{`@ backtracks and sends @ %: after a refusal, it looks for the last entry that both logs share.`, func(m *moment) bool {
@@ -117,13 +117,13 @@ var claims = []struct {
 		return len(m.was().log) == m.n[1] && m.was().termAt(first) == old && m.is().termAt(first) == m.n[4] && old != m.n[4] &&
 			m.has("never") != wasCommitted
 	}},
-	{`, so the (\w+ in (it|them)|moves in them) never took effect.`, func(m *moment) bool { return m.frame.Nodes[m.subject].GoneFrom > 0 }},
+	{`, so the (\w+ in (it|them)|moves in those entries) never took effect.`, func(m *moment) bool { return m.frame.Nodes[m.subject].GoneFrom > 0 }},
 	{`A majority has entry #, but @ cannot commit it yet: the entry is from term #, and @ is leader in term #. The entry can only be committed along with a later entry from the leader's own term.`, func(m *moment) bool {
 		return m.is().role == "leader" && m.is().term == m.n[2] && m.n[1] < m.n[2] && m.copies(m.n[0], m.n[1]) >= 3 && len(m.history.committed) < m.n[0]
 	}},
 	{`@ learns that @ has entry #.`, func(m *moment) bool { return m.is().role == "leader" && m.is().commit == m.was().commit }},
 	{`The entry is already committed.`, func(m *moment) bool { return m.was().commit >= numbersIn(m.frame.Head)[0] }},
-	{`The entry is confirmed in # logs; 3 are needed to commit it.`, func(m *moment) bool { return m.n[0] < 3 && m.is().commit < numbersIn(m.frame.Head)[0] }},
+	{`The entry is known to be in # logs; it must be in 3 to be committed.`, func(m *moment) bool { return m.n[0] < 3 && m.is().commit < numbersIn(m.frame.Head)[0] }},
 	{`It is no longer the leader of term #, so nothing changes.`, func(m *moment) bool {
 		return (m.was().role != "leader" || m.was().term > m.n[0]) && m.is().role == m.was().role && m.is().term == m.was().term
 	}},
@@ -135,7 +135,7 @@ var claims = []struct {
 		return m.isNewlyCommitted() && (!m.has("stops") || standing == "stopped") && (!m.has("plan is") || m.has(standing))
 	}},
 	{`# moves now count(, and the plan is \w+)?.`, func(m *moment) bool { return m.is().commit-m.was().commit >= m.n[0] }},
-	{`The rules refuse (# moves, starting with )?@'s [a-z ]+ \(.*`, (*moment).isNewlyCommitted},
+	{`The negotiation rules refuse (# moves, starting with )?@'s [a-z ]+ \(.*`, (*moment).isNewlyCommitted},
 	{`@ learns? that entry # is committed: the leader, @, sends its commit index.`, func(m *moment) bool {
 		return m.each(m.who[:len(m.who)-1], func(c int) bool { return m.before[c].commit < m.n[0] && m.now[c].commit == m.n[0] })
 	}},
@@ -159,14 +159,14 @@ var claims = []struct {
 	{`@ ignores @'s late response: hashicorp/raft discards responses to requests that have timed out.`, func(m *moment) bool {
 		return reflect.DeepEqual(m.before, m.now)
 	}},
-	{`Its matchIndex for @ stays #. In the paper, the leader would raise it to #.`, func(m *moment) bool {
+	{`Its matchIndex for @ stays #. In the Raft paper, the leader would raise it to #.`, func(m *moment) bool {
 		return int(m.is().match[m.who[0]]) == m.n[0] && m.n[0] < m.n[1] && m.is().termAt(m.n[1]) == m.is().term
 	}},
 	{`Its matchIndex for @ stays #. A response never counts twice, because the leader keeps one matchIndex per follower.`, func(m *moment) bool {
 		return int(m.is().match[m.who[0]]) == m.n[0]
 	}},
-	{`It keeps %, since only a conflict deletes entries.`, func(m *moment) bool { return m.noLogChanges() && len(m.is().log) == m.n[1] }},
-	{`Its commit index stays #, although the message says #.`, func(m *moment) bool {
+	{`It keeps %, because a follower deletes entries only if they conflict with the leader's.`, func(m *moment) bool { return m.noLogChanges() && len(m.is().log) == m.n[1] }},
+	{`Its commit index stays at #, although the message carries an older one \(#\).`, func(m *moment) bool {
 		return m.was().commit == m.n[0] && m.is().commit == m.n[0] && m.n[1] < m.n[0]
 	}},
 

@@ -148,7 +148,7 @@ func TestClicksOnMessages(t *testing.T) {
 		"y0k2x02d2":      "does not reach Kyiv: the link is cut.",
 		"y0k2n6d2":       "Kyiv stores entry 4",
 		"y0k2n6d2n":      "London learns that Kyiv has entry 4.", // it has still waited
-		"y0k2n7d2d8":     "Its matchIndex for Kyiv stays 3. In the paper, the leader would raise it to 4.",
+		"y0k2n7d2d8":     "Its matchIndex for Kyiv stays 3. In the Raft paper, the leader would raise it to 4.",
 		"y0d1k5n40d5":    "Its matchIndex for Paris stays 4. A response never counts twice",
 		"y0d1k5c0s0d5":   "London has crashed since sending the request",
 		"y0k2n40t1n40d2": "Kyiv refuses London's entry 4: the message is from term 2, but Kyiv is already in term 3.",

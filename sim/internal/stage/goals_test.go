@@ -83,9 +83,9 @@ func TestNearMisses(t *testing.T) {
 
 func TestDeadEndsComeAtOnce(t *testing.T) {
 	for _, c := range []struct{ id, before, fatal, want string }{
-		{"p-erase", "n", "n", "A majority has the veto"},
-		{"p-erase", "t4d1", "d2", "A majority has the veto"},
-		{"p-erase", "d1i0t4d8d9d7d10d11i4t1n10x13d24d27d28r0", "d23", "A majority has the veto"},
+		{"p-erase", "n", "n", "A majority has stored the veto entry"},
+		{"p-erase", "t4d1", "d2", "A majority has stored the veto entry"},
+		{"p-erase", "d1i0t4d8d9d7d10d11i4t1n10x13d24d27d28r0", "d23", "A majority has stored the veto entry"},
 		{"p-stale", "e0n2t1", "d5", "stopped waiting"},
 		{"p-stale", "t1", "e1", "stopped waiting"},
 		{"p-stale", "e1", "m1", "amendment was lost"},

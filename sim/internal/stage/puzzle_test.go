@@ -40,7 +40,7 @@ func TestVerdicts(t *testing.T) {
 		"p-save.0.t1n17":                   "the veto can never take effect",
 		crashedLeaderIsHeard:               "The veto is committed",
 		"p-erase.0.i0t1n30":                "before the veto reached three logs",
-		"p-stored.0.n6":                    "has raised its commit index",
+		"p-stored.0.n6":                    "has marked it as committed",
 		"p-stale.0.e0n9":                   "none can be stale",
 		"p-twice.0.e0n9":                   "The client has received a response",
 		"p-forget.0.t1t2d1d5c0s0d3d8":      "London has voted twice in term 3: for Paris and for Kyiv",

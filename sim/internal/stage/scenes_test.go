@@ -67,7 +67,7 @@ func TestLostVotesAreNoSplit(t *testing.T) {
 		}
 		frames = append(frames, do(t, s, Press{Do: press})...)
 	}
-	if said := textOf(frames); strings.Contains(said, "split") || !strings.Contains(said, "Kyiv gets Washington's refusal. It has 1 vote, and needs 3.") {
+	if said := textOf(frames); strings.Contains(said, "split") || !strings.Contains(said, "Kyiv gets Washington's refusal. It has 1 vote and needs 3 to win.") {
 		t.Errorf("the steps are:\n%s", said)
 	}
 }
@@ -91,7 +91,7 @@ func TestLateVetoIsRefusedAloud(t *testing.T) {
 	}
 	do(t, s, Press{Do: "veto", Capital: moscow})
 	said := textOf(do(t, s, Press{Do: "run"})) + textOf(do(t, s, Press{Do: "run"}))
-	if want := "4 moves now count, and the plan is adopted. The rules refuse Moscow's veto ("; !strings.Contains(said, want) {
+	if want := "4 moves now count, and the plan is adopted. The negotiation rules refuse Moscow's veto ("; !strings.Contains(said, want) {
 		t.Errorf("no step says %q:\n%s", want, said)
 	}
 }

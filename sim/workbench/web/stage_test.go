@@ -163,7 +163,7 @@ func TestAddressHoldsTheClicks(t *testing.T) {
 		{hints, "A node handles each message atomically"},
 		{`button("Back")`, "London stores entry 4"},
 		{`visit(() => (location.hash = "stage=election.9.n7"))`, "London stores entry 4"},
-		{hints, "Invalid link: the clicks end before step 9."},
+		{hints, "Invalid link: step 9 is past the end of the replay."},
 		{`visit(() => (location.hash = "stage=free.0." + "c1s1".repeat(50000)))`, "London stores entry 4"},
 		{hints, "This link is too long"},
 		{`button("Next")`, "Paris crashes."},
