@@ -48,7 +48,7 @@ func (r *runner) settle() {
 			r.gaveUpSettling = true
 			r.report.Unsettled++
 			r.report.Timeline = append(r.report.Timeline, Item{Kind: ItemUnsettled, At: r.now, RaftAt: r.raftTime(),
-				Text: fmt.Sprintf("%s after waiting %v", why, timeout)})
+				Text: fmt.Sprintf("%s (Parley waited %v)", why, timeout)})
 			break
 		}
 		time.Sleep(settlePause)

@@ -229,7 +229,7 @@ func WithoutKeys(charter *terms.Charter, members, lost []string) string {
 		return fmt.Sprintf(`If there is no copy of signing.key, expel %s with "parley expel", `+
 			"and admit it again with a new directory", strings.Join(order, ", then "))
 	}
-	return fmt.Sprintf("If no copy of signing.key is left for any of %s, they cannot be recovered: "+
+	return fmt.Sprintf("If no copy of signing.key is left for any of %s, these capitals cannot make moves again: "+
 		"too few capitals can vote to expel and readmit them under the membership rule. The record can still be read. "+
 		"Keep a backup of it, and create a new cluster", strings.Join(stay, ", "))
 }

@@ -89,7 +89,7 @@ func (c *Conference) checkSkippable(ctx context.Context) error {
 		case !config.Chaos:
 			return inputf("%s does not allow faults, so nothing was done", config.Capital)
 		case !config.KeepsTime:
-			return inputf(`%s does not follow the clock (as it would after "parley up --chaos"), so nothing was done; `+
+			return inputf(`%s does not follow the clock (for example, because of "parley up --chaos"), so nothing was done; `+
 				"use --time to set the time of the next move", config.Capital)
 		case !IsLoopback(config.API.Address()):
 			return inputf("%s has the address %s, and skip works only on a loopback address such as 127.0.0.1, so nothing was done",

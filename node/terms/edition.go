@@ -229,7 +229,7 @@ func (s *State) denounceInEdition1(p *plan, who string) *refusal {
 		return why
 	}
 	if !slices.Contains(s.everAsked(p), who) {
-		return refuse(RefusedNotAllowed, "%s cannot denounce %s because it is not a voting member", capitalID(who), planID(p.ID))
+		return refuse(RefusedNotAllowed, "%s cannot denounce %s because it was not eligible to vote on it", capitalID(who), planID(p.ID))
 	}
 	s.finish(p, Collapsed, &Ending{Cause: EndedByOne, Exit: Exit{who, ExitDenounced, s.now}}, who)
 	return nil
