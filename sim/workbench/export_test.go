@@ -77,6 +77,9 @@ func TestSheetReturns(t *testing.T) {
 		if got := reimport(t, x.Content, text); got != text {
 			t.Errorf("%s changes by %q", id, linesOnlyIn(got, text))
 		}
+		if id == "march-truce" {
+			continue // its scope has only one value, which a sheet for a new scenario must not have
+		}
 		const stepless = "security-council-vote" // its range of 1 to 6 ships gets a step, and then a row for each number
 		if got := export(t, reimport(t, x.Content, ""), "csv", "").Content; got != x.Content && id != stepless {
 			t.Errorf("%s: the sheet changes from\n%s\nto\n%s", id, x.Content, got)
