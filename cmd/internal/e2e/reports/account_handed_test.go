@@ -36,7 +36,7 @@ var happenedKinds = map[string]*regexp.Regexp{
 var (
 	notCounted   = regexp.MustCompile(`This did not count| late \(`)
 	someVersion  = regexp.MustCompile(`\(version (\d) of (\d)\)`)
-	someFate     = regexp.MustCompile(` \((?:it had|the rules) [^)]*\)`)
+	someFate     = regexp.MustCompile(` \((?:it had|its) [^)]*\)`)
 	somePolicy   = regexp.MustCompile(`(?m)\{policy: .*$`)
 	inBrackets   = regexp.MustCompile(`\([^)]*\)`)
 	factOutcome  = regexp.MustCompile(`(?i)(?:Based on the moves actually made, it|Proposed by London on 1 March 2025\.)(?: It)?(?: is| has| was)? (adopted|in force|rejected|vetoed|lapsed)`)

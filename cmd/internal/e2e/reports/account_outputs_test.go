@@ -84,7 +84,8 @@ func checkSentences(t *testing.T, output, text string, v *terms.PlanView, want, 
 var cardKinds = map[string]string{"consented": "consented", "consented conditionally": "on-condition", "objected": "objected", "vetoed": "vetoed", "abstained": "abstained",
 	"silent, counted as consent": "silent", "not counted due to a fault": "kept-out", "no vote recorded": "none",
 	"no vote recorded yet": "none", "holds back consent": "none", "stage not reached": "none",
-	"consented after the vote": "none", "voted too late": "none", "vote not counted": "none", "vote delayed by a fault": "none"}
+	"consented after the vote": "none", "voted too late": "none", "vote not counted": "none",
+	"refused: old version": "none", "vote delayed by a fault": "none"}
 
 var hypothetical = regexp.MustCompile(`(?i)\bwould\b|no known|unknown`)
 
@@ -147,7 +148,7 @@ func liveMoments(t *testing.T, r *sim.Report) (all []workbench.Moment) {
 	return all
 }
 
-var eitherWay = regexp.MustCompile(`The plan fails either way: [^.]*`)
+var eitherWay = regexp.MustCompile(`The plan fails either way: [^.]*|but without [a-z, ]+ would have counted for version`)
 
 var voteRow = regexp.MustCompile(`(?m)^(Kyiv|Moscow|Paris) +(consent|veto|object|abstain|conditional|none)\b(.*)`)
 

@@ -200,8 +200,8 @@ func ties(a *terms.Agreement) map[string]bool {
 // classKinds has the kinds of answer that each word of a class can stand for.
 var classKinds = map[string]string{"accepts": "consented", "accepts if …": "on-condition", "says no": "objected vetoed", "abstains": "abstained",
 	"silent, which counts as consent": "silent", "did not vote": "none", "no vote yet": "none", "was not asked": "none", "is asked again": "none",
-	"had not voted when the vote closed early": "none",
-	"cast a vote that did not count":           "none", "only lifted its objection or veto": "none",
+	"was not needed to decide the vote": "none",
+	"cast a vote that did not count":    "none", "only lifted its objection or veto": "none",
 	"voted only in an earlier stage": "none", "voted only on an earlier version": "none", "holds back": "none"}
 
 // TestAllOutputsTellOneAccount checks that, for one record, all outputs give each party the same

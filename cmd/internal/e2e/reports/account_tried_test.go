@@ -94,9 +94,10 @@ var (
 	tallyLine     = regexp.MustCompile(` \(\d+\): `)
 	blames        = regexp.MustCompile(`(?i)silen(?:t|ce of)|\babsent|no (?:further )?(?:vote|consent)|` +
 		`(?:not|never) (?:yet )?(?:vote|consent)|without a vote|lack(?:s|ed) (?:the )?consent|before .* voted`)
-	blamesNobody = regexp.MustCompile(`had not consented to .*\(day \d+\)|instead of|which does not count as consent|would not vote`)
-	tellsAFate   = regexp.MustCompile(`kept .* from counting|voted on version|because of a fault|its [\w ]+ (was|is) (not recorded|dropped|delayed)|` +
-		`(vote|consent) was not recorded|is holding up its|(was|were) refused|had held back|its \w+ required the same`)
+	blamesNobody = regexp.MustCompile(`had not consented to .*\(day \d+\)|instead of|` +
+		`which (is no|does not count as) consent|would not vote|does not vote in`)
+	tellsAFate = regexp.MustCompile(`kept .* from counting|voted on version|because of a fault|its [\w ]+ (was|is) (not recorded|dropped|delayed)|` +
+		`(vote|consent) was not recorded|is holding up its|(was|were) refused|had held back|its \w+ depended on`)
 	onlyOfRecord = regexp.MustCompile(`(?i)no consent from .* has been recorded`)
 )
 

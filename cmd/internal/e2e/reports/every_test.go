@@ -54,7 +54,7 @@ var verbCases = map[string]everyCase{
 		run: "Isle confirms", why: "had not violated it"},
 	"denounce": {script: allSign + ", {at: 3d, denounce: truce, by: north}", run: "North denounces", why: "had not denounced"},
 	"extend":   {plan: "lasts: 3d, extended_by: [north, south]", script: allSign + ", {at: 3d, extend: truce, for: 30d, by: north}", run: "North wants to extend", why: "South had agreed to extend"},
-	"do":       {plan: "collapses_after: 1, steps: {guns: {by: [north, south], within: 2d}}", script: allSign + ", {at: 3d, do: guns, by: north}", run: "is done", why: "South had done"},
+	"do":       {plan: "collapses_after: 1, steps: {guns: {by: [north, south], within: 2d}}", script: allSign + ", {at: 3d, do: guns, by: north}", run: "is done", why: "South had fulfilled"},
 	"say":      {script: "{at: 1d, say: Never, by: south}", run: "Never", why: "had consented"},
 }
 
@@ -65,7 +65,7 @@ var ruleCases = map[string]everyCase{
 	"consent_of":        {rule: "{consent_of: [north, south]}", run: "North and South consent", why: "consent_of: north"},
 	"no_objection_from": {rule: "{yes: 1, no_objection_from: [north, south]}, decides: at-close", run: "no objection from", why: "no_objection_from: north"},
 	"unanimous":         {rule: "unanimous", run: "every member consents", why: "{all_but: 1}"},
-	"consensus":         {rule: "consensus, decides: at-close", run: "no member objects", why: "{consensus_minus: 1}"},
+	"consensus":         {rule: "consensus, decides: at-close", run: "none objects", why: "{consensus_minus: 1}"},
 	"consensus_minus":   {rule: "{consensus_minus: 0}, decides: at-close", run: "at most 0", why: "{consensus_minus: 1}"},
 	"all_but":           {rule: "{all_but: 0}", run: "not consent", why: "{all_but: 1}"},
 	"quorum":            {rule: "{quorum: 3, share: 1/2, of: cast}, decides: at-close", script: "{at: 1d, consent: truce, by: north}", run: "cast a vote", why: "quorum: 2"},

@@ -42,9 +42,9 @@ func TestVerify(t *testing.T) {
 		t.Errorf("a forgery: got the status %d and %s", status, out)
 	}
 	for want, content := range map[string][]byte{
-		"its checksum is wrong":          whole[:len(whole)/2],
+		"checksum mismatch":              whole[:len(whole)/2],
 		`not created by "parley backup"`: []byte("scenario: first\n"),
-		"version 9 of the format":        bytes.Replace(whole, []byte(`"version":3`), []byte(`"version":9`), 1),
+		"format version 9":               bytes.Replace(whole, []byte(`"version":3`), []byte(`"version":9`), 1),
 	} {
 		if status, out := verify(content); status != 2 || !strings.Contains(out, want) {
 			t.Errorf("got the status %d and %s; want 2 and %q", status, out, want)

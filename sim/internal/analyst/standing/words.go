@@ -69,7 +69,7 @@ func (x Standing) verb(form int) string {
 	case x.Unheard:
 		return [2]string{"has no vote recorded", "have no vote recorded"}[form]
 	case x.Is == NotAsked && x.outrun:
-		return [2]string{"had not voted when the vote closed early", "had not voted when the vote closed early"}[form]
+		return [2]string{"was not needed to decide the vote", "were not needed to decide the vote"}[form]
 	case x.Is == Uncounted:
 		return verbs[x.Answer][form]
 	}
