@@ -137,13 +137,13 @@ func TestMistakesInOffers(t *testing.T) {
 	t.Parallel()
 	want := typistIn(t, t.TempDir())
 	for command, text := range map[string]string{
-		"amend truce --set buffer=10 km --as south": `unexpected argument "km" If it belongs to --set, use: --set 'buffer=10 km'`,
+		"amend truce --set buffer=10 km --as south": `unexpected argument "km" If it is part of --set, use: --set 'buffer=10 km'`,
 		"amend --set=buffer=10 km truce":            "--set 'buffer=10 km'",
 		"amend truce --set a=1 b=2":                 "a separate --set",
 		"object truce --reason far too wide":        "--reason 'far too wide'",
 		"consent truce --as north south":            `unexpected argument "south"`,
 		"consent truce --as north,south --number 3": "cannot be used with multiple capitals",
-		"amend truce --lasts 3d":                    "under another name",
+		"amend truce --lasts 3d":                    "propose a new plan",
 		"up north North":                            "duplicate capital",
 		"up north,south":                            "Separate capital names with spaces",
 		"up north ///":                              "invalid capital name",

@@ -151,10 +151,10 @@ func TestAFullDiskIsNamed(t *testing.T) {
 		}
 	}
 	limitFiles(1)
-	if out := m.Eventually(3, "say full --as north", "Disk error at", "file too large"); strings.Contains(out, "--wait") {
+	if out := m.Eventually(3, "say full --as north", "Disk error on", "file too large"); strings.Contains(out, "--wait") {
 		t.Errorf("waiting cannot help, but is advised: %s", out)
 	}
-	m.Eventually(0, "status", "Disk error at", "file too large")
+	m.Eventually(0, "status", "Disk error on", "file too large")
 
 	limitFiles(unix.RLIM_INFINITY)
 	m.Want(0, "say again --as south")

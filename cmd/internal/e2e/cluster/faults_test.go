@@ -44,7 +44,7 @@ func TestACutOffCapitalIsToldSo(t *testing.T) {
 	for _, wait := range []string{"1ns", "100ms"} { // the time can be over before the first attempt
 		m.Want(3, "say Hello --as isle --json --wait "+wait, `"may_be_recorded": false`, "parley restart")
 	}
-	m.Want(3, "crash leader", "there is no leader")
+	m.Want(3, "crash leader", "has no leader")
 	m.Want(0, "restart", "Restarted: north, south and isle.", "Quorum: north and isle;", "Cannot reach a quorum to commit moves: south.")
 	m.Want(0, "heal", "Quorum: north, south and isle;")
 	m.Want(0, "record --at south", "South says: “before”")
@@ -58,7 +58,7 @@ func TestPlansTellADenialAfterTheEnd(t *testing.T) {
 	m.Want(0, "consent truce --as south")
 	m.Want(0, "report shots --of truce --against south --as north")
 	m.Want(1, "object shots --as south")
-	m.Want(0, "plans", "North accuses South: “shots”. South denies it.")
+	m.Want(0, "plans", "North accuses South of a violation: “shots”. South denies it.")
 }
 
 // TestLinesThatPreventAnElection leaves direct lines to a quorum only to a capital that has missed a move.
@@ -88,7 +88,7 @@ func TestLinesThatPreventAnElection(t *testing.T) {
 	m.Want(0, "crash lake")
 	m.Want(3, "leader", "Down: lake", "parley heal")
 	m.Want(0, "heal")
-	m.Want(2, "chair lake", "lake is down", "parley restart")
+	m.Want(2, "chair lake", "lake's node is down", "parley restart")
 	m.Want(0, "say Hello --as south")
 }
 
@@ -132,7 +132,7 @@ func TestFaultsMustBeAllowed(t *testing.T) {
 		m.Want(2, command, "does not allow faults", `"chaos": true`)
 	}
 	m.Want(2, "cut north", "parley isolate")
-	m.Want(2, "partition north,south", "two sides")
+	m.Want(2, "partition north,south", "two or more sides")
 }
 
 // TestFaultsWhileUpWatches crashes all capitals of a parley up that is not detached.

@@ -143,8 +143,11 @@ func TestANodeByHandWhoseFolderIsReplaced(t *testing.T) {
 	w.Delete("talks")
 	w.Check(os.Rename(w.Path("saved"), w.Path("talks")))
 	refusal := w.At("talks").Want(2, "say second", "has been deleted, moved or replaced since", `To stop that node, run "kill`)
-	_, advice, _ := strings.Cut(refusal, `run "parley `)
-	advice, _, _ = strings.Cut(advice, `"`)
+	_, advice, found := strings.Cut(refusal, ": parley ")
+	if !found {
+		t.Fatalf("the refusal suggests no command: %s", refusal)
+	}
+	advice, _, _ = strings.Cut(advice, " To stop")
 	w.At("talks").Want(0, strings.Replace(advice, "FILE", w.Path("advised"), 1), "2 moves")
 	w.At("keys").Want(0, "backup -o "+w.Path("backup"), "2 moves")
 }
@@ -267,7 +270,7 @@ func TestACopyOfACapitalInsideTheFolderIsNotUsed(t *testing.T) {
 	w.Copy("talks/north", "talks/2026-north")
 	w.At("talks").Want(0, "say first")
 	w.Down("talks")
-	if out := w.Up("talks"); !strings.Contains(out, "ignoring 2026-north in ") || !strings.Contains(out, "2026-north") {
+	if out := w.Up("talks"); !strings.Contains(out, "ignoring 2026-north in ") {
 		t.Errorf("parley up does not name the copy: %s", out)
 	}
 	w.WantStatements("talks", "first")

@@ -125,7 +125,7 @@ func TestOneNextStepInEachState(t *testing.T) {
 		enter               func()
 		tables, reads, move int // exit statuses
 	}{
-		{"frozen", fmt.Sprint(pid, `", and then "parley restart`, data), "isle",
+		{"frozen", fmt.Sprint(pid, `", then "parley restart`, data), "isle",
 			func() { sendSignal(t, configOf(c, "isle"), sigStop) }, 0, 0, 3},
 		{"down", `To start isle, run "parley restart` + data, "isle", func() { m.Want(0, "crash isle") }, 0, 0, 3},
 		{"no quorum", `To start south and isle, run "parley restart` + data, "north",

@@ -107,7 +107,7 @@ plans: {deal: {starts: 2021-03-10, steps: {aid: {by: [north, south], every: 1d}}
 	m.Want(0, "propose road --as isle")
 	m.Want(0, "plans --at north")
 	m.Want(0, "crash isle south")
-	m.Want(0, "skip 6d", "Nothing could be recorded")
+	m.Want(0, "skip 6d", "The new time is not recorded yet")
 	m.Want(3, "object road --as north --wait 2s", "NOT RECORDED", "The voting deadline has passed")
 	m.Want(0, "record --keep "+filepath.Join(dir, "typed.yaml"), "6 moves and 2 faults")
 }

@@ -180,10 +180,10 @@ func TestNothingGoodIsReplacedSilently(t *testing.T) {
 
 	good, err := os.ReadFile(late)
 	m.Must(err)
-	harness.WantText(t, m.Do(0, "restore", early, "--force").Stderr, "the record on kyiv, london and moscow has later moves missing from the restored record (1, starting at move 3")
+	harness.WantText(t, m.Do(0, "restore", early, "--force").Stderr, "the record on kyiv, london, moscow has later moves missing from the restored record (1, starting at move 3")
 	wipe(m, "london")
 	m.Start("kyiv", "london")
-	harness.WantText(t, m.Do(3, "backup", "-o", late, "--at", "london", "--local").Stderr, "the record of london is empty")
+	harness.WantText(t, m.Do(3, "backup", "-o", late, "--at", "london", "--local").Stderr, "the record on london's node is empty")
 	harness.WantText(t, m.Do(2, "backup", "-o", late, "--at", "kyiv", "--local").Stderr, "with 3 moves", "has 2 moves", "--force")
 	if now, err := os.ReadFile(late); err != nil || !bytes.Equal(now, good) {
 		t.Errorf("the good backup was changed (error: %v)", err)
@@ -201,7 +201,7 @@ func TestNothingGoodIsReplacedSilently(t *testing.T) {
 	harness.WantText(t, m.Do(2, "restore", early, "--data", fresh, "--force").Stderr, "Even --force")
 
 	m.Must(os.RemoveAll(m.Path("london")), os.RemoveAll(m.Path("moscow")))
-	harness.WantText(t, m.Do(0, "restore", m.Folder, "--without", "london,moscow").Stderr, "signing.key", "cannot be recovered")
+	harness.WantText(t, m.Do(0, "restore", m.Folder, "--without", "london,moscow").Stderr, "signing.key", "cannot make moves again")
 }
 
 // TestAddressOfAnotherCapital admits a capital at the addresses of a member, and then of an expelled one.

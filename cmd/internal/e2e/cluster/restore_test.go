@@ -90,7 +90,7 @@ func TestABackupIsRestoredWithTheSameState(t *testing.T) {
 	if err := os.Symlink("nowhere", configs[2].DataFolder()); err != nil { // a folder cannot replace a symbolic link
 		t.Fatal(err)
 	}
-	harness.WantText(t, m.Do(3, "restore", file).Stderr, "run the same command again", "add --force")
+	harness.WantText(t, m.Do(3, "restore", file).Stderr, "Run the same command again", "adding --force")
 
 	if err := os.WriteFile(file, []byte("no backup\n"), 0o600); err != nil {
 		t.Fatal(err)

@@ -13,7 +13,7 @@ func TestClusterUsageErrors(t *testing.T) {
 	m := harness.StartCluster(t)
 	for line, want := range map[string]string{
 		"consent truce --as lodnon --data DIR":                            `did you mean "london"`,
-		"consent truce --data DIR":                                        "no capital selected (available: kyiv, london, moscow). Use --as ID, PARLEY_AS or",
+		"consent truce --data DIR":                                        "no capital selected (available: kyiv, london, moscow).\nUse --as ID, PARLEY_AS or",
 		"expel london --data DIR":                                         "no capital selected",
 		"rotate key --data DIR":                                           "no capital selected",
 		"rotate certificate --data DIR":                                   "no capital selected",
@@ -33,7 +33,7 @@ func TestClusterUsageErrors(t *testing.T) {
 		"status --data DIR --at lodnon":                                   `did you mean "london"`,
 		"consent truce --as moscow --data DIR --identity DIR/kyiv":        "contains kyiv's keys",
 		"consent truce --as kyiv --data DIR --context x":                  "unknown context",
-		"chair nobody --data DIR --wait 30s":                              "unknown capital",
+		"chair nobody --data DIR --wait 30s":                              "not a member",
 		"admit oslo --as kyiv --data DIR --role guard --key F":            "--role: invalid value",
 		"rotate everything --as kyiv --data DIR":                          `expected "certificate", "key" or "authority"`,
 		"report truce --as kyiv --data DIR --of force --against nowhere":  "unknown capital",

@@ -49,7 +49,7 @@ func TestAdviceFollowsFromTheCause(t *testing.T) {
 	harness.AwaitApplied(t, m.Folder)
 	m.Want(0, admit, "old certificate valid again", "parley rotate authority")
 	m.Want(0, "rotate certificate --as cedar --valid 2s", "old certificate stays valid", "parley rotate authority")
-	wantAdvice(0, "log", "The certificate of cedar has expired")
+	wantAdvice(0, "log", "The certificate for cedar has expired")
 	wantAdvice(0, "status", "parley rotate certificate --as cedar")
 }
 

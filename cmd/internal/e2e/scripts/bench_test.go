@@ -35,8 +35,8 @@ func TestBenchMeasuresParleyAndRaft(t *testing.T) {
 		t.Errorf("parley bench --json: got %+v, want 3 capitals, 4 clients and 2 ratios, and the median of Ratios as Ratio", r)
 	}
 	text := admincmd.BenchText(&r)
-	if !strings.Contains(text, "3 capitals, 4 clients at followers") || !strings.Contains(text, "\nratio_to_bare_raft ") {
-		t.Errorf("benchText: want \"3 capitals, 4 clients at followers\" and a line that begins with ratio_to_bare_raft, got:\n%s", text)
+	if !strings.Contains(text, "3 nodes, 4 clients at followers") || !strings.Contains(text, "\nratio_to_bare_raft ") {
+		t.Errorf("benchText: want \"3 nodes, 4 clients at followers\" and a line that begins with ratio_to_bare_raft, got:\n%s", text)
 	}
 }
 
