@@ -295,7 +295,7 @@ func (s *State) answerAgreement(p *plan, m *Move) *refusal {
 		return refuse(RefusedState, "%s has already been adopted, so a capital that joins now must consent unconditionally",
 			planID(p.ID))
 	case !slices.Contains(s.everAsked(p), who):
-		return refuse(RefusedState, "%s cannot join %s: only the plan's voting members can join after it is adopted",
+		return refuse(RefusedState, "%s cannot join %s: only capitals that could vote on the plan can join after it is adopted",
 			capitalID(who), planID(p.ID))
 	case a.isExcluded(who):
 		return refuse(RefusedNotAllowed, "%s was excluded from %s for its violations and cannot rejoin",

@@ -350,7 +350,7 @@ func (c *Class) firstNeed(rooms []DeskRoom) (most *Need) {
 			case len(x.People) == 0 && crowded && !c.state.seatAt(here).Policy:
 				add(3, Need{r.Room, "Nobody is playing " + name, fmt.Sprintf("In room %d, the computer is negotiating for %s. "+
 					"Another seat has three or more students, so you could move one to %s.", r.Room, name, name),
-					[]Action{{"Leave the seat to the computer", "policy", x.ID}}})
+					[]Action{{"Let the computer take over", "policy", x.ID}}})
 			case r.Text.Open && x.Symbol == workbench.None && !x.notAsked && !x.Policy && x.Minutes >= silentMinutes && !helped:
 				add(2, Need{r.Room, name + " has not voted", fmt.Sprintf("Room %d has been waiting %s for %s.",
 					r.Room, text.Count(x.Minutes, "minute"), text.Join(x.People, "and")),

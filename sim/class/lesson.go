@@ -84,7 +84,7 @@ func (c *Class) powerFacts(rooms []AfterRoom) (facts []fact) {
 			}
 			where, who := agree(numbers, "room ", "rooms ")+text.Join(numbers, "and"), c.whoApart(&r)
 			f := fact{fmt.Sprintf("In %s, %s vetoed the plan.", where, who), strings.Join(r.Why[:min(1, len(r.Why))], ""),
-				"What terms would " + who + " have let through?", r.apart[0]}
+				"What terms would " + who + " have allowed to pass?", r.apart[0]}
 			if signed {
 				f = fact{fmt.Sprintf("%s signed without %s.", text.UpperFirst(where), who), r.apartWhy, "Will this agreement hold?", r.apart[0]}
 			}

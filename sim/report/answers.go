@@ -74,7 +74,7 @@ func attempted(a account.Answer) position {
 		if a.Fault.IsStale() {
 			return both(fmt.Sprint("voted on version ", old, " because of a fault"))
 		}
-		did := "voted" + only(old > 0, fmt.Sprint(" on version ", old)) + ", but a fault held up the " + MoveNoun(&a.Fault.Move)
+		did := "voted" + only(old > 0, fmt.Sprint(" on version ", old)) + ", but a fault delayed the " + MoveNoun(&a.Fault.Move)
 		return position{noun: MoveNounTo(&a.Fault.Move, old) + " held up by a fault", did: did}
 	case account.AttemptWithheld:
 		noun := MoveNoun(&a.Withheld.Move)
