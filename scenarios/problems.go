@@ -19,7 +19,7 @@ func (p *parser) catch(f func()) error {
 			if r := recover(); r != nil && r != any(stopped{}) {
 				p.problems = append(p.problems, p.newProblem(Position{1, 1}, "", "",
 					fmt.Sprintf(`internal error while reading the file (%v); `+
-						`please report it and attach the file (see "Report a bug" in Parley's CONTRIBUTING.md)`, r)))
+						`please report it and attach the file (see “Report a bug” in Parley's CONTRIBUTING.md)`, r)))
 			}
 		}()
 		f()

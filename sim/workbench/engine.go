@@ -211,8 +211,8 @@ func (e *Engine) Ask(ctx context.Context, name string, data json.RawMessage, pro
 	defer context.AfterFunc(asker, cancel)()
 	defer func() {
 		if r := recover(); r != nil {
-			answer, err = nil, fmt.Errorf("internal error: %v. Please report it and attach the scenario file (see “Report a "+
-				"bug” in Parley's CONTRIBUTING.md)", r)
+			answer, err = nil, fmt.Errorf("internal error: %v. "+
+				"Please report it and attach the scenario file (see “Report a bug” in Parley's CONTRIBUTING.md)", r)
 		}
 	}()
 	if q.read(e.readings); q.Work != nil {

@@ -55,8 +55,8 @@ func main() {
 func toJSON(v any) string {
 	b, err := json.Marshal(v)
 	if err != nil {
-		return `{"error":"internal error: cannot encode the response as JSON. Please report it: ` +
-			`see “Report a bug” in Parley's CONTRIBUTING.md"}`
+		return `{"error":"internal error: cannot encode the response as JSON. ` +
+			`Please report it: see “Report a bug” in Parley's CONTRIBUTING.md"}`
 	}
 	return string(b)
 }

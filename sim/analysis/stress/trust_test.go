@@ -60,7 +60,7 @@ func TestAPassNamesWhatItAssumes(t *testing.T) {
 		{talks + "expect: [{plan: truce, outcome: vetoed}]\n", "expectation on line 9 fails"},
 		{talks + "  - {at: 3d, crash: [london, paris, kyiv]}\n", "ends without a quorum"},
 		{strings.Replace(talks, "propose: truce", "say: hello", 1), "No plan is proposed"},
-		{strings.Replace(talks, "at: 1d,", "at: 20h..22h,", 1), "the times chosen by seed 1"},
+		{strings.Replace(talks, "at: 1d,", "at: 20h..22h,", 1), "the times picked by seed 1"},
 		{strings.Replace(talks, "paris,", "{paris: {policy: {replies_in: 1h..2h}}},", 1), "reply at random times"},
 	} {
 		r := must(stress.Test(t.Context(), []byte(c.file), stress.Options{Seed: 1, Play: onRaft, Survives: 6 * terms.Hour, NoLonger: true}))
@@ -81,7 +81,7 @@ script:
 `
 	for _, hours := range []terms.Duration{11, 72} {
 		r := surviving(t, file, hours*terms.Hour)
-		wantText(t, shortText(r), "for 2 hours and 1 minute, starting on day 1, 10:00.", "Paris's amendment comes after the vote has ended")
+		wantText(t, shortText(r), "for 2 hours and 1 minute, starting on day 1, 10:00.", "Paris's amendment comes after the vote has closed")
 		if lost := r.LostAnswer; lost == nil || lost.For.String() != "2h1m" {
 			t.Errorf("the lost answer is %+v", lost)
 		}
@@ -100,7 +100,7 @@ func TestAFaultCanProlongOneOfTheFile(t *testing.T) {
 func TestEquallyShortFaultsAreAllListed(t *testing.T) {
 	r := surviving(t, strings.Replace(talks, "at: 1d,", "at: 1d12h,", 1)+waiting, terms.Day)
 	wantText(t, shortText(r), "Kyiv's node is down for 12 hours and 1 minute", "Moscow down  day 2 12:00  12h1m",
-		"the consents of Kyiv and Moscow miss the deadline")
+		"the consents from Kyiv and Moscow miss the deadline")
 }
 
 func TestTheReasonBeginsWithTheDelayedMove(t *testing.T) {
@@ -239,7 +239,7 @@ script:
 	if i < 0 {
 		t.Fatalf("no crash of Baku is found:\n%s", shortText(r))
 	}
-	wantText(t, r.Findings[i].Reason, "the consents of Bern and Riga miss the deadline")
+	wantText(t, r.Findings[i].Reason, "the consents from Bern and Riga miss the deadline")
 }
 
 // The script's fault keeps out an objection. One more can delay the vote until that arrives, or prevent the vote.

@@ -41,7 +41,7 @@ func (s *Stage) vote(m *message, r *raft.RequestVoteRequest) {
 	frame := s.tell(withNewTerm(step, before, now))
 	comparesLogs := reason == raftsteps.LogBehind || reason == raftsteps.LogFits
 	if comparesLogs && s.shown[m.from].end() != asked.AskerEnd {
-		frame.Aside = fmt.Sprintf("The comparison uses %s's log as it was when the request was sent.", s.names[m.from])
+		frame.Aside = fmt.Sprintf("That was %s's log when it asked.", s.names[m.from])
 	}
 }
 

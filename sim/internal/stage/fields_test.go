@@ -134,7 +134,7 @@ func TestFieldsHaveThePapersNames(t *testing.T) {
 func TestALateRequestTellsOfAnEarlierLog(t *testing.T) {
 	for address, isLate := range map[string]bool{"election.0.n3k2n12d2": true, "election.0.n3d2": false} {
 		_, frames := stepsOf(t, address)
-		if last := frames[len(frames)-1]; (last.Aside == "The comparison uses Paris's log as it was when the request was sent.") != isLate {
+		if last := frames[len(frames)-1]; (last.Aside == "That was Paris's log when it asked.") != isLate {
 			t.Errorf("%s: %s%s has the aside %q", address, last.Head, last.Rest, last.Aside)
 		}
 	}

@@ -23,10 +23,10 @@ func TestHouse(t *testing.T) {
 		{ids[0], `"do": "next"`, "have shut down"}, // it has made room for the last
 		{ids[1], `"do": "crash", "capital": 2`, "Kyiv crashes"},
 		{ids[2], `"do": "crash", "capital": 2`, "Kyiv crashes"}, // each page has its own nodes
-		{ids[2], `"do": "crash", "capital": 2`, "not possible"},
-		{ids[2], `"do": "timeout"`, "not possible"}, // London leads
-		{ids[2], `"do": "cut", "capital": 1, "other": 1`, "not possible"},
-		{ids[2], `"do": "dance"`, "not possible"},
+		{ids[2], `"do": "crash", "capital": 2`, "not available"},
+		{ids[2], `"do": "timeout"`, "not available"}, // London leads
+		{ids[2], `"do": "cut", "capital": 1, "other": 1`, "not available"},
+		{ids[2], `"do": "dance"`, "not available"},
 		{ids[2], `"do": "crash", "capital": 5`, "expected 0 to 4"},
 		{ids[2], `"do": 1`, "invalid click"},
 		{ids[3], `"do": "next"`, "London's heartbeat reaches"},

@@ -146,7 +146,7 @@ func TestTheLostVetoOnTheFirstScreen(t *testing.T) {
 	p := browser.Open(t, savePage(t, "", play(t, "lost-veto.yaml", []byte(lostVeto))), 1280, 800, false)
 	labels := strings.Split(browser.Eval[string](p, textsOf(".timeline text")), " | ")
 	for _, want := range []string{"London", "Kyiv", "Moscow", "proposes", "consents", "veto waits", "vetoes, too late",
-		"partition", "the vote closes",
+		"network partition", "the vote closes",
 		"v1 open", "adopted, in force", "behind: still open", "★ Raft leader, term 2", "Day 6"} {
 		if !slices.Contains(labels, want) {
 			t.Errorf("the timeline lacks %q: %q", want, labels)

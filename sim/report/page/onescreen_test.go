@@ -148,7 +148,7 @@ func TestLivePageMarksWhatItHasNotObserved(t *testing.T) {
 	}
 	press(p, "Home")
 	got := browser.Eval[string](p, textOf(".machines"))
-	if !strings.Contains(got, "not observed") || strings.Contains(got, "no Raft leader") || strings.Contains(got, "not responding") {
+	if !strings.Contains(got, "not being observed") || strings.Contains(got, "no Raft leader") || strings.Contains(got, "not responding") {
 		t.Errorf("before the page began, it says of the nodes: %s", got)
 	}
 }

@@ -233,7 +233,7 @@ func TestRecordOfAdoptedPlan(t *testing.T) {
 	record := filmOf(play(t, "agreements.yaml", text)).Record
 	for _, want := range []string{
 		"South consents to .*v1 → .*is ADOPTED", "Isle joins .*v1.* later",
-		"South objects to .*v1 → the vote has closed, and .* stays adopted; this move only counts as a vote against an extension",
+		"South objects to .*v1 → the vote has closed, and .* stays adopted; only counts as a vote against an extension",
 	} {
 		if !slices.ContainsFunc(record, func(e filmEntry) bool { return regexp.MustCompile(want).MatchString(e.Text) }) {
 			t.Errorf("the record has no move %q", want)

@@ -39,7 +39,7 @@ func TestTheDetailsPane(t *testing.T) {
 		p.Await("!" + hasNetwork)
 		clickOn(p, "rect.trouble", "cut link")
 		mustShow(t, p, pane, "fault: cut links Kyiv - Washington", "repair: healed links")
-		clickOn(p, ".move", "lifts")
+		clickOn(p, ".move", "withdraws")
 		mustShow(t, p, "h1", "Stage 2 of 2: 0 of 1")
 		clickOn(p, `.box[data-key="0 11 3"]`, "")
 		mustShow(t, p, pane, "Kyiv consents to v2", "2/3", "London knows that it is committed")

@@ -75,12 +75,12 @@ script:
 `
 	for _, c := range []struct{ script, want, not string }{
 		{"{at: 1h, isolate: moscow}; {at: 2h, veto: a, by: moscow}; {at: 3d, heal: everything}; {at: 4d, propose: b, by: london}",
-			"a ! adopted · due to a fault .* a: adopted .* a: A partition cut off Moscow and kept its veto from counting", "b ! adopted ·"},
+			"a ! adopted · due to a fault .* a: adopted .* a: A partition isolated Moscow and kept its veto from counting", "b ! adopted ·"},
 		{"{at: 1h, veto: a, by: moscow}; {at: 2h, amend: a, set: {days: 5}, by: london}; {at: 3h, amend: a, set: {days: 2}, by: london}",
 			"Moscow silent, counted as consent it had vetoed version 1 .* for Moscow: it had vetoed version 1, which has the same terms", "fault"},
 		{"{at: 1h, isolate: moscow}; {at: 2h, consent: a, by: moscow}; {at: 3h, veto: a, by: moscow}",
 			"Moscow's consent to a and Moscow's veto of a were not recorded in time.* its vote was not recorded in time", "its consent"},
-		{"{at: 3d, veto: a, by: moscow}", "Moscow silent, counted as consent its veto was refused .* for Moscow: its veto was refused", "fault"},
+		{"{at: 3d, veto: a, by: moscow}", "Moscow silent, counted as consent its veto was refused .* for Moscow: its veto came after .* and was refused", "fault"},
 		{"{at: 1h, crash: [london, moscow]}; {at: 1d, veto: a, by: moscow}",
 			"Undecided. The crash of .* kept moves from being committed.* Kyiv no vote recorded.* Moscow not counted due to a fault", "will"},
 	} {
@@ -107,7 +107,7 @@ script:
 `))
 	p := browser.Open(t, savePage(t, "", run), wide, 900, false)
 	for _, c := range []struct{ at, want string }{
-		{"", "Adopted. A partition cut off Moscow and kept its veto from counting."},
+		{"", "Adopted. A partition isolated Moscow and kept its veto from counting."},
 		{"", "Kyiv silent, counted as consent ! Moscow not counted due to a fault its veto was not recorded in time"},
 		{"at=2", "Silence will then count as consent."},
 		{"at=2", "London does not vote Kyiv no vote recorded yet Moscow no vote recorded yet"},

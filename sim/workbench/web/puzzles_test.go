@@ -145,7 +145,7 @@ func TestPuzzlesWithWrongTurns(t *testing.T) {
 		})`, "3 struck out"},
 		{`visit("p-forget").then(() => click("State"))`, "a crash wipes votedFor"},
 		{`click("All puzzles").then(() => openFile(old))`, "2 of 11 solved"},
-		{`openFile("{")`, "Cannot read old.json"},
+		{`openFile("{")`, "old.json could only be partly read"},
 	})
 	mustGive(t, openPuzzles(t, folder, false), []trial{{"said()", "2 of 11 solved"}})
 }

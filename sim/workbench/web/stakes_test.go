@@ -46,7 +46,7 @@ func TestWordsStayApartDuringADrag(t *testing.T) {
 
 func TestBeforeYourChangeIsWhatUndoRestores(t *testing.T) {
 	p, _ := openRun(t, disputedZone)
-	openGrip(p, "The partition")
+	openGrip(p, "The network partition")
 	for _, c := range [][2]string{{"6d", "adopted"}, {"3d", "lapsed"}} {
 		enter(p, "for", c[0]+kb.Enter, "for: "+c[0])
 		p.Await(`document.querySelector(".run-tab .before").textContent === "before your change: ` + c[1] + `"`)

@@ -282,7 +282,7 @@ func TestNotInText(t *testing.T) {
 		return strings.NewReplacer("0..6, step: 2", "0..60", "patrols: 4, ", "").Replace(text)
 	}, 1440, 900, false)
 	p.Await(`document.querySelector(".matrix input[type=range]:enabled") !== null`)
-	if got := browser.Eval[string](p, `document.querySelector(".matrix output").textContent`); got != "not included" {
+	if got := browser.Eval[string](p, `document.querySelector(".matrix output").textContent`); got != "not in the text" {
 		t.Errorf("the page shows the value %q, want “not in the text”", got)
 	}
 	click(p, ".matrix input[type=range]")
