@@ -24,7 +24,7 @@ func TestManyViolations(t *testing.T) {
 	if listed(last) != mostViolations || listed(end) != n {
 		t.Errorf("the last move lists %d violations, and the end %d; want %d and %d", listed(last), listed(end), mostViolations, n)
 	}
-	for _, want := range []string{fmt.Sprintf("So far %d violations", n), fmt.Sprintf("violation %d,", n)} {
+	for _, want := range []string{fmt.Sprintf("%d violations counted so far", n), fmt.Sprintf("violation %d,", n)} {
 		if !slices.ContainsFunc(last.Lines, func(l report.Line) bool { return strings.Contains(l.Text, want) }) {
 			t.Errorf("after the last move: got %v, want %q", last.Lines, want)
 		}

@@ -26,7 +26,7 @@ func TestPathOnTheMap(t *testing.T) {
 	if got, want := browser.Eval[int](p, marks), run.Report.Plans[0].Version; got != want || want < 3 {
 		t.Errorf("at the end, the map has %d texts, want %d, and at least 3", got, want)
 	}
-	if got := browser.Eval[string](p, textOf(".talks")); !strings.Contains(got, "better deal for all") || !strings.Contains(got, "not a forecast") {
+	if got := browser.Eval[string](p, textOf(".talks")); !strings.Contains(got, "better deal for every") || !strings.Contains(got, "not a forecast") {
 		t.Errorf("the page says %q, want the better deal, and that this is no forecast", got)
 	}
 	p.MustBeClean()
