@@ -423,7 +423,7 @@ func TestDesk(t *testing.T) {
 		t.Errorf("the request that gives Kofi a seat is %s, want %s", got, want)
 	}
 	click(p, ".net .btn")
-	browser.Do(p, chromedp.Focus(chromedp.CSS(`circle[aria-label="Node of South, runs"]`)))
+	browser.Do(p, chromedp.Focus(chromedp.CSS(`circle[aria-label="South's node, running"]`)))
 	browser.Do(p, chromedp.KeyEvent(kb.Enter))
 	if got, want := awaitOneRequest(t, s, "/desk/fault"), `{"room":1,"do":"crash","capitals":["south"]}`; got != want {
 		t.Errorf("the request that crashes South's node is %s, want %s", got, want)
