@@ -50,7 +50,7 @@ script:
 
 // localRead words what a node gives. One that is down keeps what it gave last, if it has its disk.
 func localRead(t *testing.T, m peek.Machine, last string) string {
-	held := "no plan"
+	held := "no plans"
 	if m.Node == nil {
 		if own := ownState([]peek.Machine{m})[0]; len(own.Log) > 0 || own.Snapshot > 0 {
 			return last
@@ -94,19 +94,19 @@ func (p *picture) holds(lane int, at int64) string {
 		switch {
 		case s.Plan == "" || !isOfLane || at < s.From || at >= s.To && !s.Open:
 		case s.Version == 0:
-			return "no plan"
+			return "no plans"
 		default:
 			return copyInWords(s.Version, s.Kind, p.Texts[s.Version-1].Articles)
 		}
 	}
-	return "no plan"
+	return "no plans"
 }
 
 // playAndRead plays a scenario, and returns what each node gave at the half hours.
 func playAndRead(t *testing.T, s *scenarios.Scenario, seed int64) (*trace.Run, map[terms.Instant][]string) {
 	var nodes peek.Run
 	run, reads := &trace.Run{Scenario: s, Seed: seed}, map[terms.Instant][]string{}
-	held, now := slices.Repeat([]string{"no plan"}, len(s.Charter.Capitals)), s.Start
+	held, now := slices.Repeat([]string{"no plans"}, len(s.Charter.Capitals)), s.Start
 	watch := func(e sim.Event) {
 		run.Events, now = append(run.Events, e), max(now, e.Time)
 	}
