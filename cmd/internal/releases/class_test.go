@@ -43,7 +43,8 @@ func testClass(t *testing.T, old, now user) {
 	post(t, students[0], phones+"/seat/note", fmt.Sprintf(`{"to":%q,"text":"A private note"}`, lobby.Rooms[0].Seats[1].ID))
 	post(t, http.DefaultClient, desk+"/news", `{"to":"all","text":"It rains"}`)
 	post(t, http.DefaultClient, desk+"/clock", `{"do":"pause"}`)
-	was := decode(t, watch(t, desk, showing("abstain", "It rains", "A private note")))
+	view := watch(t, desk, showing("abstain", "It rains", "A private note"))
+	was := decode(t, strings.ReplaceAll(view, `"Text 1, by`, `"Version 1, by`)) // the caption up to 0.13.0
 	stop()
 
 	desk, _ = startClass(now)

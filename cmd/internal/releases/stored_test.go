@@ -1,8 +1,10 @@
 package releases
 
 import (
+	"encoding/json"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -85,7 +87,7 @@ func testConference(t *testing.T, old, now user) {
 		for _, id := range capitals {
 			moves := strings.SplitAfter(in("record --json --at "+id), "\n") // the record has grown
 			same(t, record, strings.Join(moves[:min(len(moves), strings.Count(record, "\n"))], ""), "reason", "reasons", "detail", "index", "raft_term")
-			same(t, plans, in("plans --json --at "+id), "because", "state")
+			same(t, withSortedDrafts(t, plans), withSortedDrafts(t, in("plans --json --at "+id)), "because", "state")
 			in("say again --as " + id)
 		}
 		now.do("down --data " + data)
@@ -98,4 +100,19 @@ func same(t *testing.T, was, is string, free ...string) {
 	for _, d := range differences(decode(t, was), decode(t, is), "", free) {
 		t.Error(d)
 	}
+}
+
+// withSortedDrafts sorts the terms of each plan's draft. Their order has no meaning, and 0.13.0 listed amended terms last.
+func withSortedDrafts(t *testing.T, plansJSON string) string {
+	var plans []map[string]any
+	check(t, json.Unmarshal([]byte(plansJSON), &plans))
+	termOf := func(setting any) string { return setting.(map[string]any)["term"].(string) }
+	for _, plan := range plans {
+		draft, _ := plan["draft"].(map[string]any)
+		settings, _ := draft["terms"].([]any)
+		slices.SortFunc(settings, func(a, b any) int { return strings.Compare(termOf(a), termOf(b)) })
+	}
+	sorted, err := json.Marshal(plans)
+	check(t, err)
+	return string(sorted)
 }
