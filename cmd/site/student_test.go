@@ -24,7 +24,7 @@ var student string
 // free text, and checks that play only once.
 func quickExercise(t *testing.T) []byte {
 	t.Helper()
-	changes := strings.NewReplacer("\nchecks:", "  - {id: why, ask: Explain the outcome}\n\nchecks:", "    expect:", "    seeds: 1\n    expect:",
+	changes := strings.NewReplacer("\nchecks:", "\n  - {id: why, ask: Explain the outcome}\n\nchecks:", "    expect:", "    seeds: 1\n    expect:",
 		"script:\n", "script:\n  - {at: 9d, crash: harbour}\n")
 	files := fstest.MapFS{}
 	for _, name := range []string{"brief.md", "lesson.yaml", "start/talks.yaml", "solution/talks.yaml", "wrong/one-party/talks.yaml"} {

@@ -289,12 +289,12 @@ func TestWithoutKeys(t *testing.T) {
 		}
 	}
 	check("expel a with", "a")
-	check("cannot be recovered", "a", "b")
+	check("cannot make moves again", "a", "b")
 	charter.Capitals[0].Role = terms.Observer
 	check("expel b, then a", "a", "b")
 	charter.Capitals[0].Role, charter.Membership = terms.Mediator, &terms.Rule{Kind: terms.RuleYes, N: 3}
 	check("expel a, then b", "a", "b")
-	check("cannot be recovered", "a", "b", "c")
+	check("cannot make moves again", "a", "b", "c")
 }
 
 // cannotRun skips a test for which this machine lacks a right. In CI, the test fails instead.
