@@ -50,6 +50,8 @@ func TestLivePage(t *testing.T) {
 		t.Error("the page has run JavaScript from a text of the scenario")
 	}
 	q := browser.Open(t, server.URL+"/", wide, 900, false)
+	q.Await(`document.querySelector(".party.no") !== null`) // the moves arrive after the page has loaded
+	q.Await(`document.querySelector(".machine-state").innerText.includes("Raft term 2")`)
 	for _, part := range []string{".outcome", ".reasons .articles", ".machine-state"} {
 		if a, b := browser.Eval[string](p, textOf(part)), browser.Eval[string](q, textOf(part)); a != b {
 			t.Errorf("%s: the first page shows %q, and the page that was opened later shows %q", part, a, b)
