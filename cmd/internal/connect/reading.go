@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/urfave/cli/v2"
@@ -45,7 +46,10 @@ const LookUpTime = 2 * time.Second
 // the conference has no scenario, the result is an empty one.
 func ScenarioOf(e *console.Env, c *cli.Context, s *Session) (*scenarios.Scenario, error) {
 	if c.IsSet("from") {
-		file, err := inputs.LoadOne(e, c.String("from"))
+		if s.loadFrom == nil {
+			s.loadFrom = sync.OnceValues(func() (*inputs.Source, error) { return inputs.LoadOne(e, c.String("from")) })
+		}
+		file, err := s.loadFrom()
 		if err != nil {
 			return nil, err
 		}

@@ -15,6 +15,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/inputs"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
@@ -42,6 +43,9 @@ type Session struct {
 	Reader      *api.Client      // client for reads
 	Consistency node.Consistency // how recent the result of a read must be
 	Charter     *terms.Charter   // the conference's charter; nil unless the command makes a move for a capital
+
+	// loadFrom reads the file of --from only once, because it prints the file's errors, and the file can be a pipe.
+	loadFrom func() (*inputs.Source, error)
 }
 
 // PIDOf returns the id of a capital's process on this machine. It returns 0 if there is none, or if

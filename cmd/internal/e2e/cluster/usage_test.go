@@ -44,6 +44,9 @@ func TestClusterUsageErrors(t *testing.T) {
 		if a.Status != 2 || !strings.Contains(a.Stderr, want) {
 			t.Errorf("parley %s: exit status %d, want 2 and an error with %q; got:\n%s%s", line, a.Status, want, a.Out, a.Stderr)
 		}
+		if first, _, _ := strings.Cut(a.Stderr, "\n"); strings.Count(a.Stderr, first) > 1 {
+			t.Errorf("parley %s repeats its error:\n%s", line, a.Stderr)
+		}
 	}
 }
 
