@@ -127,7 +127,7 @@ func (l *lessonCall) start(args []string) error {
 		}
 		wrote = append(wrote, "notes.md")
 	}
-	text := headed(x, x.Brief) + "\n"
+	text := headed(x, x.Brief)
 	if aside != "" {
 		text += fmt.Sprintf("Renamed the old directory to %s.\n", aside)
 	}

@@ -33,7 +33,9 @@ func findExercise(word string) (*lessons.Lesson, error) {
 }
 
 // headed returns a text of an exercise below its title, without characters that control a terminal.
-func headed(x *lessons.Lesson, body string) string { return text.Clean(x.Heading() + "\n\n" + body) }
+func headed(x *lessons.Lesson, body string) string {
+	return text.Clean(x.Heading()+"\n\n"+body) + "\n"
+}
 
 // nameOfExercise returns "exercise 3" or, for a teacher's own, "the exercise".
 func nameOfExercise(x *lessons.Lesson) string {
