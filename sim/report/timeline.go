@@ -207,7 +207,7 @@ func (t *Timeline) steps(items []sim.Item) []Step {
 			s.Text = t.Whose(t.leader) + " node is already leader"
 		}
 		if it.Failed != "" {
-			s.Text = "Not applied: " + s.Text + " " + it.Failed
+			s.Text = "Not applied: " + s.Text + " " + text.UpperFirst(it.Failed)
 		}
 	case sim.ItemNotPlayed:
 		if s.Text = "Skipped: " + it.Text; it.Fault != nil {
