@@ -36,7 +36,8 @@ func newMeters(capital Capital, streams *requestCounter, o *Options) *meters {
 	auto := promauto.With(registry)
 	m := &meters{
 		requests: auto.NewCounterVec(prometheus.CounterOpts{Name: "parley_http_requests_total",
-			Help: "Requests, by route and status. Status 0 means that the request ended before the response body started."}, []string{"method", "route", "status"}),
+			Help: "Requests, by route and status. Status 0 means that the request ended before the response body started."},
+			[]string{"method", "route", "status"}),
 		seconds: auto.NewHistogramVec(prometheus.HistogramOpts{Name: "parley_http_request_seconds",
 			Help:    "Request duration in seconds. Event streams and backups are not counted.",
 			Buckets: prometheus.ExponentialBuckets(0.0005, 4, 9)}, []string{"method", "route"}),

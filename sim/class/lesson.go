@@ -45,7 +45,8 @@ func (c *Class) limitFacts(r *AfterRoom, t *workbench.Table) (facts []fact) {
 			continue // the text has passed without the consent of this capital, or there is no student to ask
 		}
 		if why := c.against(x.ID, t.Plan.Terms, false); why != "" {
-			facts = append(facts, fact{fmt.Sprintf("In room %d, %s accepted less than its minimum.", room, x.Name), why, fmt.Sprintf("Why did %s sign?", x.Name), x.ID})
+			what := fmt.Sprintf("In room %d, %s accepted less than its minimum.", room, x.Name)
+			facts = append(facts, fact{what, why, fmt.Sprintf("Why did %s sign?", x.Name), x.ID})
 		} else if a := policy.Assess(c.scenario, x.ID, t.Plan.Terms); a.Scored && a.Points == a.WalkAway {
 			facts = append(facts, fact{fmt.Sprintf("In room %d, %s accepted exactly its minimum.", room, x.Name),
 				fmt.Sprintf("The plan is worth %s to %s, the minimum that it can accept.", text.Points(a.Points), x.Name),

@@ -16,7 +16,8 @@ func (c *Class) textIn(r *room, t *workbench.Table) *Text {
 	v := &t.Plan
 	stages := c.scenario.Charter.Procedure(v.Procedure).Stages
 	stage := &stages[slices.IndexFunc(stages, func(s terms.Stage) bool { return s.Name == v.Stage })]
-	x := &Text{Room: r.number, Version: v.Version, State: fmt.Sprintf("Version %d", v.Version), Rule: "Voting rule: " + c.words.Rule(stage.Rule) + ".", Headline: t.Now.Headline, Reason: t.Now.Reason,
+	x := &Text{Room: r.number, Version: v.Version, State: fmt.Sprintf("Version %d", v.Version),
+		Rule: "Voting rule: " + c.words.Rule(stage.Rule) + ".", Headline: t.Now.Headline, Reason: t.Now.Reason,
 		Parties: slices.Clone(t.Now.Parties), Rows: c.rows(v.Terms, nil), Open: v.Outcome == terms.Open, Signed: v.Outcome == terms.Adopted, Cited: []string{},
 		Abstain: stage.Rule.Kind != terms.RuleUnanimous && stage.Rule.Kind != terms.RuleConsentOf, Changed: c.changes(t), Vetoes: vetoHolders(t)}
 	x.Title = x.State + ", by " + c.player(lastProposal(t).Move.Capital, c.computerMade(r, lastProposal(t)))

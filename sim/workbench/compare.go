@@ -85,8 +85,11 @@ func (e *Engine) compare(ctx context.Context, q *question) (*comparison, error) 
 			differ++
 		}
 	}
-	c.Differ = fmt.Sprintf("%d of %s %s", differ, text.Count(len(d.Articles), "term"),
-		map[bool]string{true: "differs", false: "differ"}[differ == 1])
+	verb := "differ"
+	if differ == 1 {
+		verb = "differs"
+	}
+	c.Differ = fmt.Sprintf("%d of %s %s", differ, text.Count(len(d.Articles), "term"), verb)
 	c.Groups, _ = groupsOf(d.Table, 2)
 	for i, g := range c.Groups {
 		c.Groups[i].Folded = g.Folded && g.ID == "same" // what differs is what a comparison is for

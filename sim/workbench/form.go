@@ -240,8 +240,13 @@ func (o *outline) refusedBy(id string) string {
 	for _, need := range p.Policy.Needs {
 		all = append(all, "a plan without "+o.w.Limit(need))
 	}
-	return cmp.Or(strings.Join(all, "; "),
-		map[bool]string{true: "nothing: accepts any plan", false: "nothing is known"}[p.Policy.AcceptsAll])
+	switch {
+	case len(all) > 0:
+		return strings.Join(all, "; ")
+	case p.Policy.AcceptsAll:
+		return "nothing: accepts any plan"
+	}
+	return "nothing is known"
 }
 
 // partySheet returns the sheet for a party: its name, the smallest number of points that it accepts

@@ -38,7 +38,8 @@ func importInto(ctx context.Context, g *grid.Grid, o ImportOptions) *importing {
 		if after, x.err = m.merge(); x.err == nil {
 			before := *q.s
 			before.Unread = x.sheet.UnreadBeyond(q.s.Unread)
-			x.text, x.assumed = m.text, []string{"Kept from the existing scenario: " + text.Join(briefing.BeyondSheet(&before, positions.Of(q.s, nil)), "and") + "."}
+			kept := text.Join(briefing.BeyondSheet(&before, positions.Of(q.s, nil)), "and")
+			x.text, x.assumed = m.text, []string{"Kept from the existing scenario: " + kept + "."}
 		}
 		if x.err == nil && x.text != o.Into {
 			x.assumed = append(x.assumed, keptHeading(x.sheet, after)...)

@@ -154,8 +154,11 @@ func previewValues(lines []string) map[string]string {
 		for _, row := range a.Rows {
 			all = append(all, text.Quoted(row.Label))
 		}
-		says = "Read as " + Number(len(all)) + map[bool]string{true: " durations: ",
-			false: " values: "}[a.Kind == terms.KindDuration] + text.Join(all, "and") + "."
+		noun := "values"
+		if a.Kind == terms.KindDuration {
+			noun = "durations"
+		}
+		says = "Read as " + Number(len(all)) + " " + noun + ": " + text.Join(all, "and") + "."
 	}
 	return map[string]string{"says": says}
 }

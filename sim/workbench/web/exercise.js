@@ -114,9 +114,11 @@ export class Exercise {
     const old = checked && checked.text !== work.text;
     this.result.hidden = !checked && !work.passed_at;
     this.fill(parts.verdict, checked && [checked.result, old], () => [h("h3", {}, checked.result), old && h("p.sub", {}, "You have changed the file since this check.")]);
+    const passedNote = work.passed_files
+      ? "Your passing result and file are saved, so you can keep experimenting."
+      : "You have passed this exercise.";
     this.fill(parts.passed, work.passed_at && [Boolean(work.passed_files)], () => [
-      h("p", {}, work.passed_files ? "Your passing result and file are saved, " +
-        "so you can keep experimenting." : "You have passed this exercise."), forTeacher(this.kept)]);
+      h("p", {}, passedNote), forTeacher(this.kept)]);
     this.fill(parts.checks, checked && [checked.checks, checked.tries], () => [lines(checked.checks),
       checked.tries && [h("p.sub", {}, `The scenario was run ${count(checked.tries.length, "time")}, with different delays each time:`),
         lines(toldOnce(checked.tries), ".tries")]]);
@@ -308,8 +310,9 @@ export function exercises(list, kept, open) {
     pick.value = "";
     if (!work?.pack) return put(wrong, "This is not an exercise file. Choose the file from your teacher that ends in .exercise.json.");
     const before = kept[work.lesson];
-    if (before && before.pack !== work.pack && predicted(before) && !confirm("You have already started a different version of " +
-      "this exercise. Replace your work?")) return;
+    const replacesWork = before && before.pack !== work.pack && predicted(before);
+    const question = "You have already started a different version of this exercise. Replace your work?";
+    if (replacesWork && !confirm(question)) return;
     await choose({ fresh: { work } });
   } });
   const buttons = h("p.row", {},

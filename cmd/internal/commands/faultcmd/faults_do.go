@@ -126,7 +126,8 @@ func changeLines(ctx context.Context, conference *host.Conference, f *scenarios.
 		failed = append(failed, <-errs)
 	}
 	if err := errors.Join(failed...); err != nil {
-		return "", fmt.Errorf("%s was only partly applied: %v\nRun \"parley status\" to check the links", f.Kind, err) // not wrapped: a time-out would lose this text
+		// The error is not wrapped, because a timeout would then lose this text.
+		return "", fmt.Errorf("%s was only partly applied: %v\nRun \"parley status\" to check the links", f.Kind, err)
 	}
 	return linesDone(f), nil
 }

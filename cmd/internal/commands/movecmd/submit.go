@@ -25,7 +25,8 @@ import (
 // such commands have.
 func MoveFlags(more ...cli.Flag) []cli.Flag {
 	return connect.ClusterFlags(append(more,
-		&cli.Uint64Flag{Name: "number", Usage: "retry a move without recording it twice; after an UNKNOWN result, use the `N` shown in the output", DefaultText: "a new move",
+		&cli.Uint64Flag{Name: "number", DefaultText: "a new move",
+			Usage:  "retry a move without recording it twice; after an UNKNOWN result, use the `N` shown in the output",
 			Action: console.CheckValue("number", "a move number of 1 or more", func(n uint64) bool { return n > 0 })},
 		&cli.StringFlag{Name: "time", Usage: "set the move's timestamp to `TIME`, such as 2025-03-08T21:05:00Z", DefaultText: "now"},
 		&cli.StringFlag{Name: "saying", Aliases: []string{"reason"}, Usage: "attach the comment `TEXT` to the move"})...)
