@@ -36,7 +36,8 @@ func (t *Timeline) planEvent(e *terms.Event) (text.Look, string) {
 		rest = fmt.Sprintf("is now at version %d", e.Version)
 	case terms.EventDecided:
 		t.adopted[e.Plan] = e.Detail == string(terms.Adopted)
-		look, rest = outcomeLooks[terms.Outcome(e.Detail)], "is "+strings.ToUpper(e.Detail)+t.vetoedAt(e)+t.bySilence(e)
+		outcome := terms.Outcome(e.Detail)
+		look, rest = outcomeLooks[outcome], outcomeIs(outcome)+t.vetoedAt(e)+t.bySilence(e)
 	case terms.EventInForce:
 		look, rest = text.Good, t.entersIntoForce(e)
 	case terms.EventExtended:

@@ -9,7 +9,7 @@ parts: [script]
 
 facts:
   - "day 1: London proposes “A truce in the air”"
-  - "day 11: “A truce in the air” is LAPSED. not voted (2): Kyiv and Moscow"
+  - "day 11: “A truce in the air” has LAPSED. not voted (2): Kyiv and Moscow"
 
 questions:
   - id: stored
@@ -81,9 +81,9 @@ feedback:
   too-early: >-
     On {day}, {by}'s consent was refused: {reason}. A consent must come after the proposal.
   not-adopted: >-
-    The truce is {outcome}, not adopted. {because} Go through Kyiv's and Moscow's moves in order.
+    The outcome is “{outcome}”, not “adopted”. {because} Go through Kyiv's and Moscow's moves in order.
   quorum: >-
-    With the nodes of Paris and Warsaw down, the truce is {outcome}. {because} The other three nodes must all be up and able to
+    With the nodes of Paris and Warsaw down, the outcome is “{outcome}”. {because} The other three nodes must all be up and able to
     reach each other to commit a move. Does your script prevent that?
 
 hints:

@@ -88,7 +88,7 @@ feedback:
     This step is not allowed: {step}. Change only the four steps of day 3 at 09:00 that cut links. Leave all other steps as they
     were, including the crash.
   never: >-
-    At the end the truce is {outcome}. {because} The links must work again on day 5, so that Kyiv can retry.
+    At the end the outcome is “{outcome}”. {because} The links must work again on day 5, so that Kyiv can retry.
 
 hints:
   - "The step {cut: {from: a, to: b}} stops messages from a to b. Messages from b to a still arrive."

@@ -75,9 +75,9 @@ feedback:
     Kyiv consented to version 1 on {day}. Paris's amendment on day 4 cancelled all earlier consents, because they were for
     a different version. Version 2 lacks the consent of {missing}.
   missing: >-
-    The offer is {outcome}. {because} It needs Kyiv's consent to version 2.
+    The outcome is “{outcome}”. {because} It needs Kyiv's consent to version 2.
   depends: >-
-    If London's node crashes on day 4, the offer is {outcome}. So your solution depends on that node. How can Kyiv consent to
+    If London's node crashes on day 4, the outcome is “{outcome}”. So your solution depends on that node. How can Kyiv consent to
     version 2, whichever node is leader?
 
 hints:

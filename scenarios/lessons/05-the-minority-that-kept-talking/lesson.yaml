@@ -12,7 +12,7 @@ facts:
   - "day 2: Kyiv consents to “A truce in the air”"
   - "day 3: Network partition: Washington, Paris | London, Kyiv, Warsaw"
   - "day 4: Washington consents to “A truce in the air”, but its node has no quorum"
-  - "day 8: “A truce in the air” is LAPSED"
+  - "day 8: “A truce in the air” has LAPSED"
   - "day 9: Refused: Washington's consent to “A truce in the air”"
 
 questions:

@@ -74,14 +74,14 @@ feedback:
   too-many: >-
     You changed how {n} members voted on the {plan}: {who}. Change exactly one.
   tower-failed: >-
-    On {day} the tower is {outcome}. {because} It needs five consents, and no objection from a permanent member.
+    On {day} the tower's outcome is “{outcome}”. {because} It needs five consents, and no objection from a permanent member.
   paris-consents: >-
     In your file Paris consents to the tower, which the task rules out. How else can Paris vote?
   by-another-name: >-
-    In your file London calls its objection a veto, but on {day} the fee is {outcome}. {because} A plan is vetoed only if it has
+    In your file London calls its objection a veto, but on {day} the fee's outcome is “{outcome}”. {because} A plan is vetoed only if it has
     enough consents.
   fee-failed: >-
-    On {day} the fee is {outcome}, not vetoed. {because} To be vetoed, it needs five consents and an objection from a permanent
+    On {day} the fee's outcome is “{outcome}”, not “vetoed”. {because} To be vetoed, it needs five consents and an objection from a permanent
     member.
 
 hints:

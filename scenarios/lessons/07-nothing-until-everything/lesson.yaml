@@ -85,7 +85,7 @@ feedback:
     Moscow accepted both plans, but no consent from Kyiv was recorded. Your script uses "when", which holds a step back until
     its condition is true. With "if", the consent is sent immediately, together with its condition.
   not-both: >-
-    Moscow accepted both plans, but the {plan} is {outcome}. {because}
+    Moscow accepted both plans, but the outcome of the {plan} is “{outcome}”. {because}
   exchange-alone: >-
     On {day} the exchange was adopted, although Moscow says no to the truce. Kyiv's consent to the exchange must count only if
     the truce is adopted.

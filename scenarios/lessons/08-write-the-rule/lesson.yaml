@@ -46,11 +46,11 @@ checks:
 feedback:
   vote-wrong: >-
     In the {plan} vote, {consent} consented. That is {n} of nine members, with {share} % of the population. Under the treaty the
-    act is {want}, but under your rule it is {outcome}.
+    act is {want}, but your rule gives “{outcome}”.
   other-wrong: >-
     Your rule is right for {right} of the {all} possible votes. It gets this one wrong: {consent} consented. That is {n} of nine
-    members, with {share} % of the population. All others objected. Under the treaty the act is {want}, but under your rule it
-    is {got}. {why}
+    members, with {share} % of the population. All others objected. Under the treaty the act is {want}, but your rule
+    gives “{got}”. {why}
   not-heads: >-
     Your rule names members, but the treaty only counts members and population. Write it with shares and numbers.
 

@@ -76,7 +76,7 @@ feedback:
     All three accept your plan, which is worth {points}. But another deal is worth {better}, so somebody can gain without
     anybody losing. You may have to change several terms at once.
   not-adopted: >-
-    The plan is {outcome}. {because}
+    The outcome is “{outcome}”. {because}
 
 hints:
   - "Make a table with a row for each value of each term, and a column for each of the three capitals."

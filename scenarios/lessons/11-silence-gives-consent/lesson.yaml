@@ -89,7 +89,7 @@ feedback:
   kyiv-not-asked: >-
     On {day} the plan was adopted, and Kyiv never voted against it. Is Kyiv a member of a stage that waits for its vote?
   nobody-quiet: >-
-    In this run Kyiv is in favour and Paris's node is down, and the plan is {outcome}. {because} Give Kyiv a day to vote, and
+    In this run Kyiv is in favour and Paris's node is down, and the outcome is “{outcome}”. {because} Give Kyiv a day to vote, and
     let the silence of the others count as consent.
   too-slow: >-
     In this run nobody is against the plan, but it is still open on day 10. A stage with a silent member can last for its whole

@@ -69,10 +69,10 @@ feedback:
     On {day} Dogwood proposed version {version}, with {terms}. Dogwood's own red lines forbid this. The first line that your
     program receives lists them (red_lines). Check them before you amend the plan.
   not-adopted: >-
-    The plan is {outcome}. {because} Look at the run up to {day}. Does your program respond to each veto by amending the terms
+    The outcome is “{outcome}”. {because} Look at the run up to {day}. Does your program respond to each veto by amending the terms
     that it names?
   not-adopted-others: >-
-    The check gave the others different red lines, and the plan is {outcome}. {because} Your program must learn from each veto,
+    The check gave the others different red lines, and the outcome is “{outcome}”. {because} Your program must learn from each veto,
     and may have to change the same term more than once.
   never-proposed: >-
     Nobody proposed the plan. Your program must make the first move: {"propose": "truce"}.

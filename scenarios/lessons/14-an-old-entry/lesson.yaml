@@ -14,7 +14,7 @@ facts:
   - "day 4: Paris's node is elected leader (Raft term 4)"
   - "day 5: Nodes crashed: Paris and Warsaw"
   - "day 5: Moscow's node is elected leader (Raft term 5)"
-  - "day 11: “A truce in the air” is LAPSED. consent (1): Moscow"
+  - "day 11: “A truce in the air” has LAPSED. consent (1): Moscow"
 
 questions:
   - id: stored
@@ -57,7 +57,7 @@ feedback:
   other-steps: >-
     This step is not allowed: {step}. Change only the step of day 4 that says which nodes do not get Paris's entries.
   not-recorded: >-
-    Paris got no confirmation on day 4 that its consent was committed. On day 5 {leader} was elected, and the truce is {outcome}.
+    Paris got no confirmation on day 4 that its consent was committed. On day 5 {leader} was elected, and the outcome is “{outcome}”.
     How many nodes have told Paris that they have an entry of its current term?
   too-many: >-
     Paris's consent is committed, but your file lets Paris's entries reach every running node. Three of the five nodes are enough.

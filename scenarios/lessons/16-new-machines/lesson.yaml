@@ -55,11 +55,11 @@ feedback:
     The nodes of Paris, London and Warsaw must each be wiped and then restarted by day 6 at 09:00. Your script does not do that
     for {who}.
   no-leader: >-
-    The truce is {outcome}. {because} Too few voters were left. A new node becomes a voter only when a majority of the current
+    The outcome is “{outcome}”. {because} Too few voters were left. A new node becomes a voter only when a majority of the current
     voters commits that change.
   no-reserve: >-
     On {day} the check erased Kyiv's disk while the nodes of {who} were being replaced. Fewer than three nodes still had the log,
-    and the truce is {outcome}. Start each new node before you wipe the next one.
+    and the outcome is “{outcome}”. Start each new node before you wipe the next one.
   two-at-once: >-
     On {day} the nodes of {who} had empty disks at the same time. If Kyiv lost its disk at that moment, fewer than three nodes
     would have the log. Start each new node before you wipe the next one.

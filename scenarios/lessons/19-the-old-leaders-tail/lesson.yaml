@@ -10,7 +10,7 @@ steps: [{do: crash, at: 2d, most: 1}]
 
 facts:
   - "day 2: Paris cannot tell yet whether its consent to “A truce in the air” was committed"
-  - "day 5: “A truce in the air” is LAPSED"
+  - "day 5: “A truce in the air” has LAPSED"
   - "day 7: Refused: Paris's consent"
 
 questions:

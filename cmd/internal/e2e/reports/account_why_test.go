@@ -33,7 +33,7 @@ func checkWhy(t *testing.T, r *sim.Report, text string, byFault, thorough bool) 
 	checkSaid(t, "why", a.Status+"\n"+a.Details, r, r.EndedAt, true)
 	for _, c := range a.Causes {
 		at := c.At
-		if strings.Contains(c.Text, " is "+strings.ToUpper(string(a.Outcome))) { // without a quorum, a deadline is recorded later than it passed
+		if strings.Contains(c.Text, " "+strings.ToUpper(string(a.Outcome))) { // without a quorum, a deadline is recorded later than it passed
 			at = r.Plans[0].DecidedAt
 		}
 		checkSaid(t, "a cause of why", c.Text, r, at, true)
