@@ -19,8 +19,12 @@ func dragPartition(w *browser.WebDriver) {
 	w.Click(`//button[.="Examples"]`)
 	w.Click(`//button[b="A veto is lost in a network partition"]`)
 	w.Await(`//*[@aria-label="End of the network partition"]`)
-	w.Drag(`["Start", "End"].map((end) => document.querySelector('[aria-label="' + end + ' of the network partition"]').getBoundingClientRect())
-		.reduce((a, b) => [[b.x + 6, b.y + 16], [(a.x + b.x) / 2 + 6, b.y + 16]])`)
+	w.Drag(`(() => {
+		const end = document.querySelector('[aria-label="End of the network partition"]').getBoundingClientRect();
+		const day = [...document.querySelectorAll(".run-tab text")].find((label) => label.textContent === "Day 5");
+		const y = end.y + end.height / 2;
+		return [[end.x + end.width / 2, y], [day.getBoundingClientRect().x, y]];
+	})()`)
 	w.Await(`//h1[starts-with(., "Rejected")]`)
 	w.Await(`//*[@aria-busy="false"]//ins[.="2d"]`)
 	w.Click(`//button[.="Undo"]`)
