@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"os"
 	"os/exec"
+	"os/signal"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -159,6 +160,10 @@ func TestAPlayLeavesNothingBehind(t *testing.T) {
 		"a hang-up":   func(p *pseudoTerminal, _ int) { _ = p.cmd.Process.Signal(syscall.SIGHUP) },
 		"a dead node": func(_ *pseudoTerminal, node int) { _ = syscall.Kill(node, syscall.SIGKILL) },
 	} {
+		if name == "a hang-up" && signal.Ignored(syscall.SIGHUP) {
+			t.Log("NOT RUN: a hang-up, which parley play ignores under nohup")
+			continue
+		}
 		p, m := playOnTerminal(t)
 		configs, err := host.Configs(m.Folder)
 		p.check(err)
