@@ -110,7 +110,7 @@ func (p *parser) unsureScores(party *Party, v value) []string {
 }
 
 // lintAccepts warns if a capital accepts a value that one of its own firm limits excludes.
-func (p *parser) lintAccepts(f value) {
+func (p *linter) lintAccepts(f value) {
 	for _, party := range p.scenario.Parties {
 		if party.Policy == nil || len(party.Policy.Accepts) == 0 {
 			continue

@@ -28,7 +28,7 @@ func (s *Scenario) OpenedByBargainer() *Plan {
 
 // lintBargains warns if capitals bargain, but none of them can draft, or if they count points over
 // more deals than they can compare.
-func (p *parser) lintBargains(f value) {
+func (p *linter) lintBargains(f value) {
 	s := p.scenario
 	first := slices.IndexFunc(s.Parties, Party.bargains)
 	if first < 0 {

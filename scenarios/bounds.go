@@ -13,7 +13,7 @@ const MaxSize = 1 << 20
 
 // readText returns the text of a file: see [textfile.Decode]. It ends the reading if the file is too
 // large, or is not text.
-func (p *parser) readText(src []byte) *textfile.File {
+func (p *reader) readText(src []byte) *textfile.File {
 	if len(src) > MaxSize {
 		p.stop(Position{1, 1}, "", "the file is too large (limit: %d bytes)", MaxSize)
 	}
@@ -38,7 +38,7 @@ func (p *parser) readText(src []byte) *textfile.File {
 }
 
 // checkKeys ends the reading if a mapping has too many keys.
-func (p *parser) checkKeys(at Position, keys int) {
+func (p *reader) checkKeys(at Position, keys int) {
 	if keys > maxEntries {
 		p.stop(at, "", "too many keys in one mapping (limit: %d)", maxEntries)
 	}

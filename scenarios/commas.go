@@ -11,7 +11,7 @@ import (
 
 // endsAtComma checks whether the i-th key of a mapping is really a part of a value with a comma,
 // as "at last" in {saying: Peace, at last}. If so, it reports the comma and returns true.
-func (p *parser) endsAtComma(v value, i int) bool {
+func (p *reader) endsAtComma(v value, i int) bool {
 	first := i
 	for first > 0 && v.entries[first].bare {
 		first--
@@ -80,7 +80,7 @@ func numberHint(key, written string) string {
 
 // checkOptionComma checks the i-th option of {un: The UN, the EU and NATO} for being the rest of
 // the title before it.
-func (p *parser) checkOptionComma(v value, i int) {
+func (p *reader) checkOptionComma(v value, i int) {
 	e := v.entries[i]
 	if i == 0 || !e.bare || v.entries[i-1].value.kind != scalar {
 		return

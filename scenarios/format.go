@@ -64,7 +64,7 @@ func (p *parser) decidesWithVeto() terms.DecisionTime {
 }
 
 // mislead warns of words that are read otherwise than most authors mean them. The hint has what to write.
-func (p *parser) mislead(pos Position, path, hint, format string, args ...any) {
+func (p *reader) mislead(pos Position, path, hint, format string, args ...any) {
 	if len(p.warnings) < 3*maxProblems {
 		w := p.newProblem(pos, path, hint, fmt.Sprintf(format, args...))
 		w.Misread, w.misleads = true, true
@@ -73,7 +73,7 @@ func (p *parser) mislead(pos Position, path, hint, format string, args ...any) {
 }
 
 // refuseMisleading makes mistakes of those warnings under format 2. Some are found before the format is known.
-func (p *parser) refuseMisleading() {
+func (p *reader) refuseMisleading() {
 	for _, w := range p.warnings {
 		if p.format2 && w.misleads {
 			p.problem(w.Pos, w.Path, w.Hint, "%s", w.Text)

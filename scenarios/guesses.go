@@ -9,7 +9,7 @@ import (
 // A word that looks like a known one need not mean it: violate is no isolate. So each guess is tried before it is shown.
 
 // guess returns the known word that an unknown one probably means, or "".
-func (p *parser) guess(v value, known []string) string {
+func (p *reader) guess(v value, known []string) string {
 	if p.badGuesses[v.pos] {
 		return ""
 	}
@@ -17,7 +17,7 @@ func (p *parser) guess(v value, known []string) string {
 }
 
 // didYouMean returns the hint with that guess, or "". The next problem of the word gets the corrected line.
-func (p *parser) didYouMean(v value, known []string) string {
+func (p *reader) didYouMean(v value, known []string) string {
 	meant := p.guess(v, known)
 	p.meant[v.pos] = respelling{from: v.text, to: meant}
 	isVote := v.is("vote") || v.is("votes") || v.is("voted")

@@ -15,7 +15,7 @@ var noSpace = lazy.Compile(`^[ ]*(?:- )?([\p{L}\d_.-]+):([^\s:/].*)$`)
 
 // spaceHint returns a hint if [noSpace] matches the given line or the one above it. Comments and
 // empty lines do not count. The YAML library often reports a missing space one line too late.
-func (p *parser) spaceHint(line int) string {
+func (p *reader) spaceHint(line int) string {
 	for i := min(line, len(p.lines)); i > 0; i-- {
 		if m := noSpace().FindStringSubmatch(p.lines[i-1]); m != nil {
 			return fmt.Sprintf("add a space after the colon on line %d: %s: %s", i, m[1], m[2])

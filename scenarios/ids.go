@@ -32,7 +32,7 @@ func isID(t string) bool {
 
 // id reads a name that the author has invented. It returns "" if the name is not allowed. A name
 // with marks is stored in NFC.
-func (p *parser) id(v value) string {
+func (p *reader) id(v value) string {
 	t := p.word(v)
 	plain := spelling.Word(t)
 	if isID(t) && (plain == t || !strings.ContainsFunc(t, markRune)) {

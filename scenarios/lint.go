@@ -7,9 +7,17 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 )
 
+// linter looks for probable mistakes in a scenario that has been read without errors.
+type linter struct {
+	*parser
+
+	settings map[string][]terms.Setting // by the id of a plan: what it sets, in its draft or by an amendment
+	proposed map[string]terms.Duration  // by the id of a plan: how long after the start the script can first propose it
+}
+
 // lint adds warnings about what is allowed, but is probably a mistake. The file must have no
-// errors. Other warnings are added where a value is read: see [parser.warn].
-func (p *parser) lint(f value) {
+// errors. Other warnings are added where a value is read: see [reader.warn].
+func (p *linter) lint(f value) {
 	p.settings, p.proposed = map[string][]terms.Setting{}, map[string]terms.Duration{}
 	for i := range p.scenario.Plans {
 		p.settings[p.scenario.Plans[i].ID] = slices.Clip(p.scenario.Plans[i].Draft.Terms)
@@ -69,7 +77,7 @@ func (p *parser) lint(f value) {
 
 // lintUnused warns about terms, rules, procedures and plans that are not used. Each warning says
 // which uses count.
-func (p *parser) lintUnused(f value) {
+func (p *linter) lintUnused(f value) {
 	for _, part := range []struct{ key, warning string }{
 		{"terms", "this term is not used by any plan, amendment, pledge or score"},
 		{"rules", "no stage uses this rule"},
@@ -89,13 +97,13 @@ func (p *parser) lintUnused(f value) {
 }
 
 // hasProgram reports whether a program plays one of the capitals.
-func (p *parser) hasProgram() bool {
+func (p *linter) hasProgram() bool {
 	return slices.ContainsFunc(p.scenario.Parties, func(x Party) bool { return x.Policy != nil && len(x.Policy.Program) > 0 })
 }
 
 // lintStage warns about one stage of a procedure. The parameter i is the index of the stage, and v
 // is the stage as the file has it.
-func (p *parser) lintStage(proc *terms.Procedure, i int, v value) {
+func (p *linter) lintStage(proc *terms.Procedure, i int, v value) {
 	s := &proc.Stages[i]
 	if x := v.at("window"); s.Window.Nominal() > p.scenario.Longest() {
 		p.warn(x, "the window is longer than the run's horizon (%s); use a shorter window or a longer horizon",
@@ -134,7 +142,7 @@ func (p *parser) lintStage(proc *terms.Procedure, i int, v value) {
 
 // lateVetoers returns the capitals whose veto can come too late, because the stage can pass before
 // they answer. The parameter i is the index of the stage, and "vetoers" has the capitals to check.
-func (p *parser) lateVetoers(proc *terms.Procedure, i int, vetoers []string) []string {
+func (p *linter) lateVetoers(proc *terms.Procedure, i int, vetoers []string) []string {
 	ballot, err := p.scenario.Charter.StageBallot(proc, i, nil)
 	if err != nil {
 		return nil
@@ -155,7 +163,7 @@ func (p *parser) lateVetoers(proc *terms.Procedure, i int, vetoers []string) []s
 
 // lintNeeds warns if a plan never sets a term that a capital needs. It ignores capitals that
 // consent in the script, and needs with {set: true}, which ask for the term on purpose.
-func (p *parser) lintNeeds(f value) {
+func (p *linter) lintNeeds(f value) {
 	if p.hasProgram() || p.isForClass() { // programs and students can add terms to a plan
 		return
 	}
@@ -191,7 +199,7 @@ func (p *parser) lintNeeds(f value) {
 // lintScript warns about moves that will be refused. If the file expects a refused move, lintScript
 // skips all moves with the same verb. The item values[i] is step i of the script, as the file
 // writes it.
-func (p *parser) lintScript(values []value) {
+func (p *linter) lintScript(values []value) {
 	expected := map[terms.Verb]bool{}
 	for _, e := range p.expectedLeaves() {
 		if !e.Not {
@@ -226,7 +234,7 @@ func (p *parser) lintScript(values []value) {
 
 // refusal returns why the move of at least one of these capitals will certainly be refused, or ""
 // if that is not certain.
-func (p *parser) refusal(m *terms.Move, by []string) string {
+func (p *linter) refusal(m *terms.Move, by []string) string {
 	if m.Incident != "" && m.Verb != terms.VerbReport && !slices.Contains(p.incidents, m.Incident) {
 		return "no accusation matches " + quote(m.Incident)
 	}
@@ -255,7 +263,7 @@ func (p *parser) refusal(m *terms.Move, by []string) string {
 
 // allowedCapitals returns the capitals that may make a move on a plan. The list can be too long:
 // for "withdraw", it has everyone, not only the proposer.
-func (p *parser) allowedCapitals(m *terms.Move, plan *Plan, proc *terms.Procedure) []string {
+func (p *linter) allowedCapitals(m *terms.Move, plan *Plan, proc *terms.Procedure) []string {
 	verifiers, extenders := plan.Draft.VerifiedBy, cmp.Or(plan.Draft.ExtendedBy, &terms.Body{})
 	if i := slices.IndexFunc(plan.Draft.Steps, func(s terms.Step) bool { return s.ID == m.Step }); i >= 0 {
 		if m.Verb == terms.VerbDo {
@@ -288,7 +296,7 @@ func (p *parser) allowedCapitals(m *terms.Move, plan *Plan, proc *terms.Procedur
 
 // askedCapitals lists the capitals that are asked about a plan: the members of its stages, and
 // those that must consent because a term is reserved to them.
-func (p *parser) askedCapitals(plan *Plan) []string {
+func (p *linter) askedCapitals(plan *Plan) []string {
 	all := slices.Clone(p.scenario.Charter.Reserved(p.settings[plan.ID]))
 	for _, s := range p.scenario.Charter.Procedure(plan.Draft.Procedure).Stages {
 		p.addWork(plan.Pos, len(s.Members))
@@ -300,7 +308,7 @@ func (p *parser) askedCapitals(plan *Plan) []string {
 // vetoHolders lists the capitals that have a veto in one or more stages of a plan: if such a
 // capital objects, the stage cannot pass. If the rule of a stage is not valid, vetoHolders lists
 // all capitals that are asked about the plan.
-func (p *parser) vetoHolders(plan *Plan) (all []string) {
+func (p *linter) vetoHolders(plan *Plan) (all []string) {
 	proc := p.scenario.Charter.Procedure(plan.Draft.Procedure)
 	for i := range proc.Stages {
 		ballot, err := p.scenario.Charter.StageBallot(proc, i, p.settings[plan.ID])

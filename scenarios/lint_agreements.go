@@ -10,7 +10,7 @@ import (
 // lintAgreement warns about a plan that is valid but looks wrong: for example, its agreement would
 // end before the scenario begins. The parameter v is the plan as the file has it, and hasEnd says
 // whether it or its base has the key "lasts".
-func (p *parser) lintAgreement(plan *Plan, v value, hasEnd bool) {
+func (p *linter) lintAgreement(plan *Plan, v value, hasEnd bool) {
 	d := &plan.Draft
 	if len(d.Terms) == 0 && d.Title == "" {
 		p.warn(v.atKey(), "the plan has no terms and no title; add at least one of them")
@@ -39,7 +39,7 @@ func (p *parser) lintAgreement(plan *Plan, v value, hasEnd bool) {
 
 // bindableCapitals lists the capitals that a plan can bind: those that its procedure names under
 // "binds" or, if there are none, those that are asked about the plan.
-func (p *parser) bindableCapitals(plan *Plan) []string {
+func (p *linter) bindableCapitals(plan *Plan) []string {
 	if proc := p.scenario.Charter.Procedure(plan.Draft.Procedure); len(proc.Binds) > 0 {
 		return proc.Binds
 	}
@@ -49,7 +49,7 @@ func (p *parser) bindableCapitals(plan *Plan) []string {
 // lintDuration warns if one of the terms is a duration, but the plan does not have the key "lasts".
 // It also warns about an agreement that ends before the scenario starts, or that can end at once
 // because it lasts only while certain conditions hold.
-func (p *parser) lintDuration(d *terms.Draft, v value, hasEnd bool) {
+func (p *linter) lintDuration(d *terms.Draft, v value, hasEnd bool) {
 	x := v.at("lasts")
 	i := slices.IndexFunc(d.Terms, func(s terms.Setting) bool {
 		timesStep := func(x terms.Step) bool { return x.AfterTerm == s.Term || x.WithinTerm == s.Term }
@@ -77,7 +77,7 @@ func (p *parser) lintDuration(d *terms.Draft, v value, hasEnd bool) {
 
 // whyNoDelay returns why a step of the script will certainly not move the deadline of a plan's step,
 // or "".
-func (p *parser) whyNoDelay(s *Step) string {
+func (p *linter) whyNoDelay(s *Step) string {
 	m := s.Move
 	if m.Verb != terms.VerbExtend || m.Step == "" {
 		return ""
@@ -103,7 +103,7 @@ func containsNot(c *terms.Condition) bool {
 // lintVerifiers warns about a capital that can block reports of its own violations. The parameter b
 // has the capitals that verify, "bound" those that the plan can bind, and "vetoers" those that can
 // stop the plan with an objection.
-func (p *parser) lintVerifiers(v value, b *terms.Body, bound, vetoers []string) {
+func (p *linter) lintVerifiers(v value, b *terms.Body, bound, vetoers []string) {
 	ballot, err := terms.Compile(b.Rule, p.voters(b.Members))
 	if err != nil {
 		return
@@ -118,7 +118,7 @@ func (p *parser) lintVerifiers(v value, b *terms.Body, bound, vetoers []string) 
 
 // lintCycles warns about the first step that can never be due, because steps wait for each other,
 // or one waits for itself.
-func (p *parser) lintCycles(plans value) {
+func (p *linter) lintCycles(plans value) {
 	requires, possible := map[string][]terms.Condition{}, map[string]bool{}
 	for i := range p.scenario.Plans {
 		for _, s := range p.scenario.Plans[i].Draft.Steps {

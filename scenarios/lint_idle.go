@@ -9,7 +9,7 @@ import (
 // These warnings are about lines that seem to decide a vote, and never do.
 
 // lintWeights warns once of each weight that no rule adds up.
-func (p *parser) lintWeights(capitals value) {
+func (p *linter) lintWeights(capitals value) {
 	settled := map[string]bool{}
 	note := func(r *terms.Rule) { settled[r.Of] = true }
 	for _, proc := range p.scenario.Charter.Procedures {
@@ -42,7 +42,7 @@ func (p *parser) lintWeights(capitals value) {
 }
 
 // lintConditionalConsents warns of a yes to one text on the condition that it is another.
-func (p *parser) lintConditionalConsents(steps []value) {
+func (p *linter) lintConditionalConsents(steps []value) {
 	if p.hasProgram() || p.scenario.Bargains() { // they write texts that the file does not have
 		return
 	}
@@ -57,7 +57,7 @@ func (p *parser) lintConditionalConsents(steps []value) {
 }
 
 // needsAmendment reports whether a condition fails for each text that a step of the script can meet.
-func (p *parser) needsAmendment(step int, c terms.Condition) bool {
+func (p *linter) needsAmendment(step int, c terms.Condition) bool {
 	fails := func(part terms.Condition) bool { return p.needsAmendment(step, part) }
 	script := p.scenario.Script
 	own := &script[step]

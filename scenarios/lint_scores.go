@@ -8,7 +8,7 @@ import (
 
 // lintScores warns about a capital that has scores, but never answers. It also warns about values
 // without points.
-func (p *parser) lintScores(f value) {
+func (p *linter) lintScores(f value) {
 	// The capitals that are asked about a used plan, and those that make a move in the script.
 	asked, moves := map[string]bool{}, map[string]bool{}
 	for i := range p.scenario.Plans {
@@ -46,7 +46,7 @@ func (p *parser) lintScores(f value) {
 
 // lintGaps warns if students can choose a number for which a capital has no points. It warns only
 // if the capital has points for two or more single numbers, and none for a range of numbers.
-func (p *parser) lintGaps(f value) {
+func (p *linter) lintGaps(f value) {
 	for _, t := range p.scenario.Charter.Terms {
 		if t.Kind != terms.KindQuantity {
 			continue
@@ -72,7 +72,7 @@ func (p *parser) lintGaps(f value) {
 }
 
 // isForClass reports whether people play the capitals: the file has a key that only a class uses.
-func (p *parser) isForClass() bool {
+func (p *linter) isForClass() bool {
 	s := p.scenario
 	return s.Talk > 0 || len(s.News) > 0 || len(s.Questions) > 0 || slices.ContainsFunc(s.Parties, func(x Party) bool { return x.Brief != "" })
 }
@@ -80,7 +80,7 @@ func (p *parser) isForClass() bool {
 // lintPoints warns if a text sets a quantity or a duration to a value that the scores of a capital
 // do not mention. It warns only if the capital has points for two or more single values of this
 // term. The parameter v is the text as the file has it.
-func (p *parser) lintPoints(text []terms.Setting, v value) {
+func (p *linter) lintPoints(text []terms.Setting, v value) {
 	for _, s := range text {
 		if s.Value.Kind != terms.KindQuantity && s.Value.Kind != terms.KindDuration {
 			continue

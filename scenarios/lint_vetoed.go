@@ -28,7 +28,7 @@ func (p *parser) noteVetoTests(v value, c terms.Condition) {
 }
 
 // lintVetoed warns about the uses of "vetoed" that a veto cannot meet.
-func (p *parser) lintVetoed(f value) {
+func (p *linter) lintVetoed(f value) {
 	for _, x := range p.vetoTests {
 		p.lintVetoTest(x.plan, x.at)
 	}
@@ -38,7 +38,7 @@ func (p *parser) lintVetoed(f value) {
 	}
 }
 
-func (p *parser) lintWaitForVetoed(step *Step, v value) {
+func (p *linter) lintWaitForVetoed(step *Step, v value) {
 	if step.When == nil {
 		return
 	}
@@ -53,7 +53,7 @@ func (p *parser) lintWaitForVetoed(step *Step, v value) {
 	}
 }
 
-func (p *parser) lintVetoTest(id string, v value) {
+func (p *linter) lintVetoTest(id string, v value) {
 	plan := p.scenario.Plan(id)
 	if plan == nil || slices.Contains(p.stageNames(plan), string(terms.Vetoed)) {
 		return
@@ -89,7 +89,7 @@ func plansTestedFor(all []terms.Condition, outcomes ...terms.Outcome) (plans []s
 }
 
 // givesVeto reports whether the no of one capital can stop some stage. In doubt it is true.
-func (p *parser) givesVeto(proc *terms.Procedure, at Position) bool {
+func (p *linter) givesVeto(proc *terms.Procedure, at Position) bool {
 	for i := range proc.Stages {
 		ballot, err := p.scenario.Charter.StageBallot(proc, i, nil)
 		if err != nil {

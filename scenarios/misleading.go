@@ -11,7 +11,7 @@ import (
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 )
 
-// This file finds valid lines that would play another story than they tell: see [parser.mislead].
+// This file finds valid lines that would play another story than they tell: see [reader.mislead].
 
 // checkRedLineWords checks a comparison for being a red line such as "at most 10 km". People say so what they
 // accept, but a red line has what they refuse.

@@ -43,7 +43,7 @@ func SplitRange(t string, kind terms.Kind) (from, to string, isRange bool, err e
 func SplitComparison(t string) (op terms.Op, value string) { return spelling.Comparison(t) }
 
 // parseWord reads a word with the function parse, and reports its error.
-func parseWord[T any](p *parser, v value, parse func(string) (T, error)) T {
+func parseWord[T any](p *reader, v value, parse func(string) (T, error)) T {
 	x, err := parse(p.word(v))
 	if err != nil {
 		p.reject(v, "%v", err)
@@ -52,20 +52,20 @@ func parseWord[T any](p *parser, v value, parse func(string) (T, error)) T {
 }
 
 // bool reads true or false.
-func (p *parser) bool(v value) bool { return parseWord(p, v, spelling.Flag) }
+func (p *reader) bool(v value) bool { return parseWord(p, v, spelling.Flag) }
 
 // checkTrue checks that a value is true or missing.
-func (p *parser) checkTrue(v value) {
+func (p *reader) checkTrue(v value) {
 	if v.kind != null && !p.bool(v) {
 		p.reject(v, "false is not allowed here; remove the key instead")
 	}
 }
 
 // int64 reads a whole number.
-func (p *parser) int64(v value) int64 { return parseWord(p, v, spelling.Whole) }
+func (p *reader) int64(v value) int64 { return parseWord(p, v, spelling.Whole) }
 
 // wholeNumber reads a whole number. It must be at least "lowest", and at most a billion.
-func (p *parser) wholeNumber(v value, lowest int64) int {
+func (p *reader) wholeNumber(v value, lowest int64) int {
 	const highest = 1_000_000_000
 	n := p.int64(v)
 	if n < lowest || n > highest {
@@ -76,14 +76,14 @@ func (p *parser) wholeNumber(v value, lowest int64) int {
 }
 
 // positive reads a whole number that must be at least 1.
-func (p *parser) positive(v value) int { return p.wholeNumber(v, 1) }
+func (p *reader) positive(v value) int { return p.wholeNumber(v, 1) }
 
 // number reads a decimal number, which is stored exactly.
-func (p *parser) number(v value) terms.Number { return p.amount(&terms.Term{}, v) }
+func (p *reader) number(v value) terms.Number { return p.amount(&terms.Term{}, v) }
 
 // amount reads a number that counts what a term counts, so the term's unit or id may follow it. It
 // warns of a number such as 5.000, unless the term's range leaves only one meaning.
-func (p *parser) amount(t *terms.Term, v value) terms.Number {
+func (p *reader) amount(t *terms.Term, v value) terms.Number {
 	n := parseWord(p, v, func(s string) (terms.Number, error) { return spelling.Number(s, unitsOf(t)...) })
 	other, doubtful := spelling.Thousands(v.text)
 	if isPoints := strings.Contains(v.path, ".scores.") || strings.HasSuffix(v.path, ".walk_away"); isPoints && t.ID == "" {
@@ -99,7 +99,7 @@ func (p *parser) amount(t *terms.Term, v value) terms.Number {
 }
 
 // warnOfList checks a value of a test, such as 2500,5000, for being meant as two values.
-func (p *parser) warnOfList(t *terms.Term, v value, read terms.Value) {
+func (p *reader) warnOfList(t *terms.Term, v value, read terms.Value) {
 	a, b, _ := strings.Cut(v.text, ",")
 	allowed := func(digits string) bool {
 		n, err := terms.ParseNumber(digits)
@@ -121,7 +121,7 @@ func unitsOf(t *terms.Term) []string {
 }
 
 // float reads a decimal number near 1, and rounds it to a float64.
-func (p *parser) float(v value) float64 {
+func (p *reader) float(v value) float64 {
 	return float64(p.amount(&terms.Term{Max: 100 * terms.One}, v)) / float64(terms.One)
 }
 

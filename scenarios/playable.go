@@ -11,7 +11,7 @@ const (
 
 // limitEntries ends the reading at once if a part of the file has too many entries: all later parts
 // would name what was not read. The parameter "what" names the entries, such as "plans".
-func (p *parser) limitEntries(v value, most int, what string) {
+func (p *reader) limitEntries(v value, most int, what string) {
 	if len(v.entries) > most {
 		p.stop(v.atKey().pos, "", "too many %s (%d); at most %d are allowed. Remove some, or split the scenario into several files",
 			what, len(v.entries), most)

@@ -8,6 +8,30 @@ import (
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 )
 
+// reader reads words and numbers from YAML values, and collects problems. It knows no scenario.
+type reader struct {
+	file     string   // the name of the file, for messages
+	lines    []string // the text of the file, line by line
+	problems []Problem
+	warnings []Problem
+	more     bool // the file has more than maxProblems problems, so reading has stopped
+	work     int  // the work that the file has caused so far: see addWork
+
+	respellings map[Position][]respelling // see respell.go
+	meant       map[Position]respelling   // the word that was suggested for the one at a position
+	guesses     []Problem                 // misspelled keys, from earlier passes and from this one
+	broken      map[string]bool           // the ids that were refused where they were defined
+	reported    map[string]int            // by kind: the problem that stands for all of its kind: see rejectOnce
+	badGuesses  map[Position]bool         // the words for which nothing is suggested: see guesses.go
+	format2     bool                      // see format.go
+	badTimes    bool                      // the start or the horizon has a mistake, so no time can be compared with them
+	linting     bool                      // the file has no mistakes, and only warnings are added
+}
+
+func newReader(file string) *reader {
+	return &reader{file: file, meant: map[Position]respelling{}, broken: map[string]bool{}, reported: map[string]int{}}
+}
+
 // stopped is the value of the panic that ends the reading of a file. [parser.catch] recovers it.
 type stopped struct{}
 
@@ -37,7 +61,7 @@ func (p *parser) catch(f func()) error {
 // problem records what is wrong with the value at a path. It ignores a value that has a problem
 // already, and everything inside this value: the first mistake often causes the others. Too many
 // problems end the reading.
-func (p *parser) problem(pos Position, path, hint, format string, args ...any) {
+func (p *reader) problem(pos Position, path, hint, format string, args ...any) {
 	if slices.ContainsFunc(p.problems, func(x Problem) bool {
 		return isInside(path, x.Path)
 	}) {
@@ -60,11 +84,11 @@ func isInside(path, outer string) bool {
 }
 
 // follows records that a value is wrong because of a mistake that has its own message.
-func (p *parser) follows(v value) { p.problem(v.pos, v.path, "", "") }
+func (p *reader) follows(v value) { p.problem(v.pos, v.path, "", "") }
 
-// rejectOnce is like [parser.reject], for a mistake that many values can have for one cause, such as
+// rejectOnce is like [reader.reject], for a mistake that many values can have for one cause, such as
 // a horizon that is too short. Only the first value of a kind gets the message.
-func (p *parser) rejectOnce(kind string, v value, format string, args ...any) {
+func (p *reader) rejectOnce(kind string, v value, format string, args ...any) {
 	first, seen := p.reported[kind]
 	before := len(p.problems)
 	if seen || p.badTimes {
@@ -83,14 +107,14 @@ func (p *parser) rejectOnce(kind string, v value, format string, args ...any) {
 
 // stop records a problem, and ends the reading. It is for a problem after which the rest of the
 // file cannot be read.
-func (p *parser) stop(pos Position, hint, format string, args ...any) {
+func (p *reader) stop(pos Position, hint, format string, args ...any) {
 	p.problem(pos, "", hint, format, args...)
 	panic(stopped{})
 }
 
 // addWork counts the work that a part of the file causes. It ends the reading if the work is too
 // much. A short file can cause much work: an alias, a group or a rule can stand for many others.
-func (p *parser) addWork(at Position, work int) {
+func (p *reader) addWork(at Position, work int) {
 	if p.work += work; p.work <= maxWork {
 		return
 	}
@@ -102,7 +126,7 @@ func (p *parser) addWork(at Position, work int) {
 
 // newProblem returns a problem, with the name of the file and the line at this position. The
 // parameter "text" says what is wrong.
-func (p *parser) newProblem(pos Position, path, hint, text string) Problem {
+func (p *reader) newProblem(pos Position, path, hint, text string) Problem {
 	line := ""
 	if i := pos.Line - 1; i >= 0 && i < len(p.lines) {
 		line = p.lines[i]
@@ -111,7 +135,7 @@ func (p *parser) newProblem(pos Position, path, hint, text string) Problem {
 }
 
 // reject records what is wrong with a value.
-func (p *parser) reject(v value, format string, args ...any) {
+func (p *reader) reject(v value, format string, args ...any) {
 	p.problem(v.pos, v.path, "", format, args...)
 }
 
@@ -130,7 +154,7 @@ func (p *parser) rejectUnknown(v value, what string, known []string) {
 }
 
 // warn records something that is allowed, but is probably a mistake.
-func (p *parser) warn(v value, format string, args ...any) {
+func (p *reader) warn(v value, format string, args ...any) {
 	if len(p.warnings) < maxProblems {
 		p.warnings = append(p.warnings, p.newProblem(v.pos, v.path, "", fmt.Sprintf(format, args...)))
 	}

@@ -53,7 +53,7 @@ func readRespelled(file string, src []byte, read func(*parser, value)) (*parser,
 }
 
 // respell notes that a key or a word can only mean another one.
-func (p *parser) respell(v value, r respelling) {
+func (p *reader) respell(v value, r respelling) {
 	if r.from = v.text; p.respellings == nil {
 		p.respellings = map[Position][]respelling{}
 	}
@@ -64,7 +64,7 @@ func (p *parser) respell(v value, r respelling) {
 
 // correct makes the respellings in a node, and reports whether that has changed it. A key is not
 // corrected if its mapping has the other key too.
-func (p *parser) correct(n *node) (changed bool) {
+func (p *reader) correct(n *node) (changed bool) {
 	for _, r := range p.respellings[n.pos] {
 		switch {
 		case n.kind != scalar || !strings.Contains(n.text, r.from):
@@ -182,7 +182,7 @@ func (v value) asItems() []value {
 
 // assume notes a guess about the key that the last problem is about. The next passes read the file as
 // if it had the other key, so that the mistake gives one message, and hides no other.
-func (p *parser) assume(key value, meant string) {
+func (p *reader) assume(key value, meant string) {
 	last := p.problems[len(p.problems)-1]
 	if last.Pos == key.pos && p.respellings[key.pos] == nil && len(p.guesses) < maxProblems {
 		p.guesses = append(slices.Clip(p.guesses), last)
@@ -191,7 +191,7 @@ func (p *parser) assume(key value, meant string) {
 }
 
 // warnOfTwins warns of ids that a reader cannot tell apart.
-func (p *parser) warnOfTwins(v value, entries []entry) {
+func (p *reader) warnOfTwins(v value, entries []entry) {
 	first := map[string]string{}
 	for _, e := range entries {
 		key := strings.ToLower(norm.NFC.String(e.key))

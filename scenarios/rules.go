@@ -145,7 +145,7 @@ func (p *parser) quorum(r *terms.Rule, v value) {
 	}
 }
 
-// addRuleWork counts the work that a rule causes: see [parser.addWork]. The more members vote under
+// addRuleWork counts the work that a rule causes: see [reader.addWork]. The more members vote under
 // the rule, the more work it is.
 func (p *parser) addRuleWork(at Position, r *terms.Rule, members int) {
 	eachRule(r, func(part *terms.Rule) { p.addWork(at, nodeWork*(1+members+len(part.Capitals)+len(part.Among))) })

@@ -12,12 +12,12 @@ import (
 // This file warns of valid YAML that swallows a part of what its author wrote.
 
 // doubt warns of a value that may be read otherwise than its author meant: see [Problem.Misread].
-func (p *parser) doubt(v value, format string, args ...any) {
+func (p *reader) doubt(v value, format string, args ...any) {
 	p.doubtAt(v.pos, v.path, format, args...)
 }
 
-// doubtAt is like [parser.doubt], for any place. Other warnings cannot crowd these out.
-func (p *parser) doubtAt(pos Position, path, format string, args ...any) {
+// doubtAt is like [reader.doubt], for any place. Other warnings cannot crowd these out.
+func (p *reader) doubtAt(pos Position, path, format string, args ...any) {
 	if len(p.warnings) < 2*maxProblems {
 		w := p.newProblem(pos, path, "", fmt.Sprintf(format, args...))
 		w.Misread = true
@@ -37,7 +37,7 @@ var (
 
 // warnOfSwallowed checks the value of a key: for a # that cuts a text, for a backslash that eats a
 // letter, and for a key or a line that has become a part of a text.
-func (p *parser) warnOfSwallowed(key string, v *yamltree.Node) {
+func (p *reader) warnOfSwallowed(key string, v *yamltree.Node) {
 	if v.Plain && isTextKey(key) && cutByHash().MatchString(v.Rest) {
 		at := Position{v.End.Line, v.End.Column + strings.IndexByte(v.Rest, '#')}
 		p.doubtAt(at, "", "# starts a comment, so %s is read as %s; quote the value, or add a space after # if it is a comment",
@@ -92,14 +92,14 @@ func cutOff(v *yamltree.Node) string {
 }
 
 // warnOfHash warns of words such as Checkpoint #4, of which YAML takes the end for a comment.
-func (p *parser) warnOfHash(v value) {
+func (p *reader) warnOfHash(v value) {
 	if v.cut != "" && v.text != "" {
 		p.doubt(v, "# starts a comment, so this is read as %s; to include the rest, quote it: %q", quote(v.text), v.text+v.cut)
 	}
 }
 
 // warnOfSplitNumbers checks a list in brackets for a comma inside of a number: [1,500, 2,750].
-func (p *parser) warnOfSplitNumbers(list *yamltree.Node) {
+func (p *reader) warnOfSplitNumbers(list *yamltree.Node) {
 	items := list.Items
 	if !list.Flow {
 		return

@@ -40,7 +40,7 @@ var (
 
 // rejectYAML ends the reading of a text that is not YAML. The library notices some mistakes only
 // lines later, so this looks for the place at which the author must change something.
-func (p *parser) rejectYAML(text string, e *yamltree.Error) {
+func (p *reader) rejectYAML(text string, e *yamltree.Error) {
 	at, opened, hint := Position(e.Pos), Position(e.Opened), ""
 	for at.Line > 1 && at.Line >= len(p.lines) && strings.TrimSpace(p.line(at.Line)) == "" { // after the end of the file
 		at = Position{at.Line - 1, utf8.RuneCountInString(p.line(at.Line - 1))}
@@ -98,13 +98,13 @@ func (p *parser) rejectYAML(text string, e *yamltree.Error) {
 }
 
 // rejectAlias ends the reading at an alias that stands for nothing.
-func (p *parser) rejectAlias(at Position, name string, anchors []string) {
+func (p *reader) rejectAlias(at Position, name string, anchors []string) {
 	p.stop(at, cmp.Or(suggest(name, anchors), p.lineHint(at.Line)),
 		"unknown alias *%s: no anchor &%[1]s is defined before it; if this is a string, quote it", clip(name))
 }
 
 // line returns the line with a number, from 1, or "" if there is none.
-func (p *parser) line(number int) string {
+func (p *reader) line(number int) string {
 	if number < 1 || number > len(p.lines) {
 		return ""
 	}
@@ -112,7 +112,7 @@ func (p *parser) line(number int) string {
 }
 
 // restOfLine returns the text from a position to the end of its line.
-func (p *parser) restOfLine(at Position) string {
+func (p *reader) restOfLine(at Position) string {
 	line := []rune(p.line(at.Line))
 	return string(line[max(0, min(at.Column-1, len(line))):])
 }
@@ -135,7 +135,7 @@ const maxHinted = 500
 
 // lineHint returns a hint on the dash, the quotes or the indentation of a line, or "" if there is
 // none.
-func (p *parser) lineHint(line int) string {
+func (p *reader) lineHint(line int) string {
 	if line > len(p.lines) {
 		return ""
 	}

@@ -35,7 +35,7 @@ func (p *parser) duration(v value) terms.Duration { return p.length(v).Nominal()
 
 // length reads a duration in which months stay months: see [terms.Months].
 func (p *parser) length(v value) terms.Duration {
-	d := parseWord(p, v, spelling.Length)
+	d := parseWord(p.reader, v, spelling.Length)
 	if n := spelling.Minutes(v.text); n > 0 && p.couldBeMonths(v, n) {
 		p.doubt(v, `"m" means minutes, so %dm is read as %s; use %[1]dmin if that is intended, or %[1]dmo for months`, n, d.Words())
 	}

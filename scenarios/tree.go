@@ -73,7 +73,7 @@ func (n *node) String() string {
 const (
 	maxDepth   = 48         // levels of nesting
 	maxEntries = 5_000      // keys of one mapping
-	maxWork    = 10_000_000 // the most work that a file may cause: see [parser.addWork]
+	maxWork    = 10_000_000 // the most work that a file may cause: see [reader.addWork]
 	nodeWork   = 10         // the work that one node causes
 )
 
@@ -153,7 +153,7 @@ func (b *builder) build(from *yamltree.Node, level int) *node {
 	return n
 }
 
-// countNode counts the work of a node and of everything in it (see [parser.addWork]), and checks
+// countNode counts the work of a node and of everything in it (see [reader.addWork]), and checks
 // how deep it is nested. The parameter "pos" is the position for messages. If an alias repeats the
 // node, this is the position of the alias.
 func (b *builder) countNode(n *node, pos Position, level int) {

@@ -120,7 +120,7 @@ func (p *parser) rejectKey(key value, what string, known []string, hint string) 
 
 // need returns the value of a key, and reports a problem if this value is missing or an empty text.
 // The parameter "help" says what the author must write.
-func (p *parser) need(v value, key, help string) value {
+func (p *reader) need(v value, key, help string) value {
 	x := v.at(key)
 	if x.kind == null || x.kind == scalar && x.text == "" {
 		p.problem(x.key, x.path, "", "%s is missing or empty; expected %s", quote(key), help)
@@ -130,7 +130,7 @@ func (p *parser) need(v value, key, help string) value {
 
 // pairs returns the entries of a mapping. The parameter "example", such as {votes: 10}, is for the
 // message if v is not a mapping.
-func (p *parser) pairs(v value, example string) (all []entry) {
+func (p *reader) pairs(v value, example string) (all []entry) {
 	if v.kind == scalar || v.kind == list {
 		p.reject(v, "expected a mapping such as %s, got %s", example, v.describe())
 		return nil
@@ -143,11 +143,11 @@ func (p *parser) pairs(v value, example string) (all []entry) {
 	return all
 }
 
-// named is like [parser.pairs], but for a mapping whose keys are names that the author has
+// named is like [reader.pairs], but for a mapping whose keys are names that the author has
 // invented, such as "truce". The parameter "known" has the keys that may stand below such a name.
 // If a name has no value, and one of these keys comes next, the author probably forgot to indent
 // the key. This is reported as a problem, unless the key seems to be a name itself.
-func (p *parser) named(v value, example string, known []string) (all []entry) {
+func (p *reader) named(v value, example string, known []string) (all []entry) {
 	isKey := func(e entry) bool { return slices.Contains(known, e.key) }
 	for _, e := range p.pairs(v, example) {
 		last := len(all) - 1
@@ -216,7 +216,7 @@ func distinct[T comparable](p *parser, items []value, read func(value) T) (all [
 }
 
 // word reads one word or text. It reports a missing value, a list and a mapping as a problem.
-func (p *parser) word(v value) string {
+func (p *reader) word(v value) string {
 	if v.kind == null {
 		p.reject(v, "missing value")
 	} else if v.kind != scalar {
@@ -226,7 +226,7 @@ func (p *parser) word(v value) string {
 }
 
 // text reads a text of at most [terms.MaxText] bytes. It returns "" if the value is missing.
-func (p *parser) text(v value) string {
+func (p *reader) text(v value) string {
 	if v.kind == null {
 		return ""
 	}
@@ -241,7 +241,7 @@ func (p *parser) text(v value) string {
 }
 
 // texts reads a text or a list of texts.
-func (p *parser) texts(v value) (all []string) {
+func (p *reader) texts(v value) (all []string) {
 	for _, x := range v.asList() {
 		p.warnOfHash(x)
 		if t := p.text(x); t != "" {
