@@ -10,8 +10,82 @@ import (
 
 	"github.com/parley-sim/parley/node/textfile"
 	"github.com/parley-sim/parley/scenarios/internal/lazy"
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/yamltree"
 )
+
+// Places is the text of a scenario file, with the position of each part.
+type Places struct {
+	text  string         // with "\n" as its line end
+	saved *textfile.File // how the file was saved
+	root  *node          // nil if the file could not be read
+	all   *[]alias       // the aliases in the text; a pointer, so that Places stays comparable
+
+	parsed *func() *parser // reads the scenario, for what its short forms stand for
+}
+
+// Locate finds the position of each part of a scenario file. If the file cannot be read, the result
+// has no positions.
+func Locate(file string, src []byte) *Places {
+	p := newParser(file)
+	places := &Places{}
+	_ = p.catch(func() { places = p.places(src) })
+	return places
+}
+
+// At returns the position of the value at a path of keys. A number is an index in a list, from 0:
+// ("procedures", "plan", "stages", "0", "rule"). A value that is not a list counts as a list with
+// one item. If the path does not exist, At returns false, and the position of the last part of the
+// path that exists. The path of a long form also leads to a short form that stands for it.
+func (l *Places) At(path ...string) (at Position, found bool) {
+	if l == nil || l.root == nil {
+		return Position{}, false
+	}
+	n := l.root
+	at = n.pos
+	for _, key := range l.writtenPath(path) {
+		next := n.child(key)
+		if next == nil {
+			return at, false
+		}
+		n, at = next, next.pos
+	}
+	return at, true
+}
+
+// child returns the value of a key, or an item of a list. It returns nil if there is none. A value
+// that is not a list counts as a list with one item: the child "0" is the value itself.
+func (n *node) child(key string) *node {
+	if i := n.index(key); i >= 0 {
+		return n.entries[i].value
+	}
+	if key == "0" && n.kind != list {
+		return n
+	}
+	return nil
+}
+
+// index returns the index of the entry with a key, or -1. If no entry has exactly this key, it
+// takes one that spells it otherwise: Troops for troops.
+func (n *node) index(key string) int {
+	i := slices.IndexFunc(n.entries, func(e entry) bool { return e.key == key })
+	if i < 0 && n.kind == mapping {
+		loose := spelling.Key(key)
+		i = slices.IndexFunc(n.entries, func(e entry) bool { return spelling.Key(e.key) == loose })
+	}
+	if i < 0 && n.kind == mapping && key != "" {
+		i = slices.IndexFunc(n.entries, func(e entry) bool { return derivedID(e.key) == key })
+	}
+	return i
+}
+
+// Keys returns the keys of the mapping at a path, or the indexes of a list.
+func (l *Places) Keys(path ...string) []string {
+	if _, found := l.Written(path...); !found {
+		return nil
+	}
+	return namesOf(l.node(l.writtenPath(path)...).entries, func(e *entry) string { return e.key })
+}
 
 // Edit changes one place of a file's text.
 type Edit struct {
@@ -279,4 +353,178 @@ func (l *Places) offset(p Position) int {
 		}
 	}
 	return at + len(line)
+}
+
+// Written says how a file writes a value.
+type Written struct {
+	Word string // its text without quotes, if it is a single word or text
+	YAML string // the value on one line
+
+	// Shared says that the value has an anchor or is an alias, or is part of a value that an alias repeats.
+	// A change of it could thus change other places.
+	Shared bool
+
+	// HasAnchor says that the value or a part of it has an anchor, which would be removed with it.
+	HasAnchor bool
+}
+
+// Written returns how the file writes the value at a path: see [Places.At].
+func (l *Places) Written(path ...string) (w Written, found bool) {
+	if l == nil || l.root == nil {
+		return w, false
+	}
+	n := l.root
+	for _, key := range l.writtenPath(path) {
+		i := n.index(key)
+		if i < 0 {
+			return Written{}, false
+		}
+		e := n.entries[i]
+		n = e.value
+		isRepeated := n.named && slices.ContainsFunc(*l.all, func(a alias) bool { return a.value == n })
+		w.Shared = w.Shared || e.merged || isRepeated
+	}
+	w.Word, w.YAML = n.text, n.yaml()
+	w.Shared = w.Shared || n.named && n.kind == scalar
+	n.each(func(part *node) { w.HasAnchor = w.HasAnchor || part.named })
+	return w, true
+}
+
+// commentsOf returns the insertion that saves the comments which a replacement would remove, if there are any.
+func (l *Places) commentsOf(s splice) []splice {
+	comments := l.commentsIn(s.from, s.to)
+	if len(comments) == 0 {
+		return nil
+	}
+	lineStart := strings.LastIndexByte(l.text[:s.from], '\n') + 1
+	if before := l.text[lineStart:s.from]; strings.TrimSpace(before) == "" {
+		gap := "\n" + before
+		return []splice{{s.from, s.from, strings.Join(comments, gap) + gap}}
+	}
+	line, _, _ := strings.Cut(l.text[lineStart:], "\n")
+	gap := "\n" + strings.TrimSuffix(line, strings.TrimLeft(line, " \t"))
+	rest, _, _ := strings.Cut(l.text[s.to:], "\n")
+	lineEnd := s.to + len(rest)
+	return []splice{{lineEnd, lineEnd, gap + strings.Join(comments, gap)}}
+}
+
+// commentsIn returns the comments that begin in a part of the text.
+func (l *Places) commentsIn(from, to int) (comments []string) {
+	for at := from; at < to; at++ {
+		beginsWord := at == 0 || strings.IndexByte(" \t\n", l.text[at-1]) >= 0
+		if l.text[at] != '#' || !beginsWord || l.isInText(at) {
+			continue
+		}
+		comment, _, _ := strings.Cut(l.text[at:], "\n")
+		comments = append(comments, comment)
+		at += len(comment)
+	}
+	return comments
+}
+
+// isInText reports whether an index of the text is inside a value such as "item #2".
+func (l *Places) isInText(at int) (is bool) {
+	l.root.each(func(n *node) {
+		for _, e := range n.entries {
+			if e.value.kind != scalar || e.alias || !strings.Contains(e.value.text, "#") {
+				continue
+			}
+			is = is || l.offset(e.value.pos) < at && at < l.offset(e.to)
+		}
+	})
+	return is
+}
+
+// alias is a place at which the text has an alias such as *north.
+type alias struct {
+	from, to Position
+	value    *node
+}
+
+// unshared returns a text with the same meaning, in which no other place shares a value that an edit
+// with [Edit.Alone] changes. Each round can uncover one more level of aliases.
+func (l *Places) unshared(edits []Edit) (*Places, error) {
+	for range 2 * maxDepth {
+		var changes []splice
+		for i := range edits {
+			if edits[i].Alone && len(changes) == 0 {
+				changes = l.unshare(&edits[i])
+			}
+		}
+		if len(changes) == 0 {
+			return l, nil
+		}
+		text, err := l.spliced(changes)
+		if l = Locate("-", []byte(text)); err != nil || l.root == nil {
+			break
+		}
+	}
+	return nil, errors.New("cannot change a value that is shared through a YAML alias; replace each alias with a copy first")
+}
+
+// unshare returns the next replacements that an edit needs, or none.
+func (l *Places) unshare(e *Edit) (changes []splice) {
+	changed := map[*node]bool{}
+	n, own := l.root, entry{}
+	for depth, key := range e.Path {
+		changed[n] = true
+		i, isLast := n.index(key), depth == len(e.Path)-1
+		merges := slices.ContainsFunc(n.entries, func(x entry) bool { return x.merged })
+		if i < 0 {
+			break
+		}
+		x := n.entries[i]
+		switch {
+		case merges && depth > 0 && (x.merged && !isLast || isLast && len(e.Values) == 0):
+			// A key from << can be overruled, but not be removed or changed in part.
+			return []splice{l.copyAt(own.from, own.to, n, own.pos == own.from)}
+		case x.alias && !isLast:
+			return []splice{l.copyAt(x.from, x.to, x.value, n.kind == list)}
+		case isLast && !x.alias && !x.merged && !e.Before:
+			x.value.each(func(part *node) { changed[part] = true })
+		}
+		n, own = x.value, x
+	}
+	for _, a := range *l.all {
+		if changed[a.value] {
+			changes = append(changes, l.copyAt(a.from, a.to, a.value, true))
+		}
+	}
+	return changes
+}
+
+// copyAt returns the replacement that writes a value out. Unless it is exact, the place begins
+// directly after a colon.
+func (l *Places) copyAt(from, to Position, n *node, exact bool) splice {
+	s := splice{l.offset(from), l.offset(to), n.yaml()}
+	if !exact {
+		s.text = " " + s.text
+	}
+	return s
+}
+
+// each calls visit for a node, and for all that is written inside of it.
+func (n *node) each(visit func(*node)) {
+	visit(n)
+	for _, e := range n.entries {
+		if !e.alias && !e.merged {
+			e.value.each(visit)
+		}
+	}
+}
+
+// yaml writes a node on one line, so that it is read as the same node.
+func (n *node) yaml() string {
+	switch n.kind {
+	case null:
+		return "null"
+	case list:
+		return "[" + strings.Join(namesOf(n.entries, func(e *entry) string { return e.value.yaml() }), ", ") + "]"
+	case mapping:
+		return "{" + strings.Join(namesOf(n.entries, func(e *entry) string { return WriteText(e.key) + ": " + e.value.yaml() }), ", ") + "}"
+	}
+	if _, err := ReadFlag(n.text); err == nil && plainText().MatchString(n.text) { // true stays true, also for other readers
+		return n.text
+	}
+	return WriteText(n.text)
 }

@@ -2,10 +2,12 @@ package scenarios
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
@@ -247,4 +249,311 @@ func (p *parser) amendedTerms(v value) []terms.Setting {
 		p.problem(v.pos, v.path, hint, "an amendment needs a mapping of terms to values, not a list")
 	}
 	return p.termValues(p.inference.longText(v))
+}
+
+// collectPledges notes the terms that the script pledges, with their values.
+func (p *parser) collectPledges(script value) {
+	for _, e := range script.entries {
+		if !(value{node: e.value}).has("pledge") {
+			continue
+		}
+		step := script.valueOf(e)
+		name, v := step.at("pledge"), step.at("value")
+		if name.kind == mapping && len(name.entries) == 1 {
+			name, v = name.keyOf(name.entries[0]), name.valueOf(name.entries[0])
+		}
+		if name.kind != scalar {
+			continue
+		}
+		t := p.inference.find(name.text)
+		if t == nil {
+			t = p.newTerm(name)
+		}
+		if v.kind != null && (t.texts != nil || p.checkInferable(step, name.text, v)) {
+			t.pledges = append(t.pledges, v)
+		}
+	}
+}
+
+// inferPledged gives its kind to a term that no text sets. As on an open agenda, it is words unless it is computed with.
+func (p *parser) inferPledged(t *inferred) {
+	t.values = t.pledges
+	switch u := p.uses[t.ID]; {
+	case t.values == nil:
+		t.Kind = terms.KindFlag
+	case u >= asNumber:
+		p.inferComputed(&t.Term, t.values, u)
+	default:
+		p.inferChoice(&t.Term, t.values)
+	}
+}
+
+// allowPledges adds the pledged values that fit the kind which the texts have given a term.
+func (p *parser) allowPledges(t *inferred) {
+	for _, v := range t.pledges {
+		switch t.Kind {
+		case terms.KindChoice:
+			_, isOption := p.sameOption(&t.Term, v)
+			if !isOption && v.text != "" && len(sameWords(v.text, t.Options)) == 0 {
+				allow(&t.Term, terms.Choice(p.text(v)))
+			}
+		case terms.KindQuantity:
+			if n, err := ReadNumber(v.text, t.Unit); err == nil {
+				allow(&t.Term, terms.Quantity(n))
+			}
+		case terms.KindDuration:
+			if d, err := spelling.Length(v.text); err == nil && t.Fault(terms.Span(d)) != "" {
+				allow(&t.Term, terms.Span(d))
+			}
+		}
+	}
+}
+
+// The kind of an inferred term depends on what the file does with it, which is read after the terms. So a part
+// of the parser that computes with words notes that, and the file is read again: see readRespelled.
+
+// use is what a file does with the values of a term. A later one asks for more.
+type use uint8
+
+const (
+	asWords  use = iota // it only names them
+	asValues            // it scores or pledges them, or tests for others: they get a kind if all fit one
+	asNumber            // it compares or adds them
+	asLength            // it takes them for a length of time
+)
+
+// usedAs notes a use, and returns the term to go on with. If its kind can change, that has none, so that its values are not checked yet.
+func (p *parser) usedAs(t *terms.Term, u use) *terms.Term {
+	isOfFile := p.inference != nil && p.whole.node != nil
+	if !isOfFile || t.Kind != terms.KindChoice {
+		return t
+	}
+	if u > p.uses[t.ID] {
+		p.uses[t.ID], p.usesGrew = u, true
+	}
+	if p.usesGrew {
+		return &terms.Term{ID: t.ID}
+	}
+	return t
+}
+
+// useInTest returns what a test does with the values of a term.
+func (p *parser) useInTest(t *terms.Term, test value) use {
+	x := p.inference.find(t.ID)
+	if x == nil || x.Kind != terms.KindChoice {
+		return asWords
+	}
+	isNamed := func(v value) bool {
+		_, found := p.sameOption(&x.Term, v)
+		return found || len(sameWords(v.text, x.Options)) > 0
+	}
+	op, operand, hasSign := cutSign(test.text)
+	switch {
+	case op == terms.OpNot:
+		test = test.withText(operand, test.pos)
+	case isComparison(test.text) && (hasSign || !isNamed(test)):
+		if _, limit := spelling.Comparison(test.text); isLength(limit) && !isDigits(limit) {
+			return asLength
+		}
+		return asNumber
+	}
+	hasLists := slices.ContainsFunc(x.values, func(v value) bool { return v.kind == list })
+	if hasLists || !every(test.asList(), isNamed) {
+		return asValues
+	}
+	return asWords
+}
+
+// isComparison is true of "> 5" and "more than ten days", but not of "under UN command".
+func isComparison(text string) bool {
+	op, limit := spelling.Comparison(text)
+	if op == terms.OpIn || op == terms.OpNot {
+		return false
+	}
+	first, _, _ := strings.Cut(limit, " ")
+	_, notNumber := ReadNumber(first)
+	return notNumber == nil || isLength(limit) || strings.ContainsFunc(first, unicode.IsDigit)
+}
+
+// ErrUndeclared marks an error of [Words] that says how the scenario's file can allow a value.
+var ErrUndeclared = errors.New("the scenario does not declare this value")
+
+// undeclaredError is an error that is also [ErrUndeclared].
+type undeclaredError struct{ error }
+
+func (undeclaredError) Is(target error) bool { return target == ErrUndeclared }
+
+// declaration writes inferred terms as the value of the key "terms".
+func declaration(all []terms.Term) string { return declarationWith(all, allowedValues) }
+
+func declarationWith(all []terms.Term, values func(*terms.Term) string) string {
+	var entries []string
+	for i := range all {
+		t := &all[i]
+		keys := string(cmp.Or(t.Kind, terms.KindFlag)) + ": " + values(t)
+		if t.Unit != "" {
+			keys += ", unit: " + WriteText(t.Unit)
+		}
+		if t.Title != "" {
+			keys += ", title: " + WriteText(t.Title)
+		}
+		entries = append(entries, WriteText(t.ID)+": {"+keys+"}")
+	}
+	return "{" + strings.Join(entries, ", ") + "}"
+}
+
+func allowedValues(t *terms.Term) string {
+	switch t.Kind {
+	case terms.KindChoice:
+		return writeList(t.Options, WriteText)
+	case terms.KindQuantity:
+		return WriteNumber(t.Min) + ".." + WriteNumber(t.Max)
+	case terms.KindDuration:
+		if len(t.Durations) == 0 {
+			return anything
+		}
+		return writeList(t.Durations, func(d terms.Duration) string { return WriteValue(terms.Span(d)) })
+	case terms.KindSet:
+		return writeList(t.Members, WriteText)
+	}
+	return "true"
+}
+
+// declaring returns the edits that declare some terms in the file. The first adds the declaration,
+// and the others rewrite the texts that only a file without one can have.
+func (x *inference) declaring(all []terms.Term) []Edit {
+	edits := []Edit{{Path: []string{"terms"}, Values: []string{declaration(all)}}}
+	for _, t := range x.texts {
+		if long := x.longText(t.value).yaml(); long != t.yaml() {
+			edits = append(edits, Edit{Path: t.keys, Values: []string{long}, KeepComments: true, Alone: true})
+		}
+	}
+	return edits
+}
+
+// widen notes that the last problem is a value, or a whole term, that the file could declare.
+func (p *parser) widen(term *terms.Term, v terms.Value) {
+	x := p.inference
+	if x == nil {
+		p.hintAtDeclaredTerm(*term, v)
+		return
+	}
+	if x.wider == nil {
+		x.wider = slices.Clone(p.scenario.Charter.Terms)
+	}
+	x.refused = append(x.refused, len(p.problems)-1)
+	i := slices.IndexFunc(x.wider, func(t terms.Term) bool { return t.ID == term.ID })
+	if i < 0 {
+		x.wider = append(x.wider, *term)
+		return
+	}
+	if t := &x.wider[i]; v.Kind != terms.KindChoice || !x.widenToRange(t, v.Choice) {
+		allow(t, v)
+	}
+}
+
+// widenToRange makes numbers or lengths of the words of a term, if a value such as 10..20 is a range of them.
+func (x *inference) widenToRange(t *terms.Term, written string) bool {
+	from, to, isRange := strings.Cut(written, "..")
+	own := x.find(t.ID)
+	if !isRange || own == nil {
+		return false
+	}
+	ends := []value{own.name.withText(from, Position{}), own.name.withText(to, Position{})}
+	if !inferOrdered(t, slices.Concat(own.values, ends)) {
+		return false
+	}
+	t.Options, t.Durations = nil, nil
+	return true
+}
+
+// widenBy is like widen, if the last problem is a term that no text sets, and v is its value.
+func (p *parser) widenBy(name, v value) {
+	if len(p.problems) == 0 || !isID(name.text) || v.kind != scalar {
+		return
+	}
+	if last := p.problems[len(p.problems)-1]; last.Pos != name.pos || last.Meant != "" {
+		return
+	}
+	t, isCompared := terms.Term{ID: name.text}, isComparison(v.text)
+	if isCompared {
+		_, operand := SplitComparison(v.text)
+		v = v.withText(operand, v.pos)
+	} else if _, operand, isNegated := cutSign(v.text); isNegated {
+		v = v.withText(operand, v.pos)
+	}
+	if !isCompared {
+		p.inferKind(&t, []value{v}, asValues)
+	} else if !inferOrdered(&t, []value{v}) {
+		return
+	}
+	p.widen(&t, p.valueOfKind(&t, v))
+}
+
+// hintAtDeclaration gives the values that [parser.widen] has noted one declaration that allows them all.
+func (p *parser) hintAtDeclaration() {
+	x := p.inference
+	if x == nil || len(x.refused) == 0 {
+		return
+	}
+	first := &p.problems[x.refused[0]]
+	hint := "terms and values are inferred from the plans and amendments; to allow this value, add to the scenario"
+	for i, e := range x.declaring(x.wider) {
+		if i > 0 {
+			hint += ", and under " + strings.Join(e.Path[:2], ".")
+		}
+		hint += ": " + e.Path[len(e.Path)-1] + ": " + e.Values[0]
+	}
+	if first.Hint != "" {
+		hint = first.Hint + " Otherwise: " + hint
+	}
+	first.Hint = printable(hint)
+	for _, i := range x.refused[1:] {
+		p.problems[i].Hint = fmt.Sprintf("the declaration suggested for line %d also fixes this", first.Pos.Line)
+	}
+}
+
+// hintAtDeclaredTerm gives the last problem, in a file that declares its terms, the line that would allow a value.
+func (p *parser) hintAtDeclaredTerm(t terms.Term, v terms.Value) {
+	last := &p.problems[len(p.problems)-1]
+	if !p.hasFile || last.Hint != "" {
+		return
+	}
+	if p.scenario.Charter.Term(t.ID) == nil {
+		line := declaration([]terms.Term{t})
+		last.Hint = printable(`to declare it, add this under "terms" in the scenario: ` + line[1:len(line)-1])
+		return
+	}
+	if allow(&t, v); t.Fault(v) == "" {
+		const hint = "to declare it, set this under terms.%s in the scenario: %s: %s"
+		last.Hint = printable(fmt.Sprintf(hint, t.ID, t.Kind, allowedValues(&t)))
+	}
+}
+
+// allow adds a value to those that a term can have.
+func allow(t *terms.Term, v terms.Value) {
+	switch v.Kind {
+	case terms.KindChoice:
+		t.Options = union(t.Options, v.Choice)
+	case terms.KindQuantity:
+		t.Min, t.Max = min(t.Min, v.Quantity), max(t.Max, v.Quantity)
+	case terms.KindDuration:
+		t.Durations = union(t.Durations, v.Duration)
+	case terms.KindSet:
+		t.Members = union(t.Members, v.Set...)
+	}
+}
+
+// BlankDeclaration writes the key "terms" for inferred terms, with placeholders for numbers and lengths.
+// All parties read a declaration, so it must suggest no number of a private limit.
+func (s *Scenario) BlankDeclaration() string {
+	return "terms: " + declarationWith(s.Charter.Terms, func(t *terms.Term) string {
+		switch t.Kind {
+		case terms.KindQuantity:
+			return "LOW..HIGH"
+		case terms.KindDuration:
+			return strings.TrimSuffix(allowedValues(t), "]") + ", OTHER]"
+		}
+		return allowedValues(t)
+	})
 }

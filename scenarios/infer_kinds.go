@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/internal/lazy"
@@ -194,4 +195,119 @@ func union[T comparable](all []T, more ...T) []T {
 		}
 	}
 	return all
+}
+
+// inferChoice takes any values, each as it was first typed. Before format 2, a lone option gets another beside it.
+func (p *parser) inferChoice(t *terms.Term, values []value) {
+	t.Kind = terms.KindChoice
+	keyOf := spelling.Key
+	if p.format2 {
+		keyOf = spelling.ValueKey
+	}
+	seen := map[string]bool{}
+	for _, v := range values {
+		option := optionOf(v.node, p.format2)
+		if key := keyOf(option); !seen[key] {
+			seen[key] = true
+			t.Options = append(t.Options, option)
+		}
+	}
+	switch {
+	case len(t.Options) > 1, p.format2:
+	case seen["none"]:
+		t.Options = append(t.Options, "Some")
+	default:
+		t.Options = append(t.Options, "None")
+	}
+}
+
+// optionOf returns a word, or a list of words, as the option of a choice.
+func optionOf(n *node, format2 bool) string {
+	empty := "None"
+	if format2 {
+		empty = "[]"
+	}
+	items := namesOf(n.entries, func(e *entry) string { return e.value.text })
+	return cmp.Or(n.text, strings.Join(items, ", "), empty)
+}
+
+// option reads the value of a choice.
+func (p *parser) option(t *terms.Term, v value) string {
+	if same, found := p.sameOption(t, v); found {
+		return same
+	}
+	return p.word(v)
+}
+
+// sameOption returns the one option that a value is, in the spelling of the term.
+func (p *parser) sameOption(t *terms.Term, v value) (option string, found bool) {
+	if v.kind == scalar && slices.Contains(t.Options, v.text) {
+		return v.text, true
+	}
+	if !p.format2 || v.kind != scalar && v.kind != list {
+		return "", false
+	}
+	p.addWork(v.pos, nodeWork*len(t.Options))
+	key := spelling.ValueKey(optionOf(v.node, true))
+	same := slices.DeleteFunc(slices.Clone(t.Options), func(o string) bool { return spelling.ValueKey(o) != key })
+	if len(same) != 1 {
+		return "", false
+	}
+	return same[0], true
+}
+
+// warnOfSlips warns of inferred terms whose names differ by one typing mistake. Two such names are
+// equal once a letter is left out of one or both, so not all pairs have to be compared.
+func (p *parser) warnOfSlips(all []*inferred) {
+	byShortened := map[string]*inferred{}
+	for _, t := range all {
+		warned := false
+		for _, shortened := range withoutOneLetter(spelling.Key(t.ID)) {
+			first := byShortened[shortened]
+			if first == nil {
+				byShortened[shortened] = t
+			} else if !warned && isSlip(first, t) {
+				p.doubt(t.name, "%s is read as a new term, separate from %s on line %d; if they are the same, use %s",
+					quote(t.name.text), quote(first.name.text), first.name.pos.Line, WriteText(first.name.text))
+				warned = true
+			}
+		}
+	}
+}
+
+// withoutOneLetter returns a name, and what is left of it without each letter. Names that differ in
+// a digit, and very short ones, differ on purpose.
+func withoutOneLetter(name string) []string {
+	all, letters := []string{name}, []rune(name)
+	for i, r := range letters {
+		if len(letters) > 3 && !unicode.IsDigit(r) {
+			all = append(all, string(letters[:i])+string(letters[i+1:]))
+		}
+	}
+	return all
+}
+
+// isSlip reports whether two terms are probably one. They are not if a text sets both.
+func isSlip(a, b *inferred) bool {
+	setsA := func(text int) bool {
+		_, found := slices.BinarySearch(a.texts, text)
+		return found
+	}
+	if slices.ContainsFunc(b.texts, setsA) {
+		return false
+	}
+	return distance([]rune(spelling.Key(a.ID)), []rune(spelling.Key(b.ID))) == 1
+}
+
+// warnOfLostZeros warns of a number such as 1.10, which can be the name of an article.
+func (p *parser) warnOfLostZeros(t *inferred) {
+	if t.Kind != terms.KindQuantity || t.Unit != "" {
+		return
+	}
+	for _, v := range t.values {
+		n, _ := ReadNumber(v.text) // it has given the term its kind
+		if strings.Contains(v.text, ".") && strings.HasSuffix(v.text, "0") && v.text != WriteNumber(n) {
+			p.doubt(v, "%s is read as the number %s; if it is a name, quote it: %[1]q", v.text, n)
+		}
+	}
 }

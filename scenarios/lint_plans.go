@@ -1,0 +1,260 @@
+package scenarios
+
+import (
+	"reflect"
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// lintAgreement warns about a plan that is valid but looks wrong: for example, its agreement would
+// end before the scenario begins. The parameter v is the plan as the file has it, and hasEnd says
+// whether it or its base has the key "lasts".
+func (p *linter) lintAgreement(plan *Plan, v value, hasEnd bool) {
+	d := &plan.Draft
+	if len(d.Terms) == 0 && d.Title == "" {
+		p.warn(v.atKey(), "the plan has no terms and no title; add at least one of them")
+	}
+	p.lintDuration(d, v, hasEnd)
+	reported := slices.ContainsFunc(p.scenario.Script, func(s Step) bool {
+		return s.Move != nil && s.Move.Verb == terms.VerbReport && s.Move.Plan == plan.ID
+	})
+	for _, limit := range []struct{ key, effect string }{{"collapses_after", "end the agreement"}, {"excludes_after", "exclude another party"}} {
+		if x, ok := v.get(limit.key); ok && d.VerifiedBy == nil && !reported {
+			p.warn(x, `accusations are not verified, so any party can %s just by making accusations; add a capital to "verified_by"`,
+				limit.effect)
+		}
+	}
+	bound := p.bindableCapitals(plan)
+	if x, ok := v.get("verified_by"); ok {
+		p.lintVerifiers(x, d.VerifiedBy, bound, p.vetoHolders(plan))
+	}
+	for _, s := range d.Steps {
+		if !slices.Contains(bound, s.By) && !slices.Contains(requiredSteps(d.Requires), s.ID) { // an agreement can wait for an outsider's step
+			p.warn(v.at("steps", s.ID, "by"), `this obligation does not apply because %s is not a party to %q; `+
+				`add the capital to the procedure's "binds" list (if set) or to a stage's "members"`, s.By, plan.ID)
+		}
+	}
+}
+
+// bindableCapitals lists the capitals that a plan can bind: those that its procedure names under
+// "binds" or, if there are none, those that are asked about the plan.
+func (p *linter) bindableCapitals(plan *Plan) []string {
+	if proc := p.scenario.Charter.Procedure(plan.Draft.Procedure); len(proc.Binds) > 0 {
+		return proc.Binds
+	}
+	return p.askedCapitals(plan)
+}
+
+// lintDuration warns if one of the terms is a duration, but the plan does not have the key "lasts".
+// It also warns about an agreement that ends before the scenario starts, or that can end at once
+// because it lasts only while certain conditions hold.
+func (p *linter) lintDuration(d *terms.Draft, v value, hasEnd bool) {
+	x := v.at("lasts")
+	i := slices.IndexFunc(d.Terms, func(s terms.Setting) bool {
+		timesStep := func(x terms.Step) bool { return x.AfterTerm == s.Term || x.WithinTerm == s.Term }
+		return s.Value.Kind == terms.KindDuration && !slices.ContainsFunc(d.Steps, timesStep)
+	})
+	if !hasEnd && i >= 0 {
+		term := d.Terms[i].Term
+		p.warn(v.atKey(),
+			`the agreement has no end date; if the term %q is its duration, add "lasts: %s", otherwise add "lasts: %s"`,
+			term, term, forever)
+	}
+	isOver, isConditional := len(d.LongestOf) > 0, len(d.LongestOf) > 0
+	for _, l := range d.LongestOf {
+		isOver = isOver && l.For.At != 0 && l.For.At <= p.scenario.Start
+		isConditional = isConditional && l.While != nil && !containsNot(l.While) &&
+			!slices.ContainsFunc(d.Requires, func(c terms.Condition) bool { return reflect.DeepEqual(c, *l.While) })
+	}
+	if isOver {
+		p.warn(x, "the agreement expires as soon as it is adopted; use an end date after the scenario starts")
+	} else if isConditional {
+		p.warn(x,
+			"the agreement lasts only while one of these conditions is true; it ends immediately if all are false at the start")
+	}
+}
+
+// whyNoDelay returns why a step of the script will certainly not move the deadline of a plan's step,
+// or "".
+func (p *linter) whyNoDelay(s *Step) string {
+	m := s.Move
+	if m.Verb != terms.VerbExtend || m.Step == "" {
+		return ""
+	}
+	steps := p.scenario.Plan(m.Plan).Draft.Steps
+	switch x := steps[slices.IndexFunc(steps, func(x terms.Step) bool { return x.ID == m.Step })]; {
+	case x.Within == (terms.Moment{}) && x.WithinTerm == "":
+		return m.Step + ` has no deadline to extend; add one with "within"`
+	case m.Until != 0 && s.At != nil && m.Until <= p.scenario.Start.Add(s.At.Min):
+		return `the new deadline will already have passed; set "for" to a later date`
+	case m.Until != 0 && x.Within.At != 0 && m.Until <= x.Within.At:
+		return `a deadline can only be postponed; set "for" to a later date`
+	}
+	return ""
+}
+
+// containsNot reports whether a condition, or a condition inside it, has "not: true". Such a
+// condition can hold before anything has happened.
+func containsNot(c *terms.Condition) bool {
+	return c.Not || slices.ContainsFunc(slices.Concat(c.All, c.Any), func(x terms.Condition) bool { return containsNot(&x) })
+}
+
+// lintVerifiers warns about a capital that can block reports of its own violations. The parameter b
+// has the capitals that verify, "bound" those that the plan can bind, and "vetoers" those that can
+// stop the plan with an objection.
+func (p *linter) lintVerifiers(v value, b *terms.Body, bound, vetoers []string) {
+	ballot, err := terms.Compile(b.Rule, p.voters(b.Members))
+	if err != nil {
+		return
+	}
+	for i, id := range b.Members {
+		if p.addWork(v.pos, len(b.Members)); ballot.Vetoes(i) && slices.Contains(bound, id) && slices.Contains(vetoers, id) {
+			p.warn(v, "%s can block accusations against itself; use a rule that %s cannot block", id, id)
+			return
+		}
+	}
+}
+
+// lintCycles warns about the first step that can never be due, because steps wait for each other,
+// or one waits for itself.
+func (p *linter) lintCycles(plans value) {
+	requires, possible := map[string][]terms.Condition{}, map[string]bool{}
+	for i := range p.scenario.Plans {
+		for _, s := range p.scenario.Plans[i].Draft.Steps {
+			requires[s.ID] = s.Requires
+		}
+	}
+	var canBeDue func(id string) bool
+	canBeDue = func(id string) bool {
+		is, known := possible[id]
+		if known {
+			return is
+		}
+		possible[id] = false // a step that waits for itself finds this value, and can never be due
+		is = !slices.ContainsFunc(requiredSteps(requires[id]), func(before string) bool { return !canBeDue(before) })
+		possible[id] = is
+		return is
+	}
+	for i := range p.scenario.Plans {
+		plan := &p.scenario.Plans[i]
+		for _, s := range plan.Draft.Steps {
+			if !canBeDue(s.ID) {
+				p.warn(plans.at(plan.ID, "steps", s.ID, "requires"),
+					`obligation %q can never become due because of a circular dependency in "requires"`, s.ID)
+				return
+			}
+		}
+	}
+}
+
+// requiredSteps lists the steps that must be done before the conditions can hold. It ignores
+// conditions under "any", because one of them is enough.
+func requiredSteps(all []terms.Condition) []string {
+	var ids []string
+	for _, c := range all {
+		if c.Not {
+			continue
+		}
+		ids = append(ids, requiredSteps(c.All)...)
+		if c.Step != "" && c.Is == string(terms.StepDone) {
+			ids = append(ids, c.Step)
+		}
+	}
+	return ids
+}
+
+// lintScores warns about a capital that has scores, but never answers. It also warns about values
+// without points.
+func (p *linter) lintScores(f value) {
+	// The capitals that are asked about a used plan, and those that make a move in the script.
+	asked, moves := map[string]bool{}, map[string]bool{}
+	for i := range p.scenario.Plans {
+		if plan := &p.scenario.Plans[i]; p.used[child("plans", plan.ID)] {
+			for _, id := range p.askedCapitals(plan) {
+				asked[id] = true
+			}
+		}
+	}
+	for _, s := range p.scenario.Script {
+		for _, id := range s.By {
+			moves[id] = true
+		}
+	}
+	for _, party := range p.scenario.Parties {
+		id := party.Capital
+		if v := f.at("capitals", id); len(party.Scores) > 0 && !v.has("policy") && asked[id] && !moves[id] && !p.isForClass() {
+			p.warn(v.at("scores").atKey(),
+				`%s has scores but no policy or scripted moves, so it never votes; add "policy: {replies_in: 1d}"`, id)
+		}
+	}
+	if p.isForClass() {
+		p.lintGaps(f)
+	}
+	for i := range p.scenario.Plans {
+		p.lintPoints(p.scenario.Plans[i].Draft.Terms, f.at("plans", p.scenario.Plans[i].ID, "terms"))
+	}
+	values := f.at("script").asList()
+	for i, s := range p.scenario.Script {
+		if s.Move != nil && s.Move.Verb == terms.VerbAmend {
+			p.lintPoints(s.Move.Set, values[i].at("set"))
+		}
+	}
+}
+
+// lintGaps warns if students can choose a number for which a capital has no points. It warns only
+// if the capital has points for two or more single numbers, and none for a range of numbers.
+func (p *linter) lintGaps(f value) {
+	for _, t := range p.scenario.Charter.Terms {
+		if t.Kind != terms.KindQuantity {
+			continue
+		}
+		allowed := int64((t.Max-t.Min)/max(t.Step, 1)) + 1
+		for _, party := range p.scenario.Parties {
+			p.addWork(f.pos, len(party.Scores))
+			single, ranges := 0, false
+			for _, x := range party.Scores {
+				if x.Term == t.ID && x.Test.Op == terms.OpIn {
+					single += len(x.Test.Values)
+				} else if x.Term == t.ID {
+					ranges = true
+				}
+			}
+			if single > 1 && !ranges && allowed > int64(single) {
+				p.warn(f.at("capitals", party.Capital, "scores", t.ID),
+					"students can choose other values of %q, which are worth 0 points to %s; "+
+						`restrict the values with the term's "step", or score a range such as ">= 20"`, t.ID, party.Capital)
+			}
+		}
+	}
+}
+
+// isForClass reports whether people play the capitals: the file has a key that only a class uses.
+func (p *linter) isForClass() bool {
+	s := p.scenario
+	return s.Talk > 0 || len(s.News) > 0 || len(s.Questions) > 0 || slices.ContainsFunc(s.Parties, func(x Party) bool { return x.Brief != "" })
+}
+
+// lintPoints warns if a text sets a quantity or a duration to a value that the scores of a capital
+// do not mention. It warns only if the capital has points for two or more single values of this
+// term. The parameter v is the text as the file has it.
+func (p *linter) lintPoints(text []terms.Setting, v value) {
+	for _, s := range text {
+		if s.Value.Kind != terms.KindQuantity && s.Value.Kind != terms.KindDuration {
+			continue
+		}
+		for _, party := range p.scenario.Parties {
+			p.addWork(v.pos, len(party.Scores))
+			single, scored := 0, false
+			for _, x := range party.Scores {
+				if x.Term == s.Term && x.Test.Op == terms.OpIn {
+					single++
+				}
+				scored = scored || x.Term == s.Term && x.Test.Holds(text)
+			}
+			if single > 1 && !scored {
+				p.warn(v.at(s.Term), "%s's scores do not mention %s %s, so this value is worth 0 points", party.Capital, s.Term, s.Value)
+			}
+		}
+	}
+}

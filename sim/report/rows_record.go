@@ -1,0 +1,505 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/copies"
+	"github.com/parley-sim/parley/sim/internal/core/bargain"
+	"github.com/parley-sim/parley/sim/internal/core/veto"
+	"github.com/parley-sim/parley/sim/policy"
+	"github.com/parley-sim/parley/sim/report/internal/rows"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// teller words a record as rows, entry by entry. A row depends on nothing that comes after it, so the report,
+// the log and the answer to a typed move all get the same.
+type teller struct {
+	*Timeline
+	state   *terms.State    // it is empty if the record lacks its beginning; then rows have no counts
+	enough  map[string]bool // by plan: its open vote has what it needs
+	titled  map[string]bool // the pledged terms whose titles a row has given
+	waiting []*sim.Played   // the moves that have a row, and no result yet
+
+	restOfText string // the command that shows all of a long text; if it is "", the row does
+
+	tellsNeeds bool // the caller adds whom an open vote waits for
+}
+
+// mostTextLines is how much of a proposal the report shows.
+const mostTextLines = 12
+
+func newTeller(w Words) *teller {
+	isChecked := func(*terms.Submission, []byte) bool { return true } // by the nodes
+	state := terms.New(terms.Options{NoHashes: true, NoReasonTexts: true, Verify: isChecked})
+	return &teller{Timeline: NewTimeline(w.forRows()), state: state, enough: map[string]bool{}, titled: map[string]bool{}}
+}
+
+// forRows returns Words that write plans, steps and times as they can be typed.
+func (w Words) forRows() Words {
+	w.ids, w.inRows = true, true
+	return w
+}
+
+func isOfParty(m *terms.Move) bool { return m.Verb != terms.VerbClock && !m.Verb.HasNoCapital() }
+
+// entry takes the next entry of the record. Its own row comes last, after those of the deadlines that
+// passed before it. It returns no rows if no party has made it, and it has changed nothing.
+func (t *teller) entry(e *terms.Entry, fate *sim.Fate) (all []rows.Row) {
+	t.state.Apply(&e.Move)
+	t.book.Take(e)
+	if isOfParty(&e.Move) {
+		before, _ := e.SplitEvents()
+		all = t.deadlineRows(before)
+		all = append(all, t.moveRow(e, fate))
+	} else {
+		all = t.deadlineRows(e.Result.Events)
+	}
+	if n := len(all) - 1; n >= 0 {
+		all[n].First, all[n].Last = e.Index, e.Index
+	}
+	return all
+}
+
+// at writes the time of the next row. It never runs backwards.
+func (t *teller) at(now terms.Instant) rows.When {
+	t.reached = max(cmp.Or(t.reached, now), now) // an instant before 1970 is below 0
+	return t.timeCell(t.reached)
+}
+
+// deadlineRows returns a row for each instant of some events.
+func (t *teller) deadlineRows(events []terms.Event) (all []rows.Row) {
+	for len(events) > 0 {
+		due, n := events[0].Time, 1
+		for n < len(events) && events[n].Time == due {
+			n++
+		}
+		row := rows.Row{Kind: rows.Deadline, At: t.at(due), What: "deadline", Yes: t.countAtClose(events[:n])}
+		row.What += only(due < t.reached, " of "+t.since(due))
+		row.Plain, row.Due, row.Reached = row.What, int64(due), int64(t.reached)
+		row.What += only(due < t.reached, ", not committed until now") + t.stillWaiting(events[:n])
+		row.Effects = t.effects(events[:n], &terms.Move{})
+		all, events = append(all, row), events[n:]
+	}
+	return all
+}
+
+// countAtClose counts the consents of the one vote that some events close. Silence is not among them.
+func (t *teller) countAtClose(events []terms.Event) string {
+	closes := slices.DeleteFunc(slices.Clone(events), func(e terms.Event) bool { return e.Tally == nil })
+	isOther := func(e terms.Event) bool { return e.Plan != closes[0].Plan || e.Stage != closes[0].Stage }
+	if len(closes) == 0 || slices.ContainsFunc(closes, isOther) || t.state.Version(closes[0].Plan) == 0 {
+		return ""
+	}
+	answers := t.book.Closed(&closes[0]).Answers
+	return fmt.Sprint(len(account.Who(answers, hasConsented)), "/", len(answers))
+}
+
+// moveRow words a move with its result.
+func (t *teller) moveRow(e *terms.Entry, fate *sim.Fate) rows.Row {
+	m, before := &e.Move, t.textOf(e.Move.Plan)
+	if e.Result.Refused {
+		return t.refusedRow(e, fate)
+	}
+	t.takeMove(m)
+	_, events := e.SplitEvents()
+	version, tally := len(t.texts[m.Plan]), copies.TallyAfter(t.state, e)
+	row := t.said(m, cmp.Or(versionIn(events, m.Plan), version, m.Version), true)
+	row.At = t.at(m.Time)
+	if makesText(m) {
+		row.What += only(tally != nil && slices.Contains(tally.Consent, m.Capital), ", and consents")
+		row.Details, row.Many = append(row.Details, t.tabled(e, before)...), ""
+	}
+	if tally != nil {
+		row.Yes = fmt.Sprint(len(tally.Consent), "/", copies.Asked(tally))
+	}
+	if m.Verb == terms.VerbCall {
+		row.Yes = t.countAtClose(events)
+	}
+	isOwnCondition := func(e terms.Event) bool { // the count shows that it is met
+		return tally != nil && e.Kind == terms.EventConditionMet && e.Plan == m.Plan && slices.Equal(e.Capitals, []string{m.Capital})
+	}
+	events = slices.DeleteFunc(slices.Clone(events), isOwnCondition)
+	row.Fate = t.fateOfCounted(m, events)
+	row.Effects = slices.Concat(t.endedAnswers(m), t.withoutWeight(m, tally), t.effects(events, m), t.staysOpen(m.Plan, tally))
+	return row
+}
+
+func makesText(m *terms.Move) bool { return m.Verb == terms.VerbPropose || m.Verb == terms.VerbAmend }
+
+// versionIn returns the version of a plan that some events are about, or 0.
+func versionIn(events []terms.Event, plan string) (version int) {
+	for i := range events {
+		if events[i].Plan == plan {
+			version = max(version, events[i].Version)
+		}
+	}
+	return version
+}
+
+// unknownCitation says why an answer is refused that cites what nobody has tabled. It returns "" for other refusals.
+func (t *teller) unknownCitation(e *terms.Entry) string {
+	if e.Result.Code != terms.RefusedUnknown {
+		return ""
+	}
+	plan, has := t.state.Plan(e.Move.Plan)
+	if !has {
+		return ""
+	}
+	for _, cited := range e.Move.Citing {
+		if t.state.Charter().Term(cited) == nil {
+			near := scenarios.Nearest(cited, each(plan.Terms, func(x terms.Setting) string { return x.Term }))
+			hint := only(near != "", fmt.Sprintf("; did you mean %q?", text.OneLine(near)))
+			return fmt.Sprintf("%s has no term %.64q%s", t.Plan(plan.ID), cited, hint)
+		}
+	}
+	return ""
+}
+
+func (t *teller) refusedRow(e *terms.Entry, fate *sim.Fate) rows.Row {
+	m, version := &e.Move, e.Move.Version
+	why := cmp.Or(missedStage(fate), t.unknownCitation(e), t.refusalOf(m, &e.Result))
+	isLate := missedStage(fate) != "" || t.book.EndedPeriod(m, e.Result.Code) != 0
+	switch {
+	case fate.IsWithheld(): // the version in its entry is not the one that it meant
+		version, why, isLate = 0, t.inVain(fate.Awaited), false
+	case e.Result.Code == terms.RefusedState && IsOnVote(m) && t.book.IsDecided(m.Plan) && !t.extended[m.Plan]:
+		why, isLate = t.voteIsOver(m.Plan), true
+	}
+	row := t.said(m, version, false)
+	isOld := e.Result.Code == terms.RefusedVersion && 0 < version && version < t.state.Version(m.Plan)
+	row.At, row.Many = t.at(m.Time), ""
+	row.Fate = cmp.Or(only(isLate, "too late"), only(isOld, fateOldVersion), fateRefused)
+	row.Details = append(row.Details, t.tabled(e, nil)...)
+	row.Effects = []rows.Effect{{Text: "REFUSED: " + why, Look: text.Bad}}
+	return row
+}
+
+// tabled writes the text of a proposal, or the changes of an amendment.
+func (t *teller) tabled(e *terms.Entry, before []terms.Setting) []string {
+	m := &e.Move
+	if m.Verb == terms.VerbAmend && t.state.Version(m.Plan) == 0 { // the text before it is not known
+		e = &terms.Entry{Move: *m, Result: terms.Result{Refused: true}}
+	}
+	lines := t.Tabled(e, before)
+	if m.Verb == terms.VerbPropose && t.restOfText != "" && len(lines) > mostTextLines {
+		more := text.Count(len(lines)-mostTextLines, "more line")
+		lines = append(lines[:mostTextLines], "and "+more+`: see "`+t.restOfText+`"`)
+	}
+	return lines
+}
+
+// said words a move without its result. A veto is in capitals only if it counts in a vote.
+func (t *teller) said(m *terms.Move, version int, counts bool) rows.Row {
+	who, grounds := []string{m.Capital}, t.Grounds(m)
+	p, subject := phraseFor(m, false), t.subject(m, func(plan string) string { return t.draftIn(m, version, counts) })
+	row := rows.Row{Who: t.Name(m.Capital), Short: ShortVerb(m)}
+	switch isInVote := counts && !t.adopted[m.Plan]; {
+	case grounds != nil && m.Verb == terms.VerbSay:
+		p, subject = phrase{one: "holds back its consent to %s", many: "hold back their consent to %s"},
+			t.draft(grounds.Plan, grounds.Version)
+		row.Short = "holds back consent"
+	case bargain.IsImpasse(m):
+		row.What = t.seesNoDeal(m.Citing)
+		row.Short = cmp.Or(only(len(m.Citing) > 0, "says no deal exists"), "has no further offer")
+		return row
+	case m.Term != "":
+		subject = t.pledged(m.Term, counts)
+	case t.denies(m.Capital, m):
+		p, row.Short = phrase{one: "denies the accusation %s", many: "deny the accusation %s"}, "denies"
+	case m.Verb == terms.VerbVeto && isInVote:
+		p, row.Look = phrase{one: "VETOES %s", many: "VETO %s"}, text.Bad
+	case m.Verb == terms.VerbConsent && counts && !isInVote:
+		p, row.Short = phraseFor(m, true), "joins later"
+	}
+	rest := t.particulars(m)
+	if grounds == nil {
+		rest += t.because(who, m, nil)
+	} else if row.Details = t.limitLines(grounds); row.Details == nil {
+		rest += t.citing(m.Citing)
+	}
+	row.What, row.Many = fillIn(p.one, subject)+rest, fillIn(p.many, subject)+rest
+	if t.are(who) == "are" {
+		row.What = row.Many
+	}
+	return row
+}
+
+// pledged names the term of a pledge. It gives the title until one has counted.
+func (t *teller) pledged(term string, counts bool) string {
+	if !t.usesIDs() {
+		return t.Terms([]string{term})
+	}
+	if t.titled[term] || t.Terms([]string{term}) == term {
+		return term
+	}
+	t.titled[term] = counts
+	if strings.EqualFold(t.term(term), term) {
+		return term
+	}
+	return term + ", " + t.Terms([]string{term})
+}
+
+// draftIn names the plan of a move.
+func (t *teller) draftIn(m *terms.Move, version int, counts bool) string {
+	switch {
+	case m.Verb == terms.VerbPropose && counts:
+		return fmt.Sprint(t.Plan(m.Plan), " v", version)
+	case m.Verb == terms.VerbAmend && counts:
+		return only(!t.isOnlyPlan(m.Plan), t.Plan(m.Plan)+" ") + fmt.Sprint("to v", version)
+	case IsOnVote(m) && version > 0:
+		return t.draft(m.Plan, version)
+	}
+	return t.Plan(m.Plan)
+}
+
+// draft names a version: "truce v2" or, while the record has no other plan, "v2".
+func (t *teller) draft(plan string, version int) string {
+	return only(!t.isOnlyPlan(plan), t.Plan(plan)+" ") + fmt.Sprint("v", version)
+}
+
+func (t *teller) isOnlyPlan(id string) bool { return len(t.texts) == 1 && t.state.Version(id) > 0 }
+
+// limitLines writes what a policy has against a text.
+func (w Words) limitLines(g *policy.Grounds) (lines []string) {
+	for _, tests := range g.RedLines {
+		if w.asksForFlag(tests[0]) { // after a colon, its title would read as a demand
+			lines = append(lines, "red line against "+w.Limit(tests))
+		} else {
+			lines = append(lines, "red line: "+w.bareLimit(tests))
+		}
+	}
+	for _, tests := range g.Needs {
+		lines = append(lines, "unmet need: "+w.bareLimit(tests))
+	}
+	if g.TooFewPoints() {
+		lines = append(lines, "worth "+points(g.Points)+", below its walk-away of "+number(g.WalkAway))
+	}
+	return lines
+}
+
+// RecordWriter returns a function that writes one move of a running conference as a row, with its number in the
+// record, its time, its Raft index and what followed from it. The headings precede the first row.
+func RecordWriter(w io.Writer, charter *terms.Charter, o Options) func(*terms.Entry) error {
+	return WordsForCommands(charter).RecordWriter(w, o)
+}
+
+// RecordWriter is like the function [RecordWriter], and writes day numbers if these Words do.
+func (w Words) RecordWriter(out io.Writer, o Options) func(*terms.Entry) error {
+	return w.RecordWriterFrom(out, 0, o)
+}
+
+// RecordWriterFrom is like [Words.RecordWriter], for the moves from a number on. Give it the earlier moves, too:
+// it prints nothing for them, but needs them to count consents and to know what an amendment replaces.
+func (w Words) RecordWriterFrom(out io.Writer, from uint64, o Options) func(*terms.Entry) error {
+	t := newTeller(w)
+	printer, hasHead := t.recordPrinter(), false
+	return func(e *terms.Entry) error {
+		all := t.numberedRows(e)
+		if e.Result.Sequence < from {
+			return nil
+		}
+		p := newPage(o, t.Words)
+		if !hasHead {
+			p.Para(text.Faint, "", "", t.zoneNote())
+			printer.Head(p.Page)
+			hasHead = true
+		}
+		for i := range all {
+			printer.Print(p.Page, &all[i])
+		}
+		return p.writeTo(out)
+	}
+}
+
+// recordPrinter fixes the columns in advance, because a record that is followed has no last row.
+func (t *teller) recordPrinter() *rows.Printer {
+	late := t.zone().Midnight(t.charter.Start).Add(100*terms.Day + terms.Hour)
+	if t.scenario != nil {
+		late = t.scenario.End() + 1
+	}
+	everyone := fmt.Sprintf("%d/%[1]d", len(t.charter.Capitals))
+	samples := []rows.Row{{Number: "1", At: t.timeCell(late), First: 1, Yes: everyone}}
+	for _, c := range t.charter.Capitals {
+		samples = append(samples, rows.Row{Who: t.Name(c.ID)})
+	}
+	return rows.Measure(samples)
+}
+
+// numberedRows is like entry, but also has a row for a move that no party has made, such as the founding.
+func (t *teller) numberedRows(e *terms.Entry) []rows.Row {
+	all := t.entry(e, &sim.Fate{})
+	if len(all) == 0 {
+		all = []rows.Row{{At: t.timeCell(e.Move.Time), First: e.Index, What: t.Move(e, false)}}
+	}
+	all[len(all)-1].Number = fmt.Sprint(e.Result.Sequence)
+	return all
+}
+
+// This section answers a typed move. Like [Words.Book], its exported methods are for Parley's own packages.
+
+// Answer writes the row of the last move of a record after a word such as "RECORDED:". Unless the record has its
+// beginning, the row has no count, and does not say whom the vote needs.
+func (w Words) Answer(word string, record []terms.Entry, o Options) string {
+	t := newTeller(w.withZone())
+	t.tellsNeeds = true
+	var all []rows.Row
+	for i := range record {
+		all = t.entry(&record[i], &sim.Fate{})
+	}
+	row, last := all[len(all)-1], &record[len(record)-1]
+	for _, passed := range slices.Backward(all[:len(all)-1]) {
+		row.Effects = slices.Concat([]rows.Effect{{Text: "a deadline passed before this move"}}, passed.Effects, row.Effects)
+	}
+	if v, has := t.state.Plan(last.Move.Plan); has && v.Outcome == terms.Open && !last.Result.Refused {
+		row.Effects = append(row.Effects, rows.Effect{Text: t.stillNeeds(&v), Look: text.Bold})
+	}
+	p := text.NewPage(o)
+	rows.Answer(p, word, &row)
+	return p.String()
+}
+
+// NoAnswer is like [Words.Answer], for a move that is not known to be in the record.
+func (w Words) NoAnswer(word string, m *terms.Move, o Options) string {
+	p := text.NewPage(o)
+	rows.Answer(p, word, &rows.Row{What: w.ownedMove(m)})
+	return p.String()
+}
+
+// stillNeeds says whom an open vote waits for, and how long.
+func (t *teller) stillNeeds(v *terms.PlanView) string {
+	procedure := t.state.Charter().Procedure(v.Procedure)
+	until := only(v.Closes != 0, "; open until "+t.Closing(v.Closes))
+	blockers := each(v.Vetoes, func(x terms.VetoView) string { return x.Capital })
+	blockers = append(blockers, veto.Holders(t.state.Charter(), v, without(v.Tally.Object, blockers))...)
+	blocked := "blocked by " + t.Amid(blockers)
+	if silent := t.book.Awaited(t.book.Plan(v)); silent != nil {
+		waits := "no vote recorded yet from " + t.listAmid(silent) + until + "; after that, silence will count as consent"
+		return only(len(blockers) > 0, blocked+"; ") + waits
+	}
+	needed := 0
+	if ballot := t.ballot(procedure, v.Stage, v.Terms); ballot != nil {
+		needed, _ = consentsNeeded(ballot)
+	}
+	others, more := slices.Concat(v.Tally.Absent, v.Tally.Abstain, v.Tally.Object), needed-len(v.Tally.Consent)
+	others = slices.DeleteFunc(others, t.state.IsExpelled)
+	switch awaited := t.stillAtTalks(v.Tally.Absent); {
+	case len(blockers) > 0:
+		return blocked + until
+	case more > len(others):
+		return "needs " + text.Count(more, "more consent") + ", but too few capitals can still vote" + until
+	case more > 0 && more == len(others):
+		return "needs " + t.listAmid(others) + until
+	case more > 0:
+		return fmt.Sprintf("needs %d of %s", more, t.listAmid(others)) + until
+	case len(awaited) > 0:
+		return "waiting for " + t.listAmid(awaited) + until
+	}
+	return "the rule is not met" + until
+}
+
+// This section has the short forms of a row, for the labels of a picture. Each keeps the verb and the fate.
+
+// shortVerbs has the beginning of each phrase.
+var shortVerbs = map[terms.Verb]string{
+	terms.VerbPropose: "proposes", terms.VerbAmend: "amends", terms.VerbConsent: "consents", terms.VerbObject: "objects",
+	terms.VerbAbstain: "abstains", terms.VerbVeto: "vetoes", terms.VerbLift: "lifts its no vote",
+	terms.VerbCall: "closes the vote", terms.VerbWithdraw: "withdraws", terms.VerbPledge: "pledges",
+	terms.VerbUnpledge: "withdraws a pledge", terms.VerbLeave: "leaves", terms.VerbReturn: "returns",
+	terms.VerbReport: "reports", terms.VerbDenounce: "denounces", terms.VerbExtend: "wants to extend",
+	terms.VerbDo: "says done", terms.VerbConfirm: "confirms", terms.VerbSay: "says …",
+	terms.VerbAdmit: "agrees to admit", terms.VerbExpel: "agrees to expel", terms.VerbRekey: "changes its signing key",
+}
+
+const (
+	fateWaits      = "waits"
+	fateRefused    = "refused"
+	fateOldVersion = "refused: old version"
+)
+
+var shortFates = map[sim.FateKind]string{
+	sim.FateLost: "lost", sim.FateNotMade: "not made", sim.FateUnknown: "result unknown",
+}
+
+// ShortVerb says what a move does: "consents". Like [Words.Book], it is for Parley's own packages.
+func ShortVerb(m *terms.Move) string {
+	switch {
+	case m.Verb == terms.VerbObject && m.Step != "":
+		return "says not done"
+	case m.Verb == terms.VerbObject && m.Incident != "":
+		return "rejects the accusation"
+	case m.Verb == terms.VerbExtend && m.Step != "":
+		return "wants to move a deadline"
+	}
+	return shortVerbs[m.Verb]
+}
+
+func isUnverified(e terms.Event) bool {
+	return e.Kind == terms.EventViolation && factsOf(&e).Accuser != ""
+}
+
+// fateOfCounted qualifies a move that the rules took. Call it before its events are told.
+func (t *teller) fateOfCounted(m *terms.Move, events []terms.Event) string {
+	if slices.ContainsFunc(events, isUnverified) {
+		return "unverified"
+	}
+	return only(m.IsAnswer() && m.Verb != terms.VerbConsent && t.adopted[m.Plan], "after the vote")
+}
+
+// labels returns the short forms of a move's row, the longest first.
+func (w Words) labels(m *sim.Played, row *rows.Row) []string {
+	if row.IsNoun && row.Fate != "" { // the party has not acted yet
+		label := MoveNoun(&m.Move) + " " + row.Fate
+		if a := m.Fate.Awaited; row.IsHeld && row.Fate == fateWaits && a != nil && a.Verb != "" {
+			return []string{label + " for " + w.WhoseAmid(a.Capital) + " " + MoveNoun(&terms.Move{Verb: a.Verb}), label}
+		}
+		return []string{label}
+	}
+	forms := []string{w.withSubject(m, row), row.Short + only(m.If != nil, " if …")}
+	fate := only(row.Fate != "", ", "+row.Fate)
+	labels := each(without(forms, []string{""}), func(form string) string { return text.OneLine(form + fate) })
+	if row.Fate == fateOldVersion {
+		labels = append(labels, row.Short+", "+fateRefused)
+	}
+	return labels
+}
+
+// withSubject says what a move is about. It returns "" if the picture has that in the rows of the terms.
+func (w Words) withSubject(m *sim.Played, row *rows.Row) string {
+	const longestQuote = 100
+	switch verb, isRecorded := row.Short, m.Outcome == "recorded"; {
+	case len(m.Set) > 0 && !isRecorded:
+		return verb + ": " + strings.Join(w.Articles(m.Set), "; ")
+	case m.If != nil:
+		return verb + " if " + w.Condition(*m.If)
+	case m.Verb == terms.VerbSay && !m.Policy:
+		return only(len(m.Text) < longestQuote, "says: "+text.Quoted(m.Text))
+	case m.Verb == terms.VerbSay && len(row.Details) == 1: // why a policy withholds its consent
+		return verb + " (" + row.Details[0] + ")"
+	case len(m.Citing) > 0 && (m.Verb != terms.VerbVeto || !isRecorded):
+		return verb + ": " + w.Terms(m.Citing)
+	case m.Term != "":
+		return verb + ": " + w.Terms([]string{m.Term})
+	case m.Verb == terms.VerbReport: // with a name, the room for a label would decide which side stands accused
+		return verb + " a violation"
+	}
+	return only(len(m.Via) > 0 && row.Fate == "", row.Short+" via "+w.Amid(m.Via))
+}
+
+// OnBar words a violation or an extension for the bar of its plan: in full, and as labels, the longest first.
+// Like [Words.Book], it is for Parley's own packages.
+func (w Words) OnBar(e *terms.Event) (long string, labels []string) {
+	if e.Kind == terms.EventExtended {
+		return text.OneLine(w.extension(e)), []string{text.OneLine("extended until " + w.until(e.Until)), "extended"}
+	}
+	fate := only(isUnverified(*e), "unverified")
+	labels = []string{"violation" + only(fate != "", ", "+fate), cmp.Or(fate, "violation")}
+	return text.OneLine(w.violation(e)), labels
+}

@@ -1,0 +1,294 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/contrast"
+	"github.com/parley-sim/parley/sim/report/internal/rows"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// This section words the comparison of two runs.
+
+// Comparison is a table of two runs side by side.
+type Comparison = rows.Comparison
+
+// Contrast words a comparison of two runs. Like [Words.Book], it is for Parley's own packages.
+func (w Words) Contrast(c *contrast.Contrast) *Comparison {
+	t := contraster{w, c}
+	t.inRows = true
+	out := &rows.Comparison{Outcome: rows.Compared{Label: "Outcome", Cells: [2]string{t.outcome(contrast.Base), t.outcome(contrast.Changed)}}}
+	for i := range c.Rows {
+		r := &c.Rows[i]
+		cells := [2]string{t.cell(r, contrast.Base), t.cell(r, contrast.Changed)}
+		out.Lines = append(out.Lines, rows.Compared{Label: text.UpperFirst(t.label(r)), Cells: cells, Note: t.note(r)})
+	}
+	for _, x := range c.Terms {
+		cells := [2]string{t.setting(x, contrast.Base), t.setting(x, contrast.Changed)}
+		out.Lines = append(out.Lines, rows.Compared{Label: "Final " + w.term(x.ID), Cells: cells})
+	}
+	if effect := c.Effect(); effect != nil {
+		out.Effect = text.OneLine(t.effect(effect))
+		out.Reason = out.Effect
+		if direct := c.Direct(); direct != nil && direct != effect {
+			out.Reason = text.OneLine(t.effect(direct)) + ", and " + out.Effect
+		}
+	}
+	return out
+}
+
+type contraster struct {
+	Words
+	c *contrast.Contrast
+}
+
+func (t contraster) label(r *contrast.Row) string {
+	switch r.Kind {
+	case contrast.Deadline:
+		return "deadline"
+	case contrast.Later:
+		return text.Count(len(r.Moves), "later move")
+	case contrast.Count:
+		return "other later moves"
+	}
+	return t.moves(r.Moves)
+}
+
+// mostInContrast is how many capitals a comparison names in one place. It counts more.
+const mostInContrast = 4
+
+// moves names some moves: "Kyiv's veto", "the consents of Kyiv and Paris", "5 consents".
+func (t contraster) moves(all []*terms.Move) string {
+	m := all[0]
+	isOther := func(x *terms.Move) bool {
+		return x.Verb != m.Verb || x.Plan != m.Plan || x.Step != m.Step || x.Term != m.Term
+	}
+	capitals := each(all, func(x *terms.Move) string { return x.Capital })
+	plural := cmp.Or(irregularPlurals[m.Verb], MoveNoun(m)+"s")
+	switch {
+	case len(all) == 1:
+		return t.WhoseAmid(m.Capital) + " " + MoveNoun(m) + t.subject(m)
+	case slices.ContainsFunc(all, isOther):
+		return text.Count(len(all), "move")
+	case len(all) > mostInContrast || len(slices.Compact(slices.Sorted(slices.Values(capitals)))) < len(all):
+		return fmt.Sprint(len(all), " ", plural, t.subject(m))
+	}
+	return "the " + plural + " from " + t.Amid(capitals) + t.subject(m)
+}
+
+// subject says what a move is about, unless that is the plan of the comparison.
+func (t contraster) subject(m *terms.Move) string {
+	switch {
+	case m.Step != "":
+		return " (" + t.stepTitle(m.Step) + ")"
+	case m.Term != "":
+		return " (" + t.term(m.Term) + ")"
+	case m.Plan != "" && m.Plan != t.c.Plan:
+		return " (" + t.Title(m.Plan) + ")"
+	}
+	return ""
+}
+
+func (t contraster) cell(r *contrast.Row, side int) string {
+	c := &r.Cells[side]
+	switch {
+	case r.Kind == contrast.Count:
+		return fmt.Sprint(c.Count, " counted")
+	case r.Kind == contrast.Later && c.State == contrast.Refused:
+		return "none counted"
+	case r.Kind == contrast.Later && c.Until > c.At:
+		return t.since(c.At) + " to " + t.since(c.Until)
+	case c.State == contrast.NotMade:
+		return "not made" + only(c.Remark != contrast.NoRemark, ": "+t.remark(c))
+	case c.State == contrast.Uncommitted:
+		return "never committed" + only(c.Remark != contrast.NoRemark, ": "+t.remark(c))
+	case c.Remark == contrast.Needed:
+		return "refused: " + t.remark(c)
+	case c.Remark != contrast.NoRemark:
+		return t.since(c.At) + ", " + t.remark(c)
+	case c.State == contrast.Refused:
+		return t.since(c.At) + ", refused"
+	case c.State == contrast.AfterVote:
+		return t.since(c.At) + ", after adoption"
+	case c.Version > 0 && t.c.Outcomes[side].View.Version > 1 && r.Cells[1-side].State == contrast.NotMade:
+		return fmt.Sprint(t.since(c.At), ", for v", c.Version) // a policy can have several such rows
+	}
+	return t.since(c.At)
+}
+
+func (t contraster) remark(c *contrast.Cell) string {
+	switch c.Remark {
+	case contrast.Needed:
+		return "needed " + t.moves(c.Others)
+	case contrast.NodeDown:
+		return "the node was down"
+	case contrast.Unheard:
+		return "the node never received the plan"
+	case contrast.PastDeadline:
+		return pastDeadline(c.Late)
+	case contrast.VoteOver:
+		return "after the vote had closed"
+	case contrast.ForVersion:
+		return fmt.Sprint("for v", c.Version)
+	case contrast.JustInTime:
+		return "just in time"
+	case contrast.After:
+		return "after " + t.moves(c.Others)
+	case contrast.Delayed:
+		return "delayed by " + t.delayers(c)
+	case contrast.HeardLate:
+		return "the node received the plan late"
+	}
+	return ""
+}
+
+func pastDeadline(late terms.Duration) string {
+	if late == 0 {
+		return "just past the deadline"
+	}
+	return Span(late) + " past the deadline"
+}
+
+// delayers names the faults that delay a move. "The fault" is the one that only this run has.
+func (t contraster) delayers(c *contrast.Cell) string {
+	if c.IsOwn && countSteps(c.By) == 1 {
+		return "the fault"
+	}
+	return t.Failures(c.By)
+}
+
+func (t contraster) note(r *contrast.Row) string {
+	var notes []string
+	switch x := r.Trigger; {
+	case x == nil:
+	case x.After > 0:
+		notes = append(notes, "scripted for "+Span(x.After)+" after "+t.moves([]*terms.Move{x.Move}))
+	default:
+		notes = append(notes, "triggered by "+t.moves([]*terms.Move{x.Move}))
+	}
+	if len(r.Shared) > 0 {
+		notes = append(notes, "due on "+t.since(r.Due)+", but delayed by "+t.nameFailures(r.Shared, true)+" in the scenario")
+	}
+	return strings.Join(notes, "; ")
+}
+
+func (t contraster) setting(x contrast.Term, side int) string {
+	if x.Values[side] == nil {
+		return "not set"
+	}
+	return t.Value(x.ID, *x.Values[side])
+}
+
+// outcome has the end of the vote on its first line. What became of an agreement follows only if both runs have one.
+func (t contraster) outcome(side int) string {
+	p, other := t.c.Outcomes[side], t.c.Outcomes[1-side].View
+	v := p.View
+	state, rest, _ := t.stateOf(p)
+	switch {
+	case v.Version == 0:
+		return state
+	case p.Overdue:
+		return fmt.Sprintf("v%d %s\n(no quorum to close the vote)", v.Version, state)
+	case v.Agreement == nil:
+		return fmt.Sprint("v", v.Version, " ", state, rest) + t.shortfall(p)
+	}
+	lines := []string{fmt.Sprintf("v%d ADOPTED on %s", v.Version, t.since(v.DecidedAt))}
+	if other.Agreement == nil {
+		return lines[0] + t.bySilence(p)
+	}
+	a, b := v.Agreement, other.Agreement
+	change := cmp.Or(account.Compare(v, other), account.Compare(other, v))
+	isOfCourse := change != account.Unchanged && change != account.ChangedText && change != account.ChangedBound
+	hasOtherLength := a.Until != b.Until && a.Until.Sub(a.Since) != b.Until.Sub(b.Since)
+	if isOfCourse || hasOtherLength || a.Status != b.Status {
+		extensions := only(a.Extensions != b.Extensions, ", after "+text.Count(a.Extensions, "extension"))
+		lines = append(lines, "then "+state+rest+extensions)
+	}
+	return strings.Join(without(append(lines, strings.TrimSpace(t.WhoIsBound(v, other))), []string{""}), "\n")
+}
+
+// shortfall continues an outcome with who vetoed the plan, as the line "Result" does, or with the consents that it lacked.
+func (t contraster) shortfall(p *account.Plan) string {
+	if p.VetoedBy != nil {
+		return only(p.View.Outcome == terms.Rejected, ":\nVETOED") + " by " + t.Amid(p.VetoedBy)
+	}
+	if yes, needed := t.consentsLacking(p.View); needed > 0 {
+		return fmt.Sprintf("\n(%d of the %s needed)", yes, text.Count(needed, "consent"))
+	}
+	return ""
+}
+
+// consentsLacking counts the consents of a vote that has ended with too few. Otherwise needed is 0.
+func (w Words) consentsLacking(v *terms.PlanView) (yes, needed int) {
+	if v.Outcome != terms.Rejected && v.Outcome != terms.Lapsed {
+		return 0, 0
+	}
+	ballot := w.ballot(w.charter.Procedure(v.Procedure), v.Stage, v.Terms)
+	if ballot == nil {
+		return 0, 0
+	}
+	needed, _ = consentsNeeded(ballot)
+	if needed <= len(v.Tally.Consent) {
+		return 0, 0
+	}
+	return len(v.Tally.Consent), needed
+}
+
+func (t contraster) bySilence(p *account.Plan) string {
+	switch silent := account.Who(p.Present().Answers, account.Answer.BySilence); {
+	case len(silent) == 0:
+		return ""
+	case len(silent) > mostInContrast:
+		return fmt.Sprintf("\n(%d consents by silence)", len(silent))
+	default:
+		return "\n(consent by silence: " + t.Amid(silent) + ")"
+	}
+}
+
+// effect says as a clause what the changed run does with the moves of a row.
+func (t contraster) effect(r *contrast.Row) string {
+	was, now := &r.Cells[contrast.Base], &r.Cells[contrast.Changed]
+	do := func(one, many string) string {
+		if len(r.Moves) > 1 {
+			one = many
+		}
+		return t.label(r) + " " + one
+	}
+	isStillRefused := was.State == contrast.Refused && now.State == contrast.Refused
+	switch {
+	case r.Kind == contrast.Later && now.State != contrast.Counted:
+		return do("does", "do") + " not count"
+	case now.State == contrast.NotMade:
+		return do("is", "are") + " not made"
+	case now.State == contrast.Uncommitted:
+		return do("is", "are") + " never committed"
+	case now.Remark == contrast.ForVersion:
+		return fmt.Sprintf("%s for v%d instead of v%d", do("counts", "count"), now.Version, was.Version)
+	case now.Remark == contrast.PastDeadline && was.Remark != contrast.PastDeadline:
+		return do("misses", "miss") + " the deadline"
+	case now.Remark == contrast.VoteOver && was.Remark != contrast.VoteOver:
+		return do("comes", "come") + " after the vote has closed"
+	case now.State == contrast.Refused && !isStillRefused:
+		return do("is", "are") + " refused"
+	case was.Remark == contrast.PastDeadline && r.ChangesResult():
+		return do("meets", "meet") + " the deadline"
+	case was.State == contrast.NotMade:
+		return do("is", "are") + " made"
+	case r.ChangesResult() && now.State == contrast.AfterVote:
+		return do("comes", "come") + " after the vote has closed"
+	case r.ChangesResult():
+		return do("counts", "count")
+	case now.Remark == contrast.After:
+		return do("comes", "come") + " " + t.remark(now)
+	case now.At > was.At:
+		return do("is", "are") + " delayed"
+	case now.At < was.At:
+		return do("comes", "come") + " earlier"
+	}
+	return do("is", "are") + " different"
+}

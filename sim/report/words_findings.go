@@ -1,0 +1,326 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/core/veto"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// Finding writes what the i-th expectation of a run expected, and what the run found.
+func (w Words) Finding(r *sim.Report, i int) (expected, found string) {
+	f := &r.Findings[i]
+	if w.scenario == nil || i >= len(w.scenario.Expect) {
+		return text.OneLine(f.Text), text.OneLine(f.Found)
+	}
+	e := &w.scenario.Expect[i]
+	if f.Facts == nil { // it was not checked, or an older version of Parley did
+		return text.OneLine(w.expected(e)), text.OneLine(f.Found)
+	}
+	at := r.EndedAt
+	if e.At != nil {
+		at = min(at, w.scenario.Start.Add(e.At.Min))
+	}
+	return text.OneLine(w.expected(e)), text.OneLine(w.found(e, f.Facts, at))
+}
+
+// expected writes an expectation as a clause. Its times are dates or days, as in the timeline.
+func (w Words) expected(e *scenarios.Expectation) string {
+	by := ""
+	if e.Within != nil {
+		by = " by " + w.until(w.zone().Add(w.charter.Start, *e.Within))
+	}
+	by = only(e.Times > 1, fmt.Sprintf(" at least %d times", e.Times)+only(len(e.By) > 1, " each")) + by
+	isDirect := e.Not && isSimpleClaim(e)
+	not := only(isDirect, "not ")
+	var clause string
+	switch {
+	case len(e.Parts()) > 0:
+		clause = w.expectedParts(e)
+	case e.NoLeader:
+		clause = "there is no Raft leader"
+	case e.Refused != "":
+		clause = w.expectedMove(e, e.By) + " is " + not + "refused" + by
+	case e.Recorded != "":
+		clause = w.expectedMove(e, e.By) + " is " + not + "recorded" + by
+	case e.Condition != nil:
+		clause = w.Condition(*e.Condition) + only(testsAdoptedText(*e.Condition), " in an adopted plan") + by
+	case e.Leader != "":
+		clause = w.Whose(e.Leader) + " node is " + not + "the Raft leader"
+	case e.Elections != nil:
+		if clause = fmt.Sprint("the number of Raft elections is ", e.Elections.Min); e.Elections.Max != e.Elections.Min {
+			clause += fmt.Sprint(" to ", e.Elections.Max)
+		}
+	default:
+		parts := slices.DeleteFunc([]string{
+			only(e.Outcome == scenarios.Failed, "has "+not+"failed"+by),
+			only(e.Outcome != "" && e.Outcome != scenarios.Failed, planIs(string(e.Outcome), isDirect)+by),
+			only(e.Agreement != "", planIs(string(e.Agreement), isDirect)+by),
+			only(e.Stage != "", "is in stage "+text.Quoted(e.Stage)),
+			only(e.Version > 0, fmt.Sprint("is at version ", e.Version)),
+			only(len(e.BlockedBy) > 0, "is blocked by "+w.ListAll(e.BlockedBy)),
+			only(e.Tally != nil, "has a tally of "+e.Tally.String()),
+			only(len(e.Terms) > 0, "has terms where "+w.Tests(e.Terms)),
+			only(len(e.Points) > 0, "is worth "+text.Join(each(e.Points, w.expectedPoints), "and")),
+			only(e.NoBetterText, "has no alternative that is better for everyone"),
+		}, func(s string) bool { return s == "" })
+		clause = w.Plan(e.Plan) + " " + text.Join(parts, "and")
+	}
+	if e.Not && !isDirect {
+		clause = "it is not true that " + clause
+	}
+	if e.At != nil {
+		clause = "on " + w.When(w.zone().Add(w.charter.Start, e.At.Min)) + ": " + clause
+	}
+	return clause
+}
+
+// only returns s if it is wanted, and otherwise "".
+func only(wanted bool, s string) string {
+	if wanted {
+		return s
+	}
+	return ""
+}
+
+// expectedMove names the move of an expectation: "the amendment to “Peace” by London".
+func (w Words) expectedMove(e *scenarios.Expectation, by []string) string {
+	subject := "a plan"
+	switch verb := e.Refused + e.Recorded; {
+	case e.Plan != "" && verb != terms.VerbDo && verb != terms.VerbConfirm:
+		subject = w.Plan(e.Plan)
+	case verb == terms.VerbPledge || verb == terms.VerbUnpledge:
+		subject = "a term"
+	case verb == terms.VerbDo || verb == terms.VerbConfirm:
+		subject = "an obligation"
+	}
+	return "the " + fillIn(phrases[e.Refused+e.Recorded].noun, subject) + only(len(by) > 0, " by "+w.ListAll(by))
+}
+
+// found writes the state that an expectation was compared with.
+func (w Words) found(e *scenarios.Expectation, f *sim.FindingFacts, at terms.Instant) string {
+	switch {
+	case len(f.Parts) > 0:
+		return w.foundParts(e, f.Parts, at)
+	case e.Refused+e.Recorded != "":
+		return only(e.Times > 1 && len(f.Moves) > 0, w.countedMoves(e, f.Moves)+": ") + w.foundMoves(e, f.Moves)
+	case (e.Leader != "" || e.NoLeader) && f.Leader == "":
+		return "there is no Raft leader"
+	case f.Leader != "":
+		return w.Whose(f.Leader) + " node is the Raft leader"
+	case e.Elections != nil:
+		return text.Count(f.Elections, "election")
+	case len(f.Texts) > 0, e.Condition != nil && testsAdoptedText(*e.Condition):
+		return w.foundTexts(e.Condition, f.Texts)
+	case f.Plan == nil:
+		return cmp.Or(strings.Join(w.Pledges(f.Pledges), " "), "no matching pledge")
+	case f.Plan.Version == 0:
+		return w.Plan(f.Plan.ID) + " was not proposed"
+	case e.Condition != nil && len(e.Condition.Consented) > 0:
+		return w.foundConsents(e.Condition.Consented, f)
+	case e.Condition != nil:
+		return w.foundInAgreement(e.Condition, f.Plan)
+	}
+	v := f.Plan
+	state, rest, _ := w.stateOf(&account.Plan{View: v, Overdue: account.IsOverdue(v, at)})
+	if e.Outcome == terms.Vetoed {
+		rest += w.vetoedBy(v.Outcome, veto.By(w.charter, v))
+	}
+	return w.Plan(v.ID) + ": " + state + rest + only(v.Agreement != nil, "; adopted on "+w.since(v.DecidedAt)) +
+		only(e.Version != 0, fmt.Sprint("; version ", v.Version)) +
+		only(e.Stage != "" && v.Outcome != terms.Open, "; last stage "+text.Quoted(v.Stage)) +
+		only(e.Tally != nil, "; a tally of "+scenarios.TallyOf(&v.Tally).String()) +
+		only(len(e.BlockedBy) > 0, "; blocked by "+cmp.Or(w.ListAll(f.Blockers), "nobody")) + w.foundInText(e, f)
+}
+
+// expectedPoints writes a test of a capital's points: "at least 65 points to Amber".
+func (w Words) expectedPoints(t terms.Test) string {
+	return fillIn(comparisons[t.Op], points(t.Values[0].Quantity)) + " to " + w.Name(t.Term)
+}
+
+// Worth writes what a text is worth to capitals: "65 to Amber and 70 to Birch".
+func (w Words) Worth(all []sim.Worth) string {
+	return text.Join(each(all, func(x sim.Worth) string { return number(x.Points) + " to " + w.Name(x.Capital) }), "and")
+}
+
+// foundInText writes those parts of a plan's text that an expectation is about, each after a semicolon.
+func (w Words) foundInText(e *scenarios.Expectation, f *sim.FindingFacts) (found string) {
+	for _, t := range e.Terms {
+		if i := slices.IndexFunc(f.Plan.Terms, func(s terms.Setting) bool { return s.Term == t.Term }); i >= 0 {
+			found += "; " + w.Articles(f.Plan.Terms[i : i+1])[0]
+		} else {
+			found += "; the plan leaves out " + w.Terms([]string{t.Term})
+		}
+	}
+	found += only(len(f.Points) > 0, "; the plan is worth "+w.Worth(f.Points))
+	if f.Better != nil {
+		return found + "; another deal is worth " + w.Worth(f.Better.Points) + ", while this deal is worth " + w.Worth(f.Better.Now)
+	}
+	return found + only(e.NoBetterText, "; no better deal was found")
+}
+
+func (w Words) foundMoves(e *scenarios.Expectation, moves []sim.FoundMove) string {
+	did := cmp.Or(only(e.Refused != "", "refused"), "recorded")
+	var seen []string
+	found := each(moves, func(m sim.FoundMove) string {
+		seen = append(seen, m.Capital)
+		return w.expectedMove(e, []string{m.Capital}) + " was " + did + " on " + w.since(m.At)
+	})
+	if len(found) > 3 {
+		found = append(found[:3], fmt.Sprintf("%d more", len(found)-3))
+	}
+	if missing := without(e.By, seen); len(missing) > 0 || len(found) == 0 {
+		found = append(found, "no matching move"+only(len(missing) > 0, " by "+text.Join(w.names(missing), "or"))+" was "+did)
+	}
+	return strings.Join(found, "; ")
+}
+
+func (w Words) foundInAgreement(c *terms.Condition, v *terms.PlanView) string {
+	a := v.Agreement
+	if len(c.Any) > 0 { // several states of one step
+		c = &c.Any[0]
+	}
+	var parts []string
+	switch {
+	case a == nil:
+		return w.Plan(v.ID) + " is not adopted"
+	case c.Step != "":
+		for i := range a.Steps {
+			if x := &a.Steps[i]; x.ID == c.Step {
+				parts = append(parts, w.Step(x.ID)+" ("+w.Name(x.By)+"): "+w.StepState(x, a))
+			}
+		}
+		return strings.Join(parts, "; ")
+	case len(c.Bound) > 0 && (a.Status == terms.Expired || a.Status == terms.Collapsed):
+		return w.Plan(v.ID) + " " + planIs(string(a.Status), false) + ", and binds nobody"
+	case len(c.Bound) > 0:
+		return w.Plan(v.ID) + " binds " + cmp.Or(w.ListAll(a.Bound), "nobody")
+	}
+	counts := map[string]int{}
+	for _, x := range a.Violations {
+		counts[x.By]++
+	}
+	for _, c := range w.charter.Capitals {
+		if n := counts[c.ID]; n > 0 {
+			parts = append(parts, w.Name(c.ID)+only(n > 1 && len(counts) > 1, fmt.Sprintf(" (%d)", n)))
+		}
+	}
+	return text.Count(len(a.Violations), "violation") + " counted" + only(len(parts) > 0, ", against "+text.Join(parts, "and"))
+}
+
+// isSimpleClaim reports whether a "not" after its verb negates all of an expectation.
+func isSimpleClaim(e *scenarios.Expectation) bool {
+	switch {
+	case len(e.Parts()) > 0 || e.NoLeader || e.Condition != nil || e.Elections != nil:
+		return false
+	case e.Refused+e.Recorded != "":
+		return len(e.By) < 2 && e.Times < 2
+	case e.Leader != "":
+		return true
+	}
+	testsVote := e.Stage != "" || e.Version > 0 || len(e.BlockedBy) > 0 || e.Tally != nil
+	testsTerms := len(e.Terms)+len(e.Points) > 0 || e.NoBetterText
+	return !testsVote && !testsTerms && (e.Outcome == "") != (e.Agreement == "")
+}
+
+// Trigger writes what a step with "when" waits for, as a clause.
+func (w Words) Trigger(step *scenarios.Step) string {
+	if step.Trigger != nil {
+		return w.expected(step.Trigger)
+	}
+	return w.Condition(*step.When)
+}
+
+// expectedParts writes "any", "all" or "node".
+func (w Words) expectedParts(e *scenarios.Expectation) string {
+	parts := each(e.Parts(), func(x scenarios.Expectation) string {
+		isCompound := x.Not || len(x.Parts()) > 0 || x.Condition != nil && len(x.Condition.Any) > 0
+		return bracketed(w.expected(&x), isCompound && len(e.Parts()) > 1)
+	})
+	switch {
+	case len(e.Nodes) > 0:
+		return w.onNodes(e.Nodes) + ", " + parts[0]
+	case len(e.Any) > 0:
+		return bracketed(strings.Join(parts, ", or "), e.Not)
+	}
+	return bracketed(strings.Join(parts, ", and "), e.Not)
+}
+
+func (w Words) onNodes(ids []string) string {
+	switch len(ids) {
+	case 1:
+		return "on " + w.WhoseAmid(ids[0]) + " node"
+	case len(w.charter.Capitals):
+		return "on every node"
+	}
+	return "on " + text.Join(each(ids, w.WhoseAmid), "and") + " nodes"
+}
+
+// foundParts writes what the deciding parts or nodes have found. Those that found the same stand together.
+func (w Words) foundParts(e *scenarios.Expectation, parts []sim.FoundPart, at terms.Instant) string {
+	var found []string
+	where := map[string][]string{}
+	for _, p := range parts {
+		name := fmt.Sprint(p.Index + 1)
+		if p.Node != "" {
+			name, at = p.Node, w.charter.Start // a vote that is open in an old copy need not be overdue
+		}
+		part := &e.Parts()[p.Index]
+		clause := bracketed(w.found(part, &p.FindingFacts, at), p.Node == "" && len(p.Parts) > 1 && len(parts) > 1)
+		if where[clause] == nil {
+			found = append(found, clause)
+		}
+		where[clause] = append(where[clause], name)
+	}
+	return strings.Join(each(found, func(clause string) string {
+		names := where[clause]
+		switch {
+		case len(e.Nodes) > 0:
+			return w.onNodes(names) + ", " + clause
+		case len(names) == len(e.Parts()):
+			return clause
+		}
+		return "part" + only(len(names) > 1, "s") + " " + text.Join(names, "and") + ": " + clause
+	}), " · ")
+}
+
+// foundConsents says whose consent to the present text counts, and which of the wanted ones do not.
+func (w Words) foundConsents(wanted []string, f *sim.FindingFacts) string {
+	version := fmt.Sprintf("version %d of %s has ", f.Plan.Version, w.Plan(f.Plan.ID))
+	if len(f.Consents) == 0 {
+		return version + "no valid consents"
+	}
+	missing := without(wanted, f.Consents)
+	hasStages := len(w.charter.Procedure(f.Plan.Procedure).Stages) > 1
+	return only(hasStages, "across all stages, ") + version + "consent from " + w.ListAll(f.Consents) +
+		only(len(missing) > 0, ", but not from "+text.Join(w.names(missing), "or"))
+}
+
+// foundTexts says what the texts that a test has read say about its term.
+func (w Words) foundTexts(c *terms.Condition, texts []terms.PlanView) string {
+	if len(texts) == 0 {
+		return "no plan has been adopted"
+	}
+	tested := &scenarios.Expectation{Terms: []terms.Test{*c.Test}}
+	return strings.Join(each(texts, func(v terms.PlanView) string {
+		return fmt.Sprintf("%s, version %d", w.Plan(v.ID), v.Version) + w.foundInText(tested, &sim.FindingFacts{Plan: &v})
+	}), "; ")
+}
+
+// countedMoves says how many moves each capital of an expectation with "times" has made.
+func (w Words) countedMoves(e *scenarios.Expectation, moves []sim.FoundMove) string {
+	if len(e.By) < 2 {
+		return text.Count(len(moves), "matching move")
+	}
+	return text.Join(each(e.By, func(id string) string {
+		own := slices.DeleteFunc(slices.Clone(moves), func(m sim.FoundMove) bool { return m.Capital != id })
+		return text.Count(len(own), "matching move") + " by " + w.Name(id)
+	}), "and")
+}

@@ -1,0 +1,513 @@
+package sim
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/storage"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/agent"
+	"github.com/parley-sim/parley/sim/check"
+	"github.com/parley-sim/parley/sim/network"
+	"github.com/parley-sim/parley/sim/policy"
+)
+
+// The direct world is a [World] without messages between machines. If a capital reaches the leader,
+// its moves are recorded at once. After machines have crashed or lines were cut, the world computes
+// which capital leads, and which capitals reach this leader. With real Raft, another capital may
+// lead, but the same capitals reach the leader as soon as the machines are idle again. If the
+// outcome depends on more than this, for example on a slow line, the run ends with ErrNeedsRaft.
+// Tests compare the direct world with real Raft.
+
+// ErrNeedsRaft means that a run without messages between machines cannot show the outcome, for
+// example because a line is slow or two disks are wiped. All errors of [Program.PlayFaults] wrap it.
+var ErrNeedsRaft = errors.New("the outcome can only be determined with real Raft")
+
+// Program is a scenario that is prepared for many runs without messages between machines. It is
+// safe for concurrent use. Do not confuse it with the programs that can play capitals: see
+// [Programs].
+type Program struct {
+	scenario *scenarios.Scenario
+	founding terms.Entry  // the move that founds the conference, with its result
+	founded  *terms.State // the state after this move
+	brief    bool         // see CompileBrief
+
+	OldStages map[policy.Matter]terms.Instant // can be nil: see [policy.Policy]
+}
+
+// Compile prepares a scenario for runs without messages between machines. Do not change the
+// scenario afterwards. Compile returns an error if the charter is not valid. This never happens if
+// scenarios.Parse has read the scenario.
+func Compile(s *scenarios.Scenario) (*Program, error) { return compile(s, false) }
+
+func compile(s *scenarios.Scenario, brief bool) (*Program, error) {
+	p := &Program{scenario: s, brief: brief, founded: terms.New(terms.Options{NoHashes: true, NoReasonTexts: brief})}
+	p.founding.Move = terms.Move{Verb: terms.VerbCharter, Conference: s.Charter.Conference, Time: s.Charter.Start, Charter: &s.Charter}
+	p.founding.Result = p.founded.Apply(&p.founding.Move)
+	p.founding.Index = p.founding.Result.Sequence
+	if p.founding.Result.Refused {
+		return nil, fmt.Errorf("the talks could not start: %s", p.founding.Result.Reason)
+	}
+	return p, nil
+}
+
+// With returns the program of a variant of the scenario. The variant must have the same charter and
+// start. Its horizon, plans, policies, script and expectations may differ.
+func (p *Program) With(variant *scenarios.Scenario) *Program {
+	return &Program{scenario: variant, founding: p.founding, founded: p.founded, brief: p.brief}
+}
+
+// KeepDelays sets OldStages to the stages in the timeline of another run. So the policies answer
+// with the same random delays as in that run. If answers wait, no fault changes these delays, and
+// KeepDelays does nothing.
+func (p *Program) KeepDelays(timeline []Item) {
+	if !p.scenario.AnswersWait {
+		p.OldStages = stagesOf(timeline)
+	}
+}
+
+// stagesOf returns when each stage in a timeline opened.
+func stagesOf(timeline []Item) map[policy.Matter]terms.Instant {
+	stages := map[policy.Matter]terms.Instant{}
+	for _, it := range timeline {
+		for _, e := range it.Events {
+			if e.Kind == terms.EventStageOpened {
+				stages[policy.Matter{Plan: e.Plan, Version: e.Version, Stage: e.Stage}] = e.Time
+			}
+		}
+	}
+	return stages
+}
+
+// Play plays the scenario with a seed, but without the faults of its script. It never starts the
+// [Programs] that play capitals, so these capitals make only the moves of the script. In a scenario
+// without such programs, the function [Play] with the back end [Direct] returns the same report,
+// and adds Checks, RecordHash and WallTime to it.
+func (p *Program) Play(seed int64) *Report {
+	r := p.runner(seed, Options{On: Direct})
+	_ = r.play() // no error: the run plays no faults, and nobody can stop it
+	return r.report
+}
+
+// PlayFaults plays the scenario with a seed, including the faults of its script. The report has no
+// checks and no hashes. All errors wrap [ErrNeedsRaft].
+func (p *Program) PlayFaults(seed int64) (*Report, error) { return p.playFaults(seed, nil) }
+
+// FaultPlayer returns a function that is like [Program.PlayFaults], but plays another script: the
+// scenario's own steps, with faults added or left out. If answers wait, that is quicker than
+// [Program.With]. The function is safe for concurrent use.
+func (p *Program) FaultPlayer(seed int64) func(script []scenarios.Step) (*Report, error) {
+	shared := sync.OnceValue(func() *cues { return p.rehearse(seed) })
+	return func(script []scenarios.Step) (*Report, error) {
+		variant := *p.scenario
+		if variant.Script = script; !variant.AnswersWait {
+			return p.With(&variant).playFaults(seed, nil)
+		}
+		return p.With(&variant).playFaults(seed, shared())
+	}
+}
+
+func (p *Program) playFaults(seed int64, known *cues) (*Report, error) {
+	r := p.runner(seed, Options{On: directWithFaults})
+	r.cues = known
+	for i := range p.scenario.Script {
+		if step := &p.scenario.Script[i]; step.NoSettle {
+			return nil, fmt.Errorf("line %d: a step with \"settle: false\" does not wait for the nodes: %w", step.Pos.Line, ErrNeedsRaft)
+		}
+	}
+	if len(Programs(p.scenario)) > 0 {
+		return nil, fmt.Errorf("a capital is played by a program: %w", ErrNeedsRaft)
+	}
+	return r.report, r.play()
+}
+
+// directWithFaults is like [Direct], but the faults of the script are played, too.
+const directWithFaults Backend = "directWithFaults"
+
+// playDirect plays a scenario without messages, and checks its outcome. The map agents has the
+// running programs, by capital.
+func playDirect(ctx context.Context, s *scenarios.Scenario, seed int64, o Options, agents map[string]*agent.Agent) (*Report, error) {
+	p, err := Compile(s)
+	if err != nil {
+		return nil, err
+	}
+	r := p.runner(seed, o)
+	r.stop = ctx.Done()
+	r.assignPrograms(agents)
+	if err := r.play(); err != nil {
+		return nil, err
+	}
+	r.report.Checks = []check.Result{check.Outcomes(r.report.Record, r.state.Plans())}
+	r.report.RecordHash = hashRecord(r.report.Record)
+	return r.report, nil
+}
+
+// runner returns a runner that plays the scenario once, without messages between machines.
+func (p *Program) runner(seed int64, o Options) *runner {
+	steps := 16 + len(p.scenario.Script)
+	return p.runnerIn(&memory{record: make([]terms.Entry, 0, steps), timeline: make([]Item, 0, steps)}, seed, o)
+}
+
+func (p *Program) runnerIn(m *memory, seed int64, o Options) *runner {
+	s := p.scenario
+	r := &runner{scenario: s, options: o, seed: seed, ctx: context.Background(), now: s.Start, state: p.founded.Clone(), brief: p.brief,
+		topology: topology{faultless: o.On == Direct,
+			byID: make(map[string]*capital, len(s.Charter.Capitals)), capitals: make([]*capital, 0, len(s.Charter.Capitals))}}
+	w := &direct{r: r, grouped: true}
+	r.world = w
+	r.report = &Report{Scenario: s, Seed: seed, On: string(o.On), Record: append(m.record, p.founding), Timeline: m.timeline}
+	r.moves, r.agenda = m.moves, make(agenda, 0, 2*len(s.Script)+len(s.Expect))
+	r.journal.applied = make([]uint64, len(s.Charter.Capitals))
+	for i := range s.Charter.Capitals {
+		c := newCapital(s, i, seed)
+		c.machine = &directMachine{world: w, capital: c}
+		if c.policy != nil {
+			c.policy.OldStages = p.OldStages
+			if last := len(m.tasks) - 1; last >= 0 {
+				c.tasks, m.tasks = m.tasks[last], m.tasks[:last]
+			}
+		}
+		r.addCapital(c)
+		if w.leader == nil && c.votes {
+			w.lead(c)
+		}
+	}
+	return r
+}
+
+// direct is a [World] without Raft: no machine really runs, and no message is sent. All capitals
+// that are connected to the leader have the same state, which is runner.state.
+type direct struct {
+	r       *runner
+	leader  *capital // nil if nobody leads
+	certain bool     // the leader has led since the start, or the script chose it; false: with real Raft, another capital could lead
+	changed bool     // machines, lines or the leader have changed since the last update
+	grouped bool     // the machines form separate groups: see haveSeparateGroups
+	failed  error    // why the run has to end; nil if it can continue
+
+	contenders []*capital // who can lead with real Raft; the first is the leader
+	wiped      *capital   // its node has lost its disk and has not rejoined yet; can be nil
+}
+
+// directMachine is a capital's machine in the direct world, where machines send no messages.
+type directMachine struct {
+	world   *direct
+	capital *capital
+	behind  *terms.State // the state that it had when it lost the leader; nil while it is connected to a leader
+	fresh   bool         // it was restarted and has not been connected to a leader since
+	unsure  bool         // what it knows depends on who leads, or has led
+}
+
+// fail ends the run with ErrNeedsRaft. The parameter "why" says what the direct world cannot play,
+// such as "a line between two machines is slow".
+func (w *direct) fail(why string) {
+	if w.failed == nil {
+		w.failed = fmt.Errorf("%s: %w", why, ErrNeedsRaft)
+	}
+}
+
+// update computes who leads and who is connected to the leader, if machines, lines or the leader
+// have changed since the last call.
+func (w *direct) update() {
+	if !w.changed {
+		return
+	}
+	w.changed = false
+	w.r.reach = nil
+	w.grouped = w.haveSeparateGroups()
+	if !w.symmetric() {
+		w.fail("two nodes are connected in one direction only")
+	}
+	w.elect()
+	w.rejoin()
+	var now *terms.State
+	for _, c := range w.r.capitals {
+		m, up := c.machine.(*directMachine)
+		switch {
+		case !up:
+		case w.isContested(c, w.r.connected):
+			m.unsure = true
+		case w.follows(c):
+			m.behind, m.fresh, m.unsure = nil, false, false
+		case m.fresh && w.mayHaveSnapshots():
+			w.fail(c.id + " was restarted, but is not connected to a leader")
+		case m.fresh: // only a leader can tell it which entries of its log to apply
+			m.behind = terms.New(terms.Options{NoHashes: true})
+		case m.behind == nil:
+			if now == nil {
+				now = w.r.state.Clone()
+			}
+			m.behind = now
+		}
+	}
+	w.noteApplied()
+}
+
+// mayHaveSnapshots reports whether a real node could have compacted its log by now. Elections add entries, too.
+func (w *direct) mayHaveSnapshots() bool {
+	isLong := uint64(len(w.r.report.Timeline)) > node.DefaultConfig().SnapshotThreshold/4
+	return isLong || w.r.scenario.Machines.SnapshotThreshold > 0
+}
+
+// symmetric returns false if two machines are connected in one direction only.
+func (w *direct) symmetric() bool {
+	for l, faults := range w.r.lines {
+		if faults.Cut && !w.r.lines[scenarios.Link{From: l.To, To: l.From}].Cut && w.r.byID[l.From].machine != nil && w.r.byID[l.To].machine != nil {
+			return false
+		}
+	}
+	return true
+}
+
+// haveSeparateGroups reports whether the machines form separate groups: all machines in a group are
+// connected, and machines in different groups never are. It also returns true if there is only one
+// group.
+func (w *direct) haveSeparateGroups() bool {
+	up := slices.DeleteFunc(slices.Clone(w.r.capitals), func(c *capital) bool { return c.machine == nil })
+	group := make([]int, len(up)) // the first of those that each one is connected to
+	for i, a := range up {
+		group[i] = slices.IndexFunc(up, func(b *capital) bool { return w.r.connected(a, b) })
+		for j, b := range up[:i] {
+			if w.r.connected(a, b) != (group[i] == group[j]) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// follows reports whether a capital is connected to the leader, or leads.
+func (w *direct) follows(c *capital) bool {
+	return w.leader != nil && (c == w.leader || w.r.connected(w.leader, c))
+}
+
+// reachesLeader reports whether a capital reaches the leader, directly or through another capital.
+// Without faults, every capital reaches the leader.
+func (w *direct) reachesLeader(c *capital) bool {
+	return w.leader != nil && w.passesTo(c, w.leader)
+}
+
+// playsFaults reports whether the script's faults are played.
+func (w *direct) playsFaults() bool { return w.r.options.On == directWithFaults }
+
+func (m *directMachine) Submit(_ context.Context, sent terms.Move, _ time.Duration) (node.Receipt, error) {
+	w := m.world
+	w.update()
+	if w.isContested(m.capital, w.passesTo) {
+		w.fail(dependsOnLeader)
+	}
+	if !w.reachesLeader(m.capital) {
+		if !w.grouped && w.hasPathToLeader(m.capital) {
+			w.fail("whether " + m.capital.id + "'s move reaches the leader depends on which node relays it")
+		}
+		return node.Receipt{Outcome: node.Unknown}, nil
+	}
+	move := sent // only this copy goes to the heap, so a try that fails allocates no move
+	move.Number = w.r.state.LastNumber(move.Capital) + 1
+	result := w.r.state.Apply(&move)
+	receipt := node.Receipt{Outcome: node.Recorded, Number: move.Number, Index: result.Sequence, Result: result}
+	if result.Refused {
+		receipt.Outcome = node.Refused
+	}
+	w.r.addEntry(&terms.Entry{Index: result.Sequence, Move: move, Result: result}, &result)
+	w.noteApplied()
+	return receipt, nil
+}
+
+func (m *directMachine) View(f func(*terms.State)) {
+	m.world.update()
+	if m.unsure {
+		m.world.fail(dependsOnLeader)
+	}
+	if m.behind != nil {
+		f(m.behind)
+		return
+	}
+	f(m.world.r.state)
+}
+
+func (m *directMachine) Status() MachineStatus {
+	m.world.update()
+	if m.world.wiped == m.capital {
+		return MachineStatus{NoVote: "it has lost its disk"}
+	}
+	return MachineStatus{Leads: m.world.playsFaults() && m.world.leader == m.capital} // with [Direct], the report names no leader
+}
+
+func (m *directMachine) TransferLeadership(_ context.Context, to string) error {
+	w := m.world
+	c := w.r.byID[to]
+	if w.isContested(c, w.r.connected) {
+		w.fail(dependsOnLeader)
+	}
+	if !w.follows(c) {
+		return fmt.Errorf("the link between %s and %s is down in at least one direction", to, m.capital.id)
+	}
+	w.lead(c)
+	w.changed = true
+	return nil
+}
+
+func (m *directMachine) Crash() { m.world.changed = true }
+
+func (w *direct) Open() error { return nil }
+
+func (w *direct) Start(capital string) (Machine, error) {
+	w.changed = true
+	return &directMachine{world: w, capital: w.r.byID[capital], fresh: true}, nil
+}
+
+func (w *direct) WaitIdle() bool {
+	w.update()
+	return true
+}
+
+func (w *direct) InFlight() int { return 0 }
+
+func (w *direct) Err() error { return w.failed }
+
+func (w *direct) Stop() {}
+
+func (w *direct) Disk(string) (storage.Stores, error) { return storage.Memory(), nil }
+
+func (w *direct) AddStats(*Report) map[string]string { return nil }
+
+func (w *direct) Close() {}
+
+// SetLine can play only cut lines. All other faults of a line end the run with ErrNeedsRaft, since
+// their effect depends on the messages of real Raft.
+func (w *direct) SetLine(_, _ string, faults network.Faults) {
+	switch {
+	case faults.Slow > 0:
+		w.fail("a link between two nodes is slow")
+	case faults.Drop > 0:
+		w.fail("a link between two nodes loses messages")
+	case faults.Held:
+		w.fail("a link between two nodes holds messages back")
+	case faults.LosesEntries:
+		w.fail("a link between two nodes loses log entries")
+	}
+	w.changed = true
+}
+
+// After an election, the direct world does not know who leads. It keeps all who can, and needs Raft
+// only when a capital does something whose result depends on which of them it is.
+
+// elect replaces the contenders if one of them has lost its quorum.
+func (w *direct) elect() {
+	lacksQuorum := func(c *capital) bool { return !w.r.reachesMajority(c) }
+	if w.wiped != nil {
+		others := w.r.quorumWithout([]string{w.wiped.id})
+		lacksQuorum = func(c *capital) bool { return !others.CanLead(c.index) }
+	}
+	if w.leader != nil && !slices.ContainsFunc(w.contenders, lacksQuorum) {
+		return
+	}
+	w.leader, w.certain = nil, false
+	w.contenders = slices.DeleteFunc(slices.Clone(w.r.capitals), lacksQuorum)
+	if len(w.contenders) > 0 {
+		w.leader = w.contenders[0]
+	}
+	canBlock := func(c *capital) bool { // it cannot win, and votes for nobody with a shorter log
+		isNear := func(x *capital) bool { return w.r.connected(c, x) }
+		return c.votes && lacksQuorum(c) && slices.ContainsFunc(w.contenders, isNear)
+	}
+	if !w.grouped && slices.ContainsFunc(w.r.capitals, canBlock) {
+		w.fail(dependsOnLeader)
+	}
+}
+
+const dependsOnLeader = "some nodes are connected only through another node, so the outcome can depend on which node is leader"
+
+// lead notes that a capital leads, as it would with real Raft.
+func (w *direct) lead(c *capital) { w.leader, w.contenders, w.certain = c, []*capital{c}, true }
+
+// isContested reports whether a relation to the leader holds for only some of the contenders.
+func (w *direct) isContested(c *capital, holds func(c, leader *capital) bool) bool {
+	differs := func(x *capital) bool { return holds(c, x) != holds(c, w.leader) }
+	return !w.grouped && slices.ContainsFunc(w.contenders, differs)
+}
+
+// passesTo reports whether a capital reaches a leader, directly or through one other capital.
+func (w *direct) passesTo(c, leader *capital) bool {
+	isBridge := func(x *capital) bool { return w.r.connected(c, x) && w.r.connected(x, leader) }
+	return w.r.connected(c, leader) || slices.ContainsFunc(w.r.capitals, isBridge)
+}
+
+// hasPathToLeader reports whether any chain of links leads from a capital to the leader.
+func (w *direct) hasPathToLeader(c *capital) bool {
+	reached := []*capital{c}
+	for i := 0; i < len(reached); i++ {
+		for _, x := range w.r.capitals {
+			if w.r.connected(reached[i], x) && !slices.Contains(reached, x) {
+				reached = append(reached, x)
+			}
+		}
+	}
+	return slices.Contains(reached, w.leader)
+}
+
+// This section has what makes runs without machines cheaper for callers that only count outcomes.
+
+// CompileBrief is like [Compile], for callers that only count outcomes. Its reports have no sentences
+// in their findings and in the reasons of plans, the findings have no facts, and Unheard is empty.
+func CompileBrief(s *scenarios.Scenario) (*Program, error) { return compile(s, true) }
+
+// Read plays like [Program.Play], and passes the report to a function. The next run uses its memory
+// again, so the function must not keep the report, its record or its timeline.
+func (p *Program) Read(seed int64, read func(*Report)) {
+	old := spareMemory.Get().(*memory)
+	r := p.runnerIn(old, seed, Options{On: Direct})
+	_ = r.play() // as in Play
+	read(r.report)
+	old.record, old.timeline, old.moves = r.report.Record[:0], r.report.Timeline[:0], r.moves[:0]
+	for _, c := range r.capitals {
+		if clear(c.tasks); c.tasks != nil {
+			old.tasks = append(old.tasks, c.tasks)
+		}
+	}
+	spareMemory.Put(old)
+}
+
+// memory has the large lists of a run, empty. Allocating them takes a quarter of the time of a short run.
+type memory struct {
+	record   []terms.Entry
+	timeline []Item
+	moves    []queued
+	tasks    []map[policy.Matter]bool
+}
+
+var spareMemory = sync.Pool{New: func() any { return &memory{} }}
+
+// In the direct world, a node that has lost its disk counts for no quorum until it has rejoined the cluster.
+
+func (w *direct) Wipe(capital string) {
+	if w.wiped != nil || w.r.voters < 3 {
+		w.fail(capital + "'s disk is wiped, and the other nodes may not have the log")
+	}
+	w.wiped = w.r.byID[capital]
+	w.changed = true
+}
+
+// rejoin gives a wiped node its vote back once it runs and reaches a leader. A real node first asks all
+// the others about their logs, so only real Raft can tell what happens if it reaches just some of them.
+func (w *direct) rejoin() {
+	if w.wiped == nil || w.wiped.machine == nil || w.leader == nil {
+		return
+	}
+	if w.grouped && !w.follows(w.wiped) {
+		return
+	}
+	for _, c := range w.r.capitals {
+		if c != w.wiped && !w.r.connected(c, w.wiped) {
+			w.fail(w.wiped.id + "'s disk is wiped, and its node cannot reach all the others")
+		}
+	}
+	w.wiped = nil
+}

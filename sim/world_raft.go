@@ -1,0 +1,519 @@
+package sim
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/storage"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/check"
+	"github.com/parley-sim/parley/sim/internal/core/turns"
+	"github.com/parley-sim/parley/sim/network"
+)
+
+// nodes is the [World] in which all machines run in this process, on a simulated network, in
+// virtual time or in real time.
+type nodes struct {
+	*network.Network
+	r      *runner
+	stores []storage.Stores // the disk of each capital, by capital.index
+	turns  *turns.Turns     // nil in real time
+}
+
+func newNodes(r *runner) *nodes {
+	config := network.Config{Seed: r.seed, RPCTimeout: scenarios.RaftPatience, Trace: r.watch.messages(r.options.Trace)}
+	w := &nodes{r: r}
+	if r.options.On == Virtual {
+		w.turns = turns.New(r.seed)
+		config.Turn = w.turns.Message
+	}
+	w.Network = network.New(config)
+	return w
+}
+
+// nodeMachine is a capital's [Machine] that runs in this process, on the simulated network. After
+// each call that waits, the caller lets the nodes finish what they do in that instant.
+type nodeMachine struct {
+	node  *node.Node
+	index int // of its capital
+	net   *network.Network
+	turns *turns.Turns // nil in real time
+	own   *turns.Node  // nil in real time
+}
+
+func (m nodeMachine) Submit(ctx context.Context, move terms.Move, timeout time.Duration) (node.Receipt, error) {
+	m.turns.Move(m.index) // the script may go on beside this move
+	defer m.turns.Move(m.index)
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	return m.node.Submit(ctx, move)
+}
+
+func (m nodeMachine) View(f func(*terms.State)) {
+	if _, err := m.node.Read(context.Background(), node.Local, f); err != nil {
+		panic(fmt.Sprintf("sim: %s cannot read its own state: %v", m.node.ID(), err)) // never happens, because simulated machines do not compare their records
+	}
+}
+
+func (m nodeMachine) Status() MachineStatus {
+	s := m.node.Progress()
+	return MachineStatus{Leads: s.State == raft.Leader, Leader: s.Leader, Last: s.LastIndex, Applied: s.AppliedIndex, NoVote: m.node.NoVoteReason()}
+}
+
+func (m nodeMachine) TransferLeadership(ctx context.Context, to string) error {
+	return m.own.Transfer(ctx, to, func() error { return m.node.TransferLeadership(ctx, to) })
+}
+
+// timeOut makes the node stand for election.
+func (m nodeMachine) timeOut() error {
+	defer m.turns.Script()
+	return m.net.TimeOut(m.node.ID())
+}
+
+func (m nodeMachine) Crash() {
+	m.net.Down(m.node.ID())
+	m.turns.Disconnected()
+	m.node.Crash()
+	m.turns.Script()
+}
+
+// nodeLinks connects a node to the simulated network, for messages that are not part of Raft, such
+// as a move for the leader.
+type nodeLinks struct {
+	net   *network.Network
+	id    string   // the id of the node's capital
+	peers []string // the ids of all other capitals
+}
+
+// Links connects a capital's node to the other capitals on a simulated network, for messages that
+// are not part of Raft.
+func Links(net *network.Network, id string, peers []string) node.Links {
+	return &nodeLinks{net, id, peers}
+}
+
+func (l *nodeLinks) Call(ctx context.Context, to string, body []byte) ([]byte, error) {
+	answer, err := l.net.Call(ctx, l.id, to, body)
+	if errors.Is(err, network.ErrRefused) {
+		return nil, fmt.Errorf("%w: %w", node.ErrNotDelivered, err)
+	}
+	return answer, err
+}
+
+func (l *nodeLinks) Handle(h func(ctx context.Context, from string, body []byte) []byte) {
+	l.net.Handle(l.id, h)
+}
+
+func (l *nodeLinks) Peers() []string { return l.peers }
+
+func (w *nodes) SetLine(from, to string, faults network.Faults) {
+	w.Change(from, to, func(f *network.Faults) { *f = faults })
+}
+
+func (w *nodes) Start(capital string) (Machine, error) {
+	return w.start(w.config(w.r.byID[capital]))
+}
+
+// together calls f, which starts the nodes of these capitals that are down, in their order.
+func (w *nodes) together(ids []string, f func()) {
+	down, lastJoins := 0, false
+	for _, id := range ids {
+		if c := w.r.byID[id]; c.machine == nil {
+			down, lastJoins = down+1, w.lacksRecord(c)
+		}
+	}
+	w.turns.Start(down, lastJoins, f)
+}
+
+// lacksRecord reports whether a capital's disk was wiped, and its node has not regained its vote.
+func (w *nodes) lacksRecord(c *capital) bool {
+	used, _ := w.stores[c.index].Used() // stores in memory do not fail
+	role, _ := w.stores[c.index].Role()
+	return !used || role != 0
+}
+
+// detains reports whether entries on a link are held, or are so slow that the network carries them
+// on a goroutine of their own. Any goroutine may call it.
+func (w *nodes) detains(from, to string) (yes bool) {
+	w.Change(from, to, func(f *network.Faults) { // only to read them
+		yes = !f.Cut && !f.LosesEntries && (f.Held || f.Slow > 4*time.Millisecond)
+	})
+	return yes
+}
+
+// start starts a node, and has it watched.
+func (w *nodes) start(cfg node.Config) (Machine, error) {
+	m := nodeMachine{index: w.r.byID[cfg.ID].index, net: w.Network, turns: w.turns}
+	if w.turns != nil {
+		m.own = w.turns.Node(m.index, cfg.ID, func(to string) bool { return w.detains(cfg.ID, to) })
+		cfg.Turns = m.own
+	}
+	var err error
+	if m.node, err = node.Start(context.Background(), cfg); err != nil {
+		return nil, err
+	}
+	w.r.watch.hold(m.node, cfg.Stores)
+	return m, nil
+}
+
+// commitTimeout is the time after which a leader tells its followers which entries are committed.
+// The runner waits for this after nearly every move. Raft's default is 50 ms. With a shorter time,
+// a run takes less Raft time, so the machines send fewer heartbeats.
+const commitTimeout = 15 * time.Millisecond
+
+// maxAppendEntries is the largest number of log entries in a message. It is small, since Raft
+// allocates space for this number of entries whenever it sends some.
+const maxAppendEntries = 16
+
+// config returns the configuration of a capital's node. The timeouts and sizes are those of
+// node.DefaultConfig, except for commitTimeout, maxAppendEntries, and what the scenario itself
+// sets.
+func (w *nodes) config(c *capital) node.Config {
+	cfg := node.DefaultConfig()
+	cfg.ID, cfg.Stores = c.id, w.stores[c.index]
+	cfg.Transport = w.Up(c.id)
+	cfg.CommitTimeout = commitTimeout
+	cfg.MaxAppendEntries = maxAppendEntries
+	if m := &w.r.scenario.Machines; m.TrailingLogs != nil {
+		cfg.TrailingLogs, cfg.BareLog = *m.TrailingLogs, true // without BareLog, the node can keep more log entries than the scenario says
+	}
+	if n := w.r.scenario.Machines.SnapshotThreshold; n > 0 {
+		cfg.SnapshotThreshold = n
+	}
+	if d := w.r.scenario.Machines.SnapshotInterval; d > 0 {
+		cfg.SnapshotInterval = d
+	}
+	peers := make([]string, 0, len(w.r.capitals)-1)
+	for _, other := range w.r.capitals {
+		if other != c {
+			peers = append(peers, other.id)
+		}
+	}
+	cfg.Links = Links(w.Network, c.id, peers)
+	cfg.Decode = w.r.shared.decode
+	w.observe(c, &cfg)
+	return cfg
+}
+
+// observe makes a capital's node report to the journal and to the watcher: for example, that it has
+// applied a move, or was elected.
+func (w *nodes) observe(c *capital, cfg *node.Config) {
+	stores, shared, journal := cfg.Stores, w.r.shared, &w.r.journal
+	if w.r.watch.watching() {
+		w.r.watch.wrap(cfg, shared)
+	}
+	var log raft.Log
+	cfg.OnApply = func(e *terms.Entry, hash func() [32]byte) {
+		a := check.Application{Index: e.Index, RaftTerm: e.RaftTerm, Digest: shared.digestAt(stores.Log, e.Index, &log), Hash: hash()}
+		if !e.Result.Repeat {
+			a.Sequence = e.Result.Sequence
+		}
+		journal.addApplied(c, e, &a)
+	}
+	cfg.OnRestore = func(index uint64, hash func() [32]byte) { journal.addRestored(c, index, hash()) }
+	cfg.Observe = func(e node.RaftEvent) {
+		w.r.watch.raft(&e)
+		if e.Kind == node.EventState && e.State == raft.Leader.String() {
+			log := shared.readLog(stores)
+			journal.addElection(election{c.id, e.RaftTerm, w.r.raftTime()}, &log)
+		}
+	}
+}
+
+func (w *nodes) Open() error {
+	charter := &w.r.scenario.Charter
+	var err error
+	w.turns.Start(len(w.r.capitals), false, func() { err = w.startAll() })
+	if err != nil {
+		return err
+	}
+	w.startElection()
+	w.r.settle()
+	leader := w.r.byID[w.r.leader()]
+	if leader == nil {
+		return errors.New("the nodes did not elect a leader at startup. This computer may be too busy; " +
+			"close other programs and run the scenario again. If the scenario sets settle_within, increase it")
+	}
+	founding := terms.Move{Verb: terms.VerbCharter, Conference: charter.Conference, Time: charter.Start, Charter: charter}
+	receipt, err := leader.machine.Submit(w.r.ctx, founding, submitTimeout)
+	if err != nil {
+		return fmt.Errorf("the run cannot start because the nodes did not confirm its first move (%w); run the scenario again", err)
+	}
+	if receipt.Outcome != node.Recorded {
+		return fmt.Errorf("the run cannot start because its first move was refused: %s", receipt.Result.Reason)
+	}
+	return nil
+}
+
+// startAll starts the node of each capital on a new disk.
+func (w *nodes) startAll() error {
+	servers := node.Servers(w.r.scenario.Charter.Capitals)
+	for _, c := range w.r.capitals {
+		w.stores = append(w.stores, storage.Memory())
+		cfg := w.config(c)
+		if err := node.Bootstrap(cfg, servers); err != nil {
+			return err
+		}
+		m, err := w.start(cfg)
+		if err != nil {
+			return err
+		}
+		c.machine = m
+	}
+	return nil
+}
+
+// startElection makes the first capital that votes in Raft start an election at once. Without this,
+// the first election begins after a timeout. If there is only one capital, startElection does
+// nothing.
+func (w *nodes) startElection() {
+	var first, other *capital
+	for _, c := range w.r.capitals {
+		switch {
+		case first == nil && c.votes:
+			first = c
+		case other == nil:
+			other = c
+		}
+	}
+	if first != nil && other != nil {
+		_ = other.machine.(nodeMachine).node.StartElection(first.id) // if this fails, the election starts after the timeout
+	}
+}
+
+func (w *nodes) Wipe(capital string) {
+	w.r.watch.emit(Event{Kind: EventState, Capital: capital})
+	w.stores[w.r.byID[capital].index] = storage.Memory()
+	w.r.watch.emit(Event{Kind: EventSnapshot, Capital: capital})
+}
+
+// WaitIdle lets the machines finish all work that does not wait for a timer. In real time, it does
+// nothing. It always returns false, so the runner then checks whether the machines are idle.
+func (w *nodes) WaitIdle() bool {
+	w.turns.Script()
+	return false
+}
+
+func (w *nodes) Err() error { return nil }
+
+func (w *nodes) Stop() {}
+
+func (w *nodes) Disk(capital string) (storage.Stores, error) {
+	return w.stores[w.r.byID[capital].index], nil
+}
+
+func (w *nodes) AddStats(rep *Report) map[string]string {
+	sent := w.Sent()
+	for _, n := range sent {
+		rep.Raft.Messages += n
+	}
+	rep.Raft.Snapshots = (sent[network.Snapshot] + 1) / 2 // sent counts requests and answers; if requests were lost, the result can be too low
+	rep.TraceHash = w.TraceHash()
+	return nil
+}
+
+func (w *nodes) Close() {
+	w.r.watch.releaseAll()
+	for _, c := range w.r.capitals {
+		if c.machine != nil {
+			c.machine.Crash()
+		}
+	}
+	w.Network.Close()
+}
+
+// Content says what an entry of a Raft log is.
+type Content struct {
+	Type   string       `json:"type"`             // as in hashicorp/raft: LogCommand, LogNoop, LogBarrier or LogConfiguration
+	Moves  []LoggedMove `json:"moves,omitempty"`  // of a command: the moves that a capital has sent together
+	Voters []string     `json:"voters,omitempty"` // of a configuration: the ids of the capitals that vote in Raft
+}
+
+// LoggedMove names a move in a Raft log. It need not ever get into the record.
+type LoggedMove struct {
+	Capital string     `json:"capital,omitempty"`
+	Number  uint64     `json:"number,omitempty"` // a move that is sent again keeps its number
+	Verb    terms.Verb `json:"verb"`
+	Plan    string     `json:"plan,omitempty"`
+}
+
+// entryID identifies an entry in all logs.
+type entryID struct{ index, raftTerm uint64 }
+
+// watchedLog is a capital's log that emits an event when entries are added or removed.
+type watchedLog struct {
+	raft.LogStore
+	capital string
+	watch   *watcher
+	shared  *shared
+}
+
+func (l *watchedLog) StoreLog(entry *raft.Log) error { return l.StoreLogs([]*raft.Log{entry}) }
+
+func (l *watchedLog) StoreLogs(entries []*raft.Log) error {
+	if err := l.LogStore.StoreLogs(entries); err != nil {
+		return err
+	}
+	standIn := false // such an entry is stored alone: see storage.Stores.AlignLog
+	for _, e := range entries {
+		standIn = l.introduce(e) != e.Type
+	}
+	for i := 0; i < len(entries); {
+		j := i
+		for j+1 < len(entries) && entries[j+1].Term == entries[i].Term {
+			j++
+		}
+		l.watch.emit(Event{Kind: EventStored, Capital: l.capital, First: entries[i].Index, Index: entries[j].Index, RaftTerm: entries[i].Term, StandIn: standIn})
+		i = j + 1
+	}
+	return nil
+}
+
+// introduce says what an entry is, unless a machine has stored it before. It returns the type that
+// the entry had on the first machine.
+func (l *watchedLog) introduce(e *raft.Log) raft.LogType {
+	w, id := l.watch, entryID{e.Index, e.Term}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if first, known := w.entries[id]; known {
+		return first
+	}
+	if w.entries == nil {
+		w.entries = map[entryID]raft.LogType{}
+	}
+	w.entries[id] = e.Type
+	w.advance(l.capital)
+	w.watch(Event{At: w.instant, Kind: EventEntry, Index: e.Index, RaftTerm: e.Term, Content: l.contentOf(e)})
+	return e.Type
+}
+
+func (l *watchedLog) contentOf(e *raft.Log) *Content {
+	c := &Content{Type: e.Type.String()}
+	switch e.Type {
+	case raft.LogConfiguration:
+		for _, s := range raft.DecodeConfiguration(e.Data).Servers {
+			if s.Suffrage == raft.Voter {
+				c.Voters = append(c.Voters, string(s.ID))
+			}
+		}
+	case raft.LogCommand:
+		if s, err := l.shared.decode(e.Data); err == nil {
+			for i := range s.Moves {
+				m := &s.Moves[i]
+				c.Moves = append(c.Moves, LoggedMove{m.Capital, m.Number, m.Verb, m.Plan})
+			}
+		}
+	}
+	return c
+}
+
+func (l *watchedLog) DeleteRange(low, high uint64) error {
+	last, err := l.LastIndex()
+	if err != nil {
+		return err
+	}
+	if err := l.LogStore.DeleteRange(low, high); err != nil {
+		return err
+	}
+	switch {
+	case low > last:
+	case high >= last: // the log has lost its end, or, after a snapshot, all its entries
+		l.watch.emit(Event{Kind: EventTruncated, Capital: l.capital, Index: max(low, 1) - 1})
+	default:
+		l.watch.emit(Event{Kind: EventCompacted, Capital: l.capital, First: low, Index: high})
+	}
+	return nil
+}
+
+// watchedSnapshots are a capital's snapshots. They emit an event when a new one is complete.
+type watchedSnapshots struct {
+	raft.SnapshotStore
+	capital string
+	watch   *watcher
+}
+
+func (s *watchedSnapshots) Create(version raft.SnapshotVersion, index, raftTerm uint64, members raft.Configuration,
+	membersIndex uint64, transport raft.Transport) (raft.SnapshotSink, error) {
+	sink, err := s.SnapshotStore.Create(version, index, raftTerm, members, membersIndex, transport)
+	if err != nil {
+		return nil, err
+	}
+	return &watchedSink{sink, s}, nil
+}
+
+type watchedSink struct {
+	raft.SnapshotSink
+	store *watchedSnapshots
+}
+
+func (s *watchedSink) Close() error {
+	if err := s.SnapshotSink.Close(); err != nil {
+		return err
+	}
+	all, err := s.store.List() // the store can have a later snapshot than this one
+	if len(all) > 0 {
+		s.store.watch.emit(Event{Kind: EventSnapshot, Capital: s.store.capital, Index: all[0].Index})
+	}
+	return err
+}
+
+// shared keeps results that are the same for all capitals: hashes of log entries and decoded moves.
+type shared struct {
+	mu      sync.Mutex              // protects the other fields: each machine has its own goroutines
+	last    *cachedEntry            // the entry used last; often needed next, since all capitals apply an entry at about the same time
+	entries map[string]*cachedEntry // by the content of the log entry
+}
+
+// cachedEntry is what was computed for a log entry.
+type cachedEntry struct {
+	content string            // the data of the log entry
+	sum     [32]byte          // SHA-256 of content
+	moves   *terms.Submission // the decoded moves; nil if they were not needed yet
+}
+
+func newShared() *shared {
+	return &shared{entries: map[string]*cachedEntry{}}
+}
+
+// entry returns what is cached for a log entry, and adds it if necessary. The caller holds s.mu.
+func (s *shared) entry(b []byte) *cachedEntry {
+	if s.last != nil && s.last.content == string(b) {
+		return s.last
+	}
+	e := s.entries[string(b)]
+	if e == nil {
+		e = &cachedEntry{content: string(b), sum: sha256.Sum256(b)}
+		s.entries[e.content] = e
+	}
+	s.last = e
+	return e
+}
+
+// decode is terms.DecodeSubmission with a cache.
+func (s *shared) decode(b []byte) (*terms.Submission, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	e := s.entry(b)
+	if e.moves == nil {
+		moves, err := terms.DecodeSubmission(b)
+		if err != nil {
+			return nil, err
+		}
+		e.moves = moves
+	}
+	return e.moves, nil
+}
+
+// digest is sha256.Sum256 with a cache.
+func (s *shared) digest(b []byte) [32]byte {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.entry(b).sum
+}
