@@ -317,12 +317,3 @@ func (r *runner) abandon(p *pending) {
 	}
 	r.showWaiting(p, r.whyNotRecorded(r.byID[p.played.Capital]), f.Is == FateUnknown)
 }
-
-// canBeExtended reports whether an agreement renews by silence, or somebody has asked for an extension.
-func (r *runner) canBeExtended(id string) bool {
-	if p := r.scenario.Plan(id); p != nil && p.Draft.ExtendedBy != nil && p.Draft.ExtendedBy.Silence == terms.SilenceConsent {
-		return true
-	}
-	asks := func(e terms.Entry) bool { return e.Move.Verb == terms.VerbExtend && e.Move.Plan == id }
-	return slices.ContainsFunc(r.report.Record, asks)
-}

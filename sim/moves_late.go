@@ -280,17 +280,6 @@ func lengthAgreedTo(s *terms.State, m terms.Move) terms.Moment {
 	return cmp.Or(proposed(s), proposed(after))
 }
 
-// isTriedOrSigned lets the runner try a move on a copy of its state, although only a cluster's nodes can sign.
-func isTriedOrSigned(s *terms.Submission, key []byte) bool {
-	return len(s.Signature) == 0 || s.SignedBy(key)
-}
-
-func applyAt(s *terms.State, m terms.Move, at terms.Instant) terms.Result {
-	m.Conference, m.History, m.Signature = s.Charter().Conference, s.History(), nil
-	m.Time, m.Number = max(at, s.Now()), s.LastNumber(m.Capital)+1
-	return s.Apply(&m)
-}
-
 // passDeadlines applies the deadlines before an instant. A move at the very moment of one is in time.
 func passDeadlines(s *terms.State, m *terms.Move, before terms.Instant) {
 	if s.Now() < before {

@@ -252,11 +252,6 @@ func (r *runner) holdsBack(p *pending, test func(*terms.Move) bool) bool {
 	return slices.ContainsFunc(r.early, held) || slices.ContainsFunc(r.capitals, func(c *capital) bool { return slices.ContainsFunc(c.queue, held) })
 }
 
-// wouldRefuse reports whether the rules would refuse a move now.
-func (r *runner) wouldRefuse(m terms.Move) bool {
-	return applyAt(r.state.Clone(), m, r.now).Refused
-}
-
 // A script gives each answer a time, not the thing that it answers. If a fault delays that thing, the
 // answer comes too early. A rehearsal without faults shows what the author meant: how far the plan
 // has come when each move is made. That is the move's cue. Answers in one vote have the same cue, so
@@ -283,29 +278,6 @@ type cue struct {
 	text      []terms.Setting // of the plan
 	author    *Played         // the move that made that text; can be nil
 	forbidden bool            // the rules refused it, since no stage lets its capital make it
-}
-
-// progressOf returns how far a plan has come in the record.
-func (r *runner) progressOf(plan string) hold.Progress {
-	v := r.state.Outline(plan)
-	if v == nil {
-		return hold.Progress{}
-	}
-	stages := r.scenario.Charter.Procedure(v.Procedure).Stages
-	stage := slices.IndexFunc(stages, func(s terms.Stage) bool { return s.Name == v.Stage })
-	p := hold.Progress{Version: v.Version, Phase: hold.Over, Stage: stage}
-	switch v.Outcome {
-	case terms.Open:
-		p.Phase = hold.Voting
-	case terms.Adopted:
-		switch whole, _ := r.state.Plan(plan); whole.Agreement.Status {
-		case terms.Awaiting:
-			p.Phase = hold.Awaiting
-		case terms.InForce:
-			p.Phase = hold.InForce
-		}
-	}
-	return p
 }
 
 // isOverdue reports whether a vote has opened after the date on which it was to close. It then closes

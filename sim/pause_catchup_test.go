@@ -3,7 +3,7 @@ package sim
 import "testing"
 
 func TestAPauseCatchesUpWithAnElection(t *testing.T) {
-	r := &runner{report: &Report{}}
+	r := assemble(env{report: &Report{}})
 	r.journal.elections = append(r.journal.elections, election{capital: "north", raftTerm: 3})
 	(&Pause{r: r}).CatchUp()
 	if told := r.report.Timeline; len(told) != 1 || told[0].Kind != ItemElection || told[0].Capital != "north" {

@@ -11,10 +11,10 @@ import (
 
 // topology has the nodes and links of a run as they are now, and asks the rule for a quorum about them.
 type topology struct {
+	*env
+
 	faultless bool // no faults are played
 	voters    int
-	capitals  []*capital // in the charter's order
-	byID      map[string]*capital
 	lines     outages.Links
 	reach     *quorum.Reach // nil if it must be computed again
 }
@@ -145,7 +145,7 @@ func (r *runner) judgeQuorum() {
 		rep.NoQuorum = true
 		return
 	}
-	isStuck := r.hasMissedDeadline(r.end()) || r.hasWaitingMove() && r.failsToCommit()
+	isStuck := r.hasMissedDeadline(r.agenda.end()) || r.hasWaitingMove() && r.failsToCommit()
 	if isStuck || rep.Raft.Leader == "" {
 		rep.Voteless = r.missingVotes()
 	}

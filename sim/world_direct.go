@@ -156,13 +156,16 @@ func (p *Program) runner(seed int64, o Options) *runner {
 
 func (p *Program) runnerIn(m *memory, seed int64, o Options) *runner {
 	s := p.scenario
-	r := &runner{scenario: s, options: o, seed: seed, ctx: context.Background(), now: s.Start, state: p.founded.Clone(), brief: p.brief,
-		topology: topology{faultless: o.On == Direct,
-			byID: make(map[string]*capital, len(s.Charter.Capitals)), capitals: make([]*capital, 0, len(s.Charter.Capitals))}}
+	r := assemble(env{
+		scenario: s, options: o, seed: seed, brief: p.brief, ctx: context.Background(), now: s.Start,
+		byID: make(map[string]*capital, len(s.Charter.Capitals)), capitals: make([]*capital, 0, len(s.Charter.Capitals)),
+		state:  p.founded.Clone(),
+		report: &Report{Scenario: s, Seed: seed, On: string(o.On), Record: append(m.record, p.founding), Timeline: m.timeline},
+	})
 	w := &direct{r: r, grouped: true}
 	r.world = w
-	r.report = &Report{Scenario: s, Seed: seed, On: string(o.On), Record: append(m.record, p.founding), Timeline: m.timeline}
-	r.moves, r.agenda = m.moves, make(agenda, 0, 2*len(s.Script)+len(s.Expect))
+	r.moves = m.moves
+	r.agenda.reserve(2*len(s.Script) + len(s.Expect))
 	r.journal.applied = make([]uint64, len(s.Charter.Capitals))
 	for i := range s.Charter.Capitals {
 		c := newCapital(s, i, seed)

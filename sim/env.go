@@ -1,0 +1,99 @@
+package sim
+
+import (
+	"context"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/core/hold"
+)
+
+// env is what every part of a run may read: the input, the clocks, and what is committed so far. Each
+// part embeds a pointer to it. It decides nothing, and knows none of the parts.
+type env struct {
+	// These are set before the run begins. Only Pause.Add replaces the scenario later.
+	scenario *scenarios.Scenario
+	options  Options
+	seed     int64
+	brief    bool            // see CompileBrief
+	ctx      context.Context // in real time, it ends when the caller cancels the run; otherwise it never ends: use runner.stop
+	alive    *atomic.Uint64  // increased to show the watchdog that the run makes progress; can be nil
+	began    time.Time       // start of Raft time; zero if there are no machines
+	capitals []*capital      // in the charter's order
+	byID     map[string]*capital
+
+	now terms.Instant // scenario time; only runner.advanceTo sets it
+
+	// Only the recorder changes these and report.Record. Without Raft, the direct world applies the moves to state.
+	state   *terms.State // the state after all moves in report.Record
+	adopted []string     // the plans that are adopted
+
+	report *Report // each part adds what it has seen, mostly to the timeline
+}
+
+// raftTime returns how long the machines have run.
+func (en *env) raftTime() time.Duration {
+	if en.began.IsZero() {
+		return 0
+	}
+	return time.Since(en.began)
+}
+
+// progressed tells the watchdog that the run still makes progress. The watchdog ends runs that
+// hang.
+func (en *env) progressed() {
+	if en.alive != nil {
+		en.alive.Add(1)
+	}
+}
+
+// progressOf returns how far a plan has come in the record.
+func (en *env) progressOf(plan string) hold.Progress {
+	v := en.state.Outline(plan)
+	if v == nil {
+		return hold.Progress{}
+	}
+	stages := en.scenario.Charter.Procedure(v.Procedure).Stages
+	stage := slices.IndexFunc(stages, func(s terms.Stage) bool { return s.Name == v.Stage })
+	p := hold.Progress{Version: v.Version, Phase: hold.Over, Stage: stage}
+	switch v.Outcome {
+	case terms.Open:
+		p.Phase = hold.Voting
+	case terms.Adopted:
+		switch whole, _ := en.state.Plan(plan); whole.Agreement.Status {
+		case terms.Awaiting:
+			p.Phase = hold.Awaiting
+		case terms.InForce:
+			p.Phase = hold.InForce
+		}
+	}
+	return p
+}
+
+// wouldRefuse reports whether the rules would refuse a move now.
+func (en *env) wouldRefuse(m terms.Move) bool {
+	return applyAt(en.state.Clone(), m, en.now).Refused
+}
+
+// canBeExtended reports whether an agreement renews by silence, or somebody has asked for an extension.
+func (en *env) canBeExtended(id string) bool {
+	if p := en.scenario.Plan(id); p != nil && p.Draft.ExtendedBy != nil && p.Draft.ExtendedBy.Silence == terms.SilenceConsent {
+		return true
+	}
+	asks := func(e terms.Entry) bool { return e.Move.Verb == terms.VerbExtend && e.Move.Plan == id }
+	return slices.ContainsFunc(en.report.Record, asks)
+}
+
+func applyAt(s *terms.State, m terms.Move, at terms.Instant) terms.Result {
+	m.Conference, m.History, m.Signature = s.Charter().Conference, s.History(), nil
+	m.Time, m.Number = max(at, s.Now()), s.LastNumber(m.Capital)+1
+	return s.Apply(&m)
+}
+
+// isTriedOrSigned lets the runner try a move on a copy of its state, although only a cluster's nodes can sign.
+func isTriedOrSigned(s *terms.Submission, key []byte) bool {
+	return len(s.Signature) == 0 || s.SignedBy(key)
+}
