@@ -97,3 +97,9 @@ func applyAt(s *terms.State, m terms.Move, at terms.Instant) terms.Result {
 func isTriedOrSigned(s *terms.Submission, key []byte) bool {
 	return len(s.Signature) == 0 || s.SignedBy(key)
 }
+
+// addCapital adds a capital to the run, before it begins.
+func (en *env) addCapital(c *capital) {
+	en.capitals = append(en.capitals, c)
+	en.byID[c.id] = c
+}

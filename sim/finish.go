@@ -98,7 +98,7 @@ func (r *runner) countMoves() {
 			case !p.inTimeline:
 				rep.Moves.Unknown++
 				if p.wait == nil { // an earlier move waits, or its only try is still under way
-					c.waits = append(c.waits, waitOf(p.played, r.whyNotRecorded(c)))
+					c.waits = append(c.waits, waitOf(p.played, r.machines.whyNotRecorded(c)))
 				}
 			case p.wait != nil: // the record has the move, but its capital never received the answer
 				p.wait.end(p)
@@ -111,7 +111,7 @@ func (r *runner) countMoves() {
 			rep.Waits = append(rep.Waits, *w)
 		}
 	}
-	rep.Raft.Commits = r.journal.lastMove()
+	rep.Raft.Commits = r.machines.journal.lastMove()
 	slices.SortStableFunc(rep.Waits, func(a, b Wait) int { return int(a.Since - b.Since) })
 }
 
@@ -170,24 +170,24 @@ func (r *runner) unrecorded(plan string) (terms.Reason, bool) {
 
 // runChecks reads the logs of all machines, and checks the run.
 func (r *runner) runChecks() error {
-	r.world.Stop()
+	r.machines.world.Stop()
 	for _, c := range r.capitals {
-		stores, err := r.world.Disk(c.id)
+		stores, err := r.machines.world.Disk(c.id)
 		if err != nil {
 			return fmt.Errorf("cannot open %s's disk to read its log: %w", c.id, err)
 		}
-		r.journal.checker.Stored(c.id, r.shared.readLog(stores))
+		r.machines.journal.checker.Stored(c.id, r.machines.shared.readLog(stores))
 		if err := stores.Close(); err != nil {
 			return fmt.Errorf("cannot close %s's disk: %w", c.id, err)
 		}
 	}
 	for _, it := range r.report.Timeline {
 		if it.Kind == ItemMove {
-			r.journal.checker.Told(&it.Move.Move, it.Move.Code != "")
+			r.machines.journal.checker.Told(&it.Move.Move, it.Move.Code != "")
 		}
 	}
-	r.report.Checks = r.journal.checker.Finish(check.End{
-		Record: r.report.Record, Plans: r.state.Plans(), NoQuorum: r.report.NoQuorum, How: r.world.AddStats(r.report),
+	r.report.Checks = r.machines.journal.checker.Finish(check.End{
+		Record: r.report.Record, Plans: r.state.Plans(), NoQuorum: r.report.NoQuorum, How: r.machines.world.AddStats(r.report),
 	})
 	return nil
 }
@@ -269,7 +269,7 @@ func (r *runner) endMove(p *pending, at terms.Instant) {
 
 // findCause asks the rehearsal why a move that was made does not count.
 func (r *runner) findCause(p *pending) {
-	if p.step == nil || r.cues == nil || !r.hearing.faulted {
+	if p.step == nil || r.cues == nil || !r.machines.faulted {
 		return
 	}
 	f := &p.played.Fate
@@ -315,5 +315,5 @@ func (r *runner) abandon(p *pending) {
 	if f.Awaited != nil && r.progressOf(p.played.Plan).Phase == hold.Over {
 		r.findCause(p)
 	}
-	r.showWaiting(p, r.whyNotRecorded(r.byID[p.played.Capital]), f.Is == FateUnknown)
+	r.showWaiting(p, r.machines.whyNotRecorded(r.byID[p.played.Capital]), f.Is == FateUnknown)
 }

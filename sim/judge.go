@@ -100,11 +100,11 @@ func (r *runner) copyOf(c *capital) *terms.State {
 
 // leaderFor returns who leads. In a run without nodes, the first leader stays.
 func (r judge) leaderFor(e *scenarios.Expectation) string {
-	w, isModel := r.world.(*direct)
+	w, isModel := r.machines.world.(*direct)
 	if isModel && !w.playsFaults() {
 		return w.leader.id
 	}
-	leader := r.leader()
+	leader := r.machines.leader()
 	isGuess := isModel && !w.certain && leader != ""
 	if isGuess && r.waits && !e.NoLeader {
 		w.fail("a step waits for a leader, which depends on an election")

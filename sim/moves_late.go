@@ -35,7 +35,7 @@ func (r *runner) isLate(p *pending) bool {
 
 // misses reports whether the question that a move means has given way to another.
 func (r *runner) misses(p *pending, meant, now question) bool {
-	isDelayed := r.hearing.faulted && p.made() < r.now
+	isDelayed := r.machines.faulted && p.made() < r.now
 	switch {
 	case !now.adopted:
 		return isDelayed && meant.asked && meant.stage < now.stage
@@ -63,8 +63,8 @@ func (r *runner) refuseLate(c *capital, p *pending) bool {
 	m := p.played
 	m.Tries++
 	// canRecord does not see slow and lossy links, but a try that has failed shows them.
-	hasFailed := slices.Contains(r.inVain.move, c) || p.wait != nil && m.First == r.now
-	arrives := !hasFailed && r.canRecord(c) && r.leader() != ""
+	hasFailed := r.machines.isUnanswered(c) || p.wait != nil && m.First == r.now
+	arrives := !hasFailed && r.machines.canRecord(c) && r.machines.leader() != ""
 	if arrives && r.canBeCommitted(p) {
 		r.outdateTries(c)
 	}
@@ -106,7 +106,7 @@ func (r *runner) canBeCommitted(p *pending) bool {
 func (r *runner) outdateTries(late *capital) {
 	for _, c := range r.capitals {
 		hasNoTry := len(c.queue) == 0 || c.queue[0].number == 0 && c.queue[0].result == nil
-		if hasNoTry && r.canRecord(c) && r.tickClockAt(c, r.beforeDeadlines(late)) {
+		if hasNoTry && r.machines.canRecord(c) && r.tickClockAt(c, r.beforeDeadlines(late)) {
 			return
 		}
 	}
@@ -115,7 +115,7 @@ func (r *runner) outdateTries(late *capital) {
 		if c == nil {
 			return
 		}
-		if r.canRecord(c) && !r.isLate(c.queue[0]) {
+		if r.machines.canRecord(c) && !r.isLate(c.queue[0]) {
 			r.await(c, c.queue[0])
 			r.settle()
 		}
@@ -203,27 +203,13 @@ func (r *runner) versionToSend(p *pending) int {
 	return meant
 }
 
-// rememberTexts is called before the nodes of some capitals stop. A node that restarts applies its log
-// only when a leader tells it to, but its capital has not forgotten what it read there.
-func (r *runner) rememberTexts(ids []string) {
-	for _, id := range ids {
-		c, read := r.byID[id], map[string]int{}
-		for i := range r.scenario.Plans {
-			plan := r.scenario.Plans[i].ID
-			read[plan] = max(c.read[plan], c.versionOf(plan))
-		}
-		c.read = read
-		c.view(func(s *terms.State) { c.keptMoves = s.Sequence() })
-	}
-}
-
 // versionKnownTo returns the version of a plan that a capital answers, or 0 for that of the record.
 func (r *runner) versionKnownTo(c *capital, plan string) int {
 	shown, read := c.versionOf(plan), c.read[plan]
 	if read <= shown {
 		return shown
 	}
-	if read == r.state.Version(plan) || c.machine == nil && !r.isCutOff(c) {
+	if read == r.state.Version(plan) || c.machine == nil && !r.machines.isCutOff(c) {
 		return 0
 	}
 	return read

@@ -21,7 +21,7 @@ func (r *runner) waitsForCue(c *capital, p *pending) bool {
 	case r.cues != nil && r.cues.learning:
 		r.learnCue(c, p)
 		return true
-	case !r.scenario.AnswersWait || !r.hearing.faulted || p.step.NoWait:
+	case !r.scenario.AnswersWait || !r.machines.faulted || p.step.NoWait:
 		return false
 	}
 	if r.answerLatest(p); !r.comesTooEarly(p) {
@@ -92,7 +92,7 @@ func (r *runner) putsBack(c *capital) bool {
 
 // comesTooEarly reports whether a fault has delayed what a move of the script answers.
 func (r *runner) comesTooEarly(p *pending) bool {
-	if p.step == nil || p.step.NoWait || r.cues == nil || !r.hearing.faulted {
+	if p.step == nil || p.step.NoWait || r.cues == nil || !r.machines.faulted {
 		return false
 	}
 	rehearsed := r.cues.of[scripted{p.step.Move, p.played.Capital}]
@@ -203,18 +203,18 @@ func (r *runner) lacksItsStage(m *terms.Move, now hold.Progress) bool {
 	isOfPlan := func(q *pending) bool { return q.played.Plan == m.Plan }
 	wasOut := func(c *capital) bool { // a policy that is out makes no move that could be delayed
 		isAsked := c.policy != nil && r.state.IsAsked(m.Plan, c.id)
-		return isAsked && (c.outUntil > opened || !r.canRecord(c))
+		return isAsked && (c.outUntil > opened || !r.machines.canRecord(c))
 	}
 	return slices.ContainsFunc(r.delayed, isOfPlan) || slices.ContainsFunc(r.capitals, wasOut)
 }
 
 // noteOut notes which policies lack a quorum from now until an instant.
 func (r *runner) noteOut(until terms.Instant) {
-	if !r.hearing.faulted || !r.scenario.AnswersWait {
+	if !r.machines.faulted || !r.scenario.AnswersWait {
 		return
 	}
 	for _, c := range r.capitals {
-		if c.policy != nil && !r.canRecord(c) {
+		if c.policy != nil && !r.machines.canRecord(c) {
 			c.outUntil = until.Sub(r.scenario.Start)
 		}
 	}
@@ -361,7 +361,7 @@ func (r *runner) stageOf(m *terms.Move) int {
 // prepareCues is called before each fault. Until the first, a run is its own rehearsal.
 func (r *runner) prepareCues() {
 	onlyCounts := r.options.On == directWithFaults && !r.scenario.AnswersWait
-	if !r.hearing.faulted && !onlyCounts {
+	if !r.machines.faulted && !onlyCounts {
 		r.takeCues()
 	}
 }

@@ -4,7 +4,7 @@ import "testing"
 
 func TestAPauseCatchesUpWithAnElection(t *testing.T) {
 	r := assemble(env{report: &Report{}})
-	r.journal.elections = append(r.journal.elections, election{capital: "north", raftTerm: 3})
+	r.machines.journal.elections = append(r.machines.journal.elections, election{capital: "north", raftTerm: 3})
 	(&Pause{r: r}).CatchUp()
 	if told := r.report.Timeline; len(told) != 1 || told[0].Kind != ItemElection || told[0].Capital != "north" {
 		t.Errorf("got %+v", told)

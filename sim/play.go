@@ -101,7 +101,7 @@ func Play(ctx context.Context, s *scenarios.Scenario, o Options) (*Report, error
 		r := newRunner(inside, s, seed, o)
 		r.stop, r.alive = stop, &alive
 		r.assignPrograms(agents)
-		peek.Offer(ctx, peek.Run{RaftTime: r.raftTime, Machines: r.watchedMachines})
+		peek.Offer(ctx, peek.Run{RaftTime: r.raftTime, Machines: r.machines.watchedMachines})
 		report, failed = r.run()
 	}
 	switch {

@@ -13,7 +13,6 @@ import (
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/storage"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/core/peek"
 	"github.com/parley-sim/parley/sim/internal/core/raftsteps"
 	"github.com/parley-sim/parley/sim/network"
 )
@@ -133,24 +132,6 @@ func (w *watcher) raft(e *node.RaftEvent) {
 	case node.EventRestart: // the new Raft has become a follower before anybody could observe it
 		w.emit(Event{Kind: EventRole, Capital: e.Capital, Role: raft.Follower.String(), RaftTerm: e.RaftTerm})
 	}
-}
-
-// emitReach emits an event that says which capitals could lead now, and which can record moves. It
-// is called after machines or lines have changed.
-func (r *runner) emitReach() {
-	if !r.watch.watching() {
-		return
-	}
-	e := Event{Kind: EventReach}
-	for _, c := range r.capitals {
-		if r.reachesMajority(c) {
-			e.Majority = append(e.Majority, c.id)
-		}
-		if r.canRecord(c) {
-			e.CanRecord = append(e.CanRecord, c.id)
-		}
-	}
-	r.watch.emit(e)
 }
 
 // hashicorp/raft does not report a new Raft term or commit index, so the watcher reads them. It must
@@ -304,23 +285,6 @@ type stirringLinks struct {
 func (l *stirringLinks) Call(ctx context.Context, to string, body []byte) ([]byte, error) {
 	defer l.watch.stir(l.capital)
 	return l.Links.Call(ctx, to, body)
-}
-
-// watchedMachines implements peek.Run.Machines. Of the watcher, it uses only the list of nodes.
-func (r *runner) watchedMachines() (all []peek.Machine) {
-	r.watch.mu.Lock()
-	defer r.watch.mu.Unlock()
-	if r.watch.held == nil {
-		return nil
-	}
-	for _, c := range r.capitals {
-		m := peek.Machine{Disk: r.world.(*nodes).stores[c.index]}
-		if h := r.watch.held[c.id]; h != nil {
-			m.Node = h.node
-		}
-		all = append(all, m)
-	}
-	return all
 }
 
 // Vote is a request for a vote in Raft's election of a leader, or the answer to it. It has nothing

@@ -163,10 +163,8 @@ func (p *Program) runnerIn(m *memory, seed int64, o Options) *runner {
 		report: &Report{Scenario: s, Seed: seed, On: string(o.On), Record: append(m.record, p.founding), Timeline: m.timeline},
 	})
 	w := &direct{r: r, grouped: true}
-	r.world = w
 	r.moves = m.moves
 	r.agenda.reserve(2*len(s.Script) + len(s.Expect))
-	r.journal.applied = make([]uint64, len(s.Charter.Capitals))
 	for i := range s.Charter.Capitals {
 		c := newCapital(s, i, seed)
 		c.machine = &directMachine{world: w, capital: c}
@@ -181,6 +179,7 @@ func (p *Program) runnerIn(m *memory, seed int64, o Options) *runner {
 			w.lead(c)
 		}
 	}
+	r.machines.runIn(w)
 	return r
 }
 
@@ -222,7 +221,7 @@ func (w *direct) update() {
 		return
 	}
 	w.changed = false
-	w.r.reach = nil
+	w.r.machines.forgetReach()
 	w.grouped = w.haveSeparateGroups()
 	if !w.symmetric() {
 		w.fail("two nodes are connected in one direction only")
@@ -234,7 +233,7 @@ func (w *direct) update() {
 		m, up := c.machine.(*directMachine)
 		switch {
 		case !up:
-		case w.isContested(c, w.r.connected):
+		case w.isContested(c, w.r.machines.connected):
 			m.unsure = true
 		case w.follows(c):
 			m.behind, m.fresh, m.unsure = nil, false, false
@@ -260,8 +259,8 @@ func (w *direct) mayHaveSnapshots() bool {
 
 // symmetric returns false if two machines are connected in one direction only.
 func (w *direct) symmetric() bool {
-	for l, faults := range w.r.lines {
-		if faults.Cut && !w.r.lines[scenarios.Link{From: l.To, To: l.From}].Cut && w.r.byID[l.From].machine != nil && w.r.byID[l.To].machine != nil {
+	for l, faults := range w.r.machines.lines {
+		if faults.Cut && !w.r.machines.lines[scenarios.Link{From: l.To, To: l.From}].Cut && w.r.byID[l.From].machine != nil && w.r.byID[l.To].machine != nil {
 			return false
 		}
 	}
@@ -275,9 +274,9 @@ func (w *direct) haveSeparateGroups() bool {
 	up := slices.DeleteFunc(slices.Clone(w.r.capitals), func(c *capital) bool { return c.machine == nil })
 	group := make([]int, len(up)) // the first of those that each one is connected to
 	for i, a := range up {
-		group[i] = slices.IndexFunc(up, func(b *capital) bool { return w.r.connected(a, b) })
+		group[i] = slices.IndexFunc(up, func(b *capital) bool { return w.r.machines.connected(a, b) })
 		for j, b := range up[:i] {
-			if w.r.connected(a, b) != (group[i] == group[j]) {
+			if w.r.machines.connected(a, b) != (group[i] == group[j]) {
 				return false
 			}
 		}
@@ -287,7 +286,7 @@ func (w *direct) haveSeparateGroups() bool {
 
 // follows reports whether a capital is connected to the leader, or leads.
 func (w *direct) follows(c *capital) bool {
-	return w.leader != nil && (c == w.leader || w.r.connected(w.leader, c))
+	return w.leader != nil && (c == w.leader || w.r.machines.connected(w.leader, c))
 }
 
 // reachesLeader reports whether a capital reaches the leader, directly or through another capital.
@@ -346,7 +345,7 @@ func (m *directMachine) Status() MachineStatus {
 func (m *directMachine) TransferLeadership(_ context.Context, to string) error {
 	w := m.world
 	c := w.r.byID[to]
-	if w.isContested(c, w.r.connected) {
+	if w.isContested(c, w.r.machines.connected) {
 		w.fail(dependsOnLeader)
 	}
 	if !w.follows(c) {
@@ -404,9 +403,9 @@ func (w *direct) SetLine(_, _ string, faults network.Faults) {
 
 // elect replaces the contenders if one of them has lost its quorum.
 func (w *direct) elect() {
-	lacksQuorum := func(c *capital) bool { return !w.r.reachesMajority(c) }
+	lacksQuorum := func(c *capital) bool { return !w.r.machines.reachesMajority(c) }
 	if w.wiped != nil {
-		others := w.r.quorumWithout([]string{w.wiped.id})
+		others := w.r.machines.quorumWithout([]string{w.wiped.id})
 		lacksQuorum = func(c *capital) bool { return !others.CanLead(c.index) }
 	}
 	if w.leader != nil && !slices.ContainsFunc(w.contenders, lacksQuorum) {
@@ -418,7 +417,7 @@ func (w *direct) elect() {
 		w.leader = w.contenders[0]
 	}
 	canBlock := func(c *capital) bool { // it cannot win, and votes for nobody with a shorter log
-		isNear := func(x *capital) bool { return w.r.connected(c, x) }
+		isNear := func(x *capital) bool { return w.r.machines.connected(c, x) }
 		return c.votes && lacksQuorum(c) && slices.ContainsFunc(w.contenders, isNear)
 	}
 	if !w.grouped && slices.ContainsFunc(w.r.capitals, canBlock) {
@@ -439,8 +438,8 @@ func (w *direct) isContested(c *capital, holds func(c, leader *capital) bool) bo
 
 // passesTo reports whether a capital reaches a leader, directly or through one other capital.
 func (w *direct) passesTo(c, leader *capital) bool {
-	isBridge := func(x *capital) bool { return w.r.connected(c, x) && w.r.connected(x, leader) }
-	return w.r.connected(c, leader) || slices.ContainsFunc(w.r.capitals, isBridge)
+	isBridge := func(x *capital) bool { return w.r.machines.connected(c, x) && w.r.machines.connected(x, leader) }
+	return w.r.machines.connected(c, leader) || slices.ContainsFunc(w.r.capitals, isBridge)
 }
 
 // hasPathToLeader reports whether any chain of links leads from a capital to the leader.
@@ -448,7 +447,7 @@ func (w *direct) hasPathToLeader(c *capital) bool {
 	reached := []*capital{c}
 	for i := 0; i < len(reached); i++ {
 		for _, x := range w.r.capitals {
-			if w.r.connected(reached[i], x) && !slices.Contains(reached, x) {
+			if w.r.machines.connected(reached[i], x) && !slices.Contains(reached, x) {
 				reached = append(reached, x)
 			}
 		}
@@ -491,7 +490,7 @@ var spareMemory = sync.Pool{New: func() any { return &memory{} }}
 // In the direct world, a node that has lost its disk counts for no quorum until it has rejoined the cluster.
 
 func (w *direct) Wipe(capital string) {
-	if w.wiped != nil || w.r.voters < 3 {
+	if w.wiped != nil || w.r.machines.voters < 3 {
 		w.fail(capital + "'s disk is wiped, and the other nodes may not have the log")
 	}
 	w.wiped = w.r.byID[capital]
@@ -508,9 +507,21 @@ func (w *direct) rejoin() {
 		return
 	}
 	for _, c := range w.r.capitals {
-		if c != w.wiped && !w.r.connected(c, w.wiped) {
+		if c != w.wiped && !w.r.machines.connected(c, w.wiped) {
 			w.fail(w.wiped.id + "'s disk is wiped, and its node cannot reach all the others")
 		}
 	}
 	w.wiped = nil
+}
+
+// noteApplied tells the journal which nodes of the direct world have the whole record, as real nodes do themselves.
+func (w *direct) noteApplied() {
+	if w.r.brief {
+		return
+	}
+	for _, c := range w.r.capitals {
+		if m, isUp := c.machine.(*directMachine); isUp && m.behind == nil {
+			w.r.machines.journal.setApplied(c, w.r.state.Sequence())
+		}
+	}
 }

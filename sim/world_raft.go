@@ -2,10 +2,8 @@ package sim
 
 import (
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
-	"sync"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -29,7 +27,7 @@ type nodes struct {
 }
 
 func newNodes(r *runner) *nodes {
-	config := network.Config{Seed: r.seed, RPCTimeout: scenarios.RaftPatience, Trace: r.watch.messages(r.options.Trace)}
+	config := network.Config{Seed: r.seed, RPCTimeout: scenarios.RaftPatience, Trace: r.machines.watch.messages(r.options.Trace)}
 	w := &nodes{r: r}
 	if r.options.On == Virtual {
 		w.turns = turns.New(r.seed)
@@ -159,7 +157,7 @@ func (w *nodes) start(cfg node.Config) (Machine, error) {
 	if m.node, err = node.Start(context.Background(), cfg); err != nil {
 		return nil, err
 	}
-	w.r.watch.hold(m.node, cfg.Stores)
+	w.r.machines.watch.hold(m.node, cfg.Stores)
 	return m, nil
 }
 
@@ -197,7 +195,7 @@ func (w *nodes) config(c *capital) node.Config {
 		}
 	}
 	cfg.Links = Links(w.Network, c.id, peers)
-	cfg.Decode = w.r.shared.decode
+	cfg.Decode = w.r.machines.shared.decode
 	w.observe(c, &cfg)
 	return cfg
 }
@@ -205,9 +203,9 @@ func (w *nodes) config(c *capital) node.Config {
 // observe makes a capital's node report to the journal and to the watcher: for example, that it has
 // applied a move, or was elected.
 func (w *nodes) observe(c *capital, cfg *node.Config) {
-	stores, shared, journal := cfg.Stores, w.r.shared, &w.r.journal
-	if w.r.watch.watching() {
-		w.r.watch.wrap(cfg, shared)
+	stores, shared, journal := cfg.Stores, w.r.machines.shared, &w.r.machines.journal
+	if w.r.machines.watch.watching() {
+		w.r.machines.watch.wrap(cfg, shared)
 	}
 	var log raft.Log
 	cfg.OnApply = func(e *terms.Entry, hash func() [32]byte) {
@@ -219,7 +217,7 @@ func (w *nodes) observe(c *capital, cfg *node.Config) {
 	}
 	cfg.OnRestore = func(index uint64, hash func() [32]byte) { journal.addRestored(c, index, hash()) }
 	cfg.Observe = func(e node.RaftEvent) {
-		w.r.watch.raft(&e)
+		w.r.machines.watch.raft(&e)
 		if e.Kind == node.EventState && e.State == raft.Leader.String() {
 			log := shared.readLog(stores)
 			journal.addElection(election{c.id, e.RaftTerm, w.r.raftTime()}, &log)
@@ -236,7 +234,7 @@ func (w *nodes) Open() error {
 	}
 	w.startElection()
 	w.r.settle()
-	leader := w.r.byID[w.r.leader()]
+	leader := w.r.byID[w.r.machines.leader()]
 	if leader == nil {
 		return errors.New("the nodes did not elect a leader at startup. This computer may be too busy; " +
 			"close other programs and run the scenario again. If the scenario sets settle_within, increase it")
@@ -289,9 +287,9 @@ func (w *nodes) startElection() {
 }
 
 func (w *nodes) Wipe(capital string) {
-	w.r.watch.emit(Event{Kind: EventState, Capital: capital})
+	w.r.machines.watch.emit(Event{Kind: EventState, Capital: capital})
 	w.stores[w.r.byID[capital].index] = storage.Memory()
-	w.r.watch.emit(Event{Kind: EventSnapshot, Capital: capital})
+	w.r.machines.watch.emit(Event{Kind: EventSnapshot, Capital: capital})
 }
 
 // WaitIdle lets the machines finish all work that does not wait for a timer. In real time, it does
@@ -320,7 +318,7 @@ func (w *nodes) AddStats(rep *Report) map[string]string {
 }
 
 func (w *nodes) Close() {
-	w.r.watch.releaseAll()
+	w.r.machines.watch.releaseAll()
 	for _, c := range w.r.capitals {
 		if c.machine != nil {
 			c.machine.Crash()
@@ -462,58 +460,4 @@ func (s *watchedSink) Close() error {
 		s.store.watch.emit(Event{Kind: EventSnapshot, Capital: s.store.capital, Index: all[0].Index})
 	}
 	return err
-}
-
-// shared keeps results that are the same for all capitals: hashes of log entries and decoded moves.
-type shared struct {
-	mu      sync.Mutex              // protects the other fields: each machine has its own goroutines
-	last    *cachedEntry            // the entry used last; often needed next, since all capitals apply an entry at about the same time
-	entries map[string]*cachedEntry // by the content of the log entry
-}
-
-// cachedEntry is what was computed for a log entry.
-type cachedEntry struct {
-	content string            // the data of the log entry
-	sum     [32]byte          // SHA-256 of content
-	moves   *terms.Submission // the decoded moves; nil if they were not needed yet
-}
-
-func newShared() *shared {
-	return &shared{entries: map[string]*cachedEntry{}}
-}
-
-// entry returns what is cached for a log entry, and adds it if necessary. The caller holds s.mu.
-func (s *shared) entry(b []byte) *cachedEntry {
-	if s.last != nil && s.last.content == string(b) {
-		return s.last
-	}
-	e := s.entries[string(b)]
-	if e == nil {
-		e = &cachedEntry{content: string(b), sum: sha256.Sum256(b)}
-		s.entries[e.content] = e
-	}
-	s.last = e
-	return e
-}
-
-// decode is terms.DecodeSubmission with a cache.
-func (s *shared) decode(b []byte) (*terms.Submission, error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	e := s.entry(b)
-	if e.moves == nil {
-		moves, err := terms.DecodeSubmission(b)
-		if err != nil {
-			return nil, err
-		}
-		e.moves = moves
-	}
-	return e.moves, nil
-}
-
-// digest is sha256.Sum256 with a cache.
-func (s *shared) digest(b []byte) [32]byte {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.entry(b).sum
 }

@@ -1,0 +1,244 @@
+package sim
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/core/outages"
+	"github.com/parley-sim/parley/sim/internal/core/peek"
+	"github.com/parley-sim/parley/sim/network"
+)
+
+// machines operates the nodes of a run and their links, in whichever [World] they run. It starts and stops
+// nodes, sets the faults of links, and decides when the nodes are idle. It plays no step, and knows nothing of
+// the moves that wait. Parts that only ask who reaches whom get its topology.
+type machines struct {
+	topology
+
+	world   World
+	watch   *watcher // passes changes on to Options.Watch; nil without Raft
+	journal journal  // what the machines have reported
+	shared  *shared  // results that all capitals can use, so that they are computed once; nil without Raft
+
+	inVain         inVain
+	gaveUpSettling bool // the last wait for the nodes to become idle was in vain
+}
+
+// prepareRaft makes what only real nodes need. Call it before their world is made.
+func (ms *machines) prepareRaft() {
+	ms.shared = newShared()
+	ms.watch = &watcher{began: ms.began, watch: ms.options.Watch}
+	ms.journal.watch = ms.watch
+}
+
+// runIn sets the world, once the run has all its capitals, and counts those that vote in Raft.
+func (ms *machines) runIn(w World) {
+	ms.world = w
+	ms.journal.applied = make([]uint64, len(ms.capitals))
+	for _, c := range ms.capitals {
+		if c.votes {
+			ms.voters++
+		}
+	}
+	ms.report.Raft.Voters = ms.voters
+}
+
+// startAll starts all machines, and records the charter as the first move.
+func (ms *machines) startAll() error {
+	ms.watch.emit(Event{Kind: EventTime, Time: ms.now})
+	for _, c := range ms.capitals {
+		ms.watch.emit(Event{Kind: EventUp, Capital: c.id})
+	}
+	return ms.world.Open()
+}
+
+// crash stops a capital's machine. Its disk stays.
+func (ms *machines) crash(c *capital) {
+	if c.machine == nil {
+		return
+	}
+	ms.watch.release(c.id)
+	c.machine.Crash()
+	c.machine, c.downBecause = nil, "its node crashed"
+	ms.watch.emit(Event{Kind: EventDown, Capital: c.id, Text: c.downBecause})
+	c.movesWhenAsked = 0
+}
+
+// wipe crashes a capital's machine and deletes its disk.
+func (ms *machines) wipe(c *capital) {
+	ms.crash(c)
+	ms.world.Wipe(c.id)
+	c.keptMoves = 0
+	c.downBecause = "its node crashed, and its disk was deleted"
+	ms.watch.emit(Event{Kind: EventDown, Capital: c.id, Text: c.downBecause})
+	ms.watch.emit(Event{Kind: EventTruncated, Capital: c.id})
+	ms.journal.checker.Wiped(c.id)
+}
+
+// restart starts a machine that is down, with the data on its disk. If that fails, it returns the
+// reason, and otherwise "".
+func (ms *machines) restart(c *capital) string {
+	if c.machine != nil {
+		return ms.scenario.Charter.Name(c.id) + "'s node is already running"
+	}
+	ms.watch.emit(Event{Kind: EventUp, Capital: c.id})
+	ms.journal.addRestored(c, 0, emptyHash())
+	m, err := ms.world.Start(c.id)
+	if err != nil {
+		ms.watch.emit(Event{Kind: EventDown, Capital: c.id, Text: c.downBecause})
+		return err.Error()
+	}
+	c.machine, c.downBecause = m, ""
+	return ""
+}
+
+// restartAll restarts the nodes of capitals. If some cannot start, it returns why.
+func (ms *machines) restartAll(ids []string) string {
+	var failed []string
+	restart := func() {
+		for _, id := range ids {
+			if why := ms.restart(ms.byID[id]); why != "" {
+				failed = append(failed, why)
+			}
+		}
+	}
+	if w, ok := ms.world.(*nodes); ok {
+		w.together(ids, restart)
+	} else {
+		restart()
+	}
+	return strings.Join(failed, "; ")
+}
+
+// makeLeader transfers Raft leadership to a capital. If that fails, it returns the reason, and
+// otherwise "".
+func (ms *machines) makeLeader(c *capital) string {
+	leader, name := ms.byID[ms.leader()], ms.scenario.Charter.Name
+	w, isModel := ms.world.(*direct)
+	switch {
+	case leader == c && (!isModel || w.certain):
+		return ""
+	case leader == nil:
+		return "there is no leader to transfer leadership from"
+	case c.machine == nil:
+		return name(c.id) + "'s node is down"
+	case !c.votes:
+		return name(c.id) + "'s node is a Raft non-voter, so it cannot become leader"
+	}
+	ctx, cancel := context.WithTimeout(ms.ctx, submitTimeout)
+	defer cancel()
+	if err := leader.machine.TransferLeadership(ctx, c.id); err != nil {
+		if !ms.connected(leader, c) {
+			return fmt.Sprintf("%s could not transfer leadership because the link between %[1]s and %s is down in at "+
+				"least one direction", name(leader.id), name(c.id))
+		}
+		if cause := errors.Unwrap(err); cause != nil {
+			err = cause // without the names, since the text around the cause names both capitals
+		}
+		return name(leader.id) + " could not transfer leadership: " + err.Error()
+	}
+	return ""
+}
+
+// changeLines adds a fault to all lines that it affects.
+func (ms *machines) changeLines(f *scenarios.Fault) {
+	links := outages.PartsOf(&ms.scenario.Charter, f)
+	if ms.lines == nil {
+		ms.lines = make(outages.Links, len(links))
+	}
+	for _, l := range links {
+		ms.setLine(l, outages.With(ms.lines[l], f))
+	}
+}
+
+// setLine sets the faults of a line, in one direction.
+func (ms *machines) setLine(l scenarios.Link, now network.Faults) {
+	if now == ms.lines[l] {
+		return
+	}
+	if ms.lines == nil {
+		ms.lines = outages.Links{}
+	}
+	ms.forgetReach()
+	if now == (network.Faults{}) {
+		delete(ms.lines, l)
+	} else {
+		ms.lines[l] = now
+	}
+	ms.world.SetLine(l.From, l.To, now)
+	if ms.watch.watching() {
+		ms.watch.emit(Event{Kind: EventLine, From: l.From, To: l.To, Line: new(now)})
+	}
+}
+
+// noteFault is called after each fault, and after each repair. What was tried in vain may work now.
+func (ms *machines) noteFault() {
+	ms.forgetReach()
+	ms.inVain = inVain{}
+	ms.faulted = true
+	ms.emitReach()
+}
+
+// emitReach emits an event that says which capitals could lead now, and which can record moves. It
+// is called after machines or lines have changed.
+func (ms *machines) emitReach() {
+	if !ms.watch.watching() {
+		return
+	}
+	e := Event{Kind: EventReach}
+	for _, c := range ms.capitals {
+		if ms.reachesMajority(c) {
+			e.Majority = append(e.Majority, c.id)
+		}
+		if ms.canRecord(c) {
+			e.CanRecord = append(e.CanRecord, c.id)
+		}
+	}
+	ms.watch.emit(e)
+}
+
+// rememberTexts is called before the nodes of some capitals stop. A node that restarts applies its log
+// only when a leader tells it to, but its capital has not forgotten what it read there.
+func (ms *machines) rememberTexts(ids []string) {
+	for _, id := range ids {
+		c, read := ms.byID[id], map[string]int{}
+		for i := range ms.scenario.Plans {
+			plan := ms.scenario.Plans[i].ID
+			read[plan] = max(c.read[plan], c.versionOf(plan))
+		}
+		c.read = read
+		c.view(func(s *terms.State) { c.keptMoves = s.Sequence() })
+	}
+}
+
+// acknowledge notes the answer that a capital got, for the checks of the machines if there are any.
+func (ms *machines) acknowledge(c *capital, receipt *node.Receipt) {
+	if _, none := ms.world.(*direct); !none {
+		ms.journal.checker.Acknowledged(c.id, receipt.Number, receipt.Result)
+	}
+}
+
+// watchedMachines implements peek.Run.Machines. Of the watcher, it uses only the list of nodes.
+func (ms *machines) watchedMachines() (all []peek.Machine) {
+	ms.watch.mu.Lock()
+	defer ms.watch.mu.Unlock()
+	if ms.watch.held == nil {
+		return nil
+	}
+	for _, c := range ms.capitals {
+		m := peek.Machine{Disk: ms.world.(*nodes).stores[c.index]}
+		if h := ms.watch.held[c.id]; h != nil {
+			m.Node = h.node
+		}
+		all = append(all, m)
+	}
+	return all
+}
+
+// emptyHash returns the hash of the state of a machine that has not applied any move.
+func emptyHash() [32]byte { return terms.New(terms.Options{}).Hash() }
