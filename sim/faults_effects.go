@@ -82,7 +82,7 @@ const ItemDropped ItemKind = "dropped"
 // dropReply notes the move that a policy would make now, if its machine were not down.
 func (r *runner) dropReply(c *capital, t policy.Task) {
 	m := c.policy.Do(r.state, t, r.now).Move
-	if m == nil || r.hasQueued(c, m) {
+	if m == nil || r.moves.hasQueued(c, m) {
 		return
 	}
 	dropped := terms.Move{Verb: m.Verb, Plan: t.Matter.Plan, Term: m.Term}

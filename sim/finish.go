@@ -215,24 +215,6 @@ func hashRecord(record []terms.Entry) [32]byte {
 
 // This section takes each move through the states of its [Fate].
 
-// handOver gives a move to its node.
-func (r *runner) handOver(p *pending) {
-	f := &p.played.Fate
-	f.Is, p.handedOver = FateUnknown, r.now
-	if !p.isMade {
-		f.Made, p.isMade = r.now, true
-	}
-}
-
-// leaveNode is called when a move ends, or goes back to the script.
-func (p *pending) leaveNode(at terms.Instant) {
-	f := &p.played.Fate
-	f.Stalled = f.Stalled || at > p.handedOver
-	if !f.Stalled {
-		f.Missed = nil
-	}
-}
-
 // witness shows some events of the record to the moves that their nodes still have.
 func (r *runner) witness(events []terms.Event) {
 	for i := range events {
@@ -309,11 +291,11 @@ func (r *runner) closeFates() {
 func (r *runner) abandon(p *pending) {
 	f := &p.played.Fate
 	f.Is, f.Stalled, f.LastTry = FateLost, true, p.triedAt
-	if p.result != nil || r.canBeCommitted(p) {
+	if p.result != nil || r.moves.canBeCommitted(p) {
 		f.Is = FateUnknown
 	}
 	if f.Awaited != nil && r.progressOf(p.played.Plan).Phase == hold.Over {
 		r.findCause(p)
 	}
-	r.showWaiting(p, r.machines.whyNotRecorded(r.byID[p.played.Capital]), f.Is == FateUnknown)
+	r.moves.showWaiting(p, r.machines.whyNotRecorded(r.byID[p.played.Capital]), f.Is == FateUnknown)
 }

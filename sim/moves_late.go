@@ -65,12 +65,12 @@ func (r *runner) refuseLate(c *capital, p *pending) bool {
 	// canRecord does not see slow and lossy links, but a try that has failed shows them.
 	hasFailed := r.machines.isUnanswered(c) || p.wait != nil && m.First == r.now
 	arrives := !hasFailed && r.machines.canRecord(c) && r.machines.leader() != ""
-	if arrives && r.canBeCommitted(p) {
+	if arrives && r.moves.canBeCommitted(p) {
 		r.outdateTries(c)
 	}
 	now := r.questionNow(&m.Move)
 	lacksDeadline := now != r.questionIn(r.state, &m.Move)
-	if arrives && (lacksDeadline || r.canBeCommitted(p)) {
+	if arrives && (lacksDeadline || r.moves.canBeCommitted(p)) {
 		arrives = r.tickClockAt(c, r.now) // its node first sends the try that it still has
 	}
 	if p.inTimeline {
@@ -84,7 +84,7 @@ func (r *runner) refuseLate(c *capital, p *pending) bool {
 	m.Late, m.Time, m.Outcome = true, r.now, string(node.Refused)
 	m.Code, m.Reason = terms.RefusedState, before+m.Plan+after
 	m.Facts = &terms.RefusalFacts{Parts: []terms.Part{{Words: before}, {Plan: m.Plan}, {Words: after}}}
-	c.queue = slices.Delete(c.queue, 0, 1)
+	r.moves.pop(c)
 	r.addToTimeline(p, nil)
 	if p.wait != nil {
 		p.wait.end(p)
@@ -94,11 +94,6 @@ func (r *runner) refuseLate(c *capital, p *pending) bool {
 		tellRefusal(c, &m.Move, m.Reason)
 	}
 	return true
-}
-
-// canBeCommitted reports whether the record would still take a try of a move that got no answer.
-func (r *runner) canBeCommitted(p *pending) bool {
-	return p.number > r.state.LastNumber(p.played.Capital) && p.triedAt >= r.state.Now()
 }
 
 // outdateTries lets another capital bring the record up to date, if one can do so without sending a late
@@ -111,7 +106,7 @@ func (r *runner) outdateTries(late *capital) {
 		}
 	}
 	for tried := []*capital{late}; r.state.Now() < r.now; {
-		c := r.nextWaiting(tried)
+		c := r.moves.nextWaiting(tried)
 		if c == nil {
 			return
 		}
@@ -201,18 +196,6 @@ func (r *runner) versionToSend(p *pending) int {
 		return 0
 	}
 	return meant
-}
-
-// versionKnownTo returns the version of a plan that a capital answers, or 0 for that of the record.
-func (r *runner) versionKnownTo(c *capital, plan string) int {
-	shown, read := c.versionOf(plan), c.read[plan]
-	if read <= shown {
-		return shown
-	}
-	if read == r.state.Version(plan) || c.machine == nil && !r.machines.isCutOff(c) {
-		return 0
-	}
-	return read
 }
 
 // question is what the rules would count a move for: the vote in one stage, or one extension.
@@ -307,6 +290,3 @@ func (r *runner) questionAhead(m *terms.Move) func() question {
 		return r.questionIn(s, m)
 	})
 }
-
-// made returns when a move was made. If it has waited for its cue, that is when the wait ended.
-func (p *pending) made() terms.Instant { return p.played.Fate.Made }

@@ -36,7 +36,7 @@ func (r *runner) waitsForCue(c *capital, p *pending) bool {
 func (r *runner) hold(c *capital, p *pending) {
 	p.played.Fate.Is = FateNotMade
 	r.noteAwaited(p, false)
-	r.reportWait(c, p, waitsForItsCue, false)
+	r.moves.reportWait(c, p, waitsForItsCue, false)
 }
 
 // answerLatest makes a move answer the latest text, even if its capital has not heard of that yet.
@@ -82,7 +82,7 @@ func (r *runner) putsBack(c *capital) bool {
 	if !r.scenario.AnswersWait || mayBeRecorded || !r.comesTooEarly(p) {
 		return false
 	}
-	c.queue = slices.Delete(c.queue, 0, 1)
+	r.moves.pop(c)
 	i, _ := slices.BinarySearchFunc(r.early, p, func(a, b *pending) int { return a.order - b.order })
 	r.early = slices.Insert(r.early, i, p)
 	p.leaveNode(r.now)
@@ -205,7 +205,7 @@ func (r *runner) lacksItsStage(m *terms.Move, now hold.Progress) bool {
 		isAsked := c.policy != nil && r.state.IsAsked(m.Plan, c.id)
 		return isAsked && (c.outUntil > opened || !r.machines.canRecord(c))
 	}
-	return slices.ContainsFunc(r.delayed, isOfPlan) || slices.ContainsFunc(r.capitals, wasOut)
+	return slices.ContainsFunc(r.moves.delayed, isOfPlan) || slices.ContainsFunc(r.capitals, wasOut)
 }
 
 // noteOut notes which policies lack a quorum from now until an instant.
@@ -384,8 +384,6 @@ func (r *runner) takeCues() {
 
 // This section names what a step of the script waits for. It decides no record.
 
-func makesText(m *terms.Move) bool { return m.Verb == terms.VerbPropose || m.Verb == terms.VerbAmend }
-
 // noteAwaited notes in the fate of a move what it waits for now, or has waited for in vain.
 func (r *runner) noteAwaited(p *pending, inVain bool) {
 	f := &p.played.Fate
@@ -456,7 +454,7 @@ func (r *runner) awaitedBy(p *pending) *Played {
 
 // lastMissing returns the last delayed move before p that passes a test and has not counted, or nil.
 func (r *runner) lastMissing(p *pending, test func(*pending) bool) *Played {
-	for _, q := range slices.Backward(r.delayed) {
+	for _, q := range slices.Backward(r.moves.delayed) {
 		if q.order < p.order && q.played.Fate.Is != FateCounted && test(q) {
 			return q.played
 		}

@@ -108,23 +108,12 @@ func (r *runner) reply(c *capital, t policy.Task) {
 	if reply.Again > r.now {
 		r.agenda.add(reply.Again, priorityReply, func() { r.reply(c, t) })
 	}
-	if reply.Move == nil || r.hasQueued(c, reply.Move) || r.isLeftToScript(c, reply.Move) {
+	if reply.Move == nil || r.moves.hasQueued(c, reply.Move) || r.isLeftToScript(c, reply.Move) {
 		return
 	}
 	r.enqueue(c, *reply.Move, true)
 	r.submitQueued(c, true)
 	r.settle()
-}
-
-// hasQueued reports whether the capital's queue already has a move on the plan of m: a move of the
-// script, or an earlier answer.
-func (r *runner) hasQueued(c *capital, m *terms.Move) bool {
-	for _, p := range c.queue {
-		if p.played.Plan == m.Plan && p.played.Plan != "" {
-			return true
-		}
-	}
-	return false
 }
 
 // isLeftToScript reports whether a policy's move is a vote that Options.Silent forbids.

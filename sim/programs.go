@@ -195,7 +195,7 @@ func (r *runner) askProgram(c *capital) {
 			r.refuseValue(c, &m)
 			continue
 		}
-		r.enqueue(c, r.fill(&m.move, c), true).Written = m.written
+		r.enqueue(c, r.moves.fill(&m.move, c), true).Written = m.written
 		r.submitQueued(c, true)
 		r.settle()
 	}

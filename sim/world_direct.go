@@ -163,7 +163,7 @@ func (p *Program) runnerIn(m *memory, seed int64, o Options) *runner {
 		report: &Report{Scenario: s, Seed: seed, On: string(o.On), Record: append(m.record, p.founding), Timeline: m.timeline},
 	})
 	w := &direct{r: r, grouped: true}
-	r.moves = m.moves
+	r.moves.reuse(m.moves)
 	r.agenda.reserve(2*len(s.Script) + len(s.Expect))
 	for i := range s.Charter.Capitals {
 		c := newCapital(s, i, seed)
@@ -468,7 +468,7 @@ func (p *Program) Read(seed int64, read func(*Report)) {
 	r := p.runnerIn(old, seed, Options{On: Direct})
 	_ = r.play() // as in Play
 	read(r.report)
-	old.record, old.timeline, old.moves = r.report.Record[:0], r.report.Timeline[:0], r.moves[:0]
+	old.record, old.timeline, old.moves = r.report.Record[:0], r.report.Timeline[:0], r.moves.memory[:0]
 	for _, c := range r.capitals {
 		if clear(c.tasks); c.tasks != nil {
 			old.tasks = append(old.tasks, c.tasks)
