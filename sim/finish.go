@@ -57,7 +57,7 @@ func (r *runner) finish() {
 // examineAtEnd is like examine. But if a program has ended the run early, it judges only what could
 // not have changed any more.
 func (r *runner) examineAtEnd(e *scenarios.Expectation) Finding {
-	f := r.examine(e)
+	f := r.evaluator.examine(e)
 	if r.halted && !isFinal(e, &f) {
 		return Finding{Text: e.Text, Found: "nothing, because the run ended early", Pos: e.Pos, Unjudged: true}
 	}

@@ -1,0 +1,307 @@
+package sim
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+)
+
+// evaluator decides whether a condition holds: an expectation, or the "when" of a step. It reads what is
+// committed, and asks the machines who leads and what each node has applied. It does not know what follows
+// from its answers, and sees no move that has no result yet.
+type evaluator struct {
+	*env
+	machines *machines
+
+	counters    map[counted]*moveCounter // of the steps that wait for moves
+	copies      []*terms.State           // by capital.index: see copyOf; can be nil
+	unreadFacts FindingFacts             // takes the facts of all findings of a brief run
+}
+
+// examine reports whether an expectation holds now, and what was found.
+func (ev *evaluator) examine(e *scenarios.Expectation) Finding {
+	facts := &ev.unreadFacts
+	if *facts = (FindingFacts{}); !ev.brief {
+		facts = &FindingFacts{}
+	}
+	held, found := judge{evaluator: ev, state: ev.state, brief: ev.brief}.compare(e, facts)
+	if facts.needsNodes {
+		return Finding{Text: e.Text, Found: "nothing, because this run has no nodes. To check this, run without --on direct",
+			Pos: e.Pos, Unjudged: true}
+	}
+	if facts.isInDoubt(held) {
+		return Finding{Text: e.Text, Found: "nothing, because there are too many deals to rule out a better one. " +
+			"Expect points instead", Pos: e.Pos, Unjudged: true}
+	}
+	if e.Not {
+		held = !held
+	}
+	if ev.brief {
+		return Finding{Text: e.Text, Held: held, Pos: e.Pos}
+	}
+	return Finding{Text: e.Text, Held: held, Found: found, Pos: e.Pos, Facts: facts}
+}
+
+// isMet evaluates a "when", or a part of one, and ignores its field Not. It also reports whether a move under
+// "recorded" or "refused" is why. The parts in takenAsMet hold, whatever the record says.
+func (ev *evaluator) isMet(e *scenarios.Expectation, takenAsMet map[*scenarios.Expectation]bool) (met, byMove bool) {
+	var facts FindingFacts
+	met, _ = judge{evaluator: ev, state: ev.state, brief: true, waits: true, takenAsMet: takenAsMet}.compare(e, &facts)
+	return met, facts.hasMoves
+}
+
+// judge is one evaluation of a "when" or an "expect", in the committed record or in one node's copy of it.
+type judge struct {
+	*evaluator
+	state *terms.State
+	node  *capital // whose copy the state is; nil for the record
+	brief bool     // nobody reads the facts and the line
+	waits bool     // it judges a "when": again after each event, and the answer decides what happens
+
+	takenAsMet map[*scenarios.Expectation]bool // parts of a "when" that hold, whatever the record says
+}
+
+// compare compares an expectation with the run so far. It ignores the field Not of the expectation.
+// It returns whether the expectation is met, and what really happened, such as "truce is open".
+// That line, with its ids, is for JSON. For people, it fills in the facts.
+func (r judge) compare(e *scenarios.Expectation, facts *FindingFacts) (held bool, found string) {
+	lacksNodes := r.options.On == Direct && !r.waits // a step must go on, as it would without faults
+	switch {
+	case r.takenAsMet[e]: // see triggers.go
+		return true, ""
+	case lacksNodes && (len(e.Nodes) > 0 || len(e.Parts()) == 0 && e.AboutNodes()):
+		facts.needsNodes = true
+		return false, ""
+	case len(e.Parts()) > 0:
+		return r.compareParts(e, facts)
+	case e.Refused != "", e.Recorded != "":
+		return r.compareMoves(e, facts)
+	case e.Condition != nil:
+		return r.compareCondition(e, facts)
+	case e.Leader != "", e.NoLeader:
+		facts.Leader = r.leaderFor(e)
+		return facts.Leader == e.Leader, "the Raft leader: " + cmp.Or(facts.Leader, "none")
+	case e.Elections != nil:
+		n := r.report.Raft.Elections
+		facts.Elections = n
+		return n >= e.Elections.Min && n <= e.Elections.Max, count(n, "election")
+	}
+	return r.comparePlan(e, facts)
+}
+
+// compareParts evaluates "any", "all" and "node". The facts and the line have only the parts that decide the result.
+func (r judge) compareParts(e *scenarios.Expectation, facts *FindingFacts) (bool, string) {
+	type side struct {
+		count    int
+		hasMoves bool
+		parts    []FoundPart
+		lines    []string
+	}
+	var yes, no side
+	var doubt *FindingFacts
+	try := func(j judge, i int, node string) {
+		part, found, to := &e.Parts()[i], FoundPart{Index: i, Node: node}, &no
+		held, line := j.compare(part, &found.FindingFacts)
+		if found.isInDoubt(held) {
+			doubt = &FindingFacts{tooMany: found.tooMany, needsNodes: found.needsNodes}
+			return
+		}
+		if held != part.Not {
+			to = &yes
+		}
+		to.count++
+		to.hasMoves = to.hasMoves || found.hasMoves
+		if r.brief {
+			return
+		}
+		if node != "" {
+			line = "on " + node + "'s node: " + line
+		}
+		to.parts, to.lines = append(to.parts, found), append(to.lines, line)
+	}
+	for _, id := range e.Nodes {
+		on := r
+		on.node, on.state = r.byID[id], r.copyOf(r.byID[id])
+		try(on, 0, id)
+	}
+	if len(e.Nodes) == 0 {
+		for i := range e.Parts() {
+			try(r, i, "")
+		}
+	}
+	held, isDecided := no.count == 0, no.count > 0
+	if len(e.Any) > 0 {
+		held, isDecided = yes.count > 0, yes.count > 0
+	}
+	if doubt != nil && !isDecided {
+		*facts = *doubt
+		return true, ""
+	}
+	deciding := no
+	if held {
+		deciding = yes
+	}
+	facts.Parts, facts.hasMoves = deciding.parts, deciding.hasMoves
+	return held, strings.Join(slices.Compact(deciding.lines), "; ")
+}
+
+// isInDoubt reports whether a comparison says nothing: the search for a better text gave up, or there are no nodes.
+func (f *FindingFacts) isInDoubt(held bool) bool { return held && f.tooMany || f.needsNodes }
+
+// copyOf returns what a node has applied. As in parley log, one that is down keeps what it had, unless its disk is lost.
+func (ev *evaluator) copyOf(c *capital) *terms.State {
+	moves := c.keptMoves
+	c.view(func(s *terms.State) { moves = s.Sequence() })
+	if moves >= ev.state.Sequence() {
+		return ev.state
+	}
+	if ev.copies == nil {
+		ev.copies = make([]*terms.State, len(ev.capitals))
+	}
+	s := ev.copies[c.index]
+	if s == nil || s.Sequence() > moves {
+		s = terms.New(terms.Options{NoHashes: true, Verify: isTriedOrSigned})
+		ev.copies[c.index] = s
+	}
+	for i := s.Sequence(); i < moves; i++ {
+		s.Apply(&ev.report.Record[i].Move)
+	}
+	return s
+}
+
+// leaderFor returns who leads. In a run without nodes, the first leader stays.
+func (r judge) leaderFor(e *scenarios.Expectation) string {
+	w, isModel := r.machines.world.(*direct)
+	if isModel && !w.playsFaults() {
+		return w.leader.id
+	}
+	leader := r.machines.leader()
+	isGuess := isModel && !w.certain && leader != ""
+	if isGuess && r.waits && !e.NoLeader {
+		w.fail("a step waits for a leader, which depends on an election")
+	}
+	return leader
+}
+
+// This section judges "recorded" and "refused".
+
+// moveCounter counts the moves that fit a claim. A step that waits keeps it, and so reads each move once.
+type moveCounter struct {
+	read    int    // items of the timeline
+	applied uint64 // moves in the state when it last counted
+	counts  []int  // for each capital under "by" or, without any, for all together
+
+	lastNeeded *Played // the last move that was counted while there were too few
+}
+
+// counted is a claim about the record, or about the copy of a node.
+type counted struct {
+	claim *scenarios.Expectation
+	node  *capital
+}
+
+func (r judge) counterFor(e *scenarios.Expectation) *moveCounter {
+	key := counted{e, r.node}
+	c := r.counters[key]
+	if c != nil && c.applied <= r.state.Sequence() { // a node that restarts applies its log anew
+		return c
+	}
+	c = &moveCounter{counts: make([]int, max(1, len(e.By)))}
+	if r.waits {
+		if r.counters == nil {
+			r.counters = map[counted]*moveCounter{}
+		}
+		r.counters[key] = c
+	}
+	return c
+}
+
+// compareMoves reports whether each capital of e.By has made enough such moves. Without e.By, those of all count together.
+func (r judge) compareMoves(e *scenarios.Expectation, facts *FindingFacts) (bool, string) {
+	c := r.counterFor(e)
+	var inTime []*Item
+	for c.applied = r.state.Sequence(); c.read < len(r.report.Timeline); c.read++ {
+		it := &r.report.Timeline[c.read]
+		if it.Kind != ItemMove || !r.fits(e, it.Move) {
+			continue
+		}
+		if r.node != nil && it.Move.Index > r.lastIndex() { // so the node lacks all later ones, too
+			break
+		}
+		isInTime := e.Within == nil || it.At.Sub(r.scenario.Start) <= *e.Within
+		if isInTime {
+			if slices.Min(c.counts) < max(1, e.Times) {
+				c.lastNeeded = it.Move
+			}
+			c.counts[max(0, slices.Index(e.By, it.Move.Capital))]++
+		}
+		if r.brief {
+			continue
+		}
+		facts.Moves = append(facts.Moves, FoundMove{it.Move.Capital, it.At})
+		if isInTime {
+			inTime = append(inTime, it)
+		}
+	}
+	held := slices.Min(c.counts) >= max(1, e.Times)
+	facts.hasMoves = held
+	if r.brief {
+		return held, ""
+	}
+	return held, r.lineOfMoves(e, inTime, len(facts.Moves) > len(inTime))
+}
+
+func (r judge) fits(e *scenarios.Expectation, m *Played) bool {
+	hasResult := m.Verb == e.Recorded && m.Outcome == string(node.Recorded) ||
+		m.Verb == e.Refused && m.Outcome == string(node.Refused)
+	if !hasResult || r.node != nil && m.Index == 0 { // no node holds a move that was refused without an entry
+		return false
+	}
+	return (e.Plan == "" || m.Plan == e.Plan) && (len(e.By) == 0 || slices.Contains(e.By, m.Capital))
+}
+
+// lastIndex returns the log index of the last move in the state, or 0.
+func (r judge) lastIndex() uint64 {
+	if n := r.state.Sequence(); n > 0 {
+		return r.report.Record[n-1].Index
+	}
+	return 0
+}
+
+func (r judge) lineOfMoves(e *scenarios.Expectation, moves []*Item, hasLater bool) string {
+	verb, did, within := e.Recorded, node.Recorded, ""
+	if e.Refused != "" {
+		verb, did = e.Refused, node.Refused
+	}
+	if e.Within != nil {
+		within = " within " + e.Within.String()
+	}
+	switch {
+	case len(moves) == 0 && hasLater:
+		return fmt.Sprintf("no such move was %s%s, only later", did, within)
+	case len(moves) == 0:
+		return fmt.Sprintf("no such move was %s", did)
+	}
+	var found []string
+	missing := slices.Clone(e.By)
+	for _, it := range moves {
+		what := fmt.Sprintf("%s by %s was %s %s after the start", verb, it.Move.Capital, did, it.At.Sub(r.scenario.Start))
+		if it.Move.Reason != "" {
+			what += ": " + it.Move.Reason
+		}
+		found = append(found, what)
+		missing = slices.DeleteFunc(missing, func(id string) bool { return id == it.Move.Capital })
+	}
+	if len(found) > 3 {
+		found = append(found[:3], fmt.Sprintf("%d more", len(found)-3))
+	}
+	if len(missing) > 0 {
+		found = append(found, fmt.Sprintf("no %s by %s was %s%s", verb, strings.Join(missing, ", "), did, within))
+	}
+	return strings.Join(found, "; ")
+}
