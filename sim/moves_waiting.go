@@ -110,7 +110,7 @@ func (r *runner) stepFacts(p *pending) hold.Step {
 		OnIncident:     m.Incident != "",
 		KeepsText:      r.keepsText(m),
 		FollowsNewText: r.isUnrehearsedText(p.lastText),
-		SetOffOn:       r.setOffOn[m],
+		SetOffOn:       r.triggers.setOffOn[m],
 	}
 	if lacksVersion(m) {
 		step.HeardVersion = p.played.Version

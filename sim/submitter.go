@@ -185,7 +185,7 @@ func (r *runner) retry() {
 			continue
 		}
 		r.settle()
-		r.noteVersions()
+		r.triggers.noteVersions()
 	}
 }
 
@@ -193,7 +193,7 @@ func (r *runner) retry() {
 // of this instant. After a fault any step is, since the traces of existing files depend on that.
 // A deadline never is, and nor is the limit of an ultimatum or the end of the run.
 func (r *runner) isRacing() bool {
-	if slices.ContainsFunc(r.waitingSteps, r.isFaultDue) {
+	if r.triggers.hasFaultDue() {
 		return true
 	}
 	// An expectation that lies between the move and the first fault must not end their race.
@@ -207,15 +207,6 @@ func (r *runner) isRacing() bool {
 		return false
 	}
 	return next.at == r.now || next.isFault() || r.machines.faulted
-}
-
-// isFaultDue reports whether a step is a fault that is about to go on the agenda for this instant.
-func (r *runner) isFaultDue(step waitingStep) bool {
-	if step.Fault == nil || step.delay > 0 {
-		return false
-	}
-	holds, _ := r.isTriggered(step.Step)
-	return holds
 }
 
 // canAnyRecord is false if the model knows that no move which waits can be recorded now.

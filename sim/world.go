@@ -167,7 +167,7 @@ func (r *runner) addEntry(e *terms.Entry, result *terms.Result) {
 		if len(result.Events) > 0 {
 			r.report.Timeline = append(r.report.Timeline, Item{Kind: ItemEvents, At: e.Move.Time, RaftAt: r.raftTime(), Events: result.Events})
 		}
-		r.noteCauses(nil, true)
+		r.triggers.noteCauses(nil, true)
 		return
 	}
 	if p := r.byID[e.Move.Capital].sentOnce(&e.Move); p != nil {
@@ -208,7 +208,7 @@ func (r *runner) addToTimeline(p *pending, e *terms.Entry) {
 	}
 	r.endMove(p, item.At)
 	r.report.Timeline = append(r.report.Timeline, item)
-	r.noteCauses(p.played, len(atDeadlines) > 0)
+	r.triggers.noteCauses(p.played, len(atDeadlines) > 0)
 }
 
 // settle waits until the machines are idle, and collects what they have done.
