@@ -30,7 +30,7 @@ func (r *runner) finish() {
 	slices.SortStableFunc(rep.Timeline, func(a, b Item) int { return cmp.Compare(a.At, b.At) })
 	r.judgeQuorum()
 	rep.RaftTime = r.raftTime()
-	for _, p := range r.early { // they count like other moves that were never recorded
+	for _, p := range r.gate.held { // they count like other moves that were never recorded
 		c := r.byID[p.played.Capital]
 		c.queue = append(c.queue, p)
 	}
@@ -242,35 +242,16 @@ func (r *runner) endMove(p *pending, at terms.Instant) {
 	f.AfterVote = m.IsAnswer() && slices.Contains(r.adopted, m.Plan)
 	if m.Code == "" {
 		f.Is, f.Missed = FateCounted, deadline.OfCounted(f.Missed)
-		r.cues.learnText(m)
+		r.gate.learnText(m)
 		return
 	}
 	f.Is = FateVoid
-	r.findCause(p)
-}
-
-// findCause asks the rehearsal why a move that was made does not count.
-func (r *runner) findCause(p *pending) {
-	if p.step == nil || r.cues == nil || !r.machines.faulted {
-		return
-	}
-	f := &p.played.Fate
-	if r.cueOf(p).forbidden && f.Is == FateVoid {
-		f.Missed = nil
-	}
-	if len(f.Missed) == 0 && !p.step.NoWait && r.neverGotItsCue(p) {
-		r.noteAwaited(p, true)
-	}
+	r.gate.findCause(p)
 }
 
 // closeFates gives the last fates at the end of a run.
 func (r *runner) closeFates() {
-	for _, p := range r.early {
-		r.noteAwaited(p, true)
-		if f := &p.played.Fate; len(f.Missed) > 0 { // its node had kept it too long, before it was put back
-			f.Is, f.LastTry = FateLost, p.triedAt
-		}
-	}
+	r.gate.abandonHeld()
 	for _, c := range r.capitals {
 		for _, p := range slices.Concat(c.queue, c.givenUp) {
 			if !p.inTimeline {
@@ -295,7 +276,7 @@ func (r *runner) abandon(p *pending) {
 		f.Is = FateUnknown
 	}
 	if f.Awaited != nil && r.progressOf(p.played.Plan).Phase == hold.Over {
-		r.findCause(p)
+		r.gate.findCause(p)
 	}
 	r.moves.showWaiting(p, r.machines.whyNotRecorded(r.byID[p.played.Capital]), f.Is == FateUnknown)
 }

@@ -7,7 +7,6 @@ import (
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/core/hold"
 	"github.com/parley-sim/parley/sim/internal/core/instant"
 )
 
@@ -157,7 +156,7 @@ func (r *runner) noteMeaning(c *capital, p *pending) {
 	}
 	m.Stale = m.IsAnswer() && p.step != nil && p.step.Move.Version == 0 && m.Version < r.state.Version(m.Plan)
 	p.question = r.questionNow(&m.Move)
-	if m.Released != 0 && r.cues.of[scripted{p.step.Move, c.id}].Phase <= hold.Voting {
+	if m.Released != 0 && r.gate.answersVote(p) {
 		p.question.adopted = false // it answers the vote that it has waited for
 		return
 	}

@@ -207,3 +207,15 @@ func (r *runner) bargain(c *capital) {
 		r.settle()
 	}
 }
+
+// keepDelays lets the policies answer with the same random delays as in a rehearsal. x can be nil.
+func (r *runner) keepDelays(x *cues) {
+	if x == nil || !r.scenario.AnswersWait {
+		return
+	}
+	for _, c := range r.capitals {
+		if c.policy != nil { // otherwise a vote that opens a minute later would draw all delays anew
+			c.policy.OldStages = x.stages
+		}
+	}
+}

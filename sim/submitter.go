@@ -103,7 +103,7 @@ func (r *runner) prepareTry(c *capital, p *pending) (m terms.Move, timeout time.
 	m.Time, m.Number, m.Version = r.now, p.number, r.versionToSend(p)
 	p.triedAt = r.now
 	p.played.Tries++
-	r.judgeEarly(p)
+	r.gate.judgeEarly(p)
 	return m, timeout
 }
 
@@ -175,7 +175,7 @@ func (r *runner) retry() {
 			return
 		}
 		p := c.queue[0]
-		if r.releaseEarly(p.order) || r.putsBack(c) { // then another move can be the earliest
+		if r.releaseEarly(p.order) || r.gate.putsBack(c) { // then another move can be the earliest
 			continue
 		}
 		isUnderWay := p.result != nil && len(p.result) == 0
@@ -310,10 +310,8 @@ func (r *runner) seconds(id string, step *scenarios.Step, first *Played) bool {
 		return false
 	case first.Index > 0:
 		return r.state.IsAsked(first.Plan, id) || r.joinsAgreement(id, first)
-	case r.scenario.AnswersWait && r.cues != nil:
-		_, isRehearsed := r.cues.of[scripted{step.Move, first.Capital}]
-		_, hasConsented := r.cues.of[scripted{step.Others, id}]
-		return hasConsented || !isRehearsed
+	case r.scenario.AnswersWait && r.gate.cues != nil:
+		return r.gate.isRehearsed(step.Others, id) || !r.gate.isRehearsed(step.Move, first.Capital)
 	}
 	return true
 }

@@ -156,7 +156,7 @@ func (r *runner) addEntry(e *terms.Entry, result *terms.Result) {
 		return
 	}
 	r.report.Record = append(r.report.Record, *e)
-	r.confirmEarly()
+	r.gate.confirmEarly()
 	before, after := e.SplitEvents()
 	r.witness(before)
 	defer r.witness(after)
@@ -203,7 +203,7 @@ func (r *runner) addToTimeline(p *pending, e *terms.Entry) {
 			item.CommittedAt = instant.Set(r.now)
 		}
 		if p.mayBeEarly {
-			r.followEarly(p, e)
+			r.gate.followEarly(p, e)
 		}
 	}
 	r.endMove(p, item.At)

@@ -72,19 +72,6 @@ func (p *Program) KeepDelays(timeline []Item) {
 	}
 }
 
-// stagesOf returns when each stage in a timeline opened.
-func stagesOf(timeline []Item) map[policy.Matter]terms.Instant {
-	stages := map[policy.Matter]terms.Instant{}
-	for _, it := range timeline {
-		for _, e := range it.Events {
-			if e.Kind == terms.EventStageOpened {
-				stages[policy.Matter{Plan: e.Plan, Version: e.Version, Stage: e.Stage}] = e.Time
-			}
-		}
-	}
-	return stages
-}
-
 // Play plays the scenario with a seed, but without the faults of its script. It never starts the
 // [Programs] that play capitals, so these capitals make only the moves of the script. In a scenario
 // without such programs, the function [Play] with the back end [Direct] returns the same report,
@@ -115,7 +102,7 @@ func (p *Program) FaultPlayer(seed int64) func(script []scenarios.Step) (*Report
 
 func (p *Program) playFaults(seed int64, known *cues) (*Report, error) {
 	r := p.runner(seed, Options{On: directWithFaults})
-	r.cues = known
+	r.gate.useCues(known)
 	for i := range p.scenario.Script {
 		if step := &p.scenario.Script[i]; step.NoSettle {
 			return nil, fmt.Errorf("line %d: a step with \"settle: false\" does not wait for the nodes: %w", step.Pos.Line, ErrNeedsRaft)

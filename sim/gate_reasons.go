@@ -1,0 +1,175 @@
+package sim
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/core/hold"
+)
+
+// This section names what a step of the script waits for. It decides no record.
+
+// findCause asks the rehearsal why a move that was made does not count.
+func (g *gate) findCause(p *pending) {
+	if p.step == nil || g.cues == nil || !g.topology.faulted {
+		return
+	}
+	f := &p.played.Fate
+	if g.cueOf(p).forbidden && f.Is == FateVoid {
+		f.Missed = nil
+	}
+	if len(f.Missed) == 0 && !p.step.NoWait && g.neverGotItsCue(p) {
+		g.noteAwaited(p, true)
+	}
+}
+
+// abandonHeld gives their fates to the moves that are still held at the end of a run.
+func (g *gate) abandonHeld() {
+	for _, p := range g.held {
+		g.noteAwaited(p, true)
+		if f := &p.played.Fate; len(f.Missed) > 0 { // its node had kept it too long, before it was put back
+			f.Is, f.LastTry = FateLost, p.triedAt
+		}
+	}
+}
+
+// noteAwaited notes in the fate of a move what it waits for now, or has waited for in vain.
+func (g *gate) noteAwaited(p *pending, inVain bool) {
+	f := &p.played.Fate
+	if f.Awaited == nil {
+		f.Awaited = &Awaited{}
+	}
+	if m := g.awaitedBy(p); m != nil {
+		*f.Awaited = Awaited{Capital: m.Capital, Verb: m.Verb, Pos: m.Pos}
+		x := g.cueOf(p)
+		f.Awaited.OtherText = m == x.author && g.state.Version(m.Plan) >= x.Version
+		if f.Awaited.OtherText && g.hasReplaced(m.Plan, x.Version) {
+			f.Awaited.ForVersion = x.Version
+		}
+	}
+	f.Awaited.InVain, f.Awaited.Stage = inVain, cmp.Or(g.awaitedStage(p), f.Awaited.Stage)
+}
+
+// hasReplaced reports whether the same steps as in the rehearsal have made a version of a plan, and another has followed.
+func (g *gate) hasReplaced(plan string, version int) bool {
+	var texts []*Played
+	for i := range g.report.Timeline {
+		it := &g.report.Timeline[i]
+		if it.Kind == ItemMove && makesText(&it.Move.Move) && it.Move.Plan == plan && it.Move.Code == "" {
+			texts = append(texts, it.Move)
+		}
+	}
+	isSameStep := func(a, b *Played) bool { return !a.Policy && a.Pos == b.Pos && a.Capital == b.Capital }
+	return len(texts) > version && slices.EqualFunc(texts[:version], g.cues.texts[plan][:version], isSameStep)
+}
+
+// awaitedStage returns the name of the later stage that an answer to the present text is for, or "".
+func (g *gate) awaitedStage(p *pending) string {
+	m, x, now := &p.played.Move, g.cueOf(p), g.progressOf(p.played.Plan)
+	if !m.IsAnswer() || now.Phase != hold.Voting || now.Version < x.Version {
+		return ""
+	}
+	stage := g.stageOf(m)
+	if x.Accepted {
+		stage = x.Stage
+	}
+	if stage <= now.Stage || g.meetsOtherText(p, &x) {
+		return ""
+	}
+	return g.scenario.Charter.Procedure(g.state.Outline(m.Plan).Procedure).Stages[stage].Name
+}
+
+// awaitedBy returns the move that is to bring the cue of another, or nil.
+func (g *gate) awaitedBy(p *pending) *Played {
+	m, x := &p.played.Move, g.cueOf(p)
+	lacksText := g.state.Version(m.Plan) < x.Version || g.meetsOtherText(p, &x)
+	if text := g.missingText(p); (!x.Accepted || x.AfterVote) && text != nil {
+		return text.played
+	}
+	if lacksText {
+		isItsText := func(q *pending) bool {
+			return makesText(&q.played.Move) && q.played.Plan == m.Plan && g.cueOf(q).Version < x.Version
+		}
+		return cmp.Or(g.lastMissing(p, isItsText), x.author)
+	}
+	isAnswered := func(q *pending) bool { return answers(m, &q.played.Move) }
+	leadsThere := func(q *pending) bool {
+		isOnTheWay := g.cueOf(q).IsBehind(x.Progress) || q.played.Step != "" && m.Step != ""
+		isNeedless := q.step != nil && x.Accepted && !g.cueOf(q).Accepted
+		return q.played.Plan == m.Plan && isOnTheWay && !isNeedless
+	}
+	return cmp.Or(g.lastMissing(p, isAnswered), g.lastMissing(p, leadsThere))
+}
+
+// lastMissing returns the last delayed move before p that passes a test and has not counted, or nil.
+func (g *gate) lastMissing(p *pending, test func(*pending) bool) *Played {
+	for _, q := range slices.Backward(g.moves.delayed) {
+		if q.order < p.order && q.played.Fate.Is != FateCounted && test(q) {
+			return q.played
+		}
+	}
+	return nil
+}
+
+// neverGotItsCue reports whether a refused move was meant for a text, a stage or an agreement that faults have prevented.
+func (g *gate) neverGotItsCue(p *pending) bool {
+	m, x := p.played, g.cueOf(p)
+	now := g.progressOf(m.Plan)
+	switch {
+	case now.Phase <= hold.Voting || m.Early:
+		return false
+	case m.Fate.Awaited != nil && now.Phase == hold.Over:
+		return true
+	case !x.Accepted:
+		return (x.Idle || x.Phase == hold.Unproposed) && g.missingText(p) != nil
+	}
+	hasFailed := !slices.Contains(g.adopted, m.Plan)
+	needsMore := now.Stage < x.Stage || x.Phase > hold.Voting
+	return m.Fate.Awaited != nil || now.Version < x.Version || hasFailed && needsMore
+}
+
+// Unless answers wait, a move can come before what it answers. A fault can also make it too late, or prevent
+// what it answers for good, and the rules refuse all three alike. This section tells them apart: see Played.Early.
+
+// judgeEarly is called before each try of a move.
+func (g *gate) judgeEarly(p *pending) {
+	if p.inTimeline {
+		return
+	}
+	p.mayBeEarly = !g.scenario.AnswersWait && g.comesTooEarly(p)
+	m := &p.played.Move
+	canBeAwaited := func(earlier *terms.Move) bool {
+		if g.isBeforeCue(p) {
+			return earlier.Plan == m.Plan || earlier.Verb == terms.VerbPledge
+		}
+		isOnSameThing := earlier.Plan == m.Plan && earlier.Step == m.Step && !earlier.IsAnswer()
+		return isOnSameThing || answers(m, earlier)
+	}
+	isOfUnheardText := p.mayBeEarly && m.Version != 0 && m.Version < g.state.Version(m.Plan)
+	p.played.Early = isOfUnheardText || p.mayBeEarly && g.holdsBack(p, canBeAwaited)
+}
+
+// followEarly is called when the record has a move that may be early.
+func (g *gate) followEarly(p *pending, e *terms.Entry) {
+	deadlines, _ := e.SplitEvents()
+	switch {
+	case len(deadlines) > 0 && !g.isBeforeCue(p): // only the record was behind, for lack of a quorum
+		p.played.Early = false
+	case !p.played.Early && g.isBeforeCue(p):
+		g.beforeCue = append(g.beforeCue, p)
+	}
+}
+
+// confirmEarly marks the recorded moves whose cues have come after all.
+func (g *gate) confirmEarly() {
+	g.beforeCue = slices.DeleteFunc(g.beforeCue, func(p *pending) bool {
+		p.played.Early = !g.isBeforeCue(p) && g.progressOf(p.played.Plan).Phase != hold.Over
+		return p.played.Early
+	})
+}
+
+// isBeforeCue reports whether the plan of a scripted move has not come as far as in the rehearsal.
+func (g *gate) isBeforeCue(p *pending) bool {
+	return g.progressOf(p.played.Plan).IsBehind(g.cues.of[scripted{p.step.Move, p.played.Capital}].Progress)
+}

@@ -1,0 +1,186 @@
+package sim
+
+import (
+	"reflect"
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/core/hold"
+	"github.com/parley-sim/parley/sim/policy"
+)
+
+// A script gives each answer a time, not the thing that it answers. If a fault delays that thing, the
+// answer comes too early. A rehearsal without faults shows what the author meant: how far the plan
+// has come when each move is made. That is the move's cue. Answers in one vote have the same cue, so
+// they do not wait for each other: a capital that is down keeps nobody else from voting.
+
+// cues is what a rehearsal has shown.
+type cues struct {
+	of     map[scripted]cue
+	stages map[policy.Matter]terms.Instant // when each stage opened
+	texts  map[string][]*Played            // the move that made each version of a plan
+
+	learning bool // the rehearsal is under way
+}
+
+// scripted is one capital's move in a step.
+type scripted struct {
+	move    *terms.Move
+	capital string
+}
+
+// cue is what a move of the script answers.
+type cue struct {
+	hold.Cue
+	text      []terms.Setting // of the plan
+	author    *Played         // the move that made that text; can be nil
+	forbidden bool            // the rules refused it, since no stage lets its capital make it
+}
+
+// useCues gives the gate the cues of an earlier rehearsal, which can be nil.
+func (g *gate) useCues(known *cues) { g.cues = known }
+
+// prepareCues is called before each fault. Until the first, a run is its own rehearsal. It returns the cues if they
+// apply from now on, and otherwise nil.
+func (g *gate) prepareCues() *cues {
+	onlyCounts := g.options.On == directWithFaults && !g.scenario.AnswersWait
+	if g.topology.faulted || onlyCounts {
+		return nil
+	}
+	g.takeCues()
+	return g.cues
+}
+
+// takeCues rehearses the script, unless that has been done.
+func (g *gate) takeCues() {
+	if g.cues == nil {
+		p, err := CompileBrief(g.scenario)
+		if err != nil { // never: this run has founded the same conference
+			return
+		}
+		g.cues = p.rehearse(g.seed)
+	}
+}
+
+// rehearseAgain replaces the cues, if there are any, after the script has changed. It reports whether the run
+// so far could have gone otherwise with the new ones.
+func (g *gate) rehearseAgain() (hasOtherPast bool) {
+	old := g.cues
+	if old == nil {
+		return false
+	}
+	g.cues = nil
+	g.takeCues()
+	return g.hasFollowedOtherCues(old)
+}
+
+// hasFollowedOtherCues reports whether the run so far has used a part of an old rehearsal in which the new one
+// differs. Faults can bring a step or a stage sooner than the rehearsal has it.
+func (g *gate) hasFollowedOtherCues(old *cues) bool {
+	for stage := range stagesOf(g.report.Timeline) {
+		if old.stages[stage] != g.cues.stages[stage] {
+			return true
+		}
+	}
+	return slices.ContainsFunc(g.cued, func(key scripted) bool {
+		before, now := old.of[key], g.cues.of[key]
+		before.author, now.author = nil, nil
+		return !reflect.DeepEqual(before, now)
+	})
+}
+
+// isRehearsed reports whether a capital has made a move of the script in the rehearsal. There must have been one.
+func (g *gate) isRehearsed(m *terms.Move, capital string) bool {
+	_, found := g.cues.of[scripted{m, capital}]
+	return found
+}
+
+// answersVote reports whether a released move was made before the end of its vote in the rehearsal.
+func (g *gate) answersVote(p *pending) bool {
+	return g.cues.of[scripted{p.step.Move, p.played.Capital}].Phase <= hold.Voting
+}
+
+// rehearse plays the scenario without faults, and returns the cues of its moves.
+func (p *Program) rehearse(seed int64) *cues {
+	s := *p.scenario
+	s.Expect = nil
+	r := p.With(&s).runner(seed, Options{On: Direct})
+	r.gate.beginLearning()
+	_ = r.play() // as in Program.Play
+	return r.gate.endLearning()
+}
+
+// beginLearning makes the run a rehearsal.
+func (g *gate) beginLearning() {
+	g.cues = &cues{of: map[scripted]cue{}, texts: map[string][]*Played{}, learning: true}
+}
+
+// isLearning reports whether the run is a rehearsal.
+func (g *gate) isLearning() bool { return g.cues != nil && g.cues.learning }
+
+// endLearning returns the cues, after the rehearsal has been played.
+func (g *gate) endLearning() *cues {
+	for key, x := range g.cues.of {
+		if !x.Accepted && key.move.Plan != "" && g.state.Version(key.move.Plan) == 0 {
+			g.cues.of[key] = cue{Cue: hold.Cue{Reached: true, Idle: true, AfterVote: true}}
+		}
+	}
+	g.cues.learning, g.cues.stages = false, stagesOf(g.report.Timeline)
+	return g.cues
+}
+
+// cueNow returns what a move answers that is about to be made in the rehearsal.
+func (g *gate) cueNow(c *capital, p *pending) cue {
+	m := p.step.Move
+	x := cue{Cue: hold.Cue{Progress: g.progressOf(m.Plan), Reached: true, Overdue: g.isOverdue(m.Plan)}}
+	if x.Phase > hold.Unproposed {
+		x.text = g.state.Outline(m.Plan).Terms
+	}
+	if x.Phase > hold.Unproposed && isVote(m.Verb) && !g.state.IsAsked(m.Plan, c.id) { // a late answer to an earlier stage
+		stages := g.scenario.Charter.Procedure(g.state.Outline(m.Plan).Procedure).Stages
+		for x.Stage > 0 && !slices.Contains(stages[x.Stage].Members, c.id) {
+			x.Stage--
+		}
+	}
+	return x
+}
+
+// learnCue completes the result of cueNow, once the move is made, and notes it.
+func (g *gate) learnCue(c *capital, p *pending, x cue) {
+	m := p.step.Move
+	x.Accepted = p.played.Code == ""
+	x.forbidden = p.played.Code == terms.RefusedNotAllowed && x.Phase == hold.Voting && g.stageOf(&p.played.Move) < 0
+	x.Idle = !x.Accepted && x.Phase == hold.Over && !slices.Contains(g.adopted, m.Plan)
+	isOfExtension := x.Accepted && m.Verb != terms.VerbConsent && x.Phase > hold.Voting && g.canBeExtended(m.Plan)
+	x.AfterVote = x.Idle || m.IsAnswer() && x.Phase > hold.Voting && !isOfExtension
+	if m.Version != 0 && m.Version < x.Version {
+		x.Version, x.Stage = m.Version, max(0, g.stageOf(&p.played.Move))
+	}
+	if texts := g.cues.texts[m.Plan]; x.Version > 0 && x.Version <= len(texts) {
+		x.author = texts[x.Version-1]
+	}
+	if !x.Accepted || m.Verb == terms.VerbConsent { // it came after the vote, but can count if a fault makes the vote last
+		x.Phase = min(x.Phase, hold.Voting)
+	}
+	g.cues.of[scripted{m, c.id}] = x
+}
+
+// learnText notes a move that has counted, if it made a text of a rehearsal.
+func (g *gate) learnText(m *Played) {
+	if g.isLearning() && makesText(&m.Move) {
+		g.cues.texts[m.Plan] = append(g.cues.texts[m.Plan], m)
+	}
+}
+
+// stagesOf returns when each stage in a timeline opened.
+func stagesOf(timeline []Item) map[policy.Matter]terms.Instant {
+	stages := map[policy.Matter]terms.Instant{}
+	for _, it := range timeline {
+		for _, e := range it.Events {
+			if e.Kind == terms.EventStageOpened {
+				stages[policy.Matter{Plan: e.Plan, Version: e.Version, Stage: e.Stage}] = e.Time
+			}
+		}
+	}
+	return stages
+}
