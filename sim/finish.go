@@ -11,7 +11,6 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/check"
-	"github.com/parley-sim/parley/sim/internal/core/deadline"
 	"github.com/parley-sim/parley/sim/internal/core/hold"
 )
 
@@ -20,10 +19,9 @@ import (
 func (r *runner) finish() {
 	rep := r.report
 	rep.EndedAt = r.now
-	r.collect()
+	r.recorder.collect()
 	r.closeFates()
-	r.noteUnheard(r.now)
-	r.stopWaiting(func(*unaware) bool { return true })
+	r.hearing.finish()
 	// After a step with "settle: false", a move can be recorded late, when later events are already
 	// in the timeline. So the items are sorted by time. For a recorded move, this is the time at
 	// which its capital sent it.
@@ -211,42 +209,6 @@ func hashRecord(record []terms.Entry) [32]byte {
 		_, _ = h.Write(b) // never fails
 	}
 	return [32]byte(h.Sum(nil))
-}
-
-// This section takes each move through the states of its [Fate].
-
-// witness shows some events of the record to the moves that their nodes still have.
-func (r *runner) witness(events []terms.Event) {
-	for i := range events {
-		if e := &events[i]; e.Kind == terms.EventDecided && e.Detail == string(terms.Adopted) {
-			r.adopted = append(r.adopted, e.Plan)
-		}
-	}
-	if len(events) == 0 || r.options.On == Direct {
-		return
-	}
-	for _, c := range r.capitals {
-		for _, p := range slices.Concat(c.queue, c.givenUp) {
-			if m := p.played; !p.inTimeline {
-				m.Fate.Missed = append(m.Fate.Missed, deadline.Missed(&m.Move, p.handedOver, events)...)
-			}
-		}
-	}
-}
-
-// endMove gives its fate to a move that the rules have taken or refused.
-func (r *runner) endMove(p *pending, at terms.Instant) {
-	m, f := p.played, &p.played.Fate
-	p.leaveNode(at)
-	f.Index, f.Code, f.Ended = m.Index, m.Code, at
-	f.AfterVote = m.IsAnswer() && slices.Contains(r.adopted, m.Plan)
-	if m.Code == "" {
-		f.Is, f.Missed = FateCounted, deadline.OfCounted(f.Missed)
-		r.gate.learnText(m)
-		return
-	}
-	f.Is = FateVoid
-	r.gate.findCause(p)
 }
 
 // closeFates gives the last fates at the end of a run.

@@ -84,7 +84,7 @@ func (r *runner) refuseLate(c *capital, p *pending) bool {
 	m.Code, m.Reason = terms.RefusedState, before+m.Plan+after
 	m.Facts = &terms.RefusalFacts{Parts: []terms.Part{{Words: before}, {Plan: m.Plan}, {Words: after}}}
 	r.moves.pop(c)
-	r.addToTimeline(p, nil)
+	r.recorder.addToTimeline(p, nil)
 	if p.wait != nil {
 		p.wait.end(p)
 		p.wait.Answered = instant.Set(r.now)
@@ -111,7 +111,7 @@ func (r *runner) outdateTries(late *capital) {
 		}
 		if r.machines.canRecord(c) && !r.isLate(c.queue[0]) {
 			r.await(c, c.queue[0])
-			r.settle()
+			r.recorder.settle()
 		}
 		tried = append(tried, c)
 	}

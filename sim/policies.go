@@ -113,7 +113,7 @@ func (r *runner) reply(c *capital, t policy.Task) {
 	}
 	r.enqueue(c, *reply.Move, true)
 	r.submitQueued(c, true)
-	r.settle()
+	r.recorder.settle()
 }
 
 // isLeftToScript reports whether a policy's move is a vote that Options.Silent forbids.
@@ -164,7 +164,7 @@ func (r *runner) consultBargainer(c *capital) {
 			return
 		}
 		b.heard = s.Sequence() + 1
-		r.collect() // the machine may be ahead of the runner's record
+		r.recorder.collect() // the machine may be ahead of the runner's record
 		b.Hear(s, r.report.Record)
 		at, due := b.Due(s)
 		switch {
@@ -204,7 +204,7 @@ func (r *runner) bargain(c *capital) {
 	if m != nil {
 		r.enqueue(c, *m, true)
 		r.submitQueued(c, true)
-		r.settle()
+		r.recorder.settle()
 	}
 }
 

@@ -197,7 +197,7 @@ func (r *runner) askProgram(c *capital) {
 		}
 		r.enqueue(c, r.moves.fill(&m.move, c), true).Written = m.written
 		r.submitQueued(c, true)
-		r.settle()
+		r.recorder.settle()
 	}
 	// Only one more view: a program that repeats its mistake would otherwise be asked without end.
 	if len(p.refusals) > 0 && !corrected {

@@ -227,7 +227,7 @@ func FileText(text []terms.Setting) map[string]any {
 // machine, and the moves that are new to the program. The next call leaves these moves out.
 // Both are without the limits of other capitals: see keepPrivate.
 func (r *runner) viewFor(c *capital, s *terms.State) *programView {
-	r.collect() // the machine may be ahead of the runner's record
+	r.recorder.collect() // the machine may be ahead of the runner's record
 	s = r.publicState(c.program, s.Sequence())
 	v := &programView{Type: "view", Time: r.now, Day: float64(r.now.Sub(r.scenario.Start)) / float64(terms.Day),
 		Plans: []viewPlan{}, Pledges: s.Pledges(), Heard: []viewMove{}}

@@ -130,7 +130,7 @@ func (r *runner) finishMove(c *capital, p *pending, s tryResult) bool {
 		r.machines.giveUpOnMove(c)
 		return false
 	}
-	r.collect()
+	r.recorder.collect()
 	r.moves.pop(c)
 	followOwnText(c, p.played, &s.receipt.Result)
 	if via := s.receipt.Via; len(via) > 0 {
@@ -144,7 +144,7 @@ func (r *runner) finishMove(c *capital, p *pending, s tryResult) bool {
 		p.played.Outcome = string(s.receipt.Outcome)
 		p.played.Code, p.played.Reason = s.receipt.Result.Code, s.receipt.Result.Reason
 		if s.receipt.Outcome == node.Refused && s.receipt.Result.Sequence == 0 {
-			r.addToTimeline(p, nil)
+			r.recorder.addToTimeline(p, nil)
 		}
 	}
 	if p.wait != nil {
@@ -184,7 +184,7 @@ func (r *runner) retry() {
 			tried = append(tried, c)
 			continue
 		}
-		r.settle()
+		r.recorder.settle()
 		r.triggers.noteVersions()
 	}
 }
@@ -237,7 +237,7 @@ func (r *runner) tickClockAt(c *capital, at terms.Instant) bool {
 	}
 	r.machines.acknowledge(c, &receipt)
 	r.stalled = false
-	r.settle()
+	r.recorder.settle()
 	return true
 }
 

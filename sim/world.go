@@ -11,7 +11,6 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/check"
-	"github.com/parley-sim/parley/sim/internal/core/instant"
 	"github.com/parley-sim/parley/sim/network"
 )
 
@@ -131,91 +130,3 @@ func (r *Run) Elected(capital string, raftTerm uint64) {
 
 // Observed reports an event of a capital's Raft node, for Options.Watch.
 func (r *Run) Observed(e *node.RaftEvent) { r.machines.watch.raft(e) }
-
-// collect reads the journal. It applies new moves to the runner's own state, and adds new moves and
-// elections to the report.
-func (r *runner) collect() {
-	entries, elections := r.machines.journal.takeNew()
-	for _, e := range elections {
-		r.report.Raft.Elections++
-		r.report.Timeline = append(r.report.Timeline, Item{Kind: ItemElection, At: r.now, RaftAt: e.at, Capital: e.capital,
-			RaftTerm: e.raftTerm})
-	}
-	for i := range entries {
-		result := r.state.Apply(&entries[i].Move)
-		r.addEntry(&entries[i], &result)
-	}
-}
-
-// addEntry adds an entry to the record and to the timeline. The timeline leaves out the founding
-// move, moves that begin a new history, and clock moves without events. If the move was refused and
-// does not get into the record, or if the record has the move already, addEntry does nothing. The
-// parameter "result" is what the runner's own state returned when it applied the move.
-func (r *runner) addEntry(e *terms.Entry, result *terms.Result) {
-	if result.Sequence == 0 || result.Repeat {
-		return
-	}
-	r.report.Record = append(r.report.Record, *e)
-	r.gate.confirmEarly()
-	before, after := e.SplitEvents()
-	r.witness(before)
-	defer r.witness(after)
-	switch e.Move.Verb {
-	case terms.VerbCharter, terms.VerbHistory:
-		return
-	case terms.VerbClock:
-		if len(result.Events) > 0 {
-			r.report.Timeline = append(r.report.Timeline, Item{Kind: ItemEvents, At: e.Move.Time, RaftAt: r.raftTime(), Events: result.Events})
-		}
-		r.triggers.noteCauses(nil, true)
-		return
-	}
-	if p := r.byID[e.Move.Capital].sentOnce(&e.Move); p != nil {
-		r.addToTimeline(p, e)
-		return
-	}
-	// The moves of a capital are recorded in order, so this entry is the first move in the
-	// capital's queue that the timeline does not have yet.
-	for _, p := range r.byID[e.Move.Capital].queue {
-		if !p.inTimeline {
-			r.addToTimeline(p, e)
-			return
-		}
-	}
-}
-
-// addToTimeline adds a move with its result to the timeline. The parameter e is the move's entry in
-// the record, or nil if the record does not have the move.
-func (r *runner) addToTimeline(p *pending, e *terms.Entry) {
-	p.inTimeline, p.ended = true, r.now
-	item := Item{Kind: ItemMove, At: r.now, RaftAt: r.raftTime(), Move: p.played, Capital: p.played.Capital}
-	var atDeadlines []terms.Event
-	if e != nil {
-		atDeadlines, _ = e.SplitEvents()
-		p.played.Move, p.played.Index = e.Move, e.Index
-		p.played.Outcome = string(node.Recorded)
-		p.played.Code, p.played.Reason, p.played.Facts = e.Result.Code, e.Result.Reason, e.Result.Facts
-		if e.Result.Refused {
-			p.played.Outcome = string(node.Refused)
-		}
-		item.At, item.Events = e.Move.Time, e.Result.Events
-		if p.wait != nil && r.now > item.At {
-			item.CommittedAt = instant.Set(r.now)
-		}
-		if p.mayBeEarly {
-			r.gate.followEarly(p, e)
-		}
-	}
-	r.endMove(p, item.At)
-	r.report.Timeline = append(r.report.Timeline, item)
-	r.triggers.noteCauses(p.played, len(atDeadlines) > 0)
-}
-
-// settle waits until the machines are idle, and collects what they have done.
-func (r *runner) settle() {
-	if r.options.On == Direct { // there is nothing to wait for
-		return
-	}
-	r.machines.waitUntilIdle()
-	r.collect()
-}

@@ -149,7 +149,7 @@ func (p *Program) runnerIn(m *memory, seed int64, o Options) *runner {
 		state:  p.founded.Clone(),
 		report: &Report{Scenario: s, Seed: seed, On: string(o.On), Record: append(m.record, p.founding), Timeline: m.timeline},
 	})
-	w := &direct{r: r, grouped: true}
+	w := &direct{env: &r.env, machines: &r.machines, recorder: &r.recorder, grouped: true}
 	r.moves.reuse(m.moves)
 	r.agenda.reserve(2*len(s.Script) + len(s.Expect))
 	for i := range s.Charter.Capitals {
@@ -171,9 +171,12 @@ func (p *Program) runnerIn(m *memory, seed int64, o Options) *runner {
 }
 
 // direct is a [World] without Raft: no machine really runs, and no message is sent. All capitals
-// that are connected to the leader have the same state, which is runner.state.
+// that are connected to the leader have the same state, which is env.state.
 type direct struct {
-	r       *runner
+	*env
+	machines *machines
+	recorder *recorder // takes each entry at once, since there is no other goroutine
+
 	leader  *capital // nil if nobody leads
 	certain bool     // the leader has led since the start, or the script chose it; false: with real Raft, another capital could lead
 	changed bool     // machines, lines or the leader have changed since the last update
@@ -208,7 +211,7 @@ func (w *direct) update() {
 		return
 	}
 	w.changed = false
-	w.r.machines.forgetReach()
+	w.machines.forgetReach()
 	w.grouped = w.haveSeparateGroups()
 	if !w.symmetric() {
 		w.fail("two nodes are connected in one direction only")
@@ -216,11 +219,11 @@ func (w *direct) update() {
 	w.elect()
 	w.rejoin()
 	var now *terms.State
-	for _, c := range w.r.capitals {
+	for _, c := range w.capitals {
 		m, up := c.machine.(*directMachine)
 		switch {
 		case !up:
-		case w.isContested(c, w.r.machines.connected):
+		case w.isContested(c, w.machines.connected):
 			m.unsure = true
 		case w.follows(c):
 			m.behind, m.fresh, m.unsure = nil, false, false
@@ -230,7 +233,7 @@ func (w *direct) update() {
 			m.behind = terms.New(terms.Options{NoHashes: true})
 		case m.behind == nil:
 			if now == nil {
-				now = w.r.state.Clone()
+				now = w.state.Clone()
 			}
 			m.behind = now
 		}
@@ -240,14 +243,14 @@ func (w *direct) update() {
 
 // mayHaveSnapshots reports whether a real node could have compacted its log by now. Elections add entries, too.
 func (w *direct) mayHaveSnapshots() bool {
-	isLong := uint64(len(w.r.report.Timeline)) > node.DefaultConfig().SnapshotThreshold/4
-	return isLong || w.r.scenario.Machines.SnapshotThreshold > 0
+	isLong := uint64(len(w.report.Timeline)) > node.DefaultConfig().SnapshotThreshold/4
+	return isLong || w.scenario.Machines.SnapshotThreshold > 0
 }
 
 // symmetric returns false if two machines are connected in one direction only.
 func (w *direct) symmetric() bool {
-	for l, faults := range w.r.machines.lines {
-		if faults.Cut && !w.r.machines.lines[scenarios.Link{From: l.To, To: l.From}].Cut && w.r.byID[l.From].machine != nil && w.r.byID[l.To].machine != nil {
+	for l, faults := range w.machines.lines {
+		if faults.Cut && !w.machines.lines[scenarios.Link{From: l.To, To: l.From}].Cut && w.byID[l.From].machine != nil && w.byID[l.To].machine != nil {
 			return false
 		}
 	}
@@ -258,12 +261,12 @@ func (w *direct) symmetric() bool {
 // connected, and machines in different groups never are. It also returns true if there is only one
 // group.
 func (w *direct) haveSeparateGroups() bool {
-	up := slices.DeleteFunc(slices.Clone(w.r.capitals), func(c *capital) bool { return c.machine == nil })
+	up := slices.DeleteFunc(slices.Clone(w.capitals), func(c *capital) bool { return c.machine == nil })
 	group := make([]int, len(up)) // the first of those that each one is connected to
 	for i, a := range up {
-		group[i] = slices.IndexFunc(up, func(b *capital) bool { return w.r.machines.connected(a, b) })
+		group[i] = slices.IndexFunc(up, func(b *capital) bool { return w.machines.connected(a, b) })
 		for j, b := range up[:i] {
-			if w.r.machines.connected(a, b) != (group[i] == group[j]) {
+			if w.machines.connected(a, b) != (group[i] == group[j]) {
 				return false
 			}
 		}
@@ -273,7 +276,7 @@ func (w *direct) haveSeparateGroups() bool {
 
 // follows reports whether a capital is connected to the leader, or leads.
 func (w *direct) follows(c *capital) bool {
-	return w.leader != nil && (c == w.leader || w.r.machines.connected(w.leader, c))
+	return w.leader != nil && (c == w.leader || w.machines.connected(w.leader, c))
 }
 
 // reachesLeader reports whether a capital reaches the leader, directly or through another capital.
@@ -283,7 +286,7 @@ func (w *direct) reachesLeader(c *capital) bool {
 }
 
 // playsFaults reports whether the script's faults are played.
-func (w *direct) playsFaults() bool { return w.r.options.On == directWithFaults }
+func (w *direct) playsFaults() bool { return w.options.On == directWithFaults }
 
 func (m *directMachine) Submit(_ context.Context, sent terms.Move, _ time.Duration) (node.Receipt, error) {
 	w := m.world
@@ -298,13 +301,13 @@ func (m *directMachine) Submit(_ context.Context, sent terms.Move, _ time.Durati
 		return node.Receipt{Outcome: node.Unknown}, nil
 	}
 	move := sent // only this copy goes to the heap, so a try that fails allocates no move
-	move.Number = w.r.state.LastNumber(move.Capital) + 1
-	result := w.r.state.Apply(&move)
+	move.Number = w.state.LastNumber(move.Capital) + 1
+	result := w.state.Apply(&move)
 	receipt := node.Receipt{Outcome: node.Recorded, Number: move.Number, Index: result.Sequence, Result: result}
 	if result.Refused {
 		receipt.Outcome = node.Refused
 	}
-	w.r.addEntry(&terms.Entry{Index: result.Sequence, Move: move, Result: result}, &result)
+	w.recorder.addEntry(&terms.Entry{Index: result.Sequence, Move: move, Result: result}, &result)
 	w.noteApplied()
 	return receipt, nil
 }
@@ -318,7 +321,7 @@ func (m *directMachine) View(f func(*terms.State)) {
 		f(m.behind)
 		return
 	}
-	f(m.world.r.state)
+	f(m.world.state)
 }
 
 func (m *directMachine) Status() MachineStatus {
@@ -331,8 +334,8 @@ func (m *directMachine) Status() MachineStatus {
 
 func (m *directMachine) TransferLeadership(_ context.Context, to string) error {
 	w := m.world
-	c := w.r.byID[to]
-	if w.isContested(c, w.r.machines.connected) {
+	c := w.byID[to]
+	if w.isContested(c, w.machines.connected) {
 		w.fail(dependsOnLeader)
 	}
 	if !w.follows(c) {
@@ -349,7 +352,7 @@ func (w *direct) Open() error { return nil }
 
 func (w *direct) Start(capital string) (Machine, error) {
 	w.changed = true
-	return &directMachine{world: w, capital: w.r.byID[capital], fresh: true}, nil
+	return &directMachine{world: w, capital: w.byID[capital], fresh: true}, nil
 }
 
 func (w *direct) WaitIdle() bool {
@@ -390,24 +393,24 @@ func (w *direct) SetLine(_, _ string, faults network.Faults) {
 
 // elect replaces the contenders if one of them has lost its quorum.
 func (w *direct) elect() {
-	lacksQuorum := func(c *capital) bool { return !w.r.machines.reachesMajority(c) }
+	lacksQuorum := func(c *capital) bool { return !w.machines.reachesMajority(c) }
 	if w.wiped != nil {
-		others := w.r.machines.quorumWithout([]string{w.wiped.id})
+		others := w.machines.quorumWithout([]string{w.wiped.id})
 		lacksQuorum = func(c *capital) bool { return !others.CanLead(c.index) }
 	}
 	if w.leader != nil && !slices.ContainsFunc(w.contenders, lacksQuorum) {
 		return
 	}
 	w.leader, w.certain = nil, false
-	w.contenders = slices.DeleteFunc(slices.Clone(w.r.capitals), lacksQuorum)
+	w.contenders = slices.DeleteFunc(slices.Clone(w.capitals), lacksQuorum)
 	if len(w.contenders) > 0 {
 		w.leader = w.contenders[0]
 	}
 	canBlock := func(c *capital) bool { // it cannot win, and votes for nobody with a shorter log
-		isNear := func(x *capital) bool { return w.r.machines.connected(c, x) }
+		isNear := func(x *capital) bool { return w.machines.connected(c, x) }
 		return c.votes && lacksQuorum(c) && slices.ContainsFunc(w.contenders, isNear)
 	}
-	if !w.grouped && slices.ContainsFunc(w.r.capitals, canBlock) {
+	if !w.grouped && slices.ContainsFunc(w.capitals, canBlock) {
 		w.fail(dependsOnLeader)
 	}
 }
@@ -425,16 +428,16 @@ func (w *direct) isContested(c *capital, holds func(c, leader *capital) bool) bo
 
 // passesTo reports whether a capital reaches a leader, directly or through one other capital.
 func (w *direct) passesTo(c, leader *capital) bool {
-	isBridge := func(x *capital) bool { return w.r.machines.connected(c, x) && w.r.machines.connected(x, leader) }
-	return w.r.machines.connected(c, leader) || slices.ContainsFunc(w.r.capitals, isBridge)
+	isBridge := func(x *capital) bool { return w.machines.connected(c, x) && w.machines.connected(x, leader) }
+	return w.machines.connected(c, leader) || slices.ContainsFunc(w.capitals, isBridge)
 }
 
 // hasPathToLeader reports whether any chain of links leads from a capital to the leader.
 func (w *direct) hasPathToLeader(c *capital) bool {
 	reached := []*capital{c}
 	for i := 0; i < len(reached); i++ {
-		for _, x := range w.r.capitals {
-			if w.r.machines.connected(reached[i], x) && !slices.Contains(reached, x) {
+		for _, x := range w.capitals {
+			if w.machines.connected(reached[i], x) && !slices.Contains(reached, x) {
 				reached = append(reached, x)
 			}
 		}
@@ -477,10 +480,10 @@ var spareMemory = sync.Pool{New: func() any { return &memory{} }}
 // In the direct world, a node that has lost its disk counts for no quorum until it has rejoined the cluster.
 
 func (w *direct) Wipe(capital string) {
-	if w.wiped != nil || w.r.machines.voters < 3 {
+	if w.wiped != nil || w.machines.voters < 3 {
 		w.fail(capital + "'s disk is wiped, and the other nodes may not have the log")
 	}
-	w.wiped = w.r.byID[capital]
+	w.wiped = w.byID[capital]
 	w.changed = true
 }
 
@@ -493,8 +496,8 @@ func (w *direct) rejoin() {
 	if w.grouped && !w.follows(w.wiped) {
 		return
 	}
-	for _, c := range w.r.capitals {
-		if c != w.wiped && !w.r.machines.connected(c, w.wiped) {
+	for _, c := range w.capitals {
+		if c != w.wiped && !w.machines.connected(c, w.wiped) {
 			w.fail(w.wiped.id + "'s disk is wiped, and its node cannot reach all the others")
 		}
 	}
@@ -503,12 +506,12 @@ func (w *direct) rejoin() {
 
 // noteApplied tells the journal which nodes of the direct world have the whole record, as real nodes do themselves.
 func (w *direct) noteApplied() {
-	if w.r.brief {
+	if w.brief {
 		return
 	}
-	for _, c := range w.r.capitals {
+	for _, c := range w.capitals {
 		if m, isUp := c.machine.(*directMachine); isUp && m.behind == nil {
-			w.r.machines.journal.setApplied(c, w.r.state.Sequence())
+			w.machines.journal.setApplied(c, w.state.Sequence())
 		}
 	}
 }

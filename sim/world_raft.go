@@ -21,16 +21,19 @@ import (
 // virtual time or in real time.
 type nodes struct {
 	*network.Network
-	r      *runner
+	*env
+	machines *machines
+	recorder *recorder // to wait for the first election
+
 	stores []storage.Stores // the disk of each capital, by capital.index
 	turns  *turns.Turns     // nil in real time
 }
 
-func newNodes(r *runner) *nodes {
-	config := network.Config{Seed: r.seed, RPCTimeout: scenarios.RaftPatience, Trace: r.machines.watch.messages(r.options.Trace)}
-	w := &nodes{r: r}
-	if r.options.On == Virtual {
-		w.turns = turns.New(r.seed)
+func newNodes(ms *machines, rec *recorder) *nodes {
+	config := network.Config{Seed: ms.seed, RPCTimeout: scenarios.RaftPatience, Trace: ms.watch.messages(ms.options.Trace)}
+	w := &nodes{env: ms.env, machines: ms, recorder: rec}
+	if ms.options.On == Virtual {
+		w.turns = turns.New(ms.seed)
 		config.Turn = w.turns.Message
 	}
 	w.Network = network.New(config)
@@ -116,14 +119,14 @@ func (w *nodes) SetLine(from, to string, faults network.Faults) {
 }
 
 func (w *nodes) Start(capital string) (Machine, error) {
-	return w.start(w.config(w.r.byID[capital]))
+	return w.start(w.config(w.byID[capital]))
 }
 
 // together calls f, which starts the nodes of these capitals that are down, in their order.
 func (w *nodes) together(ids []string, f func()) {
 	down, lastJoins := 0, false
 	for _, id := range ids {
-		if c := w.r.byID[id]; c.machine == nil {
+		if c := w.byID[id]; c.machine == nil {
 			down, lastJoins = down+1, w.lacksRecord(c)
 		}
 	}
@@ -148,7 +151,7 @@ func (w *nodes) detains(from, to string) (yes bool) {
 
 // start starts a node, and has it watched.
 func (w *nodes) start(cfg node.Config) (Machine, error) {
-	m := nodeMachine{index: w.r.byID[cfg.ID].index, net: w.Network, turns: w.turns}
+	m := nodeMachine{index: w.byID[cfg.ID].index, net: w.Network, turns: w.turns}
 	if w.turns != nil {
 		m.own = w.turns.Node(m.index, cfg.ID, func(to string) bool { return w.detains(cfg.ID, to) })
 		cfg.Turns = m.own
@@ -157,7 +160,7 @@ func (w *nodes) start(cfg node.Config) (Machine, error) {
 	if m.node, err = node.Start(context.Background(), cfg); err != nil {
 		return nil, err
 	}
-	w.r.machines.watch.hold(m.node, cfg.Stores)
+	w.machines.watch.hold(m.node, cfg.Stores)
 	return m, nil
 }
 
@@ -179,23 +182,23 @@ func (w *nodes) config(c *capital) node.Config {
 	cfg.Transport = w.Up(c.id)
 	cfg.CommitTimeout = commitTimeout
 	cfg.MaxAppendEntries = maxAppendEntries
-	if m := &w.r.scenario.Machines; m.TrailingLogs != nil {
+	if m := &w.scenario.Machines; m.TrailingLogs != nil {
 		cfg.TrailingLogs, cfg.BareLog = *m.TrailingLogs, true // without BareLog, the node can keep more log entries than the scenario says
 	}
-	if n := w.r.scenario.Machines.SnapshotThreshold; n > 0 {
+	if n := w.scenario.Machines.SnapshotThreshold; n > 0 {
 		cfg.SnapshotThreshold = n
 	}
-	if d := w.r.scenario.Machines.SnapshotInterval; d > 0 {
+	if d := w.scenario.Machines.SnapshotInterval; d > 0 {
 		cfg.SnapshotInterval = d
 	}
-	peers := make([]string, 0, len(w.r.capitals)-1)
-	for _, other := range w.r.capitals {
+	peers := make([]string, 0, len(w.capitals)-1)
+	for _, other := range w.capitals {
 		if other != c {
 			peers = append(peers, other.id)
 		}
 	}
 	cfg.Links = Links(w.Network, c.id, peers)
-	cfg.Decode = w.r.machines.shared.decode
+	cfg.Decode = w.machines.shared.decode
 	w.observe(c, &cfg)
 	return cfg
 }
@@ -203,9 +206,9 @@ func (w *nodes) config(c *capital) node.Config {
 // observe makes a capital's node report to the journal and to the watcher: for example, that it has
 // applied a move, or was elected.
 func (w *nodes) observe(c *capital, cfg *node.Config) {
-	stores, shared, journal := cfg.Stores, w.r.machines.shared, &w.r.machines.journal
-	if w.r.machines.watch.watching() {
-		w.r.machines.watch.wrap(cfg, shared)
+	stores, shared, journal := cfg.Stores, w.machines.shared, &w.machines.journal
+	if w.machines.watch.watching() {
+		w.machines.watch.wrap(cfg, shared)
 	}
 	var log raft.Log
 	cfg.OnApply = func(e *terms.Entry, hash func() [32]byte) {
@@ -217,30 +220,30 @@ func (w *nodes) observe(c *capital, cfg *node.Config) {
 	}
 	cfg.OnRestore = func(index uint64, hash func() [32]byte) { journal.addRestored(c, index, hash()) }
 	cfg.Observe = func(e node.RaftEvent) {
-		w.r.machines.watch.raft(&e)
+		w.machines.watch.raft(&e)
 		if e.Kind == node.EventState && e.State == raft.Leader.String() {
 			log := shared.readLog(stores)
-			journal.addElection(election{c.id, e.RaftTerm, w.r.raftTime()}, &log)
+			journal.addElection(election{c.id, e.RaftTerm, w.raftTime()}, &log)
 		}
 	}
 }
 
 func (w *nodes) Open() error {
-	charter := &w.r.scenario.Charter
+	charter := &w.scenario.Charter
 	var err error
-	w.turns.Start(len(w.r.capitals), false, func() { err = w.startAll() })
+	w.turns.Start(len(w.capitals), false, func() { err = w.startAll() })
 	if err != nil {
 		return err
 	}
 	w.startElection()
-	w.r.settle()
-	leader := w.r.byID[w.r.machines.leader()]
+	w.recorder.settle()
+	leader := w.byID[w.machines.leader()]
 	if leader == nil {
 		return errors.New("the nodes did not elect a leader at startup. This computer may be too busy; " +
 			"close other programs and run the scenario again. If the scenario sets settle_within, increase it")
 	}
 	founding := terms.Move{Verb: terms.VerbCharter, Conference: charter.Conference, Time: charter.Start, Charter: charter}
-	receipt, err := leader.machine.Submit(w.r.ctx, founding, submitTimeout)
+	receipt, err := leader.machine.Submit(w.ctx, founding, submitTimeout)
 	if err != nil {
 		return fmt.Errorf("the run cannot start because the nodes did not confirm its first move (%w); run the scenario again", err)
 	}
@@ -252,8 +255,8 @@ func (w *nodes) Open() error {
 
 // startAll starts the node of each capital on a new disk.
 func (w *nodes) startAll() error {
-	servers := node.Servers(w.r.scenario.Charter.Capitals)
-	for _, c := range w.r.capitals {
+	servers := node.Servers(w.scenario.Charter.Capitals)
+	for _, c := range w.capitals {
 		w.stores = append(w.stores, storage.Memory())
 		cfg := w.config(c)
 		if err := node.Bootstrap(cfg, servers); err != nil {
@@ -273,7 +276,7 @@ func (w *nodes) startAll() error {
 // nothing.
 func (w *nodes) startElection() {
 	var first, other *capital
-	for _, c := range w.r.capitals {
+	for _, c := range w.capitals {
 		switch {
 		case first == nil && c.votes:
 			first = c
@@ -287,9 +290,9 @@ func (w *nodes) startElection() {
 }
 
 func (w *nodes) Wipe(capital string) {
-	w.r.machines.watch.emit(Event{Kind: EventState, Capital: capital})
-	w.stores[w.r.byID[capital].index] = storage.Memory()
-	w.r.machines.watch.emit(Event{Kind: EventSnapshot, Capital: capital})
+	w.machines.watch.emit(Event{Kind: EventState, Capital: capital})
+	w.stores[w.byID[capital].index] = storage.Memory()
+	w.machines.watch.emit(Event{Kind: EventSnapshot, Capital: capital})
 }
 
 // WaitIdle lets the machines finish all work that does not wait for a timer. In real time, it does
@@ -304,7 +307,7 @@ func (w *nodes) Err() error { return nil }
 func (w *nodes) Stop() {}
 
 func (w *nodes) Disk(capital string) (storage.Stores, error) {
-	return w.stores[w.r.byID[capital].index], nil
+	return w.stores[w.byID[capital].index], nil
 }
 
 func (w *nodes) AddStats(rep *Report) map[string]string {
@@ -318,8 +321,8 @@ func (w *nodes) AddStats(rep *Report) map[string]string {
 }
 
 func (w *nodes) Close() {
-	w.r.machines.watch.releaseAll()
-	for _, c := range w.r.capitals {
+	w.machines.watch.releaseAll()
+	for _, c := range w.capitals {
 		if c.machine != nil {
 			c.machine.Crash()
 		}

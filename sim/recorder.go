@@ -1,0 +1,142 @@
+package sim
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/core/deadline"
+	"github.com/parley-sim/parley/sim/internal/core/instant"
+)
+
+// recorder takes what the machines have committed into the run's own state, record and timeline. It decides which
+// move an entry belongs to, and gives that move its result and its fate. It shows each entry to the gate and the
+// triggers, which only take notes: no step is played and no move is made while it works.
+type recorder struct {
+	*env
+	machines *machines
+	triggers *triggers
+	gate     *gate
+}
+
+// settle waits until the machines are idle, and collects what they have done.
+func (rec *recorder) settle() {
+	if rec.options.On == Direct { // there is nothing to wait for
+		return
+	}
+	rec.machines.waitUntilIdle()
+	rec.collect()
+}
+
+// collect reads the journal. It applies new moves to the runner's own state, and adds new moves and
+// elections to the report.
+func (rec *recorder) collect() {
+	entries, elections := rec.machines.journal.takeNew()
+	for _, e := range elections {
+		rec.report.Raft.Elections++
+		rec.report.Timeline = append(rec.report.Timeline, Item{Kind: ItemElection, At: rec.now, RaftAt: e.at, Capital: e.capital,
+			RaftTerm: e.raftTerm})
+	}
+	for i := range entries {
+		result := rec.state.Apply(&entries[i].Move)
+		rec.addEntry(&entries[i], &result)
+	}
+}
+
+// addEntry adds an entry to the record and to the timeline. The timeline leaves out the founding
+// move, moves that begin a new history, and clock moves without events. If the move was refused and
+// does not get into the record, or if the record has the move already, addEntry does nothing. The
+// parameter "result" is what the runner's own state returned when it applied the move.
+func (rec *recorder) addEntry(e *terms.Entry, result *terms.Result) {
+	if result.Sequence == 0 || result.Repeat {
+		return
+	}
+	rec.report.Record = append(rec.report.Record, *e)
+	rec.gate.confirmEarly()
+	before, after := e.SplitEvents()
+	rec.witness(before)
+	defer rec.witness(after)
+	switch e.Move.Verb {
+	case terms.VerbCharter, terms.VerbHistory:
+		return
+	case terms.VerbClock:
+		if len(result.Events) > 0 {
+			rec.report.Timeline = append(rec.report.Timeline, Item{Kind: ItemEvents, At: e.Move.Time, RaftAt: rec.raftTime(), Events: result.Events})
+		}
+		rec.triggers.noteCauses(nil, true)
+		return
+	}
+	if p := rec.byID[e.Move.Capital].sentOnce(&e.Move); p != nil {
+		rec.addToTimeline(p, e)
+		return
+	}
+	// The moves of a capital are recorded in order, so this entry is the first move in the
+	// capital's queue that the timeline does not have yet.
+	for _, p := range rec.byID[e.Move.Capital].queue {
+		if !p.inTimeline {
+			rec.addToTimeline(p, e)
+			return
+		}
+	}
+}
+
+// addToTimeline adds a move with its result to the timeline. The parameter e is the move's entry in
+// the record, or nil if the record does not have the move.
+func (rec *recorder) addToTimeline(p *pending, e *terms.Entry) {
+	p.inTimeline, p.ended = true, rec.now
+	item := Item{Kind: ItemMove, At: rec.now, RaftAt: rec.raftTime(), Move: p.played, Capital: p.played.Capital}
+	var atDeadlines []terms.Event
+	if e != nil {
+		atDeadlines, _ = e.SplitEvents()
+		p.played.Move, p.played.Index = e.Move, e.Index
+		p.played.Outcome = string(node.Recorded)
+		p.played.Code, p.played.Reason, p.played.Facts = e.Result.Code, e.Result.Reason, e.Result.Facts
+		if e.Result.Refused {
+			p.played.Outcome = string(node.Refused)
+		}
+		item.At, item.Events = e.Move.Time, e.Result.Events
+		if p.wait != nil && rec.now > item.At {
+			item.CommittedAt = instant.Set(rec.now)
+		}
+		if p.mayBeEarly {
+			rec.gate.followEarly(p, e)
+		}
+	}
+	rec.endMove(p, item.At)
+	rec.report.Timeline = append(rec.report.Timeline, item)
+	rec.triggers.noteCauses(p.played, len(atDeadlines) > 0)
+}
+
+// witness shows some events of the record to the moves that their nodes still have.
+func (rec *recorder) witness(events []terms.Event) {
+	for i := range events {
+		if e := &events[i]; e.Kind == terms.EventDecided && e.Detail == string(terms.Adopted) {
+			rec.adopted = append(rec.adopted, e.Plan)
+		}
+	}
+	if len(events) == 0 || rec.options.On == Direct {
+		return
+	}
+	for _, c := range rec.capitals {
+		for _, p := range slices.Concat(c.queue, c.givenUp) {
+			if m := p.played; !p.inTimeline {
+				m.Fate.Missed = append(m.Fate.Missed, deadline.Missed(&m.Move, p.handedOver, events)...)
+			}
+		}
+	}
+}
+
+// endMove gives its fate to a move that the rules have taken or refused.
+func (rec *recorder) endMove(p *pending, at terms.Instant) {
+	m, f := p.played, &p.played.Fate
+	p.leaveNode(at)
+	f.Index, f.Code, f.Ended = m.Index, m.Code, at
+	f.AfterVote = m.IsAnswer() && slices.Contains(rec.adopted, m.Plan)
+	if m.Code == "" {
+		f.Is, f.Missed = FateCounted, deadline.OfCounted(f.Missed)
+		rec.gate.learnText(m)
+		return
+	}
+	f.Is = FateVoid
+	rec.gate.findCause(p)
+}
