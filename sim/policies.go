@@ -111,9 +111,7 @@ func (r *runner) reply(c *capital, t policy.Task) {
 	if reply.Move == nil || r.moves.hasQueued(c, reply.Move) || r.isLeftToScript(c, reply.Move) {
 		return
 	}
-	r.enqueue(c, *reply.Move, true)
-	r.submitQueued(c, true)
-	r.recorder.settle()
+	r.submitter.submitChosen(c, *reply.Move, "")
 }
 
 // isLeftToScript reports whether a policy's move is a vote that Options.Silent forbids.
@@ -202,9 +200,7 @@ func (r *runner) bargain(c *capital) {
 		}
 	})
 	if m != nil {
-		r.enqueue(c, *m, true)
-		r.submitQueued(c, true)
-		r.recorder.settle()
+		r.submitter.submitChosen(c, *m, "")
 	}
 }
 

@@ -195,9 +195,7 @@ func (r *runner) askProgram(c *capital) {
 			r.refuseValue(c, &m)
 			continue
 		}
-		r.enqueue(c, r.moves.fill(&m.move, c), true).Written = m.written
-		r.submitQueued(c, true)
-		r.recorder.settle()
+		r.submitter.submitChosen(c, r.moves.fill(&m.move, c), m.written)
 	}
 	// Only one more view: a program that repeats its mistake would otherwise be asked without end.
 	if len(p.refusals) > 0 && !corrected {

@@ -33,7 +33,7 @@ func (r *runner) hasWorkingQuorum() bool {
 
 // hasMissedDeadline reports whether a deadline up to some time has not taken effect, because no node could record it.
 func (r *runner) hasMissedDeadline(until terms.Instant) bool {
-	if !r.stalled {
+	if !r.submitter.stalled {
 		return false
 	}
 	deadline, isDue := r.state.NextDeadline() // stalled is also set if only the reply was lost

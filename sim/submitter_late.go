@@ -11,12 +11,12 @@ import (
 )
 
 // isLate reports whether the rules would now count an answer for a later question than its own.
-func (r *runner) isLate(p *pending) bool {
+func (sub *submitter) isLate(p *pending) bool {
 	if !p.noted || p.inTimeline {
 		return false
 	}
 	m := &p.played.Move
-	now := r.questionNow(m)
+	now := sub.questionNow(m)
 	meant := p.question
 	if meant == now || now.adopted && m.Verb == terms.VerbConsent { // a consent joins the text that it has answered
 		return false
@@ -29,12 +29,12 @@ func (r *runner) isLate(p *pending) bool {
 			meant = ahead
 		}
 	}
-	return r.misses(p, meant, now) && !r.wouldRefuse(*m)
+	return sub.misses(p, meant, now) && !sub.wouldRefuse(*m)
 }
 
 // misses reports whether the question that a move means has given way to another.
-func (r *runner) misses(p *pending, meant, now question) bool {
-	isDelayed := r.machines.faulted && p.made() < r.now
+func (sub *submitter) misses(p *pending, meant, now question) bool {
+	isDelayed := sub.machines.faulted && p.made() < sub.now
 	switch {
 	case !now.adopted:
 		return isDelayed && meant.asked && meant.stage < now.stage
@@ -58,36 +58,36 @@ func whyLate(p *pending, now question) (before, after string) {
 
 // refuseLate is like await, for a move that isLate. It refuses the move as soon as that could be recorded,
 // and no earlier try of it can be committed any more.
-func (r *runner) refuseLate(c *capital, p *pending) bool {
+func (sub *submitter) refuseLate(c *capital, p *pending) bool {
 	m := p.played
 	m.Tries++
 	// canRecord does not see slow and lossy links, but a try that has failed shows them.
-	hasFailed := r.machines.isUnanswered(c) || p.wait != nil && m.First == r.now
-	arrives := !hasFailed && r.machines.canRecord(c) && r.machines.leader() != ""
-	if arrives && r.moves.canBeCommitted(p) {
-		r.outdateTries(c)
+	hasFailed := sub.machines.isUnanswered(c) || p.wait != nil && m.First == sub.now
+	arrives := !hasFailed && sub.machines.canRecord(c) && sub.machines.leader() != ""
+	if arrives && sub.moves.canBeCommitted(p) {
+		sub.outdateTries(c)
 	}
-	now := r.questionNow(&m.Move)
-	lacksDeadline := now != r.questionIn(r.state, &m.Move)
-	if arrives && (lacksDeadline || r.moves.canBeCommitted(p)) {
-		arrives = r.tickClockAt(c, r.now) // its node first sends the try that it still has
+	now := sub.questionNow(&m.Move)
+	lacksDeadline := now != sub.questionIn(sub.state, &m.Move)
+	if arrives && (lacksDeadline || sub.moves.canBeCommitted(p)) {
+		arrives = sub.tickClockAt(c, sub.now) // its node first sends the try that it still has
 	}
 	if p.inTimeline {
-		return r.await(c, p)
+		return sub.await(c, p)
 	}
 	if !arrives {
-		r.holdBack(c, p, false)
+		sub.holdBack(c, p, false)
 		return false
 	}
 	before, after := whyLate(p, now)
-	m.Late, m.Time, m.Outcome = true, r.now, string(node.Refused)
+	m.Late, m.Time, m.Outcome = true, sub.now, string(node.Refused)
 	m.Code, m.Reason = terms.RefusedState, before+m.Plan+after
 	m.Facts = &terms.RefusalFacts{Parts: []terms.Part{{Words: before}, {Plan: m.Plan}, {Words: after}}}
-	r.moves.pop(c)
-	r.recorder.addToTimeline(p, nil)
+	sub.moves.pop(c)
+	sub.recorder.addToTimeline(p, nil)
 	if p.wait != nil {
 		p.wait.end(p)
-		p.wait.Answered = instant.Set(r.now)
+		p.wait.Answered = instant.Set(sub.now)
 	}
 	if c.program != nil && m.Policy {
 		tellRefusal(c, &m.Move, m.Reason)
@@ -97,34 +97,34 @@ func (r *runner) refuseLate(c *capital, p *pending) bool {
 
 // outdateTries lets another capital bring the record up to date, if one can do so without sending a late
 // try of its own. The log refuses all tries with an earlier time.
-func (r *runner) outdateTries(late *capital) {
-	for _, c := range r.capitals {
+func (sub *submitter) outdateTries(late *capital) {
+	for _, c := range sub.capitals {
 		hasNoTry := len(c.queue) == 0 || c.queue[0].number == 0 && c.queue[0].result == nil
-		if hasNoTry && r.machines.canRecord(c) && r.tickClockAt(c, r.beforeDeadlines(late)) {
+		if hasNoTry && sub.machines.canRecord(c) && sub.tickClockAt(c, sub.beforeDeadlines(late)) {
 			return
 		}
 	}
-	for tried := []*capital{late}; r.state.Now() < r.now; {
-		c := r.moves.nextWaiting(tried)
+	for tried := []*capital{late}; sub.state.Now() < sub.now; {
+		c := sub.moves.nextWaiting(tried)
 		if c == nil {
 			return
 		}
-		if r.machines.canRecord(c) && !r.isLate(c.queue[0]) {
-			r.await(c, c.queue[0])
-			r.recorder.settle()
+		if sub.machines.canRecord(c) && !sub.isLate(c.queue[0]) {
+			sub.await(c, c.queue[0])
+			sub.recorder.settle()
 		}
 		tried = append(tried, c)
 	}
 }
 
 // beforeDeadlines returns the present time or, if a deadline falls on it, the moment before: moves can still meet it.
-func (r *runner) beforeDeadlines(c *capital) terms.Instant {
-	s := r.state.Clone()
-	passDeadlines(s, &terms.Move{Capital: c.id}, r.now)
-	if next, due := s.NextDeadline(); due && next == r.now {
+func (sub *submitter) beforeDeadlines(c *capital) terms.Instant {
+	s := sub.state.Clone()
+	passDeadlines(s, &terms.Move{Capital: c.id}, sub.now)
+	if next, due := s.NextDeadline(); due && next == sub.now {
 		return s.Now()
 	}
-	return r.now
+	return sub.now
 }
 
 // A fault changes when a move arrives, and never what it means. The rules read an answer by the state in
@@ -140,27 +140,27 @@ type meaning struct {
 }
 
 // noteMeaning is called when a move is made, and again if it was put back.
-func (r *runner) noteMeaning(c *capital, p *pending) {
+func (sub *submitter) noteMeaning(c *capital, p *pending) {
 	m := p.played
 	dependsOnState := m.IsAnswer() || m.Verb == terms.VerbExtend && m.Until == 0
-	if r.options.On == Direct || !dependsOnState || p.noted && m.IsAnswer() && !p.question.adopted {
+	if sub.options.On == Direct || !dependsOnState || p.noted && m.IsAnswer() && !p.question.adopted {
 		return
 	}
 	p.meaning = meaning{noted: true, fromRecord: m.IsAnswer() && m.Version == 0}
 	if p.fromRecord {
-		m.Version = max(1, r.state.Version(m.Plan))
+		m.Version = max(1, sub.state.Version(m.Plan))
 	}
 	if m.Policy { // it answers what its node shows
-		c.view(func(s *terms.State) { p.question = r.questionIn(s, &m.Move) })
+		c.view(func(s *terms.State) { p.question = sub.questionIn(s, &m.Move) })
 		return
 	}
-	m.Stale = m.IsAnswer() && p.step != nil && p.step.Move.Version == 0 && m.Version < r.state.Version(m.Plan)
-	p.question = r.questionNow(&m.Move)
-	if m.Released != 0 && r.gate.answersVote(p) {
+	m.Stale = m.IsAnswer() && p.step != nil && p.step.Move.Version == 0 && m.Version < sub.state.Version(m.Plan)
+	p.question = sub.questionNow(&m.Move)
+	if m.Released != 0 && sub.gate.answersVote(p) {
 		p.question.adopted = false // it answers the vote that it has waited for
 		return
 	}
-	p.ahead = r.questionAhead(&m.Move)
+	p.ahead = sub.questionAhead(&m.Move)
 }
 
 // followOwnText is called when a capital learns the result of a move. If that made a new text, the
@@ -184,14 +184,14 @@ func followOwnText(c *capital, m *Played, result *terms.Result) {
 }
 
 // versionToSend returns the version that a move names when it is submitted now.
-func (r *runner) versionToSend(p *pending) int {
+func (sub *submitter) versionToSend(p *pending) int {
 	m := p.played.Move
 	meant := m.Version
 	if !p.fromRecord || p.inTimeline {
 		return meant
 	}
 	m.Version = 0
-	if meant == r.state.Version(m.Plan) || r.wouldRefuse(m) {
+	if meant == sub.state.Version(m.Plan) || sub.wouldRefuse(m) {
 		return 0
 	}
 	return meant
@@ -216,13 +216,13 @@ func (a question) isAfter(b question) bool {
 }
 
 // questionIn returns what a move would answer in a state.
-func (r *runner) questionIn(s *terms.State, m *terms.Move) question {
+func (sub *submitter) questionIn(s *terms.State, m *terms.Move) question {
 	v := s.Outline(m.Plan)
 	if v == nil {
 		return question{}
 	}
 	q := question{version: v.Version, asked: s.IsAsked(m.Plan, m.Capital), adopted: v.Outcome == terms.Adopted}
-	stages := r.scenario.Charter.Procedure(v.Procedure).Stages
+	stages := sub.scenario.Charter.Procedure(v.Procedure).Stages
 	q.stage = slices.IndexFunc(stages, func(x terms.Stage) bool { return x.Name == v.Stage })
 	if !q.adopted || m.Verb == terms.VerbConsent {
 		return q
@@ -256,20 +256,20 @@ func passDeadlines(s *terms.State, m *terms.Move, before terms.Instant) {
 }
 
 // questionNow returns what a move would answer if it arrived now.
-func (r *runner) questionNow(m *terms.Move) question {
-	s := r.state
-	if r.stalled {
+func (sub *submitter) questionNow(m *terms.Move) question {
+	s := sub.state
+	if sub.stalled {
 		s = s.Clone()
-		passDeadlines(s, m, r.now)
+		passDeadlines(s, m, sub.now)
 	}
-	return r.questionIn(s, m)
+	return sub.questionIn(s, m)
 }
 
 // questionAhead returns a function that tells what a move would answer now, had no fault held up the
 // earlier ones. That is costly, and seldom needed. It returns nil if none is held up.
-func (r *runner) questionAhead(m *terms.Move) func() question {
+func (sub *submitter) questionAhead(m *terms.Move) func() question {
 	var held []*pending
-	for _, c := range r.capitals {
+	for _, c := range sub.capitals {
 		for _, p := range c.queue {
 			if !p.inTimeline && (p.played.Plan == m.Plan || p.played.Plan == "") {
 				held = append(held, p)
@@ -279,13 +279,13 @@ func (r *runner) questionAhead(m *terms.Move) func() question {
 	if held == nil {
 		return nil
 	}
-	s, now := r.state.Clone(), r.now
+	s, now := sub.state.Clone(), sub.now
 	return sync.OnceValue(func() question {
 		slices.SortFunc(held, func(a, b *pending) int { return a.order - b.order })
 		for _, p := range held {
 			applyAt(s, p.played.Move, p.made())
 		}
 		passDeadlines(s, m, now)
-		return r.questionIn(s, m)
+		return sub.questionIn(s, m)
 	})
 }
