@@ -56,7 +56,7 @@ func (r *runner) finish() {
 // not have changed any more.
 func (r *runner) examineAtEnd(e *scenarios.Expectation) Finding {
 	f := r.evaluator.examine(e)
-	if r.halted && !isFinal(e, &f) {
+	if r.players.halted && !isFinal(e, &f) {
 		return Finding{Text: e.Text, Found: "nothing, because the run ended early", Pos: e.Pos, Unjudged: true}
 	}
 	return f

@@ -66,7 +66,7 @@ func (ms *machines) crash(c *capital) {
 	c.machine.Crash()
 	c.machine, c.downBecause = nil, "its node crashed"
 	ms.watch.emit(Event{Kind: EventDown, Capital: c.id, Text: c.downBecause})
-	c.movesWhenAsked = 0
+	c.askAgain()
 }
 
 // wipe crashes a capital's machine and deletes its disk.

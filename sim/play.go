@@ -100,7 +100,7 @@ func Play(ctx context.Context, s *scenarios.Scenario, o Options) (*Report, error
 	play := func(inside context.Context) {
 		r := newRunner(inside, s, seed, o)
 		r.stop, r.alive = stop, &alive
-		r.assignPrograms(agents)
+		r.players.assignPrograms(agents)
 		peek.Offer(ctx, peek.Run{RaftTime: r.raftTime, Machines: r.machines.watchedMachines})
 		report, failed = r.run()
 	}

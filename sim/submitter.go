@@ -181,12 +181,7 @@ func (sub *submitter) finishMove(c *capital, p *pending, s tryResult) bool {
 		p.wait.Answered = instant.Set(sub.now)
 	}
 	sub.machines.acknowledge(c, &s.receipt)
-	if s.receipt.Result.Sequence > 0 && c.program != nil {
-		c.program.ownMoves++
-	}
-	if p.played.Policy && c.bargainer != nil {
-		c.bargainer.own = max(c.bargainer.own, s.receipt.Result.Sequence)
-	}
+	c.noteResult(p.played, s.receipt.Result.Sequence)
 	return true
 }
 

@@ -90,7 +90,7 @@ func (sub *submitter) refuseLate(c *capital, p *pending) bool {
 		p.wait.Answered = instant.Set(sub.now)
 	}
 	if c.program != nil && m.Policy {
-		tellRefusal(c, &m.Move, m.Reason)
+		c.program.tellRefusal(c, &m.Move, m.Reason)
 	}
 	return true
 }

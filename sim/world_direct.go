@@ -126,7 +126,7 @@ func playDirect(ctx context.Context, s *scenarios.Scenario, seed int64, o Option
 	}
 	r := p.runner(seed, o)
 	r.stop = ctx.Done()
-	r.assignPrograms(agents)
+	r.players.assignPrograms(agents)
 	if err := r.play(); err != nil {
 		return nil, err
 	}

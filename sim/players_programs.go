@@ -19,7 +19,7 @@ import (
 
 // A program can play a capital, if the scenario says policy: {program: [...]}. The program gets
 // lines of JSON on its standard input and answers each with one line on its standard output.
-// programs_protocol.go defines the lines. When its capital has applied moves of others, the program is asked
+// players_protocol.go defines the lines. When its capital has applied moves of others, the program is asked
 // after a delay in scenario time, which the scenario sets with replies_in. If the program exceeds
 // no time limit, its speed does not change the outcome. If a program fails, the run ends.
 
@@ -32,7 +32,7 @@ var ErrPrograms = errors.New("this scenario runs external programs. If you trust
 const (
 	maxProgramMoves = 16           // how many moves one answer can have
 	maxProgramAsks  = 10_000       // how often one program can be asked in a run
-	minProgramWake  = terms.Minute // the shortest "wake" that a program can send: see programs_protocol.go
+	minProgramWake  = terms.Minute // the shortest "wake" that a program can send: see players_protocol.go
 )
 
 // MaxPatience is the greatest value of Options.Patience that has an effect.
@@ -131,20 +131,20 @@ func addLogs(report *Report, agents map[string]*agent.Agent) {
 }
 
 // assignPrograms assigns each program to its capital.
-func (r *runner) assignPrograms(agents map[string]*agent.Agent) {
-	for i := range r.scenario.Parties {
-		party := &r.scenario.Parties[i]
+func (pl *players) assignPrograms(agents map[string]*agent.Agent) {
+	for i := range pl.scenario.Parties {
+		party := &pl.scenario.Parties[i]
 		a := agents[party.Capital]
 		if a == nil {
 			continue
 		}
-		r.byID[party.Capital].program = &program{Agent: a, party: party, report: &ProgramRun{Capital: party.Capital},
-			words: scenarios.NewWords(&r.scenario.Charter, r.scenario.Plans)}
+		pl.byID[party.Capital].program = &program{Agent: a, party: party, report: &ProgramRun{Capital: party.Capital},
+			words: scenarios.NewWords(&pl.scenario.Charter, pl.scenario.Plans)}
 	}
 }
 
 // consultProgram schedules a question to a capital's program, if there is something new for it.
-func (r *runner) consultProgram(c *capital) {
+func (pl *players) consultProgram(c *capital) {
 	p := c.program
 	if p.report.Fault != "" || c.machine == nil {
 		return
@@ -155,13 +155,13 @@ func (r *runner) consultProgram(c *capital) {
 		return
 	}
 	p.movesWhenAsked = sequence - p.ownMoves + 1
-	after := policy.Draw(r.seed, p.party.Policy.RepliesIn, c.id, "program", strconv.FormatUint(sequence, 10))
-	r.agenda.add(r.now.Add(after), priorityReply, func() { r.askProgram(c) })
+	after := policy.Draw(pl.seed, p.party.Policy.RepliesIn, c.id, "program", strconv.FormatUint(sequence, 10))
+	pl.agenda.add(pl.now.Add(after), priorityReply, func() { pl.askProgram(c) })
 }
 
 // askProgram asks a capital's program, and makes the moves in its answer. If the machine is down,
 // the program is asked after the restart.
-func (r *runner) askProgram(c *capital) {
+func (pl *players) askProgram(c *capital) {
 	p := c.program
 	if p.report.Fault != "" {
 		return
@@ -173,7 +173,7 @@ func (r *runner) askProgram(c *capital) {
 	var view *programView
 	c.view(func(s *terms.State) {
 		if p.woken || p.correcting || s.Sequence() > p.sent || p.protocol == 0 {
-			view = r.viewFor(c, s)
+			view = pl.viewFor(c, s)
 		}
 	})
 	if view == nil {
@@ -181,70 +181,70 @@ func (r *runner) askProgram(c *capital) {
 	}
 	corrected := p.correcting
 	p.woken, p.correcting = false, false
-	reply, err := r.exchange(c, view)
+	reply, err := pl.exchange(c, view)
 	if err != nil {
-		r.programFailed(c, err)
+		pl.programFailed(c, err)
 		return
 	}
 	if reply.wake > 0 {
-		r.wakeProgram(c, reply.wake)
+		pl.wakeProgram(c, reply.wake)
 	}
 	for _, m := range reply.moves {
 		p.report.Moves++
 		if m.wrong != "" {
-			r.refuseValue(c, &m)
+			pl.refuseValue(c, &m)
 			continue
 		}
-		r.submitter.submitChosen(c, r.moves.fill(&m.move, c), m.written)
+		pl.submitter.submitChosen(c, pl.moves.fill(&m.move, c), m.written)
 	}
 	// Only one more view: a program that repeats its mistake would otherwise be asked without end.
 	if len(p.refusals) > 0 && !corrected {
-		after := policy.Draw(r.seed, p.party.Policy.RepliesIn, c.id, "refused", strconv.Itoa(view.Number))
+		after := policy.Draw(pl.seed, p.party.Policy.RepliesIn, c.id, "refused", strconv.Itoa(view.Number))
 		number := view.Number
-		r.agenda.add(r.now.Add(after), priorityReply, func() {
+		pl.agenda.add(pl.now.Add(after), priorityReply, func() {
 			if p.report.Asked == number { // else another view has told it
 				p.correcting = true
-				r.askProgram(c)
+				pl.askProgram(c)
 			}
 		})
 	}
 }
 
 // wakeProgram schedules a view that the program gets even if nothing happens.
-func (r *runner) wakeProgram(c *capital, after terms.Duration) {
+func (pl *players) wakeProgram(c *capital, after terms.Duration) {
 	p := c.program
 	p.wakes++
 	number := p.wakes
-	r.agenda.add(r.now.Add(after), priorityReply, func() {
+	pl.agenda.add(pl.now.Add(after), priorityReply, func() {
 		if p.protocol == protocol1 || p.wakes == number {
 			p.woken = true
-			r.askProgram(c)
+			pl.askProgram(c)
 		}
 	})
 }
 
 // refuseValue refuses a move with a wrong value before it is sent. So the record has only moves
 // that a script can make, too, and the run can be kept as a scenario.
-func (r *runner) refuseValue(c *capital, m *programMove) {
-	tellRefusal(c, &m.move, m.wrong)
-	played := &Played{Move: m.move, Outcome: "refused", Code: terms.RefusedMalformed, Reason: m.wrong, First: r.now, Policy: true, Written: m.written, Unsent: true}
-	played.Fate = Fate{Is: FateVoid, Code: played.Code, Due: r.now, Made: r.now, Ended: r.now}
-	r.report.Timeline = append(r.report.Timeline, Item{Kind: ItemMove, At: r.now, RaftAt: r.raftTime(), Capital: c.id, Move: played})
+func (pl *players) refuseValue(c *capital, m *programMove) {
+	c.program.tellRefusal(c, &m.move, m.wrong)
+	played := &Played{Move: m.move, Outcome: "refused", Code: terms.RefusedMalformed, Reason: m.wrong, First: pl.now, Policy: true, Written: m.written, Unsent: true}
+	played.Fate = Fate{Is: FateVoid, Code: played.Code, Due: pl.now, Made: pl.now, Ended: pl.now}
+	pl.report.Timeline = append(pl.report.Timeline, Item{Kind: ItemMove, At: pl.now, RaftAt: pl.raftTime(), Capital: c.id, Move: played})
 }
 
-// tellRefusal adds to the next view of a program that a move was refused, which the record does not have.
-func tellRefusal(c *capital, m *terms.Move, why string) {
+// tellRefusal adds to the next view of the program that a move was refused, which the record does not have.
+func (p *program) tellRefusal(c *capital, m *terms.Move, why string) {
 	x := refusal{heard: viewMove{By: c.id, Verb: m.Verb, Plan: m.Plan, Term: m.Term, Saying: m.Text, Refused: why}}
 	c.view(func(s *terms.State) { x.after = s.Sequence() })
-	c.program.refusals = append(c.program.refusals, x)
+	p.refusals = append(p.refusals, x)
 }
 
 // exchange sends a view to the program and returns its answer. Before the first view, it sends a
 // programHello, which says who takes part and what they negotiate about.
-func (r *runner) exchange(c *capital, view *programView) (*programReply, error) {
+func (pl *players) exchange(c *capital, view *programView) (*programReply, error) {
 	p := c.program
 	if p.protocol == 0 {
-		line, err := p.send(r.helloFor(c))
+		line, err := p.send(pl.helloFor(c))
 		if err != nil {
 			return nil, err
 		}
@@ -252,7 +252,7 @@ func (r *runner) exchange(c *capital, view *programView) (*programReply, error) 
 		if err != nil {
 			return nil, err
 		}
-		r.progressed()
+		pl.progressed()
 	}
 	if p.report.Asked == maxProgramAsks {
 		return nil, fmt.Errorf(`the program reached the limit of %d requests per run; the "wake" in its responses may be too short`,
@@ -281,16 +281,16 @@ func (p *program) send(message any) ([]byte, error) {
 }
 
 // finishPrograms looks for spare lines that the run has not noticed. Protocol 1 ignores them.
-func (r *runner) finishPrograms() {
-	if r.halted {
+func (pl *players) finishPrograms() {
+	if pl.halted {
 		return
 	}
-	for _, c := range r.capitals {
+	for _, c := range pl.capitals {
 		if c.program == nil || c.program.protocol <= protocol1 {
 			continue
 		}
 		if err := c.program.Finish(); err != nil {
-			r.programFailed(c, err)
+			pl.programFailed(c, err)
 		}
 	}
 }
@@ -302,9 +302,9 @@ func (r *Report) ProgramFailed() bool {
 
 // programFailed adds to the report that a program failed, and ends the run. If the run went on, the
 // rules would read the capital's silence as a consent, a missing consent or a broken promise.
-func (r *runner) programFailed(c *capital, why error) {
-	c.program.report.Fault, r.halted = why.Error(), true
-	r.report.Timeline = append(r.report.Timeline, Item{Kind: ItemProgram, At: r.now, RaftAt: r.raftTime(), Capital: c.id,
+func (pl *players) programFailed(c *capital, why error) {
+	c.program.report.Fault, pl.halted = why.Error(), true
+	pl.report.Timeline = append(pl.report.Timeline, Item{Kind: ItemProgram, At: pl.now, RaftAt: pl.raftTime(), Capital: c.id,
 		Text: why.Error()})
 }
 
@@ -403,23 +403,23 @@ func (p *program) readMove(written string) (programMove, error) {
 type comment struct{ capital, text string }
 
 // keepPrivate notes what programs are told in place of the comment of a policy's move about a plan.
-func (r *runner) keepPrivate(c *capital, m *terms.Move, plan string, version int) {
+func (pl *players) keepPrivate(c *capital, m *terms.Move, plan string, version int) {
 	if m.Text == "" {
 		return
 	}
-	if r.publicComments == nil {
-		r.publicComments = map[comment]string{}
+	if pl.publicComments == nil {
+		pl.publicComments = map[comment]string{}
 	}
 	public := ""
 	if m.Verb == terms.VerbSay { // that it holds back is an answer; what it needs is secret
 		public = policy.Grounds{Plan: plan, Version: version}.Comment()
 	}
-	r.publicComments[comment{c.id, m.Text}] = public
+	pl.publicComments[comment{c.id, m.Text}] = public
 }
 
 // publicMove returns a move as a program may know it.
-func (r *runner) publicMove(m terms.Move) *terms.Move {
-	if public, ok := r.publicComments[comment{m.Capital, m.Text}]; ok {
+func (pl *players) publicMove(m terms.Move) *terms.Move {
+	if public, ok := pl.publicComments[comment{m.Capital, m.Text}]; ok {
 		m.Text, m.Signature = public, nil
 	}
 	return &m
@@ -427,13 +427,13 @@ func (r *runner) publicMove(m terms.Move) *terms.Move {
 
 // publicState returns the state after the first n moves of the record, as a program may know it.
 // The moves are applied anew, since vetoes and reasons repeat their comments.
-func (r *runner) publicState(p *program, n uint64) *terms.State {
+func (pl *players) publicState(p *program, n uint64) *terms.State {
 	if p.state == nil || p.state.Sequence() > n { // a machine that has restarted can know less than before
 		p.state = terms.New(terms.Options{NoHashes: true, Verify: func(*terms.Submission, []byte) bool { return true }})
 	}
-	for i := range r.report.Record {
-		if e := &r.report.Record[i]; e.Result.Sequence > p.state.Sequence() && e.Result.Sequence <= n {
-			p.state.Apply(r.publicMove(e.Move))
+	for i := range pl.report.Record {
+		if e := &pl.report.Record[i]; e.Result.Sequence > p.state.Sequence() && e.Result.Sequence <= n {
+			p.state.Apply(pl.publicMove(e.Move))
 		}
 	}
 	return p.state

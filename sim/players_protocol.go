@@ -136,10 +136,10 @@ type viewMove struct {
 }
 
 // helloFor returns the first message to the program of a capital.
-func (r *runner) helloFor(c *capital) *programHello {
-	s := r.scenario
-	h := &programHello{Type: "hello", Protocol: protocol1, Protocols: []int{protocol1, protocol2}, Capital: c.id, Seed: r.seed, Start: s.Start,
-		Days: float64(s.Horizon) / float64(terms.Day), Plans: []planContent{}, Terms: []helloTerm{}, Scores: map[string]float64{}, TimeLimit: r.options.limits().Answer.Seconds()}
+func (pl *players) helloFor(c *capital) *programHello {
+	s := pl.scenario
+	h := &programHello{Type: "hello", Protocol: protocol1, Protocols: []int{protocol1, protocol2}, Capital: c.id, Seed: pl.seed, Start: s.Start,
+		Days: float64(s.Horizon) / float64(terms.Day), Plans: []planContent{}, Terms: []helloTerm{}, Scores: map[string]float64{}, TimeLimit: pl.options.limits().Answer.Seconds()}
 	for i := range s.Charter.Capitals {
 		x := &s.Charter.Capitals[i]
 		h.Capitals = append(h.Capitals, helloCapital{x.ID, x.Name, x.Role, x.Weights})
@@ -226,10 +226,10 @@ func FileText(text []terms.Setting) map[string]any {
 // viewFor returns what the program of a capital is told now: the state s of the capital's own
 // machine, and the moves that are new to the program. The next call leaves these moves out.
 // Both are without the limits of other capitals: see keepPrivate.
-func (r *runner) viewFor(c *capital, s *terms.State) *programView {
-	r.recorder.collect() // the machine may be ahead of the runner's record
-	s = r.publicState(c.program, s.Sequence())
-	v := &programView{Type: "view", Time: r.now, Day: float64(r.now.Sub(r.scenario.Start)) / float64(terms.Day),
+func (pl *players) viewFor(c *capital, s *terms.State) *programView {
+	pl.recorder.collect() // the machine may be ahead of the runner's record
+	s = pl.publicState(c.program, s.Sequence())
+	v := &programView{Type: "view", Time: pl.now, Day: float64(pl.now.Sub(pl.scenario.Start)) / float64(terms.Day),
 		Plans: []viewPlan{}, Pledges: s.Pledges(), Heard: []viewMove{}}
 	for _, p := range s.Plans() {
 		plan := viewPlan{planContent: planContent{p.ID, p.Title, FileText(p.Terms)}, Version: p.Version, Outcome: p.Outcome, Stage: p.Stage,
@@ -242,13 +242,13 @@ func (r *runner) viewFor(c *capital, s *terms.State) *programView {
 		plan.Position = position.String()
 		v.Plans = append(v.Plans, plan)
 	}
-	for i := range r.report.Record {
-		e := &r.report.Record[i]
+	for i := range pl.report.Record {
+		e := &pl.report.Record[i]
 		if n := e.Result.Sequence; n <= c.program.sent || n > s.Sequence() || e.Move.Verb == terms.VerbClock || e.Move.Verb.HasNoCapital() {
 			continue
 		}
 		v.Heard = append(v.Heard, c.program.takeRefusals(e.Result.Sequence)...)
-		m := r.publicMove(e.Move)
+		m := pl.publicMove(e.Move)
 		heard := viewMove{By: m.Capital, Verb: m.Verb, Plan: m.Plan, Term: m.Term, Version: m.Version, Drop: m.Drop, Citing: m.Citing,
 			Of: m.Of, Against: m.Against, Step: m.Step, Incident: m.Incident, Saying: m.Text, Refused: e.Result.Reason}
 		if m.If != nil {
