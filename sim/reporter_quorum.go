@@ -11,44 +11,44 @@ import (
 // node that has lost its disk has no vote. This file judges the quorum by what the nodes can commit.
 
 // judgeQuorum adds to the report whether the run ends without a quorum, and why.
-func (r *runner) judgeQuorum() {
-	rep := r.report
-	rep.Raft.Leader = r.machines.leader()
-	if !r.machines.majorityConnected() {
+func (rp *reporter) judgeQuorum() {
+	rep := rp.report
+	rep.Raft.Leader = rp.machines.leader()
+	if !rp.machines.majorityConnected() {
 		rep.NoQuorum = true
 		return
 	}
-	isStuck := r.hasMissedDeadline(r.agenda.end()) || r.hasWaitingMove() && r.failsToCommit()
+	isStuck := rp.hasMissedDeadline(rp.agenda.end()) || rp.hasWaitingMove() && rp.failsToCommit()
 	if isStuck || rep.Raft.Leader == "" {
-		rep.Voteless = r.machines.missingVotes()
+		rep.Voteless = rp.machines.missingVotes()
 	}
 	rep.CannotCommit = isStuck && rep.Voteless == nil
 	rep.NoQuorum = isStuck || rep.Voteless != nil
 }
 
 // hasWorkingQuorum reports whether the nodes have a leader, and can commit all that is due now.
-func (r *runner) hasWorkingQuorum() bool {
-	return r.machines.leader() != "" && !r.hasMissedDeadline(r.now) && !r.failsToCommit()
+func (rp *reporter) hasWorkingQuorum() bool {
+	return rp.machines.leader() != "" && !rp.hasMissedDeadline(rp.now) && !rp.failsToCommit()
 }
 
 // hasMissedDeadline reports whether a deadline up to some time has not taken effect, because no node could record it.
-func (r *runner) hasMissedDeadline(until terms.Instant) bool {
-	if !r.submitter.stalled {
+func (rp *reporter) hasMissedDeadline(until terms.Instant) bool {
+	if !rp.submitter.stalled {
 		return false
 	}
-	deadline, isDue := r.state.NextDeadline() // stalled is also set if only the reply was lost
+	deadline, isDue := rp.state.NextDeadline() // stalled is also set if only the reply was lost
 	return isDue && deadline <= until
 }
 
-func (r *runner) hasWaitingMove() bool {
-	return slices.ContainsFunc(r.capitals, func(c *capital) bool { return r.waitingMove(c) != nil })
+func (rp *reporter) hasWaitingMove() bool {
+	return slices.ContainsFunc(rp.capitals, func(c *capital) bool { return rp.waitingMove(c) != nil })
 }
 
 // waitingMove returns the first move of a capital that is left to commit, or nil. A move that was given up
 // counts if its node was connected then, and the record has not moved on since.
-func (r *runner) waitingMove(c *capital) *pending {
+func (rp *reporter) waitingMove(c *capital) *pending {
 	for _, p := range c.givenUp {
-		if p.wasConnected && !p.inTimeline && p.made() >= r.state.Now() {
+		if p.wasConnected && !p.inTimeline && p.made() >= rp.state.Now() {
 			return p
 		}
 	}
@@ -61,20 +61,22 @@ func (r *runner) waitingMove(c *capital) *pending {
 }
 
 // failsToCommit reports whether the nodes of a connected majority cannot commit a move now.
-func (r *runner) failsToCommit() bool {
-	mostLoss := r.hopelessLoss()
-	carriesVotes := func(a, b *capital) bool { return r.machines.isPrompt(a, b) && r.machines.lossBetween(a, b) < mostLoss }
+func (rp *reporter) failsToCommit() bool {
+	mostLoss := rp.hopelessLoss()
+	carriesVotes := func(a, b *capital) bool {
+		return rp.machines.isPrompt(a, b) && rp.machines.lossBetween(a, b) < mostLoss
+	}
 	carriesEntries := func(a, b *capital) bool {
-		return carriesVotes(a, b) && !r.machines.lines[scenarios.Link{From: a.id, To: b.id}].LosesEntries
+		return carriesVotes(a, b) && !rp.machines.lines[scenarios.Link{From: a.id, To: b.id}].LosesEntries
 	}
-	hasRaftStalled := r.machines.gaveUpSettling && !r.machines.hasLossyLink() // with loss, leaders come and go, and still commit
-	leader := r.byID[r.machines.leader()]
-	if leader != nil && r.machines.hasMajority(leader, carriesVotes) { // it stays in office, even if its entries are lost
+	hasRaftStalled := rp.machines.gaveUpSettling && !rp.machines.hasLossyLink() // with loss, leaders come and go, and still commit
+	leader := rp.byID[rp.machines.leader()]
+	if leader != nil && rp.machines.hasMajority(leader, carriesVotes) { // it stays in office, even if its entries are lost
 		s := leader.machine.Status()
-		return !r.machines.hasMajority(leader, carriesEntries) || hasRaftStalled && s.Applied < s.Last
+		return !rp.machines.hasMajority(leader, carriesEntries) || hasRaftStalled && s.Applied < s.Last
 	}
-	couldCommit := func(c *capital) bool { return r.machines.hasMajority(c, carriesEntries) }
-	return hasRaftStalled || !slices.ContainsFunc(r.capitals, couldCommit)
+	couldCommit := func(c *capital) bool { return rp.machines.hasMajority(c, carriesEntries) }
+	return hasRaftStalled || !slices.ContainsFunc(rp.capitals, couldCommit)
 }
 
 // ruinousLoss is a rate of loss at which no election succeeds in practice: a leader and its first commit
@@ -83,14 +85,14 @@ const ruinousLoss = 0.9
 
 // hopelessLoss returns the rate of loss from which a link counts as cut. If a move has failed over links
 // with less than ruinousLoss, this is the rate of the best of them.
-func (r *runner) hopelessLoss() float64 {
+func (rp *reporter) hopelessLoss() float64 {
 	rate := ruinousLoss
-	for _, c := range r.capitals {
-		if p := r.waitingMove(c); p == nil || p.wait == nil || !r.machines.canRecord(c) {
+	for _, c := range rp.capitals {
+		if p := rp.waitingMove(c); p == nil || p.wait == nil || !rp.machines.canRecord(c) {
 			continue
 		}
-		for _, other := range r.capitals {
-			if loss := r.machines.lossBetween(c, other); loss > 0 && r.machines.isPrompt(c, other) {
+		for _, other := range rp.capitals {
+			if loss := rp.machines.lossBetween(c, other); loss > 0 && rp.machines.isPrompt(c, other) {
 				rate = min(rate, loss)
 			}
 		}

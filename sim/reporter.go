@@ -6,47 +6,68 @@ import (
 	"encoding/binary"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/check"
 	"github.com/parley-sim/parley/sim/internal/core/hold"
+	"github.com/parley-sim/parley/sim/policy"
 )
+
+// reporter checks the expectations, each at its time or at the end, and completes the report. It decides what
+// becomes of the moves that have no result at the end, and whether the run ends without a quorum: see
+// reporter_quorum.go. It keeps nothing of its own, and nothing that it finds changes what is recorded.
+type reporter struct {
+	*env
+	agenda    *agenda
+	machines  *machines
+	moves     *moveList
+	evaluator *evaluator
+	gate      *gate
+	submitter *submitter
+}
+
+// scheduleExpectations puts the expectations that have a time on the agenda.
+func (rp *reporter) scheduleExpectations() {
+	s := rp.scenario
+	rp.report.Findings = make([]Finding, len(s.Expect))
+	for i := range s.Expect {
+		if e := &s.Expect[i]; e.At != nil {
+			at := s.Start.Add(policy.Draw(rp.seed, *e.At, "expect", strconv.Itoa(i)))
+			rp.agenda.add(at, priorityExpectation, func() {
+				rp.report.Findings[i] = rp.evaluator.examine(e)
+				rp.report.Findings[i].Settled = !rp.machines.faulted || rp.hasWorkingQuorum()
+			})
+		}
+	}
+}
 
 // finish adds to the report how the run ended, and the results of the expectations. It does not add
 // the checks, the hashes and the number of messages: see runner.run and playDirect.
-func (r *runner) finish() {
-	rep := r.report
-	rep.EndedAt = r.now
-	r.recorder.collect()
-	r.closeFates()
-	r.hearing.finish()
+func (rp *reporter) finish() {
+	rep := rp.report
+	rep.EndedAt = rp.now
+	rp.closeFates()
 	// After a step with "settle: false", a move can be recorded late, when later events are already
 	// in the timeline. So the items are sorted by time. For a recorded move, this is the time at
 	// which its capital sent it.
 	slices.SortStableFunc(rep.Timeline, func(a, b Item) int { return cmp.Compare(a.At, b.At) })
-	r.judgeQuorum()
-	rep.RaftTime = r.raftTime()
-	for _, p := range r.gate.held { // they count like other moves that were never recorded
-		c := r.byID[p.played.Capital]
-		c.queue = append(c.queue, p)
-	}
-	for _, c := range r.capitals {
-		c.queue = append(c.queue, c.givenUp...)
-	}
-	r.countMoves()
-	rep.Plans = r.plans()
-	rep.Pledges = r.state.Pledges()
-	for _, c := range r.capitals {
+	rp.judgeQuorum()
+	rep.RaftTime = rp.raftTime()
+	rp.countMoves()
+	rep.Plans = rp.plans()
+	rep.Pledges = rp.state.Pledges()
+	for _, c := range rp.capitals {
 		if c.program != nil {
 			rep.Programs = append(rep.Programs, *c.program.report)
 		}
 	}
-	for i := range r.scenario.Expect {
-		e, f := &r.scenario.Expect[i], &rep.Findings[i]
+	for i := range rp.scenario.Expect {
+		e, f := &rp.scenario.Expect[i], &rep.Findings[i]
 		if f.Text == "" { // the expectation has no time, or the run ended before this time
-			*f = r.examineAtEnd(e)
+			*f = rp.examineAtEnd(e)
 		}
 		f.Settled = rep.NoQuorum && (f.Settled || needsNoQuorum(e, f))
 	}
@@ -54,9 +75,9 @@ func (r *runner) finish() {
 
 // examineAtEnd is like examine. But if a program has ended the run early, it judges only what could
 // not have changed any more.
-func (r *runner) examineAtEnd(e *scenarios.Expectation) Finding {
-	f := r.evaluator.examine(e)
-	if r.players.halted && !isFinal(e, &f) {
+func (rp *reporter) examineAtEnd(e *scenarios.Expectation) Finding {
+	f := rp.evaluator.examine(e)
+	if rp.report.ProgramFailed() && !isFinal(e, &f) {
 		return Finding{Text: e.Text, Found: "nothing, because the run ended early", Pos: e.Pos, Unjudged: true}
 	}
 	return f
@@ -77,10 +98,22 @@ func isFinal(e *scenarios.Expectation, f *Finding) bool {
 	return isOfVote || a == nil || a.Status == terms.Expired || a.Status == terms.Collapsed
 }
 
+// leftOver returns the moves of a capital that have no result at the end: those that its node has, those that the
+// gate holds, and those that were given up.
+func (rp *reporter) leftOver(c *capital) []*pending {
+	left := slices.Clip(c.queue)
+	for _, p := range rp.gate.held {
+		if p.played.Capital == c.id {
+			left = append(left, p)
+		}
+	}
+	return append(left, c.givenUp...)
+}
+
 // countMoves adds to the report how many moves were recorded, were refused, or had no result at the
 // end. It also adds the list of moves that had to wait.
-func (r *runner) countMoves() {
-	rep := r.report
+func (rp *reporter) countMoves() {
+	rep := rp.report
 	for i := range rep.Timeline {
 		if item := &rep.Timeline[i]; item.Kind == ItemMove {
 			if item.Move.Code != "" {
@@ -90,55 +123,56 @@ func (r *runner) countMoves() {
 			}
 		}
 	}
-	for _, c := range r.capitals {
-		for _, p := range c.queue {
+	for _, c := range rp.capitals {
+		waits := c.waits
+		for _, p := range rp.leftOver(c) {
 			switch {
 			case !p.inTimeline:
 				rep.Moves.Unknown++
 				if p.wait == nil { // an earlier move waits, or its only try is still under way
-					c.waits = append(c.waits, waitOf(p.played, r.machines.whyNotRecorded(c)))
+					waits = append(waits, waitOf(p.played, rp.machines.whyNotRecorded(c)))
 				}
 			case p.wait != nil: // the record has the move, but its capital never received the answer
 				p.wait.end(p)
 			}
 		}
-		for _, w := range c.waits {
+		for _, w := range waits {
 			if !w.Ended {
-				w.Until = r.now
+				w.Until = rp.now
 			}
 			rep.Waits = append(rep.Waits, *w)
 		}
 	}
-	rep.Raft.Commits = r.machines.journal.lastMove()
+	rep.Raft.Commits = rp.machines.journal.lastMove()
 	slices.SortStableFunc(rep.Waits, func(a, b Wait) int { return int(a.Since - b.Since) })
 }
 
 // plans returns the proposed plans, and then the other plans of the scenario. If moves on an open
 // plan could not be recorded, plans adds this to the reasons why the plan is not adopted yet.
-func (r *runner) plans() []terms.PlanView {
-	views := r.state.Plans()
-	for i := range r.scenario.Plans {
-		id := r.scenario.Plans[i].ID
+func (rp *reporter) plans() []terms.PlanView {
+	views := rp.state.Plans()
+	for i := range rp.scenario.Plans {
+		id := rp.scenario.Plans[i].ID
 		if !slices.ContainsFunc(views, func(v terms.PlanView) bool { return v.ID == id }) {
-			views = append(views, r.unproposed(i))
+			views = append(views, rp.unproposed(i))
 		}
 	}
 	for i := range views {
-		if why, ok := r.unrecorded(views[i].ID); ok && views[i].Outcome == terms.Open {
+		if why, ok := rp.unrecorded(views[i].ID); ok && views[i].Outcome == terms.Open {
 			views[i].Because = append(views[i].Because, why)
 		}
 	}
 	return views
 }
 
-// unproposed describes plan i of the scenario. Call it only if r.state does not have this plan.
-func (r *runner) unproposed(i int) terms.PlanView {
-	p := &r.scenario.Plans[i]
+// unproposed describes plan i of the scenario. Call it only if rp.state does not have this plan.
+func (rp *reporter) unproposed(i int) terms.PlanView {
+	p := &rp.scenario.Plans[i]
 	none := []string{}
 	v := terms.PlanView{ID: p.ID, Title: p.Draft.Title, Outcome: terms.Open, Verdict: terms.Pending.String(),
 		Tally: terms.Tally{Consent: none, Object: none, Abstain: none, Absent: none}, Because: []terms.Reason{},
 		Terms: p.Draft.Terms, Procedure: p.Draft.Procedure}
-	if _, waits := r.unrecorded(p.ID); !waits {
+	if _, waits := rp.unrecorded(p.ID); !waits {
 		v.Because = append(v.Because, terms.Reason{Kind: terms.ReasonMissing, Capitals: none, Terms: none, Text: "The " +
 			"plan was not proposed."})
 	}
@@ -147,13 +181,13 @@ func (r *runner) unproposed(i int) terms.PlanView {
 
 // unrecorded returns true if moves on a plan could not be recorded. The returned reason says this,
 // and names the capitals that made the moves.
-func (r *runner) unrecorded(plan string) (terms.Reason, bool) {
+func (rp *reporter) unrecorded(plan string) (terms.Reason, bool) {
 	var ids, names []string
-	for _, c := range r.capitals {
-		for _, p := range c.queue {
+	for _, c := range rp.capitals {
+		for _, p := range rp.leftOver(c) {
 			if p.played.Plan == plan && !p.inTimeline && !p.played.Unreleased {
 				ids = append(ids, c.id)
-				names = append(names, r.scenario.Charter.Name(c.id))
+				names = append(names, rp.scenario.Charter.Name(c.id))
 				break
 			}
 		}
@@ -167,25 +201,25 @@ func (r *runner) unrecorded(plan string) (terms.Reason, bool) {
 }
 
 // runChecks reads the logs of all machines, and checks the run.
-func (r *runner) runChecks() error {
-	r.machines.world.Stop()
-	for _, c := range r.capitals {
-		stores, err := r.machines.world.Disk(c.id)
+func (rp *reporter) runChecks() error {
+	rp.machines.world.Stop()
+	for _, c := range rp.capitals {
+		stores, err := rp.machines.world.Disk(c.id)
 		if err != nil {
 			return fmt.Errorf("cannot open %s's disk to read its log: %w", c.id, err)
 		}
-		r.machines.journal.checker.Stored(c.id, r.machines.shared.readLog(stores))
+		rp.machines.journal.checker.Stored(c.id, rp.machines.shared.readLog(stores))
 		if err := stores.Close(); err != nil {
 			return fmt.Errorf("cannot close %s's disk: %w", c.id, err)
 		}
 	}
-	for _, it := range r.report.Timeline {
+	for _, it := range rp.report.Timeline {
 		if it.Kind == ItemMove {
-			r.machines.journal.checker.Told(&it.Move.Move, it.Move.Code != "")
+			rp.machines.journal.checker.Told(&it.Move.Move, it.Move.Code != "")
 		}
 	}
-	r.report.Checks = r.machines.journal.checker.Finish(check.End{
-		Record: r.report.Record, Plans: r.state.Plans(), NoQuorum: r.report.NoQuorum, How: r.machines.world.AddStats(r.report),
+	rp.report.Checks = rp.machines.journal.checker.Finish(check.End{
+		Record: rp.report.Record, Plans: rp.state.Plans(), NoQuorum: rp.report.NoQuorum, How: rp.machines.world.AddStats(rp.report),
 	})
 	return nil
 }
@@ -212,33 +246,33 @@ func hashRecord(record []terms.Entry) [32]byte {
 }
 
 // closeFates gives the last fates at the end of a run.
-func (r *runner) closeFates() {
-	r.gate.abandonHeld()
-	for _, c := range r.capitals {
+func (rp *reporter) closeFates() {
+	rp.gate.abandonHeld()
+	for _, c := range rp.capitals {
 		for _, p := range slices.Concat(c.queue, c.givenUp) {
 			if !p.inTimeline {
-				r.abandon(p)
+				rp.abandon(p)
 			}
 		}
 	}
-	for i := range r.report.Timeline {
-		m := r.report.Timeline[i].Move
+	for i := range rp.report.Timeline {
+		m := rp.report.Timeline[i].Move
 		isLateNo := m != nil && m.Fate.AfterVote && m.Verb != terms.VerbConsent
-		if isLateNo && !r.canBeExtended(m.Plan) { // it could only count against an extension
+		if isLateNo && !rp.canBeExtended(m.Plan) { // it could only count against an extension
 			m.Fate.Is = FateVoid
 		}
 	}
 }
 
 // abandon gives its fate to a move that its node still has.
-func (r *runner) abandon(p *pending) {
+func (rp *reporter) abandon(p *pending) {
 	f := &p.played.Fate
 	f.Is, f.Stalled, f.LastTry = FateLost, true, p.triedAt
-	if p.result != nil || r.moves.canBeCommitted(p) {
+	if p.result != nil || rp.moves.canBeCommitted(p) {
 		f.Is = FateUnknown
 	}
-	if f.Awaited != nil && r.progressOf(p.played.Plan).Phase == hold.Over {
-		r.gate.findCause(p)
+	if f.Awaited != nil && rp.progressOf(p.played.Plan).Phase == hold.Over {
+		rp.gate.findCause(p)
 	}
-	r.moves.showWaiting(p, r.machines.whyNotRecorded(r.byID[p.played.Capital]), f.Is == FateUnknown)
+	rp.moves.showWaiting(p, rp.machines.whyNotRecorded(rp.byID[p.played.Capital]), f.Is == FateUnknown)
 }
