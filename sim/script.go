@@ -1,0 +1,183 @@
+package sim
+
+import (
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/core/hold"
+	"github.com/parley-sim/parley/sim/policy"
+)
+
+// script plays the steps of the scenario's script. It turns a step into a fault for the injector, or into one move
+// for each of its capitals. It asks the gate about each move, and gives it to the submitter at once or when the gate
+// releases it. It decides whether the run then waits for the machines, but never touches them itself.
+type script struct {
+	*env
+	agenda    *agenda
+	moves     *moveList
+	triggers  *triggers
+	gate      *gate
+	recorder  *recorder
+	submitter *submitter
+	injector  *injector
+	players   *players
+
+	unsettled bool // the last event was a step with "settle: false"
+}
+
+// schedule adds to the agenda all steps that have a time. Steps without a time
+// wait until their condition ("when") is true.
+func (sc *script) schedule() {
+	s := sc.scenario
+	for i := range s.Script {
+		step := &s.Script[i]
+		since, after := policy.DrawStep(sc.seed, step, i)
+		if !sc.triggers.takes(i, since, after) {
+			sc.agenda.addStep(s.Start.Add(since), priorityScript, i)
+		}
+	}
+}
+
+// play carries out a step of the script.
+func (sc *script) play(step *scenarios.Step) {
+	settles := !step.NoSettle || sc.options.On == Direct
+	sc.unsettled = !settles
+	switch {
+	case step.Fault != nil && sc.options.On == Direct:
+		sc.report.NotPlayed++
+		sc.report.Timeline = append(sc.report.Timeline, Item{Kind: ItemNotPlayed, At: sc.now, Fault: step.Fault, Text: step.Text, Pos: step.Pos})
+	case step.Fault != nil:
+		sc.beginFault(step)
+	}
+	if step.Others != nil && len(step.By) > 1 {
+		sc.actJointly(step, settles)
+		return
+	}
+	for _, id := range step.By {
+		sc.actAs(id, step, settles)
+	}
+}
+
+// actAs makes one capital's move of a step, or lets it wait.
+func (sc *script) actAs(id string, step *scenarios.Step, settles bool) *Played {
+	c := sc.byID[id]
+	p := sc.moves.newPending(c, sc.moves.fill(step.Move, c), false)
+	p.played.Pos, p.step = step.Pos, step
+	if plan := step.Move.Plan; step.NoWait && lacksVersion(step.Move) && sc.state.Version(plan) > 0 {
+		p.played.Version = max(1, c.versionOf(plan), c.read[plan]) // never a text that its node has not had
+	}
+	switch {
+	case sc.gate.isLearning():
+		x := sc.gate.cueNow(c, p)
+		sc.makeScripted(c, p, true)
+		sc.gate.learnCue(c, p, x)
+	case !sc.gate.holds(c, p):
+		sc.makeScripted(c, p, settles)
+	}
+	return p.played
+}
+
+// makeScripted submits a move of the script.
+func (sc *script) makeScripted(c *capital, p *pending, settles bool) {
+	if sc.submitter.submitScripted(c, p, settles) && settles {
+		sc.recorder.settle()
+		sc.triggers.noteVersions()
+	}
+}
+
+// releaseHeld makes the waiting moves whose cues have come, the earliest first, up to but without
+// the move with some number. The reactions to one step come before the next. It reports whether anything was done.
+func (sc *script) releaseHeld(before int) (released bool) {
+	var last *scenarios.Step // a step of several capitals ends before any reaction
+	// Each search starts anew, since a move may have been the cue of an earlier one.
+	for p := sc.gate.nextReady(before); p != nil; p = sc.gate.nextReady(before) {
+		released = true
+		isNewStep := last == nil || last.Pos != p.step.Pos || last.Text != p.step.Text // a joint step has a copy
+		if isNewStep && sc.actOnMove() {
+			continue
+		}
+		last = p.step
+		sc.gate.release(p)
+		sc.makeScripted(sc.byID[p.played.Capital], p, true)
+	}
+	return released
+}
+
+// actOnMove carries out the first step that must follow a recorded move at once, and reports whether there was one.
+func (sc *script) actOnMove() bool {
+	sc.triggers.scheduleReactions()
+	reaction := sc.agenda.takeReaction()
+	if reaction != nil {
+		sc.play(reaction)
+	}
+	return reaction != nil
+}
+
+// actJointly lets the first capital of a step propose or amend, and the others consent to that text.
+func (sc *script) actJointly(step *scenarios.Step, settles bool) {
+	first := sc.actAs(step.By[0], step, true)
+	consent := *step
+	consent.Move, consent.NoWait = step.Others, false // they consent to the joint text, and no other
+	for _, id := range step.By[1:] {
+		if sc.seconds(id, step, first) {
+			sc.actAs(id, &consent, settles)
+		}
+	}
+}
+
+// seconds reports whether one of the others consents. Like the author, it does so only if the text is made, and the
+// vote asks it. While a fault holds up the text, the rehearsal has the answer.
+func (sc *script) seconds(id string, step *scenarios.Step, first *Played) bool {
+	switch {
+	case first.Code != "":
+		return false
+	case first.Index > 0:
+		return sc.state.IsAsked(first.Plan, id) || sc.joinsAgreement(id, first)
+	case sc.scenario.AnswersWait && sc.gate.cues != nil:
+		return sc.gate.isRehearsed(step.Others, id) || !sc.gate.isRehearsed(step.Move, first.Capital)
+	}
+	return true
+}
+
+// joinsAgreement reports whether those before a capital have adopted the text already, and it can still join.
+func (sc *script) joinsAgreement(id string, first *Played) bool {
+	return sc.progressOf(first.Plan).Phase > hold.Voting && !sc.wouldRefuse(terms.Move{Capital: id, Verb: terms.VerbConsent, Plan: first.Plan})
+}
+
+// beginFault plays a step of the script that is a fault.
+func (sc *script) beginFault(step *scenarios.Step) {
+	if step.For != nil && *step.For == 0 { // it is over before it begins
+		return
+	}
+	sc.players.keepDelays(sc.gate.prepareCues())
+	sc.injector.begin(step)
+	sc.settleAfterFault(step)
+}
+
+// endFault ends a fault whose time is over.
+func (sc *script) endFault(f *timedFault) {
+	sc.injector.end(f)
+	sc.settleAfterFault(f.step)
+}
+
+// The seed decides who wins an election. The step "timeout" decides it for every seed, since it
+// makes a machine stand before the timer of any other runs out.
+
+// settleAfterFault waits until the machines are idle. But if a timeout follows at the same scenario
+// time, that comes first: otherwise the machines would hold the election that it is meant to decide.
+func (sc *script) settleAfterFault(step *scenarios.Step) {
+	if step.NoSettle {
+		return
+	}
+	if timeout := sc.agenda.takeTimeout(); timeout != nil {
+		sc.play(timeout)
+		return
+	}
+	sc.recorder.settle()
+}
+
+// takeUnsettled reports whether the last event was a step with "settle: false", and forgets that event.
+func (sc *script) takeUnsettled() bool {
+	was := sc.unsettled
+	sc.unsettled = false
+	return was
+}
