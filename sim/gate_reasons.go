@@ -8,7 +8,7 @@ import (
 	"github.com/parley-sim/parley/sim/internal/core/hold"
 )
 
-// This section names what a step of the script waits for. It decides no record.
+// This file names what a step of the script waits for. It decides no record.
 
 // findCause asks the rehearsal why a move that was made does not count.
 func (g *gate) findCause(p *pending) {

@@ -5,17 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"sync"
 	"time"
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/storage"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/agent"
-	"github.com/parley-sim/parley/sim/check"
 	"github.com/parley-sim/parley/sim/network"
-	"github.com/parley-sim/parley/sim/policy"
 )
 
 // The direct world is a [World] without messages between machines. If a capital reaches the leader,
@@ -28,147 +24,6 @@ import (
 // ErrNeedsRaft means that a run without messages between machines cannot show the outcome, for
 // example because a line is slow or two disks are wiped. All errors of [Program.PlayFaults] wrap it.
 var ErrNeedsRaft = errors.New("the outcome can only be determined with real Raft")
-
-// Program is a scenario that is prepared for many runs without messages between machines. It is
-// safe for concurrent use. Do not confuse it with the programs that can play capitals: see
-// [Programs].
-type Program struct {
-	scenario *scenarios.Scenario
-	founding terms.Entry  // the move that founds the conference, with its result
-	founded  *terms.State // the state after this move
-	brief    bool         // see CompileBrief
-
-	OldStages map[policy.Matter]terms.Instant // can be nil: see [policy.Policy]
-}
-
-// Compile prepares a scenario for runs without messages between machines. Do not change the
-// scenario afterwards. Compile returns an error if the charter is not valid. This never happens if
-// scenarios.Parse has read the scenario.
-func Compile(s *scenarios.Scenario) (*Program, error) { return compile(s, false) }
-
-func compile(s *scenarios.Scenario, brief bool) (*Program, error) {
-	p := &Program{scenario: s, brief: brief, founded: terms.New(terms.Options{NoHashes: true, NoReasonTexts: brief})}
-	p.founding.Move = terms.Move{Verb: terms.VerbCharter, Conference: s.Charter.Conference, Time: s.Charter.Start, Charter: &s.Charter}
-	p.founding.Result = p.founded.Apply(&p.founding.Move)
-	p.founding.Index = p.founding.Result.Sequence
-	if p.founding.Result.Refused {
-		return nil, fmt.Errorf("the talks could not start: %s", p.founding.Result.Reason)
-	}
-	return p, nil
-}
-
-// With returns the program of a variant of the scenario. The variant must have the same charter and
-// start. Its horizon, plans, policies, script and expectations may differ.
-func (p *Program) With(variant *scenarios.Scenario) *Program {
-	return &Program{scenario: variant, founding: p.founding, founded: p.founded, brief: p.brief}
-}
-
-// KeepDelays sets OldStages to the stages in the timeline of another run. So the policies answer
-// with the same random delays as in that run. If answers wait, no fault changes these delays, and
-// KeepDelays does nothing.
-func (p *Program) KeepDelays(timeline []Item) {
-	if !p.scenario.AnswersWait {
-		p.OldStages = stagesOf(timeline)
-	}
-}
-
-// Play plays the scenario with a seed, but without the faults of its script. It never starts the
-// [Programs] that play capitals, so these capitals make only the moves of the script. In a scenario
-// without such programs, the function [Play] with the back end [Direct] returns the same report,
-// and adds Checks, RecordHash and WallTime to it.
-func (p *Program) Play(seed int64) *Report {
-	r := p.runner(seed, Options{On: Direct})
-	_ = r.play() // no error: the run plays no faults, and nobody can stop it
-	return r.report
-}
-
-// PlayFaults plays the scenario with a seed, including the faults of its script. The report has no
-// checks and no hashes. All errors wrap [ErrNeedsRaft].
-func (p *Program) PlayFaults(seed int64) (*Report, error) { return p.playFaults(seed, nil) }
-
-// FaultPlayer returns a function that is like [Program.PlayFaults], but plays another script: the
-// scenario's own steps, with faults added or left out. If answers wait, that is quicker than
-// [Program.With]. The function is safe for concurrent use.
-func (p *Program) FaultPlayer(seed int64) func(script []scenarios.Step) (*Report, error) {
-	shared := sync.OnceValue(func() *cues { return p.rehearse(seed) })
-	return func(script []scenarios.Step) (*Report, error) {
-		variant := *p.scenario
-		if variant.Script = script; !variant.AnswersWait {
-			return p.With(&variant).playFaults(seed, nil)
-		}
-		return p.With(&variant).playFaults(seed, shared())
-	}
-}
-
-func (p *Program) playFaults(seed int64, known *cues) (*Report, error) {
-	r := p.runner(seed, Options{On: directWithFaults})
-	r.gate.useCues(known)
-	for i := range p.scenario.Script {
-		if step := &p.scenario.Script[i]; step.NoSettle {
-			return nil, fmt.Errorf("line %d: a step with \"settle: false\" does not wait for the nodes: %w", step.Pos.Line, ErrNeedsRaft)
-		}
-	}
-	if len(Programs(p.scenario)) > 0 {
-		return nil, fmt.Errorf("a capital is played by a program: %w", ErrNeedsRaft)
-	}
-	return r.report, r.play()
-}
-
-// directWithFaults is like [Direct], but the faults of the script are played, too.
-const directWithFaults Backend = "directWithFaults"
-
-// playDirect plays a scenario without messages, and checks its outcome. The map agents has the
-// running programs, by capital.
-func playDirect(ctx context.Context, s *scenarios.Scenario, seed int64, o Options, agents map[string]*agent.Agent) (*Report, error) {
-	p, err := Compile(s)
-	if err != nil {
-		return nil, err
-	}
-	r := p.runner(seed, o)
-	r.stop = ctx.Done()
-	r.players.assignPrograms(agents)
-	if err := r.play(); err != nil {
-		return nil, err
-	}
-	r.report.Checks = []check.Result{check.Outcomes(r.report.Record, r.state.Plans())}
-	r.report.RecordHash = hashRecord(r.report.Record)
-	return r.report, nil
-}
-
-// runner returns a runner that plays the scenario once, without messages between machines.
-func (p *Program) runner(seed int64, o Options) *runner {
-	steps := 16 + len(p.scenario.Script)
-	return p.runnerIn(&memory{record: make([]terms.Entry, 0, steps), timeline: make([]Item, 0, steps)}, seed, o)
-}
-
-func (p *Program) runnerIn(m *memory, seed int64, o Options) *runner {
-	s := p.scenario
-	r := assemble(env{
-		scenario: s, options: o, seed: seed, brief: p.brief, ctx: context.Background(), now: s.Start,
-		byID: make(map[string]*capital, len(s.Charter.Capitals)), capitals: make([]*capital, 0, len(s.Charter.Capitals)),
-		state:  p.founded.Clone(),
-		report: &Report{Scenario: s, Seed: seed, On: string(o.On), Record: append(m.record, p.founding), Timeline: m.timeline},
-	})
-	w := &direct{env: &r.env, machines: &r.machines, recorder: &r.recorder, grouped: true}
-	r.moves.reuse(m.moves)
-	r.agenda.reserve(2*len(s.Script) + len(s.Expect))
-	for i := range s.Charter.Capitals {
-		c := newCapital(s, i, seed)
-		c.machine = &directMachine{world: w, capital: c}
-		if c.policy != nil {
-			c.policy.OldStages = p.OldStages
-			if last := len(m.tasks) - 1; last >= 0 {
-				c.tasks, m.tasks = m.tasks[last], m.tasks[:last]
-			}
-		}
-		r.addCapital(c)
-		if w.leader == nil && c.votes {
-			w.lead(c)
-		}
-	}
-	r.machines.runIn(w)
-	return r
-}
 
 // direct is a [World] without Raft: no machine really runs, and no message is sent. All capitals
 // that are connected to the leader have the same state, which is env.state.
@@ -444,38 +299,6 @@ func (w *direct) hasPathToLeader(c *capital) bool {
 	}
 	return slices.Contains(reached, w.leader)
 }
-
-// This section has what makes runs without machines cheaper for callers that only count outcomes.
-
-// CompileBrief is like [Compile], for callers that only count outcomes. Its reports have no sentences
-// in their findings and in the reasons of plans, the findings have no facts, and Unheard is empty.
-func CompileBrief(s *scenarios.Scenario) (*Program, error) { return compile(s, true) }
-
-// Read plays like [Program.Play], and passes the report to a function. The next run uses its memory
-// again, so the function must not keep the report, its record or its timeline.
-func (p *Program) Read(seed int64, read func(*Report)) {
-	old := spareMemory.Get().(*memory)
-	r := p.runnerIn(old, seed, Options{On: Direct})
-	_ = r.play() // as in Play
-	read(r.report)
-	old.record, old.timeline, old.moves = r.report.Record[:0], r.report.Timeline[:0], r.moves.memory[:0]
-	for _, c := range r.capitals {
-		if clear(c.tasks); c.tasks != nil {
-			old.tasks = append(old.tasks, c.tasks)
-		}
-	}
-	spareMemory.Put(old)
-}
-
-// memory has the large lists of a run, empty. Allocating them takes a quarter of the time of a short run.
-type memory struct {
-	record   []terms.Entry
-	timeline []Item
-	moves    []queued
-	tasks    []map[policy.Matter]bool
-}
-
-var spareMemory = sync.Pool{New: func() any { return &memory{} }}
 
 // In the direct world, a node that has lost its disk counts for no quorum until it has rejoined the cluster.
 
