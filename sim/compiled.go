@@ -89,7 +89,7 @@ func (p *Program) FaultPlayer(seed int64) func(script []scenarios.Step) (*Report
 
 func (p *Program) playFaults(seed int64, known *cues) (*Report, error) {
 	r := p.runner(seed, Options{On: directWithFaults})
-	r.gate.useCues(known)
+	r.rehearsal.useCues(known)
 	for i := range p.scenario.Script {
 		if step := &p.scenario.Script[i]; step.NoSettle {
 			return nil, fmt.Errorf("line %d: a step with \"settle: false\" does not wait for the nodes: %w", step.Pos.Line, ErrNeedsRaft)

@@ -19,7 +19,8 @@ type env struct {
 	options  Options
 	seed     int64
 	brief    bool            // see CompileBrief
-	ctx      context.Context // in real time, it ends when the caller cancels the run; otherwise it never ends: use runner.stop
+	stop     <-chan struct{} // closed when the caller cancels the run
+	ctx      context.Context // in real time, it ends when the caller cancels the run; otherwise it never ends: use stop
 	alive    *atomic.Uint64  // increased to show the watchdog that the run makes progress; can be nil
 	began    time.Time       // start of Raft time; zero if there are no machines
 	capitals []*capital      // in the charter's order
@@ -102,4 +103,28 @@ func isTriedOrSigned(s *terms.Submission, key []byte) bool {
 func (en *env) addCapital(c *capital) {
 	en.capitals = append(en.capitals, c)
 	en.byID[c.id] = c
+}
+
+// isOverdue reports whether a vote has opened after the date on which it was to close. It then closes
+// within this instant, and a move that has waited for it must not slip in: the date would count for nothing.
+func (en *env) isOverdue(plan string) bool {
+	v := en.state.Outline(plan)
+	if v == nil || v.Outcome != terms.Open {
+		return false
+	}
+	return slices.ContainsFunc(en.scenario.Charter.Procedure(v.Procedure).Stages, func(s terms.Stage) bool {
+		return s.Name == v.Stage && s.Closes != 0 && s.Closes < v.Opened
+	})
+}
+
+// stageOf returns the first stage that asks the capital of an answer. It returns -1 if none does, or for another move.
+func (en *env) stageOf(m *terms.Move) int {
+	charter, v := &en.scenario.Charter, en.state.Outline(m.Plan)
+	procedure := charter.Procedure(v.Procedure)
+	for i, s := range procedure.Stages {
+		if m.IsAnswer() && slices.Contains(slices.Concat(s.Members, charter.Holders(procedure, i, v.Terms)), m.Capital) {
+			return i
+		}
+	}
+	return -1
 }

@@ -9,19 +9,18 @@ import (
 )
 
 // gate holds a move of the script while a fault delays what it answers, such as a vote on a proposal that is not
-// committed yet. It learns what each move answers from a run without faults: see gate_rehearsal.go. It decides
-// whether a move waits, and says in the move's fate what for. It submits nothing and plays no step, and
-// of faults it knows only that there has been one, and who has a quorum.
+// committed yet. The rehearsal tells it what each move answers. It decides whether a move waits, and says in the
+// move's fate what for: see gate_reasons.go. It submits nothing and plays no step. Of faults it knows only that there
+// has been one, and who has a quorum.
 type gate struct {
 	*env
-	topology *topology
-	moves    *moveList
-	triggers *triggers
+	topology  *topology
+	moves     *moveList
+	triggers  *triggers
+	rehearsal *rehearsal
 
-	cues      *cues                       // what the moves of the script answer; nil if that is not needed, or not yet
 	held      []*pending                  // moves that wait for what they answer, the earliest first
 	beforeCue []*pending                  // moves that were recorded before what they answer
-	cued      []scripted                  // with Options.Pause: the moves that have come due since the first fault, and can wait
 	outUntil  map[*capital]terms.Duration // of capitals with a policy: until when each last lacked a quorum, from the start
 }
 
@@ -29,9 +28,7 @@ const waitsForItsCue = "the move it responds to is not committed yet"
 
 // holds is called with each move of the script, outside the rehearsal. If it returns false, the caller makes the move.
 func (g *gate) holds(c *capital, p *pending) bool {
-	if g.options.Pause != nil && g.cues != nil && !p.step.NoWait {
-		g.cued = append(g.cued, scripted{p.step.Move, c.id})
-	}
+	g.rehearsal.noteDue(c, p)
 	if !g.scenario.AnswersWait || !g.topology.faulted || p.step.NoWait {
 		return false
 	}
@@ -100,10 +97,10 @@ func (g *gate) answerLatest(p *pending) {
 
 // comesTooEarly reports whether a fault has delayed what a move of the script answers.
 func (g *gate) comesTooEarly(p *pending) bool {
-	if p.step == nil || p.step.NoWait || g.cues == nil || !g.topology.faulted {
+	if p.step == nil || p.step.NoWait || g.rehearsal.cues == nil || !g.topology.faulted {
 		return false
 	}
-	rehearsed := g.cues.of[scripted{p.step.Move, p.played.Capital}]
+	rehearsed := g.rehearsal.cues.of[scripted{p.step.Move, p.played.Capital}]
 	verdict := hold.Decide(g.stepFacts(p), rehearsed.Cue, g.planFacts(p))
 	return verdict == hold.Wait || verdict == hold.WaitIfRefused && g.wouldRefuse(p.played.Move)
 }
@@ -150,7 +147,7 @@ func (g *gate) cueOf(p *pending) cue {
 	if p.step == nil {
 		return cue{}
 	}
-	x := g.cues.of[scripted{p.step.Move, p.played.Capital}]
+	x := g.rehearsal.cues.of[scripted{p.step.Move, p.played.Capital}]
 	if x.Cue = x.For(g.stepFacts(p)); !x.Reached {
 		return cue{}
 	}
@@ -167,7 +164,7 @@ func (g *gate) isUnrehearsedText(p *pending) bool {
 	if p == nil || p.step == nil || p.played.Fate.Is != FateCounted {
 		return false
 	}
-	return !g.cues.of[scripted{p.step.Move, p.played.Capital}].Accepted
+	return !g.rehearsal.cues.of[scripted{p.step.Move, p.played.Capital}].Accepted
 }
 
 // lastTextOf says what has become of the last proposal or amendment that came due before a move.
@@ -251,30 +248,6 @@ func (g *gate) holdsBack(p *pending, test func(*terms.Move) bool) bool {
 	return slices.ContainsFunc(g.held, held) || slices.ContainsFunc(g.capitals, func(c *capital) bool { return slices.ContainsFunc(c.queue, held) })
 }
 
-// isOverdue reports whether a vote has opened after the date on which it was to close. It then closes
-// within this instant, and a move that has waited for it must not slip in: the date would count for nothing.
-func (g *gate) isOverdue(plan string) bool {
-	v := g.state.Outline(plan)
-	if v == nil || v.Outcome != terms.Open {
-		return false
-	}
-	return slices.ContainsFunc(g.scenario.Charter.Procedure(v.Procedure).Stages, func(s terms.Stage) bool {
-		return s.Name == v.Stage && s.Closes != 0 && s.Closes < v.Opened
-	})
-}
-
-// stageOf returns the first stage that asks the capital of an answer. It returns -1 if none does, or for another move.
-func (g *gate) stageOf(m *terms.Move) int {
-	charter, v := &g.scenario.Charter, g.state.Outline(m.Plan)
-	procedure := charter.Procedure(v.Procedure)
-	for i, s := range procedure.Stages {
-		if m.IsAnswer() && slices.Contains(slices.Concat(s.Members, charter.Holders(procedure, i, v.Terms)), m.Capital) {
-			return i
-		}
-	}
-	return -1
-}
-
 // answers reports whether a move confirms or contests an earlier one: a step that is said to be
 // done, or a report.
 func answers(m, earlier *terms.Move) bool {
@@ -285,4 +258,9 @@ func answers(m, earlier *terms.Move) bool {
 		return earlier.Step == m.Step && (m.Against == "" || m.Against == earlier.Capital)
 	}
 	return earlier.Verb == terms.VerbReport && m.Incident != "" && earlier.Incident == m.Incident
+}
+
+// answersVote reports whether a released move was made before the end of its vote in the rehearsal.
+func (g *gate) answersVote(p *pending) bool {
+	return g.rehearsal.cues.of[scripted{p.step.Move, p.played.Capital}].Phase <= hold.Voting
 }

@@ -12,7 +12,7 @@ import (
 
 // findCause asks the rehearsal why a move that was made does not count.
 func (g *gate) findCause(p *pending) {
-	if p.step == nil || g.cues == nil || !g.topology.faulted {
+	if p.step == nil || g.rehearsal.cues == nil || !g.topology.faulted {
 		return
 	}
 	f := &p.played.Fate
@@ -61,7 +61,7 @@ func (g *gate) hasReplaced(plan string, version int) bool {
 		}
 	}
 	isSameStep := func(a, b *Played) bool { return !a.Policy && a.Pos == b.Pos && a.Capital == b.Capital }
-	return len(texts) > version && slices.EqualFunc(texts[:version], g.cues.texts[plan][:version], isSameStep)
+	return len(texts) > version && slices.EqualFunc(texts[:version], g.rehearsal.cues.texts[plan][:version], isSameStep)
 }
 
 // awaitedStage returns the name of the later stage that an answer to the present text is for, or "".
@@ -171,5 +171,5 @@ func (g *gate) confirmEarly() {
 
 // isBeforeCue reports whether the plan of a scripted move has not come as far as in the rehearsal.
 func (g *gate) isBeforeCue(p *pending) bool {
-	return g.progressOf(p.played.Plan).IsBehind(g.cues.of[scripted{p.step.Move, p.played.Capital}].Progress)
+	return g.progressOf(p.played.Plan).IsBehind(g.rehearsal.cues.of[scripted{p.step.Move, p.played.Capital}].Progress)
 }

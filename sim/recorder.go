@@ -10,13 +10,14 @@ import (
 )
 
 // recorder takes what the machines have committed into the run's own state, record and timeline. It decides which
-// move an entry belongs to, and gives that move its result and its fate. It shows each entry to the gate and the
-// triggers, which only take notes: no step is played and no move is made while it works.
+// move an entry belongs to, and gives that move its result and its fate. It shows each entry to the triggers, the
+// rehearsal and the gate, which only take notes: no step is played and no move is made while it works.
 type recorder struct {
 	*env
-	machines *machines
-	triggers *triggers
-	gate     *gate
+	machines  *machines
+	triggers  *triggers
+	rehearsal *rehearsal
+	gate      *gate
 }
 
 // settle waits until the machines are idle, and collects what they have done.
@@ -134,7 +135,7 @@ func (rec *recorder) endMove(p *pending, at terms.Instant) {
 	f.AfterVote = m.IsAnswer() && slices.Contains(rec.adopted, m.Plan)
 	if m.Code == "" {
 		f.Is, f.Missed = FateCounted, deadline.OfCounted(f.Missed)
-		rec.gate.learnText(m)
+		rec.rehearsal.learnText(m)
 		return
 	}
 	f.Is = FateVoid

@@ -15,6 +15,7 @@ type script struct {
 	agenda    *agenda
 	moves     *moveList
 	triggers  *triggers
+	rehearsal *rehearsal
 	gate      *gate
 	recorder  *recorder
 	submitter *submitter
@@ -66,10 +67,10 @@ func (sc *script) actAs(id string, step *scenarios.Step, settles bool) *Played {
 		p.played.Version = max(1, c.versionOf(plan), c.read[plan]) // never a text that its node has not had
 	}
 	switch {
-	case sc.gate.isLearning():
-		x := sc.gate.cueNow(c, p)
+	case sc.rehearsal.isLearning():
+		x := sc.rehearsal.cueNow(c, p)
 		sc.makeScripted(c, p, true)
-		sc.gate.learnCue(c, p, x)
+		sc.rehearsal.learnCue(c, p, x)
 	case !sc.gate.holds(c, p):
 		sc.makeScripted(c, p, settles)
 	}
@@ -132,8 +133,8 @@ func (sc *script) seconds(id string, step *scenarios.Step, first *Played) bool {
 		return false
 	case first.Index > 0:
 		return sc.state.IsAsked(first.Plan, id) || sc.joinsAgreement(id, first)
-	case sc.scenario.AnswersWait && sc.gate.cues != nil:
-		return sc.gate.isRehearsed(step.Others, id) || !sc.gate.isRehearsed(step.Move, first.Capital)
+	case sc.scenario.AnswersWait && sc.rehearsal.cues != nil:
+		return sc.rehearsal.isRehearsed(step.Others, id) || !sc.rehearsal.isRehearsed(step.Move, first.Capital)
 	}
 	return true
 }
@@ -148,7 +149,7 @@ func (sc *script) beginFault(step *scenarios.Step) {
 	if step.For != nil && *step.For == 0 { // it is over before it begins
 		return
 	}
-	sc.players.keepDelays(sc.gate.prepareCues())
+	sc.players.keepDelays(sc.rehearsal.prepareCues())
 	sc.injector.begin(step)
 	sc.settleAfterFault(step)
 }
