@@ -1,15 +1,20 @@
-// # One move through the runner
+// # The parts of the runner
+//
+// play.go begins a run. runner.go has its loop, and lists its parts. Each part is an unexported type, in the file
+// of its name. Further files of a part begin with that name, too.
 //
 // Take {when: {recorded: amend}, veto: truce, by: south}, while a partition cuts South off.
 //
-//  1. play.go begins the run. runner.go takes one event after another from its agenda.
-//  2. After each event, triggers.go asks judge.go whether the amendment is recorded. Then the step goes on the agenda.
-//  3. moves_waiting.go holds the move while a fault delays what it answers.
-//  4. moves.go queues it at its capital, and submits it. Without a quorum (quorum.go), it tries again after each event.
-//  5. faults.go ends the partition. If the move would now count for a later vote, moves_late.go refuses it.
-//  6. Otherwise the nodes commit it. world.go waits until they are idle, and adds it to the record.
-//  7. finish.go gives it its fate, has the judge check the expectations, and fills in report.go.
+//  1. The runner takes one event after another from the agenda.
+//  2. After each event, the triggers ask the evaluator whether the amendment is recorded. Then the step goes on the agenda.
+//  3. The script turns the step into a move, which the list in moves.go keeps until it has a result.
+//  4. The rehearsal knows what the move answers. The gate holds the move while a fault delays that.
+//  5. The submitter sends it to South's node. Without a quorum, the runner has it tried again after each event.
+//  6. The injector ends the partition. If the move would now count for a later vote, the submitter refuses it.
+//  7. Otherwise the machines commit it. The recorder adds it to the record, and gives it its fate.
+//  8. The reporter checks the expectations, and completes the [Report].
 //
-// policies.go, programs.go and pause.go are the other sources of moves. world_raft.go runs the machines on Raft,
-// and world_direct.go computes what they would record. watch.go passes their events on, for traces and pages.
+// The players (policies and programs) and pause.go are the other sources of moves. world_raft.go runs the machines
+// on Raft, and world_direct.go computes what they would record, for the runs of compiled.go. watch.go passes their
+// events on, for traces and pages.
 package sim

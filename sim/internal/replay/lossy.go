@@ -6,7 +6,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 )
 
-// A capital makes all its tries over a lossy link at one instant of the talks: see sim/moves.go. So a
+// A capital makes all its tries over a lossy link at one instant of the talks: see sim/submitter.go. So a
 // moderate loss costs only Raft's time, like a mild delay, and the model leaves it out.
 
 // The limits within which a test compares the model with real Raft.
