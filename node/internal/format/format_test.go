@@ -3,6 +3,7 @@ package format
 import (
 	"crypto/sha256"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -65,6 +66,17 @@ func TestNewest(t *testing.T) {
 		_, err := terms.DecodeSubmission([]byte(name + "\n"))
 		if known := !strings.Contains(err.Error(), name); known != (n <= newestSubmission) {
 			t.Errorf("newestSubmission is %d, but for format %d, package terms says: %v", newestSubmission, n, err)
+		}
+	}
+}
+
+// An earlier release would refuse a move with a new verb while this one applies it, so their states would differ.
+func TestANewVerbHasANewFormat(t *testing.T) {
+	released := strings.Fields(`propose amend consent object abstain veto lift call withdraw pledge unpledge
+		leave return report denounce extend do confirm say`)
+	for _, verb := range terms.Verbs() {
+		if !slices.Contains(released, string(verb)) && Of(entryOf(t, terms.Move{Verb: verb})) <= OwnWords {
+			t.Errorf("the verb %s needs a new format: see “Different versions” in node/DESIGN.md", verb)
 		}
 	}
 }

@@ -52,6 +52,7 @@ func TestEveryKindOfFault(t *testing.T) {
 			}
 			film := filmOf(run)
 			checkFaultHasWords(t, &film, run.Scenario, fault)
+			checkFaultHasRow(t, run)
 			if !isDrawn(film.Course, last) {
 				t.Errorf("the timeline has no span or mark for it, and none that it ends: %+v", film.Course)
 			}
@@ -84,4 +85,23 @@ func isDrawn(c *course, index int) bool {
 		return (is(s.Step) || is(s.EndStep)) && hasLabel && (s.Open || s.To > s.From)
 	})
 	return hasSpan || slices.ContainsFunc(c.Marks, func(m mark) bool { return m.Kind == markFault && is(m.Step) })
+}
+
+// checkFaultHasRow checks that each row of a fault or repair says more than whom it strikes.
+func checkFaultHasRow(t *testing.T, run *Run) {
+	t.Helper()
+	var out strings.Builder
+	if err := report.Text(&out, &report.Run{Scenario: run.Scenario, Report: run.Report}, report.Options{}); err != nil {
+		t.Fatal(err)
+	}
+	rows := regexp.MustCompile(`(?:fault|repair): (.*)`).FindAllStringSubmatch(out.String(), -1)
+	if len(rows) == 0 {
+		t.Errorf("the report has no row for it:\n%s", &out)
+	}
+	targets := regexp.MustCompile(`[A-Z]\w+('s)?|\b(nodes?|and|from|to|by)\b|\d\S*|\PL`)
+	for _, row := range rows {
+		if targets.ReplaceAllString(row[1], "") == "" {
+			t.Errorf("the row %q does not say what happens: add words to nodesDo or linksDo in package report", row[0])
+		}
+	}
 }
