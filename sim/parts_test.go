@@ -34,6 +34,42 @@ func TestAPartUsesOnlyPartsAboveIt(t *testing.T) {
 	}
 }
 
+// A part could also reach a later one through a parameter, or through a field of something that is no part.
+func TestAPartCallsOnlyPartsAboveIt(t *testing.T) {
+	files, fset, info, _ := checkSource(t)
+	places := map[string]int{"runner": len(parts())}
+	for i, part := range parts() {
+		places[part.Name()] = i
+	}
+	for _, file := range files {
+		for _, decl := range file.Decls {
+			f, ok := decl.(*ast.FuncDecl)
+			if !ok {
+				continue
+			}
+			place, isPart := places[receiverOf(f)]
+			if !isPart {
+				continue
+			}
+			for n := range ast.Preorder(f) {
+				id, _ := n.(*ast.Ident)
+				if used := typeNameOf(info.Uses[id]); places[used] > place {
+					t.Errorf("%s: %s uses %s, which is not above it", fset.Position(id.Pos()), receiverOf(f), used)
+				}
+			}
+		}
+	}
+}
+
+// typeNameOf returns the name of an object's type, without a pointer. The object can be nil.
+func typeNameOf(o types.Object) string {
+	if o == nil {
+		return ""
+	}
+	unqualified := func(*types.Package) string { return "" }
+	return strings.TrimPrefix(types.TypeString(o.Type(), unqualified), "*")
+}
+
 // writers has the types whose fields are not changed by their own methods alone, and the other types that may do so.
 var writers = map[string][]string{
 	"evaluator": {"judge"},

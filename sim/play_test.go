@@ -498,3 +498,16 @@ script:
 		t.Errorf("the timeline has %d moves, want 3", moves)
 	}
 }
+
+func TestAutomaticHorizonDoesNotWaitForAnAgreedStart(t *testing.T) {
+	r := playText(t, `format: 2
+capitals: [north, south]
+procedure: {rule: unanimous, window: 9d}
+plans: {truce: {starts: 60d}}
+script: [{at: day 1, propose: truce, by: north}, {at: day 3, consent: truce, by: south}]
+expect: [{plan: truce, is: awaiting}]
+`)
+	if f := r.Findings[0]; !f.Held {
+		t.Errorf("want a plan that awaits its start, got %s", f.Found)
+	}
+}

@@ -1,15 +1,10 @@
 package sim
 
 import (
-	"bytes"
 	"encoding/json"
-	"errors"
 	"fmt"
-	"path/filepath"
 	"slices"
 	"strconv"
-	"strings"
-	"time"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
@@ -23,41 +18,12 @@ import (
 // after a delay in scenario time, which the scenario sets with replies_in. If the program exceeds
 // no time limit, its speed does not change the outcome. If a program fails, the run ends.
 
-// ErrPrograms is returned by Play if programs play capitals in the scenario, and Options.Programs
-// does not allow this.
-var ErrPrograms = errors.New("this scenario runs external programs. If you trust them, " +
-	`pass --allow-programs to "parley run" or "parley lesson report"`)
-
 // The limits for a program in a run.
 const (
 	maxProgramMoves = 16           // how many moves one answer can have
 	maxProgramAsks  = 10_000       // how often one program can be asked in a run
 	minProgramWake  = terms.Minute // the shortest "wake" that a program can send: see players_protocol.go
 )
-
-// MaxPatience is the greatest value of Options.Patience that has an effect.
-const MaxPatience = 24 * time.Hour
-
-// limits returns the limits for the programs of a run.
-func (o *Options) limits() agent.Limits {
-	l := agent.DefaultLimits()
-	if p := min(o.Patience, MaxPatience); p > 0 {
-		l.Hello, l.Answer, l.Total = p, p, (maxProgramAsks+2)*p
-	}
-	return l
-}
-
-// Programs returns the commands of the programs that play capitals, such as [python3, capital.py].
-// The keys of the map are the ids of the capitals.
-func Programs(s *scenarios.Scenario) map[string][]string {
-	all := map[string][]string{}
-	for i := range s.Parties {
-		if p := s.Parties[i].Policy; p != nil && len(p.Program) > 0 {
-			all[s.Parties[i].Capital] = p.Program
-		}
-	}
-	return all
-}
 
 // ProgramRun says what the program of a capital did in a run.
 type ProgramRun struct {
@@ -98,36 +64,6 @@ func (p *program) takeRefusals(before uint64) (heard []viewMove) {
 		p.refusals = p.refusals[1:]
 	}
 	return heard
-}
-
-// startPrograms starts the programs that play capitals in a scenario. The caller must close them.
-// Do not call startPrograms in virtual time, because the programs have limits in real time.
-func startPrograms(s *scenarios.Scenario, o Options) (map[string]*agent.Agent, error) {
-	commands := Programs(s)
-	if len(commands) > 0 && !o.Programs {
-		return nil, ErrPrograms
-	}
-	if len(commands) == 0 {
-		return nil, nil
-	}
-	dir, err := filepath.Abs(filepath.Dir(s.File))
-	if err != nil {
-		return nil, err
-	}
-	all := map[string]*agent.Agent{}
-	for id, command := range commands {
-		all[id] = agent.Start(command, dir, o.limits())
-	}
-	return all, nil
-}
-
-// addLogs ends the programs, so that their last words have arrived, and adds their logs to the report.
-func addLogs(report *Report, agents map[string]*agent.Agent) {
-	for i := range report.Programs {
-		p := &report.Programs[i]
-		agents[p.Capital].Close()
-		p.Log = agents[p.Capital].Log()
-	}
 }
 
 // assignPrograms assigns each program to its capital.
@@ -306,135 +242,4 @@ func (pl *players) programFailed(c *capital, why error) {
 	c.program.report.Fault, pl.halted = why.Error(), true
 	pl.report.Timeline = append(pl.report.Timeline, Item{Kind: ItemProgram, At: pl.now, RaftAt: pl.raftTime(), Capital: c.id,
 		Text: why.Error()})
-}
-
-// programReply is a program's answer to a line with "type": "view".
-type programReply struct {
-	moves []programMove
-	wake  terms.Duration // time until the program is asked again, even if nothing happens; 0: not set
-}
-
-// programMove is one move of an answer.
-type programMove struct {
-	move    terms.Move
-	written string // as the program wrote it
-	wrong   string // which value its term cannot have; "" if the move can be sent
-}
-
-// readHello returns the version of the protocol with which a program greets.
-func readHello(line []byte) (int, error) {
-	var h struct {
-		Type     string `json:"type"`
-		Protocol int    `json:"protocol"`
-	}
-	if err := json.Unmarshal(line, &h); err != nil || h.Type != "hello" || h.Protocol != protocol1 && h.Protocol != protocol2 {
-		return 0, fmt.Errorf(`the program's first line must be {"type": "hello", "protocol": 2}, or the same with 1, but it is %#q`, clipped(string(line), quotedLength))
-	}
-	return h.Protocol, nil
-}
-
-// How many characters of a program's text, and of a message that quotes it, go into a report.
-const (
-	quotedLength  = 80
-	messageLength = 400
-)
-
-// clipped returns valid UTF-8 of at most the given number of characters, and "…" if s has more.
-func clipped(s string, most int) string {
-	s = strings.ToValidUTF8(s, "?")
-	if r := []rune(s); len(r) > most {
-		return string(r[:most]) + "…"
-	}
-	return s
-}
-
-// read parses a program's answer to a view, such as {"moves": [], "wake": "6h"}.
-func (p *program) read(line []byte) (*programReply, error) {
-	var a struct {
-		Moves []json.RawMessage `json:"moves"`
-		Wake  string            `json:"wake"`
-	}
-	d := json.NewDecoder(bytes.NewReader(line))
-	// Other keys are ignored only beside "moves": {"error": "rate limit"} must not count as silence.
-	if p.protocol == protocol1 || json.Unmarshal(line, &a) != nil || a.Moves == nil {
-		d.DisallowUnknownFields()
-	}
-	if err := d.Decode(&a); err != nil || d.InputOffset() < int64(len(bytes.TrimRight(line, " \t\r\n"))) {
-		return nil, fmt.Errorf(`expected {"moves": [...]} or {"moves": [...], "wake": "6h"}, got %#q`,
-			clipped(string(line), quotedLength))
-	}
-	if len(a.Moves) > maxProgramMoves {
-		return nil, fmt.Errorf("it has %d moves, but at most %d are allowed", len(a.Moves), maxProgramMoves)
-	}
-	reply := &programReply{}
-	for i, raw := range a.Moves {
-		m, err := p.readMove(string(raw))
-		if err != nil {
-			return nil, fmt.Errorf("move %d: %s", i+1, clipped(err.Error(), messageLength))
-		}
-		reply.moves = append(reply.moves, m)
-	}
-	if a.Wake != "" {
-		wake, err := scenarios.ReadDuration(a.Wake)
-		if err != nil || wake < minProgramWake {
-			return nil, fmt.Errorf("\"wake\" must be a duration of a minute or more, such as 6h, not %q", clipped(a.Wake, quotedLength))
-		}
-		reply.wake = wake
-	}
-	return reply, nil
-}
-
-// readMove parses one move of an answer.
-func (p *program) readMove(written string) (programMove, error) {
-	m, err := p.words.Move("", p.party.Capital, written)
-	if err == nil || p.protocol == protocol1 {
-		return programMove{move: m, written: written}, err
-	}
-	if m, ok := p.words.WrongValue(p.party.Capital, written); ok {
-		return programMove{move: m, written: written, wrong: "invalid value for the term: " + clipped(err.Error(), messageLength)}, nil
-	}
-	return programMove{}, err
-}
-
-// The comment of a policy names its red lines, needs, points or walk-away. It is part of the
-// record's hash, so it stays there, but a program must not learn these limits from it.
-
-// comment is the text of a move, with its capital.
-type comment struct{ capital, text string }
-
-// keepPrivate notes what programs are told in place of the comment of a policy's move about a plan.
-func (pl *players) keepPrivate(c *capital, m *terms.Move, plan string, version int) {
-	if m.Text == "" {
-		return
-	}
-	if pl.publicComments == nil {
-		pl.publicComments = map[comment]string{}
-	}
-	public := ""
-	if m.Verb == terms.VerbSay { // that it holds back is an answer; what it needs is secret
-		public = policy.Grounds{Plan: plan, Version: version}.Comment()
-	}
-	pl.publicComments[comment{c.id, m.Text}] = public
-}
-
-// publicMove returns a move as a program may know it.
-func (pl *players) publicMove(m terms.Move) *terms.Move {
-	if public, ok := pl.publicComments[comment{m.Capital, m.Text}]; ok {
-		m.Text, m.Signature = public, nil
-	}
-	return &m
-}
-
-// publicState returns the state after the first n moves of the record, as a program may know it.
-// The moves are applied anew, since vetoes and reasons repeat their comments.
-func (pl *players) publicState(p *program, n uint64) *terms.State {
-	if p.state == nil || p.state.Sequence() > n { // a machine that has restarted can know less than before
-		p.state = terms.New(terms.Options{NoHashes: true, Verify: func(*terms.Submission, []byte) bool { return true }})
-	}
-	for i := range pl.report.Record {
-		if e := &pl.report.Record[i]; e.Result.Sequence > p.state.Sequence() && e.Result.Sequence <= n {
-			p.state.Apply(pl.publicMove(e.Move))
-		}
-	}
-	return p.state
 }

@@ -66,12 +66,14 @@ func (sc *script) actAs(id string, step *scenarios.Step, settles bool) *Played {
 	if plan := step.Move.Plan; step.NoWait && lacksVersion(step.Move) && sc.state.Version(plan) > 0 {
 		p.played.Version = max(1, c.versionOf(plan), c.read[plan]) // never a text that its node has not had
 	}
-	switch {
-	case sc.rehearsal.isLearning():
+	if sc.rehearsal.isLearning() {
 		x := sc.rehearsal.cueNow(c, p)
 		sc.makeScripted(c, p, true)
 		sc.rehearsal.learnCue(c, p, x)
-	case !sc.gate.holds(c, p):
+		return p.played
+	}
+	isHeld := sc.gate.holdIfEarly(c, p)
+	if !isHeld {
 		sc.makeScripted(c, p, settles)
 	}
 	return p.played
@@ -154,7 +156,7 @@ func (sc *script) beginFault(step *scenarios.Step) {
 	sc.settleAfterFault(step)
 }
 
-// endFault ends a fault whose time is over.
+// endFault ends a fault whose time is over: see injector_ends.go.
 func (sc *script) endFault(f *timedFault) {
 	sc.injector.end(f)
 	sc.settleAfterFault(f.step)

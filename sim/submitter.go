@@ -60,7 +60,7 @@ func (sub *submitter) submitScripted(c *capital, p *pending, wait bool) bool {
 	sub.noteMeaning(c, p)
 	if p.isTriedOnce() && sub.wouldWait(c) {
 		p.played.Tries++
-		sub.holdBack(c, p, false)
+		sub.failTry(c, p, false)
 		return false
 	}
 	sub.moves.push(c, p)
@@ -155,7 +155,7 @@ func (sub *submitter) finishMove(c *capital, p *pending, s tryResult) bool {
 		p.number = s.receipt.Number
 	}
 	if s.isUnknown() {
-		sub.holdBack(c, p, s.receipt.MayBeRecorded)
+		sub.failTry(c, p, s.receipt.MayBeRecorded)
 		sub.machines.giveUpOnMove(c)
 		return false
 	}
@@ -194,31 +194,6 @@ func (sub *submitter) canAnyRecord() bool {
 	return !isModel || !w.grouped || slices.ContainsFunc(sub.capitals, canMove)
 }
 
-// tickClock records a clock move: a move that only says what time it is. When the machines apply
-// it, the deadlines that are due take effect. If no capital can record the clock move now,
-// tickClock sets sub.stalled.
-func (sub *submitter) tickClock() {
-	sub.stalled = true
-	for _, c := range sub.capitals {
-		if len(c.queue) == 0 && sub.machines.canRecord(c) && sub.tickClockAt(c, sub.now) {
-			return
-		}
-	}
-}
-
-// tickClockAt lets one capital record a clock move, and reports whether it could.
-func (sub *submitter) tickClockAt(c *capital, at terms.Instant) bool {
-	clock := terms.Move{Capital: c.id, Conference: sub.scenario.Charter.Conference, Verb: terms.VerbClock, Time: at}
-	receipt, err := c.machine.Submit(sub.ctx, clock, submitTimeout)
-	if err != nil || receipt.Outcome != node.Recorded {
-		return false
-	}
-	sub.machines.acknowledge(c, &receipt)
-	sub.stalled = false
-	sub.recorder.settle()
-	return true
-}
-
 // A move in a script waits for a quorum. With "retry: false" it gives up, like one that is typed on a cluster.
 
 // wouldWait reports whether a new move of a capital would have to wait for the end of a fault.
@@ -227,8 +202,8 @@ func (sub *submitter) wouldWait(c *capital) bool {
 	return isBehindAnother || sub.options.On != Direct && !sub.machines.canRecord(c)
 }
 
-// holdBack reports a try that has failed, and gives the move up if that was its only one.
-func (sub *submitter) holdBack(c *capital, p *pending, sent bool) {
+// failTry reports a try that has failed, and gives the move up if that was its only one.
+func (sub *submitter) failTry(c *capital, p *pending, sent bool) {
 	sub.moves.reportWait(c, p, sub.machines.whyNotRecorded(c), sent)
 	if !p.isTriedOnce() && sub.machines.isUnanswered(c) && sub.machines.dependsOnChance(c) {
 		p.played.OutOfTries = true

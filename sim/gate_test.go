@@ -1,6 +1,7 @@
 package sim_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -167,5 +168,111 @@ script:
 		if got := r.Plans[0].Outcome; got != want {
 			t.Errorf("the plan is %s, want %s, with\n%s", got, want, rest)
 		}
+	}
+}
+
+func TestAFallbacksVetoWaitsForItsStage(t *testing.T) {
+	const file = `format: 2
+capitals: [north, south, isle, %s, hill]
+procedure:
+  stages:
+    - {name: draft, members: [isle, lake], rule: unanimous, window: 4d}
+    - {name: signing, members: [north, south], rule: unanimous, window: 4d, silence: consent}
+plans: {truce: {}, pause: {}}
+script:
+  - {at: 0h, propose: truce, by: isle}
+  - {at: 12h, crash: lake, for: %s}
+  - {when: {plan: truce, is: failed}, propose: pause, by: isle}
+  - {when: {plan: truce, is: failed}, after: 2d, veto: pause, by: south}
+%s`
+	const consents = `  - {at: 1d, consent: truce, by: lake}
+  - {when: {plan: truce, is: failed}, after: %s, consent: pause, by: lake}
+`
+	const policy = "{lake: {policy: {replies_in: 1d}}}"
+	for _, c := range []struct {
+		name, lake, down, steps string
+		want                    terms.Outcome
+	}{
+		{"a move is delayed", "lake", "6d", fmt.Sprintf(consents, "1d"), terms.Rejected},
+		{"a policy is down", policy, "6d", "", terms.Rejected},
+		{"a policy was down", policy, "5d", "", terms.Rejected},
+		{"it is simply too early", "lake", "4d", fmt.Sprintf(consents, "3d"), terms.Adopted},
+	} {
+		r := play(t, parseText(t, fmt.Sprintf(file, c.lake, c.down, c.steps)), sim.Options{})
+		if got := r.Plans[1].Outcome; got != c.want {
+			t.Errorf("%s: the fallback is %s, want %s", c.name, got, c.want)
+		}
+	}
+}
+
+func TestAnswersWait(t *testing.T) {
+	const adopt = "{at: 0h, propose: truce, by: london}, {at: 1d, consent: truce, by: [kyiv, moscow]}, "
+	for name, c := range map[string]struct {
+		script, expect string
+		early          bool // without the key, a move comes too early
+	}{
+		"for the proposal": {"{at: 0h, crash: london, for: 3d}, " + adopt, "{plan: truce, outcome: adopted, within: 3d}", true},
+		"for an amendment": {"{at: 0h, propose: truce, by: london}, {at: 1h, isolate: london, for: 1d}, {at: 2h, amend: truce, set: {x: b}, by: london}, {at: 1d, consent: truce, by: [kyiv, moscow]}",
+			"{plan: truce, outcome: adopted, version: 2}", true},
+		"for a text that it has not heard of": {"{at: 0h, propose: truce, by: london}, {at: 1h, isolate: kyiv, for: 1d}, {at: 2h, amend: truce, set: {x: b}, by: london}, {at: 1d, consent: truce, by: [kyiv, moscow]}",
+			"{plan: truce, outcome: adopted, version: 2}", true},
+		"for the next stage": {"{at: 0h, propose: treaty, by: london}, {at: 0h, crash: moscow, for: 1d}, {at: 1h, consent: treaty, by: [kyiv, moscow]}, {at: 2h, consent: treaty, by: [kyiv, paris]}",
+			"{plan: treaty, outcome: adopted}", true},
+		"for the agreement": {"{at: 1d, crash: moscow, for: 1d}, " + adopt + "{at: 1d1h, do: leave, by: [kyiv, moscow]}, {at: 1d2h, confirm: leave, by: paris}",
+			"{step: leave, is: done}", true},
+		"for each part of a step": {adopt + "{at: 2d, crash: moscow, for: 1d}, {at: 2d, do: leave, by: [kyiv, moscow]}, {at: 2d1h, confirm: leave, by: paris}",
+			"{step: leave, is: done}", true},
+		"for the objection to a step": {adopt + "{at: 2d, crash: kyiv, for: 1d}, {at: 2d, do: leave, by: [kyiv, moscow]}, {at: 2d1h, object: leave, against: kyiv, by: paris}, " +
+			"{at: 2d2h, do: leave, by: kyiv}, {at: 2d3h, confirm: leave, by: paris}", "{step: leave, is: done}", true},
+		"for an objection that is held back, too": {adopt + "{at: 2d, crash: kyiv, for: 1d}, {at: 2d, crash: paris, for: 2d}, {at: 2d, do: leave, by: [kyiv, moscow]}, " +
+			"{at: 2d1h, object: leave, against: kyiv, by: paris}, {at: 2d2h, do: leave, by: kyiv}, {at: 2d3h, confirm: leave, by: paris}", "{step: leave, is: done}", true},
+		"not for another answer": {"{at: 0h, propose: motion, by: london}, {at: 0h, crash: paris}, {at: 1h, consent: motion, by: [paris, kyiv]}, {at: 2h, consent: motion, by: moscow}",
+			"{plan: motion, outcome: adopted, within: 2h}", false},
+		"not if it is meant to be early": {"{at: 0h, crash: paris}, {at: 0h, consent: truce, by: kyiv}, {at: 1h, propose: truce, by: london}",
+			"{refused: consent}", false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			script := "script: [" + strings.TrimSuffix(c.script, ", ") + "]\n"
+			isEarly := func(it sim.Item) bool { return it.Kind == sim.ItemMove && it.Move.Early }
+			if r := playHeld(t, script+"answers_wait: true\nexpect: ["+c.expect+"]", 1); slices.ContainsFunc(r.Timeline, isEarly) {
+				t.Error("with the key, a move came too early")
+			}
+			expect := c.expect
+			if c.early {
+				expect = strings.TrimSuffix(expect, "}") + ", not: true}"
+			}
+			if r := playHeld(t, script+"expect: ["+expect+"]", 1); slices.ContainsFunc(r.Timeline, isEarly) != c.early {
+				t.Errorf("without the key, a move is marked as early: %t, want %t", !c.early, c.early)
+			}
+		})
+	}
+}
+
+func TestAnswersThatWaitMissADate(t *testing.T) {
+	for length, want := range map[string]terms.Outcome{"3d": terms.Adopted, "3d1m": terms.Lapsed} {
+		s, err := scenarios.Parse("", []byte(`{scenario: dated, answers_wait: true, capitals: [a, b, c], plans: {deal: {}},
+procedures: {p: {stages: [{members: [b, c], rule: unanimous, window: 2025-01-03}]}},
+script: [{at: 0h, crash: a, for: `+length+`}, {at: 0h, propose: deal, by: a}, {at: 1d, consent: deal, by: [b, c]}]}`))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := play(t, s, sim.Options{}).Plans[0].Outcome; got != want {
+			t.Errorf("with the proposer down for %s, the plan is %s, want %s", length, got, want)
+		}
+	}
+}
+
+// TestDelaysStayIfAnswersWait checks that a proposal that is a minute late gets its answers a minute later.
+func TestDelaysStayIfAnswersWait(t *testing.T) {
+	decided := func(length string) int64 {
+		s, err := scenarios.Parse("", []byte(`{scenario: late, answers_wait: true, capitals: {a: , b: {policy: {replies_in: 1h..9d}}, c: },
+procedures: {p: {stages: [{members: b, rule: unanimous}]}}, plans: {deal: {}}, script: [{at: 0h, crash: a, for: `+length+`}, {at: 0h, propose: deal, by: a}]}`))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return int64(play(t, s, sim.Options{}).Plans[0].DecidedAt)
+	}
+	if got := decided("1min") - decided("0h"); got != 60 {
+		t.Errorf("the answer came %d seconds later, want 60", got)
 	}
 }

@@ -1,0 +1,31 @@
+package sim
+
+import (
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// tickClock records a clock move: a move that only says what time it is. When the machines apply
+// it, the deadlines that are due take effect. If no capital can record the clock move now,
+// tickClock sets sub.stalled.
+func (sub *submitter) tickClock() {
+	sub.stalled = true
+	for _, c := range sub.capitals {
+		if len(c.queue) == 0 && sub.machines.canRecord(c) && sub.tickClockAt(c, sub.now) {
+			return
+		}
+	}
+}
+
+// tickClockAt lets one capital record a clock move, and reports whether it could.
+func (sub *submitter) tickClockAt(c *capital, at terms.Instant) bool {
+	clock := terms.Move{Capital: c.id, Conference: sub.scenario.Charter.Conference, Verb: terms.VerbClock, Time: at}
+	receipt, err := c.machine.Submit(sub.ctx, clock, submitTimeout)
+	if err != nil || receipt.Outcome != node.Recorded {
+		return false
+	}
+	sub.machines.acknowledge(c, &receipt)
+	sub.stalled = false
+	sub.recorder.settle()
+	return true
+}
