@@ -1,7 +1,6 @@
 package report
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -11,7 +10,6 @@ import (
 	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
 	"github.com/parley-sim/parley/sim/internal/analyst/tabled"
 	"github.com/parley-sim/parley/sim/internal/core/bargain"
-	"github.com/parley-sim/parley/sim/report/internal/rename"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -176,122 +174,4 @@ func addUnlisted(texts *tabled.Texts, s *scenarios.Scenario, x *terms.Term, list
 			texts.Add("Wording", wording.Text)
 		}
 	}
-}
-
-// WithoutIDs returns copies of versions that [Run.For] has made, with ids that are made from the titles.
-// Pages and prose for a party are written from such a copy, so that no printer has to hide an id.
-// [Text] makes its own. If there are several versions, they must be of one scenario, and get the same ids.
-func WithoutIDs(versions ...*Run) []*Run {
-	titles := rename.Titles{}
-	for _, v := range versions {
-		titles.Add(v.Scenario, v.record())
-	}
-	table := rename.New(rename.In(listOf(versions, contentOf)), titles)
-	return listOf(versions, func(v *Run) *Run { return v.renamed(table) })
-}
-
-// Reader returns the id of the capital for which a version is, or [scenarios.Everyone]. For other runs it returns "".
-func Reader(version *Run) string { return version.party }
-
-func (r *Run) record() []terms.Entry {
-	if r.Report == nil {
-		return nil
-	}
-	return r.Report.Record
-}
-
-// content has the parts of a version from which the rest follows.
-type content struct {
-	Plans    []scenarios.Plan // first, so that their procedures get the first numbers
-	Moves    []terms.Move     // without the founding
-	Scenario *scenarios.Scenario
-	Timeline []sim.Item
-	Waits    []sim.Wait
-	Unheard  []sim.Unheard
-}
-
-func contentOf(version *Run) content {
-	c := content{Plans: version.Scenario.Plans, Scenario: version.Scenario}
-	for _, e := range version.record() {
-		if e.Move.Charter == nil {
-			c.Moves = append(c.Moves, e.Move)
-		}
-	}
-	if r := version.Report; r != nil {
-		c.Timeline, c.Waits, c.Unheard = r.Timeline, r.Waits, r.Unheard
-	}
-	return c
-}
-
-func (r *Run) renamed(table rename.Table) *Run {
-	version := *r
-	version.Scenario, version.position = rename.Apply(table, r.Scenario), rename.Apply(table, r.position)
-	version.party = table.Of(rename.ID{Kind: rename.Capital, Name: r.party})
-	if r.Report != nil {
-		version.Report = replayRenamed(r.Report, table)
-		version.Report.Scenario = version.Scenario
-	}
-	return &version
-}
-
-// replayRenamed applies the renamed moves again, because the rules quote ids in the sentences of their results.
-func replayRenamed(old *sim.Report, table rename.Table) *sim.Report {
-	r := *old
-	r.Record, r.Timeline, r.Moves = nil, nil, sim.MoveCounts{}
-	r.Waits, r.Unheard = rename.Apply(table, old.Waits), rename.Apply(table, old.Unheard)
-	r.Programs = rename.Apply(table, old.Programs)
-	played := map[uint64]*sim.Played{}
-	for _, it := range old.Timeline {
-		if it.Kind == sim.ItemMove {
-			played[it.Move.Index] = it.Move
-		} else if it.Kind != sim.ItemEvents {
-			r.Timeline = append(r.Timeline, rename.Apply(table, it))
-		}
-	}
-	t := &retelling{words: WordsIn(old.Scenario), state: unsignedState(), report: &r}
-	for i := range old.Record {
-		e := &old.Record[i]
-		m := rename.Apply(table, e.Move)
-		grounds := t.words.Grounds(&e.Move)
-		if grounds != nil {
-			m.Text = rename.Apply(table, grounds).Comment()
-		}
-		renamed := rename.Apply(table, played[e.Index])
-		if grounds == nil && t.mustDecode(played[e.Index]) {
-			t.applyWithoutComment(m, renamed, e.Result.Events)
-		} else {
-			t.apply(m, renamed)
-		}
-		t.words.Take(e)
-	}
-	t.finish()
-	return &r
-}
-
-// SenderIDs lists the ids that [JSON] and [Summary] can give a party beside the titles, or returns "".
-func SenderIDs(version *Run) string {
-	if version.whole == nil {
-		return ""
-	}
-	shown, inFile := rename.Titles{}, rename.Titles{}
-	shown.Add(version.Scenario, version.record())
-	inFile.Add(version.whole, version.record())
-	c := contentOf(version)
-	c.Scenario = new(*c.Scenario)
-	c.Scenario.Charter.Procedures = nil // only that of a proposal can go out
-	hasRefusals := slices.ContainsFunc(version.record(), func(e terms.Entry) bool { return e.Result.Refused })
-	var lines []string
-	for _, id := range rename.In(c) {
-		title := cmp.Or(shown[id], inFile[id])
-		isTitle := shown[id] != "" && strings.EqualFold(scenarios.IDFrom(title), id.Name)
-		isUnquoted := id.Kind == rename.Procedure && !hasRefusals // only a refusal names a procedure
-		if !shown.Hides(id) || isTitle || isUnquoted || tabled.IsNeutral(id.Name, title) {
-			continue
-		}
-		line := "\n  " + string(id.Kind) + only(title != "", " "+text.Quoted(title)) + ": " + text.OneLine(id.Name)
-		lines = append(lines, line)
-	}
-	slices.Sort(lines)
-	lines = slices.Compact(lines)
-	return only(lines != nil, "These ids may also be disclosed. Review them before sending."+strings.Join(lines, ""))
 }

@@ -7,13 +7,12 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/report/internal/rows"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
-// This section words what the rules made of a row.
+// This file words what the rules made of a row.
 
 // effects words the events of one instant, below the row of a move.
 func (t *teller) effects(events []terms.Event, m *terms.Move) (all []rows.Effect) {
@@ -199,127 +198,4 @@ func wins(ballot *terms.Ballot, t *terms.Tally) bool {
 		all = append(all, cmp.Or(of[voter.ID], terms.Absent))
 	}
 	return ballot.Wins(all)
-}
-
-// Caption is a row, for a page. Like [Words.Book], all in this file is for Parley's own packages.
-type Caption struct {
-	Step
-	Plain  string   // Text, without what the nodes did
-	Labels []string // the short forms of a move, the longest first
-	Yes    string   // the consents after it: "2/4"
-	Row    string   // a fault or a repair, in the words of the terminal
-
-	move *sim.Played
-	row  rows.Row
-}
-
-// Captioner words the items of a timeline, in their order.
-type Captioner struct {
-	rows  *runTeller
-	nodes *Timeline // for faults and elections, which a page tells in sentences
-}
-
-// Captions words a finished run.
-func Captions(run *Run) (all []Caption) {
-	c := &Captioner{newRunTeller(run), timelineOf(run)}
-	*c.rows.naming = max(*c.rows.naming, titlesFirst)
-	for i := range run.Report.Timeline {
-		for _, x := range c.Item(&run.Report.Timeline[i]) {
-			x.Item = i
-			all = append(all, x)
-		}
-	}
-	for i, end := range c.rows.unended() { // the mark of such a move stands where it was due
-		m := c.rows.waiting[i]
-		if n := slices.IndexFunc(all, func(x Caption) bool { return x.move == m }); n >= 0 {
-			x := &all[n]
-			x.row.Fate = cmp.Or(shortFates[m.Fate.Is], x.row.Fate)
-			x.Labels = c.rows.labels(m, &x.row)
-			x.Lines = append(x.Lines, Line{Text: captionText(&end, end.What)})
-		}
-	}
-	return all
-}
-
-// NewCaptioner begins the captions of a cluster.
-func NewCaptioner(w Words) *Captioner {
-	w.naming = new(titlesFirst)
-	return &Captioner{&runTeller{teller: newTeller(w), run: &Run{Report: &sim.Report{}}}, NewTimeline(w)}
-}
-
-// Record adds an entry of a cluster's record, before its item.
-func (c *Captioner) Record(e *terms.Entry) {
-	r := c.rows.run.Report
-	r.Record = append(r.Record, *e)
-}
-
-// Item words the next item.
-func (c *Captioner) Item(it *sim.Item) (all []Caption) {
-	isOfNodes := it.Kind != sim.ItemEvents && it.Kind != sim.ItemMove
-	switch {
-	case isOfNodes && c.rows.run.NoMachines:
-		return nil
-	case it.Move == nil && (it.Kind != sim.ItemEvents || len(it.Events) == 0):
-		c.rows.at(it.At)
-		for _, step := range c.nodes.Steps(it) {
-			all = append(all, Caption{Step: step, Plain: step.Text})
-		}
-		if it.Fault != nil && all != nil {
-			all[0].Row = text.OneLine(c.rows.ofNodes(it))
-		}
-		return all
-	}
-	for _, row := range c.rows.item(it) {
-		x := c.caption(it, row)
-		x.Machine = isOfNodes
-		all = append(all, x)
-	}
-	return all
-}
-
-// mostInCaption is how many effects stand in the text of a caption. The others are its lines.
-const mostInCaption = 3
-
-func (c *Captioner) caption(it *sim.Item, row rows.Row) Caption {
-	x, origin := Caption{Step: Step{At: it.At, Look: row.Look}, Yes: row.Yes}, ""
-	if row.Kind == rows.Deadline {
-		x.At, x.Due = terms.Instant(row.Reached), terms.Instant(row.Due)
-	} else if m := it.Move; row.Kind == rows.Move {
-		x.move, x.row, x.Labels = m, row, c.rows.labels(m, &row)
-		origin = only(it.Kind == sim.ItemMove && m.Policy, " (automatic)")
-		if makesText(&m.Move) {
-			x.Lines, row.Details = details(AboutText, each(row.Details, text.OneLine)), nil
-		}
-	}
-	if row.IsHeld {
-		x.Lines = append(x.Lines, Line{Text: text.OneLine("This step is waiting for an earlier event; " + howNotToWait)})
-	} else if row.Mark != "" { // a caption has no column for it
-		row.Effects = slices.Insert(row.Effects, 0, rows.Effect{Text: row.Fate})
-	}
-	shown := min(len(row.Effects), mostInCaption)
-	for _, e := range row.Effects[shown:] {
-		x.Lines = append(x.Lines, Line{Text: text.OneLine(e.Text), Look: e.Look})
-	}
-	row.Effects = row.Effects[:shown]
-	x.Text = captionText(&row, row.What+origin)
-	x.Plain = x.Text
-	if row.Plain != "" && row.Plain != row.What {
-		x.Plain = captionText(&row, row.Plain+origin)
-	}
-	return x
-}
-
-// captionText puts the cells of a row into one line.
-func captionText(row *rows.Row, what string) string {
-	switch {
-	case row.IsNoun:
-		what = possessive(row.Who) + " " + what
-	case row.Who == "":
-		what = text.UpperFirst(what)
-	default:
-		what = row.Who + " " + what
-	}
-	line := strings.Join(append([]string{what}, row.Details...), " · ")
-	effects := strings.Join(each(row.Effects, func(e rows.Effect) string { return e.Text }), "; ")
-	return text.OneLine(sentence(line + only(effects != "", " "+arrow+effects)))
 }

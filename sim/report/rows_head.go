@@ -13,7 +13,7 @@ import (
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
-// This section writes what stands above the rows of a run.
+// This file writes what stands above the rows of a run.
 
 func (p *page) label(label string, lines ...string) {
 	rows.Labelled(p.Page, label, text.Plain, lines...)

@@ -13,7 +13,7 @@ import (
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
-// This section words the comparison of two runs.
+// This file words the comparison of two runs.
 
 // Comparison is a table of two runs side by side.
 type Comparison = rows.Comparison

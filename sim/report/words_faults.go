@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
@@ -362,290 +361,65 @@ func (w Words) inFile(pos scenarios.Position) string {
 	return only(w.place(pos) != "", " ("+w.place(pos)+")")
 }
 
-// wouldHave has, for each state of a plan, the words after "would". The keys are those that
-// [Words.State] returns.
-var wouldHave = map[string]string{
-	"NEVER PROPOSED": "never have been proposed", "OPEN": "be open", "VETOED": "have been vetoed", "REJECTED": "have been rejected",
-	"LAPSED": "have lapsed", "WITHDRAWN": "have been withdrawn", "WAITS": "be waiting", "IN FORCE": "be in force",
-	"EXPIRED": "have been adopted and then expired", "COLLAPSED": "have been adopted and then collapsed",
+// faultWords has the words for each kind of fault. Some kinds, such as FaultHeal, end other faults.
+var faultWords = map[scenarios.FaultKind]string{
+	scenarios.FaultCut:       "Links cut",
+	scenarios.FaultIsolate:   "Nodes isolated",
+	scenarios.FaultPartition: "Network partition",
+	scenarios.FaultSlow:      "Links slowed",
+	scenarios.FaultDrop:      "Links dropping messages",
+	scenarios.FaultHold:      "Links stalled",
+	scenarios.FaultRelease:   "Stalled links released",
+	scenarios.FaultHeal:      "Links healed",
+	scenarios.FaultCrash:     "Nodes crashed",
+	scenarios.FaultRestart:   "Nodes restarted",
+	scenarios.FaultWipe:      "Disks lost",
+	scenarios.FaultChair:     "New Raft leader",
+	scenarios.FaultTimeout:   "Election timeout",
 }
 
-// technical says what faults did to a plan, and how it fares without them. It returns "" if there is nothing to say.
-func (w Words) technical(p *account.Plan) string {
-	all := w.Hindrances(p)
-	if all == nil && p.Cause == account.Fault {
-		all = []string{sentence(text.UpperFirst(w.Cause(p)))}
-	} else if eachEnough(p) != "" {
-		all = append(all, "Any one of these faults is enough to change the outcome.")
+// fault writes a fault of machines or lines: "Lines cut: Kyiv - Moscow". If only the messages from
+// Kyiv to Moscow are concerned, it writes "from Kyiv to Moscow".
+func (w Words) fault(f *scenarios.Fault) string {
+	return faultWords[f.Kind] + ": " + w.targets(f) + only(f.Leader != "", ". "+w.Name(f.Leader)+" was the leader") + "."
+}
+
+// targets writes what a fault strikes, and how hard.
+func (w Words) targets(f *scenarios.Fault) string {
+	var what, senders []string
+	receivers := map[string][]string{}
+	for i, l := range f.Links {
+		switch back := slices.Index(f.Links, scenarios.Link{From: l.To, To: l.From}); {
+		case back > i:
+			what = append(what, w.Name(l.From)+" - "+w.Name(l.To))
+		case back < 0:
+			if receivers[l.From] == nil {
+				senders = append(senders, l.From)
+			}
+			receivers[l.From] = append(receivers[l.From], l.To)
+		}
 	}
-	all = append(all, w.Shifts(p)...)
-	if all != nil || p.FailsOtherwise() {
-		all = append(all, w.WithoutFaults(p))
+	for _, from := range senders {
+		what = append(what, "from "+w.Name(from)+" to "+w.ListAll(receivers[from]))
 	}
-	return strings.TrimSpace(strings.Join(all, " "))
-}
-
-// WithoutFaults says in a sentence how a plan fares without the faults of its run, or that this is
-// not known. It can return "". Like [Words.Book], it is for Parley's own packages.
-func (w Words) WithoutFaults(p *account.Plan) string {
-	return w.withoutFaults(p) + only(p.Share == account.NoneNeeded, " Removing just one of these faults is not enough.")
-}
-
-func (w Words) withoutFaults(p *account.Plan) string {
-	switch x := p.Faultless; {
-	case p.WithoutCulprits != nil && p.WithoutCulprits != x: // other faults did not matter
-		rest := account.Plan{View: p.View, Faultless: p.WithoutCulprits, Change: p.ChangeByCulprits}
-		return "Without " + w.theCulprits(p) + ", " + w.wouldHave(&rest) + "."
-	case p.Cause == account.Fault:
-		return "Without " + w.allFailures(p) + ", " + w.wouldHave(p) + "."
-	case p.Cause == account.MaybeFault && w.book.IsForParty():
-		return "This copy does not show whether the fault changed the outcome."
-	case p.Cause == account.MaybeFault:
-		return "It is not known whether the fault changed the outcome."
-	case p.FailsEitherWay():
-		return w.eitherWay(p)
-	case p.CanStillDiffer():
-	case p.Cause == account.Parties && x != nil && sameCourse(p.View.Agreement, x.Agreement):
-		return "Without " + w.theFailures() + ", the outcome would be the same."
+	for _, side := range f.Sides {
+		if len(side) > maxNames {
+			what = append(what, w.List(side))
+		} else {
+			what = append(what, strings.Join(w.names(side), ", "))
+		}
 	}
-	return ""
-}
-
-// wouldHave writes what becomes of a plan without the faults that have changed its fate.
-func (w Words) wouldHave(p *account.Plan) string {
-	x := p.Faultless
-	state, rest, _ := w.State(x)
+	if len(f.Capitals) > 0 {
+		what = append(what, w.List(f.Capitals))
+	}
+	s := cmp.Or(strings.Join(what, " | "), "everything")
 	switch {
-	case w.scenario != nil && account.IsOverdue(x, w.scenario.End()):
-		return "the nodes could not have closed the vote"
-	case account.OtherText(p.View, x):
-		return "different terms would have been adopted"
-	case p.Change == account.ChangedStart && (x.Agreement.Since == 0 || x.Agreement.Since == x.Agreement.Until):
-		return "the agreement would never have been in force"
-	case p.Change == account.ChangedStart:
-		return "the agreement would have been in force from " + w.since(x.Agreement.Since) + " until " + w.since(x.Agreement.Until)
-	case p.Change == account.ChangedExtensions:
-		rest += ", after " + text.Count(x.Agreement.Extensions, "extension")
-	case p.Change == account.ChangedEnd:
-		rest += ", for a different reason"
-	case p.Change == account.ChangedBound:
-		return "the agreement would " + w.wouldBind(p.View, x)
+	case f.LosesEntries:
+		s += ", only for log entries"
+	case f.By != 0:
+		s += " by " + f.By.String()
+	case f.Rate != 0:
+		s += fmt.Sprintf(" (%.3g%%)", f.Rate*100)
 	}
-	return "the plan would " + wouldHave[state] + rest
-}
-
-// harm is the end of the sentence about a hindrance. Those with a plural are about moves, the others about capitals.
-type harm struct{ one, many string }
-
-var harms = map[account.Harm]harm{
-	account.Lost:      {"was not recorded in time", "were not recorded in time"},
-	account.Dropped:   {"was never sent", "were never sent"},
-	account.Delayed:   {"was delayed", "were delayed"},
-	account.Down:      {"could no longer vote", ""},
-	account.NoQuorum:  {"could not commit a vote when the run ended", ""},
-	account.Unheard:   {"did not hear about the vote in time", ""},
-	account.HeardLate: {"heard about the vote late", ""},
-	account.Outage:    {"may have been unable to vote for some or all of the voting window", ""},
-
-	account.MissedAmendment: {"had not received the amendment, and voted on an older version", ""},
-	account.MissedProposal:  {"had not received the new proposal, and voted on an older version", ""},
-}
-
-// harmOrder is the order of these sentences.
-var harmOrder = []account.Harm{
-	account.Lost, account.Dropped, account.Delayed, account.Down, account.NoQuorum, account.Unheard, account.HeardLate, account.Outage,
-	account.MissedAmendment, account.MissedProposal,
-}
-
-// harmOf words a hindrance. Nothing is late before its deadline has passed.
-func (w Words) harmOf(h *account.Hindrance) harm {
-	switch goesOn := !w.book.HasEnded(); {
-	case h.GivenUp && h.Pending:
-		return harm{"was not recorded", "were not recorded"}
-	case !h.Pending:
-	case h.Is == account.Lost && goesOn:
-		return harm{"has not been recorded yet", "have not been recorded yet"}
-	case h.Is == account.Lost:
-		return harm{"was still not recorded when the run ended", "were still not recorded when the run ended"}
-	case h.Is == account.Down && goesOn:
-		return harm{one: "cannot currently vote"}
-	case h.Is == account.Down:
-		return harm{one: "could not vote at the end of the run"}
-	case h.Is == account.Unheard && goesOn:
-		return harm{one: "has had no way to hear about the vote yet"}
-	case h.Is == account.Unheard:
-		return harm{one: "had not heard about the vote when the run ended"}
-	}
-	return harms[h.Is]
-}
-
-// Hindrances writes a sentence for each kind of thing that faults did to a plan. If they have decided, it
-// has the faults and moves of [Words.Cause]. Like [Words.Book], it is for Parley's own packages.
-func (w Words) Hindrances(p *account.Plan) (all []string) {
-	told := p.Hindrances
-	if p.Cause == account.Fault {
-		told = p.Deciding
-	}
-	if others := p.Indirect(); len(others) > 0 {
-		all = append(all, sentence(text.UpperFirst(w.Failures(others))+" contributed to the outcome"))
-	}
-	var order []harm
-	alike := map[harm][]account.Hindrance{}
-	for _, is := range harmOrder {
-		for _, h := range told {
-			if harm := w.harmOf(&h); h.Is == is {
-				if alike[harm] == nil {
-					order = append(order, harm)
-				}
-				alike[harm] = append(alike[harm], h)
-			}
-		}
-	}
-	for _, harm := range order {
-		var moves, capitals []string
-		these := alike[harm]
-		for _, h := range these {
-			plan := func(id string) string {
-				return only(h.OldVersion > 0, fmt.Sprint("version ", h.OldVersion, " of ")) + w.Plan(id)
-			}
-			moves = append(moves, without([]string{w.WhoseAmid(h.Move.Capital) + " " + w.noun(&h.Move, plan)}, moves)...)
-			capitals = append(capitals, without([]string{h.Move.Capital}, capitals)...)
-		}
-		clause := ""
-		switch {
-		case harm.many == "":
-			clause = w.listAmid(capitals) + " " + harm.one
-		case len(moves) == 1:
-			clause = moves[0] + " " + harm.one
-		case len(moves) > maxNames:
-			clause = text.Count(len(moves), "move") + " " + harm.many
-		default:
-			clause = text.Join(moves, "and") + " " + harm.many
-		}
-		because := "Because of a fault, "
-		failures := account.FailuresOf(these)
-		if p.Cause == account.Fault {
-			failures = p.Behind(these)
-		}
-		if failures != nil {
-			because = "Because of " + w.Failures(failures) + ", "
-		}
-		all = append(all, because+clause+".")
-	}
-	return all
-}
-
-// sameCourse reports whether two agreements, which can be nil, bind the same capitals equally long,
-// with the same violations and their steps in the same states.
-func sameCourse(a, b *terms.Agreement) bool {
-	if a == nil || b == nil {
-		return a == b
-	}
-	return a.Until == b.Until && slices.Equal(a.Bound, b.Bound) &&
-		slices.EqualFunc(a.Violations, b.Violations, func(x, y terms.Violation) bool { return x.By == y.By && x.Step == y.Step }) &&
-		slices.EqualFunc(a.Steps, b.Steps, func(x, y terms.StepView) bool { return x.Is == y.Is })
-}
-
-// tieWords has the words for each tie: after the name of a capital, and after "would".
-var tieWords = []struct {
-	tie       account.Tie
-	is, would string
-}{
-	{account.Bound, "bound", "have bound %s until the end"},
-	{account.BoundOnce, "temporarily bound", "have bound %s only temporarily"},
-	{account.NeverBound, "not bound", "not have bound %s"},
-}
-
-// tied returns the capitals of the changes that pass a test.
-func tied(all []account.TieChange, test func(account.TieChange) bool) (capitals []string) {
-	for _, c := range all {
-		if test(c) {
-			capitals = append(capitals, c.Capital)
-		}
-	}
-	return capitals
-}
-
-// WhoIsBound continues the state of an agreement with the capitals that it binds otherwise than without
-// faults: " with South bound". Like [Words.Book], it is for Parley's own packages.
-func (w Words) WhoIsBound(with, without *terms.PlanView) string {
-	var parts []string
-	changes := account.OtherTies(with, without)
-	for _, t := range tieWords {
-		if who := tied(changes, func(c account.TieChange) bool { return c.With == t.tie }); who != nil {
-			parts = append(parts, w.listAmid(who)+" "+t.is)
-		}
-	}
-	return only(parts != nil, " with "+strings.Join(parts, ", and "))
-}
-
-// wouldBind writes, after "would", whom an agreement binds otherwise without faults.
-func (w Words) wouldBind(with, without *terms.PlanView) string {
-	var parts []string
-	changes := account.OtherTies(with, without)
-	for _, t := range tieWords {
-		if who := tied(changes, func(c account.TieChange) bool { return c.Without == t.tie }); who != nil {
-			parts = append(parts, fillIn(t.would, w.listAmid(who)))
-		}
-	}
-	return strings.Join(parts, ", and would ")
-}
-
-// This section words what faults have changed without deciding.
-
-// eitherWay writes the sentence about a plan that fails with and without faults.
-func (w Words) eitherWay(p *account.Plan) string {
-	if !p.FailsOtherwise() {
-		return "The plan fails either way: without " + w.theFailures() + ", the outcome would be the same."
-	}
-	state, _, _ := w.State(p.Faultless)
-	return "The plan fails either way: without " + w.theFailures() + ", it would " + wouldHave[state] + w.otherFailure(p) + "."
-}
-
-// eitherWayInShort continues the outcome in the last line.
-func (w Words) eitherWayInShort(p *account.Plan) string {
-	state, _, _ := w.State(p.Faultless)
-	other := strings.ToLower(state) + w.otherFailure(p)
-	return only(p.HasOtherBlockers(), w.noFrom(p.View)) + " (it fails either way: without faults, " + other + ")"
-}
-
-// otherFailure continues the outcome without faults with what else differs.
-func (w Words) otherFailure(p *account.Plan) string {
-	x := p.Faultless
-	words := only(x.Version != max(1, p.View.Version), fmt.Sprint(" at version ", x.Version))
-	words += only(x.Stage != p.View.Stage, w.stage(x.Procedure, x.Stage))
-	if missing := account.MissingConsents(x); len(x.Tally.Object) == 0 && len(missing) > 0 {
-		return words + " for lack of the consent of " + w.listAmid(missing)
-	}
-	return words + only(p.HasOtherBlockers(), w.noFrom(x))
-}
-
-func (w Words) noFrom(v *terms.PlanView) string {
-	if len(v.Tally.Object) == 0 {
-		return ""
-	}
-	return " with a no from " + w.listAmid(v.Tally.Object)
-}
-
-// Shifts writes which answers counted for another version than without faults.
-// Like [Words.Book], it is for Parley's own packages.
-func (w Words) Shifts(p *account.Plan) (all []string) {
-	var order [][2]int
-	alike := map[[2]int][]string{}
-	for _, s := range p.Shifts {
-		key := [2]int{s.With, s.Without}
-		if alike[key] == nil {
-			order = append(order, key)
-		}
-		alike[key] = append(alike[key], w.WhoseAmid(s.Move.Capital)+" "+MoveNoun(&s.Move))
-	}
-	for _, key := range order {
-		moves := text.UpperFirst(text.Join(alike[key], "and"))
-		if n := len(alike[key]); n > maxNames {
-			moves = text.Count(n, "vote")
-		}
-		all = append(all, fmt.Sprintf("%s counted for version %d, but without %s would have counted for version %d.",
-			moves, key[0], w.theFaults(), key[1]))
-	}
-	return all
+	return s
 }

@@ -1,9 +1,16 @@
 package report_test
 
 import (
+	"bytes"
+	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
+	"os"
+	"path/filepath"
 	"strings"
+	"testing"
 	"time"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -295,4 +302,50 @@ func broken() *report.Run {
 func cases() map[string]*report.Run {
 	return map[string]*report.Run{"adopted": adopted(), "vetoed": vetoed(), "no-quorum": noQuorum(), "relayed": relayed(),
 		"assembly": assembly(), "wide": wide(), "broken": broken()}
+}
+
+// playDirect plays a scenario without machines. If the folder testdata does not have the scenario,
+// playDirect takes it from package scenarios.
+func playDirect(t *testing.T, id string) *report.Run {
+	t.Helper()
+	file := filepath.Join("testdata", id+".yaml")
+	src, err := os.ReadFile(file)
+	if err != nil {
+		if file, src, err = scenarios.Open(id); err != nil {
+			t.Fatal(err)
+		}
+	}
+	s, err := scenarios.Parse(file, src)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := sim.Play(context.Background(), s, sim.Options{On: sim.Direct})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return &report.Run{Scenario: s, Seed: s.Seed, On: r.On, Report: r, NoMachines: true}
+}
+
+func text(t testing.TB, run *report.Run, o report.Options) string {
+	t.Helper()
+	var b bytes.Buffer
+	if err := report.Text(&b, run, o); err != nil {
+		t.Fatal(err)
+	}
+	return b.String()
+}
+
+// story returns the text of a run in sentences.
+func story(t testing.TB, run *report.Run, o report.Options) string {
+	t.Helper()
+	verbose := *run
+	verbose.Verbose = true
+	return text(t, &verbose, o)
+}
+
+func writeJSON(w io.Writer, runs []report.Run) error {
+	enc := json.NewEncoder(w)
+	enc.SetEscapeHTML(false)
+	enc.SetIndent("", "  ")
+	return enc.Encode(report.JSON(runs))
 }

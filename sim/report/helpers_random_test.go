@@ -3,9 +3,11 @@ package report_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/depth"
@@ -121,4 +123,48 @@ func firstDifference(a, b string) string {
 		}
 	}
 	return ""
+}
+
+// steady gives each capital a fixed delay of its own. Random delays depend on ids, and of two
+// answers at one instant, the order of the capitals decides which comes first.
+func steady(s *scenarios.Scenario) *scenarios.Scenario {
+	for i, p := range s.Parties {
+		if p.Policy != nil {
+			own := *p.Policy
+			own.RepliesIn.Min += terms.Duration(1 + i*i + 7*i)
+			own.RepliesIn.Max, s.Parties[i].Policy = own.RepliesIn.Min, &own
+		}
+	}
+	return s
+}
+
+// withTitles gives a title to all that has an id, and returns the ids.
+func withTitles(s *scenarios.Scenario) (ids []string) {
+	title := func(id string, title *string) {
+		if !slices.Contains(ids, id) {
+			ids = append(ids, id)
+		}
+		if *title == "" {
+			*title = "Title of " + id
+		}
+	}
+	for i := range s.Charter.Capitals {
+		title(s.Charter.Capitals[i].ID, &s.Charter.Capitals[i].Name)
+	}
+	for i := range s.Charter.Terms {
+		t := &s.Charter.Terms[i]
+		title(t.ID, &t.Title)
+		t.Titles = append(t.Titles, make([]string, len(t.Options)-len(t.Titles))...)
+		for j, option := range t.Options {
+			title(option, &t.Titles[j])
+		}
+	}
+	for i := range s.Plans {
+		d := &s.Plans[i].Draft
+		title(s.Plans[i].ID, &d.Title)
+		for j := range d.Steps {
+			title(d.Steps[j].ID, &d.Steps[j].Title)
+		}
+	}
+	return ids
 }

@@ -1,15 +1,120 @@
 package report_test
 
 import (
+	"bytes"
 	"fmt"
 	"math/rand/v2"
+	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/depth"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/page"
+	"github.com/parley-sim/parley/sim/trace"
 	"github.com/parley-sim/parley/sim/workbench"
 )
+
+// changeSecrets changes all that the party may not know, in ways that seldom change an answer.
+func changeSecrets(s *scenarios.Scenario, party string) {
+	s.About, s.Sources, s.Expect = s.About+" secret", []string{"secret"}, nil
+	s.Plans = append(s.Plans, scenarios.Plan{ID: "secret", Draft: s.Plans[0].Draft})
+	shift := func(limits [][]terms.Test) (shifted [][]terms.Test) {
+		for _, limit := range limits {
+			limit = slices.Clone(limit)
+			for i, test := range limit {
+				if up := test.Op == terms.OpMore || test.Op == terms.OpAtMost; up && test.Values[0].Kind == terms.KindQuantity {
+					limit[i].Values = []terms.Value{terms.Quantity(test.Values[0].Quantity + 1)}
+				}
+			}
+			shifted = append(shifted, limit)
+		}
+		return append(shifted, limits...) // each once more
+	}
+	for i := range s.Parties {
+		p := &s.Parties[i]
+		if p.Capital == party {
+			continue
+		}
+		p.Brief, p.Scores = "secret", slices.Clone(p.Scores)
+		for j := range p.Scores {
+			p.Scores[j].Points *= 2
+		}
+		if p.WalkAway != nil {
+			p.WalkAway = new(*p.WalkAway * 2)
+		}
+		if p.Policy != nil {
+			own := *p.Policy
+			own.RedLines, own.Needs, p.Policy = shift(own.RedLines), shift(own.Needs), &own
+		}
+	}
+}
+
+// answers returns the moves of a run without their comments.
+func answers(run *report.Run) (all string) {
+	for _, e := range run.Report.Record {
+		m := e.Move
+		all += fmt.Sprintln(m.Time, m.Capital, m.Verb, m.Plan, m.Citing, m.Set)
+	}
+	return all
+}
+
+// everythingFor returns the text, the JSON and the page of the version for a party.
+func everythingFor(t *testing.T, run *report.Run, party string) string {
+	t.Helper()
+	version, err := run.For(party)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var b bytes.Buffer
+	b.WriteString(unwrapped(t, version))
+	version.Verbose = true
+	b.WriteString(unwrapped(t, version))
+	if err := writeJSON(&b, []report.Run{*version}); err != nil {
+		t.Fatal(err)
+	}
+	if err := page.Write(&b, "", &page.Run{Run: &trace.Run{Scenario: run.Scenario, Seed: run.Seed, On: run.On, Report: run.Report}, For: party}); err != nil {
+		t.Fatal(err)
+	}
+	return b.String()
+}
+
+func TestVersionOfAPartyKeepsOthersSecrets(t *testing.T) {
+	told := 0 // scenarios in which the whole report shows the change
+	eachScenario(t, func(t *testing.T, parse func() *scenarios.Scenario) {
+		a, b := parse(), parse()
+		if len(a.Plans) == 0 {
+			return
+		}
+		party := scenarios.Everyone
+		if i := len(a.Script) % (len(a.Parties) + 1); i < len(a.Parties) {
+			party = a.Parties[i].Capital
+		}
+		changeSecrets(b, party)
+		x, y := play(t, a), play(t, b)
+		if answers(x) != answers(y) {
+			return
+		}
+		if !reflect.DeepEqual(report.Steps(x), report.Steps(y)) {
+			told++
+		}
+		if d := firstDifference(everythingFor(t, x, party), everythingFor(t, y, party)); d != "" {
+			t.Errorf("the version for %s changes with the secrets of others:\n%s", party, d)
+		}
+		version, _ := x.For(party)
+		for i, v := range version.Report.Plans {
+			if whole := x.Report.Plans[i]; v.Outcome != whole.Outcome || !reflect.DeepEqual(v.Tally, whole.Tally) || !reflect.DeepEqual(v.Agreement, whole.Agreement) {
+				t.Errorf("in the version for %s, the plan is %+v, want %+v", party, v, whole)
+			}
+		}
+	})
+	if told < 10 {
+		t.Errorf("the secrets showed in the whole report of only %d scenarios, want at least 10", told)
+	}
+}
 
 // wantNoSecret looks for the planted word zzq in all that is written for some parties, or else for each.
 func wantNoSecret(t *testing.T, src string, tabledWord string, parties ...string) {

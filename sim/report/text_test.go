@@ -1,14 +1,79 @@
 package report_test
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/charmbracelet/x/ansi"
+	"github.com/mattn/go-runewidth"
+	"pgregory.net/rapid"
+
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
 )
+
+func TestLinesFitTheWidth(t *testing.T) {
+	all := cases()
+	rapid.Check(t, func(rt *rapid.T) {
+		width := rapid.IntRange(40, 120).Draw(rt, "width")
+		run := all[rapid.SampledFrom([]string{"adopted", "vetoed", "no-quorum", "relayed", "assembly", "wide", "broken"}).Draw(rt, "case")]
+		comment := rapid.String().Draw(rt, "comment")
+		if r := run.Report; r != nil {
+			r.Timeline[len(r.Timeline)-1].Text = comment
+			if m := r.Timeline[len(r.Timeline)-1].Move; m != nil {
+				m.Text = comment
+			}
+			r.Scenario.About = comment
+		}
+		for _, line := range strings.Split(text(t, run, report.Options{Width: width})+story(t, run, report.Options{Width: width}), "\n") {
+			if n := ansi.StringWidth(line); n > width {
+				rt.Fatalf("a line has %d columns, want at most %d: %q", n, width, line)
+			}
+			if strings.ContainsFunc(line, func(r rune) bool { return r < ' ' || r == 0x7f || r == 0x202e }) {
+				rt.Fatalf("a line has a control character: %q", line)
+			}
+		}
+	})
+}
+
+// TestWidthByRunewidth measures lines with another library than the one that wraps them.
+func TestWidthByRunewidth(t *testing.T) {
+	measure := runewidth.Condition{}
+	for name, run := range cases() {
+		for _, line := range strings.Split(text(t, run, report.Options{}), "\n") {
+			if n := measure.StringWidth(line); n > 80 {
+				t.Errorf("%s: a line has %d columns, want at most 80: %s", name, n, line)
+			}
+		}
+	}
+}
+
+func TestColourOnlyAddsCodes(t *testing.T) {
+	for name, run := range cases() {
+		dull, bright := text(t, run, report.Options{}), text(t, run, report.Options{Colour: true})
+		if strings.Contains(dull, "\x1b") || !strings.Contains(bright, "\x1b") || ansi.Strip(bright) != dull {
+			t.Errorf("%s: want the report with colours to be the report without colours plus escape codes; got with colours\n%q\nand without\n%q", name, bright, dull)
+		}
+	}
+}
+
+func TestOnlyMachineLinesBeginWithTilde(t *testing.T) {
+	for name, run := range cases() {
+		body, _, _ := strings.Cut(story(t, run, report.Options{}), "\nExpectations and checks")
+		body = body[:strings.LastIndex("\n\n"+body, "\n\n")] // without the last line, which can be wrapped
+		for _, line := range strings.Split(body, "\n") {
+			marked := strings.HasPrefix(line, "~ ")
+			for _, word := range []string{"quorum", "machine", "leader", "elected"} {
+				if strings.Contains(line, word) && !marked && strings.HasPrefix(line, "  ") {
+					t.Errorf("%s: the line %q is about nodes, but does not begin with ~", name, line)
+				}
+			}
+			if marked && strings.Contains(line, "VETOED") {
+				t.Errorf("%s: the line %q is about politics, but begins with ~", name, line)
+			}
+		}
+	}
+}
 
 // checkText checks that a text has each wanted part, and none that begins with "!". It ignores
 // indentation and the width of columns.
@@ -53,45 +118,6 @@ func TestSentencesAreTrueAndWhole(t *testing.T) {
 	}
 }
 
-func TestVersionForAParty(t *testing.T) {
-	if testing.Short() {
-		t.Skip("NOT RUN with -short: all outputs for five readers")
-	}
-	run := playDirect(t, "sentences/secrets-shown-to-parties")
-	north := []string{"walk-away of 7", "4 points for “observers: un”"}
-	south := []string{"more than 2,000", "SECRETBRIEF"}
-	for party, own := range map[string][]string{"north": north, "south": south, "isle": nil, scenarios.Everyone: nil} {
-		parts := append([]string{"REJECTED", "North objects", "South vetoes", "troops"}, own...)
-		if party != "north" {
-			parts = append(parts, "!worth 4", "!walk-away of", `!"walk_away": "7"`)
-		}
-		if party != "south" {
-			parts = append(parts, "!2,000", "!than 2000", "!SECRETBRIEF")
-		}
-		checkText(t, everythingFor(t, run, party), parts...)
-	}
-	if _, err := run.For(""); err == nil {
-		t.Error("For accepts an empty id")
-	}
-	checkText(t, everythingFor(t, run, scenarios.Everyone), "!Offers are public")
-	checkText(t, everythingFor(t, playDirect(t, "bargained"), scenarios.Everyone), "Offers are public")
-}
-
-// TestVersionForAPartyBlamesNoMachine checks that a veto which was never recorded stays secret, and
-// that its capital is not said to have been silent.
-func TestVersionForAPartyBlamesNoMachine(t *testing.T) {
-	s := parse(t, ceasefire+"  - {at: 2d, isolate: isle}\n")
-	r, err := sim.Play(t.Context(), s, sim.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	version, err := (&report.Run{Scenario: s, Report: r}).For("south")
-	if err != nil {
-		t.Fatal(err)
-	}
-	checkText(t, unwrapped(t, version), "Because of a fault, Isle's move on truce was not recorded in time.", "!veto", "!did not vote", "!~")
-}
-
 func TestShortAndVerbose(t *testing.T) {
 	run := playDirect(t, "one-month-truce")
 	r, err := sim.Play(t.Context(), run.Scenario, sim.Options{})
@@ -107,31 +133,4 @@ func TestShortAndVerbose(t *testing.T) {
 	}
 	run.Verbose = true
 	checkText(t, unwrapped(t, run), "No attacks along the front line: yes\n", "consent (3): London, Paris and Kyiv", "has expired", "election-safety", "is the Raft leader")
-}
-
-func TestLongTextShowsWhatChanged(t *testing.T) {
-	articles, first, second := "", "", ""
-	for i := range 28 {
-		articles += fmt.Sprintf("  a%d: {flag: true, title: Article %d}\n", i, i+1)
-		first, second = first+fmt.Sprintf("a%d: true, ", i), second+fmt.Sprintf("a%d: %t, ", i, i != 6 && i != 20)
-	}
-	run := play(t, parse(t, "scenario: long\ncapitals: {north: , south: }\nterms:\n"+articles+"procedures: {p: {stages: [{rule: unanimous}]}}\n"+
-		"plans: {first: {terms: {"+first+"}}, second: {terms: {"+second+"}}}\n"+
-		"script: [{at: 0h, propose: first, by: north}, {at: 1d, propose: second, by: south}]\n"))
-	got := text(t, run, report.Options{})
-	checkText(t, got, "same as first, except · Article 7: yes → no · Article 21: yes → no\n",
-		`and 16 more lines: see "parley log test.yaml"`)
-	if run.Verbose = true; strings.Count(got, "Article 28") != 1 || strings.Count(unwrapped(t, run), "Article 28") != 4 {
-		t.Errorf("want an unchanged article once, and with Verbose in each proposal and each outcome:\n%s", got)
-	}
-}
-
-func TestManyBoundCapitalsAreKnown(t *testing.T) {
-	capitals := "  last: {policy: {red_lines: [{jets: true}]}}\n"
-	for i := range 14 {
-		capitals += fmt.Sprintf("  c%d: {policy: consent}\n", i)
-	}
-	run := play(t, parse(t, "scenario: many\ncapitals:\n"+capitals+"terms: {jets: {flag: true}}\n"+
-		"procedures: {p: {stages: [{rule: {yes: 9}, decides: at-close, window: 1d}]}}\nplans: {pact: {terms: {jets: true}}}\nscript: [{at: 0h, propose: pact, by: c0}]\n"))
-	checkText(t, text(t, run, report.Options{}), "all but Last", "red line: jets: yes")
 }

@@ -1,0 +1,234 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report/internal/rows"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// This file sets the rows of a record beside the entries of the nodes' logs.
+
+// The cells that have no Raft term.
+const (
+	cellLacks    = "-"
+	cellUnknown  = "?"
+	cellSnapshot = "in snapshot"
+)
+
+// loggedMove names a move in one entry.
+type loggedMove struct {
+	index, raftTerm uint64
+	node.LogMove
+}
+
+// noTime stands in the column AT for an entry that is not in the record, since only that has times.
+const noTime = "undated"
+
+// differs marks an index at which the nodes have different entries.
+const differs = "! "
+
+// told has the rows of a record or a run.
+type told struct {
+	rows      []rows.Row
+	moves     map[loggedMove]int // the place of each one's row
+	elections map[uint64]int     // by Raft term
+	next      int                // the first row that is not in the log's table yet
+}
+
+func logMoveOf(m *terms.Move) node.LogMove {
+	return node.LogMove{Capital: m.Capital, Number: m.Number, Verb: m.Verb, Plan: m.Plan}
+}
+
+// add adds rows. If the last has an index, it is that of the last entry of a record.
+func (t *told) add(all []rows.Row, record []terms.Entry) {
+	t.rows = append(t.rows, all...)
+	if len(all) > 0 && all[len(all)-1].First > 0 {
+		e := &record[len(record)-1]
+		t.moves[loggedMove{e.Index, e.RaftTerm, logMoveOf(&e.Move)}] = len(t.rows) - 1
+	}
+}
+
+// before returns the new rows before a place, as far back as they have no entry: the table lacks that one.
+func (t *told) before(place int) []rows.Row {
+	first := place
+	for first > t.next && t.rows[first-1].First == 0 {
+		first--
+	}
+	t.next = max(t.next, place)
+	return t.rows[first:place]
+}
+
+// rest returns the new rows up to the next one with an entry.
+func (t *told) rest() []rows.Row {
+	rest := t.rows[t.next:]
+	if i := slices.IndexFunc(rest, func(r rows.Row) bool { return r.First > 0 }); i >= 0 {
+		return rest[:i]
+	}
+	return rest
+}
+
+func (l *LogView) tell() *told {
+	all := &told{moves: map[loggedMove]int{}, elections: map[uint64]int{}}
+	if l.run == nil {
+		t := newTeller(l.Words)
+		for i := range l.Record {
+			all.add(t.entry(&l.Record[i], &sim.Fate{}), l.Record[:i+1])
+		}
+		return all
+	}
+	t := newRunTeller(&Run{Scenario: l.run.Scenario, Report: l.run})
+	for i := range l.run.Timeline {
+		it := &l.run.Timeline[i]
+		if cmp.Or(it.CommittedAt, it.At) > l.at {
+			continue
+		}
+		if it.Kind == sim.ItemElection {
+			all.elections[it.RaftTerm] = len(all.rows)
+		}
+		told := t.item(it)
+		all.add(told, l.run.Record[:t.taken])
+	}
+	if l.at > l.run.Scenario.Start.Add(l.run.Horizon()) {
+		all.add(t.unended(), nil)
+	}
+	return all
+}
+
+// rows returns the table, with a cell for each node.
+func (l *LogView) rows() (all []rows.Row) {
+	entries, differ := l.entries(), l.Differ()
+	if len(entries) == 0 {
+		return nil
+	}
+	told, firstAt := l.tell(), map[node.LogMove]uint64{}
+	for i := range l.Record {
+		firstAt[logMoveOf(&l.Record[i].Move)] = l.Record[i].Index
+	}
+	for _, e := range entries {
+		add := func(row rows.Row) {
+			row.First, row.Last, row.Mark = e.Index, e.Index, only(slices.Contains(differ, e.Index), differs)
+			row.Cells = each(l.Nodes, func(n LogNode) string { return l.cell(&n, e) })
+			if row.At.Time == "" && len(told.rows) > 0 && (row.Kind == rows.Move || !l.isCommitted(e)) {
+				row.At.Time = noTime
+			}
+			all = appendRow(all, row)
+		}
+		if place, has := told.elections[e.RaftTerm]; has && e.Kind == node.EntryNoOp {
+			all = append(all, told.before(place+1)...)
+		}
+		if len(e.Moves) == 0 {
+			add(routineRow(e.Kind))
+		}
+		for _, m := range e.Moves {
+			place, isRecorded := told.moves[loggedMove{e.Index, e.RaftTerm, m}]
+			if !isRecorded {
+				add(l.unrecordedRow(e, m, firstAt[m]))
+				continue
+			}
+			all = append(all, told.before(place)...)
+			told.next = max(told.next, place+1)
+			add(told.rows[place])
+		}
+	}
+	return append(all, told.rest()...)
+}
+
+// routineRow stands for an entry that no party has made, and that has changed no plan.
+func routineRow(kind string) rows.Row {
+	return rows.Row{Kind: rows.Nodes, What: kind, Look: text.Faint}
+}
+
+// appendRow adds a row. Routine entries that follow each other share one, if their cells are equal.
+func appendRow(all []rows.Row, row rows.Row) []rows.Row {
+	isRoutine := func(r *rows.Row) bool { return r.Kind == rows.Nodes && r.First > 0 && r.Mark == "" }
+	if len(all) == 0 || !isRoutine(&row) {
+		return append(all, row)
+	}
+	last := &all[len(all)-1]
+	if !isRoutine(last) || last.Last+1 < row.First || !slices.Equal(last.Cells, row.Cells) {
+		return append(all, row)
+	}
+	last.Last, last.What = row.Last, last.What+", "+row.What
+	return all
+}
+
+func (n *LogNode) cell(e *node.LogEntry) string {
+	i, found := slices.BinarySearchFunc(n.Entries, e.Index, func(x node.LogEntry, index uint64) int { return cmp.Compare(x.Index, index) })
+	switch {
+	case found && sameEntry(&n.Entries[i], e):
+		return fmt.Sprint(e.RaftTerm, only(!n.Entries[i].Committed, "*"))
+	case found, n.Read && e.Index > n.LastIndex:
+		return cellLacks
+	case n.Read && e.Index <= n.SnapshotIndex:
+		return cellSnapshot
+	}
+	return cellUnknown
+}
+
+// unrecordedRow words a move that the record lacks, or has from the entry at another index. A log names no terms.
+func (l *LogView) unrecordedRow(e *node.LogEntry, m node.LogMove, recordedAt uint64) rows.Row {
+	move := &terms.Move{Verb: m.Verb}
+	if !isOfParty(move) {
+		return routineRow(string(m.Verb))
+	}
+	row := rows.Row{Who: l.Words.Name(m.Capital), What: MoveNoun(move) + only(m.Plan != "", " ("+m.Plan+")")}
+	switch {
+	case recordedAt > 0:
+		row.Effects = []rows.Effect{{Text: fmt.Sprint("duplicate: recorded only once, at index ", recordedAt)}}
+	case len(l.Record) > 0 && l.mayBeRecorded(e):
+		row.Effects = []rows.Effect{{Text: "may or may not have been recorded", Look: text.Unsure}}
+	case len(l.Record) > 0:
+		row.Effects = []rows.Effect{{Text: "not in the record", Look: text.Unsure}}
+	}
+	return row
+}
+
+// mayBeRecorded reports whether an entry that the view's record lacks can be committed all the same. A leader
+// can acknowledge a move and stop before any other node learns that. The record must not be empty.
+func (l *LogView) mayBeRecorded(e *node.LogEntry) bool {
+	if last := &l.Record[len(l.Record)-1]; e.Index <= last.Index || e.RaftTerm < last.RaftTerm {
+		return false
+	}
+	voters, lacking := 0, 0
+	for _, n := range l.Nodes {
+		for _, x := range n.Entries {
+			if x.Committed && x.Index == e.Index {
+				return sameEntry(&x, e)
+			}
+		}
+		if n.Votes {
+			voters++
+		}
+		if n.Votes && n.cell(e) == cellLacks {
+			lacking++
+		}
+	}
+	return lacking == 0 || voters-lacking > voters/2
+}
+
+// isCommitted reports whether the record or some node knows that an entry is committed.
+func (l *LogView) isCommitted(e *node.LogEntry) bool {
+	isIt := func(x node.LogEntry) bool { return x.Committed && x.Index == e.Index && sameEntry(&x, e) }
+	if e.Committed || slices.ContainsFunc(l.Nodes, func(n LogNode) bool { return slices.ContainsFunc(n.Entries, isIt) }) {
+		return true
+	}
+	// A leader's entries are committed in their order.
+	return slices.ContainsFunc(l.Record, func(x terms.Entry) bool { return x.Index >= e.Index && x.RaftTerm == e.RaftTerm })
+}
+
+// cell minds that a snapshot has only the committed entry of an index.
+func (l *LogView) cell(n *LogNode, e *node.LogEntry) string {
+	switch cell := n.cell(e); {
+	case cell != cellSnapshot || l.isCommitted(e):
+		return cell
+	case len(e.Moves) > 0 && len(l.Record) > 0 && !l.mayBeRecorded(e):
+		return cellLacks
+	}
+	return cellUnknown
+}

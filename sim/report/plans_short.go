@@ -1,0 +1,48 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/account"
+)
+
+// Like [Words.Book], the exported methods of this file are for Parley's own packages.
+
+// ShortResult is the line "Result" without its times: "adopted, then expired".
+func (w Words) ShortResult(p *account.Plan) string {
+	switch v, a := p.View, p.View.Agreement; {
+	case v.Version == 0:
+		return "never proposed"
+	case p.Overdue:
+		return "undecided"
+	case a == nil || a.Status == terms.InForce:
+		return string(v.Outcome)
+	case a.Status == terms.Awaiting:
+		return "adopted, not in force"
+	default:
+		return "adopted, then " + string(a.Status)
+	}
+}
+
+// TooFew counts the consents of a vote that they do not carry, even if nobody objected. Otherwise it returns "".
+// needsAll says that any one party can stop that vote.
+func (w Words) TooFew(p *account.Plan) (sentence string, needsAll bool) {
+	v, procedure := p.View, w.charter.Procedure(p.View.Procedure)
+	if v.Outcome != terms.Rejected && v.Outcome != terms.Lapsed {
+		return "", false
+	}
+	ballot := w.ballot(procedure, v.Stage, v.Terms)
+	if ballot == nil || wins(ballot, &terms.Tally{Consent: v.Tally.Consent, Abstain: v.Tally.Abstain}) {
+		return "", false
+	}
+	yes, asked := len(v.Tally.Consent), len(ballot.Voters())
+	silence := only(slices.ContainsFunc(p.Present().Answers, account.Answer.BySilence), " (counting silence)")
+	count := fmt.Sprintf("The plan got %d of %d possible consents%s", yes, asked, silence)
+	needed, _ := consentsNeeded(ballot)
+	if needed == 0 {
+		return count + ", which did not meet the rule.", false
+	}
+	return fmt.Sprintf("%s; it needed %d.", count, needed), needed == asked
+}

@@ -1,0 +1,216 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/core/bargain"
+	"github.com/parley-sim/parley/sim/policy"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// WriteVotes writes a plan of a cluster: its state, its terms and a table of votes. The notes, by capital, add what the
+// record cannot know. The Words should have taken the record. Like [Words.Book], it is for Parley's own packages.
+func (w Words) WriteVotes(out io.Writer, v *terms.PlanView, notes map[string][]string, o Options) error {
+	p := newPage(o, w)
+	w = p.words.withZone()
+	told := w.book.Plan(v)
+	state, rest, look := w.stateOf(told)
+	adopted := only(v.Agreement != nil, "ADOPTED, ") + only(isOver(v.Agreement), "then ")
+	p.Para(look, "", level, fmt.Sprintf("%s v%d: %s", w.Title(v.ID), v.Version, adopted+state+rest))
+	section := func(label string, lines ...string) {
+		const width = 8
+		for _, line := range lines {
+			p.Para(text.Plain, text.Pad(label, width, false), strings.Repeat(" ", width)+level, line)
+			label = ""
+		}
+	}
+	section("Terms", w.termLines(v)...)
+	section("Result", w.resultLines(told)...)
+	section("Votes", w.voteCount(told)...)
+	p.Table("", nil, w.voteTable(told, notes))
+	if a := v.Agreement; a != nil && len(a.Steps) > 0 {
+		p.Blank()
+		p.Table("", nil, p.words.stepTable(a))
+	}
+	return p.writeTo(out)
+}
+
+func (w Words) termLines(v *terms.PlanView) []string {
+	lines := w.exact().Articles(w.exactText(v.Terms))
+	if d := w.DraftOf(v.ID, v.Version); d != nil {
+		lines = w.WholeDraft(d).Lines()
+	}
+	if len(lines) == 0 {
+		return []string{"none"}
+	}
+	return lines
+}
+
+// resultLines says how the vote closed, or what became of the agreement. It leaves the votes to the table.
+func (w Words) resultLines(p *account.Plan) (lines []string) {
+	if p.View.Agreement != nil {
+		withoutVotes := *p
+		withoutVotes.Answers, withoutVotes.Stages = nil, nil
+		return each(w.aboutAgreement(&withoutVotes), func(l Line) string { return l.Text })
+	}
+	for _, r := range p.View.Because {
+		if r.Kind == terms.ReasonWindow || r.Kind == terms.ReasonWithdrawn {
+			lines = append(lines, w.Reason(p.View.ID, &r))
+		}
+	}
+	return lines
+}
+
+// voteCount counts the consents in the plan's last stage. It adds the rule unless a number says it all.
+func (w Words) voteCount(p *account.Plan) []string {
+	v, answers := p.View, p.Present().Answers
+	consents := len(account.Who(answers, hasConsented))
+	count := fmt.Sprintf("%d of %d consented%s", consents, len(answers), w.stage(v.Procedure, v.Stage))
+	i := slices.IndexFunc(v.Because, func(r terms.Reason) bool { return r.Facts != nil && r.Facts.Rule != nil })
+	if i < 0 || v.Agreement != nil {
+		return []string{count}
+	}
+	rule := v.Because[i].Facts.Rule
+	countsSilence := len(w.book.Awaited(p)) > 0 || slices.ContainsFunc(answers, account.Answer.BySilence)
+	if rule.Kind == terms.RuleUnanimous && !countsSilence {
+		return []string{fmt.Sprintf("%d of the %s needed", consents, text.Count(len(answers), "consent"))}
+	}
+	return []string{count, "The plan passes if " + w.Rule(*rule) + "."}
+}
+
+// voteCells has the column VOTE. It is "none" for the answers that are not moves.
+var voteCells = map[account.Kind]string{
+	account.Consented:   "consent",
+	account.Vetoed:      "veto",
+	account.Objected:    "object",
+	account.Abstained:   "abstain",
+	account.OnCondition: "conditional",
+}
+
+// voteTable has a row for each capital that was asked, or that has a note.
+func (w Words) voteTable(p *account.Plan, notes map[string][]string) [][]string {
+	table := [][]string{{"CAPITAL", "VOTE", "NOTE"}}
+	for _, c := range w.charter.Capitals {
+		vote, all := "-", []string{w.authorNote(p, c.ID)}
+		if a := p.Answer(c.ID); a != nil {
+			vote, all = cmp.Or(voteCells[a.Is], "none"), slices.Concat(all, w.voteNotes(p, a), w.silenceNotes(p, a))
+		}
+		all = without(append(all, notes[c.ID]...), []string{""})
+		if vote != "-" || len(all) > 0 {
+			table = append(table, []string{w.Name(c.ID), vote, strings.Join(all, "; ")})
+		}
+	}
+	return table
+}
+
+func (w Words) authorNote(p *account.Plan, id string) string {
+	if p.Amendment != nil {
+		return only(slices.Contains(p.Amendment.Capitals, id), fmt.Sprint("amended to v", p.View.Version))
+	}
+	return only(p.View.Proposer == id, fmt.Sprint("proposed v", p.View.Version))
+}
+
+// voteNotes returns what the record says about a vote beyond its kind. Some notes are empty.
+func (w Words) voteNotes(p *account.Plan, a *account.Answer) (notes []string) {
+	v := p.View
+	if a.Stage != "" && a.Stage != v.Stage && !a.BySilence() {
+		notes = append(notes, "member"+w.stage(v.Procedure, a.Stage))
+	}
+	if a.SaysNo() && a.Entry != nil {
+		m := &a.Entry.Move
+		notes = append(notes, only(len(m.Citing) > 0, "citing "+w.Terms(m.Citing)), only(m.Text != "", text.Quoted(m.Text)))
+	}
+	conditional := v.Conditional
+	for _, r := range v.Because {
+		if r.Facts != nil {
+			conditional = slices.Concat(conditional, r.Facts.Conditional)
+		}
+		if r.Kind == terms.ReasonVeto && a.Is == account.Objected && slices.Contains(r.Capitals, a.Capital) {
+			notes = append(notes, "this objection is enough to block the plan")
+		}
+	}
+	if i := slices.IndexFunc(conditional, func(c terms.ConditionalView) bool { return c.Capital == a.Capital }); i >= 0 {
+		notes = append(notes, "consents only if "+w.Conditional(conditional[i]))
+	}
+	switch {
+	case a.Away == account.Expelled:
+		notes = append(notes, expelled.noun)
+	case isEndedBy(*a, terms.VerbLeave):
+		notes = append(notes, left.noun+" after "+w.endedAnswer(a.Ended, v))
+	case a.Away == account.Left:
+		notes = append(notes, left.noun)
+	}
+	return append(notes, only(a.PowerlessVeto, "has no veto"), only(a.Joined, "joined after the vote"))
+}
+
+// silenceNotes says where a capital's silence counts as consent, and what became of its attempts to vote.
+func (w Words) silenceNotes(p *account.Plan, a *account.Answer) (notes []string) {
+	addAttempt := func(x account.Answer) {
+		if tried := w.Attempt(x); !slices.Contains(notes, tried) {
+			notes = append(notes, tried)
+		}
+	}
+	for _, s := range p.Stages {
+		for _, x := range s.Answers {
+			if x.Capital == a.Capital && x.BySilence() {
+				notes = append(notes, "silence counted as consent"+w.stage(p.View.Procedure, s.Name))
+				addAttempt(x)
+			}
+		}
+	}
+	addAttempt(*a)
+	return append(notes, only(slices.Contains(w.book.Awaited(p), a.Capital), "silence will count as consent"))
+}
+
+// scorers returns the capitals that have a score sheet, if one of these names a term of the talks.
+func scorers(s *scenarios.Scenario, t *bargain.Talks) (all []*scenarios.Party) {
+	inTalks := func(x scenarios.Score) bool {
+		return slices.ContainsFunc(t.Versions, func(v bargain.Version) bool { return bargain.ValueIn(v.Text, x.Term).Kind != "" })
+	}
+	counts := false
+	for i := range s.Parties {
+		if p := &s.Parties[i]; len(p.Scores) > 0 {
+			all = append(all, p)
+			counts = counts || slices.ContainsFunc(p.Scores, inTalks)
+		}
+	}
+	if !counts {
+		return nil
+	}
+	return all
+}
+
+// pointsTable has a row for each capital with a score sheet.
+func (w Words) pointsTable(b bargained) [][]string {
+	head, texts := []string{"points for", "walk-away", "last version"}, [][]terms.Setting{b.Last().Text}
+	if b.Outcome == terms.Adopted {
+		head[2] = "this deal"
+	}
+	if b.compared != nil && b.compared.Nash != nil {
+		head, texts = append(head, "Nash point"), append(texts, b.compared.Nash)
+	}
+	if b.compared != nil && b.compared.Better != nil {
+		head, texts = append(head, "better deal"), append(texts, b.compared.Better)
+	}
+	rows := [][]string{head}
+	for _, p := range b.scorers {
+		row := []string{w.Name(p.Capital), walkAwayOf(p).String()}
+		if p.WalkAway == nil && b.compared == nil { // only the Nash point counts from 0
+			row[1] = "none"
+		}
+		for _, x := range texts {
+			row = append(row, policy.ScoreOf(p.Scores, x).String())
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+func walkAwayOf(p *scenarios.Party) terms.Number { return *cmp.Or(p.WalkAway, new(terms.Number)) }

@@ -1,0 +1,74 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/core/veto"
+	"github.com/parley-sim/parley/sim/report/internal/rows"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// This file answers a typed move. Like [Words.Book], its exported methods are for Parley's own packages.
+
+// Answer writes the row of the last move of a record after a word such as "RECORDED:". Unless the record has its
+// beginning, the row has no count, and does not say whom the vote needs.
+func (w Words) Answer(word string, record []terms.Entry, o Options) string {
+	t := newTeller(w.withZone())
+	t.tellsNeeds = true
+	var all []rows.Row
+	for i := range record {
+		all = t.entry(&record[i], &sim.Fate{})
+	}
+	row, last := all[len(all)-1], &record[len(record)-1]
+	for _, passed := range slices.Backward(all[:len(all)-1]) {
+		row.Effects = slices.Concat([]rows.Effect{{Text: "a deadline passed before this move"}}, passed.Effects, row.Effects)
+	}
+	if v, has := t.state.Plan(last.Move.Plan); has && v.Outcome == terms.Open && !last.Result.Refused {
+		row.Effects = append(row.Effects, rows.Effect{Text: t.stillNeeds(&v), Look: text.Bold})
+	}
+	p := text.NewPage(o)
+	rows.Answer(p, word, &row)
+	return p.String()
+}
+
+// NoAnswer is like [Words.Answer], for a move that is not known to be in the record.
+func (w Words) NoAnswer(word string, m *terms.Move, o Options) string {
+	p := text.NewPage(o)
+	rows.Answer(p, word, &rows.Row{What: w.ownedMove(m)})
+	return p.String()
+}
+
+// stillNeeds says whom an open vote waits for, and how long.
+func (t *teller) stillNeeds(v *terms.PlanView) string {
+	procedure := t.state.Charter().Procedure(v.Procedure)
+	until := only(v.Closes != 0, "; open until "+t.Closing(v.Closes))
+	blockers := each(v.Vetoes, func(x terms.VetoView) string { return x.Capital })
+	blockers = append(blockers, veto.Holders(t.state.Charter(), v, without(v.Tally.Object, blockers))...)
+	blocked := "blocked by " + t.Amid(blockers)
+	if silent := t.book.Awaited(t.book.Plan(v)); silent != nil {
+		waits := "no vote recorded yet from " + t.listAmid(silent) + until + "; after that, silence will count as consent"
+		return only(len(blockers) > 0, blocked+"; ") + waits
+	}
+	needed := 0
+	if ballot := t.ballot(procedure, v.Stage, v.Terms); ballot != nil {
+		needed, _ = consentsNeeded(ballot)
+	}
+	others, more := slices.Concat(v.Tally.Absent, v.Tally.Abstain, v.Tally.Object), needed-len(v.Tally.Consent)
+	others = slices.DeleteFunc(others, t.state.IsExpelled)
+	switch awaited := t.stillAtTalks(v.Tally.Absent); {
+	case len(blockers) > 0:
+		return blocked + until
+	case more > len(others):
+		return "needs " + text.Count(more, "more consent") + ", but too few capitals can still vote" + until
+	case more > 0 && more == len(others):
+		return "needs " + t.listAmid(others) + until
+	case more > 0:
+		return fmt.Sprintf("needs %d of %s", more, t.listAmid(others)) + until
+	case len(awaited) > 0:
+		return "waiting for " + t.listAmid(awaited) + until
+	}
+	return "the rule is not met" + until
+}

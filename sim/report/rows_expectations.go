@@ -1,0 +1,165 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"reflect"
+
+	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/surprise"
+	"github.com/parley-sim/parley/sim/report/internal/rows"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// This file writes the expectations that have failed, below the rows of a run.
+
+// failure is an expectation that did not hold.
+type failure struct {
+	finding
+	plan      *account.Plan // that it is about; can be nil
+	isByFault bool          // it holds without faults
+	state     string        // what it expects of the plan, if the line "Result" shows all that it tests: "to be adopted"
+
+	onNodes *scenarios.Expectation // the part that has failed, if it reads nodes
+}
+
+func (d *diagnosis) failures() (all []failure) {
+	for _, f := range d.run.findings() {
+		if f.Held {
+			continue
+		}
+		x := failure{finding: f}
+		x.isByFault, _ = d.holdsWithoutFaults(&f)
+		facts := f.Facts
+		if all := d.run.Scenario.Expect; f.index < len(all) {
+			part := surprise.Deciding(&all[f.index], facts)[0]
+			facts, x.state = part.Facts, expectedState(&all[f.index])
+			if len(part.Nodes) > 0 { // the fate of the plan does not explain a copy
+				facts, x.onNodes = nil, part.Expectation
+			}
+		}
+		for i := range d.plans {
+			if facts != nil && facts.Plan != nil && facts.Plan.ID == d.plans[i].ID {
+				x.plan = d.plans[i].told
+			}
+		}
+		all = append(all, x)
+	}
+	return all
+}
+
+// expectedState words an expectation that tests only how a plan ends. For any other, it returns "".
+func expectedState(e *scenarios.Expectation) string {
+	bare := scenarios.Expectation{Pos: e.Pos, Text: e.Text, Plan: e.Plan, Outcome: e.Outcome, Agreement: e.Agreement}
+	if !reflect.DeepEqual(*e, bare) || e.Outcome != "" && e.Agreement != "" {
+		return ""
+	}
+	return expectedStates[cmp.Or(string(e.Outcome), string(e.Agreement))]
+}
+
+var expectedStates = map[string]string{
+	string(terms.Open):       "to be open",
+	string(terms.Adopted):    "to be adopted",
+	string(terms.Rejected):   "to be rejected",
+	string(terms.Vetoed):     "to be vetoed",
+	string(terms.Lapsed):     "to lapse",
+	string(terms.Withdrawn):  "to be withdrawn",
+	string(scenarios.Failed): "to fail",
+	string(terms.InForce):    "to be in force",
+	string(terms.Expired):    "to expire",
+	string(terms.Collapsed):  "to collapse",
+}
+
+// failures writes each failed expectation and check. It repeats nothing that the rows or the result have.
+func (p *page) failures(d *diagnosis, all []failure) {
+	run := d.run
+	for i := range all {
+		p.Gap()
+		p.failure(d, &all[i])
+	}
+	if all != nil && !run.Report.ProgramFailed() {
+		purpose, command := run.nextCommand(&all[0])
+		if line := purpose + `, run "` + command + `".`; command == "" {
+			p.label("", purpose+", add --verbose.")
+		} else if p.fitsAfterLabel(line) {
+			p.label("", line)
+		} else {
+			p.label("", purpose+", run:")
+			p.Line(text.Pad("", rows.LabelWidth, false) + level + text.Clean(command)) // whole, to be copied
+		}
+	}
+	for _, c := range run.Report.Checks {
+		if !c.Held && !run.NoMachines {
+			p.Gap()
+			rows.Labelled(p.Page, marks[sim.StatusFailed].word, text.Bad, failedCheck(c))
+		}
+	}
+}
+
+func (p *page) fitsAfterLabel(line string) bool { return rows.LabelWidth+text.Columns(line) <= p.Width }
+
+func (p *page) failure(d *diagnosis, f *failure) {
+	run := d.run
+	want, got := p.words.Finding(run.Report, f.index)
+	want = "expected: " + want
+	if f.state != "" && f.plan != nil {
+		want, got = text.OneLine("expected "+p.words.Plan(f.plan.View.ID)+" "+f.state), ""
+	}
+	mark, head := marks[run.statusOf(&f.finding)], run.placeOf(&f.finding)+":" // never wrapped, for an editor
+	if p.fitsAfterLabel(head + " " + want) {
+		head, want = head+" "+want, ""
+	}
+	p.Line(p.Styled(mark.look, text.Pad(mark.word, rows.LabelWidth, false)+head))
+	p.label("", want)
+	p.label("Got", got)
+	if f.index < len(run.Scenario.Expect) {
+		p.label("Note", each(d.warnings(&run.Scenario.Expect[f.index]), func(c cause) string { return c.Text })...)
+	}
+	p.label("", d.faultsBehind(f))
+}
+
+// faultsBehind says what faults have to do with a failure, unless the line "Faults" of its plan has said that.
+func (d *diagnosis) faultsBehind(f *failure) string {
+	_, isKnown := d.holdsWithoutFaults(&f.finding)
+	showsFaultless := f.plan != nil && f.plan.Cause == account.Fault && d.known.Counterpart(f.plan) == d.ideal
+	switch {
+	case f.isByFault:
+		return only(f.state == "" || !showsFaultless, "Without faults, this expectation would pass.")
+	case isKnown && (f.plan == nil || f.plan.Cause != account.MaybeFault):
+		return "Without faults, this expectation would still fail."
+	case len(d.words.book.Failures()) == 0 && !d.run.NoMachines && !d.run.Report.ProgramFailed():
+		return "The run had no faults."
+	}
+	return ""
+}
+
+// nextCommand returns the command that says more about a failure, and what for. The command is "" if there is none.
+func (r *Run) nextCommand(f *failure) (purpose, command string) {
+	const forLogs, forChanges = "To see each node's log", "To see what would change the outcome"
+	plan, hasLogs := f.plan, f.onNodes != nil && r.canBeNamed() && r.hasIndexes()
+	switch {
+	case hasLogs && f.onNodes.At != nil:
+		return forLogs, r.command("log") + " --when " + child.Quote(r.Scenario.WriteTime(f.onNodes.At.Min))
+	case hasLogs:
+		return forLogs, r.command("log")
+	case !r.canBeNamed() || plan == nil || !r.hasIndexes():
+		return "To see the full report", ""
+	case len(r.Scenario.Plans) > 1:
+		return forChanges, r.command("why") + " --plan " + child.Quote(plan.View.ID)
+	}
+	return forChanges, r.command("why")
+}
+
+// canBeNamed reports whether another command can play the same run from the name of its file.
+func (r *Run) canBeNamed() bool {
+	s := r.Scenario
+	return r.party == "" && s.File != "" && s.File != "-" && len(s.Added) == 0 && len(sim.Programs(s)) == 0
+}
+
+func (r *Run) command(name string) string {
+	return "parley " + name + " " + child.Quote(r.Scenario.File) + only(r.Seed != r.Scenario.Seed, fmt.Sprint(" --seed ", r.Seed))
+}

@@ -1,0 +1,83 @@
+package report
+
+import (
+	"fmt"
+
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// This file words the ruled lines of a run.
+
+func lookOfNodes(it *sim.Item) text.Look {
+	if it.Kind == sim.ItemElection || it.Fault != nil && it.Fault.Kind.Repairs() {
+		return text.Faint
+	}
+	return text.Unsure
+}
+
+func (w Words) ofNodes(it *sim.Item) string {
+	switch {
+	case it.Kind == sim.ItemElection:
+		return "Raft: " + w.elected(it)
+	case it.Kind == sim.ItemProgram:
+		return w.Whose(it.Capital) + " program failed, so the run ends here: " + it.Text
+	case it.Kind == sim.ItemUnsettled:
+		return "Raft has not settled: " + it.Text
+	case it.Fault == nil:
+		return it.Text
+	case it.Kind == sim.ItemNotPlayed:
+		return "skipped: " + w.happening(it.Fault)
+	case it.Failed != "":
+		return "could not apply the " + string(it.Fault.Kind) + " step as written: " + it.Failed
+	case it.StillFaulty:
+		return "repair: " + w.ownEnd(it)
+	case it.Ends != nil && it.Ends.Kind == scenarios.FaultPartition && it.Fault.Links == nil:
+		return "repair: the partition heals"
+	case it.Fault.Kind.Repairs():
+		return "repair: " + w.happening(it.Fault)
+	}
+	return "fault: " + w.happening(it.Fault)
+}
+
+func (w Words) elected(it *sim.Item) string {
+	return fmt.Sprintf("%s node is leader, term %d", w.WhoseAmid(it.Capital), it.RaftTerm)
+}
+
+// What a fault or a repair does: to nodes, and to links.
+var (
+	nodesDo = map[scenarios.FaultKind]phrase{
+		scenarios.FaultCrash:   {one: "crashes", many: "crash"},
+		scenarios.FaultWipe:    {one: "crashes and loses its disk", many: "crash and lose their disks"},
+		scenarios.FaultRestart: {one: "restarts", many: "restart"},
+		scenarios.FaultIsolate: {one: "is isolated", many: "are each isolated"},
+		scenarios.FaultHeal:    {one: "is reconnected", many: "are reconnected"},
+		scenarios.FaultChair:   {one: "is made leader"},
+		scenarios.FaultTimeout: {one: "times out", many: "time out"},
+	}
+	linksDo = map[scenarios.FaultKind]string{
+		scenarios.FaultPartition: "partition",
+		scenarios.FaultCut:       "cut links",
+		scenarios.FaultSlow:      "slow links",
+		scenarios.FaultDrop:      "lossy links",
+		scenarios.FaultHold:      "stalled links",
+		scenarios.FaultRelease:   "released links",
+		scenarios.FaultHeal:      "healed links",
+	}
+)
+
+// happening writes a fault or a repair: "Hill's node crashes".
+func (w Words) happening(f *scenarios.Fault) string {
+	switch {
+	case len(f.Capitals) == 1:
+		return w.WhoseAmid(f.Capitals[0]) + " node " + nodesDo[f.Kind].one
+	case len(f.Capitals) > 1:
+		return w.nodesOf(f.Capitals) + " " + nodesDo[f.Kind].many
+	case len(f.Links)+len(f.Sides) > 0:
+		return linksDo[f.Kind] + " " + w.targets(f)
+	case f.Kind == scenarios.FaultRestart:
+		return "all nodes restart"
+	}
+	return "all links heal"
+}

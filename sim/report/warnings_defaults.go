@@ -1,0 +1,72 @@
+package report
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/surprise"
+)
+
+// OldDefault plays the file of a run again with "format: 2". If a plan then has another outcome or agreed
+// text, it returns a warning about the first such plan, and otherwise nil.
+func OldDefault(ctx context.Context, run *Run, file []byte) *Warning {
+	if run.Report == nil {
+		return nil
+	}
+	twin := surprise.Twin(ctx, run.Report, file)
+	if twin == nil {
+		return nil
+	}
+	old, now := run.words(), WordsIn(twin.Scenario)
+	for _, a := range run.Report.Plans {
+		i := slices.IndexFunc(twin.Plans, func(b terms.PlanView) bool { return b.ID == a.ID })
+		written := run.Scenario.Plan(a.ID)
+		if i < 0 || written == nil {
+			continue
+		}
+		if change := changeOf(old, now, &a, &twin.Plans[i]); change != "" {
+			line := run.Scenario.LineInFile(written.Pos.Line)
+			return &Warning{line, "because this file uses the older format's defaults, " + change, addAtTop("format: 2")}
+		}
+	}
+	return nil
+}
+
+// changeOf says how a plan differs from what the present defaults make of it, or returns "".
+func changeOf(old, now Words, a, b *terms.PlanView) string {
+	outcome := func(v *terms.PlanView) string {
+		if v.Version == 0 {
+			return "never proposed"
+		}
+		return string(v.Outcome)
+	}
+	switch {
+	case outcome(a) != outcome(b):
+		return fmt.Sprintf("the outcome of %s is %s instead of %s", a.ID, outcome(a), outcome(b))
+	case a.Outcome != terms.Adopted:
+		return ""
+	case a.Version != b.Version:
+		return fmt.Sprintf("version %d of %s is adopted instead of version %d", a.Version, a.ID, b.Version)
+	}
+	for _, x := range a.Terms {
+		i := slices.IndexFunc(b.Terms, func(y terms.Setting) bool { return y.Term == x.Term })
+		if i < 0 || isOnlySpelledOut(x.Value, b.Terms[i].Value) {
+			continue
+		}
+		read, typed := old.Value(x.Term, x.Value), now.Value(x.Term, b.Terms[i].Value)
+		if !strings.EqualFold(withoutSpaces(read), withoutSpaces(typed)) {
+			return fmt.Sprintf("%s is adopted with %s “%s” instead of “%s”", a.ID, x.Term, read, typed)
+		}
+	}
+	return ""
+}
+
+// isOnlySpelledOut reports whether a value was typed in Parley's own notation, such as 30d or a list of capitals.
+func isOnlySpelledOut(read, typed terms.Value) bool {
+	return read.Kind == terms.KindSet || read.Kind == terms.KindDuration && read.String() == typed.Choice
+}
+
+func withoutSpaces(s string) string { return strings.Join(strings.Fields(s), "") }

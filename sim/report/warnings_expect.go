@@ -1,0 +1,95 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/surprise"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+var pendingEvents = map[surprise.Event]string{
+	surprise.Entry:    "%s can enter into force",
+	surprise.Expiry:   "%s expires",
+	surprise.Owed:     "obligation %s is due",
+	surprise.Deadline: "the deadline for obligation %s",
+	surprise.Exit:     "the notice period for %s ends",
+}
+
+// ofExpectations warns of expectations that the end of the run, or the choice of a word, has decided.
+func (w warner) ofExpectations(r *sim.Report) (all []Warning) {
+	s := w.scenario
+	for i := range min(len(s.Expect), len(r.Findings)) {
+		found := &r.Findings[i]
+		if found.Unjudged {
+			continue
+		}
+		for _, part := range surprise.Deciding(&s.Expect[i], found.Facts) {
+			if !part.ReadsOldCopy(r) {
+				all = append(all, w.ofExpectation(r, part, found.Held)...)
+			}
+		}
+	}
+	return slices.Compact(all)
+}
+
+func (w warner) ofExpectation(r *sim.Report, part surprise.Part, held bool) (all []Warning) {
+	s, e := w.scenario, part.Expectation
+	line := s.LineInFile(e.Pos.Line)
+	if p := surprise.AfterTheEnd(r, e, held); p != nil {
+		event := fmt.Sprintf(pendingEvents[p.Event], p.Of)
+		told := fmt.Sprintf("this expectation is checked when the run ends (after %s), which is before %s", w.horizon, event)
+		all = append(all, Warning{line, text.OneLine(told), addAtTop("horizon: " + p.Horizon(s).String())})
+	}
+	isForetold := slices.ContainsFunc(s.Warnings, func(p scenarios.Problem) bool { return p.Pos == e.Pos })
+	if v := part.NotVetoed(&s.Charter); v != nil && !held && !isForetold {
+		all = append(all, whyNotVetoed(line, v)...)
+	}
+	return all
+}
+
+func whyNotVetoed(line int, v *terms.PlanView) []Warning {
+	const writeFailed = `to match any lost vote, use "outcome: failed"`
+	hasVeto := slices.ContainsFunc(v.Because, func(r terms.Reason) bool { return r.Kind == terms.ReasonVeto })
+	switch {
+	case v.Outcome == terms.Open && len(v.Vetoes) > 0:
+		cure := "to expect the veto itself, use {recorded: veto, plan: " + scenarios.WriteText(v.ID) + "}"
+		return []Warning{{line, v.ID + " is still open: a plan is not vetoed until its vote has closed", cure}}
+	case v.Outcome == terms.Rejected && hasVeto:
+		return []Warning{{line, v.ID + " is rejected: it was outvoted, even without the veto", writeFailed}}
+	case v.Outcome == terms.Rejected:
+		return []Warning{{line, v.ID + " is rejected: it lost the vote with no veto in effect", writeFailed}}
+	}
+	return nil
+}
+
+// ofMissedVeto warns of a [surprise.MissedVeto].
+func (w warner) ofMissedVeto(plan string, at scenarios.Position) Warning {
+	told := "this condition treats " + plan + ` as "rejected", not "vetoed": its voting rule records a veto as a rejection`
+	return Warning{w.scenario.LineInFile(at.Line), text.OneLine(told), `to match any lost vote, use "failed" instead of "vetoed"`}
+}
+
+// ofAuthors warns of the claims that look for a consent move of a capital that has consented by writing the text.
+func (w warner) ofAuthors(r *sim.Report) (all []Warning) {
+	s := w.scenario
+	check := func(claim *scenarios.Expectation, at scenarios.Position) {
+		m := surprise.ConsentAsAuthor(r, claim)
+		if m == nil {
+			return
+		}
+		told := `"recorded: consent" matches only explicit consents, not ` + w.WhoseAmid(m.Capital) + " " + MoveNoun(m)
+		capital, plan := scenarios.WriteText(m.Capital), scenarios.WriteText(m.Plan)
+		cure := fmt.Sprintf("to include consent given by proposing or amending, use {consented: %s, to: %s}", capital, plan)
+		all = append(all, Warning{s.LineInFile(at.Line), text.OneLine(told), cure})
+	}
+	for i := range s.Script {
+		check(s.Script[i].Trigger, s.Script[i].Pos)
+	}
+	for i := range s.Expect {
+		check(&s.Expect[i], s.Expect[i].Pos)
+	}
+	return all
+}

@@ -1,0 +1,28 @@
+package report_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/parley-sim/parley/sim/internal/golden"
+	"github.com/parley-sim/parley/sim/report"
+)
+
+// TestAgreements compares reports about agreements with golden files.
+func TestAgreements(t *testing.T) {
+	for _, id := range []string{"korea-1953", "gaza-phases-2025", "council-mandate", "agreements", "titles"} {
+		t.Run(id, func(t *testing.T) {
+			golden.Check(t, "testdata/"+id+".txt", story(t, playDirect(t, id), report.Options{}))
+		})
+	}
+}
+
+func TestManyBoundCapitalsAreKnown(t *testing.T) {
+	capitals := "  last: {policy: {red_lines: [{jets: true}]}}\n"
+	for i := range 14 {
+		capitals += fmt.Sprintf("  c%d: {policy: consent}\n", i)
+	}
+	run := play(t, parse(t, "scenario: many\ncapitals:\n"+capitals+"terms: {jets: {flag: true}}\n"+
+		"procedures: {p: {stages: [{rule: {yes: 9}, decides: at-close, window: 1d}]}}\nplans: {pact: {terms: {jets: true}}}\nscript: [{at: 0h, propose: pact, by: c0}]\n"))
+	checkText(t, text(t, run, report.Options{}), "all but Last", "red line: jets: yes")
+}

@@ -1,0 +1,126 @@
+package report
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// A story can round a time, or call two things by one title. The words of a draft must not.
+
+// exact returns Words that name plans and steps by their ids, and add the id to a title that is used twice.
+func (w Words) exact() Words {
+	c := *w.charter
+	c.Capitals, c.Terms = slices.Clone(c.Capitals), slices.Clone(c.Terms)
+	for i, name := range usedTwice(each(c.Capitals, func(x terms.Capital) string { return cmp.Or(x.Name, x.ID) })) {
+		c.Capitals[i].Name = name + " (" + c.Capitals[i].ID + ")"
+	}
+	if !c.Rules().HasOpenAgenda() { // that has no titles
+		for i, name := range usedTwice(each(c.Terms, func(t terms.Term) string { return w.term(t.ID) })) {
+			c.Terms[i].Title = name + " (" + c.Terms[i].ID + ")"
+		}
+		for i := range c.Terms {
+			c.Terms[i].Titles = exactTitles(&c.Terms[i])
+		}
+	}
+	w.charter, w.ids = &c, true
+	return w
+}
+
+func exactTitles(t *terms.Term) []string {
+	if len(t.Titles) == 0 {
+		return nil
+	}
+	titles := each(t.Options, func(option string) string { return t.Label(terms.Choice(option)) })
+	for i, title := range usedTwice(titles) {
+		titles[i] = title + " (" + t.Options[i] + ")"
+	}
+	return titles
+}
+
+// usedTwice returns the names that read like another one, by their indexes.
+func usedTwice(names []string) map[int]string {
+	seen, twice := map[string]int{}, map[int]string{}
+	for i, name := range each(names, text.OneLine) {
+		if other, isUsed := seen[name]; isUsed {
+			twice[other], twice[i] = name, name
+		}
+		seen[name] = i
+	}
+	return twice
+}
+
+// exactText quotes those words of an open agenda that would lose a character, hide where the value begins,
+// or pass for a provision.
+func (w Words) exactText(settings []terms.Setting) []terms.Setting {
+	if !w.charter.Rules().HasOpenAgenda() {
+		return settings
+	}
+	losesCharacters := func(words string) bool { return text.OneLine(words) != strings.Join(strings.Fields(words), " ") }
+	all := slices.Clone(settings)
+	for i, x := range all {
+		name := text.OneLine(x.Term)
+		if losesCharacters(x.Term) || strings.Contains(name, ": ") || strings.HasPrefix(name, provisionMark) {
+			all[i].Term = strconv.Quote(x.Term)
+		}
+		if losesCharacters(x.Value.Choice) {
+			all[i].Value.Choice = strconv.Quote(x.Value.Choice)
+		}
+	}
+	return all
+}
+
+// exactID quotes an id that could be read as a part of the sentence.
+func exactID(id string) string {
+	if strings.Contains(id, " ") || text.OneLine(id) != id {
+		return strconv.Quote(id)
+	}
+	return id
+}
+
+// exactly is [Words.When] with the seconds, if there are any.
+func (w Words) exactly(at terms.Instant) string {
+	return w.dayAndClock(at, "15:04"+only(w.local(at).Second() != 0, ":05"))
+}
+
+func (w Words) exactEnd(at terms.Instant) string {
+	if at == w.zone().Midnight(at) {
+		return w.until(at)
+	}
+	return w.exactly(at)
+}
+
+// exactCondition is [Words.Condition] with brackets wherever the reach of a word could be in doubt.
+func (w Words) exactCondition(c terms.Condition) string {
+	parts, join := c.All, " and "
+	if len(c.Any) > 0 {
+		parts, join = c.Any, " or "
+	}
+	if len(parts) == 0 {
+		if w.usesIDs() {
+			c.Plan, c.To, c.Violated = exactID(c.Plan), exactID(c.To), exactID(c.Violated)
+		}
+		return w.Condition(c)
+	}
+	clauses := each(parts, func(x terms.Condition) string {
+		return bracketed(w.exactCondition(x), len(parts) > 1 && (x.Not || len(x.All)+len(x.Any) > 0))
+	})
+	return only(c.Not, "it is not true that ") + bracketed(strings.Join(clauses, join), c.Not)
+}
+
+// exactRule does the same for [Words.Rule].
+func (w Words) exactRule(r terms.Rule) string {
+	join, isList := map[terms.RuleKind]string{terms.RuleAll: ", and ", terms.RuleAny: ", or "}[r.Kind]
+	if !isList {
+		return w.Rule(r)
+	}
+	clauses := each(r.Rules, func(x terms.Rule) string { return bracketed(w.exactRule(x), len(x.Rules) > 0) })
+	if len(r.Among) == 0 {
+		return strings.Join(clauses, join)
+	}
+	return "(" + strings.Join(clauses, join) + ") among " + w.community(r.Among)
+}

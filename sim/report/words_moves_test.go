@@ -1,0 +1,26 @@
+package report_test
+
+import (
+	"testing"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report"
+)
+
+// TestAmendmentOfPlanProposedAgain checks that the values of the first proposal are forgotten.
+func TestAmendmentOfPlanProposedAgain(t *testing.T) {
+	line := report.NewTimeline(report.WordsOf(&terms.Charter{}))
+	force := func(option string) []terms.Setting {
+		return []terms.Setting{{Term: "force", Value: terms.Choice(option)}}
+	}
+	var got []report.Line
+	for _, m := range []terms.Move{{Verb: terms.VerbPropose, Draft: &terms.Draft{Terms: force("coalition")}},
+		{Verb: terms.VerbPropose, Draft: &terms.Draft{}}, {Verb: terms.VerbAmend, Set: force("un")}} {
+		m.Plan = "truce"
+		got = line.Steps(&sim.Item{Kind: sim.ItemMove, Move: &sim.Played{Move: m, Outcome: "recorded"}})[0].Lines
+	}
+	if want := "force: not set → un"; len(got) != 1 || got[0].Text != want {
+		t.Errorf("the amendment in words: got %v, want %q", got, want)
+	}
+}

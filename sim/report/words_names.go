@@ -1,0 +1,224 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// Name returns the name of a capital.
+func (w Words) Name(id string) string { return text.OneLine(w.charter.Name(id)) }
+
+func (w Words) names(ids []string) []string {
+	names := make([]string, len(ids))
+	for i, id := range ids {
+		names[i] = w.Name(id)
+	}
+	return names
+}
+
+// maxNames is how many capitals [Words.List] names at most. If there are more, it writes only their
+// number.
+const maxNames = 12
+
+// List writes capitals: "London, Paris and Kyiv". If there are many, it writes only their number.
+func (w Words) List(ids []string) string {
+	if len(ids) > maxNames && !w.verbose {
+		return text.Count(len(ids), "capital")
+	}
+	return w.ListAll(ids)
+}
+
+// ListAll names all capitals, however many they are. Use it for those who refuse or are blamed.
+func (w Words) ListAll(ids []string) string {
+	names := each(ids, w.nameAmid)
+	if len(ids) > 0 {
+		names[0] = w.Name(ids[0])
+	}
+	return text.Join(names, "and")
+}
+
+// Amid is like [Words.ListAll], inside a sentence: "by the government", not "by The government".
+func (w Words) Amid(ids []string) string { return text.Join(each(ids, w.nameAmid), "and") }
+
+// DoAmid is like [Words.Do], and WhoseAmid like [Words.Whose], inside a sentence.
+func (w Words) DoAmid(capitals []string, one, many string) string {
+	if w.are(capitals) == "are" {
+		one = many
+	}
+	return w.Amid(capitals) + " " + one
+}
+
+func (w Words) WhoseAmid(id string) string { return possessive(w.nameAmid(id)) }
+
+func (w Words) listAmid(ids []string) string {
+	if len(ids) > maxNames {
+		return w.List(ids)
+	}
+	return w.Amid(ids)
+}
+
+func (w Words) nameAmid(id string) string {
+	name := w.Name(id)
+	if rest, has := strings.CutPrefix(name, "The "); has && rest != "Hague" && rest != "Gambia" {
+		return "the " + rest
+	}
+	return name
+}
+
+// Title returns the title of a plan. It returns the id if the plan has no title, or if w is for
+// somebody who types commands.
+func (w Words) Title(plan string) string {
+	if d := w.plans[plan]; d != nil && !w.usesIDs() {
+		return cmp.Or(text.OneLine(d.Title), plan) + w.namesake(plan)
+	}
+	return plan
+}
+
+// Plan names a plan in a sentence: its title in quotation marks, or its id if Title returns the id.
+func (w Words) Plan(id string) string {
+	if d := w.plans[id]; d != nil && !w.usesIDs() && d.Title != "" {
+		return text.Quoted(d.Title) + w.namesake(id)
+	}
+	if d := w.plans[id]; d != nil && w.inRows && isNameOf(id, d.Title) {
+		return text.OneLine(d.Title)
+	}
+	return id
+}
+
+// isNameOf reports whether an id is derived from a title, as minsk-ii is from Minsk II.
+func isNameOf(id, title string) bool {
+	return scenarios.IDFrom(title) == id && scenarios.MatchID(title, []string{id}) == id
+}
+
+// term returns the title of a term. Without a title, it is the id with spaces instead of dots:
+// "truce duration".
+func (w Words) term(id string) string {
+	if t := w.charter.Term(id); t != nil && t.Title != "" {
+		return text.OneLine(t.Title)
+	}
+	if w.charter.Rules().HasOpenAgenda() { // the id is what was typed
+		return text.OneLine(id)
+	}
+	return strings.ReplaceAll(id, ".", " ")
+}
+
+// Terms names terms in a sentence: "“No attacks from the air” and force". In this example, the term
+// force has no title.
+func (w Words) Terms(ids []string) string {
+	names := make([]string, len(ids))
+	for i, id := range ids {
+		if t := w.charter.Term(id); t != nil && t.Title != "" || w.term(id) != id {
+			id = text.Quoted(w.term(id))
+		}
+		names[i] = id
+	}
+	return text.Join(names, "and")
+}
+
+// Step names a step of an agreement in a sentence, in quotation marks.
+func (w Words) Step(id string) string { return text.Quoted(w.stepTitle(id)) }
+
+// stepTitle returns the title of a step. It returns the id if the step has no title, or if w is for
+// somebody who types commands.
+func (w Words) stepTitle(id string) string {
+	for _, plan := range slices.Sorted(maps.Keys(w.plans)) { // sorted, since a refused proposal can have used the id
+		steps := w.plans[plan].Steps
+		if i := slices.IndexFunc(steps, func(x terms.Step) bool { return x.ID == id }); i >= 0 && !w.usesIDs() {
+			return cmp.Or(text.OneLine(steps[i].Title), id)
+		}
+	}
+	return id
+}
+
+// Do names capitals, followed by the form of a verb that fits them: "Kyiv objects", "The rebels object".
+func (w Words) Do(capitals []string, one, many string) string { return w.do(capitals, one, many) }
+
+// TermName returns the name of a term, without quotes.
+func (w Words) TermName(id string) string { return w.term(id) }
+
+// nodesOf names the nodes of some capitals inside a sentence: "Kyiv's and Moscow's nodes". If they are many, it counts them.
+func (w Words) nodesOf(ids []string) string {
+	if len(ids) > maxNames && !w.verbose {
+		return text.Count(len(ids), "node")
+	}
+	return text.Join(each(ids, w.WhoseAmid), "and") + " node" + only(len(ids) > 1, "s")
+}
+
+// HideIDs makes these Words, and all their copies, write titles even in rows, as a party reads them.
+// To keep ids private, use [WithoutIDs].
+// Like [Words.Book], it is for Parley's own packages.
+func (w Words) HideIDs() { *w.naming = onlyTitles }
+
+// naming says where titles replace the ids that rows and drafts otherwise have.
+type naming int
+
+const (
+	idsInRows   naming = iota
+	titlesFirst        // for a page, whose bars have titles
+	onlyTitles         // for a party
+)
+
+func (w Words) isForParty() bool { return w.naming != nil && *w.naming == onlyTitles }
+
+// usesIDs reports whether a plan or a step goes by its id although it has a title.
+func (w Words) usesIDs() bool { return w.ids && (w.naming == nil || *w.naming == idsInRows) }
+
+// handle names a plan where there is no sentence around it.
+func (w Words) handle(plan string) string {
+	if w.isForParty() {
+		return w.Plan(plan)
+	}
+	return plan
+}
+
+// namesake tells a party's plans with one title apart: " (2)".
+func (w Words) namesake(plan string) string {
+	if !w.isForParty() || w.scenario == nil {
+		return ""
+	}
+	var alike []string
+	for i := range w.scenario.Plans {
+		if p := &w.scenario.Plans[i]; p.Draft.Title != "" && p.Draft.Title == w.plans[plan].Title {
+			alike = append(alike, p.ID)
+		}
+	}
+	return only(len(alike) > 1, fmt.Sprintf(" (%d)", slices.Index(alike, plan)+1))
+}
+
+// plural matches the last word of a plural name, such as "The rebels". If the word begins with an
+// upper-case letter, it must be in this list, since "Athens" also ends in s.
+var plural = regexp.MustCompile("^([a-z].*[^su]s|Fighters|Forces|Guarantors|Insurgents|Mediators|Militias|Monitors|Observers|Parties|" +
+	"Rebels|Separatists|Voters)$")
+
+// isPlural reports whether a verb after the name is in the plural: "The rebels consent", but
+// "Athens consents" and "The United Nations consents".
+func isPlural(name string) bool {
+	for _, after := range []string{" of ", " in ", " on ", " for "} {
+		name, _, _ = strings.Cut(name, after)
+	}
+	return plural.MatchString(name[strings.LastIndex(name, " ")+1:])
+}
+
+// are returns "are" if a verb after these capitals is in the plural, and otherwise "is".
+func (w Words) are(capitals []string) string {
+	if len(capitals) > 1 || len(capitals) == 1 && isPlural(w.Name(capitals[0])) {
+		return "are"
+	}
+	return "is"
+}
+
+// its returns "their" if a verb after these capitals is in the plural, and otherwise "its".
+func (w Words) its(capitals []string) string {
+	if w.are(capitals) == "are" {
+		return "their"
+	}
+	return "its"
+}

@@ -1,0 +1,150 @@
+package report_test
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+	"unicode"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report"
+)
+
+func TestIsPlural(t *testing.T) {
+	for name, want := range map[string]bool{
+		"Rebels": true, "The rebels": true, "Voters of the North": true, "Republican parties": true, "Monitors": true,
+		"Athens": false, "Brussels": false, "Paris": false, "Damascus": false,
+		"United Nations Command": false, "United Nations": false, "The United States": false,
+		"Government of Colombia": false, "High Negotiations Committee": false, "Commission on Decommissioning": false,
+		"Congress": false, "The press": false, "": false,
+	} {
+		w := report.WordsOf(&terms.Charter{}) // it knows no capital, so an id is its own name
+		got := w.Do([]string{name}, "is", "are")
+		if strings.HasSuffix(got, " are") != want {
+			t.Errorf("got %q for %q; want the plural: %t", got, name, want)
+		}
+	}
+}
+
+// TestPluralNames checks the words after a plural name, such as Rebels, and after several names.
+func TestPluralNames(t *testing.T) {
+	w := report.WordsOf(&terms.Charter{Capitals: []terms.Capital{
+		{ID: "kyiv", Name: "Kyiv"}, {ID: "rebels", Name: "Rebels"}, {ID: "voters", Name: "Voters of the North"},
+	}})
+	for id, want := range map[string]string{"kyiv": "Kyiv's", "rebels": "Rebels'", "voters": "Voters of the North's"} {
+		if got := w.Whose(id); got != want {
+			t.Errorf("Whose(%q) = %q, want %q", id, got, want)
+		}
+	}
+	consent := func(id string) sim.Item {
+		move := terms.Move{Verb: terms.VerbConsent, Plan: "truce", Capital: id}
+		return sim.Item{Kind: sim.ItemMove, Move: &sim.Played{Move: move, Outcome: "recorded", Policy: true}}
+	}
+	for want, items := range map[string][]sim.Item{
+		"Kyiv consents to truce (automatic).":           {consent("kyiv")},
+		"Kyiv and Rebels consent to truce (automatic).": {consent("kyiv"), consent("rebels")},
+		"Rebels' node is elected leader (Raft term 2).": {{Kind: sim.ItemElection, Capital: "rebels", RaftTerm: 2}},
+		"Rebels' program failed, so the run ends here":  {{Kind: sim.ItemProgram, Capital: "rebels", Text: "no answer"}},
+	} {
+		if got := report.NewTimeline(w).Together(items)[0].Text; !strings.HasPrefix(got, want) {
+			t.Errorf("the step of the timeline is %q, want it to begin with %q", got, want)
+		}
+	}
+	quit := &terms.Agreement{Status: terms.InForce, Out: []terms.Exit{{Capital: "rebels", Reason: "denounced"}}}
+	lines := w.Ending(&terms.PlanView{Version: 1, Agreement: quit}).Lines
+	if !slices.ContainsFunc(lines, func(l report.Line) bool {
+		return strings.Contains(l.Text, "Rebels were bound until") && strings.Contains(l.Text, ": they quit")
+	}) {
+		t.Errorf("got the lines %v, want one with “Rebels were bound until” and “: they quit”", lines)
+	}
+}
+
+// rename replaces ids everywhere in v. No new id is an old one, so shared parts can come twice.
+func rename(v reflect.Value, to map[string]string) {
+	switch v.Kind() {
+	case reflect.String:
+		if id := to[v.String()]; id != "" && v.Type() == reflect.TypeFor[string]() {
+			v.SetString(id)
+		}
+	case reflect.Pointer:
+		rename(v.Elem(), to)
+	case reflect.Slice:
+		for i := range v.Len() {
+			rename(v.Index(i), to)
+		}
+	case reflect.Struct:
+		for i := range v.NumField() {
+			f := v.Type().Field(i)
+			words := slices.Contains(strings.Fields("Title Titles Name Text Incident Unit Is Stage Procedure Conference"), f.Name)
+			if f.IsExported() && !words && (f.Name != "Of" || f.Type.Kind() == reflect.Slice) {
+				rename(v.Field(i), to)
+			}
+		}
+		if value, ok := v.Addr().Interface().(*terms.Value); ok {
+			slices.Sort(value.Set)
+		}
+	}
+}
+
+const commonWords = `at no is line force the of and or not in text plan by to it its least more than needs red true false done late due
+	stage rule consent consents objects vetoes version open adopted on if has have was were member every a an for with until day vote
+	says this that are only ended time over back holds citing crosses misses worth below bound binds quit left first had passed all must`
+
+func TestRenamingIDsChangesNoReport(t *testing.T) {
+	eachScenario(t, func(t *testing.T, parse func() *scenarios.Scenario) {
+		a, b := steady(parse()), steady(parse())
+		withTitles(a)
+		ids, to := withTitles(b), map[string]string{}
+		words := slices.DeleteFunc(strings.Fields(commonWords), func(w string) bool { return slices.Contains(ids, w) })
+		for i, id := range ids[:min(len(ids), len(words))] {
+			to[id] = words[(i+len(t.Name()))%len(words)]
+		}
+		rename(reflect.ValueOf(b), to)
+		b.ID = a.ID
+		if !slices.EqualFunc(play(t, a).Report.Record, play(t, b).Report.Record, func(x, y terms.Entry) bool { return x.Move.Time == y.Move.Time }) {
+			t.Skip("chance depends on the ids, so the capitals make other moves")
+		}
+		for _, verbose := range []bool{false, true} {
+			var texts [2]string
+			for i, s := range []*scenarios.Scenario{a, b} {
+				run := play(t, s)
+				run.Verbose = verbose
+				texts[i], _, _ = strings.Cut(unwrapped(t, run), "  "+s.ID+": ") // the last line is for scripts, and has the ids
+			}
+			if d := firstDifference(texts[0], texts[1]); d != "" {
+				t.Fatalf("with other ids, a line changes:\n%s", d)
+			}
+		}
+	})
+}
+
+func TestReorderingCapitalsChangesNoName(t *testing.T) {
+	// sortedWords sorts the words of each line, and the lines: who is named counts, not in which order.
+	sortedWords := func(s *scenarios.Scenario) string {
+		var lines []string
+		for line := range strings.Lines(unwrapped(t, play(t, s))) {
+			words := strings.FieldsFunc(line, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+			slices.Sort(words)
+			lines = append(lines, strings.Join(words, " "))
+		}
+		slices.Sort(lines)
+		return strings.Join(lines, "\n")
+	}
+	eachScenario(t, func(t *testing.T, parse func() *scenarios.Scenario) {
+		b := steady(parse())
+		slices.Reverse(b.Charter.Capitals)
+		slices.Reverse(b.Parties)
+		for _, p := range b.Charter.Procedures {
+			for i := range p.Stages {
+				p.Stages[i].Members = slices.Clone(p.Stages[i].Members)
+				slices.Reverse(p.Stages[i].Members)
+			}
+		}
+		if d := firstDifference(sortedWords(steady(parse())), sortedWords(b)); d != "" {
+			t.Errorf("with the capitals in reverse order, the words of a line change:\n%s", d)
+		}
+	})
+}

@@ -1,0 +1,91 @@
+package report_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report"
+)
+
+// ceasefire is the beginning of the scenarios for TestReasons. One capital can be cut off without
+// stopping the others.
+const ceasefire = `
+scenario: ceasefire
+start: 2026-03-02
+horizon: 60d
+capitals:
+  north: {policy: {needs: [{prisoners: ">= 200"}]}}
+  south: {policy: consent}
+  lake: {policy: consent}
+  isle: {policy: {replies_in: 3d, red_lines: [{observers: lake}]}}
+terms:
+  observers: {choice: [un, lake], title: Who watches the line}
+  prisoners: {quantity: 0..1000, title: Prisoners}
+procedures:
+  vote:
+    stages: [{name: vote, rule: {all: [{consent_of: [north, south]}, {yes: 3, no_objection_from: isle}]}, window: 14d, decides: at-close}]
+plans:
+  truce:
+    terms: {observers: lake, prisoners: 300}
+    steps: {release: {by: north, within: 10d, verified_by: lake}}
+script:
+  - {at: 0h, propose: truce, by: south}
+`
+
+// TestReasons checks that a report does not take a technical fault for a decision, that it names
+// everybody who stopped a plan, and that a step is late only if its capital was late.
+func TestReasons(t *testing.T) {
+	const tooLate = "Because of a partition, Isle's veto of truce was not recorded in time. Without the partition, the plan would have been vetoed on 5 March 2026."
+	unnamed := strings.NewReplacer("Because of a partition", "Because of a fault", "Because of the crash of Isle's node", "Because of a fault",
+		"the partition", "faults", "the crash", "faults", "a partition", "a fault")
+	for _, c := range []struct {
+		name, old, new string // the change to the scenario: a text in it, and what replaces it
+		script         string // more steps
+		want, not      string
+	}{
+		{name: "late veto", script: "{at: 2d, isolate: isle}, {at: 20d, heal: everything}", want: tooLate, not: "Isle did not vote"},
+		{name: "veto never recorded", script: "{at: 2d, isolate: isle}", want: tooLate, not: "Isle did not vote"},
+		{name: "late consent", old: "observers: lake, p", new: "observers: un, p", script: "{at: 0h, isolate: north}, {at: 20d, heal: everything}",
+			want: "Because of a partition, North's consent to truce was not recorded in time.", not: "consent from North"},
+		{name: "crash before the veto", script: "{at: 2d, crash: isle}",
+			want: "Because of the crash of Isle's node, Isle's veto of truce was never sent. Without the crash, the plan would have been vetoed"},
+		{name: "fault that changes nothing", old: "observers: lake, p", new: "observers: un, p", script: "{at: 2d, isolate: isle}, {at: 20d, heal: everything}",
+			want: "Because of a partition, Isle's consent to truce was delayed. Without the partition, the outcome would be the same."},
+		{name: "veto and unmet need", old: "prisoners: 300", new: "prisoners: 100", want: "North holds back its consent: the plan does not meet its need “Prisoners: at least 200”."},
+		{name: "veto and silence", old: `{policy: {needs: [{prisoners: ">= 200"}]}}`, want: "North has not consented, either."},
+		{name: "late confirmation", old: "observers: lake, p", new: "observers: un, p", script: "{at: 8d, do: release, by: north}, {at: 17d, confirm: release, by: lake}",
+			want: "done 10 March 2026, on time; confirmed by Lake on 19 March 2026"},
+		{name: "late statement", old: "observers: lake, p", new: "observers: un, p",
+			script: "{at: 4d, isolate: north}, {at: 5d, do: release, by: north}, {at: 20d, heal: everything}",
+			want:   "Because of a partition, North's statement that “release” is done was delayed."},
+		{name: "late step", old: "observers: lake, p", new: "observers: un, p", script: "{at: 15d, do: release, by: north}, {at: 20d, confirm: release, by: lake}",
+			want: "done 17 March 2026, 3 days late; confirmed by Lake on 22 March 2026"},
+	} {
+		src := strings.Replace(ceasefire, c.old, c.new, 1)
+		for _, step := range strings.SplitAfter(c.script, "}, ") {
+			if step != "" {
+				src += "  - " + strings.TrimSuffix(step, ", ") + "\n"
+			}
+		}
+		s, err := scenarios.Parse("ceasefire.yaml", []byte(src))
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, err := sim.Play(t.Context(), s, sim.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, noMachines := range []bool{false, true} {
+			got := story(t, &report.Run{Scenario: s, Seed: s.Seed, On: r.On, Report: r, NoMachines: noMachines}, report.Options{Width: 1000})
+			want := c.want
+			if noMachines {
+				want = unnamed.Replace(want)
+			}
+			if !strings.Contains(got, want) || c.not != "" && strings.Contains(got, c.not) {
+				t.Errorf("%s: got the report\n%s\nwant in it: %s\nand not: %s", c.name, got, want, c.not)
+			}
+		}
+	}
+}
