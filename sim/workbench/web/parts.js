@@ -32,7 +32,7 @@ import { voteOf } from "./votesubject.js";
 /** @typedef {Piece & {min: number, max: number}} Part */
 
 /** @type {Record<string, string>} */
-const NOUNS = { wipe: "lost disk", isolate: "isolation", cut: "cut link", slow: "slow link", drop: "lossy link", hold: "held link",
+const NOUNS = { wipe: "lost disk", isolate: "isolation", cut: "cut link", slow: "slow link", drop: "lossy link", hold: "stalled link",
   object: "objection", abstain: "abstention", propose: "proposal", amend: "amendment", withdraw: "withdrawal", say: "statement",
   unpledge: "pledge withdrawal", extend: "extension request", chair: "leadership transfer", partition: "network partition" };
 
