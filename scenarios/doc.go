@@ -10,8 +10,9 @@
 //
 // Begin with scenario.go, which has the types, and parse.go, which has the order of the parts.
 // keys.go lists the keys of each mapping and step. The other files are grouped by their prefix:
+//   - scenario: what a parsed scenario can tell about itself
 //   - yaml: from text to values
-//   - parse: one file for each part of a scenario
+//   - parse: one file for each part of a scenario, and for moves typed on the command line
 //   - infer: the terms of a file that declares none
 //   - problems: mistakes, and what the author probably meant
 //   - lint: warnings about valid files

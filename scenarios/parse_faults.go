@@ -292,49 +292,6 @@ func (p *parser) leaderClaim(v value) (e Expectation) {
 	return e
 }
 
-// Machines are Raft's settings for a scenario. If the file does not have a setting about snapshots,
-// this setting is the same as for a capital that runs outside a simulation.
-//
-// Raft time is the time on the clocks of the machines: an election takes some seconds. The time of
-// the scenario is another one, and counts days.
-type Machines struct {
-	TrailingLogs      *uint64       // how many log entries from before a snapshot are kept; nil: as outside a simulation
-	SnapshotThreshold uint64        // a machine makes a snapshot after this number of new log entries; 0: as outside a simulation
-	SnapshotInterval  time.Duration // the shortest time between two checks whether a snapshot is due, in Raft time; 0: as outside a simulation
-	SettleWithin      time.Duration // the longest time that the run waits until the machines are idle, in Raft time; 0: a minute
-}
-
-// machines reads the settings of the machines: machines: {trailing_logs: 2, snapshot_threshold: 4}.
-func (p *parser) machines(f value) {
-	v := f.at("machines")
-	p.checkMapping(v, "machines", keysOf["machines"])
-	to := &p.scenario.Machines
-	if x, ok := v.get("trailing_logs"); ok {
-		n := uint64(p.wholeNumber(x, 0))
-		to.TrailingLogs = &n
-	}
-	to.SnapshotThreshold = uint64(readKey(v, "snapshot_threshold", p.positive))
-	if x, ok := v.get("snapshot_interval"); ok { // Raft allows no shorter interval
-		to.SnapshotInterval = p.raftTime(x, 5*time.Millisecond, time.Hour)
-	}
-	if x, ok := v.get("settle_within"); ok { // an election can take three seconds
-		to.SettleWithin = p.raftTime(x, 3*time.Second, time.Minute)
-	}
-}
-
-// raftTime reads a duration on the clocks of the machines, such as 200ms: see [Machines]. The
-// parameters "shortest" and "longest" are its limits.
-func (p *parser) raftTime(v value, shortest, longest time.Duration) time.Duration {
-	d, err := time.ParseDuration(p.word(v))
-	if err != nil {
-		p.reject(v, "invalid duration %s; this setting uses Raft time, not scenario time, so use a value such as 200ms or 1.5s",
-			quote(v.text))
-	} else if d < shortest || d > longest {
-		p.reject(v, "expected a duration from %v to %v, got %v", shortest, longest, d)
-	}
-	return d
-}
-
 // HasEnd reports whether the step is a fault that ends by itself.
 func (s *Step) HasEnd() bool { return s.For != nil || s.Until != nil }
 
@@ -378,17 +335,4 @@ func (p *parser) faultEnd(s *Step, step value) {
 		s.Until = &end
 		p.lastUntil(end)
 	}
-}
-
-// extension reads the new end, or the extra time, that a move asks for.
-func (p *parser) extension(move value) terms.Moment {
-	key := p.endKey(move)
-	end := readKey(move, key, p.endMoment)
-	if key == "for" || end.After == 0 {
-		return end
-	}
-	if p.whole.node == nil {
-		p.reject(move.at(key), `outside a scenario file, "until" requires a date; for a duration, use "for: %s"`, end.After)
-	}
-	return terms.MomentAt(p.scenario.Start.Add(p.sinceStart(end.After)))
 }

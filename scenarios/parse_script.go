@@ -389,3 +389,16 @@ func (p *parser) planOfReport(m *terms.Move, what value) string {
 	}
 	return ""
 }
+
+// extension reads the new end, or the extra time, that a move asks for.
+func (p *parser) extension(move value) terms.Moment {
+	key := p.endKey(move)
+	end := readKey(move, key, p.endMoment)
+	if key == "for" || end.After == 0 {
+		return end
+	}
+	if p.whole.node == nil {
+		p.reject(move.at(key), `outside a scenario file, "until" requires a date; for a duration, use "for: %s"`, end.After)
+	}
+	return terms.MomentAt(p.scenario.Start.Add(p.sinceStart(end.After)))
+}

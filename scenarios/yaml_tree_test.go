@@ -11,6 +11,8 @@ import (
 	"go.yaml.in/yaml/v4"
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
+
+	"github.com/parley-sim/parley/node/terms"
 )
 
 // river is a scenario that the tests spell and save in many ways.
@@ -207,4 +209,37 @@ func TestEditsKeepTheFile(t *testing.T) {
 			t.Errorf("%s in %q: got %q, %v; want %q", c.path, c.src, got, err, c.want)
 		}
 	}
+}
+
+// TestYAML checks YAML's anchors, aliases, merge keys, tags, complex keys and quoted words.
+func TestYAML(t *testing.T) {
+	s := mustParse(t, `%YAML 1.2
+---
+scenario: x
+capitals:
+  london: &drafter
+    role: guarantor
+    weights: &w {votes: 2}
+  paris: *drafter
+  kyiv: {<<: *drafter, role: belligerent}
+  moscow:
+    <<: [{name: M, weights: *w}, *drafter]
+    role: !!str belligerent
+  "ankara": {'role': "observer"}
+  ? rome
+  : {name: "R\u00f3ma"}
+plans: {peace: {terms: &all {truce: true, force: un}}, other: {terms: {<<: *all, force: none}}}
+`)
+	c := s.Charter.Capitals
+	votes := []terms.Weight{{Name: "votes", Value: terms.Int(2)}}
+	checkEqual(t, "capitals", c, []terms.Capital{
+		{ID: "london", Name: "London", Role: terms.Guarantor, Weights: votes},
+		{ID: "paris", Name: "Paris", Role: terms.Guarantor, Weights: votes},
+		{ID: "kyiv", Name: "Kyiv", Role: terms.Belligerent, Weights: votes},
+		{ID: "moscow", Name: "M", Role: terms.Belligerent, Weights: votes},
+		{ID: "ankara", Name: "Ankara", Role: terms.Observer},
+		{ID: "rome", Name: "Róma", Role: terms.Mediator},
+	})
+	checkEqual(t, "terms of plan other, partly from plan peace", s.Plan("other").Draft.Terms, []terms.Setting{
+		{Term: "force", Value: terms.Choice("none")}, {Term: "truce", Value: terms.Flag(true)}})
 }

@@ -71,3 +71,23 @@ func TestAVoteIsOfferedEveryPosition(t *testing.T) {
 		t.Errorf("the moves and the faults need a line each:\n%v", inFile)
 	}
 }
+
+func TestNearest(t *testing.T) {
+	known := []string{"moscow", "london", "kyiv", "un", "nato"}
+	for written, want := range map[string]string{
+		"moscwo": "moscow", "mosow": "moscow", "MOSCOW": "moscow", "lodnon": "london", "kiev": "kyiv", "kyivv": "kyiv",
+		"unn": "un", "x": "", "": "", "nuto": "nato", "washington": "", "moscow": "",
+	} {
+		if got := Nearest(written, known); got != want {
+			t.Errorf("Nearest(%q) = %q, want %q", written, got, want)
+		}
+	}
+	for _, c := range []struct {
+		a, b string
+		want int
+	}{{"", "", 0}, {"", "abc", 3}, {"abc", "", 3}, {"abc", "acb", 1}, {"kitten", "sitting", 3}, {"ca", "abc", 3}} {
+		if got := distance([]rune(c.a), []rune(c.b)); got != c.want {
+			t.Errorf("distance(%q, %q) = %d, want %d", c.a, c.b, got, c.want)
+		}
+	}
+}

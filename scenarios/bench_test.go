@@ -1,0 +1,51 @@
+package scenarios
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+)
+
+func manyTerms(n int) string {
+	var b strings.Builder
+	b.WriteString(withTexts() + "  truce:\n    terms:\n")
+	for i := range n {
+		fmt.Fprintf(&b, "      article%d: %s\n", i, []string{"yes", "30d", "10 km", "UN", "[isle]"}[i%5])
+	}
+	return b.String()
+}
+
+func BenchmarkParse(b *testing.B) {
+	_, truce, _ := Open("one-month-truce")
+	for _, x := range [][2]string{{"one-month-truce", string(truce)}, {"infer-200", manyTerms(200)}, {"infer-2000", manyTerms(2000)}} {
+		b.Run(x[0], func(b *testing.B) {
+			for b.Loop() {
+				if _, err := Parse("-", []byte(x[1])); err != nil {
+					b.Fatal(err)
+				}
+			}
+		})
+	}
+}
+
+// BenchmarkNames reads 1,000 capitals with ids, and with spaces in their names, in turn.
+func BenchmarkNames(b *testing.B) {
+	const file = "format: 2\ncapitals: [%s]\nprocedure: {members: [%[1]s], rule: unanimous, window: 5d}\nplans: {p: {terms: {a: b}}}\n" +
+		"script: [{at: 0h, propose: p, by: %[2]s}, {at: 1h, consent: p, by: [%[1]s]}]\n"
+	var took [2]time.Duration
+	for b.Loop() {
+		for i, stem := range []string{"port-", "Port "} {
+			var names []string
+			for n := range 1000 {
+				names = append(names, fmt.Sprint(stem, n))
+			}
+			began := time.Now()
+			if _, err := Parse("-", fmt.Appendf(nil, file, strings.Join(names, ", "), names[0])); err != nil {
+				b.Fatal(err)
+			}
+			took[i] += time.Since(began)
+		}
+	}
+	b.ReportMetric(float64(took[1])/float64(took[0]), "names/ids")
+}

@@ -1,0 +1,137 @@
+package scenarios
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// lintScript warns about moves that will be refused. If the file expects a refused move, lintScript
+// skips all moves with the same verb. The item values[i] is step i of the script, as the file
+// writes it.
+func (p *linter) lintScript(values []value) {
+	expected := map[terms.Verb]bool{}
+	for _, e := range p.expectedLeaves() {
+		if !e.Not {
+			expected[e.Refused] = true
+		}
+	}
+	for i := range p.scenario.Script {
+		s := &p.scenario.Script[i]
+		if s.Move == nil || expected[s.Move.Verb] {
+			continue
+		}
+		at := values[i]
+		if first := p.proposed[s.Move.Plan]; s.At != nil && s.At.Max < first {
+			p.warn(at, "this step runs before %q is proposed (%s after the start, at the earliest)", s.Move.Plan, first)
+			continue
+		}
+		if by, ok := at.get("by"); ok {
+			at = by
+		}
+		by := s.By
+		if s.Others != nil {
+			by = by[:1]
+		}
+		if why := cmp.Or(p.refusal(s.Move, by), p.whyNoDelay(s)); why != "" {
+			if s.Move.Verb == terms.VerbVeto {
+				why += "; a member without a veto can vote no with object: " + WriteText(s.Move.Plan)
+			}
+			p.warn(at, "a move in this step will be refused: %s", why)
+		}
+	}
+}
+
+// refusal returns why the move of at least one of these capitals will certainly be refused, or ""
+// if that is not certain.
+func (p *linter) refusal(m *terms.Move, by []string) string {
+	if m.Incident != "" && m.Verb != terms.VerbReport && !slices.Contains(p.incidents, m.Incident) {
+		return "no accusation matches " + quote(m.Incident)
+	}
+	plan, allowed := p.scenario.Plan(m.Plan), p.everyone()
+	if plan != nil {
+		proc := p.scenario.Charter.Procedure(plan.Draft.Procedure)
+		if m.Verb == terms.VerbDenounce && len(proc.Binds) > 0 {
+			return plan.ID + ` cannot be denounced, because its procedure makes it mandatory with "binds"`
+		}
+		if i := slices.IndexFunc(m.Drop, func(term string) bool { return !sets(p.settings[plan.ID], term) }); i >= 0 {
+			return plan.ID + " never sets " + m.Drop[i] + ", so this term cannot be dropped"
+		}
+		allowed = p.allowedCapitals(m, plan, proc)
+	} else if m.Verb != terms.VerbPledge && m.Verb != terms.VerbUnpledge {
+		return ""
+	}
+	p.addWork(Position{1, 1}, len(allowed)*len(by))
+	if !slices.ContainsFunc(by, func(id string) bool { return !slices.Contains(allowed, id) }) {
+		return ""
+	} else if len(allowed) == 0 {
+		return `no capital can make this move (voting on an obligation or accusation requires "verified_by" in the plan; ` +
+			`a veto requires a rule that grants one, such as "no_objection_from")`
+	}
+	return "only " + joinWords(slices.Compact(slices.Sorted(slices.Values(allowed))), "and") + " can make this move"
+}
+
+// allowedCapitals returns the capitals that may make a move on a plan. The list can be too long:
+// for "withdraw", it has everyone, not only the proposer.
+func (p *linter) allowedCapitals(m *terms.Move, plan *Plan, proc *terms.Procedure) []string {
+	verifiers, extenders := plan.Draft.VerifiedBy, cmp.Or(plan.Draft.ExtendedBy, &terms.Body{})
+	if i := slices.IndexFunc(plan.Draft.Steps, func(s terms.Step) bool { return s.ID == m.Step }); i >= 0 {
+		if m.Verb == terms.VerbDo {
+			return doers(plan, m.Step)
+		}
+		verifiers = cmp.Or(plan.Draft.Steps[i].VerifiedBy, verifiers)
+	}
+	verifiers = cmp.Or(verifiers, &terms.Body{})
+	switch {
+	case m.Verb == terms.VerbReport:
+		return slices.Concat(p.bindableCapitals(plan), verifiers.Members)
+	case m.Verb == terms.VerbObject && m.Incident != "":
+		return slices.Concat(verifiers.Members, p.bindableCapitals(plan)) // the accused can deny it
+	case m.Verb == terms.VerbConfirm, m.Step != "" && m.Verb != terms.VerbExtend:
+		return verifiers.Members
+	case m.Verb == terms.VerbConsent:
+		return p.askedCapitals(plan)
+	case m.Verb == terms.VerbObject, m.Verb == terms.VerbAbstain:
+		return slices.Concat(p.askedCapitals(plan), extenders.Members)
+	case m.Verb == terms.VerbVeto:
+		return slices.Concat(p.vetoHolders(plan), extenders.Members)
+	}
+	named := map[terms.Verb][]string{terms.VerbPropose: proc.Proposers, terms.VerbAmend: proc.Amenders, terms.VerbCall: proc.Callers,
+		terms.VerbExtend: extenders.Members}[m.Verb]
+	if len(named) == 0 {
+		return p.everyone()
+	}
+	return named
+}
+
+// askedCapitals lists the capitals that are asked about a plan: the members of its stages, and
+// those that must consent because a term is reserved to them.
+func (p *linter) askedCapitals(plan *Plan) []string {
+	all := slices.Clone(p.scenario.Charter.Reserved(p.settings[plan.ID]))
+	for _, s := range p.scenario.Charter.Procedure(plan.Draft.Procedure).Stages {
+		p.addWork(plan.Pos, len(s.Members))
+		all = append(all, s.Members...)
+	}
+	return all
+}
+
+// vetoHolders lists the capitals that have a veto in one or more stages of a plan: if such a
+// capital objects, the stage cannot pass. If the rule of a stage is not valid, vetoHolders lists
+// all capitals that are asked about the plan.
+func (p *linter) vetoHolders(plan *Plan) (all []string) {
+	proc := p.scenario.Charter.Procedure(plan.Draft.Procedure)
+	for i := range proc.Stages {
+		ballot, err := p.scenario.Charter.StageBallot(proc, i, p.settings[plan.ID])
+		if err != nil {
+			return p.askedCapitals(plan)
+		}
+		p.addWork(plan.Pos, len(ballot.Voters())*len(ballot.Voters()))
+		for j, v := range ballot.Voters() {
+			if ballot.Vetoes(j) {
+				all = append(all, v.ID)
+			}
+		}
+	}
+	return all
+}

@@ -1,0 +1,67 @@
+package scenarios
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// lintStage warns about one stage of a procedure. The parameter i is the index of the stage, and v
+// is the stage as the file has it.
+func (p *linter) lintStage(proc *terms.Procedure, i int, v value) {
+	s := &proc.Stages[i]
+	if x := v.at("window"); s.Window.Nominal() > p.scenario.Longest() {
+		p.warn(x, "the window is longer than the run's horizon (%s); use a shorter window or a longer horizon",
+			p.scenario.Longest())
+	}
+	if x := v.at("name"); slices.Contains(slices.Concat(words(terms.Outcomes()), words(terms.Statuses())), s.Name) {
+		p.warn(x, "%q is also a plan state, so {plan: ..., is: %s} would be ambiguous; rename the stage", s.Name, s.Name)
+	}
+	rule := v.at("rule")
+	var weights, vetoers []string
+	eachRule(&s.Rule, func(r *terms.Rule) {
+		if r.Of != "" && r.Of != terms.Members && r.Of != terms.Cast && r.Of != terms.Present {
+			weights = append(weights, r.Of)
+		}
+		if r.Kind == terms.RuleNoObjectionFrom {
+			vetoers = append(vetoers, r.Capitals...)
+		}
+	})
+	slices.Sort(weights)
+	for _, name := range slices.Compact(weights) {
+		p.addWork(rule.pos, len(s.Members))
+		without := slices.DeleteFunc(slices.Clone(s.Members), func(id string) bool {
+			return p.scenario.Charter.Capital(id).Weight(name) != 0
+		})
+		if len(without) > 0 {
+			p.warn(rule, "these members have no %q weight, so their votes add nothing to the total: %s",
+				name, joinWords(without, "and"))
+		}
+	}
+	if late := p.lateVetoers(proc, i, vetoers); !s.Decides.WaitsForAll() && len(late) > 0 {
+		p.warn(rule, `the stage can pass before %s has voted, and a later objection cannot stop it; `+
+			`to wait for that vote, use "decides: at-close"`,
+			joinWords(late, "or"))
+	}
+}
+
+// lateVetoers returns the capitals whose veto can come too late, because the stage can pass before
+// they answer. The parameter i is the index of the stage, and "vetoers" has the capitals to check.
+func (p *linter) lateVetoers(proc *terms.Procedure, i int, vetoers []string) []string {
+	ballot, err := p.scenario.Charter.StageBallot(proc, i, nil)
+	if err != nil {
+		return nil
+	}
+	slices.Sort(vetoers)
+	return slices.DeleteFunc(slices.Compact(vetoers), func(id string) bool {
+		voters := ballot.Voters()
+		p.addWork(Position{1, 1}, len(voters))
+		positions := make([]terms.Position, len(voters))
+		for j, v := range voters {
+			if v.ID != id {
+				positions[j] = terms.Consent
+			}
+		}
+		return ballot.Verdict(positions, proc.Stages[i].Silence == terms.SilenceConsent) != terms.Won
+	})
+}

@@ -1,0 +1,48 @@
+package scenarios
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// withValues returns a file whose plan and amendment give x two values. South has some keys.
+func withValues(a, b, south string) string {
+	return "capitals: {north: , isle: , south: {" + south + "}}\n" + shortProcedure + "plans: {truce: {terms: {x: " + a + "}}}\n" +
+		"script:\n  - {at: 0h, propose: truce, by: isle}\n  - {at: 1d, amend: truce, set: {x: " + b + "}, by: isle}\n"
+}
+
+const format2 = "format: 2\n"
+
+func TestTheFormatChoosesOnlyDefaults(t *testing.T) {
+	for _, x := range []struct{ top, stage, want string }{
+		{"", "", "3 false false at-close"},
+		{"format: 1", "", "3 false false at-close"},
+		{format2, "", "4 true true fails-at-deadline"},
+		{format2 + "answers_wait: false\nhorizon: 30d", ", decides: at-close", "4 false false at-close"},
+		{"answers_wait: true\nhorizon: auto", ", decides: fails-at-deadline", "4 true true fails-at-deadline"},
+		{"format: 3\nnew_key: 1", "", "upgrade Parley"},
+		{"format: yaml", "", "use \"format: 2\""},
+	} {
+		s, err := Parse("-", []byte(strings.Replace(shortFile, "5d", "5d, veto: south"+x.stage, 1)+x.top))
+		got := fmt.Sprint(err)
+		if err == nil {
+			got = fmt.Sprintln(s.Charter.Edition, s.AnswersWait, s.RunsOn, s.Charter.Procedures[0].Stages[0].Decides)
+		}
+		if !strings.Contains(got, x.want) || strings.Contains(got, "unknown key") {
+			t.Errorf("%q: got %s, want %s", x.top, got, x.want)
+		}
+	}
+}
+
+func TestFailedStandsInAConditionUnlessAStageHasThatName(t *testing.T) {
+	file := shortFile + "  - {when: {plan: truce, is: [failed, expired]}, say: Over, by: isle}\n"
+	if c := cured(t, file).Script[2].When; len(c.Any) != 5 || c.Any[2].Is != string(terms.Lapsed) {
+		t.Errorf("got %v", c)
+	}
+	if c := cured(t, strings.Replace(file, "5d", "5d, name: failed", 1)).Script[2].When; len(c.Any) != 2 {
+		t.Errorf("with such a stage: got %v", c)
+	}
+}

@@ -1,0 +1,85 @@
+package scenarios
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/parley-sim/parley/scenarios/internal/lazy"
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
+)
+
+// A derived id drops the signs of its name, so D+30 and D-30 have the same one. This file tells them apart.
+
+var (
+	minusSign      = lazy.Compile(`(?:^|[ (])\p{Pd}(\d)|(\S)\p{Pd}(?:$|[ )])`)
+	punctuation    = lazy.Compile(`[()"“”·]|[,.:;](?:-|$)`)
+	markAfterWord  = lazy.Compile(`(\pL\pL)-?['!?/&]`)
+	markWithinWord = lazy.Compile(`(\pL)['.,](\pL)`)
+)
+
+// signedKey keeps the letters, digits and signs of a name. It drops ordinary punctuation, as in "Korea, South".
+func signedKey(name string) string {
+	key := nameKey(minusSign().ReplaceAllString(spelling.Word(name), "${2}−${1}"))
+	key = punctuation().ReplaceAllString(key, "-")
+	key = markAfterWord().ReplaceAllString(key, "${1}-")
+	key = markWithinWord().ReplaceAllString(key, "${1}-${2}")
+	return strings.ReplaceAll(key, "-", "")
+}
+
+// DiffersInSign reports whether a word has the same derived id as a name, but other signs: "Plan C" and "Plan C+".
+// The derived id itself, plan-c, counts as the name, unless the signs are all that it changes, as with c and c+.
+func DiffersInSign(word, name string) bool {
+	if word == name || nameKey(word) == nameKey(name) || !shareID(word, name) {
+		return false
+	}
+	looksLikeID := name == strings.ToLower(name) && !strings.Contains(name, " ")
+	if !looksLikeID && strings.ReplaceAll(word, "_", "-") == idFrom(name) {
+		return false
+	}
+	return signedKey(word) != signedKey(name)
+}
+
+func shareID(a, b string) bool { return spelling.Key(idFrom(a)) == spelling.Key(idFrom(b)) }
+
+func hasSign(name string) bool { return name != "" && signedKey(name) != signedKey(idFrom(name)) }
+
+// Name returns the plan's id or, if that lacks a sign of the name in the file, this name: Plan C+ for plan-c.
+func (p *Plan) Name() string { return cmp.Or(p.name, p.ID) }
+
+const mergedNames = "%s is read as %s, because symbols in names are ignored; to keep the names distinct, spell out the symbol, " +
+	`such as "plus" or "minus"`
+
+// warnOfOtherSign warns if a word has found an inferred term only because its id lacks a sign.
+func (p *parser) warnOfOtherSign(word value, t *inferred) {
+	if DiffersInSign(word.text, t.name.text) {
+		p.doubt(word, mergedNames, quote(word.text), quote(t.name.text))
+	}
+}
+
+// noteOtherSign does the same for a word that is respelled as an id. The next pass no longer sees the word.
+func (p *parser) noteOtherSign(word value, id string) {
+	name := p.nameBehind(id)
+	if p.derived[nameKey(word.text)] == id || !DiffersInSign(word.text, name) || len(p.merges) == maxProblems {
+		return
+	}
+	warning := p.newProblem(word.pos, word.path, "", fmt.Sprintf(mergedNames, quote(word.text), quote(name)))
+	warning.Misread = true
+	p.merges = append(p.merges, warning)
+}
+
+// nameBehind returns the name of the plan, term or capital that gives an id, or else the id.
+func (p *parser) nameBehind(id string) string {
+	name := p.scenario.Charter.Name(id)
+	if plan := p.scenario.Plan(id); plan != nil && plan.name != "" {
+		name = plan.name
+	} else if plan != nil {
+		name = plan.Draft.Title
+	} else if t := p.scenario.Charter.Term(id); t != nil {
+		name = t.Name()
+	}
+	if shareID(name, id) {
+		return name
+	}
+	return id
+}
