@@ -3,6 +3,7 @@ package network_test
 import (
 	"bytes"
 	"errors"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -11,6 +12,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/parley-sim/parley/sim/bubble"
+	"github.com/parley-sim/parley/sim/internal/every"
 	"github.com/parley-sim/parley/sim/network"
 )
 
@@ -118,4 +120,31 @@ func TestSnapshotAndRaftError(t *testing.T) {
 			t.Errorf("kyiv answered a snapshot with an error: got the error %v, Raft term %d and %d bytes of the snapshot; want the error \"disk full\", 4 and the %d bytes that were sent", err, resp.Term, got.Len(), len(content))
 		}
 	})
+}
+
+// TestEveryFaultChangesMessages fails for a field of Faults that the network ignores.
+func TestEveryFaultChangesMessages(t *testing.T) {
+	traceWith := func(faults network.Faults) (trace []network.Message) {
+		inBubble(t, func() {
+			n := network.New(network.Config{Trace: func(m network.Message) { trace = append(trace, m) }})
+			defer n.Close()
+			paris, kyiv := n.Up("paris"), n.Up("kyiv")
+			stop := make(chan struct{})
+			defer close(stop)
+			serveRaft(kyiv, stop, func(request raft.RPC) { request.Respond(&raft.AppendEntriesResponse{}, nil) })
+			n.Change("paris", "kyiv", func(f *network.Faults) { *f = faults })
+			request := &raft.AppendEntriesRequest{Term: 3, Entries: []*raft.Log{{Index: 1}}}
+			_ = paris.AppendEntries("kyiv", "kyiv", request, &raft.AppendEntriesResponse{}) // some faults make it fail
+		})
+		return trace
+	}
+	working := traceWith(network.Faults{})
+	if again := traceWith(network.Faults{}); !slices.Equal(again, working) {
+		t.Fatalf("two runs without faults differ:\n%v\n%v", working, again)
+	}
+	for name, faults := range every.LinkFault(t) {
+		if slices.Equal(traceWith(faults), working) {
+			t.Errorf("%s: messages travel as on a link that works", name)
+		}
+	}
 }

@@ -70,6 +70,7 @@ var layers = []struct{ who, mustNotImport, why string }{
 	{"cmd/internal/commands/admincmd", "cmd/internal/commands/... -cmd/internal/commands/movecmd",
 		"only rotate needs another group, to make a move"},
 	{"cmd/parley", "cmd/... -cmd/internal/commands", "main only calls the commands"},
+	{"ours", "sim/internal/every", "only tests list the kinds of faults in this way"},
 	{"ours", "cmd/internal/e2e/...", "only tests use the harness"},
 	{"ours -sim/report/page/browser", "github.com/chromedp/chromedp/...", "only tests need a browser"},
 	{"ours -scenarios/internal/yamltree -scenarios/lessons", "go.yaml.in/yaml/...", "mistakes in YAML are worded in one place"},

@@ -48,8 +48,19 @@ func (f *File) EndOf(index int) Ending {
 	return end
 }
 
+// canLast reports whether a step is a fault that can have a length.
 func canLast(step *scenarios.Step) bool {
-	return step.Fault != nil && slices.Contains(lasting, step.Fault.Kind)
+	if step.Fault == nil {
+		return false
+	}
+	//exhaustive:enforce
+	switch step.Fault.Kind {
+	case scenarios.FaultCut, scenarios.FaultIsolate, scenarios.FaultPartition, scenarios.FaultSlow,
+		scenarios.FaultDrop, scenarios.FaultHold, scenarios.FaultCrash, scenarios.FaultWipe:
+		return true
+	case scenarios.FaultHeal, scenarios.FaultRelease, scenarios.FaultRestart, scenarios.FaultChair, scenarios.FaultTimeout:
+	}
+	return false
 }
 
 func isFixed(step *scenarios.Step) bool { return step.When == nil && !step.IsDrawn() }

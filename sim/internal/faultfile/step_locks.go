@@ -32,10 +32,6 @@ func (l Lock) Error() string {
 	}[l]
 }
 
-// lasting has the kinds of fault that can have a length.
-var lasting = []scenarios.FaultKind{scenarios.FaultCut, scenarios.FaultIsolate, scenarios.FaultPartition, scenarios.FaultSlow,
-	scenarios.FaultDrop, scenarios.FaultHold, scenarios.FaultCrash, scenarios.FaultWipe}
-
 // LockOf says whether the way in which the file writes a step, or the one that ends it, forbids an action.
 func (s Steps) LockOf(index int, action Action) Lock {
 	if lock := s.lockOfStep(index, action); lock != Free || action == Start {

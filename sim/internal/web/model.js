@@ -6,6 +6,7 @@
 
 import { Track, countUpTo } from "./track.js";
 import { Axis } from "./axis.js";
+import { hasFault } from "./signs.js";
 
 // The roles of a machine. One that only asks for pre-votes is no candidate yet.
 export const DOWN = 0, FOLLOWER = 1, CANDIDATE = 2, LEADER = 3, ASKS_ONLY = 4, EXPELLED = 5;
@@ -281,7 +282,7 @@ export class Run {
     for (let i = 0; i < n; i++) {
       const l = this.lines[i];
       const key = l.from * 1000 + l.to;
-      if (l.cut || l.held || l.drop || l.slow || l.entries) now.set(key, l);
+      if (hasFault(l)) now.set(key, l);
       else now.delete(key);
     }
     return [...now.values()];
