@@ -44,6 +44,11 @@ func TestAgree(t *testing.T) {
 			t.Errorf("the random conferences have no %s", name)
 		}
 	}
+	for _, verb := range terms.Verbs() {
+		if *conferences >= 200 && counts["accepted "+string(verb)] == 0 {
+			t.Errorf("the random conferences have no accepted move with the verb %s: add it to generator.move", verb)
+		}
+	}
 }
 
 // FuzzAgree is TestAgree with conferences that the fuzzer makes.
@@ -186,6 +191,9 @@ func (p *pair) addCounts(counts map[string]int) {
 	counts["moves"] += len(p.moves)
 	for i, m := range p.moves {
 		counts[string(m.Verb)+": "+describe(p.results[i])]++
+		if !p.results[i].Refused {
+			counts["accepted "+string(m.Verb)]++
+		}
 	}
 	for _, v := range p.state.Plans() {
 		counts["plans "+string(v.Outcome)]++

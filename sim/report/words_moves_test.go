@@ -24,3 +24,16 @@ func TestAmendmentOfPlanProposedAgain(t *testing.T) {
 		t.Errorf("the amendment in words: got %v, want %q", got, want)
 	}
 }
+
+func TestEveryVerbHasWords(t *testing.T) {
+	unknown := &terms.Move{Verb: "unknown"}
+	for _, verb := range terms.Verbs() {
+		m := &terms.Move{Verb: verb}
+		if noun := report.MoveNoun(m); noun == report.MoveNoun(unknown) {
+			t.Errorf("%s is only called %q: add it to moveNouns", verb, noun)
+		}
+		if short := report.ShortVerb(m); short == report.ShortVerb(unknown) || short == string(verb) {
+			t.Errorf("%s has the label %q: add it to shortVerbs", verb, short)
+		}
+	}
+}

@@ -3,6 +3,9 @@ package format
 import (
 	"crypto/sha256"
 	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -72,11 +75,41 @@ func TestNewest(t *testing.T) {
 
 // An earlier release would refuse a move with a new verb while this one applies it, so their states would differ.
 func TestANewVerbHasANewFormat(t *testing.T) {
-	released := strings.Fields(`propose amend consent object abstain veto lift call withdraw pledge unpledge
-		leave return report denounce extend do confirm say`)
-	for _, verb := range terms.Verbs() {
-		if !slices.Contains(released, string(verb)) && Of(entryOf(t, terms.Move{Verb: verb})) <= OwnWords {
-			t.Errorf("the verb %s needs a new format: see “Different versions” in node/DESIGN.md", verb)
+	// Programs that read the format knownSince know these verbs. Add a verb only as this test tells you.
+	const knownSince = 5
+	known := strings.Fields(`charter propose amend consent object abstain veto lift call withdraw pledge unpledge
+		leave return report denounce extend do confirm say admit expel rekey clock history`)
+
+	declared := declaredVerbs(t)
+	if len(declared) < len(known) {
+		t.Fatalf("found only the verbs %q in package terms", declared)
+	}
+	for _, verb := range declared {
+		if !slices.Contains(known, verb) && Of(entryOf(t, terms.Move{Verb: terms.Verb(verb)})) <= knownSince {
+			t.Errorf("the verb %s needs a format above %d: see “Different versions” in node/DESIGN.md", verb, knownSince)
 		}
 	}
+	if !t.Failed() && Newest != knownSince {
+		t.Errorf("set knownSince to %d and list any new verbs as known, so that the next verb needs a higher format", Newest)
+	}
+}
+
+// declaredVerbs reads the source of package terms, because terms.Verbs lists only the verbs of scripts.
+func declaredVerbs(t *testing.T) (all []string) {
+	t.Helper()
+	constant := regexp.MustCompile(`\w+ +Verb += "([^"]+)"`)
+	files, err := filepath.Glob("../../terms/*.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, file := range files {
+		source, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, match := range constant.FindAllStringSubmatch(string(source), -1) {
+			all = append(all, match[1])
+		}
+	}
+	return all
 }

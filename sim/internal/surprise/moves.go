@@ -45,8 +45,7 @@ func (f *finder) kindOfRefusal(item *sim.Item, v *vote) Kind {
 	m, p := item.Move, f.plan(item.Move.Plan)
 	makesText := m.Verb == terms.VerbPropose || m.Verb == terms.VerbAmend
 	isRecorded := func(other *sim.Item) bool { return other.Kind == sim.ItemMove && other.Move.Code == "" }
-	needsOpenVote := m.IsAnswer() || slices.Contains([]terms.Verb{terms.VerbAmend, terms.VerbLift, terms.VerbCall, terms.VerbWithdraw}, m.Verb)
-	isOver := v != nil && v.ended != nil && needsOpenVote
+	isOver := v != nil && v.ended != nil && needsOpenVote(&m.Move)
 	switch {
 	case makesText && slices.ContainsFunc(f.items[m.Pos], isRecorded):
 		return NotFirst
@@ -66,6 +65,21 @@ func (f *finder) kindOfRefusal(item *sim.Item, v *vote) Kind {
 		return ClosedEarly
 	}
 	return TooLate
+}
+
+// needsOpenVote reports whether a move can come too late for the vote on its plan.
+func needsOpenVote(m *terms.Move) bool {
+	//exhaustive:enforce
+	switch m.Verb {
+	case terms.VerbAmend, terms.VerbLift, terms.VerbCall, terms.VerbWithdraw:
+		return true
+	case terms.VerbConsent, terms.VerbObject, terms.VerbAbstain, terms.VerbVeto:
+		return m.IsAnswer()
+	case terms.VerbCharter, terms.VerbPropose, terms.VerbPledge, terms.VerbUnpledge, terms.VerbLeave,
+		terms.VerbReturn, terms.VerbReport, terms.VerbDenounce, terms.VerbExtend, terms.VerbDo, terms.VerbConfirm,
+		terms.VerbSay, terms.VerbAdmit, terms.VerbExpel, terms.VerbRekey, terms.VerbClock, terms.VerbHistory:
+	}
+	return false
 }
 
 // kindInVain reports whether a recorded move is an answer that came after the adoption, and does not say what it seems to.

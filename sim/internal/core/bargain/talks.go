@@ -148,9 +148,23 @@ func (all *minutes) add(e *terms.Entry) {
 		t.noteMove(m)
 	}
 	for i := range events {
-		byAnswer := events[i].Plan == m.Plan && !e.Result.Refused && m.Verb != terms.VerbCall && m.Verb != terms.VerbWithdraw
+		byAnswer := events[i].Plan == m.Plan && !e.Result.Refused && !isProcedural(m.Verb)
 		all.find(events[i].Plan).follow(&events[i], byAnswer)
 	}
+}
+
+// isProcedural reports whether a move with this verb can end a vote without being an answer to its text.
+func isProcedural(verb terms.Verb) bool {
+	//exhaustive:enforce
+	switch verb {
+	case terms.VerbCall, terms.VerbWithdraw:
+		return true
+	case terms.VerbCharter, terms.VerbPropose, terms.VerbAmend, terms.VerbConsent, terms.VerbObject,
+		terms.VerbAbstain, terms.VerbVeto, terms.VerbLift, terms.VerbPledge, terms.VerbUnpledge, terms.VerbLeave,
+		terms.VerbReturn, terms.VerbReport, terms.VerbDenounce, terms.VerbExtend, terms.VerbDo, terms.VerbConfirm,
+		terms.VerbSay, terms.VerbAdmit, terms.VerbExpel, terms.VerbRekey, terms.VerbClock, terms.VerbHistory:
+	}
+	return false
 }
 
 // follow notes an event of the plan, if t is not nil. byAnswer says whether an answer caused it.
