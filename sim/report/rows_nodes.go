@@ -5,6 +5,7 @@ import (
 
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/faultwords"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -45,37 +46,16 @@ func (w Words) elected(it *sim.Item) string {
 	return fmt.Sprintf("%s node is leader, term %d", w.WhoseAmid(it.Capital), it.RaftTerm)
 }
 
-// What a fault or a repair does: to nodes, and to links.
-var (
-	nodesDo = map[scenarios.FaultKind]phrase{
-		scenarios.FaultCrash:   {one: "crashes", many: "crash"},
-		scenarios.FaultWipe:    {one: "crashes and loses its disk", many: "crash and lose their disks"},
-		scenarios.FaultRestart: {one: "restarts", many: "restart"},
-		scenarios.FaultIsolate: {one: "is isolated", many: "are each isolated"},
-		scenarios.FaultHeal:    {one: "is reconnected", many: "are reconnected"},
-		scenarios.FaultChair:   {one: "is made leader"},
-		scenarios.FaultTimeout: {one: "times out", many: "time out"},
-	}
-	linksDo = map[scenarios.FaultKind]string{
-		scenarios.FaultPartition: "partition",
-		scenarios.FaultCut:       "cut links",
-		scenarios.FaultSlow:      "slow links",
-		scenarios.FaultDrop:      "lossy links",
-		scenarios.FaultHold:      "stalled links",
-		scenarios.FaultRelease:   "released links",
-		scenarios.FaultHeal:      "healed links",
-	}
-)
-
 // happening writes a fault or a repair: "Hill's node crashes".
 func (w Words) happening(f *scenarios.Fault) string {
+	words := faultwords.Of(f.Kind)
 	switch {
 	case len(f.Capitals) == 1:
-		return w.WhoseAmid(f.Capitals[0]) + " node " + nodesDo[f.Kind].one
+		return w.WhoseAmid(f.Capitals[0]) + " node " + words.NodeDoes
 	case len(f.Capitals) > 1:
-		return w.nodesOf(f.Capitals) + " " + nodesDo[f.Kind].many
+		return w.nodesOf(f.Capitals) + " " + words.NodesDo
 	case len(f.Links)+len(f.Sides) > 0:
-		return linksDo[f.Kind] + " " + w.targets(f)
+		return words.Links() + " " + w.targets(f)
 	case f.Kind == scenarios.FaultRestart:
 		return "all nodes restart"
 	}

@@ -11,27 +11,12 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/faultwords"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
-// failureNoun names one failure of a kind, and several.
-type failureNoun struct {
-	one, many string
-	ofNodes   bool // the capitals follow
-}
-
-var failureNouns = map[scenarios.FaultKind]failureNoun{
-	scenarios.FaultCrash:     {"crash", "crashes", true},
-	scenarios.FaultWipe:      {"lost disk", "lost disks", true},
-	scenarios.FaultPartition: {"partition", "partitions", false},
-	scenarios.FaultIsolate:   {"partition", "partitions", false},
-	scenarios.FaultCut:       {"cut link", "cut links", false},
-	scenarios.FaultSlow:      {"slow link", "slow links", false},
-	scenarios.FaultDrop:      {"lossy link", "lossy links", false},
-	scenarios.FaultHold:      {"stalled link", "stalled links", false},
-	scenarios.FaultChair:     {"leader change", "leader changes", false},
-	scenarios.FaultTimeout:   {"election timeout", "election timeouts", false},
-}
+// nounOf returns the words for a failure as a cause.
+func nounOf(f *account.Failure) faultwords.Noun { return faultwords.Of(f.Fault.Kind).Cause }
 
 // mostNamed is how many capitals or moves a clause about failures names.
 const mostNamed = 3
@@ -60,7 +45,7 @@ func (w Words) theFaults() string {
 	if n := countSteps(all); n > mostInLastLine {
 		return "the " + text.Count(n, "fault")
 	}
-	isOfOtherKind := func(f *account.Failure) bool { return failureNouns[f.Fault.Kind] != failureNouns[all[0].Fault.Kind] }
+	isOfOtherKind := func(f *account.Failure) bool { return nounOf(f) != nounOf(all[0]) }
 	if slices.ContainsFunc(all, isOfOtherKind) {
 		return "the faults"
 	}
@@ -113,10 +98,10 @@ func (w Words) Jointly(all []*account.Failure) string {
 }
 
 func (w Words) nameFailures(all []*account.Failure, known bool) string {
-	var kinds []failureNoun
-	byKind := map[failureNoun][]*account.Failure{}
+	var kinds []faultwords.Noun
+	byKind := map[faultwords.Noun][]*account.Failure{}
 	for _, f := range all {
-		noun := failureNouns[f.Fault.Kind]
+		noun := nounOf(f)
 		if byKind[noun] == nil {
 			kinds = append(kinds, noun)
 		}
@@ -125,20 +110,20 @@ func (w Words) nameFailures(all []*account.Failure, known bool) string {
 	if len(kinds) == 0 || len(kinds) > mostNamed {
 		return "faults"
 	}
-	return text.Join(each(kinds, func(noun failureNoun) string {
-		name, article := noun.many, ""
+	return text.Join(each(kinds, func(noun faultwords.Noun) string {
+		name, article := noun.Many, ""
 		if isOneFailure(byKind[noun]) {
-			name, article = noun.one, "a "
+			name, article = noun.One, "a "
 		}
-		if noun.one[0] == 'e' && article != "" {
+		if noun.One[0] == 'e' && article != "" {
 			article = "an "
 		}
 		switch capitals := capitalsOf(byKind[noun]); {
 		case known:
 			return "the " + name
-		case noun.ofNodes && len(capitals) > mostNamed:
+		case noun.OfNodes && len(capitals) > mostNamed:
 			return "the " + name + " of " + text.Count(len(capitals), "node")
-		case noun.ofNodes:
+		case noun.OfNodes:
 			return "the " + name + " of " + w.nodesOf(capitals)
 		}
 		return article + name
@@ -361,27 +346,11 @@ func (w Words) inFile(pos scenarios.Position) string {
 	return only(w.place(pos) != "", " ("+w.place(pos)+")")
 }
 
-// faultWords has the words for each kind of fault. Some kinds, such as FaultHeal, end other faults.
-var faultWords = map[scenarios.FaultKind]string{
-	scenarios.FaultCut:       "Links cut",
-	scenarios.FaultIsolate:   "Nodes isolated",
-	scenarios.FaultPartition: "Network partition",
-	scenarios.FaultSlow:      "Links slowed",
-	scenarios.FaultDrop:      "Links dropping messages",
-	scenarios.FaultHold:      "Links stalled",
-	scenarios.FaultRelease:   "Stalled links released",
-	scenarios.FaultHeal:      "Links healed",
-	scenarios.FaultCrash:     "Nodes crashed",
-	scenarios.FaultRestart:   "Nodes restarted",
-	scenarios.FaultWipe:      "Disks lost",
-	scenarios.FaultChair:     "New Raft leader",
-	scenarios.FaultTimeout:   "Election timeout",
-}
-
 // fault writes a fault of machines or lines: "Lines cut: Kyiv - Moscow". If only the messages from
 // Kyiv to Moscow are concerned, it writes "from Kyiv to Moscow".
 func (w Words) fault(f *scenarios.Fault) string {
-	return faultWords[f.Kind] + ": " + w.targets(f) + only(f.Leader != "", ". "+w.Name(f.Leader)+" was the leader") + "."
+	heading := faultwords.Of(f.Kind).Heading
+	return heading + ": " + w.targets(f) + only(f.Leader != "", ". "+w.Name(f.Leader)+" was the leader") + "."
 }
 
 // targets writes what a fault strikes, and how hard.

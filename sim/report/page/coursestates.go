@@ -177,8 +177,7 @@ func (p *plotter) observed(t float64, role map[int]float64, cut []link) (all []s
 		case p.canRecord(c, t):
 			continue
 		case slices.ContainsFunc(cut, func(l link) bool { return l[0] == c || l[1] == c }):
-			s.Kind, s.Words = string(scenarios.FaultPartition),
-				[]string{"network partition: no quorum on its side", "network partition", "partitioned"}
+			s.Kind, s.Words = string(scenarios.FaultPartition), labelsWithoutQuorum()
 		case len(cut) > 0:
 			s.Words = []string{"no quorum"}
 		default:

@@ -3,6 +3,7 @@
 import { and } from "../../internal/web/dom.js";
 import { BAR } from "../../internal/web/run/blocks.js";
 import { GRIP, MARK, TRACK, endsOf } from "../../internal/web/run/layout.js";
+import { FAULT_NOUNS } from "./faultnouns.js";
 import { MINUTE, onGrid } from "./snap.js";
 import { voteOf } from "./votesubject.js";
 
@@ -32,9 +33,9 @@ import { voteOf } from "./votesubject.js";
 /** @typedef {Piece & {min: number, max: number}} Part */
 
 /** @type {Record<string, string>} */
-const NOUNS = { wipe: "lost disk", isolate: "isolation", cut: "cut link", slow: "slow link", drop: "lossy link", hold: "stalled link",
+const NOUNS = { ...FAULT_NOUNS,
   object: "objection", abstain: "abstention", propose: "proposal", amend: "amendment", withdraw: "withdrawal", say: "statement",
-  unpledge: "pledge withdrawal", extend: "extension request", chair: "leadership transfer", partition: "network partition" };
+  unpledge: "pledge withdrawal", extend: "extension request" };
 
 /** @param {string} verb */
 export const nounOf = (verb) => NOUNS[verb] ?? verb;

@@ -375,6 +375,38 @@
     return parts;
   }
 
+  // sim/internal/web/signs.js
+  var range = (all) => [.../* @__PURE__ */ new Set([Math.min(...all), Math.max(...all)])].join(" to ");
+  var SIGNS = {
+    cut: { shape: "M-4.5 -4.5l9 9m0 -9l-9 9", words: () => "cut" },
+    held: { shape: "M-3 -5v10M3 -5v10", words: () => "holds messages back" },
+    entries: { shape: "M-4 -4h8v8h-8z", words: () => "loses log entries" },
+    drop: {
+      shape: "M0 -6v11M-4.5 1L0 5.5 4.5 1",
+      words: (lines) => `loses ${range(lines.map((line2) => Math.round((line2.drop ?? 0) * 100)))}% of messages`
+    },
+    slow: { shape: "M0 -6V0.5H5", words: (lines) => `${range(lines.map((line2) => line2.slow ?? 0))} ms slower` }
+  };
+  var KINDS = (
+    /** @type {(keyof Faults)[]} */
+    Object.keys(SIGNS)
+  );
+  var hasFault = (line2) => KINDS.some((kind) => line2[kind]);
+  function kindOf2(line2) {
+    return KINDS.find((kind) => line2[kind]) ?? "slow";
+  }
+  function faultSign(kind, { x, y }) {
+    return s(`g.fault-sign.${kind}`, { transform: `translate(${x} ${y})` }, s("circle", { r: 11 }), s("path", { d: SIGNS[kind].shape }));
+  }
+  function legendOf(lines) {
+    return [...new Set(lines.map(kindOf2))].map((kind) => h(
+      "li",
+      {},
+      s("svg", { viewBox: "-12 -12 24 24", "aria-hidden": "true" }, faultSign(kind, { x: 0, y: 0 })),
+      SIGNS[kind].words(lines.filter((line2) => kindOf2(line2) === kind))
+    ));
+  }
+
   // sim/internal/web/model.js
   var DOWN = 0;
   var FOLLOWER = 1;
@@ -389,7 +421,7 @@
   var PREVOTE = 3;
   var VOTE = 4;
   var CALL = 7;
-  var KINDS = [
+  var KINDS2 = [
     "heartbeat",
     "commit notice",
     "message with entries",
@@ -695,7 +727,7 @@
       for (let i = 0; i < n; i++) {
         const l = this.lines[i];
         const key = l.from * 1e3 + l.to;
-        if (l.cut || l.held || l.drop || l.slow || l.entries) now.set(key, l);
+        if (hasFault(l)) now.set(key, l);
         else now.delete(key);
       }
       return [...now.values()];
@@ -714,7 +746,7 @@
     explain(m) {
       const from = this.name(m.from);
       const to2 = this.name(m.to);
-      let what = KINDS[m.kind];
+      let what = KINDS2[m.kind];
       if (m.kind === APPEND && !m.answer) what = m.entries === 1 ? "1 log entry" : `${m.entries} log entries`;
       let text = `${from} to ${to2}: ${what}`;
       if (m.answer) {
@@ -1105,38 +1137,6 @@
   function at(el, column, span = 1) {
     el.style.gridColumn = `${column + 1} / span ${span}`;
     return el;
-  }
-
-  // sim/internal/web/signs.js
-  var SHAPES = {
-    cut: "M-4.5 -4.5l9 9m0 -9l-9 9",
-    held: "M-3 -5v10M3 -5v10",
-    entries: "M-4 -4h8v8h-8z",
-    drop: "M0 -6v11M-4.5 1L0 5.5 4.5 1",
-    slow: "M0 -6V0.5H5"
-  };
-  function kindOf2(line2) {
-    return (
-      /** @type {const} */
-      ["cut", "held", "entries", "drop"].find((kind) => line2[kind]) ?? "slow"
-    );
-  }
-  function faultSign(kind, { x, y }) {
-    return s(`g.fault-sign.${kind}`, { transform: `translate(${x} ${y})` }, s("circle", { r: 11 }), s("path", { d: SHAPES[kind] }));
-  }
-  function legendOf(lines) {
-    return [...new Set(lines.map(kindOf2))].map((kind) => h(
-      "li",
-      {},
-      s("svg", { viewBox: "-12 -12 24 24", "aria-hidden": "true" }, faultSign(kind, { x: 0, y: 0 })),
-      wordsOf(kind, lines.filter((line2) => kindOf2(line2) === kind))
-    ));
-  }
-  function wordsOf(kind, lines) {
-    const range = (all) => [.../* @__PURE__ */ new Set([Math.min(...all), Math.max(...all)])].join(" to ");
-    if (kind === "drop") return `loses ${range(lines.map((line2) => Math.round((line2.drop ?? 0) * 100)))}% of messages`;
-    if (kind === "slow") return `${range(lines.map((line2) => line2.slow ?? 0))} ms slower`;
-    return { cut: "cut", held: "holds messages back", entries: "loses log entries" }[kind];
   }
 
   // sim/internal/web/network.js
