@@ -97,12 +97,30 @@ func (p *linter) allowedCapitals(m *terms.Move, plan *Plan, proc *terms.Procedur
 	case m.Verb == terms.VerbVeto:
 		return slices.Concat(p.vetoHolders(plan), extenders.Members)
 	}
-	named := map[terms.Verb][]string{terms.VerbPropose: proc.Proposers, terms.VerbAmend: proc.Amenders, terms.VerbCall: proc.Callers,
-		terms.VerbExtend: extenders.Members}[m.Verb]
-	if len(named) == 0 {
-		return p.everyone()
+	if named := namedFor(m.Verb, proc, extenders); len(named) > 0 {
+		return named
 	}
-	return named
+	return p.everyone()
+}
+
+// namedFor returns the capitals to which a procedure, or a plan's list of extenders, limits the moves with a verb.
+func namedFor(verb terms.Verb, proc *terms.Procedure, extenders *terms.Body) []string {
+	//exhaustive:enforce
+	switch verb {
+	case terms.VerbPropose:
+		return proc.Proposers
+	case terms.VerbAmend:
+		return proc.Amenders
+	case terms.VerbCall:
+		return proc.Callers
+	case terms.VerbExtend:
+		return extenders.Members
+	case terms.VerbCharter, terms.VerbConsent, terms.VerbObject, terms.VerbAbstain, terms.VerbVeto,
+		terms.VerbLift, terms.VerbWithdraw, terms.VerbPledge, terms.VerbUnpledge, terms.VerbLeave, terms.VerbReturn,
+		terms.VerbReport, terms.VerbDenounce, terms.VerbDo, terms.VerbConfirm, terms.VerbSay, terms.VerbAdmit,
+		terms.VerbExpel, terms.VerbRekey, terms.VerbClock, terms.VerbHistory:
+	}
+	return nil
 }
 
 // askedCapitals lists the capitals that are asked about a plan: the members of its stages, and
