@@ -115,7 +115,7 @@ func (w Words) nameFailures(all []*account.Failure, known bool) string {
 		if isOneFailure(byKind[noun]) {
 			name, article = noun.One, "a "
 		}
-		if noun.One[0] == 'e' && article != "" {
+		if strings.HasPrefix(noun.One, "e") && article != "" {
 			article = "an "
 		}
 		switch capitals := capitalsOf(byKind[noun]); {
