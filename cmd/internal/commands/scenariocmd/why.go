@@ -21,8 +21,8 @@ import (
 
 const whyHelp = `Explains how a plan ended and why. Then it lists small changes to the
 scenario that would give a better outcome, such as adoption or a longer
-agreement. For a plan that is in force, it lists changes that would make the
-plan fail.
+agreement. For a plan that is in force, or only waits for its start date, it
+lists changes that would make the plan fail.
 
 Examples:
   parley why march-truce
@@ -32,9 +32,9 @@ FILE is a scenario file, a built-in scenario's id, or - for standard input.
 
 Without --plan, Parley explains the first of these groups that is not empty:
   1. the plans whose expectations failed
-  2. the proposed plans that are not in force at the end
-  3. the plans that are in force
-With --json, it explains every plan that is not in force or, if there is
+  2. the proposed plans that have failed, ended or are still undecided
+  3. the plans that are in force, or only wait for their start date
+With --json, it explains every plan that is not in group 3 or, if there is
 none, all plans.
 
 Parley checks each listed change by running the scenario with it. It tries
