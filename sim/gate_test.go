@@ -276,3 +276,50 @@ procedures: {p: {stages: [{members: b, rule: unanimous}]}}, plans: {deal: {}}, s
 		t.Errorf("the answer came %d seconds later, want 60", got)
 	}
 }
+
+// The rehearsal lets the first of two racing amendments win. On Raft, either can.
+func TestAHarmlessFaultChangesNoVoteAfterARace(t *testing.T) {
+	const file = `format: 2
+seed: %d
+capitals: [a, b, c]
+procedure: {rule: unanimous, window: 5d}
+plans: {truce: {terms: {buffer: 20 km, monitors: UN}}}
+script:
+  - {at: day 1, propose: truce, by: a}
+  - {at: day 2, amend: truce, %[2]sset: {buffer: 10 km}, by: %[3]s, settle: false}
+  - {at: day 2, amend: truce, %[2]sset: {buffer: 30 km}, by: c}
+  - {at: day 4, consent: truce, by: everyone}
+%[4]s`
+	const amendsAgain = "  - {at: day 3, amend: truce, set: {monitors: EU}, by: a}\n"
+	for seed := range 16 {
+		version := []string{"version: 1, ", ""}[seed%2]
+		first := []string{"a", "b"}[seed/2%2]
+		more := []string{"", amendsAgain}[seed/4%2]
+		crash := fmt.Sprintf("  - {at: day %d 06:00, crash: c, for: 1min}\n", 1+seed/8)
+		plain := playText(t, fmt.Sprintf(file, seed+1, version, first, more))
+		text := fmt.Sprintf(file, seed+1, version, first, more+crash)
+		got, want := playText(t, text).Plans[0], plain.Plans[0]
+		stillRaces := version != "" || seed >= 8 // after a fault, an amendment without a version waits for the other
+		if got.Outcome != terms.Adopted || stillRaces && got.Version != want.Version {
+			t.Errorf("v%d is %s, want v%d adopted as without the crash\n%s", got.Version, got.Outcome, want.Version, text)
+		}
+	}
+}
+
+// An amendment that races only with a crash has lost to nobody. The votes for it must not count for another text.
+func TestVotesWaitForAnAmendmentThatACrashInterrupts(t *testing.T) {
+	r := playText(t, `format: 2
+capitals: [a, b, c]
+procedure: {members: [a, c], rule: unanimous, window: 5d}
+plans: {truce: {terms: {buffer: 20 km}}}
+script:
+  - {at: day 1, propose: truce, by: b}
+  - {at: day 2, amend: truce, set: {buffer: 10 km}, by: c, settle: false}
+  - {at: day 2, crash: c, for: 2d}
+  - {at: day 3, amend: truce, version: 1, set: {buffer: 30 km}, by: b}
+  - {at: day 5, consent: truce, by: [a, c]}
+`)
+	if got := r.Plans[0].Outcome; got != terms.Lapsed {
+		t.Errorf("the plan is %s, although nobody has consented to 30 km", got)
+	}
+}

@@ -136,8 +136,10 @@ func (rec *recorder) endMove(p *pending, at terms.Instant) {
 	if m.Code == "" {
 		f.Is, f.Missed = FateCounted, deadline.OfCounted(f.Missed)
 		rec.rehearsal.learnText(m)
+		rec.rehearsal.noteCounted(p)
 		return
 	}
 	f.Is = FateVoid
+	rec.rehearsal.noteRefused(p)
 	rec.gate.findCause(p)
 }

@@ -22,6 +22,9 @@ type rehearsal struct {
 
 	cues *cues      // what the moves of the script answer; nil if that is not needed, or not yet
 	cued []scripted // with Options.Pause: the moves that have come due since the first fault, and can wait
+
+	newest map[string]*pending // by plan: the move that has made its latest text in this run
+	losers []scripted          // the amendments that have lost a race in this run: see rehearsal_races.go
 }
 
 // cues is what a rehearsal has shown.
@@ -69,6 +72,7 @@ func (rh *rehearsal) takeCues() {
 			return
 		}
 		rh.cues = p.rehearse(rh.seed)
+		rh.leaveOutLosers()
 	}
 }
 
