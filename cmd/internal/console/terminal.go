@@ -4,10 +4,7 @@ import (
 	"cmp"
 	"os"
 	"strings"
-	"sync"
-	"time"
 
-	"github.com/schollz/progressbar/v3"
 	"github.com/urfave/cli/v2"
 	"golang.org/x/term"
 
@@ -65,67 +62,4 @@ func Table(rows [][]string) string {
 		b.WriteString("\n")
 	}
 	return b.String()
-}
-
-// progress is a bar that shows how much of a command is done. A nil progress shows nothing.
-type progress struct {
-	mu      sync.Mutex // protects the other fields, because jobs can run at the same time
-	bar     *progressbar.ProgressBar
-	started time.Time   // when the jobs began
-	parts   []float64   // the finished part of each job, from 0 to 1
-	sum     float64     // the sum of parts
-	timer   *time.Timer // shows the bar if no job has reported by then
-	ended   bool
-}
-
-const (
-	barSteps = 1000                   // the value of a full bar
-	barDelay = 700 * time.Millisecond // a command that takes less time shows no bar
-)
-
-// NewProgress returns a progress bar for a number of jobs, or nil if standard error is no terminal.
-func (e *Env) NewProgress(label string, jobs int) *progress {
-	if _, ok := Terminal(e.Stderr); !ok {
-		return nil
-	}
-	bar := progressbar.NewOptions(barSteps, progressbar.OptionSetWriter(e.Stderr), progressbar.OptionSetDescription(label),
-		progressbar.OptionSetWidth(30), progressbar.OptionThrottle(100*time.Millisecond), progressbar.OptionClearOnFinish())
-	p := &progress{bar: bar, started: time.Now(), parts: make([]float64, jobs)}
-	p.timer = time.AfterFunc(barDelay, p.show)
-	return p
-}
-
-// show draws the bar as it is.
-func (p *progress) show() {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if !p.ended {
-		_ = p.bar.RenderBlank()
-	}
-}
-
-// Set sets the finished part of a job, from 0 to 1.
-func (p *progress) Set(job int, part float64) {
-	if p == nil || part <= 0 {
-		return
-	}
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.sum += part - p.parts[job]
-	p.parts[job] = part
-	if !p.ended && time.Since(p.started) > barDelay {
-		_ = p.bar.Set(int(p.sum / float64(len(p.parts)) * barSteps))
-	}
-}
-
-// Done removes the bar from the terminal.
-func (p *progress) Done() {
-	if p == nil {
-		return
-	}
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.ended = true // work that was abandoned at Ctrl-C can still report
-	p.timer.Stop()
-	_ = p.bar.Clear()
 }

@@ -83,6 +83,7 @@ func (s *search) addFinding(x candidate, changes []Change) (confirmed bool, err 
 		return false, err
 	}
 	s.findings = append(s.findings, found)
+	s.early.offer(found)
 	return true, nil
 }
 

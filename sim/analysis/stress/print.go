@@ -31,10 +31,7 @@ func (r *Result) WriteVerbose(to io.Writer, o text.Options, folder string) error
 		func(f *Finding) bool { return f.OnlyHorizon })
 	r.writeGaps(page)
 	page.Gap()
-	if len(r.CanBeDown) > 0 {
-		who := only(len(r.CanBeDown) > 1, "any one of ") + r.words().ListAll(r.CanBeDown)
-		page.Para(text.Plain, "", "", "The outcome is the same if "+who+" is down for the whole run.")
-	}
+	page.Para(text.Plain, "", "", r.whoCanBeDown())
 	r.writeTried(page)
 	page.Para(text.Faint, "", "", r.notTried())
 	_, err := io.WriteString(to, page.String())

@@ -13,7 +13,7 @@ import (
 )
 
 // usualRows is how many other faults the short text lists. It lists more if they lead to further outcomes.
-const usualRows = 10
+const usualRows = 5
 
 // writeOthers writes the faults besides the first: in a sentence if they all do what the first does, and otherwise in a table.
 func (r *Result) writeOthers(page *text.Page) {

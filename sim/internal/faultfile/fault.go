@@ -20,11 +20,12 @@ type Fault struct {
 	Sides    [][]string // for a partition
 	At, For  terms.Duration
 
-	Follows int // for a timeout: how many of the faults with the same time come before it
+	Stays   bool // it never ends, so For means nothing
+	Follows int  // for a timeout: how many of the faults with the same time come before it
 }
 
 func (f Fault) lasts() bool {
-	return f.Kind != scenarios.FaultTimeout && f.Kind != scenarios.FaultChair
+	return !f.Stays && f.Kind != scenarios.FaultTimeout && f.Kind != scenarios.FaultChair
 }
 
 // Lasting returns the fault with another length.

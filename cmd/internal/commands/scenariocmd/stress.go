@@ -93,11 +93,12 @@ func runStress(e *console.Env, c *cli.Context) error {
 		debug.SetGCPercent(400) // the runs need little memory, so less frequent garbage collection is faster
 	}
 	wantsAll := c.Bool("json") || c.IsSet("out")
-	progress, finish := stressProgress(e)
+	progress, shortest, finish := stressProgress(e)
 	o := stress.Options{
 		Seed: console.SeedOf(c, s.Scenario), Play: play, File: c.Args().First(),
 		Survives: survives, NoLonger: !wantsAll, SkipCostly: !wantsAll,
-		Progress: progress, Estimate: func(work time.Duration) { announceStress(e, work/time.Duration(cores)) },
+		Progress: progress, Shortest: shortest,
+		Estimate: func(work time.Duration) { announceStress(e, work/time.Duration(cores)) },
 	}
 	if s.Original != nil {
 		o.Added, o.Original = s.Added, s.Original.Named()

@@ -18,9 +18,11 @@ func announceStress(e *console.Env, estimate time.Duration) {
 }
 
 // stressProgress shows a bar or, in a pipe, a line every 30 s: build servers end a job that stays silent.
-func stressProgress(e *console.Env) (set func(done, all int), finish func()) {
+func stressProgress(e *console.Env) (set func(done, all int), shortest func(string), finish func()) {
 	if bar := e.NewProgress("trying faults", 1); bar != nil {
-		return func(done, all int) { bar.Set(0, float64(done)/float64(all)) }, bar.Done
+		set = func(done, all int) { bar.Set(0, float64(done)/float64(all)) }
+		shortest = func(finding string) { bar.SetNote("Shortest so far: " + finding) }
+		return set, shortest, bar.Done
 	}
 	var percent atomic.Int64
 	var teller sync.WaitGroup
@@ -36,7 +38,7 @@ func stressProgress(e *console.Env) (set func(done, all int), finish func()) {
 		}
 	})
 	set = func(done, all int) { percent.Store(100 * int64(done) / int64(all)) }
-	return set, func() {
+	return set, nil, func() {
 		close(finished)
 		teller.Wait()
 	}

@@ -1,0 +1,31 @@
+package console
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/charmbracelet/x/ansi"
+	"github.com/schollz/progressbar/v3"
+)
+
+func TestANoteReplacesTheLastOneAndLeavesNothingBehind(t *testing.T) {
+	var screen strings.Builder
+	bar := progressbar.NewOptions(barSteps, progressbar.OptionSetWriter(&screen), progressbar.OptionSetDescription("bar"))
+	p := &progress{bar: bar, out: &screen, fd: -1}
+	for _, c := range []struct {
+		note  string
+		lines int
+	}{{"short", 1}, {strings.Repeat("long ", 20), 2}} {
+		screen.Reset()
+		p.note = c.note
+		p.drawNote()
+		above, below, _ := strings.Cut(screen.String(), "\n")
+		if !strings.Contains(above, c.note[:4]) || !strings.Contains(below, "bar") {
+			t.Errorf("got %q, want the note above the bar", screen.String())
+		}
+		p.erase()
+		if !strings.HasSuffix(screen.String(), ansi.CursorUp(c.lines)+ansi.EraseScreenBelow) {
+			t.Errorf("%q does not erase %d lines", screen.String(), c.lines)
+		}
+	}
+}
