@@ -87,3 +87,18 @@ func TestTheTextAgreesWithSurvives(t *testing.T) {
 		}
 	}
 }
+
+func TestAnExpectationLengthensTheRunsWithFaultsToo(t *testing.T) {
+	r := surviving(t, `format: 2
+capitals: [north, south, isle]
+procedure: {rule: unanimous, window: 5d}
+plans: {truce: {terms: {buffer: 20 km}, starts: day 40}}
+script:
+  - {at: day 1, propose: truce, by: isle}
+  - {at: day 2, consent: truce, by: [north, south]}
+expect: [{at: day 41, plan: truce, is: in-force}]
+`, terms.Hour)
+	for _, f := range r.Findings {
+		t.Errorf("a harmless fault is a finding: %s", r.Sentence(f))
+	}
+}

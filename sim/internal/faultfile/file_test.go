@@ -111,3 +111,17 @@ func TestRepeatedNamesAreNumbered(t *testing.T) {
 		}
 	}
 }
+
+func TestFixedKeepsTheLengthOfTheRun(t *testing.T) {
+	for _, rest := range []string{
+		"expect: [{at: day 41, plan: deal, is: in-force}]\n",
+		"horizon: at least 35d\nexpect: [{at: day 41, plan: deal, is: in-force}]\n",
+		"script: [{at: 1d..90d, propose: deal, by: a}]\n",
+	} {
+		given := must(Read("format: 2\n" + head + rest))
+		got := must(given.Fixed(7)).Scenario
+		if got.Horizon != given.Scenario.Horizon || !got.RunsOn {
+			t.Errorf("the horizon is %v, want at least %v:\n%s", got.Horizon, given.Scenario.Horizon, rest)
+		}
+	}
+}
