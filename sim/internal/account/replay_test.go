@@ -158,3 +158,48 @@ func TestReplaysEndWithTheirContextAndReturnTheirErrors(t *testing.T) {
 		t.Errorf("after a failed replay, the cause is %s with %d faults", p.Cause, len(p.Culprits))
 	}
 }
+
+func TestAFaultAfterARaceIsNotBlamedForItsWinner(t *testing.T) {
+	const file = `format: 2
+seed: %d
+capitals: [a, b, c]
+procedure: {rule: unanimous, window: 5d}
+plans: {truce: {terms: {buffer: 20 km}}}
+script:
+  - {at: day 1, propose: truce, by: a}
+  - {at: day 2, amend: truce, version: 1, set: {buffer: 10 km}, by: b, settle: false}
+  - {at: day 2, amend: truce, version: 1, set: {buffer: 30 km}, by: c}
+  - {at: day 3, consent: truce, by: everyone}
+  - {at: day 20, crash: b, for: 1min}
+`
+	for seed := 1; seed <= 8; seed++ { // either amendment wins with some of these
+		if p := account.Of(playText(t, fmt.Sprintf(file, seed)))[0]; p.Cause != account.Parties {
+			t.Errorf("seed %d: the cause is %s, want the parties", seed, p.Cause)
+		}
+	}
+}
+
+// The truce begins on its date in any case. The crash hits only the other vote, and so moves the end of the run.
+func TestAFaultIsNotBlamedForTheLengthOfTheRun(t *testing.T) {
+	const file = `format: 2
+capitals: [north, south, isle]
+procedure: {rule: unanimous, window: 10d}
+plans: {truce: {starts: day 33}, peace: {}}
+script:
+  - {at: day 1, propose: truce, by: [north, south, isle]}
+  - {at: day 25, crash: south}
+`
+	for name, steps := range map[string]string{
+		"a longer run": "  - {at: day 28, propose: peace, by: isle}\n  - {at: day 29, consent: peace, by: [north, south]}\n",
+		"a shorter run": "  - {at: day 28, propose: peace, by: south}\n  - {at: day 29, consent: peace, by: north}\n" +
+			"  - {when: {plan: peace, is: open}, after: 8d, consent: peace, by: isle}\n",
+	} {
+		plans := account.Of(playText(t, file+steps))
+		if truce := plans[0]; truce.Cause != account.Parties || truce.Faultless == nil {
+			t.Errorf("%s: the cause for the truce is %s, and the run without faults is %v", name, truce.Cause, truce.Faultless)
+		}
+		if peace := plans[1]; peace.Cause == account.Parties {
+			t.Errorf("%s: the crash is not blamed for the other plan", name)
+		}
+	}
+}
