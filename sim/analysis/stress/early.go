@@ -44,5 +44,5 @@ func (r *Result) inShort(f *Finding) string {
 		span = " on "
 	}
 	outcome := r.outcomeCell(f) + only(f.OnlyHorizon, ", because the run ends too soon")
-	return r.faultCell(f) + span + r.since(f.From) + ": " + outcome
+	return r.faultName(f) + span + r.since(f.From) + r.ifElected(f) + ": " + outcome
 }

@@ -100,7 +100,10 @@ func (r *Result) sameEffect(first *Finding, others []*Finding) string {
 	return only(faults != nil, text.UpperFirst(text.Join(faults, "or"))+" for the same period has the same effect.")
 }
 
-func (r *Result) faultCell(f *Finding) string {
+func (r *Result) faultCell(f *Finding) string { return r.faultName(f) + r.ifElected(f) }
+
+// faultName says in a few words what fails.
+func (r *Result) faultName(f *Finding) string {
 	w := r.words()
 	fault := "no quorum"
 	switch f.Kind {
@@ -115,7 +118,7 @@ func (r *Result) faultCell(f *Finding) string {
 	case Partition:
 		fault = w.List(f.CutOff) + " cut off"
 	}
-	return fault + r.ifElected(f)
+	return fault
 }
 
 // outcomeCell says what becomes of the plans. Of several plans, it names the worst first.
