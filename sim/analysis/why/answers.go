@@ -95,13 +95,37 @@ func (f *changeFinder) addOtherAnswers(r *round, id string, answer *sim.Played, 
 		if next >= 0 {
 			step = step.before(next)
 		}
-		own := append(slices.Clone(edits), step)
+		own, instead := slices.Clone(edits), instead
+		if more > 0 { // a lost no would undo the new answer, if it were not for the fault
+			for _, no := range f.keptOutNoes(r, id, at) {
+				own = append(own, removeFromStep(f.stepOf(no), id))
+				instead = insteadOf[kindsByVerb[no.Verb]]
+			}
+		}
+		own = append(own, step)
 		anew := f.anew(id, terms.Move{Verb: verb, Plan: r.plan}, at, f.timeOf(r))
 		c := f.addChangeBy(KindPosition, []string{id}, "had "+participles[verb]+" "+f.versionName(r)+anew+instead+f.dayText(at), own...)
 		if c.extent, c.answer = i+1, verb; len(edits) == 0 {
 			c.target = fmt.Sprintf("answer/%s/%d/%s/%s/", r.plan, r.version, r.stage, id)
 		}
 	}
+}
+
+// keptOutNoes returns the scripted vetoes and objections of a capital that a fault keeps out of a round, from a time on.
+func (f *changeFinder) keptOutNoes(r *round, id string, from terms.Instant) (noes []*sim.Played) {
+	until := f.timeOf(r).until
+	for _, it := range f.base.Timeline {
+		m := it.Move
+		if m == nil || m.Capital != id || m.Plan != r.plan || account.PositionOf(m.Verb) != terms.Object {
+			continue
+		}
+		isInRound := from <= m.Fate.Due && m.Fate.Due < until
+		isKnown := slices.ContainsFunc(noes, func(no *sim.Played) bool { return no.Pos == m.Pos })
+		if isInRound && isKeptFromVote(m) && f.stepOf(m) >= 0 && !isKnown {
+			noes = append(noes, m)
+		}
+	}
+	return noes
 }
 
 // isOnTime reports whether a step of the script has made a move at its time, and not when a

@@ -41,7 +41,7 @@ func (x *changeSearch) missedNoes(t *trial, r *sim.Report, passed *terms.Event) 
 		}
 		for _, m := range vote.answers {
 			isNo := account.PositionOf(m.Verb) == terms.Object && m.IsAnswer() && !m.Fate.AfterVote
-			if isNo && !m.Policy && missesVoteIn(r, m) && !x.answersAnew(r, m) {
+			if isNo && !m.Policy && missesVoteIn(r, m) && !x.answersAnew(r, m, always.from) {
 				capitals = append(capitals, m.Capital)
 			}
 		}
@@ -61,13 +61,21 @@ func (x *changeSearch) lostNoes(t *trial, r *sim.Report, passed *terms.Event) (c
 		if !isNo || m.Fate.Is == sim.FateCounted && !m.Fate.AfterVote || !x.appliesTo(m, passed.Version) {
 			continue
 		}
-		isLost := m.Fate.IsKeptOut() || len(m.Fate.Missed) > 0 || x.wasKeptOut(m) && !t.hasOnly(KindFault)
-		if isLost && !x.answersAnew(r, m) && !isTakenBack(r, m) {
+		isLost := isKeptFromVote(m) || x.wasKeptOut(m) && !t.hasOnly(KindFault)
+		// A new answer before the no does not replace it, unless the vote is over by the time of the no.
+		since := m.Fate.Due
+		if passed.Time < m.Fate.Due {
+			since = always.from
+		}
+		if isLost && !x.answersAnew(r, m, since) && !isTakenBack(r, m) {
 			capitals = append(capitals, m.Capital)
 		}
 	}
 	return capitals
 }
+
+// isKeptFromVote reports whether a fault keeps a move out of its vote. It may still count for the agreement.
+func isKeptFromVote(m *sim.Played) bool { return m.Fate.IsKeptOut() || len(m.Fate.Missed) > 0 }
 
 // appliesTo reports whether a no is meant for a version. A veto of an earlier one is, if it still stands without faults.
 func (x *changeSearch) appliesTo(no *sim.Played, version int) bool {
@@ -179,11 +187,12 @@ func missesVoteIn(r *sim.Report, m *sim.Played) bool {
 	})
 }
 
-// answersAnew reports whether a change gives the capital of a no another answer, and so says what it supposes.
-func (x *changeSearch) answersAnew(r *sim.Report, no *sim.Played) bool {
+// answersAnew reports whether a change gives the capital of a no another answer from a time on, and so says what
+// it supposes.
+func (x *changeSearch) answersAnew(r *sim.Report, no *sim.Played, since terms.Instant) bool {
 	return slices.ContainsFunc(r.Timeline, func(it sim.Item) bool {
 		m := it.Move
-		isOwn := m != nil && m.Capital == no.Capital && m.Plan == no.Plan && m.IsAnswer()
+		isOwn := m != nil && m.Capital == no.Capital && m.Plan == no.Plan && m.IsAnswer() && m.Fate.Due >= since
 		return isOwn && !slices.ContainsFunc(x.base.Timeline, func(old sim.Item) bool { return isSameStep(old.Move, m) })
 	})
 }

@@ -112,3 +112,31 @@ script:
 		}
 	}
 }
+
+func TestANewAnswerReplacesALostNo(t *testing.T) {
+	const file = `format: 2
+capitals: [north, south, isle, lake, hill]
+procedure: {RULE, window: 5d}
+plans: {truce: {terms: {buffer: 20 km}}}
+script:
+  - {at: day 1, propose: truce, by: isle}
+  - {at: day 3, consent: truce, by: north}
+`
+	const veto, object = "{at: day 3, veto: truce, by: south}", "{at: day 3, object: truce, by: south}"
+	const withVeto, isolate = "rule: majority, veto: [south]", "{at: day 2, isolate: south, for: 7d}"
+	for name, x := range map[string]struct{ rule, fault, no, instead string }{
+		"isolation":   {withVeto, isolate, veto, "vetoing it"},
+		"crash":       {withVeto, "{at: day 2, crash: south}", veto, "vetoing it"},
+		"partition":   {withVeto, "{at: day 2, partition: [[south, hill], [north, isle, lake]]}", object, "objecting"},
+		"three votes": {"rule: {yes: 3}, decides: at-close", isolate, object, "objecting"},
+		"unanimity":   {"rule: unanimous, members: [north, south]", isolate, object, "objecting"},
+	} {
+		text := strings.Replace(file, "RULE", x.rule, 1) + "  - " + x.fault + "\n  - " + x.no + "\n"
+		flips := flipsOf(explain(t, testPlayer{t: t}, text, why.Options{Limit: 50}))
+		want := "South had consented to it instead of " + x.instead + " (day 1)"
+		isBesideTheNo := func(flip string) bool { return strings.Contains(flip, "South had consented to it (") }
+		if !slices.Contains(flips, want) || slices.ContainsFunc(flips, isBesideTheNo) {
+			t.Errorf("%s: got %q, want %q", name, flips, want)
+		}
+	}
+}
