@@ -215,7 +215,8 @@ func (t *teller) stillWaiting(events []terms.Event) string {
 			capitals = append(capitals, without([]string{m.Capital}, capitals)...)
 		}
 	}
-	if len(moves) > mostNamed {
+	hasTwins := len(slices.Compact(slices.Sorted(slices.Values(moves)))) < len(moves)
+	if len(moves) > mostNamed || hasTwins {
 		return fmt.Sprintf("; %d moves from %s are still pending", len(moves), t.listAmid(capitals))
 	}
 	if len(moves) == 1 {

@@ -37,9 +37,8 @@ func (p *page) faultLines(d *diagnosis, plan *account.Plan, lines ...string) {
 // changedOutcome compares the run with the one that lacks the faults. One difference is a sentence, since the
 // rows are just above. More are a table.
 func (p *page) changedOutcome(d *diagnosis, plan *account.Plan) {
-	this, other := *d.run.Report, d.known.Counterpart(plan)
-	this.Scenario = d.run.Scenario // a report that was stored or sent has none
-	t := contraster{p.words, contrast.Of(other, &this, plan.View.ID)}
+	this, other := d.known.Compared(plan)
+	t := contraster{p.words, contrast.Of(other, this, plan.View.ID)}
 	clause, named := t.changedBy(plan)
 	lines := []string{"CHANGED THE OUTCOME: " + clause + eachEnough(plan) + unclosed(plan) + "."}
 	if rest := slices.DeleteFunc(plan.Timely(), isOfSteps(named)); len(rest) > 0 {
@@ -86,7 +85,7 @@ func (t contraster) needsTable(p *account.Plan) bool {
 // changedBy says as a clause what the faults did, and returns those that it names.
 func (t contraster) changedBy(p *account.Plan) (clause string, named []*account.Failure) {
 	if p.Overdue && len(p.Deciding) == 0 {
-		return t.located(p.Timely()) + effectWithoutMoves(p) + ", since the nodes had no quorum", p.Timely()
+		return t.located(p.Timely()) + keptOpen + ", since the nodes had no quorum", p.Timely()
 	}
 	r := t.delayedRow(p)
 	switch {
@@ -97,7 +96,7 @@ func (t contraster) changedBy(p *account.Plan) (clause string, named []*account.
 	case len(p.Deciding) > 0:
 		return t.directCause(p), p.Behind(p.Deciding)
 	default:
-		return "the run ends differently because of " + t.located(p.Timely()), p.Timely()
+		return t.located(p.Timely()) + " " + t.firstDifference(p), p.Timely()
 	}
 	return t.located(named) + only(p.Share == account.AllNeeded, t.Jointly(named)) + " " + t.delay(r, named), named
 }

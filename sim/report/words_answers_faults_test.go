@@ -66,7 +66,7 @@ func TestWhatAFaultDoesToAMove(t *testing.T) {
 			has:    "(?s)the vote has closed, and .* stays adopted; this move only counts as a vote against an extension.*then expired"},
 		"a fallback is not blamed on an answer that waits": {top: "answers_wait: true", stages: silence,
 			script: []string{"at: 1d, isolate: south, for: 3d", veto, fallback, "at: 5d, consent: pause, by: north"},
-			has:    "pause never proposed, because a partition changed the course of the talks$"},
+			has:    "pause never proposed, because a partition delayed South's veto \\(truce\\)$"},
 		"an answer to what never comes is not early": {stages: silence,
 			script: []string{"at: 1d, isolate: south, for: 3d", veto, fallback, "at: 5d, consent: pause, by: north"},
 			has:    "Refused: North's consent", lacks: "too early"},

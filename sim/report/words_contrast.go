@@ -56,7 +56,18 @@ func (t contraster) label(r *contrast.Row) string {
 	case contrast.Count:
 		return "other later moves"
 	}
-	return t.moves(r.Moves)
+	return t.moves(r.Moves) + inNamedStage(r.Stage)
+}
+
+// inNamedStage continues the name of a move with its stage, if the comparison needs one.
+func inNamedStage(stage string) string {
+	switch {
+	case stage == "":
+		return ""
+	case isUnnamed(stage):
+		return " in stage " + stage
+	}
+	return " in stage " + text.Quoted(stage)
 }
 
 // mostInContrast is how many capitals a comparison names in one place. It counts more.
@@ -124,7 +135,7 @@ func (t contraster) cell(r *contrast.Row, side int) string {
 func (t contraster) remark(c *contrast.Cell) string {
 	switch c.Remark {
 	case contrast.Needed:
-		return "needed " + t.moves(c.Others)
+		return "needed " + t.moves(c.Others) + inNamedStage(c.Stage)
 	case contrast.NodeDown:
 		return "the node was down"
 	case contrast.Unheard:
@@ -207,9 +218,23 @@ func (t contraster) outcome(side int) string {
 	hasOtherLength := a.Until != b.Until && a.Until.Sub(a.Since) != b.Until.Sub(b.Since)
 	if isOfCourse || hasOtherLength || a.Status != b.Status {
 		extensions := only(a.Extensions != b.Extensions, ", after "+text.Count(a.Extensions, "extension"))
-		lines = append(lines, "then "+state+rest+extensions)
+		lines = append(lines, "then "+state+rest+extensions, t.otherCourse(v, change))
 	}
 	return strings.Join(without(append(lines, strings.TrimSpace(t.WhoIsBound(v, other))), []string{""}), "\n")
+}
+
+// otherCourse says what sets an agreement apart from that of the other run, if its state and its date need not show it.
+func (t contraster) otherCourse(v *terms.PlanView, change account.Change) string {
+	a := v.Agreement
+	switch {
+	case change == account.ChangedStart && account.HasHeld(v):
+		return "(in force from " + t.since(a.Since) + ")"
+	case change == account.ChangedStart:
+		return "(never in force)"
+	case change == account.ChangedEnd && a.Facts.Ending != nil:
+		return t.EndedAfter(a)
+	}
+	return ""
 }
 
 // shortfall continues an outcome with who vetoed the plan, as the line "Result" does, or with the consents that it lacked.

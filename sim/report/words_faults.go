@@ -218,17 +218,9 @@ func (w Words) directCause(p *account.Plan) string {
 		subject = "faults"
 	}
 	if len(p.Deciding) == 0 {
-		return subject + effectWithoutMoves(p)
+		return w.firstEffect(subject, p)
 	}
 	return w.hindered(subject, direct, p.Deciding)
-}
-
-// effectWithoutMoves says what faults did to a plan that has no deciding moves.
-func effectWithoutMoves(p *account.Plan) string {
-	if p.Overdue {
-		return " kept the vote from closing"
-	}
-	return changedCourse
 }
 
 // mostInLastLine is how many faults the last line of a report names. It counts more.
@@ -255,16 +247,13 @@ func (w Words) shortCause(p *account.Plan) string {
 	}
 	subject := text.Count(n, "fault") + only(p.Share == account.AllNeeded, " together")
 	if len(p.Deciding) == 0 {
-		return subject + effectWithoutMoves(p) + eachEnough(p)
+		return w.firstEffect(subject, p) + eachEnough(p)
 	}
 	if direct := countSteps(p.Behind(p.Deciding)); p.Cause == account.Fault && direct < n {
 		subject += " contributed, and " + strconv.Itoa(direct) + " of them"
 	}
 	return w.hindered(subject, named, p.Deciding) + eachEnough(p) + unclosed(p)
 }
-
-// changedCourse is all that is known of a fault that has decided, and hindered none of the named moves.
-const changedCourse = " changed the course of the talks"
 
 func eachEnough(p *account.Plan) string {
 	return only(p.Share == account.EachEnough && len(p.Timely()) == len(p.Culprits), " (each fault alone is enough)")

@@ -109,6 +109,22 @@ func (r *Run) Counterpart(p *Plan) *sim.Report {
 	return c.without[0]
 }
 
+// Compared returns the report of a run, with its scenario, and its [Run.Counterpart].
+func (r *Run) Compared(p *Plan) (this, other *sim.Report) {
+	own := *r.report
+	own.Scenario = r.scenario // a report that was stored or sent has none
+	return &own, r.Counterpart(p)
+}
+
+// Compared is [Run.Compared] for the run of a book. Both are nil unless a fault has changed the plan's fate.
+func (b *Book) Compared(p *Plan) (this, other *sim.Report) {
+	r := b.machines.run
+	if p.Cause != Fault || r == nil || r.report == nil {
+		return nil, nil
+	}
+	return r.Compared(p)
+}
+
 // deciding returns the moves that count for a plan in some replays, and that a fault kept from that in the run.
 func (b *Book) deciding(final *terms.PlanView, replays []*sim.Report) (all []Hindrance) {
 	r := b.machines.run

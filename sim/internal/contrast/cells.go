@@ -11,6 +11,7 @@ import (
 
 func (x *comparison) rowOf(p *pair) Row {
 	r := Row{Moves: []*terms.Move{&p.either().Move}, IsDirect: x.isDirect(p), IsEdited: p.isEdited, Trigger: x.triggerOf(p)}
+	r.Stage = x.stageToName(p)
 	for side := range x.runs {
 		r.Cells[side] = x.cellOf(p, side)
 	}
@@ -27,6 +28,30 @@ func (x *comparison) rowOf(p *pair) Row {
 	return r
 }
 
+// stageToName returns the stage of an answer, if its capital has a row with the same answer in another stage.
+func (x *comparison) stageToName(p *pair) string {
+	m := p.either()
+	isTwin := func(q *pair) bool {
+		other := q.either()
+		isAlike := other.Capital == m.Capital && other.Verb == m.Verb && other.Plan == m.Plan
+		return q.isChosen && isAlike && q.stage() != "" && q.stage() != p.stage()
+	}
+	if slices.ContainsFunc(x.pairs, isTwin) {
+		return p.stage()
+	}
+	return ""
+}
+
+// stage returns the stage in which an answer counts in the base run, or else in the changed run. It can be "".
+func (p *pair) stage() string {
+	for _, m := range p.moves {
+		if m != nil && m.stage != "" {
+			return m.stage
+		}
+	}
+	return ""
+}
+
 func (x *comparison) cellOf(p *pair, side int) Cell {
 	r, m, other := x.runs[side], p.moves[side], p.moves[1-side]
 	c := Cell{State: m.state(), At: m.at(), Version: m.answered()}
@@ -38,6 +63,10 @@ func (x *comparison) cellOf(p *pair, side int) Cell {
 	switch {
 	case !c.counts() && awaited != nil && awaited.InVain && awaited.Verb != "" && awaited.ForVersion == 0 && !awaited.OtherText:
 		c.Remark, c.Others = Needed, []*terms.Move{{Capital: awaited.Capital, Verb: awaited.Verb, Plan: m.Plan}}
+		isAwaited := func(a *move) bool { return a.Pos == awaited.Pos && a.Capital == awaited.Capital && !a.Policy }
+		if i := slices.IndexFunc(r.moves, isAwaited); i >= 0 {
+			c.Stage = x.stageToName(r.moves[i].pair)
+		}
 	case c.State == NotMade || c.State == Uncommitted:
 	case p.changesVersion():
 		c.Remark = ForVersion

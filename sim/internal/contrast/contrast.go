@@ -36,6 +36,10 @@ type Contrast struct {
 	Terms    []Term // the first few terms that differ, if both runs adopt the plan or the rows are abridged
 	Outcomes [2]*account.Plan
 	Abridged bool // there were too many rows, so Rows has only the first one, the votes for other versions, and a count
+
+	// FirstEvent is the first event of the plan that one run lacks, or has at another time. It is nil in a run
+	// that lacks it, and in both if there is none.
+	FirstEvent [2]*terms.Event
 }
 
 // Kind says what a row compares.
@@ -54,6 +58,7 @@ type Row struct {
 	Kind  Kind
 	Moves []*terms.Move
 	Cells [2]Cell
+	Stage string // of answers, if a capital has rows with the same answer in several stages
 
 	IsDirect bool // a fault delays the move, or the change edits it
 	IsEdited bool // the scripts differ in its step
@@ -117,6 +122,7 @@ type Cell struct {
 	Version int                // the version that a counted answer is for
 	Late    terms.Duration     // see PastDeadline
 	Others  []*terms.Move      // see Needed and After
+	Stage   string             // see Needed: that of Others[0], as in [Row]
 	By      []*account.Failure // see Delayed
 	IsOwn   bool               // the other run lacks one of the faults By
 	Count   int                // see Count
@@ -138,6 +144,7 @@ const (
 func Of(base, changed *sim.Report, plan string) *Contrast {
 	x := compare(base, changed, plan)
 	c := &Contrast{Plan: plan, Outcomes: [2]*account.Plan{x.runs[Base].outcome, x.runs[Changed].outcome}}
+	c.FirstEvent = firstOtherEvent(eventsOf(base, plan), eventsOf(changed, plan))
 	chosen := x.choose()
 	for _, p := range chosen {
 		c.Rows = foldInto(c.Rows, x.rowOf(p))
@@ -176,6 +183,14 @@ func (c *Contrast) Effect() *Row {
 
 // Direct returns the first row that a fault delays or the change edits, or nil.
 func (c *Contrast) Direct() *Row { return c.first(func(r *Row) bool { return r.IsDirect }) }
+
+// FirstMoves returns the first row whose moves have another result or another time, or nil.
+func (c *Contrast) FirstMoves() *Row {
+	return c.first(func(r *Row) bool {
+		a, b := &r.Cells[Base], &r.Cells[Changed]
+		return r.Kind == Moves && (a.State != b.State || a.At != b.At || a.Version != b.Version)
+	})
+}
 
 func (c *Contrast) first(test func(*Row) bool) *Row {
 	for i := range c.Rows {

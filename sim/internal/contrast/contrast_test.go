@@ -71,6 +71,20 @@ script:
   - {at: day 10, object: truce, by: south}
 `
 
+const twoStages = `format: 2
+capitals: [north, south, isle]
+procedure:
+  stages:
+    - {members: [north, isle], rule: unanimous, window: 2d}
+    - {members: [north, south], rule: unanimous, window: 2d}
+plans: {truce: {terms: {buffer: 20 km}}}
+script:
+  - {at: day 1, propose: truce, by: isle}
+  - {at: day 2, consent: truce, by: north}
+  - {at: day 2 12:00, consent: truce, by: north}
+  - {at: day 3, consent: truce, by: south}
+`
+
 // with adds steps at the top of a script, so that all lines shift.
 func with(source string, steps ...string) string {
 	return strings.Replace(source, "script:\n", "script:\n  - "+strings.Join(steps, "\n  - ")+"\n", 1)
@@ -96,6 +110,7 @@ func TestComparisons(t *testing.T) {
   - {at: day 3, consent: truce, by: south}
   - {at: day 5, consent: truce, by: north}
 `)
+	dated := "horizon: 10d\n" + edit(river, "20 km}}", "20 km}, lasts: day 4}")
 	for _, x := range []struct{ name, base, changed, reason string }{
 		{"same", river, river, ""},
 		{"merely-later", river, with(river, "{at: day 2, crash: north, for: 2d}"), "North's consent is delayed"},
@@ -112,6 +127,9 @@ func TestComparisons(t *testing.T) {
 			"North's proposal (aid) is delayed, and South's consent misses the deadline"},
 		{"policy", policy, with(policy, "{at: 0h, isolate: south, for: 9d}"), "South's consent is not made"},
 		{"renewal", renewing, with(renewing, "{at: day 10, crash: south, for: 2d}"), "South's objection misses the deadline"},
+		{"never-in-force", dated, with(dated, "{at: day 3, crash: south, for: 2d}"), "South's consent is delayed"},
+		{"two-stages", twoStages, with(twoStages, "{at: day 2, crash: north, for: 2d}"),
+			"North's consent in stage 1 misses the deadline"},
 		{"long", long, edit(long, "day 2, amend", "day 4, amend"), "North's amendment comes after South's consent, and South's consent counts for v1 instead of v7"},
 	} {
 		t.Run(x.name, func(t *testing.T) {

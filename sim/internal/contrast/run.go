@@ -28,6 +28,7 @@ type move struct {
 	order   int          // in its run
 	step    int          // in the script; -1 for the move of a policy
 	version int          // of its plan, when it was committed
+	stage   string       // that was open when it was committed; "" unless it counts in a vote
 	closing *terms.Event // the last event that it had to come before, and did not
 	pair    *pair
 }
@@ -54,7 +55,36 @@ func read(r *sim.Report, plan string) *run {
 			x.add(it.Move, versions[it.Move.Plan], events)
 		}
 	}
+	x.addStages()
 	return x
+}
+
+// addStages gives each answer that counts the stage in which the record has it.
+func (r *run) addStages() {
+	type number struct {
+		capital string
+		n       uint64
+	}
+	open, stages := map[string]string{}, map[number]string{} // open is by plan
+	take := func(events []terms.Event) {
+		for _, e := range events {
+			if e.Kind == terms.EventStageOpened {
+				open[e.Plan] = e.Stage
+			}
+		}
+	}
+	for i := range r.Record {
+		e := &r.Record[i]
+		before, after := e.SplitEvents()
+		take(before)
+		stages[number{e.Move.Capital, e.Move.Number}] = open[e.Move.Plan]
+		take(after)
+	}
+	for _, m := range r.moves {
+		if m.IsAnswer() && m.state() == Counted {
+			m.stage = stages[number{m.Capital, m.Number}]
+		}
+	}
 }
 
 func (r *run) add(played *sim.Played, version int, events []terms.Event) {

@@ -1,0 +1,104 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/contrast"
+)
+
+// This file words what faults did to a plan whose fate they changed, although they hindered no deciding move.
+
+const keptOpen = " kept the vote from closing"
+
+// firstEffect writes as a clause the first difference that the culprits made. The subject names them all.
+func (w Words) firstEffect(subject string, p *account.Plan) string {
+	if p.Overdue {
+		return subject + keptOpen
+	}
+	this, other := w.book.Compared(p)
+	if other == nil {
+		return subject + " changed the outcome"
+	}
+	t := contraster{w, contrast.Of(other, this, p.View.ID)}
+	r := t.delayedRow(p)
+	if r == nil {
+		return subject + " " + t.firstDifference(p)
+	}
+	isIndirect := func(f *account.Failure) bool { return !isOfSteps(r.Delay.By)(f) }
+	if slices.ContainsFunc(p.Timely(), isIndirect) {
+		direct := slices.DeleteFunc(slices.Clone(p.Culprits), isIndirect)
+		subject += fmt.Sprintf(" contributed, and %d of them", countSteps(direct))
+	}
+	return subject + " " + t.changeOfMoves(r)
+}
+
+// firstDifference says, after the name of the faults, which move they changed first, or else which event.
+func (t contraster) firstDifference(p *account.Plan) string {
+	if r := t.c.FirstMoves(); r != nil {
+		return t.changeOfMoves(r)
+	}
+	was, now := t.c.FirstEvent[contrast.Base], t.c.FirstEvent[contrast.Changed]
+	switch {
+	case was == nil && now == nil:
+		return "changed the outcome"
+	case now == nil && p.Stalled:
+		return "kept " + t.milestone(was) + " from being recorded"
+	case now == nil:
+		return "prevented " + t.milestone(was) + " on " + t.since(was.Time)
+	case was == nil:
+		return "led to " + t.milestone(now) + " on " + t.since(now.Time)
+	}
+	return "moved " + t.milestone(now) + " from " + t.since(was.Time) + " to " + t.since(now.Time)
+}
+
+// changeOfMoves says what faults did to the moves of a row: "delayed South's veto".
+func (t contraster) changeOfMoves(r *contrast.Row) string {
+	was, now, moves := &r.Cells[contrast.Base], &r.Cells[contrast.Changed], t.label(r)
+	switch {
+	case now.State == contrast.NotMade:
+		return "prevented " + moves
+	case now.State == contrast.Uncommitted:
+		return "kept " + moves + " from being committed"
+	case was.State == contrast.NotMade:
+		return "led to " + moves
+	case now.At > was.At || r.Delay != nil:
+		return "delayed " + moves
+	case now.At < was.At:
+		return "made " + moves + " come earlier"
+	case now.State == contrast.Refused:
+		return "kept " + moves + " from counting"
+	case now.State == contrast.AfterVote:
+		return "made " + moves + " come after the adoption"
+	case now.Remark == contrast.ForVersion:
+		return fmt.Sprintf("made %s count for v%d instead of v%d", moves, now.Version, was.Version)
+	}
+	return "made " + moves + " count"
+}
+
+var agreementNouns = map[terms.EventKind]string{
+	terms.EventInForce: "entry into force", terms.EventExtended: "extension",
+	terms.EventExpired: "expiry", terms.EventCollapsed: "collapse",
+}
+
+var decisionNouns = map[terms.Outcome]string{
+	terms.Adopted: "adoption", terms.Lapsed: "lapse", terms.Withdrawn: "withdrawal",
+}
+
+// milestone names an event of [contrast.Contrast.FirstEvent]: "the adoption of v2".
+func (t contraster) milestone(e *terms.Event) string {
+	switch e.Kind {
+	case terms.EventDecided:
+		return fmt.Sprintf("the %s of v%d", cmp.Or(decisionNouns[terms.Outcome(e.Detail)], "defeat"), e.Version)
+	case terms.EventJoined:
+		return "the accession of " + t.Amid(e.Capitals)
+	case terms.EventOut:
+		return "the exit of " + t.Amid(e.Capitals)
+	case terms.EventViolation:
+		return "a violation by " + t.Amid(e.Capitals)
+	}
+	return "the agreement's " + agreementNouns[e.Kind]
+}
