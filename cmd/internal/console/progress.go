@@ -92,13 +92,14 @@ func (p *progress) drawNote() {
 	_ = p.bar.RenderBlank()
 }
 
+// eraseLineAbove erases only one line. If all below the top line were erased at once, tmux would keep it in its history.
+const eraseLineAbove = "\r" + ansi.CUU1 + ansi.EraseEntireLine
+
 // erase removes the bar and the note from the screen.
 func (p *progress) erase() {
 	_ = p.bar.Clear()
-	if p.noteLines > 0 {
-		_, _ = io.WriteString(p.out, "\r"+ansi.CursorUp(p.noteLines)+ansi.EraseScreenBelow)
-		p.noteLines = 0
-	}
+	_, _ = io.WriteString(p.out, strings.Repeat(eraseLineAbove, p.noteLines))
+	p.noteLines = 0
 }
 
 // Set sets the finished part of a job, from 0 to 1.

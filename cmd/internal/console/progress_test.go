@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/charmbracelet/x/ansi"
 	"github.com/schollz/progressbar/v3"
 )
 
@@ -24,7 +23,7 @@ func TestANoteReplacesTheLastOneAndLeavesNothingBehind(t *testing.T) {
 			t.Errorf("got %q, want the note above the bar", screen.String())
 		}
 		p.erase()
-		if !strings.HasSuffix(screen.String(), ansi.CursorUp(c.lines)+ansi.EraseScreenBelow) {
+		if !strings.HasSuffix(screen.String(), strings.Repeat(eraseLineAbove, c.lines)) {
 			t.Errorf("%q does not erase %d lines", screen.String(), c.lines)
 		}
 	}
